@@ -14,8 +14,9 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -91,7 +92,7 @@ func (k *desk) run(attended bool, args ...string) int {
 	k.d.t.Logf("%s$ serasi %s", k.Code, strings.Join(args, " "))
 	a := newApp(append(args, "--lang=en", "--dir="+k.Dir), k, k, k)
 	a.Attended = attended
-	a.Machine = cli.Machine{Transport: virtual.Transport(k.d.t), WorkDir: k.home, Configure: func(cfg *server.Config) {
+	a.Machine = cli.Machine{Transport: virtual.Transport(k.d.t), WorkDir: k.home, Configure: func(cfg *datadir.Config) {
 		key := cfg.Key
 		*cfg = k.Config()
 		cfg.Key = key
@@ -276,7 +277,7 @@ func (k *desk) react(line string) {
 func (k *desk) approve(read string) {
 	path := "/members/" + k.Code
 	k.d.WaitFor(k.Code+" to be approved", func() bool {
-		var motion server.Motion
+		var motion membership.Motion
 		if k.inviter.Do("admin", http.MethodGet, path+"/motion?act=activate", nil, &motion) != nil {
 			return true
 		}

@@ -11,8 +11,9 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
+	"serasi/node/cluster/officer"
 	"serasi/node/domain/referral"
-	"serasi/node/server"
+	"serasi/node/server/member"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
@@ -43,16 +44,16 @@ func foundFiveProcesses(t *testing.T, now time.Time) fiveProcesses {
 	}}
 	f.must(f.ChoosePorts())
 	t.Cleanup(func() { f.must(f.StopAll()) })
-	officer, err := server.NewOfficerKey()
+	key, err := officer.NewKey()
 	f.must(err)
 	first := f.State.Nodes[0]
 	cfg, err := f.Prepare(first)
 	f.must(err)
-	made, err := server.Init(ctx, cfg, server.Founding{Code: first.Code, Zone: first.Zone, K: 1, Seats: 5, Officers: [][]byte{officer.Public()}})
+	made, err := member.Init(ctx, cfg, member.Founding{Code: first.Code, Zone: first.Zone, K: 1, Seats: 5, Officers: [][]byte{key.Public()}})
 	f.must(err)
 	f.must(f.StartWithAdmin(ctx, first, made))
 	for _, n := range f.State.Nodes[1:] {
-		f.must(f.Admit(ctx, first, n, []server.OfficerKey{officer}))
+		f.must(f.Admit(ctx, first, n, []officer.Key{key}))
 	}
 	f.must(poll.InParallel(f.State.Nodes[:2], func(n *demo.Node) error { return f.CreateAllAccounts(ctx, n) }))
 	f.awaitVoters()

@@ -17,7 +17,8 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/cluster/officer"
+	"serasi/node/server/member"
 	"serasi/node/tests/nodetest/hosts"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
@@ -118,7 +119,7 @@ type internet struct {
 	network  *hosts.Internet
 	journeys int // that were begun
 	sites    map[string]site
-	officer  server.OfficerKey
+	officer  officer.Key
 }
 
 // A site is where a node stands.
@@ -160,7 +161,7 @@ func (w *internet) found(s site, port int) {
 	cfg, err := w.Prepare(srk)
 	w.must(err)
 	w.must(w.sites["SRK"].host.Inside(func() error {
-		made, err := server.Init(t.Context(), cfg, server.Founding{Code: "SRK", Zone: "WIB", K: 1, Officers: [][]byte{w.officer.Public()}})
+		made, err := member.Init(t.Context(), cfg, member.Founding{Code: "SRK", Zone: "WIB", K: 1, Officers: [][]byte{w.officer.Public()}})
 		if err != nil {
 			return err
 		}
@@ -241,8 +242,8 @@ func (w *internet) join(code string, s site, host, way string) {
 	if err := errors.Join(s.host.Inside(cmd.Run), json.Unmarshal([]byte(out.String()), &made)); err != nil || made.Way != way {
 		w.t.Fatalf("%s joins, and should be %s: %v\n%s%s", code, way, err, &out, &said)
 	}
-	w.must(w.Approve(ctx, c, n, server.Made{Fingerprint: made.Fingerprint}, w.officer))
-	w.must(s.host.Inside(func() error { return w.StartWithAdmin(ctx, n, server.Made{FirstCode: made.FirstCode}) }))
+	w.must(w.Approve(ctx, c, n, member.Made{Fingerprint: made.Fingerprint}, w.officer))
+	w.must(s.host.Inside(func() error { return w.StartWithAdmin(ctx, n, member.Made{FirstCode: made.FirstCode}) }))
 	w.must(w.CreateAllAccounts(ctx, n))
 	_, err = w.RelayedMembers(ctx)
 	w.must(err)

@@ -17,9 +17,9 @@ import (
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
 	"serasi/node/cluster/multisig"
+	"serasi/node/cluster/officer"
 	"serasi/node/office/circular"
 	"serasi/node/platform/vault"
-	"serasi/node/server"
 	"serasi/node/tests/nodetest/wait"
 )
 
@@ -56,7 +56,7 @@ func (n neighbour) ok(_ any, err error) {
 func exchangeEverything(t *testing.T, dir, one, other string) {
 	d := readDemo(t, dir)
 	a, b := neighbourIn(t, d, one), neighbourIn(t, d, other)
-	var officers []server.OfficerKey
+	var officers []officer.Key
 	for _, name := range []string{"officer-1", "officer-2"} {
 		file, err := os.ReadFile(filepath.Join(dir, name))
 		a.ok(file, err)
@@ -104,7 +104,7 @@ func (n neighbour) reportsMonth(to neighbour, back int) (done func() bool) {
 	}
 }
 
-func (n neighbour) publishes(to neighbour, officers []server.OfficerKey, year int) (done func() bool) {
+func (n neighbour) publishes(to neighbour, officers []officer.Key, year int) (done func() bool) {
 	file := fmt.Appendf(nil, "day,name,kind\n%d-03-10,Contoh,libur nasional\n", year)
 	text, err := circular.Compose(circular.Holidays, "Libur dari "+n.code, file, time.Now())
 	n.ok(text, err)
@@ -173,7 +173,7 @@ func (n neighbour) restricts(other neighbour, which int) (done func() bool) {
 
 // unlockOfficer opens a key that was kept with cheap or real hashes. It locks the key anew, because other
 // tests run meanwhile and vault.LockMemory must stay as it is.
-func (n neighbour) unlockOfficer(file, password []byte) server.OfficerKey {
+func (n neighbour) unlockOfficer(file, password []byte) officer.Key {
 	const prefix, headBytes, cheapMemory, realMemory = "serasi-officer-1:", 17, 64, 64 << 10
 	locked, err := base64.RawURLEncoding.DecodeString(strings.TrimSpace(strings.TrimPrefix(string(file), prefix)))
 	n.ok(locked, err)
@@ -187,7 +187,7 @@ func (n neighbour) unlockOfficer(file, password []byte) server.OfficerKey {
 			break
 		}
 	}
-	key, err := server.UnlockOfficerKey(file, password)
+	key, err := officer.Unlock(file, password)
 	n.ok(key, err)
 	return key
 }

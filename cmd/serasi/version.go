@@ -12,7 +12,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/buildinfo"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 )
 
 // released is the commit of main that a release branch was made from; deploy/release.sh
@@ -47,7 +47,7 @@ func versionCommand(a *cli.App) *cobra.Command {
 			if sbom {
 				return writeSBOM(a)
 			}
-			ledger, store := server.KnownVersions()
+			ledger, store := datadir.KnownVersions()
 			v := struct {
 				Version string    `json:"version"`
 				Commit  string    `json:"commit,omitempty"`

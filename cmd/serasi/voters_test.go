@@ -10,7 +10,9 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/cluster/membership"
+	"serasi/node/cluster/officer"
+	"serasi/node/server/member"
 	"serasi/node/tests/nodetest/release"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/testdata/long"
@@ -69,7 +71,7 @@ func TestAnEarlierLeaderStillReducesTheVoters(t *testing.T) {
 type upgradingFleet struct {
 	*bench.Fleet
 	t       *testing.T
-	officer server.OfficerKey
+	officer officer.Key
 }
 
 func foundWithProgram(t *testing.T, program string, codes []string) upgradingFleet {
@@ -84,16 +86,17 @@ func foundWithProgram(t *testing.T, program string, codes []string) upgradingFle
 	f.must(d.ChoosePorts())
 	f.must(d.SetClocks(time.Now()))
 	var err error
-	f.officer, err = server.NewOfficerKey()
+	f.officer, err = officer.NewKey()
 	f.must(err)
 	first := d.State.Nodes[0]
 	cfg, err := d.Prepare(first)
 	f.must(err)
-	made, err := server.Init(t.Context(), cfg, server.Founding{Code: first.Code, Zone: first.Zone, K: 1, Officers: [][]byte{f.officer.Public()}})
+	made, err := member.Init(t.Context(), cfg,
+		member.Founding{Code: first.Code, Zone: first.Zone, K: 1, Officers: [][]byte{f.officer.Public()}})
 	f.must(err)
 	f.must(d.StartWithAdmin(t.Context(), first, made))
 	for _, n := range d.State.Nodes[1:] {
-		f.must(d.Admit(t.Context(), first, n, []server.OfficerKey{f.officer}))
+		f.must(d.Admit(t.Context(), first, n, []officer.Key{f.officer}))
 	}
 	f.must(f.WaitForVoters(t.Context()))
 	return f
@@ -110,7 +113,7 @@ func (f upgradingFleet) admin(code string) *client.Client { return f.As(code, de
 
 func (f upgradingFleet) decide(m client.Matter) {
 	ctx, admin := f.t.Context(), f.admin("BKS")
-	motion, err := cli.Convert[server.Motion](admin.PrepareMotion(ctx, m))
+	motion, err := cli.Convert[membership.Motion](admin.PrepareMotion(ctx, m))
 	f.must(err)
 	signature, err := f.officer.SignMotion(motion)
 	f.must(err)

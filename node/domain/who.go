@@ -8,7 +8,7 @@ import (
 // Role is what somebody is at a balai. Federation officers are keys, not roles.
 type Role string
 
-// The roles that many rooms name. access.Roles lists all.
+// The main roles. staffing.Roles lists all.
 const (
 	Worker     Role = "pekerja sosial"
 	Supervisor Role = "supervisor"

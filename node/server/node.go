@@ -1,12 +1,12 @@
 // Package server assembles one balai's server: it wires all features together, starts them in order and stops them
 // in reverse.
 //
-// Init and Join make the data folder of a node, Open starts from it, Run works
+// member.Init and member.Join make the data folder of a node, Open starts from it, Run works
 // until it is told to stop, Close ends. Everything a node must know to run
-// stands in Config; there are no globals, so many nodes live in one process.
+// stands in datadir.Config; there are no globals, so many nodes live in one process.
 //
 // This file shows the order, and rooms.go lists and wires the rooms. The rest of the wiring is in
-// together.go, apps.go, machinery.go and doors.go. The data folder is in package folder, all about keys
+// together.go, apps.go, machinery.go and doors.go. The data folder is in package datadir, all about keys
 // and the federation in package member, and the ports, the backups and the monitor have packages of those names.
 package server
 
@@ -18,7 +18,12 @@ import (
 	"time"
 
 	"serasi/federation/link"
+	"serasi/node/api/staffapi"
+	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
+	"serasi/node/domain"
 	"serasi/node/office/training"
+	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/platform/store"
 	"serasi/node/platform/telemetry"
@@ -54,25 +59,21 @@ type Node struct {
 	ground   *practiceGround // nil, unless this node is the practice ground of another
 }
 
-// ErrAgain means that the node must be closed and opened again: what is on disk
-// is whole, what is in memory is not.
-var ErrAgain = member.ErrAgain
-
 // ErrRejoin means that the raft files of this node are of no use any more, and that a majority
-// without it has all its events: call RejoinUnattended, which keeps all cases, and open it again.
+// without it has all its events: call member.RejoinUnattended, which keeps all cases, and open it again.
 var ErrRejoin = errors.New("node: must rejoin the ledger under a new raft id")
 
 // Open starts what a node needs to work alone, and its part in the federation
 // if it has been admitted. Nothing moves before Run. The error says what to do
 // if the folder holds no node. A node whose raft files are lost or of no use opens
 // without a vote, and Run returns ErrRejoin once a rejoin would lose nothing.
-func Open(cfg Config) (*Node, error) {
+func Open(cfg datadir.Config) (*Node, error) {
 	n, err := open(cfg, nil)
 	datadir.NoteFailure(cfg, err)
 	return n, err
 }
 
-func open(cfg Config, ground *practiceGround) (n *Node, err error) {
+func open(cfg datadir.Config, ground *practiceGround) (n *Node, err error) {
 	if err := cfg.Check(); err != nil {
 		return nil, fmt.Errorf("settings: %w", err)
 	}
@@ -214,7 +215,7 @@ func (n *Node) fail(err error) {
 func withRemedy(err error) error {
 	switch {
 	case errors.Is(err, replication.ErrRestart):
-		return errors.Join(ErrAgain, err)
+		return errors.Join(member.ErrAgain, err)
 	case errors.Is(err, replication.ErrRejoin):
 		return errors.Join(ErrRejoin, err)
 	default:
@@ -226,7 +227,7 @@ func withRemedy(err error) error {
 // proposals, what it carries for others, the room to keep free on the disk, and the certificates for staff and
 // public, which it reads again even if the names are the old ones. It ignores the rest of
 // cfg. With an error nothing changes; the error is Invalid if the certificate is.
-func (n *Node) Adjust(cfg Config) error {
+func (n *Node) Adjust(cfg datadir.Config) error {
 	if !n.folder.Config.InsecureHTTP {
 		if err := httpserver.CheckPublicFiles(cfg.Public); err != nil {
 			return unusable("public-certificate", err)
@@ -270,22 +271,25 @@ func (n *Node) linkPort() *link.Port {
 }
 
 // Status is the node as an operator sees it.
-func (n *Node) Status(ctx context.Context) (Status, error) { return n.monitor.Status(ctx) }
+func (n *Node) Status(ctx context.Context) (staffapi.Status, error) { return n.monitor.Status(ctx) }
 
 // StoreStats returns what the store has done since the start.
 func (n *Node) StoreStats() store.Stats { return n.folder.DB.Stats() }
 
 // Checkup is how the node finds itself and the others.
-func (n *Node) Checkup(ctx context.Context) Checkup { return n.monitor.Checkup(ctx) }
+func (n *Node) Checkup(ctx context.Context) health.Checkup { return n.monitor.Checkup(ctx) }
 
 // Members are the balai of the federation as this node knows them.
-func (n *Node) Members(ctx context.Context) ([]Member, error) { return n.member.List(ctx) }
+func (n *Node) Members(ctx context.Context) ([]membership.Member, error) { return n.member.List(ctx) }
 
 // HasAccount reports whether anybody can sign in yet.
 func (n *Node) HasAccount() bool { return n.accounts.Any() }
 
 // FirstLink returns a link that makes the first account, to be shown on the terminal
 // of the machine and nowhere else. The error is Conflict if there is an account.
-func (n *Node) FirstLink(ctx context.Context) (AccountLink, error) {
+func (n *Node) FirstLink(ctx context.Context) (access.AccountLink, error) {
 	return n.people.Addressed(n.accounts.FirstLink(ctx))
 }
+
+// BalaiName returns what this node calls a balai now.
+func (n *Node) BalaiName(code domain.BalaiCode) string { return n.folder.Names.Of(code).Name }

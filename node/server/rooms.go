@@ -236,7 +236,7 @@ func refuseCases(f *datadir.Folder) error {
 
 // secondFactorRoles are the roles that must have a second factor on the pages: those
 // who sign and accept, and those who keep the accounts.
-func secondFactorRoles(c Config) []domain.Role {
+func secondFactorRoles(c datadir.Config) []domain.Role {
 	if c.Tuning.NoSecondFactor {
 		return nil
 	}

@@ -60,37 +60,25 @@ func (r Roster) Lines() (out [][]string) {
 
 // VerifyLetter checks a letter with the keys of r. Whether it was revoked only
 // the node of its balai knows.
-func (r Roster) VerifyLetter(p LetterProof) LetterVerdict {
+func (r Roster) VerifyLetter(p letter.Proof) letter.Verdict {
 	return letter.Verify(p, func(code domain.BalaiCode) []ed25519.PublicKey { return r[string(code)] })
 }
-
-// What Verify takes and returns.
-type (
-	LetterProof   = letter.Proof
-	LetterVerdict = letter.Verdict
-)
-
-// VerifiedMonth is what a file of signed months holds.
-type VerifiedMonth = national.Verified
-
-// MaxMonthFile bounds such a file, in bytes.
-const MaxMonthFile = national.MaxProof
 
 // VerifyMonth checks the signatures in such a file, and that each is by a key which the file's history gives
 // its signer. Anybody can found a federation, so the caller must ask the keys whose they are. It needs no
 // node. The error is Invalid.
-func VerifyMonth(content []byte) (VerifiedMonth, custody.ProvenKeys, error) {
+func VerifyMonth(content []byte) (national.Verified, custody.ProvenKeys, error) {
 	v, err := national.Verify(content)
 	if err != nil {
 		return v, custody.ProvenKeys{}, err
 	}
 	proven, err := custody.ReplayKeys(v.KeyHistory)
 	if err != nil {
-		return VerifiedMonth{}, proven, err
+		return national.Verified{}, proven, err
 	}
 	v, err = v.WithKeys(proven.Federation, proven.Keys)
 	if err != nil {
-		return VerifiedMonth{}, custody.ProvenKeys{}, err
+		return national.Verified{}, custody.ProvenKeys{}, err
 	}
 	return v, proven, nil
 }

@@ -34,7 +34,7 @@ type practiceGround struct {
 	running   sync.WaitGroup
 }
 
-func groundFolder(host Config) string { return filepath.Join(host.Dir, "training") }
+func groundFolder(host datadir.Config) string { return filepath.Join(host.Dir, "training") }
 
 func (n *Node) openTraining() error {
 	n.training = training.New(n.folder.Guard(), func(ctx context.Context) (training.Ground, error) {
@@ -52,9 +52,9 @@ func (n *Node) runTraining(ctx context.Context) {
 }
 
 // groundConfig names each setting that the ground takes over. Any other could lead outside.
-func groundConfig(host *datadir.Folder) Config {
+func groundConfig(host *datadir.Folder) datadir.Config {
 	cfg := host.Config
-	return Config{
+	return datadir.Config{
 		Dir:          groundFolder(cfg),
 		Listen:       "127.0.0.1:0", // required, and never opened
 		People:       "127.0.0.1:0",
@@ -65,7 +65,7 @@ func groundConfig(host *datadir.Folder) Config {
 		Profile:      cfg.Profile,
 		Version:      cfg.Version,
 		Log:          host.Log.With("training", true),
-		Tuning: Tuning{
+		Tuning: datadir.Tuning{
 			MinFree:        cfg.Tuning.MinFree,
 			System:         cfg.Tuning.System,
 			NoSecondFactor: true,
@@ -102,8 +102,14 @@ func buildGround(ctx context.Context, host *datadir.Folder, sessions web.Session
 	return g, nil
 }
 
-func createGroundFolder(ctx context.Context, cfg Config, keyFile, zone string) error {
-	if err := errors.Join(os.RemoveAll(cfg.Dir), os.Mkdir(cfg.Dir, 0o700), NewRootKey(keyFile)); err != nil {
+func createGroundFolder(ctx context.Context, cfg datadir.Config, keyFile, zone string) error {
+	if err := os.RemoveAll(cfg.Dir); err != nil {
+		return err
+	}
+	if err := os.Mkdir(cfg.Dir, 0o700); err != nil {
+		return err
+	}
+	if err := datadir.NewRootKey(keyFile); err != nil {
 		return err
 	}
 	f, err := datadir.Create(cfg)

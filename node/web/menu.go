@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/web/handbook"
 	"serasi/node/web/parts/paths"
@@ -65,11 +66,11 @@ func menuOf(role domain.Role, mode domain.Mode) []*menuEntry {
 		return []*menuEntry{toToday, toWatch, toMembers, toUsers, toSettings}
 	case domain.Auditor, domain.DPO:
 		return []*menuEntry{toToday, toPrivacy, toReports, toInbox}
-	case access.Watcher:
+	case staffing.Watcher:
 		return []*menuEntry{toWatch}
-	case access.Ministry:
+	case staffing.Ministry:
 		return []*menuEntry{toNational}
-	case access.Secretariat:
+	case staffing.Secretariat:
 		return []*menuEntry{toToday, toDispatch}
 	}
 	return []*menuEntry{toToday, toOwnPeople, toActivities, toOwnReport}
@@ -77,7 +78,7 @@ func menuOf(role domain.Role, mode domain.Mode) []*menuEntry {
 
 // Activities are the pages behind Kegiatan that the balai has and the visitor may open, and the one that is open.
 func (v *Visit) Activities(has caseload.Facilities) (tabs []ui.Tab) {
-	instructs := slices.Contains(v.By.Roles, access.Instructor) // somebody has to enter the first course
+	instructs := slices.Contains(v.By.Roles, staffing.Instructor) // somebody has to enter the first course
 	for i, kept := range []bool{v.site.cfg.Workshop.MakesAnything(v.Ctx, v.By), has.Courses || instructs, has.Outreach} {
 		href := toActivities.under[i]
 		if here := v.Request.URL.Path == href; (kept || here) && v.Opens(href) {

@@ -16,8 +16,8 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
-	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -149,8 +149,8 @@ func TestANightArrivalIsCaredForWithoutTheSenderOrAMajority(t *testing.T) {
 		next.wantOnPage("worker", front, "belum serah terima", front+"/hunian/masuk", front+"/kejadian/baru")
 		next.wantOnPage("worker", front+"/layanan", "Beri tempat tidur", front+"/obat/kembali")
 		x.admit()
-		next.assign("night", access.Nurse)
-		dayNurse := object{"user": next.Hire("day", access.Nurse, "read", "write"), "as": access.Nurse}
+		next.assign("night", staffing.Nurse)
+		dayNurse := object{"user": next.Hire("day", staffing.Nurse, "read", "write"), "as": staffing.Nurse}
 		next.Must("head", http.MethodPost, next.path("/team"), dayNurse, nil)
 		next.wantOpen("2 22:30 [unreconciled return]")
 		next.same(len(next.tasks("day", tasklist.ToCheckMedicines)), "1")

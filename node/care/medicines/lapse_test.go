@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
@@ -234,7 +235,7 @@ func TestOnlyTheDestinationEndsItsCareAfterALapse(t *testing.T) {
 
 func TestASenderThatWasCutOffLearnsOfTheArrivalAfterTheLapse(t *testing.T) {
 	withOffer(t, func(x *transfer) {
-		x.sender.assign("nurse", access.Nurse)
+		x.sender.assign("nurse", staffing.Nurse)
 		x.accept()
 		x.depart()
 		x.Cut("GWA")

@@ -12,6 +12,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
@@ -40,7 +41,7 @@ func TestAReturnAsksWhatWasGivenElsewhere(t *testing.T) {
 
 func TestARareDoseStaysUntilItIsGiven(t *testing.T) {
 	withResident(t, func(r resident) {
-		r.assign("yanti", access.Nurse)
+		r.assign("yanti", staffing.Nurse)
 		line := r.add(order("Haloperidol dekanoat", "1", "09:00", "everyDays", 28))
 		r.clock(jan(2, 8, 30))
 		r.step(line, "", order("Haloperidol dekanoat", "1", "06:00"))
@@ -84,7 +85,7 @@ func TestAMedicineThatIsListedAgainIsNotDueAgain(t *testing.T) {
 
 func TestTheGuardOfAnAsNeededDoseLooksAcrossMidnight(t *testing.T) {
 	withResident(t, func(r resident) {
-		r.assign("yanti", access.Nurse)
+		r.assign("yanti", staffing.Nurse)
 		dose := taken(r.add(order("Diazepam", "1", "", "minGap", 360)), "")
 		r.clock(jan(2, 23, 59))
 		r.write(dose)
@@ -110,7 +111,7 @@ func TestAHouseThatRecordsNothingGetsOneTask(t *testing.T) {
 		}
 		r.clock(jan(61, 21, 0))
 		r.same(len(r.tasks("worker", tasklist.ToGiveDose)), "1")
-		r.assign("yanti", access.Nurse)
+		r.assign("yanti", staffing.Nurse)
 		tasks := r.tasks("yanti", tasklist.ToGiveDose)
 		r.same([]any{len(tasks), tasks[0].Count, tasks[0].Since.Equal(jan(2, 7, 0)), r.chart("").OpenCount}, "[1 5 true 180]")
 		var house shift.HouseShift
@@ -140,7 +141,7 @@ func TestARetractedRoundLeavesTheDigest(t *testing.T) {
 
 func TestTheHeadLetsACarerGiveDoses(t *testing.T) {
 	withResident(t, func(r resident) {
-		carer := r.assign("painem", access.Carer)
+		carer := r.assign("painem", staffing.Carer)
 		dose, secret := taken(r.add(order("Metformin", "1", "05:00")), "05:00"), taken(r.add(order("TLD", "1", "05:00")), "05:00")
 		r.setAllergies(object{"to": "nevirapin, udang"})
 		r.refuses(http.StatusForbidden, "painem", r.path("/doses"), dose)

@@ -5,8 +5,8 @@ import (
 	"testing"
 
 	"serasi/node/domain/referral"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
-	"serasi/node/platform/access"
 )
 
 // node/tests/journeys plays every order of the moves. These tests are about the pages and calls that record one.
@@ -24,7 +24,7 @@ func (x *transfer) agreeToCancel() {
 
 func TestANurseSaysWithoutAConnectionThatSomebodyHasTurnedBack(t *testing.T) {
 	withOffer(t, func(x *transfer) {
-		x.sender.assign("nurse", access.Nurse)
+		x.sender.assign("nurse", staffing.Nurse)
 		x.accept()
 		x.depart()
 		x.Cut("TMG")
@@ -46,9 +46,9 @@ func TestANurseWhoSaysThatSomebodyIsBackReadsNothingOfTheTransfer(t *testing.T) 
 		x.accept()
 		x.depart()
 		path, back := "/handoffs/"+string(x.id)+"/notes", object{"kind": "returned"}
-		x.sender.Hire("stranger", access.Nurse, "read", "write")
+		x.sender.Hire("stranger", staffing.Nurse, "read", "write")
 		x.sender.refuses(http.StatusForbidden, "stranger", path, back)
-		x.sender.assign("nurse", access.Nurse)
+		x.sender.assign("nurse", staffing.Nurse)
 		x.sender.refuses(http.StatusForbidden, "nurse", path, object{"kind": "not-departed"})
 		var answer referral.Handoff
 		x.sender.Must("nurse", http.MethodPost, path, back, &answer)

@@ -15,7 +15,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/dom"
 	"serasi/node/tests/nodetest/virtual"
@@ -79,8 +79,8 @@ func TestThePagesKeepTheirWord(t *testing.T) {
 
 func playWard(t *testing.T, seed uint64) {
 	first := firstResident(t, nodetest.Start(t, nil, "TMG").Of("TMG"))
-	first.assign("rina", access.Nurse)
-	first.assign("sari", access.Nurse)
+	first.assign("rina", staffing.Nurse)
+	first.assign("sari", staffing.Nurse)
 	w, clock := &ward{tally: map[string]int{}}, rand.New(rand.NewPCG(seed, 0))
 	var patients []*patient
 	for bed := range residentsPerNode {

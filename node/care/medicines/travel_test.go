@@ -11,6 +11,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
 	"serasi/node/tests/nodetest"
@@ -61,7 +62,7 @@ func (j *journey) receive() {
 
 // nightCarer gives the person a bed in a house whose carer may give doses.
 func (r resident) nightCarer() string {
-	carer := r.assign("painem", access.Carer)
+	carer := r.assign("painem", staffing.Carer)
 	carer.GivesDoses = true
 	r.Must("head", http.MethodPost, r.staffPath(), access.NewAssignments{Staff: []access.Assignee{carer}}, nil)
 	r.post("/stays", care.Admission{Bed: r.house.Beds[1].ID, From: "2027-01-02"}, nil)
@@ -120,8 +121,8 @@ func TestTheSheetHasCurrentDataWithoutTheOtherServers(t *testing.T) {
 func TestOnlyAGrantPrintsAConfidentialMedicine(t *testing.T) {
 	withJourney(t, func(j *journey) {
 		r := j.sender
-		r.assign("dewi", access.Nurse)
-		r.assign("painem", access.Carer)
+		r.assign("dewi", staffing.Nurse)
+		r.assign("painem", staffing.Carer)
 		r.add(order("Metformin", "1", "07:00"))
 		r.Offer(r.id, "GWA", nil)
 		before, _ := r.sheetOf("dewi")
@@ -218,7 +219,7 @@ func TestACarerComparesTheSheetAtNightWithoutTheOtherServers(t *testing.T) {
 		x.Of("MGL").Stop()
 		x.noteArrival(time.Now())
 		x.admit()
-		next, carer := x.next, x.next.assign("painem", access.Carer)
+		next, carer := x.next, x.next.assign("painem", staffing.Carer)
 		carer.GivesDoses = true
 		next.Must("head", http.MethodPost, next.staffPath(), access.NewAssignments{Staff: []access.Assignee{carer}}, nil)
 		next.wantOpen("2 22:30 [unreconciled return]")

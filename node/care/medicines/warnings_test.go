@@ -11,7 +11,7 @@ import (
 	"serasi/node/care/medicines"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/dom"
 )
@@ -99,7 +99,7 @@ func TestTheRoundAsksForAGapByNameAndNotForLateness(t *testing.T) {
 
 func TestASingleTabletNeedsNoOrder(t *testing.T) {
 	withResident(t, func(r resident) {
-		r.assign("rina", access.Nurse)
+		r.assign("rina", staffing.Nurse)
 		r.setAllergies(object{"to": "ibuprofen"})
 		form := r.browser("rina").open("/dampingan/" + string(r.id) + "/obat").follow("Catat obat lain")
 		form.press(saveDose, "unlisted", "Ibuprofen 400 mg", "amount", "1 tablet").says("tidak disimpan", "Alergi!")

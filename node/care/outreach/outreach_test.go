@@ -17,7 +17,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/featuretest"
 )
 
@@ -183,7 +183,7 @@ func TestAListIsClosedAndErased(t *testing.T) {
 	d.deliver()
 	_, err := srk.People(ctx, actor("2", domain.Worker), d.ID, outreach.Query{})
 	d.is(err, domain.Forbidden)
-	_, err = srk.Replan(ctx, actor("2", access.Companion), d.ID, d.Version, d.TripPlan)
+	_, err = srk.Replan(ctx, actor("2", staffing.Companion), d.ID, d.Version, d.TripPlan)
 	d.is(err, domain.Forbidden)
 	_, err = srk.Close(ctx, head, d.ID, report)
 	d.is(err, domain.Conflict)

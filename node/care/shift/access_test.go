@@ -11,6 +11,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
@@ -51,7 +52,7 @@ func TestAnAssignmentShowsWhatATeamMemberSees(t *testing.T) {
 		b.prescribe(id, "Amlodipin 5 mg")
 		b.Note(id, "progress", "Banyak utang")
 		b.post("wulan", casePath(id, "/incident-reports"), object{"event": "menyakiti diri", "account": "Luka di lengan"})
-		for assigned, role := range map[string]domain.Role{"yanti": access.Nurse, "painem": access.Carer} {
+		for assigned, role := range map[string]domain.Role{"yanti": staffing.Nurse, "painem": staffing.Carer} {
 			b.post("head", casePath(id, "/team"), b.hire(string(role), role))
 			paths := []string{"/assisted/" + string(id), "/cases?q=Kasmin", "/errands", b.housePath("/shift?with=notes")}
 			for _, part := range []string{"", "/medicines", "/danger", "/notes", "/timeline", "/documents"} {
@@ -77,18 +78,18 @@ var clock = regexp.MustCompile(`"since":"[^"]*"`)
 func TestAnAssignmentNeverOpensTheFile(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		id := b.admit("Kasmin", 0)
-		both := client.NewUser{Login: "ganda", Name: "Uji", Roles: domain.StringsOf(domain.Worker, access.Nurse), Password: nodetest.Password}
+		both := client.NewUser{Login: "ganda", Name: "Uji", Roles: domain.StringsOf(domain.Worker, staffing.Nurse), Password: nodetest.Password}
 		user, err := b.As("admin").CreateUser(t.Context(), both)
 		if err != nil {
 			t.Fatal(err)
 		}
-		b.assign(b.house.ID, access.Assignee{User: domain.UserID(user.ID), As: access.Nurse})
+		b.assign(b.house.ID, access.Assignee{User: domain.UserID(user.ID), As: staffing.Nurse})
 		if _, err := b.SignIn("ganda").GetCase(t.Context(), string(id)); !client.IsStatus(err, http.StatusForbidden) {
 			t.Errorf("a social worker who is the nurse of the house opens the case: %v", err)
 		}
 		path := staffPath(b.house.ID)
 		for _, wrong := range []access.Assignee{
-			{User: b.Worker(), As: domain.Worker}, {User: b.staff["painem"].User, As: access.Nurse}, b.hire("gunawan", access.Instructor),
+			{User: b.Worker(), As: domain.Worker}, {User: b.staff["painem"].User, As: staffing.Nurse}, b.hire("gunawan", staffing.Instructor),
 		} {
 			b.refuses(http.StatusUnprocessableEntity, "head", path, access.NewAssignments{Staff: []access.Assignee{wrong}})
 		}

@@ -9,7 +9,7 @@ import (
 	"serasi/node/care/shift"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/nodetest"
 )
 
@@ -33,7 +33,7 @@ func TestAttendanceBelongsToItsCourseAndDay(t *testing.T) {
 		kasmin, paimin, rasmin := b.admit("Kasmin", 0), b.admit("Paimin", 1), b.admit("Rasmin", 2)
 		course, namesake := b.addCourse(kasmin, paimin, rasmin), b.addCourse(kasmin)
 		path := "/courses/" + string(course)
-		b.assign(course, b.hire("gunawan", access.Instructor))
+		b.assign(course, b.hire("gunawan", staffing.Instructor))
 		b.post("gunawan", path+"/attendance", shift.Attendance{Present: []domain.CaseID{kasmin}})
 		b.wantClass("worker", namesake, first, "Kasmin")
 		b.post("worker", casePath(rasmin, "/services"), care.Service{Day: first, Component: "K5", Activity: "Menjahit", Base: "harian"})

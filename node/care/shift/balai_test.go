@@ -13,6 +13,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
@@ -43,7 +44,7 @@ func atBalai(t *testing.T, test func(*testing.T, balai)) {
 func furnish(t *testing.T, cluster *nodetest.Cluster) balai {
 	b := balai{Balai: cluster.Of("TMG"), t: t, cluster: cluster, staff: map[string]access.Assignee{}}
 	b.house = b.addHouse("Cempaka")
-	b.assign(b.house.ID, b.hire("yanti", access.Nurse), b.hire("wulan", access.Nurse), b.hire("painem", access.Carer))
+	b.assign(b.house.ID, b.hire("yanti", staffing.Nurse), b.hire("wulan", staffing.Nurse), b.hire("painem", staffing.Carer))
 	return b
 }
 

@@ -15,9 +15,9 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/revocation"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
-	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 )
 
@@ -164,7 +164,7 @@ func TestAttendanceCountsAsAService(t *testing.T) {
 		ids := []domain.CaseID{b.admit("Kasmin", 0), b.admit("Paimin", 1), b.admit("Rasmin", 2)}
 		course := b.addCourse(ids[:2]...)
 		path := "/courses/" + string(course) + "/attendance"
-		b.assign(course, b.hire("gunawan", access.Instructor))
+		b.assign(course, b.hire("gunawan", staffing.Instructor))
 		b.refuses(http.StatusUnprocessableEntity, "gunawan", path, shift.Attendance{Present: ids})
 		b.refuses(http.StatusUnprocessableEntity, "painem", path, shift.Attendance{Present: ids[:1]})
 		b.refuses(http.StatusUnprocessableEntity, "gunawan", path, shift.Attendance{Day: b.today().Plus(-1), Present: ids[:1]})

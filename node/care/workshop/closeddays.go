@@ -7,6 +7,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -37,7 +38,7 @@ func (s *Service) tellOfFittings(tx domain.Tx, in table.Name, days []domain.Day)
 	})
 	for _, o := range met {
 		n := access.Notice{Number: Reference(o.Record), Day: o.Data.Work.Appointment, About: "/bengkel/" + string(o.ID)}
-		makers := []domain.Role{access.Therapist, access.Instructor}
+		makers := []domain.Role{staffing.Therapist, staffing.Instructor}
 		var c domain.Case
 		if in == table.Provisions {
 			if c, err = domain.CaseOf(tx, o.Case); err != nil {
@@ -73,7 +74,10 @@ func (s *Service) tellOfLessons(tx domain.Tx, days []domain.Day) error {
 			continue
 		}
 		seats, err := seatsOf(tx, course.ID, everyCase)
-		err = cmp.Or(err, access.TellOfClosedDay(tx, s.cfg.Now(), n, nil, access.Instructor))
+		if err != nil {
+			return err
+		}
+		err = access.TellOfClosedDay(tx, s.cfg.Now(), n, nil, staffing.Instructor)
 		for _, x := range seats {
 			if n.Case, n.Number = x.of.ID, x.of.Number; n.Day == course.From && x.isTaken() {
 				err = cmp.Or(err, access.TellOfClosedDay(tx, s.cfg.Now(), n, []domain.UserID{x.of.Lead}))

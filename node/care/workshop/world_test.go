@@ -16,6 +16,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -25,8 +26,8 @@ import (
 
 var (
 	worker    = actor("a", domain.Worker)
-	therapist = actor("b", access.Therapist)
-	teacher   = actor("c", access.Instructor)
+	therapist = actor("b", staffing.Therapist)
+	teacher   = actor("c", staffing.Instructor)
 	head      = actor("d", domain.Head)
 )
 

@@ -19,6 +19,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/data/writehook"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
 
@@ -209,7 +210,7 @@ func (a Assistance) outline(tx domain.Tx, by domain.Actor, c domain.Case) (b Bri
 	}
 	b.Assisted = who
 	as := member.ProfessionFor(by)
-	b.As, b.GivesDoses = as, as == access.Carer && member.GivesDoses
+	b.As, b.GivesDoses = as, as == staffing.Carer && member.GivesDoses
 	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(domain.ClaimSex), p.Value(domain.ClaimLanguage)
 	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
 		b.Where, b.Away, b.House = stay.Data.Place, cmp.Or(departed, stay.Data.NowAway()), stay.Data.House

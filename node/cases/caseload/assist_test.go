@@ -22,6 +22,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -37,9 +38,10 @@ type careTeam struct {
 }
 
 var (
-	assistants = []domain.Role{access.Psychologist, access.Nurse, access.Therapist, access.Carer, access.Instructor, access.Companion}
-	teamAdmin  = domain.Actor{User: "admin", Roles: []domain.Role{domain.AdminIT}}
-	teamHead   = domain.Actor{User: "head", Roles: []domain.Role{domain.Head}}
+	assistants = []domain.Role{staffing.Psychologist, staffing.Nurse, staffing.Therapist, staffing.Carer, staffing.Instructor,
+		staffing.Companion}
+	teamAdmin = domain.Actor{User: "admin", Roles: []domain.Role{domain.AdminIT}}
+	teamHead  = domain.Actor{User: "head", Roles: []domain.Role{domain.Head}}
 )
 
 // surely returns v, for steps that only set a test up.
@@ -98,7 +100,7 @@ func TestEachProfessionSeesOnlyWhatItNeeds(t *testing.T) {
 	w := newCareTeam(t)
 	lead := w.staff[domain.Worker]
 	surely(w.AddNote(ctx, lead, w.c.ID, domain.Note{Kind: "progress", Text: "#worker", Profession: "perawat"}))
-	surely(w.AddNote(ctx, lead, w.c.ID, domain.Note{Kind: "progress", Text: "#message", For: w.staff[access.Carer].User}))
+	surely(w.AddNote(ctx, lead, w.c.ID, domain.Note{Kind: "progress", Text: "#message", For: w.staff[staffing.Carer].User}))
 	goal := aGoal()
 	goal.Component, goal.Aim, goal.Problem = "K5", "#aim", "#problem"
 	plan := surely(w.Care().PutGoal(ctx, lead, w.c.ID, 0, goal))
@@ -108,12 +110,12 @@ func TestEachProfessionSeesOnlyWhatItNeeds(t *testing.T) {
 		surely(w.Assistance().AddNote(ctx, w.staff[role], w.c.ID, caseload.OwnNote{Text: "#" + string(role)}))
 	}
 	for role, want := range map[domain.Role]string{
-		access.Psychologist: "#need #psikolog #psikologis",
-		access.Nurse:        "#biologis #need #pengasuh #perawat",
-		access.Therapist:    "#need #terapis",
-		access.Carer:        "#message #pengasuh",
-		access.Instructor:   "#aim #instruktur",
-		access.Companion:    "#address #pendamping",
+		staffing.Psychologist: "#need #psikolog #psikologis",
+		staffing.Nurse:        "#biologis #need #pengasuh #perawat",
+		staffing.Therapist:    "#need #terapis",
+		staffing.Carer:        "#message #pengasuh",
+		staffing.Instructor:   "#aim #instruktur",
+		staffing.Companion:    "#address #pendamping",
 	} {
 		if got := w.marksFor(w.staff[role]); got != want {
 			t.Errorf("the %s sees %q, want %q", role, got, want)
@@ -128,10 +130,10 @@ func TestEachProfessionSeesOnlyWhatItNeeds(t *testing.T) {
 
 func TestAnAdminWidensNoViewByChangingRoles(t *testing.T) {
 	w := newCareTeam(t)
-	user := w.staff[access.Instructor].User
+	user := w.staff[staffing.Instructor].User
 	_, err := w.accounts.AddMember(ctx, teamHead, w.c.ID, access.NewTeamMember{User: user, As: "perawat"})
 	kind(t, err, domain.Invalid)
-	for i, role := range []domain.Role{access.Nurse, domain.Worker} {
+	for i, role := range []domain.Role{staffing.Nurse, domain.Worker} {
 		surely(w.accounts.Change(ctx, teamAdmin, user, uint64(i+1), access.UserPatch{Roles: &[]domain.Role{role}}))
 		by := surely(w.accounts.Actor(user, "web"))
 		if got := w.marksFor(by); got != "" {
@@ -150,7 +152,7 @@ func TestTheNarrowViewEnds(t *testing.T) {
 		"out of team": nil,
 	} {
 		w := newCareTeam(t)
-		nurse := w.staff[access.Nurse]
+		nurse := w.staff[staffing.Nurse]
 		if change == nil {
 			ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, nurse.User))
 		} else {
@@ -171,13 +173,13 @@ func TestTheNarrowViewEnds(t *testing.T) {
 
 func TestAMessageIsATaskOfTheWorkerAlone(t *testing.T) {
 	w := newCareTeam(t)
-	a, carer := w.Assistance(), w.staff[access.Carer]
+	a, carer := w.Assistance(), w.staff[staffing.Carer]
 	w.change(t, func(c *domain.Case) { c.Lead = "" }) // it must reach whoever leads the case next
 	note := surely(a.AddNote(ctx, carer, w.c.ID, caseload.OwnNote{TellWorker: true, Text: "Minta bertemu"}))
 	w.change(t, func(c *domain.Case) { c.Lead = w.staff[domain.Worker].User })
 	kind(t, a.FinishTask(ctx, carer, w.c.ID, care.ID(note.ID)), domain.NotFound)
 	ok(t, a.FinishTask(ctx, w.staff[domain.Worker], w.c.ID, care.ID(note.ID)))
-	_, err := a.AddNote(ctx, w.staff[access.Nurse], w.c.ID, caseload.OwnNote{Text: "x", Corrects: note.ID})
+	_, err := a.AddNote(ctx, w.staff[staffing.Nurse], w.c.ID, caseload.OwnNote{Text: "x", Corrects: note.ID})
 	kind(t, err, domain.Forbidden)
 }
 
@@ -197,7 +199,7 @@ func visitTo(who string, at time.Time) []byte {
 
 func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
 	w := newCareTeam(t)
-	a, by := w.Assistance(), w.staff[access.Companion]
+	a, by := w.Assistance(), w.staff[staffing.Companion]
 	rule := surely(a.AllowOffline(ctx, teamHead, true))
 	if surely(a.AllowOffline(ctx, teamHead, false)).Key != "" { // what telephones hold must still arrive
 		t.Error("the key is given out although the balai forbids it")
@@ -210,7 +212,7 @@ func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
 		string(visitTo(w.c.Number, start.AddDate(-9, 0, 0))): false,
 	} {
 		sealed := sealVisit(rule, by, []byte(plain))
-		_, err := a.ReceiveVisit(ctx, w.staff[access.Nurse], sealed)
+		_, err := a.ReceiveVisit(ctx, w.staff[staffing.Nurse], sealed)
 		kind(t, err, domain.Invalid)
 		var tabs sync.WaitGroup
 		for range 3 {
@@ -230,7 +232,7 @@ func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
 func TestALateVisitIsNotLost(t *testing.T) {
 	w := newCareTeam(t)
 	ok(t, w.Rebuild(ctx, nil))
-	a, by, lead := w.Assistance(), w.staff[access.Companion], w.staff[domain.Worker]
+	a, by, lead := w.Assistance(), w.staff[staffing.Companion], w.staff[domain.Worker]
 	rule := surely(a.AllowOffline(ctx, teamHead, true))
 	w.change(t, func(c *domain.Case) { c.State, c.Ended = domain.Closed, start })
 	w.at(start.AddDate(0, 0, 3))
@@ -255,7 +257,7 @@ func TestALateVisitIsNotLost(t *testing.T) {
 
 func TestTheTeamKnowsWhoHasComeBack(t *testing.T) {
 	w := newCareTeam(t)
-	nurse := w.staff[access.Nurse]
+	nurse := w.staff[staffing.Nurse]
 	w.change(t, func(c *domain.Case) { c.State, c.Ended = domain.Closed, start })
 	w.at(start.AddDate(0, 1, 0))
 	again, _, _, err := w.Open(ctx, w.staff[domain.Worker], domain.Intake{Again: w.c.ID, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask})
@@ -274,7 +276,7 @@ func TestTheTeamKnowsWhoHasComeBack(t *testing.T) {
 
 func FuzzSealedVisit(f *testing.F) {
 	w := newCareTeam(f)
-	by, rule := w.staff[access.Companion], surely(w.Assistance().AllowOffline(ctx, teamHead, true))
+	by, rule := w.staff[staffing.Companion], surely(w.Assistance().AllowOffline(ctx, teamHead, true))
 	f.Add(visitTo(w.c.Number, start))
 	f.Fuzz(func(t *testing.T, data []byte) {
 		for _, sealed := range []string{base64.StdEncoding.EncodeToString(data), sealVisit(rule, by, data)} {

@@ -15,6 +15,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 )
@@ -39,7 +40,7 @@ func newWard(t *testing.T, code domain.BalaiCode) *ward {
 		w.put(table.Users, "", string(a.User), map[string]any{"id": a.User, "name": a.Name, "roles": a.Roles, "unit": unit, "password": "x"})
 		return a
 	}
-	w.lead, w.chief, w.nurse = hire("1", domain.Worker, "satu"), hire("2", domain.Supervisor, "satu"), hire("3", access.Nurse, "")
+	w.lead, w.chief, w.nurse = hire("1", domain.Worker, "satu"), hire("2", domain.Supervisor, "satu"), hire("3", staffing.Nurse, "")
 	w.duty, w.other, w.head = hire("4", domain.Worker, "dua"), hire("5", domain.Worker, "satu"), hire("6", domain.Head, "")
 	ok(t, w.store.Update(ctx, access.Duty{Users: []domain.UserID{w.duty.User}}.Put))
 	w.c = w.open(w.lead, domain.Intake{Claims: []domain.Claim{named("Siti Aminah")}})

@@ -13,6 +13,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -51,8 +52,8 @@ func (a Assistance) MedicineAccess(r *domain.Reader, by domain.Actor, c domain.C
 
 // medicineAccess gives nothing to a nurse who is only asked for a section.
 func (f *caseTx) medicineAccess(by domain.Actor, m access.TeamMember) MedicineAccess {
-	keeps := m.ProfessionFor(by) == access.Nurse && !m.Guest || by.User == f.c.Lead
-	gives := keeps || m.ProfessionFor(by) == access.Carer && m.GivesDoses
+	keeps := m.ProfessionFor(by) == staffing.Nurse && !m.Guest || by.User == f.c.Lead
+	gives := keeps || m.ProfessionFor(by) == staffing.Carer && m.GivesDoses
 	lacksGrant := func(g domain.Secrecy) bool { return f.gate.MaySee(f.tx, by, f.c, domain.Secret, g) != nil }
 	// The case itself may have needed the grant, before a repair lost its group.
 	seesAll := by.User == f.c.Lead || keeps && restorestate.NotUnchecked(f.tx, f.c.ID) == nil

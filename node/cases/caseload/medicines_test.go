@@ -14,6 +14,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 )
@@ -40,7 +41,7 @@ func prescription(name string, times ...string) medicines.NewPrescription {
 }
 
 func (w *careTeam) prescribe(name string, times ...string) care.ID {
-	return surely(w.Medicines().Add(ctx, w.staff[access.Nurse], w.c.ID, prescription(name, times...))).Data.Line
+	return surely(w.Medicines().Add(ctx, w.staff[staffing.Nurse], w.c.ID, prescription(name, times...))).Data.Line
 }
 
 // chart says today's doses as somebody sees them.
@@ -78,7 +79,7 @@ func same(t *testing.T, got, want string) {
 
 func TestADoseIsGivenOnceAndASlipIsCorrected(t *testing.T) {
 	w := newCareTeam(t)
-	nurses := []domain.Actor{w.staff[access.Nurse], w.hire("yanti", access.Nurse, "perawat")}
+	nurses := []domain.Actor{w.staff[staffing.Nurse], w.hire("yanti", staffing.Nurse, "perawat")}
 	line := w.prescribe("Metformin", "19:00", "06:00", "12:00")
 	same(t, w.chart(nurses[0]), "Metformin 06:00 before 12:00 later 19:00 later")
 	dose := medicines.NewDose{Medicine: line, Time: "12:00", Outcome: care.DoseTaken}
@@ -87,7 +88,7 @@ func TestADoseIsGivenOnceAndASlipIsCorrected(t *testing.T) {
 
 	w.clock(0, 11, 30)
 	same(t, w.errands(nurses[1], "dose"), "dose 12:00 Siti Aminah")
-	same(t, w.errands(w.staff[domain.Worker], "dose")+w.errands(w.staff[access.Carer], "dose"), "")
+	same(t, w.errands(w.staff[domain.Worker], "dose")+w.errands(w.staff[staffing.Carer], "dose"), "")
 	var wg sync.WaitGroup
 	refusals := make([]error, 4)
 	for i := range refusals {
@@ -116,7 +117,7 @@ func TestADoseIsGivenOnceAndASlipIsCorrected(t *testing.T) {
 
 func TestAChangeOfTheListGivesNoDoseTwice(t *testing.T) {
 	w := newCareTeam(t)
-	nurse, ms := w.staff[access.Nurse], w.Medicines()
+	nurse, ms := w.staff[staffing.Nurse], w.Medicines()
 	line, needed := w.prescribe("Amlodipin", "08:00", "19:00"), w.prescribe("Parasetamol")
 	surely(ms.WriteDose(ctx, nurse, w.c.ID, medicines.NewDose{Medicine: line, Time: "08:00", Outcome: care.DoseTaken}))
 	for _, minute := range []int{1, 2, 50} {
@@ -155,23 +156,23 @@ func TestWhoReadsAMedicine(t *testing.T) {
 	tld := w.prescribe("TLD (tenofovir)", "08:00")
 	w.clock(0, 8, 2)
 	w.prescribe("Methadone sirup")
-	surely(w.Medicines().WriteDose(ctx, w.staff[access.Nurse], w.c.ID,
+	surely(w.Medicines().WriteDose(ctx, w.staff[staffing.Nurse], w.c.ID,
 		medicines.NewDose{Medicine: tld, Time: "08:00", Outcome: care.DoseTaken}))
 	granted := teamHead
 	granted.Grants = []domain.Secrecy{domain.SecretHIV}
 	const all = "Metformin; TLD (tenofovir) 08:00 taken; Methadone sirup"
-	same(t, w.chart(w.staff[access.Nurse]), all)
+	same(t, w.chart(w.staff[staffing.Nurse]), all)
 	same(t, w.chart(w.staff[domain.Worker]), all)
 	same(t, w.chart(teamHead), "Metformin")
 	same(t, w.chart(granted), "Metformin; TLD (tenofovir) 08:00 taken")
 	same(t, w.chart(w.hire("guru", domain.Worker, "instruktur")), "")
-	for _, role := range slices.DeleteFunc(slices.Clone(assistants), func(r domain.Role) bool { return r == access.Nurse }) {
+	for _, role := range slices.DeleteFunc(slices.Clone(assistants), func(r domain.Role) bool { return r == staffing.Nurse }) {
 		_, err := w.Medicines().Chart(ctx, w.staff[role], w.c.ID, "")
 		kind(t, err, domain.Forbidden)
 		_, err = w.Medicines().Add(ctx, w.staff[role], w.c.ID, prescription("Vitamin"))
 		kind(t, err, domain.Forbidden)
 	}
-	_, err := w.Medicines().Chart(ctx, w.hire("lain", access.Nurse, ""), w.c.ID, "")
+	_, err := w.Medicines().Chart(ctx, w.hire("lain", staffing.Nurse, ""), w.c.ID, "")
 	kind(t, err, domain.Forbidden)
 
 	b := w.export(t, w.c.ID).InWords()
@@ -183,7 +184,7 @@ func TestWhoReadsAMedicine(t *testing.T) {
 
 func TestADoseWaitsForSomebodyAndNotForTheAbsent(t *testing.T) {
 	w := newCareTeam(t)
-	nurse, lead := w.staff[access.Nurse], w.staff[domain.Worker]
+	nurse, lead := w.staff[staffing.Nurse], w.staff[domain.Worker]
 	w.prescribe("Metformin", "08:30")
 	house := surely(w.Care().PutHouse(ctx, teamHead, 0, care.House{Name: "Cempaka", Beds: []care.Bed{{Name: "C2"}}}))
 	surely(w.Care().Admit(ctx, lead, w.c.ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-03-02"}))
@@ -205,8 +206,8 @@ func TestADoseWaitsForSomebodyAndNotForTheAbsent(t *testing.T) {
 func TestANurseWhoIsOnlyAskedForASectionKeepsNoMedicines(t *testing.T) {
 	w := newCareTeam(t)
 	w.prescribe("TLD", "08:00")
-	ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, w.staff[access.Nurse].User))
-	guest := w.hire("tamu", access.Nurse, "")
+	ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, w.staff[staffing.Nurse].User))
+	guest := w.hire("tamu", staffing.Nurse, "")
 	surely(w.ask(w.assessment(), "biologis", guest))
 	_, err := w.Medicines().Chart(ctx, guest, w.c.ID, "")
 	kind(t, err, domain.Forbidden)
@@ -217,7 +218,7 @@ func TestANurseWhoIsOnlyAskedForASectionKeepsNoMedicines(t *testing.T) {
 
 func TestAnAllergyGivesNoSecretAway(t *testing.T) {
 	w := newCareTeam(t)
-	nurse := w.staff[access.Nurse]
+	nurse := w.staff[staffing.Nurse]
 	for step, tt := range [][2]string{{"", ""}, {"Nevirapin (ruam), udang; metadon", "udang"}, {"nevirapin", "not asked"}} {
 		surely(w.Medicines().SetAllergies(ctx, nurse, w.c.ID, uint64(step), tt[0]))
 		same(t, surely(w.Medicines().Chart(ctx, nurse, w.c.ID, "")).Allergies.Data.To, tt[0])
@@ -235,7 +236,7 @@ func TestAnAllergyGivesNoSecretAway(t *testing.T) {
 
 func TestAfterAReturnOurOwnMedicineIsAskedAbout(t *testing.T) {
 	w := newCareTeam(t)
-	nurse, line := w.staff[access.Nurse], w.prescribe("Metformin")
+	nurse, line := w.staff[staffing.Nurse], w.prescribe("Metformin")
 	w.clock(30, 8, 0)
 	came := domain.Step{ID: id[string]("a"), Case: w.c.ID, What: domain.WasReceived, At: w.now(), Balai: "SRK", Other: "MGL"}
 	ok(t, w.store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Steps, string(w.c.ID), came.ID, came) }))

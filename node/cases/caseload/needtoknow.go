@@ -10,7 +10,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 )
 
 // needToKnow is what a profession sees of a person, beyond name, age, sex, language, the alert
@@ -30,7 +30,7 @@ const (
 )
 
 var needsToKnow = map[domain.Role]needToKnow{
-	access.Psychologist: {
+	staffing.Psychologist: {
 		answers: []string{
 			communication,
 			"F2 keselamatan bunuh_diri",
@@ -41,7 +41,7 @@ var needsToKnow = map[domain.Role]needToKnow{
 		bed:          true,
 		confidential: true,
 	},
-	access.Nurse: {
+	staffing.Nurse: {
 		answers: []string{
 			communication,
 			"F2 kesehatan sadar gejala hamil obat obat_apa menular",
@@ -49,11 +49,11 @@ var needsToKnow = map[domain.Role]needToKnow{
 			"F3 lansia jatuh kronis indera",
 		},
 		components:   []string{"K2", "K4a"},
-		notesOf:      []domain.Role{access.Nurse, access.Carer}, // the shift before
+		notesOf:      []domain.Role{staffing.Nurse, staffing.Carer}, // the shift before
 		bed:          true,
 		confidential: true,
 	},
-	access.Therapist: {
+	staffing.Therapist: {
 		answers: []string{
 			communication,
 			abilities,
@@ -61,25 +61,25 @@ var needsToKnow = map[domain.Role]needToKnow{
 			"F3 disabilitas derajat alat_perlu hambatan",
 		},
 		components:   []string{"K4a", "K7"},
-		notesOf:      []domain.Role{access.Therapist},
+		notesOf:      []domain.Role{staffing.Therapist},
 		bed:          true,
 		confidential: true,
 	},
-	access.Carer: {
+	staffing.Carer: {
 		answers:    []string{communication, abilities},
 		components: []string{"K1", "K2"},
-		notesOf:    []domain.Role{access.Carer},
+		notesOf:    []domain.Role{staffing.Carer},
 		bed:        true,
 	},
-	access.Instructor: {
+	staffing.Instructor: {
 		answers:    []string{communication + " pendidikan pekerjaan"},
 		components: []string{"K5"},
-		notesOf:    []domain.Role{access.Instructor},
+		notesOf:    []domain.Role{staffing.Instructor},
 	},
-	access.Companion: {
+	staffing.Companion: {
 		answers:    []string{communication},
 		components: []string{"K3", "K6"},
-		notesOf:    []domain.Role{access.Companion},
+		notesOf:    []domain.Role{staffing.Companion},
 		address:    true,
 	},
 }

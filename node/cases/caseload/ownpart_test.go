@@ -8,7 +8,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 )
 
 func (w *careTeam) assessment() forms.SheetID {
@@ -21,7 +21,7 @@ func (w *careTeam) ask(sheet forms.SheetID, section string, of domain.Actor) (fo
 
 func TestAColleagueSeesHerSectionUntilSheHasSigned(t *testing.T) {
 	w := newCareTeam(t)
-	lead, her, fs, sheet := w.staff[domain.Worker], w.hire("maya", access.Psychologist, ""), w.Forms(), w.assessment()
+	lead, her, fs, sheet := w.staff[domain.Worker], w.hire("maya", staffing.Psychologist, ""), w.Forms(), w.assessment()
 	r := surely(w.ask(sheet, "psikologis", her))
 	if again := surely(w.ask(sheet, "psikologis", her)); again.ID != r.ID {
 		t.Error("she is asked twice")
@@ -34,7 +34,7 @@ func TestAColleagueSeesHerSectionUntilSheHasSigned(t *testing.T) {
 	}
 	_, err := fs.Sheet(ctx, her, w.c.ID, sheet)
 	kind(t, err, domain.Forbidden)
-	_, err = fs.AskedSection(ctx, w.staff[access.Psychologist], w.c.ID, r.ID)
+	_, err = fs.AskedSection(ctx, w.staff[staffing.Psychologist], w.c.ID, r.ID)
 	kind(t, err, domain.NotFound)
 	_, err = fs.SignAsked(ctx, her, w.c.ID, r.ID, 1)
 	kind(t, err, domain.Invalid)
@@ -57,8 +57,9 @@ func TestAColleagueSeesHerSectionUntilSheHasSigned(t *testing.T) {
 
 func TestARequestIsNeverLeftWithNobody(t *testing.T) {
 	w := newCareTeam(t)
-	lead, her, fs, sheet := w.staff[domain.Worker], w.staff[access.Psychologist], w.Forms(), w.assessment()
-	for section, of := range map[string]domain.Actor{"hiv": her, "biologis": w.staff[access.Instructor], "sosial": w.staff[domain.AdminIT], "none": her} {
+	lead, her, fs, sheet := w.staff[domain.Worker], w.staff[staffing.Psychologist], w.Forms(), w.assessment()
+	for section, of := range map[string]domain.Actor{"hiv": her, "biologis": w.staff[staffing.Instructor],
+		"sosial": w.staff[domain.AdminIT], "none": her} {
 		_, err := w.ask(sheet, section, of)
 		kind(t, err, domain.Invalid)
 	}
@@ -103,20 +104,21 @@ func TestASignedAssessmentIsContinuedForAColleague(t *testing.T) {
 	same(t, said, "/Uji /MGL Uji/ ")
 
 	w.clock(0, 9, 0)
-	carer := w.staff[access.Carer]
+	carer := w.staff[staffing.Carer]
 	r := surely(w.ask(sheet, "sosial", carer))
 	asked := surely(w.Forms().AskedSection(ctx, carer, w.c.ID, r.ID))
 	if r.Sheet == sheet || asked.Section.Answer.Values.One("ekonomi") != "#sosial" {
 		t.Errorf("she is asked for %+v", asked)
 	}
-	if g := forms.SignatureOf(access.Carer); g.Role != access.Carer || len(forms.Signature{Profession: g.Profession, By: carer.User}.Check()) > 0 {
+	if g := forms.SignatureOf(staffing.Carer); g.Role != staffing.Carer ||
+		len(forms.Signature{Profession: g.Profession, By: carer.User}.Check()) > 0 {
 		t.Errorf("a carer signs as %+v", g)
 	}
 }
 
 func TestASessionIsOneService(t *testing.T) {
 	w := newCareTeam(t)
-	lead, her, a := w.staff[domain.Worker], w.staff[access.Therapist], w.Assistance()
+	lead, her, a := w.staff[domain.Worker], w.staff[staffing.Therapist], w.Assistance()
 	unplanned, err := a.RecordSession(ctx, her, w.c.ID, caseload.Session{Activity: "latihan"})
 	ok(t, err)
 	ok(t, a.TakeBackSession(ctx, her, w.c.ID, unplanned.ID))
@@ -129,7 +131,7 @@ func TestASessionIsOneService(t *testing.T) {
 	surely(a.RecordSession(ctx, lead, w.c.ID, click))
 	s := surely(a.RecordSession(ctx, her, w.c.ID, told))
 	surely(a.RecordSession(ctx, her, w.c.ID, told))
-	if seen := surely(a.RecordSession(ctx, w.staff[access.Nurse], w.c.ID, click)); seen.Remark != "" {
+	if seen := surely(a.RecordSession(ctx, w.staff[staffing.Nurse], w.c.ID, click)); seen.Remark != "" {
 		t.Errorf("a click shows the nurse %+v", seen)
 	}
 	want := care.Service{Day: "2026-03-02", Component: "K4a", Activity: "fisioterapi", Base: "residensial", Goal: goal, Provider: "Uji", Amount: 45, Unit: "menit", Remark: "12 meter"}
@@ -139,7 +141,7 @@ func TestASessionIsOneService(t *testing.T) {
 	told.Remark = "sore: 14 meter"
 	_, err = a.RecordSession(ctx, her, w.c.ID, told)
 	kind(t, err, domain.Invalid)
-	_, err = a.RecordSession(ctx, w.staff[access.Instructor], w.c.ID, click)
+	_, err = a.RecordSession(ctx, w.staff[staffing.Instructor], w.c.ID, click)
 	kind(t, err, domain.Invalid)
 	told.Again = true
 	second := surely(a.RecordSession(ctx, her, w.c.ID, told))

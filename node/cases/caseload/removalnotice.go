@@ -9,6 +9,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -100,7 +101,7 @@ func (s *careSnapshot) readCare(f *caseTx) error {
 	}
 	team, err := access.TeamOf(f.tx, f.c.ID)
 	for _, m := range team {
-		isNurse := m.As == string(access.Nurse) && !m.Guest
+		isNurse := m.As == string(staffing.Nurse) && !m.Guest
 		if isNurse && m.Holds(f.now) {
 			s.nurses = append(s.nurses, m.User)
 		}

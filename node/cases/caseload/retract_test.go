@@ -18,6 +18,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/revocation"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
 
@@ -143,11 +144,11 @@ func TestALegalHoldKeepsWhatWasRetracted(t *testing.T) {
 
 func TestTheAuthorRetractsAndTwoPeopleUndo(t *testing.T) {
 	w := newCareTeam(t)
-	lead, nurse, c := w.staff[domain.Worker], w.staff[access.Nurse], w.c.ID
+	lead, nurse, c := w.staff[domain.Worker], w.staff[staffing.Nurse], w.c.ID
 	allergy := surely(w.Medicines().SetAllergies(ctx, nurse, c, 0, "amoksisilin"))
 	_, err := w.Retract(ctx, lead, c, inError(allergy.ID))
 	kind(t, err, domain.Forbidden)
-	_, err = w.Retract(ctx, w.staff[access.Carer], c, inError(allergy.ID))
+	_, err = w.Retract(ctx, w.staff[staffing.Carer], c, inError(allergy.ID))
 	kind(t, err, domain.NotFound)
 	_, err = w.Retract(ctx, nurse, c, caseload.NewRetraction{Entry: string(allergy.ID)})
 	fault(t, err, "reason")

@@ -10,7 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/forms"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 )
 
 // The texts of this file go into letters and into the case file, so they are Indonesian.
@@ -139,7 +139,7 @@ func (c Contact) String() string {
 func knownToAsked(tx domain.Tx, c domain.Case, a asked) (forms.Values, error) {
 	filled, err := answersFor(tx, c, seesAll)
 	var s Summary
-	if a.As == access.Nurse {
+	if a.As == staffing.Nurse {
 		s.Named = filled.Medicines()
 	}
 	if slices.Contains(needsToKnow[a.As].answers, abilities) {

@@ -4,13 +4,14 @@ import (
 	"testing"
 
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
 
 func TestAVisitIsPassedOnlyToWhoMayKnowOfItsPerson(t *testing.T) {
 	w := newCareTeam(t)
 	ok(t, w.Rebuild(ctx, nil))
-	a, writer := w.Assistance(), w.staff[access.Companion]
+	a, writer := w.Assistance(), w.staff[staffing.Companion]
 	rule := surely(a.AllowOffline(ctx, teamHead, true))
 	for _, who := range []string{"Siti Aminah", w.c.Number} {
 		surely(a.ReceiveVisit(ctx, writer, sealVisit(rule, writer, visitTo(who, start.AddDate(-1, 0, 0)))))

@@ -10,7 +10,6 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/revocation"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -19,7 +18,7 @@ func TestAnErasureThatNobodyHadHeardOutlivesARestore(t *testing.T) {
 	mgl.writeToHospital(true)
 	restore := mgl.backup()
 	mgl.off = true
-	mgl.erase(access.ErasedOnRequest)
+	mgl.erase(revocation.ErasedOnRequest)
 	id := mgl.wish(feature.Erasure).ID
 	must(mgl.room.NoteReply(ctx, dpo, id, hospital, datarights.WishReply{State: datarights.Refused, Ground: datarights.ByLaw}))
 	noes := mgl.noes()
@@ -36,7 +35,7 @@ func TestARestoredHolderStillOwesItsLetter(t *testing.T) {
 	w, mgl, btr, _ := newWorld(t)
 	btr.writeToHospital(true)
 	restore := btr.backup()
-	mgl.erase(access.ErasedOnRequest)
+	mgl.erase(revocation.ErasedOnRequest)
 	btr.agreeToErase()
 	restore(btr.noes()...)
 	w.want("done, BTR:done, M00001:to write, SRK:waiting", mgl.states(feature.Erasure))
@@ -83,7 +82,7 @@ func TestARepeatedWishReachesAFileThatComesAnew(t *testing.T) {
 // Whoever has an old disk can write a no at the keepers.
 func TestAnErasureThatAHealthyNodeHearsOfWaitsForAPerson(t *testing.T) {
 	first, there, _, _ := newWorld(t)
-	there.erase(access.ErasedOnRequest)
+	there.erase(revocation.ErasedOnRequest)
 	no, _ := domain.First(there.noes(), func(n revocation.Effect) bool { return n.Table == table.Wishes })
 	first.want("true", no.Says != "")
 

@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/revocation"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 )
@@ -107,12 +108,12 @@ func TestARequestToEraseLeadsThroughTheErasure(t *testing.T) {
 	w.is(nil, srk.privacy.EndHold(ctx, dpo, srk.id))
 	srk.closeCase()
 	at("erase [] [asked] []")
-	e := must(srk.privacy.AskErasure(ctx, dpo, srk.id, access.NewErasure{Reason: access.ErasedOnRequest, Letter: "1"}))
+	e := must(srk.privacy.AskErasure(ctx, dpo, srk.id, access.NewErasure{Reason: revocation.ErasedOnRequest, Letter: "1"}))
 	at("confirm [] [] [confirm]")
 	w.want("true", e.Due.Equal(srk.request(id).Due))
 	w.is(nil, srk.privacy.DropErasure(ctx, head, e.ID))
 	at("erase [] [asked] []")
-	srk.erase(access.ErasedOnRequest)
+	srk.erase(revocation.ErasedOnRequest)
 	w.want("[] []", must(srk.privacy.Requests(ctx, dpo)), srk.rightsTasks(dpo))
 }
 

@@ -13,6 +13,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
+	"serasi/node/domain/revocation"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -151,7 +152,7 @@ func TestADeathAndItsCorrection(t *testing.T) {
 
 func TestAnErasureTakesTwoPeopleAtEachBalaiOrIsRefused(t *testing.T) {
 	w, mgl, btr, srk := newWorld(t)
-	mgl.erase(access.ErasedOnRequest)
+	mgl.erase(revocation.ErasedOnRequest)
 	w.want("done, BTR:waiting, SRK:waiting", mgl.states(feature.Erasure))
 	w.is(domain.Conflict, errorOf(srk.room.Decide(ctx, head, srk.wish(feature.Erasure).ID, datarights.WishDecision{})))
 	w.is(domain.Forbidden, errorOf(btr.room.Decide(ctx, supervisor, btr.wish(feature.Erasure).ID, datarights.WishDecision{})))
@@ -180,7 +181,7 @@ func TestAnErasureTakesTwoPeopleAtEachBalaiOrIsRefused(t *testing.T) {
 
 func TestTheEndOfOurOwnTermBindsNobodyElse(t *testing.T) {
 	w, mgl, _, srk := newWorld(t)
-	mgl.erase(access.ErasedAfterTerm)
+	mgl.erase(revocation.ErasedAfterTerm)
 	w.want("[]", w.wire)
 	srk.withdraw(w.consent.ID)
 	w.want("done, MGL:nothing, BTR:done", srk.states(feature.Withdrawal))
@@ -190,7 +191,7 @@ func TestAnErasureOutlivesARestoreOfEitherSide(t *testing.T) {
 	w, mgl, btr, srk := newWorld(t)
 	srk.edit(func(c *domain.Case) { c.State = domain.Closed })
 	restoreFirst, restoreSecond := mgl.backup(), btr.backup()
-	mgl.erase(access.ErasedOnRequest)
+	mgl.erase(revocation.ErasedOnRequest)
 	btr.agreeToErase()
 	srk.agreeToErase()
 
@@ -353,7 +354,8 @@ func TestOfAHiddenPersonOnlyHideAndEraseTravel(t *testing.T) {
 	mgl.restrict()
 	w.want("[TPPO]", srk.get().Groups())
 	first, second := granted(head), granted(dpo)
-	must(mgl.privacy.ConfirmErasure(ctx, second, must(mgl.privacy.AskErasure(ctx, first, mgl.id, access.NewErasure{Reason: access.ErasedOnRequest, Letter: "1"})).ID))
+	must(mgl.privacy.ConfirmErasure(ctx, second,
+		must(mgl.privacy.AskErasure(ctx, first, mgl.id, access.NewErasure{Reason: revocation.ErasedOnRequest, Letter: "1"})).ID))
 	w.settle()
 	must(srk.room.Decide(ctx, second, srk.wish(feature.Erasure).ID, datarights.WishDecision{Refuse: datarights.InCare}))
 	w.settle()

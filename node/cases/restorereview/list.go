@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
 
@@ -156,7 +157,7 @@ func (s *Service) itemForNurse(r *domain.Reader, by domain.Actor, work restorest
 		return SetAsideItem{}, err
 	}
 	place, _, err := s.gate.MemberOf(r, by, c.ID)
-	isNurse := place.ProfessionFor(by) == access.Nurse && !place.Guest
+	isNurse := place.ProfessionFor(by) == staffing.Nurse && !place.Guest
 	if err != nil || !isNurse {
 		return SetAsideItem{}, err
 	}

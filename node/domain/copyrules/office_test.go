@@ -21,7 +21,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/store"
 	"serasi/node/platform/vault"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -117,7 +117,7 @@ func (o office) says(value any, texts ...string) {
 // rewrite changes the store of the stopped node, to make rows as an earlier release left them.
 func (o office) rewrite(change func(domain.Tx) error) {
 	var key string
-	o.Adjust(func(c *server.Config) { key = strings.TrimPrefix(c.Key, "file:") })
+	o.Adjust(func(c *datadir.Config) { key = strings.TrimPrefix(c.Key, "file:") })
 	o.Stop()
 	keys, err := vault.Open(filepath.Join(o.Dir, "kek"), vault.File(key))
 	o.ok(err)

@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/renewal"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
@@ -25,7 +26,7 @@ import (
 var (
 	head       = actor(1, domain.Head)
 	supervisor = actor(2, domain.Supervisor)
-	nurse      = actor(3, access.Nurse)
+	nurse      = actor(3, staffing.Nurse)
 	everybody  = []domain.Actor{head, supervisor, nurse}
 )
 
@@ -128,7 +129,7 @@ var examples = map[expiry.Kind]struct {
 	expiry.Assignment: {supervisor, true, func(b *balai, days int) {
 		house := care.House{ID: care.ID(fmt.Sprintf("%032d", 9)), Name: "Cempaka"}
 		b.put(table.Houses, string(house.ID), house)
-		in := access.NewAssignments{Staff: []access.Assignee{{User: nurse.User, As: access.Nurse}}, Until: b.now.AddDate(0, 0, days)}
+		in := access.NewAssignments{Staff: []access.Assignee{{User: nurse.User, As: staffing.Nurse}}, Until: b.now.AddDate(0, 0, days)}
 		must(b.Accounts.AssignStaff(b.t.Context(), head, house.ID, in))
 	}},
 	expiry.Delegation: {head, true, func(b *balai, days int) {

@@ -10,8 +10,8 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
-	"serasi/node/platform/access"
 )
 
 func (b *balai) day(r domain.Role, grants ...domain.Secrecy) tasklist.Day {
@@ -46,7 +46,7 @@ func TestNewsIsForThoseWhoReadTheCase(t *testing.T) {
 	b := newBalai(t)
 	readers := func(want ...domain.Role) {
 		t.Helper()
-		for _, r := range access.Roles {
+		for _, r := range staffing.Roles {
 			if news := b.day(r).News; (len(news) > 0) != slices.Contains(want, r) {
 				t.Errorf("the %s reads %+v", r, news)
 			}

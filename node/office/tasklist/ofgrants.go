@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care/medchart"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/platform/expiry"
 )
@@ -43,7 +44,7 @@ func (r *reader) addHiddenFromStaff(t *entry, c domain.Case) error {
 	}
 	team := caseTeam{members: members, staff: r.staff}
 	names := map[time.Time][]string{}
-	for _, m := range slices.Concat(team.helping(access.Nurse), team.helping(access.Carer)) {
+	for _, m := range slices.Concat(team.helping(staffing.Nurse), team.helping(staffing.Carer)) {
 		grants, err := access.GrantsOf(r.tx, m.User)
 		if err != nil {
 			return err
@@ -118,7 +119,7 @@ func confidentialLines(chart *medchart.Chart) (list []confidentialLine) {
 
 // expectsGiver reports whether a nurse or carer should give the doses of r. At a balai that has neither, the leads do.
 func (s Staff) expectsGiver(r *rounds) bool {
-	leadIsNurse := s.Works(r.lead) && slices.Contains(s[r.lead].Roles, access.Nurse)
+	leadIsNurse := s.Works(r.lead) && slices.Contains(s[r.lead].Roles, staffing.Nurse)
 	switch {
 	case r.hasLeft, leadIsNurse:
 		return false
@@ -128,7 +129,7 @@ func (s Staff) expectsGiver(r *rounds) bool {
 		return false
 	}
 	for _, a := range s {
-		isGiver := slices.Contains(a.Roles, access.Nurse) || slices.Contains(a.Roles, access.Carer)
+		isGiver := slices.Contains(a.Roles, staffing.Nurse) || slices.Contains(a.Roles, staffing.Carer)
 		if isGiver && !a.Disabled {
 			return true
 		}

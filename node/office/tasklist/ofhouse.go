@@ -8,6 +8,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
 
@@ -41,10 +42,10 @@ func (r *reader) addGivers(to *rounds, c domain.Case) (err error) {
 	atHouse, _ := domain.First(to.team, func(m access.TeamMember) bool { return m.Through.Kind == access.AtHouse })
 	to.house = atHouse.Through
 	team := caseTeam{members: to.team, staff: r.staff}
-	for _, m := range team.helping(access.Nurse) {
+	for _, m := range team.helping(staffing.Nurse) {
 		to.nurses = append(to.nurses, m.User)
 	}
-	for _, m := range team.helping(access.Carer) {
+	for _, m := range team.helping(staffing.Carer) {
 		if m.GivesDoses {
 			to.carers = append(to.carers, m.User)
 		}
@@ -66,13 +67,13 @@ func (r *reader) addGivers(to *rounds, c domain.Case) (err error) {
 // isNurse reports whether one of r.nurses keeps the medicines now.
 func (r *rounds) isNurse(user domain.UserID, now time.Time) bool {
 	m, _ := access.MemberAmong(r.team, user, now)
-	return slices.Contains(r.nurses, user) && m.As == string(access.Nurse) && !m.Guest
+	return slices.Contains(r.nurses, user) && m.As == string(staffing.Nurse) && !m.Guest
 }
 
 // isGivingCarer reports whether one of r.carers may give doses now.
 func (r *rounds) isGivingCarer(user domain.UserID, now time.Time) bool {
 	m, _ := access.MemberAmong(r.team, user, now)
-	return slices.Contains(r.carers, user) && m.GivesDoses && m.As == string(access.Carer)
+	return slices.Contains(r.carers, user) && m.GivesDoses && m.As == string(staffing.Carer)
 }
 
 func (r *rounds) hasOrders(now time.Time) bool {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
 
@@ -107,7 +108,8 @@ func ofSecond(s access.Second, staff Staff) []Wait {
 	list := []Wait{w}
 	if s.AskedBy != "" && !staff.confirms(s) {
 		w.Acknowledge = true // they can only know of it
-		w.Path, w.For.Roles = "/", slices.DeleteFunc(slices.Clone(access.Roles), func(r domain.Role) bool { return slices.Contains(seconds, r) })
+		w.Path, w.For.Roles = "/", slices.DeleteFunc(slices.Clone(staffing.Roles),
+			func(r domain.Role) bool { return slices.Contains(seconds, r) })
 		list = append(list, w)
 	}
 	return list

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
 
@@ -48,7 +49,7 @@ func (r *reader) ofRemovals(t *entry, _ func(any) error) (list []Wait, _ error) 
 
 func (r *reader) nursesOf(id domain.CaseID) (nurses []domain.UserID, _ error) {
 	team, err := access.TeamOf(r.tx, id)
-	for _, m := range (caseTeam{members: team, staff: r.staff}).helping(access.Nurse) {
+	for _, m := range (caseTeam{members: team, staff: r.staff}).helping(staffing.Nurse) {
 		if !m.Guest {
 			nurses = append(nurses, m.User)
 		}

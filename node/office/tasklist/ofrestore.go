@@ -6,6 +6,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
 
@@ -24,7 +25,7 @@ var suspensionRow = row{table.Settings, domain.NodeOwner, access.SuspensionRow}
 
 // ofSuspension tells everybody, because what waits in secret cases is hidden meanwhile.
 func ofSuspension(s access.Suspension) []Wait {
-	others := slices.DeleteFunc(slices.Clone(access.Roles), func(r domain.Role) bool { return slices.Contains(seconds, r) })
+	others := slices.DeleteFunc(slices.Clone(staffing.Roles), func(r domain.Role) bool { return slices.Contains(seconds, r) })
 	return []Wait{
 		{Errand: Errand{Kind: ToReadmit, Path: "/pemulihan", Since: s.Since, Urgency: domain.Within24h}, For: For{Roles: seconds}},
 		{Errand: Errand{Kind: Suspended, Path: "/pemulihan", Since: s.Since}, For: For{Roles: others}},
@@ -43,7 +44,7 @@ func ofGaps(gaps []restorestate.Gap) []Wait {
 	}
 	latest := slices.MaxFunc(gaps, func(a, b restorestate.Gap) int { return a.To.Compare(b.To) })
 	e := Errand{Kind: ToCheckGap, Path: restoredWorkPage, Since: latest.To, Urgency: domain.Within24h}
-	who := For{Roles: slices.Concat(workers, []domain.Role{access.Nurse, access.Carer})}
+	who := For{Roles: slices.Concat(workers, []domain.Role{staffing.Nurse, staffing.Carer})}
 	return []Wait{{Errand: e, For: who, Until: latest.To.Add(week)}}
 }
 

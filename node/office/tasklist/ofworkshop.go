@@ -13,6 +13,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
 )
@@ -31,7 +32,7 @@ const (
 
 // makers returns the roles of the workshop that somebody here has.
 func (s Staff) makers() []domain.Role {
-	return slices.DeleteFunc([]domain.Role{access.Therapist, access.Instructor}, func(role domain.Role) bool {
+	return slices.DeleteFunc([]domain.Role{staffing.Therapist, staffing.Instructor}, func(role domain.Role) bool {
 		return !s.hasRole(role)
 	})
 }

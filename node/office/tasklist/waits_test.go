@@ -18,6 +18,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/importexport"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
@@ -53,7 +54,7 @@ func newBalai(t *testing.T) *balai {
 		},
 	})
 	b.store.Wrote = b.Wrote
-	for _, r := range access.Roles {
+	for _, r := range staffing.Roles {
 		b.put(table.Users, "", string(user(r)), map[string]any{"id": user(r), "roles": []domain.Role{r}, "unit": "anak", "password": "x"})
 	}
 	return b
@@ -94,7 +95,7 @@ func (b *balai) asks(r domain.Role, grants ...domain.Secrecy) []tasklist.Errand 
 // told returns the roles whose page names something, each with the kind of it.
 func (b *balai) told() map[domain.Role][]string {
 	out := map[domain.Role][]string{}
-	for _, r := range access.Roles {
+	for _, r := range staffing.Roles {
 		for _, e := range b.asks(r) {
 			out[r] = append(out[r], e.Kind)
 		}

@@ -10,6 +10,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 )
@@ -33,16 +34,16 @@ type inventedPerson struct {
 
 var inventedPeople = []inventedPerson{
 	{"Mbah Karto", "L", "1948", "Tinggal sendiri dan sering jatuh; perlu perawatan", domain.Worker, map[domain.Role]string{
-		access.Nurse: "Ukur tekanan darah dan catat hasilnya",
-		access.Carer: "Tulis catatan harian: makan, mandi, tidur",
+		staffing.Nurse: "Ukur tekanan darah dan catat hasilnya",
+		staffing.Carer: "Tulis catatan harian: makan, mandi, tidur",
 	}},
 	{"Melati", "P", "2015", "Belum sekolah; perlu kursi roda dan fisioterapi", domain.Worker, map[domain.Role]string{
-		access.Therapist: "Ukur badan untuk kursi roda",
-		access.Companion: "Kunjungi rumahnya dan tulis kunjungan itu",
+		staffing.Therapist: "Ukur badan untuk kursi roda",
+		staffing.Companion: "Kunjungi rumahnya dan tulis kunjungan itu",
 	}},
 	{"Bayu", "L", "2003", "Kehilangan kaki karena kecelakaan; ingin bekerja lagi", domain.Worker, map[domain.Role]string{
-		access.Psychologist: "Sesi konseling pertama",
-		access.Instructor:   "Tanyakan kursus yang diminatinya",
+		staffing.Psychologist: "Sesi konseling pertama",
+		staffing.Instructor:   "Tanyakan kursus yang diminatinya",
 	}},
 	{"Sumi", "P", "1975", "Ditemukan di terminal tanpa KTP", domain.FrontDesk, nil},
 }

@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 )
 
@@ -20,8 +21,8 @@ import (
 const Balai domain.BalaiCode = "LATIHAN"
 
 // Roles are those that a trainee can take. There is no admin IT and no watcher: the ground has no node to run.
-var Roles = slices.DeleteFunc(slices.Clone(access.Roles), func(r domain.Role) bool {
-	return r == domain.AdminIT || r == access.Watcher || r == access.Ministry
+var Roles = slices.DeleteFunc(slices.Clone(staffing.Roles), func(r domain.Role) bool {
+	return r == domain.AdminIT || r == staffing.Watcher || r == staffing.Ministry
 })
 
 // A Ground is an open practice ground.

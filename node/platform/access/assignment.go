@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
+	"serasi/node/domain/staffing"
 )
 
 // A StaffAssignment puts a colleague into the team of everybody who has a bed in a house or attends a course.
@@ -136,7 +137,7 @@ func (in NewAssignments) check(tx domain.Tx, by domain.Actor, place Workplace, n
 			faults.Addf("staff", "holds somebody whose account lacks a profession for this place")
 		case slices.ContainsFunc(in.Staff[:i], func(other Assignee) bool { return other.User == one.User }):
 			faults.Addf("staff", "holds somebody twice; choose one profession for each")
-		case one.GivesDoses && (one.As != Carer || place.Kind != AtHouse || !slices.Contains(by.Roles, domain.Head)):
+		case one.GivesDoses && (one.As != staffing.Carer || place.Kind != AtHouse || !slices.Contains(by.Roles, domain.Head)):
 			faults.Addf("staff", "only the kepala balai can let somebody give doses, and only a carer of a house")
 		case one.User == by.User && !slices.Contains(by.Roles, domain.Head): // a supervisor would reach other units
 			faults.Addf("staff", "holds yourself; ask the kepala balai to assign you")

@@ -199,7 +199,10 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by domain.Actor, id string
 		if err := p.settleDebts(r, e); err != nil {
 			return err
 		}
-		return errors.Join(putErasure(r, e), feature.Raise(p.facts, r, feature.Wish{Kind: feature.Erasure, Cases: all, Local: e.Reason == ErasedAfterTerm}))
+		if err := putErasure(r, e); err != nil {
+			return err
+		}
+		return feature.Raise(p.facts, r, feature.Wish{Kind: feature.Erasure, Cases: all, Local: e.Reason == revocation.ErasedAfterTerm})
 	})
 	if err != nil {
 		return Erasure{}, err

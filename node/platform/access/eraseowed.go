@@ -8,6 +8,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/revocation"
 	"serasi/node/platform/feature"
 )
 
@@ -82,7 +83,7 @@ func (f findings) refusal() error {
 
 // waitsUntil is zero if the wait has no end.
 func (e Erasure) waitsUntil() time.Time {
-	if e.Reason == ErasedAfterTerm {
+	if e.Reason == revocation.ErasedAfterTerm {
 		return time.Time{}
 	}
 	return e.Asked.Add(erasureWaitsAtMost)

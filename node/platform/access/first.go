@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 )
 
 const firstCodeID = "first code"
@@ -45,7 +46,7 @@ func (a *Accounts) FirstCode(ctx context.Context) (string, error) {
 // the console. The error is Invalid with the faulty fields, Forbidden if the
 // code is wrong, old or spent, or TooMany after wrong tries.
 func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string) (domain.User, error) {
-	login = foldLogin(login)
+	login = staffing.FoldLogin(login)
 	in := NewUser{Login: login, Name: login, Roles: []domain.Role{domain.AdminIT}, Password: password}
 	faults := newUserFaults(in)
 	if password == "" {

@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 )
 
 // An AccountLink lets one person set up an account by themselves, once: nobody else
@@ -328,7 +329,7 @@ func (a *Accounts) fillIn(ctx context.Context, l *link, row account, in LinkClai
 	l.Login, l.Name = row.Login, row.Name
 	var faults []domain.Fault
 	if l.User == "" { // any other account was checked when it was made
-		l.Login, l.Name = foldLogin(in.Login), strings.TrimSpace(in.Name)
+		l.Login, l.Name = staffing.FoldLogin(in.Login), strings.TrimSpace(in.Name)
 		faults = newUserFaults(NewUser{Login: l.Login, Name: l.Name, Roles: row.Roles, Unit: row.Unit})
 	}
 	if in.Password != "" || l.Password == "" {

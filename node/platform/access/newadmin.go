@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
+	"serasi/node/domain/staffing"
 )
 
 // An AdminRequest is how far the way back for a locked-out IT admin has come.
@@ -27,7 +28,7 @@ func (a *Accounts) AskNewAdmin(ctx context.Context, login, name string) (out Adm
 		if err := NotSuspended(tx); err != nil {
 			return err
 		}
-		s, err := a.openAdminRequest(tx, foldLogin(login), strings.TrimSpace(name))
+		s, err := a.openAdminRequest(tx, staffing.FoldLogin(login), strings.TrimSpace(name))
 		if err != nil {
 			return err
 		}

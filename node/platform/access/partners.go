@@ -8,6 +8,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 )
 
 // PartnerAccounts are the accounts of people who work for a partner. They share all code with the
@@ -38,7 +39,7 @@ func (a *Accounts) ForPartners() (*PartnerAccounts, error) {
 
 // Add stores an account without a password. Its roles are not those of staff, so the caller checks them.
 func (p *PartnerAccounts) Add(tx domain.Tx, in NewUser) (domain.User, error) {
-	in.Login, in.Password = foldLogin(in.Login), ""
+	in.Login, in.Password = staffing.FoldLogin(in.Login), ""
 	faults := slices.DeleteFunc(newUserFaults(in), func(f domain.Fault) bool { return f.Field == "roles" })
 	if err := domain.Faulty(faults...); err != nil {
 		return domain.User{}, err

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 )
 
 const policyID = "second factor"
@@ -63,7 +64,7 @@ func (a *Accounts) SetFactorPolicy(ctx context.Context, by domain.Actor, p Facto
 		if !knownRole(r) || slices.Contains(p.Roles[:i], r) {
 			return domain.Faulty(domain.Fault{
 				Field: "roles",
-				Words: "holds a role that does not exist, or one twice; there are: " + domain.Joined(Roles),
+				Words: "holds a role that does not exist, or one twice; there are: " + domain.Joined(staffing.Roles),
 			})
 		}
 	}

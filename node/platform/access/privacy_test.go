@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
+	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -81,7 +82,7 @@ func (o *office) put(c domain.Case, cases ...domain.CaseID) {
 
 var (
 	asked = access.NewSubjectRequest{Kind: access.AskCopy, From: "wali", Words: "minta salinan berkas"}
-	erase = access.NewErasure{Reason: access.ErasureReasons[0], Letter: "12/2026"}
+	erase = access.NewErasure{Reason: revocation.ErasureReasons[0], Letter: "12/2026"}
 )
 
 func TestRequestsRunAgainstTheClock(t *testing.T) {

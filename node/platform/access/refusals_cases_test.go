@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -50,7 +51,7 @@ func TestAConfidentialCaseLooksMissingWithoutAGrant(t *testing.T) {
 
 func TestOnlyThoseWhoWorkOnACaseSeeItsName(t *testing.T) {
 	w := newWard(t)
-	nurse := w.as("perawat", access.Nurse)
+	nurse := w.as("perawat", staffing.Nurse)
 	must(w.AddMember(t.Context(), w.supervisor, wardCase, access.NewTeamMember{User: nurse.User, As: "perawat"}))
 	for name, tt := range map[string]struct {
 		by    domain.Actor
@@ -108,7 +109,7 @@ func TestWhoMayNotJoinATeam(t *testing.T) {
 	join := func(who domain.Actor, as string) error {
 		return errorOf(w.AddMember(t.Context(), w.supervisor, wardCase, access.NewTeamMember{User: who.User, As: as}))
 	}
-	nurse := w.as("perawat", access.Nurse)
+	nurse := w.as("perawat", staffing.Nurse)
 	w.disable(w.asing.User)
 	wants(t, "a psychologist", join(w.psi, "psikolog"), "")
 	w.putRow(table.Teams, string(wardCase), "both", access.TeamMember{User: "both", As: string(domain.Worker)})
@@ -117,11 +118,11 @@ func TestWhoMayNotJoinATeam(t *testing.T) {
 	refused("a disabled account", join(w.asing, "psikolog"), domain.Invalid)
 	refused("a nurse as psychologist", join(nurse, "psikolog"), domain.Invalid)
 	refused("a guest without a profession", w.inviteGuest("guest", false, domain.FrontDesk), domain.Invalid)
-	refused("a disabled guest", w.inviteGuest("guest", true, access.Nurse), domain.Invalid)
-	refused("an IT admin as guest", w.inviteGuest("guest", false, access.Nurse, domain.AdminIT), domain.Invalid)
-	refused("a guest who is there in another profession", w.inviteGuest(w.psi.User, false, access.Nurse), domain.Invalid)
-	refused("a guest who is there as a worker", w.inviteGuest("both", false, access.Nurse, domain.Worker), domain.Invalid)
-	wants(t, "a nurse as guest", w.inviteGuest(nurse.User, false, access.Nurse), "")
+	refused("a disabled guest", w.inviteGuest("guest", true, staffing.Nurse), domain.Invalid)
+	refused("an IT admin as guest", w.inviteGuest("guest", false, staffing.Nurse, domain.AdminIT), domain.Invalid)
+	refused("a guest who is there in another profession", w.inviteGuest(w.psi.User, false, staffing.Nurse), domain.Invalid)
+	refused("a guest who is there as a worker", w.inviteGuest("both", false, staffing.Nurse, domain.Worker), domain.Invalid)
+	wants(t, "a nurse as guest", w.inviteGuest(nurse.User, false, staffing.Nurse), "")
 }
 
 // erasureAsked returns an office where the erasure of a closed case waits for the head.

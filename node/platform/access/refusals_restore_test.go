@@ -7,6 +7,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -20,7 +21,7 @@ func TestARestoredNodeGivesNoNewAccess(t *testing.T) {
 	refused := w.refusals()
 	refused("a link from before", errorOf(w.BehindLink(ctx, link.Code, "")), domain.Forbidden)
 	refused("a new admin", errorOf(w.AskNewAdmin(ctx, "agus", "Agus")), domain.Forbidden)
-	refused("a guest", w.inviteGuest("guest", false, access.Nurse), domain.Forbidden)
+	refused("a guest", w.inviteGuest("guest", false, staffing.Nurse), domain.Forbidden)
 	member := access.NewTeamMember{User: w.psi.User, As: "psikolog"}
 	refused("a team member", errorOf(w.AddMember(ctx, w.supervisor, wardCase, member)), domain.Forbidden)
 	token := access.NewToken{Label: "test", Scopes: []access.Scope{access.ScopeRead}, Days: 2}

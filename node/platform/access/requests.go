@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
+	"serasi/node/domain/revocation"
 	"serasi/node/platform/feature"
 )
 
@@ -164,15 +165,6 @@ const (
 	LookRefused   = "ditolak"
 )
 
-// Two of the ErasureReasons. Each but the end of this balai's own term reaches whoever holds something of the person.
-const (
-	ErasedOnRequest = "permintaan penerima manfaat"
-	ErasedAfterTerm = "masa simpan habis"
-)
-
-// Why a person may be erased.
-var ErasureReasons = []string{ErasedOnRequest, "persetujuan ditarik", ErasedAfterTerm, "diproses tanpa dasar"}
-
 // NewErasure asks to erase the person of a case with all their cases here.
 type NewErasure struct {
 	Reason string `json:"reason" doc:"One of the coded reasons"`
@@ -182,7 +174,7 @@ type NewErasure struct {
 // Check returns what is wrong with n.
 func (n NewErasure) Check() []domain.Fault {
 	var f domain.Checker
-	f.OneOf("reason", n.Reason, ErasureReasons...)
+	f.OneOf("reason", n.Reason, revocation.ErasureReasons...)
 	f.Need("letter", n.Letter, 100)
 	return f
 }

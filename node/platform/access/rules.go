@@ -2,13 +2,13 @@ package access
 
 import (
 	_ "embed"
-	"regexp"
 	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
 
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 )
 
 // Bounds of what an account may hold, in characters.
@@ -25,12 +25,6 @@ const (
 //
 //go:embed common.txt
 var commonList string
-
-var loginForm = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{1,30}[a-z0-9]$`)
-
-// foldLogin makes a login as it is stored: case and blanks around it do not
-// count.
-func foldLogin(login string) string { return strings.ToLower(strings.TrimSpace(login)) }
 
 // passwordFaults says what is wrong with a new password. There are no rules of
 // composition: length, and not being what everyone tries, is what helps (NIST
@@ -75,7 +69,7 @@ func roleFaults(roles []domain.Role) []domain.Fault {
 	}
 	for i, r := range roles {
 		if !knownRole(r) {
-			add("roles", "holds a role that does not exist; there are: "+domain.Joined(Roles))
+			add("roles", "holds a role that does not exist; there are: "+domain.Joined(staffing.Roles))
 		}
 		if slices.Contains(roles[:i], r) {
 			add("roles", "holds a role twice")
@@ -89,7 +83,7 @@ func roleFaults(roles []domain.Role) []domain.Fault {
 	return faults
 }
 
-func knownRole(r domain.Role) bool { return slices.Contains(Roles, r) }
+func knownRole(r domain.Role) bool { return slices.Contains(staffing.Roles, r) }
 
 // textFaults refuses what is too long or would not print.
 func textFaults(field, s string, most int) []domain.Fault {

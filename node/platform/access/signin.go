@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 )
 
 // Credentials are what somebody types to sign in.
@@ -43,7 +44,7 @@ func (a *Accounts) SignIn(ctx context.Context, in Credentials) (domain.Actor, er
 
 // prove is SignIn, with the account as it was then, and the word for the trail.
 func (a *Accounts) prove(ctx context.Context, in Credentials, act string) (domain.Actor, account, error) {
-	login := foldLogin(in.Login)
+	login := staffing.FoldLogin(in.Login)
 	var row account
 	err := a.guard.Plain(func(tx domain.Tx) error {
 		var err error

@@ -1,6 +1,9 @@
 package access
 
-import "serasi/node/domain"
+import (
+	"serasi/node/domain"
+	"serasi/node/domain/staffing"
+)
 
 // A permission is one cell of the permission table. The zero value denies.
 type permission struct {
@@ -128,14 +131,15 @@ var permissions = map[domain.Action]cells{
 	domain.ReadStatus: {
 		domain.Worker: always, domain.Supervisor: always, domain.Head: always, domain.FrontDesk: always,
 		domain.AdminIT: always, domain.Auditor: always, domain.DPO: always,
-		Psychologist: always, Nurse: always, Therapist: always, Carer: always, Instructor: always, Companion: always,
-		Secretariat: always,
+		staffing.Psychologist: always, staffing.Nurse: always, staffing.Therapist: always,
+		staffing.Carer: always, staffing.Instructor: always, staffing.Companion: always,
+		staffing.Secretariat: always,
 	},
 	domain.ReadReport: {
 		domain.Supervisor: always, domain.Head: always, domain.Auditor: always, domain.DPO: always,
 		domain.AdminIT: never,
 	},
-	ReadNational:         {domain.Head: always, Ministry: always},
+	ReadNational:         {domain.Head: always, staffing.Ministry: always},
 	domain.WriteReport:   {domain.Supervisor: always, domain.Head: always, domain.AdminIT: never},
 	domain.SignReport:    {domain.Head: confirmed(always), domain.AdminIT: never},
 	domain.FeedRegister:  {domain.Head: confirmed(always), domain.AdminIT: never},
@@ -178,32 +182,34 @@ var permissions = map[domain.Action]cells{
 	// These three give a list, and no name on it: a name needs ReadCase or Assist for its case.
 	RunWorkshop: {
 		domain.Worker: always, domain.Supervisor: always, domain.Head: always,
-		Therapist: always, Instructor: always,
+		staffing.Therapist: always, staffing.Instructor: always,
 		domain.AdminIT: never,
 	},
 	RunCourses: {
-		domain.Worker: always, domain.Supervisor: always, domain.Head: always, Instructor: always,
+		domain.Worker: always, domain.Supervisor: always, domain.Head: always, staffing.Instructor: always,
 		domain.AdminIT: never,
 	},
 	Outreach: {
-		domain.Worker: always, domain.Supervisor: always, domain.Head: always, Companion: always,
+		domain.Worker: always, domain.Supervisor: always, domain.Head: always, staffing.Companion: always,
 		domain.AdminIT: never,
 	},
 	Assist: {
 		domain.Worker: team, domain.Supervisor: unit,
-		Psychologist: team, Nurse: team, Therapist: team, Carer: team, Instructor: team, Companion: team,
+		staffing.Psychologist: team, staffing.Nurse: team, staffing.Therapist: team,
+		staffing.Carer: team, staffing.Instructor: team, staffing.Companion: team,
 		domain.AdminIT: never,
 	},
 	ReportOwnWork: {
 		domain.Worker: always, domain.Supervisor: always, domain.Head: always, domain.FrontDesk: always,
-		Psychologist: always, Nurse: always, Therapist: always, Carer: always, Instructor: always, Companion: always,
+		staffing.Psychologist: always, staffing.Nurse: always, staffing.Therapist: always,
+		staffing.Carer: always, staffing.Instructor: always, staffing.Companion: always,
 		domain.AdminIT: never,
 	},
 	domain.KeepLetters: {
-		domain.Supervisor: always, domain.Head: always, Secretariat: always,
+		domain.Supervisor: always, domain.Head: always, staffing.Secretariat: always,
 		domain.AdminIT: never,
 	},
-	Watch:         {domain.AdminIT: always, Watcher: always},
+	Watch:         {domain.AdminIT: always, staffing.Watcher: always},
 	AllowOffline:  {domain.Head: always},
 	ChooseKeepers: {domain.Head: always},
 	RunTraining:   {domain.Supervisor: always, domain.Head: always, domain.AdminIT: always},

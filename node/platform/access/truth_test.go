@@ -74,7 +74,7 @@ func words(t *testing.T, typ string) []string {
 		}
 		return true
 	}
-	for _, path := range []string{"../../domain/who.go", "roles.go", "table.go"} {
+	for _, path := range []string{"../../domain/who.go", "../../domain/staffing/roles.go", "roles.go", "table.go"} {
 		file, err := parser.ParseFile(token.NewFileSet(), path, nil, 0)
 		if err != nil {
 			t.Fatal(err)

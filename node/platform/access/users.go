@@ -8,10 +8,11 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 )
 
 func newUserFaults(n NewUser) []domain.Fault {
-	faults := loginFaults(n.Login)
+	faults := staffing.LoginFaults(n.Login)
 	if n.Name == "" {
 		faults = append(faults, domain.Fault{Field: "name", Words: "is empty"})
 	}
@@ -28,7 +29,7 @@ func newUserFaults(n NewUser) []domain.Fault {
 // and without a password: see LinkFor. The error is Invalid with the faulty fields, Conflict if the
 // login is taken, or Forbidden.
 func (a *Accounts) Create(ctx context.Context, by domain.Actor, in NewUser) (domain.User, error) {
-	in.Login = foldLogin(in.Login)
+	in.Login = staffing.FoldLogin(in.Login)
 	if err := domain.Faulty(newUserFaults(in)...); err != nil {
 		return domain.User{}, err
 	}
@@ -345,14 +346,4 @@ func (a *Accounts) SetPassword(ctx context.Context, by domain.Actor, id domain.U
 
 func (a *Accounts) account(id domain.UserID) (account, error) {
 	return stored.In(a.guard.Plain, func(tx domain.Tx) (account, error) { return getAccount(tx, id) })
-}
-
-// LoginFaults says what is wrong with a login as it was typed, so that a command can refuse it before it asks for more.
-func LoginFaults(typed string) []domain.Fault { return loginFaults(foldLogin(typed)) }
-
-func loginFaults(login string) []domain.Fault {
-	if loginForm.MatchString(login) {
-		return nil
-	}
-	return []domain.Fault{{Field: "login", Words: "is 3 to 32 of a-z, 0-9, dot, dash and underscore"}}
 }

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/loop"
 )
 
@@ -25,7 +26,7 @@ func (a account) watching(usual []domain.BalaiCode) Watching {
 		return Watching{}
 	case a.Watches != nil:
 		return *a.Watches
-	case slices.Contains(a.Roles, Watcher):
+	case slices.Contains(a.Roles, staffing.Watcher):
 		return Watching{All: true}
 	}
 	return Watching{Balai: usual}

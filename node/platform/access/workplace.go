@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/input/spelling"
+	"serasi/node/domain/staffing"
 )
 
 // A WorkplaceKind says whether access follows a bed or an enrolment.
@@ -37,9 +38,9 @@ const resultDays = 30
 // Professions returns who can be assigned. A house takes only the professions that may know where somebody sleeps.
 func (w Workplace) Professions() []domain.Role {
 	if w.Kind == AtHouse {
-		return []domain.Role{Nurse, Carer, Psychologist, Therapist}
+		return []domain.Role{staffing.Nurse, staffing.Carer, staffing.Psychologist, staffing.Therapist}
 	}
-	return []domain.Role{Instructor, Companion, Psychologist, Therapist, Nurse, Carer}
+	return []domain.Role{staffing.Instructor, staffing.Companion, staffing.Psychologist, staffing.Therapist, staffing.Nurse, staffing.Carer}
 }
 
 // WorkplaceOf finds a house or a course. The error is NotFound.

@@ -20,6 +20,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
@@ -36,7 +37,7 @@ var (
 	supervisor = actor("b", domain.Supervisor)
 	ani        = actor("c", domain.Worker)
 	budi       = actor("d", domain.Worker)
-	therapist  = actor("e", access.Therapist)
+	therapist  = actor("e", staffing.Therapist)
 	admin      = actor("f", domain.AdminIT)
 	staff      = []domain.Actor{head, supervisor, ani, budi, therapist, admin}
 )

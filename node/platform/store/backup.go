@@ -19,6 +19,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/recoverykey"
 )
 
 // BackupInfo says what a backup holds.
@@ -60,35 +61,6 @@ type trailer struct {
 	Digest  string `json:"digest"` // of all before this frame
 }
 
-// RecoveryKey makes a key pair for backups, safe against later quantum
-// computers. The recipient is kept by the node; the identity is shown once, for
-// the safe, and kept nowhere.
-func RecoveryKey() (recipient, identity string, err error) {
-	id, err := age.GenerateHybridIdentity()
-	if err != nil {
-		return "", "", fmt.Errorf("store: recovery key: %w", err)
-	}
-	return id.Recipient().String(), id.String(), nil
-}
-
-// RecipientOf returns the public half of a recovery key, whichever half is given. The
-// error is Invalid if it is neither.
-func RecipientOf(key string) (string, error) {
-	if _, err := parseRecipients(key); err == nil {
-		return strings.TrimSpace(key), nil
-	}
-	ids, err := age.ParseIdentities(strings.NewReader(key))
-	if err == nil && len(ids) == 1 {
-		switch id := ids[0].(type) {
-		case *age.HybridIdentity:
-			return id.Recipient().String(), nil
-		case *age.X25519Identity:
-			return id.Recipient().String(), nil
-		}
-	}
-	return "", domain.Invalid.Because("the recovery key is not one")
-}
-
 // Backup writes an encrypted copy of the node to w, for any of the age
 // recipients, one a line. It holds the rows as they are at one moment, all
 // blobs and packets, and the data keys to read them; not the rows of
@@ -97,7 +69,7 @@ func RecipientOf(key string) (string, error) {
 // The error is Invalid if a recipient is not one. After an error what w got is
 // not a backup, and Restore refuses it.
 func (db *DB) Backup(ctx context.Context, w io.Writer, recipients string) (BackupInfo, error) {
-	to, err := parseRecipients(recipients)
+	to, err := recoverykey.ParseRecipients(recipients)
 	if err != nil {
 		return BackupInfo{}, err
 	}
@@ -126,7 +98,7 @@ func CheckRecipients(recipients string) error {
 // must be of one kind, and only the attempt tells. The error is Invalid if there is no
 // such kind.
 func TrialKey(recipients string) (recipient, identity string, err error) {
-	to, err := parseRecipients(recipients)
+	to, err := recoverykey.ParseRecipients(recipients)
 	if err != nil {
 		return "", "", err
 	}
@@ -145,14 +117,6 @@ func TrialKey(recipients string) (recipient, identity string, err error) {
 		return "", "", domain.Invalid.Because("backups cannot be made for these recovery keys: take one, from serasi recovery new")
 	}
 	return classic.Recipient().String(), classic.String(), nil
-}
-
-func parseRecipients(text string) ([]age.Recipient, error) {
-	to, err := age.ParseRecipients(strings.NewReader(text))
-	if err != nil {
-		return nil, domain.Invalid.Because("the recovery key is not one")
-	}
-	return to, nil
 }
 
 // backup is one backup being written.

@@ -16,6 +16,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/store"
 )
 
@@ -58,7 +59,7 @@ func backUp(t testing.TB) saved {
 	if _, _, _, err = db.PutBlob(t.Context(), "nobody", strings.NewReader("of an owner without rows")); err != nil {
 		t.Fatal(err)
 	}
-	recipient, identity, err := store.RecoveryKey()
+	recipient, identity, err := recoverykey.New()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -153,7 +154,7 @@ func TestBackupAndRestore(t *testing.T) {
 
 func TestRestoreRefuses(t *testing.T) {
 	s := backUp(t)
-	_, other, err := store.RecoveryKey()
+	_, other, err := recoverykey.New()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -255,7 +256,7 @@ func withoutARow(t *testing.T, plain []byte) []byte {
 func TestBackupThatFailsSaysSo(t *testing.T) {
 	db, c := fresh(t)
 	put(t, db, table.Notes, "c1", "n1", 1)
-	recipient, _, err := store.RecoveryKey()
+	recipient, _, err := recoverykey.New()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -337,7 +338,7 @@ func TestRecipientsAreTriedAtTheDoor(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	hybrid, _, err := store.RecoveryKey()
+	hybrid, _, err := recoverykey.New()
 	if err != nil {
 		t.Fatal(err)
 	}

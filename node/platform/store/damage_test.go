@@ -16,6 +16,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/store"
 	"serasi/testdata/long"
 )
@@ -60,7 +61,7 @@ func newFilledStore(t *testing.T) filledStore {
 	}
 	var err error
 	var file bytes.Buffer
-	if s.recipient, s.identity, err = store.RecoveryKey(); err == nil {
+	if s.recipient, s.identity, err = recoverykey.New(); err == nil {
 		_, err = db.Backup(t.Context(), &file, s.recipient)
 	}
 	if err := errors.Join(err, db.Compact(t.Context()), db.Close()); err != nil {

@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"serasi/node/domain/data/table"
-	"serasi/node/platform/store"
+	"serasi/node/platform/recoverykey"
 )
 
 // One damaged document must not cost the balai its whole backup, nor go unmentioned.
@@ -27,7 +27,7 @@ func TestABackupWithDamagedDocumentsRestores(t *testing.T) {
 			defer func() { _ = db.DropBlob(name) }() // the store is checked when it closes
 		}
 	}
-	recipient, identity, err := store.RecoveryKey()
+	recipient, identity, err := recoverykey.New()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -48,7 +48,7 @@ func TestADocumentThatCannotBeOpenedFailsTheBackup(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	recipient, _, err := store.RecoveryKey()
+	recipient, _, err := recoverykey.New()
 	if err != nil {
 		t.Fatal(err)
 	}

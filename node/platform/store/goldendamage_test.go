@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/store"
 )
 
@@ -54,7 +55,7 @@ func makeGoldenDamage(t *testing.T) {
 		t.Fatal(err)
 	}
 	db := openUnchecked(t, goldenConfig(t, dir))
-	recipient, identity, err := store.RecoveryKey()
+	recipient, identity, err := recoverykey.New()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,18 +1,15 @@
 package store
 
 import (
-	"bytes"
 	"encoding/binary"
-	"errors"
 	"fmt"
-	"io"
 	"math/bits"
-	"strings"
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
 
 	"serasi/node/domain"
+	"serasi/node/platform/recoverykey"
 )
 
 // A piece is a part of a base, or a batch: what other balai keep of this store. Its text is pieceFormat
@@ -75,66 +72,15 @@ func NewPieceKey(recovery string) (recipient string, sealed []byte, err error) {
 	if err != nil {
 		return "", nil, fmt.Errorf("store: key of pieces: %w", err)
 	}
-	sealed, err = SealFor(recovery, []byte(id.String()))
+	sealed, err = recoverykey.SealFor(recovery, []byte(id.String()))
 	return id.Recipient().String(), sealed, err
-}
-
-// SealFor seals a short text for age recipients.
-func SealFor(recipients string, text []byte) ([]byte, error) {
-	to, err := parseRecipients(recipients)
-	if err != nil {
-		return nil, err
-	}
-	var out bytes.Buffer
-	w, err := age.Encrypt(&out, to...)
-	if err == nil {
-		_, err = w.Write(text)
-		err = errors.Join(err, w.Close())
-	}
-	if err != nil {
-		return nil, fmt.Errorf("store: seal: %w", err)
-	}
-	return out.Bytes(), nil
-}
-
-// Unseal undoes SealFor. The error is Invalid if the text is for another key, or damaged.
-func Unseal(identity string, sealed []byte) ([]byte, error) {
-	r, err := decrypt(bytes.NewReader(sealed), identity)
-	if err != nil {
-		return nil, err
-	}
-	text, err := io.ReadAll(r)
-	if err != nil {
-		return nil, errors.Join(errDamagedBackup(), err)
-	}
-	return text, nil
-}
-
-func decrypt(r io.Reader, identity string) (io.Reader, error) {
-	ids, err := age.ParseIdentities(strings.NewReader(identity))
-	if err != nil {
-		return nil, domain.Invalid.Because("the recovery key is not one")
-	}
-	opened, err := age.Decrypt(r, ids...)
-	var wrong *age.NoIdentityMatchError
-	switch {
-	case errors.As(err, &wrong):
-		return nil, domain.Invalid.Because("this backup was made for another recovery key")
-	case err != nil:
-		return nil, domain.Invalid.Because("this is no backup, or its beginning is damaged")
-	}
-	return opened, nil
-}
-
-func errDamagedBackup() error {
-	return domain.Invalid.Because("this backup is damaged; take another one")
 }
 
 // SealPiece seals the text of a piece for a recipient from NewPieceKey.
 func (db *DB) SealPiece(recipient string, text []byte) ([]byte, error) {
 	packed := db.pack.enc.EncodeAll(text, make([]byte, 4))
 	binary.BigEndian.PutUint32(packed, uint32(len(packed)-4)) //nolint:gosec // below maxPiece
-	return SealFor(recipient, append(packed, make([]byte, padded(len(packed))-len(packed))...))
+	return recoverykey.SealFor(recipient, append(packed, make([]byte, padded(len(packed))-len(packed))...))
 }
 
 // padded rounds a size up to 512 bytes, and a large one to one of eight steps between two powers of two.
@@ -144,7 +90,7 @@ func padded(size int) int {
 }
 
 func openPiece(dec *zstd.Decoder, identity string, sealed []byte) ([]byte, error) {
-	packed, err := Unseal(identity, sealed)
+	packed, err := recoverykey.Unseal(identity, sealed)
 	if err != nil {
 		return nil, err
 	}

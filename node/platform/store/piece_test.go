@@ -11,13 +11,14 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/store"
 )
 
 // replay makes a store of the texts of pieces.
 func replay(t testing.TB, sealer *store.DB, texts ...[]byte) (store.Config, error) {
 	t.Helper()
-	recipient, identity, err := store.RecoveryKey()
+	recipient, identity, err := recoverykey.New()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -21,6 +21,7 @@ import (
 	"github.com/klauspost/compress/zstd"
 
 	"serasi/node/domain"
+	"serasi/node/platform/recoverykey"
 )
 
 // A Generation is a base and the batches since, as they came back from other balai.
@@ -39,7 +40,7 @@ func Replay(ctx context.Context, c Config, g Generation, recovery string) (Backu
 	if err := c.Check(); err != nil {
 		return BackupInfo{}, err
 	}
-	identity, err := Unseal(recovery, g.Key)
+	identity, err := recoverykey.Unseal(recovery, g.Key)
 	if err != nil {
 		return BackupInfo{}, err
 	}

@@ -18,6 +18,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/recoverykey"
 )
 
 // RestoredID is the id of the row that Restore leaves in Settings of NodeOwner.
@@ -49,7 +50,7 @@ func RestoreWith(ctx context.Context, c Config, r io.Reader, identity string, do
 	if err := c.Check(); err != nil {
 		return BackupInfo{}, err
 	}
-	opened, err := decrypt(r, identity)
+	opened, err := recoverykey.Decrypt(r, identity)
 	if err != nil {
 		return BackupInfo{}, err
 	}
@@ -100,7 +101,7 @@ func (s *restoring) build(fill func() (digest string, err error)) (info BackupIn
 	}
 	defer func() {
 		if errors.Is(err, errBackup) {
-			err = errors.Join(errDamagedBackup(), err)
+			err = errors.Join(recoverykey.Damaged(), err)
 		}
 		if err != nil {
 			err = errors.Join(err, s.undo())

@@ -12,6 +12,8 @@ import (
 
 	"filippo.io/age"
 	"github.com/klauspost/compress/zstd"
+
+	"serasi/node/platform/recoverykey"
 )
 
 // snapshotPiece is how much text is compressed at once. Rows of different cases are much alike.
@@ -45,7 +47,7 @@ func (db *DB) BytesToArchive(archive DocumentArchive) (total uint64, err error) 
 // that it lacks. As in the copy at backup peers, rows are compressed and packets are left out. RestoreWith reads it.
 // A view stays open while the rows are written, so w must be fast.
 func (db *DB) Snapshot(ctx context.Context, w io.Writer, recipients string, archive DocumentArchive) (BackupInfo, error) {
-	to, err := parseRecipients(recipients)
+	to, err := recoverykey.ParseRecipients(recipients)
 	if err != nil {
 		return BackupInfo{}, err
 	}

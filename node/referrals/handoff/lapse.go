@@ -4,6 +4,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/handoff/internal/record"
 	"serasi/node/referrals/handoff/internal/steps/families"
@@ -50,7 +51,7 @@ func (svc *Service) keepNurses(tx domain.Tx, rec *record.Record) error {
 	}
 	team, err := access.TeamOf(tx, rec.Case)
 	for _, member := range team {
-		isNurse := member.As == string(access.Nurse) && !member.Guest
+		isNurse := member.As == string(staffing.Nurse) && !member.Guest
 		if isNurse && member.Holds(svc.records.Now()) {
 			rec.Nurses = append(rec.Nurses, member.User)
 		}

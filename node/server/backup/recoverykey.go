@@ -8,7 +8,7 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/platform/store"
+	"serasi/node/platform/recoverykey"
 )
 
 // typedBackID is the row of Settings that says which recovery key was last typed back from paper.
@@ -63,7 +63,7 @@ func (k *Keeper) RecoveryKey(ctx context.Context, by domain.Actor) (key health.R
 		return key, err
 	}
 	key.Fingerprint = KeyFingerprint(recipient)
-	if key.Challenge, err = store.SealFor(recipient, answer); err != nil {
+	if key.Challenge, err = recoverykey.SealFor(recipient, answer); err != nil {
 		return key, err
 	}
 	key.TypedBack, err = k.KeyTypedBack(ctx)

@@ -17,6 +17,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/docarchive"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/schedule"
 	"serasi/node/platform/store"
 	"serasi/node/platform/vault"
@@ -68,7 +69,7 @@ func newOffice(t testing.TB) *office {
 	o.Folder, err = datadir.Open(cfg, nil)
 	must(t, err)
 	t.Cleanup(func() { must(t, o.Close()) })
-	o.recipient, o.recovery, err = store.RecoveryKey()
+	o.recipient, o.recovery, err = recoverykey.New()
 	must(t, err)
 	return o
 }
@@ -308,7 +309,7 @@ func TestEachBackupOpensWithItsOwnRecoveryKey(t *testing.T) {
 	o := newOffice(t)
 	o.upload("a", 1000)
 	first := o.backUp(false)
-	recipient, recovery, err := store.RecoveryKey()
+	recipient, recovery, err := recoverykey.New()
 	must(t, err)
 	o.recipient = recipient
 	o.pass(1)

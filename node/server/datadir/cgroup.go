@@ -3,6 +3,7 @@ package datadir
 import (
 	"os"
 	"path"
+	"runtime/debug"
 	"strconv"
 	"strings"
 )
@@ -55,4 +56,13 @@ func (f cgroupFiles) read(dir string) (free, limit uint64) {
 		used -= min(used, procNumber(path.Join(dir, "memory.stat"), label))
 	}
 	return limit - min(limit, used), limit
+}
+
+// KeepWithinMemory has the garbage collector work harder before the process reaches the memory limit
+// of its container, service or machine. It holds for the whole process, so the program calls it and
+// no node does. GOMEMLIMIT takes precedence.
+func KeepWithinMemory() {
+	if _, total := MemoryUnder("/"); total > 0 && os.Getenv("GOMEMLIMIT") == "" {
+		debug.SetMemoryLimit(int64(total / 10 * 9))
+	}
 }

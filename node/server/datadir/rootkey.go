@@ -6,20 +6,20 @@ import (
 	"path/filepath"
 
 	"serasi/node/domain"
-	"serasi/node/platform/store"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/vault"
 )
 
 // EscrowRootKey lets the recovery key of a recipient open this folder, in place of any earlier one.
 func (f *Folder) EscrowRootKey(recipient string) error {
-	return f.Vault.WriteEscrow(func(text []byte) ([]byte, error) { return store.SealFor(recipient, text) })
+	return f.Vault.WriteEscrow(func(text []byte) ([]byte, error) { return recoverykey.SealFor(recipient, text) })
 }
 
 // ReplaceRootKey opens the folder of a stopped node with the recovery key, and puts it under the root key
 // that cfg names. The former root key is not needed, and opens nothing afterwards. If it is cut short,
 // call it again, with the same or another new root key.
 func ReplaceRootKey(ctx context.Context, cfg Config, recovery string) (err error) {
-	recipient, err := store.RecipientOf(recovery)
+	recipient, err := recoverykey.RecipientOf(recovery)
 	if err != nil {
 		return err
 	}
@@ -47,7 +47,7 @@ func vaultFromEscrow(cfg Config, recovery string) (*vault.Vault, error) {
 	if err != nil {
 		return nil, err
 	}
-	decrypt := func(encrypted []byte) ([]byte, error) { return store.Unseal(recovery, encrypted) }
+	decrypt := func(encrypted []byte) ([]byte, error) { return recoverykey.Unseal(recovery, encrypted) }
 	keys, err := vault.OpenFromEscrow(filepath.Join(cfg.Dir, "kek"), decrypt, next)
 	switch {
 	case errors.Is(err, vault.ErrNoEscrow):

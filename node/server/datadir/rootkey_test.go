@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
-	"serasi/node/platform/store"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/vault"
 	"serasi/node/server/datadir"
 )
@@ -38,7 +38,7 @@ func escrowedFolder(t *testing.T) (c datadir.Config, recovery, number string) {
 	defer kept.Close()
 	backup, err1 := fs.ReadFile(kept, "backup.age")
 	key, err2 := fs.ReadFile(kept, "recovery.key")
-	recipient, err3 := store.RecipientOf(string(key))
+	recipient, err3 := recoverykey.RecipientOf(string(key))
 	c = withNewRootKey(t, datadir.Config{Dir: filepath.Join(t.TempDir(), "SRK"), Tuning: datadir.Tuning{MinFree: 1}})
 	f, err := datadir.Restore(t.Context(), c, bytes.NewReader(backup), string(key))
 	noError(t, err1, err2, err3, err)
@@ -59,7 +59,7 @@ func mustOpen(t *testing.T, c datadir.Config, number string) {
 
 func TestTheRecoveryKeyReplacesALostRootKey(t *testing.T) {
 	former, recovery, number := escrowedFolder(t)
-	_, other, _ := store.RecoveryKey()
+	_, other, _ := recoverykey.New()
 	if err := datadir.ReplaceRootKey(t.Context(), withNewRootKey(t, former), other); !errors.Is(err, domain.Invalid) {
 		t.Fatalf("with another key: %v", err)
 	}
@@ -78,11 +78,12 @@ func TestTheRecoveryKeyReplacesALostRootKey(t *testing.T) {
 // The power fails while two epochs exist under two root keys, and the new root key is lost too.
 func TestAnInterruptedReplacementOfTheRootKeyIsRepeated(t *testing.T) {
 	c, recovery, number := escrowedFolder(t)
-	recipient, _ := store.RecipientOf(recovery)
+	recipient, _ := recoverykey.RecipientOf(recovery)
 	lost, _ := datadir.KeySource(withNewRootKey(t, c))
-	keys, err := vault.OpenFromEscrow(filepath.Join(c.Dir, "kek"), func(b []byte) ([]byte, error) { return store.Unseal(recovery, b) }, lost)
+	keys, err := vault.OpenFromEscrow(filepath.Join(c.Dir, "kek"),
+		func(b []byte) ([]byte, error) { return recoverykey.Unseal(recovery, b) }, lost)
 	noError(t, err)
-	noError(t, keys.WriteEscrow(func(b []byte) ([]byte, error) { return store.SealFor(recipient, b) }))
+	noError(t, keys.WriteEscrow(func(b []byte) ([]byte, error) { return recoverykey.SealFor(recipient, b) }))
 	_, err1 := keys.Settle(0)
 	_, err2 := keys.Prepare()
 	c = withNewRootKey(t, c)
@@ -96,6 +97,6 @@ func TestTheEscrowFileOfFormat1Opens(t *testing.T) {
 	recovery, err := os.ReadFile("../backup/recoverysheet/testdata/sheet-1.key")
 	noError(t, err)
 	next, _ := datadir.KeySource(withNewRootKey(t, datadir.Config{}))
-	_, err = vault.OpenFromEscrow(dir, func(b []byte) ([]byte, error) { return store.Unseal(string(recovery), b) }, next)
+	_, err = vault.OpenFromEscrow(dir, func(b []byte) ([]byte, error) { return recoverykey.Unseal(string(recovery), b) }, next)
 	noError(t, err)
 }

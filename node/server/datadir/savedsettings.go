@@ -25,3 +25,8 @@ func (f *Folder) RememberSettings(values map[string]string) {
 		f.Log.Warn("the settings are not saved, so a restore would bring older ones back", "err", err)
 	}
 }
+
+// SavedSettings returns the settings with which the stopped node last ran, or nil if it saved none.
+func SavedSettings(cfg Config) (map[string]string, error) {
+	return Use(cfg, (*Folder).SavedSettings)
+}

@@ -321,3 +321,11 @@ func (m *Member) admitted(ctx context.Context, reply rpc.JoinReply) error {
 	m.log.Info("admitted to the federation", "members", len(reply.Peers))
 	return m.connect(id)
 }
+
+// ReadInvitation says for which balai an invitation is, and until when. It asks
+// nobody.
+func ReadInvitation(text string) (membership.Invitation, error) {
+	inv, err := ParseInvitation(text)
+	return membership.Invitation{Code: domain.BalaiCode(inv.Code), Text: text, Expires: inv.Expires,
+		Federation: ledger.Hash(inv.Federation).String()}, err
+}

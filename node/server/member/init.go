@@ -121,7 +121,9 @@ func newTLSKey(code ledger.NodeID) ([]byte, error) {
 	return pem, nil
 }
 
-// Init makes the first node of a new federation.
+// Init makes the data folder of the first node of a new federation: its keys,
+// the charter, the first lines of the ledger. The error is Conflict if the
+// folder holds a node already.
 func Init(ctx context.Context, cfg datadir.Config, founding Founding) (Made, error) {
 	if founding.InPlace {
 		return datadir.Use(cfg, func(f *datadir.Folder) (Made, error) { return foundRestored(ctx, f, founding) })
@@ -137,7 +139,9 @@ func Init(ctx context.Context, cfg datadir.Config, founding Founding) (Made, err
 	})
 }
 
-// Join makes a node that was invited, and files its request to join.
+// Join makes the data folder of a node that was invited, and asks to be
+// admitted. Run then waits for the officers; local work is possible meanwhile.
+// Asking again with the same invitation goes on where it stopped.
 func Join(ctx context.Context, cfg datadir.Config, zone, invitation string) (Made, error) {
 	inv, err := ParseInvitation(invitation)
 	_, badZone := datadir.Zone(zone)

@@ -24,8 +24,13 @@ type Return struct {
 	Lost        []Affected `json:"lost"`               // handoffs that went on after that, here and not in the federation
 }
 
-// PlanReturn describes what Rejoin would do, and changes nothing.
-func PlanReturn(f *datadir.Folder, invitation string) (r Return, err error) {
+// PlanReturn describes what Rejoin would do to the stopped node in cfg.Dir, and changes nothing.
+// A node that was never admitted can only return by an invitation.
+func PlanReturn(cfg datadir.Config, invitation string) (Return, error) {
+	return datadir.Use(cfg, func(f *datadir.Folder) (Return, error) { return planReturn(f, invitation) })
+}
+
+func planReturn(f *datadir.Folder, invitation string) (r Return, err error) {
 	id := f.ID
 	if !id.Admitted && invitation == "" {
 		return r, domain.Conflict.Because("this node was never admitted: it waits for the federation officers")
@@ -70,22 +75,33 @@ func touchedSince(v ledger.View, n uint64) []Affected {
 	return all
 }
 
-// Rejoin makes a new incarnation of a node whose raft files are of no use any more.
-func Rejoin(ctx context.Context, f *datadir.Folder, invitation string) (Made, error) {
-	return rejoin(ctx, f, invitation, nil)
+// Rejoin gives a node whose raft files are lost, rolled back or damaged, or
+// that the federation was recovered without, a new incarnation. All its cases,
+// its outbox and its keys stay. What it knows of the last days of the old group
+// it tells the federation again when it runs, and then compares its cases with
+// the ledger, before it edits any that the ledger knows.
+//
+// An invitation gives it new keys as well, see Restore.
+func Rejoin(ctx context.Context, cfg datadir.Config, invitation string) (Made, error) {
+	return datadir.Use(cfg, func(f *datadir.Folder) (Made, error) { return rejoin(ctx, f, invitation, nil) })
 }
 
 // RejoinUnattended is Rejoin for a node that nobody has told to. It never takes the place of another
 // machine, because a damaged disk is a common reason why the balai was restored elsewhere.
-func RejoinUnattended(ctx context.Context, f *datadir.Folder) (Made, error) {
+// Such a node turns read-only.
+func RejoinUnattended(ctx context.Context, cfg datadir.Config) (Made, error) {
+	return datadir.Use(cfg, func(f *datadir.Folder) (Made, error) { return rejoinUnattended(ctx, f) })
+}
+
+func rejoinUnattended(ctx context.Context, f *datadir.Folder) (Made, error) {
 	if f.ID.Renew && len(f.ID.Succeeds) == 0 { // an operator's restore or rejoin is still under way
-		return Rejoin(ctx, f, "")
+		return rejoin(ctx, f, "", nil)
 	}
 	return rejoin(ctx, f, "", append([]ledger.RaftID{f.ID.Raft}, f.ID.Succeeds...))
 }
 
 func rejoin(ctx context.Context, f *datadir.Folder, invitation string, succeeds []ledger.RaftID) (Made, error) {
-	r, err := PlanReturn(f, invitation)
+	r, err := planReturn(f, invitation)
 	if err != nil {
 		return Made{}, err
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 	"serasi/node/referrals/handoff"
 	"serasi/replication"
@@ -85,8 +86,22 @@ func (m *Member) rememberNewMembers(c *Connection) {
 	}
 }
 
-// ExplainVerify returns the error of a failed replication.Verify for people. If it is damage, it has the node repair it.
-func ExplainVerify(dir string, err error) error {
+// VerifyLedger replays the ledger in a data folder, whether its node runs or not. It returns how far the ledger goes,
+// and the hash at an event, which is empty if the ledger does not go so far. The error says what is not true about
+// the ledger. Damage is Conflict, and the node repairs it.
+func VerifyLedger(dir string, event uint64) (head membership.Head, hash string, err error) {
+	h, e, err := replication.VerifyAt(dir, event)
+	if err != nil {
+		return membership.Head{}, "", explainVerify(dir, err)
+	}
+	if e.N > 0 {
+		hash = e.Hash.String()
+	}
+	return membership.Head{Index: h.Events, Hash: h.Head.String(), Federation: h.Federation.String()}, hash, nil
+}
+
+// explainVerify returns the error of a failed replication.Verify for people. If it is damage, it has the node repair it.
+func explainVerify(dir string, err error) error {
 	if !errors.Is(err, replication.ErrDamaged) {
 		return fmt.Errorf("verify the ledger: %w", err)
 	}

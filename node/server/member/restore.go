@@ -33,8 +33,16 @@ func (m *Member) RememberMembers(ctx context.Context) error {
 	return m.folder.ChangeIdentity(ctx, func(id *datadir.Identity) { id.Introduced = storedPeers(activePeers(members)) })
 }
 
-// Restore builds a new incarnation of a node from a backup. With an invitation it
-// draws new keys and asks to be admitted again.
+// Restore builds a node in an empty folder from a backup, with the recovery
+// identity that opens it. The node comes back as a new incarnation: it runs
+// under a new raft id and a new sealing key, is no voter, and edits nothing that
+// the ledger knows until it has asked the ledger what became of its cases.
+// Everything it had is kept; what was written after the backup is not in it.
+//
+// The federation takes a node back by its signing key. If the officers have
+// revoked that, or another took its place after the backup, the node needs an
+// invitation, draws new keys and asks to be admitted again; else invitation is
+// empty.
 func Restore(ctx context.Context, cfg datadir.Config, backup io.Reader, recovery, invitation string) (_ Made, err error) {
 	if err := cfg.Check(); err != nil {
 		return Made{}, err

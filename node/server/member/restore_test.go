@@ -9,6 +9,7 @@ import (
 
 	"serasi/federation/rpc"
 	"serasi/node/domain"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/store"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
@@ -38,7 +39,7 @@ func TestACommandOpensItsFolderOnce(t *testing.T) {
 		asked = 0
 	}
 	officer, _, keyErr := ed25519.GenerateKey(nil)
-	recipient, recovery, err := store.RecoveryKey()
+	recipient, recovery, err := recoverykey.New()
 	if err := errors.Join(keyErr, err); err != nil {
 		t.Fatal(err)
 	}
@@ -53,7 +54,7 @@ func TestACommandOpensItsFolderOnce(t *testing.T) {
 	cfg = newConfig()
 	_, err = member.Restore(ctx, cfg, bytes.NewReader(backup.Bytes()), recovery, "")
 	check("restore", err, nil)
-	_, err = datadir.Use(cfg, func(f *datadir.Folder) (member.Made, error) { return member.Rejoin(ctx, f, "") })
+	_, err = member.Rejoin(ctx, cfg, "")
 	check("rejoin", err, nil)
 
 	founding.Backup, founding.Recovery = bytes.NewReader(backup.Bytes()), recovery

@@ -47,7 +47,7 @@ var fences = map[string][]string{
 	"github.com/yuin/goldmark":            {"node/web/handbook"},
 	"github.com/evanw/esbuild":            {"node/web/gen"},
 	"github.com/andybalholm/brotli":       {"node/web/gen"},
-	"filippo.io/age":                      {"node/platform/store"},
+	"filippo.io/age":                      {"node/platform/store", "node/platform/recoverykey"},
 	"github.com/xuri/excelize/v2":         {}, // tests read workbooks with it
 	"github.com/santhosh-tekuri":          {"node/tests/nodetest/answerschema"},
 	"rsc.io/qr":                           {"node/web/ui", cliDir + "cli/terminal"},

@@ -19,6 +19,15 @@ var featurePackages = []string{"node/cluster/...", "node/cases/...", "node/refer
 // runtimePackages open the data folder, join the federation and start the other packages.
 var runtimePackages = []string{"node/server/...", "node/tests/nodetest/..."}
 
+// stoppedNodeCommands create, restore or examine a data folder while its node does not run.
+var stoppedNodeCommands = []string{
+	cliDir + "bench", cliDir + "demo", cliDir + "host/installer", cliDir + "host/nodeconfig",
+	cliDir + "command/backupcmd", cliDir + "command/federationcmd", cliDir + "command/nodecmd", cliDir + "command/restorecmd",
+}
+
+// configReaders need only the settings of a node, or the versions of its formats.
+var configReaders = []string{"cmd/serasi", cliDir + "cli", cliDir + "command/healthcmd", cliDir + "command/setupcmd"}
+
 // protected names the only packages that may import the keys, the database, the ledger and the network.
 var protected = map[string][]string{
 	"node/platform/vault": {
@@ -28,8 +37,8 @@ var protected = map[string][]string{
 	"node/platform/store": {
 		"node/server", "node/server/datadir", "node/server/backup", "node/server/backup/peerbackup", "node/server/housekeeping", "node/server/monitor", "node/tests/nodetest", "node/server/backup/repair",
 	},
-	"node/server/datadir": runtimePackages,
-	"node/server/member":  runtimePackages,
+	"node/server/datadir": slices.Concat(runtimePackages, stoppedNodeCommands, configReaders),
+	"node/server/member":  slices.Concat(runtimePackages, stoppedNodeCommands),
 	"replication":         {"node/server", "node/server/datadir", "node/server/member", "node/referrals/handoff/internal/outbox", "node/server/monitor", "node/server/bench", "node/tests/nodetest"},
 	"replication/ledger": append([]string{
 		"replication/...", "node/referrals/handoff/...", "node/cases/journey", "node/office/report/national", "node/referrals/custody", "node/cluster/officer",

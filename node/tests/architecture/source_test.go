@@ -46,9 +46,9 @@ var readSource = sync.OnceValues(func() (*source, error) {
 	list := func(args ...string) ([]byte, error) {
 		return exec.CommandContext(context.Background(), "go", append([]string{"list"}, args...)...).Output()
 	}
-	libraries, err := list("-deps", "-f", "{{if or .Standard (not .Module.Main)}}{{.ImportPath}}{{end}}", "serasi/node/server")
+	libraries, err := list("-deps", "-f", "{{if or .Standard (not .Module.Main)}}{{.ImportPath}}{{end}}", "serasi/node/server/...")
 	exports, err1 := list(append([]string{"-export", "-f", "{{.ImportPath}} {{.Export}}"}, strings.Fields(string(libraries))...)...)
-	out, err2 := list("-deps", "-json=ImportPath,Dir,GoFiles", "serasi/node/server")
+	out, err2 := list("-deps", "-json=ImportPath,Dir,GoFiles", "serasi/node/server/...")
 	if err := errors.Join(err, err1, err2); err != nil {
 		return nil, err
 	}

@@ -22,7 +22,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"serasi/node/platform/certs"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -98,7 +98,7 @@ func TestATelephoneInstallsTheAuthorityAndWritesAVisitWithoutNetwork(t *testing.
 		t.Skip("not tried, for want of the true date, by which Chromium checks certificates: the authority of a balai in a browser")
 	}
 	var origin string
-	b := nodetest.Start(t, func(cfg *server.Config) {
+	b := nodetest.Start(t, func(cfg *datadir.Config) {
 		origin = "https://" + strings.Replace(cfg.People, "127.0.0.1", "serasi.balai.test", 1)
 		cfg.InsecureHTTP, cfg.PeopleURL = false, origin
 	}, "SRK").Of("SRK")
@@ -147,7 +147,7 @@ func TestTheHeadReadsTheRiskOfACarrierAndAcceptsIt(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
-	b := nodetest.Start(t, func(cfg *server.Config) {
+	b := nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.InsecureHTTP, cfg.Public.Carrier, cfg.Public.URL = false, "MGL", "https://layanan.balai.test"
 	}, "SRK").Of("SRK")
 	b.PublicURL()

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/testdata/long"
 )
 
@@ -17,7 +17,7 @@ func TestANurseSaysThatSomebodyIsBackFromACancelledTransfer(t *testing.T) {
 	c := startChecked(t, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	id := srk.Open("Ani Contoh", nil).ID
-	joinTeam(srk, "yanti", access.Nurse, id)
+	joinTeam(srk, "yanti", staffing.Nurse, id)
 	srk.Must("worker", http.MethodPost, "/cases/"+string(id)+"/medicines", tablet("Metformin 500 mg", "07:00"), nil)
 	h := srk.Offer(id, "MGL", nil)
 	mgl.WaitStage(h.ID, "offered")

@@ -11,8 +11,8 @@ import (
 
 	"serasi/node/cluster/membership"
 	"serasi/node/cluster/multisig"
+	"serasi/node/cluster/officer"
 	"serasi/node/office/circular"
-	"serasi/node/server"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -32,7 +32,7 @@ func TestTwoOfficersPublishThroughThePages(t *testing.T) {
 	needBrowser(t)
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
-	second, _ := server.NewOfficerKey()
+	second, _ := officer.NewKey()
 	before, _ := srk.As("admin").ListCirculars(t.Context())
 	c.DecideMatter(srk, membership.Matter{Act: "council", Terms: &membership.MotionTerms{K: 2, Officers: append(before.Council.Officers, hex.EncodeToString(second.Public()))}})
 	admin := open(t, srk)

@@ -9,7 +9,9 @@ import (
 	"time"
 
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/platform/recoverykey"
+	"serasi/node/server/backup"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -20,7 +22,7 @@ func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
 	var dir string
 	c := nodetest.Start(t, nodetest.Keeping(200*time.Millisecond), "SRK", "MGL")
 	srk, ctx := c.Of("SRK"), t.Context()
-	srk.Adjust(func(cfg *server.Config) { dir = cfg.Dir })
+	srk.Adjust(func(cfg *datadir.Config) { dir = cfg.Dir })
 	require := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -55,12 +57,12 @@ func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
 	// The new admin asks once for a recovery key. The head's click starts the backup and the backup peer.
 	agus := srk.As("")
 	agus.Token = admitted.SignedIn.Token
-	recipient, _, err := server.NewRecoveryKey()
+	recipient, _, err := recoverykey.New()
 	require(err)
 	_, err = agus.SetBackupKey(ctx, client.SetBackupKeyInput{Recipient: recipient})
 	require(err)
 	head.visit("/penegasan")
-	head.see(server.KeyFingerprint(recipient))
+	head.see(backup.KeyFingerprint(recipient))
 	head.submit()
 	c.WaitFor("a backup that was read back, and a copy at the peer", func() bool {
 		backups, _ := agus.Backups(ctx)
@@ -83,7 +85,7 @@ func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
 func TestAnExpiredPasswordLeadsToItsForm(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
-	srk := nodetest.Start(t, func(cfg *server.Config) { cfg.PasswordDays = 1 }, "SRK").Of("SRK")
+	srk := nodetest.Start(t, func(cfg *datadir.Config) { cfg.PasswordDays = 1 }, "SRK").Of("SRK")
 	srk.SetClock(25 * time.Hour)
 	p := open(t, srk)
 	p.signIn("worker")

@@ -4,7 +4,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -14,7 +14,8 @@ func TestTheConsoleIsLive(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, 3*time.Second }, "SRK", "MGL")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, 3*time.Second }, "SRK",
+		"MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	p := open(t, srk)
 	p.signIn("admin")

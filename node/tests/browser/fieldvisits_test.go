@@ -3,7 +3,7 @@ package browser_test
 import (
 	"testing"
 
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -16,7 +16,7 @@ func TestVisitsInABrowserAreNeitherLostNorMisfiled(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	siti := b.Open("Siti Aminah", nil)
-	joinTeam(b, "rudianto", access.Companion, siti.ID)
+	joinTeam(b, "rudianto", staffing.Companion, siti.ID)
 	b.Must("head", "PUT", "/offline", map[string]bool{"allowed": true}, nil)
 	p := open(t, b)
 	await := func(words string) { p.waitFor(words, "document.body.innerText.includes("+quote(words)+")") }

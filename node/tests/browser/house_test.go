@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
@@ -97,7 +98,7 @@ func TestTheShiftOfAHouse(t *testing.T) {
 func (h *fullHouse) assignNine() {
 	var staff []string
 	for i := range 9 {
-		role := []domain.Role{access.Nurse, access.Carer, access.Carer}[i/3]
+		role := []domain.Role{staffing.Nurse, staffing.Carer, staffing.Carer}[i/3]
 		staff = append(staff, string(h.Hire(fmt.Sprint("petugas", i), role))+"."+string(role))
 	}
 	p := h.phone("supervisor")
@@ -206,7 +207,7 @@ func (h *fullHouse) wrongPerson(p, second *tab) {
 
 // grantEndsDuringTheRound checks that an open page gets the notice with the next row that it renews.
 func (h *fullHouse) grantEndsDuringTheRound() {
-	nurse := access.Assignee{User: h.Hire("malam", access.Nurse), As: access.Nurse}
+	nurse := access.Assignee{User: h.Hire("malam", staffing.Nurse), As: staffing.Nurse}
 	h.Must("head", http.MethodPost, "/workplaces/"+string(h.house.ID)+"/staff", access.NewAssignments{Staff: []access.Assignee{nurse}}, nil)
 	var grant access.Grant
 	in := access.NewGrant{User: nurse.User, Group: domain.SecretHIV, Until: time.Now().AddDate(0, 0, 1), Why: "bertugas malam"}
@@ -321,7 +322,7 @@ func (h *fullHouse) attendance() {
 	for _, id := range class {
 		h.Must("worker", http.MethodPut, "/cases/"+id+"/courses/"+course.ID, struct{}{}, nil)
 	}
-	teacher := access.Assignee{User: h.Hire("gunawan", access.Instructor), As: access.Instructor}
+	teacher := access.Assignee{User: h.Hire("gunawan", staffing.Instructor), As: staffing.Instructor}
 	h.Must("head", http.MethodPost, "/workplaces/"+course.ID+"/staff", access.NewAssignments{Staff: []access.Assignee{teacher}}, nil)
 	p := h.phone("gunawan")
 	p.followLink(`main a[href$="/hadir"]`)

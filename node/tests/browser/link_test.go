@@ -8,15 +8,16 @@ import (
 
 	"github.com/pquerna/otp/totp"
 
-	"serasi/node/server"
+	"serasi/node/api/staffapi"
+	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 )
 
 // link gives one of the people of a balai a link for their account, and the code of who
 // confirmed it.
-func link(t testing.TB, b *nodetest.Balai, login string) (l server.AccountLink, code string) {
+func link(t testing.TB, b *nodetest.Balai, login string) (l access.AccountLink, code string) {
 	t.Helper()
-	var all struct{ Items []server.User }
+	var all struct{ Items []staffapi.User }
 	b.Must("admin", http.MethodGet, "/users", nil, &all)
 	for _, u := range all.Items {
 		if u.Login == login {

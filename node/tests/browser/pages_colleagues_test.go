@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/report"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
@@ -42,7 +43,7 @@ func (w *world) nurseServed(nurse domain.UserID) {
 	var medicine care.Record[care.Medicine]
 	var sheet forms.Sheet
 	var asked forms.Request
-	w.srk.Must("head", "POST", at+"/team", access.NewTeamMember{User: nurse, As: string(access.Nurse)}, nil)
+	w.srk.Must("head", "POST", at+"/team", access.NewTeamMember{User: nurse, As: string(staffing.Nurse)}, nil)
 	w.srk.Must("worker", "POST", at+"/forms", map[string]string{"form": "F3"}, &sheet)
 	w.srk.Must("worker", "POST", at+"/forms/"+string(sheet.ID)+"/requests", caseload.NewSectionRequest{Section: "biologis", To: nurse}, &asked)
 	w.srk.Must("worker", "POST", at+"/medicines", tablet("Metformin 500 mg", "00:00", "12:00", "19:00"), &medicine)
@@ -86,7 +87,7 @@ func TestColleaguesDoTheirOwnPart(t *testing.T) {
 }
 
 func askThePsychologist(t *testing.T, b *nodetest.Balai, worker *tab, id domain.CaseID) {
-	b.Hire("maya", access.Psychologist)
+	b.Hire("maya", staffing.Psychologist)
 	var sheet forms.Sheet
 	at := "/cases/" + string(id) + "/forms"
 	b.Must("worker", "POST", at, map[string]string{"form": "F3"}, &sheet)
@@ -130,7 +131,7 @@ func askThePsychologist(t *testing.T, b *nodetest.Balai, worker *tab, id domain.
 
 func recordSessions(t *testing.T, b *nodetest.Balai, worker *tab, id domain.CaseID) {
 	at, today := "/cases/"+string(id), domain.DayOf(time.Now().In(time.FixedZone("WIB", 7*3600)))
-	joinTeam(b, "bayu", access.Therapist, id)
+	joinTeam(b, "bayu", staffing.Therapist, id)
 	var plan care.Record[care.Plan]
 	for _, g := range [][3]string{{"Berjalan sendiri ke kamar mandi", "K4a", "fisioterapi"}, {"Lebih tenang menghadapi sakitnya", "K4b", "konseling"}} {
 		b.Must("worker", "POST", at+"/plan/goals", nodetest.At{Version: plan.Version, Body: map[string]any{
@@ -174,8 +175,8 @@ func recordSessions(t *testing.T, b *nodetest.Balai, worker *tab, id domain.Case
 }
 
 func giveMedicines(t *testing.T, b *nodetest.Balai, worker *tab, id domain.CaseID) {
-	joinTeam(b, "yanti", access.Nurse, id)
-	joinTeam(b, "wulan", access.Nurse, id)
+	joinTeam(b, "yanti", staffing.Nurse, id)
+	joinTeam(b, "wulan", staffing.Nurse, id)
 	now := time.Now().In(time.FixedZone("WIB", 7*3600))
 	yanti, wulan := signedIn(t, b, "yanti"), signedIn(t, b, "wulan")
 	yanti.click("Slamet Contoh")
@@ -258,7 +259,7 @@ func goOnWithMedicines(t *testing.T, b, next *nodetest.Balai, id domain.CaseID) 
 	next.WaitStage(h.ID, "received")
 	there := next.Handoff(h.ID).Case
 	next.Assign(there)
-	joinTeam(next, "sari", access.Nurse, there)
+	joinTeam(next, "sari", staffing.Nurse, there)
 
 	signedIn(t, b, "yanti").lacks("Slamet Contoh")
 	sari := signedIn(t, next, "sari")

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/wait"
@@ -128,7 +129,7 @@ func TestANursesIncidentIsUrgentAndShowsItsWords(t *testing.T) {
 	needBrowser(t)
 	b := nodetest.Start(t, nil, "SRK").Of("SRK")
 	id := b.Open("Slamet Contoh", nil).ID
-	joinTeam(b, "yanti", access.Nurse, id)
+	joinTeam(b, "yanti", staffing.Nurse, id)
 	nurse, worker := open(t, b).withoutScript(), open(t, b)
 	nurse.signIn("yanti")
 	nurse.visit("/dampingan/" + string(id))

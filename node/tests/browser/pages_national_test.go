@@ -7,8 +7,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"serasi/node/domain/staffing"
 	"serasi/node/office/report/national"
-	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -29,7 +29,7 @@ var nationalPages = []pageRow{
 
 // reportTheCountry enters two months of some balai, of which one does not add up.
 func (w *world) reportTheCountry() {
-	w.srk.Hire("kemensos", access.Ministry)
+	w.srk.Hire("kemensos", staffing.Ministry)
 	for i, month := range []string{"2025-05", "2025-06"} {
 		var tables []national.BalaiTable
 		for j, name := range []string{"Kartini", "Satria", "Insyaf", "Wirajaya", "Meohai"} {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
@@ -47,7 +48,7 @@ func TestAVisitIsWrittenWithoutNetwork(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	siti := b.Open("Siti Aminah", nil)
-	joinTeam(b, "rudianto", access.Companion, siti.ID)
+	joinTeam(b, "rudianto", staffing.Companion, siti.ID)
 	p := open(t, b)
 	await := func(words string) { p.waitFor(words, "document.body.innerText.includes("+quote(words)+")") }
 	b.Must("head", "PUT", "/offline", map[string]bool{"allowed": true}, nil)

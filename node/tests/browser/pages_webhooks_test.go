@@ -8,7 +8,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/referrals/partnerapp"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -28,7 +28,7 @@ func TestTheHeadKeepsAWebhook(t *testing.T) {
 		calls.Add(1)
 	}))
 	t.Cleanup(receiver.Close)
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.WebhookAllow = receiver.Listener.Addr().String() }, "SRK")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.WebhookAllow = receiver.Listener.Addr().String() }, "SRK")
 	b := c.Of("SRK")
 	program := b.Connect("RSUD Contoh Jebres", partnerapp.Referrals, partnerapp.Changes)
 	until := func(what string, yes func(client.Webhook) bool) {

@@ -19,7 +19,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/office/importexport/sheet"
 	"serasi/node/office/report"
-	"serasi/node/server"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -112,7 +112,7 @@ func (b *firstBalai) setUpHead() {
 	b.head.submit()
 	b.head.see("Hari ini", "Uji head")
 
-	recipient, _, err := server.NewRecoveryKey()
+	recipient, _, err := recoverykey.New()
 	b.must(err)
 	key, err := b.SignIn("admin").SetBackupKey(b.t.Context(), client.SetBackupKeyInput{Recipient: recipient})
 	if err != nil || !key.Waits {

@@ -9,7 +9,7 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -101,7 +101,7 @@ func TestStages1To6FromTheNextStep(t *testing.T) {
 		{"kind": "born", "value": strconv.Itoa(time.Now().Year() - 70), "standing": "stated"},
 	}})
 	joinTeam(b, "nurse", "perawat", c.ID)
-	b.Hire("maya", access.Psychologist)
+	b.Hire("maya", staffing.Psychologist)
 	at, p, head := "/kasus/"+string(c.ID), open(t, b).withoutScript(), open(t, b)
 	p.signIn("worker")
 	head.signIn("head")

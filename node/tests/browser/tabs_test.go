@@ -19,7 +19,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -214,8 +214,8 @@ func TestTwoColleaguesShareADesk(t *testing.T) {
 	d := &sharedDesk{Balai: nodetest.Start(t, nil, "SRK").Of("SRK"), t: t}
 	d.resident = d.Open(residentName, nil).ID
 	d.brief = "/dampingan/" + string(d.resident)
-	d.nurse = joinTeam(d.Balai, "perawat", access.Nurse, d.resident)
-	joinTeam(d.Balai, "pengasuh", access.Carer, d.resident)
+	d.nurse = joinTeam(d.Balai, "perawat", staffing.Nurse, d.resident)
+	joinTeam(d.Balai, "pengasuh", staffing.Carer, d.resident)
 	d.first = open(t, d.Balai)
 	d.changeOfShift()
 	d.lockKeepsTheText()

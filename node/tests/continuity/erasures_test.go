@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/cases/datarights"
 	"serasi/node/domain"
+	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
@@ -50,7 +51,7 @@ func (w *world) erase(p *person, b *balai) {
 	if file, err := b.Case(p.cases[b]); err == nil && b == p.responsible {
 		w.cluster.Erased(file.Case)
 	}
-	b.Must(head, http.MethodPost, p.path(b, "/erasure"), access.NewErasure{Reason: access.ErasedOnRequest, Letter: "7/2026"}, nil)
+	b.Must(head, http.MethodPost, p.path(b, "/erasure"), access.NewErasure{Reason: revocation.ErasedOnRequest, Letter: "7/2026"}, nil)
 	w.confirmErasure(p, b)
 }
 

@@ -15,8 +15,9 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/tests/nodetest/wait"
@@ -210,7 +211,7 @@ func (p *person) path(b *balai, rest string) string { return "/cases/" + string(
 func newWorld(t *testing.T, r run) *world {
 	w := &world{T: t, random: rand.New(rand.NewPCG(r.seed, 0)), counts: map[string]int{}, run: r}
 	w.reported = map[string]bool{}
-	w.cluster = nodetest.Start(t, func(cfg *server.Config) {
+	w.cluster = nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.Tuning.ClockOffset = func() time.Duration { return time.Duration(w.offset.Load()) }
 		if r.hasFaults {
 			nodetest.WithBackupPeers(cfg)
@@ -226,13 +227,13 @@ func newWorld(t *testing.T, r run) *world {
 }
 
 func (w *world) setUp(running *nodetest.Balai) *balai {
-	b := &balai{Balai: running, nurse: running.Hire(nurse, access.Nurse, "read", "write")}
+	b := &balai{Balai: running, nurse: running.Hire(nurse, staffing.Nurse, "read", "write")}
 	beds := make([]care.Bed, peopleCount)
 	for i := range beds {
 		beds[i].Name = strconv.Itoa(i + 1)
 	}
 	b.Must(head, http.MethodPost, "/houses", object{"name": "Melati", "beds": beds}, &b.house)
-	staff := access.NewAssignments{Staff: []access.Assignee{{User: b.nurse, As: access.Nurse}}}
+	staff := access.NewAssignments{Staff: []access.Assignee{{User: b.nurse, As: staffing.Nurse}}}
 	b.Must(head, http.MethodPost, "/workplaces/"+string(b.house.ID)+"/staff", staff, nil)
 	w.grantToHead(b)
 	w.grantToNurse(b)

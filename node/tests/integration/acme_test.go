@@ -20,7 +20,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/node/tests/nodetest/zone"
@@ -81,7 +81,7 @@ func startPebble(t *testing.T, provenAt string) *pebble {
 	return p
 }
 
-func (p *pebble) use(cfg *server.Config) {
+func (p *pebble) use(cfg *datadir.Config) {
 	cfg.TrustedAuthority = p.ownFile
 	cfg.Public.ACME, cfg.Public.ACMETerms, cfg.Public.Resolver, cfg.Public.URL = p.directory, true, p.zone.Addr, "https://"+publicName
 }
@@ -111,7 +111,7 @@ func TestThePublicPortGetsItsCertificateByACME(t *testing.T) {
 	at := nodetest.FreePort(t)
 	authority := startPebble(t, at)
 	authority.zone.Set(publicName + ". A 127.0.0.2") // where nobody listens
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.InsecureHTTP, cfg.Public.Listen, cfg.Tuning.Patience = false, at, time.Millisecond
 		authority.use(cfg)
 	}, "GWA")
@@ -135,8 +135,8 @@ func TestThePublicPortGetsItsCertificateByACME(t *testing.T) {
 }
 
 // passedThrough founds a carrier whose public port is at an address, and a balai that nobody can dial.
-func passedThrough(t *testing.T, at string, more func(*server.Config)) (c *nodetest.Cluster, carrier, carried *nodetest.Balai) {
-	c = nodetest.Start(t, func(cfg *server.Config) {
+func passedThrough(t *testing.T, at string, more func(*datadir.Config)) (c *nodetest.Cluster, carrier, carried *nodetest.Balai) {
+	c = nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.InsecureHTTP, cfg.Tuning.Patience = false, time.Millisecond
 		if filepath.Base(cfg.Dir) == "SRK" {
 			cfg.Public.Listen, cfg.Public.Passes = at, "GWA="+publicName
@@ -196,7 +196,7 @@ func TestTheHeadAcceptsTheRiskOfACarrierInWords(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	at := nodetest.FreePort(t)
-	c, srk, gwa := passedThrough(t, at, func(*server.Config) {})
+	c, srk, gwa := passedThrough(t, at, func(*datadir.Config) {})
 	accept := func(login, words string) error {
 		_, err := gwa.As(login).AcceptPublicRisk(t.Context(), client.PublicRiskBody{Words: words})
 		return err
@@ -239,7 +239,7 @@ func TestTheHeadAcceptsTheRiskOfACarrierInWords(t *testing.T) {
 	}
 
 	gwa.Stop()
-	gwa.Adjust(func(cfg *server.Config) { cfg.Public.URL = "https://lain.gowa.test" })
+	gwa.Adjust(func(cfg *datadir.Config) { cfg.Public.URL = "https://lain.gowa.test" })
 	gwa.Start()
 	c.WaitFor("the port", func() bool { p, _ := gwa.As("head").GetPublicPort(t.Context()); return p.Address != "" })
 	awaitPassage(c, gwa, "unsafe") // the head's words were for the other name
@@ -262,7 +262,7 @@ func TestTheHeadAcceptsTheRiskOfACarrierInWords(t *testing.T) {
 func TestWrongSettingsOfThePublicPort(t *testing.T) {
 	t.Parallel()
 	const at, name, ca = "127.0.0.1:0", "https://" + publicName, "https://ca.test/dir"
-	for p, field := range map[server.Public]string{
+	for p, field := range map[datadir.Public]string{
 		{Listen: at, URL: name, ACME: ca, ACMETerms: true, Carrier: "SRK", Passes: "BTR=a.test, BKS=b.test"}: "",
 
 		{Listen: at, URL: name, ACME: ca}:                                                  "public-acme-terms",
@@ -275,7 +275,7 @@ func TestWrongSettingsOfThePublicPort(t *testing.T) {
 		{Listen: at, URL: name, Passes: "BTR=" + publicName}:                               "carry-public",
 		{Listen: at, Resolver: "dns.test"}:                                                 "public-resolver",
 	} {
-		cfg := server.Config{Dir: "x", Key: "file:x", Listen: at, People: at, Profile: "lan", Version: "test", Public: p}
+		cfg := datadir.Config{Dir: "x", Key: "file:x", Listen: at, People: at, Profile: "lan", Version: "test", Public: p}
 		got := ""
 		for _, fault := range domain.Faults(cfg.Check()) {
 			got += fault.Field

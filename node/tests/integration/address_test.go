@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"serasi/node/cluster/membership"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -23,7 +23,7 @@ func TestAddressIsTriedBeforeItCounts(t *testing.T) {
 }
 
 func testAddressIsTriedBeforeItCounts(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.Listen = nodetest.FreePort(t) // on loopback, which has a second name
 		cfg.Tuning.Patience = time.Millisecond
 	}, "SRK", "MGL", "BKS")
@@ -63,7 +63,7 @@ func testAddressIsTriedBeforeItCounts(t *testing.T) {
 
 	// The node reports a wrong address in its settings, and keeps the one in force.
 	mgl.Stop()
-	mgl.Adjust(func(cfg *server.Config) { cfg.Advertise = nowhere })
+	mgl.Adjust(func(cfg *datadir.Config) { cfg.Advertise = nowhere })
 	mgl.Start()
 	c.WaitFor("the settings to be found wrong", func() bool { return slices.Contains(mgl.Checkup().Codes(), "address.refused") })
 	if at := address("SRK"); at != other {
@@ -72,14 +72,14 @@ func testAddressIsTriedBeforeItCounts(t *testing.T) {
 
 	// The node now listens where nobody would look for it, and is carried.
 	mgl.Stop()
-	mgl.Adjust(func(cfg *server.Config) { cfg.Listen = net.JoinHostPort("127.0.0.2", port) })
+	mgl.Adjust(func(cfg *datadir.Config) { cfg.Listen = net.JoinHostPort("127.0.0.2", port) })
 	mgl.Start()
 	c.WaitFor("the node to be carried", func() bool { m := c.Of("SRK").Member("MGL"); return m.Carried && len(m.Carriers) == 2 })
 
 	// The machine moves while the node is off: the node finds its new address.
 	mgl.Stop()
 	moved := nodetest.FreePort(t)
-	mgl.Adjust(func(cfg *server.Config) { cfg.Advertise, cfg.Listen = "", moved })
+	mgl.Adjust(func(cfg *datadir.Config) { cfg.Advertise, cfg.Listen = "", moved })
 	mgl.Start()
 	c.WaitFor("the others to know where it went", func() bool { return address("SRK") == moved && address("BKS") == moved })
 	mgl.WaitLevel()
@@ -92,14 +92,14 @@ func testAddressIsTriedBeforeItCounts(t *testing.T) {
 // Each start and each hour tries the former address again. With the other relay off, only a relayed member can be asked.
 func TestARelayKeepsItsNewAddressWhileTheOtherIsOff(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		c := nodetest.Start(t, func(cfg *server.Config) {
+		c := nodetest.Start(t, func(cfg *datadir.Config) {
 			cfg.Listen = nodetest.FreePort(t)
 			behindRouters("GWA")(cfg)
 		}, "SRK", "MGL", "GWA")
 		srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
 		moved := nodetest.FreePort(t)
 		mgl.Stop()
-		mgl.Adjust(func(cfg *server.Config) { cfg.Advertise, cfg.Listen = "", moved })
+		mgl.Adjust(func(cfg *datadir.Config) { cfg.Advertise, cfg.Listen = "", moved })
 		mgl.Start()
 		c.WaitFor("the new address", func() bool { return gwa.Member("MGL").Address == moved })
 		srk.Stop()

@@ -14,9 +14,10 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cluster/alert"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -39,8 +40,8 @@ func testAnUrgentOfferCausesOneCall(t *testing.T) {
 		}
 		calls <- call
 	}))
-	c := nodetest.Start(t, func(cfg *server.Config) {
-		cfg.Alerts = server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
+		cfg.Alerts = alert.Settings{Gateway: gateway, SignIn: "https://balai.test"}
 		cfg.Tuning.Patience = time.Millisecond
 	}, "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
@@ -119,7 +120,7 @@ func TestTracesThatDoNotArriveAreTold(t *testing.T) {
 	collector.Config.ErrorLog = slog.NewLogLogger(slog.DiscardHandler, 0)
 	collector.StartTLS() // with a certificate that nobody trusts
 	t.Cleanup(collector.Close)
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.Traces, cfg.Tuning.Patience = collector.URL, time.Millisecond }, "SRK", "MGL")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.Traces, cfg.Tuning.Patience = collector.URL, time.Millisecond }, "SRK", "MGL")
 	srk := c.Of("SRK")
 	c.Of("MGL").WaitStage(srk.Offer(srk.Open("Ani Contoh", nil).ID, "MGL", nil).ID, "offered")
 	c.WaitFor("the admin to be told", func() bool { return srk.Checkup().Has("traces.unsent") })

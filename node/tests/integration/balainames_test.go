@@ -10,7 +10,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/tasklist"
-	"serasi/node/server"
 	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -87,7 +86,7 @@ func TestAFolderWithoutAProfileKeepsItsNameOrAsksForOne(t *testing.T) {
 		dropProfile := func(tx domain.Tx) error { return tx.Delete(table.Settings, domain.NodeOwner, caseload.ProfileRow) }
 		for _, b := range r.Balai {
 			b.Stop()
-			b.Adjust(func(cfg *server.Config) {
+			b.Adjust(func(cfg *datadir.Config) {
 				r.ok(errOf(datadir.Use(*cfg, func(f *datadir.Folder) (any, error) { return nil, f.DB.Update(t.Context(), dropProfile) })))
 			})
 			b.Start()

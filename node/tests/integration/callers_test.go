@@ -14,7 +14,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -142,7 +142,7 @@ func TestAMemberThatLiesAndFloodsStopsNobody(t *testing.T) {
 }
 
 func testLiar(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
+	c := nodetest.StartWithSeats(t, 1, func(cfg *datadir.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, time.Second
 	}, "SRK", "MGL", "GWA")

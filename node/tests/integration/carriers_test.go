@@ -11,15 +11,15 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
 )
 
 // behindRouters makes some balai hang up on whoever dials them.
-func behindRouters(codes ...string) func(*server.Config) {
-	return func(cfg *server.Config) { cfg.RefuseDials = slices.Contains(codes, filepath.Base(cfg.Dir)) }
+func behindRouters(codes ...string) func(*datadir.Config) {
+	return func(cfg *datadir.Config) { cfg.RefuseDials = slices.Contains(codes, filepath.Base(cfg.Dir)) }
 }
 
 // handOver brings a case from one balai to another, and returns its id there.
@@ -84,7 +84,7 @@ func TestALeaderLosesItsWayIn(t *testing.T) {
 }
 
 func testALeaderLosesItsWayIn(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.NoCases = filepath.Base(cfg.Dir) == "BTR"
 	}, "SRK", "MGL", "GWA", "BTR")
 	shut := c.Leader()
@@ -128,7 +128,7 @@ func testALeaderLosesItsWayIn(t *testing.T) {
 	c.Check()
 
 	rest[0].Stop()
-	rest[0].Adjust(func(cfg *server.Config) { cfg.NoCases = true })
+	rest[0].Adjust(func(cfg *datadir.Config) { cfg.NoCases = true })
 	if err := rest[0].TryStart(); err == nil || !strings.Contains(err.Error(), "this folder holds some") {
 		t.Errorf("a balai with cases starts with no-cases: %v", err)
 	}

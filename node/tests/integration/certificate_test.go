@@ -19,9 +19,12 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/cluster/health"
+	"serasi/node/cluster/officer"
 	"serasi/node/platform/certs"
 	"serasi/node/platform/vault"
 	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
 	"serasi/node/tests/nodetest"
 	"serasi/replication"
 	"serasi/testdata/long"
@@ -30,26 +33,27 @@ import (
 // These tests run on the wall clock: they use TLS clients on real sockets.
 
 // foundedAlone returns the settings of a node that has not run yet.
-func foundedAlone(t *testing.T) server.Config {
+func foundedAlone(t *testing.T) datadir.Config {
 	t.Helper()
 	home := t.TempDir()
-	cfg := server.Config{
+	cfg := datadir.Config{
 		Dir: filepath.Join(home, "data"), Key: "file:" + filepath.Join(home, "root"),
 		Listen: nodetest.FreePort(t), People: "127.0.0.1:0", Profile: replication.LAN,
-		Version: "test", Tuning: server.Tuning{MinFree: 1, LetAnybodyKey: true},
+		Version: "test", Tuning: datadir.Tuning{MinFree: 1, LetAnybodyKey: true},
 	}
-	officer, err := server.NewOfficerKey()
+	officer, err := officer.NewKey()
 	if err = errors.Join(err, vault.NewFile(filepath.Join(home, "root"))); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := server.Init(t.Context(), cfg, server.Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
+	if _, err := member.Init(t.Context(), cfg,
+		member.Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
 		t.Fatal(err)
 	}
 	return cfg
 }
 
 // keepOwnCertificate leaves a node with a self-signed certificate, as earlier releases made it, for these days from now.
-func keepOwnCertificate(t *testing.T, cfg server.Config, from, until int) (fingerprint string) {
+func keepOwnCertificate(t *testing.T, cfg datadir.Config, from, until int) (fingerprint string) {
 	t.Helper()
 	key, stored, err := certs.NewKey()
 	if err != nil {
@@ -120,7 +124,7 @@ func TestACertificateThatEndsIsTold(t *testing.T) {
 	}
 }
 
-func withHTTPS(cfg *server.Config) { cfg.InsecureHTTP = false }
+func withHTTPS(cfg *datadir.Config) { cfg.InsecureHTTP = false }
 
 // trusts reports whether a program that trusts only the certificates in a PEM text takes the port at an address for a name.
 func trusts(roots, address, name string) bool {
@@ -159,7 +163,7 @@ func TestWhatIsTrustedStaysUntilTheOperatorChangesOver(t *testing.T) {
 	b.Stop()
 	b.Restore(saved)
 	const name = "serasi.balai.test"
-	b.Adjust(func(cfg *server.Config) { cfg.PeopleURL = "https://" + name })
+	b.Adjust(func(cfg *datadir.Config) { cfg.PeopleURL = "https://" + name })
 	b.Start()
 	if !trusts(first, b.URL(), "127.0.0.1") || trusts(first, b.URL(), name) || !reminds(b, "certificate.names") {
 		t.Fatal("after a restore and with a new name the authority is another, or nobody is told of the name")
@@ -179,7 +183,7 @@ func TestWhatIsTrustedStaysUntilTheOperatorChangesOver(t *testing.T) {
 	}
 
 	b.Stop()
-	keepOwnCertificate(t, server.Config{Dir: b.Dir}, -790, 10) // it has neither the name nor long to live
+	keepOwnCertificate(t, datadir.Config{Dir: b.Dir}, -790, 10) // it has neither the name nor long to live
 	old := forPrograms()
 	b.Start()
 	if !trusts(old, b.URL(), "127.0.0.1") || !reminds(b, "certificate.waiting") || !b.Checkup().Has("certificate.ends") {
@@ -200,7 +204,7 @@ func TestWhatIsTrustedStaysUntilTheOperatorChangesOver(t *testing.T) {
 
 func TestASelfSignedPublicPortIsWarnedOf(t *testing.T) {
 	t.Parallel()
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.InsecureHTTP, cfg.Tuning.Patience = false, time.Millisecond }, "SRK")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.InsecureHTTP, cfg.Tuning.Patience = false, time.Millisecond }, "SRK")
 	b := c.Of("SRK")
 	if b.Checkup().Has("public.untrusted") {
 		t.Error("a closed port is warned of")

@@ -9,8 +9,8 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/api/staffapi"
 	"serasi/node/client"
-	"serasi/node/server"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -82,7 +82,7 @@ func testAProgramWorksThroughTheClient(t *testing.T) {
 
 // Problem is written by hand, so the generator does not keep it current.
 func TestClientKnowsAllOfAProblem(t *testing.T) {
-	for f := range reflect.TypeFor[server.Problem]().Fields() {
+	for f := range reflect.TypeFor[staffapi.Problem]().Fields() {
 		if own, _ := reflect.TypeFor[client.Problem]().FieldByName(f.Name); own.Tag.Get("json") != f.Tag.Get("json") {
 			t.Errorf("client.Problem lacks %s", f.Name)
 		}

@@ -13,7 +13,8 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/platform/store"
-	"serasi/node/server"
+	serverbench "serasi/node/server/bench"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -31,9 +32,9 @@ func newLongStay(t *testing.T, c *nodetest.Cluster, code string, days int) longS
 	s := longStay{Balai: c.Of(code), t: t, browser: newHomeBrowser(t)}
 	lead := s.Open("Paimin", nil)
 	s.Stop()
-	s.Adjust(func(cfg *server.Config) {
+	s.Adjust(func(cfg *datadir.Config) {
 		var err error
-		if s.id, err = (server.Bench{}).FillResident(t.Context(), *cfg, days, string(lead.Lead), lead.Unit); err != nil {
+		if s.id, err = (serverbench.Bench{}).FillResident(t.Context(), *cfg, days, string(lead.Lead), lead.Unit); err != nil {
 			t.Fatal(err)
 		}
 	})

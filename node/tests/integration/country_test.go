@@ -12,7 +12,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -69,7 +69,7 @@ func TestEachIslandLosesItsPower(t *testing.T) {
 func startCountry(t *testing.T, islands []island) (*nodetest.Cluster, *mailbox) {
 	box := &mailbox{}
 	alerts := box.listen(t)
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Alerts = alerts
 	}, islands[0].codes...)

@@ -14,7 +14,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -127,12 +127,12 @@ var ends = []string{"received", "declined", "received", "closed", "withdrawn"}
 // smallLog makes nodes trim their logs whenever a snapshot is due. They must keep more
 // entries than a leader sends at once: raft cannot go on with a follower that has trimmed
 // entries before the leader knows that they arrived.
-func smallLog(c *server.Config) {
+func smallLog(c *datadir.Config) {
 	c.Tuning.SnapshotAfter, c.Tuning.TrailingLogs, c.Tuning.WALSegment = 12, 32, 16<<10
 }
 
 // eager makes them pass the points of a snapshot in each round.
-func eager(c *server.Config) {
+func eager(c *datadir.Config) {
 	smallLog(c)
 	c.Tuning.Raft.Snapshot = 2 * time.Second
 }

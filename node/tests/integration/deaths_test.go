@@ -15,7 +15,7 @@ import (
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -278,7 +278,7 @@ func TestARevokedBackupPeerDeletesItsCopies(t *testing.T) {
 		c.Decide(srk, "revoke", "MGL")
 		mgl.Stop()
 		mgl.SetClock(36 * 24 * time.Hour)
-		mgl.Adjust(func(cfg *server.Config) { cfg.Tuning.KeepEvery = time.Second })
+		mgl.Adjust(func(cfg *datadir.Config) { cfg.Tuning.KeepEvery = time.Second })
 		mgl.Start()
 		c.WaitFor("the copy to go", func() bool { return !hasCopy() })
 		mgl.Stop()

@@ -9,7 +9,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -367,7 +367,7 @@ func testACopiedFolderHearsAllAgain(t *testing.T) {
 	p.shows(p.mgl, "none", "90 cm", "kursi waiting")
 	p.mgl.Stop()
 	p.mgl.PutBack(copied)
-	p.mgl.Adjust(func(cfg *server.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
+	p.mgl.Adjust(func(cfg *datadir.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
 	p.mgl.Start()
 	p.mgl.PassReview()
 	p.shows(p.mgl, "none", "90 cm", "kursi waiting")

@@ -14,8 +14,9 @@ import (
 	"time"
 
 	"serasi/node/client"
+	"serasi/node/cluster/alert"
 	"serasi/node/platform/certs"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 )
 
@@ -82,9 +83,9 @@ func TestCallsAndACMEGoThroughTheDialProxy(t *testing.T) {
 		}
 	}))
 	t.Cleanup(proxy.Close)
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.InsecureHTTP, cfg.DialProxy, cfg.TrustedAuthority = false, proxy.URL, authority
-		cfg.Alerts = server.Alerts{Gateway: "https://" + outside + "/call", SignIn: "https://balai.test"}
+		cfg.Alerts = alert.Settings{Gateway: "https://" + outside + "/call", SignIn: "https://balai.test"}
 		cfg.Public.ACME, cfg.Public.ACMETerms, cfg.Public.URL = "https://"+outside+"/acme", true, "https://"+publicName
 	}, "SRK")
 	b := c.Of("SRK")

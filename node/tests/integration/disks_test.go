@@ -19,7 +19,8 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
-	"serasi/node/server"
+	"serasi/node/server/backup"
+	serverbench "serasi/node/server/bench"
 	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -78,7 +79,7 @@ func newDyingDisk(t *testing.T, seed uint64) *dyingDisk {
 	}
 	d := &dyingDisk{t: t, random: rand.New(rand.NewPCG(seed, 90)), notes: map[domain.CaseID][]string{}}
 	d.documents = map[domain.CaseID]domain.Document{}
-	d.c = nodetest.StartOnDisk(t, func(cfg *server.Config) {
+	d.c = nodetest.StartOnDisk(t, func(cfg *datadir.Config) {
 		nodetest.WithBackupPeers(cfg)
 		nodetest.WithSlowTimers(cfg)
 		cfg.Tuning.SnapshotAfter = 8
@@ -90,7 +91,7 @@ func newDyingDisk(t *testing.T, seed uint64) *dyingDisk {
 	d.srk.Balai = d.c.Of("SRK")
 	if seed%10 == 3 {
 		d.srk.Stop()
-		must(t, server.FillInvented(t.Context(), d.srk.Config(), 1000))
+		must(t, serverbench.FillInvented(t.Context(), d.srk.Config(), 1000))
 		d.srk.Start()
 	}
 	for range 12 {
@@ -397,7 +398,7 @@ func (d *dyingDisk) readAll() {
 // checkBackups requires a backup that passes its test, and that the newest such one has all notes.
 func (d *dyingDisk) checkBackups() {
 	for _, file := range dailyBackups(d.t, d.srk.Balai) {
-		tried, err := server.TestBackup(d.t.Context(), d.srk.Config(), file.File, d.srk.Sheet.RecoveryKey())
+		tried, err := backup.Try(d.t.Context(), d.srk.Config(), file.File, d.srk.Sheet.RecoveryKey())
 		if err != nil || tried.Incomplete {
 			continue
 		}

@@ -10,6 +10,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -77,7 +78,7 @@ func testEveryDoorAsksItsRight(t *testing.T) {
 		w.enter("head", domain.Head, access.SameBalai), w.enter("desk", domain.FrontDesk, access.SameBalai),
 		w.enter("dpo", domain.DPO, access.SameBalai), w.enter("admin", domain.AdminIT, access.SameBalai),
 	}
-	for _, role := range []domain.Role{domain.Auditor, access.Companion, access.Secretariat, access.Watcher, access.Ministry} {
+	for _, role := range []domain.Role{domain.Auditor, staffing.Companion, staffing.Secretariat, staffing.Watcher, staffing.Ministry} {
 		b.Hire(string(role), role)
 		people = append(people, w.enter(string(role), role, access.SameBalai))
 	}

@@ -13,7 +13,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/referrals/partnerapp"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/npm"
 	"serasi/node/tests/nodetest/virtual"
@@ -49,7 +49,7 @@ func TestAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 func testAHospitalRefersByFHIRAndNoLogHasTheNIK(t *testing.T) {
 	const nik, sought = "3372015708150001", "3372015708159999"
 	diary := &nodetest.Diary{}
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.Log = slog.New(slog.NewTextHandler(diary, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	}, "SRK")
 	b := c.Of("SRK")

@@ -9,7 +9,7 @@ import (
 
 	"serasi/federation/rpc"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 )
 
 // useOldMachine moves a balai to a new machine, and then somebody restricts a case on the old one.
@@ -46,12 +46,12 @@ func (h *history) flood() func() {
 	from, to := h.Of("GWA"), h.Of("MGL")
 	h.goHome()
 	from.Stop()
-	from.Adjust(func(cfg *server.Config) { cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, time.Second })
+	from.Adjust(func(cfg *datadir.Config) { cfg.Tuning.SnapshotAfter, cfg.Tuning.Raft.Snapshot = 1, time.Second })
 	h.start(from)
 	h.awaitRecovery()
 	from.WaitWritten() // the flooder reads the members from the snapshot
 	flooder := from.Fall().Client
-	from.Adjust(func(cfg *server.Config) { smallLog(cfg); cfg.Tuning.Raft.Snapshot = 0 })
+	from.Adjust(func(cfg *datadir.Config) { smallLog(cfg); cfg.Tuning.Raft.Snapshot = 0 })
 	h.goToWork()
 
 	var refused atomic.Bool

@@ -18,7 +18,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -111,7 +111,7 @@ func newHistory(t *testing.T, seed uint64) *history {
 	t.Helper()
 	h := &history{t: t, begun: time.Now(), seed: seed, dice: rand.New(rand.NewPCG(seed, 0)), computers: map[string]*computer{}}
 	h.voters = votersOf(seed)
-	h.Cluster = nodetest.StartWithSeats(t, h.voters, func(c *server.Config) {
+	h.Cluster = nodetest.StartWithSeats(t, h.voters, func(c *datadir.Config) {
 		smallLog(c)
 		behindRouters("BKS")(c)
 		nodetest.WithBackupPeers(c)

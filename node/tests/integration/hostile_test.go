@@ -16,7 +16,7 @@ import (
 	"serasi/node/api/staffapi"
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication/ledger"
@@ -36,7 +36,7 @@ type siege struct {
 
 func newSiege(t *testing.T) *siege {
 	t.Helper()
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.Tuning.SnapshotAfter = 1
 	}, "SRK", "MGL", "GWA", "BTR")
 	s := &siege{Cluster: c, t: t, leader: c.Leader()}

@@ -9,11 +9,13 @@ import (
 	"time"
 
 	"serasi/node/client"
+	"serasi/node/cluster/alert"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -23,7 +25,7 @@ import (
 var earlyHours = health.ServerHours{Days: []int{1, 2, 3, 4, 5, 6, 7}, From: "05:00", Until: "09:00"}
 
 // gatewayForAlerts returns the settings for a gateway, and a function that waits for its next message and compares it.
-func gatewayForAlerts(t *testing.T) (server.Alerts, func(*nodetest.Cluster, string)) {
+func gatewayForAlerts(t *testing.T) (alert.Settings, func(*nodetest.Cluster, string)) {
 	texts := make(chan string, 100)
 	gateway := virtual.Serve(t, http.HandlerFunc(func(_ http.ResponseWriter, r *http.Request) {
 		var call map[string]string
@@ -31,7 +33,7 @@ func gatewayForAlerts(t *testing.T) (server.Alerts, func(*nodetest.Cluster, stri
 			texts <- call["text"]
 		}
 	}))
-	return server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}, func(c *nodetest.Cluster, want string) {
+	return alert.Settings{Gateway: gateway, SignIn: "https://balai.test"}, func(c *nodetest.Cluster, want string) {
 		t.Helper()
 		c.WaitFor(want, func() bool { return len(texts) > 0 })
 		if got := <-texts; !strings.Contains(got, want) {
@@ -70,9 +72,9 @@ func TestANightOffIsNoFaultAndAMissedMorningIs(t *testing.T) {
 
 func testANightOff(t *testing.T) {
 	alerts, expect := gatewayForAlerts(t)
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.Alerts = alerts })
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.Alerts = alerts })
 	tmg, kpg, plu := c.Of("TMG"), c.Of("KPG"), c.Of("PLU")
-	kpg.Hire("pantau", access.Watcher, "read", "stepup")
+	kpg.Hire("pantau", staffing.Watcher, "read", "stepup")
 	kpg.Must("pantau", http.MethodPut, "/me/alerts", access.AlertAddress{Phone: "+6280000000001"}, nil)
 	expect(c, trialCall)
 	if err := tmg.Do("worker", http.MethodPut, "/node/plan/hours", earlyHours, nil); !client.IsStatus(err, http.StatusForbidden) {
@@ -143,7 +145,7 @@ func TestVotesAndBackupsMoveToMembersThatStayOn(t *testing.T) {
 }
 
 func testMembersThatStayOn(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 3, func(cfg *server.Config) {
+	c := nodetest.StartWithSeats(t, 3, func(cfg *datadir.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Tuning.SwapAfter = 30 * time.Second
 	}, "TMG", "SRK", "MGL", "MND") // all on Java, because islands would outweigh the hours of one voter
@@ -191,9 +193,9 @@ func TestTheTestMessageComesAgainEachYear(t *testing.T) { virtual.Test(t, testYe
 
 func testYearlyTestMessage(t *testing.T) {
 	alerts, expect := gatewayForAlerts(t)
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.Alerts = alerts }, "KPG")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.Alerts = alerts }, "KPG")
 	kpg := c.Of("KPG")
-	kpg.Hire("pantau", access.Watcher, "read", "stepup")
+	kpg.Hire("pantau", staffing.Watcher, "read", "stepup")
 	kpg.Must("pantau", http.MethodPut, "/me/alerts", access.AlertAddress{Phone: "+6280000000001"}, nil)
 	confirm := func() {
 		expect(c, trialCall)

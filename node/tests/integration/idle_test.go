@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -18,7 +18,7 @@ func TestTheCostOfIdleHours(t *testing.T) {
 	if err != nil {
 		t.Skip("IDLE_HOURS measures what five idle nodes cost")
 	}
-	for name, tune := range map[string]func(*server.Config){"shipped": func(*server.Config) {}, "slow": nodetest.WithSlowTimers} {
+	for name, tune := range map[string]func(*datadir.Config){"shipped": func(*datadir.Config) {}, "slow": nodetest.WithSlowTimers} {
 		t.Run(name, func(t *testing.T) {
 			virtual.Test(t, func(t *testing.T) {
 				c, _ := startTunedWithMail(t, tune, "TMG", "KPG", "PLU", "MND", "SRK")

@@ -16,8 +16,13 @@ import (
 
 	"go.etcd.io/bbolt"
 
+	"serasi/node/cluster/officer"
 	"serasi/node/platform/vault"
 	"serasi/node/server"
+	"serasi/node/server/backup"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
+	"serasi/node/server/monitor"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
@@ -43,7 +48,7 @@ var alone = []incident{
 		name: "no backup is ever tested", told: []string{"backup.failed", "backup.unproven"},
 		happens: func(s *scene) {
 			folder := filepath.Join(s.at.Dir, "backups")
-			s.WaitFor("the node to make one by itself", func() bool { list, err := server.Backups(s.at.Dir); return err == nil && len(list) > 0 })
+			s.WaitFor("the node to make one by itself", func() bool { list, err := backup.List(s.at.Dir); return err == nil && len(list) > 0 })
 			if err := errors.Join(os.Rename(folder, folder+".away"), os.WriteFile(folder, nil, 0o600)); err != nil {
 				s.t.Fatal(err)
 			}
@@ -61,12 +66,12 @@ var alone = []incident{
 		name: "the root key lies beside the data", told: []string{"key.loose"},
 		happens: func(s *scene) {
 			s.at.Stop()
-			s.at.Adjust(func(cfg *server.Config) { cfg.Tuning.LetAnybodyKey = false })
+			s.at.Adjust(func(cfg *datadir.Config) { cfg.Tuning.LetAnybodyKey = false })
 			s.at.Start()
 		},
 		mended: func(s *scene) {
 			s.at.Stop()
-			s.at.Adjust(func(cfg *server.Config) { cfg.Tuning.LetAnybodyKey = true })
+			s.at.Adjust(func(cfg *datadir.Config) { cfg.Tuning.LetAnybodyKey = true })
 			s.at.Start()
 		},
 	},
@@ -180,33 +185,33 @@ func rot(t *testing.T, path, owner string) {
 }
 
 // strandings are the reasons why a node does not start, by the code that reports each.
-var strandings = map[string]func(t *testing.T, cfg *server.Config) (wrong string){
-	"node.folder": func(t *testing.T, cfg *server.Config) string {
+var strandings = map[string]func(t *testing.T, cfg *datadir.Config) (wrong string){
+	"node.folder": func(t *testing.T, cfg *datadir.Config) string {
 		if err := os.Chmod(cfg.Dir, 0o755); err != nil {
 			t.Fatal(err)
 		}
 		return ""
 	},
-	"node.settings": func(_ *testing.T, cfg *server.Config) string {
+	"node.settings": func(_ *testing.T, cfg *datadir.Config) string {
 		bad := *cfg
 		bad.Profile = "moon"
 		return bad.Check().Error()
 	},
-	"node.key": func(t *testing.T, cfg *server.Config) string {
+	"node.key": func(t *testing.T, cfg *datadir.Config) string {
 		if err := os.Remove(cfg.Key[len("file:"):]); err != nil {
 			t.Fatal(err)
 		}
 		return ""
 	},
-	"node.key, damaged": func(t *testing.T, cfg *server.Config) string {
+	"node.key, damaged": func(t *testing.T, cfg *datadir.Config) string {
 		garble(t, strings.TrimPrefix(cfg.Key, "file:"))
 		return ""
 	},
-	"store.damaged": func(t *testing.T, cfg *server.Config) string {
+	"store.damaged": func(t *testing.T, cfg *datadir.Config) string {
 		garble(t, filepath.Join(cfg.Dir, "node.db"))
 		return ""
 	},
-	"node.failed": func(t *testing.T, cfg *server.Config) string {
+	"node.failed": func(t *testing.T, cfg *datadir.Config) string {
 		packets := filepath.Join(cfg.Dir, "packets")
 		must(t, os.Remove(packets))
 		garble(t, packets)
@@ -215,7 +220,7 @@ var strandings = map[string]func(t *testing.T, cfg *server.Config) (wrong string
 		}
 		return ""
 	},
-	"node.key, of another node": func(t *testing.T, cfg *server.Config) string {
+	"node.key, of another node": func(t *testing.T, cfg *datadir.Config) string {
 		other := filepath.Join(t.TempDir(), "root")
 		cfg.Key = "file:" + other
 		if err := vault.NewFile(other); err != nil {
@@ -223,7 +228,7 @@ var strandings = map[string]func(t *testing.T, cfg *server.Config) (wrong string
 		}
 		return ""
 	},
-	"node.locked": func(t *testing.T, cfg *server.Config) string {
+	"node.locked": func(t *testing.T, cfg *datadir.Config) string {
 		n, err := server.Open(*cfg)
 		if err != nil {
 			t.Fatal(err)
@@ -231,7 +236,7 @@ var strandings = map[string]func(t *testing.T, cfg *server.Config) (wrong string
 		t.Cleanup(func() { _ = n.Close() })
 		return ""
 	},
-	"node.port": func(t *testing.T, cfg *server.Config) string {
+	"node.port": func(t *testing.T, cfg *datadir.Config) string {
 		ln, err := net.Listen("tcp", cfg.People)
 		if err != nil {
 			t.Fatal(err)
@@ -251,7 +256,7 @@ func garble(t *testing.T, file string) {
 
 // On the wall clock: the diagnosis tries real ports.
 func TestWhyANodeDoesNotRun(t *testing.T) {
-	officer, err := server.NewOfficerKey()
+	officer, err := officer.NewKey()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -259,20 +264,22 @@ func TestWhyANodeDoesNotRun(t *testing.T) {
 		code, _, _ := strings.Cut(name, ", ")
 		t.Run(name, func(t *testing.T) {
 			home := t.TempDir()
-			cfg := server.Config{
+			cfg := datadir.Config{
 				Dir: filepath.Join(home, "data"), Key: "file:" + filepath.Join(home, "root"), Listen: nodetest.FreePort(t), People: nodetest.FreePort(t),
-				InsecureHTTP: true, Profile: replication.LAN, Version: "test", Tuning: server.Tuning{MinFree: 1, System: (&computer{free: 50e9, disk: 100e9, available: 4e9}).system()},
+				InsecureHTTP: true, Profile: replication.LAN, Version: "test",
+				Tuning: datadir.Tuning{MinFree: 1, System: (&computer{free: 50e9, disk: 100e9, available: 4e9}).system()},
 			}
 			if err := vault.NewFile(filepath.Join(home, "root")); err != nil {
 				t.Fatal(err)
 			}
-			if _, err := server.Init(t.Context(), cfg, server.Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
+			if _, err := member.Init(t.Context(), cfg,
+				member.Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
 				t.Fatal(err)
 			}
-			if c := server.Diagnose(cfg, ""); len(c.Ailments) > 0 {
+			if c := monitor.Diagnose(cfg, ""); len(c.Ailments) > 0 {
 				t.Fatalf("before anything happened: %v", c.Codes())
 			}
-			if c := server.Diagnose(cfg, happens(t, &cfg)); !slices.Equal(c.Codes(), []string{code}) {
+			if c := monitor.Diagnose(cfg, happens(t, &cfg)); !slices.Equal(c.Codes(), []string{code}) {
 				t.Errorf("tells %v", c.Codes())
 			}
 		})

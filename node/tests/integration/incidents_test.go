@@ -14,7 +14,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/referral"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -56,13 +56,13 @@ func (c *computer) set(f func(*computer)) {
 	f(c)
 }
 
-func (c *computer) system() server.System {
+func (c *computer) system() datadir.System {
 	get := func(f func()) {
 		c.mu.Lock()
 		defer c.mu.Unlock()
 		f()
 	}
-	return server.System{
+	return datadir.System{
 		Room:       func(string) (free, total uint64, _ error) { get(func() { free, total = c.free, c.disk }); return },
 		Memory:     func() (available, total uint64) { get(func() { available = c.available }); return available, 8e9 },
 		Networked:  func() (yes bool) { get(func() { yes = c.plugged }); return },
@@ -75,7 +75,7 @@ func (c *computer) system() server.System {
 func newScene(t *testing.T, codes ...string) *scene {
 	t.Helper()
 	s := &scene{t: t, computers: map[string]*computer{}}
-	s.Cluster = nodetest.Start(t, func(cfg *server.Config) {
+	s.Cluster = nodetest.Start(t, func(cfg *datadir.Config) {
 		c := &computer{free: 50e9, disk: 100e9, available: 4e9, plugged: true, goroutines: 100}
 		s.computers[filepath.Base(cfg.Dir)] = c
 		cfg.Tuning.Patience, cfg.Tuning.Silence, cfg.Tuning.Behind, cfg.Tuning.System = time.Millisecond, shortSilence, 5, c.system()
@@ -499,7 +499,7 @@ func (s *scene) invite(codes ...string) {
 func (s *scene) restart(code, version string) {
 	b := s.Of(code)
 	b.Stop()
-	b.Adjust(func(c *server.Config) { s.version, c.Version = c.Version, version })
+	b.Adjust(func(c *datadir.Config) { s.version, c.Version = c.Version, version })
 	b.Start()
 }
 

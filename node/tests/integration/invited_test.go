@@ -15,7 +15,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -91,7 +91,7 @@ func testABalaiDialsThroughTheProxyOfItsSettings(t *testing.T) {
 			_, _ = io.Copy(near, far)
 		}
 	}))
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		if cfg.RefuseDials = filepath.Base(cfg.Dir) == "MGL"; cfg.RefuseDials {
 			cfg.DialProxy = proxy
 		} else {
@@ -110,7 +110,7 @@ func TestAMemberWithoutCasesIsInNoDirectory(t *testing.T) {
 }
 
 func testAMemberWithoutCasesIsInNoDirectory(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.NoCases = filepath.Base(cfg.Dir) == "SEWA" }, "SRK", "MGL", "SEWA")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.NoCases = filepath.Base(cfg.Dir) == "SEWA" }, "SRK", "MGL", "SEWA")
 	srk := c.Of("SRK")
 	c.WaitFor("SRK to hear what SEWA is", func() bool { return srk.Member("SEWA").NoCases })
 	for _, b := range []*nodetest.Balai{srk, c.Of("SEWA")} {

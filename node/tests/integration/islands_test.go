@@ -9,7 +9,7 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -22,7 +22,7 @@ func TestRelaysAndBackupPeersLeaveTheIsland(t *testing.T) {
 }
 
 func testLeavingTheIsland(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		nodetest.WithBackupPeers(cfg)
 		behindRouters("P33C")(cfg)
 	}, "P33A", "P33B", "P33C")

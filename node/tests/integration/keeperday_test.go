@@ -12,7 +12,8 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
-	"serasi/node/server"
+	serverbench "serasi/node/server/bench"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -31,8 +32,8 @@ func testWhatAnOrdinaryDayCostsAKeeper(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	mgl := c.Of("MGL")
 	mgl.Stop()
-	mgl.Adjust(func(cfg *server.Config) {
-		if err := server.FillInvented(t.Context(), *cfg, 2000); err != nil {
+	mgl.Adjust(func(cfg *datadir.Config) {
+		if err := serverbench.FillInvented(t.Context(), *cfg, 2000); err != nil {
 			t.Fatal(err)
 		}
 	})

@@ -11,10 +11,12 @@ import (
 	"time"
 
 	"serasi/node/client"
+	"serasi/node/cluster/alert"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -31,13 +33,13 @@ func testNoCaseDiesWithADisk(t *testing.T) {
 			calls <- call["text"]
 		}
 	}))
-	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
-		cfg.Alerts = server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+	c := nodetest.StartWithSeats(t, 1, func(cfg *datadir.Config) {
+		cfg.Alerts = alert.Settings{Gateway: gateway, SignIn: "https://balai.test"}
 		nodetest.WithBackupPeers(cfg)
 		behindRouters("GWA")(cfg)
 	}, "SRK", "MGL", "GWA")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
-	srk.Hire("pantau", access.Watcher, "read", "stepup")
+	srk.Hire("pantau", staffing.Watcher, "read", "stepup")
 	srk.Must("pantau", http.MethodPut, "/me/watching", access.Watching{Balai: []domain.BalaiCode{"GWA"}}, nil)
 	srk.Must("pantau", http.MethodPut, "/me/alerts", access.AlertAddress{Phone: "+6280000000001"}, nil)
 	erased := mgl.Open("Sumirah", nil)
@@ -135,7 +137,7 @@ func TestTheDoctorSeesThatNobodyKeeps(t *testing.T) {
 }
 
 func testTheDoctorSeesThatNobodyKeeps(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
+	c := nodetest.StartWithSeats(t, 1, func(cfg *datadir.Config) {
 		if filepath.Base(cfg.Dir) == "SRK" {
 			nodetest.WithBackupPeers(cfg)
 		}

@@ -11,7 +11,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
@@ -180,7 +180,7 @@ func TestACopiedFolderGivesNoVoteInAnOutage(t *testing.T) {
 		srk, mgl := c.Of("SRK"), c.Of("MGL")
 		mgl.Stop()
 		srk.Stop()
-		srk.Adjust(func(cfg *server.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
+		srk.Adjust(func(cfg *datadir.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
 		srk.Start()
 		srk.PassReview()
 		srk.Stop()

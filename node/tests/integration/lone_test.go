@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/member"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -19,9 +19,9 @@ func testRestoredLoneBalai(t *testing.T) {
 	plu := c.Of("PLU")
 	old := plu.Open("Paimin", nil)
 	saved, admin := plu.Backup(), nodetest.Admin{Balai: plu}
-	founding := server.Founding{InPlace: true, K: 1, Officers: [][]byte{admin.Officer().Public()}}
+	founding := member.Founding{InPlace: true, K: 1, Officers: [][]byte{admin.Officer().Public()}}
 	plu.Stop()
-	if _, err := server.Init(t.Context(), admin.Config(), founding); !errors.Is(err, domain.Conflict) {
+	if _, err := member.Init(t.Context(), admin.Config(), founding); !errors.Is(err, domain.Conflict) {
 		t.Errorf("founding over a whole ledger: %v", err)
 	}
 
@@ -29,7 +29,7 @@ func testRestoredLoneBalai(t *testing.T) {
 	plu.Start()
 	c.WaitFor("the finding", func() bool { return plu.Checkup().Has("node.alone") })
 	plu.Stop()
-	if _, err := server.Init(t.Context(), admin.Config(), founding); err != nil {
+	if _, err := member.Init(t.Context(), admin.Config(), founding); err != nil {
 		t.Fatal(err)
 	}
 	plu.Start()

@@ -11,7 +11,7 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
 	"serasi/node/referrals/directory"
-	"serasi/node/server"
+	"serasi/node/server/member"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -61,7 +61,8 @@ func testLostMajorityStandsOnTheFirstPage(t *testing.T) {
 	checkOneSentence(t, srk, "BKS, MGL ("+phone+")")
 	newcomer := nodetest.Admin{Balai: mgl}.Config()
 	newcomer.Dir = t.TempDir()
-	if _, err := server.Join(t.Context(), newcomer, "WIB", invitation.Text); err == nil || !strings.Contains(err.Error(), "missing: BKS, MGL") {
+	if _, err := member.Join(t.Context(), newcomer, "WIB", invitation.Text); err == nil ||
+		!strings.Contains(err.Error(), "missing: BKS, MGL") {
 		t.Errorf("a newcomer is told: %v", err)
 	}
 	if s, err := srk.Status(); err != nil || s.Raft.Quorum || s.Raft.Reachable != 1 || s.Lamp != health.CutOff {

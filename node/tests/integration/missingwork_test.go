@@ -16,8 +16,8 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/client"
 	"serasi/node/domain"
-	"serasi/node/platform/access"
-	"serasi/node/server"
+	"serasi/node/domain/staffing"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -32,7 +32,7 @@ type nursedCase struct {
 
 func newNursedCase(t *testing.T, b *nodetest.Balai) nursedCase {
 	n := nursedCase{Balai: b, t: t, id: string(b.Open("Zqsumirah", nil).ID)}
-	nurse := b.Hire("nurse", access.Nurse, "read", "write")
+	nurse := b.Hire("nurse", staffing.Nurse, "read", "write")
 	b.Hire("other", domain.Worker, "read", "write")
 	var house client.House
 	b.Must("head", http.MethodPost, "/houses", client.HousePlan{Name: "Cempaka", Beds: []client.Bed{{Name: "1"}}}, &house)
@@ -143,7 +143,7 @@ func testWorkThatIsSetAside(t *testing.T) {
 	n.Stop()
 	c.Heal("MGL")
 	former := n.Dir
-	setAside := func() { must(t, os.Rename(former, server.FormerFolder(n.Dir, time.Now()))) }
+	setAside := func() { must(t, os.Rename(former, datadir.FormerName(n.Dir, time.Now()))) }
 	got, err := n.ComeBack(nodetest.Comeback{Key: sheet, Inviter: c.Of("SRK"), Meanwhile: setAside})
 	if err != nil || len(got.SetAside) != 1 || got.SetAside[0].Incomplete {
 		t.Fatalf("came back as %+v: %v", got, err)
@@ -221,7 +221,7 @@ func testAnArrivalThatIsTakenAgain(t *testing.T) {
 
 	n.Stop()
 	former := n.Dir
-	setAside := func() { must(t, os.Rename(former, server.FormerFolder(n.Dir, time.Now()))) }
+	setAside := func() { must(t, os.Rename(former, datadir.FormerName(n.Dir, time.Now()))) }
 	must(t, errOf(n.ComeBack(nodetest.Comeback{Key: sheet, Inviter: srk, Meanwhile: setAside})))
 	n.Start()
 	n.WaitLevel()
@@ -292,7 +292,7 @@ func testARepairOpensNothing(t *testing.T) {
 	n.Stop()
 	damageCaseRow(t, n.Dir, n.id)
 	n.Start()
-	c.WaitFor("the damage to be found", func() bool { return server.RepairFillsGaps(n.Dir) })
+	c.WaitFor("the damage to be found", func() bool { return datadir.RepairFillsGaps(n.Dir) })
 	n.finds("a page", pageOf(t, n.Balai, "head", "/akun"), "Sebagian catatan di server ini rusak")
 	if got := admin.Repair(); got.Replaced || got.Unchecked != 1 {
 		t.Fatalf("the repair: %+v", got)
@@ -339,7 +339,7 @@ func TestARepairThatIsCutShortLeavesNoNodeBehind(t *testing.T) {
 		admin.Stop()
 		must(t, os.WriteFile(filepath.Join(admin.Dir, "node.db"), make([]byte, 64<<10), 0o600))
 		var killed nodetest.Image
-		admin.Adjust(func(cfg *server.Config) { cfg.Point = func(string) { killed = admin.Image() } })
+		admin.Adjust(func(cfg *datadir.Config) { cfg.Point = func(string) { killed = admin.Image() } })
 		admin.Repair()
 		admin.PutBack(killed)
 		admin.Start()

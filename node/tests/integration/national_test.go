@@ -10,10 +10,10 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/report/national"
 	"serasi/node/office/tasklist"
-	"serasi/node/platform/access"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -73,12 +73,12 @@ func TestEveryNodeShowsTheSameCountry(t *testing.T) {
 }
 
 func testEveryNodeShowsTheSameCountry(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
+	c := nodetest.StartWithSeats(t, 1, func(cfg *datadir.Config) {
 		behindRouters("GWA")(cfg)
 		cfg.NoCases = filepath.Base(cfg.Dir) == "SEWA"
 	}, "SRK", "GWA", "SEWA")
 	srk, gwa, sewa := c.Of("SRK"), c.Of("GWA"), c.Of("SEWA")
-	sewa.Hire("menteri", access.Ministry, "read")
+	sewa.Hire("menteri", staffing.Ministry, "read")
 	shown := func(b *nodetest.Balai, login string) (country national.Country) {
 		b.Must(login, http.MethodGet, "/national/2026-01", nil, &country)
 		return country

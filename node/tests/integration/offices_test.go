@@ -16,7 +16,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -61,7 +61,7 @@ func newOfficeDisks() officeDisks {
 	return disks
 }
 
-func (d officeDisks) attach(cfg *server.Config) {
+func (d officeDisks) attach(cfg *datadir.Config) {
 	used := d[filepath.Base(cfg.Dir)]
 	cfg.Tuning.System.Room = func(string) (free, total uint64, _ error) { return 50e9 - used.Load(), 100e9, nil }
 }
@@ -163,7 +163,7 @@ func TestWeeksOfOffices(t *testing.T) {
 	}
 	virtual.TestAt(t, midnight.Add(7*time.Hour+30*time.Minute), func(t *testing.T) {
 		disks := newOfficeDisks()
-		c, box := startTunedWithMail(t, func(cfg *server.Config) {
+		c, box := startTunedWithMail(t, func(cfg *datadir.Config) {
 			nodetest.WithSlowTimers(cfg)
 			disks.attach(cfg)
 		}, slices.Concat(stayOn, offAtNight)...)

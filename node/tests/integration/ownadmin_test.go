@@ -9,8 +9,9 @@ import (
 	"time"
 
 	"serasi/node/client"
+	"serasi/node/cluster/alert"
 	"serasi/node/cluster/health"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -27,7 +28,7 @@ type mail struct {
 	text string
 }
 
-func (m *mailbox) listen(t *testing.T) server.Alerts {
+func (m *mailbox) listen(t *testing.T) alert.Settings {
 	ln, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -41,7 +42,7 @@ func (m *mailbox) listen(t *testing.T) server.Alerts {
 		}
 	})
 	relay := "smtp://" + ln.Addr().String()
-	return server.Alerts{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
+	return alert.Settings{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
 }
 
 func (m *mailbox) take(conn *textproto.Conn) {
@@ -74,10 +75,10 @@ func adminMail(code string) string { return "ti@" + strings.ToLower(code) + ".te
 
 // startWithMail runs balai that back each other up, and whose admins have confirmed a mail address.
 func startWithMail(t *testing.T, codes ...string) (*nodetest.Cluster, *mailbox) {
-	return startTunedWithMail(t, func(*server.Config) {}, codes...)
+	return startTunedWithMail(t, func(*datadir.Config) {}, codes...)
 }
 
-func startTunedWithMail(t *testing.T, tune func(*server.Config), codes ...string) (*nodetest.Cluster, *mailbox) {
+func startTunedWithMail(t *testing.T, tune func(*datadir.Config), codes ...string) (*nodetest.Cluster, *mailbox) {
 	box := &mailbox{}
 	alerts := box.listen(t)
 	t.Cleanup(func() {
@@ -85,7 +86,7 @@ func startTunedWithMail(t *testing.T, tune func(*server.Config), codes ...string
 			t.Log(m.at, strings.Split(m.text, "\n")[1:3])
 		}
 	})
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		nodetest.WithBackupPeers(cfg)
 		cfg.Alerts = alerts
 		tune(cfg)

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"serasi/node/platform/schedule"
-	"serasi/node/server"
+	"serasi/node/server/backup"
 	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -18,8 +18,8 @@ import (
 // jobAges returns how many days ago each job of a stopped balai last succeeded.
 func jobAges(t *testing.T, b *nodetest.Balai) map[string]int {
 	t.Helper()
-	var cfg server.Config
-	b.Adjust(func(c *server.Config) { cfg = *c })
+	var cfg datadir.Config
+	b.Adjust(func(c *datadir.Config) { cfg = *c })
 	ages, err := datadir.Use(cfg, func(f *datadir.Folder) (map[string]int, error) {
 		records, ages := map[string]schedule.Record{}, map[string]int{}
 		err := f.Setting(datadir.JobsRow, &records)
@@ -34,9 +34,9 @@ func jobAges(t *testing.T, b *nodetest.Balai) map[string]int {
 	return ages
 }
 
-func dailyBackups(t *testing.T, b *nodetest.Balai) []server.KeptBackup {
+func dailyBackups(t *testing.T, b *nodetest.Balai) []backup.File {
 	t.Helper()
-	files, err := server.Backups(b.Dir)
+	files, err := backup.List(b.Dir)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -118,7 +118,7 @@ func TestTheLastGoodBackupOutlivesItsTimeAndIsReported(t *testing.T) {
 
 func testLastGoodBackup(t *testing.T) {
 	var full atomic.Bool
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.Tuning.System.Room = func(dir string) (free, total uint64, err error) {
 			if full.Load() && filepath.Base(dir) == "backups" {
 				return 0, 100e9, nil

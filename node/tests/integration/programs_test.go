@@ -17,7 +17,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/referrals/partnerapp"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -92,7 +92,7 @@ func TestAProgramRefersAndFollows(t *testing.T) {
 
 func testAProgramRefersAndFollows(t *testing.T) {
 	diary, ctx := &nodetest.Diary{}, t.Context()
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.Log = slog.New(slog.NewTextHandler(diary, &slog.HandlerOptions{Level: slog.LevelDebug}))
 	}, "SRK", "MGL")
 	b := c.Of("SRK")

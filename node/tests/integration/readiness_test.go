@@ -14,9 +14,10 @@ import (
 	"time"
 
 	"serasi/node/client"
+	"serasi/node/cluster/alert"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -120,8 +121,8 @@ func TestABalaiBecomesReadyByEvidence(t *testing.T) {
 func testABalaiBecomesReadyByEvidence(t *testing.T) {
 	calls := &callLog{}
 	gateway := virtual.Serve(t, calls)
-	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
-		cfg.Alerts = server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+	c := nodetest.StartWithSeats(t, 1, func(cfg *datadir.Config) {
+		cfg.Alerts = alert.Settings{Gateway: gateway, SignIn: "https://balai.test"}
 		nodetest.WithBackupPeers(cfg)
 		cfg.Tuning.System.Room = func(string) (free, total uint64, _ error) { return 50e9, 100e9, nil }
 		if filepath.Base(cfg.Dir) == "MGL" {

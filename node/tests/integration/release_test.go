@@ -8,7 +8,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/upgrade"
 	"serasi/node/cluster/upgrade/upgradetest"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -46,7 +46,7 @@ func testEveryBalaiSeesHowFarAReleaseHasCome(t *testing.T) {
 		t.Error("nobody at MGL is reminded")
 	}
 	mgl.Stop()
-	mgl.Adjust(func(cfg *server.Config) { cfg.Version, cfg.Made = "v2", made })
+	mgl.Adjust(func(cfg *datadir.Config) { cfg.Version, cfg.Made = "v2", made })
 	mgl.Start()
 	stated("runs it", client.Release{Fetched: "v2", Running: "v2"})
 	srk.SignRelease(text, true)

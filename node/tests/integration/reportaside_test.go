@@ -8,7 +8,8 @@ import (
 
 	"serasi/node/domain"
 	monthly "serasi/node/office/report"
-	"serasi/node/server"
+	serverbench "serasi/node/server/bench"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -24,8 +25,8 @@ func testTheReportIsTheSameAfterAStopAKillAndARestore(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	srk.Stop()
-	srk.Adjust(func(cfg *server.Config) {
-		if err := server.FillInvented(t.Context(), *cfg, 1001); err != nil { // with fewer, there is no checkpoint
+	srk.Adjust(func(cfg *datadir.Config) {
+		if err := serverbench.FillInvented(t.Context(), *cfg, 1001); err != nil { // with fewer, there is no checkpoint
 			t.Fatal(err)
 		}
 	})

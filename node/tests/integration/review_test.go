@@ -11,9 +11,10 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/tests/nodetest/wait"
@@ -33,7 +34,7 @@ func newWaysIn(t *testing.T) waysIn {
 	w := waysIn{Balai: b, t: t}
 	w.plain = string(b.Open("Suparmi", map[string]any{"alert": "Kejang"}).ID)
 	w.secret = string(b.Open("Ponirah", map[string]any{"secrecy": []string{"TPPO"}, "alert": "Alergi penisilin"}).ID)
-	w.nurse, w.colleague = string(b.Hire("nurse", access.Nurse)), string(b.Hire("colleague", domain.Worker))
+	w.nurse, w.colleague = string(b.Hire("nurse", staffing.Nurse)), string(b.Hire("colleague", domain.Worker))
 	dismissed, head := string(b.Hire("dismissed", domain.Supervisor, "read")), b.As("head")
 	me, err := head.Me(ctx)
 	w.ok(err)
@@ -216,7 +217,7 @@ func testWhatIsEndedInACopyStaysOut(t *testing.T) {
 		t.Fatal("not signed in")
 	}
 	w.Stop()
-	w.Adjust(func(cfg *server.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
+	w.Adjust(func(cfg *datadir.Config) { cfg.Tuning.System.Disk = func() (string, error) { return "another", nil } })
 	w.Start()
 	browser.CloseIdleConnections()
 	if signedIn("GET", "/", nil) {

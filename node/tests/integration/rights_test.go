@@ -16,6 +16,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -320,7 +321,7 @@ func testEveryRoleAtEveryDoor(t *testing.T) {
 		w.enter("auditor", domain.Auditor, access.SameBalai), w.enter("admin", domain.AdminIT, access.SameBalai),
 	}
 	asked, rows := 0, slices.Concat(rights, w.listRights())
-	professions := access.Roles[slices.Index(access.Roles, access.Psychologist):]
+	professions := staffing.Roles[slices.Index(staffing.Roles, staffing.Psychologist):]
 	for i, role := range professions {
 		b.Hire(string(role), role)
 		p := w.enter(string(role), role, access.SameUnit)

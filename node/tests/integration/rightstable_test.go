@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -128,7 +129,7 @@ The OpenAPI document names the permissions of each REST call under ` + "`x-right
 // The guide says what the program does.
 func TestGuideOfRights(t *testing.T) {
 	acts := meanings(t)
-	roles := access.Roles
+	roles := staffing.Roles
 	var b strings.Builder
 	b.WriteString(guideHead + "| permission |")
 	for _, role := range roles {

@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/replication"
 )
@@ -33,7 +33,7 @@ func portBytes(b *testing.B, c *nodetest.Cluster) (sum float64) {
 // receipt, to all five. What idle nodes send in the same time is taken off.
 func BenchmarkHandoffBytes(b *testing.B) {
 	const handoffs = 20
-	c := nodetest.Start(b, func(cfg *server.Config) {
+	c := nodetest.Start(b, func(cfg *datadir.Config) {
 		// Few heartbeats, so that they do not drown what is measured.
 		cfg.Tuning.Raft = replication.Timing{
 			Heartbeat: 3 * time.Second, Election: 3 * time.Second, Lease: 3 * time.Second, Commit: time.Second, Housekeeping: 100 * time.Millisecond, RPC: 5 * time.Second,

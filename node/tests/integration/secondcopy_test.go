@@ -7,7 +7,7 @@ import (
 	"testing"
 	"time"
 
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -17,7 +17,7 @@ func TestABalaiThatIsAloneHasASecondCopy(t *testing.T) { virtual.Test(t, testSec
 func testSecondCopy(t *testing.T) {
 	mountPoint := t.TempDir()
 	dir := filepath.Join(mountPoint, "serasi-PLU")
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.BackupCopy = mountPoint }, "PLU")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.BackupCopy = mountPoint }, "PLU")
 	plu := c.Of("PLU")
 	plu.Document(plu.Open("Paimin", nil).ID, "letter", "Surat", "Yth. Kepala Balai")
 	plu.Backup()

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/server"
+	"serasi/node/api/staffapi"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -18,7 +18,7 @@ func testNobodyCountsTheSecretCases(t *testing.T) {
 	srk := c.Of("SRK")
 	counts := func(open int, inMetrics string) {
 		t.Helper()
-		var s server.Status
+		var s staffapi.Status
 		c.WaitFor("a whole index", func() bool {
 			srk.Must("desk", http.MethodGet, "/node/status", nil, &s)
 			return s.Indexed

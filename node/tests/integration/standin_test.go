@@ -6,7 +6,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/cluster/health"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication"
@@ -14,7 +14,7 @@ import (
 )
 
 // onlySRKIsReachable also turns backup peers on.
-func onlySRKIsReachable(cfg *server.Config) {
+func onlySRKIsReachable(cfg *datadir.Config) {
 	nodetest.WithBackupPeers(cfg)
 	behindRouters("MGL", "GWA")(cfg)
 	cfg.Settings = map[string]string{"mail-from": "serasi@balai.test"}

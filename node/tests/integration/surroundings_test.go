@@ -21,7 +21,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/domaintest"
 	"serasi/node/platform/access"
-	"serasi/node/server"
 	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -37,7 +36,7 @@ func TestBalaiMeetOverIPv6(t *testing.T) {
 		t.Skip("not tried, for want of IPv6: " + t.Name())
 	}
 	_ = probe.Close()
-	c := nodetest.Start(t, func(c *server.Config) {
+	c := nodetest.Start(t, func(c *datadir.Config) {
 		c.Listen, c.People = strings.Replace(c.Listen, "127.0.0.1", "[::1]", 1), strings.Replace(c.People, "127.0.0.1", "[::1]", 1)
 		if filepath.Base(c.Dir) == "MGL" { // the cables of tests speak IPv4, so both dial directly
 			c.Peers, _ = "", os.Remove(filepath.Join(c.Dir, "../SRK.peers"))
@@ -81,7 +80,7 @@ func testOneBrowserIsSignedInAtTwoBalaiOfOneHost(t *testing.T) {
 func TestAProxyInFront(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
-	c := nodetest.Start(t, func(c *server.Config) { c.PeopleProxy, c.PeopleURL = "127.0.0.1", "https://serasi.balai.test" }, "SRK")
+	c := nodetest.Start(t, func(c *datadir.Config) { c.PeopleProxy, c.PeopleURL = "127.0.0.1", "https://serasi.balai.test" }, "SRK")
 	srk := c.Of("SRK")
 	behind, _ := url.Parse(srk.URL())
 	proxy := httptest.NewTLSServer(httputil.NewSingleHostReverseProxy(behind))
@@ -212,12 +211,16 @@ func TestAPasswordIsTheSameOnEveryKeyboard(t *testing.T) {
 
 func TestSettingsThatWouldFailLaterAreRefused(t *testing.T) {
 	t.Parallel()
-	_, fields := server.Explain("en", server.Config{
+	fields := map[string]string{}
+	faults := domain.SayFaults("en", datadir.Config{
 		Listen:      "127.0.0.1:99999",
 		People:      "127.0.0.1:84oo",
 		PeopleURL:   "https://bälai.test",
 		PeopleProxy: "0.0.0.0/0",
 	}.Check())
+	for _, f := range faults {
+		fields[f.Field] = f.Words
+	}
 	for _, name := range []string{"listen", "people", "people-url", "people-proxy"} {
 		if fields[name] == "" {
 			t.Errorf("%s is taken", name)

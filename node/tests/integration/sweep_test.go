@@ -16,6 +16,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -150,9 +151,9 @@ func testNobodyGetsMoreThanTheTableSays(t *testing.T) {
 		cases[relation] = id
 	}
 	people := []*person{{role: "stranger", browser: virtual.Client(t)}, w.enterAsPartner()}
-	for _, role := range access.Roles[slices.Index(access.Roles, access.Psychologist):] {
+	for _, role := range staffing.Roles[slices.Index(staffing.Roles, staffing.Psychologist):] {
 		member := access.NewTeamMember{User: b.Hire(string(role), role), As: string(role)}
-		if role == access.Secretariat || role == access.Watcher || role == access.Ministry {
+		if role == staffing.Secretariat || role == staffing.Watcher || role == staffing.Ministry {
 			member.As = "pekerja sosial" // a supervisor's mistake opens nothing
 		}
 		b.Must("head", http.MethodPost, "/cases/"+string(cases[access.InTeam])+"/team", member, nil)
@@ -171,9 +172,9 @@ func testNobodyGetsMoreThanTheTableSays(t *testing.T) {
 			}
 		}
 		first := "/"
-		if domain.Role(p.role) == access.Watcher {
+		if domain.Role(p.role) == staffing.Watcher {
 			first = "/pantau"
-		} else if domain.Role(p.role) == access.Ministry {
+		} else if domain.Role(p.role) == staffing.Ministry {
 			first = "/nasional"
 		}
 		if status, _ := w.send(p, p.browser, "", http.MethodGet, first, "", ""); p.sure != "" && status != http.StatusOK {
@@ -217,7 +218,7 @@ func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id strin
 	})
 	status, text := w.knock(p, d, id)
 	knowsPaimin := w.tableLets(p.role, access.InTeam, string(access.Assist))
-	knowsWhy := slices.Contains([]domain.Role{access.Psychologist, access.Nurse, access.Therapist}, domain.Role(p.role))
+	knowsWhy := slices.Contains([]domain.Role{staffing.Psychologist, staffing.Nurse, staffing.Therapist}, domain.Role(p.role))
 	leaks := strings.Contains(text, unseenWord) || !knowsPaimin && strings.Contains(text, "Paimin") || !knowsWhy && strings.Contains(text, needWord)
 	if leaks || !may && status < 300 || status == http.StatusInternalServerError {
 		w.t.Errorf("%s %s by the %s: status %d; the table lets them: %v; leaks: %v", d.method, d.path, p.role, status, may, leaks)

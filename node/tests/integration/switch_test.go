@@ -10,7 +10,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -29,7 +29,7 @@ func TestASwitchNamesWhoCannotFollow(t *testing.T) { virtual.Test(t, testASwitch
 
 func testASwitchNamesWhoCannotFollow(t *testing.T) {
 	programs := map[string]string{"SRK": "0.7+dev", "MGL": "fab82646", "GWA": "0.6+1a2b3c4d", "BKS": "0.6+48a2f042"}
-	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) {
+	c := nodetest.StartWithSeats(t, 1, func(cfg *datadir.Config) {
 		cfg.Version = programs[filepath.Base(cfg.Dir)]
 		cfg.Tuning.LedgerVersion = 2
 	}, "SRK", "MGL", "GWA", "BKS")

@@ -9,7 +9,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/cluster/membership"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -17,7 +17,7 @@ import (
 
 const farAhead = 400 * 24 * time.Hour
 
-func tellsAtOnce(cfg *server.Config) { cfg.Tuning.Patience = time.Millisecond }
+func tellsAtOnce(cfg *datadir.Config) { cfg.Tuning.Patience = time.Millisecond }
 
 func tells(c *nodetest.Cluster, b *nodetest.Balai, code string, want bool) {
 	c.T.Helper()
@@ -91,7 +91,7 @@ func TestOfficersSetTheTimeBack(t *testing.T) {
 }
 
 func testOfficersSetTheTimeBack(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		tellsAtOnce(cfg)
 		cfg.Tuning.LedgerVersion = 2 // which cannot set the time back
 	}, "SRK", "MGL", "GWA")

@@ -11,7 +11,8 @@ import (
 	"testing"
 
 	"serasi/node/domain"
-	"serasi/node/server"
+	serverbench "serasi/node/server/bench"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/wait"
 )
@@ -27,8 +28,8 @@ func BenchmarkFirstPage(b *testing.B) {
 func benchFirstPage(b *testing.B, cases int) {
 	srk := nodetest.Start(b, nil, "SRK").Of("SRK")
 	srk.Stop()
-	srk.Adjust(func(c *server.Config) {
-		if err := server.FillInvented(b.Context(), *c, cases); err != nil {
+	srk.Adjust(func(c *datadir.Config) {
+		if err := serverbench.FillInvented(b.Context(), *c, cases); err != nil {
 			b.Fatal(err)
 		}
 	})

@@ -13,7 +13,7 @@ import (
 	"google.golang.org/grpc"
 	"google.golang.org/protobuf/proto"
 
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -72,7 +72,7 @@ func TestAHandoffIsOneTrace(t *testing.T) {
 	go func() { _ = rpcServer.Serve(ln) }()
 	t.Cleanup(rpcServer.Stop)
 	// With one voter, a busy machine cannot change who orders the steps.
-	c := nodetest.StartWithSeats(t, 1, func(cfg *server.Config) { cfg.Traces = "http://" + ln.Addr().String() }, "SRK", "MGL", "GWA")
+	c := nodetest.StartWithSeats(t, 1, func(cfg *datadir.Config) { cfg.Traces = "http://" + ln.Addr().String() }, "SRK", "MGL", "GWA")
 	leader := c.Leader()
 	var sides []*nodetest.Balai
 	for _, b := range c.Balai {

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -17,7 +17,7 @@ import (
 func TestEachNodeHasItsOwnUnitName(t *testing.T) { virtual.Test(t, testEachNodeHasItsOwnUnitName) }
 
 func testEachNodeHasItsOwnUnitName(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		if filepath.Base(cfg.Dir) == "SRK" {
 			cfg.UnitName = "sentra"
 		}

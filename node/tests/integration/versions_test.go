@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"serasi/node/platform/store"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/replication/ledger"
@@ -23,7 +23,7 @@ func TestThePageOfTheNodeShowsAllVersions(t *testing.T) {
 
 func testThePageOfTheNodeShowsAllVersions(t *testing.T) {
 	versions := map[string]string{"SRK": "v0.7.1", "MGL": "v0.7.2", "GWA": "v0.7.3"}
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.Version = versions[filepath.Base(cfg.Dir)] }, "SRK", "MGL", "GWA")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.Version = versions[filepath.Base(cfg.Dir)] }, "SRK", "MGL", "GWA")
 	page := ""
 	for _, code := range []string{"MGL", "GWA"} {
 		c.WaitFor("the version of "+code+" in its row", func() bool {

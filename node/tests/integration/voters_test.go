@@ -10,7 +10,7 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -204,7 +204,7 @@ func TestHoursAndRoutersDoNotUndoEachOther(t *testing.T) {
 }
 
 func testHoursAndRouters(t *testing.T) {
-	c := nodetest.StartWithSeats(t, 3, func(cfg *server.Config) {
+	c := nodetest.StartWithSeats(t, 3, func(cfg *datadir.Config) {
 		behindRouters("GWA")(cfg)
 		cfg.Tuning.SwapAfter = 30 * time.Second
 	}, "SRK", "MGL", "GWA", "BTR")

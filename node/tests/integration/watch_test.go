@@ -13,10 +13,12 @@ import (
 	"time"
 
 	"serasi/node/client"
+	"serasi/node/cluster/alert"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/server/monitor"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -29,9 +31,9 @@ func watchAt(b *nodetest.Balai) (w health.Watch) {
 }
 
 // disksThatFill gives every node a disk of which the one of a balai can be filled.
-func disksThatFill(code string, free *atomic.Uint64) func(*server.Config) {
+func disksThatFill(code string, free *atomic.Uint64) func(*datadir.Config) {
 	free.Store(50e9)
-	return func(cfg *server.Config) {
+	return func(cfg *datadir.Config) {
 		sick := filepath.Base(cfg.Dir) == code
 		cfg.Tuning.System.Room = func(string) (_, total uint64, _ error) {
 			if sick {
@@ -107,12 +109,12 @@ func testAWatcherIsToldOnceAndReadsNothingElse(t *testing.T) {
 	}))
 	var free atomic.Uint64
 	disks := disksThatFill("MGL", &free)
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		disks(cfg)
-		cfg.Alerts = server.Alerts{Gateway: gateway, SignIn: "https://balai.test"}
+		cfg.Alerts = alert.Settings{Gateway: gateway, SignIn: "https://balai.test"}
 	}, "SRK", "MGL", "GWA")
 	gwa := c.Of("GWA")
-	gwa.Hire("pantau", access.Watcher, "read", "stepup")
+	gwa.Hire("pantau", staffing.Watcher, "read", "stepup")
 	for _, path := range []string{"/node/status", "/health", "/members", "/directory", "/directory/own", "/colleagues", "/cases", "/ledger/events"} {
 		if err := gwa.Do("pantau", http.MethodGet, path, nil, nil); !client.IsStatus(err, http.StatusForbidden) {
 			t.Errorf("a watcher reads %s: %v", path, err)

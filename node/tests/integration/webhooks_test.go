@@ -23,7 +23,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/referrals/partnerapp"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/npm"
 	"serasi/node/tests/nodetest/virtual"
@@ -74,7 +74,7 @@ func TestAWebhookOutlivesAPowerCut(t *testing.T) { virtual.Test(t, testAWebhookO
 
 func testAWebhookOutlivesAPowerCut(t *testing.T) {
 	r, beside, ctx := newHookReceiver(t), newHookReceiver(t), t.Context()
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.WebhookAllow = strings.TrimPrefix(r.URL, "http://") }, "SRK")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.WebhookAllow = strings.TrimPrefix(r.URL, "http://") }, "SRK")
 	b := c.Of("SRK")
 	p := b.Connect("RSUD Contoh", partnerapp.Referrals, partnerapp.Changes)
 	refused(t, errOf(b.As("head").SetWebhook(ctx, p.Partner, client.WebhookAddress{Url: beside.URL})), http.StatusUnprocessableEntity, "")
@@ -137,7 +137,7 @@ func TestOthersLibrariesReceiveAWebhook(t *testing.T) {
 	t.Cleanup(func() { receiver.Wait() })
 	addr := "127.0.0.1:" + strings.TrimPrefix(printed.Text(), "port ")
 
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.WebhookAllow = addr }, "SRK")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.WebhookAllow = addr }, "SRK")
 	b := c.Of("SRK")
 	p, head := b.Connect("RSUD Contoh", partnerapp.Referrals, partnerapp.Changes), b.As("head")
 	secret := okOf[client.Webhook](t)(head.SetWebhook(ctx, p.Partner, client.WebhookAddress{Url: "http://" + addr})).Secret

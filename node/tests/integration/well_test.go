@@ -10,7 +10,7 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -20,7 +20,7 @@ import (
 const shortSilence = 35 * time.Second
 
 // impatient makes a node report faults at once.
-func impatient(cfg *server.Config) {
+func impatient(cfg *datadir.Config) {
 	cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, shortSilence
 }
 
@@ -60,7 +60,7 @@ func TestAGraveFindingIsKnownToTheOthers(t *testing.T) {
 
 func testAGraveFindingIsKnownToTheOthers(t *testing.T) {
 	var full atomic.Bool
-	c := nodetest.Start(t, func(cfg *server.Config) {
+	c := nodetest.Start(t, func(cfg *datadir.Config) {
 		impatient(cfg)
 		sick := filepath.Base(cfg.Dir) == "MGL"
 		cfg.Tuning.System.Room = func(string) (free, total uint64, _ error) {
@@ -98,10 +98,10 @@ func TestWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 }
 
 func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *server.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
 	srk, bks := c.Of("SRK"), c.Of("BKS")
 	bks.Stop()
-	bks.Adjust(func(cfg *server.Config) { cfg.RefuseDials = true })
+	bks.Adjust(func(cfg *datadir.Config) { cfg.RefuseDials = true })
 	bks.Start()
 	for _, b := range c.Balai[:3] {
 		c.WaitFor(b.Code+" to find BKS ill", func() bool {
@@ -118,7 +118,7 @@ func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 	})
 
 	srk.Stop()
-	srk.Adjust(func(cfg *server.Config) { cfg.NoCarry = false })
+	srk.Adjust(func(cfg *datadir.Config) { cfg.NoCarry = false })
 	srk.Start()
 	for _, b := range c.Balai[:3] {
 		c.WaitFor(b.Code+" to find BKS carried and well", func() bool {
@@ -145,7 +145,7 @@ func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 	c.Heal("BKS")
 
 	srk.Stop()
-	srk.Adjust(func(cfg *server.Config) { cfg.CarryPerDay = 1 })
+	srk.Adjust(func(cfg *datadir.Config) { cfg.CarryPerDay = 1 })
 	srk.Start()
 	c.WaitFor("the carrier to say that a day is spent", func() bool { return srk.Checkup().Has("carry.spent") })
 }
@@ -155,7 +155,7 @@ func TestALeaderThatTakesNothingIsGrave(t *testing.T) {
 }
 
 func testALeaderThatTakesNothingIsGrave(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *server.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { impatient(cfg); cfg.NoCarry = true }, "SRK", "MGL")
 	mgl := c.Of("MGL")
 	file := mgl.Open("Tidak Dijawab", nil)
 	c.CutOneWay("MGL", "SRK")
@@ -177,7 +177,7 @@ func TestIllnessSpreadsAtTheCountrysPace(t *testing.T) {
 }
 
 func testIllnessSpreadsAtTheCountrysPace(t *testing.T) {
-	c := nodetest.Start(t, func(cfg *server.Config) { cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
+	c := nodetest.Start(t, func(cfg *datadir.Config) { cfg.NoCarry = true }, "SRK", "MGL", "GWA", "BKS")
 	others := c.Balai[:3]
 	allSee := func(well bool) func() bool {
 		return func() bool {

@@ -12,8 +12,9 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/tests/nodetest/wait"
@@ -117,7 +118,7 @@ func (p *person) path(b *balai, rest string) string { return "/cases/" + string(
 
 func newWorld(t *testing.T, r run, orders []order) *world {
 	w := &world{T: t, run: r, compared: map[string]bool{}}
-	w.cluster = nodetest.Start(t, func(cfg *server.Config) {
+	w.cluster = nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.Tuning.ClockOffset = func() time.Duration { return time.Duration(w.offset.Load()) }
 		cfg.NoCarry = true
 	}, "MGL", "TMG", "GWA")
@@ -144,7 +145,7 @@ func setUp(running *nodetest.Balai, people int) *balai {
 		beds[i].Name = strconv.Itoa(i + 1)
 	}
 	b.Must(head, http.MethodPost, "/houses", object{"name": "Melati", "beds": beds}, &b.house)
-	staff := []access.Assignee{{User: b.Hire(nurse, access.Nurse, "read", "write"), As: access.Nurse}}
+	staff := []access.Assignee{{User: b.Hire(nurse, staffing.Nurse, "read", "write"), As: staffing.Nurse}}
 	b.Must(head, http.MethodPost, "/workplaces/"+string(b.house.ID)+"/staff", access.NewAssignments{Staff: staff}, nil)
 	return b
 }

@@ -18,13 +18,13 @@ import (
 	"serasi/node/care/fieldwork"
 	"serasi/node/cases/caseload"
 	"serasi/node/client"
+	"serasi/node/cluster/alert"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
 	"serasi/node/referrals/partnerapp"
-	"serasi/node/server"
 	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
@@ -57,7 +57,7 @@ type scene struct {
 type object = map[string]any
 
 // start founds a federation, and puts the scene at its last balai.
-func (x *scene) start(adjust func(*server.Config), codes ...string) {
+func (x *scene) start(adjust func(*datadir.Config), codes ...string) {
 	x.cluster = nodetest.Start(x.t, adjust, codes...)
 	x.Balai = x.cluster.Of(codes[len(codes)-1])
 	var users domain.Page[domain.User]
@@ -95,7 +95,7 @@ func (x scene) must(err error) {
 // sweepAccounts has a mail server, a second factor, and a request that waits for a second person.
 func (x scene) sweepAccounts() {
 	alerts := listenForMail(x.t)
-	x.start(func(cfg *server.Config) { cfg.Alerts = alerts }, home)
+	x.start(func(cfg *datadir.Config) { cfg.Alerts = alerts }, home)
 	ctx, admin := x.t.Context(), x.SignIn("admin")
 	_, err := admin.SetAlerts(ctx, client.AlertAddress{Mail: "admin@balai.test"})
 	x.must(err)
@@ -122,7 +122,7 @@ func (x scene) sweepAccounts() {
 }
 
 // listenForMail starts a mail server that takes everything.
-func listenForMail(t *testing.T) server.Alerts {
+func listenForMail(t *testing.T) alert.Settings {
 	ln, err := virtual.Host(t).Listen("tcp", "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
@@ -138,7 +138,7 @@ func listenForMail(t *testing.T) server.Alerts {
 		}
 	})
 	relay := "smtp://" + ln.Addr().String()
-	return server.Alerts{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
+	return alert.Settings{Relay: relay, From: "serasi@balai.test", SignIn: "https://balai.test", MailDialer: virtual.Host(t)}
 }
 
 // takeMail ignores errors: the test waits until the node says that a mail has left.
@@ -317,7 +317,7 @@ func (x scene) sweepRevert() {
 
 	x.Stop()
 	former := x.Dir
-	setAside := func() { x.must(os.Rename(former, server.FormerFolder(x.Dir, time.Now()))) }
+	setAside := func() { x.must(os.Rename(former, datadir.FormerName(x.Dir, time.Now()))) }
 	_, err := x.ComeBack(nodetest.Comeback{Key: sheet, Inviter: x.cluster.Of(away), Meanwhile: setAside})
 	x.must(err)
 	x.Start()

@@ -12,7 +12,7 @@ import (
 	"sync"
 
 	"serasi/node/domain"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -25,7 +25,7 @@ var shortRoles = map[domain.Role]string{
 
 // hireReaders makes an account of each role. None has a grant or leads a case.
 func (w *world) hireReaders(b *nodetest.Balai) (readers []*account) {
-	for i, role := range access.Roles {
+	for i, role := range staffing.Roles {
 		name, login := shortRoles[role], fmt.Sprint("reader", i)
 		if name == "" {
 			name = string(role)

@@ -11,7 +11,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/nodetest"
 	"serasi/node/web"
 )
@@ -78,7 +78,7 @@ func newWorld(t *testing.T) *world {
 	w.writers["stranger"] = w.reader("stranger")
 	w.common.knows["dismissed"] = string(w.cluster.Of(home).Hire("dismissed", domain.Supervisor))
 	w.dismissed = signIn(t, "dismissed", w.cluster.Of(home), "dismissed")
-	w.common.knows["colleague"] = string(w.cluster.Of(home).Hire("colleague", access.Psychologist))
+	w.common.knows["colleague"] = string(w.cluster.Of(home).Hire("colleague", staffing.Psychologist))
 	w.writers["colleague"] = signIn(t, "colleague", w.cluster.Of(home), "colleague")
 	w.tell(w.common, "the balai")
 	w.stopIfFailed()

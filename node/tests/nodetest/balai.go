@@ -19,6 +19,7 @@ import (
 	"serasi/node/domain/referral"
 	"serasi/node/platform/store"
 	"serasi/node/server"
+	"serasi/node/server/datadir"
 )
 
 // Balai is one node under test, as one test sees it.
@@ -33,7 +34,7 @@ type balaiState struct {
 	Dir  string
 	Way  string // how it is reached, as it was told when it joined
 
-	config server.Config
+	config datadir.Config
 	first  string // code for the first account
 	review bool   // the next Start passes the review
 	node   *server.Node
@@ -107,7 +108,7 @@ func StoreStats(b *Balai) store.Stats {
 }
 
 // Adjust changes the settings of a balai that has stopped.
-func (b *Balai) Adjust(f func(*server.Config)) { f(&b.config) }
+func (b *Balai) Adjust(f func(*datadir.Config)) { f(&b.config) }
 
 // StopCarrying makes a running balai pass nothing on, so that a line which is cut stays so.
 func (b *Balai) StopCarrying() {

@@ -21,10 +21,14 @@ import (
 	"time"
 
 	"serasi/federation"
+	"serasi/node/cluster/membership"
+	"serasi/node/cluster/officer"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/platform/vault"
 	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/node/tests/nodetest/wait"
 	"serasi/replication"
@@ -40,13 +44,13 @@ type Cluster struct {
 // clusterState is what all tests have in common that use one federation.
 type clusterState struct {
 	unharmed bool // other tests use it, so no test may harm it
-	officer  server.OfficerKey
+	officer  officer.Key
 	wiring   wiring
 	dir      string
-	seats    int                  // 0: as a federation has by default
-	quick    func(*server.Config) // the test's changes to the settings
-	lineMu   sync.Mutex           // held while lines are cut or healed
-	dying    sync.WaitGroup       // copies of what killed nodes left behind
+	seats    int                   // 0: as a federation has by default
+	quick    func(*datadir.Config) // the test's changes to the settings
+	lineMu   sync.Mutex            // held while lines are cut or healed
+	dying    sync.WaitGroup        // copies of what killed nodes left behind
 
 	trapMu sync.Mutex // guards all below
 	traps  []*Trap
@@ -65,20 +69,20 @@ type clusterState struct {
 // Without codes it runs TMG, KPG and PLU. Each balai has a name that the others know: see Balai.Name.
 //
 // A test that harms nobody is quicker with Shared.
-func Start(t testing.TB, adjust func(*server.Config), codes ...string) *Cluster {
+func Start(t testing.TB, adjust func(*datadir.Config), codes ...string) *Cluster {
 	t.Helper()
 	return StartWithSeats(t, 0, adjust, codes...)
 }
 
 // AtLedgerVersion is a change of settings for Start. The federation begins with an earlier ledger version, as
 // those do that releases up to 0.6 have founded.
-func AtLedgerVersion(version uint16) func(*server.Config) {
-	return func(cfg *server.Config) { cfg.Tuning.LedgerVersion = version }
+func AtLedgerVersion(version uint16) func(*datadir.Config) {
+	return func(cfg *datadir.Config) { cfg.Tuning.LedgerVersion = version }
 }
 
 // WithSlowTimers is a change of settings for simulations of days. Raft and the gossip send a sixth of their idle
 // messages or fewer, so an election or the news of a dead member takes a few minutes.
-func WithSlowTimers(cfg *server.Config) {
+func WithSlowTimers(cfg *datadir.Config) {
 	cfg.Tuning.Raft = replication.Timing{
 		Heartbeat: time.Minute, Election: time.Minute, Lease: 30 * time.Second, Commit: 10 * time.Second,
 		Housekeeping: 30 * time.Second, StallAfter: time.Minute,
@@ -97,14 +101,14 @@ func Copy(t testing.TB, codes ...string) *Cluster {
 }
 
 // StartWithSeats is Start for a federation that grows to so many voters; 0 means five.
-func StartWithSeats(t testing.TB, seats int, adjust func(*server.Config), codes ...string) *Cluster {
+func StartWithSeats(t testing.TB, seats int, adjust func(*datadir.Config), codes ...string) *Cluster {
 	t.Helper()
 	return startCluster(t, &clusterState{dir: t.TempDir(), quick: adjust, seats: seats}, codes)
 }
 
 // StartOnDisk is Start for tests of crashes and damage. When make keeps the temporary folder in memory, it
 // names one on a real file system in DISK_TMPDIR.
-func StartOnDisk(t testing.TB, adjust func(*server.Config), codes ...string) *Cluster {
+func StartOnDisk(t testing.TB, adjust func(*datadir.Config), codes ...string) *Cluster {
 	t.Helper()
 	dir, err := os.MkdirTemp(cmp.Or(os.Getenv("DISK_TMPDIR"), t.TempDir()), "serasi-")
 	if err != nil {
@@ -141,7 +145,7 @@ func (c *Cluster) begin(codes []string) {
 	}
 	begun := time.Now()
 	var err error
-	if c.officer, err = server.NewOfficerKey(); err != nil {
+	if c.officer, err = officer.NewKey(); err != nil {
 		c.T.Fatal(err)
 	}
 	for _, code := range codes {
@@ -242,13 +246,13 @@ func (c *Cluster) newBalai(code string) *Balai {
 	if err := vault.NewFile(root); err != nil {
 		c.T.Fatal(err)
 	}
-	b.config = server.Config{
-		Dir: b.Dir, Key: "file:" + root, InsecureHTTP: true, Version: "test", Public: server.Public{Listen: "127.0.0.1:0"},
-		Tuning: server.Tuning{
+	b.config = datadir.Config{
+		Dir: b.Dir, Key: "file:" + root, InsecureHTTP: true, Version: "test", Public: datadir.Public{Listen: "127.0.0.1:0"},
+		Tuning: datadir.Tuning{
 			WALSegment: 1 << 20, MinFree: 1, LetAnybodyKey: true, NoSecondFactor: true, KeepEvery: -1,
 			Password:    access.Cost{Time: 1, Memory: 64, Threads: 1},
 			ClockOffset: func() time.Duration { return time.Duration(b.clockOffset.Load()) },
-			System: server.System{
+			System: datadir.System{
 				Disk: func() (string, error) { return "of " + code, nil }, // Kill copies the folder, and the node must not notice
 				// What else runs on this machine must not make a node ill.
 				Room:       func(string) (free, total uint64, _ error) { return 50e9, 100e9, nil },
@@ -267,7 +271,7 @@ func (c *Cluster) newBalai(code string) *Balai {
 
 func (b *Balai) found() {
 	b.c.T.Helper()
-	made, err := server.Init(b.c.T.Context(), b.config, server.Founding{
+	made, err := member.Init(b.c.T.Context(), b.config, member.Founding{
 		Code: b.Code, Zone: "WIB", Officers: [][]byte{b.c.officer.Public()}, K: 1, Seats: b.c.seats,
 	})
 	if err != nil {
@@ -317,8 +321,8 @@ func (c *Cluster) Newcomer(code string) (b *Balai, admit func()) {
 // ask lets a newcomer ask to join, and returns the fingerprint that it says.
 func (b *Balai) ask(inviter *Balai) (print string) {
 	b.c.T.Helper()
-	made := b.enter(inviter, func(invitation string) (server.Made, error) {
-		return server.Join(b.c.T.Context(), b.config, b.zone(), invitation)
+	made := b.enter(inviter, func(invitation string) (member.Made, error) {
+		return member.Join(b.c.T.Context(), b.config, b.zone(), invitation)
 	})
 	b.first, b.Way = made.FirstCode, made.Way
 	b.giveName()
@@ -327,7 +331,7 @@ func (b *Balai) ask(inviter *Balai) (print string) {
 }
 
 // enter uses one invitation after the other until the inviter has answered.
-func (b *Balai) enter(inviter *Balai, with func(invitation string) (server.Made, error)) (made server.Made) {
+func (b *Balai) enter(inviter *Balai, with func(invitation string) (member.Made, error)) (made member.Made) {
 	b.c.T.Helper()
 	b.c.WaitFor(b.Code+" to be heard", func() bool {
 		var err error
@@ -351,7 +355,7 @@ func (b *Balai) invitation(inviter *Balai) string {
 // admit approves a newcomer whose fingerprint is the one that officers see.
 func (b *Balai) admit(inviter *Balai, print string) {
 	b.c.T.Helper()
-	var motion server.Motion
+	var motion membership.Motion
 	inviter.Must("admin", http.MethodGet, "/members/"+b.Code+"/motion?act=activate", nil, &motion)
 	if motion.Content != print {
 		b.c.T.Fatalf("officers see %s, the newcomer says %s", motion.Content, print)
@@ -369,7 +373,7 @@ func (b *Balai) admit(inviter *Balai, print string) {
 }
 
 // signature signs a motion as the officer.
-func (c *Cluster) signature(m server.Motion) server.Signature {
+func (c *Cluster) signature(m membership.Motion) membership.Signature {
 	c.T.Helper()
 	s, err := c.officer.SignMotion(m)
 	if err != nil {
@@ -382,7 +386,7 @@ func (c *Cluster) signature(m server.Motion) server.Signature {
 func (c *Cluster) Decide(through *Balai, act, code string) {
 	c.T.Helper()
 	c.harms("decide about a member")
-	var motion server.Motion
+	var motion membership.Motion
 	through.Must("admin", http.MethodGet, "/members/"+code+"/motion?act="+act, nil, &motion)
 	c.ordered(act+" "+code, func() error {
 		return through.Do("admin", http.MethodPost, "/members/"+code+"/"+act, c.signature(motion), nil)

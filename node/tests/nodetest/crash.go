@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"serasi/node/server"
+	"serasi/node/server/member"
 )
 
 // A Trap kills a node at a named point, as kill -9 does: its writes stay, and it sends nothing
@@ -353,7 +354,7 @@ func (b *Balai) endedAlone() bool {
 	switch {
 	case errors.Is(err, server.ErrRejoin):
 		b.RejoinUnattended()
-	case !errors.Is(err, server.ErrAgain):
+	case !errors.Is(err, member.ErrAgain):
 		b.c.T.Fatalf("%s ended: %v", b.Code, err)
 	}
 	return true

@@ -7,8 +7,12 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/cluster/health"
+	"serasi/node/cluster/officer"
 	"serasi/node/platform/vault"
 	"serasi/node/server"
+	"serasi/node/server/backup/repair"
+	"serasi/node/server/datadir"
+	"serasi/node/server/monitor"
 	"serasi/node/tests/nodetest/virtual"
 )
 
@@ -22,7 +26,7 @@ type Admin struct {
 }
 
 // Config returns the settings of the node.
-func (a Admin) Config() server.Config { return a.config }
+func (a Admin) Config() datadir.Config { return a.config }
 
 // Supervise does what systemd and serasi run do: it starts a node that does not run or has ended by itself.
 // It returns why that fails.
@@ -46,19 +50,19 @@ func (a Admin) Supervise() error {
 // Doctor returns what serasi doctor finds, whether or not the node runs.
 func (a Admin) Doctor() health.Checkup {
 	if a.node == nil {
-		return server.Diagnose(a.config, "")
+		return monitor.Diagnose(a.config, "")
 	}
 	return a.Checkup()
 }
 
 // Repair does what serasi restore does in a damaged folder. The next start passes the review, if one is asked for.
-func (a Admin) Repair() server.Repaired {
+func (a Admin) Repair() repair.Repaired {
 	a.c.T.Helper()
 	a.Stop()
-	if !server.NeedsRepair(a.Dir) {
+	if !datadir.NeedsRepair(a.Dir) {
 		a.c.T.Fatal("serasi restore would not take this for a repair")
 	}
-	got, err := server.Repair(a.c.T.Context(), a.config, a.Sheet.identity, nil)
+	got, err := repair.Run(a.c.T.Context(), a.config, a.Sheet.identity, nil)
 	a.require("repair", err)
 	a.review = len(got.Review) > 0
 	return got
@@ -70,7 +74,7 @@ func (a Admin) Unlock() {
 	root := a.Dir + time.Now().Format(".root-150405.000")
 	a.require("make a root key", vault.NewFile(root))
 	a.config.Key = "file:" + root
-	a.require("unlock", server.ReplaceRootKey(a.c.T.Context(), a.config, a.Sheet.identity))
+	a.require("unlock", datadir.ReplaceRootKey(a.c.T.Context(), a.config, a.Sheet.identity))
 }
 
 // LoseDisk ends the node of a balai, and gives it an empty folder and no root key.
@@ -82,7 +86,7 @@ func (a Admin) LoseDisk() {
 }
 
 // Officer is the key of the federation's only officer.
-func (a Admin) Officer() server.OfficerKey { return a.c.officer }
+func (a Admin) Officer() officer.Key { return a.c.officer }
 
 // FollowReviewLink has an account confirm all access, at the node that the link names, whoever runs that.
 func (a Admin) FollowReviewLink(link, login string) error {

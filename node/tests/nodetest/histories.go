@@ -8,8 +8,8 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/cluster/membership"
+	"serasi/node/cluster/officer"
 	"serasi/node/domain"
-	"serasi/node/server"
 )
 
 // TryDocument adds a document to a case with a handle, like TryNote.
@@ -36,7 +36,7 @@ func (b *Balai) RenewTokens() {
 // ReplaceOfficer changes the council: a new officer takes the place of the only one.
 func (c *Cluster) ReplaceOfficer(through *Balai) {
 	c.T.Helper()
-	next, err := server.NewOfficerKey()
+	next, err := officer.NewKey()
 	through.require("make an officer's key", err)
 	terms := membership.MotionTerms{Officers: []string{hex.EncodeToString(next.Public())}, K: 1, Seats: cmp.Or(c.seats, 5)}
 	c.DecideMatter(through, membership.Matter{Act: "council", Terms: &terms})

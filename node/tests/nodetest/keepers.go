@@ -10,18 +10,20 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 	"serasi/node/platform/vault"
-	"serasi/node/server"
+	"serasi/node/server/backup/peerbackup"
+	"serasi/node/server/datadir"
 )
 
 // Keeping has the balai keep each other's copies, with a batch at each tick. Other tests have that off.
-func Keeping(tick time.Duration) func(*server.Config) {
-	return func(c *server.Config) { c.Tuning.KeepEvery = tick }
+func Keeping(tick time.Duration) func(*datadir.Config) {
+	return func(c *datadir.Config) { c.Tuning.KeepEvery = tick }
 }
 
 // WithBackupPeers is Keeping at the shipped interval.
-func WithBackupPeers(c *server.Config) { c.Tuning.KeepEvery = 0 }
+func WithBackupPeers(c *datadir.Config) { c.Tuning.KeepEvery = 0 }
 
 // Keepers says how a balai is kept; nothing if it cannot be asked now.
 func (b *Balai) Keepers() (k health.Keepers) {
@@ -78,7 +80,7 @@ type Comeback struct {
 
 // ComeBack restores a stopped balai into a new folder, and has the officer approve if that is asked.
 // The next Start calls PassReview.
-func (b *Balai) ComeBack(how Comeback) (got server.Restored, err error) {
+func (b *Balai) ComeBack(how Comeback) (got peerbackup.Restored, err error) {
 	b.c.T.Helper()
 	b.newHome()
 	root := b.Dir + ".root"
@@ -86,7 +88,7 @@ func (b *Balai) ComeBack(how Comeback) (got server.Restored, err error) {
 		b.c.T.Fatal(err)
 	}
 	b.config.Key = "file:" + root
-	r := server.Restoring{Recovery: how.Key.identity, FileOnly: how.FileOnly, UndoNoes: how.UndoNoes}
+	r := peerbackup.Restoring{Recovery: how.Key.identity, FileOnly: how.FileOnly, UndoNoes: how.UndoNoes}
 	if how.WithFile {
 		r.File = bytes.NewReader(how.Key.file)
 	}
@@ -105,7 +107,7 @@ func (b *Balai) ComeBack(how Comeback) (got server.Restored, err error) {
 	defer cancel()
 	// As an operator does: while a keeper is silent, the same command again.
 	b.c.WaitFor("the keepers of "+b.Code+" to answer", func() bool {
-		got, err = server.RestoreNewest(ctx, b.config, r)
+		got, err = peerbackup.Restore(ctx, b.config, r)
 		return how.WithFile || !errors.Is(err, domain.Unavailable)
 	})
 	if err == nil {
@@ -118,7 +120,7 @@ func (b *Balai) ComeBack(how Comeback) (got server.Restored, err error) {
 // approveAnew approves the new keys of a balai that does not run yet.
 func (b *Balai) approveAnew(inviter *Balai, print string) {
 	b.c.T.Helper()
-	var motion server.Motion
+	var motion membership.Motion
 	path := "/members/" + b.Code
 	inviter.Must("admin", http.MethodGet, path+"/motion?act=activate", nil, &motion)
 	if motion.Content != print {

@@ -6,8 +6,11 @@ import (
 	"os"
 
 	"serasi/node/client"
+	"serasi/node/cluster/membership"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/vault"
 	"serasi/node/server"
+	"serasi/node/server/member"
 )
 
 // Kill ends balai at one moment, as a power cut does: nobody hears them any
@@ -68,7 +71,7 @@ func (s Saved) Daily(path string) Saved {
 // Backup makes a backup while the node runs, as the admin does.
 func (b *Balai) Backup() Saved {
 	b.c.T.Helper()
-	recipient, identity, err := server.NewRecoveryKey()
+	recipient, identity, err := recoverykey.New()
 	if err != nil {
 		b.c.T.Fatal(err)
 	}
@@ -106,7 +109,7 @@ func (b *Balai) RestoreSuspended(s Saved) [2]string {
 		defer func() { _ = file.Close() }()
 		backup = file
 	}
-	made, err := server.Restore(b.c.T.Context(), b.config, backup, s.identity, "")
+	made, err := member.Restore(b.c.T.Context(), b.config, backup, s.identity, "")
 	if err != nil {
 		b.c.T.Fatalf("restore %s: %v", b.Code, err)
 	}
@@ -136,7 +139,7 @@ func (b *Balai) TryStart() error {
 // Rejoin gives a stopped balai whose raft files are of no use a new incarnation.
 func (b *Balai) Rejoin() {
 	b.c.T.Helper()
-	if _, err := server.Rejoin(b.c.T.Context(), b.config, ""); err != nil {
+	if _, err := member.Rejoin(b.c.T.Context(), b.config, ""); err != nil {
 		b.c.T.Fatalf("%s rejoins: %v", b.Code, err)
 	}
 }
@@ -144,7 +147,7 @@ func (b *Balai) Rejoin() {
 // RejoinUnattended does what serasi run does when the node ends with ErrRejoin.
 func (b *Balai) RejoinUnattended() {
 	b.c.T.Helper()
-	_, err := server.RejoinUnattended(b.c.T.Context(), b.config)
+	_, err := member.RejoinUnattended(b.c.T.Context(), b.config)
 	b.require("rejoin", err)
 }
 
@@ -152,8 +155,8 @@ func (b *Balai) RejoinUnattended() {
 // approved.
 func (b *Balai) Readmit(inviter *Balai) {
 	b.c.T.Helper()
-	made := b.enter(inviter, func(invitation string) (server.Made, error) {
-		return server.Rejoin(b.c.T.Context(), b.config, invitation)
+	made := b.enter(inviter, func(invitation string) (member.Made, error) {
+		return member.Rejoin(b.c.T.Context(), b.config, invitation)
 	})
 	b.Start()
 	b.admit(inviter, made.Fingerprint)
@@ -162,9 +165,9 @@ func (b *Balai) Readmit(inviter *Balai) {
 // Recover begins a new group of voters with a stopped balai alone.
 func (b *Balai) Recover() {
 	b.c.T.Helper()
-	plan, err := server.PlanRecovery(b.c.T.Context(), b.config)
+	plan, err := member.Recover(b.c.T.Context(), b.config, nil)
 	if err == nil {
-		_, err = server.Recover(b.c.T.Context(), b.config, []server.Signature{b.c.signature(plan.Motion)})
+		_, err = member.Recover(b.c.T.Context(), b.config, []membership.Signature{b.c.signature(plan.Motion)})
 	}
 	if err != nil {
 		b.c.T.Fatalf("%s recovers: %v", b.Code, err)

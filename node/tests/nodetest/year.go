@@ -9,8 +9,8 @@ import (
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/referrals/handoff"
-	"serasi/node/server"
 	"serasi/node/server/bench/simyear"
+	"serasi/node/server/datadir"
 )
 
 const (
@@ -21,7 +21,7 @@ const (
 
 // StartYear runs the balai of a simulated year with their clocks on its first day, and returns the clerk who enters it.
 // The account "worker" is the first social worker of each balai. Call it under virtual.Test.
-func StartYear(t testing.TB, adjust func(*server.Config), year *simyear.Year) (*Cluster, *simyear.Clerk) {
+func StartYear(t testing.TB, adjust func(*datadir.Config), year *simyear.Year) (*Cluster, *simyear.Clerk) {
 	t.Helper()
 	var offset atomic.Int64
 	renewed := year.First.At(7)
@@ -30,7 +30,7 @@ func StartYear(t testing.TB, adjust func(*server.Config), year *simyear.Year) (*
 	for _, b := range year.Balai {
 		codes = append(codes, b.Code)
 	}
-	c := Start(t, func(cfg *server.Config) {
+	c := Start(t, func(cfg *datadir.Config) {
 		cfg.Tuning.ClockOffset = func() time.Duration { return time.Duration(offset.Load()) }
 		if adjust != nil {
 			adjust(cfg)

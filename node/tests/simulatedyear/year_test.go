@@ -12,9 +12,9 @@ import (
 	"testing"
 
 	"serasi/node/client"
-	"serasi/node/server"
 	"serasi/node/server/bench/simyear"
 	"serasi/node/server/bench/simyear/truth"
+	"serasi/node/server/datadir"
 	"serasi/node/tests/nodetest"
 	"serasi/node/tests/nodetest/virtual"
 	"serasi/testdata/long"
@@ -50,7 +50,7 @@ func TestEveryFigureOfAYearIsTrue(t *testing.T) {
 		}
 		log := slog.New(slog.NewTextHandler(storeErrors{t}, &slog.HandlerOptions{Level: slog.LevelError}))
 		r := &run{T: t, year: simyear.Generate(seed, wholeYear, sizes...)}
-		r.cluster, r.clerk = nodetest.StartYear(t, func(cfg *server.Config) { cfg.Log = log }, r.year)
+		r.cluster, r.clerk = nodetest.StartYear(t, func(cfg *datadir.Config) { cfg.Log = log }, r.year)
 		r.readHolidays()
 		r.rotateKeysInJanuary()
 		for i := range 12 {

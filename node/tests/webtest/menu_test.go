@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/tests/webtest"
 )
 
@@ -26,7 +26,7 @@ func TestTheMenuFollowsRoleAndBalai(t *testing.T) {
 	w.Become(webtest.Ani)
 	w.See(w.Get("/bengkel"), `href="/penjangkauan"`)
 
-	for _, role := range access.Roles {
+	for _, role := range staffing.Roles {
 		w.Become(webtest.Actor(0xb0, "Siapa", role))
 		if top, own := w.Menu("/tampilan"); len(top) == 0 || len(top) > 6 || len(own) > 5 { // the sixth is training
 			t.Errorf("%s has %q on top and %q under the name", role, top, own)

@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 )
 
 // A Reader is a kind of people with a part of the handbook. Parts share tasks.
@@ -51,13 +51,13 @@ var Readers = []Reader{
 		Name:  "profesi",
 		First: strings.Fields("mulai dampingan bahaya"),
 		Later: strings.Fields("obat kunjungan alat-bantu kursus gangguan"),
-		roles: []domain.Role{access.Psychologist, access.Nurse, access.Therapist, access.Carer, access.Instructor, access.Companion},
+		roles: []domain.Role{staffing.Psychologist, staffing.Nurse, staffing.Therapist, staffing.Carer, staffing.Instructor, staffing.Companion},
 	},
 	{
 		Name:  "kantor",
 		First: strings.Fields("mulai"),
 		Later: strings.Fields("menandatangani hak-data diteruskan akun nasional gangguan"),
-		roles: []domain.Role{access.Secretariat, domain.DPO, domain.Auditor, domain.AdminIT, access.Watcher, access.Ministry},
+		roles: []domain.Role{staffing.Secretariat, domain.DPO, domain.Auditor, domain.AdminIT, staffing.Watcher, staffing.Ministry},
 	},
 	Partner,
 }

@@ -6,11 +6,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli/exit"
-	"serasi/node/server"
+	"serasi/node/platform/recoverykey"
+	"serasi/node/server/bench"
 )
 
 func (a Commands) benchBackup() *cobra.Command {
-	var b bench
+	var b benchOptions
 	var megabytes, days int
 	var restic string
 	cmd := &cobra.Command{
@@ -22,11 +23,11 @@ func (a Commands) benchBackup() *cobra.Command {
 			if err := exit.CheckRange("--days", days, 1, 1000); err != nil {
 				return err
 			}
-			recipient, _, err := server.NewRecoveryKey()
+			recipient, _, err := recoverykey.New()
 			if err != nil {
 				return err
 			}
-			return a.runBench(cmd, b, func(ctx context.Context, n server.Bench) error {
+			return a.runBench(cmd, b, func(ctx context.Context, n bench.Bench) error {
 				return n.DailyBackups(ctx, megabytes, days, recipient, restic)
 			})
 		},

@@ -19,7 +19,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/cluster/officer"
+	"serasi/node/server/member"
 )
 
 // A finding is one line of a measurement of whole nodes.
@@ -34,10 +35,10 @@ type finding struct {
 // it, in a folder that is removed afterwards.
 type Fleet struct {
 	*demo.Cluster
-	officer  server.OfficerKey // who alone decides
-	Seats    int               // voters at most
-	founding time.Duration     // from the first node's charter to the last one's approval
-	news     func(finding)     // called with each figure as soon as it is measured
+	officer  officer.Key   // who alone decides
+	Seats    int           // voters at most
+	founding time.Duration // from the first node's charter to the last one's approval
+	news     func(finding) // called with each figure as soon as it is measured
 }
 
 // note collects figures and prints them at once: the rest may take long.
@@ -127,7 +128,7 @@ func (f *Fleet) federate(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	made, err := server.Init(ctx, cfg, server.Founding{
+	made, err := member.Init(ctx, cfg, member.Founding{
 		Code:     first.Code,
 		Zone:     first.Zone,
 		K:        1,

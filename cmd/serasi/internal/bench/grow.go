@@ -15,7 +15,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/platform/recoverykey"
+	"serasi/node/server/bench"
 )
 
 func (a Commands) benchGrow() *cobra.Command {
@@ -44,7 +45,7 @@ func (a Commands) benchGrow() *cobra.Command {
 		}
 		slices.SortStableFunc(all, func(x, y finding) int { return cmp.Compare(x.Name, y.Name) })
 		if len(handoffs) > 0 {
-			err = server.Bench{Dir: in, Each: min(time.Duration(rounds)*250*time.Millisecond, 3*time.Second), Out: func(f server.Figure) {
+			err = bench.Bench{Dir: in, Each: min(time.Duration(rounds)*250*time.Millisecond, 3*time.Second), Out: func(f bench.Figure) {
 				all = append(all, finding{f.Name, f.PerSec, "/s", cmp.Or(f.Note, fmt.Sprintf("5 nodes, %d at once", f.Workers))})
 			}}.LedgerAt(ctx, handoffs, rounds)
 		}
@@ -157,7 +158,7 @@ func (o *benchOffice) chooseRecoveryKey(ctx context.Context) (recipient string, 
 		return "", err
 	}
 	o.only.Tokens[demo.Admin] = proven.Token
-	if recipient, _, err = server.NewRecoveryKey(); err != nil {
+	if recipient, _, err = recoverykey.New(); err != nil {
 		return "", err
 	}
 	_ = backUpToNowhere(ctx, o.As(code, demo.Admin), recipient) // refused until the head has confirmed

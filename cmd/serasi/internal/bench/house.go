@@ -19,7 +19,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/server/bench"
 )
 
 // houseNurse is her login and her role.
@@ -103,13 +103,13 @@ func (r *houseRun) fillResidents(ctx context.Context) (cases []string, _ error) 
 		return nil, err
 	}
 	for range r.residents {
-		id, err := server.Bench{}.FillResident(ctx, cfg, r.doseDays, lead.User, lead.Unit)
+		id, err := bench.Bench{}.FillResident(ctx, cfg, r.doseDays, lead.User, lead.Unit)
 		if err != nil {
 			return nil, err
 		}
 		cases = append(cases, id)
 	}
-	return cases, server.Bench{}.FillOldNotes(ctx, cfg, cases, max(0, r.days-r.doseDays))
+	return cases, bench.Bench{}.FillOldNotes(ctx, cfg, cases, max(0, r.days-r.doseDays))
 }
 
 func (r *houseRun) openHouse(ctx context.Context, nurse string, cases []string) (string, error) {

@@ -18,7 +18,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/server/bench"
 	"serasi/node/server/bench/faultproxy"
 )
 
@@ -80,7 +80,7 @@ func (a Commands) benchLine() *cobra.Command {
 		if err != nil || day == 0 {
 			return all, err
 		}
-		err = server.Bench{Dir: in, Out: func(f server.Figure) {
+		err = bench.Bench{Dir: in, Out: func(f bench.Figure) {
 			all = append(all, finding{f.Name, float64(f.Ops) / f.PerSec, "s", f.Note})
 		}}.Return(ctx, day, p)
 		return all, err

@@ -6,11 +6,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli/exit"
-	"serasi/node/server"
+	"serasi/node/server/bench"
 )
 
 func (a Commands) benchList() *cobra.Command {
-	var b bench
+	var b benchOptions
 	var postgres string
 	cmd := &cobra.Command{
 		Use: "list", Short: a.T("menyaring dan merekap kasus", "filtering and counting cases"), Args: cobra.NoArgs,
@@ -18,7 +18,7 @@ func (a Commands) benchList() *cobra.Command {
 			if err := exit.CheckRange("--people", b.people, 1, 1_000_000); err != nil {
 				return err
 			}
-			return a.runBench(cmd, b, func(ctx context.Context, n server.Bench) error { return n.List(ctx, b.people, postgres) })
+			return a.runBench(cmd, b, func(ctx context.Context, n bench.Bench) error { return n.List(ctx, b.people, postgres) })
 		},
 	}
 	a.benchFlags(cmd, &b)

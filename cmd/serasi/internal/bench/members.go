@@ -13,7 +13,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/server/member"
 )
 
 // enlarge takes in members until there are n, of which so many cannot be dialled. Of the other newcomers every
@@ -66,7 +66,7 @@ func (f *Fleet) enlarge(ctx context.Context, n, carried int) error {
 
 // takeIn approves and starts some newcomers, and waits until they follow the leader. Each shakes hands with
 // all members, and more at once than the machine bears would miss their time-outs and begin again.
-func (f *Fleet) takeIn(ctx context.Context, wave []*demo.Node, asked map[*demo.Node]server.Made) error {
+func (f *Fleet) takeIn(ctx context.Context, wave []*demo.Node, asked map[*demo.Node]member.Made) error {
 	if err := f.awaitCalm(ctx); err != nil {
 		return err
 	}
@@ -97,8 +97,8 @@ func (f *Fleet) takeIn(ctx context.Context, wave []*demo.Node, asked map[*demo.N
 
 // letAsk has newcomers ask to join, a few at a time. Each makes its accounts while it waits and passwords
 // are cheap, and is stopped again.
-func (f *Fleet) letAsk(ctx context.Context, newcomers []*demo.Node) (map[*demo.Node]server.Made, error) {
-	asked := map[*demo.Node]server.Made{}
+func (f *Fleet) letAsk(ctx context.Context, newcomers []*demo.Node) (map[*demo.Node]member.Made, error) {
+	asked := map[*demo.Node]member.Made{}
 	var askedMu sync.Mutex
 	for few := range slices.Chunk(newcomers, 4) {
 		err := poll.InParallel(few, func(n *demo.Node) error {

@@ -12,7 +12,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
-	"serasi/node/server"
+	"serasi/node/server/bench"
 )
 
 func (a Commands) benchMemory() *cobra.Command {
@@ -45,7 +45,7 @@ func (f *Fleet) memory(ctx context.Context, cases int) ([]finding, error) {
 	if err != nil {
 		return nil, err
 	}
-	if err := server.FillInvented(ctx, cfg, cases); err != nil {
+	if err := bench.FillInvented(ctx, cfg, cases); err != nil {
 		return nil, err
 	}
 	served, searched, ready, err := f.timedStart(ctx, only)

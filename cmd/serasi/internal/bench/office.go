@@ -16,7 +16,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/server/bench"
 )
 
 // A benchOffice is one running node with staff and with invented cases.
@@ -78,13 +78,13 @@ func (f *Fleet) fillOffice(ctx context.Context, plan officePlan) (*benchOffice, 
 		return nil, err
 	}
 	if plan.Years {
-		o.names, err = server.Bench{}.FillYears(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
+		o.names, err = bench.Bench{}.FillYears(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
 			u := leads[i%len(leads)]
 			return u.ID, u.Unit
 		})
 		return o, err
 	}
-	o.names, err = server.Bench{}.FillServed(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
+	o.names, err = bench.Bench{}.FillServed(ctx, cfg, plan.Cases, func(i int) (user, unit string) {
 		if i < ownCases {
 			return leads[0].ID, leads[0].Unit
 		}

@@ -14,7 +14,9 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/server/backup/peerbackup"
+	"serasi/node/server/bench"
+	"serasi/node/server/member"
 )
 
 func (a Commands) benchRestore() *cobra.Command {
@@ -55,11 +57,12 @@ func (f *Fleet) burnAndRestore(ctx context.Context, cases int) (all []finding, e
 	}
 	restoring, refuse := context.WithCancelCause(ctx)
 	defer refuse(nil)
-	_, err = server.RestoreNewest(restoring, cfg, server.Restoring{Recovery: recovery, Invitation: inv.Text, Waiting: func(fingerprint string) {
-		if err := f.Approve(ctx, c, lost, server.Made{Fingerprint: fingerprint}, f.officer); err != nil {
-			refuse(err)
-		}
-	}})
+	_, err = peerbackup.Restore(restoring, cfg,
+		peerbackup.Restoring{Recovery: recovery, Invitation: inv.Text, Waiting: func(fingerprint string) {
+			if err := f.Approve(ctx, c, lost, member.Made{Fingerprint: fingerprint}, f.officer); err != nil {
+				refuse(err)
+			}
+		}})
 	if err != nil {
 		return nil, errors.Join(err, context.Cause(restoring))
 	}
@@ -79,7 +82,7 @@ func (f *Fleet) fillAndKeep(ctx context.Context, n *demo.Node, cases int, all *[
 	}
 	cfg, err := f.Prepare(n)
 	if err == nil {
-		err = server.FillInvented(ctx, cfg, cases)
+		err = bench.FillInvented(ctx, cfg, cases)
 	}
 	if err != nil {
 		return "", err

@@ -14,13 +14,13 @@ import (
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/server/bench"
 )
 
 func (a Commands) benchCases() *cobra.Command {
 	var beside string
 	short := a.T("membuka kasus di antara 20.000, dengan pencarian data ganda", "opening cases among 20,000, with the search for duplicates")
-	cmd := a.benchOne("cases", "1,16,64", short, func(b server.Bench, ctx context.Context, writers []int) error {
+	cmd := a.benchOne("cases", "1,16,64", short, func(b bench.Bench, ctx context.Context, writers []int) error {
 		if err := b.Cases(ctx, writers); err != nil {
 			return err
 		}
@@ -39,7 +39,7 @@ func (a Commands) benchCases() *cobra.Command {
 }
 
 // openThroughREST measures a node in a process of its own. Each request has an Idempotency-Key. program "" is this one.
-func (a Commands) openThroughREST(ctx context.Context, b server.Bench, writers []int, name, program string) error {
+func (a Commands) openThroughREST(ctx context.Context, b bench.Bench, writers []int, name, program string) error {
 	_, err := a.withFleet(ctx, b.Dir, 1, "lan", func(f *Fleet) ([]finding, error) {
 		o := &benchOffice{Fleet: f, only: f.State.Nodes[0]}
 		if err := o.fillInvented(ctx, b.CasesBefore()); err != nil {
@@ -72,7 +72,7 @@ func (o *benchOffice) fillInvented(ctx context.Context, cases int) error {
 	if err != nil {
 		return err
 	}
-	return server.FillInvented(ctx, cfg, cases)
+	return bench.FillInvented(ctx, cfg, cases)
 }
 
 func intakeInput(in domain.Intake) client.IntakeInput {

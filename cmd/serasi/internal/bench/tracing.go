@@ -7,11 +7,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli/exit"
-	"serasi/node/server"
+	"serasi/node/server/bench"
 )
 
 func (a Commands) benchTracing() *cobra.Command {
-	var b bench
+	var b benchOptions
 	var balai int
 	cmd := &cobra.Command{
 		Use: "tracing", Short: a.T("menanyakan satu orang ke semua balai lain", "asking all other balai for one person"), Args: cobra.NoArgs,
@@ -19,7 +19,7 @@ func (a Commands) benchTracing() *cobra.Command {
 			if err := cmp.Or(exit.CheckRange("--nodes", balai, 2, 100), exit.CheckRange("--people", b.people, 1, 1_000_000)); err != nil {
 				return err
 			}
-			return a.runBench(cmd, b, func(ctx context.Context, n server.Bench) error { return n.Tracing(ctx, balai, b.people) })
+			return a.runBench(cmd, b, func(ctx context.Context, n bench.Bench) error { return n.Tracing(ctx, balai, b.people) })
 		},
 	}
 	a.benchFlags(cmd, &b)

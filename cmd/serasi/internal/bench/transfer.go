@@ -15,7 +15,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/server/bench"
 	"serasi/node/server/bench/faultproxy"
 )
 
@@ -119,7 +119,7 @@ func (r *transferRun) admitResident(ctx context.Context, at *demo.Node) (string,
 	if err != nil {
 		return "", err
 	}
-	id, err := server.Bench{}.FillResident(ctx, cfg, r.days, lead.User, lead.Unit)
+	id, err := bench.Bench{}.FillResident(ctx, cfg, r.days, lead.User, lead.Unit)
 	if err != nil {
 		return "", err
 	}

@@ -19,7 +19,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain"
+	"serasi/node/server/datadir"
 )
 
 // App is one run of the program. One goroutine uses it, except for Tell.
@@ -62,9 +63,9 @@ type App struct {
 
 // A Machine lets a run use another network, such as one in memory.
 type Machine struct {
-	Configure func(*server.Config) // changes the configuration of each node that the run opens; may be nil
-	Transport http.RoundTripper    // to the running node; may be nil
-	WorkDir   string               // where requests and answers lie; empty: the current folder
+	Configure func(*datadir.Config) // changes the configuration of each node that the run opens; may be nil
+	Transport http.RoundTripper     // to the running node; may be nil
+	WorkDir   string                // where requests and answers lie; empty: the current folder
 }
 
 // New returns a run of the program with these arguments and streams.
@@ -85,7 +86,7 @@ func (a *App) SetUnitName(name string) {
 }
 
 // Language returns the language of the output, with its name for a centre.
-func (a *App) Language() server.Language { return server.Language(a.Lang).WithUnit(a.unitName) }
+func (a *App) Language() domain.Language { return domain.Language(a.Lang).WithUnit(a.unitName) }
 
 // Root is the whole tree of commands.
 func (a *App) Root() *cobra.Command {

@@ -16,7 +16,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain"
 )
 
 // Finish prints what went wrong and returns the exit code.
@@ -73,7 +73,7 @@ func (a *App) Explain(err error) *exit.Error {
 	if errors.Is(err, context.Canceled) {
 		return exit.New(a.T("dihentikan", "interrupted"))
 	}
-	words, fields := server.Explain(string(a.Language()), err)
+	words, fields := ErrorWords(a.Language(), err)
 	if words == "" {
 		return &exit.Error{Code: exit.Failed, Message: err.Error(), Cause: err}
 	}
@@ -164,4 +164,18 @@ func (a *App) refusal(p *client.Problem) *exit.Error {
 		f.Hint = format.Plain(p.Hint)
 	}
 	return f
+}
+
+// ErrorWords returns what a person may read of an error, with the
+// fields at fault, if it has such words.
+func ErrorWords(l domain.Language, err error) (words string, fields map[string]string) {
+	kind, words := domain.Say(l, err)
+	if kind == domain.Internal {
+		return "", nil
+	}
+	fields = map[string]string{}
+	for _, f := range domain.SayFaults(l, err) {
+		fields[f.Field] = f.Words
+	}
+	return words, fields
 }

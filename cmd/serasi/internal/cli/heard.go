@@ -10,7 +10,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 )
 
 // heardOfNode is what the node has said beside its answers. A command shares it with its steps.
@@ -76,7 +76,7 @@ func (h *heardOfNode) wasTold(message string) bool {
 
 // SetZone makes times those of a balai in the zone WIB, WITA or WIT. It ignores any other name.
 func (h *heardOfNode) SetZone(name string) {
-	zone, err := server.Zone(name)
+	zone, err := datadir.Zone(name)
 	if err != nil {
 		return
 	}
@@ -92,7 +92,7 @@ func (a *App) Zone() *time.Location {
 	defer h.mu.Unlock()
 	if h.zone == nil && a.URL == "" {
 		name, _ := files.ReadRegular(a.Path("zone")) // a folder of an earlier release has none
-		h.zone, _ = server.Zone(string(files.FirstLine(name)))
+		h.zone, _ = datadir.Zone(string(files.FirstLine(name)))
 	}
 	if h.zone == nil {
 		return time.Local

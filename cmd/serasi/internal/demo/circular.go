@@ -7,8 +7,8 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/cluster/multisig"
+	"serasi/node/cluster/officer"
 	"serasi/node/office/circular"
-	node "serasi/node/server"
 )
 
 // demoLaws is invented, and no letter cites it.
@@ -17,7 +17,7 @@ Contoh 1/2026,Pedoman arsip kasus (rekaan untuk demo),archive,2026,,,assumed
 `
 
 // publishCircular has each officer sign a list of laws, at the first balai.
-func (d *Cluster) publishCircular(ctx context.Context, officers []node.OfficerKey) error {
+func (d *Cluster) publishCircular(ctx context.Context, officers []officer.Key) error {
 	first := d.State.Nodes[0].Code
 	c := d.As(first, Admin)
 	all, err := c.ListCirculars(ctx)

@@ -16,7 +16,11 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/client"
-	node "serasi/node/server"
+	"serasi/node/cluster/membership"
+	"serasi/node/cluster/officer"
+	"serasi/node/platform/recoverykey"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
 	"serasi/node/server/settings"
 )
 
@@ -43,7 +47,7 @@ func (d *Cluster) beginBackups(ctx context.Context, n *Node) (backup []byte, err
 }
 
 func (d *Cluster) FirstBackup(ctx context.Context, n *Node) (recovery string, backup []byte, err error) {
-	if n.recipient, recovery, err = node.NewRecoveryKey(); err != nil {
+	if n.recipient, recovery, err = recoverykey.New(); err != nil {
 		return "", nil, err
 	}
 	backup, err = d.backUp(ctx, n)
@@ -110,9 +114,9 @@ const longAgo = 80 * 24 * time.Hour
 
 // NewOfficers makes three keys and writes them into the folder. Locking a key is slow on
 // purpose, so it happens in the background; kept waits for it.
-func (d *Cluster) NewOfficers() (keys []node.OfficerKey, kept func() error, err error) {
+func (d *Cluster) NewOfficers() (keys []officer.Key, kept func() error, err error) {
 	for range 3 {
-		key, err := node.NewOfficerKey()
+		key, err := officer.NewKey()
 		if err != nil {
 			return nil, nil, err
 		}
@@ -134,7 +138,7 @@ func (d *Cluster) NewOfficers() (keys []node.OfficerKey, kept func() error, err 
 }
 
 // Prepare writes the settings of a node and returns them for package node.
-func (d *Cluster) Prepare(n *Node) (node.Config, error) {
+func (d *Cluster) Prepare(n *Node) (datadir.Config, error) {
 	var c nodeconfig.Settings
 	c.Settings = settings.Defaults()
 	c.Listen, c.People, c.Key, c.Profile = n.Listen, n.People, "file:"+d.Folder(n.Code)+".key", cmp.Or(d.Profile, "lan")
@@ -142,8 +146,11 @@ func (d *Cluster) Prepare(n *Node) (node.Config, error) {
 	d.useGateway(n, &c.Settings)
 	c.InsecureHTTP, c.Rehearsal, c.Peers = true, !d.Production, n.Peers
 	c.RefuseDials, c.Carry = n.Closed, !n.NoRelay
-	if err := errors.Join(os.MkdirAll(d.Folder(n.Code), 0o700), node.NewRootKey(d.Folder(n.Code)+".key")); err != nil {
-		return node.Config{}, err
+	if err := os.MkdirAll(d.Folder(n.Code), 0o700); err != nil {
+		return datadir.Config{}, err
+	}
+	if err := datadir.NewRootKey(d.Folder(n.Code) + ".key"); err != nil {
+		return datadir.Config{}, err
 	}
 	here := *d.App
 	here.Dir = d.Folder(n.Code)
@@ -152,7 +159,7 @@ func (d *Cluster) Prepare(n *Node) (node.Config, error) {
 }
 
 // StartWithAdmin starts a node and makes its first account with the console's code.
-func (d *Cluster) StartWithAdmin(ctx context.Context, n *Node, made node.Made) error {
+func (d *Cluster) StartWithAdmin(ctx context.Context, n *Node, made member.Made) error {
 	d.mu.Lock()
 	n.Tokens, n.Users = map[string]string{}, map[string]string{}
 	d.mu.Unlock()
@@ -191,7 +198,7 @@ func (d *Cluster) enrol(ctx context.Context, n *Node, role, user string) error {
 }
 
 // Admit takes one balai into the federation.
-func (d *Cluster) Admit(ctx context.Context, host, n *Node, officers []node.OfficerKey) error {
+func (d *Cluster) Admit(ctx context.Context, host, n *Node, officers []officer.Key) error {
 	made, err := d.AskToJoin(ctx, host, n)
 	if err != nil {
 		return err
@@ -202,7 +209,7 @@ func (d *Cluster) Admit(ctx context.Context, host, n *Node, officers []node.Offi
 	return d.StartWithAdmin(ctx, n, made)
 }
 
-func (d *Cluster) approveAll(ctx context.Context, host, n *Node, made node.Made, officers []node.OfficerKey) error {
+func (d *Cluster) approveAll(ctx context.Context, host, n *Node, made member.Made, officers []officer.Key) error {
 	d.scene(n.Code, Admin,
 		d.T("bergabung dengan undangan; kode verifikasi %.19s…", "joins by invitation; fingerprint %.19s…"), made.Fingerprint)
 	for _, o := range officers {
@@ -216,28 +223,28 @@ func (d *Cluster) approveAll(ctx context.Context, host, n *Node, made node.Made,
 }
 
 // AskToJoin invites a balai, and makes its folder.
-func (d *Cluster) AskToJoin(ctx context.Context, host, n *Node) (node.Made, error) {
+func (d *Cluster) AskToJoin(ctx context.Context, host, n *Node) (member.Made, error) {
 	inv, err := RetryUnavailable(ctx, func() (client.Invitation, error) {
 		return d.As(host.Code, Admin).Invite(ctx, client.InviteInput{Code: n.Code, Hours: 24})
 	})
 	if err != nil {
-		return node.Made{}, err
+		return member.Made{}, err
 	}
 	cfg, err := d.Prepare(n)
 	if err != nil {
-		return node.Made{}, err
+		return member.Made{}, err
 	}
 	cfg.Clock = n.clock
-	var made node.Made
+	var made member.Made
 	err = d.untilAvailable(ctx, n.Code+": "+d.T("permohonan bergabung", "the request to join"), func() (err error) {
-		made, err = node.Join(ctx, cfg, n.Zone, inv.Text)
+		made, err = member.Join(ctx, cfg, n.Zone, inv.Text)
 		return err
 	})
 	return made, err
 }
 
-func (d *Cluster) Approve(ctx context.Context, c *client.Client, n *Node, made node.Made, o node.OfficerKey) error {
-	m, err := cli.Convert[node.Motion](c.Motion(ctx, n.Code, client.MotionQuery{Act: "activate"}))
+func (d *Cluster) Approve(ctx context.Context, c *client.Client, n *Node, made member.Made, o officer.Key) error {
+	m, err := cli.Convert[membership.Motion](c.Motion(ctx, n.Code, client.MotionQuery{Act: "activate"}))
 	if err != nil {
 		return err
 	}

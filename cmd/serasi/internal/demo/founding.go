@@ -13,7 +13,8 @@ import (
 
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
-	node "serasi/node/server"
+	"serasi/node/cluster/officer"
+	"serasi/node/server/member"
 )
 
 // founder and its neighbour come up first, because the first stories are played there.
@@ -74,16 +75,16 @@ func (d *Cluster) firstStart(ctx context.Context) (err error) {
 	return d.confirmTestMessages(ctx)
 }
 
-func (d *Cluster) foundAt(ctx context.Context, n *Node, officers []node.OfficerKey) error {
+func (d *Cluster) foundAt(ctx context.Context, n *Node, officers []officer.Key) error {
 	cfg, err := d.Prepare(n)
 	if err != nil {
 		return err
 	}
-	charter := node.Founding{Code: n.Code, Zone: n.Zone, K: 2, Seats: 5}
+	charter := member.Founding{Code: n.Code, Zone: n.Zone, K: 2, Seats: 5}
 	for _, o := range officers {
 		charter.Officers = append(charter.Officers, o.Public())
 	}
-	made, err := node.Init(ctx, cfg, charter)
+	made, err := member.Init(ctx, cfg, charter)
 	if err != nil {
 		return err
 	}
@@ -92,7 +93,7 @@ func (d *Cluster) foundAt(ctx context.Context, n *Node, officers []node.OfficerK
 }
 
 // liveThePast starts a balai that is not yet a member, with its clock set back. Among members that would look like a fault.
-func (d *Cluster) liveThePast(ctx context.Context, n *Node, request node.Made) (*pastYear, error) {
+func (d *Cluster) liveThePast(ctx context.Context, n *Node, request member.Made) (*pastYear, error) {
 	if err := d.StartWithAdmin(ctx, n, request); err != nil {
 		return nil, err
 	}
@@ -192,7 +193,7 @@ func unlessRestarting(err error) error {
 }
 
 // openSmallBalai admits all but the big balai, and gives each its staff and people.
-func (d *Cluster) openSmallBalai(ctx context.Context, host *Node, officers []node.OfficerKey) error {
+func (d *Cluster) openSmallBalai(ctx context.Context, host *Node, officers []officer.Key) error {
 	all, err := people()
 	if err != nil {
 		return err

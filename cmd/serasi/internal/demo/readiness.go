@@ -14,7 +14,7 @@ import (
 
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
-	node "serasi/node/server"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/server/settings"
 )
 
@@ -92,7 +92,7 @@ func (d *Cluster) typeKeyBack(ctx context.Context, n *Node, recovery string) err
 	if err != nil {
 		return err
 	}
-	answer, err := node.AnswerChallenge(recovery, key.Challenge)
+	answer, err := recoverykey.Unseal(recovery, key.Challenge)
 	if err != nil {
 		return err
 	}

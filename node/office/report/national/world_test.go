@@ -19,10 +19,10 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/importexport"
 	"serasi/node/office/report"
 	"serasi/node/office/report/national"
-	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
 	"serasi/node/tests/featuretest"
 	"serasi/replication/ledger"
@@ -32,7 +32,7 @@ const month national.Month = "2026-11"
 
 var (
 	head     = actor(domain.Head)
-	ministry = actor(access.Ministry)
+	ministry = actor(staffing.Ministry)
 	today    = time.Date(2026, 12, 12, 3, 0, 0, 0, time.UTC)
 )
 

@@ -11,7 +11,7 @@ import (
 	"serasi/federation/rpc"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
-	"serasi/node/platform/store"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/tests/nodetest/wait"
 )
 
@@ -125,9 +125,9 @@ func TestSavedKeysOpenWithEitherTheRootKeyOrTheRecoveryKey(t *testing.T) {
 	w := &world{t: t}
 	invitation, err := rpc.Invitation{Inviter: "SRK", Endpoints: []string{"a:1"}, Code: "MGL", Expires: time.Unix(6000, 0)}.Encode()
 	w.must(err)
-	_, first, err := store.RecoveryKey()
+	_, first, err := recoverykey.New()
 	w.must(err)
-	_, second, err := store.RecoveryKey()
+	_, second, err := recoverykey.New()
 	w.must(err)
 	cfg := w.config()
 	cfg.Key, cfg.Ask = "passphrase", func() ([]byte, error) { return []byte("a passphrase for tests"), nil }

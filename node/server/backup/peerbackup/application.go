@@ -14,7 +14,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/platform/durable"
-	"serasi/node/platform/store"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
 )
@@ -60,7 +60,7 @@ func applicationFor(cfg datadir.Config, recovery, invitation string) (*applicati
 		return a, err
 	}
 	sealed, _ := os.ReadFile(filepath.Join(progress, oldApplicantFile))
-	text, _ := store.Unseal(recovery, sealed)
+	text, _ := recoverykey.Unseal(recovery, sealed)
 	if json.Unmarshal(text, &a.Applicant) == nil && a.ID.Invitation == invitation {
 		a.Filed = true
 		return a, nil
@@ -108,7 +108,7 @@ func (a *application) load() error {
 
 // unseal returns nil if neither key fits.
 func (a *application) unseal(saved savedApplication) []byte {
-	if text, err := store.Unseal(a.recovery, saved.ForRecovery); err == nil {
+	if text, err := recoverykey.Unseal(a.recovery, saved.ForRecovery); err == nil {
 		return text
 	}
 	keys, err := datadir.VaultIn(a.cfg, a.dir)
@@ -136,17 +136,17 @@ func (a *application) openVault() (err error) {
 }
 
 func (a *application) save() error {
-	recipient, err := store.RecipientOf(a.recovery)
+	recipient, err := recoverykey.RecipientOf(a.recovery)
 	if err != nil {
 		return err
 	}
 	text, _ := json.Marshal(a.Applicant) // as the store writes it
 	a.saved = cmp.Or(a.saved, time.Now().UTC())
 	saved := savedApplication{Format: applicationFormat, Saved: a.saved}
-	if saved.ForRecovery, err = store.SealFor(recipient, text); err != nil {
+	if saved.ForRecovery, err = recoverykey.SealFor(recipient, text); err != nil {
 		return err
 	}
-	if _, err := store.Unseal(a.recovery, saved.ForRecovery); err != nil { // the public half would do until here
+	if _, err := recoverykey.Unseal(a.recovery, saved.ForRecovery); err != nil { // the public half would do until here
 		return err
 	}
 	if err := a.openVault(); err != nil {

@@ -146,7 +146,12 @@ func (s *Service) awaitsPeers(peers []domain.BalaiCode) bool {
 }
 
 // AskIfBehind compares a stopped node with the backup peers that answer. It takes no part in the ledger.
-func AskIfBehind(ctx context.Context, f *datadir.Folder) (bool, error) {
+// It reports whether one of them has work that the node lacks. The node remembers a yes.
+func AskIfBehind(ctx context.Context, cfg datadir.Config) (bool, error) {
+	return datadir.Use(cfg, func(f *datadir.Folder) (bool, error) { return askIfBehind(ctx, f) })
+}
+
+func askIfBehind(ctx context.Context, f *datadir.Folder) (bool, error) {
 	var was chain
 	if err := f.Setting(chainRow, &was); err != nil {
 		return false, err

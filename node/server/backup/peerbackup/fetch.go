@@ -15,6 +15,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/platform/loop"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/store"
 )
 
@@ -201,7 +202,7 @@ func (f *fetch) checkKey(l list, recovery string) error {
 	if err != nil {
 		return err
 	}
-	if _, err := store.Unseal(recovery, key); err != nil {
+	if _, err := recoverykey.Unseal(recovery, key); err != nil {
 		return errors.Join(domain.Invalid.Because(
 			"the copy at the backup peers was made for another recovery key: repeat the same command with that key; the approval stays valid. If that key is lost, use serasi restore FILE --file-only"), err)
 	}

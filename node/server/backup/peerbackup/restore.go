@@ -72,7 +72,10 @@ type Restored struct {
 	Settings map[string]string
 }
 
-// Restore builds a new incarnation in an empty folder from the newest state that there is.
+// Restore builds a node in an empty folder from the newest state that there is. With an invitation
+// it waits until the officers have admitted new keys, and fetches from the balai that keep its copy; a file
+// is then needed only if they have none. Without one it is member.Restore, but asks the keepers for the erasures,
+// withdrawals and ended access since the file. What it has fetched outlives a failure, in FetchedFolder.
 func Restore(ctx context.Context, cfg datadir.Config, r Restoring) (out Restored, err error) {
 	if err := cfg.Check(); err != nil {
 		return out, err

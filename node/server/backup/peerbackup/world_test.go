@@ -22,7 +22,7 @@ import (
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
 	"serasi/node/platform/loop"
-	"serasi/node/platform/store"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/vault"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
@@ -70,7 +70,7 @@ func newWorld(t testing.TB, every time.Duration, more ...domain.BalaiCode) *worl
 	w.standing, w.silent = map[domain.BalaiCode]ledger.Standing{}, map[domain.BalaiCode]bool{}
 	w.codes = slices.Concat([]domain.BalaiCode{"SRK", "GWA"}, more, []domain.BalaiCode{"MGL"})
 	var err error
-	w.recipient, w.recovery, err = store.RecoveryKey()
+	w.recipient, w.recovery, err = recoverykey.New()
 	w.must(err)
 	for _, code := range w.codes {
 		w.change(func() { w.standing[code] = ledger.Active })

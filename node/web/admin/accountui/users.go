@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/web"
 	"serasi/node/web/parts"
@@ -36,8 +37,8 @@ func userRoutes(r router) {
 // allRoles are all there are, in the order of the page.
 var allRoles = []domain.Role{
 	domain.Worker, domain.FrontDesk, domain.Supervisor, domain.Head,
-	access.Psychologist, access.Nurse, access.Therapist, access.Carer, access.Instructor, access.Companion,
-	access.Secretariat, domain.DPO, domain.Auditor, domain.AdminIT, access.Watcher, access.Ministry,
+	staffing.Psychologist, staffing.Nurse, staffing.Therapist, staffing.Carer, staffing.Instructor, staffing.Companion,
+	staffing.Secretariat, domain.DPO, domain.Auditor, domain.AdminIT, staffing.Watcher, staffing.Ministry,
 }
 
 func (v *visit) roleOptions() []ui.Option { return v.Options("role", sliceutil.Strings(allRoles)...) }

@@ -9,6 +9,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -84,7 +85,7 @@ func (v *visit) showBrief(f *ui.Form) error {
 		f = web.FormTo(paths.Brief(b.Case))
 		f.Draft, f.Case = ownNoteDraft(""), b.Case
 	}
-	if b.As == access.Nurse || b.GivesDoses {
+	if b.As == staffing.Nurse || b.GivesDoses {
 		if part.medicines, err = v.medicinesIfAllowed(); err != nil {
 			return err
 		}

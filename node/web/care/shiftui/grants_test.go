@@ -14,6 +14,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/expiry"
@@ -24,8 +25,8 @@ import (
 
 var (
 	head, lead = webtest.Head, webtest.Ani
-	nurse      = webtest.Actor(0xb1, "Yanti", access.Nurse)
-	carer      = webtest.Actor(0xb2, "Painem", access.Carer)
+	nurse      = webtest.Actor(0xb1, "Yanti", staffing.Nurse)
+	carer      = webtest.Actor(0xb2, "Painem", staffing.Carer)
 
 	newYear = time.Date(2027, 1, 1, 0, 0, 0, 0, webtest.WIB)
 )

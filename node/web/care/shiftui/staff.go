@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/paths"
@@ -40,7 +41,7 @@ func (v *visit) staffLine(s access.StaffAssignment) ui.LineProps {
 // dosesAct assigns a carer anew, with or without the doses. Only the head can allow them.
 func (v *visit) dosesAct(place access.WorkplaceStaff, s access.StaffAssignment) ui.Act {
 	mayChange := slices.Contains(v.By.Roles, domain.Head) || s.GivesDoses && v.May(domain.SetDuty)
-	if place.Kind != access.AtHouse || s.As != access.Carer || !mayChange {
+	if place.Kind != access.AtHouse || s.As != staffing.Carer || !mayChange {
 		return ui.Act{}
 	}
 	label, gives := v.T("house.staff.allow"), "1"

@@ -9,6 +9,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
 	"serasi/node/tests/webtest"
@@ -65,7 +66,7 @@ func TestThePublicSeesListsCoursesAndTheCheckOfEachSite(t *testing.T) {
 }
 
 func TestProfessionsAddDevicesAndParticipantsForTheirOwnPeople(t *testing.T) {
-	for _, role := range []domain.Role{access.Therapist, access.Instructor} {
+	for _, role := range []domain.Role{staffing.Therapist, staffing.Instructor} {
 		w := webtest.NewStrict(t, webtest.Ani, webtest.WithHandoffs(&webtest.FakeHandoffs{}))
 		own, other := w.Serve("Suparno", "1977"), w.Serve("Dewi", "2001")
 		helper := domain.Actor{User: domain.UserID(strings.Repeat("7", 32)), Name: "Tri", Roles: []domain.Role{role}}
@@ -75,7 +76,7 @@ func TestProfessionsAddDevicesAndParticipantsForTheirOwnPeople(t *testing.T) {
 		w.Put(table.Teams, string(own.ID), string(helper.User), access.TeamMember{User: helper.User, As: string(role), Narrow: true})
 		w.OK(w.Store.Update(t.Context(), func(tx domain.Tx) error { return access.IndexTeam(tx, own) }))
 		forms := map[string]string{"/bengkel/baru": "AB-"}
-		if role == access.Instructor {
+		if role == staffing.Instructor {
 			w.Post("/kursus/baru", "name", "Menjahit dasar", "trade", "menjahit", "places", "8",
 				"from.y", "2026", "from.m", "1", "from.d", "1", "until.y", "2027", "until.m", "6", "until.d", "1")
 			forms[w.LinkUnder("/kursus")] = "7 dari 8"

@@ -9,6 +9,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -30,7 +31,7 @@ func sectionRequestRoutes(r router) {
 // askable are the colleagues of other professions, psychologists first.
 func (v *visit) askable() (options []ui.Option) {
 	list := slices.DeleteFunc(v.Colleagues(), func(c domain.Colleague) bool { return access.ProfessionOf(c.Roles) == "" || c.ID == v.By.User })
-	rank := func(c domain.Colleague) int { return slices.Index(access.Roles, access.ProfessionOf(c.Roles)) }
+	rank := func(c domain.Colleague) int { return slices.Index(staffing.Roles, access.ProfessionOf(c.Roles)) }
 	slices.SortStableFunc(list, func(a, b domain.Colleague) int { return rank(a) - rank(b) })
 	for _, c := range list {
 		options = append(options, ui.Option{Value: string(c.ID), Label: c.Name + ", " + v.Code("staff.profession", string(access.ProfessionOf(c.Roles)))})

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/revocation"
 	"serasi/node/office/importexport"
 	"serasi/node/platform/access"
 	"serasi/node/web"
@@ -153,7 +154,7 @@ func (v *visit) restrictOnRequest() error {
 
 func (v *visit) eraseOnRequest() error {
 	f := v.Form()
-	in := access.NewErasure{Reason: access.ErasedOnRequest, Letter: f.Trim("letter")}
+	in := access.NewErasure{Reason: revocation.ErasedOnRequest, Letter: f.Trim("letter")}
 	e, err := v.people.AskErasure(v.Ctx, v.By, domain.CaseID(v.Part("case")), in)
 	return v.Finish(f, err, v.showRequest, "/privasi/hapus/"+e.ID, v.T("erase.asked"))
 }

@@ -9,9 +9,9 @@ import (
 	"testing"
 
 	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/publicrequest"
 	"serasi/node/office/report"
-	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/partnerintake"
 	"serasi/node/tests/webtest"
@@ -47,7 +47,7 @@ func TestEachRoleSeesAndCountsItsOwnInbox(t *testing.T) {
 		domain.Worker:     staff,
 		domain.FrontDesk:  staff,
 		domain.Auditor:    {"Pengaduan tentang petugas"},
-		access.Nurse:      nil,
+		staffing.Nurse:    nil,
 	} {
 		who := webtest.Actor(0xb1, "Orang", role)
 		w.Become(who)

@@ -8,6 +8,7 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/web"
@@ -254,9 +255,9 @@ func (v *visit) newsWords(e tasklist.Errand) string {
 }
 
 // onlyWatches reports whether the visitor has no other work here.
-func (v *visit) onlyWatches() bool { return slices.Equal(v.By.Roles, []domain.Role{access.Watcher}) }
+func (v *visit) onlyWatches() bool { return slices.Equal(v.By.Roles, []domain.Role{staffing.Watcher}) }
 
 // onlyReadsTheCountry reports whether the visitor has no other work here.
 func (v *visit) onlyReadsTheCountry() bool {
-	return slices.Equal(v.By.Roles, []domain.Role{access.Ministry})
+	return slices.Equal(v.By.Roles, []domain.Role{staffing.Ministry})
 }

@@ -9,7 +9,7 @@ import (
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/platform/access"
+	"serasi/node/domain/staffing"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
@@ -173,7 +173,7 @@ func GoalWithBeads(v *web.Visit, w SessionWork, g caseload.BriefGoal) (string, u
 func briefTabs(v *web.Visit, b caseload.Brief) []ui.Tab {
 	at := paths.Brief(b.Case)
 	tabs := []ui.Tab{{Href: at, Label: v.T("assist.own")}}
-	if b.As == access.Nurse {
+	if b.As == staffing.Nurse {
 		tabs = append(tabs, ui.Tab{Href: at + "/obat", Label: v.T("medicine.list")})
 	}
 	for _, r := range b.Requests {

@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/forms"
+	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
@@ -168,7 +169,7 @@ func leadToForm(v *web.Visit, f web.CaseFile, todo *Todo, code string) {
 // a signed sheet, which would have to be begun and signed again.
 func askBeforeSigning(v *web.Visit, f web.CaseFile, todo *Todo) {
 	isPsychologist := func(c domain.Colleague) bool {
-		return c.ID != v.By.User && slices.Contains(c.Roles, access.Psychologist)
+		return c.ID != v.By.User && slices.Contains(c.Roles, staffing.Psychologist)
 	}
 	asked := slices.ContainsFunc(taskparts.InCase(f), func(e tasklist.Errand) bool { return strings.HasPrefix(e.Kind, "section ") })
 	if asked || f.Reached[domain.Assessed] || f.Reached[domain.TeamHeard] || !slices.ContainsFunc(f.Colleagues, isPsychologist) {

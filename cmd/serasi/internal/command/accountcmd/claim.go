@@ -13,7 +13,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain"
+	"serasi/node/domain/staffing"
 )
 
 // NewAccount holds the answers of a person who sets up an account at the terminal, through
@@ -116,7 +117,7 @@ func (a Commands) needNewLogin(login *string, question string) error {
 		if err := a.Need(login, "login", question); err != nil {
 			return err
 		}
-		faults := server.LoginFaults(*login)
+		faults := staffing.LoginFaults(*login)
 		if len(faults) == 0 {
 			return nil
 		}
@@ -175,7 +176,10 @@ func (a Commands) mistyped(err error, body *client.ClaimLinkInput, in NewAccount
 
 // showNewAccount shows the recovery codes, this once, and keeps the token.
 func (a Commands) showNewAccount(done client.Admitted) error {
-	withoutToken, err := cli.Convert[server.Admitted](done, nil)
+	withoutToken, err := cli.Convert[struct {
+		User     domain.User `json:"user"`
+		Recovery []string    `json:"recovery,omitempty"`
+	}](done, nil)
 	err = errors.Join(err, a.showCodes(done.Recovery, withoutToken))
 	return errors.Join(err, a.saveNewSignIn(done.SignedIn, done.User.Login))
 }

@@ -13,7 +13,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
 	"serasi/node/domain"
-	"serasi/node/server"
+	"serasi/node/domain/staffing"
 )
 
 func (a Commands) UserCommand() *cobra.Command {
@@ -39,7 +39,7 @@ func (a Commands) userAdd() *cobra.Command {
 				return err
 			}
 			if len(in.Roles) == 0 {
-				return exit.Usagef("--role", "%s", server.Roles())
+				return exit.Usagef("--role", "%s", domain.Joined(staffing.Roles))
 			}
 			c, err := a.UserClient()
 			if err != nil {
@@ -76,7 +76,7 @@ func (a Commands) userAdd() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringVar(&in.Name, "name", "", a.T("nama lengkap", "full name"))
-	f.StringArrayVar(&in.Roles, "role", nil, a.T("peran; boleh diulang: ", "role; may be repeated: ")+server.Roles())
+	f.StringArrayVar(&in.Roles, "role", nil, a.T("peran; boleh diulang: ", "role; may be repeated: ")+domain.Joined(staffing.Roles))
 	f.StringVar(&in.Unit, "unit", "", a.T("unit kerja", "work unit"))
 	f.StringArrayVar(&grants, "grant", nil, a.T(
 		"selalu ditolak: kepala balai memberi izin kelompok rahasia di halaman /izin",

@@ -15,7 +15,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/server/backup"
 )
 
 func (a Commands) BackupCommand() *cobra.Command {
@@ -84,7 +84,7 @@ func (a Commands) backupList() *cobra.Command {
 		Use: "list", Args: cobra.NoArgs,
 		Short: a.T("Cadangan harian yang disimpan server di foldernya", "The daily backups that the node keeps in its folder"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
-			kept, err := server.Backups(a.Dir)
+			kept, err := backup.List(a.Dir)
 			if err != nil {
 				return err
 			}
@@ -92,7 +92,7 @@ func (a Commands) backupList() *cobra.Command {
 			for _, k := range kept {
 				rows = append(rows, []string{k.File, a.Time(k.Made), format.Number(k.Bytes)})
 			}
-			list := client.Page[server.KeptBackup]{Items: append([]server.KeptBackup{}, kept...)}
+			list := client.Page[backup.File]{Items: append([]backup.File{}, kept...)}
 			if err := a.Show(list, a.Columns("BERKAS|DIBUAT|BYTE", "FILE|MADE|BYTES"), rows); err != nil {
 				return err
 			}
@@ -144,7 +144,7 @@ func (a Commands) backupTest() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			k, err := server.TestBackup(cmd.Context(), cfg, args[0], identity)
+			k, err := backup.Try(cmd.Context(), cfg, args[0], identity)
 			if err != nil {
 				return err
 			}
@@ -160,7 +160,7 @@ func (a Commands) backupTest() *cobra.Command {
 }
 
 // tellTested fails for a backup that lacks records, because an earlier one is then the better source.
-func (a Commands) tellTested(k server.KeptBackup) error {
+func (a Commands) tellTested(k backup.File) error {
 	if k.MissingDocuments > 0 {
 		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(a.T("Cadangan ini terbuka, tetapi %d dokumen tidak ada di dalamnya.",
 			"It opens, but lacks %d documents."), k.MissingDocuments)))

@@ -14,7 +14,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/platform/recoverykey"
+	"serasi/node/server/backup"
 )
 
 func (a Commands) backupStart() *cobra.Command {
@@ -32,7 +33,7 @@ func (a Commands) backupStart() *cobra.Command {
 			if err != nil {
 				return exit.Usagef("--recipient-file", "%s", exit.Reason(err))
 			}
-			recipient, err := server.RecoveryRecipient(string(text)) // the secret half is never sent, also if that file was named
+			recipient, err := recoverykey.RecipientOf(string(text)) // the secret half is never sent, also if that file was named
 			if err != nil {
 				return exit.Usagef("--recipient-file", "%s", a.T("bukan kunci pemulihan", "is no recovery key"))
 			}
@@ -59,7 +60,7 @@ func (a Commands) startBackups(ctx context.Context, c *client.Client, recipient 
 		waits = result.Waits
 		return err
 	})
-	fingerprint := server.KeyFingerprint(strings.TrimSpace(recipient))
+	fingerprint := backup.KeyFingerprint(strings.TrimSpace(recipient))
 	switch {
 	case err != nil:
 		return false, err
@@ -97,7 +98,7 @@ func (a Commands) awaitFirstBackup(ctx context.Context, c *client.Client, recipi
 
 func (a Commands) keyConfirmed(ctx context.Context, c *client.Client, recipient string) (bool, error) {
 	all, err := c.ListSeconds(ctx)
-	newest := slices.IndexFunc(all.Items, func(s client.Second) bool { return s.About == server.KeyFingerprint(recipient) })
+	newest := slices.IndexFunc(all.Items, func(s client.Second) bool { return s.About == backup.KeyFingerprint(recipient) })
 	if newest < 0 {
 		return false, err
 	}

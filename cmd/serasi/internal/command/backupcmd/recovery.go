@@ -5,7 +5,8 @@ import (
 
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/files"
-	"serasi/node/server"
+	"serasi/node/platform/recoverykey"
+	"serasi/node/server/backup"
 )
 
 func (a Commands) RecoveryCommand() *cobra.Command {
@@ -21,7 +22,7 @@ func (a Commands) RecoveryCommand() *cobra.Command {
 			if err := a.CheckNoKeyAt(out); err != nil {
 				return err
 			}
-			recipient, identity, err := server.NewRecoveryKey()
+			recipient, identity, err := recoverykey.New()
 			if err != nil {
 				return err
 			}
@@ -34,7 +35,7 @@ func (a Commands) RecoveryCommand() *cobra.Command {
 			a.Tell(a.T("%s membuka cadangan: cetak, simpan di brankas, lalu hapus dari sini. %s.pub membuat cadangan.",
 				"%s opens backups: print it, put it in the safe, and delete it here. %s.pub makes backups."), out, out)
 			a.Tell(a.T("Kode verifikasinya, untuk ditulis di sampingnya: %s", "Its fingerprint, to write beside it: %s"),
-				server.KeyFingerprint(recipient))
+				backup.KeyFingerprint(recipient))
 			a.SuggestNext("backup", "start", "--recipient-file", out+".pub")
 			return nil
 		},
@@ -55,13 +56,13 @@ func (a Commands) recoveryShow() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			recipient, err := server.RecoveryRecipient(text)
+			recipient, err := recoverykey.RecipientOf(text)
 			if err != nil {
 				return exit.Usagef("FILE", "%s", a.T("bukan kunci pemulihan", "is no recovery key"))
 			}
 			v := struct {
 				Fingerprint string `json:"fingerprint"`
-			}{server.KeyFingerprint(recipient)}
+			}{backup.KeyFingerprint(recipient)}
 			return a.Facts(v, a.T("Kode verifikasi", "Fingerprint"), v.Fingerprint)
 		},
 	}

@@ -12,7 +12,7 @@ import (
 
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/terminal"
-	"serasi/node/server"
+	"serasi/node/platform/recoverykey"
 	"serasi/node/server/backup/recoverysheet"
 )
 
@@ -106,7 +106,7 @@ func (a Commands) askRestOfSheet(first string) (identity string, err error) {
 }
 
 func isSecretKey(text string) bool {
-	recipient, err := server.RecoveryRecipient(text)
+	recipient, err := recoverykey.RecipientOf(text)
 	return err == nil && recipient != strings.TrimSpace(text)
 }
 

@@ -14,7 +14,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/platform/recoverykey"
+	"serasi/node/server/backup"
 	"serasi/node/server/backup/recoverysheet"
 )
 
@@ -30,10 +31,10 @@ type SheetFile struct {
 // sheet opens the disk and so must not be left on it.
 func (a Commands) writeSheet(balai, identity, path string) (sheet SheetFile, err error) {
 	sheet = SheetFile{Path: path, identity: identity}
-	if sheet.recipient, err = server.RecoveryRecipient(identity); err != nil {
+	if sheet.recipient, err = recoverykey.RecipientOf(identity); err != nil {
 		return sheet, err
 	}
-	page := recoverysheet.Page{Balai: balai, Printed: time.Now(), Fingerprint: server.KeyFingerprint(sheet.recipient), Identity: identity}
+	page := recoverysheet.Page{Balai: balai, Printed: time.Now(), Fingerprint: backup.KeyFingerprint(sheet.recipient), Identity: identity}
 	text, err := page.Text()
 	if err != nil {
 		return sheet,
@@ -59,14 +60,14 @@ func (s SheetFile) Discard() error { return os.RemoveAll(s.scratch) }
 func (a Commands) newSheet(balai, path string) (SheetFile, error) {
 	if text, err := os.ReadFile(path); err == nil {
 		if identity, err := recoverysheet.Parse(string(text)); err == nil {
-			recipient, err := server.RecoveryRecipient(identity)
+			recipient, err := recoverykey.RecipientOf(identity)
 			return SheetFile{Path: path, identity: identity, recipient: recipient}, err
 		}
 	}
 	if path == "" && a.NoInput {
 		return SheetFile{}, exit.Usagef("--sheet", "%s", a.T("wajib diisi (--no-input)", "is needed (--no-input)"))
 	}
-	_, identity, err := server.NewRecoveryKey()
+	_, identity, err := recoverykey.New()
 	if err != nil {
 		return SheetFile{}, err
 	}
@@ -87,11 +88,11 @@ func (a Commands) haveSheetPrinted(sheet SheetFile) error {
 		if err != nil {
 			return err
 		}
-		if recipient, _ := server.RecoveryRecipient(typed); recipient == sheet.recipient {
+		if recipient, _ := recoverykey.RecipientOf(typed); recipient == sheet.recipient {
 			break
 		}
 		a.Tell(a.T("Itu lembar lain. Kode verifikasi lembar yang baru: %s.", "That is another sheet. The new one has the fingerprint %s."),
-			server.KeyFingerprint(sheet.recipient))
+			backup.KeyFingerprint(sheet.recipient))
 	}
 	return nil
 }
@@ -124,7 +125,7 @@ func (a Commands) proveSheet(ctx context.Context, c *client.Client, identity str
 	if err != nil {
 		return err
 	}
-	answer, err := server.AnswerChallenge(identity, key.Challenge)
+	answer, err := recoverykey.Unseal(identity, key.Challenge)
 	if err != nil {
 		return &exit.Error{
 			Code: exit.Failed,

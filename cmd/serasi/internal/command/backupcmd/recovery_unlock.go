@@ -13,7 +13,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/systemd"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
 )
 
 // pendingKey ends the name of a new root key until the data is under it. A wrong sheet so leaves the old one alone.
@@ -52,7 +53,7 @@ func (a Commands) unlock(cmd *cobra.Command, recovery string) error {
 		return systemd.WithNodeStopped(cmd.Context(), a.App, false, false, replace)
 	case kind == "file":
 		s.Key += pendingKey
-		return withPendingKey(name, server.NewRootKey, func() error { return a.replaceRootKey(cmd, s, recovery) })
+		return withPendingKey(name, datadir.NewRootKey, func() error { return a.replaceRootKey(cmd, s, recovery) })
 	}
 	a.CreatesRootKey = true // a passphrase is chosen, so it is typed twice
 	return a.replaceRootKey(cmd, s, recovery)
@@ -88,14 +89,14 @@ func (a Commands) replaceRootKey(cmd *cobra.Command, s nodeconfig.Settings, reco
 	if err != nil {
 		return err
 	}
-	if err := server.ReplaceRootKey(cmd.Context(), cfg, identity); err != nil {
+	if err := datadir.ReplaceRootKey(cmd.Context(), cfg, identity); err != nil {
 		return err
 	}
 	a.Tell("%s", a.T("Folder data kini memakai kunci induk baru. Kunci yang lama tidak membukanya lagi.",
 		"The data folder has a new root key. The old one no longer opens it."))
 	if s.ConfigFile != "" { // that file may have stayed on the old machine
-		saved, _ := server.SavedSettings(cfg) // the new root key must be kept even without them
-		a.RestoreSettings(cmd, saved, &server.Made{})
+		saved, _ := datadir.SavedSettings(cfg) // the new root key must be kept even without them
+		a.RestoreSettings(cmd, saved, &member.Made{})
 	}
 	a.SuggestNext("run")
 	return nil

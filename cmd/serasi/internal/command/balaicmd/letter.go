@@ -13,6 +13,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/node/cases/letter"
 	"serasi/node/client"
 	"serasi/node/server"
 )
@@ -25,7 +26,7 @@ func (a Commands) LetterCommand() *cobra.Command {
 const maxLetter = 500_000
 
 func (a Commands) letterVerify() *cobra.Command {
-	var p server.LetterProof
+	var p letter.Proof
 	var roster string
 	var offline bool
 	cmd := &cobra.Command{
@@ -83,7 +84,7 @@ func (a Commands) letterFile(path string) (string, error) {
 }
 
 // verifyLetter asks the running node, or works from keys alone.
-func (a Commands) verifyLetter(cmd *cobra.Command, p server.LetterProof, roster string, offline bool) (v server.LetterVerdict, err error) {
+func (a Commands) verifyLetter(cmd *cobra.Command, p letter.Proof, roster string, offline bool) (v letter.Verdict, err error) {
 	sealed := p.File != "" || p.QR != ""
 	if !sealed && (roster != "" || offline) {
 		return v, exit.Usagef("--code", "%s",
@@ -110,7 +111,7 @@ func (a Commands) verifyLetter(cmd *cobra.Command, p server.LetterProof, roster 
 	c, err := a.GuestClient()
 	if err == nil {
 		in := client.VerifyLetterInput{QR: p.QR, File: p.File, Number: p.Number, Code: p.Code}
-		v, err = cli.Convert[server.LetterVerdict](c.VerifyLetter(cmd.Context(), in))
+		v, err = cli.Convert[letter.Verdict](c.VerifyLetter(cmd.Context(), in))
 	}
 	if f := exit.AsUnreachable(err); f != nil && sealed {
 		f.Hint = a.T("Tanpa server: tambahkan --offline, atau --roster FILE", "Without a node: add --offline, or --roster FILE")
@@ -120,7 +121,7 @@ func (a Commands) verifyLetter(cmd *cobra.Command, p server.LetterProof, roster 
 
 // tellVerdict shows what was found. All but a genuine letter is a failure, so
 // that scripts notice.
-func (a Commands) tellVerdict(v server.LetterVerdict) error {
+func (a Commands) tellVerdict(v letter.Verdict) error {
 	words := map[string]string{
 		"genuine":     a.T("ASLI", "GENUINE"),
 		"not genuine": a.T("TIDAK ASLI", "NOT GENUINE"),

@@ -11,7 +11,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain/forms"
 )
 
 func (a Commands) OwnCommand() *cobra.Command {
@@ -85,7 +85,7 @@ func (a Commands) putOwnForm(ctx context.Context, c *client.Client, args []strin
 		return exit.Usagef("FILE", "%v", err)
 	}
 	a.FieldName = func(field string) string { return field }
-	form, err := cli.Convert[client.Form](server.ReadForm(raw))
+	form, err := cli.Convert[client.Form](forms.Read(raw))
 	if err != nil {
 		return err
 	}

@@ -12,7 +12,7 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain"
 )
 
 func (a Commands) CaseCommand() *cobra.Command {
@@ -80,7 +80,7 @@ func (a Commands) basisWords(ctx context.Context, c *client.Client, o client.Ove
 }
 
 func (a Commands) showOverview(ctx context.Context, c *client.Client, o client.Overview) error {
-	person, err := cli.Convert[server.Person](o.Person, nil)
+	person, err := cli.Convert[domain.Person](o.Person, nil)
 	if err != nil {
 		return err
 	}
@@ -108,7 +108,7 @@ func (a Commands) showOverview(ctx context.Context, c *client.Client, o client.O
 		facts = append(facts, a.T("Identitas", "Identity"), a.T("(dengan tingkat kepastiannya)", "(with how each detail is known)"))
 	}
 	for _, cl := range o.Person.Claims {
-		cl.Value = format.Either(cl.Kind == "region", server.Place(cl.Value), cl.Value)
+		cl.Value = format.Either(cl.Kind == "region", domain.Place(cl.Value), cl.Value)
 		facts = append(facts, "  "+a.Translate(cl.Kind), fmt.Sprintf("%s (%s%s)", cl.Value, a.Translate(cl.Standing), format.Either(cl.Source != "", ", "+cl.Source, "")))
 	}
 	return a.Facts(o, facts...)

@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -14,7 +15,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain"
+	"serasi/node/office/importexport"
 )
 
 // claimFlags are the kinds of claim that have a flag of their own.
@@ -55,7 +57,7 @@ func (a Commands) intakeFlags(f *pflag.FlagSet, in *intake) {
 	f.StringVar(&in.body.Source, "source", "", a.T("cara masuk", "how the person came"))
 	f.StringVar(&in.body.Alert, "alert", "", a.T("yang harus segera diketahui, misalnya kejang", "what must be known at once, such as seizures"))
 	f.StringVar(&in.body.Mode, "mode", "", "SRP, SEP, OSS")
-	f.StringVar(&in.body.Cluster, "cluster", "", a.T("klaster: ", "cluster: ")+server.Clusters())
+	f.StringVar(&in.body.Cluster, "cluster", "", a.T("klaster: ", "cluster: ")+domain.Joined(importexport.ClusterNames(time.Now())))
 	f.StringSliceVar(&in.body.PPKS, "ppks", nil, "01-26")
 	f.StringSliceVar(&in.body.Ragam, "ragam", nil, "fisik, intelektual, mental, sensorik")
 	f.StringSliceVar(&in.body.Secrecy, "secrecy", nil, "ABH, NAPZA, HIV, TPPO")

@@ -9,7 +9,8 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain"
+	"serasi/node/referrals/programme"
 )
 
 func (a Commands) ProposalCommand() *cobra.Command {
@@ -30,7 +31,7 @@ func (a Commands) proposalColumns() []string {
 }
 
 func (a Commands) proposalRow(p client.Proposal) []string {
-	return []string{p.ID, p.Programme, p.Office, format.Number(len(p.People)), server.ProposalState(p.State, a.Lang), p.Due}
+	return []string{p.ID, p.Programme, p.Office, format.Number(len(p.People)), programme.StateName(p.State, domain.Language(a.Lang)), p.Due}
 }
 
 func (a Commands) showProposal(p client.Proposal, err error) error {
@@ -39,7 +40,7 @@ func (a Commands) showProposal(p client.Proposal, err error) error {
 	}
 	var rows [][]string
 	for _, n := range p.People {
-		rows = append(rows, []string{n.Number, n.Name, server.ProposalState(n.State, a.Lang), a.Translate(n.Obstacle)})
+		rows = append(rows, []string{n.Number, n.Name, programme.StateName(n.State, domain.Language(a.Lang)), a.Translate(n.Obstacle)})
 	}
 	a.Tell("%s", format.Plain(p.Programme+", "+p.Office))
 	return a.Show(p, a.Columns("KASUS|NAMA|STATUS|HALANGAN", "CASE|NAME|STATE|OBSTACLE"), rows)

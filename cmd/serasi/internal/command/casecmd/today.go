@@ -2,12 +2,16 @@ package casecmd
 
 import (
 	"context"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain"
+	"serasi/node/office/tasklist"
+	"serasi/node/web/i18n"
+	"serasi/node/web/office/tasklistui"
 )
 
 func (a Commands) TodayCommand() *cobra.Command {
@@ -17,7 +21,7 @@ func (a Commands) TodayCommand() *cobra.Command {
 		Short: a.T("Yang menunggu Anda, yang mendesak dulu", "List your tasks, the most urgent first"),
 		Args:  cobra.NoArgs,
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
-			return a.showErrands(cli.Convert[server.Errands](c.ListErrands(ctx, q)))
+			return a.showErrands(cli.Convert[tasklist.Errands](c.ListErrands(ctx, q)))
 		}),
 	}
 	q.Limit = cmd.Flags().Int("limit", 50, a.T("paling banyak, 1 sampai 200", "at most, 1 to 200"))
@@ -25,13 +29,13 @@ func (a Commands) TodayCommand() *cobra.Command {
 	return cmd
 }
 
-func (a Commands) showErrands(page server.Errands, err error) error {
+func (a Commands) showErrands(page tasklist.Errands, err error) error {
 	if err != nil {
 		return err
 	}
 	var rows [][]string
 	for _, e := range page.Items {
-		what, about := server.ErrandWords(a.Language(), e)
+		what, about := taskWords(a.Language(), e)
 		urgency := a.Translate(string(e.Urgency))
 		if e.AtRisk && e.Urgency == "" {
 			urgency = a.T("risiko tinggi", "high risk")
@@ -50,4 +54,15 @@ func (a Commands) showErrands(page server.Errands, err error) error {
 	}
 	a.TellNextPage(page.Next)
 	return err
+}
+
+// taskWords says what waits and what it is about, as the pages do.
+func taskWords(l domain.Language, e tasklist.Errand) (what, about string) {
+	books, err := i18n.OpenWithUnit(time.Local, l.Unit())
+	if err != nil {
+		return e.Kind, e.Words
+	}
+	ctx := i18n.With(context.Background(), books[l.Base()])
+	what, about = tasklistui.TaskWords(ctx, e)
+	return what, i18n.Dotted(about, i18n.Advice(ctx, e.Kind))
 }

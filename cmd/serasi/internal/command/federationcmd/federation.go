@@ -13,7 +13,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/cluster/membership"
 )
 
 // What officers decide about the federation as a whole, a command each. All of
@@ -262,7 +262,7 @@ func (a Commands) planReassignment(e client.Estate, h reassignFlags) (matters []
 
 // requestAll writes one request for many motions.
 func (a Commands) requestAll(ctx context.Context, c *client.Client, matters []client.Matter, path string) error {
-	var motions []server.Motion
+	var motions []membership.Motion
 	for _, matter := range matters {
 		motion, err := a.motion(ctx, c, matter)
 		if err != nil {

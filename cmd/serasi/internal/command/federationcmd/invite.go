@@ -14,7 +14,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
 )
 
 type inviteFlags struct {
@@ -110,7 +110,7 @@ func findMember(ctx context.Context, c *client.Client, code string) (client.Memb
 func (a Commands) warnOfUnprovenAddress(ctx context.Context, c *client.Client) {
 	checkup, _ := c.Health(ctx) // the invitation is shown only once, so advice must not fail it
 	for _, item := range checkup.Readiness {
-		if server.ItemID(item.ID) != server.ItemAddress || !strings.HasPrefix(item.Command, "serasi address") {
+		if health.ItemID(item.ID) != health.ItemAddress || !strings.HasPrefix(item.Command, "serasi address") {
 			continue
 		}
 		if len(checkup.Balais) == 0 { // the first invitation may well be for a balai in this network, as in a trial

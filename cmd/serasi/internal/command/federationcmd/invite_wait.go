@@ -17,8 +17,9 @@ import (
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
+	"serasi/node/cluster/membership"
 	"serasi/node/cluster/officer"
-	"serasi/node/server"
+	"serasi/node/server/member"
 )
 
 // An admission follows one balai from its invitation to the officers' decision. All its progress is in
@@ -30,7 +31,7 @@ type admission struct {
 	requestFile string
 	expires     time.Time // of the invitation
 
-	motion server.Motion              // in the request file; zero until the balai has asked to join
+	motion membership.Motion          // in the request file; zero until the balai has asked to join
 	seen   map[[sha256.Size]byte]bool // contents of answer files that need no second look
 }
 
@@ -63,7 +64,7 @@ func (a Commands) inviteAndWait(ctx context.Context, c *client.Client, code stri
 func (w *admission) inviteOrResume(ctx context.Context, flags inviteFlags) error {
 	a := w.app
 	text, _ := os.ReadFile(flags.out) // without it a new one is made
-	earlier, err := server.ReadInvitation(strings.TrimSpace(string(text)))
+	earlier, err := member.ReadInvitation(strings.TrimSpace(string(text)))
 	good := err == nil && string(earlier.Code) == w.code && time.Now().Before(earlier.Expires)
 	w.expires = earlier.Expires
 	switch {

@@ -12,7 +12,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/server/member"
 )
 
 func (a Commands) LedgerCommand() *cobra.Command {
@@ -100,7 +100,7 @@ func (a Commands) ledgerVerify() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			h, here, err := server.VerifyLedgerAt(a.Dir, event)
+			h, here, err := member.VerifyLedger(a.Dir, event)
 			if err := a.showHead(client.Head(h), err); err != nil {
 				return err
 			}

@@ -7,12 +7,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/internal/officercmd"
+	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/node/client"
 	"serasi/node/cluster/multisig"
 	"serasi/node/cluster/officer"
-	"serasi/node/server"
 )
 
 func (a Commands) OfficerCommand() *cobra.Command {
@@ -24,7 +24,7 @@ func (a Commands) OfficerCommand() *cobra.Command {
 func (a Commands) officerTerminal() officercmd.Terminal {
 	failWith := func(code int) func(string, error) error {
 		return func(name string, err error) error {
-			words, _ := server.Explain(string(a.Language()), err)
+			words, _ := cli.ErrorWords(a.Language(), err)
 			return &exit.Error{Code: code, Message: name + ": " + cmp.Or(words, exit.Reason(err)), Cause: err}
 		}
 	}
@@ -37,7 +37,7 @@ func (a Commands) officerTerminal() officercmd.Terminal {
 
 // NewOfficer writes a key under a passphrase to path and its public half to
 // path.pub. Nothing is overwritten. The flags are those that a fault names.
-func (a Commands) NewOfficer(path, pathFlag, passFile, flag string) (server.OfficerKey, error) {
+func (a Commands) NewOfficer(path, pathFlag, passFile, flag string) (officer.Key, error) {
 	in := officercmd.NewKey{Path: path, PathFlag: pathFlag, PassphraseFile: passFile, PassphraseFlag: flag}
 	key, err := a.officerTerminal().CreateKey(in)
 	if err == nil {

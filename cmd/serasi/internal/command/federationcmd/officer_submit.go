@@ -16,10 +16,10 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
+	"serasi/node/cluster/membership"
 	"serasi/node/cluster/multisig"
 	"serasi/node/cluster/officer"
 	"serasi/node/cluster/upgrade"
-	"serasi/node/server"
 )
 
 // errClosed means that an answer is to a request that was decided, or that another decision has made void.
@@ -189,7 +189,7 @@ func (s *submission) submit(ctx context.Context, answer officer.Answer) error {
 	return err
 }
 
-func (s *submission) submitMotion(ctx context.Context, signed server.Motion, signature server.Signature) (receipt, error) {
+func (s *submission) submitMotion(ctx context.Context, signed membership.Motion, signature membership.Signature) (receipt, error) {
 	if signed.Act == "recover" {
 		s.app.Tell(s.app.T("Jawaban untuk pemulihan diserahkan di %s dengan: serasi restore",
 			"Answers for a recovery are handed in at %s with: serasi restore"), format.Plain(string(signed.Code)))
@@ -289,10 +289,10 @@ func (s *submission) submitPackages(ctx context.Context, all client.ProgramRelea
 
 // signaturesOn reads the signatures on one motion from a file that serasi officer sign wrote, in either form.
 // Answers to other requests are skipped.
-func (a Commands) signaturesOn(motion server.Motion, path string) (found []server.Signature, err error) {
-	var plain server.Signature
+func (a Commands) signaturesOn(motion membership.Motion, path string) (found []membership.Signature, err error) {
+	var plain membership.Signature
 	if readJSON(path, &plain) == nil {
-		return []server.Signature{plain}, nil
+		return []membership.Signature{plain}, nil
 	}
 	terminal := a.officerTerminal()
 	file, err := terminal.ReadFile(path)
@@ -314,6 +314,6 @@ func (a Commands) signaturesOn(motion server.Motion, path string) (found []serve
 	return found, nil
 }
 
-func indexOfMotion(answer officer.Answer, motion server.Motion) int {
-	return slices.IndexFunc(answer.Request.Motions, func(m server.Motion) bool { return bytes.Equal(m.Bytes, motion.Bytes) })
+func indexOfMotion(answer officer.Answer, motion membership.Motion) int {
+	return slices.IndexFunc(answer.Request.Motions, func(m membership.Motion) bool { return bytes.Equal(m.Bytes, motion.Bytes) })
 }

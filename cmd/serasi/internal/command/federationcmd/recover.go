@@ -12,8 +12,10 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
+	"serasi/node/cluster/membership"
 	"serasi/node/cluster/officer"
-	"serasi/node/server"
+	"serasi/node/server/backup/peerbackup"
+	"serasi/node/server/member"
 )
 
 // recoverFlags holds the flags of recover.
@@ -55,7 +57,7 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 	if err != nil {
 		return err
 	}
-	plan, err := server.PlanRecovery(cmd.Context(), cfg)
+	plan, err := member.Recover(cmd.Context(), cfg, nil)
 	if err != nil {
 		return err
 	}
@@ -73,7 +75,7 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 		return nil
 	}
 	if in.request != "" {
-		if err := a.writeRequest(officer.Request{Motions: []server.Motion{plan.Motion}}, in.request); err != nil {
+		if err := a.writeRequest(officer.Request{Motions: []membership.Motion{plan.Motion}}, in.request); err != nil {
 			return err
 		}
 	}
@@ -91,7 +93,7 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 	if err := a.Confirm(string(plan.Code), warning); err != nil {
 		return err
 	}
-	if _, err := server.Recover(cmd.Context(), cfg, signatures); err != nil {
+	if _, err := member.Recover(cmd.Context(), cfg, signatures); err != nil {
 		return err
 	}
 	a.Tell("%s", a.Paint(terminal.Green, a.T("Pulih. Sesudah server ini berjalan: serasi restore di setiap server lain.",
@@ -101,7 +103,7 @@ func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {
 }
 
 // gatherSignatures collects the officers' signatures, from keys at hand and from files.
-func (a Commands) gatherSignatures(m server.Motion, in recoverFlags) (all []server.Signature, err error) {
+func (a Commands) gatherSignatures(m membership.Motion, in recoverFlags) (all []membership.Signature, err error) {
 	for i, path := range in.officers {
 		pass := ""
 		if len(in.passes) > 0 {
@@ -147,7 +149,7 @@ func readJSON(path string, out any) error {
 	return json.Unmarshal(b, out)
 }
 
-func (a Commands) showRecovery(p server.Recovery) error {
+func (a Commands) showRecovery(p member.Recovery) error {
 	if a.Output == "json" {
 		return terminal.WriteJSON(a.Stdout, p)
 	}
@@ -186,7 +188,7 @@ func (a Commands) showRecovery(p server.Recovery) error {
 	return a.showAffected(p.Handoffs)
 }
 
-func (a Commands) showAffected(list []server.Affected) error {
+func (a Commands) showAffected(list []member.Affected) error {
 	var rows [][]string
 	for _, h := range list {
 		rows = append(rows, []string{h.ID[:8], h.Kind, h.From + " > " + h.To, h.Stage})
@@ -209,7 +211,7 @@ func (a Commands) RejoinCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			plan, err := server.PlanReturn(cfg, invitation)
+			plan, err := member.PlanReturn(cfg, invitation)
 			if err != nil {
 				return err
 			}
@@ -245,7 +247,7 @@ func (a Commands) RejoinCommand() *cobra.Command {
 			if err := a.Confirm(plan.Code, question); err != nil {
 				return err
 			}
-			made, err := server.Rejoin(cmd.Context(), cfg, invitation)
+			made, err := member.Rejoin(cmd.Context(), cfg, invitation)
 			if err != nil {
 				return err
 			}
@@ -275,7 +277,7 @@ func (a Commands) withAskPeers(cmd *cobra.Command) *cobra.Command {
 		if err != nil {
 			return err
 		}
-		isBehind, err := server.AskIfBehind(cmd.Context(), cfg)
+		isBehind, err := peerbackup.AskIfBehind(cmd.Context(), cfg)
 		if err != nil || !isBehind {
 			return err
 		}

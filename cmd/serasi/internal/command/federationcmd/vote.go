@@ -16,8 +16,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
+	"serasi/node/cluster/membership"
 	"serasi/node/cluster/officer"
-	"serasi/node/server"
 )
 
 // vote is how a decision reaches the officers: by a request file, with a key that is here, or with a
@@ -107,7 +107,7 @@ func (a Commands) decide(ctx context.Context, m client.Matter, v vote) error {
 }
 
 // motionRequest returns the request for motions, without what the node only says beside the signed bytes.
-func motionRequest(ctx context.Context, c *client.Client, motions ...server.Motion) (officer.Request, error) {
+func motionRequest(ctx context.Context, c *client.Client, motions ...membership.Motion) (officer.Request, error) {
 	request, err := newRequest(ctx, c)
 	for _, m := range motions {
 		m.Effect, m.Standing, m.Have = nil, "", 0
@@ -118,19 +118,19 @@ func motionRequest(ctx context.Context, c *client.Client, motions ...server.Moti
 
 // motion asks the node for a motion and checks it against the request and against the bytes
 // to be signed.
-func (a Commands) motion(ctx context.Context, c *client.Client, m client.Matter) (motion server.Motion, err error) {
-	if motion, err = cli.Convert[server.Motion](c.PrepareMotion(ctx, m)); err != nil {
+func (a Commands) motion(ctx context.Context, c *client.Client, m client.Matter) (motion membership.Motion, err error) {
+	if motion, err = cli.Convert[membership.Motion](c.PrepareMotion(ctx, m)); err != nil {
 		return motion, err
 	}
 	if motion.Act != m.Act || string(motion.Code) != m.Code || !sameTerms(m, motion) {
 		return motion, exit.New(a.T("server memberi keputusan lain dari yang diminta", "the node gave out another motion than was asked for"))
 	}
-	return motion, server.CheckMotion(motion)
+	return motion, officer.CheckMotion(motion)
 }
 
 // sameTerms reports whether the node left what was asked for as it was. It may
 // only add to what a council leaves open, and the time of a void's event.
-func sameTerms(m client.Matter, motion server.Motion) bool {
+func sameTerms(m client.Matter, motion membership.Motion) bool {
 	if m.Terms == nil || motion.Terms == nil {
 		return m.Terms == nil
 	}
@@ -147,7 +147,7 @@ func sameTerms(m client.Matter, motion server.Motion) bool {
 	return err1 == nil && err2 == nil && string(want) == string(got)
 }
 
-func (a Commands) exportMotion(m server.Motion, v vote) error {
+func (a Commands) exportMotion(m membership.Motion, v vote) error {
 	if v.motionOut != "" {
 		if err := a.writeMotion(m, v.motionOut); err != nil {
 			return err
@@ -160,7 +160,7 @@ func (a Commands) exportMotion(m server.Motion, v vote) error {
 
 // writeMotion writes a motion for an officer elsewhere, and shows the fingerprint that
 // the officer will see.
-func (a Commands) writeMotion(m server.Motion, file string) error {
+func (a Commands) writeMotion(m membership.Motion, file string) error {
 	m.Standing = "" // it may change before the officer reads the file
 	b, err := json.MarshalIndent(m, "", "  ")
 	if err == nil {
@@ -171,11 +171,11 @@ func (a Commands) writeMotion(m server.Motion, file string) error {
 	}
 	a.Tell(a.T("Kode verifikasinya; admin pusat melihat yang sama dan membandingkannya lewat telepon:\n  %s",
 		"Its fingerprint; the officer sees the same and compares it by phone:\n  %s"),
-		a.Paint(terminal.Bold, server.MotionFingerprint(m)))
+		a.Paint(terminal.Bold, m.Fingerprint()))
 	return nil
 }
 
-func (a Commands) signature(m server.Motion, v vote) (s server.Signature, err error) {
+func (a Commands) signature(m membership.Motion, v vote) (s membership.Signature, err error) {
 	if v.signature != "" {
 		found, err := a.signaturesOn(m, v.signature)
 		if err != nil {
@@ -193,14 +193,14 @@ func (a Commands) signature(m server.Motion, v vote) (s server.Signature, err er
 	return key.SignMotion(m)
 }
 
-func (a Commands) signingKey(v vote) (key server.OfficerKey, err error) {
+func (a Commands) signingKey(v vote) (key officer.Key, err error) {
 	if err := a.Need(&v.officer, "officer", a.T("Berkas kunci admin pusat", "File of the officer key")); err != nil {
 		return key, err
 	}
 	return a.officerTerminal().OpenKey(v.officer, "--officer", v.pass)
 }
 
-func (a Commands) submitSignature(ctx context.Context, c *client.Client, m server.Motion, sig server.Signature) error {
+func (a Commands) submitSignature(ctx context.Context, c *client.Client, m membership.Motion, sig membership.Signature) error {
 	terms, err := cli.Convert[*client.MotionTerms](m.Terms, nil)
 	if err != nil {
 		return err
@@ -226,7 +226,7 @@ func (a Commands) submitSignature(ctx context.Context, c *client.Client, m serve
 }
 
 // previewEffect shows what follows from a motion, as far as the node can tell.
-func (a Commands) previewEffect(m server.Motion) {
+func (a Commands) previewEffect(m membership.Motion) {
 	e := m.Effect
 	// For a newcomer only the fingerprint matters. With -o json only the decision is written.
 	if e == nil || m.Act == "activate" || a.Output == "json" {
@@ -250,8 +250,8 @@ func (a Commands) previewEffect(m server.Motion) {
 	}
 }
 
-func (a Commands) effect(e server.Effect) []string {
-	quorum := func(q server.Quorum) string {
+func (a Commands) effect(e membership.Effect) []string {
+	quorum := func(q membership.Quorum) string {
 		return fmt.Sprintf(a.T("%d dari %d harus ada; %d terhubung, boleh hilang %d", "%d of %d must be there; %d heard, %d may be lost"),
 			q.Needed, q.Voters, q.Heard, q.Bears)
 	}

@@ -15,7 +15,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
 )
 
 // act is one step of a handoff, and which flags it has.
@@ -57,7 +58,7 @@ func (a Commands) handoffAct(x act) *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&in.Text, "text", "", a.T("pesan untuk balai lain (terenkripsi)", "message to the other balai (sealed)"))
 	if x.reason {
-		f.StringVar(&in.Reason, "reason", "", a.T("alasan: ", "reason: ")+server.ActReasons(x.name))
+		f.StringVar(&in.Reason, "reason", "", a.T("alasan: ", "reason: ")+domain.Joined(referral.ActReasons(x.name)))
 	}
 	if x.redirect {
 		f.StringVar(&in.Redirect, "redirect", "", a.T("kode balai yang disarankan", "code of the balai that may help"))

@@ -9,7 +9,9 @@ import (
 
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/web/i18n"
 )
 
 func (a Commands) handoffWaiting() *cobra.Command {
@@ -39,7 +41,7 @@ func (a Commands) outageWords(balai string, o client.Outage) string {
 	if o.Cause == "" {
 		return ""
 	}
-	text := server.CauseWords(a.Language(), o.Cause, balai, a.Time(o.Since))
+	text := causeWords(a.Language(), o.Cause, balai, a.Time(o.Since))
 	if o.Phone != "" {
 		text += a.T(" Telepon piket: ", " Duty phone: ") + o.Phone
 	}
@@ -55,4 +57,13 @@ func (a Commands) warnOfOutage(ctx context.Context, c *client.Client, to string)
 				"This referral will wait; in an emergency, phone first. %s"), format.Plain(a.outageWords(b.Profile.Name, b.Outage)))
 		}
 	}
+}
+
+// causeWords says what a handoff with a balai waits for, as the pages do. since may be empty.
+func causeWords(l domain.Language, cause, balai, since string) string {
+	books, err := i18n.OpenWithUnit(time.Local, l.Unit())
+	if err != nil {
+		return cause
+	}
+	return i18n.Cause(i18n.With(context.Background(), books[l.Base()]), referral.Cause(cause), balai, since)
 }

@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"serasi/cmd/serasi/internal/cli/format"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
 )
 
 // dialsText says what the last dial of each balai met. Neighbours with the same next step share it.
-func (a Commands) dialsText(x server.Ailment) string {
+func (a Commands) dialsText(x health.Ailment) string {
 	var b strings.Builder
 	for i, d := range x.Dials {
 		met := strings.TrimSpace(string(d.Balai)+" "+d.Address) + ": " + d.Words

@@ -20,7 +20,9 @@ import (
 	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
+	"serasi/node/server/datadir"
+	"serasi/node/server/monitor"
 )
 
 func (a Commands) DoctorCommand() *cobra.Command {
@@ -57,7 +59,7 @@ func (a Commands) DoctorCommand() *cobra.Command {
 // checkRunningNode has the running node examine itself.
 func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 	answer, summarized, err := askAboutNode(cmd.Context(), a, (*client.Client).Health)
-	found, err := cli.Convert[server.Checkup](answer, err)
+	found, err := cli.Convert[health.Checkup](answer, err)
 	if summarized && err == nil && strict {
 		return &exit.Error{Code: exit.Unhealthy, Message: a.T("daftar kesiapan tidak dapat dibaca", "the readiness list cannot be read")}
 	}
@@ -69,7 +71,7 @@ func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 	}
 	a.tellWayBack(&found)
 	switch {
-	case found.Lamp == server.CutOff:
+	case found.Lamp == health.CutOff:
 		return &exit.Error{Code: exit.NoQuorum, Message: found.Title}
 	case len(found.Ailments) > 0, strict && (len(found.Unready()) > 0 || len(found.Readiness) == 0):
 		return &exit.Error{Code: exit.Unhealthy, Message: found.Title}
@@ -88,13 +90,13 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 	readable := wrong == nil
 	cfg, wrong := nodeconfig.Check(a.App, cmd)
 	if !readable { // unreadable settings say nothing about key and addresses
-		cfg = server.Config{Dir: a.Dir, Version: buildinfo.Version}
+		cfg = datadir.Config{Dir: a.Dir, Version: buildinfo.Version}
 	}
 	words := ""
 	if wrong != nil {
 		words = strings.Join(strings.Fields(a.Explain(wrong).Error()), " ")
 	}
-	found := server.Diagnose(cfg, words)
+	found := monitor.Diagnose(cfg, words)
 	if len(found.Ailments) == 0 {
 		found.Title = "The node does not run. No fault was found, so it may only need a start."
 	}
@@ -110,7 +112,7 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 }
 
 // tellWayBack names the case that serasi restore would find. running is nil for a node that does not run.
-func (a Commands) tellWayBack(running *server.Checkup) {
+func (a Commands) tellWayBack(running *health.Checkup) {
 	found := restorecmd.Outlook(a.App, running).Case
 	hearsNobody := running != nil && running.Has("wan.cut")
 	if hearsNobody && found == restoreplan.LostMajority { // the others may well have one
@@ -122,9 +124,9 @@ func (a Commands) tellWayBack(running *server.Checkup) {
 }
 
 // foldAlike makes one entry of the ailments that differ only in their balai.
-func foldAlike(all []server.Ailment) (folded []server.Ailment) {
+func foldAlike(all []health.Ailment) (folded []health.Ailment) {
 	for _, x := range all {
-		i := slices.IndexFunc(folded, func(y server.Ailment) bool {
+		i := slices.IndexFunc(folded, func(y health.Ailment) bool {
 			return x.Balai != "" && y.Code == x.Code && y.Severity == x.Severity
 		})
 		if i < 0 {
@@ -140,7 +142,7 @@ func foldAlike(all []server.Ailment) (folded []server.Ailment) {
 
 // ShowCheckup writes a checkup: the state, then each cause with what people
 // notice, how it is known and what to do first.
-func (a Commands) ShowCheckup(c server.Checkup) error {
+func (a Commands) ShowCheckup(c health.Checkup) error {
 	if a.Output == "json" {
 		return terminal.WriteJSON(a.Stdout, c)
 	}
@@ -153,7 +155,7 @@ func (a Commands) ShowCheckup(c server.Checkup) error {
 	line("%s", a.Paint(colour, format.Plain(c.Title)))
 	for _, x := range foldAlike(c.Ailments) {
 		mark, tone := "!", terminal.Amber
-		if x.Severity == server.Grave {
+		if x.Severity == health.Grave {
 			mark, tone = "X", terminal.Red
 		}
 		line("")
@@ -214,7 +216,7 @@ func (a Commands) ShowCheckup(c server.Checkup) error {
 }
 
 // phoneLine names a balai that does not answer, and its telephone number.
-func (a Commands) phoneLine(s server.Silent) string {
+func (a Commands) phoneLine(s health.Silent) string {
 	out := string(s.Balai) + " " + cmp.Or(s.Phone, a.T("(belum menulis nomor di direktori)", "(no number in the directory)"))
 	if !s.Heard.IsZero() {
 		out += fmt.Sprintf(a.T(", servernya terakhir terhubung %s", ", its node was last heard %s"), a.Time(s.Heard))

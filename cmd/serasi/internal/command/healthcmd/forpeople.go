@@ -7,7 +7,7 @@ import (
 
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
 )
 
 // These words are for a terminal. Scripts get the ones that they have always got.
@@ -54,7 +54,7 @@ func (a Commands) watchLegend() []string {
 }
 
 // aloneWords says how long the node can work without the others, and what ends that.
-func (a Commands) aloneWords(c server.Checkup) string {
+func (a Commands) aloneWords(c health.Checkup) string {
 	switch {
 	case !a.ForPeople():
 		return fmt.Sprintf(a.T("Server ini dapat bekerja sendiri %d hari; batasnya: %s.", "This node can work alone for %d days; limit: %s."),

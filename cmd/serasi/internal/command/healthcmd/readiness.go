@@ -6,17 +6,17 @@ import (
 
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
 )
 
 // readinessText is the readiness list: a line for each item, and for an open one who must do what.
-func (a Commands) readinessText(items []server.ReadinessItem) string {
-	states := map[server.ItemState]string{
-		server.ItemOK:            a.T("beres", "ok"),
-		server.ItemNotApplicable: a.T("tak perlu", "n/a"),
-		server.ItemTodo:          a.T("belum", "to do"),
-		server.ItemWaiting:       a.T("menunggu", "waiting"),
-		server.ItemUnknown:       a.T("tak pasti", "unknown"),
+func (a Commands) readinessText(items []health.ReadinessItem) string {
+	states := map[health.ItemState]string{
+		health.ItemOK:            a.T("beres", "ok"),
+		health.ItemNotApplicable: a.T("tak perlu", "n/a"),
+		health.ItemTodo:          a.T("belum", "to do"),
+		health.ItemWaiting:       a.T("menunggu", "waiting"),
+		health.ItemUnknown:       a.T("tak pasti", "unknown"),
 	}
 	assignees := map[string]string{
 		"admin":       a.T("Admin IT", "IT admin"),

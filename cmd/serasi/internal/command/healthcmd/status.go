@@ -14,7 +14,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
 )
 
 func (a Commands) StatusCommand() *cobra.Command {
@@ -152,7 +152,7 @@ func (a Commands) verdict(ready bool, lamp string, alone bool, faults []string, 
 			Details: faults,
 			Hint:    a.NoMajority(),
 		}
-	case !ready || server.Lamp(lamp) != server.Healthy:
+	case !ready || health.Lamp(lamp) != health.Healthy:
 		return &exit.Error{
 			Code:    exit.Unhealthy,
 			Message: a.T("ada yang tidak beres", "something is not as it should be"),

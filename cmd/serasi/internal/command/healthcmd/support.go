@@ -18,7 +18,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/server/monitor"
 	"serasi/node/server/settings"
 )
 
@@ -77,7 +78,7 @@ func (a Commands) supportParts(cmd *cobra.Command) ([]bundleFile, error) {
 		return nil, err
 	}
 	a.Tell("%s", f.Error())
-	found, err := json.MarshalIndent(server.Diagnose(server.Config{Dir: a.Dir, Version: buildinfo.Version}, ""), "", "  ")
+	found, err := json.MarshalIndent(monitor.Diagnose(datadir.Config{Dir: a.Dir, Version: buildinfo.Version}, ""), "", "  ")
 	return append(parts, bundleFile{"health.json", found}), err
 }
 

@@ -9,7 +9,7 @@ import (
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/office/importexport"
 )
 
 var importWords = map[string]string{
@@ -63,7 +63,7 @@ func (a Commands) showImport(ctx context.Context, c *client.Client, u client.Upl
 	}
 	defer a.tellImportSummary(u)
 	if a.Output == "json" {
-		whole, err := cli.Convert[[]server.ImportRow](rows, nil)
+		whole, err := cli.Convert[[]importexport.ImportRow](rows, nil)
 		if err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func (a Commands) showImport(ctx context.Context, c *client.Client, u client.Upl
 }
 
 func (a Commands) importLines(u client.Upload, rows []client.ImportRow) (lines [][]string, err error) {
-	upload, err := cli.Convert[server.Import](u, nil)
+	upload, err := cli.Convert[importexport.Upload](u, nil)
 	if err != nil {
 		return nil, err
 	}
@@ -94,7 +94,7 @@ func (a Commands) importLines(u client.Upload, rows []client.ImportRow) (lines [
 		var findings string
 		if state != "ready" { // most rows are, and have none
 			r.Understood = nil
-			row, err := cli.Convert[server.ImportRow](r, nil)
+			row, err := cli.Convert[importexport.ImportRow](r, nil)
 			if err != nil {
 				return nil, err
 			}

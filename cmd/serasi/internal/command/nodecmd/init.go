@@ -19,7 +19,10 @@ import (
 	"serasi/cmd/serasi/internal/command/backupcmd"
 	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/node/server"
+	"serasi/node/cluster/officer"
+	"serasi/node/server/backup/peerbackup"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
 )
 
 // initFlags holds the flags of init.
@@ -77,13 +80,13 @@ func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 	if err := in.check(a, cmd); err != nil {
 		return err
 	}
-	founding := server.Founding{K: in.k, Seats: in.seats, InPlace: in.inPlace}
-	found := func(cfg server.Config) (server.Made, error) {
+	founding := member.Founding{K: in.k, Seats: in.seats, InPlace: in.inPlace}
+	found := func(cfg datadir.Config) (member.Made, error) {
 		if err := a.foundingOfficers(&founding, in); err != nil {
-			return server.Made{}, err
+			return member.Made{}, err
 		}
 		founding.K = cmp.Or(founding.K, len(founding.Officers)/2+1)
-		return server.Init(cmd.Context(), cfg, founding)
+		return member.Init(cmd.Context(), cfg, founding)
 	}
 	if in.inPlace {
 		return a.changeNode(cmd, found)
@@ -110,7 +113,7 @@ func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 }
 
 // changeNode is makeNode for the node that the folder holds.
-func (a Commands) changeNode(cmd *cobra.Command, do func(server.Config) (server.Made, error)) error {
+func (a Commands) changeNode(cmd *cobra.Command, do func(datadir.Config) (member.Made, error)) error {
 	cfg, err := nodeconfig.Stored(a.App, cmd)
 	if err != nil {
 		return err
@@ -126,7 +129,7 @@ func (a Commands) changeNode(cmd *cobra.Command, do func(server.Config) (server.
 }
 
 // madeAndRun shows what was made, and runs it if that was asked for.
-func (a Commands) madeAndRun(cmd *cobra.Command, made server.Made) error {
+func (a Commands) madeAndRun(cmd *cobra.Command, made member.Made) error {
 	if !a.RunAfterwards || a.DryRun || buildinfo.IsPackageDir(a.Dir) {
 		return a.showMade(made)
 	}
@@ -148,7 +151,7 @@ func (a Commands) askCodeAndZone(in *initFlags) error {
 // makeNew is makeNode for a new node: default ports on which something else
 // listens are replaced by free ones, which go into its settings. Ports that the operator
 // chose stay, and run reports if they are taken.
-func (a Commands) makeNew(cmd *cobra.Command, do func(server.Config) (server.Made, error)) (server.Made, error) {
+func (a Commands) makeNew(cmd *cobra.Command, do func(datadir.Config) (member.Made, error)) (member.Made, error) {
 	a.AnyPorts = true
 	return a.makeNode(cmd, do)
 }
@@ -192,7 +195,7 @@ func freeFrom(addr string) string {
 
 // makeNode prepares the folder, which is empty or not there, lets do fill it, and
 // keeps the settings. It removes what it made if do fails.
-func (a Commands) makeNode(cmd *cobra.Command, do func(server.Config) (server.Made, error)) (made server.Made, err error) {
+func (a Commands) makeNode(cmd *cobra.Command, do func(datadir.Config) (member.Made, error)) (made member.Made, err error) {
 	if a.DryRun {
 		return a.rehearse(cmd, do)
 	}
@@ -207,7 +210,7 @@ func (a Commands) makeNode(cmd *cobra.Command, do func(server.Config) (server.Ma
 		if err != nil {
 			left, _ := nodeconfig.Contents(a.App) // the folder itself may have been there
 			for _, e := range left {
-				if e.Name() == server.FetchedFolder { // the next restore goes on with it
+				if e.Name() == peerbackup.FetchedFolder { // the next restore goes on with it
 					a.CreatedFiles = slices.DeleteFunc(a.CreatedFiles, func(path string) bool { return path == a.Dir })
 					continue
 				}
@@ -242,7 +245,7 @@ func (a Commands) dryFlag(cmd *cobra.Command) {
 
 // rehearse makes the node in a scratch folder and throws it away: what would go
 // wrong goes wrong there.
-func (a Commands) rehearse(cmd *cobra.Command, do func(server.Config) (server.Made, error)) (made server.Made, err error) {
+func (a Commands) rehearse(cmd *cobra.Command, do func(datadir.Config) (member.Made, error)) (made member.Made, err error) {
 	c, err := nodeconfig.Load(a.App, cmd)
 	if err != nil {
 		return made, err
@@ -258,7 +261,7 @@ func (a Commands) rehearse(cmd *cobra.Command, do func(server.Config) (server.Ma
 	a.Dir, c.Key = filepath.Join(scratch, "data"), "file:"+filepath.Join(scratch, "root.key")
 	cfg, err := c.NodeConfig(a.App)
 	if err == nil {
-		err = server.NewRootKey(filepath.Join(scratch, "root.key"))
+		err = datadir.NewRootKey(filepath.Join(scratch, "root.key"))
 	}
 	if err == nil {
 		made, err = do(cfg)
@@ -276,7 +279,7 @@ func (a Commands) removeCreated() {
 	}
 }
 
-func (a Commands) showMade(made server.Made) error {
+func (a Commands) showMade(made member.Made) error {
 	if a.DryRun {
 		made.Review = [2]string{} // they would open nothing
 	}
@@ -341,7 +344,7 @@ func (o origin) check(a Commands, cmd *cobra.Command) error {
 }
 
 // foundingOfficers reads the officers' public keys, or makes the first key.
-func (a Commands) foundingOfficers(f *server.Founding, in initFlags) error {
+func (a Commands) foundingOfficers(f *member.Founding, in initFlags) error {
 	if a.DryRun {
 		in.officerOut = "" // in the scratch folder
 	}
@@ -350,7 +353,7 @@ func (a Commands) foundingOfficers(f *server.Founding, in initFlags) error {
 		if err != nil {
 			return exit.Usagef("--officer", "%s", exit.Reason(err))
 		}
-		key, err := server.ParseOfficerPublic(string(b))
+		key, err := officer.ParsePublic(string(b))
 		if err != nil {
 			return exit.Usagef("--officer", "%s: %v", path, err)
 		}

@@ -6,7 +6,8 @@ import (
 	"serasi/cmd/serasi/internal/command/backupcmd"
 	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
 )
 
 func (a Commands) JoinCommand() *cobra.Command {
@@ -25,19 +26,21 @@ func (a Commands) JoinCommand() *cobra.Command {
 				return err
 			}
 			if o.inPlace {
-				return a.changeNode(cmd, func(cfg server.Config) (server.Made, error) {
-					return server.Move(cmd.Context(), cfg, nil, "", invitation)
+				return a.changeNode(cmd, func(cfg datadir.Config) (member.Made, error) {
+					return member.Move(cmd.Context(), cfg, nil, "", invitation)
 				})
 			}
-			do := func(cfg server.Config) (server.Made, error) { return server.Join(cmd.Context(), cfg, zone, invitation) }
+			do := func(cfg datadir.Config) (member.Made, error) {
+				return member.Join(cmd.Context(), cfg, zone, invitation)
+			}
 			if o.from != "" {
 				backup, recovery, err := backupcmd.New(a.App).OpenBackup("--from", o.from, o.recovery)
 				if err != nil {
 					return err
 				}
 				defer func() { _ = backup.Close() }()
-				do = func(cfg server.Config) (server.Made, error) {
-					return server.Move(cmd.Context(), cfg, backup, recovery, invitation)
+				do = func(cfg datadir.Config) (member.Made, error) {
+					return member.Move(cmd.Context(), cfg, backup, recovery, invitation)
 				}
 			} else if err := a.Need(&zone, "zone", a.T("Zona waktu (WIB, WITA, WIT)", "Time zone (WIB, WITA, WIT)")); err != nil {
 				return err
@@ -71,7 +74,7 @@ func (a Commands) tellFiled() {
 
 // showInvitation shows an invitation and does not use it: that would ask for admission.
 func (a Commands) showInvitation(invitation string) error {
-	i, err := server.ReadInvitation(invitation)
+	i, err := member.ReadInvitation(invitation)
 	if err != nil {
 		return err
 	}

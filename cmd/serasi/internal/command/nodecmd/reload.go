@@ -6,13 +6,14 @@ import (
 
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/server"
+	"serasi/node/server/datadir"
 )
 
 // reload reads the settings again and gives the running node what it can take.
 // With any fault, everything stays as it was.
-func (r *runner) reload(n *server.Node, cfg *server.Config) {
+func (r *runner) reload(n *server.Node, cfg *datadir.Config) {
 	next, err := nodeconfig.Load(r.App, r.cmd)
-	var fresh server.Config
+	var fresh datadir.Config
 	if err == nil {
 		fresh, err = next.NodeConfig(r.App)
 	}

@@ -11,7 +11,7 @@ import (
 	"serasi/cmd/serasi/internal/command/accountcmd"
 	"serasi/cmd/serasi/internal/command/backupcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/node/server"
+	"serasi/node/server/backup/repair"
 )
 
 // repair repairs the damaged database in the data folder. backup may be nil.
@@ -26,7 +26,7 @@ func (a Commands) repair(cmd *cobra.Command, recoveryFile string, backup io.Read
 	}
 	a.Tell("%s", a.T("Memperbaiki basis data. Bila terputus, ulangi perintah yang sama.",
 		"Repairing the database. If this is cut short, repeat the same command."))
-	got, err := server.Repair(cmd.Context(), cfg, recovery, backup)
+	got, err := repair.Run(cmd.Context(), cfg, recovery, backup)
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (a Commands) repair(cmd *cobra.Command, recoveryFile string, backup io.Read
 	return err
 }
 
-func (a Commands) tellRepaired(got server.Repaired) {
+func (a Commands) tellRepaired(got repair.Repaired) {
 	warn := func(format string, args ...any) { a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(format, args...))) }
 	switch {
 	case got.Whole:

@@ -17,12 +17,14 @@ import (
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
-	"serasi/node/server"
+	"serasi/node/server/backup/peerbackup"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
 )
 
 func (a Commands) RestoreCommand() *cobra.Command {
 	var recovery string
-	var r server.Restoring
+	var r peerbackup.Restoring
 	var invited func() (string, error)
 	cmd := &cobra.Command{
 		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
@@ -53,7 +55,7 @@ func (a Commands) RestoreCommand() *cobra.Command {
 			if r.Invitation, err = invited(); err != nil {
 				return err
 			}
-			uninvited := r.Invitation == "" && !server.RestoreUnfinished(a.Dir)
+			uninvited := r.Invitation == "" && !datadir.RestoreUnfinished(a.Dir)
 			if r.File == nil && (uninvited || a.DryRun || r.FileOnly || r.UndoNoes) {
 				return exit.Usagef("FILE", "%s", a.T("sebutkan cadangan, atau ambil dari server cadangan dengan --invitation (tanpa --dry-run)",
 					"name a backup, or fetch from the backup peers with --invitation (and no --dry-run)"))
@@ -78,7 +80,7 @@ func (a Commands) RestoreCommand() *cobra.Command {
 	return cmd
 }
 
-func (a Commands) restore(cmd *cobra.Command, r server.Restoring) error {
+func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 	if err := a.clearCutRestore(); err != nil {
 		return err
 	}
@@ -95,10 +97,10 @@ func (a Commands) restore(cmd *cobra.Command, r server.Restoring) error {
 	r.StandingIn = a.tellStandIn
 	r.Hindered = func(err error) { a.Tell("%s", a.Paint(terminal.Amber, a.Explain(err).Message)) }
 	r.LeaveUnfinished = !a.DryRun // until the settings are written
-	var got server.Restored
-	made, err := a.makeNode(cmd, func(cfg server.Config) (_ server.Made, err error) {
-		got, err = server.RestoreNewest(cmd.Context(), cfg, r)
-		if server.RestoreUnfinished(cfg.Dir) {
+	var got peerbackup.Restored
+	made, err := a.makeNode(cmd, func(cfg datadir.Config) (_ member.Made, err error) {
+		got, err = peerbackup.Restore(cmd.Context(), cfg, r)
+		if datadir.RestoreUnfinished(cfg.Dir) {
 			a.CreatedFiles = nil // the next try needs the same root key
 		}
 		return got.Made, err
@@ -108,7 +110,7 @@ func (a Commands) restore(cmd *cobra.Command, r server.Restoring) error {
 	}
 	if !a.DryRun {
 		backupcmd.New(a.App).RestoreSettings(cmd, got.Settings, &made)
-		if err := server.EndRestore(a.Dir); err != nil {
+		if err := datadir.EndRestore(a.Dir); err != nil {
 			return err
 		}
 		a.tellRestored(got)
@@ -126,8 +128,8 @@ func (a Commands) clearCutRestore() error {
 	has := func(name string) bool {
 		return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == name })
 	}
-	ofEarlierRelease := has(server.FetchedFolder) && !has(nodeconfig.FileName) && !has(nodeconfig.OldFileName)
-	if !server.RestoreUnfinished(a.Dir) && !ofEarlierRelease {
+	ofEarlierRelease := has(peerbackup.FetchedFolder) && !has(nodeconfig.FileName) && !has(nodeconfig.OldFileName)
+	if !datadir.RestoreUnfinished(a.Dir) && !ofEarlierRelease {
 		return nodeconfig.CheckEmptyFolder(a.App)
 	}
 	if i := slices.IndexFunc(entries, func(e os.DirEntry) bool { return !isMadeByRestore(e.Name()) }); i >= 0 {
@@ -139,7 +141,7 @@ func (a Commands) clearCutRestore() error {
 	}
 	var err error
 	for _, e := range entries {
-		if e.Name() != server.FetchedFolder {
+		if e.Name() != peerbackup.FetchedFolder {
 			err = errors.Join(err, os.RemoveAll(a.Path(e.Name())))
 		}
 	}
@@ -148,12 +150,12 @@ func (a Commands) clearCutRestore() error {
 
 func isMadeByRestore(name string) bool {
 	return strings.HasPrefix(name, ".new-") || strings.HasPrefix(name, backupcmd.RestoredPrefix) || slices.Contains([]string{
-		server.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair", "zone",
+		peerbackup.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair", "zone",
 		nodeconfig.FileName, nodeconfig.FileName + ".tmp",
 	}, name)
 }
 
-func (a Commands) tellRestored(got server.Restored) {
+func (a Commands) tellRestored(got peerbackup.Restored) {
 	warn := func(format string, args ...any) { a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(format, args...))) }
 	for _, s := range got.Sources {
 		switch {
@@ -214,7 +216,7 @@ func (a Commands) tellRestored(got server.Restored) {
 		"The erasures, withdrawn consents, changes of confidentiality and ended access since this file are repeated when the node starts."))
 }
 
-func (a Commands) tellOfSetAside(got server.Restored) {
+func (a Commands) tellOfSetAside(got peerbackup.Restored) {
 	for _, former := range got.SetAside {
 		a.Tell(a.T("Daftar pekerjaan yang hanya ada di %s: %d. Petugas melihatnya di /server-lama. Simpan folder itu selama halaman itu memintanya.",
 			"Lists of work that only %s has: %d. Staff see them under /server-lama. Keep that folder for as long as that page says so."),
@@ -227,7 +229,7 @@ func (a Commands) tellOfSetAside(got server.Restored) {
 }
 
 // tellStandIn shows who has dialled the replacement of the only balai that can be dialled.
-func (a Commands) tellStandIn(s server.StandInState) {
+func (a Commands) tellStandIn(s member.StandInState) {
 	connected, missing := strings.Join(s.Connected, ", "), strings.Join(s.Missing, ", ")
 	switch {
 	case connected == "":
@@ -243,7 +245,7 @@ func (a Commands) tellStandIn(s server.StandInState) {
 }
 
 // tellOfKeys says when a node that came back from a file needs an invitation.
-func (a Commands) tellOfKeys(got server.Restored) {
+func (a Commands) tellOfKeys(got peerbackup.Restored) {
 	var warning string
 	switch {
 	case got.KeysRefused:
@@ -263,7 +265,7 @@ func (a Commands) tellOfKeys(got server.Restored) {
 }
 
 // tellIfAlone is for a restore without a terminal, which cannot ask whether anybody has joined since.
-func (a Commands) tellIfAlone(got server.Restored) {
+func (a Commands) tellIfAlone(got peerbackup.Restored) {
 	facts := restoreplan.Facts{Backup: &restoreplan.Backup{Members: got.Members}}
 	if !a.IsStep && restoreplan.Choose(facts).Case == restoreplan.LoneBalai {
 		a.Tell("%s %s", a.Paint(terminal.Amber, a.T(

@@ -16,6 +16,8 @@ import (
 	"serasi/cmd/serasi/internal/host/installer"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
 )
 
 func (a Commands) RunCommand() *cobra.Command {
@@ -105,7 +107,7 @@ func levelOf(name string) slog.Level {
 
 // run keeps a node running until ctx ends. It reopens a node that asks for it, lets a new
 // program have its trial, and returns if the node cannot go on.
-func (r *runner) run(ctx context.Context, cfg server.Config) error {
+func (r *runner) run(ctx context.Context, cfg datadir.Config) error {
 	for due := r.trials.ResumeTrial(ctx); ; {
 		if due {
 			if err := r.trials.Try(ctx); err != nil || ctx.Err() != nil {
@@ -117,13 +119,13 @@ func (r *runner) run(ctx context.Context, cfg server.Config) error {
 		case due:
 			r.Tell(r.T("Server mencoba program baru, %s.", "The node tries the new program, %s."), r.trials.TrialVersion())
 			debug.FreeOSMemory() // this process only watches now
-		case errors.Is(err, server.ErrAgain):
+		case errors.Is(err, member.ErrAgain):
 			r.Tell("%s", r.T("Server membuka diri lagi; sebabnya di log.", "The node opens again; its log says why."))
 			r.log.Warn("the node is opened again", "why", err)
 		case errors.Is(err, server.ErrRejoin):
 			r.Tell("%s", r.T("Server bergabung ulang ke catatan antarbalai; sebabnya di log.", "The node rejoins the ledger; its log says why."))
 			r.log.Warn("the node rejoins the ledger", "why", err)
-			if _, err := server.RejoinUnattended(ctx, cfg); err != nil {
+			if _, err := member.RejoinUnattended(ctx, cfg); err != nil {
 				return err
 			}
 		default:
@@ -135,8 +137,8 @@ func (r *runner) run(ctx context.Context, cfg server.Config) error {
 	}
 }
 
-func (r *runner) openAndRun(ctx context.Context, cfg *server.Config) error {
-	server.KeepWithinMemory()
+func (r *runner) openAndRun(ctx context.Context, cfg *datadir.Config) error {
+	datadir.KeepWithinMemory()
 	n, err := server.Open(*cfg)
 	if err := r.trials.NoteFallback(err); err != nil {
 		return err

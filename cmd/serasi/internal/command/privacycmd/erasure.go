@@ -13,7 +13,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/domain/revocation"
 )
 
 func (a Commands) ErasureCommand() *cobra.Command {
@@ -46,7 +46,7 @@ func (a Commands) erasureAsk() *cobra.Command {
 		}),
 	}
 	f := cmd.Flags()
-	f.StringVar(&in.Reason, "reason", "", strings.Join(server.ErasureReasons(), ", "))
+	f.StringVar(&in.Reason, "reason", "", strings.Join(revocation.ErasureReasons, ", "))
 	f.StringVar(&in.Letter, "letter", "", a.T("nomor surat atau berita acara yang memutuskannya", "number of the letter or minutes that decide it"))
 	return cmd
 }

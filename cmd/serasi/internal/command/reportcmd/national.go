@@ -17,6 +17,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
+	"serasi/node/office/report/national"
 	"serasi/node/server"
 )
 
@@ -175,13 +176,13 @@ func (a Commands) nationalVerify() *cobra.Command {
 }
 
 func (a Commands) verifyMonth(path, federation, fingerprint string) error {
-	content, err := files.ReadAtMost(path, server.MaxMonthFile+1)
+	content, err := files.ReadAtMost(path, national.MaxProof+1)
 	if err != nil {
 		return a.CannotOpen(path, err)
 	}
 	v, keys, err := server.VerifyMonth(content)
 	if err != nil {
-		words, _ := server.Explain(string(a.Language()), err)
+		words, _ := cli.ErrorWords(a.Language(), err)
 		return &exit.Error{Code: exit.Failed, Message: words, Cause: err}
 	}
 	byFederation, byMonth := a.Cmd.Flags().Changed("federation"), a.Cmd.Flags().Changed("fingerprint")
@@ -210,7 +211,7 @@ func (a Commands) verifyMonth(path, federation, fingerprint string) error {
 	return a.showBalai(v, shown.Balai, shown.Total)
 }
 
-func (a Commands) tellVerified(v server.VerifiedMonth, anchored bool) {
+func (a Commands) tellVerified(v national.Verified, anchored bool) {
 	a.Tell(a.T("%s: %d tanda tangan cocok dengan isinya. Kode verifikasi: %s", "%s: %d signatures fit what they sign. Fingerprint: %s"),
 		v.Month, v.Statements, v.Fingerprint)
 	if anchored {

@@ -12,11 +12,11 @@ import (
 	"serasi/cmd/serasi/internal/host/localnode"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
 )
 
 // Outlook is the plan of serasi restore as far as it needs no question. checkup is nil for a node that does not run.
-func Outlook(a *cli.App, checkup *server.Checkup) restoreplan.Plan {
+func Outlook(a *cli.App, checkup *health.Checkup) restoreplan.Plan {
 	f := restoreplan.Facts{Folder: nodeconfig.FolderState(a), Said: map[restoreplan.Question]bool{}}
 	if checkup == nil {
 		lookAtStopped(a, &f)

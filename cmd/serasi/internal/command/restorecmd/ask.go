@@ -12,7 +12,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/restoreplan"
-	"serasi/node/server"
+	"serasi/node/cluster/officer"
 )
 
 func (g *guide) ask(ctx context.Context, q restoreplan.Question) (err error) {
@@ -60,7 +60,7 @@ func (g *guide) takeOfficers(line string) error {
 		if err != nil {
 			return exit.New(exit.Reason(err))
 		}
-		if _, err := server.ParseOfficerPublic(string(text)); err != nil {
+		if _, err := officer.ParsePublic(string(text)); err != nil {
 			return exit.Errorf(g.T("%s bukan kunci publik admin pusat", "%s is not the public key of a federation officer"), path)
 		}
 	}

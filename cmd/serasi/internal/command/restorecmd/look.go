@@ -19,8 +19,12 @@ import (
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
+	"serasi/node/cluster/health"
 	"serasi/node/cluster/officer"
-	"serasi/node/server"
+	"serasi/node/server/backup/peerbackup"
+	"serasi/node/server/backup/repair"
+	"serasi/node/server/member"
+	"serasi/node/server/monitor"
 )
 
 // look renews the facts that the folder and the node give.
@@ -74,7 +78,7 @@ func (g *guide) readCheckup(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if g.checkup, err = cli.Convert[server.Checkup](c.Health(ctx)); err != nil {
+	if g.checkup, err = cli.Convert[health.Checkup](c.Health(ctx)); err != nil {
 		return err
 	}
 	g.federation, g.facts.Node = status.Federation, restoreplan.NodeOf(g.checkup)
@@ -83,7 +87,7 @@ func (g *guide) readCheckup(ctx context.Context) error {
 
 // lookAtStopped adds what a folder shows whose node does not answer.
 func lookAtStopped(a *cli.App, f *restoreplan.Facts) {
-	requests, _ := filepath.Glob(filepath.Join(a.Dir, server.FetchedFolder, "application-*")) // the pattern is well formed
+	requests, _ := filepath.Glob(filepath.Join(a.Dir, peerbackup.FetchedFolder, "application-*")) // the pattern is well formed
 	f.HasRequest = len(requests) > 0
 	now, err := nodeconfig.Load(a, a.Cmd)
 	if err != nil || f.Folder == restoreplan.Empty { // a step says what is wrong with the settings
@@ -91,7 +95,7 @@ func lookAtStopped(a *cli.App, f *restoreplan.Facts) {
 	}
 	f.AsksAtStart = now.Key == "passphrase"
 	cfg, _ := now.NodeConfig(a)
-	found := server.Diagnose(cfg, "")
+	found := monitor.Diagnose(cfg, "")
 	f.StoredVoters = 0
 	if found.Group != nil {
 		f.StoredVoters = found.Group.Voters
@@ -134,7 +138,7 @@ func (g *guide) takeInvitation(given string) error {
 	if err != nil {
 		return err
 	}
-	invitation, err := server.ReadInvitation(text)
+	invitation, err := member.ReadInvitation(text)
 	if err != nil {
 		return err
 	}
@@ -156,7 +160,7 @@ func (g *guide) takeBackup(ctx context.Context, path string) (err error) {
 	}
 	cfg, _ := now.NodeConfig(g.App) // a new node has no root key yet, and this needs none
 	g.Tell("%s", g.T("Memeriksa cadangan, dan menanyai balai lain.", "Checking the backup, and asking the other balai."))
-	found, err := server.InspectBackup(ctx, cfg, path, g.Recovery)
+	found, err := repair.Inspect(ctx, cfg, path, g.Recovery)
 	if err != nil {
 		g.Recovery = "" // it may be the sheet that is wrong
 		return err
@@ -198,7 +202,7 @@ func OfficerKeysHere(a *cli.App) []string {
 	found, _ := filepath.Glob(filepath.Join(a.Machine.WorkDir, "*.pub")) // the pattern is well formed
 	return slices.DeleteFunc(found, func(path string) bool {
 		text, _ := os.ReadFile(path)
-		_, err := server.ParseOfficerPublic(string(text))
+		_, err := officer.ParsePublic(string(text))
 		return err != nil
 	})
 }

@@ -18,7 +18,9 @@ import (
 	"serasi/cmd/serasi/internal/host/localnode"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
+	"serasi/node/server/backup/repair"
 )
 
 // Given are the files that the command line names. Each may be empty.
@@ -35,15 +37,15 @@ type guide struct {
 	facts restoreplan.Facts
 
 	backup     string
-	inspected  server.Inspected
-	invitation server.Invitation
+	inspected  repair.Inspected
+	invitation membership.Invitation
 	officers   []string
 	peer       string // the backup peer whose copy is to count
 
 	invitationArgument string // names its file if it has one, because anybody on this machine can read a unit's arguments
 
 	settings   []string // as flags for the steps
-	checkup    server.Checkup
+	checkup    health.Checkup
 	federation string // of the backup or the running node
 
 	hasAgreed bool // to go on with this run

@@ -16,8 +16,10 @@ import (
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
+	"serasi/node/cluster/membership"
 	"serasi/node/cluster/officer"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/server/monitor"
 	"serasi/node/server/settings"
 )
 
@@ -72,7 +74,7 @@ func (g *guide) spendInvitation(done restoreplan.Action) {
 	if !slices.Contains(invited, done) {
 		return
 	}
-	g.invitation, g.invitationArgument, g.facts.Invitation = server.Invitation{}, "", nil
+	g.invitation, g.invitationArgument, g.facts.Invitation = membership.Invitation{}, "", nil
 	delete(g.facts.Said, restoreplan.WhichInvitation)
 }
 
@@ -128,7 +130,7 @@ func (g *guide) stopNode(ctx context.Context) error {
 	g.Tell("%s", words)
 	late := &exit.Error{Code: exit.Unhealthy, Message: words, Hint: g.resumeHint()}
 	return poll.Every(ctx, time.Second, 30*time.Minute, late, func() (bool, error) {
-		return !server.Diagnose(server.Config{Dir: g.Dir}, "stopping").Has("node.locked"), nil // it closes its port first
+		return !monitor.Diagnose(datadir.Config{Dir: g.Dir}, "stopping").Has("node.locked"), nil // it closes its port first
 	})
 }
 
@@ -207,7 +209,7 @@ func (g *guide) setAside() error {
 			return err
 		}
 	}
-	former := server.FormerFolder(g.Dir, time.Now().In(g.Zone()))
+	former := datadir.FormerName(g.Dir, time.Now().In(g.Zone()))
 	if err := files.Rename(filepath.Clean(g.Dir), former); err != nil {
 		hint := g.T("Pindahkan sendiri isi folder data ke %s. ", "Move the contents of the data folder to %s yourself. ")
 		return &exit.Error{Code: exit.Failed, Message: exit.Reason(err), Cause: err, Hint: fmt.Sprintf(hint, former) + g.resumeHint()}

@@ -9,7 +9,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/node/cluster/officer"
-	"serasi/node/server"
+	"serasi/node/server/backup/repair"
+	"serasi/node/server/datadir"
 )
 
 // CaseWords say what has happened to the balai.
@@ -61,11 +62,11 @@ func (g *guide) silentPeerWords() string {
 func (g *guide) repairWords() string {
 	words := g.T("Seluruh basis data kembali ke salinan baik terbaru. Semua pekerjaan sesudahnya hilang. Tanpa server cadangan, penghapusan dan kerahasiaan sesudahnya harus diulang.",
 		"The whole database goes back to the newest good copy. All later work is lost. Without backup peers, later erasures and changes of confidentiality must be repeated.")
-	if server.RepairFillsGaps(g.Dir) {
+	if datadir.RepairFillsGaps(g.Dir) {
 		words = g.T("Catatan yang rusak diambil dari salinan baik terbaru. Tulisan sesudah salinan itu di bagian yang rusak hilang.",
 			"The damaged records come from the newest good copy. Work in the damaged places after that copy is lost.")
 	}
-	if until := server.RepairSource(g.Dir); g.backup == "" && !until.IsZero() {
+	if until := repair.NewestSource(g.Dir).Until; g.backup == "" && !until.IsZero() {
 		words += fmt.Sprintf(g.T(" Salinan itu sampai %s.", " That copy reaches %s."), g.Time(until))
 	}
 	return words

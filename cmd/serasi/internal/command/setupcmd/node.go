@@ -14,7 +14,7 @@ import (
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/cmd/serasi/internal/host/systemd"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 )
 
 // ensureNode makes the node if the folder holds none, and sees that it runs with the settings that were typed.
@@ -23,7 +23,7 @@ func (s *setup) ensureNode(ctx context.Context) error {
 	if err != nil && !os.IsNotExist(err) {
 		return &exit.Error{Code: exit.NotAllowed, Message: exit.Reason(err), Hint: s.SudoLine(), Cause: err}
 	}
-	unfinished := server.RestoreUnfinished(s.Dir)
+	unfinished := datadir.RestoreUnfinished(s.Dir)
 	if unfinished || !slices.ContainsFunc(entries, nodeconfig.BelongsToNode) {
 		s.in.restored = s.in.restored || unfinished || s.in.backup != ""
 		if err := s.createNode(ctx); err != nil {
@@ -141,7 +141,7 @@ func (s *setup) prepareJoin() ([]string, error) {
 }
 
 func (s *setup) prepareRestore() (args []string, err error) {
-	resumes := server.RestoreUnfinished(s.Dir) // the folder has the invitation of that try
+	resumes := datadir.RestoreUnfinished(s.Dir) // the folder has the invitation of that try
 	if s.in.backup == "" && !resumes {
 		question := s.T("Berkas undangan dari balai lain (Enter: pakai berkas cadangan)", "File of the invitation from another balai (Enter: use a backup file)")
 		if s.in.invited, err = s.answer(s.in.invited, "backup", question, ""); err != nil {

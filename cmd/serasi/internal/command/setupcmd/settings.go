@@ -13,7 +13,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
 	"serasi/node/server/settings"
 )
 
@@ -97,7 +97,7 @@ func (s *setup) askIfFixed(address string) error {
 
 // ensureOutsideAddress asks only where the address is at fault, and not where no other balai has tried it yet.
 func (s *setup) ensureOutsideAddress(ctx context.Context) error {
-	item, err := s.item(ctx, server.ItemAddress)
+	item, err := s.item(ctx, health.ItemAddress)
 	isAtFault := strings.HasPrefix(item.Command, "serasi address") || item.Command == "serasi setup" && s.atTerminal()
 	if err != nil || !isAtFault {
 		return err
@@ -159,7 +159,7 @@ func (s *setup) warnOfNewStaffAddress(ctx context.Context) {
 
 // ensureCertificate comes before any link is printed.
 func (s *setup) ensureCertificate(ctx context.Context) error {
-	return s.whenOpen(server.ItemCertificate, func(ctx context.Context) error {
+	return s.whenOpen(health.ItemCertificate, func(ctx context.Context) error {
 		if err := s.askStaffAddress(); err != nil {
 			return err
 		}
@@ -167,7 +167,7 @@ func (s *setup) ensureCertificate(ctx context.Context) error {
 			return err
 		}
 		for _, command := range []string{"new", "switch"} {
-			item, err := s.item(ctx, server.ItemCertificate)
+			item, err := s.item(ctx, health.ItemCertificate)
 			if err != nil {
 				return err
 			}

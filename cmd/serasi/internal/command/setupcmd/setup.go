@@ -23,7 +23,7 @@ import (
 	"serasi/cmd/serasi/internal/host/localnode"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/client"
-	"serasi/node/server"
+	"serasi/node/cluster/health"
 )
 
 // setupFlags answer the questions of serasi setup.
@@ -139,9 +139,9 @@ func (s *setup) walk(ctx context.Context) error {
 	for _, step := range []func(context.Context) error{
 		s.ensureNode, s.ensureAdmin, s.ensureCertificate, s.awaitReview,
 		s.ensureName, s.ensureOutsideAddress,
-		s.whenOpen(server.ItemRecoveryKey, s.makeSheet),
-		s.whenOpen(server.ItemTestMessage, s.sendTestMessage),
-		s.whenOpen(server.ItemPhone, s.enterDuty),
+		s.whenOpen(health.ItemRecoveryKey, s.makeSheet),
+		s.whenOpen(health.ItemTestMessage, s.sendTestMessage),
+		s.whenOpen(health.ItemPhone, s.enterDuty),
 		s.applyHoursFlag,
 		s.ensureHead,
 	} {
@@ -152,32 +152,32 @@ func (s *setup) walk(ctx context.Context) error {
 	return s.conclude(ctx)
 }
 
-func (s *setup) checkup(ctx context.Context) (server.Checkup, error) {
+func (s *setup) checkup(ctx context.Context) (health.Checkup, error) {
 	c, err := s.StatusClient()
 	if err != nil {
-		return server.Checkup{}, err
+		return health.Checkup{}, err
 	}
-	return cli.Convert[server.Checkup](c.Health(ctx))
+	return cli.Convert[health.Checkup](c.Health(ctx))
 }
 
-func (s *setup) item(ctx context.Context, id server.ItemID) (server.ReadinessItem, error) {
+func (s *setup) item(ctx context.Context, id health.ItemID) (health.ReadinessItem, error) {
 	checkup, err := s.checkup(ctx)
 	if err != nil {
-		return server.ReadinessItem{}, err
+		return health.ReadinessItem{}, err
 	}
-	i := slices.IndexFunc(checkup.Readiness, func(item server.ReadinessItem) bool { return item.ID == id })
+	i := slices.IndexFunc(checkup.Readiness, func(item health.ReadinessItem) bool { return item.ID == id })
 	if i < 0 {
-		return server.ReadinessItem{}, exit.New(s.T("server masih menjalankan rilis terdahulu; mulai ulang servernya",
+		return health.ReadinessItem{}, exit.New(s.T("server masih menjalankan rilis terdahulu; mulai ulang servernya",
 			"the node still runs an earlier release; restart it"))
 	}
 	return checkup.Readiness[i], nil
 }
 
 // whenOpen returns a step that runs only while an item of the readiness list waits for a person.
-func (s *setup) whenOpen(id server.ItemID, step func(context.Context) error) func(context.Context) error {
+func (s *setup) whenOpen(id health.ItemID, step func(context.Context) error) func(context.Context) error {
 	return func(ctx context.Context) error {
 		item, err := s.item(ctx, id)
-		if err != nil || item.Holds() || item.State != server.ItemTodo {
+		if err != nil || item.Holds() || item.State != health.ItemTodo {
 			return err
 		}
 		s.heading(format.Plain(item.Title + ": " + item.Evidence))
@@ -193,11 +193,11 @@ const settleTime = time.Minute
 
 // maySettle reports whether news from other balai may still change a checkup. New backup peers, for one,
 // say a little later that they watch this balai.
-func maySettle(checkup server.Checkup) bool {
+func maySettle(checkup health.Checkup) bool {
 	open := checkup.Unready()
-	hasPeers := !slices.ContainsFunc(open, func(item server.ReadinessItem) bool { return item.ID == server.ItemBackupPeers })
-	return len(checkup.Ailments) > 0 || slices.ContainsFunc(open, func(item server.ReadinessItem) bool {
-		return item.State == server.ItemUnknown || item.ID == server.ItemWatched && hasPeers
+	hasPeers := !slices.ContainsFunc(open, func(item health.ReadinessItem) bool { return item.ID == health.ItemBackupPeers })
+	return len(checkup.Ailments) > 0 || slices.ContainsFunc(open, func(item health.ReadinessItem) bool {
+		return item.State == health.ItemUnknown || item.ID == health.ItemWatched && hasPeers
 	})
 }
 
@@ -207,7 +207,7 @@ func (s *setup) conclude(ctx context.Context) error {
 	if err := poll.Pause(ctx, checkupLife); err != nil {
 		return err
 	}
-	var checkup server.Checkup
+	var checkup health.Checkup
 	told := map[string]bool{}
 	settled := time.Now().Add(settleTime)
 	err := poll.Every(ctx, time.Second, s.in.wait, nil, func() (done bool, err error) {
@@ -218,7 +218,7 @@ func (s *setup) conclude(ctx context.Context) error {
 		checkup = now
 		done = !maySettle(checkup) || time.Now().After(settled)
 		for _, item := range checkup.Readiness {
-			if item.State != server.ItemWaiting {
+			if item.State != health.ItemWaiting {
 				continue
 			}
 			done = false

@@ -23,6 +23,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/upgrade"
 	"serasi/node/server"
+	"serasi/node/server/member"
 )
 
 // ErrTrial ends the running node, so that a new program can be tried in its place.
@@ -250,7 +251,7 @@ func (a Commands) localStatus(ctx context.Context) (client.Status, error) {
 func (s *Supervisor) NoteFallback(opened error) error {
 	o := &s.outcome
 	switch {
-	case o.State == "" || errors.Is(opened, server.ErrAgain) || errors.Is(opened, server.ErrRejoin):
+	case o.State == "" || errors.Is(opened, member.ErrAgain) || errors.Is(opened, server.ErrRejoin):
 		return opened
 	case opened == nil:
 		s.noteTrial(trialBack)

@@ -24,7 +24,7 @@ import (
 	"serasi/node/client"
 	"serasi/node/cluster/multisig"
 	"serasi/node/cluster/upgrade"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 )
 
 // upgrading is what the flags of serasi upgrade say.
@@ -368,7 +368,7 @@ func (a Commands) checkStaged(ctx context.Context, s staging, o offer) error {
 	if err == nil {
 		err = json.Unmarshal(out, &is)
 	}
-	switch ledger, store := server.KnownVersions(); {
+	switch ledger, store := datadir.KnownVersions(); {
 	case err != nil:
 		return exit.Errorf(a.T("%s tidak dapat dijalankan di komputer ini (%v); tidak ada yang dipasang", "%s does not run on this machine (%v); nothing was installed"), o.Version, err)
 	case is.Version != o.Version || !is.Made.Equal(o.Made):

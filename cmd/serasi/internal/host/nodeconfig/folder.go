@@ -14,17 +14,19 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/server"
+	"serasi/node/server/datadir"
+	"serasi/node/server/member"
 	"serasi/node/server/settings"
 )
 
 // Stored is the configuration of the node in the data folder.
-func Stored(a *cli.App, cmd *cobra.Command) (server.Config, error) {
+func Stored(a *cli.App, cmd *cobra.Command) (datadir.Config, error) {
 	s, err := Load(a, cmd)
 	if err != nil {
-		return server.Config{}, err
+		return datadir.Config{}, err
 	}
 	if s.Key == "" {
-		return server.Config{}, exit.Usagef("--dir", a.T("folder %s tidak berisi server", "the folder %s holds no node"), a.Dir)
+		return datadir.Config{}, exit.Usagef("--dir", a.T("folder %s tidak berisi server", "the folder %s holds no node"), a.Dir)
 	}
 	return s.NodeConfig(a)
 }
@@ -32,10 +34,10 @@ func Stored(a *cli.App, cmd *cobra.Command) (server.Config, error) {
 // Check reads the settings and tells all that is wrong with them in one round: names
 // and units, then addresses, then the files they name. It skips the later checks of a
 // setting that failed an earlier one.
-func Check(a *cli.App, cmd *cobra.Command) (server.Config, error) {
+func Check(a *cli.App, cmd *cobra.Command) (datadir.Config, error) {
 	c, form := Load(a, cmd)
 	if f := (*exit.Error)(nil); errors.As(form, &f) { // there is no file to read
-		return server.Config{}, form
+		return datadir.Config{}, form
 	}
 	cfg, meaning := c.NodeConfig(a)
 	return cfg, settings.JoinFaults(form, meaning, c.Locate(server.CheckFiles(cfg)))
@@ -70,7 +72,7 @@ func BelongsToNode(e os.DirEntry) bool {
 func StaffURL(now Settings) string {
 	host, _, _ := net.SplitHostPort(now.People)
 	if host == "" || net.ParseIP(host).IsUnspecified() {
-		host = server.MachineAddress()
+		host = member.MachineAddress()
 	}
 	scheme := format.Either(now.InsecureHTTP, "http://", "https://")
 	return strings.TrimSuffix(cmp.Or(now.PeopleURL, scheme+WithPort(host, now.People)), "/")

@@ -6,16 +6,16 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/host/restoreplan"
-	"serasi/node/server"
+	"serasi/node/server/datadir"
 )
 
 // FolderState says what the data folder holds. It needs no key, and so never finds the folder locked.
 func FolderState(a *cli.App) restoreplan.Folder {
 	entries, _ := os.ReadDir(a.Dir) // the command that follows says what is wrong
 	switch {
-	case server.RestoreUnfinished(a.Dir):
+	case datadir.RestoreUnfinished(a.Dir):
 		return restoreplan.Empty
-	case server.NeedsRepair(a.Dir):
+	case datadir.NeedsRepair(a.Dir):
 		return restoreplan.Damaged
 	case slices.ContainsFunc(entries, BelongsToNode):
 		return restoreplan.Intact

@@ -19,7 +19,8 @@ import (
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
-	"serasi/node/server"
+	"serasi/node/cluster/alert"
+	"serasi/node/server/datadir"
 	"serasi/node/server/settings"
 )
 
@@ -148,7 +149,7 @@ func (c *Settings) MakeKey(a *cli.App) error {
 		return nil
 	}
 	a.Tell(a.T("Kunci induk ditulis ke %s: cukup untuk latihan.", "The root key goes to %s: good enough to practise."), path)
-	if err := server.NewRootKey(path); err != nil {
+	if err := datadir.NewRootKey(path); err != nil {
 		return exit.Usagef("--key", "%s", exit.Reason(err))
 	}
 	a.CreatedFiles = append(a.CreatedFiles, path)
@@ -172,8 +173,8 @@ func RootPassphrase(a *cli.App, file string) (words []byte, err error) {
 }
 
 // NodeConfig turns c into what package node wants, and says which setting is wrong.
-func (c Settings) NodeConfig(a *cli.App) (server.Config, error) {
-	cfg := server.Config{
+func (c Settings) NodeConfig(a *cli.App) (datadir.Config, error) {
+	cfg := datadir.Config{
 		Dir:          a.Dir,
 		Key:          c.Key,
 		Listen:       c.Listen,
@@ -201,7 +202,7 @@ func (c Settings) NodeConfig(a *cli.App) (server.Config, error) {
 		Made:         buildinfo.MadeAt(),
 		Traces:       c.Traces,
 		Ask:          func() ([]byte, error) { return RootPassphrase(a, c.PassphraseFile) },
-		Public: server.Public{
+		Public: datadir.Public{
 			Listen:      c.Public,
 			URL:         c.PublicURL,
 			Proxies:     c.PublicProxy,
@@ -214,7 +215,7 @@ func (c Settings) NodeConfig(a *cli.App) (server.Config, error) {
 			Resolver:    c.PublicResolver,
 			Passes:      c.CarryPublic,
 		},
-		Alerts: server.Alerts{
+		Alerts: alert.Settings{
 			Relay:        c.MailRelay,
 			From:         c.MailFrom,
 			PasswordFile: c.MailPasswordFile,
@@ -222,14 +223,14 @@ func (c Settings) NodeConfig(a *cli.App) (server.Config, error) {
 			TokenFile:    c.CallTokenFile,
 			SignIn:       c.SignInURL,
 			Ready:        c.CallFormat,
-			Format:       server.CallFormat{Fields: c.CallFields, Body: c.CallBody, Header: c.CallHeader, Success: c.CallSuccess},
+			Format:       alert.Format{Fields: c.CallFields, Body: c.CallBody, Header: c.CallHeader, Success: c.CallSuccess},
 		},
 
 		TrustedAuthority: c.TrustedAuthority,
 		Settings:         c.Portable(),
 	}
 	if c.Rehearsal {
-		cfg.Tuning = server.Rehearsal()
+		cfg.Tuning = datadir.Rehearsal()
 		if c.Profile != "lan" { // quick gossip would cost gigabytes a day between sites
 			cfg.Tuning.GossipInterval = 0
 		}
@@ -237,7 +238,7 @@ func (c Settings) NodeConfig(a *cli.App) (server.Config, error) {
 	cfg.Tuning.Budget.PerSecond, cfg.Tuning.Budget.Burst = float64(c.PerSecond), c.Burst
 	cfg.Tuning.MinFree = c.MinFree
 	var err error
-	if cfg.Profile, err = server.ParseProfile(c.Profile); err != nil {
+	if cfg.Profile, err = datadir.ParseProfile(c.Profile); err != nil {
 		return cfg, err
 	}
 	if a.Machine.Configure != nil {
@@ -259,8 +260,8 @@ func (c Settings) Save(dir string) error {
 }
 
 // WarnOfSmallDisk tells whoever makes a node that it will soon write nothing.
-func WarnOfSmallDisk(a *cli.App, cfg server.Config) {
-	if free, reserve, small := server.SmallDisk(cfg); small {
+func WarnOfSmallDisk(a *cli.App, cfg datadir.Config) {
+	if free, reserve, small := datadir.SmallDisk(cfg); small {
 		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(
 			a.T("Disk untuk %s hampir penuh: kosong %d MB, dan di bawah %d MB server tidak menulis apa-apa. Pakai disk lain (--dir), atau kecilkan batasnya (--min-free).",
 				"The disk for %s is nearly full: %d MB are free, and below %d MB a node writes nothing. Use another disk (--dir), or a lower limit (--min-free)."),

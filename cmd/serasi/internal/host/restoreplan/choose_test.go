@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"serasi/node/cluster/health"
-	"serasi/node/server"
 )
 
 type (
@@ -22,7 +21,7 @@ func TestEachLossHasItsStep(t *testing.T) {
 		return more
 	}
 	without := &Node{Members: 2, HasLedger: true, NoMajority: true}
-	deadlocked := NodeOf(server.Checkup{Balais: make([]server.Contact, 4), Group: &health.Following{Voters: 5, Reachable: 3, Event: 9}})
+	deadlocked := NodeOf(health.Checkup{Balais: make([]health.Contact, 4), Group: &health.Following{Voters: 5, Reachable: 3, Event: 9}})
 	restored := &Node{Members: 2, NoMajority: true}
 	for name, tt := range map[string]struct {
 		facts Facts

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/server"
+	"serasi/node/cluster/health"
 	"serasi/replication/participation"
 )
 
@@ -75,10 +75,10 @@ type Node struct {
 }
 
 // NodeOf reads the checkup of a running node.
-func NodeOf(c server.Checkup) *Node {
+func NodeOf(c health.Checkup) *Node {
 	n := &Node{
 		Members:        len(c.Balais),
-		FindsLedger:    slices.ContainsFunc(c.Balais, func(b server.Contact) bool { return b.Event > 0 && b.Lamp != server.CutOff }),
+		FindsLedger:    slices.ContainsFunc(c.Balais, func(b health.Contact) bool { return b.Event > 0 && b.Lamp != health.CutOff }),
 		NoMajority:     c.NoMajority != "",
 		AwaitsOfficers: c.Has("node.waiting"),
 		AwaitsReview:   c.Has("access.suspended"),
