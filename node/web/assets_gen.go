@@ -26,7 +26,7 @@ var PartFiles = map[string]string{
 	"grid.css":          "/aset/app-grid.c54ddbba26d9.css",
 	"howto.css":         "/aset/app-howto.259b8998a210.css",
 	"instructions.css":  "/aset/app-instructions.35ccdd6cd930.css",
-	"keys.js":           "/aset/app-keys.79405f3b1c58.js",
+	"keys.js":           "/aset/app-keys.f4b558d1c1b3.js",
 	"letter.css":        "/aset/app-letter.71290ddcaaa9.css",
 	"link.js":           "/aset/app-link.eca4c6e753aa.js",
 	"live.css":          "/aset/app-live.761a32fd7c81.css",

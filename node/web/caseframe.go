@@ -164,7 +164,7 @@ func (v *Visit) AsksForHistory() bool {
 
 // formsForTheLiving are the pages under a case that begin something which a death has made pointless.
 var formsForTheLiving = []string{
-	"rujuk", "rujuk/mitra", "rujuk/tinjau", "selesai", "rencana/tujuan", "hunian/pindah", "hunian/pergi", "hunian/kembali", "hunian/keluar",
+	"rujuk", "rujuk/mitra", "selesai", "rencana/tujuan", "hunian/pindah", "hunian/pergi", "hunian/kembali", "hunian/keluar",
 }
 
 // unlessDead has such a page lead to what is left to do. What is posted is still judged by its use case.

@@ -14,22 +14,16 @@ func displayRoutes(r router) {
 	r.Open("POST /tampilan", (*Visit).saveLook, "setDisplay")
 }
 
-// sharedDisplayCookie was the name of the cookie below at every balai once; it is still
-// read.
-const sharedDisplayCookie = "tampilan"
-
 // displayCookie holds how somebody wants the pages of this balai before they sign
 // in: id.auto.100.auto.system.off. After sign-in the account's choice wins, if it has one.
-func (s *Site) displayCookie() string { return sharedDisplayCookie + "-" + string(s.cfg.Balai) }
+func (s *Site) displayCookie() string { return "tampilan-" + string(s.cfg.Balai) }
 
 // displayOf reads the cookie. What it does not say is as usual, and the language as
 // the browser asks.
 func (s *Site) displayOf(r *http.Request) domain.Display {
 	said := ""
-	for _, name := range []string{sharedDisplayCookie, s.displayCookie()} {
-		if c, err := r.Cookie(name); err == nil {
-			said = c.Value
-		}
+	if c, err := r.Cookie(s.displayCookie()); err == nil {
+		said = c.Value
 	}
 	return withLanguage(domain.ReadDisplay(said), r)
 }

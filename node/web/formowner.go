@@ -30,7 +30,7 @@ func (v *Visit) ownerSuffix() string {
 }
 
 // CheckFormIsOf refuses the fields of a form that was drawn for another account than user, and empties them so that no
-// page shows them and no draft keeps them. A post without a number, and a form of release 0.9, name no account.
+// page shows them and no draft keeps them. A post without a number names no account.
 func CheckFormIsOf(user domain.UserID, fields url.Values) error {
 	_, owner, isOwned := strings.Cut(fields.Get(FieldNumber), ownerSeparator)
 	if !isOwned || user == "" || domain.UserID(owner) == user {

@@ -57,7 +57,8 @@ func (r Router[V]) WithoutSession(pattern string, serve func(V) error, calls str
 	r.add(pattern, r.handler(serve), calls, routeKind{open: true, noCookies: true}, NoRight)
 }
 
-// LeadsTo keeps the address of a list that is now a part of a case's tab, such as "orang#tim".
+// LeadsTo redirects the address of a form to the part of a case's tab that holds the form, such as "orang#tim".
+// A refused form is shown again at the address to which it was sent, and signing in returns the user there.
 func (r Router[V]) LeadsTo(pattern, place, calls string, right domain.Action, or ...domain.Action) {
 	tab, part, _ := strings.Cut(place, "#")
 	redirect := func(v *Visit) error {
@@ -75,16 +76,6 @@ func (r Router[V]) LeadsTo(pattern, place, calls string, right domain.Action, or
 func (r Router[V]) Setting(href string, state func(V) (ui.Setting, error)) {
 	r.section.adds = append(r.section.adds, func(s *Site) {
 		s.settings[href] = func(v *Visit) (ui.Setting, error) { return state(r.wrap(v)) }
-	})
-}
-
-// LiveState supplies the events for open pages that follow the cluster. The function writes the
-// state to the stream if it differs from told, and returns it. Only one area may call LiveState.
-//
-// Deprecated: Wrap the part of the page in ui.Live, which the browser reads again by itself.
-func (r Router[V]) LiveState(tell func(v V, told string) (string, error)) {
-	r.section.adds = append(r.section.adds, func(s *Site) {
-		s.tellLive = func(v *Visit, told string) (string, error) { return tell(r.wrap(v), told) }
 	})
 }
 
@@ -111,7 +102,7 @@ func (s *Site) addRoutes() {
 	displayRoutes(r)
 	displayRoutes(r.Public())
 	draftRoutes(r)
-	newsRoutes(r)
+	updateRoutes(r)
 	settingsRoutes(r)
 	if s.cfg.Training != nil {
 		trainingRoutes(r)

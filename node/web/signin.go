@@ -30,23 +30,16 @@ func signInRoutes(r router) {
 // cookieName has the code of the balai in it: browsers keep cookies apart by
 // host and not by port, and several balai may share a host. Over HTTPS the cookie
 // is tied to this host.
-func (s *Site) cookieName() string { return s.sharedCookie() + "-" + string(s.cfg.Balai) }
+func (s *Site) cookieName() string { return s.cookieNameAt(s.cfg.Balai) }
 
-// sharedCookie is the cookie name that all balai shared in earlier versions. The pages
-// accept sessions under it until they end.
-func (s *Site) sharedCookie() string {
+func (s *Site) cookieNameAt(balai domain.BalaiCode) string {
 	if s.cfg.Secure {
-		return "__Host-serasi"
+		return "__Host-serasi-" + string(balai)
 	}
-	return "serasi"
+	return "serasi-" + string(balai)
 }
 
-func (v *Visit) setCookie(value string) {
-	v.SendCookie(v.site.cookieName(), value)
-	if v.shared { // else signing out would lead back into that session
-		v.SendCookie(v.site.sharedCookie(), "")
-	}
-}
+func (v *Visit) setCookie(value string) { v.SendCookie(v.site.cookieName(), value) }
 
 // SendCookie sets a cookie until the browser closes. An empty value deletes it.
 func (v *Visit) SendCookie(name, value string) { v.KeepCookie(name, value, 0) }
@@ -87,19 +80,16 @@ func (v *Visit) findSession(isUnattended bool) (by domain.Actor, s access.Sessio
 	if isUnattended {
 		ctx = access.Unattended(ctx)
 	}
-	for _, name := range []string{v.site.cookieName(), v.site.sharedCookie()} {
-		c, missing := v.Request.Cookie(name)
-		if missing != nil || c.Value == "" {
-			continue
-		}
-		by, s, err = v.site.cfg.Sessions.Session(ctx, c.Value)
-		if errors.Is(err, domain.Unknown) {
-			continue
-		}
-		v.cookie, v.shared = c.Value, name == v.site.sharedCookie()
-		return by, s, err
+	cookie := v.CookieValue(v.site.cookieName())
+	if cookie == "" {
+		return domain.Actor{}, access.Session{}, nil
 	}
-	return domain.Actor{}, access.Session{}, nil
+	by, s, err = v.site.cfg.Sessions.Session(ctx, cookie)
+	if errors.Is(err, domain.Unknown) {
+		return domain.Actor{}, access.Session{}, nil
+	}
+	v.cookie = cookie
+	return by, s, err
 }
 
 // Hidden fields of the sign-in page: where to go on, and what was being sent
@@ -140,10 +130,6 @@ func (v *Visit) showSignIn(f *ui.Form, status int) error {
 // askSignIn shows the sign-in page in place of a page, and keeps what was sent:
 // after signing in it stands in its form again.
 func (v *Visit) askSignIn() error {
-	if v.Request.Header.Get("Accept") == "text/event-stream" {
-		v.Response.WriteHeader(http.StatusNoContent) // tells the browser not to reconnect
-		return nil
-	}
 	f := ui.NewForm(nil)
 	if v.Request.Method != http.MethodPost {
 		return v.Redirect(signInAddress(v.Request))

@@ -31,7 +31,6 @@ type Site struct {
 	ended chan struct{} // closed by Stop
 
 	settings map[string]func(*Visit) (ui.Setting, error) // the state of each setting, by its address
-	tellLive func(v *Visit, told string) (string, error) // nil: no page follows the cluster
 
 	public   *Site // the site at the public port; nil in that site itself
 	isPublic bool
@@ -78,14 +77,7 @@ func (s *Site) wrap() error {
 	if err != nil {
 		return err
 	}
-	packed := pack(http.HandlerFunc(s.route))
-	s.outer = s.guard(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		if r.URL.Path == streamPath { // it must not wait until there is enough to pack
-			s.route(w, r)
-			return
-		}
-		packed.ServeHTTP(w, r)
-	}))
+	s.outer = s.guard(pack(http.HandlerFunc(s.route)))
 	return nil
 }
 

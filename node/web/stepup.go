@@ -30,7 +30,8 @@ const (
 
 // stepUpActs are the acts that ask for a password, by the route that does them.
 var stepUpActs = map[string]string{
-	"POST /rujukan/kolektif": "offer", "POST /kasus/{id}/rujuk": "offer", "POST /kasus/{id}/rujuk/tinjau": "offer", "POST /rujukan/disiapkan/{siapan}": "offer", "POST /kasus/{id}/rujuk/mitra": "offer",
+	"POST /rujukan/kolektif": "offer", "POST /kasus/{id}/rujuk": "offer",
+	"POST /rujukan/disiapkan/{siapan}": "offer", "POST /kasus/{id}/rujuk/mitra": "offer",
 	"POST /rujukan/luar/{id}": "outside", "POST /kasus/{id}/tanya/rujuk": "offer", "POST /antrean": "queue", "POST /kasus/{id}/darurat": "emergency", "POST /rahasia": "secrecy", "POST /kasus/{id}/rahasia": "secrecy", "POST /izin": "grant", "POST /izin/cabut": "ungrant",
 	"POST /privasi/permintaan/{case}/{request}/hapus": "erase",
 

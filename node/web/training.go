@@ -74,7 +74,7 @@ func (s *Site) WithTraining(pages http.Handler) http.Handler {
 		}
 		r = r.Clone(s.withTrainee(r))
 		if session, err := r.Cookie(s.cookieName()); err == nil {
-			r.AddCookie(&http.Cookie{Name: s.sharedCookie() + "-" + string(training.Balai), Value: session.Value})
+			r.AddCookie(&http.Cookie{Name: s.cookieNameAt(training.Balai), Value: session.Value})
 		}
 		ground.Serve(&practiceResponse{ResponseWriter: w}, r, role)
 	})

@@ -2,7 +2,6 @@ package web
 
 import (
 	"encoding/json"
-	"fmt"
 	"net/url"
 	"strconv"
 	"strings"
@@ -15,6 +14,10 @@ import (
 // The script is assets/page/current.js.
 
 const changesPath = "/perubahan"
+
+func updateRoutes(r router) {
+	r.add("GET "+changesPath, (*Visit).sendUpdate, onlyNews, routeKind{open: true, unattended: true}, NoRight)
+}
 
 // The query of that address.
 const (
@@ -63,9 +66,6 @@ func (v *Visit) updatesAddress() string {
 }
 
 func (v *Visit) sendUpdate() error {
-	if v.Query(queryUser) == "" {
-		return v.sendOutdatedPlaces()
-	}
 	update, err := v.awaitUpdate()
 	if err != nil {
 		return err
@@ -167,26 +167,5 @@ func (v *Visit) askedStamps() []string {
 	return strings.SplitN(v.Query(queryStamps), ".", maxAsked)
 }
 
-// sendOutdatedPlaces answers a page that release 0.9 drew. It names no user, and reads only a list of places.
-func (v *Visit) sendOutdatedPlaces() error {
-	if v.site.cfg.Changes == nil {
-		return ErrNoPage
-	}
-	stamps := strings.SplitN(v.Query(queryStamps), ".", maxAsked)
-	giveUp, tick := time.After(changesWait), time.Tick(time.Second)
-	for {
-		places, written := v.site.cfg.Changes.outdated(stamps, v.Now())
-		if len(places) == 0 {
-			select {
-			case <-written:
-				continue
-			case <-tick:
-				continue
-			case <-giveUp:
-			case <-v.Stopping():
-			case <-v.Ctx.Done():
-			}
-		}
-		return v.sendEvent(strings.Trim(fmt.Sprint(places), "[]"))
-	}
-}
+// Stopping is closed when the server stops. A handler that waits for long must then return.
+func (v *Visit) Stopping() <-chan struct{} { return v.site.ended }

@@ -53,7 +53,6 @@ type Visit struct {
 	session  access.Session
 	partner  domain.UserID // the account of a partner who is signed in at the public port
 	cookie   string        // of a valid session
-	shared   bool          // it came under the name that all balai had once
 	display  domain.Display
 	route    string
 	task     taskRef   // that the visitor is working on

@@ -26,7 +26,6 @@ func (e Errand) Page() string {
 
 // formsBelow says what to add to the Page of a task to reach its form. The other kinds have it on that page.
 var formsBelow = map[string]string{
-	NoBed:            "/masuk",
 	Resting:          "/catatan",
 	SectionGivenBack: "?minta=1#rekan",
 	SectionStuck:     "?minta=1#rekan",
@@ -112,7 +111,7 @@ func pageOfNotice(n access.Notice, by domain.Actor) string {
 	case n.Case == "":
 		return ""
 	case n.Kind == access.NoticeAsked && n.About != "": // the case that was opened can be joined there
-		return ofCase + "/ganda"
+		return ofCase + "/berkas#ganda"
 	case n.Kind == access.NoticeRequest && may(domain.Oversee):
 		return "/privasi/permintaan/" + string(n.Case) + "/" + n.About
 	case emergency && may(domain.Oversee):

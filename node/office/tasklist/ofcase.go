@@ -56,7 +56,8 @@ func ofCase(f CaseFile, staff Staff) (list []Wait) {
 	}
 	if f.needsBed() {
 		e := about
-		e.Kind, e.Path, e.Urgency, e.Since, e.Due = NoBed, at+"/hunian", pressing(c), f.Since, f.Since.Add(within)
+		e.Kind, e.Path, e.Urgency, e.Since, e.Due = NoBed, at+"/layanan#hunian", pressing(c), f.Since, f.Since.Add(within)
+		e.Form = at + "/hunian/masuk"
 		list = append(list, Wait{Errand: e, For: staff.firstActiveOrChiefs(domain.AddToCase, c.Lead)})
 	}
 	if c.State != domain.Open {

@@ -141,7 +141,7 @@ func ofNotice(n access.Notice, staff Staff) []Wait {
 	if slices.ContainsFunc(staff[n.To].Roles, func(r domain.Role) bool { return slices.Contains(asked[n.Kind], r) }) {
 		return nil
 	}
-	e := Errand{Kind: ToKnow + n.Kind, Number: n.Number, Words: n.By, Path: "/pemberitahuan", Since: n.At}
+	e := Errand{Kind: ToKnow + n.Kind, Number: n.Number, Words: n.By, Path: "/", Since: n.At}
 	if n.Day != "" {
 		e.Due = n.Day.In(time.UTC) // the morning of that day, anywhere in Indonesia
 	}

@@ -53,21 +53,21 @@ var carePages = []pageRow{
 	{name: "services, none", as: "worker", path: "/kasus/{case}/layanan", says: "Belum ada rencana yang disetujui"},
 	{name: "service", as: "worker", path: "/kasus/{served}/layanan/baru", says: "Kegiatan"},
 	{name: "service, wrong", as: "worker", path: "/kasus/{served}/layanan/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
-	{name: "aids, none", as: "worker", path: "/kasus/{bare}/alat", says: "Belum ada alat bantu"},
-	{name: "conferences", as: "worker", path: "/kasus/{served}/konferensi", says: "Tiga bulan di balai"},
+	{name: "aids, none", as: "worker", path: "/kasus/{bare}/layanan", says: "Belum ada alat bantu"},
+	{name: "conferences", as: "worker", path: "/kasus/{served}/rencana", says: "Tiga bulan di balai"},
 	{name: "conference", as: "worker", path: "/kasus/{served}/konferensi/baru", says: "Siapa yang hadir?"},
 	{name: "conference to change", as: "worker", path: "/kasus/{served}/konferensi/{conference}", says: "Ubah pembahasan kasus"},
 	{name: "conference, wrong", as: "worker", path: "/kasus/{served}/konferensi/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "incident", as: "worker", path: "/kasus/{served}/kejadian/baru", says: "Kronologi"},
-	{name: "civil papers, none", as: "worker", path: "/kasus/{served}/adminduk", says: "Adminduk"},
-	{name: "programmes, none", as: "worker", path: "/kasus/{served}/program", says: "Belum diperiksa"},
-	{name: "visits, none", as: "worker", path: "/kasus/{served}/pascalayanan", says: "bulan ke-3 dan ke-6"},
+	{name: "civil papers, none", as: "worker", path: "/kasus/{served}/berkas", says: "Adminduk"},
+	{name: "programmes, none", as: "worker", path: "/kasus/{served}/layanan", says: "Belum diperiksa"},
+	{name: "visits, none", as: "worker", path: "/kasus/{served}/rencana", says: "bulan ke-3 dan ke-6"},
 	{name: "tasks of a case", as: "worker", path: "/kasus/{served}/tugas", says: "Telepon Dinsos"},
 	{name: "task, wrong", as: "worker", path: "/kasus/{served}/tugas", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "tasks", as: "worker", path: "/tugas", says: "Telepon Dinsos"},
 	{name: "tasks, none", as: "head", path: "/tugas?milik=mine&jenis=aftercare", says: "Tidak ada tugas yang menunggu"},
-	{name: "stay", as: "worker", path: "/kasus/{served}/hunian", says: "Melati, A, 1"},
-	{name: "stay, none", as: "worker", path: "/kasus/{case}/hunian", says: "tidak tinggal di balai"},
+	{name: "stay", as: "worker", path: "/kasus/{served}/layanan", says: "Melati, A, 1"},
+	{name: "stay, none", as: "worker", path: "/kasus/{case}/layanan", says: "tidak tinggal di balai"},
 	{name: "bed", as: "worker", path: "/kasus/{case}/hunian/masuk", says: "Tempat tidur"},
 	{name: "absence, wrong", as: "worker", path: "/kasus/{served}/hunian/pergi", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "civil paper", as: "worker", path: "/kasus/{served}/adminduk/baru", says: "Catat dokumen"},
@@ -155,7 +155,7 @@ func servedInTheBrowser(t *testing.T, script bool) {
 	head.submit()
 	head.see("0 terisi, 1 kosong")
 
-	worker.visit(at + "/hunian")
+	worker.visit(at + "/layanan")
 	worker.click("Beri tempat tidur")
 	worker.must(`(() => { const s = document.querySelector('select[name=bed]'); s.value = s.options[1].value; })()`, nil)
 	worker.submit()
@@ -179,7 +179,7 @@ func servedInTheBrowser(t *testing.T, script bool) {
 	head.see("0 terisi, 1 kosong")
 	worker.visit(at + "/tugas")
 	worker.see("kunjungan pascalayanan bulan ke-3")
-	worker.visit(at + "/pascalayanan")
+	worker.visit(at + "/rencana")
 	worker.click("Catat kunjungan")
 	worker.fill("way", "telepon")
 	worker.fill("month", "3")

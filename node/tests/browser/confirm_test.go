@@ -51,7 +51,7 @@ func TestTheHeadConfirmsInTheirOwnBrowser(t *testing.T) {
 	require(err)
 	worker := open(t, srk)
 	worker.signIn("worker")
-	worker.visit("/pemberitahuan")
+	worker.visit("/")
 	worker.see("Admin IT baru sudah diberi akses", "Agus Contoh")
 
 	// The new admin asks once for a recovery key. The head's click starts the backup and the backup peer.

@@ -60,7 +60,7 @@ var networkPages = []pageRow{
 	{name: "console, invitation", as: "admin", path: "/anggota", says: "Teks hanya tampil sekali", do: func(p *tab) { p.fill("code", "LMP"); p.submit() }},
 	{name: "console, verdict", as: "admin", path: "/anggota/MGL", says: "Tangguhkan"},
 	{name: "console, time", as: "admin", path: "/konsensus/waktu", says: "Jam server ini"},
-	{name: "console, consensus", as: "admin", path: "/konsensus", says: "pemilihan selama satu jam terakhir"},
+	{name: "console, consensus", as: "admin", path: "/pantau?buka=1", says: "pemilihan selama satu jam terakhir"},
 	{name: "console, trail", as: "admin", path: "/jejak", says: "Verifikasi rantai"},
 	{name: "console, trail verified", as: "admin", path: "/jejak", says: "Rantai jejak utuh", do: (*tab).submit},
 	{name: "console, backups", as: "admin", path: "/cadangan", says: "Belum ada kunci pemulihan"},

@@ -14,10 +14,6 @@ import (
 // unseen are routes of GET that show no page of their own.
 var unseen = map[string]string{
 	"/perubahan":              "a stream",
-	"/aliran":                 "a stream",
-	"/simpul":                 "leads to /pantau",
-	"/simpul/{balai}":         "leads to /pantau",
-	"/hijau":                  "leads to /pantau",
 	"/layar/berikut":          "a stream",
 	"/layar/suara/{kata}":     "a sound",
 	"/sertifikat/balai.crt":   "a download",

@@ -104,7 +104,7 @@ func TestASupervisorEditsForms(t *testing.T) {
 	}
 	head := open(t, tmg)
 	head.signIn("head")
-	head.reads(c, "/pemberitahuan", "Draf formulir menunggu")
+	head.reads(c, "/", "Draf formulir menunggu")
 	head.visit("/susun-formulir/F2")
 	head.click("Terbitkan")
 	head.see("Diterbitkan")

@@ -7,7 +7,7 @@ var officePages = []pageRow{
 	{name: "new letter", as: "worker", path: "/surat/baru?kasus={case}"},
 	{name: "register of letters", as: "worker", path: "/surat/agenda"},
 	{name: "settings of letters", as: "head", path: "/surat/pengaturan"},
-	{name: "letters of a case", as: "worker", path: "/kasus/{case}/surat"},
+	{name: "letters of a case", as: "worker", path: "/kasus/{case}/berkas"},
 	{name: "verify", path: "/v"},
 	{name: "verify, unknown", path: "/v/ABCDEFGHJK", says: "Tidak dikenal"},
 	{name: "possible doubles", as: "worker", path: "/kasus/{case}/ganda"},

@@ -145,7 +145,7 @@ func recordSessions(t *testing.T, b *nodetest.Balai, worker *tab, id domain.Case
 	b.Must("worker", "POST", at+"/stays", care.Admission{Bed: house.Beds[1].ID, From: today}, nil)
 	b.Must("worker", "POST", at+"/programmes", care.Programme{Code: "DTSEN", State: "terverifikasi", Seen: today, Decile: 2}, nil)
 
-	worker.visit("/kasus/" + string(id) + "/program")
+	worker.visit("/kasus/" + string(id) + "/layanan")
 	worker.see("Desil DTSEN: 2", "Cempaka, C2", "0 dari 12 kali")
 	worker.click("Catat fisioterapi")
 	worker.see("1 dari 12 kali")

@@ -21,7 +21,7 @@ var dangerPages = []pageRow{
 	}},
 	{name: "mark, for the team", as: "nurse", path: "/bahaya/{endangered}", says: "Saya sudah tahu"},
 	{name: "incident to see to", as: "worker", path: "/kasus/{endangered}/kejadian/{reported}", says: "Dipukul tamunya"},
-	{name: "incidents of a case", as: "worker", path: "/kasus/{endangered}/kejadian", says: "Belum ditangani"},
+	{name: "incidents of a case", as: "worker", path: "/kasus/{endangered}/layanan", says: "Belum ditangani"},
 	{name: "incident, of a nurse", as: "nurse", path: "/dampingan/{endangered}/kejadian", says: "Kronologi"},
 }
 

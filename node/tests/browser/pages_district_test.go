@@ -11,7 +11,7 @@ import (
 )
 
 var districtPages = []pageRow{
-	{name: "sent by partners", as: "worker", path: "/kiriman", says: "Catat rujukan dari mitra"},
+	{name: "sent by partners", as: "worker", path: "/kotak?pintu=partner", says: "Catat rujukan dari mitra"},
 	{name: "letter of a partner, wrong", as: "desk", path: "/kiriman/baru", says: "Ada yang perlu diperbaiki", do: (*tab).submit},
 	{name: "letter of a partner", as: "worker", path: "/kiriman/baru", says: "Terima dan buka kasus", do: func(p *tab) {
 		p.fill("partner", "M00001")
@@ -150,7 +150,7 @@ func TestTheDayOfAPuskesosVolunteer(t *testing.T) {
 	coordinator.see("17/PKS/XII", "Sutinah", "Sulit berjalan", "Surat rekomendasi")
 
 	worker.signIn("worker")
-	worker.visit("/kiriman")
+	worker.visit("/kotak?pintu=partner")
 	worker.click("Sutinah")
 	worker.fill("text", "Datanglah Senin pagi.")
 	worker.pick("agrees", "person")

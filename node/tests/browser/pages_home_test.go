@@ -14,8 +14,8 @@ var homePages = []pageRow{
 	{name: "follow", at: "public", path: "/minta", says: "Simpan kode ini", do: (*tab).sendNeed},
 	{name: "complain from home", at: "public", path: "/adu", says: "Ingin menyampaikan pengaduan?"},
 	{name: "request by telephone", as: "worker", path: "/permintaan/baru", says: "Simpan kode ini", do: (*tab).sendNeed},
-	{name: "requests from home", as: "worker", path: "/permintaan", says: "Perlu kursi roda."},
-	{name: "request from home", as: "worker", path: "/permintaan", says: "Jadikan kasus", do: func(p *tab) {
+	{name: "requests from home", as: "worker", path: "/kotak?pintu=home", says: "Perlu kursi roda."},
+	{name: "request from home", as: "worker", path: "/kotak?pintu=home", says: "Jadikan kasus", do: func(p *tab) {
 		p.leave(func() { p.hit(`document.querySelector('main a[href^="/permintaan/"]')`, "the first request") })
 	}},
 	{name: "code for a case", as: "worker", path: "/kasus/{case}/kode", says: "Keluarga dan yang merujuk"},

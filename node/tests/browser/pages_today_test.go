@@ -12,7 +12,7 @@ var todayPages = []pageRow{
 	{name: "today, of admin IT", as: "admin", path: "/", says: "Hari ini"},
 	{name: "today, of the head", as: "head", path: "/", says: "Kasus tiap petugas"},
 	{name: "today, of the counter", as: "desk", path: "/", says: "Buka loket"},
-	{name: "find, to assign", as: "head", path: "/kasus/tugaskan", says: "Pilih semua"},
+	{name: "find, to assign", as: "head", path: "/kasus?aksi=assign", says: "Pilih semua"},
 	{name: "find", as: "worker", path: "/kasus", says: "Ani Contoh"},
 	{name: "find, filtered", as: "worker", path: "/kasus?tahap=1&milik=1", says: "Petugas: saya"},
 	{name: "find, nothing", as: "worker", path: "/kasus?tahap=6&keadaan=closed", says: "Tidak ada kasus yang cocok"},

@@ -63,7 +63,7 @@ func TestTheHeadKeepsAWebhook(t *testing.T) {
 	p.visit("/")
 	p.see("Notifikasi ke aplikasi mitra terhenti")
 	p.shootBoth("webhook-today")
-	p.visit("/pemberitahuan")
+	p.visit("/")
 	p.click("Notifikasi ke aplikasi mitra terhenti")
 	p.see("alamat itu tidak dipakai lagi", "status 410", "Belum dicoba")
 	p.shootBoth("webhook-stopped")

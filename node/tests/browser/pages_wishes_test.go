@@ -12,7 +12,7 @@ import (
 
 var wishPages = []pageRow{
 	{name: "holders", as: "head", path: "/kasus/{wished}/privasi/pemegang", says: "RSUD Contoh"},
-	{name: "wishes", as: "dpo", path: "/privasi/terusan", says: "Pembatasan pemrosesan"},
+	{name: "wishes", as: "dpo", path: "/privasi?jenis=terusan", says: "Pembatasan pemrosesan"},
 	{name: "wish", as: "dpo", path: "/privasi/terusan/{wish}", says: "Tindak lanjut tiap pihak"},
 	{name: "wish, sheet", as: "dpo", path: "/privasi/terusan/{wish}/lembar", says: "atas data Anda"},
 	{name: "wish, letter", as: "dpo", path: "/privasi/terusan/{wish}/surat/M00001", says: "Pasal 11"},

@@ -78,7 +78,7 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	bks.WaitStage(newest.ID, "offered")
 	there.signIn("head")
 	there.see("Perlu tempat tidur")
-	there.visit("/rujukan")
+	there.visit("/kotak?pintu=balai")
 	there.shootAs("rujukan")
 	if list := there.errands(); !strings.HasPrefix(list, "S. C.") || strings.Index(list, "B. C.") > strings.Index(list, "C. C.") {
 		t.Errorf("the emergency, then the nearest deadline:\n%s", list)

@@ -68,7 +68,7 @@ func (w *world) ledIntoNoRefusal(t *testing.T) {
 			}
 			for _, m := range anyLink.FindAllStringSubmatch(string(page), -1) {
 				to, err := resp.Request.URL.Parse(html.UnescapeString(m[1]))
-				if err != nil || to.Host != resp.Request.URL.Host || to.Path == "/aliran" || strings.HasPrefix(to.Path, "/aset/") {
+				if err != nil || to.Host != resp.Request.URL.Host || strings.HasPrefix(to.Path, "/aset/") {
 					continue
 				}
 				next, kind := to.RequestURI(), anyID.ReplaceAllString(to.Path, "*")

@@ -75,7 +75,7 @@ var reportPages = []pageRow{
 		p.fill("words", "Menunggu lama.")
 		p.submit()
 	}},
-	{name: "complaints", as: "head", path: "/pengaduan", says: "Baca dan jawab"},
+	{name: "complaints", as: "head", path: "/kotak?pintu=complaint", says: "Baca dan jawab"},
 	{name: "complaint", as: "head", path: "/pengaduan/{complaint}", says: "atap bocor"},
 	{name: "behind a figure, no cases", as: "head", path: "/laporan/{month}/daftar?angka=staff", says: "Ibu Rekaan"},
 	{name: "imports", as: "head", path: "/impor", says: "daftar.csv"},

@@ -46,7 +46,7 @@ var rights = []right{
 	{act: access.ServeCounter, none: true, rest: "POST /tickets", body: `{"need":"tanya"}`, page: "/loket", form: url.Values{"need": {"tanya"}}},
 	{act: domain.ReadCase, rest: "GET /cases/{c}", page: "/kasus/{c}"},
 	{act: domain.ReadCase, rest: "GET /cases/{c}/notes", page: "/kasus/{c}/dokumen"},
-	{act: access.AnswerRequests, none: true, rest: "GET /public-requests", page: "/permintaan"},
+	{act: access.AnswerRequests, none: true, rest: "GET /public-requests", page: "/kotak?pintu=home"},
 	{act: access.AnswerRequests, none: true, rest: "POST /public-requests", body: `{"need":"tanya"}`, page: "/permintaan/baru", form: url.Values{"need": {"tanya"}}},
 	{act: access.OpenPublicPort, none: true, rest: "PUT /public-port", body: `{"on":true}`, page: "/permintaan/pengaturan", form: url.Values{"port": {"on"}}},
 	{act: domain.ReadCase, rest: "GET /cases/{c}/timeline"},
@@ -93,7 +93,7 @@ var rights = []right{
 	{act: domain.PrepareOffer, page: "/kasus/{c}/rujuk/mitra", form: url.Values{ // who may not send it asks the head to
 		"partner": {"RSUD"}, "reason": {"demam"}, "wanted": {"periksa"}, "basis": {"vital interest"}, "basisWhy": {"darurat"},
 	}},
-	{act: access.AnswerRequests, none: true, rest: "GET /inbound", page: "/kiriman"},
+	{act: access.AnswerRequests, none: true, rest: "GET /inbound", page: "/kotak?pintu=partner"},
 	{act: access.AnswerRequests, none: true, rest: "POST /inbound/" + nobody + "/settle", body: `{"seen":0}`, page: "/kiriman/" + nobody},
 	{act: access.KeepPartnerAccounts, none: true, rest: "POST /partner-accounts/" + nobody + "/link", page: "/mitra/M00001/akun"},
 	{act: domain.Export, rest: "POST /cases/{c}/archive", body: `{"kind":"whole"}`, page: "/kasus/{c}/arsip", form: url.Values{"kind": {"whole"}}},

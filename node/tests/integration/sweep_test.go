@@ -53,7 +53,7 @@ func (w *bench) pageDoors() (doors []sweptDoor) {
 			d.rights = append(d.rights, string(act))
 		}
 		// These answer only when something happens.
-		if !r.PublicPort && r.Path != "/aliran" && r.Path != "/layar/berikut" {
+		if !r.PublicPort && r.Path != "/layar/berikut" {
 			doors = append(doors, d)
 		}
 	}

@@ -24,12 +24,17 @@ func testListPagesCanBeTakenAway(t *testing.T) {
 	for who, paths := range map[*person][]string{
 		worker: {"/dampingan", "/bengkel", "/kursus", "/kursus/" + course.ID, "/penjangkauan", "/usulan"},
 		head: {
-			"/loket/nomor", "/loket/bulan", "/permintaan", "/kiriman", "/ekspedisi", "/direktori/lks", "/direktori/lokasi",
+			"/loket/nomor", "/loket/bulan", "/kotak?pintu=home", "/kotak?pintu=partner&lihat=all",
+			"/ekspedisi", "/direktori/lks", "/direktori/lokasi",
 			"/mitra", "/mitra/M00001/akun",
 		},
 	} {
 		for _, path := range paths {
-			status, text := w.send(who, who.browser, "", http.MethodGet, path+"?bentuk=csv", "", "")
+			separator := "?"
+			if strings.Contains(path, "?") {
+				separator = "&"
+			}
+			status, text := w.send(who, who.browser, "", http.MethodGet, path+separator+"bentuk=csv", "", "")
 			if status != http.StatusOK || !strings.Contains(text, ";") || strings.Contains(text, "<html") {
 				t.Errorf("%s: %d, %.200q", path, status, text)
 			}

@@ -50,10 +50,10 @@ var (
 
 // notRead are the pages that no reader opens.
 var notRead = patternsOf(strings.Join([]string{
-	"/aset/*, /layar/suara/*",             // files of the program
-	"/bantuan/cara/*, /bantuan/untuk/*",   // its handbook
-	"/tutup",                              // the quick exit signs out
-	"/aliran, /perubahan, /layar/berikut", // they answer only when something happens
+	"/aset/*, /layar/suara/*",           // files of the program
+	"/bantuan/cara/*, /bantuan/untuk/*", // its handbook
+	"/tutup",                            // the quick exit signs out
+	"/perubahan, /layar/berikut",        // they answer only when something happens
 }, ","))
 
 // pageRoutes are the pages that can be opened at the public port, or at that of the staff.

@@ -21,7 +21,7 @@ var readsCases = patternsOf("lead*, worker*, supervisor*, head*")
 // marker of a source, which only the program has put anywhere else.
 func (w *world) sourcesSeen(readers ...*account) (seen []string) {
 	balai := readers[0].balai
-	pages := w.newAtlas([]string{"/surat", "/rujukan"})
+	pages := w.newAtlas([]string{"/surat", "/kotak", "/direktori/keluar"})
 	for _, name := range []string{"listLetters", "listHandoffs", "listPrepared", "listErrands"} {
 		pages.add(w.document.call(name).path, name)
 	}

@@ -51,7 +51,7 @@ func (w *world) newFormSweep(look func(web.Route, string, *html.Node)) *formSwee
 }
 
 // hasNoForm are files, streams, the handbook, and the quick exit, which signs out.
-var hasNoForm = patternsOf("/aset/*, /layar/*/*, /bantuan/*, /tutup, /aliran, /perubahan, /layar/berikut")
+var hasNoForm = patternsOf("/aset/*, /layar/*/*, /bantuan/*, /tutup, /perubahan, /layar/berikut")
 
 // routeOf returns the route that serves an address: of those that fit, the one with the fewest variable parts.
 func routeOf(routes []web.Route, address string) (best web.Route, found bool) {

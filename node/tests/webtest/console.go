@@ -41,7 +41,7 @@ func NewConsole() *FakeConsole {
 		}, {
 			Code: "voter.silent", Severity: health.Mild, Balai: "BKS", Title: "BKS does not answer", Impact: "Handoffs to that balai wait; all else goes on.",
 			Evidence: "last heard 12 seconds ago, by gossip", By: "SRK", At: Noon, Since: Noon.Add(-time.Hour),
-			Step: "Phone that balai: is its node on, and is its network up?", Page: "/konsensus",
+			Step: "Phone that balai: is its node on, and is its network up?", Page: "/pantau",
 		}},
 		Balais: []health.Contact{
 			{Balai: "BKS", Lamp: health.CutOff, Voter: true, Heard: Noon.Add(-time.Hour), By: "SRK", Way: "gossip", Event: 40},

@@ -1,7 +1,6 @@
 package webtest_test
 
 import (
-	"bufio"
 	"errors"
 	"fmt"
 	"net/http"
@@ -171,36 +170,5 @@ func TestTooMuch(t *testing.T) {
 		if a := w.Get(path); a.StatusCode != http.StatusNotFound {
 			t.Errorf("%.20s: %d", path, a.StatusCode)
 		}
-	}
-}
-
-func TestNewsStream(t *testing.T) {
-	w := webtest.New(t)
-	w.SignIn()
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, w.Server.URL+"/aliran", nil)
-	if err != nil {
-		t.Fatal(err)
-	}
-	resp, err := w.Client.Do(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer func() { _ = resp.Body.Close() }()
-	var got []string
-	for lines := bufio.NewScanner(resp.Body); len(got) < 3 && lines.Scan(); {
-		got = append(got, lines.Text())
-	}
-	if strings.Join(got, "|") != "id: 2|event: inbox|data: 1" || resp.Header.Get("Content-Type") != "text/event-stream" {
-		t.Errorf("%q as %s", got, resp.Header.Get("Content-Type"))
-	}
-}
-
-func TestTheNewsStreamEndsWithTheSession(t *testing.T) {
-	w := webtest.New(t)
-	req, err := http.NewRequestWithContext(t.Context(), http.MethodGet, w.Server.URL+"/aliran", nil)
-	w.OK(err)
-	req.Header.Set("Accept", "text/event-stream")
-	if a := w.Do(req); a.StatusCode != http.StatusNoContent {
-		t.Errorf("status %d from %s", a.StatusCode, a.Request.URL.Path)
 	}
 }

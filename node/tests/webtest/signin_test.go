@@ -2,7 +2,6 @@ package webtest_test
 
 import (
 	"net/http"
-	"net/url"
 	"strings"
 	"testing"
 
@@ -68,37 +67,6 @@ func TestTwoBalaiOnOneHost(t *testing.T) {
 	}
 	if a := here.Get("/masuk"); a.Has("<h1>Masuk</h1>") {
 		t.Error("the language is forgotten")
-	}
-}
-
-// Every balai gave its cookies the same names once.
-func TestCookiesOfOldNames(t *testing.T) {
-	w := webtest.New(t)
-	at, err := url.Parse(w.Server.URL)
-	if err != nil {
-		t.Fatal(err)
-	}
-	old := func(name, value string) {
-		w.Client.Jar.SetCookies(at, []*http.Cookie{{Name: name, Value: value, Path: "/"}})
-	}
-	w.Sessions.Sessions["begun-before"] = &webtest.Session{Kept: map[string]string{}}
-	old("serasi", "begun-before")
-	if a := w.Get("/"); a.Request.URL.Path != "/" {
-		t.Error("a session that began before is not read")
-	}
-	w.Post("/keluar")
-	if a := w.Get("/"); a.Request.URL.Path != "/masuk" || len(w.Client.Jar.Cookies(at)) != 0 {
-		t.Errorf("signing out left %v", w.Client.Jar.Cookies(at))
-	}
-	old("serasi", "of another balai")
-	old("tampilan", "en")
-	if a := w.Get("/masuk"); a.Has("<h1>Masuk</h1>") {
-		t.Error("the display that was chosen before is not read")
-	}
-	w.SignIn()
-	w.Post("/keluar")
-	if len(w.Client.Jar.Cookies(at)) != 3 { // one of them knows this browser again
-		t.Errorf("the cookie of another balai is gone: %v", w.Client.Jar.Cookies(at))
 	}
 }
 

@@ -197,7 +197,6 @@ func TestAPageLeadsEachReaderToTheirOwnTask(t *testing.T) {
 		{"", "/{$}", "mulai"},
 		{domain.FrontDesk, "/loket", "loket"},
 		{domain.Worker, "/loket", "tanpa-ktp"},
-		{domain.Worker, "/kasus/{id}/rujuk/tinjau", "merujuk"},
 		{domain.Worker, "/tidak/ada", ""},
 		{domain.Worker, "", ""},
 	} {

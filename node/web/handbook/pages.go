@@ -14,10 +14,9 @@ var tasksOfPages = map[string]string{
 	"/kasus/rekap":     "daftar-kasus",
 	"/kasus/tersimpan": "daftar-kasus",
 
-	"/{$}":           "memimpin loket dampingan mulai",
-	"/tugas":         "mulai",
-	"/draf":          "mulai",
-	"/pemberitahuan": "mulai",
+	"/{$}":   "memimpin loket dampingan mulai",
+	"/tugas": "mulai",
+	"/draf":  "mulai",
 
 	"/kasus/{id}/tugas/{row}": "mulai",
 	"/masuk":                  "mulai",
@@ -75,7 +74,6 @@ var tasksOfPages = map[string]string{
 	"/kasus/{id}/arsip":       "hak-data",
 	"/kasus/{id}/tugaskan":    "memimpin",
 	"/kasus/{id}/piket":       "memimpin",
-	"/kasus/tugaskan":         "memimpin",
 	"/piket":                  "memimpin",
 	"/unit-kerja":             "memimpin",
 	"/bahaya":                 "bahaya",

@@ -121,7 +121,7 @@ func (o *benchOffice) work(hours context.Context, v *benchVisitor, superior bool
 		case percent < 25:
 			err = v.visit(ctx, "/", nil)
 		case percent < 55:
-			err = v.visit(ctx, anyOne([]string{wholeList, "/tugas", "/kotak"}), nil)
+			err = v.visit(ctx, anyOne([]string{wholeList, "/?bagian=nanti", "/kotak"}), nil)
 		case percent < 65:
 			err = o.search(ctx, v)
 		case superior:

@@ -86,7 +86,7 @@ func (o *benchOffice) firstPages(ctx context.Context) (all []finding, worker *be
 	if worker, err = o.signIn(ctx, o.logins[0], ownList); err != nil {
 		return nil, nil, err
 	}
-	err1 := worker.visit(ctx, "/tugas", nil)
+	err1 := worker.visit(ctx, "/?bagian=nanti", nil)
 	tasks := time.Since(began)
 	cpu, err2 := cpuSeconds(o.Processes[o.only.Code].Cmd.Process.Pid)
 	head, err3 := o.signIn(ctx, "kepala", wholeList)

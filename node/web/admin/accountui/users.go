@@ -23,8 +23,6 @@ func userRoutes(r router) {
 	r.Page("POST /pengguna/kode", (*visit).policy, "setFactorPolicy", domain.ManageUsers)
 	r.Page("GET /pengguna/{id}", web.Unfilled((*visit).showUser), "listUsers listLogins listTokens", domain.ManageUsers)
 	r.Page("POST /pengguna/{id}", (*visit).changeUser, "changeUser", domain.ManageUsers)
-	r.Page("GET /pengguna/{id}/sandi", web.Unfilled((*visit).showUser),
-		"listUsers listLogins listTokens", domain.ManageUsers) // an old address: a password is for its owner to choose
 	r.Page("POST /pengguna/{id}/kode", (*visit).dropFactor, "dropSecondFactor", domain.ManageUsers)
 	r.Page("POST /pengguna/{id}/tautan", (*visit).giveLink, "linkUser", domain.ManageUsers)
 	r.Page("POST /pengguna/{id}/sesi", (*visit).endUserLogins, "endLogins", domain.ManageUsers)
@@ -155,7 +153,7 @@ func (v *visit) showUser(f *ui.Form) error {
 	if err := cmp.Or(errLogins, errTokens); err != nil {
 		return err
 	}
-	f.Action = "/pengguna/" + string(u.ID) // the page has an older address too
+	f.Action = "/pengguna/" + string(u.ID)
 	if !f.Bad() {
 		ui.Fill(f, u, "name", "unit", "roles", "disabled", "outgoing")
 	}

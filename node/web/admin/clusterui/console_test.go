@@ -70,7 +70,7 @@ func TestConsolePages(t *testing.T) {
 		t.Errorf("the verified chain: %d", a.StatusCode)
 	}
 	c.Err = domain.Forbidden.Because("no")
-	for _, path := range []string{"/pantau", "/pantau/BKS", "/pantau/kabar", "/simpul", "/konsensus", "/anggota", "/jejak", "/hijau"} {
+	for _, path := range []string{"/pantau", "/pantau/BKS", "/pantau/kabar", "/anggota", "/jejak"} {
 		if a := w.Get(path); a.StatusCode != http.StatusForbidden {
 			t.Errorf("%s forbidden: %d", path, a.StatusCode)
 		}

@@ -118,7 +118,7 @@ func (v *visit) saveMaintenance() error {
 	var span health.TimeSpan
 	var faults domain.Checker
 	read := func(name string) time.Time {
-		typed := cmp.Or(f.Trim(name), f.Date(name)+"T"+parts.TypedTimeOfDay(f.Trim(name+".t"))) // a form of release 0.9 has one field
+		typed := f.Date(name) + "T" + parts.TypedTimeOfDay(f.Trim(name+".t"))
 		t, err := time.ParseInLocation(localTimeInput, typed, v.Zone)
 		if err != nil {
 			faults.Addf(name, "must be a date with a time of day")

@@ -2,10 +2,8 @@ package clusterui
 
 import (
 	"cmp"
-	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
@@ -30,15 +28,6 @@ func watchRoutes(r router) {
 	r.Page("POST "+hoursPath, (*visit).saveHours, "setServerHours", domain.ManageNode)
 	r.Page("GET "+maintenancePath, web.Unfilled((*visit).showMaintenance), web.OnlyForm, domain.ManageNode)
 	r.Page("POST "+maintenancePath, (*visit).saveMaintenance, "setMaintenance", domain.ManageNode)
-	for old, place := range map[string]string{"/simpul": "", "/simpul/{balai}": "/", "/konsensus": "?buka=1#konsensus", "/hijau": "/{own}"} {
-		r.Page("GET "+old, func(v *visit) error {
-			if _, err := v.watch(); err != nil {
-				return err
-			}
-			below := strings.Replace(place, "{own}", string(v.Balai), 1)
-			return v.Redirect(paths.ClusterHealth + below + url.PathEscape(v.Part("balai")))
-		}, "watch", access.Watch)
-	}
 }
 
 // watch is how all balai are, in the visitor's language.

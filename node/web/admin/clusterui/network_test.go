@@ -53,19 +53,6 @@ func TestFortyOneBalaiAreReadAtAGlance(t *testing.T) {
 		"Check the internet connection", "40 not connected", "</table>")
 }
 
-func TestOldAddressesLeadToTheWatch(t *testing.T) {
-	w := webtest.New(t, forAdmin(webtest.NewConsole()))
-	w.SignIn()
-	for path, want := range map[string]string{
-		"/simpul": "<h1>Rujukan berjalan", "/simpul/MGL": "<h1>Server Antasena mengalami", "/konsensus": `open id="konsensus"`,
-		"/hijau": "Laporan untuk WhatsApp",
-	} {
-		if a := w.Get(path); !a.Has(want) {
-			t.Errorf("%s: %d, no %q", path, a.StatusCode, want)
-		}
-	}
-}
-
 func TestChoosingWhomToWatch(t *testing.T) {
 	c := webtest.NewConsole()
 	w := webtest.New(t, forAdmin(c))

@@ -83,7 +83,8 @@ func TestDeclaringHoursAndMaintenance(t *testing.T) {
 	w.Post("/pantau/jam", "always", "false", "days", "6", "from", "08.00", "until", "16:00", "offOnHolidays", "1")
 	saysInOrder(t, w.Get("/pantau/jam").HTML, `value="false" checked`, `value="6" checked`, "08:00", "offOnHolidays", "checked")
 	saysInOrder(t, w.Post("/pantau/pemeliharaan", "until", "besok").HTML, "tanggal dan jam")
-	w.Post("/pantau/pemeliharaan", "from", "2090-01-01T08:00", "until", "2090-01-01T10:00")
+	w.Post("/pantau/pemeliharaan", "from.d", "01", "from.m", "01", "from.y", "2090", "from.t", "8.00",
+		"until.d", "01", "until.m", "01", "until.y", "2090", "until.t", "10.00")
 	saysInOrder(t, w.Get("/pantau/pemeliharaan").HTML, `value="2090"`, `value="10.00"`, "Akhiri pemeliharaan")
 	w.Post("/pantau/pemeliharaan", "from.d", "05", "from.m", "02", "from.y", "2090", "from.t", "8.30",
 		"until.d", "5", "until.m", "2", "until.y", "2090", "until.t", "10")

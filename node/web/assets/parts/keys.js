@@ -1,6 +1,6 @@
 // Shortcuts, for those who switched them on.
 let g = 0;
-const go = {h: '/', k: '/kasus', r: '/rujukan', s: '/surat'};
+const go = {h: '/', k: '/kasus', r: '/kotak?pintu=balai', s: '/surat'};
 addEventListener('keydown', e => {
   if (e.ctrlKey || e.altKey || e.metaKey || e.target.closest('input,textarea,select,[contenteditable]')) return;
   const links = [...document.querySelectorAll('main [data-item] a, main .rows h3 a, main tbody th a')];

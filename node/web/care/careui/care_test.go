@@ -1,6 +1,7 @@
 package careui_test
 
 import (
+	"cmp"
 	"net/http"
 	"net/url"
 	"regexp"
@@ -111,7 +112,8 @@ func TestEverySheetOnPages(t *testing.T) {
 				_, err := w.Cases.Close(t.Context(), webtest.Ani, w.C.ID, w.C.Version, "reunifikasi", "")
 				w.OK(err)
 			}
-			list := w.Ask(w.At + "/" + path)
+			tab := cmp.Or(map[string]string{"adminduk": "berkas", "pascalayanan": "rencana"}[path], "layanan")
+			list := w.Ask(w.At + "/" + tab)
 			if !list.Has(`href="` + w.At + "/" + path + `/baru`) {
 				t.Error("an empty list offers no way on")
 			}
@@ -141,11 +143,11 @@ func TestEverySheetOnPages(t *testing.T) {
 				t.Errorf("a stale correction: %d", stale.StatusCode)
 			}
 			w.English()
-			if a := w.Ask(w.At + "/" + path); a.Has("care.") {
+			if a := w.Ask(w.At + "/" + tab); a.Has("care.") {
 				t.Error("a word is missing in English")
 			}
 			w.Gate.AllowOnly(func(act domain.Action) bool { return act == domain.ReadCase || act == domain.Find })
-			if a := w.Ask(w.At + "/" + path); a.Has("/baru\"") || a.Has(edit[1]) {
+			if a := w.Ask(w.At + "/" + tab); a.Has("/baru\"") || a.Has(edit[1]) {
 				t.Error("a page offers what its reader may not do")
 			}
 			if a := w.Post(w.At+"/"+path+"/baru", row.fields...); a.StatusCode != http.StatusForbidden {
@@ -204,7 +206,7 @@ func TestPlacesOnPages(t *testing.T) {
 	if !a.Has("Manahan, Melati") || !a.Has("0 terisi, 2 kosong") || !a.Has("Tidak dipakai") {
 		t.Fatalf("the board: %s", a.HTML)
 	}
-	if a := w.Ask(w.At + "/hunian"); !a.Has("tidak tinggal di balai") || !a.Has("/hunian/masuk") || a.Has("/hunian/keluar") {
+	if a := w.Ask(w.At + "/layanan"); !a.Has("tidak tinggal di balai") || !a.Has("/hunian/masuk") || a.Has("/hunian/keluar") {
 		t.Error("who has no bed is offered the wrong steps")
 	}
 	form := w.Ask(w.At + "/hunian/masuk")
@@ -305,7 +307,8 @@ func TestTheCalendarOnAPage(t *testing.T) {
 func TestNothingOfAPersonInAddressesAndTitles(t *testing.T) {
 	w := webtest.NewCareWorld(t)
 	title := regexp.MustCompile(`<title>[^<]*</title>`)
-	for _, path := range []string{"rencana", "rencana/tujuan", "layanan", "layanan/baru", "alat", "konferensi", "konferensi/baru", "tugas", "hunian", "hunian/masuk", "kejadian", "adminduk", "program", "terminasi", "pascalayanan"} {
+	pages := []string{"rencana", "rencana/tujuan", "layanan", "layanan/baru", "konferensi/baru", "hunian/masuk", "berkas", "terminasi"}
+	for _, path := range pages {
 		a := w.Ask(w.At + "/" + path)
 		if strings.Contains(title.FindString(a.HTML), "Siti") || !strings.Contains(title.FindString(a.HTML), w.C.Number) {
 			t.Errorf("%s: the title has the name, or lacks the case number", path)
@@ -323,10 +326,10 @@ func TestNothingOfAPersonInAddressesAndTitles(t *testing.T) {
 
 func TestNoVisitIsDueAfterADeath(t *testing.T) {
 	w := webtest.NewCareWorld(t)
-	w.See(w.Ask(w.At+"/pascalayanan"), "bulan ke-3")
+	w.See(w.Ask(w.At+"/rencana"), "bulan ke-3")
 	_, err := w.Cases.Close(t.Context(), webtest.Ani, w.C.ID, w.C.Version, "meninggal dunia", "")
 	w.OK(err)
-	if w.Ask(w.At + "/pascalayanan").Has("bulan ke-3") {
+	if w.Ask(w.At + "/rencana").Has("bulan ke-3") {
 		t.Error("the page asks for visits")
 	}
 }

@@ -30,7 +30,6 @@ var conferenceSheet = careparts.SheetOf("konferensi", "conferences", care.PartCo
 
 func conferenceRoutes(r router) {
 	const at = "/kasus/{id}/konferensi"
-	r.LeadsTo("GET "+at, sheetPlaces[conferenceSheet.Path], "listConferences", domain.ReadCase)
 	r.Page("GET "+at+"/baru", func(v *visit) error { return v.showConference(careparts.ConferenceDraft(v.Visit)) },
 		web.OnlyForm, domain.WriteCase, domain.AddToCase)
 	r.Page("POST "+at+"/baru", (*visit).saveConference, "addConference addTask", domain.WriteCase)

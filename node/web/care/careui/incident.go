@@ -23,7 +23,6 @@ import (
 )
 
 func incidentRoutes(r router) {
-	r.LeadsTo("GET /kasus/{id}/kejadian", "layanan#kejadian", "listIncidentReports listCaseIncidents", domain.ReadCase)
 	r.Page("GET /kasus/{id}/kejadian/baru", (*visit).incidentFormPage, web.OnlyForm, domain.AddToCase)
 	r.Page("POST /kasus/{id}/kejadian/baru", (*visit).reportIncident, "reportIncident addCaseIncident", domain.AddToCase)
 	r.Page("GET /kasus/{id}/kejadian/{row}", (*visit).reportedIncidentPage, "listIncidentReports", domain.ReadCase)

@@ -2,8 +2,6 @@ package careui
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/hex"
 	"net/http"
 	"slices"
 
@@ -128,18 +126,9 @@ func (v *visit) goalPage(f *ui.Form, both []web.Difference) error {
 			fillCare(f, goalInputs, g)
 		}
 	} else if fresh {
-		if i := slices.IndexFunc(file.Proposed, func(g care.Goal) bool { return proposalKey(g) == v.Query("usul") }); i >= 0 {
-			fillCare(f, goalInputs, file.Proposed[i])
-		}
 		v.fillToday(f, goalInputs)
 	}
 	return v.careForm(p)
-}
-
-// proposalKey names a proposed goal in the addresses that earlier releases linked to.
-func proposalKey(g care.Goal) string {
-	sum := sha256.Sum256([]byte(g.Aim))
-	return hex.EncodeToString(sum[:4])
 }
 
 func (v *visit) saveGoal() error {

@@ -37,11 +37,10 @@ var sheetPlaces = map[string]string{
 func sheetRoutes(r router, k careparts.Sheet) {
 	at := "/kasus/{id}/" + k.Path
 	if k.Path == "layanan" {
-		r.Page("GET "+at, web.Unfilled((*visit).showServices), recordLists+" getMedicines", domain.ReadCase)
+		r.Page("GET "+at, web.Unfilled((*visit).showServices),
+			recordLists+" getMedicines getStays listIncidentReports listCaseIncidents", domain.ReadCase)
 	} else if k.Part == care.PartMembers { // its address also gives the table
 		r.Page("GET "+at, (*visit).householdPage, "listHouseholdMembers listHouseholdMembersCSV", domain.ReadCase)
-	} else {
-		r.LeadsTo("GET "+at, sheetPlaces[k.Path], recordLists, domain.ReadCase)
 	}
 	r.Page("GET "+at+"/baru", func(v *visit) error { return v.recordPage(k, nil, nil) }, web.OnlyForm, domain.WriteCase, domain.AddToCase)
 	r.Page("POST "+at+"/baru", func(v *visit) error { return v.saveRecord(k) }, recordWrites, domain.WriteCase, domain.AddToCase)

@@ -66,7 +66,6 @@ func TestProposedGoalsBeginWithSafetyAndAskForTheirBase(t *testing.T) {
 	if first, lists := webtest.Between(page, `name="goals" value="`, `"`), strings.Count(page, papers+"<"); first != safety || lists != 1 {
 		t.Errorf("the first goal is %q, and there are %d lists", first, lists)
 	}
-	w.See(w.Ask(at+"/tujuan?usul=96adfcf8"), papers, `value="pengurusan dokumen"`)
 	plan := []string{"_versi", "0", "kirim", "1", "withPerson", "1", "goals", safety}
 	w.See(w.Post(at, plan...), `href="#f-base"`)
 	w.Send(at, w.At, append(plan, "base", "komunitas")...)
@@ -94,7 +93,7 @@ func TestAConferenceOnItsPage(t *testing.T) {
 	if tasks := file.Care.Tasks; len(tasks) != 1 || tasks[0].Data != (care.Task{What: "Telepon Dinsos", Due: "2026-11-25"}) {
 		t.Errorf("the tasks are %+v", tasks)
 	}
-	tab := w.Ask(w.At + "/konferensi")
+	tab := w.Ask(w.At + "/rencana")
 	w.See(tab, "Dr. Contoh, Ani Pekerja", "Tetap di rumah")
 	edit := w.At + "/konferensi/" + webtest.Between(tab.HTML, `class="button" href="`+w.At+"/konferensi/", `"`)
 	again := append(day, "_versi", w.Ask(edit).Seen(), "people.0.name", "Dr. Contoh", "people.0.role", "psikolog", "decisions", "Tiga bulan")

@@ -103,7 +103,6 @@ func stayChange[T any](call func(*visit, T) (any, error)) func(*visit, *ui.Form,
 const stayPlace = "layanan#hunian"
 
 func stayRoutes(r router) {
-	r.LeadsTo("GET /kasus/{id}/hunian", stayPlace, "getStays", domain.ReadCase)
 	for _, step := range staySteps {
 		at := "/kasus/{id}/hunian/" + step.path
 		r.Page("GET "+at, func(v *visit) error { return v.stayForm(step, nil, nil) }, "getStays", domain.AddToCase)

@@ -25,6 +25,7 @@ var taskInputs = []careparts.Input{
 const taskDraft = "care task"
 
 func taskRoutes(r router) {
+	// Stored notices of a closed day link to the next two addresses.
 	r.Page("GET /tugas", (*visit).toAllTasks, "listTasks", domain.Find)
 	r.LeadsTo("GET /kasus/{id}/tugas", paths.TasksPlace, "getTasks", domain.ReadCase)
 	r.Page("POST /kasus/{id}/tugas", (*visit).addTask, "addTask", domain.AddToCase)

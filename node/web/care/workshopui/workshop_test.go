@@ -25,7 +25,7 @@ func TestADeviceFromItsCaseToAnotherWorkshop(t *testing.T) {
 	w.See(w.Post("/bengkel/baru", "kasus", "SRK-1999-1", "device", "kursi_roda"), "nomor kasus di balai ini")
 	w.See(w.Post("/bengkel/baru", "kasus", c.Number, "device", "kursi_roda", "to", "SRK"), "Suparno", "4 antre")
 	device := w.LinkUnder("/bengkel")
-	w.See(w.Get("/kasus/"+string(c.ID)+"/alat"), device, "/bengkel/baru?kasus="+c.Number)
+	w.See(w.Get("/kasus/"+string(c.ID)+"/layanan"), device, "/bengkel/baru?kasus="+c.Number)
 	w.See(w.Get("/kasus/"+string(c.ID)+"/rujuk"), "4 antre, 5 minggu", "hanya informasi dan rujukan")
 	w.See(w.Get("/direktori?balai=MGL"), "4 antre, 5 minggu", "Informasi dan rujukan (SRP)")
 	w.Now = webtest.Noon.AddDate(0, 0, 62)
@@ -33,7 +33,7 @@ func TestADeviceFromItsCaseToAnotherWorkshop(t *testing.T) {
 	w.See(w.Post(device, "_versi", "2", "cara", "janji", "appointment.y", "2027", "appointment.m", "3", "appointment.d", "1",
 		"hour", "09.30"), "2027, 09:30")
 	w.See(w.Post(device, "_versi", "3", "cara", "pesan", "to", "MGL"), "Pesanan belum sampai di Magelang")
-	w.See(w.Get("/kasus/"+string(c.ID)+"/alat"), "Diukur · Pesanan belum sampai")
+	w.See(w.Get("/kasus/"+string(c.ID)+"/layanan"), "Diukur · Pesanan belum sampai")
 }
 
 func TestThePublicSeesListsCoursesAndTheCheckOfEachSite(t *testing.T) {

@@ -16,6 +16,7 @@ import (
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/parts/nextstep"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/parts/taskparts"
 )
@@ -117,6 +118,6 @@ func (v *visit) firstTasks(all []nextstep.Todo) []nextstep.Todo {
 	if len(all) <= frontTasks+1 {
 		return all
 	}
-	rest := nextstep.Todo{What: v.N("today.others", len(all)-frontTasks), Href: v.CasePath("tugas"), Button: v.T("front.open")}
+	rest := nextstep.Todo{What: v.N("today.others", len(all)-frontTasks), Href: v.CasePath(paths.TasksPlace), Button: v.T("front.open")}
 	return append(all[:frontTasks], rest)
 }

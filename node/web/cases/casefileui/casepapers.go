@@ -16,7 +16,6 @@ func paperRoutes(r router) {
 	r.Page("GET /kasus/{id}/berkas", web.Unfilled((*visit).showPapers),
 		"getCase listDocuments listLetters listCivilPapers listDoubles", domain.ReadCase)
 	r.LeadsTo("GET /kasus/{id}/dokumen", "berkas#dokumen", "listDocuments", domain.ReadCase)
-	r.LeadsTo("GET /kasus/{id}/surat", "berkas#surat", "listLetters", domain.ReadCase)
 	r.Upload("POST /kasus/{id}/dokumen", (*visit).addDocument, "addDocument", domain.AddToCase)
 	r.Upload("GET /kasus/{id}/dokumen/{doc}", (*visit).openDocument, "getDocument", domain.ReadCase)
 }

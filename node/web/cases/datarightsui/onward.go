@@ -16,7 +16,6 @@ const listPath = "/privasi?jenis=terusan"
 func Pages(room *datarights.Service) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
 	r.Page("GET /kasus/{id}/privasi/pemegang", (*visit).holdersPage, "listHolders", domain.KeepPrivacy)
-	r.Page("GET /privasi/terusan", (*visit).listPage, "listWishes", domain.Oversee)
 	r.Page("GET /privasi/terusan/{wish}", (*visit).wishPage, "getWish", domain.Oversee)
 	r.Page("POST /privasi/terusan/{wish}", (*visit).decide, "decideWish", domain.KeepPrivacy)
 	r.Page("GET /privasi/terusan/{wish}/lembar", (*visit).sheetPage, "getWishSheet", domain.Oversee)
@@ -40,9 +39,6 @@ func (v *visit) holdersPage() error {
 	}
 	return v.Show(ui.PageProps{Title: v.T("wish.holders"), Lead: v.T("wish.holders.about", "number", all.Number)}, holdersBody(v, all))
 }
-
-// listPage keeps the address of the list that the privacy desk has replaced.
-func (v *visit) listPage() error { return v.Redirect(listPath) }
 
 func (v *visit) wishPage() error { return v.showWish(v.Form()) }
 

@@ -8,12 +8,10 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/office/publicrequest"
 	"serasi/node/platform/access"
 	"serasi/node/web"
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/careparts"
-	"serasi/node/web/parts/consentparts"
 	"serasi/node/web/parts/requestparts"
 	"serasi/node/web/ui"
 )
@@ -182,15 +180,9 @@ func (v *visit) showChangedSomeone(f *ui.Form, about care.ID, stale error) error
 	return v.showCircle(changingForm, about, f)
 }
 
-// giveCode also takes the form of earlier releases, which named the holder and the consent itself.
-func (v *visit) giveCode() (err error) {
+func (v *visit) giveCode() error {
 	f := v.Form()
-	var issued publicrequest.IssuedCode
-	if who := f.Value("orang"); who != "" {
-		issued, err = v.requests.GiveCodeTo(v.Ctx, v.By, v.CaseID(), care.ID(who))
-	} else if err = consentparts.WholeConsent(f, "givenBy", "how"); err == nil {
-		issued, err = v.requests.GiveCode(v.Ctx, v.By, v.CaseID(), ui.Read[publicrequest.CodeOrder](f))
-	}
+	issued, err := v.requests.GiveCodeTo(v.Ctx, v.By, v.CaseID(), care.ID(f.Value("orang")))
 	if errors.Is(err, domain.Invalid) {
 		f.Words = v.T("circle.code.anew")
 		return v.showCircle(addingForm, "", f)

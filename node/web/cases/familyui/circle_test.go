@@ -9,7 +9,7 @@ import (
 	"serasi/node/tests/webtest"
 )
 
-func TestTheOldAddressesLeadToThePeople(t *testing.T) {
+func TestTheAddressesOfFormsAndTablesLeadToThePeople(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
 	at := "/kasus/" + string(w.OpenCase(domain.NotUrgent, webtest.Named("Slamet")).ID)
 	for _, old := range []string{"/anggota", "/kerabat", "/tim", "/kode"} {

@@ -111,7 +111,7 @@ type proposalChoices struct {
 }
 
 func (v *visit) proposalForm(f *ui.Form) error {
-	if v.Query("kasus") == "" && !f.Bad() {
+	if v.Query("kasus") == "" {
 		return v.Redirect(paths.SelectFor("propose", ""))
 	}
 	partners, err := v.partners.Partners(v.Ctx, v.By, "")
@@ -131,10 +131,8 @@ func (v *visit) proposalForm(f *ui.Form) error {
 	}
 	c.offices, f.Action = append(c.offices, others...), paths.WithQuery(v.Request.URL.Path, v.Request.URL.Query())
 	page := ui.PageProps{Title: v.T("proposal.new"), Lead: v.T("proposal.new.lead"), Form: f}
-	if id := v.Query("kasus"); id != "" {
-		c.one, err = v.care.File(v.Ctx, v.By, domain.CaseID(id), care.PartWelfare)
-		page.Head = v.T("proposal.new.for", "name", c.one.Person.Name())
-	}
+	c.one, err = v.care.File(v.Ctx, v.By, domain.CaseID(v.Query("kasus")), care.PartWelfare)
+	page.Head = v.T("proposal.new.for", "name", c.one.Person.Name())
 	return v.Present(err, page, proposalFormBody(v, f, c))
 }
 
@@ -157,7 +155,7 @@ func (v *visit) proposePeople() error {
 	in := programme.NewProposal{
 		Programme: f.Value("programme"),
 		Partner:   domain.BalaiCode(f.Value("partner")),
-		Cases:     ui.Chosen[domain.CaseID](f, "cases"),
+		Cases:     []domain.CaseID{domain.CaseID(f.Value("cases"))},
 	}
 	if !consentparts.GivesConsent(f) {
 		in.Basis, in.BasisWhy = domain.Basis(f.Value("basis")), f.Trim("basisWhy")
@@ -170,9 +168,6 @@ func (v *visit) proposePeople() error {
 	}
 	at := "/usulan/" + made[0].ID
 	notice := taskparts.SavedFor(v.Visit, v.waits, v.T("proposal.made"), tasklist.ProposalToSign, at)
-	if len(made) > 1 {
-		at = "/usulan?keadaan=draft"
-	}
 	return v.Done(at, notice)
 }
 

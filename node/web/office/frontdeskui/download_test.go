@@ -17,15 +17,14 @@ func TestTheListsDownloadHasAnswersOnlyIfTheyAreTicked(t *testing.T) {
 	head := webtest.Head
 	head.StepUp = true
 	w.Become(head)
-	w.See(w.Get("/kasus"), `name="isi" value="orang"`, `name="jawaban"`)
+	w.See(w.Get("/kasus"), `name="jawaban"`)
 	for _, tt := range []struct {
 		name       string
 		fields     []string
 		hasAnswers bool
 	}{
-		{"as the page sends it", []string{"isi", "orang"}, false},
-		{"with the tick", []string{"isi", "orang", "jawaban", "1"}, true},
-		{"as an earlier release sent it", nil, true},
+		{"as the page sends it", nil, false},
+		{"with the tick", []string{"jawaban", "1"}, true},
 	} {
 		sheets, err := importexport.ReadSheets([]byte(w.Post("/kasus/unduh", append(tt.fields, "saring", "column=score.F3.fungsi")...).HTML))
 		w.OK(err)

@@ -16,11 +16,10 @@ import (
 )
 
 func assignRoutes(r router) {
-	r.Page("GET "+paths.AssignCases, (*visit).leadToList, "filterCases", domain.Assign)
 	r.Page("POST "+paths.AssignCases, (*visit).giveCases, "assignCase", domain.Assign)
 }
 
-// leadToList serves the address of the former page for choosing cases.
+// leadToList returns to the list, to choose the cases again.
 func (v *visit) leadToList() error {
 	query := v.Request.URL.Query()
 	query.Set("aksi", batch.Assign)

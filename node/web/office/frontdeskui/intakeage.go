@@ -56,7 +56,7 @@ func typedBirth(typed string) (iso string, ok bool) {
 	return day.Format(time.DateOnly[:1+3*len(parts)]), err == nil && domain.BirthYear(parts[0]) != 0
 }
 
-// joinOldAgeFields moves into the one field what a draft or an open page of an earlier release has in three.
+// joinOldAgeFields moves into the one field what a stored draft of an earlier release has in three.
 func joinOldAgeFields(form *ui.Form) {
 	if born := form.Date("born"); born != "" {
 		form.Values.Set("age", born)

@@ -186,9 +186,9 @@ func (v *listVisit) export() error {
 	if f.Value("semua") == "" {
 		only = ui.Chosen[domain.CaseID](f, "kasus")
 	}
-	contents := caselist.WithServicesAndAnswers // for a form of an earlier release, which had no choice
-	if f.Value("isi") == "orang" && f.Value("jawaban") == "" {
-		contents = caselist.PeopleOnly
+	contents := caselist.PeopleOnly
+	if f.Value("jawaban") != "" {
+		contents = caselist.WithServicesAndAnswers
 	}
 	return v.SendMade(v.lists.Export(v.Ctx, v.By, q, only, contents, v.Lang))
 }

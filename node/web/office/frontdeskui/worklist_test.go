@@ -72,7 +72,7 @@ func TestSeveralCasesAreGivenAtOnce(t *testing.T) {
 	for range 4 {
 		c := w.OpenCase(domain.NotUrgent)
 		cases, form = append(cases, c), append(form, "kasus", string(c.ID)+".1")
-		w.See(w.Get("/kasus/tugaskan"), `value="`+string(c.ID)+`"`)
+		w.See(w.Get("/kasus?aksi=assign"), `value="`+string(c.ID)+`"`)
 	}
 	w.See(w.Post("/kasus/tugaskan", form[:2]...), "Pilih sedikitnya satu kasus")
 	w.Rewrite(cases[0], func(c *domain.Case) { c.Version++ })

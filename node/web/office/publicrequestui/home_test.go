@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/domain"
 	"serasi/node/tests/webtest"
 )
 
@@ -73,21 +74,27 @@ func TestStaffAnswerRequestsOnTheirPages(t *testing.T) {
 	staff, family := newFamily(t, nil)
 	family.Get("/minta")
 	code := shownCode.FindStringSubmatch(family.Post("/minta", "need", "kursi roda").HTML)[1]
-	at := regexp.MustCompile(`/permintaan/[0-9a-f]{32}`).FindString(staff.Post("/permintaan", "nomor", code).HTML)
+	at := regexp.MustCompile(`/permintaan/[0-9a-f]{32}`).FindString(staff.Post("/kotak?pintu=home", "nomor", code).HTML)
 	staff.See(staff.Post(at, "_versi", "1", "buat", "kasus", "name", "Wagiman"), `id="f-urgency-err"`, `value="Wagiman"`)
 	staff.See(staff.Post(at, "_versi", "0", "buat", "balas", "text", "bawa KTP"), "baru saja berubah", "bawa KTP")
 	staff.Post(at, "_versi", "1", "buat", "balas", "text", "bawa KTP", "appointment.time", "9.30",
 		"appointment.day.d", "24", "appointment.day.m", "11", "appointment.day.y", "2026")
 	family.See(family.Get("/status"), "pukul 09.30", "bawa KTP", "Ya, saya datang")
 	staff.Post("/permintaan/sampah", "shown", strings.TrimPrefix(at, "/permintaan/")+" 2")
-	staff.See(staff.Get("/permintaan?lihat=answered"), "Spam")
+	staff.See(staff.Get("/kotak?pintu=home&keadaan=answered"), "Spam")
 	staff.Post(at, "_versi", "3", "buat", "tutup", "outcome", "referred", "agreedBy", "person", "agreedHow", "spoken")
 	family.See(family.Get("/status"), "Sudah dirujuk")
 
 	c := staff.OpenCase("normal", webtest.Named("Paimin"))
 	staff.Post(at, "_versi", "4", "buat", "tutup", "outcome", "closed", "known", c.Number)
 	staff.See(staff.Get(at), "Lihat kasusnya")
-	staff.See(staff.Post("/kasus/"+string(c.ID)+"/kode", "holder", "adik", "givenBy", "person", "how", "spoken"), "Simpan kode ini")
+	ofCase := "/kasus/" + string(c.ID)
+	staff.Post(ofCase+"/orang", "buat", "tambah", "name", "Sri", "phone", "0800 1")
+	circle, err := staff.Cases.Circle(t.Context(), webtest.Ani, c.ID, domain.Indonesian)
+	staff.OK(err)
+	sri := string(circle.People[len(circle.People)-1].ID)
+	staff.Post(ofCase+"/orang", "buat", "tanya", "orang", sri, "answer", "health", "givenBy", "person", "how", "spoken")
+	staff.See(staff.Post(ofCase+"/kode", "orang", sri), "Simpan kode ini")
 	if a := staff.Post("/permintaan/pengaturan", "port", "on"); a.StatusCode != http.StatusForbidden {
 		t.Errorf("a caseworker at the switch: %d", a.StatusCode)
 	}
@@ -99,7 +106,7 @@ func TestStaffAnswerRequestsOnTheirPages(t *testing.T) {
 func TestAnybodyAsksOrComplains(t *testing.T) {
 	staff, family := newFamily(t, nil)
 	opened := func(a webtest.Answer) webtest.Answer {
-		list := staff.Post("/permintaan", "nomor", shownCode.FindStringSubmatch(a.HTML)[1])
+		list := staff.Post("/kotak?pintu=home", "nomor", shownCode.FindStringSubmatch(a.HTML)[1])
 		return staff.Get(regexp.MustCompile(`/permintaan/[0-9a-f]{32}`).FindString(list.HTML))
 	}
 	for relation, words := range map[string]string{"self": "diri sendiri", "neighbour": "tetangga", "volunteer": "relawan desa"} {

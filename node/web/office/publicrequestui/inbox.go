@@ -2,7 +2,6 @@ package publicrequestui
 
 import (
 	"cmp"
-	"net/http"
 	"net/url"
 	"slices"
 	"strconv"
@@ -21,54 +20,11 @@ import (
 )
 
 func inboxRoutes(r router) {
-	calls := "listInbox searchInbox listPublicRequestsCSV listInboundCSV"
+	calls := "listInbox searchInbox listPublicRequests listPublicRequestsCSV listInbound listInboundCSV listComplaints listHandoffs"
 	r.Page("GET /kotak", (*visit).inboxPage, calls, access.AnswerRequests, domain.PrepareAnswer, domain.ReadReport)
 	r.Page("POST /kotak", (*visit).inboxPage, "searchInbox", access.AnswerRequests, domain.PrepareAnswer, domain.ReadReport)
-	r.Page("GET /direktori/keluar", (*visit).inboxPage, "listSent", domain.PrepareAnswer, domain.Find, domain.SetUp)
+	r.Page("GET /direktori/keluar", (*visit).inboxPage, "listSent listOutside", domain.PrepareAnswer, domain.Find, domain.SetUp)
 	r.Page("GET /pertanyaan", (*visit).inboxPage, "listHeard", domain.PrepareAnswer)
-
-	r.Page("GET /permintaan", (*visit).formerList, "listPublicRequests listPublicRequestsCSV", access.AnswerRequests)
-	r.Page("POST /permintaan", (*visit).formerList, "listPublicRequests", access.AnswerRequests)
-	r.Page("GET /kiriman", (*visit).formerList, "listInbound listInboundCSV", access.AnswerRequests)
-	r.Page("GET /pengaduan", (*visit).formerList, "listComplaints", domain.ReadReport)
-	r.Page("GET /rujukan", (*visit).formerList, "listHandoffs", domain.PrepareAnswer)
-	r.Page("GET /rujukan/luar", (*visit).formerList, "listOutside", domain.Find, domain.SetUp)
-}
-
-// formerList leads from the address of a list that was joined with others to its chip, with its filters.
-// A file, a search and a refusal are answered in place.
-func (v *visit) formerList() error {
-	route, _ := v.RouteOf(v.Request.URL.Path)
-	q, path := v.Request.URL.Query(), paths.Inbox
-	door, view, status := "", "", ""
-	switch v.Request.URL.Path {
-	case paths.Requests:
-		door, status = inbox.Home, q.Get("lihat")
-	case "/kiriman":
-		if door, status = inbox.Partner, q.Get("saring"); v.WantsTable() || q.Has("mitra") {
-			view = inbox.All
-		}
-	case "/pengaduan":
-		door, view = inbox.Complaints, map[string]string{"semua": inbox.All}[q.Get("keadaan")]
-	case "/rujukan":
-		if door, status = inbox.Balai, q.Get("keadaan"); q.Get("bagian") == "tunggu" || q.Get("bagian") == "selesai" {
-			path, view = paths.SentList, map[string]string{"selesai": inbox.Ended}[q.Get("bagian")]
-		}
-	default:
-		if path, door, status = paths.SentList, inbox.Partner, q.Get("keadaan"); status == "all" {
-			view, status = inbox.All, ""
-		}
-	}
-	for name, value := range map[string]string{"pintu": door, "lihat": view, "keadaan": status, "saring": "", "bagian": "", "dari": ""} {
-		if q.Del(name); value != "" {
-			q.Set(name, value)
-		}
-	}
-	if v.Request.Method == http.MethodGet && !v.WantsTable() && slices.ContainsFunc(route.Rights, v.May) {
-		return v.Redirect(paths.WithQuery(path, q))
-	}
-	v.Request.URL.Path, v.Request.URL.RawQuery = path, q.Encode()
-	return v.inboxPage()
 }
 
 // pastDue is the word in the address for what is past its deadline.

@@ -106,22 +106,3 @@ func TestALongInboxHasPages(t *testing.T) {
 		t.Errorf("the search finds %q", all)
 	}
 }
-
-func TestFormerListsLeadToTheirChips(t *testing.T) {
-	w, _ := newFullInbox(t)
-	for old, place := range map[string]string{
-		"/permintaan":                    "/kotak?pintu=home",
-		"/permintaan?lihat=appointments": "/kotak?keadaan=appointments&pintu=home",
-		"/kiriman?saring=declined":       "/kotak?keadaan=declined&pintu=partner",
-		"/kiriman?mitra=M00001":          "/kotak?lihat=all&mitra=M00001&pintu=partner",
-		"/pengaduan?keadaan=semua":       "/kotak?lihat=all&pintu=complaint",
-		"/rujukan?tenggat=3":             "/kotak?pintu=balai&tenggat=3",
-		"/rujukan?bagian=selesai":        "/direktori/keluar?lihat=ended&pintu=balai",
-		"/rujukan/luar?keadaan=overdue":  "/direktori/keluar?keadaan=overdue&pintu=partner",
-	} {
-		if a := w.Get(old); a.Request.URL.RequestURI() != place || a.StatusCode != http.StatusOK {
-			t.Errorf("%s leads to %s (%d), want %s", old, a.Request.URL.RequestURI(), a.StatusCode, place)
-		}
-	}
-	w.See(w.Get("/kiriman?nomor=7/PKS"), "Kasmuri")
-}

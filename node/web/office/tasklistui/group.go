@@ -56,9 +56,9 @@ func (v *visit) openNextTask() error {
 	return v.Redirect(linkInGroup(group, page.Items))
 }
 
-// showMoreErrands lists a folded row, or a section for the addresses of earlier releases.
+// showMoreErrands lists the tasks of a folded row.
 func (v *visit) showMoreErrands() error {
-	q := tasklist.ErrandQuery{Group: v.Query(queryGroup), Section: v.Query("bagian"), Cursor: v.Query("dari"), Limit: parts.MostErrands}
+	q := tasklist.ErrandQuery{Group: v.Query(queryGroup), Cursor: v.Query("dari"), Limit: parts.MostErrands}
 	page, err := v.waits.Errands(v.Ctx, v.By, q)
 	if errors.Is(err, domain.Invalid) || err == nil && len(page.Items) == 0 { // all is done, or the address is truncated
 		return v.Redirect("/")
@@ -72,8 +72,6 @@ func (v *visit) listTitle(q tasklist.ErrandQuery, first tasklist.Errand) string 
 		return v.T("today.section.information")
 	case q.Group != "":
 		return v.kindTitle(first)
-	case q.Section != "":
-		return v.T("today.section." + q.Section)
 	}
 	return v.T("today.list")
 }

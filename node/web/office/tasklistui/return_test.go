@@ -62,6 +62,6 @@ func TestTheOldAddressOfNoticesStillWorks(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
 	notice := access.Notice{ID: "1", To: webtest.Ani.User, Kind: access.NoticeCircular, About: "e1", At: webtest.Noon}
 	w.Put(table.Notices, domain.NodeOwner, string(notice.To)+" 1", notice)
-	w.See(w.Get("/pemberitahuan"), "Untuk diketahui", `href="/edaran/e1"`)
-	w.See(w.Post("/pemberitahuan", "id", "1"), "Tidak ada yang menunggu")
+	w.See(w.Get("/"), "Untuk diketahui", `href="/edaran/e1"`)
+	w.See(w.Post("/pemberitahuan", "key", tasklist.KeyOfNotice("1")), "Tidak ada yang menunggu")
 }

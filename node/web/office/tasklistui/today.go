@@ -22,15 +22,13 @@ import (
 )
 
 func todayRoutes(r router) {
-	r.Page("GET /{$}", (*visit).todayPage, "getDay listErrands listTasks", web.NoRight)
-	r.Page("GET /pemberitahuan", func(v *visit) error { return v.Redirect("/") }, "listNotices", web.NoRight)
+	r.Page("GET /{$}", (*visit).todayPage, "getDay listErrands listTasks listNotices", web.NoRight)
 	r.Page("POST /pemberitahuan", (*visit).acknowledge, "acknowledgeErrand dropNotice", web.NoRight)
 }
 
 func (v *visit) acknowledge() error {
 	f := v.Form()
-	key := cmp.Or(f.Value("key"), tasklist.KeyOfNotice(f.Value("id"))) // the former page of notices sent an id
-	return v.Pressed(v.waits.Acknowledge(v.Ctx, v.By, key), paths.Local(f.Value("kembali")), "")
+	return v.Pressed(v.waits.Acknowledge(v.Ctx, v.By, f.Value("key")), paths.Local(f.Value("kembali")), "")
 }
 
 // mostLater is how many tasks of later days it shows.

@@ -12,7 +12,7 @@ import (
 
 // Pages of the staff.
 const (
-	AssignCases   = "/kasus/tugaskan" // the list of cases with a box to tick at each
+	AssignCases   = "/kasus/tugaskan" // takes the cases that were ticked in a list
 	Assisted      = "/dampingan"
 	Certificate   = "/sertifikat"
 	ClusterHealth = "/pantau"
@@ -21,6 +21,7 @@ const (
 	Inbox         = "/kotak"
 	Notices       = "/telusur" // the board of tracing notices
 	Questions     = "/pertanyaan"
+	BalaiInbox    = Inbox + "?pintu=balai" // what other balai have sent
 	Requests      = "/permintaan"
 	OpenHandoffs  = "/antrean/rujukan"
 	SentList      = "/direktori/keluar"

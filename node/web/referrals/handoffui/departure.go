@@ -151,7 +151,6 @@ func (v *visit) planText(f *ui.Form, h referral.Handoff, vehicle string) (string
 
 func (v *visit) planJourney(h referral.Handoff) error {
 	f, path := v.stepForm(h, departSlug), "/rujukan/"+string(h.ID)
-	f.Set("form.handedBy", f.Value("escort")) // an open page of an earlier release
 	f.SetDate("day", f.Date("when"))
 	v.resolveNone(f, "form.belongings", nothingBrought)
 	if f.Bad() {

@@ -24,5 +24,5 @@ func TestAnArrivalIsNotedBeforeTheHandoverRecord(t *testing.T) {
 	w.See(arrive("21.55"), "21.55", "memar di lengan", "lewat telepon", "versi lama")
 	w.See(w.Get(at+"/serah-terima"), "memar di lengan")
 	d.H.Unreconciled = webtest.Noon
-	w.See(w.Get("/rujukan"), "Sudah tiba, belum serah terima</strong>", "Perlu dicocokkan</strong>")
+	w.See(w.Get("/kotak?pintu=balai"), "Sudah tiba, belum serah terima</strong>", "Perlu dicocokkan</strong>")
 }

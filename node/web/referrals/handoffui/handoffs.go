@@ -42,8 +42,6 @@ func handoffRoutes(r router) {
 		"changePrepared signPrepared returnPrepared dropPrepared", domain.PrepareOffer, domain.PrepareAnswer, domain.Offer, domain.Answer, domain.Arrive)
 	r.Page("GET /kasus/{id}/rujuk", (*visit).referPage, "advice directory", domain.PrepareOffer)
 	r.Page("POST /kasus/{id}/rujuk", (*visit).refer, "offerTransfer offerReferral prepare", domain.PrepareOffer, domain.Offer)
-	r.LeadsTo("GET /kasus/{id}/rujuk/tinjau", "rujuk", web.OnlyForm, domain.PrepareOffer)
-	r.Page("POST /kasus/{id}/rujuk/tinjau", (*visit).referReview, "offerTransfer offerReferral prepare", domain.PrepareOffer, domain.Offer)
 	r.Page("GET /antrean", (*visit).queuePage, "outbox", domain.ReadStatus)
 	r.Page("POST /antrean", (*visit).queueDecide, "decide", domain.Offer, domain.Answer, domain.Arrive, domain.PrepareOffer)
 	r.Page("POST /antrean/sekarang", (*visit).queueNow, "tryOutbox", domain.ReadStatus)
@@ -57,7 +55,7 @@ func handoffRoutes(r router) {
 func (v *visit) handoffsBulk() error {
 	f := v.Form()
 	ids := ui.Chosen[domain.HandoffID](f, "h")
-	back := paths.Local(cmp.Or(f.Value("kembali"), "/rujukan?"+f.Value("asal")))
+	back := paths.Local(cmp.Or(f.Value("kembali"), paths.BalaiInbox))
 	if len(ids) == 0 {
 		return v.Done(back, v.T("handoff.bulk.none"))
 	}

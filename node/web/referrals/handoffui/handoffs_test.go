@@ -23,7 +23,7 @@ func TestHandoffPages(t *testing.T) {
 		id, en   []string
 		wouldNot string
 	}{
-		"list": {"/rujukan", []string{"1 menunggu jawaban", "Antasena", "Besok", "S. R.", "perempuan"},
+		"list": {"/kotak?pintu=balai", []string{"1 menunggu jawaban", "Antasena", "Besok", "S. R.", "perempuan"},
 			[]string{"1 is waiting for an answer", "Tomorrow"}, "kursi"},
 		"sent": {"/direktori/keluar", []string{"Rujukan ke Sentra Antasena", "Menunggu keputusan kepala"},
 			[]string{"Not sent yet"}, "S. R."},
@@ -105,7 +105,7 @@ func TestHandoffSteps(t *testing.T) {
 		t.Errorf("somebody was quicker: %s\n%s", a.Request.URL.Path, a.HTML)
 	}
 	d.Acts = nil
-	w.Post("/rujukan", "h", webtest.HandoffID, "buat", "tugaskan", "petugas", "u1", "asal", "bagian=jawab")
+	w.Post("/rujukan", "h", webtest.HandoffID, "buat", "tugaskan", "petugas", "u1")
 	if len(d.Acts) != 1 || !strings.HasPrefix(d.Acts[0], "assign "+webtest.HandoffID) {
 		t.Errorf("assigned %v", d.Acts)
 	}
@@ -118,10 +118,10 @@ func TestHandoffSteps(t *testing.T) {
 func TestFilterHandoffs(t *testing.T) {
 	w := webtest.New(t, webtest.WithHandoffs(&webtest.FakeHandoffs{H: webtest.Offered()}))
 	w.SignIn()
-	at := "/rujukan?bagian=jawab&oleh=" + webtest.HandoffID + "&tenggat="
+	at := "/kotak?pintu=balai&oleh=" + webtest.HandoffID + "&tenggat="
 	for query, want := range map[string][]string{
-		"/rujukan?tenggat=3": {"S. R.", `href="/kotak?pintu=balai"`, "dalam 3 hari, atau sudah lewat"},
-		at + "lewat":         {"Daftar ini kosong", `href="/kotak?pintu=balai"`},
+		"/kotak?pintu=balai&tenggat=3": {"S. R.", `href="/kotak?pintu=balai"`, "dalam 3 hari, atau sudah lewat"},
+		at + "lewat":                   {"Daftar ini kosong", `href="/kotak?pintu=balai"`},
 	} {
 		a := w.Get(query)
 		for _, s := range want {
@@ -130,7 +130,7 @@ func TestFilterHandoffs(t *testing.T) {
 			}
 		}
 	}
-	if a := w.Get("/rujukan?tenggat=besok"); a.StatusCode != http.StatusUnprocessableEntity {
+	if a := w.Get("/kotak?pintu=balai&tenggat=besok"); a.StatusCode != http.StatusUnprocessableEntity {
 		t.Errorf("a deadline that is no number: %d", a.StatusCode)
 	}
 }

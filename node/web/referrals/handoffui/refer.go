@@ -144,7 +144,7 @@ func (v *visit) refer() error {
 	case "kirim":
 		return v.sendOffer(f)
 	}
-	return v.showReferAgain(f) // an older form, whose writer wanted to read it once more
+	return v.showReferAgain(f)
 }
 
 func (v *visit) showReferAgain(f *ui.Form) error {
@@ -169,19 +169,6 @@ func (v *visit) offerOf(f *ui.Form) referral.NewOffer {
 	o.Cases, o.AnswerIn = []domain.CaseID{v.CaseID()}, time.Duration(days)*24*time.Hour
 	o.Residential = f.Value(bedField) == bedAnswer(true) && o.Kind == referral.Transfer
 	return o
-}
-
-// referReview takes the form of the former page of review, which sent what its draft held.
-func (v *visit) referReview() error {
-	f := v.DraftForm(referDraft, v.CaseID())
-	d, err := v.cases.Drafts().Get(v.Ctx, v.By, referDraft, v.CaseID())
-	if err != nil && !errors.Is(err, domain.NotFound) {
-		return err
-	}
-	for name, values := range d.Fields {
-		f.Set(name, strings.Join(values, ""))
-	}
-	return v.sendOffer(f)
 }
 
 // sendOffer records a consent if one was given here, and sends the letter.
@@ -220,7 +207,6 @@ func (v *visit) sendOffer(f *ui.Form) error {
 // asks the head to. A head who mends what a colleague prepared signs it with the same click.
 func (v *visit) sendReferral(f *ui.Form, what referral.NewPrepared) error {
 	signs, mends := v.May(domain.Offer), f.Value("siapan") != ""
-	signs = signs && (!mends || f.Value("_tanda") != "") // the button of an earlier release only asked for approval
 	switch {
 	case signs && mends && !v.By.StepUp: // before the change, which could not be repeated
 		return v.AskStepUp()

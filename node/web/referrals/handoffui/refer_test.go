@@ -108,20 +108,6 @@ func TestACollectiveLetterWithBases(t *testing.T) {
 	}
 }
 
-func TestTheFormerReviewStillSendsItsDraft(t *testing.T) {
-	d := &webtest.FakeHandoffs{}
-	w := webtest.New(t, webtest.WithHandoffs(d))
-	w.SignIn()
-	id := string(w.OpenCase(domain.NotUrgent).ID)
-	w.Post("/draf", "_draf", "rujuk", "_kasus", id, "to", "MGL", "kind", "transfer", "reason", "lumpuh", "wanted", "terapi", "residential", "1")
-	if a := w.Get("/kasus/" + id + "/rujuk/tinjau"); a.Request.URL.Path != "/kasus/"+id+"/rujuk" {
-		t.Errorf("the review leads to %s", a.Request.URL)
-	}
-	if w.Post("/kasus/"+id+"/rujuk/tinjau", "catatan", "mohon"); d.LastPrepared.Offer == nil || d.LastPrepared.Offer.Reason != "lumpuh" || d.LastPrepared.Note != "mohon" {
-		t.Errorf("prepared %+v", d.LastPrepared)
-	}
-}
-
 func TestReferringIsOnePage(t *testing.T) {
 	d := &webtest.FakeHandoffs{}
 	w := webtest.New(t, webtest.WithHandoffs(d), func(c *webtest.Config) { d.Now = c.Clock })

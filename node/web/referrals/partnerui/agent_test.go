@@ -76,7 +76,7 @@ func TestEverybodyTriesEveryPageOfPartners(t *testing.T) {
 		staff.See(try(staffAtPublic), "Masuk sebagai mitra")
 		staff.See(try(agentAtStaff), "Tidak ditemukan")
 	}
-	if a := agentAtStaff.Get("/kiriman"); a.Request.URL.Path != "/masuk" {
+	if a := agentAtStaff.Get("/kotak?pintu=partner"); a.Request.URL.Path != "/masuk" {
 		t.Errorf("a partner at the staff's port gets to %s", a.Request.URL.Path)
 	}
 	writer.See(writer.Post("/meja/surat/"+string(letter.ID), "answer", "diterima"), "Sudah dijawab")

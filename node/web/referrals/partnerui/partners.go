@@ -52,7 +52,7 @@ func (v *visit) partnersPage() error {
 	return v.ShowAmongOthers(ui.PageProps{Title: v.T("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), rest))
 }
 
-// toPartner leads from the former page of a partner's scans or places to the partner's own.
+// toPartner serves the addresses at which a refused scan or number of places is shown. Signing in returns the user there.
 func (v *visit) toPartner() error { return v.Redirect("/mitra/" + v.Part("mitra")) }
 
 func (v *visit) newPartnerPage() error { return v.showPartner(v.DraftForm("mitra", "")) }

@@ -284,7 +284,7 @@ func (a Commands) reasonsToStay(why []string) string {
 		"outside": a.T("ada rujukan ke mitra yang belum ditutup atau ditarik", "referrals to partners are neither closed nor recalled"),
 		"public": a.T("ada permohonan daring yang belum dijawab (serasi request list)",
 			"online requests have no answer (serasi request list)"),
-		"complaints": a.T("ada pengaduan yang belum dijawab (halaman /pengaduan)", "complaints have no answer (page /pengaduan)"),
+		"complaints": a.T("ada pengaduan yang belum dijawab (halaman /kotak)", "complaints have no answer (page /kotak)"),
 		"trips": a.T("ada orang yang menunggu dalam daftar penjangkauan (serasi trip list)",
 			"people on the list of a trip still wait (serasi trip list)"),
 		"messages": a.T("ada pesan yang belum sampai ke balai lain", "messages have not reached another balai"),
