@@ -26,13 +26,6 @@ func VerifyAt(dir string, n uint64) (h ledger.SnapshotHeader, e ledger.Event, er
 	return h, e, err
 }
 
-// Members verifies the ledger in dir as Verify does, and returns the members as
-// they stand at its end.
-func Members(dir string) (all []ledger.Member, err error) {
-	err = fsm.ReplayFolder(dir, func(v ledger.View) { all = v.Members() })
-	return all, err
-}
-
 // SigningKeys verifies the ledger in dir as Verify does, and returns all keys that each member ever had.
 func SigningKeys(dir string) (map[ledger.NodeID]ledger.Keys, error) {
 	all := map[ledger.NodeID]ledger.Keys{}

@@ -82,13 +82,6 @@ func (p *Port) DropCarrier(code string) {
 	}
 }
 
-// DropCarrier calls the method of that name.
-//
-// Deprecated: use [Port.DropCarrier].
-func DropCarrier(p *Port, code string) {
-	p.DropCarrier(code)
-}
-
 // Declined are the members that answered and gave this node no line.
 func (p *Port) Declined() (codes []string) {
 	p.lines.mu.Lock()

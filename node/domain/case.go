@@ -2,7 +2,6 @@ package domain
 
 import (
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -431,11 +430,4 @@ func (c Consent) Valid(t time.Time) bool {
 		return false
 	}
 	return !c.At.After(t) && (c.Withdrawn.IsZero() || c.Withdrawn.After(t)) && (c.Until.IsZero() || c.Until.After(t))
-}
-
-// Shares reports whether c lets the file go at t to a balai, or to a partner of this code or name.
-//
-// Deprecated: the node decides what leaves, and also counts the person's other cases.
-func (c Consent) Shares(to BalaiCode, name string, t time.Time) bool {
-	return c.Scope == ForSharing && c.Valid(t) && (to != "" && c.Recipient == to || name != "" && strings.EqualFold(strings.TrimSpace(c.Partner), name))
 }

@@ -95,13 +95,3 @@ func Unready(missing []Need, why string) error {
 
 // Lacks are the needs that a refusal carries.
 type Lacks []Need
-
-// Missing returns what c lacks on its way to a stage.
-//
-// Deprecated: ask the node for the readiness of the case.
-func (c Case) Missing(to Stage, reached func(Milestone) bool) []Need { return Missing(c, to, reached) }
-
-// Unready is the refusal to move a case that lacks something, or nil.
-//
-// Deprecated: the node refuses the move itself, with the same faults.
-func (Case) Unready(missing []Need, why string) error { return Unready(missing, why) }

@@ -94,8 +94,3 @@ const (
 
 // Secrecies lists the secrecy groups.
 var Secrecies = []Secrecy{SecretABH, SecretNAPZA, SecretHIV, SecretTPPO}
-
-// Withheld reports whether c is of a secrecy group, or of a category that usually is.
-//
-// Deprecated: the node decides what leaves, and also counts assessments and restrictions.
-func (c Case) Withheld() bool { return c.NeedsGrant() || len(SecrecyOf(c.PPKS)) > 0 }

@@ -102,7 +102,7 @@ func (n *Node) addAreas(ops operations) {
 		partnerui.Pages(n.cases, n.directory, n.partners, n.district, n.requests, n.exchange))
 	n.doors.add(staffapi.LetterCalls(n.letters, n.proposals),
 		letterui.Pages(n.cases, care, n.privacy, n.waits, n.handoffs, n.partners, n.letters, n.proposals))
-	n.doors.add(staffapi.MemberCalls(n.member, n.member, n.member), clusterui.PagesWith(n.privacy, admin, n.handoffs))
+	n.doors.add(staffapi.MemberCalls(n.member, n.member, n.member), clusterui.Pages(n.privacy, admin, n.handoffs))
 	n.doors.add(staffapi.ReportCalls(n.reports, n.exchange), reportui.Pages(n.privacy, n.reports))
 	n.doors.add(staffapi.RequestCalls(n.handoffs, n.directory, n.partners, n.district, n.reports, n.requests, n.waits),
 		publicrequestui.Pages(n.cases, n.waits, n.handoffs, n.directory, n.partners, n.district, n.requests, n.reports))

@@ -78,7 +78,7 @@ func (n *Node) openMonitor() error {
 	n.keeping.OnGiveUp = n.courier.NoteReverted
 	n.doors.add(staffapi.KeeperCalls(n.keeping), peerbackupui.Pages(n.keeping))
 	n.doors.add(staffapi.ReplacedCalls(n.privacy))
-	n.doors.add(staffapi.MissingWorkCalls(n.setAside, n.keeping.GoOn), restorereviewui.PagesWith(n.privacy, n.setAside, n.keeping.GoOn))
+	n.doors.add(staffapi.MissingWorkCalls(n.setAside, n.keeping.GoOn), restorereviewui.Pages(n.privacy, n.setAside, n.keeping.GoOn))
 	n.monitor = &monitor.Monitor{
 		Folder:   n.folder,
 		Member:   n.member,

@@ -116,6 +116,8 @@ type Sessions interface {
 	KeepDisplay(ctx context.Context, by domain.Actor, d domain.Display) error
 	// Put, Get and Pop keep small things with the session.
 	Put(ctx context.Context, cookie, key, value string) error
+	// PutInBatch is Put within the commit of the auditbatch.Batch of ctx.
+	PutInBatch(ctx context.Context, cookie, key, value string) error
 	Get(ctx context.Context, cookie, key string) (string, error)
 	Pop(ctx context.Context, cookie, key string) (string, error)
 }

@@ -160,10 +160,3 @@ func (v *Visit) SendFile(name, media string, content []byte) error {
 
 // ShowsInventedData reports whether this is a demo or a practice ground, whose printouts must say so.
 func (v *Visit) ShowsInventedData() bool { return v.site.cfg.Demo || v.Practice }
-
-// ShowsInventedData calls the method of that name.
-//
-// Deprecated: use [Visit.ShowsInventedData].
-func ShowsInventedData(v *Visit) bool {
-	return v.ShowsInventedData()
-}

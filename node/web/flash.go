@@ -1,11 +1,8 @@
 package web
 
 import (
-	"context"
 	"net/http"
 	"strings"
-
-	"serasi/node/platform/access"
 )
 
 const flashKey = "flash"
@@ -17,22 +14,14 @@ func (v *Visit) Flash(told string) {
 	}
 }
 
-// storedSessions are Sessions whose every write is a commit.
-type storedSessions interface {
-	PutInBatch(ctx context.Context, cookie, key, value string) error
-}
-
-var _ storedSessions = (*access.Sessions)(nil)
-
 // flashWithOutcome is Flash just before a redirect. The notice shares one commit with the outcome of the form.
 func (v *Visit) flashWithOutcome(told string) {
-	sessions, areStored := v.site.cfg.Sessions.(storedSessions)
-	if !areStored || v.lastCommit == nil {
+	if v.lastCommit == nil {
 		v.Flash(told)
 		return
 	}
 	if told != "" && v.cookie != "" && !inBackground(v.Request) {
-		v.WarnIf(sessions.PutInBatch(v.lastCommit, v.cookie, flashKey, told+v.savedMark()), "a notice could not be kept")
+		v.WarnIf(v.site.cfg.Sessions.PutInBatch(v.lastCommit, v.cookie, flashKey, told+v.savedMark()), "a notice could not be kept")
 	}
 }
 

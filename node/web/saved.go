@@ -93,13 +93,6 @@ func (v *Visit) NamePerson(id domain.CaseID) {
 	}
 }
 
-// NamePerson calls the method of that name.
-//
-// Deprecated: use [Visit.NamePerson].
-func NamePerson(v *Visit, id domain.CaseID) {
-	v.NamePerson(id)
-}
-
 // slipLink leads from a page of a case to the entries of its tab. The tab of papers has the link to all entries.
 func (v *Visit) slipLink(p ui.PageProps) ui.NavItem {
 	_, route, _ := strings.Cut(v.route, " ")

@@ -273,11 +273,6 @@ func SessionGet(v *Visit, key string) (string, error) {
 	return v.site.cfg.Sessions.Get(v.Ctx, v.cookie, key)
 }
 
-// SessionPop takes a value out of the session. It is "" if there is none.
-func (v *Visit) SessionPop(key string) (string, error) {
-	return v.site.cfg.Sessions.Pop(v.Ctx, v.cookie, key)
-}
-
 // Certificate describes the certificate of the staff's port.
 func (v *Visit) Certificate() certs.StaffCertificate {
 	if v.site.cfg.Certificate == nil {

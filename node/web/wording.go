@@ -117,11 +117,6 @@ func (v *Visit) NamedHandoffSubject(h referral.Handoff) string {
 	return cmp.Or(subjectOf(v, h.Case), v.HandoffSubject(h))
 }
 
-// NamedHandoffSubject calls the method of that name.
-//
-// Deprecated: use Visit.NamedHandoffSubject.
-func NamedHandoffSubject(v *Visit, h referral.Handoff) string { return v.NamedHandoffSubject(h) }
-
 func (v *Visit) BandWords(band string) string {
 	return v.TOf("handoff.years", "band", band)
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node/cluster/officer"
-	"serasi/node/platform/vault"
+	"serasi/node/platform/durable"
 )
 
 func (t Terminal) newCommand() *cobra.Command {
@@ -97,7 +97,7 @@ func publicFile(key officer.Key, name string) ([]byte, error) {
 
 // writeWhole never leaves half a file, which a waiting server could pick up.
 func writeWhole(path string, content []byte, mode os.FileMode) error {
-	return vault.WriteFile(path, content, mode)
+	return durable.WriteFile(path, content, mode)
 }
 
 // OpenKey reads a key file and asks for its passphrase.

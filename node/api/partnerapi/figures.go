@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/api/apigateway"
 	"serasi/node/domain"
+	"serasi/node/office/report"
 	"serasi/node/office/report/national"
 	"serasi/node/referrals/partnerapp"
 )
@@ -118,7 +119,7 @@ func sumOf(s national.CountrySum) Sum {
 }
 
 func (a api) month(c *apigateway.Call) (apigateway.Answer, error) {
-	m := national.Month(c.PathValue("month"))
+	m := report.Month(c.PathValue("month"))
 	if m == "latest" {
 		m = ""
 	}

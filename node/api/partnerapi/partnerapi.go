@@ -19,6 +19,7 @@ import (
 	"serasi/node/api/apigateway"
 	"serasi/node/domain"
 	"serasi/node/office/publicrequest"
+	"serasi/node/office/report"
 	"serasi/node/office/report/national"
 	"serasi/node/referrals/directory"
 	"serasi/node/referrals/partnerapp"
@@ -37,7 +38,7 @@ type Config struct {
 	Requests  *publicrequest.Service
 	Proposals *programme.Service
 	Directory func() ([]directory.Candidate, error)
-	Country   func(national.Month) (national.Country, error)
+	Country   func(report.Month) (national.Country, error)
 }
 
 type api struct{ Config }

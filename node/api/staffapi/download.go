@@ -7,7 +7,7 @@ import (
 	"net/http"
 	"strconv"
 
-	"serasi/node/office/report"
+	"serasi/node/domain/data/paging"
 )
 
 // A download is a result that is sent as a file.
@@ -37,7 +37,7 @@ func writeBytes(content []byte) func(io.Writer) error {
 	}
 }
 
-func sendFile(f report.File, err error) (download, error) {
+func sendFile(f paging.File, err error) (download, error) {
 	d := attachment(f.Media, "", writeBytes(f.Content))
 	d.header.Set("Content-Disposition", disposition(f.Name))
 	d.header.Set("Content-Length", strconv.Itoa(len(f.Content)))

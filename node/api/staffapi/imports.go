@@ -39,7 +39,7 @@ func (a importCalls) importRoutes() {
 	r.get("/imports", "listImports", domain.PrepareImport).does("All imports, newest first", passActor(imports.Uploads))
 	r.get("/imports/{import}", "getImport", domain.PrepareImport, importETag).does("One import; waits a moment for work under way",
 		noInput(func(c call) (importexport.Upload, error) {
-			return imports.GetWithPeople(c, c.by, c.importID(), importWait)
+			return imports.Get(c, c.by, c.importID(), importexport.GetOptions{Wait: importWait, People: true})
 		}))
 	r.get("/imports/{import}/rows", "listImportRows", domain.PrepareImport).does("Its rows, with what was understood and what is wrong",
 		withParams(func(c call, q importRowsQuery) (domain.Page[importexport.ImportRow], error) {

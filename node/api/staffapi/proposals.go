@@ -1,6 +1,7 @@
 package staffapi
 
 import (
+	"serasi/node/cases/letter"
 	"serasi/node/domain"
 	"serasi/node/referrals/programme"
 )
@@ -30,10 +31,10 @@ func (a letterCalls) proposalRoutes() {
 		"The same as a table that the office fills in and that can then be imported",
 		noInput(func(c call) (download, error) { return c.takeAway(proposals.AnnexTable(c, c.by, c.id())) }))
 
-	listsETag := etag(func(l programme.OwnLists) uint64 { return l.Version })
+	listsETag := etag(func(l letter.OwnLists) uint64 { return l.Version })
 	r.get("/own-lists", "getOwnLists", domain.ReadStatus, listsETag).does("Programmes and laws that this balai added", passActor(proposals.Lists))
 	r.put("/own-lists", "setOwnLists", domain.SetUp, ifMatch, listsETag).does("Replace them",
-		withBody(func(c call, b programme.OwnLists) (programme.OwnLists, error) {
+		withBody(func(c call, b letter.OwnLists) (letter.OwnLists, error) {
 			return proposals.SetLists(c, c.by, c.version, b)
 		}))
 }

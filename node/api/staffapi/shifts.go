@@ -5,7 +5,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/office/report"
+	"serasi/node/domain/data/paging"
 	"serasi/node/platform/access"
 )
 
@@ -63,7 +63,7 @@ func houseShiftRoutes(r chapter, shifts *shift.Service) {
 	r.get("/cases/{id}/portrait", "getPortrait", access.Assist, streams).does("That photo as a small JPEG",
 		noInput(func(c call) (download, error) {
 			picture, err := shifts.Portrait(c, c.by, c.caseID())
-			return sendFile(report.File{Name: "foto.jpg", Media: "image/jpeg", Content: picture}, err)
+			return sendFile(paging.File{Name: "foto.jpg", Media: "image/jpeg", Content: picture}, err)
 		}))
 }
 

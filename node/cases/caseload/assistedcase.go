@@ -64,14 +64,6 @@ func (c *AssistedCase) Stay() (*care.Record[care.Stay], error) {
 	return c.f.stayNow()
 }
 
-// ReportIncident records an incident by itself.
-//
-// Deprecated: pass the incident to SaveStay, or use Cases.ReportIncident.
-func (c *AssistedCase) ReportIncident(in IncidentReport) error {
-	_, err := c.f.reportIncident(c.by, in)
-	return err
-}
-
 // SaveStay writes the absences of a stay that Stay returned. An incident, if there is one, is taken back with the absence.
 func (c *AssistedCase) SaveStay(stay *care.Record[care.Stay], incident *IncidentReport) error {
 	kind, watched := ChangeAbsence, []rowKey{{table.Stays, string(stay.ID)}}

@@ -18,18 +18,10 @@ type Filling struct {
 	Answers map[string]forms.Values
 
 	OverNewer bool // a person has accepted ErrNewerAnswers
-
-	// Deprecated: answers are always filed under the version that was filled.
-	AnyVersion bool
 }
 
 // ErrNewerAnswers is why a person must decide about a Filling.
 var ErrNewerAnswers = domain.Conflict.Because("the file has newer answers to this form")
-
-// ErrFormChanged is no longer returned.
-//
-// Deprecated: answers are always filed under the version that was filled.
-var ErrFormChanged = domain.Conflict.Because("the form has changed since it was taken along")
 
 // Fill is Begin and a Save of each section in one transaction, on the day on which the answers were given,
 // and under the version that was filled.

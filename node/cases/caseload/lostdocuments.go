@@ -10,9 +10,6 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// A LostDocument names a document whose content is lost.
-type LostDocument = lostdocs.LostDocument
-
 // LostDocuments returns the use cases on documents without content.
 func (cs *Cases) LostDocuments() lostdocs.Service {
 	return lostdocs.Service{Store: cs.cfg.Store, Gate: cs.gate, Balai: cs.cfg.Balai, Load: cs.loadFile}

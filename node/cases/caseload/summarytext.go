@@ -21,13 +21,6 @@ func (s Summary) HealthText() string {
 	return strings.Join(slices.DeleteFunc([]string{chart.Allergies, chart.Medicines, s.namedText(), s.Health}, isEmpty), " ")
 }
 
-// MedicinesText lists the medicines, with those that only an assessment names.
-//
-// Deprecated: use ChartText or HealthText.
-func (s Summary) MedicinesText() string {
-	return strings.Join(slices.Concat(s.prescriptions(), s.named(" (belum dikonfirmasi)")), "; ")
-}
-
 func isEmpty(text string) bool { return text == "" }
 
 // A ChartText has the sentences in which a letter copies the medicine chart. Each may be empty.
@@ -53,7 +46,7 @@ func (s Summary) namedText() string {
 	if len(s.Named) == 0 {
 		return ""
 	}
-	return "Asesmen menyebut obat yang belum dikonfirmasi, yaitu " + strings.Join(s.named(""), "; ") + "."
+	return "Asesmen menyebut obat yang belum dikonfirmasi, yaitu " + strings.Join(s.named(), "; ") + "."
 }
 
 var (
@@ -84,9 +77,9 @@ func (s Summary) prescriptions() (list []string) {
 	return list
 }
 
-func (s Summary) named(suffix string) (list []string) {
+func (s Summary) named() (list []string) {
 	for _, m := range s.Named {
-		list = append(list, m.String()+suffix)
+		list = append(list, m.String())
 	}
 	return list
 }
@@ -94,7 +87,7 @@ func (s Summary) named(suffix string) (list []string) {
 // KnownAnswers returns what the case already knows of the questions of a section. A page shows them
 // in the empty section, and they count only once somebody saves it.
 func (s Summary) KnownAnswers(form, section string) forms.Values {
-	medicines := s.named("")
+	medicines := s.named()
 	for _, m := range s.Medicines {
 		medicines = append(medicines, m.Name)
 	}

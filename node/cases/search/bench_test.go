@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/cases/search"
+	"serasi/node/domain"
 )
 
 // measured is what one run of misspelt names gives.
@@ -21,7 +22,7 @@ type measured struct {
 // measure asks for n people by a misspelt name. A person counts as found if
 // someone with the very same name is among the first twenty: of several people
 // of one name nobody can tell which was meant.
-func measure(x *search.Index, people []search.Entry, n int) measured {
+func measure(x *search.Index, people []domain.Entry, n int) measured {
 	nameOf := map[string]string{}
 	for _, e := range people {
 		nameOf[string(e.ID)] = e.Names[0]

@@ -85,7 +85,7 @@ func TestScore(t *testing.T) {
 
 func TestDoubles(t *testing.T) {
 	x := search.New()
-	entries := []search.Entry{
+	entries := []domain.Entry{
 		{Names: []string{"Soetedjo"}, Born: born(t, "1951-03-02"), Sex: "L", Numbers: []string{"3372040203519901"}},
 		{Names: []string{"Sutejo"}, Born: born(t, "1951"), Sex: "L"},
 		{Names: []string{"Sutejo"}, Born: born(t, "1999"), Sex: "L"},
@@ -136,7 +136,7 @@ func TestCandidateOf(t *testing.T) {
 	}
 	// The KK of the balai's staff is in the papers of many residents.
 	x := search.New()
-	add(t, x, search.Entry{ID: caseID(1), Names: []string{"Wagimin"}, Numbers: []string{"3372040101209901"}, State: domain.Open})
+	add(t, x, domain.Entry{ID: caseID(1), Names: []string{"Wagimin"}, Numbers: []string{"3372040101209901"}, State: domain.Open})
 	if got := x.Doubles(c, nil, 5); len(got) != 0 {
 		t.Errorf("a shared KK raised %v", got)
 	}

@@ -2,10 +2,6 @@ package search
 
 import "serasi/node/domain"
 
-// An Entry is what the index knows of one case; see domain.EntryOf. Two cases
-// of one person are two entries.
-type Entry = domain.Entry
-
 // CandidateOf makes what Doubles compares of a person, who need not be in the
 // index. A NIK that cannot be read is left out.
 func CandidateOf(p domain.Person) Candidate {

@@ -20,12 +20,12 @@ func indexOf(t *testing.T, lines ...[]string) *search.Index {
 	t.Helper()
 	x := search.New()
 	for i, names := range lines {
-		add(t, x, search.Entry{ID: caseID(i + 1), Names: names, State: domain.Open, Changed: noon.Add(time.Duration(i) * time.Minute)})
+		add(t, x, domain.Entry{ID: caseID(i + 1), Names: names, State: domain.Open, Changed: noon.Add(time.Duration(i) * time.Minute)})
 	}
 	return x
 }
 
-func add(t *testing.T, x *search.Index, e search.Entry) {
+func add(t *testing.T, x *search.Index, e domain.Entry) {
 	t.Helper()
 	if err := x.Add(e); err != nil {
 		t.Fatal(err)
@@ -103,7 +103,7 @@ func TestFindPrefersTheYear(t *testing.T) {
 	x := search.New()
 	for i, year := range []string{"1951", "1974-08-17", "1970..1976", ""} {
 		born, _ := domain.ParseBorn(year)
-		add(t, x, search.Entry{ID: caseID(i + 1), Names: []string{"Siti Aminah"}, Born: born, State: domain.Open, Changed: noon})
+		add(t, x, domain.Entry{ID: caseID(i + 1), Names: []string{"Siti Aminah"}, Born: born, State: domain.Open, Changed: noon})
 	}
 	got := found(x, search.Query{Text: "Siti Aminah 1974"})
 	if len(got) != 4 || !slices.Contains(got[:2], 2) || !slices.Contains(got[:2], 3) {
@@ -113,9 +113,11 @@ func TestFindPrefersTheYear(t *testing.T) {
 
 func TestFindByNumber(t *testing.T) {
 	x := search.New()
-	add(t, x, search.Entry{ID: caseID(1), Names: []string{"Paimin"}, Numbers: []string{"SRK-2026-00012", "3372041708749901"}, State: domain.Open, Changed: noon})
-	add(t, x, search.Entry{ID: caseID(2), Names: []string{"Parni"}, Numbers: []string{"SRK-2026-00120", "3372045708749902", "0001234567890"}, State: domain.Open, Changed: noon})
-	add(t, x, search.Entry{ID: caseID(3), Numbers: []string{"MGL-2026-00012"}, State: domain.Open, Changed: noon})
+	add(t, x, domain.Entry{ID: caseID(1), Names: []string{"Paimin"}, Numbers: []string{"SRK-2026-00012", "3372041708749901"},
+		State: domain.Open, Changed: noon})
+	add(t, x, domain.Entry{ID: caseID(2), Names: []string{"Parni"},
+		Numbers: []string{"SRK-2026-00120", "3372045708749902", "0001234567890"}, State: domain.Open, Changed: noon})
+	add(t, x, domain.Entry{ID: caseID(3), Numbers: []string{"MGL-2026-00012"}, State: domain.Open, Changed: noon})
 	tests := map[string]struct {
 		text string
 		want []int
@@ -147,8 +149,8 @@ func TestFindByNumber(t *testing.T) {
 			}
 		})
 	}
-	add(t, x, search.Entry{ID: caseID(4), Numbers: []string{"5102045708749903", "5102040101209904"}, State: domain.Open, Changed: noon})
-	add(t, x, search.Entry{ID: caseID(5), Numbers: []string{"5102045708749905"}, State: domain.Open, Changed: noon})
+	add(t, x, domain.Entry{ID: caseID(4), Numbers: []string{"5102045708749903", "5102040101209904"}, State: domain.Open, Changed: noon})
+	add(t, x, domain.Entry{ID: caseID(5), Numbers: []string{"5102045708749905"}, State: domain.Open, Changed: noon})
 	if got := found(x, search.Query{Text: "510204", Limit: 2}); len(got) != 2 {
 		t.Errorf("two numbers of one case took both places: %v", got)
 	}
@@ -164,7 +166,8 @@ func TestFindManyNumbers(t *testing.T) {
 	x := search.New()
 	const n = 5000 // several sorted runs, merged, and some unsorted
 	for i := range n {
-		add(t, x, search.Entry{ID: caseID(i + 1), Numbers: []string{fmt.Sprintf("SRK-2026-%05d", i), fmt.Sprintf("%016d", 7919*i)}, State: domain.Open, Changed: noon})
+		add(t, x, domain.Entry{ID: caseID(i + 1), Numbers: []string{fmt.Sprintf("SRK-2026-%05d", i), fmt.Sprintf("%016d", 7919*i)},
+			State: domain.Open, Changed: noon})
 	}
 	for i := 0; i < n; i += 37 {
 		if got := found(x, search.Query{Text: fmt.Sprintf("%016d", 7919*i)}); len(got) != 1 || got[0] != i+1 {
@@ -178,9 +181,10 @@ func TestFindManyNumbers(t *testing.T) {
 
 func TestFindHides(t *testing.T) {
 	x := search.New()
-	add(t, x, search.Entry{ID: caseID(1), Names: []string{"Sukinah"}, Numbers: []string{"3372045708749902"}, State: domain.Open, Secrecy: []domain.Secrecy{domain.SecretHIV}})
-	add(t, x, search.Entry{ID: caseID(2), Names: []string{"Sukinah"}, State: domain.Closed, Lead: "a", Unit: "u", Stage: domain.Planning})
-	add(t, x, search.Entry{ID: caseID(3), Names: []string{"Sukinah"}, State: domain.Open, Secrecy: []domain.Secrecy{"a group of tomorrow"}})
+	add(t, x, domain.Entry{ID: caseID(1), Names: []string{"Sukinah"}, Numbers: []string{"3372045708749902"}, State: domain.Open,
+		Secrecy: []domain.Secrecy{domain.SecretHIV}})
+	add(t, x, domain.Entry{ID: caseID(2), Names: []string{"Sukinah"}, State: domain.Closed, Lead: "a", Unit: "u", Stage: domain.Planning})
+	add(t, x, domain.Entry{ID: caseID(3), Names: []string{"Sukinah"}, State: domain.Open, Secrecy: []domain.Secrecy{"a group of tomorrow"}})
 	tests := map[string]struct {
 		filter search.Filter
 		want   []int
@@ -213,9 +217,9 @@ func TestFindHides(t *testing.T) {
 
 func TestChangeAndRemove(t *testing.T) {
 	x := search.New()
-	e := search.Entry{ID: caseID(1), Names: []string{"Warsito Hadi"}, Numbers: []string{"3372041708749901"}, State: domain.Open, Changed: noon}
+	e := domain.Entry{ID: caseID(1), Names: []string{"Warsito Hadi"}, Numbers: []string{"3372041708749901"}, State: domain.Open, Changed: noon}
 	add(t, x, e)
-	add(t, x, search.Entry{ID: caseID(2), Names: []string{"Warsito"}, State: domain.Open, Changed: noon})
+	add(t, x, domain.Entry{ID: caseID(2), Names: []string{"Warsito"}, State: domain.Open, Changed: noon})
 	e.Names, e.Numbers, e.State = []string{"Sukirman Hadi"}, []string{"3372041708749902"}, domain.Closed
 	add(t, x, e)
 	if got := found(x, search.Query{Text: "Warsito"}); !slices.Equal(got, []int{2}) {
@@ -249,13 +253,13 @@ func TestChangeAndRemove(t *testing.T) {
 
 func TestAddRefusesMalformedIDs(t *testing.T) {
 	x := search.New()
-	for _, e := range []search.Entry{{ID: "1"}, {ID: "zz" + caseID(1)[2:]}, {ID: caseID(1), Person: "7"}, {}} {
+	for _, e := range []domain.Entry{{ID: "1"}, {ID: "zz" + caseID(1)[2:]}, {ID: caseID(1), Person: "7"}, {}} {
 		err := x.Add(e)
 		if kind, _ := domain.Explain(err); kind != domain.Invalid {
 			t.Errorf("Add: %v, want Invalid", err)
 		}
 	}
-	err := x.Load(slices.Values([]search.Entry{{ID: caseID(1)}, {ID: "1"}, {ID: caseID(2)}}))
+	err := x.Load(slices.Values([]domain.Entry{{ID: caseID(1)}, {ID: "1"}, {ID: caseID(2)}}))
 	if kind, _ := domain.Explain(err); kind != domain.Invalid || x.Len() != 1 {
 		t.Errorf("Load: %v with %d entries, want Invalid and 1", err, x.Len())
 	}

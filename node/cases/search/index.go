@@ -59,7 +59,7 @@ func (x *Index) Len() int {
 
 // Add enters e, in the place of an older entry with its ID. The error is
 // Invalid if an id is not 32 hex digits; an empty Person is allowed.
-func (x *Index) Add(e Entry) error {
+func (x *Index) Add(e domain.Entry) error {
 	d, err := x.draft(e)
 	if err != nil {
 		return err
@@ -73,7 +73,7 @@ func (x *Index) Add(e Entry) error {
 
 // Load enters many entries, as at the start. They can be found as soon as they
 // are read and listed when Load returns. It stops at the first malformed one.
-func (x *Index) Load(entries iter.Seq[Entry]) error {
+func (x *Index) Load(entries iter.Seq[domain.Entry]) error {
 	drafts, done := make(chan []draft, 4), make(chan []moment)
 	go func() {
 		var moments []moment
@@ -143,7 +143,7 @@ func (x *Index) Remove(id domain.CaseID) {
 
 // A draft is an entry read and folded, before the lock is taken.
 type draft struct {
-	e       Entry // its lists are the caller's again once the draft is made
+	e       domain.Entry // its lists are the caller's again once the draft is made
 	secrecy uint8
 	id      [16]byte
 	person  [16]byte
@@ -153,7 +153,7 @@ type draft struct {
 	digest  uint64 // of numbers
 }
 
-func (x *Index) draft(e Entry) (draft, error) {
+func (x *Index) draft(e domain.Entry) (draft, error) {
 	d := draft{e: e, secrecy: secrets(e.Secrecy)}
 	var ok bool
 	if d.id, ok = rawID(string(e.ID)); !ok {

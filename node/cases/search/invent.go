@@ -21,8 +21,8 @@ var nameFiles embed.FS
 // the regions, with 2.6 words in the mean, common and rare words as in life,
 // and one in ten in an old spelling. Their numbers look like numbers but have
 // serials no office has given out yet.
-func Invented(seed uint64, n int) iter.Seq[Entry] {
-	return func(yield func(Entry) bool) {
+func Invented(seed uint64, n int) iter.Seq[domain.Entry] {
+	return func(yield func(domain.Entry) bool) {
 		in := newInventor(seed)
 		for i := range n {
 			if !yield(in.entry(i)) {
@@ -82,14 +82,14 @@ func nameLines(file string) iter.Seq[[]string] {
 	}
 }
 
-func (in *inventor) entry(i int) Entry {
+func (in *inventor) entry(i int) domain.Entry {
 	sex := "L"
 	if in.IntN(2) == 0 {
 		sex = "P"
 	}
 	born := in.today.AddDate(0, 0, -in.IntN(365*85)).Truncate(24 * time.Hour)
 	region := regions[in.IntN(len(regions))]
-	e := Entry{
+	e := domain.Entry{
 		ID:      domain.CaseID(in.id()),
 		Person:  domain.PersonID(in.id()),
 		Names:   []string{in.name(sex)},

@@ -40,12 +40,12 @@ func pages(t *testing.T, x *search.Index, f search.Filter, limit int) []int {
 // making a page are used.
 const manyCases = 30_000
 
-func fill(t *testing.T) (*search.Index, []search.Entry) {
+func fill(t *testing.T) (*search.Index, []domain.Entry) {
 	t.Helper()
 	r := rand.New(rand.NewPCG(1, 1))
-	entries := make([]search.Entry, manyCases)
+	entries := make([]domain.Entry, manyCases)
 	for i := range entries {
-		entries[i] = search.Entry{
+		entries[i] = domain.Entry{
 			ID: caseID(i + 1), Stage: domain.Stage(1 + i%7), State: domain.Open, Lead: domain.UserID(fmt.Sprint("lead", i%900)),
 			Unit: fmt.Sprint("unit", i%3), Changed: noon.Add(time.Duration(r.IntN(5000)) * time.Second), // many at the same time
 		}
@@ -67,16 +67,16 @@ func TestListPagesHoldEachCaseOnce(t *testing.T) {
 	x, entries := fill(t)
 	tests := map[string]struct {
 		filter search.Filter
-		fits   func(e search.Entry, i int) bool
+		fits   func(e domain.Entry, i int) bool
 	}{
-		"all":  {search.Filter{}, func(search.Entry, int) bool { return true }},
-		"most": {search.Filter{State: domain.Open}, func(e search.Entry, _ int) bool { return e.State == domain.Open }},
-		"few":  {search.Filter{Lead: "lead7"}, func(e search.Entry, _ int) bool { return e.Lead == "lead7" }},
-		"unit, stage, state": {search.Filter{Unit: "unit1", Stage: 3, State: domain.Closed}, func(e search.Entry, _ int) bool {
+		"all":  {search.Filter{}, func(domain.Entry, int) bool { return true }},
+		"most": {search.Filter{State: domain.Open}, func(e domain.Entry, _ int) bool { return e.State == domain.Open }},
+		"few":  {search.Filter{Lead: "lead7"}, func(e domain.Entry, _ int) bool { return e.Lead == "lead7" }},
+		"unit, stage, state": {search.Filter{Unit: "unit1", Stage: 3, State: domain.Closed}, func(e domain.Entry, _ int) bool {
 			return e.Unit == "unit1" && e.Stage == 3 && e.State == domain.Closed
 		}},
-		"hidden": {search.Filter{Hide: []domain.Secrecy{domain.SecretABH}}, func(_ search.Entry, i int) bool { return i%4 != 0 }},
-		"nobody": {search.Filter{Lead: "lead900"}, func(search.Entry, int) bool { return false }},
+		"hidden": {search.Filter{Hide: []domain.Secrecy{domain.SecretABH}}, func(_ domain.Entry, i int) bool { return i%4 != 0 }},
+		"nobody": {search.Filter{Lead: "lead900"}, func(domain.Entry, int) bool { return false }},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -138,7 +138,7 @@ func TestListAfterManyChanges(t *testing.T) {
 	x := search.New()
 	for i := range 20_000 {
 		at := noon.Add(time.Duration(i%7) * time.Hour) // back and forth, so old moments become true again
-		add(t, x, search.Entry{ID: caseID(1 + i%50), State: domain.Open, Changed: at})
+		add(t, x, domain.Entry{ID: caseID(1 + i%50), State: domain.Open, Changed: at})
 	}
 	got := pages(t, x, search.Filter{}, 7)
 	slices.Sort(got)

@@ -13,7 +13,7 @@ import (
 // An index that has answered while it grew says what a new one says, and Doubles leaves out nobody
 // whom Find shows and Score accepts.
 func TestShortcutsChangeNoAnswer(t *testing.T) {
-	people := slices.DeleteFunc(slices.Collect(search.Invented(3, 1500)), func(e search.Entry) bool { return len(e.Names) != 1 })
+	people := slices.DeleteFunc(slices.Collect(search.Invented(3, 1500)), func(e domain.Entry) bool { return len(e.Names) != 1 })
 	grown, fresh, byID := search.New(), search.New(), map[domain.CaseID]search.Candidate{}
 	for _, e := range people {
 		if grown.Add(e) != nil || fresh.Add(e) != nil {
@@ -65,7 +65,7 @@ func TestDoublesLeavesOutNobodyWhomScoreAccepts(t *testing.T) {
 	for i, n := range names {
 		c := invent(n[0], names[i/2][0])
 		known[caseID(i+1)] = c
-		add(t, x, search.Entry{ID: caseID(i + 1), Names: c.Names, Born: c.Born, Sex: c.Sex, Mother: c.Mother, Region: c.Region})
+		add(t, x, domain.Entry{ID: caseID(i + 1), Names: c.Names, Born: c.Born, Sex: c.Sex, Mother: c.Mother, Region: c.Region})
 	}
 	for i, n := range names {
 		c, found := invent(n[1], names[i/2][1]), map[domain.CaseID]search.Band{}
@@ -100,7 +100,7 @@ func TestDoublesWithASpaceInAnotherPlace(t *testing.T) {
 	} {
 		for i, known := range names {
 			x := search.New()
-			add(t, x, search.Entry{ID: caseID(1), Names: []string{known}})
+			add(t, x, domain.Entry{ID: caseID(1), Names: []string{known}})
 			if got := x.Doubles(search.Candidate{Names: []string{names[1-i]}}, nil, 5); len(got) != 1 {
 				t.Errorf("%s does not find %s", names[1-i], known)
 			}
@@ -111,9 +111,9 @@ func TestDoublesWithASpaceInAnotherPlace(t *testing.T) {
 func TestNamesakesDoNotCrowdOutADouble(t *testing.T) {
 	x, day := search.New(), born(t, "1974-08-17")
 	for i := range 1000 {
-		add(t, x, search.Entry{ID: caseID(i + 2), Names: []string{"Slamet Riyadi"}, Born: born(t, "1974"), Changed: day.First.AddDate(50, 0, i)})
+		add(t, x, domain.Entry{ID: caseID(i + 2), Names: []string{"Slamet Riyadi"}, Born: born(t, "1974"), Changed: day.First.AddDate(50, 0, i)})
 	}
-	add(t, x, search.Entry{ID: caseID(1), Names: []string{"Slamet Riyadi"}, Born: day, Mother: "Sukinah", Changed: day.First})
+	add(t, x, domain.Entry{ID: caseID(1), Names: []string{"Slamet Riyadi"}, Born: day, Mother: "Sukinah", Changed: day.First})
 	got := x.Doubles(search.Candidate{Names: []string{"Slamet Riyadi"}, Born: day, Mother: "Soekinah"}, nil, 5)
 	if len(got) != 5 || got[0].ID != caseID(1) || got[0].Band != search.Strong || got[1].ID != caseID(1001) {
 		t.Errorf("doubles %v, want the one with the same day and mother, then the newest", got)

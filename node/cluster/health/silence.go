@@ -26,11 +26,6 @@ func (f Facts) SilenceLimit() time.Duration {
 	return 35 * time.Second
 }
 
-// VoterSilence is SilenceLimit.
-//
-// Deprecated: voters and other members have one limit.
-func (f Facts) VoterSilence() time.Duration { return f.SilenceLimit() }
-
 // heard is how long ago p was last heard at first hand, and how; negative if
 // never.
 func (p Peer) heard() (age time.Duration, way string) {

@@ -29,9 +29,7 @@ type Config struct {
 	Node    Node
 	Spare   func() uint64 // bytes that the disk can spare
 	Every   time.Duration // between two looks at what the others have; 0: ten seconds
-	// Deprecated: Hurry has no effect. The network makes downloads give way.
-	Hurry bool
-	Log   *slog.Logger
+	Log     *slog.Logger
 
 	Sittings func() (multisig.Sittings, error) // nil: only signatures of today's sitting count
 }

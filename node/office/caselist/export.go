@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/paging"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/forms"
 	"serasi/node/office/report"
@@ -52,7 +53,7 @@ const (
 // Each case needs the permission to export and gets its line in the audit trail. The last sheet lists the refused.
 func (s *Service) Export(
 	ctx context.Context, by domain.Actor, q Query, only []domain.CaseID, contents Contents, lang domain.Language,
-) (report.File, error) {
+) (paging.File, error) {
 	w := &workbook{Service: s, by: by, lang: lang, contents: contents}
 	var cases []exportedCase
 	err := s.ask(ctx, by, q, lang, "list", func(matches selection) (err error) {
@@ -63,7 +64,7 @@ func (s *Service) Export(
 		return err
 	})
 	if err != nil {
-		return report.File{}, err
+		return paging.File{}, err
 	}
 	err = s.cfg.Read(ctx, by, domain.ReadReport, "export list", func(r *domain.Reader) error {
 		if err := r.May(domain.Export, &domain.Case{State: domain.Open}); err != nil {
@@ -80,13 +81,13 @@ func (s *Service) Export(
 		err = s.cfg.RecordApart(ctx, w.lines...)
 	}
 	if err != nil {
-		return report.File{}, err
+		return paging.File{}, err
 	}
 	var content bytes.Buffer
 	if err := w.book.Write(&content); err != nil {
-		return report.File{}, fmt.Errorf("write the workbook: %w", err)
+		return paging.File{}, fmt.Errorf("write the workbook: %w", err)
 	}
-	return report.File{
+	return paging.File{
 		Name:    fmt.Sprintf("kasus-%s-%s.xlsx", s.cfg.Balai, w.matches.today),
 		Media:   xlsx.Media,
 		Content: content.Bytes(),

@@ -27,6 +27,8 @@ type Cases interface {
 	Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark caseload.Mark) (why string, err error)
 
 	PassOnNews(tx domain.Tx, by domain.Actor, id domain.CaseID, row string, news []caseload.LegacyFact) error
+	FindCard(tx domain.Tx, by domain.Actor, id domain.CaseID) (domain.Card, error)
+	ReportDouble(tx domain.Tx, older, newer domain.CaseID) error
 
 	// These do the same for beds, goals and documents. Each Withdraw takes the receipt of its Enter.
 	EnterBeds(domain.Tx, care.House) (receipt []string, err error)

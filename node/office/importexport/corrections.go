@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/paging"
 	"serasi/node/office/importexport/sheet"
 	"serasi/node/office/report"
 	"serasi/node/office/report/xlsx"
@@ -23,10 +24,10 @@ func checkKind(kind string) error {
 
 // Template returns an empty workbook for a kind of import. Its columns are text, so that no NIK is rounded, and a
 // second sheet says what they take. The error is Invalid or Forbidden.
-func (svc *Service) Template(ctx context.Context, by domain.Actor, kind string, l domain.Language) (report.File, error) {
+func (svc *Service) Template(ctx context.Context, by domain.Actor, kind string, l domain.Language) (paging.File, error) {
 	err := svc.cfg.Read(ctx, by, domain.PrepareImport, "imports", func(*domain.Reader) error { return checkKind(kind) })
 	if err != nil {
-		return report.File{}, err
+		return paging.File{}, err
 	}
 	data := report.Worksheet{Title: "Data"}
 	help := report.Worksheet{
@@ -57,7 +58,7 @@ func (u Upload) HasCorrections() bool {
 // Corrections returns the refused, marked and possibly double rows that have not been imported, under their own
 // headings and with the findings beside them, in the format in which they came. It can be uploaded as it is.
 // The error is NotFound or Forbidden.
-func (svc *Service) Corrections(ctx context.Context, by domain.Actor, id ImportID, l domain.Language) (report.File, error) {
+func (svc *Service) Corrections(ctx context.Context, by domain.Actor, id ImportID, l domain.Language) (paging.File, error) {
 	var u Upload
 	var rows []ImportRow
 	err := svc.cfg.Read(ctx, by, domain.PrepareImport, "import rows", func(tx *domain.Reader) (err error) {
@@ -73,7 +74,7 @@ func (svc *Service) Corrections(ctx context.Context, by domain.Actor, id ImportI
 		return svc.hideClosedRows(tx, by, u, rows)
 	})
 	if err != nil {
-		return report.File{}, err
+		return paging.File{}, err
 	}
 	out := report.Worksheet{Title: "Data", Columns: slices.Clone(u.Headings)}
 	columnFor := func(heading string) int {
@@ -217,25 +218,25 @@ func textCells(texts ...string) (cells []report.Cell) {
 	return cells
 }
 
-func tableFile(name string, like FileFormat, sheets ...report.Worksheet) (report.File, error) {
+func tableFile(name string, like FileFormat, sheets ...report.Worksheet) (paging.File, error) {
 	var b bytes.Buffer
 	switch like.Type {
 	case "ods":
 		err := writeODS(&b, sheets[0])
-		return report.File{Name: name + ".ods", Media: odsMedia, Content: b.Bytes()}, err
+		return paging.File{Name: name + ".ods", Media: odsMedia, Content: b.Bytes()}, err
 	case "html":
-		return report.File{Name: name + ".xls", Media: "application/vnd.ms-excel", Content: []byte(htmlTable(sheets[0]))}, nil
+		return paging.File{Name: name + ".xls", Media: "application/vnd.ms-excel", Content: []byte(htmlTable(sheets[0]))}, nil
 	case "json":
 		err := writeLooseFeed(&b, sheets[0])
-		return report.File{Name: name + ".json", Media: "application/json", Content: b.Bytes()}, err
+		return paging.File{Name: name + ".json", Media: "application/json", Content: b.Bytes()}, err
 	case "csv":
 		separator := ';'
 		if strings.ContainsAny(like.Separator, ",\t|") {
 			separator = rune(like.Separator[0])
 		}
 		err := writeCSV(&b, separator, sheets)
-		return report.File{Name: name + ".csv", Media: "text/csv; charset=utf-8", Content: b.Bytes()}, err
+		return paging.File{Name: name + ".csv", Media: "text/csv; charset=utf-8", Content: b.Bytes()}, err
 	}
 	err := writeXLSX(&b, xlsx.Book{DaysAsText: true}, sheets)
-	return report.File{Name: name + ".xlsx", Media: xlsx.Media, Content: b.Bytes()}, err
+	return paging.File{Name: name + ".xlsx", Media: xlsx.Media, Content: b.Bytes()}, err
 }

@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/data/paging"
 	"serasi/node/domain/disclosure"
 	"serasi/node/office/report"
 )
@@ -91,9 +92,9 @@ type FeedPerson struct {
 // those whose use is restricted.
 //
 // The error is Invalid or Forbidden.
-func (svc *Service) Feed(ctx context.Context, by domain.Actor, o FeedOrder) (report.File, error) {
+func (svc *Service) Feed(ctx context.Context, by domain.Actor, o FeedOrder) (paging.File, error) {
 	if err := domain.Faulty(o.Check()...); err != nil {
-		return report.File{}, err
+		return paging.File{}, err
 	}
 	f := Feed{Layout: FeedLayout, Balai: svc.cfg.Balai, Month: o.Month, Made: svc.now()}
 	name := "angka"
@@ -105,9 +106,9 @@ func (svc *Service) Feed(ctx context.Context, by domain.Actor, o FeedOrder) (rep
 		f.Values, err = svc.feedValues(ctx, by, o.Month)
 	}
 	if err != nil {
-		return report.File{}, err
+		return paging.File{}, err
 	}
-	out := report.File{Name: fmt.Sprintf("register-%s-%s-%s.%s", svc.cfg.Balai, o.Month, name, o.Format)}
+	out := paging.File{Name: fmt.Sprintf("register-%s-%s-%s.%s", svc.cfg.Balai, o.Month, name, o.Format)}
 	var b bytes.Buffer
 	switch o.Format {
 	case "csv":
@@ -120,7 +121,7 @@ func (svc *Service) Feed(ctx context.Context, by domain.Actor, o FeedOrder) (rep
 		out.Media, err = "application/json", writeJSON(&b, f)
 	}
 	if err != nil {
-		return report.File{}, fmt.Errorf("write for a register: %w", err)
+		return paging.File{}, fmt.Errorf("write for a register: %w", err)
 	}
 	out.Content = b.Bytes()
 	return out, nil

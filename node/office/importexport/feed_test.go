@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/importexport"
 	"serasi/node/office/report"
@@ -97,7 +98,7 @@ func TestARegisterIsFedWithPeople(t *testing.T) {
 	if err != nil || !strings.Contains(string(forPrograms.Content), ",=Siti,3307041708650001,") {
 		t.Errorf("for programs: %s, %v", forPrograms.Content, err)
 	}
-	for _, file := range []report.File{f, forPrograms} {
+	for _, file := range []paging.File{f, forPrograms} {
 		rows, err := importexport.TryPeople(file.Content, w.now)
 		if err != nil || rows[0].Understood.Name != "=Siti" || valueOf(rows[0], "opened") != "2026-11-22" || rows[0].Doubts != nil {
 			t.Errorf("%s comes back as %+v, %v", file.Name, rows, err)

@@ -51,7 +51,7 @@ Wati Empat;;P;1970;01-03-2026;;orang lain
 		}
 	}
 	// The import goes on for the others, and says what became of the rest.
-	waits, err = w.desk.Get(t.Context(), chief, waits.ID, 0)
+	waits, err = w.desk.Get(t.Context(), chief, waits.ID, importexport.GetOptions{})
 	w.must(err)
 	if waits.Bad != 3 || waits.Good+waits.Doubles != 2 {
 		t.Errorf("it counts %+v", waits)

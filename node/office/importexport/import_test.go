@@ -171,7 +171,7 @@ func (w *world) interrupted(u importexport.Upload, stops *int) importexport.Uplo
 		var all sync.WaitGroup
 		all.Go(func() { desk.Run(ctx) })
 		look := func() bool {
-			u, err = w.desk.Get(w.Context(), chief, u.ID, 0)
+			u, err = w.desk.Get(w.Context(), chief, u.ID, importexport.GetOptions{})
 			w.must(err)
 			return !u.Working() || ctx.Err() != nil
 		}
@@ -224,7 +224,8 @@ func TestWhoMayImport(t *testing.T) {
 		t.Errorf("a mapping that does not fit: %v", err)
 	}
 	w.must(w.desk.Discard(t.Context(), chief, u.ID, u.Version))
-	if _, err := w.desk.Get(t.Context(), chief, u.ID, 0); !isKind(err, domain.NotFound) || w.count(table.ImportRows) != 0 {
+	if _, err := w.desk.Get(t.Context(), chief, u.ID, importexport.GetOptions{}); !isKind(err, domain.NotFound) ||
+		w.count(table.ImportRows) != 0 {
 		t.Errorf("after it was thrown away: %v, %d rows", err, w.count(table.ImportRows))
 	}
 }

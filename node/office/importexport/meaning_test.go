@@ -112,7 +112,7 @@ func TestAWordOfSecrecyMakesTheCaseSecret(t *testing.T) {
 	w.run()
 	const file = "Nama;Permasalahan\nAndi;ODHA, perlu ARV\nSiti;kursi roda\n"
 	u := w.upload(file)
-	ofColleague, err := w.desk.Get(t.Context(), head, u.ID, 0)
+	ofColleague, err := w.desk.Get(t.Context(), head, u.ID, importexport.GetOptions{})
 	w.must(err)
 	if len(u.Questions[0].Examples) != 1 || len(ofColleague.Questions[0].Examples) != 0 {
 		t.Errorf("the uploader sees %q, a colleague %q", u.Questions[0].Examples, ofColleague.Questions[0].Examples)

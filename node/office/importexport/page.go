@@ -15,6 +15,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/copyrules"
 	"serasi/node/domain/forms"
 	"serasi/node/office/report"
 )
@@ -184,7 +185,7 @@ func consentAnswer(c domain.Consent) (answer string, withdrawn time.Time) {
 }
 
 func consentWay(c domain.Consent) string {
-	if caseload.WayOf(c) == caseload.BySigns {
+	if copyrules.ConsentWay(c) == copyrules.BySigns {
 		return "isyarat atau gambar"
 	}
 	return spoken("how", c.How)

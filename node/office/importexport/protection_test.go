@@ -21,7 +21,7 @@ func (w *world) finished(u importexport.Upload, err error) importexport.Upload {
 	w.Helper()
 	w.must(err)
 	w.must(w.desk.Finish(w.Context()))
-	u, err = w.desk.Get(w.Context(), chief, u.ID, 0)
+	u, err = w.desk.Get(w.Context(), chief, u.ID, importexport.GetOptions{})
 	w.must(err)
 	return u
 }
@@ -109,7 +109,7 @@ func TestAnErasureTakesTheNameOffAnUploadAndKeepsItsRowsConfidential(t *testing.
 		if strings.Contains(left, "siti") || !strings.Contains(left, "name:daftar") {
 			t.Errorf("%s: left %s", name, left)
 		}
-		u = w.dryRun(w.desk.Get(t.Context(), chief, u.ID, 0))
+		u = w.dryRun(w.desk.Get(t.Context(), chief, u.ID, importexport.GetOptions{}))
 		if got := summary(importexport.Upload{}, w.rows(u, importexport.RowGood), "name secrecy"); got != "Parto HIV !; Sukinem HIV !" {
 			t.Errorf("%s: the others are %s", name, got)
 		}

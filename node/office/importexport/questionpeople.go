@@ -8,7 +8,6 @@ import (
 	"strings"
 	"time"
 
-	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -61,13 +60,6 @@ func hasIntakeDay(c domain.Case, p domain.Person) bool {
 	})
 	return !isTimeOfImport && !c.Opened.Equal(c.Ended)
 }
-
-// A cardFinder is what caseload.Cases offers beyond the released interface Cases.
-type cardFinder interface {
-	FindCard(tx domain.Tx, by domain.Actor, id domain.CaseID) (domain.Card, error)
-}
-
-var _ cardFinder = (*caseload.Cases)(nil)
 
 // A shownCase is what one reader may see of a case: nothing, its card, or its card and its person.
 type shownCase struct {
@@ -206,15 +198,14 @@ func (v peopleView) caseOf(id domain.CaseID) (shownCase, error) {
 
 // card is the one that a search gives, or nil if the reader may not find the case.
 func (v peopleView) card(id domain.CaseID) (*domain.Card, error) {
-	finder, findsCards := v.svc.cfg.Cases.(cardFinder)
 	_, mayFind, err := v.tx.Listed(domain.Find, id)
 	if err != nil {
 		return nil, err
 	}
-	if !mayFind || !findsCards {
+	if !mayFind {
 		return nil, nil
 	}
-	card, err := finder.FindCard(v.tx, v.by, id)
+	card, err := v.svc.cfg.Cases.FindCard(v.tx, v.by, id)
 	return &card, err
 }
 

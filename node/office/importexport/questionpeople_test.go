@@ -62,7 +62,7 @@ func (n *namesakes) changeFirst(change func(*domain.Case)) {
 // look returns the questions about people as by gets them, and the cases that the audit lines of that read name.
 func (n *namesakes) look(by domain.Actor) (questions []importexport.ImportQuestion, audited []domain.CaseID) {
 	before := len(n.trail.Lines())
-	u, err := n.desk.GetWithPeople(n.Context(), by, n.asking.ID, 0)
+	u, err := n.desk.Get(n.Context(), by, n.asking.ID, importexport.GetOptions{People: true})
 	n.must(err)
 	lines := n.trail.Lines()[before:]
 	if len(lines) != 1 || lines[0].User != by.User {
@@ -187,7 +187,7 @@ func TestAQuestionStatesNoGuessAsAFact(t *testing.T) {
 	const headings = "No. Induk;Nama;Tempat Ditemukan;Tgl Keluar\n"
 	i.enter(headings + "011/A;Legiman;;\n012/A;Tukiran;Pasar Legi;2026-02-18\n")
 	u := i.check(headings + "071/B;Legiman;;2026-03-19\n072/B;Tukiran;;\n")
-	u, err := w.desk.GetWithPeople(t.Context(), granted, u.ID, 0)
+	u, err := w.desk.Get(t.Context(), granted, u.ID, importexport.GetOptions{People: true})
 	w.must(err)
 	var people []*importexport.ImportPerson
 	for _, q := range personQuestions(u) {
@@ -204,7 +204,7 @@ func TestAChoiceShowsAnEarlierRowOnlyToItsReaders(t *testing.T) {
 		"3372012203480002;Legiman;Jl. Duku 1;Korban NAPZA\n3372012203480002;Tukiran;Jl. Salak 2;Gelandangan\n"
 	id := importer{w, chief}.check(file).ID
 	for _, by := range []domain.Actor{chief, granted, head} {
-		u, err := w.desk.GetWithPeople(t.Context(), by, id, 0)
+		u, err := w.desk.Get(t.Context(), by, id, importexport.GetOptions{People: true})
 		w.must(err)
 		q := personQuestions(u)[0]
 		mayRead := by.User == chief.User || slices.Contains(by.Grants, domain.Secrecies[0])

@@ -25,7 +25,7 @@ func TestRemarksThatAreNotUnderstoodAreAskedAbout(t *testing.T) {
 	w.reads(u, "secrecy", "- !; -")
 	u = w.answer(u, "remarks-C", "HIV")
 	w.reads(u, "secrecy", "HIV; -")
-	seen, err := w.desk.Get(t.Context(), head, u.ID, 0)
+	seen, err := w.desk.Get(t.Context(), head, u.ID, importexport.GetOptions{})
 	if err != nil || len(seen.Questions[0].Examples) != 0 {
 		t.Errorf("a colleague sees %+v, %v", seen.Questions, err)
 	}

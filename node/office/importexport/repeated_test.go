@@ -52,7 +52,7 @@ func (i importer) after(u importexport.Upload, err error) importexport.Upload {
 	i.Helper()
 	i.must(err)
 	i.must(i.desk.Finish(i.Context()))
-	u, err = i.desk.Get(i.Context(), i.by, u.ID, 0)
+	u, err = i.desk.Get(i.Context(), i.by, u.ID, importexport.GetOptions{})
 	i.must(err)
 	return u
 }

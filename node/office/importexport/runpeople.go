@@ -14,17 +14,11 @@ import (
 	"serasi/node/platform/access"
 )
 
-// A doubleReporter is what caseload.Cases offers beyond the released interface Cases.
-type doubleReporter interface {
-	ReportDouble(tx domain.Tx, older, newer domain.CaseID) error
-}
-
 func (svc *Service) reportDouble(tx domain.Tx, older, newer domain.CaseID) error {
-	reporter, reports := svc.cfg.Cases.(doubleReporter)
-	if !reports || newer == "" {
+	if newer == "" {
 		return nil
 	}
-	return unlessRefused(reporter.ReportDouble(tx, older, newer))
+	return unlessRefused(svc.cfg.Cases.ReportDouble(tx, older, newer))
 }
 
 func unlessRefused(err error) error {

@@ -13,9 +13,9 @@ import (
 
 // TakeAway writes a list as CSV for spreadsheets, and records who took it. The room that made the
 // table has checked the rights of by.
-func (svc *Service) TakeAway(ctx context.Context, by domain.Actor, t paging.Table) (report.File, error) {
+func (svc *Service) TakeAway(ctx context.Context, by domain.Actor, t paging.Table) (paging.File, error) {
 	if err := t.Check(); err != nil {
-		return report.File{}, err
+		return paging.File{}, err
 	}
 	sheet := report.Worksheet{Columns: t.Columns}
 	for _, row := range t.Rows {
@@ -27,27 +27,18 @@ func (svc *Service) TakeAway(ctx context.Context, by domain.Actor, t paging.Tabl
 // TakeAwaySheet is TakeAway for a table with numbers and a layout. Its format is csv or xlsx.
 func (svc *Service) TakeAwaySheet(
 	ctx context.Context, by domain.Actor, name, format string, sheet report.Worksheet,
-) (report.File, error) {
+) (paging.File, error) {
 	var content bytes.Buffer
 	if err := WriteSheets(&content, format, []report.Worksheet{sheet}); err != nil {
-		return report.File{}, fmt.Errorf("write the list %s: %w", name, err)
+		return paging.File{}, fmt.Errorf("write the list %s: %w", name, err)
 	}
 	line := by.Did(domain.Export, fmt.Sprintf("list %s (%d)", name, len(sheet.Rows)))
 	if err := svc.cfg.RecordApart(ctx, line); err != nil {
-		return report.File{}, err
+		return paging.File{}, err
 	}
-	return report.File{
+	return paging.File{
 		Name:    fmt.Sprintf("%s-%s-%s.%s", name, svc.cfg.Balai, svc.dayOf(svc.now()), format),
 		Media:   map[string]string{"csv": "text/csv; charset=utf-8", "xlsx": xlsx.Media}[format],
 		Content: content.Bytes(),
 	}, nil
-}
-
-// TakeAwaySheet calls the method of that name.
-//
-// Deprecated: use [Service.TakeAwaySheet].
-func TakeAwaySheet(
-	ctx context.Context, svc *Service, by domain.Actor, name, format string, sheet report.Worksheet,
-) (report.File, error) {
-	return svc.TakeAwaySheet(ctx, by, name, format, sheet)
 }

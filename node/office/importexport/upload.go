@@ -225,37 +225,37 @@ func (svc *Service) Uploads(ctx context.Context, by domain.Actor) (out []Upload,
 	return stored.UnlessFailed(out, err)
 }
 
-// Get returns one import as it stands. If the node works on it, Get waits for a
-// moment for it to end, so that a short one needs no second look.
-func (svc *Service) Get(ctx context.Context, by domain.Actor, id ImportID, patience time.Duration) (Upload, error) {
-	return svc.get(ctx, by, id, patience, svc.showExamples)
+// GetOptions say how Get reads an import.
+type GetOptions struct {
+	// Wait is how long Get waits for the node to end its work on the import, so that a short one needs no second look.
+	Wait time.Duration
+	// People makes the questions about rows say whom they mean, as far as the reader may see that.
+	// The audit line then covers each case of which they show more than the card.
+	People bool
 }
 
-// GetWithPeople is Get for a caller that shows the questions. Those about rows also say whom they mean, as far as by
-// may see that. The audit line covers each case of which they show more than the card.
-func (svc *Service) GetWithPeople(ctx context.Context, by domain.Actor, id ImportID, patience time.Duration) (Upload, error) {
-	return svc.get(ctx, by, id, patience, func(tx *domain.Reader, by domain.Actor, u *Upload) error {
-		if err := svc.showExamples(tx, by, u); err != nil {
-			return err
-		}
-		return svc.showPeople(tx, by, u)
-	})
+func (svc *Service) show(tx *domain.Reader, by domain.Actor, u *Upload, withPeople bool) error {
+	if err := svc.showExamples(tx, by, u); err != nil {
+		return err
+	}
+	if !withPeople {
+		return nil
+	}
+	return svc.showPeople(tx, by, u)
 }
 
-// A showFunc adds to an import what its reader may see.
-type showFunc func(*domain.Reader, domain.Actor, *Upload) error
-
-func (svc *Service) get(ctx context.Context, by domain.Actor, id ImportID, patience time.Duration, show showFunc) (u Upload, err error) {
+// Get returns one import as it stands.
+func (svc *Service) Get(ctx context.Context, by domain.Actor, id ImportID, opts GetOptions) (u Upload, err error) {
 	err = svc.cfg.Read(ctx, by, domain.PrepareImport, "import", func(tx *domain.Reader) (err error) {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
 		}
-		return show(tx, by, &u)
+		return svc.show(tx, by, &u, opts.People)
 	})
 	if err != nil {
 		return Upload{}, err
 	}
-	ctx, cancel := context.WithTimeout(ctx, patience)
+	ctx, cancel := context.WithTimeout(ctx, opts.Wait)
 	defer cancel()
 	for u.Working() {
 		svc.mu.Lock()
@@ -265,7 +265,7 @@ func (svc *Service) get(ctx context.Context, by domain.Actor, id ImportID, patie
 			return u, err
 		}
 		if !u.Working() && len(u.Questions) > 0 { // their examples come through the gate
-			return svc.get(context.WithoutCancel(ctx), by, id, 0, show)
+			return svc.Get(context.WithoutCancel(ctx), by, id, GetOptions{People: opts.People})
 		} else if !u.Working() {
 			return u, nil
 		}

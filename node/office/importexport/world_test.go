@@ -161,7 +161,7 @@ func (w *world) upload(file string) importexport.Upload {
 // wait returns the import once the work on it has ended.
 func (w *world) wait(u importexport.Upload) importexport.Upload {
 	w.Helper()
-	u, err := w.desk.Get(w.Context(), chief, u.ID, time.Minute)
+	u, err := w.desk.Get(w.Context(), chief, u.ID, importexport.GetOptions{Wait: time.Minute})
 	w.must(err)
 	if u.Working() {
 		w.Fatalf("gave up waiting: %+v", u)

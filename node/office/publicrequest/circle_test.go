@@ -8,6 +8,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/copyrules"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
 	"serasi/node/domain/forms"
@@ -20,7 +21,7 @@ func (b *balai) around(id domain.CaseID) []caseload.Around {
 }
 
 func (b *balai) answer(id domain.CaseID, answer string) caseload.Around {
-	in := caseload.NewsAnswer{Answer: answer, GivenBy: "person", How: caseload.BySigns}
+	in := caseload.NewsAnswer{Answer: answer, GivenBy: "person", How: copyrules.BySigns}
 	return must(b.cases.RecordAnswer(ctx, worker, id, b.around(id)[0].ID, in))
 }
 
@@ -61,7 +62,7 @@ func TestAnAnswerCanChange(t *testing.T) {
 	narrower := b.answer(id, caseload.HearsProgress)
 	b.equal([]any{narrower.Hears, b.hears(code), len(b.around(id))}, "[progress true 1]")
 	given := must(b.cases.WithdrawConsent(ctx, worker, id, narrower.Consent))
-	b.equal([]any{given.How, caseload.WayOf(given), b.around(id)[0].Hears, b.hears(code), b.toAsk()}, "[spoken signs nothing false 0]")
+	b.equal([]any{given.How, copyrules.ConsentWay(given), b.around(id)[0].Hears, b.hears(code), b.toAsk()}, "[spoken signs nothing false 0]")
 	b.answer(id, caseload.HearsProgress)
 	b.equal(b.hears(code), true)
 	b.answer(id, caseload.HearsNothing)

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/paging"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/refdata"
 )
@@ -24,14 +25,15 @@ var formats = map[string]string{
 // Download returns the report of a month as a file, in the words of l. It says
 // nothing of any person; to read it is enough to read the report, and the trail
 // says that it was taken out.
-func (svc *Service) Download(ctx context.Context, by domain.Actor, month Month, format string, outside bool, l domain.Language) (File, error) {
+func (svc *Service) Download(ctx context.Context, by domain.Actor, month Month, format string, outside bool,
+	l domain.Language) (paging.File, error) {
 	media, ok := formats[format]
 	if !ok {
-		return File{}, domain.Faulty(domain.Fault{Field: "format", Words: "must be csv or xlsx"})
+		return paging.File{}, domain.Faulty(domain.Fault{Field: "format", Words: "must be csv or xlsx"})
 	}
 	r, err := svc.get(ctx, by, month, outside, "export "+string(month)+" "+format)
 	if err != nil {
-		return File{}, err
+		return paging.File{}, err
 	}
 	all, caption := append(sheets(r, l), svc.aboutSheet(r, l)), captionOf(r, svc.cfg, l)
 	for i := range all {
@@ -41,12 +43,12 @@ func (svc *Service) Download(ctx context.Context, by domain.Actor, month Month, 
 	return svc.file(fmt.Sprintf("laporan-%s-%s.%s", svc.cfg.Balai, month, format), media, format, all)
 }
 
-func (svc *Service) file(name, media, format string, sheets []Worksheet) (File, error) {
+func (svc *Service) file(name, media, format string, sheets []Worksheet) (paging.File, error) {
 	var b bytes.Buffer
 	if err := svc.cfg.Spread(&b, format, sheets); err != nil {
-		return File{}, fmt.Errorf("write a worksheet: %w", err)
+		return paging.File{}, fmt.Errorf("write a worksheet: %w", err)
 	}
-	return File{Name: name, Media: media, Content: b.Bytes()}, nil
+	return paging.File{Name: name, Media: media, Content: b.Bytes()}, nil
 }
 
 var headings = map[domain.Language]map[string][]string{
@@ -147,14 +149,14 @@ var errNoneToExport = domain.Forbidden.Because("there is no such case, or it nee
 // has its line in the trail. Cases that by may not export are left out.
 //
 // The error is that of Behind; Forbidden if by may export none of them.
-func (svc *Service) People(ctx context.Context, by domain.Actor, month Month, code, format string, l domain.Language) (File, error) {
+func (svc *Service) People(ctx context.Context, by domain.Actor, month Month, code, format string, l domain.Language) (paging.File, error) {
 	media, ok := formats[format]
 	faults := month.CheckPeriod()
 	if !ok {
 		faults = append(faults, domain.Fault{Field: "format", Words: "must be csv or xlsx"})
 	}
 	if err := domain.Faulty(faults...); err != nil {
-		return File{}, err
+		return paging.File{}, err
 	}
 	h := headings[l.Base()]
 	if h == nil {
@@ -196,7 +198,7 @@ func (svc *Service) People(ctx context.Context, by domain.Actor, month Month, co
 		err = svc.cfg.RecordApart(ctx, lines...)
 	}
 	if err != nil {
-		return File{}, err
+		return paging.File{}, err
 	}
 	return svc.file(fmt.Sprintf("daftar-%s-%s.%s", svc.cfg.Balai, month, format), media, format, []Worksheet{sheet})
 }

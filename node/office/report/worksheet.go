@@ -1,7 +1,5 @@
 package report
 
-import "serasi/node/domain/data/paging"
-
 // A Worksheet is a table as a spreadsheet holds it. Cells are text or numbers;
 // text stays text, so that sixteen digits are not rounded and nothing is run as
 // a formula.
@@ -41,6 +39,3 @@ func TextCells(texts ...string) (cells []Cell) {
 
 // NumberCell returns a cell of a number.
 func NumberCell(v float64) Cell { return Cell{Number: v, IsNum: true} }
-
-// A File is something that is downloaded.
-type File = paging.File

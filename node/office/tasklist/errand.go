@@ -171,11 +171,3 @@ func (e *Errand) tier() tier {
 	}
 	return tierOrdinary
 }
-
-// News is what an open page is told.
-//
-// Deprecated: the pages use web.Update.
-type News struct {
-	Mark  uint64 // grows with every change
-	Inbox int    // what came in and waits: see Index.Inbox
-}

@@ -47,8 +47,3 @@ func (r *reader) watchClosed(t *entry, c domain.Case) error {
 	}
 	return err
 }
-
-// PageToRework is the page, under its case, on which an objection is answered.
-//
-// Deprecated: use caseload.SentBack.Page.
-func PageToRework(s caseload.SentBack) string { return s.Page() }

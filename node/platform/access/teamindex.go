@@ -69,10 +69,3 @@ func teamIsAtWork(c domain.Case) bool {
 
 func readsCases(r domain.Role) bool  { return allow(r, domain.ReadCase).may }
 func onlyAssists(r domain.Role) bool { return allow(r, Assist).may && !readsCases(r) }
-
-// ProfessionIn is Gate.ProfessionIn by the system's clock.
-//
-// Deprecated: use Gate.ProfessionIn.
-func ProfessionIn(tx domain.Tx, by domain.Actor, id domain.CaseID) (domain.Role, error) {
-	return Gate{}.ProfessionIn(tx, by, id)
-}

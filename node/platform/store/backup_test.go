@@ -98,7 +98,7 @@ func (f writerFunc) Write(p []byte) (int, error) { return f(p) }
 
 func restore(t testing.TB, c store.Config, data []byte, identity string) (store.BackupInfo, error) {
 	t.Helper()
-	return store.Restore(context.Background(), c, bytes.NewReader(data), identity)
+	return store.Restore(context.Background(), c, bytes.NewReader(data), identity, store.SnapshotDocuments{})
 }
 
 func TestBackupAndRestore(t *testing.T) {

@@ -186,3 +186,7 @@ func ExpireAside(dir string, now time.Time) error {
 }
 
 func removeAside(dir string) error { return os.RemoveAll(filepath.Join(dir, AsideFolder)) }
+
+// keptFor is how long a backup is kept at most: an erased person is gone from all of them
+// after that.
+const keptFor = 35 * 24 * time.Hour

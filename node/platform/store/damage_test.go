@@ -111,7 +111,7 @@ func (s filledStore) compare(t *testing.T, db *store.DB) (refused int) {
 func (s filledStore) restore(t *testing.T, backup []byte) (*store.DB, store.BackupInfo) {
 	t.Helper()
 	c := config(t, t.TempDir(), s.root)
-	info, err := store.Restore(t.Context(), c, bytes.NewReader(backup), s.identity)
+	info, err := store.Restore(t.Context(), c, bytes.NewReader(backup), s.identity, store.SnapshotDocuments{})
 	if err != nil {
 		t.Fatal(err)
 	}

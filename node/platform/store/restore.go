@@ -41,12 +41,9 @@ type Restored struct {
 // A backup that is damaged, cut, of another node, or not for this identity is
 // Invalid, with the reason, and leaves nothing behind. The context ends it
 // early.
-func Restore(ctx context.Context, c Config, r io.Reader, identity string) (BackupInfo, error) {
-	return RestoreWith(ctx, c, r, identity, SnapshotDocuments{})
-}
-
-// RestoreWith is Restore for a backup that may be a snapshot.
-func RestoreWith(ctx context.Context, c Config, r io.Reader, identity string, documents SnapshotDocuments) (BackupInfo, error) {
+//
+// If the backup is a snapshot, documents says where its documents are.
+func Restore(ctx context.Context, c Config, r io.Reader, identity string, documents SnapshotDocuments) (BackupInfo, error) {
 	if err := c.Check(); err != nil {
 		return BackupInfo{}, err
 	}

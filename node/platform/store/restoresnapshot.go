@@ -13,7 +13,7 @@ import (
 	"serasi/node/domain"
 )
 
-// SnapshotDocuments says where RestoreWith finds the documents of a snapshot. A complete backup needs none.
+// SnapshotDocuments says where Restore finds the documents of a snapshot. A complete backup needs none.
 type SnapshotDocuments struct {
 	// Find works as Generation.Document. If it is nil, no document is found.
 	Find func(name string, take func(io.Reader) (good bool, err error)) error

@@ -44,7 +44,7 @@ func (db *DB) BytesToArchive(archive DocumentArchive) (total uint64, err error) 
 }
 
 // Snapshot writes a backup that has all rows but only names its documents, and adds to the archive the documents
-// that it lacks. As in the copy at backup peers, rows are compressed and packets are left out. RestoreWith reads it.
+// that it lacks. As in the copy at backup peers, rows are compressed and packets are left out. Restore reads it.
 // A view stays open while the rows are written, so w must be fast.
 func (db *DB) Snapshot(ctx context.Context, w io.Writer, recipients string, archive DocumentArchive) (BackupInfo, error) {
 	to, err := recoverykey.ParseRecipients(recipients)

@@ -10,14 +10,6 @@ import (
 	"serasi/node/platform/durable"
 )
 
-// WriteFile is durable.WriteFile for the commands, which write key files too and cannot import that package.
-func WriteFile(path string, data []byte, mode os.FileMode) error {
-	return durable.WriteFile(path, data, mode)
-}
-
-// Rename is durable.Rename for the commands.
-func Rename(from, to string) error { return durable.Rename(from, to) }
-
 func writeDurably(path string, data []byte) error {
 	if err := durable.WriteFile(path, data, 0o600); err != nil {
 		return fmt.Errorf("write key file: %w", err)

@@ -126,13 +126,6 @@ func (svc *Service) DisputeArrival(tx domain.Tx, id domain.HandoffID) error {
 	return svc.writeNote(tx, rec, note)
 }
 
-// DisputeArrival returns the method of that name.
-//
-// Deprecated: use Service.DisputeArrival.
-func DisputeArrival(svc *Service) func(domain.Tx, domain.HandoffID) error {
-	return svc.DisputeArrival
-}
-
 // Get returns one handoff with what was said in it and the acts that by may take now. It
 // audits the read before it returns.
 func (svc *Service) Get(ctx context.Context, by domain.Actor, id domain.HandoffID) (referral.Handoff, error) {

@@ -332,6 +332,8 @@ func (p port) Since(n uint64, limit int) (events []ledger.Event, err error) {
 	return events, err
 }
 
+func (port) IsCatchingUp() bool { return false }
+
 func (p port) Subscribe() (<-chan struct{}, func()) {
 	p.logMu.Lock()
 	defer p.logMu.Unlock()

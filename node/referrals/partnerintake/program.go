@@ -143,14 +143,6 @@ type Addition struct {
 
 func (in Addition) isEmpty() bool { return in.Text == "" && len(in.Documents) == 0 }
 
-// AddTo is Receive for words and documents alone. The same addition again changes nothing, and fresh is false.
-//
-// Deprecated: use Receive.
-func (d *Desk) AddTo(ctx context.Context, a Agent, id ID, in Addition) (out InboundReferral, fresh bool, err error) {
-	out, effect, err := d.Receive(ctx, a, Message{To: id, Later: in})
-	return out, effect != Unchanged, err
-}
-
 // NoteWrite runs f in one transaction with the audit line of a change that is about no person.
 func (d *Desk) NoteWrite(ctx context.Context, a Agent, what string, f func(domain.Tx) error) error {
 	return d.write(ctx, a, MayDraft, what, func(tx *domain.Reader) error { return f(tx) })

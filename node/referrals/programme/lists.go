@@ -24,12 +24,9 @@ var titles = map[string]string{
 // Title is the official name of a programme or an identity paper.
 func Title(programme string) string { return cmp.Or(titles[programme], programme) }
 
-// OwnLists are what a balai adds to the built-in lists.
-type OwnLists = letter.OwnLists
-
 const maxOwn = 100
 
-func checkOwnLists(l OwnLists) error {
+func checkOwnLists(l letter.OwnLists) error {
 	var f domain.Checker
 	for field, n := range map[string]int{"programmes": len(l.Programmes), "laws": len(l.Laws)} {
 		if n > maxOwn {
@@ -57,7 +54,7 @@ func checkOwnLists(l OwnLists) error {
 }
 
 // Lists returns what the balai added. It names nobody, so all staff may read it.
-func (s *Service) Lists(ctx context.Context, by domain.Actor) (l OwnLists, err error) {
+func (s *Service) Lists(ctx context.Context, by domain.Actor) (l letter.OwnLists, err error) {
 	err = s.cfg.Ask(ctx, by, domain.ReadStatus, ofLists, func(tx domain.Tx) error {
 		_, err := tx.Get(table.Settings, domain.NodeOwner, letter.OwnListsRow, &l)
 		return err
@@ -66,10 +63,10 @@ func (s *Service) Lists(ctx context.Context, by domain.Actor) (l OwnLists, err e
 }
 
 // SetLists replaces the lists that were read at version.
-func (s *Service) SetLists(ctx context.Context, by domain.Actor, version uint64, l OwnLists) (OwnLists, error) {
+func (s *Service) SetLists(ctx context.Context, by domain.Actor, version uint64, l letter.OwnLists) (letter.OwnLists, error) {
 	l.Version = version + 1
 	return l, s.cfg.Write(ctx, by, domain.SetUp, ofLists, func(tx *domain.Reader) error {
-		var was OwnLists
+		var was letter.OwnLists
 		_, err := tx.Get(table.Settings, domain.NodeOwner, letter.OwnListsRow, &was)
 		if err := cmp.Or(err, checkOwnLists(l)); err != nil {
 			return err

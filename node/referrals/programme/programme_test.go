@@ -128,13 +128,13 @@ func TestWhatIntakeHeardIsCarriedOver(t *testing.T) {
 func TestABalaiAddsProgrammesAndLaws(t *testing.T) {
 	w, ctx := newWorld(t), t.Context()
 	siti := w.agreed(ani, w.open(ani, "Siti"))
-	own := programme.OwnLists{Programmes: []string{"Jamkesda"}, Laws: []letter.OwnLaw{
+	own := letter.OwnLists{Programmes: []string{"Jamkesda"}, Laws: []letter.OwnLaw{
 		{Code: "Perda 9/2020", Title: "Disabilitas", From: "2020-01-01", Cited: true},
 		{Code: "UU 23/2014", Title: "Pemda", From: "2014-01-01", Until: "2026-01-01", Cited: true},
 	}}
 	w.is(second(w.propose(ani, "Jamkesda", siti)), domain.Invalid)
 	w.is(second(w.SetLists(ctx, ani, 0, own)), domain.Forbidden)
-	w.is(second(w.SetLists(ctx, head, 0, programme.OwnLists{Programmes: []string{"pkh"}})), domain.Invalid)
+	w.is(second(w.SetLists(ctx, head, 0, letter.OwnLists{Programmes: []string{"pkh"}})), domain.Invalid)
 	must(w.SetLists(ctx, head, 0, own))
 	w.is(second(w.SetLists(ctx, head, 0, own)), domain.Conflict)
 	p := w.sign(must(w.propose(ani, "Jamkesda", siti))[0])

@@ -72,12 +72,8 @@ func listFolder(dir string) ([]File, error) {
 // For a backup on read-only media, the scratch folder is in the system's temporary folder.
 // A daily backup needs the other files of its folder beside it.
 // The error is Invalid if the file does not restore with that recovery key.
-func Try(ctx context.Context, cfg datadir.Config, path, recovery string) (File, error) {
-	return TryWith(ctx, cfg, path, recovery, nil)
-}
-
-// TryWith is Try that lets look, unless it is nil, read the restored folder.
-func TryWith(ctx context.Context, cfg datadir.Config, path, recovery string, look func(*datadir.Folder) error) (_ File, err error) {
+// Unless look is nil, it may read the restored folder.
+func Try(ctx context.Context, cfg datadir.Config, path, recovery string, look func(*datadir.Folder) error) (_ File, err error) {
 	f, err := os.Open(path)
 	if err != nil {
 		return File{}, err
@@ -92,7 +88,7 @@ func TryWith(ctx context.Context, cfg datadir.Config, path, recovery string, loo
 	}
 	defer func() { err = errors.Join(err, os.RemoveAll(dir)) }()
 	cfg.Dir = dir
-	tried, err := datadir.TryRestoreWith(ctx, cfg, f, recovery, look)
+	tried, err := datadir.TryRestore(ctx, cfg, f, recovery, look)
 	if err != nil {
 		return File{}, err
 	}

@@ -70,7 +70,7 @@ func (r repository) add(ctx context.Context, recipient string, test bool) (damag
 		return 0, err
 	}
 	if test {
-		if _, err := Try(ctx, r.Config, untested, testKey); err != nil {
+		if _, err := Try(ctx, r.Config, untested, testKey, nil); err != nil {
 			return 0, fmt.Errorf("the new backup does not restore: %w", err)
 		}
 	}

@@ -225,7 +225,7 @@ func TestACopyOfTheFolderRestoresAndALoneFileIsRefused(t *testing.T) {
 	}
 	must(t, os.WriteFile(alone+".incomplete", nil, 0o600))
 	must(t, o.restore(alone, nil))
-	if _, err := Try(t.Context(), o.Config, alone, o.recovery); !errors.Is(err, domain.Invalid) {
+	if _, err := Try(t.Context(), o.Config, alone, o.recovery, nil); !errors.Is(err, domain.Invalid) {
 		t.Errorf("a test without documents: %v", err)
 	}
 }
@@ -242,7 +242,7 @@ func TestTheWeeklyTestRepairsSharedDocuments(t *testing.T) {
 		o.upload("b", 10_000)
 		first := o.backUp(false)
 		damage(o.glob("backups/0-*")[0])
-		if _, err := Try(t.Context(), o.Config, first, o.recovery); !errors.Is(err, domain.Invalid) {
+		if _, err := Try(t.Context(), o.Config, first, o.recovery, nil); !errors.Is(err, domain.Invalid) {
 			t.Errorf("%s: the test says %v", name, err)
 		}
 		o.pass(1)

@@ -239,7 +239,7 @@ func TestABackupInAFolderThatCannotBeWrittenIsTested(t *testing.T) {
 	o.upload("a", 1000)
 	file, err := os.Open(o.backUp(false))
 	must(t, err)
-	_, err = Try(t.Context(), o.Config, fmt.Sprint("/dev/fd/", file.Fd()), o.recovery)
+	_, err = Try(t.Context(), o.Config, fmt.Sprint("/dev/fd/", file.Fd()), o.recovery, nil)
 	must(t, err)
 	must(t, file.Close())
 }

@@ -23,18 +23,15 @@ func FormerName(dir string, now time.Time) string {
 	return filepath.Clean(dir) + formerInfix + now.Format("20060102-150405")
 }
 
-// SetAside says what a restore has found in a former data folder.
-type SetAside = restorereview.FormerFolder
-
 // ListSetAside stores in a folder that was just restored what each former folder beside it has beyond it.
-func (f *Folder) ListSetAside(ctx context.Context, recovery string) (added []SetAside, _ error) {
-	known, err := stored.In(f.DB.View, func(tx domain.Tx) ([]SetAside, error) { return restorereview.Folders(tx) })
+func (f *Folder) ListSetAside(ctx context.Context, recovery string) (added []restorereview.FormerFolder, _ error) {
+	known, err := stored.In(f.DB.View, func(tx domain.Tx) ([]restorereview.FormerFolder, error) { return restorereview.Folders(tx) })
 	if err != nil {
 		return nil, err
 	}
 	for _, dir := range formerFolders(f.Config.Dir) {
-		former := SetAside{Name: filepath.Base(dir)}
-		if slices.ContainsFunc(known, func(k SetAside) bool { return k.Name == former.Name }) {
+		former := restorereview.FormerFolder{Name: filepath.Base(dir)}
+		if slices.ContainsFunc(known, func(k restorereview.FormerFolder) bool { return k.Name == former.Name }) {
 			continue
 		}
 		found, err := f.compareWithFormer(dir, recovery)

@@ -86,7 +86,7 @@ func (r *Repair) LoadBackup(ctx context.Context, backup io.Reader, recovery stri
 		return store.BackupInfo{}, err
 	}
 	withoutDocuments := store.SnapshotDocuments{Missing: func(int) error { return nil }}
-	return store.RestoreWith(ctx, r.source(), backup, recovery, withoutDocuments)
+	return store.Restore(ctx, r.source(), backup, recovery, withoutDocuments)
 }
 
 // SourceIdentity returns whose the source is.

@@ -36,7 +36,7 @@ func Restore(ctx context.Context, cfg Config, backup io.Reader, recovery string)
 	if err != nil {
 		return nil, err
 	}
-	info, err := store.RestoreWith(ctx, f.storeConfig(nil), backup, recovery, documentsBeside(backup))
+	info, err := store.Restore(ctx, f.storeConfig(nil), backup, recovery, documentsBeside(backup))
 	if err != nil {
 		return nil, err
 	}
@@ -130,12 +130,8 @@ type Tried struct {
 }
 
 // TryRestore restores a backup into the scratch folder cfg.Dir, under a root key that exists only in memory.
-func TryRestore(ctx context.Context, cfg Config, backup io.Reader, recovery string) (tried Tried, err error) {
-	return TryRestoreWith(ctx, cfg, backup, recovery, nil)
-}
-
-// TryRestoreWith is TryRestore that lets look, unless it is nil, read the restored folder.
-func TryRestoreWith(ctx context.Context, cfg Config, backup io.Reader, recovery string, look func(*Folder) error) (tried Tried, err error) {
+// Unless look is nil, it may read the restored folder.
+func TryRestore(ctx context.Context, cfg Config, backup io.Reader, recovery string, look func(*Folder) error) (tried Tried, err error) {
 	if err := os.Mkdir(filepath.Join(cfg.Dir, "kek"), 0o700); err != nil {
 		return tried, err
 	}
@@ -153,7 +149,7 @@ func TryRestoreWith(ctx context.Context, cfg Config, backup io.Reader, recovery 
 			return find(name, take)
 		}
 	}
-	info, err := store.RestoreWith(ctx, f.scratchConfig(cfg.Dir), backup, recovery, documents)
+	info, err := store.Restore(ctx, f.scratchConfig(cfg.Dir), backup, recovery, documents)
 	if err != nil {
 		return tried, err
 	}

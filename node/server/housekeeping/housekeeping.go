@@ -42,11 +42,6 @@ type Housekeeper struct {
 	Started atomic.Bool // every readable case can be found, and what waits is known
 
 	LostDocuments atomic.Int64 // that nobody has brought again or given up
-
-	// Damage counts the faults that the last reading of the database found.
-	//
-	// Deprecated: use Folder.DB.Damage, which also knows what other reads have found.
-	Damage atomic.Int64
 }
 
 // Run calls load, which comes from Indexes.BeginLoad, and works until ctx ends. It closes started after
@@ -139,7 +134,6 @@ func (h *Housekeeper) scrub(ctx context.Context) error {
 	if err != nil {
 		return fmt.Errorf("the database could not be read through: %w", err)
 	}
-	h.Damage.Store(int64(len(r.Faults)))
 	if !r.Sound() {
 		h.Folder.Log.Error("the database is damaged", "faults", strings.Join(r.Faults, "; "))
 	}
@@ -148,8 +142,7 @@ func (h *Housekeeper) scrub(ctx context.Context) error {
 
 // checkAltered looks whether the database was changed while the node was off. Of a large one, the start checks only the pages.
 func (h *Housekeeper) checkAltered(ctx context.Context) {
-	places, err := h.Folder.DB.Altered()
-	h.Damage.Store(int64(places))
+	_, err := h.Folder.DB.Altered()
 	h.report(ctx, "the database could not be compared with what was written last", err)
 }
 

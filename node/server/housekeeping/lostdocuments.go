@@ -7,7 +7,7 @@ import (
 	"sync"
 	"time"
 
-	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/lostdocs"
 	"serasi/node/domain"
 	"serasi/node/platform/loop"
 	"serasi/node/platform/schedule"
@@ -62,7 +62,7 @@ func (h *Housekeeper) onDocumentAlarm(ctx context.Context, search func(context.C
 	}
 }
 
-func (h *Housekeeper) startFollowing(ctx context.Context, lost []caseload.LostDocument) (stop func()) {
+func (h *Housekeeper) startFollowing(ctx context.Context, lost []lostdocs.LostDocument) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var following sync.WaitGroup
 	following.Go(func() { h.followLostDocuments(ctx, lost) })
@@ -74,7 +74,7 @@ func (h *Housekeeper) startFollowing(ctx context.Context, lost []caseload.LostDo
 
 // followLostDocuments asks for the documents, and counts them until none is wanted any more. It asks only
 // once custody is known: a task in a case that has left would follow it to a balai that lacks nothing.
-func (h *Housekeeper) followLostDocuments(ctx context.Context, lost []caseload.LostDocument) {
+func (h *Housekeeper) followLostDocuments(ctx context.Context, lost []lostdocs.LostDocument) {
 	asked := false
 	for range loop.Every(ctx, cmp.Or(h.Folder.Config.Tuning.RetryAtMost, 10*time.Second), nil) {
 		if wanted, err := h.Cases.LostDocuments().StillWanted(lost); err == nil { // an unreadable store has a check of its own
@@ -93,7 +93,7 @@ func (h *Housekeeper) followLostDocuments(ctx context.Context, lost []caseload.L
 }
 
 // uploadersOf leaves out those whose account has ended.
-func (h *Housekeeper) uploadersOf(lost []caseload.LostDocument) map[domain.UserID]domain.Actor {
+func (h *Housekeeper) uploadersOf(lost []lostdocs.LostDocument) map[domain.UserID]domain.Actor {
 	all := map[domain.UserID]domain.Actor{}
 	for _, d := range lost {
 		if actor, err := h.Accounts.Actor(d.Uploader, "node"); err == nil {

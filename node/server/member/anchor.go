@@ -25,14 +25,3 @@ func (m *Member) AuditAnchors() (all []access.Anchor, err error) {
 	})
 	return all, err
 }
-
-// AuditAnchor returns the newest anchor, or zero.
-//
-// Deprecated: use AuditAnchors. The newest alone shows a rewrite only for a day.
-func (m *Member) AuditAnchor() (access.Anchor, error) {
-	all, err := m.AuditAnchors()
-	if len(all) == 0 {
-		return access.Anchor{}, err
-	}
-	return all[len(all)-1], err
-}

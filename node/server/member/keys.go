@@ -43,16 +43,6 @@ func (m *Member) Keys(code domain.BalaiCode) (keys ledger.Keys) {
 	return keys
 }
 
-// SigningEvent returns the event that dates a text which this node signs now. A node that has not caught up
-// with its own key yet gets an event at which that key is not valid: Keys.MaySign tells.
-func (m *Member) SigningEvent() (event uint64) {
-	_ = m.ledger.View(func(v ledger.View) error { // without a ledger there is no event
-		event, _, _ = v.Head()
-		return nil
-	})
-	return event
-}
-
 // LetterKeys returns the keys among which the signer of a letter is found. This node's own letters
 // can be checked before it is admitted.
 func (m *Member) LetterKeys(code domain.BalaiCode) []ed25519.PublicKey {

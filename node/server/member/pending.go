@@ -88,6 +88,3 @@ type emptyLedger struct{}
 func (emptyLedger) Get([]byte) []byte { return nil }
 
 func (emptyLedger) Scan(_, _ []byte, _ func(key, value []byte) bool) {}
-
-// Package handoff asks for this method by a type assertion, because its released interface Ledger cannot grow.
-var _ interface{ IsCatchingUp() bool } = (*pendingLedger)(nil)

@@ -40,13 +40,6 @@ func (m *Member) RepairLedger() error {
 	return nil
 }
 
-// RepairLedger calls the method of that name.
-//
-// Deprecated: use [Member.RepairLedger].
-func RepairLedger(m *Member) error {
-	return m.RepairLedger()
-}
-
 // CheckLedger replays the ledger and compares it with what is stored. Damage makes the node open again and repair it.
 func (m *Member) CheckLedger(ctx context.Context) error {
 	c := m.Connection()
@@ -57,13 +50,6 @@ func (m *Member) CheckLedger(ctx context.Context) error {
 		return fmt.Errorf("check the ledger: %w", err)
 	}
 	return nil
-}
-
-// CheckLedger calls the method of that name.
-//
-// Deprecated: use [Member.CheckLedger].
-func CheckLedger(ctx context.Context, m *Member) error {
-	return m.CheckLedger(ctx)
 }
 
 // rememberNewMembers stores the members whenever there are more. A node that loses its ledger knows no others.

@@ -36,9 +36,6 @@ func (m *Monitor) gather() health.Facts {
 	f.Disk.WriteP99, f.Disk.Hanging = st.CommitP99, st.Hanging
 	f.Store.Stopped = st.Stopped
 	m.damage.addFacts(m.Folder, st.Unsalvaged, f.Store)
-	if m.Damage != nil {
-		f.Store.Damaged = max(f.Store.Damaged, int(m.Damage()))
-	}
 	f.Store.FailedRevocations = m.failedRevocations()
 	f.Clock.Moved = datadir.ClockOffset(m.Folder.Config)
 	handoffs, err := m.Handoffs.Status()

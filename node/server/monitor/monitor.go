@@ -53,11 +53,6 @@ type Monitor struct {
 	Started  func() bool // and what waits is known
 	Fail     func(error) // ends the node
 
-	// Damage counts faults that the caller has found in the database. It may be nil.
-	//
-	// Deprecated: the monitor asks the store itself.
-	Damage func() int64
-
 	started       time.Time
 	census        census
 	ledgerDown    atomic.Bool // the ledger stopped because the disk hangs or is full

@@ -258,7 +258,7 @@ func habits(room string, file *ast.File) (all []string) {
 			if exits && !strings.HasPrefix(room, "cmd/") {
 				all = append(all, room+" must not end the process: return the error")
 			}
-			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore" || call == "store.RestoreWith") &&
+			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore") &&
 				room != "node/server/datadir" && room != "node/tests/nodetest" {
 				all = append(all, room+" must not open the database: take a *datadir.Folder")
 			}

@@ -32,7 +32,7 @@ var configReaders = []string{"cmd/serasi", cliDir + "cli", cliDir + "command/hea
 var protected = map[string][]string{
 	"node/platform/vault": {
 		"node/server", "node/server/datadir", "node/server/monitor", "node/cluster/officer", "node/server/bench", "node/tests/nodetest",
-		"cmd/internal/officercmd", cliDir + "cli/files",
+		"cmd/internal/officercmd",
 	},
 	"node/platform/store": {
 		"node/server", "node/server/datadir", "node/server/backup", "node/server/backup/peerbackup", "node/server/housekeeping", "node/server/monitor", "node/tests/nodetest", "node/server/backup/repair",

@@ -69,7 +69,7 @@ func testDamageAndGoodCopies(t *testing.T) {
 
 	t.Log("the last good backup stays, and the later ones say what they lack")
 	files := dailyBackups(t, srk)
-	newest, err := backup.Try(t.Context(), nodetest.Admin{Balai: srk}.Config(), files[0].File, sheet.RecoveryKey())
+	newest, err := backup.Try(t.Context(), nodetest.Admin{Balai: srk}.Config(), files[0].File, sheet.RecoveryKey(), nil)
 	if err != nil || !newest.Incomplete || newest.DamagedCases != 1 || files[len(files)-1] != good {
 		t.Errorf("the newest is %+v, of %+v: %v", newest, files, err)
 	}
@@ -117,7 +117,7 @@ func testDocumentFromPeer(t *testing.T) {
 	}
 	_, err := srk.As("admin").BackUp(t.Context())
 	must(t, err)
-	tried, err := backup.Try(t.Context(), nodetest.Admin{Balai: srk}.Config(), dailyBackups(t, srk)[0].File, sheet.RecoveryKey())
+	tried, err := backup.Try(t.Context(), nodetest.Admin{Balai: srk}.Config(), dailyBackups(t, srk)[0].File, sheet.RecoveryKey(), nil)
 	if err != nil || tried.MissingDocuments != 1 || !srk.Documents(id)[0].Lost.IsZero() {
 		t.Errorf("while the peer is off, a backup is %+v: %v", tried, err)
 	}

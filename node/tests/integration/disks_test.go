@@ -398,7 +398,7 @@ func (d *dyingDisk) readAll() {
 // checkBackups requires a backup that passes its test, and that the newest such one has all notes.
 func (d *dyingDisk) checkBackups() {
 	for _, file := range dailyBackups(d.t, d.srk.Balai) {
-		tried, err := backup.Try(d.t.Context(), d.srk.Config(), file.File, d.srk.Sheet.RecoveryKey())
+		tried, err := backup.Try(d.t.Context(), d.srk.Config(), file.File, d.srk.Sheet.RecoveryKey(), nil)
 		if err != nil || tried.Incomplete {
 			continue
 		}

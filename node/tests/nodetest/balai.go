@@ -100,13 +100,6 @@ func (b *Balai) Checkup() health.Checkup { return b.node.Checkup(context.Backgro
 // StoreStats returns what the store of the running node has done.
 func (b *Balai) StoreStats() store.Stats { return b.node.StoreStats() }
 
-// StoreStats calls the method of that name.
-//
-// Deprecated: use [Balai.StoreStats].
-func StoreStats(b *Balai) store.Stats {
-	return b.StoreStats()
-}
-
 // Adjust changes the settings of a balai that has stopped.
 func (b *Balai) Adjust(f func(*datadir.Config)) { f(&b.config) }
 

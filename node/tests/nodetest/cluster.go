@@ -92,14 +92,6 @@ func WithSlowTimers(cfg *datadir.Config) {
 	cfg.Tuning.Gossip = &gossip
 }
 
-// Copy is Start without changed settings.
-//
-// Deprecated: use Start.
-func Copy(t testing.TB, codes ...string) *Cluster {
-	t.Helper()
-	return Start(t, nil, codes...)
-}
-
 // StartWithSeats is Start for a federation that grows to so many voters; 0 means five.
 func StartWithSeats(t testing.TB, seats int, adjust func(*datadir.Config), codes ...string) *Cluster {
 	t.Helper()
@@ -429,19 +421,6 @@ func quit() time.Duration { return wait.Stretch(30 * time.Second) }
 func (b *Balai) Start() {
 	b.c.T.Helper()
 	b.require("open the node", b.start())
-}
-
-// StartAsAdvised starts the node, after a rejoin if it refuses to open without one.
-//
-// Deprecated: use Start. A node that has lost its Raft files now opens.
-func (b *Balai) StartAsAdvised() {
-	b.c.T.Helper()
-	err := b.start()
-	if errors.Is(err, server.ErrRejoin) {
-		b.Rejoin()
-		err = b.start()
-	}
-	b.require("open the node", err)
 }
 
 // WaitReopened waits until the node ends by itself, and then does what serasi run does.

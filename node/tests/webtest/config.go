@@ -69,7 +69,7 @@ func (c Config) Site() (*web.Site, error) {
 	openHandoffs, _ := c.Console.(referral.OpenLister)
 	server.Sections = append([]web.Section{
 		accountui.Pages(c.Cases, c.People, c.Logins),
-		clusterui.PagesWith(c.People, c.Console, openHandoffs),
+		clusterui.Pages(c.People, c.Console, openHandoffs),
 		privacyui.Pages(c.Cases, c.People, c.Partners, nil),
 		casefileui.Pages(c.Cases, c.Forms, c.Care, c.People, c.Tasks, c.Directory, c.Partners, c.Letters, c.Proposals, c.Reports),
 		familyui.Pages(c.Cases, c.Care, c.People, c.Partners, c.Requests),

@@ -365,3 +365,8 @@ func (news) Watch(ctx context.Context, _ domain.Actor, after uint64) (web.Update
 	}
 	return web.Update{Mark: 2, Inbox: 1}, nil
 }
+
+// PutInBatch is Put, because these sessions make no commits.
+func (d *FakeSessions) PutInBatch(ctx context.Context, cookie, key, value string) error {
+	return d.Put(ctx, cookie, key, value)
+}

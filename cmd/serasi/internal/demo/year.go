@@ -9,7 +9,8 @@ import (
 
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/node/client"
-	"serasi/node/server/bench"
+	"serasi/node/server/bench/simyear"
+	"serasi/node/server/bench/simyear/truth"
 )
 
 // yearWorkers share the simulated clients with the account peksos. Their logins are their first names.
@@ -22,15 +23,15 @@ var yearWorkers = []string{
 type pastYear struct {
 	*Cluster
 	node   *Node
-	year   *bench.Year
-	clerk  *bench.YearClerk
+	year   *simyear.Year
+	clerk  *simyear.Clerk
 	tokens sync.Map // of yearWorkers, by login
 }
 
 // simulatedPeriod is twelve whole months, and this one until yesterday.
-func simulatedPeriod() bench.YearPeriod {
-	today := bench.YearDay(time.Now())
-	return bench.YearPeriod{First: today.Month(-12).First, Last: today - 1}
+func simulatedPeriod() truth.Period {
+	today := truth.DayOf(time.Now())
+	return truth.Period{First: today.Month(-12).First, Last: today - 1}
 }
 
 // foundingOffset is how far the first balai's clock is moved when it is founded.
@@ -47,18 +48,18 @@ func (d *Cluster) beginYear(ctx context.Context) (y *pastYear, err error) {
 		return y, nil
 	}
 	n, period := d.State.Nodes[0], simulatedPeriod()
-	size := bench.YearSize{
+	size := simyear.Size{
 		Code: n.Code, Clients: 560, Residents: 80, Admissions: 120, Workers: 1 + len(yearWorkers), Staff: 60, ServiceGap: 120, Diligent: true,
 	}
 	d.scene(n.Code, Head,
 		d.T("mengimpor daftar %d orang; lalu satu tahun kerja …", "imports a register of %d people; a year of work follows …"), size.Clients)
-	y = &pastYear{Cluster: d, node: n, year: bench.GenerateYear(1, period, size)}
+	y = &pastYear{Cluster: d, node: n, year: simyear.Generate(1, period, size)}
 	office, err := y.hireWorkers(ctx)
 	if err != nil {
 		return nil, err
 	}
-	y.clerk = bench.NewYearClerk(y.year, bench.YearEnvironment{
-		Offices: map[string]bench.YearOffice{n.Code: office}, SetClock: y.setClock, Wait: d.until, Parallel: 8,
+	y.clerk = simyear.NewClerk(y.year, simyear.Environment{
+		Offices: map[string]simyear.Office{n.Code: office}, SetClock: y.setClock, Wait: d.until, Parallel: 8,
 	})
 	if err := y.workUntil(ctx, time.Now().Add(-longAgo)); err != nil {
 		return nil, err
@@ -82,16 +83,16 @@ func (y *pastYear) userOf(role string) string {
 
 func loginOf(name string) string { return strings.ToLower(strings.Fields(name)[0]) }
 
-func (y *pastYear) hireWorkers(ctx context.Context) (bench.YearOffice, error) {
-	first := bench.YearAccount{ID: y.userOf(Worker), Login: Worker, Name: staffNames[y.node.Code]["peksos"]}
-	office := bench.YearOffice{As: y.clientOf, Head: Head, Supervisor: "supervisor", Workers: []bench.YearAccount{first}}
+func (y *pastYear) hireWorkers(ctx context.Context) (simyear.Office, error) {
+	first := simyear.Account{ID: y.userOf(Worker), Login: Worker, Name: staffNames[y.node.Code]["peksos"]}
+	office := simyear.Office{As: y.clientOf, Head: Head, Supervisor: "supervisor", Workers: []simyear.Account{first}}
 	for _, name := range yearWorkers {
 		in := client.NewUser{Login: loginOf(name), Name: name, Roles: []string{Worker}, Unit: "rehabilitasi", Password: y.State.Password}
 		u, err := y.As(y.node.Code, Admin).CreateUser(ctx, in)
 		if err != nil {
 			return office, fmt.Errorf("account %s: %w", in.Login, err)
 		}
-		office.Workers = append(office.Workers, bench.YearAccount{ID: u.ID, Login: in.Login, Name: name})
+		office.Workers = append(office.Workers, simyear.Account{ID: u.ID, Login: in.Login, Name: name})
 	}
 	return office, y.signInWorkers(ctx)
 }
@@ -125,7 +126,7 @@ func (y *pastYear) workUntil(ctx context.Context, t time.Time) error {
 	if y == nil {
 		return nil
 	}
-	return y.clerk.WorkUntil(ctx, min(bench.YearDay(t), y.year.Last))
+	return y.clerk.WorkUntil(ctx, min(truth.DayOf(t), y.year.Last))
 }
 
 // signReports comes after the diary, whose houses and staff count in earlier months too. It leaves the last two months

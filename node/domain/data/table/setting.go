@@ -3,8 +3,6 @@ package table
 import (
 	"cmp"
 	"fmt"
-	"maps"
-	"slices"
 	"strings"
 )
 
@@ -21,11 +19,6 @@ var (
 	declaredSettings = map[string]Setting{}
 	settingFamilies  []Setting
 )
-
-// AllSettings returns the declarations, by id.
-func AllSettings() []Setting {
-	return slices.SortedFunc(maps.Values(declaredSettings), func(a, b Setting) int { return cmp.Compare(a.ID, b.ID) })
-}
 
 // SettingOf returns the declaration of a row of Settings.
 func SettingOf(id string) (_ Setting, found bool) {

@@ -86,7 +86,7 @@ var _ = settings(
 	Setting{ID: "import words", Row: "importexport.taughtWords"},
 	Setting{ID: "letter counters", Row: "letter.counters"},
 	Setting{ID: "letter settings", Row: "letter.Settings", Holds: Colleagues},
-	Setting{ID: "own lists", Row: "letter.OwnLists, programme.OwnLists"},
+	Setting{ID: "own lists", Row: "letter.OwnLists, letter.OwnLists"},
 	Setting{ID: "proposal drafts for ", Prefix: true, Row: "[]string"},
 	Setting{ID: "booking hours", Row: "publicrequest.BookingHours"},
 	Setting{ID: "request secret", Row: "string"},

@@ -64,8 +64,8 @@ type CountryRoute struct {
 
 // A CountryMonth is one month of the trend.
 type CountryMonth struct {
-	Month   Month   `json:"month"`
-	Figures Figures `json:"figures"`
+	Month   report.Month `json:"month"`
+	Figures Figures      `json:"figures"`
 }
 
 // A DeviceWait is how many wait today for one kind of device, at all balai that make it.
@@ -76,8 +76,8 @@ type DeviceWait struct {
 
 // Country is one month of all balai.
 type Country struct {
-	Month       Month          `json:"month"`
-	Months      []Month        `json:"months" doc:"Those of which anything was reported, oldest first"`
+	Month       report.Month   `json:"month"`
+	Months      []report.Month `json:"months" doc:"Those of which anything was reported, oldest first"`
 	Total       CountrySum     `json:"total"`
 	Islands     []CountrySum   `json:"islands"`
 	Provinces   []CountrySum   `json:"provinces"`
@@ -91,11 +91,11 @@ type Country struct {
 
 // Country returns a month, or without one the last of which anything was reported.
 // The error is Invalid or Forbidden.
-func (s *Service) Country(ctx context.Context, by domain.Actor, m Month) (Country, error) {
+func (s *Service) Country(ctx context.Context, by domain.Actor, m report.Month) (Country, error) {
 	return s.country(ctx, by, m, "country")
 }
 
-func (s *Service) country(ctx context.Context, by domain.Actor, m Month, what string) (Country, error) {
+func (s *Service) country(ctx context.Context, by domain.Actor, m report.Month, what string) (Country, error) {
 	c, err := s.gather(m, func(f func(domain.Tx) error) error {
 		return s.read(ctx, by, m, strings.TrimSpace(what+" "+string(m)), func(tx *domain.Reader) error { return f(tx) })
 	})
@@ -114,14 +114,14 @@ func (s *Service) country(ctx context.Context, by domain.Actor, m Month, what st
 }
 
 // Published is Country for a partner's program that the head has allowed it. The caller writes the audit line.
-func (s *Service) Published(m Month) (Country, error) {
+func (s *Service) Published(m report.Month) (Country, error) {
 	if faults := m.Check(); m != "" && faults != nil {
 		return Country{}, domain.Faulty(faults...)
 	}
 	return s.gather(m, s.cfg.Plain)
 }
 
-func (s *Service) gather(m Month, read func(func(domain.Tx) error) error) (c Country, err error) {
+func (s *Service) gather(m report.Month, read func(func(domain.Tx) error) error) (c Country, err error) {
 	listed, err := s.cfg.Directory()
 	if err != nil {
 		return c, err
@@ -151,9 +151,9 @@ func (s *Service) gather(m Month, read func(func(domain.Tx) error) error) (c Cou
 }
 
 // findMonths takes no month as the last that has not ended here: a clock that runs ahead must not move the page.
-func (c *Country) findMonths(tx domain.Tx, wanted, lastEnded Month) error {
+func (c *Country) findMonths(tx domain.Tx, wanted, lastEnded report.Month) error {
 	places, err := placesOf(tx, "")
-	c.Month, c.Months = lastEnded, []Month{}
+	c.Month, c.Months = lastEnded, []report.Month{}
 	for _, p := range places {
 		if p.month <= lastEnded {
 			c.Month, c.Months = p.month, append(c.Months, p.month)

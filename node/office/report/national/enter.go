@@ -33,7 +33,7 @@ type BalaiTable struct {
 // one is a correction, and one that does not add up is flagged.
 //
 // The error is Invalid, Forbidden, Conflict or Unavailable.
-func (s *Service) Enter(ctx context.Context, by domain.Actor, m Month, tables []BalaiTable) ([]CountryBalai, error) {
+func (s *Service) Enter(ctx context.Context, by domain.Actor, m report.Month, tables []BalaiTable) ([]CountryBalai, error) {
 	return s.enter(ctx, by, m, func() ([]BalaiTable, error) { return tables, nil }, func(i int, f domain.Fault) domain.Fault {
 		f.Field = domain.Indexed("tables", i) + "." + f.Field
 		return f
@@ -42,7 +42,7 @@ func (s *Service) Enter(ctx context.Context, by domain.Actor, m Month, tables []
 
 // enter asks for the tables only after the gate. where says which of them a fault is in.
 func (s *Service) enter(
-	ctx context.Context, by domain.Actor, m Month, read func() ([]BalaiTable, error), where func(int, domain.Fault) domain.Fault,
+	ctx context.Context, by domain.Actor, m report.Month, read func() ([]BalaiTable, error), where func(int, domain.Fault) domain.Fault,
 ) (lines []CountryBalai, err error) {
 	if err := domain.Faulty(m.Check()...); err != nil {
 		return nil, err
@@ -70,7 +70,8 @@ func (s *Service) enter(
 	return lines, err
 }
 
-func (s *Service) enterAll(tx domain.Tx, m Month, r roll, tables []BalaiTable, where func(int, domain.Fault) domain.Fault) ([]CountryBalai, error) {
+func (s *Service) enterAll(tx domain.Tx, m report.Month, r roll, tables []BalaiTable,
+	where func(int, domain.Fault) domain.Fault) ([]CountryBalai, error) {
 	all, err := s.shelfOf(tx, m)
 	if err := errors.Join(err, s.mayCorrect()); err != nil {
 		return nil, err
@@ -136,7 +137,7 @@ func (r roll) balaiOf(t BalaiTable) (b listed, f domain.Checker) {
 }
 
 // counts takes a cluster that is left out as empty if any is given.
-func (t BalaiTable) counts(m Month, r roll, from listed) (c counts, f domain.Checker) {
+func (t BalaiTable) counts(m report.Month, r roll, from listed) (c counts, f domain.Checker) {
 	c = counts{}
 	columns, routed := columnsOf(m), 0
 	for _, code := range slices.Sorted(maps.Keys(t.Figures)) {
@@ -179,7 +180,7 @@ func (t BalaiTable) counts(m Month, r roll, from listed) (c counts, f domain.Che
 
 // Withdraw takes back a table that was entered by mistake: the balai is missing again.
 // The error is that of Enter, or NotFound.
-func (s *Service) Withdraw(ctx context.Context, by domain.Actor, m Month, balai string) error {
+func (s *Service) Withdraw(ctx context.Context, by domain.Actor, m report.Month, balai string) error {
 	if err := domain.Faulty(m.Check()...); err != nil {
 		return err
 	}
@@ -202,7 +203,7 @@ func (s *Service) Withdraw(ctx context.Context, by domain.Actor, m Month, balai 
 
 // EnterFile is Enter for an XLSX, ODS or CSV with the columns of Blank. Rows without a figure are passed over.
 // A fault in a cell has a field such as rows.7.figures.close.
-func (s *Service) EnterFile(ctx context.Context, by domain.Actor, m Month, file io.Reader) ([]CountryBalai, error) {
+func (s *Service) EnterFile(ctx context.Context, by domain.Actor, m report.Month, file io.Reader) ([]CountryBalai, error) {
 	var tables []BalaiTable
 	read := func() ([]BalaiTable, error) {
 		content, err := io.ReadAll(io.LimitReader(file, maxUpload+1))
@@ -229,7 +230,7 @@ func fileFault(words string) error {
 }
 
 // tablesIn reads the first table whose headings are those of Blank.
-func tablesIn(m Month, sheets [][][]string) (tables []BalaiTable, err error) {
+func tablesIn(m report.Month, sheets [][][]string) (tables []BalaiTable, err error) {
 	for _, rows := range sheets {
 		for i, row := range rows {
 			codes := make([]string, len(row))
@@ -247,7 +248,7 @@ func tablesIn(m Month, sheets [][][]string) (tables []BalaiTable, err error) {
 // routeHeadings begin the heading of a route, which ends in the name of a balai.
 var routeHeadings = []string{"ke ", "to ", routePrefix}
 
-func codeOfHeading(m Month, heading string) string {
+func codeOfHeading(m report.Month, heading string) string {
 	heading = strings.ToLower(strings.TrimSpace(heading))
 	for _, d := range append(columnsOf(m), balaiHeading, regionHeading) {
 		if heading == d.code || heading == strings.ToLower(d.name.ID) || heading == strings.ToLower(d.name.EN) {

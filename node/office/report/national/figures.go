@@ -98,7 +98,7 @@ var otherColumns = []described{
 }
 
 // clusterColumns are the rows that add up to Closing in a month.
-func clusterColumns(m Month) (list []described) {
+func clusterColumns(m report.Month) (list []described) {
 	first, _ := m.Bounds(time.UTC)
 	for _, c := range domain.Clusters(first) {
 		if report.IsOpenCluster(c.Code) {
@@ -116,12 +116,12 @@ func clusterColumns(m Month) (list []described) {
 			"Beneficiaries at the end of the month whose cluster is not filled in or no longer in use."))
 }
 
-func columnsOf(m Month) []described {
+func columnsOf(m report.Month) []described {
 	return slices.Concat(flowColumns, clusterColumns(m), otherColumns)
 }
 
 // Columns returns the figures of a month in the order of the tables.
-func Columns(m Month, l domain.Language) (list []Column) {
+func Columns(m report.Month, l domain.Language) (list []Column) {
 	for _, d := range columnsOf(m) {
 		list = append(list, Column{d.code, l.NameUnit(d.name.In(l)), l.NameUnit(d.means.In(l))})
 	}
@@ -129,7 +129,7 @@ func Columns(m Month, l domain.Language) (list []Column) {
 }
 
 // Columns is the function of that name, for somebody who may read the country.
-func (s *Service) Columns(ctx context.Context, by domain.Actor, m Month, l domain.Language) (list []Column, err error) {
+func (s *Service) Columns(ctx context.Context, by domain.Actor, m report.Month, l domain.Language) (list []Column, err error) {
 	err = s.read(ctx, by, m, "columns", func(*domain.Reader) error {
 		list = Columns(m, l)
 		return nil
@@ -149,7 +149,7 @@ func withPrefix[V any](m map[string]V, prefix string) (codes []string) {
 }
 
 // countsOf names the totals of a report as figures.
-func countsOf(m Month, t report.Totals) counts {
+func countsOf(m report.Month, t report.Totals) counts {
 	c := counts{Moved: 0}
 	for _, code := range slices.Concat([]string{Opening, In, Out, Closing, Waiting, Devices}, Services) {
 		if n, known := t.Counts[code]; known {

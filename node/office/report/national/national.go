@@ -23,12 +23,6 @@ import (
 	"serasi/replication/ledger"
 )
 
-// A Month is one of the calendar, as 2026-11.
-type Month = report.Month
-
-// A File is something that is downloaded.
-type File = report.File
-
 // Members is what the room needs of the federation.
 type Members interface {
 	broadcast.Members

@@ -13,6 +13,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/office/report"
 	"serasi/node/platform/access"
 	"serasi/replication/ledger"
 )
@@ -26,7 +27,7 @@ type toldRow struct {
 // A history is what was said of one balai and month.
 type history struct {
 	balai   listed
-	month   Month
+	month   report.Month
 	last    Statement // the one that counts, or else a void one. Revision 0: nothing
 	latest  Statement // the highest revision under any key, which is what earlier releases count
 	first   Statement // the first with figures
@@ -39,14 +40,14 @@ type history struct {
 // A shelf has the statements of a month, and of those before and after it.
 type shelf struct{ earlier, now, later []Statement }
 
-func (s *Service) shelfOf(tx domain.Tx, m Month) (shelf, error) {
+func (s *Service) shelfOf(tx domain.Tx, m report.Month) (shelf, error) {
 	earlier, err1 := s.statementsOf(tx, m.Add(-1))
 	now, err2 := s.statementsOf(tx, m)
 	later, err3 := s.statementsOf(tx, m.Add(1))
 	return shelf{earlier, now, later}, errors.Join(err1, err2, err3)
 }
 
-func (s *Service) historyOf(tx domain.Tx, all shelf, b listed, m Month) (history, error) {
+func (s *Service) historyOf(tx domain.Tx, all shelf, b listed, m report.Month) (history, error) {
 	earlier, err1 := s.saidOf(tx, all.earlier, b, m.Add(-1))
 	h, err2 := s.saidOf(tx, all.now, b, m)
 	later, err3 := s.saidOf(tx, all.later, b, m.Add(1))
@@ -60,7 +61,7 @@ func (h history) asNeighbour() neighbour {
 
 // saidOf keeps a balai's own word apart from what was entered for it, or any member could
 // make it hide everything.
-func (s *Service) saidOf(tx domain.Tx, all []Statement, b listed, m Month) (history, error) {
+func (s *Service) saidOf(tx domain.Tx, all []Statement, b listed, m report.Month) (history, error) {
 	h := history{balai: b, month: m}
 	for _, one := range all {
 		if one.Balai != b.id || one.entered() != (b.id != string(s.cfg.Balai)) {
@@ -187,12 +188,12 @@ func (s *Service) Wrote(t table.Name, _, _ string) {
 
 // stateSigned makes the first statement of each signed month that has none.
 func (s *Service) stateSigned(ctx context.Context) error {
-	var months []Month
+	var months []report.Month
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
 		return tx.Each(table.Reports, domain.NodeOwner, string(firstMonth), func(month string, _ func(any) error) (bool, error) {
-			all, err := s.statementsOf(tx, Month(month))
+			all, err := s.statementsOf(tx, report.Month(month))
 			if own, found := current(all)[string(s.cfg.Balai)]; !found || own.entered() {
-				months = append(months, Month(month))
+				months = append(months, report.Month(month))
 			}
 			return true, err
 		})
@@ -221,7 +222,7 @@ func (s *Service) stateSigned(ctx context.Context) error {
 	return err
 }
 
-func (s *Service) ownHistory(tx domain.Tx, self listed, m Month) (history, error) {
+func (s *Service) ownHistory(tx domain.Tx, self listed, m report.Month) (history, error) {
 	all, err := s.shelfOf(tx, m)
 	if err != nil {
 		return history{}, err
@@ -231,24 +232,24 @@ func (s *Service) ownHistory(tx domain.Tx, self listed, m Month) (history, error
 
 // OwnMonth is what this balai has told the country of a month, and what a correction would tell.
 type OwnMonth struct {
-	Month      Month     `json:"month"`
-	Signed     bool      `json:"signed" doc:"The head has signed the report here"`
-	Revision   int       `json:"revision" doc:"Of what has left; 0: nothing yet"`
-	At         time.Time `json:"at,omitzero"`
-	Sent       Figures   `json:"sent,omitempty"`
-	Correction Figures   `json:"correction,omitempty" doc:"What would leave now; absent while the cases say what was sent"`
-	Flaw       string    `json:"flaw,omitempty" doc:"How the figures of today do not add up"`
-	Hash       string    `json:"hash,omitempty" doc:"What sending the correction is given; empty if there is none"`
-	Before     bool      `json:"before,omitempty" doc:"It ended before this balai began with SERASI, and cannot be signed"`
+	Month      report.Month `json:"month"`
+	Signed     bool         `json:"signed" doc:"The head has signed the report here"`
+	Revision   int          `json:"revision" doc:"Of what has left; 0: nothing yet"`
+	At         time.Time    `json:"at,omitzero"`
+	Sent       Figures      `json:"sent,omitempty"`
+	Correction Figures      `json:"correction,omitempty" doc:"What would leave now; absent while the cases say what was sent"`
+	Flaw       string       `json:"flaw,omitempty" doc:"How the figures of today do not add up"`
+	Hash       string       `json:"hash,omitempty" doc:"What sending the correction is given; empty if there is none"`
+	Before     bool         `json:"before,omitempty" doc:"It ended before this balai began with SERASI, and cannot be signed"`
 }
 
 // Own returns the month of this balai. The error is Invalid or Forbidden.
-func (s *Service) Own(ctx context.Context, by domain.Actor, m Month) (OwnMonth, error) {
+func (s *Service) Own(ctx context.Context, by domain.Actor, m report.Month) (OwnMonth, error) {
 	own, _, err := s.own(ctx, by, m)
 	return own, err
 }
 
-func (s *Service) own(ctx context.Context, by domain.Actor, m Month) (own OwnMonth, now counts, err error) {
+func (s *Service) own(ctx context.Context, by domain.Actor, m report.Month) (own OwnMonth, now counts, err error) {
 	if err := domain.Faulty(m.Check()...); err != nil {
 		return own, nil, err
 	}
@@ -296,7 +297,7 @@ var errStale = domain.Conflict.Because("the correction has changed since you saw
 // corrected by itself: each correction hides more, and a restored node would correct what it has lost.
 //
 // The error is that of Own, Conflict, or Unavailable.
-func (s *Service) Correct(ctx context.Context, by domain.Actor, m Month, hash string) (OwnMonth, error) {
+func (s *Service) Correct(ctx context.Context, by domain.Actor, m report.Month, hash string) (OwnMonth, error) {
 	own, now, err := s.own(ctx, by, m)
 	if err != nil {
 		return own, err
@@ -324,7 +325,7 @@ func (s *Service) Correct(ctx context.Context, by domain.Actor, m Month, hash st
 }
 
 // read runs f for somebody who may read the country.
-func (s *Service) read(ctx context.Context, by domain.Actor, m Month, what string, f func(*domain.Reader) error) error {
+func (s *Service) read(ctx context.Context, by domain.Actor, m report.Month, what string, f func(*domain.Reader) error) error {
 	if m != "" {
 		if err := domain.Faulty(m.Check()...); err != nil {
 			return err

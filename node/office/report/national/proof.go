@@ -6,6 +6,8 @@ import (
 	"fmt"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/paging"
+	"serasi/node/office/report"
 )
 
 // proofFormat names the file of a month's signed statements.
@@ -17,7 +19,7 @@ const MaxProof = 32 << 20
 type proofFile struct {
 	Format     string       `json:"format"`
 	Federation string       `json:"federation"`
-	Month      Month        `json:"month"`
+	Month      report.Month `json:"month"`
 	Statements []signedText `json:"statements"`
 
 	KeyHistory json.RawMessage `json:"keyHistory,omitempty"`
@@ -25,9 +27,9 @@ type proofFile struct {
 
 // Proof returns all statements of a month as they were signed, for Verify.
 // The error is Invalid or Forbidden.
-func (s *Service) Proof(ctx context.Context, by domain.Actor, m Month) (File, error) {
+func (s *Service) Proof(ctx context.Context, by domain.Actor, m report.Month) (paging.File, error) {
 	if err := domain.Faulty(m.Check()...); err != nil {
-		return File{}, err
+		return paging.File{}, err
 	}
 	p := proofFile{Format: proofFormat, Federation: s.cfg.Federation, Month: m}
 	err := s.read(ctx, by, m, "export statements "+string(m), func(tx *domain.Reader) (err error) {
@@ -41,19 +43,19 @@ func (s *Service) Proof(ctx context.Context, by domain.Actor, m Month) (File, er
 		p.KeyHistory, err = s.cfg.KeyHistory(ctx)
 	}
 	if err != nil {
-		return File{}, err
+		return paging.File{}, err
 	}
 	content, err := json.MarshalIndent(p, "", " ")
 	if err != nil {
-		return File{}, fmt.Errorf("write the statements: %w", err)
+		return paging.File{}, fmt.Errorf("write the statements: %w", err)
 	}
-	return File{Name: "nasional-" + string(m) + ".json", Media: "application/json", Content: append(content, '\n')}, nil
+	return paging.File{Name: "nasional-" + string(m) + ".json", Media: "application/json", Content: append(content, '\n')}, nil
 }
 
 // Verified is what a file of statements holds, added up anew.
 type Verified struct {
 	Federation  string                        `json:"federation"`
-	Month       Month                         `json:"month"`
+	Month       report.Month                  `json:"month"`
 	Statements  int                           `json:"statements"`
 	Fingerprint string                        `json:"fingerprint"`
 	Keys        map[domain.BalaiCode][]string `json:"keys"` // that have signed, in hex

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/paging"
 	"serasi/node/office/report"
 )
 
@@ -53,7 +54,7 @@ var (
 
 // A book makes the worksheets of a month in one language.
 type book struct {
-	month Month
+	month report.Month
 	lang  domain.Language
 }
 
@@ -132,38 +133,38 @@ func (b book) sheets(c Country) []report.Worksheet {
 	return []report.Worksheet{sums, balai, routes, trend, b.meanings(ofSum, ofBalai, figures, ofRoute)}
 }
 
-func (s *Service) workbook(name, format string, sheets []report.Worksheet) (File, error) {
+func (s *Service) workbook(name, format string, sheets []report.Worksheet) (paging.File, error) {
 	var content bytes.Buffer
 	if err := s.cfg.Spread(&content, format, sheets); err != nil {
-		return File{}, fmt.Errorf("write a worksheet: %w", err)
+		return paging.File{}, fmt.Errorf("write a worksheet: %w", err)
 	}
-	return File{Name: name + "." + format, Media: media[format], Content: content.Bytes()}, nil
+	return paging.File{Name: name + "." + format, Media: media[format], Content: content.Bytes()}, nil
 }
 
 var errFormat = domain.Faulty(domain.Fault{Field: "format", Words: "must be csv or xlsx"})
 
 // Download returns a month as a csv or xlsx file that ends in what each column means.
 // The error is Invalid or Forbidden.
-func (s *Service) Download(ctx context.Context, by domain.Actor, m Month, format string, l domain.Language) (File, error) {
+func (s *Service) Download(ctx context.Context, by domain.Actor, m report.Month, format string, l domain.Language) (paging.File, error) {
 	c, err := s.country(ctx, by, m, "export country")
 	if err != nil {
-		return File{}, err
+		return paging.File{}, err
 	}
 	if media[format] == "" {
-		return File{}, errFormat
+		return paging.File{}, errFormat
 	}
 	return s.workbook("nasional-"+string(c.Month), format, book{c.Month, l}.sheets(c))
 }
 
 // Blank returns the table for EnterFile, with a row for each balai that is missing or flawed.
 // The error is Invalid or Forbidden.
-func (s *Service) Blank(ctx context.Context, by domain.Actor, m Month, format string, l domain.Language) (File, error) {
+func (s *Service) Blank(ctx context.Context, by domain.Actor, m report.Month, format string, l domain.Language) (paging.File, error) {
 	c, err := s.country(ctx, by, m, "empty table")
 	if err != nil {
-		return File{}, err
+		return paging.File{}, err
 	}
 	if media[format] == "" {
-		return File{}, errFormat
+		return paging.File{}, errFormat
 	}
 	b, who := book{c.Month, l}, []described{balaiHeading, regionHeading}
 	blank := b.sheet(balaiHeading.name, who, columnsOf(c.Month))

@@ -14,6 +14,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/office/report"
 )
 
 const (
@@ -30,14 +31,14 @@ const (
 	maxOfSigner = 500 // statements of one month
 	idDigits    = 20
 
-	firstMonth Month = "2020-01"
+	firstMonth report.Month = "2020-01"
 )
 
 // A Statement is what leaves a balai of one month. It names no person, not even the head.
 type Statement struct {
 	Format     int              `json:"format"`
 	Federation string           `json:"federation"`
-	Month      Month            `json:"month"`
+	Month      report.Month     `json:"month"`
 	Balai      string           `json:"balai"` // its code; of one that has none, its name in small letters
 	Name       string           `json:"name"`
 	Region     string           `json:"region,omitempty"`
@@ -155,7 +156,7 @@ func (t signedText) open() (Statement, error) {
 
 // A place is where a statement is stored: month/signer/id.
 type place struct {
-	month  Month
+	month  report.Month
 	signer domain.BalaiCode
 	id     string
 }
@@ -165,7 +166,7 @@ func (p place) row() string { return string(p.month) + "/" + string(p.signer) + 
 func placeOf(row string) place {
 	month, rest, _ := strings.Cut(row, "/")
 	signer, id, _ := strings.Cut(rest, "/")
-	return place{Month(month), domain.BalaiCode(signer), id}
+	return place{report.Month(month), domain.BalaiCode(signer), id}
 }
 
 // eachKept walks the statements whose rows begin with prefix, in order. It decodes none.
@@ -187,7 +188,7 @@ func placesOf(tx domain.Tx, prefix string) (list []place, err error) {
 }
 
 // statementsOf returns all revisions of all balai, also the void ones. Their signatures were checked when they came.
-func (s *Service) statementsOf(tx domain.Tx, m Month) ([]Statement, error) {
+func (s *Service) statementsOf(tx domain.Tx, m report.Month) ([]Statement, error) {
 	return s.statementsAt(tx, string(m)+"/")
 }
 

@@ -115,7 +115,7 @@ func rowNamedBy(signer domain.BalaiCode, notice []byte) string {
 	if !named {
 		return ""
 	}
-	return place{Month(month), signer, id}.row()
+	return place{report.Month(month), signer, id}.row()
 }
 
 // enoughOf is more than one where there are several: that one may be a newcomer, or be restored too.
@@ -198,7 +198,7 @@ func (s *Service) fetchAll(ctx context.Context, from domain.BalaiCode) (refused 
 	latest := report.MonthOf(s.cfg.Now()).Add(1)
 	for line := range strings.Lines(string(index)) {
 		month, digest, _ := strings.Cut(strings.TrimSpace(line), " ")
-		m := Month(month)
+		m := report.Month(month)
 		if len(m.Check()) > 0 || m < firstMonth || m > latest || digest == digestOf(ours[m]) {
 			continue
 		}
@@ -227,7 +227,7 @@ func (s *Service) fetchAll(ctx context.Context, from domain.BalaiCode) (refused 
 }
 
 // take keeps a statement that a member of this federation has signed, whoever brings it.
-func (s *Service) take(ctx context.Context, m Month, text []byte) (domain.BalaiCode, bool, error) {
+func (s *Service) take(ctx context.Context, m report.Month, text []byte) (domain.BalaiCode, bool, error) {
 	var t signedText
 	if len(text) > MaxStatement || json.Unmarshal(text, &t) != nil {
 		return "", false, nil
@@ -258,8 +258,8 @@ func (s *Service) take(ctx context.Context, m Month, text []byte) (domain.BalaiC
 }
 
 // ids returns those of the statements whose rows begin so, by month.
-func (s *Service) ids(prefix string) (map[Month][]string, error) {
-	all := map[Month][]string{}
+func (s *Service) ids(prefix string) (map[report.Month][]string, error) {
+	all := map[report.Month][]string{}
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
 		return eachKept(tx, prefix, func(p place, _ func(any) error) error {
 			all[p.month] = append(all[p.month], p.id)
@@ -286,7 +286,7 @@ func (s *Service) Give(_ context.Context, _ peer.Caller, what string) (content [
 	}
 	all, err := s.ids(what)
 	if what != "" {
-		return []byte(strings.Join(all[Month(what)], "\n") + "\n"), err
+		return []byte(strings.Join(all[report.Month(what)], "\n") + "\n"), err
 	}
 	for _, m := range slices.Backward(slices.Sorted(maps.Keys(all))) {
 		content = fmt.Appendln(content, m, digestOf(all[m]))

@@ -28,7 +28,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-const month national.Month = "2026-11"
+const month report.Month = "2026-11"
 
 var (
 	head     = actor(domain.Head)
@@ -248,7 +248,7 @@ func count(people []person) map[string]int {
 	return c
 }
 
-func (b *balai) sign(m national.Month) {
+func (b *balai) sign(m report.Month) {
 	b.w.Helper()
 	r, err := b.reports.Get(b.w.Context(), head, m, false)
 	b.w.must(err)
@@ -281,7 +281,7 @@ func flowOf(opening, in, out, closing int) map[string]int {
 	return map[string]int{national.Opening: opening, national.In: in, national.Out: out, national.Closing: closing}
 }
 
-func (b *balai) enter(m national.Month, name string, figures map[string]int) {
+func (b *balai) enter(m report.Month, name string, figures map[string]int) {
 	b.w.Helper()
 	_, err := b.Enter(b.w.Context(), head, m, []national.BalaiTable{{Balai: name, Figures: figures}})
 	b.w.must(err)

@@ -53,7 +53,7 @@ type application struct {
 // applicationFor returns the saved application for an invitation, or a new one that is not saved yet.
 func applicationFor(cfg datadir.Config, recovery, invitation string) (*application, error) {
 	invitation = strings.TrimSpace(invitation)
-	progress := filepath.Join(cfg.Dir, FetchedFolder)
+	progress := filepath.Join(cfg.Dir, datadir.RestoreFolder)
 	a := &application{cfg: cfg, recovery: recovery, dir: filepath.Join(progress, applicationPrefix+nameOf([]byte(invitation)).String())}
 	err := a.load()
 	if !errors.Is(err, fs.ErrNotExist) {
@@ -71,7 +71,7 @@ func applicationFor(cfg datadir.Config, recovery, invitation string) (*applicati
 
 // latestApplication returns the one that was filed last, or else the last that was saved, or nil.
 func latestApplication(cfg datadir.Config, recovery string) *application {
-	progress := filepath.Join(cfg.Dir, FetchedFolder)
+	progress := filepath.Join(cfg.Dir, datadir.RestoreFolder)
 	entries, _ := os.ReadDir(progress) // then there is none
 	var all []*application
 	for _, e := range entries {

@@ -13,15 +13,12 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/restorereview"
 	"serasi/node/domain"
 	"serasi/node/platform/store"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
 )
-
-// FetchedFolder, in the data folder, holds what a restore has fetched, all of it sealed. It outlives
-// a restore that fails, so that the next one goes on there and the officers need not approve again.
-const FetchedFolder = datadir.RestoreFolder
 
 // newerFile says how far the keepers were: once new keys are admitted, those of a file get no answer.
 const newerFile = "newer"
@@ -58,7 +55,7 @@ type Restored struct {
 	Heard   bool      // a keeper has told the erasures, withdrawals and ends of access; the first start repeats them
 
 	// SetAside are the former data folders whose work is now listed for staff.
-	SetAside []datadir.SetAside
+	SetAside []restorereview.FormerFolder
 
 	// Lacks says which rows the node had lost when the file was made. The restored node lacks them too.
 	Lacks *store.Damage
@@ -75,7 +72,7 @@ type Restored struct {
 // Restore builds a node in an empty folder from the newest state that there is. With an invitation
 // it waits until the officers have admitted new keys, and fetches from the balai that keep its copy; a file
 // is then needed only if they have none. Without one it is member.Restore, but asks the keepers for the erasures,
-// withdrawals and ended access since the file. What it has fetched outlives a failure, in FetchedFolder.
+// withdrawals and ended access since the file. What it has fetched outlives a failure, in datadir.RestoreFolder.
 func Restore(ctx context.Context, cfg datadir.Config, r Restoring) (out Restored, err error) {
 	if err := cfg.Check(); err != nil {
 		return out, err
@@ -85,7 +82,7 @@ func Restore(ctx context.Context, cfg datadir.Config, r Restoring) (out Restored
 	}
 	r.FileOnly = r.FileOnly || r.UndoNoes
 	out, err = restore(ctx, cfg, r)
-	progress, _ := os.ReadDir(filepath.Join(cfg.Dir, FetchedFolder))
+	progress, _ := os.ReadDir(filepath.Join(cfg.Dir, datadir.RestoreFolder))
 	onlyMarker := len(progress) == 1
 	if err == nil && !r.LeaveUnfinished || err != nil && onlyMarker {
 		err = errors.Join(err, datadir.EndRestore(cfg.Dir))
@@ -132,7 +129,7 @@ func fromFile(ctx context.Context, cfg datadir.Config, r Restoring, a *applicati
 	case a == nil:
 		out.Made, err = member.ComeBack(ctx, f)
 	case fetches:
-		if err = noteNewer(filepath.Join(cfg.Dir, FetchedFolder), out.Newer); err == nil {
+		if err = noteNewer(filepath.Join(cfg.Dir, datadir.RestoreFolder), out.Newer); err == nil {
 			return fromKeepers(ctx, cfg, r, a, f)
 		}
 	default:
@@ -156,7 +153,7 @@ func (out *Restored) examineFile(ctx context.Context, f *datadir.Folder, undoNoe
 		return false, f.SaveSetting(ctx, saltRow, rand.Text())
 	}
 	answered, err := out.askWithFile(ctx, f, was)
-	seenNewer := !out.Newer.IsZero() || !notedNewer(filepath.Join(f.Config.Dir, FetchedFolder)).IsZero()
+	seenNewer := !out.Newer.IsZero() || !notedNewer(filepath.Join(f.Config.Dir, datadir.RestoreFolder)).IsZero()
 	mayBeMore = seenNewer || !answered && was.Chain != 0 // revoked keys get no answer
 	return mayBeMore || out.Lacks != nil, err
 }
@@ -247,7 +244,7 @@ func fromKeepers(ctx context.Context, cfg datadir.Config, r Restoring, a *applic
 			err = errors.Join(err, file.Close())
 		}
 	}()
-	dir := filepath.Join(cfg.Dir, FetchedFolder)
+	dir := filepath.Join(cfg.Dir, datadir.RestoreFolder)
 	line, err := a.Call(cfg)
 	if err != nil {
 		return out, err

@@ -284,7 +284,7 @@ func (w *world) fetchFrom(chosen domain.BalaiCode) (*datadir.Folder, Restored, e
 	cfg, out := w.config(), Restored{}
 	f := &fetch{line: w.of("MGL"), balai: "MGL", chosen: chosen, rest: time.Millisecond}
 	var err error
-	f.shelf, err = openShelf(filepath.Join(cfg.Dir, FetchedFolder))
+	f.shelf, err = openShelf(filepath.Join(cfg.Dir, datadir.RestoreFolder))
 	w.must(err)
 	w.must(f.find(w.t.Context(), w.codes[:len(w.codes)-1], 0))
 	back, err := f.newest(w.t.Context(), cfg, w.recovery, nil, &out)

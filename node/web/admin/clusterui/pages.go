@@ -19,15 +19,8 @@ type visit struct {
 
 type router = web.Router[*visit]
 
-// Pages returns the pages without the count of waiting referrals.
-//
-// Deprecated: use PagesWith.
-func Pages(people *access.Privacy, console healthparts.Console) web.Section {
-	return PagesWith(people, console, nil)
-}
-
-// PagesWith returns the pages of this package.
-func PagesWith(people *access.Privacy, console healthparts.Console, handoffs referral.OpenLister) web.Section {
+// Pages returns the pages of this package.
+func Pages(people *access.Privacy, console healthparts.Console, handoffs referral.OpenLister) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
 		return &visit{v, people, console, handoffs}
 	})

@@ -6,8 +6,8 @@ import (
 	"net/http"
 	"slices"
 
+	"serasi/node/domain/data/paging"
 	"serasi/node/domain/forms"
-	"serasi/node/office/report"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/caseparts"
@@ -111,5 +111,5 @@ func (v *visit) sendJSON(record any, name string) error {
 	if err != nil {
 		return fmt.Errorf("write JSON: %w", err)
 	}
-	return v.Send(report.File{Name: name, Media: "application/json; charset=utf-8", Content: append(raw, '\n')})
+	return v.Send(paging.File{Name: name, Media: "application/json; charset=utf-8", Content: append(raw, '\n')})
 }

@@ -6,6 +6,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/copyrules"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/web/i18n"
@@ -156,7 +157,7 @@ func (v *visit) whatAYesDoes(a caseload.Around) string {
 
 func (v *visit) givenConsents(c circleView) (list []ui.Fact) {
 	for _, x := range c.consents {
-		how := i18n.Sentences(format.JoinNonEmpty(i18n.ShortDate(v.Ctx, x.At), v.Code("consent.way", caseload.WayOf(x))))
+		how := i18n.Sentences(format.JoinNonEmpty(i18n.ShortDate(v.Ctx, x.At), v.Code("consent.way", copyrules.ConsentWay(x))))
 		if x.GivenBy != "person" {
 			how = i18n.Sentences(how, v.T("circle.given.by", "who", cmp.Or(x.Name, consentparts.GivenWords(v.Visit, x.GivenBy, ""))))
 		}

@@ -6,7 +6,6 @@ import (
 
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
-	"serasi/node/referrals/programme"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/ui"
 )
@@ -33,7 +32,7 @@ func (v *visit) ownListsForm(f *ui.Form) error {
 
 func (v *visit) changeOwnLists() error {
 	f := v.Form()
-	own := programme.OwnLists{Programmes: format.Lines(f.Value("programmes")), Laws: ui.Read[ownLaws](f).Laws}
+	own := letter.OwnLists{Programmes: format.Lines(f.Value("programmes")), Laws: ui.Read[ownLaws](f).Laws}
 	own.Laws = slices.DeleteFunc(own.Laws, func(l letter.OwnLaw) bool { return l.Code+l.Title == "" })
 	_, err := v.proposals.SetLists(v.Ctx, v.By, v.Version(), own)
 	if !v.MarkFaults(f, err) {

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/copyrules"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/caseparts"
@@ -148,7 +149,7 @@ func (v *visit) consentState(c domain.Consent) (kind, text string) {
 
 func (v *visit) consentLine(f web.CaseFile, c domain.Consent) ui.LineProps {
 	line := ui.LineProps{
-		What:     i18n.Dotted(c.Purpose, consentparts.GivenWords(v.Visit, c.GivenBy, caseload.WayOf(c))),
+		What:     i18n.Dotted(c.Purpose, consentparts.GivenWords(v.Visit, c.GivenBy, copyrules.ConsentWay(c))),
 		When:     i18n.ShortDate(v.Ctx, c.At),
 		WhenNote: caseparts.Author(v.Visit, f, c.By, c.Balai),
 	}

@@ -21,8 +21,8 @@ type MissingWork interface {
 	ConfirmCheck(ctx context.Context, by domain.Actor, id domain.CaseID) error
 }
 
-// PagesWith returns the page, and its forms.
-func PagesWith(work Lister, missing MissingWork, goOn func(context.Context, domain.Actor) error) web.Section {
+// Pages returns the page, and its forms.
+func Pages(work Lister, missing MissingWork, goOn func(context.Context, domain.Actor) error) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, work, missing} })
 	r.Page("GET "+path, (*visit).showMissing, "getMissingWork getLeftBehind", domain.ReadStatus)
 	r.Page("POST "+path+"/lanjut", func(v *visit) error {

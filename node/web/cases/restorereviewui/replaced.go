@@ -19,15 +19,6 @@ type Lister interface {
 	LeftBehind(ctx context.Context, by domain.Actor, since domain.Day) (access.LeftBehind, error)
 }
 
-// Pages returns the page of a replaced server alone.
-//
-// Deprecated: use [PagesWith].
-func Pages(work Lister) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, work: work} })
-	r.Page("GET "+path, (*visit).show, "getLeftBehind", domain.Oversee)
-	return r.Section()
-}
-
 // visit is a request, with the service that the page uses.
 type visit struct {
 	*web.Visit

@@ -70,7 +70,7 @@ func (v *visit) uploadTable() error {
 const importPatience = 1500 * time.Millisecond
 
 func (v *visit) importPage() error {
-	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importPatience)
+	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{Wait: importPatience})
 	if err != nil {
 		return err
 	}
@@ -99,7 +99,7 @@ func importReloadAct(ctx context.Context, u importexport.Upload, reloads bool) u
 
 func (v *visit) mappingPage() error {
 	f := v.Form()
-	u, err := v.exchange.GetWithPeople(v.Ctx, v.By, v.importID(), 0)
+	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{People: true})
 	if err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func (v *visit) mappingForm(f *ui.Form, u importexport.Upload) error {
 
 func (v *visit) mapImport() error {
 	f := v.Form()
-	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), 0)
+	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{})
 	if err != nil {
 		return err
 	}
@@ -181,7 +181,7 @@ func (v *visit) mapImport() error {
 
 // refusedMappingForm reads the import again, so that the audit trail has only the cases that a page has shown.
 func (v *visit) refusedMappingForm(f *ui.Form) error {
-	u, err := v.exchange.GetWithPeople(v.Ctx, v.By, v.importID(), 0)
+	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{People: true})
 	if err != nil {
 		return err
 	}
@@ -208,7 +208,7 @@ func (v *visit) discardImport() error {
 }
 
 func (v *visit) importRowsPage() error {
-	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), 0)
+	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{})
 	if err != nil {
 		return err
 	}

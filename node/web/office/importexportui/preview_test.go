@@ -38,7 +38,7 @@ func newOffice(t *testing.T) office {
 func (o office) await(u importexport.Upload, err error) importexport.Upload {
 	o.T.Helper()
 	o.OK(err)
-	u, err = o.imports.Get(o.T.Context(), webtest.Supervisor, u.ID, time.Minute)
+	u, err = o.imports.Get(o.T.Context(), webtest.Supervisor, u.ID, importexport.GetOptions{Wait: time.Minute})
 	o.OK(err)
 	return u
 }

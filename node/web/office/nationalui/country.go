@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/office/report"
 	"serasi/node/office/report/national"
 	"serasi/node/platform/access"
 	"serasi/node/web"
@@ -34,9 +35,9 @@ type visit struct {
 	room *national.Service
 }
 
-func (v *visit) month() national.Month { return national.Month(v.Part("bulan")) }
+func (v *visit) month() report.Month { return report.Month(v.Part("bulan")) }
 
-func monthPath(m national.Month, rest string) string {
+func monthPath(m report.Month, rest string) string {
 	return web.NationalPath + "/" + string(m) + rest
 }
 
@@ -148,6 +149,6 @@ func (v *visit) typedTable(f *ui.Form) national.BalaiTable {
 	return t
 }
 
-func retypePath(m national.Month, b national.CountryBalai) string {
+func retypePath(m report.Month, b national.CountryBalai) string {
 	return monthPath(m, "/tabel?balai="+url.QueryEscape(b.ID))
 }

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/office/report"
 	"serasi/node/office/report/national"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -18,12 +19,12 @@ import (
 // How much of a long list the page shows. The files and the paper have all.
 const mostGaps, mostRoutes = 5, 6
 
-func (v *visit) monthOnly(m national.Month) string {
+func (v *visit) monthOnly(m report.Month) string {
 	first, _ := m.Bounds(time.UTC)
 	return i18n.Of(v.Ctx).Month(first.Month())
 }
 
-func (v *visit) monthName(m national.Month) string { return v.monthOnly(m) + " " + string(m[:4]) }
+func (v *visit) monthName(m report.Month) string { return v.monthOnly(m) + " " + string(m[:4]) }
 
 func (v *visit) number(n int) string { return i18n.Of(v.Ctx).Int(n) }
 

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
+	"serasi/node/domain/copyrules"
 	"serasi/node/referrals/partner"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -21,7 +22,7 @@ func Words(v *web.Visit, partners *partner.Register, c domain.Consent) string {
 	if _, news := caseload.ProgressRecipient(c); !news { // its title says the purpose
 		parts = append(parts, c.Purpose)
 	}
-	parts = append(parts, v.Code("consent.way", caseload.WayOf(c)))
+	parts = append(parts, v.Code("consent.way", copyrules.ConsentWay(c)))
 	if c.Refused || c.IsVoid() { // its purpose says so
 		return strings.Join(parts, " · ")
 	}

@@ -11,14 +11,14 @@ import (
 	"strings"
 	"syscall"
 
-	"serasi/node/platform/vault"
+	"serasi/node/platform/durable"
 )
 
 // Write writes a file durably, whole or not at all.
-func Write(path string, b []byte, mode os.FileMode) error { return vault.WriteFile(path, b, mode) }
+func Write(path string, b []byte, mode os.FileMode) error { return durable.WriteFile(path, b, mode) }
 
 // Rename durably renames a flushed file within its folder.
-func Rename(from, to string) error { return vault.Rename(from, to) }
+func Rename(from, to string) error { return durable.Rename(from, to) }
 
 // WriteUnflushed writes a file whole or not at all, but a power cut may lose it.
 func WriteUnflushed(path string, b []byte, mode os.FileMode) error {

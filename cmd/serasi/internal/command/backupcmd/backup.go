@@ -144,7 +144,7 @@ func (a Commands) backupTest() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			k, err := backup.Try(cmd.Context(), cfg, args[0], identity)
+			k, err := backup.Try(cmd.Context(), cfg, args[0], identity, nil)
 			if err != nil {
 				return err
 			}

@@ -20,7 +20,6 @@ import (
 	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/cluster/officer"
-	"serasi/node/server/backup/peerbackup"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
 )
@@ -210,7 +209,7 @@ func (a Commands) makeNode(cmd *cobra.Command, do func(datadir.Config) (member.M
 		if err != nil {
 			left, _ := nodeconfig.Contents(a.App) // the folder itself may have been there
 			for _, e := range left {
-				if e.Name() == peerbackup.FetchedFolder { // the next restore goes on with it
+				if e.Name() == datadir.RestoreFolder { // the next restore goes on with it
 					a.CreatedFiles = slices.DeleteFunc(a.CreatedFiles, func(path string) bool { return path == a.Dir })
 					continue
 				}

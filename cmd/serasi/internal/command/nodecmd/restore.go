@@ -128,7 +128,7 @@ func (a Commands) clearCutRestore() error {
 	has := func(name string) bool {
 		return slices.ContainsFunc(entries, func(e os.DirEntry) bool { return e.Name() == name })
 	}
-	ofEarlierRelease := has(peerbackup.FetchedFolder) && !has(nodeconfig.FileName) && !has(nodeconfig.OldFileName)
+	ofEarlierRelease := has(datadir.RestoreFolder) && !has(nodeconfig.FileName) && !has(nodeconfig.OldFileName)
 	if !datadir.RestoreUnfinished(a.Dir) && !ofEarlierRelease {
 		return nodeconfig.CheckEmptyFolder(a.App)
 	}
@@ -141,7 +141,7 @@ func (a Commands) clearCutRestore() error {
 	}
 	var err error
 	for _, e := range entries {
-		if e.Name() != peerbackup.FetchedFolder {
+		if e.Name() != datadir.RestoreFolder {
 			err = errors.Join(err, os.RemoveAll(a.Path(e.Name())))
 		}
 	}
@@ -150,7 +150,7 @@ func (a Commands) clearCutRestore() error {
 
 func isMadeByRestore(name string) bool {
 	return strings.HasPrefix(name, ".new-") || strings.HasPrefix(name, backupcmd.RestoredPrefix) || slices.Contains([]string{
-		peerbackup.FetchedFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair", "zone",
+		datadir.RestoreFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair", "zone",
 		nodeconfig.FileName, nodeconfig.FileName + ".tmp",
 	}, name)
 }

@@ -21,8 +21,8 @@ import (
 	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/officer"
-	"serasi/node/server/backup/peerbackup"
 	"serasi/node/server/backup/repair"
+	"serasi/node/server/datadir"
 	"serasi/node/server/member"
 	"serasi/node/server/monitor"
 )
@@ -87,7 +87,7 @@ func (g *guide) readCheckup(ctx context.Context) error {
 
 // lookAtStopped adds what a folder shows whose node does not answer.
 func lookAtStopped(a *cli.App, f *restoreplan.Facts) {
-	requests, _ := filepath.Glob(filepath.Join(a.Dir, peerbackup.FetchedFolder, "application-*")) // the pattern is well formed
+	requests, _ := filepath.Glob(filepath.Join(a.Dir, datadir.RestoreFolder, "application-*")) // the pattern is well formed
 	f.HasRequest = len(requests) > 0
 	now, err := nodeconfig.Load(a, a.Cmd)
 	if err != nil || f.Folder == restoreplan.Empty { // a step says what is wrong with the settings

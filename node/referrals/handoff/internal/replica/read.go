@@ -23,6 +23,8 @@ type Log interface {
 	// Subscribe returns a bell that rings after new events. A ring carries no
 	// data, and a lost one costs only time.
 	Subscribe() (bell <-chan struct{}, cancel func())
+	// IsCatchingUp reports whether this copy of the ledger may lack events that the others have.
+	IsCatchingUp() bool
 	// View runs f on the durable state. f must be quick.
 	View(f func(ledger.View) error) error
 	// Fresh waits until this node has applied all that was committed when it
@@ -171,10 +173,9 @@ type Cursor struct {
 	Pulled ledger.Time `json:"pulled,omitempty"` // when, by this node's clock; earlier programs did not note it
 }
 
-// IsCatchingUp reports whether Member may give an old answer. Ask it first. Log is a released interface, so the method is optional.
+// IsCatchingUp reports whether Member may give an old answer. Ask it first.
 func (svc *Ledger) IsCatchingUp() bool {
-	log, canTell := svc.cfg.Ledger.(interface{ IsCatchingUp() bool })
-	return canTell && log.IsCatchingUp()
+	return svc.cfg.Ledger.IsCatchingUp()
 }
 
 // Member returns what the ledger knows of a balai.

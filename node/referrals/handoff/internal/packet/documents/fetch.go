@@ -10,7 +10,7 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/lostdocs"
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
@@ -114,11 +114,11 @@ func (svc *Service) FetchDocuments(ctx context.Context, a fetch.Request) error {
 		return err
 	}
 	svc.cfg.Fetches.UpdateProgress(a.FetchID(), func(p *fetch.Progress) { p.Expected = p.Stored + sizeOf(docs) })
-	var lost, late []caseload.LostDocument
+	var lost, late []lostdocs.LostDocument
 	var interrupted error
 	a.Current = ""
 	for _, d := range docs {
-		ref := caseload.LostDocument{Case: a.Case, ID: d.ID}
+		ref := lostdocs.LostDocument{Case: a.Case, ID: d.ID}
 		switch err := svc.fetchDocument(ctx, a, d); {
 		case err == nil:
 			a.Progressed = svc.cfg.Records.Now()
@@ -247,7 +247,7 @@ func (svc *Service) countArrival(tx domain.Tx, a fetch.Request) error {
 
 // giveUpDocuments treats documents like those that a restore has lost: the lead gets a task, and every balai
 // that had the case is asked. Those answer only the custodian, so a case that is still arriving goes on waiting.
-func (svc *Service) giveUpDocuments(ctx context.Context, a fetch.Request, lost []caseload.LostDocument) error {
+func (svc *Service) giveUpDocuments(ctx context.Context, a fetch.Request, lost []lostdocs.LostDocument) error {
 	if len(lost) == 0 {
 		return nil
 	}
