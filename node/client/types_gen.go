@@ -1756,7 +1756,7 @@ type CreateTokenInput struct {
 	Label    string   `json:"label"`          // What it is for
 	Login    string   `json:"login"`
 	Password string   `json:"password"`
-	Scopes   []string `json:"scopes"` // Any of read, write, handoff, node, stepup
+	Scopes   []string `json:"scopes"` // Any of read, write, handoff, node, stepup; or only metrics
 }
 
 // Custody is the schema Custody of the OpenAPI document.
@@ -7985,6 +7985,7 @@ type Token struct {
 	Expires time.Time `json:"expires"`
 	Used    time.Time `json:"used,omitzero"` // Last use, to the minute
 	Revoked bool      `json:"revoked,omitempty"`
+	Scrapes bool      `json:"scrapes,omitempty"` // A monitoring system has read the metrics with it, although it may do more
 }
 
 // Trace is the schema Trace of the OpenAPI document.

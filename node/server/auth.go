@@ -35,6 +35,13 @@ func (a auth) Allow(ctx context.Context, by domain.Actor, act domain.Action) err
 	return a.folder.Allow(ctx, by, act)
 }
 
+func (a auth) AllowMetrics(ctx context.Context, by domain.Actor) error {
+	if by.Via == domain.ViaFolder {
+		return nil
+	}
+	return a.Accounts.AllowMetrics(ctx, by)
+}
+
 func (auth) NeedsStepUp(err error) bool { return access.NeedsStepUp(err) }
 
 func (a auth) Users(_ context.Context, by domain.Actor) (users []domain.User, err error) {

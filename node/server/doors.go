@@ -137,6 +137,8 @@ func (n *Node) restDoor(ops operations) (*staffapi.API, error) {
 		Damaged:  f.DamagedCases,
 		Majority: monitor.Majority(n.monitor),
 		Zone:     f.ID.Zone,
+
+		HasLocalProxy: f.Config.HasLocalProxy(),
 	})
 }
 

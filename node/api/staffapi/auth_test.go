@@ -151,6 +151,10 @@ func TestWrongPasswordsAreSlowedDown(t *testing.T) {
 	t.Error("fifty tries were answered alike")
 }
 
+func host(name string) option { return func(r *http.Request) { r.Host = name } }
+
+func http10(r *http.Request) { r.ProtoMinor = 0 }
+
 func TestMetricsAreForThisMachineOrAToken(t *testing.T) {
 	w := newWorld(t)
 	for name, tt := range map[string]struct {
@@ -158,9 +162,12 @@ func TestMetricsAreForThisMachineOrAToken(t *testing.T) {
 		options []option
 		status  int
 	}{
-		"from here":              {"", []option{from("127.0.0.1:1")}, 200},
-		"from here, IPv6":        {"", []option{from("[::1]:1")}, 200},
-		"through a proxy here":   {"", []option{from("127.0.0.1:1"), header("X-Forwarded-For", "8.8.8.8")}, 401},
+		"from here":              {"", []option{from("127.0.0.1:1"), host("127.0.0.1:8400")}, 200},
+		"from here, by name":     {"", []option{from("127.0.0.1:1"), host("localhost")}, 200},
+		"from here, IPv6":        {"", []option{from("[::1]:1"), host("[::1]:8400")}, 200},
+		"through a proxy here":   {"", []option{from("127.0.0.1:1"), host("localhost"), header("X-Forwarded-For", "192.0.2.1")}, 401},
+		"through a silent proxy": {"", []option{from("127.0.0.1:1"), host("serasi.balai.test")}, 401},
+		"through a plain nginx":  {"", []option{from("127.0.0.1:1"), host("127.0.0.1:8400"), http10}, 401},
 		"from elsewhere":         {"", []option{from("192.0.2.1:1")}, 401},
 		"with a token":           {"sari", []option{from("192.0.2.1:1")}, 200},
 		"with a caseworker's":    {"budi", []option{from("192.0.2.1:1")}, 403},

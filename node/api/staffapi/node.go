@@ -2,7 +2,6 @@ package staffapi
 
 import (
 	"io"
-	"net"
 	"net/http"
 	"strings"
 
@@ -79,37 +78,14 @@ func (a *API) nodeRoutes() {
 			}
 			return h, nil
 		}))
-	r.get("/metrics", "metrics", domain.ManageNode, public, folderToken).doesHTTP(
-		"Prometheus text; from this machine, or with a token of scope node", a.metrics)
+	r.get(metricsPath, "metrics", domain.ManageNode, public, folderToken).doesHTTP(
+		"Prometheus text; from this machine, or with a token of scope metrics or node", a.metrics)
 }
 
 func (a *API) health(c call) Health {
 	h := a.cfg.Node.Health(c)
 	h.Flags = translateAll(c.lang, h.Flags)
 	return h
-}
-
-func (a *API) metrics(w http.ResponseWriter, r *http.Request) {
-	req := requestOf(r.Context())
-	if !isLocal(r) {
-		if err := a.authenticate(r, req); err != nil {
-			a.fail(w, req, err)
-			return
-		}
-		if err := a.cfg.Access.Allow(r.Context(), req.by, domain.ManageNode); err != nil {
-			a.fail(w, req, a.refuse(req, err))
-			return
-		}
-	}
-	a.cfg.Metrics.ServeHTTP(w, r)
-}
-
-// isLocal reports whether r comes from this machine. A request that a proxy passes on does not.
-func isLocal(r *http.Request) bool {
-	host, _, err := net.SplitHostPort(r.RemoteAddr)
-	ip := net.ParseIP(host)
-	return err == nil && ip != nil && ip.IsLoopback() &&
-		r.Header.Get("Forwarded") == "" && r.Header.Get("X-Forwarded-For") == ""
 }
 
 type logOut struct {

@@ -27,6 +27,8 @@ type Permissions interface {
 	// Allow returns nil if by may do act where no case is concerned. A refusal
 	// is in the audit trail before it is returned; it is Forbidden.
 	Allow(ctx context.Context, by domain.Actor, act domain.Action) error
+	// AllowMetrics returns nil if by may read /metrics. The error is Forbidden.
+	AllowMetrics(ctx context.Context, by domain.Actor) error
 	// NeedsStepUp reports whether a refusal would be lifted by signing in again.
 	NeedsStepUp(err error) bool
 }

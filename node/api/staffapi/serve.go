@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/platform/access"
 )
 
 // Handler serves /api/v1/, /healthz, /readyz and /metrics. Everything else it
@@ -158,6 +159,9 @@ func (a *API) authenticate(r *http.Request, req *request) *Problem {
 	}
 	if by.Via == domain.ViaFolder && (!req.route.folderToken || req.route.writes()) {
 		return a.refuse(req, domain.Unknown.Because("the token in the data folder only tells how the node is; sign in for this"))
+	}
+	if by.Via == access.ViaMetrics && r.URL.Path != metricsPath {
+		return a.refuse(req, domain.Forbidden.Because("this token can only read the metrics"))
 	}
 	req.by = by
 	return nil

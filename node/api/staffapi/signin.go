@@ -208,7 +208,7 @@ type signInInBody struct {
 type createTokenInBody struct {
 	Login
 	Label  string         `json:"label" doc:"What it is for"`
-	Scopes []access.Scope `json:"scopes" doc:"Any of read, write, handoff, node, stepup"`
+	Scopes []access.Scope `json:"scopes" doc:"Any of read, write, handoff, node, stepup; or only metrics"`
 	Days   int            `json:"days,omitempty" minimum:"1" maximum:"365" doc:"How long it is good; without it: 90"`
 }
 

@@ -100,6 +100,19 @@ var workChecks = []check{
 		},
 	},
 	{
+		code:     "token.wide",
+		severity: Mild,
+		known:    working,
+		impact:   "Whoever reads that token can invite a balai and create accounts.",
+		step:     "Make a token with the scope metrics, give it to the monitoring, and revoke the old one.",
+		command:  "token new --label prometheus --scopes metrics",
+		find: func(f Facts, _ *History) []finding {
+			ids := f.Work.AdminTokensThatScrape
+			return findingIf(len(ids) > 0, "The monitoring uses an IT admin's token",
+				fmt.Sprintf("the ids of such tokens: %s", strings.Join(ids, ", ")))
+		},
+	},
+	{
 		code:     "inbox.behind",
 		severity: Mild,
 		after:    time.Minute,

@@ -212,6 +212,8 @@ type Work struct {
 	Alerts    []AlertWay
 	Untraced  string // why the last traces did not arrive
 	Suspended bool   // access waits for its review after a restore
+
+	AdminTokensThatScrape []string // ids of tokens that a monitoring system uses, and that can do more than read metrics
 }
 
 // An UnsentAlert is a mail or a call about urgent work that has not left.

@@ -1,6 +1,7 @@
 package access
 
 import (
+	"slices"
 	"time"
 
 	"serasi/node/domain"
@@ -35,16 +36,13 @@ const (
 	ScopeHandoff Scope = "handoff" // prepare, offer, answer, depart, receive
 	ScopeNode    Scope = "node"    // accounts, members, invitations, backup
 	ScopeStepUp  Scope = "stepup"  // counts as having proved again who one is; only for whoever just did
+	ScopeMetrics Scope = "metrics" // only /metrics; a token with it has no other scope
 )
 
+var scopes = []Scope{ScopeRead, ScopeWrite, ScopeHandoff, ScopeNode, ScopeStepUp, ScopeMetrics}
+
 // Known reports whether s is one of the scopes.
-func (s Scope) Known() bool {
-	switch s {
-	case ScopeRead, ScopeWrite, ScopeHandoff, ScopeNode, ScopeStepUp:
-		return true
-	}
-	return false
-}
+func (s Scope) Known() bool { return slices.Contains(scopes, s) }
 
 // A Token is an API token, as its owner may see it again. The token itself is
 // shown once, when it is made.
@@ -57,6 +55,7 @@ type Token struct {
 	Expires time.Time     `json:"expires"`
 	Used    time.Time     `json:"used,omitzero" doc:"Last use, to the minute"`
 	Revoked bool          `json:"revoked,omitempty"`
+	Scrapes bool          `json:"scrapes,omitempty" doc:"A monitoring system has read the metrics with it, although it may do more"`
 }
 
 // NewToken is what a token is made of.

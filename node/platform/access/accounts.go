@@ -68,6 +68,7 @@ type Accounts struct {
 	guard     domain.Guard
 	passwords *passwords
 	throttle  throttle
+	scrapers  scrapers
 
 	passwordDays int
 	backups      BackupHooks

@@ -57,6 +57,9 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (domain.Acto
 		return domain.Actor{}, err
 	}
 	by.Token, by.StepUp = t.ID, slices.Contains(t.Scopes, ScopeStepUp)
+	if slices.Contains(t.Scopes, ScopeMetrics) {
+		by.Via = ViaMetrics
+	}
 	a.noteTokenUse(ctx, hash, t.Used, now)
 	return by, nil
 }
@@ -74,6 +77,7 @@ func (a *Accounts) noteTokenUse(ctx context.Context, hash string, used, now time
 			return err
 		}
 		t.Used = minute
+		t.Scrapes = t.Scrapes || a.scrapers.has(t.ID)
 		return tx.Put(table.Tokens, domain.NodeOwner, hash, t)
 	})
 }

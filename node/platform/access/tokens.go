@@ -26,12 +26,15 @@ func newTokenFaults(n NewToken) []domain.Fault {
 		add("label", "is empty; say what the token is for")
 	}
 	if len(n.Scopes) == 0 {
-		add("scopes", "needs at least one of read, write, handoff, node, stepup")
+		add("scopes", "needs at least one of read, write, handoff, node, stepup, metrics")
 	}
 	for i, s := range n.Scopes {
 		if !s.Known() || slices.Contains(n.Scopes[:i], s) {
 			add("scopes", "holds a scope that does not exist, or one twice")
 		}
+	}
+	if slices.Contains(n.Scopes, ScopeMetrics) && len(n.Scopes) > 1 {
+		add("scopes", "cannot hold metrics together with another scope")
 	}
 	if n.Days < 0 || n.Days > maxTokenDays {
 		add("days", "is 1 to 365")
@@ -56,6 +59,9 @@ const prefix = "srs_"
 func (a *Accounts) CreateToken(ctx context.Context, by domain.Actor, in NewToken) (bearer string, t Token, err error) {
 	if err := domain.Faulty(newTokenFaults(in)...); err != nil {
 		return "", Token{}, err
+	}
+	if slices.Contains(in.Scopes, ScopeMetrics) && !mayReadMetrics(by) {
+		return "", Token{}, domain.Forbidden.Because("only an IT admin can make a token for the metrics")
 	}
 	now := a.clock().UTC()
 	bearer = prefix + base64.RawURLEncoding.EncodeToString(random(32))

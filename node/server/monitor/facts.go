@@ -102,6 +102,7 @@ func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 		w.Oldest[to] = domain.Since(now, at)
 	}
 	w.Messages, _ = m.Courier.Waiting() // the courier logs a queue that cannot be read
+	w.AdminTokensThatScrape, _ = m.Accounts.AdminTokensThatScrape() // a store that cannot be read has its own finding
 	for _, sender := range m.Alerts {
 		w.Alerts = append(w.Alerts, health.AlertWay{Setting: sender.Setting, Delivered: sender.LastDelivery(), Failing: sender.Failure() != ""})
 		if cause := sender.Failure(); cause != "" {

@@ -544,6 +544,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "keeper.documents")                                             // in readiness_test.go
 	covered = append(covered, "revocation.failed")                                            // in revocation_test.go
 	covered = append(covered, "courier.old")                                                  // in delivered_test.go
+	covered = append(covered, "token.wide")                                                   // in monitoringtoken_test.go
 	covered = append(covered, "access.suspended")                                             // in review_test.go
 	covered = append(covered, "alert.unsent", "traces.unsent")                                // in alerts_test.go
 	covered = append(covered, "clock.apart", "time.unconfirmed", "time.ahead", "time.stuck")  // in time_test.go

@@ -140,8 +140,7 @@ func (v *visit) showToken(f *ui.Form) error {
 }
 
 func (v *visit) scopeOptions() []ui.Option {
-	all := []access.Scope{access.ScopeRead, access.ScopeWrite, access.ScopeHandoff, access.ScopeNode, access.ScopeStepUp}
-	return v.Options("scope", sliceutil.Strings(all)...)
+	return v.Options("scope", sliceutil.Strings(access.ScopesOf(v.By))...)
 }
 
 // createToken shows the token, this once.
