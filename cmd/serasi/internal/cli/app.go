@@ -132,6 +132,10 @@ func (a *App) explainArgErrors(verbs *cobra.Command) {
 			if fits(cmd, args) == nil {
 				return nil
 			}
+			startsWithWord := len(args) > 0 && isBareWord(args[0])
+			if startsWithWord && cmd.HasSubCommands() {
+				return a.unknownSubcommand(cmd, args[0])
+			}
 			name, takes, some := strings.Cut(cmd.Use, " ")
 			if !some {
 				return a.misused(cmd, fmt.Sprintf(a.T("%s tidak memakai argumen; diberi %q", "%s takes no arguments; got %q"), name, args))
@@ -187,11 +191,10 @@ func (a *App) translateParser(words string) string {
 func (a *App) Group(use, short string, verbs ...*cobra.Command) *cobra.Command {
 	cmd := &cobra.Command{Use: use, Short: short, Args: cobra.ArbitraryArgs}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		words := a.T("perintah kurang lengkap: ", "incomplete command: ") + cmd.CommandPath()
 		if len(args) > 0 {
-			words = fmt.Sprintf(a.T("perintah %q tidak dikenal untuk %s", "unknown command %q for %s"), args[0], cmd.CommandPath())
+			return a.unknownSubcommand(cmd, args[0])
 		}
-		return a.misused(cmd, words)
+		return a.misused(cmd, a.T("perintah kurang lengkap: ", "incomplete command: ")+cmd.CommandPath())
 	}
 	cmd.AddCommand(verbs...)
 	return cmd

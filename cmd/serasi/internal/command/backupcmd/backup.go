@@ -21,7 +21,7 @@ import (
 func (a Commands) BackupCommand() *cobra.Command {
 	var recipient, file string
 	cmd := &cobra.Command{
-		Use: "backup FILE", Args: cobra.ExactArgs(1),
+		Use: "backup FILE", Args: cobra.ExactArgs(1), PreRunE: a.RefuseBareWord,
 		Short: a.T("Cadangkan server yang berjalan ke FILE (terenkripsi)", "Back up the running node to FILE (encrypted)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if file != "" {
@@ -81,7 +81,7 @@ func (a Commands) OpenBackup(name, path, recovery string) (*os.File, string, err
 
 func (a Commands) backupList() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Args: cobra.NoArgs,
+		Use: "list", Args: cobra.NoArgs, SuggestFor: []string{"status"},
 		Short: a.T("Cadangan harian yang disimpan server di foldernya", "The daily backups that the node keeps in its folder"),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			kept, err := backup.List(a.Dir)
