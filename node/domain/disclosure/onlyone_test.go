@@ -21,7 +21,7 @@ var ownAnswers = []struct {
 }{
 	{
 		regexp.MustCompile(`(len\(|range |ContainsFunc\(|Concat\()\*?[\w.]+\.(Secrecy|Cleared|Assessed)\b`),
-		"len(c.Secrecy) > 0", "standing.Secret, or NeedsGrant and OpensTo of the case",
+		"len(c.Secrecy) > 0", "disclosure.Secret, or NeedsGrant and OpensTo of the case",
 		[]string{
 			"domain/intake.go", "web/cases/casefileui/duty.go", "web/cases/privacyui/caseaccess.templ", "cases/caseload/following.go", // they edit the groups
 			"cases/caseload/sharedpersons.go", // a migration
@@ -33,7 +33,7 @@ var ownAnswers = []struct {
 	},
 	{
 		regexp.MustCompile(`\.Undecided\(\)|SecrecyOf\(|AssessedGroups\(`),
-		"len(c.Undecided()) > 0", "standing.Secret or standing.Of",
+		"len(c.Undecided()) > 0", "disclosure.Secret or disclosure.Of",
 		[]string{
 			// The head's decision about the groups: its errand, its form and its check.
 			"domain/doubts.go", "domain/intake.go", "domain/forms/secrecy.go", "cases/caseload/edit.go", "cases/caseload/read.go",
@@ -44,7 +44,7 @@ var ownAnswers = []struct {
 	},
 	{
 		regexp.MustCompile(`(Get|Each|All)\(table\.Limits|\(tx, table\.Limits`),
-		"tx.Get(table.Limits, id, id, &r)", "standing.Of or standing.MayLeave",
+		"tx.Get(table.Limits, id, id, &r)", "disclosure.Of or disclosure.MayLeave",
 		// They set, lift, repeat and move restrictions.
 		[]string{"platform/access/privacy.go", "platform/access/revocations.go", "cases/caseload/succession.go", "referrals/handoff/internal/packet/changes/restriction.go"},
 	},
