@@ -47,7 +47,6 @@ type Peer struct {
 	Carriers []string // members to which it holds a line
 	Carries  bool     // it can be dialled, and carries for others
 	NoCases  bool     // it only carries and votes
-	Older    bool     // its program is of a release without carriers
 }
 
 // Gossip is this node's part in the federation's gossip. Use it from any
@@ -136,7 +135,7 @@ func (g *Gossip) Peers() []Peer {
 		if m.ID != g.self {
 			p := g.view.peer(m.ID)
 			if w, said := g.wayOf(m.ID); said {
-				p.Closed, p.Carriers, p.Carries, p.NoCases, p.Older = w.Closed, w.Carriers, w.Carries, w.NoCases, false
+				p.Closed, p.Carriers, p.Carries, p.NoCases = w.Closed, w.Carriers, w.Carries, w.NoCases
 			}
 			all = append(all, p)
 		}

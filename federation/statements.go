@@ -4,13 +4,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io"
 	"maps"
 	"math/rand/v2"
 	"slices"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	"github.com/hashicorp/memberlist"
@@ -105,7 +103,7 @@ func (g *Gossip) IsAlive(id string) bool { return g.view.isAlive(id) }
 func (g *Gossip) Flush(ctx context.Context) (delivered bool) {
 	ctx, cancel := context.WithTimeout(ctx, g.timing.ProbeTimeout)
 	defer cancel()
-	peers := slices.DeleteFunc(g.Peers(), func(p Peer) bool { return p.State == Away || p.Older })
+	peers := slices.DeleteFunc(g.Peers(), func(p Peer) bool { return p.State == Away })
 	rand.Shuffle(len(peers), func(i, j int) { peers[i], peers[j] = peers[j], peers[i] })
 	peers = peers[:min(len(peers), 2*comparesAtOnce)]
 	results := make(chan bool, len(peers))
@@ -265,7 +263,7 @@ func (g *Gossip) compareWithAll() {
 	var comparing sync.WaitGroup
 	room := make(chan struct{}, joinsAtOnce)
 	for _, p := range g.Peers() {
-		if p.State != Away && !p.Older {
+		if p.State != Away {
 			room <- struct{}{}
 			comparing.Go(func() { g.compareWith(p.ID); <-room })
 		}
@@ -299,11 +297,11 @@ func (g *Gossip) compareStatements() {
 		for _, p := range peers {
 			_, known := g.wayOf(p.ID)
 			is, again := p.State != Away, 6*g.timing.Probe
-			if p.Older || !is {
+			if !is {
 				again = max(g.timing.PushPull, 30*g.timing.Probe)
 			}
 			back := (is && !alive[p.ID] || !known) && time.Since(compared[p.ID]) >= again
-			due := back && rand.N(g.view.crews()) == 0 || anyone && (is || alone) || holders[p.ID] || is && !p.Older && !g.oriented()
+			due := back && rand.N(g.view.crews()) == 0 || anyone && (is || alone) || holders[p.ID] || is && !g.oriented()
 			if alive[p.ID] = is && (alive[p.ID] || back || due); due && n < comparesAtOnce {
 				n++
 				compared[p.ID], last, anyone = time.Now(), time.Now(), anyone && alone
@@ -325,12 +323,6 @@ func (g *Gossip) compareWith(id string) (done bool) {
 	keyed := g.view.hasKeys()
 	if err = g.boards.compare(c, g.timing.Patience, true); err == nil && keyed {
 		g.boards.compared.Store(true)
-	}
-	hungUp := errors.Is(err, io.EOF) || errors.Is(err, syscall.ECONNRESET) || errors.Is(err, syscall.EPIPE)
-	if _, known := g.wayOf(id); err == nil || hungUp && !known {
-		g.view.mu.Lock()
-		g.view.sightingOf(id).older = hungUp && !g.conf.Port.Refuses(id)
-		g.view.mu.Unlock()
 	}
 	return err == nil
 }

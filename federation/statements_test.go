@@ -62,23 +62,6 @@ func testAStatementCountsUnderItsOwnTopic(t *testing.T) {
 	}
 }
 
-// Earlier releases hang up at a comparison, and are known by that.
-func TestAnEarlierReleaseIsKnown(t *testing.T) { virtual.Test(t, testAnEarlierReleaseIsKnown) }
-
-func testAnEarlierReleaseIsKnown(t *testing.T) {
-	all := ports(t, "SOE", "ANT")
-	keeping(t, all[0])
-	ln, done := all[1].port.Listener(link.Gossip), make(chan struct{})
-	go func() {
-		defer close(done)
-		for c, err := ln.Accept(); err == nil; c, err = ln.Accept() {
-			_ = c.Close()
-		}
-	}()
-	t.Cleanup(func() { _ = ln.Close(); <-done })
-	wait.For(t, "SOE to know that ANT is older", func() bool { return all[0].sees("ANT").Older })
-}
-
 func FuzzWay(f *testing.F) {
 	f.Add([]byte("\x01\x05\x02\x03SOE\x03ANT"))
 	f.Fuzz(func(t *testing.T, b []byte) {

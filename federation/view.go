@@ -58,7 +58,6 @@ type sighting struct {
 	beaten time.Time       // when the last beat came, for durations
 	rtt    time.Duration
 	clock  clock
-	older  bool // it hung up at a comparison of statements
 }
 
 func newView(c Config, name string) *view {
@@ -281,7 +280,7 @@ func (v *view) peer(id string) Peer {
 	}
 	p := Peer{
 		ID: id, Incarnation: s.meta.incarnation, Addr: s.meta.addr, State: Away,
-		LastHeard: s.heard, RoundTrip: s.rtt, Position: s.meta.at, Older: s.older,
+		LastHeard: s.heard, RoundTrip: s.rtt, Position: s.meta.at,
 	}
 	if !s.since.IsZero() {
 		p.Quiet = time.Since(s.since)

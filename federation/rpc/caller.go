@@ -69,11 +69,10 @@ func (s *Server) admit(ctx context.Context, r rule) (Caller, error) {
 		return Caller{}, err
 	}
 	caller := Caller{Member: conn.Peer(), Incarnation: header(ctx, fromHeader)}
-	isBulk := header(ctx, bulkHeader) != ""
-	if isBulk {
+	if header(ctx, bulkHeader) != "" {
 		conn.SetBulk()
 	}
-	standing := s.standingOf(caller, conn, isBulk)
+	standing := s.standingOf(caller)
 	if standing == Current && s.meansSuccessor(header(ctx, toHeader)) {
 		standing = Pending
 	}
@@ -88,18 +87,11 @@ func (s *Server) admit(ctx context.Context, r rule) (Caller, error) {
 	return caller, Unavailable.Because("the ledger here does not list both incarnations of this call yet")
 }
 
-func (s *Server) standingOf(caller Caller, conn *link.Conn, isBulk bool) Standing {
+func (s *Server) standingOf(caller Caller) Standing {
 	if s.cfg.Incarnations == nil {
 		return Current
 	}
-	if caller.Incarnation == "" {
-		return s.standingOfEarlierRelease(caller.Member)
-	}
-	standing := s.cfg.Incarnations.Standing(caller.Member, caller.Incarnation)
-	if standing == Current && !isBulk { // a bulk connection closes soon
-		s.current.Store(caller.Member, conn)
-	}
-	return standing
+	return s.cfg.Incarnations.Standing(caller.Member, caller.Incarnation)
 }
 
 // meansSuccessor reports whether a caller expects an incarnation of this balai that this node has not

@@ -14,7 +14,7 @@ const (
 	KeeperKeep        Name = "Keeper/Keep"
 	PacketsFetch      Name = "Packets/Fetch"
 	CourierDeliver    Name = "Courier/Deliver"
-	InquiriesTell     Name = "Inquiries/Tell"
+	InquiriesTell     Name = "Inquiries/Tell" // only sent, never answered: see Client.Tell
 	RelayCall         Name = "Relay/Call"
 	CustodyWitness    Name = "Custody/Witness"
 	TracingEvaluation Name = "Tracing/Evaluation"

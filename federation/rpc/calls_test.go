@@ -3,7 +3,6 @@ package rpc_test
 import (
 	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
@@ -17,7 +16,6 @@ import (
 	"serasi/federation/link"
 	"serasi/federation/rpc"
 	"serasi/node/tests/nodetest/virtual"
-	"serasi/node/tests/nodetest/wait"
 )
 
 // An office is SOE, which answers every call, and ANT, which asks. Each has the incarnations "old" and "now".
@@ -80,11 +78,8 @@ func (o *office) handlers() []rpc.Handler {
 	}))
 	for _, call := range byName {
 		all = append(all, rpc.HandleFetch(call, func(_ context.Context, _ rpc.Caller, name string) ([]byte, error) {
-			switch {
-			case name == "large":
+			if name == "large" {
 				return make([]byte, rpc.MaxMessage+1), nil
-			case call == rpc.CircularsFetch && strings.HasPrefix(name, "bb"):
-				return nil, rpc.NotFound.Because("that is a release")
 			}
 			return o.note(call, name)
 		}))
@@ -111,11 +106,7 @@ func (o *office) client(incarnation string) *rpc.Client {
 
 // try makes a call with a well-formed request, and returns what its handler saw.
 func (o *office) try(c *rpc.Client, call rpc.Name) (served string, err error) {
-	first := "ab" // every request that needs a field has bytes or a string as its first
-	if call == rpc.InquiriesTell {
-		first = `{"courier":"1"}`
-	}
-	return o.tryWith(c, call, first)
+	return o.tryWith(c, call, "ab") // every request that needs a field has bytes or a string as its first
 }
 
 func (o *office) tryWith(c *rpc.Client, call rpc.Name, first string) (served string, err error) {
@@ -164,9 +155,14 @@ func testACallThatIsRegisteredTwiceOrUnknownStopsTheStart(t *testing.T) {
 	}
 }
 
+// answeredCalls are the calls of the table that a node answers.
+func answeredCalls() []rpc.Name {
+	return slices.DeleteFunc(slices.Collect(maps.Keys(rpc.Table())), func(call rpc.Name) bool { return call == rpc.InquiriesTell })
+}
+
 func TestEveryCallChecksItsCaller(t *testing.T) {
 	t.Parallel()
-	every := slices.Collect(maps.Keys(rpc.Table()))
+	every := answeredCalls()
 	ofARestore := []rpc.Name{rpc.LedgerFetch, rpc.LedgerPropose, rpc.LedgerReadIndex, rpc.StatusPing, rpc.KeeperKeep}
 	asListed := func(*link.Peer) {}
 	for who, tt := range map[string]struct {
@@ -210,23 +206,39 @@ func TestEveryCallChecksItsCaller(t *testing.T) {
 	}
 }
 
-func TestAnEarlierReleaseActsUnlessTheCurrentIncarnationIsConnected(t *testing.T) {
-	virtual.Test(t, testAnEarlierReleaseActsUnlessTheCurrentIncarnationIsConnected)
+func TestACallerWithoutAnIncarnationCannotAct(t *testing.T) {
+	virtual.Test(t, testACallerWithoutAnIncarnationCannotAct)
 }
 
-func testAnEarlierReleaseActsUnlessTheCurrentIncarnationIsConnected(t *testing.T) {
+func testACallerWithoutAnIncarnationCannotAct(t *testing.T) {
 	o := newOffice(t)
-	earlier, current := o.client(""), o.client("now")
-	earlier.AsEarlierRelease()
-	acts := func(c *rpc.Client) bool {
-		_, err := o.try(c, rpc.InquiriesTell)
-		return err == nil
+	c := o.client("now")
+	c.StateNoIncarnation()
+	if served, err := o.try(c, rpc.CourierDeliver); !errors.Is(err, rpc.Unavailable) {
+		t.Errorf("got %v, and the handler saw %q", err, served)
 	}
-	if got := fmt.Sprint(acts(earlier), acts(current), acts(earlier)); got != "true true false" {
-		t.Errorf("alone, the current one, and beside it: %s", got)
+}
+
+func TestAMessageReachesAMemberThatLacksTheCourierCall(t *testing.T) {
+	virtual.Test(t, testAMessageReachesAMemberThatLacksTheCourierCall)
+}
+
+func testAMessageReachesAMemberThatLacksTheCourierCall(t *testing.T) {
+	nodes := start(t, "SOE", "ANT")
+	heard := make(chan string, 1)
+	hear := rpc.HandleCourier(func(_ context.Context, _ rpc.Caller, envelope []byte) error {
+		heard <- string(envelope)
+		return nil
+	})
+	nodes[0].serves.Handlers = []rpc.Handler{hear[0].Renamed(rpc.InquiriesTell)}
+	nodes[0].listen(t, "")
+	set(t, nodes[1], nodes)
+	if err := nodes[1].client.Tell(within(t), "SOE", []byte("withdrawal")); err != nil {
+		t.Fatal(err)
 	}
-	current.Close()
-	wait.For(t, "a node that went back to the earlier release to act", func() bool { return acts(earlier) })
+	if got := <-heard; got != "withdrawal" {
+		t.Errorf("it heard %q", got)
+	}
 }
 
 func TestSizesAreLimitedByTheTable(t *testing.T) { virtual.Test(t, testSizesAreLimitedByTheTable) }
@@ -256,7 +268,7 @@ func TestASpentBudgetStopsNoEssentialCall(t *testing.T) {
 func testASpentBudgetStopsNoEssentialCall(t *testing.T) {
 	o := newOffice(t)
 	c := o.client("now")
-	for call := range rpc.Table() {
+	for _, call := range answeredCalls() {
 		metered := slices.Contains(byName, call) || call == rpc.RelayCall
 		for _, spent := range []bool{false, true} {
 			o.spent.Store(spent)
@@ -267,59 +279,4 @@ func testASpentBudgetStopsNoEssentialCall(t *testing.T) {
 			}
 		}
 	}
-	if _, err := o.tryWith(c, rpc.PacketsFetch, "6e61733a"); !errors.Is(err, rpc.TooMany) {
-		t.Errorf("a released name gets around the budget: %v", err)
-	}
-}
-
-func TestReleasedNamesWorkBothWays(t *testing.T) { virtual.Test(t, testReleasedNamesWorkBothWays) }
-
-func testReleasedNamesWorkBothWays(t *testing.T) {
-	o := newOffice(t)
-	id, sum, piece := strings.Repeat("1", 32), strings.Repeat("a", 64), strings.Repeat("b", 64)
-	c := o.client("now")
-	for _, tt := range []struct {
-		call           rpc.Name
-		name, released string
-	}{
-		{rpc.CustodyWitness, id, "637573746f6479" + id},
-		{rpc.TracingEvaluation, id, "747261636521" + id},
-		{rpc.MonthsFetch, "", "6e61733a"},
-		{rpc.MonthsFetch, "2026-01", "6e61733a323032362d3031"},
-		{rpc.MonthsFetch, "2026-01" + id[:20], "6e61733a323032362d3031" + strings.Repeat("31", 20)},
-		{rpc.CircularsFetch, sum, sum},
-		{rpc.ReleasesFetch, piece, piece},
-		{rpc.PacketsFetch, id + "02", id + "02"},
-		{rpc.PacketsFetch, "6e61733a" + id[:24], "6e61733a" + id[:24]},
-	} {
-		served, err := o.tryWith(c, rpc.PacketsFetch, tt.released)
-		if want := strings.TrimSpace(string(tt.call) + " " + tt.name); err != nil || served != want {
-			t.Errorf("%s reached %q, want %q: %v", tt.released, served, want, err)
-		}
-		if got := rpc.ToReleasedName(tt.call, tt.name); got != tt.released {
-			t.Errorf("%s %s leaves as %s", tt.call, tt.name, got)
-		}
-	}
-}
-
-func FuzzReleasedShapes(f *testing.F) {
-	for _, seed := range []string{`{"late":"ab"}`, `{"id":"ab","end":{}}`, `{"courier":"ab","kind":"order","body":1}`, "6e61733a", "[]"} {
-		f.Add(seed)
-	}
-	f.Fuzz(func(t *testing.T, text string) {
-		meant, name := rpc.FromReleasedName(text)
-		if len(meant) > 0 && !strings.EqualFold(rpc.ToReleasedName(meant[0], name), text) {
-			t.Errorf("%q is read as %v %q", text, meant, name)
-		}
-		envelope, err := rpc.FromReleasedMessage([]byte(text))
-		if err != nil || string(envelope) == text {
-			return
-		}
-		var sent, back any
-		json.Unmarshal([]byte(text), &sent)
-		json.Unmarshal(rpc.ToReleasedMessage(envelope), &back)
-		if fmt.Sprint(sent) != fmt.Sprint(back) {
-			t.Errorf("%q comes back as %v", text, back)
-		}
-	})
 }

@@ -2,6 +2,7 @@ package rpc
 
 import (
 	"context"
+	"errors"
 
 	"google.golang.org/protobuf/proto"
 
@@ -13,23 +14,16 @@ func HandleCourier(hear func(ctx context.Context, caller Caller, envelope []byte
 	deliver := func(ctx context.Context, caller Caller, r *federationpb.TellRequest) (proto.Message, error) {
 		return &federationpb.TellResponse{}, hear(ctx, caller, r.GetMessage())
 	}
-	tell := func(ctx context.Context, caller Caller, r *federationpb.TellRequest) (proto.Message, error) {
-		envelope, err := fromReleasedMessage(r.GetMessage())
-		if err != nil {
-			return nil, err
-		}
-		return &federationpb.TellResponse{}, hear(ctx, caller, envelope)
-	}
-	return []Handler{unary(CourierDeliver, deliver), unary(InquiriesTell, tell)}
+	return []Handler{unary(CourierDeliver, deliver)}
 }
 
 // Tell gives node an envelope of the courier. After an error nobody knows: tell it again.
 func (c *Client) Tell(ctx context.Context, node string, envelope []byte) error {
-	tell := func(call Name, message []byte) error {
-		return c.invoke(ctx, node, call, &federationpb.TellRequest{Message: message}, &federationpb.TellResponse{})
+	request := &federationpb.TellRequest{Message: envelope}
+	err := c.invoke(ctx, node, CourierDeliver, request, &federationpb.TellResponse{})
+	if errors.Is(err, errNoSuchCall) {
+		// Releases up to 0.3 know this call by another name. Withdrawals and erasures must reach them too.
+		return c.invoke(ctx, node, InquiriesTell, request, &federationpb.TellResponse{})
 	}
-	return c.orReleased(node,
-		func() error { return tell(CourierDeliver, envelope) },
-		func() error { return tell(InquiriesTell, toReleasedMessage(envelope)) },
-	)
+	return err
 }

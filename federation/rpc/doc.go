@@ -3,6 +3,5 @@
 // newcomers speak before they are members: Invitation, Newcomer and ServeJoin.
 //
 // The package carries bytes and says who sent them. calls.go is the table of all
-// calls, caller.go checks who is calling, and released.go translates for earlier
-// releases. What a command, an entry or a case is, only the handlers know.
+// calls, and caller.go checks who is calling. What a command, an entry or a case is, only the handlers know.
 package rpc

@@ -75,13 +75,11 @@ func (c *Client) Send(ctx context.Context, node string, call Name, request proto
 	return c.failure(node, err)
 }
 
-// AsEarlierRelease makes c state no incarnation.
-func (c *Client) AsEarlierRelease() { c.incarnation = "" }
+// StateNoIncarnation makes c call as releases up to 0.3 do.
+func (c *Client) StateNoIncarnation() { c.incarnation = "" }
 
-// The translations for earlier releases.
-var (
-	FromReleasedName    = fromReleasedName
-	ToReleasedName      = toReleasedName
-	FromReleasedMessage = fromReleasedMessage
-	ToReleasedMessage   = toReleasedMessage
-)
+// Renamed returns h as the handler of another call.
+func (h Handler) Renamed(call Name) Handler {
+	h.name = call
+	return h
+}

@@ -37,9 +37,6 @@ func HandlePackets(open Opener) Handler {
 		if !isHandoffID(r.GetHandoff()) {
 			return Invalid.Because("a handoff id is lower-case hex")
 		}
-		if meant, name := fromReleasedName(r.GetHandoff()); len(meant) > 0 {
-			return x.sendReleased(meant, name, r.GetOffset())
-		}
 		return x.sendPacket(open, r.GetHandoff(), r.GetOffset())
 	}}
 }
@@ -50,7 +47,7 @@ func HandleFetch(call Name, give func(ctx context.Context, caller Caller, name s
 		content, err := give(ctx, caller, name)
 		return Packet{Content: inMemory{bytes.NewReader(content)}, Size: int64(len(content)), Digest: sha256.Sum256(content)}, err
 	}
-	return Handler{name: call, open: open, serve: func(x *exchange) error {
+	return Handler{name: call, serve: func(x *exchange) error {
 		r := new(federationpb.NamedRequest)
 		if err := x.receive(r); err != nil {
 			return err
@@ -142,17 +139,8 @@ func (c *Client) FetchPacket(ctx context.Context, node, handoff string, offset i
 // returns what had arrived by then.
 func (c *Client) Fetch(ctx context.Context, node string, call Name, name string, offset int64) ([]byte, error) {
 	var answer bytes.Buffer
-	fetch := func(through Name, r fetchRequest) error {
-		answer.Reset()
-		_, err := c.fetch(ctx, node, through, r, &answer, calls[call].checkAnswer)
-		return err
-	}
-	err := c.orReleased(node,
-		func() error { return fetch(call, &federationpb.NamedRequest{Name: name, Offset: uint64(offset)}) },
-		func() error {
-			return fetch(PacketsFetch, &federationpb.PacketRequest{Handoff: toReleasedName(call, name), Offset: uint64(offset)})
-		},
-	)
+	request := &federationpb.NamedRequest{Name: name, Offset: uint64(offset)}
+	_, err := c.fetch(ctx, node, call, request, &answer, calls[call].checkAnswer)
 	return answer.Bytes(), err
 }
 

@@ -34,7 +34,6 @@ const (
 type Handler struct {
 	name  Name
 	serve func(*exchange) error
-	open  Opener // of a call that fetches by name
 }
 
 // unary returns the handler of a call with one request and one answer.
@@ -90,11 +89,10 @@ func (c ServerConfig) Check() error {
 
 // Server answers the calls of members.
 type Server struct {
-	cfg     ServerConfig
-	grpc    *grpc.Server
-	current sync.Map // member -> the *link.Conn on which its current incarnation last called
-	stop    context.CancelFunc
-	wg      sync.WaitGroup
+	cfg  ServerConfig
+	grpc *grpc.Server
+	stop context.CancelFunc
+	wg   sync.WaitGroup
 }
 
 // Serve starts to answer. Close ends it.

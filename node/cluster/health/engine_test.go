@@ -85,7 +85,6 @@ var faulty = map[string]func(*health.Facts){
 	"peer.torn":        func(f *health.Facts) { f.Group.Leader = "SRK"; f.Peers[1].Straying = time.Hour },
 	"peer.ill":         func(f *health.Facts) { f.Peers[4].Said = says("disk.stalled", "", "The disk does not answer") },
 	"peer.unreached":   func(f *health.Facts) { f.Peers[4].Unreached = time.Hour },
-	"peer.older":       func(f *health.Facts) { f.Address, f.Peers[4].Older = carriedBy("MGL"), true },
 	"group.unanswered": func(f *health.Facts) { f.Group.Unanswered, f.Work.Oldest["GWA"] = true, time.Minute },
 	"carry.spent": func(f *health.Facts) {
 		f.Address = &health.Address{At: "srk.test:7000", Carried: []health.Carried{{Balai: "LMP", Bytes: 2e9, Spent: true}}}

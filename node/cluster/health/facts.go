@@ -162,7 +162,6 @@ type Peer struct {
 	Closed    bool          // nobody can dial it
 	Carriers  []domain.BalaiCode
 	Carries   bool // it can be dialled, and offers to carry
-	Older     bool // its program knows no carriers
 
 	Incarnation uint32    // 0: not known
 	Lost        time.Time // when it fell silent while this node listened, perhaps before a restart

@@ -81,9 +81,6 @@ func lostAddress(f Facts, _ *History) []finding {
 		evidence: fmt.Sprintf("%d balai dialled it and did not find this node", a.Lost),
 		step:     fmt.Sprintf("Forward TCP port %s at the router to this machine, or have a balai that can be dialled relay for this one (its setting carry). If only the address is wrong, fix the setting advertise and restart the node.", a.port()),
 	}
-	if slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Older }) {
-		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or have the other balai upgraded: an earlier release relays for nobody.", a.port())
-	}
 	if len(a.Declined) > 0 {
 		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or phone a balai that declined to relay for this one (its setting carry): %s.", a.port(), domain.Joined(a.Declined))
 	}
@@ -107,21 +104,6 @@ func fewCarriers(f Facts, _ *History) []finding {
 }
 
 var reachChecks = []check{
-	{
-		code:     "peer.older",
-		severity: Mild,
-		after:    30 * time.Second,
-		causes:   connectionFaults,
-		known:    addressed,
-		call:     true,
-		impact:   "Handoffs between the two balai wait; while that one leads, this node does not follow the ledger.",
-		step:     "Have that node upgraded, or forward the port of this node at the router.",
-		find: eachPeer(func(f Facts, p Peer) []finding {
-			mayLead := p.Leads || p.Voter && f.Group != nil && f.Group.Leader == "" // a leader that cannot reach this node never tells it
-			return graveIf(mayLead, findingIf(p.Older && f.Address.Closed,
-				fmt.Sprintf("%s cannot reach this node", p.Code), "its program is an earlier release, which knows no relays"))
-		}),
-	},
 	{
 		code:     "group.unanswered",
 		severity: Grave,

@@ -115,7 +115,7 @@ func (p Peer) MayBeCalled(f Facts) bool {
 	if p.failsDials(f) {
 		return true
 	}
-	return !p.well(f) || len(p.grave(f)) > 0 || p.Older || p.Leads && f.Group.Unanswered || f.Work != nil && f.Work.Messages[p.Code] > 0
+	return !p.well(f) || len(p.grave(f)) > 0 || p.Leads && f.Group.Unanswered || f.Work != nil && f.Work.Messages[p.Code] > 0
 }
 
 // evidence says how it is known that p is silent.

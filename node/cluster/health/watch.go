@@ -203,7 +203,7 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 
 // seenOfOthers are the checks of this node that say something of another balai which that one cannot state itself.
 var seenOfOthers = map[string]Severity{
-	"peer.odd": Grave, "peer.unwell": Grave, "peer.unreached": Mild, "peer.older": Mild, "group.unanswered": Mild,
+	"peer.odd": Grave, "peer.unwell": Grave, "peer.unreached": Mild, "group.unanswered": Mild,
 	clocksApart: Grave, "outbox.old": Mild, "courier.old": Mild, "carry.spent": Mild, "budget.spent": Mild,
 }
 

@@ -170,13 +170,9 @@ func TestHowANodeIsReached(t *testing.T) {
 	if said := c.In(domain.Indonesian); !strings.HasSuffix(said.WayIn.Words, "lewat BKS, MGL.") || contact(said, "LMP").WayIn.Words != "Dijangkau lewat MGL." {
 		t.Errorf("%+v, %+v", said.WayIn, contact(said, "LMP").WayIn)
 	}
-	f.Peers[2].Carries, f.Peers[0].Older = true, true
-	if c, _ = lasting(t, f, time.Hour); len(c.Reminders) > 0 || c.Worst() != health.Grave || c.Title != "MGL cannot reach this node" {
-		t.Errorf("three carry, and the leader is older: %s, %s, %v", c.Title, c.Worst(), titles(c.Reminders))
-	}
-	f.Group.Leader, f.Peers[0].Leads = "", false
-	if c, _ = lasting(t, f, time.Minute); c.Worst() != health.Grave || c.Title != "MGL cannot reach this node" {
-		t.Errorf("a voter is older, and no leader is known: %s, %s", c.Title, c.Worst())
+	f.Peers[2].Carries = true
+	if c, _ = lasting(t, f, time.Hour); len(c.Reminders) > 0 {
+		t.Errorf("three relays give the reminders %v", titles(c.Reminders))
 	}
 	f = well()
 	f.Address = &health.Address{At: "srk.test:7000", Closed: true, Lost: 2, Declined: []domain.BalaiCode{"GWA"}}

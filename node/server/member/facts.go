@@ -82,7 +82,6 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 			Closed:    p.Closed,
 			Carriers:  balaiCodes(p.Carriers),
 			Carries:   p.Carries,
-			Older:     p.Older,
 		}
 		if s, has := said[p.ID]; has && s.holds(p.Signed) {
 			x.Said = s.Statement

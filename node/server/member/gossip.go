@@ -232,7 +232,7 @@ func (c *Connection) askVersionsDaily() {
 		said := c.healthOfOthers()
 		for _, p := range c.peers() {
 			h := said[p.ID]
-			stated := !p.Older && h.holds(p.Signed) && h.Vitals != nil && h.Vitals.Version != ""
+			stated := h.holds(p.Signed) && h.Vitals != nil && h.Vitals.Version != ""
 			switch {
 			case p.State == federation.Away:
 			case first && stated:

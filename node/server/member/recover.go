@@ -190,7 +190,7 @@ func checkRecovery(r Recovery, votes, abstains bool) error {
 // aheadOf reports whether a survivor may know a decision that this node lacks. The
 // raft log counts: one more event may be one that nobody ever decided.
 func (m Survivor) aheadOf(r Recovery) bool {
-	if m.Term == 0 { // an older program does not say
+	if m.Term == 0 { // it names no place in Raft's log, so only its ledger counts
 		return m.Event > r.Event
 	}
 	return m.Term > r.Term || m.Term == r.Term && m.Entry > r.Last
@@ -234,7 +234,7 @@ func pingMembers(ctx context.Context, f *datadir.Folder, members []ledger.Member
 			}
 			if err == nil {
 				all[i].Answers, all[i].Event, all[i].Term, all[i].Entry = true, at.Event, at.Term, at.Entry
-				all[i].Abstains = at.Abstains || at.Event == 0 // an older program with an empty ledger
+				all[i].Abstains = at.Abstains
 			}
 		})
 	}

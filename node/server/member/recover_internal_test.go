@@ -14,12 +14,12 @@ func TestWhichSurvivorGoesFirst(t *testing.T) {
 		other  Survivor
 		beyond bool
 	}{
-		"as far":                              {Survivor{Term: 4, Entry: 100, Event: 50}, false},
-		"an entry more":                       {Survivor{Term: 4, Entry: 101, Event: 50}, true},
-		"a later term and less of all":        {Survivor{Term: 5, Entry: 90, Event: 45}, true},
-		"more of a term that was overtaken":   {Survivor{Term: 3, Entry: 120, Event: 60}, false},
-		"an older program with as many":       {Survivor{Event: 50}, false},
-		"an older program with an event more": {Survivor{Event: 51}, true},
+		"as far":                            {Survivor{Term: 4, Entry: 100, Event: 50}, false},
+		"an entry more":                     {Survivor{Term: 4, Entry: 101, Event: 50}, true},
+		"a later term and less of all":      {Survivor{Term: 5, Entry: 90, Event: 45}, true},
+		"more of a term that was overtaken": {Survivor{Term: 3, Entry: 120, Event: 60}, false},
+		"no log and as many events":         {Survivor{Event: 50}, false},
+		"no log and an event more":          {Survivor{Event: 51}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			tt.other.Answers = true

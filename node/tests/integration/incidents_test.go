@@ -524,7 +524,7 @@ func TestIncidentsOfMembers(t *testing.T) {
 
 // upgrades are left out: two programs take part in them, as in the script upgrade of
 // cmd/serasi.
-var upgrades = []string{"version.old", "peer.older"}
+var upgrades = []string{"version.old"}
 
 // Whoever adds a health check must add an incident that it reports.
 func TestEveryCheckHasAnIncident(t *testing.T) {

@@ -95,7 +95,7 @@ func (v *visit) watchRow(o overview, b health.Watched) ui.WatchRow {
 	row := ui.WatchRow{Name: b.Name, Note: b.Town, Href: paths.ClusterHealth + "/" + string(b.Balai), Days: v.strip(b.Days[max(0, len(b.Days)-30):])}
 	line, ledger := v.reachCells(w, b)
 	role := ui.WatchCell{Text: cmp.Or(v.WordsIf(b.Voter, "watch.voter"), "–")}
-	version := ui.WatchCell{Text: cmp.Or(b.Version, "–"), Kind: watchKinds[b.Finds("version.", "release.", "peer.older")]}
+	version := ui.WatchCell{Text: cmp.Or(b.Version, "–"), Kind: watchKinds[b.Finds("version.", "release.")]}
 	row.Cells = slices.Concat([]ui.WatchCell{line, role, ledger}, v.vitalCells(w, b))
 	row.Cells = append(row.Cells, version, v.waitingCell(o.waiting[b.Balai]), lateCell(b.Late))
 	row.IsMissing = b.IsMissing()

@@ -256,11 +256,7 @@ func (a Commands) userEnable() *cobra.Command {
 	return &cobra.Command{
 		Use: "enable LOGIN", Short: a.T("Aktifkan akun lagi", "Enable an account again"), Args: cobra.ExactArgs(1),
 		RunE: cli.OnRecord(a.App, a.account, func(ctx context.Context, c *client.Client, u client.User) error {
-			patch := client.UserPatch{Disabled: new(false)}
-			if u.Outgoing { // an earlier release refuses the field
-				patch.Outgoing = new(false)
-			}
-			return a.changeUser(ctx, c, u, patch)
+			return a.changeUser(ctx, c, u, client.UserPatch{Disabled: new(false), Outgoing: new(false)})
 		}),
 	}
 }

@@ -43,7 +43,7 @@ func (a Commands) ownOfficer() string {
 
 // compareFingerprint makes sure that a human compared the keys of the balai that asks to join.
 func (a Commands) compareFingerprint(m membership.Motion, v vote) error {
-	if !slices.Contains([]string{"", "invited", "requested"}, m.Standing) { // a node of an earlier release does not say
+	if !slices.Contains([]string{"", "invited", "requested"}, m.Standing) {
 		a.Tell(a.T("%s sudah pernah menjadi anggota. Dengan persetujuan ini komputer itu menggantikan servernya, dan boleh mengambil salinannya dari server cadangan.",
 			"%s has been a member before. With this approval that machine replaces its node, and may fetch its copy from the backup peers."), m.Code)
 	}

@@ -262,7 +262,6 @@ func (s *submission) submitRelease(ctx context.Context, text multisig.Text, appr
 	}
 	r := receipt{About: "release " + release.Version, Have: len(release.Approvals), Need: all.Council.K}
 	r.Done = release.State == upgrade.Signed
-	s.app.tellOfEarlierSignatures(all, release)
 	return r, s.submitPackages(ctx, all, release)
 }
 

@@ -59,24 +59,10 @@ func (a Commands) showReleases(all client.ProgramReleases) error {
 	if len(rows) == 0 {
 		a.Tell("%s", a.T("Admin pusat belum menandatangani rilis.", "The federation officers have signed no release yet."))
 	}
-	if i := slices.IndexFunc(all.Items, func(r client.ProgramRelease) bool { return r.State == upgrade.Signed }); i >= 0 {
-		a.tellOfEarlierSignatures(all, all.Items[i])
-	}
 	a.WarnIfWithdrawn(all)
 	a.Tell(a.T("Kode verifikasi admin pusat, untuk dibacakan kepada balai lain: %s",
 		"Fingerprint of the officers, to read out to another balai: %s"), CouncilOf(all).Fingerprint())
 	return err
-}
-
-// tellOfEarlierSignatures says so if older programs would refuse a release that counts as signed here.
-func (a Commands) tellOfEarlierSignatures(all client.ProgramReleases, r client.ProgramRelease) {
-	missing := all.Council.K - (len(r.Approvals) - r.BeforeSwitch)
-	if r.State != upgrade.Signed || missing <= 0 {
-		return
-	}
-	a.Tell(a.T("Rilis 0.6 dan sebelumnya tidak menghitung tanda tangan dari sebelum switch. Bagi mereka perlu %d lagi: serasi release sign %s",
-		"Releases up to 0.6 do not count signatures from before a switch. They need %d more: serasi release sign %s"),
-		missing, format.Plain(r.Version))
 }
 
 func (a Commands) WarnIfWithdrawn(all client.ProgramReleases) {

@@ -137,19 +137,14 @@ func (a Commands) showVitals(b client.Watched, alone bool) error {
 	return a.Facts(b, facts...)
 }
 
-// incidentAdvice is one entry for each cause. A node of an earlier release does not group them.
+// incidentAdvice is one entry for each cause.
 func (a Commands) incidentAdvice(w client.Watch) string {
-	incidents, phones := w.Incidents, map[string]string{}
+	phones := map[string]string{}
 	for _, b := range w.Balais {
 		phones[b.Balai] = b.Phone
-		for _, x := range b.Ailments {
-			if len(w.Incidents) == 0 {
-				incidents = append(incidents, client.HealthIncident{Code: x.Code, Title: x.Title, Step: x.Step, Balais: []string{b.Balai}})
-			}
-		}
 	}
 	var text strings.Builder
-	for _, x := range incidents {
+	for _, x := range w.Incidents {
 		var numbers []string
 		for _, code := range x.Balais {
 			if phones[code] != "" {
