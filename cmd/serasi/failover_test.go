@@ -12,8 +12,7 @@ import (
 	"serasi/testdata/long"
 )
 
-// Voters of 0.9 and earlier wait longer for a silent leader. With -v this prints how long each election takes while
-// the voters upgrade one by one.
+// With -v this prints how long each election takes while the voters upgrade one by one.
 func TestVotersElectBesideThePreviousRelease(t *testing.T) {
 	long.ProofOnly(t)
 	all := []string{"BKS", "BTR", "GWA", "MGL", "SRK"}

@@ -30,7 +30,7 @@ const queueRound = 5 * time.Minute
 
 // fillQueue gives the first balai a queue once a day, and later keeps that queue from becoming overdue.
 func (d *Cluster) fillQueue(ctx context.Context) error {
-	if d.program != nil { // an earlier release has no counter
+	if d.program != nil {
 		return nil
 	}
 	c := d.As(d.State.Nodes[0].Code, desk)

@@ -3,7 +3,6 @@ package demo
 import (
 	"context"
 	"math/rand/v2"
-	"net/http"
 	"slices"
 	"strings"
 	"time"
@@ -62,9 +61,7 @@ func (d *Cluster) reportTheCountry(ctx context.Context) error {
 	code, now := d.State.Nodes[0].Code, d.now().In(format.WIB)
 	c := d.As(code, Head)
 	country, err := c.GetLatestCountry(ctx)
-	if client.IsStatus(err, http.StatusNotFound) { // a node of an earlier release
-		return nil
-	} else if err != nil {
+	if err != nil {
 		return err
 	}
 	var names []string

@@ -64,8 +64,12 @@ type Options struct {
 	Once, Keep, Again bool
 	Year              bool // give the first balai a simulated year
 	portGiven         bool
-	Program           func(balai string) string // the program that a node runs, if not this one
-	Day               time.Time                 // the date on the nodes' clocks; today if zero
+
+	// Program names the program that a node runs, if not this one. The demo then plays a shorter story. That keeps
+	// the data folders of releases small, and leaves their cases unchanged when a test opens them again.
+	Program func(balai string) string
+
+	Day time.Time // the date on the nodes' clocks; today if zero
 }
 
 func (a Commands) DemoCommand() *cobra.Command {

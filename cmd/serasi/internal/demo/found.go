@@ -25,7 +25,6 @@ import (
 )
 
 // backUpEarly keeps a node from being seen without a backup, which would stay in its history as a fault.
-// Nodes of an earlier release wait for backUpAll, because they may not back up before they are members.
 func (d *Cluster) backUpEarly(ctx context.Context, n *Node) error {
 	if d.program != nil {
 		return nil

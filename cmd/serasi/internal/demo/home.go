@@ -12,7 +12,7 @@ import (
 
 // publicAddress lies 1000 above the port for staff, or is any free port.
 func (d *Cluster) publicAddress(n *Node) string {
-	if d.program != nil { // an earlier release does not know the setting
+	if d.program != nil {
 		return ""
 	}
 	staff, err := netip.ParseAddrPort(n.People)

@@ -7,7 +7,6 @@ import (
 )
 
 // The child of the first story takes a medicine, whose dose changes after the file was sent.
-// Earlier releases take no such change, so they play the story without it.
 
 const firstDose, changedDose = "1/2 tablet", "1 tablet"
 

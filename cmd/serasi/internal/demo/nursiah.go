@@ -14,7 +14,6 @@ var nursiahsMedicines = medicineList{nursiah, "Sulfa", []client.NewPrescription{
 }}
 
 // fillNursiahsFile adds an assessment, a plan, an allergy and a medicine, so that the visitor sees all of them travel.
-// Nodes of an earlier release take no such entries.
 func (d *Cluster) fillNursiahsFile(ctx context.Context) error {
 	if d.program != nil {
 		return nil

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"math"
-	"net/http"
 	"slices"
 	"time"
 
@@ -129,9 +128,6 @@ func (d *Cluster) furnish(ctx context.Context, n *Node) error {
 // nameBalai comes before the first balai's past, whose letters and national totals need its name.
 func (d *Cluster) nameBalai(ctx context.Context, n *Node) error {
 	_, err := d.As(n.Code, Head).IdentifyBalai(ctx, client.BalaiIdentity{Name: n.Name})
-	if client.IsStatus(err, http.StatusNotFound) || client.IsStatus(err, http.StatusMethodNotAllowed) {
-		return nil // an earlier release knows the name by the code
-	}
 	return err
 }
 

@@ -82,7 +82,7 @@ func (d *Cluster) confirmTestMessages(ctx context.Context) error {
 	})
 }
 
-// typeKeyBack proves that the IT admin has the recovery key. Earlier releases, which get no gateway, do not ask.
+// typeKeyBack proves that the IT admin has the recovery key.
 func (d *Cluster) typeKeyBack(ctx context.Context, n *Node, recovery string) error {
 	if d.gateway == "" {
 		return nil

@@ -148,7 +148,7 @@ func (d *Cluster) begin() error {
 	if err := readTestdata("pilots.json", &d.State.Nodes); err != nil {
 		return err
 	}
-	d.Node(behindRouter).Closed = d.program == nil // earlier releases neither carry nor are carried
+	d.Node(behindRouter).Closed = d.program == nil
 	for _, n := range d.State.Nodes {
 		for _, p := range []string{d.Folder(n.Code), d.Folder(n.Code) + ".key", d.Folder(n.Code) + ".log", d.clockOf(n.Code)} {
 			if err := os.RemoveAll(p); err != nil {
