@@ -51,7 +51,8 @@ type caseTx struct {
 
 	newConsent domain.ConsentID // written in this transaction: its row has only the time when it was given
 
-	alreadyWaits bool // of a new case: see domain.Intake
+	alreadyWaits  bool // of a new case: see domain.Intake
+	isBeingOpened bool // this transaction has created the case
 
 	whyAidChanges string // see aidLog
 
@@ -193,6 +194,9 @@ func (f *caseTx) save(touched bool) error {
 		return domain.Conflict.Because("this node only relays and votes (no-cases); cases are kept at a balai")
 	}
 	if err := put(f.tx, table.Cases, f.c.ID, string(f.c.ID), &f.c); err != nil {
+		return err
+	}
+	if err := f.noteMadeConfidential(); err != nil {
 		return err
 	}
 	was := f.was

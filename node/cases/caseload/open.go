@@ -289,6 +289,7 @@ func (cs *Cases) GiveWorker(ctx context.Context, by domain.Actor, id domain.Case
 
 // saveNew gives a new case its numbers and writes it.
 func (f *caseTx) saveNew() error {
+	f.isBeingOpened = true
 	if !f.alreadyWaits {
 		if err := feature.CheckIntake(f.tx); err != nil {
 			return err

@@ -138,7 +138,7 @@ func isRestriction(e restorestate.SetAsideEntry) bool {
 // byProducts are the tables whose rows only follow from other saves, or from reading.
 var byProducts = []table.Name{
 	table.Cases, table.Steps, table.AuditByCase, table.DoseDigests, table.Portraits, table.Changes, table.RetractedRows,
-	table.FormsThere, table.DangerReadings, table.Reviews,
+	table.FormsThere, table.DangerReadings, table.Reviews, table.MadeConfidential,
 }
 
 func (c *comparison) entriesOf(was, now domain.Case) (entries []restorestate.SetAsideEntry, unread error) {

@@ -90,7 +90,6 @@ func (svc *Service) compare(tx domain.Tx, reader *tableReader, rows []ImportRow)
 
 // addSimilar searches for other spellings, but only for the rows that the rule has not placed.
 func (svc *Service) addSimilar(tx domain.Tx, c *comparison, people map[int]domain.Person) error {
-	const mostSimilar = 20
 	for i := range c.rows {
 		r, result := &c.rows[i], c.visible[c.rows[i].No]
 		isPlaced := result.Target != rowmatch.Target{} && result.Candidates == nil

@@ -153,7 +153,12 @@ func TestAQuestionShowsNothingOfACaseThatIsHiddenSince(t *testing.T) {
 		text := n.jsonOf(questions)
 		n.lacks(name, text, "Kemuning", n.first.Number, string(n.first.ID))
 		n.equal(name+": the choice", strings.Contains(text, `"en":"A person who is registered"}`), true)
-		n.equal(name+": the audited cases", audited, []domain.CaseID{n.other.ID})
+		if name == "confidential" { // the row may be hers, so it is hidden with all its candidates
+			n.lacks(name, text, "Warsini", "Soka")
+			n.equal(name+": the audited cases", audited, "[]")
+		} else {
+			n.equal(name+": the audited cases", audited, []domain.CaseID{n.other.ID})
+		}
 
 		questions, audited = n.look(head) // a colleague without the grant may not read the row
 		n.lacks(name+", for a colleague", n.jsonOf(questions), "Warsini", "Tegal", "Soka", `"card"`, n.other.Number)

@@ -25,14 +25,26 @@ func (svc *Service) workerOf(tx domain.Tx, u Upload) (by domain.Actor, err error
 	return by, err
 }
 
-// hideClosedRows empties the rows of a colleague's upload whose protection by does not pass, and those for a case that by may not read.
+// hideClosedRows empties the rows that by may not read. Whatever shows a stored row must pass it through here.
 func (svc *Service) hideClosedRows(tx domain.Tx, by domain.Actor, u Upload, rows []ImportRow) error {
 	for i := range rows {
 		svc.hideOutcome(tx, by, &rows[i])
 	}
-	if u.By == by.User {
-		return nil
+	if u.By != by.User {
+		if err := svc.hideFromColleague(tx, by, u, rows); err != nil {
+			return err
+		}
 	}
+	return svc.hideNowConfidential(tx, by, u, rows)
+}
+
+// closed returns what is left of a row for somebody who may not read it.
+func (r ImportRow) closed(why CellFault) ImportRow {
+	return ImportRow{No: r.No, State: r.State, Faults: []CellFault{why}}
+}
+
+// hideFromColleague empties the rows of a colleague's upload whose protection by does not pass, and those for a case that by may not read.
+func (svc *Service) hideFromColleague(tx domain.Tx, by domain.Actor, u Upload, rows []ImportRow) error {
 	grants, err := access.GroupsGranted(tx, u.By, u.Changed)
 	if err != nil {
 		return err
@@ -57,8 +69,7 @@ func (svc *Service) hideClosedRows(tx domain.Tx, by domain.Actor, u Upload, rows
 		}
 		isOfFile := r.For != "" && r.Known != knownHandedOver
 		if !opens || isOfFile && !svc.may(tx, by, domain.ReadCase, r.For) {
-			closed := CellFault{Column: -1, Words: "you may not read this row; whoever uploaded the file can"}
-			rows[i] = ImportRow{No: r.No, State: r.State, Faults: []CellFault{closed}}
+			rows[i] = r.closed(CellFault{Column: -1, Words: "you may not read this row; whoever uploaded the file can"})
 		}
 	}
 	return nil

@@ -33,7 +33,7 @@ var fates = []*fate{
 	},
 	{name: "secret", secretAtOnce: true, before: wholeStory + ", hold", hiddenFrom: everyReader},
 	{
-		name: "later secret", before: wholeStory + ", tracing", after: "secrecy, secrecy of the side cases",
+		name: "later secret", before: wholeStory + ", tracing, repeated import", after: "secrecy, secrecy of the side cases",
 		hiddenFrom: everyReader, isFoundByName: true,
 	},
 	{name: "secret episode after an ordinary one", secretAtOnce: true, ordinary: "first", before: "beds, arrival, care", hiddenFrom: everyReader},

@@ -75,7 +75,7 @@ func newWorld(t *testing.T) *world {
 		}
 		w.readers[b.Code] = w.hireReaders(b)
 	}
-	w.writers["stranger"] = w.reader("stranger")
+	w.writers["stranger"], w.writers["ungranted"] = w.reader("stranger"), w.reader("head")
 	w.common.knows["dismissed"] = string(w.cluster.Of(home).Hire("dismissed", domain.Supervisor))
 	w.dismissed = signIn(t, "dismissed", w.cluster.Of(home), "dismissed")
 	w.common.knows["colleague"] = string(w.cluster.Of(home).Hire("colleague", staffing.Psychologist))

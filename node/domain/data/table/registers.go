@@ -4,6 +4,9 @@ var (
 	// RegisterRows lets a later import know a row again. The id is that of the import, "/" and the number of the row.
 	RegisterRows = ofCase("register rows", "rowmatch.Identity", aboutThisBalai, aboutCase, revokesNothing)
 
+	// MadeConfidential says when an ordinary case became confidential, so that earlier imports can hide its person. The id is the CaseID.
+	MadeConfidential = ofCase("made confidential", "hiddencases.madeConfidentialRow", aboutThisBalai, aboutCase, revokesNothing)
+
 	// RegisterHistory has what reports count of a house, a partner or a staff member, as it was before each change.
 	RegisterHistory = ofNobody("register history", "registerhistory.version") // time, table and id
 

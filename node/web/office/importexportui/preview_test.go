@@ -88,9 +88,10 @@ func TestTheQuestionsShowWhomTheyMean(t *testing.T) {
 	exact := o.register(born, "Jl. Kemuning 4")
 	estimated := o.register(domain.Claim{Kind: domain.ClaimBorn, Value: "1955..1956", Standing: domain.Estimated}, "Gang Soka 9")
 	shut, hidden := o.register(born, "Jl. Waru 2"), o.register(born, "Jl. Randu 7")
+	makeConfidential := func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} }
+	o.Rewrite(hidden, makeConfidential)
 	u := o.check("Nama;L/P;Umur;Alamat;Tgl Masuk;Alergi\nWarsini;P;68;Dukuh Tegal;2026-10-21;sulfa\nWarsini;P;;;;\n")
 	o.Rewrite(shut, func(c *domain.Case) { c.Unit = "lansia" })
-	o.Rewrite(hidden, func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} })
 
 	shown := func() webtest.Answer { return o.Get(pathOf(u) + "/kolom") }
 	refused := func() webtest.Answer {
@@ -103,7 +104,7 @@ func TestTheQuestionsShowWhomTheyMean(t *testing.T) {
 			">Warsini · perempuan. Di berkas",
 			">Warsini · 67 tahun, perempuan · Jl. Kemuning 4 · masuk 22 November 2026<", linkTo(exact),
 			">Warsini · sekitar 69–71 tahun, perempuan · Gang Soka 9 · masuk 22 November 2026<", linkTo(estimated),
-			">W…ni · "+shut.Number+" · 67 tahun, perempuan", "Orang yang sudah terdaftar")
+			">W…ni · "+shut.Number+" · 67 tahun, perempuan")
 		o.SeeNone(page, "Jl. Waru", linkTo(shut), "Jl. Randu", hidden.Number, string(hidden.ID))
 		isEachOnce := len(covered) == 2 && covered[exact.ID] == 1 && covered[estimated.ID] == 1
 		if page.StatusCode != status || !isEachOnce {
@@ -116,6 +117,12 @@ func TestTheQuestionsShowWhomTheyMean(t *testing.T) {
 			t.Errorf("the page %q shows or audits cases: %v", path, covered)
 		}
 	}
+
+	// The rows may be about any of the namesakes, so they close once one of them has become confidential.
+	o.Rewrite(exact, makeConfidential)
+	page := shown()
+	o.See(page, "mungkin tentang orang yang kasusnya rahasia")
+	o.SeeNone(page, "Dukuh Tegal", "Jl. Kemuning", exact.Number, string(exact.ID))
 }
 
 const registerHeadings = "No. Induk;Nama;L/P;Tgl Masuk;Keterangan\n"

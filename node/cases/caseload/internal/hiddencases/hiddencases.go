@@ -9,7 +9,6 @@ import (
 	"crypto/hmac"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -36,15 +35,12 @@ type Finder struct {
 // Among returns the cases of ids that by may not find.
 func (f Finder) Among(tx domain.Tx, by domain.Actor, ids []domain.CaseID) (list []domain.Case, err error) {
 	for _, id := range ids {
-		c, err := domain.CaseOf(domain.AsNode(tx), id)
-		if errors.Is(err, domain.NotFound) {
-			continue // erased since
-		}
+		hidden, err := Lookup(tx, f.Guard.Gate, by, id)
 		if err != nil {
-			return nil, fmt.Errorf("read a possible double: %w", err)
+			return nil, err
 		}
-		if c.NeedsGrant() && errors.Is(f.Guard.Gate.Check(tx, by, domain.Find, &c), domain.Forbidden) {
-			list = append(list, c)
+		if hidden != nil {
+			list = append(list, hidden.Case)
 		}
 	}
 	return list, nil
