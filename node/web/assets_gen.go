@@ -5,8 +5,8 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile    = "/aset/app.aa480d23538f.css"
-	scriptFile   = "/aset/app.f3b09b59dfab.js"
-	onDemandFile = "/aset/app-more.698d2b7a09df.js"
+	scriptFile   = "/aset/app.609ffbe4a6ad.js"
+	onDemandFile = "/aset/app-more.12b1d233b13b.js"
 )
 
 // PartFiles are the addresses of what only some pages load.
@@ -22,7 +22,7 @@ var PartFiles = map[string]string{
 	"counts.css":        "/aset/app-counts.c8f08be50d53.css",
 	"doses.css":         "/aset/app-doses.be5912d4e1cb.css",
 	"field.css":         "/aset/app-field.98c99a5a7df1.css",
-	"field.js":          "/aset/app-field.893d62f79df7.js",
+	"field.js":          "/aset/app-field.311e5093344f.js",
 	"grid.css":          "/aset/app-grid.c54ddbba26d9.css",
 	"howto.css":         "/aset/app-howto.259b8998a210.css",
 	"instructions.css":  "/aset/app-instructions.35ccdd6cd930.css",
@@ -32,7 +32,7 @@ var PartFiles = map[string]string{
 	"live.css":          "/aset/app-live.761a32fd7c81.css",
 	"map.css":           "/aset/app-map.b1fd2a48a0ec.css",
 	"ministages.css":    "/aset/app-ministages.c87825be8a19.css",
-	"offline.js":        "/aset/app-offline.0d3641589e05.js",
+	"offline.js":        "/aset/app-offline.d7f8597c7cbe.js",
 	"onlyif.css":        "/aset/app-onlyif.b86397f66fbb.css",
 	"options.css":       "/aset/app-options.dc2e8651a744.css",
 	"papers.css":        "/aset/app-papers.817a823154b6.css",

@@ -11,9 +11,11 @@ import (
 	"serasi/node/web/ui"
 )
 
+const saveDraftRoute = "POST /draf"
+
 func draftRoutes(r router) {
 	r.Page("GET /draf", (*Visit).draftPage, onlyDraft, NoRight)
-	r.Page("POST /draf", (*Visit).saveDraft, onlyDraft, NoRight)
+	r.Page(saveDraftRoute, (*Visit).saveDraft, onlyDraft, NoRight)
 	r.Page("POST /draf/buang", (*Visit).dropDraft, onlyDraft, NoRight)
 }
 

@@ -83,6 +83,7 @@ func (s *Site) setSecurityHeaders(h http.Header) {
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Permissions-Policy", "camera=(), geolocation=(), microphone=()")
 	h.Set("Cache-Control", "no-store")
+	h.Set("X-Accel-Buffering", "no") // else nginx writes large decrypted answers to temporary files
 	switch {
 	case s.cfg.Secure && s.cfg.HSTS:
 		h.Set("Strict-Transport-Security", "max-age=31536000")

@@ -113,18 +113,18 @@ func (v *Visit) signInPage() error {
 
 func (v *Visit) showSignIn(f *ui.Form, status int) error {
 	f.Action = "/masuk"
-	title := v.T("door.title")
-	if v.session.Locked {
-		title = v.T("door.locked")
-	}
 	if f.Bad() {
 		status = http.StatusUnprocessableEntity
 	}
-	p := ui.PageProps{Title: title, Lead: v.SiteName, Form: f, NoSession: !v.SignedIn()}
+	p, isKept := ui.PageProps{Title: v.T("door.title"), Lead: v.SiteName, Form: f, NoSession: !v.SignedIn()}, f.Value(FieldKept) != ""
+	if v.session.Locked {
+		p.Title, p.Lead = v.T("door.locked"), v.T("door.locked.whose", "name", v.session.Name)
+		return v.ShowStatus(status, p, lockedBody(f, v.session.Name, isKept))
+	}
 	if v.Query(querySession) != "" { // the script shows this page in place of one whose session has ended
 		p.Lead = v.T("door.ended")
 	}
-	return v.ShowStatus(status, p, signInBody(f, v.session.Locked, f.Value(FieldKept) != ""))
+	return v.ShowStatus(status, p, signInBody(f, isKept))
 }
 
 // askSignIn shows the sign-in page in place of a page, and keeps what was sent:
@@ -197,7 +197,7 @@ func (v *Visit) signIn() error {
 	return v.Show(ui.PageProps{Title: v.T("typed.title")}, keptBody(v.writtenIn(kept.Get("_draf"), kept), back))
 }
 
-// leave signs out, or locks the session and shows a neutral page.
+// leave signs out, or locks the session for a page without script.
 func (v *Visit) leave() error {
 	quick := v.Request.PostForm.Get("cara") == "tutup"
 	if v.cookie != "" {
@@ -224,6 +224,9 @@ func (v *Visit) closedPage() error {
 	v.By = domain.Actor{}
 	if v.Query(querySession) != "" { // the script has left a page whose user is gone
 		return v.Show(ui.PageProps{Title: v.T("door.gone"), Lead: v.T("door.gone.why")}, ui.Buttons(ui.GoTo("/", v.T("door.gone.on")).Filled()))
+	}
+	if v.session.Locked {
+		return v.signInPage()
 	}
 	return v.Show(ui.PageProps{Title: v.T("door.neutral"), NoSession: noSession}, neutralBody(v.Now()))
 }

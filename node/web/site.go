@@ -117,6 +117,7 @@ func (s *Site) assets() error {
 			h.Del("Cross-Origin-Opener-Policy")
 			h.Del("Permissions-Policy")
 			h.Del("Referrer-Policy")
+			h.Del("X-Accel-Buffering")
 			h.Del("X-Request-Id")
 		}
 		if joined != nil {

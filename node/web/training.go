@@ -72,7 +72,7 @@ func (s *Site) WithTraining(pages http.Handler) http.Handler {
 			http.Redirect(w, r, trainingPath, http.StatusSeeOther)
 			return
 		}
-		r = r.Clone(s.withTrainee(r))
+		r = r.Clone(context.WithValue(s.withTrainee(r), lockCookieKey{}, s.lockCookie()))
 		if session, err := r.Cookie(s.cookieName()); err == nil {
 			r.AddCookie(&http.Cookie{Name: s.cookieNameAt(training.Balai), Value: session.Value})
 		}

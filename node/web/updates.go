@@ -45,11 +45,12 @@ const (
 	sessionGone   sessionState = "gone"  // the user has signed out, or another has signed in; the page is removed
 )
 
-// A pageUpdate is the answer. Only an open session learns more than its state.
+// A pageUpdate is the answer. Only an open session learns more than its state and the time that it has left.
 type pageUpdate struct {
 	Session  sessionState `json:"session"`
 	Inbox    int          `json:"inbox"`
 	Outdated []int        `json:"outdated,omitempty"` // places in the list of stamps
+	Left     int          `json:"left"`               // see Visit.secondsLeft
 
 	// The words for a count that has grown, and for the link beside them. They come here to keep every page smaller.
 	News   string `json:"news"`
@@ -70,6 +71,7 @@ func (v *Visit) sendUpdate() error {
 	if err != nil {
 		return err
 	}
+	update.Left = v.secondsLeft()
 	update.News, update.Reload = v.T("ui.news"), v.T("ui.reload")
 	encoded, err := json.Marshal(update)
 	if err != nil {
@@ -147,6 +149,7 @@ func (v *Visit) pageSession(isUnattended bool) (sessionState, error) {
 		}
 	}
 	by, session, err := v.findSession(isUnattended)
+	v.session.Expires = session.Expires // another tab may have used the session while this request waited
 	switch {
 	case err != nil:
 		return "", err

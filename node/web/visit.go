@@ -137,6 +137,9 @@ func (v *Visit) identify(k routeKind) error {
 		}
 		return nil
 	}
+	if err := v.applyRequestedLock(); err != nil {
+		return err
+	}
 	by, s, err := v.findSession(k.unattended || v.IsRefresh())
 	switch {
 	case err != nil:
@@ -152,6 +155,7 @@ func (v *Visit) identify(k routeKind) error {
 	default:
 		v.By, v.session = by, s
 		v.By.Via = "web"
+		v.forgetAppliedLock()
 		v.useDisplay(s.Display)
 		if s.Enrol && !k.open && !strings.HasPrefix(v.Request.URL.Path, "/akun") {
 			return errEnrol
@@ -262,6 +266,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 	}
 	if v.SignedIn() {
 		p.User, p.Live, p.Updates = v.By.Name, true, v.updatesAddress()
+		p.Lock, p.TimeLeft = v.lockCookie(), v.secondsLeft()
 		v.drawMenu(&p)
 		if !v.Practice { // the script would touch what this browser keeps for the real balai
 			p.Account = string(v.By.User)

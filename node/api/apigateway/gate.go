@@ -284,6 +284,7 @@ func (g *Gate) replyTo(v *visit, a Answer, err error) reply {
 		body, _ = json.Marshal(a.Body) // of words
 	}
 	h := http.Header{"Cache-Control": {"no-store"}, "X-Content-Type-Options": {"nosniff"}, "Content-Security-Policy": {"default-src 'none'"}}
+	h.Set("X-Accel-Buffering", "no") // else nginx writes large decrypted answers to temporary files
 	if len(body) > 0 {
 		h.Set("Content-Type", v.door.Type)
 	}

@@ -134,7 +134,7 @@ func TestEveryCall(t *testing.T) {
 			}
 		}
 		if h := a.Header(); h.Get("Cache-Control") != "no-store" || h.Get("X-Content-Type-Options") != "nosniff" ||
-			h.Get("Referrer-Policy") != "no-referrer" || h.Get("Access-Control-Allow-Origin") != "" {
+			h.Get("X-Accel-Buffering") != "no" || h.Get("Referrer-Policy") != "no-referrer" || h.Get("Access-Control-Allow-Origin") != "" {
 			w.t.Errorf("%s %s: headers %v", method, path, h)
 		}
 		return a

@@ -131,12 +131,18 @@ func credentialsOf(in SignIn) Credentials {
 func (s *Sessions) Session(ctx context.Context, cookie string) (by domain.Actor, out Session, err error) {
 	now := s.a.clock().UTC()
 	var one session
+	var renews bool
 	err = s.a.guard.Plain(func(tx domain.Tx) error {
 		found, row, err := s.find(withTx(ctx, tx), tx, cookie, now)
 		if err != nil {
 			return err
 		}
-		one, out = found, found.shown(row, now)
+		one = found
+		renews = domain.Elapsed(now, one.Seen) >= time.Minute && ctx.Value(unattendedKey{}) == nil
+		if renews {
+			one.Seen = now
+		}
+		out = one.shown(row, now)
 		if !one.Locked {
 			if by, err = s.a.actorAt(tx, row, "web"); err != nil {
 				return err
@@ -153,7 +159,7 @@ func (s *Sessions) Session(ctx context.Context, cookie string) (by domain.Actor,
 	if err != nil {
 		return domain.Actor{}, Session{}, err
 	}
-	if domain.Elapsed(now, one.Seen) >= time.Minute && ctx.Value(unattendedKey{}) == nil {
+	if renews {
 		s.a.writeBestEffort(ctx, func(tx domain.Tx) error {
 			return s.changeIn(ctx, tx, cookie, func(domain.Tx, *session) error { return nil })
 		})
@@ -170,7 +176,7 @@ func Unattended(ctx context.Context) context.Context {
 
 // shown is the session as the pages see it.
 func (one session) shown(row account, now time.Time) Session {
-	ends := now.Add(sessionIdle)
+	ends := one.Seen.Add(sessionIdle)
 	if last := one.Began.Add(sessionAtMost); last.Before(ends) {
 		ends = last
 	}

@@ -59,6 +59,21 @@ func TestSessionKnowsWhoIsThere(t *testing.T) {
 	}
 }
 
+func TestAnUnattendedRequestLearnsWhenTheSessionEnds(t *testing.T) {
+	d := newDesk(t)
+	d.clock.pass(10 * time.Minute)
+	_, idle, err := d.Session(access.Unattended(t.Context()), d.cookie)
+	wants(t, "unattended", err, "")
+	_, used, err := d.Session(t.Context(), d.cookie)
+	wants(t, "in use", err, "")
+	if left := idle.Expires.Sub(d.clock.now()); left != 5*time.Minute {
+		t.Errorf("an idle session has %s left", left)
+	}
+	if left := used.Expires.Sub(d.clock.now()); left != 15*time.Minute {
+		t.Errorf("a session in use has %s left", left)
+	}
+}
+
 func TestSessionEnds(t *testing.T) {
 	tests := map[string]func(d *desk){
 		"for want of use":          func(d *desk) { d.clock.pass(15 * time.Minute) },

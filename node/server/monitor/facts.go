@@ -101,7 +101,7 @@ func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 	for to, at := range handoffs.Waiting {
 		w.Oldest[to] = domain.Since(now, at)
 	}
-	w.Messages, _ = m.Courier.Waiting() // the courier logs a queue that cannot be read
+	w.Messages, _ = m.Courier.Waiting()                             // the courier logs a queue that cannot be read
 	w.AdminTokensThatScrape, _ = m.Accounts.AdminTokensThatScrape() // a store that cannot be read has its own finding
 	for _, sender := range m.Alerts {
 		w.Alerts = append(w.Alerts, health.AlertWay{Setting: sender.Setting, Delivered: sender.LastDelivery(), Failing: sender.Failure() != ""})

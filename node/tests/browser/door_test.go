@@ -53,11 +53,11 @@ func TestDoorByKeyboard(t *testing.T) {
 	p.leave(func() { p.do(chromedp.KeyEvent(kb.Enter)) })
 	p.see("Hari ini", "Uji worker")
 	p.do(chromedp.KeyEvent(kb.Escape), chromedp.KeyEvent(kb.Escape))
-	p.awaitWords("Kalender")
-	if p.address() != "/tutup" || p.says("Uji worker") {
+	p.awaitWords("Buka kunci")
+	if p.address() != "/tutup" || p.says("Hari ini") {
 		t.Errorf("a quick exit shows %s:\n%s", p.address(), p.text())
 	}
 	p.visit("/kasus")
-	p.see("Sesi terkunci")
+	p.see("Layar terkunci")
 	p.quiet()
 }

@@ -74,10 +74,6 @@ func (p *tab) signOut() {
 // signInOnCover signs in on the page that stands in place of a hidden one. The login of a locked session is "".
 func (p *tab) signInOnCover(login string) {
 	p.t.Helper()
-	if login == "" {
-		p.awaitWords("Kalender")
-		p.press("Kembali")
-	}
 	p.waitFor("the sign-in", "!!document.querySelector('[name=password]')")
 	if login != "" {
 		p.fill("login", login)

@@ -33,7 +33,7 @@ func TestAnUndeliveredEmergencySaysTelephone(t *testing.T) {
 	}
 	const number, none = "Telepon 0293 555 0100", "Nomor balai itu tidak ada di direktori"
 	shown := func(p *tab, login string) (int, int) {
-		if p.visit("/"); p.where() != "/" || p.says("Sesi terkunci") {
+		if p.visit("/"); p.where() != "/" || p.says("Layar terkunci") {
 			p.forget()
 			p.signIn(login)
 		}

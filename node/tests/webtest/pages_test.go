@@ -19,6 +19,7 @@ func TestHeaders(t *testing.T) {
 		a := w.Get(path)
 		for name, want := range map[string]string{
 			"Content-Security-Policy": "default-src 'none'", "Cache-Control": "no-store", "X-Content-Type-Options": "nosniff", "Referrer-Policy": "same-origin",
+			"X-Accel-Buffering": "no",
 		} {
 			if !strings.HasPrefix(a.Header.Get(name), want) {
 				t.Errorf("%s: %s is %q", path, name, a.Header.Get(name))

@@ -36,10 +36,10 @@ func TestQuickExitLocks(t *testing.T) {
 	w := webtest.New(t)
 	w.SignIn()
 	a := w.Post("/keluar", "cara", "tutup")
-	if a.Request.URL.Path != "/tutup" || a.Has("Ani") || a.Has("Kasus") || !a.Has("Kalender") {
-		t.Errorf("the neutral page shows %s", a.HTML)
+	if a.Request.URL.Path != "/tutup" || a.Has("Kasus") || !a.Has("Sesi ini milik Ani") || !a.Has("Masuk dengan akun lain") {
+		t.Errorf("the lock page shows %s", a.HTML)
 	}
-	if a = w.Get("/kasus"); a.Request.URL.Path != "/masuk" || !a.Has("Sesi terkunci") || a.Has("name=\"login\"") {
+	if a = w.Get("/kasus"); a.Request.URL.Path != "/masuk" || !a.Has("Layar terkunci") || a.Has("name=\"login\"") {
 		t.Errorf("a locked session shows %s", a.Request.URL)
 	}
 	if a = w.Post("/masuk", "password", "benar", "_kembali", "/kasus"); a.Request.URL.Path != "/kasus" {

@@ -97,7 +97,7 @@ func OfflineVisits(p OfflineProps) templ.Component {
 // Data is what the script reads from the element, by the names of its dataset.
 func (p OfflineProps) Data(ctx context.Context) map[string]string {
 	data := map[string]string{"visits": p.User, "seal": p.Key, "cookie": p.TrainingCookie}
-	for _, id := range []string{"ready", "unable", "kept", "signin", "sent", "unfiled", "open", "missing", "failed", "refused", "training", "others", "left", "signout", "unreachable"} {
+	for _, id := range []string{"ready", "unable", "kept", "signin", "sent", "unfiled", "open", "missing", "failed", "refused", "training", "others", "left", "signout", "unreachable", "stored"} {
 		data[id] = i18n.T(ctx, "offline.say."+id)
 	}
 	return data

@@ -1,32 +1,40 @@
 // Keeps a page current: its session, the count of the inbox and its live parts. A visible tab waits in one request until
 // something changes. A hidden tab holds no connection, because a browser opens only six to a server over HTTP/1.1.
-import {cover, hidePage, restorePage} from './cover.js';
+import {cover, coverStatus, hidePage, restorePage} from './cover.js';
 import {all, data, warning} from './dom.js';
 import {inbox, setInbox} from './inbox.js';
 import {loadOnDemand, onDemand} from './load.js';
+import {isIdle, isLocked, noteTyping, requestLock, setTimeLeft} from './lock.js';
 import {isRefusal, request} from './request.js';
 import {leaveWithoutAsking} from './unsaved.js';
 
 /**
  * The node's answer: see pageUpdate in updates.go.
- * @typedef {{session: 'open' | 'locked' | 'ended' | 'gone', inbox: number, outdated?: number[], news: string, reload: string}} Update
+ * @typedef {'open' | 'locked' | 'ended' | 'gone'} Session
+ * @typedef {{session: Session, left: number, inbox: number, outdated?: number[], news: string, reload: string}} Update
  */
 
 // Pauses between two requests, in milliseconds.
 const whileVisible = 300, whileHidden = 60000, afterFailure = 2000, untilWoken = 2 ** 31 - 1;
-const reportTypingEvery = 30000;
+const reportTypingEvery = 30000, checkCoverEvery = 1000;
+
+/** A locked session takes no drafts, so the other tabs give the tab in which the lock was pressed this long to save. */
+const timeForDrafts = 1000;
 
 /** The user for whom the page was drawn. */
 const user = new URLSearchParams(data.live?.split('?')[1]).get('untuk');
 
 const hasLiveParts = all('[data-from]').length > 0;
 
-/** Tabs tell each other whose session they have seen, or '' for none. The channel ends at the port, so each balai has its own. */
+/**
+ * Tabs tell each other whose session they have seen, '' for none, or 'lock' when Lock screen is pressed.
+ * The channel ends at the port, so each balai has its own.
+ */
 const otherTabs = new BroadcastChannel('session');
 
 let round = new AbortController(); // ends the present request or pause
 let mayWait = true; // whether the node may hold the next request until something changes
-let hasFailed = false, mustLock = false, hasTyped = false, typingReported = Date.now();
+let hasFailed = false, hasTyped = false, typingReported = Date.now();
 
 /** The status that has ended the renewal of the live parts. @type {number | undefined} */
 let stoppedBy;
@@ -40,14 +48,6 @@ function askNow() {
 function warn(words) {
   if (warning.textContent !== words) warning.textContent = words;
   warning.hidden = !words;
-}
-
-async function lockSession() {
-  await onDemand?.saveDrafts();
-  const {status} = await request('/keluar', {method: 'POST', body: new URLSearchParams({cara: 'tutup'})});
-  if (status) throw status;
-  mustLock = false;
-  otherTabs.postMessage('');
 }
 
 /** @param {HTMLElement[]} parts @param {AbortSignal} signal @returns {Promise<Update>} */
@@ -64,7 +64,7 @@ async function nextUpdate(parts, signal) {
   return JSON.parse(text.slice('data:'.length));
 }
 
-/** @param {Update['session']} session */
+/** @param {Session} session */
 async function followSession(session) {
   if (session === 'open') {
     if (!cover) return;
@@ -93,11 +93,14 @@ async function renewParts(parts, signal) {
 
 /** Asks once, and returns the pause before the next time. @param {AbortSignal} signal */
 async function update(signal) {
-  if (mustLock) await lockSession();
+  if (isLocked()) await onDemand?.saveDrafts();
   const parts = document.hidden || stoppedBy !== undefined || !hasLiveParts ? [] : all('[data-stamp]');
   const news = await nextUpdate(parts, signal);
-  if (signal.aborted) return 0; // The answer may be older than a lock.
+  const isOlderThanLock = news.session === 'open' && isLocked();
+  if (signal.aborted || isOlderThanLock) return whileVisible;
+  setTimeLeft(news.left);
   await followSession(news.session);
+  if (news.session === 'locked') return Math.min(news.left * 1000, whileHidden); // Once it has ended, the sign-in needs a user name.
   if (news.session !== 'open') return untilWoken;
   await setInbox(news);
   if (news.outdated) await renewParts(news.outdated.map(place => parts[place]), signal);
@@ -120,6 +123,7 @@ function onFailure(cause) {
   hasFailed = true;
   if (isFirstBreak) return whileVisible;
   warn(data.lost);
+  if (coverStatus.textContent !== data.waiting) coverStatus.textContent = data.waiting;
   return document.hidden && !cover ? whileHidden : afterFailure;
 }
 
@@ -141,10 +145,17 @@ async function follow() {
 function lockInPlace(e) {
   if (!e.submitter?.hasAttribute('data-quick')) return;
   e.preventDefault();
-  mustLock = true;
-  onDemand?.saveDrafts(); // A draft notes the address of its page, which changes below.
   hidePage();
+  otherTabs.postMessage('lock');
+  requestLock();
   history.replaceState(null, '', '/tutup');
+  askNow();
+}
+
+/** Also covers a tab that has missed the message of a lock, because it was asleep, still loading or in the back-forward cache. */
+function coverIfDue() {
+  if (cover || !(isLocked() || isIdle())) return;
+  hidePage();
   askNow();
 }
 
@@ -153,19 +164,23 @@ if (user || 'closed' in data) otherTabs.postMessage(user ?? '');
 if (user) {
   otherTabs.onmessage = message => {
     if (message.data !== user) hidePage();
-    if (cover) askNow();
+    if (cover) setTimeout(askNow, message.data === 'lock' ? timeForDrafts : 0);
   };
   addEventListener('sessionchange', () => {
     otherTabs.postMessage(user); // The other tabs are covered too, so they ask the node who is there now.
     askNow();
   });
   addEventListener('input', () => {
+    coverIfDue();
     hasTyped = !cover;
+    if (hasTyped) noteTyping();
     if (hasTyped && Date.now() - typingReported > reportTypingEvery) askNow();
   });
   addEventListener('submit', lockInPlace);
   addEventListener('online', askNow);
   addEventListener('pageshow', e => e.persisted && askNow());
   document.addEventListener('visibilitychange', askNow);
+  for (const type of ['pageshow', 'visibilitychange', 'beforeprint']) addEventListener(type, coverIfDue, true);
+  setInterval(coverIfDue, checkCoverEvery);
   follow();
 }

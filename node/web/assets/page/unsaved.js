@@ -10,7 +10,7 @@ const typedIn = new Set(/** @type {Box[]} */ (isAnswer ? all('textarea') : []));
 
 /** The form that is being sent. @type {EventTarget | null} */
 let sending = null;
-let mayAsk = true;
+let mayAsk = true, hasAgreed = false;
 
 export function leaveWithoutAsking() { mayAsk = false; }
 
@@ -24,6 +24,8 @@ function isUnsaved(box) {
   return isChanged && holdsProse(box) && !onDemand?.keepsDraft(box);
 }
 
+const mustAsk = () => mayAsk && [...typedIn].some(isUnsaved);
+
 /** Loads the drafts, and tells them what was typed meanwhile. Until that succeeds, every typed box asks. @param {Event} e */
 async function startDrafts(e) {
   if (onDemand || !closest(e, '[data-draft], [data-max]')) return;
@@ -36,6 +38,7 @@ addEventListener('focusin', e => closest(e, 'textarea') && startDrafts(e));
 addEventListener('input', e => {
   typedIn.add(/** @type {Box} */ (e.target));
   sending = null;
+  hasAgreed = false;
   startDrafts(e);
 }, true);
 
@@ -45,11 +48,26 @@ addEventListener('submit', e => {
   if (!data.live && e.submitter?.hasAttribute('data-quick')) leaveWithoutAsking();
 });
 
+/** @param {MouseEvent} e */
+function leavesPage(e) {
+  const link = /** @type {HTMLAnchorElement | null} */ (closest(e, 'a[href]:not([target], [download], [href^="tel:"], [href^="mailto:"])'));
+  if (!link || e.defaultPrevented || e.ctrlKey || e.metaKey || e.shiftKey || e.altKey) return false;
+  return !link.hash || link.href.split('#')[0] !== location.href.split('#')[0];
+}
+
+// Browsers on an iPhone never fire beforeunload, so links ask by themselves.
+addEventListener('click', e => {
+  if (!leavesPage(e) || !mustAsk()) return;
+  hasAgreed = confirm(data.unsaved);
+  if (!hasAgreed) e.preventDefault();
+});
+
 addEventListener('beforeunload', e => {
-  if (mayAsk && [...typedIn].some(isUnsaved)) {
+  if (!hasAgreed && mustAsk()) {
     e.preventDefault();
     e.returnValue = true; // Chrome before 119 needs it.
     dispatchEvent(new Event('mayresend'));
   }
+  hasAgreed = false;
   sending = null; // If the user stays, the form was not sent.
 });

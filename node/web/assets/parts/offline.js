@@ -110,6 +110,11 @@ async function takeOver() {
   if (data.seal && 'keep' in data) setUp().then(() => data.ready, () => data.unable).then(words => status.hidden && say(words));
 }
 
+// This page lists people, so it is covered like any other. The stored form names nobody, and opens without the node.
+if (data.seal && 'keep' in data) addEventListener('covered', () => {
+  document.querySelector('main').append(Object.assign(document.createElement('a'), {href: home, textContent: data.stored}));
+});
+
 if (signedIn) takeOver();
 else if (form) guardLinks(() => { say(data.unreachable); status.scrollIntoView({block: 'center'}); });
 addEventListener('online', sendAll);

@@ -84,7 +84,8 @@ func (a Commands) tokenNew() *cobra.Command {
 	a.LoginFlags(cmd, &l)
 	f := cmd.Flags()
 	f.StringVar(&in.Label, "label", "", a.T("untuk apa", "what it is for"))
-	f.StringVar(&scopes, "scopes", "read", a.T("read,write,handoff,node,stepup; atau metrics saja", "read,write,handoff,node,stepup; or only metrics"))
+	f.StringVar(&scopes, "scopes", "read",
+		a.T("read,write,handoff,node,stepup; atau metrics saja", "read,write,handoff,node,stepup; or only metrics"))
 	f.IntVar(&in.Days, "days", 0, a.T("masa berlaku dalam hari (0: 90)", "days it is good (0: 90)"))
 	f.StringVar(&out, "out", "", a.T("berkas token", "file of the token"))
 	return cmd

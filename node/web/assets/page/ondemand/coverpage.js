@@ -1,5 +1,5 @@
-// Shows a page of the node inside the cover: the neutral page of a lock, or the sign-in.
-import {all, closest} from '../dom.js';
+// Shows a page of the node inside the cover: the lock page, or the sign-in.
+import {all} from '../dom.js';
 import {request} from '../request.js';
 import {fieldsOf, parse} from './html.js';
 
@@ -24,22 +24,22 @@ async function load(cover, address, init) {
 /** The cover stays as it is if the node cannot be reached, so that the user can press again. */
 const stay = () => {};
 
-/** Fills the cover, unless it shows something already. @param {HTMLElement} cover @param {boolean} isLocked */
+/** The address of the page that each cover shows. @type {WeakMap<HTMLElement, string>} */
+const shown = new WeakMap();
+
+/** Fills the cover, unless it shows the right page already. @param {HTMLElement} cover @param {boolean} isLocked */
 export async function fillCover(cover, isLocked) {
-  if (cover.firstChild) return;
-  cover.onclick = e => {
-    if (!closest(e, 'a[href="/"]')) return;
-    e.preventDefault();
-    load(cover, '/masuk').catch(stay);
-  };
+  const address = isLocked ? '/masuk' : '/masuk?sesi=habis';
+  if (shown.get(cover) === address) return;
   cover.onsubmit = e => {
     const form = /** @type {HTMLFormElement} */ (e.target);
     e.preventDefault();
     if (form.inert) return;
     used.add(cover);
     form.inert = true; // A one-time code that is sent twice would be refused the second time.
-    load(cover, e.submitter?.getAttribute('formaction') ?? form.action, {method: 'POST', body: fieldsOf(form)})
+    load(cover, form.action, {method: 'POST', body: fieldsOf(form)})
       .catch(stay).then(() => { form.inert = false; });
   };
-  await load(cover, isLocked ? '/tutup' : '/masuk?sesi=habis');
+  await load(cover, address);
+  shown.set(cover, address);
 }

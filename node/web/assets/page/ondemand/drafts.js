@@ -21,6 +21,7 @@ function keepDraft(form) {
   const line = all('.draft', form)[0], words = /** @type {Record<string, string>} */ (form.dataset);
   let timer = 0, hasFailed = false, isSent = false, saving = Promise.resolve(), stop = new AbortController();
   let isDirty = false;
+  const referrer = location.href; // The draft notes its page from this. A lock changes the address of the tab.
 
   /** @param {number} [status] It is missing if the node did not answer. */
   const finish = status => {
@@ -39,7 +40,7 @@ function keepDraft(form) {
     const fields = fieldsOf(form);
     for (const secret of all('[type=password]', form)) fields.delete(/** @type {HTMLInputElement} */ (secret).name);
     stop = new AbortController();
-    saving = request(words.draft, {method: 'POST', body: fields, keepalive: isLeaving, signal: stop.signal})
+    saving = request(words.draft, {method: 'POST', body: fields, referrer, keepalive: isLeaving, signal: stop.signal})
       .then(answer => finish(answer.status), () => finish());
     return saving;
   };
@@ -62,6 +63,8 @@ function keepDraft(form) {
     setTimeout(() => { isSent = false; }, whileSending);
   });
   addEventListener('pagehide', () => save(true));
+  // A phone ends an app in the background without any further event.
+  document.addEventListener('visibilitychange', () => document.hidden && save(true));
   const isUnreachable = () => !navigator.onLine || all('#terputus:not([hidden])').length > 0;
   return {save, noteInput, isAtRisk: () => hasFailed || (isDirty && isUnreachable())};
 }
