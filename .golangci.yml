@@ -50,7 +50,7 @@ linters:
         linters: [forbidigo]
         text: os.Exit
       # Their times are the ledger's, or of one run of one program.
-      - path: ^(cmd|federation|replication|node/tests/nodetest)/|^node/domain/elapsed\.go|_test\.go
+      - path: ^(cmd|federation|replication|node/tests/nodetest|node/server/bench/faultproxy)/|^node/domain/elapsed\.go|_test\.go
         linters: [forbidigo]
         text: clocks are set back
       - path: _test\.go

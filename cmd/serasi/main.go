@@ -1,7 +1,7 @@
 // Command serasi runs a balai's node, and has the tools of its operator and its caseworkers, and the demo.
 //
 // This package only lists the commands (commands.go) and ends the process. The commands are in the packages under
-// internal, which build on internal/cli. They read flags, call package node or the REST API of a running node, and
+// internal, which build on internal/cli. They read flags, call package server or the REST API of a running node, and
 // print. They decide nothing about cases, members or custody.
 package main
 

@@ -4,8 +4,7 @@
 // expects to reach (serasi-to). A former incarnation gets the status ABORTED.
 //
 // federation/rpc/calls.go says for each call who may ask, its size limits and its
-// cost. Releases up to fab82646 lack Courier and the five services that take a
-// NamedRequest; federation/rpc/released.go translates for them.
+// cost.
 //
 // Field numbers are only ever added. A field that is no longer used keeps its
 // number, reserved.

@@ -13,7 +13,7 @@ func SecrecyOf(ppks []string) (groups []Secrecy) {
 }
 
 // Groups are the secrecy groups whose grants it takes to see c. Whether c is secret to somebody
-// outside the staff is another question, which package standing answers.
+// outside the staff is another question, which package disclosure answers.
 func (c Case) Groups() []Secrecy {
 	if c.Hidden {
 		return slices.Clone(Secrecies)

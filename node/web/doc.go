@@ -4,7 +4,7 @@
 //
 // Each area's pages are a package below this one, with their handlers, templates and tests. Its
 // function Pages takes the services that it uses and returns a [Section]. No area imports another
-// one; what several show is under internal. To add a page, with package partners as the model:
+// one; what several show is under parts. To add a page, with package partnerui as the model:
 //
 //  1. Add its route to the area's [Router], with the REST calls that do the same and its right.
 //     A form also says in waysback.txt how it is taken back.
@@ -13,9 +13,9 @@
 //     it and repeats the request.
 //  3. Write the body in a templ file from the components of package ui. [Visit.Show] adds the
 //     frame, the heading, the summary of faults and the flash message.
-//  4. Put every text into words/catalogue, in both languages.
+//  4. Put every text into i18n/catalogue, in both languages.
 //  5. Run go generate ./node/web/... and commit what it writes.
-//  6. Test it with package internal/webtest, and add a row to node/tests/browser/pages_test.go.
+//  6. Test it with package node/tests/webtest, and add a row to node/tests/browser/pages_test.go.
 //
 // A handler that stores a form looks like this:
 //
@@ -24,7 +24,7 @@
 //	return v.Finish(f, err, showForm, "/mitra/"+string(p.Code), v.T("partner.saved"))
 //
 // ui.Read and ui.Fill match form fields to JSON names, so a new text, day or check box of a
-// partner needs only a line in partners/partners.templ. deploy/guide/development/pages.md lists the areas.
+// partner needs only a line in partnerui/partners.templ. README.md lists the areas.
 package web
 
 //go:generate go tool templ generate

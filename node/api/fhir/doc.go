@@ -10,5 +10,5 @@
 // A referral is read as a Task, a ServiceRequest, a CarePlan and a Patient, all under its id (answer.go).
 // A Task of SATUSEHAT that asks for approval is answered in the way of SATUSEHAT.
 //
-// Tokens, limits and the log are those of package doorway. No error repeats a value that was sent.
+// Tokens, limits and the log are those of package apigateway. No error repeats a value that was sent.
 package fhir

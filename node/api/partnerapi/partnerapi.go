@@ -1,6 +1,6 @@
 // Package partnerapi serves the REST API for the systems of districts and of the ministry: /partner/v1 at the
 // public port, with its own OpenAPI document. Its types are the whole contract, and no feature's type is
-// published through it. It decides nothing: package doorway lets a program in, and the features say what it
+// published through it. It decides nothing: package apigateway lets a program in, and the features say what it
 // hears.
 package partnerapi
 

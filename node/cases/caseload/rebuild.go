@@ -9,7 +9,7 @@ import (
 )
 
 // Rebuild reads all cases into the index, and then what waits. It is for small stores, such as the practice
-// ground: a node fills its indexes through package derived. progress, which may be nil, hears how many cases
+// ground: a node fills its indexes through package memindex. progress, which may be nil, hears how many cases
 // are in. Cases that do not open are left out: all others can be found, and the error says how many cannot.
 func (cs *Cases) Rebuild(ctx context.Context, progress func(done int)) error {
 	if progress == nil {

@@ -17,7 +17,7 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// A restored node repeats the withdrawals, restrictions and erasures that it has lost (package keeping). If that
+// A restored node repeats the withdrawals, restrictions and erasures that it has lost (package peerbackup). If that
 // were all, a holder that had not heard yet would never hear, and an erased case could not say whom to tell.
 // So a wish that protects or erases is a no of its own.
 

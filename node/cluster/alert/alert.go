@@ -1,6 +1,6 @@
 // Package alert notifies staff of urgent tasks by email or phone.
 //
-// Package waits decides what is urgent and gives this package only opaque marks, so a message
+// Package tasklist decides what is urgent and gives this package only opaque marks, so a message
 // cannot name a person, a case or a category. There is no queue: each round compares what waits
 // with what the person was told. Whatever is done before the line returns causes no message.
 package alert

@@ -11,6 +11,6 @@ func (*Courier) Answers() feature.Answers {
 		Joined:          feature.Nothing[feature.Joined]("it asks standing before each try, which reads joined records"),
 		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("messages are the balai's"),
 		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("it sends on any day"),
-		Retracted:       feature.Nothing[feature.Retracted]("it cannot read a message; package wishes tells the receiver"),
+		Retracted:       feature.Nothing[feature.Retracted]("it cannot read a message; package datarights tells the receiver"),
 	}
 }

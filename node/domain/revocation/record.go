@@ -1,7 +1,7 @@
 // Package revocation defines the one record of something that was taken away: an erasure, a withdrawn consent,
 // a restriction, raised confidentiality, ended access, a ban on contact, an opt-out from tracing, or an entry made in error.
 //
-// Package wishes carries records to the other balai that hold something of a person. Package keeping carries
+// Package datarights carries records to the other balai that hold something of a person. Package peerbackup carries
 // them to the backup peers, and back after a restore. A record that was heard and is not carried out yet is
 // [Pending], and the access check already obeys it.
 //

@@ -83,7 +83,7 @@ func TestNoActionOrUndoFloodsAnybody(t *testing.T) {
 		}
 		work := map[string][]string{batch.Assign: {"due stage"}, batch.ScheduleVisit: {tasklist.IsDue}, batch.Close: {"due stage"}}
 		for _, action := range batch.Actions {
-			if action.Name == batch.Refer { // it is only previewed; package waits folds the tasks of the letter
+			if action.Name == batch.Refer { // it is only previewed; package tasklist folds the tasks of the letter
 				continue
 			}
 			login := "worker"

@@ -6,7 +6,7 @@ import (
 	"serasi/node/platform/memindex"
 )
 
-// A Loader takes the index from the pass of package derived at a start. Without it, the first query reads all cases.
+// A Loader takes the index from the pass of package memindex at a start. Without it, the first query reads all cases.
 type Loader struct {
 	service *Service
 	index   *index

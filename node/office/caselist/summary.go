@@ -9,7 +9,7 @@ import (
 	"serasi/node/office/report"
 )
 
-// A summary is what the index takes from one case. The checkpoint of package derived stores it.
+// A summary is what the index takes from one case. The checkpoint of package memindex stores it.
 type summary struct {
 	id              caseKey
 	access          accessKey

@@ -49,7 +49,7 @@ func (svc *Service) expected(tx *domain.Reader, by domain.Actor) ([]publicreques
 }
 
 func (svc *Service) hourOf(r publicrequest.PublicRequest) time.Time {
-	at, _ := time.ParseInLocation("2006-01-02 15:04", r.Appointment.Key(), svc.cfg.Zone) // package request has checked it
+	at, _ := time.ParseInLocation("2006-01-02 15:04", r.Appointment.Key(), svc.cfg.Zone) // package publicrequest has checked it
 	return at.UTC()
 }
 

@@ -8,7 +8,7 @@ import (
 	"serasi/node/office/publicrequest"
 )
 
-// bookedRequests stands in for package request. node/web tries appointments with the real one.
+// bookedRequests stands in for package publicrequest. node/web tries appointments with the real one.
 type bookedRequests []publicrequest.PublicRequest
 
 func (b *bookedRequests) AppointmentsIn(*domain.Reader, domain.Actor, domain.Day) ([]publicrequest.PublicRequest, error) {

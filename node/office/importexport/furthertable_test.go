@@ -11,7 +11,7 @@ import (
 	"serasi/node/office/importexport"
 )
 
-// loan is the record of a room that package exchange has never heard of.
+// loan is the record of a room that package importexport has never heard of.
 type loan struct{ Book string }
 
 func (l loan) InWords() string     { return "meminjam buku " + l.Book }

@@ -2,7 +2,7 @@
 // and to partners.
 //
 // It stores nothing and decides nothing. Each room says what the reader may see and records the read,
-// and package waits says what comes first.
+// and package tasklist says what comes first.
 package inbox
 
 import (

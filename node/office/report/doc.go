@@ -9,7 +9,7 @@
 //
 // Each case is read once into a digest, which says in which figures and months it
 // counts, and again when one of its rows is written. Digests and counted months
-// live in memory. A start takes the digests from package derived.
+// live in memory. A start takes the digests from package memindex.
 //
 // Everything is counted from what the files say and nothing is stored twice. What
 // no program can count is entered by hand and says so: there is no invented

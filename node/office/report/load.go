@@ -11,7 +11,7 @@ import (
 	"serasi/node/platform/memindex"
 )
 
-// A Loader takes the digests of all cases from a pass of package derived. Reports are right without
+// A Loader takes the digests of all cases from a pass of package memindex. Reports are right without
 // it, but the first one would have to read all cases.
 type Loader struct {
 	svc    *Service

@@ -61,7 +61,7 @@ func (x *Index) loaderForPass() *Loader {
 	return l
 }
 
-// BeginLoad prepares the index to be filled by a pass of package derived. Whoever asks the index waits
+// BeginLoad prepares the index to be filled by a pass of package memindex. Whoever asks the index waits
 // until Finish, which must be called.
 func (x *Index) BeginLoad() *Loader {
 	x.reading.Lock()

@@ -34,7 +34,7 @@ var WishKinds = []WishKind{Withdrawal, Restriction, Correction, Died, Alive, Era
 // two people have decided an erasure and the case is about to go. A death has a fact of its own.
 //
 // Whoever holds something of the person must hear of it. Only the room that tells them has to answer it:
-// what leaves from now on asks package standing.
+// what leaves from now on asks package disclosure.
 type Wish struct {
 	Kind    WishKind
 	Cases   []domain.Case  // in which it was recorded

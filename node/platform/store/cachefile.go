@@ -9,7 +9,7 @@ import (
 	"os"
 )
 
-// cacheName is the file that holds the checkpoint of package derived. Earlier releases kept another cache
+// cacheName is the file that holds the checkpoint of package memindex. Earlier releases kept another cache
 // under this name and delete it when they start, so going back to one leaves nothing behind.
 //
 // The file is the length of a wrapped data key (one byte), that key, and an encrypted stream. No new epoch

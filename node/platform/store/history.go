@@ -13,7 +13,7 @@ import (
 // historyLength is how many writes of one table are remembered at least, and half of how many at most.
 const historyLength = 4096
 
-// history remembers which rows were written lately, for package follow. It lives in memory only.
+// history remembers which rows were written lately, for package rowcache. It lives in memory only.
 type history struct {
 	mu       sync.Mutex // guards all below
 	tables   map[table.Name]*tableHistory

@@ -11,6 +11,6 @@ func (*Register) Answers() feature.Answers {
 		Joined:          feature.Nothing[feature.Joined]("a letter belongs to one case"),
 		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives a letter to the chiefs when its writer has left"),
 		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("the term stands in the letter"),
-		Retracted:       feature.Nothing[feature.Retracted]("package wishes asks somebody to write to a partner that got the entry"),
+		Retracted:       feature.Nothing[feature.Retracted]("package datarights asks somebody to write to a partner that got the entry"),
 	}
 }

@@ -13,5 +13,5 @@
 // Whoever calls a program by itself asks [Service.Callers] each time whom it may call.
 //
 // A token ends with its day, with the switch, and with the partner. After a restore it waits for the
-// review, and one that was revoked stays so. The room knows nothing of HTTP: see package doorway.
+// review, and one that was revoked stays so. The room knows nothing of HTTP: see package apigateway.
 package partnerapp

@@ -20,7 +20,7 @@ func (*Service) Answers() feature.Answers {
 		Joined:          feature.Follows(answerJoined),
 		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives a proposal to the chiefs when its worker has left"),
 		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("the term stands in the letter"),
-		Retracted:       feature.Nothing[feature.Retracted]("a draft reads the case as it is, and package wishes tells of a signed list"),
+		Retracted:       feature.Nothing[feature.Retracted]("a draft reads the case as it is, and package datarights tells of a signed list"),
 	}
 }
 

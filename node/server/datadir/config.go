@@ -26,8 +26,6 @@ import (
 
 // Config says how one node runs. What belongs to the balai for ever (its code, its
 // keys, its zone) is not here but in its Identity.
-//
-// Package node exports Config, Tuning and System, so their fields must stay.
 type Config struct {
 	Dir string // data folder, 0700
 	Key string // root key: "file:PATH" (development), "passphrase", "systemd:NAME"

@@ -269,7 +269,7 @@ func (r *run) answers() map[string]string {
 	return all
 }
 
-// compareWithRebuild uses the indexes' own ways to read all cases, which do not pass through package derived.
+// compareWithRebuild uses the indexes' own ways to read all cases, which do not pass through package memindex.
 func (r *run) compareWithRebuild(crash int) {
 	rebuilt := r.open(r.crashImage())
 	r.must(rebuilt.Cases.Rebuild(r.Context(), nil))

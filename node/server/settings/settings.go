@@ -4,7 +4,7 @@
 //
 // There is one table of settings; file keys, variables, flags and what is
 // printed all come from it. The package knows form and not meaning: whether an
-// address can be listened on is for package node to say.
+// address can be listened on is for package server to say.
 package settings
 
 //go:generate go test -run ^TestSettingsPageIsCurrent$ . -update

@@ -15,7 +15,7 @@ var plainRenames = map[string]string{
 	"node/platform/store/cachefile.go":       "flushes after it has released the lock that an erasure waits for",
 	"node/platform/store/compact.go":         "must switch to the new file even if the flush fails",
 	"node/platform/store/replay.go":          "moves documents that can be fetched again",
-	"replication/internal/disk/files.go":     "lies below package node, and has the same three steps in Rename",
+	"replication/internal/disk/files.go":     "lies below package server, and has the same three steps in Rename",
 }
 
 func TestFilesAreRenamedDurably(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 )
 
 // Our refusals quote the words of the ledger and of other nodes, so each of those needs an
-// Indonesian translation. Package casework tests the refusals themselves.
+// Indonesian translation. Package domain tests the refusals themselves.
 func TestWordsFromBelowAreSaidInIndonesian(t *testing.T) {
 	all := []fmt.Stringer{}
 	for i := range math.MaxUint8 {

@@ -150,7 +150,7 @@ func TestEveryKindOfTaskHasAStory(t *testing.T) {
 	}
 }
 
-// A kind needs a constant in package waits or a text in the catalogue, so it cannot stay out of the registry.
+// A kind needs a constant in package tasklist or a text in the catalogue, so it cannot stay out of the registry.
 func TestEveryKindOfTaskIsRegistered(t *testing.T) {
 	kinds := constantsOfWaits(t)
 	for _, name := range sourcefiles.Matching(t, "../../web/i18n/catalogue/*.en.json") {

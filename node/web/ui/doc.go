@@ -3,5 +3,5 @@
 // frame around every page.
 //
 // It knows how things look and are read aloud. It decides nothing, and knows no
-// use case; the words are those of package words.
+// use case; the words are those of package i18n.
 package ui

@@ -187,7 +187,7 @@ func (a *App) CheckIDPrefix(name, ref string) error {
 }
 
 // Convert copies a value into another type with the same JSON fields, such as an answer
-// of the client into the type that a function of package node takes.
+// of the client into the type that a function of package server takes.
 func Convert[T any](from any, err error) (to T, _ error) {
 	if err != nil {
 		return to, err

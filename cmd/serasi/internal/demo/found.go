@@ -136,7 +136,7 @@ func (d *Cluster) NewOfficers() (keys []officer.Key, kept func() error, err erro
 	return keys, func() error { return <-done }, nil
 }
 
-// Prepare writes the settings of a node and returns them for package node.
+// Prepare writes the settings of a node and returns them for package server.
 func (d *Cluster) Prepare(n *Node) (datadir.Config, error) {
 	var c nodeconfig.Settings
 	c.Settings = settings.Defaults()

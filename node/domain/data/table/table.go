@@ -1,6 +1,6 @@
 // Package table declares the tables of a node's database: who owns their rows, what personal data they hold, how long they
 // are kept, whether they move with a transferred case, and what they revoke. The store refuses any other table,
-// and a node does not start while a declaration asks for something that no room does (see package room).
+// and a node does not start while a declaration asks for something that no room does (see package feature).
 package table
 
 import (

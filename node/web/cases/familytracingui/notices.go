@@ -1,5 +1,5 @@
 // Package familytracingui serves the pages of family tracing: inquiries to other balai, anonymous notices, and the
-// contacts that result. It reaches package tracing and no other feature.
+// contacts that result. It reaches package familytracing and no other feature.
 package familytracingui
 
 import (

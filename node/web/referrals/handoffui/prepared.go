@@ -182,7 +182,7 @@ func sentPath(p referral.Prepared, id domain.HandoffID) string {
 	return "/rujukan/" + string(id)
 }
 
-// No page says by itself who is waited for. It asks package waits, which also makes the page of the day.
+// No page says by itself who is waited for. It asks package tasklist, which also makes the page of the day.
 
 func (v *visit) awaitedWords(kind, page string) string {
 	sentence, _ := taskparts.Awaited(v.Visit, v.waits, kind, page)

@@ -145,15 +145,6 @@ func (a Commands) tellOfSwitch(needless bool, unchecked []string) {
 	a.Tell("%s", a.T("Telepon mereka, dan minta hasil serasi version.", "Phone them, and ask what serasi version shows."))
 }
 
-// tellAfterSwitch follows a signature on a switch.
-func (a Commands) tellAfterSwitch(d client.Decision) {
-	a.tellOfSwitch(d.Needless, d.Unchecked)
-	if d.Done && !d.Needless {
-		a.Tell("%s", a.T("Bila masih ada balai dengan rilis 0.6 atau sebelumnya, tanda tangani lagi rilis terbaru: serasi release sign VERSI",
-			"If a balai still runs release 0.6 or earlier, sign the newest release again: serasi release sign VERSION"))
-	}
-}
-
 func (a Commands) memberSuccessor() *cobra.Command {
 	var v vote
 	cmd := &cobra.Command{

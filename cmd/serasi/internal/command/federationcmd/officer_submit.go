@@ -216,7 +216,7 @@ func (s *submission) submitMotion(ctx context.Context, signed membership.Motion,
 	in := client.SignMotionInput{Act: matter.Act, Code: matter.Code, Terms: matter.Terms, Signature: client.Signature(signature)}
 	decision, err := s.client.SignMotion(ctx, in)
 	if err == nil && matter.Act == "switch" {
-		s.app.tellAfterSwitch(decision)
+		s.app.tellOfSwitch(decision.Needless, decision.Unchecked)
 	}
 	about := decision.Act
 	if decision.Code != "" {

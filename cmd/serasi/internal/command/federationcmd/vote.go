@@ -213,7 +213,7 @@ func (a Commands) submitSignature(ctx context.Context, c *client.Client, m membe
 	err = a.Facts(d, a.T("Keputusan", "Motion"), d.Act, "Balai", d.Code, a.T("Tanda tangan", "Signatures"), fmt.Sprintf("%d / %d", d.Have, d.Need),
 		a.T("Status", "Standing"), d.Standing)
 	if m.Act == "switch" {
-		a.tellAfterSwitch(d)
+		a.tellOfSwitch(d.Needless, d.Unchecked)
 	}
 	if !d.Done {
 		a.Tell(a.T("Perlu %d tanda tangan lagi: admin pusat lain menjalankan perintah yang sama di server mana pun.", "%d more signatures are needed: other officers run the same command at any node."), d.Need-d.Have)

@@ -172,7 +172,7 @@ func RootPassphrase(a *cli.App, file string) (words []byte, err error) {
 	return slices.Clone(a.RootKey), err
 }
 
-// NodeConfig turns c into what package node wants, and says which setting is wrong.
+// NodeConfig turns c into what package server wants, and says which setting is wrong.
 func (c Settings) NodeConfig(a *cli.App) (datadir.Config, error) {
 	cfg := datadir.Config{
 		Dir:          a.Dir,

@@ -54,7 +54,7 @@ func (r Recorder) EndConsent(c *domain.Consent, at time.Time) error {
 // FollowAnswer ends the consents that a stored withdrawal or refusal overrules, and has those told who hold
 // something under them. It returns how many have ended.
 //
-// Package standing would not count these consents anyway. But older nodes, restores and other balai go by each row.
+// Package disclosure would not count these consents anyway. But older nodes, restores and other balai go by each row.
 func (r Recorder) FollowAnswer(answer domain.Consent) (int, error) {
 	onFile, err := stored.Rows[domain.Consent](r.Tx, table.Consents, r.Case.ID)
 	if err != nil {
