@@ -42,37 +42,80 @@ type Debian struct {
 // containers do not start.
 func Boot(t testing.TB, network Namespace, in string) *Debian {
 	t.Helper()
+	cmd := nspawn(t, network, os.Getenv("DEBIAN_TREE"), in)
+	var console strings.Builder
+	cmd.Stdout, cmd.Stderr = &console, &console
+	must(t, cmd.Start())
+	d := newDebian(t, cmd)
+	if !d.reaches(cmd, "multi-user.target") {
+		d.Destroy()
+		t.Skipf("not tried, for want of a container with systemd: %s\n%s", t.Name(), &console)
+	}
+	return d
+}
+
+// CutPower ends the Debian at once, and returns a folder with all that was on its disk.
+func (d *Debian) CutPower() (disk string) {
+	d.t.Helper()
+	disk = d.t.TempDir()
+	d.Run("systemctl kill --signal=STOP serasi || true") // so that the copy shows one moment
+	out, err := exec.Command("cp", "--archive", "--one-file-system", d.Path("/."), disk).CombinedOutput()
+	if err != nil {
+		d.t.Fatalf("copy the disk: %v\n%s", err, out)
+	}
+	d.Destroy()
+	return disk
+}
+
+// BootDisk starts a machine from a disk that CutPower gave, and leaves that disk as it is. It returns once users can log
+// in, which may be before all services have started.
+func BootDisk(t testing.TB, network Namespace, disk, in string) (d *Debian, console *Terminal) {
+	t.Helper()
+	cmd := nspawn(t, network, disk, in)
+	console = OpenTerminal(t, cmd)
+	d = newDebian(t, cmd)
+	if !d.reaches(cmd, "systemd-user-sessions.service") {
+		t.Fatalf("the disk does not boot:\n%s", console.Screen())
+	}
+	return d, console
+}
+
+func nspawn(t testing.TB, network Namespace, tree, in string) *exec.Cmd {
 	name := "balai-" + strings.ToLower(rand.Text()[:6])
 	cmd := exec.Command("sh", "-c", enterOwnCgroups(t, name)+`exec "$@"`, "sh",
 		"systemd-nspawn", "--quiet", "--boot", "--register=no", "--keep-unit", "--network-namespace-path="+network.Path(),
 		"--volatile=overlay", "--resolv-conf=off", "--link-journal=no", "--machine="+name,
-		"--directory="+os.Getenv("DEBIAN_TREE"), "--bind-ro="+in+":/in")
+		"--directory="+tree, "--bind-ro="+in+":/in")
 	cmd.Env = append(os.Environ(), "SYSTEMD_NSPAWN_LOCK=0") // all share the tree, and none writes to it
-	var console strings.Builder
-	cmd.Stdout, cmd.Stderr = &console, &console
-	must(t, cmd.Start())
+	return cmd
+}
+
+func newDebian(t testing.TB, started *exec.Cmd) *Debian {
 	d := &Debian{t: t}
 	d.Destroy = sync.OnceFunc(func() {
 		if d.init == 0 {
-			_ = cmd.Process.Kill()
+			_ = started.Process.Kill()
 		} else {
 			_ = syscall.Kill(d.init, syscall.SIGKILL)
 		}
-		_ = cmd.Wait()
+		_ = started.Wait()
 	})
 	t.Cleanup(d.Destroy)
+	return d
+}
+
+// reaches waits until a unit is active.
+func (d *Debian) reaches(started *exec.Cmd, unit string) bool {
 	for deadline := time.Now().Add(wait.Minute()); time.Now().Before(deadline); <-time.After(200 * time.Millisecond) {
-		d.init = firstProcess(cmd.Process.Pid)
+		d.init = firstProcess(started.Process.Pid)
 		if d.init == 0 {
 			continue
 		}
-		if state, _ := d.Try("systemctl is-system-running"); state == "running\n" || state == "degraded\n" {
-			return d
+		if state, _ := d.Try("systemctl is-active " + unit); state == "active\n" {
+			return true
 		}
 	}
-	d.Destroy()
-	t.Skipf("not tried, for want of a container with systemd: %s\n%s", t.Name(), &console)
-	return nil
+	return false
 }
 
 // enterOwnCgroups returns shell commands that move a shell into new control groups below the test's.
@@ -126,12 +169,12 @@ func firstProcess(parent int) int {
 func (d *Debian) Path(name string) string { return fmt.Sprintf("/proc/%d/root%s", d.init, name) }
 
 // Shell returns a command that runs a line as root, in root's home folder. As in a login shell, Ctrl-C
-// reaches only the program in that line.
+// reaches only the program in that line, and /etc/environment applies.
 func (d *Debian) Shell(line string) *exec.Cmd {
 	return exec.Command("env", "--ignore-signal=INT",
 		"nsenter", "--target", strconv.Itoa(d.init), "--mount", "--uts", "--ipc", "--net", "--pid", "--root",
 		"env", "--default-signal=INT", "--chdir=/root", "-i", "PATH=/usr/sbin:/usr/bin:/sbin:/bin", "HOME=/root", "DEBIAN_FRONTEND=noninteractive",
-		"sh", "-c", "trap : INT; "+line)
+		"sh", "-c", "trap : INT; set -a; [ ! -e /etc/environment ] || . /etc/environment; set +a; "+line)
 }
 
 // Try runs a line and returns all that it wrote.
