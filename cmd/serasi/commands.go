@@ -19,6 +19,7 @@ import (
 	"serasi/cmd/serasi/internal/command/privacycmd"
 	"serasi/cmd/serasi/internal/command/reportcmd"
 	"serasi/cmd/serasi/internal/command/restorecmd"
+	"serasi/cmd/serasi/internal/command/rootkeycmd"
 	"serasi/cmd/serasi/internal/command/setupcmd"
 	"serasi/cmd/serasi/internal/demo"
 	"serasi/cmd/serasi/internal/host/installer"
@@ -84,6 +85,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		intakecmd.New(a).PublicCommand(),
 		balaicmd.New(a).OfflineVisitsCommand(),
 		balaicmd.New(a).TrainingCommand(),
+		rootkeycmd.New(a).RootKeyCommand(),
 		backupcmd.New(a).RecoveryCommand(),
 		backupcmd.New(a).BackupCommand(),
 		backupcmd.New(a).KeeperCommand(),

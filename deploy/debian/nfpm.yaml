@@ -18,6 +18,9 @@ depends:
   - systemd (>= 252)
   - adduser
   - ca-certificates
+  # systemd needs these for a TPM chip, but only suggests them. The first brings libtss2-mu along.
+  - libtss2-esys-3.0.2-0 | libtss2-esys-3.0.2-0t64
+  - libtss2-rc0 | libtss2-rc0t64
 recommends:
   - systemd-timesyncd | time-daemon
 # Modes are written out: those of the files depend on who has checked them out.
@@ -29,6 +32,12 @@ contents:
   - src: ./deploy/systemd/serasi.service
     dst: /usr/lib/systemd/system/serasi.service
     file_info: {mode: 0644}
+  - src: ./deploy/systemd/serasi-passphrase.service
+    dst: /usr/lib/systemd/system/serasi-passphrase.service
+    file_info: {mode: 0644}
+  - src: ./deploy/systemd/run-serasi.mount
+    dst: /usr/lib/systemd/system/run-serasi.mount
+    file_info: {mode: 0644}
   - dst: /etc/credstore.encrypted
     type: dir
     file_info: {mode: 0700}
@@ -39,9 +48,6 @@ contents:
   - src: ./deploy/debian/serasi.yaml
     dst: /usr/share/serasi/serasi.yaml
     file_info: {mode: 0644}
-  - src: ./deploy/debian/rebind-root-key
-    dst: /usr/share/serasi/rebind-root-key
-    file_info: {mode: 0755}
   - src: ./bin/debian/guide
     dst: /usr/share/doc/serasi
     type: tree # with the modes that the script guide gives it

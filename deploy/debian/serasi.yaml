@@ -25,7 +25,7 @@ people: 127.0.0.1:8400
 # wan for the country, lan for one site.
 profile: wan
 
-# The root key: a credential that only this machine opens (see the guide).
+# The root key, as a systemd credential. serasi root-key show says how it is protected.
 key: systemd:serasi-root
 
 log-level: info

@@ -215,6 +215,9 @@ func TestUnit(t *testing.T) {
 			t.Errorf("%s must allow port 443 and nothing else, in the machine's own user namespace", list)
 		}
 	}
+	if !strings.Contains(unit, "\nMemorySwapMax=0\n") {
+		t.Error("swap would write keys and names to the disk")
+	}
 	if !regexp.MustCompile(`(?m)^RestrictAddressFamilies=.*\bAF_NETLINK\b`).MatchString(unit) {
 		t.Error("without AF_NETLINK the node cannot list its addresses for the certificate")
 	}

@@ -34,6 +34,11 @@ func TestPackageIsWhole(t *testing.T) {
 	if !slices.Contains(conf.Depends, "ca-certificates") {
 		t.Error("without roots no mail server, gateway or ACME service is trusted")
 	}
+	for _, library := range []string{"libtss2-esys", "libtss2-rc"} {
+		if !strings.Contains(strings.Join(conf.Depends, ","), library) {
+			t.Errorf("without %s systemd uses no TPM chip", library)
+		}
+	}
 	for _, c := range conf.Contents {
 		if c.Src == "" || c.Type == "tree" {
 			continue // a folder

@@ -2,9 +2,7 @@ package tests_test
 
 import (
 	"encoding/json"
-	"os"
 	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -22,10 +20,15 @@ type machine struct {
 // boot shows it a folder as /in.
 func boot(t *testing.T, in string) *machine {
 	t.Helper()
+	return &machine{hosts.Boot(t, loopbackOnly(t), in), t}
+}
+
+func loopbackOnly(t *testing.T) hosts.Namespace {
+	t.Helper()
 	hosts.Need(t, "ip")
 	network := hosts.NewNamespace(t)
 	must(t, network.Inside(exec.Command("ip", "link", "set", "lo", "up").Run))
-	return &machine{hosts.Boot(t, network, in), t}
+	return network
 }
 
 func (m *machine) until(patience time.Duration, what string, ready func() bool) {
@@ -49,6 +52,10 @@ func (m *machine) up() string {
 		out, err := m.Try("serasi status -o json")
 		return err == nil && strings.Contains(out, `"ready": true`)
 	})
+	return m.mainPID()
+}
+
+func (m *machine) mainPID() string {
 	return strings.TrimSpace(m.Run("systemctl show --property MainPID --value serasi"))
 }
 
@@ -60,21 +67,7 @@ func (m *machine) up() string {
 func TestUnitRuns(t *testing.T) {
 	long.ProofOnly(t)
 	hosts.NeedDebian(t)
-	program := filepath.Join(t.TempDir(), "serasi")
-	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w -X main.installed=yes", "-o", program, "./cmd/serasi")
-	build.Dir, build.Env = "..", append(os.Environ(), "CGO_ENABLED=0")
-	if b, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, b)
-	}
-	in := t.TempDir()
-	for _, version := range []string{"1.0", "2.0"} {
-		deb := pack(t, program, version)
-		if deb == "" {
-			return
-		}
-		must(t, os.Rename(deb, filepath.Join(in, filepath.Base(deb))))
-	}
-	m := boot(t, in)
+	m := boot(t, twoPackages(t))
 	m.Run("apt-get install -y /in/serasi_1.0_amd64.deb")
 	m.Run("echo 'rehearsal: true' >>/etc/serasi/serasi.yaml") // else its people need an authenticator app
 	m.Run("sed -i '/^listen:/d' /etc/serasi/serasi.yaml; echo 'listen: 0.0.0.0:443' >>/etc/serasi/serasi.yaml")

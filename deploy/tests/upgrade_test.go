@@ -49,7 +49,8 @@ func TestThePackageUpgradesItself(t *testing.T) {
 		}
 	}
 	m.Run("apt-get install -y /in/v1/serasi.deb")
-	m.found()
+	m.found("--key-protection passphrase --passphrase-file pass") // no upgrade or rollback below may ask for it
+	m.says("serasi root-key show -o json", `"protection": "passphrase"`)
 
 	m.Run("serasi release sign /in/v2 --officer A.key --passphrase-file pass --yes")
 	out, err := m.Try("umask 077; serasi --lang en upgrade --yes --fingerprint " + m.officersFingerprint())

@@ -107,13 +107,14 @@ func (m *machine) officersFingerprint() string {
 }
 
 // found starts a federation of one node, with the officer A.key and a signed-in admin.
-func (m *machine) found() {
+func (m *machine) found(initFlags ...string) {
 	m.t.Helper()
 	m.Run("echo 'rehearsal: true' >>/etc/serasi/serasi.yaml")
 	m.Run("sed -i '/^listen:/d; s/^profile:.*/profile: lan/' /etc/serasi/serasi.yaml; echo 'listen: 0.0.0.0:443' >>/etc/serasi/serasi.yaml")
 	m.Run("echo sandi untuk uji coba >pass; serasi officer new --out A.key --passphrase-file pass; serasi recovery new --out recovery.key")
 	var made struct{ FirstCode string }
-	must(m.t, json.Unmarshal([]byte(m.Run("serasi init --code TMG --zone WIB --officer A.key.pub -o json 2>/dev/null")), &made))
+	printed := m.Run("serasi init --code TMG --zone WIB --officer A.key.pub -o json " + strings.Join(initFlags, " ") + " 2>/dev/null")
+	must(m.t, json.Unmarshal([]byte(printed), &made))
 	m.up()
 	m.Run("serasi first-admin --code " + made.FirstCode + " --login admin --password-file pass")
 	m.Run("serasi sign-in --login admin --password-file pass")

@@ -227,9 +227,9 @@ var machineChecks = []check{
 	},
 	{
 		code: "key.loose", severity: Mild, known: func(f Facts) bool { return f.Machine != nil },
-		impact: nothingYet, step: "Keep the root key as a systemd credential or behind a passphrase.",
+		impact: nothingYet, step: "Protect the root key with the TPM chip or a passphrase.", command: "root-key protect",
 		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Machine.LoosePlain, "The root key lies in a file beside the data", "whoever takes the disk reads all cases")
+			return findingIf(f.Machine.LoosePlain, "The root key lies unprotected on the disk", "whoever takes the disk reads all cases")
 		},
 	},
 	{

@@ -90,7 +90,7 @@ type Machine struct {
 	Goroutines        int
 	Starts            int  // within the last hour, this one included; runs that ended in order do not count
 	NoNetwork         bool // no interface but the loopback has an address
-	LoosePlain        bool // the root key lies in a file beside the data
+	LoosePlain        bool // the disk alone opens the data, and the admin has not chosen that
 
 	CertificateLeft       time.Duration // until that of the people's port ends; 0: it has none, or renews its own
 	PublicCertificateLeft time.Duration // 0: the public port is closed, or uses that of the people's port

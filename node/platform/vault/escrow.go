@@ -37,6 +37,12 @@ func (v *Vault) WriteEscrow(encrypt func([]byte) ([]byte, error)) error {
 	return writeDurably(filepath.Join(v.dir, escrowFile), encrypted)
 }
 
+// HasEscrow reports whether WriteEscrow has written to the key folder dir.
+func HasEscrow(dir string) bool {
+	_, err := os.Stat(filepath.Join(dir, escrowFile))
+	return err == nil
+}
+
 func (v *Vault) roots() [][]byte { return append([][]byte{v.root}, v.formerRoots...) }
 
 // OpenFromEscrow opens the epochs in dir with the root secret from the escrow file, and derives later epochs

@@ -31,6 +31,9 @@ type Config struct {
 	Key string // root key: "file:PATH" (development), "passphrase", "systemd:NAME"
 	// Ask is called for the passphrase if Key is "passphrase".
 	Ask func() ([]byte, error)
+	// KeyUnprotected reports whether systemd keeps the root key with neither a chip nor a passphrase, although the admin
+	// has not chosen that. It may be nil.
+	KeyUnprotected func() bool
 
 	Listen    string // host:port between balai
 	Advertise string // host:port that other balai dial; empty means Listen, and this machine if that is every address

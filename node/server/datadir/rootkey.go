@@ -15,6 +15,20 @@ func (f *Folder) EscrowRootKey(recipient string) error {
 	return f.Vault.WriteEscrow(func(text []byte) ([]byte, error) { return recoverykey.SealFor(recipient, text) })
 }
 
+// HasEscrow reports whether a recovery key opens the data folder dir.
+func HasEscrow(dir string) bool { return vault.HasEscrow(filepath.Join(dir, "kek")) }
+
+// KeyIsLoose reports whether the disk alone opens the data of a node in real use, without the admin having chosen that.
+func (f *Folder) KeyIsLoose() bool {
+	if f.Config.IsRehearsal() {
+		return false
+	}
+	if f.Vault.Source() == vault.KindFile {
+		return true
+	}
+	return f.Config.KeyUnprotected != nil && f.Config.KeyUnprotected()
+}
+
 // ReplaceRootKey opens the folder of a stopped node with the recovery key, and puts it under the root key
 // that cfg names. The former root key is not needed, and opens nothing afterwards. If it is cut short,
 // call it again, with the same or another new root key.

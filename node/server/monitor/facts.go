@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/platform/store"
-	"serasi/node/platform/vault"
 	"serasi/node/referrals/handoff"
 	"serasi/node/server/datadir"
 	"serasi/node/server/httpserver"
@@ -78,7 +77,7 @@ func (m *Monitor) machineFacts(peers []health.Peer) *health.Machine {
 	out := &health.Machine{
 		Goroutines: system.Goroutines(),
 		Starts:     m.Folder.StartsSince(m.Folder.Clock().Add(-time.Hour)),
-		LoosePlain: m.Folder.Vault.Source() == vault.KindFile && !m.Folder.Config.Tuning.LetAnybodyKey,
+		LoosePlain: m.Folder.KeyIsLoose(),
 	}
 	httpserver.AddFacts(out, m.Staff, m.Public, m.Folder.Clock())
 	out.Available, out.Memory = system.Memory()

@@ -23,6 +23,7 @@ var runtimePackages = []string{"node/server/...", "node/tests/nodetest/..."}
 var stoppedNodeCommands = []string{
 	cliDir + "bench", cliDir + "demo", cliDir + "host/installer", cliDir + "host/nodeconfig",
 	cliDir + "command/backupcmd", cliDir + "command/federationcmd", cliDir + "command/nodecmd", cliDir + "command/restorecmd",
+	cliDir + "command/rootkeycmd",
 }
 
 // configReaders need only the settings of a node, or the versions of its formats.
@@ -32,7 +33,7 @@ var configReaders = []string{"cmd/serasi", cliDir + "cli", cliDir + "command/hea
 var protected = map[string][]string{
 	"node/platform/vault": {
 		"node/server", "node/server/datadir", "node/server/monitor", "node/cluster/officer", "node/server/bench", "node/tests/nodetest",
-		"cmd/internal/officercmd",
+		"cmd/internal/officercmd", cliDir + "host/rootkey",
 	},
 	"node/platform/store": {
 		"node/server", "node/server/datadir", "node/server/backup", "node/server/backup/peerbackup", "node/server/housekeeping", "node/server/monitor", "node/tests/nodetest", "node/server/backup/repair",

@@ -124,6 +124,8 @@ func (b *pilotBalai) answer(question, screen string) (string, bool) {
 		{"Password at the mail server", mailPassword},
 		{"New password (Enter", ""},
 		{"New password", staffPassword},
+		{"Protection of the root key", ""},
+		{"New passphrase of the root key", staffPassword},
 		{"Once more", staffPassword},
 		{"Password", staffPassword},
 		{"The office's mail server", mailDomain},

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"serasi/node/client"
+	"serasi/node/tests/nodetest/hosts"
 	"serasi/node/tests/nodetest/wait"
 )
 
@@ -44,6 +45,7 @@ func TestTheGuideOnThePackage(t *testing.T) {
 	if !wait.Proof() {
 		return
 	}
+	survives(gwa.losePower)
 	survives(gwa.replaceAdmin)
 	survives(gwa.loseHead)
 	survives(srk.loseOfficer)
@@ -278,6 +280,18 @@ func (b *pilotBalai) review(screen string) {
 		m.prove()
 	}
 	b.admin.tab.see("Pemeriksaan selesai")
+}
+
+// losePower leaves the server at its question for the passphrase, until another balai has mailed its IT admin.
+func (b *pilotBalai) losePower() {
+	mails := b.mailsReceived()
+	server, console := hosts.BootDisk(b.t, b.rack, b.server.CutPower(), b.dist)
+	b.server = server
+	console.Until("passphrase of the root key")
+	b.until("an alert about "+b.code, func() bool { return b.mailsReceived() > mails })
+	b.step(b.code + ": the head types the passphrase at the server")
+	console.Type(staffPassword + "\n")
+	console.Until("login: ")
 }
 
 func (b *pilotBalai) loseMachineButNotDisk() {

@@ -38,6 +38,7 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 
 	for _, b := range all {
 		b.upgradeTo(version)
+		b.protectRootKey()
 	}
 	gwa.browse(gwa.head, "/").see("Dalam perjalanan dari")
 	for _, b := range []*pilotBalai{mgl, gwa} {
@@ -106,6 +107,18 @@ func (b *pilotBalai) publish(dist string) string {
 	b.run(lines[2])
 	b.officersFingerprint = lastMatch(`another balai: (.*)`, b.server.Run("serasi --lang en release list 2>&1"))
 	return version
+}
+
+// protectRootKey follows doctor's advice on a server without a chip, if the previous release left its key unprotected.
+func (b *pilotBalai) protectRootKey() {
+	if strings.Contains(b.server.Run("serasi root-key show"), "passphrase") {
+		return
+	}
+	b.until("key.loose at "+b.code, func() bool { return strings.Contains(b.doctor(), "key.loose") })
+	for _, line := range b.block("Changing the protection or the passphrase", 2) {
+		b.run(line)
+	}
+	b.until("the end of key.loose at "+b.code, func() bool { return !strings.Contains(b.doctor(), "key.loose") })
 }
 
 func (b *pilotBalai) upgradeTo(version string) {

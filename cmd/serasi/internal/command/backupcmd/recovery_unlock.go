@@ -3,7 +3,6 @@ package backupcmd
 import (
 	"errors"
 	"os"
-	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -31,6 +30,7 @@ func (a Commands) recoveryUnlock() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error { return a.unlock(cmd, recovery) },
 	}
 	nodeconfig.AddFlags(a.App, cmd.Flags())
+	systemd.AddProtectionFlag(a.App, cmd)
 	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulihan", "file of the recovery key"))
 	return cmd
 }
@@ -44,9 +44,14 @@ func (a Commands) unlock(cmd *cobra.Command, recovery string) error {
 		return err
 	}
 	kind, name, _ := strings.Cut(s.Key, ":")
+	if kind != "systemd" {
+		if err := systemd.RefuseProtectionFlag(a.App); err != nil {
+			return err
+		}
+	}
 	switch {
 	case kind == "systemd" && os.Getenv("CREDENTIALS_DIRECTORY") == "":
-		replace := func() error { return a.unlockAsUnit(name) }
+		replace := func() error { return systemd.ReplaceKey(a.App, systemd.KeyStore(a.App, name)) }
 		if !buildinfo.IsPackageDir(a.Dir) {
 			return replace()
 		}
@@ -57,12 +62,6 @@ func (a Commands) unlock(cmd *cobra.Command, recovery string) error {
 	}
 	a.CreatesRootKey = true // a passphrase is chosen, so it is typed twice
 	return a.replaceRootKey(cmd, s, recovery)
-}
-
-func (a Commands) unlockAsUnit(name string) error {
-	path := filepath.Join(systemd.CredentialDir, name)
-	create := func(pending string) error { return systemd.NewCredential(a.App, name, pending) }
-	return withPendingKey(path, create, func() error { return systemd.RunAsUnit(a.App, name+":"+path+pendingKey) })
 }
 
 // withPendingKey creates a key beside path, and moves it there once use has succeeded.

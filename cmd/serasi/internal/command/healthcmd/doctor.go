@@ -36,6 +36,9 @@ func (a Commands) DoctorCommand() *cobra.Command {
 			"Asks the running node for its faults and its readiness list. If none answers, the data folder, disk, clock, settings, addresses and key are examined directly.\n\nExit codes: 0 no fault, 3 something needs fixing, 4 the node does not run and no cause was found, 6 no majority."),
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			a.TellsOfMajority()
+			if a.URL == "" && systemd.IsAskingAtConsole(a.App) { // without root, even the node's address is unreadable
+				return a.checkStoppedNode(cmd)
+			}
 			err := a.checkRunningNode(cmd, strict)
 			f := exit.AsUnreachable(err)
 			if a.URL != "" || f == nil {
@@ -83,7 +86,8 @@ func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 	now, wrong := nodeconfig.Load(a.App, cmd)
 	var f *exit.Error
-	if name, kept := strings.CutPrefix(now.Key, "systemd:"); wrong == nil && kept && errors.As(systemd.CheckCredential(a.App, name), &f) {
+	name, kept := strings.CutPrefix(now.Key, "systemd:")
+	if wrong == nil && kept && errors.As(systemd.CheckKey(a.App, systemd.KeyStore(a.App, name)), &f) {
 		f.Code = exit.Unhealthy
 		return f
 	}

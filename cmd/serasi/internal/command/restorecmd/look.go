@@ -101,7 +101,7 @@ func lookAtStopped(a *cli.App, f *restoreplan.Facts) {
 		f.StoredVoters = found.Group.Voters
 	}
 	name, isCredential := strings.CutPrefix(now.Key, "systemd:")
-	lacksCredential := isCredential && buildinfo.IsPackageDir(a.Dir) && !systemd.CredentialOpens(name)
+	lacksCredential := isCredential && buildinfo.IsPackageDir(a.Dir) && !systemd.KeyStore(a, name).Opens()
 	if lacksCredential || found.Has("node.key") {
 		f.Folder = restoreplan.Locked
 	}

@@ -18,6 +18,7 @@ import (
 	"serasi/cmd/serasi/internal/host/localnode"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
+	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/membership"
 	"serasi/node/server/backup/repair"
@@ -115,6 +116,11 @@ func (g *guide) takeSteps(ctx context.Context, given Given, untilReview bool) er
 	g.TellsOfMajority()
 	if err := g.take(ctx, given); err != nil {
 		return err
+	}
+	if nodeconfig.FolderState(g.App) != restoreplan.Empty { // without the passphrase, the folder counts as one whose key is lost
+		if err := systemd.OfferPassphrase(g.App); err != nil {
+			return err
+		}
 	}
 	for {
 		if err := g.look(ctx); err != nil {

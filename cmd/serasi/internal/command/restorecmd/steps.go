@@ -180,15 +180,16 @@ func (g *guide) commandFor(action restoreplan.Action) []string {
 	if g.invitation.Text != "" {
 		invitation = []string{"--invitation=" + g.invitationArgument}
 	}
+	protection := systemd.ProtectionFlags(g.App)
 	found := []string{"init", "--in-place"}
 	for _, path := range g.officers {
 		found = append(found, "--officer="+path)
 	}
 	return map[restoreplan.Action][]string{
-		restoreplan.Unlock:        slices.Concat([]string{"recovery", "unlock"}, sheet),
+		restoreplan.Unlock:        slices.Concat([]string{"recovery", "unlock"}, sheet, protection),
 		restoreplan.Repair:        slices.Concat([]string{"restore"}, backup, sheet),
-		restoreplan.FromFile:      slices.Concat([]string{"restore"}, backup, sheet),
-		restoreplan.Fetch:         slices.Concat([]string{"restore"}, backup, sheet, invitation, peer),
+		restoreplan.FromFile:      slices.Concat([]string{"restore"}, backup, sheet, protection),
+		restoreplan.Fetch:         slices.Concat([]string{"restore"}, backup, sheet, invitation, peer, protection),
 		restoreplan.Rejoin:        {"rejoin"},
 		restoreplan.RejoinInvited: slices.Concat([]string{"rejoin"}, invitation),
 		restoreplan.Found:         found,

@@ -4,7 +4,9 @@ import (
 	"context"
 	"strings"
 
+	"serasi/cmd/serasi/internal/cli/buildinfo"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/host/rootkey"
 	"serasi/node/client"
 )
 
@@ -39,6 +41,10 @@ func (s *setup) enterHours(ctx context.Context) error {
 		hours := client.ServerHours{Days: []int{1, 2, 3, 4, 5}, From: from, Until: until, OffOnHolidays: true}
 		if _, err := s.api.SetServerHours(ctx, hours); err != nil {
 			return err
+		}
+		if buildinfo.IsPackageDir(s.Dir) && rootkey.OfPackage().Noted() == rootkey.Passphrase {
+			s.Tell("%s", s.T("Setiap pagi, sandi kunci induk harus diketik di layar server.",
+				"Every morning, somebody has to type the passphrase of the root key at the server."))
 		}
 		s.Tell(s.T("Untuk hari atau jam lain: %s", "For other days or hours: %s"), s.CommandLine("hours", "set", "--help"))
 		return nil

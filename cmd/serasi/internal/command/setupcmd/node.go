@@ -37,6 +37,10 @@ func (s *setup) ensureNode(ctx context.Context) error {
 		s.Tell("%s", s.Paint(terminal.Amber, s.T("Tidak ada yang dipulihkan ke atasnya. Untuk itu, jalankan serasi restore.",
 			"Nothing is restored over it. For that, run serasi restore.")))
 	}
+	if systemd.ProtectionFlags(s.App) != nil {
+		s.Tell(s.T("--key-protection hanya berlaku untuk kunci induk baru. Untuk kunci yang ada: %s",
+			"--key-protection applies only to a new root key. For an existing one: %s"), s.CommandLine("root-key", "protect"))
+	}
 	return s.applySettings(ctx)
 }
 
@@ -60,7 +64,7 @@ func (s *setup) createNode(ctx context.Context) error {
 	if err := s.saveSettingsOutside(); err != nil {
 		return err
 	}
-	return s.RunStep(ctx, append(args, nodeconfig.TypedFlags(s.Cmd)...)...)
+	return s.RunStep(ctx, slices.Concat(args, systemd.ProtectionFlags(s.App), nodeconfig.TypedFlags(s.Cmd))...)
 }
 
 // saveSettingsOutside writes a settings file that is not in the data folder. The command that makes that folder writes any other.
@@ -173,9 +177,13 @@ func (s *setup) startNode(ctx context.Context) error {
 	if s.node.Answers(ctx) {
 		return nil
 	}
+	if err := systemd.OfferPassphrase(s.App); err != nil {
+		return err
+	}
 	if restorecmd.Outlook(s.App, nil).Action == restoreplan.Unlock {
 		s.Tell("%s", s.T("Komputer ini tidak punya kunci induk folder data ini.", "This machine does not have the root key of this data folder."))
-		if err := s.RunStep(ctx, append([]string{"recovery", "unlock"}, s.passOn("recovery")...)...); err != nil {
+		unlock := slices.Concat([]string{"recovery", "unlock"}, s.passOn("recovery", "passphrase-file"), systemd.ProtectionFlags(s.App))
+		if err := s.RunStep(ctx, unlock...); err != nil {
 			return err
 		}
 	}

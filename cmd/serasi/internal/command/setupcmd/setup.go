@@ -22,6 +22,7 @@ import (
 	"serasi/cmd/serasi/internal/command/nodecmd"
 	"serasi/cmd/serasi/internal/host/localnode"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
+	"serasi/cmd/serasi/internal/host/systemd"
 	"serasi/node/client"
 	"serasi/node/cluster/health"
 )
@@ -100,6 +101,7 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.DurationVar(&s.in.wait, "wait", 30*time.Minute, s.T("lama menunggu orang dan balai lain", "how long to wait for other people and balai"))
 	f.BoolVar(&s.in.keepRunning, "run", false,
 		s.T("tanpa paket Debian: terus jalankan server di sini", "without the Debian package: keep running the node here"))
+	systemd.AddProtectionFlag(s.App, cmd)
 	nodeconfig.AddFlags(s.App, f)
 }
 

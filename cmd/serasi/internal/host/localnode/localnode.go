@@ -43,6 +43,9 @@ func (n *Node) Start(ctx context.Context) error {
 		return nil
 	}
 	if buildinfo.IsPackageDir(a.Dir) {
+		if err := systemd.EnterPassphrase(a); err != nil { // or systemctl would wait for it without a word
+			return err
+		}
 		if err := systemd.Control(a, "enable", "--now"); err != nil {
 			return err
 		}

@@ -19,6 +19,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/cmd/serasi/internal/host/rootkey"
 	"serasi/node/cluster/alert"
 	"serasi/node/server/datadir"
 	"serasi/node/server/settings"
@@ -228,6 +229,9 @@ func (c Settings) NodeConfig(a *cli.App) (datadir.Config, error) {
 
 		TrustedAuthority: c.TrustedAuthority,
 		Settings:         c.Portable(),
+	}
+	if c.Key == "systemd:"+rootkey.PackageName && buildinfo.IsPackageDir(a.Dir) {
+		cfg.KeyUnprotected = func() bool { return rootkey.OfPackage().Noted() == rootkey.Unchosen }
 	}
 	if c.Rehearsal {
 		cfg.Tuning = datadir.Rehearsal()

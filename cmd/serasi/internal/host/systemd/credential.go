@@ -1,80 +1,142 @@
 package systemd
 
 import (
-	"crypto/rand"
 	"errors"
-	"fmt"
 	"os"
-	"os/exec"
-	"path/filepath"
-	"strings"
 
 	"serasi/cmd/serasi/internal/cli"
+	"serasi/cmd/serasi/internal/cli/buildinfo"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/host/rootkey"
 )
 
-// bindings are the ways to encrypt a root key, the best first. By default, systemd before 258 ties it to PCR 7 of the
-// TPM, which a Secure Boot update changes. systemd 252 cannot open a credential with no PCR at all. PCR 23 is
-// zero after every boot, so it ties the key to the chip alone. Without a TPM, systemd ignores that option.
-var bindings = []string{"--tpm2-pcrs=23", "--with-key=host"}
+// memoryUnit mounts the ramfs that holds an unlocked root key.
+const memoryUnit = "run-serasi.mount"
 
-// NewCredential has systemd encrypt a random root key for this machine, in a file that does not exist yet.
-func NewCredential(a *cli.App, name, path string) error {
-	key := rand.Text() + rand.Text() + "\n" // as somebody would type it from paper
-	if err := storeCredential(name, path, key); err != nil {
-		return &exit.Error{
-			Code:    exit.Failed,
-			Message: a.T("systemd tidak dapat menyimpan kunci induk: ", "systemd cannot keep the root key: ") + err.Error(),
-			Hint:    a.SudoLine(),
-			Cause:   err,
+// KeyStore returns where systemd keeps the root key of this name.
+func KeyStore(a *cli.App, name string) rootkey.Store {
+	if name == rootkey.PackageName && buildinfo.IsPackageDir(a.Dir) {
+		return rootkey.OfPackage()
+	}
+	return rootkey.Named(name)
+}
+
+// ensureKey makes sure that a unit gets the root key of the node in the data folder.
+func ensureKey(a *cli.App, store rootkey.Store) error {
+	if store.IsMissing() {
+		return keyMissing(a, store)
+	}
+	if err := EnterPassphrase(a); err != nil {
+		return err
+	}
+	if store.Protection() == rootkey.Passphrase && !store.Opens() {
+		return keyDoesNotOpen(a)
+	}
+	return nil // systemd reports any other fault of the credential
+}
+
+// prepareKey gives a new node a protected root key. It keeps a key that the machine has already, because a folder that a
+// restore has set aside, or a disk that is not mounted, may still need it.
+func prepareKey(a *cli.App, store rootkey.Store) error {
+	named := namedProtection(a)
+	if store.IsMissing() {
+		return Protect(a, store, rootkey.NewKey(), named)
+	}
+	if os.Geteuid() != 0 {
+		return nil // systemd-run then asks for the right, or refuses
+	}
+	if err := OfferPassphrase(a); err != nil {
+		return err
+	}
+	key, err := store.Key()
+	if err != nil {
+		question := a.T("Kunci induk lama di komputer ini tidak dapat dibuka, jadi diganti. Folder data lama lalu memerlukan lembar pemulihan.",
+			"The former root key on this machine does not open, so it is replaced. A former data folder then needs the recovery sheet.")
+		if err := a.Confirm(a.T("ganti", "replace"), question); err != nil {
+			return err
 		}
+		return Protect(a, store, rootkey.NewKey(), named)
+	}
+	if store.Protection() == rootkey.Unchosen || named != "" {
+		return Protect(a, store, key, named)
 	}
 	return nil
 }
 
-// storeCredential keeps the first binding that gives the key back, and flushes it before any data depends on it.
-func storeCredential(name, path, key string) (err error) {
-	for _, binding := range bindings {
-		_, err = output(key, "systemd-creds", "encrypt", "--name="+name, binding, "-", path)
-		if err != nil {
-			continue
-		}
-		opened, failure := decrypt(name, path)
-		if failure == nil && opened == key {
-			_, err = output("", "sync", path, filepath.Dir(path))
-			return err
-		}
-		err = errors.Join(errors.New("the new credential does not decrypt"), failure, os.Remove(path))
-	}
-	return err
-}
-
-func decrypt(name, path string) (string, error) {
-	return output("", "systemd-creds", "decrypt", "--name="+name, path, "-")
-}
-
-// output runs a program. Its error has what the program wrote to stderr.
-func output(stdin, program string, args ...string) (string, error) {
-	cmd := exec.Command(program, args...)
-	cmd.Stdin = strings.NewReader(stdin)
-	out, err := cmd.Output()
-	if ended, ok := errors.AsType[*exec.ExitError](err); ok {
-		err = fmt.Errorf("%s (%w)", strings.TrimSpace(string(ended.Stderr)), err)
-	}
-	return string(out), err
-}
-
-// CredentialOpens reports whether this machine can decrypt the root key. Only root can try.
-func CredentialOpens(name string) bool {
-	_, err := decrypt(name, filepath.Join(CredentialDir, name))
-	return err == nil
-}
-
-// CheckCredential says what to do if the root key is missing or no longer decrypts.
-func CheckCredential(a *cli.App, name string) error {
-	if err := EnsureCredential(a, name, false); err != nil || os.Geteuid() != 0 || CredentialOpens(name) {
+// Protect stores a root key with the protection that the admin has named. If named is empty, it asks or takes the chip.
+func Protect(a *cli.App, store rootkey.Store, key []byte, named rootkey.Protection) error {
+	choice, err := choose(a, store, named, "")
+	if err != nil {
 		return err
 	}
+	return storeFailure(a, store.Set(key, choice))
+}
+
+// ReplaceKey runs the current command again as a unit with a new root key, and keeps that key if the command succeeds.
+// The new key has the protection of the former one, unless this machine cannot give it or the admin names another.
+func ReplaceKey(a *cli.App, store rootkey.Store) error {
+	former := store.Protection()
+	switch {
+	case former == rootkey.Chip && !rootkey.HasChip():
+		former = ""
+	case former == rootkey.Unchosen && (a.Interactive() || !store.Opens()): // a script on an existing node goes on working
+		former = ""
+	}
+	choice, err := choose(a, store, namedProtection(a), former)
+	if err != nil {
+		return err
+	}
+	err = store.Replace(choice, func(credential string) error { return RunAsUnit(a, store.Name+":"+credential) })
+	if _, isReported := errors.AsType[*exit.Error](err); isReported {
+		return err
+	}
+	if err != nil {
+		return storeFailure(a, err)
+	}
+	return endQuestion(a, store)
+}
+
+// mountMemory mounts the ramfs, which stays until the next boot.
+func mountMemory(a *cli.App) error { return control(a, memoryUnit, "start") }
+
+func storeFailure(a *cli.App, err error) error {
+	if err == nil {
+		return nil
+	}
+	return &exit.Error{
+		Code:    exit.Failed,
+		Message: a.T("systemd tidak dapat menyimpan kunci induk: ", "systemd cannot keep the root key: ") + err.Error(),
+		Hint:    a.SudoLine(),
+		Cause:   err,
+	}
+}
+
+// CheckKey says what to do if the root key is missing, waits for its passphrase, or no longer decrypts.
+func CheckKey(a *cli.App, store rootkey.Store) error {
+	switch {
+	case store.IsMissing():
+		return keyMissing(a, store)
+	case isWaiting(store):
+		return awaitsPassphrase(a)
+	case os.Geteuid() != 0 || store.Opens():
+		return nil
+	}
+	return keyDoesNotOpen(a)
+}
+
+func keyMissing(a *cli.App, store rootkey.Store) error {
+	byHand := "systemd-creds encrypt --name=" + store.Name + " - " + store.Path() + " --tpm2-pcrs=23"
+	return &exit.Error{
+		Code: exit.Failed,
+		Message: store.Path() + ": " +
+			a.T("kunci induk server ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
+		Hint: a.T("Dengan lembar pemulihan: ", "With the recovery sheet: ") + a.CommandLine("restore") + "\n" +
+			a.T("Bila di brankas ada kunci induk, ketik itu, Enter, lalu Ctrl-D: ",
+				"If the safe has a root key, type it, Enter, then Ctrl-D: ") + byHand,
+	}
+}
+
+func keyDoesNotOpen(a *cli.App) error {
 	return &exit.Error{
 		Code: exit.Failed,
 		Message: a.T("komputer ini tidak dapat lagi membuka kunci induk, misalnya sesudah perubahan Secure Boot atau TPM",

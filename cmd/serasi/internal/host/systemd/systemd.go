@@ -5,10 +5,8 @@ package systemd
 import (
 	"context"
 	"errors"
-	"io/fs"
 	"os"
 	"os/exec"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
@@ -24,18 +22,17 @@ import (
 	"serasi/cmd/serasi/internal/host/restoreplan"
 )
 
-const (
-	// CredentialDir is where systemd keeps the secrets that it encrypted.
-	CredentialDir = "/etc/credstore.encrypted"
-	// Unit is the service of the package's node.
-	Unit = "serasi.service"
-)
+// Unit is the service of the package's node.
+const Unit = "serasi.service"
 
 // Offline is for a verb that opens the data itself, because its node is down or
 // not there yet. If systemd keeps the root key, only a unit gets to see it: the
 // verb then runs as one. A new node gets a new root key. The package's node
 // stops for the verb, and runs once it is done.
 func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
+	if fresh {
+		AddProtectionFlag(a, cmd)
+	}
 	do := cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
 		fresh := fresh && !IsRepair(a, cmd) && !cmd.Flags().Changed("in-place")
@@ -43,28 +40,46 @@ func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
 			return do(cmd, args) // no real key is needed for it
 		}
 		s, err := nodeconfig.Load(a, cmd)
-		name, kept := strings.CutPrefix(s.Key, "systemd:")
-		if err != nil || !kept || os.Getenv("CREDENTIALS_DIRECTORY") != "" {
+		if err != nil {
 			return do(cmd, args) // which also says what is wrong with the settings
 		}
-		if err := EnsureCredential(a, name, fresh); err != nil {
+		name, kept := strings.CutPrefix(s.Key, "systemd:")
+		if !kept {
+			if err := RefuseProtectionFlag(a); err != nil {
+				return err
+			}
+		}
+		if !kept || os.Getenv("CREDENTIALS_DIRECTORY") != "" {
+			return do(cmd, args)
+		}
+		provideKey := ensureKey
+		if fresh && nodeconfig.FolderState(a) == restoreplan.Empty {
+			provideKey = prepareKey
+		}
+		if err := provideKey(a, KeyStore(a, name)); err != nil {
 			return err
 		}
-		if !buildinfo.IsPackageDir(a.Dir) {
-			return RunAsUnit(a, name)
-		}
-		looks := slices.ContainsFunc([]string{"dry-run", "motion-out", "request", "ask-peers"}, cmd.Flags().Changed)
-		if err := WithNodeStopped(cmd.Context(), a, fresh, looks, func() error { return RunAsUnit(a, name) }); err != nil || !fresh {
-			return err
-		}
-		if cmd.Name() == "restore" || cmd.Flags().Changed("from") {
-			a.SuggestNext("sign-in", "--login", "admin")
-		} else {
-			a.SuggestNext("first-admin")
-		}
-		return nil
+		return runWithKey(a, cmd, name, fresh)
 	}
 	return cmd
+}
+
+func runWithKey(a *cli.App, cmd *cobra.Command, name string, fresh bool) error {
+	if !buildinfo.IsPackageDir(a.Dir) {
+		return RunAsUnit(a, name)
+	}
+	looks := slices.ContainsFunc([]string{"dry-run", "motion-out", "request", "ask-peers"}, cmd.Flags().Changed)
+	if err := WithNodeStopped(cmd.Context(), a, fresh, looks, func() error { return RunAsUnit(a, name) }); err != nil {
+		return err
+	}
+	switch {
+	case !fresh:
+	case cmd.Name() == "restore" || cmd.Flags().Changed("from"):
+		a.SuggestNext("sign-in", "--login", "admin")
+	default:
+		a.SuggestNext("first-admin")
+	}
+	return nil
 }
 
 // IsRepair reports whether cmd is a restore that repairs the damaged node in the data folder, instead of making one.
@@ -127,30 +142,14 @@ func WaitForNode(ctx context.Context, a *cli.App) error {
 }
 
 // Control runs systemctl on the node's service.
-func Control(a *cli.App, words ...string) error {
-	out, err := exec.Command("systemctl", append(words, "--quiet", Unit)...).CombinedOutput()
+func Control(a *cli.App, words ...string) error { return control(a, Unit, words...) }
+
+func control(a *cli.App, unit string, words ...string) error {
+	out, err := exec.Command("systemctl", append(words, "--quiet", unit)...).CombinedOutput()
 	if err != nil {
 		return &exit.Error{Code: exit.Failed, Message: strings.TrimSpace(string(out)), Hint: a.SudoLine(), Cause: err}
 	}
 	return nil
-}
-
-// EnsureCredential makes sure that systemd has a root key for the unit.
-func EnsureCredential(a *cli.App, name string, fresh bool) error {
-	path := filepath.Join(CredentialDir, name)
-	if _, err := os.Stat(path); !errors.Is(err, fs.ErrNotExist) {
-		return nil // if it is unreadable, systemd reports why
-	}
-	if fresh {
-		return NewCredential(a, name, path)
-	}
-	return &exit.Error{
-		Code:    exit.Failed,
-		Message: path + ": " + a.T("kunci induk server ini tidak ada di komputer ini", "the root key of this node is not on this computer"),
-		Hint: a.T("Dengan lembar pemulihan: ", "With the recovery sheet: ") + a.CommandLine("restore") + "\n" +
-			a.T("Bila di brankas ada kunci induk, ketik itu, Enter, lalu Ctrl-D: ", "If the safe has a root key, type it, Enter, then Ctrl-D: ") +
-			"systemd-creds encrypt --name=" + name + " - " + path + " " + bindings[0],
-	}
 }
 
 // RunAsUnit runs this command again, in place of this process, as the node's
@@ -177,7 +176,7 @@ func RunAsUnit(a *cli.App, name string) error {
 	line := []string{run, "--quiet", "--wait", "--collect", "--pty", "--pipe"}
 	for _, p := range []string{
 		"User=serasi", "StateDirectory=serasi", "StateDirectoryMode=0700", "UMask=0077", "LoadCredentialEncrypted=" + name,
-		"AmbientCapabilities=" + capabilities, "CapabilityBoundingSet=" + capabilities,
+		"AmbientCapabilities=" + capabilities, "CapabilityBoundingSet=" + capabilities, "MemorySwapMax=0",
 	} {
 		line = append(line, "--property="+p)
 	}
