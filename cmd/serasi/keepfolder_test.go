@@ -267,3 +267,35 @@ func unpackFile(from io.Reader, path string, size int64) (err error) {
 	}
 	return f.Truncate(size)
 }
+
+// A lapsingTransfer is a resident who has arrived and has a bed, and whose handover nobody signs.
+type lapsingTransfer struct {
+	from, to             neighbour
+	handoff, here, there string
+}
+
+func arrive(from, to neighbour, name string, term time.Duration) lapsingTransfer {
+	ctx := from.t.Context()
+	house, err := to.head.AddHouse(ctx, client.HousePlan{Name: "Wisma " + name, Beds: []client.Bed{{Name: "1"}}})
+	to.ok(nil, err)
+	x := lapsingTransfer{from: from, to: to, here: from.opens(name)}
+	from.prescribes(x.here, "Insulin")
+	terms := client.Terms{To: to.code, Reason: "uji", Wanted: "asrama", Basis: "vital interest", BasisWhy: "darurat", Residential: true}
+	terms.ArriveIn = int(term.Seconds())
+	offer, err := from.head.OfferTransfer(ctx, x.here, terms)
+	from.ok(nil, err)
+	x.handoff = offer.ID
+	worker, err := to.worker.Me(ctx)
+	to.ok(nil, err)
+	to.awaitStage(x.handoff, "offered")
+	to.ok(to.head.ActOnHandoff(ctx, x.handoff, "accept", client.Said{Worker: worker.User}))
+	x.there = string(to.awaitHandoff(x.handoff, "the file", func(h referral.Handoff) bool { return h.Packet == "here" }).Case)
+	to.ok(to.worker.AddHandoffNote(ctx, x.handoff, client.NewHandoffNote{Kind: "arrived", Text: "lelah"}))
+	to.ok(to.worker.Admit(ctx, x.there, client.Admission{Bed: house.Beds[0].ID, From: to.chartOf(x.there).Day}))
+	return x
+}
+
+func (x lapsingTransfer) awaitLapse() {
+	x.from.awaitStage(x.handoff, "lapsed")
+	x.to.awaitStage(x.handoff, "lapsed")
+}

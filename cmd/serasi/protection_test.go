@@ -43,7 +43,6 @@ type onwardPerson struct {
 	moment   markMoment
 	cases    [3]string
 	handoffs [2]string
-	isMarked bool
 }
 
 func (p *onwardPerson) end() int {
@@ -57,7 +56,6 @@ type onwardRun struct {
 	fiveProcesses
 	route  [3]neighbour
 	people []*onwardPerson
-	older  string // the balai that runs an earlier release
 }
 
 func TestProtectionTravelsOverThreeBalai(t *testing.T) {
@@ -65,28 +63,21 @@ func TestProtectionTravelsOverThreeBalai(t *testing.T) {
 	t.Parallel()
 	f := foundFiveProcesses(t, time.Now())
 	f.must(f.CreateAllAccounts(t.Context(), f.Node("MGL")))
-	playOnward(f, [3]string{"SRK", "JYP", "MGL"}, "")
+	playOnward(f, [3]string{"SRK", "JYP", "MGL"})
 }
 
-// An earlier release stands at each place of the route in turn. It is then upgraded, and gets what has waited.
-func TestProtectionTravelsBesideEarlierReleases(t *testing.T) {
+// The previous release stands at each place of the route in turn.
+func TestProtectionTravelsBesideThePreviousRelease(t *testing.T) {
 	long.Test(t)
-	previous := release.Previous(t)
-	for _, commit := range []string{lastWithDailyChart, lastThatReducesVoters, previous} {
-		t.Run(commit, func(t *testing.T) {
-			if commit != previous {
+	t.Parallel()
+	commit := release.Previous(t)
+	before, route := release.Program(t, commit), [3]string{"SRK", "MGL", "GWA"}
+	for _, older := range route {
+		t.Run(older, func(t *testing.T) {
+			if older != route[1] { // the middle one both receives and sends
 				long.ProofOnly(t)
 			}
-			t.Parallel()
-			before, route := release.Program(t, commit), [3]string{"SRK", "MGL", "GWA"}
-			for _, older := range route {
-				t.Run(older, func(t *testing.T) {
-					if older != route[1] { // the middle one both receives and sends
-						long.ProofOnly(t)
-					}
-					playOnward(startBeside(t, commit, before, older), route, older)
-				})
-			}
+			playOnward(startBeside(t, commit, before, older), route)
 		})
 	}
 }
@@ -112,8 +103,8 @@ func startBeside(t *testing.T, commit, before, older string) fiveProcesses {
 	return f
 }
 
-func playOnward(f fiveProcesses, codes [3]string, older string) {
-	r, random := &onwardRun{fiveProcesses: f, older: older}, rand.New(rand.NewPCG(93, 0))
+func playOnward(f fiveProcesses, codes [3]string) {
+	r, random := &onwardRun{fiveProcesses: f}, rand.New(rand.NewPCG(93, 0))
 	for i, code := range codes {
 		r.route[i] = f.staffOf(code)
 		r.route[i].awaitReady()
@@ -144,27 +135,7 @@ func playOnward(f fiveProcesses, codes [3]string, older string) {
 	r.act(1, "depart", goOn)
 	r.act(1, "receive", goOn)
 	r.restart(0)
-	r.awaitEntriesOrWarnings()
-	if older != "" {
-		place := slices.Index(codes[:], older)
-		f.kill(older)
-		f.UseProgram(nil)
-		r.older = ""
-		r.restart(place)
-		r.offerAgain()
-		r.awaitEntriesOrWarnings()
-	}
-}
-
-// offerAgain causes a ledger event once all know of the upgrade. Without one, held entries wait for up to ten minutes.
-func (r *onwardRun) offerAgain() {
-	for _, n := range r.route {
-		wait.For(r.t, n.code+" to know of the upgrade", func() bool {
-			members, err := n.admin.ListMembers(r.t.Context())
-			return err == nil && !slices.ContainsFunc(members.Items, func(m client.Member) bool { return m.Version != members.Items[0].Version })
-		})
-	}
-	r.send(0, []*onwardPerson{{cases: [3]string{r.route[0].opens("Warga Sesudah Pembaruan")}}})
+	r.awaitEntries()
 }
 
 func (n neighbour) awaitReady() {
@@ -186,7 +157,6 @@ func (n neighbour) grantsHIVToHead() {
 	n.ok(nil, n.head.Do(n.t.Context(), client.Request{Method: http.MethodPost, Path: client.Prefix + "/grants", Body: grant}, nil))
 }
 
-// mark leaves a case as it is if an earlier release refuses to make it confidential during a transfer.
 func (r *onwardRun) mark(moment markMoment, place int) {
 	n, ctx := r.route[place], r.t.Context()
 	for _, p := range r.people {
@@ -198,12 +168,8 @@ func (r *onwardRun) mark(moment markMoment, place int) {
 			err = n.makesConfidential(p.cases[place])
 			return !client.IsStatus(err, http.StatusPreconditionFailed)
 		})
-		if err != nil && n.code == r.older {
-			continue
-		}
 		n.ok(nil, err)
 		n.ok(n.worker.AddNote(ctx, p.cases[place], client.NoteInput{Kind: "progress", Text: "Hasil tes " + markerWord, Addendum: true}))
-		p.isMarked = true
 	}
 }
 
@@ -288,30 +254,10 @@ func (r *onwardRun) checkNoLeak(places ...int) {
 	}
 }
 
-func (n neighbour) isAskedToPhone(id string) bool {
-	var tasks json.RawMessage
-	err := n.head.Do(n.t.Context(), client.Request{Path: client.Prefix + "/cases/" + id + "/tasks"}, &tasks)
-	return err == nil && strings.Contains(string(tasks), "Telepon hari ini")
-}
-
-// awaitEntriesOrWarnings lets only an earlier release do with the task to phone.
-func (r *onwardRun) awaitEntriesOrWarnings() {
-	arrived, held := 0, 0
+func (r *onwardRun) awaitEntries() {
 	for _, p := range r.people {
 		n, id := r.route[p.end()], p.cases[p.end()]
-		wait.For(r.t, fmt.Sprintf("the note of %+v at %s", *p, n.code), func() bool {
-			switch {
-			case !p.isMarked:
-			case n.hasMarker(p, id):
-				arrived++
-			case n.code == r.older && n.isAskedToPhone(id):
-				held++
-			default:
-				return false
-			}
-			return true
-		})
+		wait.For(r.t, fmt.Sprintf("the note of %+v at %s", *p, n.code), func() bool { return n.hasMarker(p, id) })
 	}
 	r.checkNoLeak(0, 1, 2)
-	r.t.Logf("of %d people, %d notes have arrived and %d wait", len(r.people), arrived, held)
 }

@@ -103,7 +103,7 @@ func replayOptions(t *testing.T, dir string, written time.Time) demo.Options {
 }
 
 // Balai upgrade one after another, and cases go on between them, both ways: what the
-// first of these nodes run is today's program, and the others still run the release.
+// first of these nodes run is today's program, and the others still run the previous release.
 func TestReleasesSideBySide(t *testing.T) {
 	t.Parallel()
 	long.Test(t)
@@ -111,35 +111,20 @@ func TestReleasesSideBySide(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	previous := release.Previous(t)
-	for _, commit := range release.All(t) {
-		name := commit
-		if commit == previous {
-			name = "previous"
+	commit, dir := release.Previous(t), t.TempDir()
+	before := release.Program(t, commit)
+	unpack(t, release.Folder(t, commit), dir)
+	for _, upgraded := range []string{"SRK BKS", "SRK BKS GWA BTR"} {
+		_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Again: true, Program: func(balai string) string {
+			if strings.Contains(upgraded, balai) {
+				return today
+			}
+			return before
+		}})
+		if strings.Contains(upgraded, "BTR") {
+			t.Run("all features", func(t *testing.T) { exchangeEverything(t, dir, "SRK", "MGL") })
 		}
-		t.Run(name, func(t *testing.T) {
-			if commit != previous {
-				long.ProofOnly(t)
-			}
-			before := release.Program(t, commit)
-			dir := t.TempDir()
-			unpack(t, release.Folder(t, commit), dir)
-			for _, upgraded := range []string{"SRK BKS", "SRK BKS GWA BTR"} {
-				_, stop := playDemo(t, demo.Options{Dir: dir, Once: true, Keep: true, Again: true, Program: func(balai string) string {
-					if strings.Contains(upgraded, balai) {
-						return today
-					}
-					return before
-				}})
-				if strings.Contains(upgraded, "BTR") && !slices.Contains(onlyHandoffs, commit) {
-					t.Run("all features", func(t *testing.T) { exchangeEverything(t, dir, "SRK", "MGL") })
-				}
-				if strings.Contains(upgraded, "BTR") && commit == lastWithDailyChart {
-					t.Run("medicines", func(t *testing.T) { sendOrdersThroughOldChart(t, dir, "SRK", "MGL") })
-				}
-				stop()
-			}
-		})
+		stop()
 	}
 }
 

@@ -23,9 +23,6 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-// onlyHandoffs are the releases from before backup peers, monthly reports, tracing and circulars.
-var onlyHandoffs = []string{"df4a718", "0a263ef5"}
-
 // A neighbour is one running node of the demo.
 type neighbour struct {
 	t                   *testing.T

@@ -12,9 +12,6 @@ import (
 	"serasi/node/server/member"
 )
 
-// lastThatReducesVoters is release 0.6.
-const lastThatReducesVoters = "48a2f042"
-
 // An upgradingFleet is nodes on loopback that begin with an earlier program.
 type upgradingFleet struct {
 	*bench.Fleet

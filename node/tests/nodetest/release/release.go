@@ -12,9 +12,6 @@ import (
 	"testing"
 )
 
-// First is release 0.1.0.
-const First = "df4a718"
-
 // root is the top folder of the project, above that in which a test runs.
 func root(t testing.TB) string {
 	t.Helper()

@@ -2,7 +2,6 @@ package handoffcmd
 
 import (
 	"context"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -68,14 +67,6 @@ func (a Commands) handoffOffer() *cobra.Command {
 	return cmd
 }
 
-// tellDrops warns of what the other node may drop of the file.
-func (a Commands) tellDrops(h client.Handoff) {
-	if len(h.Drops) > 0 {
-		a.Tell(a.T("%s: jika server %s memakai 0.1.0, ini tidak ikut sampai: %s",
-			"%s: if the node of %s runs 0.1.0, this does not arrive: %s"), h.ID, h.To, strings.Join(h.Drops, ", "))
-	}
-}
-
 func (a Commands) offer(ctx context.Context, c *client.Client, l offerTerms, refs []string) error {
 	var ids []string
 	for _, ref := range refs {
@@ -96,7 +87,6 @@ func (a Commands) offer(ctx context.Context, c *client.Client, l offerTerms, ref
 			return err
 		}
 		a.Tell("%s", a.T("Masuk kotak keluar; terkirim otomatis begitu ada jaringan.", "It is in the outbox and leaves by itself."))
-		a.tellDrops(h)
 		return a.showHandoff(h, nil)
 	}
 	in, err := cli.Convert[client.OfferGroupInput](l.Terms, nil)
@@ -110,7 +100,6 @@ func (a Commands) offer(ctx context.Context, c *client.Client, l offerTerms, ref
 	}
 	var rows [][]string
 	for _, h := range g.Handoffs {
-		a.tellDrops(h)
 		rows = append(rows, []string{h.ID, h.Case, a.stageOf(h)})
 	}
 	return a.Show(g, a.Columns("ID|KASUS|TAHAP", "ID|CASE|STAGE"), rows)
