@@ -134,7 +134,7 @@ func (g *Gossip) Peers() []Peer {
 	for _, m := range g.conf.Port.Registry().Peers() {
 		if m.ID != g.self {
 			p := g.view.peer(m.ID)
-			if w, said := g.wayOf(m.ID); said {
+			if w, said := g.WayOf(m.ID); said {
 				p.Closed, p.Carriers, p.Carries, p.NoCases = w.Closed, w.Carriers, w.Carries, w.NoCases
 			}
 			all = append(all, p)

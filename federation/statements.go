@@ -295,7 +295,7 @@ func (g *Gossip) compareStatements() {
 		var comparing sync.WaitGroup
 		n := 0
 		for _, p := range peers {
-			_, known := g.wayOf(p.ID)
+			_, known := g.WayOf(p.ID)
 			is, again := p.State != Away, 6*g.timing.Probe
 			if !is {
 				again = max(g.timing.PushPull, 30*g.timing.Probe)

@@ -42,10 +42,12 @@ type Way struct {
 	NoCases  bool     // it only carries and votes
 	Carriers []string // members to which it holds a line
 
-	ReadsRecords bool // it takes the record of a case first, and fetches the documents singly
-	PartTime     bool // it is switched off regularly
-	KeepsHolders bool // in a merger it takes over joined records, and the list of who got a person's data
+	PartTime bool // it is switched off regularly
 
+	// Every release from 1.0 on states these four abilities. Release 1.0 holds entries back from a member that lacks one.
+	// Later releases read only FollowsReturns, by which they recognise 1.0 and later.
+	ReadsRecords      bool // it takes the record of a case first, and fetches the documents singly
+	KeepsHolders      bool // in a merger it takes over joined records, and the list of who got a person's data
 	FollowsTakingBack bool // it follows a departure or an arrival that is taken back, and takes late entries with their protection
 	FollowsReturns    bool // it follows a return during an open transfer, and goes on caring after a cancellation
 }
@@ -110,7 +112,8 @@ func (g *Gossip) StateWay(w Way) error {
 	return b.publish(body)
 }
 
-func (g *Gossip) wayOf(id string) (w Way, said bool) {
+// WayOf returns the newest known statement of a member, and whether there is one.
+func (g *Gossip) WayOf(id string) (w Way, said bool) {
 	e, have := g.boards.boards[WayTopic].of(id)
 	if !have {
 		return w, false
@@ -121,43 +124,14 @@ func (g *Gossip) wayOf(id string) (w Way, said bool) {
 
 // Closed reports whether a member states that nobody can dial it.
 func (g *Gossip) Closed(id string) bool {
-	w, _ := g.wayOf(id)
+	w, _ := g.WayOf(id)
 	return w.Closed
 }
 
 // NoCases reports whether a member states that it only carries and votes.
 func (g *Gossip) NoCases(id string) bool {
-	w, _ := g.wayOf(id)
+	w, _ := g.WayOf(id)
 	return w.NoCases
-}
-
-// FollowsTakingBack reports what a member states in Way.FollowsTakingBack, and whether its statement is known here.
-func (g *Gossip) FollowsTakingBack(id string) (follows, known bool) {
-	w, known := g.wayOf(id)
-	return w.FollowsTakingBack, known
-}
-
-// FollowsReturns reports what a member states in Way.FollowsReturns, and whether its statement is known here.
-func (g *Gossip) FollowsReturns(id string) (follows, known bool) {
-	w, known := g.wayOf(id)
-	return w.FollowsReturns, known
-}
-
-// FollowsTakingBack calls the method of that name.
-//
-// Deprecated: use [Gossip.FollowsTakingBack].
-func FollowsTakingBack(g *Gossip, id string) (follows, known bool) { return g.FollowsTakingBack(id) }
-
-// ReadsRecords reports what a member states in Way.ReadsRecords, and whether its statement is known here.
-func (g *Gossip) ReadsRecords(id string) (reads, known bool) {
-	w, known := g.wayOf(id)
-	return w.ReadsRecords, known
-}
-
-// KeepsHolders reports what a member states in Way.KeepsHolders, and whether its statement is known here.
-func (g *Gossip) KeepsHolders(id string) (keeps, known bool) {
-	w, known := g.wayOf(id)
-	return w.KeepsHolders, known
 }
 
 // Carriers returns the members that offer to carry: those that are alive and stay on first, and for each
@@ -167,7 +141,7 @@ func (g *Gossip) Carriers() (codes []string) {
 		if p.State == Away {
 			return 1<<33 + g.rank(p.ID)
 		}
-		if w, _ := g.wayOf(p.ID); w.PartTime {
+		if w, _ := g.WayOf(p.ID); w.PartTime {
 			return 1<<32 + g.rank(p.ID)
 		}
 		return g.rank(p.ID)
@@ -189,7 +163,7 @@ func (g *Gossip) Carriers() (codes []string) {
 
 // isFarRelay reports whether p is a relay that stays on, on another island than the member id.
 func isFarRelay(g *Gossip, p Peer, id string) bool {
-	way, _ := g.wayOf(p.ID)
+	way, _ := g.WayOf(p.ID)
 	isReliable := p.Carries && p.State != Away && !way.PartTime
 	if !isReliable || g.conf.Island == nil {
 		return false
@@ -240,7 +214,7 @@ type guide struct{ *Gossip }
 
 // WayTo implements link.Guide.
 func (g guide) WayTo(id string) link.Way {
-	w, _ := g.wayOf(id)
+	w, _ := g.WayOf(id)
 	return link.Way{Closed: w.Closed, Carriers: w.Carriers, Alive: g.view.isAlive(id)}
 }
 

@@ -51,7 +51,7 @@ func (n *Node) openFeatures() error {
 		Handoffs:   n.handoffs,
 		CaseStates: n.cases.States,
 		BalaiName:  n.BalaiName,
-		IsUpgraded: n.member.MaySucceed,
+		Releases:   n.member.SupportOf,
 		Tell:       n.accounts.Tell,
 		Keepers:    func() feature.Keepers { return n.keepers },
 		Holders:    func(tx domain.Tx, c domain.Case) ([]feature.Holding, error) { return n.wishes.AllHolders(tx, c) },

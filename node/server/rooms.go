@@ -170,6 +170,7 @@ func (n *Node) openCourier() (err error) {
 		Life:         peerqueue.Life{Incarnation: hex.EncodeToString(f.ID.Raft[:]), Disk: f.DiskID()},
 		Returned:     f.ID.Incarnation > 1,
 		Tell:         n.member.Tell,
+		Releases:     n.member.SupportOf,
 		NewID:        datadir.NewID,
 		Clock:        f.Clock,
 		Log:          f.Log,
@@ -256,7 +257,7 @@ func (n *Node) openHandoffs() (err error) {
 		Files:      packetFiles{f.DB},
 		Peers:      n.member,
 		NoCases:    n.member.HoldsNoCases,
-		Older:      n.member.RunsEarlierRelease,
+		Releases:   n.member.SupportOf,
 		Courier:    n.courier,
 		Outage:     n.outage,
 		BalaiName:  n.BalaiName,
@@ -270,14 +271,11 @@ func (n *Node) openHandoffs() (err error) {
 		Step:       func(id domain.HandoffID, name string) func(error) { return n.tracer.Step(string(id), name) },
 		MaxBackoff: f.Config.Tuning.RetryAtMost,
 
-		Incarnation:       f.ID.Raft,
-		ReadsRecords:      n.member.ReadsRecords,
-		FollowsTakingBack: n.member.FollowsTakingBack,
-		FollowsReturns:    n.member.FollowsReturns,
-		EndStay:           n.cases.EndStay,
-		MedicineAccess:    n.cases.Assistance().MedicineAccess,
-		Preconnect:        n.member.Preconnect,
-		Relayed:           n.member.IsRelayed,
+		Incarnation:    f.ID.Raft,
+		EndStay:        n.cases.EndStay,
+		MedicineAccess: n.cases.Assistance().MedicineAccess,
+		Preconnect:     n.member.Preconnect,
+		Relayed:        n.member.IsRelayed,
 	})
 	return inRoom("handoffs", err)
 }
@@ -335,16 +333,16 @@ func (n *Node) openReports() (err error) {
 func (n *Node) openDirectory() (err error) {
 	f := n.folder
 	conf := directory.Config{
-		Base:    f.Base(),
-		Files:   n.cases,
-		Names:   &f.Names,
-		Gossip:  n.member.Gossip,
-		Members: n.member.Codes,
-		Older:   n.member.RunsEarlierRelease,
-		Silent:  func() map[domain.BalaiCode]time.Time { return n.monitor.Silent() }, // the monitor is made later
-		Courier: n.courier,
-		Outage:  n.outage,
-		Began:   n.reports.Beginning,
+		Base:     f.Base(),
+		Files:    n.cases,
+		Names:    &f.Names,
+		Gossip:   n.member.Gossip,
+		Members:  n.member.Codes,
+		Releases: n.member.SupportOf,
+		Silent:   func() map[domain.BalaiCode]time.Time { return n.monitor.Silent() }, // the monitor is made later
+		Courier:  n.courier,
+		Outage:   n.outage,
+		Began:    n.reports.Beginning,
 		TellFreed: func(tx domain.Tx, q directory.HeardInquiry) error {
 			return n.accounts.Tell(tx, access.Notice{Kind: access.NoticeFreed, About: q.ID, By: n.BalaiName(q.From)}, q.By)
 		},

@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 
 	"serasi/node/api/staffapi"
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
@@ -11,9 +12,9 @@ import (
 )
 
 var _ = addRoom("mergers", func(w *world) staffapi.Calls {
-	runsEarlierRelease := func(domain.BalaiCode) (bool, bool) { return false, true }
+	runsEarlierRelease := func(domain.BalaiCode) peer.Support { return peer.NeedsUpgrade }
 	noKeepers := func() feature.Keepers { return nil }
-	return staffapi.MergerCalls(merger.New(merger.Config{Base: w.featureBase(), IsUpgraded: runsEarlierRelease, Keepers: noKeepers}))
+	return staffapi.MergerCalls(merger.New(merger.Config{Base: w.featureBase(), Releases: runsEarlierRelease, Keepers: noKeepers}))
 }, everyMergerCall)
 
 func everyMergerCall(w *world, do doer) {

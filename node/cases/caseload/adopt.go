@@ -31,7 +31,7 @@ func (m *merger) addenda(a Addenda) error {
 		func() error { return m.recallSecrecy(a.ToldGroups) },
 		func() error { return m.secrecy(a.NewGroups) },
 		func() error { return m.person(domain.Person{Claims: a.Claims}, false) },
-		func() error { return m.lateNotes(a.ownNotes()) },
+		func() error { return m.lateNotes(a.Notes) },
 		func() error { return m.documents(a.Documents) },
 		func() error { return m.consents(a.Consents) },
 		func() error { return m.filled(a.Filled) },

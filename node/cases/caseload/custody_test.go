@@ -212,7 +212,7 @@ func (d *desk) addenda(t failer, id domain.CaseID, h domain.HandoffID) caseload.
 	t.Helper()
 	var a caseload.Addenda
 	ok(t, d.store.View(func(tx domain.Tx) (err error) {
-		a, err = d.Addenda(tx, domaintest.Release(tx, id), caseload.Owed{Handoff: h})
+		a, err = surely(d.Export(tx, domaintest.Release(tx, id))).Addenda(tx, caseload.Owed{Handoff: h})
 		return err
 	}))
 	return a

@@ -12,37 +12,8 @@ import (
 	"serasi/node/cases/caseload/internal/wording"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
-
-// Dropped names the parts of b that a node of 0.1.0 drops and that cannot travel as words, because
-// they would tell every reader of the history of a secret. Whoever offers the case is told.
-func (b Bundle) Dropped() (parts []string) {
-	if len(b.Case.Cleared) > 0 {
-		parts = append(parts, "cleared")
-	}
-	for _, list := range b.Care.All() {
-		if slices.ContainsFunc(list, isPrivate) {
-			return append(parts, "private")
-		}
-	}
-	return parts
-}
-
-// LastPrivateAddendum returns when the newest record was written during a transfer that an older node drops
-// without words; zero: there is none. Doses do not count: they follow the list, which goes on paper.
-func LastPrivateAddendum(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (last time.Time, err error) {
-	written, err := care.Read(tx, id, table.Medicines, table.Allergies, table.Dangers)
-	for _, list := range written.All() {
-		for _, r := range list {
-			if r.Handoff == h && isPrivate(r) && r.Written.After(last) {
-				last = r.Written
-			}
-		}
-	}
-	return last, err
-}
 
 func isPrivate(r care.Record[care.Checked]) bool {
 	data, may := r.Data.(care.Private)
@@ -146,26 +117,8 @@ func valuesAt(v any, path string) (all []any) {
 	return all
 }
 
-// droppedAsNotes is for addenda, which have no history: it says what 0.1.0 drops of their care.
-func (a Addenda) droppedAsNotes(of Bundle) (notes []domain.Note) {
-	for i, text := range (Bundle{Care: a.Care, Filled: a.Filled}).droppedInWords() {
-		at := of.Case.Changed.Add(time.Duration(i))
-		notes = append(notes, domain.Note{
-			ID: domain.NoteID(idOfWords(of.Case, at, text)), Case: of.Case.ID, At: at, Written: at, Balai: of.Balai,
-			Kind: "progress", Text: text, Addendum: true, Handoff: a.Handoff, Version: 1,
-		})
-	}
-	return notes
-}
-
 // ownSteps are the steps of b without those that only repeat fields which came too.
 func (b Bundle) ownSteps() []domain.Step {
 	texts := b.droppedInWords()
 	return slices.DeleteFunc(slices.Clone(b.Steps), func(s domain.Step) bool { return slices.Contains(texts, s.Words) })
-}
-
-// ownNotes is ownSteps for addenda.
-func (a Addenda) ownNotes() []domain.Note {
-	texts := Bundle{Care: a.Care, Filled: a.Filled}.droppedInWords()
-	return slices.DeleteFunc(slices.Clone(a.Notes), func(n domain.Note) bool { return n.By == "" && slices.Contains(texts, n.Text) })
 }

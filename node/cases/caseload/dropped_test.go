@@ -11,7 +11,6 @@ import (
 	"serasi/node/cases/caseload/internal/wording"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
 )
 
 const droppedLead = "[Rincian yang tidak punya kolom di SERASI 0.1.0]"
@@ -78,7 +77,7 @@ func TestTheWordsOfALargeCommunityFitTheHistory(t *testing.T) {
 	}
 }
 
-// The file and its addenda bring the words. They stay only where the fields did not come.
+// The file brings the words. They stay only where the fields did not come.
 func TestWordsStandInForFieldsAndNeverBesideThem(t *testing.T) {
 	for _, throughOld := range []bool{false, true} {
 		mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
@@ -86,25 +85,14 @@ func TestWordsStandInForFieldsAndNeverBesideThem(t *testing.T) {
 		b := offered(t, mgl, c.ID, h1, "SRK")
 		b.Care.Members = rowsOf(care.HouseholdMember{Name: "Sumi", Role: "spouse", Since: "2026-01-05"})
 		b = b.InWords()
-		late := rowsOf(care.Task{What: "Kontrol", Due: "2026-03-09", Place: "RSUD"})[0]
-		late.Handoff = h1
-		ok(t, mgl.store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Tasks, string(c.ID), string(late.ID), late) }))
-		a := mgl.addenda(t, c.ID, h1)
 		if throughOld {
-			b.Care.Members, a.Care.Tasks[0].Data.Place = nil, ""
+			b.Care.Members = nil
 		}
 		there := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
-		for range 2 {
-			ok(t, srk.store.Update(ctx, func(tx domain.Tx) error { return srk.Attach(tx, there.ID, "MGL", a, nil) }))
-		}
-		file := srk.export(t, there.ID)
-		said := saidOfDropped(file.Steps)
-		for _, n := range file.Notes {
-			said = append(said, strings.TrimPrefix(n.Text, droppedLead+"\n"))
-		}
+		said := saidOfDropped(srk.export(t, there.ID).Steps)
 		var want []string
 		if throughOld {
-			want = []string{"Anggota keluarga: Sumi; pasangan; sejak 2026-01-05", "Tugas Kontrol 2026-03-09: di RSUD"}
+			want = []string{"Anggota keluarga: Sumi; pasangan; sejak 2026-01-05"}
 		}
 		if !slices.Equal(said, want) {
 			t.Errorf("through an old node %v: the file says %q", throughOld, said)
@@ -122,7 +110,7 @@ func TestWordsReachNoNewReaders(t *testing.T) {
 		}
 	}
 	b := caseload.Bundle{Case: domain.Case{Cleared: []domain.Secrecy{domain.SecretHIV}}}
-	if steps := b.InWords().Steps; len(steps) > 0 || !slices.Equal(b.Dropped(), []string{"cleared"}) {
-		t.Errorf("of a secrecy group the history says %v, and the offer %v", steps, b.Dropped())
+	if steps := b.InWords().Steps; len(steps) > 0 {
+		t.Errorf("of a secrecy group the history says %v", steps)
 	}
 }

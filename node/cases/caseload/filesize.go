@@ -9,9 +9,8 @@ import (
 
 // FileSize measures the file of a case as it would travel. It has none of the content, so it needs no consent.
 type FileSize struct {
-	Record, Documents int64 // bytes
-	TooManyRows       bool  // Bundle.Check would refuse it
-	AwaitsDocuments   bool
+	Record      int64 // bytes
+	TooManyRows bool  // Bundle.Check would refuse it
 }
 
 // SizeOf measures the file of a case.
@@ -25,12 +24,7 @@ func (cs *Cases) SizeOf(tx domain.Tx, id domain.CaseID) (FileSize, error) {
 	if err != nil {
 		return FileSize{}, fmt.Errorf("measure a case file: %w", err)
 	}
-	size := FileSize{Record: int64(len(text)), TooManyRows: b.hasTooManyRows()}
-	for _, d := range b.Documents {
-		size.Documents += d.Size
-		size.AwaitsDocuments = size.AwaitsDocuments || d.Awaited
-	}
-	return size, nil
+	return FileSize{Record: int64(len(text)), TooManyRows: b.hasTooManyRows()}, nil
 }
 
 func (b Bundle) hasTooManyRows() bool {

@@ -100,9 +100,6 @@ func TestAnOlderNodeKeepsTheWordsOfADeclaredTable(t *testing.T) {
 	mgl.save(t, care.Record[loan]{Case: c.ID, Data: loan{Book: "Atlas\nDunia"}})
 	mgl.save(t, care.Record[loan]{Case: c.ID, Data: loan{Book: "Hidup dengan HIV", Secret: true}})
 	b := offered(t, mgl, c.ID, h1, "SRK").InWords()
-	if got := b.Dropped(); !slices.Equal(got, []string{"private"}) {
-		t.Errorf("whoever offers is told of %v", got)
-	}
 	b.Care.More = map[table.Name]json.RawMessage{"of a later release": []byte(`[{}]`)}
 	there := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
 	if got := saidOfDropped(srk.export(t, there.ID).Steps); !slices.Equal(got, []string{"Pinjaman: buku Atlas Dunia"}) {

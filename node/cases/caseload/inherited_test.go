@@ -234,7 +234,7 @@ func sendLate(t *testing.T, from, to *desk, id, there domain.CaseID, file caselo
 	ok(t, err)
 	var late caseload.Addenda
 	ok(t, from.store.View(func(tx domain.Tx) (err error) {
-		late, err = from.Addenda(tx, domaintest.Release(tx, id), caseload.Owed{Handoff: h1, Since: start})
+		late, err = surely(from.Export(tx, domaintest.Release(tx, id))).Addenda(tx, caseload.Owed{Handoff: h1, Since: start})
 		return err
 	}))
 	late.Care = care.Care{More: more}

@@ -70,17 +70,6 @@ func signedLetters(tx domain.Tx, id domain.CaseID) ([]letter.Letter, error) {
 	return slices.DeleteFunc(list, func(l letter.Letter) bool { return !l.State.Final() || isRetractedLetter(l) }), err
 }
 
-// Addenda is Bundle.Addenda for a node with an earlier release, which gets in words what it would drop.
-func (cs *Cases) Addenda(tx domain.Tx, r disclosure.Release, of Owed) (Addenda, error) {
-	b, err := cs.Export(tx, r)
-	if err != nil {
-		return Addenda{Handoff: of.Handoff}, err
-	}
-	a, err := b.Addenda(tx, of)
-	a.Notes = append(a.Notes, a.droppedAsNotes(b)...)
-	return a, err
-}
-
 // Addenda returns what another balai may lack of the exported case: what was written while a
 // transfer of it was under way, here or elsewhere, and the documents that did not go
 // with the file. Some of it may be there already; Attach adds nothing twice.

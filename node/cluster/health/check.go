@@ -31,6 +31,8 @@ type finding struct {
 	evidence string
 	severity Severity // instead of the check's
 	step     string   // instead of the check's
+	atOnce   bool     // it is reported without the check's wait
+	impact   string   // instead of the check's
 	repeats  subject  // the finding of another node that this one passes on
 }
 
@@ -146,7 +148,7 @@ func (h *History) Examine(f Facts) Checkup {
 	all = withoutEchoes(withoutPlanned(f, all))
 	h.recordOnset(all, f.Now)
 	for _, x := range all {
-		x.told = domain.Elapsed(f.Now, x.since) >= h.patience(x.check)
+		x.told = x.atOnce || domain.Elapsed(f.Now, x.since) >= h.patience(x.check)
 	}
 	explains := map[*fault][]string{}
 	for _, x := range all {
@@ -250,7 +252,7 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 		Severity: x.worst(),
 		Balai:    x.about,
 		Title:    x.title,
-		Impact:   k.impact,
+		Impact:   cmp.Or(x.impact, k.impact),
 		Evidence: x.evidence,
 		By:       f.Balai,
 		At:       f.Now,

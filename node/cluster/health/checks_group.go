@@ -48,6 +48,17 @@ func eachPeer(find func(Facts, Peer) []finding) func(Facts, *History) []finding 
 	}
 }
 
+// needsUpgrade is reported at once, because that member's own node cannot tell its admin.
+func needsUpgrade(p Peer) finding {
+	return finding{
+		title:    fmt.Sprintf("%s must upgrade before referrals go on", p.Code),
+		evidence: "it runs SERASI 0.9 or earlier, and gets no case files or entries",
+		step:     "Phone its IT admin, and ask for an upgrade. That server does not show this warning.",
+		impact:   "Referrals to and from that balai wait.",
+		atOnce:   true,
+	}
+}
+
 // silentPeers finds the silent peers among the voters, or among the others.
 func silentPeers(voters bool) func(Facts, *History) []finding {
 	return eachPeer(func(f Facts, p Peer) []finding {
@@ -328,6 +339,9 @@ var groupChecks = []check{
 		step:     "Upgrade the older of the two. A new ledger version is refused while a member is known to lack it.",
 		command:  "version",
 		find: eachPeer(func(f Facts, p Peer) []finding {
+			if p.NeedsUpgrade {
+				return []finding{needsUpgrade(p)}
+			}
 			return findingIf(p.Version != "" && p.Version != f.Version,
 				fmt.Sprintf("%s runs another version of the program", p.Code),
 				fmt.Sprintf("version %s there, and %s here", releases.Numbered(p.Version), f.Version))

@@ -155,6 +155,8 @@ type Peer struct {
 	Version   string // of its program, when last asked; empty: unknown
 	Phone     string // by the directory; empty: unknown
 
+	NeedsUpgrade bool // its release is too old to be sent cases
+
 	Straying  time.Duration // how long it has not followed the ledger; known to the leader only
 	Unreached time.Duration // how long every dial from here has failed
 	Attempts  []DialAttempt // of the last dial, if it failed

@@ -8,6 +8,9 @@
 // forgotten what it sent. So each Room says what it has open. When either end has begun anew,
 // all of it is said again; when the other balai is no member any more, all of it ends.
 //
+// A message with data of a case waits while its balai runs a release that is too old for cases. The others still go,
+// among them withdrawals, restrictions and erasures, which hold only ids.
+//
 // The courier reads no body, and takes none without a disclosure.Release. Custody never depends on it.
 package peerqueue
 
@@ -98,6 +101,8 @@ type Config struct {
 	Log   *slog.Logger  // nil: discard
 	Poll  time.Duration // between two tries; 0: 15 s
 	Stall time.Duration // of "not yet", before the room is told; 0: 15 min
+	// Releases says which members get no message with data of a case; nil: all get them.
+	Releases peer.SupportFunc
 	// Changes rings when the store or the ledger has changed; nil: the courier keeps looking.
 	Changes *loop.Signal
 	// Running returns how long this node has run, by a clock that nobody sets; nil: by that of the process.

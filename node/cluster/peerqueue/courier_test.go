@@ -26,6 +26,7 @@ type pair struct {
 	now          time.Time
 	line         func(ctx context.Context, to domain.BalaiCode, text []byte) error
 	heard, ended []string
+	support      peer.Support // of SRK
 }
 
 func newPair(t testing.TB) *pair {
@@ -38,13 +39,14 @@ func newPair(t testing.TB) *pair {
 func (p *pair) open(self domain.BalaiCode, store domain.Store) *peerqueue.Courier {
 	ids, began := 0, p.now
 	c, err := peerqueue.New(peerqueue.Config{
-		Self:    self,
-		Store:   store,
-		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"GWA", "MGL", "SRK"} },
-		Tell:    func(ctx context.Context, to domain.BalaiCode, text []byte) error { return p.line(ctx, to, text) },
-		NewID:   func() string { ids++; return fmt.Sprintf("%032x", ids) },
-		Clock:   func() time.Time { return p.now },
-		Running: func() time.Duration { return p.now.Sub(began) },
+		Self:     self,
+		Store:    store,
+		Members:  func() []domain.BalaiCode { return []domain.BalaiCode{"GWA", "MGL", "SRK"} },
+		Tell:     func(ctx context.Context, to domain.BalaiCode, text []byte) error { return p.line(ctx, to, text) },
+		NewID:    func() string { ids++; return fmt.Sprintf("%032x", ids) },
+		Clock:    func() time.Time { return p.now },
+		Releases: func(domain.BalaiCode) peer.Support { return p.support },
+		Running:  func() time.Duration { return p.now.Sub(began) },
 	})
 	p.must(err)
 	post := c.Join("things", struct{ peerqueue.Room }{})
@@ -215,4 +217,22 @@ func FuzzHear(f *testing.F) {
 			t.Errorf("error %v, stored %v", err, stored)
 		}
 	})
+}
+
+func TestAMessageOfACaseIsKeptUntilTheUpgradeAndOthersGo(t *testing.T) {
+	p := newPair(t)
+	id := strings.Repeat("c", 32)
+	c := domain.Case{ID: domain.CaseID(id), State: domain.Open}
+	p.must(p.sent.Update(t.Context(), func(tx domain.Tx) error { return tx.Put(table.Cases, id, id, c) }))
+	p.must(p.send("SRK", "order", id, "behind"))
+	p.must(p.send("SRK", "list", "erasure"))
+	p.support = peer.NeverHeard
+	p.deliver("MGL:erasure", "erasure:delivered")
+	p.support = peer.NeedsUpgrade
+	for range 9 {
+		p.now = p.now.AddDate(0, 0, 10)
+		p.deliver("", "")
+	}
+	p.support = peer.Supported
+	p.deliver("MGL:"+id+" MGL:behind", id+":delivered behind:delivered")
 }

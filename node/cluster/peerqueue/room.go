@@ -54,7 +54,7 @@ type Handler[T any] struct {
 	Receive func(tx domain.Tx, from domain.BalaiCode, body T) error
 	// Done learns how a message of this node ended; m has no Body. It may be nil.
 	Done func(tx domain.Tx, m Message, outcome Outcome) error
-	// Stalled learns, once, that the other node has said "not yet" for long. The courier
+	// Stalled learns, once, that the other node has said "not yet" for long, or must upgrade first. The courier
 	// goes on trying. It may be nil if people see anyway that the thing waits.
 	Stalled func(tx domain.Tx, m Message) error
 

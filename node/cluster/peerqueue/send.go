@@ -12,6 +12,7 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -229,6 +230,9 @@ const maxUnanswered = 3
 // deferred is no end: the other node has said "not yet".
 const deferred Outcome = "deferred"
 
+// awaitsUpgrade is no end either: the message was not sent, because the other node is too old for it.
+const awaitsUpgrade Outcome = "awaits upgrade"
+
 // deliverTo tries what waits for one balai. A message that stays holds back only those about the
 // same thing.
 func (c *Courier) deliverTo(ctx context.Context, to domain.BalaiCode) error {
@@ -245,10 +249,13 @@ func (c *Courier) deliverTo(ctx context.Context, to domain.BalaiCode) error {
 			unanswered[q.Kind]++
 		case deferred:
 			err = c.noteDeferred(ctx, q)
+		case awaitsUpgrade:
+			err = c.keepForUpgrade(ctx, q, list)
 		default:
 			err = c.finish(ctx, q, outcome)
 		}
-		held[q.thing()], failed = outcome == "" || outcome == deferred || err != nil, errors.Join(failed, err)
+		stays := outcome == "" || outcome == deferred || outcome == awaitsUpgrade
+		held[q.thing()], failed = stays || err != nil, errors.Join(failed, err)
 	}
 	return failed
 }
@@ -273,8 +280,16 @@ func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
 	if e.Body == nil {
 		return Erased, nil
 	}
-	if now.After(q.At.Add(giveUpAfter)) {
+	support, err := c.supportFor(q)
+	switch {
+	case err != nil:
+		return "", err
+	case support == peer.NeedsUpgrade:
+		return awaitsUpgrade, nil
+	case now.After(q.At.Add(giveUpAfter)):
 		return Expired, nil
+	case support == peer.NeverHeard:
+		return "", nil
 	}
 	text, err := json.Marshal(e)
 	if err != nil {

@@ -21,7 +21,7 @@ const (
 const (
 	CauseEntriesPending Cause = "entries-pending" // the sender's last entries have not come yet
 	CauseWithheld       Cause = "withheld"        // the sender may not send some entries, or waits for some itself
-	CauseOlderRelease   Cause = "older-release"   // the sender's release sends new entries only after the handover
+	CauseOlderRelease   Cause = "older-release"   // the other end runs release 0.9 or earlier
 )
 
 // A Copy says how current the file of an incoming transfer is. The zero value is for every other case.
@@ -46,7 +46,7 @@ type SenderStatus struct {
 	Closed  bool      `json:"closed,omitempty"`  // it took that for the end of the care at the destination too
 	Partial bool      `json:"partial,omitempty"` // it held entries back
 	Pending bool      `json:"pending,omitempty"` // it has announced more since
-	Older   bool      `json:"older,omitempty"`   // its release lets no changes follow
+	Older   bool      `json:"older,omitempty"`   // set only by 1.0 and earlier: its release let no changes follow
 	Outage  Outage    `json:"outage,omitzero"`   // its Phone is also set without a Cause
 }
 

@@ -53,7 +53,7 @@ func TestSomebodyInDangerIsExpectedBeforeTheirFile(t *testing.T) {
 	}
 }
 
-func TestARecordThatAnOlderNodeDropsAsksForACall(t *testing.T) {
+func TestARecordThatHasNotArrivedAsksTheLeadToPhone(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1")
 	b.put(table.Handoffs, "", "h1", struct {

@@ -13,7 +13,7 @@ import (
 const NoteUnheard = "note unheard"
 
 // RecordUnheard is the kind of errand for a record, such as a new medicine, that was written after the offer
-// and that the older node of the other balai drops.
+// and has not reached the other balai.
 const RecordUnheard = "record unheard"
 
 // NoDeparture is the kind of errand for an arrival or a handover that the destination has recorded, although nobody here
@@ -79,7 +79,8 @@ func (r *reader) ofNotedHandoff(t *entry, h notedHandoff) ([]Wait, error) {
 	return append(list, Wait{Errand: e, For: who, Until: h.Unheard.Add(week)}), err
 }
 
-// ofWithheld asks the lead, who reads every record of the case.
+// ofWithheld asks the lead, who reads every record of the case. If the entries wait for an upgrade of the other balai,
+// it asks the head too, who can press for that.
 func (r *reader) ofWithheld(t *entry, h notedHandoff) ([]Wait, error) {
 	c, err := r.about(t, h.Case)
 	if c == nil || h.CameToNothing() && h.WithheldFrom == "" {
@@ -90,7 +91,11 @@ func (r *reader) ofWithheld(t *entry, h notedHandoff) ([]Wait, error) {
 	if c.State == domain.HandedOver {
 		right = domain.FollowUp
 	}
-	return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(right, c.Lead), Until: h.Withheld.Add(week)}}, err
+	who := r.staff.firstActiveOrChiefs(right, c.Lead)
+	if h.WithheldFrom != "" && len(who.Roles) == 0 {
+		who.Roles = []domain.Role{domain.Head}
+	}
+	return []Wait{{Errand: e, For: who, Until: h.Withheld.Add(week)}}, err
 }
 
 // ofUnexpectedHandover tells the sender for a week that somebody is handed over whom its staff have not sent off.

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
@@ -100,8 +101,9 @@ func (d *Directory) Suggest(ctx context.Context, by domain.Actor, id domain.Case
 	}
 	for i, c := range a.Choices {
 		a.Choices[i].Consent = person.Agreed(disclosure.Balai(c.Code, domain.ByConsent), now)
-		if d.cfg.Older != nil && d.cfg.Older(c.Code) {
-			a.Choices[i].Drops = b.Dropped()
+		if d.cfg.Releases.Of(c.Code) == peer.NeedsUpgrade {
+			a.Choices[i].NeedsUpgrade = true
+			a.Choices[i].But = append(c.But, ButNeedsUpgrade)
 		}
 	}
 	var saidNo domain.BalaiCode

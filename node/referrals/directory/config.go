@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cluster/peer"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
@@ -38,7 +39,7 @@ type Files interface {
 	HandoffsOf(tx domain.Tx, id domain.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Names, Began, Older, Silent, Outage, TellFreed and Poll is required.
+// Config is what a Directory needs. All but Names, Began, Releases, Silent, Outage, TellFreed and Poll is required.
 type Config struct {
 	feature.Base
 	Files Files
@@ -48,8 +49,8 @@ type Config struct {
 	Gossip func() Gossip
 	// Members returns the balai that have a node, by code.
 	Members func() []domain.BalaiCode
-	// Older reports whether the node of a balai runs an earlier release.
-	Older func(domain.BalaiCode) bool
+	// Releases says which balai must upgrade before they are offered a case.
+	Releases peer.SupportFunc
 	// Silent returns the balai whose nodes nobody reaches now, and when each was last heard.
 	Silent func() map[domain.BalaiCode]time.Time
 	// Outage says why nothing reaches a balai now.

@@ -56,7 +56,14 @@ type Choice struct {
 	Workshop []WorkshopQueue `json:"workshop,omitempty" doc:"Its lists for what the person waits for, or else all its lists"`
 	Drops    []string        `json:"drops,omitempty" doc:"Its node runs an earlier release; if that is 0.1.0, these parts of the file arrive neither as fields nor as words: cleared"`
 	Courses  []OpenCourse    `json:"courses,omitempty" doc:"Those with a free place, if the plan asks for training"`
+
+	NeedsUpgrade bool `json:"-"` // an offer to it would be refused; But says so
 }
+
+// ButNeedsUpgrade is the reason against a balai whose node is too old to be offered a case.
+const ButNeedsUpgrade = "it runs SERASI 0.9 or earlier, and must upgrade first"
+
+func (c Choice) takesOffers() bool { return c.Connected && !c.NeedsUpgrade }
 
 // Advice is what may be said about where a case could go.
 type Advice struct {
@@ -272,7 +279,7 @@ func (c Candidate) judgeDistance(v *verdict, w Wish) {
 // propose returns the balai that stands out among choices, best first, and what sets it apart.
 // refused has just said no.
 func propose(choices []Choice, w Wish, refused domain.BalaiCode) (best Choice, because string) {
-	open := slices.DeleteFunc(slices.Clone(choices), func(c Choice) bool { return !c.Connected || c.Code == refused })
+	open := slices.DeleteFunc(slices.Clone(choices), func(c Choice) bool { return !c.takesOffers() || c.Code == refused })
 	agreed := slices.DeleteFunc(slices.Clone(open), func(c Choice) bool { return !c.Consent })
 	advised := slices.IndexFunc(open, func(c Choice) bool { return c.Code == w.Advised })
 	switch {

@@ -25,6 +25,7 @@ import (
 //   - the handoff is known here, and not secret to by (else NotFound)
 //   - by has the right that gates names for the step (else Forbidden)
 //   - unless the step only ends or protects, the person has not said "stop" (else Forbidden or Invalid)
+//   - an offer that the step answers is not from a member that must upgrade (else Conflict)
 //   - no other step of the handoff waits in the outbox, unless this one takes back (else Conflict)
 //   - the table of moves allows the step to this balai now (else Conflict)
 //   - for a receive, the file is not known to be lost (else Conflict)

@@ -7,6 +7,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/caseload/lostdocs"
+	"serasi/node/cluster/peer"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
@@ -51,8 +52,6 @@ type Packing interface {
 	Place(tx domain.Tx, handle string) (domain.CaseID, bool, error)
 	// Adopt stores a bundle as an arriving case; again, it adds nothing.
 	Adopt(tx domain.Tx, b caseload.Bundle, a caseload.Arrival) (domain.Case, error)
-	// Addenda returns what another balai may lack of a case.
-	Addenda(tx domain.Tx, r disclosure.Release, of caseload.Owed) (caseload.Addenda, error)
 	// Attach adds what the other end wrote meanwhile; again, it adds nothing.
 	Attach(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, a caseload.Addenda, blobs map[domain.DocumentID]string) error
 }
@@ -117,15 +116,8 @@ type Config struct {
 	Courier    *peerqueue.Courier
 	// NoCases reports whether a member only carries and votes; nil means that none does.
 	NoCases func(domain.BalaiCode) bool
-	// Older reports whether a member runs an earlier release; nil means that none does.
-	Older func(domain.BalaiCode) bool
-	// ReadsRecords reports whether a member fetches documents singly, and whether that is known; nil means that none does.
-	ReadsRecords func(domain.BalaiCode) (reads, known bool)
-	// FollowsTakingBack reports whether a member's release knows the notes that take a departure or an arrival back, and
-	// whether that is known; nil means that all do.
-	FollowsTakingBack func(domain.BalaiCode) (follows, known bool)
-	// FollowsReturns is the same for a return during an open transfer, and for the care after a cancellation.
-	FollowsReturns func(domain.BalaiCode) (follows, known bool)
+	// Releases says which members get nothing of a case until they upgrade, or are heard; nil means that all are supported.
+	Releases peer.SupportFunc
 	// EndStay frees the bed of somebody who has left the destination of an open transfer; nil means that there are no beds.
 	EndStay func(domain.Tx, domain.CaseID) error
 	// MedicineAccess is caseload.Assistance.MedicineAccess; nil means that nobody gives doses.
@@ -204,12 +196,6 @@ func (c Config) withDefaults() Config {
 	c.AnchorEvery = cmp.Or(c.AnchorEvery, 24*time.Hour)
 	c.KeepSealed = cmp.Or(c.KeepSealed, time.Duration(table.Correspondence.Days())*24*time.Hour)
 	c.KeepHouse = cmp.Or(c.KeepHouse, 10*time.Minute)
-	if c.FollowsTakingBack == nil {
-		c.FollowsTakingBack = func(domain.BalaiCode) (bool, bool) { return true, true }
-	}
-	if c.FollowsReturns == nil {
-		c.FollowsReturns = func(domain.BalaiCode) (bool, bool) { return true, true }
-	}
 	if c.EndStay == nil {
 		c.EndStay = func(domain.Tx, domain.CaseID) error { return nil }
 	}
@@ -217,12 +203,6 @@ func (c Config) withDefaults() Config {
 		c.MedicineAccess = func(*domain.Reader, domain.Actor, domain.Case, bool) (none caseload.MedicineAccess, _ error) {
 			return none, nil
 		}
-	}
-	if c.ReadsRecords == nil {
-		c.ReadsRecords = func(domain.BalaiCode) (bool, bool) { return false, true }
-	}
-	if c.Older == nil {
-		c.Older = func(domain.BalaiCode) bool { return false }
 	}
 	if c.Outage == nil {
 		c.Outage = func(domain.BalaiCode) referral.Outage { return referral.Outage{} }

@@ -278,35 +278,11 @@ func (b *balai) openBackdated() domain.CaseID {
 	return c.ID
 }
 
-func TestAnAddendumComesFromANodeThatRefusesLongNames(t *testing.T) {
-	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 63, "MGL", "SRK", "GWA")
-		w.older.Store(true)
-		w.shortNames.Store(true)
-		mgl, srk := w.balai["MGL"], w.balai["SRK"]
-		home := mgl.open("SRK")
-		h := mgl.offer(letter("SRK", home))
-		srk.sees(h, "offered")
-		srk.takes(h)
-		mgl.addendum(home, "she needs insulin")
-		srk.act(h, "receive", referral.Said{})
-		srk.sees(h, "received")
-		srk.waitsFor(srk.get(h).Case, "she needs insulin")
-		w.settled()
-	})
-}
-
 // A note that is written while a person is on their way reaches whoever cares for
 // them, however fast they moved on, and with a document.
 func TestLateWordsFollow(t *testing.T) {
-	testLateWordsFollow(t, false)
-	testLateWordsFollow(t, true)
-}
-
-func testLateWordsFollow(t *testing.T, older bool) {
 	wait.Bubble(t, func(t *testing.T) {
 		w := found(t, 63, "MGL", "SRK", "GWA", "BKS", "TMS")
-		w.older.Store(older)
 		mgl, srk, gwa, bks := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"], w.balai["BKS"]
 		home := mgl.open("SRK", "GWA", "BKS")
 		h := mgl.offer(letter("SRK", home))

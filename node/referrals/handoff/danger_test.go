@@ -3,11 +3,8 @@ package handoff_test
 import (
 	"fmt"
 	"testing"
-	"time"
 
-	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
@@ -92,31 +89,6 @@ func TestAFullQueueHoldsBackNoMarkAndNoStop(t *testing.T) {
 		mgl.wantError(mgl.desk.FollowStanding(t.Context()), nil)
 		if _, unheard := mgl.toldOf(h); !unheard || mgl.get(h).Stopped.IsZero() {
 			t.Error("the mark or the stop was rolled back")
-		}
-	})
-}
-
-func TestANewMedicineThatAnOlderNodeDropsIsNoted(t *testing.T) {
-	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 72, "MGL", "SRK", "GWA")
-		mgl := w.balai["MGL"]
-		for to, older := range map[domain.BalaiCode]bool{"GWA": true, "SRK": false} {
-			id := mgl.open(to)
-			h := mgl.offer(letter(to, id))
-			mgl.sees(h, "offered")
-			mgl.write(func(tx domain.Tx) error {
-				_, err := caseload.SaveRecord(mgl.cases, tx, head.User, table.Allergies, care.Record[care.Allergies]{Case: id, Data: care.Allergies{To: "udang"}})
-				return err
-			})
-			mgl.follows()
-			var row struct{ Withheld time.Time }
-			mgl.write(func(tx domain.Tx) error {
-				_, err := tx.Get(table.Handoffs, domain.NodeOwner, string(h), &row)
-				return err
-			})
-			if row.Withheld.IsZero() == older {
-				t.Errorf("to %s: withheld since %v", to, row.Withheld)
-			}
 		}
 	})
 }

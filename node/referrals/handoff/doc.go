@@ -30,7 +30,7 @@
 //     [Service.OpenPacket] (serve.go): package recipients asks the ledger, and sealPart encrypts.
 //     unpack checks the digest against the offer, and adopt stores the case as arriving.
 //     Package documents then fetches the documents singly, and the source asks
-//     until all are confirmed. An earlier release gets them in the packet. From now on,
+//     until all are confirmed. From now on,
 //     package changes carries what either end adds to the other.
 //  6. Destination, act.go. The person arrives and somebody calls Act with "receive", which
 //     also writes the handover record (BAST). The outbox holds the command until
@@ -47,6 +47,9 @@
 //
 // Each step that lets something out asks package disclosure at its own moment. Package protective
 // ends what a person has stopped, and tells the balai before of a new secret.
+//
+// Nothing of a case goes to a member that runs release 0.9 or earlier, or whose release is unknown. Config.Releases
+// decides that, and each way out asks it: the outbox for the words of a step, OpenPacket for files, and the courier for notes.
 //
 // # Three rules
 //

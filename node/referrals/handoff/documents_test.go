@@ -282,9 +282,6 @@ func TestAReturnBringsOnlyWhatIsLacking(t *testing.T) {
 func TestDocumentsFollowAnOnwardTransfer(t *testing.T) {
 	inTheMiddle(t, func(s inFlight) {
 		s.arrive()
-		s.wantText(s.kpg.tryOffer(letter("GWA", s.there)), "needs them all at once")
-		draft := referral.NewPrepared{Offer: new(letter("GWA", s.there))}
-		s.wantText(errorOf(s.kpg.desk.Prepare(s.t.Context(), head, draft)), "needs them all at once")
 		_, atPLU := s.kpg.movesRecord(s.there, s.plu)
 		idle()
 		s.wantEqual("documents at the third balai", len(s.plu.contents(atPLU)), 2)
@@ -451,34 +448,5 @@ func TestNoOtherBalaiGetsADocumentOrItsCount(t *testing.T) {
 		}
 		s.arrive()
 		s.wantError(s.tmg.serve("KPG", s.h, "05"+string(foreign.ID)), handoff.ErrLost)
-	})
-}
-
-func TestAnOlderNodeGetsOnePacket(t *testing.T) {
-	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 58, "TMG", "KPG", "GWA")
-		tmg, older := w.balai["TMG"], w.balai["GWA"]
-		older.metered(0)
-		id := tmg.open("GWA")
-		h, there := tmg.moves(id, older)
-		w.wantEqual("documents", older.contents(there), tmg.contents(id))
-		w.wantEqual("progress", older.get(h).Documents, nil)
-		w.wantError(tmg.mayErase(id), nil)
-
-		thick := tmg.open("GWA", "KPG")
-		d := tmg.scan(thick)
-		for range 41 {
-			d.ID, d.Size = domain.DocumentID(newID()), domain.MaxDocument
-			tmg.putRow(table.Documents, string(thick), string(d.ID), d)
-		}
-		w.wantText(tmg.tryOffer(letter("GWA", thick)), tmg.theCase(thick).Number+" is too large for the SERASI release")
-
-		// After a restart, nothing is heard of a balai whose server is off.
-		w.wantError(tmg.desk.KeepHouse(t.Context()), nil)
-		tmg.pauseWith(func(cfg *handoff.Config) {
-			cfg.ReadsRecords = func(domain.BalaiCode) (bool, bool) { return false, false }
-		})
-		w.wantError(tmg.tryOffer(letter("GWA", thick)), domain.Conflict)
-		w.wantError(tmg.tryOffer(letter("KPG", thick)), nil)
 	})
 }

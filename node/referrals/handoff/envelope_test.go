@@ -178,10 +178,6 @@ func TestPacketComesBackWhole(t *testing.T) {
 			t.Errorf("%s: was read", name)
 		}
 	}
-	contents[b.Documents[0].ID] = []byte("shorter")
-	if _, err := handoff.WritePacket(b, contents); err == nil {
-		t.Error("a document was packed that is not what its row says")
-	}
 }
 
 func FuzzReadPacket(f *testing.F) {

@@ -3,6 +3,9 @@ package handoff
 import (
 	"bytes"
 	"crypto/hpke"
+	"crypto/rand"
+	"encoding/binary"
+	"encoding/json"
 	"errors"
 	"io"
 
@@ -72,13 +75,16 @@ var (
 	Unpad = envelope.Unpad
 )
 
-// WritePacket writes a packet with the contents given by document.
+// WritePacket writes a packet of format 1, as release 1.0 does for a member that it has not heard from.
 func WritePacket(b caseload.Bundle, contents map[domain.DocumentID][]byte) ([]byte, error) {
-	var out bytes.Buffer
-	err := packet.Write(&out, packet.CaseLine, b, b.Documents, func(d domain.Document) (io.ReadCloser, error) {
-		return io.NopCloser(bytes.NewReader(contents[d.ID])), nil
-	})
-	return out.Bytes(), err
+	out := append([]byte(rand.Text() + rand.Text())[:32], packet.CaseLine...)
+	add := func(part []byte) { out = append(binary.BigEndian.AppendUint64(out, uint64(len(part))), part...) }
+	text, err := json.Marshal(b)
+	add(text)
+	for _, d := range b.Documents {
+		add(contents[d.ID])
+	}
+	return out, err
 }
 
 // WriteRecord writes a packet whose documents follow singly.

@@ -31,17 +31,7 @@ func (svc *Service) inheritJourney(tx domain.Tx, rec *record.Record) error {
 
 // keepJourney applies the end of a transfer to its journey, which goes on. The caller stores rec.
 func (svc *Service) keepJourney(tx domain.Tx, rec *record.Record) error {
-	if err := record.KeepJourney(tx, rec, svc.records.Now()); err != nil {
-		return err
-	}
-	// An earlier release takes a cancellation for the person's return, so only a call can tell its staff the truth.
-	follows, known := svc.cfg.FollowsReturns(rec.Other())
-	isCancelledInCare := rec.Stage == ledger.Cancelled.String() && rec.CareContinues()
-	isMisunderstood := isCancelledInCare && known && !follows
-	if isMisunderstood && rec.Box == referral.In { // the sender gets its task when it hears that the chart is closed
-		rec.Unheard = svc.records.Now()
-	}
-	return nil
+	return record.KeepJourney(tx, rec, svc.records.Now())
 }
 
 // keepNurses notes whom to tell that a handover has overruled "is back". The caller stores rec.
@@ -80,7 +70,7 @@ func (svc *Service) endAtDestination(tx domain.Tx, rec *record.Record) error {
 	if !rec.CareContinues() {
 		return svc.changes.ReleaseCopy(tx, *rec)
 	}
-	// Release 0.7 stops sending without a word, so ask until the sender has seen the lapse too.
+	// Ask until the sender has seen the end too, because its answer says whether its entries go on following.
 	rec.Follow = record.FollowWanted
 	svc.fetches.Schedule(tx, rec.ID)
 	return nil

@@ -33,8 +33,8 @@ func TestNoWriteListsCasesOrHandoffs(t *testing.T) {
 		mgl.sees(h, "received")
 		srk.waitsFor(srk.get(h).Case, "she needs insulin")
 		w.settled()
-		notice := fmt.Appendf(nil, `{"courier":%q,"kind":"late notice","body":{"late":%q}}`, newID(), h)
-		if err := gwa.post.Hear(t.Context(), "MGL", notice); !errors.Is(err, domain.TooMany) { // "not yet"
+		notice := fmt.Appendf(nil, `{"courier":%q,"kind":"changes","body":{"late":%q}}`, newID(), h)
+		if err := gwa.post.Hear(t.Context(), "MGL", notice); err != nil { // its author waits for an answer
 			t.Errorf("a notice about a file that is not here: %v", err)
 		}
 		srk.cable(false)

@@ -14,7 +14,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/feature"
-	"serasi/node/referrals/handoff"
 	"serasi/node/tests/nodetest/wait"
 )
 
@@ -28,7 +27,8 @@ func (b *balai) newCourier(s domain.Store) *peerqueue.Courier {
 		Incarnations: func() map[domain.BalaiCode]string {
 			return map[domain.BalaiCode]string{"MGL": "1", "SRK": "1", "GWA": "1"}
 		},
-		Tell: b.carry,
+		Tell:     b.carry,
+		Releases: b.supportOf,
 	})
 	b.wantError(err, nil)
 	return post
@@ -184,26 +184,6 @@ func FuzzHandoffNote(f *testing.F) {
 		n.When = n.When.UTC()
 		if stored, err := json.Marshal(n); err != nil || len(stored) > peerqueue.MaxBody {
 			t.Errorf("%d bytes, %v", len(stored), err)
-		}
-	})
-}
-
-func TestAJourneyIsNotTakenBackBesideAnEarlierRelease(t *testing.T) {
-	wait.Bubble(t, func(t *testing.T) {
-		mgl, srk, h := offeredTransfer(t)
-		srk.takes(h)
-		mgl.sees(h, "accepted")
-		srk.wantError(srk.sendNote(h, arrivalNote), nil)
-		notArrived := referral.NewHandoffNote{Kind: referral.NoteNotArrived}
-		for _, follows := range []bool{false, true} {
-			srk.pauseWith(func(cfg *handoff.Config) {
-				cfg.FollowsTakingBack = func(domain.BalaiCode) (bool, bool) { return follows, true }
-			})
-			if err := srk.sendNote(h, notArrived); follows {
-				srk.wantError(err, nil)
-			} else {
-				srk.wantText(err, "MGL runs an earlier release")
-			}
 		}
 	})
 }

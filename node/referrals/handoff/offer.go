@@ -21,6 +21,7 @@ import (
 	"serasi/node/referrals/handoff/internal/packet/changes"
 	"serasi/node/referrals/handoff/internal/packet/envelope"
 	"serasi/node/referrals/handoff/internal/record"
+	"serasi/node/referrals/handoff/internal/views"
 	"serasi/replication/ledger"
 )
 
@@ -52,6 +53,7 @@ func (svc *Service) addHousehold(tx domain.Tx, dr *draft) error {
 //   - o is well formed, and its text fits beside a command (else Invalid)
 //   - the ledger of this node has not diverged, and was heard since a restore (else Unavailable)
 //   - the destination, or its successor, is a member (else Invalid)
+//   - it is not known to run release 0.9 or earlier (else Conflict)
 //   - each case is here, and not secret to by (else NotFound)
 //   - by may offer each case, and none is restricted (else Forbidden)
 //   - each case has a consent for this destination, or another basis (else Invalid)
@@ -97,7 +99,7 @@ func (svc *Service) offer(
 				return obstacles.RefusalOfCase(o, drafts[i].rec.Case, err)
 			}
 		}
-		list := queuedHandoffs(drafts)
+		list := svc.queuedHandoffs(drafts)
 		if err := also(r, list); err != nil {
 			return err
 		}
@@ -120,7 +122,7 @@ func (svc *Service) offer(
 		return nil, err
 	}
 	svc.cfg.Point("offer.queued")
-	return queuedHandoffs(drafts), nil
+	return svc.queuedHandoffs(drafts), nil
 }
 
 // nameOffer gives an offer its line in the trail.
@@ -134,11 +136,12 @@ func (svc *Service) nameOffer(r *domain.Reader, rec record.Record) error {
 }
 
 // queuedHandoffs returns the handoffs of drafts as they wait in the outbox.
-func queuedHandoffs(drafts []draft) []referral.Handoff {
+func (svc *Service) queuedHandoffs(drafts []draft) []referral.Handoff {
 	out := make([]referral.Handoff, 0, len(drafts))
 	for _, dr := range drafts {
 		h := dr.rec.Handoff
-		h.Summary, h.Pending, h.Drops = &dr.sum, ledger.Offer.String(), dr.drops
+		h.Summary, h.Pending = &dr.sum, ledger.Offer.String()
+		h.Trouble = views.ReleaseTrouble(svc.cfg.Releases, h.To)
 		out = append(out, h)
 	}
 	return out
@@ -146,11 +149,10 @@ func queuedHandoffs(drafts []draft) []referral.Handoff {
 
 // draft is one handoff before it is in the outbox.
 type draft struct {
-	rec   record.Record
-	sum   referral.Summary
-	mark  caseload.Mark
-	drops []string  // not stored: not all who read a handoff may read its case
-	due   time.Time // when the other balai should have answered, as the letter says it
+	rec  record.Record
+	sum  referral.Summary
+	mark caseload.Mark
+	due  time.Time // when the other balai should have answered, as the letter says it
 
 	danger  *referral.DangerNews // nil: the person has no mark
 	changes record.ChangeState   // what went with the file
@@ -218,9 +220,6 @@ func (svc *Service) finishDraft(ctx context.Context, dr draft, o referral.NewOff
 		return dr, nil
 	}
 	dr.rec.Handle = b.Case.Handle
-	if svc.cfg.Older(o.To) {
-		dr.drops = b.Dropped()
-	}
 	err = svc.packDraft(ctx, &dr, b)
 	return dr, err
 }
@@ -317,19 +316,14 @@ func (svc *Service) freeze(tx domain.Tx, by domain.Actor, dr *draft, terms *ledg
 	})
 }
 
-// packDraft packs the file of a transfer in the format that its destination reads.
+// packDraft packs the record of a transfer. Its documents follow singly.
 func (svc *Service) packDraft(ctx context.Context, dr *draft, b caseload.Bundle) error {
-	format := svc.recipients.FormatFor(dr.rec.To)
-	p, err := svc.packets.Pack(ctx, dr.rec.Case, svc.packets.Writer(format, packet.CaseLine, packet.Travelling(b), b.Documents))
+	p, err := svc.packets.Pack(ctx, dr.rec.Case, packet.Writer(packet.CaseLine, packet.Travelling(b)))
 	if err != nil {
 		return err
 	}
-	p.Format = format
+	p.Format = packet.FormatRecord
 	dr.rec.Packed, dr.rec.Content, dr.rec.Packet, dr.rec.Docs = &p, p.Digest, record.PacketSealed, packet.IdsOf(b.Documents)
-	if format == packet.FormatRecord {
-		dr.sum.Bytes += p.Size // it has counted the documents
-	} else {
-		dr.sum.Bytes = p.Size
-	}
+	dr.sum.Bytes += p.Size // it has counted the documents
 	return nil
 }

@@ -47,13 +47,14 @@ func (svc *Service) connect() {
 	svc.packets = packet.New(packet.Config{Base: cfg.Base, Files: cfg.Files})
 	svc.records = record.New(record.Config{Base: cfg.Base, Cases: cfg.Cases})
 	svc.replica = replica.New(replica.Config{Federation: cfg.Federation, Ledger: cfg.Ledger, Records: svc.records})
-	svc.disclosure = mayleave.New(mayleave.Config{Records: svc.records})
+	svc.disclosure = mayleave.New(mayleave.Config{Records: svc.records, Releases: cfg.Releases})
 	svc.permissions = permission.New(permission.Config{Base: cfg.Base})
 	svc.outbox = outbox.New(outbox.Config{
 		Base: cfg.Base, Ledger: cfg.Ledger, Cases: cfg.Cases, Realign: realign, OfferToSeal: offerToSeal,
 		MessageToSeal: messageToSeal, Sign: cfg.Sign, NewTimedID: cfg.NewTimedID, Letters: cfg.Letters, Tell: cfg.Tell,
 		Point: cfg.Point, Step: cfg.Step, Poll: cfg.Poll, Backoff: cfg.Backoff, MaxBackoff: cfg.MaxBackoff,
-		AnswerWithin: cfg.AnswerWithin, Preconnect: cfg.Preconnect, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
+		AnswerWithin: cfg.AnswerWithin, Preconnect: cfg.Preconnect, Releases: cfg.Releases,
+		Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
 	})
 	svc.sealKeys = sealkeys.New(sealkeys.Config{
 		Base: cfg.Base, Incarnation: cfg.Incarnation, RotateEvery: cfg.RotateEvery, Records: svc.records, Replica: svc.replica,
@@ -64,13 +65,11 @@ func (svc *Service) connect() {
 		Backoff: cfg.Backoff, MaxBackoff: cfg.MaxBackoff, Replica: svc.replica,
 	})
 	svc.recipients = recipients.New(recipients.Config{
-		Base: cfg.Base, Ledger: cfg.Ledger, ReadsRecords: cfg.ReadsRecords, Records: svc.records, Disclosure: svc.disclosure,
-		Replica: svc.replica,
+		Base: cfg.Base, Ledger: cfg.Ledger, Records: svc.records, Disclosure: svc.disclosure, Replica: svc.replica,
 	})
 	svc.notes = notes.New(notes.Config{
 		Base: cfg.Base, Courier: cfg.Courier, KeepSealed: cfg.KeepSealed, Records: svc.records, Replica: svc.replica,
-		Disclosure: svc.disclosure, Permissions: svc.permissions, FollowsTakingBack: cfg.FollowsTakingBack,
-		FollowsReturns: cfg.FollowsReturns, EndStay: cfg.EndStay, MedicineAccess: cfg.MedicineAccess,
+		Disclosure: svc.disclosure, Permissions: svc.permissions, EndStay: cfg.EndStay, MedicineAccess: cfg.MedicineAccess,
 		ReleaseCopy: svc.releaseAfterReturn, FollowDocuments: svc.followDocumentsAfterReturn,
 	})
 	svc.documents = documents.New(documents.Config{
@@ -79,10 +78,9 @@ func (svc *Service) connect() {
 		Fetches: svc.fetches, Recipients: svc.recipients,
 	})
 	svc.changes = changes.New(changes.Config{
-		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Courier: cfg.Courier, Older: cfg.Older, Outage: cfg.Outage,
+		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Courier: cfg.Courier, Releases: cfg.Releases, Outage: cfg.Outage,
 		DutyPhone: cfg.DutyPhone, Point: cfg.Point, Poll: cfg.Poll, KeepSealed: cfg.KeepSealed,
-		TakesAnyProtection: cfg.FollowsTakingBack, // both came with one release
-		Packets:            svc.packets, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure, SealKeys: svc.sealKeys,
+		Packets: svc.packets, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure, SealKeys: svc.sealKeys,
 		Fetches: svc.fetches, Recipients: svc.recipients, Documents: svc.documents,
 	})
 	svc.aligner = reconcile.New(reconcile.Config{Base: cfg.Base, Cases: cfg.Cases, Replica: svc.replica, Changes: svc.changes})
@@ -91,8 +89,8 @@ func (svc *Service) connect() {
 		Base:         cfg.Base, Cases: cfg.Cases, Records: svc.records, Replica: svc.replica, Permissions: svc.permissions,
 	})
 	svc.obstacles = obstacles.New(obstacles.Config{
-		Base: cfg.Base, Cases: cfg.Cases, NoCases: cfg.NoCases, Records: svc.records, Replica: svc.replica,
-		Disclosure: svc.disclosure, Permissions: svc.permissions, Recipients: svc.recipients,
+		Base: cfg.Base, Cases: cfg.Cases, NoCases: cfg.NoCases, Releases: cfg.Releases, Records: svc.records, Replica: svc.replica,
+		Disclosure: svc.disclosure, Permissions: svc.permissions,
 	})
 	svc.drafts = drafts.New(drafts.Config{
 		Base: cfg.Base, Partners: cfg.Partners, Tell: cfg.Tell, Poll: cfg.Poll, KeepHouse: cfg.KeepHouse, Records: svc.records,
@@ -105,7 +103,7 @@ func (svc *Service) connect() {
 	svc.views = views.New(views.Config{
 		Base: cfg.Base, Outage: cfg.Outage, BalaiName: cfg.BalaiName, Records: svc.records, Replica: svc.replica,
 		Disclosure: svc.disclosure, Permissions: svc.permissions, Fetches: svc.fetches, Notes: svc.notes, Families: svc.families,
-		Changes: svc.changes, Drafts: svc.drafts,
+		Changes: svc.changes, Drafts: svc.drafts, Releases: cfg.Releases,
 	})
 	svc.groups = groups.New(groups.Config{
 		Base: cfg.Base, Point: cfg.Point, Step: cfg.Step, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,

@@ -16,7 +16,6 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff"
 	"serasi/node/tests/nodetest/wait"
@@ -26,8 +25,8 @@ import (
 // The suffixes by which the parts of a transfer are fetched.
 const (
 	thePacket      = ""
-	theAddenda     = "02"
-	theLateAddenda = "03"
+	theAddenda     = "02" // no longer served
+	theLateAddenda = "03" // no longer served
 	theCopy        = "04"
 	theDocument    = "05"
 	theChanges     = "07"
@@ -43,7 +42,7 @@ func TestWhoGetsWhichPartAtEachStage(t *testing.T) {
 		"offered":    nil,
 		"accepted":   {"MGL to SRK " + thePacket, "SRK to MGL " + theCopy},
 		"cancelling": {"MGL to SRK " + thePacket, "SRK to MGL " + theCopy},
-		"received":   {"MGL to SRK " + thePacket, "MGL to SRK " + theAddenda, "MGL to SRK " + theCopy},
+		"received":   {"MGL to SRK " + thePacket, "MGL to SRK " + theCopy},
 	} {
 		wait.Bubble(t, func(t *testing.T) {
 			s := transferAt(t, stage)
@@ -80,15 +79,6 @@ func TestNoFileLeavesWhileItsWithdrawalWaits(t *testing.T) {
 		s.srk.resume()
 		s.mgl.asIs().refuses("the packet", s.mgl.serve("SRK", s.h, thePacket), domain.Unavailable)
 		s.wantEqual("cases at SRK", len(s.srk.own()), 0)
-	})
-}
-
-func TestAddendaWaitUntilTheSenderHasSeenTheArrival(t *testing.T) {
-	wait.Bubble(t, func(t *testing.T) {
-		s := transferAt(t, "accepted")
-		s.srk.act(s.h, "receive", referral.Said{})
-		s.srk.resume()
-		s.mgl.asIs().refuses("the addenda", s.mgl.serve("SRK", s.h, theAddenda), domain.Unavailable)
 	})
 }
 
@@ -175,25 +165,6 @@ func (faultyCases) Release(domain.Tx, domain.CaseID, domain.HandoffID) (domain.C
 
 func (faultyCases) Thaw(domain.Tx, domain.CaseID, domain.HandoffID) (domain.Case, error) {
 	return domain.Case{}, errDisk
-}
-
-func (c faultyCases) Addenda(tx domain.Tx, r disclosure.Release, of caseload.Owed) (caseload.Addenda, error) {
-	addenda, err := c.Cases.Addenda(tx, r, of)
-	addenda.Handoff = unknownHandoff
-	return addenda, err
-}
-
-func TestAddendaOfAnotherHandoffAreNotAttached(t *testing.T) {
-	wait.Bubble(t, func(t *testing.T) {
-		s := transferAt(t, "accepted")
-		s.older.Store(true)
-		s.mgl.pauseWith(withFaultyCases)
-		s.mgl.resume()
-		s.srk.act(s.h, "receive", referral.Said{})
-		s.srk.resume()
-		s.wantEqual("stage", s.srk.get(s.h).Stage, "received")
-		s.wantEqual("still to be fetched", must(s.srk.desk.Status()).Awaited, []domain.HandoffID{s.h})
-	})
 }
 
 func TestATransferDoesNotEndWithoutItsCase(t *testing.T) {
@@ -350,9 +321,9 @@ func TestAMalformedMessageDoesNotOpen(t *testing.T) {
 }
 
 func TestACaseThatNoReceiverCouldReadIsNotPacked(t *testing.T) {
-	bundle, contents := sample()
-	bundle.Case.Alert = strings.Repeat("x", 64<<20)
-	if packet, err := handoff.WritePacket(bundle, contents); !errors.Is(err, domain.Invalid) || len(packet) > 0 {
+	bundle, _ := sample()
+	bundle.Case.Alert = strings.Repeat("x", 128<<20)
+	if packet, err := handoff.WriteRecord(bundle); !errors.Is(err, domain.Invalid) || len(packet) > 0 {
 		t.Errorf("%d bytes: %v", len(packet), err)
 	}
 }

@@ -115,7 +115,7 @@ func TestOnlyWhoHadTheFileAnnouncesAddenda(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "received")
 		announce := func(from domain.BalaiCode, h domain.HandoffID) error {
-			return s.srk.hear(from, "late notice", fields{"late": h})
+			return s.srk.hear(from, "changes", fields{"late": h})
 		}
 		open := s.mgl.offer(letter("GWA", s.mgl.open("GWA")))
 		s.mgl.resume()

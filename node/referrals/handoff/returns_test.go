@@ -7,29 +7,8 @@ import (
 	"testing"
 
 	"serasi/node/cases/journey"
-	"serasi/node/domain"
-	"serasi/node/domain/referral"
-	"serasi/node/referrals/handoff"
 	"serasi/node/referrals/handoff/internal/record"
-	"serasi/node/tests/nodetest/wait"
 )
-
-func TestAReturnDuringATransferIsNotSentToAnEarlierRelease(t *testing.T) {
-	wait.Bubble(t, func(t *testing.T) {
-		mgl, srk, h := offeredTransfer(t)
-		srk.takes(h)
-		mgl.sees(h, "accepted")
-		srk.pauseWith(func(cfg *handoff.Config) {
-			cfg.FollowsReturns = func(domain.BalaiCode) (bool, bool) { return false, true }
-		})
-		srk.wantError(srk.sendNote(h, arrivalNote), nil)
-		srk.wantError(srk.sendNote(h, referral.NewHandoffNote{Kind: referral.NoteReturned}), nil)
-		here := srk.sees(h, "accepted")
-		if here.Left.IsZero() || here.LastNote(referral.NoteReturned).Delivery != "unsupported" {
-			t.Errorf("she has left since %v, and the notes are %+v", here.Left, here.Notes)
-		}
-	})
-}
 
 func TestTheMovesOfRelease10ReadAsTheyWereWritten(t *testing.T) {
 	golden, err := os.ReadFile("testdata/moves-1.0.json")

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
 	"serasi/node/platform/loop"
@@ -41,13 +42,12 @@ func (svc *Service) noteLostAtSource(ctx context.Context, id domain.HandoffID) e
 }
 
 // OpenPacket returns a sealed part of a handoff for the balai at its other end,
-// and for nobody else: the packet, for the destination of a transfer that was
-// accepted, or with the suffix 02 the addenda, once the transfer has ended. Whoever
-// has the case now, by the ledger, gets with 03 what was written of it since it
-// left, and with 04 the file as it lies here. The caller is the one whose key the
+// and for nobody else: the packet, for the destination of a transfer that was accepted. Whoever
+// has the case now, by the ledger, gets with the suffix 04 the file as it lies here. The caller is the one whose key the
 // connection proved. With 05 and an id it gets one document that such a part listed; an empty
 // answer means "not yet". With 06 the sender of documents learns how many have arrived.
-// With 07 and a digest it gets the changes of the case, which replace 02 and 03: see package changes.
+// With 07 and a digest it gets the changes of the case: see package changes.
+// A caller that is not known to run release 1.0 or later gets only the count of 06, and Unavailable for all else.
 //
 // The size and the SHA-256 are those of the sealed bytes. The error is NotFound
 // for all who may not have it, so that a guess learns nothing, Unavailable if it may
@@ -58,10 +58,12 @@ func (svc *Service) OpenPacket(
 	asked, ok := packet.ParseName(name)
 	var ready packet.SealedFile
 	switch {
+	case ok && asked.Part == packet.PartConfirmation:
+		return plainAnswer(svc.documents.GiveConfirmation(caller, asked.Handoff))
+	case svc.cfg.Releases.Of(caller) != peer.Supported:
+		err = errUnsupportedCaller
 	case !ok:
 		err = packet.ErrNotFound
-	case asked.Part == packet.PartConfirmation:
-		return plainAnswer(svc.documents.GiveConfirmation(caller, asked.Handoff))
 	case asked.Part == packet.PartChanges:
 		ready, err = svc.changes.Serve(ctx, caller, asked)
 	case asked.Part == packet.PartDocument:
@@ -80,6 +82,9 @@ func (svc *Service) OpenPacket(
 	}
 	return content, ready.Size, ready.Digest, nil
 }
+
+// errUnsupportedCaller is Unavailable because every release asks again after that, also once it is upgraded.
+var errUnsupportedCaller = domain.Unavailable.Because("case files go only to a server that is known to run SERASI 1.0 or later")
 
 type inMemory struct{ *bytes.Reader }
 
@@ -122,9 +127,6 @@ func (svc *Service) readyPart(ctx context.Context, caller domain.BalaiCode, id l
 	if err != nil {
 		return packet.SealedFile{}, err
 	}
-	if part == packet.PartPacket && rec.Packed != nil && rec.Packed.Format == packet.FormatRecord && svc.recipients.NeedsWholePacket(caller) {
-		return packet.SealedFile{}, packet.ErrLost // it went back to an earlier release, which then asks for a new offer
-	}
 	var release disclosure.Release
 	err = svc.cfg.Store.View(func(tx domain.Tx) (err error) {
 		release, err = svc.recipients.ReleasePart(tx, rec, part, caller)
@@ -144,7 +146,7 @@ func (svc *Service) sealedPart(
 		return packet.SealedFile{}, errors.New("handoff: the part was not released for this balai")
 	}
 	ready, ok := rec.Ready[part]
-	isStale := (part == packet.PartCopy || part == packet.PartLate) && ready.Revision != release.Case().Revision
+	isStale := part == packet.PartCopy && ready.Revision != release.Case().Revision
 	isCurrent := ok && !isStale && ready.Key == ledger.KeyIDOf(key.Seal).String()
 	if isCurrent && svc.packets.IsIntact(ready) {
 		return ready, nil
@@ -162,7 +164,7 @@ func (svc *Service) sealPart(
 		return packet.SealedFile{}, packet.ErrBeingSealed
 	}
 	defer svc.packets.Sealing.Delete(file)
-	plain, err := svc.plainPart(ctx, rec, part, to.Code)
+	plain, err := svc.plainPart(rec, part, to.Code)
 	if part == packet.PartPacket && errors.Is(err, packet.ErrLost) { // a balai without a copy to give has lost nothing
 		err = errors.Join(err, svc.noteLostAtSource(ctx, rec.ID))
 	}
@@ -188,12 +190,8 @@ func (svc *Service) sealPart(
 	})
 }
 
-func (svc *Service) plainPart(ctx context.Context, rec record.Record, part string, to domain.BalaiCode) (packet.UnsealedPart, error) {
+func (svc *Service) plainPart(rec record.Record, part string, to domain.BalaiCode) (packet.UnsealedPart, error) {
 	switch {
-	case part == packet.PartAddenda:
-		return svc.changes.PlainAddenda(ctx, rec, to)
-	case part == packet.PartLate:
-		return svc.changes.PlainLate(ctx, rec, to)
 	case part == packet.PartCopy:
 		return svc.plainCopy(rec, to)
 	case rec.Packed == nil:
@@ -233,9 +231,5 @@ func (svc *Service) plainCopy(rec record.Record, to domain.BalaiCode) (packet.Un
 		_, err := svc.packets.BlobWriter(d.Case, d.Blob)
 		return !d.Awaited && errors.Is(err, packet.ErrLost)
 	})
-	format := svc.recipients.FormatFor(to)
-	if format == packet.FormatWhole {
-		b = b.WithoutAwaitedDocuments()
-	}
-	return svc.packets.PartOf(format, packet.CaseLine, packet.Travelling(b), b.Documents)
+	return packet.UnsealedPart{Write: packet.Writer(packet.CaseLine, packet.Travelling(b)), Listed: packet.IdsOf(b.Documents)}, nil
 }

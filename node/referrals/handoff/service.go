@@ -88,7 +88,7 @@ func Open(cfg Config) (*Service, error) {
 	d := &Service{cfg: cfg.withDefaults(), opened: time.Now(), housekeeping: make(chan struct{}, 1)}
 	d.connect()
 	d.replica.Misaligned.Store(true)
-	if err := errors.Join(d.holdRestored(), d.recipients.LoadRecordReaders()); err != nil {
+	if err := d.holdRestored(); err != nil {
 		return nil, fmt.Errorf("open the handoff desk: %w", err)
 	}
 	return d, nil
@@ -152,6 +152,7 @@ func (svc *Service) KeepHouse(ctx context.Context) error {
 	if svc.replica.Writable() != nil {
 		return err
 	}
-	// An earlier release refuses a late notice while its ledger lags, and the next event may be a day away.
-	return errors.Join(err, svc.changes.ReaddressLate(ctx), svc.recipients.SaveRecordReaders(ctx))
+	// A delivered notice settles nothing, and the next event of the ledger may be a day away.
+	lateErr := svc.changes.ReaddressLate(ctx)
+	return errors.Join(err, lateErr)
 }

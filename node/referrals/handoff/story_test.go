@@ -486,7 +486,7 @@ func TestPacketGoesOnWhereItBroke(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		w := found(t, 11, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
-		w.older.Store(true) // so that no call asks for changes
+		w.noChanges.Store(true)
 		var calls atomic.Int32
 		srk.short = func(size int64) int64 { calls.Add(1); return size/5 + 1 }
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
@@ -495,6 +495,7 @@ func TestPacketGoesOnWhereItBroke(t *testing.T) {
 		if n := calls.Load(); n < 10 || n > 12 {
 			t.Errorf("%d calls for a record and a document that each come in fifths", n)
 		}
+		w.noChanges.Store(false)
 		mgl.sees(h, "accepted")
 		w.settled()
 	})

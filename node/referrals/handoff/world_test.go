@@ -60,9 +60,8 @@ func (r rows) Scan(prefix, from []byte, f func(k, v []byte) bool) {
 // world is a federation whose replicated log is one slice: a total order, with
 // whatever can happen to those who write to it.
 type world struct {
-	older atomic.Bool // each node meets the others as if they ran release 0.5, which lets no changes follow
-
-	shortNames atomic.Bool // and as if they ran 0.4, which finds the name of that part too long
+	noChanges atomic.Bool // calls for changes fail, so that a test can count the others
+	releases  sync.Map    // the peer.Support of the members that do not have the default
 
 	t     *testing.T
 	fed   ledger.Hash
@@ -380,11 +379,8 @@ func (p peers) FetchPacket(ctx context.Context, from domain.BalaiCode, name stri
 	if err := p.err(); err != nil || p.isCut() || source.isCut() || alive.err() != nil {
 		return 0, errors.Join(errors.New("not reachable"), err)
 	}
-	if p.world.shortNames.Load() && strings.HasPrefix(name[32:], theChanges) {
-		return 0, domain.Invalid.Because("a handoff id is lower-case hex")
-	}
-	if p.world.older.Load() && strings.HasPrefix(name[32:], theChanges) {
-		return 0, domain.NotFound.Because("there is no such packet for this balai")
+	if p.world.noChanges.Load() && strings.HasPrefix(name[32:], theChanges) {
+		return 0, errors.New("not reachable")
 	}
 	content, size, digest, err := desk.OpenPacket(ctx, p.code, name)
 	if err != nil {
@@ -423,11 +419,7 @@ func deliverLate(ctx context.Context, post *peerqueue.Courier) {
 
 func (b *balai) carry(ctx context.Context, to domain.BalaiCode, text []byte) error {
 	there := b.balai[to]
-	changes := bytes.Contains(text, []byte(`"kind":"changes"`))
-	if changes && b.world.older.Load() {
-		return domain.Invalid.Because("this node does not know this kind of message")
-	}
-	late := changes || bytes.Contains(text, []byte(`"kind":"late notice"`))
+	late := bytes.Contains(text, []byte(`"kind":"changes"`))
 	if !late && ctx.Value(onlyLate{}) == nil {
 		if b.sending != nil {
 			b.sending()
@@ -491,8 +483,7 @@ func (b *balai) start() {
 		Federation: b.fed, Ledger: port{b, alive}, Cases: cases, TrailHead: trail{}.Head, Files: f, Peers: peers{b, alive}, Sign: b.signs,
 		NewTimedID: func() ledger.ID { id, _ := ledger.ParseID(newID()); return id },
 		Tell:       tell, Courier: b.post,
-		Older:        func(code domain.BalaiCode) bool { return code == "GWA" },
-		ReadsRecords: func(code domain.BalaiCode) (bool, bool) { return code != "GWA", true },
+		Releases: b.supportOf,
 		Point: func(name string) {
 			if point != nil && b.armed.Load() && alive.err() == nil && point(name) {
 				alive.dead.Store(true)

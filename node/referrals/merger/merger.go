@@ -13,6 +13,7 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -53,9 +54,9 @@ type Config struct {
 	// CaseStates counts the cases here, and BalaiName says what a balai is called.
 	CaseStates func() (map[domain.State]int, error)
 	BalaiName  func(domain.BalaiCode) string
-	// IsUpgraded reports whether a member's release takes all that moves. An earlier one would drop some of it.
-	IsUpgraded func(domain.BalaiCode) (upgraded, known bool)
-	Tell       func(domain.Tx, access.Notice, ...domain.UserID) error
+	// Releases says whether the successor can be sent cases.
+	Releases peer.SupportFunc
+	Tell     func(domain.Tx, access.Notice, ...domain.UserID) error
 	// Keepers know the unfinished work, and Holders who got something of a case.
 	Keepers func() feature.Keepers
 	Holders func(domain.Tx, domain.Case) ([]feature.Holding, error)
@@ -174,13 +175,12 @@ func (s *Service) describe(r record) Merger {
 	p := s.progress[r.From]
 	s.mu.Unlock()
 	m := Merger{From: r.From, To: r.To, Approved: r.Approved, Moved: p.moved, UnderWay: p.underWay, Open: p.open, Closed: p.closed}
-	upgraded, known := s.cfg.IsUpgraded(r.To)
 	switch {
 	case r.Done:
 		m.Stage = Done
 	case r.Approved.IsZero():
 		m.Stage = NeedsApproval
-	case r.From == s.cfg.Balai && known && !upgraded:
+	case r.From == s.cfg.Balai && s.cfg.Releases.Of(r.To) == peer.NeedsUpgrade:
 		m.Stage = NeedsUpgrade
 	case p.moved == 0:
 		m.Stage = Waiting

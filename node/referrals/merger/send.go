@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -28,7 +29,8 @@ func (s *Service) send(ctx context.Context, r *record) error {
 	p.open = max(0, states[domain.Open]+states[domain.Arriving]+states[domain.OnOffer]-p.underWay)
 	s.setProgress(r.From, p)
 	r.Done = r.Done || p.open+p.closed+p.underWay == 0
-	if upgraded, _ := s.cfg.IsUpgraded(r.To); r.Done || r.Approved.IsZero() || !upgraded {
+	mayMove := !r.Approved.IsZero() && s.cfg.Releases.Of(r.To) == peer.Supported
+	if r.Done || !mayMove {
 		return nil
 	}
 	if err := s.refill(); err != nil {

@@ -8,6 +8,7 @@ import (
 
 	"serasi/federation"
 	"serasi/node/cluster/health"
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/referrals/handoff"
 	"serasi/replication"
@@ -91,6 +92,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		}
 		x.Attempts = dialAttempts(c.port.LastAttempts(p.ID))
 		x.Incarnation = p.Incarnation
+		x.NeedsUpgrade = c.supportOf(x.Code) == peer.NeedsUpgrade
 		x.Budget = c.budgetOf(x.Code, f.Now)
 		x.MissedBy, x.Missed = missedBy(p, st)
 		if heard, isMissed := report.Missed[x.Code]; isMissed && x.Missed == 0 {

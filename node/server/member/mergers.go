@@ -20,12 +20,3 @@ func (m *Member) Successors() map[domain.BalaiCode]merger.Member {
 	}
 	return all
 }
-
-// MaySucceed reports whether a member's release takes all that a merger moves, and whether it was heard to say so or not.
-func (m *Member) MaySucceed(code domain.BalaiCode) (may, known bool) {
-	c := m.Connection()
-	if c == nil || c.gossip.Load() == nil {
-		return false, false
-	}
-	return c.gossip.Load().KeepsHolders(string(code))
-}

@@ -111,41 +111,6 @@ func (c *Connection) stateWay(gossip *federation.Gossip) {
 	}
 }
 
-// ReadsRecords reports whether a member fetches documents singly, and whether it was heard to say so or not.
-func (m *Member) ReadsRecords(code domain.BalaiCode) (reads, known bool) {
-	c := m.Connection()
-	if c == nil || c.gossip.Load() == nil {
-		return false, false
-	}
-	return c.gossip.Load().ReadsRecords(string(code))
-}
-
-// FollowsTakingBack reports whether a member follows a departure or an arrival that is taken back,
-// and whether it was heard to say so or not.
-func (m *Member) FollowsTakingBack(code domain.BalaiCode) (follows, known bool) {
-	c := m.Connection()
-	if c == nil || c.gossip.Load() == nil {
-		return false, false
-	}
-	return c.gossip.Load().FollowsTakingBack(string(code))
-}
-
-// FollowsReturns reports whether a member follows a return during an open transfer, and whether it was heard to say so or not.
-func (m *Member) FollowsReturns(code domain.BalaiCode) (follows, known bool) {
-	c := m.Connection()
-	if c == nil || c.gossip.Load() == nil {
-		return false, false
-	}
-	return c.gossip.Load().FollowsReturns(string(code))
-}
-
-// FollowsTakingBack returns the method of that name.
-//
-// Deprecated: use [Member.FollowsTakingBack].
-func FollowsTakingBack(m *Member) func(domain.BalaiCode) (follows, known bool) {
-	return m.FollowsTakingBack
-}
-
 // IsRelayed reports whether calls to a member go through a relay.
 func (m *Member) IsRelayed(code domain.BalaiCode) bool {
 	c := m.Connection()
@@ -159,18 +124,6 @@ func (m *Member) HoldsNoCases(code domain.BalaiCode) bool {
 	}
 	c := m.Connection()
 	return c != nil && c.gossip.Load().NoCases(string(code))
-}
-
-// RunsEarlierRelease reports whether a member has never stated how it is reached, as every later
-// release does at its start. That is known also while the member is off.
-func (m *Member) RunsEarlierRelease(code domain.BalaiCode) bool {
-	c := m.Connection()
-	if c == nil {
-		return false
-	}
-	_, member := c.port.Registry().Find(string(code))
-	stated := c.gossip.Load().Statements(federation.WayTopic)
-	return member && !slices.ContainsFunc(stated, func(e federation.Entry) bool { return e.Owner == string(code) })
 }
 
 // carriersToName are the members through which a newcomer reaches this node: its own carriers,

@@ -101,6 +101,8 @@ type Services struct {
 
 	Held error // of the ledger, which does not let this balai edit
 
+	Releases map[domain.BalaiCode]peer.Support // of the members that are not supported
+
 	Waits     *tasklist.Index
 	people    *access.Privacy
 	Letters   *letter.Service
@@ -140,12 +142,12 @@ func NewServices(t *testing.T) *Services {
 	})
 	r.OK(err)
 	r.Directory, err = directory.Open(directory.Config{
-		Base:    r.Base,
-		Files:   r.Cases,
-		Gossip:  func() directory.Gossip { return nil },
-		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL", "GWA", "BKS"} },
-		Older:   func(code domain.BalaiCode) bool { return code == "GWA" },
-		Courier: places,
+		Base:     r.Base,
+		Files:    r.Cases,
+		Gossip:   func() directory.Gossip { return nil },
+		Members:  func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL", "GWA", "BKS"} },
+		Releases: func(code domain.BalaiCode) peer.Support { return r.Releases[code] },
+		Courier:  places,
 	})
 	r.OK(err)
 	account := domain.User{ID: Ani.User, Name: "Ani Pekerja", Roles: Ani.Roles}

@@ -24,7 +24,6 @@ import (
 	"serasi/node/web/ui"
 )
 
-//go:noinline
 func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -147,7 +146,6 @@ func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 	})
 }
 
-//go:noinline
 func stopsAfterSending() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -177,7 +175,6 @@ func stopsAfterSending() templ.Component {
 	})
 }
 
-//go:noinline
 func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -497,7 +494,6 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 	})
 }
 
-//go:noinline
 func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -541,7 +537,7 @@ func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Compone
 				var templ_7745c5c3_Var18 string
 				templ_7745c5c3_Var18, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("refer.full"))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/refer.templ`, Line: 123, Col: 25}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `refer.templ`, Line: 123, Col: 25}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var18))
 				if templ_7745c5c3_Err != nil {
@@ -570,19 +566,11 @@ func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Compone
 				return templ_7745c5c3_Err
 			}
 		}
-		if len(c.Drops) > 0 {
-			templ_7745c5c3_Err = ui.OptionNote(v.dropsWarning(c)).Render(ctx, templ_7745c5c3_Buffer)
-			if templ_7745c5c3_Err != nil {
-				return templ_7745c5c3_Err
-			}
-		}
 		return nil
 	})
 }
 
 // preparedFields say which preparation a form changes, if any, and what it took from the case.
-//
-//go:noinline
 func preparedFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -632,7 +620,6 @@ func preparedFields(f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func reasonFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -681,8 +668,6 @@ func reasonFields(f *ui.Form) templ.Component {
 }
 
 // kindQuestion has no default, because the answer decides whether responsibility moves.
-//
-//go:noinline
 func kindQuestion(f *ui.Form, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -712,8 +697,6 @@ func kindQuestion(f *ui.Form, hint string) templ.Component {
 }
 
 // bedOfTransfer shows the question about a bed once kindQuestion is answered with a transfer.
-//
-//go:noinline
 func bedOfTransfer(f *ui.Form, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -758,8 +741,6 @@ func bedOfTransfer(f *ui.Form, hint string) templ.Component {
 }
 
 // ownHealthField is the health text of one person of a group. It is absent if their case could not be read.
-//
-//go:noinline
 func ownHealthField(f *ui.Form, person ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -794,8 +775,6 @@ func ownHealthField(f *ui.Form, person ui.Option) templ.Component {
 }
 
 // bedQuestion stands in the open.
-//
-//go:noinline
 func bedQuestion(f *ui.Form, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -824,7 +803,6 @@ func bedQuestion(f *ui.Form, hint string) templ.Component {
 	})
 }
 
-//go:noinline
 func moreLetterFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -881,7 +859,6 @@ func moreLetterFields(f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func noteForHead(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -909,7 +886,6 @@ func noteForHead(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
-//go:noinline
 func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -960,7 +936,6 @@ func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
 	})
 }
 
-//go:noinline
 func unreferableBody(v *visit, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

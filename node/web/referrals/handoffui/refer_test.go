@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
@@ -12,18 +13,13 @@ import (
 	"serasi/node/tests/webtest"
 )
 
-func TestAnOfferSaysWhatAnOldNodeDrops(t *testing.T) {
+func TestTheReferralFormSaysWhichBalaiMustUpgrade(t *testing.T) {
 	w := webtest.New(t, webtest.WithHandoffs(&webtest.FakeHandoffs{}))
 	w.SignIn()
 	c := w.OpenCase(domain.NotUrgent, webtest.Named("Paimin"))
-	at := "/kasus/" + string(c.ID) + "/rujuk"
-	if a := w.Get(at); a.Has("rilis lama") {
-		t.Errorf("a file of which nothing is dropped:\n%s", a.HTML)
-	}
-	c.Cleared = []domain.Secrecy{domain.SecretHIV}
-	w.Put(table.Cases, string(c.ID), string(c.ID), c)
-	if a := w.Get(at); strings.Count(a.HTML, "tidak ikut sampai: bahwa kasus ini sudah dikeluarkan dari kelompok kerahasiaan.") != 1 {
-		t.Errorf("one of three balai has an old node:\n%s", a.HTML)
+	w.Releases = map[domain.BalaiCode]peer.Support{"GWA": peer.NeedsUpgrade, "BKS": peer.NeverHeard}
+	if a := w.Get("/kasus/" + string(c.ID) + "/rujuk"); strings.Count(a.HTML, "harus diperbarui dahulu") != 1 {
+		t.Errorf("one of three balai must upgrade:\n%s", a.HTML)
 	}
 }
 

@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain"
 	"serasi/node/referrals/directory"
 	"serasi/node/web/i18n"
-	"serasi/node/web/parts"
 	"serasi/node/web/parts/caseparts"
 	"serasi/node/web/parts/consentparts"
 	"serasi/node/web/parts/format"
@@ -129,11 +128,6 @@ func (v *visit) reasonSubjects(codes string) string {
 		}
 	}
 	return strings.Join(names, ", ")
-}
-
-// dropsWarning says what of the file may not arrive at a balai.
-func (v *visit) dropsWarning(c directory.Choice) string {
-	return v.T("refer.drops", "parts", strings.Join(parts.Codes(v.Visit, "refer.dropped", c.Drops), ", "))
 }
 
 // letterGist is the text of the letter as it stands above the button, or "" if it takes over two lines.

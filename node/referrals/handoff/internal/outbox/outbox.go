@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/platform/access"
@@ -32,6 +33,7 @@ type Config struct {
 	NewTimedID    func() ledger.ID
 	Letters       func() Letters
 	Tell          func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
+	Releases      peer.SupportFunc
 	Preconnect    func(domain.BalaiCode)
 	Point         func(name string)
 	Step          func(handoff domain.HandoffID, name string) (end func(error))

@@ -111,7 +111,7 @@ func (s *Queue) sendDue(ctx context.Context) (time.Duration, error) {
 		return s.cfg.Poll, err
 	}
 	byLane := map[domain.BalaiCode][]Row{}
-	for _, r := range firstInLine(rows) {
+	for _, r := range s.firstInLine(rows) {
 		byLane[r.To] = append(byLane[r.To], r)
 	}
 	s.drain(ctx, byLane)
@@ -137,8 +137,9 @@ func (s *Queue) drain(ctx context.Context, byLane map[domain.BalaiCode][]Row) {
 
 // firstInLine leaves of each handoff the first row only, and of those about this
 // balai itself likewise. A withdrawal overtakes the offer it takes back: it makes
-// void an offer of which nobody knows whether the ledger has it.
-func firstInLine(rows []Row) (first []Row) {
+// void an offer of which nobody knows whether the ledger has it. Whatever takes back also
+// overtakes a step that waits for the other balai's upgrade.
+func (s *Queue) firstInLine(rows []Row) (first []Row) {
 	at := map[domain.HandoffID]int{}
 	for _, r := range rows {
 		i, taken := at[r.Handoff]
@@ -148,6 +149,8 @@ func firstInLine(rows []Row) (first []Row) {
 			first = append(first, r)
 		case r.LedgerAct() == ledger.Withdraw && first[i].Offer != nil:
 			first[i] = r
+		case TakesBack(r.LedgerAct()) && s.checkRelease(first[i]) != nil:
+			first[i] = r
 		}
 	}
 	return first
@@ -156,7 +159,7 @@ func firstInLine(rows []Row) (first []Row) {
 // untilNext is how long nothing is due.
 func (s *Queue) untilNext(rows []Row) time.Duration {
 	wait := s.cfg.MaxBackoff
-	for _, r := range firstInLine(rows) {
+	for _, r := range s.firstInLine(rows) {
 		if a := s.attempt(r.ID); !a.answered && !a.next.IsZero() {
 			wait = min(wait, time.Until(a.next))
 		} else if a.answered {
@@ -169,6 +172,10 @@ func (s *Queue) untilNext(rows []Row) time.Duration {
 // try sends one row: sealed and signed if it is not yet, and from then on the
 // same bytes.
 func (s *Queue) try(ctx context.Context, r Row) {
+	if why := s.checkRelease(r); why != nil {
+		s.holdForRelease(ctx, r, why)
+		return
+	}
 	r, waits, err := s.sealAndSign(ctx, r)
 	if err != nil {
 		s.postpone(r, "", err)

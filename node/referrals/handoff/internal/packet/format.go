@@ -52,20 +52,18 @@ func CheckedDocuments(b *caseload.Bundle, from domain.BalaiCode, handle string) 
 // In format 2 the line ends in 2, the JSON is compressed with gzip, and no contents follow. The
 // JSON has the digest of each document, so the ledger vouches for those that travel singly too.
 const (
-	CaseLine    = "SERASI packet 1\n"
-	AddendaLine = "SERASI addenda 1\n"
-	nonceSize   = 32
-	MaxJSON     = 64 << 20
-	MaxRecord   = 128 << 20 // of the JSON in format 2
+	CaseLine  = "SERASI packet 1\n"
+	nonceSize = 32
+	MaxJSON   = 64 << 20
+	MaxRecord = 128 << 20 // of the JSON in format 2
 )
 
 // A Format is stored, and stands in the line of a packet.
 type Format int
 
-const (
-	FormatWhole  Format = 1
-	FormatRecord Format = 2
-)
+// FormatRecord is the format that this release writes. It also reads format 1, which encloses the documents:
+// release 1.0 sends that to a member that it has not heard from.
+const FormatRecord Format = 2
 
 func recordLine(line string) string { return strings.TrimSuffix(line, "1\n") + "2\n" }
 
@@ -76,15 +74,9 @@ func packetHead(line string, size int) []byte {
 	return binary.BigEndian.AppendUint64(head, uint64(size))
 }
 
-// Writer returns what writes v, which lists docs, as a packet.
-func (svc *Store) Writer(format Format, line string, v any, docs []domain.Document) func(io.Writer) error {
-	if format == FormatRecord {
-		return func(w io.Writer) error { return WriteRecord(w, line, v) }
-	}
-	open := func(d domain.Document) (io.ReadCloser, error) {
-		return svc.cfg.Files.OpenBlob(string(d.Case), d.Blob)
-	}
-	return func(w io.Writer) error { return Write(w, line, v, docs, open) }
+// Writer returns what writes v as a packet of FormatRecord.
+func Writer(line string, v any) func(io.Writer) error {
+	return func(w io.Writer) error { return WriteRecord(w, line, v) }
 }
 
 // WriteRecord writes v as a packet of FormatRecord.
@@ -119,45 +111,6 @@ func readRecord(in io.Reader, size uint64, v any) error {
 
 // ErrMalformed means that a packet does not decode.
 var ErrMalformed = errors.New("handoff: the packet is malformed")
-
-// Write writes v and the contents of docs as a packet.
-func Write(w io.Writer, line string, v any, docs []domain.Document, open func(domain.Document) (io.ReadCloser, error)) error {
-	text, err := json.Marshal(v)
-	if err != nil {
-		return fmt.Errorf("encode a packet: %w", err)
-	}
-	if len(text) > MaxJSON {
-		return domain.Invalid.Because("the case is too large to travel in one packet")
-	}
-	if _, err := w.Write(append(packetHead(line, len(text)), text...)); err != nil {
-		return err
-	}
-	for _, d := range docs {
-		if err := writeContent(w, d, open); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func writeContent(w io.Writer, d domain.Document, open func(domain.Document) (io.ReadCloser, error)) error {
-	content, err := open(d)
-	if err != nil {
-		return fmt.Errorf("open document %s: %w", d.ID, err)
-	}
-	_, err = w.Write(binary.BigEndian.AppendUint64(nil, uint64(d.Size)))
-	var n int64
-	if err == nil {
-		n, err = io.Copy(w, io.LimitReader(content, d.Size+1))
-	}
-	if err = errors.Join(err, content.Close()); err != nil {
-		return fmt.Errorf("pack document %s: %w", d.ID, err)
-	}
-	if n != d.Size {
-		return fmt.Errorf("pack document %s: it has not the size its row says", d.ID)
-	}
-	return nil
-}
 
 // Read reads the JSON of a packet into v, a pointer, asks docs which
 // documents follow, and gives the content of each to keep. It reads r to its

@@ -10,20 +10,21 @@ import (
 const (
 	PartSummary = "summary"
 	PartPacket  = "packet"
-	PartAddenda = "addenda"
-	PartLate    = "late"
 	PartCopy    = "copy"
 	PartChanges = "changes"
 
 	PartDocument     = "document"
 	PartConfirmation = "confirmation" // it holds only counts, and is not sealed
+
+	// Releases up to 1.0 exchanged these with 0.5 and earlier, under the suffixes 02 and 03. Stored rows still name them.
+	PartAddenda = "addenda"
+	PartLate    = "late"
 )
 
 // Suffixes make the name of a part out of that of its handoff. The id of a document follows its suffix,
 // and so does the digest of the changes that the asker has.
 var Suffixes = map[string]string{
-	PartPacket: "", PartAddenda: "02", PartLate: "03", PartCopy: "04", PartDocument: "05", PartConfirmation: "06",
-	PartChanges: "07",
+	PartPacket: "", PartCopy: "04", PartDocument: "05", PartConfirmation: "06", PartChanges: "07",
 }
 
 // A Name is what another node asks for.

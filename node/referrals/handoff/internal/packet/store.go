@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"slices"
 
 	"serasi/node/domain"
 	"serasi/node/referrals/handoff/internal/packet/envelope"
@@ -99,7 +98,7 @@ type Info struct {
 	Size   int64    `json:"size"`
 	Digest [32]byte `json:"digest"` // SHA-256 of the plain packet
 
-	Format Format `json:"format,omitempty"` // earlier releases did not note it, and wrote FormatWhole
+	Format Format `json:"format,omitempty"` // earlier releases did not note it, and wrote format 1
 }
 
 func (p Info) Blobs() []string { return append([]string{p.Blob}, p.More...) }
@@ -220,16 +219,3 @@ type UnsealedPart struct {
 	Write  func(io.Writer) error
 	Listed []domain.DocumentID // whose contents follow singly; those of the offer are in record.Docs
 }
-
-// PartOf makes a part out of v, which lists docs.
-func (svc *Store) PartOf(format Format, line string, v any, docs []domain.Document) (UnsealedPart, error) {
-	part := UnsealedPart{Write: svc.Writer(format, line, v, docs)}
-	if format == FormatRecord {
-		part.Listed = IdsOf(docs)
-	} else if slices.ContainsFunc(docs, isAwaited) {
-		return UnsealedPart{}, ErrBeingSealed
-	}
-	return part, nil
-}
-
-func isAwaited(d domain.Document) bool { return d.Awaited }

@@ -17,15 +17,13 @@ type ChangeState struct {
 	Withheld  bool                  `json:"withheld,omitempty"`  // some of them may not be sent
 	Announced string                `json:"announced,omitempty"` // digest of which the other end was last told
 	Confirmed string                `json:"confirmed,omitempty"` // digest that it has stored; empty until it first asks
-	Older     bool                  `json:"older,omitempty"`     // it does not know the announcement
 	Phoned    string                `json:"phoned,omitempty"`    // digest of the entries for which the lead was asked to phone
 
 	Have   string           `json:"have,omitempty"`   // digest of the other end's changes that are stored here
 	Groups []domain.Secrecy `json:"groups,omitempty"` // that were taken from it: each counts once, so that a head can lift it
 	Death  DeathClaim       `json:"death,omitzero"`
 
-	Held bool `json:"held,omitempty"` // the entries wait, because a release would take them without their protection
-	Told bool `json:"told,omitempty"` // a balai was sent a warning that they do
+	Told bool `json:"told,omitempty"` // set only by 0.7 to 1.0: the other balai was sent a warning that entries are held back
 
 	Earlier Protection `json:"earlier,omitzero"` // what was taken from balai that had the case before this transfer
 }

@@ -103,10 +103,10 @@ type Record struct {
 	Fetched int64 `json:"fetched,omitempty"` // destination: bytes of the sealed packet
 
 	Unheard  time.Time `json:"unheard,omitzero"`  // since when the newest note of this balai is known not to have arrived
-	Withheld time.Time `json:"withheld,omitzero"` // source: when the lead was asked to phone about entries that do not arrive
+	Withheld time.Time `json:"withheld,omitzero"` // when the lead was asked to phone about entries that do not arrive
 	Settled  bool      `json:"settled,omitempty"` // the other end has confirmed all changes up to the end
 
-	WithheldFrom domain.BalaiCode `json:"withheldFrom,omitempty"` // whom to phone, if the entries wait for their protection
+	WithheldFrom domain.BalaiCode `json:"withheldFrom,omitempty"` // whom to phone, if the entries wait for that balai's upgrade
 
 	Journey Journey `json:"journey,omitzero"`
 

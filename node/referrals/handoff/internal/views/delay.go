@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"serasi/node/cases/journey"
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
@@ -31,6 +32,21 @@ func (svc *Service) outageOf(rec record.Record, hasPendingAct bool) referral.Out
 		return referral.Outage{}
 	}
 	return svc.cfg.Outage(rec.Other())
+}
+
+// waitsForRelease reports whether the release at the other balai holds up an offer, or the step that is pending here.
+// What an accepted transfer holds back of the file is in its Delivery.
+func (svc *Service) waitsForRelease(rec record.Record, pending outbox.Row) bool {
+	isOpenOffer := !rec.Accepted && !rec.HasEnded()
+	return pending.NeedsSupportedRelease() || isOpenOffer && svc.cfg.Releases.Of(rec.Other()) == peer.NeedsUpgrade
+}
+
+// ReleaseTrouble says why a handoff with a member waits, or is empty if its release is supported.
+func ReleaseTrouble(releases peer.SupportFunc, member domain.BalaiCode) string {
+	if why := releases.Check(member); why != nil {
+		return record.InWords(why)
+	}
+	return ""
 }
 
 // OpenHandoffs lists the open handoffs of this balai for those who run its node, the oldest first.

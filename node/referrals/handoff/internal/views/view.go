@@ -231,6 +231,9 @@ func (svc *Service) withActions(tx domain.Tx, by domain.Actor, rec record.Record
 			h.Trouble = record.InWords(errNotSentYet)
 		}
 	}
+	if h.Trouble == "" && svc.waitsForRelease(rec, waiting) {
+		h.Trouble = ReleaseTrouble(svc.cfg.Releases, rec.Other())
+	}
 	svc.showProgress(&h, rec)
 	var acts []ledger.Act
 	switch {

@@ -2,6 +2,7 @@
 package views
 
 import (
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/referral"
@@ -20,6 +21,7 @@ import (
 // Config is what a Service needs. handoff.Config describes the fields of the same name.
 type Config struct {
 	feature.Base
+	Releases  peer.SupportFunc
 	Outage    func(domain.BalaiCode) referral.Outage
 	BalaiName func(domain.BalaiCode) string
 

@@ -2,7 +2,9 @@ package mayleave
 
 import (
 	"errors"
+	"slices"
 
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
@@ -35,8 +37,12 @@ func (svc *Policy) ToCustodian(tx domain.Tx, id domain.CaseID, to domain.BalaiCo
 	return disclosure.MayLeave(tx, id, disclosure.Custodian(to), svc.cfg.Records.Now())
 }
 
-// MayTake refuses a step that may not leave, because the person has said "stop".
+// MayTake refuses a step that may not leave, because the person has said "stop". It also refuses to answer
+// the offer of a member that must upgrade.
 func (svc *Policy) MayTake(tx domain.Tx, rec record.Record, a ledger.Act, worded bool) error {
+	if AnswersOffer(a) && svc.cfg.Releases.Of(rec.From) == peer.NeedsUpgrade {
+		return svc.cfg.Releases.Check(rec.From)
+	}
 	if a != ledger.Depart {
 		_, err := svc.ReleaseStep(tx, rec, a, worded)
 		return err
@@ -46,6 +52,11 @@ func (svc *Policy) MayTake(tx domain.Tx, rec record.Record, a ledger.Act, worded
 		return nil
 	}
 	return err
+}
+
+// AnswersOffer reports whether a is one of the destination's answers to an offer.
+func AnswersOffer(a ledger.Act) bool {
+	return slices.Contains([]ledger.Act{ledger.Accept, ledger.Decline, ledger.Ask, ledger.Wait, ledger.Redirect}, a)
 }
 
 // ReleaseStep asks whether a step may leave now. Each that is not named here asks.

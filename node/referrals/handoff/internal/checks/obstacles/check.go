@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/cluster/membership"
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/restorestate"
@@ -301,8 +302,8 @@ func (list obstacles) RefusalToPrepare(in referral.NewPrepared) error {
 	return list.refusal(max(len(in.About()), 1))
 }
 
-// checkDestination refuses a balai that is not a member. For one that is offline or suspended
-// the offer just waits.
+// checkDestination refuses a balai that is not a member, or that must upgrade. For one that is offline, suspended
+// or not heard from yet, the offer just waits.
 func (svc *Checker) checkDestination(to domain.BalaiCode) error {
 	isCatchingUp := svc.cfg.Replica.IsCatchingUp()
 	m, ok, err := svc.cfg.Replica.Member(to)
@@ -326,6 +327,9 @@ func (svc *Checker) checkDestination(to domain.BalaiCode) error {
 	if m.Standing.Out() || m.Standing == ledger.Merged {
 		return domain.Faulty(domain.Fault{Field: "to", Words: "takes part no more; it was " + m.Standing.String()})
 	}
+	if svc.cfg.Releases.Of(to) == peer.NeedsUpgrade {
+		return svc.cfg.Releases.Check(to)
+	}
 	return nil
 }
 
@@ -336,9 +340,6 @@ func CheckReviewed(p referral.Prepared) error {
 	}
 	return domain.Faulty(faults...)
 }
-
-// maxWholePacket leaves room for the envelope within the 1 GiB that earlier releases accept.
-const maxWholePacket = 1000 << 20
 
 // checkSize refuses the file of a transfer that its destination could not take.
 func (svc *Checker) checkSize(tx domain.Tx, o referral.NewOffer, c domain.Case) error {
@@ -351,15 +352,6 @@ func (svc *Checker) checkSize(tx domain.Tx, o referral.NewOffer, c domain.Case) 
 	}
 	if size.Record > packet.MaxRecord || size.TooManyRows {
 		return domain.Conflict.Because("case %s has more entries than a transfer can take; close it, open a new case for the person, and transfer that one", c.Number)
-	}
-	if svc.cfg.Recipients.FormatFor(o.To) == packet.FormatRecord {
-		return nil
-	}
-	if size.Record+size.Documents > maxWholePacket || size.Record > packet.MaxJSON {
-		return domain.Conflict.Because("case %s is too large for the SERASI release at the other balai; ask its IT admin to upgrade and to keep the server on", c.Number)
-	}
-	if size.AwaitsDocuments {
-		return domain.Conflict.Because("documents of case %s are still on their way here, and the other balai's SERASI release needs them all at once; wait for them, or ask its IT admin to upgrade", c.Number)
 	}
 	return nil
 }

@@ -3,11 +3,11 @@ package obstacles
 
 import (
 	"serasi/node/cases/caseload"
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/handoff/internal/checks/mayleave"
 	"serasi/node/referrals/handoff/internal/checks/permission"
-	"serasi/node/referrals/handoff/internal/checks/recipients"
 	"serasi/node/referrals/handoff/internal/record"
 	"serasi/node/referrals/handoff/internal/replica"
 )
@@ -20,14 +20,14 @@ type Cases interface {
 // Config is what a Checker needs. handoff.Config describes the fields of the same name.
 type Config struct {
 	feature.Base
-	Cases   Cases
-	NoCases func(domain.BalaiCode) bool
+	Cases    Cases
+	NoCases  func(domain.BalaiCode) bool
+	Releases peer.SupportFunc
 
 	Records     *record.Store
 	Replica     *replica.Ledger
 	Disclosure  *mayleave.Policy
 	Permissions *permission.Checker
-	Recipients  *recipients.Rules
 }
 
 // A Checker may be used concurrently.

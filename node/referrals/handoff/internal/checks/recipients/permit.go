@@ -104,15 +104,13 @@ func (svc *Rules) MayFetch(caller domain.BalaiCode, id ledger.ID, part string) (
 		ok = part == packet.PartPacket && h.From == self && h.To == other
 	case ledger.Received:
 		ok = h.From == self && h.To == other
-	case ledger.Cancelled, ledger.Lapsed:
-		ok = part == packet.PartAddenda && h.To == self && h.From == other
 	}
-	if part == packet.PartLate || part == packet.PartCopy { // for the current owner of the case
-		ok = replica.HeldFile(h, self) && (has == other || part == packet.PartLate && svc.wasTold(h.Case, caller))
+	if part == packet.PartCopy { // for the current owner of the case
+		ok = replica.HeldFile(h, self) && has == other
 	}
 	if part == packet.PartChanges {
 		if isMember && (!known || h.Side(other) != 0 && !h.Stage.Ended() && !replica.HeldFile(h, h.To)) {
-			return r, replica.ErrNotSeenYet // NotFound would pass for the answer of an earlier release
+			return r, replica.ErrNotSeenYet // NotFound would end the request, and 1.0 would take it for the answer of an earlier release
 		}
 		ok = replica.HeldFile(h, self) && (has == other || replica.HeldFile(h, other))
 	}
@@ -123,11 +121,4 @@ func (svc *Rules) MayFetch(caller domain.BalaiCode, id ledger.ID, part string) (
 		return r, packet.ErrNotFound
 	}
 	return r, nil
-}
-
-// wasTold reports whether a balai was told that there is more of a case.
-func (svc *Rules) wasTold(handle ledger.ID, code domain.BalaiCode) bool {
-	var row record.LateAddenda
-	_, err := svc.cfg.Records.ReadRow(table.LateAddenda, handle.String(), &row)
-	return err == nil && row.To == code
 }

@@ -1,10 +1,7 @@
-// Package recipients decides which balai may fetch which part of a case, and in which packet format.
+// Package recipients decides which balai may fetch which part of a case.
 package recipients
 
 import (
-	"sync/atomic"
-
-	"serasi/node/domain"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/handoff/internal/checks/mayleave"
 	"serasi/node/referrals/handoff/internal/record"
@@ -14,8 +11,7 @@ import (
 // Config is what a Rules needs. handoff.Config describes the fields of the same name.
 type Config struct {
 	feature.Base
-	Ledger       replica.Log
-	ReadsRecords func(domain.BalaiCode) (reads, known bool)
+	Ledger replica.Log
 
 	Records    *record.Store
 	Replica    *replica.Ledger
@@ -25,8 +21,6 @@ type Config struct {
 // A Rules may be used concurrently.
 type Rules struct {
 	cfg Config
-
-	recordReaders atomic.Pointer[[]domain.BalaiCode] // as in recordReadersRow
 }
 
 // New returns a Rules.

@@ -8,13 +8,16 @@
 //
 // The asker repeats step 2 until the answer is empty. That last request is its confirmation, and the empty
 // answer is the author's word that nothing is left. Neither end relies on what it remembers of the other, so
-// a restore of either needs no repair. older.go has the two paths that release 0.5 and earlier use instead.
+// a restore of either needs no repair.
+//
+// A member that must upgrade gets the notice, but no answer in step 3. Staff are asked to phone it: see held.go.
 package changes
 
 import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cluster/peer"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
@@ -33,7 +36,6 @@ import (
 // Cases is what this package does to local cases. Package handoff describes the methods.
 type Cases interface {
 	Export(tx domain.Tx, r disclosure.Release) (caseload.Bundle, error)
-	Addenda(tx domain.Tx, r disclosure.Release, of caseload.Owed) (caseload.Addenda, error)
 	Attach(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, a caseload.Addenda, blobs map[domain.DocumentID]string) error
 	Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error)
 }
@@ -44,16 +46,12 @@ type Config struct {
 	Cases      Cases
 	Files      packet.Files
 	Courier    *peerqueue.Courier
-	Older      func(domain.BalaiCode) bool
+	Releases   peer.SupportFunc
 	Outage     func(domain.BalaiCode) referral.Outage
 	DutyPhone  func(domain.BalaiCode) string
 	Point      func(name string)
 	Poll       time.Duration
 	KeepSealed time.Duration
-
-	// TakesAnyProtection reports whether a member takes secrecy groups and a death from every balai that had a case,
-	// and whether that is known.
-	TakesAnyProtection func(domain.BalaiCode) (takes, known bool)
 
 	Packets    *packet.Store
 	Records    *record.Store

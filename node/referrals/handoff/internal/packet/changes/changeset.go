@@ -66,7 +66,6 @@ type outgoing struct {
 	sent     entries   // its entries
 	all      entries   // also those that may not
 	revision uint64    // of the case
-	isHeld   bool      // see protection.go
 }
 
 // outgoingTo works out the changes that a balai gets under the transfer rec. The caller has checked that it may ask.
@@ -163,8 +162,10 @@ func (svc *Service) collect(
 		return out, err
 	}
 	out.set = out.set.within(scope)
-	if err := svc.holdIfUnprotected(&out, transfer{rec, p}, b.Case, to); err != nil {
-		return out, err
+	if p.Changes.Told {
+		if err := svc.endWarning(&out.set, rec, b.Case); err != nil {
+			return out, err
+		}
 	}
 	if err := out.set.addDeathWritten(tx, release.Case()); err != nil {
 		return out, err
@@ -172,7 +173,7 @@ func (svc *Service) collect(
 	out.sent = entriesOf(out.set, to)
 	isWithheld := len(out.all.without(out.sent.fingerprints()).without(p.Changes.Arrived)) > 0
 	isAwaited, err := svc.awaitsEarlierBalai(tx, id, to)
-	out.set.Partial = isWithheld || isAwaited || out.isHeld
+	out.set.Partial = isWithheld || isAwaited
 	return out, err
 }
 

@@ -83,10 +83,7 @@ func (svc *Service) ForgetLate(ctx context.Context, now time.Time) error {
 // that did not go with it.
 const forgottenMargin = 30 * 24 * time.Hour
 
-const (
-	kindChanges peerqueue.Kind = "changes"
-	kindLate    peerqueue.Kind = "late notice" // for release 0.5 and earlier
-)
+const kindChanges peerqueue.Kind = "changes"
 
 // lateNotice tells a balai that there is something to fetch. It names a transfer that its author took part in.
 type lateNotice struct {
@@ -117,8 +114,7 @@ func (svc *Service) ForwardAddenda(tx domain.Tx, c domain.Case, at time.Time) er
 	if !at.IsZero() && (row.Since.IsZero() || at.Before(row.Since)) {
 		row.Since = at
 	}
-	delete(known.Ready, packet.PartLate) // it was sealed without this
-	return errors.Join(record.Put(tx, known), svc.sendLate(tx, c.Handle, row))
+	return svc.sendLate(tx, c.Handle, row)
 }
 
 // ReleaseCopy ends the arrival of a case that stays with its source, and forwards what was written into the copy. The
@@ -157,9 +153,8 @@ func (svc *Service) Went(tx domain.Tx, c domain.Case) domain.BalaiCode {
 func (svc *Service) join() {
 	svc.addenda = svc.cfg.Courier.Join("addenda", openAddenda{svc})
 	peerqueue.Handle(svc.addenda, kindChanges, peerqueue.Handler[lateNotice]{
-		Screen: svc.screenNotice, Receive: svc.receiveNotice, Done: svc.noticeDone, Urgent: noticeIsNews,
+		Screen: svc.screenNotice, Receive: svc.receiveNotice, Urgent: noticeIsNews,
 	})
-	peerqueue.Handle(svc.addenda, kindLate, peerqueue.Handler[lateNotice]{Screen: svc.screenLate, Receive: svc.receiveLate, Done: svc.lateDone})
 }
 
 // sendLate stores row, and tells the balai that has the case that there is something to fetch.
@@ -171,16 +166,16 @@ func (svc *Service) sendLate(tx domain.Tx, handle string, row record.LateAddenda
 	if owner == svc.cfg.Balai && svc.cfg.Replica.Writable() == nil { // the case came back, and what was written is with it
 		return tx.Delete(table.LateAddenda, domain.NodeOwner, handle)
 	}
-	if err := svc.sendNotice(tx, kindChanges, owner, handle, row.Handoff); err != nil {
+	if err := svc.sendNotice(tx, owner, handle, row.Handoff); err != nil {
 		return err
 	}
 	return tx.Put(table.LateAddenda, domain.NodeOwner, handle, row)
 }
 
 // sendNotice sends none to a balai that is no member now: see ReaddressLate.
-func (svc *Service) sendNotice(tx domain.Tx, kind peerqueue.Kind, to domain.BalaiCode, handle string, id domain.HandoffID) error {
+func (svc *Service) sendNotice(tx domain.Tx, to domain.BalaiCode, handle string, id domain.HandoffID) error {
 	err := svc.addenda.Send(tx, disclosure.NothingOfAPerson(), peerqueue.Message{
-		To: to, Kind: kind, About: handle, Ref: string(id), Body: lateNotice{Late: id}, Replaces: true, Vital: true,
+		To: to, Kind: kindChanges, About: handle, Ref: string(id), Body: lateNotice{Late: id}, Replaces: true, Vital: true,
 	})
 	if errors.Is(err, domain.Invalid) {
 		return nil
@@ -188,36 +183,21 @@ func (svc *Service) sendNotice(tx domain.Tx, kind peerqueue.Kind, to domain.Bala
 	return err
 }
 
-// noticeDone turns to the older way if the other node does not know the notice. A delivered notice settles nothing.
-func (svc *Service) noticeDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Outcome) error {
-	rec, found, err := record.Load(tx, domain.HandoffID(m.Ref))
-	if err != nil || !found || outcome != peerqueue.Unsupported {
-		return err
-	}
-	if rec.HasEnded() {
-		row, err := stored.Row[record.LateAddenda](tx, table.LateAddenda, domain.NodeOwner, m.About)
-		if err != nil || row.Case == "" || row.To != "" {
-			return err
-		}
-		return svc.sendNotice(tx, kindLate, m.To, m.About, row.Handoff)
-	}
-	p, err := record.LoadCorrespondence(tx, rec)
-	if err != nil {
-		return err
-	}
-	p.Changes.Older, p.Changes.Confirmed = true, ""
-	return putBoth(tx, rec, p)
-}
-
-// screenNotice also lets in the notice about a file that was erased here, or lost and is not coming back, because
-// its author waits for an answer. That confirms no entry, so the author keeps them.
+// screenNotice puts a notice off while the file of its case is still to come. It lets in the notice about a file that was
+// erased here, or lost and is not coming back, because its author waits for an answer. That confirms no entry, so the author
+// keeps them.
 func (svc *Service) screenNotice(from domain.BalaiCode, n lateNotice) (wanted bool, err error) {
-	if _, err = svc.screenLate(from, n); !errors.Is(err, errFileNotHere) {
-		return true, err
-	}
 	handle, err := svc.handleOfLate(from, n)
 	if err != nil {
 		return false, err
+	}
+	here, err := svc.cfg.Records.CaseNow(handle)
+	if err != nil || here != "" {
+		return true, err
+	}
+	erased, err := svc.cfg.Records.Where(func(r record.Record) bool { return r.Erased && r.Handle == handle })
+	if err != nil || len(erased) > 0 {
+		return true, err
 	}
 	isExpected, err := svc.expectsFile(handle)
 	if err == nil && isExpected {
@@ -267,24 +247,6 @@ func noticeIsNews(tx domain.Tx, from domain.BalaiCode, n lateNotice) bool {
 	return isOtherEnd && rec.Box == referral.In && rec.SharesChanges() && !rec.Sender.Pending
 }
 
-// lateDone notes who knows of the addenda. A notice that a later one has replaced does not come here.
-func (svc *Service) lateDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Outcome) error {
-	var row record.LateAddenda
-	if found, err := tx.Get(table.LateAddenda, domain.NodeOwner, m.About, &row); !found {
-		return err
-	}
-	knows := outcome == peerqueue.Delivered || outcome == peerqueue.Unsupported && followedPacket(tx, row, m.To)
-	owner, err := svc.cfg.Replica.OwnerOf(m.About)
-	if err != nil || !knows || m.To != owner {
-		return err
-	}
-	if rec, _, err := record.Load(tx, row.Handoff); err != nil || rec.WithheldFrom == owner { // it gets only a warning
-		return err
-	}
-	row.To = m.To
-	return tx.Put(table.LateAddenda, domain.NodeOwner, m.About, row)
-}
-
 // ReaddressLate queues the notices that the present owner of a case neither has nor is about to get.
 // The case may have moved on while the notice waited, and earlier releases queued none.
 func (svc *Service) ReaddressLate(ctx context.Context) error {
@@ -299,9 +261,6 @@ func (svc *Service) ReaddressLate(ctx context.Context) error {
 				return err
 			}
 			queued, err := svc.addenda.Queued(tx, owner, kindChanges, handle)
-			if err == nil && !queued {
-				queued, err = svc.addenda.Queued(tx, owner, kindLate, handle)
-			}
 			if !queued {
 				handles = append(handles, handle)
 			}
@@ -382,18 +341,6 @@ func (svc openAddenda) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 // End gives nothing up: the words belong to the case, and go to the balai that the officers give it to.
 func (svc openAddenda) End(tx domain.Tx, t peerqueue.Thing) error { return svc.Repeat(tx, t) }
 
-// followedPacket reports whether a balai has fetched with the addenda of its transfer
-// what was written here.
-func followedPacket(tx domain.Tx, row record.LateAddenda, to domain.BalaiCode) bool {
-	c, err := domain.CaseOf(tx, row.Case)
-	if err != nil {
-		return false
-	}
-	took, _, err := record.Load(tx, c.Handoff)
-	_, fetched := took.Ready[packet.PartAddenda]
-	return err == nil && fetched && took.Other() == to && row.Since.IsZero()
-}
-
 // handleOfLate returns the handle of the case that a notice is about, if its sender had that file.
 func (svc *Service) handleOfLate(from domain.BalaiCode, n lateNotice) (string, error) {
 	id, err := ledger.ParseID(string(n.Late))
@@ -412,27 +359,15 @@ func (svc *Service) handleOfLate(from domain.BalaiCode, n lateNotice) (string, e
 	return "", domain.NotFound.Because("there is no such handoff of this balai")
 }
 
-// screenLate puts a notice off while the file of its case is still to come.
-func (svc *Service) screenLate(from domain.BalaiCode, n lateNotice) (wanted bool, err error) {
-	handle, err := svc.handleOfLate(from, n)
-	if err != nil {
-		return false, err
-	}
-	here, err := svc.cfg.Records.CaseNow(handle) // TakeLate looks again before it adds anything
-	if err != nil || here != "" {
-		return true, err
-	}
-	erased, err := svc.cfg.Records.Where(func(r record.Record) bool { return r.Erased && r.Handle == handle })
-	if err != nil || len(erased) > 0 { // nothing is fetched, and the other balai does not learn why
-		return false, err
-	}
-	return false, errFileNotHere
+// ReplaceLateRequest turns a request for late addenda, which an earlier release has stored, into one for the changes.
+func (svc *Service) ReplaceLateRequest(ctx context.Context, late fetch.Request) error {
+	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		if err := svc.cfg.Fetches.DeleteRequest(tx, late); err != nil {
+			return err
+		}
+		return svc.cfg.Fetches.Request(tx, fetch.Request{From: late.From, Handoff: late.Handoff, Handle: late.Handle, Part: packet.PartChanges})
+	})
 }
 
-func (svc *Service) receiveLate(tx domain.Tx, from domain.BalaiCode, n lateNotice) error {
-	handle, err := svc.handleOfLate(from, n)
-	if err != nil {
-		return err
-	}
-	return svc.cfg.Fetches.Request(tx, fetch.Request{From: from, Handoff: n.Late, Handle: handle, Part: packet.PartLate})
-}
+// AddendaFile names the file into which releases up to 1.0 downloaded the addenda of a transfer. One may be left over.
+func AddendaFile(id domain.HandoffID) string { return "in-" + string(id) + "-02" }

@@ -64,7 +64,7 @@ func (svc *Service) Begin(tx domain.Tx, id domain.HandoffID) error {
 // AwaitLast asks for the changes that the other end of an ended transfer has left. It fails until they are here.
 func (svc *Service) AwaitLast(ctx context.Context, rec record.Record) error {
 	if rec.Case == "" || rec.Erased { // there are none, or nobody may have them
-		return svc.fetchAddenda(ctx, rec)
+		return svc.stopAwaiting(ctx, rec.ID)
 	}
 	request := requestOf(rec)
 	isAsked, err := svc.cfg.Records.ReadRow(table.FilesAsked, request.ID(), &request)
@@ -75,6 +75,17 @@ func (svc *Service) AwaitLast(ctx context.Context, rec record.Record) error {
 		err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error { return svc.cfg.Fetches.Request(tx, request) })
 	}
 	return errors.Join(errAwaited, err)
+}
+
+func (svc *Service) stopAwaiting(ctx context.Context, id domain.HandoffID) error {
+	if err := svc.cfg.Files.DropPacket(AddendaFile(id)); err != nil {
+		return err
+	}
+	return svc.cfg.Records.Update(ctx, id, func(tx domain.Tx, rec record.Record) error {
+		rec.Follow = record.FollowHere
+		svc.cfg.Fetches.Schedule(tx, rec.ID) // which ends the task of AwaitLast
+		return record.Put(tx, rec)
+	})
 }
 
 // Fetch brings the changes of another balai until it answers that there are no more. That answer tells both
@@ -91,8 +102,8 @@ func (svc *Service) Fetch(ctx context.Context, a fetch.Request) error {
 		asked := svc.cfg.Records.Now()
 		set, isEmpty, err := svc.download(ctx, a, have)
 		switch {
-		case errors.Is(err, domain.NotFound), errors.Is(err, fetch.ErrNameRefused):
-			return svc.fetchFromOlder(ctx, a)
+		case errors.Is(err, domain.NotFound): // the case has moved on, for example; finish keeps a request that is still awaited
+			return svc.finish(ctx, a, func(*record.Record) {})
 		case err != nil:
 			return err
 		case isEmpty || id == "":
@@ -345,27 +356,6 @@ func (svc *Service) noteAnswer(tx domain.Tx, rec record.Record, note func(*recor
 		svc.cfg.Fetches.Schedule(tx, rec.ID) // which ends the errand of AwaitLast
 	}
 	return rec.Follow == record.FollowWanted, record.Put(tx, rec)
-}
-
-// fetchFromOlder takes the addenda of an earlier release, which has them only after the end.
-func (svc *Service) fetchFromOlder(ctx context.Context, a fetch.Request) error {
-	var rec record.Record
-	var isOtherEnd bool
-	err := svc.cfg.Store.View(func(tx domain.Tx) (err error) {
-		rec, _, isOtherEnd, err = transferWith(tx, a)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	if isOtherEnd && rec.Follow == record.FollowWanted {
-		if err := svc.fetchAddenda(ctx, rec); err != nil {
-			return err
-		}
-	}
-	return svc.finish(ctx, a, func(rec *record.Record) {
-		rec.Sender = referral.SenderStatus{Older: true, Outage: referral.Outage{Phone: svc.cfg.DutyPhone(rec.From)}}
-	})
 }
 
 // Attach adds addenda to a case. If it has moved on since, they follow it.

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -25,8 +26,7 @@ const (
 )
 
 // Serve answers a balai that asks for changes, and says in name which it has. If it has all, that is its
-// confirmation, and the error is packet.ErrNotYet, which stands for an empty answer. Only an earlier release
-// answers NotFound to the other end of a transfer.
+// confirmation, and the error is packet.ErrNotYet, which stands for an empty answer.
 func (svc *Service) Serve(ctx context.Context, caller domain.BalaiCode, name packet.Name) (packet.SealedFile, error) {
 	to, err := svc.cfg.Recipients.MayFetch(caller, name.Handoff, packet.PartChanges)
 	if err != nil {
@@ -74,9 +74,6 @@ func (svc *Service) asked(tx domain.Tx, id ledger.ID, caller domain.BalaiCode) (
 
 // confirmsAnew reports whether a confirmation of out would change a row. Most only repeat the last one.
 func (svc *Service) confirmsAnew(tx domain.Tx, rec record.Record, caller domain.BalaiCode, out outgoing) (bool, error) {
-	if out.isHeld {
-		return rec.WithheldFrom != caller, nil
-	}
 	_, isOwed, err := svc.lateRowFor(tx, rec, caller)
 	if err != nil || isOwed || caller != rec.Other() || rec.Erased {
 		return isOwed, err
@@ -104,9 +101,6 @@ func (svc *Service) confirm(tx domain.Tx, name packet.Name, caller domain.BalaiC
 	if name.Have != out.set.Digest && name.Have != needNothing {
 		return packet.ErrBeingSealed
 	}
-	if out.isHeld {
-		return holdLate(svc, tx, rec, caller)
-	}
 	row, isOwed, err := svc.lateRowFor(tx, rec, caller)
 	if err != nil {
 		return err
@@ -122,13 +116,13 @@ func (svc *Service) confirm(tx domain.Tx, name packet.Name, caller domain.BalaiC
 		return err
 	}
 	state := &p.Changes
-	releaseHeld(&rec, state)
+	endTaskToPhone(&rec, caller)
 	if caller != rec.Other() {
 		return putBoth(tx, rec, p)
 	}
 	stillMissing := out.all.without(state.Arrived).without(out.sent.fingerprints())
 	state.Arrived = out.all.without(stillMissing.fingerprints()).fingerprints()
-	state.Confirmed, state.Announced, state.Older = out.set.Digest, out.set.Digest, false
+	state.Confirmed, state.Announced = out.set.Digest, out.set.Digest
 	state.Missing, state.Withheld, state.Revision = stillMissing.kinds(), len(stillMissing) > 0, out.revision
 	if len(stillMissing.vital()) == 0 {
 		rec.Withheld, state.Phoned = time.Time{}, ""
@@ -178,7 +172,7 @@ func (svc *Service) seal(ctx context.Context, rec record.Record, to packet.Recip
 
 	set := out.set
 	set.Documents = packet.WithoutBlobs(set.Documents)
-	write := svc.cfg.Packets.Writer(packet.FormatRecord, changesLine, set, nil)
+	write := packet.Writer(changesLine, set)
 	address := svc.cfg.Replica.AddressOf(rec.LedgerID(), svc.cfg.Balai, to.Code, packet.PartChanges)
 	if ready, err = svc.cfg.Packets.SealFile(ctx, file, write, to, address); err != nil {
 		return packet.SealedFile{}, err
@@ -230,9 +224,9 @@ func (svc *Service) DeliveryOf(tx domain.Tx, rec record.Record, p record.Corresp
 		return referral.Delivery{}, err
 	}
 	state := p.Changes
-	isOlder := state.Confirmed == "" && (state.Older || svc.cfg.Older(rec.To))
+	needsUpgrade := svc.cfg.Releases.Of(rec.To) == peer.NeedsUpgrade
 	d := referral.Delivery{To: rec.To, Missing: slices.Clone(state.Missing), Phone: svc.cfg.DutyPhone(rec.To)}
-	if _, wasFetched := rec.Ready[packet.PartPacket]; state.Confirmed == "" && (!isOlder || !wasFetched) {
+	if state.Confirmed == "" {
 		d.Missing = slices.Insert(d.Missing, 0, referral.ChangeFile)
 	}
 	if len(d.Missing) == 0 && state.Revision != c.Revision && c.Revision != rec.Frozen { // written a moment ago
@@ -241,10 +235,10 @@ func (svc *Service) DeliveryOf(tx domain.Tx, rec record.Record, p record.Corresp
 	outage := svc.outageOf(rec.To)
 	switch {
 	case len(d.Missing) == 0:
+	case needsUpgrade:
+		d.Cause = referral.CauseOlderRelease
 	case outage.Cause != "":
 		d.Cause, d.Since = outage.Cause, outage.Since
-	case isOlder:
-		d.Cause = referral.CauseOlderRelease
 	case state.Withheld:
 		d.Cause = referral.CauseWithheld
 	default:

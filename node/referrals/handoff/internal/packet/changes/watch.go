@@ -10,6 +10,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/table"
@@ -31,6 +32,8 @@ type watcher struct {
 	svc  *Service
 	seen rowcache.Moment
 	open map[domain.HandoffID]*watched
+
+	lateIsDue bool // late addenda were written since askToPhoneAboutLate last succeeded
 }
 
 // watched is what the watcher remembers of one transfer.
@@ -67,6 +70,9 @@ func (w *watcher) look(ctx context.Context) error {
 		if now == w.seen && now != 0 {
 			return nil
 		}
+		if isKnown := w.seen.Written(tx, table.LateAddenda, func(_, _ string) { w.lateIsDue = true }); !isKnown {
+			w.lateIsDue = true
+		}
 		if err := w.catchUp(tx); err != nil {
 			return err
 		}
@@ -87,6 +93,10 @@ func (w *watcher) look(ctx context.Context) error {
 	for _, id := range slices.Sorted(maps.Keys(w.open)) {
 		failed = append(failed, w.announceIfDue(ctx, w.open[id], stamps[id]))
 		failed = append(failed, w.askIfDue(ctx, w.open[id]))
+	}
+	if w.lateIsDue {
+		err = w.svc.askToPhoneAboutLate(ctx)
+		w.lateIsDue, failed = err != nil, append(failed, err)
 	}
 	return errors.Join(failed...)
 }
@@ -156,7 +166,7 @@ func (svc *Service) stampOf(tx domain.Tx, rec record.Record) (string, error) {
 	}
 	p, err := record.LoadCorrespondence(tx, rec)
 	// Between two looks, the other end can fetch and confirm a departure that is then taken back.
-	stamp := fmt.Sprint(scope, rec.Departed.Unix(), rec.Arrived.Unix(), p.Changes.Older, rec.AfterLapse, p.Changes.Confirmed)
+	stamp := fmt.Sprint(scope, rec.Departed.Unix(), rec.Arrived.Unix(), svc.cfg.Releases.Of(rec.Other()), rec.AfterLapse, p.Changes.Confirmed)
 	for _, one := range cases {
 		stamp += fmt.Sprint(" ", one.Revision)
 	}
@@ -212,13 +222,17 @@ func (svc *Service) announce(tx domain.Tx, rec record.Record, isOverdue bool) (i
 	isNews := len(missing) > 0 || out.set.Journey.isLast() || state.Confirmed != ""
 	if isNews && state.Announced != out.set.Digest {
 		state.Announced = out.set.Digest
-		if err := svc.sendNotice(tx, kindChanges, rec.Other(), rec.Handle, rec.ID); err != nil {
+		if err := svc.sendNotice(tx, rec.Other(), rec.Handle, rec.ID); err != nil {
 			return false, err
 		}
 	}
 	vital := missing.vital()
+	isHeld := svc.cfg.Releases.Of(rec.Other()) == peer.NeedsUpgrade
+	if isHeld && svc.askToPhone(&rec, state, vital, rec.Other()) {
+		return false, putBoth(tx, rec, p)
+	}
 	isMissing = rec.Box == referral.Out && len(vital) > 0 && state.Phoned != vital.digest(rec)
-	cannotWait := state.Older || isOverdue && rec.Place().HasLeftSender()
+	cannotWait := isOverdue && rec.Place().HasLeftSender()
 	if isMissing && cannotWait {
 		state.Phoned, rec.Withheld, isMissing = vital.digest(rec), svc.cfg.Records.Now(), false
 	}

@@ -74,7 +74,7 @@ func (svc *Service) awaitAddedDocuments(tx domain.Tx, rec record.Record) error {
 	docs, err := stored.Rows[domain.Document](tx, table.Documents, rec.Case)
 	added := func(d domain.Document) bool { return rec.Forgot || d.Handoff == rec.ID && d.Balai == svc.cfg.Balai }
 	unconfirmed := rec.Box == referral.Out && rec.Documents != nil && rec.Documents.Pending() > 0
-	if err != nil || !unconfirmed && (!slices.ContainsFunc(docs, added) || svc.cfg.Recipients.FormatFor(rec.Other()) != packet.FormatRecord) {
+	if err != nil || !unconfirmed && !slices.ContainsFunc(docs, added) {
 		return err
 	}
 	return svc.AwaitConfirmation(tx, rec, rec.Other())

@@ -22,10 +22,6 @@ type Peers interface {
 	) (written int64, err error)
 }
 
-// ErrNameRefused means that the other node cannot read the name of a part. Release 0.4 and earlier take at most
-// 64 digits, and call a longer name invalid.
-var ErrNameRefused = errors.New("handoff: the other node does not take the name of this part")
-
 // IncomingPart is a sealed part that comes into a file here.
 type IncomingPart struct {
 	ID         domain.HandoffID // of the errand, for its progress
@@ -54,9 +50,6 @@ func (svc *Queue) Download(ctx context.Context, p IncomingPart) (io.ReadCloser, 
 	})
 	svc.cfg.Point("fetch.received")
 	if err != nil || part.Size() != w.of {
-		if errors.Is(err, domain.Invalid) && part.Size() == 0 {
-			err = errors.Join(ErrNameRefused, err)
-		}
 		err = errors.Join(err, part.Close())
 		if errors.Is(err, domain.Invalid) { // what is here is longer than the part
 			err = errors.Join(err, svc.cfg.Files.DropPacket(file))

@@ -39,6 +39,8 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from domain.Bala
 		return a.From, svc.cfg.Documents.FetchDocuments(ctx, a)
 	case packet.PartChanges:
 		return a.From, svc.cfg.Changes.Fetch(ctx, a)
+	case packet.PartLate:
+		return a.From, svc.cfg.Changes.ReplaceLateRequest(ctx, a)
 	case packet.PartConfirmation:
 		return a.From, svc.cfg.Documents.FetchConfirmation(ctx, a)
 	}
@@ -57,12 +59,9 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from domain.Bala
 	}
 	plain, err := envelope.Open(sealed, svc.cfg.SealKeys.Keys(), svc.cfg.Replica.AddressOf(a.LedgerID(), a.From, svc.cfg.Balai, a.Part))
 	if err == nil {
-		switch {
-		case a.Part == packet.PartLate:
-			err = svc.cfg.Changes.TakeLate(ctx, a, plain)
-		case a.For == "":
+		if a.For == "" {
 			err = svc.takeLostDocuments(ctx, a, plain)
-		default:
+		} else {
 			err = svc.takeCopy(ctx, a, plain)
 		}
 	}

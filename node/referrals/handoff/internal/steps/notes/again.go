@@ -3,7 +3,6 @@ package notes
 import (
 	"errors"
 	"slices"
-	"time"
 
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
@@ -14,12 +13,8 @@ import (
 )
 
 const (
-	// kindNoteAgain is a note that is said again, with its place among those of its author. An
-	// earlier release, which could not tell it from a new note, does not know the kind.
+	// kindNoteAgain is a note that is said again, with its place among those of its author.
 	kindNoteAgain peerqueue.Kind = "handoff note again"
-
-	// receiptLasts is how long an earlier release is sure to know a message that it has had.
-	receiptLasts = 60 * 24 * time.Hour
 
 	noteStalled peerqueue.Outcome = "stalled" // a Delivery: the other node keeps saying "not yet"
 )
@@ -147,32 +142,11 @@ func (svc openNotes) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 // End has nothing to do: the courier ends the notes that are on their way, and nobody waits for the others.
 func (openNotes) End(domain.Tx, peerqueue.Thing) error { return nil }
 
-// noteAgainDone gives an earlier release the first message once more, which it knows by its receipt.
 func (svc *Service) noteAgainDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Outcome) error {
 	if m.Ref == "" { // a returned note
 		return nil
 	}
-	if outcome != peerqueue.Unsupported {
-		return svc.recordDelivery(tx, m, outcome)
-	}
-	id, index, err := noteOf(m)
-	if err != nil {
-		return err
-	}
-	rec, p, err := notesToRepeat(tx, id)
-	if err != nil || p.NoteID(index) == "" || domain.Elapsed(svc.cfg.Records.Now(), p.Notes[index].At) > receiptLasts {
-		return err
-	}
-	release, err := svc.releaseNote(tx, rec, p.Notes[index].Kind)
-	if disclosure.ObstacleIn(err) != 0 {
-		return nil
-	} else if err != nil {
-		return err
-	}
-	if err := svc.post.Send(tx, release, noteLetter(rec, index, p.NoteMessage(rec, index))); !errors.Is(err, domain.Invalid) {
-		return err
-	}
-	return nil
+	return svc.recordDelivery(tx, m, outcome)
 }
 
 // receiveNoteAgain stores a note that was lost here, in front of those that its author wrote later.

@@ -22,10 +22,6 @@ func (svc *Service) checkEndsMove(tx domain.Tx, rec record.Record, kind referral
 	if !endsMove(kind) {
 		return nil
 	}
-	if follows, known := svc.cfg.FollowsTakingBack(rec.Other()); kind.TakesBack() && known && !follows {
-		return domain.Conflict.Because(
-			"%s runs an earlier release, which cannot follow this; phone it, and cancel the transfer if the person stays", rec.Other())
-	}
 	return checkNoHandover(tx, rec)
 }
 

@@ -20,10 +20,8 @@ type Config struct {
 	Courier    *peerqueue.Courier
 	KeepSealed time.Duration
 
-	FollowsTakingBack func(domain.BalaiCode) (follows, known bool)
-	FollowsReturns    func(domain.BalaiCode) (follows, known bool)
-	EndStay           func(domain.Tx, domain.CaseID) error
-	MedicineAccess    func(*domain.Reader, domain.Actor, domain.Case, bool) (caseload.MedicineAccess, error)
+	EndStay        func(domain.Tx, domain.CaseID) error
+	MedicineAccess func(*domain.Reader, domain.Actor, domain.Case, bool) (caseload.MedicineAccess, error)
 
 	// ReleaseCopy gives up the destination's copy of a case, whose person has left after the end of their transfer.
 	ReleaseCopy func(domain.Tx, *record.Record) error

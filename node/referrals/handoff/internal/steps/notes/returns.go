@@ -9,9 +9,7 @@ import (
 	"serasi/node/referrals/handoff/internal/record"
 )
 
-// kindEarlyReturn is a return that was recorded while its transfer was open. Releases 0.8 and 0.9 would hold back all later
-// notes behind it, and apply it when the transfer ends, whatever had followed. They do not know this kind of message, so
-// they cannot take it even while gossip has not yet said which release they run.
+// kindEarlyReturn is a return that was recorded while its transfer was open. It has a kind of its own since release 1.0.
 const kindEarlyReturn peerqueue.Kind = "handoff early return"
 
 func isEarlyReturn(rec record.Record, n referral.HandoffNote) bool {
@@ -19,11 +17,7 @@ func isEarlyReturn(rec record.Record, n referral.HandoffNote) bool {
 	return n.Kind == referral.NoteReturned && wasOpen
 }
 
-// sendEarlyReturn queues m, unless the other balai runs an earlier release. Staff then get the task to phone it.
 func (svc *Service) sendEarlyReturn(tx domain.Tx, release disclosure.Release, m peerqueue.Message, body noteAgain) error {
-	if follows, known := svc.cfg.FollowsReturns(m.To); known && !follows {
-		return svc.recordDelivery(tx, m, peerqueue.Unsupported)
-	}
 	m.Kind, m.Body = kindEarlyReturn, body
 	return svc.queue(tx, release, m)
 }

@@ -49,16 +49,18 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 			stop, err1 := svc.stopToFollow(tx, rec)
 			hide, err2 := svc.hidingToTell(tx, rec)
 			marked, err3 := svc.dangerIsDue(tx, rec)
-			withheld, err4 := svc.cfg.Changes.NewlyWithheld(tx, rec)
-			if failed = errors.Join(failed, err1, err2, err3, err4); stop != nil || hide || marked || !withheld.IsZero() {
+			if failed = errors.Join(failed, err1, err2, err3); stop != nil || hide || marked {
 				due = append(due, rec.ID)
 			}
 		}
 		return err
 	})
 	for _, id := range due {
-		failed = errors.Join(failed, svc.cfg.Records.Update(ctx, id, svc.followStop), svc.cfg.Records.Update(ctx, id, svc.tellHiding),
-			svc.cfg.Records.Update(ctx, id, svc.followDanger), svc.cfg.Records.Update(ctx, id, svc.cfg.Changes.NoteWithheld))
+		// Each of these protects the person, so one that fails holds back no other.
+		stopErr := svc.cfg.Records.Update(ctx, id, svc.followStop)
+		hideErr := svc.cfg.Records.Update(ctx, id, svc.tellHiding)
+		dangerErr := svc.cfg.Records.Update(ctx, id, svc.followDanger)
+		failed = errors.Join(failed, stopErr, hideErr, dangerErr)
 	}
 	if err = errors.Join(err, failed); err == nil {
 		svc.standingSeen, svc.standingBegun = now, true

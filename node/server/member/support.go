@@ -1,0 +1,44 @@
+package member
+
+import (
+	"serasi/federation"
+	"serasi/node/cluster/peer"
+	"serasi/node/cluster/upgrade/releases"
+	"serasi/node/domain"
+	"serasi/replication/ledger"
+)
+
+// SupportOf says whether a member runs a release to which this node sends cases. It is a peer.SupportFunc.
+func (m *Member) SupportOf(code domain.BalaiCode) peer.Support {
+	if code == m.id.Balai() {
+		return peer.Supported
+	}
+	c := m.Connection()
+	if c == nil {
+		return peer.NeverHeard
+	}
+	return c.supportOf(code)
+}
+
+func (c *Connection) supportOf(code domain.BalaiCode) peer.Support {
+	gossip := c.gossip.Load()
+	if gossip == nil {
+		return peer.NeverHeard
+	}
+	way, isStated := gossip.WayOf(string(code))
+	return judgeRelease(way, isStated, c.versionOf(ledger.NodeID(code)))
+}
+
+// judgeRelease goes by the member's signed statement, which is stored and therefore known while the member is off.
+// The reported version counts only against a member. The first releases make no statement, and one that was installed
+// again over a later release leaves that release's statement standing.
+func judgeRelease(way federation.Way, isStated bool, version string) peer.Support {
+	statesOldRelease := isStated && !way.FollowsReturns
+	switch {
+	case statesOldRelease || releases.IsBefore10(version):
+		return peer.NeedsUpgrade
+	case !isStated:
+		return peer.NeverHeard
+	}
+	return peer.Supported
+}
