@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/cluster/upgrade"
 	"serasi/node/tests/nodetest/hosts"
+	"serasi/node/tests/nodetest/release"
 	"serasi/testdata/long"
 )
 
@@ -50,11 +51,11 @@ func TestOnlyTheTableOfReleasesNamesTheirCommits(t *testing.T) {
 }
 
 // Both packages come from make dist, in clones without tags. Uncommitted changes are not in them.
-func TestAnEarlierReleaseUpgradesToThisOne(t *testing.T) {
+func TestThePreviousReleaseUpgradesToThisOne(t *testing.T) {
 	long.ProofOnly(t)
 	hosts.NeedDebian(t)
 	in := t.TempDir()
-	buildDist(t, "ae1a6095", filepath.Join(in, "old")) // 0.4
+	buildDist(t, release.Previous(t), filepath.Join(in, "old"))
 	version := buildDist(t, "HEAD", filepath.Join(in, "new")).Version
 	for name, install := range map[string]func(*machine){
 		"apt":            func(m *machine) { m.Run("apt-get install -y /in/new/*.deb") }, // -y refuses a downgrade
