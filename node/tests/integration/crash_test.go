@@ -52,6 +52,9 @@ var shifts = [][]string{{"leader", "voter"}, {"sender"}, {"receiver"}, {"bystand
 // isPoint finds the names of points in the code.
 var isPoint = regexp.MustCompile(`(?:[pP]oint\(|w\.write\("[a-z ]+", )"([a-z]+\.[a-z-]+)"`)
 
+// No transfer passes these points. The tests of webhooks and of package batch kill a node there.
+var pointsWithOwnTests = []string{"webhook.due", "webhook.posted", "batch.case"}
+
 // Every point that the code names is in the table, every name in the table is in
 // the code, and every part has its shift.
 func TestEveryPointIsCrashed(t *testing.T) {
@@ -67,6 +70,12 @@ func TestEveryPointIsCrashed(t *testing.T) {
 	}
 	if len(inCode) < 20 {
 		t.Fatalf("only %d points found in the code", len(inCode))
+	}
+	for _, point := range pointsWithOwnTests {
+		if !inCode[point] {
+			t.Errorf("%s is passed nowhere", point)
+		}
+		delete(inCode, point)
 	}
 	for _, fault := range uncovered(inCode) {
 		t.Error(fault)
