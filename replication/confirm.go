@@ -30,6 +30,7 @@ func (l *Log) confirmPosition() {
 		welcomes, disputes := l.greet(asked)
 		if welcomes >= need && disputes == 0 {
 			l.tracker.Confirm()
+			l.poll.nudge() // the network is up, so the members can be asked now
 		}
 		allWelcomed = l.confirmCopy(asked, allWelcomed)
 		nobodyIsLeft := welcomes == len(asked) || l.leader() != "" || l.onlyVoter()

@@ -14,11 +14,12 @@ const (
 	VotersAreAskedAtStart          = instance.VotersAreAskedAtStart
 	AnswererIsChecked              = instance.AnswererIsChecked
 	AnswersAreRemembered           = instance.AnswersAreRemembered
+	MembersArePolled               = instance.MembersArePolled
 
 	// OlderCaller is what releases up to 0.6 lack when they call, and OlderAnswerer when they answer.
-	OlderCaller   = instance.AnswererIsChecked | instance.AnswersAreRemembered
+	OlderCaller   = instance.AnswererIsChecked | instance.AnswersAreRemembered | instance.MembersArePolled
 	OlderAnswerer = instance.NewInstanceGivesNoVote | instance.NewInstanceAcknowledgesNothing |
-		instance.FilesAreComparedAtStart | instance.CopyWaits
+		instance.FilesAreComparedAtStart | instance.CopyWaits | instance.MembersArePolled
 )
 
 // Omit takes safeguards out of a node.

@@ -37,6 +37,25 @@ func FuzzLesson(f *testing.F) {
 	})
 }
 
+func FuzzEvidence(f *testing.F) {
+	f.Add(evidence{head: 7, term: 2, index: 9, continuation: []byte{0, 0, 0, 2, 'a', 'b'}}.encode())
+	f.Add(evidence{continuation: []byte{255, 255, 255, 255}}.encode())
+	f.Add(binary.BigEndian.AppendUint64(nil, 7))
+	f.Fuzz(func(t *testing.T, b []byte) {
+		e, err := decodeEvidence(b)
+		if err != nil {
+			return
+		}
+		if string(e.encode()) != string(b) {
+			t.Errorf("%x encodes again as %x", b, e.encode())
+		}
+		signed, err := ledger.New(fsm.EmptyState(), nil).Continue(e.head, e.continuation)
+		if err == nil && len(signed) > 0 {
+			t.Errorf("%d events that nobody has signed verify", len(signed))
+		}
+	})
+}
+
 func FuzzWitness(f *testing.F) {
 	f.Add("12 " + ledger.Hash{1}.String() + "\n")
 	f.Add("")

@@ -104,8 +104,8 @@ func TestEachSafeguardIsNeeded(t *testing.T) {
 				s.electWithout(func() {})
 			},
 		},
-		"a reverted node asks the voters": {replication.VotersAreAskedAtStart, 0, story.revertBesideAFollower},
-		"a voter remembers the answers":   {replication.AnswersAreRemembered, 0, story.revertBesideAFollower},
+		"a reverted node asks the voters": {replication.VotersAreAskedAtStart, replication.MembersArePolled, story.revertBesideAFollower},
+		"a voter remembers the answers":   {replication.AnswersAreRemembered, replication.MembersArePolled, story.revertBesideAFollower},
 	} {
 		virtual.Run(t, name, func(t *testing.T) {
 			s := newStory(t, row.others)

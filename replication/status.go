@@ -63,6 +63,10 @@ type Status struct {
 	Halted string // why the ledger is not followed any more; empty if it is
 	// Abstains says why this node gives no vote, whatever the configuration says.
 	Abstains Abstention
+	// Ahead is the member whose events keep most voters from electing a leader, and AheadEvent the last that it has shown.
+	// They are set while the node abstains as Outdated.
+	Ahead      ledger.NodeID
+	AheadEvent uint64
 	// Repaired is when this node last found its files damaged and rebuilt them.
 	Repaired time.Time
 
@@ -139,6 +143,9 @@ func (l *Log) Status() Status {
 	}
 	s.Fsync.P50, s.Fsync.P99 = l.store.WAL.Fsync.Percentiles()
 	s.CommitLatency.P50, s.CommitLatency.P99 = l.latency.Percentiles()
+	if claim, isBlocked := l.blockingClaim(); isBlocked && s.Abstains == "" {
+		s.Abstains, s.Ahead, s.AheadEvent = Outdated, claim.Member, claim.Shown
+	}
 	if cause := l.tracker.HaltedBy(); cause != nil {
 		s.Halted = cause.Error()
 	}
@@ -214,4 +221,5 @@ const (
 	Damaged      Abstention = "damaged"       // Raft's files are unusable; it rejoins once a majority has its events
 	DamagedAgain Abstention = "damaged again" // so soon after its last rejoin that it waits for a person
 	Diverged     Abstention = "diverged"      // its history differs; it waits for the officers
+	Outdated     Abstention = "outdated"      // a member has events that no candidate has; it waits for a voter with them, or a person
 )

@@ -80,6 +80,20 @@ func newTrial(t *testing.T, voters int, tune func(*replication.Config)) *trial {
 	return tr
 }
 
+// addMember admits one more balai. Alone it gets no vote, because the number of voters must stay odd.
+func (tr *trial) addMember() ledger.NodeID {
+	tr.t.Helper()
+	code := five[len(tr.codes)]
+	tr.join(tr.leader(), code)
+	tr.codes = five[:len(tr.codes)+1]
+	tr.machines[code] = &machine{instance: 1, intact: true, stop: func() {}}
+	for _, n := range tr.nodes { // a node that rejoins keeps the members of its former ledger
+		n.conf.Introduced = append(slices.Clone(n.conf.Introduced), replication.Introduced{Code: code, Raft: raftID(code, 1)})
+	}
+	tr.settled(tr.leader().Status().Event)
+	return code
+}
+
 func (tr *trial) require(err error) {
 	tr.t.Helper()
 	if err != nil {

@@ -131,16 +131,18 @@ type mesh struct {
 	mu    sync.Mutex // guards what follows
 	addrs map[string]string
 	logs  map[string]*replication.Log
-	cut   map[string]bool                     // cut off from all others
-	still map[string]bool                     // takes calls and never answers
-	lies  map[string]func(from uint64) []byte // what a member teaches instead of the truth
-	wrote map[[2]string]int                   // writes from one to another, as the caller of the connection
+	cut   map[string]bool                                 // cut off from all others
+	still map[string]bool                                 // takes calls and never answers
+	lies  map[string]func(from uint64) []byte             // what a member teaches instead of the truth
+	shows map[string]func(from uint64, signed int) []byte // what a member shows instead of its evidence
+	wrote map[[2]string]int                               // writes from one to another, as the caller of the connection
 }
 
 func newMesh(t testing.TB) *mesh {
 	return &mesh{
 		network: virtual.Network(t), addrs: map[string]string{}, logs: map[string]*replication.Log{}, cut: map[string]bool{}, still: map[string]bool{},
 		lies: map[string]func(uint64) []byte{}, wrote: map[[2]string]int{},
+		shows: map[string]func(uint64, int) []byte{},
 	}
 }
 
@@ -310,6 +312,24 @@ func (p *port) Events(_ context.Context, peer string, from uint64) ([]byte, erro
 		return lie(from), nil
 	}
 	return l.Events(from)
+}
+
+func (p *port) Evidence(ctx context.Context, peer string, from uint64, signed int) ([]byte, error) {
+	p.mu.Lock()
+	still, lie := p.still[peer], p.shows[peer]
+	p.mu.Unlock()
+	if still {
+		<-ctx.Done()
+		return nil, ctx.Err()
+	}
+	l, err := p.reach(peer)
+	if err != nil {
+		return nil, err
+	}
+	if lie != nil {
+		return lie(from, signed), nil
+	}
+	return l.Evidence(from, signed)
 }
 
 // node is one member in a test.

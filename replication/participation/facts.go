@@ -22,6 +22,8 @@ type Facts struct {
 	Unlisted    bool
 	Unadmitted  bool
 	Unconfirmed bool
+	Unasked     bool
+	Outdated    bool
 	ClockSkewed bool
 	Stalled     bool
 	Undialable  bool
@@ -45,6 +47,8 @@ const (
 	NewInstance  Reason = "new"
 	Copied       Reason = "copied"
 	Unconfirmed  Reason = "unconfirmed"
+	Unasked      Reason = "unasked"
+	Outdated     Reason = "outdated"
 	ClockSkewed  Reason = "clock skewed"
 	Stalled      Reason = "stalled"
 	Undialable   Reason = "undialable"

@@ -61,6 +61,13 @@ func Decide(f Facts) Decision {
 		// its position, and votes once a majority remembers no later one.
 		{f.Unconfirmed, Unconfirmed, Everything &^ (Vote | Lead)},
 
+		// The voters that remember may be off. So after a start or a jump of its clock, the node also asks all members
+		// for events that it lacks.
+		{f.Unasked, Unasked, Everything &^ (Vote | Lead)},
+
+		// A member has shown such an event. The node votes only for a candidate that has it, which the transport checks.
+		{f.Outdated, Outdated, Everything &^ Lead},
+
 		// The leader stamps each entry with its time, and this clock is over a minute off the voters' median.
 		{f.ClockSkewed, ClockSkewed, Everything &^ Lead},
 

@@ -22,10 +22,12 @@ func TestANodeThatMayHaveForgottenNeverVotes(t *testing.T) {
 	for f := range everyCombination {
 		d := Decide(f)
 		hasForgotten := f.Reverted || f.Damaged || f.Unlisted
-		mayHaveForgotten := hasForgotten || f.Copied || f.Unconfirmed
+		mayHaveForgotten := hasForgotten || f.Copied || f.Unconfirmed || f.Unasked
 		switch {
 		case mayHaveForgotten && d.May(Vote):
 			t.Fatalf("it votes with %+v", f)
+		case (f.Unasked || f.Outdated) && d.May(Lead):
+			t.Fatalf("it leads with %+v", f)
 		case hasForgotten && d.May(Acknowledge):
 			t.Fatalf("it counts towards a commit with %+v", f)
 		case d.May(Everything) != (d.Reason == ""):
@@ -81,6 +83,9 @@ func permissionsOf07(f Facts) (p Permissions, isShutDown bool) {
 // Nodes of both releases share one Raft group. The checks of 0.7 allow more only where Raft takes no calls anyway.
 func TestTheRulesAgreeWithRelease07(t *testing.T) {
 	for f := range everyCombination {
+		if f.Unasked || f.Outdated { // that release polls no members
+			continue
+		}
 		want, isShutDown := permissionsOf07(f)
 		if isShutDown || f.Starting {
 			want = Nothing

@@ -1,6 +1,7 @@
 package member
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -117,7 +118,7 @@ func (f forwarder) ReadIndex(ctx context.Context, leader string) (replication.Re
 }
 
 func (f forwarder) Events(ctx context.Context, peer string, from uint64) ([]byte, error) {
-	parts, err := f.client.FetchEvents(ctx, peer, from, 1)
+	parts, err := f.client.FetchEvents(ctx, peer, from, lessonLimit)
 	if err != nil && f.port.Refuses(peer) {
 		return f.client.FetchAsFormer(ctx, peer, from)
 	}
@@ -125,6 +126,15 @@ func (f forwarder) Events(ctx context.Context, peer string, from uint64) ([]byte
 		return nil, err
 	}
 	return parts[0], nil
+}
+
+// Evidence shares the call Ledger/Fetch with Events. See ledgerService.Fetch.
+func (f forwarder) Evidence(ctx context.Context, peer string, from uint64, signed int) ([]byte, error) {
+	parts, err := f.client.FetchEvents(ctx, peer, from, lessonLimit+signed)
+	if err != nil {
+		return nil, err
+	}
+	return bytes.Join(parts, nil), nil
 }
 
 func fromLeader(err error) error {
@@ -165,7 +175,16 @@ func (s ledgerService) ReadIndex(ctx context.Context, _ rpc.Caller) (rpc.ReadInd
 	return rpc.ReadIndex{Term: s.log.Status().Term, Index: r.Index, Event: r.Event}, toPeer(err)
 }
 
-func (s ledgerService) Fetch(_ context.Context, _ rpc.Caller, from uint64, _ int) ([][]byte, error) {
+// lessonLimit is the limit with which every release asks Ledger/Fetch for the changes of members.
+const lessonLimit = 1
+
+// Fetch answers a higher limit with evidence, of as many signed events as the limit is higher. Release 1.0 ignores the
+// limit. A machine that was replaced gets only the changes of members, because it may be in other hands.
+func (s ledgerService) Fetch(_ context.Context, caller rpc.Caller, from uint64, limit int) ([][]byte, error) {
+	if limit > lessonLimit && caller.MayAct {
+		b, err := s.log.Evidence(from, limit-lessonLimit)
+		return [][]byte{b}, toPeer(err)
+	}
 	b, err := s.log.Events(from)
 	if err != nil || len(b) == 0 {
 		return nil, toPeer(err)

@@ -37,6 +37,8 @@ type State struct {
 	DivergedFrom []string `json:"divergedFrom,omitempty"` // the members with another history, if they are most voters
 	Contradicted bool     `json:"contradicted,omitempty"` // the history lacks the witness
 
+	Claims []Claim `json:"claims,omitempty"` // of members that have shown events which this instance lacked
+
 	Repairs Repairs `json:"repairs,omitzero"`
 }
 

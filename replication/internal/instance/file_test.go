@@ -25,6 +25,16 @@ func TestTheInstanceFileOfFormat1(t *testing.T) {
 	}
 }
 
+func TestTheClaimsInAnInstanceFile(t *testing.T) {
+	want := []Claim{{
+		Member: "SRK", Instance: ledger.RaftID{3}, Event: 4, Hash: ledger.Hash{5}, Shown: 6, Term: 7, Index: 8,
+		MayHaveMore: true, Overruled: true,
+	}}
+	if got, err := ReadState(goldenInstance + "-claims"); err != nil || !reflect.DeepEqual(got.Claims, want) {
+		t.Errorf("read %+v, %v", got, err)
+	}
+}
+
 func FuzzInstance(f *testing.F) {
 	golden, err := os.ReadFile(goldenInstance)
 	if err != nil {

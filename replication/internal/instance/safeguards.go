@@ -13,6 +13,7 @@ const (
 	VotersAreAskedAtStart
 	AnswererIsChecked
 	AnswersAreRemembered
+	MembersArePolled
 )
 
 // Has reports whether a safeguard is in force. Outside tests all are.

@@ -23,6 +23,8 @@ type Config struct {
 // An Observation has the facts that change without an event, so that they are read anew for each decision.
 type Observation struct {
 	Unlisted    bool // in Raft's latest configuration
+	Unasked     bool
+	Outdated    bool
 	ClockSkewed bool
 	Diverged    bool
 }
@@ -75,6 +77,8 @@ func (t *Tracker) Facts() participation.Facts {
 	t.mu.Unlock()
 	now := observe()
 	facts.Unlisted = now.Unlisted
+	facts.Unasked = now.Unasked
+	facts.Outdated = now.Outdated
 	facts.ClockSkewed = now.ClockSkewed
 	facts.Diverged = facts.Diverged || now.Diverged
 	if facts.Damaged && last.RejoinedFrom != t.conf.Raft {

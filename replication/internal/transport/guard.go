@@ -62,9 +62,9 @@ func (g *guard) check(peer string, cmd any) (after func(raft.RPCResponse), err e
 		if req.LeadershipTransfer && !g.isSuccessor(peer, req.Term) {
 			return nil, errors.New("leadership is not transferred")
 		}
-		return nothing, require(g.Tracker.Decide(), participation.Vote)
+		return nothing, g.checkVote(participation.Vote, peer, req.LastLogTerm, req.LastLogIndex)
 	case *raft.RequestPreVoteRequest:
-		return nothing, require(g.Tracker.Decide(), participation.PreVote)
+		return nothing, g.checkVote(participation.PreVote, peer, req.LastLogTerm, req.LastLogIndex)
 	default:
 		return nil, fmt.Errorf("%T is not used here", cmd)
 	}

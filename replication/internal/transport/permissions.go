@@ -31,6 +31,17 @@ func require(d participation.Decision, p participation.Permissions) error {
 	return fmt.Errorf("this node takes no part: %s", d.Reason)
 }
 
+// checkVote returns why a candidate gets no vote or pre-vote. It decides first, because a poll that ends between the two
+// checks could otherwise add a claim that neither has seen. The candidate is checked even so, which starts that poll.
+func (g *guard) checkVote(p participation.Permissions, candidate string, lastTerm, lastIndex uint64) error {
+	forbidden := require(g.Tracker.Decide(), p)
+	outdated := g.CheckCandidate(candidate, lastTerm, lastIndex)
+	if forbidden != nil {
+		return forbidden
+	}
+	return outdated
+}
+
 func (g *guard) mayLead() bool { return g.Tracker.Decide().May(participation.Lead) }
 
 func (g *guard) leads() bool { return g.raft.State() == raft.Leader && g.mayLead() }
