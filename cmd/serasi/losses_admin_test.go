@@ -326,6 +326,11 @@ func (k *desk) answer(question, screen string) string {
 	case wordToType.MatchString(question):
 		return wordToType.FindStringSubmatch(question)[1]
 	}
+	for words, answer := range d.decisions {
+		if asks(words) {
+			return answer
+		}
+	}
 	nobodyIsLeft := !slices.ContainsFunc(d.desks, func(other *desk) bool { return !other.isLost })
 	for words, yes := range map[string]bool{
 		"Go on?":                      true,

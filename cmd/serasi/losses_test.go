@@ -145,6 +145,8 @@ type disaster struct {
 	t     *testing.T
 	desks []*desk
 	calls int // to balai without power
+
+	decisions map[string]string // the answers that the officers have given, by words of the question
 }
 
 func prepareDisaster(t *testing.T, l loss) *disaster {

@@ -2854,6 +2854,7 @@ type Following struct {
 	Newest    uint64 `json:"newest"`             // Last event that anybody says there is
 	Elections int    `json:"elections"`          // Within the last hour
 	StaleKey  bool   `json:"staleKey,omitempty"` // The ledger here lists another signing key of this balai
+	Ahead     string `json:"ahead,omitempty"`    // The member that has events which the running voters lack, while that prevents an election
 }
 
 // Footprint is the schema Footprint of the OpenAPI document.

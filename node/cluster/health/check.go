@@ -132,6 +132,7 @@ func (h *History) Examine(f Facts) Checkup {
 			Event:     g.Event,
 			Newest:    max(g.Event, g.Newest),
 			Elections: h.Elections(),
+			Ahead:     g.Ahead,
 		}
 	}
 	var all []*fault

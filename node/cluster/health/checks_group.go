@@ -220,7 +220,7 @@ var groupChecks = []check{
 	{
 		code:     "quorum.lost",
 		severity: Grave,
-		causes:   append([]string{"node.alone"}, connectionFaults...),
+		causes:   append([]string{"node.alone", "ledger.outdated"}, connectionFaults...),
 		known:    grouped,
 		call:     true,
 		impact:   onlyLocal,

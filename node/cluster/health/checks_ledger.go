@@ -47,7 +47,9 @@ func (c Checkup) Shows(reason participation.Reason) bool {
 }
 
 // abstentionFaults explain why this node has no leader.
-var abstentionFaults = []string{"ledger.damaged", "ledger.failing", "ledger.reverted", "ledger.copied", "node.alone", "node.returning"}
+var abstentionFaults = []string{
+	"ledger.damaged", "ledger.failing", "ledger.reverted", "ledger.copied", "ledger.outdated", "node.alone", "node.returning",
+}
 
 // repairIsShown is how long a repair of the ledger stays among the findings.
 const repairIsShown = 3 * 24 * time.Hour
@@ -88,6 +90,17 @@ var ledgerChecks = []check{
 			return findingIf(f.Group.reason() == participation.Copied && f.Group.Leader == "",
 				"This data folder is a copy, so this node does not vote",
 				"it waits until the other voters have a leader, or until all of them answer")
+		},
+	},
+	{
+		code: "ledger.outdated", severity: Grave, known: grouped, call: true,
+		impact: onlyLocal, command: "restore",
+		step: "Phone the silent voters and have their nodes started, because one of them may have those events. " +
+			"If none returns, run serasi restore.",
+		find: func(f Facts, _ *History) []finding {
+			g := f.Group
+			return findingIf(g.Ahead != "", fmt.Sprintf("%s has ledger events that the running voters lack", g.Ahead),
+				fmt.Sprintf("it has shown event %d, and the ledger here ends at event %d; a voter may have been reverted", g.AheadEvent, g.Event))
 		},
 	},
 	{

@@ -107,6 +107,8 @@ type Following struct {
 	Newest    uint64           `json:"newest" doc:"Last event that anybody says there is"`
 	Elections int              `json:"elections" doc:"Within the last hour"`
 	StaleKey  bool             `json:"staleKey,omitempty" doc:"The ledger here lists another signing key of this balai"`
+
+	Ahead domain.BalaiCode `json:"ahead,omitempty" doc:"The member that has events which the running voters lack, while that prevents an election"`
 }
 
 // Spare is how many more voters may fall silent before nothing is decided.

@@ -100,6 +100,7 @@ var faulty = map[string]func(*health.Facts){
 	"ledger.failing":    func(f *health.Facts) { f.Group.Abstains, f.Group.Halted = health.AbstainsDamagedAgain, "damaged" },
 	"ledger.repaired":   func(f *health.Facts) { f.Group.Repaired = f.Now.Add(-time.Hour) },
 	"ledger.copied":     func(f *health.Facts) { f.Group.Abstains, f.Group.Leader = health.AbstainsCopied, "" },
+	"ledger.outdated":   func(f *health.Facts) { f.Group.Ahead, f.Group.AheadEvent, f.Group.Leader = "LMP", 5000, "" },
 	"node.returning":    func(f *health.Facts) { f.Group.Abstains, f.Group.Leader = health.AbstainsNew, "" },
 	"node.alone":        func(f *health.Facts) { f.Group, f.Peers = &health.Group{Abstains: health.AbstainsNew}, nil },
 	"ledger.diverged":   func(f *health.Facts) { f.Group.Diverged = true },

@@ -193,6 +193,9 @@ type Group struct {
 
 	ReplacesVoter bool // this instance is new, and the one before it still counts as a voter
 
+	Ahead      domain.BalaiCode // the member whose events no candidate has, so that this node helps to elect nobody
+	AheadEvent uint64           // the last event that this member has shown
+
 	Abstains Abstention // like Superseded, it is read only if Reason is empty
 	Repaired time.Time  // when the node last rebuilt a damaged file of the ledger
 }

@@ -39,6 +39,8 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		Unanswered: st.Unanswered,
 		Abstains:   health.Abstention(st.Abstains),
 		Repaired:   st.Repaired,
+		Ahead:      domain.BalaiCode(st.Ahead),
+		AheadEvent: st.AheadEvent,
 	}
 	if st.Time != 0 {
 		g.Applied = domain.Since(f.Now, st.Time.Time())

@@ -111,6 +111,24 @@ func recoverLedger(ctx context.Context, f *datadir.Folder, approvals []ledger.Ap
 	return r, err
 }
 
+// Overrule makes the stopped node in cfg.Dir vote without the events that a member has shown it. Those events are lost
+// once most voters do so. The error is Conflict if the member has shown none.
+func Overrule(ctx context.Context, cfg datadir.Config, code domain.BalaiCode) error {
+	_, err := datadir.Use(cfg, func(f *datadir.Folder) (struct{}, error) { return struct{}{}, overrule(ctx, f, code) })
+	return err
+}
+
+func overrule(ctx context.Context, f *datadir.Folder, code domain.BalaiCode) error {
+	err := replication.Overrule(ledgerConfig(f, f.ID), ledger.NodeID(code))
+	if errors.Is(err, replication.ErrNoClaim) {
+		return domain.Conflict.Because("%s has shown this node no events that it lacks, so there is nothing to overrule", code)
+	}
+	if err != nil {
+		return err
+	}
+	return recordOffline(ctx, f, "overrule the ledger of "+string(code))
+}
+
 // survey describes what is left, and refuses what must not be recovered.
 func survey(
 	ctx context.Context, f *datadir.Folder, at replication.Remains, v ledger.View,

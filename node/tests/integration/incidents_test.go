@@ -560,6 +560,8 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 
 	covered = append(covered, "keeper.island", "node.alone") // in islands_test.go and lone_test.go
 
+	covered = append(covered, "ledger.outdated") // in outdated_test.go
+
 	// These are in ledgerrepair_test.go.
 	covered = append(covered, "node.returning", "ledger.damaged", "ledger.failing", "ledger.repaired", "ledger.copied")
 	for name := range strandings {

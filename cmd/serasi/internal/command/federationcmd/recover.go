@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -14,6 +15,7 @@ import (
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/cluster/membership"
 	"serasi/node/cluster/officer"
+	"serasi/node/domain"
 	"serasi/node/server/backup/peerbackup"
 	"serasi/node/server/member"
 )
@@ -22,6 +24,7 @@ import (
 type recoverFlags struct {
 	officers, passes, signatures []string
 	request, motionOut           string
+	overrule                     string
 	dry                          bool
 }
 
@@ -36,6 +39,9 @@ func (a Commands) RecoverCommand() *cobra.Command {
 			"Stop this node first. Run it with --dry-run on every survivor: the one with the highest TERM, then ENTRY, is the one to recover.\n"+
 				"All other nodes, also those that were only cut off, return as new instances by: serasi restore"),
 		RunE: func(cmd *cobra.Command, answers []string) error {
+			if cmd.Flags().Changed("overrule") {
+				return a.overrule(cmd, in.overrule, answers)
+			}
 			in.signatures = append(in.signatures, answers...)
 			return a.recover(cmd, in)
 		},
@@ -49,7 +55,38 @@ func (a Commands) RecoverCommand() *cobra.Command {
 		a.T("seperti --request, untuk admin pusat dengan program lama", "like --request, for officers with an earlier program"))
 	a.requestFlag(cmd, &in.request)
 	a.DryRunFlag(cmd, &in.dry)
+	f.StringVar(&in.overrule, "overrule", "",
+		a.T("jangan pulihkan; beri suara tanpa peristiwa yang hanya ada di balai ini (lihat serasi doctor)",
+			"do not recover; vote without the events that only this balai has (see serasi doctor)"))
 	return cmd
+}
+
+// overrule needs no signatures, because it changes only this node's own vote.
+func (a Commands) overrule(cmd *cobra.Command, typed string, answers []string) error {
+	ofRecovery := []string{"officer", "signature", "motion-out", "request", "dry-run"}
+	if len(answers) > 0 || slices.ContainsFunc(ofRecovery, cmd.Flags().Changed) {
+		return exit.Usagef("--overrule", "%s", a.T("tidak bersama --dry-run, permintaan atau tanda tangan",
+			"not together with --dry-run, a request or signatures"))
+	}
+	code := domain.BalaiCode(strings.ToUpper(typed))
+	if code == "" {
+		return exit.Usagef("--overrule", "%s", a.T("perlu kode balai", "needs the code of a balai"))
+	}
+	cfg, err := nodeconfig.Stored(a.App, cmd)
+	if err != nil {
+		return err
+	}
+	warning := a.T("Server ini akan memberi suara tanpa peristiwa yang hanya ada di %s. Rujukan dapat hilang karenanya.",
+		"This node will vote without the events that only %s has. That can lose a transfer.")
+	if err := a.Confirm(string(code), fmt.Sprintf(warning, code)); err != nil {
+		return err
+	}
+	if err := member.Overrule(cmd.Context(), cfg, code); err != nil {
+		return err
+	}
+	a.Tell(a.T("%s diabaikan, juga sesudah server ini dinyalakan ulang.", "%s is overruled, also after a restart of this node."), code)
+	a.SuggestNext("run")
+	return nil
 }
 
 func (a Commands) recover(cmd *cobra.Command, in recoverFlags) error {

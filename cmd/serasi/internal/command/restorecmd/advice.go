@@ -36,7 +36,7 @@ type claim struct {
 }
 
 var claims = map[string]claim{
-	"recover": {cases: []restoreplan.Case{restoreplan.LostMajority, restoreplan.LoneLedger}},
+	"recover": {cases: []restoreplan.Case{restoreplan.LostMajority, restoreplan.LoneLedger, restoreplan.Outdated}},
 	"rejoin": {
 		said:  []restoreplan.Question{restoreplan.WasReverted},
 		cases: []restoreplan.Case{restoreplan.Reverted, restoreplan.Superseded, restoreplan.Replaced},

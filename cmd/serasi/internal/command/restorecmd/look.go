@@ -82,6 +82,9 @@ func (g *guide) readCheckup(ctx context.Context) error {
 		return err
 	}
 	g.federation, g.facts.Node = status.Federation, restoreplan.NodeOf(g.checkup)
+	if g.facts.Node.IsOutdated {
+		g.ahead = string(g.checkup.Group.Ahead)
+	}
 	return nil
 }
 

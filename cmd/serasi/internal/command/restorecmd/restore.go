@@ -48,6 +48,7 @@ type guide struct {
 	settings   []string // as flags for the steps
 	checkup    health.Checkup
 	federation string // of the backup or the running node
+	ahead      string // the member that the node has last named as having more of the ledger than the voters
 
 	hasAgreed bool // to go on with this run
 
@@ -162,7 +163,7 @@ func (g *guide) follow(ctx context.Context, p restoreplan.Plan) error {
 func (g *guide) stop(ctx context.Context, what restoreplan.Awaited) error {
 	end := &exit.Error{Code: exit.Unhealthy, Message: g.awaitedWords(what), Hint: g.resumeHint()}
 	switch what {
-	case restoreplan.Majority, restoreplan.Election:
+	case restoreplan.Majority, restoreplan.Election, restoreplan.VoterWithEvents, restoreplan.RecoveryAtMember, restoreplan.OtherOverrulings:
 		end.Code = exit.NoQuorum
 	case restoreplan.AnotherFault:
 		_ = g.RunStep(ctx, append([]string{"doctor"}, g.settings...)...) // it fails, because it finds the fault

@@ -26,7 +26,7 @@ import (
 // changing are the steps that need the node stopped.
 var changing = []restoreplan.Action{
 	restoreplan.Unlock, restoreplan.Repair, restoreplan.FromFile, restoreplan.Fetch, restoreplan.SetAside, restoreplan.Rejoin,
-	restoreplan.RejoinInvited, restoreplan.Found, restoreplan.Move, restoreplan.Request, restoreplan.Recover,
+	restoreplan.RejoinInvited, restoreplan.Found, restoreplan.Move, restoreplan.Request, restoreplan.Recover, restoreplan.Overrule,
 }
 
 // dispensable are the steps whose failure leaves another way.
@@ -103,6 +103,7 @@ func (g *guide) announce(p restoreplan.Plan) error {
 	g.Tell("\n%s\n%s", g.Paint(terminal.Bold, CaseWords(g.App, p.Case)), words)
 	needsNoQuestion := []restoreplan.Action{
 		restoreplan.Rejoin, restoreplan.RejoinInvited, restoreplan.Recover, restoreplan.Request, restoreplan.Suspend, restoreplan.AskPeers,
+		restoreplan.Overrule,
 	}
 	if slices.Contains(needsNoQuestion, p.Action) {
 		return nil
@@ -196,6 +197,7 @@ func (g *guide) commandFor(action restoreplan.Action) []string {
 		restoreplan.Move:          {"join", "--in-place", g.invitationArgument},
 		restoreplan.Request:       {"recover", "--request=" + g.requestStem() + officer.RequestSuffix},
 		restoreplan.Recover:       slices.Concat([]string{"recover"}, g.answerFiles()),
+		restoreplan.Overrule:      {"recover", "--overrule=" + g.ahead},
 	}[action]
 }
 

@@ -33,6 +33,8 @@ func CaseWords(a *cli.App, c restoreplan.Case) string {
 		restoreplan.LoneLedger: a.T("Berkas catatan antarbalai rusak, dan tidak ada balai lain yang menyimpannya.",
 			"The ledger's files are damaged, and no other balai has them."),
 		restoreplan.FailingLedger: a.T("Berkas catatan antarbalai rusak lagi.", "The ledger's files are damaged again."),
+		restoreplan.Outdated: a.T("Balai lain punya peristiwa catatan antarbalai yang tidak ada di server inti yang berjalan.",
+			"Another balai has ledger events that the running voters lack."),
 	}[c]
 }
 
@@ -149,6 +151,16 @@ func (g *guide) decisionWords(q restoreplan.Question) (why, question string) {
 	case restoreplan.RecoverAnyway:
 		return g.awaitedWords(restoreplan.Election), g.T("Sudahkah admin pusat memutuskan untuk memulihkan catatan antarbalai?",
 			"Have the federation officers decided to recover the ledger?")
+	case restoreplan.RecoverAtMember:
+		question = g.T("Sudahkah admin pusat memutuskan untuk memulihkan catatan antarbalai dari %s? Dengan itu peristiwanya tidak hilang.",
+			"Have the federation officers decided to recover the ledger from %s? That keeps its events.")
+		return g.awaitedWords(restoreplan.VoterWithEvents), fmt.Sprintf(question, g.ahead)
+	case restoreplan.OverruleMember:
+		why = g.T("Mengabaikan %s berarti melepaskan peristiwa itu, dan rujukan dapat hilang. "+
+			"Itu hanya untuk server yang sudah hilang, atau yang tidak dipercaya.",
+			"Overruling %s gives those events up, and can lose a transfer. It is only for a server that is lost too, or is not trusted.")
+		question = g.T("Sudahkah admin pusat memutuskan untuk mengabaikan %s?", "Have the federation officers decided to overrule %s?")
+		return fmt.Sprintf(why, g.ahead), fmt.Sprintf(question, g.ahead)
 	case restoreplan.AllAreLost:
 		return g.awaitedWords(restoreplan.Majority), g.T("Sudahkah admin pusat memutuskan bahwa semua server hilang, dan federasi mulai baru?",
 			"Have the federation officers decided that all servers are lost, and that the federation begins anew?")
@@ -205,6 +217,8 @@ func (g *guide) stepWords(action restoreplan.Action) string {
 			"The federation officers must sign a recovery from this node."),
 		restoreplan.Recover: g.T("Federasi mulai lagi dari server ini. Langkah rujukan yang hanya ada di server yang hilang ikut hilang.",
 			"The federation goes on from this node. Steps of handoffs that only the lost servers had are lost."),
+		restoreplan.Overrule: g.T("Server ini kembali memberi suara. Tiap server inti memutuskan itu sendiri-sendiri.",
+			"This node votes again. Each voter decides that for itself."),
 		restoreplan.Suspend: g.T("Akses yang berakhir sesudah snapshot berlaku lagi, jadi semua akses ditangguhkan. Pekerjaan sejak snapshot dibuat sampai mesin dikembalikan tidak ada di sini.",
 			"Access that ended after the snapshot is back, so all access is suspended. The work between the snapshot and the revert is missing here."),
 	}[action]
@@ -237,6 +251,18 @@ func (g *guide) awaitedWords(what restoreplan.Awaited) string {
 				"Telepon admin pusat: di balai lain, serasi restore harus menganggap server ini hilang. Lalu sambungkan jaringan.",
 			"This node is the only voter, and another balai may have the longer ledger. Keep the network here disconnected. "+
 				"Phone the federation officers: at another balai, serasi restore must treat this server as lost. Then connect the network."),
+		restoreplan.VoterWithEvents: fmt.Sprintf(g.T(
+			"%s punya peristiwa catatan antarbalai yang tidak ada di server inti yang berjalan, jadi tidak ada yang terpilih memimpin. "+
+				"Minta semua server inti dinyalakan: satu yang punya peristiwa itu sudah cukup. Bila tidak ada yang kembali, telepon admin pusat.",
+			"%s has ledger events that the running voters lack, so they elect no leader. "+
+				"Have all voters switched on: one with those events is enough. If none returns, phone the federation officers."), g.ahead),
+		restoreplan.RecoveryAtMember: fmt.Sprintf(g.T(
+			"Telepon admin IT %s. Di sana, serasi restore harus menganggap semua server inti hilang. Biarkan server ini berjalan.",
+			"Phone the IT admin of %s. There, serasi restore must treat all voters as lost. Keep this node running."), g.ahead),
+		restoreplan.OtherOverrulings: fmt.Sprintf(g.T(
+			"Belum ada yang terpilih memimpin. Telepon server inti lain: bila serasi doctor di sana menyebut %s, "+
+				"serasi restore harus mengabaikannya di sana juga.",
+			"There is no leader yet. Phone the other voters: where serasi doctor names %s, serasi restore must overrule it too."), g.ahead),
 		restoreplan.Review: g.T("Menunggu pemeriksaan akses. Telepon kepala balai dan orang kedua.",
 			"Waiting for the review of access. Phone the head and the second person."),
 		restoreplan.HeadsDecision: g.T("Server cadangan tidak menerima pekerjaan baru. Telepon kepala balai, yang dapat mengizinkan semua pekerjaan di /server-lama, atau mengabaikan salinan itu di /titipan.",

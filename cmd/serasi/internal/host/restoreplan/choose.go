@@ -5,6 +5,8 @@ import "time"
 const (
 	// settleTime is how long a node that has just started may take to hear the others.
 	settleTime = 3 * time.Minute
+	// electionTime is how long voters that are free to vote may take to elect a leader.
+	electionTime = 90 * time.Second
 	// linksAfter is how long the review waits for the node to catch up, which may show that there is more to do.
 	linksAfter = 20 * time.Second
 	// peersTime is how long a silent backup peer is waited for. A node asks it once a minute.
@@ -131,12 +133,25 @@ func (f Facts) running(n Node) Plan {
 		return f.ifSo(LoneBalai, NobodyJoined, f.found(LoneBalai), f.withInvitation(RefusedKeys, RejoinInvited))
 	case n.KeysRefused && !n.AwaitsOfficers:
 		return f.withInvitation(RefusedKeys, RejoinInvited)
+	case n.IsOutdated: // before a fetch from the backup peers, which needs a leader
+		overrule := f.ifSo(Outdated, OverruleMember, do(Outdated, Overrule), stop(Outdated, VoterWithEvents))
+		return f.ifSo(Outdated, RecoverAtMember, stop(Outdated, RecoveryAtMember), overrule)
+	case f.Done[Overrule] && !n.HasLeader:
+		return f.awaitElection()
 	case n.LacksWork:
 		return f.fetchLaterWork()
 	case n.AwaitsOfficers:
 		return f.watch(NewDisk, Approval, patience)
 	}
 	return f.byLedger(n)
+}
+
+// awaitElection follows an overruling. Each voter decides for itself, so the others may still heed the member.
+func (f Facts) awaitElection() Plan {
+	if f.Watched >= electionTime {
+		return stop(Outdated, OtherOverrulings)
+	}
+	return Plan{Case: Outdated, Action: Watch, Awaits: TheNode}
 }
 
 // afterRevert suspends access last, because a waiting review tells a repeated run that all this was done.

@@ -22,6 +22,11 @@ func TestEachLossHasItsStep(t *testing.T) {
 	}
 	without := &Node{Members: 2, HasLedger: true, NoMajority: true}
 	deadlocked := NodeOf(health.Checkup{Balais: make([]health.Contact, 4), Group: &health.Following{Voters: 5, Reachable: 3, Event: 9}})
+	outdated := NodeOf(health.Checkup{Balais: make([]health.Contact, 3), Group: &health.Following{Voters: 3, Event: 9, Ahead: "SRK"}})
+	overruled := func(n *Node, watched time.Duration) Facts {
+		answers := notReverted(said{RecoverAtMember: false, OverruleMember: true})
+		return Facts{Folder: Intact, Node: n, Said: answers, Done: done{Overrule: true}, Watched: watched}
+	}
 	restored := &Node{Members: 2, NoMajority: true}
 	for name, tt := range map[string]struct {
 		facts Facts
@@ -84,6 +89,27 @@ func TestEachLossHasItsStep(t *testing.T) {
 			Facts{Folder: Intact, Node: deadlocked, Watched: settleTime, Said: notReverted(said{RecoverAnyway: true})},
 			Plan{Case: LostMajority, Action: Request},
 		},
+		"a member has more than the voters": {
+			Facts{Folder: Intact, Node: outdated, Said: notReverted(said{})},
+			Plan{Case: Outdated, Action: Ask, Question: RecoverAtMember},
+		},
+		"the officers recover from that member": {
+			Facts{Folder: Intact, Node: outdated, Said: notReverted(said{RecoverAtMember: true})},
+			Plan{Case: Outdated, Action: Stop, Awaits: RecoveryAtMember},
+		},
+		"the officers overrule that member": {
+			Facts{Folder: Intact, Node: outdated, Said: notReverted(said{RecoverAtMember: false, OverruleMember: true})},
+			Plan{Case: Outdated, Action: Overrule},
+		},
+		"the officers wait for a voter with its events": {
+			Facts{Folder: Intact, Node: outdated, Said: notReverted(said{RecoverAtMember: false, OverruleMember: false})},
+			Plan{Case: Outdated, Action: Stop, Awaits: VoterWithEvents},
+		},
+		"an election may follow the overruling": {overruled(without, 0), Plan{Case: Outdated, Action: Watch, Awaits: TheNode}},
+		"other voters still heed the member": {
+			overruled(without, electionTime), Plan{Case: Outdated, Action: Stop, Awaits: OtherOverrulings},
+		},
+		"the overruling has led to a leader": {overruled(&Node{HasLedger: true, HasLeader: true, IsLevel: true}, 0), Plan{Action: Finish}},
 		"the voters that approved a fetch get time to be heard": {
 			Facts{Folder: Intact, Node: &Node{Members: 2, FindsLedger: true, NoMajority: true}, Done: done{Fetch: true}},
 			Plan{Action: Watch, Awaits: TheNode},
@@ -111,10 +137,12 @@ func TestEachLossHasItsStep(t *testing.T) {
 var (
 	actions = []Action{
 		Unlock, Repair, FromFile, Fetch, SetAside, AskPeers, Start, Rejoin, RejoinInvited, Found, Move, Request, Recover, Suspend, GiveLinks,
+		Overrule,
 	}
 	questions = []Question{
 		WhichBackup, WhichInvitation, WhichOfficerKeys, WasReverted, NobodyJoined, UseFileNow, VotersAreLost, AllAreLost, IsFounder,
 		NewServerIsGone, OthersAreRight, OwnIsRight, ReplaceFolder, ForgotPassphrase, LinksAtHand, RecoverAnyway,
+		RecoverAtMember, OverruleMember,
 	}
 )
 
@@ -172,6 +200,7 @@ func TestNoFactsLeadToAStepThatNeedsAPersonsWord(t *testing.T) {
 			"asks twice":                 p.Action == Ask && wasAsked,
 			"founds on its own":          p.Action == Found && !mayFound,
 			"recovers on its own":        slices.Contains([]Action{Request, Recover}, p.Action) && !mayRecover,
+			"overrules on its own":       p.Action == Overrule && !f.Said[OverruleMember],
 			"gives up a folder":          p.Action == SetAside && !f.Said[ReplaceFolder],
 			"ends before staff can work": p.Action == Finish && (!f.Node.IsLevel || f.Node.AwaitsReview || f.Node.KeysRefused),
 			"ends while it lacks work":   p.Action == Finish && f.Node.LacksWork,

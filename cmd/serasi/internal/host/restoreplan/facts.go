@@ -64,6 +64,7 @@ type Node struct {
 	IsLevel      bool // it follows a leader, and has compared its cases with the ledger
 	NoMajority   bool
 	ElectsNobody bool // although most voters answer, and none of them abstains
+	IsOutdated   bool // a member has events that no candidate has, so this voter helps to elect nobody
 
 	AwaitsOfficers, AwaitsReview bool
 	AwaitsPeers                  bool // one has not said yet whether it has more
@@ -95,6 +96,7 @@ func NodeOf(c health.Checkup) *Node {
 	if g := c.Group; g != nil {
 		n.HasLedger = g.Event > 0
 		n.HasLeader = g.Leader != ""
+		n.IsOutdated = g.Ahead != ""
 		n.IsSoleVoter = g.Votes && g.Voters == 1
 		mostAnswer := g.Voters > 1 && 2*g.Reachable > g.Voters
 		takesPart := !c.Has("ledger.halted") && !c.Has("node.returning") && !c.Has("ledger.copied")

@@ -27,6 +27,7 @@ const (
 	BehindPeers   Case = "behind its backup peers"
 	LoneLedger    Case = "damaged ledger of a lone balai"
 	FailingLedger Case = "failing ledger"
+	Outdated      Case = "behind a member"
 )
 
 // An Action is a step.
@@ -55,6 +56,7 @@ const (
 	Move          Action = "move"           // to the new federation of another balai
 	Request       Action = "request"        // a recovery from the officers
 	Recover       Action = "recover"        // with their answers
+	Overrule      Action = "overrule"       // the member that has more of the ledger than the voters
 	Suspend       Action = "suspend"        // access, and give the links of its review
 	GiveLinks     Action = "give links"     // of a review that waits
 )
@@ -72,16 +74,18 @@ const (
 // The questions for yes or no.
 const (
 	WasReverted      Question = "was reverted"
-	NobodyJoined     Question = "nobody joined"      // since the backup of a lone balai
-	UseFileNow       Question = "use the file now"   // although there may be later work
-	VotersAreLost    Question = "voters are lost"    // by the officers' decision
-	AllAreLost       Question = "all are lost"       // likewise
-	RecoverAnyway    Question = "recover anyway"     // likewise, although most voters answer
-	IsFounder        Question = "is the founder"     // of the new federation
-	NewServerIsGone  Question = "new server is gone" // which had replaced this one
-	OthersAreRight   Question = "others are right"   // by the officers' decision
-	OwnIsRight       Question = "own is right"       // likewise
-	ReplaceFolder    Question = "replace the folder" // with the copy of the backup peers
+	NobodyJoined     Question = "nobody joined"       // since the backup of a lone balai
+	UseFileNow       Question = "use the file now"    // although there may be later work
+	VotersAreLost    Question = "voters are lost"     // by the officers' decision
+	AllAreLost       Question = "all are lost"        // likewise
+	RecoverAnyway    Question = "recover anyway"      // likewise, although most voters answer
+	RecoverAtMember  Question = "recover at member"   // likewise; it has more of the ledger than the voters
+	OverruleMember   Question = "overrule the member" // likewise
+	IsFounder        Question = "is the founder"      // of the new federation
+	NewServerIsGone  Question = "new server is gone"  // which had replaced this one
+	OthersAreRight   Question = "others are right"    // by the officers' decision
+	OwnIsRight       Question = "own is right"        // likewise
+	ReplaceFolder    Question = "replace the folder"  // with the copy of the backup peers
 	ForgotPassphrase Question = "forgot the passphrase"
 	LinksAtHand      Question = "links at hand" // of a review that an earlier run began
 )
@@ -100,6 +104,9 @@ const (
 	Majority          Awaited = "majority"
 	Election          Awaited = "election" // among voters that answer
 	RecoveryElsewhere Awaited = "recovery elsewhere"
+	VoterWithEvents   Awaited = "a voter with the member's events"
+	RecoveryAtMember  Awaited = "recovery at the member"
+	OtherOverrulings  Awaited = "overruling at the other voters"
 	Review            Awaited = "review"
 	HeadsDecision     Awaited = "the head's decision" // to give up what the backup peers have
 	NewServer         Awaited = "the new server"
