@@ -173,7 +173,7 @@ func (d *typist) open(line string) *hosts.Terminal {
 			}
 			return last, true
 		}
-		return "", false
+		return copyOfSheet(question, screen)
 	}
 	return p
 }

@@ -232,6 +232,7 @@ var machineChecks = []check{
 			return findingIf(f.Machine.LoosePlain, "The root key lies unprotected on the disk", "whoever takes the disk reads all cases")
 		},
 	},
+	sheetFileCheck,
 	{
 		code:     "certificate.ends",
 		severity: Mild,

@@ -220,6 +220,24 @@ var workChecks = []check{
 		},
 	},
 	{
+		code:     "backup.missing",
+		severity: Grave,
+		known:    func(f Facts) bool { return backedUp(f) && !f.Rehearsal },
+		causes:   []string{"backup.failed"},
+		impact:   "If the disk fails now, all cases of this balai are lost. Work goes on meanwhile.",
+		step:     keyStep.text,
+		command:  "setup",
+		find: func(f Facts, _ *History) []finding {
+			b := f.Backup
+			isUnderWay := b.Keyed && !b.Failed
+			evidence := noKey
+			if b.Keyed {
+				evidence = "none was ever made on this node"
+			}
+			return findingIf(b.CasesLackOne && !isUnderWay, "The cases have no backup", evidence)
+		},
+	},
+	{
 		code:     "backup.incomplete",
 		severity: Grave,
 		known:    backedUp,

@@ -155,6 +155,8 @@ var faulty = map[string]func(*health.Facts){
 		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now, Trouble: health.KeeperNewer})
 	},
 	"revocation.failed": func(f *health.Facts) { f.Store.FailedRevocations = 1 },
+	"backup.missing":    func(f *health.Facts) { f.Backup.CasesLackOne = true },
+	"key.sheet-file":    func(f *health.Facts) { f.Machine.SheetFile = "/var/lib/serasi.sheet" },
 	"backup.incomplete": func(f *health.Facts) { f.Backup.Damaged = 2 },
 	"backup.expired":    func(f *health.Facts) { f.Backup.Expired = 36 * 24 * time.Hour },
 	"backup.copy-missing": func(f *health.Facts) {

@@ -92,6 +92,8 @@ type Machine struct {
 	NoNetwork         bool // no interface but the loopback has an address
 	LoosePlain        bool // the disk alone opens the data, and the admin has not chosen that
 
+	SheetFile string // where the recovery sheet still lies as a file; empty: nowhere that is known
+
 	CertificateLeft       time.Duration // until that of the people's port ends; 0: it has none, or renews its own
 	PublicCertificateLeft time.Duration // 0: the public port is closed, or uses that of the people's port
 	AuthorityLeft         time.Duration // until the balai's own authority ends; 0: it has none
@@ -232,6 +234,8 @@ type Backup struct {
 	Age    time.Duration // of the newest; negative: there is none
 	Proven time.Duration // since one was last restored for a test; negative: never
 	Lived  time.Duration // how long this node has been there
+
+	CasesLackOne bool // the node has cases, and has no recovery key or has never made a backup
 
 	Expired time.Duration // age of a backup that is kept past its time because new ones fail; 0: none
 

@@ -11,6 +11,7 @@ import (
 	"serasi/node/platform/access"
 	"serasi/node/platform/loop"
 	"serasi/node/platform/store"
+	"serasi/node/server/datadir"
 )
 
 // newKeyID is the row of Settings that is true until the folder has a backup for the key in force.
@@ -50,6 +51,38 @@ func (k *Keeper) chooseKey(ctx context.Context, by domain.Actor, recipient strin
 // storeKey puts a key in force. It opens none of the earlier backups, so a new one is made and read back at once.
 func (k *Keeper) storeKey(tx domain.Tx, recipient string) error {
 	tx.After(k.wake)
+	return putKey(tx, recipient)
+}
+
+// SetFirstKey gives the node that was just made in cfg.Dir its recovery key, so that it backs up from its first start.
+// isTypedBack says that somebody has typed the key from paper. The head is asked about it once there is one.
+func SetFirstKey(ctx context.Context, cfg datadir.Config, recipient string, isTypedBack bool) error {
+	_, err := datadir.Use(cfg, func(f *datadir.Folder) (struct{}, error) {
+		return struct{}{}, setFirstKey(ctx, f, recipient, isTypedBack)
+	})
+	return err
+}
+
+func setFirstKey(ctx context.Context, f *datadir.Folder, recipient string, isTypedBack bool) error {
+	if err := f.EscrowRootKey(recipient); err != nil {
+		return err
+	}
+	fingerprint := KeyFingerprint(recipient)
+	return f.DB.Update(ctx, func(tx domain.Tx) error {
+		if err := putKey(tx, recipient); err != nil {
+			return err
+		}
+		if isTypedBack {
+			typed := typedBack{Fingerprint: fingerprint, At: f.Clock().UTC()}
+			if err := tx.Put(table.Settings, domain.NodeOwner, typedBackID, typed); err != nil {
+				return err
+			}
+		}
+		return f.Trail().Record(tx, domain.Line{Name: "SERASI", Via: "node", Act: "set backup key", Why: fingerprint, Outcome: domain.Done})
+	})
+}
+
+func putKey(tx domain.Tx, recipient string) error {
 	return errors.Join(
 		// The backup itself has to know: a restored node goes on making them.
 		tx.Put(table.Settings, domain.NodeOwner, recipientID, recipient),

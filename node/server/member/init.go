@@ -46,7 +46,8 @@ type Founding struct {
 	InPlace bool
 }
 
-func (f *Founding) check() error {
+// Check reports what is wrong with f, and fills in the default of Seats.
+func (f *Founding) Check() error {
 	var faults []domain.Fault
 	blame := func(bad bool, field, words string) {
 		if bad {
@@ -128,7 +129,7 @@ func Init(ctx context.Context, cfg datadir.Config, founding Founding) (Made, err
 	if founding.InPlace {
 		return datadir.Use(cfg, func(f *datadir.Folder) (Made, error) { return foundRestored(ctx, f, founding) })
 	}
-	if err := errors.Join(cfg.Check(), founding.check()); err != nil {
+	if err := errors.Join(cfg.Check(), founding.Check()); err != nil {
 		return Made{}, err
 	}
 	if founding.Backup != nil {

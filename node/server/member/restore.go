@@ -98,7 +98,7 @@ func initFromBackup(ctx context.Context, cfg datadir.Config, founding Founding) 
 // It can be interrupted and repeated.
 func foundRestored(ctx context.Context, f *datadir.Folder, founding Founding) (Made, error) {
 	founding.Code, founding.Zone = string(f.ID.Code), f.ID.Zone
-	if err := founding.check(); err != nil {
+	if err := founding.Check(); err != nil {
 		return Made{}, err
 	}
 	if err := leaveFederation(ctx, f); err != nil {

@@ -52,6 +52,9 @@ func (m *Monitor) gather() health.Facts {
 	f.Backup = m.Keeper.Facts(f.Now)
 	recipient, _ := m.Keeper.Recipient() // an unreadable store has a check of its own
 	f.Backup.Keyed = recipient != ""
+	if !f.Backup.Keyed || f.Backup.Age < 0 {
+		f.Backup.CasesLackOne = m.Index.Len() > 0
+	}
 	m.Kept(f.Backup, f.Now)
 	f.Backup.LostDocuments = int(m.Lost())
 	f.FailingJobs = m.Folder.Jobs.Failing()
@@ -79,6 +82,7 @@ func (m *Monitor) machineFacts(peers []health.Peer) *health.Machine {
 		Starts:     m.Folder.StartsSince(m.Folder.Clock().Add(-time.Hour)),
 		LoosePlain: m.Folder.KeyIsLoose(),
 	}
+	out.SheetFile = datadir.SheetFile(m.Folder.Config.Dir)
 	httpserver.AddFacts(out, m.Staff, m.Public, m.Folder.Clock())
 	out.Available, out.Memory = system.Memory()
 	far := slices.ContainsFunc(peers, func(p health.Peer) bool { return p.Address != "" && !datadir.IsLoopback(p.Address) })

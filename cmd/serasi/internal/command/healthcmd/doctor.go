@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -69,6 +70,7 @@ func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 	if summarized || err != nil {
 		return err
 	}
+	found = a.withSheetFile(found)
 	if err := a.ShowCheckup(found); err != nil {
 		return err
 	}
@@ -80,6 +82,14 @@ func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 		return &exit.Error{Code: exit.Unhealthy, Message: found.Title}
 	}
 	return nil
+}
+
+// withSheetFile looks for the file of the recovery sheet with the rights of whoever asks, unless the node is elsewhere.
+func (a Commands) withSheetFile(found health.Checkup) health.Checkup {
+	if a.URL != "" {
+		return found
+	}
+	return found.WithSheetFile(datadir.SheetFile(a.Dir), time.Now(), a.Language())
 }
 
 // checkStoppedNode looks at a node that does not answer.
@@ -105,7 +115,9 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 		found.Title = "The node does not run. No fault was found, so it may only need a start."
 	}
 	found = found.In(a.Language())
-	if err := a.ShowCheckup(found); err != nil {
+	shown := a.withSheetFile(found)
+	shown.Title = found.Title // the sheet is not why the node is down
+	if err := a.ShowCheckup(shown); err != nil {
 		return err
 	}
 	if len(found.Ailments) > 0 {

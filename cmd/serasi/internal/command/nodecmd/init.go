@@ -34,16 +34,19 @@ type initFlags struct {
 	origin
 }
 
-// origin is the backup with whose cases a node of a new federation begins.
+// origin is what a node begins with: the cases and the recovery key of a backup, or a new recovery key.
 type origin struct {
 	from, recovery string
-	inPlace        bool // the node is restored already; a step of serasi restore
+	sheet          string // the file for the sheet of a new key
+	inPlace        bool   // the node is restored already; a step of serasi restore
 }
 
 func (o *origin) flags(a Commands, f *pflag.FlagSet) {
 	f.StringVar(&o.from, "from", "", a.T("cadangan balai yang federasinya sudah tidak ada: server mulai dengan kasusnya",
 		"backup of a balai whose federation is gone: the node begins with its cases"))
 	f.StringVar(&o.recovery, "recovery", "", a.T("berkas kunci pemulihan, bersama --from", "file of the recovery key, with --from"))
+	f.StringVar(&o.sheet, "sheet", "", a.T("tulis lembar pemulihan ke berkas ini (bawaan: tampil di terminal; untuk skrip, DIR.sheet)",
+		"write the recovery sheet to this file (default: shown at a terminal; for a script, DIR.sheet)"))
 	f.BoolVar(&o.inPlace, "in-place", false, "")
 	f.Lookup("in-place").Hidden = true
 }
@@ -85,7 +88,14 @@ func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 			return member.Made{}, err
 		}
 		founding.K = cmp.Or(founding.K, len(founding.Officers)/2+1)
-		return member.Init(cmd.Context(), cfg, founding)
+		create := func() (member.Made, error) { return member.Init(cmd.Context(), cfg, founding) }
+		if founding.InPlace {
+			return create()
+		}
+		if err := errors.Join(cfg.Check(), founding.Check()); err != nil { // before anybody copies a sheet
+			return member.Made{}, err
+		}
+		return a.withBackups(cmd.Context(), cfg, in.origin, founding.Code, create)
 	}
 	if in.inPlace {
 		return a.changeNode(cmd, found)
@@ -334,7 +344,7 @@ func (o origin) check(a Commands, cmd *cobra.Command) error {
 	if o.from == "" && o.recovery != "" {
 		return exit.Usagef("--recovery", "%s", a.T("hanya bersama --from", "only with --from"))
 	}
-	for _, name := range []string{"code", "zone"} {
+	for _, name := range []string{"code", "zone", "sheet"} {
 		if o.from != "" && cmd.Flags().Changed(name) {
 			return exit.Usagef("--"+name, "%s", a.T("sudah tertulis di cadangan", "the backup says it"))
 		}

@@ -1,6 +1,8 @@
 package nodecmd
 
 import (
+	"context"
+
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/command/backupcmd"
@@ -31,7 +33,7 @@ func (a Commands) JoinCommand() *cobra.Command {
 				})
 			}
 			do := func(cfg datadir.Config) (member.Made, error) {
-				return member.Join(cmd.Context(), cfg, zone, invitation)
+				return a.join(cmd.Context(), cfg, o, zone, invitation)
 			}
 			if o.from != "" {
 				backup, recovery, err := backupcmd.New(a.App).OpenBackup("--from", o.from, o.recovery)
@@ -65,6 +67,21 @@ func (a Commands) JoinCommand() *cobra.Command {
 	a.dryFlag(cmd)
 	a.runFlag(cmd)
 	return cmd
+}
+
+// join checks what was typed before anybody copies a recovery sheet, and then makes the node.
+func (a Commands) join(ctx context.Context, cfg datadir.Config, o origin, zone, invitation string) (member.Made, error) {
+	invited, err := member.ParseInvitation(invitation)
+	if err != nil {
+		return member.Made{}, err
+	}
+	if _, err := datadir.Zone(zone); err != nil {
+		return member.Made{}, err
+	}
+	if err := cfg.Check(); err != nil {
+		return member.Made{}, err
+	}
+	return a.withBackups(ctx, cfg, o, invited.Code, func() (member.Made, error) { return member.Join(ctx, cfg, zone, invitation) })
 }
 
 func (a Commands) tellFiled() {
