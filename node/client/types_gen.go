@@ -3861,23 +3861,23 @@ type Keeper struct {
 	Until          time.Time `json:"until,omitzero"`      // A restore from there would reach this far; absent while it has no whole copy
 	LacksSince     time.Time `json:"lacksSince,omitzero"` // Of the oldest batch that it lacks
 	Proven         time.Time `json:"proven,omitzero"`
-	Documents      int       `json:"documents,omitempty"`     // At most so many wait for the daily budget or for room
+	Documents      int       `json:"documents,omitempty"`     // At most so many are on their way, or wait for the daily budget or for room
 	Trouble        string    `json:"trouble,omitempty"`       // silent, full, fails, or newer: it has work that this node lacks
 	DocumentsSince time.Time `json:"documentsSince,omitzero"` // It has lacked documents without a break since then
 }
 
 // KeeperChoice is the schema KeeperChoice of the OpenAPI document.
 type KeeperChoice struct {
-	BudgetMB int      `json:"budgetMB,omitempty"` // Documents that go to each keeper in a day; absent: 200
+	BudgetMB int      `json:"budgetMB,omitempty"` // Documents that go to each keeper in a day; absent: no limit
 	Chosen   []string `json:"chosen,omitempty"`   // At most two balai; the node chooses the rest
-	LimitGB  int      `json:"limitGB,omitempty"`  // Space that this node gives each balai that it keeps; absent: 20
+	LimitGB  int      `json:"limitGB,omitempty"`  // Space that this node gives each balai that it keeps; absent: 100
 }
 
 // Keepers is the schema Keepers of the OpenAPI document.
 type Keepers struct {
 	Chosen     []string    `json:"chosen,omitempty"`   // At most two balai; the node chooses the rest
-	LimitGB    int         `json:"limitGB,omitempty"`  // Space that this node gives each balai that it keeps; absent: 20
-	BudgetMB   int         `json:"budgetMB,omitempty"` // Documents that go to each keeper in a day; absent: 200
+	LimitGB    int         `json:"limitGB,omitempty"`  // Space that this node gives each balai that it keeps; absent: 100
+	BudgetMB   int         `json:"budgetMB,omitempty"` // Documents that go to each keeper in a day; absent: no limit
 	Keyed      bool        `json:"keyed"`              // The node knows the recovery key; without it nothing is kept
 	Keepers    []Keeper    `json:"keepers,omitempty"`
 	Candidates []string    `json:"candidates,omitempty"` // Members whose program can keep a copy

@@ -11,8 +11,8 @@ import (
 // A KeeperChoice is what the head decides about keeping.
 type KeeperChoice struct {
 	Chosen   []domain.BalaiCode `json:"chosen,omitempty" doc:"At most two balai; the node chooses the rest"`
-	LimitGB  int                `json:"limitGB,omitempty" doc:"Space that this node gives each balai that it keeps; absent: 20"`
-	BudgetMB int                `json:"budgetMB,omitempty" doc:"Documents that go to each keeper in a day; absent: 200"`
+	LimitGB  int                `json:"limitGB,omitempty" doc:"Space that this node gives each balai that it keeps; absent: 100"`
+	BudgetMB int                `json:"budgetMB,omitempty" doc:"Documents that go to each keeper in a day; absent: no limit"`
 }
 
 // Keepers says who keeps a sealed copy of this balai, and whose copies it keeps.
@@ -41,7 +41,7 @@ type Keeper struct {
 	Until      time.Time        `json:"until,omitzero" doc:"A restore from there would reach this far; absent while it has no whole copy"`
 	LacksSince time.Time        `json:"lacksSince,omitzero" doc:"Of the oldest batch that it lacks"`
 	Proven     time.Time        `json:"proven,omitzero"`
-	Documents  int              `json:"documents,omitempty" doc:"At most so many wait for the daily budget or for room"`
+	Documents  int              `json:"documents,omitempty" doc:"At most so many are on their way, or wait for the daily budget or for room"`
 	Trouble    string           `json:"trouble,omitempty" doc:"silent, full, fails, or newer: it has work that this node lacks"`
 
 	DocumentsSince time.Time `json:"documentsSince,omitzero" doc:"It has lacked documents without a break since then"`

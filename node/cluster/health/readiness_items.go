@@ -25,7 +25,7 @@ const (
 	askKeeperStep        = "Ask that balai whether its node is on and has room, or choose another backup peer."
 	failingKeeperStep    = "What was damaged is sent again. If this stays, have its disk looked at and choose another backup peer."
 	newerKeeperStep      = "If nobody worked in the time that /server-lama shows, the head gives that copy up, and no restore is needed. Otherwise restore with an invitation."
-	budgetStep           = "They follow as the daily budget allows. The head can raise that budget."
+	budgetStep           = "They follow as fast as the connection allows. If the head has set a daily limit, the head can raise or remove it."
 	damagedDocumentsStep = "Copy the older backups to a safe place before they age out, and look at the disk."
 	holidaysStep         = "Ask the federation officers to publish the decree as one circular for all balai: " +
 		"serasi circular publish holidays."

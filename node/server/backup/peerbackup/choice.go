@@ -19,8 +19,7 @@ import (
 
 const (
 	keepersWanted = 2
-	usualLimitGB  = 100 // ten years of the largest balai, with photos that were shrunk
-	usualBudgetMB = 200
+	usualLimitGB  = 100                // ten years of the largest balai, with photos that were shrunk
 	replacedAfter = 3 * 24 * time.Hour // of trouble, for a keeper that the head did not choose
 	toldFor       = 7 * 24 * time.Hour // that a copy was handed out
 
@@ -33,10 +32,23 @@ const (
 type settings struct {
 	health.KeeperChoice
 	InForce []domain.BalaiCode `json:"inForce,omitempty"`
+	// BudgetChosen is false in a row that release 1.0 or an earlier one saved.
+	BudgetChosen bool `json:"budgetChosen,omitempty"`
 }
 
-func (c settings) limit() int64  { return int64(cmp.Or(c.LimitGB, usualLimitGB)) * 1e9 }
-func (c settings) budget() int64 { return int64(cmp.Or(c.BudgetMB, usualBudgetMB)) * 1e6 }
+// formerDefaultBudgetMB is the daily limit that earlier releases had by default. Their page and command saved it
+// with every other choice, so it does not show that the head wanted a limit.
+const formerDefaultBudgetMB = 200
+
+func (c settings) limit() int64 { return int64(cmp.Or(c.LimitGB, usualLimitGB)) * 1e9 }
+
+// budget returns how many bytes of documents each backup peer gets in a day, or 0 if there is no limit.
+func (c settings) budget() int64 {
+	if c.BudgetMB == formerDefaultBudgetMB && !c.BudgetChosen {
+		return 0
+	}
+	return int64(c.BudgetMB) * 1e6
+}
 
 func (s *Service) settings() (c settings) {
 	_ = s.folder.Setting(settingsRow, &c) // an unreadable store has a check of its own
@@ -225,6 +237,7 @@ func (s *Service) ChooseKeepers(ctx context.Context, by domain.Actor, choice hea
 			return err
 		}
 		c.KeeperChoice, r.Line.Why = choice, domain.Joined(choice.Chosen)
+		c.BudgetChosen = choice.BudgetMB > 0
 		return r.Put(table.Settings, domain.NodeOwner, settingsRow, c)
 	})
 	s.rowMu.Unlock()

@@ -407,7 +407,8 @@ func (l *lane) maySpend() bool {
 	if now := l.service.folder.Clock(); domain.Elapsed(now, l.day) >= 24*time.Hour {
 		l.day, l.spent = now, 0
 	}
-	return l.spent < l.service.settings().budget()
+	budget := l.service.settings().budget()
+	return budget == 0 || l.spent < budget
 }
 
 func (l *lane) fillSome(ctx context.Context, o *offer) error {

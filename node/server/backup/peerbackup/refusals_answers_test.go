@@ -92,7 +92,10 @@ func TestNoDocumentLeavesOnceTheBudgetIsSpent(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, -1)
 		l, o := w.laneTo(answer{Lacks: []int64{1, 2}, To: 3})
-		l.day, l.spent = l.service.folder.Clock(), l.service.settings().budget()
+		var limited settings
+		limited.BudgetMB = 1
+		w.must(l.service.folder.SaveSetting(t.Context(), settingsRow, limited))
+		l.day, l.spent = l.service.folder.Clock(), limited.budget()
 		w.must(l.fill(t.Context(), o)) // any further call fails
 		if waiting := l.state().documents; waiting != 2 {
 			t.Errorf("%d documents wait, want 2", waiting)

@@ -48,7 +48,9 @@ func show(v *web.Visit, room Keeping, f *ui.Form) error {
 	}
 	if !f.Bad() {
 		f.Set("limitGB", strconv.Itoa(k.LimitGB))
-		f.Set("budgetMB", strconv.Itoa(k.BudgetMB))
+		if k.BudgetMB > 0 {
+			f.Set("budgetMB", strconv.Itoa(k.BudgetMB))
+		}
 		for i, code := range k.Chosen {
 			f.Set([]string{"chosen", "second"}[i], string(code))
 		}

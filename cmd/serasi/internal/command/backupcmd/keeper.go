@@ -47,7 +47,10 @@ func (a Commands) keeperChoose() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			in := client.KeeperChoice{Chosen: was.Chosen, LimitGB: cmp.Or(limit, was.LimitGB), BudgetMB: cmp.Or(budget, was.BudgetMB)}
+			in := client.KeeperChoice{Chosen: was.Chosen, LimitGB: cmp.Or(limit, was.LimitGB), BudgetMB: was.BudgetMB}
+			if cmd.Flags().Changed("budget-mb") {
+				in.BudgetMB = budget
+			}
 			if len(args) > 0 || byNode {
 				in.Chosen = strings.Fields(strings.ToUpper(strings.Join(args, " ")))
 			}
@@ -58,7 +61,8 @@ func (a Commands) keeperChoose() *cobra.Command {
 	cmd.Flags().IntVar(&limit, "limit-gb", 0,
 		a.T("ruang untuk tiap balai yang disimpan di sini", "storage for each balai that this node backs up"))
 	cmd.Flags().IntVar(&budget, "budget-mb", 0,
-		a.T("dokumen yang dikirim ke tiap server cadangan dalam sehari", "documents that go to each backup peer in a day"))
+		a.T("dokumen yang dikirim ke tiap server cadangan dalam sehari; 0: tanpa batas",
+			"documents that go to each backup peer in a day; 0: no limit"))
 	return cmd
 }
 
