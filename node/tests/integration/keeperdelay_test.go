@@ -40,6 +40,7 @@ func TestAFireTakesFiveSecondsOfWorkAndNoOffer(t *testing.T) {
 			t.Fatalf("%d notes came back", len(notes))
 		}
 
+		mgl.WaitLevel()
 		mgl.WaitKept()
 		offered := mgl.Open("Wagiman Dirujuk", nil)
 		mgl.Document(offered.ID, "other", "Surat", "isi surat")

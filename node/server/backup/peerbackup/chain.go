@@ -3,12 +3,8 @@ package peerbackup
 import (
 	"cmp"
 	"context"
-	"crypto/hmac"
-	"crypto/rand"
-	"crypto/sha256"
-	"encoding/binary"
+	"crypto/ed25519"
 	"errors"
-	"os"
 	"path/filepath"
 	"slices"
 	"time"
@@ -49,6 +45,10 @@ type chain struct {
 
 	Past   []position `json:"past,omitempty"`   // where the chains before it ended, the oldest first
 	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and its keepers have not said yet that it lacks nothing
+
+	// Signers are the keys with which this balai has signed links. A restored node needs them to check what its backup peers
+	// answer, because its ledger does not list them until it has caught up.
+	Signers []ed25519.PublicKey `json:"signers,omitempty"`
 }
 
 // includes reports whether the store has all that a keeper has up to p. linkAt may be nil; it names the
@@ -83,6 +83,9 @@ type cutter struct {
 	tick     time.Duration
 	tidiedAt time.Time
 	urgent   map[name]bool // documents of the generation that go first
+
+	canInherit bool     // the store continues the generation on the shelf, but a former key signed that
+	renewal    *renewal // nil unless a base is being sealed beside the batches
 }
 
 func openCutter(f *datadir.Folder) (c *cutter, err error) {
@@ -94,8 +97,10 @@ func openCutter(f *datadir.Folder) (c *cutter, err error) {
 		return nil, err
 	}
 	g, l, ok := c.generation()
+	continues := ok && g.last().position() == c.chain.position && c.chain.Raft == f.ID.Raft.String()
 	sameKey := g.base.signer().Equal(f.ID.PublicKey()) // backup peers take nothing under a former key
-	if ok && sameKey && g.last().position() == c.chain.position && c.chain.Raft == f.ID.Raft.String() {
+	c.canInherit = continues && !sameKey
+	if continues && sameKey {
 		c.named = map[string]bool{}
 		for _, p := range g.pieces(l) {
 			if p.document {
@@ -116,24 +121,30 @@ func (c *cutter) generation() (g generation, l list, ok bool) {
 	return g, l, false
 }
 
-// cut makes a batch if there is something to say, and a base if one is due. A rank above zero breaks
-// the chain, and the next one has at least that.
-func (c *cutter) cut(ctx context.Context, recovery string, quiet time.Duration, rank uint64, due bool) error {
+// cut makes a batch if there is something to say or the last one is older than quiet. It begins a new chain
+// if the present one cannot go on. A rank above zero breaks the chain, and the next one has at least that.
+func (c *cutter) cut(ctx context.Context, recovery string, quiet time.Duration, rank uint64) error {
+	needsFullCopy := rank > 0 || c.chain.Recovery != nameOf([]byte(recovery))
+	inherits := c.canInherit && !needsFullCopy
+	c.canInherit = false
+	if inherits {
+		if err := c.inherit(ctx); err != nil {
+			return err
+		}
+	}
+	evenEmpty := inherits || time.Since(c.cutAt) >= quiet
 	if c.folder.DB.Damage() != nil { // a base would lack rows, and replace a good one
 		if c.named == nil {
 			return store.ErrDamaged
 		}
-		return c.batch(ctx, time.Since(c.cutAt) >= quiet)
+		return c.batch(ctx, evenEmpty)
 	}
-	if c.named == nil || rank > 0 || c.chain.Recovery != nameOf([]byte(recovery)) {
+	if c.named == nil || needsFullCopy {
 		return c.begin(ctx, recovery, rank)
 	}
-	err := c.batch(ctx, due || time.Since(c.cutAt) >= quiet)
-	switch {
-	case errors.Is(err, store.ErrGap):
+	err := c.batch(ctx, evenEmpty)
+	if errors.Is(err, store.ErrGap) {
 		return c.begin(ctx, recovery, 0)
-	case err == nil && due:
-		return c.base(ctx, c.chain)
 	}
 	return err
 }
@@ -167,6 +178,9 @@ func (c *cutter) batch(ctx context.Context, evenEmpty bool) error {
 	for _, blob := range cut.Dropped {
 		delete(c.named, blob)
 	}
+	if c.renewal != nil {
+		c.renewal.batches = append(c.renewal.batches, cutBatch{l, cut.At})
+	}
 	return nil
 }
 
@@ -180,6 +194,9 @@ func (c *cutter) seal(in chain, text []byte) (name, error) {
 
 // commit makes a link count. If only the shelf gets it, the chain breaks, and nobody has seen that link.
 func (c *cutter) commit(ctx context.Context, l link, next chain) error {
+	if !slices.ContainsFunc(next.Signers, func(key ed25519.PublicKey) bool { return key.Equal(l.signer()) }) {
+		next.Signers = append(slices.Clone(next.Signers), l.signer())
+	}
 	err := c.shelf.add(record{since: l.made(), link: l})
 	if err == nil {
 		err = c.folder.SaveSetting(context.WithoutCancel(ctx), chainRow, next)
@@ -196,117 +213,6 @@ func blobNames(blobs []string) []name {
 	all := make([]name, len(blobs))
 	for i, blob := range blobs {
 		_ = all[i].UnmarshalText([]byte(blob)) // the store has checked it
-	}
-	return all
-}
-
-// begin starts a new chain: at first, after a restore, for a new recovery key, and after a gap.
-func (c *cutter) begin(ctx context.Context, recovery string, rank uint64) error {
-	c.named = nil
-	next, id := c.chain, c.folder.ID
-	if next.Chain != 0 {
-		next.Past = append(slices.Clone(next.Past[max(0, len(next.Past)-pastChains):]), next.position)
-	}
-	var random [8]byte
-	_, _ = rand.Read(random[:])   // never fails
-	for _, p := range next.Past { // one that was given up may rank higher
-		rank = max(rank, p.Rank+1)
-	}
-	next.position = position{Chain: binary.BigEndian.Uint64(random[:]) | 1, Rank: max(next.Rank+1, rank)}
-	next.Unsure = next.Unsure || next.Raft != id.Raft.String() && id.Incarnation > 1
-	next.Raft = id.Raft.String()
-	if _, lost := c.shelf.read(next.Key); lost != nil || next.Recovery != nameOf([]byte(recovery)) {
-		recipient, key, err := store.NewPieceKey(recovery)
-		if err != nil {
-			return err
-		}
-		if next.Key, err = c.shelf.put(key); err != nil {
-			return err
-		}
-		next.Recovery, next.Recipient = nameOf([]byte(recovery)), recipient
-		return c.base(ctx, next, next.Key)
-	}
-	return c.base(ctx, next)
-}
-
-// base seals only the parts whose text is new. A chain that goes on keeps its Point: the next batch then
-// fits behind the old base as well, for a keeper that does not have the new one yet.
-// If it fails, the fresh pieces go: each try seals others.
-func (c *cutter) base(ctx context.Context, next chain, fresh ...name) (err error) {
-	defer func() {
-		if err != nil {
-			err = errors.Join(err, c.shelf.remove(fresh))
-		}
-	}()
-	if err := rememberHashes(ctx, c.folder, c.chain.position, c.shelf.links()); err != nil { // tidy drops those links
-		return err
-	}
-	reserve := c.folder.DB.Stats().MinFree
-	made, before := c.folder.Clock(), c.sealedParts()
-	l, pairs := list{parts: []name{next.Key}}, []name(nil)
-	cut, err := c.folder.DB.CutBase(ctx, func(text []byte) (err error) {
-		mac := hmac.New(sha256.New, []byte(next.Recipient))
-		mac.Write(text)
-		digest := name(mac.Sum(nil)[:16])
-		part, known := before[digest]
-		if !known || !c.shelf.sound(part) {
-			if !c.hasRoom(reserve + uint64(len(text))) {
-				return errNoRoom
-			}
-			part, err = c.seal(next, text)
-			fresh = append(fresh, part)
-		}
-		l.parts, pairs = append(l.parts, part), append(pairs, digest, part)
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	l.documents = blobNames(cut.Documents)
-	base := link{linkHead: linkHead{Base: true, Chain: next.Chain, Rank: next.Rank, N: next.N, Made: made.UnixMilli(), Prev: next.Last}}
-	base.Documents = pastNames(next.Past)
-	encoded := l.encode()
-	if !c.shelf.has(nameOf(encoded)) { // else the base in force has the same list
-		fresh = append(fresh, nameOf(encoded))
-	}
-	if base.Body, err = c.shelf.put(encoded); err != nil {
-		return err
-	}
-	if err := os.WriteFile(filepath.Join(c.shelf.dir, partsFile), appendNames(nil, pairs), 0o600); err != nil {
-		return err
-	}
-	base = base.sign(c.folder.ID.Balai(), c.folder.ID.PrivateKey())
-	if next.Base, next.Begun = base.name, made; next.Chain != c.chain.Chain {
-		next.At = cut.At
-	}
-	if err := c.commit(ctx, base, next); err != nil {
-		return err
-	}
-	// The next batch names again what only one of the two bases has.
-	named := map[string]bool{}
-	for _, blob := range cut.Documents {
-		if c.named == nil || c.named[blob] {
-			named[blob] = true
-		}
-	}
-	c.named, c.urgent = named, nil
-	return nil
-}
-
-var errNoRoom = errors.New("keeping: the disk has no room for a new base")
-
-func (c *cutter) hasRoom(bytes uint64) bool {
-	free, _, err := datadir.SystemOf(c.folder.Config).Room(c.folder.Config.Dir)
-	return err != nil || free >= bytes // then the write tells
-}
-
-// sealedParts are those of the last base. Without the file all are sealed anew.
-func (c *cutter) sealedParts() map[name]name {
-	b, _ := os.ReadFile(filepath.Join(c.shelf.dir, partsFile))
-	pairs, _ := splitNames(b)
-	all := map[name]name{}
-	for i := 0; i+1 < len(pairs); i += 2 {
-		all[pairs[i]] = pairs[i+1]
 	}
 	return all
 }

@@ -8,6 +8,20 @@ import (
 	"time"
 )
 
+func TestTheChainOfRelease11KeepsItsSigners(t *testing.T) {
+	golden, err := os.ReadFile("testdata/chain-1.1.json")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var c chain
+	if err := json.Unmarshal(golden, &c); err != nil {
+		t.Fatal(err)
+	}
+	if again, err := json.Marshal(c); err != nil || len(c.Signers) != 1 || !bytes.Equal(again, bytes.TrimSpace(golden)) {
+		t.Errorf("it is written again as %s (%v)", again, err)
+	}
+}
+
 func TestTheChainOfRelease09ReadsAsItWasWritten(t *testing.T) {
 	golden, err := os.ReadFile("testdata/chain-0.9.json")
 	if err != nil {

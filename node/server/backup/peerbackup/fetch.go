@@ -47,6 +47,7 @@ type fetch struct {
 	chosen   domain.BalaiCode // the keeper whose copy is to count; may be empty
 	holdings map[domain.BalaiCode]*holding
 	copies   map[domain.BalaiCode]keptCopy
+	replayed *replayed // nil until a store is built from the copy
 
 	mu      sync.Mutex // guards sources
 	sources map[domain.BalaiCode]*Source

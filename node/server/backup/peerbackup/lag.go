@@ -102,7 +102,7 @@ func (l lag) updated(state laneState, o *offer, now time.Time) lag {
 	case state.whole.signed == nil:
 		next = lag{Documents: state.documents}
 	default:
-		next = lag{Until: state.whole.made(), Documents: state.documents, LacksSince: o.firstBeyond(state.whole.position())}
+		next = lag{Until: state.whole.made(), Documents: state.documents, LacksSince: o.firstBeyond(state.whole)}
 	}
 	if next.Until.IsZero() {
 		next.LacksSince = now
@@ -117,15 +117,16 @@ func (l lag) updated(state laneState, o *offer, now time.Time) lag {
 	return next
 }
 
-// firstBeyond returns when the oldest link was made that a peer at p lacks, or zero if it lacks none.
-func (o *offer) firstBeyond(p position) time.Time {
+// firstBeyond returns when the oldest link was made that a peer with the link last lacks, or zero if it lacks none.
+func (o *offer) firstBeyond(last link) time.Time {
+	p := last.position()
 	if o == nil || p == o.position {
 		return time.Time{}
 	}
 	if next, found := o.batch(p.N + 1); found && p.Chain == o.Chain {
 		return next.made()
 	}
-	return o.Begun
+	return cmp.Or(o.firstAfter(last.made()), o.Begun) // an inherited base is older than what the peer lacks
 }
 
 // firstAfter is firstBeyond for a peer of which only the time of its last link is known.

@@ -6,16 +6,17 @@ import (
 	"context"
 	"errors"
 	"io"
-	"io/fs"
+	"slices"
 	"sync"
 	"time"
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/node/platform/loop"
 	"serasi/node/platform/store"
 )
 
-// A lane brings one keeper up to the offer. Batches go first, between any two calls of other work.
+// A lane brings one keeper up to the offer. Batches go first, and also during other work.
 type lane struct {
 	service *Service
 	keeper  domain.BalaiCode
@@ -36,7 +37,9 @@ type lane struct {
 	noes    laneNoes
 	done    bool // it is a former keeper, and was released
 
-	checkDue bool
+	checkDue     bool
+	rung         bool      // the bell rang during this round, so another must follow
+	failingSince time.Time // zero while the keeper answers
 
 	mu sync.Mutex // guards what follows
 	laneState
@@ -76,14 +79,66 @@ func (l *lane) run(ctx context.Context) {
 			requested <- err
 			requested = nil
 		}
+		if l.rung {
+			l.rung = false
+			loop.Ring(l.bell)
+		}
 		select {
 		case <-ctx.Done():
 			return
 		case <-l.bell:
+		case <-l.nextRetry():
 		case requested = <-l.checks:
 			l.checkDue = true
 		}
 	}
+}
+
+// retriesATick is how often a lane tries again in the first interval of a failure: every 2 s.
+const retriesATick = 30
+
+// nextRetry returns nil if only the next batch starts a round. Many failures last only moments, as when the keeper's
+// ledger does not list a restored node yet, and the last saved work must not wait a minute for that.
+func (l *lane) nextRetry() <-chan time.Time {
+	if l.state().trouble != health.KeeperSilent {
+		l.failingSince = time.Time{}
+		return nil
+	}
+	l.failingSince = cmp.Or(l.failingSince, time.Now())
+	if time.Since(l.failingSince) >= l.service.every {
+		return nil
+	}
+	return time.After(l.service.every / retriesATick)
+}
+
+// beside runs slow work on another goroutine, and sends each new batch meanwhile. The work must not use the lane's state.
+func (l *lane) beside(ctx context.Context, work func(context.Context) error) error {
+	ctx, stop := context.WithCancel(ctx)
+	defer stop()
+	done := make(chan error, 1)
+	go func() { done <- work(ctx) }()
+	for {
+		select {
+		case err := <-done:
+			return err
+		case <-l.bell:
+		}
+		l.rung = true
+		if err := l.sendBatches(ctx, nil); err != nil {
+			stop()
+			<-done
+			return err
+		}
+	}
+}
+
+// askBeside is ask for a call that may be slow.
+func (l *lane) askBeside(ctx context.Context, r request, data []byte) (a answer, err error) {
+	err = l.beside(ctx, func(ctx context.Context) (err error) {
+		a, err = l.ask(ctx, r, data)
+		return err
+	})
+	return a, err
 }
 
 func (l *lane) report(ctx context.Context, err error) {
@@ -181,7 +236,9 @@ func (l *lane) askHolding(ctx context.Context) (newest, whole link, base name, e
 		return newest, whole, base, err
 	}
 	self := l.service.folder.ID.Balai()
-	keys := append(l.service.federation.Keys(self).All(), l.service.folder.ID.PublicKey())
+	var own chain
+	_ = l.service.folder.Setting(chainRow, &own) // an unreadable store has a check of its own
+	keys := append(slices.Concat(l.service.federation.Keys(self).All(), own.Signers), l.service.folder.ID.PublicKey())
 	var links [2]link
 	for i, signed := range [][]byte{a.Holding.Newest, a.Holding.Whole} {
 		if signed == nil {
@@ -313,10 +370,32 @@ func (l *lane) checkOwn(o *offer, p wanted) error {
 	return err
 }
 
-// send gives the keeper a piece, from where an earlier try ended, and then its link if it has one.
-func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields bool) error {
-	if p.document { // a keeper never replaces a piece, so a damaged one must not go out
+// digestOfDocument checks the document first: a keeper never replaces a piece, so a damaged one must not go out.
+func (l *lane) digestOfDocument(ctx context.Context, o *offer, p wanted) (digest name, err error) {
+	err = l.beside(ctx, func(context.Context) error {
 		if err := l.checkOwn(o, p); err != nil {
+			return err
+		}
+		content, file, err := l.open(o, p)
+		if err != nil {
+			return err
+		}
+		sum, err := digestOf(content)
+		digest = name(sum[:len(digest)])
+		return errors.Join(err, file.Close())
+	})
+	return digest, err
+}
+
+// send gives the keeper a piece, from where an earlier try ended, and then its link if it has one.
+// If it yields, batches go meanwhile.
+func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields bool) (err error) {
+	c, ask := chunk{Name: p.name}, l.ask
+	if yields {
+		ask = l.askBeside
+	}
+	if p.document {
+		if c.Document, err = l.digestOfDocument(ctx, o, p); err != nil {
 			return err
 		}
 	}
@@ -325,14 +404,7 @@ func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields
 		return err
 	}
 	defer file.Close() //nolint:errcheck // it was only read
-	c := chunk{Name: p.name, Size: content.Size()}
-	if p.document {
-		sum, err := digestOf(content)
-		if err != nil {
-			return err
-		}
-		c.Document = name(sum[:16])
-	}
+	c.Size = content.Size()
 	if c.Size <= chunkBytes { // else the first call only asks where to go on
 		c.Length = c.Size
 	}
@@ -344,7 +416,7 @@ func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields
 		if link != nil && c.Offset+c.Length == c.Size {
 			r.Links = [][]byte{link}
 		}
-		a, err := l.ask(ctx, r, data)
+		a, err := ask(ctx, r, data)
 		if p.document {
 			l.spent += c.Length
 		}
@@ -360,131 +432,4 @@ func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields
 		}
 		c.Offset, c.Length = a.Have, min(chunkBytes, c.Size-a.Have)
 	}
-}
-
-// fill sends the parts and documents that the keeper lacks.
-func (l *lane) fill(ctx context.Context, o *offer) error {
-	if l.filled == 0 { // the keeper may have lost them
-		l.early = sentEarly{}
-	}
-	for l.filled < int64(len(o.pieces)) && l.service.offer.Load().isOf(o) {
-		if l.filled > 0 && o.pieces[l.filled].link != nil { // a batch came with its link
-			l.filled++
-			continue
-		}
-		if err := l.sendUrgent(ctx, o); err != nil {
-			return err
-		}
-		if o.pieces[l.filled].document && !l.maySpend() {
-			break
-		}
-		before := l.filled
-		if err := l.fillSome(ctx, o); err != nil || l.filled == before {
-			l.countWaiting(o)
-			return err
-		}
-	}
-	l.countWaiting(o)
-	return nil
-}
-
-func (o *offer) isOf(other *offer) bool { return o != nil && o.Base == other.Base }
-
-func (l *lane) countWaiting(o *offer) {
-	waiting := 0
-	if newest := l.service.offer.Load(); newest.isOf(o) {
-		o = newest
-	}
-	for _, p := range o.pieces[min(l.filled, int64(len(o.pieces))):] {
-		if p.document && !l.early.documents[p.name] {
-			waiting++
-		}
-	}
-	l.note(func(s *laneState) { s.documents = waiting })
-}
-
-func (l *lane) maySpend() bool {
-	if now := l.service.folder.Clock(); domain.Elapsed(now, l.day) >= 24*time.Hour {
-		l.day, l.spent = now, 0
-	}
-	budget := l.service.settings().budget()
-	return budget == 0 || l.spent < budget
-}
-
-func (l *lane) fillSome(ctx context.Context, o *offer) error {
-	a, err := l.ask(ctx, request{Ask: askLacks, Name: o.Base, From: l.filled}, nil)
-	if err != nil {
-		return err
-	}
-	var parts []wanted
-	var documents []int64
-	for _, i := range a.Lacks {
-		switch {
-		case i < 0 || i >= int64(len(o.pieces)):
-		case o.pieces[i].document:
-			documents = append(documents, i)
-		default:
-			parts = append(parts, o.pieces[i])
-		}
-	}
-	if err := l.sendParts(ctx, o, parts); err != nil {
-		return err
-	}
-	if len(parts) > 0 || l.state().whole.position() != l.top { // the base may be whole now
-		if err := l.learn(ctx, l.service.newest(o)); err != nil {
-			return err
-		}
-	}
-	return l.sendDocuments(ctx, o, documents, a.To)
-}
-
-// sendDocuments sends those that the keeper lacks before the piece end, as far as the daily limit allows.
-func (l *lane) sendDocuments(ctx context.Context, o *offer, documents []int64, end int64) error {
-	for _, i := range documents {
-		l.filled = i
-		if err := l.sendUrgent(ctx, o); err != nil {
-			return err
-		}
-		if l.early.documents[o.pieces[i].name] {
-			continue
-		}
-		if !l.maySpend() {
-			return nil
-		}
-		if err := l.send(ctx, o, o.pieces[i], nil, true); err != nil && !errors.Is(err, fs.ErrNotExist) { // removed or erased since
-			return err
-		}
-		if err := l.sendBatches(ctx, o); err != nil {
-			return err
-		}
-	}
-	l.filled = max(0, min(end, int64(len(o.pieces))))
-	return nil
-}
-
-// sendParts puts small pieces together, because each call costs a way there and back.
-func (l *lane) sendParts(ctx context.Context, o *offer, parts []wanted) error {
-	r, data := request{Ask: askPut}, []byte(nil)
-	for i, p := range parts {
-		content, err := o.shelf.read(p.name)
-		if err != nil || len(content) > chunkBytes {
-			if err := l.send(ctx, o, p, nil, true); err != nil {
-				return err
-			}
-		} else {
-			r.Chunks = append(r.Chunks, chunk{Name: p.name, Size: int64(len(content)), Length: int64(len(content))})
-			data = append(data, content...)
-		}
-		if len(data) == 0 || len(data) < chunkBytes/2 && i < len(parts)-1 {
-			continue
-		}
-		if _, err := l.ask(ctx, r, data); err != nil {
-			return err
-		}
-		if err := l.sendBatches(ctx, o); err != nil {
-			return err
-		}
-		r.Chunks, data = nil, nil
-	}
-	return nil
 }

@@ -74,8 +74,12 @@ func TestABaseThatFailsLeavesNothingAndHoldsNoBatchBack(t *testing.T) {
 		mgl.write("oa", "diubah")
 		w.ahead.Store(int64(29 * day))
 		fullAt.Store(int64(before + 1))
-		mgl.newBase <- baseRequest{result: make(chan error, 1)} // as the scheduler does
-		if err := mgl.cut(t.Context(), c, w.recipient); !errors.Is(err, errNoRoom) || count() != before+1 || mgl.offer.Load().N != 1 {
+		result := make(chan error, 1)
+		mgl.newBase <- baseRequest{result: result} // as the scheduler does
+		w.must(mgl.cut(t.Context(), c, w.recipient))
+		<-c.renewal.sealed
+		w.must(mgl.cut(t.Context(), c, w.recipient)) // without an interval, each cut makes a batch
+		if err := <-result; !errors.Is(err, errNoRoom) || count() != before+2 || mgl.offer.Load().N != 2 {
 			t.Errorf("%d pieces after %d, batch %d is offered: %v", count(), before, mgl.offer.Load().N, err)
 		}
 	})

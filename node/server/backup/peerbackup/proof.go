@@ -14,7 +14,7 @@ import (
 const (
 	proveEvery   = 7 * 24 * time.Hour
 	provedAtOnce = 256      // pieces
-	provedBytes  = 64 << 20 // about; batches wait meanwhile
+	provedBytes  = 64 << 20 // about
 )
 
 var errFalseProof = errors.New("keeping: the keeper does not have what it says")
@@ -29,7 +29,15 @@ func (l *lane) proveIfDue(ctx context.Context, o *offer) error {
 	}
 	sound := true
 	for from, end := int64(0), min(l.filled, int64(len(o.pieces))); from < end; {
-		to, lacks, err := l.proveSome(ctx, o, from, end)
+		if l.service.newest(o).Chain != o.Chain { // its batches cannot go until the next round has sent its base
+			return nil
+		}
+		var to int64
+		var lacks bool
+		err := l.beside(ctx, func(ctx context.Context) (err error) {
+			to, lacks, err = l.proveSome(ctx, o, from, end)
+			return err
+		})
 		if errors.Is(err, errFalseProof) {
 			l.refuted = time.Now()
 		}

@@ -288,8 +288,13 @@ func fromKeepers(ctx context.Context, cfg datadir.Config, r Restoring, a *applic
 		return out, err
 	}
 	out.Members = len(line.Members)
-	out.Made, err = a.ComeBack(ctx, node)
-	return out, err
+	if out.Made, err = a.ComeBack(ctx, node); err != nil {
+		return out, err
+	}
+	if err := f.keepForInheritance(ctx, node, r.Recovery); err != nil {
+		node.Log.Warn("the restored node must send its backup peers a new full copy", "err", err)
+	}
+	return out, nil
 }
 
 // newest returns the folder of the file if the keepers have no more, and else one of what they have.
@@ -344,7 +349,8 @@ func (f *fetch) newest(ctx context.Context, cfg datadir.Config, recovery string,
 	for _, code := range slices.Sorted(maps.Keys(f.sources)) {
 		out.Sources = append(out.Sources, *f.sources[code])
 	}
-	return node, noteOrigin(ctx, node, g, givenUp)
+	f.replayed = &replayed{g, l, store.Point{Epoch: node.DB.Stats().KeyEpoch}}
+	return node, noteOrigin(ctx, node, g, givenUp, vouched(f.holdings, f.chosen))
 }
 
 // hasAll reports whether a restored file, which may be nil and stands at was, has all that g has.
@@ -356,8 +362,9 @@ func hasAll(file *datadir.Folder, was chain, g generation) bool {
 }
 
 // noteOrigin tells a store that it was made from g.
-func noteOrigin(ctx context.Context, f *datadir.Folder, g generation, givenUp []position) (err error) {
+func noteOrigin(ctx context.Context, f *datadir.Folder, g generation, givenUp []position, signers []ed25519.PublicKey) (err error) {
 	now := g.chain()
+	now.Signers = signers
 	if len(givenUp) > 0 { // they come last: the first tells which ranks are past
 		now.Past = slices.Concat(now.Past, []position{now.position}, givenUp)
 		err = f.SaveSetting(ctx, hashesRow, batchHashes{}) // they would contradict what was given up

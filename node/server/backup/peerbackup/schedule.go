@@ -30,6 +30,14 @@ type schedule struct {
 
 	handoffWritten atomic.Bool // since the last batch began
 	paused         atomic.Bool // the rate limit is reached
+	halfUsed       atomic.Bool // half of its burst is used
+}
+
+// follow slows the batches down as they near the rate limit. Steps of handoffs can start ten batches a second. They lose that
+// speed first, or they would use up the burst in minutes, and all work would then wait for the fixed interval.
+func (s *schedule) follow(limit batchLimit, now time.Time, tick time.Duration) {
+	s.paused.Store(limit.isReached(now, tick))
+	s.halfUsed.Store(limit.level(now) >= batchBurst/2*(tick/batchesATick))
 }
 
 func newSchedule() *schedule {
@@ -58,7 +66,9 @@ func (s *Service) scheduleBatch(t table.Name, owner, id string) {
 	}
 	if t == table.Handoffs {
 		s.schedule.handoffWritten.Store(true)
-		loop.Ring(s.schedule.handoff)
+		if !s.schedule.halfUsed.Load() {
+			loop.Ring(s.schedule.handoff)
+		}
 	}
 	loop.Ring(s.schedule.written)
 }

@@ -2,8 +2,10 @@
 // for other balai, and restores a lost node from its peers. The code calls them keepers. DESIGN.md says who can do what.
 //
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
+//	base.go    the full copy; renewal.go seals one beside the batches; inherit.go makes one of pieces that the peers have
 //	schedule.go  when a batch is made; jobs.go has the weekly check and the new base; flush.go the last batch
-//	lane.go    one keeper gets them, and proves each week that it has them; urgent.go puts handoffs first
+//	lane.go    one keeper gets them, and proves each week that it has them; fill.go sends parts and documents;
+//	           urgent.go puts handoffs first
 //	behind.go  a keeper has work that this node lacks; hashes.go finds that out
 //	keeper.go  this node as a keeper
 //	noes.go    the list of revocations; nolines.go carries it; noorigin.go says whose lines count
@@ -136,6 +138,7 @@ func (s *Service) Run(ctx context.Context) {
 	all.Go(func() { s.repeat(ctx, 60*s.every, s.expireAll) })
 	all.Go(func() { s.runSchedule(ctx) })
 	s.startJobs(ctx, &all)
+	defer func() { s.cutter.abandonRenewal() }()
 	for range loop.Every(ctx, s.every, s.bell) {
 		var err error
 		s.cutter, err = s.step(ctx, s.cutter, &all)
@@ -155,7 +158,6 @@ func (s *Service) repeat(ctx context.Context, every time.Duration, do func()) {
 // further keeper for a balai that has too few, and then reports true.
 func (s *Service) look() bool {
 	s.state()
-	s.retryAfterStart()
 	recovery, _ := s.recovery() // step reports an error
 	candidates := len(s.candidates())
 	if recovery == "" || candidates == 0 || s.failing.Load() {
@@ -169,27 +171,19 @@ func (s *Service) look() bool {
 	return false
 }
 
-// retryAfterStart does not wait for the next batch: a backup peer refuses a new incarnation or key
-// only for the moments until its ledger has it.
-func (s *Service) retryAfterStart() {
-	for _, l := range s.allLanes() {
-		if time.Since(s.begun) < s.every && l.state().trouble != "" {
-			loop.Ring(l.bell)
-		}
-	}
-}
-
 func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cutter, error) {
 	recovery, err := s.recovery()
 	if err != nil {
 		return c, err
 	}
 	if recovery == "" || s.folder.Config.NoCases {
+		c.abandonRenewal()
 		s.openLanes(ctx, nil, all) // a disk from before the first backup must hear the noes too
 		return nil, s.folder.DB.ForgetChanges(ctx)
 	}
 	keepers, err := s.settle(ctx)
 	if len(keepers) == 0 && err == nil && s.folder.DB.Damage() == nil { // a shelf that nobody renews would outlive erasures
+		c.abandonRenewal()
 		s.offer.Store(nil)
 		s.openLanes(ctx, nil, all)
 		if err := removeOwnCopy(ctx, s.folder); err != nil {
@@ -218,23 +212,13 @@ func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 	}
 	c.chain.Unsure = c.chain.Unsure && !goOn && !s.sure.Load()
 	handoff := s.schedule.handoffWritten.Swap(false)
-	var requested baseRequest
-	select {
-	case requested = <-s.newBase:
-	default:
-	}
-	if requested.isEarly { // a base that fails counts too, because each try reads the whole store
-		c.chain.EarlyBase = s.folder.Clock().UTC()
-	}
-	err := c.cut(ctx, recovery, quietTicks*s.every, rank, requested.result != nil)
-	if requested.result != nil {
-		defer func() { requested.result <- err }()
-	}
-	s.schedule.paused.Store(c.chain.Limit.isReached(s.folder.Clock(), s.every))
+	answer, err := s.cutAndRenew(ctx, c, recovery, rank)
+	defer answer()
+	s.schedule.follow(c.chain.Limit, s.folder.Clock(), s.every)
 	if handoff {
 		c.markUrgent()
 	}
-	if err != nil { // the batch before a base that failed is offered all the same
+	if err != nil {
 		s.rank.CompareAndSwap(0, rank)
 	}
 	if c.chain.Base == before.Base && c.chain.N == before.N && (err != nil || s.offer.Load() != nil && !handoff) {
@@ -243,13 +227,48 @@ func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 	s.offerMu.Lock()
 	defer s.offerMu.Unlock()
 	last := s.offer.Load()
-	if c.chain.Base != before.Base || c.chain.N%64 == 0 && time.Since(c.tidiedAt) >= 60*s.every {
+	isTidyDue := c.chain.Base != before.Base || c.chain.N%64 == 0 && time.Since(c.tidiedAt) >= 60*s.every
+	if isTidyDue && c.renewal == nil { // no link names the pieces of a renewal yet
 		last, err = nil, errors.Join(err, c.tidy())
 	}
 	if o, ok := c.extend(last); ok {
 		s.offer.Store(o)
 	}
 	return err
+}
+
+// cutAndRenew makes the next batch, and starts or finishes the base that was requested. Call answer once the offer
+// is stored. A base that fails is reported only to whoever asked for it, because the chain goes on without it.
+func (s *Service) cutAndRenew(ctx context.Context, c *cutter, recovery string, rank uint64) (answer func(), err error) {
+	var requested baseRequest
+	if c.renewal == nil {
+		select {
+		case requested = <-s.newBase:
+		default:
+		}
+	}
+	if requested.isEarly { // a base that fails counts too, because each try reads the whole store
+		c.chain.EarlyBase = s.folder.Clock().UTC()
+	}
+	before, quiet := c.chain.Chain, quietTicks*s.every
+	if requested.result != nil { // a batch lies between any two bases, so that their numbers tell which is newer
+		quiet = 0
+	}
+	err = c.cut(ctx, recovery, quiet, rank)
+	canRenew := err == nil && c.chain.Chain == before && s.folder.DB.Damage() == nil
+	switch r := c.renewal; {
+	case requested.result != nil && canRenew:
+		c.startRenewal(ctx, requested.result, s.bell)
+	case requested.result != nil:
+		return func() { requested.result <- err }, err
+	case r != nil && !canRenew:
+		c.abandonRenewal()
+	case r != nil && r.isSealed():
+		failure := c.finishRenewal(ctx)
+		loop.Ring(s.bell) // another request may wait
+		return func() { r.result <- failure }, nil
+	}
+	return func() {}, err
 }
 
 // breakChain asks for a new chain, unless o is out of date anyway.
@@ -286,8 +305,11 @@ func (s *Service) isSure(o *offer) bool {
 	if !kept && !waited {
 		return len(unheard) == 0 && time.Since(s.begun) > 2*s.every
 	}
-	if waited || !silent && len(unheard) == 0 {
-		s.sure.Store(true)
+	allAnswered := !silent && len(unheard) == 0
+	if (waited || allAnswered) && !s.sure.Swap(true) {
+		for _, l := range s.allLanes() { // those that answered earlier wait for this
+			loop.Ring(l.bell)
+		}
 	}
 	return s.sure.Load()
 }

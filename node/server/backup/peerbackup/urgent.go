@@ -16,7 +16,10 @@ func (c *cutter) markUrgent() {
 	now := c.folder.Clock()
 	var recent []name
 	for _, r := range slices.Backward(c.shelf.records) {
-		if r.Base || domain.Elapsed(now, r.made()) > c.tick {
+		if r.Base { // it may be dated earlier than the batches before it, and lists no documents
+			continue
+		}
+		if domain.Elapsed(now, r.made()) > c.tick {
 			break
 		}
 		recent = append(recent, r.Documents...)

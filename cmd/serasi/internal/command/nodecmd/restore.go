@@ -151,7 +151,7 @@ func (a Commands) clearCutRestore() error {
 func isMadeByRestore(name string) bool {
 	return strings.HasPrefix(name, ".new-") || strings.HasPrefix(name, backupcmd.RestoredPrefix) || slices.Contains([]string{
 		datadir.RestoreFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair", "zone",
-		nodeconfig.FileName, nodeconfig.FileName + ".tmp",
+		"keeping", nodeconfig.FileName, nodeconfig.FileName + ".tmp",
 	}, name)
 }
 
