@@ -135,6 +135,7 @@ type AgreementScan struct {
 	Media string    `json:"media"`
 	Size  int64     `json:"size"`
 	At    time.Time `json:"at"`
+	Lost  bool      `json:"lost,omitempty"` // Its content is not on this node any more
 }
 
 // AidAudit is the schema AidAudit of the OpenAPI document.
@@ -6710,6 +6711,7 @@ type ReferralDocument struct {
 	Digest string    `json:"digest"` // SHA-256 of the content, hex
 	Blob   string    `json:"blob"`   // Names it within its referral
 	At     time.Time `json:"at"`
+	Lost   bool      `json:"lost,omitempty"` // Its content is not on this node any more
 }
 
 // ReferralReading is the schema ReferralReading of the OpenAPI document.

@@ -60,7 +60,7 @@ func (n *Node) openAlerts() (err error) {
 func (n *Node) openMonitor() error {
 	n.house = &housekeeping.Housekeeper{
 		Folder: n.folder, Member: n.member, Cases: n.cases, Keepers: n.keepers, Privacy: n.privacy,
-		Accounts: n.accounts, Handoffs: n.handoffs,
+		Accounts: n.accounts, Handoffs: n.handoffs, Agreements: n.partners, Referrals: n.district,
 		Indexes: housekeeping.Indexes{
 			Checkpoint: housekeeping.NewCheckpoint(n.folder), Cases: n.cases, Names: n.index, Tasks: n.waits, Reports: n.reports,
 			Lists: n.lists,
@@ -99,6 +99,8 @@ func (n *Node) openMonitor() error {
 		Started:  n.house.Started.Load,
 		Lost:     n.house.LostDocuments.Load,
 		Fail:     n.fail,
+
+		LostOfPartners: n.house.LostOfPartners,
 	}
 	n.doors.add(staffapi.UptimeCalls(n.monitor))
 	return nil

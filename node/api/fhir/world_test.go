@@ -108,6 +108,11 @@ func (b blobs) OpenBlob(_, name string) (io.ReadCloser, error) {
 	return io.NopCloser(strings.NewReader(content.(string))), nil
 }
 
+func (b blobs) HasBlob(name string) bool {
+	_, found := b.Load(name)
+	return found
+}
+
 func newWorld(t testing.TB) *world {
 	w := newWorldWithoutIndex(t)
 	w.ok(w.cases.Rebuild(ctx, nil))

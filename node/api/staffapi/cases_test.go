@@ -104,6 +104,11 @@ func (d *disk) OpenBlob(_, name string) (io.ReadCloser, error) {
 	return io.NopCloser(r), nil
 }
 
+func (d *disk) HasBlob(name string) bool {
+	_, found := d.blobs.Load(name)
+	return found
+}
+
 func (d *disk) DropBlob(name string) error {
 	d.blobs.Delete(name)
 	return nil

@@ -143,7 +143,7 @@ func newWorld(t testing.TB) *world {
 
 // start builds the rooms anew on the same store, as a node does that has not read its cases yet.
 func (w *world) start(base feature.Base, accounts *access.Accounts) {
-	blobs := struct{ caseload.Blobs }{}
+	blobs := struct{ partner.Blobs }{}
 	w.cases = must(caseload.New(caseload.Config{Base: base, Index: index{}, Blobs: blobs}))
 	partners := must(partner.Open(partner.Config{Base: base, Cases: w.cases}))
 	w.register = must(partnerintake.Open(partnerintake.Config{Base: base, Accounts: accounts, Cases: w.cases, Partners: partners, Blobs: blobs}))

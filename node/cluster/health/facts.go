@@ -243,6 +243,8 @@ type Backup struct {
 	Damaged        int  // documents that the last backup left out
 	LostDocuments  int  // documents whose content is lost, and that nobody has brought again or given up
 
+	LostOfPartners LostPartnerFiles
+
 	Copy *SecondCopy // nil: no second folder is set
 
 	Keepers []Keeping
@@ -285,4 +287,10 @@ func (f Facts) Ready() bool {
 	g := f.Group
 	return !f.Disk.Full && !f.Store.Stopped && f.Store.Damaged == 0 && !f.Clock.Refuses && g != nil && g.Leader != "" && g.Halted == "" &&
 		!g.Newer && !g.Diverged && !g.Foreign && !g.Restoring
+}
+
+// LostPartnerFiles are the documents outside cases whose content is lost.
+type LostPartnerFiles struct {
+	ScansOf     []domain.BalaiCode // partners with a lost scan of an agreement
+	Attachments int                // of referrals that wait for an answer
 }

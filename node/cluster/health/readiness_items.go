@@ -256,6 +256,12 @@ func judgeDocuments(f Facts, _ *Evidence) ReadinessItem {
 	case b.LostDocuments > 0:
 		next := step{who: ByStaff, text: "Those who uploaded them have a task on their first page: upload each again, or give it up."}
 		return todo(fmt.Sprintf("documents of which no copy was found: %d", b.LostDocuments), next)
+	case b.LostOfPartners.Attachments > 0:
+		next := step{who: ByStaff, text: "The page of each referral marks them. Ask the partner to send them again.", page: "/kotak"}
+		return todo(fmt.Sprintf("lost documents of partners' referrals that wait for an answer: %d", b.LostOfPartners.Attachments), next)
+	case len(b.LostOfPartners.ScansOf) > 0:
+		next := step{who: ByStaff, text: "On the partner's page, upload each scan again and remove the lost one.", page: "/mitra"}
+		return todo(fmt.Sprintf("partners with a lost scan of an agreement: %s", domain.Joined(b.LostOfPartners.ScansOf)), next)
 	}
 	return proven("no backup or restore has found one missing")
 }

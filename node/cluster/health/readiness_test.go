@@ -125,7 +125,11 @@ var situations = map[health.ItemID]map[health.ItemState][]change{
 		health.ItemUnknown: {func(f *health.Facts) { hush(f, "GWA") }},
 	},
 	health.ItemDocuments: {
-		health.ItemTodo: {func(f *health.Facts) { f.Backup.LostDocuments = 1 }, func(f *health.Facts) { f.Backup.Damaged = 2 }},
+		health.ItemTodo: {
+			func(f *health.Facts) { f.Backup.LostDocuments = 1 }, func(f *health.Facts) { f.Backup.Damaged = 2 },
+			func(f *health.Facts) { f.Backup.LostOfPartners.Attachments = 1 },
+			func(f *health.Facts) { f.Backup.LostOfPartners.ScansOf = []domain.BalaiCode{"M00001"} },
+		},
 	},
 	health.ItemTestMessage: {
 		health.ItemTodo: {

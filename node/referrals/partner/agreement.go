@@ -70,6 +70,7 @@ type AgreementScan struct {
 	Media string    `json:"media"`
 	Size  int64     `json:"size"`
 	At    time.Time `json:"at"`
+	Lost  bool      `json:"lost,omitempty" doc:"Its content is not on this node any more"`
 }
 
 // FileName is what a download is called.
@@ -150,7 +151,7 @@ func (r *Register) OpenScan(ctx context.Context, by domain.Actor, code domain.Ba
 	if err := cmp.Or(err, missing); err != nil {
 		return s, nil, err
 	}
-	content, err := r.cfg.Blobs.OpenBlob(domain.NodeOwner, id)
+	content, err := OpenFile(r.cfg.Blobs, domain.NodeOwner, id)
 	return s, content, err
 }
 

@@ -29,6 +29,6 @@ type Letters interface {
 type Config struct {
 	feature.Base
 	Cases   Cases
-	Letters Letters        // nil: none are written
-	Blobs   caseload.Blobs // nil: no scans are kept
+	Letters Letters // nil: none are written
+	Blobs   Blobs   // nil: no scans are kept
 }

@@ -88,6 +88,7 @@ func (r *Register) Partner(_ context.Context, by domain.Actor, code domain.Balai
 		p, err = Load(tx, code)
 		return err
 	})
+	r.markLostScans(p)
 	return p, p.Warnings(r.cfg.Today()), err
 }
 
@@ -105,6 +106,7 @@ func (r *Register) Partners(_ context.Context, by domain.Actor, text string) (li
 		list, err = stored.Rows[Partner](tx, table.Partners, domain.NodeOwner)
 		return err
 	})
+	r.markLostScans(list...)
 	list = slices.DeleteFunc(list, func(p Partner) bool {
 		fields := strings.Join([]string{p.Name, p.Kind, p.Services, p.Region, p.Village, string(p.Code)}, "\n")
 		return !strings.Contains(strings.ToLower(fields), text)

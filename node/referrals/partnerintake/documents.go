@@ -13,6 +13,7 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/input/photo"
 	"serasi/node/platform/access"
+	"serasi/node/referrals/partner"
 )
 
 // What the documents of one referral may be together.
@@ -37,6 +38,7 @@ type ReferralDocument struct {
 	Digest string    `json:"digest" doc:"SHA-256 of the content, hex"`
 	Blob   string    `json:"blob" doc:"Names it within its referral"`
 	At     time.Time `json:"at"`
+	Lost   bool      `json:"lost,omitempty" doc:"Its content is not on this node any more"`
 }
 
 func (n NewDocument) medium() (domain.Medium, bool) {
@@ -112,7 +114,7 @@ func (r *Register) Document(ctx context.Context, by domain.Actor, id ID, blob st
 	if err != nil {
 		return domain.Document{}, nil, err
 	}
-	content, err := r.cfg.Blobs.OpenBlob(string(id), d.Blob)
+	content, err := partner.OpenFile(r.cfg.Blobs, string(id), d.Blob)
 	return d.inCase(""), content, err
 }
 

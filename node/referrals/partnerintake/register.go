@@ -46,6 +46,7 @@ func (r *Register) shownTo(tx *domain.Reader, by domain.Actor, rec *record) (out
 	}
 	whole := rec.Case == "" || tx.May(domain.ReadCase, &c) == nil
 	out = rec.shown(whole)
+	out.Documents = r.withLostMarked(out.Documents)
 	out.Case, out.CaseNumber = c.ID, c.Number
 	if whole || c.State == domain.HandedOver && tx.May(domain.FollowUp, &c) == nil {
 		out.Progress = rec.progress // whoever handed the case over still tells the sender

@@ -24,7 +24,7 @@ type Config struct {
 	Accounts *access.Accounts // of the staff; those of partners take their settings from it
 	Cases    *caseload.Cases
 	Partners *partner.Register
-	Blobs    caseload.Blobs
+	Blobs    partner.Blobs
 }
 
 // room is what Register and Desk share.

@@ -80,10 +80,11 @@ func (d *Desk) storeNewDocuments(ctx context.Context, a Agent, id ID, m Message)
 			return err
 		}
 		list = m.Later.Documents
+		kept := d.withoutResent(rec, func(old ReferralDocument) bool { return slices.ContainsFunc(list, old.hasContentOf) })
 		if len(m.Subject) > 0 { // such a message may restate the whole referral
-			list = slices.DeleteFunc(slices.Clone(list), rec.file.hasDocument)
+			list = slices.DeleteFunc(slices.Clone(list), func(n NewDocument) bool { return n.isAmong(kept) })
 		}
-		return domain.Faulty(checkDocuments(list, rec.file.Documents)...)
+		return domain.Faulty(checkDocuments(list, kept)...)
 	})
 	if err != nil {
 		return nil, err
@@ -91,10 +92,12 @@ func (d *Desk) storeNewDocuments(ctx context.Context, a Agent, id ID, m Message)
 	return d.storeDocuments(ctx, id, list)
 }
 
-func (f ReferralFile) hasDocument(n NewDocument) bool {
+func (d ReferralDocument) hasContentOf(n NewDocument) bool { return n.isAmong([]ReferralDocument{d}) }
+
+func (n NewDocument) isAmong(documents []ReferralDocument) bool {
 	asSent := fmt.Sprintf("%x", sha256.Sum256(n.Content)) // earlier releases stored a photo with its position
 	asStored := fmt.Sprintf("%x", sha256.Sum256(photo.WithoutPosition(n.Content)))
-	return slices.ContainsFunc(f.Documents, func(d ReferralDocument) bool { return d.Digest == asSent || d.Digest == asStored })
+	return slices.ContainsFunc(documents, func(d ReferralDocument) bool { return d.Digest == asSent || d.Digest == asStored })
 }
 
 func (d *Desk) fileMessage(tx domain.Tx, a Agent, rec *record, m Message, docs []ReferralDocument) error {
@@ -115,7 +118,10 @@ func (d *Desk) fileMessage(tx domain.Tx, a Agent, rec *record, m Message, docs [
 		return nil
 	}
 	rec.file.Subject = rec.file.Person().Merged(subject)
-	rec.file.Documents = append(rec.file.Documents, docs...)
+	isResent := func(old ReferralDocument) bool {
+		return slices.ContainsFunc(docs, func(sent ReferralDocument) bool { return sent.Digest == old.Digest })
+	}
+	rec.file.Documents = append(d.withoutResent(rec, isResent), docs...)
 	if m.First != nil && rec.State == Sent {
 		rec.file.fillPerson(m.First.ReferralText)
 	}

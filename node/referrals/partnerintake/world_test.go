@@ -107,7 +107,7 @@ func newWorldWithoutIndex(t testing.TB) *world {
 	w.waits = tasklist.Over(w.cases)
 	w.store.Wrote = w.waits.Wrote
 	w.partners = must(partner.Open(partner.Config{Base: base, Cases: w.cases}))
-	w.cfg = partnerintake.Config{Base: base, Accounts: w.accounts, Cases: w.cases, Partners: w.partners, Blobs: struct{ caseload.Blobs }{}}
+	w.cfg = partnerintake.Config{Base: base, Accounts: w.accounts, Cases: w.cases, Partners: w.partners, Blobs: struct{ partner.Blobs }{}}
 	w.Register = must(partnerintake.Open(w.cfg))
 	for _, a := range []domain.Actor{worker, supervisor, head} {
 		row := map[string]any{"id": a.User, "roles": a.Roles, "unit": a.Unit, "password": "x"}

@@ -44,10 +44,16 @@ func (r *documentRepair) run(ctx context.Context) error {
 	}
 	for _, name := range documents.Suspects() {
 		if !listed[name] && documents.Verify(name) != nil {
-			lacking = append(lacking, lostdocs.AbsentDocument{Blob: name})
+			lacking, listed[name] = append(lacking, lostdocs.AbsentDocument{Blob: name}), true
 		}
 	}
-	before, errs := r.waiting, []error{unread}
+	scans, attachments, unlisted := r.lostPartnerFiles()
+	for _, file := range slices.Concat(scans, attachments) {
+		if !listed[file.Blob] { // its page already shows it as lost, so nothing waits for a backup peer that is off
+			lacking = append(lacking, lostdocs.AbsentDocument{Case: domain.CaseID(file.Owner), Blob: file.Blob, Known: true})
+		}
+	}
+	before, errs := r.waiting, []error{unread, unlisted}
 	r.waiting = map[string]time.Time{}
 	sources := r.Copies
 	for _, d := range lacking {

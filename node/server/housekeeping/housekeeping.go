@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/care/medicines"
 	"serasi/node/cases/caseload"
+	"serasi/node/cluster/health"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -35,13 +36,16 @@ type Housekeeper struct {
 	Accounts *access.Accounts
 	Handoffs Handoffs
 
+	Agreements, Referrals PartnerFiles
+
 	Copies    []DocumentSource // asked in this order
 	CopyBegun func() time.Time // of the full copy at the backup peers
 
 	// What it tells the monitor.
 	Started atomic.Bool // every readable case can be found, and what waits is known
 
-	LostDocuments atomic.Int64 // that nobody has brought again or given up
+	LostDocuments  atomic.Int64 // that nobody has brought again or given up
+	lostOfPartners atomic.Pointer[health.LostPartnerFiles]
 }
 
 // Run calls load, which comes from Indexes.BeginLoad, and works until ctx ends. It closes started after

@@ -66,6 +66,7 @@ func (h *Housekeeper) startFollowing(ctx context.Context, lost []lostdocs.LostDo
 	ctx, cancel := context.WithCancel(ctx)
 	var following sync.WaitGroup
 	following.Go(func() { h.followLostDocuments(ctx, lost) })
+	following.Go(func() { h.followLostPartnerFiles(ctx) })
 	return func() {
 		cancel()
 		following.Wait()

@@ -56,7 +56,7 @@ func (m *Monitor) gather() health.Facts {
 		f.Backup.CasesLackOne = m.Index.Len() > 0
 	}
 	m.Kept(f.Backup, f.Now)
-	f.Backup.LostDocuments = int(m.Lost())
+	f.Backup.LostDocuments, f.Backup.LostOfPartners = int(m.Lost()), m.LostOfPartners()
 	f.FailingJobs = m.Folder.Jobs.Failing()
 	f.Rehearsal = m.Folder.Config.IsRehearsal()
 	f.Plan, f.Incarnation = m.readPlan(), m.Folder.ID.Incarnation

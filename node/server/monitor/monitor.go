@@ -53,6 +53,8 @@ type Monitor struct {
 	Started  func() bool // and what waits is known
 	Fail     func(error) // ends the node
 
+	LostOfPartners func() health.LostPartnerFiles
+
 	started       time.Time
 	census        census
 	ledgerDown    atomic.Bool // the ledger stopped because the disk hangs or is full

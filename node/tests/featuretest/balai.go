@@ -148,6 +148,12 @@ func (b *Blobs) OpenBlob(owner, name string) (io.ReadCloser, error) {
 	return nil, fs.ErrNotExist
 }
 
+// HasBlob reports whether a document is there.
+func (b *Blobs) HasBlob(name string) bool {
+	_, found := b.contents.Load(name)
+	return found
+}
+
 // DropBlob removes a document.
 func (b *Blobs) DropBlob(name string) error {
 	b.contents.Delete(name)

@@ -7,7 +7,6 @@ import (
 	"regexp"
 	"testing"
 
-	"serasi/node/cases/caseload"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/office/publicrequest"
@@ -20,7 +19,7 @@ func (w *World) newDistrict() *partnerintake.Register {
 	accounts, err := access.New(access.Config{Store: w.Store, Clock: w.Clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}})
 	w.OK(err)
 	register, err := partnerintake.Open(partnerintake.Config{
-		Blobs:    struct{ caseload.Blobs }{},
+		Blobs:    w.Blobs,
 		Base:     w.Base,
 		Accounts: accounts,
 		Cases:    w.Cases,

@@ -131,6 +131,7 @@ func NewServices(t *testing.T) *Services {
 	r.OK(err)
 	r.Partners, err = partner.Open(partner.Config{
 		Base:    r.Base,
+		Blobs:   r.Blobs,
 		Cases:   r.Cases,
 		Letters: r.Letters,
 	})

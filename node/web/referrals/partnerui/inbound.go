@@ -37,10 +37,17 @@ func (v *visit) openInboundDocument() error {
 func (v *visit) inboundDocuments(r partnerintake.InboundReferral) (links []ui.NavItem) {
 	for _, d := range r.Documents {
 		if v.May(domain.ReadCase) {
-			links = append(links, ui.NavItem{Href: "/kiriman/" + string(r.ID) + "/dokumen/" + d.Blob, Label: d.Title})
+			links = append(links, ui.NavItem{Href: "/kiriman/" + string(r.ID) + "/dokumen/" + d.Blob, Label: v.fileLabel(d.Title, d.Lost)})
 		}
 	}
 	return links
+}
+
+func (v *visit) fileLabel(title string, isLost bool) string {
+	if isLost {
+		return i18n.Dotted(title, v.T("doc.lost"))
+	}
+	return title
 }
 
 func (v *visit) inboundQuery() partnerintake.Query {

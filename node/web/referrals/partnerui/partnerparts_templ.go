@@ -162,7 +162,7 @@ func partnerScans(v *visit, f *ui.Form, path string, p partner.Partner) templ.Co
 			}
 			ctx = templ.InitializeContext(ctx)
 			for _, s := range p.Scans {
-				templ_7745c5c3_Err = ui.More(path+"/"+s.ID, i18n.Dotted(s.Title, i18n.ShortDate(ctx, s.At))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.More(path+"/"+s.ID, v.fileLabel(i18n.Dotted(s.Title, i18n.ShortDate(ctx, s.At)), s.Lost)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
