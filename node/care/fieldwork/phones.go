@@ -3,7 +3,6 @@ package fieldwork
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -11,6 +10,7 @@ import (
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
 )
 
 // A FieldPhone is a browser to which people were taken.
@@ -144,19 +144,28 @@ func (t *TakenPerson) describe(r *domain.Reader) error {
 }
 
 // ReportLost makes entries from a phone wait for a decision, and makes the phone delete its people at its next contact.
-// A phone that is found again only needs a new pack.
+// It ends the sessions of its owner, since the phone may have one. A phone that is found again only needs a new pack.
 func (s *Service) ReportLost(ctx context.Context, by domain.Actor, device string) error {
 	return s.cfg.Write(ctx, by, domain.KeepPrivacy, ofLoss, func(r *domain.Reader) error {
 		if !domain.IsID(device) {
 			return errNoRecord
 		}
 		packs, err := packsOf(r, device)
+		if err != nil {
+			return err
+		}
 		for _, p := range packs {
-			if p.Lost.IsZero() {
-				p.Lost = s.cfg.Now()
-				err = errors.Join(err, r.Put(table.FieldPacks, domain.NodeOwner, p.ID, p))
+			if !p.Lost.IsZero() {
+				continue
+			}
+			p.Lost = s.cfg.Now()
+			if err := r.Put(table.FieldPacks, domain.NodeOwner, p.ID, p); err != nil {
+				return err
+			}
+			if err := access.EndSessionsOf(r, by, p.User, p.Lost); err != nil {
+				return err
 			}
 		}
-		return err
+		return nil
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"encoding/base64"
 	"encoding/hex"
+	"time"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
@@ -67,6 +68,23 @@ func (s *Sessions) end(ctx context.Context, by domain.Actor, of domain.UserID, w
 		}
 		return nil
 	})
+}
+
+// EndSessionsOf ends all login sessions of an account, except the one of by. The caller has checked that by may.
+func EndSessionsOf(tx domain.Tx, by domain.Actor, of domain.UserID, now time.Time) error {
+	live, _, err := sessionsOf(tx, of, now)
+	if err != nil {
+		return err
+	}
+	for _, k := range live {
+		if k.loginID() == by.Session {
+			continue
+		}
+		if err := tx.Delete(table.Sessions, domain.NodeOwner, k.hash); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // keepOwnSession lets the session that asks live on when a new Era of its account ends all others.
