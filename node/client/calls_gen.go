@@ -3056,13 +3056,13 @@ func (c *Client) GetRestoreReview(ctx context.Context) (RestoreReview, error) {
 }
 
 // ConfirmReview calls POST /api/v1/restore-review.
-// End what must not come back, and confirm all else; kepala balai, DPO or admin IT, with a link and step-up.
+// End what must not come back, and confirm all else; kepala balai, DPO or admin IT with a link; with step-up.
 func (c *Client) ConfirmReview(ctx context.Context, in ReviewAnswer) (RestoreReview, error) {
 	return call[RestoreReview](ctx, c, Request{Method: "POST", Path: "/api/v1/restore-review", Body: in})
 }
 
 // ListEntrances calls POST /api/v1/restore-review/entrances.
-// All that lets somebody in, for one of the two people with a link. It uses nothing up.
+// All that lets somebody in, for one of the two people. Admin IT needs a link. It uses nothing up.
 func (c *Client) ListEntrances(ctx context.Context, in BehindLinkInput) (Entrances, error) {
 	return call[Entrances](ctx, c, Request{Method: "POST", Path: "/api/v1/restore-review/entrances", Body: in})
 }
@@ -3071,6 +3071,12 @@ func (c *Client) ListEntrances(ctx context.Context, in BehindLinkInput) (Entranc
 // Two new links for the review, for whoever may read the data folder of the node. Both people begin again.
 func (c *Client) ReviewLinks(ctx context.Context, in ReviewLinksInput) (ReviewLinks, error) {
 	return call[ReviewLinks](ctx, c, Request{Method: "POST", Path: "/api/v1/restore-review/links", Body: in})
+}
+
+// RecoverPassword calls POST /api/v1/restore-review/password.
+// Make the password work again that a restore or a revert has lost; with the previous one, or with a colleague.
+func (c *Client) RecoverPassword(ctx context.Context, in PasswordRecovery) error {
+	return c.Do(ctx, Request{Method: "POST", Path: "/api/v1/restore-review/password", Body: in}, nil)
 }
 
 // ListSavedLists calls GET /api/v1/saved-lists.

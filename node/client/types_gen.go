@@ -1173,6 +1173,7 @@ type Checkup struct {
 	Alerts            []AlertWay           `json:"alerts,omitempty"`            // The ways of mail and calls that are set up
 	NoMajority        string               `json:"noMajority,omitempty"`        // While there is none: which voters are missing, whom to phone and what to do
 	AwaitsBackupPeers bool                 `json:"awaitsBackupPeers,omitempty"` // One has not said since the start whether it has later work
+	SuspendedItself   bool                 `json:"suspendedItself,omitempty"`   // It has found that it was reverted, and suspended access
 	SecondCopy        *CopyState           `json:"secondCopy,omitempty"`        // Absent if no second folder is set
 	Readiness         []ReadinessItem      `json:"readiness,omitempty"`         // What must be proven before the balai relies on this node
 	RoundTrips        map[string][]float64 `json:"roundTrips,omitempty"`        // Seconds, one figure an hour for a day, oldest first; 0: not measured
@@ -5828,6 +5829,16 @@ type PartnerMessage struct {
 	Print     string    `json:"print,omitempty"` // By which a program's message that comes again is known
 }
 
+// PasswordRecovery is the schema PasswordRecovery of the OpenAPI document.
+type PasswordRecovery struct {
+	Colleague         string `json:"colleague,omitempty"`     // In place of previous: login of a colleague who vouches for you
+	ColleagueCode     string `json:"colleagueCode,omitempty"` // One-time code, if the colleague has a second factor
+	ColleaguePassword string `json:"colleaguePassword,omitempty"`
+	Login             string `json:"login"`
+	Password          string `json:"password"`           // The newest one
+	Previous          string `json:"previous,omitempty"` // The one from the time to which the node went back
+}
+
 // PastedSection is the schema PastedSection of the OpenAPI document.
 type PastedSection struct {
 	Choices   string            `json:"choices,omitempty"`  // One on each line, with points as in 'Sering = 2'; for questions without their own
@@ -6966,7 +6977,7 @@ type ResidentMedicines struct {
 // RestoreReview is the schema RestoreReview of the OpenAPI document.
 type RestoreReview struct {
 	Waits bool         `json:"waits"`           // Access is suspended until two people have gone through it
-	Cause string       `json:"cause,omitempty"` // backup, keepers, or copy
+	Cause string       `json:"cause,omitempty"` // backup, keepers, copy, or revert
 	Known time.Time    `json:"known,omitzero"`  // The node knows nothing of the time from then until since; absent if not even that is known
 	Since time.Time    `json:"since,omitzero"`  // When access was suspended
 	First string       `json:"first,omitempty"` // Name of who has gone through it
@@ -7049,7 +7060,7 @@ type ReturnReport struct {
 
 // ReviewAnswer is the schema ReviewAnswer of the OpenAPI document.
 type ReviewAnswer struct {
-	Code string   `json:"code"`          // Of the link
+	Code string   `json:"code"`          // Of the link. The kepala balai and the data protection officer may leave it empty
 	End  []string `json:"end,omitempty"` // Ids of the entrances that end; all others stay
 }
 

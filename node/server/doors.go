@@ -69,8 +69,9 @@ func (n *Node) openDoors() error {
 		return nil
 	}
 	count := n.monitor.Meter.CountRequests
-	n.public.Pages = count("public", n.doors.gate.Before(pages.PublicHandler()))
-	return n.people.Open(n.folder, n.once, route(count("api", rest.Handler()), pages.WithTraining(count("pages", pages.Handler()))), pages.Stop)
+	n.public.Pages = count("public", n.afterPeers(n.doors.gate.Before(pages.PublicHandler())))
+	staff := route(count("api", rest.Handler()), pages.WithTraining(count("pages", pages.Handler())))
+	return n.people.Open(n.folder, n.once, n.afterPeers(staff), pages.Stop)
 }
 
 // addAreas serves the areas that use several services, once all are open. A feature whose calls and
@@ -185,7 +186,7 @@ func (n *Node) pagesDoor() (*web.Site, error) {
 func route(rest, pages http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		switch p := r.URL.Path; {
-		case strings.HasPrefix(p, "/api/"), p == "/healthz", p == "/readyz", p == "/metrics":
+		case strings.HasPrefix(p, "/api/"), isHealthCheck(p):
 			rest.ServeHTTP(w, r)
 		default:
 			pages.ServeHTTP(w, r)

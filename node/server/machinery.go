@@ -68,7 +68,8 @@ func (n *Node) openMonitor() error {
 	}
 	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
 	repeat := func(ctx context.Context, e revocation.Effect) error { return n.privacy.Repeat(ctx, e, n.cases) }
-	rules := slices.Concat(access.RevocationRules(repeat), n.cases.RevocationRules(), n.wishes.RevocationRules())
+	rules := slices.Concat(access.RevocationRules(repeat), n.accounts.PasswordRules(),
+		n.cases.RevocationRules(), n.wishes.RevocationRules(), n.apps.RevocationRules(), n.handoffs.RevocationRules(repeat))
 	if err := rules.Check(table.All()); err != nil {
 		return err
 	}
@@ -115,7 +116,7 @@ func (n *Node) openMember() error {
 		CaseStates:   n.mergers.CountCases,
 		Unfinished:   n.mergers.Unfinished,
 		Keep:         n.keeping.Answer,
-		Relay:        n.doors.gate.Hear,
+		Relay:        n.relayAfterPeers,
 		Plan:         n.monitor.CurrentPlan,
 		Majority:     monitor.Majority(n.monitor),
 		CannotStore:  n.monitor.CannotStore,

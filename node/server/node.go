@@ -55,6 +55,8 @@ type Node struct {
 	house   *housekeeping.Housekeeper
 	dead    chan error // why the node cannot go on; holds one
 
+	startWait *startWait
+
 	training *training.Mode
 	ground   *practiceGround // nil, unless this node is the practice ground of another
 }
@@ -77,7 +79,7 @@ func open(cfg datadir.Config, ground *practiceGround) (n *Node, err error) {
 	if err := cfg.Check(); err != nil {
 		return nil, fmt.Errorf("settings: %w", err)
 	}
-	n = &Node{tail: &monitor.LogTail{}, dead: make(chan error, 1)}
+	n = &Node{tail: &monitor.LogTail{}, dead: make(chan error, 1), startWait: newStartWait()}
 	n.ground = ground
 	cfg.Log = n.tail.Attach(cfg.Log)
 	if n.folder, err = datadir.Open(cfg, n.fail); err != nil {
@@ -171,8 +173,10 @@ func (n *Node) shutDown(ctx context.Context) {
 // folder of backups. A replaced machine must leave all that to the new one.
 func (n *Node) runUntilReplaced(ctx context.Context, started <-chan struct{}) {
 	if n.member.IsReplaced() {
+		n.startWait.end(ctx)
 		return
 	}
+	running := ctx
 	var all sync.WaitGroup
 	defer all.Wait()
 	ctx, stop := context.WithCancel(ctx)
@@ -182,7 +186,8 @@ func (n *Node) runUntilReplaced(ctx context.Context, started <-chan struct{}) {
 	}
 	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
 	all.Go(func() { n.backups.Run(ctx) })
-	all.Go(func() { <-started; n.keeping.Run(ctx) })
+	all.Go(func() { n.keeping.AskAtStart(ctx, func() { n.startWait.end(running) }) })
+	all.Go(func() { <-started; <-n.startWait.over; n.keeping.Run(ctx) })
 	all.Go(func() { n.releases.Run(ctx) })
 	select {
 	case <-ctx.Done():

@@ -191,6 +191,7 @@ func (n *Node) openCases() (err error) {
 		SecondFactor: secondFactorRoles(f.Config),
 		AlertWays:    access.AlertWays{Mail: f.Config.Alerts.Relay != "", Phone: f.Config.Alerts.Gateway != ""},
 		PasswordDays: f.Config.PasswordDays,
+		OwnPasswords: !f.Config.IsRehearsal(), // the accounts of a demo share a published password
 		Issuer:       "SERASI " + string(f.ID.Code),
 		Log:          f.Log,
 		Facts:        f.Facts,

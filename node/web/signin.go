@@ -170,6 +170,8 @@ func (v *Visit) signIn() error {
 		v.KeepCookie(v.site.cookieName()+BrowserCookie, in.Browser, CookieYear)
 	}
 	switch {
+	case errors.Is(err, access.ErrPasswordLost):
+		return v.Redirect(access.PasswordPage)
 	case errors.Is(err, domain.Unknown), errors.Is(err, domain.TooMany), errors.Is(err, domain.Invalid):
 		f.Words = v.ErrorText(err)
 		return v.showSignIn(f, http.StatusUnprocessableEntity)

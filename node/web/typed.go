@@ -37,7 +37,7 @@ func (v *Visit) rememberTextLabels(f *ui.Form) {
 }
 
 // secret are fields that no page shows again.
-var secret = []string{"password", "again", "old", "code", "first", "link"}
+var secret = []string{"password", "again", "old", "colleague-password", "code", "first", "link"}
 
 // writtenIn are the texts among sent fields. If nobody saw their form since the node
 // was started, they are those that look like text, the longest first.

@@ -40,8 +40,8 @@ func TestNobodyGetsIn(t *testing.T) {
 		}
 	}
 	// A new call that takes a code finds it in a table that is declared with ofCodes, so that a restore suspends it.
-	if public != 18 {
-		t.Errorf("%d calls ask nobody who they are; first-admin, sign-in, tokens, openapi, healthz, readyz, metrics, verify, the certificate, two of the second factor, two of replies, three of links, and new-admin and the links of a review, which ask for the data folder, are 18", public)
+	if public != 19 {
+		t.Errorf("%d calls ask nobody who they are; first-admin, sign-in, tokens, openapi, healthz, readyz, metrics, verify, the certificate, two of the second factor, two of replies, three of links, the recovery of a password, and new-admin and the links of a review, which ask for the data folder, are 19", public)
 	}
 	if after := w.state(); after != before {
 		t.Errorf("somebody unknown changed something: %s, was %s", after, before)

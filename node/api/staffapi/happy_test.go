@@ -384,6 +384,10 @@ func everyPeopleCall(w *world, do doer) {
 	do(restored, "", "POST", base+"/restore-review/entrances", `{"code":"`+review.Links[0]+`"}`, 200, bearer(again.Token))
 	do(restored, "", "POST", base+"/restore-review", `{"code":"`+review.Links[0]+`"}`, 200, bearer(again.Token))
 
+	restored.losePassword("head", "gajah mada naik kereta")
+	lost := `{"login":"head","password":"gajah mada naik kereta","previous":"` + password + `"}`
+	do(restored, "", "POST", base+"/restore-review/password", lost, 204)
+
 	fresh := newWorld(t)
 	fresh.store.Drop(func(domaintest.Key) bool { return true })
 	code, err := fresh.accounts.FirstCode(t.Context())

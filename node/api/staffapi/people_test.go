@@ -16,6 +16,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
+	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
 )
 
@@ -297,5 +298,29 @@ func TestAdminITSeesNoCase(t *testing.T) {
 	}
 	for _, path := range []string{"/emergencies", "/requests", "/erasures", "/incidents", "/grants"} {
 		w.do("sari", "GET", base+path, "").want(403)
+	}
+}
+
+// losePassword plays a revert that has lost the newest password of an account.
+func (w *world) losePassword(login, later string) {
+	w.t.Helper()
+	id, ctx, rules := w.users[login].ID, w.t.Context(), w.accounts.PasswordRules()
+	setPassword := func(old, password string) {
+		if err := w.accounts.SetPassword(ctx, domain.Actor{User: id}, id, old, password); err != nil {
+			w.t.Fatal(err)
+		}
+	}
+	setPassword(password, later)
+	var lost revocation.Effect
+	err := w.store.View(func(tx domain.Tx) (err error) {
+		lost, _, err = rules.Read(tx, revocation.Subject("password", string(id)))
+		return err
+	})
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	setPassword(later, password)
+	if err := rules.Apply(ctx, lost); err != nil {
+		w.t.Fatal(err)
 	}
 }

@@ -12,14 +12,20 @@ func (a accountCalls) reviewRoutes() {
 	r.get("/restore-review", "getRestoreReview", domain.ReadStatus).does(
 		"Whether access is suspended after a restore, and for which time the node knows nothing", passActor(people.RestoreReview))
 	r.post("/restore-review/entrances", "listEntrances", domain.Confirm, readOnly).does(
-		"All that lets somebody in, for one of the two people with a link. It uses nothing up",
+		"All that lets somebody in, for one of the two people. Admin IT needs a link. It uses nothing up",
 		withBody(func(c call, b behindLinkInBody) (entrances, error) {
 			list, err := people.Entrances(c, c.by, b.Code)
 			return entrances{orEmpty(list)}, err
 		}))
 	r.post("/restore-review", "confirmReview", domain.Confirm).does(
-		"End what must not come back, and confirm all else; kepala balai, DPO or admin IT, with a link and step-up",
+		"End what must not come back, and confirm all else; kepala balai, DPO or admin IT with a link; with step-up",
 		passBody(people.ConfirmReview))
+	r.post("/restore-review/password", "recoverPassword", noRight, public).does(
+		"Make the password work again that a restore or a revert has lost; with the previous one, or with a colleague",
+		withBody(func(c call, b access.PasswordRecovery) (noContent, error) {
+			b.Source, b.Via = c.from, "api"
+			return done(people.RecoverPassword(c, b))
+		}))
 	r.post("/restore-review/links", "reviewLinks", noRight, created, public, shownOnce).does(
 		"Two new links for the review, for whoever may read the data folder of the node. Both people begin again",
 		withBody(func(c call, b reviewLinksInBody) (reviewLinks, error) {

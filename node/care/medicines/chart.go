@@ -88,7 +88,8 @@ func (s Service) read(
 	return s.base.ForReading().ReadVia(ctx, by, act, what, func(r *domain.Reader) error {
 		c, err := r.Case(act, id)
 		readsFile := err == nil && act == domain.ReadCase
-		if errors.Is(err, domain.Forbidden) && act == domain.ReadCase { // a worker who is the nurse of this team
+		isClosed := errors.Is(err, domain.Forbidden) || by.Suspended && errors.Is(err, domain.NotFound)
+		if isClosed && act == domain.ReadCase { // a worker who is the nurse of this team, or whose grant is suspended
 			c, err = r.Case(access.Assist, id)
 		}
 		if err != nil {

@@ -58,7 +58,8 @@ func (c *AssistedCase) Person() (Assisted, error) {
 
 // Stay returns nil if the person has no bed, or the user's profession may not know it.
 func (c *AssistedCase) Stay() (*care.Record[care.Stay], error) {
-	if !c.reads && !c.needs.bed {
+	leadsDuringSuspension := c.by.Suspended && c.by.User == c.f.c.Lead // the file may be closed, but the roll call goes on
+	if !c.reads && !c.needs.bed && !leadsDuringSuspension {
 		return nil, nil
 	}
 	return c.f.stayNow()

@@ -54,7 +54,12 @@ func (a Assistance) MedicineAccess(r *domain.Reader, by domain.Actor, c domain.C
 func (f *caseTx) medicineAccess(by domain.Actor, m access.TeamMember) MedicineAccess {
 	keeps := m.ProfessionFor(by) == staffing.Nurse && !m.Guest || by.User == f.c.Lead
 	gives := keeps || m.ProfessionFor(by) == staffing.Carer && m.GivesDoses
-	lacksGrant := func(g domain.Secrecy) bool { return f.gate.MaySee(f.tx, by, f.c, domain.Secret, g) != nil }
+	lacksGrant := func(g domain.Secrecy) bool {
+		if gives && f.Assistance().gate().KeepsGroupForCare(f.tx, by, f.c, g) {
+			return false
+		}
+		return f.gate.MaySee(f.tx, by, f.c, domain.Secret, g) != nil
+	}
 	// The case itself may have needed the grant, before a repair lost its group.
 	seesAll := by.User == f.c.Lead || keeps && restorestate.NotUnchecked(f.tx, f.c.ID) == nil
 	return MedicineAccess{

@@ -108,6 +108,7 @@ func (h *History) Examine(f Facts) Checkup {
 		NoMajority: f.noMajority(),
 
 		AwaitsBackupPeers: hasKeeping(f) && f.Backup.Keeping.Unasked,
+		SuspendedItself:   f.Work != nil && f.Work.Reverted,
 	}
 	if f.Backup != nil && f.Backup.Copy != nil {
 		c.SecondCopy = f.Backup.Copy.State()

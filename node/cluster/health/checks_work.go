@@ -92,7 +92,7 @@ var workChecks = []check{
 		severity: Mild,
 		known:    working,
 		impact:   "Confidential cases, offers, exports, older tokens, partners' accounts and codes are closed.",
-		step:     "Give one link each to the head and to a second person, who check who has access.",
+		step:     "Have the head and the data protection officer check who has access. An IT admin who takes the place of one needs a link.",
 		command:  "review links",
 		page:     "/pemulihan",
 		find: func(f Facts, _ *History) []finding {

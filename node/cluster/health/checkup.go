@@ -172,6 +172,7 @@ type Checkup struct {
 	NoMajority string `json:"noMajority,omitempty" doc:"While there is none: which voters are missing, whom to phone and what to do"`
 
 	AwaitsBackupPeers bool       `json:"awaitsBackupPeers,omitempty" doc:"One has not said since the start whether it has later work"`
+	SuspendedItself   bool       `json:"suspendedItself,omitempty" doc:"It has found that it was reverted, and suspended access"`
 	SecondCopy        *CopyState `json:"secondCopy,omitempty" doc:"Absent if no second folder is set"`
 
 	Readiness []ReadinessItem `json:"readiness,omitempty" doc:"What must be proven before the balai relies on this node"`

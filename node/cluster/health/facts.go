@@ -218,6 +218,7 @@ type Work struct {
 	Alerts    []AlertWay
 	Untraced  string // why the last traces did not arrive
 	Suspended bool   // access waits for its review after a restore
+	Reverted  bool   // the node has suspended it by itself
 
 	AdminTokensThatScrape []string // ids of tokens that a monitoring system uses, and that can do more than read metrics
 }

@@ -61,6 +61,12 @@ func IsEnding(tx domain.Tx, t table.Name, id string) bool {
 	return err != nil || list.Says(t, id) == Ended
 }
 
+// PendingOf returns what is pending for a subject among the node's own rows, or "".
+func PendingOf(tx domain.Tx, subject Effect) (says string, _ error) {
+	list, err := pendingIn(tx, nodeScope(subject.Table, subject.ID))
+	return list.Says(subject.Table, subject.ID), err
+}
+
 func pendingIn(tx domain.Tx, scope string) (PendingList, error) {
 	return stored.Row[PendingList](tx, table.Settings, domain.NodeOwner, pendingRow+scope)
 }

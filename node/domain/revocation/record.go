@@ -5,7 +5,8 @@
 // them to the backup peers, and back after a restore. A record that was heard and is not carried out yet is
 // [Pending], and the access check already obeys it.
 //
-// A new kind needs a table.Revocation, a table that declares it, and a [Rule].
+// A new kind needs a table.Revocation, a table that declares it, and a [Rule]. One about a part of the node's own rows
+// needs only a rule with a topic.
 package revocation
 
 import (

@@ -4,7 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
+	"strings"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
@@ -20,9 +20,36 @@ type Rule struct {
 	Apply func(context.Context, Effect) error
 	// PerCase is set if the newest of a case's rows counts, so that the case is the subject. It picks those rows by id.
 	PerCase func(id string) bool
+
+	// Topic is set for a rule about one part of the node's own rows, such as the password of an account. Read and
+	// Apply get the table and id of the row, but the list of revocations has the subject that [Subject] returns.
+	Topic string
+	// OnlyRow limits a rule with a Topic to one row of its table.
+	OnlyRow string
 }
 
-// Rules has one rule for each table that can revoke.
+// Subject returns the subject under which the list of revocations has a topic of a row. It looks like an account
+// that does not exist. Release 1.0 passes over such a record, whereas one of an unknown table would stay pending there.
+func Subject(topic, id string) Effect {
+	return Effect{Table: table.Users, Owner: domain.NodeOwner, ID: topic + ":" + id}
+}
+
+// ErrAwaitsReview is what Apply returns for an effect that is carried out once two people have reviewed access.
+// The effect stays pending, and does not count as failed.
+var ErrAwaitsReview = errors.New("this revocation waits for the review of access")
+
+// subjectOf returns the subject to which a row of the rule's table belongs, if the row can revoke.
+func (r Rule) subjectOf(owner, id string) (_ Effect, revokes bool) {
+	switch {
+	case r.Topic != "":
+		return Subject(r.Topic, id), r.OnlyRow == "" || r.OnlyRow == id
+	case r.PerCase != nil:
+		return Effect{Table: r.Table, Owner: owner, ID: owner}, r.PerCase(id)
+	}
+	return Effect{Table: r.Table, Owner: owner, ID: id}, true
+}
+
+// Rules has one rule for each table that can revoke, and one for each topic.
 type Rules []Rule
 
 // Check returns an error for each table about people that does not say whether it revokes, and for each
@@ -30,7 +57,9 @@ type Rules []Rule
 func (rs Rules) Check(tables []table.Table) (err error) {
 	count := map[table.Name]int{}
 	for _, rule := range rs {
-		count[rule.Table]++
+		if rule.Topic == "" {
+			count[rule.Table]++
+		}
 	}
 	for _, t := range tables {
 		want := 1
@@ -47,47 +76,56 @@ func (rs Rules) Check(tables []table.Table) (err error) {
 	return err
 }
 
-func (rs Rules) of(t table.Name) (Rule, bool) {
-	i := slices.IndexFunc(rs, func(r Rule) bool { return r.Table == t })
-	if i < 0 {
-		return Rule{}, false
+// ruleFor returns the rule of an effect, and the effect as that rule takes it.
+func (rs Rules) ruleFor(e Effect) (_ Rule, ofRow Effect, found bool) {
+	topic, id, hasTopic := strings.Cut(e.ID, ":")
+	if hasTopic && e.Table == table.Users {
+		if rule, found := domain.First(rs, func(r Rule) bool { return r.Topic == topic }); found {
+			e.Table, e.ID = rule.Table, id
+			return rule, e, true
+		}
 	}
-	return rs[i], true
+	rule, found := domain.First(rs, func(r Rule) bool { return r.Table == e.Table && r.Topic == "" })
+	return rule, e, found
 }
 
-// SubjectOf returns the subject to which a row belongs, if the row can revoke.
-func (rs Rules) SubjectOf(t table.Name, owner, id string) (_ Effect, revokes bool) {
-	rule, found := rs.of(t)
-	if rule.PerCase != nil {
-		return Effect{Table: t, Owner: owner, ID: owner}, rule.PerCase(id)
+// SubjectsOf returns the subjects to which a row belongs. There is none if the row cannot revoke.
+func (rs Rules) SubjectsOf(t table.Name, owner, id string) (subjects []Effect) {
+	for _, rule := range rs {
+		if rule.Table != t {
+			continue
+		}
+		if subject, revokes := rule.subjectOf(owner, id); revokes {
+			subjects = append(subjects, subject)
+		}
 	}
-	return Effect{Table: t, Owner: owner, ID: id}, found
+	return subjects
 }
 
 // Read returns the subject with what it says now: see Rule.Read.
 func (rs Rules) Read(tx domain.Tx, subject Effect) (_ Effect, known bool, err error) {
 	now := subject.Subject()
-	if rule, found := rs.of(subject.Table); found {
-		now.Says, known, err = rule.Read(tx, now)
+	if rule, ofRow, found := rs.ruleFor(now); found {
+		now.Says, known, err = rule.Read(tx, ofRow)
 	}
 	return now, known && err == nil, err
 }
 
 // Apply carries e out. It fails for a table that only a later release has a rule for, so that e stays pending.
 func (rs Rules) Apply(ctx context.Context, e Effect) error {
-	rule, found := rs.of(e.Table)
+	rule, ofRow, found := rs.ruleFor(e)
 	if !found {
 		return fmt.Errorf("a revocation in table %q needs a later release", e.Table)
 	}
-	return rule.Apply(ctx, e)
+	return rule.Apply(ctx, ofRow)
 }
 
 // InForce returns all that the store revokes now. It skips rows that cannot be read: damage has a check of its own.
 func (rs Rules) InForce(tx domain.Tx) (all []Effect, err error) {
-	for _, t := range table.Revoking() {
+	for _, rule := range rs {
 		var previous Effect
-		failed := tx.All(t, func(owner, id string, _ func(any) error) (bool, error) {
-			subject, revokes := rs.SubjectOf(t, owner, id)
+		failed := tx.All(rule.Table, func(owner, id string, _ func(any) error) (bool, error) {
+			subject, revokes := rule.subjectOf(owner, id)
 			if !revokes || subject == previous {
 				return true, nil
 			}

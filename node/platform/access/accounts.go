@@ -32,6 +32,9 @@ type Config struct {
 	Log          *slog.Logger   // nil: nothing is logged
 	Facts        *feature.Facts // hear of a closed account; may be nil
 	PasswordDays int            // after so many days a password must be changed; zero: never
+
+	// OwnPasswords makes the pages treat a password that an IT admin has typed as expired.
+	OwnPasswords bool
 }
 
 // Check returns all that is wrong with c.
@@ -71,6 +74,7 @@ type Accounts struct {
 	scrapers  scrapers
 
 	passwordDays int
+	ownPasswords bool
 	backups      BackupHooks
 
 	colleagues rowcache.Extracts[account, domain.Colleague] // most pages name some
@@ -99,6 +103,7 @@ func New(c Config) (*Accounts, error) {
 		throttle:  throttle{tries: map[string]tries{}},
 
 		passwordDays: c.PasswordDays,
+		ownPasswords: c.OwnPasswords,
 	}, nil
 }
 
@@ -118,10 +123,11 @@ type account struct {
 	Browsers []string  `json:"browsers,omitempty"` // hashes of the secrets of browsers that the owner signed in with
 	Left     time.Time `json:"left,omitzero"`      // when it was closed or got other roles: its cases wait for a worker since
 
-	SoleAdmin     domain.UserID `json:"soleAdmin,omitempty"`     // the admin who alone let its owner in, until a second person confirms
-	GivenPassword bool          `json:"givenPassword,omitempty"` // an admin IT typed its password
-	HadPassword   bool          `json:"hadPassword,omitempty"`   // a review voided it: the account is in use all the same
-	PasswordSet   time.Time     `json:"passwordSet,omitzero"`    // zero: when the account was made, or by an earlier release
+	SoleAdmin     domain.UserID  `json:"soleAdmin,omitempty"`     // the admin who alone let its owner in, until a second person confirms
+	GivenPassword bool           `json:"givenPassword,omitempty"` // an admin IT typed its password
+	HadPassword   bool           `json:"hadPassword,omitempty"`   // a review voided it: the account is in use all the same
+	PasswordSet   time.Time      `json:"passwordSet,omitzero"`    // zero: when the account was made, or by an earlier release
+	Replacement   *laterPassword `json:"replacement,omitempty"`   // Password works no more, because the node has lost a later one
 
 	Alerts  AlertAddress `json:"alerts,omitzero"`
 	Arrived AlertWays    `json:"arrived,omitzero"`  // by the person's own word, at the present address

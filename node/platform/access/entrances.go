@@ -115,7 +115,7 @@ func (l *entranceList) addAccounts(tx domain.Tx) error {
 		}))
 		if row.Password != "" {
 			l.add("password", row.ID, row.Login, "", time.Time{}, l.shutOut(row.ID, func(row *account) {
-				row.Password, row.Unclaimed, row.HadPassword = "", true, true
+				row.Password, row.Replacement, row.Unclaimed, row.HadPassword = "", nil, true, true
 			}))
 		}
 		return true

@@ -95,6 +95,13 @@ func (g Gate) judge(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.
 	if refused != nil {
 		return refused
 	}
+	keepsCare, err := g.keepsCare(tx, by, act, c)
+	if err != nil {
+		return err
+	}
+	if keepsCare {
+		return nil
+	}
 	if err := checkSuspension(tx, by, act, c, byException); err != nil {
 		return err
 	}

@@ -382,7 +382,7 @@ func (a *Accounts) finishLink(tx domain.Tx, l link, in LinkClaim) (by domain.Act
 		}
 	}
 	row.Password, row.Failed, row.Era, row.Version, row.Browsers, row.Unclaimed = l.Password, 0, row.Era+1, row.Version+1, nil, false
-	row.GivenPassword, row.PasswordSet = false, a.clock().UTC()
+	row.GivenPassword, row.PasswordSet, row.Replacement = false, a.clock().UTC(), nil
 	if err := a.askAboutOwner(tx, row); err != nil {
 		return by, out, err
 	}

@@ -16,10 +16,11 @@ import (
 
 // What a node does again that has come back from an older state: see package revocation.
 
-// IsUnderReview reports whether this node knows that it was restored or copied, and the review is still open.
+// IsUnderReview reports whether this node was restored or copied, and the review is still open. It is false if only
+// other balai have told the node that it was reverted, because the thief of an old disk can forge their evidence.
 func IsUnderReview(tx domain.Tx) (bool, error) {
-	_, on, err := suspensionOf(tx)
-	return on, err
+	s, on, err := suspensionOf(tx)
+	return on && s.Cause != AfterRevert, err
 }
 
 // erasedTracesRow is the row of Settings with the ids of the traces that went with an erasure.
@@ -68,6 +69,9 @@ func (p *Privacy) repeatInCase(tx domain.Tx, n revocation.Effect, cases CaseNoes
 	case table.Cases:
 		if len(c.Groups()) >= groups {
 			return nil
+		}
+		if err := noteHiddenAgain(tx, c); err != nil {
+			return err
 		}
 		return hideAgain(tx, c.ID, groups, cases)
 	case table.Consents:
@@ -135,7 +139,7 @@ func (p *Privacy) repeatEnd(tx domain.Tx, n revocation.Effect) (err error) {
 	return p.trail.Record(tx, lineOf(domain.Actor{Via: "node"}, "end access", domain.Done, what))
 }
 
-// repeatOnAccount closes it, or ends its sessions. Its roles and its password are left to the review: without
+// repeatOnAccount closes it, or ends its sessions. Its roles are left to the review: without
 // the new ones nobody might be able to do that.
 func (p *Privacy) repeatOnAccount(tx domain.Tx, n revocation.Effect) (what string, err error) {
 	row, err := getAccount(tx, domain.UserID(n.ID))
@@ -155,8 +159,8 @@ func (p *Privacy) repeatOnAccount(tx domain.Tx, n revocation.Effect) (what strin
 
 var errCaseMoves = domain.Unavailable.Because("an erased case is still on its way here; it is erased once the ledger has been heard")
 
-// repeatErasure destroys only what was heard during the review after a restore or a copy. A node that knows of
-// neither only hides the cases: whoever has stolen an old disk can write such a line.
+// repeatErasure destroys only what was heard while access was suspended. Any other node only hides the cases,
+// because whoever has stolen an old disk can write such a line.
 func (p *Privacy) repeatErasure(ctx context.Context, n revocation.Effect, cases CaseNoes) error {
 	var what revocation.Erased
 	if err := json.Unmarshal([]byte(n.Says), &what); err != nil {
@@ -166,6 +170,9 @@ func (p *Privacy) repeatErasure(ctx context.Context, n revocation.Effect, cases 
 	err := p.store.Update(ctx, func(tx domain.Tx) error {
 		asked, err := tx.Get(table.Erasures, domain.NodeOwner, n.ID, &e)
 		if err != nil || !e.Done.IsZero() {
+			return err
+		}
+		if err := awaitReviewOfRevert(tx); err != nil {
 			return err
 		}
 		if restored, err := mayEraseAgain(tx, what.Cases); err != nil || !restored {

@@ -133,9 +133,7 @@ func watchers(tx domain.Tx, c domain.Case) ([]domain.UserID, error) {
 }
 
 // answersForPrivacy reports whether an account is that of a kepala balai or a data protection officer.
-func (a account) answersForPrivacy() bool {
-	return slices.Contains(a.Roles, domain.Head) || slices.Contains(a.Roles, domain.DPO)
-}
+func (a account) answersForPrivacy() bool { return answersForPrivacy(a.Roles) }
 
 func (a *Accounts) tellWatchers(tx domain.Tx, c domain.Case, n Notice) error {
 	to, err := watchers(tx, c)

@@ -91,7 +91,11 @@ func newPasswords(cost Cost, atOnce int) *passwords {
 // hash returns what to store of a password. Computers encode the same characters differently, so it
 // normalizes them first (NIST SP 800-63B, 5.1.1.2).
 func (p *passwords) hash(ctx context.Context, password string) (string, error) {
-	h := hashed{cost: p.cost, salt: random(saltLen)}
+	return p.hashWith(ctx, password, random(saltLen))
+}
+
+func (p *passwords) hashWith(ctx context.Context, password string, salt []byte) (string, error) {
+	h := hashed{cost: p.cost, salt: salt}
 	sum, err := p.sum(ctx, norm.NFKC.String(password), h)
 	h.sum = sum
 	return h.String(), err

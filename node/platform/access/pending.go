@@ -7,14 +7,14 @@ import (
 )
 
 // MarkHeard makes the access check obey what a backup peer has told of, until it is carried out.
-// An erasure counts as one only if it is heard during the review after a restore: see Privacy.repeatErasure.
+// An erasure counts as one only if it is heard while access is suspended: see Privacy.repeatErasure.
 func MarkHeard(tx domain.Tx, e revocation.Effect, failed bool) error {
-	restored, err := IsUnderReview(tx)
+	_, suspended, err := suspensionOf(tx)
 	if err != nil {
 		return err
 	}
 	kind := e.Table.Revokes()
-	if kind == table.Erasure && !restored {
+	if kind == table.Erasure && !suspended {
 		kind = table.Secrecy
 	}
 	return revocation.Mark(tx, revocation.Pending{Effect: e, Kind: kind, Failed: failed})

@@ -26,7 +26,7 @@ type RestoreReview struct {
 
 // A ReviewAnswer is what one of the two people says.
 type ReviewAnswer struct {
-	Code string   `json:"code" maxLength:"100" doc:"Of the link"`
+	Code string   `json:"code" maxLength:"100" doc:"Of the link. The kepala balai and the data protection officer may leave it empty"`
 	End  []string `json:"end,omitempty" doc:"Ids of the entrances that end; all others stay"`
 }
 
@@ -111,7 +111,30 @@ func (a *Accounts) mayReview(tx domain.Tx, by domain.Actor) error {
 	return cmp.Or(a.gate.Rule(by, domain.Confirm, NoRelation), checkScope(tx, by, domain.Confirm))
 }
 
-// openReview returns the suspension without the link of a code, if by may use that link.
+var errWrongReviewLink = domain.Forbidden.Because(
+	"this link is wrong, or was used or replaced; on the machine of the node, serasi review links gives new ones")
+
+// mayReviewWithoutLink lets the head and the data protection officer review while no IT admin is at hand. Either may
+// have been dismissed since, so whoever would end the review alone needs a link.
+func mayReviewWithoutLink(tx domain.Tx, by domain.Actor, s suspension) error {
+	headed, err := anyHead(tx)
+	if err != nil {
+		return err
+	}
+	if !answersForPrivacy(by.Roles) || !headed {
+		return domain.Forbidden.Because("you need a link for this review; on the machine of the node, serasi review links gives two")
+	}
+	if s.First.User == by.User {
+		return domain.Forbidden.Because("you have done your part of this review; somebody else does the other")
+	}
+	return nil
+}
+
+func answersForPrivacy(roles []domain.Role) bool {
+	return slices.Contains(roles, domain.Head) || slices.Contains(roles, domain.DPO)
+}
+
+// openReview returns the suspension without the link of a code, if by may use that link. An empty code means no link.
 func (a *Accounts) openReview(tx domain.Tx, by domain.Actor, code string) (s suspension, err error) {
 	s, on, err := suspensionOf(tx)
 	i := slices.Index(s.Links, hashOf(foldCode(code)))
@@ -120,10 +143,15 @@ func (a *Accounts) openReview(tx domain.Tx, by domain.Actor, code string) (s sus
 		return s, err
 	case !on:
 		return s, errNoReview
+	case code == "":
+		if err := mayReviewWithoutLink(tx, by, s); err != nil {
+			return s, err
+		}
 	case i < 0:
-		return s, domain.Forbidden.Because("this link is wrong, or was used or replaced; on the machine of the node, serasi review links gives new ones")
+		return s, errWrongReviewLink
+	default:
+		s.Links = slices.Delete(s.Links, i, i+1)
 	}
-	s.Links = slices.Delete(s.Links, i, i+1)
 	if s.First.User == "" {
 		return s, nil
 	}
@@ -145,7 +173,7 @@ func (p *Privacy) Entrances(ctx context.Context, by domain.Actor, code string) (
 		s, err := p.openReview(r, by, code)
 		if err == nil {
 			r.Line.What = "list"
-			list, err = p.entrances(r, by, s)
+			list, err = p.endable(r, by, s, code)
 		}
 		return err
 	})
@@ -163,7 +191,7 @@ func (p *Privacy) ConfirmReview(ctx context.Context, by domain.Actor, in ReviewA
 		if err != nil {
 			return err
 		}
-		if err := p.endEntrances(r, by, s, in.End); err != nil {
+		if err := p.endEntrances(r, by, s, in); err != nil {
 			return err
 		}
 		r.Line.Why = s.Cause
@@ -194,16 +222,32 @@ func reviewIsDone(tx domain.Tx, s suspension) (bool, error) {
 		return !headed, err
 	}
 	first, err := getAccount(tx, s.First.User)
-	return !first.Disabled && first.Password != "", err
+	return !first.Disabled && first.Password != "" && first.Replacement == nil, err
 }
 
-func (p *Privacy) endEntrances(tx domain.Tx, by domain.Actor, s suspension, ids []string) error {
+// endable returns the entrances that by is shown. Without a link, the account and password of another head or data
+// protection officer are left out, or one who was dismissed could shut out all who may object.
+func (p *Privacy) endable(tx domain.Tx, by domain.Actor, s suspension, code string) ([]Entrance, error) {
 	list, err := p.entrances(tx, by, s)
+	if err != nil {
+		return nil, err
+	}
+	if code != "" {
+		return list, nil
+	}
+	return slices.DeleteFunc(list, func(e Entrance) bool {
+		shutsOut := e.Kind == "account" || e.Kind == "password"
+		return shutsOut && !e.Own && answersForPrivacy(e.Roles)
+	}), nil
+}
+
+func (p *Privacy) endEntrances(tx domain.Tx, by domain.Actor, s suspension, in ReviewAnswer) error {
+	list, err := p.endable(tx, by, s, in.Code)
 	if err != nil {
 		return err
 	}
 	named := map[string]bool{}
-	for _, id := range ids {
+	for _, id := range in.End {
 		named[id] = true
 	}
 	for _, e := range list {

@@ -14,7 +14,7 @@ import (
 )
 
 // RevocationRules returns the rules for erasures, consents, restrictions, secrecy and access.
-// In a node, apply calls Privacy.Repeat.
+// In a node, apply calls Privacy.Repeat. Accounts.PasswordRules has those for passwords.
 func RevocationRules(apply func(context.Context, revocation.Effect) error) revocation.Rules {
 	return revocation.Rules{
 		{Table: table.Erasures, Apply: apply, Read: readErasure},

@@ -147,7 +147,7 @@ func (s *Sessions) Session(ctx context.Context, cookie string) (by domain.Actor,
 			if by, err = s.a.actorAt(tx, row, "web"); err != nil {
 				return err
 			}
-			out.PasswordExpired = s.a.passwordExpired(row)
+			out.PasswordExpired = s.a.mustChoosePassword(row)
 			out.Enrol, err = s.a.mustEnrol(tx, row)
 			if out.Enrol || out.PasswordExpired {
 				by.Roles, by.Grants = nil, nil

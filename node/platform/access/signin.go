@@ -36,7 +36,7 @@ const spent = "this code was used a moment ago; wait for the next one in your ap
 
 // SignIn returns the actor of whoever proves their identity, with StepUp set, and records the try.
 // The error is Unknown, in the same words and after the same work whatever was wrong, unless all
-// was right and the code only used before; or TooMany, which says how long to wait.
+// was right and the code only used before; ErrPasswordLost; or TooMany, which says how long to wait.
 func (a *Accounts) SignIn(ctx context.Context, in Credentials) (domain.Actor, error) {
 	by, _, err := a.prove(ctx, in, "sign in")
 	return by, err
@@ -45,12 +45,7 @@ func (a *Accounts) SignIn(ctx context.Context, in Credentials) (domain.Actor, er
 // prove is SignIn, with the account as it was then, and the word for the trail.
 func (a *Accounts) prove(ctx context.Context, in Credentials, act string) (domain.Actor, account, error) {
 	login := staffing.FoldLogin(in.Login)
-	var row account
-	err := a.guard.Plain(func(tx domain.Tx) error {
-		var err error
-		row, _, err = byLogin(tx, login)
-		return err
-	})
+	row, later, err := a.withLaterPassword(login)
 	if err != nil {
 		return domain.Actor{}, account{}, fmt.Errorf("sign in: %w", err)
 	}
@@ -58,9 +53,16 @@ func (a *Accounts) prove(ctx context.Context, in Credentials, act string) (domai
 	if err := a.countTry(at); err != nil {
 		return domain.Actor{}, account{}, err
 	}
-	ok, err := a.passwords.matches(ctx, in.Password, row.Password)
+	ok, err := a.passwords.matches(ctx, in.Password, row.newestHash(later))
 	if err != nil {
 		return domain.Actor{}, account{}, fmt.Errorf("sign in: %w", err)
+	}
+	if ok && later != nil && !row.Disabled {
+		a.throttle.good(at.key, at.source)
+		if err := a.guard.Refused(ctx, lineOf(row.actor(in.Via), act, domain.Denied, "")); err != nil {
+			return domain.Actor{}, account{}, err
+		}
+		return domain.Actor{}, account{}, ErrPasswordLost
 	}
 	by, err := a.recordTry(ctx, in, act, row, at, ok && !row.Disabled)
 	if err != nil {
@@ -75,10 +77,14 @@ func (a *Accounts) prove(ctx context.Context, in Credentials, act string) (domai
 // raiseCost hashes a password again, now that it is known, if the stored hash
 // costs other than today's. It is no reason to fail a sign-in.
 func (a *Accounts) raiseCost(ctx context.Context, seen account, password string) {
-	if h, err := parseHash(seen.Password); err == nil && h.cost == a.passwords.cost {
+	h, err := parseHash(seen.Password)
+	if err != nil {
 		return
 	}
-	hash, err := a.passwords.hash(ctx, password)
+	if h.cost == a.passwords.cost {
+		return
+	}
+	hash, err := a.passwords.hashWith(ctx, password, h.salt) // the salt names the password: see passwordID
 	if err == nil {
 		err = a.store.Update(ctx, func(tx domain.Tx) error {
 			row, err := getAccount(tx, seen.ID)
@@ -158,7 +164,8 @@ func (a *Accounts) recordTry(ctx context.Context, in Credentials, act string, se
 		if by, err = a.actorAt(tx, row, in.Via); err != nil {
 			return err
 		}
-		if good = good && !isClosed(tx, row) && row.Password == seen.Password; good {
+		isUnchanged := row.Password == seen.Password && row.Replacement == nil
+		if good = good && !isClosed(tx, row) && isUnchanged; good {
 			used := false
 			if good, used = row.takeCode(in.Code, a.clock()); used {
 				refusal = domain.Unknown.Because(spent)

@@ -25,11 +25,12 @@ const (
 	AfterBackup  = "backup"  // the node was restored
 	AfterKeepers = "keepers" // it was restored from the balai that kept its copy
 	AfterCopy    = "copy"    // its folder is a copy, or its machine was put back
+	AfterRevert  = "revert"  // the node has found by itself that it lacks later work
 )
 
 // A Suspension says for which time a node knows nothing.
 type Suspension struct {
-	Cause string    `json:"cause,omitempty" doc:"backup, keepers, or copy"`
+	Cause string    `json:"cause,omitempty" doc:"backup, keepers, copy, or revert"`
 	Known time.Time `json:"known,omitzero" doc:"The node knows nothing of the time from then until since; absent if not even that is known"`
 	Since time.Time `json:"since,omitzero" doc:"When access was suspended"`
 }
@@ -40,6 +41,9 @@ type suspension struct {
 	Links  []string `json:"links,omitempty"`  // hashes of the codes that nobody has used
 	Tokens []string `json:"tokens,omitempty"` // ids of those that were made since: no clock decides that
 	First  reviewer `json:"first,omitzero"`
+
+	// HiddenAgain has the former groups of the cases that a repeated revocation has put into all groups.
+	HiddenAgain map[domain.CaseID][]domain.Secrecy `json:"hiddenAgain,omitempty"`
 }
 
 // reviewer is the first of the two.
@@ -64,19 +68,33 @@ func (t Trail) Suspend(tx domain.Tx, cause string, known time.Time) (codes []str
 	if any, err := anyAccount(tx); err != nil || !any {
 		return nil, err
 	}
+	s := Suspension{Cause: cause, Known: known.UTC(), Since: t.nowOrLater(known)}
+	if err := restorestate.AddGap(tx, restorestate.Gap{From: s.Known, To: s.Since}); err != nil {
+		return nil, err
+	}
+	return t.suspend(tx, s)
+}
+
+// nowOrLater is the present time, or at if the clock is behind it. A new or reverted machine may not know the time
+// yet, and nothing old may pass for new.
+func (t Trail) nowOrLater(at time.Time) time.Time {
+	if now := t.now(); now.After(at) {
+		return now.UTC()
+	}
+	return at.UTC()
+}
+
+func (t Trail) suspend(tx domain.Tx, next Suspension) (codes []string, err error) {
 	before, again, err := suspensionOf(tx)
 	if err != nil {
 		return nil, err
 	}
-	s := suspension{Suspension: Suspension{Cause: cause, Known: known.UTC(), Since: t.now().UTC()}}
-	if s.Since.Before(known) { // a new machine may not know the time yet, and nothing old may pass for new
-		s.Since = s.Known
-	}
-	if err := restorestate.AddGap(tx, restorestate.Gap{From: s.Known, To: s.Since}); err != nil {
-		return nil, err
-	}
+	s := suspension{Suspension: next, HiddenAgain: before.HiddenAgain}
 	if again && before.Known.Before(s.Known) {
 		s.Known = before.Known
+	}
+	if again && s.Cause == AfterRevert { // what people have said of this node still holds
+		s.Cause = before.Cause
 	}
 	for _, of := range []domain.Tx{tx, partnerTx{tx}} { // a backup holds no session, but a copy does
 		var hashes []string
@@ -119,6 +137,12 @@ func (t Trail) beginReview(tx domain.Tx, s suspension, act string) (codes []stri
 		return nil, err
 	}
 	return codes, t.Record(tx, lineOf(domain.Actor{Via: "machine"}, act, domain.Done, s.Cause))
+}
+
+// SuspensionOf returns the suspension in force, if there is one.
+func SuspensionOf(tx domain.Tx) (_ Suspension, on bool, _ error) {
+	s, on, err := suspensionOf(tx)
+	return s.Suspension, on, err
 }
 
 // The refusals of a suspended node.

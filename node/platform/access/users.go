@@ -291,7 +291,8 @@ func (a *Accounts) SetPassword(ctx context.Context, by domain.Actor, id domain.U
 		if err := a.reprove(ctx, by, row, old); err != nil {
 			return err
 		}
-		if a.passwordDays > 0 && password == old {
+		mustDiffer := a.passwordDays > 0 || by.Session != "" && a.mustChoosePassword(row)
+		if mustDiffer && password == old {
 			return domain.Faulty(domain.Fault{Field: "password", Words: "is the present one; choose another"})
 		}
 	}
@@ -317,7 +318,7 @@ func (a *Accounts) SetPassword(ctx context.Context, by domain.Actor, id domain.U
 			}
 		}
 		now.Password, now.Failed, now.Era, now.Browsers, now.Unclaimed = hash, 0, now.Era+1, nil, false
-		now.PasswordSet = a.clock().UTC()
+		now.PasswordSet, now.Replacement = a.clock().UTC(), nil
 		now.GivenPassword = !own || now.GivenPassword && password == old
 		if own {
 			err = a.askAboutOwner(tx, now)

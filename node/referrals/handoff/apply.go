@@ -169,7 +169,8 @@ func (svc *Service) newRecord(tx domain.Tx, s pulledEvent) (rec record.Record, e
 	}
 	rec.Held = string(rec.ID)
 	if h.Side(ledger.NodeID(svc.cfg.Balai)) == ledger.Destination {
-		return rec, nil
+		rec.Erased, err = takeErasedMark(tx, rec.ID)
+		return rec, err
 	}
 	rec.Box, rec.Forgot = referral.Out, true
 	if rec.Handle == "" {
@@ -374,6 +375,8 @@ func (svc *Service) applyAtDestination(tx domain.Tx, rec *record.Record, s pulle
 			return svc.outbox.QueueReceipt(tx, *rec, ledger.Deliver)
 		}
 	case s.Act == ledger.Deliver, s.Act == ledger.Read, s.Act == ledger.Fade, !transfer:
+	case rec.Erased && rec.Case == "" && (s.Act == ledger.Accept || stage == ledger.Received): // see stopErasedArrival
+		rec.Accepted, rec.Packet = true, record.PacketGone
 	case s.Act == ledger.Accept:
 		rec.Accepted, rec.Packet = true, record.PacketFetching
 		svc.fetches.Schedule(tx, rec.ID)

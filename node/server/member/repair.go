@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
@@ -19,7 +20,7 @@ func (m *Member) RepairLedger() error {
 		return nil
 	}
 	if replication.AbstentionIn(m.cfg.Dir, m.id.Raft) == replication.Reverted {
-		if err := m.folder.DB.Update(context.Background(), handoff.MarkCopied); err != nil {
+		if err := m.noteReverted(); err != nil {
 			return fmt.Errorf("note that this machine was reverted: %w", err)
 		}
 	}
@@ -38,6 +39,39 @@ func (m *Member) RepairLedger() error {
 		return fmt.Errorf("repair the ledger: %w", err)
 	}
 	return nil
+}
+
+// noteReverted holds the cases for the ledger, and suspends access.
+func (m *Member) noteReverted() error {
+	lastEvent := m.clock()
+	_ = replication.Peek(m.cfg.Dir, func(v ledger.View) error { // without a time, no earlier suspension counts
+		_, _, at := v.Head()
+		lastEvent = at.Time()
+		return nil
+	})
+	return m.folder.DB.Update(context.Background(), func(tx domain.Tx) error {
+		if err := handoff.MarkCopied(tx); err != nil {
+			return err
+		}
+		return m.folder.Trail().SuspendRevertedLedger(tx, m.id.Raft.String(), lastEvent)
+	})
+}
+
+// SuspendAfterLateVerdict suspends access at a running node that a voter remembers in a later state. The start has not
+// shown that if the machine was resumed with its memory, or if the voter had not yet stored what it knew.
+func (m *Member) SuspendAfterLateVerdict(ctx context.Context) error {
+	var lastEvent time.Time
+	err := m.view(func(_ *Connection, v ledger.View) error {
+		_, _, at := v.Head()
+		lastEvent = at.Time()
+		return nil
+	})
+	if err != nil {
+		return err
+	}
+	return m.folder.DB.Update(ctx, func(tx domain.Tx) error {
+		return m.folder.Trail().SuspendRevertedLedger(tx, m.id.Raft.String(), lastEvent)
+	})
 }
 
 // CheckLedger replays the ledger and compares it with what is stored. Damage makes the node open again and repair it.

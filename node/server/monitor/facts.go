@@ -1,7 +1,6 @@
 package monitor
 
 import (
-	"errors"
 	"slices"
 	"time"
 
@@ -92,6 +91,12 @@ func (m *Monitor) machineFacts(peers []health.Peer) *health.Machine {
 
 // workFacts describes the work that waits, here and in the ledger.
 func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work {
+	var suspension access.Suspension
+	var isSuspended bool
+	_ = m.Folder.DB.View(func(tx domain.Tx) (err error) { // an unreadable store has a check of its own
+		suspension, isSuspended, err = access.SuspensionOf(tx)
+		return err
+	})
 	w := &health.Work{
 		Oldest:    map[domain.BalaiCode]time.Duration{},
 		Undecided: handoffs.Undecided,
@@ -99,7 +104,8 @@ func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 		Unread:    -1,
 		Fetching:  -1,
 		SealKey:   handoffs.KeyAge,
-		Suspended: errors.Is(m.Folder.DB.View(access.NotSuspended), domain.Forbidden),
+		Suspended: isSuspended,
+		Reverted:  suspension.Cause == access.AfterRevert,
 	}
 	for to, at := range handoffs.Waiting {
 		w.Oldest[to] = domain.Since(now, at)

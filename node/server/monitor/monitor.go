@@ -152,6 +152,7 @@ func (m *Monitor) NoteStart() error {
 func (m *Monitor) Run(ctx context.Context) {
 	var known []string
 	var told toldHealth
+	isRevertNoted := false
 	outline, changed := "", time.Now()
 	for turn := range m.Folder.News.Every(ctx, watchEvery, nil) {
 		facts, c := m.examine()
@@ -172,6 +173,9 @@ func (m *Monitor) Run(ctx context.Context) {
 			}
 		}
 		known = codes
+		if !isRevertNoted && votersShowRevert(facts, codes) {
+			isRevertNoted = m.Member.SuspendAfterLateVerdict(ctx) == nil // a store that fails has a check of its own
+		}
 		if m.ledgerDown.Load() && !m.hangs() && !facts.Unable() {
 			m.Folder.ForgetStart()
 			m.Fail(fmt.Errorf("the disk can be written again: %w", member.ErrAgain))
@@ -180,6 +184,12 @@ func (m *Monitor) Run(ctx context.Context) {
 			loop.Pause(ctx, watchEvery*time.Duration(1+slower), nil)
 		}
 	}
+}
+
+// votersShowRevert takes no other member's word, and none at a replaced machine, whose finding explains it.
+func votersShowRevert(f health.Facts, codes []string) bool {
+	remembersMore := func(p health.Peer) bool { return p.Voter && p.Forgot }
+	return slices.Contains(codes, "ledger.reverted") && slices.ContainsFunc(f.Peers, remembersMore)
 }
 
 // stepsOfJoining are the findings that each admission of a member causes while it goes well.

@@ -17,6 +17,7 @@ var accountPages = []pageRow{
 	{name: "settings", as: "head", path: "/pengaturan", says: "Kop dan nomor surat"},
 	{name: "settings of the admin", as: "admin", path: "/pengaturan", says: "Akun dan peran"},
 	{name: "no review after a restore", as: "head", path: "/pemulihan", says: "Tidak ada pemeriksaan yang menunggu"},
+	{name: "a password that a revert has lost", path: "/pemulihan/sandi", says: "Konfirmasi kata sandi Anda"},
 	{name: "link of a review", path: "/pemulihan/buka", says: "Kode dari tautan"},
 	{name: "second people", as: "head", path: "/penegasan", says: "memerlukan dua orang"},
 }

@@ -136,7 +136,7 @@ func testANoOutlivesEveryWayBack(t *testing.T) {
 		t.Fatalf("these never held: %q", undone)
 	}
 
-	t.Log("a disk is put back unnoticed: it hears them from its keepers, and hides what a thief could have called erased")
+	t.Log("a disk is put back unnoticed: it hears them from its keepers, and erases again once access is reviewed")
 	mgl.Stop()
 	mgl.PutBack(image)
 	mgl.Start()
@@ -146,7 +146,7 @@ func testANoOutlivesEveryWayBack(t *testing.T) {
 			last = undone
 			t.Logf("these do not hold yet: %q", undone)
 		}
-		return slices.Equal(last, []string{"erasure"}) && !strings.Contains(n.read("head", "/cases")+n.read("head", "/cases/"+string(n.erased.ID)), "Zqdihapus")
+		return last == nil
 	})
 	c.WaitFor("the head to be told of the work that is missing", func() bool { return mgl.Checkup().Has("keeper.newer") })
 

@@ -17,6 +17,7 @@ import (
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/platform/loop"
 	"serasi/node/platform/store"
 	"serasi/node/server"
 	"serasi/node/server/datadir"
@@ -40,6 +41,10 @@ type balaiState struct {
 	node   *server.Node
 	life   atomic.Pointer[life] // the last one
 	ghost  atomic.Bool          // killed, and still to be taken out of this process
+
+	reviewsRevert atomic.Bool // see PutBack
+	reviewing     loop.Mutex  // held during reviewRevert
+
 	cancel context.CancelFunc
 	ended  chan error
 	http   http.Client

@@ -32,9 +32,18 @@ func (b *Balai) Image() Image {
 }
 
 // PutBack gives a balai that has stopped the disk that it had then. What it wrote
-// since is gone, and Check no longer asks for it.
+// since is gone, and Check no longer asks for it. If the node notices and suspends access,
+// the head and the data protection officer pass the review as soon as a token is refused.
 func (b *Balai) PutBack(i Image) {
 	b.c.T.Helper()
+	b.PutBackUnreviewed(i)
+	b.reviewsRevert.Store(true)
+}
+
+// PutBackUnreviewed is PutBack that leaves the review to the test.
+func (b *Balai) PutBackUnreviewed(i Image) {
+	b.c.T.Helper()
+	b.reviewsRevert.Store(false)
 	old := b.Dir
 	b.Dir, b.config.Dir, b.config.Key = i.dir, i.dir, i.key
 	if err := os.RemoveAll(old); err != nil {

@@ -21,7 +21,7 @@ type Problem = client.Problem
 // As returns the typed client of one account of the balai, or of nobody for "". Like
 // most programs it sends no Idempotency-Key, unless the test calls WithKey.
 func (b *Balai) As(login string) *client.Client {
-	c := &client.Client{URL: b.URL(), HTTP: &http.Client{Transport: whileAlive{b}}}
+	c := &client.Client{URL: b.URL(), HTTP: &http.Client{Transport: whileAlive{balai: b}}}
 	if login != "" {
 		token, _ := b.tokens.Load(login)
 		c.Token = fmt.Sprint(token)
@@ -31,9 +31,30 @@ func (b *Balai) As(login string) *client.Client {
 
 // whileAlive is a transport that loses the answers of a killed node, even those that are
 // already on their way.
-type whileAlive struct{ balai *Balai }
+type whileAlive struct {
+	balai      *Balai
+	isReviewer bool // its calls belong to reviewRevert
+}
 
 func (w whileAlive) RoundTrip(req *http.Request) (*http.Response, error) {
+	resp, err := w.send(req)
+	isTokenRefused := err == nil && resp.StatusCode == http.StatusUnauthorized && req.Header.Get("Authorization") != ""
+	if !isTokenRefused || !w.balai.reviewsRevert.Load() || w.isReviewer {
+		return resp, err
+	}
+	if err := w.balai.reviewRevert(); err != nil {
+		return nil, err
+	}
+	again := req.Clone(req.Context())
+	if req.GetBody != nil {
+		if again.Body, err = req.GetBody(); err != nil {
+			return nil, err
+		}
+	}
+	return w.send(again)
+}
+
+func (w whileAlive) send(req *http.Request) (*http.Response, error) {
 	life := w.balai.life.Load()
 	if life == nil {
 		return nil, errors.New("the node never ran")

@@ -1,11 +1,13 @@
 package nodetest
 
 import (
+	"net/http"
 	"os"
 	"path/filepath"
 	"strings"
 
 	"serasi/node/client"
+	"serasi/node/platform/access"
 )
 
 // PassReview has the head and the admin go through a running balai whose access is suspended. The
@@ -53,4 +55,39 @@ func (b *Balai) SignIn(login string) *client.Client {
 	b.require("sign in as "+login, err)
 	c.Token = issued.Token
 	return c
+}
+
+// reviewRevert passes the review if the node has suspended access by itself.
+func (b *Balai) reviewRevert() error {
+	b.reviewing.Lock()
+	defer b.reviewing.Unlock()
+	for _, login := range []string{"head", "dpo"} {
+		c := b.As("")
+		c.HTTP = &http.Client{Transport: whileAlive{balai: b, isReviewer: true}}
+		issued, err := c.SignIn(background, client.SignInInput{Login: login, Password: password, StepUp: true})
+		if err != nil {
+			return err
+		}
+		c.Token = issued.Token
+		state, err := c.GetRestoreReview(background)
+		if err != nil {
+			return err
+		}
+		if state.Cause != access.AfterRevert {
+			return nil
+		}
+		if login == "head" && state.First != "" { // the node stopped in the middle of an earlier try
+			continue
+		}
+		if _, err := c.ConfirmReview(background, client.ReviewAnswer{}); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// RenewToken gives As and Do a token for a day, which works while access is suspended.
+func (b *Balai) RenewToken(login string) {
+	b.c.T.Helper()
+	b.tokens.Store(login, b.SignIn(login).Token)
 }

@@ -28,15 +28,5 @@ func (t Name) Revokes() Revocation {
 	return NoRevocation
 }
 
-// Revoking returns the tables whose rows can revoke something, by name.
-func Revoking() (names []Name) {
-	for _, t := range All() {
-		if t.Name.Revokes() != NoRevocation {
-			names = append(names, t.Name)
-		}
-	}
-	return names
-}
-
 func revokes(kind Revocation) func(*Table) { return func(t *Table) { t.Revokes = kind } }
 func revokesNothing(t *Table)              { t.Revokes = NoRevocation }

@@ -12,6 +12,7 @@ var _ = settings(
 	Setting{ID: "had a head", Row: "bool"},
 	Setting{ID: "unknown logins", Row: "access.unknownLogins"},
 	Setting{ID: "came back", Row: "time.Time"},
+	Setting{ID: "reverted ledger", Row: "string"},
 	Setting{ID: "suspension", Row: "access.suspension", Holds: Colleagues},
 	Setting{ID: "audit head", Row: "access.trailHead"},
 	Setting{ID: "alerts by ", Prefix: true, Row: "map[domain.UserID]alert.record", Holds: Colleagues},
@@ -98,6 +99,7 @@ var _ = settings(
 
 // Handoffs. Each row "key" is a sealing key, under an owner of its own.
 var _ = settings(
+	Setting{ID: "erased handoff ", Prefix: true, Row: "bool"},
 	Setting{ID: "handoff cursor", Row: "replica.Cursor"},
 	Setting{ID: "sealing keys", Row: "sealkeys.keyList"},
 	Setting{ID: "key", Row: "sealkeys.sealingKey"},

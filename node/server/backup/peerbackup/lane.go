@@ -251,6 +251,12 @@ func (l *lane) askHolding(ctx context.Context) (newest, whole link, base name, e
 	if a.Holding.Newest == nil && l.state().former { // it never was a keeper, and has nothing to tell
 		a.Holding.Noes = tally{}
 	}
+	// What an erasure does here depends on whether access is suspended, so a revert must be noticed first.
+	if !l.state().compared {
+		if _, err := l.service.compare(ctx, l.keeper, links[1], nil); err != nil {
+			return newest, whole, base, err
+		}
+	}
 	return links[0], links[1], a.Holding.Base, l.hearNoes(ctx, a.Holding.Noes, links[0])
 }
 

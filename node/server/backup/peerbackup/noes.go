@@ -51,8 +51,8 @@ type writes struct {
 
 // wrote runs on the store's writer.
 func (w *writes) wrote(t table.Name, owner, id string) {
-	if subject, revokes := w.rules.SubjectOf(t, owner, id); revokes {
-		w.add(subject)
+	if subjects := w.rules.SubjectsOf(t, owner, id); len(subjects) > 0 {
+		w.add(subjects...)
 		loop.Ring(w.bell)
 	}
 }
@@ -83,6 +83,7 @@ type noList struct {
 	rules   revocation.Rules // nil during a restore, which only hears
 	signer  revocation.Signer
 	origins *origins
+	atStart int // how many lines it had when it was opened
 
 	// stale is what a row said here when a later line was heard. That is an older state and no news: as a
 	// line it would bring a lifted no back at the next restore. Only who notes and repeats uses it.
@@ -330,7 +331,9 @@ func (l *noList) repeatHeard(ctx context.Context) (rows []revocation.Effect, err
 		later := l.isLater(newest)
 		if later && newest.Says != "" {
 			if failed := l.apply(ctx, newest.Effect); failed != nil {
-				err = cmp.Or(err, failed)
+				if !errors.Is(failed, revocation.ErrAwaitsReview) {
+					err = cmp.Or(err, failed)
+				}
 				continue
 			}
 		}
@@ -347,8 +350,8 @@ func (l *noList) repeatHeard(ctx context.Context) (rows []revocation.Effect, err
 // apply carries e out, or notes for doctor that it could not.
 func (l *noList) apply(ctx context.Context, e revocation.Effect) error {
 	err := l.rules.Apply(ctx, e)
-	if err == nil {
-		return nil
+	if err == nil || errors.Is(err, revocation.ErrAwaitsReview) {
+		return err
 	}
 	return errors.Join(err, l.folder.DB.Update(ctx, func(tx domain.Tx) error { return access.MarkHeard(tx, e, true) }))
 }
@@ -367,6 +370,7 @@ func (s *Service) RepeatNoes(ctx context.Context) {
 	if err := l.beginTakeover(ctx); err != nil {
 		s.folder.Log.Error("the list of revocations does not know this incarnation", "err", err)
 	}
+	l.atStart = l.count()
 	s.noes.Store(l)
 	s.repeatHeard(ctx, l)
 }
@@ -376,6 +380,14 @@ func (s *Service) repeatHeard(ctx context.Context, l *noList) {
 	s.writes.add(rows...)
 	if s.unrepeated.Swap(err != nil) != (err != nil) && err != nil && ctx.Err() == nil {
 		s.folder.Log.Error("an erasure, a withdrawal or an end of access from before the restore is not repeated yet", "err", err)
+	}
+}
+
+// updateList repeats what was heard, and then adds the revocations that were written since the last call.
+func (s *Service) updateList(ctx context.Context, l *noList) {
+	s.repeatHeard(ctx, l)
+	if rows := s.writes.take(); l.note(ctx, rows) != nil { // the store's own figures report it
+		s.writes.add(rows...)
 	}
 }
 
@@ -396,10 +408,7 @@ func (s *Service) watchNoes(ctx context.Context, l *noList) {
 	for {
 		before := l.count()
 		_ = l.announceTakeover(ctx, s.isInLedger) // the store's own figures report a failure
-		s.repeatHeard(ctx, l)
-		if rows = s.writes.take(); l.note(ctx, rows) != nil { // the store's own figures report it
-			s.writes.add(rows...)
-		}
+		s.updateList(ctx, l)
 		if l.count() > before && s.offer.Load() != nil {
 			loop.Ring(s.bell)
 		}

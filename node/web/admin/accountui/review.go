@@ -20,6 +20,8 @@ const reviewPath = "/pemulihan"
 func reviewRoutes(r router) {
 	r.Open("GET /pemulihan/buka", (*visit).reviewLinkPage, web.OnlyForm)
 	r.Open("POST /pemulihan/buka", (*visit).openReviewLink, "listEntrances")
+	r.Open("GET /pemulihan/sandi", web.Unfilled((*visit).showLostPassword), web.OnlyForm)
+	r.Open("POST /pemulihan/sandi", (*visit).recoverPassword, "recoverPassword")
 	r.Page("GET /pemulihan", web.Unfilled((*visit).showReview), "getRestoreReview listEntrances", domain.ReadStatus)
 	r.Page("POST /pemulihan", (*visit).confirmReview, "confirmReview", domain.Confirm)
 	r.Page("POST /pemulihan/catatan/{id}", (*visit).addUnseenNote, "addNote", domain.AddToCase)
@@ -44,10 +46,13 @@ func (v *visit) showReview(f *ui.Form) error {
 	}
 	var list []access.Entrance
 	refusal := ""
-	if code := v.CookieValue(v.reviewCookie()); state.Waits && code != "" {
+	code := v.CookieValue(v.reviewCookie())
+	needsNoLink := slices.Contains(v.By.Roles, domain.Head) || slices.Contains(v.By.Roles, domain.DPO)
+	if state.Waits && (code != "" || needsNoLink) {
 		list, err = v.people.Entrances(v.Ctx, v.By, code)
 		if errors.Is(err, domain.Forbidden) {
 			refusal = v.ErrorText(err)
+			v.SendCookie(v.reviewCookie(), "") // a link that was replaced must not hold up a review without one
 		} else if err != nil {
 			return err
 		}
@@ -74,6 +79,30 @@ func (v *visit) confirmReview() error {
 		return v.Done(reviewPath, v.T("restore.done.first"))
 	}
 	return v.Done(reviewPath, v.T("restore.done"))
+}
+
+func (v *visit) showLostPassword(f *ui.Form) error {
+	f.Action = access.PasswordPage
+	props := ui.PageProps{Title: v.T("restore.password.title"), Lead: v.T("restore.password.why"), Form: f}
+	return v.Show(props, lostPasswordBody(v, f))
+}
+
+func (v *visit) recoverPassword() error {
+	f := v.Form()
+	err := v.people.RecoverPassword(v.Ctx, access.PasswordRecovery{
+		Login: f.Value("login"), Password: f.Value("password"), Previous: f.Value("old"),
+		Colleague: f.Trim("colleague"), ColleaguePassword: f.Value("colleague-password"), ColleagueCode: f.Trim("code"),
+		Source: v.RemoteHost(), Via: "web",
+	})
+	if errors.Is(err, domain.Unknown) || errors.Is(err, domain.TooMany) {
+		f.Words = v.ErrorText(err)
+		return v.showLostPassword(f)
+	}
+	if err != nil {
+		return err
+	}
+	return v.Show(ui.PageProps{Title: v.T("restore.password.title"), Lead: v.T("restore.password.done")},
+		ui.Buttons(ui.GoTo("/masuk", v.T("door.enter")).Filled()))
 }
 
 // addUnseenNote takes the note of a lead for a secret case that they may not read now.

@@ -85,7 +85,8 @@ func (v *visit) showBrief(f *ui.Form) error {
 		f = web.FormTo(paths.Brief(b.Case))
 		f.Draft, f.Case = ownNoteDraft(""), b.Case
 	}
-	if b.As == staffing.Nurse || b.GivesDoses {
+	replacesFile := v.By.Suspended && v.May(domain.WriteCase) // a confidential file is closed, also to its lead
+	if b.As == staffing.Nurse || b.GivesDoses || replacesFile {
 		if part.medicines, err = v.medicinesIfAllowed(); err != nil {
 			return err
 		}

@@ -108,7 +108,8 @@ func (f Facts) mayBeReverted() bool {
 
 func (f Facts) running(n Node) Plan {
 	showsRevert := n.Reverted && !f.wasAsked(WasReverted)
-	hidesRevert := n.HasLedger && !n.AwaitsReview && f.mayBeReverted()
+	wasDealtWith := n.AwaitsReview && !n.SuspendedItself
+	hidesRevert := n.HasLedger && !wasDealtWith && f.mayBeReverted()
 	awaitsFirstEvent := f.Done[Found] && !n.HasLedger && f.Watched < settleTime
 	switch {
 	case awaitsFirstEvent:

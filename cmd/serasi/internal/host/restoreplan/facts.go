@@ -67,6 +67,7 @@ type Node struct {
 	IsOutdated   bool // a member has events that no candidate has, so this voter helps to elect nobody
 
 	AwaitsOfficers, AwaitsReview bool
+	SuspendedItself              bool // so the review does not show that an earlier run has dealt with the revert
 	AwaitsPeers                  bool // one has not said yet whether it has more
 
 	KeysRefused, LacksWork bool // LacksWork: a backup peer has more
@@ -92,6 +93,8 @@ func NodeOf(c health.Checkup) *Node {
 		LacksWork:      c.Has("keeper.newer"),
 		Damaged:        c.Shows(participation.Damaged),
 		DamagedAgain:   c.Shows(participation.DamagedAgain),
+
+		SuspendedItself: c.SuspendedItself,
 	}
 	if g := c.Group; g != nil {
 		n.HasLedger = g.Event > 0
