@@ -291,7 +291,10 @@ func (b *pilotBalai) losePower() {
 	b.until("an alert about "+b.code, func() bool { return b.mailsReceived() > mails })
 	b.step(b.code + ": the head types the passphrase at the server")
 	console.Type(staffPassword + "\n")
-	console.Until("login: ")
+	console.Until(`\n\S+ login: `)
+	// The test can boot only a copy of the disk. The node notices the copy, and suspends access.
+	b.until("the node of "+b.code, func() bool { return strings.Contains(b.doctor(), "serasi review links") })
+	b.review(b.run("serasi review links"))
 }
 
 func (b *pilotBalai) loseMachineButNotDisk() {

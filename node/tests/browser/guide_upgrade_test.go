@@ -14,10 +14,10 @@ import (
 )
 
 // Three balai install the previous release's package, and upgrade by the guide. One person is then on the road, and one has
-// arrived. The transfer of a third was cancelled on the road a month before.
+// arrived. The transfer of a third was cancelled on the road a month before, and nobody has recorded her return.
 func TestTheUpgradeOnThePackage(t *testing.T) {
 	long.ProofOnly(t)
-	const traveller, newcomer, returned = "Paimin Contoh", "Wartini Prawiro", "Rosmala Harahap"
+	const traveller, newcomer, missing = "Paimin Contoh", "Wartini Prawiro", "Rosmala Harahap"
 	w := newPilot(t)
 	newDist := w.dist
 	w.dist = release.Packages(t, release.Previous(t))
@@ -28,13 +28,18 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 	gwa.join(srk, 0)
 	version := srk.publish(newDist)
 
-	cancelled := mgl.sendOff(returned, gwa)
+	cancelled := mgl.sendOff(missing, gwa)
 	mgl.cancel(cancelled, gwa)
 	w.until("three voters", srk.hasThreeVoters) // the only voter would ask somebody to confirm the date
 	w.letPass(32*24*time.Hour, all)
 	onTheRoad, arrived := mgl.sendOff(traveller, gwa), mgl.sendOff(newcomer, gwa)
 	gwa.submitStep(arrived, "/tiba", map[string]string{"text": "lelah"})
 	w.until("the arrival at the sender", func() bool { return mgl.browse(mgl.head, arrived).says("lelah") })
+	senderLooksForHer := func() {
+		mgl.browse(mgl.head, "/").see(missing, "Tidak ada balai yang mencatat PM ini hadir")
+		mgl.browse(mgl.head, cancelled).see("Catat PM kembali")
+	}
+	senderLooksForHer()
 
 	for _, b := range all {
 		b.upgradeTo(version)
@@ -45,10 +50,8 @@ func TestTheUpgradeOnThePackage(t *testing.T) {
 		b.browse(b.head, onTheRoad).see("Dalam perjalanan ke")
 		b.browse(b.head, arrived).see("Di Sentra")
 		b.browse(b.head, cancelled).see("Dibatalkan")
-		b.head.tab.lacks("Dalam perjalanan", "Catat PM kembali")
 	}
-	mgl.browse(mgl.head, "/").see(returned, "Rujukan dibatalkan: cari jalan lain")
-	mgl.head.tab.lacks("Tidak ada balai yang mencatat PM ini hadir") // the upgrade leaves her as the previous release had her
+	senderLooksForHer()
 	gwa.receive(onTheRoad, traveller, "Tidak ada keluhan", "Sesuai daftar")
 	gwa.receive(arrived, newcomer, "Sesuai daftar")
 	for _, b := range all {
@@ -71,9 +74,7 @@ func (b *pilotBalai) sendOff(name string, to *pilotBalai) (handoff string) {
 
 func (b *pilotBalai) cancel(handoff string, to *pilotBalai) {
 	b.submitStep(handoff, "/batalkan", nil, "Rencana berubah")
-	to.awaitControl(handoff, `main [value="setuju-batal"]`)
-	to.head.tab.click("Setujui pembatalan")
-	to.head.prove()
+	to.submitStep(handoff, "/setuju-batal", nil)
 	b.until("the cancellation", func() bool { return strings.Contains(b.server.Run("serasi ledger log"), " confirm-cancel ") })
 }
 
@@ -109,11 +110,8 @@ func (b *pilotBalai) publish(dist string) string {
 	return version
 }
 
-// protectRootKey follows doctor's advice on a server without a chip, if the previous release left its key unprotected.
+// protectRootKey follows doctor's advice on a server without a chip, whose key release 1.0 has left unprotected.
 func (b *pilotBalai) protectRootKey() {
-	if strings.Contains(b.server.Run("serasi root-key show"), "passphrase") {
-		return
-	}
 	b.until("key.loose at "+b.code, func() bool { return strings.Contains(b.doctor(), "key.loose") })
 	for _, line := range b.block("Changing the protection or the passphrase", 2) {
 		b.run(line)
