@@ -80,7 +80,11 @@ func (all caseChanges) of(id domain.CaseID) *ChangedCase {
 func changesSince(now sum, was snapshot) caseChanges {
 	all := caseChanges{}
 	for _, f := range was.Report.Figures {
-		all.compare(f.Code, now.shares(f.Code), was.shares(f.Code))
+		signed := was.shares(f.Code)
+		if outlastsErasure(f.Code) { // the transfer of an erased person still counts, but has no case in today's list
+			maps.DeleteFunc(signed, func(id domain.CaseID, _ caseShare) bool { return isPlaceholder(id) })
+		}
+		all.compare(f.Code, now.shares(f.Code), signed)
 	}
 	signedGroups := map[domain.CaseID][]string{}
 	for _, m := range slices.Backward(was.Movers) {
@@ -92,7 +96,6 @@ func changesSince(now sum, was snapshot) caseChanges {
 		}
 		delete(signedGroups, m.Case) // a second stay may begin in another age group
 	}
-	maps.DeleteFunc(all, func(id domain.CaseID, _ *ChangedCase) bool { return isPlaceholder(id) })
 	return all
 }
 

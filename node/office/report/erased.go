@@ -29,7 +29,15 @@ type erasedPart struct {
 	peopleLists
 	Movers []beneficiary `json:"movers"`
 
+	// Recounted are the placeholders whose share in this row replaces their share in the signed lists, even if it is empty.
+	// People whom 1.0 or an earlier release erased are not among them: of a signed period, only their signed share is left.
+	Recounted []domain.CaseID `json:"recounted,omitempty"`
+
 	FirstEntry dayNumber `json:"firstEntry,omitempty"` // only in firstEntryRow
+
+	// Tables are the kinds of record of care that erased people had, only in firstEntryRow. A balai that keeps a kind
+	// counts its figures. That must not end when the last such record is erased.
+	Tables []table.Name `json:"tables,omitempty"`
 }
 
 // firstEntryRow keeps the day on which the earliest erased case was entered, so that the balai's beginning does not move.
@@ -44,12 +52,40 @@ func firstEntryWithErased(tx domain.Tx, entered dayNumber) (dayNumber, error) {
 	return min(entered, erased.FirstEntry), err
 }
 
-func keepFirstEntry(tx domain.Tx, entered dayNumber) error {
-	first, err := firstEntryWithErased(tx, entered)
+// keepFirstEntry also notes the kinds of record that the cases have.
+func keepFirstEntry(tx domain.Tx, entered dayNumber, cases []domain.CaseID) error {
+	row, err := stored.Row[erasedPart](tx, table.ErasedCounts, domain.NodeOwner, firstEntryRow)
 	if err != nil {
 		return err
 	}
-	return tx.Put(table.ErasedCounts, domain.NodeOwner, firstEntryRow, erasedPart{FirstEntry: first})
+	if row.FirstEntry, err = firstEntryWithErased(tx, entered); err != nil {
+		return err
+	}
+	for _, t := range careTables {
+		for _, id := range cases {
+			last, err := tx.Last(t, string(id))
+			if err != nil && !errors.Is(err, domain.NotFound) {
+				return err
+			}
+			if last != "" && !slices.Contains(row.Tables, t) {
+				row.Tables = append(row.Tables, t)
+			}
+		}
+	}
+	return tx.Put(table.ErasedCounts, domain.NodeOwner, firstEntryRow, row)
+}
+
+// hasOrHadRows reports whether the balai has records of a kind, or had some of a person who is erased.
+func hasOrHadRows(tx domain.Tx, t table.Name, likely string) (bool, error) {
+	has, err := hasRows(tx, t, likely)
+	if err != nil {
+		return has, err
+	}
+	if has {
+		return true, nil
+	}
+	erased, err := stored.Row[erasedPart](tx, table.ErasedCounts, domain.NodeOwner, firstEntryRow)
+	return slices.Contains(erased.Tables, t), err
 }
 
 func (e erasedPart) eachID(f func(*domain.CaseID)) {
@@ -63,18 +99,28 @@ func (e erasedPart) eachID(f func(*domain.CaseID)) {
 	}
 }
 
-// anonymise gives the cases of one person a new placeholder, and reports whether any was there.
-func (e erasedPart) anonymise(cases []domain.CaseID) (found bool) {
+// unusedPlaceholder returns the first placeholder that stands in none of the parts.
+func unusedPlaceholder(parts ...erasedPart) domain.CaseID {
 	used := map[domain.CaseID]bool{}
-	e.eachID(func(id *domain.CaseID) {
-		if isPlaceholder(*id) {
-			used[*id] = true
+	for _, part := range parts {
+		for _, id := range part.Recounted {
+			used[id] = true
 		}
-	})
-	var placeholder domain.CaseID
-	for n := 1; placeholder == "" || used[placeholder]; n++ {
-		placeholder = domain.CaseID(fmt.Sprintf("%s%08x", placeholderPrefix, n))
+		part.eachID(func(id *domain.CaseID) {
+			if isPlaceholder(*id) {
+				used[*id] = true
+			}
+		})
 	}
+	for n := 1; ; n++ {
+		if placeholder := domain.CaseID(fmt.Sprintf("%s%08x", placeholderPrefix, n)); !used[placeholder] {
+			return placeholder
+		}
+	}
+}
+
+// anonymise replaces the cases of one person with a placeholder, and reports whether any was there.
+func (e erasedPart) anonymise(cases []domain.CaseID, placeholder domain.CaseID) (found bool) {
 	e.eachID(func(id *domain.CaseID) {
 		if slices.Contains(cases, *id) {
 			*id, found = placeholder, true
@@ -83,31 +129,51 @@ func (e erasedPart) anonymise(cases []domain.CaseID) (found bool) {
 	return found
 }
 
+// lists shares its slices with the snapshot, so that anonymising them changes the snapshot.
+func (s *snapshot) lists() erasedPart {
+	return erasedPart{peopleLists: s.peopleLists, Movers: s.Movers}
+}
+
+// outlastsErasure reports whether the rows that a figure counts stay when their person is erased.
+func outlastsErasure(code string) bool {
+	indicator, _ := IndicatorOf(code)
+	return indicator.Source == "handoffs"
+}
+
 // countErased adds the erased people to a count whose medians and shares are not concluded yet.
-func (s *session) countErased(month Period, t tallies, was *snapshot) (movers []beneficiary, err error) {
-	var part erasedPart
-	if was != nil {
-		part = erasedPart{peopleLists: was.peopleLists, Movers: was.Movers}
-	} else if part, err = stored.Row[erasedPart](s.tx, table.ErasedCounts, domain.NodeOwner, month); err != nil {
+func (s *session) countErased(month Period, t tallies, was *snapshot) ([]beneficiary, error) {
+	kept, err := stored.Row[erasedPart](s.tx, table.ErasedCounts, domain.NodeOwner, month)
+	if err != nil {
 		return nil, err
 	}
+	if was == nil {
+		return kept.count(t, isPlaceholder), nil
+	}
+	isRecounted := func(id domain.CaseID) bool { return slices.Contains(kept.Recounted, id) }
+	isOnlySigned := func(id domain.CaseID) bool { return isPlaceholder(id) && !isRecounted(id) }
+	movers := was.lists().count(t, isOnlySigned)
+	return append(movers, kept.count(t, isRecounted)...), nil
+}
+
+// count adds the chosen people to t, and returns their rows of the breakdowns.
+func (e erasedPart) count(t tallies, isChosen func(domain.CaseID) bool) (movers []beneficiary) {
 	for _, indicator := range indicators() {
-		if indicator.Source != "handoffs" { // their rows outlast an erasure
-			t.addErased(indicator.Code, part.Cases[indicator.Code], part.Values[indicator.Code])
+		if code := indicator.Code; !outlastsErasure(code) {
+			t.addErased(code, e.Cases[code], e.Values[code], isChosen)
 		}
 	}
-	for _, m := range part.Movers {
-		if isPlaceholder(m.Case) {
+	for _, m := range e.Movers {
+		if isChosen(m.Case) {
 			movers = append(movers, m)
 		}
 	}
-	return movers, nil
+	return movers
 }
 
-func (t tallies) addErased(code string, ids []domain.CaseID, values []float64) {
+func (t tallies) addErased(code string, ids []domain.CaseID, values []float64, isChosen func(domain.CaseID) bool) {
 	for i, id := range ids {
 		switch {
-		case !isPlaceholder(id):
+		case !isChosen(id):
 		case i < len(values):
 			t.weigh(code, id, values[i])
 			t.of(code).value += values[i] // right for a sum, and replaced in any other figure
@@ -128,17 +194,17 @@ func (svc *Service) keepCountsOf(ctx context.Context, erased feature.Who, _ []fe
 		return err
 	}
 	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		m, err := svc.takeOutOfCount(tx, erased.Cases)
+		m, found, err := svc.takeOutOfCount(tx, erased.Cases)
 		if err != nil {
 			return err
 		}
-		if err := keepFirstEntry(tx, m.firstEntry()); err != nil {
+		if !found { // the keys are destroyed already, so only what was signed is still known of the person
+			return anonymiseSigned(tx, erased.Cases)
+		}
+		if err := keepFirstEntry(tx, m.firstEntry(), erased.Cases); err != nil {
 			return err
 		}
-		if err := svc.keepUnsigned(tx, m, erased.Cases, began); err != nil {
-			return err
-		}
-		return anonymiseSigned(tx, erased.Cases)
+		return svc.keepShares(tx, m, erased.Cases, began)
 	})
 	if errors.Is(err, rowcache.ErrDamaged) { // damage must not hold up an erasure; the report then shows a correction
 		return nil
@@ -147,10 +213,11 @@ func (svc *Service) keepCountsOf(ctx context.Context, erased feature.Who, _ []fe
 }
 
 // takeOutOfCount returns a memory of just these cases, which no other memory counts from then on.
-func (svc *Service) takeOutOfCount(tx domain.Tx, cases []domain.CaseID) (*memory, error) {
+// found is false if none of them exists any more.
+func (svc *Service) takeOutOfCount(tx domain.Tx, cases []domain.CaseID) (_ *memory, found bool, _ error) {
 	loader := svc.NewLoader(tx)
 	if loader.err != nil {
-		return nil, loader.err
+		return nil, false, loader.err
 	}
 	m := loader.loaded
 	m.horizon = numberOfMonth(time.Date(2000, 1, 1, 0, 0, 0, 0, time.UTC))
@@ -163,25 +230,30 @@ func (svc *Service) takeOutOfCount(tx domain.Tx, cases []domain.CaseID) (*memory
 			continue
 		}
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
 		d, err := m.digestOf(tx, c)
 		if err != nil {
-			return nil, err
+			return nil, false, err
 		}
 		m.replace(id, d)
+		found = true
 		if err := tx.Put(table.CountedAsErased, string(id), string(id), true); err != nil {
-			return nil, err
+			return nil, false, err
 		}
 		if err := partner.EndReferralsOf(tx, id, svc.now()); err != nil {
-			return nil, err
+			return nil, false, err
 		}
 	}
-	return m, nil
+	return m, found, nil
 }
 
-// keepUnsigned writes what the cases of m add to each month, quarter and year up to today that is not signed.
-func (svc *Service) keepUnsigned(tx domain.Tx, m *memory, cases []domain.CaseID, began domain.Day) error {
+// keepShares writes what the cases of m add today to each month, quarter and year, signed or not.
+func (svc *Service) keepShares(tx domain.Tx, m *memory, cases []domain.CaseID, began domain.Day) error {
+	periods, err := signedPeriods(tx) // after a correction, the person may be signed in a period that no longer counts them
+	if err != nil {
+		return err
+	}
 	now := numberOfMonth(svc.cfg.Now())
 	first := now
 	for _, d := range m.cases {
@@ -194,30 +266,53 @@ func (svc *Service) keepUnsigned(tx domain.Tx, m *memory, cases []domain.CaseID,
 		}
 	}
 	first = max(first, monthOfDay(began))
-	s := &session{memory: m, svc: svc}
 	for _, length := range []monthNumber{OneMonth, OneQuarter, OneYear} {
 		for month := first - first%length; month <= now; month += length {
 			begins := time.Date(0, time.Month(month+1), 1, 0, 0, 0, 0, time.UTC)
-			p := s.period(PeriodOf(begins, int(length)))
-			if err := s.keepIn(tx, p.since(began), cases); err != nil {
-				return err
-			}
+			periods[PeriodOf(begins, int(length))] = true
+		}
+	}
+	s := &session{memory: m, svc: svc}
+	for period := range periods {
+		if err := s.keepShare(tx, period, cases, began); err != nil {
+			return err
 		}
 	}
 	return nil
 }
 
-func (s *session) keepIn(tx domain.Tx, p period, cases []domain.CaseID) error {
-	signedIn, row := revisionRow(p.month, 1)
-	if isSigned, err := tx.Get(signedIn, domain.NodeOwner, row, new(struct{})); err != nil || isSigned {
+// keepShare gives the person the same placeholder in the row of a period and in its signed lists.
+// With different ones, the recount would seem to have lost one person and gained another.
+func (s *session) keepShare(tx domain.Tx, period Period, cases []domain.CaseID, began domain.Day) error {
+	signed, err := revisionsOf(tx, period)
+	if err != nil {
 		return err
 	}
+	if len(signed) > 0 {
+		began = signed[len(signed)-1].Report.Began
+	}
+	kept := erasedPart{peopleLists: newLists()}
+	if _, err := tx.Get(table.ErasedCounts, domain.NodeOwner, string(period), &kept); err != nil {
+		return err
+	}
+	placeholder := unusedPlaceholder(append(listsOfAll(signed), kept)...)
+	wasSigned, err := anonymiseRevisions(tx, period, signed, cases, placeholder)
+	if err != nil {
+		return err
+	}
+	s.addShare(&kept, s.period(period).since(began))
+	isCounted := kept.anonymise(cases, placeholder)
+	if !isCounted && !wasSigned {
+		return nil
+	}
+	kept.Recounted = append(kept.Recounted, placeholder)
+	return tx.Put(table.ErasedCounts, domain.NodeOwner, string(period), kept)
+}
+
+// addShare appends what the cases of the session add to a period.
+func (s *session) addShare(part *erasedPart, p period) {
 	t, movers := p.countPeople(s.beneficiaries())
 	p.countMarks(t, s.cases)
-	part := erasedPart{peopleLists: newLists()}
-	if _, err := tx.Get(table.ErasedCounts, domain.NodeOwner, string(p.month), &part); err != nil {
-		return err
-	}
 	part.Movers = append(part.Movers, movers...)
 	for _, indicator := range indicators() {
 		if f := t[indicator.Code]; f != nil && len(f.cases) > 0 {
@@ -225,29 +320,50 @@ func (s *session) keepIn(tx domain.Tx, p period, cases []domain.CaseID) error {
 			part.Values[indicator.Code] = append(part.Values[indicator.Code], f.values...)
 		}
 	}
-	if !part.anonymise(cases) {
-		return nil
-	}
-	return tx.Put(table.ErasedCounts, domain.NodeOwner, string(p.month), part)
 }
 
-// anonymiseSigned changes no figure, and so no hash.
+func listsOfAll(signed []snapshot) (parts []erasedPart) {
+	for i := range signed {
+		parts = append(parts, signed[i].lists())
+	}
+	return parts
+}
+
+// anonymiseRevisions changes no figure, and so no hash. signed are all revisions of the period, oldest first.
+func anonymiseRevisions(
+	tx domain.Tx, period Period, signed []snapshot, cases []domain.CaseID, placeholder domain.CaseID,
+) (found bool, err error) {
+	for i := range signed {
+		if !signed[i].lists().anonymise(cases, placeholder) {
+			continue
+		}
+		found = true
+		t, row := revisionRow(period, i+1)
+		if err := tx.Put(t, domain.NodeOwner, row, signed[i]); err != nil {
+			return false, err
+		}
+	}
+	return found, nil
+}
+
+// anonymiseSigned is for people whose cases can no longer be counted. They keep the share that was signed.
 func anonymiseSigned(tx domain.Tx, people ...[]domain.CaseID) error {
-	for _, t := range []table.Name{table.Reports, table.ReportRevisions} {
-		changed := map[string]snapshot{}
-		err := stored.Each(tx, t, domain.NodeOwner, "", func(id string, s snapshot) error {
-			for _, cases := range people {
-				if (erasedPart{peopleLists: s.peopleLists, Movers: s.Movers}).anonymise(cases) {
-					changed[id] = s
-				}
-			}
-			return nil
-		})
+	periods, err := signedPeriods(tx)
+	if err != nil {
+		return err
+	}
+	for period := range periods {
+		signed, err := revisionsOf(tx, period)
 		if err != nil {
 			return err
 		}
-		for id, s := range changed {
-			if err := tx.Put(t, domain.NodeOwner, id, s); err != nil {
+		kept, err := stored.Row[erasedPart](tx, table.ErasedCounts, domain.NodeOwner, period)
+		if err != nil {
+			return err
+		}
+		for _, cases := range people {
+			placeholder := unusedPlaceholder(append(listsOfAll(signed), kept)...)
+			if _, err := anonymiseRevisions(tx, period, signed, cases, placeholder); err != nil {
 				return err
 			}
 		}

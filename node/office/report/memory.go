@@ -186,7 +186,7 @@ func (m *memory) follow(tx domain.Tx) (caughtUp bool, err error) {
 
 // noteKept looks whether the balai has records of a kind, first under the likely owner.
 func (m *memory) noteKept(tx domain.Tx, t table.Name, likely string) error {
-	kept, err := hasRows(tx, t, likely)
+	kept, err := hasOrHadRows(tx, t, likely)
 	if err == nil && kept != m.keeps[t] {
 		m.keeps[t] = kept
 		clear(m.reports)

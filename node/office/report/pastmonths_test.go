@@ -6,10 +6,12 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/revocation"
 	"serasi/node/office/report"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -127,6 +129,53 @@ func TestAnErasureLeavesTheFiguresAndNoTrace(t *testing.T) {
 	}
 }
 
+func (w *world) erase(c domain.Case) {
+	w.Helper()
+	_, err := feature.KeepersOf(w.desk).Erase(w.Context(), w.db, []domain.CaseID{c.ID}, nil)
+	w.must(err)
+	w.must(w.db.Shred(w.Context(), string(c.ID)))
+	w.wantNoTraceOf(c)
+}
+
+func TestUnsignedCorrectionsOutlastAnErasure(t *testing.T) {
+	w, ctx := newWorld(t), t.Context()
+	aid := func(c domain.Case, rupiah int64) care.Record[care.Service] {
+		service := care.Service{Day: "2026-01-15", Component: "K1", Activity: "bantuan", Base: "residensial", Item: "kasur", Value: rupiah}
+		saved, err := w.cases.Care().Services.Add(ctx, worker, c.ID, service)
+		w.must(err)
+		return saved
+	}
+	late, retracted, closed, mistaken, unchanged := w.client(), w.client(), w.client(), w.client(), w.client()
+	wrongAid := aid(retracted, 200_000)
+	aid(unchanged, 50_000)
+	closed = w.close(closed, "reunifikasi")
+	w.at("2026-02-05 09:00")
+	w.signAsCounted("2026-01")
+	aid(late, 750_000)
+	retraction := caseload.NewRetraction{Entry: string(wrongAid.ID), Reason: revocation.WrongPerson, Why: "milik tetangga"}
+	_, err := w.cases.Retract(ctx, worker, retracted.ID, retraction)
+	w.must(err)
+	w.did(w.cases.TakeBackClosure(ctx, worker, closed.ID, closed.Version, ""))
+	w.did(w.cases.TakeBackRegistration(ctx, head, mistaken.ID, mistaken.Version, "tidak pernah datang"))
+	before := w.get("2026-01")
+
+	for i, c := range []domain.Case{unchanged, late, retracted, closed, mistaken} {
+		w.erase(c)
+		if is := w.get("2026-01"); !reflect.DeepEqual(is.Corrections, before.Corrections) || is.CurrentHash != before.CurrentHash {
+			t.Fatalf("after erasure %d the corrections are\n%v, and were\n%v", i+1, is.Corrections, before.Corrections)
+		}
+	}
+	changes, err := w.desk.Changes(ctx, head, "2026-01", "")
+	w.must(err)
+	if changes.Total != 4 || changes.Hidden != 4 {
+		t.Errorf("%d cases explain the corrections and %d are hidden, want 4 and 4", changes.Total, changes.Hidden)
+	}
+	corrected, err := w.desk.SignCorrection(ctx, head, "2026-01", before.CurrentHash, "Entri terlambat.")
+	w.must(err)
+	w.wantAsBefore(corrected)
+	w.expect("2026-01", figures{"aid.rupiah": 800_000, "in": 4, "out": 0})
+}
+
 func TestErasingTheFirstCaseKeepsTheFirstMonth(t *testing.T) {
 	w := newWorld(t)
 	c := w.aidedUntilFebruary()
@@ -144,7 +193,7 @@ func TestErasingTheFirstCaseKeepsTheFirstMonth(t *testing.T) {
 
 func TestAnErasureByAnEarlierReleaseIsNoCorrection(t *testing.T) {
 	w := newWorld(t)
-	c := w.aidedUntilFebruary()
+	c, erasedToday := w.aidedUntilFebruary(), w.aidedUntilFebruary()
 	january := w.signAsCounted("2026-01")
 	w.must(w.db.Shred(t.Context(), string(c.ID)))
 	w.put(func(tx domain.Tx) error {
@@ -153,6 +202,8 @@ func TestAnErasureByAnEarlierReleaseIsNoCorrection(t *testing.T) {
 	w.must(feature.KeepersOf(w.desk).Mend(t.Context()))
 	w.wantAsBefore(january)
 	w.wantNoTraceOf(c)
+	w.erase(erasedToday) // the earlier person keeps the signed share beside this one's
+	w.wantAsBefore(january)
 }
 
 func TestTheListHasOneStayForJoinedDuplicates(t *testing.T) {

@@ -48,6 +48,38 @@ func snapshotOf(tx domain.Tx, period Period) (*snapshot, error) {
 	return &s, nil
 }
 
+// signedPeriods returns each period that has a signed report.
+func signedPeriods(tx domain.Tx) (map[Period]bool, error) {
+	periods := map[Period]bool{}
+	for _, t := range []table.Name{table.Reports, table.ReportRevisions} {
+		err := tx.Each(t, domain.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
+			period, _, _ := strings.Cut(id, "/")
+			periods[Period(period)] = true
+			return true, nil
+		})
+		if err != nil {
+			return nil, fmt.Errorf("list the signed reports: %w", err)
+		}
+	}
+	return periods, nil
+}
+
+// revisionsOf returns all signed revisions of a period, oldest first.
+func revisionsOf(tx domain.Tx, period Period) (all []snapshot, err error) {
+	for {
+		var s snapshot
+		t, row := revisionRow(period, len(all)+1)
+		found, err := tx.Get(t, domain.NodeOwner, row, &s)
+		if err != nil {
+			return nil, fmt.Errorf("read a signed report: %w", err)
+		}
+		if !found {
+			return all, nil
+		}
+		all = append(all, s)
+	}
+}
+
 // SignCorrection signs today's count of a signed period as its next revision. hash is Report.CurrentHash.
 // The earlier revisions stay as they are.
 //

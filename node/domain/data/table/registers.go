@@ -10,7 +10,7 @@ var (
 	// RegisterHistory has what reports count of a house, a partner or a staff member, as it was before each change.
 	RegisterHistory = ofNobody("register history", "registerhistory.version") // time, table and id
 
-	// ErasedCounts has what erased people add to a report that was not signed at their erasure.
+	// ErasedCounts has what erased people added to the count of each period at their erasure.
 	ErasedCounts = ofNobody("erased counts", "report.erasedPart") // period
 	// CountedAsErased marks a case that is in ErasedCounts, until its key is destroyed.
 	CountedAsErased = ofCase("counted as erased", "bool", aboutThisBalai, aboutCase, revokesNothing)

@@ -103,6 +103,7 @@ func Generate(seed uint64, period truth.Period, sizes ...Size) *Year {
 	}
 	if len(sizes) > 1 && !sizes[0].Diligent {
 		g.addLaterEvents()
+		g.addErasuresAfterCorrections()
 	}
 	return g.Year
 }

@@ -36,6 +36,21 @@ func (g *generator) addLaterEvents() {
 	erased.Person.Erased = g.First.Month(10).First + 4 // October is not signed yet
 }
 
+// addErasuresAfterCorrections adds people who are erased while a signed month has an unsigned correction about them.
+func (g *generator) addErasuresAfterCorrections() {
+	april := g.First.Month(3)
+	forgotten, mistyped := aid(april.Last, "K6", "lemari", 1, 750_000), aid(april.First+5, "K6", "kasur", 1, 650_000)
+	forgotten.ForgottenUntil = april.Last + 25 // after the report was signed
+	mistyped.MistypedRupiah, mistyped.CorrectedOn = 65_000, april.Last+25
+	for i, event := range []truth.Event{forgotten, mistyped} {
+		e := g.residentIn(april)
+		e.Resident = false
+		e.Events = append(e.Events, event)
+		g.leave(e, g.First.Month(6).First+10, truth.Absconded)
+		e.Person.Erased = g.First.Month(7+i).First + 20
+	}
+}
+
 func (c *Clerk) laterEntries(o *office) (list []entry) {
 	b := o.balai
 	if b.NewHouse.Beds > 0 {
