@@ -85,7 +85,9 @@ func (d Discharge) ToClose(plan *Plan) []domain.Fault {
 			open++
 		}
 	}
-	if open > 0 {
+	if open == 1 {
+		f.Addf("goals", "1 goal of the plan has no result yet")
+	} else if open > 1 {
 		f.Addf("goals", "%d goals of the plan have no result yet", open)
 	}
 	return f

@@ -24,11 +24,13 @@ const (
 	checkDied       = "check.died"
 	checkDates      = "check.dates"
 	checkGroups     = "check.groups"
+	checkAftercare  = "check.aftercare"
 )
 
 // Checks are the codes of all checks, the most serious first.
 var Checks = []string{
 	checkDamaged, checkBeds, checkCapacity, checkOpening, checkHoused, checkCandidates, checkDied, checkDates, checkGroups,
+	checkAftercare,
 }
 
 var checkNames = map[string]domain.Label{
@@ -44,6 +46,10 @@ var checkNames = map[string]domain.Label{
 	checkDied:       {ID: "Meninggal, tetapi kasusnya belum ditutup", EN: "Has died, but the case is not closed"},
 	checkDates:      {ID: "Layanan bertanggal di luar masa kasus", EN: "A service is dated outside the time of the case"},
 	checkGroups:     {ID: "Jenis kelamin atau umur belum diketahui", EN: "Sex or age is not known"},
+	checkAftercare: {
+		ID: "Pascalayanan yang dilakukan lebih banyak daripada yang jatuh tempo",
+		EN: "More aftercare was done than was due",
+	},
 }
 
 // CheckName says what a check finds. It is empty for any other code.
@@ -109,6 +115,9 @@ func (s *session) differences(r Report) (map[string]int, error) {
 	differences := map[string]int{checkBeds: n("occupied") - n("close") - n("close.members")}
 	if r.Figure("beds").Known {
 		differences[checkCapacity] = n("occupied") - n("beds")
+	}
+	if due := r.Figure("aftercare.due"); due.ByHand && due.Known { // counted visits may be late ones of an earlier month
+		differences[checkAftercare] = n("aftercare.done") - n("aftercare.due")
 	}
 	before, err := s.snapshot(r.Month.Months()[0].Add(-1))
 	if before != nil {

@@ -65,6 +65,21 @@ const ByHand = "hand"
 // Text reports whether i is text and no number.
 func (i Indicator) Text() bool { return i.Unit == "teks" }
 
+// englishUnits translates the units of the form, which are Indonesian words.
+var englishUnits = map[string]string{
+	"buah": "pieces", "insiden": "incidents", "jam": "hours", "kali": "times", "kasus": "cases", "kejadian": "incidents",
+	"lembaga": "institutions", "orang": "people", "pengaduan": "complaints", "perjanjian": "agreements", "rujukan": "referrals",
+	"teks": "text", "tempat": "places", "unit": "units",
+}
+
+// UnitName says what a figure counts.
+func (i Indicator) UnitName(l domain.Language) string {
+	if name := englishUnits[i.Unit]; name != "" && l.Base() == domain.English {
+		return name
+	}
+	return i.Unit
+}
+
 // Name returns what i is called.
 func (i Indicator) Name(l domain.Language) string {
 	if l == domain.English {

@@ -18,6 +18,7 @@ var rateBases = map[string]domain.Label{
 
 var (
 	ofAnswered    = domain.Label{ID: "dari yang sudah dijawab", EN: "of those that were answered"}
+	remarkNone    = domain.Label{ID: "tidak ada", EN: "none"}
 	remarkBefore  = domain.Label{ID: "tidak diketahui: sebelum balai memakai SERASI", EN: "not known: before the balai began with SERASI"}
 	remarkPartial = domain.Label{ID: "dihitung sejak bulan %s; catatan dimulai %s", EN: "counted from the month %s; records begin on %s"}
 )
@@ -33,7 +34,7 @@ func (r Report) remarkOn(f Figure, l domain.Language) string {
 	case r.Began != "" && f.Code == "open":
 		first, _ := r.CountsFrom()
 		return fmt.Sprintf(remarkPartial.In(l), first, r.Began)
-	case f.Known:
+	case f.Known && !f.ByHand: // nobody knows of whom a typed rate was taken
 		return RateBase(f.Code, l)
 	}
 	return ""

@@ -84,6 +84,8 @@ func sheets(r Report, l domain.Language) []Worksheet {
 		switch {
 		case !f.Known && r.Outside:
 			value, remark = TextCell(""), w[5]
+		case !f.Known && !f.ByHand: // a median or a rate of nothing
+			value, remark = TextCell(""), remarkNone.In(l)
 		case !f.Known:
 			value, remark = TextCell(""), w[4]
 		case f.Text != "":
@@ -93,7 +95,7 @@ func sheets(r Report, l domain.Language) []Worksheet {
 		}
 		remark = cmp.Or(r.remarkOn(f, l), remark)
 		figures.Rows = append(figures.Rows, []Cell{
-			NumberCell(float64(i.No)), TextCell(f.Code), TextCell(i.NameIn(r.Month, l)), value, TextCell(i.Unit), TextCell(remark),
+			NumberCell(float64(i.No)), TextCell(f.Code), TextCell(i.NameIn(r.Month, l)), value, TextCell(i.UnitName(l)), TextCell(remark),
 		})
 	}
 	out := []Worksheet{figures, flowSheet(r, l, w, h["flows"])}
@@ -123,11 +125,25 @@ var breakdownNames = map[string]domain.Label{
 	BySource:  {ID: "Cara masuk", EN: "How people came"},
 }
 
+// englishGroups translates the groups whose codes are Indonesian words or letters.
+var englishGroups = map[string]map[string]string{
+	BySex:   {"L": "male", "P": "female"},
+	ByAge:   {AgeChild: "children", AgeAdult: "adults", AgeOld: "older people"},
+	ByRagam: {"fisik": "physical", "intelektual": "intellectual", "sensorik": "sensory", "ganda": "multiple"},
+}
+
+func sheetGroupName(l domain.Language, by, group string) string {
+	if name := englishGroups[by][group]; name != "" && l.Base() == domain.English {
+		return name
+	}
+	return GroupName(l, by, group)
+}
+
 func flowSheet(r Report, l domain.Language, w, columns []string) Worksheet {
 	flows := Worksheet{Title: w[1], Columns: columns}
 	for _, b := range r.Breakdowns {
 		for _, f := range b.Rows {
-			group := cmp.Or(GroupName(l, b.By, f.Group), w[6])
+			group := cmp.Or(sheetGroupName(l, b.By, f.Group), w[6])
 			row := []Cell{TextCell(cmp.Or(breakdownNames[b.By].In(l), b.By)), TextCell(group)}
 			for _, n := range []int{f.Opening, f.In, f.Out, f.Closing, f.MovedIn, f.MovedOut} {
 				cell := NumberCell(float64(n))

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
+	"serasi/node/office/report"
 )
 
 func TestListsAreWholeAndInWords(t *testing.T) {
@@ -27,5 +28,23 @@ func TestListsAreWholeAndInWords(t *testing.T) {
 	month, err := w.desk.Download(t.Context(), head, "2026-01", "csv", false, domain.Indonesian)
 	if err != nil || !strings.Contains(string(month.Content), "\nJenis kelamin,") {
 		t.Errorf("%s, %v", month.Content, err)
+	}
+}
+
+func TestTheFileSaysOfEachFigureWhatThePageSays(t *testing.T) {
+	w := newWorld(t)
+	w.serve(w.open("P", "1990-08-17", domain.Intake{}))
+	typed := map[string]string{"functioning": "40", "aftercare.due": "2", "aftercare.done": "5"}
+	_, err := w.desk.Enter(t.Context(), head, 0, report.Entries{Month: "2026-01", Values: typed})
+	w.must(err)
+	w.warns("2026-01", map[string]int{"check.aftercare": 3})
+	file, err := w.desk.Download(t.Context(), head, "2026-01", "csv", false, domain.English)
+	w.must(err)
+	for _, want := range []string{
+		"median time to answer,,hours,none", "Social functioning improved,40,%,entered by hand", ",1,people,", "Age,adults,", "Sex,female,",
+	} {
+		if !strings.Contains(string(file.Content), want) {
+			t.Errorf("the file lacks %q:\n%s", want, file.Content)
+		}
 	}
 }

@@ -179,7 +179,7 @@ func importInTheBrowser(t *testing.T, script bool) {
 	head.visit("/impor/" + id)
 	head.click("Buka 2 kasus")
 	head.proveAgain()
-	head.see("2 baris dari berkas ini ada di SERASI")
+	head.see("Berkas ini menambahkan 2 baris ke SERASI")
 	cases := srk.Cases()
 	if len(cases) != 3 {
 		t.Fatalf("%d cases", len(cases))

@@ -167,6 +167,25 @@ func TestEveryKindOfTaskIsRegistered(t *testing.T) {
 	}
 }
 
+// The title of a group of tasks, and the command line, have no other words for a kind.
+func TestEveryKindOfTaskHasWords(t *testing.T) {
+	for _, lang := range []string{"id", "en"} {
+		var catalogue strings.Builder
+		for _, name := range sourcefiles.Matching(t, "../../web/i18n/catalogue/*."+lang+".json") {
+			catalogue.WriteString(readFile(t, name))
+		}
+		for _, kind := range tasklist.Kinds() {
+			key := `"errand.` + kind
+			if !strings.HasSuffix(kind, " ") { // else it stands for all kinds that begin with it
+				key += `":`
+			}
+			if !strings.Contains(catalogue.String(), key) {
+				t.Errorf("the catalogue %s lacks errand.%s", lang, kind)
+			}
+		}
+	}
+}
+
 // constantsOfWaits returns the values of the exported, untyped texts in the files that raise tasks.
 func constantsOfWaits(t *testing.T) (values []string) {
 	const folder = "../../office/tasklist/"

@@ -16,9 +16,9 @@ func TestAClosedCaseIsCorrectedOnItsPages(t *testing.T) {
 	}
 	w.See(w.Get(w.At), w.At+"/ubah", "Tambah catatan susulan")
 	w.See(w.Get(w.At+"/rencana"), w.At+"/terminasi/ralat", w.At+"/salah-daftar")
-	w.See(send("/catatan", "kind", "visit", "text", "Kunjungan terakhir"), "Kunjungan terakhir", "Kasus ditutup: lainnya")
-	w.See(send("/klaim", "kind", "name", "value", "Sitti Contoh", "standing", "documented"), "Sitti Contoh", "Kasus ditutup: lainnya")
-	w.See(send("/terminasi/ralat", "reason", "reunifikasi"), "Kasus ditutup: reunifikasi")
-	w.See(send("/salah-daftar", "why", "Tercatat dua kali"), "Kasus ditutup: salah input")
+	w.See(send("/catatan", "kind", "visit", "text", "Kunjungan terakhir"), "Kunjungan terakhir", "Kasus ditutup: Lainnya")
+	w.See(send("/klaim", "kind", "name", "value", "Sitti Contoh", "standing", "documented"), "Sitti Contoh", "Kasus ditutup: Lainnya")
+	w.See(send("/terminasi/ralat", "reason", "reunifikasi"), "Kasus ditutup: Reunifikasi")
+	w.See(send("/salah-daftar", "why", "Tercatat dua kali"), "Kasus ditutup: Salah didaftarkan")
 	w.See(send("/buka-lagi"), "Kasus dibuka kembali")
 }

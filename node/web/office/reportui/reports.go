@@ -88,11 +88,11 @@ func figureText(ctx context.Context, f report.Figure) string {
 
 // unit is what a figure counts.
 func unit(ctx context.Context, code string) string {
-	u := indicator(ctx, code).Unit
-	if u == "%" || u == "teks" || u == "" {
+	i := indicator(ctx, code)
+	if i.Unit == "%" || i.Text() {
 		return ""
 	}
-	return i18n.Code(ctx, "report.unit", u)
+	return i.UnitName(i18n.Lang(ctx))
 }
 
 func behindPath(m report.Month, code string) string {
