@@ -140,13 +140,14 @@ type AgreementScan struct {
 
 // AidAudit is the schema AidAudit of the OpenAPI document.
 type AidAudit struct {
-	Today       int64             `json:"today"`            // Rupiah as the files stand
-	Signed      *int64            `json:"signed,omitempty"` // Rupiah in the newest signed revision, if that has the figure
-	Unexplained int64             `json:"unexplained"`      // The part of today minus signed that no change accounts for
-	Items       []ChangedAid      `json:"items"`
-	Next        string            `json:"next,omitempty"`
-	Total       int               `json:"total"`
-	Staff       map[string]string `json:"staff,omitempty"` // The names of the accounts on this page, closed ones too
+	Today       int64                          `json:"today"`            // Rupiah as the files stand
+	Signed      *int64                         `json:"signed,omitempty"` // Rupiah in the newest signed revision, if that has the figure
+	Unexplained int64                          `json:"unexplained"`      // The part of today minus signed that no change accounts for
+	Items       []ChangedAid                   `json:"items"`
+	Next        string                         `json:"next,omitempty"`
+	Total       int                            `json:"total"`
+	Staff       map[string]string              `json:"staff,omitempty"`       // Today's names of the accounts on this page, closed ones too
+	FormerNames map[string][]FormerAccountName `json:"formerNames,omitempty"` // Of those accounts that were renamed
 }
 
 // AidVersion is the schema AidVersion of the OpenAPI document.
@@ -894,13 +895,14 @@ type CareFile struct {
 
 // CareMoment is the schema CareMoment of the OpenAPI document.
 type CareMoment struct {
-	ID    string    `json:"id"`
-	What  string    `json:"what"`
-	State string    `json:"state,omitempty"`
-	Words string    `json:"words,omitempty"`
-	By    string    `json:"by,omitempty"`
-	Balai string    `json:"balai"`
-	At    time.Time `json:"at"`
+	ID      string    `json:"id"`
+	What    string    `json:"what"`
+	State   string    `json:"state,omitempty"`
+	Words   string    `json:"words,omitempty"`
+	By      string    `json:"by,omitempty"`
+	Balai   string    `json:"balai"`
+	At      time.Time `json:"at"`
+	Written time.Time `json:"written,omitzero"` // When it was entered. Absent if that is at
 }
 
 // Carer is the schema Carer of the OpenAPI document.
@@ -1392,10 +1394,11 @@ type CodeOrder struct {
 
 // Colleague is the schema Colleague of the OpenAPI document.
 type Colleague struct {
-	ID    string   `json:"id"`
-	Name  string   `json:"name"`
-	Roles []string `json:"roles"`
-	Unit  string   `json:"unit,omitempty"`
+	ID          string              `json:"id"`
+	Name        string              `json:"name"`
+	Roles       []string            `json:"roles"`
+	Unit        string              `json:"unit,omitempty"`
+	FormerNames []FormerAccountName `json:"formerNames,omitempty"` // Oldest first. An entry belongs to the name that the account had then
 }
 
 // ColumnTarget is the schema ColumnTarget of the OpenAPI document.
@@ -2283,6 +2286,7 @@ type DoseSlot struct {
 	Flags          []string      `json:"flags,omitempty"`       // Why a dose that was taken would not have been offered
 	Last           LastDose      `json:"last,omitzero"`         // Only for a dose that is open or asked about
 	CancelledBy    string        `json:"cancelledBy,omitempty"` // Whose backdated order or stop has removed it
+	CancelledAt    time.Time     `json:"cancelledAt,omitzero"`  // When that order or stop was written
 }
 
 // Double is the schema Double of the OpenAPI document.
@@ -2787,6 +2791,7 @@ type FileEntry struct {
 	EarlierUnknown bool      `json:"earlierUnknown,omitempty"` // What the change replaced is not kept, so it cannot come back
 	NeedsSecond    bool      `json:"needsSecond,omitempty"`    // Two people must mark it, one of them a supervisor or the head
 	AskedBy        string    `json:"askedBy,omitempty"`        // The first of the two
+	Asked          time.Time `json:"asked,omitzero"`           // When the first of the two asked
 	Obstacle       string    `json:"obstacle,omitempty"`       // Why it cannot be taken back now. Only if you ask for one entry
 	First          string    `json:"first,omitempty"`          // The entry that must be taken back first. Only if you ask for one entry
 }
@@ -2966,6 +2971,12 @@ type FormSignature struct {
 	Role       string    `json:"role,omitempty"`    // Of the signer, where the list of professions has no word for it
 	Section    string    `json:"section,omitempty"` // The one section that was signed; absent: the sheet
 	Version    uint64    `json:"version,omitempty"` // Of the answer to that section
+}
+
+// FormerAccountName is the schema FormerAccountName of the OpenAPI document.
+type FormerAccountName struct {
+	Name  string    `json:"name"`
+	Until time.Time `json:"until"`
 }
 
 // FormerFolder is the schema FormerFolder of the OpenAPI document.
@@ -6915,6 +6926,7 @@ type ReportedIncident struct {
 	Serious    bool             `json:"serious,omitempty"` // It marks the person as in danger. Violence, self-harm and somebody who has gone missing always do
 	Day        string           `json:"day"`               // Of an entry of the register only this is known, and at is missing
 	By         string           `json:"by,omitempty"`
+	Written    time.Time        `json:"written,omitzero"`
 	Profession string           `json:"profession,omitempty"`
 	Balai      string           `json:"balai"`
 	Hidden     bool             `json:"hidden,omitempty"` // Its words are confidential, and not for you
@@ -8364,17 +8376,18 @@ type UploadTableInput struct {
 
 // User is the schema User of the OpenAPI document.
 type User struct {
-	ID           string    `json:"id"`
-	Login        string    `json:"login"`
-	Name         string    `json:"name"`
-	Roles        []string  `json:"roles"`
-	Unit         string    `json:"unit,omitempty"`
-	Disabled     bool      `json:"disabled,omitempty"`
-	SecondFactor bool      `json:"secondFactor"`        // A code is asked for at sign-in
-	Unclaimed    bool      `json:"unclaimed,omitempty"` // Its owner has yet to set it up, behind a link
-	Outgoing     bool      `json:"outgoing,omitempty"`  // A head whose account is disabled when another head signs in
-	Created      time.Time `json:"created"`
-	Version      uint64    `json:"version"` // Grows by one with each change
+	ID           string              `json:"id"`
+	Login        string              `json:"login"`
+	Name         string              `json:"name"`
+	Roles        []string            `json:"roles"`
+	Unit         string              `json:"unit,omitempty"`
+	Disabled     bool                `json:"disabled,omitempty"`
+	SecondFactor bool                `json:"secondFactor"`        // A code is asked for at sign-in
+	Unclaimed    bool                `json:"unclaimed,omitempty"` // Its owner has yet to set it up, behind a link
+	Outgoing     bool                `json:"outgoing,omitempty"`  // A head whose account is disabled when another head signs in
+	Created      time.Time           `json:"created"`
+	Version      uint64              `json:"version"`               // Grows by one with each change
+	FormerNames  []FormerAccountName `json:"formerNames,omitempty"` // Oldest first. An entry belongs to the name that the account had then
 }
 
 // UserPatch is the schema UserPatch of the OpenAPI document.

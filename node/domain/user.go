@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/namehistory"
 )
 
 // A User is an account, as others may see it.
@@ -21,7 +22,13 @@ type User struct {
 	Outgoing     bool      `json:"outgoing,omitempty" doc:"A head whose account is disabled when another head signs in"`
 	Created      time.Time `json:"created"`
 	Version      uint64    `json:"version" doc:"Grows by one with each change"`
+
+	FormerNames namehistory.FormerNames `json:"formerNames,omitempty" doc:"Oldest first. An entry belongs to the name that the account had then"`
 }
+
+// NameAt names the author of an entry that was written at a time. An office may pass an account on to a successor,
+// so today's name can be that of another person.
+func (u User) NameAt(written time.Time) string { return u.FormerNames.At(written, u.Name) }
 
 // A Colleague is what everybody at a balai may know of an account: whom to ask,
 // and whom to choose as the lead of a case.
@@ -30,6 +37,8 @@ type Colleague struct {
 	Name  string `json:"name"`
 	Roles []Role `json:"roles"`
 	Unit  string `json:"unit,omitempty"`
+
+	FormerNames namehistory.FormerNames `json:"formerNames,omitempty" doc:"Oldest first. An entry belongs to the name that the account had then"`
 }
 
 // MayWork reads the account of somebody who is to get work, inside the transaction that gives it.

@@ -4,9 +4,9 @@ package web
 
 // Addresses of what the pages load.
 const (
-	styleFile    = "/aset/app.aa480d23538f.css"
+	styleFile    = "/aset/app.c282f920215d.css"
 	scriptFile   = "/aset/app.609ffbe4a6ad.js"
-	onDemandFile = "/aset/app-more.12b1d233b13b.js"
+	onDemandFile = "/aset/app-more.06d11e0fe5db.js"
 )
 
 // PartFiles are the addresses of what only some pages load.
@@ -27,7 +27,7 @@ var PartFiles = map[string]string{
 	"howto.css":         "/aset/app-howto.259b8998a210.css",
 	"instructions.css":  "/aset/app-instructions.35ccdd6cd930.css",
 	"keys.js":           "/aset/app-keys.f4b558d1c1b3.js",
-	"letter.css":        "/aset/app-letter.71290ddcaaa9.css",
+	"letter.css":        "/aset/app-letter.c31c0d1ca01f.css",
 	"link.js":           "/aset/app-link.eca4c6e753aa.js",
 	"live.css":          "/aset/app-live.761a32fd7c81.css",
 	"map.css":           "/aset/app-map.b1fd2a48a0ec.css",
@@ -40,13 +40,13 @@ var PartFiles = map[string]string{
 	"pinboard.css":      "/aset/app-pinboard.f48caa07fdd3.css",
 	"practice.css":      "/aset/app-practice.6d7e2a89087b.css",
 	"queue.css":         "/aset/app-queue.2e6612a7f3c5.css",
-	"roster.css":        "/aset/app-roster.09310506eb3c.css",
+	"roster.css":        "/aset/app-roster.b2fa466f7179.css",
 	"roster.js":         "/aset/app-roster.fa6b31b534ce.js",
 	"scan.css":          "/aset/app-scan.c967612abfaa.css",
 	"selection.css":     "/aset/app-selection.b4e98003334b.css",
 	"servermap.css":     "/aset/app-servermap.7f6e0921479d.css",
 	"settings.css":      "/aset/app-settings.595f8e765827.css",
-	"sheet.css":         "/aset/app-sheet.e6d7f1f71ad5.css",
+	"sheet.css":         "/aset/app-sheet.22d744ccd60f.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
 	"signaturelist.css": "/aset/app-signaturelist.b3caec2d3fbd.css",
 	"status.css":        "/aset/app-status.ab116b625c23.css",

@@ -69,7 +69,7 @@ func (v *Visit) CasePath(parts ...string) string {
 	return "/kasus/" + strings.Join(append([]string{string(v.CaseID())}, parts...), "/")
 }
 
-// CaseFile is a case as its pages show it, with the names of its authors.
+// CaseFile is a case as its pages show it, with the names that colleagues have today.
 type CaseFile struct {
 	caseload.Frame
 	caseload.Situation // only on pages that read it

@@ -3,6 +3,7 @@ package web
 import (
 	"cmp"
 	"slices"
+	"time"
 
 	"serasi/node/domain"
 	"serasi/node/web/parts/sliceutil"
@@ -38,7 +39,7 @@ func NameOf(list []domain.Colleague, id domain.UserID) string {
 	return c.Name
 }
 
-// NameOf is what a colleague is called, or "".
+// NameOf is what a colleague is called today, or "". For the author of an entry, see Author.
 func (v *Visit) NameOf(id domain.UserID) string {
 	if id == "" {
 		return ""
@@ -54,13 +55,30 @@ func PeopleOptions(people []domain.Colleague, none string) []ui.Option {
 	return WithBlank(none, sliceutil.Map(people, func(p domain.Colleague) ui.Option { return ui.Option{Value: string(p.ID), Label: p.Name} }))
 }
 
-// NameOrBalai names a colleague here, or the other balai at which something was written.
-func (v *Visit) NameOrBalai(by domain.UserID, balai domain.BalaiCode) string {
-	if balai != v.Balai {
+// AuthorName is what the author of an entry was called when it was written, also if their account is closed now.
+// It is "" for anybody who has no account here. NameOf is for those who have work today, such as the lead of a case.
+func (v *Visit) AuthorName(id domain.UserID, written time.Time) string {
+	if id == "" {
+		return ""
+	}
+	if v.authors == nil {
+		authors, err := v.site.cfg.People.Authors(v.Ctx, v.By)
+		v.WarnIf(err, "the names of authors are missing")
+		v.authors = &authors
+	}
+	return v.authors.NameAt(id, written)
+}
+
+// Author is AuthorName for an entry of this balai, and names the balai of any other.
+func (v *Visit) Author(id domain.UserID, balai domain.BalaiCode, written time.Time) string {
+	if balai != "" && balai != v.Balai {
 		return v.SpokenBalai(balai)
 	}
-	return v.NameOf(by)
+	return v.AuthorName(id, written)
 }
+
+// OrSomebody is for a sentence that needs a name.
+func (v *Visit) OrSomebody(name string) string { return cmp.Or(name, v.T("care.somebody")) }
 
 // LedBy says who answers for a person, if somebody does.
 func (v *Visit) LedBy(worker string) string {

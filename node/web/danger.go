@@ -69,7 +69,7 @@ func (v *Visit) SignOrigin(s danger.Sign) string {
 	default:
 		origin = v.T("danger.from.form", "when", when, "form", form)
 	}
-	return i18n.Sentences(origin, v.TOf("danger.by", "who", v.NameOrBalai(s.By, s.Balai)))
+	return i18n.Sentences(origin, v.TOf("danger.by", "who", v.Author(s.By, s.Balai, s.Since)))
 }
 
 // originsOf says for each thing that is feared where its newest sign comes from, the gravest first.

@@ -107,7 +107,7 @@ func reviewNotices(v *Visit, f CaseFile) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Hint(i18n.Dotted(f.Names[s.By], v.NearMoment(s.At))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hint(i18n.Dotted(v.AuthorName(s.By, s.At), v.NearMoment(s.At))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -49,20 +49,22 @@ type Visit struct {
 	lastCommit context.Context // collects what follows a save, for one commit with the outcome; nil unless a form is being done once
 
 	balaiNamer
-	site     *Site
-	session  access.Session
-	partner  domain.UserID // the account of a partner who is signed in at the public port
-	cookie   string        // of a valid session
-	display  domain.Display
-	route    string
-	task     taskRef   // that the visitor is working on
-	led      string    // where the answer leads to
-	made     []byte    // the page that is ShownOnce
-	alert    string    // what must be known at once about the Subject
-	framed   *CaseFile // the case of this page, once it is read
-	casePart string    // see ShowInCase
-	began    time.Time // what the request writes is not older
-	drawnAt  time.Time // all lines of a page count from this one moment
+	site      *Site
+	session   access.Session
+	partner   domain.UserID // the account of a partner who is signed in at the public port
+	cookie    string        // of a valid session
+	display   domain.Display
+	route     string
+	task      taskRef         // that the visitor is working on
+	led       string          // where the answer leads to
+	made      []byte          // the page that is ShownOnce
+	alert     string          // what must be known at once about the Subject
+	framed    *CaseFile       // the case of this page, once it is read
+	casePart  string          // see ShowInCase
+	authors   *access.Authors // nil until a page names one
+	allergies string          // see ListsMedicines
+	began     time.Time       // what the request writes is not older
+	drawnAt   time.Time       // all lines of a page count from this one moment
 
 	// NameCase sets these for AgeWords.
 	subjectBorn      domain.Born
@@ -281,6 +283,7 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 	if err := ui.Body(body).Render(ctx, &inner); err != nil {
 		return err
 	}
+	p.About = v.printedAbout(p)
 	if err := ui.Page(p).Render(templ.WithChildren(ctx, templ.Raw(inner.String())), &page); err != nil {
 		return err
 	}

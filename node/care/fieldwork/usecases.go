@@ -30,7 +30,7 @@ func (a *attempt) addToCase(ctx context.Context) (err error) {
 		if faults != nil {
 			return faults
 		}
-		service.Provider = a.writer.Name
+		service.Provider = a.writer.NameAt(a.card.At)
 		_, err = cases.Care().Services.Add(ctx, by, id, service)
 	case KindConsent:
 		_, err = cases.AddConsent(ctx, by, id, e.consent(at))
@@ -52,7 +52,7 @@ func (a *attempt) note(text string) domain.Note {
 	n := domain.Note{Kind: "visit", At: a.card.At, Text: text, FollowUp: a.entry.Values.One("followUp"), Addendum: true}
 	n.ID = domain.NoteID(a.card.ID)
 	if a.writer.ID != a.by.User {
-		n.Activity = "Ditulis di lapangan oleh " + a.writer.Name
+		n.Activity = "Ditulis di lapangan oleh " + a.writer.NameAt(a.card.At)
 	}
 	return n
 }

@@ -94,7 +94,7 @@ func (s *Service) openCard(r *domain.Reader, by domain.Actor, id string) (Card, 
 func describe(r *domain.Reader, card Card) (WaitingEntry, error) {
 	writer, err := accountOf(r, card.Writer)
 	w := WaitingEntry{
-		ID: card.ID, Kind: card.Kind, Writer: writer.Name, Case: card.Case, At: card.At,
+		ID: card.ID, Kind: card.Kind, Writer: writer.NameAt(card.At), Case: card.Case, At: card.At,
 		Danger: card.Danger, Reason: card.Reason, Faults: card.Faults,
 	}
 	if card.Reason == PersonWaits {

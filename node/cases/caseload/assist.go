@@ -293,7 +293,7 @@ func (b *Brief) addNotes(tx domain.Tx, by domain.Actor, cursor string) error {
 	}
 	notes, err := index.Read(tx, page.Items...)
 	for _, n := range notes {
-		b.Notes = append(b.Notes, briefNote(n, authors[n.By].Name, by))
+		b.Notes = append(b.Notes, briefNote(n, authors[n.By].NameAt(n.Written), by))
 	}
 	b.Next, b.AllNotes = page.Next, page.Total
 	return err

@@ -102,7 +102,7 @@ func (c *AssistedCase) ReadNote(n domain.Note) (*BriefNote, error) {
 	if !inFile && !c.needs.reads(c.by, n, author) {
 		return nil, err
 	}
-	return new(briefNote(n, author.Name, c.by)), err
+	return new(briefNote(n, author.NameAt(n.Written), c.by)), err
 }
 
 // AddNote is Assistance.AddNote.

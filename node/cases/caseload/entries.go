@@ -35,6 +35,7 @@ type FileEntry struct {
 	EarlierUnknown bool          `json:"earlierUnknown,omitempty" doc:"What the change replaced is not kept, so it cannot come back"`
 	NeedsSecond    bool          `json:"needsSecond,omitempty" doc:"Two people must mark it, one of them a supervisor or the head"`
 	AskedBy        domain.UserID `json:"askedBy,omitempty" doc:"The first of the two"`
+	Asked          time.Time     `json:"asked,omitzero" doc:"When the first of the two asked"`
 	Obstacle       string        `json:"obstacle,omitempty" doc:"Why it cannot be taken back now. Only if you ask for one entry"`
 	First          string        `json:"first,omitempty" doc:"The entry that must be taken back first. Only if you ask for one entry"`
 

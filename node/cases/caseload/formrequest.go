@@ -239,7 +239,7 @@ func (fs *Forms) AskedSection(ctx context.Context, by domain.Actor, id domain.Ca
 			return err
 		}
 		asker, err := accountOf(tx, a.By)
-		v = AskedSection{Request: a.Request, Asker: asker.Name, Form: a.form.Form}
+		v = AskedSection{Request: a.Request, Asker: asker.NameAt(a.Request.At), Form: a.form.Form}
 		v.Section = sectionView(a.form, a.section, a.answer, fs.cs.sightOf(tx, by, c))
 		v.Form.Sections, v.Form.Scores = []forms.Section{a.form.Marked(a.section, a.answer)}, nil
 		if err == nil {
@@ -333,9 +333,9 @@ func withSigners(tx domain.Tx, s forms.Sheet) (forms.Sheet, error) {
 			return s, err
 		}
 		if g.Name == "" {
-			s.Signatures[i].Signer = u.Name
+			s.Signatures[i].Signer = u.NameAt(g.At)
 		} else {
-			s.Signatures[i].TypedBy = cmp.Or(u.Name, string(g.Balai))
+			s.Signatures[i].TypedBy = cmp.Or(u.NameAt(g.At), string(g.Balai))
 		}
 	}
 	return s, nil

@@ -40,6 +40,7 @@ type ReportedIncident struct {
 	IncidentReport
 	Day        domain.Day       `json:"day" doc:"Of an entry of the register only this is known, and at is missing"`
 	By         domain.UserID    `json:"by,omitempty"`
+	Written    time.Time        `json:"written,omitzero"`
 	Profession string           `json:"profession,omitempty"`
 	Balai      domain.BalaiCode `json:"balai"`
 	Hidden     bool             `json:"hidden,omitempty" doc:"Its words are confidential, and not for you"`
@@ -237,7 +238,7 @@ func (cs *Cases) Incidents(ctx context.Context, by domain.Actor, id domain.CaseI
 
 func incidentOfNote(n domain.Note) ReportedIncident {
 	return ReportedIncident{
-		ID: string(n.ID), Note: n.ID, By: n.By, Profession: n.Profession, Balai: n.Balai, Hidden: n.Hidden,
+		ID: string(n.ID), Note: n.ID, By: n.By, Written: n.Written, Profession: n.Profession, Balai: n.Balai, Hidden: n.Hidden,
 		IncidentReport: IncidentReport{Event: n.Event, Account: n.Text, At: n.At, Place: n.Place, Done: doneIn(n)},
 	}
 }
@@ -270,7 +271,7 @@ func (cs *Cases) incidentsFor(tx domain.Tx, by domain.Actor, c domain.Case) ([]R
 	for _, r := range register {
 		d := r.Data
 		report := IncidentReport{Event: d.Kind, Account: d.Account, Place: d.Place, Done: domain.Visible(d.Done + "\n" + d.Told)}
-		list = append(list, ReportedIncident{ID: string(r.ID), IncidentReport: report, Day: d.Day, By: r.By, Balai: r.Balai})
+		list = append(list, ReportedIncident{ID: string(r.ID), IncidentReport: report, Day: d.Day, By: r.By, Written: r.Written, Balai: r.Balai})
 	}
 	for i := range list {
 		list[i].follow(entries, tasks, isOver(c))

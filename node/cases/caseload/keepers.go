@@ -21,7 +21,7 @@ func (cs *Cases) Keepers() []feature.Keeper {
 		{
 			Table:  table.Drafts,
 			Label:  domain.Label{ID: "Isian yang belum disimpan", EN: "A form that was not saved"},
-			Search: feature.Each(table.Drafts, aboutDraft),
+			Search: feature.Each(table.Drafts, cs.aboutDraft),
 			Sweep:  func(ctx context.Context) error { _, err := cs.Drafts().Sweep(ctx); return err },
 		},
 		{Table: table.BedNights, Mend: cs.noteEarlierNights},
@@ -37,10 +37,10 @@ func (cs *Cases) Keepers() []feature.Keeper {
 }
 
 // aboutDraft does not know the fields of a form, so each may be anything.
-func aboutDraft(_ domain.Tx, d Draft, r *feature.Row) error {
+func (cs *Cases) aboutDraft(_ domain.Tx, d Draft, r *feature.Row) error {
 	typed := slices.Concat(slices.Collect(maps.Values(d.Fields))...)
 	text := strings.Join(typed, " ")
-	r.Links, r.Day = []string{d.Form, text}, domain.DayOf(d.At)
+	r.Links, r.Day = []string{d.Form, text}, domain.DayOf(d.At.In(cs.cfg.Zone))
 	r.NIKs = slices.Concat(typed, strings.FieldsFunc(text, func(c rune) bool { return !unicode.IsDigit(c) }))
 	if d.Case == "" {
 		r.Text, r.Numbers = text, d.Fields["who"]

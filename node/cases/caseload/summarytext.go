@@ -140,3 +140,10 @@ func knownToAsked(tx domain.Tx, c domain.Case, a asked) (forms.Values, error) {
 	}
 	return s.KnownAnswers(a.form.Code, a.Section), err
 }
+
+var sentenceWithAllergy = regexp.MustCompile(`(?im)[^.\n]*\bal+ergi.*?(\.\s|$)`)
+
+// AllergiesIn returns the sentences of a letter's text that speak of allergies, also in a writer's own words.
+func AllergiesIn(text string) string {
+	return strings.Join(strings.Fields(strings.Join(sentenceWithAllergy.FindAllString(text, -1), " ")), " ")
+}

@@ -123,7 +123,7 @@ func (a Assistance) PassVisit(ctx context.Context, by domain.Actor, id string, t
 		passed := Draft{Form: was.Form, By: to, At: a.cs.now(), Fields: map[string][]string{
 			"who":  was.Fields["who"],
 			"day":  was.Fields["day"],
-			"text": {"Dari " + holder.Name + ": " + strings.Join(was.Fields["text"], "\n")},
+			"text": {"Dari " + holder.NameAt(was.At) + ": " + strings.Join(was.Fields["text"], "\n")},
 		}}
 		if err := tx.Delete(table.Drafts, domain.NodeOwner, formdrafts.RowID(was.By, was.Form)); err != nil {
 			return err

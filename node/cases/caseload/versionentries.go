@@ -127,7 +127,7 @@ func (v versions) annotate(entries []FileEntry) error {
 		}
 		e.NeedsSecond = e.Change.endsConsents()
 		if e.kept.Asked != nil {
-			e.AskedBy = e.kept.Asked.By
+			e.AskedBy, e.Asked = e.kept.Asked.By, e.kept.Asked.At
 		}
 	}
 	return nil

@@ -120,3 +120,14 @@ func (svc *Service) laterChanges(f *file, by domain.Actor) ([]LaterChange, error
 	}
 	return changes, nil
 }
+
+// NameIn returns the name, or else the initials, by which some parts of a letter call its person. It is "" if they have neither.
+func NameIn(parts []Part) string {
+	const initialsLabel = "Inisial"
+	for _, row := range slices.Concat(partOf(parts, identityKey).Rows, partOf(parts, coverKey).Rows) {
+		if row.Name == initialsLabel || slices.Contains(claimLabels[domain.ClaimName], row.Name) {
+			return row.Value
+		}
+	}
+	return ""
+}

@@ -84,9 +84,9 @@ func (s *Service) decidingAct(by domain.Actor) domain.Action {
 }
 
 // Keepers returns the hook for erasure.
-func (*Service) Keepers() []feature.Keeper {
+func (s *Service) Keepers() []feature.Keeper {
 	about := func(_ domain.Tx, work restorestate.SetAsideWork, row *feature.Row) error {
-		row.Who, row.Number, row.Day = feature.WhoIs(work.Claims...), work.Number, domain.DayOf(work.Listed)
+		row.Who, row.Number, row.Day = feature.WhoIs(work.Claims...), work.Number, domain.DayOf(work.Listed.In(s.base.Zone))
 		if work.Case != "" {
 			row.Cases = []domain.CaseID{work.Case}
 		}

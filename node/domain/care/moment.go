@@ -17,6 +17,8 @@ type Moment struct {
 	By    domain.UserID    `json:"by,omitempty"`
 	Balai domain.BalaiCode `json:"balai"`
 	At    time.Time        `json:"at"`
+
+	Written time.Time `json:"written,omitzero" doc:"When it was entered. Absent if that is at"`
 }
 
 // What a Moment may be about. The words are ids of the catalogue of pages.
@@ -69,6 +71,8 @@ func (c Care) Moments(zone *time.Location) []Moment {
 				By:    r.By,
 				Balai: r.Balai,
 				At:    r.Data.Until.In(zone),
+
+				Written: r.Written,
 			})
 		}
 	}
@@ -105,6 +109,8 @@ func addMoment[T any](m *careMoments, r Record[T], day domain.Day, what, state, 
 		By:    r.By,
 		Balai: r.Balai,
 		At:    at,
+
+		Written: r.Written,
 	})
 }
 

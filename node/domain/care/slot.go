@@ -82,6 +82,7 @@ type Slot struct {
 	Last      LastDose   `json:"last,omitzero" doc:"Only for a dose that is open or asked about"`
 
 	CancelledBy domain.UserID `json:"cancelledBy,omitempty" doc:"Whose backdated order or stop has removed it"`
+	CancelledAt time.Time     `json:"cancelledAt,omitzero" doc:"When that order or stop was written"`
 }
 
 // A LastDose is the latest of a substance, on any line of the person.

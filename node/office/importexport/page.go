@@ -7,6 +7,7 @@ import (
 	"html/template"
 	"io"
 	"maps"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -24,6 +25,7 @@ import (
 // program that could translate it.
 type page struct {
 	Title, Made, Kind string
+	About             string // heads each printed sheet
 	Parts             []part
 }
 
@@ -55,9 +57,11 @@ body{font:1rem/1.5 system-ui,sans-serif;max-width:60rem;margin:1rem auto;padding
 table{border-collapse:collapse;width:100%}caption{text-align:left;font-weight:bold}
 th,td{border:1px solid #767676;padding:.3rem .5rem;text-align:left;vertical-align:top;white-space:pre-wrap;overflow-wrap:anywhere}
 dt{font-weight:bold}dd{margin:0 0 .5rem 1rem;white-space:pre-wrap;overflow-wrap:anywhere}
+@media print{body{display:table;table-layout:fixed;width:100%;box-sizing:border-box}
+body::before{content:attr(data-about);display:table-header-group;break-inside:avoid;font-size:8pt;font-weight:bold}}
 </style>
 </head>
-<body>
+<body data-about="{{.About}}">
 <h1>{{.Title}}</h1>
 <p>{{.Kind}} Dibuat {{.Made}}. Daftar berkas dan sidik SHA-256 ada di manifest.json.</p>
 {{range .Parts}}<section>
@@ -79,13 +83,14 @@ dt{font-weight:bold}dd{margin:0 0 .5rem 1rem;white-space:pre-wrap;overflow-wrap:
 
 func (svc *Service) writePage(w io.Writer, b caseload.Bundle, kind string, at time.Time, names []string) error {
 	p := page{Title: "Kasus " + b.Case.Number, Made: moment(at, at), Kind: "Salinan lengkap satu kasus."}
+	p.About = printedAbout(b)
 	if kind == SubjectCopy {
 		p.Kind = "Salinan data untuk penerima manfaat (UU 27/2022). Catatan rahasia tentang orang lain tidak ikut."
 	}
 	p.Parts = append(p.Parts, svc.caseParts(b, at)...)
 	p.Parts = append(p.Parts, svc.paperParts(b, at, names)...)
 	p.Parts = append(p.Parts, svc.formParts(b, at)...)
-	care, err := svc.careParts(b.Care)
+	care, err := svc.careParts(b.Care, at)
 	if err != nil {
 		return err
 	}
@@ -94,11 +99,55 @@ func (svc *Service) writePage(w io.Writer, b caseload.Bundle, kind string, at ti
 	return pageHTML.Execute(w, p)
 }
 
+// printedAbout names the person, with the allergies if the archive lists medicines.
+func printedAbout(b caseload.Bundle) string {
+	about := []string{b.Person.Name(), b.Case.Number}
+	hasMedicines, allergies := false, ""
+	for _, rows := range b.Care.All() {
+		for _, r := range rows {
+			switch data := r.Data.(type) {
+			case care.Medicine:
+				hasMedicines = true
+			case care.Allergies:
+				allergies = care.MergeAllergies(allergies, data.To)
+			}
+		}
+	}
+	if hasMedicines && allergies != "" { // like its medicines, those that were replaced later are in the archive too
+		about = append(about, "Alergi yang pernah dicatat: "+allergies)
+	}
+	return strings.Join(slices.DeleteFunc(about, func(s string) bool { return s == "" }), " · ")
+}
+
 func moment(t, zone time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
 	return t.In(zone.Location()).Format("02-01-2006 15.04 MST")
+}
+
+// storedTimes are the ways in which a record of care writes an instant: as a field, and within its words.
+var storedTimes = []struct {
+	pattern *regexp.Regexp
+	layout  string
+}{
+	{regexp.MustCompile(`^\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)$`), time.RFC3339},
+	{regexp.MustCompile(`\d\d-\d\d-\d{4} \d\d\.\d\d UTC`), "02-01-2006 15.04 UTC"},
+	{regexp.MustCompile(`\d{4}-\d\d-\d\d \d\d:\d\d UTC[+-]\d\d:\d\d`), "2006-01-02 15:04 UTC-07:00"},
+}
+
+// withLocalTimes rewrites each instant of a text as moment does.
+func withLocalTimes(text string, zone time.Time) string {
+	for _, stored := range storedTimes {
+		text = stored.pattern.ReplaceAllStringFunc(text, func(written string) string {
+			t, err := time.Parse(stored.layout, written)
+			if err != nil {
+				return written
+			}
+			return moment(t, zone)
+		})
+	}
+	return text
 }
 
 // claimName returns the Indonesian name of a kind of claim.
@@ -238,11 +287,11 @@ func formOf(b caseload.Bundle, ref forms.Ref) (forms.Form, bool) {
 
 // careParts shows each record in its own words, or else field by field as it is kept: new fields
 // appear by themselves, under their own names.
-func (svc *Service) careParts(records care.Care) (out []part, err error) {
+func (svc *Service) careParts(records care.Care, at time.Time) (out []part, err error) {
 	for kind, rows := range records.All() {
 		p := part{Title: kind.Title}
 		for _, r := range rows {
-			l := list{Title: r.Written.Format("02-01-2006") + ", " + svc.balaiName(r.Balai)}
+			l := list{Title: r.Written.In(at.Location()).Format("02-01-2006") + ", " + svc.balaiName(r.Balai)}
 			if ending, isEnding := r.Data.(care.Discharge); isEnding {
 				ending.Outcome = care.StatedOutcome(care.Record[care.Discharge]{Version: r.Version, Data: ending})
 				r.Data = ending
@@ -254,6 +303,9 @@ func (svc *Service) careParts(records care.Care) (out []part, err error) {
 				return nil, fmt.Errorf("a record of %s does not become JSON", kind.Table)
 			}
 			flatten(&l.Facts, "", fields)
+			for i, fact := range l.Facts {
+				l.Facts[i][1] = withLocalTimes(fact[1], at)
+			}
 			p.Lists = append(p.Lists, l)
 		}
 		out = append(out, p)

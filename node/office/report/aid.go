@@ -9,6 +9,7 @@ import (
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/namehistory"
 )
 
 // The figures about aid. Nobody enters them by hand: an audit compares them with the files.
@@ -61,7 +62,9 @@ type AidAudit struct {
 	Next        string       `json:"next,omitempty"`
 	Total       int          `json:"total"`
 
-	Staff map[domain.UserID]string `json:"staff,omitempty" doc:"The names of the accounts on this page, closed ones too"`
+	Staff map[domain.UserID]string `json:"staff,omitempty" doc:"Today's names of the accounts on this page, closed ones too"`
+
+	FormerNames map[domain.UserID]namehistory.FormerNames `json:"formerNames,omitempty" doc:"Of those accounts that were renamed"`
 }
 
 // An AidQuery asks for a page of changes.
@@ -93,27 +96,29 @@ func (svc *Service) AidChanges(ctx context.Context, by domain.Actor, month Perio
 			return err
 		}
 		out.Items, out.Next, out.Total = shown.Items, shown.Next, len(all)
-		out.Staff, err = authorsOf(r, page.Items)
-		return err
+		return out.nameAuthors(r, page.Items)
 	})
 	return stored.UnlessFailed(out, err)
 }
 
-func authorsOf(tx domain.Tx, changes []loggedChange) (map[domain.UserID]string, error) {
-	names := map[domain.UserID]string{}
+func (a *AidAudit) nameAuthors(tx domain.Tx, changes []loggedChange) error {
+	a.Staff, a.FormerNames = map[domain.UserID]string{}, map[domain.UserID]namehistory.FormerNames{}
 	for _, c := range changes {
 		for _, id := range []domain.UserID{c.By, c.Before.By, c.After.By} {
-			if _, known := names[id]; known || id == "" {
+			if _, known := a.Staff[id]; known || id == "" {
 				continue
 			}
 			account, err := stored.Row[domain.User](tx, table.Users, domain.NodeOwner, id)
 			if err != nil {
-				return nil, err
+				return err
 			}
-			names[id] = account.Name
+			a.Staff[id] = account.Name
+			if len(account.FormerNames) > 0 {
+				a.FormerNames[id] = account.FormerNames
+			}
 		}
 	}
-	return names, nil
+	return nil
 }
 
 // A loggedChange is a change as one period sees it.

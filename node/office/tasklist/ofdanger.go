@@ -64,7 +64,7 @@ func (r *reader) readDanger(t *entry, c domain.Case) error {
 		return err
 	}
 	for _, e := range file.WaitingIncidents() {
-		t.waits = append(t.waits, ofIncident(c, e.Data.Reported, r.staff[e.By].Name, e.Written, r.staff))
+		t.waits = append(t.waits, ofIncident(c, e.Data.Reported, r.staff[e.By].NameAt(e.Written), e.Written, r.staff))
 	}
 	if !file.HasSigns() {
 		return nil

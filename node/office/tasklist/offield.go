@@ -23,7 +23,7 @@ func (r *reader) ofFieldCard(t *entry, card fieldwork.Card) ([]Wait, error) {
 	if err != nil || card.Reason == fieldwork.PersonWaits && !card.Danger {
 		return nil, err
 	}
-	e := Errand{Kind: FieldEntryWaits, Words: r.staff[card.Writer].Name, Path: fieldEntryPath + card.ID, Since: card.Received}
+	e := Errand{Kind: FieldEntryWaits, Words: r.staff[card.Writer].NameAt(card.At), Path: fieldEntryPath + card.ID, Since: card.Received}
 	escalates := card.Received.AddDate(0, 0, caseload.UnfiledDays)
 	if card.Danger {
 		e.Kind, e.Urgency, e.Due = FieldDangerWaits, domain.Within24h, card.Received.Add(atOnce)

@@ -56,7 +56,7 @@ func ofSectionRequest(r forms.Request, t caseTeam, zone *time.Location) []Wait {
 		return []Wait{back}
 	}
 	ask := Wait{Errand: about, For: For{Users: []domain.UserID{r.To}, May: access.Assist}, Until: her.Until}
-	ask.Kind, ask.Words, ask.Path = ToFillSection, t.staff[r.By].Name, "/dampingan/"+string(t.c.ID)+"/bagian/"+string(r.ID)
+	ask.Kind, ask.Words, ask.Path = ToFillSection, t.staff[r.By].NameAt(r.At), "/dampingan/"+string(t.c.ID)+"/bagian/"+string(r.ID)
 	ask.Due = r.Due.Plus(1).In(zone).Add(-time.Minute)
 	if back.From = ask.Due; !her.Until.IsZero() && her.Until.Before(back.From) {
 		back.From = her.Until

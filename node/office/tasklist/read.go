@@ -122,6 +122,8 @@ func readStaff(tx domain.Tx, into Staff) error {
 			Disabled: u.Disabled,
 			SignsIn:  u.SignsIn,
 			Left:     u.Left,
+
+			FormerNames: u.FormerNames,
 		}
 	}
 	return err

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/namehistory"
 	"serasi/node/platform/access"
 )
 
@@ -58,7 +59,12 @@ type Account struct {
 	Disabled bool
 	SignsIn  bool      // has a password
 	Left     time.Time // when the account was closed, or got other roles; zero: never, or nobody noted it
+
+	FormerNames namehistory.FormerNames
 }
+
+// NameAt names the author of an entry that was written at a time.
+func (a Account) NameAt(written time.Time) string { return a.FormerNames.At(written, a.Name) }
 
 // Works reports whether a user can look after a case.
 func (s Staff) Works(id domain.UserID) bool {

@@ -78,6 +78,7 @@ type Accounts struct {
 	backups      BackupHooks
 
 	colleagues rowcache.Extracts[account, domain.Colleague] // most pages name some
+	authors    rowcache.Extracts[domain.User, domain.User]
 
 	hung atomic.Pointer[chan struct{}] // closed when the note that took too long is written
 }

@@ -53,7 +53,7 @@ func (a *Accounts) carryOut(tx domain.Tx, s *Second) error {
 		}
 		return a.trail.Record(tx, lineOf(asker, "set backup key", domain.Done, s.About))
 	}
-	id, err := a.carryOutOnAccount(tx, asker, *s)
+	id, about, err := a.carryOutOnAccount(tx, asker, *s)
 	if err != nil {
 		return err
 	}
@@ -65,7 +65,7 @@ func (a *Accounts) carryOut(tx domain.Tx, s *Second) error {
 			return err
 		}
 	}
-	return a.trail.Record(tx, lineOf(asker, s.Act, domain.Done, "account "+string(id)))
+	return a.trail.Record(tx, lineOf(asker, s.Act, domain.Done, about))
 }
 
 // askerOf refuses the request of somebody who is no IT admin any more: it would be the act of one person.
@@ -80,21 +80,23 @@ func askerOf(tx domain.Tx, s Second) (domain.Actor, error) {
 	return row.actor("node"), err
 }
 
-func (a *Accounts) carryOutOnAccount(tx domain.Tx, asker domain.Actor, s Second) (domain.UserID, error) {
+// carryOutOnAccount returns the account, and what the audit line says about it.
+func (a *Accounts) carryOutOnAccount(tx domain.Tx, asker domain.Actor, s Second) (_ domain.UserID, about string, _ error) {
 	change := s.Change
 	if change.Account == "" {
 		row := a.blankAccount(NewUser{Login: change.Login, Name: change.Name, Roles: s.Roles, Unit: change.Unit})
 		row.Seconded = s.ID
-		return row.ID, addAccount(tx, row)
+		return row.ID, aboutAccount(row.ID), addAccount(tx, row)
 	}
 	row, err := getAccount(tx, change.Account)
 	if err != nil || row.Version != change.Version {
-		return "", cmp.Or(err, errOutdated)
+		return "", "", cmp.Or(err, errOutdated)
 	}
+	changed := row.User
 	switch s.Act {
 	case SecondRoles, SecondUnit:
 		patch := UserPatch{Name: &change.Name, Roles: &s.Roles, Unit: &change.Unit, Disabled: new(false)}
-		_, err = a.applyChange(tx, asker, row, patchedUser(row.User, patch), s)
+		changed, err = a.applyChange(tx, asker, row, patchedUser(row.User, patch), s)
 	case SecondDrop:
 		err = dropFactor(tx, row)
 	case SecondLink, SecondAdmin:
@@ -103,7 +105,7 @@ func (a *Accounts) carryOutOnAccount(tx domain.Tx, asker domain.Actor, s Second)
 	default:
 		err = fmt.Errorf("the act %q cannot be carried out", s.Act)
 	}
-	return row.ID, err
+	return row.ID, aboutChange(row.User, changed), err
 }
 
 // activateLink makes the link work that was handed out when s was asked.

@@ -22,7 +22,7 @@ func (a *Accounts) Colleagues(_ context.Context, by domain.Actor) (list []domain
 		list = slices.Grow(list, len(kept))
 		for _, c := range kept {
 			one := *c
-			one.Roles = slices.Clone(c.Roles)
+			one.Roles, one.FormerNames = slices.Clone(c.Roles), slices.Clone(c.FormerNames)
 			list = append(list, one)
 		}
 		return err
@@ -35,7 +35,33 @@ func colleagueOf(row account) *domain.Colleague {
 	if row.Disabled {
 		return nil
 	}
-	return &domain.Colleague{ID: row.ID, Name: row.Name, Roles: row.Roles, Unit: row.Unit}
+	return &domain.Colleague{ID: row.ID, Name: row.Name, Roles: row.Roles, Unit: row.Unit, FormerNames: row.FormerNames}
+}
+
+// Authors tells who wrote an entry. It knows all accounts, also the closed ones.
+type Authors struct {
+	byID map[domain.UserID]*domain.User
+}
+
+// NameAt returns what an account was called when it wrote an entry, or "" if it is no account of this balai.
+func (a Authors) NameAt(id domain.UserID, written time.Time) string {
+	if u := a.byID[id]; u != nil {
+		return u.NameAt(written)
+	}
+	return ""
+}
+
+// Authors returns the names of all who have written here. Everybody who works here may know.
+func (a *Accounts) Authors(_ context.Context, by domain.Actor) (Authors, error) {
+	authors := Authors{byID: map[domain.UserID]*domain.User{}}
+	err := a.view(by, a.right(domain.ReadStatus), func(tx domain.Tx) error {
+		all, err := a.authors.Select(tx, table.Users, func(u domain.User) *domain.User { return &u }, func(*domain.User) bool { return true })
+		for _, u := range all {
+			authors.byID[u.ID] = u
+		}
+		return err
+	})
+	return authors, err
 }
 
 // Self returns the account of by.

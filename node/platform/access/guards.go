@@ -98,7 +98,7 @@ func (a *Accounts) write(ctx context.Context, by domain.Actor, may rule, act dom
 func (a *Accounts) manage(ctx context.Context, by domain.Actor, act domain.Action, f func(domain.Tx) (domain.UserID, error)) error {
 	return a.write(ctx, by, a.right(domain.ManageUsers), act, func(r *domain.Reader) error {
 		id, err := f(r)
-		r.Line.Why = "account " + string(id)
+		r.Line.Why = aboutAccount(id)
 		return err
 	})
 }

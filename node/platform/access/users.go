@@ -3,11 +3,13 @@ package access
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/namehistory"
 	"serasi/node/domain/staffing"
 )
 
@@ -157,33 +159,49 @@ func patchedUser(u domain.User, c UserPatch) domain.User {
 // NotFound, or Forbidden.
 func (a *Accounts) Change(ctx context.Context, by domain.Actor, id domain.UserID, version uint64, c UserPatch) (domain.User, error) {
 	var out domain.User
-	err := a.manage(ctx, by, "change account", func(tx domain.Tx) (domain.UserID, error) {
+	err := a.write(ctx, by, a.right(domain.ManageUsers), "change account", func(tx *domain.Reader) error {
+		tx.Line.Why = aboutAccount(id)
 		row, err := getAccount(tx, id)
 		if err != nil {
-			return id, err
+			return err
 		}
 		next := patchedUser(row.User, c)
 		if row.Version != version {
 			out = row.User
-			return id, a.repeatedChange(tx, by, version, row.User, next)
+			return a.repeatedChange(tx, by, version, row.User, next)
 		}
 		if err := domain.Faulty(newUserFaults(asNew(next))...); err != nil {
-			return id, err
+			return err
 		}
 		if err := checkOutgoing(tx, c, next); err != nil {
-			return id, err
+			return err
 		}
 		var confirmed Second
 		if widensAccess(row.User, next) {
 			confirmed, err = a.useConfirmation(tx, by, askToChange(row, next))
 			if err != nil {
-				return id, err
+				return err
 			}
 		}
 		out, err = a.applyChange(tx, by, row, next, confirmed)
-		return id, err
+		if err != nil {
+			return err
+		}
+		tx.Line.Why = aboutChange(row.User, out)
+		return nil
 	})
 	return stored.UnlessFailed(out, err)
+}
+
+// aboutAccount is what an audit line says of the account that it concerns.
+func aboutAccount(id domain.UserID) string { return "account " + string(id) }
+
+// aboutChange is aboutAccount, with both names if the account was renamed.
+func aboutChange(before, after domain.User) string {
+	if before.Name == after.Name {
+		return aboutAccount(after.ID)
+	}
+	return fmt.Sprintf("%s: %s → %s", aboutAccount(after.ID), before.Name, after.Name)
 }
 
 func askToChange(row account, next domain.User) Second {
@@ -232,6 +250,10 @@ func (a *Accounts) applyChange(
 			return next, err
 		}
 		row.Era, row.Left = row.Era+1, a.clock().UTC()
+	}
+	if next.Name != row.Name {
+		former := namehistory.FormerAccountName{Name: row.Name, Until: a.clock().UTC()}
+		next.FormerNames = append(slices.Clone(row.FormerNames), former)
 	}
 	row.User = next
 	if err := saveAccount(a.facts, tx, row); err != nil {

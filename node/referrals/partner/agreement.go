@@ -151,6 +151,7 @@ func (r *Register) OpenScan(ctx context.Context, by domain.Actor, code domain.Ba
 	if err := cmp.Or(err, missing); err != nil {
 		return s, nil, err
 	}
+	s.At = s.At.In(r.cfg.Zone) // its day is in the name of the file
 	content, err := OpenFile(r.cfg.Blobs, domain.NodeOwner, id)
 	return s, content, err
 }

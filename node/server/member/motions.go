@@ -357,7 +357,7 @@ func reassignable(v ledger.View, realm ledger.Realm, s ledger.Subject, to ledger
 	}
 	if now < v.Heard(gone).Add(ledger.Lease) {
 		return domain.Conflict.Because("%s was heard on %s; federation officers may decide 15 days after that", gone,
-			v.Heard(gone).Time().Format("2006-01-02"))
+			v.Heard(gone).Time().UTC().Format("2006-01-02 15:04 UTC"))
 	}
 	return nil
 }

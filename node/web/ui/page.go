@@ -5,6 +5,7 @@ import (
 	"context"
 	"net/url"
 	"strings"
+	"time"
 
 	"github.com/a-h/templ"
 
@@ -37,6 +38,8 @@ type PageProps struct {
 	Help    string // address of what the handbook says about the page
 	Again   int    // seconds after which the page loads itself again, as its reader asked; 0: never
 	Print   bool   // a paper: shown without the frame when printed
+
+	About string // whom the page is about, which heads each printed sheet; see PrintedAbout
 
 	OnDemand  string // address of the part of the script that is loaded when it is needed
 	Updates   string // address at which a Live page asks what has changed
@@ -168,3 +171,11 @@ type frameKey struct{}
 func InFrame(ctx context.Context) context.Context { return context.WithValue(ctx, frameKey{}, true) }
 
 func inFrame(ctx context.Context) bool { return ctx.Value(frameKey{}) != nil }
+
+// entryTime leaves out the time of an entry that has only a day, which stands at that day's first instant.
+func entryTime(ctx context.Context, at time.Time) string {
+	if zone := i18n.Of(ctx).Zone; at.Equal(domain.DayOf(at.In(zone)).In(zone)) {
+		return i18n.Date(ctx, at)
+	}
+	return i18n.Time(ctx, at)
+}

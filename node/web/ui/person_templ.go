@@ -528,7 +528,7 @@ func StoryEntry(at time.Time, who string, links ...NavItem) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = Spoken(i18n.Time(ctx, at)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = Spoken(entryTime(ctx, at)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

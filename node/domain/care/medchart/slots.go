@@ -230,6 +230,7 @@ func (l *Line) fillUndue(slot *care.Slot, id doseID) {
 		case !o.names(id):
 		case remover != nil:
 			described, slot.State, slot.CancelledBy = o.step, care.DoseCancelled, remover.By
+			slot.CancelledAt = remover.Written
 		case o.isBefore(id):
 			described, slot.State = o.step, care.DoseBefore
 		}

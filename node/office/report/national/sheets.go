@@ -35,7 +35,8 @@ var (
 			" before: it did not use SERASI yet in that month.")
 	signerHeading   = describe("signer", "Penanda tangan", "Signer", "Kode balai yang menandatangani angka ini.", "The code of the balai that signed these figures.")
 	revisionHeading = describe("revision", "Versi", "Revision", "1 untuk laporan pertama; setiap ralat menambah satu.", "1 for the first report; each correction adds one.")
-	atHeading       = describe("at", "Dikirim", "Sent", "Tanggal angka ini dikirim, menurut UTC.", "The day on which these figures left, in UTC.")
+	atHeading       = describe("at", "Dikirim", "Sent", "Tanggal angka ini dikirim, menurut zona waktu balai yang membuat berkas ini.",
+		"The day on which these figures left, in the time zone of the balai that made this file.")
 	countedHeading  = describe("counted", "Balai dijumlah", "Balai counted", "Banyaknya balai yang ada dalam angka baris ini.", "How many balai are in the figures of this row.")
 	expectedHeading = describe("expected", "Semua balai", "All balai", "Banyaknya balai yang seharusnya melapor.", "How many balai should report.")
 	leastHeading    = describe("least", "Paling sedikit", "At least",
@@ -56,6 +57,7 @@ var (
 type book struct {
 	month report.Month
 	lang  domain.Language
+	zone  *time.Location
 }
 
 func (b book) sheet(title domain.Label, columns ...[]described) report.Worksheet {
@@ -111,7 +113,7 @@ func (b book) sheets(c Country) []report.Worksheet {
 	for _, one := range c.Balai {
 		sent := texts("", "")
 		if one.Revision > 0 {
-			sent = []report.Cell{number(one.Revision), report.TextCell(one.At.UTC().Format(time.DateOnly))}
+			sent = []report.Cell{number(one.Revision), report.TextCell(one.At.In(b.zone).Format(time.DateOnly))}
 		}
 		state := one.State
 		if one.Before {
@@ -153,7 +155,7 @@ func (s *Service) Download(ctx context.Context, by domain.Actor, m report.Month,
 	if media[format] == "" {
 		return paging.File{}, errFormat
 	}
-	return s.workbook("nasional-"+string(c.Month), format, book{c.Month, l}.sheets(c))
+	return s.workbook("nasional-"+string(c.Month), format, book{c.Month, l, s.cfg.Zone}.sheets(c))
 }
 
 // Blank returns the table for EnterFile, with a row for each balai that is missing or flawed.
@@ -166,7 +168,7 @@ func (s *Service) Blank(ctx context.Context, by domain.Actor, m report.Month, fo
 	if media[format] == "" {
 		return paging.File{}, errFormat
 	}
-	b, who := book{c.Month, l}, []described{balaiHeading, regionHeading}
+	b, who := book{c.Month, l, s.cfg.Zone}, []described{balaiHeading, regionHeading}
 	blank := b.sheet(balaiHeading.name, who, columnsOf(c.Month))
 	for _, one := range c.Balai {
 		if !one.Counted() && one.ID != string(s.cfg.Balai) {

@@ -97,7 +97,8 @@ func (v *visit) showBrief(f *ui.Form) error {
 		}
 	}
 	f.Set("kind", cmp.Or(f.Value("kind"), caseload.OwnNoteKinds[0]))
-	props := ui.PageProps{Title: i18n.Dotted(v.T("assist.nav"), b.Number), OwnHead: true, Form: sent, Frame: careparts.BriefFrame(v.Visit, b)}
+	props := ui.PageProps{Title: i18n.Dotted(v.T("assist.nav"), b.Number), OwnHead: true, Form: sent}
+	props = careparts.InBrief(v.Visit, props, b)
 	return v.Show(props, briefBody(v, f, b, part))
 }
 

@@ -25,7 +25,9 @@ func TestAPlanOnPages(t *testing.T) {
 	if !a.Has("Asesmen dulu") || !a.Has(w.At+"/formulir/F3") {
 		t.Error("without a plan the page does not lead to the assessment")
 	}
-	if strings.Count(a.HTML, "Siti &lt;b&gt;Contoh&lt;/b&gt;") != 1 {
+	const name = "Siti &lt;b&gt;Contoh&lt;/b&gt;"
+	_, shown, headsPrint := strings.Cut(a.HTML, `data-about="`+name)
+	if !headsPrint || strings.Count(shown, name) != 1 {
 		t.Error("a name is not shown once, as it was written")
 	}
 	form := w.Ask(w.At + "/rencana/tujuan")

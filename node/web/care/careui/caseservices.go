@@ -68,12 +68,12 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 		tab.earlier = 0
 	}
 	for _, r := range page {
-		tab.given = append(tab.given, v.givenService(tab.File, r, who))
+		tab.given = append(tab.given, v.givenService(tab.File, r))
 	}
 	return v.Show(ui.PageProps{Title: v.T("care.services"), OwnHead: true, Form: tab.work.Form}, servicesTabBody(v, tab))
 }
 
-func (v *visit) givenService(file care.File, r care.Record[care.Service], who map[domain.UserID]string) givenService {
+func (v *visit) givenService(file care.File, r care.Record[care.Service]) givenService {
 	s, d := givenService{BriefSession: v.cases.Assistance().SessionOf(v.By, r)}, r.Data
 	s.Fresh = s.Fresh && file.Write == nil && file.Case.State == domain.Open
 	var amount, value, elsewhere string
@@ -88,7 +88,7 @@ func (v *visit) givenService(file care.File, r care.Record[care.Service], who ma
 	} else if file.Write == nil && !file.Case.Freezes(r.Balai, r.Handoff) {
 		s.change = v.CasePath("layanan", string(r.ID))
 	}
-	s.Author = cmp.Or(s.Author, who[r.By])
+	s.Author = cmp.Or(s.Author, v.AuthorName(r.By, r.Written))
 	s.details = v.sessionDetails(s.BriefSession, i18n.Code(v.Ctx, "care.component", d.Component), d.Partner, elsewhere, d.Item, amount, value)
 	return s
 }

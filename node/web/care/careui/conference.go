@@ -117,7 +117,7 @@ func conferenceFaults(faults []domain.Fault, lines []int, nothingDecided bool) [
 func (v *visit) conferenceLine(file care.File, r care.Record[care.Conference]) (string, ui.LineProps) {
 	names := sliceutil.Map(r.Data.People, func(p care.Participant) string { return p.Name })
 	title := cmp.Or(r.Data.Topic, v.Day(r.Data.Day))
-	line := ui.LineProps{Note: i18n.Dotted(r.Data.Place, format.JoinNonEmpty(names...)), WhenNote: v.NameOrBalai(r.By, r.Balai)}
+	line := ui.LineProps{Note: i18n.Dotted(r.Data.Place, format.JoinNonEmpty(names...)), WhenNote: v.Author(r.By, r.Balai, r.Written)}
 	if r.Data.Topic != "" {
 		line.Note = i18n.Dotted(v.Day(r.Data.Day), line.Note)
 	}

@@ -111,7 +111,7 @@ func (v *visit) dose(m medicineDay, r care.ChartRow, s care.Slot, withTime bool)
 	case s.Open && !s.Offered:
 		d.Word, d.Note = v.T("dose.notyet"), i18n.Dotted(d.Note, m.show.Why(s))
 	default:
-		d.Note = i18n.Dotted(d.Note, m.show.Colleagues[s.CancelledBy])
+		d.Note = i18n.Dotted(d.Note, v.AuthorName(s.CancelledBy, s.CancelledAt))
 	}
 	return d
 }

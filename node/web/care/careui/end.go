@@ -187,7 +187,7 @@ func (v *visit) endFacts(r *care.Record[care.Discharge]) (f parts.Facts) {
 	} {
 		f.Add(v.T("care.f."+x[0]), x[1])
 	}
-	f.Add(v.T("care.by"), i18n.Dotted(v.NameOf(r.By), v.Day(v.DayOf(r.Written))))
+	f.Add(v.T("care.by"), i18n.Dotted(v.Author(r.By, r.Balai, r.Written), v.Day(v.DayOf(r.Written))))
 	return f
 }
 

@@ -138,7 +138,7 @@ func (v *visit) incidentWhen(i caseload.ReportedIncident) string {
 }
 
 func (v *visit) incidentReporter(i caseload.ReportedIncident) string {
-	return format.JoinNonEmpty(v.NameOrBalai(i.By, i.Balai), v.Code("staff.profession", i.Profession))
+	return format.JoinNonEmpty(v.Author(i.By, i.Balai, i.Written), v.Code("staff.profession", i.Profession))
 }
 
 func (v *visit) incidentByline(i caseload.ReportedIncident) string {

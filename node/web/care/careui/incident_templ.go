@@ -347,7 +347,7 @@ func reportedIncidentBody(v *visit, form *ui.Form, f web.CaseFile, i caseload.Re
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Hint(i18n.Dotted(format.Capitalize(v.DayAndTime(h.At)), v.NameOrBalai(h.By, h.Balai))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hint(i18n.Dotted(format.Capitalize(v.DayAndTime(h.At)), v.Author(h.By, h.Balai, h.At))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -61,7 +61,7 @@ func (v *visit) readMedicines(day domain.Day) (m medicineDay, err error) {
 	m.show.SetAside = m.SetAside
 	m.show.IsAway = m.Journey != nil && m.Journey.Place != journey.Disputed
 	if len(m.List) > 0 {
-		m.show.Colleagues, _ = v.ColleaguesByID()
+		v.ListsMedicines(doseparts.RecordedAllergies(v.Visit, m.Allergies))
 	}
 	if len(m.List) > 0 && m.Gives {
 		m.stamp = stamper.Stamp(m.Cases, m.Status.ValidUntil)

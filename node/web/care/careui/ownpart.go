@@ -48,7 +48,8 @@ func (v *visit) showOwn(status int, p ui.PageProps, body templ.Component) error 
 		if err != nil {
 			return err
 		}
-		p.Title, p.Head, p.Frame = i18n.Dotted(p.Title, b.Number), p.Title, careparts.BriefFrame(v.Visit, b)
+		p.Title, p.Head = i18n.Dotted(p.Title, b.Number), p.Title
+		p = careparts.InBrief(v.Visit, p, b)
 	}
 	if status == http.StatusOK {
 		return v.Show(p, body)

@@ -253,7 +253,8 @@ func (v *visit) planDetails(r *care.Record[care.Plan], file care.File) string {
 		}
 	}
 	if !p.Approved.IsZero() {
-		details = append(details, v.T("plan.approved", "day", v.Day(v.DayOf(p.Approved)), "who", v.NameOrBalai(p.ApprovedBy, r.Balai)))
+		approver := v.OrSomebody(v.Author(p.ApprovedBy, r.Balai, p.Approved))
+		details = append(details, v.T("plan.approved", "day", v.Day(v.DayOf(p.Approved)), "who", approver))
 	}
 	return i18n.Sentences(details...)
 }

@@ -9,7 +9,6 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/careparts"
-	"serasi/node/web/parts/caseparts"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/ui"
 )
@@ -76,7 +75,7 @@ func (t planTab) mayBegin() bool { return t.file.MayCare() }
 func (v *visit) sheetLine(t planTab, s forms.SheetCard) ui.LineProps {
 	line := ui.LineProps{
 		Href: v.CasePath("formulir", string(s.Sheet.ID)),
-		Note: format.JoinNonEmpty(caseparts.Author(v.Visit, t.file, s.Sheet.By, s.Sheet.Balai), i18n.ShortDate(v.Ctx, s.Sheet.At)),
+		Note: format.JoinNonEmpty(v.Author(s.Sheet.By, s.Sheet.Balai, s.Sheet.At), i18n.ShortDate(v.Ctx, s.Sheet.At)),
 	}
 	offered := slices.ContainsFunc(t.forms.Offered, func(o forms.Card) bool { return o.Code == codeOf(s) })
 	frozen := t.file.Case.Freezes(s.Sheet.Balai, s.Sheet.Handoff)

@@ -38,7 +38,8 @@ func (v *visit) travelSheetPage() error {
 		return err
 	}
 	view := sheetView{sheet, v.Visit, v.otherZone(v.Nameplate(sheet.To.Code))}
-	return v.Show(ui.PageProps{Title: v.T("travel.title"), OwnHead: true, Print: true}, travelSheetBody(v, view))
+	v.ListsMedicines(doseparts.AllergyWords(v.Visit, sheet.Allergies))
+	return v.Show(ui.PageProps{Title: v.T("travel.title"), OwnHead: true, Print: true, About: view.whose()}, travelSheetBody(v, view))
 }
 
 // otherZone is nil if a balai's zone is ours, or is not known.

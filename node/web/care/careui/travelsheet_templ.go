@@ -281,7 +281,7 @@ func sheetMedicines(v *visit, s sheetView) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.SheetTable(v.T("medicine.taken"), s.whose(), v.T("travel.medicine"), v.T("travel.last"), v.T("travel.next"), v.T("travel.quantity")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.SheetTable(v.T("medicine.taken"), v.T("travel.medicine"), v.T("travel.last"), v.T("travel.next"), v.T("travel.quantity")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

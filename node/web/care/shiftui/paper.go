@@ -12,6 +12,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
 	"serasi/node/office/report"
+	"serasi/node/web"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/doseparts"
 	"serasi/node/web/parts/format"
@@ -54,32 +55,47 @@ func (v *visit) paperListPage() error {
 }
 
 // listGrid returns the arguments of ui.PaperGrid.
-func (v *visit) listGrid(h shift.HouseShift) (caption string, columns []string, rows [][]string) {
+func (v *visit) listGrid(h shift.HouseShift) (head ui.GridHead, columns []string, rows [][]ui.GridCell) {
 	columns = []string{v.T("house.residents"), v.T("house.rollcall")}
 	withMedicines := keepsMedicines(h)
 	if withMedicines {
 		columns = append(columns, v.T("house.round"))
 	}
 	for _, r := range h.Residents {
-		row := []string{lines(format.JoinNonEmpty(r.Room, r.Bed), r.Person.Name, r.Person.Alert), emptyBox}
+		row := cells(lines(format.JoinNonEmpty(r.Room, r.Bed), r.Person.Name, r.Person.Alert), emptyBox)
 		if away := r.Person.Away; journey.Explains(away) {
-			row[1] = v.Code("care.absence", away.Kind)
+			row[1].Text = v.Code("care.absence", away.Kind)
 		} else if away != nil {
-			row[1] = lines(emptyBox, v.Code("care.absence", away.Kind))
+			row[1].Text = lines(emptyBox, v.Code("care.absence", away.Kind))
 		}
 		if withMedicines {
-			row = append(row, v.paperDoses(r))
+			row = append(row, ui.GridCell{About: v.aboveDoses(r, r.Person.Name), Text: v.paperDoses(r)})
 		}
-		rows = append(rows, append(row, ""))
+		rows = append(rows, append(row, ui.GridCell{}))
 	}
-	return v.Day(v.Today()), append(columns, v.T("house.notes")), rows
+	return ui.GridHead{About: i18n.Dotted(h.Name, v.Day(v.Today()))}, append(columns, v.T("house.notes")), rows
 }
 
-// paperWarnings is what must stand above a person's doses on any sheet.
+func cells(texts ...string) []ui.GridCell {
+	return sliceutil.Map(texts, func(text string) ui.GridCell { return ui.GridCell{Text: text} })
+}
+
+// aboveDoses is what each sheet with one of a person's doses says above them.
+func (v *visit) aboveDoses(r shift.Resident, who string) string {
+	if r.Medicines == nil {
+		return ""
+	}
+	return lines(who, web.RepeatedAllergies(doseparts.AllergyWords(v.Visit, r.Medicines.Allergies)))
+}
+
+// paperWarnings stand between aboveDoses and the first dose.
 func (v *visit) paperWarnings(r shift.Resident) string {
 	m := r.Medicines
 	texts := []string{v.chartOf(r).SetAsideWarning(), referralparts.CopyWarning(v.Visit, m.Copy)}
-	texts = append(texts, v.chartOf(r).DisputeWarning(r.Journey), doseparts.AllergyWords(v.Visit, m.Allergies))
+	texts = append(texts, v.chartOf(r).DisputeWarning(r.Journey))
+	if all := doseparts.AllergyWords(v.Visit, m.Allergies); all != web.RepeatedAllergies(all) {
+		texts = append(texts, all)
+	}
 	texts = append(texts, v.WordsIf(!m.Status.BackAt.IsZero(), "dose.hold.return"), v.WordsIf(!m.Keeps, "house.round.part"))
 	for _, line := range m.Status.Lines {
 		if len(line.Holds) > 0 {
@@ -160,8 +176,8 @@ func (v *visit) monthsAround(first time.Time) (chips []ui.NavItem) {
 	return chips
 }
 
-// chartGrid returns the arguments of ui.PaperGrid. The caption says all that must stay with a sheet.
-func (v *visit) chartGrid(chart shift.DoseChart, first time.Time) (caption string, columns []string, rows [][]string) {
+// chartGrid returns the arguments of ui.PaperGrid.
+func (v *visit) chartGrid(chart shift.DoseChart, first time.Time) (head ui.GridHead, columns []string, rows [][]ui.GridCell) {
 	columns = []string{v.monthName(first)}
 	days := first.AddDate(0, 1, -1).Day()
 	for day := range days {
@@ -169,13 +185,15 @@ func (v *visit) chartGrid(chart shift.DoseChart, first time.Time) (caption strin
 	}
 	for _, row := range chart.Rows {
 		name := lines(strings.Replace(row.Time, ":", ".", 1)+" "+row.Name, row.Dose, v.WordsIf(row.Allergic, "medicine.allergic"))
-		rows = append(rows, append([]string{name}, sliceutil.Map(row.States, func(state string) string { return doseMarks[state] })...))
+		marks := sliceutil.Map(row.States, func(state string) string { return doseMarks[state] })
+		rows = append(rows, append(cells(name), cells(marks...)...))
 	}
 	r := chart.Resident
 	for _, line := range r.Medicines.Status.Lines {
 		if name := v.asNeededWords(line); name != "" {
-			rows = append(rows, append([]string{name}, make([]string, days)...))
+			rows = append(rows, append(cells(name), make([]ui.GridCell, days)...))
 		}
 	}
-	return lines(i18n.Dotted(r.Room, r.Bed, r.Person.Name, r.Person.Number), v.paperWarnings(r)), columns, rows
+	who := i18n.Dotted(r.Room, r.Bed, r.Person.Name, r.Person.Number)
+	return ui.GridHead{About: v.aboveDoses(r, who), Warnings: v.paperWarnings(r)}, columns, rows
 }

@@ -53,7 +53,8 @@ func (v *visit) rollCallLead(h shift.HouseShift) string {
 	present := sliceutil.Filter(h.Residents, func(r shift.Resident) bool { return r.Person.Away == nil })
 	last := v.T("house.rollcall.never")
 	if !h.RollCall.At.IsZero() {
-		last = v.T("house.rollcall.last", "when", v.DayAndTime(h.RollCall.At), "who", v.colleague(h.RollCall.By))
+		caller := v.OrSomebody(v.AuthorName(h.RollCall.By, h.RollCall.At))
+		last = v.T("house.rollcall.last", "when", v.DayAndTime(h.RollCall.At), "who", caller)
 	}
 	return i18n.Sentences(v.T("house.present", "n", len(present), "all", len(h.Residents)), last)
 }

@@ -130,7 +130,7 @@ func seesPart(h shift.HouseShift) bool {
 func (v *visit) chartOf(r shift.Resident) doseparts.Chart {
 	return doseparts.Chart{
 		V: v.Visit, Path: personPath(r) + "/obat", Person: r.Person.Name, House: v.placeID(),
-		Gives: true, Keeps: r.Medicines.Keeps, SetAside: r.Medicines.SetAside, Colleagues: v.colleagues(),
+		Gives: true, Keeps: r.Medicines.Keeps, SetAside: r.Medicines.SetAside,
 	}
 }
 
@@ -384,7 +384,7 @@ func (v *visit) recordRound() error {
 	if both, stale := domain.BothVersions(err); stale {
 		slot, _ := both.Current.(care.Slot)
 		first, _ := slot.Settled()
-		who := doseparts.Chart{V: v.Visit, Colleagues: v.colleagues()}.Entry(first)
+		who := doseparts.Chart{V: v.Visit}.Entry(first)
 		text := i18n.Sentences(first.What, v.T("dose.beaten."+first.Outcome, "who", who), v.T("house.give.unsaved"))
 		return v.showRound(http.StatusConflict, v.CaseID(), refusal{title: v.T("dose.beaten"), text: text, beaten: in})
 	}

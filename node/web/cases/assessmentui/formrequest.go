@@ -121,7 +121,7 @@ func (v *visit) signatureWords(s formparts.FoldedSheet, g forms.Signature) strin
 	if g.TypedBy != "" {
 		return v.T("ask.typed", "name", g.Name, "profession", as, "who", v.WithBalaiNames(g.TypedBy), "when", when)
 	}
-	said := i18n.Dotted(cmp.Or(g.Signer, g.Name, s.File.Names[g.By], v.SpokenBalai(g.Balai)), as, when)
+	said := i18n.Dotted(cmp.Or(g.Signer, g.Name, v.AuthorName(g.By, g.At), v.SpokenBalai(g.Balai)), as, when)
 	i := slices.IndexFunc(s.Sections, func(section forms.SectionView) bool { return section.Key == g.Section })
 	if i < 0 || s.Sections[i].Hidden {
 		return said
@@ -170,7 +170,8 @@ func (v *visit) showAsked(status int, a caseload.AskedSection, answers, refusal 
 	if err != nil {
 		return err
 	}
-	p.Title, p.Head, p.Frame = i18n.Dotted(p.Title, b.Number), p.Title, careparts.BriefFrame(v.Visit, b)
+	p.Title, p.Head = i18n.Dotted(p.Title, b.Number), p.Title
+	p = careparts.InBrief(v.Visit, p, b)
 	return v.ShowStatus(status, p, askedSectionBody(v, a, b, answers, refusal, conflicts))
 }
 

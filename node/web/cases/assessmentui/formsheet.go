@@ -59,7 +59,7 @@ func (v *visit) sectionFold(s formparts.FoldedSheet, i int) ui.FoldProps {
 		fold.Note = v.T("form.state." + string(section.State))
 	}
 	if a := section.Answer; a != nil {
-		fold.Note = format.JoinNonEmpty(fold.Note, caseparts.Author(v.Visit, s.File, a.By, a.Balai), i18n.ShortDate(v.Ctx, a.At))
+		fold.Note = format.JoinNonEmpty(fold.Note, v.Author(a.By, a.Balai, a.At), i18n.ShortDate(v.Ctx, a.At))
 	}
 	fold.Note = format.JoinNonEmpty(fold.Note, v.colleagueNote(s, section))
 	if section.Hidden {

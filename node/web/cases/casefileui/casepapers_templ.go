@@ -240,7 +240,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 					ctx = templ.InitializeContext(ctx)
 					for _, c := range slices.Backward(f.Person.Claims) {
 						said := i18n.Dotted(v.Code("claim", string(c.Kind)), v.Code("standing", string(c.Standing)), c.Source)
-						templ_7745c5c3_Err = ui.SideLine(v.claimValue(c), "", i18n.Dotted(said, caseparts.Author(v.Visit, f, c.By, c.Balai), i18n.ShortDate(ctx, c.At)), v.retractClaim(f, c)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.SideLine(v.claimValue(c), "", i18n.Dotted(said, v.Author(c.By, c.Balai, c.At), i18n.ShortDate(ctx, c.At)), v.retractClaim(f, c)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -328,7 +328,7 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page domain.Page[do
 								}()
 							}
 							ctx = templ.InitializeContext(ctx)
-							templ_7745c5c3_Err = ui.Hint(i18n.Dotted(v.Code("doc", d.Kind), i18n.Of(ctx).Size(d.Size), i18n.ShortDate(ctx, d.At), caseparts.Author(v.Visit, f, d.By, d.Balai))).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = ui.Hint(i18n.Dotted(v.Code("doc", d.Kind), i18n.Of(ctx).Size(d.Size), i18n.ShortDate(ctx, d.At), v.Author(d.By, d.Balai, d.At))).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}

@@ -70,16 +70,16 @@ type storyEvent struct{ title, href, text, who string }
 func (v *visit) storyEventOf(f web.CaseFile, m caseload.Moment) (e storyEvent) {
 	switch {
 	case m.Step != nil:
-		e.title, e.who = v.stepTitle(f, *m.Step), caseparts.Author(v.Visit, f, m.Step.By, m.Step.Balai)
+		e.title, e.who = v.stepTitle(f, *m.Step), v.Author(m.Step.By, m.Step.Balai, cmp.Or(m.Step.Written, m.Step.At))
 		e.title = cmp.Or(i18n.Sentences(parts.Codes(v.Visit, "story.changed", m.Changed())...), e.title)
 		if m.Step.What != domain.FormSigned {
 			e.text = i18n.Stored(v.Ctx, v.Say(m.Step.Words))
 		}
 	case m.Document != nil:
-		e.title, e.who = v.T("story.document", "title", m.Document.Title), caseparts.Author(v.Visit, f, m.Document.By, m.Document.Balai)
+		e.title, e.who = v.T("story.document", "title", m.Document.Title), v.Author(m.Document.By, m.Document.Balai, m.At)
 		e.href = v.CasePath("dokumen", string(m.Document.ID))
 	case m.Consent != nil:
-		e.title, e.who = v.T("story.consent"), caseparts.Author(v.Visit, f, m.Consent.By, m.Consent.Balai)
+		e.title, e.who = v.T("story.consent"), v.Author(m.Consent.By, m.Consent.Balai, m.At)
 		e.text = consentparts.Words(v.Visit, v.partners, *m.Consent)
 	case m.Handoff != nil:
 		h := m.Handoff
@@ -87,16 +87,16 @@ func (v *visit) storyEventOf(f web.CaseFile, m caseload.Moment) (e storyEvent) {
 		e.text = i18n.Dotted(v.T("handoff.stage."+h.StageInFull()), i18n.Reason(v.Ctx, h.Reason))
 		e.href = "/rujukan/" + string(h.ID)
 	case m.Sheet != nil:
-		e.title, e.who = m.Sheet.Title.In(v.Lang), caseparts.Author(v.Visit, f, m.Sheet.Sheet.By, m.Sheet.Sheet.Balai)
+		e.title, e.who = m.Sheet.Title.In(v.Lang), v.Author(m.Sheet.Sheet.By, m.Sheet.Sheet.Balai, m.Sheet.Sheet.At)
 		e.href = v.CasePath("formulir", string(m.Sheet.Sheet.ID))
 	case m.Letter != nil:
 		e.title = v.T("story.letter."+string(m.Letter.Kind), "number", m.Letter.Number)
-		e.href, e.who = paths.Letter(m.Letter.ID), caseparts.Author(v.Visit, f, m.Letter.By, m.Letter.Balai)
+		e.href, e.who = paths.Letter(m.Letter.ID), v.Author(m.Letter.By, m.Letter.Balai, m.At)
 	case m.Outside != nil:
-		e.title, e.who = v.outsideTitle(*m.Outside), caseparts.Author(v.Visit, f, m.Outside.By, "")
+		e.title, e.who = v.outsideTitle(*m.Outside), v.Author(m.Outside.By, "", m.At)
 		e.href, e.text = "/rujukan/luar/"+string(m.Outside.ID), v.Code("reply.answer", m.Outside.Answer)
 	case m.Care != nil:
-		e.title, e.who = v.Code("care.moment", m.Care.What), caseparts.Author(v.Visit, f, m.Care.By, m.Care.Balai)
+		e.title, e.who = v.Code("care.moment", m.Care.What), v.Author(m.Care.By, m.Care.Balai, cmp.Or(m.Care.Written, m.At))
 		e.text = i18n.Dotted(v.Code("care."+careLists[m.Care.What], m.Care.State), m.Care.Words)
 	}
 	return e
@@ -134,8 +134,8 @@ func (v *visit) stepTitle(f web.CaseFile, s domain.Step) string {
 	return i18n.Code(v.Ctx, "step", s.What)
 }
 
-func (v *visit) noteByline(f web.CaseFile, n domain.Note) string {
-	author := format.JoinNonEmpty(caseparts.Author(v.Visit, f, n.By, n.Balai), v.Code("staff.profession", n.Profession))
+func (v *visit) noteByline(n domain.Note) string {
+	author := format.JoinNonEmpty(v.Author(n.By, n.Balai, n.Written), v.Code("staff.profession", n.Profession))
 	return i18n.Dotted(author, v.Code("note", n.Kind), n.Place, i18n.Of(v.Ctx).Clock(n.At))
 }
 

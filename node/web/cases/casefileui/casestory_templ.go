@@ -307,7 +307,7 @@ func noteEntry(v *visit, f web.CaseFile, n domain.Note) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.StoryEntry(n.At, v.noteByline(f, n), append(v.noteLinks(f, n), v.retractLinks(f, string(n.ID), n.By)...)...).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.StoryEntry(n.At, v.noteByline(n), append(v.noteLinks(f, n), v.retractLinks(f, string(n.ID), n.By)...)...).Render(templ.WithChildren(ctx, templ_7745c5c3_Var10), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

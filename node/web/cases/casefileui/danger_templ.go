@@ -128,7 +128,7 @@ func dangerBody(v *visit, form *ui.Form, f web.CaseFile, d caseload.DangerView) 
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = ui.StoryEntry(l.At, v.NameOrBalai(l.By, l.Balai)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.StoryEntry(l.At, v.Author(l.By, l.Balai, l.At)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -208,7 +208,7 @@ func followUps(v *visit, list []caseload.RiskFollowedUp) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.StoryEntry(done.At, v.NameOf(done.By)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.StoryEntry(done.At, v.AuthorName(done.By, done.At)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -14,7 +14,6 @@ import (
 	"serasi/node/web"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
-	"serasi/node/web/parts/caseparts"
 	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
 )
@@ -94,16 +93,14 @@ func (v *visit) showRetractions(form *ui.Form) error {
 	if e, isOne := v.justWritten(entries.Items); isOne && !query.Since.IsZero() {
 		return v.Redirect(v.retractPath(e.ID))
 	}
-	var f web.CaseFile // a colleague of another profession cannot read the case
-	f.Names, _ = v.ColleaguesByID()
 	v.Visit.NamePerson(v.CaseID())
 	page := ui.PageProps{Title: v.T("undo.entry"), Form: form}
 	if query.ID != "" && len(entries.Items) > 0 {
 		form.Action = v.retractPath(query.ID)
-		return v.Show(page, retractBody(v, form, f, entries.Items[0]))
+		return v.Show(page, retractBody(v, form, entries.Items[0]))
 	}
 	if query.About != nil || !query.Since.IsZero() {
-		return v.Show(page, retractionsBody(v, f, nil, entries))
+		return v.Show(page, retractionsBody(v, nil, entries))
 	}
 	marked, err := v.cases.Retractions(v.Ctx, v.By, v.CaseID())
 	if err != nil {
@@ -113,7 +110,7 @@ func (v *visit) showRetractions(form *ui.Form) error {
 		marked = sliceutil.Filter(marked, func(r caseload.Retraction) bool { return r.ID == id })
 		entries = domain.Page[caseload.FileEntry]{}
 	}
-	return v.Show(page, retractionsBody(v, f, marked, entries))
+	return v.Show(page, retractionsBody(v, marked, entries))
 }
 
 func (v *visit) retract() error {
@@ -202,19 +199,19 @@ func (v *visit) declineForm(e caseload.FileEntry) *ui.Form {
 	return v.reviewForm(caseload.Retraction{ID: e.ID})
 }
 
-func (v *visit) entryLine(f web.CaseFile, e caseload.FileEntry, act ui.Act) ui.LineProps {
+func (v *visit) entryLine(e caseload.FileEntry, act ui.Act) ui.LineProps {
 	if i := strings.LastIndex(e.Text, ", "); cmp.Or(e.Of, e.Kind) == table.Consents && i >= 0 { // it ends with the recipient
 		e.Text = e.Text[:i] + v.WithBalaiNames(e.Text[i:])
 	}
-	return ui.LineProps{What: e.Text, When: i18n.Time(v.Ctx, e.Written), WhenNote: caseparts.Author(v.Visit, f, e.By, e.Balai), Act: act}
+	return ui.LineProps{What: e.Text, When: i18n.Time(v.Ctx, e.Written), WhenNote: v.Author(e.By, e.Balai, e.Written), Act: act}
 }
 
-func (v *visit) retractionLine(f web.CaseFile, r caseload.Retraction) ui.LineProps {
+func (v *visit) retractionLine(r caseload.Retraction) ui.LineProps {
 	return ui.LineProps{
 		Note:     v.T("retract.written", "day", i18n.ShortDate(v.Ctx, r.Written)),
 		What:     i18n.Sentences(v.Code("retract.reason", r.Reason), r.Why),
 		When:     i18n.Time(v.Ctx, r.At),
-		WhenNote: caseparts.Author(v.Visit, f, r.By, r.Balai),
+		WhenNote: v.Author(r.By, r.Balai, r.At),
 	}
 }
 

@@ -15,13 +15,12 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/revocation"
-	"serasi/node/web"
 	"serasi/node/web/i18n"
 	"serasi/node/web/ui"
 )
 
 //go:noinline
-func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) templ.Component {
+func retractBody(v *visit, form *ui.Form, e caseload.FileEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -50,7 +49,7 @@ func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Line(v.entryTitle(cmp.Or(e.Of, e.Kind), e.Claim, e.Change), v.entryLine(f, e, ui.Act{})).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Line(v.entryTitle(cmp.Or(e.Of, e.Kind), e.Claim, e.Change), v.entryLine(e, ui.Act{})).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -80,7 +79,7 @@ func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 				var templ_7745c5c3_Var4 string
 				templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(v.Say(e.Obstacle))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/retract.templ`, Line: 20, Col: 25}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/retract.templ`, Line: 19, Col: 25}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 				if templ_7745c5c3_Err != nil {
@@ -103,7 +102,7 @@ func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = retractForm(v, form, f, e).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = retractForm(v, form, e).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -119,7 +118,7 @@ func retractBody(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 }
 
 //go:noinline
-func retractForm(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) templ.Component {
+func retractForm(v *visit, form *ui.Form, e caseload.FileEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -143,7 +142,7 @@ func retractForm(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 		var templ_7745c5c3_Var6 string
 		templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(v.retractLead(e))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/retract.templ`, Line: 34, Col: 22}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/retract.templ`, Line: 33, Col: 22}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var6))
 		if templ_7745c5c3_Err != nil {
@@ -158,7 +157,7 @@ func retractForm(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 			return templ_7745c5c3_Err
 		}
 		if e.AskedBy != "" {
-			templ_7745c5c3_Err = ui.Hint(v.T("retract.askedby", "name", f.Names[e.AskedBy])).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Hint(v.T("retract.askedby", "name", v.AuthorName(e.AskedBy, e.Asked))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -206,7 +205,7 @@ func retractForm(v *visit, form *ui.Form, f web.CaseFile, e caseload.FileEntry) 
 }
 
 //go:noinline
-func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, entries domain.Page[caseload.FileEntry]) templ.Component {
+func retractionsBody(v *visit, marked []caseload.Retraction, entries domain.Page[caseload.FileEntry]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -231,7 +230,7 @@ func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, ent
 			var templ_7745c5c3_Var9 string
 			templ_7745c5c3_Var9, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("retract.none"))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/retract.templ`, Line: 53, Col: 26}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/casefileui/retract.templ`, Line: 52, Col: 26}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var9))
 			if templ_7745c5c3_Err != nil {
@@ -307,7 +306,7 @@ func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, ent
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Line(v.entryTitle(r.Kind, r.Claim, r.Change), v.retractionLine(f, r)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Line(v.entryTitle(r.Kind, r.Claim, r.Change), v.retractionLine(r)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -332,7 +331,7 @@ func retractionsBody(v *visit, f web.CaseFile, marked []caseload.Retraction, ent
 			ctx = templ.InitializeContext(ctx)
 			for _, e := range entries.Items {
 				title := v.entryTitle(cmp.Or(e.Of, e.Kind), e.Claim, e.Change)
-				templ_7745c5c3_Err = ui.Line(title, v.entryLine(f, e, ui.GoTo(v.retractPath(e.ID), v.T("undo.do")).About(title))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Line(title, v.entryLine(e, ui.GoTo(v.retractPath(e.ID), v.T("undo.do")).About(title))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -12,6 +12,7 @@ import (
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/caseparts"
+	"serasi/node/web/parts/doseparts"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/parts/paths"
 	"serasi/node/web/parts/sliceutil"
@@ -48,6 +49,9 @@ func (v *visit) summaryFacts(f web.CaseFile) []ui.Fact {
 		var confirm ui.NavItem
 		if len(s.Named) > 0 && f.MayAdd() && f.Case.Lead == v.By.User && f.Case.Died == "" {
 			confirm = ui.NavItem{Href: v.CasePath("obat") + "#tambah", Label: v.T("summary.medicines.confirm")}
+		}
+		if len(s.Medicines)+len(s.Named) > 0 {
+			v.ListsMedicines(doseparts.RecordedAllergies(v.Visit, s.Allergies))
 		}
 		add(v.T("medicine.allergy"), v.allergyWords(s), v.CasePath("obat"), ui.NavItem{})
 		add(v.T("summary.medicines"), v.medicineWords(s), v.CasePath("obat"), confirm)

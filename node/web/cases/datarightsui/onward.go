@@ -70,7 +70,11 @@ func (v *visit) sheetPage() error {
 	if err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("wish.sheet"), OwnHead: true, Print: true}, sheetBody(v, sheet))
+	page := ui.PageProps{Title: v.T("wish.sheet"), OwnHead: true, Print: true}
+	if len(sheet.Wishes) > 0 { // the name may be erased already
+		page.About = sheet.Wishes[0].Number
+	}
+	return v.Show(page, sheetBody(v, sheet))
 }
 
 func (v *visit) holder() domain.BalaiCode { return domain.BalaiCode(v.Part("holder")) }

@@ -45,7 +45,8 @@ func (v *visit) questionState(file familytracing.File) string {
 }
 
 func (v *visit) askedBy(q familytracing.Question) string {
-	return v.T("tracing.asked.by", "who", cmp.Or(v.ColleagueNames()[q.By], v.T("care.somebody")), "day", v.Day(q.Until.Plus(-familytracing.QuestionDays)))
+	asker := v.OrSomebody(v.AuthorName(q.By, q.At))
+	return v.T("tracing.asked.by", "who", asker, "day", v.Day(q.Until.Plus(-familytracing.QuestionDays)))
 }
 
 // notAsked says which balai the question has not reached, and why.

@@ -10,7 +10,6 @@ import (
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/web/i18n"
-	"serasi/node/web/parts/caseparts"
 	"serasi/node/web/parts/consentparts"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/parts/paths"
@@ -161,7 +160,7 @@ func (v *visit) givenConsents(c circleView) (list []ui.Fact) {
 		if x.GivenBy != "person" {
 			how = i18n.Sentences(how, v.T("circle.given.by", "who", cmp.Or(x.Name, consentparts.GivenWords(v.Visit, x.GivenBy, ""))))
 		}
-		how = i18n.Sentences(how, v.TOf("circle.given.noted", "who", caseparts.Author(v.Visit, c.CaseFile, x.By, x.Balai)))
+		how = i18n.Sentences(how, v.TOf("circle.given.noted", "who", v.Author(x.By, x.Balai, x.At)))
 		list = append(list, ui.Fact{Label: consentparts.Title(v.Visit, v.partners, x), Value: how})
 	}
 	return list

@@ -6,9 +6,11 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/cases/journey"
 	"serasi/node/cases/letter"
 	"serasi/node/domain/referral"
+	"serasi/node/web"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/parts/paths"
@@ -162,6 +164,20 @@ func paperFacts(rows []letter.Row) []ui.Fact {
 func paperNumber(l letter.Letter) (facts []ui.Fact, date string) {
 	rows := l.HeadRows()
 	return paperFacts(rows[:len(rows)-1]), rows[len(rows)-1].Value
+}
+
+// paperAbout is what each sheet with these parts repeats. It takes name and allergies only from the parts themselves,
+// so the front of a confidential letter tells no more than before.
+func paperAbout(l letter.Letter, parts []letter.Part) string {
+	var text []string
+	for _, p := range parts {
+		text = append(text, p.Text)
+		for _, row := range p.Rows {
+			text = append(text, row.Name+": "+row.Value)
+		}
+	}
+	allergies := caseload.AllergiesIn(strings.Join(text, "\n"))
+	return i18n.Dotted(l.Number, letter.NameIn(parts), web.RepeatedAllergies(allergies))
 }
 
 // paperHead returns the arguments of ui.Letterhead. The last line names the sender.

@@ -417,7 +417,7 @@ func grantsBody(v *visit, f *ui.Form, page []access.Grant, rest parts.Rest, name
 			}
 			ctx = templ.InitializeContext(ctx)
 			for _, g := range page {
-				templ_7745c5c3_Err = ui.Line(cmp.Or(names[g.User], v.T("care.somebody")), v.grantLine(g, names[cmp.Or(g.RenewedBy, g.By)])).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Line(cmp.Or(names[g.User], v.T("care.somebody")), v.grantLine(g, v.AuthorName(cmp.Or(g.RenewedBy, g.By), cmp.Or(g.Renewed, g.From)))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

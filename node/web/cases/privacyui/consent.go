@@ -9,7 +9,6 @@ import (
 	"serasi/node/domain/copyrules"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
-	"serasi/node/web/parts/caseparts"
 	"serasi/node/web/parts/consentparts"
 	"serasi/node/web/parts/paths"
 	"serasi/node/web/parts/sliceutil"
@@ -151,7 +150,7 @@ func (v *visit) consentLine(f web.CaseFile, c domain.Consent) ui.LineProps {
 	line := ui.LineProps{
 		What:     i18n.Dotted(c.Purpose, consentparts.GivenWords(v.Visit, c.GivenBy, copyrules.ConsentWay(c))),
 		When:     i18n.ShortDate(v.Ctx, c.At),
-		WhenNote: caseparts.Author(v.Visit, f, c.By, c.Balai),
+		WhenNote: v.Author(c.By, c.Balai, c.At),
 	}
 	line.What = i18n.Dotted(line.What, v.TOf("consent.seen", "who", c.Witness))
 	if c.Withdrawn.IsZero() && f.Can(domain.WriteCase) {

@@ -147,17 +147,13 @@ func (v *visit) erasurePage() error {
 	if err != nil {
 		return err
 	}
-	names, _, err := v.AllNames()
-	if err != nil {
-		return err
-	}
 	f := v.Form()
 	f.Values["lain"] = e.Spared
 	page := ui.PageProps{Title: v.T("erase.title")}
 	if e.Open() && len(e.Cases) > 0 {
 		page.Lead, err = v.whose(e.Cases[0], "")
 	}
-	return v.Present(err, page, erasureBody(v, f, e, names))
+	return v.Present(err, page, erasureBody(v, f, e))
 }
 
 // traceOptions are the traces that wait for an answer, or those that do not.

@@ -232,7 +232,7 @@ func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 }
 
 //go:noinline
-func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[domain.UserID]string) templ.Component {
+func erasureBody(v *visit, f *ui.Form, e access.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -265,7 +265,7 @@ func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[domain.UserID
 				{Label: v.T("privacy.number"), Value: strings.Join(e.Numbers, ", ")},
 				{Label: v.T("erase.reason"), Value: v.Code("erasurereason", e.Reason)},
 				{Label: v.T("erase.letter"), Value: e.Letter},
-				{Label: v.T("erase.asked.by"), Value: names[e.AskedBy]},
+				{Label: v.T("erase.asked.by"), Value: v.AuthorName(e.AskedBy, e.Asked)},
 				{Label: v.T("erase.asked.at"), Body: ui.When(e.Asked)},
 				{Label: v.T("privacy.state"), Body: erasureTag(e)},
 			}).Render(ctx, templ_7745c5c3_Buffer)
@@ -304,7 +304,7 @@ func erasureBody(v *visit, f *ui.Form, e access.Erasure, names map[domain.UserID
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.ShortNotice(ui.Good, v.T("erase.certificate"), v.T("erase.done.by", "name", names[e.Second], "when", i18n.Time(ctx, e.Done))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.ShortNotice(ui.Good, v.T("erase.certificate"), v.T("erase.done.by", "name", v.AuthorName(e.Second, e.Confirmed), "when", i18n.Time(ctx, e.Done))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var11), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

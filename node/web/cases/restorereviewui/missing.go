@@ -82,7 +82,7 @@ func (v *visit) entryTitle(item restorereview.SetAsideItem, e restorestate.SetAs
 }
 
 func (v *visit) entryLine(e restorestate.SetAsideEntry) ui.LineProps {
-	p := ui.LineProps{What: e.Text, When: i18n.Time(v.Ctx, e.At), WhenNote: v.NameOf(e.By), TagKind: ui.Wait}
+	p := ui.LineProps{What: e.Text, When: i18n.Time(v.Ctx, e.At), WhenNote: v.AuthorName(e.By, e.At), TagKind: ui.Wait}
 	switch {
 	case e.Code == "":
 	case e.Kind == "rounds":

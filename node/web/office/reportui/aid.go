@@ -3,7 +3,6 @@ package reportui
 import (
 	"cmp"
 
-	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/office/report"
 	"serasi/node/web/i18n"
@@ -50,7 +49,7 @@ func (v *visit) aidFilters() []ui.NavItem {
 	}
 }
 
-func (v *visit) aidVersion(version *care.AidVersion, staff map[domain.UserID]string) string {
+func (v *visit) aidVersion(version *care.AidVersion) string {
 	if version == nil {
 		return v.T("aid.absent")
 	}
@@ -59,7 +58,8 @@ func (v *visit) aidVersion(version *care.AidVersion, staff map[domain.UserID]str
 		amount = i18n.Of(v.Ctx).Int(version.Amount) + " " + cmp.Or(version.Unit, "×")
 	}
 	item := cmp.Or(version.Item, v.Code("care.component", version.Component))
-	written := v.T("aid.written", "who", cmp.Or(staff[version.By], v.T("care.somebody")), "time", i18n.Time(v.Ctx, version.At))
+	author := v.OrSomebody(v.AuthorName(version.By, version.At))
+	written := v.T("aid.written", "who", author, "time", i18n.Time(v.Ctx, version.At))
 	return i18n.Dotted(i18n.Of(v.Ctx).Rupiah(version.Value), item, amount, v.Day(version.Day), written)
 }
 
@@ -67,14 +67,14 @@ func (v *visit) aidChangeTitle(c report.ChangedAid) string {
 	return i18n.Dotted(v.T("aid.kind."+string(c.Kind)), v.signedRupiah(c.Difference), v.WordsIf(c.AfterSigning, "aid.filter.signed"))
 }
 
-func (v *visit) aidChangeFacts(c report.ChangedAid, staff map[domain.UserID]string) (facts parts.Facts) {
+func (v *visit) aidChangeFacts(c report.ChangedAid) (facts parts.Facts) {
 	if c.Card != nil {
 		name := i18n.Dotted(caseparts.CardName(*c.Card), c.Card.Number)
 		facts = append(facts, ui.Fact{Label: v.T("aid.case"), Body: ui.More(paths.Card(*c.Card), name)})
 	}
-	facts.Add(v.T("aid.before"), v.aidVersion(c.Before, staff))
-	facts.Add(v.T("aid.after"), v.aidVersion(c.After, staff))
-	facts.Add(v.T("aid.by"), i18n.Dotted(staff[c.By], i18n.Time(v.Ctx, c.At)))
+	facts.Add(v.T("aid.before"), v.aidVersion(c.Before))
+	facts.Add(v.T("aid.after"), v.aidVersion(c.After))
+	facts.Add(v.T("aid.by"), i18n.Dotted(v.AuthorName(c.By, c.At), i18n.Time(v.Ctx, c.At)))
 	reason := ""
 	if c.Reason != "" {
 		reason = v.Code("retract.reason", c.Reason)

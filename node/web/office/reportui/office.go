@@ -120,7 +120,8 @@ func (v *visit) showComplaint(f *ui.Form) error {
 	}
 	f.Set("answer", c.Answer)
 	f.SetVersion(c.Version)
-	return v.Show(ui.PageProps{Title: v.T("complaint.one", "number", c.ID), Form: f, Print: true}, complaintBody(v, f, c))
+	title := v.T("complaint.one", "number", c.ID)
+	return v.Show(ui.PageProps{Title: title, Form: f, Print: true, About: title}, complaintBody(v, f, c))
 }
 
 func (v *visit) answerComplaint() error {

@@ -261,10 +261,10 @@ func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 	})
 }
 
-// BriefFrame stands above every page of a profession about a person, as caseFrame does for those who read the file.
+// briefFrame stands above every page of a profession about a person, as caseFrame does for those who read the file.
 //
 //go:noinline
-func BriefFrame(v *web.Visit, b caseload.Brief) templ.Component {
+func briefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -341,6 +341,12 @@ func DispatchLines(v *web.Visit, title string, letters []letter.Dispatch) templ.
 		}
 		return nil
 	})
+}
+
+// InBrief puts a page into the frame of a person's brief, and has each of its printed sheets name the person.
+func InBrief(v *web.Visit, p ui.PageProps, b caseload.Brief) ui.PageProps {
+	p.Frame, p.About = briefFrame(v, b), i18n.Dotted(b.Name, b.Number)
+	return p
 }
 
 var _ = templruntime.GeneratedTemplate

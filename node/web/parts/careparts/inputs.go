@@ -159,7 +159,7 @@ func RecordLine(v *web.Visit, k Sheet, file care.File, r Row) (title string, lin
 			details = append(details, text)
 		}
 	}
-	line.What, line.WhenNote = strings.Join(details, " · "), v.NameOrBalai(r.by, r.Balai)
+	line.What, line.WhenNote = strings.Join(details, " · "), v.Author(r.by, r.Balai, r.written)
 	if k.InputsOf(file, r) != nil {
 		line.Act = ui.GoTo(paths.Case(file.Case.ID, k.Path+"/"+string(r.Id)), v.T("ui.change")).About(title + ", " + line.Note)
 	}

@@ -25,14 +25,6 @@ func FileWithSituation(v *web.Visit, cases *caseload.Cases) (web.CaseFile, error
 	return f, err
 }
 
-// Author names who wrote something: somebody here, or the balai it came from.
-func Author(v *web.Visit, f web.CaseFile, by domain.UserID, balai domain.BalaiCode) string {
-	if balai != "" && balai != v.Balai {
-		return v.SpokenBalai(balai)
-	}
-	return f.Names[by]
-}
-
 // ClaimKinds are the kinds of claim in the order of form F1.
 var ClaimKinds = []domain.ClaimKind{
 	domain.ClaimName, domain.ClaimAlias, domain.ClaimNIK, domain.ClaimKK, domain.ClaimSex, domain.ClaimBorn, domain.ClaimBirthplace,

@@ -31,7 +31,6 @@ type Chart struct {
 	Gives, Keeps bool
 	SetAside     bool // care from before a restore waits to be entered again
 	IsAway       bool // a transfer has taken the person away, so no dose is scheduled here
-	Colleagues   map[domain.UserID]string
 }
 
 // Link leads to a page below the list. pairs are names and values of its query.
@@ -72,10 +71,7 @@ func (c Chart) act(allowed bool, act ui.Act, about string) ui.Act {
 
 // Author is who wrote an entry.
 func (c Chart) Author(d care.WrittenDose) string {
-	if d.Balai != c.V.Balai {
-		return c.V.SpokenBalai(d.Balai)
-	}
-	return cmp.Or(c.Colleagues[d.By], c.V.T("care.somebody"))
+	return c.V.OrSomebody(c.V.Author(d.By, d.Balai, d.At))
 }
 
 // Entry says who wrote an entry, and when the dose was given if that is known.
@@ -209,4 +205,12 @@ func AllergyWords(v *web.Visit, a *care.Allergies) string {
 		return v.T("medicine.allergy.none")
 	}
 	return v.T("medicine.allergy.to", "what", a.To)
+}
+
+// RecordedAllergies is AllergyWords for a record, which may be nil.
+func RecordedAllergies(v *web.Visit, r *care.Record[care.Allergies]) string {
+	if r == nil {
+		return AllergyWords(v, nil)
+	}
+	return AllergyWords(v, &r.Data)
 }

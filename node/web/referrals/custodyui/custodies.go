@@ -20,7 +20,8 @@ func Pages(room membership.Custodies) web.Section {
 		if err != nil {
 			return err
 		}
-		return v.Show(ui.PageProps{Title: v.T("custody.title"), Lead: answer(v.Visit, sheet), Print: true}, sheetBody(v.Visit, sheet))
+		page := ui.PageProps{Title: v.T("custody.title"), Lead: answer(v.Visit, sheet), Print: true, About: sheet.Number}
+		return v.Show(page, sheetBody(v.Visit, sheet))
 	}, "getCustodySheet", domain.ReadCase, domain.FollowUp)
 	r.Page("GET /tanggung-jawab/{id}/berkas", func(v *visit) error {
 		name, content, err := v.room.File(v.Ctx, v.By, domain.CaseID(v.Part("id")))

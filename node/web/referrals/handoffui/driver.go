@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
+	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/ui"
@@ -42,9 +43,11 @@ func (v *visit) driverPage() error {
 		return err
 	}
 	sheet := driverSheet{handoff: h.ID}
+	page := ui.PageProps{Title: v.T("driver.title"), Lead: v.T("driver.lead"), Print: true, About: seen.Number}
 	if !seen.Released { // any free text may tell a secret
 		sheet.alert = v.T("driver.ask")
 	} else {
+		page.About = i18n.Dotted(seen.Name, seen.Number)
 		sheet.alert = strings.TrimSpace(v.driverAdvice(h.Summary.Dangers) + " " + seen.Alert)
 		sheet.passenger.Add(v.T("driver.name"), format.JoinNonEmpty(seen.Name, v.sexAndBand(*h.Summary)))
 		sheet.passenger.Prose(v.T("f7.journey"), h.Summary.Journey)
@@ -63,5 +66,5 @@ func (v *visit) driverPage() error {
 	sheet.home.Add(v.T("driver.from"), v.SiteName)
 	sheet.home.Add(v.T("directory.phone"), balaiIn(all, h.From).Profile.Phone)
 	sheet.home.Add(v.T("f7.contact"), h.Summary.Contact)
-	return v.Show(ui.PageProps{Title: v.T("driver.title"), Lead: v.T("driver.lead"), Print: true}, driverBody(sheet))
+	return v.Show(page, driverBody(sheet))
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/care/medicines"
+	"serasi/node/cases/caseload"
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
@@ -14,6 +15,7 @@ import (
 	"serasi/node/referrals/handoff/handoffstatus"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
+	"serasi/node/web/parts/doseparts"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/parts/paths"
 	"serasi/node/web/parts/referralparts"
@@ -79,7 +81,29 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string, wat
 		v.AboutCase(h.Case)
 	}
 	h.stamp = v.stampOf(h, watch)
-	return v.Show(ui.PageProps{Title: v.T("handoff.kind." + string(h.Kind)), OwnHead: true, Form: f}, handoffBody(v, f, h))
+	page := ui.PageProps{Title: v.T("handoff.kind." + string(h.Kind)), OwnHead: true, Form: f}
+	if v.Subject == "" {
+		page.About = v.HandoffSubject(read)
+	}
+	if h.chart != nil {
+		v.ListsMedicines(doseparts.RecordedAllergies(v.Visit, h.chart.Allergies))
+	} else {
+		v.ListsMedicines(offeredAllergies(read))
+	}
+	return v.Show(page, handoffBody(v, f, h))
+}
+
+// offeredAllergies is what the shown part of an offer's letter says of allergies.
+func offeredAllergies(h referral.Handoff) string {
+	if h.Summary == nil {
+		return ""
+	}
+	return caseload.AllergiesIn(letterHealth(h))
+}
+
+// printedOffer heads an offer in a print of several.
+func (v *visit) printedOffer(h referral.Handoff) string {
+	return i18n.Dotted(v.HandoffSubject(h), web.RepeatedAllergies(offeredAllergies(h)))
 }
 
 // recheckAfter is how often the page is read again while the node compares itself with the ledger, whose end writes no row.

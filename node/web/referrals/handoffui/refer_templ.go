@@ -24,6 +24,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -146,6 +147,7 @@ func referBody(v *visit, f *ui.Form, r referView) templ.Component {
 	})
 }
 
+//go:noinline
 func stopsAfterSending() templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -175,6 +177,7 @@ func stopsAfterSending() templ.Component {
 	})
 }
 
+//go:noinline
 func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -494,6 +497,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 	})
 }
 
+//go:noinline
 func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -537,7 +541,7 @@ func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Compone
 				var templ_7745c5c3_Var18 string
 				templ_7745c5c3_Var18, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("refer.full"))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `refer.templ`, Line: 123, Col: 25}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/refer.templ`, Line: 123, Col: 25}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var18))
 				if templ_7745c5c3_Err != nil {
@@ -571,6 +575,8 @@ func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Compone
 }
 
 // preparedFields say which preparation a form changes, if any, and what it took from the case.
+//
+//go:noinline
 func preparedFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -620,6 +626,7 @@ func preparedFields(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func reasonFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -668,6 +675,8 @@ func reasonFields(f *ui.Form) templ.Component {
 }
 
 // kindQuestion has no default, because the answer decides whether responsibility moves.
+//
+//go:noinline
 func kindQuestion(f *ui.Form, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -697,6 +706,8 @@ func kindQuestion(f *ui.Form, hint string) templ.Component {
 }
 
 // bedOfTransfer shows the question about a bed once kindQuestion is answered with a transfer.
+//
+//go:noinline
 func bedOfTransfer(f *ui.Form, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -741,6 +752,8 @@ func bedOfTransfer(f *ui.Form, hint string) templ.Component {
 }
 
 // ownHealthField is the health text of one person of a group. It is absent if their case could not be read.
+//
+//go:noinline
 func ownHealthField(f *ui.Form, person ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -775,6 +788,8 @@ func ownHealthField(f *ui.Form, person ui.Option) templ.Component {
 }
 
 // bedQuestion stands in the open.
+//
+//go:noinline
 func bedQuestion(f *ui.Form, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -803,6 +818,7 @@ func bedQuestion(f *ui.Form, hint string) templ.Component {
 	})
 }
 
+//go:noinline
 func moreLetterFields(f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -859,6 +875,7 @@ func moreLetterFields(f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func noteForHead(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -886,6 +903,7 @@ func noteForHead(v *visit, f *ui.Form) templ.Component {
 	})
 }
 
+//go:noinline
 func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -936,6 +954,7 @@ func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
 	})
 }
 
+//go:noinline
 func unreferableBody(v *visit, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

@@ -34,7 +34,8 @@ func (a Commands) writeSheet(balai, identity, path string) (sheet SheetFile, err
 	if sheet.recipient, err = recoverykey.RecipientOf(identity); err != nil {
 		return sheet, err
 	}
-	page := recoverysheet.Page{Balai: balai, Printed: time.Now(), Fingerprint: backup.KeyFingerprint(sheet.recipient), Identity: identity}
+	now := time.Now().In(a.Zone())
+	page := recoverysheet.Page{Balai: balai, Printed: now, Fingerprint: backup.KeyFingerprint(sheet.recipient), Identity: identity}
 	text, err := page.Text()
 	if err != nil {
 		return sheet,

@@ -68,6 +68,8 @@ async function read(parts, signal) {
   if (page.body.dataset.live !== data.live) throw 0; // It was drawn for another user, or in the training.
   dispatchEvent(new Event('renewing'));
   for (const part of parts) replace(part, page.getElementById(part.id));
+  const about = page.getElementById('isi')?.dataset.about; // It heads each printed sheet, and has the allergies.
+  if (about) all('main')[0].dataset.about = about;
   const notice = page.getElementById('sebab');
   if (notice && !document.getElementById(notice.id)) { // it says why parts have gone
     source.before(notice);
