@@ -215,7 +215,7 @@ func testPowerCutSuspendsNothing(t *testing.T) {
 	}
 }
 
-func TestRevertedVoterSuspendsOnce(t *testing.T) {
+func TestRevertedVoterSuspendsOnceForEachRevert(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	virtual.Each(t, []string{"only the ledger shows it", "backup peers show it too"}, func(t *testing.T, how string) {
@@ -225,32 +225,43 @@ func TestRevertedVoterSuspendsOnce(t *testing.T) {
 			gwa.Backup()
 			gwa.WaitKept()
 		}
-		gwa.Stop()
-		image := gwa.Image()
-		gwa.Start()
-		gwa.Open("Paimin", nil)
-		for range 2 { // the leader stores how far a voter has got only with later entries
-			given(c, srk, c.Of("MGL"), srk.Open("Sesudah snapshot", nil).ID)
+		for revert := 1; revert <= 2; revert++ {
+			c.WaitFor("GWA to vote", func() bool { return status(t, gwa).Raft.Voters == 3 })
+			gwa.Stop()
+			image := gwa.Image()
+			gwa.Start()
+			gwa.Open("Paimin", nil)
+			for range 2 { // the leader stores how far a voter has got only with later entries
+				given(c, srk, c.Of("MGL"), srk.Open("Sesudah snapshot", nil).ID)
+				gwa.WaitLevel()
+			}
+			gwa.Stop()
+			gwa.PutBackUnreviewed(image)
+			gwa.Start()
+			c.WaitFor("GWA to notice", func() bool {
+				c.Revive() // it opens again if the first verdict shows the revert; a later one finds it running
+				checkup := gwa.Checkup()
+				return checkup.Has("ledger.reverted") && checkup.Has("access.suspended")
+			})
+			refused(t, errOf(gwa.As("worker").Me(t.Context())), http.StatusUnauthorized, "")
+			reviewWithoutAdmin(t, gwa.SignIn("head"), gwa.SignIn("dpo"))
+			gwa.Stop()
+			gwa.Start()
+			c.WaitFor("GWA to abstain", func() bool {
+				c.Revive()
+				return gwa.Checkup().Has("ledger.reverted") && errOf(gwa.As("head").Me(t.Context())) == nil
+			})
+			if count := countSuspensions(t, gwa.As("head")); count != revert {
+				t.Fatalf("%d reverts have suspended access %d times", revert, count)
+			}
+			gwa.Stop()
+			gwa.Rejoin()
+			gwa.Start()
 			gwa.WaitLevel()
-		}
-		gwa.Stop()
-		gwa.PutBackUnreviewed(image)
-		gwa.Start()
-		c.WaitFor("GWA to notice", func() bool {
-			c.Revive() // it opens again if the first verdict shows the revert; a later one finds it running
-			checkup := gwa.Checkup()
-			return checkup.Has("ledger.reverted") && checkup.Has("access.suspended")
-		})
-		refused(t, errOf(gwa.As("worker").Me(t.Context())), http.StatusUnauthorized, "")
-		reviewWithoutAdmin(t, gwa.SignIn("head"), gwa.SignIn("dpo"))
-		gwa.Stop()
-		gwa.Start()
-		c.WaitFor("GWA to abstain", func() bool {
-			c.Revive()
-			return gwa.Checkup().Has("ledger.reverted") && errOf(gwa.As("head").Me(t.Context())) == nil
-		})
-		if count := countSuspensions(t, gwa.As("head")); count != 1 {
-			t.Errorf("one revert has suspended access %d times", count)
+			if gwa.Checkup().Has("keeper.newer") {
+				must(t, gwa.As("head").GiveUpNewerCopy(t.Context()))
+				gwa.WaitKept()
+			}
 		}
 	})
 }
