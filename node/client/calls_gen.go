@@ -2425,6 +2425,12 @@ func (c *Client) Footprint(ctx context.Context) (Footprint, error) {
 	return call[Footprint](ctx, c, Request{Method: "GET", Path: "/api/v1/node/footprint"})
 }
 
+// DestroyFormerFolder calls DELETE /api/v1/node/former-folders/{folder}.
+// Destroy a data folder that a restore set aside, with its backups. The node must have tested a backup since.
+func (c *Client) DestroyFormerFolder(ctx context.Context, folder string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/node/former-folders/" + segment(folder)}, nil)
+}
+
 // Log calls GET /api/v1/node/log.
 // The last lines of the log, JSON each, oldest first.
 func (c *Client) Log(ctx context.Context) (LogOut, error) {

@@ -2413,23 +2413,24 @@ type Entries struct {
 
 // Erasure is the schema Erasure of the OpenAPI document.
 type Erasure struct {
-	ID        string    `json:"id"`
-	Cases     []string  `json:"cases"`
-	Numbers   []string  `json:"numbers"`
-	Reason    string    `json:"reason"`
-	Letter    string    `json:"letter"`
-	Asked     time.Time `json:"asked"`
-	AskedBy   string    `json:"askedBy"`
-	Due       time.Time `json:"due,omitzero"` // The deadline of the request that it answers
-	Confirmed time.Time `json:"confirmed,omitzero"`
-	Second    string    `json:"second,omitempty"`
-	Done      time.Time `json:"done,omitzero"`
-	Gone      time.Time `json:"gone,omitzero"` // When the last backup that holds it has aged out
-	Dropped   time.Time `json:"dropped,omitzero"`
-	Traces    []Trace   `json:"traces,omitempty"` // While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared
-	Shown     []string  `json:"shown,omitempty"`  // Ids of the traces that may be erased. Confirming gets 409 once if another has come
-	Spared    []string  `json:"spared,omitempty"` // Ids of those that stay
-	Owed      *OwedData `json:"owed,omitempty"`   // While it waits, for those who decide it: another balai still lacks something of these cases
+	ID            string    `json:"id"`
+	Cases         []string  `json:"cases"`
+	Numbers       []string  `json:"numbers"`
+	Reason        string    `json:"reason"`
+	Letter        string    `json:"letter"`
+	Asked         time.Time `json:"asked"`
+	AskedBy       string    `json:"askedBy"`
+	Due           time.Time `json:"due,omitzero"` // The deadline of the request that it answers
+	Confirmed     time.Time `json:"confirmed,omitzero"`
+	Second        string    `json:"second,omitempty"`
+	Done          time.Time `json:"done,omitzero"`
+	Gone          time.Time `json:"gone,omitzero"` // When the last backup that holds it has aged out
+	Dropped       time.Time `json:"dropped,omitzero"`
+	FormerFolders []string  `json:"formerFolders,omitempty"` // Once done: folders that a restore set aside, which may hold the person
+	Traces        []Trace   `json:"traces,omitempty"`        // While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared
+	Shown         []string  `json:"shown,omitempty"`         // Ids of the traces that may be erased. Confirming gets 409 once if another has come
+	Spared        []string  `json:"spared,omitempty"`        // Ids of those that stay
+	Owed          *OwedData `json:"owed,omitempty"`          // While it waits, for those who decide it: another balai still lacks something of these cases
 }
 
 // Errand is the schema Errand of the OpenAPI document.
@@ -2984,6 +2985,9 @@ type FormerFolder struct {
 	Name       string `json:"name"`
 	Incomplete bool   `json:"incomplete,omitempty"` // Not all of it could be read, so it may have more work than is listed
 	Open       int    `json:"open,omitempty"`       // How many of its items wait, also those that you may not see
+	Outside    bool   `json:"outside,omitempty"`    // It lies where the node cannot delete it
+	AwaitsHead bool   `json:"awaitsHead,omitempty"` // This node has a tested backup, so the head may have the folder destroyed
+	Confirmed  bool   `json:"confirmed,omitempty"`  // The head has decided that, and the node has not finished it
 }
 
 // FormerName is the schema FormerName of the OpenAPI document.
@@ -7401,6 +7405,7 @@ type SetAsideEntry struct {
 // SetAsideItem is the schema SetAsideItem of the OpenAPI document.
 type SetAsideItem struct {
 	ID        string          `json:"id"`
+	Folder    string          `json:"folder,omitempty"` // The former data folder that it is from
 	Case      string          `json:"case,omitempty"`
 	Number    string          `json:"number,omitempty"`
 	Name      string          `json:"name,omitempty"`
@@ -8742,11 +8747,12 @@ type WishReply struct {
 
 // WishSheet is the schema WishSheet of the OpenAPI document.
 type WishSheet struct {
-	Head       Letterhead `json:"head"`
-	Wishes     []Wish     `json:"wishes"` // The oldest first. The state of each is that of this balai
-	Open       int        `json:"open"`   // How many answers are still to come
-	Refusals   int        `json:"refusals"`
-	BackupsEnd time.Time  `json:"backupsEnd,omitzero"` // When the last backup of the balai that have erased has aged out
+	Head          Letterhead `json:"head"`
+	Wishes        []Wish     `json:"wishes"` // The oldest first. The state of each is that of this balai
+	Open          int        `json:"open"`   // How many answers are still to come
+	Refusals      int        `json:"refusals"`
+	BackupsEnd    time.Time  `json:"backupsEnd,omitzero"`     // When the last backup of the balai that have erased has aged out
+	FormerFolders []string   `json:"formerFolders,omitempty"` // Folders that a restore set aside here, which may hold an erased person
 }
 
 // WishThing is the schema WishThing of the OpenAPI document.

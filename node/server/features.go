@@ -35,7 +35,7 @@ func (n *Node) openFeatures() error {
 	n.medicines = new(medicines.Over(n.cases))
 	n.doors.add(staffapi.TravelSheetCalls(n.cases, &n.folder.Names))
 	n.carers = carers.New(n.folder.Base(), n.cases, n.courier, n.member.CustodianOf, 2*n.folder.Config.Tuning.GossipInterval)
-	n.setAside = restorereview.New(n.folder.Base())
+	n.setAside = restorereview.New(n.folder.Base(), n.folder.TidyFormerFolders)
 	n.changes = web.NewChanges()
 	n.folder.DB.Watch(n.changes.Wrote)
 	n.shifts = shift.New(n.folder.Base(), n.cases, n.handoffs.DisputeArrival)

@@ -15,6 +15,7 @@ import (
 	"serasi/node/platform/telemetry"
 	"serasi/node/server/backup"
 	"serasi/node/server/backup/peerbackup"
+	"serasi/node/server/datadir"
 	"serasi/node/server/housekeeping"
 	"serasi/node/server/member"
 	"serasi/node/server/monitor"
@@ -75,7 +76,8 @@ func (n *Node) openMonitor() error {
 	}
 	n.keeping = peerbackup.New(n.folder, n.member, n.backups.Recipient, rules)
 	atPeers := peerbackup.PeerCopies{Service: n.keeping}
-	n.house.Copies, n.house.CopyBegun = []housekeeping.DocumentSource{n.backups, atPeers}, atPeers.Begun
+	inFormerFolders := datadir.FormerDocuments{Dir: n.folder.Config.Dir}
+	n.house.Copies, n.house.CopyBegun = []housekeeping.DocumentSource{n.backups, inFormerFolders, atPeers}, atPeers.Begun
 	n.keeping.OnGiveUp = n.courier.NoteReverted
 	n.doors.add(staffapi.KeeperCalls(n.keeping), peerbackupui.Pages(n.keeping))
 	n.doors.add(staffapi.ReplacedCalls(n.privacy))

@@ -23,12 +23,15 @@ func (missingWork) Finish(context.Context, domain.Actor, string) error { return 
 
 func (missingWork) ConfirmCheck(context.Context, domain.Actor, domain.CaseID) error { return nil }
 
+func (missingWork) DestroyFolder(context.Context, domain.Actor, string) error { return nil }
+
 var _ = addRoom("missing work", func(*world) staffapi.Calls {
 	return staffapi.MissingWorkCalls(missingWork{}, func(context.Context, domain.Actor) error { return nil })
 }, func(w *world, do doer) {
 	id := strings.Repeat("a", 32)
 	do(w, "head", "GET", base+"/node/missing-work", "", 200)
 	do(w, "head", "DELETE", base+"/node/missing-work/"+id, "", 204)
+	do(w, "head", "DELETE", base+"/node/former-folders/serasi.former-20270103-093000", "", 204)
 	do(w, "head", "POST", base+"/cases/"+id+"/repair-check", "", 204)
 	do(w, "head", "POST", base+"/keepers/go-on", "", 204)
 })

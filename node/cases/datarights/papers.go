@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
@@ -22,6 +23,8 @@ type WishSheet struct {
 	Open       int               `json:"open" doc:"How many answers are still to come"`
 	Refusals   int               `json:"refusals"`
 	BackupsEnd time.Time         `json:"backupsEnd,omitzero" doc:"When the last backup of the balai that have erased has aged out"`
+
+	FormerFolders []string `json:"formerFolders,omitempty" doc:"Folders that a restore set aside here, which may hold an erased person"`
 }
 
 // Sheet returns the sheet of the person whose wish this is. Where the case is hidden it names no other
@@ -42,9 +45,15 @@ func (s *Service) Sheet(ctx context.Context, by domain.Actor, id string) (sheet 
 				sheet.add(r.shown(by, c), c.Hidden || c.ID == "" && r.Hidden)
 			}
 		}))
-		if err == nil {
-			sheet.Head, err = s.cfg.Office.HeadToday(tx)
+		if err != nil {
+			return err
 		}
+		if slices.ContainsFunc(sheet.Wishes, func(w Wish) bool { return !w.BackupsEnd.IsZero() }) {
+			if sheet.FormerFolders, err = restorestate.FolderNames(tx); err != nil {
+				return err
+			}
+		}
+		sheet.Head, err = s.cfg.Office.HeadToday(tx)
 		return err
 	})
 	return stored.UnlessFailed(sheet, err)

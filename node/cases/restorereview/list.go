@@ -27,6 +27,7 @@ type MissingWork struct {
 // A SetAsideItem is the work on one case, or that outside the case files.
 type SetAsideItem struct {
 	ID        string                       `json:"id"`
+	Folder    string                       `json:"folder,omitempty" doc:"The former data folder that it is from"`
 	Case      domain.CaseID                `json:"case,omitempty"`
 	Number    string                       `json:"number,omitempty"`
 	Name      string                       `json:"name,omitempty"`
@@ -93,6 +94,7 @@ func (s *Service) addItems(r *domain.Reader, by domain.Actor, out *MissingWork) 
 	for _, work := range all {
 		open[work.Folder]++
 		item, err := s.itemFor(r, by, work)
+		item.Folder = work.Folder
 		switch {
 		case err != nil:
 			return err
@@ -104,10 +106,7 @@ func (s *Service) addItems(r *domain.Reader, by domain.Actor, out *MissingWork) 
 		}
 	}
 	out.SetAside = append(out.SetAside, others...)
-	out.Folders, err = Folders(r)
-	for i, f := range out.Folders {
-		out.Folders[i].Open = open[f.Name]
-	}
+	out.Folders, err = formerFolders(r, open)
 	return err
 }
 

@@ -22,10 +22,14 @@ const ofRestore = "restore"
 type Service struct {
 	base feature.Base
 	gate access.Gate
+
+	tidyFolders func(context.Context) error
 }
 
-// New returns the service of a node.
-func New(base feature.Base) *Service { return &Service{base, access.Gate{Clock: base.Clock}} }
+// New returns the service of a node. tidyFolders deletes the former folders whose destruction is confirmed.
+func New(base feature.Base, tidyFolders func(context.Context) error) *Service {
+	return &Service{base: base, gate: access.Gate{Clock: base.Clock}, tidyFolders: tidyFolders}
+}
 
 var errNoItem = domain.NotFound.Because("there is no such record")
 

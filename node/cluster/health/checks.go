@@ -233,6 +233,7 @@ var machineChecks = []check{
 		},
 	},
 	sheetFileCheck,
+	formerFolderCheck,
 	{
 		code:     "certificate.ends",
 		severity: Mild,

@@ -156,6 +156,7 @@ var faulty = map[string]func(*health.Facts){
 	},
 	"revocation.failed": func(f *health.Facts) { f.Store.FailedRevocations = 1 },
 	"backup.missing":    func(f *health.Facts) { f.Backup.CasesLackOne = true },
+	"former.outside":    func(f *health.Facts) { f.Machine.FormerFolders = []string{"/var/lib/serasi.former-20270103-093000"} },
 	"key.sheet-file":    func(f *health.Facts) { f.Machine.SheetFile = "/var/lib/serasi.sheet" },
 	"backup.incomplete": func(f *health.Facts) { f.Backup.Damaged = 2 },
 	"backup.expired":    func(f *health.Facts) { f.Backup.Expired = 36 * 24 * time.Hour },

@@ -94,6 +94,8 @@ type Machine struct {
 
 	SheetFile string // where the recovery sheet still lies as a file; empty: nowhere that is known
 
+	FormerFolders []string // paths of data folders that a restore has set aside where the node cannot delete them
+
 	CertificateLeft       time.Duration // until that of the people's port ends; 0: it has none, or renews its own
 	PublicCertificateLeft time.Duration // 0: the public port is closed, or uses that of the people's port
 	AuthorityLeft         time.Duration // until the balai's own authority ends; 0: it has none

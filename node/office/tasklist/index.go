@@ -233,7 +233,7 @@ func (x *Index) Wrote(t table.Name, owner, id string) {
 	concernsAll := t == table.Houses || t == table.Courses || t == table.WorkshopPromises || t == table.Forms ||
 		t == table.Settings && id == access.OneUnitRow
 	isQuietSetting := t == table.Settings && id != profileRow.id && id != suspensionRow.id && id != mergersRow.id &&
-		id != gapsRow.id && !strings.HasPrefix(id, restorestate.UncheckedRow)
+		id != gapsRow.id && id != formerFoldersRow.id && !strings.HasPrefix(id, restorestate.UncheckedRow)
 	if !concernsAll && (!byItself && !caseTables[t] || isQuietSetting) {
 		return
 	}

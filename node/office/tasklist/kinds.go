@@ -262,6 +262,8 @@ var kinds = map[string]Kind{
 	ToEnterAgain:  {Harm: HarmCare},
 	ToCheckRepair: {Harm: HarmRights},
 
+	ToDestroyFolder: {Harm: HarmRights},
+
 	// What ends on a date. A token is replaced in another program, and a stand-in's time may simply be over.
 	string(expiry.Grant):       {Harm: HarmCare},
 	string(expiry.ProgramKey):  {Harm: HarmRoutine, LeadsOn: true},

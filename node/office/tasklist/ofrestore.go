@@ -1,6 +1,7 @@
 package tasklist
 
 import (
+	"net/url"
 	"slices"
 
 	"serasi/node/domain"
@@ -19,6 +20,8 @@ const (
 	SetAsideCare  = "set aside care" // a dose, an allergy or a danger is only in a former data folder
 	ToEnterAgain  = "set aside"      // any work that is only there
 	ToCheckRepair = "repair check"   // a case has rows from an older copy
+
+	ToDestroyFolder = "former folder" // erasures do not reach a former data folder, and the node no longer needs it
 )
 
 var suspensionRow = row{table.Settings, domain.NodeOwner, access.SuspensionRow}
@@ -46,6 +49,19 @@ func ofGaps(gaps []restorestate.Gap) []Wait {
 	e := Errand{Kind: ToCheckGap, Path: restoredWorkPage, Since: latest.To, Urgency: domain.Within24h}
 	who := For{Roles: slices.Concat(workers, []domain.Role{staffing.Nurse, staffing.Carer})}
 	return []Wait{{Errand: e, For: who, Until: latest.To.Add(week)}}
+}
+
+var formerFoldersRow = row{table.Settings, domain.NodeOwner, restorestate.FoldersRow}
+
+// ofFormerFolders leaves the decision to the head, because the folder may have the only copy of some work.
+func ofFormerFolders(all []restorestate.Folder) (list []Wait) {
+	for _, f := range all {
+		if f.AwaitsHead() {
+			e := Errand{Kind: ToDestroyFolder, Path: restoredWorkPage + "?folder=" + url.QueryEscape(f.Name), Since: f.Tested}
+			list = append(list, Wait{Errand: e, For: For{Roles: []domain.Role{domain.Head}}})
+		}
+	}
+	return list
 }
 
 // ofSetAside asks the lead to enter the work again, and warns lead and nurses at once if care may depend on it.

@@ -176,6 +176,9 @@ func (r *reader) ofSetting(t *entry, decode func(any) error) ([]Wait, error) {
 	if t.at == gapsRow {
 		return rowsAlone(ofGaps)(r, t, decode)
 	}
+	if t.at == formerFoldersRow {
+		return rowsAlone(ofFormerFolders)(r, t, decode)
+	}
 	if strings.HasPrefix(t.at.id, restorestate.UncheckedRow) {
 		return rowsBy((*reader).ofUnchecked)(r, t, decode)
 	}

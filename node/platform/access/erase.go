@@ -8,6 +8,7 @@ import (
 	"slices"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
@@ -247,9 +248,27 @@ func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err 
 			Outcome: domain.Done,
 			Why:     "erasure " + e.ID,
 		}
-		return errors.Join(putErasure(tx, e), revocation.Clear(tx, pending.Effect), p.trail.Record(tx, line))
+		if err := putErasure(tx, e); err != nil {
+			return err
+		}
+		if err := revocation.Clear(tx, pending.Effect); err != nil {
+			return err
+		}
+		if err := p.trail.Record(tx, line); err != nil {
+			return err
+		}
+		return addFormerFolders(tx, &e)
 	})
 	return e, err
+}
+
+// addFormerFolders names on a receipt what the erasure has not reached. The names are never stored with it,
+// because the head may have a folder destroyed at any time.
+func addFormerFolders(tx domain.Tx, e *Erasure) (err error) {
+	if !e.Done.IsZero() {
+		e.FormerFolders, err = restorestate.FolderNames(tx)
+	}
+	return err
 }
 
 // FinishErasures does what two people decided and a crash cut short. The node
@@ -300,10 +319,18 @@ func (p *Privacy) changeErasure(ctx context.Context, by domain.Actor, id, what s
 func (p *Privacy) Erasures(ctx context.Context, by domain.Actor) (list []Erasure, err error) {
 	err = p.guard.Read(ctx, by, domain.Oversee, "erasures", func(tx *domain.Reader) (err error) {
 		list, err = erasures(tx)
-		for i := range list {
-			err = errors.Join(err, p.addTraces(tx, by, &list[i]))
+		if err != nil {
+			return err
 		}
-		return err
+		for i := range list {
+			if err := p.addTraces(tx, by, &list[i]); err != nil {
+				return err
+			}
+			if err := addFormerFolders(tx, &list[i]); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 	slices.Reverse(list)
 	return stored.UnlessFailed(list, err)

@@ -195,6 +195,8 @@ type Erasure struct {
 	Gone      time.Time       `json:"gone,omitzero" doc:"When the last backup that holds it has aged out"`
 	Dropped   time.Time       `json:"dropped,omitzero"` // taken back before it was confirmed
 
+	FormerFolders []string `json:"formerFolders,omitempty" doc:"Once done: folders that a restore set aside, which may hold the person"`
+
 	Traces []feature.Trace `json:"traces,omitempty" doc:"While it waits, for those who decide it: what may be about a namesake, and goes too unless it is spared"`
 	Shown  []string        `json:"shown,omitempty" doc:"Ids of the traces that may be erased. Confirming gets 409 once if another has come"`
 	Spared []string        `json:"spared,omitempty" doc:"Ids of those that stay"`

@@ -159,6 +159,18 @@ func (db *DB) HasBlob(name string) bool {
 
 func noContent() error { return domain.NotFound.Because("there is no such file") }
 
+// OpenSealedDocument opens a document of the store in dir, which need not be open, as Documents.Replace takes it.
+func OpenSealedDocument(dir, name string) (io.ReadCloser, error) {
+	file, err := os.OpenInRoot(filepath.Join(dir, blobFolder), name)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := readBlobHead(file); err != nil {
+		return nil, errors.Join(err, file.Close())
+	}
+	return file, nil
+}
+
 func readBlobHead(r io.Reader) (no uint64, err error) {
 	var head [blobHead]byte
 	if _, err := io.ReadFull(r, head[:]); err != nil {

@@ -18,6 +18,7 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/docarchive"
@@ -339,7 +340,7 @@ func (k *Keeper) backUp(ctx context.Context, recipient string, line domain.Line)
 	}
 	k.recordHistory(ctx)
 	_, proven := lastBackups(k.folder)
-	test := schedule.IsDue(proven, k.folder.LocalTime(), int(proveEvery/day))
+	test := schedule.IsDue(proven, k.folder.LocalTime(), int(proveEvery/day)) || k.formerFolderAwaitsTest()
 	damaged, err := daily.add(ctx, recipient, test)
 	if err != nil {
 		return err
@@ -351,6 +352,14 @@ func (k *Keeper) backUp(ctx context.Context, recipient string, line domain.Line)
 			k.folder.Trail().Record(tx, line),
 		)
 	})
+}
+
+// formerFolderAwaitsTest reports whether a restore has set a folder aside since the last test. The time of that
+// test was restored too, and speaks of a backup that this node does not have.
+func (k *Keeper) formerFolderAwaitsTest() bool {
+	var former []restorestate.Folder
+	_ = k.folder.Setting(restorestate.FoldersRow, &former) // an unreadable store has a check of its own
+	return slices.ContainsFunc(former, restorestate.Folder.AwaitsTest)
 }
 
 // recordHistory puts the history of the ledger beside the cases, because the federation

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
 	"serasi/node/platform/loop"
@@ -102,6 +103,9 @@ func (k *Keeper) noteBackup(tx domain.Tx, recipient string, readBack bool) error
 	now := k.folder.Clock().UTC()
 	err := errors.Join(tx.Put(table.Settings, domain.NodeOwner, backedUpID, now), tx.Delete(table.Settings, domain.NodeOwner, newKeyID))
 	if err != nil || !readBack {
+		return err
+	}
+	if err := restorestate.NoteTestedBackup(tx, now); err != nil {
 		return err
 	}
 	return tx.Put(table.Settings, domain.NodeOwner, provenID, now)

@@ -1,17 +1,15 @@
 package datadir
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"serasi/node/cases/restorereview"
 	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
 	"serasi/node/platform/store"
 )
@@ -23,15 +21,19 @@ func FormerName(dir string, now time.Time) string {
 	return filepath.Clean(dir) + formerInfix + now.Format("20060102-150405")
 }
 
-// ListSetAside stores in a folder that was just restored what each former folder beside it has beyond it.
+// ListSetAside stores in a folder that was just restored what each former folder has beyond it.
 func (f *Folder) ListSetAside(ctx context.Context, recovery string) (added []restorereview.FormerFolder, _ error) {
-	known, err := stored.In(f.DB.View, func(tx domain.Tx) ([]restorereview.FormerFolder, error) { return restorereview.Folders(tx) })
+	known, err := stored.In(f.DB.View, func(tx domain.Tx) ([]restorestate.Folder, error) { return restorestate.Folders(tx) })
 	if err != nil {
 		return nil, err
 	}
-	for _, dir := range formerFolders(f.Config.Dir) {
-		former := restorereview.FormerFolder{Name: filepath.Base(dir)}
-		if slices.ContainsFunc(known, func(k restorereview.FormerFolder) bool { return k.Name == former.Name }) {
+	if err := f.DB.Update(ctx, forgetTestsAndDecisions); err != nil {
+		return nil, err
+	}
+	for _, dir := range foldersToTakeIn(f.Config.Dir) {
+		former := restorestate.Folder{Name: filepath.Base(dir)}
+		isListed := slices.ContainsFunc(known, func(k restorestate.Folder) bool { return k.Name == former.Name && !k.Unlisted })
+		if isListed || !store.Exists(dir) {
 			continue
 		}
 		found, err := f.compareWithFormer(dir, recovery)
@@ -42,8 +44,7 @@ func (f *Folder) ListSetAside(ctx context.Context, recovery string) (added []res
 		if err := f.DB.Update(ctx, func(tx domain.Tx) error { return found.Store(tx, former, f.Clock().UTC(), NewID) }); err != nil {
 			return nil, err
 		}
-		former.Open = len(found.Work)
-		added = append(added, former)
+		added = append(added, restorereview.FormerFolder{Name: former.Name, Incomplete: former.Incomplete, Open: len(found.Work)})
 	}
 	if len(added) == 0 {
 		return nil, nil
@@ -56,15 +57,14 @@ func (f *Folder) ListSetAside(ctx context.Context, recovery string) (added []res
 	return added, nil
 }
 
-func formerFolders(dir string) (all []string) {
-	parent, name := filepath.Split(filepath.Clean(dir))
-	entries, _ := os.ReadDir(cmp.Or(parent, ".")) // nobody could have renamed a folder there either
-	for _, e := range entries {
-		if path := filepath.Join(parent, e.Name()); strings.HasPrefix(e.Name(), name+formerInfix) && store.Exists(path) {
-			all = append(all, path)
+// forgetTestsAndDecisions is for a restored node. Its rows speak of backups that it no longer has.
+func forgetTestsAndDecisions(tx domain.Tx) error {
+	return restorestate.ChangeFolders(tx, func(all []restorestate.Folder) []restorestate.Folder {
+		for i := range all {
+			all[i].Tested, all[i].Confirmed = time.Time{}, time.Time{}
 		}
-	}
-	return all
+		return all
+	})
 }
 
 func (f *Folder) compareWithFormer(dir, recovery string) (found restorereview.Found, err error) {

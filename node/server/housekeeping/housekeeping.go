@@ -63,6 +63,7 @@ func (h *Housekeeper) Run(ctx context.Context, load LoadFunc, started chan struc
 	})
 	all.Go(func() { h.mend(ctx, started) })
 	all.Go(func() { <-started; h.watchDocuments(ctx) })
+	all.Go(func() { h.Folder.Jobs.Run(ctx, schedule.Job{Name: "former-folders", Run: h.Folder.TidyFormerFolders}) })
 	<-started // a request stays while its case goes on, and the index tells
 	all.Go(func() { h.runByAge(ctx, "tls-key", h.Member.RotateIfOld) })
 	h.runByAge(ctx, "retention", func(ctx context.Context) error {

@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
+	"serasi/node/domain/data/restorestate"
 	"serasi/node/platform/access"
 	"serasi/node/platform/store"
 	"serasi/node/referrals/handoff"
@@ -81,12 +82,23 @@ func (m *Monitor) machineFacts(peers []health.Peer) *health.Machine {
 		Starts:     m.Folder.StartsSince(m.Folder.Clock().Add(-time.Hour)),
 		LoosePlain: m.Folder.KeyIsLoose(),
 	}
+	out.FormerFolders = m.formerFoldersOutside()
 	out.SheetFile = datadir.SheetFile(m.Folder.Config.Dir)
 	httpserver.AddFacts(out, m.Staff, m.Public, m.Folder.Clock())
 	out.Available, out.Memory = system.Memory()
 	far := slices.ContainsFunc(peers, func(p health.Peer) bool { return p.Address != "" && !datadir.IsLoopback(p.Address) })
 	out.NoNetwork = far && !system.Networked()
 	return out
+}
+
+// formerFoldersOutside reads the folder above the data only if the job former-folders has found something there.
+func (m *Monitor) formerFoldersOutside() []string {
+	var known []restorestate.Folder
+	_ = m.Folder.Setting(restorestate.FoldersRow, &known) // an unreadable store has a check of its own
+	if !slices.ContainsFunc(known, func(f restorestate.Folder) bool { return f.Outside }) {
+		return nil
+	}
+	return datadir.FormerFoldersBeside(m.Folder.Config.Dir)
 }
 
 // workFacts describes the work that waits, here and in the ledger.

@@ -563,6 +563,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "ledger.outdated") // in outdated_test.go
 
 	covered = append(covered, "backup.missing", "key.sheet-file") // in nobackup_test.go
+	covered = append(covered, "former.outside")                   // in formerfolder_test.go
 
 	// These are in ledgerrepair_test.go.
 	covered = append(covered, "node.returning", "ledger.damaged", "ledger.failing", "ledger.repaired", "ledger.copied")

@@ -162,7 +162,7 @@ func testWorkThatIsSetAside(t *testing.T) {
 	}
 	for _, login := range []string{"worker", "nurse"} {
 		n.reads(login, "/errands", "set aside care")
-		n.finds("the page", pageOf(t, n.Balai, login, "/server-lama"), "Zqalergi", "harus menyimpannya", "!"+behindWarning)
+		n.finds("the page", pageOf(t, n.Balai, login, "/server-lama"), "Zqalergi", "yang masih perlu dicatat ulang: ", "!"+behindWarning)
 	}
 	charts := []string{"/wisma/" + n.house + "/obat", "/wisma/" + n.house + "/cetak", "/dampingan/" + n.id + "/obat"}
 	for _, page := range charts {
@@ -171,7 +171,7 @@ func testWorkThatIsSetAside(t *testing.T) {
 	eraseCase(t, n.Balai, erasedLater)
 	n.reads("worker", missingWork, "!Zqnanti")
 	n.finishAll()
-	n.finds("the page", pageOf(t, n.Balai, "admin", "/server-lama"), "perlu menghapusnya")
+	n.finds("the page", pageOf(t, n.Balai, "admin", "/server-lama"), "Tidak ada daftar dari folder ini")
 	for _, page := range charts {
 		n.finds(page, pageOf(t, n.Balai, "nurse", page), "!"+careWarning, noDoseGiven)
 	}

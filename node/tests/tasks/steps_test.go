@@ -6,6 +6,8 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"os"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
@@ -54,6 +56,8 @@ func (w *world) do(text string, below []string) error {
 	switch verb {
 	case "store":
 		return w.store(b, args)
+	case "mkdir": // below the data folder
+		return os.MkdirAll(filepath.Join(b.Dir, args), 0o700)
 	case "after":
 		return w.pass(args)
 	}

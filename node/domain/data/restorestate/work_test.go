@@ -25,3 +25,19 @@ func TestWorkThatRelease09SetAsideReadsAsItWasWritten(t *testing.T) {
 		t.Errorf("it is written again as %s (%v)", again, err)
 	}
 }
+
+func TestFormerFoldersOfEachReleaseReadAsTheyWereWritten(t *testing.T) {
+	for _, release := range []string{"1.0", "1.1"} {
+		golden, err := os.ReadFile("testdata/former-folders-" + release + ".json")
+		if err != nil {
+			t.Fatal(err)
+		}
+		var folders []restorestate.Folder
+		if err := json.Unmarshal(golden, &folders); err != nil {
+			t.Fatal(err)
+		}
+		if again, err := json.Marshal(folders); err != nil || !bytes.Equal(again, bytes.TrimSpace(golden)) {
+			t.Errorf("the row of %s is written again as %s (%v)", release, again, err)
+		}
+	}
+}

@@ -7,6 +7,6 @@ var _ = settings(
 	Setting{ID: "not kept: behind", Row: "restorestate.Behind"},
 	Setting{ID: "gaps in work", Row: "[]restorestate.Gap"},
 	Setting{ID: "suspension of case ", Prefix: true, Row: "restorestate.Unchecked"},
-	Setting{ID: "former folders", Row: "[]restorereview.FormerFolder"},
+	Setting{ID: "former folders", Row: "[]restorestate.Folder"},
 	Setting{ID: "batch hashes", Row: "peerbackup.batchHashes"},
 )

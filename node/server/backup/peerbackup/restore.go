@@ -87,6 +87,9 @@ func Restore(ctx context.Context, cfg datadir.Config, r Restoring) (out Restored
 	if err == nil && !r.LeaveUnfinished || err != nil && onlyMarker {
 		err = errors.Join(err, datadir.EndRestore(cfg.Dir))
 	}
+	if err == nil && !r.LeaveUnfinished {
+		_ = datadir.TakeInFormerFolders(cfg.Dir) // the health check former.outside names a folder that stays
+	}
 	return out, err
 }
 

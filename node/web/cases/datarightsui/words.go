@@ -246,6 +246,9 @@ func (v *visit) summary(s datarights.WishSheet) []string {
 	if !s.BackupsEnd.IsZero() {
 		said = append(said, v.T("wish.sheet.backups", "day", v.day(s.BackupsEnd)))
 	}
+	if len(s.FormerFolders) > 0 {
+		said = append(said, v.T("erase.former", "folders", strings.Join(s.FormerFolders, ", ")))
+	}
 	return said
 }
 

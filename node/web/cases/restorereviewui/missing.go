@@ -19,6 +19,7 @@ type MissingWork interface {
 	List(ctx context.Context, by domain.Actor) (restorereview.MissingWork, error)
 	Finish(ctx context.Context, by domain.Actor, id string) error
 	ConfirmCheck(ctx context.Context, by domain.Actor, id domain.CaseID) error
+	DestroyFolder(ctx context.Context, by domain.Actor, name string) error
 }
 
 // Pages returns the page, and its forms.
@@ -32,6 +33,9 @@ func Pages(work Lister, missing MissingWork, goOn func(context.Context, domain.A
 		return v.Pressed(missing.Finish(v.Ctx, v.By, v.Form().Value("butir")), path, v.T("missing.finished"))
 	}, "finishSetAside", domain.WriteCase, domain.Assign)
 	r.Page("POST "+path+"/periksa", (*visit).confirmCheck, "confirmRepairCheck", domain.WriteCase, domain.Assign)
+	r.Page("POST "+path+"/musnahkan", func(v *visit) error {
+		return v.Pressed(missing.DestroyFolder(v.Ctx, v.By, v.Form().Value("folder")), path, v.T("missing.destroyed"))
+	}, "destroyFormerFolder", access.ChooseKeepers)
 	return r.Section()
 }
 
@@ -52,12 +56,17 @@ func (v *visit) showMissing() error {
 	}
 	m, err := v.missing.List(v.Ctx, v.By)
 	p := ui.PageProps{Title: v.T("missing.title")}
-	if m.Behind == nil && len(m.Gaps)+len(m.SetAside)+len(m.Unchecked) == 0 {
+	if m.Behind == nil && len(m.Gaps)+len(m.SetAside)+len(m.Unchecked)+len(m.Folders) == 0 {
 		p.Lead = v.T("replaced.not")
 	}
 	if only := v.Query("butir"); only != "" { // a task leads to its own item
 		m.SetAside = slices.DeleteFunc(m.SetAside, func(item restorereview.SetAsideItem) bool { return item.ID != only })
 		m.Unchecked = slices.DeleteFunc(m.Unchecked, func(u restorereview.UncheckedCase) bool { return string(u.Case) != only })
+	}
+	if only := v.Query("folder"); only != "" {
+		m.Folders = slices.DeleteFunc(m.Folders, func(f restorereview.FormerFolder) bool { return f.Name != only })
+		m.SetAside = slices.DeleteFunc(m.SetAside, func(item restorereview.SetAsideItem) bool { return item.Folder != only })
+		m.Unchecked, m.Gaps = nil, nil
 	}
 	return v.Present(err, p, missingBody(v, m))
 }
@@ -95,14 +104,28 @@ func (v *visit) entryLine(e restorestate.SetAsideEntry) ui.LineProps {
 	return p
 }
 
-func (v *visit) folderAdvice(f restorereview.FormerFolder) string {
-	switch {
-	case f.Incomplete:
-		return v.T("missing.folder.unread")
-	case f.Open > 0:
-		return v.T("missing.folder.keep")
+// folderContents says what would be lost with a former folder.
+func (v *visit) folderContents(f restorereview.FormerFolder) string {
+	waiting, read := v.T("missing.folder.done"), v.T("missing.folder.read")
+	if f.Open > 0 {
+		waiting = v.T("missing.folder.keep", "count", f.Open)
 	}
-	return v.T("missing.folder.done")
+	if f.Incomplete {
+		read = v.T("missing.folder.unread")
+	}
+	return i18n.Sentences(waiting, read)
+}
+
+func (v *visit) folderState(f restorereview.FormerFolder) string {
+	switch {
+	case f.Outside:
+		return v.T("missing.folder.outside")
+	case f.Confirmed:
+		return v.T("missing.folder.confirmed")
+	case f.AwaitsHead:
+		return v.T("missing.folder.awaits")
+	}
+	return v.T("missing.folder.untested")
 }
 
 func casePath(item restorereview.SetAsideItem) string {

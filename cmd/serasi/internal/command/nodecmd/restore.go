@@ -115,6 +115,7 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 		}
 		a.tellRestored(got)
 		a.tellOfSetAside(got)
+		a.takeInFormerFolders(got)
 		a.tellOfKeys(got)
 		a.tellIfAlone(got)
 	}
@@ -218,13 +219,26 @@ func (a Commands) tellRestored(got peerbackup.Restored) {
 
 func (a Commands) tellOfSetAside(got peerbackup.Restored) {
 	for _, former := range got.SetAside {
-		a.Tell(a.T("Daftar pekerjaan yang hanya ada di %s: %d. Petugas melihatnya di /server-lama. Simpan folder itu selama halaman itu memintanya.",
-			"Lists of work that only %s has: %d. Staff see them under /server-lama. Keep that folder for as long as that page says so."),
+		a.Tell(a.T("Daftar pekerjaan yang hanya ada di %s: %d. Petugas melihatnya di /server-lama.",
+			"Lists of work that only %s has: %d. Staff see them under /server-lama."),
 			former.Name, former.Open)
 		if former.Incomplete {
 			a.Tell("%s", a.Paint(terminal.Amber, a.T("Tidak seluruh folder itu terbaca, jadi isinya mungkin lebih banyak.",
 				"Not all of that folder could be read, so it may have more.")))
 		}
+	}
+}
+
+// takeInFormerFolders only warns of a failure, because the node is restored all the same.
+func (a Commands) takeInFormerFolders(got peerbackup.Restored) {
+	home := a.Path(datadir.SetAsideFolder)
+	if err := datadir.TakeInFormerFolders(a.Dir); err != nil {
+		words := a.T("Sebuah folder lama tidak dapat dipindahkan ke %s, jadi server tidak dapat memusnahkannya: %v",
+			"A former folder cannot be moved to %s, so the node cannot destroy it: %v")
+		a.Tell("%s", a.Paint(terminal.Amber, fmt.Sprintf(words, home, err)))
+	} else if len(got.SetAside) > 0 {
+		a.Tell(a.T("Folder lama kini ada di %s. Sesudah sebuah cadangan teruji, kepala balai mendapat tugas untuk memusnahkannya.",
+			"The former folder is now in %s. Once a backup is tested, the head gets a task to destroy it."), home)
 	}
 }
 

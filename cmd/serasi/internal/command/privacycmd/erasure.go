@@ -180,7 +180,8 @@ func (a Commands) showErasure(e client.Erasure) error {
 	defer a.tellTraces(e)
 	return a.Facts(e, "Id", e.ID, a.T("Kasus", "Cases"), strings.Join(e.Numbers, ", "), a.T("Alasan", "Reason"), e.Reason, a.T("Surat", "Letter"), e.Letter,
 		a.T("Diminta", "Asked"), a.Time(e.Asked), a.T("Status", "State"), a.erasureState(e),
-		a.T("Hilang dari semua cadangan", "Gone from all backups"), a.Time(e.Gone))
+		a.T("Hilang dari semua cadangan", "Gone from all backups"), a.Time(e.Gone),
+		a.T("Mungkin masih ada di folder data lama", "May still be in a former data folder"), strings.Join(e.FormerFolders, ", "))
 }
 
 func (a Commands) erasureState(e client.Erasure) string {
