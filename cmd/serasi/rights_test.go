@@ -256,6 +256,9 @@ var aside = map[string]string{
 
 	"takes a circular: see the script circular": "circular~file circular~publish circular~sign circular~withdraw",
 
+	"works on the credentials of systemd, as root": `root-key~show root-key~protect root-key~enter
+		root-key~ask-at-console root-key~upgrade`,
+
 	"see the script ask-once": "backup~start new-admin",
 
 	"see TestAPlaceIsFoundFromTheCommandLine": "place~offer",
