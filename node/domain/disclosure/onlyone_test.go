@@ -25,7 +25,6 @@ var ownAnswers = []struct {
 		[]string{
 			"domain/intake.go", "web/cases/casefileui/duty.go", "web/cases/privacyui/caseaccess.templ", "cases/caseload/following.go", // they edit the groups
 			"cases/caseload/sharedpersons.go", // a migration
-			"cases/caseload/dropped.go",       // it lists the fields that an older release drops
 			// Forms, and what partners and visitors say before there is a case.
 			"domain/forms/form.go", "office/frontdesk/arrive.go", "referrals/partnerintake/desk.go", "referrals/partnerintake/register.go", "office/tasklist/ofdistrict.go",
 			"referrals/partnerintake/retention.go", "api/fhir/secrecy.go", "office/inbox/sources.go", "web/referrals/partnerui/inbound.go", "web/referrals/partnerui/inbound.templ",
