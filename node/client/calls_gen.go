@@ -1046,7 +1046,7 @@ func (c *Client) ComeBack(ctx context.Context, id string, version uint64, in Com
 }
 
 // Leave calls POST /api/v1/cases/{id}/stays/leave.
-// The stay ends.
+// The stay ends; an absence goes on until comeBack.
 func (c *Client) Leave(ctx context.Context, id string, version uint64, in LeaveInput) (RecordStay, error) {
 	return call[RecordStay](ctx, c, Request{Method: "POST", Path: "/api/v1/cases/" + segment(id) + "/stays/leave", IfMatch: ETag(version), Body: in})
 }

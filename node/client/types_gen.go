@@ -3457,10 +3457,10 @@ type House struct {
 
 // HouseEvent is the schema HouseEvent of the OpenAPI document.
 type HouseEvent struct {
-	Kind      string    `json:"kind"` // incident, flagged (a dose that was taken although it was not offered), dose (not taken), medicine or arrival
+	Kind      string    `json:"kind"` // incident, flagged (a dose that was taken although it was not offered), dose (not taken), medicine, departure or arrival
 	Case      string    `json:"case"`
 	At        time.Time `json:"at"`
-	State     string    `json:"state,omitempty"` // The incident's event; the dose's flag or state, or open for all older ones; added, changed or stopped; bed or back
+	State     string    `json:"state,omitempty"` // The incident's event; the dose's flag or state, or open for all older ones; added, changed or stopped; the kind of absence; bed or back
 	Medicines []string  `json:"medicines,omitempty"`
 }
 
@@ -4748,7 +4748,8 @@ type MedicineChart struct {
 	Basis             string           `json:"basis,omitempty"`             // Send it with an order, a confirmation or a comparison, to say that you have seen all this
 	SetAside          bool             `json:"setAside,omitempty"`          // A dose, an allergy or a danger may be missing since a restore: see getMissingWork
 	CameFrom          string           `json:"cameFrom,omitempty"`          // Whom to phone, while status has sheet
-	Travels           bool             `json:"travels,omitempty"`           // The case is on offer, and has a travel sheet
+	Travels           bool             `json:"travels,omitempty"`           // The case has a travel sheet: it is on offer, or its person is to travel back
+	WayBack           bool             `json:"wayBack,omitempty"`           // That sheet is for the way back to the sender
 	LastChange        time.Time        `json:"lastChange,omitzero"`         // While it travels: an older sheet must be printed again
 	Copy              Copy             `json:"copy,omitzero"`               // Of a case that a transfer has brought: how current it is, and whom to phone
 	Journey           *Whereabouts     `json:"journey,omitempty"`           // If a transfer has taken the person away, or both balai count them as present
@@ -4776,20 +4777,21 @@ type MedicineLineStatus struct {
 	Orders   []Medicine `json:"orders"`          // The one that holds now, then the planned ones, each with its start and end
 	Holds    []string   `json:"holds,omitempty"` // What waits for confirmMedicine or a stop: allergy, stop, unreconciled, duplicate
 	Last     LastDose   `json:"last,omitzero"`
-	Next     *DoseSlot  `json:"next,omitempty"`     // The first unanswered dose whose window is not over
+	Next     *DoseSlot  `json:"next,omitempty"`     // The first unanswered dose whose window is not over. Absent while the person is away
 	AsNeeded *DoseSlot  `json:"asNeeded,omitempty"` // A dose at this moment, if the order has no times
 }
 
 // MedicinePreview is the schema MedicinePreview of the OpenAPI document.
 type MedicinePreview struct {
-	Order   Prescription `json:"order"` // As it would be saved
-	Last    LastDose     `json:"last,omitzero"`
-	Next    []DoseSlot   `json:"next,omitempty"`  // The next three doses of the line
-	First   *DoseSlot    `json:"first,omitempty"` // The first dose of the new order
-	Choices []FirstDose  `json:"choices,omitempty"`
-	Dropped []Medicine   `json:"dropped,omitempty"` // Planned orders that it replaces
-	Others  []Medicine   `json:"others,omitempty"`  // The orders of the substance on other lines
-	Stops   []Medicine   `json:"stops,omitempty"`   // The stops of the substance
+	Order    Prescription `json:"order"` // As it would be saved
+	Last     LastDose     `json:"last,omitzero"`
+	Next     []DoseSlot   `json:"next,omitempty"`  // The next three doses of the line
+	First    *DoseSlot    `json:"first,omitempty"` // The first dose of the new order
+	Choices  []FirstDose  `json:"choices,omitempty"`
+	Allergic bool         `json:"allergic,omitempty"` // The allergies that you see name it. Saving also checks confidential ones
+	Dropped  []Medicine   `json:"dropped,omitempty"`  // Planned orders that it replaces
+	Others   []Medicine   `json:"others,omitempty"`   // The orders of the substance on other lines
+	Stops    []Medicine   `json:"stops,omitempty"`    // The stops of the substance
 }
 
 // MedicineRound is the schema MedicineRound of the OpenAPI document.
@@ -6980,7 +6982,7 @@ type Resident struct {
 type ResidentMedicines struct {
 	Allergies         *Allergies       `json:"allergies,omitempty"` // With what warnings and forms name. Absent: not known
 	Rounds            []MedicineRound  `json:"rounds,omitempty"`    // From twelve hours ago to one hour ahead, or of the day that you asked for
-	Next              string           `json:"next,omitempty"`      // The time of today's next round after these
+	Next              string           `json:"next,omitempty"`      // The time of today's next round after these. Absent while the person is away
 	AsNeeded          []string         `json:"asNeeded,omitempty"`  // Medicines without times, each with its dose; status says whether one is offered
 	Status            MedicineStatus   `json:"status,omitzero"`
 	Keeps             bool             `json:"keeps,omitempty"`             // You keep the list. Otherwise you see no medicine whose grant you lack
@@ -8210,6 +8212,7 @@ type TravelSheet struct {
 	To         SheetBalai      `json:"to"`
 	Planned    time.Time       `json:"planned,omitzero"`
 	Departed   time.Time       `json:"departed,omitzero"`
+	WayBack    bool            `json:"wayBack,omitempty"` // It leads from the destination of the transfer back to its sender
 	Warning    string          `json:"warning,omitempty"`
 	Dangers    []string        `json:"dangers,omitempty"`
 	Barred     []string        `json:"barred,omitempty"`    // Who must not be contacted, if you work with health

@@ -27,7 +27,7 @@ func (a careCalls) stayRoutes() {
 		withBody(func(c call, b backInBody) (stayRecord, error) {
 			return records.ComeBackAt(c, c.by, c.caseID(), c.version, domain.Day(b.Day), b.At)
 		}))
-	r.post("/cases/{id}/stays/leave", "leave", domain.AddToCase, ifMatch, stayETag).does("The stay ends",
+	r.post("/cases/{id}/stays/leave", "leave", domain.AddToCase, ifMatch, stayETag).does("The stay ends; an absence goes on until comeBack",
 		withBody(func(c call, b leaveInBody) (stayRecord, error) {
 			return records.Leave(c, c.by, c.caseID(), c.version, domain.Day(b.Day), b.Left)
 		}))

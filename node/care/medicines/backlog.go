@@ -135,7 +135,7 @@ func (s Service) CheckReturn(ctx context.Context, by domain.Actor, id domain.Cas
 				return err
 			}
 		}
-		check := medchart.ReturnCheck{At: now.UTC(), By: by.User, Changed: in.Changed != Unchanged}
+		check := medchart.ReturnCheck{At: now.UTC(), By: by.User, Changed: in.Changed != Unchanged, Misdated: c.MisdatedEnds()}
 		return c.loader.Tx.Put(table.ReturnChecks, string(id), s.base.NewID(), check)
 	})
 }

@@ -46,7 +46,8 @@ type MedicineChart struct {
 	SetAside bool `json:"setAside,omitempty" doc:"A dose, an allergy or a danger may be missing since a restore: see getMissingWork"`
 
 	CameFrom   domain.BalaiCode `json:"cameFrom,omitempty" doc:"Whom to phone, while status has sheet"`
-	Travels    bool             `json:"travels,omitempty" doc:"The case is on offer, and has a travel sheet"`
+	Travels    bool             `json:"travels,omitempty" doc:"The case has a travel sheet: it is on offer, or its person is to travel back"`
+	WayBack    bool             `json:"wayBack,omitempty" doc:"That sheet is for the way back to the sender"`
 	LastChange time.Time        `json:"lastChange,omitzero" doc:"While it travels: an older sheet must be printed again"`
 
 	Copy referral.Copy `json:"copy,omitzero" doc:"Of a case that a transfer has brought: how current it is, and whom to phone"`
@@ -101,7 +102,7 @@ func (s Service) read(
 
 func (s Service) chart(r *domain.Reader, by domain.Actor, c domain.Case, readsFile bool, day domain.Day) (MedicineChart, error) {
 	may, err := s.cases.Assistance().MedicineAccess(r, by, c, readsFile)
-	chart := MedicineChart{Day: day, InPart: may.InPart, Travels: c.State == domain.OnOffer && c.Died == ""}
+	chart := MedicineChart{Day: day, InPart: may.InPart}
 	switch {
 	case err != nil:
 		return chart, err
@@ -131,7 +132,8 @@ func (s Service) chart(r *domain.Reader, by domain.Actor, c domain.Case, readsFi
 		return chart, err
 	}
 	if c.Died == "" {
-		chart.Journey = journey.WhereaboutsOf(transfer)
+		chart.Journey, chart.WayBack = journey.WhereaboutsOf(transfer), isWayBack(c, transfer)
+		chart.Travels = chart.WayBack || c.State == domain.OnOffer
 	}
 	chart.addLines(loader.Now)
 	chart.addOpenDoses(loader.Now)

@@ -52,7 +52,8 @@ func (l Loader) Load(c domain.Case) (File, error) {
 		return File{}, err
 	}
 	l.Tx = person.Rows
-	h := &medchart.History{Case: c.ID, Allergies: person.Checked, OutOfCare: map[domain.CaseID][]medchart.Period{}}
+	h := &medchart.History{Case: c.ID, Here: l.Here, Allergies: person.Checked}
+	h.OutOfCare, h.Elsewhere = map[domain.CaseID][]medchart.Period{}, map[domain.CaseID]medchart.Period{}
 	if l.ForOnlooker {
 		h.Allergies = slices.DeleteFunc(slices.Clone(h.Allergies), func(a medchart.Allergy) bool {
 			isSecret := func(m caseload.AllergyMention) bool { return m.ID == a.ID && m.Secrecy != "" }
@@ -78,9 +79,9 @@ func (l Loader) Load(c domain.Case) (File, error) {
 		if err := l.addMedicines(h, one, steps[i], person.DeathNoted); err != nil {
 			return File{}, err
 		}
-		if err := l.addAbsences(h, one.ID); err != nil {
-			return File{}, err
-		}
+	}
+	if err := l.addAbsences(h, person.Cases); err != nil {
+		return File{}, err
 	}
 	h.ReturnChecks, err = stored.Rows[medchart.ReturnCheck](l.Tx, table.ReturnChecks, c.ID)
 	if err != nil {
@@ -89,7 +90,7 @@ func (l Loader) Load(c domain.Case) (File, error) {
 	if err := l.addTransfers(h, c); err != nil {
 		return File{}, err
 	}
-	return File{medchart.New(*h), person}, nil
+	return File{medchart.New(h.AsOf(l.Now)), person}, nil
 }
 
 func (l Loader) stepsOf(cases []domain.Case) ([][]medchart.Step, error) {
@@ -112,8 +113,14 @@ func (l Loader) addMedicines(h *medchart.History, c domain.Case, steps []medchar
 	if c.Died != "" {
 		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: l.latestOn(c.Died, deathNoted)})
 	}
-	if !c.InCare() {
-		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], medchart.Period{From: l.latestFor(c.Ended, time.Time{})})
+	switch ended := (medchart.Period{From: l.latestFor(c.Ended, time.Time{})}); {
+	case c.InCare():
+	case c.State == domain.Arriving:
+		h.Elsewhere[c.ID] = medchart.Period{}
+	case c.State == domain.HandedOver:
+		h.Elsewhere[c.ID] = ended
+	default:
+		h.OutOfCare[c.ID] = append(h.OutOfCare[c.ID], ended)
 	}
 	digest, err := stored.Row[medchart.Digest](l.Tx, table.DoseDigests, c.ID, c.ID)
 	if err != nil {
@@ -168,22 +175,38 @@ func isNoon(t time.Time, utcOffset int) bool {
 // toDoctor is the kind of absence after which the return always asks.
 const toDoctor = "rumah sakit"
 
-func (l Loader) addAbsences(h *medchart.History, id domain.CaseID) error {
-	stays, err := stored.Rows[care.Record[care.Stay]](l.Tx, table.Stays, id)
+func (l Loader) addAbsences(h *medchart.History, cases []domain.Case) error {
+	var stays []care.Record[care.Stay]
+	for _, c := range cases {
+		own, err := stored.Rows[care.Record[care.Stay]](l.Tx, table.Stays, c.ID)
+		if err != nil {
+			return err
+		}
+		stays = append(stays, own...)
+	}
+	for _, a := range care.AbsencesAt(stays, l.Here) {
+		away := l.absenceOf(a)
+		away.NeedsCheck = !a.BackAt.IsZero() || away.Until.After(h.Upgraded)
+		h.Absences = append(h.Absences, away)
+	}
 	for _, stay := range stays {
 		for _, a := range stay.Data.Away {
-			away := medchart.Absence{Period: medchart.Period{From: cmp.Or(a.LeftAt, a.From.In(l.Now.Location()))}}
-			away.Outing, away.LeftSometime = a.Kind != toDoctor, a.LeftAt.IsZero()
-			if until := cmp.Or(a.Until, stay.Data.Until); until != "" {
-				away.Until, away.BackSometime = cmp.Or(a.BackAt, until.In(l.Now.Location())), a.BackAt.IsZero()
-				away.NeedsCheck = stay.Balai == l.Here && (!a.BackAt.IsZero() || away.Until.After(h.Upgraded))
-			} else if stay.Balai != l.Here {
-				continue
+			a.Until = cmp.Or(a.Until, stay.Data.Until) // another balai's absence holds no dose here for good
+			if stay.Balai != l.Here && a.Until != "" {
+				h.Absences = append(h.Absences, l.absenceOf(a))
 			}
-			h.Absences = append(h.Absences, away)
 		}
 	}
-	return err
+	return nil
+}
+
+func (l Loader) absenceOf(a care.Absence) medchart.Absence {
+	away := medchart.Absence{Period: medchart.Period{From: cmp.Or(a.LeftAt, a.From.In(l.Now.Location()))}}
+	away.Outing, away.LeftSometime = a.Kind != toDoctor, a.LeftAt.IsZero()
+	if a.Until != "" {
+		away.Until, away.BackSometime = cmp.Or(a.BackAt, a.Until.In(l.Now.Location())), a.BackAt.IsZero()
+	}
+	return away
 }
 
 // addTransfers adds arrivals, journeys and the times during which the case was closed.
@@ -225,6 +248,8 @@ func (l Loader) addTransfers(h *medchart.History, c domain.Case) error {
 		return l.addArrival(h, domain.Step{Arrived: c.Arrived, Balai: l.Here, Other: c.From, Handoff: c.Handoff}, steps)
 	case c.State == domain.OnOffer:
 		return l.addOpenTransfer(h, c.Handoff)
+	case len(h.Arrivals) == 0 && c.From != "" && !c.InCare(): // the doses follow the sender's clock until the person arrives
+		h.UTCOffset = l.offsetOf(h, c.From)
 	}
 	return nil
 }

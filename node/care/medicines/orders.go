@@ -209,7 +209,8 @@ func (s Service) Change(
 	return s.writeStep(ctx, by, id, line, version, func(d *draft) error { return d.prescribe(in) })
 }
 
-// Preview shows what Add or Change would lead to, and saves nothing. line is "" for a new medicine. It makes no allergy check.
+// Preview shows what Add or Change would lead to, and saves nothing. line is "" for a new medicine.
+// It checks only the allergies that the caller sees, because it leaves no line in the audit trail of a confidential case.
 func (s Service) Preview(
 	ctx context.Context, by domain.Actor, id domain.CaseID, line care.ID, in NewPrescription,
 ) (preview medchart.Preview, err error) {
@@ -233,6 +234,7 @@ func (s Service) Preview(
 			return err
 		}
 		preview = d.Chart.Preview(d.step)
+		preview.Allergic = care.Allergies{To: d.allergyText(d.may)}.Name(in.Name)
 		return nil
 	})
 	return stored.UnlessFailed(preview, err)

@@ -116,15 +116,12 @@ func atDose(i int, err error) error {
 	return cmp.Or(domain.Faulty(faults...), err)
 }
 
-// A WrongRound names the entries that were written for the wrong person.
+// A WrongRound names the entries that were written by mistake.
 type WrongRound struct {
 	Day     domain.Day `json:"day"`
 	Time    string     `json:"time"`
 	Written time.Time  `json:"written" doc:"The field at of those entries"`
 }
-
-// wrongPerson is the stored remark of such a correction.
-const wrongPerson = "salah orang"
 
 // TakeBackRound opens all doses again that the caller recorded with one call. A second call changes nothing.
 func (s Service) TakeBackRound(ctx context.Context, by domain.Actor, id domain.CaseID, in WrongRound) error {
@@ -138,7 +135,7 @@ func (s Service) TakeBackRound(ctx context.Context, by domain.Actor, id domain.C
 		for _, slot := range c.Slots(in.Day, in.Day, c.loader.Now) {
 			last, settled := slot.Settled()
 			if settled && slot.Time == in.Time && last.By == by.User && last.At.Equal(in.Written) && last.Medicine == slot.Medicine {
-				slips = append(slips, c.newEntry(slot, NewDose{Outcome: care.DoseSlip, Remark: wrongPerson}))
+				slips = append(slips, c.newEntry(slot, NewDose{Outcome: care.DoseSlip}))
 			}
 		}
 		return c.saveEntries(slips)

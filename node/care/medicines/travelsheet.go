@@ -48,6 +48,7 @@ type TravelSheet struct {
 	To       SheetBalai `json:"to"`
 	Planned  time.Time  `json:"planned,omitzero"`
 	Departed time.Time  `json:"departed,omitzero"`
+	WayBack  bool       `json:"wayBack,omitempty" doc:"It leads from the destination of the transfer back to its sender"`
 
 	Warning string        `json:"warning,omitempty"`
 	Dangers []danger.Kind `json:"dangers,omitempty"`
@@ -100,7 +101,7 @@ type SheetStop struct {
 }
 
 // TravelSheet reads the sheet from this node's own rows, so it needs neither the ledger nor the destination.
-// The error is NotFound, Forbidden, or Conflict unless the case is on offer and its person may travel.
+// The error is NotFound, Forbidden, or Conflict unless the person may travel to the destination, or back from it.
 func (s Service) TravelSheet(
 	ctx context.Context, by domain.Actor, id domain.CaseID, names *directory.Names,
 ) (sheet TravelSheet, err error) {
@@ -112,7 +113,7 @@ func (s Service) TravelSheet(
 		if !readsFile && !may.Reads {
 			return errNotKeeper
 		}
-		h, err := s.journeyOf(r, c)
+		h, wayBack, err := s.journeyOf(r, c)
 		if err != nil {
 			return err
 		}
@@ -121,10 +122,14 @@ func (s Service) TravelSheet(
 			From: sheetBalai(names.Of(h.From)), To: sheetBalai(names.Of(h.To)),
 			InPart: !may.Reads || slices.ContainsFunc(domain.Secrecies, may.ClosedInForms),
 		}
+		if wayBack {
+			sheet.WayBack, sheet.From, sheet.To = true, sheet.To, sheet.From
+			sheet.Planned, sheet.Departed = time.Time{}, h.Left
+		}
 		if err := s.addTraveller(&sheet, r, by, c); err != nil {
 			return err
 		}
-		if readsFile && h.Held != "" {
+		if readsFile && h.Held != "" && !wayBack {
 			sheet.Journey, err = journeyText(r, h)
 		}
 		if err != nil || !may.Reads {
@@ -142,9 +147,31 @@ func sheetBalai(n directory.Nameplate) SheetBalai {
 	return SheetBalai{Code: n.Code, Name: n.Spoken(), Town: n.Town, Zone: n.Zone, Phone: n.Phone}
 }
 
-// journeyOf returns the transfer of a case. No restriction keeps the sheet from somebody who is already on the way.
-func (s Service) journeyOf(tx domain.Tx, c domain.Case) (referral.Stored, error) {
-	if c.State != domain.OnOffer || c.Died != "" {
+// isWayBack is false once the sender has made a new offer, which has a sheet of its own.
+func isWayBack(c domain.Case, transfer referral.Stored) bool {
+	isOfferedAgain := c.State == domain.OnOffer && c.Handoff != transfer.ID
+	return !isOfferedAgain && journey.HeadsBack(transfer.Shown())
+}
+
+// journeyOf returns the transfer of a case. The destination can print the way back at any time, because nothing records
+// in advance that a person will leave again.
+func (s Service) journeyOf(tx domain.Tx, c domain.Case) (_ referral.Stored, wayBack bool, _ error) {
+	transfer, err := journey.TransferOf(tx, c)
+	switch {
+	case err != nil:
+		return transfer, false, err
+	case c.Died != "":
+		return transfer, false, errNoJourney
+	case isWayBack(c, transfer), c.AwaitsHandover():
+		return transfer, true, nil
+	}
+	transfer, err = s.offerOf(tx, c)
+	return transfer, false, err
+}
+
+// offerOf lets no restriction keep the sheet from somebody who is already on the way.
+func (s Service) offerOf(tx domain.Tx, c domain.Case) (referral.Stored, error) {
+	if c.State != domain.OnOffer {
 		return referral.Stored{}, errNoJourney
 	}
 	h, err := stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, c.Handoff)

@@ -117,10 +117,8 @@ func (r request) wasAway(c domain.Case, day domain.Day) (bool, error) {
 		return departed != nil, err
 	}
 	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID)
-	return slices.ContainsFunc(stays, func(stay care.Record[care.Stay]) bool {
-		covers := func(a care.Absence) bool { return a.From <= day && (a.Until == "" || day < a.Until) }
-		return stay.Balai == r.base.Balai && stay.Data.Here(day) && slices.ContainsFunc(stay.Data.Away, covers)
-	}), err
+	covers := func(a care.Absence) bool { return a.Covers(day, r.base.Today()) }
+	return slices.ContainsFunc(care.AbsencesAt(stays, r.base.Balai), covers), err
 }
 
 // isRecordedBy reports whether a service is that of c. One without a course, as earlier releases wrote them, is known by its name.

@@ -21,18 +21,19 @@ const (
 	MissedDose      EventKind = "dose"
 	FlaggedDose     EventKind = "flagged"
 	Arrival         EventKind = "arrival"
+	Departure       EventKind = "departure"
 	ChangedMedicine EventKind = "medicine"
 )
 
 // EventKinds has the most pressing kind first.
-var EventKinds = []EventKind{Incident, FlaggedDose, MissedDose, ChangedMedicine, Arrival}
+var EventKinds = []EventKind{Incident, FlaggedDose, MissedDose, ChangedMedicine, Departure, Arrival}
 
 // A HouseEvent is something that happened to a resident.
 type HouseEvent struct {
-	Kind      EventKind     `json:"kind" doc:"incident, flagged (a dose that was taken although it was not offered), dose (not taken), medicine or arrival"`
+	Kind      EventKind     `json:"kind" doc:"incident, flagged (a dose that was taken although it was not offered), dose (not taken), medicine, departure or arrival"`
 	Case      domain.CaseID `json:"case"`
 	At        time.Time     `json:"at"`
-	State     string        `json:"state,omitempty" doc:"The incident's event; the dose's flag or state, or open for all older ones; added, changed or stopped; bed or back"`
+	State     string        `json:"state,omitempty" doc:"The incident's event; the dose's flag or state, or open for all older ones; added, changed or stopped; the kind of absence; bed or back"`
 	Medicines []string      `json:"medicines,omitempty"`
 }
 
@@ -68,13 +69,29 @@ func (r request) incident(o occupant, id string) (_ HouseEvent, readable bool, _
 }
 
 // arrivals leaves out an imported stay, which is written long after it began.
-func arrivals(stay care.Record[care.Stay], since time.Time) (events []HouseEvent) {
+func arrivals(stay care.Record[care.Stay], since, now time.Time) (events []HouseEvent) {
 	firstDay := domain.DayOf(since)
 	if stay.Written.After(since) && stay.Data.From >= firstDay.Plus(-PaperDays) {
 		events = append(events, HouseEvent{Kind: Arrival, At: stay.Written, State: "bed"})
 	}
 	if away := stay.Data.Away; len(away) > 0 && away[len(away)-1].Until >= firstDay {
-		events = append(events, HouseEvent{Kind: Arrival, At: away[len(away)-1].Until.In(since.Location()), State: "back"})
+		day := min(away[len(away)-1].Until, domain.DayOf(now))
+		events = append(events, HouseEvent{Kind: Arrival, At: day.In(since.Location()), State: "back"})
+	}
+	return events
+}
+
+// departures go by the day, because some have no hour. departed is the absence of a transfer, and may be nil.
+func departures(stay care.Stay, departed *care.Absence, since, now time.Time) (events []HouseEvent) {
+	absences := slices.Clone(stay.Away)
+	if departed != nil {
+		absences = append(absences, *departed)
+	}
+	for _, a := range absences {
+		if a.From >= domain.DayOf(since) {
+			day := min(a.From, domain.DayOf(now))
+			events = append(events, HouseEvent{Kind: Departure, At: day.In(since.Location()), State: a.Kind})
+		}
 	}
 	return events
 }
@@ -99,6 +116,7 @@ func doseEvents(recent []MedicineRound, since time.Time) (events []HouseEvent) {
 			case !round.At.After(since):
 			case len(flags) > 0:
 				add(FlaggedDose, round.At, string(flags[0]), dose.Name)
+			case dose.Slot.Extra: // it was never due
 			case slices.Contains(missedStates, dose.State) || dose.State == care.DoseAway && dose.IsOpen():
 				add(MissedDose, round.At, dose.State, dose.Name)
 			}

@@ -176,13 +176,13 @@ func (r request) addResident(to *HouseShift, o occupant, q Query) (err error) {
 	row := Resident{Person: person, Room: o.bed.Room, Bed: o.bed.Name, ReadsFile: o.ReadsFile(), Portrait: picture != ""}
 	row.OwnSheet, row.Arrival = q.Paper && r.ownSheet(o), reportedArrival(transfer)
 	row.Journey = journey.WhereaboutsOf(transfer)
-	events = append(events, arrivals(*o.stay, to.Since)...)
+	events = slices.Concat(events, arrivals(*o.stay, to.Since, now), departures(o.stay.Data, departed, to.Since, now))
 	if chart != nil {
 		midnight := domain.DayOf(now).Plus(1).In(r.base.Zone)
 		recent := roundsOf(chart, chart.SlotsBetween(to.Since, midnight.Add(care.DoseLeeway), now))
 		row.Medicines = given
 		if q.Day == "" {
-			given.addRounds(recent, now)
+			given.addRounds(chart, recent, now)
 		} else {
 			given.Rounds = roundsOf(chart, chart.Slots(q.Day, q.Day, now))
 		}

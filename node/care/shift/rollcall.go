@@ -60,10 +60,8 @@ func (s *Service) TakeRollCall(ctx context.Context, by domain.Actor, id care.ID,
 		if err := cmp.Or(err1, err2, err3); err != nil {
 			return err
 		}
-		for i, change := range in.Changes {
-			if err := r.changeState(house, change, day); err != nil {
-				return within(domain.Indexed("changes", i), err)
-			}
+		if err := r.changeStates(house, in.Changes, day); err != nil {
+			return err
 		}
 		if err := r.checkWorksAt(house); err != nil || day != s.base.Today() {
 			return err
@@ -86,10 +84,34 @@ func (r request) checkWorksAt(house care.House) error {
 	return domain.Forbidden.Because("nobody in this house is on your list; ask a supervisor to assign you")
 }
 
+// changeStates returns the faults of all rows at once.
+func (r request) changeStates(house care.House, changes []RollCallChange, day domain.Day) error {
+	var faults domain.Checker
+	for i, change := range changes {
+		err := r.changeState(house, change, day)
+		if err != nil && len(domain.Faults(err)) == 0 {
+			return err
+		}
+		faults.Within(domain.Indexed("changes", i), domain.Faults(err))
+	}
+	return domain.Faulty(faults...)
+}
+
+var errOnTransfer = domain.Faulty(domain.Fault{
+	Field: "state", Words: "this person has left for another balai, and a roll call cannot change that; nothing was saved",
+})
+
 func (r request) changeState(house care.House, change RollCallChange, day domain.Day) error {
 	o, err := r.occupant(house, change.Case)
 	if o == nil || err != nil {
 		return cmp.Or(err, notListed("case"))
+	}
+	departed, err := r.departedBy(o.Case(), day)
+	if err != nil {
+		return err
+	}
+	if departed != nil {
+		return errOnTransfer
 	}
 	if StateOf(o.stay.Data.NowAway()) == change.State {
 		return nil
@@ -112,14 +134,11 @@ func setState(stay *care.Stay, state string, day domain.Day, now time.Time) erro
 	var faults domain.Checker
 	faults.OneOf("state", state, append([]string{Present}, care.AbsenceKinds...)...)
 	lastChange := stay.From
-	if len(stay.Away) > 0 {
-		last := &stay.Away[len(stay.Away)-1]
-		lastChange = max(last.From, last.Until)
-		if last.Until == "" {
-			last.Until, last.BackAt = day, at
-		}
+	if n := len(stay.Away); n > 0 {
+		lastChange = max(stay.Away[n-1].From, stay.Away[n-1].Until)
 	}
-	if day < lastChange {
+	*stay = stay.WithReturn(day, at, now)
+	if day < min(lastChange, domain.DayOf(now)) { // a wrong clock may have stored a later day
 		faults.Addf("state", "a later day is recorded for this person already; enter the days in their order")
 	}
 	if state != Present {

@@ -16,7 +16,7 @@ import (
 type ResidentMedicines struct {
 	Allergies *care.Allergies `json:"allergies,omitempty" doc:"With what warnings and forms name. Absent: not known"`
 	Rounds    []MedicineRound `json:"rounds,omitempty" doc:"From twelve hours ago to one hour ahead, or of the day that you asked for"`
-	Next      string          `json:"next,omitempty" doc:"The time of today's next round after these"`
+	Next      string          `json:"next,omitempty" doc:"The time of today's next round after these. Absent while the person is away"`
 	AsNeeded  []string        `json:"asNeeded,omitempty" doc:"Medicines without times, each with its dose; status says whether one is offered"`
 
 	Status     medchart.Status           `json:"status,omitzero"`
@@ -108,10 +108,10 @@ func roundsOf(chart *medchart.Chart, slots []care.Slot) (rounds []MedicineRound)
 }
 
 // addRounds takes those around now.
-func (m *ResidentMedicines) addRounds(recent []MedicineRound, now time.Time) {
+func (m *ResidentMedicines) addRounds(chart *medchart.Chart, recent []MedicineRound, now time.Time) {
 	for _, round := range recent {
 		if round.At.After(now.Add(care.DoseLeeway)) {
-			if round.Day == domain.DayOf(now) {
+			if round.Day == domain.DayOf(now) && !chart.IsAway(now) {
 				m.Next = round.Time
 			}
 			return

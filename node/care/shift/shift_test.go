@@ -102,8 +102,8 @@ func TestAMissingPersonGetsOneIncident(t *testing.T) {
 		b.wantTasks("worker", tasklist.IncidentOpen, 1)
 		b.wantTasks("supervisor", tasklist.IncidentOpen, 1)
 		b.wantTasks("yanti", tasklist.ToGiveDose, 0)
-		b.wantEvents("wulan", "", "arrival:2 incident:1 medicine:1")
-		b.wantEvents("painem", "", "arrival:2 incident:1")
+		b.wantEvents("wulan", "", "arrival:2 departure:2 incident:1 medicine:1")
+		b.wantEvents("painem", "", "arrival:2 departure:2 incident:1")
 		h := b.shift("wulan", "")
 		if first := h.Residents[0].Person; first.Case != ill || first.Away == nil || h.RollCall.By != b.staff["yanti"].User {
 			t.Errorf("the house is %+v", h)
@@ -126,7 +126,7 @@ func TestPaperIsEnteredAfterAPowerCut(t *testing.T) {
 		b.post("painem", b.housePath("/notes"), notes)
 		b.post("painem", b.housePath("/notes"), notes)
 		b.post("painem", b.housePath("/roll-call"), shift.RollCall{Day: cut.Plus(1), Changes: []shift.RollCallChange{{Case: id, State: "izin"}}})
-		b.wantEvents("yanti", "?days=7", "arrival:1 dose:1 medicine:1") // nobody knows whether he left before yesterday's dose
+		b.wantEvents("yanti", "?days=7", "arrival:1 departure:1 dose:1 medicine:1") // nobody knows whether he left before yesterday's dose
 		if got := b.shift("yanti", "?with=notes").Residents[0].Notes; len(got) != 1 || domain.DayOf(got[0].At) != cut {
 			t.Errorf("the notes are %+v", got)
 		}

@@ -204,7 +204,7 @@ func (a Assistance) outline(tx domain.Tx, by domain.Actor, c domain.Case) (b Bri
 	member, _, err2 := a.gate().MemberOf(tx, by, c.ID)
 	stays, err3 := records[care.Stay](tx, table.Stays, c.ID)
 	dues, err4 := a.cs.Care().duesOf(tx, by, c)
-	departed, err5 := journey.Absence(tx, c, a.cs.cfg.Zone)
+	away, err5 := journey.Away(tx, c, care.LatestStay(stays, a.cs.cfg.Balai).Data, a.cs.cfg.Zone)
 	if err := errors.Join(err1, err2, err3, err4, err5); err != nil {
 		return b, err
 	}
@@ -213,7 +213,7 @@ func (a Assistance) outline(tx domain.Tx, by domain.Actor, c domain.Case) (b Bri
 	b.As, b.GivesDoses = as, as == staffing.Carer && member.GivesDoses
 	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(domain.ClaimSex), p.Value(domain.ClaimLanguage)
 	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
-		b.Where, b.Away, b.House = stay.Data.Place, cmp.Or(departed, stay.Data.NowAway()), stay.Data.House
+		b.Where, b.Away, b.House = stay.Data.Place, away, stay.Data.House
 	}
 	if needsToKnow[as].confidential {
 		b.Need = c.Need

@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
@@ -43,6 +44,13 @@ func (k *Care) File(ctx context.Context, by domain.Actor, id domain.CaseID, name
 			return err
 		}
 		if out.Care, err = care.Read(tx, id, tables...); err != nil {
+			return err
+		}
+		showsBed := name == care.PartStay || name == care.PartServices
+		if showsBed && c.InCare() && c.Died == "" {
+			out.Away, err = journey.Away(tx, c, care.LatestStay(out.Care.Stays, out.Here).Data, k.cs.cfg.Zone)
+		}
+		if err != nil {
 			return err
 		}
 		out.Plan = care.PlanOf(out.Care.Plans)

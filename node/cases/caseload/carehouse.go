@@ -206,9 +206,9 @@ func (k *Care) bed(tx *domain.Reader, by domain.Actor, b care.Bed) (care.BedView
 		v.Family, v.Sex, v.Age = true, "", ""
 		return v, nil
 	}
-	departed, err := journey.Absence(tx, c, k.cs.cfg.Zone)
-	if a := cmp.Or(departed, r.Data.NowAway()); a != nil {
-		v.Away = a.Kind
+	away, err := journey.Away(tx, c, r.Data, k.cs.cfg.Zone)
+	if away != nil {
+		v.Away = away.Kind
 	}
 	return v, err
 }

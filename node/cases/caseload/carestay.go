@@ -1,6 +1,7 @@
 package caseload
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -41,7 +42,7 @@ func (k *Care) Admit(ctx context.Context, by domain.Actor, id domain.CaseID, in 
 var ErrSameBeds = errors.New("the same beds")
 
 // MoveBed ends the stay that the caller saw at version and begins another one
-// the same day. The errors are those of Admit; Conflict also if the person has
+// the same day. An absence goes on. The errors are those of Admit; Conflict also if the person has
 // no bed.
 func (k *Care) MoveBed(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, in care.Admission) (care.Record[care.Stay], error) {
 	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) (err error) {
@@ -58,8 +59,8 @@ func (k *Care) MoveBed(ctx context.Context, by domain.Actor, id domain.CaseID, v
 	})
 }
 
-// Leave ends the stay that the caller saw at version. The errors are those of
-// MoveBed.
+// Leave ends the stay that the caller saw at version. An absence goes on until
+// ComeBack. The errors are those of MoveBed.
 func (k *Care) Leave(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, day domain.Day, why string) (care.Record[care.Stay], error) {
 	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error { return f.leave(now, day, why) })
 }
@@ -78,7 +79,7 @@ func (k *Care) GoAway(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 		s := now.Data
 		s.Away = append(slices.Clone(s.Away), a)
 		faults := slices.Concat(a.Check(), f.futureDayFaults("from", a.From), hourFaults)
-		if a.From.Valid() && a.From < s.From {
+		if a.From.Valid() && a.From < min(s.From, f.day(f.now)) {
 			faults = append(faults, domain.Fault{Field: "from", Words: "is before it begins"})
 		}
 		if err := domain.Faulty(faults...); err != nil {
@@ -88,8 +89,8 @@ func (k *Care) GoAway(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 	})
 }
 
-// ComeBack ends the absence under way. The errors are those of MoveBed;
-// Conflict also if the person is not away.
+// ComeBack ends the absence under way, also if its stay has ended. The errors
+// are those of MoveBed; Conflict also if the person is not away.
 func (k *Care) ComeBack(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, day domain.Day) (care.Record[care.Stay], error) {
 	return k.ComeBackAt(ctx, by, id, version, day, time.Time{})
 }
@@ -113,20 +114,36 @@ func (f *caseTx) instantOn(day domain.Day, given, earliest time.Time) (time.Time
 func (k *Care) ComeBackAt(
 	ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, day domain.Day, at time.Time,
 ) (care.Record[care.Stay], error) {
-	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error {
-		if now.Data.NowAway() == nil {
-			return domain.Conflict.Because("case %s is not away", f.c.Number)
-		}
-		s := now.Data
-		s.Away = slices.Clone(s.Away)
-		last := &s.Away[len(s.Away)-1]
-		backAt, hourFaults := f.instantOn(day, at, last.LeftAt)
-		last.Until, last.BackAt = day, backAt
-		if err := domain.Faulty(slices.Concat(dayFaults(f, "day", day), last.Check(), hourFaults)...); err != nil {
+	var r care.Record[care.Stay]
+	err := k.stay(ctx, by, id, func(f *caseTx, _ *care.Record[care.Stay]) error {
+		latest, err := f.latestStay()
+		if err != nil {
 			return err
 		}
-		return changeRecord(f, ChangeReturn, table.Stays, now, now.Version, s)
+		r = latest
+		if err := f.comeBack(&r, day, at); err != nil {
+			return err
+		}
+		if latest.Version != version {
+			return domain.Stale(latest.Data, r.Data)
+		}
+		return nil
 	})
+	return stored.UnlessFailed(r, err)
+}
+
+func (f *caseTx) comeBack(r *care.Record[care.Stay], day domain.Day, at time.Time) error {
+	if r.Data.NowAway() == nil || f.c.Died != "" {
+		return domain.Conflict.Because("case %s is not away", f.c.Number)
+	}
+	s := r.Data.WithReturn(day, time.Time{}, f.now.In(f.cfg.Zone))
+	last := &s.Away[len(s.Away)-1]
+	backAt, hourFaults := f.instantOn(day, at, last.LeftAt)
+	last.BackAt = backAt
+	if err := domain.Faulty(slices.Concat(dayFaults(f, "day", day), last.Check(), hourFaults)...); err != nil {
+		return err
+	}
+	return changeRecord(f, ChangeReturn, table.Stays, r, r.Version, s)
 }
 
 // stay runs do with the stay under way here, or nil.
@@ -176,6 +193,12 @@ func (f *caseTx) stayNow() (*care.Record[care.Stay], error) {
 	return &r, nil
 }
 
+// latestStay is zero if the case has never had a bed here.
+func (f *caseTx) latestStay() (care.Record[care.Stay], error) {
+	all, err := records[care.Stay](f.tx, table.Stays, f.c.ID)
+	return care.LatestStay(all, f.cfg.Balai), err
+}
+
 // admit begins a stay.
 func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	var r care.Record[care.Stay]
@@ -204,6 +227,9 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 		return r, err
 	}
 	r = newRecord(f, care.Stay{House: h.ID, Bed: in.Bed, Place: place, From: in.From, Companion: in.Companion, FamilyBeds: in.FurtherBeds()})
+	if away := care.LatestStay(before, f.cfg.Balai).Data.NowAway(); away != nil { // a new bed brings nobody back
+		r.Data.Away = []care.Absence{*away}
+	}
 	for _, one := range before { // whoever saw the stay before has not seen this one
 		r.Version = max(r.Version, one.Version+1)
 		if one.Balai == f.cfg.Balai && in.From < one.Data.Until {
@@ -264,15 +290,10 @@ func caseErased(tx domain.Tx, id domain.CaseID) bool {
 	return errors.Is(err, domain.NotFound)
 }
 
-// leave ends a stay and frees its bed.
+// leave ends a stay and frees its bed. It brings nobody back, so an absence stays open.
 func (f *caseTx) leave(r *care.Record[care.Stay], day domain.Day, why string) error {
 	s := r.Data
 	s.Until, s.Left = day, why
-	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
-		s.Away = slices.Clone(s.Away)
-		s.Away[n-1].Until = max(day, s.Away[n-1].From)
-		s.Away[n-1].BackAt, _ = f.instantOn(day, time.Time{}, time.Time{})
-	}
 	faults := dayFaults(f, "day", day)
 	for _, x := range s.Check() {
 		if x.Field == "until" {
@@ -303,10 +324,6 @@ func (f *caseTx) vacate() error {
 	if was == now || now != domain.Closed && now != domain.HandedOver {
 		return nil
 	}
-	r, err := f.stayNow()
-	if err != nil || r == nil {
-		return err
-	}
 	why := "selesai"
 	switch {
 	case now == domain.HandedOver:
@@ -318,22 +335,40 @@ func (f *caseTx) vacate() error {
 	case f.c.Reason == "reunifikasi":
 		why = "keluarga"
 	}
-	return f.putStayEnd(*r, why)
+	_, err := f.putStayEnd(why)
+	return err
 }
 
 const leftForOtherBalai = "pindah balai"
 
-// putStayEnd is leave for an end that follows from another fact, and so can neither be refused nor taken back.
-func (f *caseTx) putStayEnd(r care.Record[care.Stay], why string) error {
-	s := r.Data
-	s.Until, s.Left = max(f.day(f.eventTime()), s.From), why
-	if n := len(s.Away); n > 0 && s.Away[n-1].Until == "" {
-		s.Away = slices.Clone(s.Away)
-		s.Away[n-1].Until = s.Until
+// putStayEnd is leave for an end that follows from another fact, and so can neither be refused nor taken back. The balai no
+// longer expects the person, so their absence ends too, also if they have no bed. It reports whether it changed anything.
+func (f *caseTx) putStayEnd(why string) (bool, error) {
+	r, err := f.latestStay()
+	if err != nil {
+		return false, err
 	}
-	r.Data, r.Version = s, r.Version+1
-	if err := f.freeBeds(s); err != nil {
-		return fmt.Errorf("free a bed: %w", err)
+	day, hasBed := f.day(f.eventTime()), r.ID != "" && r.Data.Until == ""
+	if !hasBed {
+		return r.Data.NowAway() != nil, f.putAbsenceEnd(cmp.Or(f.c.Died, day))
 	}
+	r.Data.Until, r.Data.Left = max(day, r.Data.From), why
+	r.Data, r.Version = r.Data.WithoutAbsence(r.Data.Until), r.Version+1
+	if err := f.freeBeds(r.Data); err != nil {
+		return false, fmt.Errorf("free a bed: %w", err)
+	}
+	return true, put(f.tx, table.Stays, f.c.ID, string(r.ID), r)
+}
+
+// putAbsenceEnd ends an open absence without a return.
+func (f *caseTx) putAbsenceEnd(day domain.Day) error {
+	r, err := f.latestStay()
+	if err != nil {
+		return err
+	}
+	if r.Data.NowAway() == nil {
+		return nil
+	}
+	r.Data, r.Version = r.Data.WithoutAbsence(day), r.Version+1
 	return put(f.tx, table.Stays, f.c.ID, string(r.ID), r)
 }

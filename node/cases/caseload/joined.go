@@ -87,6 +87,9 @@ func (cs *Cases) leaveOneBed(tx domain.Tx, all []domain.Case) error {
 			if err := s.endStay(kept.from, "pindah kamar"); err != nil {
 				return err
 			}
+			if err := s.putAbsenceEnd(kept.from); err != nil { // the roll call of the bed that is kept says where the person is
+				return err
+			}
 			return casewrite.Of(s.file()).Ask("second bed "+s.cfg.NewID(), askWhereSleeps)
 		})
 		if err != nil {

@@ -59,12 +59,12 @@ func (cs *Cases) EndStay(tx domain.Tx, id domain.CaseID) error {
 	if err != nil {
 		return err
 	}
-	stay, err := f.stayNow()
-	if err != nil || stay == nil {
+	hasChanged, err := f.putStayEnd(leftForOtherBalai)
+	if err != nil {
 		return err
 	}
-	if err := f.putStayEnd(*stay, leftForOtherBalai); err != nil {
-		return err
+	if !hasChanged {
+		return nil
 	}
 	return f.save(true)
 }

@@ -103,6 +103,13 @@ func Absence(tx domain.Tx, c domain.Case, zone *time.Location) (*care.Absence, e
 	return &away, nil
 }
 
+// Away says where a person is who is not at this balai, for whatever reason. It is nil if they are here. stay is their
+// latest one at this balai, and may be zero.
+func Away(tx domain.Tx, c domain.Case, stay care.Stay, zone *time.Location) (*care.Absence, error) {
+	departed, err := Absence(tx, c, zone)
+	return cmp.Or(departed, stay.NowAway()), err
+}
+
 // Explains reports whether an absence comes from a transfer, so that no roll call can end it.
 func Explains(away *care.Absence) bool {
 	return away != nil && (away.Kind == KindDeparted || away.Kind == KindArrived)

@@ -135,11 +135,7 @@ func (s Stay) EndedAs(other Stay) Stay {
 		return s
 	}
 	s.Until, s.Left = max(other.Until, s.From), other.Left
-	if away := s.NowAway(); away != nil {
-		s.Away = slices.Clone(s.Away)
-		s.Away[len(s.Away)-1].Until = max(s.Until, away.From)
-	}
-	return s
+	return s.WithoutAbsence(s.Until)
 }
 
 // EndedAs implements Lasting: what was done about it, and who was told.

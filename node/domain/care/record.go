@@ -102,6 +102,7 @@ type File struct {
 	Here   domain.BalaiCode `json:"here"` // this balai: records of others are only read
 	Write  error            `json:"-"`    // why the reader cannot change this part now, or nil
 	Decide error            `json:"-"`    // why the reader cannot approve a plan now, or nil
+	Away   *Absence         `json:"-"`    // with the stays: where the person is, if not at the balai
 
 	Proposed []Goal `json:"proposed,omitempty" doc:"With the plan: goals that the assessments call for, and that it does not have"`
 }

@@ -2,6 +2,7 @@ package medchart
 
 import (
 	"slices"
+	"time"
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
@@ -26,6 +27,9 @@ func (a Absence) mayCover(t instant) bool {
 	}
 	return a.covers(t)
 }
+
+// IsAway reports whether the person is on a journey, in hospital or elsewhere. Nobody here gives their next dose then.
+func (c *Chart) IsAway(now time.Time) bool { return c.isAwayNow(instantOf(now)) }
 
 // isAwayNow takes the days as they are stored, because release 0.5 kept no hours even for today.
 func (c *Chart) isAwayNow(now instant) bool {
@@ -82,7 +86,7 @@ func (c *Chart) hadDoseDuring(p Period) bool {
 func (l *Line) uncheckedReturn(t, known instant) (all *Period) {
 	h, checked := &l.chart.history, l.steps[0].written
 	for _, check := range h.ReturnChecks {
-		if at := instantOf(check.At); at <= known {
+		if at := instantOf(check.At); at <= known && !check.isSpent {
 			checked = max(checked, at)
 		}
 	}

@@ -19,8 +19,9 @@ type Step = care.Record[care.Medicine]
 // A History is all that a chart is computed from.
 type History struct {
 	Case      domain.CaseID // the chart lists its lines; those of the person's other cases only restrict them
-	UTCOffset int           // in minutes, before the first arrival
-	Upgraded  time.Time     // since when this node keeps unanswered doses open
+	Here      domain.BalaiCode
+	UTCOffset int       // in minutes, before the first arrival
+	Upgraded  time.Time // since when this node keeps unanswered doses open
 
 	Steps   []Step   // as stored
 	Entries []Entry  // as stored: all from the day on which the digests end, and any whole days before
@@ -30,7 +31,13 @@ type History struct {
 	ReturnChecks []ReturnCheck
 	Arrivals     []Arrival
 	Allergies    []Allergy
-	OutOfCare    map[domain.CaseID][]Period // closed, handed over or dead
+	OutOfCare    map[domain.CaseID][]Period // closed or dead
+
+	// Elsewhere has the cases whose person is not in the care of this balai, but may be in another's. The period has no
+	// beginning for somebody who has not arrived.
+	Elsewhere map[domain.CaseID]Period
+
+	misdatedEnds []time.Time // see AsOf
 }
 
 // An Entry is an administration with the day of its dose.
@@ -57,6 +64,11 @@ type ReturnCheck struct {
 	At      time.Time     `json:"at"`
 	By      domain.UserID `json:"by"`
 	Changed bool          `json:"changed,omitempty"` // the medicines were changed elsewhere, or nobody knows
+
+	// Misdated are the stored times of the returns and arrivals that lay in the future at this check. They count as at At.
+	Misdated []time.Time `json:"misdated,omitempty"`
+
+	isSpent bool // see spendCheckAfter
 }
 
 // An Arrival is the end of a transfer.

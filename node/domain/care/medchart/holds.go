@@ -40,7 +40,7 @@ func (q question) holds() (holds []care.DoseHold, notBefore instant) {
 	afterGap, belowMaximum := q.limits()
 	add(care.HoldReturn, l.uncheckedReturn(q.at, q.known()) != nil)
 	add(care.HoldAway, q.isAway())
-	add(care.HoldEnded, o.end <= q.at || l.isOutOfCare(q.at) || q.judged == nil && len(o.missedStops) > 0)
+	add(care.HoldEnded, o.end <= q.at || q.isOutOfCare() || q.judged == nil && len(o.missedStops) > 0)
 	add(care.HoldGap, q.at < afterGap)
 	add(care.HoldMaximum, q.at < belowMaximum)
 	add(care.HoldEarly, q.at < dueAt-o.window())
@@ -50,6 +50,13 @@ func (q question) holds() (holds []care.DoseHold, notBefore instant) {
 		notBefore = never
 	}
 	return holds, notBefore
+}
+
+func (q question) isOutOfCare() bool {
+	if q.judged != nil {
+		return q.judged.wasOutOfCare()
+	}
+	return q.order.line.isOutOfCare(q.at)
 }
 
 // isAway holds an offer, and flags nothing: a dose may rightly be given elsewhere, or just before leaving.
@@ -229,10 +236,18 @@ func (e *entry) flags() (flags []care.DoseHold) {
 	if due, isDue := e.line.findDue(e.id); isDue {
 		q.order, q.due = due.order, &due
 	}
-	if q.order == nil {
-		return []care.DoseHold{care.HoldEnded}
+	flags = []care.DoseHold{care.HoldEnded}
+	if q.order != nil {
+		flags, _ = q.holds()
 	}
-	flags, _ = q.holds()
+	if due, isDue := e.dueWhereGiven(); isDue {
+		there, _ := question{order: due.order, due: &due, at: e.at, judged: e}.holds()
+		if len(there) < len(flags) {
+			flags = there
+		}
+	} else if q.order == nil {
+		return flags
+	}
 	if e.line.chart.arrivedSometimeOn(e.at) {
 		flags = slices.DeleteFunc(flags, func(hold care.DoseHold) bool { return slices.Contains(holdsOfArrival, hold) })
 	}
@@ -240,4 +255,20 @@ func (e *entry) flags() (flags []care.DoseHold) {
 		flags = append(flags, care.HoldAnswered)
 	}
 	return flags
+}
+
+// dueWhereGiven returns the dose as it was due in the time zone of the balai that gave it. It reports false unless that zone
+// is missing from the chart, as it is at the sender of an open transfer, and after the person has left the destination again.
+func (e *entry) dueWhereGiven() (Due, bool) {
+	c := e.line.chart
+	_, seconds := e.GivenAt.Zone()
+	offset := instant(seconds/60) * minute
+	hasArrived := slices.ContainsFunc(c.history.Arrivals, func(a Arrival) bool { return a.Balai == e.Balai })
+	hasZone := offset != 0 // no balai keeps UTC
+	if hasArrived || !hasZone || offset == c.offsetIn(c.legAt(e.at)) {
+		return Due{}, false
+	}
+	at := e.id.date.midnight() + e.id.clock - offset
+	o := e.line.orderAt(at)
+	return Due{o, e.id, at}, o != nil && o.names(e.id)
 }

@@ -148,6 +148,19 @@ func (l *Line) everHad(substance care.Substance) bool {
 }
 
 func (l *Line) isOutOfCare(t instant) bool {
+	elsewhere, isElsewhere := l.chart.history.Elsewhere[l.of]
+	return isElsewhere && elsewhere.covers(t) || l.hasCareEnded(t)
+}
+
+// wasOutOfCare reports whether the balai that gave a dose had no care of the person then. Only this balai's own end is known.
+func (e *entry) wasOutOfCare() bool {
+	h := &e.line.chart.history
+	elsewhere := h.Elsewhere[e.line.of]
+	hadLeft := e.Balai == h.Here && !elsewhere.From.IsZero() && elsewhere.covers(e.at)
+	return hadLeft || e.line.hasCareEnded(e.at)
+}
+
+func (l *Line) hasCareEnded(t instant) bool {
 	return slices.ContainsFunc(l.chart.history.OutOfCare[l.of], func(p Period) bool { return p.covers(t) })
 }
 

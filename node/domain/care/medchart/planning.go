@@ -21,6 +21,8 @@ type Preview struct {
 	First   *care.Slot        `json:"first,omitempty" doc:"The first dose of the new order"`
 	Choices []FirstDose       `json:"choices,omitempty"`
 
+	Allergic bool `json:"allergic,omitempty" doc:"The allergies that you see name it. Saving also checks confidential ones"`
+
 	Dropped []care.Medicine `json:"dropped,omitempty" doc:"Planned orders that it replaces"`
 	Related
 }

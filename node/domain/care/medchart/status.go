@@ -36,7 +36,7 @@ type LineStatus struct {
 	Orders   []care.Medicine `json:"orders" doc:"The one that holds now, then the planned ones, each with its start and end"`
 	Holds    []care.DoseHold `json:"holds,omitempty" doc:"What waits for confirmMedicine or a stop: allergy, stop, unreconciled, duplicate"`
 	Last     care.LastDose   `json:"last,omitzero"`
-	Next     *care.Slot      `json:"next,omitempty" doc:"The first unanswered dose whose window is not over"`
+	Next     *care.Slot      `json:"next,omitempty" doc:"The first unanswered dose whose window is not over. Absent while the person is away"`
 	AsNeeded *care.Slot      `json:"asNeeded,omitempty" doc:"A dose at this moment, if the order has no times"`
 }
 
@@ -88,7 +88,8 @@ func (l *Line) status(now time.Time) LineStatus {
 	t := instantOf(now)
 	s := LineStatus{Line: l.ID, Step: l.Version(), Orders: l.Orders(now), Holds: l.Holds(now)}
 	s.Last = l.lastDose(l.remaining(t)[0].substance, t)
-	if next := l.Upcoming(now, 1); len(next) > 0 && !l.isOutOfCare(never) {
+	isHere := !l.isOutOfCare(never) && !l.chart.IsAway(now)
+	if next := l.Upcoming(now, 1); len(next) > 0 && isHere {
 		s.Next = &next[0]
 	}
 	if o := l.orderAt(t); o != nil && len(o.times) == 0 {

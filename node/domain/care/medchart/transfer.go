@@ -23,7 +23,7 @@ func (c *Chart) SheetState(now time.Time) string {
 	arrived := h.Arrivals[len(h.Arrivals)-1].At
 	beganSince := func(p Period) bool { return p.From.After(arrived) }
 	hasLeft := slices.ContainsFunc(h.Absences, func(a Absence) bool { return beganSince(a.Period) && !a.From.After(now) })
-	if hasLeft || slices.ContainsFunc(h.OutOfCare[h.Case], beganSince) {
+	if hasLeft || beganSince(h.Elsewhere[h.Case]) || slices.ContainsFunc(h.OutOfCare[h.Case], beganSince) {
 		return ""
 	}
 	isChecked := slices.ContainsFunc(h.ReturnChecks, func(check ReturnCheck) bool { return !check.At.Before(arrived) })

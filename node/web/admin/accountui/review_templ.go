@@ -19,6 +19,7 @@ import (
 	"serasi/node/web/ui"
 )
 
+//go:noinline
 func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.Entrance, refusal string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -123,6 +124,7 @@ func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.
 	})
 }
 
+//go:noinline
 func reviewState(v *visit, state access.RestoreReview) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -302,6 +304,7 @@ func reviewState(v *visit, state access.RestoreReview) templ.Component {
 	})
 }
 
+//go:noinline
 func reviewReminders(v *visit) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -397,6 +400,7 @@ func reviewReminders(v *visit) templ.Component {
 	})
 }
 
+//go:noinline
 func reviewForm(v *visit, f *ui.Form, list []access.Entrance) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -497,6 +501,7 @@ func reviewForm(v *visit, f *ui.Form, list []access.Entrance) templ.Component {
 	})
 }
 
+//go:noinline
 func secretCases(v *visit, cases []access.SecretCase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -606,6 +611,7 @@ func secretCases(v *visit, cases []access.SecretCase) templ.Component {
 	})
 }
 
+//go:noinline
 func lostPasswordBody(v *visit, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context

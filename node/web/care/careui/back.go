@@ -3,6 +3,7 @@ package careui
 import (
 	"net/http"
 
+	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/web/ui"
@@ -12,7 +13,7 @@ import (
 
 // isAway reports whether the reader can say that the person is back.
 func (m medicineDay) isAway() bool {
-	return m.Gives && m.show.IsAway
+	return m.Gives && m.Journey != nil && m.Journey.Place != journey.Disputed
 }
 
 func (v *visit) showBack(f *ui.Form) error {

@@ -10,7 +10,6 @@ import (
 
 	"serasi/node/care/medicines"
 	"serasi/node/cases/caseload"
-	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/care/medchart"
@@ -59,7 +58,6 @@ func (v *visit) readMedicines(day domain.Day) (m medicineDay, err error) {
 	m.MedicineChart, err = v.medicines().Chart(v.Ctx, v.By, v.CaseID(), day)
 	m.show = doseparts.Chart{V: v.Visit, Path: careparts.OwnPath(v.Visit, "obat"), House: v.roundHouse(), Gives: m.Gives, Keeps: m.Keeps}
 	m.show.SetAside = m.SetAside
-	m.show.IsAway = m.Journey != nil && m.Journey.Place != journey.Disputed
 	if len(m.List) > 0 {
 		v.ListsMedicines(doseparts.RecordedAllergies(v.Visit, m.Allergies))
 	}

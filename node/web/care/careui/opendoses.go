@@ -112,8 +112,8 @@ func (v *visit) readAnswer(f *ui.Form, q returnQuestion, m medicineDay) ([]medic
 		return nil, nil
 	case in.Extra && in.Outcome == care.DoseTaken && at.IsZero():
 		faults.Addf(q.field+"-jam", "is missing")
-	case in.Extra && at.IsZero():
-		at = v.backAt(m)
+	case in.Extra && at.IsZero(): // "not known" of a medicine that was not due names no dose
+		return nil, nil
 	}
 	in.GivenAt = at
 	return []medicines.NewDose{in}, domain.Faulty(faults...)

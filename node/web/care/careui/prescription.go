@@ -209,7 +209,9 @@ func (v *visit) previewStop(m medicineDay, p medchart.Preview, s care.Slot) (_ u
 	} else if s.At.Equal(p.First.At) {
 		progress, note = ui.Now, v.T("medicine.preview.begins")
 	}
-	if s.NotBefore.After(s.At) {
+	if s.State == care.DoseAway {
+		note = i18n.Sentences(note, m.show.Holds([]care.DoseHold{care.HoldAway}))
+	} else if s.NotBefore.After(s.At) {
 		note = i18n.Sentences(note, m.show.Why(s, care.HoldEarly, care.HoldDuplicate))
 	}
 	return progress, i18n.Dotted(format.Capitalize(v.DayAndTime(s.At)), s.Dose), note

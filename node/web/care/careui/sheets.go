@@ -125,6 +125,7 @@ func (v *visit) saveRecord(k careparts.Sheet) error {
 type careFormProps struct {
 	title     string
 	head      string // id of a text above the form, or ""
+	warning   string // about the person, or ""
 	file      care.File
 	f         *ui.Form
 	inputs    []careparts.Input

@@ -23,7 +23,7 @@ type stayStep struct {
 	words  string // "care.stay." and this
 	inputs []careparts.Input
 	living bool // for a person who has a bed here; otherwise for one who has none
-	away   bool // for a person who is away; with living
+	away   bool // for a person who is away, with or without a bed
 	do     func(v *visit, f *ui.Form, inputs []careparts.Input) error
 }
 
@@ -71,9 +71,12 @@ var staySteps = []stayStep{
 		if a.LeftAt, err = v.readInstant(v.Form(), string(a.From), "at"); err != nil {
 			return nil, err
 		}
+		if err := v.askIfSureOfAbsence(v.Form(), a); err != nil {
+			return nil, err
+		}
 		return v.care.GoAway(v.Ctx, v.By, v.CaseID(), v.Version(), a)
 	})},
-	{path: "kembali", words: "back", inputs: backInputs, living: true, away: true, do: stayChange(func(v *visit, d onDay) (any, error) {
+	{path: "kembali", words: "back", inputs: backInputs, away: true, do: stayChange(func(v *visit, d onDay) (any, error) {
 		at, err := v.readInstant(v.Form(), string(d.Day), "at")
 		if err != nil {
 			return nil, err
@@ -121,6 +124,12 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error
 		return err
 	}
 	now, _ := care.CurrentStay(file.Care.Stays, file.Here)
+	warning := ""
+	if step.away {
+		now = care.LatestStay(file.Care.Stays, file.Here)
+	} else if file.Away != nil {
+		warning = v.T("care.stay.isaway", "where", careparts.Absence(v.Visit, *file.Away))
+	}
 	if f == nil {
 		f = v.DraftForm("care stay "+step.path, v.CaseID())
 		v.fillToday(f, step.inputs)
@@ -133,6 +142,7 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error
 	}
 	return v.careForm(careFormProps{
 		title:   v.T("care.stay." + step.words),
+		warning: warning,
 		file:    file,
 		f:       f,
 		inputs:  step.inputs,
@@ -337,16 +347,23 @@ func (v *visit) saveHouse() error {
 
 // stayLinks are the steps that somebody may take from where they are.
 func (v *visit) stayLinks(file care.File) (links []ui.NavItem) {
-	now, living := care.CurrentStay(file.Care.Stays, file.Here)
-	away := living && now.Data.NowAway() != nil
+	_, living := care.CurrentStay(file.Care.Stays, file.Here)
+	away := care.LatestStay(file.Care.Stays, file.Here).Data.NowAway() != nil
 	for _, s := range staySteps {
 		switch {
-		case file.Write != nil, !file.Case.InCare(), file.Case.Died != "", s.living != living, s.away && !away, s.path == "pergi" && away:
+		case file.Write != nil, !file.Case.InCare(), file.Case.Died != "":
+		case s.away && !away, !s.away && s.living != living, s.path == "pergi" && away:
 		default:
 			links = append(links, ui.NavItem{Href: v.CasePath("hunian", s.path), Label: v.T("care.stay." + s.words)})
 		}
 	}
 	return links
+}
+
+// absencesOf leaves out an absence that goes on in a later stay, where it is listed.
+func absencesOf(stay care.Record[care.Stay], file care.File) []care.Absence {
+	isLatest := care.LatestStay(file.Care.Stays, stay.Balai).ID == stay.ID
+	return sliceutil.Filter(stay.Data.Away, func(a care.Absence) bool { return a.Until != "" || isLatest })
 }
 
 // stayPeriod says from when until when a stay lasted, and why it ended.

@@ -157,6 +157,9 @@ func (v *visit) eventState(e shift.HouseEvent) string {
 	if e.Kind == shift.FlaggedDose {
 		return v.Code("dose.hold", e.State)
 	}
+	if e.Kind == shift.Departure {
+		return v.Code("care.absence", e.State)
+	}
 	if e.Kind == shift.MissedDose {
 		return v.Code("dose.state", e.State)
 	}
@@ -166,7 +169,7 @@ func (v *visit) eventState(e shift.HouseEvent) string {
 func (v *visit) eventItem(h shift.HouseShift, e shift.HouseEvent) (string, ui.NewsProps) {
 	r, _ := domain.First(h.Residents, func(r shift.Resident) bool { return r.Person.Case == e.Case })
 	when := v.BriefDay(v.DayOf(e.At))
-	if e.Kind != shift.Arrival { // a return has only a day
+	if e.Kind != shift.Arrival && e.Kind != shift.Departure { // these have only a day
 		when += " " + v.HourAndMinute(e.At)
 	}
 	note := i18n.Dotted(v.eventState(e), strings.Join(e.Medicines, ", "), when)

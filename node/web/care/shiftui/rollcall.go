@@ -1,10 +1,13 @@
 package shiftui
 
 import (
+	"cmp"
 	"net/http"
+	"slices"
 	"strings"
 
 	"serasi/node/care/shift"
+	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/web/i18n"
@@ -17,6 +20,22 @@ import (
 const fieldShown = "semula"
 
 func stateField(id domain.CaseID) string { return "hadir-" + string(id) }
+
+// nameField holds the name that the page showed, because a refused row may be of somebody who is no longer on the list.
+func nameField(id domain.CaseID) string { return "nama-" + string(id) }
+
+// nameRefusedRows puts the name before each fault whose row has no choice any more, and so no label.
+func nameRefusedRows(f *ui.Form, h shift.HouseShift, changes []shift.RollCallChange) {
+	for _, change := range changes {
+		r, isListed := domain.First(h.Residents, func(r shift.Resident) bool { return r.Person.Case == change.Case })
+		i := slices.IndexFunc(f.Faults, func(x domain.Fault) bool { return x.Field == stateField(change.Case) })
+		hasChoice := isListed && !journey.Explains(r.Person.Away)
+		name := cmp.Or(r.Person.Name, f.Trim(nameField(change.Case)))
+		if i >= 0 && !hasChoice && name != "" {
+			f.Faults[i].Words = name + ": " + f.Faults[i].Words
+		}
+	}
+}
 
 func (v *visit) stateOptions() []ui.Option {
 	return v.Options("house.state", append([]string{shift.Present}, care.AbsenceKinds...)...)
@@ -40,6 +59,7 @@ func (v *visit) showRollCall(f *ui.Form) error {
 		return err
 	}
 	changes := changesIn(f)
+	nameRefusedRows(f, h, changes)
 	for _, r := range h.Residents {
 		f.Values.Set(stateField(r.Person.Case), shift.StateOf(r.Person.Away))
 	}

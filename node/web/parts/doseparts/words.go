@@ -30,7 +30,6 @@ type Chart struct {
 	House        care.ID
 	Gives, Keeps bool
 	SetAside     bool // care from before a restore waits to be entered again
-	IsAway       bool // a transfer has taken the person away, so no dose is scheduled here
 }
 
 // Link leads to a page below the list. pairs are names and values of its query.
@@ -114,7 +113,7 @@ func (c Chart) SetAsideWarning() string { return c.V.WordsIf(c.SetAside, "missin
 // LastAndNext is for a medicine of which nothing is due now.
 func (c Chart) LastAndNext(line medchart.LineStatus) string {
 	last := c.Last(line.Last, line.Orders[0].Name)
-	if line.Next == nil || c.IsAway {
+	if line.Next == nil {
 		return last
 	}
 	return i18n.Dotted(last, c.V.T("medicine.next", "when", c.V.DayAndTime(line.Next.At)))

@@ -9,6 +9,7 @@ import (
 	"unicode/utf8"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/web/parts"
@@ -93,13 +94,16 @@ func (v *visit) luggageHint(f *ui.Form, name string) string {
 	return v.WordsIf(f.Trim(name) != "" && !f.Bad() && !f.Found, "departure.proposed")
 }
 
-// travelSheetPath is "" unless somebody of this balai is about to be transferred, or on the way.
+const travelSheetPage = "obat/lembar-jalan"
+
+// travelSheetPath is "" unless somebody of this balai is about to be transferred, is on the way, or is to travel back.
 func travelSheetPath(h referral.Handoff) string {
-	if h.Box != referral.Out || h.Kind != referral.Transfer || h.Case == "" || h.Died {
+	if h.Kind != referral.Transfer || h.Case == "" || h.Died {
 		return ""
 	}
-	if h.Stage == "departed" || h.Stage == "accepted" && h.Stopped.IsZero() {
-		return paths.Case(h.Case, "obat/lembar-jalan")
+	setsOut := h.Box == referral.Out && (h.Stage == "departed" || h.Stage == "accepted" && h.Stopped.IsZero())
+	if setsOut || journey.HeadsBack(h) && !journey.IsOver(h) {
+		return paths.Case(h.Case, travelSheetPage)
 	}
 	return ""
 }
@@ -160,7 +164,7 @@ func (v *visit) planJourney(h referral.Handoff) error {
 	if err != nil {
 		return err
 	}
-	in := referral.NewHandoffNote{Kind: referral.NotePlanned, When: v.plannedTime(f), Escort: f.Trim("form.handedBy"), Text: text}
+	in := referral.NewHandoffNote{Kind: referral.NotePlanned, When: v.typedTime(f, "day"), Escort: f.Trim("form.handedBy"), Text: text}
 	_, err = v.handoffs.AddNote(v.Ctx, v.By, h.ID, in)
 	if errors.Is(err, domain.Conflict) {
 		return v.Done(path, v.ErrorText(err))

@@ -119,6 +119,10 @@ func departureForm(v *visit, f *ui.Form, h handoffView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
+			templ_7745c5c3_Err = sureOfTime(v, f).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
 			text := ui.FieldProps{Rows: 2, Max: domain.MaxValue}
 			templ_7745c5c3_Err = ui.Field(f, "form.handedBy", v.T("departure.escort"), text).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {

@@ -9,7 +9,6 @@ import (
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
-	"serasi/node/web/parts"
 	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
 )
@@ -159,8 +158,10 @@ func (v *visit) resolveGroupAnswers(f *ui.Form, g referral.HandoffGroup, page re
 			f.AddFault(prefix+"act", v.T("proposed.unseen"))
 		case page == referral.PhaseDeparture:
 			v.resolveNone(f, prefix+"form.belongings", nothingBrought)
+			v.questionDepartureDay(f, h)
 		case page == referral.PhaseArrival && h.Awaits(page):
 			v.resolveReceipt(f, prefix, h)
+			v.questionHandoverTime(f, h)
 		}
 	}
 	if !anybodyChosen {
@@ -172,7 +173,7 @@ func (v *visit) readGroupStep(f *ui.Form, g referral.HandoffGroup, phase referra
 	step.All = v.readStep(f, stepLink{Act: phase.Acts()[0]})
 	step.All.Expected, _ = time.ParseInLocation(time.DateOnly, f.Date("expected"), v.Zone) // no day is refused as missing
 	if phase == referral.PhasePlan {
-		step.When = v.plannedTime(f)
+		step.When = v.typedTime(f, "day")
 	}
 	for _, h := range g.Handoffs {
 		own := f.Under(referral.PersonField(h.ID) + ".")
@@ -196,12 +197,6 @@ func (v *visit) readGroupStep(f *ui.Form, g referral.HandoffGroup, phase referra
 		step.People = append(step.People, p)
 	}
 	return step, nil
-}
-
-// plannedTime is zero, and so refused, if day or hour cannot be read.
-func (v *visit) plannedTime(f *ui.Form) time.Time {
-	when, _ := time.ParseInLocation("2006-01-02 15:04", f.Date("day")+" "+parts.TypedTimeOfDay(f.Trim("clock")), v.Zone)
-	return when
 }
 
 // sharedFields are the fields that are typed once, by the field of a person's fault.

@@ -221,6 +221,7 @@ func (v *visit) checkStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 		return v.checkHandover(f, h, s)
 	case "depart":
 		v.resolveNone(f, "form.belongings", nothingBrought)
+		v.questionDepartureDay(f, h)
 		return domain.Faulty(f.Faults...)
 	case "onward":
 		return domain.Faulty(bedFaults(f)...)

@@ -78,6 +78,9 @@ func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err 
 	}
 	f, path := v.Form(), "/rujukan/"+string(h.ID)
 	v.resolveNone(f, "text", noComplaints)
+	if kind == referral.NoteArrived {
+		v.questionArrivalTime(f, "when", h)
+	}
 	if f.Bad() {
 		return v.showHandoffNote(f, h, kind)
 	}
@@ -121,6 +124,12 @@ func (v *visit) aboutNote(h referral.Handoff, kind referral.NoteKind) string {
 		return v.T("handoff.note.about.left.ended")
 	}
 	return v.T("handoff.note.about.left")
+}
+
+// leavesAgain reports whether the note says that somebody in this balai's care travels back to the sender.
+func leavesAgain(h referral.Handoff, kind referral.NoteKind) bool {
+	isInCare := h.Box == referral.In && h.Case != "" && journey.Of(h).Place.IsAtDestination()
+	return kind == referral.NoteReturned && isInCare && !h.Died
 }
 
 func hasOptionalText(kind referral.NoteKind) bool {

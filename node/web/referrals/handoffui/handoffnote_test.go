@@ -16,7 +16,7 @@ func TestAnArrivalIsNotedBeforeTheHandoverRecord(t *testing.T) {
 	w.See(w.Get(at), at+"/tiba")
 	w.See(w.Get(at+"/tiba"), "Kondisi saat tiba")
 	arrive := func(clock string) webtest.Answer {
-		return w.Post(at+"/tiba", "when.d", "2", "when.m", "3", "when.y", "2026", "clock", clock, "text", "memar di lengan")
+		return w.Post(at+"/tiba", "when.d", "22", "when.m", "11", "when.y", "2026", "clock", clock, "text", "memar di lengan")
 	}
 	if a := arrive("malam"); !a.Has("tanggal dan jam") || !a.Has("memar di lengan") {
 		t.Error("the form does not come back with its fault and its text")

@@ -106,7 +106,7 @@ func checkNumber(key string) int { return 1 + slices.Index(luggageFields, key) }
 func (v *visit) timeAndPlaceFold(f *ui.Form) ui.FoldProps {
 	return ui.FoldProps{
 		Note: format.JoinNonEmpty(v.Day(domain.Day(f.Date("day"))), f.Trim("clock"), f.Trim("form.place"), f.Trim("form.receivedBy")),
-		Open: f.Fault("day")+f.Fault("clock")+f.Fault("form.place")+f.Fault("form.receivedBy") != "",
+		Open: f.Fault("day")+f.Fault("clock")+f.Fault(fieldSureOfTime)+f.Fault("form.place")+f.Fault("form.receivedBy") != "",
 	}
 }
 
@@ -166,6 +166,7 @@ func (v *visit) resolveCheck(f *ui.Form, prefix, key, list string) {
 // checkHandover returns all that is wrong with the form of a handover, so that the worker is told only once.
 func (v *visit) checkHandover(f *ui.Form, h referral.Handoff, s stepLink) error {
 	v.resolveReceipt(f, "", h)
+	v.questionHandoverTime(f, h)
 	others := slices.Concat(v.readStep(f, s).Check(s.Act, h), domain.Faults(askIfSureOfArrival(f, h)))
 	others = slices.DeleteFunc(others, func(x domain.Fault) bool { return f.Fault(x.Field) != "" })
 	return domain.Faulty(slices.Concat(f.Faults, others)...)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/journey"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
@@ -62,7 +63,7 @@ func (svc *Service) CheckOwnNote(tx domain.Tx, rec record.Record, n referral.Han
 		f.Addf("when", "is on a day that has passed")
 	case planned && !rec.Deadline.IsZero() && n.When.After(rec.Deadline):
 		f.Addf("when", "is after the deadline for the arrival")
-	case arrived && n.When.After(n.At.Add(5*time.Minute)): // a wall clock may be a little ahead
+	case arrived && journey.IsInFuture(n.When, n.At):
 		f.Addf("when", "is in the future")
 	case arrived && dayOf(n.When) < dayOf(rec.EarliestEvent()):
 		f.Addf("when", "is before the offer was made")

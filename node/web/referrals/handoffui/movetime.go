@@ -1,0 +1,62 @@
+package handoffui
+
+import (
+	"slices"
+	"time"
+
+	"serasi/node/cases/journey"
+	"serasi/node/domain"
+	"serasi/node/domain/referral"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts"
+	"serasi/node/web/ui"
+)
+
+// fieldSureOfTime confirms the time of a move that lies before the previous step. That is possible, because staff may
+// have recorded the previous step late.
+const fieldSureOfTime = "sureOfTime"
+
+// typedTime joins the day in a field with the field "clock". It is zero if either cannot be read.
+func (v *visit) typedTime(f *ui.Form, dayField string) time.Time {
+	when, _ := time.ParseInLocation("2006-01-02 15:04", f.Date(dayField)+" "+parts.TypedTimeOfDay(f.Trim("clock")), v.Zone)
+	return when
+}
+
+// questionArrivalTime puts a fault into f for an arrival before the previous step, until that is confirmed.
+func (v *visit) questionArrivalTime(f *ui.Form, dayField string, h referral.Handoff) {
+	at, previous := v.typedTime(f, dayField), journey.StepBeforeArrival(h, v.Now())
+	isEarly := !at.IsZero() && at.Before(previous.Truncate(time.Minute))
+	wasAskedBefore := at.Equal(standingArrival(h).Truncate(time.Minute))
+	if isEarly && !wasAskedBefore {
+		v.askIfSureOfTime(f, previous)
+	}
+}
+
+// questionHandoverTime also refuses a later hour of today. The use case cannot, because the record has its time as free text.
+func (v *visit) questionHandoverTime(f *ui.Form, h referral.Handoff) {
+	if at := v.typedTime(f, "day"); v.DayOf(at) == v.Today() && journey.IsInFuture(at, v.Now()) {
+		addFaultOnce(f, "clock", v.T("move.future"))
+	}
+	v.questionArrivalTime(f, "day", h)
+}
+
+// questionDepartureDay is questionArrivalTime for a departure, which has only a day.
+func (v *visit) questionDepartureDay(f *ui.Form, h referral.Handoff) {
+	day, previous := domain.Day(f.Date("day")), journey.StepBeforeDeparture(h, v.Now())
+	if day.Valid() && !previous.IsZero() && day < v.DayOf(previous) {
+		v.askIfSureOfTime(f, previous)
+	}
+}
+
+func (v *visit) askIfSureOfTime(f *ui.Form, previous time.Time) {
+	if f.Value(fieldSureOfTime) == "" {
+		addFaultOnce(f, fieldSureOfTime, v.T("move.early", "when", i18n.Time(v.Ctx, previous)))
+	}
+}
+
+// addFaultOnce is for a field that all people of a group share.
+func addFaultOnce(f *ui.Form, field, words string) {
+	if !slices.ContainsFunc(f.Faults, func(x domain.Fault) bool { return x.Field == field }) {
+		f.AddFault(field, words)
+	}
+}
