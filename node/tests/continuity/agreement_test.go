@@ -25,26 +25,10 @@ func (w *world) checkAgreement(p *person, x *transfer) {
 	}
 }
 
-// keyAnswers signs the head in anew, because the clocks jump past the end of every session.
 func (w *world) keyAnswers(b *balai, x *transfer) (answers []string) {
-	client := virtual.Client(w.T)
-	defer client.CloseIdleConnections()
-	client.Jar, _ = cookiejar.New(nil) // fails only for options
-	form := url.Values{"login": {head}, "password": {nodetest.Password}, "_kembali": {"/rujukan/" + string(x.id)}}
-	request, err := http.NewRequestWithContext(w.Context(), http.MethodPost, b.URL()+"/masuk", strings.NewReader(form.Encode()))
-	if err != nil {
-		w.Fatal(err)
-	}
-	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
-	response, err := client.Do(request)
-	if err != nil {
-		w.Fatal(err)
-	}
-	defer func() { _ = response.Body.Close() }()
-	page, err := html.Parse(response.Body)
-	if err != nil {
-		w.Fatal(err)
-	}
+	browser := w.signIn(b, head)
+	defer browser.CloseIdleConnections()
+	page := w.open(browser, b, "/rujukan/"+string(x.id))
 	facts := dom.WithClass(page, "keyfacts")
 	if facts == nil {
 		w.Fatalf("day %d: %s shows no state: %s", w.day, b.Code, dom.Text(page))
@@ -53,4 +37,38 @@ func (w *world) keyAnswers(b *balai, x *transfer) (answers []string) {
 		answers = append(answers, dom.Text(answer))
 	}
 	return answers
+}
+
+// signIn signs a user in anew, because the clocks jump past the end of every session.
+func (w *world) signIn(b *balai, login string) *http.Client {
+	browser := virtual.Client(w.T)
+	browser.Jar, _ = cookiejar.New(nil) // fails only for options
+	form := url.Values{"login": {login}, "password": {nodetest.Password}, "_kembali": {"/bantuan"}}
+	w.fetch(browser, http.MethodPost, b.URL()+"/masuk", form.Encode())
+	return browser
+}
+
+func (w *world) open(browser *http.Client, b *balai, path string) *html.Node {
+	return w.fetch(browser, http.MethodGet, b.URL()+path, "")
+}
+
+func (w *world) fetch(browser *http.Client, method, address, form string) *html.Node {
+	request, err := http.NewRequestWithContext(w.Context(), method, address, strings.NewReader(form))
+	if err != nil {
+		w.Fatal(err)
+	}
+	request.Header.Set("Content-Type", "application/x-www-form-urlencoded")
+	response, err := browser.Do(request)
+	if err != nil {
+		w.Fatal(err)
+	}
+	defer func() { _ = response.Body.Close() }()
+	page, err := html.Parse(response.Body)
+	if err != nil {
+		w.Fatal(err)
+	}
+	if response.StatusCode != http.StatusOK {
+		w.Fatalf("day %d, %s: %s: %s", w.day, address, response.Status, dom.Text(page))
+	}
+	return page
 }

@@ -170,6 +170,7 @@ func (w *world) check() {
 			w.checkTransfer(p)
 			w.checkInCare(p)
 		}
+		w.checkNextDose(p)
 		w.noteChecked(p)
 	}
 	for _, p := range w.gone {
@@ -224,7 +225,10 @@ func (w *world) checkResident(p *person, b *balai) {
 	clear(p.built)
 	clear(p.uncopied)
 	w.checkNowhereElse(p, b)
-	w.checkDose(p, b, row)
+	w.checkAbsence(p, b, row)
+	if !p.isAbsentFrom[b] {
+		w.checkDose(p, b, row)
+	}
 }
 
 // doseStays is false for all other items. Only yesterday's doses are read again.

@@ -10,11 +10,12 @@
 //   - Somebody who has died or was erased is on no round or roll call, and in no task for care. Each balai whose case
 //     is still open has a task to end it.
 //   - Only one balai offers her dose, and counts her as present. If an outage prevents that, somebody is asked to phone.
+//   - A stay in hospital or a leave lasts until her return is recorded. No page names her next dose while she is away.
 //   - Only those who may still see her are told who she is.
 //
 // The test keeps its own record of where each person sleeps, and of what staff decided. Each morning it compares
-// the pages with those of the day before (check_test.go). transfers_test.go, slips_test.go and grants_test.go have
-// what staff do. After each step of a transfer, agreement_test.go compares its page at both balai.
+// the pages with those of the day before (check_test.go). transfers_test.go, absences_test.go, slips_test.go and
+// grants_test.go have what staff do. After each step of a transfer, agreement_test.go compares its page at both balai.
 // A breach prints the person's history.
 //
 // faults_test.go draws a fault for a person, at home or at any step of a transfer:

@@ -193,6 +193,7 @@ func (w *world) handOver(p *person) {
 	x.to.Act(x.id, "receive", object{"form": nodetest.Record})
 	x.waitStage("received")
 	p.responsible, p.transfer = x.to, nil
+	p.isAbsentFrom[x.from] = false
 	w.record(p, x.to, "is handed over")
 }
 
@@ -241,6 +242,7 @@ func (w *world) goBack(p *person) {
 		w.settle()
 	}
 	w.recordReturn(p, x.to)
+	p.isAbsentFrom[x.to] = false
 	w.comeHome(p)
 }
 

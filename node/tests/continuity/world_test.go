@@ -57,7 +57,10 @@ type run struct {
 }
 
 var (
-	everyday = []string{lapsedInCare, cancelledInCare, orderTakenBack, hiddenByGrant, pagesCompared}
+	everyday = []string{
+		lapsedInCare, cancelledInCare, orderTakenBack, hiddenByGrant, pagesCompared,
+		goesToHospital, goesOnLeave, movesWhileAway, carePagesRead,
+	}
 
 	ofFaults = []string{
 		checked(dies, afterArrival), checked(mistakenDead, onTheRoad), checked(mistakenDead, lapsedThere), deathUndone,
@@ -133,6 +136,7 @@ func (w *world) playDay() {
 	for _, p := range w.people {
 		w.moveOn(p)
 		w.makeSlip(p)
+		w.followAbsence(p)
 	}
 	w.check()
 	for _, p := range w.people {
@@ -150,6 +154,7 @@ type world struct {
 	run
 	cluster  *nodetest.Cluster
 	random   *rand.Rand
+	absences *rand.Rand   // apart from random, so that a change to them leaves the transfers of a seed alone
 	offset   atomic.Int64 // of all clocks
 	day      int
 	balai    []*balai
@@ -193,6 +198,9 @@ type person struct {
 	history []string
 	isLost  bool // a breach was reported, after which staff could not go on with her
 
+	isAbsentFrom map[*balai]bool // in hospital or on leave, by the records of that balai
+	stepsRead    int             // how much of history had happened when her pages were last read
+
 	lastRound    round
 	death        *death
 	wantsErasure bool
@@ -210,7 +218,7 @@ func (p *person) path(b *balai, rest string) string { return "/cases/" + string(
 
 func newWorld(t *testing.T, r run) *world {
 	w := &world{T: t, random: rand.New(rand.NewPCG(r.seed, 0)), counts: map[string]int{}, run: r}
-	w.reported = map[string]bool{}
+	w.reported, w.absences = map[string]bool{}, rand.New(rand.NewPCG(r.seed, 1))
 	w.cluster = nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.Tuning.ClockOffset = func() time.Duration { return time.Duration(w.offset.Load()) }
 		if r.hasFaults {
@@ -228,9 +236,9 @@ func newWorld(t *testing.T, r run) *world {
 
 func (w *world) setUp(running *nodetest.Balai) *balai {
 	b := &balai{Balai: running, nurse: running.Hire(nurse, staffing.Nurse, "read", "write")}
-	beds := make([]care.Bed, peopleCount)
+	beds := make([]care.Bed, 2*peopleCount)
 	for i := range beds {
-		beds[i].Name = strconv.Itoa(i + 1)
+		beds[i].Room, beds[i].Name = strconv.Itoa(i/peopleCount+1), strconv.Itoa(i%peopleCount+1)
 	}
 	b.Must(head, http.MethodPost, "/houses", object{"name": "Melati", "beds": beds}, &b.house)
 	staff := access.NewAssignments{Staff: []access.Assignee{{User: b.nurse, As: staffing.Nurse}}}
@@ -252,7 +260,7 @@ func (w *world) register(number int, b *balai) *person {
 	}
 	p.cases = map[*balai]domain.CaseID{b: b.Open(p.name, intake).ID}
 	p.decided, p.built, p.awaited, p.uncopied = map[item]bool{}, map[item]bool{}, map[item]bool{}, map[item]bool{}
-	p.isErasedAt = map[*balai]bool{}
+	p.isErasedAt, p.isAbsentFrom = map[*balai]bool{}, map[*balai]bool{}
 	w.giveBed(p)
 	b.Must(lead, http.MethodPut, p.path(b, "/allergies"), nodetest.At{Body: object{"to": "udang"}}, nil)
 	w.prescribe(p, b)

@@ -15,6 +15,7 @@ import (
 	"serasi/node/office/inbox"
 	"serasi/node/office/tasklist"
 	"serasi/node/tests/nodetest"
+	"serasi/node/tests/nodetest/carepages"
 	"serasi/node/tests/nodetest/dom"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -76,10 +77,11 @@ func (w *world) check() {
 	from, to := w.checkSender(), w.destination.read()
 	for _, p := range w.people {
 		row, isListed := to.rows[p.cases[w.destination]]
-		w.checkPresence(p, w.destination, row, isListed, p.isAtDestination())
+		w.checkPresence(p, w.destination, row, isListed)
 		w.checkDisagreement(p, from, to)
 		w.checkOnTheRoad(p, from, to)
 	}
+	w.checkCarePages(w.destination)
 	w.checkTurns(from)
 	w.checkTurns(to)
 }
@@ -88,7 +90,7 @@ func (w *world) checkSender() lists {
 	from := w.sender.read()
 	for _, p := range w.people {
 		row, isListed := from.rows[p.cases[w.sender]]
-		w.checkPresence(p, w.sender, row, isListed, p.isAtSender())
+		w.checkPresence(p, w.sender, row, isListed)
 		isOverruled := p.paperwork == handover && p.sender == isBack && w.today == eventDays[len(p.done)]
 		isNurseTold := slices.ContainsFunc(from.tasks[nurse], func(e tasklist.Errand) bool { return e.Kind == tasklist.ReturnOverruled })
 		isLeadTold := slices.ContainsFunc(from.tasks[lead], func(e tasklist.Errand) bool {
@@ -98,11 +100,14 @@ func (w *world) checkSender() lists {
 			w.breach(p, "a handover has overruled her return, and nurse and lead are not both told")
 		}
 	}
+	w.checkCarePages(w.sender)
 	return from
 }
 
 // checkPresence demands that a balai counts her as present, and offers her dose, exactly if it should.
-func (w *world) checkPresence(p *person, b *balai, row shift.Resident, isListed, should bool) {
+func (w *world) checkPresence(p *person, b *balai, row shift.Resident, isListed bool) {
+	s, hasHer := w.stayAt(p, b)
+	should := hasHer && !s.isAbsent && !s.hasEnded
 	isPresent := isListed && row.Person.Away == nil
 	switch {
 	case isPresent != should:
@@ -111,7 +116,9 @@ func (w *world) checkPresence(p *person, b *balai, row shift.Resident, isListed,
 		w.breach(p, "she is at %s, whose round neither offers her dose nor asks about it", b.Code)
 	case !should && isListed && offersDose(row):
 		w.breach(p, "she is not at %s, whose round offers her dose", b.Code)
-	case !should && isListed && row.Journey == nil:
+	case !should && carepages.HasNextDose(row):
+		w.breach(p, "she is not at %s, which names her next dose", b.Code)
+	case !hasHer && isListed && row.Journey == nil:
 		w.breach(p, "her row at %s does not lead to the transfer", b.Code)
 	}
 }
@@ -166,7 +173,7 @@ var stepTasks = []string{
 
 // checkTurns compares whose turn it is. People with the same history have the same pages, so it reads them once.
 func (w *world) checkTurns(l lists) {
-	browser := w.signIn(l.balai)
+	browser := w.signIn(l.balai, head)
 	defer browser.CloseIdleConnections()
 	box := map[*balai]string{w.sender: "/sent", w.destination: "/inbox"}[l.balai]
 	items := whole[inbox.Item](l.balai, head, box+"?door=balai&view=all&limit=100")
@@ -215,11 +222,11 @@ func (w *world) noticeOf(browser *http.Client, b *balai, p *person) string {
 	return ""
 }
 
-// signIn signs the head in anew, because the clocks jump past the end of every session.
-func (w *world) signIn(b *balai) *http.Client {
+// signIn signs a user in anew, because the clocks jump past the end of every session.
+func (w *world) signIn(b *balai, login string) *http.Client {
 	browser := virtual.Client(w.T)
 	browser.Jar, _ = cookiejar.New(nil) // fails only for options
-	form := url.Values{"login": {head}, "password": {nodetest.Password}, "_kembali": {"/bantuan"}}
+	form := url.Values{"login": {login}, "password": {nodetest.Password}, "_kembali": {"/bantuan"}}
 	w.fetch(browser, http.MethodPost, b.URL()+"/masuk", form.Encode())
 	return browser
 }

@@ -5,6 +5,8 @@
 // record of the moves (model_test.go), and compares it with both balai after every event (check_test.go):
 //
 //   - She is on the roll call and the round of the balai that last recorded her there.
+//   - No round, chart or list of medicines names her next dose while she is away (pages_test.go).
+//   - Only a recorded return or arrival ends a stay in hospital or a leave, whatever happens to her bed (absences_test.go).
 //   - She is present at two balai only while both show the disagreement, and the destination has a task.
 //   - Somebody who is on the road is a named person's task, also months later.
 //   - The transfer's page, the tasks, the inbox and the case's notice agree on whose turn it is.

@@ -81,6 +81,6 @@ func (w *world) giveCasesToDestination() {
 	round := w.destination.round()
 	for _, p := range w.people {
 		row, isListed := round[p.cases[w.destination]]
-		w.checkPresence(p, w.destination, row, isListed, p.isAtDestination())
+		w.checkPresence(p, w.destination, row, isListed)
 	}
 }

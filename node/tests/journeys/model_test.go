@@ -34,6 +34,8 @@ type model struct {
 	isMissing   bool  // an earlier transfer has ended on the road, and no move has followed
 
 	deadAtSender, deadAtDestination bool // whether each knows of her death
+
+	atSender, atDestination stay
 }
 
 func (m model) isOpen() bool { return m.paperwork == "" || m.paperwork == cancel }
@@ -58,6 +60,9 @@ func (m model) isOnTheRoad() bool {
 
 // allows reports whether staff can truthfully record e now.
 func (m model) allows(e event) bool {
+	if isAllowed, isOfStay := m.allowsInStay(e); isOfStay {
+		return isAllowed
+	}
 	if m.paperwork == handover {
 		return false
 	}
@@ -95,6 +100,9 @@ func (m model) after(e event) model {
 		m.sender, m.isMissing = e, false
 	case arrives, leaves:
 		m.destination, m.isMissing = e, m.isMissing && m.isHeld
+		m.atDestination = stay{}
+	case hospital, onLeave, returns, movesBed, endsStay, newBed:
+		m.stayNow().follow(e)
 	case handover:
 		m.paperwork, m.destination = e, arrives
 	case dies:
@@ -117,7 +125,7 @@ func (m model) offeredAgain() model {
 	if m.destination == arrives {
 		return m
 	}
-	return model{isMissing: m.isOnTheRoad()}
+	return model{isMissing: m.isOnTheRoad(), atSender: m.atSender}
 }
 
 // upToDate is the record once each balai has heard all that the other has recorded.

@@ -63,7 +63,7 @@ func runs() []run {
 		some = possible(inTouch, journeysWithEndings(), secondJourneys[:9])
 	}
 	return []run{
-		{name: "in touch", orders: possible(inTouch, everyOrder(inTouch, nil, *length), journeysWithEndings(), secondJourneys)},
+		{name: "in touch", orders: possible(inTouch, everyOrder(inTouch, nil, *length), journeysWithEndings(), secondJourneys, withAbsences)},
 		{name: "held back", orders: possible(held, everyOrder(held, nil, *length), journeysWithEndings(), secondJourneys), isHeld: true},
 		{name: "sender restored", orders: some, finish: (*world).restoreSender},
 		{name: "destination restored", orders: some, finish: (*world).restoreDestination},
@@ -140,7 +140,7 @@ func newWorld(t *testing.T, r run, orders []order) *world {
 
 func setUp(running *nodetest.Balai, people int) *balai {
 	b := &balai{Balai: running}
-	beds := make([]care.Bed, people)
+	beds := make([]care.Bed, 2*people) // each has a spare one
 	for i := range beds {
 		beds[i].Name = strconv.Itoa(i + 1)
 	}
@@ -303,6 +303,8 @@ func (w *world) record(p *person, e event) error {
 			return to.Do(lead, http.MethodPost, p.path(to, "/death"), object{"day": w.date()}, nil)
 		}
 		return from.Do(lead, http.MethodPost, p.path(from, "/death"), object{"day": w.date()}, nil)
+	case hospital, onLeave, returns, movesBed, endsStay, newBed:
+		return w.recordInStay(p, e)
 	case again:
 		w.offer(p)
 		w.accept(p)
