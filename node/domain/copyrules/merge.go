@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"unicode"
+
+	"serasi/node/domain/referral"
 )
 
 // Merge is a three-way merge by sentence. The program prefilled base, a writer made text of it, and the
@@ -40,6 +42,25 @@ func Merge(base, text, current string) (merged string, conflict bool) {
 		return text, false
 	}
 	return slices.Concat(written[:at], added, written[at:].without(outdated)).String(), false
+}
+
+// mergeHealth is Merge for a text about allergies and medicines. The writer's own words may say in another way what the
+// case said before. So they are a conflict whenever a change of the case does not show in the merged text.
+func mergeHealth(base, text, current string) (merged string, conflict bool) {
+	merged, conflict = Merge(base, text, current)
+	before, written, now := split(base), split(text), split(current)
+	own := written.without(before).without(now)
+	missing := now.without(before).without(split(merged))
+	replaced := before.without(now).without(written)
+	return merged, conflict || len(own) > 0 && len(missing)+len(replaced) > 0
+}
+
+// MergeField merges a field of a referral with the rule for its content.
+func MergeField(name, base, text, current string) (merged string, conflict bool) {
+	if name == "health" || strings.HasPrefix(name, referral.HealthField("")) {
+		return mergeHealth(base, text, current)
+	}
+	return Merge(base, text, current)
 }
 
 // Derives reports whether text has a sentence of source, perhaps reworded.

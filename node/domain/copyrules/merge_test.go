@@ -38,6 +38,31 @@ func TestMerge(t *testing.T) {
 	}
 }
 
+func TestAChangeOfHealthNeverHidesBehindTheWritersOwnWords(t *testing.T) {
+	const (
+		allergy = "PM alergi terhadap udang."
+		old     = "PM sedang menggunakan Haloperidol 5 mg."
+		current = "PM sedang menggunakan Risperidon 2 mg."
+		own     = "Minum haldol tiap malam."
+	)
+	for name, c := range map[string]struct {
+		base, text, current string
+		conflict            bool
+	}{
+		"own text, and a new allergy":       {old, own, allergy + " " + old, true},
+		"own text, and a stopped medicine":  {old, own, "", true},
+		"own text in a case that was empty": {"", own, allergy, true},
+		"own words for one sentence":        {allergy + " " + old, allergy + " " + own, allergy + " " + current, true},
+		"own text, and no change":           {old, own, old, false},
+		"the change is merged":              {old, old + " " + own, current, false},
+		"left out on purpose":               {allergy + " " + old, allergy, allergy + " " + current, false},
+	} {
+		if _, conflict := copyrules.MergeField("health", c.base, c.text, c.current); conflict != c.conflict {
+			t.Errorf("%s: conflict is %t", name, conflict)
+		}
+	}
+}
+
 func FuzzMerge(f *testing.F) {
 	f.Add("Satu dua tiga. Empat", "Satu dua tiga lima.\nEmpat", "Empat")
 	f.Fuzz(func(t *testing.T, base, text, current string) {

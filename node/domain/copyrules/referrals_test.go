@@ -219,7 +219,7 @@ func TestThePartnersFormTakesNoPrefilledHealthAlong(t *testing.T) {
 	})
 }
 
-func TestTheTextOfADeclinedReferralIsComparedWithTheCase(t *testing.T) {
+func TestAfterADeclinedReferralTheHealthTextComesFromTheCase(t *testing.T) {
 	inOffice(t, func(o office) {
 		id, kpg := o.Open("Lestari Contoh", nil).ID, o.cluster.Of("KPG")
 		o.prescribe(id, "Haloperidol")
@@ -230,6 +230,6 @@ func TestTheTextOfADeclinedReferralIsComparedWithTheCase(t *testing.T) {
 		worker, path := o.browser("worker"), "/kasus/"+string(id)+"/rujuk"
 		o.says(worker(path, nil), "Haloperidol", "!Bandingkan")
 		o.prescribe(id, "Amlodipin")
-		o.says(worker(path, nil), "Bandingkan", "Amlodipin")
+		o.says(worker(path, nil), "Haloperidol", "Amlodipin", "!Bandingkan")
 	})
 }

@@ -93,6 +93,7 @@ func (d *Directory) Suggest(ctx context.Context, by domain.Actor, id domain.Case
 	if refused {
 		a.After, a.Wish.Advised = last.ID, last.Redirect
 	}
+	a.Redirects = redirectsOf(before)
 	all, a.Wish.From = d.othersAmong(all)
 	a.Choices = rank(a.Wish, all, now)
 	if i := slices.IndexFunc(a.Choices, func(c Choice) bool { return refused && c.Code == last.To }); i >= 0 { // the balai that has just declined is asked last
@@ -117,6 +118,18 @@ func (d *Directory) Suggest(ctx context.Context, by domain.Actor, id domain.Case
 	}
 	a.Warnings = a.Wish.Competence()
 	return a, nil
+}
+
+// A Redirect is the answer of a balai that has suggested another one.
+type Redirect struct{ By, To domain.BalaiCode }
+
+func redirectsOf(handoffs []referral.Handoff) (list []Redirect) {
+	for _, h := range handoffs {
+		if h.Box == referral.Out && h.Redirect != "" {
+			list = append(list, Redirect{By: h.To, To: h.Redirect})
+		}
+	}
+	return list
 }
 
 // prefill adds the text that a referral begins with, and what stands against any referral of the case.

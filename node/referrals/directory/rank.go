@@ -81,6 +81,8 @@ type Advice struct {
 	// After is the handoff that came to nothing, if the case was not offered since:
 	// its letter is the one to go on from.
 	After domain.HandoffID `json:"after,omitempty"`
+	// Redirects are those of all earlier referrals of the case.
+	Redirects []Redirect `json:"-"`
 	// Warnings are soft, such as that of competence (UU 23/2014); never a block.
 	Warnings []string `json:"warnings,omitempty"`
 	// Obstacles would refuse a transfer to any balai.

@@ -19,8 +19,9 @@ func FollowPrefill(v *web.Visit, f *ui.Form, name, current string) {
 	text := LongText(f, name)
 	base := LongText(f, PrefillField(name))
 	f.Values.Set(PrefillField(name), current)
-	switch merged, conflict := copyrules.Merge(base, text, LongText(f, PrefillField(name))); {
+	switch merged, conflict := copyrules.MergeField(name, base, text, LongText(f, PrefillField(name))); {
 	case conflict:
+		f.Values.Set(name, merged)
 		f.Faults = append(f.Faults, PrefillConflict(v, name, current))
 	case merged != text:
 		f.Values.Set(name, merged)

@@ -2,12 +2,10 @@ package handoffui
 
 import (
 	"errors"
-	"fmt"
 	"maps"
 	"net/url"
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"serasi/node/domain"
@@ -44,6 +42,9 @@ func (v *visit) referPage() error {
 			return err
 		}
 	}
+	if err := v.proposeAdvice(f, advice); err != nil {
+		return err
+	}
 	if to := v.Query("ke"); to != "" { // it said that it has a place
 		f.Values.Set("to", to)
 	}
@@ -57,12 +58,8 @@ func (v *visit) referPage() error {
 	return v.showRefer(f, advice)
 }
 
-// adviceLine is how the letter, which is Indonesian, tells of the balai that was
-// asked before.
-const adviceLine = "%s sudah ditanya dan menyarankan %s. %s"
-
-// fillRefused begins the letter with the one that was refused, and with the advice
-// of the balai that was asked, if it gave one: where to, and why.
+// fillRefused begins the letter with what the refused one asked for, and why. Its journey and its contact were
+// written for the other balai, and its health text and its services may be out of date.
 func (v *visit) fillRefused(f *ui.Form, a directory.Advice) error {
 	h, err := v.handoffs.Get(v.Ctx, v.By, a.After)
 	if err != nil {
@@ -71,21 +68,13 @@ func (v *visit) fillRefused(f *ui.Form, a directory.Advice) error {
 	f.Set("kind", string(h.Kind))
 	f.Set(bedField, bedAnswer(h.Residential))
 	if s := h.Summary; s != nil {
-		reason := s.Reason
-		if h.Redirect != "" {
-			reason += "\n" + strings.TrimSpace(fmt.Sprintf(adviceLine, v.BalaiName(h.To), v.BalaiName(h.Redirect), h.Advised()))
-		}
-		if len([]rune(reason)) > referral.MaxLetter {
-			reason = s.Reason
-		}
-		refused := ui.NewForm(url.Values{"reason": {reason}})
-		ui.Fill(refused, *s, letterFields...)
-		for _, name := range letterFields {
-			if text := refused.Value(name); text != "" { // else what the file says may stand there
+		for name, text := range map[string]string{"reason": s.Reason, "wanted": s.Wanted, "bidang": string(s.Bidang)} {
+			if text != "" { // else what the file says may stand there
 				f.Set(name, text)
 			}
 		}
 	}
+	v.cutAdvice(f, a)
 	return v.reviewRefused(f, h, a)
 }
 
@@ -123,6 +112,7 @@ func (v *visit) restorePrepared(f *ui.Form, p referral.Prepared, a directory.Adv
 		f.Values.Del(parts.PrefillField(name))
 	}
 	f.Values.Del(groupField)
+	f.Values.Del(adviceField)
 	if len(p.What.About()) > 1 {
 		f.Values.Set(groupField, strconv.Itoa(len(p.What.About())))
 		a = directory.Advice{}
@@ -182,6 +172,9 @@ func (v *visit) sendOffer(f *ui.Form) error {
 	}
 	o := v.offerOf(f)
 	if err := v.keepPreparedTerms(f, &o); err != nil {
+		return err
+	}
+	if err := v.addAdvice(f, &o); err != nil {
 		return err
 	}
 	if err := v.readHealths(f, &o); err != nil {

@@ -53,17 +53,18 @@ func TestALetterGoesOnFromARedirectedOne(t *testing.T) {
 	a := w.Get(at)
 	for _, s := range []string{
 		`value="MGL" checked`, `value="` + string(referral.Referral) + `" checked`, "kontraktur &lt;kedua&gt; tungkai", "Sentra Gau Mabaji sudah ditanya dan menyarankan Sentra Antasena. bengkel kursi roda ada di sana",
-		"<h1>Paimin</h1>", ">fisioterapi<", ">kursi roda<", ">asesmen cepat<",
+		"<h1>Paimin</h1>", ">fisioterapi<", ">asesmen cepat<",
 	} {
 		if !a.Has(s) {
 			t.Errorf("the letter lacks %q\n%s", s, a.HTML)
 		}
 	}
+	w.SeeNone(a, ">kursi roda<", `value="Ani"`, "di sana</textarea>")
 	if a.Has(">dari rencana") || a.Has(`value="BKS" checked`) {
 		t.Error("what the file says takes the place of the letter")
 	}
 	w.Post("/draf", "_draf", "rujuk", "_kasus", string(c.ID), "to", "BKS", "kind", string(referral.Transfer), "reason", "diketik sendiri", "wanted", "x")
-	if a = w.Get(at); !a.Has("diketik sendiri") || a.Has("sudah ditanya") || !a.Has(`value="BKS" checked`) {
+	if a = w.Get(at); !a.Has("diketik sendiri") || a.Has("kontraktur") || !a.Has(`value="BKS" checked`) {
 		t.Errorf("the draft is overwritten\n%s", a.HTML)
 	}
 }

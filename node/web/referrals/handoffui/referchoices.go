@@ -26,6 +26,7 @@ type referView struct {
 	chosen    int                // index in connected, or -1
 	marks     []ui.Mark
 	lacksSex  bool
+	suggested suggestion
 	group     []ui.Option // the people of a prepared collective offer that the form changes
 }
 
@@ -40,6 +41,9 @@ func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
 	}
 	r := referView{Advice: a, lacksSex: caseparts.LacksSex(file)}
 	if r.group, err = v.preparedGroup(f); err != nil {
+		return err
+	}
+	if r.suggested, err = v.suggestionOf(a); err != nil {
 		return err
 	}
 	r.connected = slices.DeleteFunc(slices.Clone(a.Choices), func(c directory.Choice) bool { return !c.Connected })

@@ -68,7 +68,7 @@ func (v *visit) reviewRefused(f *ui.Form, h referral.Handoff, a directory.Advice
 	marked, err := v.cases.Retractions(v.Ctx, v.By, v.CaseID())
 	hasRetraction := slices.ContainsFunc(marked, func(r caseload.Retraction) bool { return r.At.After(h.Created) })
 	current := adviceText(a)
-	for _, name := range referral.CaseTextFields {
+	for _, name := range []string{"reason", "wanted"} {
 		text := parts.LongText(f, name)
 		if text == copyrules.Withheld {
 			f.Values.Del(name)

@@ -2,6 +2,7 @@ package drafts
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -76,7 +77,7 @@ func (svc *Service) followed(tx domain.Tx, p referral.Prepared, retracted ...str
 			continue
 		}
 		var conflict bool
-		*field, conflict = copyrules.Merge(*before.Text.Field(name), *field, current)
+		*field, conflict = copyrules.MergeField(name, *before.Text.Field(name), *field, current)
 		if *field == "" && current == "" {
 			now.Emptied = append(now.Emptied, name)
 		}
@@ -125,6 +126,31 @@ func (svc *Service) followAndStore(tx domain.Tx, p referral.Prepared, retracted 
 		return now, err
 	}
 	return now, PutPrepared(tx, string(now.Case), now)
+}
+
+// followUnstored is followed for a disk that has no room for the new version. It keeps the number of the stored one, which
+// cannot be signed any more, because the next number may later be given to another text.
+func (svc *Service) followUnstored(tx domain.Tx, p referral.Prepared, retracted ...string) (referral.Prepared, error) {
+	now, err := svc.followed(tx, p, retracted...)
+	now.Version = p.Version
+	return now, err
+}
+
+// readFollowed returns a preparation after follow has brought it up to date.
+func (svc *Service) readFollowed(
+	ctx context.Context, by domain.Actor, id string, follow func(domain.Tx, referral.Prepared, ...string) (referral.Prepared, error),
+) (p referral.Prepared, err error) {
+	err = svc.cfg.WriteVia(ctx, by, domain.ReadCase, "prepared handoff", func(r *domain.Reader) error {
+		if p, err = svc.OpenPrepared(r, by, id); err != nil {
+			return err
+		}
+		if p, err = follow(r, p); err != nil {
+			return err
+		}
+		p, err = svc.showPrepared(r, by, p)
+		return err
+	})
+	return p, err
 }
 
 // withContent returns the next version of p, in which a person has written in.

@@ -54,7 +54,7 @@ func followedHealths(
 	healths = maps.Clone(healthsOf(p.What))
 	for _, id := range slices.Sorted(maps.Keys(healths)) {
 		field, current := referral.HealthField(id), now.Healths[id]
-		merged, conflict := copyrules.Merge(before.Healths[id], healths[id], current)
+		merged, conflict := copyrules.MergeField(field, before.Healths[id], healths[id], current)
 		healths[id] = merged
 		needsReview := conflict || slices.Contains(p.Outdated, field) || copyrules.QuotesRetracted(merged, current, retracted)
 		if needsReview {
