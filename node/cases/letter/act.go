@@ -58,6 +58,9 @@ func (svc *Service) get(ctx context.Context, by domain.Actor, id ID, why string)
 	if errors.Is(err, errBehindCase) {
 		err = svc.cfg.WriteVia(ctx, by, domain.ReadCase, ofLetter, read((*file).save))
 	}
+	if errors.Is(err, domain.Unavailable) { // on a full disk the draft is shown as it reads now, and a later visit stores that
+		err = svc.cfg.ReadVia(ctx, by, domain.ReadCase, ofLetter, read(func(*file) error { return nil }))
+	}
 	return stored.UnlessFailed(view, err)
 }
 

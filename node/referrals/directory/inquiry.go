@@ -86,8 +86,13 @@ func (d *Directory) fileToAskWith(r *domain.Reader, c domain.Case) (caseload.Bun
 
 // Inquiries returns what was asked about a case, newest first, with the answers.
 func (d *Directory) Inquiries(ctx context.Context, by domain.Actor, id domain.CaseID) (list []Inquiry, err error) {
-	err = d.cfg.WriteCase(ctx, by, domain.ReadCase, "questions without a name", id, func(tx *domain.Reader, _ domain.Case) (err error) {
-		if list, err = stored.Rows[Inquiry](tx, table.Inquiries, id); err != nil {
+	const what = "questions without a name"
+	read := func(tx *domain.Reader, _ domain.Case) (err error) {
+		list, err = stored.Rows[Inquiry](tx, table.Inquiries, id)
+		return err
+	}
+	err = d.cfg.WriteCase(ctx, by, domain.ReadCase, what, id, func(tx *domain.Reader, c domain.Case) (err error) {
+		if err := read(tx, c); err != nil {
 			return err
 		}
 		for _, q := range list {
@@ -97,6 +102,9 @@ func (d *Directory) Inquiries(ctx context.Context, by domain.Actor, id domain.Ca
 		}
 		return err
 	})
+	if errors.Is(err, domain.Unavailable) { // on a full disk the answers are shown, and stay unread
+		err = d.cfg.ReadCase(ctx, by, domain.ReadCase, what, id, read)
+	}
 	slices.SortFunc(list, func(a, b Inquiry) int { return b.At.Compare(a.At) })
 	return list, err
 }

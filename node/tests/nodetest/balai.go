@@ -116,6 +116,17 @@ func (b *Balai) StopCarrying() {
 	b.require("stop carrying", b.node.Adjust(b.config))
 }
 
+// SetDiskFull makes a running balai behave as on a nearly full disk, or gives it room again.
+func (b *Balai) SetDiskFull(isFull bool) {
+	b.c.T.Helper()
+	b.c.harms("fill the disk")
+	b.config.Tuning.MinFree = 1
+	if isFull {
+		b.config.Tuning.MinFree = 1 << 62
+	}
+	b.require("change the limit of the disk", b.node.Adjust(b.config))
+}
+
 func (b *Balai) members() (all []membership.Member) {
 	if out, err := convert[client.Page[membership.Member]](b.As("admin").ListMembers(background)); err == nil {
 		return out.Items

@@ -2,6 +2,8 @@ package handoffui
 
 import (
 	"cmp"
+	"context"
+	"errors"
 	"maps"
 	"slices"
 	"time"
@@ -51,7 +53,7 @@ func (h handoffView) can(slug string) bool {
 func (h handoffView) awaitsAnswer() bool { return h.can("terima") || h.can("tolak") }
 
 func (v *visit) handoffPage() error {
-	watch, open := web.NewStamper(v.Visit), v.handoffs.Read
+	watch, open := web.NewStamper(v.Visit), v.openHandoff
 	if v.IsRefresh() { // nobody may be looking, so the other balai gets no read receipt
 		open = v.handoffs.Get
 	}
@@ -60,6 +62,16 @@ func (v *visit) handoffPage() error {
 		return err
 	}
 	return v.showHandoff(v.Form(), read, v.Query("jawab"), watch)
+}
+
+// openHandoff reads a handoff for its page, and tells the other balai so. If the disk has no room for that receipt,
+// the page opens without it, and a later visit sends it.
+func (v *visit) openHandoff(ctx context.Context, by domain.Actor, id domain.HandoffID) (referral.Handoff, error) {
+	h, err := v.handoffs.Read(ctx, by, id)
+	if errors.Is(err, domain.Unavailable) {
+		return v.handoffs.Get(ctx, by, id)
+	}
+	return h, err
 }
 
 // showHandoff shows a handoff, and of an offer the answer open that the step begun belongs to.

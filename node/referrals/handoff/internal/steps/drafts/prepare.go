@@ -277,16 +277,10 @@ func (svc *Service) OpenPrepared(r *domain.Reader, by domain.Actor, id string) (
 
 // Prepared returns one preparation, brought up to date with its cases. It audits the read before it returns.
 func (svc *Service) Prepared(ctx context.Context, by domain.Actor, id string) (p referral.Prepared, err error) {
-	err = svc.cfg.WriteVia(ctx, by, domain.ReadCase, "prepared handoff", func(r *domain.Reader) error {
-		if p, err = svc.OpenPrepared(r, by, id); err != nil {
-			return err
-		}
-		if p, err = svc.followAndStore(r, p); err != nil {
-			return err
-		}
-		p, err = svc.showPrepared(r, by, p)
-		return err
-	})
+	p, err = svc.readFollowed(ctx, by, id, svc.followAndStore)
+	if errors.Is(err, domain.Unavailable) { // the disk may be full
+		p, err = svc.readFollowed(ctx, by, id, svc.followUnstored)
+	}
 	return stored.UnlessFailed(p, err)
 }
 
