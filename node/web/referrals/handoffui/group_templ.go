@@ -295,7 +295,7 @@ func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact)
 				return templ_7745c5c3_Err
 			}
 			if g.phase == referral.PhaseAnswer {
-				templ_7745c5c3_Err = proposalInForm(v, row.field(seenField), row.Handoff).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = proposalInRow(v, row).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -440,7 +440,8 @@ func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Select(f, row.field("worker"), v.T("handoff.worker"), web.WithBlank(v.T("group.same"), g.workers[1:]), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					leads := web.WithBlank(v.defaultLeadLabel(row.Handoff), g.workers[1:])
+					templ_7745c5c3_Err = ui.Select(f, row.field("worker"), v.T("handoff.worker"), leads, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -636,7 +637,7 @@ func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
 		var templ_7745c5c3_Var18 string
 		templ_7745c5c3_Var18, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("handoff.step.serah-terima.about"))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/group.templ`, Line: 148, Col: 44}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/group.templ`, Line: 149, Col: 44}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var18))
 		if templ_7745c5c3_Err != nil {
@@ -787,7 +788,7 @@ func rowWarning(v *visit, title, text, phone string) templ.Component {
 			var templ_7745c5c3_Var24 string
 			templ_7745c5c3_Var24, templ_7745c5c3_Err = templ.JoinStringErrs(" " + text)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/group.templ`, Line: 176, Col: 14}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/group.templ`, Line: 177, Col: 14}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var24))
 			if templ_7745c5c3_Err != nil {

@@ -47,7 +47,7 @@ func (v *visit) fillGroupAnswer(f *ui.Form, g *groupView) error {
 		if p := waitingProposal(row.Handoff); p != nil && p.What.Act != "accept" { // one press must not overrule a colleague
 			g.rows[i].proposed = false
 		}
-		if !row.ArrivedBefore.IsZero() { // they live here, and keep their lead
+		if !row.ArrivedBefore.IsZero() && !proposesLead(row.Handoff) { // they live here, and keep their lead
 			own := ui.NewForm(nil)
 			v.carers(own, row.ID)
 			f.Set(row.field("worker"), own.Value("worker"))
@@ -55,7 +55,7 @@ func (v *visit) fillGroupAnswer(f *ui.Form, g *groupView) error {
 		if !row.Ticks.Read.IsZero() {
 			continue
 		}
-		if _, err := v.handoffs.Read(v.Ctx, v.By, row.ID); err != nil {
+		if _, err := v.openHandoff(v.Ctx, v.By, row.ID); err != nil {
 			return err
 		}
 	}
@@ -156,6 +156,8 @@ func (v *visit) resolveGroupAnswers(f *ui.Form, g referral.HandoffGroup, page re
 		switch {
 		case page == referral.PhaseAnswer && overlooksProposal(h, f.Value(prefix+"act"), f.Value(prefix+seenField)):
 			f.AddFault(prefix+"act", v.T("proposed.unseen"))
+		case page == referral.PhaseAnswer && hasLostProposal(h, f.Value(prefix+seenField)):
+			f.AddFault(prefix+"act", v.T("proposed.gone"))
 		case page == referral.PhaseDeparture:
 			v.resolveNone(f, prefix+"form.belongings", nothingBrought)
 			v.questionDepartureDay(f, h)
@@ -193,6 +195,9 @@ func (v *visit) readGroupStep(f *ui.Form, g referral.HandoffGroup, phase referra
 		}
 		if err != nil {
 			return step, err
+		}
+		if proposal := waitingProposal(h); phase == referral.PhaseAnswer && proposal != nil && proposal.What.Act == p.Act {
+			p.Said = withProposed(p.Said, proposal.What.Said)
 		}
 		step.People = append(step.People, p)
 	}

@@ -96,6 +96,28 @@ func sameOffer(tx domain.Tx, o referral.NewOffer) (referral.Prepared, bool, erro
 	return p, found, err
 }
 
+// NoteSigned marks the waiting proposal for rec as sent, if a step that was taken for a group says what it proposed.
+func (svc *Service) NoteSigned(tx domain.Tx, rec record.Record, a ledger.Act, said referral.Said) error {
+	p, found, err := svc.currentProposal(tx, rec)
+	if err != nil {
+		return err
+	}
+	isSameStep := found && p.State == referral.PreparedWaiting && p.What.Act == a.String()
+	if !isSameStep || !keepsProposed(said, p.What.Said) {
+		return nil
+	}
+	p.State, p.Sent = referral.PreparedSent, []domain.HandoffID{rec.ID}
+	p.Version, p.Changed = p.Version+1, svc.cfg.Records.Now()
+	return PutPrepared(tx, rec.Held, p)
+}
+
+func keepsProposed(said, proposed referral.Said) bool {
+	keepsWords := said.Text == proposed.Text && said.Conditional == proposed.Conditional && said.Reason == proposed.Reason
+	keepsLead := proposed.Worker == "" || said.Worker == proposed.Worker
+	keepsTerms := said.Expected.Equal(proposed.Expected) && said.Redirect == proposed.Redirect && len(proposed.Form) == 0
+	return keepsWords && keepsLead && keepsTerms
+}
+
 // EndOverruled ends the proposals for rec that the step a has decided: all that need the same right. A departure or
 // a handover needs no head, and so leaves a proposal to cancel waiting.
 func (svc *Service) EndOverruled(tx domain.Tx, rec record.Record, a ledger.Act) error {

@@ -236,6 +236,9 @@ func (s groupStep) take(r *domain.Reader, rec record.Record, a ledger.Act, said 
 	if err := s.cfg.Steps.QueueActWith(r, s.by, rec, a, said, s.acts); err != nil {
 		return err
 	}
+	if err := s.cfg.Drafts.NoteSigned(r, rec, a, said); err != nil {
+		return err
+	}
 	if err := s.cfg.Drafts.EndOverruled(r, rec, a); err != nil {
 		return err
 	}
