@@ -2464,6 +2464,7 @@ type Errand struct {
 	Dangers     []string  `json:"dangers,omitempty"`     // What is feared for the person
 	AtRisk      bool      `json:"atRisk,omitempty"`      // The person has a risk mark that you may see; not set in the list of one case
 	Missed      bool      `json:"missed,omitempty"`      // It is an overdue visit or written task for such a person
+	Act         string    `json:"act,omitempty"`         // With sign and answered: the step of the handoff that is due, such as accept or answer
 	Key         string    `json:"key,omitempty"`         // Identifies the task while it waits
 	Form        string    `json:"form,omitempty"`        // The page whose form ends the task; with acknowledge, the page that it is about
 	Acknowledge bool      `json:"acknowledge,omitempty"` // A phone call or reading ends it: say so with acknowledgeErrand
@@ -3300,6 +3301,7 @@ type Handoff struct {
 	Stopped      time.Time         `json:"stopped,omitzero"`      // Since when a restriction or a withdrawn consent stands against it
 	Died         bool              `json:"died,omitempty"`        // It is stopped because the person has died
 	Unreconciled time.Time         `json:"unreconciled,omitzero"` // Since when a difference from the paper waits for the head here
+	DeathUndone  bool              `json:"deathUndone,omitempty"` // It ended while the person was recorded as dead, which was a mistake
 	AfterLapse   string            `json:"afterLapse,omitempty"`  // If it lapsed or was cancelled after the arrival: in-care, replaced or returned
 	Returned     time.Time         `json:"returned,omitzero"`     // The earlier of back and left
 	Replaces     string            `json:"replaces,omitempty"`    // The lapsed or cancelled transfer with which the person has already arrived
@@ -3828,6 +3830,7 @@ type Item struct {
 	Dangers      []string  `json:"dangers,omitempty"`     // What is feared for the person
 	AtRisk       bool      `json:"atRisk,omitempty"`      // The person has a risk mark that you may see; not set in the list of one case
 	Missed       bool      `json:"missed,omitempty"`      // It is an overdue visit or written task for such a person
+	Act          string    `json:"act,omitempty"`         // With sign and answered: the step of the handoff that is due, such as accept or answer
 	Key          string    `json:"key,omitempty"`         // Identifies the task while it waits
 	Form         string    `json:"form,omitempty"`        // The page whose form ends the task; with acknowledge, the page that it is about
 	Acknowledge  bool      `json:"acknowledge,omitempty"` // A phone call or reading ends it: say so with acknowledgeErrand
@@ -3835,14 +3838,14 @@ type Item struct {
 	ID           string    `json:"id,omitempty"`          // For the calls of its type; a complaint from the public page is a request
 	Door         string    `json:"door"`
 	State        string    `json:"state"`            // waiting, ongoing or ended
-	Status       string    `json:"status,omitempty"` // The state or stage that the calls of its type give
+	Status       string    `json:"status,omitempty"` // The state or stage that the calls of its type give; died for an open handoff whose person has died
 	Party        string    `json:"party,omitempty"`  // The partner, the place of a request, or who prepared it
 	Way          string    `json:"way,omitempty"`    // By which a complaint came
 	Topic        string    `json:"topic,omitempty"`  // Of a complaint
 	Sex          string    `json:"sex,omitempty"`
 	Group        string    `json:"group,omitempty"`        // Of a collective handoff
 	Staff        string    `json:"staff,omitempty"`        // Who sees to a handoff
-	Notes        []string  `json:"notes,omitempty"`        // Of a handoff: trouble, pending, unreconciled
+	Notes        []string  `json:"notes,omitempty"`        // Of a handoff: trouble, pending, unreconciled; died, if it has ended
 	AskersNumber string    `json:"askersNumber,omitempty"` // The number that the asker was given, if another balai gave it
 	Closed       time.Time `json:"closed,omitzero"`        // When it was answered or ended
 }

@@ -208,7 +208,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.ShortNotice(ui.Plain, v.T("casefile.gone", "balai", v.SpokenBalai(f.Case.To)), v.T("casefile.gone.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Plain, v.goneTitle(f), v.T("casefile.gone.more")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

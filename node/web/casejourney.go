@@ -36,8 +36,13 @@ func (v *Visit) openTransferNotice(c domain.Case) transferNotice {
 	if c.State == domain.Arriving {
 		n.title, n.more = v.T("status.head.transfer.in", "balai", v.SpokenBalai(c.From)), v.arrivalWords(c)
 	}
-	if h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, c.Handoff); err == nil {
-		n.title = v.transferTitle(h)
+	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, c.Handoff)
+	if err != nil {
+		return n
+	}
+	n.title = v.transferTitle(h)
+	if h.Stage == "received" { // the handover took effect after the case was read
+		n.more = ""
 	}
 	return n
 }
@@ -99,3 +104,11 @@ func otherEnd(h referral.Handoff) domain.BalaiCode {
 
 // DutyPhoneOf is the number at which another balai can be reached at any hour, or "".
 func (v *Visit) DutyPhoneOf(balai domain.BalaiCode) string { return v.site.cfg.Names.Of(balai).Phone }
+
+// goneTitle says why another balai has the case.
+func (v *Visit) goneTitle(f CaseFile) string {
+	if f.Stub != nil && f.Stub.NoHandover {
+		return v.T("casefile.unmoved", "balai", v.SpokenBalai(f.Case.To))
+	}
+	return v.T("casefile.gone", "balai", v.SpokenBalai(f.Case.To))
+}

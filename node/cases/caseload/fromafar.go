@@ -2,9 +2,11 @@ package caseload
 
 import (
 	"cmp"
+	"errors"
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
 
@@ -60,6 +62,26 @@ func (cs *Cases) TakeDeath(tx domain.Tx, id domain.CaseID, day domain.Day, from 
 		return err
 	}
 	return f.fromOtherBalai(func() error { return f.takeDeath(day, from) })
+}
+
+// TakeBackToldDeath takes a death back in the copy of a case that is not cared for here, at the word of the balai that
+// told of it. A death that staff recorded here stays until they have decided on the other balai's notice.
+func (cs *Cases) TakeBackToldDeath(tx domain.Tx, id domain.CaseID, from domain.BalaiCode) error {
+	c, err := domain.CaseOf(tx, id)
+	if errors.Is(err, domain.NotFound) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	row, err := stored.Row[deathRow](tx, table.Deaths, id, id)
+	if err != nil {
+		return err
+	}
+	if c.State != domain.HandedOver || row.From != from {
+		return nil
+	}
+	return cs.TakeDeath(tx, id, "", from)
 }
 
 func (f *caseTx) takeDeath(day domain.Day, from domain.BalaiCode) error {

@@ -72,4 +72,6 @@ type Stub struct {
 	Epoch   uint64           `json:"epoch"` // custody epoch that began with it
 	At      time.Time        `json:"at"`    // when it was received there, ledger time
 	Contact string           `json:"contact,omitempty"`
+
+	NoHandover bool `json:"-"` // the transfer to this balai ended without one, so the case has never left To
 }

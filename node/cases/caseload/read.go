@@ -126,6 +126,11 @@ func (cs *Cases) fillOutline(tx domain.Tx, by domain.Actor, c domain.Case, o *Ov
 	if found, err := tx.Get(table.Stubs, string(c.ID), string(c.ID), &s); err != nil {
 		return err
 	} else if found && c.State == domain.HandedOver {
+		link, err := stored.Row[HandoffLink](tx, table.CaseHandoffs, c.ID, s.Handoff)
+		if err != nil {
+			return err
+		}
+		s.NoHandover = link.Stage == linkBack
 		o.Stub = &s
 	}
 	return nil

@@ -33,18 +33,25 @@ func HasLeft(tx domain.Tx, c domain.Case) (bool, error) {
 	return transfer.Box == referral.Out && PlaceOf(transfer).HasLeftSender(), err
 }
 
-// WithCase adds to a handoff what only its case knows. Of needs that to find the steps after a death or an end.
-func WithCase(tx domain.Tx, h referral.Handoff, c domain.Case) (referral.Handoff, error) {
+// WithDeath returns h with what its case says of a death.
+func WithDeath(h referral.Handoff, c domain.Case) referral.Handoff {
 	hasDied := c.Died != ""
 	if hasDied && !IsOver(h) { // the row knows of a death only at the sender, and only while the handoff is open
 		h.Died = true
 	}
-	// The row keeps what it knew at the end, so only the case can say that a death was taken back since.
+	// The row learns only a moment later that a death was taken back after the end.
 	followsCase := HasEnded(h) && (h.Box == referral.Out || h.CareContinues())
 	isTakenBack := h.Died && !hasDied
 	if followsCase && isTakenBack {
-		h.Died, h.Stopped = false, time.Time{}
+		h.Died, h.Stopped, h.DeathUndone = false, time.Time{}, true
 	}
+	return h
+}
+
+// WithCase adds to a handoff what only its case knows. Of needs that to find the steps after a death or an end.
+func WithCase(tx domain.Tx, h referral.Handoff, c domain.Case) (referral.Handoff, error) {
+	h = WithDeath(h, c)
+	hasDied := c.Died != ""
 	if h.Box != referral.Out || !HasEnded(h) {
 		return h, nil
 	}

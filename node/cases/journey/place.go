@@ -120,11 +120,13 @@ func HasEnded(h referral.Handoff) bool { return !h.Ended.IsZero() || !h.Aside.Is
 // IsOver reports whether h says nothing about today any more.
 func IsOver(h referral.Handoff) bool { return HasEnded(h) && !h.CareContinues() && !h.Unsettled }
 
-// Stage is the word for h in lists: the stage of its paperwork, unless a move says more.
+// Stage is the word for h in lists: the stage of its paperwork, unless a death or a move says more.
 func Stage(h referral.Handoff) string {
 	place, _ := placeOf(h)
 	isTravelStage := stageOf(h) == ledger.Accepted || stageOf(h) == ledger.Departed
 	switch {
+	case h.Died && !IsOver(h):
+		return string(Died)
 	case !isTravelStage:
 		return h.StageInFull()
 	case place == Disputed && !FollowsReturn(h): // the destination's server is about to take the arrival back

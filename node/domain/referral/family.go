@@ -36,7 +36,7 @@ func (s Summary) householdLine() string {
 // BedsNeeded is how many beds h asks for.
 func (h Handoff) BedsNeeded() int {
 	switch {
-	case h.Kind != Transfer || !h.Residential:
+	case h.Kind != Transfer || !h.Residential || h.Died:
 		return 0
 	case h.Summary == nil:
 		return 1

@@ -96,6 +96,8 @@ type Handoff struct {
 	Died         bool          `json:"died,omitempty" doc:"It is stopped because the person has died"`
 	Unreconciled time.Time     `json:"unreconciled,omitzero" doc:"Since when a difference from the paper waits for the head here"`
 
+	DeathUndone bool `json:"deathUndone,omitempty" doc:"It ended while the person was recorded as dead, which was a mistake"`
+
 	AfterLapse AfterLapse       `json:"afterLapse,omitempty" doc:"If it lapsed or was cancelled after the arrival: in-care, replaced or returned"`
 	Returned   time.Time        `json:"returned,omitzero" doc:"The earlier of back and left"`
 	Replaces   domain.HandoffID `json:"replaces,omitempty" doc:"The lapsed or cancelled transfer with which the person has already arrived"`
@@ -163,13 +165,14 @@ func (h Handoff) awaitsSender() bool {
 
 // CameToNothing reports whether h is an offer of this balai after which it has to look for another
 // way for the person. An offer that somebody withdrew does not count: they already have another
-// plan. One that the person stopped does.
+// plan. One that the node withdrew does, after a stop or a mistaken death.
 func (h Handoff) CameToNothing() bool {
 	if h.AfterLapse != "" {
 		return false
 	}
 	ends := []string{"declined", "redirected", "expired", "cancelled", "lapsed", "rejected"}
-	return h.Box == Out && (slices.Contains(ends, h.Stage) || h.Stage == "withdrawn" && !h.Stopped.IsZero())
+	isWithdrawnByNode := h.Stage == "withdrawn" && (!h.Stopped.IsZero() || h.DeathUndone)
+	return h.Box == Out && (slices.Contains(ends, h.Stage) || isWithdrawnByNode)
 }
 
 // WasSentInError reports whether the sender withdrew h as a mistake. It counts in no report.

@@ -60,14 +60,14 @@ type Item struct {
 	ID     string        `json:"id,omitempty" doc:"For the calls of its type; a complaint from the public page is a request"`
 	Door   string        `json:"door"`
 	State  string        `json:"state" doc:"waiting, ongoing or ended"`
-	Status string        `json:"status,omitempty" doc:"The state or stage that the calls of its type give"`
+	Status string        `json:"status,omitempty" doc:"The state or stage that the calls of its type give; died for an open handoff whose person has died"`
 	Party  string        `json:"party,omitempty" doc:"The partner, the place of a request, or who prepared it"`
 	Way    string        `json:"way,omitempty" doc:"By which a complaint came"`
 	Topic  string        `json:"topic,omitempty" doc:"Of a complaint"`
 	Sex    string        `json:"sex,omitempty"`
 	Group  string        `json:"group,omitempty" doc:"Of a collective handoff"`
 	Staff  domain.UserID `json:"staff,omitempty" doc:"Who sees to a handoff"`
-	Notes  []string      `json:"notes,omitempty" doc:"Of a handoff: trouble, pending, unreconciled"`
+	Notes  []string      `json:"notes,omitempty" doc:"Of a handoff: trouble, pending, unreconciled; died, if it has ended"`
 
 	Undelivered bool      `json:"-"` // an offer that the other balai does not know of yet
 	Askers      string    `json:"askersNumber,omitempty" doc:"The number that the asker was given, if another balai gave it"`

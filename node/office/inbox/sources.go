@@ -154,24 +154,28 @@ func ofHandoff(h referral.Handoff) Item {
 	e, waiting := tasklist.OfHandoff(h)
 	e.Handoff, e.Balai, e.Since, e.Secret, e.Dangers = h.ID, h.From, h.Created, h.Secret, nil
 	it.Status, it.Closed = journey.Stage(h), cmp.Or(h.Ended, h.Aside)
-	it.Undelivered = h.Undelivered() && !journey.HasEnded(h)
+	it.Undelivered = h.Undelivered() && !journey.HasEnded(h) && !h.Died
 	if h.Box == referral.Out {
 		e.Balai, waiting = h.To, true
 	}
 	if journey.HasEnded(h) {
 		it.State, e.Reason = Ended, h.Reason
-	} else if e.NeedsBed = h.Residential; waiting {
+	} else if e.NeedsBed = h.Residential && !h.Died; waiting {
 		it.State = Waiting
 	}
 	if s := h.Summary; s != nil {
-		if e.Name, e.Number, e.Age, it.Sex = s.Initials, s.Number, s.AgeBand, s.Sex; it.State != Ended {
+		if e.Name, e.Number, e.Age, it.Sex = s.Initials, s.Number, s.AgeBand, s.Sex; it.State != Ended && !h.Died {
 			e.Dangers = s.Dangers
 		}
 	}
 	if e.Path = cmp.Or(e.Path, "/rujukan/"+it.ID); h.Secret {
 		e.Path, e.Reason, e.NeedsBed = "/izin", "", false
 	}
-	for note, holds := range map[string]bool{"trouble": h.Trouble != "", "pending": h.Pending != "", "unreconciled": !h.Unreconciled.IsZero()} {
+	notes := map[string]bool{
+		"trouble": h.Trouble != "", "pending": h.Pending != "", "unreconciled": !h.Unreconciled.IsZero(),
+		"died": h.Died && journey.IsOver(h), // until then the status says so
+	}
+	for note, holds := range notes {
 		if holds {
 			it.Notes = append(it.Notes, note)
 		}

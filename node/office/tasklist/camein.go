@@ -51,7 +51,7 @@ func OfHandoff(h referral.Handoff) (e Errand, inInbox bool) {
 	if j.Turn() == journey.Ours {
 		e.Kind = kindsOfOtherSteps[j.Next().State]
 	}
-	if e.Due = h.Deadline; h.Summary != nil {
+	if e.Due = h.Deadline; h.Summary != nil && !h.Died {
 		e.Urgency = urgent(h.Summary.Urgency)
 	}
 	return e, false

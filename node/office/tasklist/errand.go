@@ -14,7 +14,7 @@ import (
 // "errand.<kind>": add, never rename.
 const (
 	ToAnswer  = "answer"     // a handoff waits for our answer
-	Answered  = "answered"   // the other balai has answered, and the next step is ours
+	Answered  = "answered"   // the other balai has asked or reported, and the next step is ours
 	Travels   = "travels"    // somebody is on the way
 	Resting   = "resting"    // a case of one's own that nobody touched for long
 	IsDue     = "due"        // a task, overdue or soon
@@ -89,6 +89,8 @@ type Errand struct {
 	Dangers  []danger.Kind `json:"dangers,omitempty" doc:"What is feared for the person"`
 	AtRisk   bool          `json:"atRisk,omitempty" doc:"The person has a risk mark that you may see; not set in the list of one case"`
 	Missed   bool          `json:"missed,omitempty" doc:"It is an overdue visit or written task for such a person"`
+
+	Act string `json:"act,omitempty" doc:"With sign and answered: the step of the handoff that is due, such as accept or answer"`
 
 	Key         string `json:"key,omitempty" doc:"Identifies the task while it waits"`
 	Form        string `json:"form,omitempty" doc:"The page whose form ends the task; with acknowledge, the page that it is about"`

@@ -103,6 +103,9 @@ func errandOfHandoff(h referral.Handoff, here *domain.Case) Errand {
 			e.Dangers = s.Dangers
 		}
 	}
+	if h.Died {
+		e.NeedsBed, e.Urgency, e.Dangers = false, "", nil
+	}
 	return e
 }
 
@@ -137,6 +140,10 @@ func withDeadlineAndForm(e Errand, h referral.Handoff, j journey.Journey) Errand
 	switch {
 	case e.Kind == JourneyOut, e.Kind == JourneyIn:
 		e.Due = h.Planned
+	case e.Kind == Answered && j.Has(journey.Question):
+		e.Act = "answer"
+	case e.Kind == Answered:
+		e.Act = "close"
 	case e.Kind == ToHandOver:
 		dueBy(j.Since.Add(within))
 	case e.Kind == ToAgreeToCancel:
@@ -173,7 +180,7 @@ func ofPrepared(p referral.Prepared, c *domain.Case, staff Staff) []Wait {
 	}
 	switch p.State {
 	case referral.PreparedWaiting:
-		e.Kind, e.Due = ToSign, p.Changed.Add(within)
+		e.Kind, e.Act, e.Due = ToSign, p.What.Act, p.Changed.Add(within)
 		who = For{Roles: []domain.Role{domain.Head}, May: who.May}
 	case referral.PreparedReturned:
 		e.Kind = SentBack

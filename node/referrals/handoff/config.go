@@ -101,6 +101,8 @@ type Cases interface {
 	TakeSigns(tx domain.Tx, id domain.CaseID, signs []danger.Sign) error
 	// AskLeadToCall has a balai told by telephone what its node did not hear.
 	AskLeadToCall(tx domain.Tx, id domain.CaseID, balai domain.BalaiCode) error
+	// TakeBackToldDeath corrects the copy that an ended transfer has left here.
+	TakeBackToldDeath(tx domain.Tx, id domain.CaseID, from domain.BalaiCode) error
 }
 
 // Config is what a Service needs. What has no default in its comment is required.

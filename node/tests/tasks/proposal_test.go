@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"golang.org/x/net/html"
+
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/office/tasklist"
@@ -133,5 +135,48 @@ func TestASendersProposalEndsWhenItsStepHasPassed(t *testing.T) {
 		j.wantPrepared("SRK", 0)
 		j.wantTasks("head", tasklist.ToSign, 0)
 		j.wantPage("worker", "/rujukan/disiapkan/$draft", "Usulan ini berakhir")
+	})
+}
+
+const proposesCondition = `worker@MGL: POST /prepared {"handoff":"$handoff","act":"accept","ask":true,` +
+	`"said":{"text":"bawa obat 30 hari","conditional":true,"worker":"$wahyu"}} -> draft=id`
+
+func TestAcceptingOnTheGroupsPageSignsTheProposalThatItShows(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newOffer(t)
+		j.vars["wahyu"] = string(j.Of("MGL").Hire("wahyu", domain.Worker, "read"))
+		const page = "/rujukan/kelompok/$handoff/jawab"
+		person := referral.PersonField(j.handoffID())
+		accepts := url.Values{person + ".act": {"accept"}, "worker": {j.vars["workerThere"]}}
+
+		j.must(proposesCondition)
+		j.wantPage("head@MGL", "/", "Tanda tangani usulan", "Menerima rujukan")
+		j.wantPage("head@MGL", page, "bawa obat 30 hari")
+		head := j.user("head@MGL")
+		send, _ := domain.First(dom.Elements(head.page, "button"), func(n *html.Node) bool { return dom.Text(n) == "Kirim jawaban" })
+		j.must(`worker@MGL: POST /prepared/$draft/drop@/prepared/$draft`)
+		if err := head.press(send, accepts); !strings.Contains(dom.Text(head.page), "sudah tidak berlaku") {
+			t.Fatalf("a page with a withdrawn condition is taken for a plain acceptance: %v", err)
+		}
+
+		j.must(proposesCondition)
+		j.press("head@MGL", page, "Kirim jawaban", accepts)
+		j.must(`head: GET /handoffs/$handoff -> stage==accepted conditional==true`,
+			`head@MGL: GET /handoffs/$handoff -> packet==here there=case`,
+			`head@MGL: GET /cases/$there -> case.lead==$wahyu`,
+			`head@MGL: GET /prepared/$draft -> state==sent`)
+		j.wantPage("head", "/rujukan/$handoff", "bawa obat 30 hari")
+		j.Check()
+	})
+}
+
+func TestATaskTellsAQuestionFromAnAnswer(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newOffer(t)
+		j.must(`head@MGL: POST /handoffs/$handoff/ask {"text":"Bisa berjalan?"}`)
+		j.wantPage("worker", "/", "bertanya tentang rujukannya")
+		j.must(`worker: POST /prepared {"handoff":"$handoff","act":"answer","said":{"text":"Bisa."},"ask":true}`)
+		j.wantPage("head", "/", "Tanda tangani usulan", "Menjawab pertanyaan")
+		j.Check()
 	})
 }

@@ -46,7 +46,8 @@ func (v *visit) expectedResidents(awaited []domain.HandoffID, unhoused []care.Un
 		}
 	}
 	return slices.DeleteFunc(list, func(h referral.Handoff) bool {
-		return h.Secret || h.Summary == nil || slices.ContainsFunc(unhoused, func(p care.Unhoused) bool { return p.Case == h.Case })
+		isListed := slices.ContainsFunc(unhoused, func(p care.Unhoused) bool { return p.Case == h.Case })
+		return h.Secret || h.Summary == nil || h.Died || isListed
 	})
 }
 

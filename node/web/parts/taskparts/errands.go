@@ -84,6 +84,14 @@ func ErrandWhat(v *web.Visit, e tasklist.Errand) string {
 		return v.T("journey.since", "balai", v.SpokenBalai(e.Balai), "when", v.DayAndTime(e.Departed))
 	case e.Kind == tasklist.ToSecond && v.ConfirmsRecoveryKey(e.Since):
 		return v.T("firstday.key")
+	case e.Kind == tasklist.ToSign && e.Act != "":
+		return i18n.Dotted(v.T("today.what.sign.step"), v.T("prepared.act."+e.Act, "balai", v.SpokenBalai(e.Balai)))
+	case e.Kind == tasklist.ToSign && !e.Secret:
+		return i18n.Dotted(v.T("today.what.sign.offer"), v.SpokenBalai(e.Balai))
+	case e.Kind == tasklist.Answered && e.Act == "answer":
+		return v.T("today.what.answered.question", "balai", v.SpokenBalai(e.Balai))
+	case e.Kind == tasklist.Answered && e.Act == "close":
+		return v.T("today.what.answered.report", "balai", v.SpokenBalai(e.Balai))
 	case e.Kind == tasklist.MonthToSign:
 		return v.T("month.sign", "month", reportparts.MonthName(v.Ctx, report.Month(e.Words)))
 	case e.Kind == tasklist.ToGiveDose:

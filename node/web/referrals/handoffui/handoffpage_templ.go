@@ -325,6 +325,12 @@ func handoffWarnings(v *visit, h referral.Handoff) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
+		if h.DeathUndone && !h.Died && !h.Ended.IsZero() && h.Stage != "received" {
+			templ_7745c5c3_Err = ui.ShortNotice(ui.Plain, v.T("death.handoff.undone"), v.T("death.handoff.undone.more")).Render(ctx, templ_7745c5c3_Buffer)
+			if templ_7745c5c3_Err != nil {
+				return templ_7745c5c3_Err
+			}
+		}
 		if h.Checking {
 			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("delay.checking"), v.T("delay.checking.more")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
@@ -394,7 +400,7 @@ func stateBox(v *visit, h handoffView) templ.Component {
 				var templ_7745c5c3_Var14 string
 				templ_7745c5c3_Var14, templ_7745c5c3_Err = templ.JoinStringErrs(i18n.Sentences(referralparts.OutageWords(v.Visit, otherBalai(h.Handoff), h.Outage), v.T("delay.more")))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 88, Col: 110}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 91, Col: 110}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var14))
 				if templ_7745c5c3_Err != nil {
@@ -488,7 +494,7 @@ func handoffTags(h referral.Handoff) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if s := h.Summary; s != nil && s.Urgency != "" && s.Urgency != domain.NotUrgent && h.Ended.IsZero() {
+		if s := h.Summary; s != nil && s.Urgency != "" && s.Urgency != domain.NotUrgent && h.Ended.IsZero() && !h.Died {
 			templ_7745c5c3_Err = ui.Tag(ui.Urgent, i18n.Code(ctx, "urgency", string(s.Urgency))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -559,7 +565,7 @@ func chartSummary(v *visit, id domain.CaseID, chart medicines.MedicineChart) tem
 				var templ_7745c5c3_Var18 string
 				templ_7745c5c3_Var18, templ_7745c5c3_Err = templ.JoinStringErrs(order.Name)
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 131, Col: 21}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 134, Col: 21}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var18))
 				if templ_7745c5c3_Err != nil {
@@ -572,7 +578,7 @@ func chartSummary(v *visit, id domain.CaseID, chart medicines.MedicineChart) tem
 				var templ_7745c5c3_Var19 string
 				templ_7745c5c3_Var19, templ_7745c5c3_Err = templ.JoinStringErrs(format.JoinNonEmpty(order.Dose, v.MedicineTimes(order.Prescription)))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 131, Col: 99}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 134, Col: 99}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var19))
 				if templ_7745c5c3_Err != nil {
@@ -690,7 +696,7 @@ func handoffSummary(v *visit, h handoffView) templ.Component {
 					var templ_7745c5c3_Var24 string
 					templ_7745c5c3_Var24, templ_7745c5c3_Err = templ.JoinStringErrs(v.Code("handoff.act", r.Act))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 151, Col: 38}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 154, Col: 38}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var24))
 					if templ_7745c5c3_Err != nil {
@@ -708,7 +714,7 @@ func handoffSummary(v *visit, h handoffView) templ.Component {
 						var templ_7745c5c3_Var25 string
 						templ_7745c5c3_Var25, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("dates.happened", "day", v.Day(r.Day)))
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 153, Col: 52}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 156, Col: 52}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var25))
 						if templ_7745c5c3_Err != nil {

@@ -32,9 +32,9 @@ func preparedName(v *visit, p referral.Prepared) string {
 	return v.T("prepared.offer", "balai", cmp.Or(p.Partner, v.BalaiName(p.To)))
 }
 
-// bedWords are empty where nobody was asked about a bed, or the answer is hidden.
+// bedWords are empty where nobody was asked about a bed, the answer is hidden, or the person has died.
 func (v *visit) bedWords(h referral.Handoff) string {
-	if h.Merger || h.Secret {
+	if h.Merger || h.Secret || h.Died {
 		return ""
 	}
 	return parts.BedWords(v.Visit, h.Kind, h.Residential)

@@ -34,6 +34,15 @@ func (svc *Service) addCaseFacts(tx domain.Tx, rec record.Record, h *referral.Ha
 	return err
 }
 
+// withDeathOfCase makes a list say of a death what the handoff's page says. The row learns of one only later, or from the other balai.
+func withDeathOfCase(tx domain.Tx, h referral.Handoff) (referral.Handoff, error) {
+	c, err := domain.CaseOf(tx, h.Case)
+	if err != nil {
+		return h, err
+	}
+	return journey.WithDeath(h, c), nil
+}
+
 // isOfferedAgain reports whether the sender of a lapsed transfer has sent a new one, which is still open.
 func (svc *Service) isOfferedAgain(tx domain.Tx, lapsed record.Record) (bool, error) {
 	open, err := svc.listEntries(tx, referral.HandoffQuery{Box: referral.In, State: "open", Other: lapsed.From}, svc.cfg.Records.Now())

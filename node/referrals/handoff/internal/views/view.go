@@ -149,6 +149,7 @@ func (svc *Service) ListItem(r *domain.Reader, by domain.Actor, rec record.Recor
 	if s == permission.Veiled {
 		h := rec.Handoff
 		h.Handle, h.Secret = "", true
+		h.Died, h.DeathUndone = false, false
 		return h, nil
 	}
 	if err := svc.cfg.Permissions.Open(r, by, s.Right(rec), rec); err != nil {
@@ -157,6 +158,11 @@ func (svc *Service) ListItem(r *domain.Reader, by domain.Actor, rec record.Recor
 	h, err := svc.withActions(r, by, rec)
 	if err != nil {
 		return h, err
+	}
+	if s == permission.Whole && rec.Case != "" {
+		if h, err = withDeathOfCase(r, h); err != nil {
+			return h, err
+		}
 	}
 	p, err := record.LoadCorrespondence(r, rec)
 	switch {

@@ -23,6 +23,7 @@ type Cases interface {
 	Hide(tx domain.Tx, id domain.CaseID) error
 	TakeSigns(tx domain.Tx, id domain.CaseID, signs []danger.Sign) error
 	AskLeadToCall(tx domain.Tx, id domain.CaseID, balai domain.BalaiCode) error
+	TakeBackToldDeath(tx domain.Tx, id domain.CaseID, from domain.BalaiCode) error
 }
 
 // Config is what a Service needs. handoff.Config describes the fields of the same name.

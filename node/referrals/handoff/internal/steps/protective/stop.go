@@ -26,6 +26,7 @@ type stopMessage struct {
 	Stopped    bool             `json:"stopped,omitempty"`
 	Restricted bool             `json:"restricted,omitempty"`
 	Died       bool             `json:"died,omitempty"`
+	Undone     bool             `json:"undone,omitempty"` // see Handoff.DeathUndone; release 1.0 ignores it
 }
 
 // stopToFollow returns the stop that holds for rec, or zero for one that was lifted. It returns nil
@@ -53,6 +54,8 @@ func (svc *Service) followStop(tx domain.Tx, rec record.Record) error {
 	if stop == nil {
 		return err
 	}
+	isBeingWithdrawn := rec.DeathUndone || rec.Died && rec.CanBeWithdrawn() // the withdrawal for the death is in the outbox
+	rec.DeathUndone = isBeingWithdrawn && *stop != disclosure.Died
 	rec.Stop, rec.StopAt, rec.Died = *stop, rec.Position(), *stop == disclosure.Died
 	rec.SetStopped(*stop != 0, svc.cfg.Records.Now())
 	if err := errors.Join(record.Put(tx, rec), svc.sendStop(tx, rec)); err != nil || *stop == 0 {
@@ -106,12 +109,15 @@ func reasonOfStop(tx domain.Tx, rec record.Record) (referral.Said, error) {
 
 // sendStop tells the destination, unless the withdrawal of the offer will.
 func (svc *Service) sendStop(tx domain.Tx, rec record.Record) error {
-	if rec.CanBeWithdrawn() {
+	if rec.CanBeWithdrawn() && !rec.DeathUndone {
+		return nil
+	}
+	if neverLeft := rec.Ticks.Committed.IsZero(); neverLeft && rec.DeathUndone {
 		return nil
 	}
 	return svc.tell(tx, peerqueue.Message{
 		To: rec.To, Kind: kindStop, About: "stop of " + string(rec.ID), Ref: string(rec.ID), Replaces: true,
-		Body: stopMessage{rec.ID, rec.Stop != 0, rec.Stop == disclosure.Restricted, rec.Died},
+		Body: stopMessage{rec.ID, rec.Stop != 0, rec.Stop == disclosure.Restricted, rec.Died, rec.DeathUndone},
 	})
 }
 
@@ -145,7 +151,13 @@ func (svc *Service) receiveStop(tx domain.Tx, from domain.BalaiCode, m stopMessa
 	if rec.Stop = 0; m.Restricted {
 		rec.Stop = disclosure.Restricted
 	}
+	if m.Undone && rec.Case != "" {
+		if err := svc.cfg.Cases.TakeBackToldDeath(tx, rec.Case, from); err != nil {
+			return err
+		}
+	}
 	rec.Died = m.Stopped && m.Died
+	rec.DeathUndone = m.Undone && !rec.Died
 	rec.SetStopped(m.Stopped, svc.cfg.Records.Now())
 	if was != m.Restricted { // said again, it does not undo what was decided here since
 		err = svc.passRestriction(tx, rec)

@@ -49,7 +49,8 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 			stop, err1 := svc.stopToFollow(tx, rec)
 			hide, err2 := svc.hidingToTell(tx, rec)
 			marked, err3 := svc.dangerIsDue(tx, rec)
-			if failed = errors.Join(failed, err1, err2, err3); stop != nil || hide || marked {
+			outdated, err4 := isDeathOutdated(tx, rec)
+			if failed = errors.Join(failed, err1, err2, err3, err4); stop != nil || hide || marked || outdated {
 				due = append(due, rec.ID)
 			}
 		}
@@ -60,7 +61,8 @@ func (svc *Service) FollowStanding(ctx context.Context) error {
 		stopErr := svc.cfg.Records.Update(ctx, id, svc.followStop)
 		hideErr := svc.cfg.Records.Update(ctx, id, svc.tellHiding)
 		dangerErr := svc.cfg.Records.Update(ctx, id, svc.followDanger)
-		failed = errors.Join(failed, stopErr, hideErr, dangerErr)
+		deathErr := svc.cfg.Records.Update(ctx, id, svc.followDeathAfterEnd)
+		failed = errors.Join(failed, stopErr, hideErr, dangerErr, deathErr)
 	}
 	if err = errors.Join(err, failed); err == nil {
 		svc.standingSeen, svc.standingBegun = now, true
@@ -126,7 +128,7 @@ func (svc openStandings) Open(tx domain.Tx) (open []peerqueue.Thing, err error) 
 		for _, to := range r.HiddenAt {
 			open = append(open, peerqueue.Thing{With: to, ID: string(r.ID)})
 		}
-		if r.IsLeaving() && r.Stop != 0 || hiddenSince(tx, r) {
+		if r.IsLeaving() && r.Stop != 0 || hiddenSince(tx, r) || hasToldOfUndoneDeath(r) {
 			open = append(open, peerqueue.Thing{With: r.To, ID: string(r.ID)})
 		}
 		return true, nil
@@ -136,9 +138,15 @@ func (svc openStandings) Open(tx domain.Tx) (open []peerqueue.Thing, err error) 
 
 func (svc openStandings) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 	rec, err := record.Need(tx, domain.HandoffID(t.ID))
-	switch {
-	case err != nil:
+	if err != nil {
 		return err
+	}
+	if hasToldOfUndoneDeath(rec) {
+		if err := svc.sendStop(tx, rec); err != nil {
+			return err
+		}
+	}
+	switch {
 	case rec.Box == referral.Out && !rec.HasEnded():
 		return svc.sendStop(tx, rec)
 	case slices.Contains(rec.HiddenAt, t.With):
