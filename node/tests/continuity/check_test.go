@@ -170,6 +170,7 @@ func (w *world) check() {
 			w.checkTransfer(p)
 			w.checkInCare(p)
 		}
+		w.checkLists(p)
 		w.checkNextDose(p)
 		w.noteChecked(p)
 	}

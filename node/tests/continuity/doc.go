@@ -11,6 +11,7 @@
 //     is still open has a task to end it.
 //   - Only one balai offers her dose, and counts her as present. If an outage prevents that, somebody is asked to phone.
 //   - A stay in hospital or a leave lasts until her return is recorded. No page names her next dose while she is away.
+//   - The inbox and the sent referrals tell of a death while it stands, and of none that was taken back.
 //   - Only those who may still see her are told who she is.
 //
 // The test keeps its own record of where each person sleeps, and of what staff decided. Each morning it compares

@@ -59,7 +59,7 @@ type run struct {
 var (
 	everyday = []string{
 		lapsedInCare, cancelledInCare, orderTakenBack, hiddenByGrant, pagesCompared,
-		goesToHospital, goesOnLeave, movesWhileAway, carePagesRead,
+		goesToHospital, goesOnLeave, movesWhileAway, carePagesRead, listsRead,
 	}
 
 	ofFaults = []string{
@@ -201,6 +201,7 @@ type person struct {
 	isAbsentFrom map[*balai]bool // in hospital or on leave, by the records of that balai
 	stepsRead    int             // how much of history had happened when her pages were last read
 
+	lastTransfer *transfer // which stays in the lists after its end
 	lastRound    round
 	death        *death
 	wantsErasure bool

@@ -178,17 +178,22 @@ func (w *world) checkTurns(l lists) {
 	box := map[*balai]string{w.sender: "/sent", w.destination: "/inbox"}[l.balai]
 	items := whole[inbox.Item](l.balai, head, box+"?door=balai&view=all&limit=100")
 	for _, p := range w.people {
+		item, _ := domain.First(items, func(it inbox.Item) bool { return it.ID == string(p.transfer) })
+		w.checkListed(p, l.balai, item)
 		history := fmt.Sprint(l.Code, p.done, p.isHeld)
 		if w.compared[history] || p.isWrong || p.paperwork == handover {
 			continue
 		}
 		w.compared[history] = true
-		page := dom.Text(dom.WithClass(w.open(browser, l.balai, "/rujukan/"+string(p.transfer)), "step"))
+		document := w.open(browser, l.balai, "/rujukan/"+string(p.transfer))
+		page := dom.Text(dom.WithClass(document, "step"))
 		isOurs := strings.Contains(page, "Giliran Anda") || strings.Contains(page, ourTurn)
 		if hasTask := l.hasStepTask(p); hasTask != isOurs {
 			w.breach(p, "%s has a task: %t, and its page says: %s", l.Code, hasTask, page)
 		}
-		item, _ := domain.First(items, func(it inbox.Item) bool { return it.ID == string(p.transfer) })
+		if pageSays := strings.Contains(dom.Text(document), "PM meninggal dunia"); pageSays != saysDied(item) {
+			w.breach(p, "the transfer's page at %s says that she has died: %t, and the list differs", l.Code, pageSays)
+		}
 		if isListed := slices.Contains(stepTasks, item.Kind); p.isOpen() && isListed != isOurs {
 			w.breach(p, "the inbox of %s says %q, and its page says: %s", l.Code, item.Kind, page)
 		}
@@ -196,6 +201,26 @@ func (w *world) checkTurns(l lists) {
 		if notice != "" && strings.Contains(notice, ourTurn) != isOurs {
 			w.breach(p, "the case at %s says %q, and the transfer's page says: %s", l.Code, notice, page)
 		}
+	}
+}
+
+func saysDied(item inbox.Item) bool {
+	return item.Status == "died" || slices.Contains(item.Notes, "died")
+}
+
+// checkListed demands that the inbox and the sent referrals tell of a death while it stands, and of none that was taken back.
+func (w *world) checkListed(p *person, b *balai, item inbox.Item) {
+	knowsOfDeath := map[*balai]bool{w.sender: p.deadAtSender, w.destination: p.deadAtDestination}[b]
+	diedOnTheRoad := p.sender == departs && p.destination == ""
+	switch {
+	case item.ID == "":
+		w.breach(p, "the list of %s lacks her transfer", b.Code)
+	case !p.isDead() && saysDied(item):
+		w.breach(p, "she lives, and the list of %s says that she has died", b.Code)
+	case knowsOfDeath && (p.isOpen() || diedOnTheRoad) && !saysDied(item):
+		w.breach(p, "she has died, and the list of %s says %q", b.Code, item.Status)
+	case knowsOfDeath && item.NeedsBed:
+		w.breach(p, "she has died, and the list of %s asks for a bed", b.Code)
 	}
 }
 

@@ -10,6 +10,7 @@
 //   - She is present at two balai only while both show the disagreement, and the destination has a task.
 //   - Somebody who is on the road is a named person's task, also months later.
 //   - The transfer's page, the tasks, the inbox and the case's notice agree on whose turn it is.
+//   - The inbox and the sent referrals tell of a death while it stands, and of none that was taken back.
 //
 // All orders are played again while the two balai reach only the ledger, so that their messages to each other are held back.
 // Some also get a second journey, a new offer, a restore of either balai, or a decision of the federation's officers. Every

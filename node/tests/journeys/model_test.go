@@ -18,6 +18,7 @@ const (
 	lapse    event = "lapse"
 	handover event = "handover"
 	dies     event = "dies"
+	lives    event = "lives" // the death is taken back
 	again    event = "again" // a new offer to the same balai, and its acceptance
 )
 
@@ -85,6 +86,8 @@ func (m model) allows(e event) bool {
 		return m.isOpen() && !m.isDead()
 	case dies:
 		return !m.isDead()
+	case lives:
+		return m.isDead() && !m.isHeld
 	default:
 		return !m.isOpen() && !m.isDead() && !m.isHeld
 	}
@@ -108,6 +111,8 @@ func (m model) after(e event) model {
 	case dies:
 		m.deadAtDestination = m.destination == arrives
 		m.deadAtSender = !m.deadAtDestination
+	case lives:
+		m.deadAtSender, m.deadAtDestination = false, false
 	case again:
 		m = m.offeredAgain()
 	default:

@@ -94,6 +94,18 @@ var secondJourneys = []order{
 	parseOrder("departs lapse again departs back cancel agree"),
 }
 
+// mistakenDeaths are recorded and taken back at each place, before and after the end of the transfer.
+var mistakenDeaths = []order{
+	parseOrder("dies lives departs arrives handover"),
+	parseOrder("departs dies lives arrives"),
+	parseOrder("departs dies cancel agree lives back"),
+	parseOrder("departs dies lapse lives"),
+	parseOrder("departs lapse dies lives back"),
+	parseOrder("departs arrives dies lives handover"),
+	parseOrder("departs arrives dies lapse lives"),
+	parseOrder("departs arrives lapse dies lives"),
+}
+
 // possible returns those of the orders that staff can play from m on, without any that another one begins with.
 func possible(m model, orders ...[]order) (all []order) {
 	candidates := slices.DeleteFunc(slices.Concat(orders...), func(o order) bool { return !o.isPossible(m) })

@@ -62,8 +62,9 @@ func runs() []run {
 	if *length > 3 {
 		some = possible(inTouch, journeysWithEndings(), secondJourneys[:9])
 	}
+	chosen := slices.Concat(journeysWithEndings(), secondJourneys)
 	return []run{
-		{name: "in touch", orders: possible(inTouch, everyOrder(inTouch, nil, *length), journeysWithEndings(), secondJourneys, withAbsences)},
+		{name: "in touch", orders: possible(inTouch, everyOrder(inTouch, nil, *length), chosen, withAbsences, mistakenDeaths)},
 		{name: "held back", orders: possible(held, everyOrder(held, nil, *length), journeysWithEndings(), secondJourneys), isHeld: true},
 		{name: "sender restored", orders: some, finish: (*world).restoreSender},
 		{name: "destination restored", orders: some, finish: (*world).restoreDestination},
@@ -303,6 +304,12 @@ func (w *world) record(p *person, e event) error {
 			return to.Do(lead, http.MethodPost, p.path(to, "/death"), object{"day": w.date()}, nil)
 		}
 		return from.Do(lead, http.MethodPost, p.path(from, "/death"), object{"day": w.date()}, nil)
+	case lives:
+		b := from
+		if p.destination == arrives {
+			b = to
+		}
+		return b.Do(lead, http.MethodPost, p.path(b, "/death/take-back"), object{"why": "keliru orang"}, nil)
 	case hospital, onLeave, returns, movesBed, endsStay, newBed:
 		return w.recordInStay(p, e)
 	case again:
