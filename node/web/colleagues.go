@@ -33,6 +33,13 @@ func (v *Visit) Colleagues() []domain.Colleague {
 	return all
 }
 
+// Assignees are the colleagues who may be given a task in each of some cases.
+func (v *Visit) Assignees(cases ...domain.CaseID) []domain.Colleague {
+	ids, err := v.site.cfg.Cases.Assignees(v.Ctx, v.By, cases...)
+	v.WarnIf(err, "who may be given a task is not known")
+	return slices.DeleteFunc(v.Colleagues(), func(c domain.Colleague) bool { return !slices.Contains(ids, c.ID) })
+}
+
 // NameOf is what a colleague is called.
 func NameOf(list []domain.Colleague, id domain.UserID) string {
 	c, _ := domain.First(list, func(c domain.Colleague) bool { return c.ID == id })

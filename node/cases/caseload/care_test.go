@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
 )
 
@@ -207,6 +208,9 @@ func TestAServedCaseEndsWithItsRecord(t *testing.T) {
 
 func TestTasksOfOnesOwnUnitAndBalai(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
+	ok(t, d.store.Update(ctx, func(tx domain.Tx) error {
+		return tx.Put(table.Users, domain.NodeOwner, string(worker.User), domain.User{ID: worker.User, Roles: worker.Roles, Unit: worker.Unit})
+	}))
 	k := d.Care()
 	mine, _, _, err := d.Open(ctx, worker, domain.Intake{Claims: []domain.Claim{named("Siti Contoh")}, Urgency: domain.Within24h, Basis: domain.ByPublicTask, Lead: worker.User, Unit: "anak"})
 	ok(t, err)

@@ -34,7 +34,7 @@ func (k *Care) AddTask(ctx context.Context, by domain.Actor, id domain.CaseID, t
 		if err := tasksOpen(f.c); err != nil {
 			return err
 		}
-		_, faults, err := domain.MayWork(f.tx, "for", t.For, false)
+		faults, err := f.assigneeFaults(t.For)
 		if err := errors.Join(domain.Faulty(faults...), err); err != nil {
 			return err
 		}
@@ -163,7 +163,11 @@ func (cs *Cases) dues(tx domain.Tx, c domain.Case, cal care.Calendar) ([]care.Du
 		return nil, err
 	}
 	d.Double = len(known) > 0
-	return cs.withoutAftercareIfBack(tx, c, d.Dues(cal))
+	dues := d.Dues(cal)
+	if err := cs.passToLead(tx, c, dues); err != nil {
+		return nil, err
+	}
+	return cs.withoutAftercareIfBack(tx, c, dues)
 }
 
 // duesIn returns a function that lists the tasks of a case in tx, for the index of waits.

@@ -18,7 +18,7 @@ func (k *Care) Confer(ctx context.Context, by domain.Actor, id domain.CaseID, c 
 		faults := domain.Checker(append(c.Check(), f.futureDayFaults("day", c.Day)...))
 		for i, t := range tasks {
 			t = care.Task{What: t.What, Due: t.Due, For: t.For}
-			_, unfit, err := domain.MayWork(f.tx, "for", t.For, false)
+			unfit, err := f.assigneeFaults(t.For)
 			if err != nil {
 				return err
 			}

@@ -101,6 +101,8 @@ type Due struct {
 	Backlog bool           `json:"backlog,omitempty" doc:"It completes an imported file"`
 	AtRisk  bool           `json:"atRisk,omitempty" doc:"In a list of many cases: the person has a risk mark that you may see"`
 
+	PassedFrom domain.UserID `json:"-"` // it is the lead's because this colleague can no longer open the case
+
 	bed *bedNeed // see BedReason
 }
 

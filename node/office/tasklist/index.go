@@ -72,6 +72,8 @@ type Index struct {
 	signed    []string  // the months whose report is signed, in order
 	firstCase time.Time // when the first case was opened or imported
 
+	accessChecked time.Time // see markDelegated
+
 	lost int // rows that could not be read
 }
 
@@ -86,7 +88,7 @@ type entry struct {
 	at     row
 	isCase bool // it is the row of a case itself
 
-	inherits    bool // some of its dues were those of somebody who has left
+	delegates   bool // see hasDelegated
 	followsCase bool // it is kept while nothing waits, to be read again with its case
 
 	followsStaff bool    // it is read again whenever an account changes
@@ -289,6 +291,7 @@ func (x *Index) Refresh(ctx context.Context) error {
 	if x.staff != nil {
 		ctx = context.WithoutCancel(ctx)
 	}
+	x.markDelegated()
 	all, rows := !x.known, x.dirty
 	x.known, x.dirty = true, map[row]struct{}{} // what changes during the read counts for the next one
 	x.mu.Unlock()

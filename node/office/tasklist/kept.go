@@ -42,7 +42,7 @@ type common struct {
 	changed       time.Time
 	urgency       domain.Urgency
 
-	died, isCase, inherits, followsStaff, unclassed bool
+	died, isCase, delegates, followsStaff, unclassed bool
 }
 
 // rare is what few entries have.
@@ -76,7 +76,7 @@ func (s *likeWaits) keep(at row, t *entry) *kept {
 	c := common{
 		lead: t.on.lead, by: t.on.by, unit: t.on.unit, cluster: t.on.cluster, secrecy: joined(t.on.secrecy), state: t.on.state,
 		changed: t.on.changed, urgency: t.urgency,
-		died: t.on.died, isCase: t.isCase, inherits: t.inherits, followsStaff: t.followsStaff, unclassed: t.unclassed,
+		died: t.on.died, isCase: t.isCase, delegates: t.delegates, followsStaff: t.followsStaff, unclassed: t.unclassed,
 	}
 	k.changed = takeOut(&c.changed)
 	k.shared = unique.Make(c)

@@ -275,6 +275,7 @@ var kinds = map[string]Kind{
 	string(expiry.TeamPlace):   toConsider,
 	GrantEnded:                 toWarn,
 	HiddenFromStaff:            toWarn,
+	TasksPassed:                toActOn,
 	NoDoseGiver:                {Harm: HarmSafety},
 
 	// Notices.

@@ -35,16 +35,6 @@ func (x *Index) ofDecree(by domain.Actor, now time.Time) []candidate {
 	return []candidate{{Wait: Wait{Errand: e, For: For{May: domain.SetUp}}}}
 }
 
-// passDuesOn gives the lead of a case what was due for colleagues who have left, and reports whether there was any.
-func (s Staff) passDuesOn(dues []care.Due, lead domain.UserID) (passed bool) {
-	for i, d := range dues {
-		if s[d.For].Disabled {
-			dues[i].For, passed = lead, true
-		}
-	}
-	return passed
-}
-
 // The kinds of a care.Booking.
 const (
 	bookedRequest = "request"

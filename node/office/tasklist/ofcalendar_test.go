@@ -4,24 +4,7 @@ import (
 	"testing"
 
 	"serasi/node/domain"
-	"serasi/node/domain/care"
-	"serasi/node/domain/data/table"
-	"serasi/node/office/tasklist"
 )
-
-func TestTheTaskOfAClosedAccountWaitsForTheLead(t *testing.T) {
-	b := newBalai(t)
-	b.open("c1")
-	desk := domain.User{ID: user(domain.FrontDesk), Roles: []domain.Role{domain.FrontDesk}}
-	b.dues = []care.Due{{ID: "t", Case: "c1", Kind: care.DueTask, Due: domain.DayOf(now), For: desk.ID}}
-	for _, closed := range []bool{false, true, false} {
-		desk.Disabled = closed
-		b.put(table.Users, domain.NodeOwner, string(desk.ID), desk)
-		if got := b.asks(domain.Worker); (len(got) == 1 && got[0].Kind == tasklist.IsDue) != closed {
-			t.Errorf("closed: %t; the lead has %+v", closed, got)
-		}
-	}
-}
 
 func TestOnlyAnEmergencyThatNobodyHasTakenCallsAgain(t *testing.T) {
 	b := newBalai(t)

@@ -30,6 +30,9 @@ func (x *Index) withAssignedCases(rows map[row]struct{}) {
 		if more.rounds != nil || more.watch != nil || isConfidentialResident {
 			rows[more.at] = struct{}{}
 		}
+		if k.shared.Value().delegates {
+			rows[rowOf(k.id)] = struct{}{}
+		}
 	}
 }
 

@@ -98,14 +98,14 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 		return nil, err
 	}
 	same := func(a, b Account) bool {
-		return a.Disabled == b.Disabled && a.SignsIn == b.SignsIn && slices.Equal(a.Roles, b.Roles)
+		return a.Disabled == b.Disabled && a.SignsIn == b.SignsIn && a.Unit == b.Unit && slices.Equal(a.Roles, b.Roles)
 	}
 	if maps.EqualFunc(was, staff, same) {
 		return nil, nil
 	}
 	for k := range x.things.all {
-		c, left := k.shared.Value(), k.duesWhere(func(d care.Due) bool { return staff[d.For].Disabled })
-		if !c.isCase || c.inherits || c.followsStaff || len(left) > 0 || c.lead != "" && !same(was[c.lead], staff[c.lead]) {
+		c := k.shared.Value()
+		if !c.isCase || c.delegates || c.followsStaff || c.lead != "" && !same(was[c.lead], staff[c.lead]) {
 			moved = append(moved, k.more().at)
 		}
 	}
@@ -185,6 +185,9 @@ func (r *reader) ofCaseSince(c domain.Case, since time.Time) (*entry, error) {
 	if err != nil {
 		return nil, err
 	}
+	if t != nil {
+		t.waits = append(t.waits, r.ofPassedTasks(c, t.dues)...)
+	}
 	sent, err := r.ofSentAfterWithdrawal(c)
 	if err != nil || len(sent) == 0 {
 		return t, err
@@ -207,7 +210,7 @@ func (r *reader) ofCasework(c domain.Case, since time.Time) (*entry, error) {
 	if t.dues, err = r.dues(c); err != nil {
 		return nil, err
 	}
-	t.inherits = r.staff.passDuesOn(t.dues, c.Lead)
+	t.delegates = hasDelegated(t.dues, c.Lead)
 	if c.State == domain.HandedOver || c.State == domain.Closed {
 		if err := r.watchClosed(t, c); err != nil {
 			return nil, err

@@ -32,7 +32,7 @@ func (v *visit) inputOptions(in careparts.Input, f care.File) []ui.Option {
 	var out []ui.Option
 	switch in.Kind {
 	case careparts.InUser:
-		return web.PeopleOptions(v.Colleagues(), v.T("care.lead"))
+		return web.PeopleOptions(v.Assignees(f.Case.ID), v.T("care.lead"))
 	case careparts.InBed:
 		return v.bedOptions(f)
 	case careparts.InGoal:

@@ -391,7 +391,7 @@ func recordField(v *visit, f *ui.Form, prefix string, in careparts.Input) templ.
 				return templ_7745c5c3_Err
 			}
 		case careparts.InUser:
-			templ_7745c5c3_Err = ui.Select(f, name, label, web.PeopleOptions(v.Colleagues(), v.T("care.lead")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, name, label, web.PeopleOptions(v.Assignees(ui.Chosen[domain.CaseID](f, "kasus")...), v.T("care.lead")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -49,10 +49,11 @@ func conferenceCircleOf(v *web.Visit, accounts *access.Privacy, f web.CaseFile) 
 		return circle, err
 	}
 	circle.doers = []ui.Option{{Label: cmp.Or(f.Names[f.Case.Lead], v.T("care.lead"))}}
+	assignees := v.Assignees(f.Case.ID)
 	staff := func(id domain.UserID, role string) {
 		circle.add(v, role, f.Names[id])
 		known := slices.ContainsFunc(circle.doers, func(o ui.Option) bool { return o.Value == string(id) })
-		if !known && id != f.Case.Lead && f.Names[id] != "" {
+		if !known && id != f.Case.Lead && web.NameOf(assignees, id) != "" {
 			circle.doers = append(circle.doers, ui.Option{Value: string(id), Label: f.Names[id]})
 		}
 	}
