@@ -75,7 +75,7 @@ func needConfirmedOwner(tx domain.Tx, id domain.UserID) error {
 	if err != nil {
 		return err
 	}
-	return secondError{domain.Forbidden.Because("the kepala balai or the data protection officer has to confirm your account first, on the page Konfirmasi. If it cannot wait, ask a supervisor to add you to the team of the case"), ask}
+	return secondError{domain.Forbidden.Because("the kepala balai or the data protection officer has to confirm your account first, on the page Confirmations. If it cannot wait, ask a supervisor to add you to the team of the case"), ask}
 }
 
 // confirmOwner notes that by knows the owner of an account. No admin IT may say so: any of

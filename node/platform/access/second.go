@@ -23,9 +23,9 @@ type secondError struct {
 func (e secondError) Unwrap() error { return e.error }
 func (e secondError) Second() bool  { return true }
 
-const askSecond = "a second person has to confirm this first, the kepala balai, the data protection officer or another IT admin: on the page Konfirmasi, or with serasi second confirm. The confirmation carries it out"
+const askSecond = "a second person has to confirm this first, the kepala balai, the data protection officer or another IT admin: on the page Confirmations, or with serasi second confirm. The confirmation carries it out"
 
-const askSecondOrWait = "a second person has to confirm this first, on the page Konfirmasi. If nobody can, " +
+const askSecondOrWait = "a second person has to confirm this first, on the page Confirmations. If nobody can, " +
 	"all staff see the request for three days; do it again between the third and the seventh day"
 
 // WaitsForSecond reports whether err only says that a second person has been asked.

@@ -84,13 +84,14 @@ func askToCreate(act string, in NewUser) Second {
 	return Second{Act: act, About: in.Login + ": " + domain.Joined(in.Roles), Name: in.Name, Roles: in.Roles, Change: change}
 }
 
-var errLoginTaken = domain.Conflict.Because("this login is taken")
+// ErrLoginTaken refuses a new account.
+var ErrLoginTaken = domain.Conflict.Because("this login is taken")
 
 // repeatedCreate returns errUndone if existing is the account that the confirmation of ask has made.
 func (a *Accounts) repeatedCreate(tx domain.Tx, by domain.Actor, ask Second, existing account) error {
 	done, err := a.doneFor(tx, by, func(s Second) bool { return s.About == ask.About && s.Change == ask.Change })
 	if err != nil || done.ID == "" || existing.Disabled || !slices.Equal(existing.Roles, ask.Roles) {
-		return cmp.Or(err, errLoginTaken)
+		return cmp.Or(err, ErrLoginTaken)
 	}
 	return errUndone
 }
@@ -121,7 +122,7 @@ func addAccount(tx domain.Tx, row account) error {
 		return err
 	}
 	if taken {
-		return errLoginTaken
+		return ErrLoginTaken
 	}
 	return putAccount(tx, row)
 }

@@ -2,6 +2,7 @@ package accountui
 
 import (
 	"cmp"
+	"errors"
 	"net/url"
 	"slices"
 	"strings"
@@ -128,6 +129,9 @@ func (v *visit) newUser() error {
 	in := ui.Read[access.NewUser](f, "login", "name", "roles", "unit")
 	in.Password = f.Value("password") // blanks count
 	u, err := v.people.Create(v.Ctx, v.By, in)
+	if errors.Is(err, access.ErrLoginTaken) { // programs get a conflict, but on a page it is the fault of one field
+		err = domain.Faulty(domain.Fault{Field: "login", Words: "this login is taken"})
+	}
 	if err != nil {
 		return v.ShowFaults(f, err, v.showNewUser)
 	}
