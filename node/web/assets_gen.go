@@ -5,8 +5,8 @@ package web
 // Addresses of what the pages load.
 const (
 	styleFile    = "/aset/app.c282f920215d.css"
-	scriptFile   = "/aset/app.609ffbe4a6ad.js"
-	onDemandFile = "/aset/app-more.06d11e0fe5db.js"
+	scriptFile   = "/aset/app.b190eecca224.js"
+	onDemandFile = "/aset/app-more.f1af78c897e0.js"
 )
 
 // PartFiles are the addresses of what only some pages load.

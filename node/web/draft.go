@@ -1,13 +1,15 @@
 package web
 
 import (
-	"maps"
+	"errors"
 	"net/http"
 	"net/url"
-	"strings"
+	"slices"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
-	"serasi/node/domain/referral"
+	"serasi/node/web/i18n"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -19,8 +21,8 @@ func draftRoutes(r router) {
 	r.Page("POST /draf/buang", (*Visit).dropDraft, onlyDraft, NoRight)
 }
 
-// fieldPage is the field of a draft with the page that it was typed on.
-const fieldPage = "_halaman"
+// FieldDraftPage is the field of a draft with the page that it was typed on. A form sends it if another address opens its draft.
+const FieldDraftPage = "_halaman"
 
 // fieldBoxes names the check boxes of a form. A browser sends nothing for an unticked box, so
 // the draft notes it as empty; otherwise the page would fill in the stored tick again.
@@ -28,7 +30,12 @@ const fieldBoxes = "_kotak"
 
 // saveDraft keeps what stands in a form while it is being typed.
 func (v *Visit) saveDraft() error {
-	if err := v.KeepDraft(v.Request.PostForm, v.back()); err != nil {
+	err := v.KeepDraft(v.Request.PostForm, v.back())
+	if errors.Is(err, caseload.ErrTooManyDrafts) { // the script shows these words below the form
+		http.Error(v.Response, v.T("draft.toomany"), http.StatusTooManyRequests)
+		return nil
+	}
+	if err != nil {
 		return err
 	}
 	v.Response.WriteHeader(http.StatusNoContent)
@@ -37,25 +44,32 @@ func (v *Visit) saveDraft() error {
 
 // KeepDraft stores sent fields as the draft that they name, typed on a page.
 func (v *Visit) KeepDraft(sent url.Values, page string) error {
-	fields := map[string][]string{}
-	for _, name := range sent[fieldBoxes] {
-		fields[name] = []string{""}
-	}
-	for name, values := range sent {
-		if name != fieldBoxes && name != "_draf" && name != "_kasus" && name != FieldNumber && name != fieldTask {
-			fields[name] = values
-		}
-	}
-	// The draft of a collective offer lies under no case, so it would outlive an erasure or a new confidentiality.
-	maps.DeleteFunc(fields, func(name string, _ []string) bool { return strings.Contains(name, referral.HealthField("")) })
 	if sent.Get("_draf") == "" {
 		return domain.Invalid.Because("this is no form that keeps drafts")
 	}
+	v.isUnfinished = true
+	fields := url.Values{}
+	for _, name := range sent[fieldBoxes] {
+		fields.Set(name, "")
+	}
+	for name, values := range sent {
+		if !slices.Contains(notInDrafts, name) {
+			fields[name] = values
+		}
+	}
+	if err := v.keepHealthsApart(sent.Get("_draf"), fields); err != nil {
+		return err
+	}
+	if sent.Has(FieldDraftPage) {
+		page = paths.Local(sent.Get(FieldDraftPage))
+	}
 	if page != "/" {
-		fields[fieldPage] = []string{page}
+		fields.Set(FieldDraftPage, page)
 	}
 	return v.site.cfg.Cases.Drafts().Save(v.Ctx, v.By, sent.Get("_draf"), domain.CaseID(sent.Get("_kasus")), fields)
 }
+
+var notInDrafts = []string{fieldBoxes, "_draf", "_kasus", FieldNumber, fieldTask, FieldDraftPage, "password"}
 
 // DraftPath is the page of one draft.
 func DraftPath(name string, id domain.CaseID) string {
@@ -65,6 +79,9 @@ func DraftPath(name string, id domain.CaseID) string {
 // draftPage shows what somebody typed, also if they may no longer send it: the words
 // stay theirs, to copy or to pass on.
 func (v *Visit) draftPage() error {
+	if v.Query("nama") == "" {
+		return v.draftsPage()
+	}
 	f := v.Form()
 	f.Action = "/draf/buang"
 	f.Set("_draf", v.Query("nama"))
@@ -73,11 +90,26 @@ func (v *Visit) draftPage() error {
 	if err != nil {
 		return err
 	}
-	page := url.Values(d.Fields).Get(fieldPage)
+	page := url.Values(d.Fields).Get(FieldDraftPage)
 	return v.Show(ui.PageProps{Title: v.T("draft.title")}, draftBody(f, d, v.writtenIn(d.Form, d.Fields), page))
 }
 
+// draftsPage lists all drafts of the visitor, so that somebody at the limit can discard some.
+func (v *Visit) draftsPage() error {
+	mine, err := v.site.cfg.Cases.Drafts().List(v.Ctx, v.By)
+	if err != nil {
+		return err
+	}
+	var links []ui.NavItem
+	for _, d := range mine {
+		if !d.IsInternal() && !d.IsVisit() { // an unfiled visit is the only copy, and has its own page
+			links = append(links, ui.NavItem{Href: DraftPath(d.Form, d.Case), Label: i18n.Time(v.Ctx, d.At)})
+		}
+	}
+	return v.Show(ui.PageProps{Title: v.T("draft.all")}, draftsBody(links))
+}
+
 func (v *Visit) dropDraft() error {
-	err := v.site.cfg.Cases.Drafts().Drop(v.Ctx, v.By, v.Request.PostForm.Get("_draf"), domain.CaseID(v.Request.PostForm.Get("_kasus")))
+	err := v.dropWithHealths(v.Ctx, v.Request.PostForm.Get("_draf"), domain.CaseID(v.Request.PostForm.Get("_kasus")))
 	return v.Pressed(err, "/", v.T("draft.dropped"))
 }

@@ -49,6 +49,7 @@ func (v *Visit) DraftForm(name string, id domain.CaseID) *ui.Form {
 	if err != nil && !errors.Is(err, domain.NotFound) && !errors.Is(err, domain.Forbidden) {
 		v.Log.Warn("a draft could not be read", "request", v.RequestID, "err", err)
 	}
+	v.WarnIf(v.addHealths(name, d.Fields), "the health texts of a draft could not be read")
 	for field, values := range d.Fields {
 		// What the page itself decides, by its address or its state, was decided
 		// after the draft.
@@ -59,7 +60,7 @@ func (v *Visit) DraftForm(name string, id domain.CaseID) *ui.Form {
 	return f
 }
 
-// Form is a form without a draft.
+// Form is a form that names no draft. If it has a text area, it gets one when it is drawn.
 func (v *Visit) Form() *ui.Form {
 	f := ui.NewForm(nil)
 	if v.Request.Method == http.MethodPost {
@@ -89,7 +90,11 @@ func (v *Visit) MarkFaults(f *ui.Form, err error) bool {
 		return false
 	}
 	f.Faults = v.faults(err)
-	for i, fault := range f.Faults {
+	for i, fault := range domain.Faults(err) {
+		hasThreeBoxes := f.Values.Has(fault.Field + ".y")
+		if hasThreeBoxes && strings.HasPrefix(fault.Words, "is not a date such as") { // its example does not fit them
+			f.Faults[i].Words = v.T("typed.nodate")
+		}
 		if f.HasImplausibleYear(fault.Field) { // the use case saw only that it is no date
 			f.Faults[i].Words = v.Lang.Words(inputlimit.YearsFault())
 		}
@@ -134,7 +139,7 @@ func Unfilled[V interface{ Form() *ui.Form }](show func(V, *ui.Form) error) func
 func (v *Visit) FormDone(f *ui.Form, path, told string) error {
 	if f != nil && f.Draft != "" && v.SignedIn() {
 		v.FormStored = !f.Values.Has("_versi") // else a stale edit is noticed
-		v.WarnIf(v.site.cfg.Cases.Drafts().Drop(cmp.Or(v.lastCommit, v.Ctx), v.By, f.Draft, f.Case), "a draft could not be dropped")
+		v.WarnIf(v.dropWithHealths(cmp.Or(v.lastCommit, v.Ctx), f.Draft, f.Case), "a draft could not be dropped")
 	}
 	return v.Done(path, told)
 }

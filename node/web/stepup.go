@@ -82,7 +82,8 @@ func (v *Visit) AskStepUp() error {
 	}
 	fields[fieldNamed] = []string{v.pendingActName()}
 	number := strings.ToLower(v.RequestID)
-	if err := v.site.cfg.Cases.Drafts().Save(v.Ctx, v.By, pendingDraft+number, "", fields); err != nil {
+	v.isUnfinished = true
+	if err := v.site.cfg.Cases.Drafts().Hold(v.Ctx, v.By, pendingDraft+number, fields); err != nil {
 		return err
 	}
 	return v.Redirect("/masuk/ulang?" + fieldPending + "=" + number)

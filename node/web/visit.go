@@ -66,6 +66,9 @@ type Visit struct {
 	began     time.Time       // what the request writes is not older
 	drawnAt   time.Time       // all lines of a page count from this one moment
 
+	isOpenPage   bool // it needs no account, so its forms keep no drafts
+	isUnfinished bool // the sent form is kept for later, although the answer leads on
+
 	// NameCase sets these for AgeWords.
 	subjectBorn      domain.Born
 	subjectAgedUntil time.Time
@@ -101,10 +104,11 @@ func (v *Visit) serve(w http.ResponseWriter, r *http.Request, p func(*Visit) err
 	v.Lang = v.display.Lang.WithUnit(v.site.cfg.UnitName)
 	ctx = i18n.WithBalaiNames(ctx, v.site.cfg.Names)
 	v.Ctx = ui.WithLeads(i18n.WithNow(i18n.With(ctx, v.site.books[v.display.Lang]), v.Now()), v.Opens)
+	v.isOpenPage = k.open
 	err := v.enter(k)
 	if err == nil {
 		v.task = v.taskOfRequest()
-		err = v.once(p)
+		err = v.once(droppingProseDraft(p))
 	}
 	if err != nil {
 		v.fail(err)
@@ -262,6 +266,9 @@ func (v *Visit) ShowStatus(status int, p ui.PageProps, body templ.Component) err
 	ctx := ui.WithSubject(v.Ctx, strings.TrimPrefix(v.Subject, p.Head+" · "), v.alert) // the head of a case is the name
 	if frame != nil {
 		p.Frame, p.OwnHead, ctx = frame, p.OwnHead || v.isTab(), ui.InFrame(v.Ctx)
+	}
+	if v.keepsDrafts() {
+		ctx = ui.WithDrafts(ctx, proseDrafts{v})
 	}
 	if number := caseNumberInSubject.FindStringSubmatch(v.Subject); number != nil && !strings.Contains(p.Title, number[1]) {
 		p.Title, p.Head = i18n.Dotted(p.Title, number[1]), cmp.Or(p.Head, p.Title)

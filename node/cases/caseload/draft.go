@@ -11,6 +11,9 @@ type Draft = formdrafts.Draft
 // UnfiledVisit begins the form name of a draft that holds a visit which the node could not file.
 const UnfiledVisit = formdrafts.UnfiledVisit
 
+// ErrTooManyDrafts refuses a new draft of a user who has reached the limit.
+var ErrTooManyDrafts = formdrafts.ErrTooMany
+
 // Drafts returns the use cases on forms that were not saved.
 func (cs *Cases) Drafts() formdrafts.Service {
 	checkNotErased := func(tx domain.Tx, id domain.CaseID) error {

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -157,5 +158,33 @@ func TestAnErasureFindsTheNIKInTheTextOfADraft(t *testing.T) {
 		if got, err := d.Drafts().Get(ctx, worker, fmt.Sprint("form", i), draft.of); err != nil || len(got.Fields) > 0 != draft.stays {
 			t.Errorf("%q: left is %v, %v", draft.text, got.Fields, err)
 		}
+	}
+}
+
+func TestAtTheLimitANewDraftIsRefusedAndNoneIsDeleted(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	const limit = 200
+	text := map[string][]string{"text": {"belum"}}
+	for i := range limit {
+		ok(t, d.Drafts().Save(ctx, worker, fmt.Sprint("form", i), "", text))
+	}
+	kind(t, d.Drafts().Save(ctx, worker, "one more", "", text), domain.Conflict)
+	ok(t, d.Drafts().Save(ctx, worker, "form7", "", text))
+	ok(t, d.Drafts().Save(ctx, worker, caseload.UnfiledVisit+strings.Repeat("a", 32), "", text))
+	ok(t, d.Drafts().Hold(ctx, worker, "_maksud1", text))
+	if mine := surely(d.Drafts().List(ctx, worker)); len(mine) != limit+2 {
+		t.Errorf("%d drafts are left, want %d", len(mine), limit+2)
+	}
+}
+
+func TestAnErasureEndsTheDraftOfThatPersonsRegistration(t *testing.T) {
+	d := newDesk(t, "SRK", wib)
+	erased := opened(t, d, named("Siti Aminah"))
+	ok(t, d.Drafts().Save(ctx, worker, "daftar a", "", map[string][]string{"name": {"Siti Aminah"}}))
+	ok(t, d.Drafts().Save(ctx, worker, "daftar b", "", map[string][]string{"_lagi": {string(erased.ID)}}))
+	ok(t, d.Drafts().Save(ctx, worker, "daftar c", "", map[string][]string{"name": {"Budi"}}))
+	surely(feature.Keepers(d.Keepers()).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil))
+	if left := surely(d.Drafts().OutsideCases(worker)); len(left) != 1 || left[0].Form != "daftar c" {
+		t.Errorf("left are %v", left)
 	}
 }

@@ -40,7 +40,8 @@ func (cs *Cases) Keepers() []feature.Keeper {
 func (cs *Cases) aboutDraft(_ domain.Tx, d Draft, r *feature.Row) error {
 	typed := slices.Concat(slices.Collect(maps.Values(d.Fields))...)
 	text := strings.Join(typed, " ")
-	r.Links, r.Day = []string{d.Form, text}, domain.DayOf(d.At.In(cs.cfg.Zone))
+	r.Links = slices.AppendSeq([]string{d.Form, text}, maps.Keys(d.Fields)) // the name of a field may hold an id
+	r.Day = domain.DayOf(d.At.In(cs.cfg.Zone))
 	r.NIKs = slices.Concat(typed, strings.FieldsFunc(text, func(c rune) bool { return !unicode.IsDigit(c) }))
 	if d.Case == "" {
 		r.Text, r.Numbers = text, d.Fields["who"]

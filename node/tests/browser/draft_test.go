@@ -54,3 +54,29 @@ func TestNothingTypedIsLost(t *testing.T) {
 	}
 	p.quiet()
 }
+
+func TestAnotherFormOfThePageWaitsForTheLastWords(t *testing.T) {
+	long.Test(t)
+	t.Parallel()
+	needBrowser(t)
+	b := nodetest.Start(t, nil, "SRK").Of("SRK")
+	note := "/kasus/" + string(b.Open("Ani Contoh", nil).ID) + "/catatan"
+	p := open(t, b)
+	p.signIn("worker")
+	p.visit(note)
+	p.fill("text", "Tensi")
+	p.waitFor("the draft", "document.body.textContent.includes('Draf tersimpan')")
+	// On this slow network, a request that begins as the page is left never goes out.
+	p.must("void (window.fast = fetch, fetch = (...all) => new Promise(go => setTimeout(go, 300)).then(() => fast(...all)))", nil)
+	p.leave(func() {
+		p.must(`(() => {
+			const box = document.querySelector('[name=text]');
+			box.value = 'Tensi 130/80';
+			box.dispatchEvent(new Event('input', {bubbles: true}));
+			document.querySelector('.menu form').requestSubmit();
+		})()`, nil)
+	})
+	p.signIn("worker")
+	p.visit(note)
+	p.awaitValue("text", "Tensi 130/80")
+}

@@ -319,7 +319,7 @@ func (d *sharedDesk) adminEndsTheSession() {
 	a.quiet()
 }
 
-func TestABoxWithoutADraftAsksAndCutsNothing(t *testing.T) {
+func TestABoxKeepsADraftOrAsksAndCutsNothing(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
@@ -333,16 +333,10 @@ func TestABoxWithoutADraftAsksAndCutsNothing(t *testing.T) {
 	p.signInOnCover("")
 	p.awaitValue("words", incidentText)
 	p.wantQuestions(0)
-	// The form is refused, so the next page holds a text that is saved nowhere.
-	p.leave(func() {
-		p.hit("document.querySelector('[name=words]').form.querySelector('button.main')", "the form's button")
-	})
-	p.wantQuestions(0)
-	p.awaitValue("words", incidentText)
+	p.waitFor("the draft", "document.body.textContent.includes('Draf tersimpan')")
 	p.visit(form)
-	p.wantQuestions(1)
-	p.visit("/")
-	p.wantQuestions(1)
+	p.awaitValue("words", incidentText)
+	p.wantQuestions(0)
 
 	family := openAt(t, srk.PublicURL())
 	family.visit("/adu")

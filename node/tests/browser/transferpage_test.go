@@ -79,9 +79,13 @@ func TestAMotherAndHerChildAreReferredWithConsentOnOneForm(t *testing.T) {
 	worker.visit("/kasus/" + string(mother) + "/rujuk")
 	worker.click("Rujuk mereka bersama")
 	worker.fill("healths."+string(child), "Batuk sejak kemarin.")
-	worker.visit("/kasus/" + string(mother) + "/rujuk") // the form keeps a draft, but not of that text
-	worker.wantQuestions(1)
+	worker.waitFor("the draft", "document.body.textContent.includes('Draf tersimpan')")
+	worker.visit("/kasus/" + string(mother) + "/rujuk")
+	worker.wantQuestions(0)
 	worker.click("Rujuk mereka bersama")
+	if got := worker.value("healths." + string(child)); !strings.Contains(got, "Batuk sejak kemarin.") {
+		t.Fatalf("the health text of the child came back as %q", got)
+	}
 	worker.fill("to", "KPG")
 	worker.pickTransfer("0")
 	worker.fill("reason", "banjir")

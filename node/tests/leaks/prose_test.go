@@ -14,17 +14,17 @@ import (
 	"serasi/node/web"
 )
 
-// A proseCheck looks at every box for prose that a formSweep comes across. A box must keep a draft that comes back,
-// or stand in a form that the script of the frame guards: it asks before the page is left. The browser test
-// TestABoxWithoutADraftAsksAndCutsNothing shows that it does.
+// A proseCheck looks at every box for prose that a formSweep comes across. For signed-in staff, a box must keep a draft that
+// comes back. A public or a partner's box must stand in a form that the script of the frame guards: it asks before the page
+// is left. The browser test TestABoxKeepsADraftOrAsksAndCutsNothing shows that it does.
 type proseCheck struct {
 	tried        map[string]bool // by the page, the user, the form and the box
 	kept, asking int
 	faults       []string
 }
 
-// mustKeepDraft are the forms for notes and incidents, whoever fills them in.
-var mustKeepDraft = patternsOf("/kasus/{}/catatan, /dampingan/{}, /dampingan/{}/kejadian, /kasus/{}/kejadian/baru, /wisma/{}/catatan")
+// keptByThePhone is the page that a phone stores for visits without a network. It names no user, and never reaches the node.
+var keptByThePhone = patternsOf("/lapangan/luring")
 
 const proseMarker = "Tulisan yang belum disimpan"
 
@@ -49,12 +49,13 @@ func (c *proseCheck) look(s *formSweep, by *account, link string, page *html.Nod
 			continue
 		}
 		c.tried[key] = true
-		switch hasDraft := dom.HasAttr(form, "data-draft") && !dom.HasAttr(box, "data-nodraft"); {
-		case !hasDraft && mustKeepDraft.match(web.FormPath(route.Path)):
+		isForStaff := !route.Open && !route.PublicPort && !keptByThePhone.match(pageRoute.Path)
+		switch hasDraft := dom.HasAttr(form, "data-draft"); {
+		case !hasDraft && isForStaff:
 			c.addFault(link, name, "keeps no draft for "+by.login)
 		case !hasDraft:
 			c.asking++
-		case route.PublicPort:
+		case !isForStaff:
 			c.addFault(link, name, "is public, and must keep no draft")
 		case isPage && !dom.HasAttr(dom.Elements(page, "body")[0], "data-answer"):
 			c.typeAndReturn(by, link, form, name)
@@ -69,6 +70,9 @@ func (c *proseCheck) typeAndReturn(by *account, link string, form *html.Node, na
 	if saved := by.submit("/draf", fields); saved.status != http.StatusNoContent {
 		c.addFault(link, name, fmt.Sprintf("promises a draft, which is refused to %s with %d", by.login, saved.status))
 		return
+	}
+	if own := fields.Get(web.FieldDraftPage); own != "" { // each registration has an address of its own
+		link = own
 	}
 	page, err := html.Parse(bytes.NewReader(by.get(link).body))
 	if err != nil {
@@ -99,6 +103,7 @@ func noticesPlantedBoxes(t *testing.T, s *formSweep) {
 		`<form method="get"><textarea name="a"></textarea></form>`,
 		`<form method="post" action="/kasus/baru"><input name="a" maxlength="9"></form>`,
 		`<form method="post" action="/dampingan/1/kejadian"><textarea name="a"></textarea></form>`,
+		`<form method="post" action="/loket"><textarea name="a"></textarea></form>`,
 	} {
 		page, err := html.Parse(strings.NewReader("<script></script>" + planted))
 		if err != nil {

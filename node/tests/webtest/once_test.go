@@ -144,8 +144,9 @@ func TestWhatIsTypedComesBack(t *testing.T) {
 // What the address of a page says was chosen after its draft.
 func TestADraftUndoesNoLaterChoice(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	again := "/kasus/baru?lagi=" + string(w.C.ID)
-	w.Post("/draf", "_draf", "daftar", "_kasus", "", "_lagi", "", "_ibu", "x", "need", "kursi roda")
+	draft := strings.Repeat("a", 32)
+	again := "/kasus/baru?draf=" + draft + "&lagi=" + string(w.C.ID)
+	w.Post("/draf", "_draf", "daftar "+draft, "_kasus", "", "_lagi", "", "_ibu", "x", "need", "kursi roda")
 	if a := w.Ask(again); !a.Has(`name="_lagi" value="`+string(w.C.ID)+`"`) || !a.Has("kursi roda") || a.Has(`name="_ibu" value="x"`) {
 		t.Error("a new episode forgets whose it is")
 	}

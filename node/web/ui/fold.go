@@ -46,21 +46,20 @@ const maxOptionalMarks = 2
 
 // fieldsOf draws what stands in a form. It marks optional fields only where they are the exception: a
 // mark on every label hides the labels. It sends back the version that f was made from, unless the page names one.
-func fieldsOf(f *Form) templ.Component {
-	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-		fields, err := renderChildren(context.WithValue(ctx, savingFormKey{}, true))
-		if err != nil {
-			return err
-		}
-		if len(optionalMark.FindAllStringIndex(fields, -1)) > maxOptionalMarks {
-			fields = optionalMark.ReplaceAllString(fields, "")
-		}
-		whole := templ.Raw(fields)
-		if version := f.Value("_versi"); version != "" && !strings.Contains(fields, `name="_versi"`) {
-			whole = templ.Join(Hidden("_versi", version), whole)
-		}
-		return whole.Render(ctx, w)
-	})
+func fieldsOf(ctx context.Context, f *Form, children templ.Component) (string, error) {
+	fields, err := renderChildren(templ.WithChildren(context.WithValue(ctx, savingFormKey{}, true), children))
+	if err != nil {
+		return "", err
+	}
+	if len(optionalMark.FindAllStringIndex(fields, -1)) > maxOptionalMarks {
+		fields = optionalMark.ReplaceAllString(fields, "")
+	}
+	version := f.Value("_versi")
+	if version == "" || strings.Contains(fields, `name="_versi"`) {
+		return fields, nil
+	}
+	hidden, err := templ.ToGoHTML(ctx, Hidden("_versi", version))
+	return string(hidden) + fields, err
 }
 
 func renderChildren(ctx context.Context) (string, error) {

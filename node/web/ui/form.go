@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/a-h/templ"
 
@@ -26,6 +27,9 @@ type Form struct {
 	Case   domain.CaseID  // case that the draft belongs to, if it is known
 	Found  bool           // Values come from a draft
 	Action string         // where it is sent
+
+	DraftNeedsProse bool // the draft begins only once a text area holds something
+
 	labels map[string]string
 	texts  []TextField
 	drawn  []string // names of the fields, in the order of the page
@@ -73,7 +77,10 @@ func (f *Form) SetDate(name, iso string) {
 // Date returns what stands in a date field as 2006-01-02, or only as much of it
 // as was filled in. What is no number, or no plausible year, comes back as typed, to be refused.
 func (f *Form) Date(name string) string {
-	y, m, d := f.Trim(name+".y"), f.Trim(name+".m"), f.Trim(name+".d")
+	y, m, d := f.Trim(name+".y"), MonthNumber(f.Trim(name+".m")), f.Trim(name+".d")
+	if short, err := time.Parse("06", y); err == nil && d != "" { // 69 to 99 lie in the last century
+		y = short.Format("2006")
+	}
 	switch {
 	case strings.HasSuffix(strings.ToLower(name), "until") && y+"-"+m+"-"+d == inputlimit.NoEnd:
 		return ""
@@ -87,6 +94,22 @@ func (f *Form) Date(name string) string {
 		return y + "-" + two(m)
 	}
 	return y + "-" + two(m) + "-" + two(d)
+}
+
+// monthNames are how each month begins in Indonesian, in its older spelling, and in English.
+var monthNames = [12][]string{
+	{"jan"}, {"feb", "peb"}, {"mar", "mrt"}, {"apr"}, {"mei", "may"}, {"jun"},
+	{"jul"}, {"agu", "ags", "agt", "aug"}, {"sep"}, {"okt", "oct"}, {"nov", "nop"}, {"des", "dec"},
+}
+
+// MonthNumber returns the number of a month that was typed as a word. Anything else comes back as typed.
+func MonthNumber(typed string) string {
+	for i, names := range monthNames {
+		if slices.ContainsFunc(names, func(name string) bool { return strings.HasPrefix(strings.ToLower(typed), name) }) {
+			return strconv.Itoa(i + 1)
+		}
+	}
+	return typed
 }
 
 // HasImplausibleYear reports whether a date field holds a year of four characters that may not be entered.
@@ -192,7 +215,6 @@ type FieldProps struct {
 	Beside       Act    // a button at the end of a line of text
 	Required     bool   // of a Select in a Multipart form
 	ProposeFirst bool   // a Select starts at its first option; only for what a form may propose
-	NoDraft      bool   // the form's draft leaves this text area out, so the page asks before it is left
 }
 
 func (p FieldProps) kind() string {

@@ -33,6 +33,9 @@ async function startDrafts(e) {
   if (onDemand && e.type === 'input' && !sending) e.target?.dispatchEvent(new Event('input', {bubbles: true}));
 }
 
+// A page may draw its form in a closed fold, because it does not know that the form has a draft.
+for (const fold of all('details')) if (all('[data-prose] .draft:not(:empty)', fold).length) fold.setAttribute('open', '');
+
 addEventListener('focusin', e => closest(e, 'textarea') && startDrafts(e));
 
 addEventListener('input', e => {

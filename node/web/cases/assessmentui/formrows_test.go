@@ -79,6 +79,7 @@ func TestRowsInTheIntake(t *testing.T) {
 	if a.Request.Method != http.MethodGet || !a.Has(`value="Rahmat"`) || !a.Has(`id="f-f1.ditemukan.bawaan.0.barang"`) || !a.Has(`<details class="fold" open>`) {
 		t.Fatalf("%s, %d\n%s", a.Request.URL, a.StatusCode, a.HTML)
 	}
+	at = a.Request.URL.RequestURI() // the address of this registration
 	fields := []string{"name", "Rahmat", "urgency", "24h", "basis", "public task", "standing", "stated", "f1.ditemukan.bawaan.0.jumlah", "dua"}
 	bad := w.Do(w.Request(at, w.Typed(at, fields...)))
 	if bad.StatusCode != http.StatusUnprocessableEntity || !bad.Has(`href="#f-f1.ditemukan.bawaan.0.jumlah"`) {

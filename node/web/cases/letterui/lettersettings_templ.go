@@ -595,7 +595,7 @@ func letterSettingsForm(f *ui.Form, s letter.Settings, part, title string) templ
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.SendForm(&ui.Form{Action: "/surat/pengaturan"}, i18n.T(ctx, "letter.settings.save")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var23), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.SendForm(f, i18n.T(ctx, "letter.settings.save")).Render(templ.WithChildren(ctx, templ_7745c5c3_Var23), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

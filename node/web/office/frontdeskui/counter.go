@@ -12,6 +12,7 @@ import (
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/caseparts"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
 )
@@ -44,13 +45,28 @@ type counterView struct {
 	mode    domain.Mode
 
 	expected []frontdesk.ExpectedVisitor
+	drafts   []ui.NavItem
 }
 
-// The form of the counter keeps no draft: the next visitor must not find the words of the last.
-func (v *visit) counterPage() error { return v.showCounter(v.Form()) }
+func (v *visit) counterPage() error {
+	f := v.counterForm()
+	f.Values.Del("case") // a draft does not say for which name the person was chosen
+	return v.showCounter(f)
+}
+
+// counterForm has no draft of a name that was only looked up.
+func (v *visit) counterForm() *ui.Form {
+	f := v.DraftForm(v.intakeDraftName(), "")
+	f.DraftNeedsProse = true
+	f.Values.Set(web.FieldDraftPage, paths.WithQuery("/loket", draftQuery(f)))
+	return f
+}
 
 func (v *visit) showCounter(f *ui.Form) (err error) {
 	var c counterView
+	if c.drafts, err = v.unfinishedIntakes(f.Draft); err != nil {
+		return err
+	}
 	if c.queues, err = v.counter.Queues(v.Ctx, v.By); err != nil {
 		return err
 	}
@@ -99,6 +115,17 @@ func (v *visit) hasUnseenNamesakes(f *ui.Form) (bool, error) {
 	return len(known) > 0, err
 }
 
+// dropChoiceOfOtherName drops the chosen person if the name was changed after the choice, and reports whether it did.
+// Otherwise what this visitor says would go into the file of the person who was chosen.
+func dropChoiceOfOtherName(f *ui.Form) bool {
+	isOtherName := f.Values.Has(fieldLookedUp) && f.Value(fieldLookedUp) != f.Trim("name")
+	if f.Value("case") == "" || !isOtherName {
+		return false
+	}
+	f.Values.Del("case")
+	return true
+}
+
 func (v *visit) counterLead() string {
 	if parts.AtCounter(v.Visit) {
 		return v.T("counter.intro")
@@ -120,18 +147,23 @@ func (v *visit) ownDesk() string {
 }
 
 func (v *visit) admitVisitor() error {
-	f := v.Form()
+	f := v.counterForm()
+	if dropChoiceOfOtherName(f) && f.Value("cari") == "" {
+		f.Words = v.T("counter.known.dropped")
+		return v.showCounter(f)
+	}
 	if f.Value("cari") != "" {
 		return v.showCounter(f)
 	}
 	toIntake := f.Value("lengkap")+f.Value("daftar") != ""
-	if err := tidyAge(f); err != nil && toIntake { // else Arrive names it, with all other faults
-		return v.ShowFaults(f, err, v.showCounter)
-	}
 	a := ui.Read[frontdesk.Arrival](f, "name", "sex", "broughtBy", "disabled", "alert", "desk", "urgency", "secrecy", "case", "state")
 	a.Need = parts.LongText(f, "need")
 	if f.Trim("age") != "" {
-		a.Age = new(parts.NumberOrInvalid(f, "age"))
+		years, err := v.yearsOfAge(f)
+		if err != nil && toIntake { // else Arrive names it, with all other faults
+			return v.ShowFaults(f, err, v.showCounter)
+		}
+		a.Age = &years
 	}
 	if toIntake {
 		return v.intakeOfArrival(f, a)
@@ -157,9 +189,9 @@ func (v *visit) admitVisitor() error {
 		told = i18n.Sentences(v.T("counter.held", "number", t.Number), told)
 	}
 	if !t.Open() {
-		return v.Done("/loket", v.endedWords(t)+" "+told)
+		return v.FormDone(f, "/loket", v.endedWords(t)+" "+told)
 	}
-	return v.Done(ticketPath(t), told)
+	return v.FormDone(f, ticketPath(t), told)
 }
 
 func (v *visit) admitExpectedVisitor() error {

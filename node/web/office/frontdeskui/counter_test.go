@@ -246,11 +246,13 @@ func TestABalaiDeclaresItsModeAndSeesThatOfOthers(t *testing.T) {
 
 func TestTheCounterTakesARoughAge(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.CounterClerk)
-	for _, age := range []string{"tua", "6 bulan", "60-70"} { // the form stays the one that was sent
+	for _, age := range []string{"tua", "31-02-90"} { // the form stays the one that was sent
 		w.See(w.Post("/loket", "age", age, "need", "tongkat", "urgency", "normal", "daftar", "1"), "misalnya 70", "Beri nomor antrean")
 	}
 	w.See(w.Post("/loket", "age", "70an", "sex", "L", "need", "tongkat", "urgency", "normal", "daftar", "1"), "SRK-2026-00001", "69–71 tahun, laki-laki")
 	w.See(w.Post("/loket", "age", "sekitar 65 th", "need", "kacamata"), "65 tahun", "Didahulukan")
+	w.See(w.Post("/loket", "age", "9-11", "need", "buku"), "10 tahun")
+	w.See(w.Post("/loket", "age", "17-12-90", "need", "surat"), "35 tahun")
 	list := w.Get("/kasus?semua=1")
 	w.See(list, "Tidak dikenal")
 	w.SeeNone(list, "X.")

@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"net/url"
 	"regexp"
 	"slices"
@@ -20,6 +21,7 @@ import (
 	"serasi/node/web/parts/caseparts"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/parts/formparts"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -29,15 +31,16 @@ func intakeRoutes(r router) {
 	r.Page("GET /kasus/terdaftar", (*visit).registeredPage, "getCase", domain.Register)
 }
 
-// intakeDraft is the name of the draft of a new case.
-const intakeDraft = "daftar"
-
 func setIntakeDefaults(form *ui.Form) {
 	form.Set("standing", string(domain.Stated))
 }
 
 func (v *visit) intakePage() error {
-	form := v.DraftForm(v.intakeDraftName(), "")
+	name := v.intakeDraftName()
+	if v.Request.URL.RawQuery == "" {
+		name = intakeDraft
+	}
+	form := v.DraftForm(name, "")
 	if v.intakeTicket() != "" {
 		return v.showIntakeOfTicket(form)
 	}
@@ -45,6 +48,9 @@ func (v *visit) intakePage() error {
 		return v.Redirect("/loket")
 	}
 	setIntakeDefaults(form)
+	if err := v.restoreSeat(form); err != nil {
+		return err
+	}
 	if v.Query("lengkap") != "" {
 		form.Set("lengkap", "1")
 	}
@@ -61,15 +67,19 @@ func (v *visit) showIntake(form *ui.Form, suspects []caseload.Double) error {
 		return err
 	}
 	page := ui.PageProps{Title: v.T("intake.title"), Head: v.T("intake.head"), Lead: v.T("intake.intro"), Form: form}
-	// The address says whose new case this is, because a draft does not.
+	query := draftQuery(form) // the address says whose new case this is, because a draft does not
 	if id := form.Value("_lagi"); id != "" {
-		page.Lead, form.Action = v.T("intake.again"), "/kasus/baru?lagi="+url.QueryEscape(id)
+		page.Lead = v.T("intake.again")
+		query.Set("lagi", id)
 	} else if id := form.Value("_ibu"); id != "" {
-		page.Lead, form.Action = v.T("intake.mother"), "/kasus/baru?ibu="+url.QueryEscape(id)
+		page.Lead = v.T("intake.mother")
+		query.Set("ibu", id)
 	}
 	if id := v.intakeTicket(); id != "" {
-		page.Lead, form.Action = v.T("intake.ticket"), "/kasus/baru?tiket="+string(id)
+		page.Lead, query = v.T("intake.ticket"), url.Values{"tiket": {string(id)}}
 	}
+	form.Action = paths.WithQuery("/kasus/baru", query)
+	form.Values.Set(web.FieldDraftPage, form.Action)
 	if needsFullIntake(form) {
 		form.Action += "#" + openedSectionID
 	}
@@ -92,6 +102,9 @@ func (v *visit) intake() error { return v.intakeOf(v.DraftForm(v.intakeDraftName
 
 func (v *visit) intakeOf(form *ui.Form) error {
 	joinOldAgeFields(form)
+	query := v.Request.URL.Query()
+	maps.Copy(query, draftQuery(form))
+	form.Set(web.FieldDraftPage, paths.WithQuery("/kasus/baru", query))
 	if reshaped, err := formparts.Reshape(v.Visit, form); reshaped {
 		return err
 	}
@@ -243,16 +256,6 @@ func (v *visit) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
 // roughAge is an age in years as people guess it: "70an", "sekitar 70", "70 th".
 var roughAge = regexp.MustCompile(`(?i)^(?:±|~|sekitar|kira-kira|about)? *(\d{1,3}) *(?:-? ?an|s)? *(?:th|thn|tahun|years?)?$`)
 
-// tidyAge leaves only the number in the field for an age, or says how to write one.
-func tidyAge(form *ui.Form) error {
-	if number := roughAge.FindStringSubmatch(form.Trim("age")); number != nil {
-		form.Values.Set("age", number[1])
-	} else if form.Trim("age") != "" {
-		return errAge
-	}
-	return nil
-}
-
 var errAge = domain.Faulty(domain.Fault{Field: "age", Words: "write the years as a number, such as 70, or 0 for a baby"})
 
 // bornOfAge is the range of years of birth of somebody who is between two ages.
@@ -280,7 +283,10 @@ func (v *visit) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) 
 		if strings.TrimSpace(line) == "" {
 			continue
 		}
-		parts := strings.Split(line, ";")
+		parts, isClear := partsOfLine(line)
+		if !isClear {
+			return nil, badLine(n)
+		}
 		claims := []domain.Claim{}
 		for i, part := range parts {
 			part = strings.TrimSpace(part)
@@ -312,6 +318,20 @@ func (v *visit) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) 
 		out = append(out, caseload.Newcomer{Claims: claims})
 	}
 	return out, nil
+}
+
+// withCommas matches "Budi, L, 7", and also a name alone, which may have a comma before a title.
+var withCommas = regexp.MustCompile(`^(.+?)(?: *, *([LPlp]))?(?: *, *(\d.*))?$`)
+
+// partsOfLine splits a line into name, sex and age. People also write commas for the semicolons.
+func partsOfLine(line string) (parts []string, isClear bool) {
+	found := withCommas.FindStringSubmatch(strings.TrimSpace(line))
+	if found == nil || strings.Contains(line, ";") {
+		return strings.Split(line, ";"), true
+	}
+	name, sex, age := found[1], found[2], found[3]
+	ageFollowsUnknownWord := sex == "" && age != "" && strings.Contains(name, ",")
+	return found[1:], !ageFollowsUnknownWord
 }
 
 func badLine(n int) error {

@@ -53,7 +53,7 @@ func TestWhatTheCounterTypedReachesTheWorker(t *testing.T) {
 	a := w.Post("/kasus/baru", append(typed, "others", "Siti; P; 7")...)
 	w.See(a, "sudah diberi tahu", "belum terdaftar", "Siti; P; 7", "obat habis sejak kemarin")
 	w.See(w.Post("/kasus/baru", "sini", id), "sudah diberi tahu") // the button in the list of cases
-	w.See(w.Get("/kasus/baru"), "Siti; P; 7")
+	w.See(w.Get(a.Request.URL.RequestURI()), "Siti; P; 7")
 	w.See(w.Post("/kasus/baru", typed...), "Ani Pekerja sudah diberi tahu", "disimpan sebagai catatan")
 
 	notes, err := w.Cases.Notes(t.Context(), webtest.Ani, c.ID, "", 10)

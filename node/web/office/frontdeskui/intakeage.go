@@ -12,12 +12,10 @@ import (
 )
 
 var (
-	ageRange = regexp.MustCompile(`(?i)^(\d{1,3}) *(?:-|–|sampai|s/?d|to) *(\d{1,3}) *(?:th|thn|tahun|years?)?$`)
-	datePart = regexp.MustCompile(`\d+|\pL+`)
+	ageRange    = regexp.MustCompile(`(?i)^(\d{1,3}) *(?:-|–|sampai|s/?d|to) *(\d{1,3}) *(?:th|thn|tahun|years?)?$`)
+	ageInMonths = regexp.MustCompile(`(?i)^(\d{1,2}) *(?:bulan|bln|months?)$`)
+	datePart    = regexp.MustCompile(`\d+|\pL+`)
 )
-
-// monthNames are how the months begin, in Indonesian and then in English.
-var monthNames = strings.Fields("jan feb mar apr mei jun jul agu sep okt nov des jan feb mar apr may jun jul aug sep oct nov dec")
 
 // born reads the one field for an age: a number of years, a range of years, or a date, month or year of birth.
 func (v *visit) born(form *ui.Form) (value string, estimated bool, err error) {
@@ -25,8 +23,13 @@ func (v *visit) born(form *ui.Form) (value string, estimated bool, err error) {
 	if typed == "" {
 		return "", false, nil
 	}
-	if date, ok := typedBirth(typed); ok {
+	today := v.Now().In(v.Zone)
+	if date, ok := typedBirth(typed, today); ok {
 		return date, false, nil
+	}
+	if found := ageInMonths.FindStringSubmatch(typed); found != nil {
+		months, _ := strconv.Atoi(found[1]) // it is two digits
+		return today.AddDate(0, -months, 1-today.Day()).Format("2006-01"), true, nil
 	}
 	err = domain.Faulty(domain.Fault{Field: "age", Words: v.T("intake.age.wrong")})
 	if years := roughAge.FindStringSubmatch(typed); years != nil {
@@ -37,8 +40,26 @@ func (v *visit) born(form *ui.Form) (value string, estimated bool, err error) {
 	return value, true, err
 }
 
-// typedBirth reads 17-08-1990, 17 Agustus 1990, 8/1990, 1990 or 1990-08-17.
-func typedBirth(typed string) (iso string, ok bool) {
+// yearsOfAge reads the field for an age as one number, which is all that a ticket holds. Of a range it is the middle.
+// After an error it is -1, which no ticket takes.
+func (v *visit) yearsOfAge(form *ui.Form) (int, error) {
+	born, _, err := v.born(form)
+	if err != nil {
+		return -1, err
+	}
+	today := v.Now().In(v.Zone)
+	if first, last, isRange := strings.Cut(born, ".."); isRange {
+		return today.Year() - (domain.BirthYear(first)+domain.BirthYear(last)+1)/2, nil
+	}
+	years := today.Year() - domain.BirthYear(born[:len("2006")])
+	if birthday := born[len("2006"):]; birthday > today.Format("-01-02") {
+		years--
+	}
+	return years, nil
+}
+
+// typedBirth reads 17-08-1990, 17 Agustus 1990, 8/1990, 1990 or 1990-08-17. In 17-08-90 the year is the latest that has begun.
+func typedBirth(typed string, today time.Time) (iso string, ok bool) {
 	parts := datePart.FindAllString(strings.ToLower(typed), -1)
 	if len(parts) == 0 || len(parts) > 3 {
 		return "", false
@@ -46,10 +67,11 @@ func typedBirth(typed string) (iso string, ok bool) {
 	if domain.BirthYear(parts[0]) == 0 {
 		slices.Reverse(parts)
 	}
+	if short, err := strconv.Atoi(parts[0]); err == nil && len(parts) == 3 && len(parts[0]) == 2 {
+		parts[0] = strconv.Itoa(today.Year() - (today.Year()-short)%100)
+	}
 	if len(parts) > 1 {
-		if month := slices.IndexFunc(monthNames, func(name string) bool { return strings.HasPrefix(parts[1], name) }); month >= 0 {
-			parts[1] = strconv.Itoa(month%12 + 1)
-		}
+		parts[1] = ui.MonthNumber(parts[1])
 	}
 	layout := strings.Join([]string{"2006", "1", "2"}[:len(parts)], "-")
 	day, err := time.Parse(layout, strings.Join(parts, "-"))

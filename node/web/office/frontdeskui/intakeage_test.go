@@ -13,7 +13,9 @@ func TestOneFieldTakesAnAgeOrABirth(t *testing.T) {
 	for typed, want := range map[string]string{
 		"70an": "1955..1956", "9 - 11 tahun": "2014..2017", "17/8/1990": "1990-08-17", "1 AGUSTUS 1991": "1991-08-01",
 		"Mei 1992": "1992-05", "1993": "1993", "1994-02-03": "1994-02-03",
-		"31-02-1990": "", "17-08-90": "", "11-9": "", "8 bulan": "",
+		"18-08-90": "1990-08-18", "2-3-21": "2021-03-02", "12 Ags 1990": "1990-08-12", "12 Nop 1990": "1990-11-12",
+		"3 Pebruari 1960": "1960-02-03", "8 bulan": "2026-03",
+		"31-02-1990": "", "11-9": "",
 	} {
 		a := w.Post("/kasus/baru", "name", "Contoh", "age", typed, "urgency", "normal", "basis", "consent", "ganda", "baru")
 		if want == "" {

@@ -13,6 +13,7 @@ import (
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/caseparts"
 	"serasi/node/web/parts/formparts"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/parts/reportparts"
 	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
@@ -55,13 +56,14 @@ func (v *visit) announce(form *ui.Form, id domain.CaseID) error {
 		return v.FormDone(form, next, told+" "+v.T("counter.told.note"))
 	}
 	v.FormStored = true
-	if !group { // from the list of cases: a draft of the intake is about somebody else
-		return v.Done(next, told)
+	if !group {
+		return v.FormDone(form, next, told)
 	}
 	form.Values.Del("sini")
-	form.Values.Set("_draf", intakeDraft)
-	err = v.KeepDraft(form.Values, "/kasus/baru")
-	return v.Pressed(err, "/kasus/baru", told+" "+v.T("counter.told.group"))
+	form.Values.Set("_draf", form.Draft)
+	page := paths.Local(form.Value(web.FieldDraftPage))
+	err = v.KeepDraft(form.Values, page)
+	return v.Pressed(err, page, told+" "+v.T("counter.told.group"))
 }
 
 // intakeText is what stands in an intake, a line for each answer and unchecked; "" if

@@ -4,7 +4,6 @@ import (
 	"net/url"
 	"regexp"
 	"slices"
-	"strings"
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
@@ -20,14 +19,6 @@ var ticketShape = regexp.MustCompile(frontdesk.TicketPattern)
 // intakeTicket is the visit to the counter that this intake goes on from, or "".
 func (v *visit) intakeTicket() frontdesk.TicketID {
 	return frontdesk.TicketID(ticketShape.FindString(v.Query("tiket")))
-}
-
-// intakeDraftName gives each visit a draft of its own, so that nobody else's answers get into it.
-func (v *visit) intakeDraftName() string {
-	if id := v.intakeTicket(); id != "" {
-		return intakeDraft + " " + strings.ToLower(string(id)) // the name of a draft has no capitals
-	}
-	return intakeDraft
 }
 
 // showIntakeOfTicket opens the full form with all that the visitor said at the counter.
@@ -56,7 +47,7 @@ const (
 // The full form looks for the person again, and offers all ways on with somebody who is known.
 func (v *visit) intakeOfArrival(typed *ui.Form, a frontdesk.Arrival) error {
 	form := ui.NewForm(url.Values{"age": {typed.Value("age")}, "secrecy": sliceutil.Strings(a.Secrecy)})
-	form.Action = "/kasus/baru"
+	form.Action, form.Draft = "/kasus/baru", typed.Draft
 	form.Set(fieldDesk, a.Desk)
 	form.Set(fieldDisabled, typed.Value("disabled"))
 	full := typed.Value("lengkap") != ""
@@ -64,7 +55,6 @@ func (v *visit) intakeOfArrival(typed *ui.Form, a frontdesk.Arrival) error {
 		return err
 	}
 	if full {
-		form.Draft = intakeDraft
 		return v.showIntake(form, nil)
 	}
 	if a.Case != "" {

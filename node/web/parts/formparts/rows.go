@@ -8,6 +8,7 @@ import (
 	"serasi/node/domain/forms"
 	"serasi/node/web"
 	"serasi/node/web/parts"
+	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
 )
 
@@ -91,6 +92,9 @@ func Reshape(v *web.Visit, form *ui.Form) (reshaped bool, err error) {
 	back := form.Action
 	if q := v.Request.URL.RawQuery; q != "" {
 		back += "?" + q
+	}
+	if own := form.Value(web.FieldDraftPage); own != "" {
+		back = paths.Local(own)
 	}
 	return true, v.Redirect(back + "#f-" + at)
 }

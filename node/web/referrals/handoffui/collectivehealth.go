@@ -85,7 +85,7 @@ func (v *visit) restoreHealths(f *ui.Form, p referral.Prepared) error {
 }
 
 // preparedGroup returns the people who have a health text of their own in the prepared offer that f changes.
-// It also puts those texts into f, because no draft of a form keeps them.
+// It also puts those texts into f, because a draft keeps only those that were edited.
 func (v *visit) preparedGroup(f *ui.Form) ([]ui.Option, error) {
 	if f.Value("siapan") == "" {
 		return nil, nil

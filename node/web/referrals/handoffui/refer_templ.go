@@ -788,7 +788,7 @@ func ownHealthField(f *ui.Form, person ui.Option) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			label := i18n.T(ctx, "collective.health", "name", person.Label)
-			templ_7745c5c3_Err = ui.TextArea(f, name, label, ui.FieldProps{Rows: 2, Optional: true, Max: referral.MaxLetter, NoDraft: true}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.TextArea(f, name, label, ui.FieldProps{Rows: 2, Optional: true, Max: referral.MaxLetter}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -36,6 +36,12 @@ func (d Draft) IsVisit() bool {
 	return found && d.Case == "" && domain.IsID(id)
 }
 
+// IsInternal reports whether a page keeps d for itself, so that no list shows it.
+func (d Draft) IsInternal() bool { return strings.HasPrefix(d.Form, "_") }
+
+// ErrTooMany refuses a new draft at the limit. An unfiled visit and a change to a draft are never refused.
+var ErrTooMany = domain.Conflict.Because("you have too many drafts, so this one is not kept; save or discard some of them")
+
 // Limits of drafts.
 const (
 	MaxSize   = 256 << 10 // bytes of one
@@ -63,48 +69,102 @@ type Service struct {
 // Save keeps what by is typing into a form, in place of what was kept before. A draft about a
 // case lies under the case, sealed with its key, and is erased with it; it is no part of the case
 // and never travels. Whoever may read the case or assist in it may begin one, and keeps access to it
-// after losing that right. The error is Invalid, or that of reading the case.
+// after losing that right. The error is Invalid, ErrTooMany, or that of reading the case.
 func (s Service) Save(ctx context.Context, by domain.Actor, form string, id domain.CaseID, fields map[string][]string) error {
-	if by.User == "" {
+	d := Draft{Form: form, Case: id, By: by.User, At: s.Now(), Fields: fields}
+	if err := d.check(); err != nil {
+		return err
+	}
+	was, err := s.Get(ctx, by, form, id)
+	if err != nil {
+		return err
+	}
+	if err := s.MarkDanger(ctx, by, d); err != nil { // first, so that no dangerous answer is ever stored without its mark
+		return err
+	}
+	if isNew := was.Form == ""; isNew && !d.IsVisit() {
+		if err := s.checkRoom(ctx, by, d); err != nil {
+			return err
+		}
+	}
+	return s.put(ctx, by, d)
+}
+
+// Hold keeps a request that waits for its user's password. The limit of drafts does not apply, because it must not stop a signature.
+func (s Service) Hold(ctx context.Context, by domain.Actor, name string, fields map[string][]string) error {
+	d := Draft{Form: name, By: by.User, At: s.Now(), Fields: fields}
+	if err := d.check(); err != nil {
+		return err
+	}
+	return s.put(ctx, by, d)
+}
+
+func (d Draft) check() error {
+	if d.By == "" {
 		return domain.Unknown.Because("sign in first")
 	}
-	if !formName.MatchString(form) {
+	if !formName.MatchString(d.Form) {
 		return domain.Invalid.Because("this is no form that keeps drafts")
 	}
 	size := 0
-	for name, values := range fields {
+	for name, values := range d.Fields {
 		size += len(name) + len(strings.Join(values, " "))
 	}
 	if size > MaxSize {
 		return domain.Invalid.Because("this is more than a draft keeps")
 	}
-	if _, err := s.Get(ctx, by, form, id); err != nil {
-		return err
-	}
+	return nil
+}
+
+// checkRoom refuses a new draft at the limit. The rows that pages keep for themselves take no room from a user's drafts.
+func (s Service) checkRoom(ctx context.Context, by domain.Actor, d Draft) error {
 	mine, err := s.List(ctx, by)
 	if err != nil {
 		return err
 	}
-	d := Draft{Form: form, Case: id, By: by.User, At: s.Now(), Fields: fields}
-	if err := s.MarkDanger(ctx, by, d); err != nil { // first, so that no dangerous answer is ever stored without its mark
-		return err
+	alike := slices.DeleteFunc(mine, func(old Draft) bool { return old.IsInternal() != d.IsInternal() })
+	if len(alike) >= maxDrafts {
+		return ErrTooMany
 	}
+	return nil
+}
+
+func (s Service) put(ctx context.Context, by domain.Actor, d Draft) error {
 	return s.Guard.UpdateOwn(ctx, by, func(tx domain.Tx) error {
-		if id != "" {
-			if err := s.CheckNotErased(tx, id); err != nil { // a moment ago
+		if d.Case != "" {
+			if err := s.CheckNotErased(tx, d.Case); err != nil { // a moment ago
 				return err
 			}
 		}
-		for _, old := range mine[min(len(mine), maxDrafts-1):] {
-			if old.IsVisit() && !d.IsVisit() {
-				continue
-			}
-			if err := tx.Delete(table.Drafts, string(old.Case), RowID(by.User, old.Form)); err != nil {
-				return err
-			}
-		}
-		return tx.Put(table.Drafts, string(id), RowID(by.User, form), d)
+		return tx.Put(table.Drafts, string(d.Case), RowID(by.User, d.Form), d)
 	})
+}
+
+func (s Service) hasExpired(d Draft) bool {
+	return !d.IsVisit() && domain.Since(s.Now(), d.At) > draftAge
+}
+
+// Begun is Get without the question whether by may begin a draft about the case.
+func (s Service) Begun(by domain.Actor, form string, id domain.CaseID) (Draft, error) {
+	d, _, err := s.ownDraft(by, form, id)
+	if err != nil {
+		return Draft{}, err
+	}
+	if s.hasExpired(d) {
+		return Draft{}, nil
+	}
+	return d, nil
+}
+
+// OutsideCases returns the drafts of by that lie under no case, newest first, with their content.
+func (s Service) OutsideCases(by domain.Actor) (mine []Draft, err error) {
+	err = s.Guard.ViewOwn(by, func(tx domain.Tx) (err error) {
+		mine, err = stored.WithPrefix[Draft](tx, table.Drafts, domain.NodeOwner, RowID(by.User, ""))
+		return err
+	})
+	mine = slices.DeleteFunc(mine, s.hasExpired)
+	slices.SortFunc(mine, func(a, b Draft) int { return b.At.Compare(a.At) })
+	return mine, err
 }
 
 // Get returns what by was typing into a form; it is empty if nothing is kept. People keep drafts
@@ -120,7 +180,7 @@ func (s Service) Get(ctx context.Context, by domain.Actor, form string, id domai
 			}
 			return err
 		})
-	case err != nil || !d.IsVisit() && domain.Since(s.Now(), d.At) > draftAge:
+	case err != nil, s.hasExpired(d):
 		return Draft{}, err
 	}
 	return d, nil
@@ -162,7 +222,7 @@ func (s Service) List(ctx context.Context, by domain.Actor) (mine []Draft, err e
 		mine[i].Fields = nil
 	}
 	mine = slices.DeleteFunc(mine, func(d Draft) bool {
-		return d.By != by.User || !d.IsVisit() && domain.Since(s.Now(), d.At) > draftAge
+		return d.By != by.User || s.hasExpired(d)
 	})
 	slices.SortFunc(mine, func(a, b Draft) int { return b.At.Compare(a.At) })
 	return mine, err
