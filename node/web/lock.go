@@ -59,5 +59,5 @@ func (v *Visit) forgetAppliedLock() {
 // secondsLeft is how long the session lasts without further use. It is rounded up, so that a page which has
 // waited this long finds the session ended.
 func (v *Visit) secondsLeft() int {
-	return int(max(0, v.session.Expires.Sub(v.Now())).Seconds()) + 1
+	return int(max(0, domain.Left(v.Now(), v.session.Expires)).Seconds()) + 1
 }

@@ -72,7 +72,7 @@ func (r *revertedBalai) recoverPassword(in client.PasswordRecovery) error {
 		if !client.IsStatus(err, http.StatusTooManyRequests) {
 			return err
 		}
-		time.Sleep(30 * time.Second)
+		virtual.Sleep(30 * time.Second)
 	}
 }
 
@@ -204,7 +204,7 @@ func testPowerCutSuspendsNothing(t *testing.T) {
 	mgl.WaitKept()
 	for _, sinceSave := range []time.Duration{0, 3 * time.Second, 3100 * time.Millisecond, 5 * time.Second} {
 		mgl.Open("Paimin", nil)
-		time.Sleep(sinceSave) // before, around and after its batch
+		virtual.Sleep(sinceSave) // before, around and after its batch
 		c.Kill("MGL")
 		mgl.Start()
 		mgl.WaitLevel()
@@ -277,7 +277,7 @@ func TestCleanStopSendsTheLastRevocation(t *testing.T) {
 			r.Start()
 		}
 		r.replacePassword("desk") // the list takes the next revocation only two seconds after this one
-		time.Sleep(time.Millisecond)
+		virtual.Sleep(time.Millisecond)
 		r.Must("admin", http.MethodPatch, "/users/"+string(dismissed), nodetest.At{Version: 1, Body: map[string]bool{"disabled": true}}, nil)
 		r.revert()
 		r.PassReview()
@@ -385,7 +385,7 @@ func testRevertRepeatsAnErasureAfterTheReview(t *testing.T) {
 	eraseCase(t, r.Balai, erased)
 	r.revert()
 	refused(t, errOf(r.SignIn("worker").GetCase(t.Context(), string(erased.ID))), http.StatusNotFound, "")
-	time.Sleep(time.Minute)
+	virtual.Sleep(time.Minute)
 	r.PassReview()
 	r.c.WaitFor("the erasure", func() bool {
 		return strings.Contains((&noes{Balai: r.Balai}).read("dpo", "/erasures"), erased.Number)
@@ -418,7 +418,7 @@ func TestRestoreFromAFileBringsNoErasedArrivalBack(t *testing.T) {
 			return reader.read("head", "/cases") + reader.read("head", "/handoffs")
 		}
 		r.c.WaitFor("the other case to return", func() bool { return strings.Contains(seen(), "Zqtetap") })
-		time.Sleep(time.Minute)
+		virtual.Sleep(time.Minute)
 		if strings.Contains(seen(), "Zqdihapus") {
 			t.Error("the erased case is back")
 		}
