@@ -33,7 +33,7 @@ func entitled(path, method string) string {
 
 // concrete fills the parameters of a path.
 func concrete(path string, but map[string]string) string {
-	values := map[string]string{"code": "BKS", "act": "withdraw", "command": "0000000000000001"}
+	values := map[string]string{"code": "BKS", "act": "withdraw", "command": "0000000000000001", "folder": "a.former-1"}
 	maps.Copy(values, but)
 	parts := strings.Split(path, "/")
 	for i, p := range parts {

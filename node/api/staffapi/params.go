@@ -20,7 +20,7 @@ var pathSchemas = map[string]*huma.Schema{
 	"code":      matching(`^[A-Z][A-Z0-9]{2,7}$`, "the code of a balai: 3 to 8 capital letters and digits"),
 	"command":   matching(`^[0-9a-f]{16,32}$`, "the id of a command in the outbox"),
 	"complaint": matching(`^[0-9]{4}-[0-9]{5}$`, "a number such as 2026-00001"),
-	"folder":    matching(`^[^/]{1,255}$`, "the name of a former data folder"),
+	"folder":    matching(`^[^/]{1,200}\.former-[^/]{1,40}$`, "the name of a former data folder"),
 	"holder":    matching(`^[A-Z0-9]{2,8}$`, "the code of a balai or a partner"),
 	"month":     matching(`^2[0-9]{3}-(0[1-9]|1[0-2])$`, "a month such as 2026-11"),
 	"partner":   matching(`^[A-Z0-9]{2,8}$`, "the code of a partner, such as M00001"),
