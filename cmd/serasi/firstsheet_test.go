@@ -25,7 +25,11 @@ func copyOfSheet(question, screen string) (typed string, ok bool) {
 	if asked == nil {
 		return "", false
 	}
-	return regexp.MustCompile(`(?m)^ +` + asked[1] + `:  (.+)$`).FindStringSubmatch(screen)[1], true
+	line := regexp.MustCompile(`(?m)^ +` + asked[1] + `:  (.+)$`).FindStringSubmatch(screen)
+	if line == nil { // the sheet went into a file
+		return "", false
+	}
+	return line[1], true
 }
 
 // initAtTerminal founds a federation outside practice mode.

@@ -422,7 +422,7 @@ func TestExitCodes(t *testing.T) {
 		"nobody listens":              {[]string{"status", "--url", "http://127.0.0.1:1"}, exit.Unreachable},
 		"not signed in":               {[]string{"case", "list", "--url", "http://127.0.0.1:1"}, exit.NotAllowed},
 		"nothing to verify":           {[]string{"ledger", "verify"}, exit.Failed},
-		"backup would overwrite":      {[]string{"backup", "KEY"}, exit.Failed},
+		"backup would overwrite":      {[]string{"backup", "./KEY"}, exit.Failed},
 		"officer key not overwritten": {[]string{"officer", "new", "--out", "KEY", "--passphrase-file", "TOKEN"}, exit.Failed},
 	}
 	for name, tt := range tests {

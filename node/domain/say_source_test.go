@@ -150,6 +150,7 @@ func (r *reader) parameter(e ast.Expr) (fn name, at int) {
 	if !ok {
 		return fn, -1
 	}
+	at = -1 // e may stand outside any function
 	for i, n := range r.around {
 		switch n := n.(type) {
 		case *ast.FuncDecl:

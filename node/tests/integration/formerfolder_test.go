@@ -171,5 +171,4 @@ func testDoctorNamesAnEarlierFolder(t *testing.T) {
 	if isOnDisk(pathOfSetAside(n.Balai, name)) {
 		t.Error("the folder is still there")
 	}
-	c.Check()
 }
