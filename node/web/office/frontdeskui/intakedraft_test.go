@@ -87,10 +87,3 @@ func TestOthersInAGroupMayBeWrittenWithCommas(t *testing.T) {
 		}
 	}
 }
-
-func TestEachTabKeepsItsSearch(t *testing.T) {
-	w := webtest.NewCaseWorld(t)
-	first := w.Post("/kasus", "text", "Karto").Request.URL.RequestURI()
-	w.See(w.Post("/kasus", "text", "Paijo"), `value="Paijo"`)
-	w.See(w.Get(first), `value="Karto"`)
-}

@@ -2,7 +2,6 @@ package frontdeskui
 
 import (
 	"cmp"
-	"encoding/json"
 	"slices"
 	"strconv"
 	"strings"
@@ -12,7 +11,6 @@ import (
 	"serasi/node/office/publicrequest"
 	"serasi/node/platform/access"
 	"serasi/node/web"
-	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
 )
 
@@ -27,61 +25,20 @@ type searchResult struct {
 	isCut          bool // more cases may match
 }
 
-// A keptSearch is a search text in the session, because a name must not stand in an address. The address has its
-// number, so that each tab keeps its own search.
-type keptSearch struct {
-	Number int    `json:"number"`
-	Text   string `json:"text"`
-}
-
-const (
-	lastSearch   = 1  // in an address, it stands for the newest search
-	keptSearches = 20 // of one session
-)
-
-// searches returns those of the session, the newest first.
-func (v *listVisit) searches() (kept []keptSearch, err error) {
-	raw, err := web.SessionGet(v.Visit, "searches")
-	if err != nil {
-		return nil, err
-	}
-	err = json.Unmarshal([]byte(cmp.Or(raw, "[]")), &kept)
-	return kept, err
-}
-
+// search keeps the text with the session: a name must not stand in an address.
 func (v *listVisit) search() error {
-	search := keptSearch{Number: lastSearch + 1, Text: v.Form().Trim("text")}
-	kept, err := v.searches()
-	if err != nil {
+	text := v.Form().Trim("text")
+	if err := v.SessionPut("find", text); err != nil {
 		return err
 	}
-	if len(kept) > 0 {
-		search.Number = kept[0].Number + 1
-	}
-	kept = slices.DeleteFunc(kept, func(s keptSearch) bool { return len(s.Text) > domain.MaxValue })
-	raw, err := json.Marshal(sliceutil.Take(slices.Insert(kept, 0, search), keptSearches))
-	if err != nil {
-		return err
-	}
-	if err := v.SessionPut("searches", string(raw)); err != nil {
-		return err
-	}
-	if search.Text == "" {
+	if text == "" {
 		return v.Redirect(listPath)
 	}
-	return v.Redirect(listPath + "?cari=" + strconv.Itoa(search.Number))
-}
-
-// searchText is that of the search which the address names, or "" if the session no longer has it.
-func (v *listVisit) searchText() (string, error) {
-	number, _ := strconv.Atoi(v.Query("cari")) // no search has the number 0
-	kept, err := v.searches()
-	search, _ := domain.First(kept, func(s keptSearch) bool { return s.Number == number || number == lastSearch })
-	return search.Text, err
+	return v.Redirect(listPath + "?cari=1")
 }
 
 func (v *listVisit) readSearch(a listAddress) (listView, error) {
-	text, err := v.searchText()
+	text, err := web.SessionGet(v.Visit, "find")
 	if err != nil {
 		return listView{}, err
 	}
