@@ -323,6 +323,13 @@ func (x scene) sweepRevert() {
 	x.Start()
 	x.WaitLevel()
 	x.open("worker", "/server-lama")
+
+	x.Must("admin", http.MethodPost, "/node/backups", nil, nil)
+	x.cluster.WaitFor("the former folder to await the head", func() bool {
+		work, err := x.As("head").GetMissingWork(x.t.Context())
+		return err == nil && slices.ContainsFunc(work.Folders, func(f client.FormerFolder) bool { return f.AwaitsHead })
+	})
+	x.open("head", "/server-lama")
 }
 
 func (x scene) sweepJourney() {
