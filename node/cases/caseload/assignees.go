@@ -58,7 +58,7 @@ func (f *caseTx) assigneeFaults(id domain.UserID) ([]domain.Fault, error) {
 	if err != nil {
 		return nil, err
 	}
-	if !has.takesTasks() {
+	if has == noTaskAccess {
 		return []domain.Fault{{Field: "for", Words: "may not open this case: choose somebody of its team"}}, nil
 	}
 	return nil, nil

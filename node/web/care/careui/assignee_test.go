@@ -32,6 +32,10 @@ func TestATaskIsOnlyForAColleagueWhoMayOpenTheCase(t *testing.T) {
 		t.Errorf("a task for the counter: %v", err)
 	}
 
+	head := webtest.Actor(0xb3, "Kepala", domain.Head)
+	w.Put(table.Users, domain.NodeOwner, string(head.User), domain.User{ID: head.User, Name: head.Name, Roles: head.Roles})
+	w.AddTask(w.C, care.Task{What: "Bicarakan antrean", Due: "2026-11-22", For: head.User})
+
 	task.For = helper.User
 	w.AddTask(w.C, task)
 	isListed := func(by domain.Actor) bool {
