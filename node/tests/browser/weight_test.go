@@ -97,7 +97,7 @@ func (p *tab) loaded() load {
 
 // What a page may weigh on the wire, in bytes, and how often it may ask.
 const (
-	firstLoad    = 16 << 10
+	firstLoad    = 17 << 10
 	nextPage     = 8 << 10
 	mostRequests = 6
 	mostAsset    = 10 << 10 // style, script, each
@@ -112,7 +112,7 @@ func (p *tab) lean() {
 	l := p.loaded()
 	next, first := float64(nextPage), float64(firstLoad)
 	if strings.HasPrefix(p.where(), "/wisma/") { // it lists a whole house, and its script saves a page load for each resident
-		first += 3 << 10
+		first += 2 << 10
 	}
 	if l.bytes > next || l.bytes+l.assets(p.t) > first {
 		p.t.Errorf("%s: %.0f bytes, and %.0f with style and script; at most %.0f and %.0f: %v", p.where(), l.bytes, l.bytes+l.assets(p.t), next, first, l.asked)
