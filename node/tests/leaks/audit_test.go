@@ -115,6 +115,9 @@ func (w *world) unaudited(balai ...*nodetest.Balai) (faults []string) {
 	}
 	missing, ofFiles := map[string]map[string]bool{}, map[string]bool{}
 	for _, r := range w.disclosed.all {
+		if r.route == "/draf" { // it shows the reader only what they have typed themselves
+			continue
+		}
 		e := evidenceOf[r.by.balai]
 		hasLine, named := e.during(r)
 		for _, m := range r.markers {
