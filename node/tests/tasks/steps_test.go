@@ -42,8 +42,7 @@ var commands = map[string]func(w *world, b *nodetest.Balai, args string){
 		b.RestoreSuspended(saved)
 		b.Start()
 		clear(w.users)
-		codes := b.ReviewCodes()
-		w.vars["firstCode"], w.vars["secondCode"] = codes[0], codes[1]
+		w.vars["firstCode"] = b.ReviewCodes()[0]
 	},
 }
 
