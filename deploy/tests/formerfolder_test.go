@@ -1,6 +1,7 @@
 package tests_test
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -26,7 +27,10 @@ func TestTheSheetFileAndAFormerFolderUnderSystemd(t *testing.T) {
 	m.Run("systemctl stop serasi && mv /var/lib/serasi /var/lib/" + former)
 	restore := "serasi restore /var/lib/" + former + "/backups/SRK-*.age --recovery /root/sheet --no-input 2>&1"
 	m.says(restore, "is now in /var/lib/serasi/set-aside")
-	m.up()
+	m.until(time.Minute, "the restored node to answer", func() bool {
+		status, _ := m.Try("serasi status -o json") // it is not ready until the officers have recovered its ledger
+		return strings.Contains(status, `"ready"`)
+	})
 	m.Run("test ! -e /var/lib/" + former)
 	const home = "/var/lib/serasi/set-aside"
 	m.Run("test -s " + home + "/" + former + "/node.db && test -z \"$(find " + home + " ! -user serasi)\"")
