@@ -33,8 +33,8 @@ var lobbyAssets embed.FS
 
 const lobbyPolicy = "default-src 'none'; style-src 'self'; script-src 'self'; connect-src 'self'; img-src data:; frame-ancestors 'none'"
 
-// displayCookie is read by every node on this host, unless the visitor has chosen a language there.
-const displayCookie = "tampilan"
+// displayCookie, with the code of a balai after it, gives that node the language of a visitor whose account has none.
+const displayCookie = "tampilan-"
 
 // A lobby is the first page of the demo. It belongs to the demo's own process: it signs a visitor in as
 // a browser does, with the ordinary password, and passes the cookies on, which hold for every port of a host.
@@ -204,7 +204,10 @@ func (l *lobby) signIn(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if r.URL.Query().Has("lang") { // the stories quote the pages, so both need one language
-		http.SetCookie(w, &http.Cookie{Name: displayCookie, Value: string(l.language(r)), Path: "/", SameSite: http.SameSiteLaxMode})
+		for _, node := range l.State.Nodes {
+			name := displayCookie + string(node.Code)
+			http.SetCookie(w, &http.Cookie{Name: name, Value: string(l.language(r)), Path: "/", SameSite: http.SameSiteLaxMode})
+		}
 	}
 	http.Redirect(w, r, origin+path, http.StatusSeeOther)
 }
