@@ -204,8 +204,8 @@ func (l *lobby) signIn(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	if r.URL.Query().Has("lang") { // the stories quote the pages, so both need one language
-		for _, node := range l.State.Nodes {
-			name := displayCookie + string(node.Code)
+		for _, node := range balai {
+			name := displayCookie + node.Code
 			http.SetCookie(w, &http.Cookie{Name: name, Value: string(l.language(r)), Path: "/", SameSite: http.SameSiteLaxMode})
 		}
 	}
