@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
 
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
@@ -20,6 +21,15 @@ import (
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
+
+// openWindow is open for a page that is printed. Chromium prints no page without a window.
+func openWindow(t *testing.T, b *nodetest.Balai) *tab {
+	t.Helper()
+	running := needBrowser(t)
+	p := &tab{t: t, b: b, origin: b.URL(), whole: chromedp.FromContext(running).Browser}
+	p.attach(running, chromedp.WithNewBrowserContext())
+	return p
+}
 
 // printed returns the words on each sheet of the page as Chromium prints it. A5 makes short prints break too.
 func (p *tab) printed(path string) (sheets []string) {
@@ -104,7 +114,7 @@ func TestEveryPrintedSheetNamesItsPerson(t *testing.T) {
 	cluster := startChecked(t, "SRK", "BTR")
 	b := cluster.Of("SRK")
 	house, c := admitWithMedicines(b)
-	worker, head := open(t, b), open(t, b)
+	worker, head := openWindow(t, b), openWindow(t, b)
 	worker.signIn("worker")
 	head.signIn("head")
 	at := "/kasus/" + string(c.ID)
