@@ -31,10 +31,14 @@ func TestVisitsInABrowserAreNeitherLostNorMisfiled(t *testing.T) {
 	await("Siap tanpa jaringan")
 
 	p.fill("text", "Belum selesai")
-	p.waitFor("the draft", "document.querySelector('[name=text]').form.querySelector('.draft').textContent !== ''")
 	p.visit("/lapangan")
 	await("Siap tanpa jaringan") // the notice moves the button
-	p.awaitValue("text", "Belum selesai")
+	p.mu.Lock()
+	asked := p.asked
+	p.mu.Unlock()
+	if asked != 1 {
+		t.Errorf("asked %d times before typed text was lost", asked)
+	}
 
 	p.must(cutLine, nil)
 	write("Obat habis, perlu segera")

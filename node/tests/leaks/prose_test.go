@@ -23,8 +23,10 @@ type proseCheck struct {
 	faults       []string
 }
 
-// keptByThePhone is the page that a phone stores for visits without a network. It names no user, and never reaches the node.
-var keptByThePhone = patternsOf("/lapangan/luring")
+// isSealedByThePhone reports whether a form is that for visits without a network. The node never gets it as a form.
+func isSealedByThePhone(form *html.Node) bool {
+	return dom.Attr(form.Parent, "data-seal") != ""
+}
 
 const proseMarker = "Tulisan yang belum disimpan"
 
@@ -49,7 +51,7 @@ func (c *proseCheck) look(s *formSweep, by *account, link string, page *html.Nod
 			continue
 		}
 		c.tried[key] = true
-		isForStaff := !route.Open && !route.PublicPort && !keptByThePhone.match(pageRoute.Path)
+		isForStaff := !route.Open && !route.PublicPort && !isSealedByThePhone(form)
 		switch hasDraft := dom.HasAttr(form, "data-draft"); {
 		case !hasDraft && isForStaff:
 			c.addFault(link, name, "keeps no draft for "+by.login)

@@ -2,11 +2,14 @@ package tasklistui
 
 import (
 	"cmp"
+	"context"
 	_ "embed"
 	"encoding/json"
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/a-h/templ"
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
@@ -102,6 +105,12 @@ func (v *visit) fieldVisitForm() *ui.Form {
 		f.SetDate("at", day)
 	}
 	return f
+}
+
+// withoutDraft is for a form that the browser seals and sends by itself. The node never sees that form being saved,
+// so a draft would offer the sent visit again.
+func withoutDraft(form templ.Component) templ.Component {
+	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error { return form.Render(ui.WithDrafts(ctx, nil), w) })
 }
 
 // fieldVisitPage leads to the field page, unless the reader has something to do here. The field page links back with
