@@ -11,6 +11,7 @@ import (
 	"strings"
 	"syscall"
 
+	"serasi/node/domain/input/textfile"
 	"serasi/node/platform/durable"
 )
 
@@ -76,6 +77,15 @@ func ReadAtMost(path string, most int64) ([]byte, error) {
 	}
 	defer func() { _ = f.Close() }() // only read
 	return io.ReadAll(io.LimitReader(f, most))
+}
+
+// ReadText reads a text file that a person brought, which Windows may have saved with a byte order mark or as UTF-16.
+func ReadText(path string) ([]byte, error) {
+	content, err := os.ReadFile(path)
+	if err != nil {
+		return nil, err
+	}
+	return textfile.Decode(content)
 }
 
 // FirstLine drops the line break that editors leave behind.
