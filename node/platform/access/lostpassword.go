@@ -221,8 +221,12 @@ func (a *Accounts) proveOwner(ctx context.Context, in PasswordRecovery, row acco
 	if !hasNewest || later == nil {
 		return "", errNotOwner
 	}
-	if in.Colleague != "" { // the owner cannot be that colleague, because neither password signs in
-		proof := Credentials{Login: in.Colleague, Password: in.ColleaguePassword, Code: in.ColleagueCode, Source: in.Source, Via: in.Via}
+	if staffing.FoldLogin(in.Colleague) == row.Login {
+		return "", errNotOwner
+	}
+	if in.Colleague != "" {
+		// The source has just been counted. Past its free tries, a second count would have to wait for the first, at every try.
+		proof := Credentials{Login: in.Colleague, Password: in.ColleaguePassword, Code: in.ColleagueCode, Via: in.Via}
 		colleague, _, err := a.prove(ctx, proof, vouchForOwner)
 		return colleague.User, err
 	}

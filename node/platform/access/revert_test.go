@@ -6,6 +6,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
+	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/platform/access"
 )
@@ -61,6 +62,47 @@ func TestEvidenceOfOneRevertSuspendsOnce(t *testing.T) {
 	if !suspends(behind) {
 		t.Error("a second revert suspends nothing")
 	}
+}
+
+// After a revert, many people behind one address type passwords that the node has lost.
+func TestAColleagueVouchesAfterManyWrongTries(t *testing.T) {
+	const source, newPassword = "10.0.0.9", "kata sandi yang lebih baru"
+	before, after := newHouse(t), newHouse(t)
+	before.hire("dewi", domain.Worker)
+	revoked := revocation.Subject("password", string(before.hire("budi", domain.Worker).User))
+	revoked.Says = after.replacedPassword(after.hire("budi", domain.Worker), newPassword)
+	if err := before.PasswordRules().Apply(t.Context(), revoked); err != nil {
+		t.Fatal(err)
+	}
+	withColleague := func(login string) error {
+		before.clock.pass(15 * time.Minute)
+		in := access.PasswordRecovery{Login: "budi", Password: newPassword, Colleague: login, ColleaguePassword: goodPassword, Source: source}
+		return before.RecoverPassword(t.Context(), in)
+	}
+	for range 6 {
+		wants(t, "vouching for oneself", withColleague("Budi"), domain.Unknown)
+	}
+	for range 15 {
+		wants(t, "an unknown colleague", withColleague("nobody"), domain.Unknown)
+	}
+	wants(t, "a real colleague", withColleague("dewi"), "")
+}
+
+// replacedPassword has by choose a new password, and returns what the revocation of the old one says.
+func (h *house) replacedPassword(by domain.Actor, password string) (says string) {
+	h.t.Helper()
+	if err := h.SetPassword(h.t.Context(), by, by.User, goodPassword, password); err != nil {
+		h.t.Fatal(err)
+	}
+	err := h.store.Update(h.t.Context(), func(tx domain.Tx) (err error) {
+		account := revocation.Effect{Table: table.Users, Owner: domain.NodeOwner, ID: string(by.User)}
+		says, _, err = h.PasswordRules()[0].Read(tx, account)
+		return err
+	})
+	if err != nil {
+		h.t.Fatal(err)
+	}
+	return says
 }
 
 // The thief of an old disk can write any text into the revocation of a password.

@@ -65,15 +65,16 @@ func (r *revertedBalai) replacePassword(login string) {
 	must(r.t, owner.SetPassword(r.t.Context(), me.User, client.SetPasswordInput{Old: nodetest.Password, Password: laterPassword}))
 }
 
-// recoverPassword waits while earlier wrong tries throttle it.
-func (r *revertedBalai) recoverPassword(in client.PasswordRecovery) error {
-	for {
-		err := r.As("").RecoverPassword(r.t.Context(), in)
+// recoverPassword waits while earlier wrong tries throttle it, which takes 15 minutes at most.
+func (r *revertedBalai) recoverPassword(in client.PasswordRecovery) (err error) {
+	for range 31 {
+		err = r.As("").RecoverPassword(r.t.Context(), in)
 		if !client.IsStatus(err, http.StatusTooManyRequests) {
-			return err
+			break
 		}
 		virtual.Sleep(30 * time.Second)
 	}
+	return err
 }
 
 func countSuspensions(t *testing.T, reader *client.Client) (count int) {
