@@ -33,7 +33,8 @@ type candidate struct {
 	on  subject
 	due *care.Due // of a task
 
-	house *access.Workplace // of a dose; see foldRounds
+	house   *access.Workplace // of a dose; see foldRounds
+	isGroup bool              // it stands for several people of a collective referral; see foldGroups
 
 	watch  *watch        // of a marked case; shown makes the errand
 	inCase bool          // it is asked what the mark waits for, and not what it asks of the reader

@@ -26,6 +26,8 @@ func (f candidate) key() string {
 		return KeyOfNotice(f.Notice.ID)
 	case f.isAcknowledged(): // a new cause must not count as acknowledged
 		return hashKey(f.Kind, f.Page(), f.Number, f.Balai, f.Words, f.Since.UnixNano(), f.Due.Unix())
+	case f.isGroup: // its handoff is that of the most pressing person, who changes while the form is open
+		return hashKey(f.Kind, f.Page(), f.Balai)
 	case f.Kind == LeftOver:
 		return hashKey(f.Kind, f.Page(), f.Words, f.Due.Unix())
 	}

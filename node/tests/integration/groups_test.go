@@ -12,6 +12,7 @@ import (
 
 	"serasi/node/client"
 	"serasi/node/domain"
+	"serasi/node/domain/referral"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -113,6 +114,24 @@ func TestAGroupIsOneTaskOneNumberAndOneCountOfBeds(t *testing.T) {
 		}
 		if stayed, err := m.from.Case(made[21].Case); err != nil || stayed.Case.State != domain.OnOffer {
 			m.Errorf("the one who missed the bus is %s: %v", stayed.Case.State, err)
+		}
+	})
+}
+
+func TestAGroupKeepsItsTaskWhileItsMembersChange(t *testing.T) {
+	long.Test(t)
+	runGroupMove(t, func(m groupMove) {
+		made := m.offer(m.adults(3)...)
+		key := m.wantTasks(m.to, "head", "answer 3")
+		tasks, err := m.to.As("head").ListErrands(m.Context(), client.ListErrandsQuery{})
+		m.ok(nil, err)
+		task, _ := domain.First(tasks.Items, func(e client.Errand) bool { return e.Key == key })
+		first, _ := domain.First(made, func(h referral.Handoff) bool { return string(h.ID) == task.Handoff })
+		m.accept(first.Group, first)
+		tasks, err = m.to.As("head").ListErrands(m.Context(), client.ListErrandsQuery{})
+		m.ok(nil, err)
+		if task, _ = domain.First(tasks.Items, func(e client.Errand) bool { return e.Key == key }); task.Count != 2 {
+			m.Errorf("the other two have a new task: %+v", tasks.Items)
 		}
 	})
 }
