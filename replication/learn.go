@@ -3,6 +3,7 @@ package replication
 import (
 	"context"
 	"errors"
+	"fmt"
 	"maps"
 	"math/rand/v2"
 	"slices"
@@ -30,7 +31,10 @@ const hintsLast = 10 * time.Minute
 // handshake, and any stranger who knocks causes a round of them. The next round asks others.
 const enoughAnswers = 8
 
-var errFalseLesson = errors.New("replication: a member told a history of members that is not true")
+var (
+	errFalseLesson = errors.New("replication: a member told a history of members that is not true")
+	errNoAnswer    = errors.New("replication: a member gave no history of members")
+)
 
 // learningState is what was learnt so far, on top of the events that ledger.db has.
 // Only the goroutine that learns uses it.
@@ -163,9 +167,12 @@ func (l *learner) learnFromPeers() (news bool) {
 	answers := 0
 	for _, code := range l.knownPeers() {
 		some, err := l.learnFrom(string(code))
-		if err == nil {
+		switch {
+		case err == nil:
 			answers++
-		} else if l.ctx.Err() == nil {
+		case errors.Is(err, errNoAnswer): // members are often off, and a new one restarts right after its admission
+			l.conf.Log.Debug("a member was not asked for later members", "peer", code, "err", err)
+		case l.ctx.Err() == nil:
 			l.conf.Log.Warn("asking for later members failed", "peer", code, "err", err)
 		}
 		if news = news || some; (news || answers >= enoughAnswers) && !all && !l.notInRoster() {
@@ -219,7 +226,11 @@ func (l *learner) learnFrom(code string) (news bool, err error) {
 func (l *learner) lesson(code string, from uint64) ([]byte, error) {
 	ctx, cancel := context.WithTimeout(l.ctx, l.conf.Timing.RPC+Carrying(lessonSize))
 	defer cancel()
-	return l.conf.Forward.Events(ctx, code, from)
+	events, err := l.conf.Forward.Events(ctx, code, from)
+	if err != nil {
+		return nil, fmt.Errorf("%w: %w", errNoAnswer, err)
+	}
+	return events, nil
 }
 
 // learnedUpTo is the event up to which this node knows the members. It begins anew when
