@@ -35,7 +35,8 @@ func TestNothingTypedIsLost(t *testing.T) {
 		t.Fatalf("after a restart the form holds %q", got)
 	}
 
-	// The session ends behind the page; the form is sent without it.
+	// The session ends behind the page, which does not hear of it on a slow network; the form is sent without it.
+	p.must("void (window.fast = fetch, fetch = (...all) => `${all[0]}`.startsWith('/perubahan') ? new Promise(() => {}) : fast(...all))", nil)
 	p.fill("text", halfTyped+" lagi")
 	p.forget()
 	p.submit()
