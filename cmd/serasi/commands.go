@@ -129,6 +129,8 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		federationcmd.New(a).ReleaseCommand(),
 		installer.New(a).UpgradeCommand(),
 	)
+	addVersionFlag(a, root)
+	addExamples(root)
 	root.SetHelpCommandGroupID("program")
 	root.SetCompletionCommandGroupID("program")
 }

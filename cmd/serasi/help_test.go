@@ -2,13 +2,20 @@ package main
 
 import (
 	"bytes"
+	"encoding/csv"
 	"io"
+	"os"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/host/nodeconfig"
+	"serasi/testdata/sourcefiles"
 )
 
 func helpOf(t *testing.T, args ...string) string {
@@ -64,8 +71,8 @@ func TestEveryVerbIsInAGroup(t *testing.T) {
 	}
 }
 
-func TestHelpOpensWithTheOperatorsCommands(t *testing.T) {
-	want := []string{"demo", "setup", "doctor", "watch", "backup", "restore", "invite", "upgrade"}
+func TestHelpOpensWithTheTransferAndTheOperatorsCommands(t *testing.T) {
+	want := []string{"handoff", "demo", "setup", "doctor", "watch", "backup", "restore", "invite", "upgrade"}
 	for lang, usage := range map[string]string{"id": "Pemakaian:", "en": "Usage:"} {
 		intro, rest, _ := strings.Cut(outputOf(t, "--lang", lang, "help"), usage)
 		var got []string
@@ -108,5 +115,111 @@ func TestHelpIsIndonesianThroughout(t *testing.T) {
 		if strings.Contains(id, words) || !strings.Contains(en, words) {
 			t.Errorf("%q must be in the English help, and only there", words)
 		}
+	}
+}
+
+func englishRoot() *cobra.Command {
+	return newApp([]string{"--lang", "en"}, nil, io.Discard, io.Discard).Root()
+}
+
+// commandsBelow returns all commands below parent, each before its own subcommands.
+func commandsBelow(parent *cobra.Command) (all []*cobra.Command) {
+	for _, cmd := range parent.Commands() {
+		all = append(all, cmd)
+		all = append(all, commandsBelow(cmd)...)
+	}
+	return all
+}
+
+func isSetting(f *pflag.Flag) bool {
+	_, ok := f.Value.(*nodeconfig.FlagValue)
+	return ok
+}
+
+func TestOnlyRunSetupAndConfigListTheSettings(t *testing.T) {
+	var listing []string
+	for _, cmd := range commandsBelow(englishRoot()) {
+		lists := false
+		cmd.Flags().VisitAll(func(f *pflag.Flag) { lists = lists || isSetting(f) && !f.Hidden })
+		if lists {
+			listing = append(listing, cmd.CommandPath())
+		}
+	}
+	if want := []string{"serasi config check", "serasi config show", "serasi run", "serasi setup"}; !slices.Equal(listing, want) {
+		t.Errorf("the settings are in the help of %q, want %q", listing, want)
+	}
+	for _, command := range []string{"support", "restore"} {
+		help := helpOf(t, command, "--log-level", "debug") // an unknown flag would be refused before --help
+		if strings.Contains(help, "--log-level") || !strings.Contains(help, "serasi run --help") {
+			t.Errorf("the help of %s must leave the settings out, and say where they are:\n%s", command, help)
+		}
+	}
+}
+
+func TestTheVersionFlagPrintsWhatTheCommandDoes(t *testing.T) {
+	for _, output := range []string{"table", "json"} {
+		got, want := outputOf(t, "--version", "-o", output), outputOf(t, "version", "-o", output)
+		if got != want {
+			t.Errorf("--version -o %s prints %q, want %q", output, got, want)
+		}
+	}
+}
+
+func TestEveryExampleCanBeTyped(t *testing.T) {
+	for line := range strings.Lines(examples) {
+		typed, _, _ := strings.Cut(strings.TrimSpace(line), " > ")
+		if typed == "" {
+			continue
+		}
+		if err := parseCommandLine(typed); err != nil {
+			t.Errorf("%s: %v", typed, err)
+		}
+	}
+}
+
+// parseCommandLine checks the command, the flags with their values, and the number of arguments. It runs nothing.
+func parseCommandLine(line string) error {
+	splitter := csv.NewReader(strings.NewReader(line)) // the examples quote as a CSV file does
+	splitter.Comma = ' '
+	words, err := splitter.Read()
+	if err != nil {
+		return err
+	}
+	cmd, rest, err := englishRoot().Find(words[1:])
+	if err != nil {
+		return err
+	}
+	if err := cmd.ParseFlags(rest); err != nil {
+		return err
+	}
+	return cmd.ValidateArgs(cmd.Flags().Args())
+}
+
+func TestEachCommandOfTheGuidesTasksHasAnExample(t *testing.T) {
+	root := englishRoot()
+	pages := []string{"../../deploy/guide/pilot.md"}
+	pages = append(pages, sourcefiles.Matching(t, "../../deploy/guide/operators/*.md")...)
+	pages = append(pages, sourcefiles.Matching(t, "../../deploy/guide/privacy/*.md")...)
+	used := map[*cobra.Command]string{}
+	for _, page := range pages {
+		text, err := os.ReadFile(page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, line := range printed(string(text)) {
+			cmd, _, _ := root.Find(strings.Fields(line)[1:]) // an unknown word gives the root
+			onlyGroups := cmd.HasSubCommands() && !strings.Contains(cmd.Use, " ")
+			if !onlyGroups {
+				used[cmd] = page
+			}
+		}
+	}
+	for cmd, page := range used {
+		if !cmd.HasExample() {
+			t.Errorf("%s uses %s: give it a line in examples.txt", page, cmd.CommandPath())
+		}
+	}
+	if len(used) < 80 {
+		t.Errorf("only %d commands found in the guide", len(used))
 	}
 }

@@ -59,3 +59,21 @@ func TestEveryCommandWithSubcommandsRefusesAnUnknownOne(t *testing.T) {
 		t.Errorf("only %d commands have subcommands", checked)
 	}
 }
+
+func TestTheWordsOfOtherToolsLeadToTheRightCommand(t *testing.T) {
+	t.Parallel()
+	for line, want := range map[string]string{
+		"health":          "serasi doctor",
+		"whoami":          "serasi token list",
+		"login":           "serasi sign-in",
+		"login --login a": "serasi sign-in",
+		"logout":          "serasi sign-out",
+		"members":         "serasi member list",
+		"restor":          "serasi restore",
+		"status --json":   "-o json",
+	} {
+		if got := refusalOf(t, line); !strings.HasSuffix(got, "You probably meant: "+want+"\n") {
+			t.Errorf("serasi %s says %q, want only %q suggested", line, got, want)
+		}
+	}
+}

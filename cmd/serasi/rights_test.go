@@ -185,6 +185,7 @@ var asking = map[string]askingVerb{
 
 	"user list":         {domain.ManageUsers, ""},
 	"user add":          {domain.ManageUsers, "tono --name Tono --role auditor"},
+	"user change":       {domain.ManageUsers, "nobody --unit satu"},
 	"user link":         {domain.ManageUsers, "nobody"},
 	"user disable":      {domain.ManageUsers, "nobody"},
 	"user enable":       {domain.ManageUsers, "nobody"},

@@ -47,24 +47,39 @@ func versionCommand(a *cli.App) *cobra.Command {
 			if sbom {
 				return writeSBOM(a)
 			}
-			ledger, store := datadir.KnownVersions()
-			v := struct {
-				Version string    `json:"version"`
-				Commit  string    `json:"commit,omitempty"`
-				Made    time.Time `json:"made,omitzero"`
-				Go      string    `json:"go"`
-				System  string    `json:"system"`
-				Ledger  int       `json:"ledger"`
-				Store   int       `json:"store"`
-			}{buildinfo.Version, buildinfo.BuiltFrom(), buildinfo.MadeAt(), runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH, ledger, store}
-			return a.Facts(v, "SERASI", v.Version, "Commit", v.Commit, a.T("Dibuat", "Made"), a.Time(v.Made), "Go", v.Go,
-				a.T("Sistem", "System"), v.System,
-				a.T("Catatan antarbalai sampai versi", "Ledger up to version"), format.Number(v.Ledger),
-				a.T("Format data", "Format of the data"), format.Number(v.Store))
+			return showVersion(a)
 		},
 	}
 	cmd.Flags().BoolVar(&sbom, "sbom", false, a.T("bagian-bagian program sebagai CycloneDX JSON", "the parts of the program as CycloneDX JSON"))
 	return cmd
+}
+
+// addVersionFlag makes serasi --version print what serasi version does. Cobra's own flag would ignore -o json.
+func addVersionFlag(a *cli.App, root *cobra.Command) {
+	asked := root.Flags().Bool("version", false, a.T("versi program", "version of the program"))
+	root.RunE = func(cmd *cobra.Command, _ []string) error {
+		if *asked {
+			return showVersion(a)
+		}
+		return cmd.Help()
+	}
+}
+
+func showVersion(a *cli.App) error {
+	ledger, store := datadir.KnownVersions()
+	v := struct {
+		Version string    `json:"version"`
+		Commit  string    `json:"commit,omitempty"`
+		Made    time.Time `json:"made,omitzero"`
+		Go      string    `json:"go"`
+		System  string    `json:"system"`
+		Ledger  int       `json:"ledger"`
+		Store   int       `json:"store"`
+	}{buildinfo.Version, buildinfo.BuiltFrom(), buildinfo.MadeAt(), runtime.Version(), runtime.GOOS + "/" + runtime.GOARCH, ledger, store}
+	return a.Facts(v, "SERASI", v.Version, "Commit", v.Commit, a.T("Dibuat", "Made"), a.Time(v.Made), "Go", v.Go,
+		a.T("Sistem", "System"), v.System,
+		a.T("Catatan antarbalai sampai versi", "Ledger up to version"), format.Number(v.Ledger),
+		a.T("Format data", "Format of the data"), format.Number(v.Store))
 }
 
 // sbomComponent is one component of the bill of materials.

@@ -35,6 +35,7 @@ type App struct {
 	Dir       string
 	URL       string
 	TokenFile string
+	CAFile    string
 	IsStep    bool // of another command, which says what comes next
 
 	// The state of commands that create or open a node.
@@ -93,7 +94,7 @@ func (a *App) Root() *cobra.Command {
 	root := &cobra.Command{
 		Use:           "serasi",
 		Short:         a.T("SERASI: satu pintu layanan sosial, tanpa pusat", "SERASI: one door to social services, without a centre"),
-		SilenceErrors: true, SilenceUsage: true,
+		SilenceErrors: true, SilenceUsage: true, DisableSuggestions: true,
 		PersistentPreRunE: func(cmd *cobra.Command, _ []string) error { return a.begin(cmd) },
 	}
 	root.SetUsageTemplate(a.usageTemplate())
@@ -105,6 +106,8 @@ func (a *App) Root() *cobra.Command {
 	f.StringVar(&a.URL, "url", os.Getenv("SERASI_URL"),
 		a.T("alamat server yang berjalan ($SERASI_URL)", "address of the running node ($SERASI_URL)"))
 	f.StringVar(&a.TokenFile, "token-file", "", a.T("berkas token; - untuk stdin ($SERASI_TOKEN: token atau berkas)", "file of the token; - for stdin ($SERASI_TOKEN: token or file)"))
+	f.StringVar(&a.CAFile, "ca-file", "",
+		a.T("otoritas sertifikat server di --url (PEM)", "certificate authority of the node at --url (PEM)"))
 	f.StringVarP(&a.Output, "output", "o", "table", a.T("table atau json", "table or json"))
 	f.String("lang", a.Lang, a.T("bahasa: id atau en", "language: id or en"))
 	f.BoolVar(&a.Plain, "plain", false, a.T("tanpa warna, kolom dipisah tab", "no colour, columns separated by tabs"))
@@ -115,7 +118,7 @@ func (a *App) Root() *cobra.Command {
 	a.AddCommands(a, root)
 	root.Long = a.T(introID, introEN) // AddCommands has chosen the unit's name
 	root.InitDefaultHelpFlag()        // before a verb is looked for: --help takes no value
-	root.SetFlagErrorFunc(func(cmd *cobra.Command, err error) error { return a.misused(cmd, err.Error()) })
+	root.SetFlagErrorFunc(a.explainFlagError)
 	a.explainArgErrors(root)
 	return root
 }

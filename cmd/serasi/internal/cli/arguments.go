@@ -14,7 +14,6 @@ import (
 	"time"
 
 	"serasi/cmd/serasi/internal/cli/exit"
-	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 )
 
@@ -33,13 +32,25 @@ func (a *App) CaseID(ctx context.Context, c *client.Client, ref string) (string,
 			return card.ID, nil
 		}
 	}
+	similar := len(p.Items)
 	named := slices.DeleteFunc(p.Items, func(card client.Card) bool { return !strings.EqualFold(card.Name, ref) })
 	if len(named) == 1 {
 		return named[0].ID, nil
 	}
+	var why string
+	switch {
+	case len(named) > 1:
+		why = a.T("beberapa kasus di sini memakai nama itu; sebutkan nomor kasusnya",
+			"several cases here have that name; give the case number")
+	case similar > 0: // a command that acts on a guess could transfer the wrong person
+		why = a.T("ada kasus yang mirip, tetapi sebutkan nama lengkapnya atau nomor kasusnya",
+			"a search finds similar cases, but this needs the whole name or the case number")
+	default:
+		why = a.T("tidak ada kasus dengan nomor atau nama itu di sini", "there is no case with that number or name here")
+	}
 	return "", &exit.Error{
 		Code:    exit.Failed,
-		Message: fmt.Sprintf(a.T("tidak ada kasus %s di sini", "there is no case %s here"), format.Plain(ref)),
+		Message: why,
 		Hint:    a.T("Cari: ", "Look for it: ") + a.CommandLine("case", "find", "NAMA"),
 	}
 }

@@ -99,13 +99,32 @@ func (a *App) GuestClient() (*client.Client, error) {
 		return nil, exit.Usagef("--url", "%q: http://host:port / https://host:port", base)
 	}
 	if trust == nil && u.Scheme == "https" { // reading the system's roots is slow
-		trust = trustAlso(a.Path("people.crt"))
+		trust, err = a.authorities()
+		if err != nil {
+			return nil, err
+		}
 	}
 	transport := a.Machine.Transport
 	if transport == nil {
 		transport = client.Transport(trust)
 	}
 	return a.NewClient(base, &http.Client{Transport: listener{a, transport}}), nil
+}
+
+// authorities returns whom to trust for a node that is not pinned. With --ca-file, as with curl's --cacert, it is nobody else.
+func (a *App) authorities() (*tls.Config, error) {
+	if a.CAFile == "" {
+		return trustAlso(a.Path("people.crt")), nil
+	}
+	pem, err := os.ReadFile(a.CAFile)
+	if err != nil {
+		return nil, exit.Usagef("--ca-file", "%s", exit.Reason(err))
+	}
+	pool := x509.NewCertPool()
+	if !pool.AppendCertsFromPEM(pem) {
+		return nil, exit.Usagef("--ca-file", "%s", a.T("tidak berisi sertifikat PEM", "holds no PEM certificate"))
+	}
+	return &tls.Config{RootCAs: pool, MinVersion: tls.VersionTLS12}, nil
 }
 
 // trustAlso takes the certificate in a file, if it is there, beside those that

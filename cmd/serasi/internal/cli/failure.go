@@ -3,6 +3,7 @@ package cli
 import (
 	"cmp"
 	"context"
+	"crypto/x509"
 	"errors"
 	"fmt"
 	"maps"
@@ -123,6 +124,16 @@ func (a *App) callFailure(base string, err error) error {
 			Code:    exit.Failed,
 			Message: a.T("jawaban server tidak terbaca", "the answer of the node cannot be read"),
 			Cause:   err,
+		}
+	}
+	if unknown, ok := errors.AsType[x509.UnknownAuthorityError](err); ok {
+		return &exit.Error{
+			Code:    exit.Unreachable,
+			Message: fmt.Sprintf(a.T("sertifikat server di %s tidak dipercaya", "the certificate of the node at %s is not trusted"), base),
+			Details: []string{unknown.Error()},
+			Hint: a.T("Di server itu: serasi certificate show --pem > ca.crt. Lalu di sini: --ca-file ca.crt",
+				"On that server: serasi certificate show --pem > ca.crt. Then here: --ca-file ca.crt"),
+			Cause: err,
 		}
 	}
 	if u, ok := errors.AsType[*url.Error](err); ok && !errors.Is(err, context.Canceled) {

@@ -12,6 +12,7 @@ const (
 	introID = `SERASI menjalankan server sebuah balai dan semua alatnya.
 
 Mulai dari sini:
+  serasi handoff   Serahkan seorang PM ke balai lain, atau terima
   serasi demo      Coba SERASI dengan lima balai di komputer ini
   serasi setup     Siapkan sebuah balai
   serasi doctor    Cari apa yang tidak beres, dan langkah pertamanya
@@ -24,6 +25,7 @@ Mulai dari sini:
 	introEN = `SERASI runs the node of a balai and all its tools.
 
 Start here:
+  serasi handoff   Transfer a person to another balai, or receive one
   serasi demo      Try SERASI with five balai on this machine
   serasi setup     Set up a balai
   serasi doctor    Find out what is wrong, and what to do first

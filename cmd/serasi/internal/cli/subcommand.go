@@ -42,5 +42,5 @@ func (a *App) NewStep(args []string) *App {
 func (a *App) Execute(ctx context.Context) error {
 	root := a.Root()
 	root.SetArgs(a.Args)
-	return root.ExecuteContext(ctx)
+	return a.explainUnknownCommand(root, root.ExecuteContext(ctx))
 }

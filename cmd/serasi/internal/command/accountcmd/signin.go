@@ -19,7 +19,7 @@ func (a Commands) SignInCommand() *cobra.Command {
 	var stepUp bool
 	var out string
 	cmd := &cobra.Command{
-		Use: "sign-in", Aliases: []string{"masuk"}, Args: cobra.NoArgs,
+		Use: "sign-in", Aliases: []string{"masuk"}, SuggestFor: []string{"login"}, Args: cobra.NoArgs,
 		Short: a.T("Masuk; token sehari disimpan di folder data", "Sign in; a token for a day is kept in the data folder"),
 		RunE: a.AsGuest(func(ctx context.Context, c *client.Client, _ []string) error {
 			t, err := a.SignIn(ctx, c, l, stepUp)
@@ -93,12 +93,18 @@ func (a Commands) tokenNew() *cobra.Command {
 
 func (a Commands) tokenList() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: a.T("Token milik sendiri", "Your tokens"), Args: cobra.NoArgs,
+		Use: "list", SuggestFor: []string{"whoami"}, Args: cobra.NoArgs,
+		Short: a.T("Siapa yang sedang masuk, dan tokennya", "Show who is signed in, and their tokens"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
 			l, err := c.ListTokens(ctx, client.ListTokensQuery{})
 			if err != nil {
 				return err
 			}
+			me, err := c.Me(ctx)
+			if err != nil {
+				return err
+			}
+			a.Tell(a.T("Token milik %s (%s):", "The tokens of %s (%s):"), format.Plain(me.Name), format.Plain(strings.Join(me.Roles, ", ")))
 			var rows [][]string
 			for _, t := range l.Items {
 				rows = append(rows, []string{

@@ -13,7 +13,7 @@ import (
 
 func (a Commands) SignOutCommand() *cobra.Command {
 	return &cobra.Command{
-		Use: "sign-out", Aliases: []string{"keluar"}, Args: cobra.NoArgs,
+		Use: "sign-out", Aliases: []string{"keluar"}, SuggestFor: []string{"logout"}, Args: cobra.NoArgs,
 		Short: a.T("Keluar: cabut token yang disimpan, lalu hapus", "Sign out: revoke the saved token, and delete it"),
 		RunE:  func(cmd *cobra.Command, _ []string) error { return a.signOut(cmd.Context()) },
 	}

@@ -18,7 +18,7 @@ import (
 
 func (a Commands) UserCommand() *cobra.Command {
 	return a.Group("user", a.T("Akun petugas (admin IT)", "Manage staff accounts (IT admin)"),
-		a.userAdd(), a.userList(), a.userLink(), a.userPassword(),
+		a.userAdd(), a.userList(), a.userChange(), a.userLink(), a.userPassword(),
 		a.userDisable(), a.userEnable())
 }
 
@@ -62,6 +62,9 @@ func (a Commands) userAdd() *cobra.Command {
 				}
 			}
 			in.Login, in.Password = args[0], string(secret)
+			if in.Roles, err = storedRoles(in.Roles); err != nil {
+				return err
+			}
 			return a.askOnce(cmd.Context(), c, in.Login, func(c *client.Client) error {
 				u, err := c.CreateUser(cmd.Context(), in)
 				if err != nil {
@@ -76,7 +79,7 @@ func (a Commands) userAdd() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.StringVar(&in.Name, "name", "", a.T("nama lengkap", "full name"))
-	f.StringArrayVar(&in.Roles, "role", nil, a.T("peran; boleh diulang: ", "role; may be repeated: ")+domain.Joined(staffing.Roles))
+	f.StringArrayVar(&in.Roles, "role", nil, a.roleUsage())
 	f.StringVar(&in.Unit, "unit", "", a.T("unit kerja", "work unit"))
 	f.StringArrayVar(&grants, "grant", nil, a.T(
 		"selalu ditolak: kepala balai memberi izin kelompok rahasia di halaman /izin",
@@ -262,7 +265,15 @@ func (a Commands) userEnable() *cobra.Command {
 }
 
 func (a Commands) changeUser(ctx context.Context, c *client.Client, u client.User, patch client.UserPatch) error {
-	a.FieldName = func(field string) string { return format.Either(field == "body.outgoing", "--after-successor", field) }
+	a.FieldName = func(field string) string {
+		switch {
+		case field == "body.outgoing":
+			return "--after-successor"
+		case strings.HasPrefix(field, "body.roles"):
+			return "--role"
+		}
+		return a.FlagOf(field)
+	}
 	return a.askOnce(ctx, c, u.Login, func(c *client.Client) error {
 		u, err := c.ChangeUser(ctx, u.ID, u.Version, patch)
 		if err != nil {

@@ -50,9 +50,8 @@ func (a Commands) caseAttributes() *cobra.Command {
 func (a Commands) caseFilter() *cobra.Command {
 	var cursor string
 	cmd := &cobra.Command{
-		Use:     "filter [ATTRIBUTE=VALUE...]",
-		Short:   a.T("Kasus yang memenuhi semua syarat", "The cases that meet all conditions"),
-		Example: "  serasi case filter sex=P age=..17 served=this-quarter column=village sort=age",
+		Use:   "filter [ATTRIBUTE=VALUE...]",
+		Short: a.T("Kasus yang memenuhi semua syarat", "The cases that meet all conditions"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			list, err := c.FilterCases(ctx, client.FilterCasesQuery{Filter: a.filterOf(args), Cursor: cursor})
 			if err != nil {
@@ -98,9 +97,8 @@ func (a Commands) tellScope(scope client.ListScope) {
 
 func (a Commands) caseCount() *cobra.Command {
 	return &cobra.Command{
-		Use:     "count [ATTRIBUTE=VALUE...]",
-		Short:   a.T("Rekap kasus menurut satu atau dua atribut", "Count cases by one or two attributes"),
-		Example: "  serasi case count served=this-year by=regency by=sex measure=rupiah",
+		Use:   "count [ATTRIBUTE=VALUE...]",
+		Short: a.T("Rekap kasus menurut satu atau dua atribut", "Count cases by one or two attributes"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			count, err := c.CountCases(ctx, client.CountCasesQuery{Filter: a.filterOf(args)})
 			if err != nil {
@@ -136,10 +134,9 @@ func countedRow(row client.CountRow) []string {
 
 func (a Commands) caseExport() *cobra.Command {
 	return &cobra.Command{
-		Use:     "export FILE [ATTRIBUTE=VALUE...]",
-		Short:   a.T("Orang, layanan, dan jawaban formulir sebagai Excel", "People, services and form answers as an Excel file"),
-		Example: "  serasi case export kasus.xlsx served=last-year",
-		Args:    cobra.MinimumNArgs(1),
+		Use:   "export FILE [ATTRIBUTE=VALUE...]",
+		Short: a.T("Orang, layanan, dan jawaban formulir sebagai Excel", "People, services and form answers as an Excel file"),
+		Args:  cobra.MinimumNArgs(1),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
 			return a.WithStepUp(ctx, c, func(c *client.Client) error {
 				content, err := client.ReadAll(patient(c).ExportCases(ctx, client.CaseExportInput{Filter: a.filterOf(args[1:])}))

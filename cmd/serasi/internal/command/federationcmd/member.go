@@ -30,7 +30,7 @@ type memberList struct {
 
 func (a Commands) memberList() *cobra.Command {
 	return &cobra.Command{
-		Use: "list", Short: a.T("Daftar anggota", "List the members"), Args: cobra.NoArgs,
+		Use: "list", Short: a.T("Daftar anggota", "List the members"), Args: cobra.NoArgs, SuggestFor: []string{"members"},
 		RunE: a.AsStatusReader(func(ctx context.Context, c *client.Client, _ []string) error {
 			members, err := c.ListMembers(ctx)
 			if err != nil {

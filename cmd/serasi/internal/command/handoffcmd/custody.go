@@ -34,8 +34,7 @@ func (a Commands) custodyShow() *cobra.Command {
 func (a Commands) custodyFile() *cobra.Command {
 	return &cobra.Command{
 		Use: "file CASE", Args: cobra.ExactArgs(1),
-		Short:   a.T("Cetak berkas buktinya, dengan balai lain sebagai saksi", "Print the file that proves it, with other balai as witnesses"),
-		Example: "  serasi custody file SRK-2026-00012 > SRK-2026-00012.serasi",
+		Short: a.T("Cetak berkas buktinya, dengan balai lain sebagai saksi", "Print the file that proves it, with other balai as witnesses"),
 		RunE: a.OnCase(func(ctx context.Context, c *client.Client, id string) error {
 			return a.PrintFile(c.GetCustodyFile(ctx, id))
 		}),
@@ -47,9 +46,8 @@ func (a Commands) custodyVerify() *cobra.Command {
 	var alone bool
 	cmd := &cobra.Command{
 		Use: "verify FILE", Args: cobra.ExactArgs(1),
-		Short:   a.T("Periksa berkas bukti; tanpa server dan tanpa jaringan", "Check such a file; needs no node and no network"),
-		Example: "  serasi custody verify SRK-2026-00012.serasi --federation FINGERPRINT",
-		RunE:    func(_ *cobra.Command, args []string) error { return a.verifyCustody(args[0], federation, alone) },
+		Short: a.T("Periksa berkas bukti; tanpa server dan tanpa jaringan", "Check such a file; needs no node and no network"),
+		RunE:  func(_ *cobra.Command, args []string) error { return a.verifyCustody(args[0], federation, alone) },
 	}
 	f := cmd.Flags()
 	f.StringVar(&federation, "federation", "", a.T("kode verifikasi federasi, dari serasi federation di balai lain; wajib",

@@ -90,7 +90,6 @@ func (a Commands) directoryName() *cobra.Command {
 		in.Name = args[0]
 		return a.showProfile(c.IdentifyBalai(ctx, in))
 	})
-	cmd.Example = "  serasi directory name Kartini\n  serasi directory name \"Sentra Cenderawasih\" --region \"Kota Jayapura\""
 	cmd.Flags().IntVar(&in.Sentra, "sentra", 0,
 		a.T("nomornya di daftar kementerian, bila unit itu berganti nama", "its number in the ministry's list, if that unit was renamed"))
 	cmd.Flags().StringVar(&in.Region, "region", "",

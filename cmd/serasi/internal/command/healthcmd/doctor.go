@@ -29,7 +29,7 @@ import (
 func (a Commands) DoctorCommand() *cobra.Command {
 	var strict bool
 	cmd := &cobra.Command{
-		Use: "doctor", Aliases: []string{"periksa"}, Args: cobra.NoArgs,
+		Use: "doctor", Aliases: []string{"periksa"}, SuggestFor: []string{"health"}, Args: cobra.NoArgs,
 		Short: a.T("Apa yang tidak beres, apa dampaknya, dan langkah pertama; juga saat server mati",
 			"Diagnose faults and show the first step; also works when the node is down"),
 		Long: a.T(

@@ -28,7 +28,7 @@ func (a Commands) configCheck() *cobra.Command {
 			return err
 		},
 	}
-	nodeconfig.AddFlags(a.App, cmd.Flags())
+	nodeconfig.AddListedFlags(a.App, cmd.Flags())
 	return cmd
 }
 
@@ -66,6 +66,6 @@ func (a Commands) configShow() *cobra.Command {
 				a.Columns("SETELAN|NILAI|DARI|BERLAKU SETELAH", "SETTING|VALUE|FROM|TAKES EFFECT"), rows)
 		},
 	}
-	nodeconfig.AddFlags(a.App, cmd.Flags())
+	nodeconfig.AddListedFlags(a.App, cmd.Flags())
 	return cmd
 }

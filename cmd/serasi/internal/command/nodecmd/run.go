@@ -38,7 +38,7 @@ func (a Commands) RunCommand() *cobra.Command {
 			return a.Serve(ctx, cmd)
 		},
 	}
-	nodeconfig.AddFlags(a.App, cmd.Flags())
+	nodeconfig.AddListedFlags(a.App, cmd.Flags())
 	cmd.Flags().BoolVar(&attached, "until-stdin-ends", false, a.T("berhenti bila stdin ditutup", "stop when stdin is closed"))
 	return cmd
 }

@@ -102,7 +102,7 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.BoolVar(&s.in.keepRunning, "run", false,
 		s.T("tanpa paket Debian: terus jalankan server di sini", "without the Debian package: keep running the node here"))
 	systemd.AddProtectionFlag(s.App, cmd)
-	nodeconfig.AddFlags(s.App, f)
+	nodeconfig.AddListedFlags(s.App, f)
 }
 
 func (s *setup) run(ctx context.Context) error {

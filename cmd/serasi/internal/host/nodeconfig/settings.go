@@ -44,9 +44,20 @@ func (t *FlagValue) String() string     { return t.text }
 func (t *FlagValue) Set(s string) error { t.text = s; return nil }
 func (t *FlagValue) Type() string       { return t.kind }
 
-// AddFlags adds a flag for each setting to a verb.
+// AddFlags adds a flag for each setting to a command, and keeps them out of its help, where they would bury its own flags.
 func AddFlags(a *cli.App, f *pflag.FlagSet) {
-	f.String("config", os.Getenv("SERASI_CONFIG"), a.T("berkas setelan (bawaan: serasi.yaml di folder data)", "file of settings (default: serasi.yaml in the data folder)"))
+	AddListedFlags(a, f)
+	for _, k := range settings.Keys() {
+		f.Lookup(k.Name).Hidden = true
+	}
+	f.Lookup("config").Usage += a.T("; tiap setelan di serasi run --help juga berlaku di sini",
+		"; each setting in serasi run --help also works here")
+}
+
+// AddListedFlags adds a flag for each setting to a command whose help lists them.
+func AddListedFlags(a *cli.App, f *pflag.FlagSet) {
+	f.String("config", os.Getenv("SERASI_CONFIG"),
+		a.T("berkas setelan (bawaan: serasi.yaml di folder data)", "file of settings (default: serasi.yaml in the data folder)"))
 	for _, k := range settings.Keys() {
 		v := &FlagValue{k.Default(), format.Either(k.Switch(), "bool", "string")}
 		flag := f.VarPF(v, k.Name, "", a.T(k.ID, k.EN))
