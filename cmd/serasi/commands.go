@@ -27,6 +27,8 @@ import (
 	"serasi/cmd/serasi/internal/host/systemd"
 )
 
+//go:generate go test -run ^TestCommandsPageIsCurrent$ . -update-commands
+
 // addCommands adds every command, under the heading by which the help lists it.
 func addCommands(a *cli.App, root *cobra.Command) {
 	a.SetUnitName(nodeconfig.UnitName(a))
