@@ -2,9 +2,11 @@ package main
 
 import (
 	"bytes"
+	"encoding/csv"
 	"encoding/json"
 	"os"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -104,4 +106,71 @@ func TestANameThatFitsNoSingleCaseIsRefusedWithTheReason(t *testing.T) {
 	head.says(exit.Failed, "there is no case with that number or name", offer("Zulkarnaen")...)
 	b.Open("Paimin Contoh", nil)
 	head.says(exit.Failed, "several cases here have that name", offer("Paimin Contoh")...)
+}
+
+func TestTheExportHasEveryEntryOfTheAuditTrail(t *testing.T) {
+	inEmptyFolder(t)
+	b := nodetest.Start(t, nil, "SRK").Of("SRK")
+	const pageSize = 100
+	for range pageSize { // each look at the trail adds an entry
+		if _, err := b.As("dpo").Audit(t.Context(), client.AuditQuery{Limit: new(1)}); err != nil {
+			t.Fatal(err)
+		}
+	}
+	file, _ := remoteShellOf(t, b, "dpo").exits(exit.OK, "audit", "--csv")
+	reader := csv.NewReader(strings.NewReader(strings.TrimPrefix(file, "\ufeff")))
+	reader.Comma = ';'
+	rows, err := reader.ReadAll()
+	if err != nil {
+		t.Fatal(err)
+	}
+	entries := rows[1:]
+	if len(entries) <= pageSize {
+		t.Fatalf("the export has %d entries, want more than a page", len(entries))
+	}
+	for i, entry := range entries {
+		if want := strconv.Itoa(len(entries) - i); entry[0] != want {
+			t.Fatalf("row %d is entry %s, want %s", i+1, entry[0], want)
+		}
+	}
+	if refused, _ := remoteShellOf(t, b, "admin").exits(exit.NotAllowed, "audit", "--csv"); refused != "" {
+		t.Errorf("the IT admin gets %q", refused)
+	}
+}
+
+func TestAWithdrawnInvitationIsRefusedAndALaterOneWorks(t *testing.T) {
+	inEmptyFolder(t)
+	b := nodetest.Start(t, nil, "SRK").Of("SRK")
+	admin := remoteShellOf(t, b, "admin")
+	invite := func(code string, flags ...string) string {
+		t.Helper()
+		printed, _ := admin.exits(exit.OK, slices.Concat([]string{"invite", code, "-o", "json"}, flags)...)
+		var made client.Invitation
+		if err := json.Unmarshal([]byte(printed), &made); err != nil {
+			t.Fatal(err)
+		}
+		return made.Text
+	}
+	newcomer := remoteShell{t, []string{
+		"--lang", "en", "--no-input", "join", "--rehearsal", "--zone", "WIB", "--people", "127.0.0.1:0",
+	}}
+	admin.says(exit.Failed, "no unused invitation", "invite", "MGL", "--withdraw")
+	first, second, ofAnother := invite("MGL"), invite("MGL", "--out", "MGL.undangan"), invite("GWA")
+
+	remoteShellOf(t, b, "worker").exits(exit.NotAllowed, "invite", "MGL", "--withdraw")
+	admin.exits(exit.OK, "invite", "MGL", "--withdraw")
+	admin.exits(exit.OK, "invite", "MGL", "--withdraw")
+	if _, err := os.Stat("MGL.undangan"); err == nil {
+		t.Error("the file of the withdrawn invitation is still there")
+	}
+	for i, withdrawn := range []string{first, second} {
+		newcomer.says(exit.Failed, "used or withdrawn", "--dir", "refused"+strconv.Itoa(i), "--listen", nodetest.FreePort(t), withdrawn)
+	}
+	if standing := b.Member("MGL").Standing; standing != "invited" {
+		t.Errorf("MGL is %q after it used withdrawn invitations", standing)
+	}
+
+	newcomer.exits(exit.OK, "--dir", "gwa", "--listen", nodetest.FreePort(t), ofAnother)
+	newcomer.exits(exit.OK, "--dir", "mgl", "--listen", nodetest.FreePort(t), invite("MGL"))
+	admin.says(exit.OK, "has already used an invitation", "invite", "MGL", "--withdraw")
 }

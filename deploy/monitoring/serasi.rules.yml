@@ -406,8 +406,8 @@ groups:
         annotations:
           summary: 'Many sign-ins are refused'
           ringkasan: 'Banyak percobaan masuk ditolak'
-          langkah: 'serasi audit; seseorang menebak sandi, atau sebuah token kedaluwarsa.'
-          runbook: 'serasi audit; somebody guesses passwords, or a token has expired.'
+          langkah: 'Minta kepala balai atau PPDP menjalankan: serasi audit; seseorang menebak sandi, atau sebuah token kedaluwarsa.'
+          runbook: 'Have the head or the data protection officer run: serasi audit; somebody guesses passwords, or a token has expired.'
       - alert: SerasiStrangers
         expr: 'increase(serasi_port_refused_total{reason="stranger"}[1h]) > 100'
         keep_firing_for: 10m

@@ -698,8 +698,8 @@ tests:
             exp_annotations:
               summary: 'Many sign-ins are refused'
               ringkasan: 'Banyak percobaan masuk ditolak'
-              langkah: 'serasi audit; seseorang menebak sandi, atau sebuah token kedaluwarsa.'
-              runbook: 'serasi audit; somebody guesses passwords, or a token has expired.'
+              langkah: 'Minta kepala balai atau PPDP menjalankan: serasi audit; seseorang menebak sandi, atau sebuah token kedaluwarsa.'
+              runbook: 'Have the head or the data protection officer run: serasi audit; somebody guesses passwords, or a token has expired.'
   - name: 'SerasiSignInsRefused is silent'
     interval: 1m
     input_series:

@@ -2059,6 +2059,12 @@ func (c *Client) Invite(ctx context.Context, in InviteInput) (Invitation, error)
 	return call[Invitation](ctx, c, Request{Method: "POST", Path: "/api/v1/invitations", Body: in})
 }
 
+// WithdrawInvitations calls DELETE /api/v1/invitations/{code}.
+// Make this node refuse the unused invitations that it has made for a balai.
+func (c *Client) WithdrawInvitations(ctx context.Context, code string) error {
+	return c.Do(ctx, Request{Method: "DELETE", Path: "/api/v1/invitations/" + segment(code)}, nil)
+}
+
 // ListKeepers calls GET /api/v1/keepers.
 // Who keeps a sealed copy of this balai and how far, and whose copies it keeps.
 func (c *Client) ListKeepers(ctx context.Context) (Keepers, error) {

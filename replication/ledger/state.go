@@ -290,6 +290,20 @@ func (v View) Invitation(key ed25519.PublicKey) (code NodeID, expires Time, ok b
 	return code, expires, d.end() == nil && code != ""
 }
 
+// OpenInvitations returns the keys of the invitations that host has made for one balai, and that can still be used.
+func (v View) OpenInvitations(host, invited NodeID) (keys []ed25519.PublicKey) {
+	_, _, now := v.Head()
+	for b := v.r.Get(row(rowHost, []byte(host))); len(b) >= invitationSize; b = b[invitationSize:] {
+		key := slices.Clone(b[:ed25519.PublicKeySize])
+		code, expires, unused := v.Invitation(key)
+		isOpen := unused && expires > now
+		if isOpen && code == invited {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
 func load[T any](r Reader, key []byte, decode func([]byte) (T, error)) (v T, ok bool) {
 	b := r.Get(key)
 	if b == nil {

@@ -65,6 +65,7 @@ func TestWhoMay(t *testing.T) {
 		"the members":      {"GET", base + "/members", "", 200, "budi head desk audit sari"},
 		"the status":       {"GET", base + "/node/status", "", 200, "budi head desk audit sari"},
 		"invite":           {"POST", base + "/invitations", `{"code":"BKS"}`, 201, "sari"},
+		"no invitation":    {"DELETE", base + "/invitations/BKS", "", 204, "sari"},
 		"a motion":         {"GET", base + "/members/BKS/motion?act=revoke", "", 200, "sari"},
 		"revoke":           {"POST", base + "/members/BKS/revoke", `{"officer":"0123456789abcdef","signature":"` + strings.Repeat("0", 128) + `"}`, 202, "sari"},
 		"an estate":        {"GET", base + "/members/BKS/estate", "", 200, "sari"},

@@ -272,6 +272,10 @@ func (s *fakeNode) Invite(_ context.Context, _ domain.Actor, code domain.BalaiCo
 	return membership.Invitation{Code: code, Text: "serasi-invitation-1:secret", Expires: start.Add(time.Duration(hours) * time.Hour)}, nil
 }
 
+func (s *fakeNode) WithdrawInvitations(context.Context, domain.Actor, domain.BalaiCode) error {
+	return nil
+}
+
 func (s *fakeNode) Motion(_ context.Context, m membership.Matter) (membership.Motion, error) {
 	if m.Code != "BKS" && m.Terms == nil {
 		return membership.Motion{}, domain.NotFound.Because("no such balai asks to join")

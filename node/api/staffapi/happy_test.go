@@ -413,6 +413,7 @@ func everyMachineCall(w *world, do doer) {
 	}
 	do(w, "budi", "GET", base+"/members", "", 200)
 	do(w, "sari", "POST", base+"/invitations", `{"code":"BKS","hours":24}`, 201)
+	do(w, "sari", "DELETE", base+"/invitations/BKS", "", 204)
 	do(w, "sari", "GET", base+"/members/BKS/motion?act=activate", "", 200)
 	signature := `{"officer":"0123456789abcdef","signature":"` + strings.Repeat("0", 128) + `"}`
 	for _, act := range []string{"approve", "suspend", "revoke"} {

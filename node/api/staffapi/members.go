@@ -29,6 +29,9 @@ func (a memberCalls) memberRoutes() {
 		withBody(func(c call, b inviteInBody) (membership.Invitation, error) {
 			return members.Invite(c, c.by, domain.BalaiCode(b.Code), b.Hours)
 		}))
+	r.delete("/invitations/{code}", "withdrawInvitations", domain.ManageNode, checkedHere).does(
+		"Make this node refuse the unused invitations that it has made for a balai",
+		noInput(func(c call) (noContent, error) { return done(members.WithdrawInvitations(c, c.by, c.code())) }))
 	r.get("/members/{code}/motion", "motion", domain.ManageNode, checkedHere).does(
 		"What an officer signs to activate, suspend or revoke a balai",
 		withParams(func(c call, q motionQuery) (membership.Motion, error) {

@@ -80,6 +80,8 @@ type Members interface {
 	List(ctx context.Context) ([]membership.Member, error)
 	// Invite lets one balai ask to join. The text is given out this once.
 	Invite(ctx context.Context, by domain.Actor, code domain.BalaiCode, hours int) (membership.Invitation, error)
+	// WithdrawInvitations makes this node refuse its unused invitations for a balai. The error is NotFound.
+	WithdrawInvitations(ctx context.Context, by domain.Actor, code domain.BalaiCode) error
 	// Realm is the federation as a whole.
 	Realm(ctx context.Context) (membership.Realm, error)
 	// NameOfficers takes names that officers' keys have signed. The error is Invalid.

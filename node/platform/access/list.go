@@ -24,7 +24,7 @@ type Filter struct {
 // Bounds of one page of the trail.
 const (
 	maxLines   = 100  // lines a page
-	maxLooked  = 5000 // lines looked at for a page, so that a rare match does not hold a view open
+	maxLooked  = 5000 // lines looked at in one view, so that a rare match does not hold a view open
 	defaultAsk = 25
 )
 
@@ -47,34 +47,36 @@ func (g Gate) Narrow(tx domain.Tx, by domain.Actor, f Filter) (Filter, error) {
 }
 
 // List returns lines that match f, newest first, at most limit (25 if zero, 100
-// at most), and the cursor of the next page, "" if this was the last. A page may
-// hold fewer lines than limit, even none, and still have a next one. The error
-// is Invalid if the cursor was not made here.
+// at most), and the cursor of the next page, "" if no more lines match. Only the
+// last page is short. The error is Invalid if the cursor was not made here.
 //
 // List asks no permission: see ListFor.
 func (t Trail) List(store domain.Store, f Filter, cursor string, limit int) (lines []domain.Line, next string, err error) {
+	return t.search(context.Background(), store, f, cursor, limit)
+}
+
+// search is List for a caller who may give up: a rare match makes it read the whole trail, in many short views.
+func (t Trail) search(ctx context.Context, store domain.Store, f Filter, cursor string, limit int) ([]domain.Line, string, error) {
 	if limit <= 0 {
 		limit = defaultAsk
 	}
-	r := trailPage{f: f, limit: min(limit, maxLines), seen: map[domain.CaseID]bool{}}
 	before, err := paging.NumberIn(cursor, 1<<63)
 	if err != nil {
 		return nil, "", err
 	}
-	err = store.View(func(tx domain.Tx) error {
-		if f.Case != "" {
-			return r.ofCase(tx, before)
+	r := trailPage{f: f, limit: min(limit, maxLines), before: before, seen: map[domain.CaseID]bool{}}
+	for {
+		r.looked = 0
+		if err := store.View(func(tx domain.Tx) error { return r.fill(t, tx) }); err != nil {
+			return nil, "", fmt.Errorf("list the audit trail: %w", err)
 		}
-		count, _, err := t.Head(tx)
-		if err != nil {
-			return err
+		if r.next != "" || r.looked < maxLooked {
+			return r.lines, r.next, nil
 		}
-		return r.down(tx, min(before-1, count))
-	})
-	if err != nil {
-		return nil, "", fmt.Errorf("list the audit trail: %w", err)
+		if err := ctx.Err(); err != nil {
+			return nil, "", err
+		}
 	}
-	return r.lines, r.next, nil
 }
 
 // ListFor is List of the lines that by may see, after the line about this look is durable.
@@ -90,7 +92,7 @@ func (t Trail) ListFor(
 		return r.May(domain.ReadAudit, nil)
 	})
 	if err == nil {
-		page.Items, page.Next, err = t.List(store, f, cursor, limit)
+		page.Items, page.Next, err = t.search(ctx, store, f, cursor, limit)
 	}
 	return page, err
 }
@@ -116,9 +118,22 @@ type trailPage struct {
 	f      Filter
 	limit  int
 	lines  []domain.Line
-	looked int
+	before uint64 // the last line that was looked at; the search goes on below it
+	looked int    // in this view
 	next   string
 	seen   map[domain.CaseID]bool // whether f.by may see the lines of a case, asked once a page
+}
+
+// fill goes on with the search for as long as one view may last.
+func (r *trailPage) fill(t Trail, tx domain.Tx) error {
+	if r.f.Case != "" {
+		return r.ofCase(tx, r.before)
+	}
+	count, _, err := t.Head(tx)
+	if err != nil {
+		return err
+	}
+	return r.down(tx, min(r.before-1, count))
 }
 
 // down reads the trail from line seq down to the first.
@@ -146,14 +161,9 @@ func (r *trailPage) ofCase(tx domain.Tx, before uint64) error {
 	return nil
 }
 
-// take adds line seq if it matches, and reports whether there is room for more.
-// A page that is full names the line above which the next one ends.
+// take adds line seq if it matches, and reports whether this view goes on.
+// A page gets a cursor only from a match for which it has no room, so the next page is never empty.
 func (r *trailPage) take(tx domain.Tx, seq uint64) (more bool, err error) {
-	if len(r.lines) == r.limit || r.looked == maxLooked {
-		r.next = paging.CursorAt(seq + 1)
-		return false, nil
-	}
-	r.looked++
 	line, err := r.read(tx, seq)
 	if err != nil {
 		return false, err
@@ -162,10 +172,16 @@ func (r *trailPage) take(tx domain.Tx, seq uint64) (more bool, err error) {
 	if err != nil {
 		return false, err
 	}
+	if ok && len(r.lines) == r.limit {
+		r.next = paging.CursorAt(seq + 1)
+		return false, nil
+	}
 	if ok {
 		r.lines = append(r.lines, line)
 	}
-	return true, nil
+	r.before = seq
+	r.looked++
+	return r.looked < maxLooked, nil
 }
 
 // read never says which cases a line covers: with the kind of list, that would tell of their content.

@@ -108,18 +108,38 @@ func TestListOfTheTrail(t *testing.T) {
 	}
 }
 
-// A match that is rare comes on a later page, and no page looks at everything.
-func TestListLooksAtSoMuchAndNoMore(t *testing.T) {
+// countedViews tells how many views a search has opened.
+type countedViews struct {
+	domain.Store
+	views int
+}
+
+func (c *countedViews) View(read func(domain.Tx) error) error {
+	c.views++
+	return c.Store.View(read)
+}
+
+func TestASearchReturnsRareMatchesAndNoEmptyPage(t *testing.T) {
 	m := newMemory()
-	record(t, m, domain.Line{User: "rare", Act: "sign in"})
-	record(t, m, some(5000, "")...)
-	lines, next, err := access.Trail{}.List(m, access.Filter{User: "rare"}, "", 5)
-	if err != nil || len(lines) != 0 || next == "" {
-		t.Errorf("first page: %d lines, next %q, %v", len(lines), next, err)
+	rare := domain.Line{User: "rare", Act: "sign in"}
+	record(t, m, domain.Line{User: "other", Act: "sign in"}, rare, rare)
+	record(t, m, some(4999, "")...) // the first view ends between the two matches
+	store := &countedViews{Store: m}
+	lines, next, err := access.Trail{}.List(store, access.Filter{User: "rare"}, "", 2)
+	if err != nil {
+		t.Fatal(err)
 	}
-	lines, next, err = access.Trail{}.List(m, access.Filter{User: "rare"}, next, 5)
-	if err != nil || len(lines) != 1 || next != "" {
-		t.Errorf("second page: %d lines, next %q, %v", len(lines), next, err)
+	if len(lines) != 2 || lines[0].Seq != 3 || lines[1].Seq != 2 {
+		t.Errorf("the first page has %v, want the lines 3 and 2", lines)
+	}
+	if next != "" {
+		t.Errorf("the cursor %q leads to an empty page", next)
+	}
+	if store.views != 2 {
+		t.Errorf("5,002 lines were read in %d views, want 2", store.views)
+	}
+	if seqs, _ := page(t, m, access.Filter{User: "rare"}, 1); !slices.Equal(seqs, []uint64{3, 2}) {
+		t.Errorf("pages of one line have %v, want 3 and 2", seqs)
 	}
 }
 

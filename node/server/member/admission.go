@@ -153,6 +153,7 @@ type joinService struct {
 	propose func(context.Context, ledger.Command) (ledger.Result, error)
 	clock   func() time.Time
 
+	refuseWithdrawn func(rpc.JoinRequest) error
 	proposeDeferred func(context.Context, rpc.JoinRequest) error
 	missing         func() noMajority // may be nil
 }
@@ -170,6 +171,9 @@ func (s joinService) Join(ctx context.Context, r rpc.JoinRequest) (rpc.JoinReply
 	reply, filed, err := s.standing(entry.Code, entry)
 	if err != nil || filed {
 		return reply, err
+	}
+	if err := s.refuseWithdrawn(r); err != nil {
+		return rpc.JoinReply{}, err
 	}
 	if err := s.proposeDeferred(ctx, r); err != nil {
 		return rpc.JoinReply{}, err

@@ -47,7 +47,7 @@ type Connection struct {
 	versions  sync.Map                               // code -> version of its program, as it last said
 	asked     sync.Map                               // code -> when refreshVersions last asked it
 	reopening atomic.Bool                            // the node is about to open again
-	deferring sync.Mutex                             // held while deferred invitations are read and written again
+	deferring sync.Mutex                             // held while deferred or withdrawn invitations are read and written again
 
 	done    context.Context // ends with close
 	stop    context.CancelFunc
@@ -209,7 +209,7 @@ func (c *Connection) serve() (err error) {
 	if err != nil {
 		return fmt.Errorf("serve other balai: %w", err)
 	}
-	gate := joinService{c.ledger, c.propose, c.clock, c.proposeDeferred, func() noMajority { return missingVoters(c) }}
+	gate := joinService{c.ledger, c.propose, c.clock, c.refuseWithdrawn, c.proposeDeferred, func() noMajority { return missingVoters(c) }}
 	c.join, err = rpc.ServeJoin(rpc.JoinConfig{
 		Port:      c.port,
 		Gate:      gate,

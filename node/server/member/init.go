@@ -258,6 +258,9 @@ func fileRequest(ctx context.Context, f *datadir.Folder, id *datadir.Identity, i
 	newcomer := rpc.Newcomer{Self: self, Invitation: inv, Proxy: f.Config.Proxy(), Network: f.Config.Network()}
 	if err := askPatiently(ctx, newcomer, joinEntry(inv, entry)); errors.Is(err, rpc.ErrSilent) {
 		return Made{}, errors.Join(unanswered(inv, err), err)
+	} else if errors.Is(err, rpc.Forbidden) {
+		return Made{}, errors.Join(domain.Forbidden.Because(
+			"the inviting balai refuses this invitation, which may be expired, used or withdrawn: ask for a new one"), err)
 	} else if err != nil {
 		return Made{}, fromPeer(err)
 	}

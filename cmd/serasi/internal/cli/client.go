@@ -116,7 +116,7 @@ func (a *App) authorities() (*tls.Config, error) {
 	if a.CAFile == "" {
 		return trustAlso(a.Path("people.crt")), nil
 	}
-	pem, err := os.ReadFile(a.CAFile)
+	pem, err := files.ReadText(a.CAFile)
 	if err != nil {
 		return nil, exit.Usagef("--ca-file", "%s", exit.Reason(err))
 	}

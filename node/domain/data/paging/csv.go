@@ -31,6 +31,11 @@ func WriteCSV(w io.Writer, separator rune, rows [][]Cell) error {
 	if _, err := io.WriteString(w, "\ufeff"); err != nil {
 		return err
 	}
+	return AppendCSV(w, separator, rows)
+}
+
+// AppendCSV adds rows to what WriteCSV has begun, for a table that is too long to hold in memory.
+func AppendCSV(w io.Writer, separator rune, rows [][]Cell) error {
 	lines := make([][]string, len(rows))
 	for i, row := range rows {
 		for _, c := range row {

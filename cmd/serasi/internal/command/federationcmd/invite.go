@@ -18,10 +18,11 @@ import (
 )
 
 type inviteFlags struct {
-	expires time.Duration
-	out     string
-	wait    bool
-	login   cli.Login
+	expires  time.Duration
+	out      string
+	wait     bool
+	withdraw bool
+	login    cli.Login
 }
 
 func (a Commands) InviteCommand() *cobra.Command {
@@ -34,9 +35,15 @@ func (a Commands) InviteCommand() *cobra.Command {
 			if flags.expires < time.Hour || flags.expires > 24*time.Hour || flags.expires%time.Hour != 0 {
 				return exit.Usagef("--expires", "%s", a.T("1h sampai 24h, jam penuh", "1h to 24h, whole hours"))
 			}
+			if flags.withdraw && flags.wait {
+				return exit.Usagef("--withdraw", "%s", a.T("tidak dapat bersama --wait", "cannot be used with --wait"))
+			}
 			c, err := a.SignedInOrAsk(cmd.Context(), flags.login)
 			if err != nil {
 				return err
+			}
+			if flags.withdraw {
+				return a.withdrawInvitations(cmd.Context(), c, args[0], cmp.Or(flags.out, args[0]+".undangan"))
 			}
 			if flags.wait {
 				flags.out = cmp.Or(flags.out, args[0]+".undangan")
@@ -60,6 +67,8 @@ func (a Commands) InviteCommand() *cobra.Command {
 	f.StringVar(&flags.out, "out", "", a.T("tulis undangan ke berkas", "write the invitation to a file"))
 	f.BoolVar(&flags.wait, "wait", false, a.T("lalu tunggu balai itu, tulis permintaan bagi admin pusat, dan ambil jawaban mereka",
 		"then wait for that balai, write the request for the federation officers, and take their answers"))
+	f.BoolVar(&flags.withdraw, "withdraw", false, a.T("tarik undangan dari server ini untuk balai itu yang belum dipakai",
+		"withdraw this node's unused invitations for that balai"))
 	a.LoginFlags(cmd, &flags.login)
 	return cmd
 }
