@@ -7,6 +7,7 @@ import (
 	"io"
 	"net"
 	"sync/atomic"
+	"syscall"
 	"time"
 )
 
@@ -57,6 +58,9 @@ func (c *Conn) Exporter(label string) ([]byte, error) {
 // the handshake and then says so, where its first answer would be.
 func (c *Conn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
+	if c.port != nil && errors.Is(err, syscall.ECONNRESET) { // A new address at this end can cause that too.
+		c.port.sockets.doubt(c.nextMember())
+	}
 	if c.port == nil || c.inbound || c.standInFor != "" || c.taken.Load() {
 		return n, err
 	}

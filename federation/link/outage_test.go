@@ -12,6 +12,7 @@ import (
 // A triangle is three hosts that reach each other. ANT has dialled GAU directly, and SOE would relay between them.
 type triangle struct {
 	caller    *node
+	called    *node
 	setDirect func(memnet.State) // changes the path from ANT to GAU
 }
 
@@ -36,7 +37,8 @@ func startTriangle(t *testing.T) triangle {
 	}
 	echo(t, all[2], link.GRPC)
 	all[0].port.SetGuide(says{"GAU": {Alive: true, Carriers: []string{"SOE"}}})
-	tr := triangle{caller: all[0], setDirect: func(s memnet.State) { network.Host("ANT").Set(network.Host("GAU"), s) }}
+	tr := triangle{caller: all[0], called: all[2]}
+	tr.setDirect = func(s memnet.State) { network.Host("ANT").Set(network.Host("GAU"), s) }
 	tr.mustConnectVia(t, "")
 	return tr
 }
@@ -99,6 +101,17 @@ func TestAMemberThatSaysItIsUnreachableIsRelayedAtTheFirstDial(t *testing.T) {
 		tr := startTriangle(t)
 		tr.setDirect(memnet.Down)
 		tr.caller.port.SetGuide(says{"GAU": {Closed: true, Carriers: []string{"SOE"}}})
+		tr.mustConnectVia(t, "SOE")
+	})
+}
+
+// The relay is already dialling the old address when the member that has moved connects to it.
+func TestACallThatWaitsAtARelayTakesANewControlConnection(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		tr, network := startTriangle(t), virtual.Network(t)
+		tr.setDirect(memnet.Silent)
+		network.Host("SOE").Set(network.Host("GAU"), memnet.Silent)
+		time.AfterFunc(3*time.Second, func() { tr.called.port.SeekCarriers(true) })
 		tr.mustConnectVia(t, "SOE")
 	})
 }

@@ -9,3 +9,5 @@ import "syscall"
 func setSocketOptions(_, _ string, _ syscall.RawConn) error { return nil }
 
 func readTCPState(syscall.RawConn) (tcpState, bool) { return tcpState{}, false }
+
+func readLiveness(syscall.RawConn) (liveness, bool) { return liveness{}, false }

@@ -159,14 +159,20 @@ func (c *Connection) stayReachable() {
 // something speaks against the last trial. It returns false when the connection ends.
 func (c *Connection) awaitNextTrial(wait time.Duration) bool {
 	members, gossip := len(c.port.Registry().Peers()), c.gossip.Load()
-	for round, end := 1, time.Now().Add(wait); loop.Pause(c.done, min(wait, 2*c.retryInterval()), nil); round++ {
+	for round, end := 1, time.Now().Add(wait); ; round++ {
+		select {
+		case <-c.done.Done():
+			return false
+		case <-c.port.Moved():
+			return true
+		case <-time.After(min(wait, 2*c.retryInterval())):
+		}
 		doubt := c.doubtsItsWay(gossip)
 		changed := round%3 == 0 && (c.ledger.Status().Leader == "" || members <= federation.Surveyed && len(c.port.Registry().Peers()) != members)
 		if doubt || changed || !time.Now().Before(end) {
 			return true
 		}
 	}
-	return false
 }
 
 // settleAddress tries the address that the operator wants, then the current one, then
