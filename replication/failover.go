@@ -1,11 +1,13 @@
 package replication
 
 import (
+	"context"
 	"time"
 
 	"github.com/hashicorp/raft"
 
 	"serasi/replication/ledger"
+	"serasi/replication/participation"
 )
 
 // Raft's followers check their leader only once in one to two heartbeat time-outs, and an election must wait until a
@@ -38,6 +40,48 @@ func (l *Log) watchSilence() {
 		case <-l.ctx.Done():
 			return
 		case <-time.After(pause):
+		}
+	}
+}
+
+// A leader that has paused for about a lease steps down, but its last heartbeats still arrive. The voters then wait a
+// whole new lease for it, and refuse every candidate but itself. So it stands again at once. If it is cut off, or another
+// has been elected, its pre-votes fail and disturb nobody.
+
+// watchOwnLease runs until the log ends.
+func (l *Log) watchOwnLease() {
+	for l.ctx.Err() == nil {
+		current := l.leadership.Load()
+		led, term := l.raft.State() == raft.Leader, l.raft.CurrentTerm()
+		select {
+		case <-l.ctx.Done():
+		case <-current.over.Done():
+		}
+		hasLostLease := led && l.raft.State() == raft.Follower && l.raft.CurrentTerm() == term
+		if hasLostLease {
+			l.standAgain(term)
+		}
+	}
+}
+
+// standAgain asks for pre-votes until a majority grants them, another leads, or Raft's own timers take over.
+func (l *Log) standAgain(ledTerm uint64) {
+	ctx, cancel := context.WithTimeout(l.leadership.Load().over, l.conf.Timing.Lease)
+	defer cancel()
+	mayStand := func() bool {
+		isLeaderless := l.raft.State() == raft.Follower && l.leader() == ""
+		return isLeaderless && l.isRaftVoter() && l.may(participation.Lead)
+	}
+	for ctx.Err() == nil && mayStand() {
+		term := l.raft.CurrentTerm()
+		isWanted := l.transport.WouldBeElected(ctx, l.raft.LastIndex(), ledTerm) // a leader's last entry is of its own term
+		if isWanted && l.raft.CurrentTerm() == term && mayStand() {
+			l.transport.Campaign(ctx)
+			return
+		}
+		select {
+		case <-ctx.Done():
+		case <-time.After(l.conf.Timing.Lease / 16):
 		}
 	}
 }

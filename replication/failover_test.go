@@ -92,6 +92,36 @@ func TestASilentLeaderIsReplacedSoon(t *testing.T) {
 	}
 }
 
+// The heartbeats of the pause arrive after the leader has stepped down, and the voters follow it for a whole new lease.
+func TestALeaderThatPausesForAboutALeaseStandsAgain(t *testing.T) {
+	t.Parallel()
+	for name, voters := range map[string]int{"three voters": 3, "five voters": 5} {
+		virtual.Run(t, name, func(t *testing.T) {
+			g := start(t, nil, five[:voters]...)
+			leads := func(n *node) bool { return n.Status().Role == replication.Leader }
+			var leaderless []time.Duration
+			for i := range 20 {
+				virtual.Sleep(10*time.Second + rand.N(2*time.Second))
+				leader, pause := g.leader(), 6200*time.Millisecond+time.Duration(i)*40*time.Millisecond
+				term := leader.Status().Term
+				g.setConnections(leader, memnet.Silent)
+				virtual.Sleep(pause)
+				g.setConnections(leader, memnet.Up)
+				if !leads(leader) {
+					leaderless = append(leaderless, pause+g.awaitLeaderAfter(term))
+				}
+			}
+			g.agree()
+			slices.Sort(leaderless)
+			t.Log("until one led again:", leaderless)
+			// Two candidates can still split the vote, so one slow election is no fault.
+			if n := len(leaderless); n < 5 || leaderless[n-3] > 9*time.Second {
+				t.Errorf("the voters waited for a leader that had stepped down, or it never did: %v", leaderless)
+			}
+		})
+	}
+}
+
 // Releases up to 0.9 have a lease as long as the heartbeat time-out, and so wait for Raft's own timers.
 func TestVotersWithTheLongerLeaseElectToo(t *testing.T) {
 	long.SkipWithRace(t)

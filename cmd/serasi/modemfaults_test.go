@@ -4,6 +4,7 @@ import (
 	"context"
 	"slices"
 	"sync"
+	"syscall"
 	"testing"
 	"time"
 
@@ -126,6 +127,37 @@ func TestModemsOfRelays(t *testing.T) {
 	w.renumber(follower)
 	w.transfer("a relay fails over to carrier NAT", follower, "GWA", 200_000)
 	w.follow()
+}
+
+func TestModemsOfARelayWithoutPower(t *testing.T) {
+	long.ProofOnly(t)
+	w := newModemFederation(t, "")
+	w.transfer("before the power cut", "MGL", "GWA", 200_000)
+	_, follower := w.relays()
+	w.sites[follower].modem.Set(hosts.Quality{Loss: 1})
+	w.transfer("a relay has lost its power", "MGL", "GWA", 200_000)
+	w.sites[follower].modem.Set(goodModem)
+	w.follow()
+}
+
+func TestModemsOfALeaderThatPauses(t *testing.T) {
+	long.ProofOnly(t)
+	w := newModemFederation(t, "")
+	for i := range 20 {
+		leader, _ := w.relays()
+		process, pause := w.Processes[leader].Cmd.Process, 6200*time.Millisecond+time.Duration(i)*40*time.Millisecond
+		began := time.Now()
+		w.must(process.Signal(syscall.SIGSTOP))
+		<-time.After(pause)
+		w.must(process.Signal(syscall.SIGCONT))
+		<-time.After(200 * time.Millisecond) // so that it has checked its lease
+		w.must(poll.Every(t.Context(), 100*time.Millisecond, time.Minute, context.DeadlineExceeded, func() (bool, error) {
+			return w.status("SRK").Raft.Role == "leader" || w.status("BTR").Raft.Role == "leader", nil
+		}))
+		t.Logf("a pause of %v: a leader after %.1f s", pause, time.Since(began).Seconds())
+		<-time.After(5 * time.Second)
+	}
+	w.transfer("after the pauses", "MGL", "GWA", 200_000)
 }
 
 func TestModemsWithADNSName(t *testing.T) {

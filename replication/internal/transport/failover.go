@@ -84,15 +84,23 @@ func (t *Transport) nextHedge(peer string, lastSent time.Time) (at time.Time, is
 
 // startHeartbeat makes a call in the background. The channel must have room for its answer.
 func (t *Transport) startHeartbeat(id raft.ServerID, to raft.ServerAddress, req raft.AppendEntriesRequest, done chan<- heartbeatAnswer) {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.open == nil { // Close is waiting for the calls that have started
-		done <- heartbeatAnswer{err: raft.ErrTransportShutdown}
-		return
-	}
-	t.wg.Go(func() {
+	started := t.startCall(func() {
 		var answer heartbeatAnswer
 		answer.err = t.append(id, to, &req, &answer.response)
 		done <- answer
 	})
+	if !started {
+		done <- heartbeatAnswer{err: raft.ErrTransportShutdown}
+	}
+}
+
+// startCall runs a call in the background, unless Close is already waiting for those that have started.
+func (t *Transport) startCall(call func()) (started bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.open == nil {
+		return false
+	}
+	t.wg.Go(call)
+	return true
 }

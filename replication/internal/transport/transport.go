@@ -95,9 +95,12 @@ func (t *Transport) Campaign(ctx context.Context) {
 	}
 }
 
+// pooledConns is how many idle connections to a peer are kept. Only a call finds out that one of them has been closed.
+const pooledConns = 3
+
 func (t *Transport) network(s raft.StreamLayer) *raft.NetworkTransport {
 	return raft.NewNetworkTransportWithConfig(&raft.NetworkTransportConfig{
-		Stream: s, MaxPool: 3, Timeout: t.conf.Timeout, Logger: t.conf.Logger,
+		Stream: s, MaxPool: pooledConns, Timeout: t.conf.Timeout, Logger: t.conf.Logger,
 		MaxRPCsInFlight: 1, // one append that fails in a pipeline can stop it until the leader restarts
 	})
 }
