@@ -133,10 +133,10 @@ func TestModemsOfARelayWithoutPower(t *testing.T) {
 	long.ProofOnly(t)
 	w := newModemFederation(t, "")
 	w.transfer("before the power cut", "MGL", "GWA", 200_000)
-	_, follower := w.relays()
-	w.sites[follower].modem.Set(hosts.Quality{Loss: 1})
-	w.transfer("a relay has lost its power", "MGL", "GWA", 200_000)
-	w.sites[follower].modem.Set(goodModem)
+	leader, _ := w.relays()
+	w.sites[leader].modem.Set(hosts.Quality{Loss: 1})
+	w.transfer("the leader, which also relays, has lost its power", "MGL", "GWA", 200_000)
+	w.sites[leader].modem.Set(goodModem)
 	w.follow()
 }
 

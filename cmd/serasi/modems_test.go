@@ -142,6 +142,8 @@ func TestModemsOfPoorQuality(t *testing.T) {
 	}
 	w.renumber("MGL")
 	w.transfer("a new address behind NAT", "MGL", "GWA", 200_000)
+	w.renumber("GWA")
+	w.transfer("a new address at the destination", "MGL", "GWA", 200_000)
 	w.sites["PLU"].modem.Set(withGoodDelay(hosts.Quality{MTU: 1000}))
 	w.renumber("PLU") // ends its connections, on which small packets would still pass
 	w.awaitDoctor("PLU", "wan.cut", "the handshake hung")
