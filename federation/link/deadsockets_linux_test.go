@@ -64,6 +64,7 @@ func (n *lossyNetwork) silence(t *testing.T, to *node) (end func()) {
 }
 
 // startOnTCP opens a port for each code. The first dials through the network that is returned, and the others echo.
+// They cannot dial the first, because that would prove to it that its silenced connections are dead.
 func startOnTCP(t *testing.T, codes ...string) (*lossyNetwork, []*node) {
 	t.Parallel()
 	network := &lossyNetwork{Network: link.ForMembers(nil)}
@@ -72,7 +73,7 @@ func startOnTCP(t *testing.T, codes ...string) (*lossyNetwork, []*node) {
 		n := &node{id: code, self: identity(t, code), reg: link.NewRegistry()}
 		config := link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg}
 		if i == 0 {
-			config.Network = network
+			config.Network, config.Shut = network, true
 		}
 		port, err := link.Listen(config)
 		if err != nil {
