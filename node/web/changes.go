@@ -1,10 +1,16 @@
 package web
 
 import (
+	"crypto/hmac"
 	"crypto/rand"
+	"crypto/sha256"
+	"encoding/base32"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
+
+	"github.com/hashicorp/golang-lru/v2/simplelru"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
@@ -17,18 +23,25 @@ const (
 	refreshHeader = "Serasi-Refresh"
 
 	// stampLife ends what somebody can learn who has lost access: that one more change was made.
-	stampLife    = 30 * time.Minute
+	stampLife = 30 * time.Minute
+	// stampPeriod is how long equal parts get the same stamp. Its life counts from the beginning of that period.
+	stampPeriod  = 5 * time.Minute
 	stampLetters = 10
 	maxStamps    = 20_000
 )
 
 // Changes tells open pages which of their parts are out of date. Each part has an unguessable stamp. Asking about
 // it reads no case, so a waiting page does not fill the audit trail.
+//
+// Equal parts share a stamp, so the table of stamps does not grow with the tabs that show them. A full table forgets
+// the stamp that has gone unasked for longest: an open page would read its part again, and so push out another.
 type Changes struct {
+	secret []byte // makes shared stamps unguessable
+
 	mu      sync.Mutex // guards those below
 	writes  uint64
 	written map[string]uint64 // the number of the last write, by the id of a case or a handoff, or by stepEnded
-	stamps  map[string]stamped
+	stamps  *simplelru.LRU[string, stamped]
 	wake    chan struct{} // closed at the next write; nil while nobody waits
 }
 
@@ -50,7 +63,8 @@ const anyReferral = "referrals"
 
 // NewChanges returns one whose Wrote must hear of every write.
 func NewChanges() *Changes {
-	return &Changes{written: map[string]uint64{}, stamps: map[string]stamped{}}
+	stamps, _ := simplelru.NewLRU[string, stamped](maxStamps, nil) // it refuses only a size below one
+	return &Changes{secret: []byte(rand.Text()), written: map[string]uint64{}, stamps: stamps}
 }
 
 // chartTables are the tables of a case from which the stamped parts are made.
@@ -135,22 +149,34 @@ func (s Stamper) stamp(about []string, until time.Time, isTrue func() bool) stri
 	if c == nil || len(about) == 0 {
 		return ""
 	}
-	if last := s.now.Add(stampLife); until.IsZero() || until.After(last) {
+	if last := s.now.Truncate(stampPeriod).Add(stampLife); until.IsZero() || until.After(last) {
 		until = last
 	}
-	stamp := rand.Text()[:stampLetters]
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	if len(c.stamps) >= maxStamps { // the open pages read their parts once more
-		clear(c.stamps)
-	}
-	c.stamps[stamp] = stamped{about, s.writes, until, isTrue}
+	// Writes to other cases do not count, so that they do not set equal parts apart.
+	part := stamped{about, min(s.writes, c.lastWrite(about)), until, isTrue}
+	stamp := c.nameOf(part)[:stampLetters]
+	c.stamps.Add(stamp, part)
 	return stamp
 }
 
-// holds is false for the zero value. The caller holds mu.
-func (c *Changes) holds(s stamped, now time.Time) bool {
-	return now.Before(s.until) && !slices.ContainsFunc(s.about, func(key string) bool { return c.written[key] > s.writes })
+// nameOf returns the same text for equal parts. Functions cannot be compared, so a part with one equals no other.
+func (c *Changes) nameOf(s stamped) string {
+	if s.isTrue != nil {
+		return rand.Text()
+	}
+	mac := hmac.New(sha256.New, c.secret)
+	_, _ = fmt.Fprintln(mac, s.about, s.writes, s.until.UnixNano()) // a hash takes all
+	return base32.StdEncoding.EncodeToString(mac.Sum(nil))
+}
+
+// lastWrite returns the number of the last write to any of some keys. The caller holds mu.
+func (c *Changes) lastWrite(keys []string) (last uint64) {
+	for _, key := range keys {
+		last = max(last, c.written[key])
+	}
+	return last
 }
 
 // outdated returns the places of such stamps in a list, and a channel that is closed at the next write.
@@ -158,28 +184,29 @@ func (c *Changes) outdated(stamps []string, now time.Time) (places []int, wake <
 	if c == nil || len(stamps) == 0 {
 		return nil, nil
 	}
-	unwritten, wake := c.unwritten(stamps, now)
-	for i, stamp := range stamps {
-		s, holds := unwritten[stamp]
-		if !holds || s.isTrue != nil && !s.isTrue() { // outside the lock, for which each write of the store waits
+	checks, wake := c.checksOf(stamps, now)
+	for i, isTrue := range checks {
+		if isTrue != nil && !isTrue() { // outside the lock, for which each write of the store waits
 			places = append(places, i)
 		}
 	}
 	return places, wake
 }
 
-// unwritten returns the stamps that neither a write nor the time has ended.
-func (c *Changes) unwritten(stamps []string, now time.Time) (map[string]stamped, <-chan struct{}) {
+// checksOf returns for each stamp the function that says whether it is still true, or nil if it is true without one.
+func (c *Changes) checksOf(stamps []string, now time.Time) ([]func() bool, <-chan struct{}) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	left := map[string]stamped{}
-	for _, stamp := range stamps {
-		if s := c.stamps[stamp]; c.holds(s, now) {
-			left[stamp] = s
+	checks := make([]func() bool, len(stamps))
+	for i, stamp := range stamps {
+		s, _ := c.stamps.Get(stamp) // the time of an unknown stamp has passed
+		checks[i] = s.isTrue
+		if !now.Before(s.until) || c.lastWrite(s.about) > s.writes {
+			checks[i] = func() bool { return false }
 		}
 	}
 	if c.wake == nil {
 		c.wake = make(chan struct{})
 	}
-	return left, c.wake
+	return checks, c.wake
 }

@@ -42,6 +42,7 @@ var fences = map[string][]string{
 	"github.com/pquerna/otp":              {}, // tests use it as the app
 	"golang.org/x/crypto/argon2":          {"node/platform/access", "node/platform/vault"},
 	"github.com/RoaringBitmap/roaring/v2": {"node/cases/search", "node/office/caselist"},
+	"github.com/hashicorp/golang-lru/v2":  {"node/web"},
 	"github.com/a-h/templ":                {"node/web/..."},
 	"github.com/nicksnyder/go-i18n/v2":    {"node/web/i18n"},
 	"github.com/yuin/goldmark":            {"node/web/handbook"},
