@@ -33,7 +33,7 @@ type houseRun struct {
 	*benchOffice
 	machine                cheapMachine
 	residents, days, loads int
-	doseDays               int
+	doseDays, tabs         int
 }
 
 func (a Commands) benchHouse() *cobra.Command {
@@ -48,12 +48,14 @@ func (a Commands) benchHouse() *cobra.Command {
 	cmd.Flags().IntVar(&r.doseDays, "dose-days", 2,
 		a.T("hari dengan dua belas dosis tiap penghuni", "days with twelve doses for each resident"))
 	cmd.Flags().IntVar(&r.loads, "loads", 60, a.T("berapa kali tiap halaman dibuka", "how often each page is loaded"))
+	cmd.Flags().IntVar(&r.tabs, "tabs", 0,
+		a.T("tab yang lalu dibiarkan terbuka pada daftar obat", "tabs that are then left open on the medicine round"))
 	cmd.Flags().IntVar(&r.machine.fsyncMS, "fsync-ms", 20,
 		a.T("tambahan waktu tiap fsync; perlu strace", "time added to each fsync; needs strace"))
 	return a.benchFleet(cmd, &in, func(ctx context.Context) (_ []finding, err error) {
 		err = cmp.Or(exit.CheckRange("--residents", r.residents, 1, 500), exit.CheckRange("--days", r.days, 0, 10_000),
 			exit.CheckRange("--loads", r.loads, 1, 10_000), exit.CheckRange("--fsync-ms", r.machine.fsyncMS, 0, 1000),
-			exit.CheckRange("--dose-days", r.doseDays, 1, 3000))
+			exit.CheckRange("--dose-days", r.doseDays, 1, 3000), exit.CheckRange("--tabs", r.tabs, 0, 1000))
 		if err != nil {
 			return nil, err
 		}
@@ -164,5 +166,13 @@ func (r *houseRun) measure(ctx context.Context, house string) ([]finding, error)
 		return nil, err
 	}
 	all, err := serverTimes(string(log))
-	return slices.DeleteFunc(all, func(f finding) bool { return !strings.HasPrefix(f.Name, "GET ") }), err
+	if err != nil {
+		return nil, err
+	}
+	pages := slices.DeleteFunc(all, func(f finding) bool { return !strings.HasPrefix(f.Name, "GET ") })
+	if r.tabs == 0 {
+		return pages, nil
+	}
+	idle, err := r.idleTabs(ctx, nurse, house+"/obat", r.tabs)
+	return append(pages, idle...), err
 }
