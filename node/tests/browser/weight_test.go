@@ -97,7 +97,7 @@ func (p *tab) loaded() load {
 
 // What a page may weigh on the wire, in bytes, and how often it may ask.
 const (
-	firstLoad    = 17 << 10
+	firstLoad    = 16 << 10
 	nextPage     = 8 << 10
 	mostRequests = 6
 	mostAsset    = 10 << 10 // style, script, each

@@ -37,8 +37,21 @@ if (me) {
 
 for (const button of all('[data-print]')) {
   button.hidden = false;
-  button.addEventListener('click', () => print());
+  button.onclick = () => print();
 }
+
+// A text is copied by one press, where the browser lets pages do so. A live part brings new buttons when it is renewed.
+const offerCopies = () => {
+  for (const button of all('[data-copy]')) {
+    button.hidden = !navigator.clipboard;
+    button.onclick = async () => {
+      await navigator.clipboard.writeText(document.getElementById(button.dataset.copy).innerText);
+      say.textContent = button.dataset.done;
+    };
+  }
+};
+offerCopies();
+addEventListener('renewed', offerCopies);
 
 // The open menu covers the page, so it closes when the reader turns to something else.
 for (const menu of all('.menu')) {

@@ -14,6 +14,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 
 	"github.com/andybalholm/brotli"
@@ -110,7 +111,42 @@ func publish(from, pattern, to, stem string) (string, error) {
 	if err != nil {
 		return "", err
 	}
+	if filepath.Ext(pattern) == ".css" {
+		if content, err = shortenTokens(content); err != nil {
+			return "", err
+		}
+	}
 	return write(to, stem, filepath.Ext(pattern), content)
+}
+
+// token matches the name of a custom property, and the space that esbuild leaves after its colon.
+var token = regexp.MustCompile(`(--[a-z][\w-]*)(: )?`)
+
+// shortenTokens renames each custom property after its place among the tokens, so that all styles agree on the name.
+// esbuild keeps these names, because a script might read them. None of ours does.
+func shortenTokens(style []byte) ([]byte, error) {
+	tokens, err := bundle("assets", "0-tokens.css")
+	if err != nil {
+		return nil, err
+	}
+	short := map[string]string{}
+	for _, m := range token.FindAllSubmatch(tokens, -1) {
+		if name := string(m[1]); short[name] == "" {
+			short[name] = "--" + strconv.FormatInt(int64(len(short)), 36)
+		}
+	}
+	var errs []error
+	style = token.ReplaceAllFunc(style, func(found []byte) []byte {
+		name, isDeclared := strings.CutSuffix(string(found), ": ")
+		if short[name] == "" {
+			errs = append(errs, fmt.Errorf("there is no token %s", name))
+		}
+		if isDeclared {
+			return []byte(short[name] + ":")
+		}
+		return []byte(short[name])
+	})
+	return style, errors.Join(errs...)
 }
 
 // publishOnDemand makes the module that the script imports when it needs it, and returns its name.

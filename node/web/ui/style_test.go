@@ -68,8 +68,9 @@ func TestEveryStyledClassIsDrawn(t *testing.T) {
 			}
 		}
 	}
-	class := regexp.MustCompile(`\.(([a-z]+-)?[a-z][\w-]*)`)
+	class, address := regexp.MustCompile(`\.(([a-z]+-)?[a-z][\w-]*)`), regexp.MustCompile(`url\([^)]*\)`)
 	for path, css := range readFiles(t, "../assets/[^0]*.css", "../assets/parts/*.css") {
+		css = address.ReplaceAllString(css, "") // the ending of a file is no class
 		for _, m := range class.FindAllStringSubmatch(cssComment.ReplaceAllString(css, ""), -1) {
 			if !drawn[m[1]] && !drawn[m[2]] { // "tag-" + kind draws .tag-bad
 				t.Errorf("%s: no component draws %s", path, m[0])

@@ -1,1 +1,0 @@
-(()=>{var t=()=>{for(let e of document.querySelectorAll("[data-copy]"))e.hidden=!navigator.clipboard,e.onclick=async()=>{await navigator.clipboard.writeText(document.getElementById(e.dataset.copy).innerText),document.getElementById("kabar").textContent=e.dataset.done}};t();addEventListener("renewed",t);})();
