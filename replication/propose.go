@@ -7,6 +7,8 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"serasi/replication/internal/fsm"
 	"serasi/replication/ledger"
 	"serasi/replication/participation"
@@ -177,38 +179,28 @@ func (l *Log) SetBudget(limit Budget) {
 	l.budgets.mu.Lock()
 	defer l.budgets.mu.Unlock()
 	l.budgets.limit = limit.filled()
+	for _, bucket := range l.budgets.all {
+		bucket.SetLimit(rate.Limit(l.budgets.limit.PerSecond))
+		bucket.SetBurst(l.budgets.limit.Burst)
+	}
 }
 
-// budgets is what each member may still propose.
+// budgets is what each member may still propose. Only the leader asks it, before it appends a proposal to the log.
+// Applying an entry never does, so the leader's clock cannot make the ledgers of two nodes differ.
 type budgets struct {
 	mu    sync.Mutex // guards both
 	limit Budget
-	all   map[string]memberBudget
-}
-
-type memberBudget struct {
-	left float64
-	at   time.Time
+	all   map[string]*rate.Limiter
 }
 
 func (b *budgets) spend(from string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()
-	limit := b.limit
 	if b.all == nil {
-		b.all = map[string]memberBudget{}
+		b.all = map[string]*rate.Limiter{}
 	}
-	now := time.Now()
-	p, known := b.all[from]
-	if !known {
-		p = memberBudget{float64(limit.Burst), now}
+	if b.all[from] == nil {
+		b.all[from] = rate.NewLimiter(rate.Limit(b.limit.PerSecond), b.limit.Burst)
 	}
-	p.left = min(float64(limit.Burst), p.left+now.Sub(p.at).Seconds()*limit.PerSecond)
-	p.at = now
-	ok := p.left >= 1
-	if ok {
-		p.left--
-	}
-	b.all[from] = p
-	return ok
+	return b.all[from].Allow()
 }

@@ -5,16 +5,21 @@ import (
 	"sync"
 	"time"
 
+	"golang.org/x/time/rate"
+
 	"serasi/node/domain"
 )
 
-// A rate is how many calls a second somebody may make, and how many at once after a rest.
-type rate struct{ perSecond, burst float64 }
+// An allowance is how many calls a second somebody may make, and how many at once after a rest.
+type allowance struct {
+	perSecond rate.Limit
+	burst     int
+}
 
 var (
-	readRate     = rate{200, 400} // of one program
-	writeRate    = rate{10, 100}
-	strangerRate = rate{10, 100} // of one network without a token that works
+	readRate     = allowance{200, 400} // of one program
+	writeRate    = allowance{10, 100}
+	strangerRate = allowance{10, 100} // of one network without a token that works
 )
 
 const (
@@ -28,8 +33,8 @@ const (
 )
 
 type bucket struct {
-	spent float64
-	at    time.Time
+	tokens *rate.Limiter
+	usedAt time.Time
 }
 
 // A limiter counts what each caller has used.
@@ -39,20 +44,21 @@ type limiter struct {
 	large   map[string]int
 }
 
-func (l *limiter) allow(who string, r rate, now time.Time) bool {
+func (l *limiter) allow(who string, a allowance, now time.Time) bool {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.buckets == nil || len(l.buckets) >= maxBuckets { // to forget gives each one burst more
 		l.buckets = map[string]bucket{}
 	}
-	b := l.buckets[who]
-	b = bucket{max(0, b.spent-domain.Elapsed(now, b.at).Seconds()*r.perSecond), now}
-	allowed := b.spent+1 <= r.burst
-	if allowed {
-		b.spent++
+	b, known := l.buckets[who]
+	// An empty rate.Limiter would refuse every call until a clock that was set back has caught up.
+	clockWentBack := now.Add(time.Second).Before(b.usedAt)
+	if !known || clockWentBack {
+		b.tokens = rate.NewLimiter(a.perSecond, a.burst)
 	}
+	b.usedAt = now
 	l.buckets[who] = b
-	return allowed
+	return b.tokens.AllowN(now, 1)
 }
 
 // holdLarge reserves the memory for a large body, or returns nil.
