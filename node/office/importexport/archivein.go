@@ -49,7 +49,7 @@ func unpackArchive(content []byte) (*unpackedArchive, error) {
 	if err != nil {
 		return nil, err
 	}
-	broken := explainRefusal(&sheet.Refusal{Cause: sheet.Broken})
+	broken := sheet.Explain(&sheet.Refusal{Cause: sheet.Broken})
 	if decodeJSON(raw, &m) != nil || m.Format != 1 || len(m.Files) > maxFolderFiles {
 		return nil, broken
 	}

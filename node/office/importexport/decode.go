@@ -1,7 +1,6 @@
 package importexport
 
 import (
-	"errors"
 	"fmt"
 	"regexp"
 	"slices"
@@ -39,7 +38,7 @@ type parsedTable struct {
 func decode(content []byte, g headingGuesser) (parsedTable, error) {
 	book, err := readBook(content)
 	if err != nil {
-		return parsedTable{}, explainRefusal(err)
+		return parsedTable{}, sheet.Explain(err)
 	}
 	t := parsedTable{format: FileFormat{Type: book.Format, Separator: book.Separator, From1904: book.From1904}}
 	book.Sheets = g.partSideBySide(book.Sheets)
@@ -62,7 +61,7 @@ func decode(content []byte, g headingGuesser) (parsedTable, error) {
 		case s.Hidden:
 			info.Left = SheetHidden
 		case s.Cut != nil && (likely || len(book.Sheets) == 1):
-			return t, explainRefusal(s.Cut)
+			return t, sheet.Explain(s.Cut)
 		case s.Cut != nil, h.end == 0, info.Rows == 0:
 			info.Left = SheetNoTable
 		case !likely:
@@ -76,13 +75,13 @@ func decode(content []byte, g headingGuesser) (parsedTable, error) {
 			return t, fileFault("holds too many different tables; split it")
 		}
 		if len(t.rows) > 3*MaxRows { // rows that are set aside take memory, too
-			return t, explainRefusal(&sheet.Refusal{Cause: sheet.TooLong})
+			return t, sheet.Explain(&sheet.Refusal{Cause: sheet.TooLong})
 		}
 		if len(t.headings) > sheet.MaxColumns {
-			return t, explainRefusal(&sheet.Refusal{Cause: sheet.TooWide})
+			return t, sheet.Explain(&sheet.Refusal{Cause: sheet.TooWide})
 		}
 		if len(t.rows)*len(t.headings) > 3*maxCells {
-			return t, explainRefusal(&sheet.Refusal{Cause: sheet.TooLarge})
+			return t, sheet.Explain(&sheet.Refusal{Cause: sheet.TooLarge})
 		}
 	}
 	switch n := t.dataRows(); {
@@ -91,7 +90,7 @@ func decode(content []byte, g headingGuesser) (parsedTable, error) {
 	case n == 0:
 		return t, fileFault("has no row of headings on a visible sheet; put one above the rows, as in the template")
 	case n > MaxRows:
-		return t, explainRefusal(&sheet.Refusal{Cause: sheet.TooLong})
+		return t, sheet.Explain(&sheet.Refusal{Cause: sheet.TooLong})
 	}
 	for i, r := range t.rows {
 		t.rows[i].Cells = append(r.Cells, make([]string, max(0, len(t.headings)-len(r.Cells)))...)
@@ -321,35 +320,4 @@ func (u *Upload) judgeRows(rows []ImportRow, today time.Time) {
 
 func fileFault(words string) error {
 	return domain.Faulty(domain.Fault{Field: "file", Words: words})
-}
-
-// explainRefusal names the cause and the step that helps.
-func explainRefusal(err error) error {
-	r, ok := errors.AsType[*sheet.Refusal](err)
-	if !ok {
-		return err
-	}
-	switch r.Cause {
-	case sheet.Empty:
-		return fileFault("is empty")
-	case sheet.Locked:
-		return fileFault("is locked with a password; open it, remove the password and save it again")
-	case sheet.OldExcel:
-		return fileFault("is an old Excel file (.xls); save it as .xlsx or CSV")
-	case sheet.OtherFormat:
-		return fileFault("is a workbook in another format (XLSB, XML or Numbers); save it as .xlsx")
-	case sheet.NoTable:
-		return fileFault("holds no table; copy the table into a spreadsheet and save it as .xlsx")
-	case sheet.Packed:
-		return fileFault("is a packed archive; unpack it and upload the table inside")
-	case sheet.TooLarge:
-		return fileFault("is too large once unpacked; split it")
-	case sheet.TooLong:
-		return fileFault(fmt.Sprintf("has more than %d rows; split it", MaxRows))
-	case sheet.TooWide:
-		return fileFault(fmt.Sprintf("has more than %d columns", sheet.MaxColumns))
-	case sheet.LongCell:
-		return fileFault(fmt.Sprintf("has a cell of more than %d characters in row %d", sheet.MaxCell, r.Row))
-	}
-	return fileFault("is damaged or incomplete; save or download it again")
 }

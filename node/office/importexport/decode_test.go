@@ -27,7 +27,6 @@ func TestDecodeCSV(t *testing.T) {
 		"commas, quotes":         {"Nama,Alamat\n\"Siti, binti A\",\"Jl. \"\"X\"\"\"\n", "Nama|Alamat", `Siti, binti A|Jl. "X"`, 2, 1},
 		"tabs":                   {"Nama\tNIK\nSiti\t1\nBudi\t2", "Nama|NIK", "Siti|1", 2, 2},
 		"sep line":               {"sep=,\nNama,NIK\nSiti;x,1\n", "Nama|NIK", "Siti;x|1", 2, 1},
-		"Windows-1252":           {"Nama;Alamat\nRen\xe9;Caf\xe9\n", "Nama|Alamat", "René|Café", 2, 1},
 		"UTF-16":                 {"\xff\xfeN\x00a\x00m\x00a\x00;\x00N\x00I\x00K\x00\n\x00S\x00;\x001\x00\n\x00", "Nama|NIK", "S|1", 2, 1},
 		"titles and blank rows":  {"DAFTAR PM 2025;;\n\nNo;Nama;L/P\n1;Siti;P\n;;\n2;Budi;L\n;;\n", "No|Nama|L/P", "1|Siti|P", 4, 2},
 		"a longer row":           {"Nama;NIK\nSiti;1;lebih\n", "Nama|NIK|", "Siti|1|lebih", 2, 1},
@@ -50,6 +49,30 @@ func TestDecodeCSV(t *testing.T) {
 		})
 	}
 }
+
+func TestAFileInACodePageIsRefusedWithItsFirstBadRow(t *testing.T) {
+	const advice = "; di Excel, simpan sebagai CSV UTF-8 atau .xlsx"
+	for name, tt := range map[string]struct{ file, want string }{
+		"Windows-1252":            {"Nama;Ket\r\n" + strings.Repeat("Siti;a\r\n", 80) + "Ma\x92ruf;b\r\nRen\xe9;c\r\n", "baris 82" + advice},
+		"at the start of a row":   {"Nama;Ket\r\r\x83ko;b\r", "baris 3" + advice},
+		"below a cell of lines":   {"Nama;Ket\nSiti;\"a\nb\nc\"\nRen\xe9;d\n", "baris 3" + advice},
+		"in a cell of lines":      {"Nama;Ket\nSiti;\"a\nb\n\xb15 km\"\n", "baris 2" + advice},
+		"a zero byte":             {"Nama;L/P\nAn\x00di;L\n", "baris 2" + advice},
+		"UTF-16 without its mark": {"N\x00a\x00m\x00a\x00\n\x00S\x00", "baris 1" + advice},
+		"a web page":              {"<table>\n<tr><td>Nama\n<td>Ket<tr><td>Ren\xe9<td>a</table>", "baris 2" + advice},
+		"a register in JSON":      {"{\"people\": [\n{\"name\": \"Ren\xe9\"}]}", "baris 2 bukan teks UTF-8"},
+		"a picture":               {"\xff\xd8\xff\xe0\x00\x10JFIF\x00\x01\x01", domain.Indonesian.Words(noTable)},
+		"a PDF":                   {"%PDF-1.7\n%\xe2\xe3", domain.Indonesian.Words(noTable)},
+	} {
+		_, _, err := importexport.Decode([]byte(tt.file))
+		faults := domain.SayFaults(domain.Indonesian, err)
+		if len(faults) != 1 || !strings.Contains(faults[0].Words, tt.want) {
+			t.Errorf("%s: got %v, want %q", name, faults, tt.want)
+		}
+	}
+}
+
+const noTable = "holds no table; copy the table into a spreadsheet and save it as .xlsx"
 
 func TestDecodeRefuses(t *testing.T) {
 	for name, file := range map[string][]byte{

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/domain"
+	"serasi/node/domain/input/textfile"
 	"serasi/node/office/importexport/sheet"
 	"serasi/node/office/report"
 )
@@ -37,9 +39,13 @@ func decodeJSON(content []byte, into any) error {
 
 // readBook is sheet.Read, and also reads the JSON register as the table that its CSV is.
 func readBook(content []byte) (sheet.Book, error) {
-	text := bytes.TrimLeft(content, "\ufeff \t\r\n")
-	if !bytes.HasPrefix(text, []byte("{")) || !bytes.Contains(text, []byte(`":`)) {
+	start, _ := textfile.DecodeStart(content)
+	if !bytes.HasPrefix(bytes.TrimSpace(start), []byte("{")) || !bytes.Contains(start, []byte(`":`)) {
 		return sheet.Read(content)
+	}
+	text, err := textfile.Decode(content)
+	if err != nil {
+		return sheet.Book{}, domain.Faulty(domain.Fault{Field: "file", Words: err.Error()})
 	}
 	var feed looseFeed
 	if err := decodeJSON(text, &feed); err != nil {

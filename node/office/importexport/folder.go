@@ -45,17 +45,17 @@ type zippedFolder struct {
 
 func (z *zippedFolder) read(f *zip.File) ([]byte, error) {
 	if z.unpacked += f.UncompressedSize64; f.UncompressedSize64 > domain.MaxDocument || z.unpacked > maxFolder {
-		return nil, explainRefusal(&sheet.Refusal{Cause: sheet.TooLarge})
+		return nil, sheet.Explain(&sheet.Refusal{Cause: sheet.TooLarge})
 	}
 	if f.Flags&1 != 0 {
-		return nil, explainRefusal(&sheet.Refusal{Cause: sheet.Locked})
+		return nil, sheet.Explain(&sheet.Refusal{Cause: sheet.Locked})
 	}
 	if r, err := f.Open(); err == nil {
 		if content, err := io.ReadAll(r); err == nil && r.Close() == nil {
 			return content, nil
 		}
 	}
-	return nil, explainRefusal(&sheet.Refusal{Cause: sheet.Broken})
+	return nil, sheet.Explain(&sheet.Refusal{Cause: sheet.Broken})
 }
 
 // openFolder returns the documents of a ZIP and the content of its list.
@@ -148,7 +148,7 @@ func (svc *Service) fileOf(r *rowReader) ([]byte, error) {
 			if found, err := tx.Get(table.ImportRows, string(r.ID), pieceID(r.row.No, at), &piece); err != nil {
 				return err
 			} else if !found {
-				return explainRefusal(&sheet.Refusal{Cause: sheet.Broken})
+				return sheet.Explain(&sheet.Refusal{Cause: sheet.Broken})
 			}
 			content = append(content, piece...)
 		}

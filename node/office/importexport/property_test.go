@@ -62,7 +62,7 @@ func (p typist) save(table string) string {
 	}
 	text := strings.ReplaceAll(asCSV(table, oneOf(p.Rand, ';', ',', '\t', '|')), "\n", oneOf(p.Rand, "\n", "\r\n", "\r"))
 	text, _ = oneOf(p.Rand, unicode.UTF8, unicode.UTF8BOM, unicode.UTF16(unicode.LittleEndian, unicode.UseBOM),
-		unicode.UTF16(unicode.BigEndian, unicode.IgnoreBOM)).NewEncoder().String(text)
+		unicode.UTF16(unicode.BigEndian, unicode.UseBOM)).NewEncoder().String(text)
 	return text
 }
 

@@ -7,11 +7,11 @@ import "serasi/node/office/importexport/sheet"
 func ReadSheets(content []byte) (sheets [][][]string, err error) {
 	book, err := sheet.Read(content)
 	if err != nil {
-		return nil, explainRefusal(err)
+		return nil, sheet.Explain(err)
 	}
 	for _, s := range book.Sheets {
 		if s.Cut != nil {
-			return nil, explainRefusal(s.Cut)
+			return nil, sheet.Explain(s.Cut)
 		}
 		var rows [][]string
 		for _, r := range s.Rows {

@@ -13,6 +13,8 @@ import (
 	"unicode/utf8"
 
 	"golang.org/x/text/unicode/norm"
+
+	"serasi/node/domain/input/textfile"
 )
 
 // Limits on a file. They are far above what a balai has and far below what would hurt its node.
@@ -103,6 +105,7 @@ const (
 	OldExcel    Cause = "old Excel"
 	OtherFormat Cause = "another kind of workbook"
 	NoTable     Cause = "no table"
+	NotUTF8     Cause = "not UTF-8"
 	Packed      Cause = "an archive"
 	Broken      Cause = "broken"
 	TooLarge    Cause = "too large"
@@ -134,21 +137,47 @@ func Read(content []byte) (Book, error) {
 		return Book{}, refusal(OldExcel)
 	case begins("\x1f\x8b"), begins("Rar!"), begins("7z\xbc"):
 		return Book{}, refusal(Packed)
+	case begins("%PDF"):
+		return Book{}, refusal(NoTable)
 	}
-	text := decodeText(content)
+	decoded, whole := textfile.DecodeStart(content)
+	text := string(decoded)
 	start := strings.TrimSpace(text)
 	start = strings.ToLower(start[:min(len(start), 2000)])
+	isMarkup := strings.HasPrefix(start, "<")
+	readText := readCSV
 	switch {
+	case isMarkup && (strings.Contains(start, "<workbook") || strings.Contains(start, "<office:document")):
+		return Book{}, refusal(OtherFormat)
+	case isMarkup && strings.Contains(start, ">"):
+		readText = readHTML
+	}
+	switch {
+	case !whole && isBinary(content):
+		return Book{}, refusal(NoTable)
+	case !whole:
+		return Book{}, &Refusal{Cause: NotUTF8, Row: lastRowOf(text, readText)}
 	case start == "":
 		return Book{}, refusal(Empty)
-	case strings.Count(text, "\x00") > 1+len(text)/1000, begins("%PDF"):
-		return Book{}, refusal(NoTable)
-	case start[0] == '<' && (strings.Contains(start, "<workbook") || strings.Contains(start, "<office:document")):
-		return Book{}, refusal(OtherFormat)
-	case start[0] == '<' && strings.Contains(start, ">"):
-		return readHTML(text)
 	}
-	return readCSV(strings.ReplaceAll(text, "\x00", "\ufffd"))
+	return readText(text)
+}
+
+// isBinary tells a picture or a program from text in a wrong encoding, for which saving it again would help.
+func isBinary(content []byte) bool {
+	return bytes.ContainsAny(content[:min(len(content), 512)], "\x01\x02\x03\x04\x05\x06\x07\x08")
+}
+
+// lastRowOf returns the row, as a spreadsheet counts them, in which the start of a file ends.
+func lastRowOf(start string, readText func(string) (Book, error)) (row int) {
+	// A letter makes the last row count. The quotation mark ends a cell of several lines, if one is open.
+	book, _ := readText(start + `x"`) // the rows before a limit are still there
+	for _, s := range book.Sheets {
+		if len(s.Rows) > 0 {
+			row = s.Rows[len(s.Rows)-1].No
+		}
+	}
+	return max(row, 1)
 }
 
 // A bookBuilder collects cells for all decoders and holds them to the limits.

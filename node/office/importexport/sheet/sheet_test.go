@@ -53,8 +53,8 @@ func TestCellsKeepKindAndPlace(t *testing.T) {
 		"5 7|7|a b nnt;":            ods(odsRows),
 		"1 a b|1 < 2 ;2 |é ;":       []byte(page),
 		"1 a|b\nc ;3 \"d\" e|f\" ;": []byte(text),
-		"1 René|Mac ;":              []byte("Ren\x8e,Mac\r"),
-		"1 René|DOS ;":              []byte("Ren\x82\tDOS\r\n\x1a"),
+		"1 René|Mac ;":              []byte("René,Mac\r"),
+		"1 René|DOS ;":              []byte("René\tDOS\r\n\x1a"),
 	} {
 		book, err := sheet.Read(file)
 		if err != nil {
