@@ -56,22 +56,21 @@ func (c Content) name() string {
 
 func yearOf(h care.Holiday) string { return string(h.Day[:min(len(h.Day), len("2006"))]) }
 
-// Read checks the file of a circular: a form as JSON, all else as CSV. The error is Invalid.
+// Read checks the signed file of a circular: a form as JSON, all else as CSV. Nodes of every release must find the same in
+// those bytes, so Read decodes nothing; Prepare does that before the officers sign. The error is Invalid.
 func Read(kind string, file []byte) (c Content, err error) {
 	if len(file) > MaxFile {
-		return c, domain.Invalid.Because("the file of a circular has at most %d KiB", MaxFile>>10)
+		return c, errLargeFile
 	}
-	switch file = bytes.TrimPrefix(file, []byte("\ufeff")); kind {
-	case Form:
+	file = bytes.TrimPrefix(file, []byte(byteOrderMark))
+	list, isList := listKinds[kind]
+	switch {
+	case isList:
+		c, err = list.readSigned(file)
+	case kind == Form:
 		c.Form = new(forms.Form)
 		*c.Form, err = forms.Read(file)
-	case Laws:
-		c.Laws, err = readLaws(file)
-	case Holidays:
-		c.Holidays, err = readHolidays(file)
-	case Services:
-		c.Services, err = readServices(file)
-	case Withdrawal:
+	case kind == Withdrawal:
 		c.withdraws, err = readWithdrawal(file)
 	default:
 		err = domain.Invalid.Because("this program does not know that kind of circular")
@@ -81,6 +80,10 @@ func Read(kind string, file []byte) (c Content, err error) {
 	}
 	return c, nil
 }
+
+const byteOrderMark = "\ufeff"
+
+var errLargeFile = domain.Invalid.Because("the file of a circular has at most %d KiB", MaxFile>>10)
 
 // contentOf reads the file that a text names.
 func contentOf(t Text, file []byte) (Content, error) {
@@ -94,102 +97,130 @@ func contentOf(t Text, file []byte) (Content, error) {
 	return c, err
 }
 
-// rowsOf reads a table that begins with these columns. Spreadsheets in Indonesia put semicolons between them.
-func rowsOf(file []byte, most int, columns ...string) ([][]string, error) {
-	r := csv.NewReader(bytes.NewReader(file))
-	if bytes.HasPrefix(file, []byte(columns[0]+";")) {
-		r.Comma = ';'
-	}
-	rows, err := r.ReadAll()
-	if err != nil || len(rows) < 2 || len(rows) > most+1 || !slices.Equal(rows[0], columns) {
-		return nil, domain.Invalid.Because("this must be CSV with 1 to %d rows below the heading %s", most, strings.Join(columns, ","))
-	}
-	for _, row := range rows {
-		for i := range row {
-			row[i] = strings.TrimSpace(row[i])
-		}
-	}
-	return rows[1:], nil
+// A listKind is a kind of circular whose file is a table.
+type listKind struct {
+	columns []string
+	maxRows int
+	read    func([]listRow) (Content, error)
 }
 
-// line names a row as a spreadsheet counts it.
-func line(i int) string { return "line " + strconv.Itoa(i+2) }
+var listKinds = map[string]listKind{
+	Laws:     {[]string{"code", "title", "use", "valid_from", "valid_until", "replaced_by", "certainty"}, maxRows, readLaws},
+	Holidays: {[]string{"day", "name", "kind"}, maxHolidays, readHolidays},
+	Services: {[]string{"component", "name", "valid_from", "valid_until"}, maxRows, readServices},
+}
 
-func readHolidays(file []byte) (days []care.Holiday, err error) {
-	rows, err := rowsOf(file, maxHolidays, "day", "name", "kind")
-	if err != nil {
-		return nil, err
+// A listRow has one cell for each column of its listKind.
+type listRow struct {
+	no    int // as a spreadsheet shows it
+	cells []string
+}
+
+// field names a cell in a fault.
+func (r listRow) field(column string) string { return "line " + strconv.Itoa(r.no) + " " + column }
+
+func (k listKind) readSigned(file []byte) (Content, error) {
+	rows := k.signedRows(file)
+	if len(rows) == 0 || len(rows) > k.maxRows {
+		return Content{}, domain.Invalid.Because("this must be CSV with 1 to %d rows below the heading %s", k.maxRows, k.heading())
 	}
+	return k.read(rows)
+}
+
+func (k listKind) heading() string { return strings.Join(k.columns, ",") }
+
+// signedRows returns the rows below the heading, and none unless the file is CSV that begins with it.
+// Spreadsheets in Indonesia put semicolons between the columns.
+func (k listKind) signedRows(file []byte) (rows []listRow) {
+	r := csv.NewReader(bytes.NewReader(file))
+	if bytes.HasPrefix(file, []byte(k.columns[0]+";")) {
+		r.Comma = ';'
+	}
+	records, err := r.ReadAll()
+	if err != nil {
+		return nil
+	}
+	if len(records) == 0 || !slices.Equal(records[0], k.columns) {
+		return nil
+	}
+	for i, cells := range records[1:] {
+		for j := range cells {
+			cells[j] = strings.TrimSpace(cells[j])
+		}
+		rows = append(rows, listRow{no: i + 2, cells: cells})
+	}
+	return rows
+}
+
+func readHolidays(rows []listRow) (Content, error) {
+	var days []care.Holiday
 	var f domain.Checker
-	for i, row := range rows {
+	for _, r := range rows {
+		row := r.cells
 		h := care.Holiday{Day: domain.Day(row[0]), Name: row[1], Kind: row[2]}
-		f.NeedDay(line(i)+" day", h.Day)
-		f.Need(line(i)+" name", h.Name, domain.MaxValue)
-		f.OneOf(line(i)+" kind", h.Kind, care.DecreedKinds...)
+		f.NeedDay(r.field("day"), h.Day)
+		f.Need(r.field("name"), h.Name, domain.MaxValue)
+		f.OneOf(r.field("kind"), h.Kind, care.DecreedKinds...)
 		if slices.ContainsFunc(days, func(other care.Holiday) bool { return other.Day == h.Day }) {
-			f.Addf(line(i)+" day", "is there twice")
+			f.Addf(r.field("day"), "is there twice")
 		}
 		if days = append(days, h); yearOf(h) != yearOf(days[0]) {
-			f.Addf(line(i)+" day", "is of another year than the first")
+			f.Addf(r.field("day"), "is of another year than the first")
 		}
 	}
 	if year, _ := strconv.Atoi(yearOf(days[0])); len(f) == 0 && !(care.Calendar{Holidays: days}).Knows(year) {
-		return nil, domain.Invalid.Because("this is not the whole year: it has no national holiday whose date moves")
+		return Content{}, domain.Invalid.Because("this is not the whole year: it has no national holiday whose date moves")
 	}
-	return days, domain.Faulty(f...)
+	return Content{Holidays: days}, domain.Faulty(f...)
 }
 
 var isYear = regexp.MustCompile(`^\d{4}$`).MatchString
 
-func readLaws(file []byte) (laws []letter.Law, err error) {
-	rows, err := rowsOf(file, maxRows, "code", "title", "use", "valid_from", "valid_until", "replaced_by", "certainty")
+func readLaws(rows []listRow) (Content, error) {
+	var laws []letter.Law
 	var f domain.Checker
-	for i, row := range rows {
+	for _, r := range rows {
+		row := r.cells
 		l := letter.Law{Code: row[0], Title: row[1], Use: strings.Fields(row[2]), From: row[3], Until: row[4], ReplacedBy: row[5], Certainty: row[6]}
-		f.Need(line(i)+" code", l.Code, 80)
-		f.Need(line(i)+" title", l.Title, domain.MaxValue)
+		f.Need(r.field("code"), l.Code, 80)
+		f.Need(r.field("title"), l.Title, domain.MaxValue)
 		for _, use := range l.Use {
-			f.OneOf(line(i)+" use", use, letter.LawUses...)
+			f.OneOf(r.field("use"), use, letter.LawUses...)
 		}
 		if !isYear(l.From) {
-			f.NeedDay(line(i)+" valid_from", domain.Day(l.From))
+			f.NeedDay(r.field("valid_from"), domain.Day(l.From))
 		}
-		f.Day(line(i)+" valid_until", domain.Day(l.Until))
-		f.InOrder(line(i)+" valid_until", domain.Day(l.From), domain.Day(l.Until))
-		f.Text(line(i)+" replaced_by", l.ReplacedBy, 80)
-		f.OneOf(line(i)+" certainty", l.Certainty, "official", "practice", "assumed")
+		f.Day(r.field("valid_until"), domain.Day(l.Until))
+		f.InOrder(r.field("valid_until"), domain.Day(l.From), domain.Day(l.Until))
+		f.Text(r.field("replaced_by"), l.ReplacedBy, 80)
+		f.OneOf(r.field("certainty"), l.Certainty, "official", "practice", "assumed")
 		if slices.ContainsFunc(laws, func(other letter.Law) bool { return strings.EqualFold(other.Code, l.Code) }) {
-			f.Addf(line(i)+" code", "is there twice")
+			f.Addf(r.field("code"), "is there twice")
 		}
 		laws = append(laws, l)
 	}
-	if err != nil {
-		return nil, err
-	}
-	return laws, domain.Faulty(f...)
+	return Content{Laws: laws}, domain.Faulty(f...)
 }
 
-func readServices(file []byte) (lines []care.CatalogueLine, err error) {
-	rows, err := rowsOf(file, maxRows, "component", "name", "valid_from", "valid_until")
-	if err != nil {
-		return nil, err
-	}
+func readServices(rows []listRow) (Content, error) {
+	var lines []care.CatalogueLine
 	var f domain.Checker
-	for i, row := range rows {
+	for _, r := range rows {
+		row := r.cells
 		l := care.CatalogueLine{Component: row[0], Name: row[1], From: domain.Day(row[2]), Until: domain.Day(row[3])}
-		f.OneOf(line(i)+" component", l.Component, care.Components...)
-		f.Need(line(i)+" name", l.Name, 80)
-		f.Day(line(i)+" valid_from", l.From)
-		f.Day(line(i)+" valid_until", l.Until)
-		f.InOrder(line(i)+" valid_until", l.From, l.Until)
+		f.OneOf(r.field("component"), l.Component, care.Components...)
+		f.Need(r.field("name"), l.Name, 80)
+		f.Day(r.field("valid_from"), l.From)
+		f.Day(r.field("valid_until"), l.Until)
+		f.InOrder(r.field("valid_until"), l.From, l.Until)
 		if slices.ContainsFunc(lines, func(other care.CatalogueLine) bool {
 			return other.Component == l.Component && strings.EqualFold(other.Name, l.Name)
 		}) {
-			f.Addf(line(i)+" name", "is there twice")
+			f.Addf(r.field("name"), "is there twice")
 		}
 		lines = append(lines, l)
 	}
-	return lines, domain.Faulty(f...)
+	return Content{Services: lines}, domain.Faulty(f...)
 }
 
 // use puts content into use at this balai.

@@ -42,6 +42,10 @@ func (s *Service) Propose(ctx context.Context, by domain.Actor, kind, title stri
 	if err != nil {
 		return Paper{}, err
 	}
+	file, err = Prepare(kind, file)
+	if err != nil {
+		return Paper{}, err
+	}
 	t, err := Compose(kind, title, file, s.cfg.Clock())
 	return all.PaperFor(t, file), err
 }

@@ -59,7 +59,7 @@ func ParseText(s string) (t Text, err error) {
 	return Text{}, domain.Faulty(domain.Fault{Field: "text", Words: "is not the text of a circular"})
 }
 
-// Compose checks a file, and returns the text of its first version. Next raises the version above
+// Compose checks a file from Prepare, and returns the text of its first version. Next raises the version above
 // those that are published. The error is Invalid.
 func Compose(kind, title string, file []byte, now time.Time) (Text, error) {
 	var f domain.Checker

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
+	"serasi/node/domain/input/textfile"
 	"serasi/node/office/circular"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -90,6 +91,10 @@ func (v *visit) handIn() error {
 	text, err := v.sent(circular.MaxPaper)
 	if err != nil {
 		return err
+	}
+	text, err = textfile.Decode(text)
+	if err != nil {
+		return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "file", Words: err.Error()}), v.showHandIn)
 	}
 	var p circular.Paper
 	if json.Unmarshal(text, &p) != nil || p.Approval == nil {

@@ -102,6 +102,11 @@ func (a Commands) circularPublish() *cobra.Command {
 		if err := a.Need(&title, "title", a.T("Judul edaran", "Title of the circular")); err != nil {
 			return err
 		}
+		a.NameField("file", "FILE")
+		file, err = circular.Prepare(args[0], file)
+		if err != nil {
+			return err
+		}
 		a.NameField("kind", "KIND")
 		t, err := circular.Compose(args[0], title, file, time.Now())
 		if err != nil {
