@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"golang.org/x/term"
+
+	"serasi/node/domain/input/textfile"
 )
 
 // console asks and tells in plain text, which every terminal of Windows and macOS shows alike.
@@ -69,8 +71,7 @@ func (c *console) secret(file, flag, question string) ([]byte, error) {
 		if err != nil {
 			return nil, badInput("--"+flag, err)
 		}
-		line, _, _ := bytes.Cut(content, []byte("\n"))
-		return bytes.TrimRight(line, "\r"), nil
+		return content, nil
 	}
 	if c.keyboard == nil {
 		line, err := c.ask(flag, question)
@@ -83,14 +84,21 @@ func (c *console) secret(file, flag, question string) ([]byte, error) {
 
 func (c *console) newSecret(file, flag, question string) ([]byte, error) {
 	first, err := c.secret(file, flag, question)
-	if err != nil || file != "" || c.keyboard == nil {
-		return first, err
+	if err != nil {
+		return nil, err
+	}
+	secret, err := textfile.Secret(first)
+	if err != nil {
+		return nil, badInput("--"+flag, err)
+	}
+	if file != "" || c.keyboard == nil {
+		return secret, nil
 	}
 	again, err := c.secret("", flag, c.pick("Sekali lagi", "Once more"))
 	if err == nil && !bytes.Equal(first, again) {
 		return nil, badInput("--"+flag, errors.New(c.pick("kedua ketikan berbeda", "the two are not alike")))
 	}
-	return first, err
+	return secret, err
 }
 
 func (c *console) confirm(word, question string) error {

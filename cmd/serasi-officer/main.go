@@ -66,7 +66,7 @@ func run(args []string, stdin io.Reader, stdout, stderr io.Writer) int {
 	root.PersistentFlags().BoolVar(&c.yes, "yes", false, c.pick("jawab ya untuk semua konfirmasi", "confirm everything"))
 	root.AddCommand(officercmd.Terminal{
 		Language: c.language, Stdin: c.stdin, Stdout: stdout,
-		Tell: c.tell, Facts: c.facts, Need: c.need, Secret: c.secret, NewSecret: c.newSecret, Confirm: c.confirm,
+		Tell: c.tell, Facts: c.facts, Need: c.need, UndecodedSecret: c.secret, NewSecret: c.newSecret, Confirm: c.confirm,
 		BadInput: badInput, NotAllowed: notAllowed,
 	}.Commands()...)
 	if len(args) > 0 && args[0] == "officer" { // as the guide and the servers write it

@@ -1,13 +1,13 @@
 package server
 
 import (
-	"crypto/tls"
 	"errors"
 	"os"
 	"path/filepath"
 
 	"serasi/node/cluster/alert"
 	"serasi/node/domain"
+	"serasi/node/platform/certs"
 	"serasi/node/platform/vault"
 	"serasi/node/server/datadir"
 	"serasi/node/server/httpserver"
@@ -23,7 +23,7 @@ func CheckFiles(cfg datadir.Config) error {
 		}
 	}
 	if cfg.Certificate != "" {
-		_, err := tls.LoadX509KeyPair(cfg.Certificate, cfg.CertKey)
+		_, err := certs.LoadPair(cfg.Certificate, cfg.CertKey)
 		add("certificate", err)
 	}
 	if cfg.Peers != "" {

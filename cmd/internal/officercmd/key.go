@@ -11,6 +11,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"serasi/node/cluster/officer"
+	"serasi/node/domain"
+	"serasi/node/domain/input/textfile"
 	"serasi/node/platform/durable"
 )
 
@@ -106,12 +108,15 @@ func (t Terminal) OpenKey(path, flag, passphraseFile string) (key officer.Key, e
 	if err != nil {
 		return key, t.BadInput(flag, err)
 	}
-	passphrase, err := t.Secret(passphraseFile, "passphrase-file", t.pick("Sandi kunci admin pusat", "Passphrase of the officer key"))
+	passphrase, err := t.UndecodedSecret(passphraseFile, "passphrase-file", t.pick("Sandi kunci admin pusat", "Passphrase of the officer key"))
 	if err != nil {
 		return key, err
 	}
 	key, err = officer.Unlock(locked, passphrase)
 	if err != nil {
+		if _, notText := textfile.Secret(passphrase); notText != nil {
+			t.Tell("--passphrase-file: %s", domain.Language(t.Language).Words(notText.Error()))
+		}
 		return key, t.NotAllowed(path, err)
 	}
 	return key, nil

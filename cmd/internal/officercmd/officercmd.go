@@ -17,9 +17,11 @@ type Terminal struct {
 	Tell      func(format string, args ...any)
 	Facts     func(asJSON any, labelsAndValues ...string) error
 	Need      func(value *string, flag, question string) error
-	Secret    func(file, flag, question string) ([]byte, error)
 	NewSecret func(file, flag, question string) ([]byte, error)
 	Confirm   func(word, question string) error
+
+	// UndecodedSecret returns the passphrase of an existing key as it was typed, or all bytes of its file.
+	UndecodedSecret func(file, flag, question string) ([]byte, error)
 
 	// BadInput and NotAllowed give an error its exit code, and name the flag or file at fault.
 	BadInput, NotAllowed func(name string, err error) error

@@ -353,3 +353,17 @@ func TestAStopWaitsForTheAnswerOfAGateway(t *testing.T) {
 		t.Errorf("the message came %d times", calls.Load())
 	}
 }
+
+func TestASecretFromNotepadIsSentWithoutItsMark(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "secret")
+	if err := os.WriteFile(path, []byte("\ufeffrahasia\r\n"), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	secret, err := alert.ReadSecret(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if secret != "rahasia" {
+		t.Errorf("the secret is %q", secret)
+	}
+}

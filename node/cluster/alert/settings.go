@@ -12,6 +12,7 @@ import (
 	"unicode"
 
 	"serasi/node/domain"
+	"serasi/node/domain/input/textfile"
 	"serasi/node/platform/access"
 )
 
@@ -109,7 +110,11 @@ func ReadSecret(path string) (string, error) {
 	if err = errors.Join(err, f.Close()); err != nil {
 		return "", err
 	}
-	secret := strings.TrimRight(string(raw), "\r\n")
+	text, err := textfile.Decode(raw)
+	if err != nil {
+		return "", err
+	}
+	secret := strings.TrimRight(string(text), "\r\n")
 	if secret == "" || len(raw) > maxSecret || strings.ContainsFunc(secret, unicode.IsControl) {
 		return "", errors.New("the file must hold one line with the secret")
 	}

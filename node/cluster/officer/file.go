@@ -8,12 +8,10 @@ import (
 	"strings"
 	"unicode"
 
-	textunicode "golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
 	"serasi/node/cluster/membership"
 	"serasi/node/cluster/multisig"
 	"serasi/node/domain"
+	"serasi/node/domain/input/textfile"
 )
 
 // Requests and answers are JSON in PEM armour, so that they also survive being pasted into a mail or a chat.
@@ -72,20 +70,14 @@ func decodeBlocks[T any](text, kind string) (all []T, otherKind bool, err error)
 
 var errUnknown = domain.Invalid.Because("this program does not know what is asked here; get its newest version")
 
-// decodeText undoes what Windows editors and PowerShell do to a text file: a byte order mark, and UTF-16.
-func decodeText(file []byte) string {
-	text, _, err := transform.Bytes(textunicode.BOMOverride(transform.Nop), file)
-	if err != nil {
-		return string(file)
-	}
-	return string(text)
-}
-
 // ParseRequest finds the one request in a file. plainJSON reports that the file is from --motion-out or from
 // a page, which want Answer.PlainJSON back. The error is Invalid.
 func ParseRequest(file []byte) (r Request, plainJSON bool, err error) {
-	text := decodeText(file)
-	all, hasAnswer, err := decodeBlocks[Request](text, requestBlock)
+	text, err := textfile.Decode(file)
+	if err != nil {
+		return r, false, err
+	}
+	all, hasAnswer, err := decodeBlocks[Request](string(text), requestBlock)
 	switch {
 	case err != nil:
 		return r, false, err
@@ -97,12 +89,12 @@ func ParseRequest(file []byte) (r Request, plainJSON bool, err error) {
 		return r, false, domain.Invalid.Because("this is an officer's answer; hand it in at a server with serasi officer submit")
 	}
 	var paper circularJSON
-	if json.Unmarshal([]byte(text), &paper) == nil && paper.Text != "" {
+	if json.Unmarshal(text, &paper) == nil && paper.Text != "" {
 		signed := multisig.Text{Federation: paper.Federation, Purpose: multisig.ForCircular, Body: paper.Text}
 		return Request{Texts: []multisig.Text{signed}, File: paper.File}, true, nil
 	}
 	var motion membership.Motion
-	if json.Unmarshal([]byte(text), &motion) == nil {
+	if json.Unmarshal(text, &motion) == nil {
 		return Request{Motions: []membership.Motion{motion}}, true, nil
 	}
 	return r, false, domain.Invalid.Because("this is not a request to the federation officers")
@@ -110,7 +102,11 @@ func ParseRequest(file []byte) (r Request, plainJSON bool, err error) {
 
 // ParseAnswers finds all answers in a file, and verifies their signatures. The error is Invalid.
 func ParseAnswers(file []byte) ([]Answer, error) {
-	all, hasRequest, err := decodeBlocks[Answer](decodeText(file), answerBlock)
+	text, err := textfile.Decode(file)
+	if err != nil {
+		return nil, err
+	}
+	all, hasRequest, err := decodeBlocks[Answer](string(text), answerBlock)
 	switch {
 	case err != nil:
 		return nil, err

@@ -13,6 +13,7 @@ import (
 	"serasi/node/cluster/membership"
 	"serasi/node/cluster/multisig"
 	"serasi/node/domain"
+	"serasi/node/domain/input/textfile"
 	"serasi/node/platform/vault"
 	"serasi/replication/ledger"
 )
@@ -68,7 +69,11 @@ func (o Key) Lock(passphrase []byte) ([]byte, error) {
 
 // Unlock reads what Lock wrote.
 func Unlock(file, passphrase []byte) (Key, error) {
-	text, ok := strings.CutPrefix(strings.TrimSpace(decodeText(file)), officerFile)
+	file, err := textfile.Decode(file)
+	if err != nil {
+		return Key{}, err
+	}
+	text, ok := strings.CutPrefix(strings.TrimSpace(string(file)), officerFile)
 	if !ok {
 		return Key{}, domain.Invalid.Because("this is not the file of an officer key")
 	}
@@ -95,7 +100,11 @@ var publicText = regexp.MustCompile(officerPublic + `([0-9a-fA-F]{64})\b`)
 
 // ParsePublic finds the one key in a text that has what PublicText wrote.
 func ParsePublic(text string) ([]byte, error) {
-	found := publicText.FindAllStringSubmatch(decodeText([]byte(text)), 2)
+	decoded, err := textfile.Decode([]byte(text))
+	if err != nil {
+		return nil, err
+	}
+	found := publicText.FindAllStringSubmatch(string(decoded), 2)
 	if len(found) != 1 {
 		return nil, fmt.Errorf("this is not the public key of an officer; it begins with %s", officerPublic)
 	}
@@ -103,4 +112,7 @@ func ParsePublic(text string) ([]byte, error) {
 }
 
 // IsKeyFile reports whether a file has what Lock wrote.
-func IsKeyFile(file []byte) bool { return strings.Contains(decodeText(file), officerFile) }
+func IsKeyFile(file []byte) bool {
+	text, _ := textfile.DecodeStart(file)
+	return strings.Contains(string(text), officerFile)
+}

@@ -12,6 +12,7 @@ import (
 	"unicode/utf8"
 
 	"serasi/node/domain"
+	"serasi/node/domain/input/textfile"
 	"serasi/replication/ledger"
 )
 
@@ -68,7 +69,8 @@ func FindNames(texts ...string) Names {
 	names := Names{}
 	seen := map[string]bool{} // most balai state the same names
 	for _, text := range texts {
-		for _, line := range signedName.FindAllString(decodeText([]byte(text)), -1) {
+		decoded, _ := textfile.DecodeStart([]byte(text))
+		for _, line := range signedName.FindAllString(string(decoded), -1) {
 			if seen[line] {
 				continue
 			}

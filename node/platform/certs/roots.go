@@ -5,7 +5,6 @@ package certs
 import (
 	"crypto/x509"
 	"errors"
-	"os"
 
 	"golang.org/x/crypto/x509roots/fallback/bundle"
 )
@@ -20,7 +19,7 @@ func Roots(file string) (*x509.CertPool, error) {
 	if file == "" {
 		return pool, nil
 	}
-	text, err := os.ReadFile(file)
+	text, err := ReadPEM(file)
 	if err != nil {
 		return nil, err
 	}

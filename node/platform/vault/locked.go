@@ -26,7 +26,7 @@ var LockMemory uint32 = 64 << 10
 func Lock(passphrase, secret []byte) ([]byte, error) {
 	salt := make([]byte, lockedSalt)
 	_, _ = rand.Read(salt) // never fails since Go 1.24
-	box, err := Box(argon2.IDKey(passphraseForms(passphrase)[0], salt, 3, LockMemory, 2, KeySize))
+	box, err := Box(argon2.IDKey(passphraseForms(passphrase, 0)[0], salt, 3, LockMemory, 2, KeySize))
 	if err != nil {
 		return nil, err
 	}
@@ -34,13 +34,14 @@ func Lock(passphrase, secret []byte) ([]byte, error) {
 	return append(head, box.Seal(nil, nil, secret, head)...), nil
 }
 
-// Unlock returns the secret that Lock was given. The error is ErrPassphrase.
+// Unlock returns the secret that Lock was given. The passphrase is what was typed, or the bytes of a file whose
+// first line it is. The error is ErrPassphrase.
 func Unlock(passphrase, locked []byte) ([]byte, error) {
 	if len(locked) <= 1+lockedSalt || locked[0] != lockedFormat {
 		return nil, ErrPassphrase
 	}
 	head := locked[:1+lockedSalt]
-	for _, form := range passphraseForms(passphrase) {
+	for _, form := range passphraseForms(passphrase, 0) {
 		box, err := Box(argon2.IDKey(form, head[1:], 3, LockMemory, 2, KeySize))
 		if err != nil {
 			return nil, err

@@ -12,6 +12,8 @@ import (
 
 	"golang.org/x/crypto/argon2"
 	"golang.org/x/text/unicode/norm"
+
+	"serasi/node/domain/input/textfile"
 )
 
 // A Source knows the root secret of a node.
@@ -45,6 +47,10 @@ func (f file) Root() ([]byte, error) {
 	if err != nil {
 		return nil, fmt.Errorf("root key file: %w", err)
 	}
+	text, err = textfile.Decode(text)
+	if err != nil {
+		return nil, fmt.Errorf("root key file: %w", err)
+	}
 	root := make([]byte, hex.DecodedLen(len(bytes.TrimSpace(text))))
 	if _, err := hex.Decode(root, bytes.TrimSpace(text)); err != nil {
 		return nil, errors.New("root key file: it must hold hex digits and nothing else")
@@ -65,6 +71,7 @@ func NewFile(path string) error {
 
 // Passphrase stretches what ask returns with argon2id (64 MiB, t=3, p=2), which
 // takes about half a second. The salt is kept at saltPath and made if missing.
+// ask returns what was typed, or the bytes of a file whose first line is the passphrase.
 func Passphrase(saltPath string, ask func() ([]byte, error)) Source {
 	return passphrase{saltPath, ask}
 }
@@ -96,24 +103,30 @@ func (p passphrase) roots() (all [][]byte, err error) {
 	if err != nil {
 		return nil, fmt.Errorf("passphrase: %w", err)
 	}
-	words = bytes.TrimRight(words, "\r\n")
-	if len(words) < 12 {
-		return nil, errors.New("passphrase: at least 12 characters are needed")
-	}
-	for _, form := range passphraseForms(words) {
+	for _, form := range passphraseForms(words, 12) {
 		all = append(all, argon2.IDKey(form, salt, 3, 64<<10, 2, 32))
 		clear(form)
+	}
+	if len(all) == 0 {
+		return nil, errors.New("passphrase: at least 12 characters are needed")
 	}
 	return all, nil
 }
 
-// passphraseForms returns a typed secret in NFKC and then, if that differs, as typed.
-func passphraseForms(typed []byte) [][]byte {
-	one := norm.NFKC.Bytes(typed)
-	if bytes.Equal(one, typed) {
-		return [][]byte{one}
+// passphraseForms returns each secret of textfile.SecretForms that has at least shortest bytes: in NFKC and then, if that
+// differs, as typed. A new key is made from the first.
+func passphraseForms(given []byte, shortest int) (forms [][]byte) {
+	for _, typed := range textfile.SecretForms(given) {
+		if len(typed) < shortest {
+			continue
+		}
+		normal := norm.NFKC.Bytes(typed)
+		forms = append(forms, normal)
+		if !bytes.Equal(normal, typed) {
+			forms = append(forms, typed)
+		}
 	}
-	return [][]byte{one, typed}
+	return forms
 }
 
 func (p passphrase) salt() ([]byte, error) {

@@ -55,3 +55,18 @@ func TestAPassphraseIsTheSameOnEveryKeyboard(t *testing.T) {
 		t.Error(err)
 	}
 }
+
+// Up to release 1.0 the first line of a file was the passphrase, with its byte order mark.
+func TestAFolderOpensWithTheUndecodedLineThatMadeIt(t *testing.T) {
+	const line = "\ufeffkursi roda" // long enough only with the mark
+	dir, saltFile, salt := t.TempDir(), filepath.Join(t.TempDir(), "salt"), make([]byte, 16)
+	if err := os.WriteFile(saltFile, salt, 0o600); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := vault.Open(dir, fixedRoot(argon2.IDKey([]byte(line), salt, 3, 64<<10, 2, 32))); err != nil {
+		t.Fatal(err)
+	}
+	if _, err := vault.Open(dir, vault.Passphrase(saltFile, func() ([]byte, error) { return []byte(line + "\r\n"), nil })); err != nil {
+		t.Error(err)
+	}
+}

@@ -4,8 +4,9 @@ import (
 	"bytes"
 	"cmp"
 	"crypto/tls"
-	"os"
 	"time"
+
+	"serasi/node/platform/certs"
 )
 
 // lookEvery is how often the ports look whether a certificate has changed or is due.
@@ -33,8 +34,8 @@ func readFiles(certFile, keyFile string) (*pemFiles, error) {
 // reread takes what the files hold now. After an error the last good pair stays: a renewal writes
 // one file after the other.
 func (f *pemFiles) reread() error {
-	certPEM, err1 := os.ReadFile(f.certFile)
-	keyPEM, err2 := os.ReadFile(f.keyFile)
+	certPEM, err1 := certs.ReadPEM(f.certFile)
+	keyPEM, err2 := certs.ReadPEM(f.keyFile)
 	both := append(bytes.Clone(certPEM), keyPEM...)
 	if err := cmp.Or(err1, err2); err != nil || f.cert != nil && bytes.Equal(both, f.read) {
 		return err

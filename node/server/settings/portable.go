@@ -4,6 +4,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"serasi/node/domain/input/textfile"
 )
 
 // machineOnly are the settings that say how this machine unlocks its disk, or corrects its clock.
@@ -45,5 +47,11 @@ func readSmallFile(path string) (string, bool) {
 		return "", false
 	}
 	content, err := os.ReadFile(path)
-	return string(content), err == nil
+	if err != nil {
+		return "", false
+	}
+	if text, err := textfile.Decode(content); err == nil {
+		content = text // a backup holds it as a JSON string, which would spoil UTF-16
+	}
+	return string(content), true
 }

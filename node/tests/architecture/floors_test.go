@@ -61,6 +61,8 @@ var fences = map[string][]string{
 	"github.com/google/uuid":              {"node/api/hsds"},
 	"github.com/standard-webhooks":        {"node/api/webhook"},
 	"github.com/spf13/cobra":              {"cmd/..."},
+	"golang.org/x/text/encoding":          {"node/domain/input/textfile"},
+	"golang.org/x/time/rate":              {"node/api/apigateway", "replication"}, // it reads the clock, so never in the ledger's rules
 	"golang.org/x/term":                   {cliDir + "cli/terminal", "cmd/serasi-officer"},
 	"go.yaml.in/yaml/v3":                  {"node/server/settings"},
 	"go.etcd.io/etcd":                     {},

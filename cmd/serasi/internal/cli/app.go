@@ -44,7 +44,7 @@ type App struct {
 	DryRun         bool     // the node is made only to be thrown away
 	RunAfterwards  bool     // the node is made and then run
 	CreatesRootKey bool     // the node gets a root key of its own
-	RootKey        []byte   // the passphrase that was typed for it
+	RootKey        []byte   // its passphrase as it was typed, or the bytes of its file
 	Recovery       string   // the recovery key that was typed for this command and its steps
 	AnyPorts       bool     // the new node need not have the usual ports
 

@@ -34,7 +34,9 @@ func (a *App) SignIn(ctx context.Context, c *client.Client, l Login, stepUp bool
 			return client.Issued{}, err
 		}
 	}
-	return c.SignIn(ctx, client.SignInInput{Login: l.Name, Password: password, Code: l.Code, StepUp: stepUp})
+	return WithPassword(ctx, a, password, func(password string) (client.Issued, error) {
+		return c.SignIn(ctx, client.SignInInput{Login: l.Name, Password: password, Code: l.Code, StepUp: stepUp})
+	})
 }
 
 // SignedInOrAsk is UserClient that signs in first if the flags name a login, or if a person is there and has no good token.
@@ -158,11 +160,10 @@ func (a *App) LoginFlags(cmd *cobra.Command, l *Login) {
 	f.StringVar(&l.Code, "code", "", a.T("kode sekali pakai, bila akun memakainya", "one-time code, if the account has one"))
 }
 
-// AskPassword asks for the login if it is missing, and returns the password.
-func (a *App) AskPassword(l *Login) (string, error) {
+// AskPassword asks for the login if it is missing, and returns the password for WithPassword.
+func (a *App) AskPassword(l *Login) ([]byte, error) {
 	if err := a.Need(&l.Name, "login", a.T("Nama akun", "Login")); err != nil {
-		return "", err
+		return nil, err
 	}
-	password, err := a.Secret(l.PasswordFile, "password-file", a.T("Sandi", "Password"))
-	return string(password), err
+	return a.UndecodedSecret(l.PasswordFile, "password-file", a.T("Sandi", "Password"))
 }

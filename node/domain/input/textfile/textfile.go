@@ -17,9 +17,13 @@ import (
 func Decode(file []byte) ([]byte, error) {
 	text, whole := DecodeStart(file)
 	if !whole {
-		return nil, domain.Invalid.Because("line %d is not UTF-8 text; save the file as UTF-8 (in Notepad: Save as, Encoding)", lastLine(text))
+		return nil, errNotText(lastLine(text))
 	}
 	return text, nil
+}
+
+func errNotText(line int) error {
+	return domain.Invalid.Because("line %d is not UTF-8 text; save the file as UTF-8 (in Notepad: Save as, Encoding)", line)
 }
 
 // DecodeStart returns the text before the first byte that Decode refuses, and whether that is the whole file.

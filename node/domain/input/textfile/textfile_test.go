@@ -79,6 +79,27 @@ func TestAnyOtherFileIsRefusedWithItsFirstBadLine(t *testing.T) {
 	}
 }
 
+func TestASecretIsSetDecodedAndAlsoOpensAsItsBytes(t *testing.T) {
+	for _, tt := range []struct {
+		file, secret string
+		forms        []string
+	}{
+		{"kafé\r\nsecond line", "kafé", []string{"kafé"}},
+		{"kafé\n\xff", "kafé", []string{"kafé"}},
+		{"\ufeffkafé\r\n", "kafé", []string{"kafé", "\ufeffkafé"}},
+		{save(t, littleEndian, "ka\r\n"), "ka", []string{"ka", "\xff\xfek\x00a\x00\r\x00"}},
+		{"kaf\xe9\r\n", "", []string{"kaf\xe9"}},
+	} {
+		secret, err := textfile.Secret([]byte(tt.file))
+		if string(secret) != tt.secret || (err != nil) != (tt.secret == "") {
+			t.Errorf("%q is set as %q, %v", tt.file, secret, err)
+		}
+		if got, want := fmt.Sprintf("%q", textfile.SecretForms([]byte(tt.file))), fmt.Sprintf("%q", tt.forms); got != want {
+			t.Errorf("%q opens as %s, want %s", tt.file, got, want)
+		}
+	}
+}
+
 func FuzzDecode(f *testing.F) {
 	for _, as := range readable {
 		f.Add([]byte(save(f, as, "Ma’ruf\r\n🙂")))

@@ -11,7 +11,8 @@ import (
 	"golang.org/x/term"
 
 	"serasi/cmd/serasi/internal/cli/exit"
-	"serasi/cmd/serasi/internal/cli/files"
+	"serasi/node/domain"
+	"serasi/node/domain/input/textfile"
 )
 
 // Every question has a flag that answers it, and --no-input asks none. Secrets
@@ -90,8 +91,25 @@ func (t *Terminal) Ask(flag, question string) (string, error) {
 	return strings.TrimRight(line, "\r\n"), nil
 }
 
-// Secret reads a secret from a file, or from stdin if the file is -, or asks.
+// Secret reads a secret from a file, or from stdin if the file is -, or asks. It returns the first line as UTF-8.
 func (t *Terminal) Secret(path, flag, question string) ([]byte, error) {
+	given, err := t.UndecodedSecret(path, flag, question)
+	if err != nil {
+		return nil, err
+	}
+	secret, err := textfile.Secret(given)
+	if err != nil {
+		return nil, exit.Usagef("--"+flag, "%s", t.Reason(err))
+	}
+	return secret, nil
+}
+
+// Reason is exit.Reason in the terminal's language.
+func (t *Terminal) Reason(err error) string { return domain.Language(t.Lang).Words(exit.Reason(err)) }
+
+// UndecodedSecret is Secret for opening an existing key or account. It returns all bytes as they were given, because
+// each of their textfile.SecretForms may be the one that fits.
+func (t *Terminal) UndecodedSecret(path, flag, question string) ([]byte, error) {
 	switch path {
 	case "":
 		return t.AskSecret(flag, question)
@@ -103,13 +121,13 @@ func (t *Terminal) Secret(path, flag, question string) ([]byte, error) {
 		if err != nil || len(b) == 0 {
 			return nil, exit.Usagef("--"+flag, "%s", t.T("stdin kosong", "stdin is empty"))
 		}
-		return files.FirstLine(b), nil
+		return b, nil
 	default:
 		b, err := os.ReadFile(path)
 		if err != nil {
 			return nil, exit.Usagef("--"+flag, "%s", exit.Reason(err))
 		}
-		if b = files.FirstLine(b); len(b) == 0 {
+		if len(textfile.SecretForms(b)[0]) == 0 {
 			return nil, exit.Usagef("--"+flag, "%s", t.T("berkas itu kosong", "that file is empty"))
 		}
 		return b, nil
@@ -143,7 +161,7 @@ func (t *Terminal) NewSecret(path, flag, question string) ([]byte, error) {
 	if err != nil || path != "" || t.Keyboard == nil || len(first) == 0 {
 		return first, err
 	}
-	again, err := t.AskSecret(flag, t.T("Sekali lagi", "Once more"))
+	again, err := t.Secret("", flag, t.T("Sekali lagi", "Once more"))
 	if err == nil && string(again) != string(first) {
 		return nil, exit.Usagef("--"+flag, "%s", t.T("kedua ketikan berbeda", "the two are not alike"))
 	}

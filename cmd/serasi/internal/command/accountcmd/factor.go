@@ -27,10 +27,8 @@ func (a Commands) FactorCommand() *cobra.Command {
 				return err
 			}
 			if first == "" {
-				factor, err := c.StartSecondFactor(ctx, client.StartSecondFactorInput{
-					Login:    l.Name,
-					Password: password,
-					Code:     l.Code,
+				factor, err := cli.WithPassword(ctx, a.App, password, func(password string) (client.SecondFactor, error) {
+					return c.StartSecondFactor(ctx, client.StartSecondFactorInput{Login: l.Name, Password: password, Code: l.Code})
 				})
 				if err != nil {
 					return err
@@ -45,14 +43,10 @@ func (a Commands) FactorCommand() *cobra.Command {
 					return err
 				}
 			}
-			in := client.ConfirmSecondFactorInput{
-				Login:    l.Name,
-				Password: password,
-				Code:     l.Code,
-				First:    first,
-				StepUp:   stepUp,
-			}
-			kept, err := c.ConfirmSecondFactor(ctx, in)
+			kept, err := cli.WithPassword(ctx, a.App, password, func(password string) (client.RecoveryCodes, error) {
+				in := client.ConfirmSecondFactorInput{Login: l.Name, Password: password, Code: l.Code, First: first, StepUp: stepUp}
+				return c.ConfirmSecondFactor(ctx, in)
+			})
 			if err != nil {
 				return err
 			}

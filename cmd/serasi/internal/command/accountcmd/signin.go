@@ -70,11 +70,15 @@ func (a Commands) tokenNew() *cobra.Command {
 			return a.Need(&out, "out", a.T("Berkas token", "File of the token"))
 		},
 		RunE: a.AsGuest(func(ctx context.Context, c *client.Client, _ []string) (err error) {
-			if in.Password, err = a.AskPassword(&l); err != nil {
+			password, err := a.AskPassword(&l)
+			if err != nil {
 				return err
 			}
 			in.Login, in.Code, in.Scopes = l.Name, l.Code, strings.Split(scopes, ",")
-			t, err := c.CreateToken(ctx, in)
+			t, err := cli.WithPassword(ctx, a.App, password, func(password string) (client.Issued, error) {
+				in.Password = password
+				return c.CreateToken(ctx, in)
+			})
 			if err != nil {
 				return err
 			}

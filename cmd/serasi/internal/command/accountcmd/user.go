@@ -180,24 +180,25 @@ func (a Commands) userPassword() *cobra.Command {
 			a.FieldName = func(field string) string {
 				return format.Either(field == "body.old", "--old-password-file", a.passwordFlag(field))
 			}
-			var body client.SetPasswordInput
 			id, err := a.accountID(ctx, c, args)
 			if err != nil {
 				return err
 			}
+			var old []byte
 			if len(args) == 0 {
-				old, err := a.Secret(oldFile, "old-password-file", a.T("Sandi sekarang", "Present password"))
+				old, err = a.UndecodedSecret(oldFile, "old-password-file", a.T("Sandi sekarang", "Present password"))
 				if err != nil {
 					return err
 				}
-				body.Old = string(old)
 			}
 			secret, err := a.NewSecret(newFile, "password-file", a.T("Sandi baru (minimal 12 karakter)", "New password (at least 12 characters)"))
 			if err != nil {
 				return err
 			}
-			body.Password = string(secret)
-			if err := c.SetPassword(ctx, id, body); err != nil {
+			_, err = cli.WithPassword(ctx, a.App, old, func(old string) (struct{}, error) {
+				return struct{}{}, c.SetPassword(ctx, id, client.SetPasswordInput{Old: old, Password: string(secret)})
+			})
+			if err != nil {
 				return err
 			}
 			a.Tell("%s", a.T("Sandi diganti. Token yang dibuat sebelumnya berakhir.", "The password is changed. Tokens made before have ended."))

@@ -25,9 +25,9 @@ func (a Commands) BackupCommand() *cobra.Command {
 		Short: a.T("Cadangkan server yang berjalan ke FILE (terenkripsi)", "Back up the running node to FILE (encrypted)"),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if file != "" {
-				b, err := os.ReadFile(file)
+				b, err := files.ReadText(file)
 				if err != nil {
-					return exit.Usagef("--recipient-file", "%s", exit.Reason(err))
+					return exit.Usagef("--recipient-file", "%s", a.Reason(err))
 				}
 				recipient = string(files.FirstLine(b))
 			}

@@ -2,7 +2,6 @@ package backupcmd
 
 import (
 	"context"
-	"os"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +10,7 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
@@ -29,9 +29,9 @@ func (a Commands) backupStart() *cobra.Command {
 			if err := a.Need(&file, "recipient-file", a.T("Berkas .pub kunci pemulihan", "File .pub of the recovery key")); err != nil {
 				return err
 			}
-			text, err := os.ReadFile(file)
+			text, err := files.ReadText(file)
 			if err != nil {
-				return exit.Usagef("--recipient-file", "%s", exit.Reason(err))
+				return exit.Usagef("--recipient-file", "%s", a.Reason(err))
 			}
 			recipient, err := recoverykey.RecipientOf(string(text)) // the secret half is never sent, also if that file was named
 			if err != nil {

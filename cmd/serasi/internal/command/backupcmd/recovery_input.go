@@ -7,10 +7,8 @@ import (
 	"os"
 	"strings"
 
-	"golang.org/x/text/encoding/unicode"
-	"golang.org/x/text/transform"
-
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/platform/recoverykey"
 	"serasi/node/server/backup/recoverysheet"
@@ -39,14 +37,11 @@ func (a Commands) RecoveryKey(path string) (string, error) {
 }
 
 func (a Commands) readRecoveryKey(flag, path string) (string, error) {
-	raw, err := os.ReadFile(path)
+	content, err := files.ReadText(path)
 	if err != nil {
-		return "", exit.Usagef(flag, "%s", exit.Reason(err))
+		return "", exit.Usagef(flag, "%s", a.Reason(err))
 	}
-	text, _, err := transform.String(unicode.BOMOverride(transform.Nop), string(raw)) // Notepad may write UTF-16
-	if err != nil {
-		return "", exit.Usagef(flag, "%s", exit.Reason(err))
-	}
+	text := string(content)
 	identity, err := recoverysheet.Parse(text)
 	switch {
 	case errors.Is(err, recoverysheet.ErrNoKey):

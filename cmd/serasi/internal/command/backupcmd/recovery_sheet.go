@@ -59,7 +59,7 @@ func (s SheetFile) Discard() error { return os.RemoveAll(s.scratch) }
 
 // newSheet makes a recovery key and its sheet. A sheet that an interrupted command left at path is used again.
 func (a Commands) newSheet(balai, path string) (SheetFile, error) {
-	if text, err := os.ReadFile(path); err == nil {
+	if text, err := files.ReadText(path); err == nil {
 		if identity, err := recoverysheet.Parse(string(text)); err == nil {
 			recipient, err := recoverykey.RecipientOf(identity)
 			return SheetFile{Path: path, identity: identity, recipient: recipient}, err

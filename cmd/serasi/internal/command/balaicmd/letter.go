@@ -1,6 +1,7 @@
 package balaicmd
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -11,10 +12,12 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/cases/letter"
 	"serasi/node/client"
+	"serasi/node/domain"
 	"serasi/node/server"
 )
 
@@ -92,7 +95,10 @@ func (a Commands) verifyLetter(cmd *cobra.Command, p letter.Proof, roster string
 	}
 	switch {
 	case roster != "":
-		b, err := os.ReadFile(roster)
+		b, err := files.ReadText(roster)
+		if errors.Is(err, domain.Invalid) {
+			return v, exit.Usagef("--roster", "%s", a.Reason(err))
+		}
 		if err != nil {
 			return v, a.CannotOpen(roster, err)
 		}

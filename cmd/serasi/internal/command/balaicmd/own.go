@@ -2,13 +2,13 @@ package balaicmd
 
 import (
 	"context"
-	"os"
 	"slices"
 
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 	"serasi/node/domain/forms"
@@ -80,9 +80,9 @@ func (a Commands) ownLaw() *cobra.Command {
 }
 
 func (a Commands) putOwnForm(ctx context.Context, c *client.Client, args []string) error {
-	raw, err := os.ReadFile(args[0])
+	raw, err := files.ReadText(args[0])
 	if err != nil {
-		return exit.Usagef("FILE", "%v", err)
+		return exit.Usagef("FILE", "%s", a.Reason(err))
 	}
 	a.FieldName = func(field string) string { return field }
 	form, err := cli.Convert[client.Form](forms.Read(raw))

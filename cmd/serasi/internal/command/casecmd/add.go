@@ -14,6 +14,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
+	"serasi/node/domain/input/textfile"
 )
 
 func (a Commands) caseNote() *cobra.Command {
@@ -27,7 +28,11 @@ func (a Commands) caseNote() *cobra.Command {
 				if err != nil {
 					return err
 				}
-				in.Text = string(b)
+				text, err := textfile.Decode(b)
+				if err != nil {
+					return exit.Usagef("--text-file", "%s", a.Reason(err))
+				}
+				in.Text = string(text)
 			}
 			if err := a.Need(&in.Text, "text", a.T("Isi catatan", "Text of the note")); err != nil {
 				return err

@@ -3,13 +3,13 @@ package federationcmd
 import (
 	"context"
 	"encoding/hex"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/node/client"
 	"serasi/node/cluster/officer"
@@ -55,7 +55,7 @@ func (a Commands) changeCouncil(ctx context.Context, flags councilFlags) error {
 	for _, source := range slices.Concat(flags.all, flags.add) {
 		key, name, err := readOfficerPublic(source)
 		if err != nil {
-			return exit.Usagef(format.Either(relative, "--add", "--officer-key"), "%s", exit.Reason(err))
+			return exit.Usagef(format.Either(relative, "--add", "--officer-key"), "%s", a.Reason(err))
 		}
 		terms.Officers = append(terms.Officers, hex.EncodeToString(key))
 		flags.names = append(flags.names, name...)
@@ -100,7 +100,7 @@ func (a Commands) officersWithout(ctx context.Context, leaving []string) ([]stri
 // readOfficerPublic reads the public key of an officer and its signed name, from a file or as it stands.
 func readOfficerPublic(text string) (key []byte, name []string, err error) {
 	if !strings.HasPrefix(text, "serasi-officer-public-1:") {
-		file, err := os.ReadFile(text)
+		file, err := files.ReadText(text)
 		if err != nil {
 			return nil, nil, err
 		}

@@ -2,12 +2,12 @@ package federationcmd
 
 import (
 	"cmp"
-	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 )
 
 // Invitation finds the text of an invitation: typed, in a file, or on stdin.
@@ -21,9 +21,9 @@ func (a Commands) Invitation(args []string) (string, error) {
 		b, err := a.Secret("-", "invitation", "")
 		return string(b), err
 	case strings.HasPrefix(text, "@"):
-		b, err := os.ReadFile(text[1:])
+		b, err := files.ReadText(text[1:])
 		if err != nil {
-			return "", exit.Usagef("INVITATION", "%s", exit.Reason(err))
+			return "", exit.Usagef("INVITATION", "%s", a.Reason(err))
 		}
 		return strings.TrimSpace(string(b)), nil
 	}

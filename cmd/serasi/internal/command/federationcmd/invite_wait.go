@@ -63,7 +63,7 @@ func (a Commands) inviteAndWait(ctx context.Context, c *client.Client, code stri
 // does no harm: the first stays good.
 func (w *admission) inviteOrResume(ctx context.Context, flags inviteFlags) error {
 	a := w.app
-	text, _ := os.ReadFile(flags.out) // without it a new one is made
+	text, _ := files.ReadText(flags.out) // without it a new one is made
 	earlier, err := member.ReadInvitation(strings.TrimSpace(string(text)))
 	good := err == nil && string(earlier.Code) == w.code && time.Now().Before(earlier.Expires)
 	w.expires = earlier.Expires

@@ -30,7 +30,7 @@ func (a Commands) officerTerminal() officercmd.Terminal {
 	}
 	return officercmd.Terminal{
 		Language: a.Lang, Stdin: a.Stdin, Stdout: a.Stdout,
-		Tell: a.Tell, Facts: a.Facts, Need: a.Need, Secret: a.Secret, NewSecret: a.NewSecret, Confirm: a.Confirm,
+		Tell: a.Tell, Facts: a.Facts, Need: a.Need, UndecodedSecret: a.UndecodedSecret, NewSecret: a.NewSecret, Confirm: a.Confirm,
 		BadInput: failWith(exit.Usage), NotAllowed: failWith(exit.NotAllowed),
 	}
 }

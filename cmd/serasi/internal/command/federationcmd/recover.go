@@ -3,13 +3,13 @@ package federationcmd
 import (
 	"encoding/json"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
@@ -179,7 +179,7 @@ func (a Commands) gatherSignatures(m membership.Motion, in recoverFlags) (all []
 }
 
 func readJSON(path string, out any) error {
-	b, err := os.ReadFile(path)
+	b, err := files.ReadText(path)
 	if err != nil {
 		return err
 	}

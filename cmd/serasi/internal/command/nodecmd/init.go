@@ -15,6 +15,7 @@ import (
 
 	"serasi/cmd/serasi/internal/cli/buildinfo"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/command/accountcmd"
 	"serasi/cmd/serasi/internal/command/backupcmd"
 	"serasi/cmd/serasi/internal/command/federationcmd"
@@ -358,9 +359,9 @@ func (a Commands) foundingOfficers(f *member.Founding, in initFlags) error {
 		in.officerOut = "" // in the scratch folder
 	}
 	for _, path := range in.officers {
-		b, err := os.ReadFile(path)
+		b, err := files.ReadText(path)
 		if err != nil {
-			return exit.Usagef("--officer", "%s", exit.Reason(err))
+			return exit.Usagef("--officer", "%s", a.Reason(err))
 		}
 		key, err := officer.ParsePublic(string(b))
 		if err != nil {

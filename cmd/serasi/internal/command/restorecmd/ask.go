@@ -5,11 +5,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"strings"
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/host/restoreplan"
 	"serasi/node/cluster/officer"
@@ -56,9 +56,9 @@ func (g *guide) askFile(question, suggestion string, use func(string) error) (bo
 func (g *guide) takeOfficers(line string) error {
 	paths := strings.Fields(strings.ReplaceAll(line, ",", " "))
 	for _, path := range paths {
-		text, err := os.ReadFile(path)
+		text, err := files.ReadText(path)
 		if err != nil {
-			return exit.New(exit.Reason(err))
+			return exit.New(g.Reason(err))
 		}
 		if _, err := officer.ParsePublic(string(text)); err != nil {
 			return exit.Errorf(g.T("%s bukan kunci publik admin pusat", "%s is not the public key of a federation officer"), path)

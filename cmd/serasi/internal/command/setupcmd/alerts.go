@@ -143,7 +143,7 @@ func (s *setup) askMailAccount(now nodeconfig.Settings, relay *url.URL) error {
 func (s *setup) askMailPassword(now nodeconfig.Settings) (path string, err error) {
 	s.Tell("%s", s.T("Gmail memerlukan sandi aplikasi. Di Microsoft 365, adminnya harus mengizinkan SMTP dengan sandi.",
 		"Gmail needs an app password. With Microsoft 365, its admin must allow SMTP with a password."))
-	password, err := s.AskSecret("mail-password-file", s.T("Sandi di server email", "Password at the mail server"))
+	password, err := s.Secret("", "mail-password-file", s.T("Sandi di server email", "Password at the mail server"))
 	if err != nil {
 		return "", err
 	}

@@ -293,7 +293,8 @@ func (s *Supervisor) keyPipe() (*os.File, error) {
 	if err != nil {
 		return nil, err
 	}
-	_, err = in.Write(words)
+	const pipeHolds = 64 << 10 // a longer write would block, and only the first line of a file counts
+	_, err = in.Write(words[:min(len(words), pipeHolds)])
 	return out, errors.Join(err, in.Close())
 }
 

@@ -178,7 +178,7 @@ func RootPassphrase(a *cli.App, file string) (words []byte, err error) {
 			a.Tell("%s", a.T("Sandi kunci induk diminta setiap kali server dinyalakan. Bila terlupa, lembar pemulihan dapat menggantinya.", "The passphrase of the root key is asked for at each start. If it is forgotten, the recovery sheet can replace it."))
 			a.RootKey, err = a.NewSecret(file, flag, question)
 		} else {
-			a.RootKey, err = a.Secret(file, flag, question)
+			a.RootKey, err = a.UndecodedSecret(file, flag, question)
 		}
 	}
 	return slices.Clone(a.RootKey), err
