@@ -145,22 +145,20 @@ func Read(content []byte) (Book, error) {
 	start := strings.TrimSpace(text)
 	start = strings.ToLower(start[:min(len(start), 2000)])
 	isMarkup := strings.HasPrefix(start, "<")
-	readText := readCSV
+	isHTML := isMarkup && strings.Contains(start, ">")
 	switch {
 	case isMarkup && (strings.Contains(start, "<workbook") || strings.Contains(start, "<office:document")):
 		return Book{}, refusal(OtherFormat)
-	case isMarkup && strings.Contains(start, ">"):
-		readText = readHTML
-	}
-	switch {
 	case !whole && isBinary(content):
 		return Book{}, refusal(NoTable)
 	case !whole:
-		return Book{}, &Refusal{Cause: NotUTF8, Row: lastRowOf(text, readText)}
+		return Book{}, &Refusal{Cause: NotUTF8, Row: lastRowOf(text, isHTML)}
 	case start == "":
 		return Book{}, refusal(Empty)
+	case isHTML:
+		return readHTML(text)
 	}
-	return readText(text)
+	return readCSV(text)
 }
 
 // isBinary tells a picture or a program from text in a wrong encoding, for which saving it again would help.
@@ -169,9 +167,14 @@ func isBinary(content []byte) bool {
 }
 
 // lastRowOf returns the row, as a spreadsheet counts them, in which the start of a file ends.
-func lastRowOf(start string, readText func(string) (Book, error)) (row int) {
-	// A letter makes the last row count. The quotation mark ends a cell of several lines, if one is open.
-	book, _ := readText(start + `x"`) // the rows before a limit are still there
+func lastRowOf(start string, isHTML bool) (row int) {
+	// The letter x makes the last row count. What follows it closes the tables, or a quoted cell, that are still open.
+	var book Book
+	if isHTML {
+		book, _ = readHTML(start + "x" + strings.Repeat("</table>", strings.Count(strings.ToLower(start), "<table")))
+	} else {
+		book, _ = readCSV(start + `x"`)
+	}
 	for _, s := range book.Sheets {
 		if len(s.Rows) > 0 {
 			row = s.Rows[len(s.Rows)-1].No

@@ -102,7 +102,6 @@ func (a Commands) circularPublish() *cobra.Command {
 		if err := a.Need(&title, "title", a.T("Judul edaran", "Title of the circular")); err != nil {
 			return err
 		}
-		a.NameField("file", "FILE")
 		file, err = circular.Prepare(args[0], file)
 		if err != nil {
 			return err
