@@ -118,7 +118,7 @@ func (a *App) authorities() (*tls.Config, error) {
 	}
 	pem, err := files.ReadText(a.CAFile)
 	if err != nil {
-		return nil, exit.Usagef("--ca-file", "%s", exit.Reason(err))
+		return nil, exit.Usagef("--ca-file", "%s", a.Reason(err))
 	}
 	pool := x509.NewCertPool()
 	if !pool.AppendCertsFromPEM(pem) {
