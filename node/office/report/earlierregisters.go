@@ -5,19 +5,16 @@ import (
 	"strings"
 
 	"serasi/node/cases/caseload/registerhistory"
+	"serasi/node/domain"
 	"serasi/node/domain/care"
+	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/referrals/partner"
 )
 
 // bedsThen returns the beds that were in use at the end of a period. A house that was entered later counts if somebody
 // lived in it by then, as after an import.
-func bedsThen(houses []care.House, earlier registerhistory.Earlier, taken map[string]bool) (beds []Thing) {
-	inhabited := map[string]bool{}
-	for bed := range taken {
-		house, _, _ := strings.Cut(bed, "/")
-		inhabited[house] = true
-	}
+func bedsThen(houses []care.House, earlier registerhistory.Earlier, inhabited []care.ID) (beds []Thing) {
 	for _, h := range houses {
 		var then []registerhistory.Bed
 		for _, b := range h.Beds {
@@ -26,7 +23,7 @@ func bedsThen(houses []care.House, earlier registerhistory.Earlier, taken map[st
 		switch was, hasChanged := earlier[table.Houses][string(h.ID)]; {
 		case was != nil:
 			then = was.Beds
-		case hasChanged && !inhabited[string(h.ID)]:
+		case hasChanged && !slices.Contains(inhabited, h.ID):
 			continue
 		}
 		for _, b := range then {
@@ -36,6 +33,17 @@ func bedsThen(houses []care.House, earlier registerhistory.Earlier, taken map[st
 		}
 	}
 	return beds
+}
+
+// housesOf returns the houses of the taken beds and some further ones, sorted and each once.
+func housesOf(taken map[string]bool, further []care.ID) []care.ID {
+	houses := slices.Clone(further)
+	for bed := range taken {
+		house, _, _ := strings.Cut(bed, "/")
+		houses = append(houses, care.ID(house))
+	}
+	slices.Sort(houses)
+	return slices.Compact(houses)
 }
 
 // partnersThen keeps only the agreements of a partner that was entered later, because they have their own dates.
@@ -88,7 +96,11 @@ func (s *session) countRegistersThen(p period, t tallies, taken map[string]bool,
 	}
 	beds, isSigned := was.signedThings("beds")
 	if !isSigned {
-		beds = bedsThen(s.registers.houses, earlier, taken)
+		erased, err := stored.Row[erasedPart](s.tx, table.ErasedCounts, domain.NodeOwner, p.month)
+		if err != nil {
+			return err
+		}
+		beds = bedsThen(s.registers.houses, earlier, housesOf(taken, erased.Inhabited))
 	}
 	countBeds(t, beds, taken)
 	then := *s.registers

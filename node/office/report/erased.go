@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/care"
 	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -32,6 +33,10 @@ type erasedPart struct {
 	// Recounted are the placeholders whose share in this row replaces their share in the signed lists, even if it is empty.
 	// People whom 1.0 or an earlier release erased are not among them: of a signed period, only their signed share is left.
 	Recounted []domain.CaseID `json:"recounted,omitempty"`
+
+	// Inhabited are the houses in which erased people had a bed at the end of the period. A house that was entered later counts
+	// only in periods in which somebody lived there. The list does not say who lived where.
+	Inhabited []care.ID `json:"inhabited,omitempty"`
 
 	FirstEntry dayNumber `json:"firstEntry,omitempty"` // only in firstEntryRow
 
@@ -312,7 +317,7 @@ func (s *session) keepShare(tx domain.Tx, period Period, cases []domain.CaseID, 
 // addShare appends what the cases of the session add to a period.
 func (s *session) addShare(part *erasedPart, p period) {
 	t, movers := p.countPeople(s.beneficiaries())
-	p.countMarks(t, s.cases)
+	part.Inhabited = housesOf(p.countMarks(t, s.cases), part.Inhabited)
 	part.Movers = append(part.Movers, movers...)
 	for _, indicator := range indicators() {
 		if f := t[indicator.Code]; f != nil && len(f.cases) > 0 {

@@ -176,6 +176,23 @@ func TestUnsignedCorrectionsOutlastAnErasure(t *testing.T) {
 	w.expect("2026-01", figures{"aid.rupiah": 800_000, "in": 4, "out": 0})
 }
 
+func TestAnErasureKeepsTheBedsOfAHouseThatWasEnteredLate(t *testing.T) {
+	w := newWorld(t)
+	c := w.serve(w.open("P", "1960", domain.Intake{}))
+	w.at("2026-04-05 09:00")
+	house, err := w.cases.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Melati", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
+	w.must(err)
+	_, err = w.cases.Care().Admit(t.Context(), worker, c.ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-02-10"})
+	w.must(err)
+	seen, err := w.cases.Get(t.Context(), worker, c.ID)
+	w.must(err)
+	w.close(seen.Case, "reunifikasi")
+	before := []report.Report{w.get("2026-01"), w.get("2026-02"), w.get("2026-Q1"), w.get("2026-04"), w.get("2026")}
+	w.expect("2026-02", figures{"beds": 2, "occupied": 1, "occupancy": 50})
+	w.erase(c)
+	w.wantAsBefore(before...)
+}
+
 func TestErasingTheFirstCaseKeepsTheFirstMonth(t *testing.T) {
 	w := newWorld(t)
 	c := w.aidedUntilFebruary()
