@@ -196,8 +196,6 @@ var searchedFor = patternsOf("name, nik, editCase.need, addClaims.*.value, addNo
 // search counts a marker as seen if a search for it brings a case of its person.
 func (r round) search(by *account) {
 	refused := map[string]bool{} // a role that may not search is refused whatever the word
-	// The session keeps the last search, which the search of the rows must not take for the node's own.
-	defer by.submit("/kasus", url.Values{"text": {""}})
 	for _, word := range slices.Sorted(maps.Keys(r.w.markers)) {
 		m := r.w.markers[word]
 		if !searchedFor.match(m.written) || m.of.fate == nil {
@@ -215,8 +213,11 @@ func (r round) search(by *account) {
 				return by.post(rest+"/doubles", `{"claims":[{"kind":"`+kind+`","value":"`+word+`","standing":"stated"}]}`)
 			},
 			"search by /kasus": func() answer {
-				by.submit("/kasus", url.Values{"text": {word}})
-				return by.get("/kasus?cari=1")
+				sent := by.submit("/kasus", url.Values{"text": {word}})
+				if results := sent.header.Get("Location"); results != "" {
+					return by.get(results)
+				}
+				return sent
 			},
 		} {
 			isMainSearch := seen == "search by listCases" && m.written == "name"

@@ -46,3 +46,21 @@ func TestFind(t *testing.T) {
 		t.Errorf("no such state: %d", a.StatusCode)
 	}
 }
+
+func TestEachTabKeepsItsSearch(t *testing.T) {
+	w := webtest.NewCaseWorld(t)
+	first := w.Post("/kasus", "text", "Karto").Request.URL.RequestURI()
+	second := w.Post("/kasus", "text", "Paijo Sastrowardoyo")
+	w.See(second, `value="Paijo Sastrowardoyo"`)
+	w.See(w.Get(first), `value="Karto"`)
+	if len(first) != len(second.Request.URL.RequestURI()) {
+		t.Errorf("the address %s tells the length of the name", first)
+	}
+	otherSession := webtest.NewCaseWorld(t)
+	otherSession.Post("/kasus", "text", "Paijo")
+	for _, a := range []webtest.Answer{otherSession.Get(first), w.Get(first[:len(first)-4]), w.Get("/kasus?cari=1")} {
+		if a.StatusCode != http.StatusOK || a.Has("Karto") || a.Has("Paijo") {
+			t.Errorf("%s answers %d, or shows a search that is not its own", a.Request.URL, a.StatusCode)
+		}
+	}
+}

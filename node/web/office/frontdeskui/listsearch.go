@@ -25,20 +25,21 @@ type searchResult struct {
 	isCut          bool // more cases may match
 }
 
-// search keeps the text with the session: a name must not stand in an address.
+// search leads to an address that holds the text encrypted, because a name must not stand in an address.
 func (v *listVisit) search() error {
 	text := v.Form().Trim("text")
-	if err := v.SessionPut("find", text); err != nil {
-		return err
-	}
 	if text == "" {
 		return v.Redirect(listPath)
 	}
-	return v.Redirect(listPath + "?cari=1")
+	sealed, err := v.sealSearch(text)
+	if err != nil {
+		return err
+	}
+	return v.Redirect(listPath + "?cari=" + sealed)
 }
 
 func (v *listVisit) readSearch(a listAddress) (listView, error) {
-	text, err := web.SessionGet(v.Visit, "find")
+	text, err := v.openSearch(v.Query("cari"))
 	if err != nil {
 		return listView{}, err
 	}
