@@ -36,7 +36,7 @@ var PartFiles = map[string]string{
 	"live.css":          "/aset/app-live.e14b2953af5e.css",
 	"map.css":           "/aset/app-map.0a6240c27892.css",
 	"ministages.css":    "/aset/app-ministages.d833dd38a1e0.css",
-	"offline.js":        "/aset/app-offline.d7f8597c7cbe.js",
+	"offline.js":        "/aset/app-offline.a75e375c0e68.js",
 	"onlyif.css":        "/aset/app-onlyif.fa7316c6a5a7.css",
 	"options.css":       "/aset/app-options.af721d4a83a4.css",
 	"pager.css":         "/aset/app-pager.5a7cb601c893.css",

@@ -205,8 +205,10 @@ func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
 		t.Error("the key is given out although the balai forbids it")
 	}
 	for plain, filed := range map[string]bool{
-		string(visitTo(" siti  aminah", start)):              false, // it may be a namesake
-		string(visitTo(w.c.Number, start)):                   true,
+		string(visitTo(" siti  aminah", start)):                                            false, // it may be a namesake
+		string(visitTo(w.c.Number, start)):                                                 true,
+		strings.Replace(string(visitTo(w.c.Number, start)), "{", `{"unfinished":true,`, 1): false,
+
 		string(visitTo("Siti", start)):                       false,
 		string(visitTo(w.c.Number, start.AddDate(1, 0, 0))):  false,
 		string(visitTo(w.c.Number, start.AddDate(-9, 0, 0))): false,
@@ -224,8 +226,8 @@ func TestASealedVisitIsTakenOnceAndNeverLost(t *testing.T) {
 		}
 		tabs.Wait()
 	}
-	if notes, drafts := len(w.notes()), len(surely(w.Drafts().List(ctx, by))); notes != 1 || drafts != 4 {
-		t.Errorf("%d notes and %d drafts, want 1 and 4", notes, drafts)
+	if notes, drafts := len(w.notes()), len(surely(w.Drafts().List(ctx, by))); notes != 1 || drafts != 5 {
+		t.Errorf("%d notes and %d drafts, want 1 and 5", notes, drafts)
 	}
 }
 

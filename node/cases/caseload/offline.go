@@ -52,6 +52,8 @@ type fieldVisit struct {
 	Who  string    `json:"who"` // a case number or a whole name
 	At   time.Time `json:"at"`
 	Text string    `json:"text"`
+
+	Unfinished bool `json:"unfinished"` // its page was closed before it was saved, so its writer must read it before it is filed
 }
 
 func readOfflineRow(tx domain.Tx) (offlineRow, error) {
@@ -100,7 +102,7 @@ func (a Assistance) AllowOffline(ctx context.Context, by domain.Actor, allowed b
 }
 
 // ReceiveVisit takes a sealed visit once, however often it is sent. Its writer cannot read or mend
-// it on the telephone, so a visit that no case takes becomes a draft and is not refused.
+// it on the telephone, so a visit that no case takes becomes a draft and is not refused. So does an unfinished one.
 //
 // The error is Forbidden, or Invalid if it was not sealed for this node and this account.
 func (a Assistance) ReceiveVisit(ctx context.Context, by domain.Actor, sealed string) (VisitReceipt, error) {
@@ -121,7 +123,7 @@ func (a Assistance) ReceiveVisit(ctx context.Context, by domain.Actor, sealed st
 			Words: "was not sealed for this balai and this account",
 		})
 	}
-	if to := a.CaseNumbered(by, visit.Who); to != "" {
+	if to := a.CaseNumbered(by, visit.Who); to != "" && !visit.Unfinished {
 		receipt, err := a.receiveOnce(ctx, by, id, true, func(r *domain.Reader) error { return a.fileVisit(r, by, to, visit) })
 		if kind, _ := domain.Explain(err); err == nil || kind == domain.Internal {
 			return receipt, err

@@ -31,8 +31,9 @@ func TestVisitsInABrowserAreNeitherLostNorMisfiled(t *testing.T) {
 	await("Siap tanpa jaringan")
 
 	p.fill("text", "Belum selesai")
+	p.waitFor("the sealed text", "Object.keys(localStorage).some(name => name.includes(' typing '))")
 	p.visit("/lapangan")
-	await("Siap tanpa jaringan") // the notice moves the button
+	await("Terkirim, tetapi") // the notice moves the button
 	p.mu.Lock()
 	asked := p.asked
 	p.mu.Unlock()
@@ -73,4 +74,40 @@ func TestVisitsInABrowserAreNeitherLostNorMisfiled(t *testing.T) {
 	if len(notes) != 2 || notes[0].By != b.Worker() || notes[1].By != b.Worker() {
 		t.Errorf("the file holds %+v", notes)
 	}
+}
+
+func TestAVisitThatIsBeingTypedOutlastsItsTabAndASignOut(t *testing.T) {
+	long.Test(t)
+	t.Parallel()
+	needBrowser(t)
+	b := startChecked(t, "SRK").Of("SRK")
+	siti := b.Open("Siti Aminah", nil)
+	b.Must("head", "PUT", "/offline", map[string]bool{"allowed": true}, nil)
+	p := open(t, b)
+	await := func(words string) { p.waitFor(words, "document.body.innerText.includes("+quote(words)+")") }
+	const visits = "Object.keys(localStorage).filter(name => name.startsWith('visit '))"
+	write := func(text string) {
+		p.visit("/lapangan")
+		await("Siap tanpa jaringan")
+		p.fill("who", siti.Number)
+		p.fill("text", text)
+		p.waitFor("the sealed text", visits+".length === 1")
+	}
+	p.signIn("worker")
+	write("Sudah disimpan")
+	p.press("Simpan kunjungan")
+	await("Terkirim dan masuk berkas: 1")
+	p.waitFor("the typed text to go with the saved visit", visits+".length === 0")
+
+	write("Atapnya bocor")
+	p.waitFor("nothing readable in the browser", "!JSON.stringify({...localStorage}).includes('bocor')")
+	p.leave(func() { p.must("document.querySelector('.menu form button').click()", nil) })
+	p.signIn("worker")
+	await("Terkirim, tetapi")
+	if notes := b.Notes(siti.ID); len(notes) != 1 {
+		t.Errorf("the file holds %d notes, want only the saved one", len(notes))
+	}
+	p.visit("/lapangan")
+	p.click("Pilih PM")
+	p.awaitValue("text", "Atapnya bocor")
 }

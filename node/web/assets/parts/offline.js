@@ -10,7 +10,13 @@ status.append(document.createElement('p'));
 box.prepend(status);
 const home = '/lapangan', shelf = 'serasi-visits', prefix = `visit ${data.visits} `;
 
-const stored = start => Object.keys(localStorage).filter(name => name.startsWith(start)), kept = () => stored(prefix);
+const stored = start => Object.keys(localStorage).filter(name => name.startsWith(start));
+const typing = prefix + 'typing ', kept = () => stored(prefix).filter(name => !name.startsWith(typing));
+const keep = sealed => localStorage.setItem(prefix + sealed.slice(0, 24), sealed);
+const sealVisit = visit => seal(data.seal, 'serasi visit 1', data.visits, {...visit, at: new Date()});
+const typed = () => ({who: form.elements.who.value.trim(), text: form.elements.text.value.trim()});
+const longestText = 20000; // that a note holds
+const hasOutlivedSignIn = () => (localStorage.writer ?? data.visits) !== data.visits;
 // The stored form and old tabs belong to the real balai, also while this browser is in training.
 const inTraining = () => document.cookie.includes(data.cookie + '=');
 
@@ -44,7 +50,7 @@ async function sendAll() {
 }
 
 function report(refusal) {
-  const counts = [[data.kept, kept().length], [data.sent, sent], [data.unfiled, unfiled], [data.others, stored('visit ').length - kept().length]];
+  const counts = [[data.kept, kept().length], [data.sent, sent], [data.unfiled, unfiled], [data.others, stored('visit ').length - stored(prefix).length]];
   const lines = counts.filter(count => count[1]).map(count => `${count[0]} ${count[1]}.`);
   if (refusal) lines.push(refusal === 401 ? data.signin : data.refused);
   if (lines.length) say(lines.join(' '), unfiled || refusal === 401);
@@ -66,25 +72,56 @@ async function tearDown() {
   await (await navigator.serviceWorker?.getRegistration(home))?.unregister();
 }
 
+// What is being typed is sealed too, so that it outlasts a closed tab and a sign-out. The tab holds a lock of the same name.
+// Once that is free, any page of the same writer sends the text, and the node asks its writer to finish it.
+const ownText = typing + crypto.getRandomValues(new Uint32Array(2)).join('-');
+let edits = 0;
+
+async function keepTyped() {
+  if (inTraining() || hasOutlivedSignIn()) return;
+  const edit = ++edits, {who, text} = typed();
+  if (!text) return localStorage.removeItem(ownText);
+  const sealed = await sealVisit({who: who || '?', text: text.slice(0, longestText), unfinished: true});
+  if (edit === edits) localStorage.setItem(ownText, sealed);
+}
+
+function dropTyped() {
+  edits++;
+  localStorage.removeItem(ownText);
+}
+
+if (data.seal && form) navigator.locks?.request(ownText, () => new Promise(() => {
+  form.addEventListener('input', () => keepTyped().catch(() => {})); // on a full phone, saving says so
+}));
+
+for (const name of stored(typing)) navigator.locks?.request(name, () => {
+  const sealed = localStorage.getItem(name);
+  if (!sealed) return; // it was saved, or another tab has taken it
+  keep(sealed);
+  localStorage.removeItem(name);
+  report();
+  sendAll();
+});
+
 let sealing = false;
 if (data.seal && form && crypto.subtle) form.addEventListener('submit', async e => {
   e.preventDefault();
   status.scrollIntoView({block: 'center'});
   if (inTraining()) return say(data.training);
-  if ((localStorage.writer ?? data.visits) !== data.visits) return say(data.left); // this tab outlived its writer's sign-in
-  const who = form.elements.who.value.trim(), text = form.elements.text.value.trim();
+  if (hasOutlivedSignIn()) return say(data.left);
+  const {who, text} = typed();
   if (!who || !text) return say(data.missing);
   if (sealing) return;
   sealing = true;
   try {
-    if (text.length > 20000) throw text.length; // more than a note holds
-    const sealed = await seal(data.seal, 'serasi visit 1', data.visits, {who, text, at: new Date()});
-    localStorage.setItem(prefix + sealed.slice(0, 24), sealed);
+    if (text.length > longestText) throw text.length;
+    keep(await sealVisit({who, text}));
   } catch {
     return say(data.failed); // the text stays in the form
   } finally {
     sealing = false;
   }
+  dropTyped();
   form.reset();
   navigator.storage?.persist?.();
   report();

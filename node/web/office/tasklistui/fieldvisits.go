@@ -108,7 +108,7 @@ func (v *visit) fieldVisitForm() *ui.Form {
 }
 
 // withoutDraft is for a form that the browser seals and sends by itself. The node never sees that form being saved,
-// so a draft would offer the sent visit again.
+// so a draft would offer the sent visit again. The browser keeps what is being typed instead (parts/offline.js).
 func withoutDraft(form templ.Component) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error { return form.Render(ui.WithDrafts(ctx, nil), w) })
 }
