@@ -32,12 +32,21 @@ func openWindow(t *testing.T, b *nodetest.Balai) *tab {
 }
 
 // printed returns the words on each sheet of the page as Chromium prints it. A5 makes short prints break too.
-func (p *tab) printed(path string) (sheets []string) {
+func (p *tab) printed(path string) []string {
+	p.t.Helper()
+	return p.printedOn("A5", path)
+}
+
+// halfSheet is for prints that fit on A5 even with their longest texts.
+const halfSheet = "148mm 90mm"
+
+// printedOn is printed for a size of paper in the words of CSS.
+func (p *tab) printedOn(size, path string) (sheets []string) {
 	p.t.Helper()
 	p.visit(path)
-	const a5Width, a5Height = 5.83, 8.27
-	p.must(`(s => { s.replaceSync('@page { size: A5 }'); document.adoptedStyleSheets = [s]; return true })(new CSSStyleSheet)`, new(bool))
-	pdf := ask(p, page.PrintToPDF, page.PrintToPDFParams{PaperWidth: a5Width, PaperHeight: a5Height, PreferCSSPageSize: new(true)}).Data
+	style := quote("@page { size: " + size + " }")
+	p.must(`(s => { s.replaceSync(`+style+`); document.adoptedStyleSheets = [s]; return true })(new CSSStyleSheet)`, new(bool))
+	pdf := ask(p, page.PrintToPDF, page.PrintToPDFParams{PreferCSSPageSize: new(true)}).Data
 	if dir := os.Getenv("SCREENSHOTS"); dir != "" {
 		p.check(os.WriteFile(filepath.Join(dir, strings.ReplaceAll(path, "/", "-")+".pdf"), pdf, 0o644))
 	}
@@ -103,13 +112,18 @@ func admitWithMedicines(b *nodetest.Balai) (house care.House, first domain.Case)
 	return house, first
 }
 
-func TestEveryPrintedSheetNamesItsPerson(t *testing.T) {
-	long.Test(t)
-	t.Parallel()
+func needPDFs(t *testing.T) {
+	t.Helper()
 	needBrowser(t)
 	if _, err := exec.LookPath("pdftotext"); err != nil {
 		t.Skip("not tried, for want of pdftotext (Debian: apt-get install poppler-utils): the sheets of a print")
 	}
+}
+
+func TestEveryPrintedSheetNamesItsPerson(t *testing.T) {
+	long.Test(t)
+	t.Parallel()
+	needPDFs(t)
 	nodetest.AvoidMidnight(5 * time.Minute)
 	cluster := startChecked(t, "SRK", "BTR")
 	b := cluster.Of("SRK")
@@ -130,6 +144,7 @@ func TestEveryPrintedSheetNamesItsPerson(t *testing.T) {
 		}
 	}
 	printProposal(t, b, head)
+	printArchive(t, b, c)
 
 	text := strings.Repeat("Perlu latihan berjalan setiap pagi bersama pendamping. ", 30)
 	terms := map[string]any{"reason": text, "wanted": text, "journey": text[:900], "health": "PM alergi terhadap " + herAllergy + ". " + text}
