@@ -843,25 +843,26 @@ type Calendar struct {
 
 // Card is the schema Card of the OpenAPI document.
 type Card struct {
-	ID       string    `json:"id"`
-	Number   string    `json:"number"`
-	Name     string    `json:"name"`
-	Initials bool      `json:"initials,omitempty"`
-	Letters  string    `json:"letters,omitempty"` // The first and the last letters of the words of a name that you may not read
-	Sex      string    `json:"sex,omitempty"`
-	AgeBand  string    `json:"ageBand,omitempty"`
-	Age      string    `json:"age,omitempty"`      // In years, or from and to: 34, 9-11
-	From     string    `json:"from,omitempty"`     // The kabupaten or kota they come from
-	Shut     bool      `json:"shut,omitempty"`     // You may not open the case
-	Checking bool      `json:"checking,omitempty"` // The node was restored and is checking who has the case; its state may be out of date
-	Stage    uint8     `json:"stage"`
-	State    string    `json:"state"`
-	Urgency  string    `json:"urgency"`
-	Lead     string    `json:"lead,omitempty"`
-	Unit     string    `json:"unit,omitempty"`
-	To       string    `json:"to,omitempty"` // Where the person went or is offered to, if you may follow that up
-	Opened   time.Time `json:"opened"`
-	Changed  time.Time `json:"changed"`
+	ID         string    `json:"id"`
+	Number     string    `json:"number"`
+	Name       string    `json:"name"`
+	Initials   bool      `json:"initials,omitempty"`
+	Letters    string    `json:"letters,omitempty"` // The first and the last letters of the words of a name that you may not read
+	Sex        string    `json:"sex,omitempty"`
+	AgeBand    string    `json:"ageBand,omitempty"`
+	Age        string    `json:"age,omitempty"`      // In years, or from and to: 34, 9-11
+	From       string    `json:"from,omitempty"`     // The kabupaten or kota they come from
+	Shut       bool      `json:"shut,omitempty"`     // You may not open the case
+	Checking   bool      `json:"checking,omitempty"` // The node was restored and is checking who has the case; its state may be out of date
+	Stage      uint8     `json:"stage"`
+	State      string    `json:"state"`
+	Urgency    string    `json:"urgency"`
+	Lead       string    `json:"lead,omitempty"`
+	Unit       string    `json:"unit,omitempty"`
+	To         string    `json:"to,omitempty"` // Where the person went or is offered to, if you may follow that up
+	Opened     time.Time `json:"opened"`
+	Changed    time.Time `json:"changed"`
+	NoHandover bool      `json:"noHandover,omitempty"` // Its state is handed over, but the transfer to this balai ended without a handover
 }
 
 // Care is the schema Care of the OpenAPI document.
@@ -1613,27 +1614,28 @@ type CountRow struct {
 
 // Counted is the schema Counted of the OpenAPI document.
 type Counted struct {
-	ID       string    `json:"id"`
-	Number   string    `json:"number"`
-	Name     string    `json:"name"`
-	Initials bool      `json:"initials,omitempty"`
-	Letters  string    `json:"letters,omitempty"` // The first and the last letters of the words of a name that you may not read
-	Sex      string    `json:"sex,omitempty"`
-	AgeBand  string    `json:"ageBand,omitempty"`
-	Age      string    `json:"age,omitempty"`      // In years, or from and to: 34, 9-11
-	From     string    `json:"from,omitempty"`     // The kabupaten or kota they come from
-	Shut     bool      `json:"shut,omitempty"`     // You may not open the case
-	Checking bool      `json:"checking,omitempty"` // The node was restored and is checking who has the case; its state may be out of date
-	Stage    uint8     `json:"stage"`
-	State    string    `json:"state"`
-	Urgency  string    `json:"urgency"`
-	Lead     string    `json:"lead,omitempty"`
-	Unit     string    `json:"unit,omitempty"`
-	To       string    `json:"to,omitempty"` // Where the person went or is offered to, if you may follow that up
-	Opened   time.Time `json:"opened"`
-	Changed  time.Time `json:"changed"`
-	Value    *float64  `json:"value,omitempty"` // Hours to respond, working days of an assessment, or points of social functioning gained
-	Late     bool      `json:"late,omitempty"`  // The assessment was not completed by its deadline
+	ID         string    `json:"id"`
+	Number     string    `json:"number"`
+	Name       string    `json:"name"`
+	Initials   bool      `json:"initials,omitempty"`
+	Letters    string    `json:"letters,omitempty"` // The first and the last letters of the words of a name that you may not read
+	Sex        string    `json:"sex,omitempty"`
+	AgeBand    string    `json:"ageBand,omitempty"`
+	Age        string    `json:"age,omitempty"`      // In years, or from and to: 34, 9-11
+	From       string    `json:"from,omitempty"`     // The kabupaten or kota they come from
+	Shut       bool      `json:"shut,omitempty"`     // You may not open the case
+	Checking   bool      `json:"checking,omitempty"` // The node was restored and is checking who has the case; its state may be out of date
+	Stage      uint8     `json:"stage"`
+	State      string    `json:"state"`
+	Urgency    string    `json:"urgency"`
+	Lead       string    `json:"lead,omitempty"`
+	Unit       string    `json:"unit,omitempty"`
+	To         string    `json:"to,omitempty"` // Where the person went or is offered to, if you may follow that up
+	Opened     time.Time `json:"opened"`
+	Changed    time.Time `json:"changed"`
+	NoHandover bool      `json:"noHandover,omitempty"` // Its state is handed over, but the transfer to this balai ended without a handover
+	Value      *float64  `json:"value,omitempty"`      // Hours to respond, working days of an assessment, or points of social functioning gained
+	Late       bool      `json:"late,omitempty"`       // The assessment was not completed by its deadline
 }
 
 // Country is the schema Country of the OpenAPI document.
@@ -3148,10 +3150,11 @@ type GlassReview struct {
 
 // GoAwayInput is the schema AwayInBody of the OpenAPI document.
 type GoAwayInput struct {
-	At    time.Time `json:"at,omitzero"` // The time on that day; without it: now if the day is today
-	From  string    `json:"from"`        // 2006-01-02
-	Kind  string    `json:"kind"`        // rumah sakit, izin, tanpa izin or lainnya
-	Where string    `json:"where,omitempty"`
+	At         time.Time `json:"at,omitzero"`          // The time on that day; without it: now if the day is today
+	From       string    `json:"from"`                 // 2006-01-02
+	Kind       string    `json:"kind"`                 // rumah sakit, izin, tanpa izin or lainnya
+	SureOfTime bool      `json:"sureOfTime,omitempty"` // Confirms a beginning before the last return, which is otherwise refused
+	Where      string    `json:"where,omitempty"`
 }
 
 // Goal is the schema Goal of the OpenAPI document.
@@ -3324,13 +3327,14 @@ type HandoffGroup struct {
 
 // HandoffNote is the schema HandoffNote of the OpenAPI document.
 type HandoffNote struct {
-	Kind     string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned says at the sender that the person is back, and at the destination that they have left again
-	When     time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
-	Escort   string    `json:"escort,omitempty"` // planned: who travels with the person
-	Text     string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
-	By       string    `json:"by"`
-	At       time.Time `json:"at"`
-	Delivery string    `json:"delivery,omitempty"` // Of this balai's notes: pending, stalled, delivered, refused, expired, gone, stopped by the person, or unsupported if the program there is too old
+	Kind       string    `json:"kind"`                 // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned says at the sender that the person is back, and at the destination that they have left again
+	When       time.Time `json:"when,omitzero"`        // planned: the departure. arrived: the arrival; without it: now
+	Escort     string    `json:"escort,omitempty"`     // planned: who travels with the person
+	Text       string    `json:"text,omitempty"`       // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
+	SureOfTime bool      `json:"sureOfTime,omitempty"` // arrived: confirms a time before the previous step. It is not stored
+	By         string    `json:"by"`
+	At         time.Time `json:"at"`
+	Delivery   string    `json:"delivery,omitempty"` // Of this balai's notes: pending, stalled, delivered, refused, expired, gone, stopped by the person, or unsupported if the program there is too old
 }
 
 // Head is the schema Head of the OpenAPI document.
@@ -5141,10 +5145,11 @@ type NewGrant struct {
 
 // NewHandoffNote is the schema NewHandoffNote of the OpenAPI document.
 type NewHandoffNote struct {
-	Escort string    `json:"escort,omitempty"` // planned: who travels with the person
-	Kind   string    `json:"kind"`             // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned says at the sender that the person is back, and at the destination that they have left again
-	Text   string    `json:"text,omitempty"`   // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
-	When   time.Time `json:"when,omitzero"`    // planned: the departure. arrived: the arrival; without it: now
+	Escort     string    `json:"escort,omitempty"`     // planned: who travels with the person
+	Kind       string    `json:"kind"`                 // planned, arrived, differs or reconciled. not-departed and not-arrived take your own departure or arrival back; still-here disputes an arrival; departed is written by the step depart. returned says at the sender that the person is back, and at the destination that they have left again
+	SureOfTime bool      `json:"sureOfTime,omitempty"` // arrived: confirms a time before the previous step. It is not stored
+	Text       string    `json:"text,omitempty"`       // planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds
+	When       time.Time `json:"when,omitzero"`        // planned: the departure. arrived: the arrival; without it: now
 }
 
 // NewHold is the schema NewHold of the OpenAPI document.
@@ -7188,6 +7193,7 @@ type Said struct {
 	Day         string            `json:"day,omitempty"`         // When the person set out or came, for depart and receive; without it: today
 	Worker      string            `json:"worker,omitempty"`      // For accept and receive: who looks after the person here. The other balai is not told
 	Separation  string            `json:"separation,omitempty"`  // Why an answer or a departure parts a child from their carer; kept only if it does
+	SureOfTime  bool              `json:"sureOfTime,omitempty"`  // For depart and receive: confirms a day before the previous step
 }
 
 // SaveSectionInput is the schema SectionInBody of the OpenAPI document.

@@ -202,6 +202,10 @@ func (c Case) Move(next State) (Case, error) {
 	return c, nil
 }
 
+// WasReleased reports whether c is the destination's copy of a transfer that ended without a handover. It has the state
+// HandedOver, because the sender is responsible, but only a handover gives a case an end.
+func (c Case) WasReleased() bool { return c.State == HandedOver && c.To == c.From && c.Ended.IsZero() }
+
 // endedInError is the reason of a case that was registered by mistake. It is none of Endings, because nobody left.
 const endedInError = "salah input"
 

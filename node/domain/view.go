@@ -52,6 +52,8 @@ type Card struct {
 	To       BalaiCode `json:"to,omitempty" doc:"Where the person went or is offered to, if you may follow that up"`
 	Opened   time.Time `json:"opened"`
 	Changed  time.Time `json:"changed"`
+
+	NoHandover bool `json:"noHandover,omitempty" doc:"Its state is handed over, but the transfer to this balai ended without a handover"`
 }
 
 // An Entry is one case as the search index holds it, in memory only.
@@ -170,6 +172,8 @@ func CardOf(c Case, p Person, full bool, at time.Time) Card {
 		Unit:     c.Unit,
 		Opened:   c.Opened,
 		Changed:  c.Changed,
+
+		NoHandover: c.WasReleased(),
 	}
 	if full {
 		card.To = c.To

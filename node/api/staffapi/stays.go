@@ -21,7 +21,7 @@ func (a careCalls) stayRoutes() {
 		"Elsewhere for a while, as in a hospital; the bed is kept",
 		withBody(func(c call, b awayInBody) (stayRecord, error) {
 			away := care.Absence{Kind: b.Kind, Where: b.Where, From: domain.Day(b.From), LeftAt: b.At}
-			return records.GoAway(c, c.by, c.caseID(), c.version, away)
+			return records.GoAway(c, c.by, c.caseID(), c.version, away, b.SureOfTime)
 		}))
 	r.post("/cases/{id}/stays/back", "comeBack", domain.AddToCase, ifMatch, stayETag).does("Back again",
 		withBody(func(c call, b backInBody) (stayRecord, error) {
@@ -66,6 +66,8 @@ type awayInBody struct {
 	From  string `json:"from" doc:"2006-01-02"`
 
 	At time.Time `json:"at,omitzero" doc:"The time on that day; without it: now if the day is today"`
+
+	SureOfTime bool `json:"sureOfTime,omitempty" doc:"Confirms a beginning before the last return, which is otherwise refused"`
 }
 
 type backInBody struct {

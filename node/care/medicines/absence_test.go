@@ -2,11 +2,14 @@ package medicines_test
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	"serasi/node/care/medicines"
 	"serasi/node/care/shift"
 	"serasi/node/domain/care"
+	"serasi/node/domain/referral"
+	"serasi/node/tests/nodetest"
 )
 
 const namesNextDose = "· berikutnya "
@@ -189,6 +192,44 @@ func TestARollCallRefusesByNameWhatItCannotChangeAndKeepsTheRest(t *testing.T) {
 		page.press("Simpan kehadiran").says("0 dari 2 orang hadir")
 		x.noteReturn(at)
 		at.housePage("").says("1 dari 2 orang hadir")
+	})
+}
+
+// wantConfirmed posts a body that is refused at sureOfTime, and then again with that confirmation.
+func (r resident) wantConfirmed(user, path string, version uint64, body object) {
+	r.t.Helper()
+	err := r.Do(user, http.MethodPost, path, nodetest.At{Version: version, Body: body}, nil)
+	if err == nil || !strings.Contains(err.Error(), "sureOfTime") {
+		r.t.Fatalf("without a confirmation, %s answers %v", path, err)
+	}
+	body["sureOfTime"] = true
+	r.Must(user, http.MethodPost, path, nodetest.At{Version: version, Body: body}, nil)
+}
+
+func TestRESTQuestionsAMoveBeforeThePreviousStep(t *testing.T) {
+	withOffer(t, func(x *transfer) {
+		x.accept()
+		x.depart()
+		at := "/handoffs/" + string(x.id)
+		x.next.wantConfirmed("worker", at+"/notes", 0, object{"kind": "arrived", "when": jan(2, 19, 0), "text": "lelah"})
+		x.next.same(x.next.Handoff(x.id).Arrived.Equal(jan(2, 19, 0)), "true")
+		x.next.same(x.next.Handoff(x.id).LastNote(referral.NoteArrived).SureOfTime, "false")
+
+		x.sender.clock(jan(3, 9, 0))
+		x.noteReturn(x.sender)
+		x.sender.wantConfirmed("head", at+"/depart", 0, object{"day": "2027-01-02"})
+	})
+}
+
+func TestRESTQuestionsAnAbsenceBeforeTheLastReturn(t *testing.T) {
+	withResident(t, func(r resident) {
+		r.rollCall("izin")
+		r.clock(jan(2, 9, 0))
+		r.rollCall(shift.Present)
+		stays := "/cases/" + string(r.id) + "/stays"
+		var file care.File
+		r.Must("worker", http.MethodGet, stays, nil, &file)
+		r.wantConfirmed("worker", stays+"/away", file.Care.Stays[0].Version, object{"kind": "izin", "from": "2027-01-02", "at": jan(2, 8, 0)})
 	})
 }
 

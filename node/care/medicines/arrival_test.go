@@ -62,7 +62,7 @@ func (x *transfer) depart() {
 }
 
 func (x *transfer) noteArrival(when time.Time) {
-	note := referral.NewHandoffNote{Kind: referral.NoteArrived, When: when, Text: "lelah"}
+	note := referral.NewHandoffNote{Kind: referral.NoteArrived, When: when, Text: "lelah", SureOfTime: !when.IsZero()}
 	x.next.Must("worker", http.MethodPost, "/handoffs/"+string(x.id)+"/notes", note, nil)
 }
 

@@ -9,8 +9,10 @@ const (
 	askForBed       = "Tempat tidurnya yang dulu tidak dapat dikembalikan. Periksa di mana PM tidur"
 	askAfterMistake = "Catatan kematiannya ditarik. Periksa tempat tidur, usulan, janji temu, dan rujukannya"
 	askWhereSleeps  = "Ia tercatat di dua tempat tidur, dan yang di kasus ini dikosongkan. Periksa di mana ia tidur"
+	askIfBack       = "Di kasus lain PM tercatat sedang tidak di balai, jadi di kasus ini juga. Catat bila PM sudah kembali"
 	askWhichGoesOn  = "Orang ini juga punya kasus %s. Tentukan mana yang dilanjutkan, lalu tutup yang lain"
 
-	askToPassOnHere  = "PM dilayani di kasus lain. Sampaikan alergi, peringatan, dan larangan kontak tanpa membuka kasus rahasia ini"
-	askToPassOnThere = "PM dipindahkan lewat kasus lain. Sampaikan alergi, peringatan, dan larangan kontak tanpa membuka kasus rahasia ini"
+	askToPassOnHere    = "PM dilayani di kasus lain. Sampaikan alergi, peringatan, dan larangan kontak tanpa membuka kasus rahasia ini"
+	askToPassOnAbsence = "PM tercatat pergi, dan bertempat tidur di kasus lain. Catat kembalinya, atau kabari wisma tanpa membuka kasus ini"
+	askToPassOnThere   = "PM dipindahkan lewat kasus lain. Sampaikan alergi, peringatan, dan larangan kontak tanpa membuka kasus rahasia ini"
 )

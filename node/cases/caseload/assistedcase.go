@@ -74,13 +74,20 @@ func (c *AssistedCase) SaveStay(stay *care.Record[care.Stay], incident *Incident
 	if incident != nil {
 		watched = append(watched, allRowsOf(table.Notes)...)
 	}
-	return versions{c.f}.keep(kind, watched, func() error {
+	err := versions{c.f}.keep(kind, watched, func() error {
 		if err := saveVersion(c.f, table.Stays, stay, stay.Version, stay.Data); err != nil || incident == nil {
 			return err
 		}
 		_, err := c.f.reportIncident(c.by, *incident)
 		return err
 	})
+	if err != nil {
+		return err
+	}
+	if kind != ChangeReturn {
+		return nil
+	}
+	return c.f.shareReturn(stay.Data)
 }
 
 // Case is for reading the medicines. The user may not see all of it.

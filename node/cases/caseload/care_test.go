@@ -489,7 +489,7 @@ func TestCareAsksTheGate(t *testing.T) {
 			return err
 		}},
 		"GoAway": {domain.AddToCase, func(x context.Context) error {
-			_, err := k.GoAway(x, worker, lived.ID, s.Version, care.Absence{})
+			_, err := k.GoAway(x, worker, lived.ID, s.Version, care.Absence{}, false)
 			return err
 		}},
 		"ComeBack": {domain.AddToCase, func(x context.Context) error {

@@ -67,8 +67,11 @@ func (k *Care) Leave(ctx context.Context, by domain.Actor, id domain.CaseID, ver
 
 // GoAway notes that the person is elsewhere for a while, as in a hospital. The
 // bed is kept, and this balai stays responsible. The errors are those of
-// MoveBed; Conflict also if the person is away already.
-func (k *Care) GoAway(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, a care.Absence) (care.Record[care.Stay], error) {
+// MoveBed; Conflict also if the person is away already. An absence that begins before the last return
+// may be an earlier one that is entered late, so it is Invalid at the field sureOfTime until that is true.
+func (k *Care) GoAway(
+	ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, a care.Absence, sureOfTime bool,
+) (care.Record[care.Stay], error) {
 	return k.changeStay(ctx, by, id, version, func(f *caseTx, now *care.Record[care.Stay]) error {
 		if now.Data.NowAway() != nil {
 			return domain.Conflict.Because("case %s is away already", f.c.Number)
@@ -76,14 +79,16 @@ func (k *Care) GoAway(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 		var hourFaults []domain.Fault
 		a.Until, a.BackAt = "", time.Time{}
 		a.LeftAt, hourFaults = f.instantOn(a.From, a.LeftAt, time.Time{})
-		s := now.Data
-		s.Away = append(slices.Clone(s.Away), a)
+		s := now.Data.WithAbsence(a)
 		faults := slices.Concat(a.Check(), f.futureDayFaults("from", a.From), hourFaults)
 		if a.From.Valid() && a.From < min(s.From, f.day(f.now)) {
 			faults = append(faults, domain.Fault{Field: "from", Words: "is before it begins"})
 		}
 		if err := domain.Faulty(faults...); err != nil {
 			return err
+		}
+		if !sureOfTime && now.Data.BeginsBeforeReturn(a, f.now.In(f.cfg.Zone)) {
+			return domain.Faulty(domain.Fault{Field: "sureOfTime", Words: "that time is before the person's last return"})
 		}
 		return changeRecord(f, ChangeAbsence, table.Stays, now, now.Version, s)
 	})
@@ -143,7 +148,10 @@ func (f *caseTx) comeBack(r *care.Record[care.Stay], day domain.Day, at time.Tim
 	if err := domain.Faulty(slices.Concat(dayFaults(f, "day", day), last.Check(), hourFaults)...); err != nil {
 		return err
 	}
-	return changeRecord(f, ChangeReturn, table.Stays, r, r.Version, s)
+	if err := changeRecord(f, ChangeReturn, table.Stays, r, r.Version, s); err != nil {
+		return err
+	}
+	return f.shareReturn(s)
 }
 
 // stay runs do with the stay under way here, or nil.
@@ -227,7 +235,11 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 		return r, err
 	}
 	r = newRecord(f, care.Stay{House: h.ID, Bed: in.Bed, Place: place, From: in.From, Companion: in.Companion, FamilyBeds: in.FurtherBeds()})
-	if away := care.LatestStay(before, f.cfg.Balai).Data.NowAway(); away != nil { // a new bed brings nobody back
+	away, err := f.absenceBeforeAdmission(before)
+	if err != nil {
+		return r, err
+	}
+	if away != nil { // a new bed brings nobody back
 		r.Data.Away = []care.Absence{*away}
 	}
 	for _, one := range before { // whoever saw the stay before has not seen this one
@@ -248,7 +260,12 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err := saveRecord(f, table.Stays, r); err != nil {
 		return r, err
 	}
-	err = f.fitStay(&r)
+	if err := f.fitStay(&r); err != nil {
+		return r, err
+	}
+	if r.Data.Until == "" {
+		err = f.followAbsence(&r)
+	}
 	return r, err
 }
 

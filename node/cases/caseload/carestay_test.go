@@ -45,7 +45,7 @@ func TestNoBedTwice(t *testing.T) {
 	_, err = k.Admit(ctx, worker, man.ID, at(all.Beds[1]))
 	kind(t, err, domain.Conflict) // one person, one bed
 
-	s, err = k.GoAway(ctx, worker, man.ID, s.Version, care.Absence{Kind: "rumah sakit", Where: "RSUD", From: "2026-03-02"})
+	s, err = k.GoAway(ctx, worker, man.ID, s.Version, care.Absence{Kind: "rumah sakit", Where: "RSUD", From: "2026-03-02"}, false)
 	ok(t, err)
 	if s.Data.NowAway() == nil {
 		t.Fatal("nobody is away")

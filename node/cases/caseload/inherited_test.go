@@ -135,7 +135,7 @@ var openRecords = []openRecord{
 			ok(t, err)
 			stay, err := d.Care().Admit(ctx, worker, id, care.Admission{Bed: house.Beds[0].ID, From: beginDay})
 			ok(t, err)
-			_, err = d.Care().GoAway(ctx, worker, id, stay.Version, care.Absence{Kind: "rumah sakit", From: beginDay})
+			_, err = d.Care().GoAway(ctx, worker, id, stay.Version, care.Absence{Kind: "rumah sakit", From: beginDay}, false)
 			ok(t, err)
 		},
 		isOpen: func(file caseload.Bundle) bool {

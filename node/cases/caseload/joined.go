@@ -39,7 +39,16 @@ func (cs *Cases) answerJoined(tx domain.Tx, j feature.Joined) error {
 			err = errors.Join(err, f.askToPassOn(c, askToPassOnHere))
 		}
 	}
-	return errors.Join(err, cs.leaveOneBed(tx, all), f.askWhichGoesOn(all, j.Reopened))
+	if err != nil {
+		return err
+	}
+	if err := cs.leaveOneBed(tx, all); err != nil {
+		return err
+	}
+	if err := cs.followAbsences(tx, all); err != nil {
+		return err
+	}
+	return f.askWhichGoesOn(all, j.Reopened)
 }
 
 // answerParted is for two records that are no longer one person. these are the cases on the side of f.
@@ -58,10 +67,14 @@ func (f *caseTx) answerParted(these []domain.Case, j feature.Joined) error {
 	if err := f.dropInheritedIdentity(f.tx, b.ID, a); err != nil {
 		return err
 	}
-	return f.Cases.giveBedsBack(f.tx, slices.Concat(these, those))
+	all := slices.Concat(these, those)
+	if err := f.Cases.giveBedsBack(f.tx, all); err != nil {
+		return err
+	}
+	return f.followAbsences(f.tx, all) // a third record that stays joined may hold an absence
 }
 
-// leaveOneBed keeps the bed that was taken last.
+// leaveOneBed keeps the bed that was taken last. An absence stays open in the case whose bed is freed.
 func (cs *Cases) leaveOneBed(tx domain.Tx, all []domain.Case) error {
 	type sleeper struct {
 		*caseTx
@@ -85,9 +98,6 @@ func (cs *Cases) leaveOneBed(tx domain.Tx, all []domain.Case) error {
 	return feature.Doubles(tx, list, func(s sleeper) domain.Case { return s.c }, func(_, _ sleeper) bool { return true }, func(s, kept sleeper) error {
 		err := versions{s.caseTx}.keep(changeJoining, allRowsOf(table.Stays, table.Tasks), func() error {
 			if err := s.endStay(kept.from, "pindah kamar"); err != nil {
-				return err
-			}
-			if err := s.putAbsenceEnd(kept.from); err != nil { // the roll call of the bed that is kept says where the person is
 				return err
 			}
 			return casewrite.Of(s.file()).Ask("second bed "+s.cfg.NewID(), askWhereSleeps)

@@ -188,7 +188,7 @@ func TestADoseWaitsForSomebodyAndNotForTheAbsent(t *testing.T) {
 	w.prescribe("Metformin", "08:30")
 	house := surely(w.Care().PutHouse(ctx, teamHead, 0, care.House{Name: "Cempaka", Beds: []care.Bed{{Name: "C2"}}}))
 	surely(w.Care().Admit(ctx, lead, w.c.ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-03-02"}))
-	surely(w.Care().GoAway(ctx, lead, w.c.ID, 1, care.Absence{Kind: "rumah sakit", From: "2026-03-02"}))
+	surely(w.Care().GoAway(ctx, lead, w.c.ID, 1, care.Absence{Kind: "rumah sakit", From: "2026-03-02"}, false))
 	if people := surely(w.Assistance().People(ctx, nurse)); people[0].Away == nil || people[0].Away.Kind != "rumah sakit" {
 		t.Errorf("the nurse looks for her in %+v", people[0])
 	}

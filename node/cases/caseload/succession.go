@@ -160,12 +160,18 @@ func (m *merger) inheritStanding(s *Succession) (err error) {
 // MergerArrival reports whether c last came here in a merger. oldBed is where the person slept at the merged
 // balai, and empty if they did not live there or have been given a bed since.
 func MergerArrival(tx domain.Tx, c domain.Case, here domain.BalaiCode) (merged bool, oldBed string, _ error) {
+	merged, old, err := stayBeforeMerger(tx, c, here)
+	return merged, old.Place, err
+}
+
+// stayBeforeMerger is MergerArrival with the whole stay.
+func stayBeforeMerger(tx domain.Tx, c domain.Case, here domain.BalaiCode) (merged bool, _ care.Stay, _ error) {
 	if c.From == "" || c.State != domain.Open && c.State != domain.OnOffer {
-		return false, "", nil
+		return false, care.Stay{}, nil
 	}
 	links, err := stored.Rows[HandoffLink](tx, table.CaseHandoffs, c.ID)
 	if err != nil {
-		return false, "", err
+		return false, care.Stay{}, err
 	}
 	var last HandoffLink
 	for _, l := range links {
@@ -174,11 +180,11 @@ func MergerArrival(tx domain.Tx, c domain.Case, here domain.BalaiCode) (merged b
 		}
 	}
 	if last.Succession == nil {
-		return false, "", nil
+		return false, care.Stay{}, nil
 	}
 	stays, err := records[care.Stay](tx, table.Stays, c.ID)
 	if err != nil {
-		return false, "", err
+		return false, care.Stay{}, err
 	}
 	// Either balai may have ended the stay, each in its own time zone.
 	eve := domain.DayOf(c.Opened.UTC()).Plus(-1)
@@ -188,10 +194,10 @@ func MergerArrival(tx domain.Tx, c domain.Case, here domain.BalaiCode) (merged b
 			return r.Balai == here && (r.Data.Until == "" || r.Data.Until >= old.Data.Until)
 		}
 		if old.Balai == c.From && endedByMerger && !slices.ContainsFunc(stays, replaces) {
-			return true, old.Data.Place, nil
+			return true, old.Data, nil
 		}
 	}
-	return true, "", nil
+	return true, care.Stay{}, nil
 }
 
 func (l HandoffLink) movesClosedCase() bool {

@@ -48,7 +48,7 @@ func (d *dormitory) stays() []care.Record[care.Stay] {
 }
 
 func (d *dormitory) goAway(by domain.Actor, where string) {
-	surely(d.Care().GoAway(ctx, by, d.c, d.stays()[0].Version, care.Absence{Kind: "rumah sakit", Where: where, From: "2026-03-04"}))
+	surely(d.Care().GoAway(ctx, by, d.c, d.stays()[0].Version, care.Absence{Kind: "rumah sakit", Where: where, From: "2026-03-04"}, false))
 }
 
 func (d *dormitory) version() uint64 { return surely(reload(d.desk, d.c)).Version }

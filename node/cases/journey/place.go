@@ -150,29 +150,3 @@ func HeadsBack(h referral.Handoff) bool {
 	hasFailed := HasEnded(h) || stageOf(h) == ledger.Cancelling
 	return place == LeftAgain || isAway && hasFailed
 }
-
-// IsInFuture reports whether the time that staff give for a move cannot be true. A wall clock may be a little ahead.
-func IsInFuture(at, now time.Time) bool { return at.After(now.Add(5 * time.Minute)) }
-
-// StepBeforeDeparture returns when the step was recorded that a departure follows. It is zero if there is none before now.
-func StepBeforeDeparture(h referral.Handoff, now time.Time) time.Time {
-	if h.Replaces != "" { // its journey may have begun under the transfer that it replaces
-		return latestUntil(now, h.Back)
-	}
-	return latestUntil(now, h.Created, h.Ticks.Accepted, h.Back)
-}
-
-// StepBeforeArrival is StepBeforeDeparture for an arrival.
-func StepBeforeArrival(h referral.Handoff, now time.Time) time.Time {
-	return latestUntil(now, StepBeforeDeparture(h, now), h.SetOut, h.Left)
-}
-
-// latestUntil leaves out the times after now, which a wrong clock has stored.
-func latestUntil(now time.Time, times ...time.Time) (latest time.Time) {
-	for _, t := range times {
-		if t.After(latest) && !t.After(now) {
-			latest = t
-		}
-	}
-	return latest
-}

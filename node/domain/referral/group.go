@@ -110,6 +110,7 @@ func (s GroupStep) Check(phase Phase) []domain.Fault {
 func (s Said) WithShared(all Said, act string) Said {
 	s.Text = cmp.Or(s.Text, all.Text)
 	s.Day = cmp.Or(s.Day, all.Day)
+	s.SureOfTime = s.SureOfTime || all.SureOfTime
 	s.Separation = cmp.Or(s.Separation, all.Separation)
 	if len(all.Form) > 0 {
 		form := maps.Clone(all.Form)

@@ -58,6 +58,8 @@ type NewHandoffNote struct {
 	When   time.Time `json:"when,omitzero" doc:"planned: the departure. arrived: the arrival; without it: now"`
 	Escort string    `json:"escort,omitempty" doc:"planned: who travels with the person"`
 	Text   string    `json:"text,omitempty" doc:"planned (optional): letter of duty, medicines. arrived: the person's condition. differs: what the paper says. reconciled: what holds"`
+
+	SureOfTime bool `json:"sureOfTime,omitempty" doc:"arrived: confirms a time before the previous step. It is not stored"`
 }
 
 // Check returns what is wrong with n, whatever its handoff.

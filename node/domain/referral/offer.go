@@ -196,6 +196,7 @@ type Said struct {
 	Worker      domain.UserID     `json:"worker,omitempty" doc:"For accept and receive: who looks after the person here. The other balai is not told"`
 
 	Separation string `json:"separation,omitempty" doc:"Why an answer or a departure parts a child from their carer; kept only if it does"`
+	SureOfTime bool   `json:"sureOfTime,omitempty" doc:"For depart and receive: confirms a day before the previous step"`
 }
 
 // RecordFields are the fields of the handover record (form F8). The first

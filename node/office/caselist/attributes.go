@@ -152,9 +152,15 @@ func fixedAttribute(name string) *attribute {
 // inError is the status of a case that was registered by mistake.
 const inError = "mistaken"
 
+// released is the status of the destination's copy of a transfer that ended without a handover.
+const released = "released"
+
 func statusOf(f *report.CaseFacts) []value {
 	if f.InError {
 		return codeValues(inError)
+	}
+	if f.Case.WasReleased() {
+		return codeValues(released)
 	}
 	return codeValues(f.Case.State.String())
 }

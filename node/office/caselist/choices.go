@@ -44,6 +44,7 @@ var statusChoices = choices{fixed: []choice{
 	{domain.OnOffer.String(), label("Sedang dirujuk", "Being referred")},
 	{domain.Arriving.String(), label("Dalam perjalanan ke sini", "On the way here")},
 	{domain.HandedOver.String(), label("Sudah diserahkan", "Handed over")},
+	{released, label("Tidak jadi pindah", "Transfer called off")},
 	{domain.Closed.String(), label("Ditutup", "Closed")},
 	{inError, label("Salah daftar", "Registered by mistake")},
 }}

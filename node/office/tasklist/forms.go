@@ -83,6 +83,7 @@ var pagesOfNotices = map[string]string{
 	access.NoticeErasure:     "/privasi/hapus/*",
 	access.NoticeUnsent:      "/privasi/hapus/*",
 	access.NoticeClosed:      "*",
+	access.NoticeOverruled:   "*",
 	access.NoticeFreed:       "/pertanyaan/*",
 	access.NoticeWebhook:     "/mitra/*/webhook",
 	access.NoticeUndelivered: "/mitra/*/webhook",

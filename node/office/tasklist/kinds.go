@@ -301,6 +301,7 @@ var kinds = map[string]Kind{
 	ToKnow + access.NoticeMergerDone:  toRead,
 	ToKnow + access.NoticeFormDraft:   toActOn,
 	ToKnow + access.NoticeCircular:    toRead,
+	ToKnow + access.NoticeOverruled:   toRead,
 	ToKnow + access.NoticeFreed:       toRead,
 	ToKnow + access.NoticeReport:      toRead,
 

@@ -29,6 +29,8 @@ const (
 	NoticeReport   = "report"      // the report of a month was signed; About: the month
 	NoticeClosed   = "closed day"  // somebody is expected on a Day that was closed since; About: the page of the appointment
 
+	NoticeOverruled = "overruled" // a proposal for the head was not followed; About: its page, if its author may still open it
+
 	NoticeUnsent = "erased unsent" // an erasure destroyed what a balai was still owed; About: the erasure, By: those balai
 
 	NoticeOldCopy = "old copy" // the last good backup is kept beyond its term, because the database is damaged

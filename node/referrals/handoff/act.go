@@ -73,7 +73,7 @@ func (svc *Service) act(
 		if err := also(r); err != nil {
 			return err
 		}
-		if err := svc.drafts.EndOverruled(r, rec, a); err != nil {
+		if err := svc.drafts.EndOverruled(r, by, rec, a, in.Worker); err != nil {
 			return err
 		}
 		if err := svc.notes.TellDifferences(r, id, in.Form); err != nil {

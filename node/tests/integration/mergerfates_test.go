@@ -144,7 +144,10 @@ func testResidentsOfAMerger(t *testing.T) {
 	}
 	resident := old.Open("Sulastri", nil)
 	old.Open("Paimin", map[string]any{"urgency": domain.NotUrgent})
-	old.Must("worker", http.MethodPost, "/cases/"+string(resident.ID)+"/stays", bedIn(old, "Melati"), nil)
+	var stay care.Record[care.Stay]
+	old.Must("worker", http.MethodPost, "/cases/"+string(resident.ID)+"/stays", bedIn(old, "Melati"), &stay)
+	inHospital := nodetest.At{Version: stay.Version, Body: map[string]any{"kind": "rumah sakit", "from": stay.Data.From}}
+	old.Must("worker", http.MethodPost, "/cases/"+string(resident.ID)+"/stays/away", inHospital, nil)
 	newBed := bedIn(heir, "Cempaka")
 	mergeAll(c, old, heir)
 
@@ -158,7 +161,11 @@ func testResidentsOfAMerger(t *testing.T) {
 		t.Errorf("without a bed are %+v", board.Unhoused)
 	}
 	heir.Assign(resident.ID)
-	heir.Must("worker", http.MethodPost, "/cases/"+string(resident.ID)+"/stays", newBed, nil)
+	stay = care.Record[care.Stay]{}
+	heir.Must("worker", http.MethodPost, "/cases/"+string(resident.ID)+"/stays", newBed, &stay)
+	if string(stay.Balai) != heir.Code || stay.Data.NowAway() == nil {
+		t.Errorf("the new bed has brought her back from hospital: %+v", stay)
+	}
 	var after care.Board
 	if heir.Must("head", http.MethodGet, "/houses", nil, &after); len(after.Unhoused) > 0 {
 		t.Errorf("after the admission, without a bed are %+v", after.Unhoused)

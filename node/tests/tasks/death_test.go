@@ -58,6 +58,9 @@ func TestADeathAndItsUndoingReachBothBalaiAlsoAfterTheEnd(t *testing.T) {
 		j.wantPage("head@MGL", "/rujukan/$handoff", saysUndone)
 		j.wantPage("head@MGL", "/kasus/$there", "Tidak ada serah terima")
 		j.wantPageWithout("head@MGL", "/kasus/$there", "Sudah diserahkan")
+		j.wantPage("head@MGL", "/kasus?semua=1&status=released", "MGL-", "Tidak jadi pindah")
+		j.wantPageWithout("head@MGL", "/kasus?semua=1&status=released", "Sudah diserahkan")
+		j.wantPageWithout("head@MGL", "/kasus?semua=1&status=handed+over", "MGL-")
 		j.wantTasks("worker", tasklist.ToLocate, 1)
 		j.stop(j.Of("MGL"))
 		j.Of("MGL").Inside(func(tx domain.Tx) error {

@@ -12,6 +12,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/office/tasklist"
+	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest/dom"
 	"serasi/node/tests/nodetest/virtual"
 )
@@ -87,6 +88,7 @@ func TestAProposalIsAStateOfTheTransfersPage(t *testing.T) {
 		j.press("head@MGL", "/rujukan/disiapkan/$draft", "Tanda tangani dan kirim", nil)
 		j.must("head: GET /handoffs/$handoff -> stage==declined")
 		j.wantTasks("head@MGL", tasklist.ToSign, 0)
+		j.wantTasks("worker@MGL", overruled, 0)
 		j.Check()
 	})
 }
@@ -114,6 +116,22 @@ func TestNoPageLetsTheHeadOverruleAProposalUnseen(t *testing.T) {
 		j.must("head: GET /handoffs/$handoff -> stage==accepted")
 		j.wantPrepared("MGL", 0)
 		j.wantTasks("head@MGL", tasklist.ToSign, 0)
+		j.wantTasks("worker@MGL", overruled, 1)
+	})
+}
+
+const overruled = tasklist.ToKnow + access.NoticeOverruled
+
+func TestAWorkerIsToldWhenTheHeadDropsTheirProposal(t *testing.T) {
+	virtual.Test(t, func(t *testing.T) {
+		j := newOffer(t)
+		j.must(proposesCondition, `worker@MGL: POST /prepared/$draft/drop@/prepared/$draft`)
+		j.wantTasks("worker@MGL", overruled, 0)
+		j.must(proposesDecline)
+		j.vars["draft"] = j.wantPrepared("MGL", 1)[0].ID
+		j.must(`head@MGL: POST /prepared/$draft/drop@/prepared/$draft`)
+		j.wantTasks("worker@MGL", overruled, 1)
+		j.wantPage("worker@MGL", "/", "Usulan Anda tidak diikuti")
 	})
 }
 

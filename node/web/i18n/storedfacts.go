@@ -31,6 +31,14 @@ var phrasesOfFacts = [][2]string{
 		"This person had two beds, and that of this case was freed. Check where they sleep",
 	},
 	{
+		"Di kasus lain PM tercatat sedang tidak di balai, jadi di kasus ini juga. Catat bila PM sudah kembali",
+		"Another case has this person as away, so this one does too. Record it if they are back",
+	},
+	{
+		"PM tercatat pergi, dan bertempat tidur di kasus lain. Catat kembalinya, atau kabari wisma tanpa membuka kasus ini",
+		"This person is away, and has a bed in another case. Record the return, or tell the dormitory without revealing this case",
+	},
+	{
 		"Orang ini juga punya kasus *. Tentukan mana yang dilanjutkan, lalu tutup yang lain",
 		"This person also has case *. Decide which goes on, and close the other",
 	},

@@ -71,10 +71,8 @@ var staySteps = []stayStep{
 		if a.LeftAt, err = v.readInstant(v.Form(), string(a.From), "at"); err != nil {
 			return nil, err
 		}
-		if err := v.askIfSureOfAbsence(v.Form(), a); err != nil {
-			return nil, err
-		}
-		return v.care.GoAway(v.Ctx, v.By, v.CaseID(), v.Version(), a)
+		stay, err := v.care.GoAway(v.Ctx, v.By, v.CaseID(), v.Version(), a, v.Form().Value("sure") != "")
+		return stay, web.FaultsAt(err, "sure", "sureOfTime")
 	})},
 	{path: "kembali", words: "back", inputs: backInputs, away: true, do: stayChange(func(v *visit, d onDay) (any, error) {
 		at, err := v.readInstant(v.Form(), string(d.Day), "at")

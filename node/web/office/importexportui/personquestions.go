@@ -67,5 +67,5 @@ func (v *visit) caseState(c domain.Card) string {
 	case c.State == domain.Open:
 		return ""
 	}
-	return i18n.Dotted(v.T("state."+c.State.String()), v.TOf("find.to", "balai", v.SpokenBalai(c.To)))
+	return i18n.Dotted(caseparts.StateWord(v.Visit, c), v.TOf("find.to", "balai", v.SpokenBalai(c.To)))
 }

@@ -65,3 +65,11 @@ func CardSummary(v *web.Visit, c domain.Card) string {
 func ComesFrom(v *web.Visit, c domain.Card) string {
 	return v.TOf("counter.from", "place", c.From)
 }
+
+// StateWord is the state of a case in words.
+func StateWord(v *web.Visit, c domain.Card) string {
+	if c.NoHandover {
+		return v.T("state.released")
+	}
+	return v.T("state." + c.State.String())
+}

@@ -127,7 +127,7 @@ func StateTag(v *web.Visit, c domain.Card) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		} else if c.State != domain.Open {
-			templ_7745c5c3_Err = ui.Tag(stateKind(c.State), v.T("state."+c.State.String())).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Tag(stateKind(c.State), StateWord(v, c)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -104,7 +104,7 @@ func (v *visit) fillGroupArrival(f *ui.Form, g *groupView) {
 	}
 	expected := sliceutil.Filter(g.rows, isProposed)
 	f.Set("form.handedBy", sharedValue(expected, func(h referral.Handoff) string { return departureRecord(h)["handedBy"] }))
-	v.fillTimeAndPlace(f, standingArrival(g.rows[0].Handoff))
+	v.fillTimeAndPlace(f, journey.StandingArrival(g.rows[0].Handoff))
 }
 
 // sharedValue is empty unless all rows have the same.
@@ -209,7 +209,7 @@ var sharedFields = map[string]string{
 	"reason": "reason", "expected": "expected", "worker": "worker", "day": "day", "when": "day", "text": "text",
 	"escort": "form.handedBy", "form.handedBy": "form.handedBy", "form.time": "clock", "form.place": "form.place",
 	"form.receivedBy": "form.receivedBy", "form.witness": "form.witness",
-	"form.belongings": "form.belongings",
+	"form.belongings": "form.belongings", fieldSureOfTime: fieldSureOfTime,
 }
 
 // placeGroupFaults shows a fault of a shared field once, and every other with the name of its person.

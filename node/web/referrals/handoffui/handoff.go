@@ -183,7 +183,7 @@ func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
 	}
 	if s.Act == "receive" || s.Act == "depart" {
 		in.Day = domain.Day(f.Date("day"))
-		in.Form = recordOf(f)
+		in.Form, in.SureOfTime = recordOf(f), isSureOfTime(f)
 	}
 	return in
 }

@@ -60,7 +60,7 @@ func (v *visit) beginHandoffNote(h referral.Handoff, kind referral.NoteKind) err
 	}
 	f := v.Form()
 	if kind == referral.NoteArrived {
-		when := cmp.Or(standingArrival(h), v.Now()).In(v.Zone)
+		when := cmp.Or(journey.StandingArrival(h), v.Now()).In(v.Zone)
 		f.SetDate("when", when.Format(time.DateOnly))
 		f.Set("clock", when.Format("15.04"))
 		f.Set("text", notedCondition(h))
@@ -84,7 +84,7 @@ func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err 
 	if f.Bad() {
 		return v.showHandoffNote(f, h, kind)
 	}
-	in := referral.NewHandoffNote{Kind: kind, Text: f.Trim("text")}
+	in := referral.NewHandoffNote{Kind: kind, Text: f.Trim("text"), SureOfTime: isSureOfTime(f)}
 	if kind.OfJourney() {
 		typed := f.Date("when") + " " + parts.TypedTimeOfDay(f.Trim("clock"))
 		in.When, err = time.ParseInLocation("2006-01-02 15:04", typed, v.Zone)
@@ -141,14 +141,6 @@ func (v *visit) noteTextLabel(kind referral.NoteKind) string {
 		return v.T("handoff.note.remark")
 	}
 	return v.T("handoff.note.text." + string(kind))
-}
-
-// standingArrival is zero if no arrival is recorded, or if either balai has recorded a return since.
-func standingArrival(h referral.Handoff) time.Time {
-	if journey.FollowsReturn(h) {
-		return time.Time{}
-	}
-	return h.Arrived
 }
 
 // doubtOfArrival is the id of the words with which staff confirm that the person is here, or "" if nothing speaks against that.

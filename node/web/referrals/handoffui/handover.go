@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/copyrules"
 	"serasi/node/domain/referral"
@@ -38,7 +39,7 @@ const (
 
 // fillRecord proposes the time, the place and the names, and what somebody has written already.
 func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
-	v.fillTimeAndPlace(f, standingArrival(h))
+	v.fillTimeAndPlace(f, journey.StandingArrival(h))
 	f.Set("form.handedBy", departureRecord(h)["handedBy"])
 	fillStatements(f, "", h)
 }
@@ -63,7 +64,7 @@ func fillStatements(f *ui.Form, prefix string, h referral.Handoff) {
 // notedCondition is empty if no arrival was noted, if it was taken back, or if the reader may not see its text.
 func notedCondition(h referral.Handoff) string {
 	text := h.LastNote(referral.NoteArrived).Text
-	if standingArrival(h).IsZero() || text == copyrules.Withheld {
+	if journey.StandingArrival(h).IsZero() || text == copyrules.Withheld {
 		return ""
 	}
 	return text

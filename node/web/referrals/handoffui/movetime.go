@@ -12,9 +12,9 @@ import (
 	"serasi/node/web/ui"
 )
 
-// fieldSureOfTime confirms the time of a move that lies before the previous step. That is possible, because staff may
-// have recorded the previous step late.
-const fieldSureOfTime = "sureOfTime"
+// The use cases refuse a move before the previous step. The pages ask the same rule first, so that a form shows all its faults at
+// once, and names the time of that step.
+const fieldSureOfTime = journey.FieldSureOfTime
 
 // typedTime joins the day in a field with the field "clock". It is zero if either cannot be read.
 func (v *visit) typedTime(f *ui.Form, dayField string) time.Time {
@@ -24,12 +24,7 @@ func (v *visit) typedTime(f *ui.Form, dayField string) time.Time {
 
 // questionArrivalTime puts a fault into f for an arrival before the previous step, until that is confirmed.
 func (v *visit) questionArrivalTime(f *ui.Form, dayField string, h referral.Handoff) {
-	at, previous := v.typedTime(f, dayField), journey.StepBeforeArrival(h, v.Now())
-	isEarly := !at.IsZero() && at.Before(previous.Truncate(time.Minute))
-	wasAskedBefore := at.Equal(standingArrival(h).Truncate(time.Minute))
-	if isEarly && !wasAskedBefore {
-		v.askIfSureOfTime(f, previous)
-	}
+	v.questionMove(f, h, journey.MoveTime{IsArrival: true, At: v.typedTime(f, dayField)})
 }
 
 // questionHandoverTime also refuses a later hour of today. The use case cannot, because the record has its time as free text.
@@ -42,14 +37,14 @@ func (v *visit) questionHandoverTime(f *ui.Form, h referral.Handoff) {
 
 // questionDepartureDay is questionArrivalTime for a departure, which has only a day.
 func (v *visit) questionDepartureDay(f *ui.Form, h referral.Handoff) {
-	day, previous := domain.Day(f.Date("day")), journey.StepBeforeDeparture(h, v.Now())
-	if day.Valid() && !previous.IsZero() && day < v.DayOf(previous) {
-		v.askIfSureOfTime(f, previous)
-	}
+	v.questionMove(f, h, journey.MoveTime{Day: domain.Day(f.Date("day"))})
 }
 
-func (v *visit) askIfSureOfTime(f *ui.Form, previous time.Time) {
-	if f.Value(fieldSureOfTime) == "" {
+func isSureOfTime(f *ui.Form) bool { return f.Value(fieldSureOfTime) != "" }
+
+func (v *visit) questionMove(f *ui.Form, h referral.Handoff, move journey.MoveTime) {
+	previous := move.StepAfter(h, v.Now().In(v.Zone))
+	if !previous.IsZero() && !isSureOfTime(f) {
 		addFaultOnce(f, fieldSureOfTime, v.T("move.early", "when", i18n.Time(v.Ctx, previous)))
 	}
 }

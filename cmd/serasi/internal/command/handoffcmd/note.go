@@ -33,6 +33,8 @@ func (a Commands) handoffNote() *cobra.Command {
 		"planned, arrived, differs (the paper does) or reconciled"))
 	f.StringVar(&moment, "when", "", a.T("waktu berangkat, atau waktu tiba bila bukan sekarang",
 		"time of the departure, or of the arrival if that is not now"))
+	f.BoolVar(&in.SureOfTime, "sure-of-time", false, a.T("pastikan waktu tiba yang lebih awal daripada langkah sebelumnya",
+		"confirm an arrival whose time is before the previous step"))
 	f.StringVar(&in.Escort, "escort", "", a.T("siapa yang mengantar", "who travels with the person"))
 	f.StringVar(&in.Text, "text", "", a.T("surat tugas dan obat, kondisi saat tiba, isi kertas, atau hasil pencocokan",
 		"letter of duty and medicines, condition on arrival, what the paper says, or what holds"))

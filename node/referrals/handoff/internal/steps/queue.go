@@ -180,6 +180,10 @@ func (svc *Service) messageOf(
 	if err := svc.setMessageDay(&w, in.Day, a, rec); err != nil {
 		return w, err
 	}
+	move := journey.MoveTime{IsArrival: a == ledger.Receive, Day: in.Day}
+	if !in.SureOfTime && !move.StepAfter(rec.Shown(), svc.cfg.Records.Now().In(svc.cfg.Zone)).IsZero() {
+		return w, journey.ErrBeforePreviousStep
+	}
 	parted, err := svc.cfg.Families.CheckSeparation(tx, by, rec, a, in, together)
 	if err != nil {
 		return w, err

@@ -394,6 +394,11 @@ func (svc *Service) DecidePrepared(
 	case now.Version != version:
 		return svc.stalePrepared(r, by, now, nil)
 	}
+	if state == referral.PreparedDropped {
+		if err := svc.tellOverruled(r, by, now, true); err != nil {
+			return err
+		}
+	}
 	now.State, now.Version, now.Changed, now.Sent = state, now.Version+1, svc.cfg.Records.Now(), sent
 	now.Talk = append(now.Talk, p.Talk[min(len(now.Talk), len(p.Talk)):]...)
 	if now.Source != nil {

@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/platform/access"
 	"serasi/node/referrals/handoff/internal/checks/permission"
 	"serasi/node/referrals/handoff/internal/record"
 	"serasi/replication/ledger"
@@ -119,12 +120,39 @@ func keepsProposed(said, proposed referral.Said) bool {
 }
 
 // EndOverruled ends the proposals for rec that the step a has decided: all that need the same right. A departure or
-// a handover needs no head, and so leaves a proposal to cancel waiting.
-func (svc *Service) EndOverruled(tx domain.Tx, rec record.Record, a ledger.Act) error {
-	return svc.endProposals(tx, rec, func(p referral.Prepared) bool {
+// a handover needs no head, and so leaves a proposal to cancel waiting. Whoever waited for the signature is told.
+func (svc *Service) EndOverruled(tx domain.Tx, by domain.Actor, rec record.Record, a ledger.Act, lead domain.UserID) error {
+	isDecided := func(p referral.Prepared) bool {
 		proposed, _ := ledger.ParseAct(p.What.Act)
 		return permission.Gates[proposed] == permission.Gates[a]
-	})
+	}
+	list, err := openProposals(tx, rec)
+	if err != nil {
+		return err
+	}
+	for _, p := range list {
+		if !isDecided(p) {
+			continue
+		}
+		losesAccess := a == ledger.Accept && lead != p.By // an accepted referral is closed to all social workers but its lead
+		if err := svc.tellOverruled(tx, by, p, !losesAccess); err != nil {
+			return err
+		}
+	}
+	return svc.endProposals(tx, rec, isDecided)
+}
+
+// tellOverruled tells the author of p that by has ended it unsigned, if it waited for the head.
+func (svc *Service) tellOverruled(tx domain.Tx, by domain.Actor, p referral.Prepared, withPage bool) error {
+	waitedForAnother := p.State == referral.PreparedWaiting && p.By != by.User
+	if svc.cfg.Tell == nil || !waitedForAnother {
+		return nil
+	}
+	n := access.Notice{Kind: access.NoticeOverruled, By: by.Name}
+	if withPage {
+		n.About = "/rujukan/disiapkan/" + p.ID
+	}
+	return svc.cfg.Tell(tx, n, p.By)
 }
 
 func (svc *Service) endProposals(tx domain.Tx, rec record.Record, isOver func(referral.Prepared) bool) error {

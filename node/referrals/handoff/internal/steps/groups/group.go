@@ -239,7 +239,7 @@ func (s groupStep) take(r *domain.Reader, rec record.Record, a ledger.Act, said 
 	if err := s.cfg.Drafts.NoteSigned(r, rec, a, said); err != nil {
 		return err
 	}
-	if err := s.cfg.Drafts.EndOverruled(r, rec, a); err != nil {
+	if err := s.cfg.Drafts.EndOverruled(r, s.by, rec, a, said.Worker); err != nil {
 		return err
 	}
 	if err := s.cfg.Notes.TellDifferences(r, rec.ID, said.Form); err != nil {

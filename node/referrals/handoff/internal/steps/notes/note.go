@@ -67,8 +67,15 @@ func (svc *Service) CheckOwnNote(tx domain.Tx, rec record.Record, n referral.Han
 		f.Addf("when", "is in the future")
 	case arrived && dayOf(n.When) < dayOf(rec.EarliestEvent()):
 		f.Addf("when", "is before the offer was made")
+	case arrived && !n.SureOfTime && svc.isBeforePreviousStep(rec, n):
+		return journey.ErrBeforePreviousStep
 	}
 	return domain.Faulty(f...)
+}
+
+func (svc *Service) isBeforePreviousStep(rec record.Record, arrival referral.HandoffNote) bool {
+	move := journey.MoveTime{IsArrival: true, At: arrival.When}
+	return !move.StepAfter(rec.Shown(), arrival.At.In(svc.cfg.Zone)).IsZero()
 }
 
 func (svc *Service) SendNote(tx domain.Tx, rec record.Record, n referral.HandoffNote) error {
@@ -85,7 +92,7 @@ func (svc *Service) send(tx domain.Tx, rec record.Record, n referral.HandoffNote
 		return err
 	}
 	stampJourney(rec, &n)
-	n.Delivery = referral.NotePending
+	n.Delivery, n.SureOfTime = referral.NotePending, false // the confirmation is neither stored nor sent
 	id := svc.cfg.NewID()
 	own := move{HandoffNote: n}
 	if n.Kind == referral.NoteDeparted && len(rec.Trips) > 0 {
