@@ -88,7 +88,7 @@ func (v *visit) showLetter(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("wish.letter"), OwnHead: true, Form: f}, letterBody(v, f, paper))
+	return v.Show(ui.PageProps{Title: v.T("wish.letter"), OwnHead: true, Form: f, Print: true}, letterBody(v, f, paper))
 }
 
 func (v *visit) noteReply() error {
