@@ -14,6 +14,7 @@ func (cs *Cases) Answers() feature.Answers {
 		Handover:        feature.Follows(cs.answerHandover),
 		ClosedCase:      feature.Follows(cs.answerClosedCase),
 		Joined:          feature.Follows(cs.answerJoined),
+		Presence:        feature.Follows(cs.answerPresence),
 		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives their tasks to the lead, and asks the chiefs for a new lead"),
 		Retracted:       feature.Follows(cs.answerRetracted),
 		ChangedCalendar: feature.Follows(cs.tellOfClosedDays),

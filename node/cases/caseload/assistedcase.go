@@ -87,7 +87,7 @@ func (c *AssistedCase) SaveStay(stay *care.Record[care.Stay], incident *Incident
 	if kind != ChangeReturn {
 		return nil
 	}
-	return c.f.shareReturn(stay.Data)
+	return c.f.raisePresence(true)
 }
 
 // Case is for reading the medicines. The user may not see all of it.

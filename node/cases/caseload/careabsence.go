@@ -7,11 +7,39 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
 )
 
 // An absence is the person's, but it is stored in one case. The case with the bed therefore gets a copy of an absence that
 // is open in another, and a return in one case ends it in the others. Neither passes from a case to one that may not know
 // of it.
+
+// raisePresence lets the node look at the person's other cases, which the user may not be allowed to open.
+func (f *caseTx) raisePresence(returned bool) error {
+	all, err := domain.CasesWithSecret(f.tx, f.c)
+	if err != nil {
+		return err
+	}
+	if len(all) == 1 {
+		return nil
+	}
+	return raise(f, feature.Presence{Case: f.c.ID, Returned: returned})
+}
+
+func (cs *Cases) answerPresence(tx domain.Tx, p feature.Presence) error {
+	f, err := cs.loadCase(tx, p.Case, "")
+	if err != nil {
+		return err
+	}
+	if !p.Returned {
+		return cs.followAbsences(tx, []domain.Case{f.c})
+	}
+	stay, err := f.latestStay()
+	if err != nil {
+		return err
+	}
+	return f.shareReturn(stay.Data)
+}
 
 // followAbsences is followAbsence for each of the cases that has a bed.
 func (cs *Cases) followAbsences(tx domain.Tx, cases []domain.Case) error {
@@ -73,7 +101,7 @@ func (f *caseTx) knownAbsence() (*care.Absence, error) {
 	}
 	var stays []stayRecord
 	for _, c := range known {
-		own, err := records[care.Stay](domain.AsNode(f.tx), table.Stays, c.ID)
+		own, err := records[care.Stay](f.tx, table.Stays, c.ID)
 		if err != nil {
 			return nil, err
 		}
@@ -135,7 +163,7 @@ func (f *caseTx) eachOtherAbsence(do func(other *caseTx, stay stayRecord) error)
 		return err
 	}
 	for _, c := range all[1:] {
-		other, err := f.loadCase(domain.AsNode(f.tx), c.ID, "")
+		other, err := f.loadCase(f.tx, c.ID, "")
 		if err != nil {
 			return err
 		}

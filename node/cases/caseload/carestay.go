@@ -151,7 +151,7 @@ func (f *caseTx) comeBack(r *care.Record[care.Stay], day domain.Day, at time.Tim
 	if err := changeRecord(f, ChangeReturn, table.Stays, r, r.Version, s); err != nil {
 		return err
 	}
-	return f.shareReturn(s)
+	return f.raisePresence(true)
 }
 
 // stay runs do with the stay under way here, or nil.
@@ -263,10 +263,10 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err := f.fitStay(&r); err != nil {
 		return r, err
 	}
-	if r.Data.Until == "" {
-		err = f.followAbsence(&r)
+	if err := f.raisePresence(false); err != nil {
+		return r, err
 	}
-	return r, err
+	return stored.Row[stayRecord](f.tx, table.Stays, f.c.ID, r.ID) // with the absence that another case may have given it
 }
 
 func checkBedIsFree(tx domain.Tx, bed care.Bed) error {

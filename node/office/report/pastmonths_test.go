@@ -186,7 +186,7 @@ func TestAnErasureKeepsTheBedsOfAHouseThatWasEnteredLate(t *testing.T) {
 	w.must(err)
 	seen, err := w.cases.Get(t.Context(), worker, c.ID)
 	w.must(err)
-	w.close(seen.Case, "reunifikasi")
+	w.close(seen.Case, "meninggalkan balai tanpa izin")
 	before := []report.Report{w.get("2026-01"), w.get("2026-02"), w.get("2026-Q1"), w.get("2026-04"), w.get("2026")}
 	w.expect("2026-02", figures{"beds": 2, "occupied": 1, "occupancy": 50})
 	w.erase(c)

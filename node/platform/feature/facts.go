@@ -44,6 +44,14 @@ type Joined struct {
 	Reopened bool // nothing was said: the first case is open again, beside another of its person
 }
 
+// Presence says that somebody with several cases has got a bed, or has returned from an absence, in one of them.
+//
+// The person is away in all of them or in none, as far as each case may know of the others.
+type Presence struct {
+	Case     domain.CaseID
+	Returned bool // otherwise the case has a new bed
+}
+
 // ClosedAccount says that somebody can no longer sign in. The row of the account says so already.
 //
 // No step waits for them any more.
@@ -85,6 +93,8 @@ type Answers struct {
 	Retracted       Answer[Retracted]
 
 	Wish Answer[Wish] `answer:"optional"` // a room's part in it is to be a Sharer
+
+	Presence Answer[Presence] `answer:"optional"` // only the feature that stores stays has a part in it
 }
 
 // NothingFollows answers all facts with one reason. It is only for a feature that neither holds nor sends personal data.
@@ -92,6 +102,7 @@ func NothingFollows(why string) Answers {
 	return Answers{
 		Nothing[Death](why), Nothing[Handover](why), Nothing[ClosedCase](why),
 		Nothing[Joined](why), Nothing[ClosedAccount](why), Nothing[ChangedCalendar](why), Nothing[Retracted](why), Nothing[Wish](why),
+		Nothing[Presence](why),
 	}
 }
 

@@ -125,11 +125,14 @@ const overruled = tasklist.ToKnow + access.NoticeOverruled
 func TestAWorkerIsToldWhenTheHeadDropsTheirProposal(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		j := newOffer(t)
-		j.must(proposesCondition, `worker@MGL: POST /prepared/$draft/drop@/prepared/$draft`)
+		isDroppedBy := func(user string) {
+			j.must(proposesDecline)
+			j.vars["draft"] = j.wantPrepared("MGL", 1)[0].ID
+			j.must(user + `: POST /prepared/$draft/drop@/prepared/$draft`)
+		}
+		isDroppedBy("worker@MGL")
 		j.wantTasks("worker@MGL", overruled, 0)
-		j.must(proposesDecline)
-		j.vars["draft"] = j.wantPrepared("MGL", 1)[0].ID
-		j.must(`head@MGL: POST /prepared/$draft/drop@/prepared/$draft`)
+		isDroppedBy("head@MGL")
 		j.wantTasks("worker@MGL", overruled, 1)
 		j.wantPage("worker@MGL", "/", "Usulan Anda tidak diikuti")
 	})
