@@ -74,7 +74,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 	)
 	under("node", a.T("Menjalankan server:", "Running a node:"),
 		setupcmd.New(a).SetupCommand(),
-		restorecmd.Advised(a, systemd.Offline(a, nodecmd.New(a).InitCommand(), true)),
+		nodecmd.New(a).Repeatable(restorecmd.Advised(a, systemd.Offline(a, nodecmd.New(a).InitCommand(), true))),
 		nodecmd.New(a).RunCommand(),
 		nodecmd.New(a).ConfigCommand(),
 		healthcmd.New(a).StatusCommand(),
@@ -95,7 +95,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 	)
 	under("federation", a.T("Federasi:", "The federation:"),
 		federationcmd.New(a).InviteCommand(),
-		restorecmd.Advised(a, systemd.Offline(a, nodecmd.New(a).JoinCommand(), true)),
+		nodecmd.New(a).Repeatable(restorecmd.Advised(a, systemd.Offline(a, nodecmd.New(a).JoinCommand(), true))),
 		federationcmd.New(a).ApproveCommand(),
 		federationcmd.New(a).MemberCommand(),
 		federationcmd.New(a).LeaveCommand(),
@@ -116,7 +116,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		healthcmd.New(a).EventsCommand(),
 		healthcmd.New(a).HoursCommand(),
 		healthcmd.New(a).SupportCommand(),
-		restorecmd.Guided(a, systemd.Offline(a, nodecmd.New(a).RestoreCommand(), true)),
+		nodecmd.New(a).Repeatable(restorecmd.Guided(a, systemd.Offline(a, nodecmd.New(a).RestoreCommand(), true))),
 		accountcmd.New(a).ReviewCommand(),
 		restorecmd.Advised(a, systemd.Offline(a, federationcmd.New(a).RecoverCommand(), false)),
 		restorecmd.Advised(a, systemd.Offline(a, federationcmd.New(a).RejoinCommand(), false)),

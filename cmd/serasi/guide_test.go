@@ -21,6 +21,7 @@ var guidePages = [][2]string{
 	{"deploy/guide/operators/federation-officers.md", "deploy/guide/operators/federation-officers.id.md"},
 	{"deploy/guide/operators/operations.md", "deploy/guide/operators/operations.id.md"},
 	{"deploy/guide/operators/disaster-recovery.md", "deploy/guide/operators/disaster-recovery.id.md"},
+	{"deploy/guide/operators/scripts.md", "deploy/guide/operators/scripts.id.md"},
 	{"deploy/guide/operators/public-port.md", "deploy/guide/operators/public-port.id.md"},
 }
 

@@ -2492,19 +2492,20 @@ type Estate struct {
 
 // Event is the schema Event of the OpenAPI document.
 type Event struct {
-	Index   uint64    `json:"index"`
-	Time    time.Time `json:"time"` // Ledger time, which never runs backwards
-	Act     string    `json:"act"`
-	Actor   string    `json:"actor,omitempty"`   // Empty if the clock did it
-	Kind    string    `json:"kind"`              // federation, member, handoff or case
-	Subject string    `json:"subject,omitempty"` // Code of a member, or id of a handoff or case
-	Handle  string    `json:"handle,omitempty"`  // The case in the ledger, of a transfer
-	From    string    `json:"from,omitempty"`
-	To      string    `json:"to,omitempty"`
-	Stage   string    `json:"stage,omitempty"`   // Stage of the handoff after it
-	Epoch   uint64    `json:"epoch,omitempty"`   // Custody epoch of the case after it
-	Command string    `json:"command,omitempty"` // Id of the signed command
-	Hash    string    `json:"hash"`              // Running hash of the ledger up to here
+	Index       uint64    `json:"index"`
+	Time        time.Time `json:"time"` // Ledger time, which never runs backwards
+	Act         string    `json:"act"`
+	Actor       string    `json:"actor,omitempty"`   // Empty if the clock did it
+	Kind        string    `json:"kind"`              // federation, member, handoff or case
+	Subject     string    `json:"subject,omitempty"` // Code of a member, or id of a handoff or case
+	Handle      string    `json:"handle,omitempty"`  // The case in the ledger, of a transfer
+	From        string    `json:"from,omitempty"`
+	To          string    `json:"to,omitempty"`
+	Stage       string    `json:"stage,omitempty"`       // Stage of the handoff after it
+	Epoch       uint64    `json:"epoch,omitempty"`       // Custody epoch of the case after it
+	Command     string    `json:"command,omitempty"`     // Id of the signed command
+	Hash        string    `json:"hash"`                  // Running hash of the ledger up to here
+	Fingerprint string    `json:"fingerprint,omitempty"` // Of the server that an activate has admitted
 }
 
 // Events is the schema Events of the OpenAPI document.

@@ -23,6 +23,9 @@ type Terminal struct {
 	// UndecodedSecret returns the passphrase of an existing key as it was typed, or all bytes of its file.
 	UndecodedSecret func(file, flag, question string) ([]byte, error)
 
+	// AddToJSON adds a field to the result of -o json. It is nil in a program without that flag.
+	AddToJSON func(name string, value any)
+
 	// BadInput and NotAllowed give an error its exit code, and name the flag or file at fault.
 	BadInput, NotAllowed func(name string, err error) error
 }

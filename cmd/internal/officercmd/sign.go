@@ -1,6 +1,7 @@
 package officercmd
 
 import (
+	"bytes"
 	"context"
 	"errors"
 	"io"
@@ -19,6 +20,7 @@ const usualKey = "officer.key"
 
 type signFlags struct {
 	key, passphraseFile, out, build string
+	fingerprints                    []string // that the requests must have
 }
 
 func (t Terminal) signCommand() *cobra.Command {
@@ -34,6 +36,9 @@ func (t Terminal) signCommand() *cobra.Command {
 	f.StringVar(&flags.out, "out", "", t.pick("berkas jawaban; - untuk stdout", "file of the answer; - for stdout"))
 	f.StringVar(&flags.build, "build", "", t.pick("untuk rilis: folder hasil make dist Anda sendiri, yang harus sama",
 		"for a release: the folder of your own make dist, which must be the same"))
+	f.StringArrayVar(&flags.fingerprints, "fingerprint", nil, t.pick(
+		"tanda tangani tanpa bertanya, hanya bila kode verifikasinya ini; ulangi untuk beberapa permintaan",
+		"sign without asking, but only a request with this fingerprint; repeat it for several requests"))
 	t.passphraseFlag(cmd, &flags.passphraseFile)
 	return cmd
 }
@@ -66,9 +71,19 @@ func (t Terminal) Show(request officer.Request) (officer.Description, error) {
 type signer struct {
 	Terminal
 	keyFile, passphraseFile string
+	fingerprints            []string // if any are given, they replace the question
+
+	written    []writtenAnswer
+	hasChanged bool
 
 	key       *officer.Key
 	isBlocked bool // the key did not open, or nobody answers, so no further request can be signed
+}
+
+// A writtenAnswer is what -o json says of one answer file.
+type writtenAnswer struct {
+	File        string `json:"file"`
+	Fingerprint string `json:"fingerprint"`
 }
 
 // Approve shows a request, asks the officer, and signs it with the key in a file.
@@ -82,7 +97,7 @@ func (s *signer) approve(request officer.Request) (answer officer.Answer, err er
 	if err != nil {
 		return answer, err
 	}
-	if err := s.Confirm(description.Word, description.Check); err != nil {
+	if err := s.agree(request, description); err != nil {
 		s.isBlocked = errors.Is(err, context.Canceled)
 		return answer, err
 	}
@@ -93,6 +108,24 @@ func (s *signer) approve(request officer.Request) (answer officer.Answer, err er
 	answer, err = s.key.Answer(request)
 	answer.Name = nameOf(s.keyFile, *s.key).Signed
 	return answer, err
+}
+
+// agree compares the fingerprint if the command line names one, also with --yes. Otherwise it asks.
+func (s *signer) agree(request officer.Request, description officer.Description) error {
+	if len(s.fingerprints) == 0 {
+		return s.Confirm(description.Word, description.Check)
+	}
+	isExpected := func(given string) bool { return PlainHex(given) == PlainHex(request.Fingerprint()) }
+	if !slices.ContainsFunc(s.fingerprints, isExpected) {
+		return errors.New(s.pick("kode verifikasi tidak cocok; tidak ada yang ditandatangani",
+			"the fingerprints differ; nothing was signed"))
+	}
+	return nil
+}
+
+// PlainHex returns a fingerprint or an id without the capitals and separators that people type.
+func PlainHex(s string) string {
+	return strings.ToLower(strings.NewReplacer("-", "", " ", "", ":", "").Replace(s))
 }
 
 func (s *signer) openKey() error {
@@ -116,7 +149,7 @@ func (t Terminal) signAll(paths []string, flags signFlags) error {
 	if _, err := os.Stat(usualKey); err == nil && flags.key == "" {
 		flags.key = usualKey
 	}
-	s := &signer{Terminal: t, keyFile: flags.key, passphraseFile: flags.passphraseFile}
+	s := &signer{Terminal: t, keyFile: flags.key, passphraseFile: flags.passphraseFile, fingerprints: flags.fingerprints}
 	if len(paths) == 1 {
 		return s.sign(paths[0], flags)
 	}
@@ -165,28 +198,40 @@ func (s *signer) sign(path string, flags signFlags) error {
 			"this key is not in today's council; name another one with --officer")))
 	}
 	if plainJSON {
-		return t.writeAnswer(flags.out, answer.PlainJSON())
+		return s.writeAnswer(request, flags.out, answer.PlainJSON())
 	}
 	if flags.out == "" && path != "-" {
 		// The key is part of the name, so that the answers of all officers fit into one folder.
 		stem := strings.TrimSuffix(path, filepath.Ext(path))
 		flags.out = stem + "." + answer.MotionSignature(0).Officer[:8] + officer.AnswerSuffix
 	}
-	return t.writeAnswer(flags.out, answer.Encode())
+	return s.writeAnswer(request, flags.out, answer.Encode())
 }
 
-func (t Terminal) writeAnswer(path string, content []byte) error {
+func (s *signer) writeAnswer(request officer.Request, path string, content []byte) error {
+	t := s.Terminal
 	if path == "" || path == "-" {
 		_, err := t.Stdout.Write(content)
 		return err
 	}
-	if old, err := t.ReadFile(path); err == nil && officer.IsKeyFile(old) {
+	old, _ := t.ReadFile(path) // usually there is none
+	if officer.IsKeyFile(old) {
 		return t.BadInput("--out", errors.New(t.pick("itu berkas kunci; tidak ditimpa", "that is a key file; it is not overwritten")))
 	}
-	if err := writeWhole(path, content, 0o644); err != nil {
-		return t.BadInput("--out", err)
+	words := t.pick("Sudah ditandatangani sebelumnya. Jawabannya ada di %s", "It was signed already. The answer is in %s")
+	if !bytes.Equal(old, content) {
+		if err := writeWhole(path, content, 0o644); err != nil {
+			return t.BadInput("--out", err)
+		}
+		s.hasChanged = true
+		words = t.pick("Ditandatangani. Kirim berkas ini kepada yang meminta: %s", "Signed. Send this file back to who asked: %s")
 	}
-	t.Tell(t.pick("Ditandatangani. Kirim berkas ini kepada yang meminta: %s", "Signed. Send this file back to who asked: %s"), path)
+	t.Tell(words, path)
+	s.written = append(s.written, writtenAnswer{File: path, Fingerprint: request.Fingerprint()})
+	if t.AddToJSON != nil {
+		t.AddToJSON("answers", s.written)
+		t.AddToJSON("changed", s.hasChanged)
+	}
 	return nil
 }
 

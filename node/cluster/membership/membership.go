@@ -139,6 +139,8 @@ type Event struct {
 	Epoch   uint64           `json:"epoch,omitempty" doc:"Custody epoch of the case after it"`
 	Command string           `json:"command,omitempty" doc:"Id of the signed command"`
 	Hash    string           `json:"hash" doc:"Running hash of the ledger up to here"`
+
+	Fingerprint string `json:"fingerprint,omitempty" doc:"Of the server that an activate has admitted"`
 }
 
 // A Head is how far this node has followed the ledger.

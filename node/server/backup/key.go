@@ -65,6 +65,13 @@ func SetFirstKey(ctx context.Context, cfg datadir.Config, recipient string, isTy
 }
 
 func setFirstKey(ctx context.Context, f *datadir.Folder, recipient string, isTypedBack bool) error {
+	var inForce string
+	if err := f.Setting(recipientID, &inForce); err != nil {
+		return err
+	}
+	if inForce != "" { // replacing a key takes a second person
+		return errors.New("this node has a recovery key already")
+	}
 	if err := f.EscrowRootKey(recipient); err != nil {
 		return err
 	}

@@ -209,6 +209,9 @@ func describeEvent(v ledger.View, e ledger.Event) membership.Event {
 	if !e.Derived() {
 		if c, err := e.Command(); err == nil {
 			x.Command = c.ID.String()
+			if admitted, ok := c.Body.(*ledger.ActivateBody); ok {
+				x.Fingerprint = Fingerprint(admitted.Entry)
+			}
 		}
 	}
 	return x

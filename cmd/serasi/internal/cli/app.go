@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -51,6 +52,8 @@ type App struct {
 	Cmd    *cobra.Command // what runs
 	began  bool           // the command line was understood
 	caller *client.Client // carries the token of whoever asks, once a command has needed it
+
+	waitEnds time.Time // of --wait or --timeout; zero before the first wait
 
 	unitName string
 	*heardOfNode
@@ -173,6 +176,9 @@ func (a *App) begin(cmd *cobra.Command) error {
 	}
 	if a.Plain {
 		a.Colour = false
+	}
+	if a.Output == "json" && !isBuiltIn(cmd) {
+		a.BeginJSON()
 	}
 	a.began = true
 	return nil

@@ -20,11 +20,21 @@ import (
 	"serasi/node/domain"
 )
 
-// Finish prints what went wrong and returns the exit code.
+// Finish prints the JSON result and what went wrong, and returns the exit code.
 func (a *App) Finish(err error) int {
-	if err == nil {
-		return exit.OK
+	if err != nil {
+		f := a.TellError(err)
+		a.printJSONError(f)
+		return f.Code
 	}
+	if err := a.EndJSON(); err != nil {
+		return a.TellError(err).Code
+	}
+	return exit.OK
+}
+
+// TellError prints an error for people.
+func (a *App) TellError(err error) *exit.Error {
 	f := a.Explain(err)
 	if f.Hint == "" && client.IsStatus(err, http.StatusForbidden) {
 		f.Hint = a.whoWasRefused()
@@ -38,7 +48,7 @@ func (a *App) Finish(err error) int {
 	if f.Hint != "" {
 		a.Tell("%s", f.Hint)
 	}
-	return f.Code
+	return f
 }
 
 // whoWasRefused names the account behind a refusal: the token in the data folder is of whoever signed in last.

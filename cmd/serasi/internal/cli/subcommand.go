@@ -24,7 +24,7 @@ func (a *App) RunStepQuietly(ctx context.Context, args ...string) error {
 	return step.Execute(ctx)
 }
 
-// NewStep prepares a step. Its results go to stderr, because stdout belongs to the current command.
+// NewStep prepares a step.
 func (a *App) NewStep(args []string) *App {
 	args = append(slices.Clone(args), "--lang="+a.Lang, "--as-step")
 	a.Cmd.Root().PersistentFlags().VisitAll(func(f *pflag.Flag) {
@@ -32,9 +32,8 @@ func (a *App) NewStep(args []string) *App {
 			args = append(args, "--"+f.Name+"="+f.Value.String())
 		}
 	})
-	step := &App{Terminal: a.Terminal, Args: args, AddCommands: a.AddCommands, RootKey: a.RootKey, Recovery: a.Recovery}
+	step := &App{Terminal: a.ForStep(), Args: args, AddCommands: a.AddCommands, RootKey: a.RootKey, Recovery: a.Recovery}
 	step.heardOfNode, step.Machine = a.heardOfNode, a.Machine
-	step.Stdout = a.Stderr
 	return step
 }
 

@@ -34,6 +34,13 @@ func (t *Terminal) Legend(lines ...string) {
 // TellUnchanged says that the command changed nothing.
 func (t *Terminal) TellUnchanged() {
 	t.Tell("%s", t.T("Tidak ada yang diubah.", "Nothing was changed."))
+	t.AddToJSON("changed", false)
+}
+
+// TellDone is for a repeated command that finds its work done. The command then succeeds.
+func (t *Terminal) TellDone(format string, args ...any) {
+	t.Tell(format, args...)
+	t.TellUnchanged()
 }
 
 // The colours, as terminals have them.
@@ -145,6 +152,7 @@ func (t *Terminal) PrintFile(content io.ReadCloser, err error) error {
 	defer func() { _ = content.Close() }() // only read
 	whole, err := io.ReadAll(content)
 	if err == nil {
+		t.BeginDownload()
 		_, err = t.Stdout.Write(whole)
 	}
 	return err

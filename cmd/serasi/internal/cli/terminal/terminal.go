@@ -34,7 +34,8 @@ type Terminal struct {
 
 	NameUnit func(text string) string // applies the setting unit-name to an Indonesian text; may be nil
 
-	ctx context.Context
+	ctx    context.Context
+	result *jsonResult // nil unless stdout is held back
 }
 
 // New returns the terminal on these streams, in the language that args or the environment choose.

@@ -67,8 +67,11 @@ func (a Commands) userAdd() *cobra.Command {
 			}
 			return a.askOnce(cmd.Context(), c, in.Login, func(c *client.Client) error {
 				u, err := c.CreateUser(cmd.Context(), in)
-				if err != nil {
+				if err != nil && here {
 					return err
+				}
+				if err != nil {
+					return a.unlessAdded(cmd.Context(), c, in, err)
 				}
 				if !u.Unclaimed { // it has a password, or this is a repetition and its owner was quicker
 					return a.showUser(u)

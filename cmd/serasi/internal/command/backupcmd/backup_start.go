@@ -2,6 +2,7 @@ package backupcmd
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 	"time"
@@ -50,6 +51,7 @@ func (a Commands) backupStart() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&file, "recipient-file", "", a.T("berkas .pub dari serasi recovery new", "file .pub from serasi recovery new"))
 	cmd.Flags().BoolVar(&wait, "wait", false, a.T("tunggu sampai cadangan pertama terbaca kembali", "wait until the first backup was read back"))
+	a.TimeoutFlag(cmd)
 	return cmd
 }
 
@@ -75,18 +77,36 @@ func (a Commands) startBackups(ctx context.Context, c *client.Client, recipient 
 	return waits, nil
 }
 
+// ErrUnconfirmed means that the wait has ended before a second person confirmed a recovery key.
+var ErrUnconfirmed = errors.New("the recovery key is not confirmed")
+
+// AwaitConfirmation returns once a second person has put a key in force.
+func (a Commands) AwaitConfirmation(ctx context.Context, c *client.Client, recipient string, usual time.Duration) error {
+	late := &exit.Error{
+		Code:    exit.Failed,
+		Message: a.T("kepala balai belum mengonfirmasi kunci ini", "the head has not confirmed this key yet"),
+		Hint:    a.T("Simpan lembarnya. Konfirmasi itu memberlakukannya.", "Keep its sheet. The confirmation puts it in force."),
+		Cause:   ErrUnconfirmed,
+	}
+	return poll.Every(ctx, time.Second, a.WaitForPeople(usual), late, func() (bool, error) { return a.keyConfirmed(ctx, c, recipient) })
+}
+
 func (a Commands) awaitFirstBackup(ctx context.Context, c *client.Client, recipient string, needsSecond bool) error {
+	if needsSecond {
+		if err := a.AwaitConfirmation(ctx, c, recipient, time.Hour); err != nil {
+			return err
+		}
+	}
 	late := &exit.Error{
 		Code:    exit.Failed,
 		Message: a.T("belum ada cadangan untuk kunci ini", "there is no backup for this key yet"),
 		Hint:    a.T("Lihat: ", "See: ") + a.CommandLine("doctor"),
 	}
-	err := poll.Every(ctx, time.Second, time.Hour, late, func() (bool, error) {
-		if needsSecond {
-			if confirmed, err := a.keyConfirmed(ctx, c, recipient); !confirmed {
-				return false, err
-			}
-		}
+	limit, isGiven := a.WaitLeft()
+	if !isGiven {
+		limit = time.Hour
+	}
+	err := poll.Every(ctx, time.Second, limit, late, func() (bool, error) {
 		backups, err := c.Backups(ctx)
 		return !backups.Proven.IsZero(), err
 	})

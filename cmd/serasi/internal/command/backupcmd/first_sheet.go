@@ -6,10 +6,13 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"time"
 
 	"serasi/cmd/serasi/internal/cli/exit"
+	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/node/client"
 	"serasi/node/platform/recoverykey"
 	"serasi/node/server/backup"
 	"serasi/node/server/backup/recoverysheet"
@@ -148,4 +151,43 @@ func (a Commands) StartFirstBackups(ctx context.Context, cfg datadir.Config, she
 	a.Tell(a.T("Lembar pemulihan: %s. Lembar ini membuka semua kasus. Cetak untuk brankas, lalu hapus berkasnya.",
 		"Recovery sheet: %s. It opens every case. Print it for the safe, then delete the file."), sheet.path)
 	return datadir.NoteSheetFile(cfg.Dir, sheet.path)
+}
+
+// scriptSheet returns the sheet of a node's first key for a script. A repeat finds the same file, and so the same key.
+func (a Commands) scriptSheet(balai, given string) (SheetFile, error) {
+	path, err := a.firstSheetPath(given)
+	if err != nil {
+		return SheetFile{}, err
+	}
+	return a.newSheet(balai, path)
+}
+
+// SetFirstKeyOffline gives a stopped node its first recovery key, for a setup in which no IT admin can sign in yet.
+func (a Commands) SetFirstKeyOffline(ctx context.Context, cfg datadir.Config, balai, path string) error {
+	sheet, err := a.scriptSheet(balai, path)
+	if err != nil {
+		return err
+	}
+	return a.StartFirstBackups(ctx, cfg, FirstSheet{recipient: sheet.recipient, path: sheet.Path})
+}
+
+// AskForFirstKey sets the first recovery key of a running node for a script, and waits for nobody. If the head has to
+// confirm that key, it returns its public half.
+func (a Commands) AskForFirstKey(ctx context.Context, c *client.Client, balai, path string) (unconfirmed string, isNew bool, err error) {
+	sheet, err := a.scriptSheet(balai, path)
+	if err != nil {
+		return "", false, err
+	}
+	asked, err := c.ListSeconds(ctx)
+	if err != nil {
+		return "", false, err
+	}
+	isAsked := slices.ContainsFunc(asked.Items, func(s client.Second) bool {
+		return s.About == backup.KeyFingerprint(sheet.recipient) && s.Confirmed.IsZero() && s.Refused.IsZero()
+	})
+	if err := a.haveSheetPrinted(sheet); err != nil {
+		return "", false, err
+	}
+	waits, err := a.startBackups(ctx, c, sheet.recipient)
+	return format.Either(waits, sheet.recipient, ""), !isAsked, err
 }

@@ -231,6 +231,7 @@ func (a Commands) recoveryReplace() *cobra.Command {
 		}),
 	}
 	a.SheetFlag(cmd, &path)
+	a.WaitFlag(cmd)
 	return cmd
 }
 

@@ -3,10 +3,10 @@ package federationcmd
 import (
 	"os"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/internal/officercmd"
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/node/client"
@@ -48,7 +48,7 @@ func (a Commands) compareFingerprint(m membership.Motion, v vote) error {
 			"%s has been a member before. With this approval that machine replaces its node, and may fetch its copy from the backup peers."), m.Code)
 	}
 	if v.fingerprint != "" {
-		if PlainHex(v.fingerprint) != PlainHex(m.Content) {
+		if officercmd.PlainHex(v.fingerprint) != officercmd.PlainHex(m.Content) {
 			return &exit.Error{
 				Code: exit.Failed,
 				Message: a.T("kode verifikasi tidak cocok: jangan setujui; ini bukan server yang menelepon",
@@ -60,8 +60,4 @@ func (a Commands) compareFingerprint(m membership.Motion, v vote) error {
 	}
 	a.Tell(a.T("Kode verifikasi server %s:\n  %s", "Fingerprint of node %s:\n  %s"), m.Code, a.Paint(terminal.Bold, m.Content))
 	return a.Confirm(a.T("cocok", "same"), a.T("Telepon balai itu dan bandingkan.", "Call that balai and compare."))
-}
-
-func PlainHex(s string) string {
-	return strings.ToLower(strings.NewReplacer("-", "", " ", "", ":", "").Replace(s))
 }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/internal/officercmd"
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/files"
 	"serasi/cmd/serasi/internal/cli/format"
@@ -87,7 +88,7 @@ func (a Commands) officersWithout(ctx context.Context, leaving []string) ([]stri
 	for _, who := range leaving {
 		before := len(realm.Officers)
 		realm.Officers = slices.DeleteFunc(realm.Officers, func(o client.Officer) bool {
-			return o.ID == PlainHex(who) || o.Name != "" && strings.EqualFold(o.Name, strings.TrimSpace(who))
+			return o.ID == officercmd.PlainHex(who) || o.Name != "" && strings.EqualFold(o.Name, strings.TrimSpace(who))
 		})
 		if found := before - len(realm.Officers); found != 1 {
 			return nil, exit.Usagef("--remove", a.T("cocok dengan %d admin pusat; ambil kode verifikasinya dari serasi federation",

@@ -22,6 +22,7 @@ type inviteFlags struct {
 	out      string
 	wait     bool
 	withdraw bool
+	ifNew    bool
 	login    cli.Login
 }
 
@@ -44,6 +45,13 @@ func (a Commands) InviteCommand() *cobra.Command {
 			}
 			if flags.withdraw {
 				return a.withdrawInvitations(cmd.Context(), c, args[0], cmp.Or(flags.out, args[0]+".undangan"))
+			}
+			isDone, err := a.needsNoInvitation(cmd.Context(), c, args[0], flags)
+			if err != nil {
+				return err
+			}
+			if isDone {
+				return nil
 			}
 			if flags.wait {
 				flags.out = cmp.Or(flags.out, args[0]+".undangan")
@@ -69,8 +77,30 @@ func (a Commands) InviteCommand() *cobra.Command {
 		"then wait for that balai, write the request for the federation officers, and take their answers"))
 	f.BoolVar(&flags.withdraw, "withdraw", false, a.T("tarik undangan dari server ini untuk balai itu yang belum dipakai",
 		"withdraw this node's unused invitations for that balai"))
+	a.TimeoutFlag(cmd)
+	f.BoolVar(&flags.ifNew, "if-new", false, a.T("untuk skrip: jangan undang lagi anggota, atau balai yang sudah meminta bergabung",
+		"for scripts: do not invite a member again, or a balai that has asked to join"))
 	a.LoginFlags(cmd, &flags.login)
 	return cmd
+}
+
+// needsNoInvitation needs --if-new, because inviting a member again is how it returns on a new server.
+func (a Commands) needsNoInvitation(ctx context.Context, c *client.Client, code string, flags inviteFlags) (bool, error) {
+	if !flags.ifNew {
+		return false, nil
+	}
+	member, err := findMember(ctx, c, code)
+	switch {
+	case err != nil:
+		return false, err
+	case member.Standing == "active":
+		a.TellDone(a.T("%s sudah menjadi anggota.", "%s is a member already."), code)
+	case asksToJoin(member) && !flags.wait:
+		a.TellDone(a.T("%s sudah meminta bergabung.", "%s has asked to join already."), code)
+	default:
+		return false, nil
+	}
+	return true, a.Facts(member, "Balai", member.Code, a.T("Status", "Standing"), member.Standing)
 }
 
 // invite makes an invitation, and says what the other balai does with it.

@@ -98,6 +98,13 @@ func (w *admission) wait(ctx context.Context) (client.Member, error) {
 			lastTrouble = err.Error()
 			w.app.Tell(w.app.T("Masih menunggu: %s", "Still waiting: %s"), lastTrouble)
 		}
+		if left, isGiven := w.app.WaitLeft(); isGiven && left == 0 {
+			return member, &exit.Error{
+				Code:    exit.Unhealthy,
+				Message: w.app.T("balai itu belum diterima", "that balai is not admitted yet"),
+				Hint:    w.app.T("Perintah yang sama melanjutkan.", "The same command goes on."),
+			}
+		}
 		if err := poll.Pause(ctx, time.Second); err != nil {
 			return member, err
 		}

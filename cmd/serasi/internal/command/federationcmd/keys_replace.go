@@ -31,6 +31,7 @@ func (a Commands) keysReplaceAll() *cobra.Command {
 	}
 	cmd.Flags().StringVar(&leaver, "leaver", "", a.T("akun orang yang pergi; dinonaktifkan lebih dahulu", "account of the person who leaves; it is disabled first"))
 	backupcmd.New(a.App).SheetFlag(cmd, &sheetPath)
+	a.WaitFlag(cmd)
 	return cmd
 }
 

@@ -31,7 +31,7 @@ func (a Commands) officerTerminal() officercmd.Terminal {
 	return officercmd.Terminal{
 		Language: a.Lang, Stdin: a.Stdin, Stdout: a.Stdout,
 		Tell: a.Tell, Facts: a.Facts, Need: a.Need, UndecodedSecret: a.UndecodedSecret, NewSecret: a.NewSecret, Confirm: a.Confirm,
-		BadInput: failWith(exit.Usage), NotAllowed: failWith(exit.NotAllowed),
+		BadInput: failWith(exit.Usage), NotAllowed: failWith(exit.NotAllowed), AddToJSON: a.AddToJSON,
 	}
 }
 
@@ -86,6 +86,7 @@ func (a Commands) writeRequest(request officer.Request, path string) error {
 	if _, err := a.officerTerminal().Show(request); err != nil {
 		return err
 	}
+	a.AddToJSON("fingerprint", request.Fingerprint())
 	var err error
 	if path == "-" {
 		path = "FILE"

@@ -25,6 +25,9 @@ import (
 // errClosed means that an answer is to a request that was decided, or that another decision has made void.
 var errClosed = errors.New("the request is no longer open")
 
+// errInForce is errClosed for a request whose decision was taken as it asks.
+var errInForce = fmt.Errorf("%w: its decision is in force", errClosed)
+
 // A receipt says what became of one signature.
 type receipt struct {
 	Officer string `json:"officer"`
@@ -55,20 +58,24 @@ func (a Commands) officerSubmit() *cobra.Command {
 }
 
 // submitFiles goes on after a bad file, so that one officer's mistake holds back no other answer.
-// An answer that comes too late is an error only if nothing else was taken.
+// An answer to a void request is an error only if no other answer was taken, or finds its decision in force.
 func (s *submission) submitFiles(ctx context.Context, paths []string) error {
 	a := s.app
 	if _, err := s.client.Membership(ctx); err != nil { // one refusal for whoever may not, and not one for each file
 		return err
 	}
-	exitCode, closed := exit.OK, 0
+	exitCode, closed, inForce := exit.OK, 0, 0
 	for _, path := range paths {
 		err := s.submitFile(ctx, path)
-		if errors.Is(err, errClosed) {
+		switch {
+		case errors.Is(err, errInForce):
+			inForce++
+			a.Tell(a.T("%s: dilewati; keputusannya sudah berlaku", "%s: skipped; its decision is in force already"), path)
+		case errors.Is(err, errClosed):
 			closed++
 			a.Tell(a.T("%s: dilewati; permintaannya sudah diputuskan, atau batal karena keputusan lain",
 				"%s: skipped; its request is decided already, or void because of another decision"), path)
-		} else if err != nil {
+		case err != nil:
 			problem := a.Explain(err)
 			exitCode = cmp.Or(exitCode, problem.Code)
 			a.Tell("%s: %s", path, problem)
@@ -83,6 +90,8 @@ func (s *submission) submitFiles(ctx context.Context, paths []string) error {
 	case closed == len(paths):
 		return exit.New(a.T("tidak ada yang diubah. Bila keputusan itu belum berlaku, tulis permintaan baru dengan --request",
 			"nothing was changed. If that decision is not in force, write a new request with --request"))
+	case closed+inForce == len(paths):
+		a.TellUnchanged()
 	}
 	return nil
 }
@@ -116,16 +125,22 @@ func (s *submission) submitFile(ctx context.Context, path string) error {
 	return eachOpen(len(answers), func(i int) error { return s.submit(ctx, answers[i]) })
 }
 
-// eachOpen calls submit for 0 to n-1, and returns the first error. It is errClosed only if all are.
+// eachOpen calls submit for 0 to n-1, and returns the first error. It is errClosed or errInForce only if all are.
 func eachOpen(n int, submit func(i int) error) (first error) {
-	closed := 0
+	closed, inForce := 0, 0
 	for i := range n {
 		err := submit(i)
+		if errors.Is(err, errInForce) {
+			inForce++
+		}
 		if errors.Is(err, errClosed) {
 			closed++
 		} else {
 			first = cmp.Or(first, err)
 		}
+	}
+	if n > 0 && inForce == n {
+		return errInForce
 	}
 	if closed == n {
 		return errClosed
@@ -200,6 +215,10 @@ func (s *submission) submitMotion(ctx context.Context, signed membership.Motion,
 		return receipt{}, err
 	}
 	open, err := s.client.PrepareMotion(ctx, matter)
+	isOpen := err == nil && bytes.Equal(open.Bytes, signed.Bytes)
+	if !isOpen && isInForce(ctx, s.client, matter, signed.Content) {
+		return receipt{}, errInForce
+	}
 	if err != nil && s.isOpenSwitch(ctx, matter) { // the same answer serves once the obstacle is gone
 		return receipt{}, err
 	}
@@ -210,7 +229,7 @@ func (s *submission) submitMotion(ctx context.Context, signed membership.Motion,
 	if err != nil {
 		return receipt{}, err
 	}
-	if !bytes.Equal(open.Bytes, signed.Bytes) {
+	if !isOpen {
 		return receipt{}, errClosed
 	}
 	in := client.SignMotionInput{Act: matter.Act, Code: matter.Code, Terms: matter.Terms, Signature: client.Signature(signature)}

@@ -5,6 +5,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -66,6 +67,10 @@ func (a Commands) decide(ctx context.Context, m client.Matter, v vote) error {
 	}
 	a.FieldName = a.matterFlag
 	motion, err := a.motion(ctx, c, m)
+	if client.IsStatus(err, http.StatusConflict) && isInForce(ctx, c, m, v.fingerprint) {
+		a.TellDone("%s", a.T("Keputusan itu sudah berlaku.", "That decision is in force already."))
+		return nil
+	}
 	if err != nil {
 		return err
 	}

@@ -32,6 +32,7 @@ type initFlags struct {
 	officerOut  string
 	officerPass string
 	k, seats    int
+	firstKey    bool // only give the node its first recovery key; a step of serasi setup
 	origin
 }
 
@@ -73,6 +74,8 @@ func (a Commands) InitCommand() *cobra.Command {
 	f.IntVar(&in.k, "k", 0,
 		a.T("berapa admin pusat harus menyetujui (0: mayoritas)", "how many federation officers must approve (0: a majority)"))
 	in.flags(a, f)
+	f.BoolVar(&in.firstKey, "first-key", false, "")
+	f.Lookup("first-key").Hidden = true
 	a.dryFlag(cmd)
 	a.runFlag(cmd)
 	f.IntVar(&in.seats, "seats", 5, a.T("jumlah server inti yang dituju: 1, 3, 5, 7", "voters to grow to: 1, 3, 5, 7"))
@@ -82,6 +85,9 @@ func (a Commands) InitCommand() *cobra.Command {
 func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 	if err := in.check(a, cmd); err != nil {
 		return err
+	}
+	if in.firstKey {
+		return a.setFirstKey(cmd, in)
 	}
 	founding := member.Founding{K: in.k, Seats: in.seats, InPlace: in.inPlace}
 	found := func(cfg datadir.Config) (member.Made, error) {
@@ -245,7 +251,11 @@ func (a Commands) makeNode(cmd *cobra.Command, do func(datadir.Config) (member.M
 	if made, err = do(cfg); err != nil {
 		return made, err
 	}
-	return made, c.Save(a.Dir)
+	if err := c.Save(a.Dir); err != nil {
+		return made, err
+	}
+	a.noteMadeBy(cmd, made)
+	return made, nil
 }
 
 // dryFlag is --dry-run for a verb that makes a node.

@@ -22,7 +22,7 @@ func (r *runner) reload(n *server.Node, cfg *datadir.Config) {
 	}
 	if err != nil {
 		r.Tell("%s", r.T("Setelan tetap seperti semula:", "The settings stay as they were:"))
-		r.Finish(err)
+		r.TellError(err)
 		return
 	}
 	live, restart := r.now.Changed(next.Reading)

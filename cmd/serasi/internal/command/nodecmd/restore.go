@@ -1,11 +1,14 @@
 package nodecmd
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -30,16 +33,16 @@ func (a Commands) RestoreCommand() *cobra.Command {
 		Use: "restore [FILE]", Args: cobra.MaximumNArgs(1),
 		Short: a.T("Pulihkan balai ini, apa pun yang hilang atau rusak", "Bring this balai back, whatever is lost or damaged"),
 		Long: a.T(
-			"Di terminal: memeriksa apa yang ada dan siapa yang menjawab, menyebutkan langkahnya dan apa yang hilang, lalu bertanya.\n"+
+			"Memeriksa apa yang ada dan siapa yang menjawab, menyebutkan langkahnya dan apa yang hilang, lalu bertanya.\n"+
 				"Bila terputus, atau sesudah yang ditunggunya datang, ulangi perintahnya.\n\n"+
-				"Tanpa terminal, atau dengan --yes, --dry-run, --file-only, atau --undo-erasures, hanya satu langkah:\n"+
-				"memperbaiki basis data yang rusak, atau mengisi folder kosong dari FILE atau, dengan --invitation, dari server cadangan.\n\n"+
-				"Kode keluar di terminal: 0 petugas dapat bekerja, 3 masih menunggu sesuatu, 6 tanpa mayoritas.",
-			"At a terminal it looks at what is there and who answers, says what it will do and what would be lost, and asks.\n"+
+				"Skrip menjawab dengan --answer, dan mengizinkan perubahan dengan --yes. Pada folder kosong atau rusak, ada satu\n"+
+				"langkah: memperbaiki basis data, atau mengisi folder dari FILE atau, dengan --invitation, dari server cadangan.\n\n"+
+				"Kode keluar: 0 petugas dapat bekerja atau langkah itu selesai, 3 masih menunggu sesuatu, 6 tanpa mayoritas.",
+			"It looks at what is there and who answers, says what it will do and what would be lost, and asks.\n"+
 				"If it is cut short, or once what it waits for has come, repeat it.\n\n"+
-				"Without a terminal, or with --yes, --dry-run, --file-only or --undo-erasures, it takes one step:\n"+
-				"it repairs a damaged database, or fills an empty folder from FILE or, with --invitation, from the backup peers.\n\n"+
-				"Exit codes at a terminal: 0 staff can work, 3 it waits for something, 6 no majority."),
+				"A script answers with --answer, and allows changes with --yes. On an empty or damaged folder it gets one step:\n"+
+				"repairing the database, or filling the folder from FILE or, with --invitation, from the backup peers.\n\n"+
+				"Exit codes: 0 staff can work or that step is done, 3 it waits for something, 6 no majority."),
 		RunE: func(cmd *cobra.Command, args []string) (err error) {
 			if len(args) > 0 {
 				f, err := os.Open(args[0])
@@ -77,8 +80,17 @@ func (a Commands) RestoreCommand() *cobra.Command {
 		"the backup peer whose copy counts, if the other is silent or differs"))
 	invited = federationcmd.New(a.App).InvitationFlag(cmd)
 	a.dryFlag(cmd)
+	a.WaitFlag(cmd)
 	return cmd
 }
+
+const (
+	unlimited = time.Duration(math.MaxInt64)
+	// answerTime lets a restore that may not wait still hear of an approval that was given before.
+	answerTime = 5 * time.Second
+)
+
+var errNotApproved = errors.New("the wait for the officers has ended")
 
 func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 	if err := a.clearCutRestore(); err != nil {
@@ -87,11 +99,18 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 	if a.DryRun {
 		r.Invitation, r.UndoNoes = "", true // it asks nobody, for admission or else
 	}
+	ctx, giveUp := context.WithCancelCause(cmd.Context())
+	defer giveUp(nil)
+	waitEnds := time.AfterFunc(unlimited, func() { giveUp(errNotApproved) })
+	defer waitEnds.Stop()
 	r.Waiting = func(fingerprint string) {
+		a.AddToJSON("fingerprint", fingerprint)
+		waitEnds.Reset(max(answerTime, a.WaitForPeople(unlimited)))
 		a.Tell("%s %s", a.T("Menunggu admin pusat. Bacakan kode verifikasi ini kepada mereka lewat telepon:",
 			"Waiting for the federation officers. Read this fingerprint to them on the phone:"), fingerprint)
 	}
 	r.Fetching = func() {
+		waitEnds.Stop()
 		a.Tell("%s", a.T("Disetujui. Mengambil dari server cadangan.", "Approved. Fetching from the backup peers."))
 	}
 	r.StandingIn = a.tellStandIn
@@ -99,12 +118,19 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 	r.LeaveUnfinished = !a.DryRun // until the settings are written
 	var got peerbackup.Restored
 	made, err := a.makeNode(cmd, func(cfg datadir.Config) (_ member.Made, err error) {
-		got, err = peerbackup.Restore(cmd.Context(), cfg, r)
+		got, err = peerbackup.Restore(ctx, cfg, r)
 		if datadir.RestoreUnfinished(cfg.Dir) {
 			a.CreatedFiles = nil // the next try needs the same root key
 		}
 		return got.Made, err
 	})
+	if err != nil && errors.Is(context.Cause(ctx), errNotApproved) {
+		return &exit.Error{
+			Code:    exit.Unhealthy,
+			Message: a.T("admin pusat belum menyetujui", "the federation officers have not approved yet"),
+			Hint:    a.T("Sesudah itu, ulangi perintah yang sama.", "Once they have, repeat the same command."),
+		}
+	}
 	if err != nil {
 		return err
 	}
@@ -152,7 +178,7 @@ func (a Commands) clearCutRestore() error {
 func isMadeByRestore(name string) bool {
 	return strings.HasPrefix(name, ".new-") || strings.HasPrefix(name, backupcmd.RestoredPrefix) || slices.Contains([]string{
 		datadir.RestoreFolder, "node.db", "store.lock", "journal-a", "journal-b", "blobs", "packets", "ballast", "kek", "needs-repair", "zone",
-		"keeping", nodeconfig.FileName, nodeconfig.FileName + ".tmp",
+		"keeping", madeByFile, nodeconfig.FileName, nodeconfig.FileName + ".tmp",
 	}, name)
 }
 
@@ -283,7 +309,7 @@ func (a Commands) tellIfAlone(got peerbackup.Restored) {
 	facts := restoreplan.Facts{Backup: &restoreplan.Backup{Members: got.Members}}
 	if !a.IsStep && restoreplan.Choose(facts).Case == restoreplan.LoneBalai {
 		a.Tell("%s %s", a.Paint(terminal.Amber, a.T(
-			"Cadangan ini tidak mengenal anggota lain, jadi kasusnya tetap tertahan. Lanjutkan di terminal:",
-			"This backup knows no other member, so its cases stay on hold. Go on at a terminal:")), a.CommandLine("restore"))
+			"Cadangan ini tidak mengenal anggota lain, jadi kasusnya tetap tertahan. Lanjutkan:",
+			"This backup knows no other member, so its cases stay on hold. Go on:")), a.CommandLine("restore"))
 	}
 }

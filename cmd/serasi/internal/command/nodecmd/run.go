@@ -64,6 +64,9 @@ func (a Commands) Serve(ctx context.Context, cmd *cobra.Command) error {
 	if err != nil {
 		return err
 	}
+	if err := a.EndJSON(); err != nil { // what init, join or setup has to say must not wait until the node stops
+		return err
+	}
 	r := a.newRunner(cmd, now)
 	cfg.Log, r.reloads = r.log, reloads
 	return r.run(ctx, cfg)

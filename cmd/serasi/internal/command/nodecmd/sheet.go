@@ -3,8 +3,11 @@ package nodecmd
 import (
 	"context"
 
+	"github.com/spf13/cobra"
+
 	"serasi/cmd/serasi/internal/cli/terminal"
 	"serasi/cmd/serasi/internal/command/backupcmd"
+	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/server/datadir"
 	"serasi/node/server/member"
 )
@@ -41,4 +44,12 @@ func (a Commands) makesRecoveryKey(cfg datadir.Config, o origin) bool {
 	}
 	hasRealCases := !cfg.IsRehearsal() && !cfg.NoCases
 	return hasRealCases || o.sheet != ""
+}
+
+func (a Commands) setFirstKey(cmd *cobra.Command, in initFlags) error {
+	cfg, err := nodeconfig.Stored(a.App, cmd)
+	if err != nil {
+		return err
+	}
+	return backupcmd.New(a.App).SetFirstKeyOffline(cmd.Context(), cfg, in.code, in.sheet)
 }

@@ -56,6 +56,7 @@ func (a Commands) AuditCommand() *cobra.Command {
 // The newest come first, so the entries that the export itself causes do not prolong it.
 func (a Commands) exportAudit(ctx context.Context, c *client.Client, q client.AuditQuery) error {
 	const largestPage = 100
+	a.BeginDownload()
 	q.Limit = new(largestPage)
 	rows := [][]paging.Cell{paging.Texts("seq", "at", "user", "name", "role", "via", "token", "act", "what",
 		"case", "person", "handoff", "document", "outcome", "why", "prev", "hash")}

@@ -15,6 +15,20 @@ import (
 	"serasi/node/cluster/officer"
 )
 
+// answer takes the answer to a question from the command line, or else from the person who is there.
+func (g *guide) answer(ctx context.Context, p restoreplan.Plan) (err error) {
+	answer, isGiven := g.answers[p.Question]
+	switch {
+	case isGiven:
+	case IsAttended(g.App):
+		return g.ask(ctx, p.Question)
+	default:
+		answer, err = g.answerForScript(p)
+	}
+	g.facts.Said[p.Question] = answer
+	return err
+}
+
 func (g *guide) ask(ctx context.Context, q restoreplan.Question) (err error) {
 	why, question := g.questionWords(q)
 	if why != "" {
@@ -75,13 +89,20 @@ func askYes(a *cli.App, question string) (bool, error) {
 		if err != nil {
 			return false, err
 		}
-		switch strings.ToLower(strings.Trim(line, " .")) {
-		case "y", "ya", "iya", "yes":
-			return true, nil
-		case "t", "n", "tidak", "no", "belum":
-			return false, nil
+		if isYes, isClear := parseYes(line); isClear {
+			return isYes, nil
 		}
 	}
+}
+
+func parseYes(word string) (isYes, isClear bool) {
+	switch strings.ToLower(strings.Trim(word, " .")) {
+	case "y", "ya", "iya", "yes":
+		return true, true
+	case "t", "n", "tidak", "no", "belum":
+		return false, true
+	}
+	return false, false
 }
 
 func confirm(a *cli.App) error {

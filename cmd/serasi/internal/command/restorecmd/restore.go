@@ -1,4 +1,4 @@
-// Package restorecmd implements serasi restore at a terminal. It gathers facts, lets package restoreplan choose, and
+// Package restorecmd implements serasi restore. It gathers facts, lets package restoreplan choose, and
 // runs the older commands as its steps. It stores no progress of its own, so an interrupted run is simply repeated.
 package restorecmd
 
@@ -50,7 +50,10 @@ type guide struct {
 	federation string // of the backup or the running node
 	ahead      string // the member that the node has last named as having more of the ledger than the voters
 
-	hasAgreed bool // to go on with this run
+	answers    map[restoreplan.Question]bool // from the command line; each counts only once the plan asks for it
+	plan       restoreplan.Plan              // the last one
+	hasAgreed  bool                          // to go on with this run
+	hasChanged bool
 
 	since   time.Time // of the last step
 	awaited string    // what was last said to be awaited
@@ -67,18 +70,16 @@ func (g *guide) forgetSteps() {
 	g.facts.Done, g.facts.Failed = map[restoreplan.Action]bool{}, map[restoreplan.Action]bool{}
 }
 
-// IsGuided reports whether a person sits at the command, and no flag has chosen the way already.
-func IsGuided(a *cli.App) bool {
-	chosen := slices.ContainsFunc([]string{"dry-run", "file-only", "undo-erasures"}, a.Cmd.Flags().Changed)
-	isScripted := a.Yes || a.IsStep || a.Output == "json"
-	return a.Interactive() && !chosen && !isScripted
-}
+// IsAttended reports whether a person answers the questions. Otherwise flags do.
+func IsAttended(a *cli.App) bool { return a.Interactive() && !a.Yes && a.Output != "json" }
 
-// Guided makes the command restore lead a person from any loss to a working balai. Otherwise it takes its one step.
+// Guided makes the command restore lead from any loss to a working balai, unless the command line names one step.
 func Guided(a *cli.App, cmd *cobra.Command) *cobra.Command {
+	var flags scriptFlags
+	flags.add(a, cmd)
 	oneStep := cmd.RunE
-	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		if !IsGuided(a) {
+	cmd.RunE = func(cmd *cobra.Command, args []string) (err error) {
+		if namesItsStep(a, len(args) > 0) {
 			return oneStep(cmd, args)
 		}
 		if a.URL != "" {
@@ -86,7 +87,12 @@ func Guided(a *cli.App, cmd *cobra.Command) *cobra.Command {
 		}
 		g := newGuide(a, localnode.New(a))
 		g.peer = cmd.Flag("from").Value.String()
-		err := g.run(cmd.Context(), Given{Backup: cmp.Or(args...), Invitation: cmd.Flag("invitation").Value.String()}, false)
+		if g.answers, err = flags.parseAnswers(a); err != nil {
+			return err
+		}
+		given := Given{Backup: cmp.Or(args...), Invitation: cmd.Flag("invitation").Value.String(), Officers: flags.officers}
+		err = g.run(cmd.Context(), given, false)
+		g.reportPlan()
 		if errors.Is(err, context.Canceled) {
 			err = &exit.Error{Code: exit.Failed, Message: a.T("dihentikan", "interrupted"), Hint: g.resumeHint()}
 		}
@@ -131,6 +137,7 @@ func (g *guide) takeSteps(ctx context.Context, given Given, untilReview bool) er
 			g.facts.Node.AwaitsReview = false
 		}
 		p := restoreplan.Choose(g.facts)
+		g.plan = p
 		if p.Action == restoreplan.Finish {
 			g.finish(untilReview)
 			return nil
@@ -144,8 +151,11 @@ func (g *guide) takeSteps(ctx context.Context, given Given, untilReview bool) er
 func (g *guide) follow(ctx context.Context, p restoreplan.Plan) error {
 	switch p.Action {
 	case restoreplan.Ask:
-		return g.ask(ctx, p.Question)
+		return g.answer(ctx, p)
 	case restoreplan.Watch:
+		if !g.mayWaitFor(p.Awaits) {
+			return g.stop(ctx, p.Awaits)
+		}
 		if words := g.awaitedWords(p.Awaits); words != g.awaited {
 			g.awaited = words
 			g.Tell("%s", words)
@@ -158,6 +168,15 @@ func (g *guide) follow(ctx context.Context, p restoreplan.Plan) error {
 		g.since, g.awaited = time.Now(), ""
 		return err
 	}
+}
+
+// mayWaitFor applies --wait and --no-input. Without them, the plan ends each wait by itself.
+func (g *guide) mayWaitFor(what restoreplan.Awaited) bool {
+	if what == restoreplan.TheNode {
+		left, isGiven := g.WaitLeft()
+		return !isGiven || left > 0
+	}
+	return g.WaitForPeople(time.Hour) > 0
 }
 
 func (g *guide) stop(ctx context.Context, what restoreplan.Awaited) error {
@@ -184,6 +203,9 @@ func (g *guide) finish(isPartOfSetup bool) {
 		words = g.T("Balai sudah pulih. Petugas dapat bekerja.", "The balai is restored. Staff can work.")
 	}
 	g.Tell("\n%s", g.Paint(terminal.Green, words))
+	if !g.hasChanged && !IsAttended(g.App) {
+		g.TellUnchanged()
+	}
 	if hasRestored || g.facts.Done[restoreplan.Suspend] {
 		g.Tell("%s", g.T("Minta petugas membuka /server-lama, yang menyebut pekerjaan yang mungkin hilang.",
 			"Ask staff to open /server-lama, which names any work that may be missing."))

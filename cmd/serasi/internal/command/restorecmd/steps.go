@@ -53,6 +53,7 @@ func (g *guide) step(ctx context.Context, p restoreplan.Plan) error {
 	err := g.carryOut(ctx, p.Action)
 	if err == nil {
 		g.facts.Done[p.Action] = true
+		g.hasChanged = g.hasChanged || p.Action != restoreplan.Start && p.Action != restoreplan.AskPeers
 		g.spendInvitation(p.Action)
 		return nil
 	}
@@ -101,6 +102,9 @@ func (g *guide) announce(p restoreplan.Plan) error {
 		return nil
 	}
 	g.Tell("\n%s\n%s", g.Paint(terminal.Bold, CaseWords(g.App, p.Case)), words)
+	if !IsAttended(g.App) {
+		return g.confirmForScript(p.Action)
+	}
 	needsNoQuestion := []restoreplan.Action{
 		restoreplan.Rejoin, restoreplan.RejoinInvited, restoreplan.Recover, restoreplan.Request, restoreplan.Suspend, restoreplan.AskPeers,
 		restoreplan.Overrule,
@@ -130,7 +134,7 @@ func (g *guide) stopNode(ctx context.Context) error {
 		"Stop the node in the terminal where it runs, with Ctrl-C.")
 	g.Tell("%s", words)
 	late := &exit.Error{Code: exit.Unhealthy, Message: words, Hint: g.resumeHint()}
-	return poll.Every(ctx, time.Second, 30*time.Minute, late, func() (bool, error) {
+	return poll.Every(ctx, time.Second, g.WaitForPeople(30*time.Minute), late, func() (bool, error) {
 		return !monitor.Diagnose(datadir.Config{Dir: g.Dir}, "stopping").Has("node.locked"), nil // it closes its port first
 	})
 }
@@ -190,7 +194,7 @@ func (g *guide) commandFor(action restoreplan.Action) []string {
 		restoreplan.Unlock:        slices.Concat([]string{"recovery", "unlock"}, sheet, protection),
 		restoreplan.Repair:        slices.Concat([]string{"restore"}, backup, sheet),
 		restoreplan.FromFile:      slices.Concat([]string{"restore"}, backup, sheet, protection),
-		restoreplan.Fetch:         slices.Concat([]string{"restore"}, backup, sheet, invitation, peer, protection),
+		restoreplan.Fetch:         slices.Concat([]string{"restore"}, backup, sheet, invitation, peer, protection, g.WaitArgs()),
 		restoreplan.Rejoin:        {"rejoin"},
 		restoreplan.RejoinInvited: slices.Concat([]string{"rejoin"}, invitation),
 		restoreplan.Found:         found,

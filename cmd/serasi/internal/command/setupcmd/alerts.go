@@ -45,6 +45,10 @@ func (s *setup) sendTestMessage(ctx context.Context) error {
 		} else {
 			address.Phone, way.Phone = to, true
 		}
+		if s.NoInput && address == alerts.Address { // setting it again would send another test message
+			return nil
+		}
+		s.hasChanged = true
 		return s.WithStepUp(ctx, s.api, func(c *client.Client) error {
 			if _, err := c.SetAlerts(ctx, address); err != nil || s.NoInput { // only a person can say that it arrived
 				return err

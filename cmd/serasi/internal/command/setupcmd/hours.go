@@ -2,6 +2,7 @@ package setupcmd
 
 import (
 	"context"
+	"reflect"
 	"strings"
 
 	"serasi/cmd/serasi/internal/cli/buildinfo"
@@ -39,9 +40,17 @@ func (s *setup) enterHours(ctx context.Context) error {
 			return exit.Usagef("--hours", "%s", s.T("tulis misalnya 07:00-17:00", "write for example 07:00-17:00"))
 		}
 		hours := client.ServerHours{Days: []int{1, 2, 3, 4, 5}, From: from, Until: until, OffOnHolidays: true}
+		plan, err := s.api.GetServerPlan(ctx)
+		if err != nil {
+			return err
+		}
+		if reflect.DeepEqual(plan.Hours, hours) {
+			return nil
+		}
 		if _, err := s.api.SetServerHours(ctx, hours); err != nil {
 			return err
 		}
+		s.hasChanged = true
 		if buildinfo.IsPackageDir(s.Dir) && rootkey.OfPackage().Noted() == rootkey.Passphrase {
 			s.Tell("%s", s.T("Setiap pagi, sandi kunci induk harus diketik di layar server.",
 				"Every morning, somebody has to type the passphrase of the root key at the server."))

@@ -19,6 +19,8 @@ func (s *setup) ensureName(ctx context.Context) error {
 	}
 	if s.in.balai == "" && !s.atTerminal() {
 		s.Tell(s.T("Balai ini belum memilih namanya: %s", "This balai has not chosen its name: %s"), s.CommandLine("directory", "name", "NAME"))
+		words := s.T("Pilih nama balai ini.", "Choose the name of this balai.")
+		s.todo = append(s.todo, task{ID: taskName, Step: words, Command: s.CommandLine("directory", "name", "NAME")})
 		return nil
 	}
 	if s.in.balai == "" {
@@ -62,6 +64,7 @@ func (s *setup) identify(ctx context.Context, answer string) error {
 		own, err = s.api.IdentifyBalai(ctx, id)
 	}
 	if err == nil {
+		s.hasChanged = true
 		s.Tell(s.T("Balai ini bernama %s.", "This balai is called %s."), format.Plain(own.Name))
 	}
 	return err

@@ -10,6 +10,7 @@ import (
 	"serasi/cmd/serasi/internal/cli/buildinfo"
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/cmd/serasi/internal/command/restorecmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/cmd/serasi/internal/host/restoreplan"
@@ -27,8 +28,10 @@ func (s *setup) ensureNode(ctx context.Context) error {
 	if unfinished || !slices.ContainsFunc(entries, nodeconfig.BelongsToNode) {
 		s.in.restored = s.in.restored || unfinished || s.in.backup != ""
 		if err := s.createNode(ctx); err != nil {
-			return err
+			s.hasChanged = s.hasChanged || datadir.RestoreUnfinished(s.Dir) && !unfinished
+			return s.listApproval(err)
 		}
+		s.hasChanged = true
 		return s.startNode(ctx)
 	}
 	s.Tell(s.T("Folder %s sudah berisi server; setup melanjutkan dengan server itu.",
@@ -41,14 +44,59 @@ func (s *setup) ensureNode(ctx context.Context) error {
 		s.Tell(s.T("--key-protection hanya berlaku untuk kunci induk baru. Untuk kunci yang ada: %s",
 			"--key-protection applies only to a new root key. For an existing one: %s"), s.CommandLine("root-key", "protect"))
 	}
+	if err := s.refuseOtherNode(ctx); err != nil {
+		return err
+	}
 	return s.applySettings(ctx)
+}
+
+// listApproval lists the officers' approval as a task, if a restore has stopped waiting for it.
+func (s *setup) listApproval(err error) error {
+	if s.NoInput && s.Explain(err).Code == exit.Unhealthy {
+		words := s.T("Admin pusat menyetujui kunci baru.", "The federation officers approve the new keys.")
+		s.todo = append(s.todo, task{ID: taskApproval, Step: words})
+	}
+	return err
+}
+
+// refuseOtherNode fails if the command line asks for another balai or federation than the folder holds. It comes before
+// any setting is written.
+func (s *setup) refuseOtherNode(ctx context.Context) error {
+	code, federation := s.given("code"), ""
+	if s.in.invited != "" {
+		invitation, _ := federationcmd.New(s.App).ReadInvitation(s.invitationArgument()) // a used one may have been deleted
+		if invitation.Code != "" {
+			code, federation = string(invitation.Code), invitation.Federation
+		}
+	}
+	if code == "" {
+		return nil
+	}
+	if s.startNode(ctx) != nil { // the new settings may be what it lacks; applySettings reports what remains
+		return nil
+	}
+	c, err := s.StatusClient()
+	if err != nil {
+		return err
+	}
+	status, err := c.NodeStatus(ctx)
+	if err != nil {
+		return err
+	}
+	if status.Balai != code {
+		return exit.Errorf(s.T("folder %s berisi server %s, bukan %s", "the folder %s holds the node %s, not %s"), s.Dir, status.Balai, code)
+	}
+	if federation != "" && status.Federation != federation {
+		return exit.New(s.T("undangan itu dari federasi lain", "that invitation is from another federation"))
+	}
+	return nil
 }
 
 func (s *setup) createNode(ctx context.Context) error {
 	if err := s.askKind(); err != nil {
 		return err
 	}
-	if s.in.restored && restorecmd.IsGuided(s.App) {
+	if s.in.restored && restorecmd.IsAttended(s.App) {
 		return s.restore(ctx)
 	}
 	prepare := s.prepareJoin
@@ -152,7 +200,7 @@ func (s *setup) prepareRestore() (args []string, err error) {
 			return nil, err
 		}
 	}
-	args = append([]string{"restore"}, s.passOn("recovery", "from")...)
+	args = slices.Concat([]string{"restore"}, s.passOn("recovery", "from"), s.WaitArgs())
 	if s.in.invited != "" {
 		args = append(args, "--invitation="+s.invitationArgument())
 	} else if !resumes {
@@ -186,6 +234,7 @@ func (s *setup) startNode(ctx context.Context) error {
 		if err := s.RunStep(ctx, unlock...); err != nil {
 			return err
 		}
+		s.hasChanged = true
 	}
 	return s.node.Start(ctx)
 }
@@ -194,24 +243,35 @@ func (s *setup) startNode(ctx context.Context) error {
 func (s *setup) applySettings(ctx context.Context) error {
 	s.warnOfNewStaffAddress(ctx)
 	changed, err := s.saveSettings()
-	switch {
-	case err != nil || !changed:
-	case buildinfo.IsPackageDir(s.Dir):
-		err = systemd.Control(s.App, "stop")
-	case s.node.RunsHere():
-		err = s.node.Stop()
-	case s.node.Answers(ctx):
-		words := s.T("setelan sudah ditulis; hentikan server agar setelan itu berlaku",
-			"the settings are written; stop the node so that they take effect")
-		err = &exit.Error{Code: exit.Unhealthy, Message: words, Hint: s.resumeHint()}
-	}
 	if err != nil {
 		return err
+	}
+	if changed {
+		s.hasChanged = true
+		if !s.canStopNode(ctx) {
+			return s.stopFor(task{ID: taskRestart, Step: s.T("setelan sudah ditulis; hentikan server agar setelan itu berlaku",
+				"the settings are written; stop the node so that they take effect")})
+		}
+		if err := s.stopNode(); err != nil {
+			return err
+		}
 	}
 	if err := s.startNode(ctx); err != nil {
 		return err
 	}
 	return s.reconnect()
+}
+
+// canStopNode is false for a node that somebody has started in another terminal.
+func (s *setup) canStopNode(ctx context.Context) bool {
+	return buildinfo.IsPackageDir(s.Dir) || s.node.RunsHere() || !s.node.Answers(ctx)
+}
+
+func (s *setup) stopNode() error {
+	if buildinfo.IsPackageDir(s.Dir) {
+		return systemd.Control(s.App, "stop")
+	}
+	return s.node.Stop()
 }
 
 // reconnect follows a node whose address or certificate has changed.

@@ -3,6 +3,7 @@ package setupcmd
 import (
 	"context"
 	"errors"
+	"io"
 	"net/http"
 	"slices"
 	"strings"
@@ -13,7 +14,6 @@ import (
 	"serasi/cmd/serasi/internal/cli/format"
 	"serasi/cmd/serasi/internal/cli/poll"
 	"serasi/cmd/serasi/internal/command/accountcmd"
-	"serasi/cmd/serasi/internal/command/backupcmd"
 	"serasi/cmd/serasi/internal/host/nodeconfig"
 	"serasi/node/client"
 )
@@ -40,6 +40,9 @@ func (s *setup) ensureAdmin(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if s.adminLink != nil {
+		return nil
+	}
 	s.api, err = s.SignedInOrAsk(ctx, cli.Login{})
 	if err != nil {
 		return err
@@ -53,7 +56,7 @@ func (s *setup) ensureAdmin(ctx context.Context) error {
 
 // signInByFlags asks for step-up at once, because a script cannot be asked again later.
 func (s *setup) signInByFlags(ctx context.Context, guest *client.Client) error {
-	if s.in.admin.Login == "" {
+	if s.in.admin.Login == "" || s.isSignedIn(ctx) {
 		return nil
 	}
 	issued, err := s.SignIn(ctx, guest, cli.Login{Name: s.in.admin.Login, PasswordFile: s.in.admin.PasswordFile, Code: s.in.oneTimeCode}, true)
@@ -63,6 +66,25 @@ func (s *setup) signInByFlags(ctx context.Context, guest *client.Client) error {
 	return err
 }
 
+// isSignedIn reports whether the saved token serves for --login. A repeat cannot sign in again, because a one-time code
+// is good once. A token without step-up is replaced if the flags allow that.
+func (s *setup) isSignedIn(ctx context.Context) bool {
+	c, err := s.UserClient()
+	if err != nil {
+		return false
+	}
+	me, err := c.Me(ctx)
+	if err != nil {
+		return false
+	}
+	users, _ := c.ListUsers(ctx) // whoever may not read them is no IT admin
+	return slices.ContainsFunc(users.Items, func(u client.User) bool {
+		isNamed := u.ID == me.User && strings.EqualFold(u.Login, s.in.admin.Login)
+		lacksCode := u.SecondFactor && s.in.oneTimeCode == ""
+		return isNamed && (me.StepUp || lacksCode)
+	})
+}
+
 func (s *setup) makeAdmin(ctx context.Context, guest *client.Client, link client.AccountLink) error {
 	s.heading(s.T("Akun Anda sebagai admin IT", "Your account as IT admin"))
 	account, err := guest.BehindLink(ctx, client.BehindLinkInput{Code: link.Code})
@@ -70,15 +92,17 @@ func (s *setup) makeAdmin(ctx context.Context, guest *client.Client, link client
 		return err
 	}
 	if s.NoInput && account.Demands {
-		words := s.T("admin IT harus menghubungkan aplikasi autentikator di tautan ini",
-			"the IT admin must connect an authenticator app at this link")
-		return errors.Join(accountcmd.New(s.App).ShowLink(link), &exit.Error{Code: exit.Unhealthy, Message: words, Hint: s.resumeHint()})
+		s.adminLink = &link
+		return nil
 	}
+	s.hasChanged = true
 	s.in.admin.StepUp = true // for the test message
 	step := *s.App           // the recovery codes are for the person; stdout is for the readiness list
-	step.Stdout, step.Output = s.Stderr, "table"
+	step.Terminal = s.ForStep()
 	return accountcmd.New(&step).ClaimAccount(ctx, guest, link.Code, s.in.admin)
 }
+
+var errNotReviewed = errors.New("the wait for the review has ended")
 
 // awaitReview waits until two people have checked the accounts that a restore brought back.
 func (s *setup) awaitReview(ctx context.Context) error {
@@ -90,37 +114,25 @@ func (s *setup) awaitReview(ctx context.Context) error {
 	if review.First != "" { // new links would make that person begin again
 		s.Tell(s.T("%s sudah memeriksa. Bila tautan kedua hilang: %s", "%s has reviewed. If the second link is lost: %s"),
 			format.Plain(review.First), s.CommandLine("review", "links"))
-	} else if err := s.RunStep(ctx, "review", "links"); err != nil {
-		return err
+	} else {
+		s.hasChanged = true
+		if err := s.RunStep(ctx, "review", "links"); err != nil {
+			return err
+		}
 	}
 	s.Tell("%s", s.T("Menunggu pemeriksaan itu.", "Waiting for the review."))
-	late := &exit.Error{Code: exit.Unhealthy, Message: s.T("akses masih ditangguhkan", "access is still suspended"), Hint: s.resumeHint()}
-	return poll.Every(ctx, time.Second, s.in.wait, late, func() (bool, error) {
+	err = poll.Every(ctx, time.Second, s.WaitForPeople(s.in.wait), errNotReviewed, func() (bool, error) {
 		review, err := s.api.GetRestoreReview(ctx)
 		if exit.AsUnreachable(err) != nil {
 			return false, nil
 		}
 		return !review.Waits, err
 	})
-}
-
-// makeSheet has the recovery key in force typed back, or makes the first.
-func (s *setup) makeSheet(ctx context.Context) error {
-	key, err := s.api.GetRecoveryKey(ctx)
-	if err != nil {
-		return err
+	if errors.Is(err, errNotReviewed) {
+		words := s.T("akses masih ditangguhkan", "access is still suspended")
+		return s.stopFor(task{ID: taskReview, Step: words, Command: s.CommandLine("review", "links")})
 	}
-	if key.Fingerprint == "" {
-		ctx, stop := cli.UntilHangUp(ctx)
-		defer stop()
-		sheet, err := backupcmd.New(s.App).ReplaceSheet(ctx, s.api, key, s.in.sheet)
-		return errors.Join(err, sheet.Discard())
-	}
-	atHand, err := s.askYes(s.T("Kunci pemulihan dari brankas ada di tangan Anda?", "Do you have the recovery key from the safe at hand?"))
-	if err != nil || !atHand {
-		return err
-	}
-	return backupcmd.New(s.App).CheckSheet(ctx, s.api, key)
+	return err
 }
 
 func (s *setup) enterPhone(ctx context.Context) error {
@@ -130,7 +142,7 @@ func (s *setup) enterPhone(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		profile.Phone = phone
+		profile.Phone, s.hasChanged = phone, true
 		_, err = s.api.SetOwnProfile(ctx, profile.Version, profile)
 		return err
 	})
@@ -150,6 +162,7 @@ func (s *setup) ensureHead(ctx context.Context) error {
 		if u := users.Items[i]; u.Unclaimed {
 			s.Tell(s.T("\nKepala balai belum membuka tautannya. Untuk tautan baru: %s", "\nThe head has not opened their link yet. For a new one: %s"),
 				s.CommandLine("user", "link", u.Login))
+			s.listHeadLink(u.Login, "")
 		}
 		return nil
 	}
@@ -160,7 +173,7 @@ func (s *setup) ensureHead(ctx context.Context) error {
 		return err
 	}
 	err = s.untilValid(s.in.head, "head", s.T("Nama akun kepala balai", "Login of the head"), words[0], func(login string) error {
-		return s.RunStep(ctx, "user", "add", login, "--name="+name, "--role="+roleHead, "--no-input")
+		return s.addHead(ctx, login, name)
 	})
 	if err != nil {
 		return err
@@ -172,4 +185,22 @@ func (s *setup) ensureHead(ctx context.Context) error {
 			nodeconfig.StaffURL(now), certificate.Authority.Fingerprint)
 	}
 	return err
+}
+
+// addHead keeps the link that the step prints, so that a script finds it among the tasks.
+func (s *setup) addHead(ctx context.Context, login, name string) error {
+	var link strings.Builder
+	step := s.NewStep([]string{"user", "add", login, "--name=" + name, "--role=" + roleHead, "--no-input"})
+	step.Stdout = io.MultiWriter(step.Stdout, &link)
+	if err := step.Execute(ctx); err != nil {
+		return err
+	}
+	s.hasChanged = true
+	s.listHeadLink(login, strings.TrimSpace(link.String()))
+	return nil
+}
+
+func (s *setup) listHeadLink(login, link string) {
+	words := s.T("Kepala balai mengaktifkan akunnya lewat tautannya.", "The head sets up their account with its link.")
+	s.todo = append(s.todo, task{ID: taskHeadLink, Step: words, Command: s.CommandLine("user", "link", login), Link: link})
 }

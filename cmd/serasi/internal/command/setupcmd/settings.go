@@ -174,6 +174,7 @@ func (s *setup) ensureCertificate(ctx context.Context) error {
 			if item.Command != "serasi certificate "+command || command == "switch" && !s.switchesNow() {
 				continue
 			}
+			s.hasChanged = true
 			if err := cmp.Or(s.RunStep(ctx, "certificate", command, "--yes"), poll.Pause(ctx, checkupLife)); err != nil {
 				return err
 			}

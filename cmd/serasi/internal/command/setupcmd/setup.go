@@ -50,6 +50,11 @@ type setup struct {
 	in   setupFlags
 	api  *client.Client // signed in as the IT admin
 	node *localnode.Node
+
+	hasChanged  bool
+	todo        []task
+	adminLink   *client.AccountLink // set while the IT admin has yet to connect an authenticator app; api is nil then
+	unconfirmed string              // the public half of a recovery key that waits for the head
 }
 
 func (a Commands) SetupCommand() *cobra.Command {
@@ -98,7 +103,8 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.StringVar(&s.in.hours, "hours", "", s.T("jam aktif pada hari kerja, mis. 07:00-17:00", "hours on working days, such as 07:00-17:00"))
 	f.StringVar(&s.in.alertsTo, "alerts-to", "", s.T("email atau nomor admin IT untuk peringatan", "the IT admin's mail address or number for alerts"))
 	backupcmd.New(s.App).SheetFlag(cmd, &s.in.sheet)
-	f.DurationVar(&s.in.wait, "wait", 30*time.Minute, s.T("lama menunggu orang dan balai lain", "how long to wait for other people and balai"))
+	f.DurationVar(&s.in.wait, "wait", 30*time.Minute, s.T("lama menunggu orang dan balai lain; tanpa ini, --no-input tidak menunggu orang",
+		"how long to wait for other people and balai; without it, --no-input waits for no person"))
 	f.BoolVar(&s.in.keepRunning, "run", false,
 		s.T("tanpa paket Debian: terus jalankan server di sini", "without the Debian package: keep running the node here"))
 	systemd.AddProtectionFlag(s.App, cmd)
@@ -116,6 +122,7 @@ func (s *setup) run(ctx context.Context) error {
 		s.Tell("%s", s.Paint(terminal.Dim, "In English: serasi setup --lang en"))
 	}
 	err := s.walk(ctx)
+	s.summarise()
 	if errors.Is(err, context.Canceled) {
 		err = &exit.Error{Code: exit.Failed, Message: s.T("dihentikan", "interrupted"), Hint: s.resumeHint()}
 	}
@@ -138,20 +145,49 @@ func (s *setup) resumeHint() string {
 
 // walk sets the recovery key before it makes the head, so that backups need not wait for the head's first sign-in.
 func (s *setup) walk(ctx context.Context) error {
+	if err := s.ensureNode(ctx); err != nil {
+		return err
+	}
+	if err := s.ensureAdmin(ctx); err != nil {
+		return err
+	}
+	if s.adminLink != nil {
+		return s.walkWithoutAdmin(ctx)
+	}
 	for _, step := range []func(context.Context) error{
-		s.ensureNode, s.ensureAdmin, s.ensureCertificate, s.awaitReview,
+		s.ensureCertificate, s.awaitReview,
 		s.ensureName, s.ensureOutsideAddress,
-		s.whenOpen(health.ItemRecoveryKey, s.makeSheet),
+		s.ensureRecoveryKey,
 		s.whenOpen(health.ItemTestMessage, s.sendTestMessage),
 		s.whenOpen(health.ItemPhone, s.enterDuty),
 		s.applyHoursFlag,
 		s.ensureHead,
+		s.awaitKeyConfirmation,
 	} {
 		if err := step(ctx); err != nil {
 			return err
 		}
 	}
 	return s.conclude(ctx)
+}
+
+// walkWithoutAdmin does what needs no account, so that backups do not wait for the IT admin's phone.
+func (s *setup) walkWithoutAdmin(ctx context.Context) error {
+	if err := s.setFirstKeyOffline(ctx); err != nil {
+		return err
+	}
+	if err := accountcmd.New(s.App).ShowLink(*s.adminLink); err != nil {
+		return err
+	}
+	words := s.T("admin IT harus menghubungkan aplikasi autentikator di tautan ini",
+		"the IT admin must connect an authenticator app at this link")
+	end := s.stopFor(task{ID: taskAdmin, Step: words, Link: s.adminLink.Address})
+	checkup, err := s.checkup(ctx)
+	if err != nil {
+		return err
+	}
+	s.listOpenItems(checkup)
+	return end
 }
 
 func (s *setup) checkup(ctx context.Context) (health.Checkup, error) {
@@ -198,10 +234,14 @@ const settleTime = time.Minute
 func maySettle(checkup health.Checkup) bool {
 	open := checkup.Unready()
 	hasPeers := !slices.ContainsFunc(open, func(item health.ReadinessItem) bool { return item.ID == health.ItemBackupPeers })
-	return len(checkup.Ailments) > 0 || slices.ContainsFunc(open, func(item health.ReadinessItem) bool {
+	mayPass := slices.ContainsFunc(checkup.Ailments, func(a health.Ailment) bool { return a.Code != "key.sheet-file" })
+	return mayPass || slices.ContainsFunc(open, func(item health.ReadinessItem) bool {
 		return item.State == health.ItemUnknown || item.ID == health.ItemWatched && hasPeers
 	})
 }
+
+// awaitsOfficers is the finding of a node that is not admitted yet.
+const awaitsOfficers = "node.waiting"
 
 // conclude waits for the items that come by themselves, and shows the list as doctor does.
 func (s *setup) conclude(ctx context.Context) error {
@@ -212,12 +252,19 @@ func (s *setup) conclude(ctx context.Context) error {
 	var checkup health.Checkup
 	told := map[string]bool{}
 	settled := time.Now().Add(settleTime)
-	err := poll.Every(ctx, time.Second, s.in.wait, nil, func() (done bool, err error) {
+	limit, isGiven := s.WaitLeft()
+	if !isGiven {
+		limit = s.in.wait
+	}
+	err := poll.Every(ctx, time.Second, limit, nil, func() (done bool, err error) {
 		now, err := s.checkup(ctx)
 		if exit.AsUnreachable(err) != nil { // a node opens again when it has been admitted
 			return false, nil
 		}
 		checkup = now
+		if checkup.Has(awaitsOfficers) && s.WaitForPeople(s.in.wait) == 0 {
+			return true, err
+		}
 		done = !maySettle(checkup) || time.Now().After(settled)
 		for _, item := range checkup.Readiness {
 			if item.State != health.ItemWaiting {
@@ -238,6 +285,7 @@ func (s *setup) conclude(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	s.listOpenItems(checkup)
 	s.Tell("")
 	if err := healthcmd.New(s.App).ShowCheckup(checkup); err != nil {
 		return err

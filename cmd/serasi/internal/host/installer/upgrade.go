@@ -16,6 +16,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"serasi/cmd/internal/officercmd"
 	"serasi/cmd/serasi/internal/cli/buildinfo"
 	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
@@ -344,7 +345,7 @@ func (a Commands) compareOfficers(c multisig.Council, heard string) error {
 	if err := a.Need(&heard, "fingerprint", a.T("Kode verifikasi admin pusat", "Fingerprint of the officers")); err != nil {
 		return err
 	}
-	if federationcmd.PlainHex(heard) != federationcmd.PlainHex(c.Fingerprint()) {
+	if officercmd.PlainHex(heard) != officercmd.PlainHex(c.Fingerprint()) {
 		return &exit.Error{
 			Code:    exit.Failed,
 			Message: a.T("kode verifikasi tidak cocok: tidak ada yang dipasang", "the fingerprints differ: nothing was installed"),

@@ -22,6 +22,10 @@ func Choose(f Facts) Plan {
 	if f.Done[p.Action] || f.Failed[p.Action] {
 		p = stop(p.Case, AnotherFault)
 	}
+	hasOpenRequest := f.Done[Request] && !f.Done[Recover]
+	if hasOpenRequest && p.Action == Watch && p.Awaits == TheNode { // it has just restarted, and does not miss its majority yet
+		p = stop(LostMajority, Answers)
+	}
 	waitsForPeople := p.Action == Stop || p.Action == Watch && (p.Awaits != TheNode || f.Watched >= linksAfter)
 	if waitsForPeople && f.owesLinks() {
 		return f.links(p)

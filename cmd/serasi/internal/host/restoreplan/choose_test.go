@@ -36,6 +36,10 @@ func TestEachLossHasItsStep(t *testing.T) {
 		"a damaged file":  {Facts{Folder: Damaged}, Plan{Case: DamagedFile, Action: Repair}},
 		"a lost root key": {Facts{Folder: Locked}, Plan{Case: LostRootKey, Action: Unlock}},
 		"a current file":  {Facts{Backup: &Backup{Members: 2, FindsLedger: true}}, Plan{Case: NewDisk, Action: FromFile}},
+		"a restart after the request for a recovery": {
+			Facts{Folder: Intact, Node: &Node{Members: 2, HasLedger: true}, Said: notReverted(said{}), Done: done{Request: true}},
+			Plan{Case: LostMajority, Action: Stop, Awaits: Answers},
+		},
 		"an old file": {
 			Facts{Backup: &Backup{Members: 2, FindsLedger: true, MayBeOld: true}},
 			Plan{Case: NewDisk, Action: Ask, Question: WhichInvitation},

@@ -90,6 +90,12 @@ const (
 	LinksAtHand      Question = "links at hand" // of a review that an earlier run began
 )
 
+// YesOrNo lists those questions. Scripts answer them by their text, so it must not change.
+var YesOrNo = []Question{
+	WasReverted, NobodyJoined, UseFileNow, VotersAreLost, AllAreLost, RecoverAnyway, RecoverAtMember, OverruleMember, IsFounder,
+	NewServerIsGone, OthersAreRight, OwnIsRight, ReplaceFolder, ForgotPassphrase, LinksAtHand,
+}
+
 // Awaited is the one thing without which a restore cannot go on.
 type Awaited string
 
