@@ -5,24 +5,24 @@ import (
 	"fmt"
 	"io"
 	"log/slog"
-	"maps"
 	"slices"
-	"sync"
-	"time"
 
 	"github.com/hashicorp/go-hclog"
 )
 
+// RaftLogKey is an attribute of each line that Raft logs. Raft tells of an absent peer about twice a second, and repeats
+// several lines at each election, so whoever gives Config.Log should limit the repeats.
+const RaftLogKey = "raft"
+
 // newHclog passes what raft logs on to ours.
 func newHclog(to *slog.Logger) hclog.Logger {
 	l := hclog.NewInterceptLogger(&hclog.LoggerOptions{Output: io.Discard, Level: hclog.Off})
-	l.RegisterSink(hclogSink{to, &logLimiter{said: map[string]lastLogged{}}})
+	l.RegisterSink(hclogSink{to})
 	return l
 }
 
 type hclogSink struct {
 	*slog.Logger
-	limiter *logLimiter
 }
 
 var levels = map[hclog.Level]slog.Level{
@@ -51,51 +51,5 @@ func (b hclogSink) Accept(name string, level hclog.Level, msg string, args ...an
 			args[i] = fmt.Sprintf(fmt.Sprint(f[0]), f[1:]...)
 		}
 	}
-	if levels[level] >= slog.LevelWarn {
-		missed, again := b.limiter.again(msg, args)
-		if again {
-			return
-		}
-		if missed > 0 {
-			args = append(args, "not logged since", missed)
-		}
-	}
-	b.Log(context.Background(), to, msg, append([]any{"by", name}, args...)...)
-}
-
-// logAgainAfter is how often the same trouble with the same peer is logged. Raft
-// tells of a peer that is away about twice a second, and a balai may be away for
-// days.
-const logAgainAfter = 10 * time.Minute
-
-// logLimiter knows what was logged lately about whom.
-type logLimiter struct {
-	mu   sync.Mutex // guards said
-	said map[string]lastLogged
-}
-
-// A lastLogged is when something was logged, and how often it was not since.
-type lastLogged struct {
-	at     time.Time
-	missed int
-}
-
-// again reports whether this was logged a short while ago; if not, how often it
-// was kept back since. What names no peer is always new.
-func (r *logLimiter) again(msg string, args []any) (missed int, yes bool) {
-	i := slices.IndexFunc(args, func(a any) bool { return a == "peer" || a == "server-id" })
-	if i < 0 || i+1 == len(args) {
-		return 0, false
-	}
-	key := fmt.Sprint(msg, " ", args[i+1])
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	v, now := r.said[key], time.Now()
-	if yes = !v.at.IsZero() && now.Sub(v.at) < logAgainAfter; yes {
-		r.said[key] = lastLogged{v.at, v.missed + 1}
-		return 0, true
-	}
-	maps.DeleteFunc(r.said, func(_ string, old lastLogged) bool { return now.Sub(old.at) >= 2*logAgainAfter })
-	r.said[key] = lastLogged{at: now}
-	return v.missed, false
+	b.Log(context.Background(), to, msg, append([]any{RaftLogKey, name}, args...)...)
 }

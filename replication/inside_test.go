@@ -1,15 +1,11 @@
 package replication
 
 import (
-	"bytes"
 	"encoding/binary"
 	"errors"
 	"fmt"
-	"log/slog"
 	"strings"
 	"testing"
-	"testing/synctest"
-	"time"
 
 	"github.com/hashicorp/raft"
 
@@ -96,28 +92,6 @@ func TestWhoIsDismissed(t *testing.T) {
 			}
 		})
 	}
-}
-
-// A peer that is away for a day does not fill the log of the leader.
-func TestAwayPeersDoNotFillTheLog(t *testing.T) {
-	synctest.Test(t, func(t *testing.T) {
-		var out bytes.Buffer
-		log := newHclog(slog.New(slog.NewTextHandler(&out, nil)))
-		for range 24 * 60 * 60 {
-			log.Error("failed to heartbeat to", "peer", raft.ServerAddress("MGL"), "backoff time", time.Second)
-			log.Warn("failed to contact", "server-id", raft.ServerID("7d5d"), "time", time.Minute)
-			<-time.After(time.Second) // of the bubble, not of the wall
-		}
-		log.Error("failed to heartbeat to", "peer", raft.ServerAddress("BKS"))
-		for range 3 {
-			log.Error("a fault of this node")
-		}
-		for text, want := range map[string]int{"peer=MGL": 144, "server-id=7d5d": 144, "peer=BKS": 1, "a fault of this node": 3, `"not logged since"=599`: 286} {
-			if got := strings.Count(out.String(), text); got != want {
-				t.Errorf("%s is logged %d times, want %d", text, got, want)
-			}
-		}
-	})
 }
 
 // The raft configuration follows the ledger by the safest single steps.

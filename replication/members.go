@@ -121,29 +121,38 @@ func (l *Log) caughtUp(code string) bool {
 	return time.Since(k.LastFollowed) < 3*l.conf.Timing.Heartbeat && k.Match > 0 && k.Match+lag >= l.raft.CommitIndex()
 }
 
-// candidates are the members that have been well for PromoteAfter, the longest first.
-func (l *Log) candidates(r *fsm.Roster) (codes []ledger.NodeID) {
-	type steady struct {
-		code  ledger.NodeID
-		since time.Time
-	}
-	var all []steady
+// A candidate is a member without a vote that follows the log.
+type candidate struct {
+	code ledger.NodeID
+	due  time.Time // it has then been well for PromoteAfter
+}
+
+// candidates returns the one that is due first at the front.
+func (l *Log) candidates(r *fsm.Roster) (all []candidate) {
 	for code, m := range r.Members {
 		if m.Standing != ledger.Active || m.Voter || code == l.conf.Self {
 			continue
 		}
 		since := l.transport.Peers.StableSince(string(code), l.caughtUp(string(code)))
-		if !since.IsZero() && time.Since(since) >= l.conf.Timing.PromoteAfter {
-			all = append(all, steady{code, since})
+		if !since.IsZero() {
+			all = append(all, candidate{code, since.Add(l.conf.Timing.PromoteAfter)})
 		}
 	}
-	slices.SortFunc(all, func(a, b steady) int {
-		return cmp.Or(a.since.Compare(b.since), cmp.Compare(a.code, b.code))
+	slices.SortFunc(all, func(a, b candidate) int {
+		return cmp.Or(a.due.Compare(b.due), cmp.Compare(a.code, b.code))
 	})
-	for _, s := range all {
-		codes = append(codes, s.code)
+	return all
+}
+
+// codesOf returns the codes of candidates, and how many of them are due.
+func codesOf(all []candidate) (codes []ledger.NodeID, due int) {
+	for _, c := range all {
+		codes = append(codes, c.code)
+		if !time.Now().Before(c.due) {
+			due++
+		}
 	}
-	return codes
+	return codes, due
 }
 
 // compareAsVoters orders the successors of a leader: those that stay on first, and among equals those that can be dialled.
@@ -163,7 +172,10 @@ func (l *Log) compareAsVoters(a, b ledger.NodeID) int {
 // seat proposes the next change of voters, if there is one.
 func (l *Log) seat(ctx context.Context) error {
 	r := l.fsm.Roster()
-	free := l.candidates(r)
+	all := l.candidates(r)
+	l.planPromotions(r, all)
+	codes, due := codesOf(all)
+	free := codes[:due]
 	mayPropose := r.Members[l.conf.Self].Voter && !time.Now().Before(l.housekeeping.seatRest)
 	if len(free) == 0 || !mayPropose || l.nextChange() != nil {
 		return nil

@@ -21,6 +21,7 @@ type reachability struct {
 	unanswered atomic.Pointer[leadership] // in which the last forwarded command got no answer
 
 	voterHistory atomic.Pointer[ledger.VoterHistory] // as it was last read
+	promotions   atomic.Pointer[promotionPlan]
 
 	mu     sync.Mutex // guards closed
 	closed map[ledger.NodeID]time.Time

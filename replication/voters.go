@@ -2,6 +2,7 @@ package replication
 
 import (
 	"slices"
+	"time"
 
 	"serasi/replication/internal/fsm"
 	"serasi/replication/ledger"
@@ -32,6 +33,46 @@ func (l *Log) VoterHistory() (history ledger.VoterHistory, err error) {
 		return nil
 	})
 	return history, err
+}
+
+// A Promotion is a member that the leader will make a voter, if it keeps following the log.
+type Promotion struct {
+	Code ledger.NodeID
+	At   time.Time // by the machine's clock
+}
+
+type promotionPlan struct {
+	term uint64
+	all  []Promotion
+}
+
+// Promotions returns who will join the voters, the earliest first. Only the leader knows any.
+func (l *Log) Promotions() []Promotion {
+	plan := l.reachability.promotions.Load()
+	isCurrent := plan != nil && plan.term == l.raft.CurrentTerm()
+	if !isCurrent || !l.leads() {
+		return nil
+	}
+	return slices.Clone(plan.all)
+}
+
+// planPromotions foresees the growth of the voters by the rule that will decide it.
+func (l *Log) planPromotions(r *fsm.Roster, all []candidate) {
+	plan := &promotionPlan{term: l.housekeeping.term}
+	defer l.reachability.promotions.Store(plan)
+	if len(all) == 0 || len(r.Voters()) >= int(r.Realm.Seats) {
+		return
+	}
+	history, err := l.VoterHistory()
+	if err != nil { // then no voter is seated either, and that is logged
+		return
+	}
+	codes, due := codesOf(all)
+	for _, step := range l.situation(r, history, codes).Growth(due) {
+		for _, code := range slices.Sorted(slices.Values(step.Added)) {
+			plan.all = append(plan.all, Promotion{Code: code, At: all[step.After].due})
+		}
+	}
 }
 
 // situation gathers what the next change of voters depends on.

@@ -1174,6 +1174,7 @@ type Checkup struct {
 	WayIn             *WayIn               `json:"wayIn,omitempty"`             // How this node is reached; absent before admission
 	Carried           []Carried            `json:"carried,omitempty"`           // For whom this node carries, by code
 	Alerts            []AlertWay           `json:"alerts,omitempty"`            // The ways of mail and calls that are set up
+	Left              time.Time            `json:"left,omitzero"`               // When this balai left the federation, if it has
 	NoMajority        string               `json:"noMajority,omitempty"`        // While there is none: which voters are missing, whom to phone and what to do
 	AwaitsBackupPeers bool                 `json:"awaitsBackupPeers,omitempty"` // One has not said since the start whether it has later work
 	SuspendedItself   bool                 `json:"suspendedItself,omitempty"`   // It has found that it was reverted, and suspended access
@@ -2857,16 +2858,17 @@ type Flow struct {
 
 // Following is the schema Following of the OpenAPI document.
 type Following struct {
-	Leader    string `json:"leader,omitempty"`
-	Term      uint64 `json:"term"`
-	Voters    int    `json:"voters"`
-	Reachable int    `json:"reachable"`          // Voters reachable from here, this node included if it votes
-	Votes     bool   `json:"votes"`              // This node votes
-	Event     uint64 `json:"event"`              // Last event on disk here
-	Newest    uint64 `json:"newest"`             // Last event that anybody says there is
-	Elections int    `json:"elections"`          // Within the last hour
-	StaleKey  bool   `json:"staleKey,omitempty"` // The ledger here lists another signing key of this balai
-	Ahead     string `json:"ahead,omitempty"`    // The member that has events which the running voters lack, while that prevents an election
+	Leader     string      `json:"leader,omitempty"`
+	Term       uint64      `json:"term"`
+	Voters     int         `json:"voters"`
+	Reachable  int         `json:"reachable"`            // Voters reachable from here, this node included if it votes
+	Votes      bool        `json:"votes"`                // This node votes
+	Event      uint64      `json:"event"`                // Last event on disk here
+	Newest     uint64      `json:"newest"`               // Last event that anybody says there is
+	Elections  int         `json:"elections"`            // Within the last hour
+	StaleKey   bool        `json:"staleKey,omitempty"`   // The ledger here lists another signing key of this balai
+	Ahead      string      `json:"ahead,omitempty"`      // The member that has events which the running voters lack, while that prevents an election
+	NextVoters []NextVoter `json:"nextVoters,omitempty"` // Who will join the voters, the earliest first
 }
 
 // Footprint is the schema Footprint of the OpenAPI document.
@@ -4848,13 +4850,14 @@ type Member struct {
 	Voter     bool      `json:"voter"`
 	Leader    bool      `json:"leader,omitempty"`
 	Address   string    `json:"address,omitempty"`
-	Since     time.Time `json:"since,omitzero"`    // First active
-	Until     time.Time `json:"until,omitzero"`    // Of a suspension
-	Heard     time.Time `json:"heard,omitzero"`    // When it last signed an event
-	Reachable bool      `json:"reachable"`         // By gossip, so only a hint
-	Applied   uint64    `json:"applied,omitempty"` // Last event it says it has
-	Version   string    `json:"version,omitempty"` // Of its program, as it last said
-	Key       string    `json:"key,omitempty"`     // Fingerprint of its signing key
+	Since     time.Time `json:"since,omitzero"`     // First active
+	Until     time.Time `json:"until,omitzero"`     // Of a suspension
+	Heard     time.Time `json:"heard,omitzero"`     // When it last signed an event
+	Reachable bool      `json:"reachable"`          // By gossip, so only a hint
+	Applied   uint64    `json:"applied,omitempty"`  // Last event it says it has
+	AppliedAt time.Time `json:"appliedAt,omitzero"` // When it said so
+	Version   string    `json:"version,omitempty"`  // Of its program, as it last said
+	Key       string    `json:"key,omitempty"`      // Fingerprint of its signing key
 	Successor string    `json:"successor,omitempty"`
 	Approvals int       `json:"approvals,omitempty"` // Signatures in the ledger on the request to join
 	Needed    int       `json:"needed,omitempty"`    // Signatures that decide
@@ -5343,6 +5346,12 @@ type NewsAnswer struct {
 type NewsConsent struct {
 	GivenBy string `json:"givenBy"`       // person or guardian
 	How     string `json:"how,omitempty"` // As for other consents; without it: spoken
+}
+
+// NextVoter is the schema NextVoter of the OpenAPI document.
+type NextVoter struct {
+	Balai string    `json:"balai"`
+	At    time.Time `json:"at"`
 }
 
 // Nominee is the schema Nominee of the OpenAPI document.
@@ -6461,16 +6470,17 @@ type ReadinessTo struct {
 
 // Realm is the schema Realm of the OpenAPI document.
 type Realm struct {
-	ID       string       `json:"id"`
-	Version  int          `json:"version"` // Version of the ledger in force
-	Knows    int          `json:"knows"`   // Highest version that this node's program knows
-	K        int          `json:"k"`       // How many officers decide
-	Officers []Officer    `json:"officers"`
-	Seats    int          `json:"seats"` // Voters to grow to
-	Daily    uint32       `json:"daily"` // Points a member may spend a day; 0: the default
-	Voters   []string     `json:"voters"`
-	Quorum   Quorum       `json:"quorum"`
-	Open     []OpenMotion `json:"open"` // Motions that officers have signed and that wait for more
+	ID         string       `json:"id"`
+	Version    int          `json:"version"` // Version of the ledger in force
+	Knows      int          `json:"knows"`   // Highest version that this node's program knows
+	K          int          `json:"k"`       // How many officers decide
+	Officers   []Officer    `json:"officers"`
+	Seats      int          `json:"seats"` // Voters to grow to
+	Daily      uint32       `json:"daily"` // Points a member may spend a day; 0: the default
+	Voters     []string     `json:"voters"`
+	Quorum     Quorum       `json:"quorum"`
+	Open       []OpenMotion `json:"open"`                 // Motions that officers have signed and that wait for more
+	NextVoters []NextVoter  `json:"nextVoters,omitempty"` // Who will join the voters, the earliest first
 }
 
 // RecallOutsideInput is the schema RecallInBody of the OpenAPI document.
@@ -7664,6 +7674,7 @@ type StatedBackup struct {
 	Made    time.Time      `json:"made,omitzero"`   // Of the newest; absent if none was ever made
 	Proven  time.Time      `json:"proven,omitzero"` // When one was last restored for a test
 	Keepers []StatedKeeper `json:"keepers,omitempty"`
+	NoKey   bool           `json:"noKey,omitempty"` // It has no recovery key, so it can make no backup
 }
 
 // StatedFinding is the schema StatedFinding of the OpenAPI document.
@@ -7699,6 +7710,7 @@ type Statement struct {
 	Events       []HealthEvent        `json:"events,omitempty"`   // Its last outages and faults that have ended, the newest first
 	Admins       []AdminMail          `json:"admins,omitempty"`
 	Missed       map[string]time.Time `json:"missed,omitempty"`       // Those of astray that do not answer the leader at all, each with the time when it was last heard
+	NextVoters   []NextVoter          `json:"nextVoters,omitempty"`   // Whom it will make voters, as the leader
 	FixedAddress bool                 `json:"fixedAddress,omitempty"` // Its admin has declared that its IP address never changes
 	ScoresVoters bool                 `json:"scoresVoters,omitempty"` // As leader it chooses voters by their score, and never reduces their number
 }
@@ -7718,11 +7730,13 @@ type Status struct {
 	Cases      map[string]int `json:"cases"`   // How many cases are in each state, apart from confidential ones. Complete once indexed is true
 	Indexed    bool           `json:"indexed"` // The search index is complete
 	Ready      bool           `json:"ready"`
-	Lamp       string         `json:"lamp"`                // How the node finds itself
-	Degraded   []string       `json:"degraded"`            // What is not as it should be, in words; empty if no fault is known
-	Codes      []string       `json:"codes,omitempty"`     // The same by the codes of the checks
-	Reached    string         `json:"reached,omitempty"`   // How other balai reach this node, in one sentence
-	OpenItems  int            `json:"openItems,omitempty"` // Items of the readiness list that do not hold; ready and lamp ignore them
+	Lamp       string         `json:"lamp"`                 // How the node finds itself
+	Degraded   []string       `json:"degraded"`             // What is not as it should be, in words; empty if no fault is known
+	Codes      []string       `json:"codes,omitempty"`      // The same by the codes of the checks
+	Reached    string         `json:"reached,omitempty"`    // How other balai reach this node, in one sentence
+	OpenItems  int            `json:"openItems,omitempty"`  // Items of the readiness list that do not hold; ready and lamp ignore them
+	WhyUnready string         `json:"whyUnready,omitempty"` // Why ready is false, in words; degraded names only a fault that has lasted
+	Left       time.Time      `json:"left,omitzero"`        // When this balai left the federation, if it has
 }
 
 // Stay is the schema Stay of the OpenAPI document.
@@ -8555,6 +8569,7 @@ type Watch struct {
 	Late       []LateHandoffs   `json:"late"`                 // By the ledger, the oldest first
 	Group      *Following       `json:"group,omitempty"`      // The ledger as this node sees it; absent before admission
 	Today      string           `json:"today"`                // In western Indonesian time: the last of each balai's days
+	Left       time.Time        `json:"left,omitzero"`        // When this balai left the federation, if it has
 	Readiness  []ReadinessItem  `json:"readiness,omitempty"`  // Of the balai whose node says this
 	Pauses     []TimeSpan       `json:"pauses,omitempty"`     // When all handoffs will wait in the next week, because most voters plan to be off
 	KeepOn     string           `json:"keepOn,omitempty"`     // If this one voter stayed on, handoffs would wait in no hour of the week
@@ -8576,6 +8591,7 @@ type Watched struct {
 	Voter     bool            `json:"voter,omitempty"`
 	Astray    bool            `json:"astray,omitempty"`   // It does not follow the ledger
 	Event     uint64          `json:"event,omitempty"`    // Last event of the ledger that it is known to have
+	EventAt   time.Time       `json:"eventAt,omitzero"`   // When it said so; absent for this balai
 	Version   string          `json:"version,omitempty"`  // Of its program
 	Address   string          `json:"address,omitempty"`  // Where it says it can be dialled
 	Closed    bool            `json:"closed,omitempty"`   // Nobody can dial it

@@ -49,6 +49,26 @@ func (s Situation[Code]) Next() []Code {
 	return next
 }
 
+// A Step is one growth of the voters.
+type Step[Code ~string] struct {
+	Added []Code
+	After int // it comes once the candidate with this index qualifies
+}
+
+// Growth returns how the voters will grow if the Candidates qualify in their order. The first few qualify already.
+func (s Situation[Code]) Growth(qualified int) (steps []Step[Code]) {
+	all := s.Candidates
+	for last := max(0, qualified-1); last < len(all) && len(s.Voters) < s.Seats; last++ {
+		s.Candidates = all[:last+1]
+		grown := s.grown()
+		if added := without(grown, s.Voters); len(added) > 0 {
+			steps = append(steps, Step[Code]{Added: added, After: last})
+			s.Voters = grown
+		}
+	}
+	return steps
+}
+
 // grown returns the voters with as many candidates as may join them. Their number is odd if any may.
 func (s Situation[Code]) grown() []Code {
 	voters := s.Voters

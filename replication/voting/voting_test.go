@@ -219,3 +219,26 @@ func TestVotersSettleOnTheFirstDay(t *testing.T) {
 		t.Error("nothing was tried")
 	}
 }
+
+func TestTheGrowthOfTheVotersIsForeseen(t *testing.T) {
+	for name, tt := range map[string]struct {
+		traits, candidates string
+		qualified          int
+		want               string // who is added, and after whom
+	}{
+		"two at a time":                {"- - - - -", "BCDE", 0, "BC after C, DE after E"},
+		"an even number never votes":   {"- - - -", "BCD", 0, "BC after C"},
+		"one alone stays out":          {"- -", "B", 0, ""},
+		"those who qualify come first": {"- - - - -", "BCDE", 3, "BC after D, DE after E"},
+		"five would cost hours":        {"- - o o o", "BCDE", 0, "BC after C"},
+	} {
+		s := situation{Federation: federation(tt.traits), Seats: 5, Voters: codes("A"), Candidates: codes(tt.candidates)}
+		var got []string
+		for _, step := range s.Growth(tt.qualified) {
+			got = append(got, letters(step.Added)+" after "+s.Candidates[step.After])
+		}
+		if strings.Join(got, ", ") != tt.want {
+			t.Errorf("%s: %q, want %q", name, got, tt.want)
+		}
+	}
+}

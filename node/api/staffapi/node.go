@@ -16,6 +16,7 @@ func (a *API) nodeRoutes() {
 		withParams(func(c call, _ AcceptLanguage) (Status, error) {
 			s, err := node.Status(c)
 			s.Degraded, s.Reached = translateAll(c.lang, s.Degraded), c.lang.Words(s.Reached)
+			s.WhyUnready = c.lang.Words(s.WhyUnready)
 			return s, err
 		}))
 	r.get("/health", "health", domain.ReadStatus, folderToken, checkedHere).does(

@@ -29,6 +29,9 @@ type Status struct {
 	Reached    string           `json:"reached,omitempty" doc:"How other balai reach this node, in one sentence"`
 
 	OpenItems int `json:"openItems,omitempty" doc:"Items of the readiness list that do not hold; ready and lamp ignore them"`
+
+	WhyUnready string    `json:"whyUnready,omitempty" doc:"Why ready is false, in words; degraded names only a fault that has lasted"`
+	Left       time.Time `json:"left,omitzero" doc:"When this balai left the federation, if it has"`
 }
 
 // RaftStatus is the node's part in the replication of the ledger.

@@ -33,6 +33,7 @@ type finding struct {
 	step     string   // instead of the check's
 	atOnce   bool     // it is reported without the check's wait
 	impact   string   // instead of the check's
+	command  string   // instead of the check's
 	repeats  subject  // the finding of another node that this one passes on
 }
 
@@ -101,6 +102,7 @@ func (h *History) Examine(f Facts) Checkup {
 		Balai:    f.Balai,
 		Version:  f.Version,
 		At:       f.Now,
+		Left:     f.Left,
 		Ailments: []Ailment{},
 		Balais:   contacts(f),
 		Alone:    alone(f, h),
@@ -134,12 +136,17 @@ func (h *History) Examine(f Facts) Checkup {
 			Newest:    max(g.Event, g.Newest),
 			Elections: h.Elections(),
 			Ahead:     g.Ahead,
+
+			NextVoters: g.NextVoters,
 		}
 	}
 	var all []*fault
 	for i := range checks {
 		k := &checks[i]
 		if !k.known(f) || f.Replaced && k.code != codeReplaced { // nobody should repair a machine that was replaced
+			continue
+		}
+		if f.isMootAfterLeaving(k.code) {
 			continue
 		}
 		c.Checked = append(c.Checked, k.code)
@@ -270,8 +277,8 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 	if k.call {
 		a.Silent = silentOnes(f, x.about)
 	}
-	if k.command != "" {
-		a.Command = "serasi " + k.command
+	if command := cmp.Or(x.command, k.command); command != "" {
+		a.Command = "serasi " + command
 	}
 	return a
 }
@@ -280,6 +287,9 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 var isolatingFaults = []string{"network.down", "wan.cut", "quorum.lost", "group.leaderless"}
 
 func verdict(c Checkup) (Lamp, string) {
+	if !c.Left.IsZero() && len(c.Ailments) == 0 {
+		return Healthy, leftTitle
+	}
 	if open := len(c.Unready()); open > 0 && len(c.Ailments) == 0 {
 		return Healthy, fmt.Sprintf("The node runs, but the balai is not ready: %d of %d items open.", open, len(c.Readiness))
 	}

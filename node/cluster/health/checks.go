@@ -89,13 +89,29 @@ func stored(f Facts) bool   { return f.Store != nil }
 const (
 	roomWarning  = 10e9
 	roomCritical = 2e9
+
+	inodesWarning = 10_000 // and less than a tenth of all
 )
+
+const inodesStep = "Delete files that are not needed from the disk of the data folder; df -i counts them. The node resumes by itself."
+
+func inodeWords(f Facts) string {
+	return fmt.Sprintf("%d of %d inodes are free", f.Disk.FreeInodes, f.Disk.Inodes)
+}
 
 var diskChecks = []check{
 	{
 		code: "disk.full", severity: Grave, known: disk, impact: nothingWritten,
 		step: "Free some space on the disk of the data folder, or lower the setting min-free. The node resumes by itself.",
 		find: func(f Facts, _ *History) []finding {
+			if f.Disk.LacksInodes() && !f.Disk.Full {
+				return []finding{{
+					title:    "The disk is full: no file can be created",
+					evidence: inodeWords(f),
+					impact:   "Backups, uploads and incoming case files fail until this is fixed.",
+					step:     inodesStep,
+				}}
+			}
 			return findingIf(f.Disk.Full, "The disk is full: nothing is written", fmt.Sprintf("%s; %s must stay free (min-free)", roomWords(f), size(f.Disk.Reserve)))
 		},
 	},
@@ -110,6 +126,10 @@ var diskChecks = []check{
 		find: func(f Facts, _ *History) []finding {
 			d := f.Disk
 			found := findingIf(d.Free*5 < d.Total && d.Free < roomWarning, "The disk is getting full", roomWords(f))
+			hasFewInodes := d.FreeInodes*10 < d.Inodes && d.FreeInodes < inodesWarning
+			if found == nil && hasFewInodes {
+				return []finding{{title: "The disk is getting full", evidence: inodeWords(f), step: inodesStep}}
+			}
 			return graveIf(d.Free*10 < d.Total && d.Free < roomCritical, found)
 		},
 	},

@@ -78,7 +78,7 @@ func spareVoters(f Facts) (failed, left int) {
 	for _, p := range f.Peers {
 		if p.Voter && p.isExcused(f) {
 			excused++
-		} else if p.Voter && (p.Degraded || p.off(f) || p.Astray(f)) {
+		} else if p.Voter && (p.Degraded || p.off(f) || p.failsToFollow(f)) {
 			failed++
 		}
 	}
@@ -198,7 +198,7 @@ var groupChecks = []check{
 		step:     "Phone that balai: is its node on? If so, serasi doctor there says what is wrong.",
 		page:     "/pantau",
 		find: eachPeer(func(f Facts, p Peer) []finding {
-			return findingIf(p.Astray(f) && !p.Silent(f), fmt.Sprintf("%s does not follow the ledger", p.Code), astrayEvidence(f))
+			return findingIf(p.failsToFollow(f) && !p.Silent(f), fmt.Sprintf("%s does not follow the ledger", p.Code), astrayEvidence(f))
 		}),
 	},
 	{

@@ -26,6 +26,24 @@ type ClosedPassage struct {
 // trustChecks are about servers and browsers that the node does not control.
 var trustChecks = []check{
 	{
+		code:     "certificate.unusable",
+		severity: Mild,
+		after:    time.Minute, // a renewal writes one file after the other
+		known:    func(f Facts) bool { return f.Machine != nil },
+		impact:   "The node still shows the previous certificate. It loses that at its next start, which then fails.",
+		step:     "Put the certificate and its own key into the files that the settings name. The node reads them by itself.",
+		command:  "config check",
+		find: func(f Facts, _ *History) (out []finding) {
+			for _, setting := range f.Machine.UnusableCertificates {
+				out = append(out, finding{
+					title:    fmt.Sprintf("The files of the setting %s cannot be used", setting),
+					evidence: "the certificate does not fit its key, or a file cannot be read",
+				})
+			}
+			return out
+		},
+	},
+	{
 		code:     "public.unpassed",
 		severity: Mild,
 		after:    2 * time.Minute,

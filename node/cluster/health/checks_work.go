@@ -264,6 +264,9 @@ var workChecks = []check{
 			if age < 0 {
 				x, age = finding{title: "There is no backup", evidence: "none was ever made on this node"}, b.Lived
 			}
+			if !b.Keyed {
+				x.step, x.command = keyStep.text, "setup"
+			}
 			switch {
 			case age <= backupAgeMost:
 				return nil

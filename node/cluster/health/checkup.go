@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 )
 
@@ -109,6 +110,8 @@ type Following struct {
 	StaleKey  bool             `json:"staleKey,omitempty" doc:"The ledger here lists another signing key of this balai"`
 
 	Ahead domain.BalaiCode `json:"ahead,omitempty" doc:"The member that has events which the running voters lack, while that prevents an election"`
+
+	NextVoters []membership.NextVoter `json:"nextVoters,omitempty" doc:"Who will join the voters, the earliest first"`
 }
 
 // Spare is how many more voters may fall silent before nothing is decided.
@@ -168,6 +171,8 @@ type Checkup struct {
 	WayIn     *WayIn        `json:"wayIn,omitempty" doc:"How this node is reached; absent before admission"`
 	Carried   []Carried     `json:"carried,omitempty" doc:"For whom this node carries, by code"`
 	Alerts    []AlertWay    `json:"alerts,omitempty" doc:"The ways of mail and calls that are set up"`
+
+	Left time.Time `json:"left,omitzero" doc:"When this balai left the federation, if it has"`
 
 	NoMajority string `json:"noMajority,omitempty" doc:"While there is none: which voters are missing, whom to phone and what to do"`
 

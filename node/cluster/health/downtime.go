@@ -141,11 +141,12 @@ func (p Peer) lostAt(f Facts, before time.Time) time.Time {
 	return time.Time{}
 }
 
-// RecallAbsences sets Lost in the peers of f, and keeps it across a restart. Call it before f is examined.
+// RecallAbsences sets Lost and Returned in the peers of f, and keeps Lost across a restart. Call it before f is examined.
 func (w *Watcher) RecallAbsences(f Facts) {
 	if f.Group == nil { // the node is not connected yet, and knows no peers
 		return
 	}
+	w.noteComebacks(f)
 	lost := map[domain.BalaiCode]time.Time{}
 	for _, p := range f.Peers {
 		if at := p.lostAt(f, w.Events.state.Lost[p.Code]); !at.IsZero() {

@@ -123,7 +123,8 @@ var faulty = map[string]func(*health.Facts){
 	"alert.unsent": func(f *health.Facts) {
 		f.Work.Unsent = []health.UnsentAlert{{Setting: "mail-relay", Cause: "the server refused with status 550"}}
 	},
-	"public.untrusted": func(f *health.Facts) { f.Machine.PublicUntrusted = true },
+	"certificate.unusable": func(f *health.Facts) { f.Machine.UnusableCertificates = []string{"certificate"} },
+	"public.untrusted":     func(f *health.Facts) { f.Machine.PublicUntrusted = true },
 	"public.unpassed": func(f *health.Facts) {
 		f.Machine.Passage = &health.ClosedPassage{Carrier: "MGL", Unsafe: true, Record: "x. CAA"}
 	},

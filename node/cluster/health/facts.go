@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 	"serasi/replication/participation"
 )
@@ -42,8 +43,9 @@ type Facts struct {
 	Data          *DataVersions
 
 	Setup     SetupFacts
-	Replaced  bool // the balai was restored on another machine
-	Rehearsal bool // the node is for practice, on one machine
+	Left      time.Time // when the balai left the federation; then Group and Peers are nil
+	Replaced  bool      // the balai was restored on another machine
+	Rehearsal bool      // the node is for practice, on one machine
 }
 
 // Disk is the disk of the data folder.
@@ -55,7 +57,15 @@ type Disk struct {
 	WriteP99    time.Duration
 	AppendP99   time.Duration // of the replicated log
 	Hanging     time.Duration // how long a write has not come back; zero if none waits
+
+	FreeInodes, Inodes uint64 // Inodes is 0 if the file system has no such limit
 }
+
+// leastInodes is how many files a backup or an incoming case may have to create before it removes one.
+const leastInodes = 16
+
+// LacksInodes reports whether no file can be created, however many bytes are free.
+func (d Disk) LacksInodes() bool { return d.Inodes > 0 && d.FreeInodes < leastInodes }
 
 // Store is node.db.
 type Store struct {
@@ -101,6 +111,7 @@ type Machine struct {
 	AuthorityLeft         time.Duration // until the balai's own authority ends; 0: it has none
 	CertificateTooLong    bool          // the node's own is for more days than Apple's devices accept
 	CertificateEarly      bool          // the node's own is not valid yet
+	UnusableCertificates  []string      // the settings whose files have changed, and no longer give a certificate with its key
 
 	CertificateLife, PublicCertificateLife time.Duration // from beginning to end; 0: long
 
@@ -150,6 +161,7 @@ type Peer struct {
 	RoundTrip time.Duration
 	Clock     time.Duration // ahead of ours
 	Event     uint64
+	EventAt   time.Time // when it said so
 	Match     uint64
 	Degraded  bool
 	Refuses   bool // it ends our connections because of our key
@@ -171,6 +183,7 @@ type Peer struct {
 
 	Incarnation uint32    // 0: not known
 	Lost        time.Time // when it fell silent while this node listened, perhaps before a restart
+	Returned    bool      // it has been heard again, or this node has listened, for only a short time
 }
 
 // Group is the node's part in the replicated ledger.
@@ -194,6 +207,8 @@ type Group struct {
 	Foreign    bool // the ledger is not the one these cases come from
 	Keyless    bool // the ledger names another signing key of this balai, which is not here
 	Unanswered bool // the last command for the leader got no answer
+
+	NextVoters []membership.NextVoter
 
 	ReplacesVoter bool // this instance is new, and the one before it still counts as a voter
 
@@ -283,13 +298,31 @@ func (d Disk) hangs() bool { return d.Hanging > 2*time.Second }
 // Ready reports whether the node does all of its work now: its own cases, and
 // its part in the federation. A fault counts at once, whereas a checkup
 // reports only one that lasts.
-func (f Facts) Ready() bool {
-	if slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Odd }) {
-		return false
+func (f Facts) Ready() bool { return f.WhyUnready() == "" }
+
+// WhyUnready says in English why the node is not Ready. It is empty if it is.
+func (f Facts) WhyUnready() string {
+	switch g := f.Group; {
+	case f.Disk.Full || f.Disk.LacksInodes():
+		return "the disk is full"
+	case f.Store.Stopped || f.Store.Damaged > 0:
+		return "the database is stopped or damaged"
+	case !f.Left.IsZero():
+		return ""
+	case f.Clock.Refuses:
+		return "the clock of this machine is wrong"
+	case g == nil:
+		return "this node is not connected to the federation"
+	case g.Halted != "" || g.Newer:
+		return "this node does not follow the ledger"
+	case g.Diverged || g.Foreign || slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Odd }):
+		return "the ledger here differs from that of another balai"
+	case g.Leader == "":
+		return "this node has not heard a leader yet; after a start or a new key that takes some seconds"
+	case g.Restoring:
+		return "this node is still catching up with the ledger"
 	}
-	g := f.Group
-	return !f.Disk.Full && !f.Store.Stopped && f.Store.Damaged == 0 && !f.Clock.Refuses && g != nil && g.Leader != "" && g.Halted == "" &&
-		!g.Newer && !g.Diverged && !g.Foreign && !g.Restoring
+	return ""
 }
 
 // LostPartnerFiles are the documents outside cases whose content is lost.

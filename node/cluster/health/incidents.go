@@ -190,7 +190,10 @@ func incidentsOf(balais []Watched) (incidents []HealthIncident) {
 }
 
 func addToAlike(groups [][]ailmentAt, a ailmentAt) [][]ailmentAt {
-	i := slices.IndexFunc(groups, func(group []ailmentAt) bool { return group[0].Code == a.Code && group[0].Severity == a.Severity })
+	i := slices.IndexFunc(groups, func(group []ailmentAt) bool {
+		needsOtherStep := a.Code == codeOldBackup && group[0].Step != a.Step // one of the two lacks a recovery key
+		return group[0].Code == a.Code && group[0].Severity == a.Severity && !needsOtherStep
+	})
 	if i < 0 {
 		return append(groups, []ailmentAt{a})
 	}

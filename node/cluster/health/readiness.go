@@ -202,6 +202,8 @@ func (e *Evidence) readiness(f Facts) []ReadinessItem {
 		switch {
 		case r.needsCase && f.NoCases:
 			item = notApplicable("this member keeps no cases")
+		case f.isMootAfterLeaving(string(r.id)):
+			item = notApplicable("this balai has left the federation")
 		case f.Stranded != nil:
 			item = whileDown(before.State)
 		default:

@@ -161,9 +161,15 @@ func eventOf(balai domain.BalaiCode, a Ailment) HealthEvent {
 }
 
 // hasLasted leaves out what is as short as a restart, unless it has come so often that somebody is alerted.
+// An alert about an outage does not count for a brief fault that follows the outage.
 func (w *Watcher) hasLasted(e HealthEvent, seenFor time.Duration) bool {
+	longEnough := min(illAfter, cmp.Or(w.Patience, illAfter))
+	if seenFor >= longEnough {
+		return true
+	}
 	spell := w.ill[cmp.Or(e.Balai, Federation)]
-	return seenFor >= min(illAfter, cmp.Or(w.Patience, illAfter)) || e.Severity() == Grave && spell != nil && spell.on
+	isAlerted := e.Severity() == Grave && spell != nil && spell.on
+	return isAlerted && (e.Kind != EventFault || spell.faulty >= longEnough)
 }
 
 // beginEvent continues the last event of the same kind if that has not really ended.

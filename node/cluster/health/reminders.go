@@ -107,7 +107,7 @@ var reminders = []check{
 func (h *History) remind(f Facts) (due []Ailment) {
 	for i := range reminders {
 		k := &reminders[i]
-		if !k.known(f) {
+		if !k.known(f) || f.isMootAfterLeaving(k.code) {
 			continue
 		}
 		for _, found := range k.find(f, h) {

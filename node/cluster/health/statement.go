@@ -11,6 +11,7 @@ import (
 	"time"
 	"unicode"
 
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 )
 
@@ -36,6 +37,8 @@ type Statement struct {
 	Admins []AdminMail `json:"admins,omitempty" hidden:"true"` // for its backup peers; no page or call shows them
 
 	Missed map[domain.BalaiCode]time.Time `json:"missed,omitempty" doc:"Those of astray that do not answer the leader at all, each with the time when it was last heard"`
+
+	NextVoters []membership.NextVoter `json:"nextVoters,omitempty" doc:"Whom it will make voters, as the leader"`
 
 	FixedAddress bool `json:"fixedAddress,omitempty" doc:"Its admin has declared that its IP address never changes"`
 	ScoresVoters bool `json:"scoresVoters,omitempty" doc:"As leader it chooses voters by their score, and never reduces their number"`
@@ -91,14 +94,15 @@ func (h *History) Statement(f Facts, c Checkup) Statement {
 			}
 		}
 	}
-	s.addAstray(f)
+	s.addAsLeader(f)
 	return s
 }
 
-func (s *Statement) addAstray(f Facts) {
+func (s *Statement) addAsLeader(f Facts) {
 	if !f.leads() {
 		return
 	}
+	s.NextVoters = f.Group.NextVoters
 	s.Missed = map[domain.BalaiCode]time.Time{}
 	for _, p := range f.Peers {
 		if !p.Astray(f) || len(s.Astray) == astrayMost {
@@ -137,6 +141,9 @@ func ReadStatement(body []byte) (Statement, error) {
 		return !slices.Contains(s.Astray, code) || !printable(at)
 	})
 	s.Admins = s.Admins[:min(len(s.Admins), MaxAdminMails)]
+	s.NextVoters = slices.DeleteFunc(s.NextVoters[:min(len(s.NextVoters), balaiListMost)], func(v membership.NextVoter) bool {
+		return !domain.IsBalai(v.Balai) || !printable(v.At)
+	})
 	s.Events = validEvents(s.Events[:min(len(s.Events), maxStatedEvents)])
 	good = good && (s.Shutdown == nil || s.Shutdown.Successor == "" || domain.IsBalai(s.Shutdown.Successor))
 	if !good || !allBalai(s.Astray) || !s.Watches.valid() || !s.Plan.valid() {

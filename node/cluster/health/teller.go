@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 )
 
@@ -37,6 +38,8 @@ func (t *Teller) Due(f Facts, s Statement) bool {
 		return true
 	case !reflect.DeepEqual(s.Plan, t.last.Plan), !slices.Equal(s.Admins, t.last.Admins):
 		return true
+	case !slices.EqualFunc(s.NextVoters, t.last.NextVoters, samePromotion):
+		return true
 	case len(s.Events) > 0 && !slices.Contains(t.last.Events, s.Events[0]) && (f.Local || t.owed-rested < changesInARow*rest(f)):
 		return true
 	case isTrue(t.last.Ready) && !isTrue(s.Ready):
@@ -51,6 +54,11 @@ func (t *Teller) Due(f Facts, s Statement) bool {
 func (t *Teller) Told(f Facts, s Statement) {
 	t.owed = min(max(0, t.owed-domain.Elapsed(s.At, t.last.At)), changesInARow*rest(f)) + rest(f)
 	t.last = s
+}
+
+// samePromotion allows for the rounding of times.
+func samePromotion(a, b membership.NextVoter) bool {
+	return a.Balai == b.Balai && domain.Left(a.At, b.At).Abs() <= 5*time.Second
 }
 
 func isTrue(b *bool) bool { return b != nil && *b }
@@ -85,7 +93,8 @@ func (b *StatedBackup) like(c *StatedBackup) bool {
 		return b == c
 	}
 	near := func(a, b time.Time) bool { return domain.Left(a, b).Abs() < time.Hour }
-	return near(b.Made, c.Made) && near(b.Proven, c.Proven) && slices.EqualFunc(b.Keepers, c.Keepers, func(k, l StatedKeeper) bool {
+	sameOwn := near(b.Made, c.Made) && near(b.Proven, c.Proven) && b.NoKey == c.NoKey
+	return sameOwn && slices.EqualFunc(b.Keepers, c.Keepers, func(k, l StatedKeeper) bool {
 		return k.Balai == l.Balai && k.Whole == l.Whole && k.Lacks.IsZero() == l.Lacks.IsZero()
 	})
 }

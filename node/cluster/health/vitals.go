@@ -45,6 +45,7 @@ type StatedBackup struct {
 	Made    time.Time      `json:"made,omitzero" doc:"Of the newest; absent if none was ever made"`
 	Proven  time.Time      `json:"proven,omitzero" doc:"When one was last restored for a test"`
 	Keepers []StatedKeeper `json:"keepers,omitempty"`
+	NoKey   bool           `json:"noKey,omitempty" doc:"It has no recovery key, so it can make no backup"`
 }
 
 // Whole returns the keepers that have a copy which can be restored.
@@ -104,7 +105,7 @@ func vitalsOf(f Facts) *Vitals {
 	}
 	if backedUp(f) {
 		b := f.Backup
-		v.Backup = &StatedBackup{Made: ago(b.Age), Proven: ago(b.Proven)}
+		v.Backup = &StatedBackup{Made: ago(b.Age), Proven: ago(b.Proven), NoKey: !b.Keyed}
 		for _, k := range b.Keepers[:min(len(b.Keepers), balaiListMost)] {
 			whole := k.Behind >= 0 && !b.documentsWaitFor(k.Balai)
 			v.Backup.Keepers = append(v.Backup.Keepers, StatedKeeper{Balai: k.Balai, Whole: whole, Lacks: waiting(k.Behind), Proven: ago(k.Proven)})
@@ -112,7 +113,7 @@ func vitalsOf(f Facts) *Vitals {
 	}
 	if d := f.Disk; disk(f) {
 		v.Disk, v.FreeMB = 100-int(100*float64(min(d.Free, d.Total))/float64(d.Total)), d.Free/1e6
-		if d.Full {
+		if d.Full || d.LacksInodes() {
 			v.Disk = 100
 		}
 	}
@@ -169,3 +170,5 @@ func (v *Vitals) ahead() time.Duration {
 	}
 	return time.Duration(*v.Clock) * time.Second
 }
+
+func (v *Vitals) lacksRecoveryKey() bool { return v != nil && v.Backup != nil && v.Backup.NoKey }

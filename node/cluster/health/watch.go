@@ -40,6 +40,8 @@ type Watch struct {
 	Group      *Following       `json:"group,omitempty" doc:"The ledger as this node sees it; absent before admission"`
 	Today      domain.Day       `json:"today" doc:"In western Indonesian time: the last of each balai's days"`
 
+	Left time.Time `json:"left,omitzero" doc:"When this balai left the federation, if it has"`
+
 	Readiness []ReadinessItem  `json:"readiness,omitempty" doc:"Of the balai whose node says this"`
 	Pauses    []TimeSpan       `json:"pauses,omitempty" doc:"When all handoffs will wait in the next week, because most voters plan to be off"`
 	KeepOn    domain.BalaiCode `json:"keepOn,omitempty" doc:"If this one voter stayed on, handoffs would wait in no hour of the week"`
@@ -60,6 +62,7 @@ type Watched struct {
 	Voter     bool               `json:"voter,omitempty"`
 	Astray    bool               `json:"astray,omitempty" doc:"It does not follow the ledger"`
 	Event     uint64             `json:"event,omitempty" doc:"Last event of the ledger that it is known to have"`
+	EventAt   time.Time          `json:"eventAt,omitzero" doc:"When it said so; absent for this balai"`
 	Version   string             `json:"version,omitempty" doc:"Of its program"`
 	Address   string             `json:"address,omitempty" doc:"Where it says it can be dialled"`
 	Closed    bool               `json:"closed,omitempty" doc:"Nobody can dial it"`
@@ -125,6 +128,7 @@ func deaf(f Facts) bool {
 // judge finds the condition of every balai. For a while after this node was deaf, silence says nothing of others.
 func judge(f Facts, c Checkup, listened bool) Watch {
 	w := Watch{Balai: f.Balai, At: f.Now, CutOff: deaf(f), Late: []LateHandoffs{}, Group: c.Group, Readiness: c.Readiness}
+	w.Left = f.Left
 	here := Watched{Balai: f.Balai, Heard: f.Now, Stated: stamp(f.Now), Vitals: vitalsOf(f), Version: f.Version, Astray: f.foundAstray(f.Balai)}
 	here.Event, here.Closed, here.Carriers = here.Vitals.Event, here.Vitals.Closed, here.Vitals.Carriers
 	here.Ready = new(len(c.Unready()) == 0)
@@ -160,6 +164,7 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 	b := Watched{
 		Balai: p.Code, Ailments: []Ailment{}, Heard: p.lastHeard(f), Voter: p.Voter, Event: p.Event, Version: releases.Numbered(p.Version),
 		Address: p.Address, Closed: p.Closed, Carriers: p.Carriers, Plan: p.plan(), Planned: p.plannedAbsence(f), isRelay: p.Carries,
+		EventAt: stamp(p.EventAt),
 	}
 	if s := p.Said; s != nil && s.Vitals != nil {
 		b.Stated, b.Vitals, b.Version = s.At, s.Vitals, releases.Numbered(s.Vitals.Version)
@@ -183,7 +188,7 @@ func watchPeer(f Facts, c Checkup, p Peer, listened bool) Watched {
 		b.Silent, b.Condition = true, Unheard
 		return b
 	}
-	b.RoundTrip, b.Astray = p.RoundTrip.Seconds(), p.Astray(f)
+	b.RoundTrip, b.Astray = p.RoundTrip.Seconds(), p.failsToFollow(f)
 	if p.Said != nil {
 		b.Ready = p.Said.Ready
 		b.takeStated(f, c, Grave, p.Said.Grave)
@@ -233,6 +238,9 @@ func (b *Watched) ails(f Facts, code string, severity Severity, title string, si
 			a.Page = checks[i].page
 		}
 	}
+	if code == codeOldBackup && b.Vitals.lacksRecoveryKey() {
+		a.Step = keyStep.text
+	}
 	if b.Balai != f.Balai {
 		a.Balai = b.Balai
 	}
@@ -262,9 +270,7 @@ func (b Watched) concluded(f Facts) Watched {
 // Finds returns the severity of the worst ailment with one of these codes, or "". A code that ends in a dot stands for all that begin so.
 func (b Watched) Finds(codes ...string) Severity {
 	for _, a := range b.Ailments {
-		if slices.ContainsFunc(codes, func(code string) bool {
-			return a.Code == code || strings.HasSuffix(code, ".") && strings.HasPrefix(a.Code, code)
-		}) {
+		if matchesAny(a.Code, codes) {
 			return a.Severity
 		}
 	}
@@ -336,6 +342,8 @@ func (w Watch) sentence() string {
 	down := slices.DeleteFunc(w.Those(Ill), func(b Watched) bool { return !b.IsDown() })
 	others := len(w.Those(Ill)) - len(down)
 	switch {
+	case !w.Left.IsZero() && others == 0:
+		return leftTitle
 	case w.CutOff || len(down) <= 2:
 		return w.worstFault()
 	case len(w.Federation) > 0 && w.Federation[0].Severity == Grave:

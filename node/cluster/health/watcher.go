@@ -44,6 +44,9 @@ type Watcher struct {
 	ill      map[domain.BalaiCode]*spell
 	rec      recording
 	taken    map[domain.BalaiCode]time.Time // the statements whose days are noted
+
+	comebacks  map[domain.BalaiCode]comeback
+	leaderless time.Time // when the ledger last had no leader
 }
 
 // A spell steadies a fault that comes and goes.
@@ -51,6 +54,7 @@ type spell struct {
 	known, on bool // nothing is known until the fault, or its absence, has lasted
 	wasBad    bool // at the last look
 	bad, good time.Duration
+	faulty    time.Duration // the part of bad since its server was last silent
 	relapses  int
 	cause     EventCause // when it was last bad
 	first     EventCause // a server that comes back has other faults for a moment
@@ -68,10 +72,11 @@ func (s *spell) pass(bad bool, step, illAfter, wellAfter time.Duration) {
 			s.relapses++
 		}
 		s.bad += step
+		s.faulty += step
 		return
 	}
 	if s.good >= wellAfter<<min(max(0, s.relapses-1), mostRelapses) {
-		s.known, s.on, s.bad = true, false, 0
+		s.known, s.on, s.bad, s.faulty = true, false, 0, 0
 	}
 	if s.good += step; s.good > 24*time.Hour {
 		s.relapses = 0
@@ -162,7 +167,7 @@ func (w *Watcher) pass(of domain.BalaiCode, cause EventCause, step time.Duration
 	switch {
 	case cause == "":
 	case !s.on && w.isRepetition(of):
-		s.bad, s.good = 0, 0
+		s.bad, s.good, s.faulty = 0, 0, 0
 		return
 	default:
 		s.cause = cause
@@ -173,6 +178,9 @@ func (w *Watcher) pass(of domain.BalaiCode, cause EventCause, step time.Duration
 	}
 	patience := cmp.Or(w.Patience, wellAfter)
 	s.pass(cause != "", step, min(illAfter, patience), min(wellAfter, patience))
+	if cause.IsSilence() {
+		s.faulty = 0
+	}
 }
 
 // follow notes how b is today. This node's own line is an illness by itself, and not that of its balai too.

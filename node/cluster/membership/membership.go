@@ -23,6 +23,7 @@ type Member struct {
 	Heard     time.Time        `json:"heard,omitzero" doc:"When it last signed an event"`
 	Reachable bool             `json:"reachable" doc:"By gossip, so only a hint"`
 	Applied   uint64           `json:"applied,omitempty" doc:"Last event it says it has"`
+	AppliedAt time.Time        `json:"appliedAt,omitzero" doc:"When it said so"`
 	Version   string           `json:"version,omitempty" doc:"Of its program, as it last said"`
 	Key       string           `json:"key,omitempty" doc:"Fingerprint of its signing key"`
 	Successor domain.BalaiCode `json:"successor,omitempty"`
@@ -79,6 +80,14 @@ type Realm struct {
 	Voters   []domain.BalaiCode `json:"voters"`
 	Quorum   Quorum             `json:"quorum"`
 	Open     []OpenMotion       `json:"open" doc:"Motions that officers have signed and that wait for more"`
+
+	NextVoters []NextVoter `json:"nextVoters,omitempty" doc:"Who will join the voters, the earliest first"`
+}
+
+// A NextVoter is a member that the leader will make a voter, if it keeps following the ledger.
+type NextVoter struct {
+	Balai domain.BalaiCode `json:"balai"`
+	At    time.Time        `json:"at"`
 }
 
 // An Officer is known by a key.
@@ -149,4 +158,22 @@ type Head struct {
 	Hash       string    `json:"hash"`
 	Time       time.Time `json:"time,omitzero"`
 	Federation string    `json:"federation"`
+}
+
+// A Promotion is the members that become voters at one time.
+type Promotion struct {
+	Balais []domain.BalaiCode
+	At     time.Time
+}
+
+// Promotions joins the next voters that have the same time.
+func Promotions(next []NextVoter) (all []Promotion) {
+	for _, v := range next {
+		if len(all) == 0 || !all[len(all)-1].At.Equal(v.At) {
+			all = append(all, Promotion{At: v.At})
+		}
+		last := &all[len(all)-1]
+		last.Balais = append(last.Balais, v.Balai)
+	}
+	return all
 }

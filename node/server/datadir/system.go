@@ -19,6 +19,7 @@ import (
 // the operating system.
 type System struct {
 	Room       func(dir string) (free, total uint64, err error) // of the disk, in bytes
+	Inodes     func(dir string) (free, total uint64)            // of the disk; a total of 0 is no limit, or unknown
 	Memory     func() (available, total uint64)                 // in bytes; a total of 0 is unknown
 	Networked  func() bool                                      // an interface other than the loopback has an address
 	Goroutines func() int
@@ -32,6 +33,9 @@ func SystemOf(c Config) System {
 	s := c.Tuning.System
 	if s.Room == nil {
 		s.Room = freeSpace
+	}
+	if s.Inodes == nil {
+		s.Inodes = inodes
 	}
 	if s.Memory == nil {
 		s.Memory = memory
@@ -56,6 +60,14 @@ func freeSpace(dir string) (free, total uint64, err error) {
 		return 0, 0, fmt.Errorf("free space of %s: %w", dir, err)
 	}
 	return fs.Bavail * uint64(fs.Bsize), fs.Blocks * uint64(fs.Bsize), nil
+}
+
+func inodes(dir string) (free, total uint64) {
+	var fs unix.Statfs_t
+	if err := unix.Statfs(dir, &fs); err != nil {
+		return 0, 0
+	}
+	return fs.Ffree, fs.Files
 }
 
 // memory returns the bytes of memory that are available, and that the process may have at most.

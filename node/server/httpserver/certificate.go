@@ -48,6 +48,8 @@ type Certificates struct {
 	shown    atomic.Pointer[tls.Certificate]
 	proxies  proxyChecks
 
+	filesFail atomic.Bool // the files of the settings were unusable at the last look
+
 	switching sync.RWMutex // no handshake gets the old certificate once the new one is announced
 
 	mu            sync.Mutex // guards what follows
@@ -107,6 +109,7 @@ func (c *Certificates) refresh(ctx context.Context) (err error) {
 	}
 	if c.files != nil {
 		err = c.files.reread()
+		c.filesFail.Store(err != nil)
 	}
 	return errors.Join(err, c.show(), c.save(ctx))
 }

@@ -131,6 +131,9 @@ func TestFilesAreReadAgainWhenTheyChange(t *testing.T) {
 		if !staff.Certificates.shown.Load().Leaf.Equal(want) || !public.shown().Leaf.Equal(want) {
 			t.Error("another certificate is shown")
 		}
+		if unusable := facts.Machine.UnusableCertificates; (len(unusable) == 2) != fault {
+			t.Errorf("the unusable certificates are %v", unusable)
+		}
 		facts.Machine.CertificateLeft = 0 // leaves that of the public port
 		if c := new(health.History).Examine(facts); c.Has("certificate.ends") != ends || facts.Machine.PublicUntrusted {
 			t.Errorf("it tells %v of %+v", c.Codes(), facts.Machine)

@@ -32,6 +32,8 @@ import (
 type Public struct {
 	Pages http.Handler // must be set before the port opens
 
+	filesFail atomic.Bool // the files of the settings were unusable at the last look
+
 	folder *datadir.Folder
 	staff  *Staff
 	link   func() *link.Port // nil before the admission
@@ -222,6 +224,12 @@ func (p *Public) Describe(out *publicrequest.PublicPort) {
 // AddFacts says what the operator must know about the certificates in force, and the way to the public port.
 func AddFacts(out *health.Machine, staff *Staff, public *Public, now time.Time) {
 	staff.Certificates.addFacts(out, now)
+	if staff.Certificates.filesFail.Load() {
+		out.UnusableCertificates = append(out.UnusableCertificates, "certificate")
+	}
+	if public.filesFail.Load() {
+		out.UnusableCertificates = append(out.UnusableCertificates, "public-certificate")
+	}
 	out.Links = append(staff.Certificates.links(now), public.links(now)...)
 	if cert := public.own(); cert != nil && public.URL() != "" {
 		out.PublicCertificateLeft, out.PublicCertificateLife = domain.Left(now, cert.Leaf.NotAfter), lifeOf(cert.Leaf)
@@ -273,6 +281,7 @@ func (p *Public) refresh() (err error) {
 	defer p.mu.Unlock()
 	if p.files != nil {
 		err = p.files.reread()
+		p.filesFail.Store(err != nil)
 	}
 	p.tend()
 	return err

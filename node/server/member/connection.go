@@ -45,7 +45,8 @@ type Connection struct {
 	rollCall  rollCall
 	health    atomic.Pointer[map[string]heardHealth] // by code
 	versions  sync.Map                               // code -> version of its program, as it last said
-	asked     sync.Map                               // code -> when refreshVersions last asked it
+	asked     sync.Map                               // code -> when refreshPeers last asked it
+	positions sync.Map                               // code -> toldPosition
 	reopening atomic.Bool                            // the node is about to open again
 	deferring sync.Mutex                             // held while deferred or withdrawn invitations are read and written again
 

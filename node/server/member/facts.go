@@ -53,6 +53,7 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 	f.Address.PeersFile = cmp.Or(c.cfg.Peers, extraAddressesFile(c.cfg))
 	f.Address.Fixed = c.cfg.FixedAddress && cmp.Or(c.cfg.Advertise, f.Address.At) == f.Address.At
 	said := c.healthOfOthers()
+	g.NextVoters = c.nextVoters(said)
 	isNew := st.Abstains == replication.NewInstance && st.Leader == "" // it knows the voters only as it was told
 	if self, _ := c.port.Registry().Find(string(c.id.Code)); isNew {
 		g.ReplacesVoter = self.Voter
@@ -72,7 +73,6 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 			Alive:     p.State != federation.Away,
 			RoundTrip: p.RoundTrip,
 			Clock:     p.Clock,
-			Event:     p.Position.Event,
 			Degraded:  p.Position.Flags&federation.Degraded != 0,
 			Abstains:  isEmpty || c.rollCall.abstains(p.ID),
 			Address:   p.Addr,
@@ -94,6 +94,8 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		}
 		x.Attempts = dialAttempts(c.port.LastAttempts(p.ID))
 		x.Incarnation = p.Incarnation
+		told := c.positionOf(p)
+		x.Event, x.EventAt = told.event, told.at
 		x.NeedsUpgrade = c.supportOf(x.Code) == peer.NeedsUpgrade
 		x.Budget = c.budgetOf(x.Code, f.Now)
 		x.MissedBy, x.Missed = missedBy(p, st)

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"sync"
 	"time"
 
 	"serasi/federation"
@@ -244,20 +243,6 @@ func (c *Connection) askVersionsDaily() {
 	}
 }
 
-// refreshVersions asks the others at most once a minute while somebody lists the
-// members: whoever upgrades one balai after another cannot wait a day.
-func (c *Connection) refreshVersions(ctx context.Context) {
-	var all sync.WaitGroup
-	for _, p := range c.peers() {
-		at, asked := c.asked.Load(p.ID)
-		if p.State == federation.Connected && (!asked || time.Since(at.(time.Time)) >= time.Minute) {
-			c.asked.Store(p.ID, time.Now())
-			all.Go(func() { c.askVersion(ctx, p.ID, 2*time.Second) })
-		}
-	}
-	all.Wait()
-}
-
 // askVersion keeps the last known version of a member that does not answer in time.
 func (c *Connection) askVersion(ctx context.Context, code string, within time.Duration) (answered bool) {
 	ctx, cancel := context.WithTimeout(ctx, within)
@@ -267,6 +252,7 @@ func (c *Connection) askVersion(ctx context.Context, code string, within time.Du
 		return false
 	}
 	c.versions.Store(code, at.Version)
+	c.positions.Store(code, toldPosition{event: at.Event, at: c.clock()})
 	return true
 }
 

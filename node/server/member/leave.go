@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"time"
 
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
@@ -142,9 +143,42 @@ func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCo
 	if err != nil && !cutOff {
 		return out, err
 	}
+	row := departure{Incarnation: m.id.Raft.String(), At: m.clock().UTC()}
+	if err := m.folder.SaveSetting(context.WithoutCancel(ctx), departureRow, row); err != nil {
+		m.log.Warn("this node could not note that its balai has left, and may report that it is refused", "err", err)
+	}
 	out, err = c.membership()
 	out.Standing, out.Voter = ledger.Left.String(), false // the ledger here may never hear it
 	return out, err
+}
+
+// departureRow is the row of Settings that holds a departure. The ledger here may lack the event, because the members
+// stop speaking to a node as soon as it has left.
+const departureRow = datadir.NotKeptRow + "left"
+
+type departure struct {
+	Incarnation string    `json:"incarnation"` // a later one was admitted anew
+	At          time.Time `json:"at"`
+}
+
+// Left returns when this balai left the federation. It is zero if it has not.
+func (m *Member) Left() time.Time {
+	var row departure
+	_ = m.folder.Setting(departureRow, &row) // an unreadable store has a check of its own
+	if row.Incarnation == m.id.Raft.String() {
+		return row.At
+	}
+	c := m.Connection()
+	if c == nil {
+		return time.Time{}
+	}
+	var self ledger.Member
+	c.ledger.Present(func(v ledger.View) { self, _ = v.Member(m.id.Code) })
+	if self.Standing != ledger.Left || self.Raft != m.id.Raft {
+		return time.Time{}
+	}
+	// Without the row, as after an upgrade, the last event here is the nearest time: no event came after the departure.
+	return timeOrZero(c.ledger.Status().Time)
 }
 
 func checkMayLeave(out membership.Membership) error {

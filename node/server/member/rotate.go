@@ -38,7 +38,7 @@ func (m *Member) Rotate(ctx context.Context, by domain.Actor, use string) (out m
 		return out, err
 	}
 	if use == "seal" {
-		err = m.rooms.Handoffs.RotateKey(ctx)
+		err = c.rotateSealKey(ctx)
 	} else {
 		err = c.rotate(ctx, use)
 	}
@@ -46,6 +46,45 @@ func (m *Member) Rotate(ctx context.Context, by domain.Actor, use string) (out m
 		return out, err
 	}
 	return c.membership()
+}
+
+// rotateSealKey waits a while for the ledger to take the key, so that the caller sees the new fingerprint.
+// Without a leader the key stays in the outbox.
+func (c *Connection) rotateSealKey(ctx context.Context) error {
+	inForce := func() (id ledger.KeyID, err error) {
+		err = c.ledger.View(func(v ledger.View) error {
+			self, _ := v.Member(c.id.Code)
+			id = self.SealKey()
+			return nil
+		})
+		return id, err
+	}
+	news, unsubscribe := c.ledger.Subscribe()
+	defer unsubscribe()
+	former, err := inForce()
+	if err != nil {
+		return err
+	}
+	if err := c.rooms.Handoffs.RotateKey(ctx); err != nil {
+		return err
+	}
+	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
+	defer cancel()
+	for c.ledger.Status().Leader != "" {
+		present, err := inForce()
+		if err != nil {
+			return err
+		}
+		if present != former {
+			return nil
+		}
+		select {
+		case <-news:
+		case <-ctx.Done():
+			return nil
+		}
+	}
+	return nil
 }
 
 // RotateIfOld replaces a TLS key that is a year old.

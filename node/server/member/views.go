@@ -20,8 +20,8 @@ func (m *Member) List(ctx context.Context) ([]membership.Member, error) {
 	if err != nil {
 		return nil, err
 	}
+	c.refreshPeers(ctx)
 	heard := c.peersByCode()
-	c.refreshVersions(ctx)
 	leader := c.ledger.Status().Leader
 	var all []membership.Member
 	err = c.ledger.View(func(v ledger.View) error {
@@ -29,10 +29,12 @@ func (m *Member) List(ctx context.Context) ([]membership.Member, error) {
 		for _, x := range v.Members() {
 			one := describeMember(v, realm, x, heard[x.Code], leader, m.id.Code)
 			one.Version, one.Carried, one.NoCases = c.lastProgram(x.Code), c.isClosed(x.Code), m.HoldsNoCases(one.Code)
-			carriers := heard[x.Code].Carriers
+			carriers, told := heard[x.Code].Carriers, c.positionOf(heard[x.Code])
 			if x.Code == m.id.Code {
-				carriers = c.port.Carriers()
+				carriers, told.at = c.port.Carriers(), c.clock()
+				told.event, _, _ = v.Head()
 			}
+			one.Applied, one.AppliedAt = told.event, told.at.UTC().Truncate(time.Second)
 			for _, code := range carriers {
 				one.Carriers = append(one.Carriers, domain.BalaiCode(code))
 			}
@@ -53,11 +55,7 @@ func describeMember(
 		Leader:    x.Code == leader,
 		Address:   x.Addr,
 		Reachable: p.State == federation.Connected || x.Code == self,
-		Applied:   p.Position.Event,
 		Successor: domain.BalaiCode(x.Successor),
-	}
-	if x.Code == self {
-		out.Applied, _, _ = v.Head()
 	}
 	out.Since, out.Until, out.Heard = timeOrZero(x.Since), timeOrZero(x.Until), timeOrZero(v.Heard(x.Code))
 	if key := x.SignKey(); key != nil {
@@ -104,7 +102,7 @@ func (m *Member) Realm(context.Context) (out membership.Realm, err error) {
 	if err != nil {
 		return out, err
 	}
-	heard := c.reachable()
+	heard, next := c.reachable(), c.nextVoters(c.healthOfOthers())
 	err = c.ledger.View(func(v ledger.View) error {
 		realm, _ := v.Realm()
 		out = membership.Realm{
@@ -116,7 +114,7 @@ func (m *Member) Realm(context.Context) (out membership.Realm, err error) {
 			Daily:   realm.Daily,
 			Voters:  votersOf(v),
 		}
-		out.Quorum = quorumOf(out.Voters, heard)
+		out.Quorum, out.NextVoters = quorumOf(out.Voters, heard), next
 		for _, o := range realm.Officers {
 			public := hex.EncodeToString(o)
 			out.Officers = append(out.Officers, membership.Officer{

@@ -1,10 +1,12 @@
 package member
 
 import (
+	"slices"
 	"sync/atomic"
 	"time"
 
 	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 	"serasi/node/referrals/directory"
 	"serasi/replication"
@@ -90,4 +92,28 @@ func causeOfVoterChange(change ledger.VoterChange) health.EventCause {
 		return health.CauseLeader
 	}
 	return health.CauseVoterLeft
+}
+
+// nextVoters returns whom the leader will make voters, with times by this node's clock. Other members go by its statement.
+func (c *Connection) nextVoters(said map[string]heardHealth) (next []membership.NextVoter) {
+	now, leader := c.clock(), c.ledger.Status().Leader
+	for _, p := range c.ledger.Promotions() {
+		next = append(next, membership.NextVoter{Balai: domain.BalaiCode(p.Code), At: now.Add(time.Until(p.At))})
+	}
+	if s := said[string(leader)]; s.Statement != nil && len(s.NextVoters) > 0 && leader != c.id.Code {
+		ahead := c.peersByCode()[leader].Clock
+		for _, v := range s.NextVoters {
+			next = append(next, membership.NextVoter{Balai: v.Balai, At: v.At.Add(-ahead)})
+		}
+	}
+	for i, v := range next {
+		next[i].At = v.At.UTC().Round(time.Second)
+	}
+	c.ledger.Present(func(view ledger.View) { // the plan may be some seconds older than the ledger
+		next = slices.DeleteFunc(next, func(v membership.NextVoter) bool {
+			m, _ := view.Member(ledger.NodeID(v.Balai))
+			return m.Voter || m.Standing != ledger.Active
+		})
+	})
+	return next
 }

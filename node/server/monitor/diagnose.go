@@ -35,7 +35,9 @@ func Diagnose(cfg datadir.Config, wrong string) health.Checkup {
 	s.Settings = wrong
 	if s.Folder == "" {
 		f.Disk = diskFacts(cfg, cmp.Or(cfg.Tuning.MinFree, 200e6))
-		f.Disk.WriteP99, f.Disk.Hanging, s.Folder = timeDisk(cfg.Dir)
+		if !f.Disk.LacksInodes() { // the trial file would fail, and blame the folder
+			f.Disk.WriteP99, f.Disk.Hanging, s.Folder = timeDisk(cfg.Dir)
+		}
 		s.Locked = store.InUse(cfg.Dir)
 	}
 	if s.Folder == "" && !s.Locked {

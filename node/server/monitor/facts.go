@@ -42,7 +42,9 @@ func (m *Monitor) gather() health.Facts {
 		f.Work = m.workFacts(handoffs, f.Now)
 	}
 	f.Replaced = m.Member.IsReplaced()
-	if conn := m.Member.Connection(); conn != nil && !f.Replaced {
+	f.Left = m.Member.Left()
+	isMember := !f.Replaced && f.Left.IsZero()
+	if conn := m.Member.Connection(); conn != nil && isMember {
 		conn.AddFacts(handoffs, &f)
 	}
 	if r := m.Release(); r != (health.Release{}) {
@@ -68,6 +70,7 @@ func (m *Monitor) gather() health.Facts {
 // are kept free.
 func diskFacts(cfg datadir.Config, reserve uint64) *health.Disk {
 	d := &health.Disk{Reserve: reserve}
+	d.FreeInodes, d.Inodes = datadir.SystemOf(cfg).Inodes(cfg.Dir)
 	if free, total, err := datadir.SystemOf(cfg).Room(cfg.Dir); err == nil {
 		d.Free, d.Total, d.Full = free, total, free < d.Reserve // as the store decides at each write
 	}

@@ -20,10 +20,11 @@ type LogTail struct {
 	lines []string
 }
 
-// Attach returns a log that writes to log, which may be nil, and from info up to t.
+// Attach returns a log that writes to log, which may be nil, and from info up to t. It limits the repeats of a warning.
 func (t *LogTail) Attach(log *slog.Logger) *slog.Logger {
 	out := cmp.Or(log, slog.New(slog.DiscardHandler)).Handler()
-	return slog.New(slog.NewMultiHandler(slog.NewJSONHandler(t, nil), out))
+	both := slog.NewMultiHandler(slog.NewJSONHandler(t, nil), out)
+	return slog.New(repeatLimiter{Handler: both, seen: &repeats{all: map[string]*repeat{}}})
 }
 
 func (t *LogTail) Write(b []byte) (int, error) {

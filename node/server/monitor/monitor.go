@@ -176,7 +176,8 @@ func (m *Monitor) Run(ctx context.Context) {
 		if !isRevertNoted && votersShowRevert(facts, codes) {
 			isRevertNoted = m.Member.SuspendAfterLateVerdict(ctx) == nil // a store that fails has a check of its own
 		}
-		if m.ledgerDown.Load() && !m.hangs() && !facts.Unable() {
+		canWrite := !facts.Unable() && !facts.Disk.LacksInodes()
+		if m.ledgerDown.Load() && canWrite && !m.hangs() {
 			m.Folder.ForgetStart()
 			m.Fail(fmt.Errorf("the disk can be written again: %w", member.ErrAgain))
 		}
@@ -211,7 +212,8 @@ type toldHealth struct {
 // tell signs how the node is for all others, when that is due.
 func (m *Monitor) tell(told *toldHealth, facts health.Facts, c health.Checkup) {
 	conn := m.Member.Connection()
-	if conn == nil || facts.Replaced {
+	isMember := !facts.Replaced && facts.Left.IsZero()
+	if conn == nil || !isMember {
 		return
 	}
 	s := m.statement(facts, c)

@@ -43,7 +43,7 @@ func (m *Monitor) Status(ctx context.Context) (staffapi.Status, error) {
 		s.Reached = checkup.WayIn.Words
 	}
 	s.Lamp, s.Degraded, s.Codes, s.Ready = checkup.Lamp, checkup.Titles(), checkup.Codes(), facts.Ready()
-	s.OpenItems = len(checkup.Unready())
+	s.OpenItems, s.WhyUnready, s.Left = len(checkup.Unready()), facts.WhyUnready(), facts.Left
 	return s, nil
 }
 
@@ -62,6 +62,10 @@ func (m *Monitor) raftStatus(facts health.Facts, s *staffapi.Status) {
 	conn := m.Member.Connection()
 	if conn == nil || facts.Replaced {
 		s.Raft.Role = "waiting"
+		return
+	}
+	if !facts.Left.IsZero() {
+		s.Raft.Role = string(replication.Stopped)
 		return
 	}
 	st := conn.Ledger().Status()

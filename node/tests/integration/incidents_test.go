@@ -556,6 +556,8 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "backup.copy-unknown")                                          // in package backup
 	covered = append(covered, "backup.copy-missing", "backup.copy-failed", "backup.copy-old") // in secondcopy_test.go
 
+	covered = append(covered, "certificate.unusable") // in package httpserver
+
 	covered = append(covered, "documents.damaged", "disk.repaired") // in damaged_test.go
 
 	covered = append(covered, "keeper.island", "node.alone") // in islands_test.go and lone_test.go

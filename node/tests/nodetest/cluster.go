@@ -248,6 +248,7 @@ func (c *Cluster) newBalai(code string) *Balai {
 				Disk: func() (string, error) { return "of " + code, nil }, // Kill copies the folder, and the node must not notice
 				// What else runs on this machine must not make a node ill.
 				Room:       func(string) (free, total uint64, _ error) { return 50e9, 100e9, nil },
+				Inodes:     func(string) (free, total uint64) { return 5e5, 1e6 },
 				Memory:     func() (available, total uint64) { return 4e9, 8e9 },
 				Networked:  func() bool { return true },
 				Goroutines: func() int { return 100 },

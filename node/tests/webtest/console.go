@@ -143,7 +143,7 @@ func WatchOf(change func(*health.Facts)) health.Watch {
 	f := health.Facts{
 		Balai: "SRK", Version: "1.5", Now: Noon, Disk: &health.Disk{Free: 51e9, Total: 100e9}, Clock: &health.Clock{Known: true},
 		Group:  &health.Group{Leader: "SRK", Voters: 5, Reachable: 5, Votes: true, Event: 50, Newest: 50},
-		Backup: &health.Backup{Age: time.Hour, Proven: time.Hour}, Release: &health.Release{Fetched: "1.5"},
+		Backup: &health.Backup{Keyed: true, Age: time.Hour, Proven: time.Hour}, Release: &health.Release{Fetched: "1.5"},
 	}
 	codes, names := []domain.BalaiCode{"BKS", "MGL"}, map[domain.BalaiCode]health.Nameplate{}
 	for i, s := range append(directory.Sentras(), directory.Sentras()...)[:41] {

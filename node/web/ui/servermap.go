@@ -46,6 +46,7 @@ const (
 	serverRadius    = 4
 	letterWidth     = 7
 	labelHeight     = 12
+	labelClearance  = 4 // between a label and any mark or other label
 
 	// fewServers is up to how many servers all get a label and a line to the leader.
 	fewServers = 8
@@ -80,6 +81,11 @@ func (l *serverLayout) take(box image.Rectangle) bool {
 	}
 	l.taken = append(l.taken, box)
 	return true
+}
+
+// isClear reports whether a label in this box would keep its distance from all that is placed.
+func (l *serverLayout) isClear(box image.Rectangle, clearance int) bool {
+	return !slices.ContainsFunc(l.taken, box.Inset(-clearance).Overlaps)
 }
 
 // placeServers moves servers of one town apart, and finds room for their labels.
@@ -122,15 +128,21 @@ func (l *serverLayout) placeMark(at image.Point) image.Point {
 	return at
 }
 
-// placeLabel returns a free box near a mark, or an empty one if there is none.
+// placeLabel returns a free box near a mark, or an empty one if there is none. On a crowded map the label may touch others.
 func (l *serverLayout) placeLabel(at image.Point, label string) image.Rectangle {
-	const farthest = 4 * labelHeight
+	if box := l.placeLabelApart(at, label, labelClearance, 3*labelHeight); !box.Empty() {
+		return box
+	}
+	return l.placeLabelApart(at, label, 0, 8*labelHeight)
+}
+
+func (l *serverLayout) placeLabelApart(at image.Point, label string, clearance, farthest int) image.Rectangle {
 	half := letterWidth*utf8.RuneCountInString(label)/2 + 1
-	for gap := serverRadius + 1; gap <= farthest; gap += labelHeight / 2 {
+	for gap := serverRadius + max(1, clearance); gap <= farthest; gap += labelHeight / 2 {
 		dx, dy := half+gap, labelHeight/2+gap
 		corner := half - serverRadius
 		for _, step := range []image.Point{{0, -dy}, {0, dy}, {dx, 0}, {-dx, 0}, {-corner, dy}, {corner, dy}, {corner, -dy}, {-corner, -dy}} {
-			if box := around(at.Add(step), half, labelHeight/2); l.take(box) {
+			if box := around(at.Add(step), half, labelHeight/2); l.isClear(box, clearance) && l.take(box) {
 				return box
 			}
 		}

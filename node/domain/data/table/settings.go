@@ -35,6 +35,7 @@ var _ = settings(
 	Setting{ID: "training", Row: "training.Setting"},
 	Setting{ID: "restored", Row: "handoff.restoration, store.Restored"},
 	Setting{ID: "replaced", Row: "access.Replacement"},
+	Setting{ID: "not kept: left", Row: "member.departure"},
 )
 
 // Backups, backup peers and revocations.

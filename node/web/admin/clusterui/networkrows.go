@@ -325,7 +325,11 @@ func (v *visit) watchedFacts(o overview, b health.Watched) []ui.Fact {
 	all.Add(v.T("uptime.hours"), v.planWords(b.Plan, w.At))
 	all.Add(v.T("watch.carriers"), namesIn(w, b.Carriers...))
 	all.Add(v.T("console.address"), b.Address)
-	all.Add(v.T("console.event"), fmt.Sprint(b.Event))
+	event := fmt.Sprint(b.Event)
+	if !b.EventAt.IsZero() {
+		event = v.T("watch.event.asof", "event", event, "when", i18n.Time(v.Ctx, b.EventAt))
+	}
+	all.Add(v.T("console.event"), event)
 	when("console.heard", b.Heard)
 	if b.RoundTrip > 0 {
 		all.Add(v.T("console.trip"), fmt.Sprintf("%.0f ms", max(1, b.RoundTrip*1000)))

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/cluster/health"
+	"serasi/node/cluster/membership"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/web/i18n"
@@ -117,6 +118,8 @@ func (v *visit) heading(o overview) (heading, lead string) {
 	asOf := v.T("watch.asof", "when", i18n.Time(v.Ctx, o.At))
 	isUnfit := func(b health.Watched) bool { return !b.Answers() || b.Condition == health.Ill }
 	switch unfit := sliceutil.Count(o.Balais, isUnfit); {
+	case !o.Left.IsZero() && o.own.Condition != health.Ill:
+		return o.Title, v.T("watch.left", "when", i18n.Time(v.Ctx, o.Left))
 	case o.Group == nil, o.own.Condition == health.Ill && !o.CutOff:
 		return v.conditionHeading(o.own), asOf
 	case o.isStopped() && o.isPausedAsPlanned():
@@ -144,6 +147,10 @@ func (v *visit) keyFacts(o overview) (facts []ui.Fact) {
 			leader = namesIn(o.Watch, o.leader())
 		}
 		facts = append(facts, ui.Fact{Label: v.T("watch.voters.who"), Value: voters}, ui.Fact{Label: v.T("console.leader"), Value: leader})
+		for _, p := range membership.Promotions(g.NextVoters) {
+			next := v.T("watch.voters.next.when", "balai", namesIn(o.Watch, p.Balais...), "when", i18n.Time(v.Ctx, p.At))
+			facts = append(facts, ui.Fact{Label: v.T("watch.voters.next"), Value: next})
+		}
 	}
 	held := 0
 	for _, n := range o.waiting {

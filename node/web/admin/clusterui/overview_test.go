@@ -116,6 +116,16 @@ func TestAServerThatWasNeverHeardIsNotCounted(t *testing.T) {
 		"<table", `<svg class="i"`, "/pantau/MGL", ">Not connected</strong>", "/pantau/BKS", "The last 24 hours", "Antasena", "partly unknown")
 }
 
+func TestTheMapCallsEachBalaiAsTheTableDoes(t *testing.T) {
+	c, get := adminAt(t, fiveVoters)
+	page := get("/pantau")
+	for _, b := range c.Cluster.Balais {
+		if !strings.Contains(page, ">"+b.Name+"</text>") {
+			t.Errorf("the map has no label %s", b.Name)
+		}
+	}
+}
+
 func TestTheMapShowsEachMemberOrNamesIt(t *testing.T) {
 	c := webtest.NewConsole()
 	unplaced := &c.Cluster.Balais[40]

@@ -8,7 +8,6 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
-	"serasi/node/web/parts/sliceutil"
 	"serasi/node/web/ui"
 )
 
@@ -19,7 +18,7 @@ func (v *visit) serverMap(o overview) templ.Component {
 	for _, b := range o.Balais {
 		at, isKnown := web.MapPoint(b.Region)
 		if isKnown {
-			servers = append(servers, ui.Server{At: at, Label: mapLabel(o.Watch, b), State: serverState(o, b)})
+			servers = append(servers, ui.Server{At: at, Label: b.Name, State: serverState(o, b)})
 		} else {
 			unplaced = append(unplaced, b.Name)
 		}
@@ -38,13 +37,4 @@ func serverState(o overview, b health.Watched) ui.ServerState {
 		return ui.ServerLeading
 	}
 	return ui.ServerAnswering
-}
-
-// mapLabel is the town of a balai, unless another member stands in the same town.
-func mapLabel(w health.Watch, b health.Watched) string {
-	inTown := sliceutil.Count(w.Balais, func(other health.Watched) bool { return other.Town == b.Town })
-	if b.Town == "" || inTown > 1 {
-		return b.Name
-	}
-	return b.Town
 }

@@ -79,16 +79,32 @@ func (a Commands) reviewConfirm() *cobra.Command {
 		Short: a.T("Akhiri yang tidak boleh kembali, dan konfirmasi semua yang lain",
 			"Revoke the access that must not return, and confirm the rest"),
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, args []string) error {
+			before, err := c.GetRestoreReview(ctx) // the last confirmation ends it, and its cause is gone then
+			if err != nil {
+				return err
+			}
 			state, err := c.ConfirmReview(ctx, client.ReviewAnswer{Code: CodeOfLink(args[0]), End: end})
 			if err != nil {
 				return err
 			}
-			a.RemindOfLostTime()
+			a.remindOfRevocations(before)
 			return a.showReview(state)
 		}),
 	}
 	cmd.Flags().StringSliceVar(&end, "end", nil, a.T("id dari review list; boleh diulang", "an id from review list; may be repeated"))
 	return cmd
+}
+
+// remindOfRevocations does not ask for what the backup peers have brought back.
+func (a Commands) remindOfRevocations(r client.RestoreReview) {
+	if r.Cause == "keepers" {
+		a.Tell("%s", a.T("Penghapusan, penarikan persetujuan, dan kerahasiaan baru yang sampai ke server cadangan sudah kembali.",
+			"The erasures, withdrawals of consent and changes of confidentiality that reached the backup peers are restored."))
+		return
+	}
+	a.RemindOfLostTime()
+	a.Tell("%s", a.T("Itu tidak perlu untuk yang sudah diberitahukan server cadangan kepada server ini.",
+		"That is not needed for those of which a backup peer has told this node."))
 }
 
 func (a Commands) RemindOfLostTime() {

@@ -105,7 +105,12 @@ func (a Commands) showVoters(ctx context.Context, c *client.Client, _ []string) 
 	if err != nil {
 		return err
 	}
-	return a.Facts(r.Quorum, a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Harus ada", "Must be there"),
+	defer a.TellNextVoters(r.NextVoters)
+	answer := struct {
+		client.Quorum
+		NextVoters []client.NextVoter `json:"nextVoters,omitempty"`
+	}{r.Quorum, r.NextVoters}
+	return a.Facts(answer, a.T("Server inti", "Voters"), format.List(r.Voters), a.T("Harus ada", "Must be there"),
 		format.Number(r.Quorum.Needed),
 		a.T("Terhubung", "Heard"), format.Number(r.Quorum.Heard), a.T("Boleh hilang", "May be lost"), format.Number(r.Quorum.Bears))
 }

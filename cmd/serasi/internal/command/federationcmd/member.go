@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -58,6 +59,7 @@ func (a Commands) memberList() *cobra.Command {
 			if err != nil || a.Output == "json" {
 				return err
 			}
+			a.tellOfOldEvents(l.Items)
 			a.Legend(
 				a.T("PERAN: server inti memilih pemimpin, dan mayoritasnya mengesahkan tiap rujukan.",
 					"ROLE: the voters elect a leader, and a majority of them confirms each handoff."),
@@ -74,6 +76,27 @@ func (a Commands) memberList() *cobra.Command {
 			}
 			return nil
 		}),
+	}
+}
+
+// tellOfOldEvents dates each event that seems to lag and is only what its member said some time ago.
+func (a Commands) tellOfOldEvents(members []client.Member) {
+	const freshFor = 5 * time.Second
+	var newest uint64
+	var now time.Time // by the node's clock: its own row has it
+	for _, m := range members {
+		newest = max(newest, m.Applied)
+		if m.AppliedAt.After(now) {
+			now = m.AppliedAt
+		}
+	}
+	for _, m := range members {
+		isOld := !m.AppliedAt.IsZero() && now.Sub(m.AppliedAt) > freshFor
+		if isOld && m.Applied < newest {
+			a.Tell(a.T("%s punya peristiwa %d pada %s. Sesudah itu tidak diketahui.",
+				"%s had event %d at %s. Nothing newer is known of it."),
+				format.Plain(m.Code), m.Applied, a.Time(m.AppliedAt))
+		}
 	}
 }
 

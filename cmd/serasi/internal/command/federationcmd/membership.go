@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -164,7 +165,7 @@ func (a Commands) keysRotate() *cobra.Command {
 				m, err = c.RotateKey(cmd.Context(), client.RotateKeyInput{Use: args[0]})
 				return err
 			}
-			former := tlsKeyOf(m).Fingerprint
+			former, formerKeys := tlsKeyOf(m).Fingerprint, m.Keys
 			if args[0] == "seal" { // the only one that the node takes without opening again
 				err = rotate()
 			} else if err = a.reopening(cmd.Context(), c, rotate); err == nil {
@@ -180,7 +181,9 @@ func (a Commands) keysRotate() *cobra.Command {
 			err = a.showKeys(m)
 			if args[0] != "seal" {
 				a.SuggestNext("backup", "FILE")
-			} else {
+			} else if slices.EqualFunc(m.Keys, formerKeys, sameFingerprint) {
+				a.Tell("%s", a.T("Kunci baru menunggu di kotak keluar. Sampai terkirim, kunci di atas tetap berlaku.",
+					"The new key waits in the outbox. Until it leaves, the key above stays in force."))
 				a.SuggestNext("keys", "list")
 			}
 			return err
@@ -189,6 +192,8 @@ func (a Commands) keysRotate() *cobra.Command {
 	a.DryRunFlag(cmd, &dry)
 	return cmd
 }
+
+func sameFingerprint(a, b client.MemberKey) bool { return a.Fingerprint == b.Fingerprint }
 
 // tlsKeyOf points into the keys of m.
 func tlsKeyOf(m client.Membership) *client.MemberKey {

@@ -74,7 +74,9 @@ func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 	if err := a.ShowCheckup(found); err != nil {
 		return err
 	}
-	a.tellWayBack(&found)
+	if found.Left.IsZero() {
+		a.tellWayBack(&found)
+	}
 	switch {
 	case found.Lamp == health.CutOff:
 		return &exit.Error{Code: exit.NoQuorum, Message: found.Title}
@@ -150,7 +152,11 @@ func foldAlike(all []health.Ailment) (folded []health.Ailment) {
 			continue
 		}
 		folded[i].Title += "; " + x.Title
-		folded[i].Silent = slices.Concat(folded[i].Silent, x.Silent)
+		for _, s := range x.Silent { // a balai that reports two faults has one phone
+			if !slices.ContainsFunc(folded[i].Silent, func(other health.Silent) bool { return other.Balai == s.Balai }) {
+				folded[i].Silent = append(slices.Clip(folded[i].Silent), s)
+			}
+		}
 		folded[i].Dials = slices.Concat(folded[i].Dials, x.Dials)
 	}
 	return folded
@@ -169,6 +175,7 @@ func (a Commands) ShowCheckup(c health.Checkup) error {
 		colour = terminal.Amber
 	}
 	line("%s", a.Paint(colour, format.Plain(c.Title)))
+	b.WriteString(a.membershipText(c))
 	for _, x := range foldAlike(c.Ailments) {
 		mark, tone := "!", terminal.Amber
 		if x.Severity == health.Grave {
@@ -223,12 +230,28 @@ func (a Commands) ShowCheckup(c health.Checkup) error {
 		line(a.T("Diteruskan untuk %s sejak server ini hidup: %.1f MB", "Relayed for %s since this node started: %.1f MB"),
 			format.Plain(string(x.Balai)), float64(x.Bytes)/1e6)
 	}
-	if c.Alone.Limit != "" && c.Balai != "" {
+	if isMember := c.Balai != "" && c.Left.IsZero(); isMember && c.Alone.Limit != "" {
 		line("")
 		line("%s", a.aloneWords(c))
 	}
 	_, err := fmt.Fprint(a.Stdout, b.String())
 	return err
+}
+
+// membershipText says when the balai left, or who will join the voters.
+func (a Commands) membershipText(c health.Checkup) string {
+	switch {
+	case !c.Left.IsZero():
+		return a.leftWords(c.Left) + "\n"
+	case c.Group != nil:
+		return a.NextVotersText(c.Group.NextVoters)
+	}
+	return ""
+}
+
+func (a Commands) leftWords(at time.Time) string {
+	return fmt.Sprintf(a.T("Balai ini keluar pada %s. Kasusnya tetap di sini, dan tidak ada rujukan yang dikirim atau diterima.",
+		"This balai left on %s. Its cases stay here, and no handoff leaves or arrives."), a.Time(at))
 }
 
 // phoneLine names a balai that does not answer, and its telephone number.

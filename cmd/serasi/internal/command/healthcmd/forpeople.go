@@ -23,7 +23,7 @@ func (a Commands) statusForPeople(s client.Status, cases string) []string {
 		a.T("Id federasi", "Federation id"), s.Federation,
 		a.T("Petugas dapat bekerja", "Staff can work"), format.Either(s.Indexed, a.T("ya", "yes"), a.T("belum", "not yet")),
 		a.T("Rujukan antarbalai", "Handoffs to other balai"),
-		format.Either(r.Leader != "", a.T("berjalan", "are possible"), a.T("menunggu pemimpin", "wait for a leader")),
+		a.handoffState(s, a.T("berjalan", "are possible"), a.T("menunggu pemimpin", "wait for a leader")),
 		a.T("Pemimpin terpilih", "Elected leader"), cmp.Or(r.Leader, a.T("tidak ada", "none")),
 		a.T("Server inti", "Voting nodes"), format.Either(r.Voters > 0, voters, ""),
 		a.T("Server ini", "This node"), a.part(r.Role),

@@ -37,7 +37,14 @@ func (a Commands) StatusCommand() *cobra.Command {
 			if err := a.showStatus(s); err != nil {
 				return err
 			}
-			return a.verdict(s.Ready, s.Lamp, s.Raft.Voters > 0 && !s.Raft.Quorum, s.Degraded, s.OpenItems)
+			if !s.Left.IsZero() {
+				a.Tell("%s", a.leftWords(s.Left))
+			}
+			faults := s.Degraded
+			if s.WhyUnready != "" && health.Lamp(s.Lamp) == health.Healthy { // no finding names it yet
+				faults = append(faults, s.WhyUnready)
+			}
+			return a.verdict(s.Ready, s.Lamp, s.Raft.Voters > 0 && !s.Raft.Quorum, faults, s.OpenItems)
 		},
 	}
 	cmd.Flags().BoolVar(&ready, "ready", false, a.T("hanya tanyakan apakah server dapat melayani orang: 0 ya, 3 belum, 4 tak terjangkau; untuk penjaga kontainer", "only ask whether the node can serve people: 0 yes, 3 not yet, 4 unreachable; for what watches a container"))
@@ -105,7 +112,8 @@ func (a Commands) showStatus(s client.Status) error {
 	}
 	facts := []string{
 		"Balai", s.Balai, a.T("Versi", "Version"), s.Version, a.T("Federasi", "Federation"), s.Federation,
-		a.T("Melayani orang", "Serves people"), fmt.Sprint(s.Indexed), a.T("Rujukan antarbalai", "Handoffs"), a.handoffState(s.Raft),
+		a.T("Melayani orang", "Serves people"), fmt.Sprint(s.Indexed),
+		a.T("Rujukan antarbalai", "Handoffs"), a.handoffState(s, a.T("berjalan", "pass"), a.T("menunggu", "wait")),
 		a.T("Server ini", "This server"), a.part(s.Raft.Role),
 		a.T("Server inti terjangkau", "Voters reachable"), fmt.Sprintf("%d / %d", s.Raft.Reachable, s.Raft.Voters),
 		a.T("Jalan masuk", "Way in"), s.Reached,
@@ -123,8 +131,11 @@ func (a Commands) showStatus(s client.Status) error {
 	return a.Facts(s, facts...)
 }
 
-func (a Commands) handoffState(r client.RaftStatus) string {
-	return format.Either(r.Leader != "", a.T("berjalan", "pass"), a.T("menunggu", "wait"))
+func (a Commands) handoffState(s client.Status, pass, wait string) string {
+	if !s.Left.IsZero() {
+		return a.T("tidak ada lagi", "have ended")
+	}
+	return format.Either(s.Raft.Leader != "", pass, wait)
 }
 
 // part says what a role of Raft means for the balai.

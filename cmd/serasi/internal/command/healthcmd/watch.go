@@ -70,6 +70,7 @@ func (a Commands) watch(ctx context.Context, c *client.Client, args []string) er
 			return err
 		}
 		_, _ = fmt.Fprint(a.Stdout, a.watchAdvice(w))
+		a.TellNextVoters(cmp.Or(w.Group, &client.Following{}).NextVoters)
 	}
 	if w.Balais[0].Condition == "critical" || len(w.Federation) > 0 && w.Federation[0].Severity == "critical" {
 		return &exit.Error{Code: exit.Unhealthy, Message: w.Title}
