@@ -1,6 +1,8 @@
 package main
 
 import (
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 
@@ -46,5 +48,33 @@ func TestSetupAsksOnceWhichBalaiThisIs(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestSetupTakesTheTimeZoneFromTheChosenBalai(t *testing.T) {
+	t.Parallel()
+	admin := &typist{t: t, dir: t.TempDir(), first: "export SERASI_LANG=en SERASI_DIR=node\n"}
+	admin.run("echo tiga perahu di teluk >pass")
+	admin.run("serasi officer new --out o1 --name Ani --passphrase-file pass")
+	ports := " --listen " + nodetest.FreePort(t) + " --people " + nodetest.FreePort(t)
+	setup := admin.open("serasi setup --first --code TTE --officer o1.pub --sheet sheet.txt --rehearsal --profile lan" + ports)
+	usual, asked := setup.Answer, 0
+	setup.Answer = func(question, screen string) (string, bool) {
+		if strings.HasPrefix(question, "Which balai is this?") {
+			asked++
+			return "31", true
+		}
+		return usual(question, screen)
+	}
+	setup.Until("This balai is called Sentra Wasana Bahagia")
+	setup.Until("Line 1 of") // the step that follows
+	setup.Type("\x03")
+	screen := setup.Ends(exit.Failed)
+	zone, err := os.ReadFile(filepath.Join(admin.dir, "node", "zone"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if string(zone) != "WIT\n" || asked != 1 || strings.Contains(screen, "Time zone (") {
+		t.Errorf("the zone is %q after %d questions for the balai\n%s", zone, asked, screen)
 	}
 }

@@ -585,6 +585,7 @@ type BalaiIdentity struct {
 	Name   string `json:"name,omitempty"`   // Without sentra: a listed name, or a new one. With it: only if the unit was renamed
 	Region string `json:"region,omitempty"` // Name or code of its regency or city; required for a balai that is not listed
 	Sentra int    `json:"sentra,omitempty"` // Its number in the ministry's list, as the directory gives it
+	Zone   string `json:"zone,omitempty"`   // WIB, WITA or WIT. Another zone than the balai's corrects that, and the node restarts. It may stand alone
 }
 
 // BalaiTable is the schema BalaiTable of the OpenAPI document.
@@ -4782,13 +4783,14 @@ type MedicineDraft struct {
 
 // MedicineLineStatus is the schema MedicineLineStatus of the OpenAPI document.
 type MedicineLineStatus struct {
-	Line     string     `json:"line"`
-	Step     uint64     `json:"step"`
-	Orders   []Medicine `json:"orders"`          // The one that holds now, then the planned ones, each with its start and end
-	Holds    []string   `json:"holds,omitempty"` // What waits for confirmMedicine or a stop: allergy, stop, unreconciled, duplicate
-	Last     LastDose   `json:"last,omitzero"`
-	Next     *DoseSlot  `json:"next,omitempty"`     // The first unanswered dose whose window is not over. Absent while the person is away
-	AsNeeded *DoseSlot  `json:"asNeeded,omitempty"` // A dose at this moment, if the order has no times
+	Line       string     `json:"line"`
+	Step       uint64     `json:"step"`
+	Orders     []Medicine `json:"orders"`          // The one that holds now, then the planned ones, each with its start and end
+	Holds      []string   `json:"holds,omitempty"` // What waits for confirmMedicine or a stop: allergy, stop, unreconciled, duplicate
+	Last       LastDose   `json:"last,omitzero"`
+	Next       *DoseSlot  `json:"next,omitempty"`       // The first unanswered dose whose window is not over. Absent while the person is away
+	AsNeeded   *DoseSlot  `json:"asNeeded,omitempty"`   // A dose at this moment, if the order has no times
+	CheckTimes bool       `json:"checkTimes,omitempty"` // The time zone was corrected: confirm or change the times. Doses are offered meanwhile
 }
 
 // MedicinePreview is the schema MedicinePreview of the OpenAPI document.
@@ -6131,31 +6133,32 @@ type Prescription struct {
 
 // Profile is the schema Profile of the OpenAPI document.
 type Profile struct {
-	Code         string    `json:"code"`
-	Name         string    `json:"name"`
-	Mode         string    `json:"mode,omitempty"`
-	Earlier      []OldName `json:"earlier,omitempty"`
-	Sites        []string  `json:"sites,omitempty"`
-	Region       string    `json:"region,omitempty"`
-	Areas        []string  `json:"areas,omitempty"`
-	Clusters     []string  `json:"clusters,omitempty"`
-	Components   []string  `json:"components,omitempty"`
-	Capabilities []string  `json:"capabilities,omitempty"`
-	Places       []Places  `json:"places,omitempty"`
-	PlacesAt     time.Time `json:"placesAt,omitzero"`
-	Address      string    `json:"address,omitempty"`
-	Postcode     string    `json:"postcode,omitempty"`  // Five digits
-	Latitude     float64   `json:"latitude,omitempty"`  // Of the main site, in degrees; south is negative
-	Longitude    float64   `json:"longitude,omitempty"` // Degrees east
-	Opening      string    `json:"opening,omitempty"`
-	Phone        string    `json:"phone,omitempty"`
-	Asks         string    `json:"asks,omitempty"`
-	Updated      time.Time `json:"updated,omitzero"`
-	Version      uint64    `json:"version,omitempty"`
-	Registers    Registers `json:"registers,omitzero"`
-	Sentra       int       `json:"sentra,omitempty"`   // Its number in the ministry's list
-	Unlisted     bool      `json:"unlisted,omitempty"` // It has said that it is not in that list
-	Zone         string    `json:"zone,omitempty"`     // WIB, WITA or WIT
+	Code          string    `json:"code"`
+	Name          string    `json:"name"`
+	Mode          string    `json:"mode,omitempty"`
+	Earlier       []OldName `json:"earlier,omitempty"`
+	Sites         []string  `json:"sites,omitempty"`
+	Region        string    `json:"region,omitempty"`
+	Areas         []string  `json:"areas,omitempty"`
+	Clusters      []string  `json:"clusters,omitempty"`
+	Components    []string  `json:"components,omitempty"`
+	Capabilities  []string  `json:"capabilities,omitempty"`
+	Places        []Places  `json:"places,omitempty"`
+	PlacesAt      time.Time `json:"placesAt,omitzero"`
+	Address       string    `json:"address,omitempty"`
+	Postcode      string    `json:"postcode,omitempty"`  // Five digits
+	Latitude      float64   `json:"latitude,omitempty"`  // Of the main site, in degrees; south is negative
+	Longitude     float64   `json:"longitude,omitempty"` // Degrees east
+	Opening       string    `json:"opening,omitempty"`
+	Phone         string    `json:"phone,omitempty"`
+	Asks          string    `json:"asks,omitempty"`
+	Updated       time.Time `json:"updated,omitzero"`
+	Version       uint64    `json:"version,omitempty"`
+	Registers     Registers `json:"registers,omitzero"`
+	Sentra        int       `json:"sentra,omitempty"`        // Its number in the ministry's list
+	Unlisted      bool      `json:"unlisted,omitempty"`      // It has said that it is not in that list
+	Zone          string    `json:"zone,omitempty"`          // WIB, WITA or WIT. identifyBalai corrects it
+	OverruledZone string    `json:"overruledZone,omitempty"` // The zone of its region, if it has chosen to keep another
 }
 
 // ProgramRelease is the schema ProgramRelease of the OpenAPI document.

@@ -137,7 +137,7 @@ func (n *Node) restDoor(ops operations) (*staffapi.API, error) {
 		UnitName: f.Config.UnitName,
 		Damaged:  f.DamagedCases,
 		Majority: monitor.Majority(n.monitor),
-		Zone:     f.ID.Zone,
+		Zone:     f.Zone.String(),
 
 		HasLocalProxy: f.Config.HasLocalProxy(),
 	})

@@ -216,6 +216,12 @@ func (n *Node) fail(err error) {
 	}
 }
 
+// reopenInNewZone leaves a second for the answer, and for the page to which it redirects.
+func (n *Node) reopenInNewZone() {
+	n.folder.ForgetStart()
+	time.AfterFunc(time.Second, func() { n.fail(fmt.Errorf("its time zone was corrected: %w", member.ErrAgain)) })
+}
+
 // withRemedy adds to an error of the ledger what the caller should do about it.
 func withRemedy(err error) error {
 	switch {

@@ -347,7 +347,8 @@ func (n *Node) openDirectory() (err error) {
 		TellFreed: func(tx domain.Tx, q directory.HeardInquiry) error {
 			return n.accounts.Tell(tx, access.Notice{Kind: access.NoticeFreed, About: q.ID, By: n.BalaiName(q.From)}, q.By)
 		},
-		Obstacles: n.handoffs.CaseObstacles,
+		Obstacles:     n.handoffs.CaseObstacles,
+		ZoneCorrected: n.reopenInNewZone,
 	}
 	if every := f.Config.Tuning.GossipInterval; every > 0 {
 		conf.Poll = 5 * every

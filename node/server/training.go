@@ -80,7 +80,7 @@ func buildGround(ctx context.Context, host *datadir.Folder, sessions web.Session
 	keyFile := filepath.Join(cfg.Dir, "root.key")
 	cfg.Key = "file:" + keyFile
 	var n *Node
-	if err = createGroundFolder(ctx, cfg, keyFile, host.ID.Zone); err == nil {
+	if err = createGroundFolder(ctx, cfg, keyFile, host.Zone.String()); err == nil {
 		n, err = open(cfg, g)
 	}
 	if err != nil {

@@ -186,11 +186,20 @@ func (c *change) unscheduledSlot(line *medchart.Line, in NewDose) (slot care.Slo
 	for at := cmp.Or(in.GivenAt, now).In(now.Location()); ; at = at.Add(time.Minute) {
 		slot, _ = line.Slot(domain.DayOf(at), at.Format(medchart.ClockLayout), in.Extra, now)
 		last, settled := slot.Settled()
+		if settled && isRepeatedHour(last.GivenAt, at) {
+			continue
+		}
 		if isColleagues := settled && last.By != c.by.User; !isColleagues || !in.Extra || !in.IfOffered {
 			slot.Holds = line.Unscheduled(now).Holds
 			return slot
 		}
 	}
+}
+
+// isRepeatedHour reports whether a dose was given at the same clock reading in another zone, and so is another dose.
+func isRepeatedHour(given, at time.Time) bool {
+	isSameReading := given.Format(medchart.ClockLayout) == at.Format(medchart.ClockLayout)
+	return !given.IsZero() && isSameReading && offsetMinutes(given) != offsetMinutes(at)
 }
 
 func (c *change) newEntry(slot care.Slot, in NewDose) medchart.Entry {

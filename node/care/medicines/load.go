@@ -52,7 +52,7 @@ func (l Loader) Load(c domain.Case) (File, error) {
 		return File{}, err
 	}
 	l.Tx = person.Rows
-	h := &medchart.History{Case: c.ID, Here: l.Here, Allergies: person.Checked}
+	h := &medchart.History{Case: c.ID, Here: l.Here, Origin: l.Here, Allergies: person.Checked}
 	h.OutOfCare, h.Elsewhere = map[domain.CaseID][]medchart.Period{}, map[domain.CaseID]medchart.Period{}
 	if l.ForOnlooker {
 		h.Allergies = slices.DeleteFunc(slices.Clone(h.Allergies), func(a medchart.Allergy) bool {
@@ -88,6 +88,9 @@ func (l Loader) Load(c domain.Case) (File, error) {
 		return File{}, err
 	}
 	if err := l.addTransfers(h, c); err != nil {
+		return File{}, err
+	}
+	if err := l.addZones(h); err != nil {
 		return File{}, err
 	}
 	return File{medchart.New(h.AsOf(l.Now)), person}, nil
@@ -160,16 +163,15 @@ func (l Loader) latestOn(day domain.Day, written time.Time) time.Time {
 
 // latestFor is latestOn for a stored instant, which may stand for a day.
 func (l Loader) latestFor(at, written time.Time) time.Time {
-	if !isNoon(at, offsetMinutes(l.Now)) {
+	if !isNoon(at, l.Now.Location()) {
 		return at
 	}
 	return l.latestOn(domain.DayOf(at.In(l.Now.Location())), written)
 }
 
 // isNoon reports whether t has only a day. An earlier day of a closure or a handover is stored as its noon.
-func isNoon(t time.Time, utcOffset int) bool {
-	t = t.In(time.FixedZone("", 60*utcOffset))
-	return t.Hour() == 12 && t.Truncate(time.Hour).Equal(t) // all zones of the country are whole hours
+func isNoon(t time.Time, zone *time.Location) bool {
+	return t.Equal(domain.DayOf(t.In(zone)).In(zone).Add(12 * time.Hour))
 }
 
 // toDoctor is the kind of absence after which the return always asks.
@@ -211,7 +213,6 @@ func (l Loader) absenceOf(a care.Absence) medchart.Absence {
 
 // addTransfers adds arrivals, journeys and the times during which the case was closed.
 func (l Loader) addTransfers(h *medchart.History, c domain.Case) error {
-	h.UTCOffset = offsetMinutes(l.Now)
 	if len(h.Steps) == 0 && c.From == "" {
 		return nil
 	}
@@ -249,7 +250,7 @@ func (l Loader) addTransfers(h *medchart.History, c domain.Case) error {
 	case c.State == domain.OnOffer:
 		return l.addOpenTransfer(h, c.Handoff)
 	case len(h.Arrivals) == 0 && c.From != "" && !c.InCare(): // the doses follow the sender's clock until the person arrives
-		h.UTCOffset = l.offsetOf(h, c.From)
+		h.Origin = c.From
 	}
 	return nil
 }
@@ -260,7 +261,11 @@ func (l Loader) addArrival(h *medchart.History, received domain.Step, steps []do
 	at := cmp.Or(received.Arrived, received.At)
 	arrival := medchart.Arrival{At: at, FileCame: cmp.Or(came.Written, came.At, at), Balai: received.Balai}
 	const halfDay = 12 * time.Hour
-	arrival.Sometime = isNoon(at, l.offsetOf(h, received.Balai)) && !cmp.Or(received.Written, l.Now).Before(at.Add(halfDay))
+	zone, err := l.zoneOf(h, received.Balai)
+	if err != nil {
+		return err
+	}
+	arrival.Sometime = isNoon(at, zone) && !cmp.Or(received.Written, l.Now).Before(at.Add(halfDay))
 	l.addLeg(h, received.Other, arrival)
 	way := medchart.Absence{Period: medchart.Period{Until: at}, NeedsCheck: received.Balai == l.Here}
 	if arrival.Sometime {
@@ -276,34 +281,10 @@ func (l Loader) addArrival(h *medchart.History, received domain.Step, steps []do
 }
 
 func (l Loader) addLeg(h *medchart.History, from domain.BalaiCode, arrival medchart.Arrival) {
-	arrival.UTCOffset = l.offsetOf(h, arrival.Balai)
 	if n := len(h.Arrivals); n == 0 {
-		h.UTCOffset = l.offsetOf(h, from)
+		h.Origin = from
 	} else if before := h.Arrivals[n-1].At; !arrival.At.After(before) { // its day was typed in
 		arrival.At = before.Add(time.Microsecond)
 	}
 	h.Arrivals = append(h.Arrivals, arrival)
-}
-
-// offsetOf takes another balai's zone from what it wrote. Release 0.5 wrote none, and counts as being in our zone.
-func (l Loader) offsetOf(h *medchart.History, balai domain.BalaiCode) int {
-	if balai == l.Here {
-		return offsetMinutes(l.Now)
-	}
-	for _, s := range h.Steps {
-		if s.Balai == balai && s.Data.Format >= care.MedicineFormat {
-			return s.Data.UTCOffset
-		}
-	}
-	for _, e := range h.Entries {
-		if e.Balai == balai && !e.GivenAt.IsZero() {
-			return offsetMinutes(e.GivenAt)
-		}
-	}
-	return offsetMinutes(l.Now)
-}
-
-func offsetMinutes(t time.Time) int {
-	_, seconds := t.Zone()
-	return seconds / 60
 }

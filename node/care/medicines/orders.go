@@ -114,7 +114,8 @@ func (d *draft) saysNothingNew() bool {
 	}
 	after := d.With([]medchart.Step{d.step}, nil).Line(m.Line)
 	isNewPair := func(other care.ID) bool { return !slices.Contains(d.line.Head().Data.Alongside, other) }
-	return d.isStopped() || slices.Equal(after.Holds(now), d.line.Holds(now)) && !slices.ContainsFunc(m.Alongside, isNewPair)
+	answersNothing := slices.Equal(after.Holds(now), d.line.Holds(now)) && d.line.AwaitsTimeCheck(now).IsZero()
+	return d.isStopped() || answersNothing && !slices.ContainsFunc(m.Alongside, isNewPair)
 }
 
 // see names what the author has seen, and reports whether an allergy still stands against the step (rule 7).

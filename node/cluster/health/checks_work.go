@@ -77,6 +77,18 @@ var workChecks = []check{
 		},
 	},
 	{
+		code:     "zone.differs",
+		severity: Mild,
+		known:    working,
+		impact:   "Doses are due, and days begin, one or two hours off the local time.",
+		step:     "Choose the right time zone on the page, or with serasi directory set --zone.",
+		page:     "/direktori/nama",
+		find: func(f Facts, _ *History) []finding {
+			return findingIf(f.Work.ExpectedZone != "", "The time zone does not fit the place",
+				fmt.Sprintf("this node keeps %s, but its region is in %s", f.Work.Zone, f.Work.ExpectedZone))
+		},
+	},
+	{
 		code:     "outbox.undecided",
 		severity: Mild,
 		known:    working,

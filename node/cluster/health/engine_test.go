@@ -113,6 +113,7 @@ var faulty = map[string]func(*health.Facts){
 	"courier.old":       func(f *health.Facts) { f.Work.Messages = map[domain.BalaiCode]time.Duration{"GWA": time.Hour} },
 	"outbox.old":        func(f *health.Facts) { f.Work.Oldest["GWA"] = 5 * time.Hour },
 	"outbox.undecided":  func(f *health.Facts) { f.Work.Undecided = 2 },
+	"zone.differs":      func(f *health.Facts) { f.Work.Zone, f.Work.ExpectedZone = "WIB", "WITA" },
 	"token.wide":        func(f *health.Facts) { f.Work.AdminTokensThatScrape = []string{"0123"} },
 	"access.suspended":  func(f *health.Facts) { f.Work.Suspended = true },
 	"inbox.behind":      func(f *health.Facts) { f.Work.Unread = time.Hour },

@@ -231,6 +231,9 @@ type Work struct {
 	SealKey   time.Duration                      // age of the sealing key; negative: none
 	Approvals int                                // balai that asked to join and are not answered
 	Holidays  int                                // year whose list of holidays should be entered now; 0: none
+
+	Zone, ExpectedZone string // ExpectedZone is that of the balai's region, if Zone contradicts it
+
 	Unsent    []UnsentAlert
 	Alerts    []AlertWay
 	Untraced  string // why the last traces did not arrive

@@ -63,6 +63,7 @@ var kinds = map[string]Kind{
 	ToReassess:       {Harm: HarmSafety},
 	IncidentOpen:     {Harm: HarmSafety},
 	ToCheckMedicines: {Harm: HarmSafety},
+	ToCheckDoseTimes: {Harm: HarmSafety},
 	MedicinesHeld:    {Harm: HarmSafety},
 	ToGiveDose:       {Harm: HarmCare},
 	MedicinesUnseen:  {Harm: HarmCare, Acknowledged: true, ReturnsAfter: week},
@@ -240,6 +241,7 @@ var kinds = map[string]Kind{
 	Overdue + ToTell:        toChase,
 
 	// Administration.
+	ZoneDiffers:       {Harm: HarmRoutine},
 	BalaiUnnamed:      {Harm: HarmRoutine},
 	UnitToConfirm:     {Harm: HarmCare},
 	NewLetterhead:     {Harm: HarmRoutine},

@@ -94,7 +94,7 @@ func (r *rounds) waitsFor(user domain.UserID, now time.Time) []Wait {
 	case user == r.lead:
 		return r.waitsForLead(w, now)
 	case r.isNurse(user, now):
-		return append(r.ofHolds(w, page, now), ofDoses(w, page, r.chart.Reminder(now))...)
+		return slices.Concat(r.ofHolds(w, page, now), r.ofTimes(w, page, now), ofDoses(w, page, r.chart.Reminder(now)))
 	case r.isGivingCarer(user, now):
 		return ofDoses(w, page, r.forCarers.Reminder(now))
 	}
@@ -109,7 +109,7 @@ func (r *rounds) waitsForLead(w Wait, now time.Time) (list []Wait) {
 	}
 	gives, isConfidential := !r.hasNurse(now) || r.isNurse(r.lead, now), len(r.groups) > 0
 	if gives || isConfidential {
-		list = append(list, r.ofHolds(w, page, now)...)
+		list = slices.Concat(list, r.ofHolds(w, page, now), r.ofTimes(w, page, now))
 	}
 	if gives || open.RareIsLate || isConfidential && now.After(open.Deadline) {
 		list = append(list, ofDoses(w, page+"/layanan", open)...)
@@ -143,6 +143,17 @@ func (r *rounds) ofHolds(w Wait, page string, now time.Time) []Wait {
 		return nil
 	}
 	return []Wait{w}
+}
+
+// ofTimes is one task for all medicines of a person whose times nobody has checked since the time zone was corrected.
+func (r *rounds) ofTimes(w Wait, page string, now time.Time) []Wait {
+	for _, line := range r.chart.Lines() {
+		if since := line.AwaitsTimeCheck(now); !since.IsZero() && !r.hasLeft {
+			w.Kind, w.Path, w.Since, w.Due = ToCheckDoseTimes, page+"/obat", since, since.Add(within)
+			return []Wait{w}
+		}
+	}
+	return nil
 }
 
 func (r *rounds) lastChange() (last time.Time) {

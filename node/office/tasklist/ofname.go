@@ -1,6 +1,8 @@
 package tasklist
 
 import (
+	"cmp"
+
 	"serasi/node/domain"
 	"serasi/node/referrals/directory"
 )
@@ -14,4 +16,16 @@ func ofName(p directory.Profile) []Wait {
 	}
 	who := For{Roles: []domain.Role{domain.Head, domain.AdminIT}, May: domain.SetUp}
 	return []Wait{{Errand: Errand{Kind: BalaiUnnamed, Path: "/direktori/nama"}, For: who}}
+}
+
+// ZoneDiffers is the kind of the task to correct or confirm a time zone that is not that of the balai's region.
+const ZoneDiffers = "balai zone"
+
+func (r *reader) ofZone(p directory.Profile) []Wait {
+	p.Region, p.Zone = p.Nameplate().Region, cmp.Or(p.Zone, r.cfg.Zone.String()) // the row of an earlier release lacks both
+	if p.ExpectedZone() == "" {
+		return nil
+	}
+	who := For{Roles: []domain.Role{domain.Head, domain.AdminIT}, May: domain.SetUp}
+	return []Wait{{Errand: Errand{Kind: ZoneDiffers, Path: "/direktori/nama"}, For: who}}
 }

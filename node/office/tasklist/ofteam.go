@@ -20,6 +20,7 @@ const (
 	SectionStuck     = "section stuck"    // or is late, or cannot open the case any more
 	ToGiveDose       = "dose"             // At is the newest open dose, and Since the oldest
 	ToCheckMedicines = "medicines"        // the person came with medicines: go on with them, or stop them
+	ToCheckDoseTimes = "dose times"       // the time zone was corrected: confirm or change the times of each medicine
 	MedicinesHeld    = "medicines held"   // a medicine waits for a confirmation, or an allergy is not on the list
 )
 

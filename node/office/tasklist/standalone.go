@@ -194,5 +194,5 @@ func (r *reader) ofSetting(t *entry, decode func(any) error) ([]Wait, error) {
 	}
 	sites, err1 := r.ofUncheckedSites(p)
 	letterhead, err2 := r.ofLetterhead(p)
-	return slices.Concat(ofName(p), sites, letterhead), errors.Join(err1, err2)
+	return slices.Concat(ofName(p), r.ofZone(p), sites, letterhead), errors.Join(err1, err2)
 }

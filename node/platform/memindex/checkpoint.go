@@ -9,12 +9,14 @@ import (
 	"io"
 	"log/slog"
 	"runtime"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/timezone"
 )
 
 const (
@@ -128,7 +130,7 @@ func (c *Checkpoint) label(parts []*Part) ([]byte, error) {
 		return nil, err
 	}
 	program, err1 := c.Program()
-	inputs := []any{program, c.Zone.String()}
+	inputs := []any{program, c.Zone.String(), slices.Collect(timezone.Changes(c.Zone))}
 	for _, part := range parts {
 		inputs = append(inputs, part.inputs)
 	}

@@ -39,7 +39,7 @@ type Files interface {
 	HandoffsOf(tx domain.Tx, id domain.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Names, Began, Releases, Silent, Outage, TellFreed and Poll is required.
+// Config is what a Directory needs. All but Names, Began, Releases, Silent, Outage, TellFreed, ZoneCorrected and Poll is required.
 type Config struct {
 	feature.Base
 	Files Files
@@ -63,7 +63,9 @@ type Config struct {
 	Courier *peerqueue.Courier
 	// TellFreed tells whoever answered a question that the place is not needed any more.
 	TellFreed func(tx domain.Tx, q HeardInquiry) error
-	Poll      time.Duration // how often gossip is looked through; 0: 15 s
+	// ZoneCorrected has the node open again, because every feature was given its time zone at the start.
+	ZoneCorrected func()
+	Poll          time.Duration // how often gossip is looked through; 0: 15 s
 }
 
 // Check returns all that is wrong with c.

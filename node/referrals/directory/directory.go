@@ -88,6 +88,9 @@ func (d *Directory) Exchange(ctx context.Context) error {
 	if err := d.publish(gossip, heard, own); err != nil {
 		return err
 	}
+	if err := d.keepZoneCorrections(ctx, heard); err != nil {
+		return err
+	}
 	var newer []Entry
 	for _, e := range heard {
 		if have, ok := kept[e.Owner]; !ok || have.Version < e.Version {
@@ -230,7 +233,10 @@ func (d *Directory) SetProfile(ctx context.Context, by domain.Actor, version uin
 		if p.PlacesAt.IsZero() || p.PlacesAt.After(d.now()) {
 			p.PlacesAt = d.now()
 		}
-		p.Sentra, p.Unlisted, p.Zone = now.Sentra, now.Unlisted, now.Zone
+		if p.Zone != "" && p.Zone != now.Zone {
+			return domain.Faulty(domain.Fault{Field: "zone", Words: "is not changed with the profile; use serasi directory set --zone"})
+		}
+		p.Sentra, p.Unlisted, p.Zone, p.OverruledZone = now.Sentra, now.Unlisted, now.Zone, now.OverruledZone
 		p = p.withSentra().Renamed(now, d.now())
 		p.Version, p.Updated = now.Version+1, d.now()
 		return tx.Put(table.Settings, domain.NodeOwner, profileRow, p)

@@ -16,6 +16,7 @@ type BalaiIdentity struct {
 	Sentra int    `json:"sentra,omitempty" doc:"Its number in the ministry's list, as the directory gives it"`
 	Name   string `json:"name,omitempty" doc:"Without sentra: a listed name, or a new one. With it: only if the unit was renamed"`
 	Region string `json:"region,omitempty" doc:"Name or code of its regency or city; required for a balai that is not listed"`
+	Zone   string `json:"zone,omitempty" doc:"WIB, WITA or WIT. Another zone than the balai's corrects that, and the node restarts. It may stand alone"`
 }
 
 // NewProfile is the profile with which a new node begins.
@@ -52,6 +53,9 @@ func (p Profile) legacySentra() int {
 
 // WithIdentity returns p as the profile of that balai. The error is Invalid.
 func (p Profile) WithIdentity(id BalaiIdentity) (Profile, error) {
+	if id.Zone != "" && id == (BalaiIdentity{Zone: id.Zone}) {
+		return p.withZone(id.Zone)
+	}
 	name := strings.Join(strings.Fields(id.Name), " ")
 	region := domain.RegionCode(strings.TrimSpace(id.Region))
 	listed := sentraNumbered(id.Sentra)
@@ -74,14 +78,21 @@ func (p Profile) WithIdentity(id BalaiIdentity) (Profile, error) {
 	default:
 		f = p.Check()
 	}
-	return p, domain.Faulty(f...)
+	if len(f) > 0 {
+		return p, domain.Faulty(f...)
+	}
+	return p.withZone(id.Zone)
 }
 
 // Identify says which balai this is, and may be repeated to correct that. The rest of the profile stays.
-// The error is Forbidden or Invalid.
+// The time zone changes only if id names another; see Profile.ExpectedZone. The error is Forbidden, Invalid or Conflict.
 func (d *Directory) Identify(ctx context.Context, by domain.Actor, id BalaiIdentity) (Profile, error) {
 	others := d.OtherMembers()
-	err := d.cfg.Write(ctx, by, domain.SetUp, "profile of the balai", func(tx *domain.Reader) error {
+	what, isCorrected := "profile of the balai", false
+	if id.Zone != "" {
+		what = "time zone"
+	}
+	err := d.cfg.Write(ctx, by, domain.SetUp, what, func(tx *domain.Reader) error {
 		before, err := d.storedProfile(tx)
 		if err != nil {
 			return err
@@ -93,6 +104,12 @@ func (d *Directory) Identify(ctx context.Context, by domain.Actor, id BalaiIdent
 		if err := p.checkNotTaken(before, others); err != nil {
 			return err
 		}
+		isCorrected = p.Zone != before.Zone
+		if isCorrected {
+			if err := d.correctZone(tx, before, p.Zone); err != nil {
+				return err
+			}
+		}
 		p = p.Renamed(before, d.now())
 		p.Version, p.Updated = before.Version+1, d.now()
 		return tx.Put(table.Settings, domain.NodeOwner, profileRow, p)
@@ -101,6 +118,9 @@ func (d *Directory) Identify(ctx context.Context, by domain.Actor, id BalaiIdent
 		return Profile{}, err
 	}
 	d.profileChanged()
+	if isCorrected && d.cfg.ZoneCorrected != nil {
+		d.cfg.ZoneCorrected()
+	}
 	return d.ownProfile()
 }
 
@@ -109,7 +129,8 @@ func (p Profile) checkNotTaken(before Profile, others []Nameplate) error {
 	var f domain.Checker
 	for _, other := range others {
 		sameUnit := p.Sentra != 0 && p.Sentra != before.Sentra && p.Sentra == other.listed.No
-		if sameUnit || nameKey(p.Name) == nameKey(other.Name) {
+		sameName := p.Name != before.Name && nameKey(p.Name) == nameKey(other.Name)
+		if sameUnit || sameName {
 			f.Addf("name", "another member, %s, says that it is this balai; choose another, or ask that member to correct it", other.Code)
 		}
 	}
@@ -123,7 +144,11 @@ func (d *Directory) storedProfile(tx domain.Tx) (Profile, error) {
 		return p, fmt.Errorf("read the own profile: %w", err)
 	}
 	p = p.withSentra()
-	p.Zone = d.cfg.Zone.String()
+	corrections, err := ZoneCorrections(tx, d.cfg.Balai)
+	if err != nil {
+		return p, err
+	}
+	p.Zone, p.ZoneCorrections = corrections.Current(d.cfg.Zone.String()), corrections
 	return p, nil
 }
 

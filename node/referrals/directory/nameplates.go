@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/domain/timezone"
 )
 
 // A Nameplate is the name, place and time zone of a balai, and its duty phone number.
@@ -18,7 +19,8 @@ type Nameplate struct {
 	Zone  string // WIB, WITA or WIT
 	Phone string
 
-	Region string // the code of the region in which it stands
+	Region       string // the code of the region in which it stands
+	ExpectedZone string // see Profile.ExpectedZone
 
 	listed  Sentra
 	earlier []OldName
@@ -30,7 +32,7 @@ func (p Profile) Nameplate() Nameplate {
 	listed := sentraNumbered(p.Sentra)
 	plate := Nameplate{
 		Code: p.Code, Name: p.Name, Town: ShortTown(p.location()), Zone: cmp.Or(p.Zone, listed.Zone),
-		Region: cmp.Or(p.Region, listed.Region), listed: listed, earlier: p.Earlier,
+		Region: cmp.Or(p.Region, listed.Region), ExpectedZone: p.ExpectedZone(), listed: listed, earlier: p.Earlier,
 	}
 	if p.hasPhone() {
 		plate.Phone = p.Phone
@@ -39,13 +41,7 @@ func (p Profile) Nameplate() Nameplate {
 }
 
 // Location returns the balai's time zone, or nil if that is not known.
-func (n Nameplate) Location() *time.Location {
-	hours, known := map[string]int{"WIB": 7, "WITA": 8, "WIT": 9}[n.Zone]
-	if !known {
-		return nil
-	}
-	return time.FixedZone(n.Zone, hours*3600)
-}
+func (n Nameplate) Location() *time.Location { return timezone.Named(n.Zone) }
 
 // location is the place in the ministry's list, unless the balai is unlisted or has moved.
 func (p Profile) location() string {

@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/referral"
+	"serasi/node/domain/timezone"
 )
 
 // Limits of what a balai says about itself, so that it fits into one entry of
@@ -73,16 +74,22 @@ type Profile struct {
 
 	Sentra   int    `json:"sentra,omitempty" readOnly:"true" doc:"Its number in the ministry's list"`
 	Unlisted bool   `json:"unlisted,omitempty" readOnly:"true" doc:"It has said that it is not in that list"`
-	Zone     string `json:"zone,omitempty" readOnly:"true" doc:"WIB, WITA or WIT"`
+	Zone     string `json:"zone,omitempty" readOnly:"true" doc:"WIB, WITA or WIT. identifyBalai corrects it"`
+
+	OverruledZone string `json:"overruledZone,omitempty" readOnly:"true" doc:"The zone of its region, if it has chosen to keep another"`
+
+	// ZoneCorrections are stored in a row of their own, and announced with the Entry.
+	ZoneCorrections timezone.Corrections `json:"-"`
 
 	// Began is the first day of the balai's first month with SERASI, or "" if it has not said. Only its Entry holds it.
 	Began domain.Day `json:"-"`
 }
 
-// An entryBody is a profile as it travels. An older node ignores Began.
+// An entryBody is a profile as it travels. An older node ignores Began and ZoneCorrections.
 type entryBody struct {
 	Profile
-	Began domain.Day `json:"began,omitempty"`
+	Began           domain.Day           `json:"began,omitempty"`
+	ZoneCorrections timezone.Corrections `json:"zoneCorrections,omitempty"`
 }
 
 func (p Profile) saysSomething() bool { return p.Version > 0 || !p.Registers.IsZero() }

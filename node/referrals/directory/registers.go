@@ -112,7 +112,7 @@ func soundRows[T any](rows []T, ok func(*domain.Checker, T) bool) (kept []T) {
 // long lists never keep the free beds from travelling.
 func encodeEntry(p Profile) ([]byte, error) {
 	for r := &p.Registers; ; {
-		body, err := json.Marshal(entryBody{p, p.Began})
+		body, err := json.Marshal(entryBody{p, p.Began, p.ZoneCorrections})
 		if err != nil || len(body) <= maxEntry || !shorten(&r.Institutions) && !shorten(&r.SiteChecks) && !shorten(&r.Courses) {
 			return body, err
 		}

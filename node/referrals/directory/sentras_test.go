@@ -32,3 +32,11 @@ func TestTheListsOfBalaiAreComplete(t *testing.T) {
 		t.Errorf("%d units of 2020 that can be named, want 40", n)
 	}
 }
+
+func TestEveryUnitLiesInTheZoneOfItsRegion(t *testing.T) {
+	for _, s := range directory.Sentras() {
+		if got := (directory.Profile{Sentra: s.No}).RegionZone(); got != s.Zone {
+			t.Errorf("%s is listed in %s, but its region is in %q", s.Name, s.Zone, got)
+		}
+	}
+}

@@ -16,6 +16,7 @@ import (
 	"serasi/federation/link"
 	"serasi/node/cluster/alert"
 	"serasi/node/domain"
+	"serasi/node/domain/timezone"
 	"serasi/node/platform/access"
 	"serasi/node/platform/certs"
 	"serasi/node/platform/telemetry"
@@ -241,12 +242,10 @@ func ClockOffset(c Config) time.Duration {
 	return time.Duration(n) * time.Second
 }
 
-// Zone returns the time zone of a balai by its Indonesian name. Indonesia has
-// no summer time, so that no zone files are needed.
+// Zone returns the time zone of a balai by its Indonesian name.
 func Zone(name string) (*time.Location, error) {
-	hours, ok := map[string]int{"WIB": 7, "WITA": 8, "WIT": 9}[name]
-	if !ok {
+	if !timezone.IsKnown(name) {
 		return nil, domain.Faulty(domain.Fault{Field: "zone", Words: "must be WIB, WITA or WIT"})
 	}
-	return time.FixedZone(name, hours*3600), nil
+	return timezone.Named(name), nil
 }

@@ -13,12 +13,14 @@ import (
 	"log/slog"
 	"os"
 	"path/filepath"
+	"strings"
 	"sync/atomic"
 	"time"
 
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/timezone"
 	"serasi/node/platform/feature"
 	"serasi/node/platform/loop"
 	"serasi/node/platform/schedule"
@@ -41,7 +43,7 @@ type Folder struct {
 	// ID is the identity at the time of opening; Identity reads the current one.
 	// Create leaves ID and Zone empty.
 	ID   Identity
-	Zone *time.Location
+	Zone *time.Location // with its corrections; ID.Zone is the zone of the setup
 
 	Jobs *schedule.Scheduler // of all periodic work; Create leaves it nil
 
@@ -165,18 +167,34 @@ func (f *Folder) upgradeRows() error {
 
 func (f *Folder) identify() (err error) {
 	if f.ID, err = f.Identity(); err == nil {
-		f.Zone, err = Zone(f.ID.Zone)
+		f.Zone, err = f.readZone()
 		f.Jobs = f.newScheduler()
 		f.writeZone()
 	}
 	return err
 }
 
+// readZone falls back on the zone file if the corrections are damaged, so that the node can open and repair itself.
+func (f *Folder) readZone() (*time.Location, error) {
+	var corrections timezone.Corrections
+	if err := f.Setting(timezone.Row(f.ID.Balai()), &corrections); err != nil {
+		f.Log.Warn("the corrections of the time zone cannot be read", "err", err)
+		name, _ := os.ReadFile(filepath.Join(f.Config.Dir, zoneFile))
+		if zone := timezone.Named(strings.TrimSpace(string(name))); zone != nil {
+			return zone, nil
+		}
+	}
+	if len(corrections) == 0 {
+		return Zone(f.ID.Zone)
+	}
+	return corrections.Location()
+}
+
 // zoneFile names the balai's time zone, for commands that print times and do not open the database.
 const zoneFile = "zone"
 
 func (f *Folder) writeZone() {
-	path, want := filepath.Join(f.Config.Dir, zoneFile), f.ID.Zone+"\n"
+	path, want := filepath.Join(f.Config.Dir, zoneFile), f.Zone.String()+"\n"
 	if has, _ := os.ReadFile(path); string(has) != want {
 		_ = os.WriteFile(path, []byte(want), 0o600) // without it, commands print this machine's zone
 	}

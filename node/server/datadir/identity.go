@@ -21,7 +21,7 @@ import (
 // is not used again after a restore.
 const identityID = "identity"
 
-// An Identity is who a node is, for ever (code, zone) and in this incarnation (raft
+// An Identity is who a node is, for ever (code, zone of the setup) and in this incarnation (raft
 // id, keys). It lies sealed in node.db. Only package member changes it.
 type Identity struct {
 	Code        ledger.NodeID `json:"code"`

@@ -11,7 +11,9 @@ import (
 func (f *Folder) CreateProfile(ctx context.Context, id Identity, which *directory.BalaiIdentity) (err error) {
 	p := directory.NewProfile(id.Balai(), id.Zone)
 	if which != nil {
-		if p, err = p.WithIdentity(*which); err != nil {
+		named := *which
+		named.Zone = id.Zone
+		if p, err = p.WithIdentity(named); err != nil {
 			return err
 		}
 	}

@@ -135,6 +135,8 @@ func (m *Monitor) workFacts(handoffs handoff.Status, now time.Time) *health.Work
 	}
 	c := m.countLedger(now)
 	w.Overdue, w.Stuck, w.Approvals, w.Holidays = c.overdue, c.stuck, c.approvals, c.holidays
+	own := m.Folder.Names.Of(m.Folder.ID.Balai())
+	w.Zone, w.ExpectedZone = own.Zone, own.ExpectedZone
 	conn := m.Member.Connection()
 	if conn == nil {
 		return w

@@ -567,6 +567,8 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "backup.missing", "key.sheet-file") // in nobackup_test.go
 	covered = append(covered, "former.outside")                   // in formerfolder_test.go
 
+	covered = append(covered, "zone.differs") // in zones_test.go of package medicines
+
 	// These are in ledgerrepair_test.go.
 	covered = append(covered, "node.returning", "ledger.damaged", "ledger.failing", "ledger.repaired", "ledger.copied")
 	for name := range strandings {

@@ -36,6 +36,15 @@ var commands = map[string]func(w *world, b *nodetest.Balai, args string){
 		w.vars["import"] = string(u.ID)
 	},
 	"absorb": func(w *world, b *nodetest.Balai, code string) { w.Merge(w.Of(code), b) },
+	"correctzone": func(w *world, b *nodetest.Balai, _ string) {
+		own, err := b.As("head").OwnProfile(w.T.Context())
+		if err != nil {
+			w.T.Fatal(err)
+		}
+		b.CorrectZone(map[string]string{"WIB": "WITA", "WITA": "WIB"}[own.Zone])
+		b.WaitLevel()
+		clear(w.users)
+	},
 	"restore": func(w *world, b *nodetest.Balai, _ string) {
 		saved := b.Backup()
 		b.Stop()

@@ -41,39 +41,6 @@ func (p Period) covers(t instant) bool {
 	return instantOf(p.From) <= t && (p.Until.IsZero() || t < instantOf(p.Until))
 }
 
-// A leg is the time between two arrivals. It is numbered by the arrivals before it.
-type leg int
-
-func (c *Chart) lastLeg() leg { return leg(len(c.history.Arrivals)) }
-
-func (c *Chart) legAt(t instant) leg {
-	n := c.lastLeg()
-	for n > 0 && t < instantOf(c.history.Arrivals[n-1].At) {
-		n--
-	}
-	return n
-}
-
-func (c *Chart) offsetIn(n leg) instant {
-	if n == 0 {
-		return instant(c.history.UTCOffset) * minute
-	}
-	return instant(c.history.Arrivals[n-1].UTCOffset) * minute
-}
-
-// shifted returns what becomes of an instant between two legs. At each arrival it keeps its clock reading if that is
-// still ahead in both zones (rule 6).
-func (c *Chart) shifted(t instant, from, to leg) instant {
-	for n := from; n < to && t != never; n++ {
-		sameReading := t + c.offsetIn(n) - c.offsetIn(n+1)
-		if min(t, sameReading) <= instantOf(c.history.Arrivals[n].At) {
-			break
-		}
-		t = sameReading
-	}
-	return t
-}
-
 // timeOf gives t in the zone where the person is now, and the zero time for never.
 func (c *Chart) timeOf(t instant) time.Time {
 	if t == never || t == -never {

@@ -20,18 +20,20 @@ type Step = care.Record[care.Medicine]
 type History struct {
 	Case      domain.CaseID // the chart lists its lines; those of the person's other cases only restrict them
 	Here      domain.BalaiCode
-	UTCOffset int       // in minutes, before the first arrival
-	Upgraded  time.Time // since when this node keeps unanswered doses open
+	Origin    domain.BalaiCode // where the person was before the first arrival
+	UTCOffset int              // in minutes, at the origin before any correction
+	Upgraded  time.Time        // since when this node keeps unanswered doses open
 
 	Steps   []Step   // as stored
 	Entries []Entry  // as stored: all from the day on which the digests end, and any whole days before
 	Digests []Digest // at most one for each case
 
-	Absences     []Absence
-	ReturnChecks []ReturnCheck
-	Arrivals     []Arrival
-	Allergies    []Allergy
-	OutOfCare    map[domain.CaseID][]Period // closed or dead
+	Absences        []Absence
+	ReturnChecks    []ReturnCheck
+	Arrivals        []Arrival
+	ZoneCorrections []ZoneCorrection // only those count whose balai had the person then
+	Allergies       []Allergy
+	OutOfCare       map[domain.CaseID][]Period // closed or dead
 
 	// Elsewhere has the cases whose person is not in the care of this balai, but may be in another's. The period has no
 	// beginning for somebody who has not arrived.
@@ -91,7 +93,8 @@ type Allergy struct {
 // A Chart answers questions about a History. It never changes, so many goroutines may use it.
 type Chart struct {
 	history History
-	lines   []*Line // of all cases
+	legs    []legStart // by time
+	lines   []*Line    // of all cases
 	own     []*Line
 	given   []*entry // by true time
 	unknown []*entry // by true time
@@ -101,6 +104,7 @@ type Chart struct {
 func New(h History) *Chart {
 	h.Arrivals = slices.SortedFunc(slices.Values(h.Arrivals), func(a, b Arrival) int { return a.At.Compare(b.At) })
 	c := &Chart{history: h}
+	c.addLegs()
 	c.addLines()
 	c.spareShortOutings()
 	c.addEntries()

@@ -152,11 +152,10 @@ func (c *Chart) stopsOf(substance care.Substance) (stops []boundary) {
 // isBrought reports whether the line has an order that nobody here has seen since the last transfer.
 func (q question) isBrought() bool {
 	l := q.order.line
-	n := l.chart.legAt(q.known())
-	if n == 0 {
+	arrival := l.chart.arrivalBy(q.known())
+	if arrival == nil {
 		return false
 	}
-	arrival := l.chart.history.Arrivals[n-1]
 	isOwn := func(s *step) bool { return s.Balai == arrival.Balai && !s.Written.Before(arrival.FileCame) }
 	return !q.anyStep(isOwn) || q.anyStep(func(brought *step) bool {
 		return brought.Balai != arrival.Balai && !l.isConfirmation(brought) &&
@@ -234,6 +233,8 @@ func (e *entry) flags() (flags []care.DoseHold) {
 	}
 	q := question{order: e.line.orderAt(e.at), at: e.at, judged: e}
 	if due, isDue := e.line.findDue(e.id); isDue {
+		// A zone correction after the dose was given must not change how early or late it was.
+		due.at = e.line.instantIn(e.id, e.line.chart.legBeforeCorrection(e.at))
 		q.order, q.due = due.order, &due
 	}
 	flags = []care.DoseHold{care.HoldEnded}

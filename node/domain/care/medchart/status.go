@@ -38,6 +38,8 @@ type LineStatus struct {
 	Last     care.LastDose   `json:"last,omitzero"`
 	Next     *care.Slot      `json:"next,omitempty" doc:"The first unanswered dose whose window is not over. Absent while the person is away"`
 	AsNeeded *care.Slot      `json:"asNeeded,omitempty" doc:"A dose at this moment, if the order has no times"`
+
+	CheckTimes bool `json:"checkTimes,omitempty" doc:"The time zone was corrected: confirm or change the times. Doses are offered meanwhile"`
 }
 
 // Status returns what holds at now.
@@ -88,6 +90,7 @@ func (l *Line) status(now time.Time) LineStatus {
 	t := instantOf(now)
 	s := LineStatus{Line: l.ID, Step: l.Version(), Orders: l.Orders(now), Holds: l.Holds(now)}
 	s.Last = l.lastDose(l.remaining(t)[0].substance, t)
+	s.CheckTimes = !l.AwaitsTimeCheck(now).IsZero()
 	isHere := !l.isOutOfCare(never) && !l.chart.IsAway(now)
 	if next := l.Upcoming(now, 1); len(next) > 0 && isHere {
 		s.Next = &next[0]
@@ -130,13 +133,16 @@ func (l *Line) IsBrought(now time.Time) bool {
 }
 
 func (c *Chart) nextChange(now instant) instant {
-	next := (c.dateAt(now) + 1).midnight() - c.offsetIn(c.lastLeg())
+	next := (c.dateAt(now) + 1).midnight() - c.offsetIn(c.legAt(now))
 	consider := func(instants ...instant) {
 		for _, t := range instants {
 			if t > now {
 				next = min(next, t)
 			}
 		}
+	}
+	if n := c.legAt(now); n < c.lastLeg() {
+		consider(c.legs[n].at)
 	}
 	for _, l := range c.lines {
 		for _, o := range l.remaining(now) {

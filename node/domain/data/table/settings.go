@@ -23,6 +23,7 @@ var _ = settings(
 // The node and its machine.
 var _ = settings(
 	Setting{ID: "identity", Row: "datadir.Identity"},
+	Setting{ID: "zone corrections/", Prefix: true, Row: "timezone.Corrections"},
 	Setting{ID: "operator settings", Row: "map[string]string"},
 	Setting{ID: "disk", Row: "string"},
 	Setting{ID: "new copy", Row: "bool"},

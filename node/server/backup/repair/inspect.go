@@ -33,7 +33,7 @@ type Acquaintance struct {
 // Inspect restores a backup into a scratch folder, asks the members with its keys, and throws it away.
 func Inspect(ctx context.Context, cfg datadir.Config, path, recovery string) (found Inspected, err error) {
 	file, err := backup.Try(ctx, cfg, path, recovery, func(f *datadir.Folder) error {
-		found = Inspected{Code: string(f.ID.Code), Zone: f.ID.Zone, Federation: f.ID.Federation.String()}
+		found = Inspected{Code: string(f.ID.Code), Zone: f.Zone.String(), Federation: f.ID.Federation.String()}
 		return found.askMembers(ctx, f)
 	})
 	found.Made = file.Made

@@ -98,6 +98,10 @@ func (m medicineDay) allergies() *care.Allergies {
 	return &m.Allergies.Data
 }
 
+func (m medicineDay) awaitsTimeCheck() bool {
+	return slices.ContainsFunc(m.Status.Lines, func(s medchart.LineStatus) bool { return s.CheckTimes })
+}
+
 func (m medicineDay) hasAllergy() bool { return m.Allergies != nil && m.Allergies.Data.To != "" }
 
 func spokenTime(clock string) string { return strings.Replace(clock, ":", ".", 1) }
@@ -135,6 +139,8 @@ func (v *visit) medicineLine(m medicineDay, r care.Record[care.Medicine]) (strin
 			label = v.T("house.allergy.continue")
 		}
 		p.Href, p.Act = at, ui.PostTo(at, label, fieldWay, wayConfirm, "_versi", strconv.FormatUint(status.Step, 10))
+	case status.CheckTimes && len(status.Holds) == 0:
+		p.Href, p.Act = at, ui.PostTo(at, v.T("medicine.times.right"), fieldWay, wayConfirm, "_versi", strconv.FormatUint(status.Step, 10))
 	case d.Stopped != "":
 		p.Act = ui.GoTo(at, v.T("medicine.again"))
 	default:

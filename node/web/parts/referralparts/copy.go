@@ -14,7 +14,8 @@ func ZonedTime(v *web.Visit, t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
-	return v.DayAndTime(t) + " " + v.Zone.String()
+	zone, _ := t.In(v.Zone).Zone()
+	return v.DayAndTime(t) + " " + zone
 }
 
 // OutageWords say why nothing reaches a balai, and since when.

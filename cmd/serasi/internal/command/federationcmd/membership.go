@@ -58,7 +58,7 @@ func (a Commands) AddressCommand() *cobra.Command {
 			if err := a.Confirm(m.Code, question); err != nil {
 				return err
 			}
-			err = a.reopening(cmd.Context(), c, func() error {
+			err = a.Reopening(cmd.Context(), c, func() error {
 				m, err = c.Relocate(cmd.Context(), client.RelocateInput{Address: args[0]})
 				return err
 			})
@@ -89,8 +89,8 @@ func (a Commands) listPhones(ctx context.Context, c *client.Client, _ []string) 
 	return a.Show(phones, a.Columns("TELEPON|PETUGAS|KONTAK TERAKHIR|BELUM TERKIRIM", "PHONE|WORKERS|LAST CONTACT|UNSENT"), rows)
 }
 
-// reopening runs a call that restarts the node, and waits until the node is back.
-func (a Commands) reopening(ctx context.Context, c *client.Client, do func() error) error {
+// Reopening runs a call that restarts the node, and waits until the node is back.
+func (a Commands) Reopening(ctx context.Context, c *client.Client, do func() error) error {
 	before, err := c.NodeStatus(ctx)
 	if err != nil {
 		return err
@@ -101,7 +101,7 @@ func (a Commands) reopening(ctx context.Context, c *client.Client, do func() err
 	a.Tell("%s", a.T("Server membuka diri lagi…", "The node opens again…"))
 	late := &exit.Error{
 		Code:    exit.Unreachable,
-		Message: a.T("sudah diterima federasi, tetapi server belum terbuka lagi", "the federation has it, but the node has not opened again"),
+		Message: a.T("perubahan sudah disimpan, tetapi server belum terbuka lagi", "the change is saved, but the node has not opened again"),
 		Hint:    a.CommandLine("doctor"),
 	}
 	return poll.Every(ctx, 200*time.Millisecond, time.Minute, late, func() (bool, error) {
@@ -168,7 +168,7 @@ func (a Commands) keysRotate() *cobra.Command {
 			former, formerKeys := tlsKeyOf(m).Fingerprint, m.Keys
 			if args[0] == "seal" { // the only one that the node takes without opening again
 				err = rotate()
-			} else if err = a.reopening(cmd.Context(), c, rotate); err == nil {
+			} else if err = a.Reopening(cmd.Context(), c, rotate); err == nil {
 				_, m, err = a.ownMembership(cmd.Context(), a.UserClient)
 			}
 			if err == nil && args[0] == "tls" {

@@ -11,7 +11,9 @@ import (
 
 	"serasi/cmd/serasi/internal/cli"
 	"serasi/cmd/serasi/internal/cli/format"
+	"serasi/cmd/serasi/internal/command/federationcmd"
 	"serasi/node/client"
+	"serasi/node/referrals/directory"
 )
 
 func (a Commands) DirectoryCommand() *cobra.Command {
@@ -51,7 +53,7 @@ func (a Commands) showProfile(p client.Profile, err error) error {
 		return err
 	}
 	pairs := []string{
-		"balai", p.Name, "sentra", format.IfPositive(uint64(p.Sentra)), "mode", p.Mode,
+		"balai", p.Name, "sentra", format.IfPositive(uint64(p.Sentra)), "mode", p.Mode, a.T("zona waktu", "time zone"), p.Zone,
 		a.T("kemampuan", "capabilities"), strings.Join(p.Capabilities, ", "),
 	}
 	for _, house := range p.Places {
@@ -65,22 +67,73 @@ func (a Commands) showProfile(p client.Profile, err error) error {
 
 func (a Commands) directorySet() *cobra.Command {
 	var in client.Profile
-	short := a.T("Ubah mode atau kemampuan balai ini", "Change the mode or the capabilities of this balai")
+	short := a.T("Ubah mode, kemampuan, atau zona waktu balai ini", "Change the mode, capabilities or time zone of this balai")
 	cmd := a.SignedInCommand("set", short, func(ctx context.Context, c *client.Client, _ []string) error {
-		p, err := c.OwnProfile(ctx)
-		if err != nil || in.Mode == "" && in.Capabilities == nil {
-			return a.showProfile(p, err)
+		p, err := setProfile(ctx, c, in)
+		if err != nil {
+			return err
 		}
-		p.Mode, p.Registers = cmp.Or(in.Mode, p.Mode), client.Registers{}
-		if in.Capabilities != nil {
-			p.Capabilities = in.Capabilities
+		if in.Zone != "" {
+			p, err = a.setZone(ctx, c, p.Zone, strings.ToUpper(in.Zone))
 		}
-		return a.showProfile(c.SetOwnProfile(ctx, p.Version, p))
+		return a.showOwnProfile(p, err)
 	})
+	cmd.Flags().StringVar(&in.Zone, "zone", "",
+		a.T("WIB, WITA, WIT; zona lain memulai ulang server", "WIB, WITA, WIT; another zone restarts the node"))
 	cmd.Flags().StringVar(&in.Mode, "mode", "", "SRP, SEP, OSS")
 	cmd.Flags().StringSliceVar(&in.Capabilities, "capabilities", nil,
 		a.T("seluruh daftar, misalnya braille,hidroterapi", "the whole list, such as braille,hidroterapi"))
 	return cmd
+}
+
+func setProfile(ctx context.Context, c *client.Client, in client.Profile) (client.Profile, error) {
+	p, err := c.OwnProfile(ctx)
+	if err != nil {
+		return p, err
+	}
+	if in.Mode == "" && in.Capabilities == nil {
+		return p, nil
+	}
+	p.Mode, p.Registers = cmp.Or(in.Mode, p.Mode), client.Registers{}
+	if in.Capabilities != nil {
+		p.Capabilities = in.Capabilities
+	}
+	return c.SetOwnProfile(ctx, p.Version, p)
+}
+
+// setZone returns once the node runs in the zone.
+func (a Commands) setZone(ctx context.Context, c *client.Client, before, zone string) (p client.Profile, err error) {
+	set := func() (err error) {
+		p, err = c.IdentifyBalai(ctx, client.BalaiIdentity{Zone: zone})
+		return err
+	}
+	if zone == before {
+		err = set()
+		return p, err
+	}
+	if err := federationcmd.New(a.App).Reopening(ctx, c, set); err != nil {
+		return p, err
+	}
+	a.Tell(a.T("Zona waktu diralat menjadi %s. Perawat mendapat tugas memeriksa jam pemberian obat.",
+		"The time zone was corrected to %s. The nurses get a task to check the times of medicines."), zone)
+	return p, nil
+}
+
+func (a Commands) showOwnProfile(p client.Profile, err error) error {
+	if err := a.showProfile(p, err); err != nil {
+		return err
+	}
+	a.WarnOfZone(p)
+	return nil
+}
+
+// WarnOfZone says so if the time zone of this balai is not that of its region.
+func (a Commands) WarnOfZone(p client.Profile) {
+	own := directory.Profile{Sentra: p.Sentra, Unlisted: p.Unlisted, Region: p.Region, Zone: p.Zone, OverruledZone: p.OverruledZone}
+	if expected := own.ExpectedZone(); expected != "" {
+		a.Tell(a.T("%s berada di %s, tetapi server ini memakai %s. Ralat dengan: %s", "%s lies in %s, but this node keeps %s. Correct that: %s"),
+			format.Plain(p.Name), expected, p.Zone, a.CommandLine("directory", "set", "--zone", expected))
+	}
 }
 
 func (a Commands) directoryName() *cobra.Command {
@@ -88,7 +141,7 @@ func (a Commands) directoryName() *cobra.Command {
 	short := a.T("Sebutkan balai mana ini, atau beri nama baru", "Say which balai this is, or give it a new name")
 	cmd := a.SignedInCommand("name NAME", short, func(ctx context.Context, c *client.Client, args []string) error {
 		in.Name = args[0]
-		return a.showProfile(c.IdentifyBalai(ctx, in))
+		return a.showOwnProfile(c.IdentifyBalai(ctx, in))
 	})
 	cmd.Flags().IntVar(&in.Sentra, "sentra", 0,
 		a.T("nomornya di daftar kementerian, bila unit itu berganti nama", "its number in the ministry's list, if that unit was renamed"))

@@ -1,13 +1,18 @@
 package setupcmd
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"slices"
 	"strconv"
 
+	"serasi/cmd/serasi/internal/cli/exit"
 	"serasi/cmd/serasi/internal/cli/format"
+	"serasi/cmd/serasi/internal/cli/terminal"
+	"serasi/cmd/serasi/internal/command/handoffcmd"
 	"serasi/node/client"
+	"serasi/node/referrals/directory"
 )
 
 // ensureName asks which balai this is, unless that is known. It asks only at a terminal, because the scripts that
@@ -17,48 +22,63 @@ func (s *setup) ensureName(ctx context.Context) error {
 	if err != nil || own.Sentra != 0 || own.Unlisted {
 		return err
 	}
-	if s.in.balai == "" && !s.atTerminal() {
+	if s.in.balai == "" && s.chosenName != "" {
+		err := s.identify(ctx, s.chosenName)
+		if err == nil || s.Explain(err).Code != exit.Usage {
+			return err
+		}
+		s.Tell("%s", s.Paint(terminal.Amber, s.Explain(err).Error())) // only the node knows which names are taken
+		s.wasAskedName, s.chosenRegion = false, ""
+	}
+	if s.in.balai == "" && (s.wasAskedName || !s.atTerminal()) {
 		s.Tell(s.T("Balai ini belum memilih namanya: %s", "This balai has not chosen its name: %s"), s.CommandLine("directory", "name", "NAME"))
 		words := s.T("Pilih nama balai ini.", "Choose the name of this balai.")
 		s.todo = append(s.todo, task{ID: taskName, Step: words, Command: s.CommandLine("directory", "name", "NAME")})
 		return nil
 	}
 	if s.in.balai == "" {
-		if err := s.showUnits(ctx); err != nil {
+		all, err := s.api.Directory(ctx, client.DirectoryQuery{})
+		if err != nil {
 			return err
 		}
+		s.showUnits(all.Items)
 	}
-	question := s.T("Balai mana ini? Nomornya, atau nama baru (Enter: nanti)", "Which balai is this? Its number, or a new name (Enter: later)")
-	return s.untilValid(s.in.balai, "balai", question, "", func(answer string) error { return s.identify(ctx, answer) })
+	return s.untilValid(s.in.balai, "balai", s.nameQuestion(), "", func(answer string) error { return s.identify(ctx, answer) })
+}
+
+func (s *setup) nameQuestion() string {
+	return s.T("Balai mana ini? Nomornya, atau nama baru (Enter: nanti)", "Which balai is this? Its number, or a new name (Enter: later)")
+}
+
+func (s *setup) regionQuestion() string {
+	return s.T("Nama itu tidak ada di daftar. Kabupaten atau kotanya", "That name is not in the list. Its regency or city")
 }
 
 func (s *setup) atTerminal() bool { return !s.NoInput && s.Keyboard != nil }
 
 // showUnits lists the ministry's units that are no member yet.
-func (s *setup) showUnits(ctx context.Context) error {
-	all, err := s.api.Directory(ctx, client.DirectoryQuery{})
-	if err != nil {
-		return err
-	}
+func (s *setup) showUnits(known []client.ListedBalai) {
 	s.heading(s.T("Nama balai, untuk surat dan rujukan", "The name of the balai, for letters and referrals"))
-	slices.SortFunc(all.Items, func(a, b client.ListedBalai) int { return a.Profile.Sentra - b.Profile.Sentra })
-	for _, b := range all.Items {
-		if b.Profile.Sentra != 0 && !b.Connected {
-			s.Tell("%2d  %s, %s", b.Profile.Sentra, b.Profile.Name, b.Location)
+	for _, unit := range directory.Sentras() {
+		if !slices.ContainsFunc(known, func(b client.ListedBalai) bool { return b.Connected && b.Profile.Sentra == unit.No }) {
+			s.Tell("%2d  %s, %s", unit.No, unit.Name, unit.Location)
 		}
 	}
-	return nil
 }
 
-func (s *setup) identify(ctx context.Context, answer string) error {
-	id := client.BalaiIdentity{Name: answer, Region: s.in.region}
+func (s *setup) identityOf(answer string) client.BalaiIdentity {
+	id := client.BalaiIdentity{Name: answer, Region: cmp.Or(s.chosenRegion, s.in.region)}
 	if number, err := strconv.Atoi(answer); err == nil {
 		id.Sentra, id.Name = number, ""
 	}
+	return id
+}
+
+func (s *setup) identify(ctx context.Context, answer string) error {
+	id := s.identityOf(answer)
 	own, err := s.api.IdentifyBalai(ctx, id)
 	if lacksRegion(err) && s.atTerminal() {
-		question := s.T("Nama itu tidak ada di daftar. Kabupaten atau kotanya", "That name is not in the list. Its regency or city")
-		if id.Region, err = s.Ask("region", question); err != nil {
+		if id.Region, err = s.Ask("region", s.regionQuestion()); err != nil {
 			return err
 		}
 		own, err = s.api.IdentifyBalai(ctx, id)
@@ -66,6 +86,7 @@ func (s *setup) identify(ctx context.Context, answer string) error {
 	if err == nil {
 		s.hasChanged = true
 		s.Tell(s.T("Balai ini bernama %s.", "This balai is called %s."), format.Plain(own.Name))
+		handoffcmd.New(s.App).WarnOfZone(own)
 	}
 	return err
 }

@@ -109,6 +109,13 @@ func (s *setup) createNode(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	if !s.in.restored {
+		zone, err := s.zoneFlag()
+		if err != nil {
+			return err
+		}
+		args = append(args, zone...)
+	}
 	if err := s.saveSettingsOutside(); err != nil {
 		return err
 	}
@@ -175,7 +182,7 @@ func (s *setup) prepareInit() ([]string, error) {
 		s.Tell("%s", s.Paint(terminal.Amber, s.T("Semua admin pusat harus menandatangani, jadi satu kunci yang hilang menghentikan semua keputusan.",
 			"All officers have to sign, so one lost key stops all decisions.")))
 	}
-	args := append([]string{"init"}, s.passOn("code", "zone", "k")...)
+	args := append([]string{"init"}, s.passOn("code", "k")...)
 	for _, file := range s.in.officers {
 		args = append(args, "--officer="+file)
 	}
@@ -189,7 +196,7 @@ func (s *setup) prepareJoin() ([]string, error) {
 	if err := s.Need(&s.in.invited, "invitation", s.T("Berkas undangan, atau teksnya", "File of the invitation, or its text")); err != nil {
 		return nil, err
 	}
-	return append([]string{"join", s.invitationArgument()}, s.passOn("zone")...), s.askStaffAddress()
+	return []string{"join", s.invitationArgument()}, s.askStaffAddress()
 }
 
 func (s *setup) prepareRestore() (args []string, err error) {

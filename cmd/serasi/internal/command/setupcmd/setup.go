@@ -55,6 +55,10 @@ type setup struct {
 	todo        []task
 	adminLink   *client.AccountLink // set while the IT admin has yet to connect an authenticator app; api is nil then
 	unconfirmed string              // the public half of a recovery key that waits for the head
+
+	// The balai is chosen before the node is made, which takes its time zone from it.
+	wasAskedName             bool
+	chosenName, chosenRegion string
 }
 
 func (a Commands) SetupCommand() *cobra.Command {
@@ -82,7 +86,7 @@ func (s *setup) addFlags(cmd *cobra.Command) {
 	f.BoolVar(&s.in.first, "first", false, s.T("ini balai pertama sebuah federasi", "this is the first balai of a federation"))
 	f.BoolVar(&s.in.restored, "restore", false, s.T("pulihkan balai yang servernya hilang", "restore a balai whose server is lost"))
 	f.String("code", "", s.T("balai pertama: kodenya, mis. SRK", "first balai: its code, such as SRK"))
-	f.String("zone", "", "WIB, WITA, WIT")
+	f.String("zone", "", s.T("WIB, WITA, WIT (bawaan: zona --balai)", "WIB, WITA, WIT (default: that of --balai)"))
 	f.StringVar(&s.in.balai, "balai", "", s.T("nama balai ini, mis. Kartini", "name of this balai, such as Kartini"))
 	f.StringVar(&s.in.region, "region", "",
 		s.T("kabupaten atau kota, untuk balai di luar daftar kementerian", "regency or city, for a balai outside the ministry's list"))
