@@ -23,7 +23,7 @@ import (
 
 // madeByFile, in the data folder, lets a repeat of init, join or restore recognise its own work. It is outside the
 // database, so that reading it needs neither the root key nor a stopped node. Without it, a repeat is refused.
-const madeByFile = "made-by"
+const madeByFile = "made-by-1.json"
 
 type madeBy struct {
 	Command string `json:"command"` // see commandDigest
