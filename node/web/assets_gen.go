@@ -50,7 +50,7 @@ var PartFiles = map[string]string{
 	"route.css":         "/aset/app-route.89a13956056d.css",
 	"scan.css":          "/aset/app-scan.688936e8c400.css",
 	"selection.css":     "/aset/app-selection.6a30587d1f37.css",
-	"servermap.css":     "/aset/app-servermap.0872209dd01a.css",
+	"servermap.css":     "/aset/app-servermap.8abc86bf2756.css",
 	"settings.css":      "/aset/app-settings.2a79b7b11768.css",
 	"sheet.css":         "/aset/app-sheet.983ebfe5c6e6.css",
 	"shrink.js":         "/aset/app-shrink.3c4b6a49acbc.js",
