@@ -10,6 +10,7 @@ import (
 	"sync"
 	"time"
 
+	"serasi/node/domain"
 	"serasi/replication"
 )
 
@@ -109,11 +110,11 @@ func (s *repeats) note(key string, now time.Time) (skipped int, isDue bool) {
 		r = &repeat{}
 		s.all[key] = r
 	}
-	if now.Sub(r.came) >= forgetRepeatsAfter {
+	if domain.Elapsed(now, r.came) >= forgetRepeatsAfter {
 		r.count, r.pause = 0, 0
 	}
 	r.came = now
-	if now.Sub(r.logged) < r.pause {
+	if domain.Elapsed(now, r.logged) < r.pause {
 		r.skipped++
 		return 0, false
 	}

@@ -22,7 +22,7 @@ func (r *runner) reload(n *server.Node, cfg *datadir.Config) {
 	}
 	if err != nil {
 		r.Tell("%s", r.T("Setelan tetap seperti semula:", "The settings stay as they were:"))
-		r.TellError(err)
+		_ = r.TellError(err) // the node goes on, so no exit code follows
 		return
 	}
 	live, restart := r.now.Changed(next.Reading)
