@@ -342,7 +342,7 @@ func TestABoxKeepsADraftOrAsksAndCutsNothing(t *testing.T) {
 	family.visit("/adu")
 	pasted := strings.Repeat("panjang ", 2000)
 	family.fill("need", pasted)
-	family.see("Persingkat tulisan ini")
+	family.awaitWords("Persingkat tulisan ini")
 	family.hit("document.querySelector('main button.main')", "the main button")
 	family.waitFor("the box to keep all", "document.activeElement.value === "+quote(pasted))
 	family.fill("need", "Tolong ibu saya.")
