@@ -159,7 +159,7 @@ func (cs *Cases) addDocument(ctx context.Context, by domain.Actor, id domain.Cas
 			return err
 		}
 		if same, found := domain.First(lost, func(l domain.Document) bool { return l.Digest == d.Digest }); found {
-			err := lostdocs.Recover(f.file(), &same, d.Blob)
+			err := lostdocs.Recover(f, &same, d.Blob)
 			d = same
 			return errors.Join(err, f.save(true))
 		}

@@ -158,7 +158,7 @@ func (cs *Cases) caseForBundle(tx domain.Tx, b Bundle, a Arrival) (*caseTx, bool
 		Opened: f.now,
 		Source: domain.FromBalai,
 	}
-	if err := f.numbers.Number(f.file()); err != nil {
+	if err := f.numbers.Number(f); err != nil {
 		return nil, false, err
 	}
 	return f, true, nil

@@ -105,10 +105,10 @@ func (f *caseTx) undoDeath() error {
 			return err
 		}
 	}
-	if err := casewrite.Of(f.file()).Drop(f.c, askAfterMistake); err != nil {
+	if err := casewrite.Of(f).Drop(f.c, askAfterMistake); err != nil {
 		return err
 	}
-	return casewrite.Of(f.file()).Ask(askAfterMistake, askAfterMistake)
+	return casewrite.Of(f).Ask(askAfterMistake, askAfterMistake)
 }
 
 // dropTasksAboutDeath also drops the request to confirm it, which has been answered.

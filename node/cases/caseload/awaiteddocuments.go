@@ -57,12 +57,12 @@ func (m *merger) completeDocument(have, sent domain.Document) error {
 	}
 	if blob, enclosed := m.blobs[sent.ID]; enclosed {
 		m.added = true
-		return lostdocs.Recover(m.file(), &have, blob)
+		return lostdocs.Recover(m, &have, blob)
 	}
 	if sent.Sender == "" || have.Awaited && sent.Awaited { // a sender that waits too may be waiting for this balai
 		return nil
 	}
-	_, hasTask, err := lostdocs.TaskFor(m.file(), have)
+	_, hasTask, err := lostdocs.TaskFor(m, have)
 	if err != nil {
 		return err
 	}

@@ -89,7 +89,7 @@ func (f *caseTx) followAbsence(stay *stayRecord) error {
 		if err := saveVersion(f, table.Stays, stay, stay.Version, stay.Data.WithAbsence(*away)); err != nil {
 			return err
 		}
-		return casewrite.Of(f.file()).Ask(absenceMatter(*away), askIfBack)
+		return casewrite.Of(f).Ask(absenceMatter(*away), askIfBack)
 	})
 }
 
@@ -118,11 +118,11 @@ func (f *caseTx) knownAbsence() (*care.Absence, error) {
 // askHiddenCasesAboutAbsence tells the lead of a confidential case that its absence cannot show at the bed of this case.
 func (f *caseTx) askHiddenCasesAboutAbsence() error {
 	return f.eachOtherAbsence(func(other *caseTx, stay stayRecord) error {
-		if f.file().Knows(f.c, other.c) {
+		if f.Knows(f.c, other.c) {
 			return nil
 		}
 		return versions{other}.keep(changeJoining, allRowsOf(table.Tasks), func() error {
-			return casewrite.Of(other.file()).Ask(absenceMatter(*stay.Data.NowAway()), askToPassOnAbsence)
+			return casewrite.Of(other).Ask(absenceMatter(*stay.Data.NowAway()), askToPassOnAbsence)
 		})
 	})
 }
@@ -133,7 +133,7 @@ func (f *caseTx) shareReturn(returned care.Stay) error {
 		return nil
 	}
 	back := returned.Away[len(returned.Away)-1]
-	if err := casewrite.Of(f.file()).Drop(f.c, absenceMatter(back)); err != nil {
+	if err := casewrite.Of(f).Drop(f.c, absenceMatter(back)); err != nil {
 		return err
 	}
 	now := f.now.In(f.cfg.Zone)
@@ -148,7 +148,7 @@ func (f *caseTx) shareReturn(returned care.Stay) error {
 		if err != nil {
 			return err
 		}
-		if err := casewrite.Of(other.file()).Drop(other.c, absenceMatter(away)); err != nil {
+		if err := casewrite.Of(other).Drop(other.c, absenceMatter(away)); err != nil {
 			return err
 		}
 		return other.recordAsNode(ofStay)
@@ -171,7 +171,7 @@ func (f *caseTx) eachOtherAbsence(do func(other *caseTx, stay stayRecord) error)
 		if err != nil {
 			return err
 		}
-		if stay.Data.NowAway() == nil || !f.file().Knows(c, f.c) {
+		if stay.Data.NowAway() == nil || !f.Knows(c, f.c) {
 			continue
 		}
 		if err := do(other, stay); err != nil {

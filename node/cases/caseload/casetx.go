@@ -36,7 +36,8 @@ const (
 	ofSecrecy   = "secrecy"
 )
 
-// caseTx is one case inside one transaction.
+// caseTx is one case inside one transaction. Every write to a case goes through it; the packages below this one
+// get it as a casewrite.File.
 type caseTx struct {
 	*Cases
 	tx  domain.Tx

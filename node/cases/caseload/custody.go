@@ -281,7 +281,7 @@ func (cs *Cases) TakeOver(tx domain.Tx, id domain.CaseID, h domain.HandoffID, ep
 	case l.Stage != linkArriving:
 		return f.c, cs.mustHaveBeen(tx, f.c, h, linkReceived)
 	}
-	if err := f.numbers.Register(f.file()); err != nil {
+	if err := f.numbers.Register(f); err != nil {
 		return f.c, err
 	}
 	t := custodyMove{
@@ -322,7 +322,7 @@ func (cs *Cases) TakeBack(tx domain.Tx, id domain.CaseID, h domain.HandoffID, ep
 	if err != nil {
 		return domain.Case{}, err
 	}
-	if err := f.numbers.Register(f.file()); err != nil {
+	if err := f.numbers.Register(f); err != nil {
 		return f.c, err
 	}
 	t := custodyMove{

@@ -64,7 +64,7 @@ func (f *caseTx) tryEventDay(day domain.Day) ([]domain.Fault, error) {
 			Words: "is before what was written down of the case until then; correct the day of that first",
 		}}, nil
 	}
-	f.at = f.file().OnDay(day, last)
+	f.at = f.OnDay(day, last)
 	return nil, err
 }
 
@@ -156,5 +156,5 @@ func (f *caseTx) redateEnding(was, day domain.Day) error {
 type stepRow = timeline.Row
 
 func (f *caseTx) timeline() timeline.Timeline {
-	return timeline.Timeline{File: f.file(), EndMoved: f.redateEnding}
+	return timeline.Timeline{File: f, EndMoved: f.redateEnding}
 }

@@ -188,7 +188,7 @@ func (f *caseTx) askToConfirmDeath(report string) error {
 	if f.c.Died != "" {
 		return nil
 	}
-	return casewrite.Of(f.file()).Ask(askToConfirm+report, askToConfirm)
+	return casewrite.Of(f).Ask(askToConfirm+report, askToConfirm)
 }
 
 // spreadDeath brings the day of death of one case into all others of the person.

@@ -22,7 +22,7 @@ func (r Relative) staysOn(day domain.Day) bool {
 }
 
 func (f *caseTx) dependants() dependants.Notifier {
-	return dependants.Notifier{File: f.file(), RelationsOn: relationsOn}
+	return dependants.Notifier{File: f, RelationsOn: relationsOn}
 }
 
 func relationsOn(tx domain.Tx, id domain.CaseID, day domain.Day) (list []dependants.Relation, _ error) {

@@ -13,5 +13,5 @@
 // Read cases.go and casetx.go first, then open.go and edit.go. Care (care*.go) and
 // Forms (form*.go) follow the same pattern. custody.go, packet.go and adopt.go
 // serve node/referrals/handoff. Subjects such as drafts, numbers and withdrawals have packages of
-// their own below this one; casewriter.go is how they write to a case.
+// their own below this one; casefile.go is how they write to a case.
 package caseload

@@ -100,7 +100,7 @@ func (cs *Cases) leaveOneBed(tx domain.Tx, all []domain.Case) error {
 			if err := s.endStay(kept.from, "pindah kamar"); err != nil {
 				return err
 			}
-			return casewrite.Of(s.file()).Ask("second bed "+s.cfg.NewID(), askWhereSleeps)
+			return casewrite.Of(s).Ask("second bed "+s.cfg.NewID(), askWhereSleeps)
 		})
 		if err != nil {
 			return err
@@ -138,7 +138,7 @@ func (f *caseTx) askWhichGoesOn(all []domain.Case, reopened bool) error {
 	slices.SortFunc(open, func(a, b domain.Case) int { return cmp.Compare(a.Number, b.Number) })
 	compete := func(a, b domain.Case) bool { return reopened || a.Person != b.Person }
 	return feature.Doubles(f.tx, open, func(c domain.Case) domain.Case { return c }, compete, func(c, first domain.Case) error {
-		return casewrite.Of(f.file()).AskIn(c.ID, twoCases(first), fmt.Sprintf(askWhichGoesOn, first.Number))
+		return casewrite.Of(f).AskIn(c.ID, twoCases(first), fmt.Sprintf(askWhichGoesOn, first.Number))
 	})
 }
 
@@ -147,10 +147,10 @@ func twoCases(other domain.Case) string { return "also " + other.Handle }
 func (f *caseTx) dropAsksBetween(these, those []domain.Case) error {
 	for _, a := range these {
 		for _, b := range those {
-			if err := casewrite.Of(f.file()).Drop(a, twoCases(b)); err != nil {
+			if err := casewrite.Of(f).Drop(a, twoCases(b)); err != nil {
 				return err
 			}
-			if err := casewrite.Of(f.file()).Drop(b, twoCases(a)); err != nil {
+			if err := casewrite.Of(f).Drop(b, twoCases(a)); err != nil {
 				return err
 			}
 		}
@@ -187,7 +187,7 @@ func (f *caseTx) fitStay(r *care.Record[care.Stay]) error {
 	switch {
 	case err != nil || len(housed) == 0:
 		return err
-	case slices.ContainsFunc(housed, func(c domain.Case) bool { return f.file().Knows(f.c, c) }):
+	case slices.ContainsFunc(housed, func(c domain.Case) bool { return f.Knows(f.c, c) }):
 		return errHasOtherBed
 	}
 	return raise(f, feature.Joined{Cases: [2]domain.Case{f.c, housed[0]}})

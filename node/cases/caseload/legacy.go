@@ -235,7 +235,7 @@ func (cs *Cases) Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark 
 	if err := f.withdrawDoubles(); err != nil {
 		return "", err
 	}
-	if err := f.numbers.Cancel(f.file(), "impor dibatalkan"); err != nil {
+	if err := f.numbers.Cancel(f, "impor dibatalkan"); err != nil {
 		return "", err
 	}
 	for t, row := range map[table.Name]string{table.Cases: string(id), table.Persons: string(c.Person)} {

@@ -48,7 +48,7 @@ func (cs *Cases) ReportDouble(tx domain.Tx, older, newer domain.CaseID) error {
 	if _, err := f.judge(second, domain.Judgement{Verdict: domain.Undecided, At: f.now}); err != nil {
 		return err
 	}
-	return casewrite.Of(f.file()).Ask(importedTwice(second), what)
+	return casewrite.Of(f).Ask(importedTwice(second), what)
 }
 
 func isPairKnown(tx domain.Tx, a, b domain.Case) (bool, error) {
@@ -65,10 +65,10 @@ func isPairKnown(tx domain.Tx, a, b domain.Case) (bool, error) {
 }
 
 func (f *caseTx) dropAskAboutDouble(other domain.Case) error {
-	if err := casewrite.Of(f.file()).Drop(f.c, importedTwice(other)); err != nil {
+	if err := casewrite.Of(f).Drop(f.c, importedTwice(other)); err != nil {
 		return err
 	}
-	f.file().TasksChanged(other.ID)
+	f.TasksChanged(other.ID)
 	return f.tx.Delete(table.Tasks, string(other.ID), casewrite.IDAbout(other, importedTwice(f.c))) // its tasks may be closed to the user
 }
 

@@ -203,7 +203,7 @@ func (cs *Cases) PassOnNews(tx domain.Tx, by domain.Actor, id domain.CaseID, row
 		}
 	}
 	if kinds := kindsOf(news); kinds != "" {
-		if err := casewrite.Of(f.file()).Ask(matterOf(news), "Daftar yang diimpor memuat hal baru: "+kinds+". "+advice); err != nil {
+		if err := casewrite.Of(f).Ask(matterOf(news), "Daftar yang diimpor memuat hal baru: "+kinds+". "+advice); err != nil {
 			return err
 		}
 	}

@@ -306,10 +306,10 @@ func (f *caseTx) saveNew() error {
 	if err := restorestate.NotBehind(f.tx); err != nil {
 		return err
 	}
-	if err := f.numbers.Number(f.file()); err != nil {
+	if err := f.numbers.Number(f); err != nil {
 		return err
 	}
-	if err := f.numbers.Register(f.file()); err != nil {
+	if err := f.numbers.Register(f); err != nil {
 		return err
 	}
 	return f.save(true)

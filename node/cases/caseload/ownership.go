@@ -204,5 +204,5 @@ func (r *removal) askToCompare() error {
 	if !needsCall {
 		return nil
 	}
-	return casewrite.Of(r.file()).Ask(askAfterBuiltOn+r.of.ID, askAfterBuiltOn)
+	return casewrite.Of(r).Ask(askAfterBuiltOn+r.of.ID, askAfterBuiltOn)
 }

@@ -235,12 +235,12 @@ func (f *caseTx) askToPassOn(c domain.Case, what string) error {
 		return err
 	}
 	for _, other := range p.Hidden() {
-		if other.State == domain.HandedOver || !f.file().Knows(other.Case, c) {
+		if other.State == domain.HandedOver || !f.Knows(other.Case, c) {
 			continue
 		}
 		holds, err := p.only(other.Case).holdsProtection()
 		if err == nil && holds {
-			err = casewrite.Of(f.file()).AskIn(other.ID, "pass on "+c.Handle+string(c.Handoff), what)
+			err = casewrite.Of(f).AskIn(other.ID, "pass on "+c.Handle+string(c.Handoff), what)
 		}
 		if err != nil {
 			return err

@@ -429,5 +429,5 @@ func (r *removal) askAboutEnding() error {
 	if !toldOfEnding || r.c.State == domain.HandedOver {
 		return nil
 	}
-	return casewrite.Of(r.file()).Ask(askAfterEnding+r.of.ID, askAfterEnding)
+	return casewrite.Of(r).Ask(askAfterEnding+r.of.ID, askAfterEnding)
 }

@@ -239,7 +239,7 @@ func (r *removal) askAboutMergedAllergies() error {
 	if !slices.ContainsFunc(lists, func(list json.RawMessage) bool { return len(textsAt(list, "data.replaces")) > 0 }) {
 		return err
 	}
-	return casewrite.Of(r.file()).Ask(askAfterAllergy+r.of.ID, askAfterAllergy)
+	return casewrite.Of(r).Ask(askAfterAllergy+r.of.ID, askAfterAllergy)
 }
 
 func (f *caseTx) shareRetraction(fact feature.Retracted) error {

@@ -13,7 +13,7 @@ func (f *caseTx) stageWork() stagework.Reader {
 		decision, found, err := f.otherBasis()
 		return decision.At, found, err
 	}
-	return stagework.Reader{File: f.file(), NewConsent: f.newConsent, OtherBasis: otherBasis, FilledDomains: f.filledDomains}
+	return stagework.Reader{File: f, NewConsent: f.newConsent, OtherBasis: otherBasis, FilledDomains: f.filledDomains}
 }
 
 func (f *caseTx) filledDomains(s forms.Sheet, latest map[string]forms.Answer) (int, error) {

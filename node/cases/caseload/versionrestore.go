@@ -321,10 +321,10 @@ func (v versions) restoreIfUntouched(row keptRow, of KeptChange, why string) err
 	case !f.c.InCare() || f.c.Died != "":
 		return nil
 	}
-	return casewrite.Of(f.file()).Ask(askForBed+of.ID, askForBed)
+	return casewrite.Of(f).Ask(askForBed+of.ID, askForBed)
 }
 
 // sayUnknown tells the lead that a state of an earlier release was taken back, and what it replaced could not be.
 func (v versions) sayUnknown() error {
-	return casewrite.Of(v.f.file()).Ask(askAfterUnknown+v.f.cfg.NewID(), askAfterUnknown)
+	return casewrite.Of(v.f).Ask(askAfterUnknown+v.f.cfg.NewID(), askAfterUnknown)
 }

@@ -14,7 +14,7 @@ func (f *caseTx) withdrawals() withdrawals.Recorder {
 		_, news := ProgressRecipient(c)
 		return news
 	}
-	return withdrawals.Recorder{File: f.file(), Facts: f.cfg.Facts, IsForNews: isForNews, HoldsData: f.holdsData}
+	return withdrawals.Recorder{File: f, Facts: f.cfg.Facts, IsForNews: isForNews, HoldsData: f.holdsData}
 }
 
 // holdsData reports whether a balai is told by a transfer that is under way, and

@@ -87,31 +87,31 @@ func (c *Counter) Write(tx domain.Tx) error {
 
 // Number gives the case the next number of the year. It needs no other node.
 func (c *Counter) Number(f casewrite.File) error {
-	n, err := c.load(f.Tx)
+	n, err := c.load(f.Tx())
 	if err != nil {
 		return err
 	}
-	year := yearOf(f.Now, f.Zone)
+	year := yearOf(f.Now(), f.Zone())
 	n.Numbers[year]++
-	f.Case.Number = fmt.Sprintf("%s-%s-%05d", f.Balai, year, n.Numbers[year])
+	f.Case().Number = fmt.Sprintf("%s-%s-%05d", f.Balai(), year, n.Numbers[year])
 	return nil
 }
 
 // Register enters the case in the register of the year, whose numbers have no
 // gaps. A case that has a number keeps it.
 func (c *Counter) Register(f casewrite.File) error {
-	if f.Case.Register != "" {
+	if f.Case().Register != "" {
 		return nil
 	}
-	n, err := c.load(f.Tx)
+	n, err := c.load(f.Tx())
 	if err != nil {
 		return err
 	}
-	year := yearOf(f.Now, f.Zone)
+	year := yearOf(f.Now(), f.Zone())
 	n.Registers[year]++
-	f.Case.Register = registerNumber(year, n.Registers[year])
-	row := registerRow{Number: f.Case.Register, Case: f.Case.ID, At: f.Now}
-	return f.Tx.Put(table.Numbers, domain.NodeOwner, row.Number, row)
+	f.Case().Register = registerNumber(year, n.Registers[year])
+	row := registerRow{Number: f.Case().Register, Case: f.Case().ID, At: f.Now()}
+	return f.Tx().Put(table.Numbers, domain.NodeOwner, row.Number, row)
 }
 
 // CountStates keeps the count of cases by state; 0 is a case that is new.
@@ -132,16 +132,16 @@ func (c *Counter) CountStates(tx domain.Tx, was, is domain.State) error {
 
 // Cancel takes a case that is being removed out of the count, and leaves its register number as cancelled.
 func (c *Counter) Cancel(f casewrite.File, reason string) error {
-	row := registerRow{Number: f.Case.Register, At: f.Now, Cancelled: reason}
-	if err := f.Tx.Put(table.Numbers, domain.NodeOwner, row.Number, row); err != nil {
+	row := registerRow{Number: f.Case().Register, At: f.Now(), Cancelled: reason}
+	if err := f.Tx().Put(table.Numbers, domain.NodeOwner, row.Number, row); err != nil {
 		return err
 	}
-	n, err := c.load(f.Tx)
+	n, err := c.load(f.Tx())
 	if err != nil {
 		return err
 	}
-	n.States[f.Case.State.String()]--
-	return c.Write(f.Tx)
+	n.States[f.Case().State.String()]--
+	return c.Write(f.Tx())
 }
 
 // States returns how many cases are in each state.

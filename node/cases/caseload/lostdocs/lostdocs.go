@@ -73,11 +73,11 @@ func (s Service) MarkLostDocuments(ctx context.Context, hasBlob func(name string
 				return err
 			}
 			return f.Save(true)
-		case d.Sender != "" && f.Case.State != domain.HandedOver:
+		case d.Sender != "" && f.Case().State != domain.HandedOver:
 			d.Awaited = true
 			return f.Put(table.Documents, string(d.ID), d)
 		}
-		return markLost(f.Tx, d, f.Now)
+		return markLost(f.Tx(), d, f.Now())
 	})
 	return lost, errors.Join(err, failed)
 }
@@ -94,10 +94,10 @@ func (s Service) AskForLostDocuments(
 			var asked []domain.Case
 			err := s.eachDocument(tx, some, func(f casewrite.File, d domain.Document) error {
 				_, exists, err := TaskFor(f, d)
-				if err != nil || exists || !IsLost(d) || f.Case.State == domain.HandedOver {
+				if err != nil || exists || !IsLost(d) || f.Case().State == domain.HandedOver {
 					return err
 				}
-				asked = append(asked, *f.Case)
+				asked = append(asked, *f.Case())
 				return s.addTask(f, d, uploaders[d.By])
 			})
 			if err != nil {
@@ -116,7 +116,7 @@ func (s Service) StillWanted(lost []LostDocument) (wanted []LostDocument, err er
 		for _, ref := range lost {
 			failed := s.eachDocument(tx, []LostDocument{ref}, func(f casewrite.File, d domain.Document) error {
 				task, _, err := TaskFor(f, d)
-				if IsLost(d) && f.Case.State != domain.HandedOver && task.Data.Done.IsZero() {
+				if IsLost(d) && f.Case().State != domain.HandedOver && task.Data.Done.IsZero() {
 					wanted = append(wanted, ref)
 				}
 				return err
@@ -151,7 +151,7 @@ func (s Service) GiveUpAwaited(tx domain.Tx, from domain.BalaiCode, docs []LostD
 		if !d.Awaited || d.Sender != from {
 			return nil
 		}
-		return markLost(tx, d, f.Now)
+		return markLost(tx, d, f.Now())
 	})
 }
 
@@ -161,11 +161,11 @@ func (s Service) AskForAwaitedDocuments(
 ) error {
 	asked := map[domain.CaseID]bool{}
 	return s.updateDocuments(ctx, docs, func(f casewrite.File, d domain.Document) error {
-		if !d.Awaited || asked[f.Case.ID] {
+		if !d.Awaited || asked[f.Case().ID] {
 			return nil
 		}
-		asked[f.Case.ID] = true
-		return request(f.Tx, f.Case.ID)
+		asked[f.Case().ID] = true
+		return request(f.Tx(), f.Case().ID)
 	})
 }
 
@@ -203,25 +203,25 @@ func (s Service) eachDocument(tx domain.Tx, refs []LostDocument, do func(casewri
 
 // taskID differs for each loss, so that a document that is lost twice is asked for twice.
 func taskID(f casewrite.File, d domain.Document) care.ID {
-	return care.ID(casewrite.RowID(*f.Case, d.Lost, "lost document "+string(d.ID)))
+	return care.ID(casewrite.RowID(*f.Case(), d.Lost, "lost document "+string(d.ID)))
 }
 
 // TaskFor returns the task that asks for a lost document.
 func TaskFor(f casewrite.File, d domain.Document) (task care.Record[care.Task], found bool, err error) {
-	found, err = f.Tx.Get(table.Tasks, string(f.Case.ID), string(taskID(f, d)), &task)
+	found, err = f.Tx().Get(table.Tasks, string(f.Case().ID), string(taskID(f, d)), &task)
 	return task, found, err
 }
 
 // addTask names the document by its time, because lists of tasks must not show what a title may say.
 func (s Service) addTask(f casewrite.File, d domain.Document, uploader domain.Actor) error {
 	task := f.NewTask(care.Task{
-		What: fmt.Sprintf("Unggah lagi dokumen yang hilang (diunggah %s)", d.At.In(f.Zone).Format("02-01-2006 15.04")),
+		What: fmt.Sprintf("Unggah lagi dokumen yang hilang (diunggah %s)", d.At.In(f.Zone()).Format("02-01-2006 15.04")),
 		Kind: care.DueTask,
-		Due:  f.Day(f.Now).Plus(lostDocumentDays),
+		Due:  f.Day(f.Now()).Plus(lostDocumentDays),
 	})
 	task.ID = taskID(f, d)
 	uploader.StepUp = true // the proof is asked for at the upload
-	may := func(act domain.Action) bool { return s.Gate.Check(f.Tx, uploader, act, f.Case) == nil }
+	may := func(act domain.Action) bool { return s.Gate.Check(f.Tx(), uploader, act, f.Case()) == nil }
 	if uploader.User != "" && may(domain.ReadCase) && may(domain.AddToCase) {
 		task.Data.For = uploader.User
 	}
@@ -235,7 +235,7 @@ func Recover(f casewrite.File, d *domain.Document, blob string) error {
 		return err
 	}
 	if found && task.Data.Done.IsZero() {
-		task.Data.Done, task.Data.DoneBy, task.Handoff = f.Now, f.By, f.OutgoingTransfer()
+		task.Data.Done, task.Data.DoneBy, task.Handoff = f.Now(), f.By(), f.OutgoingTransfer()
 		task.Version++
 		if err := f.PutTask(task); err != nil {
 			return err

@@ -86,11 +86,11 @@ func (u Upgrade) findWork(ctx context.Context, tx domain.Tx) (work []func(domain
 		eachRow(ctx, tx, table.Decisions, func(owner string, d domain.PairDecision) {
 			if d.Verdict == domain.SameOne && d.Why != u.WhyNewEpisode && owner == string(d.Cases[0]) {
 				inCase(owner, func(f casewrite.File) error {
-					other, err := domain.CaseOf(f.Tx, d.Cases[1])
+					other, err := domain.CaseOf(f.Tx(), d.Cases[1])
 					if err != nil {
 						return err
 					}
-					return feature.Raise(u.Facts, f.Tx, feature.Joined{Cases: [2]domain.Case{*f.Case, other}})
+					return feature.Raise(u.Facts, f.Tx(), feature.Joined{Cases: [2]domain.Case{*f.Case(), other}})
 				})
 			}
 		}),
@@ -107,46 +107,46 @@ func eachRow[T any](ctx context.Context, tx domain.Tx, t table.Name, see func(ow
 
 // noteOldClosingByDeath dates the knowledge by the step that closed the case.
 func (u Upgrade) noteOldClosingByDeath(f casewrite.File) error {
-	steps, err := stored.Rows[domain.Step](f.Tx, table.Steps, f.Case.ID)
-	if err != nil || !u.IsClosedByDeath(*f.Case) {
+	steps, err := stored.Rows[domain.Step](f.Tx(), table.Steps, f.Case().ID)
+	if err != nil || !u.IsClosedByDeath(*f.Case()) {
 		return err
 	}
-	noted := f.Case.Ended
+	noted := f.Case().Ended
 	for _, s := range steps {
 		if s.What == domain.WasClosed && s.Written.After(noted) {
 			noted = s.Written
 		}
 	}
-	return u.noteOldDeath(f, f.Day(f.Case.Ended), noted)
+	return u.noteOldDeath(f, f.Day(f.Case().Ended), noted)
 }
 
 // noteOldDeathInBed leaves a case alone that has ended for another reason: earlier releases had no other
 // way to say that it was a mistake.
 func (u Upgrade) noteOldDeathInBed(f casewrite.File, s care.Stay) error {
-	if !casewrite.IsResponsible(*f.Case) && !u.IsClosedByDeath(*f.Case) {
+	if !casewrite.IsResponsible(*f.Case()) && !u.IsClosedByDeath(*f.Case()) {
 		return nil
 	}
-	return u.noteOldDeath(f, s.Until, s.Until.Plus(1).In(f.Zone))
+	return u.noteOldDeath(f, s.Until, s.Until.Plus(1).In(f.Zone()))
 }
 
 // noteOldDeath asks instead if the person was seen alive afterwards: somebody reopened a case, opened
 // a new one, or gave them a bed.
 func (u Upgrade) noteOldDeath(f casewrite.File, day domain.Day, noted time.Time) error {
-	all, err := domain.CasesWithSecret(f.Tx, *f.Case)
-	if err != nil || f.Case.Died != "" && !u.IsClosedByDeath(*f.Case) {
+	all, err := domain.CasesWithSecret(f.Tx(), *f.Case())
+	if err != nil || f.Case().Died != "" && !u.IsClosedByDeath(*f.Case()) {
 		return err
 	}
 	for _, c := range all {
 		if alive, err := goesOnAfter(f, c, day); err != nil {
 			return err
-		} else if alive && f.Case.Died == "" {
-			if f.Knows(c, *f.Case) {
+		} else if alive && f.Case().Died == "" {
+			if f.Knows(c, *f.Case()) {
 				return casewrite.Of(f).AskIn(c.ID, u.AskToConfirm, u.AskToConfirm)
 			}
 			return casewrite.Of(f).Ask(u.AskToConfirm, u.AskToConfirm)
 		}
 	}
-	return u.NoteDeath(f.Tx, *f.Case, cmp.Or(f.Case.Died, day), noted)
+	return u.NoteDeath(f.Tx(), *f.Case(), cmp.Or(f.Case().Died, day), noted)
 }
 
 // goesOnAfter reports whether c, a case of the person of f, has gone on after a day.
@@ -154,17 +154,17 @@ func goesOnAfter(f casewrite.File, c domain.Case, day domain.Day) (bool, error) 
 	if !casewrite.IsResponsible(c) {
 		return false, nil
 	}
-	stays, err1 := care.RecordsOf[care.Stay](f.Tx, table.Stays, c.ID)
-	steps, err2 := stored.Rows[domain.Step](f.Tx, table.Steps, c.ID)
-	stay, hasBed := care.CurrentStay(stays, f.Balai)
+	stays, err1 := care.RecordsOf[care.Stay](f.Tx(), table.Stays, c.ID)
+	steps, err2 := stored.Rows[domain.Step](f.Tx(), table.Steps, c.ID)
+	stay, hasBed := care.CurrentStay(stays, f.Balai())
 	_, reopened := domain.First(steps, func(s domain.Step) bool { return s.What == domain.WasReopened && f.Day(s.At) >= day })
 	return reopened || f.Day(c.Opened) > day || hasBed && stay.Data.From > day, cmp.Or(err1, err2)
 }
 
 func (u Upgrade) leaveOneOldBed(f casewrite.File) error {
-	all, err := domain.CasesWithSecret(f.Tx, *f.Case)
+	all, err := domain.CasesWithSecret(f.Tx(), *f.Case())
 	if err != nil {
 		return err
 	}
-	return u.LeaveOneBed(f.Tx, all)
+	return u.LeaveOneBed(f.Tx(), all)
 }

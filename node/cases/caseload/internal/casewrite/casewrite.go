@@ -1,7 +1,7 @@
 // Package casewrite gives one case inside one transaction to the packages that each own a subject of the case file.
 //
 // Package caseload opens the transaction, checks access and writes the audit line. These packages do none of that,
-// and store rows only through the Writer.
+// and store rows only through the File.
 package casewrite
 
 import (
@@ -14,20 +14,26 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// A File is one case inside one transaction.
-type File struct {
-	Writer
-	Tx    domain.Tx
-	Case  *domain.Case  // as it shall be: the next Save stores a change
-	By    domain.UserID // empty: the node itself
-	Now   time.Time
-	Balai domain.BalaiCode
-	Zone  *time.Location
-	NewID func() string
-}
+// A File is one case inside one transaction, as the packages below caseload see it. Its only implementation is
+// the transaction type of package caseload, which these packages cannot name, because caseload imports them.
+type File interface {
+	Tx() domain.Tx
+	// Case is the case as it shall be: the next Save stores a change.
+	Case() *domain.Case
+	// By is the user who writes. It is empty for work of the node itself.
+	By() domain.UserID
+	Now() time.Time
+	Balai() domain.BalaiCode
+	Zone() *time.Location
+	NewID() string
 
-// A Writer stores the rows of one case, with all that follows from a write.
-type Writer interface {
+	// Day is the day of at at the balai.
+	Day(at time.Time) domain.Day
+	// OnDay is a moment of day after last: noon, so that it is the same day at every balai.
+	OnDay(day domain.Day, last time.Time) time.Time
+	// Knows reports whether something of one case of a person may show in their case c.
+	Knows(c, other domain.Case) bool
+
 	// Put stores a row under the case, and does not save the case.
 	Put(t table.Name, id string, row any) error
 	// Step adds a line to the history of the case.
@@ -52,23 +58,6 @@ type Writer interface {
 
 // A Loader returns a case for work of the node. The error is NotFound if it was erased.
 type Loader func(tx domain.Tx, id domain.CaseID) (File, error)
-
-// Day is the day of at at the balai.
-func (f File) Day(at time.Time) domain.Day { return domain.DayOf(at.In(f.Zone)) }
-
-// OnDay is a moment of day after last: noon, so that it is the same day at every balai.
-func (f File) OnDay(day domain.Day, last time.Time) time.Time {
-	if at := day.In(f.Zone).Add(12 * time.Hour); at.After(last) {
-		return at.UTC()
-	}
-	return last.Add(time.Nanosecond).UTC()
-}
-
-// Knows reports whether something of one case of a person may show in their case c.
-func (f File) Knows(c, other domain.Case) bool {
-	own, _ := c.OwnCases(f.Tx) // what cannot be read is not known
-	return other.Among(own)
-}
 
 // RowID is the same whenever c, as it stands, says the same words at the same time.
 func RowID(c domain.Case, at time.Time, words string) string {

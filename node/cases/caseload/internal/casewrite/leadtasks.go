@@ -24,13 +24,13 @@ type List struct{ File }
 func Of(f File) List { return List{f} }
 
 // Ask gives the lead a task for today, once for each matter.
-func (l List) Ask(matter, what string) error { return l.AskBy(matter, what, l.Day(l.Now)) }
+func (l List) Ask(matter, what string) error { return l.AskBy(matter, what, l.Day(l.Now())) }
 
 // AskBy is Ask for any day.
 func (l List) AskBy(matter, what string, due domain.Day) error {
 	task := l.NewTask(care.Task{What: what, Kind: care.DueTask, Due: due})
-	task.ID, task.By = care.ID(IDAbout(*l.Case, matter)), ""
-	if asked, err := l.Tx.Get(table.Tasks, string(l.Case.ID), string(task.ID), new(struct{})); err != nil || asked {
+	task.ID, task.By = care.ID(IDAbout(*l.Case(), matter)), ""
+	if asked, err := l.Tx().Get(table.Tasks, string(l.Case().ID), string(task.ID), new(struct{})); err != nil || asked {
 		return err
 	}
 	return l.SaveTask(task)
@@ -48,9 +48,9 @@ func (l List) AskIn(id domain.CaseID, matter, what string) error {
 // Drop removes the task about a matter from a case, which is not the worse for having none.
 func (l List) Drop(c domain.Case, matter string) error {
 	id := IDAbout(c, matter)
-	if asked, err := l.Tx.Get(table.Tasks, string(c.ID), id, new(struct{})); err != nil || !asked {
+	if asked, err := l.Tx().Get(table.Tasks, string(c.ID), id, new(struct{})); err != nil || !asked {
 		return err
 	}
 	l.TasksChanged(c.ID)
-	return l.Tx.Delete(table.Tasks, string(c.ID), id)
+	return l.Tx().Delete(table.Tasks, string(c.ID), id)
 }

@@ -52,7 +52,7 @@ type dependant struct {
 
 // notedIn returns the dependants who were noted in one case of the person, secret ones too.
 func (n Notifier) notedIn(own domain.Case) (list []dependant, err error) {
-	rows, err := n.RelationsOn(n.Tx, own.ID, cmp.Or(own.Died, n.Day(n.Now)))
+	rows, err := n.RelationsOn(n.Tx(), own.ID, cmp.Or(own.Died, n.Day(n.Now())))
 	// A guardian who is a grandmother too is missed as the guardian.
 	wards := slices.DeleteFunc(slices.Clone(rows), func(r Relation) bool { return r.Kind != "ward" })
 	others := slices.DeleteFunc(rows, func(r Relation) bool { return r.Kind == "ward" })
@@ -60,11 +60,11 @@ func (n Notifier) notedIn(own domain.Case) (list []dependant, err error) {
 		if carerWords[r.Kind] == "" || !r.Holds {
 			continue
 		}
-		noted, err := domain.CaseOf(n.Tx, r.Other)
+		noted, err := domain.CaseOf(n.Tx(), r.Other)
 		if errors.Is(err, domain.NotFound) {
 			continue // erased since
 		}
-		all, also := domain.CasesWithSecret(n.Tx, noted)
+		all, also := domain.CasesWithSecret(n.Tx(), noted)
 		if err = cmp.Or(err, also); err != nil {
 			return nil, err
 		}
@@ -84,27 +84,27 @@ func (n Notifier) notedIn(own domain.Case) (list []dependant, err error) {
 
 func (n Notifier) isInAftercare(c domain.Case) bool {
 	return c.State == domain.Closed && care.NeedsAftercare(c.Reason) &&
-		n.Day(n.Now) <= n.Day(c.Ended).Months(slices.Max(care.AftercareMonths))
+		n.Day(n.Now()) <= n.Day(c.Ended).Months(slices.Max(care.AftercareMonths))
 }
 
-func (n Notifier) lossMatter() string { return "death of " + string(n.Case.Person) }
+func (n Notifier) lossMatter() string { return "death of " + string(n.Case().Person) }
 
 // AskAfterDeath tells the worker of each dependant of a death. If that would hint at a secret case,
 // and for a household whose members have no case, the worker of the dead is asked instead.
 func (n Notifier) AskAfterDeath() error {
-	list, err := n.notedIn(*n.Case)
+	list, err := n.notedIn(*n.Case())
 	if err != nil {
 		return err
 	}
-	members, err := care.RecordsOf[care.HouseholdMember](n.Tx, table.Members, n.Case.ID)
+	members, err := care.RecordsOf[care.HouseholdMember](n.Tx(), table.Members, n.Case().ID)
 	if err != nil {
 		return err
 	}
-	_, people := care.HouseholdOn(n.Case.Died, nil, members)
+	_, people := care.HouseholdOn(n.Case().Died, nil, members)
 	untold := people > 1 // one of them is the person
 	tasks := casewrite.Of(n.File)
 	for _, d := range list {
-		if !d.Covers(*n.Case) {
+		if !d.Covers(*n.Case()) {
 			untold = true
 			continue
 		}
@@ -112,7 +112,7 @@ func (n Notifier) AskAfterDeath() error {
 			return err
 		}
 	}
-	if !untold || n.Case.State == domain.HandedOver {
+	if !untold || n.Case().State == domain.HandedOver {
 		return nil
 	}
 	return tasks.Ask(AskForThoseLeft, AskForThoseLeft)
@@ -120,7 +120,7 @@ func (n Notifier) AskAfterDeath() error {
 
 // UndoDeath removes the tasks that AskAfterDeath has put into the cases of the dependants.
 func (n Notifier) UndoDeath() error {
-	list, err := n.notedIn(*n.Case)
+	list, err := n.notedIn(*n.Case())
 	if err != nil {
 		return err
 	}
@@ -135,19 +135,19 @@ func (n Notifier) UndoDeath() error {
 // AskAfterHandover tells the worker of each dependant that the person has left, and not for where.
 // Of a secret case only its own worker knows, whom caseload.Cases.StayBehind has told before.
 func (n Notifier) AskAfterHandover() error {
-	all, err := domain.CasesWithSecret(n.Tx, *n.Case)
-	if err != nil || n.Case.Died != "" {
+	all, err := domain.CasesWithSecret(n.Tx(), *n.Case())
+	if err != nil || n.Case().Died != "" {
 		return err
 	}
-	matter := "handover " + string(n.Case.Handoff)
+	matter := "handover " + string(n.Case().Handoff)
 	for _, episode := range all {
 		list, err := n.notedIn(episode)
 		if err != nil {
 			return err
 		}
 		for _, d := range list {
-			goesAlong := d.State == domain.OnOffer && d.To == n.Case.To
-			if !d.Covers(*n.Case) || !n.Knows(*n.Case, episode) || goesAlong {
+			goesAlong := d.State == domain.OnOffer && d.To == n.Case().To
+			if !d.Covers(*n.Case()) || !n.Knows(*n.Case(), episode) || goesAlong {
 				continue
 			}
 			if err := casewrite.Of(n.File).AskIn(d.ID, matter, fmt.Sprintf(askAfterLeaving, carerWords[d.kind])); err != nil {
@@ -162,11 +162,11 @@ func (n Notifier) AskAfterHandover() error {
 // person here, without a name. It counts only those whom the sender may read, and whose case is neither
 // secret nor restricted.
 func (n Notifier) NoteWhoStays() error {
-	sender, asked := n.Tx.(*domain.Reader)
+	sender, asked := n.Tx().(*domain.Reader)
 	if !asked { // the node follows an offer that was made before a restore
 		return nil
 	}
-	rows, err := n.RelationsOn(sender, n.Case.ID, n.Day(n.Now))
+	rows, err := n.RelationsOn(sender, n.Case().ID, n.Day(n.Now()))
 	counted := map[domain.CaseID]bool{}
 	for _, r := range rows {
 		other, readable, also := sender.Listed(domain.ReadCase, r.Other)
@@ -182,11 +182,11 @@ func (n Notifier) NoteWhoStays() error {
 		return err
 	}
 	note := domain.Note{
-		ID:   domain.NoteID(casewrite.IDAbout(*n.Case, "stay behind "+string(n.Case.Handoff))),
-		Case: n.Case.ID, At: n.Now, Written: n.Now,
-		Balai: n.Balai, Kind: "progress", Addendum: true, Handoff: n.Case.Handoff, Epoch: n.Case.Epoch, Version: 1,
+		ID:   domain.NoteID(casewrite.IDAbout(*n.Case(), "stay behind "+string(n.Case().Handoff))),
+		Case: n.Case().ID, At: n.Now(), Written: n.Now(),
+		Balai: n.Balai(), Kind: "progress", Addendum: true, Handoff: n.Case().Handoff, Epoch: n.Case().Epoch, Version: 1,
 		Text: fmt.Sprintf("Saat kasus ini dirujuk, %d orang yang bergantung padanya dilayani di %s. Bila tidak ikut pindah, tanyakan kondisinya ke sana.",
-			len(counted), n.Balai),
+			len(counted), n.Balai()),
 	}
 	return n.Put(table.Notes, string(note.ID), note)
 }

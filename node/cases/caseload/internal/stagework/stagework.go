@@ -117,21 +117,21 @@ func (rd Reader) All() (Work, error) {
 // Ahead reads the work that stageEnds asks for from the stage of the case on, or returns nil if the case
 // cannot move. Judging the forms costs more than the rest of a write, and only the first three stages need them.
 func (rd Reader) Ahead() (Work, error) {
-	if rd.Case.Stage <= domain.Access {
+	if rd.Case().Stage <= domain.Access {
 		return rd.All()
 	}
 	w := Work{}
 	if err := rd.readConsentWork(w); err != nil || !w.Has(domain.Agreed) {
 		return nil, err
 	}
-	if rd.Case.Stage == domain.Assessment {
-		sheets, err := stored.Rows[forms.Sheet](rd.Tx, table.FormSheets, rd.Case.ID)
+	if rd.Case().Stage == domain.Assessment {
+		sheets, err := stored.Rows[forms.Sheet](rd.Tx(), table.FormSheets, rd.Case().ID)
 		isSigned := func(s forms.Sheet) bool { return len(s.Signatures) > 0 }
 		if err != nil || !slices.ContainsFunc(sheets, isSigned) {
 			return nil, err
 		}
 	}
-	if rd.Case.Stage <= domain.Assessment {
+	if rd.Case().Stage <= domain.Assessment {
 		return rd.All()
 	}
 	if err := rd.readNoteWork(w); err != nil {
@@ -144,20 +144,20 @@ func (rd Reader) Ahead() (Work, error) {
 // goes, and what is lacking there. Where the case has been before, only new work counts: else a
 // case that somebody took back would run forward again with the next note.
 func (rd Reader) StagesAhead(w Work) (ends []Deed, lacks domain.Milestone, err error) {
-	steps, err := stored.Rows[domain.Step](rd.Tx, table.Steps, rd.Case.ID)
+	steps, err := stored.Rows[domain.Step](rd.Tx(), table.Steps, rd.Case().ID)
 	var furthest domain.Stage
 	var entered time.Time
 	for _, s := range steps {
 		if s.Dated() {
 			furthest = max(furthest, s.Stage)
 		}
-		if s.What == domain.WasMoved && s.Stage == rd.Case.Stage {
+		if s.What == domain.WasMoved && s.Stage == rd.Case().Stage {
 			entered = casewrite.Later(entered, cmp.Or(s.Written, s.At))
 		}
 	}
-	for stage := rd.Case.Stage; stage < domain.Monitoring; stage++ {
+	for stage := rd.Case().Stage; stage < domain.Monitoring; stage++ {
 		since := entered
-		if stage >= furthest || stage == domain.Agreement && stage != rd.Case.Stage { // a consent holds on
+		if stage >= furthest || stage == domain.Agreement && stage != rd.Case().Stage { // a consent holds on
 			since = time.Time{}
 		}
 		end, lacks := w.Ending(stage, since)
@@ -180,13 +180,13 @@ func agreesToService(c domain.Consent, at time.Time) bool {
 }
 
 func (rd Reader) readConsentWork(w Work) error {
-	list, err := disclosure.Consents(rd.Tx, *rd.Case)
+	list, err := disclosure.Consents(rd.Tx(), *rd.Case())
 	for _, c := range list {
 		written := c.At
 		if c.ID == rd.NewConsent {
-			written = rd.Now
+			written = rd.Now()
 		}
-		if agreesToService(c, rd.Now) {
+		if agreesToService(c, rd.Now()) {
 			w.add(domain.Agreed, c.At, written)
 		}
 	}
@@ -201,7 +201,7 @@ func (rd Reader) readConsentWork(w Work) error {
 }
 
 func (rd Reader) readNoteWork(w Work) error {
-	notes, err := noteindex.Of(rd.Tx, rd.Case.ID)
+	notes, err := noteindex.Of(rd.Tx(), rd.Case().ID)
 	if err != nil {
 		return err
 	}
@@ -223,11 +223,11 @@ func (rd Reader) readNoteWork(w Work) error {
 }
 
 func (rd Reader) readFormWork(w Work) error {
-	sheets, err := stored.Rows[forms.Sheet](rd.Tx, table.FormSheets, rd.Case.ID)
+	sheets, err := stored.Rows[forms.Sheet](rd.Tx(), table.FormSheets, rd.Case().ID)
 	if err != nil || len(sheets) == 0 {
 		return err
 	}
-	answers, err := stored.Rows[forms.Answer](rd.Tx, table.FormAnswers, rd.Case.ID)
+	answers, err := stored.Rows[forms.Answer](rd.Tx(), table.FormAnswers, rd.Case().ID)
 	if err != nil {
 		return err
 	}
@@ -271,7 +271,7 @@ func (rd Reader) readAssessmentWork(w Work, s forms.Sheet, latest map[string]for
 }
 
 func (rd Reader) readCareWork(w Work) error {
-	all, err := care.Read(rd.Tx, rd.Case.ID, table.Conferences, table.Plans, table.Services, table.Tasks)
+	all, err := care.Read(rd.Tx(), rd.Case().ID, table.Conferences, table.Plans, table.Services, table.Tasks)
 	if err != nil {
 		return err
 	}

@@ -34,8 +34,8 @@ type Timeline struct {
 
 // DatedSteps are the dated steps of this balai, oldest first.
 func (t Timeline) DatedSteps() ([]Row, error) {
-	rows, err := stored.Rows[Row](t.Tx, table.Steps, t.Case.ID)
-	rows = slices.DeleteFunc(rows, func(r Row) bool { return !r.Dated() || r.Balai != t.Balai })
+	rows, err := stored.Rows[Row](t.Tx(), table.Steps, t.Case().ID)
+	rows = slices.DeleteFunc(rows, func(r Row) bool { return !r.Dated() || r.Balai != t.Balai() })
 	slices.SortFunc(rows, func(a, b Row) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Stage, b.Stage)) })
 	return rows, err
 }
@@ -45,20 +45,20 @@ func (t Timeline) DatedSteps() ([]Row, error) {
 // moves it today: a note must not rewrite months that are over.
 func (t Timeline) TimesOfMoves(ends []stagework.Deed, lastSaved time.Time) ([]time.Time, error) {
 	rows, err := t.DatedSteps()
-	last := t.Case.Opened
+	last := t.Case().Opened
 	for _, r := range rows {
-		if !r.At.After(t.Now) {
+		if !r.At.After(t.Now()) {
 			last = casewrite.Later(last, r.At)
 		}
 	}
-	justSaved := ends[0].Written.After(lastSaved) || ends[0].Written.Equal(t.Now)
+	justSaved := ends[0].Written.After(lastSaved) || ends[0].Written.Equal(t.Now())
 	times, at := make([]time.Time, len(ends)), last
 	for i, end := range ends {
 		if at = casewrite.Later(at.Add(time.Nanosecond), end.At); !justSaved {
-			at = t.Now
+			at = t.Now()
 		}
-		latest := t.Now.Add(time.Duration(i + 1 - len(ends)))
-		times[i] = casewrite.Later(casewrite.Earlier(at, latest), casewrite.Earlier(last, t.Now)).UTC()
+		latest := t.Now().Add(time.Duration(i + 1 - len(ends)))
+		times[i] = casewrite.Later(casewrite.Earlier(at, latest), casewrite.Earlier(last, t.Now())).UTC()
 	}
 	return times, err
 }
@@ -95,8 +95,8 @@ func (t Timeline) giveWayToDay(step string, day domain.Day) error {
 	}
 	i := slices.IndexFunc(rows, func(r Row) bool { return r.ID == step || step == "" && r.What == domain.WasOpened })
 	before := rows[:max(i, 0)]
-	at := t.OnDay(day, lastByHand(before, time.Time{}, t.Now))
-	return t.GiveWay(before, casewrite.Earlier(at, t.Now.Add(-time.Microsecond)), rows[i+1:])
+	at := t.OnDay(day, lastByHand(before, time.Time{}, t.Now()))
+	return t.GiveWay(before, casewrite.Earlier(at, t.Now().Add(-time.Microsecond)), rows[i+1:])
 }
 
 // lastByHand is the time of the last of rows that did not follow the work, or else from. It leaves
@@ -119,11 +119,11 @@ func lastByHand(rows []Row, from, now time.Time) time.Time {
 // What a clock that ran ahead has written does not count, nor does a move that followed the work.
 func (t Timeline) LastStepTime(from time.Time) (time.Time, error) {
 	last := from
-	if last.After(t.Now) {
+	if last.After(t.Now()) {
 		last = time.Time{}
 	}
 	rows, err := t.DatedSteps()
-	return lastByHand(rows, last, t.Now), err
+	return lastByHand(rows, last, t.Now()), err
 }
 
 // Redate moves a step, or the opening if step is "", to a day that the caller has checked.
@@ -131,11 +131,11 @@ func (t Timeline) Redate(step string, day domain.Day) error {
 	if err := t.giveWayToDay(step, day); err != nil {
 		return err
 	}
-	all, err := stored.Rows[domain.Step](t.Tx, table.Steps, t.Case.ID)
+	all, err := stored.Rows[domain.Step](t.Tx(), table.Steps, t.Case().ID)
 	if err != nil {
 		return err
 	}
-	mine := slices.DeleteFunc(all, func(s domain.Step) bool { return !s.Dated() || s.Balai != t.Balai })
+	mine := slices.DeleteFunc(all, func(s domain.Step) bool { return !s.Dated() || s.Balai != t.Balai() })
 	if step == "" {
 		return t.redateOpening(day, mine)
 	}
@@ -145,19 +145,19 @@ func (t Timeline) Redate(step string, day domain.Day) error {
 // redateOpening corrects when the person came.
 func (t Timeline) redateOpening(day domain.Day, steps []domain.Step) error {
 	at := t.OnDay(day, time.Time{})
-	if at.After(t.Now) {
-		at = t.Now
+	if at.After(t.Now()) {
+		at = t.Now()
 	}
 	for _, s := range steps {
 		switch {
-		case s.What == domain.WasOpened || s.At.After(t.Now): // the opening moves too; a future step is itself wrong
+		case s.What == domain.WasOpened || s.At.After(t.Now()): // the opening moves too; a future step is itself wrong
 		case t.Day(s.At) < day:
 			return outOfOrder
 		case s.At.Before(at):
 			at = s.At
 		}
 	}
-	t.Case.Opened, t.Case.Clock = at, false
+	t.Case().Opened, t.Case().Clock = at, false
 	for _, s := range steps {
 		if s.What == domain.WasOpened {
 			return t.moveStep(s, at)
@@ -178,9 +178,9 @@ func (t Timeline) redateStep(steps []domain.Step, step string, day domain.Day) e
 	if i < 0 {
 		return domain.NotFound.Because("there is no such step whose day can be corrected here")
 	}
-	s, zone := steps[i], t.Zone
-	came := t.Day(t.Case.Opened)
-	if day < came && !t.Case.Opened.After(t.Now) && s.What != domain.WasReceived { // a file may come after its person
+	s, zone := steps[i], t.Zone()
+	came := t.Day(t.Case().Opened)
+	if day < came && !t.Case().Opened.After(t.Now()) && s.What != domain.WasReceived { // a file may come after its person
 		return outOfOrder
 	}
 	places := []time.Time{t.OnDay(day, time.Time{}), day.In(zone)}
@@ -191,7 +191,7 @@ func (t Timeline) redateStep(steps []domain.Step, step string, day domain.Day) e
 	}
 	for _, at := range places {
 		steps[i].At = at.UTC()
-		if !at.After(t.Now) && t.Case.ReachedBy(steps) {
+		if !at.After(t.Now()) && t.Case().ReachedBy(steps) {
 			return t.moveStep(s, steps[i].At)
 		}
 	}
@@ -209,27 +209,27 @@ func (t Timeline) moveStep(s domain.Step, at time.Time) error {
 		s.Arrived = time.Time{}
 	}
 	var row Row // its Changes stay: they may have to follow the case
-	if _, err := t.Tx.Get(table.Steps, string(t.Case.ID), s.ID, &row); err != nil {
+	if _, err := t.Tx().Get(table.Steps, string(t.Case().ID), s.ID, &row); err != nil {
 		return err
 	}
 	row.Step = s
 	if err := t.Put(table.Steps, s.ID, row); err != nil {
 		return err
 	}
-	if s.What == domain.WasReceived && at.Before(t.Case.Opened) {
-		t.Case.Opened = at
+	if s.What == domain.WasReceived && at.Before(t.Case().Opened) {
+		t.Case().Opened = at
 	}
-	if s.What != domain.WasClosed || !t.Case.Ended.Equal(was) {
+	if s.What != domain.WasClosed || !t.Case().Ended.Equal(was) {
 		return nil
 	}
-	t.Case.Ended = at
+	t.Case().Ended = at
 	return t.EndMoved(t.Day(was), t.Day(at))
 }
 
 // OwnWorkLedOn reports whether each move from a stage to that of the case followed the work of the caller.
 func (t Timeline) OwnWorkLedOn(byWork []Row, from domain.Stage) bool {
-	for stage := t.Case.Stage; stage > from; stage-- {
-		if !slices.ContainsFunc(byWork, func(r Row) bool { return r.Stage == stage && r.By == t.By }) {
+	for stage := t.Case().Stage; stage > from; stage-- {
+		if !slices.ContainsFunc(byWork, func(r Row) bool { return r.Stage == stage && r.By == t.By() }) {
 			return false
 		}
 	}
@@ -251,7 +251,7 @@ func (t Timeline) ConfirmMoves(byWork []Row, to domain.Stage, why string, at tim
 			return err
 		}
 	}
-	t.Case.Revision++ // its history has changed, and so it gets a new version as with any move
+	t.Case().Revision++ // its history has changed, and so it gets a new version as with any move
 	return t.TakeAsKnown(to, why)
 }
 

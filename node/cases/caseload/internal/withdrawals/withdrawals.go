@@ -31,7 +31,7 @@ type Recorder struct {
 
 // Withdraw ends c now, and with it all consents about the same matter. The caller saves the case.
 func (r Recorder) Withdraw(c *domain.Consent) error {
-	if err := r.EndConsent(c, r.Now); err != nil {
+	if err := r.EndConsent(c, r.Now()); err != nil {
 		return err
 	}
 	_, err := r.FollowAnswer(*c)
@@ -45,8 +45,8 @@ func (r Recorder) EndConsent(c *domain.Consent, at time.Time) error {
 	if c.At.After(at) { // the clock of a PC at the desk may have been ahead
 		c.Withdrawn = c.At
 	}
-	if r.Case.Handoff != "" {
-		c.Handoff = r.Case.Handoff
+	if r.Case().Handoff != "" {
+		c.Handoff = r.Case().Handoff
 	}
 	return r.Put(table.Consents, string(c.ID), *c)
 }
@@ -56,15 +56,15 @@ func (r Recorder) EndConsent(c *domain.Consent, at time.Time) error {
 //
 // Package disclosure would not count these consents anyway. But older nodes, restores and other balai go by each row.
 func (r Recorder) FollowAnswer(answer domain.Consent) (int, error) {
-	onFile, err := stored.Rows[domain.Consent](r.Tx, table.Consents, r.Case.ID)
+	onFile, err := stored.Rows[domain.Consent](r.Tx(), table.Consents, r.Case().ID)
 	if err != nil {
 		return 0, err
 	}
 	var ended []disclosure.CaseConsent
 	if !answer.Refused {
-		ended = append(ended, disclosure.CaseConsent{Case: *r.Case, Consent: answer})
+		ended = append(ended, disclosure.CaseConsent{Case: *r.Case(), Consent: answer})
 	}
-	saidNow := !answer.Withdrawn.Before(r.Now) // then all on file is earlier, whatever its time says
+	saidNow := !answer.Withdrawn.Before(r.Now()) // then all on file is earlier, whatever its time says
 	for _, c := range onFile {
 		stands := c.Withdrawn.IsZero() && (c.Until.IsZero() || c.Until.After(answer.Withdrawn))
 		if !stands || !answer.Concerns(c) || !saidNow && !answer.Overrules(c) {
@@ -73,10 +73,10 @@ func (r Recorder) FollowAnswer(answer domain.Consent) (int, error) {
 		if err := r.EndConsent(&c, answer.Withdrawn); err != nil {
 			return 0, err
 		}
-		ended = append(ended, disclosure.CaseConsent{Case: *r.Case, Consent: c})
+		ended = append(ended, disclosure.CaseConsent{Case: *r.Case(), Consent: c})
 	}
 	inThisCase := len(ended)
-	person, err := disclosure.Of(r.Tx, r.Case.ID)
+	person, err := disclosure.Of(r.Tx(), r.Case().ID)
 	if err != nil {
 		return 0, err
 	}
@@ -92,12 +92,12 @@ func (r Recorder) tellHolders(ended []disclosure.CaseConsent) error {
 		})
 		if isTold {
 			c = domain.Consent{ID: c.ID, At: c.At, Balai: c.Balai, Withdrawn: c.Withdrawn}
-		} else if one.Case.ID == r.Case.ID {
+		} else if one.Case.ID == r.Case().ID {
 			if err := r.NoteInHistory(c); err != nil {
 				return err
 			}
 		}
-		if err := feature.Raise(r.Facts, r.Tx, feature.Wish{Kind: feature.Withdrawal, Cases: []domain.Case{one.Case}, Consent: c}); err != nil {
+		if err := feature.Raise(r.Facts, r.Tx(), feature.Wish{Kind: feature.Withdrawal, Cases: []domain.Case{one.Case}, Consent: c}); err != nil {
 			return err
 		}
 	}
@@ -122,12 +122,12 @@ func (r Recorder) NoteInHistory(c domain.Consent) error {
 
 // AddTask gives the lead the three days of the law to do something. The caller saves the case.
 func (r Recorder) AddTask(what string) error {
-	due := r.Day(r.Now).Plus(withdrawalDays)
+	due := r.Day(r.Now()).Plus(withdrawalDays)
 	task := r.NewTask(care.Task{
 		What: what,
 		Kind: care.DueTask,
 		Due:  due,
-		For:  r.Case.Lead,
+		For:  r.Case().Lead,
 	})
 	return r.PutTask(task)
 }

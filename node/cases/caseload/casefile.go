@@ -1,0 +1,70 @@
+package caseload
+
+import (
+	"time"
+
+	"serasi/node/cases/caseload/internal/casewrite"
+	"serasi/node/domain"
+	"serasi/node/domain/care"
+	"serasi/node/domain/data/table"
+)
+
+// This file has the methods by which a caseTx is a casewrite.File. That interface documents them.
+
+func (f *caseTx) Tx() domain.Tx           { return f.tx }
+func (f *caseTx) Case() *domain.Case      { return &f.c }
+func (f *caseTx) By() domain.UserID       { return f.by }
+func (f *caseTx) Now() time.Time          { return f.now }
+func (f *caseTx) Balai() domain.BalaiCode { return f.cfg.Balai }
+func (f *caseTx) Zone() *time.Location    { return f.cfg.Zone }
+func (f *caseTx) NewID() string           { return f.cfg.NewID() }
+
+func (f *caseTx) Day(at time.Time) domain.Day { return f.day(at) }
+
+func (f *caseTx) OnDay(day domain.Day, last time.Time) time.Time {
+	if at := day.In(f.cfg.Zone).Add(12 * time.Hour); at.After(last) {
+		return at.UTC()
+	}
+	return last.Add(time.Nanosecond).UTC()
+}
+
+func (f *caseTx) Knows(c, other domain.Case) bool {
+	own, _ := c.OwnCases(f.tx) // what cannot be read is not known
+	return other.Among(own)
+}
+
+func (f *caseTx) Put(t table.Name, id string, row any) error { return put(f.tx, t, f.c.ID, id, row) }
+
+func (f *caseTx) Step(s domain.Step) error { return f.step(s) }
+
+func (f *caseTx) Save(touched bool) error { return f.save(touched) }
+
+func (f *caseTx) OutgoingTransfer() domain.HandoffID { return f.outgoingTransfer() }
+
+func (f *caseTx) NewTask(task care.Task) care.Record[care.Task] { return newRecord(f, task) }
+
+func (f *caseTx) PutTask(task care.Record[care.Task]) error {
+	return put(f.tx, table.Tasks, f.c.ID, string(task.ID), task)
+}
+
+func (f *caseTx) SaveTask(task care.Record[care.Task]) error { return saveRecord(f, table.Tasks, task) }
+
+func (f *caseTx) TasksChanged(id domain.CaseID) { f.tx.After(func() { f.waits.Changed(id) }) }
+
+func (f *caseTx) Other(id domain.CaseID) (casewrite.File, error) { return f.loadFile(f.tx, id) }
+
+// loadFile is a casewrite.Loader.
+func (cs *Cases) loadFile(tx domain.Tx, id domain.CaseID) (casewrite.File, error) {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil {
+		return nil, err
+	}
+	return f, nil
+}
+
+// Short names for what this package shares with the packages below it.
+var (
+	later         = casewrite.Later
+	isResponsible = casewrite.IsResponsible
+	idOfWords     = casewrite.RowID
+)
