@@ -1,5 +1,14 @@
 package caseload
 
+// This file changes the state of a case as a transfer proceeds. Package handoff calls each method inside its own
+// transaction, so the case and the handoff's record change together or not at all.
+//
+//	             the transfer begins   the person is received   the transfer ends without a handover
+//	sender       Freeze                HandOver                 Thaw
+//	destination  Adopt (adopt.go)      TakeOver                 Release
+//
+// custodyrecovery.go has the corrections that follow a restore or a decision of the federation officers.
+
 import (
 	"fmt"
 	"time"
@@ -9,141 +18,51 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// What a transfer has done to a case here. The words are stored. Each transfer
-// goes through them once, in one direction, so that an event that is pulled
-// again, even after the case has long moved on, has no effect.
+// The stages of a HandoffLink, whose values are stored. A move applies only at the stage before its own.
+// So a ledger event that the node reads a second time changes nothing, even if the case has moved on since.
 const (
-	linkNone     = ""         // a referral: it does nothing to the case
-	linkOffered  = "offered"  // froze it
-	linkThawed   = "thawed"   // ended, and the case stayed
-	linkGone     = "gone"     // took it away
-	linkArriving = "arriving" // brings it
-	linkReceived = "received" // brought it
-	linkBack     = "back"     // ended before it was received
+	linkNone     = ""         // the handoff has not changed the case; a referral without a transfer never does
+	linkOffered  = "offered"  // at the sender: the offer has frozen the case
+	linkThawed   = "thawed"   // at the sender: the offer ended without a handover, and the case is editable again
+	linkGone     = "gone"     // at the sender: the case was handed over
+	linkArriving = "arriving" // at the destination: the file is here, and the sender is still responsible
+	linkReceived = "received" // at the destination: this balai has become responsible
+	linkBack     = "back"     // at the destination: the transfer ended before the person was received
 )
 
-// HandoffLink is a row of CaseHandoffs.
+// A HandoffLink records how far one handoff has changed one case at this balai. It is a row of table.CaseHandoffs.
 type HandoffLink struct {
 	Handoff domain.HandoffID `json:"handoff"`
 	Stage   string           `json:"stage,omitempty"`
 	At      time.Time        `json:"at"`
 	Settled time.Time        `json:"settled,omitzero"` // when the transfer stopped being Case.Unsettled
 
-	Succession *Succession `json:"succession,omitempty"` // the transfer is part of a merger
+	Succession *Succession `json:"succession,omitempty"` // set if the transfer is part of a merger of two balai
 }
 
-func (f *caseTx) linkOf(h domain.HandoffID) (HandoffLink, error) {
-	l := HandoffLink{Handoff: h, At: f.now}
-	if _, err := f.tx.Get(table.CaseHandoffs, string(f.c.ID), string(h), &l); err != nil {
-		return l, fmt.Errorf("read handoffs of case %s: %w", f.c.ID, err)
-	}
-	return l, nil
-}
-
-func (f *caseTx) setLink(h domain.HandoffID, stage string) error {
-	l, err := f.linkOf(h)
-	if err != nil {
-		return err
-	}
-	l.Stage, l.At = stage, f.now
-	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), l)
-}
-
-// custodyMove is one move of custody at this balai: it applies if the transfer stands
-// at from, and afterwards stands at to.
-type custodyMove struct {
-	handoff  domain.HandoffID
-	from, to string
-	state    domain.State
-	step     domain.Step
-	at       time.Time // when it happened; zero: now
-	set      func(*domain.Case)
-}
-
-// applyMove applies t. It returns false if the transfer does not stand at t.from, as when an event
-// comes twice.
-func (f *caseTx) applyMove(t custodyMove) (bool, error) {
-	l, err := f.linkOf(t.handoff)
-	if err != nil || l.Stage != t.from {
-		return false, err
-	}
-	if err := f.setLedgerTime(t.at); err != nil {
-		return false, err
-	}
-	if l.movesClosedCase() && t.to == linkOffered { // nobody reopens it: it only passes through that state
-		f.c.State = domain.Open
-	}
-	if f.c, err = f.c.Move(t.state); err != nil {
-		return false, err
-	}
-	if l.movesClosedCase() {
-		f.moveClosedCase(&t, *l.Succession)
-	} else {
-		t.set(&f.c)
-	}
-	if err := f.setLink(t.handoff, t.to); err != nil {
-		return false, err
-	}
-	t.step.Handoff = t.handoff
-	if t.to == linkReceived {
-		t.step.Arrived = f.c.Arrived
-	}
-	f.c.Arrived = time.Time{}
-	if err := f.step(t.step); err != nil {
-		return false, err
-	}
-	return true, f.save(false)
-}
-
-// applyLedgerMove runs a move that the ledger asks for. Nobody signed in does it, so
-// its audit line is the node's. It returns false if there was nothing to do.
-func (cs *Cases) applyLedgerMove(tx domain.Tx, id domain.CaseID, t custodyMove) (domain.Case, bool, error) {
-	f, err := cs.loadCase(tx, id, "")
-	if err != nil {
-		return domain.Case{}, false, err
-	}
-	done, err := f.applyMove(t)
-	if err != nil {
-		return domain.Case{}, false, err
-	}
-	if done {
-		err = cs.recordCustody(tx, f.c, t)
-	}
-	return f.c, done, err
-}
-
-func (cs *Cases) recordCustody(tx domain.Tx, c domain.Case, t custodyMove) error {
-	line := domain.Actor{Via: "node"}.Did(domain.Action(t.step.What), ofCustody)
-	line.Case, line.Person, line.Handoff = c.ID, c.Person, t.handoff
-	return cs.cfg.Record(tx, line)
-}
-
-// Freeze puts a case on offer to another balai, inside the transaction that
-// queues the offer. mark is that of the bundle that was packed. The caller has
-// asked the gate and writes the audit line of the offer.
+// Freeze puts a case on offer to another balai, so that staff can add to it but no longer edit it. The caller
+// queues the offer in the same transaction: a crash therefore never leaves a frozen case without its offer.
+// The caller also checks access and writes the offer's audit entry. packed is the mark of the bundle that is offered.
 //
-// The error is Conflict if the case has changed since it was packed, is closed
-// or is elsewhere; Frozen if another transfer has it. The same handoff twice
-// has no effect.
-func (cs *Cases) Freeze(tx domain.Tx, by domain.UserID, id domain.CaseID, mark Mark, h domain.HandoffID, to domain.BalaiCode) (domain.Case, error) {
+// The error is Conflict if the case has changed since it was packed, is closed or is at another balai, and Frozen if
+// it is on offer with another handoff. A second call with the same handoff has no effect.
+func (cs *Cases) Freeze(
+	tx domain.Tx, by domain.UserID, id domain.CaseID, packed Mark, h domain.HandoffID, to domain.BalaiCode,
+) (domain.Case, error) {
 	f, err := cs.loadCase(tx, id, by)
 	if err != nil {
 		return domain.Case{}, err
 	}
-	l, err := f.linkOf(h)
-	if err != nil || l.Stage != linkNone {
-		return f.c, err
-	}
-	isArchive := l.movesClosedCase() && f.c.State == domain.Closed
-	if err := f.c.Editable(); err != nil && !isArchive {
-		return f.c, err
-	}
-	now, err := cs.MarkOf(tx, id)
+	link, err := f.linkOf(h)
 	if err != nil {
 		return f.c, err
 	}
-	if mark != now {
-		return f.c, domain.Conflict.Because("case %s has changed since it was packed; offer it again", f.c.Number)
+	if link.Stage != linkNone {
+		// This handoff has frozen the case before.
+		return f.c, nil
+	}
+	if err := f.checkOffer(link, packed); err != nil {
+		return f.c, err
 	}
 	if err := cs.indexForTravel(tx, f.c); err != nil {
 		return f.c, err
@@ -159,7 +78,29 @@ func (cs *Cases) Freeze(tx domain.Tx, by domain.UserID, id domain.CaseID, mark M
 	return f.c, err
 }
 
-// indexForTravel notes under which names other balai will know the case and person.
+// checkOffer returns an error if the case may not be offered, or is no longer as it was packed.
+func (f *caseTx) checkOffer(link HandoffLink, packed Mark) error {
+	// A merger also moves the closed cases of a balai, although nobody may edit them.
+	isClosedCaseOfMerger := link.movesClosedCase() && f.c.State == domain.Closed
+	if !isClosedCaseOfMerger {
+		if err := f.c.Editable(); err != nil {
+			return err
+		}
+	}
+	// The bundle was packed before this transaction. If somebody has written to the case since, the destination
+	// would get a file without that entry.
+	current, err := f.MarkOf(f.tx, f.c.ID)
+	if err != nil {
+		return err
+	}
+	if current != packed {
+		return domain.Conflict.Because("case %s has changed since it was packed; offer it again", f.c.Number)
+	}
+	return nil
+}
+
+// indexForTravel stores the ids by which other balai know a case and its person. If the person is ever sent here
+// again, Adopt uses them to find the file that is here already.
 func (cs *Cases) indexForTravel(tx domain.Tx, c domain.Case) error {
 	if err := put(tx, table.Handles, domain.NodeOwner, c.Handle, c.ID); err != nil {
 		return err
@@ -167,8 +108,101 @@ func (cs *Cases) indexForTravel(tx domain.Tx, c domain.Case) error {
 	return put(tx, table.Travellers, domain.NodeOwner, string(c.Person), c.ID)
 }
 
-// Thaw makes a case editable again whose offer ended without a move: declined,
-// withdrawn, expired, lapsed or cancelled. Addenda stay, as part of the file.
+// HandOver ends the sender's responsibility for a case, once the ledger says that stub.To has received the person.
+// The rows of the case stay here read-only, and the stub tells staff where the case went.
+//
+// The error is Conflict if stub.Handoff has not frozen the case, as on a node that was restored from a backup
+// that is older than the offer. The caller must then call Freeze first. A second call has no effect.
+func (cs *Cases) HandOver(tx domain.Tx, stub Stub) (domain.Case, error) {
+	c, moved, err := cs.applyLedgerMove(tx, stub.Case, custodyMove{
+		handoff: stub.Handoff,
+		from:    linkOffered,
+		to:      linkGone,
+		state:   domain.HandedOver,
+		step:    domain.Step{What: domain.WentAway, Other: stub.To},
+		at:      stub.At,
+		set: func(c *domain.Case) {
+			c.To, c.Epoch, c.Stage = stub.To, max(c.Epoch, stub.Epoch), domain.Termination
+			c.Ended, c.Reason = stub.At, domain.EndedReferred
+		},
+	})
+	if err != nil {
+		return c, err
+	}
+	if !moved {
+		return c, cs.caseIn(tx, c, "").checkRepeated(stub.Handoff, linkGone)
+	}
+	return c, put(tx, table.Stubs, stub.Case, string(stub.Case), stub)
+}
+
+// NoteArrival records since when the person of an arriving case is at the destination, or corrects that time.
+// From then on the case is InCare, so staff can write addenda before the ledger has confirmed the handover.
+// A zero time takes the arrival back. It does nothing unless h is the transfer that brings the case.
+func NoteArrival(tx domain.Tx, c domain.Case, h domain.HandoffID, at time.Time) error {
+	isBroughtByHandoff := c.State == domain.Arriving && c.Handoff == h
+	if !isBroughtByHandoff || c.Arrived.Equal(at) {
+		return nil
+	}
+	c.Arrived = at.UTC()
+	return put(tx, table.Cases, c.ID, string(c.ID), c)
+}
+
+// TakeOver makes the destination responsible for a case, once the ledger says that the person was received.
+// The case becomes editable, and gets a number in this balai's register. at is when the person came; zero means now.
+//
+// The error is Conflict if the file has not come with h. The caller must then call Adopt first. A second call has
+// no effect.
+func (cs *Cases) TakeOver(tx domain.Tx, id domain.CaseID, h domain.HandoffID, epoch uint64, at time.Time) (domain.Case, error) {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil {
+		return domain.Case{}, err
+	}
+	link, err := f.linkOf(h)
+	if err != nil {
+		return f.c, err
+	}
+	if link.Stage != linkArriving {
+		return f.c, f.checkRepeated(h, linkReceived)
+	}
+	err = f.becomeResponsible(custodyMove{
+		handoff: h,
+		from:    linkArriving,
+		to:      linkReceived,
+		state:   domain.Open,
+		step:    domain.Step{What: domain.WasReceived, Other: f.c.From},
+		at:      at,
+		set: func(c *domain.Case) {
+			c.Epoch, c.Ended, c.Reason = max(c.Epoch, epoch), time.Time{}, ""
+			// The person can arrive days before the file. The case then begins here on the day of the arrival.
+			if f.eventTime().Before(c.Opened) {
+				c.Opened = f.eventTime()
+			}
+		},
+	})
+	return f.c, err
+}
+
+// becomeResponsible enters the case in this balai's register, and applies a move that makes it editable here.
+func (f *caseTx) becomeResponsible(move custodyMove) error {
+	if err := f.numbers.Register(f); err != nil {
+		return err
+	}
+	moved, err := f.applyMove(move)
+	if err != nil {
+		return err
+	}
+	if !moved {
+		return nil
+	}
+	// A case that returns to this balai still has the stub that says where it went.
+	if err := f.tx.Delete(table.Stubs, string(f.c.ID), string(f.c.ID)); err != nil {
+		return fmt.Errorf("drop the stub of case %s: %w", f.c.ID, err)
+	}
+	return f.recordCustody(f.tx, f.c, move)
+}
+
+// Thaw makes a frozen case editable again at the sender, because its offer ended without a handover: it was
+// declined, withdrawn or cancelled, or it expired or lapsed. What staff added meanwhile stays in the file.
 func (cs *Cases) Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error) {
 	c, _, err := cs.applyLedgerMove(tx, id, custodyMove{
 		handoff: h,
@@ -181,200 +215,189 @@ func (cs *Cases) Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domai
 	return c, err
 }
 
-// Revive lets a transfer that had ended here freeze the case again: what ended it
-// was lost when the federation was recovered.
-func (cs *Cases) Revive(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error {
-	f, err := cs.loadCase(tx, id, "")
+// Release makes the destination's copy of a case read-only, because the transfer was cancelled or lapsed before the
+// person was received. The sender is still responsible. What staff here added meanwhile stays in the copy, so that
+// it can still be sent to the sender.
+func (cs *Cases) Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error) {
+	arriving, err := domain.CaseOf(tx, id)
+	if err != nil {
+		return arriving, err
+	}
+	c, moved, err := cs.applyLedgerMove(tx, id, custodyMove{
+		handoff: h,
+		from:    linkArriving,
+		to:      linkBack,
+		state:   domain.HandedOver,
+		step:    domain.Step{What: domain.WentBack, Other: arriving.From},
+		set:     func(c *domain.Case) { c.To = c.From },
+	})
+	if err != nil {
+		return c, err
+	}
+	if !moved {
+		return c, nil
+	}
+	// Documents of this transfer whose content is still on its way will not come any more, so stop waiting for them.
+	if err := lostdocs.StopAwaiting(tx, id, h, cs.now()); err != nil {
+		return c, err
+	}
+	stub := Stub{Case: id, Handoff: h, To: c.From, Epoch: c.Epoch, At: c.Changed}
+	return c, put(tx, table.Stubs, id, string(id), stub)
+}
+
+// SawEpoch stores the custody epoch that the ledger has for a case, unless the stored one is as high. It leaves the
+// version of the case alone, so that a form which somebody has open does not become stale.
+func (cs *Cases) SawEpoch(tx domain.Tx, id domain.CaseID, epoch uint64) error {
+	c, err := domain.CaseOf(tx, id)
 	if err != nil {
 		return err
 	}
-	l, err := f.linkOf(h)
-	if err != nil || l.Stage != linkThawed {
-		return err
-	}
-	return f.setLink(h, linkNone)
-}
-
-// Unclose opens a case that is closed here though the ledger gave it to another balai, so
-// that it can be handed over: it was not for this balai to close. Any other case stays as it is.
-func (cs *Cases) Unclose(tx domain.Tx, id domain.CaseID) error {
-	f, err := cs.loadCase(tx, id, "")
-	if err != nil || f.c.State != domain.Closed {
-		return err
-	}
-	f.c.State, f.c.Ended, f.c.Reason = domain.Open, time.Time{}, ""
-	if err := f.save(false); err != nil { // first, so that the step is no edit that follows the case
-		return err
-	}
-	return f.step(domain.Step{What: domain.WasReopened})
-}
-
-// SawEpoch notes the custody epoch of a case as the ledger has it. It never
-// goes back, and changes nothing that people edit.
-func (cs *Cases) SawEpoch(tx domain.Tx, id domain.CaseID, epoch uint64) error {
-	c, err := domain.CaseOf(tx, id)
-	if err != nil || epoch <= c.Epoch {
-		return err
+	if epoch <= c.Epoch {
+		return nil
 	}
 	c.Epoch = epoch
 	return put(tx, table.Cases, id, string(id), c)
 }
 
-// HandOver ends responsibility for a case that s.To has received: what stays
-// is a stub and the rows as they were, read-only. A case that is not on offer
-// with s.Handoff (this node was restored from an older state) is Conflict:
-// Freeze it with that handoff first.
-func (cs *Cases) HandOver(tx domain.Tx, s Stub) (domain.Case, error) {
-	c, done, err := cs.applyLedgerMove(tx, s.Case, custodyMove{
-		handoff: s.Handoff,
-		from:    linkOffered,
-		to:      linkGone,
-		state:   domain.HandedOver,
-		step:    domain.Step{What: domain.WentAway, Other: s.To},
-		at:      s.At,
-		set: func(c *domain.Case) {
-			c.To, c.Epoch, c.Stage = s.To, max(c.Epoch, s.Epoch), domain.Termination
-			c.Ended, c.Reason = s.At, domain.EndedReferred
-		},
-	})
-	switch {
-	case err != nil:
-		return c, err
-	case done:
-		return c, put(tx, table.Stubs, s.Case, string(s.Case), s)
-	}
-	return c, cs.mustHaveBeen(tx, c, s.Handoff, linkGone)
-}
-
-// mustHaveBeen returns Conflict unless a transfer stands at stage. That tells a repeated event
-// from one that came out of order.
-func (cs *Cases) mustHaveBeen(tx domain.Tx, c domain.Case, h domain.HandoffID, stage string) error {
-	l, err := (&caseTx{Cases: cs, tx: tx, c: c}).linkOf(h)
-	if err == nil && l.Stage != stage {
-		err = domain.Conflict.Because("case %s does not stand where this transfer expects it", c.Number)
-	}
-	return err
-}
-
-// NoteArrival says since when the person of an arriving case is here, or corrects that time. From then on the case is
-// InCare, and what is written in it is an addendum. A zero time takes the arrival back. It does nothing unless h is bringing the case.
-func NoteArrival(tx domain.Tx, c domain.Case, h domain.HandoffID, at time.Time) error {
-	if c.State != domain.Arriving || c.Handoff != h || c.Arrived.Equal(at) {
-		return nil
-	}
-	c.Arrived = at.UTC()
-	return put(tx, table.Cases, c.ID, string(c.ID), c)
-}
-
-// TakeOver makes a case that arrived editable: this balai is responsible from
-// now on. It enters the register here. A case that was never adopted with h is
-// Conflict: adopt it first. at is when the person came; zero: now.
-func (cs *Cases) TakeOver(tx domain.Tx, id domain.CaseID, h domain.HandoffID, epoch uint64, at time.Time) (domain.Case, error) {
-	f, err := cs.loadCase(tx, id, "")
-	if err != nil {
-		return domain.Case{}, err
-	}
-	l, err := f.linkOf(h)
-	switch {
-	case err != nil:
-		return f.c, err
-	case l.Stage != linkArriving:
-		return f.c, cs.mustHaveBeen(tx, f.c, h, linkReceived)
-	}
-	if err := f.numbers.Register(f); err != nil {
-		return f.c, err
-	}
-	t := custodyMove{
-		handoff: h,
-		from:    linkArriving,
-		to:      linkReceived,
-		state:   domain.Open,
-		step:    domain.Step{What: domain.WasReceived, Other: f.c.From},
-		at:      at,
-		set: func(c *domain.Case) {
-			c.Epoch, c.Ended, c.Reason = max(c.Epoch, epoch), time.Time{}, ""
-			if f.eventTime().Before(c.Opened) { // the person was here before the file
-				c.Opened = f.eventTime()
-			}
-		},
-	}
-	err = f.receive(t)
-	return f.c, err
-}
-
-// receive applies a move that makes this balai responsible.
-func (f *caseTx) receive(t custodyMove) error {
-	if done, err := f.applyMove(t); err != nil || !done {
-		return err
-	}
-	if err := f.tx.Delete(table.Stubs, string(f.c.ID), string(f.c.ID)); err != nil {
-		return fmt.Errorf("drop the stub of case %s: %w", f.c.ID, err)
-	}
-	return f.recordCustody(f.tx, f.c, t)
-}
-
-// TakeBack makes a case that went elsewhere editable again, as it was left
-// here: officers made this balai responsible for it by the act h, because the
-// one that had it is gone. What was written there is lost unless that balai
-// returns. The same act twice has no effect.
-func (cs *Cases) TakeBack(tx domain.Tx, id domain.CaseID, h domain.HandoffID, epoch uint64) (domain.Case, error) {
-	f, err := cs.loadCase(tx, id, "")
-	if err != nil {
-		return domain.Case{}, err
-	}
-	if err := f.numbers.Register(f); err != nil {
-		return f.c, err
-	}
-	t := custodyMove{
-		handoff: h,
-		from:    linkNone,
-		to:      linkReceived,
-		state:   domain.Open,
-		step:    domain.Step{What: domain.WasReceived, Other: f.c.To},
-		set: func(c *domain.Case) {
-			c.Handoff, c.To, c.Epoch, c.Ended, c.Reason = h, "", max(c.Epoch, epoch), time.Time{}, ""
-			c.Secrecy, c.Hidden = c.Groups(), false // the reason is lost, so the head decides anew
-		},
-	}
-	err = f.receive(t)
-	return f.c, err
-}
-
-// Release ends the arrival of a case that was not received: the transfer was
-// cancelled or lapsed, and the sender is still responsible. Addenda written
-// here stay, and Addenda returns them for the sender.
-func (cs *Cases) Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error) {
-	c, err := domain.CaseOf(tx, id)
-	if err != nil {
-		return c, err
-	}
-	c, done, err := cs.applyLedgerMove(tx, id, custodyMove{
-		handoff: h,
-		from:    linkArriving,
-		to:      linkBack,
-		state:   domain.HandedOver,
-		step:    domain.Step{What: domain.WentBack, Other: c.From},
-		set:     func(c *domain.Case) { c.To = c.From },
-	})
-	if err != nil || !done {
-		return c, err
-	}
-	if err := lostdocs.StopAwaiting(tx, id, h, cs.now()); err != nil {
-		return c, err
-	}
-	return c, put(tx, table.Stubs, id, string(id), Stub{Case: id, Handoff: h, To: c.From, Epoch: c.Epoch, At: c.Changed})
-}
-
-// Link notes a referral of a case, which leaves custody where it is, so that
-// the timeline shows it. A handoff that is known already is left alone.
+// Link records a referral that leaves the case with this balai, so that the case's timeline shows it.
+// It does nothing if the handoff is recorded already.
 func (cs *Cases) Link(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error {
 	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
 		return err
 	}
-	var have HandoffLink
-	if found, err := tx.Get(table.CaseHandoffs, string(id), string(h), &have); err != nil || found {
+	isRecorded, err := tx.Get(table.CaseHandoffs, string(id), string(h), new(HandoffLink))
+	if err != nil {
 		return err
 	}
+	if isRecorded {
+		return nil
+	}
 	return f.setLink(h, linkNone)
+}
+
+// A custodyMove describes how one event of a transfer changes the case at this balai.
+type custodyMove struct {
+	handoff  domain.HandoffID
+	from, to string             // the stage that the HandoffLink must have before the move, and has after it
+	state    domain.State       // the state of the case after the move
+	step     domain.Step        // what the history of the case shows for the move
+	at       time.Time          // when the event happened; zero means now
+	set      func(*domain.Case) // changes the other fields of the case
+}
+
+// applyLedgerMove loads a case and applies a move that no user has asked for, so the audit entry names the node.
+// moved is as for applyMove.
+func (cs *Cases) applyLedgerMove(tx domain.Tx, id domain.CaseID, move custodyMove) (c domain.Case, moved bool, err error) {
+	f, err := cs.loadCase(tx, id, "")
+	if err != nil {
+		return domain.Case{}, false, err
+	}
+	moved, err = f.applyMove(move)
+	if err != nil {
+		return domain.Case{}, false, err
+	}
+	if !moved {
+		return f.c, false, nil
+	}
+	return f.c, true, cs.recordCustody(tx, f.c, move)
+}
+
+// applyMove changes the case, its HandoffLink and its history, and saves the case. If the link is not at the stage
+// move.from, as when the node reads a ledger event twice, it changes nothing and moved is false.
+func (f *caseTx) applyMove(move custodyMove) (moved bool, err error) {
+	link, err := f.linkOf(move.handoff)
+	if err != nil {
+		return false, err
+	}
+	if link.Stage != move.from {
+		return false, nil
+	}
+	if err := f.setLedgerTime(move.at); err != nil {
+		return false, err
+	}
+	if link.movesClosedCase() {
+		err = f.changeClosedCase(&move, *link.Succession)
+	} else {
+		err = f.changeCase(move)
+	}
+	if err != nil {
+		return false, err
+	}
+	if err := f.setLink(move.handoff, move.to); err != nil {
+		return false, err
+	}
+	move.step.Handoff = move.handoff
+	// The case has the time of the arrival only while it waits for the handover. Afterwards its history has it.
+	if move.to == linkReceived {
+		move.step.Arrived = f.c.Arrived
+	}
+	f.c.Arrived = time.Time{}
+	if err := f.step(move.step); err != nil {
+		return false, err
+	}
+	return true, f.save(false)
+}
+
+// changeCase gives the case the state and the fields of a move.
+func (f *caseTx) changeCase(move custodyMove) (err error) {
+	f.c, err = f.c.Move(move.state)
+	if err != nil {
+		return err
+	}
+	move.set(&f.c)
+	return nil
+}
+
+// changeClosedCase is changeCase for a closed case that a merger moves to the successor balai.
+func (f *caseTx) changeClosedCase(move *custodyMove, merger Succession) (err error) {
+	// Case.Move lets only an open case go on offer. The case is never stored as open, so nobody sees it reopened.
+	if move.to == linkOffered {
+		f.c.State = domain.Open
+	}
+	f.c, err = f.c.Move(move.state)
+	if err != nil {
+		return err
+	}
+	f.moveClosedCase(move, merger)
+	return nil
+}
+
+// checkRepeated is for an event whose move did not apply. If the transfer has reached the event's stage, the event
+// is a harmless repetition. Otherwise it came out of order, and the error is Conflict.
+func (f *caseTx) checkRepeated(h domain.HandoffID, stage string) error {
+	link, err := f.linkOf(h)
+	if err != nil {
+		return err
+	}
+	if link.Stage != stage {
+		return domain.Conflict.Because("case %s does not stand where this transfer expects it", f.c.Number)
+	}
+	return nil
+}
+
+// recordCustody writes the audit entry of a move in the name of the node.
+func (cs *Cases) recordCustody(tx domain.Tx, c domain.Case, move custodyMove) error {
+	entry := domain.Actor{Via: "node"}.Did(domain.Action(move.step.What), ofCustody)
+	entry.Case, entry.Person, entry.Handoff = c.ID, c.Person, move.handoff
+	return cs.cfg.Record(tx, entry)
+}
+
+// linkOf returns the case's link to a handoff. If none is stored, it returns a new one at the stage linkNone.
+func (f *caseTx) linkOf(h domain.HandoffID) (HandoffLink, error) {
+	link := HandoffLink{Handoff: h, At: f.now}
+	if _, err := f.tx.Get(table.CaseHandoffs, string(f.c.ID), string(h), &link); err != nil {
+		return link, fmt.Errorf("read handoffs of case %s: %w", f.c.ID, err)
+	}
+	return link, nil
+}
+
+// setLink stores that a handoff has now reached a stage.
+func (f *caseTx) setLink(h domain.HandoffID, stage string) error {
+	link, err := f.linkOf(h)
+	if err != nil {
+		return err
+	}
+	link.Stage, link.At = stage, f.now
+	return put(f.tx, table.CaseHandoffs, f.c.ID, string(h), link)
 }

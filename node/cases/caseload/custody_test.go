@@ -119,8 +119,13 @@ func TestACaseTravelsAndComesBack(t *testing.T) {
 
 	b := offered(t, mgl, c.ID, h1, "SRK")
 	there := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
-	if there.State != domain.Arriving || there.Number != "SRK-2026-00002" || there.NumberThere != c.Number || there.Handle != c.Handle || there.ID == c.ID || there.Lead != "" {
-		t.Fatalf("arriving %+v", there)
+	wantValue(t, "the state of the adopted case", there.State, domain.Arriving)
+	wantValue(t, "its number at the destination", there.Number, "SRK-2026-00002")
+	wantValue(t, "its number at the sender", there.NumberThere, c.Number)
+	wantValue(t, "its handle", there.Handle, c.Handle)
+	wantValue(t, "its lead", there.Lead, "")
+	if there.ID == c.ID {
+		t.Fatal("the adopted case has the id of the sender's case")
 	}
 	if there.Register != "" {
 		t.Fatalf("a person who has not arrived is in the register as %s", there.Register)
@@ -130,16 +135,18 @@ func TestACaseTravelsAndComesBack(t *testing.T) {
 
 	there = srk.apply(t, srk.takeOver(there.ID, h1, 2))
 	left := mgl.apply(t, mgl.handOver(c.ID, h1, "SRK", 2))
-	if there.State != domain.Open || there.Epoch != 2 || there.Register != "2026/00002" || there.From != "MGL" {
-		t.Fatalf("received %+v", there)
-	}
-	if left.State != domain.HandedOver || left.To != "SRK" || left.Reason != domain.EndedReferred || left.Stage != domain.Termination {
-		t.Fatalf("left %+v", left)
-	}
+	wantValue(t, "the state of the received case", there.State, domain.Open)
+	wantValue(t, "its epoch", there.Epoch, 2)
+	wantValue(t, "its register number", there.Register, "2026/00002")
+	wantValue(t, "its sender", there.From, "MGL")
+	wantValue(t, "the state of the sender's case", left.State, domain.HandedOver)
+	wantValue(t, "its destination", left.To, "SRK")
+	wantValue(t, "the reason of its end", left.Reason, domain.EndedReferred)
+	wantValue(t, "its stage", left.Stage, domain.Termination)
 	o, err := mgl.Get(ctx, worker, c.ID)
 	ok(t, err)
 	if o.Stub == nil || o.Stub.To != "SRK" || o.Stub.Contact == "" {
-		t.Fatalf("stub %+v", o.Stub)
+		t.Fatalf("the sender's stub does not name the destination and its contact: %+v", o.Stub)
 	}
 	_, err = mgl.AddNote(ctx, worker, c.ID, domain.Note{Kind: "progress", Text: "x", Addendum: true})
 	kind(t, err, domain.Conflict)
@@ -152,22 +159,33 @@ func TestACaseTravelsAndComesBack(t *testing.T) {
 	ok(t, err)
 	back := offered(t, srk, there.ID, h2, "MGL")
 	home := mgl.apply(t, mgl.adopt(back, mgl.arrival(t, srk, back, h2)))
-	if home.ID != c.ID || home.Number != c.Number || home.Register != c.Register || home.State != domain.Arriving {
-		t.Fatalf("came back as %+v", home)
-	}
+	wantValue(t, "the id of the returning case", home.ID, c.ID)
+	wantValue(t, "its number", home.Number, c.Number)
+	wantValue(t, "its register number", home.Register, c.Register)
+	wantValue(t, "its state", home.State, domain.Arriving)
 	home = mgl.apply(t, mgl.takeOver(home.ID, h2, 3))
 	srk.apply(t, srk.handOver(there.ID, h2, "MGL", 3))
-	if home.State != domain.Open || home.Epoch != 3 || !home.Ended.IsZero() || home.Reason != "" || home.Register != c.Register {
-		t.Fatalf("home again %+v", home)
-	}
+	wantValue(t, "the state of the returned case", home.State, domain.Open)
+	wantValue(t, "its epoch", home.Epoch, 3)
+	wantValue(t, "whether it has a day of its end", !home.Ended.IsZero(), false)
+	wantValue(t, "the reason of its end", home.Reason, "")
+	wantValue(t, "its register number", home.Register, c.Register)
 	o, err = mgl.Get(ctx, worker, c.ID)
 	ok(t, err)
-	if o.Stub != nil || o.Person.Value(domain.ClaimNIK) != "3307041708150001" || o.Documents != 2 || o.Person.Name() != "R." {
-		t.Fatalf("overview %+v", o)
-	}
+	wantValue(t, "the stub of the returned case", o.Stub, nil)
+	wantValue(t, "the NIK that the other balai added", o.Person.Value(domain.ClaimNIK), "3307041708150001")
+	wantValue(t, "the number of documents", o.Documents, 2)
+	wantValue(t, "the name", o.Person.Name(), "R.")
 	sameFile(t, mgl, c.ID, srk, there.ID)
 	_, err = mgl.AddNote(ctx, worker, c.ID, domain.Note{Kind: "visit", Text: "sekolah"})
 	ok(t, err)
+}
+
+func wantValue[T comparable](t *testing.T, what string, got, want T) {
+	t.Helper()
+	if got != want {
+		t.Fatalf("%s is %v, want %v", what, got, want)
+	}
 }
 
 // onlyAddenda asserts that a case takes addenda and nothing else.
@@ -195,12 +213,12 @@ func onlyAddenda(t *testing.T, d *desk, id domain.CaseID) {
 	before := d.addenda(t, id, c.Handoff)
 	n, err := d.AddNote(ctx, worker, id, domain.Note{Kind: "progress", Text: "susulan", Addendum: true})
 	ok(t, err)
-	if !n.Addendum || n.Handoff != c.Handoff || n.Epoch != c.Epoch {
-		t.Fatalf("addendum %+v of case %+v", n, c)
-	}
+	wantValue(t, "whether a note during the transfer is an addendum", n.Addendum, true)
+	wantValue(t, "its handoff", n.Handoff, c.Handoff)
+	wantValue(t, "its epoch", n.Epoch, c.Epoch)
 	after := d.addenda(t, id, c.Handoff)
 	if len(after.Notes) != len(before.Notes)+1 {
-		t.Fatalf("addenda %+v", after)
+		t.Fatalf("the addenda have %d notes after one was added, and had %d", len(after.Notes), len(before.Notes))
 	}
 	lead := worker.User
 	unit := "difabel"
@@ -264,7 +282,7 @@ func (d *desk) follow(t failer, id domain.CaseID, h domain.HandoffID, to *desk, 
 	ok(t, to.store.Update(ctx, func(tx domain.Tx) error { return to.Attach(tx, toID, d.conf.Balai, a, names) }))
 }
 
-func TestEveryEventTwiceIsOnce(t *testing.T) {
+func TestARepeatedLedgerEventChangesNothing(t *testing.T) {
 	mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
 	c := furnished(t, mgl, false)
 	var past []func() // every event so far, to be pulled again at every later point
@@ -332,7 +350,7 @@ func TestFreezeRefusesWhatChangedSincePacking(t *testing.T) {
 	}
 }
 
-func TestCustodyThatDoesNotFitIsNotTaken(t *testing.T) {
+func TestAnEventThatDoesNotFitTheCaseIsRefused(t *testing.T) {
 	mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
 	c := opened(t, mgl)
 	_, err := mgl.try(mgl.handOver(c.ID, h1, "SRK", 2))
@@ -372,9 +390,9 @@ func TestAHostileBundleChangesNothingOfOurs(t *testing.T) {
 	back.Case.Number, back.Case.Lead, back.Case.Register = "MGL-2026-00099", id[domain.UserID]("9"), "2026/00099"
 	back.Consents[0].Purpose = "apa saja"
 	home := mgl.apply(t, mgl.adopt(back, mgl.arrival(t, srk, back, h2)))
-	if home.Number != c.Number || home.Lead != c.Lead || home.Register != c.Register {
-		t.Fatalf("the case is %+v", home)
-	}
+	wantValue(t, "the number of the case after the forged bundle", home.Number, c.Number)
+	wantValue(t, "its lead", home.Lead, c.Lead)
+	wantValue(t, "its register number", home.Register, c.Register)
 	got := mgl.export(t, c.ID)
 	for _, n := range got.Notes {
 		if n.ID == note.ID && n.Text != "yang asli" {
@@ -439,11 +457,11 @@ func TestDocumentsOfAnAdoptedCaseOpen(t *testing.T) {
 	got, err := io.ReadAll(r)
 	ok(t, err)
 	if string(got) != "Yth. Kepala Balai" {
-		t.Fatalf("content %q", got)
+		t.Fatalf("the adopted document has the content %q", got)
 	}
 }
 
-func TestAPersonWhoTravelledIsKnownAgain(t *testing.T) {
+func TestASecondCaseOfAPersonJoinsTheFirstAtTheDestination(t *testing.T) {
 	mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
 	first := opened(t, mgl, named("R."))
 	b := offered(t, mgl, first.ID, h1, "SRK")
@@ -455,14 +473,16 @@ func TestAPersonWhoTravelledIsKnownAgain(t *testing.T) {
 	ok(t, err)
 	b = offered(t, mgl, second.ID, h2, "SRK")
 	two := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h2)))
-	if two.ID == one.ID || two.Person != one.Person {
-		t.Fatalf("the second case is %+v", two)
+	if two.ID == one.ID {
+		t.Fatal("the second case was merged into the first")
 	}
+	wantValue(t, "the person of the second case", two.Person, one.Person)
 	o, err := srk.Get(ctx, worker, two.ID)
 	ok(t, err)
-	if !slices.Equal(o.Person.Cases, []domain.CaseID{one.ID, two.ID}) || len(o.Person.Claims) != 1 {
-		t.Fatalf("person %+v", o.Person)
+	if want := []domain.CaseID{one.ID, two.ID}; !slices.Equal(o.Person.Cases, want) {
+		t.Fatalf("the person has the cases %v, want %v", o.Person.Cases, want)
 	}
+	wantValue(t, "the number of the person's claims", len(o.Person.Claims), 1)
 }
 
 func TestWithdrawnConsentFollowsThePacket(t *testing.T) {
@@ -478,7 +498,7 @@ func TestWithdrawnConsentFollowsThePacket(t *testing.T) {
 	list, err := srk.Consents(ctx, worker, there.ID)
 	ok(t, err)
 	if len(list) != 1 || list[0].Withdrawn.IsZero() {
-		t.Fatalf("consents %+v", list)
+		t.Fatalf("the destination does not have the one consent as withdrawn: %+v", list)
 	}
 	// A copy that does not know of it cannot take it back.
 	stale := caseload.Addenda{Handoff: h1, Consents: b.Consents}
@@ -490,7 +510,7 @@ func TestWithdrawnConsentFollowsThePacket(t *testing.T) {
 	}
 }
 
-func TestSawEpochNeverGoesBack(t *testing.T) {
+func TestAnEpochOnlyGrowsAndLeavesTheVersionAlone(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
 	for _, epoch := range []uint64{1, 5, 3} {
@@ -498,9 +518,9 @@ func TestSawEpochNeverGoesBack(t *testing.T) {
 	}
 	o, err := d.Get(ctx, worker, c.ID)
 	ok(t, err)
-	if o.Case.Epoch != 5 || o.Case.Version != c.Version || o.Case.Revision != c.Revision {
-		t.Fatalf("case %+v", o.Case)
-	}
+	wantValue(t, "the epoch after 1, 5 and 3", o.Case.Epoch, 5)
+	wantValue(t, "the version", o.Case.Version, c.Version)
+	wantValue(t, "the revision", o.Case.Revision, c.Revision)
 }
 
 // FuzzAdopt gives the room whatever a hostile member may have sealed.
@@ -528,9 +548,9 @@ func FuzzAdopt(f *testing.F) {
 			}
 			return
 		}
-		if c.State != domain.Arriving || c.Number != "SRK-2026-00001" || c.Handle != b.Case.Handle {
-			t.Fatalf("adopted as %+v", c)
-		}
+		wantValue(t, "the state of the adopted case", c.State, domain.Arriving)
+		wantValue(t, "its number", c.Number, "SRK-2026-00001")
+		wantValue(t, "its handle", c.Handle, b.Case.Handle)
 		if _, err := srk.Get(ctx, worker, c.ID); err != nil {
 			t.Fatalf("an adopted case cannot be read: %v", err)
 		}
