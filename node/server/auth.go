@@ -31,10 +31,6 @@ func (a auth) Authenticate(ctx context.Context, bearer string) (domain.Actor, er
 	return a.Accounts.Authenticate(ctx, bearer)
 }
 
-func (a auth) Allow(ctx context.Context, by domain.Actor, act domain.Action) error {
-	return a.folder.Allow(ctx, by, act)
-}
-
 func (a auth) AllowMetrics(ctx context.Context, by domain.Actor) error {
 	if by.Via == domain.ViaFolder {
 		return nil

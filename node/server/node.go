@@ -1,13 +1,12 @@
 // Package server assembles one balai's server: it wires all features together, starts them in order and stops them
 // in reverse.
 //
-// member.Init and member.Join make the data folder of a node, Open starts from it, Run works
-// until it is told to stop, Close ends. Everything a node must know to run
-// stands in datadir.Config; there are no globals, so many nodes live in one process.
+// member.Init and member.Join create the data folder of a node. Open starts a node from that folder, Run works until
+// it is told to stop, and Close releases the ports and files. All settings are in datadir.Config. There are no
+// globals, so many nodes can live in one process.
 //
-// This file shows the order, and rooms.go lists and wires the rooms. The rest of the wiring is in
-// together.go, apps.go, machinery.go and doors.go. The data folder is in package datadir, all about keys
-// and the federation in package member, and the ports, the backups and the monitor have packages of those names.
+// Read node.go for the order of the start and the stop, features.go for the order of the features, and ports.go for
+// the ports. Each folder of node has one file, such as wire_care.go, that opens and serves its features.
 package server
 
 import (
@@ -22,207 +21,255 @@ import (
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/membership"
 	"serasi/node/domain"
-	"serasi/node/office/training"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/platform/store"
-	"serasi/node/platform/telemetry"
-	"serasi/node/server/backup"
-	"serasi/node/server/backup/peerbackup"
 	"serasi/node/server/datadir"
-	"serasi/node/server/housekeeping"
 	"serasi/node/server/httpserver"
 	"serasi/node/server/member"
 	"serasi/node/server/monitor"
+	"serasi/node/web"
 	"serasi/replication"
 )
 
-// Node is a balai's node. No part of it knows the Node: each holds the parts it needs.
+// Node is a balai's node. No part of it knows the Node: each part is given the parts that it needs.
 type Node struct {
-	folder *datadir.Folder
-	member *member.Member
-	tracer *telemetry.Tracer
+	folder     *datadir.Folder
+	member     *member.Member
+	staffPort  *httpserver.Staff
+	publicPort *httpserver.Public
 
-	rooms
+	services
 
-	doors   doors
-	backups *backup.Keeper
-	keeping *peerbackup.Service
-	monitor *monitor.Monitor
-	people  *httpserver.Staff
-	public  *httpserver.Public
-	tail    *monitor.LogTail
-	house   *housekeeping.Housekeeper
-	dead    chan error // why the node cannot go on; holds one
+	// serve collects these for the HTTP ports.
+	calls    []staffapi.Calls
+	sections []web.Section
 
+	logTail   *monitor.LogTail
+	fatal     chan error // holds the first error that makes the node stop
 	startWait *startWait
-
-	training *training.Mode
-	ground   *practiceGround // nil, unless this node is the practice ground of another
+	ground    *practiceGround // nil, unless this node is the training copy inside another node
 }
 
-// ErrRejoin means that the raft files of this node are of no use any more, and that a majority
-// without it has all its events: call member.RejoinUnattended, which keeps all cases, and open it again.
+// ErrRejoin means that the Raft files of this node are unusable, and that a majority without this node has all its
+// events. Call member.RejoinUnattended, which keeps all cases, and open the node again.
 var ErrRejoin = errors.New("node: must rejoin the ledger under a new raft id")
 
-// Open starts what a node needs to work alone, and its part in the federation
-// if it has been admitted. Nothing moves before Run. The error says what to do
-// if the folder holds no node. A node whose raft files are lost or of no use opens
-// without a vote, and Run returns ErrRejoin once a rejoin would lose nothing.
+// Open starts what a node needs to work alone, and its part in the federation if it has been admitted. The features
+// do no background work before Run. If the folder holds no node, the error says what to do.
+//
+// A node whose Raft files are lost or unusable opens without a vote. Its Run returns ErrRejoin as soon as a rejoin
+// would lose nothing.
 func Open(cfg datadir.Config) (*Node, error) {
 	n, err := open(cfg, nil)
 	datadir.NoteFailure(cfg, err)
 	return n, err
 }
 
-func open(cfg datadir.Config, ground *practiceGround) (n *Node, err error) {
-	if err := cfg.Check(); err != nil {
-		return nil, fmt.Errorf("settings: %w", err)
-	}
-	n = &Node{tail: &monitor.LogTail{}, dead: make(chan error, 1), startWait: newStartWait()}
-	n.ground = ground
-	cfg.Log = n.tail.Attach(cfg.Log)
-	if n.folder, err = datadir.Open(cfg, n.fail); err != nil {
+func open(cfg datadir.Config, ground *practiceGround) (*Node, error) {
+	n, err := newNode(cfg, ground)
+	if err != nil {
 		return nil, err
 	}
-	n.folder.Facts = new(feature.Facts)
-	n.member = member.New(n.folder)
-	n.people = httpserver.NewStaff(n.folder)
-	n.public = httpserver.NewPublic(n.folder, n.people, n.linkPort)
-	for _, step := range []func() error{
-		n.folder.NoticeCopy, // before any room writes
-		n.member.RepairLedger,
-		n.openRooms,
-		n.openAlerts,
-		n.openReleases,
-		n.openMonitor,
-		n.openTraining,
-		func() error { n.keeping.RepeatNoes(context.Background()); return nil },
-		n.openMember, // other balai can call from here on
-		n.noteStart,
-		n.openDoors, // people can connect from here on; Run answers them
-	} {
-		if err := step(); err != nil {
-			return nil, errors.Join(withRemedy(err), n.Close())
-		}
+	err = runSteps(
+		n.checkData,
+		n.repairLedger,
+		n.openFeatures,
+		n.openPorts,
+	)
+	if err != nil {
+		return nil, errors.Join(withRemedy(err), n.Close())
 	}
 	return n, nil
 }
 
-// Run works until ctx ends, and then returns nil; or until the node cannot go
-// on, and returns why. ErrAgain asks the caller to Close and Open again.
+// runSteps calls the steps in order, and stops at the first one that fails.
+func runSteps(steps ...func() error) error {
+	for _, step := range steps {
+		if err := step(); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// newNode opens the data folder, and creates the parts that Close stops. None of them listens yet.
+func newNode(cfg datadir.Config, ground *practiceGround) (*Node, error) {
+	if err := cfg.Check(); err != nil {
+		return nil, fmt.Errorf("settings: %w", err)
+	}
+	n := &Node{logTail: &monitor.LogTail{}, fatal: make(chan error, 1), startWait: newStartWait(), ground: ground}
+	cfg.Log = n.logTail.Attach(cfg.Log)
+	folder, err := datadir.Open(cfg, n.fail)
+	if err != nil {
+		return nil, err
+	}
+	n.folder = folder
+	n.folder.Facts = new(feature.Facts)
+	n.member = member.New(n.folder)
+	n.staffPort = httpserver.NewStaff(n.folder)
+	n.publicPort = httpserver.NewPublic(n.folder, n.staffPort, n.linkPort)
+	return n, nil
+}
+
+// checkData suspends access, as after a restore, if the data folder is a copy. It must run before any feature writes.
+func (n *Node) checkData() error { return n.folder.NoticeCopy() }
+
+// repairLedger rebuilds the ledger's files if an earlier run found them damaged. Raft itself starts in openPorts,
+// because the calls of other balai need the features.
+func (n *Node) repairLedger() error { return n.member.RepairLedger() }
+
+// openFeatures creates the use cases, and then the services that watch them and back them up.
+func (n *Node) openFeatures() error {
+	return runSteps(
+		n.openServices,
+		n.checkFeatures,
+		n.openAlerts,
+		n.openReleases,
+		n.openHousekeeping,
+		n.openBackups,
+		n.openMonitor,
+		n.openAdmin,
+		n.openTraining,
+		n.reapplyRevocations,
+	)
+}
+
+// Run does the node's background work and answers requests. It returns nil after ctx has ended, or the error that
+// made the node stop. After member.ErrAgain the caller should Close the node and Open it again.
 func (n *Node) Run(ctx context.Context) error {
-	var all sync.WaitGroup
-	defer all.Wait()
+	var workers sync.WaitGroup
+	defer workers.Wait()
 	ctx, stop := context.WithCancel(ctx)
 	defer stop()
-	load, started := n.house.Indexes.BeginLoad(), make(chan struct{})
+	n.startWorkers(ctx, &workers)
+
+	select {
+	case <-ctx.Done():
+		// Only crashes count as a sign of trouble, so a clean stop removes the record of its start.
+		n.folder.ForgetStart()
+		workers.Wait()
+		n.shutDown(ctx)
+		return nil
+	case err := <-n.fatal:
+		// The error stays in the data folder for the IT admin, until the next start succeeds.
+		datadir.NoteFailure(n.folder.Config, err)
+		return withRemedy(err)
+	}
+}
+
+// startWorkers starts every goroutine of a running node. They all end with ctx.
+func (n *Node) startWorkers(ctx context.Context, workers *sync.WaitGroup) {
+	// The housekeeper closes started after its first pass over all cases. Other work that reads every case or every
+	// handoff waits for that, because it would slow the start down.
+	started := make(chan struct{})
+	loadIndexes := n.housekeeper.Indexes.BeginLoad()
 	n.handoffs.AlignAfter(started)
-	finishCheck := n.handoffs.BeginStartCheck()
-	all.Go(func() {
+	finishStartCheck := n.handoffs.BeginStartCheck()
+	workers.Go(func() {
 		select {
-		case <-started: // reading all handoffs would slow the start down
-			finishCheck(ctx)
+		case <-started:
+			finishStartCheck(ctx)
 		case <-ctx.Done():
 		}
 	})
-	all.Go(func() { n.house.Run(ctx, load, started) })
-	all.Go(func() { n.runUntilReplaced(ctx, started) })
-	all.Go(func() { n.months.Run(ctx, started) })
-	all.Go(func() { n.people.Run(ctx, n.fail) })
-	all.Go(func() { n.monitor.Run(ctx) })
-	all.Go(func() { n.monitor.ProbeDisk(ctx) })
-	all.Go(func() { n.monitor.KeepDays(ctx) })
-	all.Go(func() { n.runTraining(ctx) })
+	workers.Go(func() { n.housekeeper.Run(ctx, loadIndexes, started) })
+	workers.Go(func() { n.runUntilReplaced(ctx, started) })
+	workers.Go(func() { n.reportPreparer.Run(ctx, started) })
+	workers.Go(func() { n.staffPort.Run(ctx, n.fail) })
+	workers.Go(func() { n.monitor.Run(ctx) })
+	workers.Go(func() { n.monitor.ProbeDisk(ctx) })
+	workers.Go(func() { n.monitor.KeepDays(ctx) })
+	workers.Go(func() { n.runTraining(ctx) })
 	for _, sender := range n.alerts {
-		all.Go(func() { sender.Run(ctx) })
+		workers.Go(func() { sender.Run(ctx) })
 	}
-	all.Go(func() {
+	workers.Go(func() {
 		if err := n.member.AwaitAdmission(ctx); err != nil {
 			n.fail(err)
 		}
 	})
+}
+
+// runUntilReplaced runs all work that acts in the balai's name: towards other balai, partners, the public and the
+// folder of backups. If the balai is restored on another machine, this machine must leave that work to the new one.
+func (n *Node) runUntilReplaced(nodeCtx context.Context, started <-chan struct{}) {
+	if n.member.IsReplaced() {
+		n.startWait.end(nodeCtx)
+		return
+	}
+	var workers sync.WaitGroup
+	defer workers.Wait()
+	ctx, stop := context.WithCancel(nodeCtx)
+	defer stop()
+
+	for _, f := range n.featuresInHookOrder() {
+		if run := f.Hooks().Run; run != nil {
+			workers.Go(func() { run(ctx) })
+		}
+	}
+	workers.Go(func() { n.publicPort.Run(ctx, n.requests.ApplySwitch) })
+	workers.Go(func() { n.backups.Run(ctx) })
+	workers.Go(func() { n.peerBackups.AskAtStart(ctx, func() { n.startWait.end(nodeCtx) }) })
+	workers.Go(func() {
+		// The node sends nothing to its backup peers until it has asked them whether its disk was reverted.
+		<-started
+		<-n.startWait.over
+		n.peerBackups.Run(ctx)
+	})
+	workers.Go(func() { n.releases.Run(ctx) })
+
 	select {
 	case <-ctx.Done():
-		n.folder.ForgetStart()
-		all.Wait()
-		n.shutDown(ctx)
-		return nil
-	case err := <-n.dead:
-		datadir.NoteFailure(n.folder.Config, err) // the next start that succeeds forgets it
-		return withRemedy(err)
+	case <-n.member.Replaced():
+		stop()
+		workers.Wait()
+		if err := n.publicPort.Close(); err != nil {
+			n.folder.Log.Error("the public port of a replaced machine did not close", "err", err)
+		}
 	}
 }
 
 // shutdownLimit is how long a clean stop waits for other balai. The service manager allows a minute.
 const shutdownLimit = 10 * time.Second
 
-// shutDown tells the other members, hands over leadership and sends the last changes to the backup peers.
+// shutDown tells the other members that this node stops, hands over the Raft leadership, and sends the last changes
+// to the backup peers.
 func (n *Node) shutDown(ctx context.Context) {
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), shutdownLimit)
 	defer cancel()
-	var all sync.WaitGroup
-	defer all.Wait()
-	all.Go(func() { n.monitor.ShutDown(ctx) })
+	var workers sync.WaitGroup
+	defer workers.Wait()
+	workers.Go(func() { n.monitor.ShutDown(ctx) })
 	if !n.member.IsReplaced() {
-		n.keeping.Flush(ctx)
+		n.peerBackups.Flush(ctx)
 	}
 }
 
-// runUntilReplaced runs what acts in the balai's name: towards other balai, partners, the public and the
-// folder of backups. A replaced machine must leave all that to the new one.
-func (n *Node) runUntilReplaced(ctx context.Context, started <-chan struct{}) {
-	if n.member.IsReplaced() {
-		n.startWait.end(ctx)
-		return
-	}
-	running := ctx
-	var all sync.WaitGroup
-	defer all.Wait()
-	ctx, stop := context.WithCancel(ctx)
-	defer stop()
-	for _, r := range roomsThatAre[interface{ Run(context.Context) }](n) {
-		all.Go(func() { r.Run(ctx) })
-	}
-	all.Go(func() { n.public.Run(ctx, n.requests.ApplySwitch) })
-	all.Go(func() { n.backups.Run(ctx) })
-	all.Go(func() { n.keeping.AskAtStart(ctx, func() { n.startWait.end(running) }) })
-	all.Go(func() { <-started; <-n.startWait.over; n.keeping.Run(ctx) })
-	all.Go(func() { n.releases.Run(ctx) })
-	select {
-	case <-ctx.Done():
-	case <-n.member.Replaced():
-		stop()
-		all.Wait()
-		if err := n.public.Close(); err != nil {
-			n.folder.Log.Error("the public port of a replaced machine did not close", "err", err)
-		}
-	}
-}
-
-// Close stops the node, the doors first and the folder last, and returns every fault
-// on the way. Run must have returned, if it was called.
+// Close closes the ports first and the data folder last. It goes on after an error, and returns all errors.
+// If Run was called, it must have returned.
 func (n *Node) Close() error {
 	defer n.tracer.Close()
-	err := errors.Join(n.folder.RemoveToken(), n.people.Close(), n.public.Close(), n.member.Close())
+	err := errors.Join(n.folder.RemoveToken(), n.staffPort.Close(), n.publicPort.Close(), n.member.Close())
 	return errors.Join(err, n.folder.Close())
 }
 
-// fail keeps the first reason why the node cannot go on.
+// fail makes Run return err. If the node has already failed, the first error is kept and err is dropped.
 func (n *Node) fail(err error) {
 	select {
-	case n.dead <- err:
+	case n.fatal <- err:
 	default:
 	}
 }
 
-// reopenInNewZone leaves a second for the answer, and for the page to which it redirects.
+// reopenInNewZone restarts the node after its time zone was corrected, because every feature got the zone at the start.
+// It waits a second, so that the request that made the correction and the page that follows it are still answered.
 func (n *Node) reopenInNewZone() {
 	n.folder.ForgetStart()
 	time.AfterFunc(time.Second, func() { n.fail(fmt.Errorf("its time zone was corrected: %w", member.ErrAgain)) })
 }
 
-// withRemedy adds to an error of the ledger what the caller should do about it.
+// withRemedy adds member.ErrAgain or ErrRejoin to an error of the ledger, which tells the caller how to recover.
 func withRemedy(err error) error {
 	switch {
 	case errors.Is(err, replication.ErrRestart):
@@ -234,21 +281,12 @@ func withRemedy(err error) error {
 	}
 }
 
-// Adjust gives a running node what it can take of new settings: the budget of
-// proposals, what it carries for others, the room to keep free on the disk, and the certificates for staff and
-// public, which it reads again even if the names are the old ones. It ignores the rest of
-// cfg. With an error nothing changes; the error is Invalid if the certificate is.
+// Adjust applies the settings that a running node can change: the budget of ledger proposals, relaying for other
+// balai, the disk space to keep free, and the certificates of both HTTP ports. It ignores the rest of cfg.
+// If a certificate cannot be used, the error is Invalid and the other settings stay as they were.
 func (n *Node) Adjust(cfg datadir.Config) error {
-	if !n.folder.Config.InsecureHTTP {
-		if err := httpserver.CheckPublicFiles(cfg.Public); err != nil {
-			return unusable("public-certificate", err)
-		}
-		if err := n.people.Certificates.Use(cfg); err != nil {
-			return unusable("certificate", err)
-		}
-		if err := n.public.Use(cfg); err != nil {
-			return unusable("public-certificate", err)
-		}
+	if err := n.reloadCertificates(cfg); err != nil {
+		return err
 	}
 	if conn := n.member.Connection(); conn != nil {
 		conn.Ledger().SetBudget(cfg.Tuning.Budget)
@@ -259,17 +297,34 @@ func (n *Node) Adjust(cfg datadir.Config) error {
 	return nil
 }
 
-// Code is the code of the balai.
+// reloadCertificates reads the certificate files again even if their names are unchanged, because a renewal replaces them in place.
+func (n *Node) reloadCertificates(cfg datadir.Config) error {
+	if n.folder.Config.InsecureHTTP {
+		return nil
+	}
+	// The public port's files are checked first, so that a bad one does not leave the staff's port changed.
+	if err := httpserver.CheckPublicFiles(cfg.Public); err != nil {
+		return unusable("public-certificate", err)
+	}
+	if err := n.staffPort.Certificates.Use(cfg); err != nil {
+		return unusable("certificate", err)
+	}
+	if err := n.publicPort.Use(cfg); err != nil {
+		return unusable("public-certificate", err)
+	}
+	return nil
+}
+
+// Code returns the code of the balai.
 func (n *Node) Code() string { return string(n.folder.ID.Code) }
 
-// URL is the address of the people's port.
-func (n *Node) URL() string { return n.people.URL() }
+// URL returns the address of the staff's port.
+func (n *Node) URL() string { return n.staffPort.URL() }
 
-// Addr is the address of the port between balai, or "" if the node is not a
-// member yet.
+// Addr returns the address of the port between balai, or "" if the node is not a member yet.
 func (n *Node) Addr() string {
-	if between := n.linkPort(); between != nil {
-		return between.Addr().String()
+	if port := n.linkPort(); port != nil {
+		return port.Addr().String()
 	}
 	return ""
 }
@@ -281,26 +336,26 @@ func (n *Node) linkPort() *link.Port {
 	return nil
 }
 
-// Status is the node as an operator sees it.
+// Status returns the state of Raft, the disk, the clock and the outbox. It checks no permission.
 func (n *Node) Status(ctx context.Context) (staffapi.Status, error) { return n.monitor.Status(ctx) }
 
 // StoreStats returns what the store has done since the start.
 func (n *Node) StoreStats() store.Stats { return n.folder.DB.Stats() }
 
-// Checkup is how the node finds itself and the others.
+// Checkup returns the findings of the health checks about this node and the other members. It checks no permission.
 func (n *Node) Checkup(ctx context.Context) health.Checkup { return n.monitor.Checkup(ctx) }
 
-// Members are the balai of the federation as this node knows them.
+// Members returns the balai of the federation as this node knows them. It checks no permission.
 func (n *Node) Members(ctx context.Context) ([]membership.Member, error) { return n.member.List(ctx) }
 
 // HasAccount reports whether anybody can sign in yet.
 func (n *Node) HasAccount() bool { return n.accounts.Any() }
 
-// FirstLink returns a link that makes the first account, to be shown on the terminal
-// of the machine and nowhere else. The error is Conflict if there is an account.
+// FirstLink returns a link that creates the first account. Show it only on the machine's terminal, because anybody
+// who has the link can use it. The error is Conflict if an account exists.
 func (n *Node) FirstLink(ctx context.Context) (access.AccountLink, error) {
-	return n.people.Addressed(n.accounts.FirstLink(ctx))
+	return n.staffPort.Addressed(n.accounts.FirstLink(ctx))
 }
 
-// BalaiName returns what this node calls a balai now.
+// BalaiName returns the current name of a balai, as this node knows it.
 func (n *Node) BalaiName(code domain.BalaiCode) string { return n.folder.Names.Of(code).Name }

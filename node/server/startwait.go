@@ -55,5 +55,5 @@ func (n *Node) relayAfterPeers(ctx context.Context, from domain.BalaiCode, reque
 	if err := n.startWait.wait(ctx); err != nil {
 		return nil, err
 	}
-	return n.doors.gate.Hear(ctx, from, request)
+	return n.gateway.Hear(ctx, from, request)
 }

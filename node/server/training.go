@@ -89,7 +89,7 @@ func buildGround(ctx context.Context, host *datadir.Folder, sessions web.Session
 	g.dir, g.accounts, g.closeNode = cfg.Dir, n.accounts, n.Close
 	ctx, g.stop = context.WithCancel(ctx)
 	indexErr := n.cases.Rebuild(ctx, nil)
-	g.running.Go(func() { n.exchange.Run(ctx) })
+	g.running.Go(func() { n.imports.Run(ctx) })
 	g.staff, err = training.Populate(ctx, training.Rooms{
 		Accounts: n.accounts,
 		Cases:    n.cases,

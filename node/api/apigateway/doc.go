@@ -2,7 +2,7 @@
 // external programs.
 //
 // A [Door] is a value: its path, its routes as data, and its way to write a refusal. It is plugged in by
-// one line in node/server/apps.go, n.doors.forPrograms(door); doors with the same path are joined.
+// one line in openGateway, in node/server/wire_api.go; doors with the same path are joined.
 //
 //	apigateway.Door{Path: "/fhir", Type: "application/fhir+json", Refuse: outcome, Routes: []apigateway.Route{
 //		{Method: "GET", Path: "/metadata", Name: "metadata", Serve: d.metadata},

@@ -105,7 +105,7 @@ func TestALaterMessageTellsNothingOfTheAnswer(t *testing.T) {
 		},
 		func(w *world, id string) {
 			w.decide(id, accept)
-			w.ok(w.register.Keepers()[0].Erase(ctx, feature.Who{}, []feature.Row{{Owner: id, ID: id, Key: id}}))
+			w.ok(w.register.Hooks().Tables[0].Erase(ctx, feature.Who{}, []feature.Row{{Owner: id, ID: id, Key: id}}))
 			w.store.Drop(func(k domaintest.Key) bool { return k.Owner == id })
 		},
 	} {

@@ -12,9 +12,9 @@ import (
 )
 
 // Config is what the REST server needs. A feature gets its services from the node, not from here.
-// All but Rooms, Log, Clock and MaxBody is required.
+// All but Features, Log, Clock and MaxBody is required.
 type Config struct {
-	Rooms []Calls // the calls of the features
+	Features []Calls
 
 	Access  Access
 	Node    Node
@@ -37,7 +37,7 @@ type Config struct {
 	HasLocalProxy bool // a reverse proxy runs on this machine, so a request from here may be anybody's
 }
 
-// Calls are the calls of one room. A function such as OutreachCalls makes them.
+// Calls are the calls of one feature. A function such as OutreachCalls makes them.
 type Calls func(*API)
 
 const defaultMaxBody = 1 << 20

@@ -29,11 +29,8 @@ func (a counterCalls) counterRoutes() {
 	r.get("/counter/queues", "listQueues", access.ServeCounter).does("Who is at each desk today, and who waits", passActor(desks.Queues))
 	r.post("/counter/calls", "callNext", access.ServeCounter).does("Call whoever is first at a desk",
 		withBody(func(c call, b deskChoice) (frontdesk.Ticket, error) { return desks.CallNext(c, c.by, b.Desk) }))
-	r.get("/counter/calls", "listAnnouncements", domain.ReadStatus, checkedHere).does("What the call screen shows: numbers and places",
-		noInput(func(call) ([]frontdesk.Announcement, error) {
-			list, _, err := desks.Announcements()
-			return list, err
-		}))
+	r.get("/counter/calls", "listAnnouncements", domain.ReadStatus).does("What the call screen shows: numbers and places",
+		passActor(desks.ListAnnouncements))
 	r.get("/counter/months/{month}", "getCounterMonth", domain.ReadReport, or(access.ServeCounter)).does("Visits and times of each desk against its standard",
 		passID(desks.Month))
 	r.get("/counter/months/{month}/table", "counterMonthTable", domain.ReadReport, or(access.ServeCounter), streams).does("The same as CSV",

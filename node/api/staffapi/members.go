@@ -22,50 +22,50 @@ type memberCalls struct {
 
 func (a memberCalls) memberRoutes() {
 	r, members, own := a.chapter("members"), a.members, a.own
-	r.get("/members", "listMembers", domain.ReadStatus, folderToken, checkedHere).does("The balai of the federation",
-		noInput(func(c call) ([]membership.Member, error) { return members.List(c) }))
-	r.post("/invitations", "invite", domain.ManageNode, created, shownOnce, checkedHere).does(
+	r.get("/members", "listMembers", domain.ReadStatus, folderToken).does("The balai of the federation",
+		noInput(func(c call) ([]membership.Member, error) { return members.Members(c, c.by) }))
+	r.post("/invitations", "invite", domain.ManageNode, created, shownOnce).does(
 		"Let one balai ask to join; the text is shown once",
 		withBody(func(c call, b inviteInBody) (membership.Invitation, error) {
 			return members.Invite(c, c.by, domain.BalaiCode(b.Code), b.Hours)
 		}))
-	r.delete("/invitations/{code}", "withdrawInvitations", domain.ManageNode, checkedHere).does(
+	r.delete("/invitations/{code}", "withdrawInvitations", domain.ManageNode).does(
 		"Make this node refuse the unused invitations that it has made for a balai",
 		noInput(func(c call) (noContent, error) { return done(members.WithdrawInvitations(c, c.by, c.code())) }))
-	r.get("/members/{code}/motion", "motion", domain.ManageNode, checkedHere).does(
+	r.get("/members/{code}/motion", "motion", domain.ManageNode).does(
 		"What an officer signs to activate, suspend or revoke a balai",
 		withParams(func(c call, q motionQuery) (membership.Motion, error) {
-			return members.Motion(c, membership.Matter{Act: q.Act, Code: c.code()})
+			return members.Motion(c, c.by, membership.Matter{Act: q.Act, Code: c.code()})
 		}))
-	r.get("/members/{code}/estate", "estate", domain.ManageNode, checkedHere).does(
+	r.get("/members/{code}/estate", "estate", domain.ManageNode).does(
 		"What the ledger says a balai answers for",
 		noInput(func(c call) (membership.Estate, error) {
-			e, err := members.Estate(c, c.code())
+			e, err := members.Estate(c, c.by, c.code())
 			e.Cases, e.Referrals = orEmpty(e.Cases), orEmpty(e.Referrals)
 			return e, err
 		}))
-	r.get("/federation", "federation", domain.ReadStatus, folderToken, checkedHere).does(
+	r.get("/federation", "federation", domain.ReadStatus, folderToken).does(
 		"Who decides, who votes, what is in force, and which motions wait",
 		noInput(func(c call) (membership.Realm, error) {
-			f, err := members.Realm(c)
+			f, err := members.Realm(c, c.by)
 			f.Officers, f.Voters, f.Open = orEmpty(f.Officers), orEmpty(f.Voters), orEmpty(f.Open)
 			return f, err
 		}))
-	r.post("/federation/officer-names", "nameOfficers", domain.ManageNode, checkedHere).does(
+	r.post("/federation/officer-names", "nameOfficers", domain.ManageNode).does(
 		"Hand in names that officers' keys have signed; they go to all members",
 		withBody(func(c call, b nameOfficersInBody) (noContent, error) {
 			return done(members.NameOfficers(c, c.by, b.Names))
 		}))
-	r.post("/motions", "prepareMotion", domain.ManageNode, or(domain.LeaveGroup), checkedHere).does(
+	r.post("/motions", "prepareMotion", domain.ManageNode, or(domain.LeaveGroup)).does(
 		"What an officer signs to decide any matter, and what would follow from it; nothing is kept",
-		withBody(func(c call, b membership.Matter) (membership.Motion, error) { return members.Motion(c, b) }))
-	r.post("/motions/signatures", "signMotion", domain.ManageNode, or(domain.LeaveGroup), accepted, checkedHere).does(
+		withBody(func(c call, b membership.Matter) (membership.Motion, error) { return members.Motion(c, c.by, b) }))
+	r.post("/motions/signatures", "signMotion", domain.ManageNode, or(domain.LeaveGroup), accepted).does(
 		"Hand in one officer's signature on any matter",
 		withBody(func(c call, b signMotionInBody) (membership.Decision, error) {
 			return members.Sign(c, c.by, b.Matter, b.Signature)
 		}))
 	for verb, act := range map[string]string{"approve": "activate", "suspend": "suspend", "revoke": "revoke"} {
-		r.post("/members/{code}/"+verb, verb+"Member", domain.ManageNode, accepted, checkedHere).does(
+		r.post("/members/{code}/"+verb, verb+"Member", domain.ManageNode, accepted).does(
 			"Hand in one officer's signature to "+verb+" a balai",
 			withBody(func(c call, b membership.Signature) (membership.Decision, error) {
 				return members.Sign(c, c.by, membership.Matter{Act: act, Code: c.code()}, b)
@@ -91,10 +91,10 @@ func (a memberCalls) memberRoutes() {
 		}))
 
 	r = a.chapter("ledger")
-	r.get("/ledger/events", "ledgerEvents", domain.ReadStatus, checkedHere, header("Link", nextEventsLink)).does(
+	r.get("/ledger/events", "ledgerEvents", domain.ReadStatus, header("Link", nextEventsLink)).does(
 		"The history all balai share, oldest first: ids, balai and digests",
 		withParams(func(c call, q eventsQuery) (events, error) {
-			list, err := a.ledger.Events(c, q.From, q.Limit)
+			list, err := a.ledger.Events(c, c.by, q.From, q.Limit)
 			if len(list) != q.Limit {
 				return events{Items: list}, err
 			}
@@ -106,8 +106,8 @@ func (a memberCalls) memberRoutes() {
 		withBody(func(c call, b confirmTimeInBody) (membership.LedgerTime, error) {
 			return own.ConfirmTime(c, c.by, b.Now)
 		}))
-	r.get("/ledger/head", "ledgerHead", domain.ReadStatus, checkedHere).does("How far this node has followed the ledger",
-		noInput(func(c call) (membership.Head, error) { return a.ledger.Head(c) }))
+	r.get("/ledger/head", "ledgerHead", domain.ReadStatus).does("How far this node has followed the ledger",
+		noInput(func(c call) (membership.Head, error) { return a.ledger.Head(c, c.by) }))
 }
 
 func nextEventsLink(c call, e events) string {

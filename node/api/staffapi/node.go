@@ -1,7 +1,6 @@
 package staffapi
 
 import (
-	"io"
 	"net/http"
 	"strings"
 
@@ -12,16 +11,25 @@ import (
 
 func (a *API) nodeRoutes() {
 	r, node := a.chapter("node"), a.cfg.Node
-	r.get("/node/status", "nodeStatus", domain.ReadStatus, folderToken, checkedHere).does("How this node is",
+	r.get("/node/status", "nodeStatus", domain.ReadStatus, folderToken).does("How this node is",
 		withParams(func(c call, _ AcceptLanguage) (Status, error) {
-			s, err := node.Status(c)
+			s, err := node.Status(c, c.by)
+			if err != nil {
+				return s, err
+			}
 			s.Degraded, s.Reached = translateAll(c.lang, s.Degraded), c.lang.Words(s.Reached)
 			s.WhyUnready = c.lang.Words(s.WhyUnready)
-			return s, err
+			return s, nil
 		}))
-	r.get("/health", "health", domain.ReadStatus, folderToken, checkedHere).does(
+	r.get("/health", "health", domain.ReadStatus, folderToken).does(
 		"What is not as it should be: causes, what caseworkers notice, evidence and the first step",
-		withParams(func(c call, _ AcceptLanguage) (health.Checkup, error) { return node.Checkup(c).In(c.lang), nil }))
+		withParams(func(c call, _ AcceptLanguage) (health.Checkup, error) {
+			checkup, err := node.Checkup(c, c.by)
+			if err != nil {
+				return checkup, err
+			}
+			return checkup.In(c.lang), nil
+		}))
 	r.get("/watch", "watch", access.Watch, folderToken).does(
 		"How every balai is, the worst first: faults, first steps, figures and 90 days; and the handoffs that are late by the ledger",
 		withParams(func(c call, _ AcceptLanguage) (health.Watch, error) {
@@ -31,15 +39,22 @@ func (a *API) nodeRoutes() {
 	r.get("/me/watching", "getWatching", access.Watch).does("Of which balai you are told when they have a critical fault, and when they recover",
 		passActor(node.Watching))
 	r.put("/me/watching", "setWatching", access.Watch).does("Choose those balai, with step-up; the messages go where /me/alerts says", passBody(node.SetWatching))
-	r.get("/node/log", "log", domain.ManageNode, folderToken, checkedHere).does(
+	r.get("/node/log", "log", domain.ManageNode, folderToken).does(
 		"The last lines of the log, JSON each, oldest first",
-		noInput(func(c call) (logOut, error) { return logOut{orEmpty(node.Tail(c))}, nil }))
-	r.post("/node/backup", "backup", domain.ManageNode, readOnly, streams, checkedHere).does(
+		noInput(func(c call) (logOut, error) {
+			lines, err := node.Tail(c, c.by)
+			return logOut{orEmpty(lines)}, err
+		}))
+	r.post("/node/backup", "backup", domain.ManageNode, readOnly, streams).does(
 		"A consistent encrypted copy of this node's store, made while it runs (an age file)",
 		withBody(func(c call, b backupInBody) (download, error) {
+			write, err := node.ExportBackup(c, c.by, b.Recipient)
+			if err != nil {
+				return download{}, err
+			}
 			h := http.Header{"Content-Type": {"application/age"}}
 			h.Set("Content-Disposition", `attachment; filename="serasi-backup.age"`)
-			return download{h, func(w io.Writer) error { return node.Backup(c, c.by, b.Recipient, w) }}, nil
+			return download{h, write}, nil
 		}))
 	r.post("/audit/verify", "verifyAudit", domain.ReadAudit, or(domain.ManageNode)).does(
 		"Recompute the chain of the audit trail and compare it with the ledger; 409 if a line was altered, lost or put in between",

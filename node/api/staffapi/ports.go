@@ -24,9 +24,6 @@ type Access interface {
 
 // Permissions decide about acts that concern no case.
 type Permissions interface {
-	// Allow returns nil if by may do act where no case is concerned. A refusal
-	// is in the audit trail before it is returned; it is Forbidden.
-	Allow(ctx context.Context, by domain.Actor, act domain.Action) error
 	// AllowMetrics returns nil if by may read /metrics. The error is Forbidden.
 	AllowMetrics(ctx context.Context, by domain.Actor) error
 	// NeedsStepUp reports whether a refusal would be lifted by signing in again.
@@ -66,31 +63,31 @@ type Tokens interface {
 	RevokeToken(ctx context.Context, by domain.Actor, id string) error
 }
 
-// Ledger is the history that all balai share. It names nobody.
+// Ledger is the history that all balai share. It names nobody. Each method checks the permission.
 type Ledger interface {
 	// Events returns at most limit events with numbers from from on, oldest
 	// first.
-	Events(ctx context.Context, from uint64, limit int) ([]membership.Event, error)
-	Head(ctx context.Context) (membership.Head, error)
+	Events(ctx context.Context, by domain.Actor, from uint64, limit int) ([]membership.Event, error)
+	Head(ctx context.Context, by domain.Actor) (membership.Head, error)
 }
 
 // Members are the balai of the federation. What officers decide comes signed;
-// the node only carries it.
+// the node only passes it on. Each method checks the permission.
 type Members interface {
-	List(ctx context.Context) ([]membership.Member, error)
+	Members(ctx context.Context, by domain.Actor) ([]membership.Member, error)
 	// Invite lets one balai ask to join. The text is given out this once.
 	Invite(ctx context.Context, by domain.Actor, code domain.BalaiCode, hours int) (membership.Invitation, error)
 	// WithdrawInvitations makes this node refuse its unused invitations for a balai. The error is NotFound.
 	WithdrawInvitations(ctx context.Context, by domain.Actor, code domain.BalaiCode) error
 	// Realm is the federation as a whole.
-	Realm(ctx context.Context) (membership.Realm, error)
+	Realm(ctx context.Context, by domain.Actor) (membership.Realm, error)
 	// NameOfficers takes names that officers' keys have signed. The error is Invalid.
 	NameOfficers(ctx context.Context, by domain.Actor, signed []string) error
 	// Estate is what a balai answers for. The error is NotFound.
-	Estate(ctx context.Context, code domain.BalaiCode) (membership.Estate, error)
+	Estate(ctx context.Context, by domain.Actor, code domain.BalaiCode) (membership.Estate, error)
 	// Motion returns what an officer signs to decide a matter as it stands now.
 	// The error is NotFound, Conflict or Invalid.
-	Motion(ctx context.Context, m membership.Matter) (membership.Motion, error)
+	Motion(ctx context.Context, by domain.Actor, m membership.Matter) (membership.Motion, error)
 	// Sign hands in one officer's signature, and does the act once there are
 	// enough. The error is Invalid if the signature does not fit, Conflict if
 	// the motion is no longer the one that was signed.
@@ -116,37 +113,34 @@ type Own interface {
 	ConfirmTime(ctx context.Context, by domain.Actor, now time.Time) (membership.LedgerTime, error)
 }
 
-// Node is the machine itself.
+// Node is the machine itself. Each method that takes an actor checks the permission.
 type Node interface {
-	Status(ctx context.Context) (Status, error)
+	Status(ctx context.Context, by domain.Actor) (Status, error)
 	// Health is for a load balancer: quick, and without a secret in it.
 	Health(ctx context.Context) Health
 	// Checkup is the whole of what the node knows of its health.
-	Checkup(ctx context.Context) health.Checkup
+	Checkup(ctx context.Context, by domain.Actor) (health.Checkup, error)
 	// Watch is the whole federation as the node knows it. Watching says of which balai the caller is told when they
-	// fall gravely ill. All three ask for permission themselves.
+	// fall gravely ill.
 	Watch(ctx context.Context, by domain.Actor) (health.Watch, error)
 	Watching(ctx context.Context, by domain.Actor) (access.Watching, error)
 	SetWatching(ctx context.Context, by domain.Actor, w access.Watching) (access.Watching, error)
 	// Tail returns the last lines of the log, oldest first. They name nobody.
-	Tail(ctx context.Context) []string
+	Tail(ctx context.Context, by domain.Actor) ([]string, error)
 	// VerifyTrail recomputes the chain of the audit trail, and records that it
-	// was done. It asks for permission itself.
+	// was done.
 	VerifyTrail(ctx context.Context, by domain.Actor) (lines uint64, head string, err error)
-	// Footprint is what the node used since it started. It asks for permission
-	// itself.
+	// Footprint is what the node used since it started.
 	Footprint(ctx context.Context, by domain.Actor) (health.Footprint, error)
-	// Backups is what is kept on the node itself; BackUp adds one. Both ask for
-	// permission themselves; the error of BackUp is Conflict before a recovery
-	// key is known.
+	// Backups is what is kept on the node itself; BackUp adds one. The error of BackUp is Conflict before a
+	// recovery key is known.
 	Backups(ctx context.Context, by domain.Actor) (health.Backups, error)
 	BackUp(ctx context.Context, by domain.Actor) error
-	// SetBackupKey sets the recovery key, or asks a second person and reports that it waits. It asks for permission itself.
+	// SetBackupKey sets the recovery key, or asks a second person and reports that it waits.
 	SetBackupKey(ctx context.Context, by domain.Actor, recipient string) (waits bool, err error)
-	// Backup writes an age file for a recipient, or for the node's own if it is
-	// empty. An error before the first byte is one of the kinds. It writes the
-	// audit line.
-	Backup(ctx context.Context, by domain.Actor, recipient string, w io.Writer) error
+	// ExportBackup returns a function that writes an age file and its audit line. An empty recipient means the
+	// node's own recovery key. An error before the first byte is one of the kinds.
+	ExportBackup(ctx context.Context, by domain.Actor, recipient string) (write func(io.Writer) error, err error)
 }
 
 // Trail is the audit trail.

@@ -23,7 +23,7 @@ const prefix = "/api/v1"
 // addRoutes adds the node's own calls, and those of every feature.
 func (a *API) addRoutes() {
 	a.nodeRoutes()
-	for _, add := range a.cfg.Rooms {
+	for _, add := range a.cfg.Features {
 		add(a)
 	}
 }
@@ -41,7 +41,7 @@ type route struct {
 	early        func(c call, ofUseCase any) any // the result, or nil if it is not known yet; nil: that of the use case
 	form         *huma.Schema                    // of a multipart body, which the handler reads itself
 
-	public, checkedHere, readOnly, folderToken, shownOnce, streams, ifMatch bool // see the options of the same names
+	public, readOnly, folderToken, shownOnce, streams, ifMatch bool // see the options of the same names
 }
 
 func (r route) pattern() string { return r.method + " " + r.path }
@@ -63,7 +63,6 @@ type option func(*route)
 func created(r *route)     { r.status = http.StatusCreated }
 func accepted(r *route)    { r.status = http.StatusAccepted }
 func public(r *route)      { r.public = true }      // needs no token
-func checkedHere(r *route) { r.checkedHere = true } // its port does not check the right, as use cases do
 func readOnly(r *route)    { r.readOnly = true }    // changes nothing, although it is a POST
 func folderToken(r *route) { r.folderToken = true } // the token in the data folder will do; never for personal data
 func shownOnce(r *route)   { r.shownOnce = true }   // the answer is a secret, so no Idempotency-Key stores it
@@ -183,11 +182,6 @@ func (r route) run(c call, h handler, in any) (_ *huma.StreamResponse, err error
 		c.Context = writehook.WithReadCheck(c.Context, far)
 	}
 	c.ran = true
-	if r.checkedHere {
-		if err := r.api.cfg.Access.Allow(c, c.by, r.rights[0]); err != nil {
-			return nil, err
-		}
-	}
 	result, err := h.run(c, in)
 	if err != nil {
 		return nil, cmp.Or(far.BeforeWrite(), err)

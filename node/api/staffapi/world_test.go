@@ -28,6 +28,7 @@ import (
 	"serasi/node/platform/idempotency"
 	"serasi/node/referrals/directory"
 	"serasi/node/referrals/partner"
+	"serasi/node/server/admin"
 )
 
 var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
@@ -77,6 +78,7 @@ type world struct {
 	cases    *caseload.Cases
 	handoffs *fakeHandoffs
 	node     *fakeNode
+	admin    *admin.Service // the real permission checks, over node
 	accounts accountsPort
 	logs     *lockedBuffer
 	conf     staffapi.Config
@@ -135,14 +137,18 @@ func newWorld(t testing.TB) *world {
 	w.disk = &disk{Store: w.store}
 	w.cases = w.newCases()
 	w.handoffs = &fakeHandoffs{disk: w.disk, cases: w.cases, said: map[string]referral.Said{}}
+	w.admin = admin.New(admin.Config{
+		Allow: w.accounts.Allow, Monitor: w.node, Federation: w.node, Trail: w.node, LogTail: w.node.Tail, WriteBackup: w.node.Backup,
+		ClusterHealth: w.node, Backups: w.node, Membership: fakeOwn{w.node},
+	})
 	w.conf = staffapi.Config{
-		Access: w.accounts, Node: w.node,
+		Access: w.accounts, Node: w.admin,
 		Metrics: http.HandlerFunc(func(w http.ResponseWriter, _ *http.Request) { _, _ = io.WriteString(w, "serasi_up 1\n") }),
 		MaxBody: 64 << 10, Version: "1.0", Log: slog.New(slog.NewTextHandler(w.logs, nil)), Clock: w.clock.now,
 	}
 	w.addCaseworkCalls()
 	for _, room := range addedRooms {
-		w.conf.Rooms = append(w.conf.Rooms, room.calls(w))
+		w.conf.Features = append(w.conf.Features, room.calls(w))
 	}
 	w.restart()
 	w.populate()
@@ -163,9 +169,9 @@ func (w *world) addCaseworkCalls() {
 	w.conf.Imports = newImports(w.t, w)
 	proposals := newProposals(w.t, w)
 	tasks := tasklist.Over(w.cases)
-	w.conf.Rooms = []staffapi.Calls{
+	w.conf.Features = []staffapi.Calls{
 		staffapi.AccountCalls(privacy, logins),
-		staffapi.PrivacyCalls(w.cases, privacy, w.node),
+		staffapi.PrivacyCalls(w.cases, privacy, w.admin),
 		staffapi.CaseCalls(w.cases, w.conf.Imports, tasks),
 		staffapi.FormCalls(w.cases.Forms()),
 		staffapi.CounterCalls(counter),
@@ -177,7 +183,7 @@ func (w *world) addCaseworkCalls() {
 		staffapi.DirectoryCalls(w.directory),
 		staffapi.PartnerCalls(w.partners, district),
 		staffapi.LetterCalls(w.letters, proposals),
-		staffapi.MemberCalls(w.node, w.node, fakeOwn{w.node}),
+		staffapi.MemberCalls(w.admin, w.admin, w.admin),
 		staffapi.ReportCalls(reports, w.conf.Imports),
 		staffapi.RequestCalls(w.handoffs, w.directory, w.partners, district, reports, w.requests, tasks),
 		staffapi.ImportCalls(w.conf.Imports),

@@ -83,8 +83,13 @@ func (s *Service) repeat(ctx context.Context, failure string, f func() error) {
 	}
 }
 
-// Answers say that nothing follows here from any fact.
-func (s *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Run: s.Run}
+}
+
+// eventHandlers say that nothing follows here from any fact.
+func (s *Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("events follow from district.Desk, which reads the death from the case"),
 		Handover:        feature.Nothing[feature.Handover]("events follow from district.Desk, which reads where the case is"),

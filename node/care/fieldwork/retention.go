@@ -11,8 +11,13 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Answers returns the handlers of domain events.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("the case is checked when a phone asks or an entry is filed"),
 		Handover:        feature.Nothing[feature.Handover]("an entry about somebody who was taken along follows their case"),
@@ -24,8 +29,8 @@ func (*Service) Answers() feature.Answers {
 	}
 }
 
-// Keepers returns the hooks for erasure and retention.
-func (s *Service) Keepers() []feature.Keeper {
+// tableHooks returns the hooks for erasure and retention.
+func (s *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{
 		{Table: table.FieldPacks, Sweep: s.sweep},
 		{

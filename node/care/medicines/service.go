@@ -40,8 +40,13 @@ type Service struct {
 // Over returns the use cases on the medicines of some cases.
 func Over(cases *caseload.Cases) Service { return Service{cases.Base(), cases} }
 
-// Answers returns the handlers of domain events.
-func (Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("the chart reads the death from the case"),
 		Handover:        feature.Nothing[feature.Handover]("orders and doses travel with the case"),

@@ -2,8 +2,13 @@ package outreach
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("the line of a trip says who was met on that day"),
 		Handover:        feature.Nothing[feature.Handover]("the line of a trip says who was met on that day"),

@@ -11,8 +11,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Keepers look after the lists of trips.
-func (s *Service) Keepers() []feature.Keeper {
+// tableHooks look after the lists of trips.
+func (s *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{
 		Table: table.TripPeople,
 		Label: domain.Label{ID: "Baris dalam daftar penjangkauan", EN: "A line on the list of a trip"},

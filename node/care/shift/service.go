@@ -47,8 +47,13 @@ func New(base feature.Base, cases *caseload.Cases, dispute func(domain.Tx, domai
 	return &Service{base: base, cases: cases, dispute: dispute}
 }
 
-// Answers returns the handlers of domain events.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("a death frees the bed, from which the lists are read"),
 		Handover:        feature.Nothing[feature.Handover]("a handover frees the bed, from which the lists are read"),

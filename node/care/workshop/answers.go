@@ -18,8 +18,13 @@ const (
 	endedAsDouble = "Orang yang sama sudah terdaftar di kursus ini"
 )
 
-// Answers say what follows here from each fact.
-func (s *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Shares: s.shares(), OnWrite: s.Wrote, Run: s.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (s *Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Follows(s.answerDeath),
 		Handover:        feature.Follows(s.answerHandover),

@@ -10,9 +10,9 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Shares say which workshops have the measures of a person. An order names nobody and needs no consent, and
+// shares say which workshops have the measures of a person. An order names nobody and needs no consent, and
 // a restriction or a death withdraws it by its own message. So only an erasure or a correction is left to tell.
-func (s *Service) Shares() []feature.Share {
+func (s *Service) shares() []feature.Share {
 	hears := []feature.WishKind{feature.Erasure, feature.Correction}
 	return []feature.Share{{Way: wayOrder, Hears: hears, Given: s.ordersOf, Held: heldOrder, Correct: correctOrder}}
 }

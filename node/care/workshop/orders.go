@@ -229,8 +229,8 @@ func (s *Service) Tidy(ctx context.Context) error {
 	return err
 }
 
-// Keepers shred the orders of other balai that ended more than keepDays ago.
-func (s *Service) Keepers() []feature.Keeper {
+// tableHooks shred the orders of other balai that ended more than keepDays ago.
+func (s *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{Table: table.WorkOrders, Sweep: func(ctx context.Context) error {
 		var old []string
 		err := s.cfg.Store.View(func(tx domain.Tx) error {

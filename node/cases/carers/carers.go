@@ -83,8 +83,13 @@ func (nothingOpen) Open(domain.Tx) ([]peerqueue.Thing, error) { return nil, nil 
 func (nothingOpen) Repeat(domain.Tx, peerqueue.Thing) error   { return nil }
 func (nothingOpen) End(domain.Tx, peerqueue.Thing) error      { return nil }
 
-// Answers say what follows here from each fact.
-func (s *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Run: s.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (s *Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("each answer reads the carer's case as it is"),
 		Handover:        feature.Follows(s.linkChildrenWhoStay),

@@ -7,8 +7,13 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Answers say what follows here from each fact.
-func (cs *Cases) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (cs *Cases) Hooks() feature.Hooks {
+	return feature.Hooks{Events: cs.eventHandlers(), Tables: cs.tableHooks()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (cs *Cases) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Follows(cs.answerDeath),
 		Handover:        feature.Follows(cs.answerHandover),

@@ -152,7 +152,7 @@ func TestAnErasureFindsTheNIKInTheTextOfADraft(t *testing.T) {
 	for i, draft := range drafts {
 		ok(t, d.Drafts().Save(ctx, worker, fmt.Sprint("form", i), draft.of, map[string][]string{"text": {draft.text}}))
 	}
-	_, err := feature.Keepers(d.Keepers()).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil)
+	_, err := feature.KeepersOf(d.Cases).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil)
 	ok(t, err)
 	for i, draft := range drafts {
 		if got, err := d.Drafts().Get(ctx, worker, fmt.Sprint("form", i), draft.of); err != nil || len(got.Fields) > 0 != draft.stays {
@@ -183,7 +183,7 @@ func TestAnErasureEndsTheDraftOfThatPersonsRegistration(t *testing.T) {
 	ok(t, d.Drafts().Save(ctx, worker, "daftar a", "", map[string][]string{"name": {"Siti Aminah"}}))
 	ok(t, d.Drafts().Save(ctx, worker, "daftar b", "", map[string][]string{"_lagi": {string(erased.ID)}}))
 	ok(t, d.Drafts().Save(ctx, worker, "daftar c", "", map[string][]string{"name": {"Budi"}}))
-	surely(feature.Keepers(d.Keepers()).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil))
+	surely(feature.KeepersOf(d.Cases).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil))
 	if left := surely(d.Drafts().OutsideCases(worker)); len(left) != 1 || left[0].Form != "daftar c" {
 		t.Errorf("left are %v", left)
 	}

@@ -15,8 +15,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Keepers look after drafts, the files of documents, and what points to other cases.
-func (cs *Cases) Keepers() []feature.Keeper {
+// tableHooks look after drafts, the files of documents, and what points to other cases.
+func (cs *Cases) tableHooks() []feature.Keeper {
 	return []feature.Keeper{
 		{
 			Table:  table.Drafts,

@@ -256,8 +256,8 @@ func (s *Service) applyDeath(tx domain.Tx, r *row, news News) error {
 	return s.spreadFromCase(tx, r, o)
 }
 
-// Keepers destroy the wishes that have passed their term.
-func (s *Service) Keepers() []feature.Keeper {
+// tableHooks destroy the wishes that have passed their term.
+func (s *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{
 		{Table: table.Wishes, Sweep: s.Sweep, Unfinished: feature.UnfinishedWhere(table.Wishes, row.waitsForStaff)},
 		{Table: table.Requests, Unfinished: feature.UnfinishedWhere(table.Requests, isUnanswered)},

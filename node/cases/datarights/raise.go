@@ -12,8 +12,13 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Answers say what follows here from each fact.
-func (s *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Run: s.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (s *Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Wish:            feature.Follows(s.answerWish),
 		Retracted:       feature.Follows(s.answerRetracted),

@@ -33,12 +33,12 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Config is what a Service needs. All but Sharers and Poll is required.
+// Config is what a Service needs. All but Shares and Poll is required.
 type Config struct {
 	feature.Base
 	Cases   *caseload.Cases
 	Courier *peerqueue.Courier
-	Sharers []feature.Sharer
+	Shares  []feature.Share
 	Keepers func() feature.Keepers
 	// AskErasure is the first step of the two people who erase.
 	AskErasure func(context.Context, domain.Actor, domain.CaseID, access.NewErasure) (access.Erasure, error)
@@ -81,10 +81,7 @@ func New(cfg Config) (*Service, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Service{cfg: cfg, wake: make(chan struct{}, 1)}
-	for _, sharer := range cfg.Sharers {
-		s.shares = append(s.shares, sharer.Shares()...)
-	}
+	s := &Service{cfg: cfg, wake: make(chan struct{}, 1), shares: cfg.Shares}
 	s.post = cfg.Courier.Join("wishes", openWishes{s})
 	peerqueue.Handle(s.post, kindWord, peerqueue.Handler[word]{Receive: s.hear, Done: s.wordDone, Urgent: s.isNewRevocation, Origin: s.payerOf})
 	peerqueue.Handle(s.post, kindAnswer, peerqueue.Handler[answer]{Receive: s.hearAnswer})

@@ -137,7 +137,7 @@ func (w *world) add(code domain.BalaiCode) *balai {
 		Incarnations: func() map[domain.BalaiCode]string { return maps.Clone(w.lives) },
 	}))
 	b.room = must(datarights.New(datarights.Config{
-		Base: base, Cases: b.cases, Courier: b.courier, Sharers: []feature.Sharer{b}, AskErasure: b.privacy.AskErasure,
+		Base: base, Cases: b.cases, Courier: b.courier, Shares: b.Shares(), AskErasure: b.privacy.AskErasure,
 		Keepers: func() feature.Keepers { return nil },
 		Office:  b, PartnerName: func(domain.Tx, domain.BalaiCode) string { return "RSUD" },
 		Signer: signerOf(code),

@@ -5,8 +5,13 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Answers say what follows here from each fact. Secrecy and a restriction are no facts: Tidy follows those.
-func (s *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Shares: s.shares(), OnWrite: s.Wrote, Run: s.Run}
+}
+
+// eventHandlers returns the handlers of domain events. Secrecy and a restriction are no facts: Tidy follows those.
+func (s *Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death: feature.Follows(s.afterDeath),
 		Handover: feature.Follows(func(tx domain.Tx, h feature.Handover) error {

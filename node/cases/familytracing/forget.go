@@ -9,8 +9,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Keepers look after what lies beside the cases.
-func (s *Service) Keepers() []feature.Keeper {
+// tableHooks look after what lies beside the cases.
+func (s *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{
 		Table: table.TracingMatters,
 		Search: feature.Each(table.TracingMatters, func(_ domain.Tx, m Matter, r *feature.Row) error {

@@ -126,7 +126,7 @@ func TestAContactStaysEndedAfterTheSweep(t *testing.T) {
 	w.srk.ask(w.srk.open(sutinah...))
 	w.bks.agree(there, "")
 	w.pass(familytracing.DecideDays + table.TracingMatters.Days() + 1)
-	w.is(w.bks.Keepers()[0].Sweep(t.Context()), nil)
+	w.is(w.bks.Hooks().Tables[0].Sweep(t.Context()), nil)
 	contact := w.bks.contact(there, familytracing.Ended).ID
 	refused := w.bks.refusals()
 	refused("agreeing", errorOf(w.bks.Agree(t.Context(), lead, there, contact, familytracing.Agreement{})), domain.Conflict)

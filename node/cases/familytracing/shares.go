@@ -9,10 +9,10 @@ import (
 
 const wayContact = "contact"
 
-// Shares say which balai a colleague here has agreed to tell of the person. They hear no wish, for even "hide"
+// shares say which balai a colleague here has agreed to tell of the person. They hear no wish, for even "hide"
 // would tell whoever seeks the person that there is a reason: the contact ends, and they delete what they had.
 // A question makes no holder. Nobody can tell where its seal opened, and it is taken back everywhere.
-func (*Service) Shares() []feature.Share {
+func (*Service) shares() []feature.Share {
 	return []feature.Share{{Way: wayContact, Hears: []feature.WishKind{feature.Restriction, feature.Hide, feature.Erasure}, Given: contactsOf}}
 }
 

@@ -10,7 +10,7 @@ import (
 
 func (b *balai) holders(id domain.CaseID) (all []string) {
 	b.is(b.store.View(func(tx domain.Tx) error {
-		given, err := b.Shares()[0].Given(tx, domain.Case{ID: id})
+		given, err := b.Hooks().Shares[0].Given(tx, domain.Case{ID: id})
 		for _, h := range given {
 			all = append(all, fmt.Sprint(h.Holder, " ", h.Way, " ", h.Recalls))
 		}

@@ -2,8 +2,13 @@ package letter
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (svc *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (svc *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (svc *Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("a signed letter is a record, and the office may still have to write about the dead"),
 		Handover:        feature.Nothing[feature.Handover]("signed letters travel with the file"),

@@ -6,8 +6,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Keepers look after the letters about a handoff that came before its case. Each has a key of its own.
-func (svc *Service) Keepers() []feature.Keeper {
+// tableHooks look after the letters about a handoff that came before its case. Each has a key of its own.
+func (svc *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{Table: table.Letters, Mend: svc.DropOldWords, Search: feature.Each(table.LetterCards, func(_ domain.Tx, k CardRow, r *feature.Row) error {
 		if k.Owner == r.ID {
 			r.Links, r.Key = []string{string(k.Handoff)}, k.Owner

@@ -87,8 +87,8 @@ func (s *Service) decidingAct(by domain.Actor) domain.Action {
 	return domain.WriteCase
 }
 
-// Keepers returns the hook for erasure.
-func (s *Service) Keepers() []feature.Keeper {
+// tableHooks returns the hook for erasure.
+func (s *Service) tableHooks() []feature.Keeper {
 	about := func(_ domain.Tx, work restorestate.SetAsideWork, row *feature.Row) error {
 		row.Who, row.Number, row.Day = feature.WhoIs(work.Claims...), work.Number, domain.DayOf(work.Listed.In(s.base.Zone))
 		if work.Case != "" {
@@ -100,8 +100,13 @@ func (s *Service) Keepers() []feature.Keeper {
 	return []feature.Keeper{{Table: table.SetAside, Label: label, Search: feature.Each(table.SetAside, about)}}
 }
 
-// Answers returns the handlers of domain events.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("the file must be complete after a death too"),
 		Handover:        feature.Nothing[feature.Handover]("the former lead keeps the task, and tells the other balai"),

@@ -2,8 +2,13 @@ package peerqueue
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (*Courier) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (c *Courier) Hooks() feature.Hooks {
+	return feature.Hooks{Events: c.eventHandlers(), Tables: c.tableHooks(), Run: c.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Courier) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("it asks standing before each try"),
 		Handover:        feature.Nothing[feature.Handover]("the sender of a message decides whether it still goes"),

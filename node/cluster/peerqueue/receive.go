@@ -106,8 +106,8 @@ func (c *Courier) loadBudget() {
 	c.budget = peer.NewBudget(c.cfg.Clock, saved)
 }
 
-// Keepers look after the receipts, and make an erasure wait for what is owed.
-func (c *Courier) Keepers() []feature.Keeper {
+// tableHooks look after the receipts, and make an erasure wait for what is owed.
+func (c *Courier) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{Table: table.CourierReceipts, Sweep: c.Sweep}, {Table: table.CourierBodies, OwedTo: c.creditors}}
 }
 

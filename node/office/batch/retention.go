@@ -11,8 +11,13 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Answers returns the handlers of domain events.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Run: s.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("the use case checks each person when their turn comes"),
 		Handover:        feature.Nothing[feature.Handover]("the use case checks each case when its turn comes"),
@@ -24,8 +29,8 @@ func (*Service) Answers() feature.Answers {
 	}
 }
 
-// Keepers returns the hooks for erasure and retention.
-func (s *Service) Keepers() []feature.Keeper {
+// tableHooks returns the hooks for erasure and retention.
+func (s *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{
 		{Table: table.Batches, Search: feature.Each(table.Batches, casesOfInput), Erase: s.eraseInput, Sweep: s.sweep},
 		feature.PointingTo(table.BatchItems, func(it item) []domain.CaseID { return []domain.CaseID{it.Case} }),

@@ -32,8 +32,13 @@ type Service struct {
 // New returns the use cases.
 func New(cfg Config) *Service { return &Service{cfg: cfg} }
 
-// Answers returns the handlers of domain events.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("a case is read again when it changes"),
 		Handover:        feature.Nothing[feature.Handover]("a case is read again when it changes"),

@@ -71,8 +71,13 @@ func New(c Config) *Service {
 	return s
 }
 
-// Answers say that no fact about a person concerns a circular.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Run: s.Run}
+}
+
+// eventHandlers say that no fact about a person concerns a circular.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.NothingFollows("a circular is about no person and no account")
 }
 

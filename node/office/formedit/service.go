@@ -41,8 +41,13 @@ func New(base feature.Base, library *caseload.Forms, tell Notifier) *Service {
 	return &Service{base, library, tell}
 }
 
-// Answers makes the Service a feature of the node.
-func (s *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (s *Service) eventHandlers() feature.Answers {
 	return feature.NothingFollows("a draft holds questions, and nothing about people")
 }
 

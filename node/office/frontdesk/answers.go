@@ -2,8 +2,13 @@ package frontdesk
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (svc *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("a number is for somebody who stands at the counter today"),
 		Handover:        feature.Nothing[feature.Handover]("a number is for somebody who stands at the counter today"),

@@ -1,6 +1,7 @@
 package frontdesk
 
 import (
+	"context"
 	"regexp"
 	"slices"
 	"strconv"
@@ -40,6 +41,15 @@ func (svc *Service) announce(tx domain.Tx, a Announcement) error {
 		svc.nextCall = make(chan struct{})
 	})
 	return put(tx, table.Settings, announcementsRow, slices.Insert(list[:min(len(list), keptAnnouncements-1)], 0, a))
+}
+
+// ListAnnouncements is Announcements for a program, which needs the permission to read the node's status.
+func (svc *Service) ListAnnouncements(ctx context.Context, by domain.Actor) ([]Announcement, error) {
+	if err := svc.cfg.Ask(ctx, by, domain.ReadStatus, "", nil); err != nil {
+		return nil, err
+	}
+	list, _, err := svc.Announcements()
+	return list, err
 }
 
 // Announcements returns today's last calls, the latest first, and a channel that the next call

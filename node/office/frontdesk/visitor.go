@@ -130,8 +130,8 @@ func (svc *Service) Sweep(ctx context.Context) error {
 	})
 }
 
-// Keepers look after what visitors said.
-func (svc *Service) Keepers() []feature.Keeper {
+// tableHooks look after what visitors said.
+func (svc *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{
 		Table: table.Visitors,
 		Label: domain.Label{ID: "Kunjungan ke loket", EN: "A visit at the counter"},

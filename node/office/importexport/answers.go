@@ -2,8 +2,13 @@ package importexport
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (svc *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks(), Run: svc.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("an import asks the use cases for each row"),
 		Handover:        feature.Nothing[feature.Handover]("an archive is made from the case as it is"),

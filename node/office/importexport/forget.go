@@ -15,8 +15,8 @@ import (
 // struck replaces a removed row, so that the uploader notices if it was about somebody else.
 const struck = "this row was about somebody who is erased; if it was somebody else, upload them again"
 
-// Keepers look after the rows of uploads that were never opened as a case, and the names of all uploads.
-func (svc *Service) Keepers() []feature.Keeper {
+// tableHooks look after the rows of uploads that were never opened as a case, and the names of all uploads.
+func (svc *Service) tableHooks() []feature.Keeper {
 	eraseWith := func(erase func(domain.Tx, feature.Who, feature.Row) error) func(context.Context, feature.Who, []feature.Row) error {
 		return func(ctx context.Context, erased feature.Who, rows []feature.Row) error {
 			svc.writing.Lock()

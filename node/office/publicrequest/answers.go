@@ -2,8 +2,13 @@ package publicrequest
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (s *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Shares: s.shares(), Run: s.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (s *Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Follows(s.answerDeath),
 		Handover:        feature.Nothing[feature.Handover]("a code shows the case as it is"),

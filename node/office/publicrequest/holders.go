@@ -11,9 +11,9 @@ const (
 	wayOrigin = "request origin" // it was passed here, and the balai before has kept its copy
 )
 
-// Shares say which balai have a request from home that became a case here. Its words are the requester's,
+// shares say which balai have a request from home that became a case here. Its words are the requester's,
 // and rest on no consent, so only an erasure concerns them: anything else would tell of the case.
-func (s *Service) Shares() []feature.Share {
+func (s *Service) shares() []feature.Share {
 	onlyErasure := []feature.WishKind{feature.Erasure}
 	return []feature.Share{
 		{Way: wayPassed, Hears: onlyErasure, Given: requestsOf(storedCard.passedTo), Held: heldPassed},

@@ -112,9 +112,9 @@ func retire(tx domain.Tx, c storedCard) (bool, error) {
 	return true, cmp.Or(err, r.hold(Appointment{}), tx.Delete(table.RelayedRequests, domain.NodeOwner, string(r.ID)), r.save())
 }
 
-// Keepers look after what was asked. An erasure leaves the card for its usual time: a code that
+// tableHooks look after what was asked. An erasure leaves the card for its usual time: a code that
 // stopped working at once would tell of it.
-func (s *Service) Keepers() []feature.Keeper {
+func (s *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{requestCodes, {
 		Table: table.PublicRequests,
 		Label: domain.Label{ID: "Permohonan layanan daring", EN: "An online request"},

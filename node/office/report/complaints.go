@@ -103,8 +103,8 @@ func FileAnswered(tx domain.Tx, by domain.UserID, number, topic string, came, an
 // erasedWords stand where a complaint had words of somebody who was erased.
 const erasedWords = "[…]"
 
-// Keepers look after the words of complaints, whose number, topic and times stay, and after an erased person's figures.
-func (svc *Service) Keepers() []feature.Keeper {
+// tableHooks look after the words of complaints, whose number, topic and times stay, and after an erased person's figures.
+func (svc *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{
 		Table: table.Complaints,
 		Label: domain.Label{ID: "Pengaduan", EN: "Complaint"},

@@ -80,8 +80,6 @@ func Follows[F any](f func(tx domain.Tx, fact F) error) Answer[F] { return Answe
 // Nothing answers a fact with the reason why the room has nothing to do about it.
 func Nothing[F any](why string) Answer[F] { return Answer[F]{why: why} }
 
-func (a Answer[F]) isGiven() bool { return a.follow != nil || a.why != "" }
-
 // Answers are those of one room, one for each fact.
 type Answers struct {
 	Death           Answer[Death]
@@ -92,7 +90,7 @@ type Answers struct {
 	ChangedCalendar Answer[ChangedCalendar]
 	Retracted       Answer[Retracted]
 
-	Wish Answer[Wish] `answer:"optional"` // a room's part in it is to be a Sharer
+	Wish Answer[Wish] `answer:"optional"` // most features take part through Hooks.Shares
 
 	Presence Answer[Presence] `answer:"optional"` // only the feature that stores stays has a part in it
 }
@@ -106,35 +104,32 @@ func NothingFollows(why string) Answers {
 	}
 }
 
-// An Answerer is a room that says what follows from each fact for its own things.
-type Answerer interface{ Answers() Answers }
+// Facts delivers domain events to the features of one node. A nil Facts delivers them nowhere.
+type Facts struct{ handlers []Answers }
 
-// Facts carries facts to the rooms of one node. A nil Facts carries them nowhere.
-type Facts struct{ rooms []Answers }
-
-// Reach adds rooms, which answer in this order. Call it before any use case runs. The error names each
-// fact that a room has left unanswered.
-func (fs *Facts) Reach(rooms ...Answerer) (err error) {
-	for _, r := range rooms {
-		answers := r.Answers()
+// Reach adds features, which handle each event in this order. Call it before any use case runs. The error names
+// each event for which a feature has no handler.
+func (fs *Facts) Reach(features ...Feature) (err error) {
+	for _, f := range features {
+		answers := f.Hooks().Events
 		for field, answer := range reflect.ValueOf(answers).Fields() {
-			if field.Tag == "" && !answer.Interface().(interface{ isGiven() bool }).isGiven() {
-				err = errors.Join(err, fmt.Errorf("%T has no answer to the fact %s", r, field.Name))
+			if field.Tag == "" && answer.IsZero() {
+				err = errors.Join(err, fmt.Errorf("%T has no answer to the fact %s", f, field.Name))
 			}
 		}
-		fs.rooms = append(fs.rooms, answers)
+		fs.handlers = append(fs.handlers, answers)
 	}
 	return err
 }
 
-// Raise tells all rooms of a fact, which is one of the types in Answers.
+// Raise tells all features of a fact, which is one of the types in Answers.
 func Raise[F any](fs *Facts, tx domain.Tx, fact F) error {
 	if fs == nil {
 		return nil
 	}
 	tx = domain.AsNode(tx)
-	for _, room := range fs.rooms {
-		answer, isFact := answerTo[F](room)
+	for _, handlers := range fs.handlers {
+		answer, isFact := answerTo[F](handlers)
 		if !isFact {
 			return fmt.Errorf("%T is no fact", fact)
 		}
@@ -148,8 +143,8 @@ func Raise[F any](fs *Facts, tx domain.Tx, fact F) error {
 	return nil
 }
 
-func answerTo[F any](room Answers) (Answer[F], bool) {
-	for _, field := range reflect.ValueOf(room).Fields() {
+func answerTo[F any](handlers Answers) (Answer[F], bool) {
+	for _, field := range reflect.ValueOf(handlers).Fields() {
 		if answer, ok := field.Interface().(Answer[F]); ok {
 			return answer, true
 		}

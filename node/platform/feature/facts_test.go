@@ -13,7 +13,7 @@ import (
 
 type answering feature.Answers
 
-func (a answering) Answers() feature.Answers { return feature.Answers(a) }
+func (a answering) Hooks() feature.Hooks { return feature.Hooks{Events: feature.Answers(a)} }
 
 func TestARoomMustAnswerEachFact(t *testing.T) {
 	answers := feature.NothingFollows("it keeps nothing")

@@ -116,6 +116,10 @@ type Share struct {
 	ErasedAt func(tx domain.Tx, balai domain.BalaiCode, ref string) error
 }
 
-// A Sharer is a room that lets something of a case leave for a balai or a partner. A test finds one that
-// takes a release for them and is none.
-type Sharer interface{ Shares() []Share }
+// SharesOf returns the shares of features, in their order.
+func SharesOf(features ...Feature) (all []Share) {
+	for _, f := range features {
+		all = append(all, f.Hooks().Shares...)
+	}
+	return all
+}

@@ -1,7 +1,3 @@
-// Package feature defines the contract between the node and a feature package (a room): the dependencies that it
-// gets in Base, and the hooks that it must implement. The declaration of a table says what has to be done for
-// its rows, and a Keeper how its feature does it. Erasure, retention and the sweep of files follow from the two,
-// so no feature is named in them. Each feature also answers the facts in facts.go.
 package feature
 
 import (
@@ -15,9 +11,6 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 )
-
-// A Room keeps tables.
-type Room interface{ Keepers() []Keeper }
 
 // A Keeper does for one table what its declaration asks for.
 type Keeper struct {
@@ -78,13 +71,13 @@ func PointingTo[T any](t table.Name, cases func(T) []domain.CaseID) Keeper {
 	})}
 }
 
-// Keepers are those of some rooms.
+// Keepers are the table hooks of several features.
 type Keepers []Keeper
 
-// KeepersOf gathers them.
-func KeepersOf(rooms ...Room) (all Keepers) {
-	for _, r := range rooms {
-		all = append(all, r.Keepers()...)
+// KeepersOf returns the table hooks of features, in their order.
+func KeepersOf(features ...Feature) (all Keepers) {
+	for _, f := range features {
+		all = append(all, f.Hooks().Tables...)
 	}
 	return all
 }

@@ -9,8 +9,13 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Answers say what follows here from each fact.
-func (*Book) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (b *Book) Hooks() feature.Hooks {
+	return feature.Hooks{Events: b.eventHandlers(), Tables: b.tableHooks()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Book) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("a repeated call gets the answer of the first, for one day"),
 		Handover:        feature.Nothing[feature.Handover]("a repeated call gets the answer of the first, for one day"),

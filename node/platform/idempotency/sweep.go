@@ -70,9 +70,9 @@ func (b *Book) expiredRows() ([]string, error) {
 	})
 }
 
-// Keepers look after the kept answers. Nobody can tell whom one is about, so an erasure takes the
+// tableHooks look after the kept answers. Nobody can tell whom one is about, so an erasure takes the
 // words out of all. Each write still counts as done.
-func (b *Book) Keepers() []feature.Keeper {
+func (b *Book) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{
 		Table:  table.Replays,
 		Sweep:  func(ctx context.Context) error { _, err := b.Sweep(ctx); return err },

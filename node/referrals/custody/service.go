@@ -63,8 +63,13 @@ type Service struct {
 // New returns the service of one node.
 func New(c Config) *Service { return &Service{cfg: c, turn: make(chan struct{}, 1)} }
 
-// Answers say that nothing follows from any fact.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers()}
+}
+
+// eventHandlers say that nothing follows from any fact.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("the sheet reads the death from the case"),
 		Handover:        feature.Nothing[feature.Handover]("the sheet reads the handover from the ledger"),

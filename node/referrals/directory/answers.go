@@ -2,8 +2,13 @@ package directory
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (*Directory) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (d *Directory) Hooks() feature.Hooks {
+	return feature.Hooks{Events: d.eventHandlers(), Tables: d.tableHooks(), Run: d.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Directory) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("free places are counted from the beds, and waits drops the answers to a question for a place"),
 		Handover:        feature.Nothing[feature.Handover]("free places are counted from the beds"),

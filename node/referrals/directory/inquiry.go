@@ -166,7 +166,7 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by domain.Actor, id strin
 	return q, nil
 }
 
-// Keepers look after what points to the case of a question.
-func (*Directory) Keepers() []feature.Keeper {
+// tableHooks look after what points to the case of a question.
+func (*Directory) tableHooks() []feature.Keeper {
 	return []feature.Keeper{feature.PointingTo(table.InquiryIndex, func(q openInquiry) []domain.CaseID { return []domain.CaseID{q.Case} })}
 }

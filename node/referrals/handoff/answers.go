@@ -2,8 +2,13 @@ package handoff
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (svc *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (svc *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: svc.eventHandlers(), Tables: svc.tableHooks(), Shares: svc.shares(), Run: svc.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (svc *Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("it follows how a person stands by itself: see FollowStanding"),
 		Handover:        feature.Nothing[feature.Handover]("it is this room that hands a case over"),

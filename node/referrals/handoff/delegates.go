@@ -73,8 +73,8 @@ func (svc *Service) ActOnGroup(
 	return svc.groups.ActOnGroup(ctx, by, id, phase, in)
 }
 
-// Shares say who holds the file of a case, and who an offer.
-func (svc *Service) Shares() []feature.Share {
+// shares say who holds the file of a case, and who an offer.
+func (svc *Service) shares() []feature.Share {
 	return svc.holders.Shares()
 }
 

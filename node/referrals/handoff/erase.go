@@ -20,9 +20,9 @@ import (
 	"serasi/node/referrals/handoff/internal/steps/families"
 )
 
-// Keepers look after what people wrote in handoffs, which lies under the case or under the handoff,
+// tableHooks look after what people wrote in handoffs, which lies under the case or under the handoff,
 // and after the packets.
-func (svc *Service) Keepers() []feature.Keeper {
+func (svc *Service) tableHooks() []feature.Keeper {
 	search := feature.Each(table.Handoffs, func(_ domain.Tx, rec record.Record, r *feature.Row) error {
 		r.Cases, r.Links, r.Key = []domain.CaseID{rec.Case}, []string{rec.Handle, r.ID}, r.ID
 		if isNewOffer(rec) {

@@ -12,7 +12,7 @@ import (
 func (b *balai) unaware(id domain.CaseID) (said string) {
 	c := b.theCase(id)
 	b.write(func(tx domain.Tx) error {
-		all, err := b.desk.Shares()[0].Given(tx, c)
+		all, err := b.desk.Hooks().Shares[0].Given(tx, c)
 		for _, h := range all {
 			said += fmt.Sprint(h.Holder, ":", h.Unaware, " ")
 		}

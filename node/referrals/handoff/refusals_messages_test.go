@@ -128,7 +128,7 @@ func TestOnlyWhoHadTheFileAnnouncesAddenda(t *testing.T) {
 
 // held asks what a data subject request from another balai would reach here.
 func (b *balai) held(from domain.BalaiCode, way, ref string, proof domain.HandoffID) error {
-	share, _ := domain.First(b.desk.Shares(), func(s feature.Share) bool { return s.Way == way })
+	share, _ := domain.First(b.desk.Hooks().Shares, func(s feature.Share) bool { return s.Way == way })
 	return errorOf(share.Held(&memoryTx{rows: b.disk.now(), view: true}, from, feature.Thing{Way: way, Ref: ref, Proof: string(proof)}))
 }
 
@@ -253,7 +253,7 @@ func TestAHiddenCaseIsNewsEvenIfAllGroupsWereTold(t *testing.T) {
 		mgl.sees(mgl.offer(offerOf(referral.Referral, "SRK", id)), "offered")
 		for _, hidden := range []bool{false, true} {
 			c := mgl.editCase(id, func(c *domain.Case) { c.Hidden = hidden })
-			holders := must(mgl.desk.Shares()[1].Given(&memoryTx{rows: mgl.disk.now()}, c))
+			holders := must(mgl.desk.Hooks().Shares[1].Given(&memoryTx{rows: mgl.disk.now()}, c))
 			mgl.wantEqual("SRK has to be told", holders[0].Unaware, hidden)
 		}
 	})

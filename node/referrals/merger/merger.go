@@ -83,8 +83,13 @@ func New(cfg Config) *Service {
 	return &Service{cfg: cfg, wake: make(chan struct{}, 1), progress: map[domain.BalaiCode]progress{}}
 }
 
-// Answers makes the Service a feature of the node.
-func (s *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Run: s.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (s *Service) eventHandlers() feature.Answers {
 	return feature.NothingFollows("it stores nothing about people, and reads each case when its turn has come")
 }
 

@@ -172,8 +172,8 @@ func (r *Register) DropScan(ctx context.Context, by domain.Actor, code domain.Ba
 	return r.cfg.Blobs.DropBlob(id)
 }
 
-// Keepers look after reply codes, and the scans of agreements.
-func (*Register) Keepers() []feature.Keeper {
+// tableHooks look after reply codes, and the scans of agreements.
+func (*Register) tableHooks() []feature.Keeper {
 	return []feature.Keeper{replyCodes, openReferrals, {Table: table.Partners, Files: func(tx domain.Tx, keep func(string)) error {
 		all, err := stored.Rows[Partner](tx, table.Partners, domain.NodeOwner)
 		for _, p := range all {

@@ -2,8 +2,13 @@ package partner
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (*Register) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (r *Register) Hooks() feature.Hooks {
+	return feature.Hooks{Events: r.eventHandlers(), Tables: r.tableHooks(), Shares: r.shares()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Register) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("a letter on paper cannot be fetched back, so waits asks somebody to tell the partner"),
 		Handover:        feature.Nothing[feature.Handover]("a letter stays with the balai that wrote it"),

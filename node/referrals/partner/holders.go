@@ -14,8 +14,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Shares say which partners have a letter about a person.
-func (r *Register) Shares() []feature.Share {
+// shares say which partners have a letter about a person.
+func (r *Register) shares() []feature.Share {
 	return []feature.Share{
 		{Way: wayLetter, Hears: feature.WishKinds, Given: lettersOf},
 		{Way: wayLetter, Hears: []feature.WishKind{feature.Correction}, Given: r.addresseesOf},

@@ -133,7 +133,12 @@ func (row *appRow) save(tx domain.Tx) error {
 	return tx.Put(table.Apps, domain.NodeOwner, string(row.Partner), row)
 }
 
-// Answers say that nothing follows here from any fact.
-func (s *Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Tables: s.tableHooks(), Run: s.Run}
+}
+
+// eventHandlers say that nothing follows here from any fact.
+func (s *Service) eventHandlers() feature.Answers {
 	return feature.NothingFollows("a program belongs to a partner, and hears of people only through district.Desk")
 }

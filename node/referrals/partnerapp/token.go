@@ -212,8 +212,8 @@ func (s *Service) tokenKeeper() feature.Keeper {
 	}}
 }
 
-// Keepers list the tokens for the review after a restore, and revoke those that have ended.
-func (s *Service) Keepers() []feature.Keeper {
+// tableHooks list the tokens for the review after a restore, and revoke those that have ended.
+func (s *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{s.tokenKeeper(), {Table: table.Apps, Sweep: s.Sweep}}
 }
 

@@ -2,8 +2,13 @@ package partnerintake
 
 import "serasi/node/platform/feature"
 
-// Answers say what follows here from each fact.
-func (r *Register) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (r *Register) Hooks() feature.Hooks {
+	return feature.Hooks{Events: r.eventHandlers(), Tables: r.tableHooks()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (r *Register) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("a partner hears through ProgressFor, which reads the case as it is"),
 		Handover:        feature.Nothing[feature.Handover]("a partner hears through ProgressFor, which reads the case as it is"),

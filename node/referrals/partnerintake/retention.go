@@ -80,8 +80,8 @@ func cardsByID(tx domain.Tx, ids []string) (cards []Card, err error) {
 	return cards, nil
 }
 
-// Keepers look after the files of referrals. An erasure cuts their cards loose from the case.
-func (r *Register) Keepers() []feature.Keeper {
+// tableHooks look after the files of referrals. An erasure cuts their cards loose from the case.
+func (r *Register) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{
 		Table:      table.PartnerReferrals,
 		Label:      domain.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},

@@ -11,8 +11,13 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Answers say what follows here from each fact.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), Shares: s.shares()}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Follows(answerDeath),
 		Handover:        feature.Follows(func(tx domain.Tx, h feature.Handover) error { return leaveDrafts(tx, h.Case.ID) }),

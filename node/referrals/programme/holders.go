@@ -13,8 +13,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Shares say which offices have a person on the list of a proposal.
-func (s *Service) Shares() []feature.Share {
+// shares say which offices have a person on the list of a proposal.
+func (s *Service) shares() []feature.Share {
 	return []feature.Share{{Way: wayProposal, Hears: feature.WishKinds, Given: s.proposalsOf}}
 }
 

@@ -21,7 +21,7 @@ func (w *world) claim(id domain.CaseID, kind domain.ClaimKind, value string) {
 
 func (w *world) holding(id domain.CaseID) (h feature.Holding) {
 	w.is(w.store.View(func(tx domain.Tx) error {
-		h = must(w.Shares()[0].Given(tx, must(domain.CaseOf(tx, id))))[0]
+		h = must(w.Hooks().Shares[0].Given(tx, must(domain.CaseOf(tx, id))))[0]
 		return nil
 	}), nil)
 	return h

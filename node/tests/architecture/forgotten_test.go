@@ -3,7 +3,6 @@ package architecture_test
 import (
 	"go/ast"
 	"go/types"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -49,20 +48,16 @@ func TestEachTableWaitsOrIsQuiet(t *testing.T) {
 
 // A room that the node does not tell of a death would go on asking for the dead.
 func TestEveryRoomAnswersTheFacts(t *testing.T) {
-	rooms, told := map[string]bool{}, map[string]bool{}
+	rooms, registered := map[string]bool{}, typed(t).registeredFeatures()
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
 		room := typed(t).featureOf(in)
 		if used.Name() == "Base" && used.Pkg().Path() == "serasi/node/platform/feature" && room != "datadir" && !strings.HasPrefix(room, "feature") {
 			rooms[room] = true
 		}
-		if field, ok := used.(*types.Var); ok && field.IsField() && in == "server.rooms.all" {
-			name, _, _ := strings.Cut(filepath.Base(field.Type().String()), ".")
-			told[name] = true
-		}
 	})
 	for room := range rooms {
-		if !told[room] {
-			t.Errorf("%s has a feature.Base, and is missing from rooms.all in node/server/rooms.go", room)
+		if registered[room] == nil {
+			t.Errorf("%s has a feature.Base, and its wiring file in node/server does not register it", room)
 		}
 	}
 	if len(rooms) < 10 {

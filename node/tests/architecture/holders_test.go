@@ -3,7 +3,6 @@ package architecture_test
 import (
 	"go/ast"
 	"go/types"
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -21,22 +20,21 @@ var givesNothing = map[string]string{
 
 // Whoever got something of a person must hear when they withdraw, are corrected or are erased.
 func TestWhoeverGivesSaysWhoHolds(t *testing.T) {
-	gives, asked := map[string]bool{}, map[string]bool{}
+	gives, asked, registered := map[string]bool{}, map[string]bool{}, typed(t).registeredFeatures()
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
 		room := typed(t).featureOf(in)
 		fn, isFunc := used.(*types.Func)
 		if isFunc && room != "disclosure" && slices.Contains([]string{"Balai", "Partner", "Office", "Custodian"}, strings.TrimPrefix(fn.FullName(), "serasi/node/domain/disclosure.")) {
 			gives[room] = true
 		}
-		if field, ok := used.(*types.Var); ok && field.IsField() && in == "server.rooms.all" {
-			name, _, _ := strings.Cut(filepath.Base(field.Type().String()), ".")
-			shares, _, _ := types.LookupFieldOrMethod(field.Type(), true, nil, "Shares")
-			asked[name] = asked[name] || shares != nil
+		setsShares := used.Name() == "Shares" && strings.HasSuffix(in, ".Hooks")
+		if setsShares && registered[room] != nil {
+			asked[room] = true
 		}
 	})
 	for room := range gives {
 		if asked[room] == (givesNothing[room] != "") {
-			t.Errorf("%s takes a release for a balai or a partner: make it a feature.Sharer, or say here why it leaves nothing", room)
+			t.Errorf("%s takes a release for a balai or a partner: set Shares in its Hooks, or say here why it leaves nothing", room)
 		}
 	}
 	for room := range givesNothing {

@@ -52,11 +52,11 @@ func NewConsole() *FakeConsole {
 	}}
 }
 
-func (c *FakeConsole) Checkup(context.Context, domain.Actor) (health.Checkup, error) {
+func (c *FakeConsole) CheckupAsAdmin(context.Context, domain.Actor) (health.Checkup, error) {
 	return c.Found, c.Err
 }
 
-func (c *FakeConsole) Motion(_ context.Context, _ domain.Actor, m membership.Matter) (membership.Motion, error) {
+func (c *FakeConsole) VerdictMotion(_ context.Context, _ domain.Actor, m membership.Matter) (membership.Motion, error) {
 	if m.Code != "BKS" && m.Act != membership.SetBack {
 		return membership.Motion{}, domain.NotFound.Because("there is no such balai")
 	}
@@ -64,7 +64,7 @@ func (c *FakeConsole) Motion(_ context.Context, _ domain.Actor, m membership.Mat
 	return membership.Motion{Code: m.Code, Act: m.Act, Standing: "active", Have: c.signed, Need: 2, Effect: effect}, c.Err
 }
 
-func (c *FakeConsole) Sign(
+func (c *FakeConsole) SignVerdict(
 	_ context.Context, by domain.Actor, m membership.Matter, typed, signature string,
 ) (membership.Decision, error) {
 	if !by.StepUp {
@@ -77,11 +77,11 @@ func (c *FakeConsole) Sign(
 	return membership.Decision{Done: c.signed >= 2}, c.Err
 }
 
-func (c *FakeConsole) Members(context.Context, domain.Actor) ([]membership.Member, error) {
+func (c *FakeConsole) MembersAsAdmin(context.Context, domain.Actor) ([]membership.Member, error) {
 	return []membership.Member{{Code: "SRK", Standing: "active", Voter: true, Key: "ab12"}, {Code: "GWA", Standing: "requested", Approvals: 1, Needed: 2}}, c.Err
 }
 
-func (c *FakeConsole) Invite(_ context.Context, _ domain.Actor, code domain.BalaiCode) (membership.Invitation, error) {
+func (c *FakeConsole) Invite(_ context.Context, _ domain.Actor, code domain.BalaiCode, _ int) (membership.Invitation, error) {
 	if code != "LMP" {
 		return membership.Invitation{}, domain.Faulty(domain.Fault{Field: "code", Words: "must be 3 to 8 capital letters and digits, a letter first"})
 	}

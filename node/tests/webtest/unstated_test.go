@@ -110,7 +110,11 @@ func TestARevisedPlanAsksWithWhomItWasMade(t *testing.T) {
 
 func TestACourseAsksWhoCameAndWhoPassed(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani, webtest.WithHandoffs(&webtest.FakeHandoffs{}), func(c *webtest.Config) {
-		c.Sections = append(c.Sections, shiftui.Pages(shift.New(c.Cases.Base(), c.Cases, nil), c.Cases, c.People.Accounts))
+		c.Sections = append(c.Sections, shiftui.Pages(shiftui.Deps{
+			Shifts:   shift.New(c.Cases.Base(), c.Cases, nil),
+			Cases:    c.Cases,
+			Accounts: c.People.Accounts,
+		}))
 	})
 	w.Post("/kursus/baru", "name", "Menjahit dasar", "trade", "menjahit", "places", "8",
 		"from.y", "2026", "from.m", "1", "from.d", "1", "until.y", "2027", "until.m", "6", "until.d", "1")

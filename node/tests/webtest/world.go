@@ -44,10 +44,13 @@ func New(t *testing.T, change ...func(*Config)) *World {
 	}
 	cfg := Config{
 		Config: web.Config{
-			Sessions:    w.Sessions,
-			News:        news{},
-			Cases:       w.Cases,
-			Sections:    []web.Section{outreachui.Pages(w.NewOutreach()), familytracingui.Pages(w.newTracing())},
+			Sessions: w.Sessions,
+			News:     news{},
+			Cases:    w.Cases,
+			Sections: []web.Section{
+				outreachui.Pages(outreachui.Deps{Outreach: w.NewOutreach()}),
+				familytracingui.Pages(familytracingui.Deps{Tracing: w.newTracing()}),
+			},
 			People:      w.people,
 			Allowed:     func(by domain.Actor, act domain.Action) bool { return act == domain.Find && by.User != "" },
 			NeedsStepUp: func(err error) bool { return errors.As(err, new(stepUpError)) },

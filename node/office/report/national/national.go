@@ -91,7 +91,12 @@ func New(c Config) (*Service, error) {
 	return s, nil
 }
 
-// Answers say what follows here from each fact.
-func (*Service) Answers() feature.Answers {
+// Hooks implements feature.Feature.
+func (s *Service) Hooks() feature.Hooks {
+	return feature.Hooks{Events: s.eventHandlers(), OnWrite: s.Wrote, Run: s.Run}
+}
+
+// eventHandlers returns the handlers of domain events.
+func (*Service) eventHandlers() feature.Answers {
 	return feature.NothingFollows("a statement holds counts and names nobody; the head sends what has changed as a correction")
 }

@@ -18,10 +18,17 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases    *caseload.Cases
+	Privacy  *access.Privacy
+	Sessions *access.Sessions
+}
+
 // Pages returns the pages of this package.
-func Pages(cases *caseload.Cases, people *access.Privacy, logins *access.Sessions) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, people, logins}
+		return &visit{Visit: v, cases: d.Cases, people: d.Privacy, logins: d.Sessions}
 	})
 	accountRoutes(r)
 	reviewRoutes(r)

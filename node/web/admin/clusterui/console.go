@@ -35,7 +35,7 @@ func consoleRoutes(r router) {
 func (v *visit) membersPage() error { return v.showMembers(v.Form(), membership.Invitation{}) }
 
 func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error {
-	list, err := v.console.Members(v.Ctx, v.By)
+	list, err := v.console.MembersAsAdmin(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -80,7 +80,8 @@ func (v *visit) lastSigned(x membership.Member) string {
 // nowhere.
 func (v *visit) invite() error {
 	f := v.Form()
-	invitation, err := v.console.Invite(v.Ctx, v.By, domain.BalaiCode(strings.ToUpper(f.Trim("code"))))
+	const validHours = 24
+	invitation, err := v.console.Invite(v.Ctx, v.By, domain.BalaiCode(strings.ToUpper(f.Trim("code"))), validHours)
 	if err != nil && !v.MarkFaults(f, err) {
 		return err
 	}
@@ -99,7 +100,7 @@ func (v *visit) trailPage() error {
 	if !v.May(domain.ManageNode) && v.May(domain.ReadAudit) { // their button is on that page
 		return v.Redirect("/privasi")
 	}
-	if _, err := v.console.Checkup(v.Ctx, v.By); err != nil {
+	if _, err := v.console.CheckupAsAdmin(v.Ctx, v.By); err != nil {
 		return err
 	}
 	return v.Show(ui.PageProps{Title: v.T("console.trail"), Head: v.T("network.trail")}, trailBody(v))
@@ -160,7 +161,7 @@ func (v *visit) backupsState() (ui.Setting, error) {
 }
 
 func (v *visit) alertsState() (ui.Setting, error) {
-	c, err := v.console.Checkup(v.Ctx, v.By)
+	c, err := v.console.CheckupAsAdmin(v.Ctx, v.By)
 	if len(c.Alerts) == 0 {
 		return ui.Setting{State: v.T("settings.none")}, err
 	}

@@ -26,7 +26,7 @@ const (
 
 // ownPlan is for the forms, which only whoever runs the node may open.
 func (v *visit) ownPlan() (health.ServerPlan, error) {
-	if _, err := v.console.Checkup(v.Ctx, v.By); err != nil {
+	if _, err := v.console.CheckupAsAdmin(v.Ctx, v.By); err != nil {
 		return health.ServerPlan{}, err
 	}
 	return v.console.ServerPlan(v.Ctx, v.By)

@@ -26,7 +26,7 @@ func (v *visit) showTime(f *ui.Form) error {
 		if !t.CanSetBack {
 			break
 		}
-		if x, err = v.console.Motion(v.Ctx, v.By, v.matter()); err != nil {
+		if x, err = v.console.VerdictMotion(v.Ctx, v.By, v.matter()); err != nil {
 			return err
 		}
 		f.Action = timePath + "/putusan"

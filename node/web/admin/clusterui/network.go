@@ -70,7 +70,7 @@ func (v *visit) watchedPage() error {
 	var own *ownNode
 	if err == nil && b.Balai == w.Balai && v.May(domain.ManageNode) {
 		own = &ownNode{}
-		if own.Checkup, err = v.console.Checkup(v.Ctx, v.By); err == nil {
+		if own.Checkup, err = v.console.CheckupAsAdmin(v.Ctx, v.By); err == nil {
 			own.report, own.Checkup = own.Report(v.Lang, v.Zone), healthparts.CheckupFor(v.Visit, own.Checkup)
 		}
 	}

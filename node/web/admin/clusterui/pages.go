@@ -19,10 +19,17 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Privacy      *access.Privacy
+	Admin        healthparts.Console
+	OpenHandoffs referral.OpenLister // may be nil
+}
+
 // Pages returns the pages of this package.
-func Pages(people *access.Privacy, console healthparts.Console, handoffs referral.OpenLister) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, people, console, handoffs}
+		return &visit{Visit: v, people: d.Privacy, console: d.Admin, handoffs: d.OpenHandoffs}
 	})
 	certificateRoutes(r)
 	consoleRoutes(r)

@@ -23,9 +23,14 @@ type Keeping interface {
 	GiveUpNewer(ctx context.Context, by domain.Actor) error
 }
 
+// Deps are what these pages need.
+type Deps struct {
+	PeerBackups Keeping
+}
+
 // Pages returns the page of the keepers of room.
-func Pages(room Keeping) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.PeerBackups} })
 	r.Page("GET "+path, func(v *visit) error { return show(v.Visit, v.room, v.Form()) }, "listKeepers", domain.ReadStatus)
 	r.Page("POST "+path, func(v *visit) error { return choose(v.Visit, v.room) }, "chooseKeepers giveUpNewerCopy", access.ChooseKeepers)
 	r.Setting(path, func(v *visit) (ui.Setting, error) {

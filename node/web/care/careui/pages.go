@@ -29,20 +29,34 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases      *caseload.Cases
+	Forms      *caseload.Forms
+	Care       *caseload.Care
+	Privacy    *access.Privacy
+	Tasks      *tasklist.Index
+	Handoffs   referral.Service
+	Directory  *directory.Directory
+	Letters    *letter.Service
+	Programmes *programme.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	forms *caseload.Forms,
-	care *caseload.Care,
-	people *access.Privacy,
-	waits *tasklist.Index,
-	handoffs referral.Service,
-	directory *directory.Directory,
-	letters *letter.Service,
-	proposals *programme.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, forms, care, people, waits, handoffs, directory, letters, proposals}
+		return &visit{
+			Visit:     v,
+			cases:     d.Cases,
+			forms:     d.Forms,
+			care:      d.Care,
+			people:    d.Privacy,
+			waits:     d.Tasks,
+			handoffs:  d.Handoffs,
+			directory: d.Directory,
+			letters:   d.Letters,
+			proposals: d.Programmes,
+		}
 	})
 	assistRoutes(r)
 	careRoutes(r)

@@ -27,9 +27,18 @@ type visit struct {
 	lists *caselist.Service
 }
 
+// Deps are what these pages need.
+type Deps struct {
+	Fieldwork *fieldwork.Service
+	Cases     *caseload.Cases
+	Lists     *caselist.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(field *fieldwork.Service, cases *caseload.Cases, lists *caselist.Service) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, field, cases, lists} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{Visit: v, field: d.Fieldwork, cases: d.Cases, lists: d.Lists}
+	})
 	r.Page("GET /lapangan/aturan", (*visit).rulePage, "getFieldRule", access.AllowOffline)
 	r.Page("POST /lapangan/aturan", (*visit).setRule, "setFieldRule", access.AllowOffline)
 	r.Setting(rulePath, (*visit).ruleState)

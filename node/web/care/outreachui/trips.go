@@ -14,9 +14,14 @@ import (
 	"serasi/node/web/ui"
 )
 
+// Deps are what these pages need.
+type Deps struct {
+	Outreach *outreach.Service
+}
+
 // Pages returns the pages of the trips of room.
-func Pages(room *outreach.Service) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Outreach} })
 	r.Page("GET /penjangkauan", (*visit).tripsPage, "listTrips listTripsCSV", access.Outreach)
 	r.Page("GET /penjangkauan/baru", (*visit).tripPlanPage, "getTrip", access.Outreach)
 	r.Page("POST /penjangkauan/baru", (*visit).saveTripPlan, "planTrip replanTrip", access.Outreach)

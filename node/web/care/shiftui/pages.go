@@ -20,9 +20,18 @@ type visit struct {
 	stamper web.Stamper              // only the round has one
 }
 
+// Deps are what these pages need.
+type Deps struct {
+	Shifts   *shift.Service
+	Cases    *caseload.Cases
+	Accounts *access.Accounts
+}
+
 // Pages returns the pages of this package.
-func Pages(shifts *shift.Service, cases *caseload.Cases, accounts *access.Accounts) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, shifts: shifts, cases: cases, accounts: accounts} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{Visit: v, shifts: d.Shifts, cases: d.Cases, accounts: d.Accounts}
+	})
 	r.Page("GET /wisma/{row}", web.Unfilled((*visit).showRollCall), "getShift", access.Assist)
 	r.Page("POST /wisma/{row}", (*visit).takeRollCall, "takeRollCall", access.Assist)
 	r.Page("GET /wisma/{row}/obat", (*visit).roundPage, "getShift", access.Assist)

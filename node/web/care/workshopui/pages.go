@@ -19,15 +19,18 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases     *caseload.Cases
+	Care      *caseload.Care
+	Directory *directory.Directory
+	Workshop  *workshop.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	care *caseload.Care,
-	directory *directory.Directory,
-	workshop *workshop.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, care, directory, workshop}
+		return &visit{Visit: v, cases: d.Cases, care: d.Care, directory: d.Directory, workshop: d.Workshop}
 	})
 	courseRoutes(r)
 	workshopRoutes(r)

@@ -18,10 +18,18 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases   *caseload.Cases
+	Forms   *caseload.Forms
+	Care    *caseload.Care
+	Privacy *access.Privacy
+}
+
 // Pages returns the pages of this package.
-func Pages(cases *caseload.Cases, forms *caseload.Forms, care *caseload.Care, people *access.Privacy) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, forms, care, people}
+		return &visit{Visit: v, cases: d.Cases, forms: d.Forms, care: d.Care, people: d.Privacy}
 	})
 	formRoutes(r)
 	sectionRequestRoutes(r)

@@ -31,21 +31,36 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases      *caseload.Cases
+	Forms      *caseload.Forms
+	Care       *caseload.Care
+	Privacy    *access.Privacy
+	Tasks      *tasklist.Index
+	Directory  *directory.Directory
+	Partners   *partner.Register
+	Letters    *letter.Service
+	Programmes *programme.Service
+	Reports    *report.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	forms *caseload.Forms,
-	care *caseload.Care,
-	people *access.Privacy,
-	waits *tasklist.Index,
-	directory *directory.Directory,
-	partners *partner.Register,
-	letters *letter.Service,
-	proposals *programme.Service,
-	reports *report.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, forms, care, people, waits, directory, partners, letters, proposals, reports}
+		return &visit{
+			Visit:     v,
+			cases:     d.Cases,
+			forms:     d.Forms,
+			care:      d.Care,
+			people:    d.Privacy,
+			waits:     d.Tasks,
+			directory: d.Directory,
+			partners:  d.Partners,
+			letters:   d.Letters,
+			proposals: d.Programmes,
+			reports:   d.Reports,
+		}
 	})
 	caseRoutes(r)
 	dangerRoutes(r)

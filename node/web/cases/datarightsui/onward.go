@@ -12,9 +12,14 @@ import (
 // listPath is the privacy desk, narrowed to the notices.
 const listPath = "/privasi?jenis=terusan"
 
+// Deps are what these pages need.
+type Deps struct {
+	DataRights *datarights.Service
+}
+
 // Pages returns the pages of the wishes of room.
-func Pages(room *datarights.Service) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.DataRights} })
 	r.Page("GET /kasus/{id}/privasi/pemegang", (*visit).holdersPage, "listHolders", domain.KeepPrivacy)
 	r.Page("GET /privasi/terusan/{wish}", (*visit).wishPage, "getWish", domain.Oversee)
 	r.Page("POST /privasi/terusan/{wish}", (*visit).decide, "decideWish", domain.KeepPrivacy)

@@ -12,9 +12,14 @@ import (
 	"serasi/node/web/ui"
 )
 
+// Deps are what these pages need.
+type Deps struct {
+	Tracing *familytracing.Service
+}
+
 // Pages returns the pages of room.
-func Pages(room *familytracing.Service) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Tracing} })
 	r.Page("GET /telusur", (*visit).boardPage, "listTracingNotices", domain.Find)
 	r.Page("GET /telusur/jatah", (*visit).budgetsPage, "listTracingBudgets", domain.ReadStatus)
 	r.Page("GET /kasus/{id}/telusur", (*visit).casePage, "getTracing", domain.ReadCase)

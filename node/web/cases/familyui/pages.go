@@ -21,16 +21,19 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases    *caseload.Cases
+	Care     *caseload.Care
+	Privacy  *access.Privacy
+	Partners *partner.Register
+	Requests *publicrequest.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	care *caseload.Care,
-	people *access.Privacy,
-	partners *partner.Register,
-	requests *publicrequest.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, care, people, partners, requests}
+		return &visit{Visit: v, cases: d.Cases, care: d.Care, people: d.Privacy, partners: d.Partners, requests: d.Requests}
 	})
 	familyRoutes(r)
 	return r.Section()

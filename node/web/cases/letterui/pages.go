@@ -27,19 +27,32 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases      *caseload.Cases
+	Care       *caseload.Care
+	Privacy    *access.Privacy
+	Tasks      *tasklist.Index
+	Handoffs   referral.Service
+	Partners   *partner.Register
+	Letters    *letter.Service
+	Programmes *programme.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	care *caseload.Care,
-	people *access.Privacy,
-	waits *tasklist.Index,
-	handoffs referral.Service,
-	partners *partner.Register,
-	letters *letter.Service,
-	proposals *programme.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, care, people, waits, handoffs, partners, letters, proposals}
+		return &visit{
+			Visit:     v,
+			cases:     d.Cases,
+			care:      d.Care,
+			people:    d.Privacy,
+			waits:     d.Tasks,
+			handoffs:  d.Handoffs,
+			partners:  d.Partners,
+			letters:   d.Letters,
+			proposals: d.Programmes,
+		}
 	})
 	letterRoutes(r)
 	proposalRoutes(r)

@@ -21,10 +21,18 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases      *caseload.Cases
+	Privacy    *access.Privacy
+	Partners   *partner.Register
+	DataRights *datarights.Service // nil: the site has no other balai or partner to notify
+}
+
 // Pages returns the pages of this package.
-func Pages(cases *caseload.Cases, people *access.Privacy, partners *partner.Register, notices *datarights.Service) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, people, partners, notices}
+		return &visit{Visit: v, cases: d.Cases, people: d.Privacy, partners: d.Partners, notices: d.DataRights}
 	})
 	caseAccessRoutes(r)
 	consentRoutes(r)

@@ -22,19 +22,26 @@ type MissingWork interface {
 	DestroyFolder(ctx context.Context, by domain.Actor, name string) error
 }
 
+// Deps are what these pages need.
+type Deps struct {
+	Work                Lister
+	MissingWork         MissingWork
+	ContinueWhileBehind func(context.Context, domain.Actor) error
+}
+
 // Pages returns the page, and its forms.
-func Pages(work Lister, missing MissingWork, goOn func(context.Context, domain.Actor) error) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, work, missing} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, work: d.Work, missing: d.MissingWork} })
 	r.Page("GET "+path, (*visit).showMissing, "getMissingWork getLeftBehind", domain.ReadStatus)
 	r.Page("POST "+path+"/lanjut", func(v *visit) error {
-		return v.Pressed(goOn(v.Ctx, v.By), path, v.T("missing.wenton"))
+		return v.Pressed(d.ContinueWhileBehind(v.Ctx, v.By), path, v.T("missing.wenton"))
 	}, "goOnWhileBehind", access.ChooseKeepers)
 	r.Page("POST "+path+"/selesai", func(v *visit) error {
-		return v.Pressed(missing.Finish(v.Ctx, v.By, v.Form().Value("butir")), path, v.T("missing.finished"))
+		return v.Pressed(d.MissingWork.Finish(v.Ctx, v.By, v.Form().Value("butir")), path, v.T("missing.finished"))
 	}, "finishSetAside", domain.WriteCase, domain.Assign)
 	r.Page("POST "+path+"/periksa", (*visit).confirmCheck, "confirmRepairCheck", domain.WriteCase, domain.Assign)
 	r.Page("POST "+path+"/musnahkan", func(v *visit) error {
-		return v.Pressed(missing.DestroyFolder(v.Ctx, v.By, v.Form().Value("folder")), path, v.T("missing.destroyed"))
+		return v.Pressed(d.MissingWork.DestroyFolder(v.Ctx, v.By, v.Form().Value("folder")), path, v.T("missing.destroyed"))
 	}, "destroyFormerFolder", access.ChooseKeepers)
 	return r.Section()
 }

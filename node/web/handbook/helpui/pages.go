@@ -16,10 +16,16 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Intake  *partnerintake.Register
+	Letters *letter.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(district *partnerintake.Register, letters *letter.Service) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, district, letters}
+		return &visit{Visit: v, district: d.Intake, letters: d.Letters}
 	})
 	helpRoutes(r)
 	return r.Section()

@@ -28,18 +28,29 @@ type visit struct {
 	reports   *report.Service
 }
 
+// Deps are what these pages need.
+type Deps struct {
+	Batches    *batch.Service
+	Care       *caseload.Care
+	Partners   *partner.Register
+	Programmes *programme.Service
+	Workshop   *workshop.Service
+	Reports    *report.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	batches *batch.Service,
-	care *caseload.Care,
-	partners *partner.Register,
-	proposals *programme.Service,
-	workshop *workshop.Service,
-	reports *report.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
 		v.MenuPath = "/kasus"
-		return &visit{v, batches, care, partners, proposals, workshop, reports}
+		return &visit{
+			Visit:     v,
+			batches:   d.Batches,
+			care:      d.Care,
+			partners:  d.Partners,
+			proposals: d.Programmes,
+			workshop:  d.Workshop,
+			reports:   d.Reports,
+		}
 	})
 	orOthers := []domain.Action{domain.Assign, domain.PrepareOffer, domain.WriteCase}
 	r.Page("POST /kasus/bersama", (*visit).submitForm, "previewBatch", domain.AddToCase, orOthers...)

@@ -17,9 +17,14 @@ import (
 
 const path = "/edaran"
 
+// Deps are what these pages need.
+type Deps struct {
+	Circulars *circular.Service
+}
+
 // Pages returns the pages of the circulars of room.
-func Pages(room *circular.Service) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Circulars} })
 	r.Page("GET "+path, func(v *visit) error {
 		all, err := v.room.List(v.Ctx, v.By)
 		if err != nil {

@@ -37,9 +37,15 @@ type visit struct {
 	pasted *formedit.Questionnaire // set while a page shows how a text was read
 }
 
+// Deps are what these pages need.
+type Deps struct {
+	Editor *formedit.Service
+	Forms  *caseload.Forms
+}
+
 // Pages returns the pages of this package.
-func Pages(editor *formedit.Service, library *caseload.Forms) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, editor: editor, library: library} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, editor: d.Editor, library: d.Forms} })
 	r.Page("GET "+root, (*visit).showList, "listFormDrafts", domain.SetUp)
 	r.Page("GET "+root+"/baru", web.Unfilled((*visit).showNew), "createFormDraft", domain.SetUp)
 	r.Page("POST "+root+"/baru", (*visit).create, "createFormDraft", domain.SetUp)

@@ -33,11 +33,18 @@ type listVisit struct {
 }
 
 // ListPages returns the case list with its search, filters, counts, saved lists and export.
-func ListPages(
-	lists *caselist.Service, cases *caseload.Cases, tasks *tasklist.Index, balai *directory.Directory, requests *publicrequest.Service,
-	tables *importexport.Service,
-) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *listVisit { return &listVisit{v, lists, cases, tasks, balai, requests, tables} })
+func ListPages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *listVisit {
+		return &listVisit{
+			Visit:     v,
+			lists:     d.Lists,
+			cases:     d.Cases,
+			waits:     d.Tasks,
+			directory: d.Directory,
+			requests:  d.Requests,
+			tables:    d.Imports,
+		}
+	})
 	r.Page("GET "+listPath, withAddress((*listVisit).listPage), "filterCases getWorklist listCases", domain.Find)
 	r.Page("POST "+listPath, (*listVisit).search, "searchCases", domain.Find)
 	r.Page("GET "+filterPath, withAddress((*listVisit).filterPage), "listCaseAttributes countCases", domain.Find)

@@ -3,7 +3,9 @@ package frontdeskui
 
 import (
 	"serasi/node/cases/caseload"
+	"serasi/node/office/caselist"
 	"serasi/node/office/frontdesk"
+	"serasi/node/office/importexport"
 	"serasi/node/office/publicrequest"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
@@ -27,19 +29,34 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases     *caseload.Cases
+	Forms     *caseload.Forms
+	Tasks     *tasklist.Index
+	Directory *directory.Directory
+	Partners  *partner.Register
+	Requests  *publicrequest.Service
+	FrontDesk *frontdesk.Service
+	Reports   *report.Service
+	Lists     *caselist.Service
+	Imports   *importexport.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	forms *caseload.Forms,
-	waits *tasklist.Index,
-	directory *directory.Directory,
-	partners *partner.Register,
-	requests *publicrequest.Service,
-	counter *frontdesk.Service,
-	reports *report.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, forms, waits, directory, partners, requests, counter, reports}
+		return &visit{
+			Visit:     v,
+			cases:     d.Cases,
+			forms:     d.Forms,
+			waits:     d.Tasks,
+			directory: d.Directory,
+			partners:  d.Partners,
+			requests:  d.Requests,
+			counter:   d.FrontDesk,
+			reports:   d.Reports,
+		}
 	})
 	counterRoutes(r)
 	assignRoutes(r)

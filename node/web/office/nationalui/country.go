@@ -15,9 +15,14 @@ import (
 	"serasi/node/web/ui"
 )
 
+// Deps are what these pages need.
+type Deps struct {
+	National *national.Service
+}
+
 // Pages returns the pages of room.
-func Pages(room *national.Service) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.National} })
 	r.Page("GET /nasional", (*visit).countryPage, "getLatestCountry", access.ReadNational)
 	r.Page("GET /nasional/{bulan}", (*visit).countryPage, "getCountry listCountryColumns", access.ReadNational)
 	r.Page("GET /nasional/{bulan}/unduh", (*visit).download,

@@ -28,19 +28,32 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases     *caseload.Cases
+	Tasks     *tasklist.Index
+	Handoffs  referral.Service
+	Directory *directory.Directory
+	Partners  *partner.Register
+	Intake    *partnerintake.Register
+	Requests  *publicrequest.Service
+	Reports   *report.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	waits *tasklist.Index,
-	handoffs referral.Service,
-	directory *directory.Directory,
-	partners *partner.Register,
-	district *partnerintake.Register,
-	requests *publicrequest.Service,
-	reports *report.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, waits, handoffs, directory, partners, district, requests, reports}
+		return &visit{
+			Visit:     v,
+			cases:     d.Cases,
+			waits:     d.Tasks,
+			handoffs:  d.Handoffs,
+			directory: d.Directory,
+			partners:  d.Partners,
+			district:  d.Intake,
+			requests:  d.Requests,
+			reports:   d.Reports,
+		}
 	})
 	inboxRoutes(r)
 	publicRequestRoutes(r)

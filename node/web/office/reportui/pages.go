@@ -16,10 +16,16 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Privacy *access.Privacy
+	Reports *report.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(people *access.Privacy, reports *report.Service) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, people, reports}
+		return &visit{Visit: v, people: d.Privacy, reports: d.Reports}
 	})
 	reportRoutes(r)
 	return r.Section()

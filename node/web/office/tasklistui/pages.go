@@ -27,19 +27,32 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases     *caseload.Cases
+	Care      *caseload.Care
+	Tasks     *tasklist.Index
+	Directory *directory.Directory
+	Letters   *letter.Service
+	Reports   *report.Service
+	Fieldwork *fieldwork.Service // nil on a site without field work
+	Admin     healthparts.Console
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	care *caseload.Care,
-	waits *tasklist.Index,
-	directory *directory.Directory,
-	letters *letter.Service,
-	reports *report.Service,
-	field *fieldwork.Service,
-	console healthparts.Console,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, care, waits, directory, letters, reports, field, console}
+		return &visit{
+			Visit:     v,
+			cases:     d.Cases,
+			care:      d.Care,
+			waits:     d.Tasks,
+			directory: d.Directory,
+			letters:   d.Letters,
+			reports:   d.Reports,
+			field:     d.Fieldwork,
+			console:   d.Admin,
+		}
 	})
 	fieldVisitRoutes(r)
 	todayRoutes(r)

@@ -223,7 +223,7 @@ func (v *visit) onlyAssists() bool { return v.May(access.Assist) && !v.May(domai
 
 // checkup is the state of the node, in the visitor's language.
 func (v *visit) checkup() (health.Checkup, error) {
-	c, err := v.console.Checkup(v.Ctx, v.By)
+	c, err := v.console.CheckupAsAdmin(v.Ctx, v.By)
 	return healthparts.CheckupFor(v.Visit, c), err
 }
 

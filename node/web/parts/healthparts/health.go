@@ -29,7 +29,7 @@ func AlertAddresses(a access.Alerts) string {
 // Console is the node and the network, for whoever runs it. Every method decides
 // about permissions itself.
 type Console interface {
-	Checkup(ctx context.Context, by domain.Actor) (health.Checkup, error)
+	CheckupAsAdmin(ctx context.Context, by domain.Actor) (health.Checkup, error)
 	Watch(ctx context.Context, by domain.Actor) (health.Watch, error)
 	Watching(ctx context.Context, by domain.Actor) (access.Watching, error)
 	SetWatching(ctx context.Context, by domain.Actor, w access.Watching) (access.Watching, error)
@@ -37,17 +37,17 @@ type Console interface {
 	SetServerHours(ctx context.Context, by domain.Actor, hours health.ServerHours) (health.ServerPlan, error)
 	SetMaintenance(ctx context.Context, by domain.Actor, span health.TimeSpan) (health.ServerPlan, error)
 	HealthEvents(ctx context.Context, by domain.Actor, q health.EventQuery) (domain.Page[health.HealthEvent], error)
-	Members(ctx context.Context, by domain.Actor) ([]membership.Member, error)
+	MembersAsAdmin(ctx context.Context, by domain.Actor) ([]membership.Member, error)
 	// Invite lets a balai ask to join; the text is shown once. The error is
 	// Invalid for a malformed code.
-	Invite(ctx context.Context, by domain.Actor, code domain.BalaiCode) (membership.Invitation, error)
-	// Motion returns what officers sign to suspend or revoke a balai, or to set the
+	Invite(ctx context.Context, by domain.Actor, code domain.BalaiCode, hours int) (membership.Invitation, error)
+	// VerdictMotion returns what officers sign to suspend or revoke a balai, or to set the
 	// ledger's time back. The error is NotFound, or Conflict if there is nothing to decide.
-	Motion(ctx context.Context, by domain.Actor, m membership.Matter) (membership.Motion, error)
-	// Sign hands in what serasi officer sign wrote. The user must have signed in
+	VerdictMotion(ctx context.Context, by domain.Actor, m membership.Matter) (membership.Motion, error)
+	// SignVerdict hands in what serasi officer sign wrote. The user must have signed in
 	// again and typed the code of the balai. The error is Invalid if code or
 	// signature do not fit.
-	Sign(ctx context.Context, by domain.Actor, m membership.Matter, typed, signature string) (membership.Decision, error)
+	SignVerdict(ctx context.Context, by domain.Actor, m membership.Matter, typed, signature string) (membership.Decision, error)
 	LedgerTime(ctx context.Context, by domain.Actor) (membership.LedgerTime, error)
 	// ConfirmTime lets the only voter go on after a leap of its clock. The error is
 	// Invalid unless that clock shows about now.

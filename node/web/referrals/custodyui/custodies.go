@@ -11,10 +11,15 @@ import (
 
 const verifyCommand = "serasi custody verify FILE --federation FINGERPRINT"
 
+// Deps are what these pages need.
+type Deps struct {
+	Custody membership.Custodies
+}
+
 // Pages returns the sheet and the file of each case. They do not lie under the case's address, where
 // every page says whose it is.
-func Pages(room membership.Custodies) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Custody} })
 	r.Page("GET /tanggung-jawab/{id}", func(v *visit) error {
 		sheet, err := v.room.Sheet(v.Ctx, v.By, domain.CaseID(v.Part("id")))
 		if err != nil {

@@ -16,10 +16,16 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Directory *directory.Directory
+	Requests  *publicrequest.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(directory *directory.Directory, requests *publicrequest.Service) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, directory, requests}
+		return &visit{Visit: v, directory: d.Directory, requests: d.Requests}
 	})
 	directoryRoutes(r)
 	return r.Section()

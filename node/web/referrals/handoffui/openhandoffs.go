@@ -19,8 +19,8 @@ type adminVisit struct {
 }
 
 // AdminPages returns the IT admin's list of open handoffs.
-func AdminPages(handoffs referral.OpenLister) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *adminVisit { return &adminVisit{v, handoffs} })
+func AdminPages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *adminVisit { return &adminVisit{Visit: v, handoffs: d.OpenHandoffs} })
 	r.Page("GET /antrean/rujukan", (*adminVisit).openHandoffsPage, "listOpenHandoffs", access.Watch)
 	return r.Section()
 }

@@ -5,6 +5,7 @@ package handoffui
 import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
+	"serasi/node/domain/referral"
 	"serasi/node/office/tasklist"
 	"serasi/node/referrals/directory"
 	"serasi/node/referrals/partner"
@@ -25,18 +26,31 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases        *caseload.Cases
+	Care         *caseload.Care
+	Tasks        *tasklist.Index
+	Handoffs     Handoffs
+	Directory    *directory.Directory
+	Partners     *partner.Register
+	Letters      *letter.Service
+	OpenHandoffs referral.OpenLister
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	care *caseload.Care,
-	waits *tasklist.Index,
-	handoffs Handoffs,
-	directory *directory.Directory,
-	partners *partner.Register,
-	letters *letter.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, care, waits, handoffs, directory, partners, letters}
+		return &visit{
+			Visit:     v,
+			cases:     d.Cases,
+			care:      d.Care,
+			waits:     d.Tasks,
+			handoffs:  d.Handoffs,
+			directory: d.Directory,
+			partners:  d.Partners,
+			letters:   d.Letters,
+		}
 	})
 	handoffRoutes(r)
 	inquiryRoutes(r)

@@ -17,9 +17,14 @@ type visit struct {
 	mergers *merger.Service
 }
 
+// Deps are what these pages need.
+type Deps struct {
+	Mergers *merger.Service
+}
+
 // Pages returns the page of this package.
-func Pages(mergers *merger.Service) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, mergers} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, mergers: d.Mergers} })
 	r.Page("GET "+path, (*visit).show, "listMergers", domain.SetUp)
 	r.Page("POST "+path, (*visit).approve, "approveMerger", domain.Offer)
 	r.Setting(path, (*visit).setting)

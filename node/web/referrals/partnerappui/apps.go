@@ -15,9 +15,18 @@ import (
 
 const listPath = "/aplikasi"
 
+// Deps are what these pages need.
+type Deps struct {
+	Apps      *partnerapp.Service
+	PublicURL func() string
+	Parts     []Part
+}
+
 // Pages returns the pages of room. publicURL is "" while the public port is closed.
-func Pages(room *partnerapp.Service, publicURL func() string, parts ...Part) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room, publicURL(), parts} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit {
+		return &visit{Visit: v, room: d.Apps, public: d.PublicURL(), parts: d.Parts}
+	})
 	r.Page("GET /aplikasi", (*visit).listPage, "listApps", partnerapp.Right)
 	r.Page("POST /aplikasi", (*visit).switchOpenData, "setOpenData", partnerapp.Right)
 	r.Page("GET /mitra/{mitra}/aplikasi", func(v *visit) error { return v.showApp(v.Form()) }, "getApp", partnerapp.Right)

@@ -24,17 +24,28 @@ type visit struct {
 
 type router = web.Router[*visit]
 
+// Deps are what these pages need.
+type Deps struct {
+	Cases     *caseload.Cases
+	Directory *directory.Directory
+	Partners  *partner.Register
+	Intake    *partnerintake.Register
+	Requests  *publicrequest.Service
+	Imports   *importexport.Service
+}
+
 // Pages returns the pages of this package.
-func Pages(
-	cases *caseload.Cases,
-	directory *directory.Directory,
-	partners *partner.Register,
-	district *partnerintake.Register,
-	requests *publicrequest.Service,
-	exchange *importexport.Service,
-) web.Section {
+func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{v, cases, directory, partners, district, requests, exchange}
+		return &visit{
+			Visit:     v,
+			cases:     d.Cases,
+			directory: d.Directory,
+			partners:  d.Partners,
+			district:  d.Intake,
+			requests:  d.Requests,
+			exchange:  d.Imports,
+		}
 	})
 	partnerRoutes(r)
 	return r.Section()

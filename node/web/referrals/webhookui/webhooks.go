@@ -20,9 +20,14 @@ func pathOf(code domain.BalaiCode) string { return "/mitra/" + string(code) + "/
 
 func programPath(code domain.BalaiCode) string { return "/mitra/" + string(code) + "/aplikasi" }
 
+// Deps are what these pages need.
+type Deps struct {
+	Webhooks *webhook.Service
+}
+
 // Pages returns the pages of room.
-func Pages(room *webhook.Service) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{v, room} })
+func Pages(d Deps) web.Section {
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Webhooks} })
 	r.Page("GET /mitra/{mitra}/webhook", func(v *visit) error { return v.show(v.Form()) },
 		"getWebhook listWebhookDeliveries", partnerapp.Right)
 	r.Page("POST /mitra/{mitra}/webhook", (*visit).act,

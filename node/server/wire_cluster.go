@@ -1,0 +1,93 @@
+package server
+
+import (
+	"encoding/hex"
+	"fmt"
+
+	"serasi/node/api/staffapi"
+	"serasi/node/cluster/alert"
+	"serasi/node/cluster/peerqueue"
+	"serasi/node/cluster/upgrade"
+	"serasi/node/domain"
+	"serasi/node/server/datadir"
+)
+
+// clusterServices are those of node/cluster.
+type clusterServices struct {
+	peerQueue *peerqueue.Courier
+	alerts    []*alert.Sender
+	releases  *upgrade.Service
+}
+
+func (n *Node) serveCluster() {
+	n.serve(staffapi.ReleaseCalls(n.releases))
+}
+
+// openCluster opens the queue of messages to other balai, which most features use.
+func (n *Node) openCluster() (err error) {
+	f := n.folder
+	n.peerQueue, err = peerqueue.New(peerqueue.Config{
+		Self:         f.ID.Balai(),
+		Store:        f.DB,
+		Members:      n.member.Codes,
+		Incarnations: n.member.Incarnations,
+		Life:         peerqueue.Life{Incarnation: hex.EncodeToString(f.ID.Raft[:]), Disk: f.DiskID()},
+		Returned:     f.ID.Incarnation > 1,
+		Tell:         n.member.Tell,
+		Releases:     n.member.SupportOf,
+		NewID:        datadir.NewID,
+		Clock:        f.Clock,
+		Log:          f.Log,
+		Poll:         5 * f.Config.Tuning.GossipInterval,
+		Stall:        5 * f.Config.Tuning.GossipInterval,
+		Changes:      f.Changes,
+	})
+	if err != nil {
+		return err
+	}
+	n.register(n.peerQueue)
+	return nil
+}
+
+// openAlerts opens the senders of mail and phone alerts.
+func (n *Node) openAlerts() (err error) {
+	f := n.folder
+	n.alerts, err = alert.Senders(alert.Config{
+		Roots:      f.Config.Roots,
+		Settings:   f.Config.Alerts,
+		Dial:       f.Config.DialWeb,
+		Bell:       n.accounts.AlertAddressBell,
+		Store:      f.DB,
+		Recipients: n.accounts.AlertRecipients,
+		Urgent:     n.tasks.UrgentMarks,
+		Emergency:  n.tasks.EmergencyWaits,
+		Wards:      func(by domain.Actor) ([]alert.Ward, error) { return n.monitor.Wards(by) }, // The monitor is opened later.
+		Failing:    n.accounts.NoteFailingAlerts,
+		Delivered:  n.accounts.NoteDeliveries,
+		Clock:      f.Clock,
+		Log:        f.Log,
+		Every:      f.Config.Tuning.AlertEvery,
+	})
+	if err != nil {
+		return fmt.Errorf("alerts: %w", err)
+	}
+	return nil
+}
+
+// openReleases opens the service that fetches new versions of the program.
+func (n *Node) openReleases() error {
+	f := n.folder
+	n.releases = upgrade.New(upgrade.Config{
+		Dir:      f.Config.Dir,
+		Self:     f.ID.Balai(),
+		Version:  f.Config.Version,
+		Made:     f.Config.Made,
+		Members:  n.member,
+		Node:     f,
+		Spare:    f.Spare,
+		Sittings: n.member.Sittings,
+		Every:    f.Config.Tuning.GossipInterval,
+		Log:      f.Log,
+	})
+	return nil
+}
