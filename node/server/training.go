@@ -97,7 +97,8 @@ func buildGround(ctx context.Context, host *datadir.Folder, sessions web.Session
 		Today:    domain.DayOf(host.Clock().In(host.Zone)),
 	})
 	if err := errors.Join(err, indexErr, os.Remove(keyFile)); err != nil {
-		return nil, errors.Join(err, g.Destroy())
+		destroyErr := g.Destroy()
+		return nil, errors.Join(err, destroyErr)
 	}
 	return g, nil
 }
@@ -120,7 +121,10 @@ func createGroundFolder(ctx context.Context, cfg datadir.Config, keyFile, zone s
 	if err == nil {
 		_, _ = rand.Read(id.Federation[:]) // no real balai takes what is signed for this one
 		invented := directory.BalaiIdentity{Name: "Sentra Latihan", Region: "34.71"}
-		err = errors.Join(f.CreateProfile(ctx, id, &invented), f.SaveIdentity(ctx, id))
+		err = f.CreateProfile(ctx, id, &invented)
+	}
+	if err == nil {
+		err = f.SaveIdentity(ctx, id)
 	}
 	return errors.Join(err, f.Close())
 }

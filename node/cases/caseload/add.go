@@ -160,8 +160,11 @@ func (cs *Cases) addDocument(ctx context.Context, by domain.Actor, id domain.Cas
 		}
 		if same, found := domain.First(lost, func(l domain.Document) bool { return l.Digest == d.Digest }); found {
 			err := lostdocs.Recover(f, &same, d.Blob)
+			if err != nil {
+				return err
+			}
 			d = same
-			return errors.Join(err, f.save(true))
+			return f.save(true)
 		}
 		how, err := cs.lateAddition(f.c, d.Addendum)
 		if err != nil {

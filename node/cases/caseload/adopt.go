@@ -114,7 +114,10 @@ func (cs *Cases) Adopt(tx domain.Tx, b Bundle, a Arrival) (domain.Case, error) {
 	}
 	if done {
 		err = m.succession(a.Handoff, b.Succession)
-		return f.c, cmp.Or(err, cs.recordCustody(tx, f.c, t))
+		if err != nil {
+			return f.c, err
+		}
+		return f.c, cs.recordCustody(tx, f.c, t)
 	}
 	if m.added {
 		err = f.save(true)

@@ -1,8 +1,6 @@
 package caseload
 
 import (
-	"errors"
-
 	"serasi/node/domain"
 	"serasi/node/platform/feature"
 )
@@ -46,5 +44,8 @@ func (cs *Cases) answerHandover(tx domain.Tx, h feature.Handover) error {
 // answerClosedCase has no bed to free: vacate has done that.
 func (cs *Cases) answerClosedCase(tx domain.Tx, closed feature.ClosedCase) error {
 	f := cs.caseIn(tx, closed.Case, "")
-	return errors.Join(f.dropAsksWhichGoesOn(), f.endReview())
+	if err := f.dropAsksWhichGoesOn(); err != nil {
+		return err
+	}
+	return f.endReview()
 }

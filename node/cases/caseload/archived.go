@@ -94,11 +94,18 @@ func (cs *Cases) EnterArchived(tx domain.Tx, by domain.Actor, a Archived, in dom
 	}
 	history := Legacy{Stage: c.Stage, Ended: c.Ended, Reason: c.Reason}
 	history.Note = "Diimpor dari arsip kasus " + old.Number + ". Persetujuan berbagi data perlu diminta lagi."
-	err := cmp.Or(f.writeLegacyHistory(history, c.Opened), f.saveNew())
-	if err == nil && old.Died.Valid() {
-		err = f.noteDeath(old.Died, f.now)
+	if err := f.writeLegacyHistory(history, c.Opened); err != nil {
+		return *c, Mark{}, err
 	}
-	return *c, Mark{Case: c.Revision, Person: f.own.Version}, cmp.Or(err, cs.record(tx, by, domain.Import, ofImport, *c))
+	if err := f.saveNew(); err != nil {
+		return *c, Mark{}, err
+	}
+	if old.Died.Valid() {
+		if err := f.noteDeath(old.Died, f.now); err != nil {
+			return *c, Mark{}, err
+		}
+	}
+	return *c, Mark{Case: c.Revision, Person: f.own.Version}, cs.record(tx, by, domain.Import, ofImport, *c)
 }
 
 func (f *caseTx) mergeArchived(b Bundle) error {

@@ -250,12 +250,18 @@ func (a Assistance) Brief(
 		if b.Facts, err = needsToKnow[b.As].findings(tx, c, lang); err != nil {
 			return err
 		}
-		if err := cmp.Or(a.addWork(tx, by, &b), a.cs.Forms().addRequests(tx, by, c, &b)); err != nil {
+		if err := a.addWork(tx, by, &b); err != nil {
+			return err
+		}
+		if err := a.cs.Forms().addRequests(tx, by, c, &b); err != nil {
 			return err
 		}
 		worker, err := accountOf(tx, c.Lead)
+		if err != nil {
+			return err
+		}
 		b.Worker = worker.Name
-		return cmp.Or(err, b.addNotes(tx, by, cursor))
+		return b.addNotes(tx, by, cursor)
 	})
 	return stored.UnlessFailed(b, err)
 }

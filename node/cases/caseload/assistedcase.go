@@ -2,7 +2,6 @@ package caseload
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/domain"
@@ -152,11 +151,14 @@ func ComponentsOf(by domain.Actor) (components []string) {
 // AddSession writes a service that the user gave at the balai. The caller has checked it.
 func (c *AssistedCase) AddSession(s care.Service) error {
 	stay, err := c.f.stayNow()
+	if err != nil {
+		return err
+	}
 	s.Provider, s.Base = c.by.Name, "harian"
 	if stay != nil {
 		s.Base = "residensial"
 	}
-	return errors.Join(err, saveRecord(c.f, table.Services, newRecord(c.f, s)))
+	return saveRecord(c.f, table.Services, newRecord(c.f, s))
 }
 
 // TakeBackSession is Assistance.TakeBackSession.

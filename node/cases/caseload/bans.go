@@ -25,7 +25,10 @@ func (p personFile) bansOf(c domain.Case) (bans []ContactBan, _ error) {
 	rows, err1 := records[care.Someone](p.Rows, table.Circle, c.ID)
 	intake, err2 := intakePeopleOf(p.Rows, c, domain.Indonesian, forms.WithoutGrants)
 	people := intake.with(c, rows)
-	if err := cmp.Or(err1, err2, obeyPendingBans(p.Rows, c, people)); err != nil {
+	if err := cmp.Or(err1, err2); err != nil {
+		return nil, err
+	}
+	if err := obeyPendingBans(p.Rows, c, people); err != nil {
 		return nil, err
 	}
 	for _, a := range people {

@@ -2,7 +2,6 @@ package caseload
 
 import (
 	"context"
-	"errors"
 	"strings"
 
 	"serasi/node/domain"
@@ -26,11 +25,12 @@ func noteNights(tx domain.Tx, r care.Record[care.Stay]) error {
 	if here, err := tx.Get(table.Houses, domain.NodeOwner, string(r.Data.House), new(care.House)); err != nil || !here {
 		return err
 	}
-	var err error
 	for _, bed := range r.Data.Beds() {
-		err = errors.Join(err, tx.Put(table.BedNights, domain.NodeOwner, string(bed)+"/"+string(r.ID), bedNights{r.Data.From, r.Data.Until}))
+		if err := tx.Put(table.BedNights, domain.NodeOwner, string(bed)+"/"+string(r.ID), bedNights{r.Data.From, r.Data.Until}); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // nightsOfOthers returns when a bed was used, apart from one stay.
@@ -109,9 +109,14 @@ func (cs *Cases) noteEarlierNights(ctx context.Context) error {
 			}
 			return true, ctx.Err()
 		})
-		for _, r := range stays {
-			err = errors.Join(err, noteNights(tx, r))
+		if err != nil {
+			return err
 		}
-		return errors.Join(err, tx.Put(table.Settings, domain.NodeOwner, doneRow, true))
+		for _, r := range stays {
+			if err := noteNights(tx, r); err != nil {
+				return err
+			}
+		}
+		return tx.Put(table.Settings, domain.NodeOwner, doneRow, true)
 	})
 }

@@ -84,7 +84,10 @@ func (k *Care) Settle(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 		return domain.Case{}, err
 	}
 	return k.cs.closeCase(ctx, by, id, version, settlementRows, func(f *caseTx) error {
-		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(in.Day)); err != nil {
+		if err := f.mustBeDischarged(); err != nil {
+			return err
+		}
+		if err := f.setEventDay(in.Day); err != nil {
 			return err
 		}
 		if in.Component != "" {

@@ -289,16 +289,20 @@ func placeOfBed(h care.House, bed care.Bed) string {
 
 func (f *caseTx) takeBeds(r care.Record[care.Stay]) (err error) {
 	for _, bed := range r.Data.Beds() {
-		err = errors.Join(err, put(f.tx, table.Beds, domain.NodeOwner, string(bed), BedUse{f.c.ID, r.ID}))
+		if err := put(f.tx, table.Beds, domain.NodeOwner, string(bed), BedUse{f.c.ID, r.ID}); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 func (f *caseTx) freeBeds(s care.Stay) (err error) {
 	for _, bed := range s.Beds() {
-		err = errors.Join(err, f.tx.Delete(table.Beds, domain.NodeOwner, string(bed)))
+		if err := f.tx.Delete(table.Beds, domain.NodeOwner, string(bed)); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // caseErased reports whether a case was erased, and its stay with it.

@@ -225,7 +225,10 @@ func (k *Care) TasksAndCounts(
 		list, counts = narrowTasks(list, q)
 		k.markRisks(r, by, list)
 		page, err = paging.Cut(list, care.Due.SortKey, q.Cursor, limit)
-		return cmp.Or(err, nameDues(r, page.Items))
+		if err != nil {
+			return err
+		}
+		return nameDues(r, page.Items)
 	})
 	if err != nil {
 		return domain.Page[care.Due]{}, TaskCounts{}, err

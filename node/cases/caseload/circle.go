@@ -124,10 +124,15 @@ func (cs *Cases) circleIn(tx domain.Tx, by domain.Actor, c domain.Case, lang dom
 		return Circle{}, err
 	}
 	circle, err := cs.circleOf(tx, c, lang, sees)
-	for i := range circle.People {
-		err = cmp.Or(err, cs.lookAtDoors(tx, &circle.People[i]))
+	if err != nil {
+		return Circle{}, err
 	}
-	return circle, err
+	for i := range circle.People {
+		if err := cs.lookAtDoors(tx, &circle.People[i]); err != nil {
+			return Circle{}, err
+		}
+	}
+	return circle, nil
 }
 
 // contacts are those around the person who have a name and may be contacted.
@@ -157,16 +162,22 @@ func (cs *Cases) circleOf(
 		return Circle{}, err
 	}
 	banned, err := file.withInheritedBans(nil)
+	if err != nil {
+		return Circle{}, err
+	}
 	listed := slices.Clone(rows)
 	for _, a := range banned { // an assessment must not offer them as a contact
 		listed = append(listed, a.row)
 	}
-	if err := cmp.Or(err, intake.addAssessed(tx, c, listed, sees)); err != nil {
+	if err := intake.addAssessed(tx, c, listed, sees); err != nil {
 		return Circle{}, err
 	}
 	people, err := file.withInheritedBans(intake.with(c, withConsentsOnly(c, rows, consents)))
+	if err != nil {
+		return Circle{}, err
+	}
 	circle := Circle{People: people}
-	if err := cmp.Or(err, obeyPendingBans(tx, c, circle.People)); err != nil || len(circle.People) == 0 {
+	if err := obeyPendingBans(tx, c, circle.People); err != nil || len(circle.People) == 0 {
 		return circle, err
 	}
 	person, err := disclosure.Of(tx, c.ID)

@@ -37,7 +37,10 @@ func (cs *Cases) AddSomeone(ctx context.Context, by domain.Actor, id domain.Case
 			return "", domain.Conflict.Because("this list is full; remove somebody first")
 		}
 		r := newRecord(f, care.Someone{SomeoneDetails: in})
-		return r.ID, cmp.Or(domain.Faulty(faults...), saveRecord(f, table.Circle, r))
+		if err := domain.Faulty(faults...); err != nil {
+			return r.ID, err
+		}
+		return r.ID, saveRecord(f, table.Circle, r)
 	})
 }
 
@@ -138,8 +141,11 @@ func (cs *Cases) RecordAnswer(ctx context.Context, by domain.Actor, id domain.Ca
 			return errMayNotAsk
 		default:
 			err = f.agreeToNews(a, in)
+			if err != nil {
+				return err
+			}
 		}
-		return cmp.Or(err, f.keepSomeone(a.row))
+		return f.keepSomeone(a.row)
 	})
 }
 
@@ -159,7 +165,10 @@ func (f *caseTx) agreeToNews(a Around, in NewsAnswer) error {
 	if was.ID == "" || HeardUnder(was) != in.Answer || a.Hears == HearsNothing || renews {
 		c = fresh
 		earlier := slices.DeleteFunc(slices.Clone(a.held), func(c domain.Consent) bool { return !to.isNamedIn(c) })
-		if err := cmp.Or(f.withdrawAll(earlier), put(f.tx, table.Consents, f.c.ID, string(c.ID), c)); err != nil {
+		if err := f.withdrawAll(earlier); err != nil {
+			return err
+		}
+		if err := put(f.tx, table.Consents, f.c.ID, string(c.ID), c); err != nil {
 			return err
 		}
 	}
@@ -255,11 +264,17 @@ func (f *caseTx) putSomeone(r care.Record[care.Someone]) error {
 		return err
 	}
 	r.Data.Bans = bansOfEdit(before, r)
-	return cmp.Or(domain.Faulty(r.Data.Check()...), put(f.tx, table.Circle, f.c.ID, string(r.ID), r))
+	if err := domain.Faulty(r.Data.Check()...); err != nil {
+		return err
+	}
+	return put(f.tx, table.Circle, f.c.ID, string(r.ID), r)
 }
 
 func (f *caseTx) keepSomeone(r care.Record[care.Someone]) error {
-	return cmp.Or(f.putSomeone(r), f.save(true))
+	if err := f.putSomeone(r); err != nil {
+		return err
+	}
+	return f.save(true)
 }
 
 func (f *caseTx) someoneWithKey(key string) (care.Record[care.Someone], bool, error) {
@@ -277,13 +292,19 @@ func (cs *Cases) Introduce(tx domain.Tx, by domain.UserID, id domain.CaseID, s c
 		return false, err
 	}
 	r, found, err := f.someoneWithKey(s.Key)
+	if err != nil {
+		return false, err
+	}
 	if !found {
 		r.ID = care.ID(cs.cfg.NewID())
 	}
 	was := r.Data
 	s.Note, s.Barred, s.Unnamed = was.Note, was.Barred, was.Unnamed
 	r.Data = s
-	return true, cmp.Or(err, indexNumbers(tx, id, s), f.keepSomeone(r))
+	if err := indexNumbers(tx, id, s); err != nil {
+		return true, err
+	}
+	return true, f.keepSomeone(r)
 }
 
 // IntroduceLate is Introduce for what an earlier release linked to a case. It replaces nobody, and does
@@ -295,10 +316,17 @@ func (cs *Cases) IntroduceLate(tx domain.Tx, id domain.CaseID, s care.Someone) (
 	} else if err != nil || f.c.State != domain.Open && f.c.State != domain.Closed {
 		return false, err
 	}
-	if _, found, err := f.someoneWithKey(s.Key); err != nil || found {
-		return true, cmp.Or(err, indexNumbers(tx, id, s))
+	_, found, err := f.someoneWithKey(s.Key)
+	if err != nil {
+		return true, err
 	}
-	return true, cmp.Or(indexNumbers(tx, id, s), f.putSomeone(care.Record[care.Someone]{ID: care.ID(cs.cfg.NewID()), Data: s}))
+	if err := indexNumbers(tx, id, s); err != nil {
+		return true, err
+	}
+	if found {
+		return true, nil
+	}
+	return true, f.putSomeone(care.Record[care.Someone]{ID: care.ID(cs.cfg.NewID()), Data: s})
 }
 
 // noteAgreed ends the wait for the question when a door has taken the yes itself.

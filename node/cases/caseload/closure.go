@@ -80,7 +80,10 @@ func (k *Care) ApproveClosure(ctx context.Context, by domain.Actor, id domain.Ca
 		}
 		task := newRecord(f, care.Task{What: askToFollowUp + row.Closure.Contact, Kind: care.DueTask, Due: row.Closure.ContactDay})
 		err = f.keepClosure(closureRows, func() error {
-			if err := cmp.Or(put(f.tx, table.Tasks, id, string(task.ID), task), f.discharge(row.Closure.Discharge)); err != nil {
+			if err := put(f.tx, table.Tasks, id, string(task.ID), task); err != nil {
+				return err
+			}
+			if err := f.discharge(row.Closure.Discharge); err != nil {
 				return err
 			}
 			return f.save(false)

@@ -1,15 +1,18 @@
 package caseload
 
 import (
-	"errors"
-
 	"serasi/node/domain"
 	"serasi/node/platform/feature"
 )
 
 // addOwnClaims is addClaims for what somebody here has typed.
 func (f *caseTx) addOwnClaims(claims []domain.Claim) error {
-	return f.correcting(func() error { return errors.Join(f.addClaims(claims), f.save(true)) })
+	return f.correcting(func() error {
+		if err := f.addClaims(claims); err != nil {
+			return err
+		}
+		return f.save(true)
+	})
 }
 
 // correcting runs a change of the person's claims, and has those told who were given what has changed.

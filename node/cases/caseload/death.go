@@ -3,7 +3,6 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"errors"
 	"strings"
 	"time"
 
@@ -66,7 +65,10 @@ func (cs *Cases) RecordDeath(ctx context.Context, by domain.Actor, id domain.Cas
 
 // writeHistory adds a line to the file, which is Indonesian.
 func (f *caseTx) writeHistory(line string) error {
-	return cmp.Or(f.step(domain.Step{What: domain.WasEdited, Words: strings.TrimSpace(line)}), f.save(true))
+	if err := f.step(domain.Step{What: domain.WasEdited, Words: strings.TrimSpace(line)}); err != nil {
+		return err
+	}
+	return f.save(true)
 }
 
 func (f *caseTx) deathDayFaults(field string, day domain.Day, p domain.Person) []domain.Fault {
@@ -206,7 +208,10 @@ func (cs *Cases) spreadDeath(tx domain.Tx, d feature.Death) error {
 		if err != nil {
 			return err
 		}
-		if err := errors.Join(f.setDied(d.Case.Died), f.recordAsNode(ofDeath)); err != nil {
+		if err := f.setDied(d.Case.Died); err != nil {
+			return err
+		}
+		if err := f.recordAsNode(ofDeath); err != nil {
 			return err
 		}
 		changed = append(changed, f.c)
@@ -233,5 +238,8 @@ func (cs *Cases) followVerdictInDeath(tx domain.Tx, id domain.CaseID) error {
 	if err != nil || day == f.c.Died {
 		return err
 	}
-	return errors.Join(f.raiseDeath(day, f.now), f.recordAsNode(ofDeath))
+	if err := f.raiseDeath(day, f.now); err != nil {
+		return err
+	}
+	return f.recordAsNode(ofDeath)
 }

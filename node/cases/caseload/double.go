@@ -306,7 +306,10 @@ func (f *caseTx) judge(other domain.Case, j domain.Judgement) (d domain.PairDeci
 	}
 	d.Cases, d.Persons = [2]domain.CaseID{a.ID, b.ID}, [2]domain.PersonID{a.Person, b.Person}
 	d = d.Judged(j)
-	return d, errors.Join(put(f.tx, table.Decisions, a.ID, string(b.ID), d), put(f.tx, table.Decisions, b.ID, string(a.ID), d))
+	if err := put(f.tx, table.Decisions, a.ID, string(b.ID), d); err != nil {
+		return d, err
+	}
+	return d, put(f.tx, table.Decisions, b.ID, string(a.ID), d)
 }
 
 // relatedCards returns the cards of all other cases of the person of c: those of the

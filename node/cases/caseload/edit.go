@@ -235,7 +235,10 @@ func (cs *Cases) Close(ctx context.Context, by domain.Actor, id domain.CaseID, v
 		return domain.Case{}, domain.Faulty(domain.Fault{Field: "reason", Words: "is not in the list of endings"})
 	}
 	return cs.closeCase(ctx, by, id, version, closureRows, func(f *caseTx) error {
-		if err := errors.Join(f.mustBeDischarged(), f.setEventDay(day)); err != nil {
+		if err := f.mustBeDischarged(); err != nil {
+			return err
+		}
+		if err := f.setEventDay(day); err != nil {
 			return err
 		}
 		if err := f.mustKnowWhereReferred(reason); err != nil {

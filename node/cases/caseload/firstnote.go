@@ -1,8 +1,6 @@
 package caseload
 
 import (
-	"cmp"
-
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 )
@@ -20,5 +18,8 @@ func (cs *Cases) AddFirstNote(tx domain.Tx, c domain.Case, text string) error {
 		Text:    text,
 		Version: 1,
 	}
-	return cmp.Or(domain.Faulty(n.Check()...), put(tx, table.Notes, c.ID, string(n.ID), n))
+	if err := domain.Faulty(n.Check()...); err != nil {
+		return err
+	}
+	return put(tx, table.Notes, c.ID, string(n.ID), n)
 }

@@ -3,7 +3,6 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strings"
 
@@ -171,6 +170,9 @@ func (f *caseTx) putRequest(r forms.Request) error {
 // endRequests ends the open requests that are picked. A guest leaves the team with her last one.
 func (f *caseTx) endRequests(picked func(forms.Request) bool, outcome, why string) error {
 	all, err := requestsOf(f.tx, f.c.ID)
+	if err != nil {
+		return err
+	}
 	for i, r := range all {
 		if !r.IsOpen() || !picked(r) {
 			continue
@@ -180,10 +182,12 @@ func (f *caseTx) endRequests(picked func(forms.Request) bool, outcome, why strin
 			return err
 		}
 		if !slices.ContainsFunc(all, func(o forms.Request) bool { return o.IsOpen() && o.To == r.To }) {
-			err = errors.Join(err, access.LeaveAsGuest(f.tx, f.c.ID, r.To, f.now))
+			if err := access.LeaveAsGuest(f.tx, f.c.ID, r.To, f.now); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 var errNoRequest = domain.NotFound.Because("nobody is asked for such a section any more")
@@ -315,7 +319,10 @@ func (f *caseTx) addSignature(s *forms.Sheet, g forms.Signature) error {
 		return domain.Conflict.Because("this form has no room for another signature")
 	}
 	s.Signatures = append(s.Signatures, g)
-	if err := errors.Join(put(f.tx, table.FormSheets, f.c.ID, string(s.ID), *s), f.notePlanned(*s)); err != nil {
+	if err := put(f.tx, table.FormSheets, f.c.ID, string(s.ID), *s); err != nil {
+		return err
+	}
+	if err := f.notePlanned(*s); err != nil {
 		return err
 	}
 	return f.save(true)

@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -79,7 +78,10 @@ func (fs *Forms) PutForm(ctx context.Context, by domain.Actor, form forms.Form) 
 // PutFormIn is PutForm for a checked form of this balai, inside a transaction that has asked the gate.
 func (fs *Forms) PutFormIn(tx domain.Tx, by domain.Actor, form *forms.Form) error {
 	all, err := library(tx)
-	if err := cmp.Or(err, numberForm(tx, form)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := numberForm(tx, form); err != nil {
 		return err
 	}
 	was, _ := forms.Current(all, form.Code, fs.cs.cfg.Now())

@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"errors"
 	"time"
 
@@ -39,7 +38,10 @@ func (cs *Cases) TakeWithdrawal(
 	if err := f.withdrawals().EndConsent(&c, at); err != nil {
 		return c, err
 	}
-	return c, cmp.Or(f.save(true), f.recordAsNode(ofConsents))
+	if err := f.save(true); err != nil {
+		return c, err
+	}
+	return c, f.recordAsNode(ofConsents)
 }
 
 // TakeClaims adds those of the claims that the person lacks. The earlier ones stay, as always.
@@ -52,7 +54,16 @@ func (cs *Cases) TakeClaims(tx domain.Tx, id domain.CaseID, claims []domain.Clai
 	if claims = p.Lacks(claims); err != nil || len(claims) == 0 {
 		return err
 	}
-	return cmp.Or(f.addClaims(claims), f.enforceRetractions(nil), f.save(true), f.recordAsNode(ofClaims))
+	if err := f.addClaims(claims); err != nil {
+		return err
+	}
+	if err := f.enforceRetractions(nil); err != nil {
+		return err
+	}
+	if err := f.save(true); err != nil {
+		return err
+	}
+	return f.recordAsNode(ofClaims)
 }
 
 // TakeDeath records the day on which the person died. An empty day takes a death back.
@@ -89,7 +100,13 @@ func (f *caseTx) takeDeath(day domain.Day, from domain.BalaiCode) error {
 		return nil
 	}
 	if day == "" {
-		return cmp.Or(f.writeHistory(deathUndoneLabel+": "+string(from)), f.raiseDeath("", f.now), f.recordAsNode(ofDeath))
+		if err := f.writeHistory(deathUndoneLabel + ": " + string(from)); err != nil {
+			return err
+		}
+		if err := f.raiseDeath("", f.now); err != nil {
+			return err
+		}
+		return f.recordAsNode(ofDeath)
 	}
 	line := diedLabel + " pada " + day.In(time.UTC).Format("02-01-2006") + ". " + string(from)
 	if err := f.writeHistory(line); err != nil {

@@ -1,8 +1,6 @@
 package caseload
 
 import (
-	"errors"
-
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 )
@@ -33,5 +31,11 @@ func (cs *Cases) AddSenderDocument(tx domain.Tx, d domain.Document) error {
 	}
 	d.ID, d.At, d.Balai = domain.DocumentID(cs.cfg.NewID()), f.now, cs.cfg.Balai
 	d.Addendum, d.Handoff, d.Epoch = how.addendum, how.under, how.epoch
-	return errors.Join(domain.Faulty(d.Check()...), put(tx, table.Documents, d.Case, string(d.ID), d), f.save(true))
+	if err := domain.Faulty(d.Check()...); err != nil {
+		return err
+	}
+	if err := put(tx, table.Documents, d.Case, string(d.ID), d); err != nil {
+		return err
+	}
+	return f.save(true)
 }

@@ -1,8 +1,6 @@
 package caseload
 
 import (
-	"errors"
-
 	"serasi/node/domain"
 )
 
@@ -17,7 +15,10 @@ func (cs *Cases) Hide(tx domain.Tx, id domain.CaseID) error {
 	if f.c.Hidden = true; f.c.State != domain.HandedOver {
 		f.c.Secrecy, f.c.Hidden = f.c.Groups(), false
 	}
-	return errors.Join(f.save(false), cs.record(tx, domain.Actor{Via: "node"}, domain.GrantSecrecy, ofSecrecy, f.c))
+	if err := f.save(false); err != nil {
+		return err
+	}
+	return cs.record(tx, domain.Actor{Via: "node"}, domain.GrantSecrecy, ofSecrecy, f.c)
 }
 
 // AskLeadToCall gives the lead a task to tell a balai that its node could not be told to hide a case.

@@ -36,11 +36,10 @@ func (cs *Cases) answerJoined(tx domain.Tx, j feature.Joined) error {
 	}
 	for _, c := range j.Cases {
 		if !hasEnded(c) {
-			err = errors.Join(err, f.askToPassOn(c, askToPassOnHere))
+			if err := f.askToPassOn(c, askToPassOnHere); err != nil {
+				return err
+			}
 		}
-	}
-	if err != nil {
-		return err
 	}
 	if err := cs.leaveOneBed(tx, all); err != nil {
 		return err

@@ -2,7 +2,6 @@ package caseload
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"time"
 
@@ -147,9 +146,14 @@ func (r Relation) IsWellFormed() bool {
 // AdoptRelations stores the relations between two cases that came with a transfer.
 func AdoptRelations(tx domain.Tx, id, other domain.CaseID, relations []Relation) error {
 	err := makeRoomForKin(tx, id, other)
+	if err != nil {
+		return err
+	}
 	for _, r := range relations {
 		r.Other = other
-		err = errors.Join(err, putRelation(tx, id, r))
+		if err := putRelation(tx, id, r); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }

@@ -161,7 +161,13 @@ func (p *importRepairer) cases(r *domain.Reader, ids []domain.CaseID) error {
 		if old == nil { // it has changed since it was listed
 			continue
 		}
-		if err := cmp.Or(p.assign(old), p.addOrigin(old), old.countAsServed()); err != nil {
+		if err := p.assign(old); err != nil {
+			return err
+		}
+		if err := p.addOrigin(old); err != nil {
+			return err
+		}
+		if err := old.countAsServed(); err != nil {
 			return err
 		}
 		r.AlsoAbout(id)
@@ -215,7 +221,13 @@ func (f *earlierCase) countAsServed() error {
 		return err
 	}
 	f.opening.Imported.Backlog = f.backlogDay(risks.HasSigns())
-	return cmp.Or(put(f.tx, table.Steps, f.c.ID, f.opening.ID, f.opening), f.step(step), f.save(true))
+	if err := put(f.tx, table.Steps, f.c.ID, f.opening.ID, f.opening); err != nil {
+		return err
+	}
+	if err := f.step(step); err != nil {
+		return err
+	}
+	return f.save(true)
 }
 
 // skipIntake takes a case from stage 1 or 2 to stage 5. Its moves stay in the history as edits: the last dated step must
@@ -226,12 +238,17 @@ func (f *earlierCase) skipIntake() error {
 	}
 	f.c.Stage = domain.Implementation
 	rows, err := f.timeline().DatedSteps()
+	if err != nil {
+		return err
+	}
 	for _, row := range rows {
 		row.Stage, row.ByWork = max(row.Stage, f.c.Stage), false
 		if row.What == domain.WasMoved {
 			row.What = domain.WasEdited
 		}
-		err = cmp.Or(err, put(f.tx, table.Steps, f.c.ID, row.ID, row))
+		if err := put(f.tx, table.Steps, f.c.ID, row.ID, row); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }

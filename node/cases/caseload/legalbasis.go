@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/hex"
@@ -146,7 +145,10 @@ func (cs *Cases) DecideBasis(ctx context.Context, by domain.Actor, id domain.Cas
 			return err
 		}
 		f.c.Basis = in.Basis
-		return cmp.Or(f.writeDecision(*waiting, in.Why), f.save(true))
+		if err := f.writeDecision(*waiting, in.Why); err != nil {
+			return err
+		}
+		return f.save(true)
 	})
 }
 

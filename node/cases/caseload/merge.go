@@ -156,7 +156,10 @@ func (m *merger) person(theirs domain.Person, fresh bool) error {
 		if err != nil {
 			return err
 		}
-		return errors.Join(m.putEpisode(own, earlier), m.indexForTravel(m.tx, m.c))
+		if err := m.putEpisode(own, earlier); err != nil {
+			return err
+		}
+		return m.indexForTravel(m.tx, m.c)
 	}
 	all, err := m.episodes()
 	// What left with the case and lies under another episode stays there: that may be secret by now.
@@ -164,7 +167,10 @@ func (m *merger) person(theirs domain.Person, fresh bool) error {
 		return err
 	}
 	m.added = true
-	return errors.Join(m.addClaims(claims), m.indexForTravel(m.tx, m.c))
+	if err := m.addClaims(claims); err != nil {
+		return err
+	}
+	return m.indexForTravel(m.tx, m.c)
 }
 
 // traveller returns the episodes of the person here who left or came under an id before.

@@ -23,7 +23,10 @@ const notRecorded = "Tidak dicatat"
 // lateAddition is addition for entries that a closed case takes too.
 func (cs *Cases) lateAddition(c domain.Case, addendum bool) (additionMode, error) {
 	if c.State == domain.Closed {
-		return additionMode{}, cmp.Or(cs.takesRecords(c), cs.ledgerAllows(c))
+		if err := cs.takesRecords(c); err != nil {
+			return additionMode{}, err
+		}
+		return additionMode{}, cs.ledgerAllows(c)
 	}
 	return cs.addition(c, addendum)
 }
@@ -73,7 +76,10 @@ func (f *caseTx) restoreOpenCase(closure *KeptChange, why string) error {
 	if closure != nil {
 		f.c.Stage = closure.Before.Stage
 	}
-	if err := cmp.Or(f.openAgain(domain.Step{Cancelled: true, Words: why}), f.save(false)); err != nil {
+	if err := f.openAgain(domain.Step{Cancelled: true, Words: why}); err != nil {
+		return err
+	}
+	if err := f.save(false); err != nil {
 		return err
 	}
 	if known, err := (versions{f}).restoreState(ChangeClosure, why); known || err != nil {
@@ -183,7 +189,10 @@ func (f *caseTx) takeBackRegistration(why string) error {
 	f.c, f.whyAidChanges = f.c.AsRegisteredInError(), why
 	if f.c.State != domain.Closed {
 		// The stay ends on its first day, so that the right person can be given those nights.
-		if err := cmp.Or(f.endStay("", "lainnya"), f.end(f.c.Reason)); err != nil {
+		if err := f.endStay("", "lainnya"); err != nil {
+			return err
+		}
+		if err := f.end(f.c.Reason); err != nil {
 			return err
 		}
 	}

@@ -76,7 +76,13 @@ func (cs *Cases) openCase(
 	if err != nil {
 		return nil, p, err
 	}
-	if err := cmp.Or(f.defaultMode(), f.saveNew(), f.correctFormer(in.Again)); err != nil {
+	if err := f.defaultMode(); err != nil {
+		return f, p, err
+	}
+	if err := f.saveNew(); err != nil {
+		return f, p, err
+	}
+	if err := f.correctFormer(in.Again); err != nil {
 		return f, p, err
 	}
 	if err := f.checkIntake(); err != nil {
@@ -196,7 +202,10 @@ const whyNewEpisode = "episode baru"
 func (f *caseTx) enrolBeside(in domain.Intake, former domain.Case) (domain.Person, error) {
 	p := f.newPerson(domain.PersonID(f.cfg.NewID()), in.Claims)
 	_, err := f.judge(former, domain.Judgement{Verdict: domain.SameOne, Why: whyNewEpisode, By: f.by, At: f.now})
-	return p, errors.Join(err, f.putPerson(p))
+	if err != nil {
+		return p, err
+	}
+	return p, f.putPerson(p)
 }
 
 // tellAgain leaves a line in the trail of a former case, and notifies its lead. Of an episode
@@ -250,7 +259,10 @@ func (cs *Cases) Entrust(tx domain.Tx, by domain.UserID, id domain.CaseID, worke
 	if f.c.Lead = worker; u.Unit != "" {
 		f.c.Unit = u.Unit
 	}
-	return errors.Join(f.step(domain.Step{What: domain.WasEdited}), f.save(false))
+	if err := f.step(domain.Step{What: domain.WasEdited}); err != nil {
+		return err
+	}
+	return f.save(false)
 }
 
 // GiveWorker gives a worker to a case that nobody looks after. Whoever is on duty may,

@@ -151,7 +151,10 @@ func (cs *Cases) WithdrawOutcome(tx domain.Tx, by domain.Actor, id domain.CaseID
 		if r.Version > 1 || f.c.State == domain.OnOffer {
 			return usedSinceImport()
 		}
-		return cmp.Or(tx.Delete(table.Name(receipt[0]), string(id), receipt[1]), f.save(true))
+		if err := tx.Delete(table.Name(receipt[0]), string(id), receipt[1]); err != nil {
+			return err
+		}
+		return f.save(true)
 	})
 }
 

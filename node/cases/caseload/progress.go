@@ -227,15 +227,20 @@ func (cs *Cases) AddConsentIn(tx domain.Tx, by domain.Actor, id domain.CaseID, c
 	if to, ok := outsiderOf(c); ok && !counted.NeedsGuardian { // after a child's own answer, the question stays open
 		first, err1 := cs.consentFor(tx, f.c, to)
 		renews, err2 := f.renews(c, first)
-		if err := cmp.Or(err1, err2, f.noteAgreed(to)); err != nil || first.ID != "" && !renews {
+		if err := cmp.Or(err1, err2); err != nil {
+			return err
+		}
+		if err := f.noteAgreed(to); err != nil || first.ID != "" && !renews {
 			return err
 		}
 	}
-	return errors.Join(
-		put(tx, table.Consents, id, string(c.ID), c),
-		f.save(true),
-		cs.record(tx, by, domain.WriteCase, ofConsents, f.c),
-	)
+	if err := put(tx, table.Consents, id, string(c.ID), c); err != nil {
+		return err
+	}
+	if err := f.save(true); err != nil {
+		return err
+	}
+	return cs.record(tx, by, domain.WriteCase, ofConsents, f.c)
 }
 
 // AddOutsideVisit files a visit of after-care that a partner made. The caller has checked the right

@@ -28,7 +28,15 @@ func (b Bundle) WithProtection(tx domain.Tx) (Bundle, []danger.Sign, error) {
 	signs := dangers.Travelling()
 	b, err := b.WithSigns(signs)
 	if err == nil && len(p.Known()) > 1 {
-		err = errors.Join(b.addAllergies(p), b.addWarnings(p), b.addBans(p))
+		if err := b.addAllergies(p); err != nil {
+			return Bundle{}, nil, err
+		}
+		if err := b.addWarnings(p); err != nil {
+			return Bundle{}, nil, err
+		}
+		if err := b.addBans(p); err != nil {
+			return Bundle{}, nil, err
+		}
 	}
 	return b, signs, err
 }
@@ -44,8 +52,16 @@ func (b Bundle) WithProtectionAsSent(tx domain.Tx) (Bundle, error) {
 	if errors.Is(err, domain.Conflict) { // nobody here can shorten the list now, and the file must not stay lost
 		err = nil
 	}
-	err = errors.Join(err, b.addWarnings(p), b.addBans(p))
-	return b, err
+	if err != nil {
+		return Bundle{}, err
+	}
+	if err := b.addWarnings(p); err != nil {
+		return Bundle{}, err
+	}
+	if err := b.addBans(p); err != nil {
+		return Bundle{}, err
+	}
+	return b, nil
 }
 
 // personFileAsSent leaves out the cases that were opened after c was handed over.
@@ -92,6 +108,9 @@ func (b *Bundle) addAllergies(p personFile) error {
 
 func (b *Bundle) addWarnings(p personFile) error {
 	list, err := p.warnings()
+	if err != nil {
+		return err
+	}
 	for _, w := range list {
 		line := strings.TrimPrefix(b.Case.Alert+warningSeparator+w.Text, warningSeparator)
 		switch {
@@ -99,10 +118,12 @@ func (b *Bundle) addWarnings(p personFile) error {
 		case utf8.RuneCountInString(line) <= domain.MaxValue:
 			b.Case.Alert = line
 		default:
-			err = errors.Join(err, b.addWarningEntry(w))
+			if err := b.addWarningEntry(w); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 func (b *Bundle) addWarningEntry(w PersonWarning) error {
@@ -116,15 +137,20 @@ func (b *Bundle) addBans(p personFile) error {
 	rows, err1 := records[care.Someone](p.Rows, table.Circle, b.Case.ID)
 	people, err2 := p.withInheritedBans(intakePeople{}.with(b.Case, withConsentsOnly(b.Case, rows, b.Consents)))
 	err := errors.Join(err1, err2)
+	if err != nil {
+		return err
+	}
 	for _, a := range people {
 		if len(a.inheritedBans) > 0 {
 			r := a.row
 			r.Case, r.Balai, r.Written, r.Version = b.Case.ID, b.Balai, cmp.Or(r.Written, b.Case.Changed), r.Version+1
 			r.Data.Bans = withBans(r.Data.Bans, care.Ban{Balai: r.Balai, Version: r.Version})
-			err = errors.Join(err, addRecord(b, table.Circle, r))
+			if err := addRecord(b, table.Circle, r); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // addRecord puts r into a table of Care.More, unless that has the same version of it or a later one.
@@ -167,5 +193,8 @@ func (cs *Cases) TakeSigns(tx domain.Tx, id domain.CaseID, signs []danger.Sign) 
 		}
 		isNew = isNew || added
 	}
-	return cmp.Or(f.enforceRetractions(nil), f.save(isNew))
+	if err := f.enforceRetractions(nil); err != nil {
+		return err
+	}
+	return f.save(isNew)
 }

@@ -3,7 +3,6 @@ package caseload
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/domain"
@@ -83,10 +82,16 @@ func (cs *Cases) Relate(ctx context.Context, by domain.Actor, id domain.CaseID, 
 	}
 	return cs.changeRelation(ctx, by, id, r.Other, func(tx domain.Tx, c, other domain.Case) error {
 		own, err := cs.relatedCards(tx, by, c)
+		if err != nil {
+			return err
+		}
 		if other.Person == c.Person || hasCard(own, other.ID) {
 			return domain.Faulty(domain.Fault{Field: "other", Words: "is a case of the same person"})
 		}
-		return errors.Join(err, makeRoomForKin(tx, id, r.Other), putRelation(tx, id, r))
+		if err := makeRoomForKin(tx, id, r.Other); err != nil {
+			return err
+		}
+		return putRelation(tx, id, r)
 	})
 }
 
@@ -96,28 +101,42 @@ func makeRoomForKin(tx domain.Tx, id, other domain.CaseID) error {
 	if _, err := tx.Get(table.Relations, string(id), string(other), &old); err != nil || besideKin[old.Kind] == "" {
 		return err
 	}
-	return errors.Join(deleteRelation(tx, id, other, ""), putRelation(tx, id, old))
+	if err := deleteRelation(tx, id, other, ""); err != nil {
+		return err
+	}
+	return putRelation(tx, id, old)
 }
 
 // Unrelate removes all relations between two cases, which were a mistake.
 func (cs *Cases) Unrelate(ctx context.Context, by domain.Actor, id, other domain.CaseID) error {
 	return cs.changeRelation(ctx, by, id, other, func(tx domain.Tx, _, _ domain.Case) error {
 		err := deleteRelation(tx, id, other, "")
-		for _, end := range besideKin {
-			err = errors.Join(err, deleteRelation(tx, id, other, end))
+		if err != nil {
+			return err
 		}
-		return err
+		for _, end := range besideKin {
+			if err := deleteRelation(tx, id, other, end); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }
 
 func deleteRelation(tx domain.Tx, id, other domain.CaseID, end string) error {
-	return errors.Join(tx.Delete(table.Relations, string(id), string(other)+end), tx.Delete(table.Relations, string(other), string(id)+end))
+	if err := tx.Delete(table.Relations, string(id), string(other)+end); err != nil {
+		return err
+	}
+	return tx.Delete(table.Relations, string(other), string(id)+end)
 }
 
 func putRelation(tx domain.Tx, id domain.CaseID, r Relation) error {
 	back := r
 	back.Other, back.Kind = id, cmp.Or(oppositeKinds[r.Kind], r.Kind)
-	return errors.Join(put(tx, table.Relations, id, r.rowID(), r), put(tx, table.Relations, r.Other, back.rowID(), back))
+	if err := put(tx, table.Relations, id, r.rowID(), r); err != nil {
+		return err
+	}
+	return put(tx, table.Relations, r.Other, back.rowID(), back)
 }
 
 func (cs *Cases) changeRelation(

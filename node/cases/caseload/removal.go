@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"slices"
-	"strings"
 
 	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/cases/letter"
@@ -113,7 +112,10 @@ func (r *removal) remove(t table.Name, id string) error {
 	if err := voidDoseDigest(r.tx, t, r.c.ID, id); err != nil {
 		return err
 	}
-	return cmp.Or(r.hold(t, id, row), r.tx.Delete(t, string(r.c.ID), id))
+	if err := r.hold(t, id, row); err != nil {
+		return err
+	}
+	return r.tx.Delete(t, string(r.c.ID), id)
 }
 
 func (r *removal) replace(t table.Name, id string, before, after any) error {
@@ -122,7 +124,10 @@ func (r *removal) replace(t table.Name, id string, before, after any) error {
 	if err := cmp.Or(err1, err2); err != nil || bytes.Equal(old, redacted) {
 		return err
 	}
-	return cmp.Or(r.hold(t, id, before), put(r.tx, t, r.c.ID, id, after))
+	if err := r.hold(t, id, before); err != nil {
+		return err
+	}
+	return put(r.tx, t, r.c.ID, id, after)
 }
 
 func (r *removal) claim(key string) error {
@@ -136,7 +141,13 @@ func (r *removal) claim(key string) error {
 	own.Claims = slices.DeleteFunc(own.Claims, isIt)
 	own.Version++
 	text, err := json.Marshal(claim) // only a part of its row
-	return cmp.Or(err, r.hold(table.Persons, key, json.RawMessage(text)), r.putPerson(own))
+	if err != nil {
+		return err
+	}
+	if err := r.hold(table.Persons, key, json.RawMessage(text)); err != nil {
+		return err
+	}
+	return r.putPerson(own)
 }
 
 func (r *removal) note(id string) error {
@@ -149,32 +160,53 @@ func (r *removal) note(id string) error {
 		return slices.Contains(earlierVersions(notes, newer), n.ID) && !r.of.Names(revocation.RefOf(table.Notes, string(newer.ID)))
 	})
 	if correctionStays {
-		return cmp.Or(r.replace(table.Notes, id, n, withoutText(n)), r.remove(table.Tasks, id))
+		if err := r.replace(table.Notes, id, n, withoutText(n)); err != nil {
+			return err
+		}
+		return r.remove(table.Tasks, id)
 	}
-	return cmp.Or(r.remove(table.Notes, id), r.remove(table.Tasks, id), r.incident(id))
+	if err := r.remove(table.Notes, id); err != nil {
+		return err
+	}
+	if err := r.remove(table.Tasks, id); err != nil {
+		return err
+	}
+	return r.incident(id)
 }
 
 func (r *removal) registeredIncident(id string) error {
-	return cmp.Or(r.remove(table.CareIncidents, id), r.incident(id))
+	if err := r.remove(table.CareIncidents, id); err != nil {
+		return err
+	}
+	return r.incident(id)
 }
 
 // incident takes out what the report of an incident has caused.
 func (r *removal) incident(id string) error {
 	entries, err := records[danger.Entry](r.tx, table.Dangers, r.c.ID)
+	if err != nil {
+		return err
+	}
 	for _, e := range entries {
 		switch data := e.Data; {
 		case data.Reported == id:
-			err = cmp.Or(err, r.remove(table.Dangers, string(e.ID)))
+			if err := r.remove(table.Dangers, string(e.ID)); err != nil {
+				return err
+			}
 		case data.Raised != nil && data.Raised.ID == signID("incident", id):
-			err = cmp.Or(err, r.sign(data.Raised.ID))
+			if err := r.sign(data.Raised.ID); err != nil {
+				return err
+			}
 		case data.Handled != nil && data.Handled.Incident == id:
 			if !r.spares(revocation.RefOf(table.Dangers, string(e.ID)), e.Balai) {
-				err = cmp.Or(err, r.remove(table.Dangers, string(e.ID)), r.remove(table.Tasks, data.Handled.Task))
+				if err := r.remove(table.Dangers, string(e.ID)); err != nil {
+					return err
+				}
+				if err := r.remove(table.Tasks, data.Handled.Task); err != nil {
+					return err
+				}
 			}
 		}
-	}
-	if err != nil {
-		return err
 	}
 	return r.remove(table.Tasks, casewrite.IDAbout(r.c, askToConfirm+id))
 }
@@ -182,13 +214,21 @@ func (r *removal) incident(id string) error {
 // signsOfAnswers takes out the signs of danger that the sheets gave before, and give no more.
 func (r *removal) signsOfAnswers(before []watchedSheet) error {
 	after, err := watchedSheets(r.tx, r.c.ID)
+	if err != nil {
+		return err
+	}
 	standing := danger.Mark{Signs: signsOfSheets(after)}
 	for _, s := range signsOfSheets(before) {
 		if !standing.Has(s.ID) {
-			err = cmp.Or(err, r.sign(s.ID), r.sign(typedID(s.ID)))
+			if err := r.sign(s.ID); err != nil {
+				return err
+			}
+			if err := r.sign(typedID(s.ID)); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // sign also forgets who knew of it and that it was lowered: a true answer that is given later gets the same id.
@@ -197,19 +237,28 @@ func (r *removal) sign(id string) error {
 	r.signs = append(r.signs, revocation.RefOf(table.Dangers, raised))
 	entries, err1 := records[danger.Entry](r.tx, table.Dangers, r.c.ID)
 	readings, err2 := stored.Rows[danger.Reading](r.tx, table.DangerReadings, r.c.ID)
-	err := cmp.Or(err1, err2, r.remove(table.Dangers, raised))
+	if err := cmp.Or(err1, err2); err != nil {
+		return err
+	}
+	if err := r.remove(table.Dangers, raised); err != nil {
+		return err
+	}
 	for _, e := range entries {
 		if e.Data.Lowered != nil && slices.Contains(e.Data.Lowered.Signs, id) {
-			err = cmp.Or(err, r.signOfLowering(e, id))
+			if err := r.signOfLowering(e, id); err != nil {
+				return err
+			}
 		}
 	}
 	for _, reading := range readings {
 		if !reading.Signs[id].IsZero() {
 			delete(reading.Signs, id)
-			err = cmp.Or(err, put(r.tx, table.DangerReadings, r.c.ID, cmp.Or(string(reading.User), planRow), reading))
+			if err := put(r.tx, table.DangerReadings, r.c.ID, cmp.Or(string(reading.User), planRow), reading); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 func (r *removal) signOfLowering(before care.Record[danger.Entry], sign string) error {
@@ -232,32 +281,45 @@ func (r *removal) consent(id string) error {
 	if c.Withdrawn.IsZero() {
 		c.InError = true
 		err = r.withdrawals().EndConsent(&c, r.of.At)
+		if err != nil {
+			return err
+		}
 		r.withdrawn = append(r.withdrawn, c)
 	}
 	endCameFirst := r.by == "" && !c.Refused && endedByError(c, r.of.At)
 	if endCameFirst && !c.InError {
 		c.InError = true
 		err = put(r.tx, table.Consents, r.c.ID, id, c)
+		if err != nil {
+			return err
+		}
 	}
 	after := c.Outline()
 	after.Purpose, after.InError = retractedLabel, c.InError || c.Refused
 	if after.Partner != "" {
 		after.Partner = retractedLabel
 	}
-	return cmp.Or(err, r.replace(table.Consents, id, c, after))
+	return r.replace(table.Consents, id, c, after)
 }
 
 func (r *removal) someone(id string) error {
 	row, err1 := stored.Row[care.Record[care.Someone]](r.tx, table.Circle, r.c.ID, id)
 	consents, err2 := stored.Rows[domain.Consent](r.tx, table.Consents, r.c.ID)
-	err := cmp.Or(err1, err2, r.remove(table.Circle, id))
+	if err := cmp.Or(err1, err2); err != nil {
+		return err
+	}
+	if err := r.remove(table.Circle, id); err != nil {
+		return err
+	}
 	for _, c := range consents {
 		outsider, _ := outsiderOf(c)
 		if row.ID != "" && namedBy(row, outsider.Key) { // whichever balai recorded it: nobody may hear who is not listed
-			err = cmp.Or(err, r.consent(string(c.ID)))
+			if err := r.consent(string(c.ID)); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // stepWords keeps the step, because reports count it.
@@ -268,7 +330,10 @@ func (r *removal) stepWords(id string) error {
 	}
 	after := before
 	after.Words, after.Changes = "", nil
-	return cmp.Or(r.replace(table.Steps, id, before, after), r.objection(before.Words))
+	if err := r.replace(table.Steps, id, before, after); err != nil {
+		return err
+	}
+	return r.objection(before.Words)
 }
 
 // objection takes the words of a line in the history out of the objection that repeats them. The work stays sent back.
@@ -297,128 +362,26 @@ func (r *removal) letter(id string) error {
 
 func isRetractedLetter(l letter.Letter) bool { return l.Subject == retractedLabel && len(l.Parts) == 0 }
 
-// answer leaves an empty version, so that the section's next version gets an id that no balai has yet.
-func (r *removal) answer(key string) error {
-	answers, err := stored.Rows[forms.Answer](r.tx, table.FormAnswers, r.c.ID)
-	a, _ := domain.First(answers, func(a forms.Answer) bool { return revocation.RefOf(table.FormAnswers, a.RowID()).Key == key })
-	if len(a.Values) == 0 {
-		return err
-	}
-	for _, next := range answers {
-		isOfSection := next.Sheet == a.Sheet && next.Section == a.Section
-		if isOfSection && next.Version > a.Version {
-			r.sparesAnswer(next)
-		}
-	}
-	return cmp.Or(r.emptyAnswer(a), r.copiesOf(a), r.drafts(a.Sheet, a.Section))
-}
-
-func (r *removal) sparesAnswer(a forms.Answer) bool {
-	return len(a.Values) > 0 && r.spares(revocation.RefOf(table.FormAnswers, a.RowID()), a.Balai)
-}
-
-func (r *removal) emptyAnswer(before forms.Answer) error {
-	after := before
-	after.Values = forms.Values{}
-	return r.replace(table.FormAnswers, before.RowID(), before, after)
-}
-
-// copiesOf takes an answer out of the later sheets that began with it, and out of the programmes that were noted from it.
-func (r *removal) copiesOf(a forms.Answer) error {
-	sheets, err1 := stored.Rows[forms.Sheet](r.tx, table.FormSheets, r.c.ID)
-	programmes, err2 := records[care.Programme](r.tx, table.Programmes, r.c.ID)
-	err := cmp.Or(err1, err2)
-	for _, s := range sheets {
-		if s.After != a.Sheet {
-			continue
-		}
-		id := forms.Answer{Sheet: s.ID, Section: a.Section, Version: 1}.RowID()
-		copied, failed := stored.Row[forms.Answer](r.tx, table.FormAnswers, r.c.ID, id)
-		if len(copied.Values) > 0 && copied.At.Equal(a.At) && copied.By == a.By {
-			if err := r.emptyAnswer(copied); err != nil {
-				return err
-			}
-			failed = r.copiesOf(copied)
-		}
-		err = cmp.Or(err, failed)
-	}
-	for _, p := range programmes {
-		if a.Section == sectionProgrammes && p.Written.Equal(a.At) && p.Version == 1 {
-			err = cmp.Or(err, r.remove(table.Programmes, string(p.ID)))
-		}
-	}
-	return err
-}
-
-// drafts removes what was typed into a section and not saved, with its signs of danger. An empty section means all.
-func (r *removal) drafts(sheet forms.SheetID, section string) error {
-	ids, err1 := stored.IDs(r.tx, table.Drafts, string(r.c.ID))
-	entries, err2 := records[danger.Entry](r.tx, table.Dangers, r.c.ID)
-	err := cmp.Or(err1, err2)
-	for _, id := range ids {
-		_, key, ofSheet := strings.Cut(id, " "+SectionDraft(string(sheet), ""))
-		if ofSheet && key == cmp.Or(section, key) {
-			err = cmp.Or(err, r.tx.Delete(table.Drafts, string(r.c.ID), id))
-		}
-	}
-	for _, e := range entries {
-		if s := e.Data.Raised; s != nil && s.Sheet == string(sheet) && s.Section == cmp.Or(section, s.Section) {
-			err = cmp.Or(err, r.sign(s.ID))
-		}
-	}
-	return err
-}
-
-// sheet only empties the author's answers if another balai has written on it too.
-func (r *removal) sheet(id string) error {
-	answers, err := stored.WithPrefix[forms.Answer](r.tx, table.FormAnswers, r.c.ID, id+".")
+func (r *removal) stay(id string) error {
+	stay, err := stored.Row[care.Record[care.Stay]](r.tx, table.Stays, r.c.ID, id)
 	if err != nil {
 		return err
 	}
-	own := slices.DeleteFunc(slices.Clone(answers), r.sparesAnswer)
-	if len(own) == len(answers) {
-		return r.wholeSheet(id, answers)
-	}
-	for _, a := range own {
-		if len(a.Values) == 0 || a.At.After(r.of.At) {
-			continue
-		}
-		if err := r.emptyAnswer(a); err != nil {
-			return err
-		}
-		if err := r.copiesOf(a); err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-func (r *removal) wholeSheet(id string, answers []forms.Answer) error {
-	isOnIt := func(request forms.Request) bool { return string(request.Sheet) == id }
-	err := cmp.Or(r.remove(table.FormSheets, id), r.endRequests(isOnIt, forms.RequestWithdrawn, ""), r.drafts(forms.SheetID(id), ""))
-	requests, failed := requestsOf(r.tx, r.c.ID)
-	for _, a := range answers {
-		err = cmp.Or(err, r.remove(table.FormAnswers, a.RowID()), r.copiesOf(a))
-	}
-	for _, request := range requests {
-		if isOnIt(request) {
-			err = cmp.Or(err, r.remove(table.SectionRequests, string(request.ID)))
-		}
-	}
-	return cmp.Or(err, failed)
-}
-
-func (r *removal) stay(id string) error {
-	stay, err := stored.Row[care.Record[care.Stay]](r.tx, table.Stays, r.c.ID, id)
-	if err != nil || stay.Data.Bed == "" {
-		return cmp.Or(err, r.remove(table.Stays, id))
+	if stay.Data.Bed == "" {
+		return r.remove(table.Stays, id)
 	}
 	for _, bed := range stay.Data.Beds() {
 		use, err := stored.Row[BedUse](r.tx, table.Beds, domain.NodeOwner, bed)
+		if err != nil {
+			return err
+		}
 		if use == (BedUse{r.c.ID, stay.ID}) {
 			err = r.tx.Delete(table.Beds, domain.NodeOwner, string(bed))
+			if err != nil {
+				return err
+			}
 		}
-		if err := cmp.Or(err, r.tx.Delete(table.BedNights, domain.NodeOwner, string(bed)+"/"+id)); err != nil {
+		if err := r.tx.Delete(table.BedNights, domain.NodeOwner, string(bed)+"/"+id); err != nil {
 			return err
 		}
 	}
@@ -440,11 +403,18 @@ func (f *caseTx) searchableNumbers() (numbers []string, _ error) {
 
 func (f *caseTx) reindexNumbers(before []string) error {
 	now, err := f.searchableNumbers()
+	if err != nil {
+		return err
+	}
 	for _, number := range before {
-		err = cmp.Or(err, f.tx.Delete(table.SenderNumbers, domain.NodeOwner, senderKey(number)+string(f.c.ID)))
+		if err := f.tx.Delete(table.SenderNumbers, domain.NodeOwner, senderKey(number)+string(f.c.ID)); err != nil {
+			return err
+		}
 	}
 	for _, number := range now {
-		err = cmp.Or(err, IndexSenderNumber(f.tx, f.c.ID, number))
+		if err := IndexSenderNumber(f.tx, f.c.ID, number); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }

@@ -275,7 +275,19 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact feature.Retracted) err
 		row.Rows = union(row.Rows, r.signs)
 		row.Rows = row.Rows[:min(len(row.Rows), revocation.MaxRetractedRows)]
 	}
-	if err := cmp.Or(row.put(f.tx), f.rollStageBack(before), f.save(true), r.askAboutEnding(), r.askAboutMergedAllergies()); err != nil {
+	if err := row.put(f.tx); err != nil {
+		return err
+	}
+	if err := f.rollStageBack(before); err != nil {
+		return err
+	}
+	if err := f.save(true); err != nil {
+		return err
+	}
+	if err := r.askAboutEnding(); err != nil {
+		return err
+	}
+	if err := r.askAboutMergedAllergies(); err != nil {
 		return err
 	}
 	if err := r.askToCompare(); err != nil {
@@ -283,12 +295,14 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact feature.Retracted) err
 	}
 	for _, consent := range r.withdrawn {
 		if fact.Notify {
-			err = cmp.Or(err, raise(f, feature.Wish{Kind: feature.Withdrawal, Cases: []domain.Case{f.c}, Consent: consent}))
+			if err := raise(f, feature.Wish{Kind: feature.Withdrawal, Cases: []domain.Case{f.c}, Consent: consent}); err != nil {
+				return err
+			}
 		}
 	}
 	fact.Retraction, fact.Origin, fact.Case, fact.Claims = row.Retraction, row.Origin, f.c, r.claims
 	fact.Consents = r.restored
-	return cmp.Or(err, raise(f, fact))
+	return raise(f, fact)
 }
 
 // removeAndHold takes out what the file has of a retraction. The first copy of a row is held, unless an
@@ -314,12 +328,17 @@ func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal
 		row.Until = f.now.AddDate(0, 0, table.RetractedRows.Days())
 		row.ToReview = f.c.State != domain.HandedOver || f.by != ""
 		row.Origin, err = r.origin()
+		if err != nil {
+			return nil, err
+		}
 		row.Origin.Balai = r.author
-		err = cmp.Or(err, f.writeRetractionLine(row.Retraction))
+		if err := f.writeRetractionLine(row.Retraction); err != nil {
+			return nil, err
+		}
 	}
 	if row.Moved && !isOnLegalHold(f.tx, f.c.ID) { // it is another person's, and their erasure would not reach it here
 		row.Destroyed = true
-		return r, cmp.Or(err, f.tx.Delete(table.RetractedRows, string(f.c.ID), row.ID))
+		return r, f.tx.Delete(table.RetractedRows, string(f.c.ID), row.ID)
 	}
 	held, failed := stored.Row[[]heldRow](f.tx, table.RetractedRows, f.c.ID, row.ID)
 	for _, h := range r.held {
@@ -327,7 +346,10 @@ func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal
 			held = append(held, h)
 		}
 	}
-	return r, cmp.Or(err, failed, put(f.tx, table.RetractedRows, f.c.ID, row.ID, held))
+	if failed != nil {
+		return r, failed
+	}
+	return r, put(f.tx, table.RetractedRows, f.c.ID, row.ID, held)
 }
 
 // writeRetractionLine puts who, when and why into the history. It has the same id at every balai, and earlier releases show it too.

@@ -156,10 +156,19 @@ func (m entryMove) carryOut(r *domain.Reader, from entryUser, e FileEntry) error
 	what := ofNotes
 	if e.Kind == table.Documents {
 		what, err = ofDocuments, m.copyDocument(from.c.ID, e.ID, to, how)
+		if err != nil {
+			return err
+		}
 	} else {
 		err = copyNote(from.c.ID, e, to, how)
+		if err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, to.save(true), to.record(r, from.actor, domain.AddToCase, what, to.c))
+	if err := to.save(true); err != nil {
+		return err
+	}
+	return to.record(r, from.actor, domain.AddToCase, what, to.c)
 }
 
 func (m entryMove) copyDocument(from domain.CaseID, id string, to *caseTx, how additionMode) error {

@@ -44,9 +44,12 @@ func (cs *Cases) clearEarlierMoves(ctx context.Context) error {
 		return err
 	}
 	for _, row := range rows {
-		err = errors.Join(err, cs.cfg.Store.Update(ctx, func(tx domain.Tx) error { return noteEarlierMove(tx, row.Case, row.ID) }))
+		// A case that fails does not hold up the others.
+		moveErr := cs.cfg.Store.Update(ctx, func(tx domain.Tx) error { return noteEarlierMove(tx, row.Case, row.ID) })
+		err = errors.Join(err, moveErr)
 	}
-	return errors.Join(err, cs.SweepRetracted(ctx))
+	sweepErr := cs.SweepRetracted(ctx)
+	return errors.Join(err, sweepErr)
 }
 
 func isMovableKind(t table.Name) bool { return t == table.Notes || t == table.Documents }
@@ -76,7 +79,10 @@ func noteEarlierMove(tx domain.Tx, id domain.CaseID, retraction string) error {
 	case !row.InForce():
 		row.Exposure = &Exposure{How: exposedByUndo}
 	}
-	return cmp.Or(err1, err2, row.put(tx))
+	if err := cmp.Or(err1, err2); err != nil {
+		return err
+	}
+	return row.put(tx)
 }
 
 // moveTargetInTrail returns the case to which the transaction of a retraction added an entry, or "". The

@@ -241,7 +241,10 @@ func (f *caseTx) applyUndo(row *RetractionRow, fact feature.Retracted) error {
 func (f *caseTx) putBack(row *RetractionRow) error {
 	row.Case, row.Handoff = f.c.ID, f.outgoingTransfer()
 	held, err := stored.Row[[]heldRow](f.tx, table.RetractedRows, f.c.ID, row.ID)
-	if err := cmp.Or(err, row.put(f.tx)); err != nil || len(held) == 0 {
+	if err != nil {
+		return err
+	}
+	if err := row.put(f.tx); err != nil || len(held) == 0 {
 		return err
 	}
 	for _, h := range held {
@@ -253,12 +256,16 @@ func (f *caseTx) putBack(row *RetractionRow) error {
 			return err
 		}
 	}
-	return cmp.Or(
-		f.tx.Delete(table.RetractedRows, string(f.c.ID), row.ID),
-		f.writeRetractionLine(row.Retraction),
-		f.enforceRetractions(held),
-		f.reindexNumbers(nil),
-	)
+	if err := f.tx.Delete(table.RetractedRows, string(f.c.ID), row.ID); err != nil {
+		return err
+	}
+	if err := f.writeRetractionLine(row.Retraction); err != nil {
+		return err
+	}
+	if err := f.enforceRetractions(held); err != nil {
+		return err
+	}
+	return f.reindexNumbers(nil)
 }
 
 func (f *caseTx) putRowBack(h heldRow) error {
@@ -316,18 +323,24 @@ func (f *caseTx) putDosesBack(h heldRow) error {
 func (f *caseTx) putStayBack(h heldRow) error {
 	var stay care.Record[care.Stay]
 	current, err := f.stayNow()
-	if err := cmp.Or(err, json.Unmarshal(h.Row, &stay)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := json.Unmarshal(h.Row, &stay); err != nil {
 		return err
 	}
 	if stay.Balai == f.cfg.Balai && stay.Data.Until == "" {
 		_, bed, missing := houseOfBed(f.tx, stay.Data.Bed)
 		if current == nil && !isOver(f.c) && missing == nil && !bed.Closed && checkNights(f.tx, stay, "from") == nil {
 			err = f.takeBeds(stay)
+			if err != nil {
+				return err
+			}
 		} else {
 			stay.Data.Until, stay.Data.Left, stay.Data.Away = stay.Data.From, "pindah kamar", nil
 		}
 	}
-	return cmp.Or(err, put(f.tx, h.Table, f.c.ID, h.ID, stay))
+	return put(f.tx, h.Table, f.c.ID, h.ID, stay)
 }
 
 // putProvisionBack says so if the workshop has withdrawn the order meanwhile, as it does for a device that is gone.
@@ -389,7 +402,13 @@ func (cs *Cases) destroyHeldRows(tx domain.Tx, id domain.CaseID, retraction stri
 		return nil, err
 	}
 	row.Destroyed, row.UndoAsked = true, ""
-	return blobsOf(held), cmp.Or(row.put(tx), tx.Delete(table.RetractedRows, string(id), row.ID), f.recordAsNode(ofRetractionEnd))
+	if err := row.put(tx); err != nil {
+		return nil, err
+	}
+	if err := tx.Delete(table.RetractedRows, string(id), row.ID); err != nil {
+		return nil, err
+	}
+	return blobsOf(held), f.recordAsNode(ofRetractionEnd)
 }
 
 func blobsOf(held []heldRow) (names []string) {

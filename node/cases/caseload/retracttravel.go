@@ -32,9 +32,15 @@ func (cs *Cases) TakeRetraction(tx domain.Tx, id domain.CaseID, heard revocation
 
 func (f *caseTx) applyAsNode(row *RetractionRow, fact feature.Retracted) error {
 	if row.InForce() {
-		return cmp.Or(f.applyRetraction(row, fact), f.recordAsNode(ofRetraction))
+		if err := f.applyRetraction(row, fact); err != nil {
+			return err
+		}
+		return f.recordAsNode(ofRetraction)
 	}
-	return cmp.Or(f.applyUndo(row, fact), f.recordAsNode(ofRetractionReview))
+	if err := f.applyUndo(row, fact); err != nil {
+		return err
+	}
+	return f.recordAsNode(ofRetractionReview)
 }
 
 // rowFor returns the row of a retraction as it should be from now on, and whether that differs from what is stored.

@@ -90,7 +90,10 @@ func (f *caseTx) inheritIdentity() error {
 	if err := cmp.Or(err1, err2); err != nil || len(claims) == 0 {
 		return err
 	}
-	return cmp.Or(f.addClaims(f.stampClaims(claims, "", f.now)), f.recordAsNode(ofClaims))
+	if err := f.addClaims(f.stampClaims(claims, "", f.now)); err != nil {
+		return err
+	}
+	return f.recordAsNode(ofClaims)
 }
 
 // dropInheritedIdentity takes the copies back when two records turn out to be of different people.
@@ -112,7 +115,13 @@ func (cs *Cases) dropInheritedIdentity(tx domain.Tx, id domain.CaseID, other dom
 		if e.Case.ID == id && slices.ContainsFunc(e.Own.Claims, copied) {
 			e.Own.Claims = slices.DeleteFunc(e.Own.Claims, copied)
 			e.Own.Version++
-			return cmp.Or(f.putPerson(e.Own), f.save(true), f.recordAsNode(ofClaims))
+			if err := f.putPerson(e.Own); err != nil {
+				return err
+			}
+			if err := f.save(true); err != nil {
+				return err
+			}
+			return f.recordAsNode(ofClaims)
 		}
 	}
 	return nil

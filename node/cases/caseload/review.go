@@ -166,7 +166,10 @@ func (cs *Cases) SendBack(ctx context.Context, by domain.Actor, id domain.CaseID
 			r.dropObjection(sent.Subject, sent.Form)
 			r.SentBack = append(r.SentBack, sent)
 		})
-		return cmp.Or(err, f.writeHistory(sentBackLabels[in.Subject]+in.Reason))
+		if err != nil {
+			return err
+		}
+		return f.writeHistory(sentBackLabels[in.Subject] + in.Reason)
 	})
 	return stored.UnlessFailed(sent, err)
 }
@@ -186,7 +189,13 @@ func (f *caseTx) returnWork(s *SentBack) error {
 		return errDied
 	}
 	if s.Subject == ReviewClosure && f.c.State == domain.Closed {
-		return cmp.Or(f.reopenable(f.c), f.reopen(), f.save(false))
+		if err := f.reopenable(f.c); err != nil {
+			return err
+		}
+		if err := f.reopen(); err != nil {
+			return err
+		}
+		return f.save(false)
 	}
 	if err := f.editable(f.c); err != nil {
 		return err

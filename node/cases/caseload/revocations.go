@@ -77,7 +77,10 @@ func (f *caseTx) applyOptOut(revocation.Effect) error {
 			optOut.Written = newest.Written.Add(1)
 		}
 	}
-	return cmp.Or(saveRecord(f, table.TracingWishes, optOut), f.recordAsNode("tracing wish"))
+	if err := saveRecord(f, table.TracingWishes, optOut); err != nil {
+		return err
+	}
+	return f.recordAsNode("tracing wish")
 }
 
 func readBan(tx domain.Tx, e revocation.Effect) (string, bool, error) {
@@ -187,7 +190,10 @@ func (f *caseTx) applyBan(b ban, people []Around) error {
 			continue
 		}
 		a.row.Data.SomeoneDetails = b.onto(a.row.Data.SomeoneDetails)
-		if err := cmp.Or(f.keepSomeone(a.row), f.recordAsNode(ofCircle)); err != nil {
+		if err := f.keepSomeone(a.row); err != nil {
+			return err
+		}
+		if err := f.recordAsNode(ofCircle); err != nil {
 			return err
 		}
 	}

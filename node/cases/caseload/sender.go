@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
-	"errors"
 	"strings"
 
 	"serasi/node/domain"
@@ -52,14 +51,19 @@ func senderNumbersIn(a forms.Answer) []string {
 
 func indexSenderNumbers(tx domain.Tx, a forms.Answer) (err error) {
 	for _, number := range senderNumbersIn(a) {
-		err = errors.Join(err, IndexSenderNumber(tx, a.Case, number))
+		if err := IndexSenderNumber(tx, a.Case, number); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // putAnswer writes an answer to a form, and lets a search find the sender's numbers in it.
 func putAnswer(tx domain.Tx, a forms.Answer) error {
-	return errors.Join(put(tx, table.FormAnswers, a.Case, a.RowID(), a), indexSenderNumbers(tx, a))
+	if err := put(tx, table.FormAnswers, a.Case, a.RowID(), a); err != nil {
+		return err
+	}
+	return indexSenderNumbers(tx, a)
 }
 
 // senderNumbersOf returns the numbers in the latest answer of form F1.
@@ -150,8 +154,12 @@ func (cs *Cases) AddSenderNote(tx domain.Tx, by domain.UserID, id domain.CaseID,
 // The error is Forbidden, NotFound, or Conflict if the case is restricted, closed or elsewhere.
 func (cs *Cases) AddStrangerNote(tx domain.Tx, by domain.Actor, id domain.CaseID, source, text string) error {
 	return cs.writeIn(tx, by, domain.WriteCase, ofNotes, id, func(f *caseTx) error {
-		if person, err := disclosure.Of(tx, id); err != nil || person.Restricted || f.c.State == domain.Closed {
-			return cmp.Or(err, error(domain.Conflict))
+		person, err := disclosure.Of(tx, id)
+		if err != nil {
+			return err
+		}
+		if person.Restricted || f.c.State == domain.Closed {
+			return domain.Conflict
 		}
 		return cs.addOutsideNote(f, domain.Note{Place: source, Text: text, Confidential: true})
 	})
@@ -167,5 +175,11 @@ func (cs *Cases) addOutsideNote(f *caseTx, n domain.Note) (err error) {
 	n.Kind, n.At, n.Written, n.Version = "progress", f.now, f.now, 1
 	n.ID, n.Case, n.By, n.Balai = domain.NoteID(cs.cfg.NewID()), f.c.ID, f.by, cs.cfg.Balai
 	n.Addendum, n.Handoff, n.Epoch = how.addendum, how.under, how.epoch
-	return errors.Join(domain.Faulty(n.Check()...), put(f.tx, table.Notes, f.c.ID, string(n.ID), n), f.save(true))
+	if err := domain.Faulty(n.Check()...); err != nil {
+		return err
+	}
+	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
+		return err
+	}
+	return f.save(true)
 }

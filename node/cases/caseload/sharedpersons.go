@@ -28,30 +28,35 @@ func SplitSharedPersons(ctx context.Context, store domain.Store, here domain.Bal
 		if _, err := tx.Get(table.Settings, domain.NodeOwner, doneRow, &done); done || err != nil {
 			return err
 		}
-		return errors.Join(
-			tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
-				var c domain.Case
-				if decode(&c) == nil && c.Home != "" { // doctor tells of damage
-					later[c.Home] = c
-				}
-				return true, ctx.Err()
-			}),
-			tx.All(table.Decisions, func(owner, _ string, _ func(any) error) (bool, error) {
-				judged = append(judged, domain.CaseID(owner))
-				return true, nil
-			}))
+		if err := tx.All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+			var c domain.Case
+			if decode(&c) == nil && c.Home != "" { // doctor tells of damage
+				later[c.Home] = c
+			}
+			return true, ctx.Err()
+		}); err != nil {
+			return err
+		}
+		return tx.All(table.Decisions, func(owner, _ string, _ func(any) error) (bool, error) {
+			judged = append(judged, domain.CaseID(owner))
+			return true, nil
+		})
 	})
 	if done || err != nil {
 		return err
 	}
 	inBatches := func(ids []domain.CaseID, f func(domain.Tx, domain.CaseID) error) {
 		for some := range slices.Chunk(ids, 200) {
-			err = cmp.Or(err, store.Update(ctx, func(tx domain.Tx) (err error) {
+			// A chunk that fails does not hold up the others.
+			chunkErr := store.Update(ctx, func(tx domain.Tx) (err error) {
 				for _, id := range some {
-					err = errors.Join(err, f(tx, id))
+					if err := f(tx, id); err != nil {
+						return err
+					}
 				}
-				return err
-			}))
+				return nil
+			})
+			err = cmp.Or(err, chunkErr)
 		}
 	}
 	inBatches(slices.Collect(maps.Keys(later)), func(tx domain.Tx, first domain.CaseID) error {
@@ -117,9 +122,14 @@ func splitPerson(tx domain.Tx, first domain.CaseID, who domain.PersonID, here do
 				return c.Kind == domain.ClaimAlias || c.At.After(e.Case.Opened)
 			})})
 		}
-		err = errors.Join(err, put(tx, table.Persons, e.Case.ID, string(who), e.Own), put(tx, table.Cases, e.Case.ID, string(e.Case.ID), e.Case))
+		if err := put(tx, table.Persons, e.Case.ID, string(who), e.Own); err != nil {
+			return err
+		}
+		if err := put(tx, table.Cases, e.Case.ID, string(e.Case.ID), e.Case); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // moveDecisions moves the verdicts that lie under a first case by the id of the other person. Both
@@ -137,7 +147,10 @@ func moveDecisions(tx domain.Tx, first domain.CaseID) error {
 				d.Cases[i] = guessCase(cases, d.By, d.At, false)
 			}
 		}
-		return true, errors.Join(tx.Delete(table.Decisions, string(first), id), put(tx, table.Decisions, d.Cases[1-other], string(d.Cases[other]), d))
+		if err := tx.Delete(table.Decisions, string(first), id); err != nil {
+			return true, err
+		}
+		return true, put(tx, table.Decisions, d.Cases[1-other], string(d.Cases[other]), d)
 	})
 }
 

@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"encoding/json"
 	"maps"
 	"slices"
@@ -17,9 +16,11 @@ import (
 // indexNumbers lets a search for a number that somebody was given find the case.
 func indexNumbers(tx domain.Tx, id domain.CaseID, s care.Someone) (err error) {
 	for _, number := range s.Numbers {
-		err = cmp.Or(err, IndexSenderNumber(tx, id, number))
+		if err := IndexSenderNumber(tx, id, number); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // withoutReporters takes out of the person's own copy who asked from home, as its confidential note

@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -47,7 +46,10 @@ func (cs *Cases) changeStage(
 	}
 	return cs.change(ctx, by, ofStage, id, version, cs.editable, func(f *caseTx) error {
 		rows, err := f.timeline().DatedSteps()
-		if err := cmp.Or(err, f.setEventDay(day)); err != nil {
+		if err != nil {
+			return err
+		}
+		if err := f.setEventDay(day); err != nil {
 			return err
 		}
 		return move(f, rows)

@@ -1,7 +1,6 @@
 package caseload
 
 import (
-	"cmp"
 	"errors"
 	"slices"
 	"time"
@@ -147,12 +146,17 @@ func (m *merger) inheritStanding(s *Succession) (err error) {
 	id := m.c.ID
 	if r := s.Restriction; r != nil {
 		err = m.addIfMissing(table.Limits, string(id), access.Restriction{Case: id, Since: r.Since, Why: r.Why, Source: r.Source})
+		if err != nil {
+			return err
+		}
 	}
 	if hold := s.Hold; hold != nil {
-		err = cmp.Or(err, m.addIfMissing(table.Holds, string(id), access.Hold{Case: id, Since: hold.Since, NewHold: hold.NewHold}))
+		if err := m.addIfMissing(table.Holds, string(id), access.Hold{Case: id, Since: hold.Since, NewHold: hold.NewHold}); err != nil {
+			return err
+		}
 	}
-	if err != nil || s.Died == "" || m.c.Died != "" {
-		return err
+	if s.Died == "" || m.c.Died != "" {
+		return nil
 	}
 	return m.noteDeath(s.Died, m.now)
 }

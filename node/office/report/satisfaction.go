@@ -1,8 +1,6 @@
 package report
 
 import (
-	"errors"
-
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 )
@@ -18,7 +16,10 @@ const (
 
 // CountRating adds one person's satisfaction to the month that day lies in.
 func CountRating(tx domain.Tx, day domain.Day, rating int) error {
-	return errors.Join(care.CountInMonth(tx, day, 1, ratingsCount), care.CountInMonth(tx, day, rating, ratingsSum))
+	if err := care.CountInMonth(tx, day, 1, ratingsCount); err != nil {
+		return err
+	}
+	return care.CountInMonth(tx, day, rating, ratingsSum)
 }
 
 // satisfaction is the mean rating as a percentage of the best. Too few ratings leave the figure to be

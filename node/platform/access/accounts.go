@@ -191,7 +191,10 @@ func putAccount(tx domain.Tx, row account) error {
 // saveAccount is putAccount for a change that may close the account: then all rooms hear of it.
 func saveAccount(facts *feature.Facts, tx domain.Tx, row account) error {
 	was, err := getAccount(tx, row.ID)
-	if err = cmp.Or(err, putAccount(tx, row)); err != nil || was.Disabled || !row.Disabled {
+	if err != nil {
+		return err
+	}
+	if err = putAccount(tx, row); err != nil || was.Disabled || !row.Disabled {
 		return err
 	}
 	apart, ofPartner := tx.(partnerTx)

@@ -110,7 +110,10 @@ func (a *Accounts) AssignStaff(ctx context.Context, by domain.Actor, id care.ID,
 			if s.GivesDoses {
 				line.Why += ", and gives doses"
 			}
-			if err := cmp.Or(s.save(r), a.trail.Record(r, line)); err != nil {
+			if err := s.save(r); err != nil {
+				return err
+			}
+			if err := a.trail.Record(r, line); err != nil {
 				return err
 			}
 		}
@@ -149,12 +152,17 @@ func (in NewAssignments) check(tx domain.Tx, by domain.Actor, place Workplace, n
 // save removes the colleague's earlier assignment, so that a restore cannot undo an earlier end date. Expired rows go too.
 func (s StaffAssignment) save(tx domain.Tx) error {
 	earlier, err := assignmentsWith(tx, string(s.Place))
+	if err != nil {
+		return err
+	}
 	for _, old := range earlier {
 		if old.User == s.User || old.isOver(s.Since) {
-			err = cmp.Or(err, old.remove(tx))
+			if err := old.remove(tx); err != nil {
+				return err
+			}
 		}
 	}
-	return cmp.Or(err, putRow(tx, table.Assignments, s.row(), s))
+	return putRow(tx, table.Assignments, s.row(), s)
 }
 
 // EndAssignment takes a colleague off a house or a course, also during the review after a restore. A second call changes nothing.

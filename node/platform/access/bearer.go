@@ -1,7 +1,6 @@
 package access
 
 import (
-	"cmp"
 	"context"
 	"encoding/base64"
 	"fmt"
@@ -47,7 +46,10 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (domain.Acto
 		if err != nil || isClosed(tx, row) {
 			return refused
 		}
-		if err := cmp.Or(admitToken(tx, t), a.needSecondFactor(tx, row)); err != nil {
+		if err := admitToken(tx, t); err != nil {
+			return err
+		}
+		if err := a.needSecondFactor(tx, row); err != nil {
 			return err
 		}
 		by, err = a.actorAt(tx, row, "api")

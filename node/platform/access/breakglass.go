@@ -124,7 +124,8 @@ func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.Ca
 		return a.tellWatchers(tx, c, Notice{Kind: NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name})
 	})
 	if waits := (secondError{}); errors.As(err, &waits) {
-		err = errors.Join(err, a.AskSecond(ctx, waits.ask))
+		askErr := a.AskSecond(ctx, waits.ask)
+		err = errors.Join(err, askErr)
 	}
 	return stored.UnlessFailed(g, err)
 }

@@ -85,21 +85,41 @@ func (p *Privacy) entrances(tx domain.Tx, by domain.Actor, s suspension) ([]Entr
 	now, tx := p.clock().UTC(), domain.AsNode(tx)
 	staff := entranceList{facts: p.facts, by: by, now: now, within: func(tx domain.Tx) domain.Tx { return tx }}
 	partners := entranceList{facts: p.facts, now: now, prefix: "partner-", within: func(tx domain.Tx) domain.Tx { return partnerTx{tx} }}
-	err := errors.Join(
-		staff.addAccounts(tx), staff.addTokens(tx, s), staff.addGrants(tx), staff.addDuty(tx), staff.addAssignments(tx), staff.addTeams(tx),
-		partners.addAccounts(partnerTx{tx}),
-	)
+	if err := staff.addAccounts(tx); err != nil {
+		return nil, err
+	}
+	if err := staff.addTokens(tx, s); err != nil {
+		return nil, err
+	}
+	if err := staff.addGrants(tx); err != nil {
+		return nil, err
+	}
+	if err := staff.addDuty(tx); err != nil {
+		return nil, err
+	}
+	if err := staff.addAssignments(tx); err != nil {
+		return nil, err
+	}
+	if err := staff.addTeams(tx); err != nil {
+		return nil, err
+	}
+	if err := partners.addAccounts(partnerTx{tx}); err != nil {
+		return nil, err
+	}
 	list := slices.Concat(staff.list, partners.list)
 	for _, k := range p.cfg.Keepers() {
 		if k.Opens != nil {
-			codes, failed := codeEntrances(tx, k)
-			list, err = append(list, codes...), errors.Join(err, failed)
+			codes, err := codeEntrances(tx, k)
+			if err != nil {
+				return nil, err
+			}
+			list = append(list, codes...)
 		}
 	}
 	slices.SortStableFunc(list, func(x, y Entrance) int {
 		return cmp.Or(slices.Index(EntranceKinds, x.Kind)-slices.Index(EntranceKinds, y.Kind), cmp.Compare(x.Who, y.Who), y.Since.Compare(x.Since))
 	})
-	return list, err
+	return list, nil
 }
 
 // addAccounts lists accounts, their passwords and their links.
@@ -141,7 +161,10 @@ func (l *entranceList) shutOut(id domain.UserID, change func(*account)) func(dom
 		if _, ofPartner := tx.(partnerTx); ofPartner { // they have no tokens
 			return saveAccount(l.facts, tx, row)
 		}
-		return errors.Join(saveAccount(l.facts, tx, row), revokeAll(tx, id))
+		if err := saveAccount(l.facts, tx, row); err != nil {
+			return err
+		}
+		return revokeAll(tx, id)
 	}
 }
 
@@ -183,9 +206,11 @@ func (l *entranceList) addTeams(tx domain.Tx) error {
 	leave := func(user domain.UserID, ids ...domain.CaseID) func(domain.Tx) error {
 		return func(domain.Tx) (err error) { // not as whoever reviews: they may read none of these cases
 			for _, id := range ids {
-				err = errors.Join(err, leaveTeam(tx, user, id, l.now))
+				if err := leaveTeam(tx, user, id, l.now); err != nil {
+					return err
+				}
 			}
-			return err
+			return nil
 		}
 	}
 	err := tx.All(table.Teams, func(owner, _ string, decode func(any) error) (bool, error) {

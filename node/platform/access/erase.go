@@ -217,7 +217,8 @@ func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err 
 	pending := revocation.Pending{Effect: erasureEffect(e, nil), Kind: table.Erasure, Failed: true}
 	defer func() {
 		if err != nil {
-			err = errors.Join(err, p.store.Update(ctx, func(tx domain.Tx) error { return revocation.Mark(tx, pending) }))
+			markErr := p.store.Update(ctx, func(tx domain.Tx) error { return revocation.Mark(tx, pending) })
+			err = errors.Join(err, markErr)
 		}
 	}()
 	stays := func(trace string) bool { return !slices.Contains(e.Shown, trace) || slices.Contains(e.Spared, trace) }

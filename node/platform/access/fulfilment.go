@@ -1,7 +1,6 @@
 package access
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -154,13 +153,18 @@ func checkCarriedOut(tx domain.Tx, c domain.Case, r SubjectRequest) error {
 // changeOpenRequests stores the open requests of a case that are of these kinds, after change.
 func changeOpenRequests(tx domain.Tx, id domain.CaseID, kinds []string, change func(*SubjectRequest)) error {
 	all, err := stored.Rows[SubjectRequest](tx, table.Requests, id)
+	if err != nil {
+		return err
+	}
 	for _, r := range all {
 		if r.Done.IsZero() && slices.Contains(kinds, r.Kind) {
 			change(&r)
-			err = cmp.Or(err, tx.Put(table.Requests, string(id), r.ID, r))
+			if err := tx.Put(table.Requests, string(id), r.ID, r); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // endRequestsToRestrict ends the requests that a restriction of their case carries out.
@@ -222,6 +226,9 @@ func (p *Privacy) recheck(tx domain.Tx, r SubjectRequest) error {
 		line := domain.Actor{Via: "node"}.Did(domain.KeepPrivacy, "request")
 		line.Case, line.Person, line.Why = c.ID, c.Person, "reopened "+r.ID
 		err = p.trail.Record(tx, line)
+		if err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, tx.Put(table.Requests, string(c.ID), r.ID, r))
+	return tx.Put(table.Requests, string(c.ID), r.ID, r)
 }

@@ -1,7 +1,6 @@
 package access
 
 import (
-	"cmp"
 	"context"
 
 	"serasi/node/domain"
@@ -25,7 +24,10 @@ func (p *Privacy) Hold(ctx context.Context, by domain.Actor, id domain.CaseID, i
 	h := Hold{Case: id, Since: p.clock().UTC(), By: by.User, NewHold: in}
 	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "hold", id, func(tx *domain.Reader, _ domain.Case) error {
 		_, err := touchRequestsToErase(tx, id)
-		return cmp.Or(err, tx.Put(table.Holds, string(id), string(id), h))
+		if err != nil {
+			return err
+		}
+		return tx.Put(table.Holds, string(id), string(id), h)
 	})
 	return stored.UnlessFailed(h, err)
 }
@@ -34,7 +36,10 @@ func (p *Privacy) Hold(ctx context.Context, by domain.Actor, id domain.CaseID, i
 func (p *Privacy) EndHold(ctx context.Context, by domain.Actor, id domain.CaseID) error {
 	return p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "hold ended", id, func(tx *domain.Reader, _ domain.Case) error {
 		_, err := touchRequestsToErase(tx, id)
-		return cmp.Or(err, tx.Delete(table.Holds, string(id), string(id)))
+		if err != nil {
+			return err
+		}
+		return tx.Delete(table.Holds, string(id), string(id))
 	})
 }
 

@@ -80,16 +80,25 @@ func (p *Privacy) repeatInCase(tx domain.Tx, n revocation.Effect, cases CaseNoes
 		line.Act, line.What = string(domain.KeepPrivacy), "restriction"
 		if n.Says == revocation.Ended {
 			err = tx.Put(table.Limits, n.Owner, n.Owner, Restriction{Case: c.ID, Since: p.clock().UTC(), Why: repeatedWhy})
+			if err != nil {
+				return err
+			}
 		} else { // as this balai's own it would stop care
 			err = TakeRestriction(tx, c.ID, domain.BalaiCode(n.Says), p.clock())
+			if err != nil {
+				return err
+			}
 		}
 	case table.Teams:
 		line.Act, line.What = string(domain.Assign), "team"
 		err = leaveTeam(tx, domain.UserID(n.ID), c.ID, p.clock())
+		if err != nil {
+			return err
+		}
 	default:
 		return nil
 	}
-	return errors.Join(err, p.trail.Record(tx, line))
+	return p.trail.Record(tx, line)
 }
 
 // hideAgain puts a case into all groups, because a revocation says only in how many it was. During a transfer the
@@ -175,8 +184,12 @@ func (p *Privacy) repeatErasure(ctx context.Context, n revocation.Effect, cases 
 		if err := awaitReviewOfRevert(tx); err != nil {
 			return err
 		}
-		if restored, err := mayEraseAgain(tx, what.Cases); err != nil || !restored {
-			return errors.Join(err, hideAll(tx, what.Cases, cases))
+		restored, err := mayEraseAgain(tx, what.Cases)
+		if err != nil {
+			return err
+		}
+		if !restored {
+			return hideAll(tx, what.Cases, cases)
 		}
 		for _, id := range what.Cases {
 			c, err := domain.CaseOf(tx, id)

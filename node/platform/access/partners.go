@@ -2,7 +2,6 @@ package access
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/domain"
@@ -45,7 +44,10 @@ func (p *PartnerAccounts) Add(tx domain.Tx, in NewUser) (domain.User, error) {
 		return domain.User{}, err
 	}
 	row, err := p.accounts.newAccount(context.Background(), in)
-	return stored.UnlessFailed(row.User, errors.Join(err, addAccount(partnerTx{tx}, row)))
+	if err != nil {
+		return domain.User{}, err
+	}
+	return stored.UnlessFailed(row.User, addAccount(partnerTx{tx}, row))
 }
 
 // All returns the accounts of all partners.

@@ -201,8 +201,11 @@ func (p *Privacy) ConfirmReview(ctx context.Context, by domain.Actor, in ReviewA
 			return err
 		case done: // the line of the review, then that of its end
 			err = p.trail.Record(r, r.Line)
+			if err != nil {
+				return err
+			}
 			r.Line.Act = "resume access"
-			return errors.Join(err, r.Delete(table.Settings, domain.NodeOwner, SuspensionRow))
+			return r.Delete(table.Settings, domain.NodeOwner, SuspensionRow)
 		}
 		s.First = reviewer{User: by.User, At: p.clock().UTC()}
 		if err := s.put(r); err != nil {
@@ -255,7 +258,10 @@ func (p *Privacy) endEntrances(tx domain.Tx, by domain.Actor, s suspension, in R
 			continue
 		}
 		delete(named, e.ID)
-		if err := errors.Join(e.End(tx), p.trail.Record(tx, lineOf(by, "end access", domain.Done, e.ID))); err != nil {
+		if err := e.End(tx); err != nil {
+			return err
+		}
+		if err := p.trail.Record(tx, lineOf(by, "end access", domain.Done, e.ID)); err != nil {
 			return err
 		}
 	}

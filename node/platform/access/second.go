@@ -169,7 +169,10 @@ func (a *Accounts) openSecond(tx domain.Tx, ask Second) (_ Second, isNew bool, e
 	}
 	by := domain.Actor{User: ask.AskedBy, Name: ask.Asker, Via: "node"}
 	line := lineOf(by, "ask for a second person", domain.Done, ask.Act+" "+ask.ID)
-	return ask, true, errors.Join(putSecond(tx, ask), a.trail.Record(tx, line))
+	if err := putSecond(tx, ask); err != nil {
+		return ask, true, err
+	}
+	return ask, true, a.trail.Record(tx, line)
 }
 
 // AskedSecond reports whether a second person was ever asked about something.

@@ -3,7 +3,6 @@ package access
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -106,7 +105,10 @@ func (a *Accounts) AddMember(ctx context.Context, by domain.Actor, id domain.Cas
 		if m.Narrow && slices.ContainsFunc(row.Roles, onlyAssists) && !slices.Contains(row.Roles, domain.Role(m.As)) {
 			return domain.Faulty(domain.Fault{Field: "as", Words: "is not the profession of this account"})
 		}
-		if err := errors.Join(keepPastMember(tx, m.User, id, now), indexMember(tx, m.User, id, true)); err != nil {
+		if err := keepPastMember(tx, m.User, id, now); err != nil {
+			return err
+		}
+		if err := indexMember(tx, m.User, id, true); err != nil {
 			return err
 		}
 		if err := tx.Put(table.Teams, string(id), string(m.User), m); err != nil {
@@ -128,5 +130,11 @@ func (a *Accounts) DropMember(ctx context.Context, by domain.Actor, id domain.Ca
 }
 
 func leaveTeam(tx domain.Tx, user domain.UserID, id domain.CaseID, now time.Time) error {
-	return errors.Join(keepPastMember(tx, user, id, now), tx.Delete(table.Teams, string(id), string(user)), indexMember(tx, user, id, false))
+	if err := keepPastMember(tx, user, id, now); err != nil {
+		return err
+	}
+	if err := tx.Delete(table.Teams, string(id), string(user)); err != nil {
+		return err
+	}
+	return indexMember(tx, user, id, false)
 }

@@ -1,7 +1,6 @@
 package access
 
 import (
-	"errors"
 	"slices"
 	"time"
 
@@ -33,7 +32,13 @@ func JoinAsGuest(tx domain.Tx, id domain.CaseID, u domain.User, by domain.UserID
 		}
 		return as, nil
 	}
-	if err := errors.Join(NotSuspended(tx), keepPastMember(tx, u.ID, id, now), indexMember(tx, u.ID, id, true)); err != nil {
+	if err := NotSuspended(tx); err != nil {
+		return "", err
+	}
+	if err := keepPastMember(tx, u.ID, id, now); err != nil {
+		return "", err
+	}
+	if err := indexMember(tx, u.ID, id, true); err != nil {
 		return "", err
 	}
 	return as, tx.Put(table.Teams, string(id), string(u.ID), TeamMember{User: u.ID, As: string(as), Since: now, By: by, Narrow: true, Guest: true})

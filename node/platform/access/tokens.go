@@ -84,7 +84,10 @@ func (a *Accounts) CreateToken(ctx context.Context, by domain.Actor, in NewToken
 		if err := a.needSecondFactor(r, row); err != nil {
 			return err
 		}
-		if err := cmp.Or(roomForToken(r, by.User, now), noteNewToken(r, t)); err != nil {
+		if err := roomForToken(r, by.User, now); err != nil {
+			return err
+		}
+		if err := noteNewToken(r, t); err != nil {
 			return err
 		}
 		r.Line.Why = "token " + t.ID

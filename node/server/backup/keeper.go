@@ -91,9 +91,14 @@ func (k *Keeper) Run(ctx context.Context) {
 		if err := k.askAboutKey(ctx); err != nil && ctx.Err() == nil {
 			k.folder.Log.Error("the head could not be asked about the recovery key", "err", err)
 		}
-		err := errors.Join(k.escrowRootKey(), k.backUpIfDue(ctx))
+		// A backup is made even if the root key could not be put in escrow.
+		escrowErr := k.escrowRootKey()
+		backupErr := k.backUpIfDue(ctx)
+		err := errors.Join(escrowErr, backupErr)
 		k.noteOutcome(ctx, err)
-		return errors.Join(err, k.inTurn(ctx, func() error { return k.pruneIfDue(ctx) }))
+		// Pruning follows a failed backup too, because a full disk may be the cause.
+		pruneErr := k.inTurn(ctx, func() error { return k.pruneIfDue(ctx) })
+		return errors.Join(err, pruneErr)
 	}})
 }
 
@@ -199,7 +204,10 @@ func (k *Keeper) expiredAge(now time.Time) time.Duration {
 // person must confirm a new recipient, because its key opens every case.
 func (k *Keeper) Backup(ctx context.Context, by domain.Actor, recipient string, w io.Writer) error {
 	kept, err := k.Recipient()
-	if err = cmp.Or(err, k.folder.Guard().Plain(access.NotSuspended)); err != nil { // a dismissed admin may have that key
+	if err != nil {
+		return err
+	}
+	if err = k.folder.Guard().Plain(access.NotSuspended); err != nil { // a dismissed admin may have that key
 		return err
 	}
 	recipient = strings.TrimSpace(cmp.Or(recipient, kept))
@@ -346,11 +354,13 @@ func (k *Keeper) backUp(ctx context.Context, recipient string, line domain.Line)
 		return err
 	}
 	return k.folder.DB.Update(ctx, func(tx domain.Tx) error {
-		return errors.Join(
-			tx.Put(table.Settings, domain.NodeOwner, damagedID, damaged),
-			k.noteBackup(tx, recipient, test),
-			k.folder.Trail().Record(tx, line),
-		)
+		if err := tx.Put(table.Settings, domain.NodeOwner, damagedID, damaged); err != nil {
+			return err
+		}
+		if err := k.noteBackup(tx, recipient, test); err != nil {
+			return err
+		}
+		return k.folder.Trail().Record(tx, line)
 	})
 }
 

@@ -91,12 +91,14 @@ func setFirstKey(ctx context.Context, f *datadir.Folder, recipient string, isTyp
 }
 
 func putKey(tx domain.Tx, recipient string) error {
-	return errors.Join(
-		// The backup itself has to know: a restored node goes on making them.
-		tx.Put(table.Settings, domain.NodeOwner, recipientID, recipient),
-		tx.Put(table.Settings, domain.NodeOwner, newKeyID, true),
-		tx.Delete(table.Settings, domain.NodeOwner, provenID),
-	)
+	// The backup itself has to know: a restored node goes on making them.
+	if err := tx.Put(table.Settings, domain.NodeOwner, recipientID, recipient); err != nil {
+		return err
+	}
+	if err := tx.Put(table.Settings, domain.NodeOwner, newKeyID, true); err != nil {
+		return err
+	}
+	return tx.Delete(table.Settings, domain.NodeOwner, provenID)
 }
 
 func (k *Keeper) wake() { loop.Ring(k.bell) }
@@ -108,9 +110,14 @@ func (k *Keeper) noteBackup(tx domain.Tx, recipient string, readBack bool) error
 		return err
 	}
 	now := k.folder.Clock().UTC()
-	err := errors.Join(tx.Put(table.Settings, domain.NodeOwner, backedUpID, now), tx.Delete(table.Settings, domain.NodeOwner, newKeyID))
-	if err != nil || !readBack {
+	if err := tx.Put(table.Settings, domain.NodeOwner, backedUpID, now); err != nil {
 		return err
+	}
+	if err := tx.Delete(table.Settings, domain.NodeOwner, newKeyID); err != nil {
+		return err
+	}
+	if !readBack {
+		return nil
 	}
 	if err := restorestate.NoteTestedBackup(tx, now); err != nil {
 		return err

@@ -143,7 +143,10 @@ func (r repository) prune(ctx context.Context, clockConfirmed bool) error {
 	for _, file := range old {
 		err = errors.Join(err, os.Remove(file.File))
 	}
-	return errors.Join(err, r.removeLeftovers(), r.pruneDocuments(ctx))
+	// An old backup that could not be removed does not keep the rest from making room.
+	leftoversErr := r.removeLeftovers()
+	documentsErr := r.pruneDocuments(ctx)
+	return errors.Join(err, leftoversErr, documentsErr)
 }
 
 func (r repository) pruneDocuments(ctx context.Context) error {

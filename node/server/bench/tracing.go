@@ -151,7 +151,10 @@ func (c *country) start(ctx context.Context, dir string, n int) error {
 		if t.folder = f; err != nil {
 			return err
 		}
-		if err := cmp.Or(cases.Rebuild(ctx, nil), c.wire(t, cases)); err != nil {
+		if err := cases.Rebuild(ctx, nil); err != nil {
+			return err
+		}
+		if err := c.wire(t, cases); err != nil {
 			return err
 		}
 	}
@@ -164,7 +167,10 @@ func (b Bench) makeLists(ctx context.Context, c *country, people int) error {
 	began, cpu := time.Now(), processorTime()
 	for _, t := range c.balai {
 		one := time.Now()
-		if err := cmp.Or(t.room.Tidy(ctx), t.room.Match(ctx)); err != nil {
+		if err := t.room.Tidy(ctx); err != nil {
+			return err
+		}
+		if err := t.room.Match(ctx); err != nil {
 			return err
 		}
 		took = append(took, time.Since(one))
@@ -183,8 +189,11 @@ func copyFolder(to, from string) error {
 		return err
 	}
 	return filepath.WalkDir(to, func(path string, d os.DirEntry, err error) error {
-		if err != nil || d.IsDir() {
-			return cmp.Or(err, os.Chmod(path, 0o700))
+		if err != nil {
+			return err
+		}
+		if d.IsDir() {
+			return os.Chmod(path, 0o700)
 		}
 		return os.Chmod(path, 0o600)
 	})

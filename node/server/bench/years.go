@@ -86,7 +86,10 @@ func (h *caseHistory) admit(ctx context.Context, who person) error {
 	_, err1 := h.cases.AddConsent(ctx, h.by, h.id, consent)
 	_, err2 := h.cases.AddDocument(ctx, h.by, h.id, domain.Document{Kind: "ktp", Title: "KTP"}, bytes.NewReader(scan))
 	_, err3 := h.cases.AddDocument(ctx, h.by, h.id, domain.Document{Kind: "kk", Title: "KK"}, bytes.NewReader(scan))
-	return errors.Join(err1, err2, err3, h.assess(ctx))
+	if err := errors.Join(err1, err2, err3); err != nil {
+		return err
+	}
+	return h.assess(ctx)
 }
 
 func (h *caseHistory) assess(ctx context.Context) error {

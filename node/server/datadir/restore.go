@@ -77,7 +77,10 @@ func (f *Folder) finishCutRestore() error {
 func (f *Folder) suspend(ctx context.Context, cause string, known time.Time) error {
 	return f.DB.Update(ctx, func(tx domain.Tx) (err error) {
 		f.ReviewCodes, err = f.Trail().Suspend(tx, cause, known)
-		return errors.Join(err, tx.Delete(table.Settings, domain.NodeOwner, diskID))
+		if err != nil {
+			return err
+		}
+		return tx.Delete(table.Settings, domain.NodeOwner, diskID)
 	})
 }
 

@@ -2,7 +2,6 @@ package datadir
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
@@ -45,7 +44,10 @@ func (f *Folder) NoticeCopy() error {
 			f.Log.Warn("the data folder is a copy: what may have left since is not edited until the ledger was heard, " +
 				"and access is suspended until its review: serasi review links")
 			_, err := f.Trail().Suspend(tx, access.AfterCopy, f.Trail().LastAt(tx))
-			if err := errors.Join(err, handoff.MarkCopied(tx)); err != nil {
+			if err != nil {
+				return err
+			}
+			if err := handoff.MarkCopied(tx); err != nil {
 				return err
 			}
 			if err := tx.Put(table.Settings, domain.NodeOwner, newCopyID, true); err != nil {

@@ -1,7 +1,6 @@
 package datadir
 
 import (
-	"errors"
 	"os"
 	"path/filepath"
 
@@ -28,7 +27,13 @@ func BeginRestore(dir string) error {
 	if err := os.MkdirAll(progress, 0o700); err != nil {
 		return err
 	}
-	return errors.Join(os.WriteFile(filepath.Join(progress, unfinishedMarker), nil, 0o600), durable.SyncDir(progress), durable.SyncDir(dir))
+	if err := os.WriteFile(filepath.Join(progress, unfinishedMarker), nil, 0o600); err != nil {
+		return err
+	}
+	if err := durable.SyncDir(progress); err != nil {
+		return err
+	}
+	return durable.SyncDir(dir)
 }
 
 // RestoreUnfinished reports whether a restore into the data folder dir has begun and must be repeated.

@@ -162,7 +162,8 @@ func (k *acmeKeeper) try(ctx context.Context, due bool) error {
 	pair, err := k.order(ctx, client, s.Name)
 	if problem := new(acme.Error); errors.As(err, &problem) && strings.HasSuffix(problem.ProblemType, ":accountDoesNotExist") {
 		s.Account, s.Bound = "", false
-		return errors.Join(err, k.keep(ctx, s))
+		keepErr := k.keep(ctx, s)
+		return errors.Join(err, keepErr)
 	}
 	if err != nil {
 		return err

@@ -111,7 +111,10 @@ func (c *Certificates) refresh(ctx context.Context) (err error) {
 		err = c.files.reread()
 		c.filesFail.Store(err != nil)
 	}
-	return errors.Join(err, c.show(), c.save(ctx))
+	// A file that cannot be read leaves the earlier certificate, which is still shown and saved.
+	showErr := c.show()
+	saveErr := c.save(ctx)
+	return errors.Join(err, showErr, saveErr)
 }
 
 // show puts the right certificate in force. Callers hold mu.
@@ -265,7 +268,10 @@ func (c *Certificates) change(ctx context.Context, by domain.Actor, what domain.
 		err = domain.Conflict.Because("the node has no authority of its own while the setting certificate or insecure-http is set")
 	} else if err = do(); err == nil {
 		c.unreadable = nil // the operator has asked for a new one
-		err = errors.Join(c.save(ctx), c.folder.Record(ctx, by.Did(what, "")))
+		// The change is made by now, so it is recorded even if it cannot be saved.
+		saveErr := c.save(ctx)
+		recordErr := c.folder.Record(ctx, by.Did(what, ""))
+		err = errors.Join(saveErr, recordErr)
 	}
 	c.mu.Unlock()
 	return c.State(), err

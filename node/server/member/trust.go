@@ -51,7 +51,10 @@ func (c *Connection) trustMembers() error {
 	if t.members == nil {
 		return nil
 	}
-	return errors.Join(c.port.Registry().Set(t.peers), c.adoptKeys(t.members))
+	// The keys are adopted even if one of the peers is refused.
+	peersErr := c.port.Registry().Set(t.peers)
+	keysErr := c.adoptKeys(t.members)
+	return errors.Join(peersErr, keysErr)
 }
 
 // trustedMembers is what trustMembers last read from the ledger.

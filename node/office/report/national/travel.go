@@ -93,7 +93,10 @@ func (s *Service) notice(ctx context.Context, view broadcast.View) (notice []byt
 		return nil, nil
 	}
 	if informed && !s.keyIsBarred() && s.unstated.Swap(false) {
-		err = errors.Join(s.signAgain(ctx), s.stateSigned(ctx))
+		// What was signed before is stated even if signing again fails.
+		signErr := s.signAgain(ctx)
+		stateErr := s.stateSigned(ctx)
+		err = errors.Join(signErr, stateErr)
 	}
 	if err != nil {
 		s.unstated.Store(true)

@@ -163,7 +163,10 @@ func (c *cutter) batch(ctx context.Context, evenEmpty bool) error {
 	if l.Body, err = c.seal(next, text); err != nil {
 		return err
 	}
-	if err := errors.Join(syncPath(c.shelf.path(l.Body)), c.shelf.syncPieces()); err != nil {
+	if err := syncPath(c.shelf.path(l.Body)); err != nil {
+		return err
+	}
+	if err := c.shelf.syncPieces(); err != nil {
 		return err
 	}
 	l = l.sign(c.folder.ID.Balai(), c.folder.ID.PrivateKey())

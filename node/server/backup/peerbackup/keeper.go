@@ -376,7 +376,9 @@ func (w *ward) prove(ctx context.Context, r request) (a answer, err error) {
 		case i >= int64(len(all)):
 			a.Lacks = append(a.Lacks, i)
 		case w.sound(all[i].name):
-			err = errors.Join(err, addToProof(proof, all[i], w.open))
+			// A piece that cannot be read does not end the search for damaged ones.
+			proofErr := addToProof(proof, all[i], w.open)
+			err = errors.Join(err, proofErr)
 		default:
 			a.Lacks = append(a.Lacks, i)
 			w.mu.Lock()

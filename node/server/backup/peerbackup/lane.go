@@ -203,7 +203,8 @@ func (l *lane) round(ctx context.Context) error {
 	}
 	err := l.sendAll(ctx, o)
 	if errors.Is(err, domain.TooMany) { // the list has room of its own
-		err = errors.Join(err, l.sendNoes(ctx, l.sendSomeNoes))
+		listErr := l.sendNoes(ctx, l.sendSomeNoes)
+		err = errors.Join(err, listErr)
 	}
 	return err
 }
@@ -222,11 +223,16 @@ func (l *lane) sendAll(ctx context.Context, o *offer) error {
 }
 
 // sendNoes repeats some, which sends a few, until none waits.
-func (l *lane) sendNoes(ctx context.Context, some func(context.Context) error) (err error) {
-	for err == nil && l.noesWait() {
-		err = cmp.Or(ctx.Err(), some(ctx))
+func (l *lane) sendNoes(ctx context.Context, some func(context.Context) error) error {
+	for l.noesWait() {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if err := some(ctx); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // askHolding believes of a keeper only what this balai has signed or sealed.

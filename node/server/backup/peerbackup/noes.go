@@ -103,10 +103,10 @@ func openNoList(f *datadir.Folder, rules revocation.Rules) (l *noList, err error
 	if l.box, err = openNoBox(f); err != nil {
 		return nil, err
 	}
-	return l, errors.Join(
-		l.each(noRow, noRow, func(s revocation.Record) bool { l.remember(s); return true }),
-		l.each(staleRow, staleRow, func(s revocation.Record) bool { l.stale[s.Subject()] = s.Says; return true }),
-	)
+	if err := l.each(noRow, noRow, func(s revocation.Record) bool { l.remember(s); return true }); err != nil {
+		return l, err
+	}
+	return l, l.each(staleRow, staleRow, func(s revocation.Record) bool { l.stale[s.Subject()] = s.Says; return true })
 }
 
 func (l *noList) each(prefix, from string, f func(revocation.Record) (more bool)) error {
@@ -174,15 +174,16 @@ func (l *noList) add(ctx context.Context, all []revocation.Record) error {
 			for _, s := range some {
 				n := l.nameOf(s)
 				if !l.holds(n) {
-					err = errors.Join(err, tx.Put(table.Settings, domain.NodeOwner, rowOfNo(l.count()+len(fresh)), s))
+					if err := tx.Put(table.Settings, domain.NodeOwner, rowOfNo(l.count()+len(fresh)), s); err != nil {
+						return err
+					}
 					fresh = append(fresh, s)
 				}
-				if heard, _ := tx.Get(table.Settings, domain.NodeOwner, heardRow+n.String(), new(revocation.Record)); heard {
-					err = errors.Join(err, tx.Delete(table.Settings, domain.NodeOwner, heardRow+n.String()))
+				if err := clearPending(tx, n, s.Effect); err != nil {
+					return err
 				}
-				err = errors.Join(err, revocation.Clear(tx, s.Effect))
 			}
-			return err
+			return nil
 		})
 		if err != nil {
 			return err
@@ -192,6 +193,16 @@ func (l *noList) add(ctx context.Context, all []revocation.Record) error {
 		}
 	}
 	return nil
+}
+
+// clearPending forgets that a line was heard and that its effect is pending, because the list holds it now.
+func clearPending(tx domain.Tx, n name, e revocation.Effect) error {
+	if heard, _ := tx.Get(table.Settings, domain.NodeOwner, heardRow+n.String(), new(revocation.Record)); heard {
+		if err := tx.Delete(table.Settings, domain.NodeOwner, heardRow+n.String()); err != nil {
+			return err
+		}
+	}
+	return revocation.Clear(tx, e)
 }
 
 // note adds a line for each of the rows that says something else than before. One that cannot be read is
@@ -217,7 +228,10 @@ func (l *noList) note(ctx context.Context, rows []revocation.Effect) error {
 			return ctx.Err()
 		})
 		if err == nil {
-			err = errors.Join(l.setStale(ctx, renewed, false), l.add(ctx, news))
+			// The new lines are listed even if the marks of older states could not be removed.
+			staleErr := l.setStale(ctx, renewed, false)
+			addErr := l.add(ctx, news)
+			err = errors.Join(staleErr, addErr)
 		}
 		if err != nil {
 			return err
@@ -245,12 +259,16 @@ func (l *noList) setStale(ctx context.Context, rows []revocation.Effect, stale b
 			for _, row := range some {
 				id := staleRow + l.nameOf(revocation.Record{Effect: row}).String()
 				if now, known, _ := l.rules.Read(tx, row); stale && known {
-					says[row], err = now.Says, errors.Join(err, tx.Put(table.Settings, domain.NodeOwner, id, revocation.Record{Effect: now}))
+					says[row] = now.Says
+					err = tx.Put(table.Settings, domain.NodeOwner, id, revocation.Record{Effect: now})
 				} else if _, was := l.stale[row]; was {
-					err = errors.Join(err, tx.Delete(table.Settings, domain.NodeOwner, id))
+					err = tx.Delete(table.Settings, domain.NodeOwner, id)
+				}
+				if err != nil {
+					return err
 				}
 			}
-			return err
+			return nil
 		})
 		if err != nil {
 			return err
@@ -297,12 +315,16 @@ func (l *noList) hear(ctx context.Context, lines map[name]revocation.Record, fro
 		err := l.folder.DB.Update(ctx, func(tx domain.Tx) (err error) {
 			for _, n := range some {
 				r := lines[n]
-				err = errors.Join(err, tx.Put(table.Settings, domain.NodeOwner, heardRow+n.String(), r))
+				if err := tx.Put(table.Settings, domain.NodeOwner, heardRow+n.String(), r); err != nil {
+					return err
+				}
 				if newest[r.Subject()] == n && r.Says != "" && l.isLater(r) {
-					err = errors.Join(err, access.MarkHeard(tx, r.Effect, false))
+					if err := access.MarkHeard(tx, r.Effect, false); err != nil {
+						return err
+					}
 				}
 			}
-			return err
+			return nil
 		})
 		if err != nil {
 			return err
@@ -344,7 +366,9 @@ func (l *noList) repeatHeard(ctx context.Context) (rows []revocation.Effect, err
 	if failed := l.setStale(ctx, overtaken, true); failed != nil {
 		return nil, errors.Join(err, failed)
 	}
-	return rows, errors.Join(err, l.add(ctx, done))
+	// What was repeated is listed even if another row failed.
+	addErr := l.add(ctx, done)
+	return rows, errors.Join(err, addErr)
 }
 
 // apply carries e out, or notes for doctor that it could not.
@@ -353,7 +377,8 @@ func (l *noList) apply(ctx context.Context, e revocation.Effect) error {
 	if err == nil || errors.Is(err, revocation.ErrAwaitsReview) {
 		return err
 	}
-	return errors.Join(err, l.folder.DB.Update(ctx, func(tx domain.Tx) error { return access.MarkHeard(tx, e, true) }))
+	markErr := l.folder.DB.Update(ctx, func(tx domain.Tx) error { return access.MarkHeard(tx, e, true) })
+	return errors.Join(err, markErr)
 }
 
 // RepeatNoes does what a restore has heard of erasures, withdrawals and ended access since its file. Call it

@@ -85,7 +85,8 @@ func Restore(ctx context.Context, cfg datadir.Config, r Restoring) (out Restored
 	progress, _ := os.ReadDir(filepath.Join(cfg.Dir, datadir.RestoreFolder))
 	onlyMarker := len(progress) == 1
 	if err == nil && !r.LeaveUnfinished || err != nil && onlyMarker {
-		err = errors.Join(err, datadir.EndRestore(cfg.Dir))
+		endErr := datadir.EndRestore(cfg.Dir)
+		err = errors.Join(err, endErr)
 	}
 	if err == nil && !r.LeaveUnfinished {
 		_ = datadir.TakeInFormerFolders(cfg.Dir) // the health check former.outside names a folder that stays
@@ -217,7 +218,9 @@ func hearKeepers(
 		if _, known := list.beginning(h.Noes.Sum); known {
 			heard = true
 		} else if lines, failed := askForNoes(ctx, line, code, list.box, h.Noes.Size); failed == nil {
-			heard, err = true, errors.Join(err, list.hear(ctx, lines, source{}))
+			// A list that cannot be stored does not hold up those of the other balai.
+			hearErr := list.hear(ctx, lines, source{})
+			heard, err = true, errors.Join(err, hearErr)
 		}
 	}
 	if heard && err == nil {
@@ -230,7 +233,10 @@ func noteNewer(dir string, until time.Time) error {
 	if !until.After(notedNewer(dir)) {
 		return nil
 	}
-	return errors.Join(os.MkdirAll(dir, 0o700), writeSynced(filepath.Join(dir, newerFile), os.O_TRUNC, []byte(until.Format(time.RFC3339Nano))))
+	if err := os.MkdirAll(dir, 0o700); err != nil {
+		return err
+	}
+	return writeSynced(filepath.Join(dir, newerFile), os.O_TRUNC, []byte(until.Format(time.RFC3339Nano)))
 }
 
 // notedNewer is zero if nothing newer than a file was seen.

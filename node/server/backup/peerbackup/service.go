@@ -229,7 +229,8 @@ func (s *Service) cut(ctx context.Context, c *cutter, recovery string) error {
 	last := s.offer.Load()
 	isTidyDue := c.chain.Base != before.Base || c.chain.N%64 == 0 && time.Since(c.tidiedAt) >= 60*s.every
 	if isTidyDue && c.renewal == nil { // no link names the pieces of a renewal yet
-		last, err = nil, errors.Join(err, c.tidy())
+		tidyErr := c.tidy() // also after a cut that failed half-way
+		last, err = nil, errors.Join(err, tidyErr)
 	}
 	if o, ok := c.extend(last); ok {
 		s.offer.Store(o)

@@ -176,7 +176,10 @@ func (s *shelf) add(r record) error {
 	}
 	s.used, s.weight = s.used+int64(len(r.signed)), s.weight+r.weight()
 	if s.records = append(s.records, r); r.Base { // the file may be new
-		return errors.Join(syncPath(s.dir), syncPath(filepath.Dir(s.dir)))
+		if err := syncPath(s.dir); err != nil {
+			return err
+		}
+		return syncPath(filepath.Dir(s.dir))
 	}
 	return nil
 }

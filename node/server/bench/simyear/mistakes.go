@@ -2,7 +2,6 @@ package simyear
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/client"
@@ -62,7 +61,10 @@ func (c *Clerk) serviceEntries(f *caseFile, event truth.Event) []entry {
 	}
 	addAndRetract := func(from *caseFile, reason string) func(context.Context) error {
 		return func(ctx context.Context) error {
-			return errors.Join(add(ctx), from.retract(ctx, wrong.ID, reason))
+			if err := add(ctx); err != nil {
+				return err
+			}
+			return from.retract(ctx, wrong.ID, reason)
 		}
 	}
 	isFirst := event == f.Events[slices.IndexFunc(f.Events, func(e truth.Event) bool { return e.Kind == truth.Service })]
@@ -125,7 +127,10 @@ func (c *Clerk) mistakeEntries(f *caseFile) []entry {
 	case RegisteredTwice:
 		twin := &caseFile{Episode: f.Episode, office: f.office}
 		register := func(ctx context.Context) error {
-			return errors.Join(twin.register(ctx, ""), twin.addConsent(ctx, f.Admitted))
+			if err := twin.register(ctx, ""); err != nil {
+				return err
+			}
+			return twin.addConsent(ctx, f.Admitted)
 		}
 		return c.corrected("a second registration", f.Admitted, register, func(ctx context.Context) error {
 			return atVersion(ctx, twin, f.office.supervisor().TakeBackRegistration, client.TakeBackRegistrationInput{Why: why})
@@ -138,7 +143,10 @@ func (c *Clerk) mistakeEntries(f *caseFile) []entry {
 		return []entry{onTime("mistaken closure", day, closeCase), onTime("reopening", day, with(f.reopen, day))}
 	case DeadByMistake:
 		die := func(ctx context.Context) error {
-			return errors.Join(f.recordDeath(ctx, day), f.discharge(ctx, closure(truth.Died, day)))
+			if err := f.recordDeath(ctx, day); err != nil {
+				return err
+			}
+			return f.discharge(ctx, closure(truth.Died, day))
 		}
 		return c.corrected("a mistaken death", day, die, func(ctx context.Context) error {
 			return errOf(f.worker().TakeBackDeath(ctx, f.id, client.TakeBackDeathInput{Why: why}))

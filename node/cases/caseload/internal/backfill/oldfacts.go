@@ -70,32 +70,36 @@ func (u Upgrade) findWork(ctx context.Context, tx domain.Tx) (work []func(domain
 			return do(f)
 		})
 	}
-	err = errors.Join(
-		eachRow(ctx, tx, table.Stays, func(owner string, r care.Record[care.Stay]) {
-			if r.Data.Left == care.LeftByDeath && r.Balai == u.Balai {
-				inCase(owner, func(f casewrite.File) error { return u.noteOldDeathInBed(f, r.Data) })
-			} else if r.Data.Until == "" {
-				inCase(owner, u.leaveOneOldBed)
-			}
-		}),
-		eachRow(ctx, tx, table.Cases, func(owner string, c domain.Case) {
-			if u.IsClosedByDeath(c) {
-				inCase(owner, u.noteOldClosingByDeath)
-			}
-		}),
-		eachRow(ctx, tx, table.Decisions, func(owner string, d domain.PairDecision) {
-			if d.Verdict == domain.SameOne && d.Why != u.WhyNewEpisode && owner == string(d.Cases[0]) {
-				inCase(owner, func(f casewrite.File) error {
-					other, err := domain.CaseOf(f.Tx(), d.Cases[1])
-					if err != nil {
-						return err
-					}
-					return feature.Raise(u.Facts, f.Tx(), feature.Joined{Cases: [2]domain.Case{*f.Case(), other}})
-				})
-			}
-		}),
-	)
-	return work, err
+	if err := eachRow(ctx, tx, table.Stays, func(owner string, r care.Record[care.Stay]) {
+		if r.Data.Left == care.LeftByDeath && r.Balai == u.Balai {
+			inCase(owner, func(f casewrite.File) error { return u.noteOldDeathInBed(f, r.Data) })
+		} else if r.Data.Until == "" {
+			inCase(owner, u.leaveOneOldBed)
+		}
+	}); err != nil {
+		return nil, err
+	}
+	if err := eachRow(ctx, tx, table.Cases, func(owner string, c domain.Case) {
+		if u.IsClosedByDeath(c) {
+			inCase(owner, u.noteOldClosingByDeath)
+		}
+	}); err != nil {
+		return nil, err
+	}
+	if err := eachRow(ctx, tx, table.Decisions, func(owner string, d domain.PairDecision) {
+		if d.Verdict == domain.SameOne && d.Why != u.WhyNewEpisode && owner == string(d.Cases[0]) {
+			inCase(owner, func(f casewrite.File) error {
+				other, err := domain.CaseOf(f.Tx(), d.Cases[1])
+				if err != nil {
+					return err
+				}
+				return feature.Raise(u.Facts, f.Tx(), feature.Joined{Cases: [2]domain.Case{*f.Case(), other}})
+			})
+		}
+	}); err != nil {
+		return nil, err
+	}
+	return work, nil
 }
 
 func eachRow[T any](ctx context.Context, tx domain.Tx, t table.Name, see func(owner string, row T)) error {
