@@ -152,15 +152,20 @@ func (r *Reader) runWrite(ctx context.Context, tx Tx, f func(*Reader) error) err
 
 func (g Guard) recordAll(tx Tx, r *Reader) error {
 	err := g.Record(tx, r.Line)
+	if err != nil {
+		return err
+	}
 	for _, l := range r.further {
 		line := r.Line
 		line.Act, line.Case, line.Person, line.Document, line.Cases = l.Act, l.Case, l.Person, "", ""
 		if l.Handoff != "" {
 			line.Handoff = l.Handoff
 		}
-		err = errors.Join(err, g.Record(tx, line))
+		if err := g.Record(tx, line); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // refuse records a refusal, also one that whoever asked takes for a missing case.
@@ -191,9 +196,11 @@ func (g Guard) RecordApart(ctx context.Context, lines ...Line) error {
 	for some := range slices.Chunk(lines, 200) {
 		if err := auditbatch.Write(ctx, g.Store, func(tx Tx) (err error) {
 			for _, line := range some {
-				err = errors.Join(err, g.Record(tx, line))
+				if err := g.Record(tx, line); err != nil {
+					return err
+				}
 			}
-			return err
+			return nil
 		}); err != nil {
 			return err
 		}

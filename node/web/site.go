@@ -1,7 +1,6 @@
 package web
 
 import (
-	"cmp"
 	"embed"
 	"fmt"
 	"io/fs"
@@ -59,7 +58,16 @@ func New(cfg Config) (*Site, error) {
 	}
 	s.public = &Site{cfg: cfg, books: s.books, mux: http.NewServeMux(), pages: map[string]Route{}, isPublic: true}
 	s.addRoutes()
-	if err := cmp.Or(s.assets(), s.wrap(), s.public.assets(), s.public.wrap()); err != nil {
+	if err := s.assets(); err != nil {
+		return nil, fmt.Errorf("web: %w", err)
+	}
+	if err := s.wrap(); err != nil {
+		return nil, fmt.Errorf("web: %w", err)
+	}
+	if err := s.public.assets(); err != nil {
+		return nil, fmt.Errorf("web: %w", err)
+	}
+	if err := s.public.wrap(); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
 	}
 	s.public.outer = inTurns(s.public.outer)

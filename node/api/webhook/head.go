@@ -149,7 +149,10 @@ func (s *Service) change(ctx context.Context, by domain.Actor, code domain.Balai
 		if w, err = s.shown(tx, h); h.Secret != before.Secret {
 			w.Secret = h.Secret
 		}
-		return cmp.Or(err, h.save(tx))
+		if err != nil {
+			return err
+		}
+		return h.save(tx)
 	})
 	return s.finish(w, err)
 }
@@ -182,11 +185,16 @@ func (s *Service) SetAddress(ctx context.Context, by domain.Actor, code domain.B
 
 func changeUndelivered(tx domain.Tx, code domain.BalaiCode, f func(*eventRow)) error {
 	list, err := eventsOf(tx, code, func(e eventRow) bool { return e.State == Waiting || e.State == Failed })
+	if err != nil {
+		return err
+	}
 	for _, e := range list {
 		f(&e)
-		err = cmp.Or(err, e.save(tx))
+		if err := e.save(tx); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 var errNoWebhook = domain.NotFound.Because("this partner has no webhook")

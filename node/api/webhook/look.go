@@ -65,7 +65,10 @@ func (s *Service) catchUp(ctx context.Context) {
 // stops no other.
 func (s *Service) look(ctx context.Context, last *lastLook, mayTakeLong bool) error {
 	callers, err := s.cfg.Callers(partnerapp.Changes)
-	if err = cmp.Or(err, s.cfg.Desk.KnowsNews()); err != nil {
+	if err != nil {
+		return err
+	}
+	if err = s.cfg.Desk.KnowsNews(); err != nil {
 		return err
 	}
 	var hearers []domain.BalaiCode
@@ -95,7 +98,9 @@ func (s *Service) look(ctx context.Context, last *lastLook, mayTakeLong bool) er
 		return nil
 	})
 	for _, d := range found {
-		err = cmp.Or(err, s.apply(ctx, d))
+		// A failure for one partner does not hold up the others.
+		applyErr := s.apply(ctx, d)
+		err = cmp.Or(err, applyErr)
 	}
 	if err == nil {
 		*last = next
@@ -154,14 +159,21 @@ func (s *Service) compare(code domain.BalaiCode, news []partnerintake.News, even
 func (s *Service) apply(ctx context.Context, d difference) error {
 	err := s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		h, err := hookOf(tx, d.partner)
+		if err != nil {
+			return err
+		}
 		h.Place = max(h.Place+1, s.now().UnixMicro())
 		for _, e := range d.stale {
-			err = cmp.Or(err, e.remove(tx))
+			if err := e.remove(tx); err != nil {
+				return err
+			}
 		}
 		for _, n := range d.fresh {
-			err = cmp.Or(err, s.newEvent(h, n).save(tx))
+			if err := s.newEvent(h, n).save(tx); err != nil {
+				return err
+			}
 		}
-		return cmp.Or(err, h.save(tx))
+		return h.save(tx)
 	})
 	if err != nil {
 		return err

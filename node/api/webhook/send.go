@@ -57,7 +57,8 @@ func (s *Service) dispatch(ctx context.Context, all *sync.WaitGroup) error {
 			continue
 		}
 		if errors.Is(suspended, domain.Forbidden) {
-			err = cmp.Or(err, s.stopAfterRestore(ctx, h.Partner))
+			stopErr := s.stopAfterRestore(ctx, h.Partner)
+			err = cmp.Or(err, stopErr)
 		} else if _, busy := s.sending.LoadOrStore(h.Partner, true); !busy {
 			all.Go(func() {
 				defer s.sending.Delete(h.Partner)
@@ -185,7 +186,10 @@ func (s *Service) note(tx domain.Tx, tried hookRow, key string, out Outcome) err
 	if out.Status/100 == 2 {
 		recovered := !h.Failing.IsZero()
 		e.State, e.Next, h.Delivered, h.Failing = Delivered, time.Time{}, now, time.Time{}
-		if err := cmp.Or(e.save(tx), h.save(tx)); err != nil || !recovered {
+		if err := e.save(tx); err != nil {
+			return err
+		}
+		if err := h.save(tx); err != nil || !recovered {
 			return err
 		}
 		return hurry(tx, h.Partner)
@@ -196,27 +200,44 @@ func (s *Service) note(tx domain.Tx, tried hookRow, key string, out Outcome) err
 	switch {
 	case out.Status == http.StatusGone:
 		err = s.stop(tx, &h, Gone)
+		if err != nil {
+			return err
+		}
 	case e.Round <= len(waits):
 		wait := waits[e.Round-1]
 		e.Next = now.Add(max(wait+rand.N(wait/10), out.Wait(now)))
 	case h.Delivered.Before(e.Began):
 		err = s.stop(tx, &h, Silent)
+		if err != nil {
+			return err
+		}
 	default:
 		e.State, e.Next = Failed, time.Time{}
 		err = s.tellHeads(tx, h.Partner, access.NoticeUndelivered)
+		if err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, e.save(tx), h.save(tx))
+	if err := e.save(tx); err != nil {
+		return err
+	}
+	return h.save(tx)
 }
 
 // hurry spares the events that wait their hours, once the address is back. Each is hurried once, or one that the
 // receiver cannot take would use up its tries while the others pass.
 func hurry(tx domain.Tx, code domain.BalaiCode) error {
 	late, err := eventsOf(tx, code, func(e eventRow) bool { return e.State == Waiting && e.Round > 0 && !e.Hurried })
+	if err != nil {
+		return err
+	}
 	for _, e := range late {
 		e.Next, e.Hurried = time.Time{}, true
-		err = cmp.Or(err, e.save(tx))
+		if err := e.save(tx); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 func (s *Service) stopAfterRestore(ctx context.Context, code domain.BalaiCode) error {
@@ -226,7 +247,10 @@ func (s *Service) stopAfterRestore(ctx context.Context, code domain.BalaiCode) e
 			return err
 		}
 		err = s.stop(tx, &h, Restored)
-		return cmp.Or(err, h.save(tx))
+		if err != nil {
+			return err
+		}
+		return h.save(tx)
 	})
 }
 
@@ -245,5 +269,8 @@ func (s *Service) tellHeads(tx domain.Tx, code domain.BalaiCode, kind string) er
 			heads = append(heads, u.ID)
 		}
 	}
-	return cmp.Or(err1, err2, s.cfg.Tell(tx, access.Notice{Kind: kind, About: string(code), By: p.Name}, heads...))
+	if err := cmp.Or(err1, err2); err != nil {
+		return err
+	}
+	return s.cfg.Tell(tx, access.Notice{Kind: kind, About: string(code), By: p.Name}, heads...)
 }

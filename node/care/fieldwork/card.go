@@ -1,7 +1,6 @@
 package fieldwork
 
 import (
-	"errors"
 	"slices"
 	"time"
 
@@ -83,16 +82,24 @@ func (c Card) entry(tx domain.Tx) (FieldEntry, error) {
 }
 
 func (c Card) remove(tx domain.Tx) error {
-	return errors.Join(tx.Delete(table.FieldEntries, string(c.Owner), c.ID), tx.Delete(table.FieldCards, domain.NodeOwner, c.ID))
+	if err := tx.Delete(table.FieldEntries, string(c.Owner), c.ID); err != nil {
+		return err
+	}
+	return tx.Delete(table.FieldCards, domain.NodeOwner, c.ID)
 }
 
 // discard also removes the entries that wait for the person whom c registers.
 func (c Card) discard(tx domain.Tx) error {
 	children, err := childrenOf(tx, c.ID)
+	if err != nil {
+		return err
+	}
 	for _, child := range children {
 		if child.Case == "" {
-			err = errors.Join(err, child.remove(tx))
+			if err := child.remove(tx); err != nil {
+				return err
+			}
 		}
 	}
-	return errors.Join(err, c.remove(tx))
+	return c.remove(tx)
 }

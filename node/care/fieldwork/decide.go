@@ -28,7 +28,10 @@ func (s *Service) File(ctx context.Context, by domain.Actor, id string, in Field
 		entry, err1 := card.entry(r)
 		writer, err2 := accountOf(r, card.Writer)
 		a.card, a.entry, a.writer = card, entry, writer
-		return cmp.Or(err1, err2, a.apply(r, in))
+		if err := cmp.Or(err1, err2); err != nil {
+			return err
+		}
+		return a.apply(r, in)
 	})
 	if err == nil {
 		err = a.run(ctx)

@@ -116,8 +116,11 @@ func (a *attempt) aroundAddition(tx *domain.Reader, write func() error) error {
 			return c.Editable()
 		}
 		err = a.cfg.Forward(tx, c)
+		if err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, a.settle(tx, c.ID))
+	return a.settle(tx, c.ID)
 }
 
 func (a *attempt) day() domain.Day { return domain.DayOf(a.card.At.In(a.cfg.Zone)) }
@@ -155,16 +158,24 @@ func (a *attempt) settle(tx domain.Tx, id domain.CaseID) (err error) {
 	if a.card.Kind == KindPerson {
 		receipt.Case = id
 		err = a.release(tx, id)
+		if err != nil {
+			return err
+		}
 	}
 	if !a.isNew {
-		err = errors.Join(err, a.card.remove(tx))
+		if err := a.card.remove(tx); err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, tx.Put(table.FieldReceipts, domain.NodeOwner, a.card.ID, receipt))
+	return tx.Put(table.FieldReceipts, domain.NodeOwner, a.card.ID, receipt)
 }
 
 // release gives the entries about a new person their case. If the node stops before they are filed, each is a task.
 func (a *attempt) release(tx domain.Tx, id domain.CaseID) error {
 	children, err := childrenOf(tx, a.card.ID)
+	if err != nil {
+		return err
+	}
 	for _, child := range children {
 		if child.Case != "" {
 			continue
@@ -172,10 +183,12 @@ func (a *attempt) release(tx domain.Tx, id domain.CaseID) error {
 		child.Case, child.Reason = id, Ready
 		// Whoever vouched for the sender has not seen the dates of the other entries.
 		child.Accepted = slices.DeleteFunc(slices.Clone(a.card.Accepted), func(r Reason) bool { return r == WrongClock })
-		err = errors.Join(err, child.save(tx))
+		if err := child.save(tx); err != nil {
+			return err
+		}
 		a.released = append(a.released, child)
 	}
-	return err
+	return nil
 }
 
 func (a *attempt) fileReleased(ctx context.Context) error {
@@ -195,7 +208,10 @@ func (a *attempt) hold(tx *domain.Reader) error {
 		return err
 	}
 	gone, err := a.locate(tx)
-	if err := cmp.Or(err, tx.Put(table.FieldReceipts, domain.NodeOwner, a.card.ID, receiptRow{})); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := tx.Put(table.FieldReceipts, domain.NodeOwner, a.card.ID, receiptRow{}); err != nil {
 		return err
 	}
 	switch {

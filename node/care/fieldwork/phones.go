@@ -91,10 +91,15 @@ func (s *Service) Exposure(ctx context.Context, by domain.Actor, device, cursor 
 		}
 		key := func(p TakenPerson) paging.Key { return paging.By.Newest(p.Taken).Text(string(p.Case)) }
 		out.People, err = paging.Cut(peopleIn(packs), key, cursor, limit)
-		for i := range out.People.Items {
-			err = cmp.Or(err, out.People.Items[i].describe(r))
+		if err != nil {
+			return err
 		}
-		return err
+		for i := range out.People.Items {
+			if err := out.People.Items[i].describe(r); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 	return stored.UnlessFailed(out, err)
 }

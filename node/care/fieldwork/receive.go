@@ -82,7 +82,10 @@ func (a *attempt) unseal(tx *domain.Reader, in SealedEntry) error {
 	a.doubtOrigin(pack)
 	a.setTime(pack, in.Clock)
 	_, err = a.locate(tx)
-	return cmp.Or(err, a.classify(tx))
+	if err != nil {
+		return err
+	}
+	return a.classify(tx)
 }
 
 func (a *attempt) doubtOrigin(pack packRow) {

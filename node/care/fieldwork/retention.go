@@ -2,7 +2,6 @@ package fieldwork
 
 import (
 	"context"
-	"errors"
 	"time"
 
 	"serasi/node/domain"
@@ -66,9 +65,14 @@ func (s *Service) sweep(ctx context.Context) error {
 	life := time.Duration(table.FieldPacks.Days()) * 24 * time.Hour
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		old, err := stored.IDsWhere(tx, table.FieldPacks, func(p packRow) bool { return domain.Since(s.cfg.Clock(), p.At) > life })
-		for _, id := range old {
-			err = errors.Join(err, tx.Delete(table.FieldPacks, domain.NodeOwner, id))
+		if err != nil {
+			return err
 		}
-		return err
+		for _, id := range old {
+			if err := tx.Delete(table.FieldPacks, domain.NodeOwner, id); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }

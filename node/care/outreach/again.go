@@ -46,7 +46,10 @@ func (s openLists) Repeat(tx domain.Tx, x peerqueue.Thing) error {
 		return err
 	}
 	m := peerqueue.Message{To: x.With, Kind: probeKind, About: "probe of " + t.ID, Owner: t.Key, Ref: t.ID}
-	return errors.Join(s.probe(tx, m), s.changeShare(tx, x.ID, x.With, (*TripShare).tryAgain))
+	if err := s.probe(tx, m); err != nil {
+		return err
+	}
+	return s.changeShare(tx, x.ID, x.With, (*TripShare).tryAgain)
 }
 
 func (s *Service) probe(tx domain.Tx, m peerqueue.Message) error {

@@ -2,7 +2,6 @@ package outreach
 
 import (
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/domain"
@@ -71,9 +70,11 @@ func (s *Service) Sweep(ctx context.Context) error {
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
 		for _, t := range due {
 			t.Key = ""
-			err = errors.Join(err, t.put(tx))
+			if err := t.put(tx); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }
 
@@ -105,11 +106,16 @@ func looksErased(initials string, facts SharedFacts) bool {
 // dropNames deletes name, note and whereabouts of the lines that pick accepts. It may change them further.
 func (t tripRow) dropNames(tx domain.Tx, pick func(*personRow) bool) error {
 	people, err := t.people(tx)
+	if err != nil {
+		return err
+	}
 	for _, p := range people {
 		if pick(&p) {
 			p.strip()
-			err = errors.Join(err, tx.Put(table.TripPeople, t.Key, p.Number, p))
+			if err := tx.Put(table.TripPeople, t.Key, p.Number, p); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }

@@ -95,5 +95,8 @@ func (t tripRow) displace(tx domain.Tx, p, other personRow) (personRow, error) {
 	}
 	other.Number, other.Displaced = number, false
 	p.Number, p.Displaced = aside(p), true
-	return other, cmp.Or(tx.Delete(table.TripPeople, t.Key, was), tx.Put(table.TripPeople, t.Key, p.Number, p))
+	if err := tx.Delete(table.TripPeople, t.Key, was); err != nil {
+		return other, err
+	}
+	return other, tx.Put(table.TripPeople, t.Key, p.Number, p)
 }

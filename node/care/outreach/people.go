@@ -3,7 +3,6 @@ package outreach
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -185,7 +184,10 @@ func (s *Service) Meet(ctx context.Context, by domain.Actor, id string, m Meetin
 		if m.Helped {
 			row.Helper = by.User
 		}
-		return cmp.Or(s.countInMonth(t, 1), s.putPerson(tx, t, row, m.Helped))
+		if err := s.countInMonth(t, 1); err != nil {
+			return err
+		}
+		return s.putPerson(tx, t, row, m.Helped)
 	})
 	if err != nil {
 		return ListNumber{}, err
@@ -261,7 +263,13 @@ func (s *Service) OpenCase(
 		}
 		p.Case = opened[0].Case.ID
 		line := by.Did(access.Outreach, auditWords("person helped", id))
-		return errors.Join(s.putPerson(tx, &t, p, true), s.save(tx, &t), s.cfg.Record(tx, line))
+		if err := s.putPerson(tx, &t, p, true); err != nil {
+			return err
+		}
+		if err := s.save(tx, &t); err != nil {
+			return err
+		}
+		return s.cfg.Record(tx, line)
 	}
 	opened, err := s.cfg.Cases.Forms().RegisterWith(ctx, by, s.registration(t, p, in), link)
 	if err != nil {

@@ -179,7 +179,10 @@ func (s *Service) Plan(ctx context.Context, by domain.Actor, p TripPlan) (Trip, 
 	t := tripRow{Trip: Trip{ID: s.cfg.NewID(), Host: s.cfg.Balai, By: by.User}, Key: s.cfg.NewID()}
 	err := s.cfg.Write(ctx, by, access.Outreach, auditWords("trip", t.ID), func(r *domain.Reader) (err error) {
 		t.Series.Life, err = s.post.Restored(r)
-		if err := cmp.Or(err, s.setPlan(r, by, &t, p)); err != nil {
+		if err != nil {
+			return err
+		}
+		if err := s.setPlan(r, by, &t, p); err != nil {
 			return err
 		}
 		return s.save(r, &t)
@@ -271,7 +274,10 @@ func (s *Service) Close(ctx context.Context, by domain.Actor, id string, r TripR
 			return domain.Faulty(f...)
 		}
 		takenHere := func(p *personRow) bool { return slices.Contains(p.TakenBy, s.cfg.Balai) }
-		return cmp.Or(s.countInMonth(t, 0), t.dropNames(tx, takenHere))
+		if err := s.countInMonth(t, 0); err != nil {
+			return err
+		}
+		return t.dropNames(tx, takenHere)
 	})
 }
 

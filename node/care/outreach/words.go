@@ -63,21 +63,31 @@ func (s *Service) DropOldWords(ctx context.Context) error {
 		return err
 	})
 	for _, id := range due {
-		err = errors.Join(err, s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		// A trip that fails does not hold up the others.
+		tripErr := s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 			t, err := loadTrip(tx, id)
 			if err != nil || t.Erased {
 				return err
 			}
 			people, err := unsettled(tx, t)
+			if err != nil {
+				return err
+			}
 			for _, p := range people {
-				if p = p.settled(s.cfg.Balai); p.Waits() { // its mark was taken back, so other balai show it too
-					err = errors.Join(err, t.putChanged(tx, p))
-				} else {
-					err = errors.Join(err, tx.Put(table.TripPeople, t.Key, p.Number, p))
+				if err := t.putSettled(tx, p.settled(s.cfg.Balai)); err != nil {
+					return err
 				}
 			}
-			return errors.Join(err, s.save(tx, &t))
-		}))
+			return s.save(tx, &t)
+		})
+		err = errors.Join(err, tripErr)
 	}
 	return err
+}
+
+func (t *tripRow) putSettled(tx domain.Tx, p personRow) error {
+	if p.Waits() { // its mark was taken back, so other balai show it too
+		return t.putChanged(tx, p)
+	}
+	return tx.Put(table.TripPeople, t.Key, p.Number, p)
 }

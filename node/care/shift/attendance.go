@@ -136,8 +136,11 @@ func (c class) isRecordedBy(s care.Service) bool {
 // recorded returns the id of the service that this balai has recorded for a class, or "".
 func (r request) recorded(id domain.CaseID, c class) (care.ID, error) {
 	all, err := stored.Rows[care.Record[care.Service]](r.tx, table.Services, id)
+	if err != nil {
+		return "", err
+	}
 	same, _ := domain.First(all, func(x care.Record[care.Service]) bool { return x.Balai == r.base.Balai && c.isRecordedBy(x.Data) })
-	return same.ID, cmp.Or(err, r.audit(id))
+	return same.ID, r.audit(id)
 }
 
 // Attendance returns the list of a course for a day; "" is today. The error is Invalid, NotFound or Forbidden.

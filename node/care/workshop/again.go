@@ -19,15 +19,20 @@ type openOrders struct{ *Service }
 
 func (openOrders) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
 	placed, err := stored.Rows[placedOrder](tx, table.PlacedOrders, domain.NodeOwner)
+	if err != nil {
+		return nil, err
+	}
 	for _, p := range placed {
 		open = append(open, peerqueue.Thing{With: p.Order.Balai, ID: p.Order.ID, Awaited: true})
 	}
-	err = errors.Join(err, eachOrder(tx, func(o Order) {
+	if err := eachOrder(tx, func(o Order) {
 		if o.Data.IsAwaited() {
 			open = append(open, peerqueue.Thing{With: o.Balai, ID: string(o.ID), Awaited: true})
 		}
-	}))
-	return open, err
+	}); err != nil {
+		return nil, err
+	}
+	return open, nil
 }
 
 // atEitherEnd calls the function that fits t, and none if nobody waits for it any more.
@@ -99,7 +104,10 @@ func (s *Service) checkDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue
 		return err
 	}
 	r.Data.Order.State = Withdrawn
-	return errors.Join(s.tellWithdrawn(tx, m.To, m.Ref), s.saveNews(tx, r))
+	if err := s.tellWithdrawn(tx, m.To, m.Ref); err != nil {
+		return err
+	}
+	return s.saveNews(tx, r)
 }
 
 func (s openOrders) End(tx domain.Tx, t peerqueue.Thing) error {
@@ -115,13 +123,19 @@ func (s openOrders) End(tx domain.Tx, t peerqueue.Thing) error {
 // that may have lost a withdrawal.
 func (s *Service) stopForgotten(tx domain.Tx, o Order) error {
 	restored, err := s.post.Restored(tx)
+	if err != nil {
+		return err
+	}
 	if restored.After(o.Written) {
 		o.forgetPerson()
 	}
-	return errors.Join(err, s.stop(tx, o, Forgotten))
+	return s.stop(tx, o, Forgotten)
 }
 
 func (s *Service) stop(tx domain.Tx, o Order, why string) error {
 	o.Data, o.Stopped, o.Version = o.Data.AtStep(care.Cancelled, s.cfg.Today()), why, o.Version+1
-	return errors.Join(putOrder(tx, o), s.cfg.Record(tx, nodeLine()))
+	if err := putOrder(tx, o); err != nil {
+		return err
+	}
+	return s.cfg.Record(tx, nodeLine())
 }

@@ -40,15 +40,22 @@ func (s *Service) eventHandlers() feature.Answers {
 // back they go on, but an order has to be placed again.
 func (s *Service) answerDeath(tx domain.Tx, d feature.Death) error {
 	c, all, err := provisionsOf(tx, d.Case.ID)
+	if err != nil {
+		return err
+	}
 	for _, r := range all {
 		switch {
 		case c.Died != "" && r.Data.IsUnderWay():
-			err = errors.Join(err, s.end(tx, r, c.Died, endedByDeath))
+			if err := s.end(tx, r, c.Died, endedByDeath); err != nil {
+				return err
+			}
 		case c.Died == "" && r.Data.Work.Note == endedByDeath:
-			err = errors.Join(err, s.resume(tx, r))
+			if err := s.resume(tx, r); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 func (s *Service) end(tx domain.Tx, r provision, day domain.Day, why string) (err error) {
@@ -57,10 +64,13 @@ func (s *Service) end(tx domain.Tx, r provision, day domain.Day, why string) (er
 		p.Asked, p.State, p.Since = p.DayOf(care.Asked), stopped, day
 	} else if *p = p.AtStep(care.Cancelled, day); IsOpen(p.Order) {
 		err = s.withdraw(tx, OrderOf(r, s.cfg.Balai))
+		if err != nil {
+			return err
+		}
 		p.Order.State = Withdrawn
 	}
 	p.Work.Appointment, p.Work.Hour, p.Work.Note = "", "", why
-	return errors.Join(err, s.saveAsNode(tx, r))
+	return s.saveAsNode(tx, r)
 }
 
 // resume leaves a place ended if somebody else has got it meanwhile.
@@ -84,18 +94,26 @@ func (s *Service) resume(tx domain.Tx, r provision) error {
 func (s *Service) saveAsNode(tx domain.Tx, r provision) error {
 	line := nodeLine()
 	line.Case, line.What = r.Case, "provision"
-	return errors.Join(s.cfg.Cases.SaveProvision(tx, "", &r), s.cfg.Record(tx, line))
+	if err := s.cfg.Cases.SaveProvision(tx, "", &r); err != nil {
+		return err
+	}
+	return s.cfg.Record(tx, line)
 }
 
 // answerHandover withdraws the orders of a case: the balai that has it now orders for itself.
 func (s *Service) answerHandover(tx domain.Tx, h feature.Handover) error {
 	all, err := stored.Rows[provision](tx, table.Provisions, h.Case.ID)
+	if err != nil {
+		return err
+	}
 	for _, r := range all {
 		if order := OrderOf(r, s.cfg.Balai); IsOpen(order) {
-			err = errors.Join(err, s.withdrawUnwanted(tx, placedOrder{Order: order, Case: r.Case, Row: r.ID}))
+			if err := s.withdrawUnwanted(tx, placedOrder{Order: order, Case: r.Case, Row: r.ID}); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // answerJoined leaves one person one place in each course: the one that was taken first.
@@ -106,8 +124,10 @@ func (s *Service) answerJoined(tx domain.Tx, j feature.Joined) error {
 	}
 	var seats []seat
 	for _, one := range cases {
-		c, all, also := provisionsOf(tx, one.ID)
-		err = errors.Join(err, also)
+		c, all, err := provisionsOf(tx, one.ID)
+		if err != nil {
+			return err
+		}
 		for _, r := range all {
 			if x := (seat{r, c}); x.isTaken() && r.Data.Course != "" {
 				seats = append(seats, x)
@@ -118,10 +138,10 @@ func (s *Service) answerJoined(tx domain.Tx, j feature.Joined) error {
 		return cmp.Or(a.Written.Compare(b.Written), cmp.Compare(a.of.Number, b.of.Number))
 	})
 	sameCourse := func(a, b seat) bool { return a.Data.Course == b.Data.Course }
-	return errors.Join(err, feature.Doubles(tx, seats, func(x seat) domain.Case { return x.of }, sameCourse, func(x, _ seat) error {
-		return errors.Join(
-			s.end(tx, x.provision, s.cfg.Today(), endedAsDouble),
-			tx.Delete(table.Enrolments, domain.NodeOwner, string(x.Data.Course+"/"+x.ID)),
-		)
-	}))
+	return feature.Doubles(tx, seats, func(x seat) domain.Case { return x.of }, sameCourse, func(x, _ seat) error {
+		if err := s.end(tx, x.provision, s.cfg.Today(), endedAsDouble); err != nil {
+			return err
+		}
+		return tx.Delete(table.Enrolments, domain.NodeOwner, string(x.Data.Course+"/"+x.ID))
+	})
 }

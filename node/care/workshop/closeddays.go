@@ -1,7 +1,6 @@
 package workshop
 
 import (
-	"cmp"
 	"slices"
 
 	"serasi/node/domain"
@@ -18,7 +17,13 @@ func (s *Service) tellOfClosedDays(tx domain.Tx, changed feature.ChangedCalendar
 	if days == nil {
 		return nil
 	}
-	return cmp.Or(s.tellOfFittings(tx, table.Provisions, days), s.tellOfFittings(tx, table.WorkOrders, days), s.tellOfLessons(tx, days))
+	if err := s.tellOfFittings(tx, table.Provisions, days); err != nil {
+		return err
+	}
+	if err := s.tellOfFittings(tx, table.WorkOrders, days); err != nil {
+		return err
+	}
+	return s.tellOfLessons(tx, days)
 }
 
 func (s *Service) tellOfFittings(tx domain.Tx, in table.Name, days []domain.Day) error {
@@ -78,13 +83,15 @@ func (s *Service) tellOfLessons(tx domain.Tx, days []domain.Day) error {
 			return err
 		}
 		err = access.TellOfClosedDay(tx, s.cfg.Now(), n, nil, staffing.Instructor)
-		for _, x := range seats {
-			if n.Case, n.Number = x.of.ID, x.of.Number; n.Day == course.From && x.isTaken() {
-				err = cmp.Or(err, access.TellOfClosedDay(tx, s.cfg.Now(), n, []domain.UserID{x.of.Lead}))
-			}
-		}
 		if err != nil {
 			return err
+		}
+		for _, x := range seats {
+			if n.Case, n.Number = x.of.ID, x.of.Number; n.Day == course.From && x.isTaken() {
+				if err := access.TellOfClosedDay(tx, s.cfg.Now(), n, []domain.UserID{x.of.Lead}); err != nil {
+					return err
+				}
+			}
 		}
 	}
 	return err

@@ -163,10 +163,10 @@ func (s *Service) withdraw(tx domain.Tx, o care.DeviceOrder) error {
 	if !IsOpen(o) {
 		return nil
 	}
-	return errors.Join(
-		s.tellWithdrawn(tx, o.Balai, o.ID),
-		tx.Delete(table.PlacedOrders, domain.NodeOwner, o.ID),
-	)
+	if err := s.tellWithdrawn(tx, o.Balai, o.ID); err != nil {
+		return err
+	}
+	return tx.Delete(table.PlacedOrders, domain.NodeOwner, o.ID)
 }
 
 func (s *Service) tellWithdrawn(tx domain.Tx, to domain.BalaiCode, id string) error {
@@ -205,7 +205,10 @@ func (s *Service) saveNews(tx domain.Tx, r provision) error {
 	}
 	line := nodeLine()
 	line.Case = r.Case
-	return errors.Join(s.cfg.Cases.SaveProvision(tx, "", &r), s.cfg.Record(tx, line))
+	if err := s.cfg.Cases.SaveProvision(tx, "", &r); err != nil {
+		return err
+	}
+	return s.cfg.Record(tx, line)
 }
 
 func nodeLine() domain.Line {

@@ -78,7 +78,10 @@ func eachOrder(tx domain.Tx, f func(Order)) error {
 // saveOrder stores a change of an order and tells its balai how far it is.
 func (s *Service) saveOrder(tx domain.Tx, o Order) error {
 	o.Changed = s.after(o.Changed)
-	return errors.Join(putOrder(tx, o), s.tellProgress(tx, o, false))
+	if err := putOrder(tx, o); err != nil {
+		return err
+	}
+	return s.tellProgress(tx, o, false)
 }
 
 func (s *Service) tellProgress(tx domain.Tx, o Order, again bool) error {
@@ -151,7 +154,10 @@ func (s *Service) takeWithdrawal(tx domain.Tx, o Order) error {
 	}
 	o.forgetPerson()
 	o.Data.Work.Note, o.Stopped, o.Version = "Ditarik oleh "+string(o.Balai), "", o.Version+1
-	return errors.Join(putOrder(tx, o), s.cfg.Record(tx, nodeLine()))
+	if err := putOrder(tx, o); err != nil {
+		return err
+	}
+	return s.cfg.Record(tx, nodeLine())
 }
 
 // forgetPerson is for an order whose case may have been erased: nothing of the person stays in sight.
@@ -224,7 +230,9 @@ func (s *Service) Tidy(ctx context.Context) error {
 		return err
 	})
 	for _, p := range unwanted {
-		err = errors.Join(err, s.cfg.Store.Update(ctx, func(tx domain.Tx) error { return s.withdrawUnwanted(tx, p) }))
+		// An order that fails does not hold up the others.
+		withdrawErr := s.cfg.Store.Update(ctx, func(tx domain.Tx) error { return s.withdrawUnwanted(tx, p) })
+		err = errors.Join(err, withdrawErr)
 	}
 	return err
 }
@@ -240,7 +248,9 @@ func (s *Service) tableHooks() []feature.Keeper {
 				}
 			})
 		})
-		return errors.Join(err, s.cfg.Shred(ctx, old...))
+		// An order that cannot be read does not keep those that were found.
+		shredErr := s.cfg.Shred(ctx, old...)
+		return errors.Join(err, shredErr)
 	}}}
 }
 
@@ -253,5 +263,8 @@ func (s *Service) withdrawUnwanted(tx domain.Tx, p placedOrder) error {
 		r.Data.Order.State = Withdrawn
 		err = tx.Put(table.Provisions, string(p.Case), string(p.Row), r)
 	}
-	return errors.Join(err, s.withdraw(tx, p.Order))
+	if err != nil {
+		return err
+	}
+	return s.withdraw(tx, p.Order)
 }

@@ -29,18 +29,31 @@ func (openWishes) Open(tx domain.Tx) (open []peerqueue.Thing, _ error) {
 
 func (s openWishes) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 	r, found, err := load(tx, t.ID)
-	if !found || r.State == Dropped {
+	if err != nil {
 		return err
 	}
+	if !found || r.State == Dropped {
+		return nil
+	}
 	if l := r.line(t.With); l != nil && l.isTold() {
-		err = errors.Join(s.sayAgain(tx, &r, t.With), r.put(tx))
+		if err := s.sayAgain(tx, &r, t.With); err != nil {
+			return err
+		}
+		if err := r.put(tx); err != nil {
+			return err
+		}
 	}
 	for _, a := range r.Askers {
 		if a.Balai == t.With {
-			err = errors.Join(err, s.sayBack(tx, &r, a), s.answer(tx, &r, a))
+			if err := s.sayBack(tx, &r, a); err != nil {
+				return err
+			}
+			if err := s.answer(tx, &r, a); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // sayAgain lets no news leave for somebody who has gone into hiding since.
@@ -86,8 +99,11 @@ func (s *Service) sayBack(tx domain.Tx, r *row, to asker) error {
 // the others, this one goes on in its place.
 func (s openWishes) End(tx domain.Tx, t peerqueue.Thing) error {
 	r, found, err := load(tx, t.ID)
-	if !found {
+	if err != nil {
 		return err
+	}
+	if !found {
+		return nil
 	}
 	if l := r.line(t.With); l != nil {
 		l.turnToLetter()
@@ -102,6 +118,9 @@ func (s openWishes) End(tx domain.Tx, t peerqueue.Thing) error {
 			}
 		}
 		err = s.spread(tx, &r, others, nil, News{})
+		if err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, s.save(tx, &r))
+	return s.save(tx, &r)
 }

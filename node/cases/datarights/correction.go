@@ -60,11 +60,21 @@ func (s *Service) applyCorrection(tx domain.Tx, r *row, news News) error {
 		return err
 	}
 	news.Initials, news.AgeBand = o.news.Initials, o.news.AgeBand
-	err = errors.Join(tx.Put(table.WishWords, r.Owner, r.ID, news), s.spreadFromCase(tx, r, o), s.dropOutdatedLetters(tx, r))
-	for _, other := range cases[1:] {
-		err = errors.Join(err, s.beginCorrection(tx, s.newRow(feature.Correction, other, ""), other, before.Lacks(news.Claims), before))
+	if err := tx.Put(table.WishWords, r.Owner, r.ID, news); err != nil {
+		return err
 	}
-	return err
+	if err := s.spreadFromCase(tx, r, o); err != nil {
+		return err
+	}
+	if err := s.dropOutdatedLetters(tx, r); err != nil {
+		return err
+	}
+	for _, other := range cases[1:] {
+		if err := s.beginCorrection(tx, s.newRow(feature.Correction, other, ""), other, before.Lacks(news.Claims), before); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // correctedFor returns the kinds of claim of which a holder must hear.
@@ -168,6 +178,9 @@ func (s *Service) dropOutdatedLetters(tx domain.Tx, newest *row) error {
 	earlier, err := rowsWhere(tx, func(r row) bool {
 		return r.Kind == feature.Correction && r.Case == newest.Case && r.ID != newest.ID && slices.ContainsFunc(r.Lines, isOutdated)
 	})
+	if err != nil {
+		return err
+	}
 	for _, r := range earlier {
 		for i, l := range r.Lines {
 			g := r.Given[l.Holder]
@@ -181,7 +194,9 @@ func (s *Service) dropOutdatedLetters(tx domain.Tx, newest *row) error {
 				r.Given[l.Holder] = g
 			}
 		}
-		err = errors.Join(err, s.save(tx, &r))
+		if err := s.save(tx, &r); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }

@@ -61,13 +61,20 @@ func isNotForwarded(q access.SubjectRequest) bool {
 // update forwards the open requests of a case that has left, and reports the answered ones to their origin.
 func (f *requestForwarder) update(tx domain.Tx, c domain.Case) error {
 	all, err := stored.Rows[access.SubjectRequest](tx, table.Requests, c.ID)
+	if err != nil {
+		return err
+	}
 	for _, q := range all {
 		if isNotForwarded(q) && c.State == domain.HandedOver {
-			err = errors.Join(err, f.forward(tx, c, q))
+			if err := f.forward(tx, c, q); err != nil {
+				return err
+			}
 		}
-		err = errors.Join(err, f.sendResult(tx, q))
+		if err := f.sendResult(tx, q); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // forwardEarlier forwards the requests that an earlier release left open.
@@ -76,13 +83,15 @@ func (f *requestForwarder) forwardEarlier(ctx context.Context) error {
 		return stored.Where(tx, table.Requests, isNotForwarded)
 	})
 	for _, q := range open {
-		err = errors.Join(err, f.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		// A request that fails does not hold up the others.
+		requestErr := f.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 			c, err := caseHere(tx, q.Case)
 			if c.State != domain.HandedOver {
 				return err
 			}
 			return f.update(tx, c)
-		}))
+		})
+		err = errors.Join(err, requestErr)
 	}
 	return err
 }
@@ -155,7 +164,10 @@ func (f *requestForwarder) record(tx domain.Tx, c domain.Case, origin access.Req
 	}
 	line := domain.Actor{Via: "node"}.Did(domain.KeepPrivacy, ofHeard)
 	line.Case, line.Person = c.ID, c.Person
-	return errors.Join(putRequest(tx, q), f.cfg.Record(tx, line))
+	if err := putRequest(tx, q); err != nil {
+		return err
+	}
+	return f.cfg.Record(tx, line)
 }
 
 // sendResult does nothing unless q came from another balai and is answered. The answer's words stay here.
@@ -183,7 +195,10 @@ func (f *requestForwarder) receiveResult(tx domain.Tx, from domain.BalaiCode, m 
 		if q.Origin.Balai != "" { // this balai only passed it on
 			q.Done, q.Refused, q.CarriedOut = f.now(), m.State == access.ForwardRefused, m.State == access.ForwardCorrected
 		}
-		return errors.Join(putRequest(tx, q), f.sendResult(tx, q))
+		if err := putRequest(tx, q); err != nil {
+			return err
+		}
+		return f.sendResult(tx, q)
 	})
 }
 
@@ -194,12 +209,17 @@ func awaitsResult(q access.SubjectRequest) bool {
 // eachAwaited calls do for the request that t names, if that still waits for t's balai.
 func eachAwaited(tx domain.Tx, t peerqueue.Thing, do func(access.SubjectRequest) error) error {
 	list, err := stored.Where(tx, table.Requests, awaitsResult)
+	if err != nil {
+		return err
+	}
 	for _, q := range list {
 		if q.ID == t.ID && q.Forwarded.To == t.With {
-			err = errors.Join(err, do(q))
+			if err := do(q); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 func (f *requestForwarder) deliveryEnded(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Outcome) error {

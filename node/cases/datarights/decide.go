@@ -114,10 +114,12 @@ func (s *Service) mayErase(tx *domain.Reader, r row, c domain.Case) error {
 func (s *Service) admit(tx *domain.Reader, r row) (err error) {
 	for _, t := range r.Things {
 		if t.Owner != string(r.Case) {
-			err = errors.Join(err, tx.Admit(domain.KeepPrivacy, t.Owner, nil, errNoWish))
+			if err := tx.Admit(domain.KeepPrivacy, t.Owner, nil, errNoWish); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // A WishReply is what has become of the letter to a holder that no program can tell.

@@ -84,7 +84,9 @@ func (s *Service) Follow(ctx context.Context) error {
 		return err
 	})
 	for _, job := range jobs {
-		err = errors.Join(err, job())
+		// A job that fails does not hold up the others.
+		jobErr := job()
+		err = errors.Join(err, jobErr)
 	}
 	return err
 }
@@ -122,12 +124,17 @@ func (s *Service) barLetters(tx domain.Tx, r *row) (barred bool, _ error) {
 
 func (s *Service) remind(tx domain.Tx, r *row) error {
 	_, err := s.barLetters(tx, r)
+	if err != nil {
+		return err
+	}
 	for _, l := range r.Lines {
 		if l.IsOpen() && !l.IsPartner && s.isDueAgain(r.Given[l.Holder].Said) {
-			err = errors.Join(err, s.sayAgain(tx, r, l.Holder))
+			if err := s.sayAgain(tx, r, l.Holder); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // jobFor returns what the node has to do about its own part of a wish, or nil.
@@ -203,7 +210,8 @@ func (s *Service) erasing(ctx context.Context, tx domain.Tx, r row) (func() erro
 				err = s.cfg.Shred(ctx, append(keys, more...)...)
 			}
 			if err != nil {
-				return errors.Join(err, s.change(ctx, r.ID, markFailed))
+				markErr := s.change(ctx, r.ID, markFailed)
+				return errors.Join(err, markErr)
 			}
 		}
 		return s.change(ctx, r.ID, func(tx domain.Tx, now *row) error {
@@ -226,13 +234,18 @@ func (s *Service) apply(tx domain.Tx, r *row) error {
 		return nil
 	}
 	left, err := s.besideTheCase(tx, *r)
+	if err != nil {
+		return err
+	}
 	for _, f := range left {
 		if r.Kind == feature.Correction && f.share.Correct != nil {
-			err = errors.Join(err, f.share.Correct(tx, f.Owner, news.outline()))
+			if err := f.share.Correct(tx, f.Owner, news.outline()); err != nil {
+				return err
+			}
 		}
 	}
-	if err != nil || r.Case == "" {
-		return err
+	if r.Case == "" {
+		return nil
 	}
 	if r.Kind == feature.Correction {
 		return s.applyCorrection(tx, r, news)
@@ -243,11 +256,19 @@ func (s *Service) apply(tx domain.Tx, r *row) error {
 func (s *Service) applyDeath(tx domain.Tx, r *row, news News) error {
 	o := occasion{news: news}
 	earlier, err := rowsWhere(tx, func(e row) bool { return e.Case == r.Case && e.ID != r.ID && isOfLife(e) && e.State != Dropped })
+	if err != nil {
+		return err
+	}
 	for _, e := range earlier {
 		o.before = append(o.before, e.Lines...)
 	}
-	err = cmp.Or(err, s.dropAll(tx, earlier), r.put(tx)) // first, so that the fact finds it told
-	if err := cmp.Or(err, s.cfg.Cases.TakeDeath(tx, r.Case, news.Died, r.From)); err != nil {
+	if err := s.dropAll(tx, earlier); err != nil {
+		return err
+	}
+	if err := r.put(tx); err != nil { // first, so that the fact finds it told
+		return err
+	}
+	if err := s.cfg.Cases.TakeDeath(tx, r.Case, news.Died, r.From); err != nil {
 		return err
 	}
 	if o.c, err = domain.CaseOf(tx, r.Case); err != nil {
@@ -282,10 +303,16 @@ func (s *Service) Sweep(ctx context.Context) error {
 	}
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
 		for _, r := range old {
-			if err = errors.Join(err, tx.Delete(table.Wishes, domain.NodeOwner, r.ID)); r.Owner != "" {
-				err = errors.Join(err, tx.Delete(table.WishWords, r.Owner, r.ID))
+			if err := tx.Delete(table.Wishes, domain.NodeOwner, r.ID); err != nil {
+				return err
+			}
+			if r.Owner == "" {
+				continue
+			}
+			if err := tx.Delete(table.WishWords, r.Owner, r.ID); err != nil {
+				return err
 			}
 		}
-		return err
+		return nil
 	})
 }

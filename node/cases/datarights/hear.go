@@ -2,7 +2,6 @@ package datarights
 
 import (
 	"cmp"
-	"errors"
 	"slices"
 	"time"
 
@@ -94,10 +93,12 @@ func noteErased(tx domain.Tx, from domain.BalaiCode, w word, found []find) (err 
 	}
 	for _, f := range found {
 		if f.share.ErasedAt != nil {
-			err = errors.Join(err, f.share.ErasedAt(tx, from, f.Ref))
+			if err := f.share.ErasedAt(tx, from, f.Ref); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 func (s *Service) hearInRow(tx domain.Tx, r *row, sender asker, w word, found []find) (err error) {
@@ -153,10 +154,12 @@ func (s *Service) take(tx domain.Tx, r *row, from domain.BalaiCode, news News, f
 			o.c = f.Case
 		}
 		onward = append(onward, slices.DeleteFunc(f.Onward, func(h feature.Holding) bool { return h.Holder == from })...)
-		err = errors.Join(err, s.protect(tx, r, from, f, &o))
+		if err := s.protect(tx, r, from, f, &o); err != nil {
+			return err
+		}
 	}
-	waits, also := s.changes(tx, r, news, found)
-	if err = errors.Join(err, also); err != nil {
+	waits, err := s.changes(tx, r, news, found)
+	if err != nil {
 		return err
 	}
 	if waits {
@@ -167,9 +170,12 @@ func (s *Service) take(tx domain.Tx, r *row, from domain.BalaiCode, news News, f
 		r.Unseen = !knownAlready && slices.ContainsFunc(found, func(f find) bool { return !f.Busy })
 	}
 	line := domain.Actor{Via: "node"}.Did(domain.KeepPrivacy, ofHeard)
-	line.Case, line.Person = o.c.ID, o.c.Person                      // and not the sender, which may be where a hidden person is
-	if err := s.cfg.Record(tx, line); err != nil || isNews(r.Kind) { // news go on once a person has taken them
-		return cmp.Or(err, s.keepNews(tx, r, from, news))
+	line.Case, line.Person = o.c.ID, o.c.Person // and not the sender, which may be where a hidden person is
+	if err := s.cfg.Record(tx, line); err != nil {
+		return err
+	}
+	if isNews(r.Kind) { // news go on once a person has taken them
+		return s.keepNews(tx, r, from, news)
 	}
 	if o.c.ID != "" {
 		if o.c, err = domain.CaseOf(tx, o.c.ID); err != nil { // it may be hidden now
@@ -177,8 +183,11 @@ func (s *Service) take(tx domain.Tx, r *row, from domain.BalaiCode, news News, f
 		}
 		r.Secret, r.Hidden = o.c.NeedsGrant(), o.c.Hidden
 		err = s.spreadFromCase(tx, r, o)
+		if err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, s.spread(tx, r, onward, nil, News{}))
+	return s.spread(tx, r, onward, nil, News{})
 }
 
 func (r *row) keep(from domain.BalaiCode, f find) {
@@ -252,8 +261,11 @@ func (s *Service) keepNews(tx domain.Tx, r *row, from domain.BalaiCode, news New
 	}
 	if isOfLife(*r) && r.Case != "" {
 		earlier, err := rowsWhere(tx, func(o row) bool { return o.Case == r.Case && o.ID != r.ID && isOfLife(o) && o.State != Dropped })
+		if err != nil {
+			return err
+		}
 		earlier = slices.DeleteFunc(earlier, func(o row) bool { return o.State == Done })
-		if err := cmp.Or(err, s.dropAll(tx, earlier)); err != nil {
+		if err := s.dropAll(tx, earlier); err != nil {
 			return err
 		}
 		// Where two balai disagree, a person must learn of it.

@@ -36,16 +36,18 @@ func (s *Service) Sheet(ctx context.Context, by domain.Actor, id string) (sheet 
 			return err
 		}
 		kin, err := rowsWhere(tx, func(r row) bool { return r.ID == id || r.Sheet != "" && r.Sheet == first.Sheet })
+		if err != nil {
+			return err
+		}
 		ofPerson := func(r row) bool {
 			sameCase := r.Case != "" && slices.ContainsFunc(kin, func(k row) bool { return k.Case == r.Case })
 			return r.ID == id || sameCase && r.State != Dropped && r.Kind != feature.Hide
 		}
-		err = errors.Join(err, visible(tx, by, domain.Oversee, ofPerson, func(r row, c domain.Case) {
+		if err := visible(tx, by, domain.Oversee, ofPerson, func(r row, c domain.Case) {
 			if r.Case == first.Case || !isVeiled(by, c) && !isVeiled(by, itsCase) { // else the sheet would tell of a secret episode
 				sheet.add(r.shown(by, c), c.Hidden || c.ID == "" && r.Hidden)
 			}
-		}))
-		if err != nil {
+		}); err != nil {
 			return err
 		}
 		if slices.ContainsFunc(sheet.Wishes, func(w Wish) bool { return !w.BackupsEnd.IsZero() }) {

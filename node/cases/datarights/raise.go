@@ -1,8 +1,6 @@
 package datarights
 
 import (
-	"cmp"
-	"errors"
 	"slices"
 
 	"serasi/node/domain"
@@ -45,18 +43,24 @@ func (s *Service) answerWish(tx domain.Tx, w feature.Wish) (err error) {
 		r := s.newRow(w.Kind, c, sheet)
 		switch w.Kind {
 		case feature.Erasure:
-			err = errors.Join(err, s.beginErasure(tx, r, c, w.Local))
+			if err := s.beginErasure(tx, r, c, w.Local); err != nil {
+				return err
+			}
 		case feature.Correction:
-			err = errors.Join(err, s.beginCorrection(tx, r, c, w.Claims, w.Before))
+			if err := s.beginCorrection(tx, r, c, w.Claims, w.Before); err != nil {
+				return err
+			}
 		default:
 			r.Consent, r.AllUse = w.Consent.ID, w.Consent.Scope == domain.ForProcessing && !w.Consent.InError
 			if said := w.Consent.Withdrawn; said.Before(r.At) && said.Year() >= 2000 { // holders compare it with later consents
 				r.At = said.UTC()
 			}
-			err = errors.Join(err, s.begin(tx, r, occasion{c: c, consent: w.Consent}))
+			if err := s.begin(tx, r, occasion{c: c, consent: w.Consent}); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 func (s *Service) newRow(kind feature.WishKind, c domain.Case, sheet string) *row {
@@ -88,6 +92,9 @@ func (s *Service) begin(tx domain.Tx, r *row, o occasion) error {
 // asked for this erasure, that wish goes on.
 func (s *Service) beginErasure(tx domain.Tx, fresh *row, c domain.Case, local bool) error {
 	earlier, err := rowsWhere(tx, func(r row) bool { return r.Case == c.ID })
+	if err != nil {
+		return err
+	}
 	asked := false
 	for _, r := range earlier {
 		if r.Secret, r.Hidden = c.NeedsGrant(), c.Hidden; r.Kind == feature.Erasure {
@@ -95,17 +102,18 @@ func (s *Service) beginErasure(tx domain.Tx, fresh *row, c domain.Case, local bo
 			if asked = true; r.State != Agreed {
 				r.Outcome = Outcome{State: Agreed}
 			}
-			err = errors.Join(err, s.spreadFromCase(tx, &r, occasion{c: c, erasing: true}))
+			if err := s.spreadFromCase(tx, &r, occasion{c: c, erasing: true}); err != nil {
+				return err
+			}
 		}
 		for i, l := range r.Lines {
 			if isNews(r.Kind) && (l.State == Sent || l.State == ToWrite) { // their words go with the case
 				r.Lines[i].State = Withheld
 			}
 		}
-		err = errors.Join(err, s.save(tx, &r))
-	}
-	if err != nil {
-		return err
+		if err := s.save(tx, &r); err != nil {
+			return err
+		}
 	}
 	isOutdated, err := s.hasTravelledSince(tx, c, earlier)
 	isCovered := (asked || local) && !isOutdated
@@ -179,9 +187,11 @@ func (s *Service) dropAll(tx domain.Tx, list []row) (err error) {
 				r.Lines[i].State = Dropped
 			}
 		}
-		err = errors.Join(err, s.save(tx, &r))
+		if err := s.save(tx, &r); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // answerHandover lets correction requests and a restriction follow the person. One from afar stops no transfer, and no file carries it.
@@ -206,7 +216,10 @@ func (s *Service) answerHandover(tx domain.Tx, h feature.Handover) error {
 		return s.begin(tx, s.newRow(feature.Restriction, h.Case, s.cfg.NewID()), occasion{c: h.Case})
 	}
 	r := &list[len(list)-1]
-	return cmp.Or(s.spreadFromCase(tx, r, occasion{c: h.Case}), s.save(tx, r))
+	if err := s.spreadFromCase(tx, r, occasion{c: h.Case}); err != nil {
+		return err
+	}
+	return s.save(tx, r)
 }
 
 func (s *Service) answerClosedCase(tx domain.Tx, closed feature.ClosedCase) error {
@@ -219,9 +232,14 @@ func (s *Service) answerClosedCase(tx domain.Tx, closed feature.ClosedCase) erro
 // askAgainAfterCare asks again about an erasure that was refused because the person was in care.
 func (s *Service) askAgainAfterCare(tx domain.Tx, id domain.CaseID) error {
 	list, err := rowsWhere(tx, func(r row) bool { return r.Case == id && r.Kind == feature.Erasure })
+	if err != nil {
+		return err
+	}
 	for _, r := range slices.DeleteFunc(list, func(r row) bool { return r.Ground != InCare }) {
 		r.Outcome, r.Due = Outcome{State: Waiting}, s.now().Add(access.SubjectTime)
-		err = errors.Join(err, s.save(tx, &r))
+		if err := s.save(tx, &r); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }

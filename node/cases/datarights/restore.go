@@ -96,17 +96,19 @@ func (s *Service) resume(tx domain.Tx, r *row) (err error) {
 	r.Unsaid = false
 	for _, t := range r.Things {
 		if share, _ := s.shareOf(t.Way); r.Kind == feature.Hide && share.Hide != nil {
-			if failed := share.Hide(tx, t.Ref); !errors.Is(failed, domain.NotFound) {
-				err = errors.Join(err, failed)
+			if failed := share.Hide(tx, t.Ref); failed != nil && !errors.Is(failed, domain.NotFound) {
+				return failed
 			}
 		}
 	}
 	for _, l := range r.Lines {
 		if l.isTold() {
-			err = errors.Join(err, s.say(tx, r, l.Holder, News{}))
+			if err := s.say(tx, r, l.Holder, News{}); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // isNewTo reports whether the word of r has yet to take effect on f. Said again, it undoes nothing that was

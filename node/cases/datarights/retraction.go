@@ -1,7 +1,6 @@
 package datarights
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -54,20 +53,27 @@ func (s *Service) answerRetracted(tx domain.Tx, fact feature.Retracted) error {
 	for _, r := range earlier {
 		switch {
 		case r.Kind == feature.Correction && fact.InForce():
-			err = cmp.Or(err, s.dropRetractedClaims(tx, r, fact.Retraction))
+			if err := s.dropRetractedClaims(tx, r, fact.Retraction); err != nil {
+				return err
+			}
 		case r.Retraction == nil || r.Retraction.ID != fact.ID:
 		case r.Kind == kind:
 			same = &r
 		case r.Kind == feature.InError:
 			o.before = append(o.before, r.Lines...)
-			err = cmp.Or(err, s.dropAll(tx, []row{r}))
+			if err := s.dropAll(tx, []row{r}); err != nil {
+				return err
+			}
 		}
 	}
 	if err != nil || !fact.Notify {
 		return err
 	}
 	if same != nil {
-		return cmp.Or(s.spreadFromCase(tx, same, o), s.save(tx, same))
+		if err := s.spreadFromCase(tx, same, o); err != nil {
+			return err
+		}
+		return s.save(tx, same)
 	}
 	r := s.newRow(kind, fact.Case, s.cfg.NewID())
 	r.Retraction = &fact.Retraction
@@ -85,7 +91,10 @@ func (s *Service) dropRetractedClaims(tx domain.Tx, r row, retraction revocation
 	if len(news.Claims) > 0 {
 		return tx.Put(table.WishWords, r.Owner, r.ID, news)
 	}
-	return cmp.Or(tx.Delete(table.WishWords, r.Owner, r.ID), s.dropAll(tx, []row{r}))
+	if err := tx.Delete(table.WishWords, r.Owner, r.ID); err != nil {
+		return err
+	}
+	return s.dropAll(tx, []row{r})
 }
 
 // clockMargin allows for the difference between the ledger's clock and that of an entry's author.

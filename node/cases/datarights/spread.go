@@ -172,10 +172,12 @@ func (s *Service) spread(tx domain.Tx, r *row, all []feature.Holding, mayHear fu
 	}
 	for _, holder := range fresh { // only now is it known who is told
 		if r.line(holder).State == Sent {
-			err = errors.Join(err, s.say(tx, r, holder, news))
+			if err := s.say(tx, r, holder, news); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // add reports whether r did not have h.

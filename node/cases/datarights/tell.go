@@ -19,10 +19,15 @@ func (s *Service) save(tx domain.Tx, r *row) error {
 		tx.After(s.ring)
 	}
 	err := r.put(tx)
-	for _, to := range r.Askers {
-		err = errors.Join(err, s.answer(tx, r, to))
+	if err != nil {
+		return err
 	}
-	return err
+	for _, to := range r.Askers {
+		if err := s.answer(tx, r, to); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // say sends the word of a line. The caller stores r.

@@ -117,7 +117,10 @@ func (c contactRow) due() int {
 }
 
 func (c contactRow) save(tx domain.Tx, m Matter) error {
-	return cmp.Or(tx.Put(table.TracingContacts, string(m.Case), m.ID, c), m.put(tx))
+	if err := tx.Put(table.TracingContacts, string(m.Case), m.ID, c); err != nil {
+		return err
+	}
+	return m.put(tx)
 }
 
 // contactID is the same at both ends, so two who begin at once have one contact.
@@ -248,10 +251,16 @@ func (s *Service) Reunite(ctx context.Context, by domain.Actor, id domain.CaseID
 		}
 		if !slices.ContainsFunc(all, func(c contactRow) bool { return c.Reunion != "" }) {
 			err = care.CountInMonth(r, day, 1, ReunionFigure)
+			if err != nil {
+				return err
+			}
 		}
 		c.Reunion, m.Reunited = day, true
-		return cmp.Or(err, c.save(r, m), s.endOfCase(r, id, func(other Matter) bool {
+		if err := c.save(r, m); err != nil {
+			return err
+		}
+		return s.endOfCase(r, id, func(other Matter) bool {
 			return other.ID == m.ID || !other.Joined && (other.Slip == nil || other.Slip.Kind == Found)
-		}))
+		})
 	})
 }

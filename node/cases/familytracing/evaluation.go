@@ -57,7 +57,9 @@ func (s *Service) Fetch(ctx context.Context) error {
 		all.Go(func() {
 			for _, id := range ready[code] {
 				evaluated := s.fetchOne(ctx, code, id)
-				failed[i] = errors.Join(failed[i], s.cfg.Store.Update(ctx, func(tx domain.Tx) error { return s.takeEvaluation(tx, code, id, evaluated) }))
+				// An answer that fails does not hold up the others.
+				takeErr := s.cfg.Store.Update(ctx, func(tx domain.Tx) error { return s.takeEvaluation(tx, code, id, evaluated) })
+				failed[i] = errors.Join(failed[i], takeErr)
 			}
 		})
 	}
@@ -80,19 +82,28 @@ func (s *Service) fetchOne(ctx context.Context, from domain.BalaiCode, id string
 // takeEvaluation leaves the waiting for a line to the courier: if none has come, the blinded keys go again.
 func (s *Service) takeEvaluation(tx domain.Tx, from domain.BalaiCode, id string, evaluated []byte) error {
 	m, q, open, err := openQuestion(tx, id, from)
-	if !open || !q.Ready[from] {
+	if err != nil {
 		return err
+	}
+	if !open || !q.Ready[from] {
+		return nil
 	}
 	delete(q.Ready, from)
 	switch {
 	case q.Reach[from] != Sending:
 	case evaluated != nil:
 		err = s.seal(tx, m, &q, from, evaluated)
+		if err != nil {
+			return err
+		}
 	case q.Missed[from] < maxMissed:
 		q.Missed = with(q.Missed, from, q.Missed[from]+1)
 		err = s.sendBlinded(tx, m, &q, from)
+		if err != nil {
+			return err
+		}
 	default:
 		q.Reach[from] = Unreached
 	}
-	return errors.Join(err, tx.Put(table.TracingQuestions, string(m.Case), id, q))
+	return tx.Put(table.TracingQuestions, string(m.Case), id, q)
 }

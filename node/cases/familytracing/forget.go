@@ -2,7 +2,6 @@ package familytracing
 
 import (
 	"context"
-	"errors"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
@@ -42,10 +41,15 @@ func (s *Service) erase(ctx context.Context, erased feature.Who, rows []feature.
 func (s *Service) sweepMatters(ctx context.Context) error {
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		old, err := matters(tx, func(m Matter) bool { return m.Ended && m.Until.Plus(table.TracingMatters.Days()) < s.cfg.Today() })
-		for _, m := range old {
-			err = errors.Join(err, tx.Delete(table.TracingMatters, domain.NodeOwner, m.ID))
+		if err != nil {
+			return err
 		}
-		return err
+		for _, m := range old {
+			if err := tx.Delete(table.TracingMatters, domain.NodeOwner, m.ID); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }
 
@@ -53,9 +57,14 @@ func (s *Service) sweepHeard(ctx context.Context) error {
 	s.list.touchAll()
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		old, err := eachHeard(tx, func(h heardRow) bool { return h.Day.Plus(table.TracingHeard.Days()) < s.cfg.Today() })
-		for id := range old {
-			err = errors.Join(err, tx.Delete(table.TracingHeard, domain.NodeOwner, id))
+		if err != nil {
+			return err
 		}
-		return err
+		for id := range old {
+			if err := tx.Delete(table.TracingHeard, domain.NodeOwner, id); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }

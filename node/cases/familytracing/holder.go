@@ -115,16 +115,21 @@ func eachHeard(tx domain.Tx, pick func(heardRow) bool) (map[string]heardRow, err
 // replaceKey waits while a seal does. A question that was only evaluated is forgotten, so its asker begins again.
 func (s *Service) replaceKey(tx domain.Tx) error {
 	open, err := eachHeard(tx, func(h heardRow) bool { return !h.Done })
+	if err != nil {
+		return err
+	}
 	for _, h := range open {
 		if h.Sealed != nil {
-			return err
+			return nil
 		}
 	}
 	for id := range open {
-		err = errors.Join(err, tx.Delete(table.TracingHeard, domain.NodeOwner, id))
+		if err := tx.Delete(table.TracingHeard, domain.NodeOwner, id); err != nil {
+			return err
+		}
 	}
 	tx.After(func() { loop.Ring(s.changed) })
-	return errors.Join(err, tx.Put(table.Settings, domain.NodeOwner, keyRow, storedKey{quarterOf(s.cfg.Now()), oprf.NewSeed()}))
+	return tx.Put(table.Settings, domain.NodeOwner, keyRow, storedKey{quarterOf(s.cfg.Now()), oprf.NewSeed()})
 }
 
 // Match looks up the seals that have come, gives each quarter its key, and makes the list for it before
@@ -222,9 +227,12 @@ func (s *Service) noteMatches(tx domain.Tx, from domain.BalaiCode, question stri
 			continue
 		}
 		m, c, err := s.newContact(tx, one.ID, from, s.cfg.NewID(), question)
+		if err != nil {
+			return err
+		}
 		c.Matched, c.Basis, c.Them = one.kinds, basis, asker
 		s.want(&m, WantsAnswer)
-		if err = cmp.Or(err, c.save(tx, m)); err != nil {
+		if err = c.save(tx, m); err != nil {
 			return err
 		}
 	}

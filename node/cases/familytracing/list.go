@@ -97,8 +97,13 @@ func (l *list) catchUp(ctx context.Context, store domain.Store, stored storedKey
 			}
 			return nil
 		})
+		if err != nil {
+			return err
+		}
 		for id, of := range keys {
-			err = errors.Join(err, l.put(id, of))
+			if err := l.put(id, of); err != nil {
+				return err
+			}
 		}
 	}
 	return err

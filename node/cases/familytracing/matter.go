@@ -86,10 +86,15 @@ func matters(tx domain.Tx, pick func(Matter) bool) ([]Matter, error) {
 
 func (s *Service) endAll(tx domain.Tx, pick func(Matter) bool) error {
 	list, err := matters(tx, func(m Matter) bool { return !m.Ended && pick(m) })
-	for _, m := range list {
-		err = errors.Join(err, s.end(tx, m, true))
+	if err != nil {
+		return err
 	}
-	return err
+	for _, m := range list {
+		if err := s.end(tx, m, true); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (s *Service) endOfCase(tx domain.Tx, id domain.CaseID, pick func(Matter) bool) error {
@@ -100,17 +105,26 @@ func (s *Service) endOfCase(tx domain.Tx, id domain.CaseID, pick func(Matter) bo
 func (s *Service) end(tx domain.Tx, m Matter, recall bool) (err error) {
 	if recall {
 		err = s.recall(tx, &m)
+		if err != nil {
+			return err
+		}
 	}
 	m.Ended, m.Wants, m.Slip = true, "", nil
 	switch id := string(m.Case); m.Kind {
 	case aQuestion:
-		err = errors.Join(err, change(tx, table.TracingQuestions, id, m.ID, func(q *questionRow) { q.Ended, q.Seed = s.cfg.Today(), nil }))
+		if err := change(tx, table.TracingQuestions, id, m.ID, func(q *questionRow) { q.Ended, q.Seed = s.cfg.Today(), nil }); err != nil {
+			return err
+		}
 	case aNotice:
-		err = errors.Join(err, change(tx, table.TracingNotices, id, m.ID, func(n *noticeRow) { n.Ended, n.Passed = s.cfg.Today(), nil }))
+		if err := change(tx, table.TracingNotices, id, m.ID, func(n *noticeRow) { n.Ended, n.Passed = s.cfg.Today(), nil }); err != nil {
+			return err
+		}
 	default:
-		err = errors.Join(err, s.endContact(tx, m))
+		if err := s.endContact(tx, m); err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, m.put(tx))
+	return m.put(tx)
 }
 
 // change writes a row of a case again, unless it is gone.
@@ -129,9 +143,11 @@ func (s *Service) recall(tx domain.Tx, m *Matter) (err error) {
 	}
 	m.Recalled = true
 	for _, to := range m.Told {
-		err = errors.Join(err, s.sayOver(tx, *m, to))
+		if err := s.sayOver(tx, *m, to); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // sayOver also takes the place of what still waits for the line.

@@ -58,7 +58,10 @@ func (s *Service) Post(ctx context.Context, by domain.Actor, id domain.CaseID, p
 		m, err1 := s.newMatter(r, aNotice, cmp.Or(was.ID, s.cfg.NewID()), id, NoticeDays)
 		_, err2 := r.Get(table.TracingNotices, string(id), m.ID, &n)
 		m.Slip, n.Notice = &Slip{m.ID, p.Traits, m.Until}, Notice{ID: m.ID, Posting: p, At: m.Since, By: by.User, Until: m.Until}
-		return cmp.Or(err1, err2, s.saveNotice(r, m, n))
+		if err := cmp.Or(err1, err2); err != nil {
+			return err
+		}
+		return s.saveNotice(r, m, n)
 	})
 	if err != nil {
 		return Notice{}, err
@@ -81,7 +84,10 @@ func (p Posting) check(now time.Time) []domain.Fault {
 // saveNotice also says whether somebody has pairs to read.
 func (s *Service) saveNotice(tx domain.Tx, m Matter, n noticeRow) error {
 	s.want(&m, s.wantOf(n, s.board()))
-	return cmp.Or(tx.Put(table.TracingNotices, string(m.Case), m.ID, n), m.put(tx))
+	if err := tx.Put(table.TracingNotices, string(m.Case), m.ID, n); err != nil {
+		return err
+	}
+	return m.put(tx)
 }
 
 func (s *Service) wantOf(n noticeRow, stated board) string {

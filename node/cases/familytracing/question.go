@@ -121,7 +121,10 @@ func (s *Service) Ask(ctx context.Context, by domain.Actor, id domain.CaseID, a 
 		if within, err := s.count(r, s.cfg.Balai); !within {
 			return cmp.Or(err, domain.TooMany.Because("this balai has asked its %d questions of the day; ask again tomorrow", DailyBudget))
 		}
-		return cmp.Or(s.sendBlinded(r, m, &q, others...), m.put(r))
+		if err := s.sendBlinded(r, m, &q, others...); err != nil {
+			return err
+		}
+		return m.put(r)
 	})
 	if err != nil {
 		return Question{}, err
@@ -220,7 +223,10 @@ func (s *Service) seal(tx domain.Tx, m Matter, q *questionRow, from domain.Balai
 	if !slices.Contains(m.Told, from) {
 		m.Told = append(m.Told, from)
 	}
-	return cmp.Or(s.post.Send(tx, release, stepMessage(m, from, stepSealed, questionStep{ID: m.ID, Sealed: sealed})), m.put(tx))
+	if err := s.post.Send(tx, release, stepMessage(m, from, stepSealed, questionStep{ID: m.ID, Sealed: sealed})); err != nil {
+		return err
+	}
+	return m.put(tx)
 }
 
 // sendDecoy lets a question end as any other does, although nothing of its person may leave.

@@ -54,7 +54,9 @@ func (s *Service) Tidy(ctx context.Context) error {
 		return err
 	})
 	for _, id := range due {
-		failed = errors.Join(failed, s.cfg.Store.Update(ctx, func(tx domain.Tx) error { return s.doChore(tx, id, stated) }))
+		// A matter that fails does not hold up the others.
+		matterErr := s.cfg.Store.Update(ctx, func(tx domain.Tx) error { return s.doChore(tx, id, stated) })
+		failed = errors.Join(failed, matterErr)
 	}
 	if err == nil {
 		err = s.state(now)
@@ -122,7 +124,12 @@ func (s *Service) choreOf(tx domain.Tx, m Matter, stated board) (chore, error) {
 	case err != nil:
 		return nil, err
 	case !may && !m.Recalled: // here it goes on as if nobody answered
-		return func(tx domain.Tx) error { return cmp.Or(s.recall(tx, &m), m.put(tx)) }, nil
+		return func(tx domain.Tx) error {
+			if err := s.recall(tx, &m); err != nil {
+				return err
+			}
+			return m.put(tx)
+		}, nil
 	case m.Kind == aQuestion:
 		return s.choreOfQuestion(tx, m, stated)
 	}
@@ -148,10 +155,15 @@ func (s *Service) expire(tx domain.Tx, m Matter) error {
 	}
 	var q questionRow
 	_, err := tx.Get(table.TracingQuestions, string(m.Case), m.ID, &q)
-	for _, to := range q.Where(Sending) {
-		err = errors.Join(err, s.sayOver(tx, m, to))
+	if err != nil {
+		return err
 	}
-	return errors.Join(err, s.end(tx, m, false))
+	for _, to := range q.Where(Sending) {
+		if err := s.sayOver(tx, m, to); err != nil {
+			return err
+		}
+	}
+	return s.end(tx, m, false)
 }
 
 func (s *Service) choreOfNotice(tx domain.Tx, m Matter, restored bool, stated board) (chore, error) {
@@ -173,8 +185,10 @@ func (s *Service) choreOfQuestion(tx domain.Tx, m Matter, stated board) (chore, 
 	}
 	return func(tx domain.Tx) (err error) {
 		for _, to := range q.provable(stated) {
-			err = errors.Join(err, s.beginAgain(tx, m, &q, to))
+			if err := s.beginAgain(tx, m, &q, to); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	}, nil
 }

@@ -41,7 +41,10 @@ func (s *Service) sendWord(tx domain.Tx, release disclosure.Release, m Matter, c
 	if errors.Is(err, domain.Invalid) { // it is no member any more
 		return s.end(tx, m, false)
 	}
-	return cmp.Or(err, c.save(tx, m))
+	if err != nil {
+		return err
+	}
+	return c.save(tx, m)
 }
 
 // receiveWord takes in silence what it has no use for. A refusal would tell "nothing to say" from "not yet".
@@ -75,7 +78,10 @@ func (s *Service) receiveOver(tx domain.Tx, m Matter, reunited bool) error {
 	if m.Reunited = reunited && m.Joined; !m.Reunited {
 		return s.end(tx, m, true)
 	}
-	return cmp.Or(s.end(tx, m, true), s.endOfCase(tx, m.Case, func(other Matter) bool { return other.ID == m.OurEnd }))
+	if err := s.end(tx, m, true); err != nil {
+		return err
+	}
+	return s.endOfCase(tx, m.Case, func(other Matter) bool { return other.ID == m.OurEnd })
 }
 
 // receiveFirstWord begins a contact about a question or a notice of this balai.
@@ -103,5 +109,10 @@ func (s *Service) receiveFirstWord(tx domain.Tx, from domain.BalaiCode, w word) 
 	if theirs, up := domain.First(s.statementOf(from).Notices, func(n Slip) bool { return n.ID == w.From }); up {
 		c.Slip = &theirs
 	}
-	return cmp.Or(c.save(tx, m), change(tx, table.TracingNotices, string(ours.Case), ours.ID, func(n *noticeRow) { n.Passed = append(n.Passed, passedAs(from, w.From)) }))
+	if err := c.save(tx, m); err != nil {
+		return err
+	}
+	return change(tx, table.TracingNotices, string(ours.Case), ours.ID, func(n *noticeRow) {
+		n.Passed = append(n.Passed, passedAs(from, w.From))
+	})
 }

@@ -111,5 +111,8 @@ func (svc *Service) Void(tx domain.Tx, id domain.HandoffID, act, why string) err
 	why = domain.Indonesian.Words(why) // letters are in Indonesian
 	svc.addStep(f, domain.Actor{Name: "SERASI"}, Revoke, why)
 	f.l.Changed = svc.cfg.Clock()
-	return errors.Join(svc.revoke(f, why), f.save())
+	if err := svc.revoke(f, why); err != nil {
+		return err
+	}
+	return f.save()
 }

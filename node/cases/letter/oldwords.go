@@ -19,14 +19,14 @@ type oldWords struct {
 // addressee or of a reason. It keeps no mark of being done, so it also finds what a restore or a
 // day under an earlier release has brought back.
 func (svc *Service) DropOldWords(ctx context.Context) error {
-	return errors.Join(
-		rewriteOld(ctx, svc.cfg.Store, table.LetterCards, func(*CardRow, oldWords) {}),
-		rewriteOld(ctx, svc.cfg.Store, table.LetterNumbers, func(row *issueRow, old oldWords) {
-			if row.Letter == "" { // the node's own words, which no letter holds
-				row.Skipped = old.Cancelled
-			}
-		}),
-	)
+	// A failure in one table does not hold up the other.
+	cardsErr := rewriteOld(ctx, svc.cfg.Store, table.LetterCards, func(*CardRow, oldWords) {})
+	numbersErr := rewriteOld(ctx, svc.cfg.Store, table.LetterNumbers, func(row *issueRow, old oldWords) {
+		if row.Letter == "" { // the node's own words, which no letter holds
+			row.Skipped = old.Cancelled
+		}
+	})
+	return errors.Join(cardsErr, numbersErr)
 }
 
 func rewriteOld[Row any](ctx context.Context, store domain.Store, t table.Name, keep func(*Row, oldWords)) error {
@@ -41,22 +41,33 @@ func rewriteOld[Row any](ctx context.Context, store domain.Store, t table.Name, 
 		})
 	})
 	for some := range slices.Chunk(ids, 500) {
-		err = errors.Join(err, store.Update(ctx, func(tx domain.Tx) error {
+		// A chunk that fails does not hold up the others.
+		chunkErr := store.Update(ctx, func(tx domain.Tx) error {
 			for _, id := range some {
-				var row Row
-				var old oldWords
-				found, err := tx.Get(t, domain.NodeOwner, id, &row)
-				if err == nil && found {
-					_, err = tx.Get(t, domain.NodeOwner, id, &old)
-					keep(&row, old)
-					err = errors.Join(err, tx.Put(t, domain.NodeOwner, id, row))
-				}
-				if err != nil {
+				if err := rewriteRow(tx, t, id, keep); err != nil {
 					return err
 				}
 			}
 			return nil
-		}))
+		})
+		err = errors.Join(err, chunkErr)
 	}
 	return err
+}
+
+func rewriteRow[Row any](tx domain.Tx, t table.Name, id string, keep func(*Row, oldWords)) error {
+	var row Row
+	found, err := tx.Get(t, domain.NodeOwner, id, &row)
+	if err != nil {
+		return err
+	}
+	if !found {
+		return nil
+	}
+	var old oldWords
+	if _, err := tx.Get(t, domain.NodeOwner, id, &old); err != nil {
+		return err
+	}
+	keep(&row, old)
+	return tx.Put(t, domain.NodeOwner, id, row)
 }

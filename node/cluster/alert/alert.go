@@ -158,7 +158,10 @@ func (s *Sender) Round(ctx context.Context) error {
 	for _, p := range people {
 		if to := s.address(p.Address); to != "" {
 			addresses[p.Actor.User] = to
-			err = errors.Join(err, s.tell(ctx, p, to), s.save(ctx))
+			// What was sent is saved even if a message failed, and the other people are still told.
+			tellErr := s.tell(ctx, p, to)
+			saveErr := s.save(ctx)
+			err = errors.Join(err, tellErr, saveErr)
 		}
 	}
 	s.tellAbsentAdmins(ctx, addresses)
@@ -172,7 +175,8 @@ func (s *Sender) Round(ctx context.Context) error {
 		return addresses[user] != f.To || domain.Since(s.cfg.Clock(), f.at) > failureShown
 	})
 	s.publish()
-	return errors.Join(err, s.save(ctx))
+	saveErr := s.save(ctx)
+	return errors.Join(err, saveErr)
 }
 
 // publish tells the monitor and the accounts how the round went.

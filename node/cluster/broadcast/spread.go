@@ -142,7 +142,10 @@ func (x *Exchange) look(ctx context.Context) (again bool, err error) {
 	if active, err := x.cfg.Prepare(ctx, view); !active || err != nil {
 		return false, err
 	}
-	err = errors.Join(x.pullAll(ctx, view), x.announce(ctx, view))
+	// This node announces what it has even if another could not be reached.
+	pullErr := x.pullAll(ctx, view)
+	announceErr := x.announce(ctx, view)
+	err = errors.Join(pullErr, announceErr)
 	if x.cfg.Download == nil {
 		return false, err
 	}
@@ -155,7 +158,9 @@ func (x *Exchange) announce(ctx context.Context, view View) error {
 	if notice == nil || bytes.Equal(notice, view.Notices[x.cfg.Self]) {
 		return err
 	}
-	return errors.Join(err, x.cfg.Members.Announce(x.cfg.Topic, notice))
+	// A notice that comes with an error is still announced.
+	announceErr := x.cfg.Members.Announce(x.cfg.Topic, notice)
+	return errors.Join(err, announceErr)
 }
 
 func (x *Exchange) pullAll(ctx context.Context, view View) (err error) {

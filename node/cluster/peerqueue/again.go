@@ -119,11 +119,14 @@ func (c *Courier) Watch(ctx context.Context) error {
 	receivers, err := c.receivers()
 	for _, to := range receivers {
 		if members[to] == "" && !c.isMember(to) {
-			err = errors.Join(err, c.endQueue(ctx, to))
+			// A failure for one balai does not hold up the others.
+			endErr := c.endQueue(ctx, to)
+			err = errors.Join(err, endErr)
 		}
 	}
 	for _, with := range slices.Sorted(maps.Keys(c.rounds)) {
-		err = errors.Join(err, c.work(ctx, with))
+		workErr := c.work(ctx, with)
+		err = errors.Join(err, workErr)
 	}
 	return err
 }
@@ -202,7 +205,9 @@ func (c *Courier) work(ctx context.Context, with domain.BalaiCode) (failed error
 func (c *Courier) endQueue(ctx context.Context, to domain.BalaiCode) error {
 	list, err := c.queueOf(to)
 	for _, q := range list {
-		err = errors.Join(err, c.finish(ctx, q, Gone))
+		// A message that fails does not hold up the others.
+		finishErr := c.finish(ctx, q, Gone)
+		err = errors.Join(err, finishErr)
 	}
 	return err
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"time"
 
 	"serasi/node/cluster/peer"
@@ -126,8 +125,10 @@ func (c *Courier) Sweep(ctx context.Context) error {
 	}
 	return c.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
 		for _, id := range old {
-			err = errors.Join(err, tx.Delete(table.CourierReceipts, domain.NodeOwner, id))
+			if err := tx.Delete(table.CourierReceipts, domain.NodeOwner, id); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }

@@ -78,22 +78,32 @@ func (c *Courier) send(tx domain.Tx, r disclosure.Release, m Message) error {
 	}
 	q := queued{Message: m, Row: row, ID: c.cfg.NewID(), Wire: m.ID, Ask: r.Question()}
 	q.At, err = c.keepTime(tx)
+	if err != nil {
+		return err
+	}
 	tx.After(func() { loop.Ring(c.wake) })
-	return errors.Join(
-		err,
-		tx.Put(table.CourierQueue, domain.NodeOwner, row, q),
-		tx.Put(table.CourierBodies, m.Owner, q.ID, json.RawMessage(body)),
-	)
+	if err := tx.Put(table.CourierQueue, domain.NodeOwner, row, q); err != nil {
+		return err
+	}
+	return tx.Put(table.CourierBodies, m.Owner, q.ID, json.RawMessage(body))
 }
 
 func dropReplaced(tx domain.Tx, m Message) error {
 	list, err := queuedFor(tx, m.To)
+	if err != nil {
+		return err
+	}
 	for _, q := range list {
 		if q.Kind == m.Kind && q.thing() == m.About {
-			err = errors.Join(err, tx.Delete(table.CourierQueue, domain.NodeOwner, q.Row), tx.Delete(table.CourierBodies, q.Owner, q.ID))
+			if err := tx.Delete(table.CourierQueue, domain.NodeOwner, q.Row); err != nil {
+				return err
+			}
+			if err := tx.Delete(table.CourierBodies, q.Owner, q.ID); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // nextRow returns an id behind all that waits for a balai. It counts, because a clock may
@@ -180,7 +190,9 @@ func (c *Courier) watchLoop(ctx context.Context, warn func(error)) {
 func (c *Courier) Deliver(ctx context.Context) error {
 	receivers, err := c.receivers()
 	for _, to := range receivers {
-		err = errors.Join(err, c.deliverTo(ctx, to))
+		// A balai that fails does not hold up the others.
+		deliverErr := c.deliverTo(ctx, to)
+		err = errors.Join(err, deliverErr)
 	}
 	return err
 }
@@ -335,13 +347,19 @@ func (c *Courier) noteDeferred(ctx context.Context, q queued) error {
 		}
 		if q.Stalled = !q.Deferred.IsZero(); !q.Stalled {
 			q.Deferred, err = c.keepTime(tx)
+			if err != nil {
+				return err
+			}
 		} else {
 			c.cfg.Log.Warn("another balai keeps putting a message off", "balai", q.To, "kind", q.Kind)
 			if stalled := c.handlers[q.Kind].Stalled; stalled != nil {
 				err = stalled(tx, q.Message)
+				if err != nil {
+					return err
+				}
 			}
 		}
-		return errors.Join(err, tx.Put(table.CourierQueue, domain.NodeOwner, q.Row, q))
+		return tx.Put(table.CourierQueue, domain.NodeOwner, q.Row, q)
 	})
 }
 

@@ -129,7 +129,11 @@ func WriteWhole(path string, mode os.FileMode, write func(*os.File) error) error
 	if err != nil {
 		return err
 	}
-	if err := errors.Join(write(f), f.Chmod(mode), f.Sync(), f.Close()); err != nil {
+	err = write(f)
+	if err == nil {
+		err = f.Chmod(mode)
+	}
+	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return errors.Join(err, os.Remove(next))
 	}
 	return durable.Rename(next, path)

@@ -181,7 +181,9 @@ func Read(tx domain.Tx, id domain.CaseID, tables ...table.Name) (c Care, err err
 			continue
 		}
 		list, failed := RecordsOf[json.RawMessage](tx, t, id)
-		err = errors.Join(err, failed, setMore(&c, t, list))
+		// The records that could be read are returned with the error.
+		setErr := setMore(&c, t, list)
+		err = errors.Join(err, failed, setErr)
 	}
 	return c, err
 }

@@ -193,8 +193,14 @@ func savePreview(r *domain.Reader, h header, list []*candidate, replaces string)
 		return h.save(r)
 	}
 	earlier, err := loadHeader(r, h.User, replaces)
+	if err != nil {
+		return err
+	}
 	if earlier.State == Previewed {
 		err = earlier.delete(r)
+		if err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, h.save(r))
+	return h.save(r)
 }

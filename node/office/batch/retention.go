@@ -1,7 +1,6 @@
 package batch
 
 import (
-	"cmp"
 	"context"
 	"time"
 
@@ -74,9 +73,14 @@ func (s *Service) isExpired(h header) bool {
 func (s *Service) sweep(ctx context.Context) error {
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		expired, err := stored.Where(tx, table.Batches, s.isExpired)
-		for _, h := range expired {
-			err = cmp.Or(err, h.delete(tx))
+		if err != nil {
+			return err
 		}
-		return err
+		for _, h := range expired {
+			if err := h.delete(tx); err != nil {
+				return err
+			}
+		}
+		return nil
 	})
 }

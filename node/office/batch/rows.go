@@ -1,7 +1,6 @@
 package batch
 
 import (
-	"cmp"
 	"fmt"
 	"time"
 
@@ -74,23 +73,33 @@ func (h header) items(tx domain.Tx) ([]item, error) {
 
 func (h header) delete(tx domain.Tx) error {
 	items, err := h.items(tx)
-	for _, it := range items {
-		err = cmp.Or(err, tx.Delete(table.BatchItems, domain.NodeOwner, it.key()))
+	if err != nil {
+		return err
 	}
-	return cmp.Or(err, tx.Delete(table.Batches, domain.NodeOwner, headerKey(h.User, h.ID)))
+	for _, it := range items {
+		if err := tx.Delete(table.BatchItems, domain.NodeOwner, it.key()); err != nil {
+			return err
+		}
+	}
+	return tx.Delete(table.Batches, domain.NodeOwner, headerKey(h.User, h.ID))
 }
 
 // endRun leaves out the cases that were not reached, and saves the batch in the next state.
 func (h header) endRun(tx domain.Tx, next State) error {
 	items, err := h.items(tx)
+	if err != nil {
+		return err
+	}
 	for _, it := range items {
 		if it.Outcome == Ready {
 			it.refuse(domain.Conflict.Because("the batch was stopped before this case"))
-			err = cmp.Or(err, it.save(tx))
+			if err := it.save(tx); err != nil {
+				return err
+			}
 		}
 	}
 	h.State, h.Input = next, nil
-	return cmp.Or(err, h.save(tx))
+	return h.save(tx)
 }
 
 // An item is one case of a batch.

@@ -114,7 +114,9 @@ func (s *Service) Run(ctx context.Context) {
 			return stored.Where(tx, table.Batches, func(h header) bool { return h.State.Busy() })
 		})
 		for _, h := range busy {
-			err = errors.Join(err, s.resume(ctx, h))
+			// A batch that fails does not hold up the others.
+			batchErr := s.resume(ctx, h)
+			err = errors.Join(err, batchErr)
 		}
 		if err != nil && ctx.Err() == nil {
 			s.cfg.Log.Warn("a batch is interrupted and will be tried again", "err", err)

@@ -2,7 +2,6 @@ package caselist
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -71,7 +70,10 @@ func (s *Service) Export(
 			return err
 		}
 		for _, c := range cases {
-			if err := cmp.Or(ctx.Err(), w.addCase(r, c)); err != nil {
+			if err := ctx.Err(); err != nil {
+				return err
+			}
+			if err := w.addCase(r, c); err != nil {
 				return err
 			}
 		}

@@ -3,7 +3,6 @@ package circular
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -102,22 +101,35 @@ func (s *Service) take(tx domain.Tx, c officers, file []byte, more ...signed) (l
 	next := was.with(c, s.cfg.Clock().UTC(), more...)
 	if sum := broadcast.Checksum(file); file != nil && next.hasFile(sum) {
 		err = tx.Put(table.CircularFiles, domain.NodeOwner, sum, file)
+		if err != nil {
+			return nil, err
+		}
 	}
 	for _, e := range was {
 		if _, stays := next.find(e.text.ID()); !stays {
-			err = errors.Join(err, tx.Delete(table.Circulars, domain.NodeOwner, e.text.ID()))
+			if err := tx.Delete(table.Circulars, domain.NodeOwner, e.text.ID()); err != nil {
+				return nil, err
+			}
 		}
 		if !next.hasFile(e.text.Checksum) {
-			err = errors.Join(err, tx.Delete(table.CircularFiles, domain.NodeOwner, e.text.Checksum))
+			if err := tx.Delete(table.CircularFiles, domain.NodeOwner, e.text.Checksum); err != nil {
+				return nil, err
+			}
 		}
 	}
-	err = errors.Join(err, s.revertWithdrawn(tx, next))
+	if err := s.revertWithdrawn(tx, next); err != nil {
+		return nil, err
+	}
 	for i := range next {
-		err = errors.Join(err, s.carryOut(tx, &next[i], next.isNewest(next[i])))
-		err = errors.Join(err, tx.Put(table.Circulars, domain.NodeOwner, next[i].text.ID(), next[i]))
+		if err := s.carryOut(tx, &next[i], next.isNewest(next[i])); err != nil {
+			return nil, err
+		}
+		if err := tx.Put(table.Circulars, domain.NodeOwner, next[i].text.ID(), next[i]); err != nil {
+			return nil, err
+		}
 	}
 	tx.After(s.exchange.Ring)
-	return next, err
+	return next, nil
 }
 
 // carryOut puts a published circular into use and tells the head, each once. What only a later program can read
@@ -138,6 +150,9 @@ func (s *Service) carryOut(tx domain.Tx, e *entry, newest bool) error {
 		return err
 	}
 	users, err := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
+	if err != nil {
+		return err
+	}
 	var heads []domain.UserID
 	for _, u := range users {
 		if !u.Disabled && slices.Contains(u.Roles, domain.Head) {
@@ -145,7 +160,7 @@ func (s *Service) carryOut(tx domain.Tx, e *entry, newest bool) error {
 		}
 	}
 	e.Told = true
-	return cmp.Or(err, s.cfg.Tell(tx, access.Notice{Kind: access.NoticeCircular, About: e.text.ID(), By: e.text.Title}, heads...))
+	return s.cfg.Tell(tx, access.Notice{Kind: access.NoticeCircular, About: e.text.ID(), By: e.text.Title}, heads...)
 }
 
 // The states of a circular at one node.

@@ -1,8 +1,6 @@
 package frontdesk
 
 import (
-	"cmp"
-	"errors"
 	"strings"
 
 	"serasi/node/domain"
@@ -17,11 +15,17 @@ func (svc *Service) issueOnce(tx domain.Tx, by domain.Actor, t *Ticket, desk Des
 		return svc.issue(tx, by, t, desk, row)
 	}
 	held, said, err := svc.heldToday(tx, row)
-	if err != nil || held.ID == "" {
-		return cmp.Or(err, svc.issue(tx, by, t, desk, row))
+	if err != nil {
+		return err
+	}
+	if held.ID == "" {
+		return svc.issue(tx, by, t, desk, row)
 	}
 	if held.State == Left {
 		err = undoMiss(tx, &held)
+		if err != nil {
+			return err
+		}
 		held.enqueue(desk, svc.now())
 	}
 	if held.Priority = held.Priority || t.Priority; t.Urgency.Rank() < held.Urgency.Rank() {
@@ -29,7 +33,10 @@ func (svc *Service) issueOnce(tx domain.Tx, by domain.Actor, t *Ticket, desk Des
 	}
 	said.Need, said.Alert = addLine(said.Need, row.Need), addLine(said.Alert, row.Alert)
 	*t = held
-	return errors.Join(err, saveTicket(tx, held), saveVisitor(tx, held.ID, said))
+	if err := saveTicket(tx, held); err != nil {
+		return err
+	}
+	return saveVisitor(tx, held.ID, said)
 }
 
 // heldToday returns the ticket of the same case or request as row, if it can still be called.

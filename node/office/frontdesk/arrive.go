@@ -3,7 +3,6 @@ package frontdesk
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -81,7 +80,10 @@ func (svc *Service) Arrive(ctx context.Context, by domain.Actor, a Arrival) (t T
 	if !goesOn && (a.Urgency == domain.Within24h || len(a.Secrecy) > 0) {
 		_, err = svc.openCase(ctx, by, t, row, a.Secrecy, func(tx domain.Tx, opened domain.CaseID) error {
 			inCase, err := svc.moveIntoCase(tx, by, row, opened)
-			return errors.Join(err, svc.issueWithLine(tx, by, &t, desk, inCase))
+			if err != nil {
+				return err
+			}
+			return svc.issueWithLine(tx, by, &t, desk, inCase)
 		})
 		return t, err
 	}
@@ -155,12 +157,21 @@ func (svc *Service) issue(tx domain.Tx, by domain.Actor, t *Ticket, desk Desk, r
 		t.Called, t.CalledBy = t.Came, by.User
 	default:
 		err = svc.finish(tx, t, t.State)
+		if err != nil {
+			return err
+		}
 	}
 	figures := []string{visitsFigure}
 	if row.Request == "" { // a request from home is counted by its own room
 		figures = append(figures, desk.Bidang.AskedFigure())
 	}
-	return errors.Join(err, saveTicket(tx, *t), saveVisitor(tx, t.ID, row), care.CountInMonth(tx, t.Day, 1, figures...))
+	if err := saveTicket(tx, *t); err != nil {
+		return err
+	}
+	if err := saveVisitor(tx, t.ID, row); err != nil {
+		return err
+	}
+	return care.CountInMonth(tx, t.Day, 1, figures...)
 }
 
 // nextNumber follows the stored tickets, so a clock that is set back a day repeats no number.

@@ -3,7 +3,6 @@ package frontdesk
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 	"strconv"
 	"strings"
@@ -89,7 +88,10 @@ func countEnd(tx domain.Tx, t Ticket, n int) error {
 	if t.State == Referred {
 		figures = append(figures, desk.Bidang.ReferredFigure())
 	}
-	return errors.Join(put(tx, table.DeskMonths, id, m), care.CountInMonth(tx, t.Day, n, figures...))
+	if err := put(tx, table.DeskMonths, id, m); err != nil {
+		return err
+	}
+	return care.CountInMonth(tx, t.Day, n, figures...)
 }
 
 // Month returns the sums of each desk at which a visit of a month, such as 2026-11, has ended.

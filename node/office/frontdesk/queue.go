@@ -99,7 +99,13 @@ func (svc *Service) Call(ctx context.Context, by domain.Actor, id TicketID) (Tic
 
 func (svc *Service) call(tx domain.Tx, by domain.Actor, t *Ticket) error {
 	desk, err := deskOf(tx, *t)
-	if err := cmp.Or(err, svc.checkIsOfToday(*t), undoMiss(tx, t)); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := svc.checkIsOfToday(*t); err != nil {
+		return err
+	}
+	if err := undoMiss(tx, t); err != nil {
 		return err
 	}
 	if t.State == Waiting {

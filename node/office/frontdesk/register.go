@@ -88,8 +88,14 @@ func (svc *Service) link(tx domain.Tx, by domain.Actor, id TicketID, c domain.Ca
 	}
 	if t.HasCase, t.FollowUp = true, false; t.State == Called {
 		err = svc.finish(tx, &t, Registered)
+		if err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, saveVisitor(tx, id, row), saveTicket(tx, t))
+	if err := saveVisitor(tx, id, row); err != nil {
+		return err
+	}
+	return saveTicket(tx, t)
 }
 
 // moveIntoCase notes in a case what a registration has no field for, and returns what stays of row.

@@ -1,9 +1,7 @@
 package frontdesk
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"regexp"
 	"time"
@@ -165,7 +163,10 @@ func (svc *Service) End(ctx context.Context, by domain.Actor, id TicketID, e Tic
 			return domain.Faulty(domain.Fault{Field: "answer", Words: "is missing"})
 		}
 		row.Answer, row.To, row.EndedBy = e.Answer, e.To, by.User
-		if err := cmp.Or(undoMiss(tx, t), svc.finish(tx, t, e.State)); err != nil {
+		if err := undoMiss(tx, t); err != nil {
+			return err
+		}
+		if err := svc.finish(tx, t, e.State); err != nil {
 			return err
 		}
 		t.FollowUp = e.State == Left && !again && t.Urgency != domain.NotUrgent
@@ -174,7 +175,13 @@ func (svc *Service) End(ctx context.Context, by domain.Actor, id TicketID, e Tic
 				return err
 			}
 		}
-		return errors.Join(svc.noteInCase(tx, by, row), svc.answerRequest(tx, by, *t, row), saveVisitor(tx, id, row))
+		if err := svc.noteInCase(tx, by, row); err != nil {
+			return err
+		}
+		if err := svc.answerRequest(tx, by, *t, row); err != nil {
+			return err
+		}
+		return saveVisitor(tx, id, row)
 	})
 }
 
@@ -201,7 +208,10 @@ func undoMiss(tx domain.Tx, t *Ticket) error {
 func (svc *Service) Move(ctx context.Context, by domain.Actor, id TicketID, desk string) (Ticket, error) {
 	return svc.changeOpenTicket(ctx, by, id, func(tx *domain.Reader, t *Ticket) error {
 		d, err := openDesk(tx, desk)
-		if err := cmp.Or(err, undoMiss(tx, t)); err != nil {
+		if err != nil {
+			return err
+		}
+		if err := undoMiss(tx, t); err != nil {
 			return err
 		}
 		t.enqueue(d, svc.now())

@@ -2,7 +2,6 @@ package frontdesk
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
@@ -124,9 +123,11 @@ func (svc *Service) Sweep(ctx context.Context) error {
 	}
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
 		for _, t := range old {
-			err = errors.Join(err, tx.Delete(table.Tickets, domain.NodeOwner, string(t.ID)))
+			if err := tx.Delete(table.Tickets, domain.NodeOwner, string(t.ID)); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }
 

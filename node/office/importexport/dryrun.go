@@ -306,12 +306,17 @@ func (d *dryRun) findCase(tx domain.Tx, r *rowReader) (domain.CaseID, error) {
 		r.fault("%s", words)
 		return "", nil
 	}
-	return c.ID, cmp.Or(err,
-		noteKeys(d, tx, table.Documents, c.ID, func(x domain.Document) []string { return []string{string(c.ID) + x.Digest} }),
-		noteKeys(d, tx, table.Plans, c.ID, func(p care.Record[care.Plan]) (keys []string) {
-			for _, g := range p.Data.Goals {
-				keys = append(keys, goalKey(c.ID, g))
-			}
-			return keys
-		}))
+	if err != nil {
+		return c.ID, err
+	}
+	keysOf := func(x domain.Document) []string { return []string{string(c.ID) + x.Digest} }
+	if err := noteKeys(d, tx, table.Documents, c.ID, keysOf); err != nil {
+		return c.ID, err
+	}
+	return c.ID, noteKeys(d, tx, table.Plans, c.ID, func(p care.Record[care.Plan]) (keys []string) {
+		for _, g := range p.Data.Goals {
+			keys = append(keys, goalKey(c.ID, g))
+		}
+		return keys
+	})
 }

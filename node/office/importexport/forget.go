@@ -88,5 +88,11 @@ func (svc *Service) eraseRow(tx domain.Tx, erased feature.Who, found feature.Row
 		u.count(gone, 1)
 	}
 	u.Words = slices.DeleteFunc(u.Words, func(w WordMeaning) bool { return w.Code == "" }) // they quote cells
-	return errors.Join(putRow(tx, id, gone), dropFile(tx, id, r), svc.save(tx, &u))
+	if err := putRow(tx, id, gone); err != nil {
+		return err
+	}
+	if err := dropFile(tx, id, r); err != nil {
+		return err
+	}
+	return svc.save(tx, &u)
 }

@@ -2,7 +2,6 @@ package importexport
 
 import (
 	"archive/zip"
-	"cmp"
 	"encoding/xml"
 	"hash/crc32"
 	"io"
@@ -72,6 +71,9 @@ func writeODS(w io.Writer, s report.Worksheet) error {
 		return err
 	}
 	_, err = io.WriteString(first, odsMedia)
+	if err != nil {
+		return err
+	}
 	add := func(name, content string) error {
 		part, err := z.Create(name)
 		if err == nil {
@@ -79,5 +81,11 @@ func writeODS(w io.Writer, s report.Worksheet) error {
 		}
 		return err
 	}
-	return cmp.Or(err, add("META-INF/manifest.xml", odsManifest), add("content.xml", odsBegin+rows+odsEnd), z.Close())
+	if err := add("META-INF/manifest.xml", odsManifest); err != nil {
+		return err
+	}
+	if err := add("content.xml", odsBegin+rows+odsEnd); err != nil {
+		return err
+	}
+	return z.Close()
 }

@@ -279,7 +279,8 @@ func (svc *Service) enterOutcomes(tx domain.Tx, by domain.Actor, all []caseload.
 	for _, o := range all {
 		number, receipt, err := svc.cfg.Cases.EnterOutcome(tx, by, domain.AddToCase, r.For, o)
 		if err != nil {
-			return errors.Join(err, svc.withdrawOutcomes(tx, by, *r))
+			withdrawErr := svc.withdrawOutcomes(tx, by, *r)
+			return errors.Join(err, withdrawErr)
 		}
 		r.Number, r.Made = number, append(r.Made, receipt...)
 	}

@@ -106,7 +106,8 @@ func (svc *Service) Upload(ctx context.Context, by domain.Actor, kind, name stri
 		})
 	}
 	if err != nil {
-		return Upload{}, errors.Join(err, svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID)))
+		shredErr := svc.cfg.Shred(context.WithoutCancel(ctx), string(u.ID))
+		return Upload{}, errors.Join(err, shredErr)
 	}
 	return u, nil
 }

@@ -62,7 +62,10 @@ func (s openRequests) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 			return err
 		}
 		m := peerqueue.Message{To: r.From, Kind: kindCheck, About: t.ID, Ref: t.ID, Body: check{r.Ref, r.Changes}}
-		return cmp.Or(s.post.Send(tx, disclosure.NothingOfAPerson(), m), s.relayAgain(r))
+		if err := s.post.Send(tx, disclosure.NothingOfAPerson(), m); err != nil {
+			return err
+		}
+		return s.relayAgain(r)
 	})
 }
 
@@ -96,8 +99,11 @@ func (s *Service) markUnheard(r *record) (err error) {
 	}
 	if r.Unheard = true; r.Answered.IsZero() && r.To == "" {
 		err = r.waitAtLatest(s.cfg.Now())
+		if err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, r.save())
+	return r.save()
 }
 
 // receiveAgain takes a request that is here already. It waits for staff again only if it brings
@@ -110,14 +116,26 @@ func (s *Service) receiveAgain(r *record, in passed) (err error) {
 	r.merge(in)
 	if r.Withdrawn && !before.Withdrawn {
 		err = s.cancelAppointments(r)
+		if err != nil {
+			return err
+		}
 	}
 	if r.Unanswered != before.Unanswered || r.Withdrawn != before.Withdrawn || r.ComesTo != before.ComesTo {
-		return cmp.Or(err, s.announceChange(r), r.save(), s.relayAgain(r))
+		if err := s.announceChange(r); err != nil {
+			return err
+		}
+		if err := r.save(); err != nil {
+			return err
+		}
+		return s.relayAgain(r)
 	}
 	if r.Changes != before.Changes || r.Unnamed != before.Unnamed || before.Unheard {
 		err = r.save()
+		if err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, s.relayAgain(r))
+	return s.relayAgain(r)
 }
 
 func (s *Service) receiveCheck(tx domain.Tx, from domain.BalaiCode, in check) error {

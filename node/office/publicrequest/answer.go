@@ -62,8 +62,14 @@ func (s *Service) issue(
 	code := codeFrom(rand.Text())
 	err = s.cfg.Write(ctx, by, access.AnswerRequests, "request code", func(tx *domain.Reader) error {
 		r, err := s.begin(tx, code, in)
+		if err != nil {
+			return err
+		}
 		out = IssuedCode{r.ID, r.ID.Number(), spell(code)}
-		return cmp.Or(err, also(tx, r), r.save())
+		if err := also(tx, r); err != nil {
+			return err
+		}
+		return r.save()
 	})
 	return stored.UnlessFailed(out, err)
 }
@@ -90,7 +96,12 @@ func (s *Service) Reply(ctx context.Context, by domain.Actor, id ID, version uin
 	var doubts []domain.Warning
 	out, err := s.change(ctx, by, id, version, "request reply", func(_ *domain.Reader, r *record) (err error) {
 		if err = domain.Faulty(f...); err == nil && (in.Text != "" || a.Day != "") {
-			err = cmp.Or(s.addReply(r, in.Text), s.fileInCase(r, by))
+			if err := s.addReply(r, in.Text); err != nil {
+				return err
+			}
+			if err := s.fileInCase(r, by); err != nil {
+				return err
+			}
 		}
 		switch {
 		case err != nil:
@@ -98,7 +109,12 @@ func (s *Service) Reply(ctx context.Context, by domain.Actor, id ID, version uin
 		case a.Day != "":
 			doubts, err = s.appoint(r, a, in.Strict)
 		case in.Cancel && r.Answered.IsZero():
-			err = cmp.Or(r.callOff(), r.waitAtLatest(s.cfg.Now()))
+			if err := r.callOff(); err != nil {
+				return err
+			}
+			if err := r.waitAtLatest(s.cfg.Now()); err != nil {
+				return err
+			}
 		case in.Cancel:
 			err = r.callOff()
 		}
@@ -112,12 +128,17 @@ func (s *Service) Reply(ctx context.Context, by domain.Actor, id ID, version uin
 
 func (s *Service) appoint(r *record, a Appointment, strict bool) ([]domain.Warning, error) {
 	doubts, err := r.doubtsAbout(a)
-	if err == nil && strict && doubts != nil {
+	if err != nil {
+		return nil, err
+	}
+	if strict && doubts != nil {
 		return nil, Doubted{doubts}
 	}
-	err = cmp.Or(err, r.hold(a))
+	if err := r.hold(a); err != nil {
+		return nil, err
+	}
 	r.MeetsOfCase = r.Case != ""
-	return doubts, cmp.Or(err, r.waitFrom(a.In(s.cfg.Zone)))
+	return doubts, r.waitFrom(a.In(s.cfg.Zone))
 }
 
 // maxAhead is how many days an appointment may keep a request off everybody's page.
@@ -166,33 +187,57 @@ func (s *Service) Close(ctx context.Context, by domain.Actor, id ID, version uin
 		if f != nil {
 			return domain.Faulty(f...)
 		}
-		err := cmp.Or(s.joinKnown(tx, r, by, in.Known), s.showOutcome(r, in))
-		if in.Answer != "" {
-			err = cmp.Or(err, s.addReply(r, in.Answer))
-		}
-		if in.Cancel {
-			err = cmp.Or(err, r.callOff())
-		}
-		switch {
-		case newComplaint:
-			r.Counted = true
-			err = cmp.Or(err, report.FileAnswered(r.tx, by.User, id.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.cfg.Now()))
-		case in.Outcome == Spam:
-			err = cmp.Or(err, r.hold(Appointment{}))
-			r.Invited, r.Unfiled, r.SaidUnfiled = false, 0, false
-		}
-		r.Bidang = cmp.Or(in.Bidang, r.Bidang)
-		if err != nil {
+		if err := s.joinKnown(tx, r, by, in.Known); err != nil {
 			return err
 		}
-		if err := cmp.Or(s.fileInCase(r, by), s.finish(r, in.Outcome)); err != nil || in.Known == "" {
+		if err := s.showOutcome(r, in); err != nil {
+			return err
+		}
+		if err := s.applyEnding(r, by, in, newComplaint); err != nil {
+			return err
+		}
+		r.Bidang = cmp.Or(in.Bidang, r.Bidang)
+		if err := s.fileInCase(r, by); err != nil {
+			return err
+		}
+		if err := s.finish(r, in.Outcome); err != nil || in.Known == "" {
 			return err
 		}
 		if r.Introduced = in.Outcome == Spam; r.Introduced { // nobody is asked about its sender, later neither
 			return nil
 		}
-		return cmp.Or(s.introduce(r, by), s.waitForLead(r, by))
+		if err := s.introduce(r, by); err != nil {
+			return err
+		}
+		return s.waitForLead(r, by)
 	})
+}
+
+// applyEnding writes the last answer and calls off the appointment, as far as in asks for it. It counts a new complaint.
+func (s *Service) applyEnding(r *record, by domain.Actor, in RequestEnding, newComplaint bool) error {
+	if in.Answer != "" {
+		if err := s.addReply(r, in.Answer); err != nil {
+			return err
+		}
+	}
+	if in.Cancel {
+		if err := r.callOff(); err != nil {
+			return err
+		}
+	}
+	switch {
+	case newComplaint:
+		r.Counted = true
+		if err := report.FileAnswered(r.tx, by.User, r.ID.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.cfg.Now()); err != nil {
+			return err
+		}
+	case in.Outcome == Spam:
+		if err := r.hold(Appointment{}); err != nil {
+			return err
+		}
+		r.Invited, r.Unfiled, r.SaidUnfiled = false, 0, false
+	}
+	return nil
 }
 
 // joinKnown ties r to a case that by may read. Any other case is refused like one that does not exist.

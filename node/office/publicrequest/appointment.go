@@ -98,7 +98,13 @@ func (s *Service) SetHours(ctx context.Context, by domain.Actor, h BookingHours)
 	h = BookingHours{Times: h.Times, Places: h.Places}
 	err := s.cfg.Write(ctx, by, domain.SetUp, "booking hours", func(tx *domain.Reader) error {
 		was, err := hoursOf(tx)
-		if err := cmp.Or(err, domain.Faulty(f...), tx.Put(table.Settings, domain.NodeOwner, hoursRow, h)); err != nil {
+		if err != nil {
+			return err
+		}
+		if err := domain.Faulty(f...); err != nil {
+			return err
+		}
+		if err := tx.Put(table.Settings, domain.NodeOwner, hoursRow, h); err != nil {
 			return err
 		}
 		booked, err := s.bookedAhead(tx, func(a Appointment) bool { return h.Removes(was, a) })
@@ -158,16 +164,20 @@ func (r *record) hold(next Appointment) error {
 			continue
 		}
 		ids, err := holdersOf(r.tx, a)
+		if err != nil {
+			return err
+		}
 		if ids = slices.DeleteFunc(ids, func(id ID) bool { return id == r.ID }); a == next {
 			ids = append(ids, r.ID)
 		}
 		if len(ids) > 0 {
-			err = cmp.Or(err, r.tx.Put(table.Appointments, domain.NodeOwner, a.Key(), ids))
+			if err := r.tx.Put(table.Appointments, domain.NodeOwner, a.Key(), ids); err != nil {
+				return err
+			}
 		} else {
-			err = cmp.Or(err, r.tx.Delete(table.Appointments, domain.NodeOwner, a.Key()))
-		}
-		if err != nil {
-			return err
+			if err := r.tx.Delete(table.Appointments, domain.NodeOwner, a.Key()); err != nil {
+				return err
+			}
 		}
 	}
 	r.Appointment, r.MeetsOfCase, r.Cancelled, r.ToCall = next, false, Appointment{}, false
@@ -210,5 +220,8 @@ func (s *Service) CameIn(tx *domain.Reader, by domain.Actor, id ID, opened domai
 		return err
 	}
 	r.Case = cmp.Or(r.Case, opened)
-	return cmp.Or(s.finish(r, Served), r.save())
+	if err := s.finish(r, Served); err != nil {
+		return err
+	}
+	return r.save()
 }

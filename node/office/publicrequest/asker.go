@@ -52,7 +52,16 @@ func (s *Service) Ask(ctx context.Context, address, nonce string, in Submission)
 			return err
 		}
 		r, err := s.begin(tx, code, in)
-		return cmp.Or(err, r.admit(senderAt(secret, address)), r.save(), s.recordAsker(r, "public asks"))
+		if err != nil {
+			return err
+		}
+		if err := r.admit(senderAt(secret, address)); err != nil {
+			return err
+		}
+		if err := r.save(); err != nil {
+			return err
+		}
+		return s.recordAsker(r, "public asks")
 	})
 	return stored.UnlessFailed(code, err)
 }
@@ -63,7 +72,13 @@ func (s *Service) begin(tx domain.Tx, code string, in Submission) (*record, erro
 	r.Card = Card{ID: ID(hexDigest(rand.Text())), Complaint: in.Complaint, At: s.cfg.Now()}
 	r.CodeHash, r.Said = hexDigest(code), in
 	r.NoContact = in.Reach == ""
-	return r, cmp.Or(feature.CheckIntake(tx), r.waitFrom(r.At), tx.Put(table.RequestCodes, domain.NodeOwner, r.CodeHash, r.ID))
+	if err := feature.CheckIntake(tx); err != nil {
+		return r, err
+	}
+	if err := r.waitFrom(r.At); err != nil {
+		return r, err
+	}
+	return r, tx.Put(table.RequestCodes, domain.NodeOwner, r.CodeHash, r.ID)
 }
 
 func (s *Service) recordAsker(r *record, act domain.Action) error {
@@ -175,7 +190,10 @@ func (s *Service) changeByCode(ctx context.Context, code string, change func(*re
 		if r.Changes++; r.Changes > maxChanges && withdrawn == r.Withdrawn {
 			return errTooManyChanges
 		}
-		return cmp.Or(s.announceChange(r), r.save())
+		if err := s.announceChange(r); err != nil {
+			return err
+		}
+		return r.save()
 	})
 }
 
@@ -206,7 +224,10 @@ func (s *Service) addWords(r *record, text string) error {
 // Withdraw deletes nothing. Staff must see the withdrawal first, because it may have been forced.
 func (s *Service) Withdraw(ctx context.Context, code string) error {
 	return s.changeByCode(ctx, code, func(r *record) error {
-		return cmp.Or(s.withdraw(r), s.recordAsker(r, "public withdraws"))
+		if err := s.withdraw(r); err != nil {
+			return err
+		}
+		return s.recordAsker(r, "public withdraws")
 	})
 }
 

@@ -1,7 +1,6 @@
 package publicrequest
 
 import (
-	"cmp"
 	"slices"
 
 	"serasi/node/domain"
@@ -54,12 +53,17 @@ func (s *Service) bookedAhead(tx domain.Tx, closed func(Appointment) bool) (book
 // each request also waits for staff to ring up.
 func (s *Service) cancelAll(booked []*record) error {
 	for _, r := range booked {
-		err := cmp.Or(r.callOff(), r.waitAtLatest(s.cfg.Now()))
+		if err := r.callOff(); err != nil {
+			return err
+		}
+		if err := r.waitAtLatest(s.cfg.Now()); err != nil {
+			return err
+		}
 		if at := r.Cancelled.In(s.cfg.Zone); at.Before(r.Due) {
 			r.Due = at
 		}
 		r.ToCall = true
-		if err := cmp.Or(err, r.save()); err != nil {
+		if err := r.save(); err != nil {
 			return err
 		}
 	}

@@ -53,16 +53,7 @@ func (s *Service) OpenCase(
 			return err
 		}
 		err = r.takeStep(version, func() error {
-			if r.Complaint || r.Case != "" {
-				return errNotMovable
-			}
-			r.Case, r.AgreedBy, r.AgreedHow, r.Bidang = opened[0].Case.ID, "", "", cmp.Or(in.Bidang, r.Bidang)
-			r.Unfiled, r.SaidUnfiled = 0, false
-			err := cmp.Or(s.takeBack(r), s.cfg.Cases.AddFirstNote(tx, opened[0].Case, r.asNote()), s.introduce(r, by), s.finish(r, BecameCase))
-			if err != nil || in.Consent == (NewsConsent{}) {
-				return err
-			}
-			return s.addConsent(r, by, in.Consent)
+			return s.linkToCase(r, by, opened[0].Case, in)
 		})
 		if err != nil {
 			return err
@@ -70,13 +61,41 @@ func (s *Service) OpenCase(
 		line := by.Did(access.AnswerRequests, "request became case")
 		line.Why, line.Case = id.Number(), r.Case
 		opened[0].Case, err = domain.CaseOf(tx, r.Case) // a consent has changed its version
-		return cmp.Or(err, s.cfg.Record(tx, line))
+		if err != nil {
+			return err
+		}
+		return s.cfg.Record(tx, line)
 	}
 	opened, err := s.cfg.Cases.Forms().RegisterWith(ctx, by, in.registration(seen.Said), link)
 	if err != nil {
 		return none, err
 	}
 	return opened[0], nil
+}
+
+// linkToCase ends a request because the case c was opened from it.
+func (s *Service) linkToCase(r *record, by domain.Actor, c domain.Case, in CaseFromRequest) error {
+	if r.Complaint || r.Case != "" {
+		return errNotMovable
+	}
+	r.Case, r.AgreedBy, r.AgreedHow, r.Bidang = c.ID, "", "", cmp.Or(in.Bidang, r.Bidang)
+	r.Unfiled, r.SaidUnfiled = 0, false
+	if err := s.takeBack(r); err != nil {
+		return err
+	}
+	if err := s.cfg.Cases.AddFirstNote(r.tx, c, r.asNote()); err != nil {
+		return err
+	}
+	if err := s.introduce(r, by); err != nil {
+		return err
+	}
+	if err := s.finish(r, BecameCase); err != nil {
+		return err
+	}
+	if in.Consent == (NewsConsent{}) {
+		return nil
+	}
+	return s.addConsent(r, by, in.Consent)
 }
 
 func (in CaseFromRequest) registration(said Submission) caseload.Registration {
@@ -205,6 +224,12 @@ func (s *Service) GiveCode(ctx context.Context, by domain.Actor, id domain.CaseI
 			return err
 		}
 		tx.Line.Case, tx.Line.Person = "", "" // the line of the consent names them
-		return cmp.Or(s.introduce(r, by), s.addConsent(r, by, in.NewsConsent), s.finish(r, BecameCase))
+		if err := s.introduce(r, by); err != nil {
+			return err
+		}
+		if err := s.addConsent(r, by, in.NewsConsent); err != nil {
+			return err
+		}
+		return s.finish(r, BecameCase)
 	})
 }

@@ -1,9 +1,7 @@
 package publicrequest
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/cases/caseload"
@@ -58,7 +56,7 @@ func (s *Service) introduceEarlierAskers(ctx context.Context) error {
 	}
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
 		for _, c := range cards {
-			err = errors.Join(err, withRequest(tx, string(c.ID), func(r *record) (err error) {
+			if err := withRequest(tx, string(c.ID), func(r *record) (err error) {
 				if r.Case == "" || r.Introduced {
 					return nil
 				}
@@ -66,10 +64,15 @@ func (s *Service) introduceEarlierAskers(ctx context.Context) error {
 					return err
 				}
 				// The version stays: staff who have the request open have missed nothing.
-				return cmp.Or(err, tx.Put(table.RequestCards, domain.NodeOwner, string(r.ID), r.storedCard))
-			}))
+				if err != nil {
+					return err
+				}
+				return tx.Put(table.RequestCards, domain.NodeOwner, string(r.ID), r.storedCard)
+			}); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }
 
@@ -82,18 +85,26 @@ func (s *Service) GiveCodeTo(ctx context.Context, by domain.Actor, id domain.Cas
 		if _, err := tx.Case(domain.WriteCase, id); err != nil {
 			return err
 		}
+		if err := access.NotSuspended(tx); err != nil {
+			return err
+		}
 		to, earlier, err := s.cfg.Cases.HandCode(tx, by, id, who, string(r.ID))
-		if err := cmp.Or(access.NotSuspended(tx), err); err != nil {
+		if err != nil {
 			return err
 		}
 		for _, old := range earlier {
-			err = cmp.Or(err, withRequest(tx, old, func(r *record) error {
+			if err := withRequest(tx, old, func(r *record) error {
 				r.Replaced = true
 				return r.save()
-			}))
+			}); err != nil {
+				return err
+			}
 		}
 		r.Case, r.Counted, r.Introduced, r.Holder, r.Said.Asker = id, true, true, to.Key, to.Name
 		r.NoContact = false // the holder was not asked for one
-		return cmp.Or(err, caseload.IndexSenderNumber(tx, id, r.ID.Number()), s.finish(r, BecameCase))
+		if err := caseload.IndexSenderNumber(tx, id, r.ID.Number()); err != nil {
+			return err
+		}
+		return s.finish(r, BecameCase)
 	})
 }

@@ -21,14 +21,25 @@ func (s *Service) answerDeath(tx domain.Tx, d feature.Death) error {
 		booked = append(booked, ids...)
 		return true, err
 	})
+	if err != nil {
+		return err
+	}
 	for _, id := range booked {
 		switch r, failed := load(tx, id); {
 		case errors.Is(failed, errNoRequest):
 		case failed != nil:
-			err = errors.Join(err, failed)
+			return failed
 		case r.Case == d.Case.ID:
-			err = errors.Join(err, r.callOff(), s.sendRecall(r, r.TakenFrom, false), r.save())
+			if err := r.callOff(); err != nil {
+				return err
+			}
+			if err := s.sendRecall(r, r.TakenFrom, false); err != nil {
+				return err
+			}
+			if err := r.save(); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }

@@ -73,8 +73,11 @@ func (r *record) admit(from sender) error {
 		r.Network = hexDigest(from.Network, strconv.FormatBool(r.Complaint))
 	}
 	alike, err := loadOf(r.tx, r.Network)
+	if err != nil {
+		return err
+	}
 	r.Crowded = r.Crowded || alike >= bookingsPerNetwork
-	return cmp.Or(err, r.addLoad(1))
+	return r.addLoad(1)
 }
 
 func loadOf(tx domain.Tx, network string) (n int, err error) {
@@ -91,13 +94,17 @@ func (r *record) addLoad(change int) error {
 			continue
 		}
 		n, err := loadOf(tx, row)
-		if n += change; n > 0 {
-			err = cmp.Or(err, tx.Put(table.RequestLoads, domain.NodeOwner, row, n))
-		} else {
-			err = cmp.Or(err, tx.Delete(table.RequestLoads, domain.NodeOwner, row))
-		}
 		if err != nil {
 			return err
+		}
+		if n += change; n > 0 {
+			if err := tx.Put(table.RequestLoads, domain.NodeOwner, row, n); err != nil {
+				return err
+			}
+		} else {
+			if err := tx.Delete(table.RequestLoads, domain.NodeOwner, row); err != nil {
+				return err
+			}
 		}
 	}
 	return nil

@@ -94,7 +94,7 @@ type RequestPassing struct {
 func (s *Service) Pass(ctx context.Context, by domain.Actor, id ID, version uint64, in RequestPassing) (PublicRequest, error) {
 	var f domain.Checker
 	in.Bidang.Check(&f)
-	all, err := s.cfg.Directory(ctx, by)
+	all, directoryErr := s.cfg.Directory(ctx, by)
 	return s.change(ctx, by, id, version, "request passed", func(_ *domain.Reader, r *record) error {
 		if r.Complaint || r.Case != "" {
 			return errNotMovable
@@ -102,18 +102,42 @@ func (s *Service) Pass(ctx context.Context, by domain.Actor, id ID, version uint
 		if r.Recalled {
 			return domain.Conflict.Because("this referral was answered or withdrawn already")
 		}
+		if directoryErr != nil {
+			return directoryErr
+		}
 		if in.To != r.To { // else it is a reminder, which leaves the appointment there
-			err = cmp.Or(err, s.sendRecall(r, r.To, false), s.releaseTakenFrom(r))
+			if err := s.sendRecall(r, r.To, false); err != nil {
+				return err
+			}
+			if err := s.releaseTakenFrom(r); err != nil {
+				return err
+			}
 			r.Heard = News{}
 		}
 		r.Delivered = time.Time{}
 		r.PassedTo = r.others()
 		r.To, r.Bidang, r.Outcome = in.To, cmp.Or(in.Bidang, r.Bidang), ""
 		if r.HidesTo = in.To != s.balaiFor(all, r.Said.Place); !r.HidesTo {
-			err = cmp.Or(err, r.hold(Appointment{}))
+			if err := r.hold(Appointment{}); err != nil {
+				return err
+			}
 		}
-		return cmp.Or(err, domain.Faulty(f...), s.send(r, false), r.takeUp(s.cfg.Today()), r.waitFrom(s.cfg.Now().Add(storedWithin)))
+		if err := domain.Faulty(f...); err != nil {
+			return err
+		}
+		return s.sendAndWait(r)
 	})
+}
+
+// sendAndWait sends a request to the balai that it is passed to, and sets when that must have stored it.
+func (s *Service) sendAndWait(r *record) error {
+	if err := s.send(r, false); err != nil {
+		return err
+	}
+	if err := r.takeUp(s.cfg.Today()); err != nil {
+		return err
+	}
+	return r.waitFrom(s.cfg.Now().Add(storedWithin))
 }
 
 func (s *Service) send(r *record, again bool) error {
@@ -156,7 +180,10 @@ func (s *Service) releaseTakenFrom(r *record) error {
 
 // cancelAppointments frees the appointment here, and the one that takeBack left at another balai.
 func (s *Service) cancelAppointments(r *record) error {
-	return cmp.Or(r.hold(Appointment{}), s.sendRecall(r, r.TakenFrom, false))
+	if err := r.hold(Appointment{}); err != nil {
+		return err
+	}
+	return s.sendRecall(r, r.TakenFrom, false)
 }
 
 // sendRecall tells a balai, if one is named, that it is no longer asked. It gives no reason.
@@ -200,7 +227,10 @@ func (s *Service) passDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue.
 		r.Bounced, r.To, r.Gone = r.To, "", outcome == peerqueue.Gone
 		err = r.waitAtLatest(s.cfg.Now())
 	}
-	return cmp.Or(err, r.save())
+	if err != nil {
+		return err
+	}
+	return r.save()
 }
 
 func (s *Service) receivePassed(tx domain.Tx, from domain.BalaiCode, in passed) error {
@@ -210,10 +240,7 @@ func (s *Service) receivePassed(tx domain.Tx, from domain.BalaiCode, in passed) 
 		if err != nil {
 			return err
 		}
-		if r.Recalled, r.QuietRecall, r.Unheard = true, in.Quiet, false; !in.Quiet {
-			err = s.cancelAppointments(r)
-		}
-		return cmp.Or(err, s.announceChange(r), r.save())
+		return s.receiveRecall(r, in.Quiet)
 	}
 	f := slices.Concat(in.Said.check(), in.ComesTo.check(), checkTexts(in.Added, maxReplies))
 	f.NeedID("ref", string(in.Ref))
@@ -235,15 +262,41 @@ func (s *Service) receivePassed(tx domain.Tx, from domain.BalaiCode, in passed) 
 		r = &record{tx: tx}
 		r.First = in.First
 		r.Card, r.Ref, r.Said = Card{ID: id, At: s.cfg.Now(), From: from, Bidang: in.Bidang}, in.Ref, in.Said
-		err = cmp.Or(r.admit(sender{Network: hexDigest(string(from))}), s.recordAsker(r, "public asks"))
-	}
-	if err != nil {
+		if err := r.admit(sender{Network: hexDigest(string(from))}); err != nil {
+			return err
+		}
+		if err := s.recordAsker(r, "public asks"); err != nil {
+			return err
+		}
+	} else if err != nil {
 		return err
 	}
 	if r.merge(in); r.Withdrawn {
 		err = s.cancelAppointments(r)
+		if err != nil {
+			return err
+		}
 	}
-	return cmp.Or(err, s.announceChange(r), r.save(), tx.Put(table.RelayedRequests, domain.NodeOwner, string(id), relayMark{ID: id}))
+	if err := s.announceChange(r); err != nil {
+		return err
+	}
+	if err := r.save(); err != nil {
+		return err
+	}
+	return tx.Put(table.RelayedRequests, domain.NodeOwner, string(id), relayMark{ID: id})
+}
+
+// receiveRecall notes that the balai that passed a request on has taken it back.
+func (s *Service) receiveRecall(r *record, quiet bool) error {
+	if r.Recalled, r.QuietRecall, r.Unheard = true, quiet, false; !quiet {
+		if err := s.cancelAppointments(r); err != nil {
+			return err
+		}
+	}
+	if err := s.announceChange(r); err != nil {
+		return err
+	}
+	return r.save()
 }
 
 // merge only adds, because the sender may have been restored from a backup. It never takes Said

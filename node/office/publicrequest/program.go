@@ -83,8 +83,17 @@ func (s *Service) AskFor(ctx context.Context, c Counter, number string, in Submi
 			return err
 		}
 		r, err := s.begin(tx, code, in)
+		if err != nil {
+			return err
+		}
 		r.Prints, fresh = []string{mark}, true
-		return cmp.Or(err, r.admitCounter(hexDigest(secret, "counter", string(c.Partner))), r.save(), s.recordCounter(tx, c.Writes, r.Card))
+		if err := r.admitCounter(hexDigest(secret, "counter", string(c.Partner))); err != nil {
+			return err
+		}
+		if err := r.save(); err != nil {
+			return err
+		}
+		return s.recordCounter(tx, c.Writes, r.Card)
 	})
 	return fresh && err == nil, err
 }
@@ -150,7 +159,10 @@ func (s *Service) AddFor(ctx context.Context, c Counter, id, number, text string
 func (s *Service) WithdrawFor(ctx context.Context, c Counter, id string) error {
 	return s.withCode(c, id, func(code string) error {
 		return s.changeByCode(ctx, code, func(r *record) error {
-			return cmp.Or(s.withdraw(r), s.recordCounter(r.tx, c.Writes, r.Card))
+			if err := s.withdraw(r); err != nil {
+				return err
+			}
+			return s.recordCounter(r.tx, c.Writes, r.Card)
 		})
 	})
 }

@@ -2,7 +2,6 @@ package publicrequest
 
 import (
 	"cmp"
-	"errors"
 	"time"
 
 	"serasi/node/cases/caseload"
@@ -125,10 +124,10 @@ func (r *record) save() error {
 		r.Doubted = r.At
 	}
 	r.Version++
-	return errors.Join(
-		r.tx.Put(table.RequestCards, domain.NodeOwner, string(r.ID), r.storedCard),
-		r.tx.Put(table.PublicRequests, string(r.ID), string(r.ID), r.content),
-	)
+	if err := r.tx.Put(table.RequestCards, domain.NodeOwner, string(r.ID), r.storedCard); err != nil {
+		return err
+	}
+	return r.tx.Put(table.PublicRequests, string(r.ID), string(r.ID), r.content)
 }
 
 func (r *record) addText(t DatedText) {

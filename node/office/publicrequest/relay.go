@@ -58,7 +58,8 @@ func (s *Service) Relay(ctx context.Context) error {
 		return failed
 	})
 	for _, id := range changed {
-		err = errors.Join(err, s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		// A request that fails does not hold up the others.
+		relayErr := s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 			m, mark, err := s.newsMessage(tx, id)
 			if err != nil {
 				return err
@@ -68,7 +69,8 @@ func (s *Service) Relay(ctx context.Context) error {
 				return err
 			}
 			return tx.Put(table.RelayedRequests, domain.NodeOwner, string(id), mark)
-		}))
+		})
+		err = errors.Join(err, relayErr)
 	}
 	return err
 }

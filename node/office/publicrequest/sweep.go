@@ -53,9 +53,11 @@ func (s *Service) Sweep(ctx context.Context) error {
 	}
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
 		for _, id := range owners {
-			err = errors.Join(err, tx.Delete(table.RequestCards, domain.NodeOwner, id))
+			if err := tx.Delete(table.RequestCards, domain.NodeOwner, id); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }
 
@@ -109,7 +111,16 @@ func retire(tx domain.Tx, c storedCard) (bool, error) {
 	if r.Deleting = true; r.CodeHash != "" {
 		err = tx.Delete(table.RequestCodes, domain.NodeOwner, r.CodeHash)
 	}
-	return true, cmp.Or(err, r.hold(Appointment{}), tx.Delete(table.RelayedRequests, domain.NodeOwner, string(r.ID)), r.save())
+	if err != nil {
+		return true, err
+	}
+	if err := r.hold(Appointment{}); err != nil {
+		return true, err
+	}
+	if err := tx.Delete(table.RelayedRequests, domain.NodeOwner, string(r.ID)); err != nil {
+		return true, err
+	}
+	return true, r.save()
 }
 
 // tableHooks look after what was asked. An erasure leaves the card for its usual time: a code that

@@ -188,7 +188,10 @@ func (l *Loader) readOwners(ctx context.Context, tx domain.Tx, owners []string) 
 		return err
 	}
 	for _, owner := range owners {
-		if err := cmp.Or(ctx.Err(), r.eachStandalone(owner, l.keep)); err != nil {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if err := r.eachStandalone(owner, l.keep); err != nil {
 			return err
 		}
 		if owner != domain.NodeOwner {

@@ -127,15 +127,18 @@ func (ks Keepers) Erase(
 	}
 	for i, k := range ks {
 		if k.Erase != nil {
-			err = errors.Join(err, k.Erase(ctx, who, due[i]))
+			// A table that fails does not keep the person in the others.
+			eraseErr := k.Erase(ctx, who, due[i])
+			err = errors.Join(err, eraseErr)
 			continue
 		}
-		err = errors.Join(err, Change(ctx, store, due[i], func(tx domain.Tx, r Row) error {
+		deleteErr := Change(ctx, store, due[i], func(tx domain.Tx, r Row) error {
 			if r.Key != "" { // it stays until then, to be found again after a crash
 				return nil
 			}
 			return tx.Delete(k.Table, r.Owner, r.ID)
-		}))
+		})
+		err = errors.Join(err, deleteErr)
 	}
 	return keys, err
 }
@@ -147,8 +150,10 @@ func Change(ctx context.Context, store domain.Store, rows []Row, f func(domain.T
 	}
 	return store.Update(ctx, func(tx domain.Tx) (err error) {
 		for _, r := range rows {
-			err = errors.Join(err, f(tx, r))
+			if err := f(tx, r); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }

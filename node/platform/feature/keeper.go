@@ -128,8 +128,10 @@ func (ks Keepers) Files(tx domain.Tx) (named map[string]bool, err error) {
 	named = map[string]bool{}
 	for _, k := range ks {
 		if k.Files != nil {
-			err = errors.Join(err, k.Files(tx, func(name string) { named[name] = true }))
+			if err := k.Files(tx, func(name string) { named[name] = true }); err != nil {
+				return nil, err
+			}
 		}
 	}
-	return named, err
+	return named, nil
 }

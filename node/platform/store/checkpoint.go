@@ -188,13 +188,16 @@ func apply(s *seal, tx *bbolt.Tx, items []*item, seq uint64) error {
 			return fmt.Errorf("store: %w", err)
 		}
 	}
-	err := errors.Join(
-		keys.SetSequence(made),
-		tx.Bucket(metaBucket).Put(seqKey, binary.BigEndian.AppendUint64(nil, seq)))
-	if err == nil && m != nil {
-		err = s.write(tx, m)
+	if err := keys.SetSequence(made); err != nil {
+		return err
 	}
-	return err
+	if err := tx.Bucket(metaBucket).Put(seqKey, binary.BigEndian.AppendUint64(nil, seq)); err != nil {
+		return err
+	}
+	if m == nil {
+		return nil
+	}
+	return s.write(tx, m)
 }
 
 // rowFill is how full bbolt leaves a page that it splits. With its default, a half, a page that

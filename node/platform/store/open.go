@@ -119,7 +119,8 @@ func Open(c Config) (*DB, error) {
 	db.ctx, db.cancel = context.WithCancel(context.Background())
 	if err := db.load(); err != nil {
 		db.cancel()
-		return nil, errors.Join(err, db.release(false))
+		releaseErr := db.release(false)
+		return nil, errors.Join(err, releaseErr)
 	}
 	go db.runWriter()
 	go db.runJanitor()
@@ -331,12 +332,19 @@ func writeMeta(c *Config, tx *bbolt.Tx, epoch uint64) error {
 		return err
 	}
 	meta := tx.Bucket(metaBucket)
-	return errors.Join(
-		tx.Bucket(keysBucket).Put(keyNo(ownKey), wrapped),
-		s.write(tx, s.marking()),
-		meta.Put(formatKey, []byte{Format}),
-		meta.Put(epochKey, binary.BigEndian.AppendUint64(nil, epoch)),
-		raiseSchemas(c, meta))
+	if err := tx.Bucket(keysBucket).Put(keyNo(ownKey), wrapped); err != nil {
+		return err
+	}
+	if err := s.write(tx, s.marking()); err != nil {
+		return err
+	}
+	if err := meta.Put(formatKey, []byte{Format}); err != nil {
+		return err
+	}
+	if err := meta.Put(epochKey, binary.BigEndian.AppendUint64(nil, epoch)); err != nil {
+		return err
+	}
+	return raiseSchemas(c, meta)
 }
 
 // raiseSchemas writes that rows may now be of this program's schema versions.

@@ -72,7 +72,9 @@ func (db *DB) DropPacket(name string) error {
 	if err := checkPacketName(name); err != nil {
 		return err
 	}
-	return errors.Join(db.dropFile(db.packetPath(name)), db.dropFile(db.packetPath(name)+partSuffix))
+	wholeErr := db.dropFile(db.packetPath(name))
+	partErr := db.dropFile(db.packetPath(name) + partSuffix)
+	return errors.Join(wholeErr, partErr)
 }
 
 // SweepPackets removes the packets, whole or partial, that keep does not want,

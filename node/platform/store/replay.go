@@ -191,7 +191,11 @@ func (r *replaying) document(ctx context.Context, name string, no uint64, conten
 // Discard removes the closed store in dir, and moves its blobs to where SealedDocument finds them in another folder.
 func Discard(dir, blobsTo string) error {
 	moved := filepath.Join(blobsTo, blobFolder)
-	err := errors.Join(os.RemoveAll(moved), os.Rename(filepath.Join(dir, blobFolder), moved))
+	err := os.RemoveAll(moved)
+	if err == nil {
+		err = os.Rename(filepath.Join(dir, blobFolder), moved)
+	}
+	// The store goes in any case: it is a step of a restore, and must not be taken for the result.
 	for _, name := range append(journalNames[:], fileName, cacheName, packFolder) {
 		err = errors.Join(err, os.RemoveAll(filepath.Join(dir, name)))
 	}

@@ -122,9 +122,10 @@ func (s *restoring) finish(digest string) error {
 		return errors.Join(fileErr(err), os.Remove(s.path(restoreName)))
 	}
 	s.made = nil // from here on it is a store
-	err = errors.Join(s.pack.close(), syncDir(s.c.Dir))
+	closeErr := s.pack.close()
 	s.pack = nil
-	return err
+	syncErr := syncDir(s.c.Dir)
+	return errors.Join(closeErr, syncErr)
 }
 
 func (s *restoring) leaveRow(digest string) error {
@@ -156,10 +157,13 @@ func (s *restoring) nodeKey() (uint64, error) {
 	if err != nil {
 		return 0, err
 	}
-	err = errors.Join(
-		keys.SetSequence(k.no),
-		keys.Put(keyNo(k.no), wrapped),
-		s.tx.Bucket(rowsBucket).Put(ownerKey(domain.NodeOwner), keyNo(k.no)))
+	err = keys.SetSequence(k.no)
+	if err == nil {
+		err = keys.Put(keyNo(k.no), wrapped)
+	}
+	if err == nil {
+		err = s.tx.Bucket(rowsBucket).Put(ownerKey(domain.NodeOwner), keyNo(k.no))
+	}
 	if err != nil {
 		return 0, fmt.Errorf("store: restore: %w", err)
 	}

@@ -86,17 +86,23 @@ func (db *DB) shred(owners []string) error {
 			return err
 		}
 		meta := tx.Bucket(metaBucket)
-		return errors.Join(
-			db.seal.write(tx, m),
-			rewrap(db.cfg.Vault, tx.Bucket(keysBucket)),
-			meta.Put(looseKey, []byte{1}),
-			meta.Put(epochKey, binary.BigEndian.AppendUint64(nil, next)))
+		if err := db.seal.write(tx, m); err != nil {
+			return err
+		}
+		if err := rewrap(db.cfg.Vault, tx.Bucket(keysBucket)); err != nil {
+			return err
+		}
+		if err := meta.Put(looseKey, []byte{1}); err != nil {
+			return err
+		}
+		return meta.Put(epochKey, binary.BigEndian.AppendUint64(nil, next))
 	})
 	switch {
 	case err != nil && db.broken() != nil:
 		return err // nobody knows which epoch the file names: keep both
 	case err != nil:
-		return errors.Join(err, db.cfg.Vault.Abandon())
+		abandonErr := db.cfg.Vault.Abandon()
+		return errors.Join(err, abandonErr)
 	}
 	db.history.noteShredded(db.moment+1, owners)
 	db.changes.noteShredded(next, owners)

@@ -102,7 +102,10 @@ func (s *snapshot) write(ctx context.Context, w io.Writer, archive DocumentArchi
 			return err
 		}
 	}
-	if err := errors.Join(archive.Flush(), s.flushFrom(0)); err != nil {
+	if err := archive.Flush(); err != nil {
+		return err
+	}
+	if err := s.flushFrom(0); err != nil {
 		return err
 	}
 	return s.end()
@@ -128,7 +131,10 @@ func (s *snapshot) writeRows(ctx context.Context, w io.Writer) error {
 		return err
 	}
 	for _, o := range owners {
-		if err := errors.Join(ctx.Err(), c.wholeOwner(o.key, nil, s.addPart)); err != nil {
+		if err := ctx.Err(); err != nil {
+			return err
+		}
+		if err := c.wholeOwner(o.key, nil, s.addPart); err != nil {
 			return err
 		}
 		hasRows := c.owner != nil && *c.owner == o.key

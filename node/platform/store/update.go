@@ -1,7 +1,6 @@
 package store
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
@@ -118,7 +117,10 @@ func (v *view) storedKey(owner string) (dataKey, error) {
 }
 
 func (u *update) Put(t table.Name, owner, id string, value any) error {
-	if err := cmp.Or(u.check(t, owner, id), t.AdmitsRow(owner, id)); err != nil {
+	if err := u.check(t, owner, id); err != nil {
+		return err
+	}
+	if err := t.AdmitsRow(owner, id); err != nil {
 		return err
 	}
 	if err := u.db.refusal(t); err != nil {
@@ -149,7 +151,10 @@ func (u *update) Put(t table.Name, owner, id string, value any) error {
 }
 
 func (u *update) Delete(t table.Name, owner, id string) error {
-	if err := cmp.Or(u.check(t, owner, id), u.db.refusal(t)); err != nil {
+	if err := u.check(t, owner, id); err != nil {
+		return err
+	}
+	if err := u.db.refusal(t); err != nil {
 		return err
 	}
 	u.set(&item{key: itemKey(t, owner, id)})

@@ -85,10 +85,15 @@ func (d *Directory) owed(tx domain.Tx, id string, row openInquiry) ([]outgoing, 
 
 func (d *Directory) sendOwed(tx domain.Tx, id string, row openInquiry) error {
 	all, err := d.owed(tx, id, row)
-	for _, o := range all {
-		err = errors.Join(err, d.send(tx, o))
+	if err != nil {
+		return err
 	}
-	return err
+	for _, o := range all {
+		if err := d.send(tx, o); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // done notes how a message has ended. One that was stopped or has expired stays owed.

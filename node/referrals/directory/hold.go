@@ -2,7 +2,6 @@ package directory
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"time"
 
@@ -74,9 +73,11 @@ func (d *Directory) endSearches(ctx context.Context) error {
 	}
 	return d.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
 		for id, offer := range ended {
-			err = errors.Join(err, d.endSearch(tx, id, offer))
+			if err := d.endSearch(tx, id, offer); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }
 
@@ -110,8 +111,11 @@ func (d *Directory) endSearch(tx domain.Tx, id string, offer referral.Handoff) e
 	if err == nil && found {
 		found, err = tx.Get(table.Inquiries, string(row.Case), id, &q)
 	}
-	if err != nil || !found {
-		return errors.Join(err, tx.Delete(table.InquiryIndex, domain.NodeOwner, id))
+	if err != nil {
+		return err
+	}
+	if !found {
+		return tx.Delete(table.InquiryIndex, domain.NodeOwner, id)
 	}
 	row.Over, row.Waits, row.Unread, row.Chosen, row.Handoff = d.now(), nil, nil, offer.To, offer.ID
 	for i, a := range q.Asked {
@@ -125,8 +129,13 @@ func (d *Directory) endSearch(tx domain.Tx, id string, offer referral.Handoff) e
 			q.Asked[i].End = Freed
 		}
 	}
-	return errors.Join(tx.Put(table.Inquiries, string(row.Case), id, q), tx.Put(table.InquiryIndex, domain.NodeOwner, id, row),
-		d.sendOwed(tx, id, row))
+	if err := tx.Put(table.Inquiries, string(row.Case), id, q); err != nil {
+		return err
+	}
+	if err := tx.Put(table.InquiryIndex, domain.NodeOwner, id, row); err != nil {
+		return err
+	}
+	return d.sendOwed(tx, id, row)
 }
 
 // endings returns what those who were asked have still to hear. It is ids only, and tells the others
@@ -169,6 +178,9 @@ func (d *Directory) hearEnding(tx domain.Tx, from domain.BalaiCode, id string, e
 	q.Over, q.Handoff = d.now(), end.Handoff
 	if d.cfg.TellFreed != nil && end.Handoff == "" && (q.Answer.Holds(d.now()) || q.Answer != nil && q.Answer.Answer == Waitlist) {
 		err = d.cfg.TellFreed(tx, q)
+		if err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, tx.Put(table.HeardInquiries, domain.NodeOwner, id, q))
+	return tx.Put(table.HeardInquiries, domain.NodeOwner, id, q)
 }

@@ -62,11 +62,13 @@ func (d *Directory) AskAround(ctx context.Context, by domain.Actor, id domain.Ca
 			q.Asked = append(q.Asked, Asked{Balai: one})
 		}
 		row := openInquiry{Case: id, By: by.User, Waits: to, Question: q.Question}
-		return errors.Join(
-			tx.Put(table.Inquiries, string(id), q.ID, q),
-			tx.Put(table.InquiryIndex, domain.NodeOwner, q.ID, row),
-			d.sendOwed(tx, q.ID, row),
-		)
+		if err := tx.Put(table.Inquiries, string(id), q.ID, q); err != nil {
+			return err
+		}
+		if err := tx.Put(table.InquiryIndex, domain.NodeOwner, q.ID, row); err != nil {
+			return err
+		}
+		return d.sendOwed(tx, q.ID, row)
 	})
 	if err != nil {
 		return Inquiry{}, err
@@ -97,10 +99,12 @@ func (d *Directory) Inquiries(ctx context.Context, by domain.Actor, id domain.Ca
 		}
 		for _, q := range list {
 			if q.By == by.User {
-				err = errors.Join(err, markRead(tx, q.ID))
+				if err := markRead(tx, q.ID); err != nil {
+					return err
+				}
 			}
 		}
-		return err
+		return nil
 	})
 	if errors.Is(err, domain.Unavailable) { // on a full disk the answers are shown, and stay unread
 		err = d.cfg.ReadCase(ctx, by, domain.ReadCase, what, id, read)
@@ -158,7 +162,10 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by domain.Actor, id strin
 			a.Hours, a.HeldUntil = hours, a.At.Add(time.Duration(hours)*time.Hour)
 		}
 		q.Answer, q.By, q.Told = &a, by.User, time.Time{}
-		return errors.Join(tx.Put(table.HeardInquiries, domain.NodeOwner, id, q), d.send(tx, answerTo(q)))
+		if err := tx.Put(table.HeardInquiries, domain.NodeOwner, id, q); err != nil {
+			return err
+		}
+		return d.send(tx, answerTo(q))
 	})
 	if err != nil {
 		return HeardInquiry{}, err

@@ -28,16 +28,25 @@ func (d *Directory) FollowSearches(ctx context.Context) error {
 	if err := d.cfg.Store.View(look); err != nil || len(old)+len(unsent) == 0 {
 		return errors.Join(ended, err)
 	}
-	return errors.Join(ended, d.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+	// This is done even if some search could not be ended.
+	updateErr := d.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		err := look(tx) // somebody may have answered meanwhile
+		if err != nil {
+			return err
+		}
 		for _, id := range old {
-			err = errors.Join(err, tx.Delete(table.HeardInquiries, domain.NodeOwner, id))
+			if err := tx.Delete(table.HeardInquiries, domain.NodeOwner, id); err != nil {
+				return err
+			}
 		}
 		for _, o := range unsent {
-			err = errors.Join(err, d.send(tx, o))
+			if err := d.send(tx, o); err != nil {
+				return err
+			}
 		}
-		return err
-	}))
+		return nil
+	})
+	return errors.Join(ended, updateErr)
 }
 
 func (d *Directory) unqueued(tx domain.Tx) ([]outgoing, error) {

@@ -49,11 +49,14 @@ func (s *Service) step(ctx context.Context) (busy bool, _ error) {
 	}
 	now := s.decided(members, was)
 	for i := range now {
-		err = errors.Join(err, s.advance(ctx, &now[i]))
+		// A merger that fails does not hold up the others, and the progress of all is saved.
+		advanceErr := s.advance(ctx, &now[i])
+		err = errors.Join(err, advanceErr)
 		busy = busy || !now[i].Done
 	}
 	if !slices.Equal(was, now) {
-		err = errors.Join(err, s.cfg.Store.Update(ctx, func(tx domain.Tx) error { return s.save(tx, was, now) }))
+		saveErr := s.cfg.Store.Update(ctx, func(tx domain.Tx) error { return s.save(tx, was, now) })
+		err = errors.Join(err, saveErr)
 	}
 	return busy, err
 }
@@ -86,6 +89,9 @@ func (s *Service) save(tx domain.Tx, was, now []record) error {
 		return err // a head has just approved; the next step saves
 	}
 	users, err := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
+	if err != nil {
+		return err
+	}
 	var told []domain.UserID
 	for _, u := range users {
 		if !u.Disabled && (slices.Contains(u.Roles, domain.Head) || slices.Contains(u.Roles, domain.AdminIT)) {
@@ -103,10 +109,15 @@ func (s *Service) save(tx domain.Tx, was, now []record) error {
 			notice.Kind = access.NoticeMergerDone
 		}
 		if !isKnown || r.Done && !before.Done {
-			err = errors.Join(err, s.cfg.Tell(tx, notice, told...))
+			if err := s.cfg.Tell(tx, notice, told...); err != nil {
+				return err
+			}
 		}
 	}
-	return errors.Join(err, feature.CloseIntake(tx, successor), tx.Put(table.Settings, domain.NodeOwner, SettingsRow, now))
+	if err := feature.CloseIntake(tx, successor); err != nil {
+		return err
+	}
+	return tx.Put(table.Settings, domain.NodeOwner, SettingsRow, now)
 }
 
 func (s *Service) advance(ctx context.Context, r *record) error {
@@ -119,7 +130,9 @@ func (s *Service) advance(ctx context.Context, r *record) error {
 		return err
 	}
 	for _, id := range open {
-		err = errors.Join(err, s.cfg.Handoffs.AdvanceMergerTransfer(ctx, id))
+		// A transfer that fails does not hold up the others.
+		transferErr := s.cfg.Handoffs.AdvanceMergerTransfer(ctx, id)
+		err = errors.Join(err, transferErr)
 	}
 	return err
 }

@@ -40,7 +40,10 @@ func shareAgreements(tx domain.Tx, p Partner, former []Memo) error {
 					other.Shared = append(other.Shared, SharedMemo{p.Code, m})
 				}
 			}
-			if err := cmp.Or(err, putPartner(tx, other)); err != nil {
+			if err != nil {
+				return err
+			}
+			if err := putPartner(tx, other); err != nil {
 				return err
 			}
 		}

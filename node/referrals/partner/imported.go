@@ -1,7 +1,6 @@
 package partner
 
 import (
-	"cmp"
 	"time"
 
 	"serasi/node/domain"
@@ -37,13 +36,16 @@ func Keep(tx domain.Tx, code domain.BalaiCode) (Partner, error) {
 func CodesInUse(tx domain.Tx) (map[domain.BalaiCode]bool, error) {
 	used := map[domain.BalaiCode]bool{}
 	referrals, err := stored.Rows[indexRow](tx, table.OutsideIndex, domain.NodeOwner)
+	if err != nil {
+		return nil, err
+	}
 	for _, r := range referrals {
 		used[r.To] = true
 	}
-	return used, cmp.Or(err, stored.All(domain.AsNode(tx), table.Consents, func(_, _ string, c domain.Consent) error {
+	return used, stored.All(domain.AsNode(tx), table.Consents, func(_, _ string, c domain.Consent) error {
 		used[c.Recipient], used[domain.BalaiCode(c.Partner)] = true, true
 		return nil
-	}))
+	})
 }
 
 // Withdraw removes a partner that Enter added; places is the Receipt of those it came with.

@@ -1,7 +1,6 @@
 package partner
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"slices"
@@ -67,7 +66,10 @@ func (r *Register) ReplyTo(ctx context.Context, source, code string, in referral
 // FileReply stores the partner's own answer to o. The caller has made sure who answers, and writes the audit line.
 func (r *Register) FileReply(tx domain.Tx, o referral.Outside, in referral.Reply) error {
 	in.By, in.At = "", r.now()
-	if err := cmp.Or(domain.Faulty(in.Check()...), r.setReply(&o, in)); err != nil {
+	if err := domain.Faulty(in.Check()...); err != nil {
+		return err
+	}
+	if err := r.setReply(&o, in); err != nil {
 		return err
 	}
 	o.Version++

@@ -54,7 +54,10 @@ func addPartner(tx domain.Tx, in Details, now time.Time) (Partner, error) {
 		return Partner{}, fmt.Errorf("the last partner is %q: %w", last, err)
 	}
 	p := Partner{Code: domain.BalaiCode(fmt.Sprintf("M%05d", n+1)), Details: in, Version: 1, Changed: now}
-	return p, cmp.Or(putPartner(tx, p), shareAgreements(tx, p, nil))
+	if err := putPartner(tx, p); err != nil {
+		return p, err
+	}
+	return p, shareAgreements(tx, p, nil)
 }
 
 // Change replaces what is known of a partner and was seen at version. The error
@@ -74,7 +77,10 @@ func (r *Register) Change(ctx context.Context, by domain.Actor, code domain.Bala
 			return domain.Stale(now, p)
 		}
 		p.Version, p.Changed = now.Version+1, r.now()
-		return cmp.Or(putPartner(tx, p), shareAgreements(tx, p, now.Agreements))
+		if err := putPartner(tx, p); err != nil {
+			return err
+		}
+		return shareAgreements(tx, p, now.Agreements)
 	})
 	return stored.UnlessFailed(p, err)
 }

@@ -217,6 +217,9 @@ func (s *Service) mayAdd(tx domain.Tx, row appRow, t tokenRow) error {
 func (s *Service) makeWayFor(tx domain.Tx, row *appRow, t tokenRow) error {
 	alike := func(old tokenRow) bool { return (old.Through == "") == (t.Through == "") }
 	live, err := s.live(tx, *row)
+	if err != nil {
+		return err
+	}
 	goesOn := ""
 	for _, old := range live {
 		if alike(old) && t.Through == "" {
@@ -228,7 +231,7 @@ func (s *Service) makeWayFor(tx domain.Tx, row *appRow, t tokenRow) error {
 			row.Tokens[i].Expires = last
 		}
 	}
-	return cmp.Or(err, s.revoke(tx, row, func(old tokenRow) bool { return alike(old) && old.Hash != goesOn }))
+	return s.revoke(tx, row, func(old tokenRow) bool { return alike(old) && old.Hash != goesOn })
 }
 
 // Revoke ends one token at once or, without an id, all: the program is then off. It works during the review

@@ -144,18 +144,24 @@ func (s *Service) live(tx domain.Tx, row appRow) (list []tokenRow, err error) {
 }
 
 // revoke ends tokens. Their hashes stay, as the no that outlives a restore.
-func (s *Service) revoke(tx domain.Tx, row *appRow, ends func(tokenRow) bool) (err error) {
-	row.Tokens = slices.DeleteFunc(row.Tokens, func(t tokenRow) bool {
+func (s *Service) revoke(tx domain.Tx, row *appRow, ends func(tokenRow) bool) error {
+	for _, t := range row.Tokens {
 		if !ends(t) {
-			return false
+			continue
 		}
-		ref, failed := s.opens(tx, t.Hash)
-		if err = cmp.Or(err, failed); ref == "" || ref == row.ref(t) { // else the counter belongs to another partner by now
-			err = cmp.Or(err, tx.Put(table.AppTokens, domain.NodeOwner, t.Hash, ""))
+		ref, err := s.opens(tx, t.Hash)
+		if err != nil {
+			return err
 		}
-		return true
-	})
-	return err
+		if ref != "" && ref != row.ref(t) { // the counter belongs to another partner by now
+			continue
+		}
+		if err := tx.Put(table.AppTokens, domain.NodeOwner, t.Hash, ""); err != nil {
+			return err
+		}
+	}
+	row.Tokens = slices.DeleteFunc(row.Tokens, ends)
+	return nil
 }
 
 // Callers returns the programs that have a scope and would be let in now.
@@ -222,12 +228,20 @@ func (s *Service) Sweep(ctx context.Context) error {
 	over := func(t tokenRow) bool { return !s.now().Before(t.Expires) }
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		rows, err := allRows(tx)
+		if err != nil {
+			return err
+		}
 		for _, row := range rows {
 			if slices.ContainsFunc(row.Tokens, over) {
-				err = errors.Join(err, s.revoke(tx, &row, over), row.save(tx))
+				if err := s.revoke(tx, &row, over); err != nil {
+					return err
+				}
+				if err := row.save(tx); err != nil {
+					return err
+				}
 			}
 		}
-		return err
+		return nil
 	})
 }
 

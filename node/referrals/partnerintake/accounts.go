@@ -89,7 +89,10 @@ func (r *Register) AddAccount(ctx context.Context, by domain.Actor, code domain.
 			return PartnerAccount{}, err
 		}
 		a, err := r.withLink(tx, u.ID)
-		return a, cmp.Or(err, r.passStepsOn(tx))
+		if err != nil {
+			return a, err
+		}
+		return a, r.passStepsOn(tx)
 	})
 }
 
@@ -124,7 +127,10 @@ func (r *Register) ChangeAccount(ctx context.Context, by domain.Actor, id domain
 		}
 		a := accountOf(u)
 		a.Waiting, err = r.waitingFor(tx, a)
-		return a, cmp.Or(err, r.passStepsOn(tx))
+		if err != nil {
+			return a, err
+		}
+		return a, r.passStepsOn(tx)
 	})
 }
 

@@ -45,7 +45,10 @@ func putCard(tx domain.Tx, k Card) error {
 		return err
 	}
 	counted := addPending(tx, k.Partner, k.pending()-former.pending())
-	return cmp.Or(counted, tx.Put(table.PartnerReferralCards, domain.NodeOwner, string(k.ID), k))
+	if counted != nil {
+		return counted
+	}
+	return tx.Put(table.PartnerReferralCards, domain.NodeOwner, string(k.ID), k)
 }
 
 func deleteCard(tx domain.Tx, k Card) error {
@@ -53,7 +56,10 @@ func deleteCard(tx domain.Tx, k Card) error {
 	if k.Print != "" { // else a number that works again would tell that its case has ended
 		counted = cmp.Or(counted, tx.Put(table.Settings, domain.NodeOwner, usedPrefix+string(k.ID), true))
 	}
-	return cmp.Or(counted, tx.Delete(table.PartnerReferralCards, domain.NodeOwner, string(k.ID)))
+	if counted != nil {
+		return counted
+	}
+	return tx.Delete(table.PartnerReferralCards, domain.NodeOwner, string(k.ID))
 }
 
 // pending is what a card counts towards maxPending. A discarded draft counts until the daily sweep removes it.
@@ -88,11 +94,16 @@ func (r *Register) freeRoom(ctx context.Context) error {
 	}
 	return r.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		cards, err := cardsByID(tx, ids)
+		if err != nil {
+			return err
+		}
 		for _, k := range cards {
 			k.Aged = true
-			err = cmp.Or(err, putCard(tx, k))
+			if err := putCard(tx, k); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }
 

@@ -27,13 +27,18 @@ func (door) Agreed(tx domain.Tx, ref string, was, now domain.ConsentID) error {
 	if was != "" {
 		cards, err = allCards(tx)
 	}
+	if err != nil {
+		return err
+	}
 	for _, k := range cards {
 		if k.mayShowNews() && (k.ID == ID(ref) || was != "" && k.Consent == was) {
 			k.Consent = now
-			err = cmp.Or(err, putCard(tx, k))
+			if err := putCard(tx, k); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 // referrer is whoever wrote a referral, as its case keeps them. Of one on paper only the office is known.

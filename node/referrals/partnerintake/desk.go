@@ -368,7 +368,10 @@ func (d *Desk) Visit(ctx context.Context, a Agent, id ID, v care.Visit) error {
 		rec.doubt(d.now(), v.Condition, v.Problems, v.Next)
 		// The record has no field for an author from outside, and older nodes must be able to read it.
 		v.Condition += fmt.Sprintf("\n(%s, %s)", a.Name, a.Partner.Name)
-		return cmp.Or(domain.Faulty(f...), d.cfg.Cases.AddOutsideVisit(domain.AsNode(tx), rec.Case, v))
+		if err := domain.Faulty(f...); err != nil {
+			return err
+		}
+		return d.cfg.Cases.AddOutsideVisit(domain.AsNode(tx), rec.Case, v)
 	})
 }
 

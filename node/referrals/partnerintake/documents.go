@@ -169,7 +169,10 @@ func (r *room) fileDocument(ctx context.Context, rec *record) error {
 			return cmp.Or(err, errMoved)
 		}
 		cards[0].Filed++
-		return cmp.Or(r.cfg.Cases.AddSenderDocument(tx, d), putCard(tx, cards[0]))
+		if err := r.cfg.Cases.AddSenderDocument(tx, d); err != nil {
+			return err
+		}
+		return putCard(tx, cards[0])
 	})
 	if err != nil {
 		_ = r.cfg.Blobs.DropBlob(d.Blob) // else housekeeping does

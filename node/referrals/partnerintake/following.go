@@ -1,7 +1,6 @@
 package partnerintake
 
 import (
-	"cmp"
 	"context"
 	"maps"
 
@@ -49,7 +48,10 @@ func (d *Desk) Find(
 ) (picked []InboundReferral, err error) {
 	err = d.read(ctx, a, MayDraft, ofReferral, func(tx *domain.Reader) error {
 		cards, err := d.cardsWhere(tx, func(k *Card) bool { return a.sees(*k) && fits(Heading{k.ID, k.Number, k.Labels}) })
-		if err := cmp.Or(err, d.KnowsNews()); err != nil {
+		if err != nil {
+			return err
+		}
+		if err := d.KnowsNews(); err != nil {
 			return err
 		}
 		all := make([]InboundReferral, 0, len(cards))

@@ -127,7 +127,13 @@ func (d *Desk) create(ctx context.Context, a Agent, m Message) (out InboundRefer
 	}
 	err = d.write(ctx, a, MaySign, ofReferral, func(tx *domain.Reader) error {
 		tx.Line.Why = string(rec.ID)
-		return cmp.Or(checkNew(tx, card), d.send(tx, rec, d.now()), d.save(tx, rec))
+		if err := checkNew(tx, card); err != nil {
+			return err
+		}
+		if err := d.send(tx, rec, d.now()); err != nil {
+			return err
+		}
+		return d.save(tx, rec)
 	})
 	return stored.UnlessFailed(rec.shownToPartner(), err)
 }

@@ -161,7 +161,13 @@ func (r *Register) Enter(ctx context.Context, by domain.Actor, in PaperReferral)
 		if rec.sender.Code == "" {
 			f.Addf("partner", "is not the code of a partner")
 		}
-		if err := cmp.Or(domain.Faulty(f...), err, r.send(tx, rec, at)); err != nil {
+		if err := domain.Faulty(f...); err != nil {
+			return err
+		}
+		if err != nil {
+			return err
+		}
+		if err := r.send(tx, rec, at); err != nil {
 			return err
 		}
 		out = rec.shown(true)
@@ -284,12 +290,15 @@ func (r *Register) takeIn(tx *domain.Reader, by domain.Actor, rec *record, known
 	text := fmt.Sprintf("Dikirim %s dengan nomor %s: %s\nJawaban %s: diterima. %s",
 		rec.sender.Name, rec.Number, rec.file.Need, rec.file.Answer.Number, rec.file.Answer.Text)
 	err = r.cfg.Cases.AddSenderNote(tx, by.User, c.ID, rec.sender.Name, strings.TrimSpace(text))
+	if err != nil {
+		return err
+	}
 	for _, m := range rec.file.Messages {
-		err = cmp.Or(err, r.noteMessage(tx, rec, by.User, m))
+		if err := r.noteMessage(tx, rec, by.User, m); err != nil {
+			return err
+		}
 	}
-	if err == nil {
-		rec.Introduced, err = r.cfg.Cases.Introduce(tx, by.User, c.ID, r.referrer(rec))
-	}
+	rec.Introduced, err = r.cfg.Cases.Introduce(tx, by.User, c.ID, r.referrer(rec))
 	return err
 }
 

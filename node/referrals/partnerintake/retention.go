@@ -26,7 +26,11 @@ const CardsKeptYears = keepCardYears
 
 // Sweep shreds the files and removes the cards whose time is over. The node calls it daily.
 func (r *Register) Sweep(ctx context.Context) error {
-	if err := cmp.Or(r.introduceEarlierReferrers(ctx), r.fileLeftovers(ctx), r.freeRoom(ctx)); err != nil { // before their files go
+	// The three steps do not depend on each other, so each is tried.
+	introduceErr := r.introduceEarlierReferrers(ctx)
+	fileErr := r.fileLeftovers(ctx)
+	roomErr := r.freeRoom(ctx)
+	if err := cmp.Or(introduceErr, fileErr, roomErr); err != nil { // before their files go
 		return err
 	}
 	var ids []string
@@ -89,7 +93,10 @@ func (r *Register) tableHooks() []feature.Keeper {
 		Files:      keepDocuments,
 		Unfinished: feature.UnfinishedWhere(table.PartnerReferralCards, func(k Card) (bool, []domain.CaseID) { return k.State == Sent, nil }),
 		Mend: func(ctx context.Context) error {
-			return cmp.Or(r.cfg.Store.Update(ctx, r.passStepsOn), r.cfg.Store.Update(ctx, r.markForReview))
+			// The two steps do not depend on each other, so each is tried.
+			passErr := r.cfg.Store.Update(ctx, r.passStepsOn)
+			markErr := r.cfg.Store.Update(ctx, r.markForReview)
+			return cmp.Or(passErr, markErr)
 		},
 		Search: func(tx domain.Tx, see func(feature.Row)) error {
 			cards, err := allCards(tx)
@@ -109,14 +116,21 @@ func (r *Register) tableHooks() []feature.Keeper {
 		Erase: func(ctx context.Context, _ feature.Who, rows []feature.Row) error {
 			return feature.Change(ctx, r.cfg.Store, rows, func(tx domain.Tx, row feature.Row) error {
 				cards, err := cardsByID(tx, []string{row.ID})
+				if err != nil {
+					return err
+				}
 				for _, k := range cards { // after a crash, Sweep finds the file of a card that is marked
-					err = cmp.Or(err, r.eraseSubject(tx, &k))
+					if err := r.eraseSubject(tx, &k); err != nil {
+						return err
+					}
 					k.Review, k.Twin = "", ""
 					k.Secrecy = k.secrecyAfterErasure()
 					k.Case, k.Consent, k.Told, k.Shredded, k.Unread = "", "", "", true, time.Time{}
-					err = cmp.Or(err, putCard(tx, k))
+					if err := putCard(tx, k); err != nil {
+						return err
+					}
 				}
-				return err
+				return nil
 			})
 		},
 	}}
@@ -136,26 +150,49 @@ func (k Card) secrecyAfterErasure() []domain.Secrecy {
 func (r *Register) markShredded(ctx context.Context, ids []string) (owners []string, err error) {
 	err = r.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		cards, err := cardsByID(tx, ids)
+		if err != nil {
+			return err
+		}
 		for _, k := range cards {
-			picked, err1 := r.fileIsOld(tx, &k)
-			file, err2 := tx.Last(table.PartnerReferrals, string(k.ID))
-			if err = cmp.Or(err, err1, err2); picked {
-				k.Shredded, k.Unread = true, time.Time{}
-				err = cmp.Or(err, putCard(tx, k))
+			toShred, err := r.markCard(tx, k)
+			if err != nil {
+				return err
 			}
-			if r.erasedIsOld(k) {
-				k.Erased = nil
-				err = cmp.Or(err, putCard(tx, k))
-			}
-			if k.Shredded && file != "" {
+			if toShred {
 				owners = append(owners, string(k.ID))
-			} else if k.Shredded && r.cardIsOld(k) {
-				err = cmp.Or(err, deleteCard(tx, k))
 			}
 		}
-		return err
+		return nil
 	})
 	return stored.UnlessFailed(owners, err)
+}
+
+// markCard notes on a card what is too old to keep, or deletes the card. It reports whether its file is still to be shredded.
+func (r *Register) markCard(tx domain.Tx, k Card) (toShred bool, _ error) {
+	picked, err1 := r.fileIsOld(tx, &k)
+	file, err2 := tx.Last(table.PartnerReferrals, string(k.ID))
+	if err := cmp.Or(err1, err2); err != nil {
+		return false, err
+	}
+	if picked {
+		k.Shredded, k.Unread = true, time.Time{}
+		if err := putCard(tx, k); err != nil {
+			return false, err
+		}
+	}
+	if r.erasedIsOld(k) {
+		k.Erased = nil
+		if err := putCard(tx, k); err != nil {
+			return false, err
+		}
+	}
+	if k.Shredded && file != "" {
+		return true, nil
+	}
+	if k.Shredded && r.cardIsOld(k) {
+		return false, deleteCard(tx, k)
+	}
+	return false, nil
 }
 
 // cardIsOld is also true of a card that was never sent.

@@ -112,8 +112,14 @@ func (r *room) save(tx domain.Tx, rec *record) error {
 	rec.Number, rec.Urgency, rec.Secrecy = rec.file.Number, rec.file.urgency(), rec.file.Secrecy
 	rec.Documents = len(rec.file.Documents)
 	office, err := r.officeOf(tx, rec.Partner)
+	if err != nil {
+		return err
+	}
 	rec.StandIns, rec.Stranded = office.standIns(rec.Card)
-	return errors.Join(err, putCard(tx, rec.Card), tx.Put(table.PartnerReferrals, string(rec.ID), string(rec.ID), rec.file))
+	if err := putCard(tx, rec.Card); err != nil {
+		return err
+	}
+	return tx.Put(table.PartnerReferrals, string(rec.ID), string(rec.ID), rec.file)
 }
 
 // send puts a referral before the balai, with the time that the balai has for its answer.
@@ -121,9 +127,15 @@ func (r *room) send(tx domain.Tx, rec *record, at time.Time) error {
 	var f domain.Checker
 	f.Need("number", rec.file.Number, MaxNumber)
 	term, err := r.cfg.Cases.AnswerIn(tx, rec.file.urgency())
+	if err != nil {
+		return err
+	}
 	rec.State, rec.Sent, rec.Due, rec.ByAge = Sent, at, at.Add(term), rec.Discreet
 	rec.doubt(r.now(), rec.file.Need)
-	return cmp.Or(err, domain.Faulty(f...), care.CountInMonth(tx, r.cfg.Today(), 1, rec.file.Bidang.AskedFigure()))
+	if err := domain.Faulty(f...); err != nil {
+		return err
+	}
+	return care.CountInMonth(tx, r.cfg.Today(), 1, rec.file.Bidang.AskedFigure())
 }
 
 // partnerHears reports whether the partner may know more than that the referral was received.

@@ -68,10 +68,16 @@ func (s *Service) answerOne(tx *domain.Reader, by domain.Actor, b *Batch, m memb
 	outcome := caseload.Outcome{Programme: b.Programme, State: caseload.OutcomeNone, Day: in.Day, Source: b.Office}
 	switch withdraws := in.Answer == Withdrawn; {
 	case withdraws && state == Draft:
-		return cmp.Or(b.remove(tx, m.Case), s.cfg.Record(tx, line))
+		if err := b.remove(tx, m.Case); err != nil {
+			return err
+		}
+		return s.cfg.Record(tx, line)
 	case withdraws && state == LeftOut:
 		m.State = Withdrawn
-		return cmp.Or(m.save(tx), s.cfg.Record(tx, line))
+		if err := m.save(tx); err != nil {
+			return err
+		}
+		return s.cfg.Record(tx, line)
 	case state != Sent:
 		return domain.Conflict.Because("%s does not wait for an answer to this proposal", m.c.Number)
 	case in.Day < m.Sent:
@@ -83,5 +89,8 @@ func (s *Service) answerOne(tx *domain.Reader, by domain.Actor, b *Batch, m memb
 	}
 	outcome.Source = strings.TrimSuffix(outcome.Source+": "+in.Remark, ": ")
 	_, _, err = s.cfg.Cases.EnterOutcome(tx, by, act, m.Case, outcome)
-	return cmp.Or(err, m.save(tx))
+	if err != nil {
+		return err
+	}
+	return m.save(tx)
 }

@@ -40,12 +40,17 @@ func answerDeath(tx domain.Tx, d feature.Death) error {
 
 func leaveDrafts(tx domain.Tx, id domain.CaseID) error {
 	all, err := stored.Rows[Nomination](tx, table.Nominees, id)
+	if err != nil {
+		return err
+	}
 	for _, n := range all {
 		if n.State == Draft {
-			err = errors.Join(err, n.leaveDraft(tx))
+			if err := n.leaveDraft(tx); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }
 
 func (n Nomination) leaveDraft(tx domain.Tx) error {
@@ -59,7 +64,10 @@ func (n Nomination) leaveDraft(tx domain.Tx) error {
 // remove takes a case off a draft. A draft without people is deleted.
 func (b *Batch) remove(tx domain.Tx, id domain.CaseID) error {
 	b.Cases = slices.DeleteFunc(b.Cases, func(one domain.CaseID) bool { return one == id })
-	return cmp.Or(tx.Delete(table.Nominees, string(id), b.ID), b.save(tx))
+	if err := tx.Delete(table.Nominees, string(id), b.ID); err != nil {
+		return err
+	}
+	return b.save(tx)
 }
 
 // answerJoined leaves one person one proposal for each programme: the one that is signed, else the
@@ -84,7 +92,10 @@ func answerJoined(tx domain.Tx, j feature.Joined) error {
 		return cmp.Or(cmp.Compare(b.State, a.State), a.At.Compare(b.At), cmp.Compare(a.c.Number, b.c.Number))
 	})
 	sameProgramme := func(a, b member) bool { return a.Programme == b.Programme }
-	return errors.Join(err, feature.Doubles(tx, open, func(m member) domain.Case { return m.c }, sameProgramme, func(m, kept member) error {
+	if err != nil {
+		return err
+	}
+	return feature.Doubles(tx, open, func(m member) domain.Case { return m.c }, sameProgramme, func(m, kept member) error {
 		if m.State == Draft {
 			return m.leaveDraft(tx)
 		}
@@ -93,7 +104,7 @@ func answerJoined(tx domain.Tx, j feature.Joined) error {
 		}
 		m.State = Withdrawn
 		return m.save(tx)
-	}))
+	})
 }
 
 // proposedOtherwise reports whether the person of c waits for a programme in another case that the

@@ -3,7 +3,6 @@ package programme
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
 
 	"serasi/node/cases/caseload"
@@ -121,7 +120,10 @@ func (s *Service) nominateAll(tx *domain.Reader, by domain.Actor, in NewProposal
 			used = append(used, b)
 		}
 	}
-	return used, cmp.Or(domain.Faulty(faults...), putSharedDrafts(tx, in, batches))
+	if err := domain.Faulty(faults...); err != nil {
+		return used, err
+	}
+	return used, putSharedDrafts(tx, in, batches)
 }
 
 // draftsRow is the row of Settings that names the drafts which people can join, so that Propose
@@ -178,14 +180,22 @@ func (s *Service) nominate(
 		return obstacle, err
 	}
 	earlier, err := stored.Rows[Nomination](tx, table.Nominees, c.ID)
+	if err != nil {
+		return "", err
+	}
 	for _, old := range earlier {
 		if old.State == LeftOut && old.Programme == n.Programme { // it no longer waits for the worker
 			old.State = Withdrawn
-			err = errors.Join(err, old.save(tx))
+			if err := old.save(tx); err != nil {
+				return "", err
+			}
 		}
 	}
 	b.Cases = append(b.Cases, c.ID)
-	return "", errors.Join(err, n.save(tx), b.save(tx))
+	if err := n.save(tx); err != nil {
+		return "", err
+	}
+	return "", b.save(tx)
 }
 
 // A ProposalSigning is what the head decides about a draft.
@@ -208,7 +218,10 @@ func (s *Service) Sign(ctx context.Context, by domain.Actor, id string, version 
 		if !b.Due.Valid() || b.Due < s.cfg.Today() || b.Due > s.cfg.Today().Plus(366) {
 			return domain.Faulty(domain.Fault{Field: "due", Words: "must be a day within the next year"})
 		}
-		if err := cmp.Or(s.send(tx, by, b), b.save(tx)); err != nil {
+		if err := s.send(tx, by, b); err != nil {
+			return err
+		}
+		if err := b.save(tx); err != nil {
 			return err
 		}
 		p, err = s.view(tx, by, b)
@@ -219,12 +232,17 @@ func (s *Service) Sign(ctx context.Context, by domain.Actor, id string, version 
 
 func (s *Service) send(tx *domain.Reader, by domain.Actor, b Batch) error {
 	ids, others, err := s.nameable(tx, b, Draft)
+	if err != nil {
+		return err
+	}
 	for _, n := range others { // also those who have become secret to whoever signs
 		n.State = LeftOut
-		err = errors.Join(err, n.save(tx))
+		if err := n.save(tx); err != nil {
+			return err
+		}
 	}
-	if err != nil || len(ids) == 0 {
-		return err
+	if len(ids) == 0 {
+		return nil
 	}
 	b.Cases = ids
 	named, err := b.members(tx, domain.Offer)
@@ -256,7 +274,10 @@ func (s *Service) send(tx *domain.Reader, by domain.Actor, b Batch) error {
 		m.State, m.Sent, m.Due = Sent, s.cfg.Today(), b.Due
 		proposed := caseload.Outcome{Programme: b.Programme, State: caseload.OutcomeProposed, Day: m.Sent, Source: source}
 		_, _, err = s.cfg.Cases.EnterOutcome(tx, by, domain.Offer, m.Case, proposed)
-		if err := cmp.Or(err, m.save(tx)); err != nil {
+		if err != nil {
+			return err
+		}
+		if err := m.save(tx); err != nil {
 			return err
 		}
 	}

@@ -83,12 +83,17 @@ func (s *Service) Deliver(ctx context.Context, from Office, number string, list 
 			return err
 		}
 		members, err := b.members(tx, domain.AddToCase)
+		if err != nil {
+			return err
+		}
 		for _, r := range list {
 			if m, found := domain.First(members, func(m member) bool { return strings.EqualFold(m.c.Number, strings.TrimSpace(r.Case)) }); found {
-				err = cmp.Or(err, s.fileResult(tx, b, m, r))
+				if err := s.fileResult(tx, b, m, r); err != nil {
+					return err
+				}
 			}
 		}
-		return err
+		return nil
 	})
 }
 
@@ -124,5 +129,8 @@ func (s *Service) fileResult(tx *domain.Reader, b Batch, m member, r Result) err
 	}
 	line := tx.Line
 	line.Case, line.Person = m.Case, m.c.Person
-	return cmp.Or(err, s.cfg.Record(tx, line))
+	if err != nil {
+		return err
+	}
+	return s.cfg.Record(tx, line)
 }

@@ -215,10 +215,14 @@ func write(to, stem, ext string, content []byte) (string, error) {
 	if err := b.Close(); err != nil {
 		return "", err
 	}
-	return name, errors.Join(
-		os.MkdirAll(to, 0o755),
-		os.WriteFile(filepath.Join(to, name), content, 0o644),
-		os.WriteFile(filepath.Join(to, name+".gz"), packed.Bytes(), 0o644),
-		os.WriteFile(filepath.Join(to, name+".br"), tight.Bytes(), 0o644),
-	)
+	if err := os.MkdirAll(to, 0o755); err != nil {
+		return name, err
+	}
+	if err := os.WriteFile(filepath.Join(to, name), content, 0o644); err != nil {
+		return name, err
+	}
+	if err := os.WriteFile(filepath.Join(to, name+".gz"), packed.Bytes(), 0o644); err != nil {
+		return name, err
+	}
+	return name, os.WriteFile(filepath.Join(to, name+".br"), tight.Bytes(), 0o644)
 }

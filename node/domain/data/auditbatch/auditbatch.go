@@ -7,7 +7,6 @@ package auditbatch
 
 import (
 	"context"
-	"errors"
 	"reflect"
 	"sync"
 )
@@ -110,8 +109,10 @@ func (b *Batch[Tx]) Commit(ctx context.Context) error {
 	}
 	return store.Update(ctx, func(tx Tx) (err error) {
 		for _, write := range writes {
-			err = errors.Join(err, write(tx))
+			if err := write(tx); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }

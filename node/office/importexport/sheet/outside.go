@@ -88,6 +88,9 @@ func (x *xlsxReader) readAttached(sheetPart string) error {
 		}
 		return len(parts) < maxEntries
 	})
+	if err != nil {
+		return err
+	}
 	read := func(s *tagScanner) bool {
 		switch {
 		case s.start("txBody"):
@@ -98,7 +101,10 @@ func (x *xlsxReader) readAttached(sheetPart string) error {
 		}
 		return x.wantsRows()
 	}
-	return cmp.Or(err, x.parts.scan(parts["drawing"], read), x.parts.scan(parts["comments"], read))
+	if err := x.parts.scan(parts["drawing"], read); err != nil {
+		return err
+	}
+	return x.parts.scan(parts["comments"], read)
 }
 
 // targetOf returns the part that a relationship of a part in folder names.

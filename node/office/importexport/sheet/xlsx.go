@@ -39,15 +39,20 @@ func readXLSX(parts *zippedParts) (Book, error) {
 		}
 		return len(sheets) <= maxSheets
 	})
+	if err != nil {
+		return Book{}, err
+	}
 	paths := map[string]string{"styles": "xl/styles.xml", "sharedStrings": "xl/sharedStrings.xml"} // by id and by type
-	err = cmp.Or(err, parts.scan("xl/_rels/workbook.xml.rels", func(s *tagScanner) bool {
+	if err := parts.scan("xl/_rels/workbook.xml.rels", func(s *tagScanner) bool {
 		if s.start("Relationship") {
 			target := targetOf(s, "xl")
 			paths[s.attribute("Id")], paths[path.Base(s.attribute("Type"))] = target, target
 		}
 		return len(paths) < maxEntries
-	}))
-	if err := cmp.Or(err, x.readStyles(paths["styles"]), x.readShared(paths["sharedStrings"])); err != nil {
+	}); err != nil {
+		return Book{}, err
+	}
+	if err := cmp.Or(x.readStyles(paths["styles"]), x.readShared(paths["sharedStrings"])); err != nil {
 		return Book{}, err
 	}
 	for _, one := range sheets {

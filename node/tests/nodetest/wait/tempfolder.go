@@ -15,7 +15,16 @@ func WatchTempFolder() (check func() error) {
 	root, err := os.MkdirTemp("", "t")
 	watched, long := filepath.Join(root, "watched"), time.Unix(1e9, 0)
 	if err == nil {
-		err = errors.Join(os.Mkdir(watched, 0o700), os.Chtimes(watched, long, long), os.Setenv("GOTMPDIR", root), os.Setenv("TMPDIR", watched))
+		err = os.Mkdir(watched, 0o700)
+	}
+	if err == nil {
+		err = os.Chtimes(watched, long, long)
+	}
+	if err == nil {
+		err = os.Setenv("GOTMPDIR", root)
+	}
+	if err == nil {
+		err = os.Setenv("TMPDIR", watched)
 	}
 	if err != nil {
 		panic(err)

@@ -113,7 +113,13 @@ func (v *visit) saveRecord(k careparts.Sheet) error {
 	}
 	row := care.ID(v.Part("row"))
 	f := v.DraftForm("care "+k.Name+" "+string(row), v.CaseID())
-	err := cmp.Or(v.askIfSureOfMember(k, row, f), v.askIfSureOfDay(f), v.askIfSureOfAid(k, f))
+	err := v.askIfSureOfMember(k, row, f)
+	if err == nil {
+		err = v.askIfSureOfDay(f)
+	}
+	if err == nil {
+		err = v.askIfSureOfAid(k, f)
+	}
 	if err == nil {
 		err = k.Save(v.Visit, v.care.Kept(), row, v.Version(), f)
 	}

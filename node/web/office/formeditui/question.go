@@ -91,10 +91,15 @@ func (v *visit) saveQuestion(form *ui.Form) error {
 		if form.Value("retire") != "" {
 			return formedit.RetireQuestion(f, v.place())
 		}
-		err := cmp.Or(domain.Faulty(faults...), formedit.EditQuestion(f, v.place(), in))
-		section, after, moves := strings.Cut(form.Value("after"), "/")
-		if err != nil || !moves {
+		if err := domain.Faulty(faults...); err != nil {
 			return err
+		}
+		if err := formedit.EditQuestion(f, v.place(), in); err != nil {
+			return err
+		}
+		section, after, moves := strings.Cut(form.Value("after"), "/")
+		if !moves {
+			return nil
 		}
 		return formedit.MoveQuestion(f, v.place(), formedit.Place{Section: section, Field: after})
 	})

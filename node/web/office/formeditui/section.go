@@ -102,6 +102,9 @@ func (v *visit) saveScore(form *ui.Form) error {
 		Thresholds: readThresholds(&faults, form, score.Danger),
 	}
 	return v.save(form, v.showScore, v.formPath(), func(f *forms.Form) error {
-		return cmp.Or(domain.Faulty(faults...), formedit.EditScore(f, score.Key, in))
+		if err := domain.Faulty(faults...); err != nil {
+			return err
+		}
+		return formedit.EditScore(f, score.Key, in)
 	})
 }

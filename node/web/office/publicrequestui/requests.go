@@ -112,9 +112,10 @@ func newsConsentIn(f *ui.Form, prefix string) publicrequest.NewsConsent {
 func (v *visit) actOnPublicRequest() (err error) {
 	f, id, requests := v.Form(), publicrequest.ID(v.Part("request")), v.requests
 	step, next := f.Value("buat"), paths.Inbox
-	err = cmp.Or(consentparts.WholeConsent(f, "givenBy", "how"), consentparts.WholeConsent(f, "consent.givenBy", "consent.how"), consentparts.WholeConsent(f, "agreedBy", "agreedHow"))
-	if err != nil {
-		return v.showRefusedStep(f, err)
+	for _, fields := range [][2]string{{"givenBy", "how"}, {"consent.givenBy", "consent.how"}, {"agreedBy", "agreedHow"}} {
+		if err := consentparts.WholeConsent(f, fields[0], fields[1]); err != nil {
+			return v.showRefusedStep(f, err)
+		}
 	}
 	switch step {
 	case "kasus":
