@@ -138,7 +138,11 @@ func (l *Log) housekeepAsLeader(ctx context.Context) error {
 	if _, err := l.stampFor(ledger.Proposal{}); err != nil { // Status says so, once and not in every round
 		return l.reconcile(ctx)
 	}
-	return errors.Join(l.tick(ctx), l.reconcile(ctx), l.seat(ctx))
+	// The three steps do not depend on each other, so each is tried.
+	tickErr := l.tick(ctx)
+	reconcileErr := l.reconcile(ctx)
+	seatErr := l.seat(ctx)
+	return errors.Join(tickErr, reconcileErr, seatErr)
 }
 
 // tick lets ledger time pass when something is due or nothing has happened for

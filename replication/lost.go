@@ -30,7 +30,10 @@ func Lost(c Config, base uint64) (all []ledger.Proposal, err error) {
 			}
 			return nil
 		})
-		return errors.Join(err, l.fillIn(all, place))
+		if err != nil {
+			return err
+		}
+		return l.fillIn(all, place)
 	})
 	return all, err
 }

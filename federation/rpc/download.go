@@ -47,7 +47,8 @@ func (c *Client) Download(ctx context.Context, node, handoff string, to File, di
 	}
 	tooLong := !offered && errors.Is(err, Invalid) // what is here is longer than the packet
 	if offered && errors.Is(err, ErrDigest) || tooLong {
-		err = errors.Join(err, to.Truncate(0))
+		truncateErr := to.Truncate(0)
+		err = errors.Join(err, truncateErr)
 	}
 	if err != nil {
 		return fmt.Errorf("download %s: %w", handoff, err)

@@ -83,10 +83,10 @@ func (sm *FSM) replay(db *bbolt.DB, in io.Reader, witness Mark, accept func(*Ros
 		return h, err
 	}
 	return h, db.Update(func(tx *bbolt.Tx) error {
-		return errors.Join(
-			tx.Bucket(metaBucket).Put(appliedKey, be(h.Index, h.Term)),
-			tx.Bucket(runsBucket).Put(be(h.Index), be(h.Index, h.Term)),
-		)
+		if err := tx.Bucket(metaBucket).Put(appliedKey, be(h.Index, h.Term)); err != nil {
+			return err
+		}
+		return tx.Bucket(runsBucket).Put(be(h.Index), be(h.Index, h.Term))
 	})
 }
 

@@ -164,7 +164,8 @@ func (a *partialSnapshot) next(at uint64, packed []byte) (there uint64, err erro
 			return fmt.Errorf("a snapshot has %d bytes at most", int64(mostArriving))
 		}
 		if _, err := f.Write(part); err != nil {
-			return errors.Join(err, f.Truncate(end))
+			truncateErr := f.Truncate(end)
+			return errors.Join(err, truncateErr)
 		}
 		there += uint64(len(part))
 		return nil

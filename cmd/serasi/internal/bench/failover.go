@@ -59,7 +59,10 @@ func (f *Fleet) failovers(ctx context.Context, rounds int) ([]finding, error) {
 		}
 		took = append(took, time.Since(began))
 		<-dead.Done
-		if err := errors.Join(dead.Stop(), f.Start(ctx, f.Node(leader))); err != nil {
+		if err := dead.Stop(); err != nil {
+			return nil, err
+		}
+		if err := f.Start(ctx, f.Node(leader)); err != nil {
 			return nil, err
 		}
 	}

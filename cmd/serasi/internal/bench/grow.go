@@ -106,8 +106,11 @@ func (f *Fleet) growthAt(ctx context.Context, cases, rounds int) (all []finding,
 		var took []time.Duration
 		for range m.rounds {
 			err := one.writeNote(ctx, "conference")
+			if err != nil {
+				return nil, fmt.Errorf("%s: %w", m.name, err)
+			}
 			began := time.Now()
-			if err := cmp.Or(err, m.do()); err != nil {
+			if err := m.do(); err != nil {
 				return nil, fmt.Errorf("%s: %w", m.name, err)
 			}
 			took = append(took, time.Since(began))

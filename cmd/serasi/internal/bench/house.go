@@ -73,7 +73,10 @@ func (a Commands) benchHouse() *cobra.Command {
 func (r *houseRun) run(ctx context.Context) ([]finding, error) {
 	nurse, err := r.Session(r.only.Code, demo.Admin).CreateUser(ctx,
 		client.NewUser{Login: houseNurse, Name: houseNurse, Roles: []string{houseNurse}, Password: r.State.Password})
-	if err := cmp.Or(err, r.CreateAllAccounts(ctx, r.only)); err != nil {
+	if err != nil {
+		return nil, err
+	}
+	if err := r.CreateAllAccounts(ctx, r.only); err != nil {
 		return nil, err
 	}
 	cases, err := r.fillResidents(ctx)

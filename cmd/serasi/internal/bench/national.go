@@ -124,11 +124,20 @@ func (f *Fleet) largestStatement(ctx context.Context, at *demo.Node, month strin
 // does whatever else a node asks at its start.
 func (f *Fleet) bytesOfOneFetch(ctx context.Context, sign func() error) (float64, error) {
 	signer, reader := f.State.Nodes[0], f.State.Nodes[1]
-	if err := errors.Join(f.Processes[reader.Code].Stop(), sign()); err != nil {
+	if err := f.Processes[reader.Code].Stop(); err != nil {
+		return 0, err
+	}
+	if err := sign(); err != nil {
 		return 0, err
 	}
 	before, err := f.Scrape(ctx, signer.Code)
-	if err := errors.Join(err, f.Start(ctx, reader), f.waitForSameCountry(ctx)); err != nil {
+	if err != nil {
+		return 0, err
+	}
+	if err := f.Start(ctx, reader); err != nil {
+		return 0, err
+	}
+	if err := f.waitForSameCountry(ctx); err != nil {
 		return 0, err
 	}
 	after, err := f.Scrape(ctx, signer.Code)

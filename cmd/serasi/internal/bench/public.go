@@ -98,7 +98,16 @@ func timeVisitors(ctx context.Context, all []Browser, span, rest time.Duration, 
 func (f *Fleet) publicFigures(ctx context.Context, people int, span time.Duration) ([]finding, error) {
 	n := f.State.Nodes[0]
 	f.Env = []string{"SERASI_PUBLIC_PROXY=127.0.0.1"}
-	if err := cmp.Or(f.CreateAllAccounts(ctx, n), f.StopAll(), f.Start(ctx, n), f.OpenPublicPorts(ctx)); err != nil {
+	if err := f.CreateAllAccounts(ctx, n); err != nil {
+		return nil, err
+	}
+	if err := f.StopAll(); err != nil {
+		return nil, err
+	}
+	if err := f.Start(ctx, n); err != nil {
+		return nil, err
+	}
+	if err := f.OpenPublicPorts(ctx); err != nil {
 		return nil, err
 	}
 	staff, public := NewBrowsers("http://"+n.People, 4), NewBrowsers(n.Public, people)
@@ -110,14 +119,20 @@ func (f *Fleet) publicFigures(ctx context.Context, people int, span time.Duratio
 	work := func() ([]float64, error) {
 		return timeVisitors(ctx, staff, span, 100*time.Millisecond, func(v Browser) error {
 			opened, err := f.Session(n.Code, demo.Worker).OpenCase(ctx, client.IntakeInput{Urgency: "normal", Basis: "vital interest"})
-			return cmp.Or(err, v.Open(ctx, "/kasus/"+opened.Case.ID, nil, opened.Case.Number))
+			if err != nil {
+				return err
+			}
+			return v.Open(ctx, "/kasus/"+opened.Case.ID, nil, opened.Case.Number)
 		})
 	}
 	const workNote, onStatusPage = "4 at once, each opens a case and reads its page", `value="tambah"`
 	alone, err1 := work()
 	asked, err2 := timeVisitors(ctx, public, 0, 0, func(v Browser) error {
 		form := url.Values{"need": {"Ayah tinggal sendiri dan sering jatuh."}}
-		return cmp.Or(v.Open(ctx, "/minta", nil, `name="need"`), v.Open(ctx, "/minta", form, onStatusPage))
+		if err := v.Open(ctx, "/minta", nil, `name="need"`); err != nil {
+			return err
+		}
+		return v.Open(ctx, "/minta", form, onStatusPage)
 	})
 	if err := cmp.Or(err1, err2); err != nil {
 		return nil, err

@@ -40,7 +40,16 @@ func (f *Fleet) burnAndRestore(ctx context.Context, cases int) (all []finding, e
 	if err != nil {
 		return nil, err
 	}
-	if err := errors.Join(f.StopAll(), os.RemoveAll(f.Folder(lost.Code)), f.Start(ctx, host), f.Start(ctx, f.State.Nodes[1])); err != nil {
+	if err := f.StopAll(); err != nil {
+		return nil, err
+	}
+	if err := os.RemoveAll(f.Folder(lost.Code)); err != nil {
+		return nil, err
+	}
+	if err := f.Start(ctx, host); err != nil {
+		return nil, err
+	}
+	if err := f.Start(ctx, f.State.Nodes[1]); err != nil {
 		return nil, err
 	}
 	c := f.As(host.Code, demo.Admin)

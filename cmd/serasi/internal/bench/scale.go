@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"maps"
 	"os"
@@ -296,7 +295,10 @@ func (f *Fleet) readCounters(ctx context.Context) (s fleetCounters, err error) {
 
 // steady leaves the nodes alone, and tells what they did meanwhile.
 func (f *Fleet) steady(ctx context.Context, idle time.Duration) (s stretch, out []finding, err error) {
-	if err := errors.Join(f.awaitCalm(ctx), poll.Pause(ctx, min(30*time.Second, idle))); err != nil { // lets the traffic of the start end
+	if err := f.awaitCalm(ctx); err != nil {
+		return s, nil, err
+	}
+	if err := poll.Pause(ctx, min(30*time.Second, idle)); err != nil { // lets the traffic of the start end
 		return s, nil, err
 	}
 	if s, err = f.withoutEvents(ctx, idle); err != nil {

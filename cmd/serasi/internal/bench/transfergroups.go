@@ -105,7 +105,10 @@ func (r *transferRun) moveTogether(ctx context.Context, from, to string, cases [
 		}
 	}
 	for _, h := range offered.Handoffs {
-		if err := errors.Join(r.awaitDocuments(ctx, to, h.ID, 1), r.awaitDocuments(ctx, from, h.ID, 1)); err != nil {
+		if err := r.awaitDocuments(ctx, to, h.ID, 1); err != nil {
+			return nil, err
+		}
+		if err := r.awaitDocuments(ctx, from, h.ID, 1); err != nil {
 			return nil, err
 		}
 		came, err := receiver.GetHandoff(ctx, h.ID)

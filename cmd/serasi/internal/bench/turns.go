@@ -45,13 +45,19 @@ func (o *benchOffice) takeTurns(
 func (o *benchOffice) roundWith(program string, round func(*benchOffice) ([]finding, error)) ([]finding, error) {
 	inUse := filepath.Join(o.Folder(o.only.Code), "aside")
 	ours, theirs := filepath.Join(o.Dir, "our-checkpoint"), filepath.Join(o.Dir, "their-checkpoint")
-	if err := errors.Join(moveIfThere(inUse, ours), moveIfThere(theirs, inUse)); err != nil {
+	if err := moveIfThere(inUse, ours); err != nil {
+		return nil, err
+	}
+	if err := moveIfThere(theirs, inUse); err != nil {
 		return nil, err
 	}
 	o.UseProgram(func(string) string { return program })
 	defer o.UseProgram(nil)
 	some, err := round(o)
-	return some, errors.Join(err, moveIfThere(inUse, theirs), moveIfThere(ours, inUse))
+	// Both are moved back, also after a round that failed.
+	theirsErr := moveIfThere(inUse, theirs)
+	oursErr := moveIfThere(ours, inUse)
+	return some, errors.Join(err, theirsErr, oursErr)
 }
 
 func moveIfThere(from, to string) error {

@@ -26,7 +26,10 @@ func (d *Cluster) playApps(ctx context.Context) error {
 	office, err2 := ConnectApp(ctx, chief, client.PartnerBody{Name: "Dinsos Contoh Sragen", Kind: "dinsos"}, client.AppTerms{
 		Purpose: "Rujukan dari sistem layanan kabupaten", Scopes: []string{"referrals", "requests", "results", "months"},
 	})
-	if err := cmp.Or(err1, err2, chief.SetOpenData(ctx, client.OpenDataInput{On: true})); err != nil {
+	if err := cmp.Or(err1, err2); err != nil {
+		return fmt.Errorf("the programs of partners: %w", err)
+	}
+	if err := chief.SetOpenData(ctx, client.OpenDataInput{On: true}); err != nil {
 		return fmt.Errorf("the programs of partners: %w", err)
 	}
 	const referral = `{"number":"460/DINSOS/17","name":"Marsudi","born":"1971","sex":"L","by":"Wiwik Contoh","agrees":"person",
@@ -39,7 +42,10 @@ func (d *Cluster) playApps(ctx context.Context) error {
 		return err
 	}
 	d.State.AppToken = hospital
-	return cmp.Or(d.askAppsBack(ctx, d.As(first.Code, Worker)), d.save())
+	if err := d.askAppsBack(ctx, d.As(first.Code, Worker)); err != nil {
+		return err
+	}
+	return d.save()
 }
 
 // askAppsBack puts a question to each program that has referred. That gives it something to read, and keeps the

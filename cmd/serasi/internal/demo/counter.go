@@ -2,7 +2,6 @@ package demo
 
 import (
 	"context"
-	"errors"
 	"strings"
 	"time"
 
@@ -34,8 +33,12 @@ func (d *Cluster) fillQueue(ctx context.Context) error {
 		return nil
 	}
 	c := d.As(d.State.Nodes[0].Code, desk)
-	if today, err := c.ListTickets(ctx, client.ListTicketsQuery{}); err != nil || len(today.Items) > 0 {
-		return errors.Join(err, d.renewVisits(ctx, c, today.Items))
+	today, err := c.ListTickets(ctx, client.ListTicketsQuery{})
+	if err != nil {
+		return err
+	}
+	if len(today.Items) > 0 {
+		return d.renewVisits(ctx, c, today.Items)
 	}
 	if err := d.endEarlierVisits(ctx, c); err != nil {
 		return err

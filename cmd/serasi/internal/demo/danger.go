@@ -51,5 +51,11 @@ func (d *Cluster) showDanger(ctx context.Context) error {
 	for _, s := range seen.Mark.Signs {
 		known.Signs = append(known.Signs, s.ID)
 	}
-	return errors.Join(err1, err2, err3, err4, d.As(code, "supervisor").KnowDanger(ctx, id, known), d.As(code, Head).KnowDanger(ctx, id, known))
+	if err := errors.Join(err1, err2, err3, err4); err != nil {
+		return err
+	}
+	if err := d.As(code, "supervisor").KnowDanger(ctx, id, known); err != nil {
+		return err
+	}
+	return d.As(code, Head).KnowDanger(ctx, id, known)
 }

@@ -142,7 +142,8 @@ func (a Commands) Run(ctx context.Context, w Options) error {
 	}
 	err = d.perform(ctx, w)
 	if err != nil && ctx.Err() == nil {
-		err = errors.Join(err, d.exitReports())
+		reports := d.exitReports()
+		err = errors.Join(err, reports)
 	}
 	err = errors.Join(err, d.StopAll())
 	if err == nil || errors.Is(err, context.Canceled) {
@@ -248,7 +249,9 @@ func (d *Cluster) bringUp(ctx context.Context) error {
 		if err := d.save(); err != nil {
 			return err
 		}
-	} else if err := errors.Join(d.moveClocks(), d.startAll(ctx)); err != nil {
+	} else if err := d.moveClocks(); err != nil {
+		return err
+	} else if err := d.startAll(ctx); err != nil {
 		return err
 	} else if err := poll.InParallel(d.State.Nodes, func(n *Node) error { return d.passReview(ctx, n) }); err != nil {
 		return err
@@ -256,7 +259,13 @@ func (d *Cluster) bringUp(ctx context.Context) error {
 	if err := d.settle(ctx); err != nil {
 		return err
 	}
-	if err := errors.Join(d.OpenPublicPorts(ctx), d.askFromHome(ctx), d.publish()); err != nil {
+	if err := d.OpenPublicPorts(ctx); err != nil {
+		return err
+	}
+	if err := d.askFromHome(ctx); err != nil {
+		return err
+	}
+	if err := d.publish(); err != nil {
 		return err
 	}
 	return d.keepUp(ctx)
@@ -344,7 +353,8 @@ func (d *Cluster) exitReports() (err error) {
 	defer d.mu.Unlock()
 	for _, c := range d.Processes {
 		if c.ended() {
-			err = errors.Join(err, c.ExitReport())
+			report := c.ExitReport()
+			err = errors.Join(err, report)
 		}
 	}
 	return err

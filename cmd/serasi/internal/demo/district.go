@@ -37,7 +37,10 @@ func (d *Cluster) playDistrict(ctx context.Context) error {
 			{Number: "Kesepakatan Contoh", From: "2020-08-30", Until: "2040-08-29", Partners: []string{lks}, Others: "lima balai"},
 		},
 	})
-	if err := cmp.Or(err, chief.SetPartnerPlaces(ctx, lks, client.FreePlaces{Total: 24, Free: 5})); err != nil {
+	if err != nil {
+		return err
+	}
+	if err := chief.SetPartnerPlaces(ctx, lks, client.FreePlaces{Total: 24, Free: 5}); err != nil {
 		return err
 	}
 	owner := client.NewPartnerAccount{Login: PartnerLogin, Name: "Endah Contoh", Role: "manajer"}

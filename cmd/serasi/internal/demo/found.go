@@ -154,7 +154,10 @@ func (d *Cluster) Prepare(n *Node) (datadir.Config, error) {
 	here := *d.App
 	here.Dir = d.Folder(n.Code)
 	cfg, err := c.NodeConfig(&here)
-	return cfg, errors.Join(err, c.Save(here.Dir))
+	if err != nil {
+		return cfg, err
+	}
+	return cfg, c.Save(here.Dir)
 }
 
 // StartWithAdmin starts a node and makes its first account with the console's code.

@@ -28,7 +28,10 @@ func (d *Cluster) firstStart(ctx context.Context) (err error) {
 	if err != nil {
 		return err
 	}
-	defer func() { err = errors.Join(err, kept()) }()
+	defer func() {
+		keepErr := kept()
+		err = errors.Join(err, keepErr)
+	}()
 	host, big := d.Node(founder), d.State.Nodes[0]
 	if err := d.foundAt(ctx, host, officers); err != nil {
 		return fmt.Errorf("%s: %w", host.Code, err)

@@ -68,7 +68,10 @@ func (d *Cluster) askFromHome(ctx context.Context) error {
 	if _, err := c.ReplyToPublicRequest(ctx, r.ID, r.Version, reply); err != nil {
 		return err
 	}
-	if err := cmp.Or(d.daughterAsks(ctx), d.sistersLoseEachOther(ctx)); err != nil {
+	if err := d.daughterAsks(ctx); err != nil {
+		return err
+	}
+	if err := d.sistersLoseEachOther(ctx); err != nil {
 		return err
 	}
 	d.State.HomeCode = issued.Code

@@ -31,7 +31,10 @@ func (d *Cluster) hireProfessions(ctx context.Context) error {
 	code := d.State.Nodes[0].Code
 	_, err1 := d.As(code, Head).SetOfflineRule(ctx, client.OfflineSwitch{Allowed: true})
 	_, err2 := d.As(code, Head).SwitchTraining(ctx, client.TrainingSetting{On: true})
-	return errors.Join(err1, err2, poll.InParallel(demoProfessions, func(p demoProfession) error {
+	if err := errors.Join(err1, err2); err != nil {
+		return err
+	}
+	return poll.InParallel(demoProfessions, func(p demoProfession) error {
 		in := client.NewUser{Login: p.role, Name: p.name, Roles: []string{p.role}, Password: d.State.Password}
 		u, err := d.As(code, Admin).CreateUser(ctx, in)
 		if err != nil {
@@ -46,5 +49,5 @@ func (d *Cluster) hireProfessions(ctx context.Context) error {
 			}
 		}
 		return d.beginOwnPart(ctx, p.role, u.ID)
-	}))
+	})
 }

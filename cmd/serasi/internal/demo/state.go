@@ -133,7 +133,13 @@ func (d *Cluster) Open(portGiven bool) error {
 					n.People = Loopback(d.Port + i)
 				}
 			}
-			return errors.Join(d.replaceBusyPorts(), d.readdress(), d.save())
+			if err := d.replaceBusyPorts(); err != nil {
+				return err
+			}
+			if err := d.readdress(); err != nil {
+				return err
+			}
+			return d.save()
 		}
 	} else if !errors.Is(err, os.ErrNotExist) {
 		return exit.Usagef("--dir", "%s", exit.Reason(err))

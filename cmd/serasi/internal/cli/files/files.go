@@ -36,15 +36,29 @@ func Replace(path string, content []byte, mode fs.FileMode, ownedLike fs.FileInf
 	if err != nil {
 		return err
 	}
-	_, err = f.Write(content)
-	err = errors.Join(err, f.Chmod(mode))
-	if owner, ok := ownedLike.Sys().(*syscall.Stat_t); ok && (os.Geteuid() == 0 || int(owner.Uid) != os.Geteuid()) {
-		err = errors.Join(err, f.Chown(int(owner.Uid), int(owner.Gid)))
-	}
+	err = fill(f, content, mode, ownedLike)
 	if err := errors.Join(err, f.Sync(), f.Close()); err != nil {
 		return errors.Join(err, os.Remove(f.Name()))
 	}
 	return Rename(f.Name(), path)
+}
+
+// fill gives a new file its content, mode and owner.
+func fill(f *os.File, content []byte, mode fs.FileMode, ownedLike fs.FileInfo) error {
+	if _, err := f.Write(content); err != nil {
+		return err
+	}
+	if err := f.Chmod(mode); err != nil {
+		return err
+	}
+	owner, ok := ownedLike.Sys().(*syscall.Stat_t)
+	if !ok {
+		return nil
+	}
+	if os.Geteuid() == 0 || int(owner.Uid) != os.Geteuid() {
+		return f.Chown(int(owner.Uid), int(owner.Gid))
+	}
+	return nil
 }
 
 // OpenRegular opens a file that another account may have replaced by a link or a pipe.

@@ -147,7 +147,8 @@ func (t *Terminal) AskSecret(flag, question string) ([]byte, error) {
 	}
 	t.say("%s: ", question)
 	b, err := await(t.ctx, func() ([]byte, error) { return term.ReadPassword(fd) })
-	err = errors.Join(err, term.Restore(fd, echoing)) // ReadPassword does it only when it returns
+	restoreErr := term.Restore(fd, echoing) // ReadPassword does it only when it returns
+	err = errors.Join(err, restoreErr)
 	t.Tell("")
 	if err != nil {
 		return nil, fmt.Errorf("read from the terminal: %w", err)

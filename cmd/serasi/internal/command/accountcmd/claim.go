@@ -180,8 +180,11 @@ func (a Commands) showNewAccount(done client.Admitted) error {
 		User     domain.User `json:"user"`
 		Recovery []string    `json:"recovery,omitempty"`
 	}](done, nil)
-	err = errors.Join(err, a.showCodes(done.Recovery, withoutToken))
-	return errors.Join(err, a.saveNewSignIn(done.SignedIn, done.User.Login))
+	// The account exists by now, so its codes are shown and its sign-in is saved whatever fails.
+	showErr := a.showCodes(done.Recovery, withoutToken)
+	err = errors.Join(err, showErr)
+	saveErr := a.saveNewSignIn(done.SignedIn, done.User.Login)
+	return errors.Join(err, saveErr)
 }
 
 func (a Commands) showCodes(codes []string, v any) error {

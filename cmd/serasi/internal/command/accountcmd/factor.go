@@ -51,7 +51,9 @@ func (a Commands) FactorCommand() *cobra.Command {
 				return err
 			}
 			err = a.showCodes(kept.Recovery, map[string]any{"recovery": kept.Recovery})
-			return errors.Join(err, a.saveNewSignIn(kept.SignedIn, l.Name))
+			// The node has made the new sign-in, so it is saved even if the codes could not be shown.
+			saveErr := a.saveNewSignIn(kept.SignedIn, l.Name)
+			return errors.Join(err, saveErr)
 		}),
 	}
 	a.LoginFlags(cmd, &l)

@@ -169,7 +169,8 @@ func (a Commands) askOnce(ctx context.Context, c *client.Client, login string, a
 			"Give the link above to %s. It works for a day after the confirmation, together with the second person's code."),
 			format.Plain(all.Items[i].Name))
 		if a.Output == "json" {
-			return errors.Join(waiting, terminal.WriteJSON(a.Stdout, all.Items[i].Link))
+			writeErr := terminal.WriteJSON(a.Stdout, all.Items[i].Link)
+			return errors.Join(waiting, writeErr)
 		}
 		_, err := fmt.Fprintln(a.Stdout, all.Items[i].Link.Address)
 		return errors.Join(waiting, err)

@@ -21,7 +21,10 @@ func (a Commands) EventsCommand() *cobra.Command {
 		Short: a.T("Riwayat gangguan semua balai: mulai, lama, dan sebabnya", "List outages and other health events, with their time and cause"),
 		RunE: a.AsStatusReader(func(ctx context.Context, c *client.Client, args []string) error {
 			q.Balai = strings.ToUpper(strings.Join(args, ""))
-			if err := cmp.Or(a.completeTime("from", &q.From), a.completeTime("until", &q.Until)); err != nil {
+			if err := a.completeTime("from", &q.From); err != nil {
+				return err
+			}
+			if err := a.completeTime("until", &q.Until); err != nil {
 				return err
 			}
 			q.Group = format.Either(a.Output == "json", "", "cause")

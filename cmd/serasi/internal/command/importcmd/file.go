@@ -52,7 +52,10 @@ func (a Commands) importTry() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			return errors.Join(a.showImport(ctx, c, u), c.DiscardImport(ctx, u.ID, u.Version))
+			// The upload is discarded even if it could not be shown.
+			showErr := a.showImport(ctx, c, u)
+			discardErr := c.DiscardImport(ctx, u.ID, u.Version)
+			return errors.Join(showErr, discardErr)
 		}),
 	}
 	a.importFlags(cmd, &in)
@@ -104,7 +107,8 @@ func (a Commands) tryFile(ctx context.Context, c *client.Client, path string, in
 		u, err = a.mapAndAnswer(ctx, c, u, m, in.answers)
 	}
 	if err != nil {
-		return u, errors.Join(err, c.DiscardImport(ctx, u.ID, u.Version))
+		discardErr := c.DiscardImport(ctx, u.ID, u.Version)
+		return u, errors.Join(err, discardErr)
 	}
 	return u, nil
 }

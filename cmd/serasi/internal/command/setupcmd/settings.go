@@ -1,7 +1,6 @@
 package setupcmd
 
 import (
-	"cmp"
 	"context"
 	"net"
 	"net/url"
@@ -175,7 +174,10 @@ func (s *setup) ensureCertificate(ctx context.Context) error {
 				continue
 			}
 			s.hasChanged = true
-			if err := cmp.Or(s.RunStep(ctx, "certificate", command, "--yes"), poll.Pause(ctx, checkupLife)); err != nil {
+			if err := s.RunStep(ctx, "certificate", command, "--yes"); err != nil {
+				return err
+			}
+			if err := poll.Pause(ctx, checkupLife); err != nil {
 				return err
 			}
 		}

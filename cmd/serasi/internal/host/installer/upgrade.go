@@ -94,10 +94,12 @@ func (a Commands) upgrade(ctx context.Context, u upgrading) error {
 	}
 	t, err := a.prepareTrial(ctx, s, u)
 	if err != nil || t.ID == "" {
-		return errors.Join(err, s.clear())
+		clearErr := s.clear()
+		return errors.Join(err, clearErr)
 	}
 	if err := writeSmall(s.file(stagedTrial), t); err != nil {
-		return errors.Join(err, s.clear())
+		clearErr := s.clear()
+		return errors.Join(err, clearErr)
 	}
 	return a.conclude(ctx, s, t)
 }

@@ -108,7 +108,12 @@ func WithNodeStopped(ctx context.Context, a *cli.App, fresh, looks bool, do func
 	if !ran {
 		start = []string{"enable", "--now"}
 	}
-	if err := errors.Join(err, Control(a, start...), WaitForNode(ctx, a)); err != nil {
+	// The node is started again even if the verb failed.
+	startErr := Control(a, start...)
+	if startErr == nil {
+		startErr = WaitForNode(ctx, a)
+	}
+	if err := errors.Join(err, startErr); err != nil {
 		return err
 	}
 	if !ran {
