@@ -16,13 +16,18 @@ import (
 
 // guidePages pairs each English page for operators with its Indonesian version.
 var guidePages = [][2]string{
-	{"deploy/guide/pilot.md", "deploy/guide/pilot.id.md"},
-	{"deploy/guide/operators/setup.md", "deploy/guide/operators/setup.id.md"},
-	{"deploy/guide/operators/federation-officers.md", "deploy/guide/operators/federation-officers.id.md"},
-	{"deploy/guide/operators/operations.md", "deploy/guide/operators/operations.id.md"},
-	{"deploy/guide/operators/disaster-recovery.md", "deploy/guide/operators/disaster-recovery.id.md"},
-	{"deploy/guide/operators/scripts.md", "deploy/guide/operators/scripts.id.md"},
-	{"deploy/guide/operators/public-port.md", "deploy/guide/operators/public-port.id.md"},
+	{"deploy/guide/manual/accounts.md", "deploy/guide/manual/accounts.id.md"},
+	{"deploy/guide/manual/backup.md", "deploy/guide/manual/backup.id.md"},
+	{"deploy/guide/manual/federation.md", "deploy/guide/manual/federation.id.md"},
+	{"deploy/guide/manual/health.md", "deploy/guide/manual/health.id.md"},
+	{"deploy/guide/manual/network.md", "deploy/guide/manual/network.id.md"},
+	{"deploy/guide/manual/pilot.md", "deploy/guide/manual/pilot.id.md"},
+	{"deploy/guide/manual/privacy.md", "deploy/guide/manual/privacy.id.md"},
+	{"deploy/guide/manual/recovery.md", "deploy/guide/manual/recovery.id.md"},
+	{"deploy/guide/manual/setup.md", "deploy/guide/manual/setup.id.md"},
+	{"deploy/guide/manual/transfer.md", "deploy/guide/manual/transfer.id.md"},
+	{"deploy/guide/manual/upgrading.md", "deploy/guide/manual/upgrading.id.md"},
+	{"deploy/guide/reference/scripts.md", "deploy/guide/reference/scripts.id.md"},
 }
 
 // printed are the command lines of serasi in a text: in blocks and between
@@ -76,7 +81,10 @@ func untrue(line string) string {
 // the README and of the alerts exists, with those flags.
 func TestEveryPrintedCommandExists(t *testing.T) {
 	count := 0
-	paths := []string{"deploy/monitoring/serasi.rules.yml", "README.md", "deploy/guide/README.id.md", "deploy/guide/operators/trial.md"}
+	paths := []string{
+		"deploy/monitoring/serasi.rules.yml", "README.md", "deploy/guide/README.id.md",
+		"deploy/guide/manual/start.md", "deploy/guide/manual/programs.md",
+	}
 	for _, pair := range guidePages {
 		paths = append(paths, pair[0], pair[1])
 	}
@@ -104,7 +112,7 @@ func TestEveryPrintedCommandExists(t *testing.T) {
 
 // The guide's first command in a container makes a node. Here /data is a folder of the test.
 func TestTheGuidesContainerCommandMakesANode(t *testing.T) {
-	guide, err := os.ReadFile("../../deploy/guide/operators/operations.md")
+	guide, err := os.ReadFile("../../deploy/guide/reference/scripts.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -197,9 +197,12 @@ func parseCommandLine(line string) error {
 
 func TestEachCommandOfTheGuidesTasksHasAnExample(t *testing.T) {
 	root := englishRoot()
-	pages := []string{"../../deploy/guide/pilot.md"}
-	pages = append(pages, sourcefiles.Matching(t, "../../deploy/guide/operators/*.md")...)
-	pages = append(pages, sourcefiles.Matching(t, "../../deploy/guide/privacy/*.md")...)
+	pages := sourcefiles.Matching(t, "../../deploy/guide/manual/*.md")
+	for _, name := range []string{
+		"backup-peers", "circulars", "custody-proof", "forwarded-requests", "imports", "merging", "scripts", "threat-model",
+	} {
+		pages = append(pages, "../../deploy/guide/reference/"+name+".md")
+	}
 	used := map[*cobra.Command]string{}
 	for _, page := range pages {
 		text, err := os.ReadFile(page)

@@ -57,7 +57,7 @@ func newServer(t *testing.T) (server *typist, pid string) {
 // typeTrial has each line of the guide's trial typed at its balai. The nodes run until the test ends.
 func typeTrial(t *testing.T, srk, mgl *typist) {
 	t.Helper()
-	page, err := os.ReadFile("../../deploy/guide/operators/trial.md")
+	page, err := os.ReadFile("../../deploy/guide/manual/start.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -255,7 +255,7 @@ func TestEveryAlertOutlastsARestart(t *testing.T) {
 
 // Neither program asks for a password.
 func TestTheMonitoringRecipeListensOnLoopback(t *testing.T) {
-	for _, page := range []string{"operations.md", "operations.id.md"} {
+	for _, page := range []string{"health.md", "health.id.md"} {
 		for program, want := range map[string][]string{
 			prometheus:   {"--web.listen-address=" + prometheusAddress},
 			alertmanager: {"--web.listen-address=" + alertmanagerAddress, "--cluster.listen-address="},

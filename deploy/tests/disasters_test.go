@@ -15,7 +15,7 @@ func TestEachDisasterHasStepsAndQuotesTheProgram(t *testing.T) {
 	source := messageSource(t)
 	heading := regexp.MustCompile(`(?m)^##+ `)
 	quotation := regexp.MustCompile(`"([^"\n]+)"`)
-	for _, page := range []string{"guide/operators/disaster-recovery.md", "guide/operators/disaster-recovery.id.md"} {
+	for _, page := range []string{"guide/manual/recovery.md", "guide/manual/recovery.id.md"} {
 		text, err := os.ReadFile(page)
 		if err != nil {
 			t.Fatal(err)
@@ -34,6 +34,25 @@ func TestEachDisasterHasStepsAndQuotesTheProgram(t *testing.T) {
 				if !strings.Contains(source, quote[1]) {
 					t.Errorf("%s, %s: the program never says %s", page, title, quote[0])
 				}
+			}
+		}
+	}
+}
+
+// These pages have the procedures for a lost password, a locked-out admin and a lost key.
+func TestThePagesOnAccountsAndOfficersQuoteTheProgram(t *testing.T) {
+	source := messageSource(t)
+	commands := regexp.MustCompile("(?s)```.*?```")
+	quotation := regexp.MustCompile(`"([^"\n]+)"`)
+	for _, page := range []string{"accounts.md", "accounts.id.md", "federation.md", "federation.id.md"} {
+		prose := commands.ReplaceAllString(readPage(t, "guide/manual/"+page), "")
+		quotes := quotation.FindAllStringSubmatch(prose, -1)
+		if len(quotes) == 0 {
+			t.Errorf("%s quotes no output", page)
+		}
+		for _, quote := range quotes {
+			if !strings.Contains(source, quote[1]) {
+				t.Errorf("%s: the program never says %s", page, quote[0])
 			}
 		}
 	}

@@ -67,7 +67,7 @@ func TestAddressesThatReleasesPrintLeadToTheirPages(t *testing.T) {
 		"panduan.md": {"Disk rusak", "Mayoritas hilang", "Sejarah berbeda", "Memperbarui"},
 	} {
 		page := readPage(t, filepath.Join(packed, address))
-		if !strings.Contains(page, "](operators/setup.") {
+		if !strings.Contains(page, "](manual/setup.") {
 			t.Errorf("%s does not lead to the setup", address)
 		}
 		for _, title := range procedures {
@@ -77,16 +77,14 @@ func TestAddressesThatReleasesPrintLeadToTheirPages(t *testing.T) {
 			}
 		}
 	}
-	// Released OpenAPI documents name these two.
-	for _, address := range []string{"guide/devices.md", "guide/professions.md"} {
-		if !strings.Contains(readPage(t, address), "](integration/offline-notes.md)") {
-			t.Errorf("%s does not lead to the format of offline notes", address)
-		}
+	// The OpenAPI document of 1.0 names this page.
+	if !strings.Contains(readPage(t, "guide/integration/offline-notes.md"), "serasi visit 1") {
+		t.Error("integration/offline-notes.md lacks the format of offline notes")
 	}
 }
 
 func TestThePilotPageNamesButtonsThatExist(t *testing.T) {
-	for page, language := range map[string]string{"guide/pilot.md": "en", "guide/pilot.id.md": "id"} {
+	for page, language := range map[string]string{"guide/manual/pilot.md": "en", "guide/manual/pilot.id.md": "id"} {
 		files := sourcefiles.Matching(t, "../node/web/i18n/catalogue/*."+language+".json")
 		var catalogue strings.Builder
 		for _, file := range files {

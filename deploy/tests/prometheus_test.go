@@ -60,7 +60,7 @@ func startMonitoring(t *testing.T, node string) *monitoring {
 		alertmanager: "--config.file=alertmanager.yml --storage.path=notified",
 	}
 	for program, own := range m.args {
-		m.args[program] = local.Replace(shortenTimes(own + " " + recipeArguments(t, "operations.md", program)))
+		m.args[program] = local.Replace(shortenTimes(own + " " + recipeArguments(t, "health.md", program)))
 	}
 	t.Cleanup(func() { m.stop(prometheus, alertmanager) })
 	m.restart(alertmanager, prometheus)
@@ -70,7 +70,7 @@ func startMonitoring(t *testing.T, node string) *monitoring {
 func recipeArguments(t *testing.T, page, program string) string {
 	t.Helper()
 	line := regexp.MustCompile(`(?m)^echo 'ARGS="(.*)"' >/etc/default/` + program + `$`)
-	found := line.FindSubmatch(read(t, "guide/operators/"+page))
+	found := line.FindSubmatch(read(t, "guide/manual/"+page))
 	if found == nil {
 		t.Fatalf("%s gives %s no arguments", page, program)
 	}

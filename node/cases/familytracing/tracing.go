@@ -8,7 +8,7 @@
 //
 // Use cases write rows and refuse what staff may know of. Whatever tells of a person leaves from the node's
 // own work, through mayLeave, which also knows of secret episodes and doubles and says no in silence.
-// deploy/guide/privacy/threat-model.md says what each side can learn.
+// deploy/guide/reference/threat-model.md says what each side can learn.
 package familytracing
 
 import (

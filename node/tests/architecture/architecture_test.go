@@ -28,11 +28,6 @@ func TestTheArchitecturePageIsCurrent(t *testing.T) {
 	}
 }
 
-func wholeChangelog(t *testing.T) string {
-	t.Helper()
-	return readDocument(t, "CHANGELOG.md") + readDocument(t, "deploy/CHANGELOG-older.md")
-}
-
 func TestTheReadmeStaysShort(t *testing.T) {
 	if lines := strings.Count(readDocument(t, "README.md"), "\n"); lines > 110 {
 		t.Errorf("README.md has %d lines, and may have 110: move something to the guide", lines)
@@ -42,7 +37,7 @@ func TestTheReadmeStaysShort(t *testing.T) {
 func TestEachReleaseHasItsSectionsInOneOrder(t *testing.T) {
 	order := regexp.MustCompile(`^(Leaks closed;)?(Corrected results;)?To do;(Stricter;)?(Deprecated;)?(Also new[^;]*;)*$`)
 	heading := regexp.MustCompile(`(?m)^### (.+)$`)
-	for _, release := range strings.Split(wholeChangelog(t), "\n## ")[1:] {
+	for _, release := range strings.Split(readDocument(t, "CHANGELOG.md"), "\n## ")[1:] {
 		number, _, _ := strings.Cut(release, " ")
 		highlights, _, _ := strings.Cut(release, "\n### ")
 		if n := strings.Count(highlights, "\n- "); n < 1 || n > 10 {

@@ -58,8 +58,8 @@ func newPilot(t *testing.T) *pilot {
 	hosts.Need(t, "certutil", "chasquid")
 	needBrowser(t)
 	w := &pilot{t: t, dist: dist, internet: hosts.NewInternet(t)}
-	for _, page := range []string{"setup.md", "federation-officers.md", "operations.md", "disaster-recovery.md"} {
-		w.guide += "\n" + w.read("../../../deploy/guide/operators/"+page)
+	for _, page := range []string{"setup.md", "accounts.md", "federation.md", "upgrading.md", "recovery.md"} {
+		w.guide += "\n" + w.read("../../../deploy/guide/manual/"+page)
 	}
 	w.startMailServer()
 	return w

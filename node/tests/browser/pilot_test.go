@@ -35,7 +35,7 @@ No;No Induk;Nama;L/P;Kategori;Tgl Masuk;Tgl Keluar;Pekerja sosial
 4;020/PM/2025;Yanti Rekaan;P;Korban NAPZA;%[1]s;-;Sri Rekaan
 `
 
-// A firstBalai does what deploy/guide/pilot.md says, and fills in nothing else.
+// A firstBalai does what deploy/guide/manual/pilot.md says, and fills in nothing else.
 type firstBalai struct {
 	*nodetest.Balai
 	t       *testing.T

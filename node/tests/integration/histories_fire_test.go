@@ -8,7 +8,7 @@ import (
 	"serasi/node/tests/nodetest"
 )
 
-// promisedLoss is how much work deploy/guide/operators/backup-peers.md allows a fire to destroy.
+// promisedLoss is how much work deploy/guide/reference/backup-peers.md allows a fire to destroy.
 const promisedLoss = 2 * time.Minute
 
 func saysBackedUp(b *nodetest.Balai) bool {

@@ -12,7 +12,7 @@ var update = flag.Bool("update", false, "write the guide anew")
 
 // The threat model ends with the limits and the leaks of testdata/exceptions.txt.
 func TestGuideOfLimits(t *testing.T) {
-	const file, mark = "../../../deploy/guide/privacy/threat-model.md", "## What the search for leaks finds\n"
+	const file, mark = "../../../deploy/guide/reference/threat-model.md", "## What the search for leaks finds\n"
 	page, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -38,6 +38,6 @@ func TestGuideOfLimits(t *testing.T) {
 			t.Fatal(err)
 		}
 	} else if string(page) != want {
-		t.Error("privacy/threat-model.md is out of date: run go test ./node/tests/leaks -run TestGuideOfLimits -update")
+		t.Error("reference/threat-model.md is out of date: run go test ./node/tests/leaks -run TestGuideOfLimits -update")
 	}
 }

@@ -4,7 +4,7 @@
 // whoever has one of the same texts.
 //
 // Whoever has the key can try guesses against what was sealed. That is the limit of the mathematics,
-// and deploy/guide/privacy/threat-model.md says what the rules do about it.
+// and deploy/guide/reference/threat-model.md says what the rules do about it.
 package oprf
 
 import (

@@ -37,7 +37,7 @@ func TestOnlyDeclaredTablesUnderTheirOwners(t *testing.T) {
 
 // The guide's list of what is stored is drawn from the declarations.
 func TestGuideOfWhatIsStored(t *testing.T) {
-	const file, mark = "../../../../deploy/guide/privacy/retention.md", "## The tables\n"
+	const file, mark = "../../../../deploy/guide/reference/retention.md", "## The tables\n"
 	page, err := os.ReadFile(file)
 	if err != nil {
 		t.Fatal(err)
@@ -73,7 +73,7 @@ func TestGuideOfWhatIsStored(t *testing.T) {
 			t.Fatal(err)
 		}
 	} else if string(page) != want {
-		t.Error("privacy/retention.md is out of date: run go test ./node/domain/data/table -update")
+		t.Error("reference/retention.md is out of date: run go test ./node/domain/data/table -update")
 	}
 }
 
