@@ -41,7 +41,7 @@ func (n *Node) openCare() error {
 func (n *Node) serveCare() {
 	forms, care := n.cases.Forms(), n.cases.Care()
 	n.serve(staffapi.CareCalls(n.cases, forms, care, n.letters, n.tasks), careui.Pages(careui.Deps{
-		Cases: n.cases, Forms: forms, Care: care, Privacy: n.privacy, Tasks: n.tasks, Handoffs: n.handoffs,
+		Cases: n.cases, Forms: forms, Care: care, Accounts: n.accounts, Tasks: n.tasks, Handoffs: n.handoffs,
 		Directory: n.directory, Letters: n.letters, Programmes: n.programmes,
 	}))
 	n.serve(staffapi.OutreachCalls(n.outreach), outreachui.Pages(outreachui.Deps{Outreach: n.outreach}))

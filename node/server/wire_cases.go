@@ -11,6 +11,7 @@ import (
 	"serasi/node/cases/datarights"
 	"serasi/node/cases/familytracing"
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/cases/restorereview"
 	"serasi/node/cases/search"
 	"serasi/node/domain"
@@ -24,6 +25,7 @@ import (
 	"serasi/node/web/cases/familytracingui"
 	"serasi/node/web/cases/familyui"
 	"serasi/node/web/cases/letterui"
+	"serasi/node/web/cases/privacyui"
 	"serasi/node/web/cases/restorereviewui"
 )
 
@@ -35,6 +37,7 @@ type caseServices struct {
 	tracing       *familytracing.Service
 	carers        *carers.Service
 	restoreReview *restorereview.Service
+	privacy       *privacy.Service
 	dataRights    *datarights.Service
 }
 
@@ -52,23 +55,26 @@ func (n *Node) openCases() error {
 func (n *Node) serveCases() {
 	forms, care := n.cases.Forms(), n.cases.Care()
 	n.serve(staffapi.CaseCalls(n.cases, n.imports, n.tasks), casefileui.Pages(casefileui.Deps{
-		Cases: n.cases, Forms: forms, Care: care, Privacy: n.privacy, Tasks: n.tasks, Directory: n.directory,
+		Cases: n.cases, Forms: forms, Care: care, Accounts: n.accounts, Tasks: n.tasks, Directory: n.directory,
 		Partners: n.partners, Letters: n.letters, Programmes: n.programmes, Reports: n.reports,
 	}))
 	n.serve(staffapi.FormCalls(forms), assessmentui.Pages(assessmentui.Deps{
-		Cases: n.cases, Forms: forms, Care: care, Privacy: n.privacy,
+		Cases: n.cases, Forms: forms, Care: care, Accounts: n.accounts,
 	}))
 	n.serve(staffapi.FamilyCalls(n.cases, care, n.requests), familyui.Pages(familyui.Deps{
-		Cases: n.cases, Care: care, Privacy: n.privacy, Partners: n.partners, Requests: n.requests,
+		Cases: n.cases, Care: care, Accounts: n.accounts, Partners: n.partners, Requests: n.requests,
 	}))
 	n.serve(staffapi.LetterCalls(n.letters, n.programmes), letterui.Pages(letterui.Deps{
-		Cases: n.cases, Care: care, Privacy: n.privacy, Tasks: n.tasks, Handoffs: n.handoffs, Partners: n.partners,
+		Cases: n.cases, Care: care, Accounts: n.accounts, Tasks: n.tasks, Handoffs: n.handoffs, Partners: n.partners,
 		Letters: n.letters, Programmes: n.programmes,
 	}))
 	n.serve(staffapi.TracingCalls(n.tracing), familytracingui.Pages(familytracingui.Deps{Tracing: n.tracing}))
+	n.serve(staffapi.PrivacyCalls(n.cases, n.privacy, n.admin), privacyui.Pages(privacyui.Deps{
+		Cases: n.cases, Accounts: n.accounts, Privacy: n.privacy, Partners: n.partners, DataRights: n.dataRights,
+	}))
 	n.serve(staffapi.WishCalls(n.dataRights), datarightsui.Pages(datarightsui.Deps{DataRights: n.dataRights}))
 	n.serve(staffapi.MissingWorkCalls(n.restoreReview, n.peerBackups.GoOn), restorereviewui.Pages(restorereviewui.Deps{
-		Work: n.privacy, MissingWork: n.restoreReview, ContinueWhileBehind: n.peerBackups.GoOn,
+		Work: n.accounts, MissingWork: n.restoreReview, ContinueWhileBehind: n.peerBackups.GoOn,
 	}))
 }
 
@@ -143,6 +149,20 @@ func (n *Node) openFamilyTracing() (err error) {
 		return fmt.Errorf("tracing: %w", err)
 	}
 	n.register(n.tracing)
+	return nil
+}
+
+func (n *Node) openPrivacy() (err error) {
+	n.privacy, err = privacy.New(privacy.Config{
+		Accounts: n.accounts,
+		Shred:    n.folder.DB.Shred,
+		Zone:     n.folder.Zone,
+		Keepers:  n.tableHooks,
+		Forget:   n.dropFromIndexes,
+	})
+	if err != nil {
+		return fmt.Errorf("privacy: %w", err)
+	}
 	return nil
 }
 

@@ -64,7 +64,7 @@ func (n *Node) serveOffice() {
 		Cases: n.cases, Care: care, Tasks: n.tasks, Directory: n.directory, Letters: n.letters, Reports: n.reports,
 		Fieldwork: n.fieldwork, Admin: n.admin,
 	}))
-	n.serve(staffapi.ReportCalls(n.reports, n.imports), reportui.Pages(reportui.Deps{Privacy: n.privacy, Reports: n.reports}))
+	n.serve(staffapi.ReportCalls(n.reports, n.imports), reportui.Pages(reportui.Deps{Accounts: n.accounts, Reports: n.reports}))
 	n.serve(staffapi.NationalCalls(n.national), nationalui.Pages(nationalui.Deps{National: n.national}))
 	n.serve(
 		staffapi.RequestCalls(n.handoffs, n.directory, n.partners, n.intake, n.reports, n.requests, n.tasks),

@@ -10,7 +10,6 @@ import (
 	"serasi/node/platform/telemetry"
 	"serasi/node/server/datadir"
 	"serasi/node/web/admin/accountui"
-	"serasi/node/web/cases/privacyui"
 )
 
 // platformServices are those of node/platform.
@@ -18,20 +17,15 @@ type platformServices struct {
 	tracer   *telemetry.Tracer
 	accounts *access.Accounts
 	replays  *idempotency.Book
-	privacy  *access.Privacy
 }
 
 func (n *Node) servePlatform() {
 	sessions := n.accounts.Sessions()
 	n.serve(
-		staffapi.AccountCalls(n.privacy, sessions),
-		accountui.Pages(accountui.Deps{Cases: n.cases, Privacy: n.privacy, Sessions: sessions}),
+		staffapi.AccountCalls(n.accounts, sessions),
+		accountui.Pages(accountui.Deps{Cases: n.cases, Accounts: n.accounts, Sessions: sessions}),
 	)
-	n.serve(
-		staffapi.PrivacyCalls(n.cases, n.privacy, n.admin),
-		privacyui.Pages(privacyui.Deps{Cases: n.cases, Privacy: n.privacy, Partners: n.partners, DataRights: n.dataRights}),
-	)
-	n.serve(staffapi.ReplacedCalls(n.privacy))
+	n.serve(staffapi.ReplacedCalls(n.accounts))
 }
 
 func (n *Node) openTracer() (err error) {
@@ -52,6 +46,8 @@ func (n *Node) openPlatform() (err error) {
 	n.accounts, err = access.New(access.Config{
 		Store:        f.DB,
 		Clock:        f.Clock,
+		Zone:         f.Zone,
+		Keepers:      n.tableHooks,
 		Cost:         f.Config.Tuning.Password,
 		SecondFactor: secondFactorRoles(f.Config),
 		AlertWays:    access.AlertWays{Mail: f.Config.Alerts.Relay != "", Phone: f.Config.Alerts.Gateway != ""},
@@ -76,20 +72,6 @@ func secondFactorRoles(c datadir.Config) []domain.Role {
 		return nil
 	}
 	return []domain.Role{domain.Head, domain.Supervisor, domain.AdminIT}
-}
-
-func (n *Node) openPrivacy() (err error) {
-	n.privacy, err = access.NewPrivacy(access.PrivacyConfig{
-		Accounts: n.accounts,
-		Shred:    n.folder.DB.Shred,
-		Zone:     n.folder.Zone,
-		Keepers:  n.tableHooks,
-		Forget:   n.dropFromIndexes,
-	})
-	if err != nil {
-		return fmt.Errorf("privacy: %w", err)
-	}
-	return nil
 }
 
 // dropFromIndexes removes an erased case from the indexes in memory. An erasure calls it before it destroys the case's key.

@@ -5,10 +5,10 @@ import (
 	"slices"
 
 	"serasi/node/api/staffapi"
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/health"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
-	"serasi/node/platform/access"
 	"serasi/node/server/admin"
 	"serasi/node/server/backup"
 	"serasi/node/server/backup/peerbackup"
@@ -30,7 +30,7 @@ type serverServices struct {
 
 func (n *Node) serveServer() {
 	n.serve(staffapi.MemberCalls(n.admin, n.admin, n.admin), clusterui.Pages(clusterui.Deps{
-		Privacy: n.privacy, Admin: n.admin, OpenHandoffs: n.handoffs,
+		Accounts: n.accounts, Admin: n.admin, OpenHandoffs: n.handoffs,
 	}))
 	n.serve(staffapi.UptimeCalls(n.admin))
 	n.serve(staffapi.KeeperCalls(n.peerBackups), peerbackupui.Pages(peerbackupui.Deps{PeerBackups: n.peerBackups}))
@@ -84,7 +84,7 @@ func (n *Node) openBackups() error {
 func (n *Node) revocationRules() revocation.Rules {
 	reapply := func(ctx context.Context, e revocation.Effect) error { return n.privacy.Repeat(ctx, e, n.cases) }
 	return slices.Concat(
-		access.RevocationRules(reapply),
+		privacy.RevocationRules(reapply),
 		n.accounts.PasswordRules(),
 		n.cases.RevocationRules(),
 		n.dataRights.RevocationRules(),

@@ -48,7 +48,7 @@ func (n *Node) newSite() (*web.Site, error) {
 		Cases:       n.cases,
 		Sections:    n.sections,
 		News:        tasklistui.News(n.tasks, func() uint64 { return f.DB.Stats().Updates }),
-		People:      n.privacy,
+		People:      n.accounts,
 		Handoffs:    n.handoffs,
 		Workshop:    workshopui.ForMenu(n.workshop),
 		Imports:     n.imports,

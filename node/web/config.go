@@ -26,7 +26,7 @@ type Config struct {
 	Once     *idempotency.Book // remembers the forms that were sent
 
 	Cases    *caseload.Cases  // drafts, and the frame of a case
-	People   *access.Privacy  // the names of colleagues
+	People   *access.Accounts // the names of colleagues
 	Waits    Tasks            // the counts on the tabs of a case
 	Handoffs referral.Service // how far the offer of a case has come
 	Workshop Workshop         // whether the menu leads to a workshop

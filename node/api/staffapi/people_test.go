@@ -13,6 +13,7 @@ import (
 	"github.com/pquerna/otp/totp"
 
 	"serasi/node/api/staffapi"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
@@ -20,10 +21,10 @@ import (
 	"serasi/node/platform/access"
 )
 
-// newPrivacy builds the real rooms for people and privacy on the store of the test.
-func (w *world) newPrivacy() (*access.Privacy, *access.Sessions, *access.Privacy) {
+// newPrivacy builds the real service for privacy on the store of the test.
+func (w *world) newPrivacy() *privacy.Service {
 	w.t.Helper()
-	p, err := access.NewPrivacy(access.PrivacyConfig{
+	p, err := privacy.New(privacy.Config{
 		Accounts: w.accounts.Accounts, Zone: time.UTC, Forget: func(domain.CaseID) {},
 		Shred: func(_ context.Context, owners ...string) error {
 			w.store.Drop(func(k domaintest.Key) bool { return slices.Contains(owners, k.Owner) })
@@ -33,7 +34,7 @@ func (w *world) newPrivacy() (*access.Privacy, *access.Sessions, *access.Privacy
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return p, w.accounts.Accounts.Sessions(), p
+	return p
 }
 
 func (d accountsPort) StartSecondFactor(ctx context.Context, who access.SignIn) (access.SecondFactor, error) {
@@ -207,7 +208,7 @@ func everyPrivacyCall(w *world, do doer) {
 	incident := base + "/incidents/" + id(a)
 	do(w, "dpo", "PATCH", incident, `{"measures":"sesi diakhiri"}`, 200, ifMatch(a.Header().Get("ETag")))
 	do(w, "dpo", "GET", base+"/incidents", "", 200)
-	var who struct{ Items []access.Affected }
+	var who struct{ Items []privacy.Affected }
 	do(w, "dpo", "GET", incident+"/affected", "", 200).into(&who)
 	if len(who.Items) != 1 || who.Items[0].Name != "S.R." && who.Items[0].Name != "S. R." {
 		t.Errorf("affected %+v", who)
@@ -220,9 +221,9 @@ func everyPrivacyCall(w *world, do doer) {
 	do(w, "dpo", "DELETE", e, "", 204)
 	e = base + "/erasures/" + id(do(w, "head", "POST", closed+"/erasure", ask, 201))
 	w.do("head", "POST", e+"/confirm", "").want(403)
-	var done access.Erasure
+	var done privacy.Erasure
 	do(w, "dpo", "POST", e+"/confirm", "", 200).into(&done)
-	if done.Done.IsZero() || done.Gone.Sub(done.Done) != access.BackupsKept || w.store.Count(table.Persons) != 1 {
+	if done.Done.IsZero() || done.Gone.Sub(done.Done) != privacy.BackupsKept || w.store.Count(table.Persons) != 1 {
 		t.Errorf("erased: %+v", done)
 	}
 	do(w, "dpo", "GET", base+"/erasures", "", 200)

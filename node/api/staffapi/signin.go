@@ -10,7 +10,7 @@ import (
 )
 
 // AccountCalls returns the calls about signing in, accounts and who may work on what.
-func AccountCalls(people *access.Privacy, logins *access.Sessions) Calls {
+func AccountCalls(people *access.Accounts, logins *access.Sessions) Calls {
 	return func(a *API) {
 		calls := accountCalls{a, people, logins}
 		calls.signInRoutes()
@@ -22,7 +22,7 @@ func AccountCalls(people *access.Privacy, logins *access.Sessions) Calls {
 
 type accountCalls struct {
 	*API
-	people *access.Privacy
+	people *access.Accounts
 	logins *access.Sessions
 }
 

@@ -46,11 +46,10 @@ func (w *world) newWishes() *datarights.Service {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	privacy, _, _ := w.newPrivacy()
 	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
 	s, err := datarights.New(datarights.Config{
 		Base:  feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID},
-		Cases: w.cases, Courier: post, Shares: hospital{}.Shares(), AskErasure: privacy.AskErasure,
+		Cases: w.cases, Courier: post, Shares: hospital{}.Shares(), AskErasure: w.newPrivacy().AskErasure,
 		Keepers: func() feature.Keepers { return nil },
 		Office:  wishOffice{}, PartnerName: func(domain.Tx, domain.BalaiCode) string { return "RSUD" },
 		Signer:      revocation.Signer{Origin: "SRK", Key: ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))},

@@ -160,7 +160,6 @@ func (w *world) addCaseworkCalls() {
 	w.directory, w.partners = w.rooms()
 	district := w.newDistrict()
 	w.letters = w.newLetters()
-	privacy, logins, _ := w.newPrivacy()
 	training := w.newTraining()
 	workshop := w.newWorkshop()
 	reports := newReports(w.t, w.store, w.clock)
@@ -170,8 +169,8 @@ func (w *world) addCaseworkCalls() {
 	proposals := newProposals(w.t, w)
 	tasks := tasklist.Over(w.cases)
 	w.conf.Features = []staffapi.Calls{
-		staffapi.AccountCalls(privacy, logins),
-		staffapi.PrivacyCalls(w.cases, privacy, w.admin),
+		staffapi.AccountCalls(w.accounts.Accounts, w.accounts.Accounts.Sessions()),
+		staffapi.PrivacyCalls(w.cases, w.newPrivacy(), w.admin),
 		staffapi.CaseCalls(w.cases, w.conf.Imports, tasks),
 		staffapi.FormCalls(w.cases.Forms()),
 		staffapi.CounterCalls(counter),

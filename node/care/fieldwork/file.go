@@ -7,12 +7,12 @@ import (
 	"slices"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/data/writehook"
-	"serasi/node/platform/access"
 )
 
 // An attempt files one entry in the name of a user, or leaves it waiting.
@@ -141,7 +141,7 @@ func (a *attempt) checkUnsettled(tx domain.Tx) error {
 
 // afterRegistration runs in the transaction that opens a case.
 func (a *attempt) afterRegistration(tx domain.Tx, opened []caseload.Registered) error {
-	isLater := func(e access.Erasure) bool { return e.Done.After(a.card.At) || e.Confirmed.After(a.card.At) }
+	isLater := func(e privacy.Erasure) bool { return e.Done.After(a.card.At) || e.Confirmed.After(a.card.At) }
 	erasures, err := stored.Where(tx, table.Erasures, isLater)
 	if err := cmp.Or(err, a.checkUnsettled(tx)); err != nil {
 		return err

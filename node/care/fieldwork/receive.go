@@ -9,12 +9,12 @@ import (
 	"time"
 
 	"serasi/node/cases/phoneseal"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
-	"serasi/node/platform/access"
 )
 
 // A SealedEntry is an entry as a phone sends it.
@@ -183,7 +183,7 @@ func (a *attempt) locate(tx domain.Tx) (gone bool, err error) {
 		return false, err
 	}
 	// A case that was on the phone has existed here. Any other may be newer than the backup that this node came back from.
-	erasures, err := stored.Where(tx, table.Erasures, func(e access.Erasure) bool { return slices.Contains(e.Cases, card.Case) })
+	erasures, err := stored.Where(tx, table.Erasures, func(e privacy.Erasure) bool { return slices.Contains(e.Cases, card.Case) })
 	gone = card.Taken || len(erasures) > 0
 	if !gone {
 		card.Case = ""

@@ -7,11 +7,11 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/domain/staffing"
 	"serasi/node/office/tasklist"
-	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 )
 
@@ -129,7 +129,7 @@ func TestTheSenderCannotCloseTheCaseOfSomebodyWhoLivesAtTheDestination(t *testin
 		if err := closeCase(); err == nil || !strings.Contains(err.Error(), "record their return") {
 			x.T.Errorf("closing the case: %v", err)
 		}
-		request := access.NewSubjectRequest{Kind: access.AskErase, From: "penerima manfaat", Words: "hapus data saya"}
+		request := privacy.NewSubjectRequest{Kind: privacy.AskErase, From: "penerima manfaat", Words: "hapus data saya"}
 		x.sender.Must("head", http.MethodPost, x.sender.path("/requests"), request, nil)
 		x.sender.same(len(x.sender.tasks("worker", tasklist.ToCloseForErasure)), "0")
 		x.noteReturn(x.sender)

@@ -6,11 +6,11 @@ import (
 	"context"
 	"slices"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
-	"serasi/node/platform/access"
 )
 
 // archiveOrigin stands for this balai in rows that come back from an archive. Anybody can edit an
@@ -30,10 +30,10 @@ func CheckArchived(tx domain.Tx, b Bundle) error {
 	if _, err := tx.Get(table.ImportedArchives, domain.NodeOwner, string(b.Case.ID), &imported); err != nil {
 		return err
 	}
-	erased := func(e access.Erasure) bool {
+	erased := func(e privacy.Erasure) bool {
 		return !e.Confirmed.IsZero() && (slices.Contains(e.Cases, b.Case.ID) || slices.Contains(e.Cases, imported))
 	}
-	erasures, err := stored.Rows[access.Erasure](tx, table.Erasures, domain.NodeOwner)
+	erasures, err := stored.Rows[privacy.Erasure](tx, table.Erasures, domain.NodeOwner)
 	switch {
 	case err != nil:
 		return err

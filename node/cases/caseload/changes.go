@@ -6,10 +6,10 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
-	"serasi/node/platform/access"
 )
 
 // A CaseChange is an entry that was written, or marked as entered in error, after a correction request.
@@ -34,7 +34,7 @@ const maxChanges = 50
 func (cs *Cases) ChangesSince(ctx context.Context, by domain.Actor, id domain.CaseID, request string) (CaseChanges, error) {
 	var all []CaseChange
 	err := cs.cfg.ForReading().ReadCase(ctx, by, domain.KeepPrivacy, ofEntries, id, func(r *domain.Reader, c domain.Case) error {
-		q, err := stored.Row[access.SubjectRequest](r, table.Requests, id, request)
+		q, err := stored.Row[privacy.SubjectRequest](r, table.Requests, id, request)
 		if err != nil || q.ID == "" {
 			return cmp.Or(err, errNoEntry)
 		}

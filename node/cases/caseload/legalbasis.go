@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -104,7 +105,7 @@ func UndecidedWithdrawal(tx domain.Tx, c domain.Case) (*Withdrawal, error) {
 	}
 	return &Withdrawal{
 		Case: c.ID, Number: c.Number, Consent: consent.ID, OnOffer: c.State == domain.OnOffer,
-		At: consent.Withdrawn, Due: consent.Withdrawn.Add(access.SubjectTime),
+		At: consent.Withdrawn, Due: consent.Withdrawn.Add(privacy.SubjectTime),
 	}, nil
 }
 

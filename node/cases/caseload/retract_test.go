@@ -11,6 +11,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
@@ -19,7 +20,6 @@ import (
 	"serasi/node/domain/forms"
 	"serasi/node/domain/revocation"
 	"serasi/node/domain/staffing"
-	"serasi/node/platform/access"
 )
 
 const wrongWord = "Zqkeliru"
@@ -135,7 +135,7 @@ func TestALegalHoldKeepsWhatWasRetracted(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d).ID
 	r := surely(d.Retract(ctx, worker, c, inError(d.wrongDocument(c).ID)))
-	d.putRow(t, table.Holds, c, string(c), access.Hold{})
+	d.putRow(t, table.Holds, c, string(c), privacy.Hold{})
 	d.at(r.At.AddDate(1, 0, 0))
 	ok(t, d.SweepRetracted(ctx))
 	d.bringBack(c, r)

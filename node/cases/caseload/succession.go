@@ -5,12 +5,12 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -21,9 +21,9 @@ type Succession struct {
 	Ended  time.Time `json:"ended,omitzero"` // zero: the case is open
 	Reason string    `json:"reason,omitempty"`
 
-	Died        domain.Day          `json:"died,omitempty"`
-	Restriction *access.Restriction `json:"restriction,omitempty"`
-	Hold        *access.Hold        `json:"hold,omitempty"`
+	Died        domain.Day           `json:"died,omitempty"`
+	Restriction *privacy.Restriction `json:"restriction,omitempty"`
+	Hold        *privacy.Hold        `json:"hold,omitempty"`
 
 	// Only the offer has these.
 	Holders []feature.Holding `json:"holders,omitempty"`
@@ -37,10 +37,10 @@ func SuccessionOf(tx domain.Tx, c domain.Case) (*Succession, error) {
 		s.Ended, s.Reason = c.Ended, c.Reason
 	}
 	person, personErr := disclosure.Of(tx, c.ID)
-	restriction, restrictionErr := stored.Row[*access.Restriction](tx, table.Limits, c.ID, c.ID)
-	hold, holdErr := stored.Row[*access.Hold](tx, table.Holds, c.ID, c.ID)
+	restriction, restrictionErr := stored.Row[*privacy.Restriction](tx, table.Limits, c.ID, c.ID)
+	hold, holdErr := stored.Row[*privacy.Hold](tx, table.Holds, c.ID, c.ID)
 	if restriction == nil && person.Restricted { // the case in which the person asked may move days later
-		restriction = &access.Restriction{Since: c.Changed, Why: access.RestrictedThere}
+		restriction = &privacy.Restriction{Since: c.Changed, Why: privacy.RestrictedThere}
 	}
 	s.Restriction, s.Hold = restriction, hold
 	return s, errors.Join(personErr, restrictionErr, holdErr)
@@ -145,13 +145,13 @@ func (m *merger) succession(h domain.HandoffID, s *Succession) error {
 func (m *merger) inheritStanding(s *Succession) (err error) {
 	id := m.c.ID
 	if r := s.Restriction; r != nil {
-		err = m.addIfMissing(table.Limits, string(id), access.Restriction{Case: id, Since: r.Since, Why: r.Why, Source: r.Source})
+		err = m.addIfMissing(table.Limits, string(id), privacy.Restriction{Case: id, Since: r.Since, Why: r.Why, Source: r.Source})
 		if err != nil {
 			return err
 		}
 	}
 	if hold := s.Hold; hold != nil {
-		if err := m.addIfMissing(table.Holds, string(id), access.Hold{Case: id, Since: hold.Since, NewHold: hold.NewHold}); err != nil {
+		if err := m.addIfMissing(table.Holds, string(id), privacy.Hold{Case: id, Since: hold.Since, NewHold: hold.NewHold}); err != nil {
 			return err
 		}
 	}

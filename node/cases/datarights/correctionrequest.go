@@ -5,12 +5,12 @@ import (
 	"errors"
 	"slices"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -26,14 +26,14 @@ const (
 const maxOpenRequests = 20
 
 type requestMessage struct {
-	ID    string                   `json:"id"` // at the sender
-	File  feature.Thing            `json:"file"`
-	Asked access.NewSubjectRequest `json:"asked"`
+	ID    string                    `json:"id"` // at the sender
+	File  feature.Thing             `json:"file"`
+	Asked privacy.NewSubjectRequest `json:"asked"`
 }
 
 type resultMessage struct {
-	ID    string              `json:"id"` // at the receiver
-	State access.ForwardState `json:"state"`
+	ID    string               `json:"id"` // at the receiver
+	State privacy.ForwardState `json:"state"`
 }
 
 // A requestForwarder sends correction requests to the holder of their case, and their results back.
@@ -50,17 +50,17 @@ func newRequestForwarder(s *Service) *requestForwarder {
 	return f
 }
 
-func putRequest(tx domain.Tx, q access.SubjectRequest) error {
+func putRequest(tx domain.Tx, q privacy.SubjectRequest) error {
 	return tx.Put(table.Requests, string(q.Case), q.ID, q)
 }
 
-func isNotForwarded(q access.SubjectRequest) bool {
-	return q.Kind == access.AskMend && q.Done.IsZero() && q.Forwarded.State == ""
+func isNotForwarded(q privacy.SubjectRequest) bool {
+	return q.Kind == privacy.AskMend && q.Done.IsZero() && q.Forwarded.State == ""
 }
 
 // update forwards the open requests of a case that has left, and reports the answered ones to their origin.
 func (f *requestForwarder) update(tx domain.Tx, c domain.Case) error {
-	all, err := stored.Rows[access.SubjectRequest](tx, table.Requests, c.ID)
+	all, err := stored.Rows[privacy.SubjectRequest](tx, table.Requests, c.ID)
 	if err != nil {
 		return err
 	}
@@ -79,7 +79,7 @@ func (f *requestForwarder) update(tx domain.Tx, c domain.Case) error {
 
 // forwardEarlier forwards the requests that an earlier release left open.
 func (f *requestForwarder) forwardEarlier(ctx context.Context) error {
-	open, err := stored.In(f.cfg.Store.View, func(tx domain.Tx) ([]access.SubjectRequest, error) {
+	open, err := stored.In(f.cfg.Store.View, func(tx domain.Tx) ([]privacy.SubjectRequest, error) {
 		return stored.Where(tx, table.Requests, isNotForwarded)
 	})
 	for _, q := range open {
@@ -96,17 +96,17 @@ func (f *requestForwarder) forwardEarlier(ctx context.Context) error {
 	return err
 }
 
-func (f *requestForwarder) forward(tx domain.Tx, c domain.Case, q access.SubjectRequest) error {
+func (f *requestForwarder) forward(tx domain.Tx, c domain.Case, q privacy.SubjectRequest) error {
 	holders, err := f.holders(tx, c, feature.Correction)
 	if err != nil {
 		return err
 	}
 	holder, found := domain.First(holders, func(h feature.Holding) bool { return h.Custodian })
-	q.Forwarded = access.Forwarding{To: holder.Holder, State: access.ForwardUndelivered}
+	q.Forwarded = privacy.Forwarding{To: holder.Holder, State: privacy.ForwardUndelivered}
 	if !found || holder.Unaware { // the words could tell it why the case is confidential
 		return putRequest(tx, q)
 	}
-	asked := access.NewSubjectRequest{Kind: q.Kind, From: q.From, Words: q.Words, At: q.At}
+	asked := privacy.NewSubjectRequest{Kind: q.Kind, From: q.From, Words: q.Words, At: q.At}
 	release, err := disclosure.MayLeave(tx, c.ID, disclosure.Balai(holder.Holder, ""), f.now())
 	if err == nil {
 		err = f.post.Send(tx, release, peerqueue.Message{
@@ -115,7 +115,7 @@ func (f *requestForwarder) forward(tx domain.Tx, c domain.Case, q access.Subject
 		})
 	}
 	if err == nil {
-		q.Forwarded.State = access.ForwardSent
+		q.Forwarded.State = privacy.ForwardSent
 	} else if disclosure.ObstacleIn(err) == 0 && !errors.Is(err, domain.Invalid) {
 		return err
 	}
@@ -128,7 +128,7 @@ func (f *requestForwarder) receive(tx domain.Tx, from domain.BalaiCode, m reques
 	}
 	faults := domain.Checker(m.Asked.Check(f.now()))
 	faults.Need("id", m.ID, maxShort)
-	faults.OneOf("kind", m.Asked.Kind, access.AskMend)
+	faults.OneOf("kind", m.Asked.Kind, privacy.AskMend)
 	faults.NeedID("ref", m.File.Ref)
 	if len(faults) > 0 {
 		return domain.Faulty(faults...)
@@ -141,26 +141,26 @@ func (f *requestForwarder) receive(tx domain.Tx, from domain.BalaiCode, m reques
 	if held == nil || held.Case.ID == "" {
 		return errNoWish
 	}
-	if err := f.record(tx, held.Case, access.RequestOrigin{Balai: from, ID: m.ID}, m.Asked); err != nil {
+	if err := f.record(tx, held.Case, privacy.RequestOrigin{Balai: from, ID: m.ID}, m.Asked); err != nil {
 		return err
 	}
 	return f.update(tx, held.Case)
 }
 
 // record stores a forwarded request once, with the deadline that it has at its origin.
-func (f *requestForwarder) record(tx domain.Tx, c domain.Case, origin access.RequestOrigin, asked access.NewSubjectRequest) error {
-	all, err := stored.Rows[access.SubjectRequest](tx, table.Requests, c.ID)
-	if err != nil || slices.ContainsFunc(all, func(q access.SubjectRequest) bool { return q.Origin == origin }) {
+func (f *requestForwarder) record(tx domain.Tx, c domain.Case, origin privacy.RequestOrigin, asked privacy.NewSubjectRequest) error {
+	all, err := stored.Rows[privacy.SubjectRequest](tx, table.Requests, c.ID)
+	if err != nil || slices.ContainsFunc(all, func(q privacy.SubjectRequest) bool { return q.Origin == origin }) {
 		return err
 	}
-	open := slices.DeleteFunc(all, func(q access.SubjectRequest) bool { return !q.Done.IsZero() })
+	open := slices.DeleteFunc(all, func(q privacy.SubjectRequest) bool { return !q.Done.IsZero() })
 	if len(open) >= maxOpenRequests {
 		return domain.Conflict.Because("this balai does not take this message")
 	}
 	at := asked.At.UTC()
-	q := access.SubjectRequest{
+	q := privacy.SubjectRequest{
 		ID: f.cfg.NewID(), Case: c.ID, Number: c.Number, Origin: origin,
-		Kind: asked.Kind, From: asked.From, Words: asked.Words, At: at, Due: at.Add(access.SubjectTime),
+		Kind: asked.Kind, From: asked.From, Words: asked.Words, At: at, Due: at.Add(privacy.SubjectTime),
 	}
 	line := domain.Actor{Via: "node"}.Did(domain.KeepPrivacy, ofHeard)
 	line.Case, line.Person = c.ID, c.Person
@@ -171,13 +171,13 @@ func (f *requestForwarder) record(tx domain.Tx, c domain.Case, origin access.Req
 }
 
 // sendResult does nothing unless q came from another balai and is answered. The answer's words stay here.
-func (f *requestForwarder) sendResult(tx domain.Tx, q access.SubjectRequest) error {
+func (f *requestForwarder) sendResult(tx domain.Tx, q privacy.SubjectRequest) error {
 	if q.Origin.Balai == "" || q.Done.IsZero() {
 		return nil
 	}
-	result := resultMessage{ID: q.Origin.ID, State: access.ForwardCorrected}
+	result := resultMessage{ID: q.Origin.ID, State: privacy.ForwardCorrected}
 	if q.Refused {
-		result.State = access.ForwardRefused
+		result.State = privacy.ForwardRefused
 	}
 	m := peerqueue.Message{To: q.Origin.Balai, Kind: kindResult, About: q.ID, Body: result, Replaces: true, Vital: true}
 	if err := f.post.Send(tx, disclosure.NothingOfAPerson(), m); !errors.Is(err, domain.Invalid) {
@@ -187,13 +187,13 @@ func (f *requestForwarder) sendResult(tx domain.Tx, q access.SubjectRequest) err
 }
 
 func (f *requestForwarder) receiveResult(tx domain.Tx, from domain.BalaiCode, m resultMessage) error {
-	if m.State != access.ForwardCorrected && m.State != access.ForwardRefused {
+	if m.State != privacy.ForwardCorrected && m.State != privacy.ForwardRefused {
 		return domain.Invalid.Because("this balai does not take this message")
 	}
-	return eachAwaited(tx, peerqueue.Thing{With: from, ID: m.ID}, func(q access.SubjectRequest) error {
+	return eachAwaited(tx, peerqueue.Thing{With: from, ID: m.ID}, func(q privacy.SubjectRequest) error {
 		q.Forwarded.State = m.State
 		if q.Origin.Balai != "" { // this balai only passed it on
-			q.Done, q.Refused, q.CarriedOut = f.now(), m.State == access.ForwardRefused, m.State == access.ForwardCorrected
+			q.Done, q.Refused, q.CarriedOut = f.now(), m.State == privacy.ForwardRefused, m.State == privacy.ForwardCorrected
 		}
 		if err := putRequest(tx, q); err != nil {
 			return err
@@ -202,12 +202,12 @@ func (f *requestForwarder) receiveResult(tx domain.Tx, from domain.BalaiCode, m 
 	})
 }
 
-func awaitsResult(q access.SubjectRequest) bool {
-	return q.Done.IsZero() && q.Forwarded.State == access.ForwardSent
+func awaitsResult(q privacy.SubjectRequest) bool {
+	return q.Done.IsZero() && q.Forwarded.State == privacy.ForwardSent
 }
 
 // eachAwaited calls do for the request that t names, if that still waits for t's balai.
-func eachAwaited(tx domain.Tx, t peerqueue.Thing, do func(access.SubjectRequest) error) error {
+func eachAwaited(tx domain.Tx, t peerqueue.Thing, do func(privacy.SubjectRequest) error) error {
 	list, err := stored.Where(tx, table.Requests, awaitsResult)
 	if err != nil {
 		return err
@@ -240,7 +240,7 @@ func (*requestForwarder) Open(tx domain.Tx) (open []peerqueue.Thing, _ error) {
 
 // Repeat also brings back a lost result, because the holder answers each copy of a request.
 func (f *requestForwarder) Repeat(tx domain.Tx, t peerqueue.Thing) error {
-	return eachAwaited(tx, t, func(q access.SubjectRequest) error {
+	return eachAwaited(tx, t, func(q privacy.SubjectRequest) error {
 		c, err := domain.CaseOf(tx, q.Case)
 		if err != nil {
 			return err
@@ -250,8 +250,8 @@ func (f *requestForwarder) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 }
 
 func (*requestForwarder) End(tx domain.Tx, t peerqueue.Thing) error {
-	return eachAwaited(tx, t, func(q access.SubjectRequest) error {
-		q.Forwarded.State = access.ForwardUndelivered
+	return eachAwaited(tx, t, func(q privacy.SubjectRequest) error {
+		q.Forwarded.State = privacy.ForwardUndelivered
 		return putRequest(tx, q)
 	})
 }

@@ -5,17 +5,17 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
-func (b *balai) requests() []access.SubjectRequest { return must(b.privacy.Requests(ctx, dpo)) }
+func (b *balai) requests() []privacy.SubjectRequest { return must(b.privacy.Requests(ctx, dpo)) }
 
 func TestWhoAnswersACorrectionRequestSeesWhatChanged(t *testing.T) {
 	w, _, _, holder := newWorld(t)
-	id := holder.askFor(access.AskMend)
+	id := holder.askFor(privacy.AskMend)
 	changes := func(by domain.Actor) (list []string) {
 		for _, c := range must(holder.cases.ChangesSince(ctx, by, holder.id, id)).Items {
 			if c.Kind != table.Steps {
@@ -41,7 +41,7 @@ func TestACorrectionRequestGoesToTheHolder(t *testing.T) {
 	for next, refused := range map[string]bool{"answer": false, "refused": true} {
 		w, first, second, holder := newWorld(t)
 		restoreHolder := holder.backup()
-		id := first.askFor(access.AskMend)
+		id := first.askFor(privacy.AskMend)
 		w.settle()
 		restoreHolder()
 		w.settle()
@@ -53,7 +53,7 @@ func TestACorrectionRequestGoesToTheHolder(t *testing.T) {
 		w.want("forwarded", first.request(id).Next)
 
 		restoreFirst := first.backup()
-		must(holder.privacy.AnswerRequest(ctx, dpo, holder.id, there.ID, access.SubjectAnswer{Refused: refused, Answer: "menurut akta lahir"}))
+		must(holder.privacy.AnswerRequest(ctx, dpo, holder.id, there.ID, privacy.SubjectAnswer{Refused: refused, Answer: "menurut akta lahir"}))
 		w.settle()
 		restoreFirst()
 		w.is(nil, first.courier.NoteReverted(ctx, w.now))
@@ -66,7 +66,7 @@ func TestACorrectionRequestGoesToTheHolder(t *testing.T) {
 
 func TestAnOpenCorrectionRequestFollowsAnOnwardTransfer(t *testing.T) {
 	w, first, _, holder := newWorld(t)
-	id := first.askFor(access.AskMend)
+	id := first.askFor(privacy.AskMend)
 	w.settle()
 	next := w.add("KPG")
 	next.receive()
@@ -91,7 +91,7 @@ func TestStaffAreToldOfACorrectionRequestThatCannotBeForwarded(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w, first, _, holder := newWorld(t)
 			cause(first, holder)
-			id := first.askFor(access.AskMend)
+			id := first.askFor(privacy.AskMend)
 			w.settle()
 			q := first.request(id)
 			w.want("contact 0 true", q.Next, len(holder.requests()), (q.Forwarded.To == "") == first.get().Hidden)
@@ -108,8 +108,8 @@ func TestOnlyABalaiThatHadTheCaseAsksForItsCorrection(t *testing.T) {
 		_ = from.says(holder, "correction request", message{"id": someID(n), "file": message{"ref": handle}, "asked": asked})
 		return len(holder.requests()) > before
 	}
-	w.want("false false", ask(w.add("KPG"), 0, access.AskMend), ask(first, 0, access.AskErase))
+	w.want("false false", ask(w.add("KPG"), 0, privacy.AskMend), ask(first, 0, privacy.AskErase))
 	for n := range 25 {
-		w.want("true", ask(first, n, access.AskMend) == (n < 20))
+		w.want("true", ask(first, n, privacy.AskMend) == (n < 20))
 	}
 }

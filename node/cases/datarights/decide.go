@@ -6,9 +6,9 @@ import (
 	"errors"
 	"slices"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/revocation"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -42,7 +42,7 @@ func (s *Service) Decide(ctx context.Context, by domain.Actor, id string, in Wis
 	err := s.cfg.WriteVia(ctx, by, domain.KeepPrivacy, ofDecided, decide)
 	if errors.Is(err, errAskFirst) {
 		reference := string(cmp.Or(r.From, s.cfg.Balai)) + " " + r.At.In(s.cfg.Zone).Format("02-01-2006")
-		asked := access.NewErasure{Reason: revocation.ErasedOnRequest, Letter: reference}
+		asked := privacy.NewErasure{Reason: revocation.ErasedOnRequest, Letter: reference}
 		if _, err = s.cfg.AskErasure(ctx, by, r.Case, asked); err == nil {
 			err = s.cfg.WriteVia(ctx, by, domain.KeepPrivacy, ofDecided, decide)
 		}

@@ -7,11 +7,11 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/platform/loop"
 )
@@ -172,8 +172,8 @@ func (s *Service) jobFor(ctx context.Context, tx domain.Tx, r row) (func() error
 
 // erasureOf returns the id of the erasure of a case that was asked for and not dropped, or "".
 func erasureOf(tx domain.Tx, id domain.CaseID) (string, error) {
-	all, err := stored.Rows[access.Erasure](tx, table.Erasures, domain.NodeOwner)
-	e, _ := domain.First(all, func(e access.Erasure) bool { return e.Dropped.IsZero() && slices.Contains(e.Cases, id) })
+	all, err := stored.Rows[privacy.Erasure](tx, table.Erasures, domain.NodeOwner)
+	e, _ := domain.First(all, func(e privacy.Erasure) bool { return e.Dropped.IsZero() && slices.Contains(e.Cases, id) })
 	return e.ID, err
 }
 
@@ -216,7 +216,7 @@ func (s *Service) erasing(ctx context.Context, tx domain.Tx, r row) (func() erro
 		}
 		return s.change(ctx, r.ID, func(tx domain.Tx, now *row) error {
 			if len(now.Things) == len(r.Things) { // else another balai has named more meanwhile
-				now.Outcome = Outcome{State: Done, By: now.By, Decided: s.now(), BackupsEnd: s.now().Add(access.BackupsKept)}
+				now.Outcome = Outcome{State: Done, By: now.By, Decided: s.now(), BackupsEnd: s.now().Add(privacy.BackupsKept)}
 			}
 			return revocation.Clear(tx, now.ownEffect())
 		})

@@ -5,9 +5,9 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -139,7 +139,7 @@ func (s *Service) rowOf(from domain.BalaiCode, w word) row {
 		at = s.now()
 	}
 	return row{
-		Wish: Wish{ID: w.name(from), Kind: w.Kind, From: from, At: at, Due: at.Add(access.SubjectTime)},
+		Wish: Wish{ID: w.name(from), Kind: w.Kind, From: from, At: at, Due: at.Add(privacy.SubjectTime)},
 		Wire: w.Wire, Consent: w.Consent, AllUse: w.AllUse, Told: slices.Clone(w.Told), Signature: w.Signature, Retraction: w.Retraction,
 	}
 }
@@ -219,7 +219,7 @@ func (s *Service) protect(tx domain.Tx, r *row, from domain.BalaiCode, f find, o
 	case table.Consents:
 		o.consent, err = s.cfg.Cases.TakeWithdrawal(tx, f.Case.ID, r.Consent, r.At)
 	case table.Limits:
-		err = access.TakeRestriction(tx, f.Case.ID, from, s.now())
+		err = privacy.TakeRestriction(tx, f.Case.ID, from, s.now())
 	}
 	return err
 }

@@ -3,10 +3,10 @@ package datarights
 import (
 	"slices"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -67,7 +67,7 @@ func (s *Service) newRow(kind feature.WishKind, c domain.Case, sheet string) *ro
 	now, wire := s.now(), s.cfg.NewID()
 	return &row{Wire: wire, Sheet: sheet, First: true, Hidden: c.Hidden, Wish: Wish{
 		Kind: kind, Case: c.ID, Number: c.Number, Secret: c.NeedsGrant(),
-		At: now, Due: now.Add(access.SubjectTime), Outcome: Outcome{State: Done, Decided: now},
+		At: now, Due: now.Add(privacy.SubjectTime), Outcome: Outcome{State: Done, Decided: now},
 	}}
 }
 
@@ -236,7 +236,7 @@ func (s *Service) askAgainAfterCare(tx domain.Tx, id domain.CaseID) error {
 		return err
 	}
 	for _, r := range slices.DeleteFunc(list, func(r row) bool { return r.Ground != InCare }) {
-		r.Outcome, r.Due = Outcome{State: Waiting}, s.now().Add(access.SubjectTime)
+		r.Outcome, r.Due = Outcome{State: Waiting}, s.now().Add(privacy.SubjectTime)
 		if err := s.save(tx, &r); err != nil {
 			return err
 		}

@@ -7,26 +7,26 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/office/tasklist"
-	"serasi/node/platform/access"
 )
 
 var (
-	carriedOut = access.SubjectAnswer{Answer: "sudah dilaksanakan"}
+	carriedOut = privacy.SubjectAnswer{Answer: "sudah dilaksanakan"}
 	publicTask = caseload.BasisDecision{Basis: domain.ByPublicTask, Why: "penetapan pengadilan"}
 )
 
 func (b *balai) askFor(kind string) string {
 	b.pass(time.Minute)
-	return must(b.privacy.AskRequest(ctx, dpo, b.id, access.NewSubjectRequest{Kind: kind, From: "wali", Words: "mohon"})).ID
+	return must(b.privacy.AskRequest(ctx, dpo, b.id, privacy.NewSubjectRequest{Kind: kind, From: "wali", Words: "mohon"})).ID
 }
 
-func (b *balai) request(id string) access.SubjectRequest {
-	r, _ := domain.First(must(b.privacy.Requests(ctx, dpo)), func(r access.SubjectRequest) bool { return r.ID == id })
+func (b *balai) request(id string) privacy.SubjectRequest {
+	r, _ := domain.First(must(b.privacy.Requests(ctx, dpo)), func(r privacy.SubjectRequest) bool { return r.ID == id })
 	return r
 }
 
@@ -61,14 +61,14 @@ func (b *balai) undecided(by domain.Actor) int { return len(must(b.cases.Withdra
 
 func TestNoRequestIsCarriedOutBySayingSo(t *testing.T) {
 	w, _, _, srk := newWorld(t)
-	for _, kind := range access.SubjectAsks {
-		if kind == access.AskMend { // only a person can judge a correction
+	for _, kind := range privacy.SubjectAsks {
+		if kind == privacy.AskMend { // only a person can judge a correction
 			continue
 		}
 		id := srk.askFor(kind)
 		w.is(domain.Conflict, srk.claimDone(id))
 		w.want("[asked]", srk.rightsTasks(dpo))
-		must(srk.privacy.AnswerRequest(ctx, dpo, srk.id, id, access.SubjectAnswer{Refused: true, Answer: "bukan walinya"}))
+		must(srk.privacy.AnswerRequest(ctx, dpo, srk.id, id, privacy.SubjectAnswer{Refused: true, Answer: "bukan walinya"}))
 		w.want("[] [] false", srk.rightsTasks(dpo), srk.rightsTasks(worker), srk.request(id).CarriedOut)
 	}
 }
@@ -76,7 +76,7 @@ func TestNoRequestIsCarriedOutBySayingSo(t *testing.T) {
 func TestTheWorkCarriesARequestOutEachTime(t *testing.T) {
 	w, _, _, srk := newWorld(t)
 	for _, name := range []string{"Paimin", "Paiman"} {
-		looks, correction, restriction := srk.askFor(access.AskLooks), srk.askFor(access.AskMend), srk.askFor(access.AskRestrict)
+		looks, correction, restriction := srk.askFor(privacy.AskLooks), srk.askFor(privacy.AskMend), srk.askFor(privacy.AskRestrict)
 		w.want("print correct restrict [correct]",
 			srk.request(looks).Next, srk.request(correction).Next, srk.request(restriction).Next, srk.rightsTasks(worker))
 		must(srk.privacy.Looks(ctx, dpo, srk.id))
@@ -96,19 +96,19 @@ func TestTheWorkCarriesARequestOutEachTime(t *testing.T) {
 
 func TestARequestToEraseLeadsThroughTheErasure(t *testing.T) {
 	w, _, _, srk := newWorld(t)
-	id := srk.askFor(access.AskErase)
+	id := srk.askFor(privacy.AskErase)
 	at := func(want string) {
 		t.Helper()
 		w.want(want, srk.request(id).Next, srk.rightsTasks(worker), srk.rightsTasks(dpo), srk.rightsTasks(head))
 		w.is(domain.Conflict, srk.claimDone(id))
 	}
 	at("close [erasure close] [asked] []")
-	must(srk.privacy.Hold(ctx, dpo, srk.id, access.NewHold{Needed: "pengadilan negeri", Paper: "1"}))
+	must(srk.privacy.Hold(ctx, dpo, srk.id, privacy.NewHold{Needed: "pengadilan negeri", Paper: "1"}))
 	at("held [] [asked] []")
 	w.is(nil, srk.privacy.EndHold(ctx, dpo, srk.id))
 	srk.closeCase()
 	at("erase [] [asked] []")
-	e := must(srk.privacy.AskErasure(ctx, dpo, srk.id, access.NewErasure{Reason: revocation.ErasedOnRequest, Letter: "1"}))
+	e := must(srk.privacy.AskErasure(ctx, dpo, srk.id, privacy.NewErasure{Reason: revocation.ErasedOnRequest, Letter: "1"}))
 	at("confirm [] [] [confirm]")
 	w.want("true", e.Due.Equal(srk.request(id).Due))
 	w.is(nil, srk.privacy.DropErasure(ctx, head, e.ID))
@@ -121,11 +121,11 @@ func TestAStoredAnswerThatWasUntrueIsATaskAgain(t *testing.T) {
 	w, mgl, _, srk := newWorld(t)
 	answerAsBefore := func(b *balai, kinds ...string) {
 		for _, kind := range kinds {
-			b.put(table.Requests, kind, access.SubjectRequest{ID: kind, Case: b.id, Kind: kind, At: w.now, Due: w.now, Done: w.now, Answer: "sudah"})
+			b.put(table.Requests, kind, privacy.SubjectRequest{ID: kind, Case: b.id, Kind: kind, At: w.now, Due: w.now, Done: w.now, Answer: "sudah"})
 		}
 	}
-	answerAsBefore(srk, access.SubjectAsks...)
-	answerAsBefore(mgl, access.AskLooks, access.AskRestrict)
+	answerAsBefore(srk, privacy.SubjectAsks...)
+	answerAsBefore(mgl, privacy.AskLooks, privacy.AskRestrict)
 	must(mgl.privacy.Looks(ctx, dpo, mgl.id))
 	mgl.restrict() // at srk it is only another balai's restriction
 	w.is(nil, mgl.privacy.Lift(ctx, dpo, mgl.id))
@@ -134,7 +134,7 @@ func TestAStoredAnswerThatWasUntrueIsATaskAgain(t *testing.T) {
 		w.is(nil, srk.privacy.ReopenUnfulfilled(ctx))
 		w.is(nil, mgl.privacy.ReopenUnfulfilled(ctx))
 		w.want("5 [erasure close] sudah []",
-			len(srk.rightsTasks(dpo)), srk.rightsTasks(worker), srk.request(access.AskErase).Earlier.Answer, mgl.rightsTasks(dpo))
+			len(srk.rightsTasks(dpo)), srk.rightsTasks(worker), srk.request(privacy.AskErase).Earlier.Answer, mgl.rightsTasks(dpo))
 	}
 }
 
@@ -185,13 +185,13 @@ func TestACaseGoesOnThroughItsStagesOnTheOtherBasis(t *testing.T) {
 
 func TestTheDeskKeepsAConfidentialCaseConfidential(t *testing.T) {
 	w, _, _, srk := newWorld(t)
-	number := access.SubjectQuery{Number: "No. " + strings.ToLower(srk.get().Number) + "\r\n"}
+	number := privacy.SubjectQuery{Number: "No. " + strings.ToLower(srk.get().Number) + "\r\n"}
 	w.want("P.", must(srk.privacy.FindSubject(ctx, dpo, number)).Initials)
 	w.is(domain.Forbidden, errorOf(srk.privacy.FindSubject(ctx, worker, number)))
 	srk.edit(func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} })
 	srk.withdraw(w.consent.ID)
 	w.want("", must(srk.privacy.FindSubject(ctx, dpo, number)).Initials)
-	unknown := errorOf(srk.privacy.FindSubject(ctx, supervisor, access.SubjectQuery{Number: "SRK-2026-9"}))
+	unknown := errorOf(srk.privacy.FindSubject(ctx, supervisor, privacy.SubjectQuery{Number: "SRK-2026-9"}))
 	w.want(unknown.Error(), errorOf(srk.privacy.FindSubject(ctx, supervisor, number)))
 	w.want("1 0 1", srk.undecided(dpo), srk.undecided(supervisor), srk.undecided(granted(head)))
 	w.is(domain.NotFound, srk.cases.DecideBasis(ctx, supervisor, srk.id, publicTask))

@@ -4,10 +4,10 @@ import (
 	"errors"
 	"slices"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -160,7 +160,7 @@ func (s *Service) spread(tx domain.Tx, r *row, all []feature.Holding, mayHear fu
 	}
 	for _, holder := range fresh {
 		l, knows := r.line(holder), aware[holder] || r.Kind == feature.Erasure || r.Kind == feature.Hide || isRetraction(r.Kind)
-		l.Outcome, l.Due, l.OnlyHide = Outcome{State: Sent}, s.now().Add(access.SubjectTime), !knows && !isNews(r.Kind)
+		l.Outcome, l.Due, l.OnlyHide = Outcome{State: Sent}, s.now().Add(privacy.SubjectTime), !knows && !isNews(r.Kind)
 		switch {
 		case !knows && isNews(r.Kind), mayHear != nil && !mayHear(*l):
 			l.State = Withheld

@@ -3,8 +3,8 @@ package datarights
 import (
 	"slices"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
-	"serasi/node/platform/access"
 )
 
 // waitsForStaff leaves out answers that other balai owe, for which the courier waits. A case may move
@@ -16,10 +16,10 @@ func (r row) waitsForStaff() (bool, []domain.CaseID) {
 	return slices.ContainsFunc(r.Lines, func(l WishLine) bool { return l.State == ToWrite }), nil
 }
 
-func isUnanswered(r access.SubjectRequest) (bool, []domain.CaseID) {
+func isUnanswered(r privacy.SubjectRequest) (bool, []domain.CaseID) {
 	return r.Done.IsZero(), []domain.CaseID{r.Case}
 }
 
-func isUndecided(e access.Erasure) (bool, []domain.CaseID) {
+func isUndecided(e privacy.Erasure) (bool, []domain.CaseID) {
 	return e.Done.IsZero() && e.Dropped.IsZero(), e.Cases
 }

@@ -25,11 +25,11 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/revocation"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -41,7 +41,7 @@ type Config struct {
 	Shares  []feature.Share
 	Keepers func() feature.Keepers
 	// AskErasure is the first step of the two people who erase.
-	AskErasure func(context.Context, domain.Actor, domain.CaseID, access.NewErasure) (access.Erasure, error)
+	AskErasure func(context.Context, domain.Actor, domain.CaseID, privacy.NewErasure) (privacy.Erasure, error)
 	Office     Office
 	// PartnerName returns "" for a partner that is not in the register.
 	PartnerName func(domain.Tx, domain.BalaiCode) string

@@ -9,13 +9,13 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/datarights"
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/revocation"
 	"serasi/node/office/tasklist"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -165,7 +165,7 @@ func TestAnErasureTakesTwoPeopleAtEachBalaiOrIsRefused(t *testing.T) {
 	btr.agreeToErase()
 	sheet := must(mgl.room.Sheet(ctx, dpo, mgl.wish(feature.Erasure).ID))
 	w.want("done, BTR:done, SRK:refused care 0 1", states(sheet.Wishes[0]), sheet.Open, sheet.Refusals)
-	w.want("kepala balai true", sheet.Wishes[0].Lines[1].By, sheet.BackupsEnd.Equal(w.now.Add(access.BackupsKept)))
+	w.want("kepala balai true", sheet.Wishes[0].Lines[1].By, sheet.BackupsEnd.Equal(w.now.Add(privacy.BackupsKept)))
 	w.want("false", btr.store.Holds(table.Persons, "Paimen"))
 
 	must(srk.cases.Close(ctx, worker, srk.id, srk.get().Version, "meninggal dunia", ""))
@@ -355,7 +355,7 @@ func TestOfAHiddenPersonOnlyHideAndEraseTravel(t *testing.T) {
 	w.want("[TPPO]", srk.get().Groups())
 	first, second := granted(head), granted(dpo)
 	must(mgl.privacy.ConfirmErasure(ctx, second,
-		must(mgl.privacy.AskErasure(ctx, first, mgl.id, access.NewErasure{Reason: revocation.ErasedOnRequest, Letter: "1"})).ID))
+		must(mgl.privacy.AskErasure(ctx, first, mgl.id, privacy.NewErasure{Reason: revocation.ErasedOnRequest, Letter: "1"})).ID))
 	w.settle()
 	must(srk.room.Decide(ctx, second, srk.wish(feature.Erasure).ID, datarights.WishDecision{Refuse: datarights.InCare}))
 	w.settle()
@@ -401,7 +401,7 @@ func TestWhatALaterRoomGaveIsNotForgotten(t *testing.T) {
 // Whatever a member says, the node does not fail, and erases or changes nothing by itself.
 func FuzzAWordOfAnotherBalai(f *testing.F) {
 	w, first, _, srk := newWorld(f)
-	first.askFor(access.AskMend)
+	first.askFor(privacy.AskMend)
 	w.settle()
 	w.is(nil, srk.claimDone(srk.requests()[0].ID))
 	srk.correct("Paimin")

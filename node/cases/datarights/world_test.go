@@ -16,6 +16,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/datarights"
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
@@ -75,7 +76,7 @@ type balai struct {
 	code    domain.BalaiCode
 	store   *domaintest.Store
 	cases   *caseload.Cases
-	privacy *access.Privacy
+	privacy *privacy.Service
 	courier *peerqueue.Courier
 	room    *datarights.Service
 	waits   *tasklist.Index
@@ -128,7 +129,7 @@ func (w *world) add(code domain.BalaiCode) *balai {
 	b.facts = new(feature.Facts)
 	base.Facts = b.facts
 	accounts := must(access.New(access.Config{Store: b.store, Clock: clock, Facts: base.Facts}))
-	b.privacy = must(access.NewPrivacy(access.PrivacyConfig{Accounts: accounts, Shred: base.Shred, Forget: func(domain.CaseID) {}, Zone: base.Zone}))
+	b.privacy = must(privacy.New(privacy.Config{Accounts: accounts, Shred: base.Shred, Forget: func(domain.CaseID) {}, Zone: base.Zone}))
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: noIndex{}, Blobs: struct{ caseload.Blobs }{}}))
 	b.waits = tasklist.Over(b.cases)
 	b.courier = must(peerqueue.New(peerqueue.Config{
@@ -305,7 +306,7 @@ func (b *balai) withdraw(id domain.ConsentID) {
 }
 
 func (b *balai) restrict() {
-	must(b.privacy.Restrict(ctx, dpo, b.id, access.NewRestriction{Why: "atas permintaannya"}))
+	must(b.privacy.Restrict(ctx, dpo, b.id, privacy.NewRestriction{Why: "atas permintaannya"}))
 	b.settle()
 }
 
@@ -316,7 +317,7 @@ func (b *balai) correct(name string) {
 }
 
 func (b *balai) erase(reason string) {
-	must(b.privacy.ConfirmErasure(ctx, dpo, must(b.privacy.AskErasure(ctx, head, b.id, access.NewErasure{Reason: reason, Letter: "1"})).ID))
+	must(b.privacy.ConfirmErasure(ctx, dpo, must(b.privacy.AskErasure(ctx, head, b.id, privacy.NewErasure{Reason: reason, Letter: "1"})).ID))
 	b.settle()
 }
 
@@ -380,7 +381,7 @@ func (b *balai) noes() (all []revocation.Effect) {
 
 func (b *balai) rules() revocation.Rules {
 	repeat := func(ctx context.Context, e revocation.Effect) error { return b.privacy.Repeat(ctx, e, b.cases) }
-	return slices.Concat(access.RevocationRules(repeat), b.cases.RevocationRules(), b.room.RevocationRules())
+	return slices.Concat(privacy.RevocationRules(repeat), b.cases.RevocationRules(), b.room.RevocationRules())
 }
 
 func signerOf(code domain.BalaiCode) revocation.Signer {

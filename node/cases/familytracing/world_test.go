@@ -14,13 +14,13 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/familytracing"
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/peer"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/tests/featuretest"
 )
@@ -270,7 +270,7 @@ func (b *balai) hide(id domain.CaseID) {
 }
 
 func (b *balai) restrict(id domain.CaseID) {
-	b.put(table.Limits, string(id), string(id), access.Restriction{})
+	b.put(table.Limits, string(id), string(id), privacy.Restriction{})
 }
 
 // secretEpisode gives the person of a case another one, which is secret.

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
@@ -65,7 +66,7 @@ func Compare(former, restored domain.Tx) (Found, error) {
 
 func erasedCases(tx domain.Tx) (map[domain.CaseID]time.Time, error) {
 	erased := map[domain.CaseID]time.Time{}
-	err := stored.All(tx, table.Erasures, func(_, _ string, e access.Erasure) error {
+	err := stored.All(tx, table.Erasures, func(_, _ string, e privacy.Erasure) error {
 		for _, id := range e.Cases {
 			if !e.Confirmed.IsZero() {
 				erased[id] = e.Confirmed

@@ -10,13 +10,13 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
 	"serasi/node/domain/forms"
 	"serasi/node/office/importexport"
-	"serasi/node/platform/access"
 )
 
 func (w *world) imported(file string) (importexport.Upload, domain.CaseID) {
@@ -156,7 +156,7 @@ func TestAnArchiveComesInAgainWhole(t *testing.T) {
 		t.Error("the double of an archive is not found")
 	}
 	for _, erased := range []domain.CaseID{c.ID, id} {
-		other.put(table.Erasures, "", "1", access.Erasure{Cases: []domain.CaseID{erased}, Confirmed: w.now})
+		other.put(table.Erasures, "", "1", privacy.Erasure{Cases: []domain.CaseID{erased}, Confirmed: w.now})
 		other.refuses(whole, "erased")
 	}
 }

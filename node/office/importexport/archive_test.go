@@ -12,11 +12,11 @@ import (
 	"testing"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 	"serasi/node/office/importexport"
-	"serasi/node/platform/access"
 )
 
 func (w *world) archive(by domain.Actor, id domain.CaseID, kind string) map[string]string {
@@ -119,7 +119,7 @@ func TestTheOfficerTakesTheCopyForThePerson(t *testing.T) {
 	}
 	asked, other, secret, answered := open(), open(), open(domain.SecretHIV), open()
 	for _, c := range []domain.Case{asked, secret, answered} {
-		r := access.SubjectRequest{ID: w.id(), Case: c.ID, Kind: access.AskCopy, At: w.now}
+		r := privacy.SubjectRequest{ID: w.id(), Case: c.ID, Kind: privacy.AskCopy, At: w.now}
 		if c.ID == answered.ID {
 			r.Done = w.now
 		}

@@ -4,11 +4,11 @@ import (
 	"errors"
 	"slices"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
-	"serasi/node/platform/access"
 )
 
 // openToTake opens a case if by may take an archive of it out of the balai.
@@ -52,9 +52,9 @@ func (svc *Service) releaseArchive(tx domain.Tx, by domain.Actor, id domain.Case
 // copyAsked reports whether an open request of the case asks for a copy of the
 // data (UU 27/2022 art. 7).
 func copyAsked(tx domain.Tx, id domain.CaseID) (asked bool, err error) {
-	all, err := stored.Rows[access.SubjectRequest](tx, table.Requests, id)
-	return slices.ContainsFunc(all, func(r access.SubjectRequest) bool {
-		return r.Kind == access.AskCopy && r.Done.IsZero()
+	all, err := stored.Rows[privacy.SubjectRequest](tx, table.Requests, id)
+	return slices.ContainsFunc(all, func(r privacy.SubjectRequest) bool {
+		return r.Kind == privacy.AskCopy && r.Done.IsZero()
 	}), err
 }
 

@@ -7,12 +7,12 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
 	"serasi/node/office/report"
-	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 )
 
@@ -46,7 +46,7 @@ func full(t *testing.T) *world {
 				Name: "LKS Invensi", Kind: "lks", Grade: "A",
 				Agreements: []partner.Memo{{Number: "1/2025", From: "2025-01-01", Until: "2026-01-31"}},
 			}}),
-			row(table.Incidents, "1", access.Breach{ID: "1", NewBreach: access.NewBreach{Known: w.now, Kinds: []string{"identitas"}}}),
+			row(table.Incidents, "1", privacy.Breach{ID: "1", NewBreach: privacy.NewBreach{Known: w.now, Kinds: []string{"identitas"}}}),
 			row(table.Handoffs, "a1", referral.Handoff{
 				ID: "a1", Box: referral.Out, From: "SRK", To: "MGL", Case: c.ID, Stage: "accepted", Created: w.now, Ticks: referral.Ticks{Answered: took},
 			}),

@@ -8,12 +8,12 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/rowcache"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/partner"
 )
@@ -385,7 +385,7 @@ func (svc *Service) anonymiseEarlierErasures(ctx context.Context) error {
 		if isDone, err := stored.Row[bool](tx, table.Settings, domain.NodeOwner, earlierErasuresRow); err != nil || isDone {
 			return err
 		}
-		return stored.Each(tx, table.Erasures, domain.NodeOwner, "", func(_ string, e access.Erasure) error {
+		return stored.Each(tx, table.Erasures, domain.NodeOwner, "", func(_ string, e privacy.Erasure) error {
 			if !e.Done.IsZero() {
 				people = append(people, e.Cases)
 			}

@@ -7,13 +7,13 @@ import (
 	"testing"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
 	"serasi/node/office/report"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/partner"
 )
@@ -214,7 +214,7 @@ func TestAnErasureByAnEarlierReleaseIsNoCorrection(t *testing.T) {
 	january := w.signAsCounted("2026-01")
 	w.must(w.db.Shred(t.Context(), string(c.ID)))
 	w.put(func(tx domain.Tx) error {
-		return tx.Put(table.Erasures, domain.NodeOwner, "1", access.Erasure{Cases: []domain.CaseID{c.ID}, Done: w.now})
+		return tx.Put(table.Erasures, domain.NodeOwner, "1", privacy.Erasure{Cases: []domain.CaseID{c.ID}, Done: w.now})
 	})
 	w.must(feature.KeepersOf(w.desk).Mend(t.Context()))
 	w.wantAsBefore(january)

@@ -9,11 +9,11 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
-	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 )
 
@@ -53,7 +53,7 @@ func (l peopleLists) keep(code string, f *tally) {
 type dataset struct {
 	houses   []care.House
 	partners []partner.Partner
-	breaches []access.Breach
+	breaches []privacy.Breach
 	staff    []Staff
 
 	complaints []Complaint
@@ -70,7 +70,7 @@ func readRegisters(tx domain.Tx) (s dataset, err error) {
 	if s.partners, err = stored.Rows[partner.Partner](tx, table.Partners, domain.NodeOwner); err != nil {
 		return s, err
 	}
-	if s.breaches, err = stored.Rows[access.Breach](tx, table.Incidents, domain.NodeOwner); err != nil {
+	if s.breaches, err = stored.Rows[privacy.Breach](tx, table.Incidents, domain.NodeOwner); err != nil {
 		return s, err
 	}
 	if s.staff, err = stored.Rows[Staff](tx, table.Staff, domain.NodeOwner); err != nil {

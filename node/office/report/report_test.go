@@ -6,11 +6,11 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/report"
-	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 )
 
@@ -217,7 +217,7 @@ func TestFiguresFromRecords(t *testing.T) {
 	}
 	for id, known := range map[string]time.Time{"1": w.now, "2": w.now.AddDate(0, -2, 0)} {
 		w.put(func(tx domain.Tx) error {
-			return tx.Put(table.Incidents, domain.NodeOwner, id, access.Breach{ID: id, NewBreach: access.NewBreach{Known: known}})
+			return tx.Put(table.Incidents, domain.NodeOwner, id, privacy.Breach{ID: id, NewBreach: privacy.NewBreach{Known: known}})
 		})
 	}
 	for code, want := range map[string]float64{

@@ -5,11 +5,11 @@ import (
 	"strings"
 
 	"serasi/node/care/outreach"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
-	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 )
 
@@ -58,7 +58,7 @@ func nameOf(tx domain.Tx, one Thing) (name string, err error) {
 		err = get(table.Trips, &trip)
 		name = trip.Place
 	case "breach":
-		var b access.Breach
+		var b privacy.Breach
 		err = get(table.Incidents, &b)
 		name = strings.Join(b.Kinds, ", ")
 	case "handoff":

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/cases/familytracing"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
@@ -35,8 +36,8 @@ func TestHarmComesBeforeTheDeadline(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1")
 	due := now.Add(72 * time.Hour)
-	b.put(table.Incidents, "", "b1", access.Breach{ID: "b1", Due: due})
-	b.put(table.Requests, "c1", "r1", access.SubjectRequest{At: now, Due: due})
+	b.put(table.Incidents, "", "b1", privacy.Breach{ID: "b1", Due: due})
+	b.put(table.Requests, "c1", "r1", privacy.SubjectRequest{At: now, Due: due})
 	b.put(table.TracingMatters, "", "m1", familytracing.Matter{Case: "c1", Wants: familytracing.WantsDecision, WantedSince: now})
 	b.put(table.Partners, "", "p1", partner.Partner{Details: partner.Details{GradeUntil: domain.DayOf(now).Plus(25)}})
 	var places []string

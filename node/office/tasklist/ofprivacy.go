@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/staffing"
 	"serasi/node/platform/access"
@@ -35,7 +36,7 @@ func overdue(e Errand) []Wait {
 }
 
 // ofErasure returns who is the second person of an erasure.
-func ofErasure(e access.Erasure) []Wait {
+func ofErasure(e privacy.Erasure) []Wait {
 	if !e.Open() {
 		return nil
 	}
@@ -46,7 +47,7 @@ func ofErasure(e access.Erasure) []Wait {
 }
 
 // ofBreach returns who tells of data that got out.
-func ofBreach(b access.Breach, staff Staff) []Wait {
+func ofBreach(b privacy.Breach, staff Staff) []Wait {
 	if !b.Closed.IsZero() {
 		return nil
 	}

@@ -7,8 +7,8 @@ import (
 	"strings"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
-	"serasi/node/platform/access"
 )
 
 // The kinds of task that a person's rights over their data give to those who work on the case.
@@ -19,13 +19,13 @@ const (
 )
 
 // ofRequest returns who answers a data subject request, and who must work on the case first.
-func (r *reader) ofRequest(t *entry, q access.SubjectRequest) ([]Wait, error) {
+func (r *reader) ofRequest(t *entry, q privacy.SubjectRequest) ([]Wait, error) {
 	if !q.Done.IsZero() {
 		return nil, nil
 	}
 	e := Errand{Kind: ToAnswerAsked, Number: q.Number, Path: "/privasi/permintaan/" + t.at.owner + "/" + q.ID, Due: q.Due, Since: q.At}
 	list := r.staff.privacyWaits(e)
-	if q.Kind != access.AskErase && q.Kind != access.AskMend {
+	if q.Kind != privacy.AskErase && q.Kind != privacy.AskMend {
 		return list, nil
 	}
 	c, err := domain.CaseOf(r.tx, q.Case)
@@ -34,17 +34,17 @@ func (r *reader) ofRequest(t *entry, q access.SubjectRequest) ([]Wait, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	step, c, err := access.NextStep(r.tx, c, q)
+	step, c, err := privacy.NextStep(r.tx, c, q)
 	t.on = subjectOf(c)
 	work := Errand{Case: c.ID, Number: c.Number, Due: q.Due, Since: q.At}
 	switch {
-	case step == access.StepConfirm: // the erasure has its own task
+	case step == privacy.StepConfirm: // the erasure has its own task
 		return overdue(e), err
-	case step == access.StepClose && c.Lapsed != "" && c.Died == "": // there is a task to refer again, or to bring the person back
+	case step == privacy.StepClose && c.Lapsed != "" && c.Died == "": // there is a task to refer again, or to bring the person back
 		return list, err
-	case step == access.StepClose && c.State == domain.Open:
+	case step == privacy.StepClose && c.State == domain.Open:
 		work.Kind, work.Path = ToCloseForErasure, "/kasus/"+string(c.ID)+"/terminasi"
-	case step == access.StepCorrect && (c.State == domain.Open || c.State == domain.Closed):
+	case step == privacy.StepCorrect && (c.State == domain.Open || c.State == domain.Closed):
 		work.Kind, work.Path, work.Words = ToCorrect, "/kasus/"+string(c.ID)+"/klaim", q.Words
 	default:
 		return list, err

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/office/tasklist"
@@ -16,8 +17,8 @@ func TestTheAuditorHearsOfMissedDeadlines(t *testing.T) {
 	b.open("c1")
 	due := now.Add(time.Hour)
 	b.put(table.BreakGlass, "c1", "x", access.Glass{ID: "x", Due: due})
-	b.put(table.Requests, "c1", "x", access.SubjectRequest{ID: "x", Due: due.Add(time.Minute)})
-	b.put(table.Incidents, "", "x", access.Breach{ID: "x", Due: due.Add(2 * time.Minute)})
+	b.put(table.Requests, "c1", "x", privacy.SubjectRequest{ID: "x", Due: due.Add(time.Minute)})
+	b.put(table.Incidents, "", "x", privacy.Breach{ID: "x", Due: due.Add(2 * time.Minute)})
 	want := func(when string, kinds ...string) {
 		t.Helper()
 		if got := b.told()[domain.Auditor]; !slices.Equal(got, kinds) {
@@ -28,7 +29,7 @@ func TestTheAuditorHearsOfMissedDeadlines(t *testing.T) {
 	b.now = due.Add(time.Hour)
 	want("after them", "overdue judge", "overdue asked", "overdue tell")
 	b.put(table.BreakGlass, "c1", "x", access.Glass{ID: "x", Due: due, Verdict: access.Justified})
-	b.put(table.Incidents, "", "x", access.Breach{ID: "x", Due: due, ToldAgency: now, ToldPeople: now})
+	b.put(table.Incidents, "", "x", privacy.Breach{ID: "x", Due: due, ToldAgency: now, ToldPeople: now})
 	want("once two are done", "overdue asked")
 }
 
@@ -58,6 +59,6 @@ func TestANarrowTokenIsToldThatMoreWaits(t *testing.T) {
 		if err != nil || len(page.Items) > 0 || page.Partial != more {
 			t.Errorf("more waits: %t; the token reads %+v, %v", more, page, err)
 		}
-		b.put(table.Incidents, "", "x", access.Breach{ID: "x"})
+		b.put(table.Incidents, "", "x", privacy.Breach{ID: "x"})
 	}
 }

@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
@@ -213,14 +214,14 @@ func TestNobodyWaitsUnseen(t *testing.T) {
 			b.put(table.InquiryIndex, "", "x", tasklist.Echo{Case: "c1", By: user(domain.Worker), Unread: []domain.BalaiCode{"GWA"}})
 		},
 		"complaint":       func(b *balai) { b.put(table.Complaints, "", "x", report.Complaint{ID: "x"}) },
-		"privacy request": func(b *balai) { b.put(table.Requests, "c1", "x", access.SubjectRequest{ID: "x"}) },
+		"privacy request": func(b *balai) { b.put(table.Requests, "c1", "x", privacy.SubjectRequest{ID: "x"}) },
 		"emergency": func(b *balai) {
 			b.put(table.BreakGlass, "c1", "x", access.Glass{ID: "x", User: user(domain.Worker)})
 		},
 		"erasure": func(b *balai) {
-			b.put(table.Erasures, "", "x", access.Erasure{ID: "x", AskedBy: user(domain.DPO)})
+			b.put(table.Erasures, "", "x", privacy.Erasure{ID: "x", AskedBy: user(domain.DPO)})
 		},
-		"breach": func(b *balai) { b.put(table.Incidents, "", "x", access.Breach{ID: "x"}) },
+		"breach": func(b *balai) { b.put(table.Incidents, "", "x", privacy.Breach{ID: "x"}) },
 		"second person": func(b *balai) {
 			b.put(table.Seconds, "", "x", access.Second{ID: "x", AskedBy: user(domain.AdminIT), Asked: now})
 		},
@@ -299,7 +300,7 @@ func TestWhoLooksAfterIt(t *testing.T) {
 func TestOneLineForOneThing(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1")
-	b.put(table.Requests, "c1", "x", access.SubjectRequest{ID: "x", At: now, Due: now.Add(access.SubjectTime)})
+	b.put(table.Requests, "c1", "x", privacy.SubjectRequest{ID: "x", At: now, Due: now.Add(privacy.SubjectTime)})
 	for _, r := range []domain.Role{domain.Worker, domain.Supervisor, domain.Head, domain.DPO} {
 		b.put(table.Notices, "", "n "+string(r), access.Notice{ID: "n " + string(r), Kind: access.NoticeRequest, Case: "c1", About: "x", To: user(r)})
 	}
@@ -307,7 +308,7 @@ func TestOneLineForOneThing(t *testing.T) {
 	if got := b.told(); !maps.EqualFunc(got, want, slices.Equal[[]string]) {
 		t.Errorf("they read %v, want %v", got, want)
 	}
-	b.now = now.Add(access.SubjectTime - time.Hour)
+	b.now = now.Add(privacy.SubjectTime - time.Hour)
 	for _, r := range []domain.Role{domain.Supervisor, domain.Head, domain.DPO} {
 		if list := b.asks(r); len(list) != 1 || list[0].Kind != tasklist.ToAnswerAsked {
 			t.Errorf("on the last day %s reads %v", r, list)

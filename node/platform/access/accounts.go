@@ -33,6 +33,10 @@ type Config struct {
 	Facts        *feature.Facts // hear of a closed account; may be nil
 	PasswordDays int            // after so many days a password must be changed; zero: never
 
+	Zone *time.Location // of the balai: days begin at its midnight; nil: UTC
+	// Keepers find the codes that features gave out, for the review after a restore. nil: there are none.
+	Keepers func() feature.Keepers
+
 	// OwnPasswords makes the pages treat a password that an IT admin has typed as expired.
 	OwnPasswords bool
 }
@@ -58,6 +62,8 @@ func (c Config) Check() error {
 type Accounts struct {
 	store     domain.Store
 	clock     func() time.Time
+	zone      *time.Location
+	keepers   func() feature.Keepers
 	issuer    string
 	demand    []domain.Role // see Config.SecondFactor
 	alertWays AlertWays
@@ -94,6 +100,9 @@ func New(c Config) (*Accounts, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
+	if c.Keepers == nil {
+		c.Keepers = func() feature.Keepers { return nil }
+	}
 	trail, gate := Trail{Clock: c.Clock}, Gate{Clock: c.Clock}
 	return &Accounts{
 		store: c.Store, clock: c.Clock, issuer: cmp.Or(c.Issuer, "SERASI"), demand: c.SecondFactor, log: c.Log,
@@ -101,12 +110,23 @@ func New(c Config) (*Accounts, error) {
 		passwords: newPasswords(cmp.Or(c.Cost, DefaultCost), cmp.Or(c.AtOnce, 2)),
 		alertWays: c.AlertWays,
 		facts:     c.Facts,
+		zone:      cmp.Or(c.Zone, time.UTC),
+		keepers:   c.Keepers,
 		throttle:  throttle{tries: map[string]tries{}},
 
 		passwordDays: c.PasswordDays,
 		ownPasswords: c.OwnPasswords,
 	}, nil
 }
+
+// Guard returns the store with the access check and the audit trail that the accounts use.
+func (a *Accounts) Guard() domain.Guard { return a.guard }
+
+// Now is the time by the clock of Config.
+func (a *Accounts) Now() time.Time { return a.clock() }
+
+// Facts returns those of Config, which may be nil.
+func (a *Accounts) Facts() *feature.Facts { return a.facts }
 
 // account is the row of a user. Its secrets never leave this package.
 type account struct {
@@ -227,8 +247,8 @@ func byLogin(tx domain.Tx, login string) (row account, found bool, err error) {
 	return row, found, err
 }
 
-// sortableID returns an id that sorts by its time, to the millisecond, and then at random.
-func sortableID(at time.Time) string {
+// SortableID returns an id that sorts by its time, to the millisecond, and then at random.
+func SortableID(at time.Time) string {
 	return fmt.Sprintf("%012x%s", at.UnixMilli(), hex.EncodeToString(random(10)))
 }
 

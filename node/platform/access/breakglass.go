@@ -107,7 +107,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.Ca
 	}
 	now := a.clock().UTC()
 	g := Glass{
-		ID: sortableID(now), Case: id, User: by.User, Name: by.Name, Reason: in.Reason, Why: in.Why,
+		ID: SortableID(now), Case: id, User: by.User, Name: by.Name, Reason: in.Reason, Why: in.Why,
 		At: now, Until: now.Add(GlassFor), Due: now.Add(ReviewFor),
 	}
 	err := a.guard.WriteCase(ctx, by, domain.BreakGlass, in.Reason, id, func(tx *domain.Reader, c domain.Case) error {
@@ -121,7 +121,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.Ca
 		if err := tx.Put(table.BreakGlass, string(id), g.ID, g); err != nil {
 			return fmt.Errorf("break glass: %w", err)
 		}
-		return a.tellWatchers(tx, c, Notice{Kind: NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name})
+		return a.TellWatchers(tx, c, Notice{Kind: NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name})
 	})
 	if waits := (secondError{}); errors.As(err, &waits) {
 		askErr := a.AskSecond(ctx, waits.ask)
@@ -133,8 +133,8 @@ func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.Ca
 // Emergencies returns the cases that were opened in an emergency: those not judged yet first, by
 // when they are due, then the others, newest first. It needs the right to oversee the balai.
 func (a *Accounts) Emergencies(ctx context.Context, by domain.Actor) ([]Glass, error) {
-	list, err := oversee(ctx, a.guard, by, "emergencies", table.BreakGlass, func(_ domain.Tx, c domain.Case, g *Glass) error {
-		if secrecyHides(by, c) {
+	list, err := Oversee(ctx, a.guard, by, "emergencies", table.BreakGlass, func(_ domain.Tx, c domain.Case, g *Glass) error {
+		if SecrecyHides(by, c) {
 			g.Why, g.Words = "", ""
 		}
 		return nil
@@ -168,8 +168,8 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by domain.Actor, id domai
 			return domain.Forbidden.Because("somebody else has to judge what you did")
 		case g.Verdict != "":
 			return domain.Conflict.Because("this has been judged already")
-		case secrecyHides(by, c): // the list of emergencies shows that it is there
-			return errNeedsGrant
+		case SecrecyHides(by, c): // the list of emergencies shows that it is there
+			return ErrNeedsGrant
 		}
 		g.Verdict, g.Words, g.Reviewer, g.Reviewed = v.Verdict, v.Words, by.User, a.clock().UTC()
 		if err := tx.Put(table.BreakGlass, string(id), g.ID, g); err != nil {
@@ -178,7 +178,7 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by domain.Actor, id domai
 		if v.Verdict != Misused {
 			return nil
 		}
-		return a.tellWatchers(tx, c, Notice{Kind: NoticeMisused, Case: id, Number: c.Number, About: g.ID, By: g.Name})
+		return a.TellWatchers(tx, c, Notice{Kind: NoticeMisused, Case: id, Number: c.Number, About: g.ID, By: g.Name})
 	})
 	return stored.UnlessFailed(g, err)
 }

@@ -2,8 +2,8 @@
 // tokens of one balai, the one permission table that pages, REST and the command line all obey, and the trail of
 // who did what.
 //
-// Gate decides, Trail records, Accounts knows people, Sessions their browsers, and Privacy serves
-// the data protection officer. After a restore all access is suspended until its review: see suspension.go.
+// Gate decides, Trail records, Accounts knows people, and Sessions their browsers.
+// After a restore all access is suspended until its review: see suspension.go.
 // Most callers need Accounts.Authenticate for each request and
 // Gate.Check in each use case.
 //

@@ -81,10 +81,10 @@ func (l *entranceList) add(kind string, of domain.UserID, key, what string, sinc
 	})
 }
 
-func (p *Privacy) entrances(tx domain.Tx, by domain.Actor, s suspension) ([]Entrance, error) {
-	now, tx := p.clock().UTC(), domain.AsNode(tx)
-	staff := entranceList{facts: p.facts, by: by, now: now, within: func(tx domain.Tx) domain.Tx { return tx }}
-	partners := entranceList{facts: p.facts, now: now, prefix: "partner-", within: func(tx domain.Tx) domain.Tx { return partnerTx{tx} }}
+func (a *Accounts) entrances(tx domain.Tx, by domain.Actor, s suspension) ([]Entrance, error) {
+	now, tx := a.clock().UTC(), domain.AsNode(tx)
+	staff := entranceList{facts: a.facts, by: by, now: now, within: func(tx domain.Tx) domain.Tx { return tx }}
+	partners := entranceList{facts: a.facts, now: now, prefix: "partner-", within: func(tx domain.Tx) domain.Tx { return partnerTx{tx} }}
 	if err := staff.addAccounts(tx); err != nil {
 		return nil, err
 	}
@@ -107,7 +107,7 @@ func (p *Privacy) entrances(tx domain.Tx, by domain.Actor, s suspension) ([]Entr
 		return nil, err
 	}
 	list := slices.Concat(staff.list, partners.list)
-	for _, k := range p.cfg.Keepers() {
+	for _, k := range a.keepers() {
 		if k.Opens != nil {
 			codes, err := codeEntrances(tx, k)
 			if err != nil {

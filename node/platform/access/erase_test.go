@@ -7,6 +7,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
@@ -78,10 +79,10 @@ func TestACourtKeepsACaseFromErasure(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	court := access.NewHold{Needed: "PN Surakarta, perkara perwalian", Paper: "W12-U2/77"}
+	court := privacy.NewHold{Needed: "PN Surakarta, perkara perwalian", Paper: "W12-U2/77"}
 	_, err = o.Hold(ctx, o.budi, wardCase, court)
 	wants(t, "held by a worker", err, domain.Forbidden)
-	_, err = o.Hold(ctx, o.dpo, wardCase, access.NewHold{Needed: strings.Repeat(" ", 25), Paper: "1"})
+	_, err = o.Hold(ctx, o.dpo, wardCase, privacy.NewHold{Needed: strings.Repeat(" ", 25), Paper: "1"})
 	wants(t, "for no reason", err, domain.Invalid)
 	if _, err := o.Hold(ctx, o.dpo, wardCase, court); err != nil {
 		t.Fatal(err)
@@ -166,7 +167,7 @@ func TestErasureIsTakenBack(t *testing.T) {
 
 // hider notes the cases that a no hides, and fails on anything else.
 type hider struct {
-	access.CaseNoes
+	privacy.Cases
 	hidden []domain.CaseID
 }
 

@@ -208,7 +208,8 @@ func relation(tx domain.Tx, by domain.Actor, c *domain.Case) (Relation, error) {
 	return SameUnit, nil
 }
 
-var errNeedsGrant = domain.Forbidden.Because("this case needs a grant that you do not have")
+// ErrNeedsGrant is the refusal of a confidential case to somebody who may know that it exists.
+var ErrNeedsGrant = domain.Forbidden.Because("this case needs a grant that you do not have")
 
 // secrecy narrows every cell: whoever lacks a group of the case is refused, whatever the role. The
 // lead works with the case and needs no further grant; nor does whoever opened it, as long as it
@@ -218,7 +219,7 @@ func secrecy(by domain.Actor, act domain.Action, c *domain.Case) error {
 		return nil
 	}
 	if !c.OpensTo(by.Grants) {
-		return errNeedsGrant
+		return ErrNeedsGrant
 	}
 	return nil
 }

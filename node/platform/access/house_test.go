@@ -9,6 +9,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/platform/access"
+	"serasi/node/platform/feature"
 )
 
 // quick is a cost for tests that are not about cost.
@@ -40,6 +41,8 @@ type house struct {
 	store *memory
 	clock *clock
 	admin domain.Actor
+
+	keepers feature.Keepers // of the features that have given out codes
 }
 
 const (
@@ -70,7 +73,10 @@ func newHouse(t *testing.T) *house {
 // restart forgets what is only in memory.
 func (h *house) restart() {
 	h.t.Helper()
-	a, err := access.New(access.Config{Store: h.store, Clock: h.clock.now, Cost: quick})
+	a, err := access.New(access.Config{
+		Store: h.store, Clock: h.clock.now, Cost: quick, Zone: time.FixedZone("WIB", 7*3600),
+		Keepers: func() feature.Keepers { return h.keepers },
+	})
 	if err != nil {
 		h.t.Fatal(err)
 	}

@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/domaintest"
@@ -31,7 +32,7 @@ func (u hurriedUpdate) Each(t table.Name, _, _ string, _ func(string, func(any) 
 
 func TestNoListIsMadeInsideAWrite(t *testing.T) {
 	a, err1 := access.New(access.Config{Store: hurriedStore{new(domaintest.Store)}, Clock: time.Now})
-	p, err2 := access.NewPrivacy(access.PrivacyConfig{
+	p, err2 := privacy.New(privacy.Config{
 		Accounts: a,
 		Zone:     time.UTC,
 		Shred:    func(context.Context, ...string) error { return nil },

@@ -2,10 +2,7 @@ package access
 
 import (
 	"context"
-	"encoding/json"
 	"errors"
-	"fmt"
-	"slices"
 	"strconv"
 
 	"serasi/node/domain"
@@ -23,34 +20,26 @@ func IsUnderReview(tx domain.Tx) (bool, error) {
 	return on && s.Cause != AfterRevert, err
 }
 
-// erasedTracesRow is the row of Settings with the ids of the traces that went with an erasure.
-func erasedTracesRow(erasure string) string { return "erased traces " + erasure }
-
 // CaseNoes repeats what only the room of the cases may write. Each changes nothing the second time.
 type CaseNoes interface {
 	Hide(domain.Tx, domain.CaseID) error
 	RepeatWithdrawal(domain.Tx, domain.CaseID, domain.ConsentID) error
-	CloseForErasure(domain.Tx, domain.CaseID) error
 }
 
-// repeatedWhy stands where the reason stood, which no revocation carries.
-const repeatedWhy = "Diulang oleh server sesudah pemulihan"
+// RepeatedWhy stands where the reason stood, which no revocation carries.
+const RepeatedWhy = "Diulang oleh server sesudah pemulihan"
 
-// Repeat does again what n says, if this store is from before it. It opens nothing. The error is
-// Unavailable while an erasure waits for the ledger to say where a case is.
-func (p *Privacy) Repeat(ctx context.Context, n revocation.Effect, cases CaseNoes) error {
-	if n.Table == table.Erasures {
-		return p.repeatErasure(ctx, n, cases)
-	}
-	return p.store.Update(ctx, func(tx domain.Tx) error {
+// RepeatRevocation does again what n says, if this store is from before it. It opens nothing.
+func (a *Accounts) RepeatRevocation(ctx context.Context, n revocation.Effect, cases CaseNoes) error {
+	return a.store.Update(ctx, func(tx domain.Tx) error {
 		if now, _, err := RevocationRules(nil).Read(tx, n); err != nil || n.Says == "" || now.Says == n.Says {
 			return err
 		}
 		var err error
 		if n.Owner == domain.NodeOwner {
-			err = p.repeatEnd(tx, n)
+			err = a.repeatEnd(tx, n)
 		} else {
-			err = p.repeatInCase(tx, n, cases)
+			err = a.repeatInCase(tx, n, cases)
 		}
 		if errors.Is(err, domain.NotFound) { // it began after this store was copied
 			return nil
@@ -59,12 +48,12 @@ func (p *Privacy) Repeat(ctx context.Context, n revocation.Effect, cases CaseNoe
 	})
 }
 
-func (p *Privacy) repeatInCase(tx domain.Tx, n revocation.Effect, cases CaseNoes) error {
+func (a *Accounts) repeatInCase(tx domain.Tx, n revocation.Effect, cases CaseNoes) error {
 	c, err := domain.CaseOf(tx, domain.CaseID(n.Owner))
 	if err != nil {
 		return err
 	}
-	line := domain.Line{Via: "node", Case: c.ID, Outcome: domain.Done, Why: repeatedWhy}
+	line := domain.Line{Via: "node", Case: c.ID, Outcome: domain.Done, Why: RepeatedWhy}
 	switch groups, _ := strconv.Atoi(n.Says); n.Table {
 	case table.Cases:
 		if len(c.Groups()) >= groups {
@@ -76,29 +65,13 @@ func (p *Privacy) repeatInCase(tx domain.Tx, n revocation.Effect, cases CaseNoes
 		return hideAgain(tx, c.ID, groups, cases)
 	case table.Consents:
 		return cases.RepeatWithdrawal(tx, c.ID, domain.ConsentID(n.ID))
-	case table.Limits:
-		line.Act, line.What = string(domain.KeepPrivacy), "restriction"
-		if n.Says == revocation.Ended {
-			err = tx.Put(table.Limits, n.Owner, n.Owner, Restriction{Case: c.ID, Since: p.clock().UTC(), Why: repeatedWhy})
-			if err != nil {
-				return err
-			}
-		} else { // as this balai's own it would stop care
-			err = TakeRestriction(tx, c.ID, domain.BalaiCode(n.Says), p.clock())
-			if err != nil {
-				return err
-			}
-		}
 	case table.Teams:
 		line.Act, line.What = string(domain.Assign), "team"
-		err = leaveTeam(tx, domain.UserID(n.ID), c.ID, p.clock())
-		if err != nil {
-			return err
-		}
+		err = leaveTeam(tx, domain.UserID(n.ID), c.ID, a.clock())
 	default:
 		return nil
 	}
-	return p.trail.Record(tx, line)
+	return errors.Join(err, a.trail.Record(tx, line))
 }
 
 // hideAgain puts a case into all groups, because a revocation says only in how many it was. During a transfer the
@@ -115,8 +88,8 @@ func hideAgain(tx domain.Tx, id domain.CaseID, groups int, cases CaseNoes) error
 	return tx.Put(table.Cases, string(id), string(id), c)
 }
 
-func (p *Privacy) repeatEnd(tx domain.Tx, n revocation.Effect) (err error) {
-	missing, now, what := domain.NotFound.Because("there is no such record"), p.clock().UTC(), ""
+func (a *Accounts) repeatEnd(tx domain.Tx, n revocation.Effect) (err error) {
+	missing, now, what := domain.NotFound.Because("there is no such record"), a.clock().UTC(), ""
 	switch n.Table {
 	case table.Tokens:
 		var t Token
@@ -138,108 +111,30 @@ func (p *Privacy) repeatEnd(tx domain.Tx, n revocation.Effect) (err error) {
 			what, err = "assignment:"+s.ID, s.remove(tx)
 		}
 	case table.Users:
-		what, err = p.repeatOnAccount(tx, n)
+		what, err = a.repeatOnAccount(tx, n)
 	case table.PartnerUsers:
-		what, err = p.repeatOnAccount(partnerTx{tx}, n)
+		what, err = a.repeatOnAccount(partnerTx{tx}, n)
 	}
 	if err != nil || what == "" {
 		return err
 	}
-	return p.trail.Record(tx, lineOf(domain.Actor{Via: "node"}, "end access", domain.Done, what))
+	return a.trail.Record(tx, lineOf(domain.Actor{Via: "node"}, "end access", domain.Done, what))
 }
 
 // repeatOnAccount closes it, or ends its sessions. Its roles are left to the review: without
 // the new ones nobody might be able to do that.
-func (p *Privacy) repeatOnAccount(tx domain.Tx, n revocation.Effect) (what string, err error) {
+func (a *Accounts) repeatOnAccount(tx domain.Tx, n revocation.Effect) (what string, err error) {
 	row, err := getAccount(tx, domain.UserID(n.ID))
 	era, _ := strconv.ParseUint(n.Says, 10, 64)
 	switch {
 	case err != nil || row.Disabled:
 		return "", err
 	case n.Says == revocation.Ended:
-		list, now := entranceList{facts: p.facts}, p.clock().UTC()
+		list, now := entranceList{facts: a.facts}, a.clock().UTC()
 		return "account:" + row.Login, list.shutOut(row.ID, func(row *account) { row.Disabled, row.Left = true, now })(tx)
 	case row.Era < era:
 		row.Era = era
 		return "", putAccount(tx, row)
 	}
 	return "", nil
-}
-
-var errCaseMoves = domain.Unavailable.Because("an erased case is still on its way here; it is erased once the ledger has been heard")
-
-// repeatErasure destroys only what was heard while access was suspended. Any other node only hides the cases,
-// because whoever has stolen an old disk can write such a line.
-func (p *Privacy) repeatErasure(ctx context.Context, n revocation.Effect, cases CaseNoes) error {
-	var what revocation.Erased
-	if err := json.Unmarshal([]byte(n.Says), &what); err != nil {
-		return fmt.Errorf("repeat an erasure: %w", err)
-	}
-	e, moves, due := Erasure{ID: n.ID, Reason: repeatedWhy, Asked: p.clock().UTC()}, false, false
-	err := p.store.Update(ctx, func(tx domain.Tx) error {
-		asked, err := tx.Get(table.Erasures, domain.NodeOwner, n.ID, &e)
-		if err != nil || !e.Done.IsZero() {
-			return err
-		}
-		if err := awaitReviewOfRevert(tx); err != nil {
-			return err
-		}
-		restored, err := mayEraseAgain(tx, what.Cases)
-		if err != nil {
-			return err
-		}
-		if !restored {
-			return hideAll(tx, what.Cases, cases)
-		}
-		for _, id := range what.Cases {
-			c, err := domain.CaseOf(tx, id)
-			switch {
-			case errors.Is(err, domain.NotFound):
-				continue
-			case err != nil:
-			case c.State == domain.OnOffer || c.State == domain.Arriving:
-				if moves = true; len(c.Groups()) < len(domain.Secrecies) {
-					err = cases.Hide(tx, id)
-				}
-			default:
-				err = cases.CloseForErasure(tx, id)
-			}
-			if err != nil {
-				return err
-			}
-			if !slices.Contains(e.Numbers, c.Number) {
-				e.Numbers = append(e.Numbers, c.Number)
-			}
-		}
-		if due = !moves && (asked || len(e.Numbers) > 0); !due {
-			return nil
-		}
-		e.Cases, e.Shown, e.Spared, e.Confirmed = what.Cases, what.Traces, nil, p.clock().UTC()
-		return putErasure(tx, e)
-	})
-	switch {
-	case err == nil && moves:
-		err = errCaseMoves
-	case err == nil && due:
-		_, err = p.finishErasure(ctx, e)
-	}
-	return err
-}
-
-func hideAll(tx domain.Tx, ids []domain.CaseID, cases CaseNoes) error {
-	for _, id := range ids {
-		if err := cases.Hide(tx, id); err != nil && !errors.Is(err, domain.NotFound) {
-			return err
-		}
-	}
-	return nil
-}
-
-// keepErasedTraces notes which traces go with e, for whoever must repeat it.
-func keepErasedTraces(tx domain.Tx, e Erasure) error {
-	gone := slices.DeleteFunc(slices.Clone(e.Shown), func(id string) bool { return slices.Contains(e.Spared, id) })
-	if len(gone) == 0 {
-		return nil
-	}
-	return putRow(tx, table.Settings, erasedTracesRow(e.ID), gone[:min(len(gone), 1000)])
 }

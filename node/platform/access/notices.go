@@ -72,7 +72,7 @@ func (a *Accounts) Tell(tx domain.Tx, n Notice, to ...domain.UserID) error {
 	n.At = a.clock().UTC()
 	slices.Sort(to)
 	for _, user := range slices.Compact(to) {
-		n.To, n.ID = user, sortableID(n.At)
+		n.To, n.ID = user, SortableID(n.At)
 		if n.Kind == NoticeAsked {
 			if err := onceADay(tx, &n); err != nil {
 				return err
@@ -137,7 +137,13 @@ func watchers(tx domain.Tx, c domain.Case) ([]domain.UserID, error) {
 // answersForPrivacy reports whether an account is that of a kepala balai or a data protection officer.
 func (a account) answersForPrivacy() bool { return answersForPrivacy(a.Roles) }
 
-func (a *Accounts) tellWatchers(tx domain.Tx, c domain.Case, n Notice) error {
+// AnswerableForPrivacy returns the open accounts of the heads and the data protection officers.
+func AnswerableForPrivacy(tx domain.Tx) ([]domain.UserID, error) {
+	return activeAccounts(tx, account.answersForPrivacy)
+}
+
+// TellWatchers gives a notice to the lead of a case, the supervisors of its unit, and those who answer for privacy.
+func (a *Accounts) TellWatchers(tx domain.Tx, c domain.Case, n Notice) error {
 	to, err := watchers(tx, c)
 	if err != nil {
 		return err

@@ -20,20 +20,6 @@ func MarkHeard(tx domain.Tx, e revocation.Effect, failed bool) error {
 	return revocation.Mark(tx, revocation.Pending{Effect: e, Kind: kind, Failed: failed})
 }
 
-// mayEraseAgain reports whether the review is open, or was when the erasure of these cases was heard.
-func mayEraseAgain(tx domain.Tx, cases []domain.CaseID) (bool, error) {
-	for _, id := range cases {
-		pending, err := revocation.PendingFor(tx, id)
-		if err != nil {
-			return false, err
-		}
-		if !pending.Has(table.Erasure) {
-			return IsUnderReview(tx)
-		}
-	}
-	return true, nil
-}
-
 // obeyPending returns c as the gate must judge it. A case that is being erased looks like one that is gone,
 // except to those who finish the erasure or stop what is under way.
 func obeyPending(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) (*domain.Case, error) {
@@ -45,7 +31,7 @@ func obeyPending(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Cas
 		return c, err
 	}
 	if pending.Has(table.Erasure) && act != domain.Erase && !by.TakesBack {
-		return c, hiddenError{errNeedsGrant}
+		return c, hiddenError{ErrNeedsGrant}
 	}
 	hidden := *c
 	hidden.Hidden = true

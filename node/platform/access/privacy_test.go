@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
@@ -19,7 +20,7 @@ import (
 // office is a ward with somebody who keeps its privacy.
 type office struct {
 	*ward
-	*access.Privacy
+	*privacy.Service
 	shredded []string
 	forgot   []domain.CaseID
 	broken   error                    // what the next erasure fails with
@@ -30,7 +31,7 @@ func newOffice(t *testing.T, groups ...domain.Secrecy) *office {
 	t.Helper()
 	o := &office{ward: newWard(t, groups...)}
 	var err error
-	o.Privacy, err = access.NewPrivacy(access.PrivacyConfig{
+	o.Service, err = privacy.New(privacy.Config{
 		Accounts: o.ward.Accounts, Zone: time.FixedZone("WIB", 7*3600), Forget: func(id domain.CaseID) { o.forgot = append(o.forgot, id) }, Shred: o.shred,
 		Keepers: func() feature.Keepers {
 			return feature.Keepers{{Search: func(_ domain.Tx, see func(feature.Row)) error {
@@ -81,8 +82,8 @@ func (o *office) put(c domain.Case, cases ...domain.CaseID) {
 }
 
 var (
-	asked = access.NewSubjectRequest{Kind: access.AskCopy, From: "wali", Words: "minta salinan berkas"}
-	erase = access.NewErasure{Reason: revocation.ErasureReasons[0], Letter: "12/2026"}
+	asked = privacy.NewSubjectRequest{Kind: privacy.AskCopy, From: "wali", Words: "minta salinan berkas"}
+	erase = privacy.NewErasure{Reason: revocation.ErasureReasons[0], Letter: "12/2026"}
 )
 
 func TestRequestsRunAgainstTheClock(t *testing.T) {
@@ -111,7 +112,7 @@ func TestRequestsRunAgainstTheClock(t *testing.T) {
 	if !second.Overdue(o.clock.now()) || first.Overdue(o.clock.now()) {
 		t.Error("overdue is wrong")
 	}
-	done := access.SubjectAnswer{Answer: "salinan diserahkan hari ini"}
+	done := privacy.SubjectAnswer{Answer: "salinan diserahkan hari ini"}
 	_, err = o.AnswerRequest(ctx, o.dpo, wardCase, second.ID, done)
 	wants(t, "before the copy is made", err, domain.Conflict)
 	copied := o.dpo.Did(domain.Export, "archive subject")
@@ -129,7 +130,7 @@ func TestRequestsRunAgainstTheClock(t *testing.T) {
 func TestARestrictionStopsWhatGoesOut(t *testing.T) {
 	o := newOffice(t)
 	ctx := t.Context()
-	why := access.NewRestriction{Why: "wali keberatan"}
+	why := privacy.NewRestriction{Why: "wali keberatan"}
 	if _, err := o.Restrict(ctx, o.dpo, wardCase, why); err != nil {
 		t.Fatal(err)
 	}
@@ -148,7 +149,7 @@ func TestARestrictionStopsWhatGoesOut(t *testing.T) {
 	}
 	_, _, err = o.Restriction(ctx, o.asing, wardCase)
 	wants(t, "seen by somebody else", err, domain.Forbidden)
-	again, err := o.Restrict(ctx, o.supervisor, wardCase, access.NewRestriction{Why: "alasan yang lain"})
+	again, err := o.Restrict(ctx, o.supervisor, wardCase, privacy.NewRestriction{Why: "alasan yang lain"})
 	if err != nil || again.Why != why.Why {
 		t.Errorf("restricted twice: %+v, %v", again, err)
 	}
@@ -161,9 +162,9 @@ func TestARestrictionStopsWhatGoesOut(t *testing.T) {
 func TestWithoutTheGrantNobodyReadsWhyACaseIsHeldOrRestricted(t *testing.T) {
 	o := newOffice(t)
 	ctx := t.Context()
-	_, err := o.Restrict(ctx, o.dpo, wardCase, access.NewRestriction{Why: "takut statusnya diketahui"})
+	_, err := o.Restrict(ctx, o.dpo, wardCase, privacy.NewRestriction{Why: "takut statusnya diketahui"})
 	wants(t, "restrict", err, "")
-	_, err = o.Hold(ctx, o.dpo, wardCase, access.NewHold{Needed: "sidang perdagangan orang", Paper: "B-12/TPPO"})
+	_, err = o.Hold(ctx, o.dpo, wardCase, privacy.NewHold{Needed: "sidang perdagangan orang", Paper: "B-12/TPPO"})
 	wants(t, "hold", err, "")
 	wants(t, "secret", o.store.Update(ctx, func(tx domain.Tx) error {
 		c, err := domain.CaseOf(tx, wardCase)
@@ -176,7 +177,7 @@ func TestWithoutTheGrantNobodyReadsWhyACaseIsHeldOrRestricted(t *testing.T) {
 				by.Grants = []domain.Secrecy{domain.SecretTPPO}
 			}
 			r, restricted, err1 := o.Restriction(ctx, by, wardCase)
-			again, err2 := o.Restrict(ctx, by, wardCase, access.NewRestriction{Why: "alasan yang lain"})
+			again, err2 := o.Restrict(ctx, by, wardCase, privacy.NewRestriction{Why: "alasan yang lain"})
 			h, held, err3 := o.Held(ctx, by, wardCase)
 			if err := errors.Join(err1, err2, err3); err != nil || !restricted || !held {
 				t.Fatalf("%v: restricted %v, held %v, %v", by.Roles, restricted, held, err)
@@ -208,13 +209,13 @@ func TestAPersonIsToldRolesAndPurposes(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want := []access.Look{
-		{Day: "2026-03-03", Role: domain.Worker, What: access.LookEmergency, Times: 1},
-		{Day: "2026-03-02", Role: domain.Worker, What: access.LookRefused, Times: 1},
-		{Day: "2026-03-02", Role: domain.Worker, What: access.LookRead, Times: 2},
+	want := []privacy.Look{
+		{Day: "2026-03-03", Role: domain.Worker, What: privacy.LookEmergency, Times: 1},
+		{Day: "2026-03-02", Role: domain.Worker, What: privacy.LookRefused, Times: 1},
+		{Day: "2026-03-02", Role: domain.Worker, What: privacy.LookRead, Times: 2},
 	}
-	slices.SortFunc(looks, func(a, b access.Look) int { return a.Times - b.Times })
-	slices.SortFunc(want, func(a, b access.Look) int { return a.Times - b.Times })
+	slices.SortFunc(looks, func(a, b privacy.Look) int { return a.Times - b.Times })
+	slices.SortFunc(want, func(a, b privacy.Look) int { return a.Times - b.Times })
 	for _, l := range want {
 		if !slices.Contains(looks, l) {
 			t.Errorf("%+v is missing of %+v", l, looks)
@@ -266,7 +267,7 @@ func TestABreachNamesThoseAffected(t *testing.T) {
 		t.Fatal(err)
 	}
 	o.clock.pass(time.Hour)
-	breach := access.NewBreach{
+	breach := privacy.NewBreach{
 		Kinds: []string{"identitas"}, How: "telepon petugas hilang dengan sesi terbuka", Known: o.clock.now(), From: from, To: o.clock.now(), User: o.budi.User,
 	}
 	_, err := o.NoteIncident(ctx, o.budi, breach)
@@ -282,11 +283,11 @@ func TestABreachNamesThoseAffected(t *testing.T) {
 	if _, who, err = o.Affected(ctx, o.head, i.ID); err != nil || who[0].Name != "Sri Rahayu" {
 		t.Errorf("the head sees %+v, %v", who, err)
 	}
-	for name, narrow := range map[string]func(*access.NewBreach){
-		"another account": func(b *access.NewBreach) { b.User = o.psi.User },
-		"another token":   func(b *access.NewBreach) { b.Token = "00000000000000000000000000000001" },
-		"another case":    func(b *access.NewBreach) { b.Case = "000000000000000000000000000000c9" },
-		"another time":    func(b *access.NewBreach) { b.From, b.To = from.Add(-2*time.Hour), from.Add(-time.Hour) },
+	for name, narrow := range map[string]func(*privacy.NewBreach){
+		"another account": func(b *privacy.NewBreach) { b.User = o.psi.User },
+		"another token":   func(b *privacy.NewBreach) { b.Token = "00000000000000000000000000000001" },
+		"another case":    func(b *privacy.NewBreach) { b.Case = "000000000000000000000000000000c9" },
+		"another time":    func(b *privacy.NewBreach) { b.From, b.To = from.Add(-2*time.Hour), from.Add(-time.Hour) },
 	} {
 		b := breach
 		narrow(&b)
@@ -299,12 +300,12 @@ func TestABreachNamesThoseAffected(t *testing.T) {
 		}
 	}
 	yes, now := true, o.clock.now()
-	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, access.BreachPatch{Closed: &yes})
+	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, privacy.BreachPatch{Closed: &yes})
 	wants(t, "closed before anybody was told", err, domain.Invalid)
-	if i, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, access.BreachPatch{ToldAgency: &now, ToldPeople: &now, Closed: &yes}); err != nil || !i.Told() {
+	if i, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, privacy.BreachPatch{ToldAgency: &now, ToldPeople: &now, Closed: &yes}); err != nil || !i.Told() {
 		t.Fatalf("%+v, %v", i, err)
 	}
-	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, access.BreachPatch{Closed: &yes})
+	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, privacy.BreachPatch{Closed: &yes})
 	wants(t, "a stale edit", err, domain.Conflict)
 	if both, ok := domain.BothVersions(err); !ok || both.Current == nil {
 		t.Error("the two versions are not shown")
@@ -349,7 +350,7 @@ func TestABreachOfOneDocument(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	breach := access.NewBreach{Kinds: []string{"dokumen"}, How: "surat beredar di percakapan warga", Known: from, From: from, To: o.clock.now()}
+	breach := privacy.NewBreach{Kinds: []string{"dokumen"}, How: "surat beredar di percakapan warga", Known: from, From: from, To: o.clock.now()}
 	affected := func(digest string) (cases []string) {
 		t.Helper()
 		breach.Digest = digest
@@ -401,7 +402,7 @@ func TestABreachReadsTheWholeTrail(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	i, err := o.NoteIncident(t.Context(), o.dpo, access.NewBreach{
+	i, err := o.NoteIncident(t.Context(), o.dpo, privacy.NewBreach{
 		Kinds: []string{"identitas"}, How: "seluruh jejak diperiksa sampai awal", Known: from, From: from, To: o.clock.now(),
 	})
 	if err != nil {
@@ -413,7 +414,7 @@ func TestABreachReadsTheWholeTrail(t *testing.T) {
 }
 
 func TestPrivacyConfigSaysAllThatIsMissing(t *testing.T) {
-	_, err := access.NewPrivacy(access.PrivacyConfig{})
+	_, err := privacy.New(privacy.Config{})
 	if err == nil || !strings.HasSuffix(err.Error(), ": Accounts, Forget, Shred, Zone") {
 		t.Errorf("built of nothing: %v", err)
 	}

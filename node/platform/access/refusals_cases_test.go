@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/staffing"
@@ -155,7 +156,8 @@ func TestAnErasureIsConfirmedOnlyAsItWasAsked(t *testing.T) {
 }
 
 func (o *office) setKeeper(k feature.Keeper) {
-	o.Privacy = must(access.NewPrivacy(access.PrivacyConfig{
+	o.keepers = feature.Keepers{k}
+	o.Service = must(privacy.New(privacy.Config{
 		Accounts: o.ward.Accounts, Zone: time.UTC, Forget: func(domain.CaseID) {}, Shred: o.shred,
 		Keepers: func() feature.Keepers { return feature.Keepers{k} },
 	}))
@@ -177,7 +179,7 @@ func TestWhatDoesNotChangeAnErasure(t *testing.T) {
 	o, id := erasureAsked(t)
 	ctx, reader := t.Context(), o.withToken(o.head, access.ScopeRead)
 	spare := func(traces ...string) error {
-		return errorOf(o.Spare(ctx, o.head, id, access.SparedTraces{Traces: traces}))
+		return errorOf(o.Spare(ctx, o.head, id, privacy.SparedTraces{Traces: traces}))
 	}
 	refused := o.refusals()
 	refused("a token that only reads", o.DropErasure(ctx, reader, id), domain.Forbidden)

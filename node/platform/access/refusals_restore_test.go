@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
@@ -79,9 +80,9 @@ func TestOnlyTheLeadIsToldWhichCasesARestoreClosed(t *testing.T) {
 
 func TestRestrictingAgainAfterARestoreTellsNoReason(t *testing.T) {
 	o := newOffice(t)
-	must(o.Restrict(t.Context(), o.head, wardCase, access.NewRestriction{Why: "takut pada pamannya"}))
+	must(o.Restrict(t.Context(), o.head, wardCase, privacy.NewRestriction{Why: "takut pada pamannya"}))
 	suspend(o.house, o.clock.now())
-	if got := must(o.Restrict(t.Context(), o.head, wardCase, access.NewRestriction{Why: "diminta lagi"})); got.Why != "" {
+	if got := must(o.Restrict(t.Context(), o.head, wardCase, privacy.NewRestriction{Why: "diminta lagi"})); got.Why != "" {
 		t.Errorf("the reason is shown: %q", got.Why)
 	}
 }

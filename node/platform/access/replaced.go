@@ -59,9 +59,9 @@ type LeftWork struct {
 
 // LeftBehind lists what was written on a replaced machine from a day on. The machine cannot know which backup
 // was restored, so without a day it takes that of its last backup before it was replaced.
-func (p *Privacy) LeftBehind(ctx context.Context, by domain.Actor, since domain.Day) (LeftBehind, error) {
+func (a *Accounts) LeftBehind(ctx context.Context, by domain.Actor, since domain.Day) (LeftBehind, error) {
 	out := LeftBehind{Items: []LeftWork{}}
-	err := p.guard.Read(ctx, by, domain.Oversee, "replaced server", func(r *domain.Reader) error {
+	err := a.guard.Read(ctx, by, domain.Oversee, "replaced server", func(r *domain.Reader) error {
 		var faults domain.Checker
 		faults.Day("since", since)
 		replacement, err := ReplacementOf(r)
@@ -71,12 +71,12 @@ func (p *Privacy) LeftBehind(ctx context.Context, by domain.Actor, since domain.
 		out.Replaced, out.At, out.Since = true, replacement.At, since
 		last, _, err := Trail{}.Head(r)
 		if err == nil && since == "" {
-			out.Since, err = p.dayOfBackup(r, last, replacement.At)
+			out.Since, err = a.dayOfBackup(r, last, replacement.At)
 		}
 		if err != nil {
 			return err
 		}
-		first, err := p.firstLineOf(r, last, out.Since)
+		first, err := a.firstLineOf(r, last, out.Since)
 		if err == nil {
 			out.Items, err = workIn(r, first, last)
 		}
@@ -85,11 +85,11 @@ func (p *Privacy) LeftBehind(ctx context.Context, by domain.Actor, since domain.
 	return out, err
 }
 
-func (p *Privacy) dayOfLine(line domain.Line) domain.Day {
-	return domain.DayOf(line.At.In(p.cfg.Zone))
+func (a *Accounts) dayOfLine(line domain.Line) domain.Day {
+	return domain.DayOf(line.At.In(a.zone))
 }
 
-func (p *Privacy) dayOfBackup(tx domain.Tx, last uint64, before time.Time) (domain.Day, error) {
+func (a *Accounts) dayOfBackup(tx domain.Tx, last uint64, before time.Time) (domain.Day, error) {
 	for seq := last; seq > 0; seq-- {
 		line, err := getLine(tx, seq)
 		if err != nil {
@@ -97,7 +97,7 @@ func (p *Privacy) dayOfBackup(tx domain.Tx, last uint64, before time.Time) (doma
 		}
 		if line.Act == "backup" && line.Outcome == domain.Done && line.At.Before(before) {
 			line.At = line.At.Add(-time.Hour) // a backup is recorded when it has ended
-			return p.dayOfLine(line), nil
+			return a.dayOfLine(line), nil
 		}
 	}
 	return "", nil
@@ -105,14 +105,14 @@ func (p *Privacy) dayOfBackup(tx domain.Tx, last uint64, before time.Time) (doma
 
 // firstLineOf returns where a day begins in the trail. It looks well beyond lines of earlier days,
 // because a machine that was off for long may have come back with a wrong clock.
-func (p *Privacy) firstLineOf(tx domain.Tx, last uint64, day domain.Day) (uint64, error) {
+func (a *Accounts) firstLineOf(tx domain.Tx, last uint64, day domain.Day) (uint64, error) {
 	first := last + 1
 	for seq := last; seq > 0 && first-seq <= maxLooked; seq-- {
 		line, err := getLine(tx, seq)
 		if err != nil {
 			return 0, err
 		}
-		if p.dayOfLine(line) >= day {
+		if a.dayOfLine(line) >= day {
 			first = seq
 		}
 	}

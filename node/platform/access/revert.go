@@ -70,8 +70,8 @@ func (t Trail) isSuspensionDue(tx domain.Tx, since time.Time) (bool, error) {
 	return last.Before(since) || isFromWrongClock, nil
 }
 
-// awaitReviewOfRevert holds back what cannot be undone, while only other balai say that this node was reverted.
-func awaitReviewOfRevert(tx domain.Tx) error {
+// AwaitReviewOfRevert holds back what cannot be undone, while only other balai say that this node was reverted.
+func AwaitReviewOfRevert(tx domain.Tx) error {
 	s, on, err := suspensionOf(tx)
 	if on && s.Cause == AfterRevert {
 		return revocation.ErrAwaitsReview

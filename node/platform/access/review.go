@@ -167,13 +167,13 @@ func (a *Accounts) openReview(tx domain.Tx, by domain.Actor, code string) (s sus
 
 // Entrances returns all that lets somebody in, for one of the two people. It uses nothing up. The
 // error is Forbidden, or Conflict if access is not suspended.
-func (p *Privacy) Entrances(ctx context.Context, by domain.Actor, code string) (list []Entrance, err error) {
+func (a *Accounts) Entrances(ctx context.Context, by domain.Actor, code string) (list []Entrance, err error) {
 	by.StepUp = true // to look takes no proof
-	err = p.guardBy(p.mayReview).Read(ctx, by, reviewAct, "", func(r *domain.Reader) error {
-		s, err := p.openReview(r, by, code)
+	err = a.guardBy(a.mayReview).Read(ctx, by, reviewAct, "", func(r *domain.Reader) error {
+		s, err := a.openReview(r, by, code)
 		if err == nil {
 			r.Line.What = "list"
-			list, err = p.endable(r, by, s, code)
+			list, err = a.endable(r, by, s, code)
 		}
 		return err
 	})
@@ -185,13 +185,13 @@ func (p *Privacy) Entrances(ctx context.Context, by domain.Actor, code string) (
 // back. Until a balai has its first head one person suffices, as everywhere.
 //
 // The error is Invalid with the field "end", Forbidden, or Conflict if access is not suspended.
-func (p *Privacy) ConfirmReview(ctx context.Context, by domain.Actor, in ReviewAnswer) (out RestoreReview, err error) {
-	err = p.write(ctx, by, p.mayReview, reviewAct, func(r *domain.Reader) error {
-		s, err := p.openReview(r, by, in.Code)
+func (a *Accounts) ConfirmReview(ctx context.Context, by domain.Actor, in ReviewAnswer) (out RestoreReview, err error) {
+	err = a.write(ctx, by, a.mayReview, reviewAct, func(r *domain.Reader) error {
+		s, err := a.openReview(r, by, in.Code)
 		if err != nil {
 			return err
 		}
-		if err := p.endEntrances(r, by, s, in); err != nil {
+		if err := a.endEntrances(r, by, s, in); err != nil {
 			return err
 		}
 		r.Line.Why = s.Cause
@@ -200,14 +200,14 @@ func (p *Privacy) ConfirmReview(ctx context.Context, by domain.Actor, in ReviewA
 		case err != nil:
 			return err
 		case done: // the line of the review, then that of its end
-			err = p.trail.Record(r, r.Line)
+			err = a.trail.Record(r, r.Line)
 			if err != nil {
 				return err
 			}
 			r.Line.Act = "resume access"
 			return r.Delete(table.Settings, domain.NodeOwner, SuspensionRow)
 		}
-		s.First = reviewer{User: by.User, At: p.clock().UTC()}
+		s.First = reviewer{User: by.User, At: a.clock().UTC()}
 		if err := s.put(r); err != nil {
 			return err
 		}
@@ -230,8 +230,8 @@ func reviewIsDone(tx domain.Tx, s suspension) (bool, error) {
 
 // endable returns the entrances that by is shown. Without a link, the account and password of another head or data
 // protection officer are left out, or one who was dismissed could shut out all who may object.
-func (p *Privacy) endable(tx domain.Tx, by domain.Actor, s suspension, code string) ([]Entrance, error) {
-	list, err := p.entrances(tx, by, s)
+func (a *Accounts) endable(tx domain.Tx, by domain.Actor, s suspension, code string) ([]Entrance, error) {
+	list, err := a.entrances(tx, by, s)
 	if err != nil {
 		return nil, err
 	}
@@ -244,8 +244,8 @@ func (p *Privacy) endable(tx domain.Tx, by domain.Actor, s suspension, code stri
 	}), nil
 }
 
-func (p *Privacy) endEntrances(tx domain.Tx, by domain.Actor, s suspension, in ReviewAnswer) error {
-	list, err := p.endable(tx, by, s, in.Code)
+func (a *Accounts) endEntrances(tx domain.Tx, by domain.Actor, s suspension, in ReviewAnswer) error {
+	list, err := a.endable(tx, by, s, in.Code)
 	if err != nil {
 		return err
 	}
@@ -261,7 +261,7 @@ func (p *Privacy) endEntrances(tx domain.Tx, by domain.Actor, s suspension, in R
 		if err := e.End(tx); err != nil {
 			return err
 		}
-		if err := p.trail.Record(tx, lineOf(by, "end access", domain.Done, e.ID)); err != nil {
+		if err := a.trail.Record(tx, lineOf(by, "end access", domain.Done, e.ID)); err != nil {
 			return err
 		}
 	}

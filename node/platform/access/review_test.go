@@ -1,11 +1,10 @@
 package access_test
 
 import (
-	"context"
-	"errors"
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 )
@@ -13,22 +12,17 @@ import (
 // suspended is a house that came back from a backup.
 type suspended struct {
 	*house
-	privacy *access.Privacy
-	codes   []string
+	codes []string
 }
 
 func suspend(h *house, known time.Time) suspended {
 	h.t.Helper()
 	s := suspended{house: h}
-	var err1 error
-	s.privacy, err1 = access.NewPrivacy(access.PrivacyConfig{
-		Accounts: h.Accounts, Zone: time.UTC, Forget: func(domain.CaseID) {}, Shred: func(context.Context, ...string) error { return nil },
-	})
-	err2 := h.store.Update(h.t.Context(), func(tx domain.Tx) (err error) {
+	err := h.store.Update(h.t.Context(), func(tx domain.Tx) (err error) {
 		s.codes, err = access.Trail{Clock: h.clock.now}.Suspend(tx, access.AfterBackup, known)
 		return err
 	})
-	if err := errors.Join(err1, err2); err != nil {
+	if err != nil {
 		h.t.Fatal(err)
 	}
 	return s
@@ -37,7 +31,7 @@ func suspend(h *house, known time.Time) suspended {
 // review has somebody use a link, and says whether access is still suspended then.
 func (s suspended) review(by domain.Actor, link int, waits bool, end ...string) access.RestoreReview {
 	s.t.Helper()
-	state, err := s.privacy.ConfirmReview(s.t.Context(), by, access.ReviewAnswer{Code: s.codes[link], End: end})
+	state, err := s.ConfirmReview(s.t.Context(), by, access.ReviewAnswer{Code: s.codes[link], End: end})
 	if err != nil || state.Waits != waits {
 		s.t.Fatalf("%s reviews: %+v, %v", by.Name, state, err)
 	}
@@ -46,7 +40,7 @@ func (s suspended) review(by domain.Actor, link int, waits bool, end ...string) 
 
 func (s suspended) refuses(what string, by domain.Actor, link int, kind domain.Kind, end ...string) {
 	s.t.Helper()
-	_, err := s.privacy.ConfirmReview(s.t.Context(), by, access.ReviewAnswer{Code: s.codes[link], End: end})
+	_, err := s.ConfirmReview(s.t.Context(), by, access.ReviewAnswer{Code: s.codes[link], End: end})
 	wants(s.t, what, err, kind)
 }
 
@@ -159,7 +153,7 @@ func TestTheOnlyAdminOfABackupCanBeShutOut(t *testing.T) {
 func TestAStopDoesNotWaitForTheReview(t *testing.T) {
 	o := newOffice(t, domain.SecretHIV)
 	suspend(o.house, o.clock.now())
-	_, err := o.Restrict(t.Context(), o.head, o.c.ID, access.NewRestriction{Why: "diminta oleh walinya"})
+	_, err := o.Restrict(t.Context(), o.head, o.c.ID, privacy.NewRestriction{Why: "diminta oleh walinya"})
 	wants(t, "a restriction", err, "")
 	wants(t, "lifting it", o.Lift(t.Context(), o.head, o.c.ID), domain.Forbidden)
 }

@@ -1,23 +1,19 @@
 package access
 
 import (
-	"cmp"
 	"context"
-	"encoding/json"
 	"strconv"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
-	"serasi/node/domain/disclosure"
 	"serasi/node/domain/revocation"
 )
 
-// RevocationRules returns the rules for erasures, consents, restrictions, secrecy and access.
-// In a node, apply calls Privacy.Repeat. Accounts.PasswordRules has those for passwords.
+// RevocationRules returns the rules for consents, secrecy and access.
+// In a node, apply leads to Accounts.RepeatRevocation. Accounts.PasswordRules has those for passwords.
 func RevocationRules(apply func(context.Context, revocation.Effect) error) revocation.Rules {
 	return revocation.Rules{
-		{Table: table.Erasures, Apply: apply, Read: readErasure},
 		{Table: table.Consents, Apply: apply, Read: readWithdrawal},
 		{Table: table.Tokens, Apply: apply, Read: endedIf(func(t Token) bool { return t.Revoked })},
 		{Table: table.Grants, Apply: apply, Read: endedIf(func(g Grant) bool { return !g.Ended.IsZero() })},
@@ -25,7 +21,6 @@ func RevocationRules(apply func(context.Context, revocation.Effect) error) revoc
 		{Table: table.Users, Apply: apply, Read: readAccountEnd},
 		{Table: table.PartnerUsers, Apply: apply, Read: readAccountEnd},
 		{Table: table.Cases, Apply: apply, Read: readSecrecy},
-		{Table: table.Limits, Apply: apply, Read: readRestriction},
 		{Table: table.Teams, Apply: apply, Read: readTeamEnd},
 		{Table: table.Assignments, Apply: apply, Read: readAssignmentEnd},
 	}
@@ -86,19 +81,6 @@ func readSecrecy(tx domain.Tx, e revocation.Effect) (says string, known bool, er
 	return says, known, err
 }
 
-// readRestriction gives the balai that told of a restriction, if another did.
-func readRestriction(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
-	if known, err := tx.Get(table.Cases, e.Owner, e.Owner, new(struct{})); !known || err != nil {
-		return "", false, err
-	}
-	var source disclosure.Source
-	restricted, err := tx.Get(table.Limits, e.Owner, e.ID, &source)
-	if restricted {
-		says = cmp.Or(string(source.From), revocation.Ended)
-	}
-	return says, true, err
-}
-
 func readTeamEnd(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
 	if known, err := tx.Get(table.Cases, e.Owner, e.Owner, new(struct{})); !known || err != nil {
 		return "", false, err
@@ -108,18 +90,4 @@ func readTeamEnd(tx domain.Tx, e revocation.Effect) (says string, known bool, er
 		says = revocation.Ended
 	}
 	return says, true, err
-}
-
-func readErasure(tx domain.Tx, subject revocation.Effect) (string, bool, error) {
-	e, err := stored.Row[Erasure](tx, table.Erasures, domain.NodeOwner, subject.ID)
-	if err != nil || e.Done.IsZero() {
-		return "", false, err
-	}
-	traces, err := stored.Row[[]string](tx, table.Settings, domain.NodeOwner, erasedTracesRow(subject.ID))
-	return erasureEffect(e, traces).Says, true, err
-}
-
-func erasureEffect(e Erasure, traces []string) revocation.Effect {
-	text, _ := json.Marshal(revocation.Erased{Cases: e.Cases, Traces: traces}) // only strings
-	return revocation.Effect{Table: table.Erasures, Owner: domain.NodeOwner, ID: e.ID, Says: string(text)}
 }

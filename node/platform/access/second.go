@@ -163,7 +163,7 @@ func (a *Accounts) openSecond(tx domain.Tx, ask Second) (_ Second, isNew bool, e
 	if err != nil {
 		return ask, false, err
 	}
-	ask.ID, ask.Asked = sortableID(now), now
+	ask.ID, ask.Asked = SortableID(now), now
 	if ask.Opens() && ask.Change != (SecondChange{}) {
 		ask.Link = AccountLink{Code: newCode(), Expires: now.Add(SecondFor)}
 	}

@@ -157,6 +157,12 @@ func tidy(line domain.Line) domain.Line {
 	return line
 }
 
+// LineOrZero reads line seq of the trail. It returns the zero line if there is none.
+func LineOrZero(tx domain.Tx, seq uint64) (domain.Line, error) {
+	row, err := stored.Row[storedLine](tx, table.Audit, domain.NodeOwner, lineID(seq))
+	return row.line(), err
+}
+
 // getLine reads line seq of the trail. The error is *Broken if it is missing.
 func getLine(tx domain.Tx, seq uint64) (domain.Line, error) {
 	row, err := stored.Need[storedLine](tx, table.Audit, domain.NodeOwner, lineID(seq), &Broken{seq, "it is missing"})

@@ -16,6 +16,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
@@ -193,7 +194,7 @@ func (k *Keeper) expiredAge(now time.Time) time.Duration {
 	if len(kept) == 0 {
 		return 0
 	}
-	if age := domain.Since(now, kept[len(kept)-1].Made); age > access.BackupsKept {
+	if age := domain.Since(now, kept[len(kept)-1].Made); age > privacy.BackupsKept {
 		return age
 	}
 	return 0

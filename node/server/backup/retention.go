@@ -4,7 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"serasi/node/platform/access"
+	"serasi/node/cases/privacy"
 	"serasi/node/platform/schedule"
 )
 
@@ -12,7 +12,7 @@ import (
 const (
 	day         = 24 * time.Hour
 	keepAllDays = 7
-	expiryDays  = int(access.BackupsKept / day)
+	expiryDays  = int(privacy.BackupsKept / day)
 
 	// longestGapDays is the longest gap between backups that is believed of a clock that nothing confirms.
 	longestGapDays = 14

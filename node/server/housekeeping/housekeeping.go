@@ -13,6 +13,7 @@ import (
 
 	"serasi/node/care/medicines"
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/health"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
@@ -31,7 +32,7 @@ type Housekeeper struct {
 	Indexes Indexes
 	Cases   *caseload.Cases
 	Keepers feature.Keepers
-	Privacy *access.Privacy
+	Privacy *privacy.Service
 
 	Accounts *access.Accounts
 	Handoffs Handoffs
@@ -101,7 +102,7 @@ func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
 	h.report(ctx, "doses of older orders may stay open for twelve hours only", medicines.Over(h.Cases).NoteUpgrade(ctx))
 	h.report(ctx, "an erasure could not be finished", h.Privacy.FinishErasures(ctx))
 	h.report(ctx, "a data subject request may wrongly count as carried out", h.Privacy.ReopenUnfulfilled(ctx))
-	h.report(ctx, "not every member of a team finds their cases", h.Privacy.IndexOldTeams(ctx))
+	h.report(ctx, "not every member of a team finds their cases", h.Accounts.IndexOldTeams(ctx))
 	h.report(ctx, "an alert may stand in the history of its case only", h.Cases.TakeAlertsFromWords(ctx))
 	h.report(ctx, "rows of an earlier release may still hold words of cases", h.Keepers.Mend(ctx))
 	h.report(ctx, "the number of an old register may stand in a note only", caseload.TakeFormerNumbersFromNotes(ctx, h.Cases))
@@ -161,7 +162,7 @@ func (h *Housekeeper) expireDamage(ctx context.Context) error {
 	if damage == nil {
 		return nil
 	}
-	isOverdue := func(made time.Time) bool { return !made.IsZero() && domain.Since(now, made) >= access.BackupsKept }
+	isOverdue := func(made time.Time) bool { return !made.IsZero() && domain.Since(now, made) >= privacy.BackupsKept }
 	good, err := backup.Complete(h.Folder.Config.Dir)
 	if !isOverdue(h.CopyBegun()) && (len(good) == 0 || !isOverdue(good[0].Made)) {
 		return err

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/office/importexport"
 	"serasi/node/platform/access"
@@ -132,7 +133,7 @@ func (d *day) officer() {
 	dpo.click("Siapa melihat kasus ini")
 	dpo.see("Uji head", "membaca")
 	dpo.findByNumber(c.Number)
-	dpo.pick("kind", access.AskLooks)
+	dpo.pick("kind", privacy.AskLooks)
 	dpo.pick("from", "wali")
 	dpo.fill("words", "ingin tahu siapa yang membaca")
 	dpo.click("Catat permohonan")

@@ -5,8 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
-	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
 	"serasi/testdata/long"
 )
@@ -69,12 +69,12 @@ func TestTheDayOfTheDataProtectionOfficer(t *testing.T) {
 	look("nomor", "Ada yang perlu diperbaiki")
 	dpo.findByNumber(leaves.Number)
 	look("catat", leaves.Number, "H.")
-	dpo.recordRequest(access.AskErase)
+	dpo.recordRequest(privacy.AskErase)
 	look("menunggu", "Menunggu kasus ditutup")
 	dpo.lacks("Simpan jawaban")
 
 	dpo.findByNumber(stays.Number)
-	dpo.recordRequest(access.AskCopy)
+	dpo.recordRequest(privacy.AskCopy)
 	dpo.fill("answer", "salinan diserahkan kepada wali")
 	dpo.click("Simpan jawaban")
 	look("salinan", "ada salinan yang dibuat")
@@ -86,7 +86,7 @@ func TestTheDayOfTheDataProtectionOfficer(t *testing.T) {
 	}
 	dpo.click("Simpan jawaban")
 	dpo.findByNumber(stays.Number)
-	dpo.recordRequest(access.AskRestrict)
+	dpo.recordRequest(privacy.AskRestrict)
 	dpo.click("Batasi sekarang")
 	dpo.click("Privasi")
 	look("daftar", "2 urusan", "sisa 71 jam", "Tetapkan dasar hukum lain")

@@ -7,9 +7,9 @@ import (
 	"strings"
 
 	"serasi/node/cases/datarights"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/revocation"
-	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -21,7 +21,7 @@ const (
 // askErasure records the request wherever she is. A balai that once had her erases its copy at once, and her care goes on.
 func (w *world) askErasure(p *person) {
 	b := p.responsible
-	request := access.NewSubjectRequest{Kind: access.AskErase, From: "penerima manfaat", Words: "Hapus data saya"}
+	request := privacy.NewSubjectRequest{Kind: privacy.AskErase, From: "penerima manfaat", Words: "Hapus data saya"}
 	b.Must(head, http.MethodPost, p.path(b, "/requests"), request, nil)
 	for _, former := range w.formerBalai(p) {
 		w.erase(p, former)
@@ -51,14 +51,14 @@ func (w *world) erase(p *person, b *balai) {
 	if file, err := b.Case(p.cases[b]); err == nil && b == p.responsible {
 		w.cluster.Erased(file.Case)
 	}
-	b.Must(head, http.MethodPost, p.path(b, "/erasure"), access.NewErasure{Reason: revocation.ErasedOnRequest, Letter: "7/2026"}, nil)
+	b.Must(head, http.MethodPost, p.path(b, "/erasure"), privacy.NewErasure{Reason: revocation.ErasedOnRequest, Letter: "7/2026"}, nil)
 	w.confirmErasure(p, b)
 }
 
 func (w *world) confirmErasure(p *person, b *balai) {
 	b.SignInAgain(dpo, "read", "write", "stepup")
 	w.grant(b, b.idOf(dpo), w.day+2)
-	var all domain.Page[access.Erasure]
+	var all domain.Page[privacy.Erasure]
 	b.Must(dpo, http.MethodGet, "/erasures", nil, &all)
 	b.Must(dpo, http.MethodPost, "/erasures/"+all.Items[0].ID+"/confirm", nil, nil)
 	p.isErasedAt[b] = true

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
@@ -138,7 +139,7 @@ func testAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 		t.Fatal(err)
 	}
 	shut(w, head, over.Case)
-	var e access.Erasure
+	var e privacy.Erasure
 	if status, text := w.send(head, virtual.Client(t), head.sure, "POST", "/api/v1"+at+"/erasure", ask.body, "application/json"); status != http.StatusCreated || json.Unmarshal([]byte(text), &e) != nil {
 		t.Fatalf("ask for the erasure: %d %s", status, text)
 	}
@@ -147,7 +148,7 @@ func testAnEmergencyAndAnErasureOnAWholeNode(t *testing.T) {
 		t.Fatal("one person alone erased somebody")
 	}
 	status, text := w.send(dpo, virtual.Client(t), dpo.sure, "POST", "/api/v1/erasures/"+e.ID+"/confirm", "", "")
-	if status != http.StatusOK || json.Unmarshal([]byte(text), &e) != nil || e.Gone.Sub(e.Done) != access.BackupsKept {
+	if status != http.StatusOK || json.Unmarshal([]byte(text), &e) != nil || e.Gone.Sub(e.Done) != privacy.BackupsKept {
 		t.Fatalf("confirm: %d %s", status, text)
 	}
 	var p *nodetest.Problem

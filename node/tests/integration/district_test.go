@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
@@ -97,7 +98,7 @@ func testAnLKSAcrossTwoBalai(t *testing.T) {
 		t.Error("another balai knows the contact person")
 	}
 
-	var e access.Erasure
+	var e privacy.Erasure
 	srk.Must("head", http.MethodPost, "/cases/"+sent.Case+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7"}, &e)
 	w := &bench{t: t, b: srk}
 	w.once(w.enter("dpo", domain.DPO, access.SameBalai), "tegaskan", http.MethodPost, "/erasures/"+e.ID+"/confirm", "")

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/access"
@@ -96,7 +97,7 @@ func testWhatWasErasedIsGone(t *testing.T) {
 	}
 	b.Close(over.Case)
 
-	var e access.Erasure
+	var e privacy.Erasure
 	status, text := w.once(people["head"], "minta", http.MethodPost, "/cases/"+string(id)+"/erasure", `{"reason":"masa simpan habis","letter":"7/2026"}`)
 	if status != http.StatusCreated || json.Unmarshal([]byte(text), &e) != nil {
 		t.Fatalf("ask for the erasure: %d %s", status, text)
@@ -210,7 +211,7 @@ func testErasedFromACollectiveOffer(t *testing.T) {
 	}
 	mgl.Close(arrived.Case)
 	for b, id := range map[*nodetest.Balai]domain.CaseID{srk: ids[0], mgl: arrived.Case.ID} {
-		var e access.Erasure
+		var e privacy.Erasure
 		b.Must("head", http.MethodPost, "/cases/"+string(id)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
 		w := &bench{t: t, b: b}
 		dpo := w.enter("dpo", domain.DPO, access.SameBalai)

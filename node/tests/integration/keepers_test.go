@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/client"
 	"serasi/node/cluster/alert"
 	"serasi/node/cluster/health"
@@ -154,7 +155,7 @@ func testTheDoctorSeesThatNobodyKeeps(t *testing.T) {
 func eraseCase(t *testing.T, b *nodetest.Balai, c domain.Case) {
 	t.Helper()
 	b.Close(c)
-	var e access.Erasure
+	var e privacy.Erasure
 	b.Must("head", http.MethodPost, "/cases/"+string(c.ID)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
 	w := &bench{t: t, b: b}
 	dpo := w.enter("dpo", domain.DPO, access.SameBalai)

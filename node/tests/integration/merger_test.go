@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
@@ -43,7 +44,7 @@ func testAMerger(t *testing.T) {
 	old.Document(served.ID, "other", "Surat", "surat dari desa")
 	old.Note(dead.ID, "progress", "dirawat anaknya")
 	old.Close(dead)
-	var request access.SubjectRequest
+	var request privacy.SubjectRequest
 	old.Must("head", http.MethodPost, "/cases/"+string(asking.ID)+"/requests",
 		map[string]string{"kind": "salinan", "from": "penerima manfaat", "words": "minta salinan berkas"}, &request)
 	old.Must("head", http.MethodPut, "/cases/"+string(served.ID)+"/restriction", map[string]string{"why": "atas permintaan sendiri"}, nil)
@@ -69,7 +70,7 @@ func testAMerger(t *testing.T) {
 	if again, _ := old.Case(dead.ID); again.Case.State != domain.Closed || !again.Case.Ended.Equal(closed.Case.Ended) {
 		t.Errorf("after a declined offer the closed case is %+v", again.Case)
 	}
-	old.Must("head", http.MethodPut, "/cases/"+string(dead.ID)+"/hold", access.NewHold{Needed: "Pengadilan Negeri", Paper: "7/2026"}, nil)
+	old.Must("head", http.MethodPut, "/cases/"+string(dead.ID)+"/hold", privacy.NewHold{Needed: "Pengadilan Negeri", Paper: "7/2026"}, nil)
 
 	old.Stop()
 	heir.ApproveMerger()

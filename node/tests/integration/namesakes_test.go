@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/tests/nodetest"
@@ -39,7 +40,7 @@ func testTheTwoWhoEraseJudgeTheNamesakes(t *testing.T) {
 	hers, namesakes, waiting := complain("makanan dingin", true), complain("atap bocor", true), complain("belum dijawab", false)
 	w.send(worker, worker.browser, "", http.MethodPost, "/draf", url.Values{"_draf": {"terima"}, "name": {rare + " Kencana"}}.Encode(), "application/x-www-form-urlencoded")
 
-	var e access.Erasure
+	var e privacy.Erasure
 	b.Must("head", http.MethodPost, "/cases/"+string(c.ID)+"/erasure", map[string]string{"reason": "masa simpan habis", "letter": "7/2026"}, &e)
 	ids := map[string]string{}
 	for _, trace := range e.Traces {

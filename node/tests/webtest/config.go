@@ -4,6 +4,7 @@ import (
 	"serasi/node/care/workshop"
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain/referral"
 	"serasi/node/office/caselist"
 	"serasi/node/office/frontdesk"
@@ -48,6 +49,7 @@ type Config struct {
 	Forms     *caseload.Forms
 	Care      *caseload.Care
 	Logins    *access.Sessions
+	Privacy   *privacy.Service
 	Handoffs  handoffui.Handoffs
 	Directory *directory.Directory
 	Partners  *partner.Register
@@ -68,14 +70,14 @@ func (c Config) Site() (*web.Site, error) {
 	server.Waits = tasklistui.Tasks(c.Tasks)
 	openHandoffs, _ := c.Console.(referral.OpenLister)
 	server.Sections = append([]web.Section{
-		accountui.Pages(accountui.Deps{Cases: c.Cases, Privacy: c.People, Sessions: c.Logins}),
-		clusterui.Pages(clusterui.Deps{Privacy: c.People, Admin: c.Console, OpenHandoffs: openHandoffs}),
-		privacyui.Pages(privacyui.Deps{Cases: c.Cases, Privacy: c.People, Partners: c.Partners}),
+		accountui.Pages(accountui.Deps{Cases: c.Cases, Accounts: c.People, Sessions: c.Logins}),
+		clusterui.Pages(clusterui.Deps{Accounts: c.People, Admin: c.Console, OpenHandoffs: openHandoffs}),
+		privacyui.Pages(privacyui.Deps{Cases: c.Cases, Accounts: c.People, Privacy: c.Privacy, Partners: c.Partners}),
 		casefileui.Pages(casefileui.Deps{
 			Cases:      c.Cases,
 			Forms:      c.Forms,
 			Care:       c.Care,
-			Privacy:    c.People,
+			Accounts:   c.People,
 			Tasks:      c.Tasks,
 			Directory:  c.Directory,
 			Partners:   c.Partners,
@@ -83,19 +85,19 @@ func (c Config) Site() (*web.Site, error) {
 			Programmes: c.Proposals,
 			Reports:    c.Reports,
 		}),
-		familyui.Pages(familyui.Deps{Cases: c.Cases, Care: c.Care, Privacy: c.People, Partners: c.Partners, Requests: c.Requests}),
+		familyui.Pages(familyui.Deps{Cases: c.Cases, Care: c.Care, Accounts: c.People, Partners: c.Partners, Requests: c.Requests}),
 		careui.Pages(careui.Deps{
 			Cases:      c.Cases,
 			Forms:      c.Forms,
 			Care:       c.Care,
-			Privacy:    c.People,
+			Accounts:   c.People,
 			Tasks:      c.Tasks,
 			Handoffs:   c.Handoffs,
 			Directory:  c.Directory,
 			Letters:    c.Letters,
 			Programmes: c.Proposals,
 		}),
-		assessmentui.Pages(assessmentui.Deps{Cases: c.Cases, Forms: c.Forms, Care: c.Care, Privacy: c.People}),
+		assessmentui.Pages(assessmentui.Deps{Cases: c.Cases, Forms: c.Forms, Care: c.Care, Accounts: c.People}),
 		frontdeskui.Pages(frontdeskui.Deps{
 			Cases:     c.Cases,
 			Forms:     c.Forms,
@@ -145,15 +147,15 @@ func (c Config) Site() (*web.Site, error) {
 		letterui.Pages(letterui.Deps{
 			Cases:      c.Cases,
 			Care:       c.Care,
-			Privacy:    c.People,
+			Accounts:   c.People,
 			Tasks:      c.Tasks,
 			Handoffs:   c.Handoffs,
 			Partners:   c.Partners,
 			Letters:    c.Letters,
 			Programmes: c.Proposals,
 		}),
-		reportui.Pages(reportui.Deps{Privacy: c.People, Reports: c.Reports}),
-		importexportui.Pages(importexportui.Deps{Cases: c.Cases, Privacy: c.People, Imports: c.Imports}),
+		reportui.Pages(reportui.Deps{Accounts: c.People, Reports: c.Reports}),
+		importexportui.Pages(importexportui.Deps{Cases: c.Cases, Privacy: c.Privacy, Imports: c.Imports}),
 		workshopui.Pages(workshopui.Deps{Cases: c.Cases, Care: c.Care, Directory: c.Directory, Workshop: c.Workshop}),
 		tasklistui.Pages(tasklistui.Deps{
 			Cases:     c.Cases,

@@ -14,6 +14,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/familytracing"
 	"serasi/node/cases/letter"
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/peer"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
@@ -24,7 +25,6 @@ import (
 	"serasi/node/office/publicrequest"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
-	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/programme"
@@ -104,7 +104,7 @@ type Services struct {
 	Releases map[domain.BalaiCode]peer.Support // of the members that are not supported
 
 	Waits     *tasklist.Index
-	people    *access.Privacy
+	Privacy   *privacy.Service
 	Letters   *letter.Service
 	Lists     *caselist.Service
 	Reports   *report.Service
@@ -162,7 +162,7 @@ func (r *Services) openCases() {
 		c.Lets = func(domain.Case) error { return r.Held }
 	})
 	var err error
-	r.people, err = access.NewPrivacy(access.PrivacyConfig{
+	r.Privacy, err = privacy.New(privacy.Config{
 		Accounts: r.Accounts,
 		Shred:    r.Base.Shred,
 		Forget:   func(domain.CaseID) {},

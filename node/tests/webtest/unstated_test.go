@@ -113,7 +113,7 @@ func TestACourseAsksWhoCameAndWhoPassed(t *testing.T) {
 		c.Sections = append(c.Sections, shiftui.Pages(shiftui.Deps{
 			Shifts:   shift.New(c.Cases.Base(), c.Cases, nil),
 			Cases:    c.Cases,
-			Accounts: c.People.Accounts,
+			Accounts: c.People,
 		}))
 	})
 	w.Post("/kursus/baru", "name", "Menjahit dasar", "trade", "menjahit", "places", "8",

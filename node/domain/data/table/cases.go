@@ -50,10 +50,10 @@ var (
 	CaseHandoffs = ofCase("case handoffs", "caseload.HandoffLink", aboutThisBalai, aboutCase, revokesNothing) // HandoffID
 	Teams        = ofCase("teams", "access.TeamMember", aboutThisBalai, aboutCase, revokes(EndedAccess))      // UserID
 	BreakGlass   = ofCase("glass", "access.Glass", aboutThisBalai, aboutCase, revokesNothing)
-	Requests     = ofCase("requests", "access.SubjectRequest", aboutThisBalai, aboutCase, revokesNothing)
-	Limits       = ofCase("limits", "access.Restriction", "a restricted case does not leave", aboutPerson, revokes(Restriction)) // CaseID
-	Deaths       = ofCase("deaths", "caseload.deathRow", aboutThisBalai, aboutPerson, revokesNothing)                            // CaseID
-	Holds        = ofCase("holds", "access.Hold", aboutThisBalai, aboutCase, revokesNothing)                                     // CaseID
+	Requests     = ofCase("requests", "privacy.SubjectRequest", aboutThisBalai, aboutCase, revokesNothing)
+	Limits       = ofCase("limits", "privacy.Restriction", "a restricted case does not leave", aboutPerson, revokes(Restriction)) // CaseID
+	Deaths       = ofCase("deaths", "caseload.deathRow", aboutThisBalai, aboutPerson, revokesNothing)                             // CaseID
+	Holds        = ofCase("holds", "privacy.Hold", aboutThisBalai, aboutCase, revokesNothing)                                     // CaseID
 	// That of the line in Audit, for an empty row; or "l", the month and the UserID of a reader of lists.
 	AuditByCase = ofCase("audit by case", "access.listReads", aboutThisBalai, aboutCase, revokesNothing)
 	Inquiries   = ofCase("inquiries", "directory.Inquiry", aboutThisBalai, aboutCase, revokesNothing)

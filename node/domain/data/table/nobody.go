@@ -18,8 +18,8 @@ var (
 	PartnerSessions = ofNobody(OfPartners+"sessions", "access.session", holds(Colleagues), revokesNothing)
 	PartnerSettings = ofNobody(OfPartners+"settings", "any")
 
-	Incidents = ofNobody("incidents", "access.Breach")
-	Erasures  = ofNobody("erasures", "access.Erasure", revokes(Erasure))
+	Incidents = ofNobody("incidents", "privacy.Breach")
+	Erasures  = ofNobody("erasures", "privacy.Erasure", revokes(Erasure))
 )
 
 // What points to cases, and what the balai has for them.

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
@@ -21,7 +22,7 @@ func (b *balai) restrict(id string, holds bool) {
 	b.t.Helper()
 	b.must(b.folder.DB.Update(b.t.Context(), func(tx domain.Tx) error {
 		if err := tx.Put(table.Cases, id, id, domain.Case{ID: domain.CaseID(id), State: domain.Open}); err != nil || holds {
-			return errors.Join(err, tx.Put(table.Limits, id, id, access.Restriction{Why: "Sumirah meminta"}))
+			return errors.Join(err, tx.Put(table.Limits, id, id, privacy.Restriction{Why: "Sumirah meminta"}))
 		}
 		return tx.Delete(table.Limits, id, id)
 	}))

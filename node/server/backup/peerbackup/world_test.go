@@ -15,12 +15,12 @@ import (
 	"testing/synctest"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/health"
 	"serasi/node/cluster/peer"
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
-	"serasi/node/platform/access"
 	"serasi/node/platform/loop"
 	"serasi/node/platform/recoverykey"
 	"serasi/node/platform/vault"
@@ -116,7 +116,7 @@ func (old *balai) start() *balai {
 	b := &balai{world: old.world, code: old.code, cfg: old.cfg, key: old.key}
 	f, err := datadir.Open(b.cfg, nil)
 	b.must(err)
-	b.Service = New(f, b, func() (string, error) { return map[domain.BalaiCode]string{"MGL": b.recipient}[b.code], nil }, access.RevocationRules(b.repeatInStore))
+	b.Service = New(f, b, func() (string, error) { return map[domain.BalaiCode]string{"MGL": b.recipient}[b.code], nil }, privacy.RevocationRules(b.repeatInStore))
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	b.stop = sync.OnceFunc(func() { cancel(); running.Wait(); b.must(f.Close()) })
@@ -202,7 +202,7 @@ func (b *balai) repeatInStore(ctx context.Context, no revocation.Effect) error {
 	if no.Table != table.Limits {
 		return nil
 	}
-	return b.folder.DB.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Limits, no.Owner, no.ID, access.Restriction{}) })
+	return b.folder.DB.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Limits, no.Owner, no.ID, privacy.Restriction{}) })
 }
 
 func (b *balai) StateKeeping(body []byte) error {

@@ -12,7 +12,7 @@ import (
 type visit struct {
 	*web.Visit
 	cases  *caseload.Cases
-	people *access.Privacy
+	people *access.Accounts
 	logins *access.Sessions
 }
 
@@ -21,14 +21,14 @@ type router = web.Router[*visit]
 // Deps are what these pages need.
 type Deps struct {
 	Cases    *caseload.Cases
-	Privacy  *access.Privacy
+	Accounts *access.Accounts
 	Sessions *access.Sessions
 }
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, people: d.Privacy, logins: d.Sessions}
+		return &visit{Visit: v, cases: d.Cases, people: d.Accounts, logins: d.Sessions}
 	})
 	accountRoutes(r)
 	reviewRoutes(r)

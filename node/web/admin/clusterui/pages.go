@@ -12,7 +12,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	people   *access.Privacy
+	people   *access.Accounts
 	console  healthparts.Console
 	handoffs referral.OpenLister // may be nil
 }
@@ -21,7 +21,7 @@ type router = web.Router[*visit]
 
 // Deps are what these pages need.
 type Deps struct {
-	Privacy      *access.Privacy
+	Accounts     *access.Accounts
 	Admin        healthparts.Console
 	OpenHandoffs referral.OpenLister // may be nil
 }
@@ -29,7 +29,7 @@ type Deps struct {
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, people: d.Privacy, console: d.Admin, handoffs: d.OpenHandoffs}
+		return &visit{Visit: v, people: d.Accounts, console: d.Admin, handoffs: d.OpenHandoffs}
 	})
 	certificateRoutes(r)
 	consoleRoutes(r)

@@ -19,7 +19,7 @@ type visit struct {
 	cases     *caseload.Cases
 	forms     *caseload.Forms
 	care      *caseload.Care
-	people    *access.Privacy
+	people    *access.Accounts
 	waits     *tasklist.Index
 	handoffs  referral.Service
 	directory *directory.Directory
@@ -34,7 +34,7 @@ type Deps struct {
 	Cases      *caseload.Cases
 	Forms      *caseload.Forms
 	Care       *caseload.Care
-	Privacy    *access.Privacy
+	Accounts   *access.Accounts
 	Tasks      *tasklist.Index
 	Handoffs   referral.Service
 	Directory  *directory.Directory
@@ -50,7 +50,7 @@ func Pages(d Deps) web.Section {
 			cases:     d.Cases,
 			forms:     d.Forms,
 			care:      d.Care,
-			people:    d.Privacy,
+			people:    d.Accounts,
 			waits:     d.Tasks,
 			handoffs:  d.Handoffs,
 			directory: d.Directory,

@@ -13,23 +13,23 @@ type visit struct {
 	cases  *caseload.Cases
 	forms  *caseload.Forms
 	care   *caseload.Care
-	people *access.Privacy
+	people *access.Accounts
 }
 
 type router = web.Router[*visit]
 
 // Deps are what these pages need.
 type Deps struct {
-	Cases   *caseload.Cases
-	Forms   *caseload.Forms
-	Care    *caseload.Care
-	Privacy *access.Privacy
+	Cases    *caseload.Cases
+	Forms    *caseload.Forms
+	Care     *caseload.Care
+	Accounts *access.Accounts
 }
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, forms: d.Forms, care: d.Care, people: d.Privacy}
+		return &visit{Visit: v, cases: d.Cases, forms: d.Forms, care: d.Care, people: d.Accounts}
 	})
 	formRoutes(r)
 	sectionRequestRoutes(r)

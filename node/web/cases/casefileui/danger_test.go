@@ -1,7 +1,6 @@
 package casefileui_test
 
 import (
-	"context"
 	"strings"
 	"testing"
 	"time"
@@ -54,13 +53,7 @@ func TestPagesSayWhomAnAlertDoesNotReach(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	people, err := access.NewPrivacy(access.PrivacyConfig{
-		Accounts: accounts, Shred: func(context.Context, ...string) error { return nil }, Forget: func(domain.CaseID) {}, Zone: webtest.WIB,
-	})
-	if err != nil {
-		t.Fatal(err)
-	}
-	w := webtest.NewStrict(t, webtest.Ani, func(c *webtest.Config) { c.People = people })
+	w := webtest.NewStrict(t, webtest.Ani, func(c *webtest.Config) { c.People = accounts })
 	w.OK(store.Update(t.Context(), func(tx domain.Tx) error {
 		return tx.Put(table.Users, domain.NodeOwner, string(webtest.Ani.User), domain.User{ID: webtest.Ani.User, Name: "Ani Pekerja", Roles: webtest.Ani.Roles})
 	}))

@@ -20,7 +20,7 @@ type visit struct {
 	cases     *caseload.Cases
 	forms     *caseload.Forms
 	care      *caseload.Care
-	people    *access.Privacy
+	people    *access.Accounts
 	waits     *tasklist.Index
 	directory *directory.Directory
 	partners  *partner.Register
@@ -36,7 +36,7 @@ type Deps struct {
 	Cases      *caseload.Cases
 	Forms      *caseload.Forms
 	Care       *caseload.Care
-	Privacy    *access.Privacy
+	Accounts   *access.Accounts
 	Tasks      *tasklist.Index
 	Directory  *directory.Directory
 	Partners   *partner.Register
@@ -53,7 +53,7 @@ func Pages(d Deps) web.Section {
 			cases:     d.Cases,
 			forms:     d.Forms,
 			care:      d.Care,
-			people:    d.Privacy,
+			people:    d.Accounts,
 			waits:     d.Tasks,
 			directory: d.Directory,
 			partners:  d.Partners,

@@ -14,7 +14,7 @@ type visit struct {
 	*web.Visit
 	cases    *caseload.Cases
 	care     *caseload.Care
-	people   *access.Privacy
+	people   *access.Accounts
 	partners *partner.Register
 	requests *publicrequest.Service
 }
@@ -25,7 +25,7 @@ type router = web.Router[*visit]
 type Deps struct {
 	Cases    *caseload.Cases
 	Care     *caseload.Care
-	Privacy  *access.Privacy
+	Accounts *access.Accounts
 	Partners *partner.Register
 	Requests *publicrequest.Service
 }
@@ -33,7 +33,7 @@ type Deps struct {
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, care: d.Care, people: d.Privacy, partners: d.Partners, requests: d.Requests}
+		return &visit{Visit: v, cases: d.Cases, care: d.Care, people: d.Accounts, partners: d.Partners, requests: d.Requests}
 	})
 	familyRoutes(r)
 	return r.Section()

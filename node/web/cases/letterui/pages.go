@@ -17,7 +17,7 @@ type visit struct {
 	*web.Visit
 	cases     *caseload.Cases
 	care      *caseload.Care
-	people    *access.Privacy
+	people    *access.Accounts
 	waits     *tasklist.Index
 	handoffs  referral.Service
 	partners  *partner.Register
@@ -31,7 +31,7 @@ type router = web.Router[*visit]
 type Deps struct {
 	Cases      *caseload.Cases
 	Care       *caseload.Care
-	Privacy    *access.Privacy
+	Accounts   *access.Accounts
 	Tasks      *tasklist.Index
 	Handoffs   referral.Service
 	Partners   *partner.Register
@@ -46,7 +46,7 @@ func Pages(d Deps) web.Section {
 			Visit:     v,
 			cases:     d.Cases,
 			care:      d.Care,
-			people:    d.Privacy,
+			people:    d.Accounts,
 			waits:     d.Tasks,
 			handoffs:  d.Handoffs,
 			partners:  d.Partners,

@@ -77,7 +77,7 @@ func (v *visit) accessedPart(what string) string {
 
 // looksPaper is what the person of a case is given.
 func (v *visit) looksPaper() error {
-	looks, err := v.people.Looks(v.Ctx, v.By, v.CaseID())
+	looks, err := v.privacy.Looks(v.Ctx, v.By, v.CaseID())
 	return v.Present(err, ui.PageProps{Title: v.T("looks.paper"), Print: true}, looksPaperBody(v, looks))
 }
 

@@ -13,7 +13,7 @@ import (
 	"strconv"
 
 	"serasi/node/cases/caseload"
-	"serasi/node/platform/access"
+	"serasi/node/cases/privacy"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
 	"serasi/node/web/ui"
@@ -22,7 +22,7 @@ import (
 // correctionForm puts what has changed above the answer, because the answer confirms it. changes is nil without the grant.
 //
 //go:noinline
-func correctionForm(v *visit, f *ui.Form, r access.SubjectRequest, changes *caseload.CaseChanges) templ.Component {
+func correctionForm(v *visit, f *ui.Form, r privacy.SubjectRequest, changes *caseload.CaseChanges) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

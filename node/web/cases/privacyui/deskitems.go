@@ -8,6 +8,7 @@ import (
 
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/datarights"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 	"serasi/node/web/i18n"
@@ -55,9 +56,9 @@ func (v *visit) deskItems() ([]deskItem, error) {
 	if err != nil {
 		return nil, err
 	}
-	requests, errRequests := v.people.Requests(v.Ctx, v.By)
-	incidents, errIncidents := v.people.Incidents(v.Ctx, v.By)
-	erasures, errErasures := v.people.Erasures(v.Ctx, v.By)
+	requests, errRequests := v.privacy.Requests(v.Ctx, v.By)
+	incidents, errIncidents := v.privacy.Incidents(v.Ctx, v.By)
+	erasures, errErasures := v.privacy.Erasures(v.Ctx, v.By)
 	withdrawals, errWithdrawals := v.cases.Withdrawals(v.Ctx, v.By)
 	var notices []datarights.Wish
 	if v.notices != nil {
@@ -84,7 +85,7 @@ func (v *visit) emergencyItem(g access.Glass) deskItem {
 	}
 }
 
-func (v *visit) incidentItem(i access.Breach) deskItem {
+func (v *visit) incidentItem(i privacy.Breach) deskItem {
 	return deskItem{
 		kind:    kindIncident,
 		titles:  []string{i18n.Time(v.Ctx, i.Known)},
@@ -97,8 +98,8 @@ func (v *visit) incidentItem(i access.Breach) deskItem {
 	}
 }
 
-func (v *visit) requestItem(r access.SubjectRequest) deskItem {
-	waitsForOthers := slices.Contains([]access.RequestStep{access.StepForwarded, access.StepClose, access.StepConfirm}, r.Next)
+func (v *visit) requestItem(r privacy.SubjectRequest) deskItem {
+	waitsForOthers := slices.Contains([]privacy.RequestStep{privacy.StepForwarded, privacy.StepClose, privacy.StepConfirm}, r.Next)
 	return deskItem{
 		kind:    kindRequest,
 		cases:   []domain.CaseID{r.Case},
@@ -113,7 +114,7 @@ func (v *visit) requestItem(r access.SubjectRequest) deskItem {
 	}
 }
 
-func (v *visit) erasureItem(e access.Erasure) deskItem {
+func (v *visit) erasureItem(e privacy.Erasure) deskItem {
 	item := deskItem{
 		kind:    kindErasure,
 		cases:   e.Cases,

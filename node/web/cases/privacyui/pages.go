@@ -5,6 +5,7 @@ package privacyui
 import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/datarights"
+	"serasi/node/cases/privacy"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/partner"
 	"serasi/node/web"
@@ -14,7 +15,8 @@ import (
 type visit struct {
 	*web.Visit
 	cases    *caseload.Cases
-	people   *access.Privacy
+	people   *access.Accounts
+	privacy  *privacy.Service
 	partners *partner.Register
 	notices  *datarights.Service // nil: the site has no other balai or partner to notify
 }
@@ -24,7 +26,8 @@ type router = web.Router[*visit]
 // Deps are what these pages need.
 type Deps struct {
 	Cases      *caseload.Cases
-	Privacy    *access.Privacy
+	Accounts   *access.Accounts
+	Privacy    *privacy.Service
 	Partners   *partner.Register
 	DataRights *datarights.Service // nil: the site has no other balai or partner to notify
 }
@@ -32,7 +35,7 @@ type Deps struct {
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, people: d.Privacy, partners: d.Partners, notices: d.DataRights}
+		return &visit{Visit: v, cases: d.Cases, people: d.Accounts, privacy: d.Privacy, partners: d.Partners, notices: d.DataRights}
 	})
 	caseAccessRoutes(r)
 	consentRoutes(r)

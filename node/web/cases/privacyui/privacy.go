@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/platform/access"
@@ -65,9 +66,9 @@ func (v *visit) glassReview() error {
 
 // casePrivacy is what the tab Privasi shows.
 type casePrivacy struct {
-	restriction access.Restriction
+	restriction privacy.Restriction
 	restricted  bool
-	hold        access.Hold
+	hold        privacy.Hold
 	inCare      bool
 	requests    []deskItem // those that are open
 
@@ -78,17 +79,17 @@ type casePrivacy struct {
 
 func (v *visit) showCasePrivacy(f *ui.Form) (err error) {
 	var p casePrivacy
-	if p.restriction, p.restricted, err = v.people.Restriction(v.Ctx, v.By, v.CaseID()); err != nil {
+	if p.restriction, p.restricted, err = v.privacy.Restriction(v.Ctx, v.By, v.CaseID()); err != nil {
 		return err
 	}
 	if v.May(domain.KeepPrivacy) {
-		if p.hold, _, err = v.people.Held(v.Ctx, v.By, v.CaseID()); err != nil {
+		if p.hold, _, err = v.privacy.Held(v.Ctx, v.By, v.CaseID()); err != nil {
 			return err
 		}
 		if p.requests, err = v.openRequests(); err != nil {
 			return err
 		}
-		if p.inCare, err = v.people.InCare(v.Ctx, v.By, v.CaseID()); err != nil {
+		if p.inCare, err = v.privacy.InCare(v.Ctx, v.By, v.CaseID()); err != nil {
 			return err
 		}
 	}
@@ -117,33 +118,33 @@ func (v *visit) toPrivacy(f *ui.Form, err error, told string) error {
 
 func (v *visit) restrict() error {
 	f := v.Form()
-	_, err := v.people.Restrict(v.Ctx, v.By, v.CaseID(), access.NewRestriction{Why: f.Trim("why")})
+	_, err := v.privacy.Restrict(v.Ctx, v.By, v.CaseID(), privacy.NewRestriction{Why: f.Trim("why")})
 	return v.toPrivacy(f, err, v.T("restrict.made"))
 }
 
 func (v *visit) lift() error {
-	return v.toPrivacy(v.Form(), v.people.Lift(v.Ctx, v.By, v.CaseID()), v.T("restrict.lifted"))
+	return v.toPrivacy(v.Form(), v.privacy.Lift(v.Ctx, v.By, v.CaseID()), v.T("restrict.lifted"))
 }
 
 // hold keeps a case from being erased, or lets it be erased again.
 func (v *visit) hold() error {
 	f := v.Form()
 	if f.Value("simpan") == "lepas" {
-		return v.toPrivacy(f, v.people.EndHold(v.Ctx, v.By, v.CaseID()), v.T("hold.ended"))
+		return v.toPrivacy(f, v.privacy.EndHold(v.Ctx, v.By, v.CaseID()), v.T("hold.ended"))
 	}
-	_, err := v.people.Hold(v.Ctx, v.By, v.CaseID(), ui.Read[access.NewHold](f))
+	_, err := v.privacy.Hold(v.Ctx, v.By, v.CaseID(), ui.Read[privacy.NewHold](f))
 	return v.toPrivacy(f, err, v.T("hold.made"))
 }
 
 func (v *visit) askErasure() error {
 	f := v.Form()
-	_, err := v.people.AskErasure(v.Ctx, v.By, v.CaseID(), ui.Read[access.NewErasure](f))
+	_, err := v.privacy.AskErasure(v.Ctx, v.By, v.CaseID(), ui.Read[privacy.NewErasure](f))
 	return v.toPrivacy(f, err, v.T("erase.asked"))
 }
 
 func (v *visit) erasurePage() error {
-	all, err := v.people.Erasures(v.Ctx, v.By)
-	e, err := sliceutil.Find(all, err, domain.NotFound.Because("nobody asked for this erasure"), func(e access.Erasure) bool { return e.ID == v.Part("erasure") })
+	all, err := v.privacy.Erasures(v.Ctx, v.By)
+	e, err := sliceutil.Find(all, err, domain.NotFound.Because("nobody asked for this erasure"), func(e privacy.Erasure) bool { return e.ID == v.Part("erasure") })
 	if err != nil {
 		return err
 	}
@@ -157,7 +158,7 @@ func (v *visit) erasurePage() error {
 }
 
 // traceOptions are the traces that wait for an answer, or those that do not.
-func (v *visit) traceOptions(e access.Erasure, waiting bool) (list []ui.Option) {
+func (v *visit) traceOptions(e privacy.Erasure, waiting bool) (list []ui.Option) {
 	for _, t := range e.Traces {
 		if t.Waits == waiting {
 			list = append(list, ui.Option{Value: t.ID, Label: strings.TrimSpace(t.What.In(v.Lang) + " " + t.Number), Hint: v.Day(t.Day)})
@@ -168,17 +169,17 @@ func (v *visit) traceOptions(e access.Erasure, waiting bool) (list []ui.Option) 
 
 func (v *visit) decideErasure() error {
 	if v.Form().Value("putusan") == "batal" {
-		return v.Pressed(v.people.DropErasure(v.Ctx, v.By, v.Part("erasure")), "/privasi", v.T("erase.dropped"))
+		return v.Pressed(v.privacy.DropErasure(v.Ctx, v.By, v.Part("erasure")), "/privasi", v.T("erase.dropped"))
 	}
 	if f := v.Form(); f.Value("jejak") != "" {
-		if _, err := v.people.Spare(v.Ctx, v.By, v.Part("erasure"), access.SparedTraces{Traces: f.Values["lain"]}); err != nil {
+		if _, err := v.privacy.Spare(v.Ctx, v.By, v.Part("erasure"), privacy.SparedTraces{Traces: f.Values["lain"]}); err != nil {
 			return err
 		}
 		if f.Value("putusan") == "simpan" {
 			return v.Done(v.Request.URL.Path, v.T("erase.traces.saved"))
 		}
 	}
-	_, err := v.people.ConfirmErasure(v.Ctx, v.By, v.Part("erasure"))
+	_, err := v.privacy.ConfirmErasure(v.Ctx, v.By, v.Part("erasure"))
 	return v.Pressed(err, v.Request.URL.Path, v.T("erase.done"))
 }
 
@@ -224,18 +225,18 @@ func (v *visit) endIn(f *ui.Form, name string) time.Time {
 
 func (v *visit) newIncident() error {
 	f := v.DraftForm("insiden", "")
-	in := ui.Read[access.NewBreach](f, "kinds", "how", "measures", "user", "token", "case", "digest")
+	in := ui.Read[privacy.NewBreach](f, "kinds", "how", "measures", "user", "token", "case", "digest")
 	in.Known, in.From, in.To = v.momentIn(f, "known"), v.momentIn(f, "from"), v.endIn(f, "to")
-	i, err := v.people.NoteIncident(v.Ctx, v.By, in)
+	i, err := v.privacy.NoteIncident(v.Ctx, v.By, in)
 	return v.Finish(f, err, v.showNewIncident, "/privasi/insiden/"+i.ID, v.T("incident.made"))
 }
 
 func (v *visit) showIncident(f *ui.Form) error {
-	i, affected, err := v.people.Affected(v.Ctx, v.By, v.Part("incident"))
+	i, affected, err := v.privacy.Affected(v.Ctx, v.By, v.Part("incident"))
 	if err != nil {
 		return err
 	}
-	page, rest := parts.PageOf(v.Visit, affected, func(a access.Affected) string { return string(a.Case) })
+	page, rest := parts.PageOf(v.Visit, affected, func(a privacy.Affected) string { return string(a.Case) })
 	if !f.Bad() {
 		f.Set("measures", i.Measures)
 	}
@@ -245,7 +246,7 @@ func (v *visit) showIncident(f *ui.Form) error {
 func (v *visit) changeIncident() error {
 	f := v.Form()
 	measures, now, yes := f.Trim("measures"), v.Now(), true
-	p := access.BreachPatch{Measures: &measures}
+	p := privacy.BreachPatch{Measures: &measures}
 	switch f.Value("kabar") {
 	case "lembaga":
 		p.ToldAgency = &now
@@ -254,13 +255,13 @@ func (v *visit) changeIncident() error {
 	case "tutup":
 		p.Closed = &yes
 	}
-	_, err := v.people.ChangeIncident(v.Ctx, v.By, v.Part("incident"), v.Version(), p)
+	_, err := v.privacy.ChangeIncident(v.Ctx, v.By, v.Part("incident"), v.Version(), p)
 	return v.Finish(f, err, v.showIncident, v.Request.URL.Path, v.T("incident.saved"))
 }
 
 // affectedList is the list of those affected as a table for a spreadsheet.
 func (v *visit) affectedList() error {
-	_, affected, err := v.people.Affected(v.Ctx, v.By, v.Part("incident"))
+	_, affected, err := v.privacy.Affected(v.Ctx, v.By, v.Part("incident"))
 	if err != nil {
 		return err
 	}

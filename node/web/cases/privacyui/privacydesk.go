@@ -7,8 +7,8 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
-	"serasi/node/platform/access"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/sliceutil"
@@ -69,7 +69,7 @@ func (s samePerson) join(cases []domain.CaseID) {
 }
 
 // groupByPerson returns the matters in the order of their first items.
-func groupByPerson(items []deskItem, subjects map[domain.CaseID]access.DataSubject) (all []matter) {
+func groupByPerson(items []deskItem, subjects map[domain.CaseID]privacy.DataSubject) (all []matter) {
 	people := samePerson{}
 	for _, s := range subjects {
 		people.join(s.Cases)
@@ -105,7 +105,7 @@ func (v *visit) matters() ([]matter, error) {
 		cases = append(cases, item.cases...)
 	}
 	slices.Sort(cases)
-	subjects, err := v.people.Subjects(v.Ctx, v.By, slices.Compact(cases)...)
+	subjects, err := v.privacy.Subjects(v.Ctx, v.By, slices.Compact(cases)...)
 	return groupByPerson(items, subjects), err
 }
 

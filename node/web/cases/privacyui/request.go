@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/revocation"
 	"serasi/node/office/importexport"
-	"serasi/node/platform/access"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts"
@@ -34,7 +34,7 @@ func requestRoutes(r router) {
 	r.Page("POST /privasi/permintaan/{case}/{request}/hapus", (*visit).eraseOnRequest, "askErasure", domain.Erase)
 }
 
-func requestPath(r access.SubjectRequest) string {
+func requestPath(r privacy.SubjectRequest) string {
 	return "/privasi/permintaan/" + string(r.Case) + "/" + r.ID
 }
 
@@ -47,7 +47,7 @@ func (v *visit) showFind(f *ui.Form) error {
 
 func (v *visit) findSubject() error {
 	f := v.Form()
-	s, err := v.people.FindSubject(v.Ctx, v.By, access.SubjectQuery{Number: f.Trim("number")})
+	s, err := v.privacy.FindSubject(v.Ctx, v.By, privacy.SubjectQuery{Number: f.Trim("number")})
 	if errors.Is(err, domain.NotFound) {
 		f.Words = v.ErrorText(err)
 		return v.showFind(f)
@@ -60,27 +60,27 @@ func (v *visit) findSubject() error {
 
 // whose names a case by its number and the initials, which let the reader notice a mistyped number.
 func (v *visit) whose(id domain.CaseID, number string) (string, error) {
-	subjects, err := v.people.Subjects(v.Ctx, v.By, id)
+	subjects, err := v.privacy.Subjects(v.Ctx, v.By, id)
 	return i18n.Dotted(cmp.Or(number, subjects[id].Number), subjects[id].Initials), err
 }
 
 func (v *visit) openRequests() ([]deskItem, error) {
-	all, err := v.people.Requests(v.Ctx, v.By)
-	open := sliceutil.Filter(all, func(r access.SubjectRequest) bool { return r.Case == v.CaseID() && r.Done.IsZero() })
+	all, err := v.privacy.Requests(v.Ctx, v.By)
+	open := sliceutil.Filter(all, func(r privacy.SubjectRequest) bool { return r.Case == v.CaseID() && r.Done.IsZero() })
 	return sliceutil.Map(open, v.requestItem), err
 }
 
 func (v *visit) askRequest() error {
 	f := v.Form()
-	r, err := v.people.AskRequest(v.Ctx, v.By, v.CaseID(), access.NewSubjectRequest{
+	r, err := v.privacy.AskRequest(v.Ctx, v.By, v.CaseID(), privacy.NewSubjectRequest{
 		Kind: f.Value("kind"), From: f.Value("from"), Words: f.Trim("words"), At: parts.DayIn(v.Visit, f, "at"),
 	})
 	return v.Finish(f, err, v.showCasePrivacy, requestPath(r), v.T("request.made"))
 }
 
-func (v *visit) request() (access.SubjectRequest, error) {
-	all, err := v.people.Requests(v.Ctx, v.By)
-	return sliceutil.Find(all, err, domain.NotFound.Because("there is no such request"), func(r access.SubjectRequest) bool {
+func (v *visit) request() (privacy.SubjectRequest, error) {
+	all, err := v.privacy.Requests(v.Ctx, v.By)
+	return sliceutil.Find(all, err, domain.NotFound.Because("there is no such request"), func(r privacy.SubjectRequest) bool {
 		return string(r.Case) == v.Part("case") && r.ID == v.Part("request")
 	})
 }
@@ -98,8 +98,8 @@ func (v *visit) showRequest(f *ui.Form) error {
 }
 
 // changesSince returns nil unless r waits for a correction here, and the user may see what has changed.
-func (v *visit) changesSince(r access.SubjectRequest) (*caseload.CaseChanges, error) {
-	if r.Next != access.StepCorrect || !v.May(domain.KeepPrivacy) {
+func (v *visit) changesSince(r privacy.SubjectRequest) (*caseload.CaseChanges, error) {
+	if r.Next != privacy.StepCorrect || !v.May(domain.KeepPrivacy) {
 		return nil, nil
 	}
 	changes, err := v.cases.ChangesSince(v.Ctx, v.By, r.Case, r.ID)
@@ -110,18 +110,18 @@ func (v *visit) changesSince(r access.SubjectRequest) (*caseload.CaseChanges, er
 }
 
 // requestAct is the button of the next step, unless that needs a form or somebody else.
-func (v *visit) requestAct(r access.SubjectRequest) (ui.Act, error) {
+func (v *visit) requestAct(r privacy.SubjectRequest) (ui.Act, error) {
 	switch {
 	case !r.Done.IsZero() || !v.May(domain.KeepPrivacy):
-	case r.Kind == access.AskLooks:
+	case r.Kind == privacy.AskLooks:
 		return ui.GoTo(paths.Case(r.Case, "akses/cetak"), v.T("looks.paper")), nil
-	case r.Kind == access.AskCopy && (v.May(domain.Export) || slices.Contains(v.By.Roles, domain.DPO)):
+	case r.Kind == privacy.AskCopy && (v.May(domain.Export) || slices.Contains(v.By.Roles, domain.DPO)):
 		return ui.PostTo(paths.Case(r.Case, "arsip"), v.T("request.copy"), "kind", importexport.SubjectCopy), nil
-	case r.Next == access.StepRestrict:
+	case r.Next == privacy.StepRestrict:
 		return ui.PostTo(requestPath(r)+"/batasi", v.T("request.restrict")).Filled(), nil
-	case r.Next == access.StepConfirm:
-		all, err := v.people.Erasures(v.Ctx, v.By)
-		e, _ := domain.First(all, func(e access.Erasure) bool { return e.Open() && slices.Contains(e.Cases, r.Case) })
+	case r.Next == privacy.StepConfirm:
+		all, err := v.privacy.Erasures(v.Ctx, v.By)
+		e, _ := domain.First(all, func(e privacy.Erasure) bool { return e.Open() && slices.Contains(e.Cases, r.Case) })
 		return ui.GoTo("/privasi/hapus/"+e.ID, v.T("wish.second.open")), err
 	}
 	return ui.Act{}, nil
@@ -135,8 +135,8 @@ func sentTo(f *ui.Form, action string) *ui.Form {
 
 func (v *visit) answerRequest() error {
 	f := v.Form()
-	in := access.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: cmp.Or(f.Trim("refusal"), f.Trim("answer"))}
-	_, err := v.people.AnswerRequest(v.Ctx, v.By, domain.CaseID(v.Part("case")), v.Part("request"), in)
+	in := privacy.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: cmp.Or(f.Trim("refusal"), f.Trim("answer"))}
+	_, err := v.privacy.AnswerRequest(v.Ctx, v.By, domain.CaseID(v.Part("case")), v.Part("request"), in)
 	if errors.Is(err, domain.Conflict) { // the page has the step that is missing, and keeps what was typed
 		f.Words = v.ErrorText(err)
 		return v.showRequest(f)
@@ -148,13 +148,13 @@ func (v *visit) answerRequest() error {
 }
 
 func (v *visit) restrictOnRequest() error {
-	_, err := v.people.Restrict(v.Ctx, v.By, domain.CaseID(v.Part("case")), access.NewRestriction{Why: restrictedOnRequest})
+	_, err := v.privacy.Restrict(v.Ctx, v.By, domain.CaseID(v.Part("case")), privacy.NewRestriction{Why: restrictedOnRequest})
 	return v.Pressed(err, "/privasi", v.T("restrict.made"))
 }
 
 func (v *visit) eraseOnRequest() error {
 	f := v.Form()
-	in := access.NewErasure{Reason: revocation.ErasedOnRequest, Letter: f.Trim("letter")}
-	e, err := v.people.AskErasure(v.Ctx, v.By, domain.CaseID(v.Part("case")), in)
+	in := privacy.NewErasure{Reason: revocation.ErasedOnRequest, Letter: f.Trim("letter")}
+	e, err := v.privacy.AskErasure(v.Ctx, v.By, domain.CaseID(v.Part("case")), in)
 	return v.Finish(f, err, v.showRequest, "/privasi/hapus/"+e.ID, v.T("erase.asked"))
 }

@@ -11,8 +11,8 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
-	"serasi/node/platform/access"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/paths"
 	"serasi/node/web/ui"
@@ -67,7 +67,7 @@ func findBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func requestBody(v *visit, f *ui.Form, r access.SubjectRequest, act ui.Act, changes *caseload.CaseChanges) templ.Component {
+func requestBody(v *visit, f *ui.Form, r privacy.SubjectRequest, act ui.Act, changes *caseload.CaseChanges) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -200,7 +200,7 @@ func requestBody(v *visit, f *ui.Form, r access.SubjectRequest, act ui.Act, chan
 					return templ_7745c5c3_Err
 				}
 				if v.May(domain.KeepPrivacy) {
-					if r.Next == access.StepCorrect {
+					if r.Next == privacy.StepCorrect {
 						templ_7745c5c3_Err = correctionForm(v, f, r, changes).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
@@ -292,7 +292,7 @@ func requestBody(v *visit, f *ui.Form, r access.SubjectRequest, act ui.Act, chan
 }
 
 //go:noinline
-func requestAnswer(kind, title string, r access.SubjectRequest) templ.Component {
+func requestAnswer(kind, title string, r privacy.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -342,7 +342,7 @@ func requestAnswer(kind, title string, r access.SubjectRequest) templ.Component 
 // requestForms offers the answer before a copy is made too, because a download does not reload the page.
 //
 //go:noinline
-func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component {
+func requestForms(v *visit, f *ui.Form, r privacy.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -360,12 +360,12 @@ func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		switch {
-		case r.Next == access.StepAnswer, r.Next == access.StepCopy, r.Next == access.StepPrint, r.Next == access.StepContact:
+		case r.Next == privacy.StepAnswer, r.Next == privacy.StepCopy, r.Next == privacy.StepPrint, r.Next == privacy.StepContact:
 			templ_7745c5c3_Err = answerForm(v, f, r).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		case r.Kind == access.AskObject:
+		case r.Kind == privacy.AskObject:
 			templ_7745c5c3_Var13 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -388,7 +388,7 @@ func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		case r.Next == access.StepErase && v.May(domain.Erase):
+		case r.Next == privacy.StepErase && v.May(domain.Erase):
 			templ_7745c5c3_Var14 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -412,7 +412,7 @@ func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component
 				return templ_7745c5c3_Err
 			}
 		}
-		if r.Next != access.StepConfirm {
+		if r.Next != privacy.StepConfirm {
 			templ_7745c5c3_Var15 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -449,7 +449,7 @@ func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Fold(v.T("wish.refuse.title"), ui.FoldProps{Open: f.Values.Has("refusal") || r.Next == access.StepHeld || r.Next == access.StepRefused}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var15), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Fold(v.T("wish.refuse.title"), ui.FoldProps{Open: f.Values.Has("refusal") || r.Next == privacy.StepHeld || r.Next == privacy.StepRefused}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var15), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -459,7 +459,7 @@ func requestForms(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component
 }
 
 //go:noinline
-func answerForm(v *visit, f *ui.Form, r access.SubjectRequest) templ.Component {
+func answerForm(v *visit, f *ui.Form, r privacy.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -232,7 +232,7 @@ func (v *visit) archivePage() error {
 	if err != nil {
 		return err
 	}
-	_, restricted, err := v.people.Restriction(v.Ctx, v.By, v.CaseID())
+	_, restricted, err := v.privacy.Restriction(v.Ctx, v.By, v.CaseID())
 	return v.Present(err, ui.PageProps{Title: v.T("archive.title")}, archiveBody(v, o, restricted))
 }
 

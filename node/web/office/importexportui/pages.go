@@ -3,8 +3,8 @@ package importexportui
 
 import (
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/privacy"
 	"serasi/node/office/importexport"
-	"serasi/node/platform/access"
 	"serasi/node/web"
 )
 
@@ -12,7 +12,7 @@ import (
 type visit struct {
 	*web.Visit
 	cases    *caseload.Cases
-	people   *access.Privacy
+	privacy  *privacy.Service
 	exchange *importexport.Service
 }
 
@@ -21,14 +21,14 @@ type router = web.Router[*visit]
 // Deps are what these pages need.
 type Deps struct {
 	Cases   *caseload.Cases
-	Privacy *access.Privacy
+	Privacy *privacy.Service
 	Imports *importexport.Service
 }
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, people: d.Privacy, exchange: d.Imports}
+		return &visit{Visit: v, cases: d.Cases, privacy: d.Privacy, exchange: d.Imports}
 	})
 	importRoutes(r)
 	return r.Section()

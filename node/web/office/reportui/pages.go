@@ -10,7 +10,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	people  *access.Privacy
+	people  *access.Accounts
 	reports *report.Service
 }
 
@@ -18,14 +18,14 @@ type router = web.Router[*visit]
 
 // Deps are what these pages need.
 type Deps struct {
-	Privacy *access.Privacy
-	Reports *report.Service
+	Accounts *access.Accounts
+	Reports  *report.Service
 }
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, people: d.Privacy, reports: d.Reports}
+		return &visit{Visit: v, people: d.Accounts, reports: d.Reports}
 	})
 	reportRoutes(r)
 	return r.Section()

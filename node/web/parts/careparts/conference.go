@@ -43,7 +43,7 @@ func (c *conferenceCircle) add(v *web.Visit, role, name string) {
 	}
 }
 
-func conferenceCircleOf(v *web.Visit, accounts *access.Privacy, f web.CaseFile) (circle conferenceCircle, err error) {
+func conferenceCircleOf(v *web.Visit, accounts *access.Accounts, f web.CaseFile) (circle conferenceCircle, err error) {
 	team, err := accounts.Team(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return circle, err
@@ -89,11 +89,11 @@ func ConferenceDraft(v *web.Visit) *ui.Form {
 	return form
 }
 
-func ConferenceInPlace(v *web.Visit, accounts *access.Privacy, f web.CaseFile) (templ.Component, error) {
+func ConferenceInPlace(v *web.Visit, accounts *access.Accounts, f web.CaseFile) (templ.Component, error) {
 	return ConferenceFormOf(v, accounts, f, ConferenceDraft(v))
 }
 
-func ConferenceFormOf(v *web.Visit, accounts *access.Privacy, f web.CaseFile, form *ui.Form) (templ.Component, error) {
+func ConferenceFormOf(v *web.Visit, accounts *access.Accounts, f web.CaseFile, form *ui.Form) (templ.Component, error) {
 	circle, err := conferenceCircleOf(v, accounts, f)
 	if !form.Found && !form.Bad() {
 		form.SetDate("day", string(v.Today()))

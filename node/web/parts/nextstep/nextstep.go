@@ -97,7 +97,7 @@ func ErrandTodo(v *web.Visit, formService *caseload.Forms, dir *directory.Direct
 }
 
 // StageTodo is the work that takes the case on.
-func StageTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privacy, f web.CaseFile) Todo {
+func StageTodo(v *web.Visit, careService *caseload.Care, accounts *access.Accounts, f web.CaseFile) Todo {
 	if f.RefersNext() {
 		return referTodo(v, f)
 	}
@@ -118,7 +118,7 @@ func StageTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privac
 	return todo
 }
 
-func workTodo(v *web.Visit, careService *caseload.Care, accounts *access.Privacy, f web.CaseFile) Todo {
+func workTodo(v *web.Visit, careService *caseload.Care, accounts *access.Accounts, f web.CaseFile) Todo {
 	switch {
 	case f.Case.Stage == domain.Termination:
 		return Todo{Href: v.CasePath("tahap"), Button: v.T("casefile.stage")}

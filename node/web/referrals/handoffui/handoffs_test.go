@@ -8,11 +8,11 @@ import (
 	"testing"
 	"time"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
-	"serasi/node/platform/access"
 	"serasi/node/tests/webtest"
 )
 
@@ -286,7 +286,7 @@ func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
 		t.Errorf("the sheet tells too much:\n%s", a.HTML)
 	}
 	stopped := w.OpenCase(domain.NotUrgent, webtest.Named("Tukiman"))
-	w.Put(table.Limits, string(stopped.ID), string(stopped.ID), access.Restriction{Case: stopped.ID})
+	w.Put(table.Limits, string(stopped.ID), string(stopped.ID), privacy.Restriction{Case: stopped.ID})
 	d.H.Case = stopped.ID
 	if a = w.Get(at); !a.Has(stopped.Number) || a.Has("Tukiman") || a.Has("tiap jam") {
 		t.Errorf("the sheet of somebody who said stop:\n%s", a.HTML)

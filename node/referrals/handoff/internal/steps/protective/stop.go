@@ -3,11 +3,11 @@ package protective
 import (
 	"errors"
 
+	"serasi/node/cases/privacy"
 	"serasi/node/cluster/peerqueue"
 	"serasi/node/domain"
 	"serasi/node/domain/disclosure"
 	"serasi/node/domain/referral"
-	"serasi/node/platform/access"
 	"serasi/node/referrals/handoff/internal/outbox"
 	"serasi/node/referrals/handoff/internal/record"
 	"serasi/replication/ledger"
@@ -90,7 +90,7 @@ func (svc *Service) followStop(tx domain.Tx, rec record.Record) error {
 func reasonOfStop(tx domain.Tx, rec record.Record) (referral.Said, error) {
 	switch rec.Stop {
 	case disclosure.Restricted:
-		return referral.Said{Reason: "lainnya", Text: access.RestrictedThere}, nil
+		return referral.Said{Reason: "lainnya", Text: privacy.RestrictedThere}, nil
 	case disclosure.Died:
 		return referral.Said{Reason: "lainnya", Text: "Yang bersangkutan meninggal dunia."}, nil
 	}
@@ -170,7 +170,7 @@ func (svc *Service) passRestriction(tx domain.Tx, rec record.Record) error {
 	if _, err := domain.CaseOf(tx, rec.Case); rec.Case == "" || rec.Stop != disclosure.Restricted || errors.Is(err, domain.NotFound) {
 		return nil
 	}
-	if err := access.TakeRestriction(tx, rec.Case, rec.From, svc.cfg.Records.Now()); err != nil {
+	if err := privacy.TakeRestriction(tx, rec.Case, rec.From, svc.cfg.Records.Now()); err != nil {
 		return err
 	}
 	return svc.cfg.Records.Audit(tx, domain.KeepPrivacy, "restriction", rec)

@@ -1,23 +1,28 @@
-package access
+package privacy
 
 import (
 	"context"
+	"fmt"
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
 )
 
 // holdOf returns why a case must not be erased.
 func holdOf(tx domain.Tx, id domain.CaseID) (h Hold, found bool, err error) {
 	found, err = tx.Get(table.Holds, string(id), string(id), &h)
-	return h, found && err == nil, wrapError("hold", err)
+	if err != nil {
+		return h, false, fmt.Errorf("hold: %w", err)
+	}
+	return h, found, nil
 }
 
 // Hold keeps a case from being erased, because a court or another authority needs
 // it. A second one takes the place of the first. The error is Invalid with the
 // faulty fields, NotFound or Forbidden.
-func (p *Privacy) Hold(ctx context.Context, by domain.Actor, id domain.CaseID, in NewHold) (Hold, error) {
+func (p *Service) Hold(ctx context.Context, by domain.Actor, id domain.CaseID, in NewHold) (Hold, error) {
 	if err := domain.Faulty(in.Check()...); err != nil {
 		return Hold{}, err
 	}
@@ -33,7 +38,7 @@ func (p *Privacy) Hold(ctx context.Context, by domain.Actor, id domain.CaseID, i
 }
 
 // EndHold lets a case be erased again; a second call changes nothing.
-func (p *Privacy) EndHold(ctx context.Context, by domain.Actor, id domain.CaseID) error {
+func (p *Service) EndHold(ctx context.Context, by domain.Actor, id domain.CaseID) error {
 	return p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "hold ended", id, func(tx *domain.Reader, _ domain.Case) error {
 		_, err := touchRequestsToErase(tx, id)
 		if err != nil {
@@ -45,9 +50,9 @@ func (p *Privacy) EndHold(ctx context.Context, by domain.Actor, id domain.CaseID
 
 // Held returns why a case must not be erased. Those who keep the privacy of cases
 // may know; without the grant they learn only that it is held.
-func (p *Privacy) Held(ctx context.Context, by domain.Actor, id domain.CaseID) (h Hold, found bool, err error) {
+func (p *Service) Held(ctx context.Context, by domain.Actor, id domain.CaseID) (h Hold, found bool, err error) {
 	err = p.guard.ReadCase(ctx, by, domain.KeepPrivacy, "hold", id, func(tx *domain.Reader, c domain.Case) (err error) {
-		if h, found, err = holdOf(tx, id); !readsWhy(by, c) {
+		if h, found, err = holdOf(tx, id); !access.ReadsReasons(by, c) {
 			h.NewHold = NewHold{}
 		}
 		return err
@@ -59,7 +64,7 @@ func (p *Privacy) Held(ctx context.Context, by domain.Actor, id domain.CaseID) (
 }
 
 // InCare reports whether the person of a case is still served here or on the way, so that it cannot be erased yet.
-func (p *Privacy) InCare(ctx context.Context, by domain.Actor, id domain.CaseID) (served bool, err error) {
+func (p *Service) InCare(ctx context.Context, by domain.Actor, id domain.CaseID) (served bool, err error) {
 	err = p.guard.ReadCase(ctx, by, domain.KeepPrivacy, "hold", id, func(_ *domain.Reader, c domain.Case) error {
 		served = isInCare(c)
 		return nil

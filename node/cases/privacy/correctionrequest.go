@@ -1,4 +1,4 @@
-package access
+package privacy
 
 import (
 	"serasi/node/domain"
@@ -53,7 +53,7 @@ func checkCorrected(c domain.Case, r SubjectRequest) error {
 }
 
 // putRequest stores r. For a correction request it then reads r again, which may have been forwarded.
-func (p *Privacy) putRequest(tx domain.Tx, c domain.Case, r *SubjectRequest) error {
+func (p *Service) putRequest(tx domain.Tx, c domain.Case, r *SubjectRequest) error {
 	err := tx.Put(table.Requests, string(c.ID), r.ID, *r)
 	if err != nil || r.Kind != AskMend {
 		return err

@@ -1,4 +1,4 @@
-package access
+package privacy
 
 import (
 	"context"
@@ -8,6 +8,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
 )
 
 // A DataSubject is what the privacy desk knows of the person of a case, without reading the case.
@@ -38,7 +39,7 @@ func tidyNumber(text string) string {
 
 // FindSubject finds a case by its number, and records that in its audit trail. Without the grant,
 // only the data protection officer finds a confidential case. The error is Invalid, NotFound or Forbidden.
-func (p *Privacy) FindSubject(ctx context.Context, by domain.Actor, q SubjectQuery) (s DataSubject, err error) {
+func (p *Service) FindSubject(ctx context.Context, by domain.Actor, q SubjectQuery) (s DataSubject, err error) {
 	missing := domain.NotFound.Because("there is no such case, or it needs a grant that you do not have")
 	err = p.guard.ForReading().Read(ctx, by, domain.KeepPrivacy, "search", func(r *domain.Reader) error {
 		number := tidyNumber(q.Number)
@@ -56,7 +57,7 @@ func (p *Privacy) FindSubject(ctx context.Context, by domain.Actor, q SubjectQue
 		if err != nil {
 			return err
 		}
-		if secrecyHides(by, c) {
+		if access.SecrecyHides(by, c) {
 			return missing
 		}
 		s, err = subjectOf(r, by, c)
@@ -67,7 +68,7 @@ func (p *Privacy) FindSubject(ctx context.Context, by domain.Actor, q SubjectQue
 
 // caseNumbered returns "" if no case has this number.
 func caseNumbered(r *domain.Reader, number string) (domain.CaseID, error) {
-	ids, err := casesIn(r, table.Cases)
+	ids, err := access.CasesIn(r, table.Cases)
 	for _, id := range ids {
 		if c, _, err := r.Listed(domain.KeepPrivacy, id); err != nil || c.Number == number {
 			return id, err
@@ -77,12 +78,12 @@ func caseNumbered(r *domain.Reader, number string) (domain.CaseID, error) {
 }
 
 // Subjects returns what FindSubject would for each of some cases. It leaves out those that it would not find.
-func (p *Privacy) Subjects(ctx context.Context, by domain.Actor, ids ...domain.CaseID) (map[domain.CaseID]DataSubject, error) {
+func (p *Service) Subjects(ctx context.Context, by domain.Actor, ids ...domain.CaseID) (map[domain.CaseID]DataSubject, error) {
 	all := map[domain.CaseID]DataSubject{}
 	err := p.guard.Read(ctx, by, domain.Oversee, "requests", func(r *domain.Reader) error {
 		for _, id := range ids {
 			c, there, err := r.Listed(domain.Oversee, id)
-			if there && !secrecyHides(by, c) {
+			if there && !access.SecrecyHides(by, c) {
 				all[id], err = subjectOf(r, by, c)
 			}
 			if err != nil {
@@ -96,7 +97,7 @@ func (p *Privacy) Subjects(ctx context.Context, by domain.Actor, ids ...domain.C
 
 func subjectOf(tx domain.Tx, by domain.Actor, c domain.Case) (DataSubject, error) {
 	s := DataSubject{Case: c.ID, Number: c.Number}
-	if !readsWhy(by, c) {
+	if !access.ReadsReasons(by, c) {
 		s.Cases = []domain.CaseID{c.ID}
 		return s, nil
 	}
@@ -104,7 +105,7 @@ func subjectOf(tx domain.Tx, by domain.Actor, c domain.Case) (DataSubject, error
 	for _, one := range cases {
 		s.Cases = append(s.Cases, one.ID)
 	}
-	if err != nil || !(Gate{}).Ever(by, domain.KeepPrivacy) { // an auditor has nobody to recognise
+	if err != nil || !(access.Gate{}).Ever(by, domain.KeepPrivacy) { // an auditor has nobody to recognise
 		return s, err
 	}
 	person, err := domain.PersonOf(tx, c)

@@ -1,4 +1,4 @@
-package access
+package privacy
 
 import (
 	"context"
@@ -11,6 +11,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/disclosure"
+	"serasi/node/platform/access"
 )
 
 // A RequestStep is what an open data subject request needs next. It is derived from the case and its audit trail.
@@ -115,12 +116,12 @@ func mayBeCarriedOut(tx domain.Tx, c domain.Case, kind string, since time.Time) 
 
 // trailShows reports whether the audit trail of a case has a successful act since a time that matches.
 func trailShows(tx domain.Tx, id domain.CaseID, since time.Time, matches func(domain.Line) bool) (bool, error) {
-	numbers, err := LinesOfCase(tx, id)
+	numbers, err := access.LinesOfCase(tx, id)
 	if err != nil {
 		return false, err
 	}
 	for _, seq := range numbers {
-		line, err := LineOfCase(tx, id, seq)
+		line, err := access.LineOfCase(tx, id, seq)
 		if err != nil {
 			return false, err
 		}
@@ -194,7 +195,7 @@ func touchRequestsToErase(tx *domain.Reader, cases ...domain.CaseID) (due time.T
 }
 
 // ReopenUnfulfilled checks the requests that an earlier release recorded as carried out, and opens again those that were not.
-func (p *Privacy) ReopenUnfulfilled(ctx context.Context) error {
+func (p *Service) ReopenUnfulfilled(ctx context.Context) error {
 	unchecked, err := stored.In(p.store.View, func(tx domain.Tx) ([]SubjectRequest, error) {
 		return stored.Where(tx, table.Requests, func(r SubjectRequest) bool { return !r.Done.IsZero() && !r.Refused && !r.CarriedOut })
 	})
@@ -207,7 +208,7 @@ func (p *Privacy) ReopenUnfulfilled(ctx context.Context) error {
 	return err
 }
 
-func (p *Privacy) recheck(tx domain.Tx, r SubjectRequest) error {
+func (p *Service) recheck(tx domain.Tx, r SubjectRequest) error {
 	c, err := domain.CaseOf(tx, r.Case)
 	if err != nil {
 		return err

@@ -1,4 +1,4 @@
-package access
+package privacy
 
 import (
 	"slices"
@@ -9,6 +9,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
+	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -30,7 +31,7 @@ type findings struct {
 }
 
 // inspect searches for traces only if asked to, because that reads too much for a write transaction.
-func (p *Privacy) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings, err error) {
+func (p *Service) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings, err error) {
 	tx = domain.AsNode(tx)
 	for _, id := range e.Cases {
 		c, err := stored.Row[domain.Case](tx, table.Cases, id, id)
@@ -90,7 +91,7 @@ func (e Erasure) waitsUntil() time.Time {
 }
 
 // refuseEarlyAsking lets an erasure be asked for while something is owed only if that starts a wait with an end.
-func (p *Privacy) refuseEarlyAsking(tx domain.Tx, e Erasure) error {
+func (p *Service) refuseEarlyAsking(tx domain.Tx, e Erasure) error {
 	if !e.waitsUntil().IsZero() {
 		return nil
 	}
@@ -103,7 +104,7 @@ func (p *Privacy) refuseEarlyAsking(tx domain.Tx, e Erasure) error {
 
 // settleDebts refuses a confirmation while something is owed. Once the wait is over, it tells the two who erase
 // which balai they must phone.
-func (p *Privacy) settleDebts(tx domain.Tx, e Erasure) error {
+func (p *Service) settleDebts(tx domain.Tx, e Erasure) error {
 	found, err := p.inspect(tx, e, false)
 	if err != nil || len(found.creditors) == 0 {
 		return err
@@ -111,5 +112,5 @@ func (p *Privacy) settleDebts(tx domain.Tx, e Erasure) error {
 	if until := e.waitsUntil(); until.IsZero() || e.Confirmed.Before(until) {
 		return found.refusal()
 	}
-	return p.Tell(tx, Notice{Kind: NoticeUnsent, Number: e.Numbers[0], About: e.ID, By: found.creditorCodes()}, e.AskedBy, e.Second)
+	return p.accounts.Tell(tx, access.Notice{Kind: access.NoticeUnsent, Number: e.Numbers[0], About: e.ID, By: found.creditorCodes()}, e.AskedBy, e.Second)
 }

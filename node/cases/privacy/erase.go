@@ -1,4 +1,4 @@
-package access
+package privacy
 
 import (
 	"cmp"
@@ -12,6 +12,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
+	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
@@ -19,12 +20,12 @@ import (
 // case with all their cases here. All must be closed or handed over: nobody is
 // erased while somebody works with them. The error is Invalid with the faulty
 // fields, Conflict, NotFound or Forbidden.
-func (p *Privacy) AskErasure(ctx context.Context, by domain.Actor, id domain.CaseID, in NewErasure) (Erasure, error) {
+func (p *Service) AskErasure(ctx context.Context, by domain.Actor, id domain.CaseID, in NewErasure) (Erasure, error) {
 	if err := domain.Faulty(in.Check()...); err != nil {
 		return Erasure{}, err
 	}
 	now := p.clock().UTC()
-	e := Erasure{ID: sortableID(now), Reason: in.Reason, Letter: in.Letter, Asked: now, AskedBy: by.User}
+	e := Erasure{ID: access.SortableID(now), Reason: in.Reason, Letter: in.Letter, Asked: now, AskedBy: by.User}
 	err := p.guard.WriteCase(ctx, by, domain.Erase, "asked", id, func(tx *domain.Reader, c domain.Case) error {
 		all, err := p.casesWith(tx, by, id)
 		if err != nil {
@@ -51,13 +52,12 @@ func (p *Privacy) AskErasure(ctx context.Context, by domain.Actor, id domain.Cas
 		if err := putErasure(tx, e); err != nil {
 			return err
 		}
-		to, err := activeAccounts(tx, func(row account) bool {
-			return row.ID != by.User && row.answersForPrivacy()
-		})
+		to, err := access.AnswerableForPrivacy(tx)
 		if err != nil {
 			return err
 		}
-		return p.Tell(tx, Notice{Kind: NoticeErasure, Number: c.Number, About: e.ID, By: by.Name}, to...)
+		to = slices.DeleteFunc(to, func(id domain.UserID) bool { return id == by.User })
+		return p.accounts.Tell(tx, access.Notice{Kind: access.NoticeErasure, Number: c.Number, About: e.ID, By: by.Name}, to...)
 	})
 	if err == nil {
 		e, _, err = p.showTraces(ctx, by, e.ID)
@@ -67,8 +67,8 @@ func (p *Privacy) AskErasure(ctx context.Context, by domain.Actor, id domain.Cas
 
 // showTraces returns an erasure with its traces, and notes which they are: no other will be erased.
 // news reports whether there is one that was not noted before.
-func (p *Privacy) showTraces(ctx context.Context, by domain.Actor, id string) (e Erasure, news bool, err error) {
-	err = p.view(by, p.mayErase, func(tx domain.Tx) (err error) {
+func (p *Service) showTraces(ctx context.Context, by domain.Actor, id string) (e Erasure, news bool, err error) {
+	err = p.viewErasures(by, func(tx domain.Tx) (err error) {
 		if e, err = getErasure(tx, id); err != nil {
 			return err
 		}
@@ -86,7 +86,7 @@ func (p *Privacy) showTraces(ctx context.Context, by domain.Actor, id string) (e
 }
 
 // addTraces is for those who decide an erasure. It searches anew, for a row may have come since.
-func (p *Privacy) addTraces(tx domain.Tx, by domain.Actor, e *Erasure) (err error) {
+func (p *Service) addTraces(tx domain.Tx, by domain.Actor, e *Erasure) (err error) {
 	if !e.Open() || !p.gate.Ever(by, domain.Erase) {
 		return nil
 	}
@@ -97,31 +97,35 @@ func (p *Privacy) addTraces(tx domain.Tx, by domain.Actor, e *Erasure) (err erro
 
 // Spare says which traces of an erasure that waits are about somebody else, in place of what was
 // said before. The error is Invalid, Conflict, NotFound or Forbidden.
-func (p *Privacy) Spare(ctx context.Context, by domain.Actor, id string, in SparedTraces) (e Erasure, err error) {
+func (p *Service) Spare(ctx context.Context, by domain.Actor, id string, in SparedTraces) (e Erasure, err error) {
 	if len(in.Traces) > domain.MaxRows || slices.ContainsFunc(in.Traces, func(s string) bool { return !domain.IsID(s) }) {
 		return e, domain.Faulty(domain.Fault{Field: "traces", Words: "is not in the list"})
 	}
 	err = p.changeErasure(ctx, by, id, "spared", func(stored *Erasure) { stored.Spared = in.Traces; e = *stored })
 	if err == nil {
-		err = p.view(by, p.mayErase, func(tx domain.Tx) error { return p.addTraces(tx, by, &e) })
+		err = p.viewErasures(by, func(tx domain.Tx) error { return p.addTraces(tx, by, &e) })
 	}
 	return stored.UnlessFailed(e, err)
 }
 
-// mayErase is the right to erase without a case and without a fresh proof: enough for what erases nothing.
-func (p *Privacy) mayErase(tx domain.Tx, by domain.Actor) error {
-	by.StepUp = true
-	return cmp.Or(p.gate.Rule(by, domain.Erase, SameBalai), checkScope(tx, by, domain.Erase))
+// viewErasures runs f for somebody who may erase. It writes no audit entry.
+func (p *Service) viewErasures(by domain.Actor, f func(domain.Tx) error) error {
+	return p.guard.Plain(func(tx domain.Tx) error {
+		if err := p.accounts.MayErase(tx, by); err != nil {
+			return err
+		}
+		return f(tx)
+	})
 }
 
 // casesWith returns all cases of the person of one, if by may erase them all, nobody
 // works with one, and no court needs one.
-func (p *Privacy) casesWith(r *domain.Reader, by domain.Actor, id domain.CaseID) ([]domain.Case, error) {
+func (p *Service) casesWith(r *domain.Reader, by domain.Actor, id domain.CaseID) ([]domain.Case, error) {
 	u, err := domain.UnopenedCase(r, id)
 	if err != nil {
 		return nil, err
 	}
-	c, err := r.Open(domain.Erase, u, errNeedsGrant)
+	c, err := r.Open(domain.Erase, u, access.ErrNeedsGrant)
 	if err != nil {
 		return nil, err
 	}
@@ -131,7 +135,7 @@ func (p *Privacy) casesWith(r *domain.Reader, by domain.Actor, id domain.CaseID)
 	}
 	for _, one := range all {
 		// Whoever erases must hear that a grant is missing, or the person would never be erased.
-		if err := r.Admit(domain.Erase, string(one.ID), &one, errNeedsGrant); err != nil {
+		if err := r.Admit(domain.Erase, string(one.ID), &one, access.ErrNeedsGrant); err != nil {
 			return nil, err
 		}
 		if one.State != domain.Closed && one.State != domain.HandedOver {
@@ -139,7 +143,7 @@ func (p *Privacy) casesWith(r *domain.Reader, by domain.Actor, id domain.CaseID)
 		}
 		if h, held, err := holdOf(r, one.ID); err != nil {
 			return nil, err
-		} else if held && !readsWhy(by, one) {
+		} else if held && !access.ReadsReasons(by, one) {
 			return nil, domain.Conflict.Because("case %s is still needed", one.Number)
 		} else if held {
 			return nil, domain.Conflict.Because("case %s is still needed, by letter %s: %s", one.Number, h.Paper, h.Needed)
@@ -157,14 +161,14 @@ func getErasure(tx domain.Tx, id string) (e Erasure, err error) {
 }
 
 func putErasure(tx domain.Tx, e Erasure) error {
-	return putRow(tx, table.Erasures, e.ID, e)
+	return tx.Put(table.Erasures, domain.NodeOwner, e.ID, e)
 }
 
 // ConfirmErasure is the second of the two people. The cases are erased with
 // their keys before it returns; only backups made before still hold them, until
 // the day the certificate names. If it fails half-way, it is done by the next
 // FinishErasures. The error is Conflict, NotFound or Forbidden.
-func (p *Privacy) ConfirmErasure(ctx context.Context, by domain.Actor, id string) (Erasure, error) {
+func (p *Service) ConfirmErasure(ctx context.Context, by domain.Actor, id string) (Erasure, error) {
 	e, news, err := p.showTraces(ctx, by, id)
 	if news && err == nil {
 		return Erasure{}, domain.Conflict.Because("something that bears this name has come since this was asked; look at the erasure again, then confirm")
@@ -173,7 +177,7 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by domain.Actor, id string
 	}
 	err = p.guard.WriteVia(ctx, by, domain.Erase, "confirmed", func(r *domain.Reader) (err error) {
 		r.Line.Why = "erasure " + id
-		if err := p.mayErase(r, by); err != nil {
+		if err := p.accounts.MayErase(r, by); err != nil {
 			return err
 		}
 		if e, err = getErasure(r, id); err != nil {
@@ -212,7 +216,7 @@ func (p *Privacy) ConfirmErasure(ctx context.Context, by domain.Actor, id string
 }
 
 // finishErasure erases what two people decided. It may be done again. If it fails, the cases stay closed to everybody.
-func (p *Privacy) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err error) {
+func (p *Service) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err error) {
 	ctx = context.WithoutCancel(ctx) // an erasure must not stop half-way
 	pending := revocation.Pending{Effect: erasureEffect(e, nil), Kind: table.Erasure, Failed: true}
 	defer func() {
@@ -274,7 +278,7 @@ func addFormerFolders(tx domain.Tx, e *Erasure) (err error) {
 
 // FinishErasures does what two people decided and a crash cut short. The node
 // calls it when it starts.
-func (p *Privacy) FinishErasures(ctx context.Context) error {
+func (p *Service) FinishErasures(ctx context.Context) error {
 	var all []Erasure
 	err := p.guard.Plain(func(tx domain.Tx) (err error) {
 		all, err = erasures(tx)
@@ -290,14 +294,14 @@ func (p *Privacy) FinishErasures(ctx context.Context) error {
 }
 
 // DropErasure takes back what was asked and not confirmed. It needs the right to erase.
-func (p *Privacy) DropErasure(ctx context.Context, by domain.Actor, id string) error {
+func (p *Service) DropErasure(ctx context.Context, by domain.Actor, id string) error {
 	return p.changeErasure(ctx, by, id, "dropped", func(e *Erasure) { e.Dropped, e.Shown, e.Spared = p.clock().UTC(), nil, nil })
 }
 
-func (p *Privacy) changeErasure(ctx context.Context, by domain.Actor, id, what string, change func(*Erasure)) error {
+func (p *Service) changeErasure(ctx context.Context, by domain.Actor, id, what string, change func(*Erasure)) error {
 	by.TakesBack = true // it erases nothing, so it need not wait for an access review
 	return p.guard.WriteVia(ctx, by, domain.Erase, what, func(r *domain.Reader) error {
-		if err := cmp.Or(p.mayErase(r, by), r.May(domain.KeepPrivacy, nil)); err != nil {
+		if err := cmp.Or(p.accounts.MayErase(r, by), r.May(domain.KeepPrivacy, nil)); err != nil {
 			return err
 		}
 		e, err := getErasure(r, id)
@@ -317,7 +321,7 @@ func (p *Privacy) changeErasure(ctx context.Context, by domain.Actor, id, what s
 }
 
 // Erasures returns all erasures, newest first. It needs the right to oversee the balai.
-func (p *Privacy) Erasures(ctx context.Context, by domain.Actor) (list []Erasure, err error) {
+func (p *Service) Erasures(ctx context.Context, by domain.Actor) (list []Erasure, err error) {
 	err = p.guard.Read(ctx, by, domain.Oversee, "erasures", func(tx *domain.Reader) (err error) {
 		list, err = erasures(tx)
 		if err != nil {

@@ -1,4 +1,4 @@
-package access
+package privacy
 
 import (
 	"cmp"
@@ -6,19 +6,20 @@ import (
 	"slices"
 
 	"serasi/node/domain"
+	"serasi/node/platform/access"
 )
 
 // Looks tells the person of a case who saw their file, day by day, newest first: roles and
 // purposes, no names. It needs the right to read the trail of the case, and is recorded there.
-func (p *Privacy) Looks(ctx context.Context, by domain.Actor, id domain.CaseID) ([]Look, error) {
+func (p *Service) Looks(ctx context.Context, by domain.Actor, id domain.CaseID) ([]Look, error) {
 	times := map[Look]int{}
 	err := p.guard.ReadCase(ctx, by, domain.ReadAudit, "printout", id, func(tx *domain.Reader, _ domain.Case) error {
-		numbers, err := LinesOfCase(tx, id)
+		numbers, err := access.LinesOfCase(tx, id)
 		if err != nil {
 			return err
 		}
 		for _, seq := range numbers {
-			line, err := LineOfCase(tx, id, seq)
+			line, err := access.LineOfCase(tx, id, seq)
 			if err != nil {
 				return err
 			}
@@ -66,7 +67,7 @@ func purpose(line domain.Line) string {
 	if line.Outcome != domain.Done {
 		return LookRefused
 	}
-	if line.Act == string(Assist) && line.What == "case" {
+	if line.Act == string(access.Assist) && line.What == "case" {
 		return LookRead
 	}
 	if what, ok := purposes[domain.Action(line.Act)]; ok {

@@ -1,4 +1,4 @@
-package access
+package privacy
 
 import (
 	"context"
@@ -10,19 +10,20 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
 )
 
 // NoteIncident writes down that data may have got out. The clock of 3x24 hours runs
 // from when the balai came to know. The error is Invalid with the faulty fields,
 // or Forbidden.
-func (p *Privacy) NoteIncident(ctx context.Context, by domain.Actor, in NewBreach) (Breach, error) {
+func (p *Service) NoteIncident(ctx context.Context, by domain.Actor, in NewBreach) (Breach, error) {
 	now := p.clock().UTC()
 	in.Digest = strings.ToLower(in.Digest)
 	if err := domain.Faulty(in.Check(now)...); err != nil {
 		return Breach{}, err
 	}
 	in.Known, in.From, in.To = in.Known.UTC(), in.From.UTC(), in.To.UTC()
-	i := Breach{ID: sortableID(now), NewBreach: in, By: by.User, Due: in.Known.Add(SubjectTime), Version: 1}
+	i := Breach{ID: access.SortableID(now), NewBreach: in, By: by.User, Due: in.Known.Add(SubjectTime), Version: 1}
 	err := p.guard.Peek(ctx, by, domain.KeepPrivacy, "incident", func(r *domain.Reader) error { // no writer waits for the search
 		if err := r.May(domain.KeepPrivacy, nil); err != nil {
 			return err
@@ -40,17 +41,17 @@ func (p *Privacy) NoteIncident(ctx context.Context, by domain.Actor, in NewBreac
 		if err := putIncident(tx, i); err != nil {
 			return err
 		}
-		to, err := activeAccounts(tx, account.answersForPrivacy)
+		to, err := access.AnswerableForPrivacy(tx)
 		if err != nil {
 			return err
 		}
-		return p.Tell(tx, Notice{Kind: NoticeIncident, About: i.ID, By: by.Name}, to...)
+		return p.accounts.Tell(tx, access.Notice{Kind: access.NoticeIncident, About: i.ID, By: by.Name}, to...)
 	})
 	return stored.UnlessFailed(i, err)
 }
 
 func putIncident(tx domain.Tx, i Breach) error {
-	return putRow(tx, table.Incidents, i.ID, i)
+	return tx.Put(table.Incidents, domain.NodeOwner, i.ID, i)
 }
 
 func getIncident(tx domain.Tx, id string) (i Breach, err error) {
@@ -59,7 +60,7 @@ func getIncident(tx domain.Tx, id string) (i Breach, err error) {
 
 // ChangeIncident says how far an incident is. A stale edit is a Conflict with
 // both versions; the other errors are Invalid, NotFound and Forbidden.
-func (p *Privacy) ChangeIncident(
+func (p *Service) ChangeIncident(
 	ctx context.Context, by domain.Actor, id string, version uint64, in BreachPatch,
 ) (out Breach, err error) {
 	now := p.clock().UTC()
@@ -114,7 +115,7 @@ func patchFaults(i Breach, now time.Time) []domain.Fault {
 }
 
 // Incidents returns all incidents, newest first. It needs the right to oversee the balai.
-func (p *Privacy) Incidents(ctx context.Context, by domain.Actor) (list []Breach, err error) {
+func (p *Service) Incidents(ctx context.Context, by domain.Actor) (list []Breach, err error) {
 	err = p.guard.Read(ctx, by, domain.Oversee, "incidents", func(tx *domain.Reader) error {
 		list, err = stored.Rows[Breach](tx, table.Incidents, domain.NodeOwner)
 		return err
@@ -126,7 +127,7 @@ func (p *Privacy) Incidents(ctx context.Context, by domain.Actor) (list []Breach
 // Affected returns an incident and the cases it may concern: those that the
 // trail says were read or changed in its time, by its account and token if it
 // names them. The newest comes first.
-func (p *Privacy) Affected(ctx context.Context, by domain.Actor, id string) (i Breach, list []Affected, err error) {
+func (p *Service) Affected(ctx context.Context, by domain.Actor, id string) (i Breach, list []Affected, err error) {
 	const what = "people affected"
 	s := incidentSearch{found: map[domain.CaseID]*Affected{}}
 	err = p.guard.Peek(ctx, by, domain.KeepPrivacy, what, func(r *domain.Reader) (err error) {
@@ -201,9 +202,12 @@ type incidentSearch struct {
 	found  map[domain.CaseID]*Affected
 }
 
+// linesInOneView keeps each view of the store short while the trail is searched.
+const linesInOneView = 1000
+
 // walk goes down the trail in views of bounded length until it is older than
 // the incident.
-func (s incidentSearch) walk(store domain.Store, t Trail) error {
+func (s incidentSearch) walk(store domain.Store, t access.Trail) error {
 	next, begun := uint64(0), false
 	for !begun || next > 0 {
 		err := store.View(func(tx domain.Tx) error {
@@ -214,18 +218,18 @@ func (s incidentSearch) walk(store domain.Store, t Trail) error {
 				}
 				next, begun = count, true
 			}
-			for range verifyStep {
+			for range linesInOneView {
 				if next == 0 {
 					return nil
 				}
-				var row storedLine
-				if _, err := tx.Get(table.Audit, domain.NodeOwner, lineID(next), &row); err != nil {
+				line, err := access.LineOrZero(tx, next)
+				if err != nil {
 					return err
 				}
-				if next--; row.At.Before(s.i.From) {
+				if next--; line.At.Before(s.i.From) {
 					next = 0
 				}
-				s.takeAll(row.line())
+				s.takeAll(line)
 			}
 			return nil
 		})

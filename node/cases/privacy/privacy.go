@@ -1,4 +1,4 @@
-package access
+package privacy
 
 import (
 	"context"
@@ -9,12 +9,13 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
-// PrivacyConfig is what Privacy needs. All but Keepers is required.
-type PrivacyConfig struct {
-	Accounts *Accounts
+// Config is what a Service needs. All but Keepers is required.
+type Config struct {
+	Accounts *access.Accounts
 	// Shred erases cases for good, with their keys.
 	Shred func(ctx context.Context, owners ...string) error
 	// Keepers find what is kept of a person beside their cases, and the codes that rooms gave out. nil: there is nothing.
@@ -25,35 +26,45 @@ type PrivacyConfig struct {
 }
 
 // Check returns all that is wrong with c.
-func (c PrivacyConfig) Check() error {
-	return domain.Lacking("access", map[string]bool{
+func (c Config) Check() error {
+	return domain.Lacking("privacy", map[string]bool{
 		"Accounts": c.Accounts == nil, "Shred": c.Shred == nil, "Forget": c.Forget == nil, "Zone": c.Zone == nil,
 	})
 }
 
-// Privacy holds the use cases of the data protection officer: what people ask of their data,
+// Service holds the use cases of the data protection officer: what people ask of their data,
 // restrictions, erasures and incidents. It starts no background work, and is safe for concurrent
 // use.
-type Privacy struct {
-	*Accounts
-	cfg PrivacyConfig
+type Service struct {
+	cfg      Config
+	accounts *access.Accounts
+	guard    domain.Guard
+	store    domain.Store
+	gate     access.Gate
+	trail    access.Trail
+	clock    func() time.Time
+	facts    *feature.Facts
 }
 
-// NewPrivacy returns the use cases, or what Check says.
-func NewPrivacy(c PrivacyConfig) (*Privacy, error) {
+// New returns the use cases, or what Check says. They use the store, the clock and the events of c.Accounts.
+func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
 	if c.Keepers == nil {
 		c.Keepers = func() feature.Keepers { return nil }
 	}
-	return &Privacy{Accounts: c.Accounts, cfg: c}, nil
+	a := c.Accounts
+	return &Service{
+		cfg: c, accounts: a, guard: a.Guard(), store: a.Guard().Store, clock: a.Now, facts: a.Facts(),
+		gate: access.Gate{Clock: a.Now}, trail: access.Trail{Clock: a.Now},
+	}, nil
 }
 
 // AskRequest writes down what a person asks of the data of a case. The clock of 3x24
 // hours runs from when it was asked. The error is Invalid with the faulty
 // fields, NotFound or Forbidden.
-func (p *Privacy) AskRequest(ctx context.Context, by domain.Actor, id domain.CaseID, in NewSubjectRequest) (SubjectRequest, error) {
+func (p *Service) AskRequest(ctx context.Context, by domain.Actor, id domain.CaseID, in NewSubjectRequest) (SubjectRequest, error) {
 	now := p.clock().UTC()
 	if err := domain.Faulty(in.Check(now)...); err != nil {
 		return SubjectRequest{}, err
@@ -62,7 +73,7 @@ func (p *Privacy) AskRequest(ctx context.Context, by domain.Actor, id domain.Cas
 		in.At = now
 	}
 	r := SubjectRequest{
-		ID: sortableID(now), Case: id, Kind: in.Kind, From: in.From, Words: in.Words, At: in.At.UTC(), By: by.User,
+		ID: access.SortableID(now), Case: id, Kind: in.Kind, From: in.From, Words: in.Words, At: in.At.UTC(), By: by.User,
 		Due: in.At.UTC().Add(SubjectTime),
 	}
 	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "request", id, func(tx *domain.Reader, c domain.Case) error {
@@ -70,14 +81,14 @@ func (p *Privacy) AskRequest(ctx context.Context, by domain.Actor, id domain.Cas
 		if err := p.putRequest(tx, c, &r); err != nil {
 			return fmt.Errorf("request: %w", err)
 		}
-		return p.tellWatchers(tx, c, Notice{Kind: NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name})
+		return p.accounts.TellWatchers(tx, c, access.Notice{Kind: access.NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name})
 	})
 	return stored.UnlessFailed(r, err)
 }
 
 // AnswerRequest says what was done about a request. A second answer is a Conflict, and so is one
 // that does not refuse although nothing was done. A request that ended by its restriction still takes its words.
-func (p *Privacy) AnswerRequest(
+func (p *Service) AnswerRequest(
 	ctx context.Context, by domain.Actor, id domain.CaseID, request string, in SubjectAnswer,
 ) (r SubjectRequest, err error) {
 	if err := domain.Faulty(in.Check()...); err != nil {
@@ -109,9 +120,9 @@ func (p *Privacy) AnswerRequest(
 
 // Requests returns what people asked: those not answered yet first, by when they are due, then the
 // others, newest first. It needs the right to oversee the balai.
-func (p *Privacy) Requests(ctx context.Context, by domain.Actor) (list []SubjectRequest, err error) {
-	list, err = oversee(ctx, p.guard, by, "requests", table.Requests, func(tx domain.Tx, c domain.Case, r *SubjectRequest) (err error) {
-		if secrecyHides(by, c) {
+func (p *Service) Requests(ctx context.Context, by domain.Actor) (list []SubjectRequest, err error) {
+	list, err = access.Oversee(ctx, p.guard, by, "requests", table.Requests, func(tx domain.Tx, c domain.Case, r *SubjectRequest) (err error) {
+		if access.SecrecyHides(by, c) {
 			r.Words, r.Answer, r.Earlier.Answer = "", "", ""
 		}
 		r.hideOtherBalai(c)
@@ -148,14 +159,9 @@ func TakeRestriction(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, now 
 // RestrictedThere is the reason of a restriction that another balai has told of. It goes into the file, which is Indonesian.
 const RestrictedThere = "Yang bersangkutan meminta agar pemakaian datanya dibatasi."
 
-// readsWhy reports whether by may read the words of a restriction or a hold, which may tell the secret.
-func readsWhy(by domain.Actor, c domain.Case) bool {
-	return secrecy(by, domain.ReadCase, &c) == nil
-}
-
 // Restrict lets nothing more of the person of a case leave the balai, and so ends what is under way.
 // Whoever holds something of them is told, and the requests for it end. A second call changes nothing.
-func (p *Privacy) Restrict(ctx context.Context, by domain.Actor, id domain.CaseID, in NewRestriction) (Restriction, error) {
+func (p *Service) Restrict(ctx context.Context, by domain.Actor, id domain.CaseID, in NewRestriction) (Restriction, error) {
 	if err := domain.Faulty(in.Check()...); err != nil {
 		return Restriction{}, err
 	}
@@ -168,7 +174,7 @@ func (p *Privacy) Restrict(ctx context.Context, by domain.Actor, id domain.CaseI
 		var was Restriction
 		found, err := tx.Get(table.Limits, string(id), string(id), &was)
 		if err != nil || found && was.From == "" {
-			if r = was; !readsWhy(by, c) || NotSuspended(tx) != nil {
+			if r = was; !access.ReadsReasons(by, c) || access.NotSuspended(tx) != nil {
 				r.Why = ""
 			}
 			return err
@@ -182,7 +188,7 @@ func (p *Privacy) Restrict(ctx context.Context, by domain.Actor, id domain.CaseI
 }
 
 // Lift ends the restriction of a case; a second call changes nothing.
-func (p *Privacy) Lift(ctx context.Context, by domain.Actor, id domain.CaseID) error {
+func (p *Service) Lift(ctx context.Context, by domain.Actor, id domain.CaseID) error {
 	return p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "restriction lifted", id, func(tx *domain.Reader, _ domain.Case) error {
 		return tx.Delete(table.Limits, string(id), string(id))
 	})
@@ -190,7 +196,7 @@ func (p *Privacy) Lift(ctx context.Context, by domain.Actor, id domain.CaseID) e
 
 // Restriction returns whether the use of a case is restricted, and why. Those
 // who may read the case or keep its privacy may; without the grant they are not told why.
-func (p *Privacy) Restriction(ctx context.Context, by domain.Actor, id domain.CaseID) (r Restriction, found bool, err error) {
+func (p *Service) Restriction(ctx context.Context, by domain.Actor, id domain.CaseID) (r Restriction, found bool, err error) {
 	err = p.guard.ReadVia(ctx, by, domain.KeepPrivacy, "restriction", func(tx *domain.Reader) error {
 		act := domain.KeepPrivacy
 		for _, nearer := range []domain.Action{domain.FollowUp, domain.ReadCase} {
@@ -205,7 +211,7 @@ func (p *Privacy) Restriction(ctx context.Context, by domain.Actor, id domain.Ca
 		if err != nil {
 			return err
 		}
-		if found, err = tx.Get(table.Limits, string(id), string(id), &r); !readsWhy(by, c) {
+		if found, err = tx.Get(table.Limits, string(id), string(id), &r); !access.ReadsReasons(by, c) {
 			r.Why, r.From = "", "" // that balai may be where the person is
 		}
 		return err

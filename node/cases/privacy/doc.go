@@ -1,0 +1,6 @@
+// Package privacy implements the work of the data protection officer: data subject requests, restrictions, legal holds,
+// erasure by two people, and the register of breaches.
+//
+// It works on this balai's own data. It raises an event for each restriction, correction request and erasure, and
+// package datarights passes that on to other balai and partners. Package access decides who may do what.
+package privacy
