@@ -76,10 +76,10 @@ func (n *Node) register(f feature.Feature) {
 // A new feature needs no place in the list: it follows them, in the order of registration.
 func (n *Node) featuresInHookOrder() []feature.Feature {
 	listed := []feature.Feature{
-		n.cases, n.peerQueue, n.handoffs, n.letters, n.programmes, n.outreach, n.reports, n.national, n.imports, n.directory,
-		n.tracing, n.workshop, n.partners, n.intake, n.apps, n.webhooks, n.requests, n.frontDesk, n.custody, n.circulars,
-		n.batches, n.replays, n.dataRights, n.mergers, n.formEditor, n.lists, n.shifts, n.fieldwork, n.medicines, n.carers,
-		n.restoreReview,
+		n.cases, n.peerQueue, n.handoffs, n.letters, n.programmes, n.outreach, n.registers, n.reports, n.national, n.imports,
+		n.directory, n.tracing, n.workshop, n.partners, n.intake, n.apps, n.webhooks, n.requests, n.frontDesk, n.custody,
+		n.circulars, n.batches, n.replays, n.dataRights, n.mergers, n.formEditor, n.lists, n.shifts, n.fieldwork, n.medicines,
+		n.carers, n.restoreReview,
 	}
 	place := func(f feature.Feature) int {
 		if i := slices.Index(listed, f); i >= 0 {

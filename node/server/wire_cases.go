@@ -56,7 +56,7 @@ func (n *Node) serveCases() {
 	forms, care := n.cases.Forms(), n.cases.Care()
 	n.serve(staffapi.CaseCalls(n.cases, n.imports, n.tasks), casefileui.Pages(casefileui.Deps{
 		Cases: n.cases, Forms: forms, Care: care, Accounts: n.accounts, Tasks: n.tasks, Directory: n.directory,
-		Partners: n.partners, Letters: n.letters, Programmes: n.programmes, Reports: n.reports,
+		Partners: n.partners, Letters: n.letters, Programmes: n.programmes, Registers: n.registers,
 	}))
 	n.serve(staffapi.FormCalls(forms), assessmentui.Pages(assessmentui.Deps{
 		Cases: n.cases, Forms: forms, Care: care, Accounts: n.accounts,

@@ -14,6 +14,7 @@ import (
 	"serasi/node/office/frontdesk"
 	"serasi/node/office/importexport"
 	"serasi/node/office/publicrequest"
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/office/report/national"
 	"serasi/node/office/tasklist"
@@ -34,6 +35,7 @@ import (
 type officeServices struct {
 	formEditor     *formedit.Service
 	tasks          *tasklist.Index
+	registers      *registers.Service
 	reports        *report.Service
 	reportPreparer *report.Preparer
 	lists          *caselist.Service
@@ -48,7 +50,7 @@ type officeServices struct {
 
 // openOffice opens the features of the folder that no earlier step needs.
 func (n *Node) openOffice() error {
-	return runSteps(n.openCirculars, n.openBatches)
+	return runSteps(n.openRegisters, n.openCirculars, n.openBatches)
 }
 
 func (n *Node) serveOffice() {
@@ -61,16 +63,18 @@ func (n *Node) serveOffice() {
 	n.serve(staffapi.CaseListCalls(n.lists), frontdeskui.ListPages(frontDeskDeps))
 	n.serve(staffapi.FormDraftCalls(n.formEditor), formeditui.Pages(formeditui.Deps{Editor: n.formEditor, Forms: forms}))
 	n.serve(staffapi.DayCalls(n.tasks), tasklistui.Pages(tasklistui.Deps{
-		Cases: n.cases, Care: care, Tasks: n.tasks, Directory: n.directory, Letters: n.letters, Reports: n.reports,
+		Cases: n.cases, Care: care, Tasks: n.tasks, Directory: n.directory, Letters: n.letters, Registers: n.registers,
 		Fieldwork: n.fieldwork, Admin: n.admin,
 	}))
-	n.serve(staffapi.ReportCalls(n.reports, n.imports), reportui.Pages(reportui.Deps{Accounts: n.accounts, Reports: n.reports}))
+	n.serve(staffapi.ReportCalls(n.reports, n.registers, n.imports), reportui.Pages(reportui.Deps{
+		Accounts: n.accounts, Reports: n.reports, Registers: n.registers,
+	}))
 	n.serve(staffapi.NationalCalls(n.national), nationalui.Pages(nationalui.Deps{National: n.national}))
 	n.serve(
-		staffapi.RequestCalls(n.handoffs, n.directory, n.partners, n.intake, n.reports, n.requests, n.tasks),
+		staffapi.RequestCalls(n.handoffs, n.directory, n.partners, n.intake, n.registers, n.requests, n.tasks),
 		publicrequestui.Pages(publicrequestui.Deps{
 			Cases: n.cases, Tasks: n.tasks, Handoffs: n.handoffs, Directory: n.directory, Partners: n.partners,
-			Intake: n.intake, Requests: n.requests, Reports: n.reports,
+			Intake: n.intake, Requests: n.requests, Registers: n.registers,
 		}),
 	)
 	n.serve(staffapi.ImportCalls(n.imports), importexportui.Pages(importexportui.Deps{
@@ -78,7 +82,7 @@ func (n *Node) serveOffice() {
 	}))
 	n.serve(staffapi.CircularCalls(n.circulars), circularui.Pages(circularui.Deps{Circulars: n.circulars}))
 	n.serve(staffapi.BatchCalls(n.batches), batchui.Pages(batchui.Deps{
-		Batches: n.batches, Care: care, Partners: n.partners, Programmes: n.programmes, Workshop: n.workshop, Reports: n.reports,
+		Batches: n.batches, Care: care, Partners: n.partners, Programmes: n.programmes, Workshop: n.workshop, Registers: n.registers,
 	}))
 	n.serve(staffapi.TrainingCalls(n.training))
 }
@@ -198,6 +202,13 @@ func (n *Node) openFrontDesk() (err error) {
 		return fmt.Errorf("counter: %w", err)
 	}
 	n.register(n.frontDesk)
+	return nil
+}
+
+// openRegisters opens the registers of staff and complaints.
+func (n *Node) openRegisters() error {
+	n.registers = registers.New(n.folder.Base())
+	n.register(n.registers)
 	return nil
 }
 

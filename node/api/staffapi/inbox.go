@@ -9,7 +9,7 @@ import (
 func (a requestCalls) inboxRoutes() {
 	r := a.chapter("cases")
 	rooms := inbox.Rooms{
-		Requests: a.requests, District: a.district, Reports: a.reports, Directory: a.directory,
+		Requests: a.requests, District: a.district, Registers: a.registers, Directory: a.directory,
 		Partners: a.partners, Handoffs: a.handoffs, Waits: a.waits,
 	}
 	list := func(box string) func(call, inboxQuery) (inbox.Items, error) {

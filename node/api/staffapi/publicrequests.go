@@ -4,7 +4,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/office/publicrequest"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
@@ -18,12 +18,12 @@ func RequestCalls(
 	directory *directory.Directory,
 	partners *partner.Register,
 	district *partnerintake.Register,
-	reports *report.Service,
+	registers *registers.Service,
 	requests *publicrequest.Service,
 	waits *tasklist.Index,
 ) Calls {
 	return func(a *API) {
-		calls := requestCalls{a, handoffs, directory, partners, district, reports, requests, waits}
+		calls := requestCalls{a, handoffs, directory, partners, district, registers, requests, waits}
 		calls.publicRequestRoutes()
 		calls.inboxRoutes()
 	}
@@ -35,7 +35,7 @@ type requestCalls struct {
 	directory *directory.Directory
 	partners  *partner.Register
 	district  *partnerintake.Register
-	reports   *report.Service
+	registers *registers.Service
 	requests  *publicrequest.Service
 	waits     *tasklist.Index
 }

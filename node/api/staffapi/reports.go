@@ -6,14 +6,15 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/office/importexport"
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/platform/access"
 )
 
 // ReportCalls returns the calls about the monthly report, staff and complaints.
-func ReportCalls(reports *report.Service, imports *importexport.Service) Calls {
+func ReportCalls(reports *report.Service, registers *registers.Service, imports *importexport.Service) Calls {
 	return func(a *API) {
-		calls := reportCalls{a, reports, imports}
+		calls := reportCalls{a, reports, registers, imports}
 		calls.reportRoutes()
 		calls.revisionRoutes()
 		calls.officeRoutes()
@@ -22,8 +23,9 @@ func ReportCalls(reports *report.Service, imports *importexport.Service) Calls {
 
 type reportCalls struct {
 	*API
-	reports *report.Service
-	imports *importexport.Service
+	reports   *report.Service
+	registers *registers.Service
+	imports   *importexport.Service
 }
 
 func (a reportCalls) reportRoutes() {

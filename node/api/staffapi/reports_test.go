@@ -9,18 +9,23 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/domaintest"
 	"serasi/node/office/importexport"
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
 )
 
+func reportBase(store *domaintest.Store, c *clock) feature.Base {
+	return feature.Base{
+		Guard: domain.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: c.now}},
+		Clock: c.now, Balai: "MGL", Zone: time.UTC,
+	}
+}
+
 func newReports(t testing.TB, store *domaintest.Store, c *clock) *report.Service {
 	t.Helper()
 	desk, err := report.New(report.Config{
-		Base: feature.Base{
-			Guard: domain.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: c.now}},
-			Clock: c.now, Balai: "MGL", Zone: time.UTC,
-		},
+		Base:     reportBase(store, c),
 		Spread:   importexport.WriteSheets,
 		Calendar: func(domain.Tx) (care.Calendar, error) { return care.DefaultCalendar(), nil },
 	})
@@ -94,7 +99,7 @@ func everyReportCall(w *world, do doer) {
 	do(w, "head", "PUT", one, `{"name":"Ibu Invensi","profession":"perawat","until":"2026-01-31"}`, 200, ifMatch(`"1"`))
 	w.do("head", "PUT", one, `{"name":"Ibu Invensi","profession":"perawat"}`, ifMatch(`"1"`)).want(409)
 	w.do("head", "POST", staff, `{"name":"Ibu Invensi","profession":"ratu"}`).want(422).fault("body.profession")
-	var c report.Complaint
+	var c registers.Complaint
 	do(w, "budi", "POST", complaints, `{"at":"`+w.clock.now().Format(time.RFC3339)+`","way":"langsung","topic":"layanan","words":"Menunggu lama."}`, 201).into(&c)
 	do(w, "head", "GET", complaints+"?open=yes", "", 200)
 	do(w, "head", "GET", complaints+"/"+c.ID, "", 200)

@@ -23,6 +23,7 @@ import (
 	"serasi/node/domain/domaintest"
 	"serasi/node/domain/referral"
 	"serasi/node/office/publicrequest"
+	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/idempotency"
@@ -163,6 +164,7 @@ func (w *world) addCaseworkCalls() {
 	training := w.newTraining()
 	workshop := w.newWorkshop()
 	reports := newReports(w.t, w.store, w.clock)
+	staffAndComplaints := registers.New(reportBase(w.store, w.clock))
 	w.requests = w.newRequests()
 	counter := w.newCounter()
 	w.conf.Imports = newImports(w.t, w)
@@ -183,8 +185,8 @@ func (w *world) addCaseworkCalls() {
 		staffapi.PartnerCalls(w.partners, district),
 		staffapi.LetterCalls(w.letters, proposals),
 		staffapi.MemberCalls(w.admin, w.admin, w.admin),
-		staffapi.ReportCalls(reports, w.conf.Imports),
-		staffapi.RequestCalls(w.handoffs, w.directory, w.partners, district, reports, w.requests, tasks),
+		staffapi.ReportCalls(reports, staffAndComplaints, w.conf.Imports),
+		staffapi.RequestCalls(w.handoffs, w.directory, w.partners, district, staffAndComplaints, w.requests, tasks),
 		staffapi.ImportCalls(w.conf.Imports),
 		staffapi.TrainingCalls(training),
 	}

@@ -8,7 +8,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/data/table"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/platform/access"
 )
 
@@ -139,8 +139,8 @@ func (e TicketEnd) check() (f domain.Checker) {
 	} else if e.To != "" {
 		f.Addf("to", "is only for somebody who is referred")
 	}
-	if e.Rating < 0 || e.Rating > report.BestRating {
-		f.Addf("rating", "must be a rating from 1 to %d", report.BestRating)
+	if e.Rating < 0 || e.Rating > registers.BestRating {
+		f.Addf("rating", "must be a rating from 1 to %d", registers.BestRating)
 	} else if e.Rating > 0 && e.State == Left {
 		f.Addf("rating", "is only for somebody who came to the desk")
 	}
@@ -171,7 +171,7 @@ func (svc *Service) End(ctx context.Context, by domain.Actor, id TicketID, e Tic
 		}
 		t.FollowUp = e.State == Left && !again && t.Urgency != domain.NotUrgent
 		if e.Rating > 0 {
-			if err := report.CountRating(tx, t.Day, e.Rating); err != nil {
+			if err := registers.CountRating(tx, t.Day, e.Rating); err != nil {
 				return err
 			}
 		}

@@ -11,7 +11,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 )
 
@@ -134,7 +134,7 @@ func (d *dryRun) loadExisting(tx domain.Tx, rows []ImportRow) error {
 	case OfPartners:
 		return noteKeys(d, tx, table.Partners, "", func(p partner.Partner) []string { return []string{foldKey(p.Name)} })
 	case OfStaff:
-		return noteKeys(d, tx, table.Staff, "", func(s report.Staff) []string { return []string{foldKey(s.Name)} })
+		return noteKeys(d, tx, table.Staff, "", func(s registers.Staff) []string { return []string{foldKey(s.Name)} })
 	case OfHouses:
 		return noteKeys(d, tx, table.Houses, "", bedKeys)
 	case OfPlans, OfDocuments, OfProgrammes:

@@ -8,7 +8,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 )
 
@@ -50,7 +50,7 @@ func (svc *Service) enterRow(tx domain.Tx, by domain.Actor, read *rowReader, r *
 		id, err = partner.Enter(tx, record.partner, svc.now())
 		r.Number, r.Made = record.partner.Name, []string{id, record.partner.Places.Receipt()}
 	case OfStaff:
-		id, err = report.EnterStaff(tx, record.staff, svc.now())
+		id, err = registers.EnterStaff(tx, record.staff, svc.now())
 		r.Number, r.Made = record.staff.Name, []string{id}
 	case OfHouses:
 		// The ID tells later rows of this import, and its undoing, that the house is their own.
@@ -95,7 +95,7 @@ func (svc *Service) withdrawRow(
 	case OfPartners:
 		err = partner.Withdraw(tx, domain.BalaiCode(r.Made[0]), cellAt(r.Made, 1), inUse)
 	case OfStaff:
-		err = report.WithdrawStaff(tx, r.Made[0])
+		err = registers.WithdrawStaff(tx, r.Made[0])
 	case OfHouses:
 		err = svc.cfg.Cases.WithdrawBeds(tx, r.Made)
 	case OfPlans:

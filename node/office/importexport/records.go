@@ -11,14 +11,14 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 )
 
 // An importedRecord is a row that is not a person. The kind of the import says which field is filled.
 type importedRecord struct {
 	partner  partner.Partner
-	staff    report.NewStaff
+	staff    registers.NewStaff
 	house    care.House // with the beds of this row
 	goal     care.Goal
 	document domain.Document
@@ -79,7 +79,7 @@ func (r *rowReader) countOf(t Target) (n int) {
 }
 
 func (r *rowReader) readStaff() {
-	s := report.NewStaff{Name: r.textOf("name"), Post: r.textOf("post"), From: r.dayOf("from"), Until: r.dayOf("until")}
+	s := registers.NewStaff{Name: r.textOf("name"), Post: r.textOf("post"), From: r.dayOf("from"), Until: r.dayOf("until")}
 	inPost, _ := matchWords("profession", s.Post) // "Pekerja Sosial Ahli Muda"
 	s.Profession = r.codeOf("profession", cmp.Or(cellAt(inPost, 0), "lainnya"))
 	r.record.staff = s

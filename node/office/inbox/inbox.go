@@ -18,7 +18,7 @@ import (
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/referral"
 	"serasi/node/office/publicrequest"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
@@ -111,7 +111,7 @@ type Items struct {
 type Rooms struct {
 	Requests  *publicrequest.Service
 	District  *partnerintake.Register
-	Reports   *report.Service
+	Registers *registers.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
 	Handoffs  referral.Service

@@ -10,7 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/office/publicrequest"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
 	"serasi/node/referrals/directory"
 	"serasi/node/referrals/partnerintake"
@@ -210,13 +210,13 @@ func ofQuestion(q directory.HeardInquiry) Item {
 }
 
 func (r *reading) complaints(ctx context.Context) ([]Item, error) {
-	return whole(ofComplaint, func(cursor string) (domain.Page[report.Complaint], error) {
-		return r.Reports.Complaints(ctx, r.by, r.View == Waiting || r.View == Ongoing, cursor)
+	return whole(ofComplaint, func(cursor string) (domain.Page[registers.Complaint], error) {
+		return r.Registers.Complaints(ctx, r.by, r.View == Waiting || r.View == Ongoing, cursor)
 	})
 }
 
 // ofComplaint leaves out the words, which may be about a colleague: the audit trail names whoever opens them.
-func ofComplaint(c report.Complaint) Item {
+func ofComplaint(c registers.Complaint) Item {
 	it := Item{Type: "complaint", ID: c.ID, Door: Complaints, State: Ended, Way: c.Way, Topic: c.Topic, Closed: c.Answered}
 	it.Errand = tasklist.Errand{Number: c.ID, Path: "/pengaduan/" + c.ID, Since: c.At}
 	if c.Answered.IsZero() {

@@ -9,7 +9,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/referral"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/platform/access"
 )
 
@@ -228,7 +228,7 @@ func (s *Service) applyEnding(r *record, by domain.Actor, in RequestEnding, newC
 	switch {
 	case newComplaint:
 		r.Counted = true
-		if err := report.FileAnswered(r.tx, by.User, r.ID.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.cfg.Now()); err != nil {
+		if err := registers.FileAnswered(r.tx, by.User, r.ID.Number(), cmp.Or(r.Said.Topic, "lainnya"), r.At, s.cfg.Now()); err != nil {
 			return err
 		}
 	case in.Outcome == Spam:

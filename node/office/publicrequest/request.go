@@ -7,7 +7,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 )
 
 // ID names a request: 32 hex digits.
@@ -48,7 +48,7 @@ type Submission struct {
 }
 
 func (in Submission) check() (f domain.Checker) {
-	f.OneOfOrEmpty("topic", in.Topic, report.ComplaintTopics...)
+	f.OneOfOrEmpty("topic", in.Topic, registers.ComplaintTopics...)
 	f.OneOfOrEmpty("age", in.Age, Ages...)
 	f.Prose("need", in.Need, MaxNeed, true)
 	f.Text("place", in.Place, MaxLine)

@@ -12,8 +12,8 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/staffing"
+	"serasi/node/office/registers"
 	"serasi/node/office/renewal"
-	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/platform/expiry"
@@ -49,7 +49,7 @@ type balai struct {
 
 	// What a renewal adds to.
 	partner partner.Details
-	staff   report.NewStaff
+	staff   registers.NewStaff
 	letters letter.Settings
 }
 
@@ -123,8 +123,8 @@ var examples = map[expiry.Kind]struct {
 		b.putPartner()
 	}},
 	expiry.Certificate: {supervisor, false, func(b *balai, days int) {
-		b.staff.Certificates = append(b.staff.Certificates, report.Certificate{Name: "STR", Until: b.Base.Today().Plus(days)})
-		b.put(table.Staff, "P1", report.Staff{ID: "P1", NewStaff: b.staff})
+		b.staff.Certificates = append(b.staff.Certificates, registers.Certificate{Name: "STR", Until: b.Base.Today().Plus(days)})
+		b.put(table.Staff, "P1", registers.Staff{ID: "P1", NewStaff: b.staff})
 	}},
 	expiry.Assignment: {supervisor, true, func(b *balai, days int) {
 		house := care.House{ID: care.ID(fmt.Sprintf("%032d", 9)), Name: "Cempaka"}

@@ -10,7 +10,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/platform/access"
 	"serasi/node/platform/expiry"
 	"serasi/node/referrals/partner"
@@ -99,10 +99,10 @@ func renewsAgreement(next, old partner.Memo) bool {
 func outlasts[Day ~string](last, other Day) bool { return last == "" || last > other }
 
 func (r reader) certificates() (list []expiry.Expiry, _ error) {
-	staff, err := stored.Rows[report.Staff](r.tx, table.Staff, domain.NodeOwner)
+	staff, err := stored.Rows[registers.Staff](r.tx, table.Staff, domain.NodeOwner)
 	for _, s := range staff {
 		for i, c := range s.Certificates {
-			renews := func(next report.Certificate) bool {
+			renews := func(next registers.Certificate) bool {
 				isSame := next.Kind == c.Kind && strings.EqualFold(next.Name, c.Name)
 				return isSame && outlasts(next.Until, c.Until)
 			}

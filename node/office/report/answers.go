@@ -1,6 +1,9 @@
 package report
 
-import "serasi/node/platform/feature"
+import (
+	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
+)
 
 // Hooks implements feature.Feature.
 func (svc *Service) Hooks() feature.Hooks {
@@ -18,4 +21,9 @@ func (*Service) eventHandlers() feature.Answers {
 		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("deadlines are counted from the stored calendar"),
 		Retracted:       feature.Nothing[feature.Retracted]("a month is counted again when a row goes; a signed one is corrected"),
 	}
+}
+
+// tableHooks look after an erased person's figures.
+func (svc *Service) tableHooks() []feature.Keeper {
+	return []feature.Keeper{{Table: table.ErasedCounts, Erase: svc.keepCountsOf, Mend: svc.anonymiseEarlierErasures}}
 }

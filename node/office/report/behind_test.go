@@ -12,6 +12,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/referrals/partner"
 )
@@ -55,13 +56,13 @@ func full(t *testing.T) *world {
 			}),
 		)
 	})
-	_, err = w.desk.AddStaff(t.Context(), chief, report.NewStaff{
-		Name: "Ibu Invensi", Profession: "perawat", Certificates: []report.Certificate{{Kind: "profesi", Name: "STR", Until: "2026-06-30"}},
+	_, err = w.registers.AddStaff(t.Context(), chief, registers.NewStaff{
+		Name: "Ibu Invensi", Profession: "perawat", Certificates: []registers.Certificate{{Kind: "profesi", Name: "STR", Until: "2026-06-30"}},
 	})
 	w.must(err)
-	complaint, err := w.desk.Complain(t.Context(), worker, report.NewComplaint{At: w.now.Add(-5 * time.Hour), Way: "langsung", Topic: "layanan", Words: "Menunggu lama."})
+	complaint, err := w.registers.Complain(t.Context(), worker, registers.NewComplaint{At: w.now.Add(-5 * time.Hour), Way: "langsung", Topic: "layanan", Words: "Menunggu lama."})
 	w.must(err)
-	_, err = w.desk.AnswerComplaint(t.Context(), chief, complaint.ID, 1, "Loket kedua dibuka.")
+	_, err = w.registers.AnswerComplaint(t.Context(), chief, complaint.ID, 1, "Loket kedua dibuka.")
 	w.must(err)
 	return w
 }
@@ -169,64 +170,64 @@ func TestALongListHasEveryEntryOnce(t *testing.T) {
 func TestRegistersOfTheHouse(t *testing.T) {
 	w := newWorld(t)
 	desk := actor("f", domain.FrontDesk)
-	complaint := report.NewComplaint{At: w.now, Way: "telepon", Topic: "petugas", Words: "Tidak ramah."}
-	c, err := w.desk.Complain(t.Context(), desk, complaint)
+	complaint := registers.NewComplaint{At: w.now, Way: "telepon", Topic: "petugas", Words: "Tidak ramah."}
+	c, err := w.registers.Complain(t.Context(), desk, complaint)
 	w.must(err)
-	if _, err := w.desk.Complaints(t.Context(), desk, false, ""); !isKind(err, domain.Forbidden) {
+	if _, err := w.registers.Complaints(t.Context(), desk, false, ""); !isKind(err, domain.Forbidden) {
 		t.Errorf("the front desk reads the register of complaints: %v", err)
 	}
-	if _, err := w.desk.Complain(t.Context(), admin, complaint); !isKind(err, domain.Forbidden) {
+	if _, err := w.registers.Complain(t.Context(), admin, complaint); !isKind(err, domain.Forbidden) {
 		t.Errorf("the admin IT takes complaints: %v", err)
 	}
 	w.now = w.now.Add(26 * time.Hour)
-	c, err = w.desk.AnswerComplaint(t.Context(), chief, c.ID, c.Version, "Sudah ditegur.")
+	c, err = w.registers.AnswerComplaint(t.Context(), chief, c.ID, c.Version, "Sudah ditegur.")
 	w.must(err)
 	w.now = w.now.Add(time.Hour)
-	if c, err = w.desk.AnswerComplaint(t.Context(), chief, c.ID, c.Version, "Sudah ditegur, pelapor dihubungi."); err != nil || c.Hours() != 26 {
+	if c, err = w.registers.AnswerComplaint(t.Context(), chief, c.ID, c.Version, "Sudah ditegur, pelapor dihubungi."); err != nil || c.Hours() != 26 {
 		t.Errorf("a mended answer took %v hours: %v", c.Hours(), err)
 	}
-	if _, err := w.desk.AnswerComplaint(t.Context(), chief, c.ID, 1, "lain"); !isKind(err, domain.Conflict) {
+	if _, err := w.registers.AnswerComplaint(t.Context(), chief, c.ID, 1, "lain"); !isKind(err, domain.Conflict) {
 		t.Errorf("a stale answer: %v", err)
 	}
-	if open, err := w.desk.Complaints(t.Context(), head, true, ""); err != nil || len(open.Items) != 0 {
+	if open, err := w.registers.Complaints(t.Context(), head, true, ""); err != nil || len(open.Items) != 0 {
 		t.Errorf("open complaints: %+v, %v", open, err)
 	}
 	w.at("2027-01-02 08:00")
-	if c, err := w.desk.Complain(t.Context(), desk, complaint); err != nil || c.ID != "2027-00001" {
+	if c, err := w.registers.Complain(t.Context(), desk, complaint); err != nil || c.ID != "2027-00001" {
 		t.Errorf("the first of a new year is %s, %v", c.ID, err)
 	}
 
-	person := report.NewStaff{Name: "Bapak Invensi", Profession: "pekerja sosial", From: "2026-01-01", Certificates: []report.Certificate{
+	person := registers.NewStaff{Name: "Bapak Invensi", Profession: "pekerja sosial", From: "2026-01-01", Certificates: []registers.Certificate{
 		{Kind: "kompetensi", Name: "Peksos ahli", Until: "2026-03-15"}, {Kind: "bimtek", Name: "ATENSI"},
 	}}
-	s, err := w.desk.AddStaff(t.Context(), chief, person)
+	s, err := w.registers.AddStaff(t.Context(), chief, person)
 	w.must(err)
 	w.figure("2026-02", "staff.certified", 1)
 	w.figure("2026-03", "staff.certified", 0) // a course alone does not make up for it
 	person.Until = "2026-04-10"
-	if _, err = w.desk.ChangeStaff(t.Context(), chief, s.ID, s.Version, person); err != nil {
+	if _, err = w.registers.ChangeStaff(t.Context(), chief, s.ID, s.Version, person); err != nil {
 		t.Fatal(err)
 	}
 	w.figure("2026-03", "staff", 1)
 	w.figure("2026-04", "staff", 0)
-	if _, err := w.desk.ChangeStaff(t.Context(), chief, s.ID, s.Version, person); !isKind(err, domain.Conflict) {
+	if _, err := w.registers.ChangeStaff(t.Context(), chief, s.ID, s.Version, person); !isKind(err, domain.Conflict) {
 		t.Errorf("a stale edit: %v", err)
 	}
-	here, err := w.desk.Staff(t.Context(), auditor, false)
+	here, err := w.registers.Staff(t.Context(), auditor, false)
 	w.must(err)
-	all, err := w.desk.Staff(t.Context(), auditor, true)
+	all, err := w.registers.Staff(t.Context(), auditor, true)
 	w.must(err)
 	if len(here) != 0 || len(all) != 1 {
 		t.Errorf("%d work here, %d ever did", len(here), len(all))
 	}
-	if _, err := w.desk.Staff(t.Context(), worker, false); !isKind(err, domain.Forbidden) {
+	if _, err := w.registers.Staff(t.Context(), worker, false); !isKind(err, domain.Forbidden) {
 		t.Errorf("a worker reads the register of staff: %v", err)
 	}
-	for name, bad := range map[string]report.NewStaff{
+	for name, bad := range map[string]registers.NewStaff{
 		"no name": {Profession: "perawat"}, "no such profession": {Name: "X", Profession: "raja"},
 		"left before she came": {Name: "X", Profession: "perawat", From: "2026-02-01", Until: "2026-01-01"},
 	} {
-		if _, err := w.desk.AddStaff(t.Context(), chief, bad); !isKind(err, domain.Invalid) {
+		if _, err := w.registers.AddStaff(t.Context(), chief, bad); !isKind(err, domain.Invalid) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

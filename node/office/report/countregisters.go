@@ -2,6 +2,7 @@ package report
 
 import (
 	"serasi/node/domain"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 )
 
@@ -56,7 +57,7 @@ func (p period) partners(t tallies, list []partner.Partner) {
 	}
 }
 
-func (p period) staff(t tallies, list []Staff) {
+func (p period) staff(t tallies, list []registers.Staff) {
 	t.begin(len(list) > 0, "staff", "staff.certified")
 	last := p.lastDay()
 	for _, one := range list {
@@ -71,7 +72,7 @@ func (p period) staff(t tallies, list []Staff) {
 	}
 }
 
-func (p period) complaints(t tallies, list []Complaint) {
+func (p period) complaints(t tallies, list []registers.Complaint) {
 	t.begin(len(list) > 0, "complaints", "complaints.answered")
 	for _, one := range list {
 		thing := Thing{Kind: "complaint", ID: one.ID, Day: domain.DayOf(one.At.In(p.zone))}

@@ -3,10 +3,6 @@
 // shown beside it, and can be signed as a correction. A quarter and a year are counted and signed in the same way.
 // ownwork.go decides which rows of a case count at this balai, and history.go which steps happened to the person.
 //
-// Two registers that belong to no case live here, because the month counts them:
-// who works at the balai with their certificates, and complaints with their
-// answers.
-//
 // Each case is read once into a digest, which says in which figures and months it
 // counts, and again when one of its rows is written. Digests and counted months
 // live in memory. A start takes the digests from package memindex.

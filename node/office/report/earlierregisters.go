@@ -9,6 +9,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 )
 
@@ -64,13 +65,13 @@ func (p period) partnersThen(today []partner.Partner, earlier registerhistory.Ea
 }
 
 // staffThen keeps somebody who was entered later if they have a first day, which then decides.
-func staffThen(today []Staff, earlier registerhistory.Earlier) (then []Staff) {
+func staffThen(today []registers.Staff, earlier registerhistory.Earlier) (then []registers.Staff) {
 	for _, one := range today {
 		switch was, hasChanged := earlier[table.Staff][one.ID]; {
 		case was != nil:
 			one.Certificates = nil
 			for _, c := range was.Certificates {
-				one.Certificates = append(one.Certificates, Certificate{Kind: c.Kind, Until: c.Until})
+				one.Certificates = append(one.Certificates, registers.Certificate{Kind: c.Kind, Until: c.Until})
 			}
 		case hasChanged && one.From == "":
 			continue

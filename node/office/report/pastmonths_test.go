@@ -13,6 +13,7 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/revocation"
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/platform/feature"
 	"serasi/node/referrals/partner"
@@ -45,7 +46,7 @@ func TestALaterChangeOfARegisterLeavesEarlierMonths(t *testing.T) {
 	w.serve(w.open("P", "1960", domain.Intake{}))
 	house, err := w.cases.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Melati", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
 	w.must(err)
-	nurse, err := w.desk.AddStaff(t.Context(), head, report.NewStaff{Name: "Rina Rekaan", Profession: "perawat"})
+	nurse, err := w.registers.AddStaff(t.Context(), head, registers.NewStaff{Name: "Rina Rekaan", Profession: "perawat"})
 	w.must(err)
 	w.at("2026-03-01 00:10")
 	before := []report.Report{w.signAsCounted("2026-01"), w.get("2026-02")}
@@ -55,8 +56,8 @@ func TestALaterChangeOfARegisterLeavesEarlierMonths(t *testing.T) {
 	w.must(err)
 	_, err = w.cases.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Mawar", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
 	w.must(err)
-	nurse.Certificates = []report.Certificate{{Kind: "profesi", Name: "Ners"}}
-	_, err = w.desk.ChangeStaff(t.Context(), head, nurse.ID, nurse.Version, nurse.NewStaff)
+	nurse.Certificates = []registers.Certificate{{Kind: "profesi", Name: "Ners"}}
+	_, err = w.registers.ChangeStaff(t.Context(), head, nurse.ID, nurse.Version, nurse.NewStaff)
 	w.must(err)
 	w.put(func(tx domain.Tx) error {
 		_, err := partner.Enter(tx, partner.Partner{Details: partner.Details{Name: "LKS Baru", Kind: "lks", Grade: "A"}}, w.now)

@@ -14,6 +14,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 )
 
@@ -54,9 +55,9 @@ type dataset struct {
 	houses   []care.House
 	partners []partner.Partner
 	breaches []privacy.Breach
-	staff    []Staff
+	staff    []registers.Staff
 
-	complaints []Complaint
+	complaints []registers.Complaint
 	referrals  map[string][]partner.ReferralTimes // by the code of their figure
 }
 
@@ -73,21 +74,21 @@ func readRegisters(tx domain.Tx) (s dataset, err error) {
 	if s.breaches, err = stored.Rows[privacy.Breach](tx, table.Incidents, domain.NodeOwner); err != nil {
 		return s, err
 	}
-	if s.staff, err = stored.Rows[Staff](tx, table.Staff, domain.NodeOwner); err != nil {
+	if s.staff, err = stored.Rows[registers.Staff](tx, table.Staff, domain.NodeOwner); err != nil {
 		return s, err
 	}
-	s.complaints, err = stored.Rows[Complaint](tx, table.Complaints, domain.NodeOwner)
+	s.complaints, err = stored.Rows[registers.Complaint](tx, table.Complaints, domain.NodeOwner)
 	return s, err
 }
 
 // sum counts a month. What is not counted takes what was entered by hand.
 func (s *session) sum(month Month) (sum, error) {
 	if s.registers == nil {
-		registers, err := readRegisters(s.tx)
+		read, err := readRegisters(s.tx)
 		if err != nil {
 			return sum{}, err
 		}
-		s.registers = &registers
+		s.registers = &read
 	}
 	whole := s.period(month)
 	began, err := s.beganAfter(whole)

@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/referral"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 )
 
@@ -46,11 +47,11 @@ func nameOf(tx domain.Tx, one Thing) (name string, err error) {
 		err = get(table.Partners, &p)
 		name = strings.TrimSpace(p.Name + " " + part)
 	case "staff":
-		var s Staff
+		var s registers.Staff
 		err = get(table.Staff, &s)
 		name = s.Name
 	case "complaint":
-		var c Complaint
+		var c registers.Complaint
 		err = get(table.Complaints, &c)
 		name = strings.TrimSpace(c.ID + " " + c.Topic)
 	case "trip":
@@ -67,4 +68,23 @@ func nameOf(tx domain.Tx, one Thing) (name string, err error) {
 		name = string(h.From + " → " + h.To)
 	}
 	return name, err
+}
+
+// A Thing is anything other than a case that a figure counts. It names nobody; what it is called is
+// looked up when the list is read.
+type Thing struct {
+	Kind  string     `json:"kind" doc:"bed, partner, agreement, staff, complaint, breach or handoff"`
+	ID    string     `json:"id"`
+	Name  string     `json:"name,omitempty"`
+	Day   domain.Day `json:"day,omitempty" doc:"The day it counts for, or until which it holds"`
+	Taken bool       `json:"taken,omitempty" doc:"Of a bed: somebody has it"`
+	Value *float64   `json:"value,omitempty" doc:"What it adds to a median: hours"`
+}
+
+// A Counted is a case behind a figure, with what it adds to a median or a
+// percentage.
+type Counted struct {
+	domain.Card
+	Value *float64 `json:"value,omitempty" doc:"Hours to respond, working days of an assessment, or points of social functioning gained"`
+	Late  bool     `json:"late,omitempty" doc:"The assessment was not completed by its deadline"`
 }

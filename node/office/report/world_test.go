@@ -18,6 +18,7 @@ import (
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/platform/access"
 	"serasi/node/platform/feature"
@@ -53,13 +54,14 @@ func repeat(letter string) string {
 // and a clock that the test sets.
 type world struct {
 	testing.TB
-	db       *store.DB
-	dir, key string
-	cases    *caseload.Cases
-	desk     *report.Service
-	now      time.Time
-	zone     *time.Location
-	ids      int
+	db        *store.DB
+	dir, key  string
+	cases     *caseload.Cases
+	desk      *report.Service
+	registers *registers.Service
+	now       time.Time
+	zone      *time.Location
+	ids       int
 }
 
 func newWorld(t testing.TB) *world {
@@ -96,6 +98,7 @@ func (w *world) start() {
 	})
 	w.must(err)
 	w.desk = w.newService(w.db)
+	w.registers = registers.New(w.cases.Base())
 }
 
 // newService returns use cases that have counted nothing yet.

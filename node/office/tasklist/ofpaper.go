@@ -9,7 +9,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/referral"
 	"serasi/node/office/importexport"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/directory"
 )
 
@@ -125,7 +125,7 @@ func ofEcho(q Echo, c *domain.Case, staff Staff) []Wait {
 }
 
 // ofComplaint returns for whom a complaint waits.
-func ofComplaint(c report.Complaint, staff Staff) []Wait {
+func ofComplaint(c registers.Complaint, staff Staff) []Wait {
 	if !c.Answered.IsZero() {
 		return nil
 	}

@@ -21,7 +21,7 @@ import (
 	"serasi/node/domain/referral"
 	"serasi/node/domain/staffing"
 	"serasi/node/office/importexport"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
@@ -213,7 +213,7 @@ func TestNobodyWaitsUnseen(t *testing.T) {
 		"answer to a question": func(b *balai) {
 			b.put(table.InquiryIndex, "", "x", tasklist.Echo{Case: "c1", By: user(domain.Worker), Unread: []domain.BalaiCode{"GWA"}})
 		},
-		"complaint":       func(b *balai) { b.put(table.Complaints, "", "x", report.Complaint{ID: "x"}) },
+		"complaint":       func(b *balai) { b.put(table.Complaints, "", "x", registers.Complaint{ID: "x"}) },
 		"privacy request": func(b *balai) { b.put(table.Requests, "c1", "x", privacy.SubjectRequest{ID: "x"}) },
 		"emergency": func(b *balai) {
 			b.put(table.BreakGlass, "c1", "x", access.Glass{ID: "x", User: user(domain.Worker)})

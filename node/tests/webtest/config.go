@@ -10,6 +10,7 @@ import (
 	"serasi/node/office/frontdesk"
 	"serasi/node/office/importexport"
 	"serasi/node/office/publicrequest"
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
@@ -60,6 +61,7 @@ type Config struct {
 	Proposals *programme.Service
 	Lists     *caselist.Service
 	Reports   *report.Service
+	Registers *registers.Service
 	Console   healthparts.Console
 }
 
@@ -83,7 +85,7 @@ func (c Config) Site() (*web.Site, error) {
 			Partners:   c.Partners,
 			Letters:    c.Letters,
 			Programmes: c.Proposals,
-			Reports:    c.Reports,
+			Registers:  c.Registers,
 		}),
 		familyui.Pages(familyui.Deps{Cases: c.Cases, Care: c.Care, Accounts: c.People, Partners: c.Partners, Requests: c.Requests}),
 		careui.Pages(careui.Deps{
@@ -142,7 +144,7 @@ func (c Config) Site() (*web.Site, error) {
 			Partners:  c.Partners,
 			Intake:    c.District,
 			Requests:  c.Requests,
-			Reports:   c.Reports,
+			Registers: c.Registers,
 		}),
 		letterui.Pages(letterui.Deps{
 			Cases:      c.Cases,
@@ -154,7 +156,7 @@ func (c Config) Site() (*web.Site, error) {
 			Letters:    c.Letters,
 			Programmes: c.Proposals,
 		}),
-		reportui.Pages(reportui.Deps{Accounts: c.People, Reports: c.Reports}),
+		reportui.Pages(reportui.Deps{Accounts: c.People, Reports: c.Reports, Registers: c.Registers}),
 		importexportui.Pages(importexportui.Deps{Cases: c.Cases, Privacy: c.Privacy, Imports: c.Imports}),
 		workshopui.Pages(workshopui.Deps{Cases: c.Cases, Care: c.Care, Directory: c.Directory, Workshop: c.Workshop}),
 		tasklistui.Pages(tasklistui.Deps{
@@ -163,7 +165,7 @@ func (c Config) Site() (*web.Site, error) {
 			Tasks:     c.Tasks,
 			Directory: c.Directory,
 			Letters:   c.Letters,
-			Reports:   c.Reports,
+			Registers: c.Registers,
 			Admin:     c.Console,
 		}),
 		helpui.Pages(helpui.Deps{Intake: c.District, Letters: c.Letters}),

@@ -23,6 +23,7 @@ import (
 	"serasi/node/office/frontdesk"
 	"serasi/node/office/importexport"
 	"serasi/node/office/publicrequest"
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/office/tasklist"
 	"serasi/node/referrals/directory"
@@ -108,6 +109,7 @@ type Services struct {
 	Letters   *letter.Service
 	Lists     *caselist.Service
 	Reports   *report.Service
+	Registers *registers.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
 }
@@ -122,6 +124,7 @@ func NewServices(t *testing.T) *Services {
 		Cases: r.Cases,
 		Tasks: r.Waits,
 	})
+	r.Registers = registers.New(r.Base)
 	var err error
 	r.Reports, err = report.New(report.Config{
 		Base:     r.Base,

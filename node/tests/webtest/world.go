@@ -74,6 +74,7 @@ func New(t *testing.T, change ...func(*Config)) *World {
 		Care:      w.Cases.Care(),
 		Letters:   w.Letters,
 		Reports:   w.Reports,
+		Registers: w.Registers,
 		Lists:     w.Lists,
 		Requests:  w.newRequests(),
 		Directory: w.Directory,

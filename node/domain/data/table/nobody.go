@@ -10,7 +10,7 @@ var (
 	Notices  = ofNobody("notices", "access.Notice", holds(Colleagues), personal, revokesNothing) // UserID and the notice's own
 	Seconds  = ofNobody("seconds", "access.Second", holds(Colleagues), revokesNothing)           // acts that need a second person
 	Audit    = ofNobody("audit", "access.storedLine", holds(Colleagues), revokesNothing)         // 16 hex digits, counting up from 1
-	Staff    = ofNobody("staff", "report.Staff", holds(Colleagues), revokesNothing)              // who works here, with certificates
+	Staff    = ofNobody("staff", "registers.Staff", holds(Colleagues), revokesNothing)           // who works here, with certificates
 
 	Acknowledgements = ofNobody("acknowledgements", "tasklist.acknowledgements", holds(Colleagues), personal, revokesNothing) // UserID
 

@@ -10,8 +10,8 @@ var (
 	PartnerReferrals = ofSomebody("partner referrals", "partnerintake.ReferralFile", Own, 90, withFiles, revokesNothing)
 	TripPeople       = ofSomebody("trip people", "outreach.personRow", Own, 90, revokesNothing) // number on the list; one key a trip
 	ImportRows       = ofSomebody("import rows", "importexport.ImportRow, []byte", Own, 30, revokesNothing)
-	Complaints       = ofSomebody("complaints", "report.Complaint", Node, forGood, revokesNothing) // year and serial
-	Replays          = ofSomebody("replays", "idempotency.Outcome", Node, 1, revokesNothing)       // answers kept for an Idempotency-Key
+	Complaints       = ofSomebody("complaints", "registers.Complaint", Node, forGood, revokesNothing) // year and serial
+	Replays          = ofSomebody("replays", "idempotency.Outcome", Node, 1, revokesNothing)          // answers kept for an Idempotency-Key
 
 	// CourierBodies lie under the key of what they are about, and go with it.
 	CourierBodies = declare(Table{Name: "courier bodies", Row: "any", Owner: Varies, Holds: Somebody}, revokesNothing)

@@ -169,7 +169,7 @@ func (v *visit) showAssign(form *ui.Form) error {
 	}
 	form.SetVersion(f.Case.Version)
 	ui.Fill(form, f.Case, "lead", "unit")
-	leads, err := reportparts.LeadOptions(v.Visit, v.reports, f)
+	leads, err := reportparts.LeadOptions(v.Visit, v.registers, f)
 	return v.Present(err, ui.PageProps{Title: v.T("casefile.assign"), Form: form}, assignBody(v, form, leads))
 }
 

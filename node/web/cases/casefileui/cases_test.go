@@ -13,7 +13,7 @@ import (
 
 	"serasi/node/domain"
 	"serasi/node/domain/domaintest"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/tests/webtest"
 )
 
@@ -43,11 +43,11 @@ func TestACaseOnItsPage(t *testing.T) {
 			w.Ask(link[1])
 		}
 	}
-	_, err := w.Reports.AddStaff(t.Context(), webtest.Head, report.NewStaff{
+	_, err := w.Registers.AddStaff(t.Context(), webtest.Head, registers.NewStaff{
 		Name:         "Ani",
 		Profession:   "pekerja sosial",
 		Account:      webtest.Ani.User,
-		Certificates: []report.Certificate{{Kind: "kompetensi", Name: "Pendamping Rehabilitasi Sosial"}},
+		Certificates: []registers.Certificate{{Kind: "kompetensi", Name: "Pendamping Rehabilitasi Sosial"}},
 	})
 	w.OK(err)
 	w.Become(webtest.Supervisor)

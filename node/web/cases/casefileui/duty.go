@@ -83,7 +83,7 @@ func (v *visit) showWorker(f *ui.Form) error {
 	}
 	e := page.Items[i]
 	v.Subject = i18n.Dotted(e.Name, e.Number)
-	leads, err := reportparts.WorkerOptions(v.Visit, v.reports)
+	leads, err := reportparts.WorkerOptions(v.Visit, v.registers)
 	return v.Present(err, ui.PageProps{Title: v.T("casefile.assign"), Form: f}, workerBody(v, f, e, leads))
 }
 

@@ -5,7 +5,7 @@ package casefileui
 import (
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
 	"serasi/node/platform/access"
 	"serasi/node/referrals/directory"
@@ -26,7 +26,7 @@ type visit struct {
 	partners  *partner.Register
 	letters   *letter.Service
 	proposals *programme.Service
-	reports   *report.Service
+	registers *registers.Service
 }
 
 type router = web.Router[*visit]
@@ -42,7 +42,7 @@ type Deps struct {
 	Partners   *partner.Register
 	Letters    *letter.Service
 	Programmes *programme.Service
-	Reports    *report.Service
+	Registers  *registers.Service
 }
 
 // Pages returns the pages of this package.
@@ -59,7 +59,7 @@ func Pages(d Deps) web.Section {
 			partners:  d.Partners,
 			letters:   d.Letters,
 			proposals: d.Programmes,
-			reports:   d.Reports,
+			registers: d.Registers,
 		}
 	})
 	caseRoutes(r)

@@ -87,7 +87,7 @@ func (v *visit) showForm(f *ui.Form) error {
 func (v *visit) optionsFor(action string) ([]ui.Option, error) {
 	switch action {
 	case batch.Assign:
-		workers, err := reportparts.LeadOptions(v.Visit, v.reports, web.CaseFile{Colleagues: v.Colleagues()})
+		workers, err := reportparts.LeadOptions(v.Visit, v.registers, web.CaseFile{Colleagues: v.Colleagues()})
 		if err != nil {
 			return nil, err
 		}

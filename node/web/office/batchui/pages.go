@@ -6,7 +6,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/office/batch"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/programme"
 	"serasi/node/web"
@@ -25,7 +25,7 @@ type visit struct {
 	partners  *partner.Register
 	proposals *programme.Service
 	workshop  *workshop.Service
-	reports   *report.Service
+	registers *registers.Service
 }
 
 // Deps are what these pages need.
@@ -35,7 +35,7 @@ type Deps struct {
 	Partners   *partner.Register
 	Programmes *programme.Service
 	Workshop   *workshop.Service
-	Reports    *report.Service
+	Registers  *registers.Service
 }
 
 // Pages returns the pages of this package.
@@ -49,7 +49,7 @@ func Pages(d Deps) web.Section {
 			partners:  d.Partners,
 			proposals: d.Programmes,
 			workshop:  d.Workshop,
-			reports:   d.Reports,
+			registers: d.Registers,
 		}
 	})
 	orOthers := []domain.Action{domain.Assign, domain.PrepareOffer, domain.WriteCase}

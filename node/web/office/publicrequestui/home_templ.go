@@ -13,7 +13,7 @@ import (
 	"cmp"
 
 	"serasi/node/office/publicrequest"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/directory"
 	"serasi/node/web/i18n"
 	"serasi/node/web/parts/format"
@@ -269,7 +269,7 @@ func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Picks(f, "topic", v.T("home.topic"), v.WordOptions("complaint.topic.", report.ComplaintTopics), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(f, "topic", v.T("home.topic"), v.WordOptions("complaint.topic.", registers.ComplaintTopics), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

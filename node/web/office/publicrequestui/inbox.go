@@ -74,7 +74,7 @@ func (v *visit) inboxPage() (err error) {
 		return v.TakeAway(v.district.Table(v.Ctx, v.By, partnerintake.Query{Filter: filter, Partner: b.Partner, Number: b.Text}, v.Lang))
 	}
 	rooms := inbox.Rooms{
-		Requests: v.requests, District: v.district, Reports: v.reports, Directory: v.directory,
+		Requests: v.requests, District: v.district, Registers: v.registers, Directory: v.directory,
 		Partners: v.partners, Handoffs: v.handoffs, Waits: v.waits,
 	}
 	if b.Items, err = rooms.List(v.Ctx, v.By, b.Query); err != nil {

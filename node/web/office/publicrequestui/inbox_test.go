@@ -11,7 +11,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/staffing"
 	"serasi/node/office/publicrequest"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 	"serasi/node/referrals/partnerintake"
 	"serasi/node/tests/webtest"
@@ -33,7 +33,7 @@ func newFullInbox(t *testing.T) (w *webtest.World, register *partnerintake.Regis
 	}
 	_, err = asks.TakeDown(t.Context(), webtest.Head, publicrequest.Submission{Name: "Suparno", Need: "ingin ikut kursus"})
 	w.OK(err)
-	_, err = w.Reports.Complain(t.Context(), webtest.Head, report.NewComplaint{At: webtest.Noon, Way: "surat", Topic: "petugas", Words: "dibentak"})
+	_, err = w.Registers.Complain(t.Context(), webtest.Head, registers.NewComplaint{At: webtest.Noon, Way: "surat", Topic: "petugas", Words: "dibentak"})
 	w.OK(err)
 	return w, register
 }

@@ -5,7 +5,7 @@ import (
 	"serasi/node/cases/caseload"
 	"serasi/node/domain/referral"
 	"serasi/node/office/publicrequest"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
 	"serasi/node/referrals/directory"
 	"serasi/node/referrals/partner"
@@ -23,7 +23,7 @@ type visit struct {
 	partners  *partner.Register
 	district  *partnerintake.Register
 	requests  *publicrequest.Service
-	reports   *report.Service
+	registers *registers.Service
 }
 
 type router = web.Router[*visit]
@@ -37,7 +37,7 @@ type Deps struct {
 	Partners  *partner.Register
 	Intake    *partnerintake.Register
 	Requests  *publicrequest.Service
-	Reports   *report.Service
+	Registers *registers.Service
 }
 
 // Pages returns the pages of this package.
@@ -52,7 +52,7 @@ func Pages(d Deps) web.Section {
 			partners:  d.Partners,
 			district:  d.Intake,
 			requests:  d.Requests,
-			reports:   d.Reports,
+			registers: d.Registers,
 		}
 	})
 	inboxRoutes(r)

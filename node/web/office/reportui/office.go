@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"serasi/node/domain"
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/web"
 	"serasi/node/web/i18n"
@@ -32,19 +33,19 @@ func officeRoutes(r router) {
 
 func (v *visit) staffPage() error {
 	gone := v.Query("keluar") != ""
-	all, err := v.reports.Staff(v.Ctx, v.By, gone)
+	all, err := v.registers.Staff(v.Ctx, v.By, gone)
 	if err != nil {
 		return err
 	}
-	page, rest := parts.PageOf(v.Visit, all, func(s report.Staff) string { return s.ID })
+	page, rest := parts.PageOf(v.Visit, all, func(s registers.Staff) string { return s.ID })
 	return v.Show(ui.PageProps{Title: v.T("staff.title"), OwnHead: true}, staffBody(v, page, rest))
 }
 
-func staffOf(f *ui.Form) report.NewStaff {
-	s := ui.Read[report.NewStaff](f)
+func staffOf(f *ui.Form) registers.NewStaff {
+	s := ui.Read[registers.NewStaff](f)
 	// A row in which only the kind was chosen is empty.
-	s.Certificates = slices.DeleteFunc(s.Certificates, func(c report.Certificate) bool {
-		return c == report.Certificate{Kind: c.Kind}
+	s.Certificates = slices.DeleteFunc(s.Certificates, func(c registers.Certificate) bool {
+		return c == registers.Certificate{Kind: c.Kind}
 	})
 	return s
 }
@@ -58,12 +59,12 @@ func (v *visit) newStaffPage() error { return v.staffForm(v.DraftForm("pegawai",
 
 func (v *visit) addStaff() error {
 	f := v.DraftForm("pegawai", "")
-	s, err := v.reports.AddStaff(v.Ctx, v.By, staffOf(f))
+	s, err := v.registers.AddStaff(v.Ctx, v.By, staffOf(f))
 	return v.Finish(f, err, v.staffForm, "/pegawai", v.T("staff.saved", "name", s.Name))
 }
 
 func (v *visit) oneOfStaffPage() error {
-	s, err := v.reports.OneOfStaff(v.Ctx, v.By, v.Part("pegawai"))
+	s, err := v.registers.OneOfStaff(v.Ctx, v.By, v.Part("pegawai"))
 	if err != nil {
 		return err
 	}
@@ -75,7 +76,7 @@ func (v *visit) oneOfStaffPage() error {
 
 func (v *visit) changeStaff() error {
 	f := v.Form()
-	s, err := v.reports.ChangeStaff(v.Ctx, v.By, v.Part("pegawai"), v.Version(), staffOf(f))
+	s, err := v.registers.ChangeStaff(v.Ctx, v.By, v.Part("pegawai"), v.Version(), staffOf(f))
 	return v.Finish(f, err, v.staffForm, "/pegawai", v.T("staff.saved", "name", s.Name))
 }
 
@@ -99,9 +100,9 @@ func (v *visit) momentOf(day domain.Day) time.Time {
 
 func (v *visit) complain() error {
 	f := v.DraftForm("pengaduan", "")
-	in := ui.Read[report.NewComplaint](f)
+	in := ui.Read[registers.NewComplaint](f)
 	in.At = v.momentOf(domain.Day(f.Date("day")))
-	c, err := v.reports.Complain(v.Ctx, v.By, in)
+	c, err := v.registers.Complain(v.Ctx, v.By, in)
 	f.Called("at", v.T("complaint.day"))
 	if err != nil {
 		return v.ShowFaults(f, err, v.complaintForm)
@@ -114,7 +115,7 @@ func (v *visit) complain() error {
 }
 
 func (v *visit) showComplaint(f *ui.Form) error {
-	c, err := v.reports.Complaint(v.Ctx, v.By, v.Part("aduan"))
+	c, err := v.registers.Complaint(v.Ctx, v.By, v.Part("aduan"))
 	if err != nil {
 		return err
 	}
@@ -126,11 +127,11 @@ func (v *visit) showComplaint(f *ui.Form) error {
 
 func (v *visit) answerComplaint() error {
 	f := v.Form()
-	_, err := v.reports.AnswerComplaint(v.Ctx, v.By, v.Part("aduan"), v.Version(), f.Trim("answer"))
+	_, err := v.registers.AnswerComplaint(v.Ctx, v.By, v.Part("aduan"), v.Version(), f.Trim("answer"))
 	return v.Finish(f, err, v.showComplaint, paths.Inbox, v.T("complaint.answered"))
 }
 
-func (v *visit) complaintFacts(c report.Complaint) []ui.Fact {
+func (v *visit) complaintFacts(c registers.Complaint) []ui.Fact {
 	var f parts.Facts
 	f.At(v.T("complaint.at"), c.At)
 	f.Add(v.T("complaint.way"), i18n.Code(v.Ctx, "complaint.way", c.Way))
@@ -196,6 +197,6 @@ func thingName(ctx context.Context, t report.Thing) string {
 }
 
 func (v *visit) staffState() (ui.Setting, error) {
-	all, err := v.reports.Staff(v.Ctx, v.By, false)
+	all, err := v.registers.Staff(v.Ctx, v.By, false)
 	return v.CountedSetting("settings.staff", len(all), ""), err
 }

@@ -11,7 +11,7 @@ import templruntime "github.com/a-h/templ/runtime"
 
 import (
 	"serasi/node/domain"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/web"
 	"serasi/node/web/parts"
 	"serasi/node/web/parts/format"
@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func staffBody(v *visit, page []report.Staff, rest parts.Rest) templ.Component {
+func staffBody(v *visit, page []registers.Staff, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -100,7 +100,7 @@ func staffBody(v *visit, page []report.Staff, rest parts.Rest) templ.Component {
 }
 
 //go:noinline
-func staffLine(v *visit, s report.Staff) templ.Component {
+func staffLine(v *visit, s registers.Staff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -220,7 +220,7 @@ func oneOfStaffBody(v *visit, f *ui.Form, colleagues []domain.Colleague) templ.C
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Select(f, "profession", v.T("staff.profession"), v.ListOptions("staff.profession.", report.Professions), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(f, "profession", v.T("staff.profession"), v.ListOptions("staff.profession.", registers.Professions), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -312,7 +312,7 @@ func oneOfStaffBody(v *visit, f *ui.Form, colleagues []domain.Colleague) templ.C
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.Select(f, at+"kind", v.T("staff.certificate.kind"), v.ListOptions("staff.certificate.kind.", report.CertificateKinds), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Select(f, at+"kind", v.T("staff.certificate.kind"), v.ListOptions("staff.certificate.kind.", registers.CertificateKinds), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -460,11 +460,11 @@ func newComplaintBody(v *visit, f *ui.Form) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Select(f, "way", v.T("complaint.way"), v.ListOptions("complaint.way.", report.ComplaintWays), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(f, "way", v.T("complaint.way"), v.ListOptions("complaint.way.", registers.ComplaintWays), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Select(f, "topic", v.T("complaint.topic"), v.ListOptions("complaint.topic.", report.ComplaintTopics), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Select(f, "topic", v.T("complaint.topic"), v.ListOptions("complaint.topic.", registers.ComplaintTopics), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -515,7 +515,7 @@ func newComplaintBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func complaintBody(v *visit, f *ui.Form, c report.Complaint) templ.Component {
+func complaintBody(v *visit, f *ui.Form, c registers.Complaint) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

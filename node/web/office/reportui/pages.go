@@ -2,6 +2,7 @@
 package reportui
 
 import (
+	"serasi/node/office/registers"
 	"serasi/node/office/report"
 	"serasi/node/platform/access"
 	"serasi/node/web"
@@ -10,22 +11,24 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	people  *access.Accounts
-	reports *report.Service
+	people    *access.Accounts
+	reports   *report.Service
+	registers *registers.Service
 }
 
 type router = web.Router[*visit]
 
 // Deps are what these pages need.
 type Deps struct {
-	Accounts *access.Accounts
-	Reports  *report.Service
+	Accounts  *access.Accounts
+	Reports   *report.Service
+	Registers *registers.Service
 }
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, people: d.Accounts, reports: d.Reports}
+		return &visit{Visit: v, people: d.Accounts, reports: d.Reports, registers: d.Registers}
 	})
 	reportRoutes(r)
 	return r.Section()

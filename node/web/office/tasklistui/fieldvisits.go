@@ -180,7 +180,7 @@ func (v *visit) addOverdueVisits(state *fieldState) error {
 	for _, x := range visits {
 		state.overdue = append(state.overdue, ui.Option{Value: x.ID, Label: i18n.Dotted(x.Holder, i18n.Time(v.Ctx, x.Since))})
 	}
-	state.workers, err = reportparts.WorkerOptions(v.Visit, v.reports)
+	state.workers, err = reportparts.WorkerOptions(v.Visit, v.registers)
 	return err
 }
 

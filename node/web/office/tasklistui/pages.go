@@ -5,7 +5,7 @@ import (
 	"serasi/node/care/fieldwork"
 	"serasi/node/cases/caseload"
 	"serasi/node/cases/letter"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/office/tasklist"
 	"serasi/node/referrals/directory"
 	"serasi/node/web"
@@ -20,7 +20,7 @@ type visit struct {
 	waits     *tasklist.Index
 	directory *directory.Directory
 	letters   *letter.Service
-	reports   *report.Service
+	registers *registers.Service
 	field     *fieldwork.Service // nil on a site without field work
 	console   healthparts.Console
 }
@@ -34,7 +34,7 @@ type Deps struct {
 	Tasks     *tasklist.Index
 	Directory *directory.Directory
 	Letters   *letter.Service
-	Reports   *report.Service
+	Registers *registers.Service
 	Fieldwork *fieldwork.Service // nil on a site without field work
 	Admin     healthparts.Console
 }
@@ -49,7 +49,7 @@ func Pages(d Deps) web.Section {
 			waits:     d.Tasks,
 			directory: d.Directory,
 			letters:   d.Letters,
-			reports:   d.Reports,
+			registers: d.Registers,
 			field:     d.Fieldwork,
 			console:   d.Admin,
 		}

@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"serasi/node/domain"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/web"
 	"serasi/node/web/parts/caseparts"
 	"serasi/node/web/parts/sliceutil"
@@ -14,14 +14,14 @@ import (
 )
 
 // certified names the valid certificates of somebody.
-func certified(v *web.Visit, s report.Staff) string {
-	names := sliceutil.Map(s.Valid(v.Today()), func(c report.Certificate) string { return c.Name })
+func certified(v *web.Visit, s registers.Staff) string {
+	names := sliceutil.Map(s.Valid(v.Today()), func(c registers.Certificate) string { return c.Name })
 	return cmp.Or(strings.Join(names, ", "), v.T("staff.uncertified"))
 }
 
 // WorkerOptions are those whom a case may be given to, of whom one must be chosen.
-func WorkerOptions(v *web.Visit, reports *report.Service) ([]ui.Option, error) {
-	leads, err := LeadOptions(v, reports, web.CaseFile{Colleagues: v.Colleagues()})
+func WorkerOptions(v *web.Visit, register *registers.Service) ([]ui.Option, error) {
+	leads, err := LeadOptions(v, register, web.CaseFile{Colleagues: v.Colleagues()})
 	if err == nil {
 		leads[0].Label = v.T("team.choose")
 	}
@@ -30,11 +30,11 @@ func WorkerOptions(v *web.Visit, reports *report.Service) ([]ui.Option, error) {
 
 // LeadOptions are those whom a case may be given to. Whoever may read the register of
 // staff sees their certificates.
-func LeadOptions(v *web.Visit, reports *report.Service, f web.CaseFile) ([]ui.Option, error) {
-	var staff []report.Staff
+func LeadOptions(v *web.Visit, register *registers.Service, f web.CaseFile) ([]ui.Option, error) {
+	var staff []registers.Staff
 	if v.May(domain.ReadReport) {
 		var err error
-		if staff, err = reports.Staff(v.Ctx, v.By, false); err != nil {
+		if staff, err = register.Staff(v.Ctx, v.By, false); err != nil {
 			return nil, err
 		}
 	}
@@ -44,7 +44,7 @@ func LeadOptions(v *web.Visit, reports *report.Service, f web.CaseFile) ([]ui.Op
 		if c.Unit != "" {
 			label += " (" + c.Unit + ")"
 		}
-		if i := slices.IndexFunc(staff, func(s report.Staff) bool { return s.Account == c.ID }); i >= 0 {
+		if i := slices.IndexFunc(staff, func(s registers.Staff) bool { return s.Account == c.ID }); i >= 0 {
 			label += ": " + certified(v, staff[i])
 		}
 		out = append(out, ui.Option{Value: string(c.ID), Label: label})

@@ -9,7 +9,7 @@ import (
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
-	"serasi/node/office/report"
+	"serasi/node/office/registers"
 	"serasi/node/referrals/partner"
 	"serasi/node/tests/webtest"
 )
@@ -63,12 +63,12 @@ func TestSavingAPageKeepsEveryRowOfItsList(t *testing.T) {
 	w := webtest.New(t)
 	w.SignIn()
 	w.Become(webtest.Head)
-	details, in := partner.Details{Name: "RSUD", Kind: "rumah sakit"}, report.NewStaff{Name: "Ani", Profession: "pekerja sosial"}
+	details, in := partner.Details{Name: "RSUD", Kind: "rumah sakit"}, registers.NewStaff{Name: "Ani", Profession: "pekerja sosial"}
 	choices := []string{"profession", in.Profession}
 	for i := range domain.MaxCodes {
 		n := strconv.Itoa(i)
 		details.Agreements = append(details.Agreements, partner.Memo{Number: n, From: "2025-01-01", Until: "2027-01-01"})
-		in.Certificates = append(in.Certificates, report.Certificate{Kind: "kompetensi", Name: n})
+		in.Certificates = append(in.Certificates, registers.Certificate{Kind: "kompetensi", Name: n})
 		choices = append(choices, "certificates."+n+".kind", "kompetensi")
 	}
 	p, err := w.Partners.Add(t.Context(), webtest.Head, details)
@@ -79,10 +79,10 @@ func TestSavingAPageKeepsEveryRowOfItsList(t *testing.T) {
 		t.Errorf("version %d has the agreements %v", saved.Version, saved.Agreements)
 	}
 
-	s, err := w.Reports.AddStaff(t.Context(), webtest.Head, in)
+	s, err := w.Registers.AddStaff(t.Context(), webtest.Head, in)
 	w.OK(err)
 	w.SaveUnchanged("/pegawai/"+s.ID, choices...)
-	s, err = w.Reports.OneOfStaff(t.Context(), webtest.Head, s.ID)
+	s, err = w.Registers.OneOfStaff(t.Context(), webtest.Head, s.ID)
 	if w.OK(err); s.Version != 2 || !slices.Equal(s.Certificates, in.Certificates) {
 		t.Errorf("version %d has the certificates %v", s.Version, s.Certificates)
 	}

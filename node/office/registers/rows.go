@@ -1,4 +1,4 @@
-package report
+package registers
 
 import (
 	"slices"
@@ -147,25 +147,6 @@ type Complaint struct {
 
 // Hours is how long the answer to c took.
 func (c Complaint) Hours() float64 { return domain.Since(c.Answered, c.At).Hours() }
-
-// A Thing is anything other than a case that a figure counts. It names nobody; what it is called is
-// looked up when the list is read.
-type Thing struct {
-	Kind  string     `json:"kind" doc:"bed, partner, agreement, staff, complaint, breach or handoff"`
-	ID    string     `json:"id"`
-	Name  string     `json:"name,omitempty"`
-	Day   domain.Day `json:"day,omitempty" doc:"The day it counts for, or until which it holds"`
-	Taken bool       `json:"taken,omitempty" doc:"Of a bed: somebody has it"`
-	Value *float64   `json:"value,omitempty" doc:"What it adds to a median: hours"`
-}
-
-// A Counted is a case behind a figure, with what it adds to a median or a
-// percentage.
-type Counted struct {
-	domain.Card
-	Value *float64 `json:"value,omitempty" doc:"Hours to respond, working days of an assessment, or points of social functioning gained"`
-	Late  bool     `json:"late,omitempty" doc:"The assessment was not completed by its deadline"`
-}
 
 // checkAnswer returns what is wrong with the answer to a complaint.
 func checkAnswer(words string) []domain.Fault {

@@ -1,4 +1,4 @@
-package report
+package registers
 
 import (
 	"serasi/node/domain"
@@ -22,10 +22,5 @@ func CountRating(tx domain.Tx, day domain.Day, rating int) error {
 	return care.CountInMonth(tx, day, rating, ratingsSum)
 }
 
-// satisfaction is the mean rating as a percentage of the best. Too few ratings leave the figure to be
-// typed, so that a single answer does not replace a survey on paper.
-func (t tallies) satisfaction(counts map[string]int) {
-	if n := counts[ratingsCount]; n >= few {
-		t["satisfaction"] = &tally{value: oneDecimal(100 * float64(counts[ratingsSum]) / float64(n*BestRating)), unlisted: true}
-	}
-}
+// RatingsIn returns how many ratings the counts of a month hold, and their sum.
+func RatingsIn(counts map[string]int) (n, sum int) { return counts[ratingsCount], counts[ratingsSum] }

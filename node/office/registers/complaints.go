@@ -1,4 +1,4 @@
-package report
+package registers
 
 import (
 	"context"
@@ -13,6 +13,9 @@ import (
 	"serasi/node/domain/data/table"
 	"serasi/node/platform/feature"
 )
+
+// pageSize is how many complaints one page holds.
+const pageSize = 25
 
 // Complain enters a complaint. Whoever may register people may enter one; reading the register
 // needs the right to read reports.
@@ -103,7 +106,7 @@ func FileAnswered(tx domain.Tx, by domain.UserID, number, topic string, came, an
 // erasedWords stand where a complaint had words of somebody who was erased.
 const erasedWords = "[…]"
 
-// tableHooks look after the words of complaints, whose number, topic and times stay, and after an erased person's figures.
+// tableHooks look after the words of complaints, whose number, topic and times stay.
 func (svc *Service) tableHooks() []feature.Keeper {
 	return []feature.Keeper{{
 		Table: table.Complaints,
@@ -124,9 +127,5 @@ func (svc *Service) tableHooks() []feature.Keeper {
 				return tx.Put(table.Complaints, domain.NodeOwner, r.ID, c)
 			})
 		},
-	}, {
-		Table: table.ErasedCounts,
-		Erase: svc.keepCountsOf,
-		Mend:  svc.anonymiseEarlierErasures,
 	}}
 }
