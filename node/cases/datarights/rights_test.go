@@ -121,7 +121,9 @@ func TestAStoredAnswerThatWasUntrueIsATaskAgain(t *testing.T) {
 	w, mgl, _, srk := newWorld(t)
 	answerAsBefore := func(b *balai, kinds ...string) {
 		for _, kind := range kinds {
-			b.put(table.Requests, kind, privacy.SubjectRequest{ID: kind, Case: b.id, Kind: kind, At: w.now, Due: w.now, Done: w.now, Answer: "sudah"})
+			b.put(table.Requests, kind, privacy.SubjectRequest{
+				ID: kind, Case: b.id, Kind: kind, At: w.now, Due: w.now, Done: w.now, Answer: "sudah",
+			})
 		}
 	}
 	answerAsBefore(srk, privacy.SubjectAsks...)

@@ -112,5 +112,6 @@ func (p *Service) settleDebts(tx domain.Tx, e Erasure) error {
 	if until := e.waitsUntil(); until.IsZero() || e.Confirmed.Before(until) {
 		return found.refusal()
 	}
-	return p.accounts.Tell(tx, access.Notice{Kind: access.NoticeUnsent, Number: e.Numbers[0], About: e.ID, By: found.creditorCodes()}, e.AskedBy, e.Second)
+	notice := access.Notice{Kind: access.NoticeUnsent, Number: e.Numbers[0], About: e.ID, By: found.creditorCodes()}
+	return p.accounts.Tell(tx, notice, e.AskedBy, e.Second)
 }

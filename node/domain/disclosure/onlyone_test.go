@@ -45,7 +45,10 @@ var ownAnswers = []struct {
 		regexp.MustCompile(`(Get|Each|All)\(table\.Limits|\(tx, table\.Limits`),
 		"tx.Get(table.Limits, id, id, &r)", "disclosure.Of or disclosure.MayLeave",
 		// They set, lift, repeat and move restrictions.
-		[]string{"platform/access/privacy.go", "platform/access/revocations.go", "cases/caseload/succession.go", "referrals/handoff/internal/packet/changes/restriction.go"},
+		[]string{
+			"cases/privacy/privacy.go", "cases/privacy/revocations.go", "cases/caseload/succession.go",
+			"referrals/handoff/internal/packet/changes/restriction.go",
+		},
 	},
 }
 

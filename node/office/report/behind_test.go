@@ -60,7 +60,9 @@ func full(t *testing.T) *world {
 		Name: "Ibu Invensi", Profession: "perawat", Certificates: []registers.Certificate{{Kind: "profesi", Name: "STR", Until: "2026-06-30"}},
 	})
 	w.must(err)
-	complaint, err := w.registers.Complain(t.Context(), worker, registers.NewComplaint{At: w.now.Add(-5 * time.Hour), Way: "langsung", Topic: "layanan", Words: "Menunggu lama."})
+	complaint, err := w.registers.Complain(t.Context(), worker, registers.NewComplaint{
+		At: w.now.Add(-5 * time.Hour), Way: "langsung", Topic: "layanan", Words: "Menunggu lama.",
+	})
 	w.must(err)
 	_, err = w.registers.AnswerComplaint(t.Context(), chief, complaint.ID, 1, "Loket kedua dibuka.")
 	w.must(err)
@@ -183,7 +185,8 @@ func TestRegistersOfTheHouse(t *testing.T) {
 	c, err = w.registers.AnswerComplaint(t.Context(), chief, c.ID, c.Version, "Sudah ditegur.")
 	w.must(err)
 	w.now = w.now.Add(time.Hour)
-	if c, err = w.registers.AnswerComplaint(t.Context(), chief, c.ID, c.Version, "Sudah ditegur, pelapor dihubungi."); err != nil || c.Hours() != 26 {
+	c, err = w.registers.AnswerComplaint(t.Context(), chief, c.ID, c.Version, "Sudah ditegur, pelapor dihubungi.")
+	if err != nil || c.Hours() != 26 {
 		t.Errorf("a mended answer took %v hours: %v", c.Hours(), err)
 	}
 	if _, err := w.registers.AnswerComplaint(t.Context(), chief, c.ID, 1, "lain"); !isKind(err, domain.Conflict) {
@@ -197,9 +200,10 @@ func TestRegistersOfTheHouse(t *testing.T) {
 		t.Errorf("the first of a new year is %s, %v", c.ID, err)
 	}
 
-	person := registers.NewStaff{Name: "Bapak Invensi", Profession: "pekerja sosial", From: "2026-01-01", Certificates: []registers.Certificate{
+	person := registers.NewStaff{Name: "Bapak Invensi", Profession: "pekerja sosial", From: "2026-01-01"}
+	person.Certificates = []registers.Certificate{
 		{Kind: "kompetensi", Name: "Peksos ahli", Until: "2026-03-15"}, {Kind: "bimtek", Name: "ATENSI"},
-	}}
+	}
 	s, err := w.registers.AddStaff(t.Context(), chief, person)
 	w.must(err)
 	w.figure("2026-02", "staff.certified", 1)

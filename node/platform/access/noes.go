@@ -53,7 +53,6 @@ func (a *Accounts) repeatInCase(tx domain.Tx, n revocation.Effect, cases CaseNoe
 	if err != nil {
 		return err
 	}
-	line := domain.Line{Via: "node", Case: c.ID, Outcome: domain.Done, Why: RepeatedWhy}
 	switch groups, _ := strconv.Atoi(n.Says); n.Table {
 	case table.Cases:
 		if len(c.Groups()) >= groups {
@@ -66,12 +65,13 @@ func (a *Accounts) repeatInCase(tx domain.Tx, n revocation.Effect, cases CaseNoe
 	case table.Consents:
 		return cases.RepeatWithdrawal(tx, c.ID, domain.ConsentID(n.ID))
 	case table.Teams:
-		line.Act, line.What = string(domain.Assign), "team"
-		err = leaveTeam(tx, domain.UserID(n.ID), c.ID, a.clock())
-	default:
-		return nil
+		if err := leaveTeam(tx, domain.UserID(n.ID), c.ID, a.clock()); err != nil {
+			return err
+		}
+		line := domain.Line{Via: "node", Case: c.ID, Act: string(domain.Assign), What: "team", Outcome: domain.Done, Why: RepeatedWhy}
+		return a.trail.Record(tx, line)
 	}
-	return errors.Join(err, a.trail.Record(tx, line))
+	return nil
 }
 
 // hideAgain puts a case into all groups, because a revocation says only in how many it was. During a transfer the

@@ -302,7 +302,8 @@ func TestABreachNamesThoseAffected(t *testing.T) {
 	yes, now := true, o.clock.now()
 	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, privacy.BreachPatch{Closed: &yes})
 	wants(t, "closed before anybody was told", err, domain.Invalid)
-	if i, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, privacy.BreachPatch{ToldAgency: &now, ToldPeople: &now, Closed: &yes}); err != nil || !i.Told() {
+	i, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, privacy.BreachPatch{ToldAgency: &now, ToldPeople: &now, Closed: &yes})
+	if err != nil || !i.Told() {
 		t.Fatalf("%+v, %v", i, err)
 	}
 	_, err = o.ChangeIncident(ctx, o.dpo, i.ID, 1, privacy.BreachPatch{Closed: &yes})
@@ -350,7 +351,9 @@ func TestABreachOfOneDocument(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	breach := privacy.NewBreach{Kinds: []string{"dokumen"}, How: "surat beredar di percakapan warga", Known: from, From: from, To: o.clock.now()}
+	breach := privacy.NewBreach{
+		Kinds: []string{"dokumen"}, How: "surat beredar di percakapan warga", Known: from, From: from, To: o.clock.now(),
+	}
 	affected := func(digest string) (cases []string) {
 		t.Helper()
 		breach.Digest = digest

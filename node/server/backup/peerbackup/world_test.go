@@ -116,7 +116,8 @@ func (old *balai) start() *balai {
 	b := &balai{world: old.world, code: old.code, cfg: old.cfg, key: old.key}
 	f, err := datadir.Open(b.cfg, nil)
 	b.must(err)
-	b.Service = New(f, b, func() (string, error) { return map[domain.BalaiCode]string{"MGL": b.recipient}[b.code], nil }, privacy.RevocationRules(b.repeatInStore))
+	recipient := func() (string, error) { return map[domain.BalaiCode]string{"MGL": b.recipient}[b.code], nil }
+	b.Service = New(f, b, recipient, privacy.RevocationRules(b.repeatInStore))
 	ctx, cancel := context.WithCancel(context.Background())
 	var running sync.WaitGroup
 	b.stop = sync.OnceFunc(func() { cancel(); running.Wait(); b.must(f.Close()) })

@@ -144,7 +144,8 @@ func (v *visit) askErasure() error {
 
 func (v *visit) erasurePage() error {
 	all, err := v.privacy.Erasures(v.Ctx, v.By)
-	e, err := sliceutil.Find(all, err, domain.NotFound.Because("nobody asked for this erasure"), func(e privacy.Erasure) bool { return e.ID == v.Part("erasure") })
+	isAsked := func(e privacy.Erasure) bool { return e.ID == v.Part("erasure") }
+	e, err := sliceutil.Find(all, err, domain.NotFound.Because("nobody asked for this erasure"), isAsked)
 	if err != nil {
 		return err
 	}

@@ -33,7 +33,9 @@ func newFullInbox(t *testing.T) (w *webtest.World, register *partnerintake.Regis
 	}
 	_, err = asks.TakeDown(t.Context(), webtest.Head, publicrequest.Submission{Name: "Suparno", Need: "ingin ikut kursus"})
 	w.OK(err)
-	_, err = w.Registers.Complain(t.Context(), webtest.Head, registers.NewComplaint{At: webtest.Noon, Way: "surat", Topic: "petugas", Words: "dibentak"})
+	_, err = w.Registers.Complain(t.Context(), webtest.Head, registers.NewComplaint{
+		At: webtest.Noon, Way: "surat", Topic: "petugas", Words: "dibentak",
+	})
 	w.OK(err)
 	return w, register
 }
