@@ -10,6 +10,7 @@ import (
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/platform/feature"
 )
 
 // A Legacy is a case that was begun elsewhere: before this program, on paper or
@@ -75,6 +76,9 @@ func (cs *Cases) Enter(tx domain.Tx, by domain.Actor, l Legacy) (domain.Case, Ma
 		return domain.Case{}, Mark{}, err
 	}
 	if err := f.checkNewLead(); err != nil { // before the first write: the import goes on after a refusal
+		return domain.Case{}, Mark{}, err
+	}
+	if err := feature.CheckIntake(tx); err != nil {
 		return domain.Case{}, Mark{}, err
 	}
 	f.c.FormerNumber = l.FormerNumber

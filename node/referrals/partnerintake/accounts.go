@@ -84,8 +84,11 @@ func (r *Register) keepAccount(ctx context.Context, by domain.Actor, what string
 func (r *Register) AddAccount(ctx context.Context, by domain.Actor, code domain.BalaiCode, in NewPartnerAccount) (PartnerAccount, error) {
 	return r.keepAccount(ctx, by, "new partner account", func(tx domain.Tx) (PartnerAccount, error) {
 		_, missing := partner.Keep(tx, code)
+		if err := cmp.Or(missing, in.Role.check()); err != nil {
+			return PartnerAccount{}, err
+		}
 		u, err := r.agents.Add(tx, access.NewUser{Login: in.Login, Name: in.Name, Roles: in.Role.stored(), Unit: string(code)})
-		if err := cmp.Or(missing, in.Role.check(), err); err != nil {
+		if err != nil {
 			return PartnerAccount{}, err
 		}
 		a, err := r.withLink(tx, u.ID)
