@@ -24,20 +24,20 @@ func (n *Node) openPorts() error {
 // joinFederation opens the port between balai and starts Raft and gossip, so other balai can call from now on.
 // A node that is not admitted yet does this in Run, after its admission.
 func (n *Node) joinFederation() error {
-	return n.member.Open(member.Rooms{
-		Handoffs:     n.handoffs,
-		Directory:    n.directory,
-		Courier:      n.peerQueue,
-		Tracer:       n.tracer,
-		CaseStates:   n.mergers.CountCases,
-		Unfinished:   n.mergers.Unfinished,
-		Keep:         n.peerBackups.Answer,
-		Relay:        n.relayAfterPeers,
-		Plan:         n.monitor.CurrentPlan,
-		Majority:     monitor.Majority(n.monitor),
-		CannotStore:  n.monitor.CannotStore,
-		LedgerFailed: n.monitor.LedgerFailed,
-		Fail:         n.fail,
+	return n.member.Open(member.Deps{
+		Handoffs:          n.handoffs,
+		Directory:         n.directory,
+		Courier:           n.peerQueue,
+		Tracer:            n.tracer,
+		CountCases:        n.mergers.CountCases,
+		UnfinishedWork:    n.mergers.Unfinished,
+		AnswerBackupCall:  n.peerBackups.Answer,
+		AnswerRelayedCall: n.relayAfterPeers,
+		ServerPlan:        n.monitor.CurrentPlan,
+		Majority:          monitor.Majority(n.monitor),
+		CannotStore:       n.monitor.CannotStore,
+		OnLedgerFailure:   n.monitor.LedgerFailed,
+		StopNode:          n.fail,
 		Fetchable: []member.Fetchable{
 			{Call: peer.CustodyWitness, Give: n.custody.Give},
 			{Call: peer.TracingEvaluation, Give: n.tracing.Give},

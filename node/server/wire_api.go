@@ -40,12 +40,12 @@ func (n *Node) openWebhooks() error {
 	}
 	allowed, _ := f.Config.AllowedWebhooks() // Config.Check has already refused a malformed list.
 	n.webhooks, err = webhook.New(webhook.Config{
-		Base:    f.Base(),
-		Desk:    n.intake.Desk(),
-		Callers: n.apps.Callers,
-		Tell:    n.accounts.Tell,
-		Line:    webhook.SystemLine(allowed, roots, f.Config.Network().DialContext, f.Config.DialNamed),
-		Point:   f.Config.Point,
+		Base:       f.Base(),
+		Desk:       n.intake.Desk(),
+		Callers:    n.apps.Callers,
+		Notify:     n.accounts.Tell,
+		Line:       webhook.SystemLine(allowed, roots, f.Config.Network().DialContext, f.Config.DialNamed),
+		CrashPoint: f.Config.Point,
 	})
 	if err != nil {
 		return fmt.Errorf("webhooks: %w", err)

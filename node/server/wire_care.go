@@ -33,7 +33,7 @@ func (n *Node) openCare() error {
 	n.shifts = shift.New(n.folder.Base(), n.cases, n.handoffs.DisputeArrival)
 	n.register(n.shifts)
 
-	n.fieldwork = fieldwork.New(fieldwork.Config{Base: n.folder.Base(), Cases: n.cases, Forward: n.handoffs.ForwardEntry})
+	n.fieldwork = fieldwork.New(fieldwork.Config{Base: n.folder.Base(), Cases: n.cases, ForwardEntry: n.handoffs.ForwardEntry})
 	n.register(n.fieldwork)
 	return nil
 }

@@ -87,15 +87,15 @@ func (n *Node) openCaseFile() (err error) {
 	n.index = search.New()
 	conf := f.CaseConfig(n.index)
 	conf.NoCases = f.Config.NoCases
-	conf.Tell = n.accounts.TellLead
-	conf.Off = n.member.ClockIsOff
+	conf.NotifyLead = n.accounts.TellLead
+	conf.ClockIsWrong = n.member.ClockIsOff
 
 	// Cases and handoffs call each other, and the handoffs are opened second. These closures read n.handoffs only
 	// when a use case runs. A method value would bind the nil that the field holds now.
-	conf.Lets = func(c domain.Case) error { return n.handoffs.Editable(c) }
-	conf.CheckingCustody = func(c domain.Case) bool { return n.handoffs.MayBeOutdated(c) }
-	conf.NoteBack = func(tx domain.Tx, h domain.HandoffID) error { return n.handoffs.NoteBack(tx, h) }
-	conf.Went = func(tx domain.Tx, c domain.Case) domain.BalaiCode { return n.handoffs.Went(tx, c) }
+	conf.CheckEditable = func(c domain.Case) error { return n.handoffs.Editable(c) }
+	conf.IsCustodyInDoubt = func(c domain.Case) bool { return n.handoffs.MayBeOutdated(c) }
+	conf.RecordReturn = func(tx domain.Tx, h domain.HandoffID) error { return n.handoffs.NoteBack(tx, h) }
+	conf.LateEntriesReceiver = func(tx domain.Tx, c domain.Case) domain.BalaiCode { return n.handoffs.Went(tx, c) }
 
 	n.cases, err = caseload.New(conf)
 	if err != nil {
@@ -135,15 +135,15 @@ func (n *Node) openLetters() (err error) {
 
 func (n *Node) openFamilyTracing() (err error) {
 	n.tracing, err = familytracing.New(familytracing.Config{
-		Base:    n.folder.Base(),
-		Cases:   n.cases,
-		Courier: n.peerQueue,
-		Members: n.member.Codes,
-		Phone:   n.directory.Phone,
-		Peers:   n.member,
-		State:   n.member.StateTracing,
-		Stated:  n.member.StatedTracing,
-		Poll:    5 * n.folder.Config.Tuning.GossipInterval,
+		Base:             n.folder.Base(),
+		Cases:            n.cases,
+		Courier:          n.peerQueue,
+		Members:          n.member.Codes,
+		PhoneOf:          n.directory.Phone,
+		Peers:            n.member,
+		PublishStatement: n.member.StateTracing,
+		Statements:       n.member.StatedTracing,
+		Poll:             5 * n.folder.Config.Tuning.GossipInterval,
 	})
 	if err != nil {
 		return fmt.Errorf("tracing: %w", err)

@@ -33,7 +33,7 @@ func (n *Node) openCluster() (err error) {
 		Incarnations: n.member.Incarnations,
 		Life:         peerqueue.Life{Incarnation: hex.EncodeToString(f.ID.Raft[:]), Disk: f.DiskID()},
 		Returned:     f.ID.Incarnation > 1,
-		Tell:         n.member.Tell,
+		Send:         n.member.Tell,
 		Releases:     n.member.SupportOf,
 		NewID:        datadir.NewID,
 		Clock:        f.Clock,
@@ -53,20 +53,20 @@ func (n *Node) openCluster() (err error) {
 func (n *Node) openAlerts() (err error) {
 	f := n.folder
 	n.alerts, err = alert.Senders(alert.Config{
-		Roots:      f.Config.Roots,
-		Settings:   f.Config.Alerts,
-		Dial:       f.Config.DialWeb,
-		Bell:       n.accounts.AlertAddressBell,
-		Store:      f.DB,
-		Recipients: n.accounts.AlertRecipients,
-		Urgent:     n.tasks.UrgentMarks,
-		Emergency:  n.tasks.EmergencyWaits,
-		Wards:      func(by domain.Actor) ([]alert.Ward, error) { return n.monitor.Wards(by) }, // The monitor is opened later.
-		Failing:    n.accounts.NoteFailingAlerts,
-		Delivered:  n.accounts.NoteDeliveries,
-		Clock:      f.Clock,
-		Log:        f.Log,
-		Every:      f.Config.Tuning.AlertEvery,
+		Roots:            f.Config.Roots,
+		Settings:         f.Config.Alerts,
+		Dial:             f.Config.DialWeb,
+		AddressChanges:   n.accounts.AlertAddressBell,
+		Store:            f.DB,
+		Recipients:       n.accounts.AlertRecipients,
+		UrgentMarks:      n.tasks.UrgentMarks,
+		HasEmergency:     n.tasks.EmergencyWaits,
+		WatchedBalai:     func(by domain.Actor) ([]alert.Ward, error) { return n.monitor.Wards(by) }, // The monitor is opened later.
+		RecordFailures:   n.accounts.NoteFailingAlerts,
+		RecordDeliveries: n.accounts.NoteDeliveries,
+		Clock:            f.Clock,
+		Log:              f.Log,
+		Every:            f.Config.Tuning.AlertEvery,
 	})
 	if err != nil {
 		return fmt.Errorf("alerts: %w", err)
@@ -78,16 +78,16 @@ func (n *Node) openAlerts() (err error) {
 func (n *Node) openReleases() error {
 	f := n.folder
 	n.releases = upgrade.New(upgrade.Config{
-		Dir:      f.Config.Dir,
-		Self:     f.ID.Balai(),
-		Version:  f.Config.Version,
-		Made:     f.Config.Made,
-		Members:  n.member,
-		Node:     f,
-		Spare:    f.Spare,
-		Sittings: n.member.Sittings,
-		Every:    f.Config.Tuning.GossipInterval,
-		Log:      f.Log,
+		Dir:        f.Config.Dir,
+		Self:       f.ID.Balai(),
+		Version:    f.Config.Version,
+		Made:       f.Config.Made,
+		Members:    n.member,
+		Node:       f,
+		SpareBytes: f.Spare,
+		Sittings:   n.member.Sittings,
+		Every:      f.Config.Tuning.GossipInterval,
+		Log:        f.Log,
 	})
 	return nil
 }

@@ -110,7 +110,7 @@ func (n *Node) openReports() (err error) {
 	n.reports, err = report.New(report.Config{
 		Base:      f.Base(),
 		Calendar:  caseload.CalendarOf,
-		Tell:      n.accounts.Tell,
+		Notify:    n.accounts.Tell,
 		BalaiName: n.BalaiName,
 		Spread:    importexport.SheetWriter(f.Config.IsDemo()),
 		Damaged:   f.DamagedCases,
@@ -137,15 +137,15 @@ func (n *Node) openReports() (err error) {
 func (n *Node) openImports() (err error) {
 	f := n.folder
 	n.imports, err = importexport.New(importexport.Config{
-		Base:      f.Base(),
-		Cases:     n.cases,
-		Files:     f.DB,
-		Doubles:   f.CaseConfig(n.index).Index.Doubles,
-		Forget:    n.index.Remove,
-		Copy:      n.cases.Export,
-		Report:    n.reports.Get,
-		Served:    n.reports.Served,
-		BalaiName: n.BalaiName,
+		Base:            f.Base(),
+		Cases:           n.cases,
+		Files:           f.DB,
+		FindDuplicates:  f.CaseConfig(n.index).Index.Doubles,
+		RemoveFromIndex: n.index.Remove,
+		ExportCase:      n.cases.Export,
+		Report:          n.reports.Get,
+		ServedCases:     n.reports.Served,
+		BalaiName:       n.BalaiName,
 	})
 	if err != nil {
 		return fmt.Errorf("exchange: %w", err)
@@ -215,12 +215,12 @@ func (n *Node) openRegisters() error {
 // openCirculars opens the signed notices that the federation officers send to all balai.
 func (n *Node) openCirculars() error {
 	n.circulars = circular.New(circular.Config{
-		Base:    n.folder.Base(),
-		Members: n.member,
-		Care:    n.cases.CareLists(),
-		Tell:    n.accounts.Tell,
-		Fresh:   n.member.Ledger().Fresh,
-		Every:   n.folder.Config.Tuning.GossipInterval,
+		Base:        n.folder.Base(),
+		Members:     n.member,
+		Care:        n.cases.CareLists(),
+		Notify:      n.accounts.Tell,
+		AwaitLedger: n.member.Ledger().Fresh,
+		Every:       n.folder.Config.Tuning.GossipInterval,
 	})
 	n.register(n.circulars)
 	return nil

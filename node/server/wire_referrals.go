@@ -124,19 +124,19 @@ func (n *Node) openProgrammes() (err error) {
 func (n *Node) openDirectory() (err error) {
 	f := n.folder
 	conf := directory.Config{
-		Base:          f.Base(),
-		Files:         n.cases,
-		Names:         &f.Names,
-		Gossip:        n.member.Gossip,
-		Members:       n.member.Codes,
-		Releases:      n.member.SupportOf,
-		Silent:        func() map[domain.BalaiCode]time.Time { return n.monitor.Silent() }, // The monitor is opened later.
-		Courier:       n.peerQueue,
-		Outage:        n.outage,
-		Began:         n.reports.Beginning,
-		TellFreed:     n.notifyPlaceFreed,
-		Obstacles:     n.handoffs.CaseObstacles,
-		ZoneCorrected: n.reopenInNewZone,
+		Base:             f.Base(),
+		Files:            n.cases,
+		Names:            &f.Names,
+		Gossip:           n.member.Gossip,
+		Members:          n.member.Codes,
+		Releases:         n.member.SupportOf,
+		SilentBalai:      func() map[domain.BalaiCode]time.Time { return n.monitor.Silent() }, // The monitor is opened later.
+		Courier:          n.peerQueue,
+		Outage:           n.outage,
+		FirstDayOfUse:    n.reports.Beginning,
+		NotifyPlaceFreed: n.notifyPlaceFreed,
+		Obstacles:        n.handoffs.CaseObstacles,
+		OnZoneCorrected:  n.reopenInNewZone,
 	}
 	if every := f.Config.Tuning.GossipInterval; every > 0 {
 		conf.Poll = 5 * every
@@ -217,10 +217,10 @@ func (n *Node) openMergers() error {
 		Members:    n.member.Successors,
 		Subscribe:  n.member.Ledger().Subscribe,
 		Handoffs:   n.handoffs,
-		CaseStates: n.cases.States,
+		CountCases: n.cases.States,
 		BalaiName:  n.BalaiName,
 		Releases:   n.member.SupportOf,
-		Tell:       n.accounts.Tell,
+		Notify:     n.accounts.Tell,
 		Keepers:    n.tableHooks,
 		Holders:    holders,
 	})

@@ -24,8 +24,8 @@ func (w *world) newCirculars() *circular.Service {
 	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
 	return circular.New(circular.Config{
 		Base: feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}, Members: alone{},
-		Tell:  func(domain.Tx, access.Notice, ...domain.UserID) error { return nil },
-		Fresh: func(context.Context) (uint64, error) { return 0, nil },
+		Notify:      func(domain.Tx, access.Notice, ...domain.UserID) error { return nil },
+		AwaitLedger: func(context.Context) (uint64, error) { return 0, nil },
 	})
 }
 

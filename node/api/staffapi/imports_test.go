@@ -25,13 +25,13 @@ func newImports(t testing.TB, w *world) *importexport.Service {
 			Guard: domain.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
 			Shred: func(context.Context, ...string) error { return nil }, Clock: w.clock.now, NewID: w.disk.newID, Balai: "SRK", Zone: time.UTC, Log: slog.New(slog.DiscardHandler),
 		},
-		Cases:   w.cases,
-		Files:   w.disk,
-		Doubles: func(domain.Person, int) []caseload.Match { return nil },
-		Forget:  func(domain.CaseID) {},
-		Copy:    w.cases.Export,
-		Report:  months.Get,
-		Served:  months.Served,
+		Cases:           w.cases,
+		Files:           w.disk,
+		FindDuplicates:  func(domain.Person, int) []caseload.Match { return nil },
+		RemoveFromIndex: func(domain.CaseID) {},
+		ExportCase:      w.cases.Export,
+		Report:          months.Get,
+		ServedCases:     months.Served,
 	})
 	if err != nil {
 		t.Fatal(err)

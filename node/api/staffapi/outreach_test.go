@@ -23,7 +23,7 @@ func (w *world) newOutreach() *outreach.Service {
 		Self:    "SRK",
 		Store:   w.store,
 		Members: nobody,
-		Tell:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
 		NewID:   newTripID,
 		Clock:   w.clock.now,
 	})

@@ -27,7 +27,7 @@ func (w *world) rooms() (*directory.Directory, *partner.Register) {
 	places, err := peerqueue.New(peerqueue.Config{
 		Self: "SRK", Store: w.store, NewID: w.disk.newID, Clock: w.clock.now,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "BTR"} },
-		Tell:    func(context.Context, domain.BalaiCode, []byte) error { return errors.New("away") },
+		Send:    func(context.Context, domain.BalaiCode, []byte) error { return errors.New("away") },
 	})
 	if err != nil {
 		w.t.Fatal(err)

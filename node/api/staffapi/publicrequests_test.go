@@ -22,7 +22,7 @@ func (w *world) newRequests() *publicrequest.Service {
 		Self:    "SRK",
 		Store:   w.store,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"BTR"} },
-		Tell:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
 		NewID:   w.disk.newID,
 		Clock:   w.clock.now,
 	})

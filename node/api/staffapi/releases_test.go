@@ -40,7 +40,7 @@ func (w *world) newReleases() *upgrade.Service {
 	a := alone{domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}}
 	return upgrade.New(upgrade.Config{
 		Dir: w.t.TempDir(), Self: "SRK", Version: "v1", Members: a, Node: a,
-		Spare: func() uint64 { return 1 << 30 }, Log: slog.New(slog.DiscardHandler),
+		SpareBytes: func() uint64 { return 1 << 30 }, Log: slog.New(slog.DiscardHandler),
 	})
 }
 

@@ -22,7 +22,7 @@ func (w *world) newTracing() *familytracing.Service {
 	both := func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL"} }
 	post, err := peerqueue.New(peerqueue.Config{
 		Self: "SRK", Store: w.store, Members: both, NewID: newTripID, Clock: w.clock.now,
-		Tell: func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send: func(context.Context, domain.BalaiCode, []byte) error { return nil },
 	})
 	if err != nil {
 		w.t.Fatal(err)
@@ -33,9 +33,9 @@ func (w *world) newTracing() *familytracing.Service {
 			Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID,
 		},
 		Cases: w.cases, Courier: post, Members: both, Peers: struct{ peer.Fetcher }{}, // no other balai answers
-		Phone: func(domain.BalaiCode) string { return "0271 000" },
-		State: func([]byte) error { return nil },
-		Stated: func() map[domain.BalaiCode][]byte {
+		PhoneOf:          func(domain.BalaiCode) string { return "0271 000" },
+		PublishStatement: func([]byte) error { return nil },
+		Statements: func() map[domain.BalaiCode][]byte {
 			const statement = `{"format":1,"notices":[{"id":%q,"kind":"sought","sex":"P","age":"60-74","province":"32","month":"2020-01","until":%q}]}`
 			return map[domain.BalaiCode][]byte{"MGL": fmt.Appendf(nil, statement, soughtAtMGL, domain.DayOf(w.clock.now()).Plus(9))}
 		},

@@ -22,7 +22,7 @@ func (w *world) newWebhooks() *webhook.Service {
 	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: w.accounts.trail}
 	s, err := webhook.New(webhook.Config{
 		Base: feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}, Desk: w.newDistrict().Desk(), Callers: w.newApps().Callers,
-		Tell: func(domain.Tx, access.Notice, ...domain.UserID) error { return nil },
+		Notify: func(domain.Tx, access.Notice, ...domain.UserID) error { return nil },
 		Line: webhook.Line{
 			Lookup: func(context.Context, string) ([]netip.Addr, error) { return nil, io.EOF },
 			Source: func(netip.AddrPort) netip.Addr { return netip.Addr{} },

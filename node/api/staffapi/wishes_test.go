@@ -41,7 +41,7 @@ func (w *world) newWishes() *datarights.Service {
 	post, err := peerqueue.New(peerqueue.Config{
 		Self: "SRK", Store: w.store, NewID: newTripID, Clock: w.clock.now,
 		Members: func() []domain.BalaiCode { return nil },
-		Tell:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
 	})
 	if err != nil {
 		w.t.Fatal(err)

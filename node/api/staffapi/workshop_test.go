@@ -19,7 +19,7 @@ func (w *world) newWorkshop() *workshop.Service {
 		Self:    "SRK",
 		Store:   w.store,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "BTR"} },
-		Tell:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
 		NewID:   w.disk.newID,
 		Clock:   w.clock.now,
 	})

@@ -127,9 +127,9 @@ func (s *Service) sendNext(ctx context.Context, code domain.BalaiCode) (more boo
 	if err = cmp.Or(err, unsigned); err != nil {
 		return false, err
 	}
-	s.cfg.Point("webhook.due")
+	s.cfg.CrashPoint("webhook.due")
 	out := s.cfg.Line.Post(ctx, h.URL, header, body)
-	s.cfg.Point("webhook.posted")
+	s.cfg.CrashPoint("webhook.posted")
 	if ctx.Err() != nil { // the node stops, which is no fault of the address
 		return false, nil
 	}
@@ -272,5 +272,5 @@ func (s *Service) tellHeads(tx domain.Tx, code domain.BalaiCode, kind string) er
 	if err := cmp.Or(err1, err2); err != nil {
 		return err
 	}
-	return s.cfg.Tell(tx, access.Notice{Kind: kind, About: string(code), By: p.Name}, heads...)
+	return s.cfg.Notify(tx, access.Notice{Kind: kind, About: string(code), By: p.Name}, heads...)
 }

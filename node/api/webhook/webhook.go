@@ -14,16 +14,16 @@ import (
 	"serasi/node/referrals/partnerintake"
 )
 
-// Config is what the room needs. All but Point and Poll is required.
+// Config is what the room needs. All but CrashPoint and Poll is required.
 type Config struct {
 	feature.Base
 	Desk *partnerintake.Desk
 	// Callers returns the programs that have a scope and would be let in now.
-	Callers func(partnerapp.Scope) ([]partnerapp.Caller, error)
-	Tell    func(domain.Tx, access.Notice, ...domain.UserID) error
-	Line    Line
-	Point   func(name string) // as datadir.Config.Point
-	Poll    time.Duration     // between two looks; 0: a second
+	Callers    func(partnerapp.Scope) ([]partnerapp.Caller, error)
+	Notify     func(domain.Tx, access.Notice, ...domain.UserID) error
+	Line       Line
+	CrashPoint func(name string) // as datadir.Config.Point
+	Poll       time.Duration     // between two looks; 0: a second
 }
 
 // A Service holds the use cases. Its methods may be called concurrently; Run is called once.
@@ -40,13 +40,13 @@ type Service struct {
 
 // New returns the room, or says what cfg lacks. It starts nothing: see Run.
 func New(cfg Config) (*Service, error) {
-	if cfg.Poll = cmp.Or(cfg.Poll, time.Second); cfg.Point == nil {
-		cfg.Point = func(string) {}
+	if cfg.Poll = cmp.Or(cfg.Poll, time.Second); cfg.CrashPoint == nil {
+		cfg.CrashPoint = func(string) {}
 	}
 	return &Service{cfg: cfg, looking: make(chan struct{}, 1)}, domain.Lacking("webhook", map[string]bool{
 		"Desk":    cfg.Desk == nil,
 		"Callers": cfg.Callers == nil,
-		"Tell":    cfg.Tell == nil,
+		"Notify":  cfg.Notify == nil,
 		"Line":    cfg.Line.Lookup == nil || cfg.Line.Source == nil || cfg.Line.Dial == nil,
 	})
 }

@@ -151,7 +151,7 @@ func (w *world) start(base feature.Base, accounts *access.Accounts) {
 	w.cfg = webhook.Config{
 		Base: base, Desk: w.register.Desk(), Callers: w.apps.Callers, Poll: time.Millisecond,
 		Line: lineTo(w.at[hospital], w.at[clinic]),
-		Tell: func(_ domain.Tx, n access.Notice, to ...domain.UserID) error {
+		Notify: func(_ domain.Tx, n access.Notice, to ...domain.UserID) error {
 			if slices.Equal(to, []domain.UserID{head.User}) {
 				w.told = append(w.told, n.Kind+" "+n.By)
 			}

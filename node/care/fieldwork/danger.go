@@ -60,7 +60,7 @@ func (a *attempt) markOwnCase(r *domain.Reader) error {
 	}
 	w := a.card.dangerOf(a.entry)
 	if a.card.Taken {
-		w.Forward = a.cfg.Forward
+		w.Forward = a.cfg.ForwardEntry
 	} else if _, reached, err := r.Listed(domain.Find, a.card.Case); !reached {
 		return err
 	}

@@ -115,7 +115,7 @@ func (a *attempt) aroundAddition(tx *domain.Reader, write func() error) error {
 		if !a.card.Taken {
 			return c.Editable()
 		}
-		err = a.cfg.Forward(tx, c)
+		err = a.cfg.ForwardEntry(tx, c)
 		if err != nil {
 			return err
 		}

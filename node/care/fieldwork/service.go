@@ -38,8 +38,8 @@ type Config struct {
 	feature.Base
 	Cases *caseload.Cases
 
-	// Forward sends what was added to a handed-over case to the balai that has it now.
-	Forward func(domain.Tx, domain.Case) error
+	// ForwardEntry sends what was added to a handed-over case to the balai that has it now.
+	ForwardEntry func(domain.Tx, domain.Case) error
 }
 
 // Service has the use cases.

@@ -84,7 +84,7 @@ func (d *disaster) newBalai(self code) *balai {
 	}
 	var err error
 	b.courier, err = peerqueue.New(peerqueue.Config{
-		Self: self, Store: &b.store, Members: members, Tell: tell, NewID: d.newID, Clock: clock,
+		Self: self, Store: &b.store, Members: members, Send: tell, NewID: d.newID, Clock: clock,
 		Incarnations: func() map[code]string { return map[code]string{"SRK": "1", "MGL": "1"} },
 	})
 	d.is(err, nil)

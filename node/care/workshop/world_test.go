@@ -104,7 +104,7 @@ func (w *world) newBalai(self domain.BalaiCode) *balai {
 		Self:    self,
 		Store:   store,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL", "OLD"} },
-		Tell:    b.tell,
+		Send:    b.tell,
 		Incarnations: func() map[domain.BalaiCode]string {
 			return map[domain.BalaiCode]string{"SRK": "1", "MGL": "1", "OLD": "1"}
 		},

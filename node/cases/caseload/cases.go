@@ -60,33 +60,33 @@ type Config struct {
 	Index Index
 	Blobs Blobs
 
-	// Tell gives a notice to the lead of a case or, without one, to those who oversee it; never to by.
+	// NotifyLead gives a notice to the lead of a case or, without one, to those who oversee it; never to by.
 	// nil: nobody is told.
-	Tell func(tx domain.Tx, c domain.Case, n access.Notice, by domain.UserID) error
+	NotifyLead func(tx domain.Tx, c domain.Case, n access.Notice, by domain.UserID) error
 
-	// Lets returns nil if this balai may edit c now as far as the ledger is
+	// CheckEditable returns nil if this balai may edit c now as far as the ledger is
 	// concerned, which c itself cannot tell: another balai may have got a case
 	// that was out of this node's sight for too long. Its error is given to
 	// the person; addenda stay possible. It must be quick and not ask the
 	// store. nil: always.
-	Lets func(c domain.Case) error
+	CheckEditable func(c domain.Case) error
 
-	// CheckingCustody reports whether c may have been offered or handed over without this node knowing it,
+	// IsCustodyInDoubt reports whether c may have been offered or handed over without this node knowing it,
 	// as after a restore. It must be quick. nil: never.
-	CheckingCustody func(c domain.Case) bool
+	IsCustodyInDoubt func(c domain.Case) bool
 
-	// Off reports whether the clock is known to be wrong: a day that it gave is marked,
+	// ClockIsWrong reports whether the clock is known to be wrong: a day that it gave is marked,
 	// and people correct it. It must be quick. nil: nobody knows.
-	Off func() bool
+	ClockIsWrong func() bool
 
 	NoCases bool // this node only carries and votes: it writes no case
 
-	// Went returns the balai that has received what was written of a case after it was offered, or ""
+	// LateEntriesReceiver returns the balai that has received what was written of a case after it was offered, or ""
 	// while that is on its way. nil: nobody knows.
-	Went func(tx domain.Tx, c domain.Case) domain.BalaiCode
+	LateEntriesReceiver func(tx domain.Tx, c domain.Case) domain.BalaiCode
 
-	// NoteBack records in a transfer that its person is back, and tells the destination. nil: there are no transfers.
-	NoteBack func(tx domain.Tx, h domain.HandoffID) error
+	// RecordReturn records in a transfer that its person is back, and tells the destination. nil: there are no transfers.
+	RecordReturn func(tx domain.Tx, h domain.HandoffID) error
 }
 
 // Cases holds the use cases on the cases of this balai. It starts no goroutine; all methods may be
@@ -117,7 +117,7 @@ func New(c Config) (*Cases, error) {
 	cs := &Cases{cfg: c, gate: gate, waits: noWaits{}, decoding: make(chan struct{}, 1)}
 	cs.indexer = &caseindex.Keeper{Store: c.Store, Index: c.Index, Log: c.Log}
 	cs.hidden = hiddencases.Finder{
-		Guard: c.Guard, NewID: c.NewID, Tell: c.Tell,
+		Guard: c.Guard, NewID: c.NewID, Tell: c.NotifyLead,
 		Doubles: func(p domain.Person) []domain.CaseID { return perhapsHidden(c.Index.Doubles(p, 4*maxDoubles)) },
 		Find: func(text string) []domain.CaseID {
 			return c.Index.Find(domain.Query{Text: text, Limit: 4 * maxDoubles})

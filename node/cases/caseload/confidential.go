@@ -17,8 +17,8 @@ func (cs *Cases) notesFor(
 		return nil, err
 	}
 	var went domain.BalaiCode
-	if cs.cfg.Went != nil && c.State == domain.HandedOver {
-		went = cs.cfg.Went(tx, c)
+	if cs.cfg.LateEntriesReceiver != nil && c.State == domain.HandedOver {
+		went = cs.cfg.LateEntriesReceiver(tx, c)
 	}
 	for i, n := range list {
 		if n.Addendum && n.Balai == cs.cfg.Balai {

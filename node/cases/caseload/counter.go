@@ -76,11 +76,11 @@ func (cs *Cases) tellWorker(tx domain.Tx, by domain.Actor, id domain.CaseID, m M
 	if card, err = cs.cardFor(tx, by, c); err != nil {
 		return c, card, err
 	}
-	if err := cs.keepMessage(tx, by, id, m); err != nil || cs.cfg.Tell == nil {
+	if err := cs.keepMessage(tx, by, id, m); err != nil || cs.cfg.NotifyLead == nil {
 		return c, card, err
 	}
 	n := access.Notice{Kind: access.NoticeHere, Case: id, Number: c.Number, By: by.Name, Urgency: m.Urgency}
-	return c, card, cs.cfg.Tell(tx, c, n, by.User)
+	return c, card, cs.cfg.NotifyLead(tx, c, n, by.User)
 }
 
 // FindCard returns the card of a case. The error is NotFound also if by may not find it.

@@ -89,7 +89,7 @@ func (f *caseTx) setLedgerTime(at time.Time) error {
 }
 
 // clockIsWrong reports whether the node's clock is known to be wrong.
-func (cs *Cases) clockIsWrong() bool { return cs.cfg.Off != nil && cs.cfg.Off() }
+func (cs *Cases) clockIsWrong() bool { return cs.cfg.ClockIsWrong != nil && cs.cfg.ClockIsWrong() }
 
 // beforeBirthFaults returns a fault if day is before the birth of p.
 func beforeBirthFaults(field string, day domain.Day, p domain.Person) []domain.Fault {

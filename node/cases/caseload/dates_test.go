@@ -65,7 +65,7 @@ func TestWrittenDownLate(t *testing.T) {
 func TestAClockThatWasOff(t *testing.T) {
 	off := true
 	d := newDesk(t, "SRK", wib)
-	d.conf.Off = func() bool { return off }
+	d.conf.ClockIsWrong = func() bool { return off }
 	cs, err := caseload.New(d.conf)
 	ok(t, err)
 	ok(t, cs.Rebuild(ctx, nil))

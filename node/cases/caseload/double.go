@@ -103,7 +103,7 @@ func (cs *Cases) cardFor(tx domain.Tx, by domain.Actor, c domain.Case) (domain.C
 	}
 	at := cs.cfg.Now()
 	card := domain.CardOf(c, p, full, at).Known(p, c.AgedUntil(at))
-	card.Checking = cs.cfg.CheckingCustody != nil && cs.cfg.CheckingCustody(c)
+	card.Checking = cs.cfg.IsCustodyInDoubt != nil && cs.cfg.IsCustodyInDoubt(c)
 	if !full {
 		if _, err = c.Unopened().Sees(tx, cs.gate, by); errors.Is(err, domain.Forbidden) {
 			card.Shut, err = true, nil

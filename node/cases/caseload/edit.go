@@ -19,7 +19,7 @@ import (
 // Edit changes the fields of a case that p names. version is the one the
 // caller saw.
 //
-// The error is Frozen while the case is on offer or arriving, that of Config.Lets if it has one,
+// The error is Frozen while the case is on offer or arriving, that of Config.CheckEditable if it has one,
 // Conflict if the case is elsewhere, Stale (see domain.BothVersions) if somebody else
 // was quicker, Invalid with the fields at fault, Forbidden or NotFound. To say who has the case
 // (lead, unit) needs the right to assign and is possible while the case is on its way. Whoever
@@ -128,10 +128,10 @@ func (cs *Cases) editable(c domain.Case) error {
 }
 
 func (cs *Cases) ledgerAllows(c domain.Case) error {
-	if cs.cfg.Lets == nil {
+	if cs.cfg.CheckEditable == nil {
 		return nil
 	}
-	return cs.cfg.Lets(c)
+	return cs.cfg.CheckEditable(c)
 }
 
 // assignable returns nil if c is here or on its way: somebody must look after

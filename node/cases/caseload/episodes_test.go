@@ -55,7 +55,7 @@ func wantWords(t *testing.T, text string, there bool, words ...string) {
 
 func TestASecretEpisodeMakesNoDifferenceToAnEarlierOne(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
-	d.conf.Tell = func(_ domain.Tx, _ domain.Case, n access.Notice, _ domain.UserID) error {
+	d.conf.NotifyLead = func(_ domain.Tx, _ domain.Case, n access.Notice, _ domain.UserID) error {
 		t.Errorf("a lead is told %+v", n)
 		return nil
 	}

@@ -296,7 +296,7 @@ func newDesk(t failer, code domain.BalaiCode, zone *time.Location) *desk {
 		},
 		Index: d.index,
 		Blobs: d.blobs,
-		Lets: func(c domain.Case) error {
+		CheckEditable: func(c domain.Case) error {
 			d.mu.Lock()
 			lets := d.lets
 			d.mu.Unlock()

@@ -71,10 +71,10 @@ func (cs *Cases) EndStay(tx domain.Tx, id domain.CaseID) error {
 
 // NoteBack records that the person of a transfer is back at this balai. The caller has asked the gate.
 func (a Assistance) NoteBack(tx domain.Tx, h domain.HandoffID) error {
-	if a.cs.cfg.NoteBack == nil {
+	if a.cs.cfg.RecordReturn == nil {
 		return nil
 	}
-	return a.cs.cfg.NoteBack(tx, h)
+	return a.cs.cfg.RecordReturn(tx, h)
 }
 
 // KeepArriving puts an arriving case under a later transfer, whose own file has not come.

@@ -214,10 +214,10 @@ func (f *caseTx) tellAgain(by domain.Actor, former domain.Case) error {
 	if !former.Covers(f.c) {
 		return nil
 	}
-	if err := f.record(f.tx, by, domain.Register, ofEpisode, former); err != nil || f.cfg.Tell == nil {
+	if err := f.record(f.tx, by, domain.Register, ofEpisode, former); err != nil || f.cfg.NotifyLead == nil {
 		return err
 	}
-	return f.cfg.Tell(f.tx, former, access.Notice{
+	return f.cfg.NotifyLead(f.tx, former, access.Notice{
 		Kind:   access.NoticeEpisode,
 		Case:   former.ID,
 		Number: former.Number,

@@ -36,7 +36,7 @@ func (cs *Cases) Get(ctx context.Context, by domain.Actor, id domain.CaseID) (Ov
 }
 
 func (cs *Cases) overview(tx domain.Tx, by domain.Actor, c domain.Case, whole bool) (o Overview, err error) {
-	o.Checking = cs.cfg.CheckingCustody != nil && cs.cfg.CheckingCustody(c)
+	o.Checking = cs.cfg.IsCustodyInDoubt != nil && cs.cfg.IsCustodyInDoubt(c)
 	if err := cs.fillOutline(tx, by, c, &o); err != nil || !whole {
 		return o, err
 	}

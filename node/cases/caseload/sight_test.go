@@ -40,7 +40,7 @@ func claim(kind domain.ClaimKind, value string) domain.Claim {
 func TestANewEpisodeOpensNothingOfTheFormer(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	var told []access.Notice
-	d.conf.Tell = func(_ domain.Tx, c domain.Case, n access.Notice, by domain.UserID) error {
+	d.conf.NotifyLead = func(_ domain.Tx, c domain.Case, n access.Notice, by domain.UserID) error {
 		if c.Lead != worker.User || by != colleague.User {
 			t.Errorf("of case %s the lead %s is told, of what %s did", c.Number, c.Lead, by)
 		}

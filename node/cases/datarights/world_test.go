@@ -133,7 +133,7 @@ func (w *world) add(code domain.BalaiCode) *balai {
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: noIndex{}, Blobs: struct{ caseload.Blobs }{}}))
 	b.waits = tasklist.Over(b.cases)
 	b.courier = must(peerqueue.New(peerqueue.Config{
-		Self: code, Store: b.store, NewID: base.NewID, Clock: clock, Tell: b.tell,
+		Self: code, Store: b.store, NewID: base.NewID, Clock: clock, Send: b.tell,
 		Members:      func() []domain.BalaiCode { return slices.Sorted(maps.Keys(w.lives)) },
 		Incarnations: func() map[domain.BalaiCode]string { return maps.Clone(w.lives) },
 	}))

@@ -52,7 +52,7 @@ func checkTypedPhone(phone string) domain.Checker {
 
 func (s *Service) colleague(by domain.Actor, phone string) Colleague {
 	if phone = strings.TrimSpace(phone); phone == "" {
-		phone = s.cfg.Phone(s.cfg.Balai)
+		phone = s.cfg.PhoneOf(s.cfg.Balai)
 	}
 	return Colleague{domain.Visible(by.Name), spelling.TidyPhone(phone)}
 }

@@ -31,7 +31,7 @@ type File struct {
 
 // File returns the questions, notices and contacts of a case.
 func (s *Service) File(ctx context.Context, by domain.Actor, id domain.CaseID) (File, error) {
-	f := File{Others: len(s.others()), Phone: s.cfg.Phone(s.cfg.Balai), Questions: []Question{}, Notices: []Notice{}, Contacts: []Contact{}}
+	f := File{Others: len(s.others()), Phone: s.cfg.PhoneOf(s.cfg.Balai), Questions: []Question{}, Notices: []Notice{}, Contacts: []Contact{}}
 	err := s.cfg.ReadCase(ctx, by, domain.ReadCase, "tracing", id, func(r *domain.Reader, c domain.Case) error {
 		p, err1 := domain.PersonFor(r, s.cfg.Gate, by, c)
 		obstacle, err2 := obstacleToBegin(r, c)

@@ -34,7 +34,7 @@ func parseStatement(body []byte) (st statement) {
 }
 
 func (s *Service) statementOf(code domain.BalaiCode) statement {
-	return parseStatement(s.cfg.Stated()[code])
+	return parseStatement(s.cfg.Statements()[code])
 }
 
 // A board is the statements of all balai.
@@ -43,7 +43,7 @@ type board map[domain.BalaiCode]statement
 // board leaves out notices whose time is up, so that they end also while their balai is off.
 func (s *Service) board() board {
 	all, today := board{}, s.cfg.Today()
-	for code, body := range s.cfg.Stated() {
+	for code, body := range s.cfg.Statements() {
 		st := parseStatement(body)
 		st.Notices = slices.DeleteFunc(st.Notices, func(n Slip) bool { return n.Until < today || n.Until > today.Plus(NoticeDays+1) })
 		all[code] = st
@@ -56,7 +56,7 @@ const countEvery = 24 * time.Hour
 
 // state spreads the statement of this balai if it has changed.
 func (s *Service) state(now statement) error {
-	last := s.cfg.Stated()[s.cfg.Balai]
+	last := s.cfg.Statements()[s.cfg.Balai]
 	if len(now.Asked) == 0 {
 		now.Day = ""
 	}
@@ -72,7 +72,7 @@ func (s *Service) state(now statement) error {
 	if err != nil || bytes.Equal(body, last) {
 		return err
 	}
-	if err = s.cfg.State(body); err == nil {
+	if err = s.cfg.PublishStatement(body); err == nil {
 		s.countedAt = counted
 	}
 	return err

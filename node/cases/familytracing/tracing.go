@@ -49,11 +49,11 @@ type Config struct {
 	Courier *peerqueue.Courier
 	Peers   peer.Fetcher
 	Members func() []domain.BalaiCode // the balai that have a node and cases
-	// State signs and spreads this balai's statement, and Stated returns the newest of each balai.
-	State  func(body []byte) error
-	Stated func() map[domain.BalaiCode][]byte
-	Phone  func(domain.BalaiCode) string // from the directory; it may be empty
-	Poll   time.Duration                 // between two looks at the statements; 0: 15 s
+	// PublishStatement signs and spreads this balai's statement, and Statements returns the newest of each balai.
+	PublishStatement func(body []byte) error
+	Statements       func() map[domain.BalaiCode][]byte
+	PhoneOf          func(domain.BalaiCode) string // from the directory; it may be empty
+	Poll             time.Duration                 // between two looks at the statements; 0: 15 s
 }
 
 // A Service holds the use cases of tracing. All methods may be called concurrently, but for Tidy, Fetch and Match.
@@ -74,7 +74,7 @@ type Service struct {
 func New(cfg Config) (*Service, error) {
 	err := domain.Lacking("tracing", map[string]bool{
 		"Cases": cfg.Cases == nil, "Courier": cfg.Courier == nil, "Peers": cfg.Peers == nil, "Members": cfg.Members == nil,
-		"State": cfg.State == nil, "Stated": cfg.Stated == nil, "Phone": cfg.Phone == nil,
+		"PublishStatement": cfg.PublishStatement == nil, "Statements": cfg.Statements == nil, "PhoneOf": cfg.PhoneOf == nil,
 	})
 	if err != nil {
 		return nil, err

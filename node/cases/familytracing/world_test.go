@@ -141,13 +141,14 @@ func (b *balai) start() {
 		b.is(b.cases.Rebuild(b.Context(), nil), nil)
 	}
 	b.courier = must(peerqueue.New(peerqueue.Config{
-		Self: b.code, Store: base.Store, Members: members, Tell: b.tell, NewID: b.newID, Clock: b.clock, Life: peerqueue.Life{Incarnation: b.life},
+		Self: b.code, Store: base.Store, Members: members, Send: b.tell, NewID: b.newID, Clock: b.clock,
+		Life:         peerqueue.Life{Incarnation: b.life},
 		Incarnations: func() map[code]string { return map[code]string{"SRK": b.srk.life, "BKS": b.bks.life, "OLD": "1"} },
 	}))
 	b.Service = must(familytracing.New(familytracing.Config{
-		Base: base, Cases: b.cases, Courier: b.courier, Peers: fetcher{b}, Members: members, Phone: func(code) string { return "0271 000" },
-		Stated: func() map[code][]byte { return maps.Clone(b.stated) },
-		State: func(body []byte) error {
+		Base: base, Cases: b.cases, Courier: b.courier, Peers: fetcher{b}, Members: members, PhoneOf: func(code) string { return "0271 000" },
+		Statements: func() map[code][]byte { return maps.Clone(b.stated) },
+		PublishStatement: func(body []byte) error {
 			b.stated[b.code], b.wire = body, append(b.wire, fmt.Sprintf("%s states %s", b.code, body))
 			return nil
 		},

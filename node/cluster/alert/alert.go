@@ -28,22 +28,22 @@ import (
 // Config is what the senders need.
 type Config struct {
 	Settings
-	Store      domain.Store
-	Recipients func() ([]access.AlertRecipient, error)
-	Urgent     func(context.Context, domain.Actor) (marks []string, err error)
-	Emergency  func(context.Context, domain.Actor) (bool, error)            // one waits that nobody has taken up
-	Failing    func(way access.AlertWays, users []domain.UserID)            // hears after each round whose messages fail
-	Delivered  func(way access.AlertWays, last map[domain.UserID]time.Time) // and when the last one to each person left
-	Wards      func(domain.Actor) ([]Ward, error)                           // what a person watches; may be nil
-	Clock      func() time.Time
-	Log        *slog.Logger
-	Every      time.Duration                  // between two rounds; 0: 30 seconds
-	Roots      func() (*x509.CertPool, error) // asked for each message
+	Store            domain.Store
+	Recipients       func() ([]access.AlertRecipient, error)
+	UrgentMarks      func(context.Context, domain.Actor) (marks []string, err error)
+	HasEmergency     func(context.Context, domain.Actor) (bool, error)            // one waits that nobody has taken up
+	RecordFailures   func(way access.AlertWays, users []domain.UserID)            // hears after each round whose messages fail
+	RecordDeliveries func(way access.AlertWays, last map[domain.UserID]time.Time) // and when the last one to each person left
+	WatchedBalai     func(domain.Actor) ([]Ward, error)                           // what a person watches; may be nil
+	Clock            func() time.Time
+	Log              *slog.Logger
+	Every            time.Duration                  // between two rounds; 0: 30 seconds
+	Roots            func() (*x509.CertPool, error) // asked for each message
 
 	// Dial connects to the call gateway; nil: directly.
 	Dial func(ctx context.Context, network, addr string) (net.Conn, error)
-	// Bell returns a new channel that rings when somebody changes their address; may be nil.
-	Bell func() <-chan struct{}
+	// AddressChanges returns a new channel that rings when somebody changes their address; may be nil.
+	AddressChanges func() <-chan struct{}
 }
 
 const (
@@ -134,8 +134,8 @@ func (s *Sender) LastDelivery() time.Time {
 // Run makes rounds until ctx ends.
 func (s *Sender) Run(ctx context.Context) {
 	var bell <-chan struct{}
-	if s.cfg.Bell != nil {
-		bell = s.cfg.Bell()
+	if s.cfg.AddressChanges != nil {
+		bell = s.cfg.AddressChanges()
 	}
 	if s.load() == nil { // so that a message from before the restart can be confirmed; a round reports the error
 		s.publish()
@@ -188,7 +188,7 @@ func (s *Sender) publish() {
 		}
 	}
 	s.cause.Store(cause)
-	s.cfg.Failing(s.way, slices.DeleteFunc(slices.Collect(maps.Keys(s.failed)), isAbsentAdmin))
+	s.cfg.RecordFailures(s.way, slices.DeleteFunc(slices.Collect(maps.Keys(s.failed)), isAbsentAdmin))
 	last := map[domain.UserID]time.Time{}
 	for user, r := range s.told {
 		if last[user] = slices.MaxFunc([]time.Time{r.At, r.IllAt}, time.Time.Compare); last[user].After(s.LastDelivery()) {
@@ -196,13 +196,13 @@ func (s *Sender) publish() {
 		}
 	}
 	maps.DeleteFunc(last, func(user domain.UserID, _ time.Time) bool { return isAbsentAdmin(user) })
-	s.cfg.Delivered(s.way, last)
+	s.cfg.RecordDeliveries(s.way, last)
 }
 
 // tell sends p a message if something new waits, or an emergency still does. A new address gets a test message, so that a
 // mistake shows before anything is urgent.
 func (s *Sender) tell(ctx context.Context, p access.AlertRecipient, to string) error {
-	marks, err := s.cfg.Urgent(ctx, p.Actor)
+	marks, err := s.cfg.UrgentMarks(ctx, p.Actor)
 	if err != nil {
 		return err
 	}
@@ -218,7 +218,7 @@ func (s *Sender) tell(ctx context.Context, p access.AlertRecipient, to string) e
 	if urgent {
 		words = urgentWords
 	} else if len(marks) > 0 && domain.Since(s.cfg.Clock(), was.At) >= firstRepeat<<min(was.Repeats, mostDoublings) {
-		if urgent, err = s.cfg.Emergency(ctx, p.Actor); err != nil {
+		if urgent, err = s.cfg.HasEmergency(ctx, p.Actor); err != nil {
 			return err
 		}
 		if urgent {

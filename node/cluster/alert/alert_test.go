@@ -61,13 +61,13 @@ func newBalai(t *testing.T, way string) *balai {
 		Recipients: func() ([]access.AlertRecipient, error) {
 			return append([]access.AlertRecipient{b.person}, b.colleagues...), nil
 		},
-		Urgent:    func(context.Context, domain.Actor) ([]string, error) { return slices.Clone(b.marks), nil },
-		Emergency: func(context.Context, domain.Actor) (bool, error) { return b.emergency, nil },
-		Failing:   func(_ access.AlertWays, users []domain.UserID) { b.failing = users },
-		Clock:     func() time.Time { return b.now },
-		Log:       slog.New(slog.NewTextHandler(&b.log, nil)),
-		Roots:     func() (*x509.CertPool, error) { return b.roots, nil },
-		Delivered: func(_ access.AlertWays, last map[domain.UserID]time.Time) { b.delivered = last },
+		UrgentMarks:      func(context.Context, domain.Actor) ([]string, error) { return slices.Clone(b.marks), nil },
+		HasEmergency:     func(context.Context, domain.Actor) (bool, error) { return b.emergency, nil },
+		RecordFailures:   func(_ access.AlertWays, users []domain.UserID) { b.failing = users },
+		Clock:            func() time.Time { return b.now },
+		Log:              slog.New(slog.NewTextHandler(&b.log, nil)),
+		Roots:            func() (*x509.CertPool, error) { return b.roots, nil },
+		RecordDeliveries: func(_ access.AlertWays, last map[domain.UserID]time.Time) { b.delivered = last },
 	}
 	b.cfg.SignIn = "https://serasi.balai.test"
 	b.roots = x509.NewCertPool()

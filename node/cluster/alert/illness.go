@@ -79,9 +79,9 @@ var (
 // If an illness ended before its message could leave, as that of this node's own line does, one message says both.
 func (s *Sender) tellOfIllness(ctx context.Context, p access.AlertRecipient, r *record) error {
 	var wards []Ward
-	if s.cfg.Wards != nil {
+	if s.cfg.WatchedBalai != nil {
 		var err error
-		if wards, err = s.cfg.Wards(p.Actor); err != nil {
+		if wards, err = s.cfg.WatchedBalai(p.Actor); err != nil {
 			return err
 		}
 	}

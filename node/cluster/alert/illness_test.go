@@ -14,7 +14,7 @@ import (
 func TestAnIllnessIsToldOnceAndSoIsItsEnd(t *testing.T) {
 	b := newBalai(t, "gateway")
 	var wards []alert.Ward
-	b.cfg.Wards = func(domain.Actor) ([]alert.Ward, error) { return wards, nil }
+	b.cfg.WatchedBalai = func(domain.Actor) ([]alert.Ward, error) { return wards, nil }
 	are := func(states string) { // a letter for each: ill, well, not known
 		wards = nil
 		for i, state := range states {
@@ -72,7 +72,7 @@ func TestASharedOutageNamesItsBalaiOnAPhone(t *testing.T) {
 		b := newBalai(t, "gateway")
 		b.person.Language = domain.Indonesian
 		b.expect("Pesan uji")
-		b.cfg.Wards = func(domain.Actor) ([]alert.Ward, error) { return wards, nil }
+		b.cfg.WatchedBalai = func(domain.Actor) ([]alert.Ward, error) { return wards, nil }
 		b.restart()
 		b.expect(want)
 	}
@@ -81,7 +81,7 @@ func TestASharedOutageNamesItsBalaiOnAPhone(t *testing.T) {
 func TestACorrectedAddressHearsOfAnIllnessThatLasts(t *testing.T) {
 	b := newBalai(t, "gateway")
 	b.expect("Pesan uji")
-	b.cfg.Wards = func(domain.Actor) ([]alert.Ward, error) {
+	b.cfg.WatchedBalai = func(domain.Actor) ([]alert.Ward, error) {
 		return []alert.Ward{{Key: "MGL", Name: domain.Label{ID: "Antasena"}, Ill: true, Known: true}}, nil
 	}
 	b.restart()
@@ -96,7 +96,7 @@ func TestACorrectedAddressHearsOfAnIllnessThatLasts(t *testing.T) {
 func TestADiskThatWillBeFullIsMailedOnce(t *testing.T) {
 	b := newBalai(t, "local")
 	b.expect("Pesan uji")
-	b.cfg.Wards = func(domain.Actor) ([]alert.Ward, error) {
+	b.cfg.WatchedBalai = func(domain.Actor) ([]alert.Ward, error) {
 		return []alert.Ward{{Key: "disk", Name: domain.Label{ID: "Antasena"}, Ill: true, Known: true, DiskFills: true}}, nil
 	}
 	b.restart()

@@ -94,8 +94,8 @@ type Config struct {
 	Incarnations func() map[domain.BalaiCode]string
 	Life         Life // zero: it never changes
 	Returned     bool // this is not the first incarnation of this node
-	// Tell gives text to Hear of another node, and returns the kind of its error.
-	Tell  func(ctx context.Context, to domain.BalaiCode, text []byte) error
+	// Send gives text to Hear of another node, and returns the kind of its error.
+	Send  func(ctx context.Context, to domain.BalaiCode, text []byte) error
 	NewID func() string
 	Clock func() time.Time
 	Log   *slog.Logger  // nil: discard
@@ -131,7 +131,7 @@ func New(cfg Config) (*Courier, error) {
 		"Self":    !domain.IsBalai(cfg.Self),
 		"Store":   cfg.Store == nil,
 		"Members": cfg.Members == nil,
-		"Tell":    cfg.Tell == nil,
+		"Send":    cfg.Send == nil,
 		"NewID":   cfg.NewID == nil,
 		"Clock":   cfg.Clock == nil,
 		"Poll":    cfg.Poll < 0,

@@ -42,7 +42,7 @@ func (p *pair) open(self domain.BalaiCode, store domain.Store) *peerqueue.Courie
 		Self:     self,
 		Store:    store,
 		Members:  func() []domain.BalaiCode { return []domain.BalaiCode{"GWA", "MGL", "SRK"} },
-		Tell:     func(ctx context.Context, to domain.BalaiCode, text []byte) error { return p.line(ctx, to, text) },
+		Send:     func(ctx context.Context, to domain.BalaiCode, text []byte) error { return p.line(ctx, to, text) },
 		NewID:    func() string { ids++; return fmt.Sprintf("%032x", ids) },
 		Clock:    func() time.Time { return p.now },
 		Releases: func(domain.BalaiCode) peer.Support { return p.support },

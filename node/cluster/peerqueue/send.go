@@ -310,7 +310,7 @@ func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
 	const perByte = time.Second / 4000 // a line of 32 kbit/s
 	ctx, stop := context.WithTimeout(ctx, 10*time.Second+time.Duration(len(text))*perByte)
 	defer stop()
-	switch err = c.cfg.Tell(ctx, q.To, text); {
+	switch err = c.cfg.Send(ctx, q.To, text); {
 	case err == nil:
 		return Delivered, nil
 	case errors.Is(err, domain.Invalid):

@@ -21,15 +21,15 @@ import (
 
 // Config is what a Service needs.
 type Config struct {
-	Dir     string // the data folder
-	Self    domain.BalaiCode
-	Version string    // of this program
-	Made    time.Time // of this program; zero if it does not know
-	Members Members
-	Node    Node
-	Spare   func() uint64 // bytes that the disk can spare
-	Every   time.Duration // between two looks at what the others have; 0: ten seconds
-	Log     *slog.Logger
+	Dir        string // the data folder
+	Self       domain.BalaiCode
+	Version    string    // of this program
+	Made       time.Time // of this program; zero if it does not know
+	Members    Members
+	Node       Node
+	SpareBytes func() uint64 // bytes that the disk can spare
+	Every      time.Duration // between two looks at what the others have; 0: ten seconds
+	Log        *slog.Logger
 
 	Sittings func() (multisig.Sittings, error) // nil: only signatures of today's sitting count
 }
@@ -305,6 +305,6 @@ func (s *Service) add(p PackagePiece) error {
 }
 
 // hasRoom reports whether the rest of a package fits twice, for serasi upgrade copies it.
-func (s *Service) hasRoom(b Build) bool { return s.cfg.Spare() > 2*uint64(b.Bytes-s.shelf.has(b)) }
+func (s *Service) hasRoom(b Build) bool { return s.cfg.SpareBytes() > 2*uint64(b.Bytes-s.shelf.has(b)) }
 
 var errNoRoom = domain.Conflict.Because("the disk of this node has no room for the package")

@@ -92,7 +92,7 @@ func (f *federation) start(code domain.BalaiCode, change ...func(*upgrade.Config
 	b := &balai{f: f}
 	b.cfg = upgrade.Config{
 		Dir: f.t.TempDir(), Self: code, Version: "v0", Made: past, Members: b, Node: b, Sittings: f.sittings,
-		Spare: func() uint64 { return 1 << 30 }, Every: 5 * time.Millisecond, Log: slog.New(slog.DiscardHandler),
+		SpareBytes: func() uint64 { return 1 << 30 }, Every: 5 * time.Millisecond, Log: slog.New(slog.DiscardHandler),
 	}
 	for _, do := range change {
 		do(&b.cfg)
@@ -258,7 +258,7 @@ func TestOnlyAFullySignedReleaseTravels(t *testing.T) {
 	}
 	runs := f.start("BTR", func(c *upgrade.Config) { c.Version, c.Made = "v2", past.AddDate(0, 0, 2) })
 	f.until("SRK hears who runs it", func() bool { return slices.Equal(srk.of(v2).Running, []domain.BalaiCode{"BTR"}) })
-	full := f.start("BKS", func(c *upgrade.Config) { c.Spare = func() uint64 { return uint64(len(v2.deb)) } })
+	full := f.start("BKS", func(c *upgrade.Config) { c.SpareBytes = func() uint64 { return uint64(len(v2.deb)) } })
 	full.finds(v2, upgrade.Signed)
 	f.start("PLU").fetches(v2)
 	if got := append(runs.packages(), full.packages()...); got != nil {

@@ -97,11 +97,11 @@ func (f *federation) add(code domain.BalaiCode) *balai {
 func (b *balai) start() {
 	b.Service = circular.New(circular.Config{
 		Base: featuretest.Base(b.code, b.store, func() time.Time { return today }), Members: b, Care: b,
-		Tell: func(_ domain.Tx, n access.Notice, to ...domain.UserID) error {
+		Notify: func(_ domain.Tx, n access.Notice, to ...domain.UserID) error {
 			b.told = append(b.told, fmt.Sprint(to, " ", n.By))
 			return nil
 		},
-		Fresh: func(context.Context) (uint64, error) {
+		AwaitLedger: func(context.Context) (uint64, error) {
 			if b.behind {
 				return 0, domain.Unavailable
 			}

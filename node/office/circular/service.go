@@ -24,10 +24,10 @@ type Config struct {
 	feature.Base
 	Members Members
 	Care    Care
-	Tell    func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
-	// Fresh waits until this node's ledger lacks nothing.
-	Fresh func(context.Context) (uint64, error)
-	Every time.Duration // between two looks at what the others have; 0: ten seconds
+	Notify  func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
+	// AwaitLedger waits until this node's ledger lacks nothing.
+	AwaitLedger func(context.Context) (uint64, error)
+	Every       time.Duration // between two looks at what the others have; 0: ten seconds
 }
 
 // Members is the federation as this room needs it.
@@ -160,7 +160,7 @@ func (s *Service) carryOut(tx domain.Tx, e *entry, newest bool) error {
 		}
 	}
 	e.Told = true
-	return s.cfg.Tell(tx, access.Notice{Kind: access.NoticeCircular, About: e.text.ID(), By: e.text.Title}, heads...)
+	return s.cfg.Notify(tx, access.Notice{Kind: access.NoticeCircular, About: e.text.ID(), By: e.text.Title}, heads...)
 }
 
 // The states of a circular at one node.

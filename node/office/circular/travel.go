@@ -69,7 +69,7 @@ func (s *Service) judgedBefore(ctx context.Context, c officers, l list) (_ list,
 func (s *Service) officersOfToday(ctx context.Context) (officers, error) {
 	ctx, stop := context.WithTimeout(ctx, leaderPatience)
 	defer stop()
-	if _, err := s.cfg.Fresh(ctx); err != nil {
+	if _, err := s.cfg.AwaitLedger(ctx); err != nil {
 		return officers{}, domain.Unavailable.Because("this server cannot ask the other balai who the federation officers are today; try again later")
 	}
 	return s.officers()

@@ -67,7 +67,7 @@ func newWorld(t *testing.T) *world {
 		Base:  base,
 		Index: noIndex{},
 		Blobs: struct{ caseload.Blobs }{},
-		Tell: func(_ domain.Tx, _ domain.Case, n access.Notice, _ domain.UserID) error {
+		NotifyLead: func(_ domain.Tx, _ domain.Case, n access.Notice, _ domain.UserID) error {
 			w.told = append(w.told, string(n.Kind))
 			return nil
 		},

@@ -59,7 +59,7 @@ func (svc *Service) Archive(ctx context.Context, by domain.Actor, id domain.Case
 		}
 		release, err := svc.releaseArchive(r, by, id, kind)
 		if err == nil {
-			b, err = svc.cfg.Copy(r, release)
+			b, err = svc.cfg.ExportCase(r, release)
 		}
 		if err == nil {
 			b, err = b.WithVisibleLetters(r, svc.cfg.Gate, by)

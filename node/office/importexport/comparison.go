@@ -96,7 +96,7 @@ func (svc *Service) addSimilar(tx domain.Tx, c *comparison, people map[int]domai
 		if r.Opened != "" {
 			r.Similar = []domain.CaseID{r.Opened}
 		} else if !isPlaced {
-			r.Similar = casesOf(svc.cfg.Doubles(people[r.No], mostSimilar))
+			r.Similar = casesOf(svc.cfg.FindDuplicates(people[r.No], mostSimilar))
 		}
 		for _, id := range r.Similar {
 			c.cases.changed = true

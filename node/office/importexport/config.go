@@ -50,29 +50,29 @@ type Files interface {
 // Config is what a Service needs. All of it is required.
 type Config struct {
 	feature.Base
-	Cases   Cases
-	Files   Files
-	Doubles func(p domain.Person, limit int) []caseload.Match            // who may be registered as p already
-	Forget  func(domain.CaseID)                                          // takes a case out of the index
-	Copy    func(domain.Tx, disclosure.Release) (caseload.Bundle, error) // all that is kept of a case
+	Cases           Cases
+	Files           Files
+	FindDuplicates  func(p domain.Person, limit int) []caseload.Match            // who may be registered as p already
+	RemoveFromIndex func(domain.CaseID)                                          // takes a case out of the index
+	ExportCase      func(domain.Tx, disclosure.Release) (caseload.Bundle, error) // all that is kept of a case
 	// BalaiName is for the page of an archive; nil shows codes.
 	BalaiName func(domain.BalaiCode) string
-	// Report returns the report of a month, as outsiders may see it if outside, and Served whom it
+	// Report returns the report of a month, as outsiders may see it if outside, and ServedCases whom it
 	// counts. Both return the errors of report.Service.
-	Report func(ctx context.Context, by domain.Actor, month report.Month, outside bool) (report.Report, error)
-	Served func(domain.Tx, report.Month) ([]domain.CaseID, error)
+	Report      func(ctx context.Context, by domain.Actor, month report.Month, outside bool) (report.Report, error)
+	ServedCases func(domain.Tx, report.Month) ([]domain.CaseID, error)
 }
 
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return domain.Lacking("exchange", map[string]bool{
-		"Cases":   c.Cases == nil,
-		"Files":   c.Files == nil,
-		"Doubles": c.Doubles == nil,
-		"Forget":  c.Forget == nil,
-		"Copy":    c.Copy == nil,
-		"Report":  c.Report == nil,
-		"Served":  c.Served == nil,
+		"Cases":           c.Cases == nil,
+		"Files":           c.Files == nil,
+		"FindDuplicates":  c.FindDuplicates == nil,
+		"RemoveFromIndex": c.RemoveFromIndex == nil,
+		"ExportCase":      c.ExportCase == nil,
+		"Report":          c.Report == nil,
+		"ServedCases":     c.ServedCases == nil,
 	})
 }
 

@@ -265,7 +265,7 @@ func (d *dryRun) findDoubles(tx domain.Tx, read *rowReader, r *ImportRow) error 
 
 // visibleMatches leaves out the cases that the importer may not find, and must not learn of.
 func (svc *Service) visibleMatches(tx domain.Tx, by domain.Actor, p domain.Person) (out []caseload.Match, err error) {
-	for _, m := range svc.cfg.Doubles(p, 5) {
+	for _, m := range svc.cfg.FindDuplicates(p, 5) {
 		c, err := domain.UnopenedCase(tx, m.Case)
 		if err != nil && !errors.Is(err, domain.NotFound) {
 			return nil, err

@@ -162,7 +162,7 @@ func (svc *Service) feedPeople(ctx context.Context, by domain.Actor, o FeedOrder
 	out, lines := []FeedPerson{}, []domain.Line(nil)
 	err := svc.cfg.Read(ctx, by, domain.FeedRegister, what, func(r *domain.Reader) error {
 		r.Line.Why = o.Basis + ": " + o.Reason
-		ids, err := svc.cfg.Served(r, o.Month)
+		ids, err := svc.cfg.ServedCases(r, o.Month)
 		for _, id := range ids {
 			b, leaves, err := svc.fileForRegister(r, id)
 			if err != nil {
@@ -192,7 +192,7 @@ func (svc *Service) fileForRegister(r *domain.Reader, id domain.CaseID) (b casel
 		return b, false, nil
 	}
 	if err == nil {
-		b, err = svc.cfg.Copy(r, release)
+		b, err = svc.cfg.ExportCase(r, release)
 	}
 	return b, err == nil, err
 }

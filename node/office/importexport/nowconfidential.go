@@ -81,5 +81,5 @@ func (k confidentialCheck) possibleCases(r ImportRow) ([]domain.CaseID, error) {
 	if err != nil {
 		return nil, err
 	}
-	return append(casesOf(k.svc.cfg.Doubles(k.reader.read(r).person(), mostSimilar)), ofFirstRow), nil
+	return append(casesOf(k.svc.cfg.FindDuplicates(k.reader.read(r).person(), mostSimilar)), ofFirstRow), nil
 }

@@ -29,7 +29,7 @@ func newPilot(t testing.TB) (w *world, granted domain.Actor) {
 	w.cases, err = caseload.New(caseload.Config{Base: base, Index: casesearch.Over(index), Blobs: w.db})
 	w.must(err)
 	w.must(w.cases.Rebuild(t.Context(), nil))
-	w.conf.Cases, w.conf.Doubles, w.conf.Forget = w.cases, casesearch.Over(index).Doubles, index.Remove
+	w.conf.Cases, w.conf.FindDuplicates, w.conf.RemoveFromIndex = w.cases, casesearch.Over(index).Doubles, index.Remove
 	w.desk, err = importexport.New(w.conf)
 	w.must(err)
 	for _, by := range []domain.Actor{head, chief} {

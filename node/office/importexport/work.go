@@ -291,7 +291,7 @@ func (svc *Service) takeBack(ctx context.Context, by domain.Actor, u Upload) err
 		return err
 	}
 	for _, id := range gone {
-		svc.cfg.Forget(id)
+		svc.cfg.RemoveFromIndex(id)
 	}
 	if !last {
 		return nil

@@ -82,18 +82,18 @@ func newWorld(t testing.TB) *world {
 			Guard: domain.Guard{Store: domaintest.NoScans(w.db, table.Imports), Gate: access.Gate{}, Trail: trail},
 			Shred: w.db.Shred, Clock: clock, NewID: w.id, Balai: "SRK", Zone: w.now.Location(), Log: slog.New(slog.DiscardHandler),
 		},
-		Cases:   w.cases,
-		Files:   w.db,
-		Doubles: w.index.Doubles,
-		Forget:  w.index.forget,
+		Cases:           w.cases,
+		Files:           w.db,
+		FindDuplicates:  w.index.Doubles,
+		RemoveFromIndex: w.index.forget,
 		Report: func(_ context.Context, _ domain.Actor, _ report.Month, outside bool) (report.Report, error) {
 			if !outside {
 				return report.Report{}, errors.New("what leaves the balai hides nothing")
 			}
 			return w.report, nil
 		},
-		Served: func(domain.Tx, report.Month) ([]domain.CaseID, error) { return w.served, nil },
-		Copy:   w.cases.Export,
+		ServedCases: func(domain.Tx, report.Month) ([]domain.CaseID, error) { return w.served, nil },
+		ExportCase:  w.cases.Export,
 	}
 	w.desk, err = importexport.New(w.conf)
 	w.must(err)

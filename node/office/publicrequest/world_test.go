@@ -107,7 +107,7 @@ func (b *balai) startWithoutIndex(self domain.BalaiCode) {
 		Incarnations: func() map[domain.BalaiCode]string {
 			return map[domain.BalaiCode]string{"BKS": "1", "GWA": "1", "SRK": "1"}
 		},
-		Tell: func(ctx context.Context, to domain.BalaiCode, text []byte) error {
+		Send: func(ctx context.Context, to domain.BalaiCode, text []byte) error {
 			if w.line != nil {
 				return w.line
 			}

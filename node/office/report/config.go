@@ -25,8 +25,8 @@ type Config struct {
 	BalaiName func(domain.BalaiCode) string
 	// Damaged counts the cases that the store cannot read whole. nil: none.
 	Damaged func() int
-	// Tell gives a notice to these accounts. nil: nobody is told.
-	Tell func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
+	// Notify gives a notice to these accounts. nil: nobody is told.
+	Notify func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
 }
 
 // Check returns all that is wrong with c.

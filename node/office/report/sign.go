@@ -93,7 +93,7 @@ func (svc *Service) countForSigning(ctx context.Context, by domain.Actor, period
 
 // tellAuditors says that the figures of a month are final and can be examined.
 func (svc *Service) tellAuditors(tx domain.Tx, by domain.Actor, month Month) error {
-	if svc.cfg.Tell == nil {
+	if svc.cfg.Notify == nil {
 		return nil
 	}
 	users, err := stored.Rows[domain.User](tx, table.Users, domain.NodeOwner)
@@ -106,7 +106,7 @@ func (svc *Service) tellAuditors(tx domain.Tx, by domain.Actor, month Month) err
 			auditors = append(auditors, u.ID)
 		}
 	}
-	return svc.cfg.Tell(tx, access.Notice{Kind: access.NoticeReport, About: string(month), By: by.Name}, auditors...)
+	return svc.cfg.Notify(tx, access.Notice{Kind: access.NoticeReport, About: string(month), By: by.Name}, auditors...)
 }
 
 // corrections compares what is counted now with what was signed.

@@ -101,7 +101,7 @@ func newBalai(t failer) *balai {
 		Self: "SRK", Store: b.store, NewID: b.base.NewID, Clock: clock,
 		Members:      func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL"} },
 		Incarnations: func() map[domain.BalaiCode]string { return map[domain.BalaiCode]string{"SRK": "1", "MGL": "1"} },
-		Tell: func(_ context.Context, _ domain.BalaiCode, text []byte) error {
+		Send: func(_ context.Context, _ domain.BalaiCode, text []byte) error {
 			b.wire += string(text)
 			return nil
 		},

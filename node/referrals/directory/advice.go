@@ -156,10 +156,10 @@ func (d *Directory) othersAmong(all []Candidate) (others []Candidate, here strin
 }
 
 func (d *Directory) markSilent(all []Candidate) {
-	if d.cfg.Silent == nil {
+	if d.cfg.SilentBalai == nil {
 		return
 	}
-	silent := d.cfg.Silent()
+	silent := d.cfg.SilentBalai()
 	for i, c := range all {
 		all[i].heard, all[i].silent = silent[c.Profile.Code]
 	}

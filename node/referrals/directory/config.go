@@ -39,7 +39,8 @@ type Files interface {
 	HandoffsOf(tx domain.Tx, id domain.CaseID) ([]referral.Handoff, error)
 }
 
-// Config is what a Directory needs. All but Names, Began, Releases, Silent, Outage, TellFreed, ZoneCorrected and Poll is required.
+// Config is what a Directory needs. All but Names, FirstDayOfUse, Releases, SilentBalai, Outage, NotifyPlaceFreed,
+// OnZoneCorrected and Poll is required.
 type Config struct {
 	feature.Base
 	Files Files
@@ -51,21 +52,21 @@ type Config struct {
 	Members func() []domain.BalaiCode
 	// Releases says which balai must upgrade before they are offered a case.
 	Releases peer.SupportFunc
-	// Silent returns the balai whose nodes nobody reaches now, and when each was last heard.
-	Silent func() map[domain.BalaiCode]time.Time
+	// SilentBalai returns the balai whose nodes nobody reaches now, and when each was last heard.
+	SilentBalai func() map[domain.BalaiCode]time.Time
 	// Outage says why nothing reaches a balai now.
 	Outage func(domain.BalaiCode) referral.Outage
-	// Began returns this balai's Profile.Began.
-	Began func(context.Context) (first domain.Day, isKnown bool, err error)
+	// FirstDayOfUse returns this balai's Profile.Began.
+	FirstDayOfUse func(context.Context) (first domain.Day, isKnown bool, err error)
 	// Obstacles returns what stands against any referral of a case. It may be nil.
 	Obstacles func(domain.Case) ([]referral.Obstacle, error)
 	// Courier carries questions and answers.
 	Courier *peerqueue.Courier
-	// TellFreed tells whoever answered a question that the place is not needed any more.
-	TellFreed func(tx domain.Tx, q HeardInquiry) error
-	// ZoneCorrected has the node open again, because every feature was given its time zone at the start.
-	ZoneCorrected func()
-	Poll          time.Duration // how often gossip is looked through; 0: 15 s
+	// NotifyPlaceFreed tells whoever answered a question that the place is not needed any more.
+	NotifyPlaceFreed func(tx domain.Tx, q HeardInquiry) error
+	// OnZoneCorrected has the node open again, because every feature was given its time zone at the start.
+	OnZoneCorrected func()
+	Poll            time.Duration // how often gossip is looked through; 0: 15 s
 }
 
 // Check returns all that is wrong with c.

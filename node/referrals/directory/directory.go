@@ -115,10 +115,10 @@ func (d *Directory) Exchange(ctx context.Context) error {
 
 // ownBeginning repeats what this balai said last until the reports can tell, so that a restart takes nothing back.
 func (d *Directory) ownBeginning(ctx context.Context, kept map[domain.BalaiCode]Entry) domain.Day {
-	if d.cfg.Began == nil {
+	if d.cfg.FirstDayOfUse == nil {
 		return ""
 	}
-	first, isKnown, err := d.cfg.Began(ctx)
+	first, isKnown, err := d.cfg.FirstDayOfUse(ctx)
 	if err != nil && ctx.Err() == nil {
 		d.cfg.Log.Warn("a part of the own profile could not be read", "err", err)
 	}

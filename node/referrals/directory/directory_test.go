@@ -93,7 +93,7 @@ func open(t *testing.T, s *street, self domain.BalaiCode) *balai {
 	post, err := peerqueue.New(peerqueue.Config{
 		Self: self, Store: b.store, Members: members, NewID: newMessageID, Clock: func() time.Time { return b.now },
 		Incarnations: func() map[domain.BalaiCode]string { return s.incarnations },
-		Tell: func(ctx context.Context, to domain.BalaiCode, text []byte) error {
+		Send: func(ctx context.Context, to domain.BalaiCode, text []byte) error {
 			return s.tell(ctx, self, to, text)
 		},
 	})

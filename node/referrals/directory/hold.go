@@ -176,8 +176,8 @@ func (d *Directory) hearEnding(tx domain.Tx, from domain.BalaiCode, id string, e
 		return err
 	}
 	q.Over, q.Handoff = d.now(), end.Handoff
-	if d.cfg.TellFreed != nil && end.Handoff == "" && (q.Answer.Holds(d.now()) || q.Answer != nil && q.Answer.Answer == Waitlist) {
-		err = d.cfg.TellFreed(tx, q)
+	if d.cfg.NotifyPlaceFreed != nil && end.Handoff == "" && (q.Answer.Holds(d.now()) || q.Answer != nil && q.Answer.Answer == Waitlist) {
+		err = d.cfg.NotifyPlaceFreed(tx, q)
 		if err != nil {
 			return err
 		}

@@ -118,8 +118,8 @@ func (d *Directory) Identify(ctx context.Context, by domain.Actor, id BalaiIdent
 		return Profile{}, err
 	}
 	d.profileChanged()
-	if isCorrected && d.cfg.ZoneCorrected != nil {
-		d.cfg.ZoneCorrected()
+	if isCorrected && d.cfg.OnZoneCorrected != nil {
+		d.cfg.OnZoneCorrected()
 	}
 	return d.ownProfile()
 }

@@ -27,7 +27,7 @@ func (b *balai) newCourier(s domain.Store) *peerqueue.Courier {
 		Incarnations: func() map[domain.BalaiCode]string {
 			return map[domain.BalaiCode]string{"MGL": "1", "SRK": "1", "GWA": "1"}
 		},
-		Tell:     b.carry,
+		Send:     b.carry,
 		Releases: b.supportOf,
 	})
 	b.wantError(err, nil)

@@ -461,11 +461,11 @@ func (b *balai) start() {
 		},
 		Index: index{},
 		Blobs: f,
-		Lets: func(c domain.Case) error {
+		CheckEditable: func(c domain.Case) error {
 			desk, _ := b.current()
 			return desk.Editable(c)
 		},
-		Went: func(tx domain.Tx, c domain.Case) domain.BalaiCode {
+		LateEntriesReceiver: func(tx domain.Tx, c domain.Case) domain.BalaiCode {
 			desk, _ := b.current()
 			return desk.Went(tx, c)
 		},

@@ -32,7 +32,7 @@ func (s *Service) CountCases() (map[domain.State]int, error) {
 
 // casesLeft is exact while nothing moves, which is when the merger may be over.
 func (s *Service) casesLeft(isMoving bool) (map[domain.State]int, error) {
-	counters, err := s.cfg.CaseStates()
+	counters, err := s.cfg.CountCases()
 	if err != nil || isMoving {
 		return counters, err
 	}

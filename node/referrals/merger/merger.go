@@ -51,12 +51,12 @@ type Config struct {
 	// Members reads the ledger, and returns nil while it cannot. Subscribe's channel receives when the ledger has news.
 	Members   func() map[domain.BalaiCode]Member
 	Subscribe func() (news <-chan struct{}, cancel func())
-	// CaseStates counts the cases here, and BalaiName says what a balai is called.
-	CaseStates func() (map[domain.State]int, error)
+	// CountCases counts the cases here, and BalaiName says what a balai is called.
+	CountCases func() (map[domain.State]int, error)
 	BalaiName  func(domain.BalaiCode) string
 	// Releases says whether the successor can be sent cases.
 	Releases peer.SupportFunc
-	Tell     func(domain.Tx, access.Notice, ...domain.UserID) error
+	Notify   func(domain.Tx, access.Notice, ...domain.UserID) error
 	// Keepers know the unfinished work, and Holders who got something of a case.
 	Keepers func() feature.Keepers
 	Holders func(domain.Tx, domain.Case) ([]feature.Holding, error)

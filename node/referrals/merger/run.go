@@ -109,7 +109,7 @@ func (s *Service) save(tx domain.Tx, was, now []record) error {
 			notice.Kind = access.NoticeMergerDone
 		}
 		if !isKnown || r.Done && !before.Done {
-			if err := s.cfg.Tell(tx, notice, told...); err != nil {
+			if err := s.cfg.Notify(tx, notice, told...); err != nil {
 				return err
 			}
 		}

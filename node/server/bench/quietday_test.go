@@ -117,8 +117,8 @@ func newQuietDay(b *testing.B) *quietDay {
 		d.must(err)
 		t.folder.DB.Watch(n.national.Wrote)
 		n.circulars = circular.New(circular.Config{
-			Base: base, Members: n, Fresh: func(context.Context) (uint64, error) { return 0, nil },
-			Tell: func(domain.Tx, access.Notice, ...domain.UserID) error { return nil },
+			Base: base, Members: n, AwaitLedger: func(context.Context) (uint64, error) { return 0, nil },
+			Notify: func(domain.Tx, access.Notice, ...domain.UserID) error { return nil },
 		})
 		t.others = map[peer.Call]peer.Handler{peer.Months: n.national.Give, peer.Circulars: n.circulars.Give}
 		d.all = append(d.all, n)

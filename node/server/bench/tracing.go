@@ -219,7 +219,7 @@ func (c *country) wire(t *tracer, cases *caseload.Cases) (err error) {
 	t.client.Store(rpc.NewClient(t.port, ""))
 	t.courier, err = peerqueue.New(peerqueue.Config{
 		Self: t.code, Store: t.folder.DB, Members: c.members, NewID: datadir.NewID, Clock: time.Now,
-		Tell: func(ctx context.Context, to domain.BalaiCode, text []byte) error {
+		Send: func(ctx context.Context, to domain.BalaiCode, text []byte) error {
 			return t.client.Load().Tell(ctx, string(to), text)
 		},
 	})
@@ -227,9 +227,9 @@ func (c *country) wire(t *tracer, cases *caseload.Cases) (err error) {
 		return err
 	}
 	t.room, err = familytracing.New(familytracing.Config{
-		Base: base, Cases: cases, Courier: t.courier, Peers: t, Members: c.members, Stated: c.statements,
-		Phone: func(domain.BalaiCode) string { return "0271 000000" },
-		State: func(body []byte) error {
+		Base: base, Cases: cases, Courier: t.courier, Peers: t, Members: c.members, Statements: c.statements,
+		PhoneOf: func(domain.BalaiCode) string { return "0271 000000" },
+		PublishStatement: func(body []byte) error {
 			c.mu.Lock()
 			defer c.mu.Unlock()
 			c.stated[t.code] = body

@@ -35,24 +35,24 @@ func callerOf(c rpc.Caller) peer.Caller {
 // handlers connects each call between balai to the feature that answers it.
 func (c *Connection) handlers() []rpc.Handler {
 	all := slices.Concat(
-		rpc.HandleLedger(ledgerService{c.ledger, c.rooms.Tracer}),
+		rpc.HandleLedger(ledgerService{c.ledger, c.deps.Tracer}),
 		rpc.HandleCourier(func(ctx context.Context, caller rpc.Caller, envelope []byte) error {
-			return toPeer(c.rooms.Courier.Hear(ctx, callerOf(caller).Balai, envelope))
+			return toPeer(c.deps.Courier.Hear(ctx, callerOf(caller).Balai, envelope))
 		}),
 	)
 	all = append(all,
 		rpc.HandlePing(statusService{c.ledger, c.clock, c.cfg.Version}.Position),
-		rpc.HandlePackets(packetService{c.rooms.Handoffs, c.rooms.Tracer}.OpenPacket),
+		rpc.HandlePackets(packetService{c.deps.Handoffs, c.deps.Tracer}.OpenPacket),
 		rpc.HandleKeeper(func(ctx context.Context, caller rpc.Caller, request []byte) ([]byte, error) {
-			answer, err := c.rooms.Keep(ctx, callerOf(caller), request)
+			answer, err := c.deps.AnswerBackupCall(ctx, callerOf(caller), request)
 			return answer, toPeer(err)
 		}),
 		rpc.HandleRelay(func(ctx context.Context, caller rpc.Caller, request io.Reader) ([]byte, error) {
-			answer, err := c.rooms.Relay(ctx, callerOf(caller).Balai, request)
+			answer, err := c.deps.AnswerRelayedCall(ctx, callerOf(caller).Balai, request)
 			return answer, toPeer(err)
 		}),
 	)
-	for _, f := range c.rooms.Fetchable {
+	for _, f := range c.deps.Fetchable {
 		all = append(all, f.Handler())
 	}
 	return all
@@ -102,7 +102,7 @@ func (b callBudget) Charge(member string, bytes int64) {
 }
 
 func (c *Connection) budgetOf(member domain.BalaiCode, now time.Time) health.Budget {
-	used := c.rooms.Courier.Budget().Of(member)
+	used := c.deps.Courier.Budget().Of(member)
 	return health.Budget{
 		Rows: used.Rows, MaxRows: peer.MaxRows, Bytes: uint64(used.Bytes), MaxBytes: peer.MaxBytes,
 		Spent: !used.Refused.IsZero() && domain.Elapsed(now, used.Refused) < 24*time.Hour,

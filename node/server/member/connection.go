@@ -19,38 +19,39 @@ import (
 	"serasi/replication/ledger"
 )
 
-// A Connection ties an admitted node to the others: the port, the replicated log,
-// the services and the gossip.
+// A Connection is all that an admitted node runs to work with the other members: the port between balai, the Raft
+// log, the gRPC client and servers, and gossip. Member.connect starts them in that order.
 type Connection struct {
 	local
-	public []byte // the signing key in use
-	cert   []byte // of the TLS key in use
-	since  time.Time
+	signKey []byte    // the public signing key that this run uses
+	tlsCert []byte    // the certificate of the TLS key that this run uses
+	since   time.Time // when this run connected
 
-	resumed bool // an earlier start has opened the ledger of this incarnation
+	// resumed is true if an earlier start has opened the ledger of this incarnation. Missing Raft files then mean a loss.
+	resumed bool
 
 	port   *link.Port
 	ledger *replication.Log
 	client *rpc.Client
 	server *rpc.Server
 	join   *rpc.JoinServer
-	gossip atomic.Pointer[federation.Gossip] // nil at first: the log starts earlier, and asks it for clocks
+	gossip atomic.Pointer[federation.Gossip] // nil at first, because Raft starts before gossip and already asks for the others' clocks
 
-	keys      atomic.Pointer[map[string]ed25519.PublicKey] // signing keys of active members, for gossip
+	keys      atomic.Pointer[map[string]ed25519.PublicKey] // the signing keys of the active members, with which gossip verifies them
 	charter   atomic.Pointer[ledger.Charter]
 	trusted   trustedMembers
 	address   addressState
 	way       wayState
 	voting    votingView
 	rollCall  rollCall
-	health    atomic.Pointer[map[string]heardHealth] // by code
-	versions  sync.Map                               // code -> version of its program, as it last said
-	asked     sync.Map                               // code -> when refreshPeers last asked it
+	health    atomic.Pointer[map[string]heardHealth] // the health that each member last reported, by its code
+	versions  sync.Map                               // code -> the program version that the member last reported
+	asked     sync.Map                               // code -> when refreshPeers last asked the member
 	positions sync.Map                               // code -> toldPosition
-	reopening atomic.Bool                            // the node is about to open again
-	deferring sync.Mutex                             // held while deferred or withdrawn invitations are read and written again
+	reopening atomic.Bool                            // true once the node is about to close and open again
+	deferring sync.Mutex                             // held while the stored deferred or withdrawn invitations are updated
 
-	done    context.Context // ends with close
+	done    context.Context // ends when close begins, and stops the workers
 	stop    context.CancelFunc
 	workers sync.WaitGroup
 }
@@ -61,18 +62,22 @@ func (c *Connection) Ledger() *replication.Log { return c.ledger }
 // Port returns the port between balai.
 func (c *Connection) Port() *link.Port { return c.port }
 
-// connect makes the node part of its federation.
+// connect starts the Connection of an admitted node. If one part fails to start, it closes those that have started.
 func (m *Member) connect(id datadir.Identity) error {
 	c := &Connection{local: m.local, since: time.Now()}
-	c.id, c.resumed = id, m.id.Admitted && !id.Renew
+	c.id = id
+	c.resumed = m.id.Admitted && !id.Renew
 	c.done, c.stop = context.WithCancel(context.Background())
-	for _, step := range []func() error{c.openPort, c.openLedger, c.followMembers, c.serve, c.startGossip} {
+	steps := []func() error{c.openPort, c.openLedger, c.followMembers, c.serveMembers, c.serveNewcomers, c.startGossip}
+	for _, step := range steps {
 		if err := step(); err != nil {
 			return errors.Join(err, c.close())
 		}
 	}
+
 	c.workers.Go(func() {
 		if id.Renew {
+			// A node that was restored or has rejoined is a new incarnation, which the ledger must accept first.
 			c.renew()
 		}
 		c.stayReachable()
@@ -81,24 +86,34 @@ func (m *Member) connect(id datadir.Identity) error {
 	c.workers.Go(func() { m.watchReplacement(c) })
 	m.conn.Store(c)
 	c.workers.Go(func() { m.rememberNewMembers(c) })
+
+	// The features were opened before Raft and hold a placeholder for the ledger, which now gets the real one.
 	m.ledger.arrive(c.ledger)
 	return nil
 }
 
+// openPort opens the port between balai. Until followMembers reads the ledger, the port accepts only the members
+// that are stored with this node's identity.
 func (c *Connection) openPort() (err error) {
 	registry := link.NewRegistry()
 	if err := registry.Set(linkPeers(c.id.Introduced)); err != nil {
 		return fmt.Errorf("the members this node was introduced to: %w", err)
 	}
-	if c.port, err = listen(c.folder, c.id, registry); err != nil {
+	c.port, err = listen(c.folder, c.id, registry)
+	if err != nil {
 		return err
 	}
+
+	// A node that nobody can dial needs relays. It starts from what its last run found out about its reachability.
 	c.address.stranded = func() bool { return c.closed() && len(c.port.Carriers()) == 0 }
 	c.way.closed.Store(c.id.Closed)
 	c.way.surveyed = time.Now()
 	c.SetCarrying(c.cfg)
 	c.port.SeekCarriers(c.id.Closed)
-	c.public, c.cert, c.client = c.id.PublicKey(), certificateOf(c.id.Code, c.id.TLS), rpc.NewClient(c.port, c.id.Raft.String())
+
+	c.signKey = c.id.PublicKey()
+	c.tlsCert = certificateOf(c.id.Code, c.id.TLS)
+	c.client = rpc.NewClient(c.port, c.id.Raft.String())
 	return nil
 }
 
@@ -117,6 +132,9 @@ func listen(f *datadir.Folder, id datadir.Identity, registry *link.Registry) (*l
 
 func portConfig(f *datadir.Folder, id datadir.Identity, registry *link.Registry) (link.Config, error) {
 	self, err := id.TLSKey()
+	if err != nil {
+		return link.Config{}, err
+	}
 	return link.Config{
 		Listen:    f.Config.Listen,
 		Advertise: id.Advertise,
@@ -130,32 +148,57 @@ func portConfig(f *datadir.Folder, id datadir.Identity, registry *link.Registry)
 
 		Federation:     id.Federation,
 		ExtraAddresses: extraAddressesFile(f.Config),
-	}, err
+	}, nil
 }
 
+// openLedger starts Raft on the port between balai.
 func (c *Connection) openLedger() (err error) {
-	conf := ledgerConfig(c.folder, c.id)
-	conf.Network, conf.Forward = RaftNetwork{c.port}, forwarder{c.client, c.port}
-	conf.Skew, conf.Foremost, conf.Closed = c.ClockSkew, c.foremostClock, c.isClosed
-	conf.Hours, conf.Week, conf.PlannedGap = c.hoursOf, c.weekOf, c.rooms.Plan().ExplainsGap
-	conf.Resumed, conf.Copied = c.resumed, c.resumed && c.folder.IsNewCopy()
-	c.voting.conn = c
-	conf.Sites = c.voting.sites
-	conf.Fatal, conf.Log = c.rooms.LedgerFailed, c.log
+	conf := c.runningLedgerConfig()
 	c.ledger, err = replication.Open(conf)
-	if errors.Is(err, replication.ErrForeign) && c.id.Renew { // reincarnate crashed before it removed the old files
-		if err = replication.Wipe(c.cfg.Dir); err == nil {
-			c.ledger, err = replication.Open(conf)
-		}
+	if errors.Is(err, replication.ErrForeign) && c.id.Renew {
+		c.ledger, err = replaceFormerLedger(conf)
 	}
 	if err != nil {
 		return fmt.Errorf("open the ledger: %w", err)
 	}
+	// If the data folder is a copy, the Raft log has now recorded that, so the folder can drop its own mark.
 	return c.folder.SettleCopy()
 }
 
-// ledgerConfig describes the replicated log of a stopped node; openLedger adds what a
-// running one needs.
+// replaceFormerLedger removes the Raft files of the former incarnation, and opens an empty log. Those files are
+// still there if the node crashed after it stored its new identity and before it removed them.
+func replaceFormerLedger(conf replication.Config) (*replication.Log, error) {
+	if err := replication.Wipe(conf.Dir); err != nil {
+		return nil, err
+	}
+	return replication.Open(conf)
+}
+
+// runningLedgerConfig adds to ledgerConfig the network, and the callbacks by which Raft learns about the other members.
+func (c *Connection) runningLedgerConfig() replication.Config {
+	conf := ledgerConfig(c.folder, c.id)
+	conf.Network = RaftNetwork{c.port}
+	conf.Forward = forwarder{c.client, c.port}
+	conf.Resumed = c.resumed
+	conf.Copied = c.resumed && c.folder.IsNewCopy()
+	conf.Fatal = c.deps.OnLedgerFailure
+	conf.Log = c.log
+
+	// The ledger's entries carry a time, so Raft compares this node's clock with those of the other voters.
+	conf.Skew = c.ClockSkew
+	conf.Foremost = c.foremostClock
+	conf.PlannedGap = c.deps.ServerPlan().ExplainsGap
+
+	// Raft chooses leaders and voters by whether a member can be dialled, when it is switched on, and where it is.
+	c.voting.conn = c
+	conf.Closed = c.isClosed
+	conf.Hours = c.hoursOf
+	conf.Week = c.weekOf
+	conf.Sites = c.voting.sites
+	return conf
+}
+
+// ledgerConfig returns the configuration with which a command opens the Raft log of a stopped node. It has no network.
 func ledgerConfig(f *datadir.Folder, id datadir.Identity) replication.Config {
 	t := f.Config.Tuning
 	timing := t.Raft
@@ -171,6 +214,7 @@ func ledgerConfig(f *datadir.Folder, id datadir.Identity) replication.Config {
 		Federation:        id.Federation,
 		Raft:              id.Raft,
 		Succeeds:          id.Succeeds,
+		Introduced:        introducedToRaft(id),
 		Profile:           f.Config.Profile,
 		Timing:            timing,
 		Network:           noNetwork{},
@@ -182,40 +226,52 @@ func ledgerConfig(f *datadir.Folder, id datadir.Identity) replication.Config {
 		WALSegment:        t.WALSegment,
 	}
 	if f.Config.Point != nil {
-		c.Point = func(name string) error { f.Config.Point(name); return nil }
-	}
-	for _, i := range id.Introduced {
-		var r ledger.RaftID
-		if r.UnmarshalText([]byte(i.Raft)) == nil {
-			c.Introduced = append(c.Introduced, replication.Introduced{
-				Code:  ledger.NodeID(i.Code),
-				Raft:  r,
-				Voter: i.Voter,
-			})
+		// Crash tests stop the node at named points, some of which lie inside the Raft log.
+		c.Point = func(name string) error {
+			f.Config.Point(name)
+			return nil
 		}
 	}
 	return c
 }
 
-// serve answers other members and newcomers.
-func (c *Connection) serve() (err error) {
+// introducedToRaft converts the members that are stored with a node's identity. It skips one whose Raft id cannot be read.
+func introducedToRaft(id datadir.Identity) (members []replication.Introduced) {
+	for _, stored := range id.Introduced {
+		var raftID ledger.RaftID
+		if err := raftID.UnmarshalText([]byte(stored.Raft)); err != nil {
+			continue
+		}
+		members = append(members, replication.Introduced{Code: ledger.NodeID(stored.Code), Raft: raftID, Voter: stored.Voter})
+	}
+	return members
+}
+
+// serveMembers starts the gRPC server that answers the other members.
+func (c *Connection) serveMembers() (err error) {
 	c.server, err = rpc.Serve(rpc.ServerConfig{
 		Port:         c.port,
 		Handlers:     c.handlers(),
 		Incarnations: ledgerIncarnations{c.ledger, c.id.Raft},
-		Budget:       callBudget{c.rooms.Courier.Budget()},
+		Budget:       callBudget{c.deps.Courier.Budget()},
 		FormerKeys:   c.ledger.EventsForFormer,
 		Log:          c.log,
 	})
 	if err != nil {
 		return fmt.Errorf("serve other balai: %w", err)
 	}
-	gate := joinService{c.ledger, c.propose, c.clock, c.refuseWithdrawn, c.proposeDeferred, func() noMajority { return missingVoters(c) }}
+	return nil
+}
+
+// serveNewcomers starts the gRPC server at which an invited balai asks to join.
+func (c *Connection) serveNewcomers() (err error) {
+	missing := func() noMajority { return missingVoters(c) }
+	joins := joinService{c.ledger, c.propose, c.clock, c.refuseWithdrawn, c.proposeDeferred, missing}
 	c.join, err = rpc.ServeJoin(rpc.JoinConfig{
 		Port:      c.port,
-		Gate:      gate,
-		Invited:   gate.invited,
-		Hindrance: func(r rpc.JoinRequest) string { return c.hindranceFor(gate, r) },
+		Gate:      joins,
+		Invited:   joins.invited,
+		Hindrance: func(r rpc.JoinRequest) string { return c.hindranceFor(joins, r) },
 		Now:       c.clock,
 		Log:       c.log,
 	})
@@ -225,7 +281,7 @@ func (c *Connection) serve() (err error) {
 	return nil
 }
 
-// close stops each part before the parts that it uses.
+// close stops each part before the parts that it uses, and goes on after an error. A part is nil if connect failed before it.
 func (c *Connection) close() error {
 	var errs []error
 	c.stop()
@@ -238,7 +294,7 @@ func (c *Connection) close() error {
 	if gossip := c.gossip.Load(); gossip != nil {
 		errs = append(errs, gossip.Close())
 	}
-	c.workers.Wait()
+	c.workers.Wait() // The workers use the ledger, the client and the port, so those close only now.
 	if c.ledger != nil {
 		errs = append(errs, c.ledger.Close())
 	}
@@ -251,7 +307,7 @@ func (c *Connection) close() error {
 	return errors.Join(errs...)
 }
 
-// RaftNetwork gives the replicated log its connections.
+// RaftNetwork gives Raft its connections, through the port between balai.
 type RaftNetwork struct{ Port *link.Port }
 
 func (r RaftNetwork) Listener() net.Listener { return r.Port.Listener(link.Raft) }
@@ -260,7 +316,7 @@ func (r RaftNetwork) Dial(ctx context.Context, code string) (net.Conn, error) {
 	return r.Port.Dial(ctx, code, link.Raft)
 }
 
-// noNetwork is the network of a stopped node.
+// noNetwork is the Raft network of a stopped node: it accepts no connection, and every dial fails.
 type noNetwork struct{}
 
 func (noNetwork) Listener() net.Listener                         { return nil }

@@ -133,7 +133,7 @@ func (c *Connection) hasStaleKey() (stale bool) {
 	var self ledger.Member
 	c.ledger.Present(func(v ledger.View) {
 		self, _ = v.Member(c.id.Code)
-		stale = self.SignKey() != nil && !bytes.Equal(self.SignKey(), c.public)
+		stale = self.SignKey() != nil && !bytes.Equal(self.SignKey(), c.signKey)
 	})
 	if !stale {
 		return false
@@ -160,7 +160,7 @@ func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
 		cannotElect := p.Abstains && st.Leader == ""
 		lost := p.Silent(*f) || p.Astray(*f) || cannotElect
 		if p.MayBeCalled(*f) {
-			p.Phone = c.rooms.Directory.Phone(p.Code)
+			p.Phone = c.deps.Directory.Phone(p.Code)
 		}
 		if p.Voter {
 			f.Group.Voters++

@@ -35,7 +35,7 @@ func (c *Connection) startGossip() error {
 	if every := c.cfg.Tuning.GossipInterval; every > 0 {
 		conf.Timing = quickGossip(every)
 	}
-	kept, err := c.rooms.Directory.Known()
+	kept, err := c.deps.Directory.Known()
 	if err != nil {
 		return err
 	}
@@ -120,12 +120,12 @@ func (c *Connection) position() federation.Position {
 	st := c.ledger.Status()
 	p := federation.Position{Event: st.Event, Hash8: [8]byte(st.Head[:8]), Applied: st.Applied}
 	isReturning := c.id.Renew && st.Abstains == replication.NewInstance
-	if handoffs, err := c.rooms.Handoffs.Status(); err != nil || handoffs.Restoring || isReturning {
+	if handoffs, err := c.deps.Handoffs.Status(); err != nil || handoffs.Restoring || isReturning {
 		p.Flags |= federation.Restored
 	}
 	// At its start no carried node has a line yet, and what it says then stands for minutes.
 	stranded := c.gossip.Load() != nil && c.address.stranded()
-	if st.Halted != "" || st.Diverge || st.Skewed || st.Leap > 0 || c.rooms.CannotStore() || stranded {
+	if st.Halted != "" || st.Diverge || st.Skewed || st.Leap > 0 || c.deps.CannotStore() || stranded {
 		p.Flags |= federation.Degraded
 	}
 	return p
@@ -150,7 +150,7 @@ func (c *Connection) followGossip(gossip *federation.Gossip) {
 			if is := p.State != federation.Away; is != reached[p.ID] {
 				reached[p.ID] = is
 				if is {
-					c.rooms.Handoffs.Reached(domain.BalaiCode(p.ID))
+					c.deps.Handoffs.Reached(domain.BalaiCode(p.ID))
 				}
 			}
 		}

@@ -13,7 +13,7 @@ import (
 // planOf goes by the statements as the monitor last read them, so it never waits.
 func (c *Connection) planOf(code ledger.NodeID) health.ServerPlan {
 	if code == c.id.Code {
-		return c.rooms.Plan()
+		return c.deps.ServerPlan()
 	}
 	all := c.health.Load()
 	if all == nil || (*all)[string(code)].Statement == nil {

@@ -11,7 +11,7 @@ import (
 // any more. It is nil while the ledger here may be an old one, as it is after a restore.
 func (m *Member) Incarnations() (all map[domain.BalaiCode]string) {
 	c := m.Connection()
-	if c == nil || !m.rooms.Handoffs.Level() {
+	if c == nil || !m.deps.Handoffs.Level() {
 		return nil
 	}
 	err := c.ledger.View(func(v ledger.View) error {

@@ -29,7 +29,7 @@ func (c *Connection) membership() (out membership.Membership, err error) {
 		return out, err
 	}
 	out = membership.Membership{Code: id.Balai(), Advertise: id.Advertise}
-	states, err := c.rooms.CaseStates()
+	states, err := c.deps.CountCases()
 	if err != nil {
 		return out, err
 	}
@@ -38,16 +38,16 @@ func (c *Connection) membership() (out membership.Membership, err error) {
 			out.Files += n
 		}
 	}
-	handoffs, err := c.rooms.Handoffs.Status()
+	handoffs, err := c.deps.Handoffs.Status()
 	if err != nil {
 		return out, err
 	}
 	out.Waiting = handoffs.Pending
-	unfinished, err := c.rooms.Courier.Unfinished()
+	unfinished, err := c.deps.Courier.Unfinished()
 	if err != nil {
 		return out, err
 	}
-	work, err := c.rooms.Unfinished()
+	work, err := c.deps.UnfinishedWork()
 	if err != nil {
 		return out, err
 	}

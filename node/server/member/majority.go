@@ -48,10 +48,10 @@ func (missing noMajority) forNewcomer() string {
 
 // missingVoters is empty as soon as there is a leader, which the last examination may not have seen yet.
 func missingVoters(c *Connection) noMajority {
-	if c.rooms.Majority == nil || c.ledger.Status().Leader != "" {
+	if c.deps.Majority == nil || c.ledger.Status().Leader != "" {
 		return ""
 	}
-	return noMajority(c.rooms.Majority().Missing)
+	return noMajority(c.deps.Majority().Missing)
 }
 
 // missingAtInviter returns the voters that the inviter's answer names, or "" if it is another error.

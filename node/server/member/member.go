@@ -39,32 +39,32 @@ type local struct {
 	id     datadir.Identity // fixed: the node opens again to use a new key
 	clock  func() time.Time
 	log    *slog.Logger
-	rooms  Rooms
+	deps   Deps
 }
 
-// Rooms are the parts of the node that a member calls.
-type Rooms struct {
-	Handoffs     *handoff.Service
-	Directory    *directory.Directory
-	Courier      *peerqueue.Courier
-	Tracer       *telemetry.Tracer
-	Fetchable    []Fetchable
-	CaseStates   func() (map[domain.State]int, error)                               // counts the local cases
-	Unfinished   func() ([]table.Work, error)                                       // by the fates of the tables
-	Keep         func(context.Context, peer.Caller, []byte) ([]byte, error)         // answers a balai that this one keeps
-	Relay        func(context.Context, domain.BalaiCode, io.Reader) ([]byte, error) // answers a central counter
-	Plan         func() health.ServerPlan                                           // when this server is planned to be off
-	Majority     func() health.MajorityNotice
-	CannotStore  func() bool // the disk is full or hangs
-	LedgerFailed func(error) // the replicated log stopped for good
-	Fail         func(error) // the node cannot go on
+// Deps are the parts of the node that a member calls.
+type Deps struct {
+	Handoffs          *handoff.Service
+	Directory         *directory.Directory
+	Courier           *peerqueue.Courier
+	Tracer            *telemetry.Tracer
+	Fetchable         []Fetchable
+	CountCases        func() (map[domain.State]int, error)                               // counts the local cases
+	UnfinishedWork    func() ([]table.Work, error)                                       // by the fates of the tables
+	AnswerBackupCall  func(context.Context, peer.Caller, []byte) ([]byte, error)         // answers a balai that this one keeps
+	AnswerRelayedCall func(context.Context, domain.BalaiCode, io.Reader) ([]byte, error) // answers a central counter
+	ServerPlan        func() health.ServerPlan                                           // when this server is planned to be off
+	Majority          func() health.MajorityNotice
+	CannotStore       func() bool // the disk is full or hangs
+	OnLedgerFailure   func(error) // the replicated log stopped for good
+	StopNode          func(error) // the node cannot go on
 }
 
 // ErrAgain asks whoever runs the node to close it and open it again.
 var ErrAgain = errors.New("node: must be opened again")
 
 // New returns the member of a folder. It talks to nobody before Open, so that the
-// caller can first build the rooms that need its ledger.
+// caller can first build the features that need its ledger.
 func New(f *datadir.Folder) *Member {
 	id := f.ID
 	// An established member keeps its address until another balai has tried the new one.
@@ -79,8 +79,8 @@ func New(f *datadir.Folder) *Member {
 }
 
 // Open connects a member that is admitted. AwaitAdmission connects any other.
-func (m *Member) Open(rooms Rooms) error {
-	m.rooms = rooms
+func (m *Member) Open(deps Deps) error {
+	m.deps = deps
 	if err := m.recallReplacement(); err != nil {
 		return err
 	}

@@ -83,14 +83,14 @@ func (c *Connection) endPreviousTLSKey(ctx context.Context) error {
 
 // nextCertificate returns what the next step lists, or nil if this node has no step to take.
 func (c *Connection) nextCertificate(self ledger.Member) ([]byte, error) {
-	if len(self.TLS) < 2 || self.Raft != c.id.Raft || !bytes.Equal(self.CurrentKey(), c.public) {
+	if len(self.TLS) < 2 || self.Raft != c.id.Raft || !bytes.Equal(self.CurrentKey(), c.signKey) {
 		return nil, nil
 	}
 	ended := previousTLSKey(self) == nil
 	switch {
-	case ended && bytes.Equal(self.TLS[1], c.cert):
-		return c.cert, nil
-	case ended || !bytes.Equal(self.TLS[0], c.cert):
+	case ended && bytes.Equal(self.TLS[1], c.tlsCert):
+		return c.tlsCert, nil
+	case ended || !bytes.Equal(self.TLS[0], c.tlsCert):
 		return nil, nil
 	}
 	key, err := c.id.TLSKey()

@@ -17,7 +17,7 @@ func connectionWithNewTLSKey(t *testing.T, sign []byte) *Connection {
 		t.Fatal(err)
 	}
 	id := datadir.Identity{Code: "SRK", Sign: sign, TLS: key}
-	return &Connection{local: local{id: id}, public: id.PublicKey(), cert: certificateOf("SRK", key)}
+	return &Connection{local: local{id: id}, signKey: id.PublicKey(), tlsCert: certificateOf("SRK", key)}
 }
 
 // Each step follows from the ledger alone, so a node may stop between any two.
@@ -25,7 +25,7 @@ func TestOnlyTheNodeWithTheNewTLSKeyEndsThePrevious(t *testing.T) {
 	sign := newSigningKey()
 	before, after := connectionWithNewTLSKey(t, sign), connectionWithNewTLSKey(t, sign)
 	self := ledger.Member{
-		Code: "SRK", Standing: ledger.Active, Sign: []ledger.KeySpan{{Key: after.public}}, TLS: [][]byte{after.cert, before.cert},
+		Code: "SRK", Standing: ledger.Active, Sign: []ledger.KeySpan{{Key: after.signKey}}, TLS: [][]byte{after.tlsCert, before.tlsCert},
 	}
 	for step := range 3 {
 		if stale, _ := before.nextCertificate(self); stale != nil {
@@ -39,7 +39,7 @@ func TestOnlyTheNodeWithTheNewTLSKeyEndsThePrevious(t *testing.T) {
 			self.TLS = [][]byte{next, self.TLS[0]}
 		}
 	}
-	if !bytes.Equal(self.TLS[0], after.cert) {
+	if !bytes.Equal(self.TLS[0], after.tlsCert) {
 		t.Error("the next rotation would drop the certificate in use")
 	}
 }

@@ -18,7 +18,7 @@ import (
 // renew puts this incarnation into the ledger. The node is not in the raft group yet,
 // so it asks the members it knows for the leader, and hands the command in there.
 func (c *Connection) renew() {
-	body := &ledger.RenewBody{Raft: c.id.Raft, TLS: c.cert, Seal: c.id.Seal, Addr: c.id.Advertise}
+	body := &ledger.RenewBody{Raft: c.id.Raft, TLS: c.tlsCert, Seal: c.id.Seal, Addr: c.id.Advertise}
 	for ; c.done.Err() == nil; loop.Pause(c.done, c.retryInterval(), nil) {
 		if _, replaced := c.ledger.Replaced(); replaced {
 			return
@@ -34,7 +34,7 @@ func (c *Connection) renew() {
 		if done {
 			renewed := func(id *datadir.Identity) { id.Renew, id.Seal, id.Succeeds = false, nil, nil }
 			if err := c.folder.ChangeIdentity(context.WithoutCancel(c.done), renewed); err != nil {
-				c.rooms.Fail(fmt.Errorf("note that this incarnation is in the ledger: %w", err))
+				c.deps.StopNode(fmt.Errorf("note that this incarnation is in the ledger: %w", err))
 			}
 			return
 		}

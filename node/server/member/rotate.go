@@ -65,7 +65,7 @@ func (c *Connection) rotateSealKey(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := c.rooms.Handoffs.RotateKey(ctx); err != nil {
+	if err := c.deps.Handoffs.RotateKey(ctx); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
@@ -174,7 +174,7 @@ func (c *Connection) adoptKeys(members []ledger.Member) error {
 			self = m
 		}
 	}
-	if len(self.TLS) == 0 || bytes.Equal(self.SignKey(), c.public) && bytes.Equal(self.TLS[0], c.cert) {
+	if len(self.TLS) == 0 || bytes.Equal(self.SignKey(), c.signKey) && bytes.Equal(self.TLS[0], c.tlsCert) {
 		return nil
 	}
 	id, err := c.folder.Identity()
@@ -184,7 +184,7 @@ func (c *Connection) adoptKeys(members []ledger.Member) error {
 	if promoteKeys(&id, self, c.clock()) {
 		err = c.folder.ChangeIdentity(context.WithoutCancel(c.done), func(id *datadir.Identity) { promoteKeys(id, self, c.clock()) })
 	}
-	inUse := bytes.Equal(id.PublicKey(), c.public) && bytes.Equal(certificateOf(id.Code, id.TLS), c.cert)
+	inUse := bytes.Equal(id.PublicKey(), c.signKey) && bytes.Equal(certificateOf(id.Code, id.TLS), c.tlsCert)
 	if err == nil && !inUse { // also after a crash between storing the keys and opening again
 		c.reopen("it has a new key")
 	}
@@ -235,7 +235,7 @@ func (c *Connection) reopen(why string) {
 			}
 		}
 		if c.done.Err() == nil {
-			c.rooms.Fail(fmt.Errorf("%s: %w", why, ErrAgain))
+			c.deps.StopNode(fmt.Errorf("%s: %w", why, ErrAgain))
 		}
 	})
 }

@@ -58,7 +58,7 @@ func (v *votingView) refreshIslands() {
 	if last := v.read.Load(); last != nil && domain.Left(now, last.at).Abs() < time.Minute {
 		return
 	}
-	entries, err := v.conn.rooms.Directory.Known()
+	entries, err := v.conn.deps.Directory.Known()
 	if err != nil {
 		v.conn.log.Debug("the islands cannot be read", "err", err)
 		return

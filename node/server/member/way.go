@@ -105,7 +105,7 @@ func (c *Connection) stateWay(gossip *federation.Gossip) {
 	way.FollowsTakingBack = true
 	way.FollowsReturns = true
 	way.KeepsHolders = true
-	way.PartTime = c.rooms.Plan().IsPartTime()
+	way.PartTime = c.deps.ServerPlan().IsPartTime()
 	if err := gossip.StateWay(way); err != nil {
 		c.log.Error("the others are not told how this node is reached", "err", err)
 	}

@@ -47,7 +47,7 @@ func (m *Monitor) gather() health.Facts {
 	if conn := m.Member.Connection(); conn != nil && isMember {
 		conn.AddFacts(handoffs, &f)
 	}
-	if r := m.Release(); r != (health.Release{}) {
+	if r := m.ReleaseProgress(); r != (health.Release{}) {
 		f.Release = &r
 	}
 	f.Machine = m.machineFacts(f.Peers)
@@ -57,8 +57,8 @@ func (m *Monitor) gather() health.Facts {
 	if !f.Backup.Keyed || f.Backup.Age < 0 {
 		f.Backup.CasesLackOne = m.Index.Len() > 0
 	}
-	m.Kept(f.Backup, f.Now)
-	f.Backup.LostDocuments, f.Backup.LostOfPartners = int(m.Lost()), m.LostOfPartners()
+	m.AddPeerBackupFacts(f.Backup, f.Now)
+	f.Backup.LostDocuments, f.Backup.LostOfPartners = int(m.CountLostDocuments()), m.LostPartnerFiles()
 	f.FailingJobs = m.Folder.Jobs.Failing()
 	f.Rehearsal = m.Folder.Config.IsRehearsal()
 	f.Plan, f.Incarnation = m.readPlan(), m.Folder.ID.Incarnation

@@ -33,27 +33,27 @@ import (
 // A Monitor gathers the facts that package health judges, and keeps the last result. All its
 // exported fields are required.
 type Monitor struct {
-	Folder   *datadir.Folder
-	Member   *member.Member
-	Index    *search.Index
-	Handoffs *handoff.Service
-	Courier  *peerqueue.Courier
-	Alerts   []*alert.Sender
-	Tracer   *telemetry.Tracer
-	Staff    *httpserver.Staff
-	Public   *httpserver.Public
-	Keeper   *backup.Keeper
-	Kept     func(*health.Backup, time.Time) // adds how other balai keep this one
-	Lost     func() int64                    // counts the lost documents
-	Release  func() health.Release
-	Meter    *health.Meter
-	Accounts *access.Accounts
-	Names    *directory.Directory
-	Indexed  func() bool // every readable case can be found
-	Started  func() bool // and what waits is known
-	Fail     func(error) // ends the node
+	Folder             *datadir.Folder
+	Member             *member.Member
+	Index              *search.Index
+	Handoffs           *handoff.Service
+	Courier            *peerqueue.Courier
+	Alerts             []*alert.Sender
+	Tracer             *telemetry.Tracer
+	Staff              *httpserver.Staff
+	Public             *httpserver.Public
+	Keeper             *backup.Keeper
+	AddPeerBackupFacts func(*health.Backup, time.Time) // adds how other balai keep this one
+	CountLostDocuments func() int64                    // counts the lost documents
+	ReleaseProgress    func() health.Release
+	Meter              *health.Meter
+	Accounts           *access.Accounts
+	Names              *directory.Directory
+	Indexed            func() bool // every readable case can be found
+	Started            func() bool // and what waits is known
+	StopNode           func(error) // ends the node
 
-	LostOfPartners func() health.LostPartnerFiles
+	LostPartnerFiles func() health.LostPartnerFiles
 
 	started       time.Time
 	census        census
@@ -179,7 +179,7 @@ func (m *Monitor) Run(ctx context.Context) {
 		canWrite := !facts.Unable() && !facts.Disk.LacksInodes()
 		if m.ledgerDown.Load() && canWrite && !m.hangs() {
 			m.Folder.ForgetStart()
-			m.Fail(fmt.Errorf("the disk can be written again: %w", member.ErrAgain))
+			m.StopNode(fmt.Errorf("the disk can be written again: %w", member.ErrAgain))
 		}
 		if slower := len(facts.Peers) / peersOfALook; slower > 0 {
 			loop.Pause(ctx, watchEvery*time.Duration(1+slower), nil)
@@ -275,7 +275,7 @@ func (m *Monitor) LedgerFailed(err error) {
 		m.Folder.News.Ring()
 		return
 	}
-	m.Fail(err)
+	m.StopNode(err)
 }
 
 // hangs reports whether a write to the disk has not come back.

@@ -51,7 +51,7 @@ func New(t testing.TB, code domain.BalaiCode, clock func() time.Time, configure 
 	if b.Accounts, err = access.New(access.Config{Store: b.Store, Clock: clock}); err != nil {
 		t.Fatal(err)
 	}
-	cfg := caseload.Config{Base: b.Base, Index: casesearch.Over(search.New()), Blobs: b.Blobs, Tell: b.Accounts.TellLead}
+	cfg := caseload.Config{Base: b.Base, Index: casesearch.Over(search.New()), Blobs: b.Blobs, NotifyLead: b.Accounts.TellLead}
 	for _, change := range configure {
 		change(&cfg)
 	}

@@ -76,7 +76,7 @@ func (r *Services) newRequests() *publicrequest.Service {
 		Self:    "SRK",
 		Store:   r.Store,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"BTR"} },
-		Tell:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
 		NewID:   r.NewID,
 		Clock:   r.Clock,
 	})

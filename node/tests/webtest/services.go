@@ -50,7 +50,7 @@ func (w *World) NewOutreach() *outreach.Service {
 		Self:    "SRK",
 		Store:   w.Store,
 		Members: nobody,
-		Tell:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
 		NewID:   w.NewID,
 		Clock:   w.Clock,
 	})
@@ -142,7 +142,7 @@ func NewServices(t *testing.T) *Services {
 	places, err := peerqueue.New(peerqueue.Config{
 		Self: "SRK", Store: r.Store, NewID: r.NewID, Clock: r.Clock,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL", "GWA", "BKS"} },
-		Tell:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
 	})
 	r.OK(err)
 	r.Directory, err = directory.Open(directory.Config{
@@ -162,7 +162,7 @@ func NewServices(t *testing.T) *Services {
 func (r *Services) openCases() {
 	r.Balai = featuretest.New(r.T, "SRK", r.Clock, func(c *caseload.Config) {
 		c.NewID, c.Zone = r.NewID, WIB
-		c.Lets = func(domain.Case) error { return r.Held }
+		c.CheckEditable = func(domain.Case) error { return r.Held }
 	})
 	var err error
 	r.Privacy, err = privacy.New(privacy.Config{
@@ -247,15 +247,15 @@ func (r *Services) newTracing() *familytracing.Service {
 	both := func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL"} }
 	post, err := peerqueue.New(peerqueue.Config{
 		Self: "SRK", Store: r.Store, Members: both, NewID: r.NewID, Clock: r.Clock,
-		Tell: func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send: func(context.Context, domain.BalaiCode, []byte) error { return nil },
 	})
 	r.OK(err)
 	s, err := familytracing.New(familytracing.Config{
 		Base:  r.Base,
 		Cases: r.Cases, Courier: post, Members: both, Peers: struct{ peer.Fetcher }{}, // no other balai answers
-		Phone:  func(domain.BalaiCode) string { return "0271 000" },
-		State:  func([]byte) error { return nil },
-		Stated: func() map[domain.BalaiCode][]byte { return nil },
+		PhoneOf:          func(domain.BalaiCode) string { return "0271 000" },
+		PublishStatement: func([]byte) error { return nil },
+		Statements:       func() map[domain.BalaiCode][]byte { return nil },
 	})
 	r.OK(err)
 	return s
@@ -266,7 +266,7 @@ func (r *Services) newWorkshop() *workshop.Service {
 		Self:    "SRK",
 		Store:   r.Store,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL"} },
-		Tell:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
+		Send:    func(context.Context, domain.BalaiCode, []byte) error { return nil },
 		NewID:   r.NewID,
 		Clock:   r.Clock,
 	})
@@ -299,14 +299,14 @@ func (r *Services) Fail(err error, only ...domain.Action) {
 // NewImports returns a service that does no work in the background.
 func (r *Services) NewImports() *importexport.Service {
 	imports, err := importexport.New(importexport.Config{
-		Base:    r.Base,
-		Cases:   r.Cases,
-		Files:   r.Blobs,
-		Doubles: func(domain.Person, int) []caseload.Match { return nil },
-		Forget:  func(domain.CaseID) {},
-		Copy:    r.Cases.Export,
-		Report:  r.Reports.Get,
-		Served:  r.Reports.Served,
+		Base:            r.Base,
+		Cases:           r.Cases,
+		Files:           r.Blobs,
+		FindDuplicates:  func(domain.Person, int) []caseload.Match { return nil },
+		RemoveFromIndex: func(domain.CaseID) {},
+		ExportCase:      r.Cases.Export,
+		Report:          r.Reports.Get,
+		ServedCases:     r.Reports.Served,
 	})
 	r.OK(err)
 	return imports
