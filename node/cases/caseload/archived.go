@@ -11,7 +11,6 @@ import (
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
-	"serasi/node/platform/feature"
 )
 
 // archiveOrigin stands for this balai in rows that come back from an archive. Anybody can edit an
@@ -84,8 +83,7 @@ func (cs *Cases) EnterArchived(tx domain.Tx, by domain.Actor, a Archived, in dom
 	}
 	faults := append(beforeBirthFaults("at", f.day(c.Opened), b.Person), f.futureDayFaults("at", f.day(c.Opened))...)
 	refusal := cmp.Or(cs.unlock(tx, by, domain.Register, c.ID, nil), CheckArchived(tx, b), domain.Faulty(faults...))
-	// These checks come before the first write, because the import goes on after a refusal.
-	if err := cmp.Or(refusal, f.checkNewLead(), feature.CheckIntake(tx)); err != nil {
+	if err := cmp.Or(refusal, f.checkBeforeImport()); err != nil {
 		return *c, Mark{}, err
 	}
 	if err := f.mergeArchived(b); err != nil {

@@ -10,7 +10,6 @@ import (
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
-	"serasi/node/platform/feature"
 )
 
 // A Legacy is a case that was begun elsewhere: before this program, on paper or
@@ -75,10 +74,7 @@ func (cs *Cases) Enter(tx domain.Tx, by domain.Actor, l Legacy) (domain.Case, Ma
 	if err != nil {
 		return domain.Case{}, Mark{}, err
 	}
-	if err := f.checkNewLead(); err != nil { // before the first write: the import goes on after a refusal
-		return domain.Case{}, Mark{}, err
-	}
-	if err := feature.CheckIntake(tx); err != nil {
+	if err := f.checkBeforeImport(); err != nil {
 		return domain.Case{}, Mark{}, err
 	}
 	f.c.FormerNumber = l.FormerNumber

@@ -327,6 +327,12 @@ func (f *caseTx) saveNew() error {
 	return f.save(true)
 }
 
+// checkBeforeImport makes the checks of saveNew that do not depend on the person. An import commits its batch also when
+// a row is refused, so a refusal after the first write would leave the person's rows behind without a case.
+func (f *caseTx) checkBeforeImport() error {
+	return cmp.Or(f.checkNewLead(), feature.CheckIntake(f.tx), restorestate.NotBehind(f.tx))
+}
+
 // doubleWarnings asks the index who the person of an intake may be already. It tells of those
 // whom by may find, and returns the cases of the others. The error is only Forbidden: doubles that
 // cannot be read keep nobody out.
