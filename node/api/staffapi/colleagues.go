@@ -1,7 +1,7 @@
 package staffapi
 
 import (
-	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/forms"
 	"serasi/node/platform/access"
@@ -16,14 +16,14 @@ func (a careCalls) ownPartRoutes() {
 		noInput(func(c call) (noContent, error) { return done(assistance.TakeBackSession(c, c.by, c.caseID(), c.row())) }))
 
 	r.post("/cases/{id}/forms/{sheet}/requests", "askForSection", domain.WriteCase).does("Ask a colleague to fill in a section and to sign it",
-		withBody(func(c call, b caseload.NewSectionRequest) (forms.Request, error) {
+		withBody(func(c call, b caseforms.NewSectionRequest) (forms.Request, error) {
 			return sheets.AskForSection(c, c.by, c.caseID(), forms.SheetID(c.param("sheet")), b)
 		}))
 	r.delete("/cases/{id}/section-requests/{row}", "withdrawSectionRequest", domain.WriteCase).does("Ask the colleague no more",
 		noInput(func(c call) (noContent, error) { return done(sheets.WithdrawRequest(c, c.by, c.caseID(), request(c))) }))
 	at := "/assisted/{id}/sections/{row}"
 	r.get(at, "getAskedSection", access.Assist, etag(askedVersion)).does("The section that you are asked for; row is the request",
-		noInput(func(c call) (caseload.AskedSection, error) {
+		noInput(func(c call) (caseforms.AskedSection, error) {
 			return sheets.AskedSection(c, c.by, c.caseID(), request(c))
 		}))
 	r.put(at, "saveAskedSection", access.Assist, ifMatch, etag(func(f forms.Answer) uint64 { return f.Version })).does("Answer that section",
@@ -40,7 +40,7 @@ func (a careCalls) ownPartRoutes() {
 		}))
 }
 
-func askedVersion(a caseload.AskedSection) uint64 { return orZero(a.Section.Answer).Version }
+func askedVersion(a caseforms.AskedSection) uint64 { return orZero(a.Section.Answer).Version }
 
 type chartQuery struct {
 	Day string `query:"day" maxLength:"10" doc:"2006-01-02; without it: today"`

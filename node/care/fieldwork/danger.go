@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/forms"
@@ -100,7 +101,7 @@ func (c Card) dangerOf(e FieldEntry) caseload.WaitingDanger {
 	if e.Kind != KindForm {
 		return w
 	}
-	w.Filling = caseload.Filling{Form: e.Form, Answers: e.Answers}
+	w.Filling = caseforms.Filling{Form: e.Form, Answers: e.Answers}
 	if !slices.Contains(c.Doubts, WrongClock) && c.Reason != DoubtfulDay {
 		w.Filling.At = c.At
 	}

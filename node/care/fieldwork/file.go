@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
@@ -62,7 +63,7 @@ func reasonFor(err error) (Reason, []domain.Fault) {
 	switch {
 	case errors.As(err, &wait):
 		return Reason(wait), nil
-	case errors.Is(err, caseload.ErrNewerAnswers):
+	case errors.Is(err, caseforms.ErrNewerAnswers):
 		return NewerAnswers, nil
 	case len(domain.Faults(err)) > 0:
 		return Refused, domain.Faults(err)

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/data/writehook"
 )
@@ -41,7 +42,7 @@ func (a *attempt) addToCase(ctx context.Context) (err error) {
 		}
 		_, err = cases.AddDocument(ctx, by, id, d, bytes.NewReader(e.Picture))
 	case KindForm:
-		err = cases.Forms().Fill(ctx, by, id, caseload.Filling{
+		err = cases.Forms().Fill(ctx, by, id, caseforms.Filling{
 			Form: e.Form, At: at, Answers: e.Answers, OverNewer: a.card.accepts(NewerAnswers),
 		})
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
@@ -61,8 +62,8 @@ func (f *caseTx) checkIntake() error {
 type WaitingDanger struct {
 	Entry   domain.NoteID
 	By      domain.UserID
-	Fears   danger.Kind // of a note or an incident
-	Filling Filling     // of a form; without At if the phone's date is in doubt
+	Fears   danger.Kind       // of a note or an incident
+	Filling caseforms.Filling // of a form; without At if the phone's date is in doubt
 
 	NIK     string                             // if set, the case is only a match, and is marked if its person has this NIK
 	Forward func(domain.Tx, domain.Case) error // if set, the sign follows a case that was handed over
@@ -75,7 +76,7 @@ var fromTheField = domain.Label{ID: "Isian dari lapangan", EN: "An entry from th
 func (a Alarms) RaiseWaiting(tx domain.Tx, id domain.CaseID, w WaitingDanger) error {
 	what := ofNotes
 	if w.Filling.Form != "" {
-		what = ofAnswers
+		what = caseforms.PartAnswers
 	} else if w.Fears == "" {
 		return nil
 	}
@@ -136,13 +137,13 @@ func (w WaitingDanger) raise(f *caseTx) error {
 			return err
 		}
 	}
-	return f.raiseUnmarked(form, sheet.ID, w.Filling)
+	return f.RaiseUnmarked(form, sheet.ID, w.Filling)
 }
 
 // raiseOnSheet treats a filling like a draft of the sheet on which it will be filed, so that filing it raises nothing twice.
-func (f *caseTx) raiseOnSheet(form forms.Form, in Filling) (forms.Sheet, error) {
+func (f *caseTx) raiseOnSheet(form forms.Form, in caseforms.Filling) (forms.Sheet, error) {
 	f.at = in.At
-	sheet, err := f.sheetFor(form, in)
+	sheet, err := caseforms.SheetFor(f, form, in)
 	if err != nil {
 		return sheet, err
 	}
@@ -162,9 +163,9 @@ func (f *caseTx) raiseOnSheet(form forms.Form, in Filling) (forms.Sheet, error) 
 	return sheet, nil
 }
 
-// raiseUnmarked raises each danger of a filling for which no sign stands. An answer that repeats a stored one raises
+// RaiseUnmarked raises each danger of a filling for which no sign stands. An answer that repeats a stored one raises
 // nothing by itself, but from the field it is news: the worker has just asked again.
-func (f *caseTx) raiseUnmarked(form forms.Classified, sheet forms.SheetID, in Filling) error {
+func (f *caseTx) RaiseUnmarked(form forms.Classified, sheet forms.SheetID, in caseforms.Filling) error {
 	signs := f.signsOfFilling(form, sheet, in)
 	if len(signs) == 0 {
 		return nil
@@ -186,7 +187,7 @@ func (f *caseTx) raiseUnmarked(form forms.Classified, sheet forms.SheetID, in Fi
 	return nil
 }
 
-func (f *caseTx) signsOfFilling(form forms.Classified, sheet forms.SheetID, in Filling) (signs []danger.Sign) {
+func (f *caseTx) signsOfFilling(form forms.Classified, sheet forms.SheetID, in caseforms.Filling) (signs []danger.Sign) {
 	rules := form.DangerRules()
 	for _, section := range form.Sections {
 		for _, d := range form.Dangers(section.Key, rules[section.Key], section.Clean(in.Answers[section.Key])) {

@@ -6,16 +6,13 @@ import (
 	"context"
 	"slices"
 
+	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/cases/privacy"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
 	"serasi/node/domain/forms"
 )
-
-// archiveOrigin stands for this balai in rows that come back from an archive. Anybody can edit an
-// archive, so its rows must not pass for what a colleague here wrote or signed.
-const archiveOrigin domain.BalaiCode = "ARSIP"
 
 // Archived is a case from an archive whose documents are stored already.
 type Archived struct {
@@ -109,7 +106,7 @@ func (cs *Cases) EnterArchived(tx domain.Tx, by domain.Actor, a Archived, in dom
 }
 
 func (f *caseTx) mergeArchived(b Bundle) error {
-	m := &merger{caseTx: f, from: archiveOrigin, blobs: map[domain.DocumentID]string{}}
+	m := &merger{caseTx: f, from: casewrite.ArchiveOrigin, blobs: map[domain.DocumentID]string{}}
 	for _, d := range b.Documents {
 		m.blobs[d.ID] = d.Blob
 	}
@@ -137,10 +134,10 @@ func (b Bundle) withoutAccounts() Bundle {
 	out.Notes = clearedCopy(b.Notes, func(n *domain.Note) { n.By, n.For = "", "" })
 	out.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) {
 		s.By, s.Signatures = "", clearedCopy(s.Signatures, func(g *forms.Signature) {
-			if g.Name != "" && g.Signer == "" && g.Name != string(archiveOrigin) {
+			if g.Name != "" && g.Signer == "" && g.Name != string(casewrite.ArchiveOrigin) {
 				g.TypedBy = cmp.Or(g.TypedBy, string(g.Balai))
 			}
-			g.By, g.Name = "", cmp.Or(g.Name, string(archiveOrigin)) // a signature needs one of the two
+			g.By, g.Name = "", cmp.Or(g.Name, string(casewrite.ArchiveOrigin)) // a signature needs one of the two
 		})
 	})
 	return out

@@ -253,9 +253,11 @@ func (a Assistance) Brief(
 		if err := a.addWork(tx, by, &b); err != nil {
 			return err
 		}
-		if err := a.cs.Forms().addRequests(tx, by, c, &b); err != nil {
+		requests, err := a.cs.Forms().AnswerableRequests(tx, by, c)
+		if err != nil {
 			return err
 		}
+		b.Requests = requests
 		worker, err := accountOf(tx, c.Lead)
 		if err != nil {
 			return err
@@ -264,14 +266,6 @@ func (a Assistance) Brief(
 		return b.addNotes(tx, by, cursor)
 	})
 	return stored.UnlessFailed(b, err)
-}
-
-// accountOf returns an account, or none if it is not of this balai.
-func accountOf(tx domain.Tx, id domain.UserID) (u domain.User, err error) {
-	if id != "" {
-		_, err = tx.Get(table.Users, domain.NodeOwner, string(id), &u)
-	}
-	return u, err
 }
 
 func (b *Brief) addNotes(tx domain.Tx, by domain.Actor, cursor string) error {

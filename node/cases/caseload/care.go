@@ -71,21 +71,12 @@ func (cs *Cases) Care() *Care {
 // Kept returns the kinds of record that are written one by one.
 func (k *Care) Kept() care.Sheets { return k.Sheets }
 
-// checkInCare returns nil if the person is in the care of this balai, also during a transfer, and whether
-// or not the ledger is reachable: care goes on meanwhile, and what is recorded of it follows the case.
-func (cs *Cases) checkInCare(c domain.Case) error {
-	if c.InCare() || c.TakesAddenda {
-		return nil
-	}
-	return c.Editable()
-}
-
 // checkInCareOrClosed returns nil if c is open or ended here.
 func (cs *Cases) checkInCareOrClosed(c domain.Case) error {
 	if c.State == domain.Closed {
 		return nil
 	}
-	return cs.checkInCare(c)
+	return checkInCare(c)
 }
 
 // checkResponsible is checkInCareOrClosed for work that waits for the handover, because a cancelled transfer would leave

@@ -76,7 +76,7 @@ func (k *Care) writable(tx domain.Tx, by domain.Actor, c domain.Case, name strin
 	case care.PartConference:
 		act = domain.WriteCase
 	case care.PartStay:
-		open = k.cs.checkInCare
+		open = checkInCare
 	case care.PartTasks:
 		open = tasksOpen
 	}

@@ -157,7 +157,7 @@ func (f *caseTx) comeBack(r *care.Record[care.Stay], day domain.Day, at time.Tim
 // stay runs do with the stay under way here, or nil.
 func (k *Care) stay(ctx context.Context, by domain.Actor, id domain.CaseID, do func(*caseTx, *care.Record[care.Stay]) error) error {
 	return k.cs.write(ctx, by, domain.AddToCase, ofStay, id, func(f *caseTx) error {
-		if err := k.cs.checkInCare(f.c); err != nil {
+		if err := checkInCare(f.c); err != nil {
 			return err
 		}
 		now, err := f.stayNow()

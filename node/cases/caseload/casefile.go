@@ -9,7 +9,8 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// This file has the methods by which a caseTx is a casewrite.File. That interface documents them.
+// This file has the methods by which a caseTx is a casewrite.File, and so a File of the packages caseforms and
+// registerimport. Those interfaces document them.
 
 func (f *caseTx) Tx() domain.Tx           { return f.tx }
 func (f *caseTx) Case() *domain.Case      { return &f.c }
@@ -53,6 +54,10 @@ func (f *caseTx) TasksChanged(id domain.CaseID) { f.tx.After(func() { f.waits.Ch
 
 func (f *caseTx) Other(id domain.CaseID) (casewrite.File, error) { return f.loadFile(f.tx, id) }
 
+func (f *caseTx) EventTime() time.Time { return f.eventTime() }
+
+func (f *caseTx) SetEventTime(at time.Time) { f.at = at }
+
 // loadFile is a casewrite.Loader.
 func (cs *Cases) loadFile(tx domain.Tx, id domain.CaseID) (casewrite.File, error) {
 	f, err := cs.loadCase(tx, id, "")
@@ -64,7 +69,10 @@ func (cs *Cases) loadFile(tx domain.Tx, id domain.CaseID) (casewrite.File, error
 
 // Short names for what this package shares with the packages below it.
 var (
-	later         = casewrite.Later
-	isResponsible = casewrite.IsResponsible
-	idOfWords     = casewrite.RowID
+	later            = casewrite.Later
+	isResponsible    = casewrite.IsResponsible
+	idOfWords        = casewrite.RowID
+	checkInCare      = casewrite.CheckInCare
+	accountOf        = casewrite.AccountOf
+	futureTimeFaults = casewrite.FutureTimeFaults
 )

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -39,11 +40,11 @@ type intakePeople struct {
 func intakePeopleOf(
 	tx domain.Tx, c domain.Case, lang domain.Language, sees forms.Sight,
 ) (people intakePeople, _ error) {
-	sheet, err := (&caseTx{tx: tx, c: c}).lastSheet(forms.Intake)
+	sheet, err := caseforms.LastSheet(tx, c.ID, forms.Intake)
 	if err != nil || sheet.ID == "" {
 		return people, err
 	}
-	_, form, err1 := sheetOf(tx, c.ID, sheet.ID)
+	_, form, err1 := caseforms.SheetOf(tx, c.ID, sheet.ID)
 	answers, err2 := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
 	latest := forms.Latest(answers, sheet.ID)
 	section, _ := form.Section(sectionFamily)

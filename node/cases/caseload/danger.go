@@ -147,7 +147,7 @@ func (cs *Cases) markFor(tx domain.Tx, by domain.Actor, file DangerFile) (m dang
 	if err != nil {
 		return m, err
 	}
-	m.MayLower = !hasLeft && cs.checkInCare(file.Case) == nil && cs.gate.Check(tx, withStepUp(by), domain.Assign, &file.Case) == nil
+	m.MayLower = !hasLeft && checkInCare(file.Case) == nil && cs.gate.Check(tx, withStepUp(by), domain.Assign, &file.Case) == nil
 	m.Told, err = cs.toldOf(tx, file, m)
 	m.Unread = file.KnownTo(by.User, m.Signs).IsZero() && slices.ContainsFunc(m.Told, func(t danger.Told) bool { return t.User == by.User })
 	return m, err
@@ -267,7 +267,7 @@ func withoutToken(by domain.Actor) domain.Actor {
 // of this balai, Frozen, Forbidden or NotFound.
 func (cs *Cases) LowerDanger(ctx context.Context, by domain.Actor, id domain.CaseID, l danger.Lowering) (m danger.Mark, err error) {
 	err = cs.cfg.WriteCase(ctx, by, domain.Assign, ofDangerLowered, id, func(r *domain.Reader, c domain.Case) error {
-		if err := cmp.Or(cs.checkInCare(c), domain.Faulty(l.Check()...)); err != nil {
+		if err := cmp.Or(checkInCare(c), domain.Faulty(l.Check()...)); err != nil {
 			return err
 		}
 		if hasLeft, err := journey.HasLeft(r, c); err != nil || hasLeft {

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/forms"
@@ -31,7 +32,7 @@ func (cs *Cases) raiseFromDraft(ctx context.Context, by domain.Actor, d Draft) e
 		return nil
 	}
 	// The line has the word of any answer, because the section may be secret.
-	err := cs.cfg.WriteVia(ctx, by, domain.AddToCase, ofAnswers, func(r *domain.Reader) error {
+	err := cs.cfg.WriteVia(ctx, by, domain.AddToCase, caseforms.PartAnswers, func(r *domain.Reader) error {
 		c, act, err := openForDanger(r, by, d.Case, domain.AddToCase, access.Assist)
 		f := cs.caseIn(r, c, by.User)
 		if err == nil && act == access.Assist {
@@ -62,11 +63,11 @@ func (cs *Cases) raiseFromDraft(ctx context.Context, by domain.Actor, d Draft) e
 
 // checkAskedFor returns errNoNewSign unless d is of a section that by is asked for.
 func (f *caseTx) checkAskedFor(by domain.Actor, d Draft) error {
-	var b Brief
-	if err := f.Forms().addRequests(f.tx, by, f.c, &b); err != nil {
+	requests, err := f.Forms().AnswerableRequests(f.tx, by, f.c)
+	if err != nil {
 		return err
 	}
-	if !slices.ContainsFunc(b.Requests, func(r forms.Request) bool { return SectionDraft(string(r.Sheet), r.Section) == d.Form }) {
+	if !slices.ContainsFunc(requests, func(r forms.Request) bool { return SectionDraft(string(r.Sheet), r.Section) == d.Form }) {
 		return errNoNewSign
 	}
 	return nil
@@ -75,8 +76,8 @@ func (f *caseTx) checkAskedFor(by domain.Actor, d Draft) error {
 // beginForDraft begins the sheet of a draft that names a form by its code, and returns the name that the
 // draft has under that sheet. It stays begun only if the draft is dangerous.
 func (f *caseTx) beginForDraft(name string) (string, error) {
-	all, err := f.libraryFor(f.tx, f.c)
-	if err != nil || f.checkInCare(f.c) != nil {
+	all, err := caseforms.LibraryFor(f.tx, f.c, f.cfg.Now())
+	if err != nil || checkInCare(f.c) != nil {
 		return name, err
 	}
 	for _, version := range all {
@@ -85,9 +86,9 @@ func (f *caseTx) beginForDraft(name string) (string, error) {
 		if !named || !inForce || form.DangerRules()[section] == nil {
 			continue
 		}
-		s, err := f.lastSheet(form.Code)
+		s, err := caseforms.LastSheet(f.tx, f.c.ID, form.Code)
 		if err == nil && (s.ID == "" || !s.Ended().IsZero() || s.Handoff != f.outgoingTransfer() || f.c.Freezes(s.Balai, s.Handoff)) {
-			s, err = f.beginSheet(form, s)
+			s, err = caseforms.BeginSheet(f, form, s)
 		}
 		return SectionDraft(string(s.ID), section), err
 	}
@@ -103,7 +104,7 @@ func (f *caseTx) signsOfDraft(by domain.Actor, d Draft) (signs []danger.Sign, er
 	for _, s := range all {
 		key, ours := strings.CutPrefix(d.Form, SectionDraft(string(s.ID), ""))
 		section, _ := s.form.Section(key)
-		if !ours || s.rules[key] == nil || !s.Ended().IsZero() || f.Forms().writable(f.c, s.Sheet) != nil {
+		if !ours || s.rules[key] == nil || !s.Ended().IsZero() || caseforms.CheckWritable(f.c, s.Sheet) != nil {
 			continue
 		}
 		if section, _ = s.form.Open(section, forms.Answer{}, f.sightOf(f.tx, by, f.c)); len(section.Fields) == 0 {

@@ -252,8 +252,8 @@ func (d DangerFile) plannedFor(signs ...danger.Sign) bool {
 	return !d.Planned.IsZero() && !slices.ContainsFunc(signs, func(s danger.Sign) bool { return stood[s.ID].IsZero() })
 }
 
-// notePlanned keeps which signs stand, if what was just written on a sheet has made a safety plan.
-func (f *caseTx) notePlanned(s forms.Sheet) error {
+// NotePlanned keeps which signs stand, if what was just written on a sheet has made a safety plan.
+func (f *caseTx) NotePlanned(s forms.Sheet) error {
 	form, err := forms.OfCase(f.tx, f.c.ID, s.Form)
 	if err != nil || form.Code != forms.SafetyPlan {
 		return err

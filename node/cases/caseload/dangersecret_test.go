@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/danger"
 	"serasi/node/domain/data/stored"
@@ -117,7 +118,7 @@ func TestTheDraftOfAColleagueWhoWasAskedRaisesTheMark(t *testing.T) {
 	w := newWard(t, "SRK")
 	w.ownForm(domain.Common, "")
 	s := surely(w.Forms().Begin(ctx, w.lead, w.c.ID, "X"))
-	surely(w.Forms().AskForSection(ctx, w.lead, w.c.ID, s.ID, caseload.NewSectionRequest{Section: "s", To: w.nurse.User}))
+	surely(w.Forms().AskForSection(ctx, w.lead, w.c.ID, s.ID, caseforms.NewSectionRequest{Section: "s", To: w.nurse.User}))
 	typed := map[string][]string{"q": {forms.Yes}}
 	ok(t, w.Drafts().Save(ctx, w.nurse, caseload.SectionDraft(string(s.ID), "t"), w.c.ID, typed))
 	w.fears(w.lead)

@@ -13,17 +13,6 @@ import (
 
 const ofDay = "day"
 
-// clockSlack is how far ahead the clock of the PC at the desk may be.
-const clockSlack = 5 * time.Minute
-
-// futureTimeFaults returns a fault of the field "at" if that time has not come yet.
-func futureTimeFaults(at, now time.Time) []domain.Fault {
-	if at.After(now.Add(clockSlack)) {
-		return []domain.Fault{{Field: "at", Words: "is in the future"}}
-	}
-	return nil
-}
-
 // futureDayFaults returns a fault if d has not come yet: what is recorded has happened.
 func (f *caseTx) futureDayFaults(field string, d domain.Day) []domain.Fault {
 	if d.Valid() && d > f.day(f.now) {

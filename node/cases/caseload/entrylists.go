@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/cases/caseload/lostdocs"
 	"serasi/node/cases/letter"
 	"serasi/node/domain"
@@ -98,7 +99,7 @@ func answerEntries(f *caseTx, t table.Name) (list []FileEntry, _ error) {
 	}
 	answers = slices.DeleteFunc(answers, func(a forms.Answer) bool { return len(a.Values) == 0 })
 	for i, a := range answers {
-		sheet, form, err := sheetOf(f.tx, f.c.ID, a.Sheet)
+		sheet, form, err := caseforms.SheetOf(f.tx, f.c.ID, a.Sheet)
 		if err != nil {
 			return nil, err
 		}

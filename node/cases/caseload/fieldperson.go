@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
@@ -25,7 +26,7 @@ func (cs *Cases) FieldFacts(r *domain.Reader, by domain.Actor, c domain.Case, la
 	protection, err1 := cs.protectionFor(r, by, c)
 	contacts, err2 := cs.contacts(r, by, c, lang, forms.WithoutGrants)
 	file, err3 := DangersOf(r, c, cs.cfg.Balai)
-	all, err4 := cs.libraryFor(r, c)
+	all, err4 := caseforms.LibraryFor(r, c, cs.cfg.Now())
 	if err := errors.Join(err1, err2, err3, err4); err != nil {
 		return FieldFacts{}, err
 	}
@@ -38,8 +39,8 @@ func (cs *Cases) FieldFacts(r *domain.Reader, by domain.Actor, c domain.Case, la
 	}
 	f := cs.caseIn(r, c, by.User)
 	for _, form := range forms.InUse(all, cs.cfg.Now()) {
-		last, err := f.lastSheet(form.Code)
-		if err == nil && f.continues(last) {
+		last, err := caseforms.LastSheet(f.tx, f.c.ID, form.Code)
+		if err == nil && caseforms.Continues(f, last) {
 			form, err = forms.OfCase(r, c.ID, last.Form)
 		}
 		err1 = cmp.Or(err1, err)

@@ -140,7 +140,7 @@ type RecordWriter struct{ f *caseTx }
 
 // WriterOf is for a caller who has checked that by may write. The error is Conflict or Frozen unless the case is in care here.
 func WriterOf(cs *Cases, tx domain.Tx, by domain.UserID, c domain.Case) (RecordWriter, error) {
-	return RecordWriter{cs.caseIn(tx, c, by)}, cs.checkInCare(c)
+	return RecordWriter{cs.caseIn(tx, c, by)}, checkInCare(c)
 }
 
 // NewRecord returns a record that is not stored yet.

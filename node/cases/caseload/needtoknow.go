@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/restorestate"
@@ -96,7 +97,7 @@ func (n needToKnow) findings(tx domain.Tx, c domain.Case, lang domain.Language) 
 	}
 	for _, line := range n.answers {
 		names := strings.Fields(line)
-		sheet, err := (&caseTx{tx: tx, c: c}).lastSheet(names[0])
+		sheet, err := caseforms.LastSheet(tx, c.ID, names[0])
 		if err != nil {
 			return nil, err
 		}
@@ -104,7 +105,7 @@ func (n needToKnow) findings(tx domain.Tx, c domain.Case, lang domain.Language) 
 		if !found || unchecked.Closes(answer.At) {
 			continue
 		}
-		_, form, err := sheetOf(tx, c.ID, sheet.ID)
+		_, form, err := caseforms.SheetOf(tx, c.ID, sheet.ID)
 		if err != nil {
 			return nil, err
 		}

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
@@ -16,7 +17,7 @@ func (w *careTeam) assessment() forms.SheetID {
 }
 
 func (w *careTeam) ask(sheet forms.SheetID, section string, of domain.Actor) (forms.Request, error) {
-	return w.Forms().AskForSection(ctx, w.staff[domain.Worker], w.c.ID, sheet, caseload.NewSectionRequest{Section: section, To: of.User})
+	return w.Forms().AskForSection(ctx, w.staff[domain.Worker], w.c.ID, sheet, caseforms.NewSectionRequest{Section: section, To: of.User})
 }
 
 func TestAColleagueSeesHerSectionUntilSheHasSigned(t *testing.T) {

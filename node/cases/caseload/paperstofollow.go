@@ -13,9 +13,9 @@ const (
 	paperDays     = 14       // until somebody asks for a paper that was to follow
 )
 
-// recordAnswers turns answers of form F1 into records, so that nobody has to ask again.
+// RecordAnswers turns answers of form F1 into records, so that nobody has to ask again.
 // It copies no answer that is more confidential than the case.
-func (f *caseTx) recordAnswers(form forms.Classified, a forms.Answer) error {
+func (f *caseTx) RecordAnswers(form forms.Classified, a forms.Answer) error {
 	section, _ := form.Section(a.Section)
 	section, a = form.Open(section, a, func(group domain.Secrecy) bool { return copyrules.MayPrefill(f.c, group) })
 	if form.Code == forms.Intake && section.Key == sectionPapers {

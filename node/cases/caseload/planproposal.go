@@ -17,7 +17,7 @@ const proposedMonths = 3
 // proposedGoals are the goals that the newest sheet of each form calls for, as far as by may read its
 // answers, and that the plan does not have yet. Safety comes first. Their base is empty unless the person has a bed.
 func (k *Care) proposedGoals(tx domain.Tx, by domain.Actor, c domain.Case, plan care.PlanView) (goals []care.Goal, err error) {
-	proposals, err := k.cs.Forms().proposals(tx, by, c)
+	proposals, err := k.cs.proposedGoals(tx, by, c)
 	if err != nil || len(proposals) == 0 && c.Stage < domain.Planning {
 		return nil, err
 	}
@@ -71,8 +71,8 @@ func safetyGoals(signs []danger.Sign) (goals []forms.ProposedGoal) {
 	return goals
 }
 
-func (fs *Forms) proposals(tx domain.Tx, by domain.Actor, c domain.Case) (all []forms.ProposedGoal, err error) {
-	filled, err := answersFor(tx, c, fs.cs.sightOf(tx, by, c))
+func (cs *Cases) proposedGoals(tx domain.Tx, by domain.Actor, c domain.Case) (all []forms.ProposedGoal, err error) {
+	filled, err := answersFor(tx, c, cs.sightOf(tx, by, c))
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ func (cs *Cases) SaveProvision(tx domain.Tx, by domain.UserID, r *care.Record[ca
 	if err := checkResponsible(f.c); err != nil {
 		return err
 	}
-	if err := cs.checkInCare(f.c); err != nil && r.ID == "" {
+	if err := checkInCare(f.c); err != nil && r.ID == "" {
 		return err
 	}
 	if err := domain.Faulty(r.Data.Check()...); err != nil {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/cases/caseload/internal/stagework"
 	"serasi/node/cases/caseload/noteindex"
 	"serasi/node/domain"
@@ -302,7 +303,7 @@ func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]pl
 		h.Summary, h.Talk, h.Actions = nil, nil, nil
 		add(string(h.ID), Moment{At: h.Created, Handoff: &h})
 	}
-	sheets, err6 := sheetCards(tx, id)
+	sheets, err6 := caseforms.SheetCards(tx, id)
 	for _, s := range sheets {
 		at := s.Sheet.At
 		if !s.Ended.IsZero() {

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/table"
@@ -219,7 +220,7 @@ func (fs *Forms) intakeForm(tx domain.Tx, r Registration) (forms.Form, error) {
 	if len(r.Answers) == 0 {
 		return forms.Form{}, nil
 	}
-	all, err := library(tx)
+	all, err := forms.Available(tx)
 	if err != nil {
 		return forms.Form{}, err
 	}
@@ -257,7 +258,7 @@ func (f *caseTx) intake(form forms.Form, answers map[string]forms.Values) error 
 	if form.Code == "" {
 		return nil
 	}
-	s, err := f.beginSheet(form, forms.Sheet{})
+	s, err := caseforms.BeginSheet(f, form, forms.Sheet{})
 	if err != nil {
 		return err
 	}
@@ -281,10 +282,10 @@ func (f *caseTx) intake(form forms.Form, answers map[string]forms.Values) error 
 			By:      f.by,
 			Balai:   f.cfg.Balai,
 		}
-		if err := putAnswer(f.tx, a); err != nil {
+		if err := f.PutAnswer(a); err != nil {
 			return err
 		}
-		if err := f.recordAnswers(classified, a); err != nil {
+		if err := f.RecordAnswers(classified, a); err != nil {
 			return err
 		}
 	}

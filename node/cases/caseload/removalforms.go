@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
@@ -135,13 +136,13 @@ func (r *removal) wholeSheet(id string, answers []forms.Answer) error {
 	if err := r.remove(table.FormSheets, id); err != nil {
 		return err
 	}
-	if err := r.endRequests(isOnIt, forms.RequestWithdrawn, ""); err != nil {
+	if err := caseforms.EndRequests(r, isOnIt, forms.RequestWithdrawn, ""); err != nil {
 		return err
 	}
 	if err := r.drafts(forms.SheetID(id), ""); err != nil {
 		return err
 	}
-	requests, err := requestsOf(r.tx, r.c.ID)
+	requests, err := caseforms.RequestsOf(r.tx, r.c.ID)
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
@@ -220,7 +221,7 @@ func (f *caseTx) returnWork(s *SentBack) error {
 }
 
 func (f *caseTx) returnSheet(s *SentBack) error {
-	_, form, err := sheetOf(f.tx, f.c.ID, s.Sheet)
+	_, form, err := caseforms.SheetOf(f.tx, f.c.ID, s.Sheet)
 	if err != nil {
 		return err
 	}
@@ -229,11 +230,11 @@ func (f *caseTx) returnSheet(s *SentBack) error {
 	if err != nil || !stands {
 		return cmp.Or(err, errNothingToSendBack)
 	}
-	last, err := f.lastSheet(form.Code)
+	last, err := caseforms.LastSheet(f.tx, f.c.ID, form.Code)
 	if err != nil || last.Ended().IsZero() { // the next one is begun already
 		return err
 	}
-	_, err = f.beginSheet(form.Form, last)
+	_, err = caseforms.BeginSheet(f, form.Form, last)
 	return err
 }
 

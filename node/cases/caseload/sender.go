@@ -59,11 +59,11 @@ func indexSenderNumbers(tx domain.Tx, a forms.Answer) (err error) {
 }
 
 // putAnswer writes an answer to a form, and lets a search find the sender's numbers in it.
-func putAnswer(tx domain.Tx, a forms.Answer) error {
-	if err := put(tx, table.FormAnswers, a.Case, a.RowID(), a); err != nil {
+func (f *caseTx) PutAnswer(a forms.Answer) error {
+	if err := put(f.tx, table.FormAnswers, a.Case, a.RowID(), a); err != nil {
 		return err
 	}
-	return indexSenderNumbers(tx, a)
+	return indexSenderNumbers(f.tx, a)
 }
 
 // senderNumbersOf returns the numbers in the latest answer of form F1.
@@ -110,7 +110,7 @@ func (cs *Cases) OpenFrom(tx domain.Tx, by domain.Actor, in domain.Intake, from 
 		fieldLetter:     {from.Number},
 		fieldLetterDate: {string(from.Day)},
 	}}
-	all, err := library(tx)
+	all, err := forms.Available(tx)
 	faults := in.Check(domain.Listed(in.At.In(cs.cfg.Zone)))
 	f, refused := cs.beginCase(tx, by, cs.newCase(by, in), in.At)
 	if err := cmp.Or(err, refused, domain.Faulty(faults...)); err != nil {

@@ -67,7 +67,7 @@ func (a Assistance) RecordSession(ctx context.Context, by domain.Actor, id domai
 		faults.Text("activity", in.Activity, domain.MaxValue)
 		faults.Text("remark", in.Remark, domain.MaxText)
 		faults.Day("day", in.Day)
-		if err := cmp.Or(domain.Faulty(faults...), a.cs.checkInCare(f.c)); err != nil {
+		if err := cmp.Or(domain.Faulty(faults...), checkInCare(f.c)); err != nil {
 			return err
 		}
 		s, err1 := f.serviceOf(by, in)

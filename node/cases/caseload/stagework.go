@@ -3,6 +3,7 @@ package caseload
 import (
 	"time"
 
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/cases/caseload/internal/stagework"
 	"serasi/node/domain"
 	"serasi/node/domain/forms"
@@ -25,13 +26,5 @@ func (f *caseTx) filledDomains(s forms.Sheet, latest map[string]forms.Answer) (i
 	if err != nil {
 		return 0, err
 	}
-	domains := map[string]bool{}
-	for _, section := range sectionsFor(form, f.c, p, f.now.In(f.cfg.Zone), latest, forms.WithoutGrants) {
-		// Readers without a grant see the milestone, so the signature stands in for confidential answers.
-		signedFor := section.hidesAny && !s.Ended().IsZero()
-		if section.Domain != "" && (signedFor || section.Completion(section.answer.Values) == forms.Filled) {
-			domains[section.Domain] = true
-		}
-	}
-	return len(domains), nil
+	return caseforms.FilledDomains(f, p, s, form, latest), nil
 }

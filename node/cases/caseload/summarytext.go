@@ -129,16 +129,16 @@ func (c Contact) String() string {
 }
 
 // knownToAsked is KnownAnswers for a colleague who fills in one section. It uses only what needsToKnow shows that profession.
-func knownToAsked(tx domain.Tx, c domain.Case, a asked) (forms.Values, error) {
+func knownToAsked(tx domain.Tx, c domain.Case, as domain.Role, form, section string) (forms.Values, error) {
 	filled, err := answersFor(tx, c, seesAll)
 	var s Summary
-	if a.As == staffing.Nurse {
+	if as == staffing.Nurse {
 		s.Named = filled.Medicines()
 	}
-	if slices.Contains(needsToKnow[a.As].answers, abilities) {
+	if slices.Contains(needsToKnow[as].answers, abilities) {
 		s.Abilities = filled.Findings(domain.Indonesian).Abilities
 	}
-	return s.KnownAnswers(a.form.Code, a.Section), err
+	return s.KnownAnswers(form, section), err
 }
 
 var sentenceWithAllergy = regexp.MustCompile(`(?im)[^.\n]*\bal+ergi.*?(\.\s|$)`)

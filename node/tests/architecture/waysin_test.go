@@ -61,7 +61,7 @@ func waysIn(src *source) map[string]bool {
 	ways := map[string]bool{}
 	src.eachNode(func(n ast.Node, in string, _ ast.Decl) {
 		stores := calls(n, "put", "Put", "addIfMissing", "saveRecord") && slices.ContainsFunc(n.(*ast.CallExpr).Args, isWatched)
-		if stores || calls(n, "putNote", "putAnswer", "saveNew") {
+		if stores || calls(n, "putNote", "PutAnswer", "saveNew") {
 			ways[in] = true
 		}
 	})

@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/caseforms"
 	"serasi/node/domain"
 	"serasi/node/domain/forms"
 	"serasi/node/domain/staffing"
@@ -99,7 +100,7 @@ func (v *visit) askForSection() error {
 	if err := v.beginByAddress(); err != nil {
 		return err
 	}
-	in := ui.Read[caseload.NewSectionRequest](f, "section", "to")
+	in := ui.Read[caseforms.NewSectionRequest](f, "section", "to")
 	in.Question, in.Due = parts.LongText(f, "question"), domain.Day(f.Date("due"))
 	r, err := v.forms.AskForSection(v.Ctx, v.By, v.CaseID(), v.sheetID(), in)
 	if err == nil {
@@ -135,7 +136,7 @@ func (v *visit) signatureWords(s formparts.FoldedSheet, g forms.Signature) strin
 
 func (v *visit) requestID() forms.RequestID { return forms.RequestID(v.Part("row")) }
 
-func (v *visit) askedForm(a caseload.AskedSection) *ui.Form {
+func (v *visit) askedForm(a caseforms.AskedSection) *ui.Form {
 	return v.DraftForm(caseload.SectionDraft(string(a.Request.Sheet), a.Request.Section), v.CaseID())
 }
 
@@ -148,7 +149,7 @@ func (v *visit) askedSectionPage() error {
 }
 
 // filledAskedForm holds her draft, or else what is answered.
-func (v *visit) filledAskedForm(a caseload.AskedSection) *ui.Form {
+func (v *visit) filledAskedForm(a caseforms.AskedSection) *ui.Form {
 	f := v.askedForm(a)
 	if v.Request.Method == http.MethodPost { // another form of the page was sent
 		f.Values = ui.NewForm(nil).Values
@@ -161,7 +162,7 @@ func (v *visit) filledAskedForm(a caseload.AskedSection) *ui.Form {
 	return f
 }
 
-func (v *visit) showAsked(status int, a caseload.AskedSection, answers, refusal *ui.Form, conflicts []web.Difference) error {
+func (v *visit) showAsked(status int, a caseforms.AskedSection, answers, refusal *ui.Form, conflicts []web.Difference) error {
 	p := ui.PageProps{Title: v.T("ask.title"), Form: cmp.Or(refusal, answers)}
 	if refusal == nil {
 		refusal = web.FormTo(answers.Action + "/kembalikan")

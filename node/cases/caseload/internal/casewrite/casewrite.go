@@ -85,3 +85,35 @@ func Earlier(a, b time.Time) time.Time {
 func IsResponsible(c domain.Case) bool {
 	return c.State == domain.Open || c.State == domain.OnOffer
 }
+
+// CheckInCare returns nil if the person is in the care of this balai, also during a transfer, and whether
+// or not the ledger is reachable: care goes on meanwhile, and what is recorded of it follows the case.
+func CheckInCare(c domain.Case) error {
+	if c.InCare() || c.TakesAddenda {
+		return nil
+	}
+	return c.Editable()
+}
+
+// AccountOf returns an account, or none if it is not of this balai.
+func AccountOf(tx domain.Tx, id domain.UserID) (u domain.User, err error) {
+	if id != "" {
+		_, err = tx.Get(table.Users, domain.NodeOwner, string(id), &u)
+	}
+	return u, err
+}
+
+// clockSlack is how far ahead the clock of the PC at the desk may be.
+const clockSlack = 5 * time.Minute
+
+// FutureTimeFaults returns a fault of the field "at" if that time has not come yet.
+func FutureTimeFaults(at, now time.Time) []domain.Fault {
+	if at.After(now.Add(clockSlack)) {
+		return []domain.Fault{{Field: "at", Words: "is in the future"}}
+	}
+	return nil
+}
+
+// ArchiveOrigin stands for this balai in rows that come back from an archive. Anybody can edit an
+// archive, so its rows must not pass for what a colleague here wrote or signed.
+const ArchiveOrigin domain.BalaiCode = "ARSIP"

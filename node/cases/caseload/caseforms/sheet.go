@@ -1,4 +1,4 @@
-package caseload
+package caseforms
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 	"strings"
 	"time"
 
+	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
@@ -18,14 +19,14 @@ import (
 // that is closed to by comes without its answers, and looks the same whatever they are.
 //
 // The error is NotFound or Forbidden.
-func (fs *Forms) Sheet(ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID) (forms.SheetView, error) {
-	return read(ctx, fs.cs, by, ofAnswers, id, func(r *domain.Reader, c domain.Case) (forms.SheetView, error) {
+func (fs *Service) Sheet(ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID) (forms.SheetView, error) {
+	return fs.readSheet(ctx, by, id, func(r *domain.Reader, c domain.Case) (forms.SheetView, error) {
 		return fs.view(r, by, c, sheet)
 	})
 }
 
-func (fs *Forms) view(tx domain.Tx, by domain.Actor, c domain.Case, sheet forms.SheetID) (forms.SheetView, error) {
-	s, form, err := sheetOf(tx, c.ID, sheet)
+func (fs *Service) view(tx domain.Tx, by domain.Actor, c domain.Case, sheet forms.SheetID) (forms.SheetView, error) {
+	s, form, err := SheetOf(tx, c.ID, sheet)
 	if err != nil {
 		return forms.SheetView{}, err
 	}
@@ -35,7 +36,7 @@ func (fs *Forms) view(tx domain.Tx, by domain.Actor, c domain.Case, sheet forms.
 	return fs.viewOf(tx, by, c, s, form)
 }
 
-func (fs *Forms) viewOf(
+func (fs *Service) viewOf(
 	tx domain.Tx, by domain.Actor, c domain.Case, s forms.Sheet, form forms.Classified,
 ) (forms.SheetView, error) {
 	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
@@ -45,7 +46,7 @@ func (fs *Forms) viewOf(
 	return fs.viewWith(tx, by, c, s, form, all)
 }
 
-func (fs *Forms) viewWith(
+func (fs *Service) viewWith(
 	tx domain.Tx, by domain.Actor, c domain.Case, s forms.Sheet, form forms.Classified, all []forms.Answer,
 ) (forms.SheetView, error) {
 	var v forms.SheetView
@@ -53,8 +54,8 @@ func (fs *Forms) viewWith(
 	if err != nil {
 		return v, err
 	}
-	sees := fs.cs.sightOf(tx, by, c)
-	v = forms.SheetView{Sheet: s, Form: form.Form, Open: s.Ended().IsZero() && fs.writable(c, s) == nil, Ready: true}
+	sees := fs.sightOf(tx, by, c)
+	v = forms.SheetView{Sheet: s, Form: form.Form, Open: s.Ended().IsZero() && CheckWritable(c, s) == nil, Ready: true}
 	for _, g := range s.Signatures {
 		if g.Profession != forms.SocialWorker {
 			v.Team++
@@ -62,7 +63,7 @@ func (fs *Forms) viewWith(
 	}
 	v.Form.Sections = nil
 	open := map[string]forms.Answer{}
-	for _, section := range sectionsFor(form, c, p, fs.cs.cfg.Now(), forms.Latest(all, s.ID), sees) {
+	for _, section := range sectionsFor(form, c, p, fs.cfg.Now(), forms.Latest(all, s.ID), sees) {
 		one := forms.SectionView{Key: section.Key, State: forms.Untouched, Hidden: true}
 		if !section.hidden {
 			one = sectionView(form, section.Section, section.answer, sees)
@@ -113,6 +114,19 @@ func sectionsFor(
 	return list
 }
 
+// FilledDomains counts the domains of an assessment that have their answers, as a reader without grants sees them.
+func FilledDomains(f File, p domain.Person, s forms.Sheet, form forms.Classified, latest map[string]forms.Answer) int {
+	domains := map[string]bool{}
+	for _, section := range sectionsFor(form, *f.Case(), p, f.Now().In(f.Zone()), latest, forms.WithoutGrants) {
+		// Readers without a grant see the milestone, so the signature stands in for confidential answers.
+		signedFor := section.hidesAny && !s.Ended().IsZero()
+		if section.Domain != "" && (signedFor || section.Completion(section.answer.Values) == forms.Filled) {
+			domains[section.Domain] = true
+		}
+	}
+	return len(domains)
+}
+
 // sectionView takes a section and an answer from which the closed questions were removed.
 func sectionView(form forms.Classified, section forms.Section, a forms.Answer, sees forms.Sight) forms.SectionView {
 	v := forms.SectionView{
@@ -144,25 +158,13 @@ func askedOf(form forms.Form, c domain.Case, p domain.Person, at time.Time, late
 	return sections
 }
 
-// sightOf says which answers by may see in a case that they may read. If that cannot be decided, they see none.
-func (cs *Cases) sightOf(tx domain.Tx, by domain.Actor, c domain.Case) forms.Sight {
-	return func(group domain.Secrecy) bool { return cs.maySeeGroup(tx, by, c, group) == nil }
-}
-
-func (cs *Cases) maySeeGroup(tx domain.Tx, by domain.Actor, c domain.Case, group domain.Secrecy) error {
-	if group == "" {
-		return cs.gate.MaySee(tx, by, c, domain.Specific, "")
-	}
-	return cs.gate.MaySee(tx, by, c, domain.Secret, group)
-}
-
 // openSection is Classified.Open for by. If all questions are closed, it returns the refusal of the access check.
-func (fs *Forms) openSection(
+func (fs *Service) openSection(
 	tx domain.Tx, by domain.Actor, c domain.Case, form forms.Classified, s forms.Section, a forms.Answer,
 ) (forms.Section, forms.Answer, error) {
 	var refusal error
 	s, a = form.Open(s, a, func(group domain.Secrecy) bool {
-		err := fs.cs.maySeeGroup(tx, by, c, group)
+		err := fs.cfg.MaySeeGroup(tx, by, c, group)
 		if err != nil {
 			refusal = err
 		}
@@ -174,15 +176,16 @@ func (fs *Forms) openSection(
 	return s, a, nil
 }
 
-// writable returns nil if s may be written on: during a transfer only what was begun here since the offer.
-func (fs *Forms) writable(c domain.Case, s forms.Sheet) error {
+// CheckWritable returns nil if s may be written on: during a transfer only what was begun here since the offer.
+func CheckWritable(c domain.Case, s forms.Sheet) error {
 	if c.InCare() && c.Freezes(s.Balai, s.Handoff) {
 		return domain.Frozen.Because("this form stays as it was offered; begin a new one, which follows the case")
 	}
-	return fs.cs.checkInCare(c)
+	return casewrite.CheckInCare(c)
 }
 
-func sheetOf(tx domain.Tx, id domain.CaseID, sheet forms.SheetID) (forms.Sheet, forms.Classified, error) {
+// SheetOf returns a sheet with its form. The error is NotFound if the case has no such sheet.
+func SheetOf(tx domain.Tx, id domain.CaseID, sheet forms.SheetID) (forms.Sheet, forms.Classified, error) {
 	s, err := stored.Need[forms.Sheet](tx, table.FormSheets, id, sheet, domain.NotFound.Because("there is no such form of this case"))
 	if err != nil {
 		return s, forms.Classified{}, err
@@ -198,14 +201,14 @@ func sheetOf(tx domain.Tx, id domain.CaseID, sheet forms.SheetID) (forms.Sheet, 
 // The error is Invalid with the fields at fault, Stale if a colleague was
 // quicker (see domain.BothVersions, two forms.Answer), Conflict if the
 // sheet is signed, Frozen, Forbidden or NotFound.
-func (fs *Forms) Save(
+func (fs *Service) Save(
 	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, section string, version uint64, values forms.Values,
 ) (forms.Answer, error) {
 	var a forms.Answer
-	err := fs.cs.write(ctx, by, domain.AddToCase, ofAnswers, id, func(f *caseTx) error {
-		s, form, err := sheetOf(f.tx, id, sheet)
+	err := fs.write(ctx, by, domain.AddToCase, PartAnswers, id, func(f File) error {
+		s, form, err := SheetOf(f.Tx(), id, sheet)
 		if err == nil {
-			err = fs.writable(f.c, s)
+			err = CheckWritable(*f.Case(), s)
 		}
 		if err != nil {
 			return err
@@ -223,32 +226,32 @@ func (fs *Forms) Save(
 	return stored.UnlessFailed(a, err)
 }
 
-func (fs *Forms) answer(
-	f *caseTx, by domain.Actor, s forms.Sheet, form forms.Classified, part forms.Section, version uint64, values forms.Values,
+func (fs *Service) answer(
+	f File, by domain.Actor, s forms.Sheet, form forms.Classified, part forms.Section, version uint64, values forms.Values,
 ) (forms.Answer, error) {
-	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
+	all, err := stored.Rows[forms.Answer](f.Tx(), table.FormAnswers, f.Case().ID)
 	if err != nil {
 		return forms.Answer{}, err
 	}
 	whole := forms.Latest(all, s.ID)[part.Key]
-	open, was, err := fs.openSection(f.tx, by, f.c, form, part, whole)
+	open, was, err := fs.openSection(f.Tx(), by, *f.Case(), form, part, whole)
 	if err != nil {
 		return was, err
 	}
-	faults := form.CheckAnswer(open, values, was.Values, f.eventTime().In(f.cfg.Zone))
+	faults := form.CheckAnswer(open, values, was.Values, f.EventTime().In(f.Zone()))
 	if err := domain.Faulty(faults...); err != nil {
 		return was, err
 	}
 	a := forms.Answer{
 		Sheet:   s.ID,
-		Case:    f.c.ID,
+		Case:    f.Case().ID,
 		Section: part.Key,
 		Version: was.Version + 1,
 		Values:  open.Clean(values),
 		Secrecy: cmp.Or(part.Secrecy, was.Secrecy),
-		At:      f.eventTime(),
-		By:      f.by,
-		Balai:   f.cfg.Balai,
+		At:      f.EventTime(),
+		By:      f.By(),
+		Balai:   f.Balai(),
 	}
 	switch {
 	case was.Version > 0 && maps.EqualFunc(a.Values, was.Values, slices.Equal):
@@ -259,19 +262,19 @@ func (fs *Forms) answer(
 	section, _ := form.Section(part.Key) // part has fewer questions if a colleague was asked
 	saved := a
 	saved.Values = section.Clean(withClosed(open, a.Values, whole.Values))
-	if err := putAnswer(f.tx, saved); err != nil {
+	if err := f.PutAnswer(saved); err != nil {
 		return a, err
 	}
-	if err := f.recordAnswers(form, a); err != nil {
+	if err := f.RecordAnswers(form, a); err != nil {
 		return a, err
 	}
-	if err := f.notePlanned(s); err != nil {
+	if err := f.NotePlanned(s); err != nil {
 		return a, err
 	}
 	if form.Code == forms.Assessment {
-		f.c = forms.WithAssessedSecrecy(f.c, was.Values, a.Values)
+		*f.Case() = forms.WithAssessedSecrecy(*f.Case(), was.Values, a.Values)
 	}
-	return a, f.save(true)
+	return a, f.Save(true)
 }
 
 // withClosed adds to what somebody typed the stored answers to the questions that they were not shown.
@@ -291,9 +294,9 @@ func withClosed(open forms.Section, typed, before forms.Values) forms.Values {
 //
 // The error is Invalid with the fields, Conflict with what is missing as
 // faults, Frozen, Forbidden or NotFound.
-func (fs *Forms) Sign(ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, g forms.Signature) (forms.Sheet, error) {
+func (fs *Service) Sign(ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, g forms.Signature) (forms.Sheet, error) {
 	var s forms.Sheet
-	g.By, g.Balai, g.Name = by.User, fs.cs.cfg.Balai, strings.TrimSpace(g.Name)
+	g.By, g.Balai, g.Name = by.User, fs.cfg.Balai, strings.TrimSpace(g.Name)
 	act := domain.AddToCase
 	if g.Profession == forms.SocialWorker {
 		act, g.Name = domain.WriteCase, ""
@@ -304,11 +307,11 @@ func (fs *Forms) Sign(ctx context.Context, by domain.Actor, id domain.CaseID, sh
 	if err := domain.Faulty(g.Check()...); err != nil {
 		return s, err
 	}
-	err := fs.cs.write(ctx, by, act, ofSignature, id, func(f *caseTx) error {
+	err := fs.write(ctx, by, act, ofSignature, id, func(f File) error {
 		var form forms.Classified
 		var err error
-		if s, form, err = sheetOf(f.tx, id, sheet); err == nil {
-			err = fs.writable(f.c, s)
+		if s, form, err = SheetOf(f.Tx(), id, sheet); err == nil {
+			err = CheckWritable(*f.Case(), s)
 		}
 		if err != nil {
 			return err
@@ -319,35 +322,35 @@ func (fs *Forms) Sign(ctx context.Context, by domain.Actor, id domain.CaseID, sh
 			return nil
 		}
 		if g.Profession == forms.SocialWorker {
-			if err := f.checkComplete(s, form, fs.cs.sightOf(f.tx, by, f.c)); err != nil {
+			if err := checkComplete(f, s, form, fs.sightOf(f.Tx(), by, *f.Case())); err != nil {
 				return err
 			}
-			if err := f.endRequests(func(r forms.Request) bool { return r.Sheet == s.ID }, forms.RequestWithdrawn, ""); err != nil {
+			if err := EndRequests(f, func(r forms.Request) bool { return r.Sheet == s.ID }, forms.RequestWithdrawn, ""); err != nil {
 				return err
 			}
-			if err := f.step(domain.Step{What: domain.FormSigned, Words: form.Code}); err != nil {
+			if err := f.Step(domain.Step{What: domain.FormSigned, Words: form.Code}); err != nil {
 				return err
 			}
 		}
-		g.At = f.now
-		return f.addSignature(&s, g)
+		g.At = f.Now()
+		return addSignature(f, &s, g)
 	})
 	return stored.UnlessFailed(s, err)
 }
 
 // checkComplete returns what is missing before the social worker may sign. The field
 // of a fault is section.field, so that a page can lead there.
-func (f *caseTx) checkComplete(s forms.Sheet, form forms.Classified, sees forms.Sight) error {
-	p, err := domain.PersonOf(f.tx, f.c)
+func checkComplete(f File, s forms.Sheet, form forms.Classified, sees forms.Sight) error {
+	p, err := domain.PersonOf(f.Tx(), *f.Case())
 	if err != nil {
 		return err
 	}
-	all, err := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
+	all, err := stored.Rows[forms.Answer](f.Tx(), table.FormAnswers, f.Case().ID)
 	if err != nil {
 		return err
 	}
 	var faults []domain.Fault
-	for _, section := range sectionsFor(form, f.c, p, f.now.In(f.cfg.Zone), forms.Latest(all, s.ID), sees) {
+	for _, section := range sectionsFor(form, *f.Case(), p, f.Now().In(f.Zone()), forms.Latest(all, s.ID), sees) {
 		if section.hidesRequired {
 			return domain.Forbidden.Because("this form has required questions that you may not see; ask the lead of the case to sign it")
 		}

@@ -1,4 +1,4 @@
-package caseload
+package caseforms
 
 import (
 	"serasi/node/domain"
@@ -15,12 +15,12 @@ func isPlanFromElsewhere(s forms.Sheet, here domain.BalaiCode) bool {
 // isOutdatedInPlan reports whether the answer to a question of a safety plan must be given anew.
 // What the plan says of the person holds anywhere. Its other arrangements hold at the balai
 // that made them, and the companion for the night only on that day.
-func isOutdatedInPlan(f *caseTx, a forms.Answer, question string) bool {
+func isOutdatedInPlan(f File, a forms.Answer, question string) bool {
 	switch question {
 	case "tanda", "tenang":
 		return false
 	case "teman":
-		return a.Balai != f.cfg.Balai || domain.DayOf(a.At.In(f.cfg.Zone)) != f.cfg.Today()
+		return a.Balai != f.Balai() || domain.DayOf(a.At.In(f.Zone())) != f.Day(f.Now())
 	}
-	return a.Balai != f.cfg.Balai
+	return a.Balai != f.Balai()
 }

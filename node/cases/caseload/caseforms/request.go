@@ -1,4 +1,4 @@
-package caseload
+package caseforms
 
 import (
 	"cmp"
@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 
+	"serasi/node/cases/caseload/internal/carelists"
+	"serasi/node/cases/caseload/internal/casewrite"
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
@@ -43,21 +45,21 @@ type AskedSection struct {
 //
 // The error is Invalid with the fields, also if she may not see the case or the section; else Conflict,
 // Frozen, NotFound or Forbidden.
-func (fs *Forms) AskForSection(
+func (fs *Service) AskForSection(
 	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, in NewSectionRequest,
 ) (r forms.Request, err error) {
-	err = fs.cs.write(ctx, by, domain.WriteCase, ofSectionRequest, id, func(f *caseTx) error {
-		s, form, err := sheetOf(f.tx, id, sheet)
+	err = fs.write(ctx, by, domain.WriteCase, ofSectionRequest, id, func(f File) error {
+		s, form, err := SheetOf(f.Tx(), id, sheet)
 		if err == nil && !s.Ended().IsZero() {
 			s, form, err = fs.continued(f, form)
 		}
-		if err := cmp.Or(err, fs.stillOpen(f.c, s)); err != nil {
+		if err := cmp.Or(err, stillOpen(*f.Case(), s)); err != nil {
 			return err
 		}
-		if r, err = f.newRequest(s, form, in); err != nil {
+		if r, err = newRequest(f, s, form, in); err != nil {
 			return err
 		}
-		all, err := requestsOf(f.tx, id)
+		all, err := RequestsOf(f.Tx(), id)
 		if err != nil {
 			return err
 		}
@@ -69,44 +71,44 @@ func (fs *Forms) AskForSection(
 		if r.As, err = fs.letIn(f, by, s, form, r); err != nil {
 			return err
 		}
-		return f.putRequest(r)
+		return putRequest(f, r)
 	})
 	return stored.UnlessFailed(r, err)
 }
 
 // continued returns the open sheet of a form, and begins one if there is none.
-func (fs *Forms) continued(f *caseTx, form forms.Classified) (forms.Sheet, forms.Classified, error) {
-	s, err := f.lastSheet(form.Code)
-	if err = cmp.Or(err, fs.cs.checkInCare(f.c)); err == nil && fs.stillOpen(f.c, s) != nil {
-		all, failed := fs.cs.libraryFor(f.tx, f.c)
-		if now, found := forms.Current(all, form.Code, f.now.In(f.cfg.Zone)); found {
+func (fs *Service) continued(f File, form forms.Classified) (forms.Sheet, forms.Classified, error) {
+	s, err := LastSheet(f.Tx(), f.Case().ID, form.Code)
+	if err = cmp.Or(err, casewrite.CheckInCare(*f.Case())); err == nil && stillOpen(*f.Case(), s) != nil {
+		all, failed := LibraryFor(f.Tx(), *f.Case(), fs.cfg.Now())
+		if now, found := forms.Current(all, form.Code, f.Now().In(f.Zone())); found {
 			form.Form = now
 		}
-		s, err = f.beginSheet(form.Form, s)
+		s, err = BeginSheet(f, form.Form, s)
 		err = cmp.Or(failed, err)
 	}
 	if err != nil {
 		return s, form, err
 	}
-	return sheetOf(f.tx, f.c.ID, s.ID)
+	return SheetOf(f.Tx(), f.Case().ID, s.ID)
 }
 
-func (fs *Forms) stillOpen(c domain.Case, s forms.Sheet) error {
+func stillOpen(c domain.Case, s forms.Sheet) error {
 	if !s.Ended().IsZero() {
 		return domain.Conflict.Because("this form is signed; begin a new one to write on")
 	}
-	return fs.writable(c, s)
+	return CheckWritable(c, s)
 }
 
-func (f *caseTx) newRequest(s forms.Sheet, form forms.Classified, in NewSectionRequest) (forms.Request, error) {
-	calendar, err := CalendarOf(f.tx)
+func newRequest(f File, s forms.Sheet, form forms.Classified, in NewSectionRequest) (forms.Request, error) {
+	calendar, err := carelists.CalendarOf(f.Tx())
 	if err != nil {
 		return forms.Request{}, err
 	}
 	section, found := form.Section(in.Section)
 	r := forms.Request{
-		ID: forms.RequestID(f.cfg.NewID()), Case: f.c.ID, Sheet: s.ID, Section: section.Key, Title: section.Title, To: in.To,
-		Question: strings.TrimSpace(in.Question), Due: cmp.Or(in.Due, calendar.After(f.day(f.now), requestDays)), By: f.by, At: f.now,
+		ID: forms.RequestID(f.NewID()), Case: f.Case().ID, Sheet: s.ID, Section: section.Key, Title: section.Title, To: in.To,
+		Question: strings.TrimSpace(in.Question), Due: cmp.Or(in.Due, calendar.After(f.Day(f.Now()), requestDays)), By: f.By(), At: f.Now(),
 	}
 	var faults domain.Checker
 	if !found {
@@ -114,35 +116,35 @@ func (f *caseTx) newRequest(s forms.Sheet, form forms.Classified, in NewSectionR
 	}
 	faults.Need("to", string(r.To), domain.MaxValue)
 	faults.Text("question", r.Question, domain.MaxText)
-	if faults.Day("due", r.Due); r.Due.Valid() && r.Due < f.day(f.now) {
+	if faults.Day("due", r.Due); r.Due.Valid() && r.Due < f.Day(f.Now()) {
 		faults.Addf("due", "lies in the past")
 	}
 	return r, domain.Faulty(faults...)
 }
 
 // letIn opens the case to the colleague of r, if both she and by may see its section.
-func (fs *Forms) letIn(f *caseTx, by domain.Actor, s forms.Sheet, form forms.Classified, r forms.Request) (domain.Role, error) {
+func (fs *Service) letIn(f File, by domain.Actor, s forms.Sheet, form forms.Classified, r forms.Request) (domain.Role, error) {
 	section, _ := form.Section(r.Section)
-	answer, err1 := latestAnswer(f.tx, s, r.Section)
-	u, err2 := accountOf(f.tx, r.To)
-	grants, err3 := stored.Rows[access.Grant](f.tx, table.Grants, domain.NodeOwner)
-	_, _, refusal := fs.openSection(f.tx, by, f.c, form, section, answer)
+	answer, err1 := latestAnswer(f.Tx(), s, r.Section)
+	u, err2 := casewrite.AccountOf(f.Tx(), r.To)
+	grants, err3 := stored.Rows[access.Grant](f.Tx(), table.Grants, domain.NodeOwner)
+	_, _, refusal := fs.openSection(f.Tx(), by, *f.Case(), form, section, answer)
 	if err := cmp.Or(err1, err2, err3, refusal); err != nil {
 		return "", err
 	}
-	as, err := access.JoinAsGuest(f.tx, f.c.ID, u, by.User, f.now)
+	as, err := access.JoinAsGuest(f.Tx(), f.Case().ID, u, by.User, f.Now())
 	if err != nil {
 		return "", err
 	}
 	her := domain.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit}
 	for _, g := range grants {
-		if g.User == u.ID && g.Holds(f.now) {
+		if g.User == u.ID && g.Holds(f.Now()) {
 			her.Grants = append(her.Grants, g.Group)
 		}
 	}
-	open, _ := form.Open(section, answer, fs.cs.sightOf(f.tx, her, f.c))
+	open, _ := form.Open(section, answer, fs.sightOf(f.Tx(), her, *f.Case()))
 	switch {
-	case f.gate.Check(f.tx, her, access.Assist, &f.c) != nil:
+	case fs.cfg.Gate.Check(f.Tx(), her, access.Assist, f.Case()) != nil:
 		err = domain.Faulty(domain.Fault{Field: "to", Words: "needs a grant for this case first; ask the kepala balai"})
 	case len(open.Fields) == 0:
 		err = domain.Faulty(domain.Fault{Field: "to",
@@ -156,20 +158,20 @@ func latestAnswer(tx domain.Tx, s forms.Sheet, section string) (forms.Answer, er
 	return forms.Latest(all, s.ID)[section], err
 }
 
-// requestsOf returns the requests of a case, oldest first.
-func requestsOf(tx domain.Tx, id domain.CaseID) ([]forms.Request, error) {
+// RequestsOf returns the requests of a case, oldest first.
+func RequestsOf(tx domain.Tx, id domain.CaseID) ([]forms.Request, error) {
 	all, err := stored.Rows[forms.Request](tx, table.SectionRequests, id)
 	slices.SortStableFunc(all, func(a, b forms.Request) int { return a.At.Compare(b.At) })
 	return all, err
 }
 
-func (f *caseTx) putRequest(r forms.Request) error {
-	return put(f.tx, table.SectionRequests, f.c.ID, string(r.ID), r)
+func putRequest(f File, r forms.Request) error {
+	return f.Put(table.SectionRequests, string(r.ID), r)
 }
 
-// endRequests ends the open requests that are picked. A guest leaves the team with her last one.
-func (f *caseTx) endRequests(picked func(forms.Request) bool, outcome, why string) error {
-	all, err := requestsOf(f.tx, f.c.ID)
+// EndRequests ends the open requests that are picked. A guest leaves the team with her last one.
+func EndRequests(f File, picked func(forms.Request) bool, outcome, why string) error {
+	all, err := RequestsOf(f.Tx(), f.Case().ID)
 	if err != nil {
 		return err
 	}
@@ -177,12 +179,12 @@ func (f *caseTx) endRequests(picked func(forms.Request) bool, outcome, why strin
 		if !r.IsOpen() || !picked(r) {
 			continue
 		}
-		all[i].Outcome, all[i].Why, all[i].Ended = outcome, why, f.now
-		if err := f.putRequest(all[i]); err != nil {
+		all[i].Outcome, all[i].Why, all[i].Ended = outcome, why, f.Now()
+		if err := putRequest(f, all[i]); err != nil {
 			return err
 		}
 		if !slices.ContainsFunc(all, func(o forms.Request) bool { return o.IsOpen() && o.To == r.To }) {
-			if err := access.LeaveAsGuest(f.tx, f.c.ID, r.To, f.now); err != nil {
+			if err := access.LeaveAsGuest(f.Tx(), f.Case().ID, r.To, f.Now()); err != nil {
 				return err
 			}
 		}
@@ -194,12 +196,12 @@ var errNoRequest = domain.NotFound.Because("nobody is asked for such a section a
 
 // WithdrawRequest asks the colleague no more; what she has saved stays. A second call changes nothing.
 // The error is NotFound or Forbidden.
-func (fs *Forms) WithdrawRequest(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID) error {
-	return fs.cs.write(ctx, by, domain.WriteCase, ofSectionRequest, id, func(f *caseTx) error {
-		if found, err := f.tx.Get(table.SectionRequests, string(id), string(request), new(forms.Request)); !found {
+func (fs *Service) WithdrawRequest(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID) error {
+	return fs.write(ctx, by, domain.WriteCase, ofSectionRequest, id, func(f File) error {
+		if found, err := f.Tx().Get(table.SectionRequests, string(id), string(request), new(forms.Request)); !found {
 			return cmp.Or(err, errNoRequest)
 		}
-		return f.endRequests(func(r forms.Request) bool { return r.ID == request }, forms.RequestWithdrawn, "")
+		return EndRequests(f, func(r forms.Request) bool { return r.ID == request }, forms.RequestWithdrawn, "")
 	})
 }
 
@@ -213,41 +215,41 @@ type asked struct {
 }
 
 // askedOfHer returns a request that is open, and addressed to by.
-func (fs *Forms) askedOfHer(tx domain.Tx, by domain.Actor, c domain.Case, id forms.RequestID) (a asked, err error) {
+func (fs *Service) askedOfHer(tx domain.Tx, by domain.Actor, c domain.Case, id forms.RequestID) (a asked, err error) {
 	found, err := tx.Get(table.SectionRequests, string(c.ID), string(id), &a.Request)
 	if !found || !a.IsOpen() || a.To != by.User {
 		return a, cmp.Or(err, errNoRequest)
 	}
-	if as, err := fs.cs.Assistance().gate().ProfessionIn(tx, by, c.ID); as != a.As {
+	if as, err := fs.cfg.ProfessionIn(tx, by, c.ID); as != a.As {
 		return a, cmp.Or(err, errNoRequest)
 	}
 	if err := restorestate.NotUnchecked(tx, c.ID); err != nil {
 		return a, err
 	}
-	if a.sheet, a.form, err = sheetOf(tx, c.ID, a.Sheet); err != nil {
+	if a.sheet, a.form, err = SheetOf(tx, c.ID, a.Sheet); err != nil {
 		return a, err
 	}
 	a.section, _ = a.form.Section(a.Section)
 	p, failed := domain.PersonOf(tx, c)
 	a.answer, err = latestAnswer(tx, a.sheet, a.Section)
 	open, answer, refusal := fs.openSection(tx, by, c, a.form, a.section, a.answer)
-	a.section, a.answer = open.Asking(forms.TraitsOf(c, p, fs.cs.cfg.Now()), answer.Values), answer
-	return a, cmp.Or(failed, err, fs.stillOpen(c, a.sheet), refusal)
+	a.section, a.answer = open.Asking(forms.TraitsOf(c, p, fs.cfg.Now()), answer.Values), answer
+	return a, cmp.Or(failed, err, stillOpen(c, a.sheet), refusal)
 }
 
 // AskedSection returns the section that by is asked for. The error is NotFound, Forbidden, Frozen or Conflict.
-func (fs *Forms) AskedSection(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID) (v AskedSection, err error) {
-	err = fs.cs.cfg.ForReading().ReadCase(ctx, by, access.Assist, ofAnswers, id, func(tx *domain.Reader, c domain.Case) error {
+func (fs *Service) AskedSection(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID) (v AskedSection, err error) {
+	err = fs.cfg.ForReading().ReadCase(ctx, by, access.Assist, PartAnswers, id, func(tx *domain.Reader, c domain.Case) error {
 		a, err := fs.askedOfHer(tx, by, c, request)
 		if err != nil {
 			return err
 		}
-		asker, err := accountOf(tx, a.By)
+		asker, err := casewrite.AccountOf(tx, a.By)
 		v = AskedSection{Request: a.Request, Asker: asker.NameAt(a.Request.At), Form: a.form.Form}
-		v.Section = sectionView(a.form, a.section, a.answer, fs.cs.sightOf(tx, by, c))
+		v.Section = sectionView(a.form, a.section, a.answer, fs.sightOf(tx, by, c))
 		v.Form.Sections, v.Form.Scores = []forms.Section{a.form.Marked(a.section, a.answer)}, nil
 		if err == nil {
-			v.Known, err = knownToAsked(tx, c, a)
+			v.Known, err = fs.cfg.KnownAnswers(tx, c, a.As, a.form.Code, a.Section)
 		}
 		return err
 	})
@@ -255,11 +257,11 @@ func (fs *Forms) AskedSection(ctx context.Context, by domain.Actor, id domain.Ca
 }
 
 // SaveAsked is Save for the colleague who was asked.
-func (fs *Forms) SaveAsked(
+func (fs *Service) SaveAsked(
 	ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID, version uint64, values forms.Values,
 ) (answer forms.Answer, err error) {
-	err = fs.cs.write(ctx, by, access.Assist, ofAnswers, id, func(f *caseTx) error {
-		a, err := fs.askedOfHer(f.tx, by, f.c, request)
+	err = fs.write(ctx, by, access.Assist, PartAnswers, id, func(f File) error {
+		a, err := fs.askedOfHer(f.Tx(), by, *f.Case(), request)
 		if err == nil {
 			answer, err = fs.answer(f, by, a.sheet, a.form, a.section, version, values)
 		}
@@ -270,11 +272,11 @@ func (fs *Forms) SaveAsked(
 
 // SignAsked signs the section as by saw it at version, and ends the request. The error is Invalid with
 // what is missing, Conflict if a colleague has changed it since, and else as AskedSection.
-func (fs *Forms) SignAsked(
+func (fs *Service) SignAsked(
 	ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID, version uint64,
 ) (g forms.Signature, err error) {
-	err = fs.cs.write(ctx, by, access.Assist, ofSignature, id, func(f *caseTx) error {
-		a, err := fs.askedOfHer(f.tx, by, f.c, request)
+	err = fs.write(ctx, by, access.Assist, ofSignature, id, func(f File) error {
+		a, err := fs.askedOfHer(f.Tx(), by, *f.Case(), request)
 		if err != nil {
 			return err
 		}
@@ -291,51 +293,51 @@ func (fs *Forms) SignAsked(
 			return domain.Conflict.Because("someone else changed this meanwhile")
 		}
 		g = forms.SignatureOf(a.As)
-		g.By, g.Signer, g.Balai, g.At, g.Section, g.Version = by.User, by.Name, f.cfg.Balai, f.now, a.Section, version
-		if err := f.addSignature(&a.sheet, g); err != nil {
+		g.By, g.Signer, g.Balai, g.At, g.Section, g.Version = by.User, by.Name, f.Balai(), f.Now(), a.Section, version
+		if err := addSignature(f, &a.sheet, g); err != nil {
 			return err
 		}
-		return f.endRequests(func(r forms.Request) bool { return r.ID == request }, forms.RequestSigned, "")
+		return EndRequests(f, func(r forms.Request) bool { return r.ID == request }, forms.RequestSigned, "")
 	})
 	return stored.UnlessFailed(g, err)
 }
 
 // DeclineAsked gives a request back, with a reason for the worker. The errors are those of AskedSection, and Invalid.
-func (fs *Forms) DeclineAsked(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID, why string) error {
+func (fs *Service) DeclineAsked(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID, why string) error {
 	var faults domain.Checker
 	why = strings.TrimSpace(why)
 	faults.Need("why", why, domain.MaxValue)
-	return fs.cs.write(ctx, by, access.Assist, ofSectionRequest, id, func(f *caseTx) error {
-		if _, err := fs.askedOfHer(f.tx, by, f.c, request); err != nil || len(faults) > 0 {
+	return fs.write(ctx, by, access.Assist, ofSectionRequest, id, func(f File) error {
+		if _, err := fs.askedOfHer(f.Tx(), by, *f.Case(), request); err != nil || len(faults) > 0 {
 			return cmp.Or(domain.Faulty(faults...), err)
 		}
-		return f.endRequests(func(r forms.Request) bool { return r.ID == request }, forms.RequestDeclined, why)
+		return EndRequests(f, func(r forms.Request) bool { return r.ID == request }, forms.RequestDeclined, why)
 	})
 }
 
 // addSignature keeps the last place for the social worker: another balai takes no sheet with more.
-func (f *caseTx) addSignature(s *forms.Sheet, g forms.Signature) error {
+func addSignature(f File, s *forms.Sheet, g forms.Signature) error {
 	if g.Profession != forms.SocialWorker && len(s.Signatures) >= domain.MaxCodes-1 {
 		return domain.Conflict.Because("this form has no room for another signature")
 	}
 	s.Signatures = append(s.Signatures, g)
-	if err := put(f.tx, table.FormSheets, f.c.ID, string(s.ID), *s); err != nil {
+	if err := f.Put(table.FormSheets, string(s.ID), *s); err != nil {
 		return err
 	}
-	if err := f.notePlanned(*s); err != nil {
+	if err := f.NotePlanned(*s); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }
 
 // withSigners says of each signature whose it is, or who typed it, where an earlier release kept only the account.
 func withSigners(tx domain.Tx, s forms.Sheet) (forms.Sheet, error) {
 	s.Signatures = slices.Clone(s.Signatures)
 	for i, g := range s.Signatures {
-		if g.Signer != "" || g.TypedBy != "" || g.Name == string(archiveOrigin) {
+		if g.Signer != "" || g.TypedBy != "" || g.Name == string(casewrite.ArchiveOrigin) {
 			continue
 		}
-		u, err := accountOf(tx, g.By)
+		u, err := casewrite.AccountOf(tx, g.By)
 		if err != nil {
 			return s, err
 		}
@@ -350,23 +352,27 @@ func withSigners(tx domain.Tx, s forms.Sheet) (forms.Sheet, error) {
 
 // requestsOn returns the requests about those sections of a sheet that its reader may see.
 func requestsOn(tx domain.Tx, v forms.SheetView) ([]forms.Request, error) {
-	all, err := requestsOf(tx, v.Sheet.Case)
+	all, err := RequestsOf(tx, v.Sheet.Case)
 	return slices.DeleteFunc(all, func(r forms.Request) bool {
 		return r.Sheet != v.Sheet.ID || slices.ContainsFunc(v.Sections, func(s forms.SectionView) bool { return s.Key == r.Section && s.Hidden })
 	}), err
 }
 
-// addRequests gives b the sections that its reader is asked for and can fill in now.
-func (fs *Forms) addRequests(tx domain.Tx, by domain.Actor, c domain.Case, b *Brief) error {
-	all, err := requestsOf(tx, c.ID)
+// AnswerableRequests returns the sections of a case that by is asked for and can fill in now.
+// The caller has checked that by may see the case.
+func (fs *Service) AnswerableRequests(tx domain.Tx, by domain.Actor, c domain.Case) (list []forms.Request, err error) {
+	all, err := RequestsOf(tx, c.ID)
+	if err != nil {
+		return nil, err
+	}
 	for _, r := range all {
 		if r.IsOpen() && r.To == by.User && c.Died == "" {
 			if _, refused := fs.askedOfHer(tx, by, c, r.ID); refused == nil {
-				b.Requests = append(b.Requests, r)
+				list = append(list, r)
 			} else if kind, _ := domain.Explain(refused); kind == domain.Internal {
-				return refused
+				return nil, refused
 			}
 		}
 	}
-	return err
+	return list, nil
 }
