@@ -2,6 +2,7 @@ package staffapi
 
 import (
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/platform/access"
 )
@@ -9,11 +10,11 @@ import (
 func earlierImportRoutes(r chapter, cases *caseload.Cases) {
 	r.get("/earlier-imports", "listEarlierImports", domain.PrepareImport).does(
 		"The days on which earlier releases imported people who are not corrected yet; only cases that you may assign",
-		passActor(cases.EarlierImports))
+		passActor(cases.RegisterImport().EarlierImports))
 	r.post("/earlier-imports/repair", "repairEarlierImports", domain.Import).does(
 		"Count these people as served from their day of intake, and give them their worker, their region and a turn in the backlog",
-		withBody(func(c call, b repairEarlierImportsInBody) (caseload.ImportRepair, error) {
-			return cases.RepairEarlierImports(c, c.by, b.Days)
+		withBody(func(c call, b repairEarlierImportsInBody) (registerimport.ImportRepair, error) {
+			return cases.RegisterImport().RepairEarlierImports(c, c.by, b.Days)
 		}))
 }
 

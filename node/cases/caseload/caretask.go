@@ -12,15 +12,8 @@ import (
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/stored"
 	"serasi/node/domain/data/table"
+	"serasi/node/domain/forms"
 )
-
-// tasksOpen returns nil if something may be left to do for c here.
-func tasksOpen(c domain.Case) error {
-	if c.State == domain.HandedOver {
-		return c.Editable()
-	}
-	return nil
-}
 
 // AddTask writes down something to be done. The errors are those of
 // Cases.Edit, but tasks can be written in every state but handed over.
@@ -325,4 +318,24 @@ func nameDues(r *domain.Reader, list []care.Due) error {
 		list[i].Name = p.Name()
 	}
 	return nil
+}
+
+// readMissingWork adds what tells whether a file lacks its assessment or its plan. Most cases need neither table.
+func readMissingWork(tx domain.Tx, d *care.Dossier) (err error) {
+	if d.Case.State != domain.Open {
+		return nil
+	}
+	if care.PlanOf(d.Care.Plans).Current == nil {
+		d.Care.Services, err = records[care.Service](tx, table.Services, d.Case.ID)
+	}
+	if err != nil || d.Imported.Backlog == "" {
+		return err
+	}
+	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, d.Case.ID)
+	bySocialWorker := func(g forms.Signature) bool { return g.Profession == forms.SocialWorker }
+	d.Assessed = slices.ContainsFunc(sheets, func(s forms.Sheet) bool {
+		code, _, _, _ := s.Form.Split()
+		return code == forms.Assessment && slices.ContainsFunc(s.Signatures, bySocialWorker)
+	})
+	return err
 }

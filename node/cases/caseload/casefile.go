@@ -75,4 +75,6 @@ var (
 	checkInCare      = casewrite.CheckInCare
 	accountOf        = casewrite.AccountOf
 	futureTimeFaults = casewrite.FutureTimeFaults
+	tasksOpen        = casewrite.TasksOpen
+	hasEnded         = casewrite.HasEnded
 )

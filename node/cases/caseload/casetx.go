@@ -229,11 +229,11 @@ func (f *caseTx) step(s domain.Step) error {
 		s.Written = f.now
 	}
 	if s.Dated() && !f.at.IsZero() {
-		rows, err := f.timeline().DatedSteps()
+		rows, err := f.Timeline().DatedSteps()
 		if err != nil {
 			return err
 		}
-		if err := f.timeline().GiveWay(rows, f.at, nil); err != nil {
+		if err := f.Timeline().GiveWay(rows, f.at, nil); err != nil {
 			return err
 		}
 	}

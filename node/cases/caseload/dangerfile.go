@@ -272,10 +272,6 @@ func (f *caseTx) NotePlanned(s forms.Sheet) error {
 	return put(f.tx, table.DangerReadings, f.c.ID, planRow, stood)
 }
 
-func hasEnded(c domain.Case) bool {
-	return c.State == domain.Closed || c.State == domain.HandedOver
-}
-
 func isOver(c domain.Case) bool { return hasEnded(c) || c.Died != "" }
 
 // KnownTo returns since when a user knows all of some signs; zero: not yet. Whoever wrote one knows it, and

@@ -46,7 +46,7 @@ func (f *caseTx) tryEventDay(day domain.Day) ([]domain.Fault, error) {
 	if faults := dayFaults(f, "day", day); len(faults) > 0 {
 		return faults, nil
 	}
-	last, err := f.timeline().LastStepTime(f.c.Opened)
+	last, err := f.Timeline().LastStepTime(f.c.Opened)
 	if err == nil && day < f.day(last) {
 		return []domain.Fault{{
 			Field: "day",
@@ -70,7 +70,7 @@ func (f *caseTx) setLedgerTime(at time.Time) error {
 	if at.IsZero() || f.day(at) >= f.day(f.now) {
 		return nil
 	}
-	last, err := f.timeline().LastStepTime(time.Time{}) // a person may come before their file
+	last, err := f.Timeline().LastStepTime(time.Time{}) // a person may come before their file
 	if f.at = at.UTC(); !at.After(last) {
 		f.at = last.Add(time.Nanosecond)
 	}
@@ -111,7 +111,7 @@ func (cs *Cases) Redate(ctx context.Context, by domain.Actor, id domain.CaseID, 
 		if err := domain.Faulty(faults...); err != nil {
 			return err
 		}
-		return f.timeline().Redate(step, day)
+		return f.Timeline().Redate(step, day)
 	})
 }
 
@@ -144,6 +144,6 @@ func (f *caseTx) redateEnding(was, day domain.Day) error {
 // stepRow is a row of table.Steps.
 type stepRow = timeline.Row
 
-func (f *caseTx) timeline() timeline.Timeline {
+func (f *caseTx) Timeline() timeline.Timeline {
 	return timeline.Timeline{File: f, EndMoved: f.redateEnding}
 }

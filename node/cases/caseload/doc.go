@@ -10,8 +10,8 @@
 // DESIGN.md follows a save, an undo and a row from another balai through the files, and says who may change whose row.
 // Read it before you change retract*.go, removal*.go, version*.go, ownership.go or a merge.
 //
-// Read cases.go and casetx.go first, then open.go and edit.go. Care (care*.go) and
-// Forms (form*.go) follow the same pattern. custody.go, packet.go and adopt.go
-// serve node/referrals/handoff. Subjects such as drafts, numbers and withdrawals have packages of
+// Read cases.go and casetx.go first, then open.go and edit.go. Care (care*.go)
+// follows the same pattern. custody.go, packet.go and adopt.go
+// serve node/referrals/handoff. Subjects such as forms, drafts and numbers have packages of
 // their own below this one; casefile.go is how they write to a case.
 package caseload

@@ -29,7 +29,7 @@ type Course struct {
 
 func (cs *Cases) courseOf(tx domain.Tx, c domain.Case) (Course, error) {
 	f := cs.caseIn(tx, c, "")
-	w, err := f.stageWork().All()
+	w, err := f.StageWork().All()
 	if err != nil {
 		return Course{}, err
 	}
@@ -46,7 +46,7 @@ func (cs *Cases) courseOf(tx domain.Tx, c domain.Case) (Course, error) {
 	if plan := care.PlanOf(plans).Current; plan != nil {
 		course.OpenGoals = slices.DeleteFunc(slices.Clone(plan.Data.Goals), func(g care.Goal) bool { return g.Outcome != "" })
 	}
-	ends, lacks, err := f.stageWork().StagesAhead(w)
+	ends, lacks, err := f.StageWork().StagesAhead(w)
 	course.Next, course.NextOf = lacks, c.Stage+domain.Stage(len(ends))
 	return course, err
 }

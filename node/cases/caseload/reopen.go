@@ -55,7 +55,7 @@ func (f *caseTx) openAgain(s domain.Step) error {
 
 // changeClosingStep changes the last step that closed the case.
 func (f *caseTx) changeClosingStep(change func(*domain.Step)) error {
-	rows, err := f.timeline().DatedSteps()
+	rows, err := f.Timeline().DatedSteps()
 	for _, row := range slices.Backward(rows) {
 		if row.What == domain.WasClosed {
 			change(&row.Step)

@@ -258,7 +258,7 @@ func (f *caseTx) retract(e FileEntry, in NewRetraction) (RetractionRow, error) {
 
 // applyRetraction carries out a retraction that is new to the case, and saves the case. It completes and raises fact.
 func (f *caseTx) applyRetraction(row *RetractionRow, fact feature.Retracted) error {
-	before, err := f.stageWork().All()
+	before, err := f.StageWork().All()
 	if err != nil {
 		return err
 	}
@@ -420,8 +420,8 @@ func (f *caseTx) rollStageBack(before stagework.Work) error {
 	if f.c.State != domain.Open && f.c.State != domain.OnOffer {
 		return nil
 	}
-	after, err1 := f.stageWork().All()
-	moves, err2 := f.timeline().DatedSteps()
+	after, err1 := f.StageWork().All()
+	moves, err2 := f.Timeline().DatedSteps()
 	if err := cmp.Or(err1, err2); err != nil {
 		return err
 	}

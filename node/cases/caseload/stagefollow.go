@@ -14,18 +14,18 @@ func (f *caseTx) followWork() error {
 	if f.was.State != domain.Open || f.c.Stage >= domain.Monitoring || f.editable(f.c) != nil {
 		return nil
 	}
-	w, err := f.stageWork().Ahead()
+	w, err := f.StageWork().Ahead()
 	if err != nil || w == nil {
 		return err
 	}
-	ends, _, err := f.stageWork().StagesAhead(w)
+	ends, _, err := f.StageWork().StagesAhead(w)
 	if err != nil || len(ends) == 0 {
 		return err
 	}
 	if short, err := f.onShortPath(w); err != nil || short {
 		return err
 	}
-	times, err := f.timeline().TimesOfMoves(ends, f.was.Changed)
+	times, err := f.Timeline().TimesOfMoves(ends, f.was.Changed)
 	if err != nil {
 		return err
 	}

@@ -20,8 +20,8 @@ import (
 func (cs *Cases) MoveStage(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, to domain.Stage, why string, day domain.Day) (domain.Case, error) {
 	return cs.changeStage(ctx, by, id, version, why, day, func(f *caseTx, rows []stepRow) error {
 		byWork := slices.DeleteFunc(slices.Clone(rows), func(r stepRow) bool { return !r.ByWork })
-		if to <= f.c.Stage && f.timeline().OwnWorkLedOn(byWork, to) {
-			return f.timeline().ConfirmMoves(byWork, to, why, f.at)
+		if to <= f.c.Stage && f.Timeline().OwnWorkLedOn(byWork, to) {
+			return f.Timeline().ConfirmMoves(byWork, to, why, f.at)
 		}
 		return f.moveByHand(to, why)
 	})
@@ -45,7 +45,7 @@ func (cs *Cases) changeStage(
 		return domain.Case{}, err
 	}
 	return cs.change(ctx, by, ofStage, id, version, cs.editable, func(f *caseTx) error {
-		rows, err := f.timeline().DatedSteps()
+		rows, err := f.Timeline().DatedSteps()
 		if err != nil {
 			return err
 		}
@@ -61,7 +61,7 @@ func (f *caseTx) moveByHand(to domain.Stage, why string) error {
 	if err != nil || to == f.c.Stage {
 		return err
 	}
-	w, err := f.stageWork().All()
+	w, err := f.StageWork().All()
 	if err != nil {
 		return err
 	}
@@ -72,5 +72,5 @@ func (f *caseTx) moveByHand(to domain.Stage, why string) error {
 	if err := f.step(domain.Step{What: domain.WasMoved, Words: why}); err != nil {
 		return err
 	}
-	return f.timeline().TakeAsKnown(domain.Termination, "")
+	return f.Timeline().TakeAsKnown(domain.Termination, "")
 }

@@ -9,7 +9,7 @@ import (
 	"serasi/node/domain/forms"
 )
 
-func (f *caseTx) stageWork() stagework.Reader {
+func (f *caseTx) StageWork() stagework.Reader {
 	otherBasis := func() (time.Time, bool, error) {
 		decision, found, err := f.otherBasis()
 		return decision.At, found, err

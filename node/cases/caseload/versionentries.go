@@ -271,7 +271,7 @@ func (v versions) checkReversible(change KeptChange) error {
 		}
 	}
 	if change.Kind == ChangeReopening {
-		steps, err := v.f.timeline().DatedSteps()
+		steps, err := v.f.Timeline().DatedSteps()
 		if err != nil || slices.ContainsFunc(steps, func(s stepRow) bool { return s.At.After(change.Written) }) {
 			return cmp.Or(err, errChangedSince)
 		}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/disclosure"
@@ -26,7 +27,7 @@ type Cases interface {
 	// why it stays.
 	Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark caseload.Mark) (why string, err error)
 
-	PassOnNews(tx domain.Tx, by domain.Actor, id domain.CaseID, row string, news []caseload.LegacyFact) error
+	RegisterImport() *registerimport.Service
 	FindCard(tx domain.Tx, by domain.Actor, id domain.CaseID) (domain.Card, error)
 	ReportDouble(tx domain.Tx, older, newer domain.CaseID) error
 

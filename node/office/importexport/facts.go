@@ -6,18 +6,18 @@ import (
 	"strings"
 	"unicode"
 
-	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 )
 
 // factsOf returns what a row says about its person, for the comparison with a case. A row that was exported from
 // that case has many columns which the program has computed, and which are no news.
-func (r *rowReader) factsOf(isExported bool) []caseload.LegacyFact {
+func (r *rowReader) factsOf(isExported bool) []registerimport.Fact {
 	facts := r.allFacts()
 	if !isExported {
 		return facts
 	}
-	return slices.DeleteFunc(facts, func(f caseload.LegacyFact) bool {
+	return slices.DeleteFunc(facts, func(f registerimport.Fact) bool {
 		heading := foldWords(f.Label)
 		if f.Claim.Kind != "" {
 			return isAddressPart(heading) || f.Claim.Kind == domain.ClaimRegion
@@ -33,7 +33,7 @@ var (
 		mg mcg tablet kapsul suntik suntikan injeksi insulin`)
 )
 
-func tellsOfMedicine(f caseload.LegacyFact) bool {
+func tellsOfMedicine(f registerimport.Fact) bool {
 	words := strings.FieldsFunc(strings.ToLower(f.Line()), func(r rune) bool { return !unicode.IsLetter(r) })
 	return ofMedicines.any(words) && !saysNo(f.Text)
 }
@@ -49,37 +49,37 @@ func (r *rowReader) isAboutPerson(line noteLine) bool {
 	return line.label != "Lembar" && !slices.ContainsFunc(r.RowNumbers, isRowNumber)
 }
 
-func (r *rowReader) allFacts() (facts []caseload.LegacyFact) {
+func (r *rowReader) allFacts() (facts []registerimport.Fact) {
 	kindUnder, in := r.kindsByHeading(), r.legacy.Intake
-	add := func(f caseload.LegacyFact) {
-		f.Kind = cmp.Or(f.Kind, kindUnder[f.Label], caseload.FactOther)
-		isFreeText := f.Kind == caseload.FactOther && f.Claim.Kind == "" && f.Category == ""
+	add := func(f registerimport.Fact) {
+		f.Kind = cmp.Or(f.Kind, kindUnder[f.Label], registerimport.FactOther)
+		isFreeText := f.Kind == registerimport.FactOther && f.Claim.Kind == "" && f.Category == ""
 		if isFreeText && tellsOfMedicine(f) {
-			f.Kind = caseload.FactMedicine
+			f.Kind = registerimport.FactMedicine
 		}
 		facts = append(facts, f)
 	}
 	for _, line := range r.notes {
 		if r.isAboutPerson(line) {
-			add(caseload.LegacyFact{Label: line.label, Text: line.text})
+			add(registerimport.Fact{Label: line.label, Text: line.text})
 		}
 	}
 	if in.Need != "" {
-		add(caseload.LegacyFact{Label: r.headingOf("need"), Text: in.Need})
+		add(registerimport.Fact{Label: r.headingOf("need"), Text: in.Need})
 	}
 	for _, c := range in.Claims {
 		if c.Standing == domain.Stated {
-			add(caseload.LegacyFact{Label: r.headingOf(Target(c.Kind)), Text: c.Value, Claim: c})
+			add(registerimport.Fact{Label: r.headingOf(Target(c.Kind)), Text: c.Value, Claim: c})
 		}
 	}
 	for _, code := range in.PPKS {
-		add(caseload.LegacyFact{Label: r.headingOf("ppks"), Text: codeName("ppks", code, domain.Indonesian), Category: code})
+		add(registerimport.Fact{Label: r.headingOf("ppks"), Text: codeName("ppks", code, domain.Indonesian), Category: code})
 	}
 	if r.legacy.Allergies != "" {
-		add(caseload.LegacyFact{Kind: caseload.FactAllergy, Label: r.headingOf("allergy"), Text: r.legacy.Allergies, Allergy: true})
+		add(registerimport.Fact{Kind: registerimport.FactAllergy, Label: r.headingOf("allergy"), Text: r.legacy.Allergies, Allergy: true})
 	}
 	for _, group := range in.Case().Groups() {
-		add(caseload.LegacyFact{Kind: caseload.FactSecret, Label: "Kelompok rahasia", Text: string(group), Group: group})
+		add(registerimport.Fact{Kind: registerimport.FactSecret, Label: "Kelompok rahasia", Text: string(group), Group: group})
 	}
 	return slices.Concat(facts, r.factsOfStay(), r.factsFromAbove())
 }
@@ -96,60 +96,62 @@ func (r *rowReader) headingOf(t Target) string {
 }
 
 // kindsByHeading names the cells that tell of a danger, an allergy, a death or a leaving.
-func (r *rowReader) kindsByHeading() map[string]caseload.FactKind {
-	kinds := map[string]caseload.FactKind{}
-	set := func(column int, kind caseload.FactKind) {
-		if r.column = column; column >= 0 && kinds[r.heading()] != caseload.FactDanger {
+func (r *rowReader) kindsByHeading() map[string]registerimport.FactKind {
+	kinds := map[string]registerimport.FactKind{}
+	set := func(column int, kind registerimport.FactKind) {
+		if r.column = column; column >= 0 && kinds[r.heading()] != registerimport.FactDanger {
 			kinds[r.heading()] = kind
 		}
 	}
 	for _, d := range r.doubts {
 		if isAboutDanger(d) {
-			set(d.Column, caseload.FactDanger)
+			set(d.Column, registerimport.FactDanger)
 		} else if d.Words == markAllergy {
-			set(d.Column, caseload.FactAllergy)
+			set(d.Column, registerimport.FactAllergy)
 		}
 	}
 	for i, c := range r.signColumns {
 		signs := c.signs(cellAt(r.row.Cells, i))
 		hasLeft := slices.Contains(signs, signLeft) || r.Targets[i] == "reason" && !saysNotLeft(r.seek("reason"))
 		if slices.Contains(signs, signDied) {
-			set(i, caseload.FactDeath)
+			set(i, registerimport.FactDeath)
 		} else if hasLeft && kinds[r.Headings[i]] == "" {
-			set(i, caseload.FactLeaving)
+			set(i, registerimport.FactLeaving)
 		}
 	}
 	r.column = -1
 	return kinds
 }
 
-func (r *rowReader) factsOfStay() (facts []caseload.LegacyFact) {
+func (r *rowReader) factsOfStay() (facts []registerimport.Fact) {
 	s := r.stayOf()
 	if s.From != "" && s.From != s.Until {
-		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactOther, Label: r.headingOf("opened"), Text: string(s.From), Began: s.From})
+		facts = append(facts, registerimport.Fact{
+			Kind: registerimport.FactOther, Label: r.headingOf("opened"), Text: string(s.From), Began: s.From,
+		})
 	}
 	if s.Until == "" {
 		return facts
 	}
-	left := caseload.LegacyFact{Kind: caseload.FactLeaving, Label: r.headingOf("ended"), Leaving: s.Until}
+	left := registerimport.Fact{Kind: registerimport.FactLeaving, Label: r.headingOf("ended"), Leaving: s.Until}
 	left.Text = strings.Join([]string{string(s.Until), r.legacy.Reason}, ", ")
 	if s.Died {
-		left.Kind = caseload.FactDeath
+		left.Kind = registerimport.FactDeath
 	}
 	return append(facts, left)
 }
 
 // factsFromAbove come from a title or a group. A danger is worded as in the first note of an imported case.
-func (r *rowReader) factsFromAbove() (facts []caseload.LegacyFact) {
+func (r *rowReader) factsFromAbove() (facts []registerimport.Fact) {
 	if slices.Contains(r.row.Signs, signDanger) && r.legacy.Ended.IsZero() {
 		text := domain.Indonesian.Words(markDanger)
-		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactDanger, Label: "Perlu dilihat, baris", Text: text})
+		facts = append(facts, registerimport.Fact{Kind: registerimport.FactDanger, Label: "Perlu dilihat, baris", Text: text})
 	}
 	if slices.Contains(r.row.Signs, signDied) && r.gone {
-		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactDeath, Label: "Judul atau kelompok", Text: reasonDied})
+		facts = append(facts, registerimport.Fact{Kind: registerimport.FactDeath, Label: "Judul atau kelompok", Text: reasonDied})
 	}
 	if text := r.leavingFromAbove(); text != "" {
-		facts = append(facts, caseload.LegacyFact{Kind: caseload.FactLeaving, Label: "Perlu dilihat, baris", Text: text})
+		facts = append(facts, registerimport.Fact{Kind: registerimport.FactLeaving, Label: "Perlu dilihat, baris", Text: text})
 	}
 	return facts
 }

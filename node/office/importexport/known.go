@@ -4,7 +4,7 @@ import (
 	"hash/maphash"
 	"slices"
 
-	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/office/importexport/rowmatch"
 	"serasi/node/platform/access"
@@ -22,8 +22,8 @@ const (
 
 // A RowNews is something that a row says and its case lacks.
 type RowNews struct {
-	Kind caseload.FactKind `json:"kind" doc:"danger, allergy, medicine, death, leaving, secret or other. All but the last give a task"`
-	Text string            `json:"text"`
+	Kind registerimport.FactKind `json:"kind" doc:"danger, allergy, medicine, death, leaving, secret or other. All but the last give a task"`
+	Text string                  `json:"text"`
 }
 
 // knownPeople says in the dry run what will happen to the rows of people.
@@ -95,7 +95,7 @@ func (k knownPeople) check(tx domain.Tx, read *rowReader, r *ImportRow) error {
 }
 
 // newsBeside returns what a row adds to an earlier one and its repetitions.
-func (k knownPeople) newsBeside(first int, read *rowReader) (news []caseload.LegacyFact) {
+func (k knownPeople) newsBeside(first int, read *rowReader) (news []registerimport.Fact) {
 	for _, f := range read.factsOf(false) {
 		if line := maphash.String(k.seed, f.Line()); !slices.Contains(k.lines[first], line) {
 			k.lines[first], news = append(k.lines[first], line), append(news, f)
@@ -116,7 +116,7 @@ func (k knownPeople) compareWithCase(tx domain.Tx, read *rowReader, r *ImportRow
 		r.Known = knownNotCompared
 		return nil
 	}
-	news, err := caseload.LegacyNews(tx, c.ID, read.factsOf(isExported))
+	news, err := k.svc.cfg.Cases.RegisterImport().News(tx, c.ID, read.factsOf(isExported))
 	r.setNews(news)
 	return err
 }
@@ -149,7 +149,7 @@ func (svc *Service) showsNews(tx domain.Tx, by domain.Actor, u Upload, id domain
 	return err == nil
 }
 
-func (r *ImportRow) setNews(news []caseload.LegacyFact) {
+func (r *ImportRow) setNews(news []registerimport.Fact) {
 	r.Known, r.News = knownUnchanged, nil
 	for _, f := range news {
 		r.Known, r.News = knownWithNews, append(r.News, RowNews{f.Kind, f.Line()})
@@ -176,7 +176,7 @@ func (r ImportRow) newsFindings(l domain.Language) (out []string) {
 		out = append(out, domain.Label{ID: "baru, ", EN: "new, "}.In(l)+n.Text)
 	}
 	outcome := knownOutcomes[r.Known]
-	if slices.ContainsFunc(r.News, func(n RowNews) bool { return n.Kind != caseload.FactOther }) {
+	if slices.ContainsFunc(r.News, func(n RowNews) bool { return n.Kind != registerimport.FactOther }) {
 		outcome.ID = "sudah terdaftar; pekerja sosialnya mendapat tugas untuk hari ini"
 		outcome.EN = "is registered; the case's worker gets a task for today"
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/cases/search"
 	"serasi/node/cases/search/casesearch"
 	"serasi/node/domain"
@@ -270,7 +271,7 @@ func TestWhoseARowIs(t *testing.T) {
 		case r.Known != "":
 			got = fmt.Sprint(slices.IndexFunc(cases, func(c importexport.ImportRow) bool { return c.Case == r.For }))
 		}
-		if slices.ContainsFunc(r.News, func(n importexport.RowNews) bool { return n.Kind == caseload.FactLeaving }) {
+		if slices.ContainsFunc(r.News, func(n importexport.RowNews) bool { return n.Kind == registerimport.FactLeaving }) {
 			got += " leaving"
 		}
 		w.equal(row, got, want)

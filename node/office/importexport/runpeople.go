@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/data/restorestate"
 	"serasi/node/domain/data/stored"
@@ -181,15 +181,15 @@ func (p peopleRun) update(read *rowReader, r *ImportRow, result rowmatch.Result)
 }
 
 // passOn compares again, because the case may have changed since the dry run.
-func (p peopleRun) passOn(read *rowReader, id domain.CaseID, isExported bool) ([]caseload.LegacyFact, error) {
-	news, err := caseload.LegacyNews(p.tx, id, read.factsOf(isExported))
+func (p peopleRun) passOn(read *rowReader, id domain.CaseID, isExported bool) ([]registerimport.Fact, error) {
+	news, err := p.svc.cfg.Cases.RegisterImport().News(p.tx, id, read.factsOf(isExported))
 	if err != nil || len(news) == 0 {
 		return nil, err
 	}
 	if id, err = caseInCare(p.tx, id); err != nil {
 		return nil, err
 	}
-	return news, p.svc.cfg.Cases.PassOnNews(p.tx, p.by, id, read.RowName(read.row.No), news)
+	return news, p.svc.cfg.Cases.RegisterImport().PassOnNews(p.tx, p.by, id, read.RowName(read.row.No), news)
 }
 
 // tellOthers gives the news to the further cases of the person, and has somebody who may see both look at each double.

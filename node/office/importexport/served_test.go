@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
@@ -157,17 +157,17 @@ func TestEarlierImportsArePutRightInOneStep(t *testing.T) {
 	w.done(w.cases.MoveStage(ctx, chief, ids[1], w.file(ids[1]).Case.Version, domain.Agreement, "sudah lama di sini", ""))
 	w.done(w.cases.Close(ctx, chief, ids[2], w.file(ids[2]).Case.Version, "meninggal dunia", ""))
 
-	list, err := w.cases.EarlierImports(ctx, head)
+	list, err := w.cases.RegisterImport().EarlierImports(ctx, head)
 	if err != nil || len(list) != 2 || list[0].Uncounted != 3 {
 		t.Fatalf("without the grant: %+v, %v", list, err)
 	}
-	if _, err := w.cases.RepairEarlierImports(ctx, worker, nil); !isKind(err, domain.Forbidden) {
+	if _, err := w.cases.RegisterImport().RepairEarlierImports(ctx, worker, nil); !isKind(err, domain.Forbidden) {
 		t.Errorf("a worker: %v", err)
 	}
 	granted := head
 	granted.Grants = domain.Secrecies
-	for _, want := range []caseload.ImportRepair{{People: 4, Assigned: 3, Origins: 4}, {}} {
-		if done, err := w.cases.RepairEarlierImports(ctx, granted, []domain.Day{list[0].Day}); err != nil || done != want {
+	for _, want := range []registerimport.ImportRepair{{People: 4, Assigned: 3, Origins: 4}, {}} {
+		if done, err := w.cases.RegisterImport().RepairEarlierImports(ctx, granted, []domain.Day{list[0].Day}); err != nil || done != want {
 			t.Fatalf("repaired %+v, want %+v; %v", done, want, err)
 		}
 	}

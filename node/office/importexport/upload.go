@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/domain/data/restorestate"
@@ -118,7 +119,7 @@ func (u *Upload) loadChoices(tx domain.Tx) (err error) {
 	case OfProgrammes:
 		u.Programmes, err = caseload.OwnProgrammes(tx)
 	case OfPeople:
-		u.Leads, err = caseload.PossibleLeads(tx)
+		u.Leads, err = registerimport.PossibleLeads(tx)
 	}
 	return err
 }

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 )
 
@@ -69,5 +69,5 @@ func (u Upload) valueHeading(t Target) domain.Label {
 // TellsOfRisk reports whether the dry run found that the person of r is, or may be, in danger.
 func (r ImportRow) TellsOfRisk() bool {
 	return slices.ContainsFunc(r.Doubts, isAboutDanger) ||
-		slices.ContainsFunc(r.News, func(n RowNews) bool { return n.Kind == caseload.FactDanger })
+		slices.ContainsFunc(r.News, func(n RowNews) bool { return n.Kind == registerimport.FactDanger })
 }

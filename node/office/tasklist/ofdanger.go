@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
@@ -149,7 +150,7 @@ func (x *Index) ofMark(tx domain.Tx, by domain.Actor, f candidate) (_ candidate,
 		f.Kind, f.Path, f.Since = ClosedAtRisk, at+"/bahaya", c.Ended
 	case answers && m.Planned.IsZero() && c.InCare():
 		f.Kind, f.Path, f.Due = ToProtect, at+"/formulir/"+forms.SafetyPlan, newest.Since.Add(planWithin)
-		if newest.Form == caseload.ImportedRegister { // the balai knew of it before, and many come at once
+		if newest.Form == registerimport.ImportedRegister { // the balai knew of it before, and many come at once
 			f.Due = newest.Since.Add(within)
 		}
 	case !f.inCase && file.KnownTo(by.User, m.Signs).IsZero():

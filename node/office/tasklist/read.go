@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/cases/journey"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
@@ -173,7 +174,7 @@ func (r *reader) ofCase(c domain.Case) (*entry, error) {
 
 // knownSince is when a case was opened or imported. Nothing waited before that.
 func (r *reader) knownSince(c domain.Case) (time.Time, error) {
-	imported, err := caseload.ImportedAt(r.tx, c, r.cfg.Balai)
+	imported, err := registerimport.ImportedAt(r.tx, c, r.cfg.Balai)
 	if imported.After(c.Opened) {
 		return imported, err
 	}

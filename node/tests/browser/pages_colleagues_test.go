@@ -45,7 +45,8 @@ func (w *world) nurseServed(nurse domain.UserID) {
 	var asked forms.Request
 	w.srk.Must("head", "POST", at+"/team", access.NewTeamMember{User: nurse, As: string(staffing.Nurse)}, nil)
 	w.srk.Must("worker", "POST", at+"/forms", map[string]string{"form": "F3"}, &sheet)
-	w.srk.Must("worker", "POST", at+"/forms/"+string(sheet.ID)+"/requests", caseforms.NewSectionRequest{Section: "biologis", To: nurse}, &asked)
+	w.srk.Must("worker", "POST", at+"/forms/"+string(sheet.ID)+"/requests",
+		caseforms.NewSectionRequest{Section: "biologis", To: nurse}, &asked)
 	w.srk.Must("worker", "POST", at+"/medicines", tablet("Metformin 500 mg", "00:00", "12:00", "19:00"), &medicine)
 	w.ids["medicine"], w.ids["asked"] = string(medicine.ID), string(asked.ID)
 }

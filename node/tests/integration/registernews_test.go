@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/client"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
@@ -348,7 +349,7 @@ func (r registry) checkNews(before, after map[domain.CaseID]caseState, told map[
 		}
 	}
 	for name, news := range told {
-		isUrgent := slices.ContainsFunc(news, func(n importexport.RowNews) bool { return n.Kind != caseload.FactOther })
+		isUrgent := slices.ContainsFunc(news, func(n importexport.RowNews) bool { return n.Kind != registerimport.FactOther })
 		if len(dues[name]) == 0 || slices.Contains(dues[name], registerToday) != isUrgent {
 			r.t.Errorf("%s has the news %v, and tasks for %v", name, news, dues[name])
 		}

@@ -78,7 +78,9 @@ func Continues(f File, s forms.Sheet) bool {
 	if isPlanFromElsewhere(s, f.Balai()) {
 		return false
 	}
-	return s.ID != "" && s.Ended().IsZero() && s.Handoff == f.OutgoingTransfer() && !f.Case().Freezes(s.Balai, s.Handoff) && !f.Case().TakesAddenda
+	isUnsigned := s.ID != "" && s.Ended().IsZero()
+	staysAsOffered := s.Handoff != f.OutgoingTransfer() || f.Case().Freezes(s.Balai, s.Handoff)
+	return isUnsigned && !staysAsOffered && !f.Case().TakesAddenda
 }
 
 // SheetFor returns the sheet that takes a filling, and begins one if none is open.

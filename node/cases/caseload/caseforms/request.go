@@ -238,7 +238,9 @@ func (fs *Service) askedOfHer(tx domain.Tx, by domain.Actor, c domain.Case, id f
 }
 
 // AskedSection returns the section that by is asked for. The error is NotFound, Forbidden, Frozen or Conflict.
-func (fs *Service) AskedSection(ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID) (v AskedSection, err error) {
+func (fs *Service) AskedSection(
+	ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID,
+) (v AskedSection, err error) {
 	err = fs.cfg.ForReading().ReadCase(ctx, by, access.Assist, PartAnswers, id, func(tx *domain.Reader, c domain.Case) error {
 		a, err := fs.askedOfHer(tx, by, c, request)
 		if err != nil {

@@ -294,7 +294,9 @@ func withClosed(open forms.Section, typed, before forms.Values) forms.Values {
 //
 // The error is Invalid with the fields, Conflict with what is missing as
 // faults, Frozen, Forbidden or NotFound.
-func (fs *Service) Sign(ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, g forms.Signature) (forms.Sheet, error) {
+func (fs *Service) Sign(
+	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, g forms.Signature,
+) (forms.Sheet, error) {
 	var s forms.Sheet
 	g.By, g.Balai, g.Name = by.User, fs.cfg.Balai, strings.TrimSpace(g.Name)
 	act := domain.AddToCase

@@ -3,7 +3,7 @@ package importexportui
 import (
 	"context"
 
-	"serasi/node/cases/caseload"
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/office/importexport"
 	"serasi/node/web"
@@ -15,8 +15,8 @@ import (
 const earlierPath = "/impor/lama"
 
 func (v *visit) earlierImportsForm(f *ui.Form) error {
-	list, err := v.cases.EarlierImports(v.Ctx, v.By)
-	options := sliceutil.Map(list, func(e caseload.EarlierImport) ui.Option {
+	list, err := v.cases.RegisterImport().EarlierImports(v.Ctx, v.By)
+	options := sliceutil.Map(list, func(e registerimport.EarlierImport) ui.Option {
 		return ui.Option{Value: string(e.Day), Label: v.Day(e.Day), Hint: v.T("earlier.people", "n", e.People, "uncounted", e.Uncounted)}
 	})
 	return v.Present(err, ui.PageProps{Title: v.T("earlier.title"), Lead: v.T("earlier.lead"), Form: f}, earlierImportsBody(v, f, options))
@@ -28,7 +28,7 @@ func (v *visit) repairEarlierImports() error {
 	if len(days) == 0 { // the use case would take all
 		return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "days", Words: "is missing"}), v.earlierImportsForm)
 	}
-	done, err := v.cases.RepairEarlierImports(v.Ctx, v.By, days)
+	done, err := v.cases.RegisterImport().RepairEarlierImports(v.Ctx, v.By, days)
 	told := v.T("earlier.done", "n", done.People, "assigned", done.Assigned, "origins", done.Origins)
 	return v.Finish(f, err, v.earlierImportsForm, "/impor", told)
 }

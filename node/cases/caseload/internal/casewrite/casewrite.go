@@ -117,3 +117,16 @@ func FutureTimeFaults(at, now time.Time) []domain.Fault {
 // ArchiveOrigin stands for this balai in rows that come back from an archive. Anybody can edit an
 // archive, so its rows must not pass for what a colleague here wrote or signed.
 const ArchiveOrigin domain.BalaiCode = "ARSIP"
+
+// TasksOpen returns nil if something may be left to do for c here.
+func TasksOpen(c domain.Case) error {
+	if c.State == domain.HandedOver {
+		return c.Editable()
+	}
+	return nil
+}
+
+// HasEnded reports whether a case was closed or handed over.
+func HasEnded(c domain.Case) bool {
+	return c.State == domain.Closed || c.State == domain.HandedOver
+}

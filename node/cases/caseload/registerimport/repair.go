@@ -1,4 +1,4 @@
-package caseload
+package registerimport
 
 import (
 	"cmp"
@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"serasi/node/cases/caseload/internal/timeline"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/data/stored"
@@ -38,12 +39,12 @@ type ImportRepair struct {
 }
 
 // EarlierImports lists them, oldest first. It covers the cases that by may assign.
-func (cs *Cases) EarlierImports(ctx context.Context, by domain.Actor) ([]EarlierImport, error) {
+func (s *Service) EarlierImports(ctx context.Context, by domain.Actor) ([]EarlierImport, error) {
 	byDay := map[domain.Day]EarlierImport{}
-	err := cs.cfg.ForReading().Read(ctx, by, domain.PrepareImport, ofImport, func(r *domain.Reader) error {
-		ids, err := cs.allIDs(r)
+	err := s.cfg.ForReading().Read(ctx, by, domain.PrepareImport, PartImport, func(r *domain.Reader) error {
+		ids, err := s.cfg.AllCases(r)
 		for _, id := range ids {
-			old, err := cs.importedEarlier(r, by, id)
+			old, err := s.importedEarlier(r, by, id)
 			if err != nil {
 				return err
 			}
@@ -66,43 +67,30 @@ func (cs *Cases) EarlierImports(ctx context.Context, by domain.Actor) ([]Earlier
 	return stored.UnlessFailed(slices.SortedFunc(maps.Values(byDay), func(a, b EarlierImport) int { return cmp.Compare(a.Day, b.Day) }), err)
 }
 
-func (cs *Cases) allIDs(tx domain.Tx) (all []domain.CaseID, _ error) {
-	if !cs.indexer.IsReady() {
-		return nil, domain.Conflict.Because("the node is still reading its cases; try again in a moment")
-	}
-	for q := (domain.Query{Limit: 100}); ; {
-		ids, next, err := cs.ids(tx, q)
-		all, q.Cursor = append(all, ids...), next
-		if err != nil || next == "" {
-			return all, err
-		}
-	}
-}
-
 // RepairEarlierImports makes existing clients of the people who were imported on some days, or on all if days is empty.
 // If it is interrupted, a second call does the rest. The error is Invalid, Forbidden, or Conflict while the node starts.
-func (cs *Cases) RepairEarlierImports(ctx context.Context, by domain.Actor, days []domain.Day) (done ImportRepair, err error) {
+func (s *Service) RepairEarlierImports(ctx context.Context, by domain.Actor, days []domain.Day) (done ImportRepair, err error) {
 	var faults domain.Checker
 	for i, day := range days {
 		faults.NeedDay(domain.Indexed("days", i), day)
 	}
 	var leads []domain.Colleague
-	err = cs.cfg.Ask(ctx, by, domain.Import, ofImport, func(tx domain.Tx) (err error) {
+	err = s.cfg.Ask(ctx, by, domain.Import, PartImport, func(tx domain.Tx) (err error) {
 		leads, err = PossibleLeads(tx)
 		return cmp.Or(err, domain.Faulty(faults...))
 	})
 	if err != nil {
 		return done, err
 	}
-	all, err := cs.EarlierImports(ctx, by)
-	repair := importRepairer{cs: cs, by: by, leads: leads, regions: namematch.Regions{}}
+	all, err := s.EarlierImports(ctx, by)
+	repair := importRepairer{service: s, by: by, leads: leads, regions: namematch.Regions{}}
 	for _, batch := range all {
 		if len(days) > 0 && !slices.Contains(days, batch.Day) {
 			continue
 		}
 		repair.hadRegencyColumn = repair.regions.EndInRegencies(batch.addresses)
 		for some := range slices.Chunk(batch.cases, repairBatch) {
-			err := cs.cfg.Write(ctx, by, domain.Import, ofImport, func(r *domain.Reader) error { return repair.cases(r, some) })
+			err := s.cfg.Write(ctx, by, domain.Import, PartImport, func(r *domain.Reader) error { return repair.cases(r, some) })
 			if err != nil {
 				return done, err
 			}
@@ -113,28 +101,29 @@ func (cs *Cases) RepairEarlierImports(ctx context.Context, by domain.Actor, days
 
 // An earlierCase is one that an earlier release imported.
 type earlierCase struct {
-	*caseTx
-	opening  stepRow
+	File
+	opening  timeline.Row
 	imported domain.Day
 	person   domain.Person
 }
 
 // importedEarlier returns nil for a case that needs no repair, or cannot take one now. What the register or
 // the staff have said against serving somebody stands.
-func (cs *Cases) importedEarlier(r *domain.Reader, by domain.Actor, id domain.CaseID) (*earlierCase, error) {
+func (s *Service) importedEarlier(r *domain.Reader, by domain.Actor, id domain.CaseID) (*earlierCase, error) {
 	c, may, err := r.Listed(domain.Assign, id)
-	if !may || cs.editableOrClosed(c) != nil || c.Reason == domain.EndedHere || c.Reason == "tidak memenuhi kriteria" {
+	if !may || s.cfg.CheckEditable(c) != nil || c.Reason == domain.EndedHere || c.Reason == "tidak memenuhi kriteria" {
 		return nil, err
 	}
-	opening, at, err := importStep(r, c, cs.cfg.Balai)
+	opening, at, err := importStep(r, c, s.cfg.Balai)
 	fromArchive := c.NumberThere != "" && c.From == ""
 	needsRepair := opening.Stage == domain.Access || opening.Stage.NeedsAgreement() && c.State == domain.Open
 	if err != nil || at.IsZero() || !opening.Imported.At.IsZero() || fromArchive || !needsRepair {
 		return nil, err
 	}
 	opening.Imported = care.Imported{At: at}
-	old := &earlierCase{caseTx: cs.caseIn(r, c, by.User), opening: opening, imported: cs.day(at)}
-	w, err := old.stageWork().All()
+	f := s.cfg.Open(r, c, by.User)
+	old := &earlierCase{File: f, opening: opening, imported: f.Day(at)}
+	w, err := old.StageWork().All()
 	if !w.Has(domain.ToBeServed) {
 		return nil, err
 	}
@@ -143,7 +132,7 @@ func (cs *Cases) importedEarlier(r *domain.Reader, by domain.Actor, id domain.Ca
 }
 
 type importRepairer struct {
-	cs      *Cases
+	service *Service
 	by      domain.Actor
 	leads   []domain.Colleague
 	regions namematch.Regions
@@ -154,7 +143,7 @@ type importRepairer struct {
 
 func (p *importRepairer) cases(r *domain.Reader, ids []domain.CaseID) error {
 	for _, id := range ids {
-		old, err := p.cs.importedEarlier(r, p.by, id)
+		old, err := p.service.importedEarlier(r, p.by, id)
 		if err != nil {
 			return err
 		}
@@ -178,13 +167,13 @@ func (p *importRepairer) cases(r *domain.Reader, ids []domain.CaseID) error {
 
 // assign reads only the note of the import, which was written with the case.
 func (p *importRepairer) assign(f *earlierCase) error {
-	if f.c.Lead != "" || f.c.State != domain.Open {
+	if f.Case().Lead != "" || f.Case().State != domain.Open {
 		return nil
 	}
-	notes, err := stored.Rows[domain.Note](f.tx, table.Notes, f.c.ID)
+	notes, err := stored.Rows[domain.Note](f.Tx(), table.Notes, f.Case().ID)
 	note, _ := domain.First(notes, func(n domain.Note) bool { return n.Written.Equal(f.opening.Imported.At) })
 	if worker, found := namematch.WorkerInNote(p.leads, note.Text); found {
-		f.c.Lead, f.c.Unit = worker.ID, cmp.Or(worker.Unit, f.c.Unit)
+		f.Case().Lead, f.Case().Unit = worker.ID, cmp.Or(worker.Unit, f.Case().Unit)
 		p.done.Assigned++
 	}
 	return err
@@ -200,14 +189,14 @@ func (p *importRepairer) addOrigin(f *earlierCase) error {
 		return nil
 	}
 	p.done.Origins++
-	return f.addClaims(f.stampClaims([]domain.Claim{{Kind: domain.ClaimRegion, Value: code, Source: "impor"}}, f.by, f.now))
+	return f.AddToPerson(domain.Claim{Kind: domain.ClaimRegion, Value: code, Source: "impor"})
 }
 
 // countAsServed corrects the opening step, by which the report counts. It adds no move, which would count as work done.
 func (f *earlierCase) countAsServed() error {
 	switch {
 	case f.opening.Stage != domain.Access:
-	case f.c.Stage == domain.Assessment || f.c.Stage == domain.Planning: // its worker has begun, and goes on from there
+	case f.Case().Stage == domain.Assessment || f.Case().Stage == domain.Planning: // its worker has begun, and goes on from there
 		f.opening.Stage = domain.Assessment
 	default:
 		f.opening.Stage = domain.Implementation
@@ -216,37 +205,37 @@ func (f *earlierCase) countAsServed() error {
 		}
 	}
 	step := domain.Step{What: domain.WasEdited, Words: servedSinceIntake}
-	risks, err := DangersOf(f.tx, f.c, f.cfg.Balai)
+	inDanger, err := f.HasSignsOfDanger()
 	if err != nil {
 		return err
 	}
-	f.opening.Imported.Backlog = f.backlogDay(risks.HasSigns())
-	if err := put(f.tx, table.Steps, f.c.ID, f.opening.ID, f.opening); err != nil {
+	f.opening.Imported.Backlog = BacklogDay(f, inDanger)
+	if err := f.Put(table.Steps, f.opening.ID, f.opening); err != nil {
 		return err
 	}
-	if err := f.step(step); err != nil {
+	if err := f.Step(step); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }
 
 // skipIntake takes a case from stage 1 or 2 to stage 5. Its moves stay in the history as edits: the last dated step must
 // name the stage of the case.
 func (f *earlierCase) skipIntake() error {
-	if f.c.State != domain.Open || f.c.Stage > domain.Agreement {
+	if f.Case().State != domain.Open || f.Case().Stage > domain.Agreement {
 		return nil
 	}
-	f.c.Stage = domain.Implementation
-	rows, err := f.timeline().DatedSteps()
+	f.Case().Stage = domain.Implementation
+	rows, err := f.Timeline().DatedSteps()
 	if err != nil {
 		return err
 	}
 	for _, row := range rows {
-		row.Stage, row.ByWork = max(row.Stage, f.c.Stage), false
+		row.Stage, row.ByWork = max(row.Stage, f.Case().Stage), false
 		if row.What == domain.WasMoved {
 			row.What = domain.WasEdited
 		}
-		if err := put(f.tx, table.Steps, f.c.ID, row.ID, row); err != nil {
+		if err := f.Put(table.Steps, row.ID, row); err != nil {
 			return err
 		}
 	}

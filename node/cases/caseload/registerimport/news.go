@@ -1,4 +1,4 @@
-package caseload
+package registerimport
 
 import (
 	"crypto/sha256"
@@ -36,9 +36,9 @@ var factWords = []struct {
 	{FactSecret, "hal yang mungkin rahasia"},
 }
 
-// A LegacyFact is one thing that a row of a register says about a person. The case has it if a note has its line, or if
+// A Fact is one thing that a row of a register says about a person. The case has it if a note has its line, or if
 // the case agrees with the one further field that is set.
-type LegacyFact struct {
+type Fact struct {
 	Kind        FactKind
 	Label, Text string
 
@@ -50,7 +50,7 @@ type LegacyFact struct {
 }
 
 // Line is the fact as a note has it.
-func (f LegacyFact) Line() string { return f.Label + ": " + f.Text }
+func (f Fact) Line() string { return f.Label + ": " + f.Text }
 
 const (
 	ofImportNews = "import news"
@@ -67,17 +67,17 @@ type knownFile struct {
 	notes     string // of all episodes, each between line breaks
 }
 
-func readKnownFile(tx domain.Tx, c domain.Case) (k knownFile, err error) {
+func (s *Service) readKnownFile(tx domain.Tx, c domain.Case) (k knownFile, err error) {
 	k.Case, k.notes = c, "\n"
 	if k.person, err = domain.PersonOf(tx, c); err != nil {
 		return k, err
 	}
-	records, err := PersonRecordsOf(tx, c)
+	allergies, err := s.cfg.Allergies(tx, c)
 	if err != nil {
 		return k, err
 	}
 	isMoreSecret := func(g domain.Secrecy) bool { return !slices.Contains(c.Groups(), g) }
-	for _, list := range care.AllergiesWithout([]allergyRecord{records.Allergies.List}, isMoreSecret) {
+	for _, list := range care.AllergiesWithout([]care.Record[care.Allergies]{allergies}, isMoreSecret) {
 		k.allergies = list.Data
 	}
 	var texts []string
@@ -96,7 +96,7 @@ func readKnownFile(tx domain.Tx, c domain.Case) (k knownFile, err error) {
 	return k, nil
 }
 
-func (k knownFile) has(f LegacyFact) bool {
+func (k knownFile) has(f Fact) bool {
 	isTold := strings.Contains(k.notes, "\n"+f.Line()+"\n") || len(f.Text) >= tellingText && strings.Contains(k.notes, ": "+f.Text+"\n")
 	isSame := func(c domain.Claim) bool {
 		return c.Kind == f.Claim.Kind && strings.EqualFold(c.Value, f.Claim.Value)
@@ -115,20 +115,20 @@ func (k knownFile) has(f LegacyFact) bool {
 	case f.Kind == FactDeath:
 		return k.Died != "" || k.Reason == "meninggal"
 	case f.Leaving != "", f.Kind == FactLeaving:
-		return hasEnded(k.Case)
+		return casewrite.HasEnded(k.Case)
 	case f.Began != "":
-		return !hasEnded(k.Case) || f.Began < domain.DayOf(k.Ended)
+		return !casewrite.HasEnded(k.Case) || f.Began < domain.DayOf(k.Ended)
 	}
 	return k.Need == f.Text
 }
 
-// LegacyNews returns the facts that the case lacks, and of which its worker has not been told. It asks no gate.
-func LegacyNews(tx domain.Tx, id domain.CaseID, facts []LegacyFact) ([]LegacyFact, error) {
+// News returns the facts that the case lacks, and of which its worker has not been told. It asks no gate.
+func (s *Service) News(tx domain.Tx, id domain.CaseID, facts []Fact) ([]Fact, error) {
 	c, err := domain.CaseOf(tx, id)
 	if err != nil {
 		return nil, err
 	}
-	known, err := readKnownFile(tx, c)
+	known, err := s.readKnownFile(tx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -149,11 +149,11 @@ func LegacyNews(tx domain.Tx, id domain.CaseID, facts []LegacyFact) ([]LegacyFac
 	return news, nil
 }
 
-func isSecretNews(news []LegacyFact) bool {
-	return slices.ContainsFunc(news, func(f LegacyFact) bool { return f.Kind == FactSecret })
+func isSecretNews(news []Fact) bool {
+	return slices.ContainsFunc(news, func(f Fact) bool { return f.Kind == FactSecret })
 }
 
-func linesOf(news []LegacyFact) string {
+func linesOf(news []Fact) string {
 	lines := make([]string, len(news))
 	for i, f := range news {
 		lines[i] = f.Line()
@@ -161,10 +161,10 @@ func linesOf(news []LegacyFact) string {
 	return strings.Join(lines, "\n")
 }
 
-func kindsOf(news []LegacyFact) string {
+func kindsOf(news []Fact) string {
 	var kinds []string
 	for _, w := range factWords {
-		if slices.ContainsFunc(news, func(f LegacyFact) bool { return f.Kind == w.kind }) {
+		if slices.ContainsFunc(news, func(f Fact) bool { return f.Kind == w.kind }) {
 			kinds = append(kinds, w.words)
 		}
 	}
@@ -172,10 +172,10 @@ func kindsOf(news []LegacyFact) string {
 }
 
 // matterOf names the task about some news. Its id must not let a reader of the case guess confidential words.
-func matterOf(news []LegacyFact) string {
+func matterOf(news []Fact) string {
 	if isSecretNews(news) {
-		urgent := slices.DeleteFunc(slices.Clone(news), func(f LegacyFact) bool { return f.Kind == FactOther })
-		words := slices.DeleteFunc(slices.Clone(urgent), func(f LegacyFact) bool { return f.Kind == FactSecret })
+		urgent := slices.DeleteFunc(slices.Clone(news), func(f Fact) bool { return f.Kind == FactOther })
+		words := slices.DeleteFunc(slices.Clone(urgent), func(f Fact) bool { return f.Kind == FactSecret })
 		return fmt.Sprint(ofImportNews, kindsOf(news), len(urgent), len(linesOf(words)))
 	}
 	return fmt.Sprintf("%s %x", ofImportNews, sha256.Sum256([]byte(linesOf(news))))
@@ -183,22 +183,22 @@ func matterOf(news []LegacyFact) string {
 
 // PassOnNews writes the news of a register's row into one note. Unless all is of FactOther, the lead gets a task too. News
 // that is more confidential than the case gets no note, and the task says whom to ask. Nothing else of the case changes.
-func (cs *Cases) PassOnNews(tx domain.Tx, by domain.Actor, id domain.CaseID, row string, news []LegacyFact) error {
+func (s *Service) PassOnNews(tx domain.Tx, by domain.Actor, id domain.CaseID, row string, news []Fact) error {
 	c, err := domain.CaseOf(tx, id)
 	if err != nil {
 		return err
 	}
-	if err := tasksOpen(c); err != nil {
+	if err := casewrite.TasksOpen(c); err != nil {
 		return err
 	}
 	advice := "Tanyakan isi baris " + row + " kepada " + by.Name + "."
-	if c.NeedsGrant() && cs.gate.Check(tx, by, domain.Find, &c) != nil { // people read their own lines, and count their own notes
+	if c.NeedsGrant() && s.cfg.Gate.Check(tx, by, domain.Find, &c) != nil { // people read their own lines, and count their own notes
 		by = domain.Actor{Via: "node"}
 	}
-	f := cs.caseIn(tx, c, by.User)
+	f := s.cfg.Open(tx, c, by.User)
 	if !isSecretNews(news) {
 		advice = "Baca catatannya, lalu perbarui berkas."
-		if err := f.noteNews(news); err != nil {
+		if err := noteNews(f, news); err != nil {
 			return err
 		}
 	}
@@ -207,20 +207,22 @@ func (cs *Cases) PassOnNews(tx domain.Tx, by domain.Actor, id domain.CaseID, row
 			return err
 		}
 	}
-	return cs.record(tx, by, domain.Import, ofImportNews, c)
+	line := by.Did(domain.Import, ofImportNews)
+	line.Case, line.Person = c.ID, c.Person
+	return s.cfg.Record(tx, line)
 }
 
-func (f *caseTx) noteNews(news []LegacyFact) error {
+func noteNews(f File, news []Fact) error {
 	text := []rune(newsLead + "\n" + linesOf(news))
 	n := domain.Note{
-		ID: domain.NoteID(f.cfg.NewID()), Case: f.c.ID, At: f.now, Written: f.now, By: f.by, Balai: f.cfg.Balai,
+		ID: domain.NoteID(f.NewID()), Case: f.Case().ID, At: f.Now(), Written: f.Now(), By: f.By(), Balai: f.Balai(),
 		Kind: "progress", Text: string(text[:min(len(text), domain.MaxText)]), Version: 1,
 	}
-	if f.c.State == domain.OnOffer || f.c.State == domain.Arriving {
-		n.Addendum, n.Epoch, n.Handoff = true, f.c.Epoch, f.c.Handoff
+	if f.Case().State == domain.OnOffer || f.Case().State == domain.Arriving {
+		n.Addendum, n.Epoch, n.Handoff = true, f.Case().Epoch, f.Case().Handoff
 	}
-	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
+	if err := f.Put(table.Notes, string(n.ID), n); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }

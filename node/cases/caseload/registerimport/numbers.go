@@ -1,8 +1,6 @@
-package caseload
+package registerimport
 
 import (
-	"context"
-	"errors"
 	"strings"
 
 	"serasi/node/cases/caseload/noteindex"
@@ -15,37 +13,8 @@ import (
 // up to 0.5 stored the number only there.
 const formerNumberLead = "Nomor lama: "
 
-// TakeFormerNumbersFromNotes gives the cases that an earlier release imported their Case.FormerNumber. It reads
-// the cases once, at the first start after an upgrade, and leaves their revision: the file says nothing new.
-func TakeFormerNumbersFromNotes(ctx context.Context, cs *Cases) error {
-	wants := func(tx domain.Tx, c domain.Case) bool {
-		number, err := formerNumberInNote(tx, c)
-		return err == nil && number != "" // doctor tells of damage
-	}
-	return upgradeCasesOnce(ctx, cs.cfg.Store, "former numbers from notes", wants, func(tx domain.Tx, id domain.CaseID) error {
-		f, err := cs.loadCase(tx, id, "")
-		if errors.Is(err, domain.NotFound) { // erased meanwhile
-			return nil
-		}
-		if err != nil {
-			return err
-		}
-		number, err := formerNumberInNote(tx, f.c)
-		if err != nil || number == "" {
-			return err
-		}
-		f.c.FormerNumber = number
-		p, err := domain.PersonOf(tx, f.c)
-		if err != nil {
-			return err
-		}
-		f.indexAfterCommit(domain.EntryOf(f.c, p))
-		return put(tx, table.Cases, id, string(id), &f.c)
-	})
-}
-
-// formerNumberInNote returns "" if c has its number, or if the note of its import names none that all its readers may see.
-func formerNumberInNote(tx domain.Tx, c domain.Case) (string, error) {
+// FormerNumberInNote returns "" if c has its number, or if the note of its import names none that all its readers may see.
+func FormerNumberInNote(tx domain.Tx, c domain.Case) (string, error) {
 	if c.FormerNumber != "" || c.State == domain.HandedOver {
 		return "", nil
 	}
@@ -54,7 +23,7 @@ func formerNumberInNote(tx domain.Tx, c domain.Case) (string, error) {
 		return "", err
 	}
 	opening, wasImported := domain.First(steps, func(s domain.Step) bool {
-		return s.What == domain.WasOpened && s.Words == begunElsewhere
+		return s.What == domain.WasOpened && s.Words == BegunElsewhere
 	})
 	if !wasImported {
 		return "", nil

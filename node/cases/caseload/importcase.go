@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"serasi/node/cases/caseload/registerimport"
 	"serasi/node/domain"
 	"serasi/node/domain/care"
 	"serasi/node/domain/danger"
@@ -43,11 +44,7 @@ func (l Legacy) FirstStage() domain.Stage {
 	return domain.Access
 }
 
-// ofImport is the word of the audit trail for a case that came from a table.
-const ofImport = "import"
-
-// begunElsewhere is why a case is at its stage without what the stage asks for.
-const begunElsewhere = "imported from the records kept before"
+const ofImport = registerimport.PartImport
 
 // Enter opens a case that was begun elsewhere, inside the transaction of an
 // import. The steps tell when it really began and ended; what the stages ask
@@ -132,7 +129,7 @@ func (f *caseTx) raiseImported(l Legacy) error {
 	case len(l.Dangers) == 0:
 		return nil
 	}
-	source := ImportedRegister
+	source := registerimport.ImportedRegister
 	for _, kind := range l.Dangers {
 		sign := danger.Sign{ID: signID(ofImport, f.c.Handle, kind), Kind: kind, Since: f.now, By: f.by, Balai: f.cfg.Balai, Form: source}
 		if _, err := f.raise(sign); err != nil {
@@ -145,8 +142,8 @@ func (f *caseTx) raiseImported(l Legacy) error {
 // writeLegacyHistory writes what is known of a case from before it was entered.
 func (f *caseTx) writeLegacyHistory(l Legacy, at time.Time) error {
 	steps := []stepRow{{
-		Step:     domain.Step{What: domain.WasOpened, At: at, Stage: l.FirstStage(), Words: begunElsewhere},
-		Imported: care.Imported{At: f.now, Backlog: f.backlogDay(len(l.Dangers) > 0 || l.Doubtful)},
+		Step:     domain.Step{What: domain.WasOpened, At: at, Stage: l.FirstStage(), Words: registerimport.BegunElsewhere},
+		Imported: care.Imported{At: f.now, Backlog: registerimport.BacklogDay(f, len(l.Dangers) > 0 || l.Doubtful)},
 	}}
 	if !l.Ended.IsZero() {
 		steps = append(steps, stepRow{Step: domain.Step{
