@@ -154,11 +154,11 @@ func (n *Node) openFamilyTracing() (err error) {
 
 func (n *Node) openPrivacy() (err error) {
 	n.privacy, err = privacy.New(privacy.Config{
-		Accounts: n.accounts,
-		Shred:    n.folder.DB.Shred,
-		Zone:     n.folder.Zone,
-		Keepers:  n.tableHooks,
-		Forget:   n.dropFromIndexes,
+		Accounts:        n.accounts,
+		Shred:           n.folder.DB.Shred,
+		Zone:            n.folder.Zone,
+		Keepers:         n.tableHooks,
+		RemoveFromIndex: n.dropFromIndexes,
 	})
 	if err != nil {
 		return fmt.Errorf("privacy: %w", err)

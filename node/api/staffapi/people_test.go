@@ -25,7 +25,7 @@ import (
 func (w *world) newPrivacy() *privacy.Service {
 	w.t.Helper()
 	p, err := privacy.New(privacy.Config{
-		Accounts: w.accounts.Accounts, Zone: time.UTC, Forget: func(domain.CaseID) {},
+		Accounts: w.accounts.Accounts, Zone: time.UTC, RemoveFromIndex: func(domain.CaseID) {},
 		Shred: func(_ context.Context, owners ...string) error {
 			w.store.Drop(func(k domaintest.Key) bool { return slices.Contains(owners, k.Owner) })
 			return nil

@@ -129,7 +129,9 @@ func (w *world) add(code domain.BalaiCode) *balai {
 	b.facts = new(feature.Facts)
 	base.Facts = b.facts
 	accounts := must(access.New(access.Config{Store: b.store, Clock: clock, Facts: base.Facts}))
-	b.privacy = must(privacy.New(privacy.Config{Accounts: accounts, Shred: base.Shred, Forget: func(domain.CaseID) {}, Zone: base.Zone}))
+	b.privacy = must(privacy.New(privacy.Config{
+		Accounts: accounts, Shred: base.Shred, RemoveFromIndex: func(domain.CaseID) {}, Zone: base.Zone,
+	}))
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: noIndex{}, Blobs: struct{ caseload.Blobs }{}}))
 	b.waits = tasklist.Over(b.cases)
 	b.courier = must(peerqueue.New(peerqueue.Config{

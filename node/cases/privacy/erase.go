@@ -232,13 +232,13 @@ func (p *Service) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err 
 	}
 	for _, id := range e.Cases {
 		owners = append(owners, string(id))
-		p.cfg.Forget(id)
+		p.cfg.RemoveFromIndex(id)
 	}
 	if err := p.cfg.Shred(ctx, owners...); err != nil {
 		return e, fmt.Errorf("erase: %w", err)
 	}
 	for _, id := range e.Cases {
-		p.cfg.Forget(id) // an index being built may have read it before
+		p.cfg.RemoveFromIndex(id) // an index being built may have read it before
 	}
 	err = p.store.Update(ctx, func(tx domain.Tx) error {
 		if err := keepErasedTraces(tx, e); err != nil {

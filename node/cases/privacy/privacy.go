@@ -20,15 +20,15 @@ type Config struct {
 	Shred func(ctx context.Context, owners ...string) error
 	// Keepers find what is kept of a person beside their cases, and the codes that rooms gave out. nil: there is nothing.
 	Keepers func() feature.Keepers
-	// Forget takes a case out of the search index.
-	Forget func(id domain.CaseID)
-	Zone   *time.Location // of the balai: days begin at its midnight
+	// RemoveFromIndex takes a case out of the search index.
+	RemoveFromIndex func(id domain.CaseID)
+	Zone            *time.Location // of the balai: days begin at its midnight
 }
 
 // Check returns all that is wrong with c.
 func (c Config) Check() error {
 	return domain.Lacking("privacy", map[string]bool{
-		"Accounts": c.Accounts == nil, "Shred": c.Shred == nil, "Forget": c.Forget == nil, "Zone": c.Zone == nil,
+		"Accounts": c.Accounts == nil, "Shred": c.Shred == nil, "RemoveFromIndex": c.RemoveFromIndex == nil, "Zone": c.Zone == nil,
 	})
 }
 

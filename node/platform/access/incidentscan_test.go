@@ -15,10 +15,10 @@ import (
 func TestNoWriterWaitsWhileALeakedDocumentIsLookedFor(t *testing.T) {
 	a, err1 := access.New(access.Config{Store: hurriedStore{new(domaintest.Store)}, Clock: time.Now})
 	p, err2 := privacy.New(privacy.Config{
-		Accounts: a,
-		Zone:     time.UTC,
-		Shred:    func(context.Context, ...string) error { return nil },
-		Forget:   func(domain.CaseID) {},
+		Accounts:        a,
+		Zone:            time.UTC,
+		Shred:           func(context.Context, ...string) error { return nil },
+		RemoveFromIndex: func(domain.CaseID) {},
 	})
 	if err := errors.Join(err1, err2); err != nil {
 		t.Fatal(err)

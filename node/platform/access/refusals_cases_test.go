@@ -158,7 +158,7 @@ func TestAnErasureIsConfirmedOnlyAsItWasAsked(t *testing.T) {
 func (o *office) setKeeper(k feature.Keeper) {
 	o.keepers = feature.Keepers{k}
 	o.Service = must(privacy.New(privacy.Config{
-		Accounts: o.ward.Accounts, Zone: time.UTC, Forget: func(domain.CaseID) {}, Shred: o.shred,
+		Accounts: o.ward.Accounts, Zone: time.UTC, RemoveFromIndex: func(domain.CaseID) {}, Shred: o.shred,
 		Keepers: func() feature.Keepers { return feature.Keepers{k} },
 	}))
 }

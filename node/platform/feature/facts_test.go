@@ -15,7 +15,7 @@ type answering feature.Answers
 
 func (a answering) Hooks() feature.Hooks { return feature.Hooks{Events: feature.Answers(a)} }
 
-func TestARoomMustAnswerEachFact(t *testing.T) {
+func TestAFeatureMustHandleEachEvent(t *testing.T) {
 	answers := feature.NothingFollows("it keeps nothing")
 	if err := new(feature.Facts).Reach(answering(answers)); err != nil {
 		t.Fatal(err)
@@ -23,19 +23,19 @@ func TestARoomMustAnswerEachFact(t *testing.T) {
 	answers.Joined, answers.Death = feature.Answer[feature.Joined]{}, feature.Nothing[feature.Death]("")
 	err := new(feature.Facts).Reach(answering(answers))
 	if err == nil || !strings.Contains(err.Error(), "fact Joined") || !strings.Contains(err.Error(), "fact Death") || strings.Contains(err.Error(), "Handover") {
-		t.Errorf("a room without two answers: %v", err)
+		t.Errorf("a feature that lacks two handlers: %v", err)
 	}
 }
 
-func TestARoomMustAnswerARetraction(t *testing.T) {
+func TestAFeatureMustHandleARetraction(t *testing.T) {
 	answers := feature.NothingFollows("it keeps nothing")
 	answers.Retracted = feature.Answer[feature.Retracted]{}
 	if err := new(feature.Facts).Reach(answering(answers)); err == nil || !strings.Contains(err.Error(), "fact Retracted") {
-		t.Errorf("a room without that answer: %v", err)
+		t.Errorf("a feature that lacks that handler: %v", err)
 	}
 }
 
-func TestAFactIsKeptWithAllThatFollowsOrNotAtAll(t *testing.T) {
+func TestAFailingHandlerRollsBackTheWholeEvent(t *testing.T) {
 	var refusal error
 	writes, fails := feature.NothingFollows("none"), feature.NothingFollows("none")
 	writes.ClosedAccount = feature.Follows(func(tx domain.Tx, f feature.ClosedAccount) error {

@@ -46,8 +46,8 @@ func TestEachTableWaitsOrIsQuiet(t *testing.T) {
 	}
 }
 
-// A room that the node does not tell of a death would go on asking for the dead.
-func TestEveryRoomAnswersTheFacts(t *testing.T) {
+// A feature that is not registered gets no events, so it would go on creating tasks about a person who has died.
+func TestEveryFeatureIsRegistered(t *testing.T) {
 	rooms, registered := map[string]bool{}, typed(t).registeredFeatures()
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
 		room := typed(t).featureOf(in)

@@ -166,10 +166,10 @@ func (r *Services) openCases() {
 	})
 	var err error
 	r.Privacy, err = privacy.New(privacy.Config{
-		Accounts: r.Accounts,
-		Shred:    r.Base.Shred,
-		Forget:   func(domain.CaseID) {},
-		Zone:     WIB,
+		Accounts:        r.Accounts,
+		Shred:           r.Base.Shred,
+		RemoveFromIndex: func(domain.CaseID) {},
+		Zone:            WIB,
 	})
 	r.OK(err)
 	r.Waits = tasklist.Over(r.Cases)

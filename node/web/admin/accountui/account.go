@@ -37,10 +37,10 @@ func liveTokens(all []access.Token, at time.Time) []access.Token {
 }
 
 func (v *visit) accountPage() error {
-	u, errSelf := v.people.Self(v.Ctx, v.By)
-	logins, errLogins := v.logins.Logins(v.Ctx, v.By, v.By.User)
-	tokens, errTokens := v.people.Tokens(v.By, v.By.User)
-	alerts, errAlerts := v.people.Alerts(v.Ctx, v.By)
+	u, errSelf := v.Accounts.Self(v.Ctx, v.By)
+	logins, errLogins := v.Sessions.Logins(v.Ctx, v.By, v.By.User)
+	tokens, errTokens := v.Accounts.Tokens(v.By, v.By.User)
+	alerts, errAlerts := v.Accounts.Alerts(v.Ctx, v.By)
 	if err := cmp.Or(errSelf, errLogins, errTokens, errAlerts); err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func (v *visit) accountFacts(u domain.User) (f parts.Facts) {
 }
 
 func (v *visit) showAlerts(f *ui.Form) error {
-	a, err := v.people.Alerts(v.Ctx, v.By)
+	a, err := v.Accounts.Alerts(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,8 @@ func (v *visit) showAlerts(f *ui.Form) error {
 
 func (v *visit) confirmAlerts() error {
 	f := v.Form()
-	if _, err := v.people.ConfirmAlerts(v.Ctx, v.By, access.AlertWays{Mail: f.Has("way", "mail"), Phone: f.Has("way", "phone")}); err != nil {
+	ways := access.AlertWays{Mail: f.Has("way", "mail"), Phone: f.Has("way", "phone")}
+	if _, err := v.Accounts.ConfirmAlerts(v.Ctx, v.By, ways); err != nil {
 		return err
 	}
 	return v.Done("/akun", v.T("alerts.arrived"))
@@ -76,7 +77,7 @@ func (v *visit) confirmAlerts() error {
 
 func (v *visit) saveAlerts() error {
 	f := v.Form()
-	_, err := v.people.SetAlerts(v.Ctx, v.By, ui.Read[access.AlertAddress](f))
+	_, err := v.Accounts.SetAlerts(v.Ctx, v.By, ui.Read[access.AlertAddress](f))
 	return v.Finish(f, err, v.showAlerts, "/akun", v.T("account.alerts.saved"))
 }
 
@@ -86,7 +87,7 @@ func (v *visit) showPassword(f *ui.Form) error {
 
 func (v *visit) password() error {
 	f := v.Form()
-	err := v.people.SetPassword(v.Ctx, v.By, v.By.User, f.Value("old"), f.Value("password"))
+	err := v.Accounts.SetPassword(v.Ctx, v.By, v.By.User, f.Value("old"), f.Value("password"))
 	if errors.Is(err, domain.TooMany) {
 		f.Words = v.ErrorText(err)
 		return v.showPassword(f)
@@ -95,7 +96,7 @@ func (v *visit) password() error {
 }
 
 func (v *visit) factorPage() error {
-	u, err := v.people.Self(v.Ctx, v.By)
+	u, err := v.Accounts.Self(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -106,7 +107,7 @@ func (v *visit) factorPage() error {
 // startFactor shows a new secret, this once: it stands on no page that can be
 // loaded again.
 func (v *visit) startFactor() error {
-	secret, err := v.people.StartSecondFactor(v.Ctx, v.By)
+	secret, err := v.Accounts.StartSecondFactor(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -118,7 +119,7 @@ func (v *visit) startFactor() error {
 // confirmFactor shows the recovery codes, this once.
 func (v *visit) confirmFactor() error {
 	f := v.Form()
-	codes, err := v.people.ConfirmSecondFactor(v.Ctx, v.By, f.Trim("first"))
+	codes, err := v.Accounts.ConfirmSecondFactor(v.Ctx, v.By, f.Trim("first"))
 	if err != nil {
 		return v.ShowFaults(f, err, func(f *ui.Form) error {
 			return v.Show(ui.PageProps{Title: v.T("factor.title"), Form: f}, confirmBody(f))
@@ -130,9 +131,9 @@ func (v *visit) confirmFactor() error {
 
 func (v *visit) endLogins() error {
 	if id := v.Form().Value("sesi"); id != "" {
-		return v.Pressed(v.logins.EndLogin(v.Ctx, v.By, v.By.User, id), "/akun", v.T("account.logins.ended"))
+		return v.Pressed(v.Sessions.EndLogin(v.Ctx, v.By, v.By.User, id), "/akun", v.T("account.logins.ended"))
 	}
-	return v.Pressed(v.logins.EndLogins(v.Ctx, v.By, v.By.User), "/akun", v.T("account.logins.ended"))
+	return v.Pressed(v.Sessions.EndLogins(v.Ctx, v.By, v.By.User), "/akun", v.T("account.logins.ended"))
 }
 
 func (v *visit) showToken(f *ui.Form) error {
@@ -148,7 +149,7 @@ func (v *visit) createToken() error {
 	f := v.Form()
 	in := ui.Read[access.NewToken](f)
 	in.Days = numberOrZero(f, "days")
-	bearer, t, err := v.people.CreateToken(v.Ctx, v.By, in)
+	bearer, t, err := v.Accounts.CreateToken(v.Ctx, v.By, in)
 	if err != nil {
 		return v.ShowFaults(f, err, v.showToken)
 	}
@@ -157,7 +158,7 @@ func (v *visit) createToken() error {
 }
 
 func (v *visit) revokeToken() error {
-	return v.Pressed(v.people.RevokeToken(v.Ctx, v.By, v.Form().Value("token")), "/akun", v.T("token.revoked"))
+	return v.Pressed(v.Accounts.RevokeToken(v.Ctx, v.By, v.Form().Value("token")), "/akun", v.T("token.revoked"))
 }
 
 // numberOrZero is parts.NumberOrInvalid for a field that may stay empty.

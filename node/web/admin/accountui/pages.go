@@ -11,9 +11,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases  *caseload.Cases
-	people *access.Accounts
-	logins *access.Sessions
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -27,9 +25,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, people: d.Accounts, logins: d.Sessions}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	accountRoutes(r)
 	reviewRoutes(r)
 	unitRoutes(r)

@@ -40,7 +40,7 @@ func (v *visit) openReviewLink() error {
 }
 
 func (v *visit) showReview(f *ui.Form) error {
-	state, err := v.people.RestoreReview(v.Ctx, v.By)
+	state, err := v.Accounts.RestoreReview(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -49,7 +49,7 @@ func (v *visit) showReview(f *ui.Form) error {
 	code := v.CookieValue(v.reviewCookie())
 	needsNoLink := slices.Contains(v.By.Roles, domain.Head) || slices.Contains(v.By.Roles, domain.DPO)
 	if state.Waits && (code != "" || needsNoLink) {
-		list, err = v.people.Entrances(v.Ctx, v.By, code)
+		list, err = v.Accounts.Entrances(v.Ctx, v.By, code)
 		if errors.Is(err, domain.Forbidden) {
 			refusal = v.ErrorText(err)
 			v.SendCookie(v.reviewCookie(), "") // a link that was replaced must not hold up a review without one
@@ -67,7 +67,7 @@ func (v *visit) confirmReview() error {
 	for _, kind := range access.EntranceKinds {
 		answer.End = append(answer.End, f.Values[kind]...)
 	}
-	state, err := v.people.ConfirmReview(v.Ctx, v.By, answer)
+	state, err := v.Accounts.ConfirmReview(v.Ctx, v.By, answer)
 	if errors.Is(err, domain.Invalid) { // the other person was faster
 		f.Words = v.T("restore.changed")
 		return v.showReview(f)
@@ -89,7 +89,7 @@ func (v *visit) showLostPassword(f *ui.Form) error {
 
 func (v *visit) recoverPassword() error {
 	f := v.Form()
-	err := v.people.RecoverPassword(v.Ctx, access.PasswordRecovery{
+	err := v.Accounts.RecoverPassword(v.Ctx, access.PasswordRecovery{
 		Login: f.Value("login"), Password: f.Value("password"), Previous: f.Value("old"),
 		Colleague: f.Trim("colleague"), ColleaguePassword: f.Value("colleague-password"), ColleagueCode: f.Trim("code"),
 		Source: v.RemoteHost(), Via: "web",
@@ -108,7 +108,7 @@ func (v *visit) recoverPassword() error {
 // addUnseenNote takes the note of a lead for a secret case that they may not read now.
 func (v *visit) addUnseenNote() error {
 	note := domain.Note{Kind: "progress", Text: v.Form().Trim("text-" + v.Part("id")), Addendum: true} // the ledger may not be back yet
-	_, err := v.cases.AddNote(v.Ctx, v.By, v.CaseID(), note)
+	_, err := v.Cases.AddNote(v.Ctx, v.By, v.CaseID(), note)
 	return v.Pressed(err, reviewPath, v.T("restore.noted"))
 }
 

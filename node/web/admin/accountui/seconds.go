@@ -9,7 +9,7 @@ import (
 
 // secondsPage lists what an admin IT may not do alone.
 func (v *visit) secondsPage() error {
-	all, err := v.people.Seconds(v.Ctx, v.By)
+	all, err := v.Accounts.Seconds(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -27,7 +27,7 @@ func (v *visit) secondsPage() error {
 
 func (v *visit) answerSecond() error {
 	yes := v.Request.PostForm.Get("jawab") == "ya"
-	s, err := v.people.AnswerSecond(v.Ctx, v.By, v.Part("tegas"), yes)
+	s, err := v.Accounts.AnswerSecond(v.Ctx, v.By, v.Part("tegas"), yes)
 	if err != nil {
 		return err
 	}

@@ -12,12 +12,12 @@ func unitRoutes(r router) {
 
 // unitsPage says whose access widens, before the head confirms it.
 func (v *visit) unitsPage() error {
-	rule, err := v.people.UnitRule(v.Ctx, v.By)
+	rule, err := v.Accounts.UnitRule(v.Ctx, v.By)
 	f := v.Form()
 	return v.Present(err, ui.PageProps{Title: v.T("units.title"), Form: f}, unitsBody(v, f, rule))
 }
 
 func (v *visit) confirmOneUnit() error {
-	_, err := v.people.ConfirmOneUnit(v.Ctx, v.By)
+	_, err := v.Accounts.ConfirmOneUnit(v.Ctx, v.By)
 	return v.Pressed(err, "/", v.T("units.done"))
 }

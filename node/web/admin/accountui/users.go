@@ -66,7 +66,7 @@ func accountStateOf(u domain.User) accountState {
 
 // usersPage lists the accounts, 25 a page, those in use first.
 func (v *visit) usersPage() error {
-	all, err := v.people.List(v.By)
+	all, err := v.Accounts.List(v.By)
 	if err != nil {
 		return err
 	}
@@ -99,7 +99,7 @@ func (v *visit) usersPage() error {
 
 // showPolicy says who must have a second factor.
 func (v *visit) showPolicy(f *ui.Form) error {
-	p, err := v.people.FactorPolicy(v.Ctx, v.By)
+	p, err := v.Accounts.FactorPolicy(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -111,14 +111,14 @@ func (v *visit) showPolicy(f *ui.Form) error {
 
 func (v *visit) policy() error {
 	f := v.Form()
-	err := v.people.SetFactorPolicy(v.Ctx, v.By, access.FactorPolicy{Roles: ui.Chosen[domain.Role](f, "roles")})
+	err := v.Accounts.SetFactorPolicy(v.Ctx, v.By, access.FactorPolicy{Roles: ui.Chosen[domain.Role](f, "roles")})
 	return v.Finish(f, err, v.showPolicy, "/pengguna", v.T("user.policy.saved"))
 }
 
 // showNewUser keeps no draft, because its form has a password.
 func (v *visit) showNewUser(f *ui.Form) error {
 	if !v.May(domain.ManageUsers) {
-		_, err := v.people.List(v.By) // says why not, and records it
+		_, err := v.Accounts.List(v.By) // says why not, and records it
 		return err
 	}
 	return v.Show(ui.PageProps{Title: v.T("user.new"), Lead: v.T("user.new.more"), Form: f}, newUserBody(v, f))
@@ -128,7 +128,7 @@ func (v *visit) newUser() error {
 	f := v.Form()
 	in := ui.Read[access.NewUser](f, "login", "name", "roles", "unit")
 	in.Password = f.Value("password") // blanks count
-	u, err := v.people.Create(v.Ctx, v.By, in)
+	u, err := v.Accounts.Create(v.Ctx, v.By, in)
 	if errors.Is(err, access.ErrLoginTaken) { // programs get a conflict, but on a page it is the fault of one field
 		err = domain.Faulty(domain.Fault{Field: "login", Words: "this login is taken"})
 	}
@@ -143,7 +143,7 @@ func (v *visit) newUser() error {
 
 // addressedUser returns the account of the address.
 func (v *visit) addressedUser() (domain.User, error) {
-	all, err := v.people.List(v.By)
+	all, err := v.Accounts.List(v.By)
 	return sliceutil.Find(all, err, domain.NotFound.Because("there is no such account"), func(u domain.User) bool { return string(u.ID) == v.Part("id") })
 }
 
@@ -152,8 +152,8 @@ func (v *visit) showUser(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	logins, errLogins := v.logins.Logins(v.Ctx, v.By, u.ID)
-	tokens, errTokens := v.people.Tokens(v.By, u.ID)
+	logins, errLogins := v.Sessions.Logins(v.Ctx, v.By, u.ID)
+	tokens, errTokens := v.Accounts.Tokens(v.By, u.ID)
 	if err := cmp.Or(errLogins, errTokens); err != nil {
 		return err
 	}
@@ -169,7 +169,7 @@ func (v *visit) changeUser() error {
 	name, unit, disabled := f.Trim("name"), f.Trim("unit"), f.Has("disabled", "1")
 	list := ui.Chosen[domain.Role](f, "roles")
 	hadHead := v.hasHead()
-	_, err := v.people.Change(v.Ctx, v.By, domain.UserID(v.Part("id")), v.Version(),
+	_, err := v.Accounts.Change(v.Ctx, v.By, domain.UserID(v.Part("id")), v.Version(),
 		access.UserPatch{Name: &name, Unit: &unit, Disabled: &disabled, Roles: &list, Outgoing: new(f.Has("outgoing", "1"))})
 	told := v.T("user.saved")
 	if err == nil && hadHead && !v.hasHead() {
@@ -183,24 +183,24 @@ func (v *visit) hasHead() bool {
 	if !v.May(domain.ManageUsers) {
 		return false
 	}
-	all, err := v.people.List(v.By)
+	all, err := v.Accounts.List(v.By)
 	return err != nil || slices.ContainsFunc(all, func(u domain.User) bool {
 		return slices.Contains(u.Roles, domain.Head) && !u.Disabled && !u.Unclaimed
 	})
 }
 
 func (v *visit) dropFactor() error {
-	err := v.people.DropSecondFactor(v.Ctx, v.By, domain.UserID(v.Part("id")))
+	err := v.Accounts.DropSecondFactor(v.Ctx, v.By, domain.UserID(v.Part("id")))
 	return v.Pressed(err, "/pengguna/"+v.Part("id"), v.T("user.factor.dropped"))
 }
 
 func (v *visit) endUserLogins() error {
-	err := v.logins.EndLogins(v.Ctx, v.By, domain.UserID(v.Part("id")))
+	err := v.Sessions.EndLogins(v.Ctx, v.By, domain.UserID(v.Part("id")))
 	return v.Pressed(err, "/pengguna/"+v.Part("id"), v.T("user.logins.ended"))
 }
 
 func (v *visit) revokeUserToken() error {
-	err := v.people.RevokeToken(v.Ctx, v.By, v.Form().Value("token"))
+	err := v.Accounts.RevokeToken(v.Ctx, v.By, v.Form().Value("token"))
 	return v.Pressed(err, "/pengguna/"+v.Part("id"), v.T("token.revoked"))
 }
 
@@ -214,7 +214,7 @@ func (v *visit) giveLink() error {
 }
 
 func (v *visit) showGiven(u domain.User) error {
-	l, err := v.people.LinkFor(v.Ctx, v.By, u.ID)
+	l, err := v.Accounts.LinkFor(v.Ctx, v.By, u.ID)
 	if err != nil {
 		return err
 	}
@@ -236,6 +236,6 @@ func (v *visit) origin() string {
 }
 
 func (v *visit) accountsState() (ui.Setting, error) {
-	all, err := v.people.List(v.By)
+	all, err := v.Accounts.List(v.By)
 	return v.CountedSetting("settings.accounts.active", sliceutil.Count(all, func(u domain.User) bool { return !u.Disabled }), ""), err
 }

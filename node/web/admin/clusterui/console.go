@@ -35,7 +35,7 @@ func consoleRoutes(r router) {
 func (v *visit) membersPage() error { return v.showMembers(v.Form(), membership.Invitation{}) }
 
 func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error {
-	list, err := v.console.MembersAsAdmin(v.Ctx, v.By)
+	list, err := v.Admin.MembersAsAdmin(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (v *visit) lastSigned(x membership.Member) string {
 func (v *visit) invite() error {
 	f := v.Form()
 	const validHours = 24
-	invitation, err := v.console.Invite(v.Ctx, v.By, domain.BalaiCode(strings.ToUpper(f.Trim("code"))), validHours)
+	invitation, err := v.Admin.Invite(v.Ctx, v.By, domain.BalaiCode(strings.ToUpper(f.Trim("code"))), validHours)
 	if err != nil && !v.MarkFaults(f, err) {
 		return err
 	}
@@ -100,14 +100,14 @@ func (v *visit) trailPage() error {
 	if !v.May(domain.ManageNode) && v.May(domain.ReadAudit) { // their button is on that page
 		return v.Redirect("/privasi")
 	}
-	if _, err := v.console.CheckupAsAdmin(v.Ctx, v.By); err != nil {
+	if _, err := v.Admin.CheckupAsAdmin(v.Ctx, v.By); err != nil {
 		return err
 	}
 	return v.Show(ui.PageProps{Title: v.T("console.trail"), Head: v.T("network.trail")}, trailBody(v))
 }
 
 func (v *visit) verifyTrail() error {
-	lines, head, err := v.console.VerifyTrail(v.Ctx, v.By)
+	lines, head, err := v.Admin.VerifyTrail(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -119,7 +119,7 @@ func (v *visit) verifyTrail() error {
 }
 
 func (v *visit) showBackups(f *ui.Form) error {
-	b, err := v.console.Backups(v.Ctx, v.By)
+	b, err := v.Admin.Backups(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -148,12 +148,12 @@ func (v *visit) ownBackupPeers() ([]ui.Fact, error) {
 
 func (v *visit) backUp() error {
 	f := v.Form()
-	err := v.console.BackUp(v.Ctx, v.By)
+	err := v.Admin.BackUp(v.Ctx, v.By)
 	return v.Finish(f, err, v.showBackups, "/cadangan", v.T("console.backup.made"))
 }
 
 func (v *visit) backupsState() (ui.Setting, error) {
-	b, err := v.console.Backups(v.Ctx, v.By)
+	b, err := v.Admin.Backups(v.Ctx, v.By)
 	if b.Made.IsZero() {
 		return ui.Setting{State: v.T("settings.none"), Kind: ui.Bad}, err
 	}
@@ -161,7 +161,7 @@ func (v *visit) backupsState() (ui.Setting, error) {
 }
 
 func (v *visit) alertsState() (ui.Setting, error) {
-	c, err := v.console.CheckupAsAdmin(v.Ctx, v.By)
+	c, err := v.Admin.CheckupAsAdmin(v.Ctx, v.By)
 	if len(c.Alerts) == 0 {
 		return ui.Setting{State: v.T("settings.none")}, err
 	}

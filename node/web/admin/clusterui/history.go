@@ -57,7 +57,7 @@ func (v *visit) historyPage() error {
 	}
 	q.Cursor, q.Limit = v.Paging()
 	q.Grouped = true
-	page, err := v.console.HealthEvents(v.Ctx, v.By, q)
+	page, err := v.Admin.HealthEvents(v.Ctx, v.By, q)
 	if err != nil {
 		return err
 	}
@@ -72,7 +72,7 @@ func (v *visit) historyPage() error {
 func (v *visit) timeline(w health.Watch, only domain.BalaiCode, days int) (templ.Component, error) {
 	q := lastDays(w, days)
 	q.Balai = only
-	events, err := v.console.HealthEvents(v.Ctx, v.By, q)
+	events, err := v.Admin.HealthEvents(v.Ctx, v.By, q)
 	if err != nil {
 		return nil, err
 	}

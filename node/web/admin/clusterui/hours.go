@@ -26,10 +26,10 @@ const (
 
 // ownPlan is for the forms, which only whoever runs the node may open.
 func (v *visit) ownPlan() (health.ServerPlan, error) {
-	if _, err := v.console.CheckupAsAdmin(v.Ctx, v.By); err != nil {
+	if _, err := v.Admin.CheckupAsAdmin(v.Ctx, v.By); err != nil {
 		return health.ServerPlan{}, err
 	}
-	return v.console.ServerPlan(v.Ctx, v.By)
+	return v.Admin.ServerPlan(v.Ctx, v.By)
 }
 
 func (v *visit) showHours(f *ui.Form) error {
@@ -89,7 +89,7 @@ func (v *visit) saveHours() error {
 			}
 		}
 	}
-	_, err := v.console.SetServerHours(v.Ctx, v.By, hours)
+	_, err := v.Admin.SetServerHours(v.Ctx, v.By, hours)
 	err = atOtherFields(err, hours.Other)
 	return v.Finish(f, err, v.showHours, paths.ClusterHealth, v.T("uptime.saved"))
 }
@@ -130,7 +130,7 @@ func (v *visit) saveMaintenance() error {
 	}
 	err := domain.Faulty(faults...)
 	if err == nil {
-		_, err = v.console.SetMaintenance(v.Ctx, v.By, span)
+		_, err = v.Admin.SetMaintenance(v.Ctx, v.By, span)
 	}
 	return v.Finish(f, err, v.showMaintenance, paths.ClusterHealth, v.T("uptime.saved"))
 }

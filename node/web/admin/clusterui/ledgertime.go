@@ -12,7 +12,7 @@ const timePath = "/konsensus/waktu"
 
 // showTime shows the ledger's time beside the clocks, and what somebody must do about it.
 func (v *visit) showTime(f *ui.Form) error {
-	t, err := v.console.LedgerTime(v.Ctx, v.By)
+	t, err := v.Admin.LedgerTime(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -26,7 +26,7 @@ func (v *visit) showTime(f *ui.Form) error {
 		if !t.CanSetBack {
 			break
 		}
-		if x, err = v.console.VerdictMotion(v.Ctx, v.By, v.matter()); err != nil {
+		if x, err = v.Admin.VerdictMotion(v.Ctx, v.By, v.matter()); err != nil {
 			return err
 		}
 		f.Action = timePath + "/putusan"
@@ -38,7 +38,7 @@ func (v *visit) showTime(f *ui.Form) error {
 func (v *visit) confirmTime() error {
 	f := v.Form()
 	shown, _ := time.Parse(time.RFC3339, f.Value("now")) // what is no time agrees with no clock
-	if _, err := v.console.ConfirmTime(v.Ctx, v.By, shown); v.MarkFaults(f, err) {
+	if _, err := v.Admin.ConfirmTime(v.Ctx, v.By, shown); v.MarkFaults(f, err) {
 		f.Faults, f.Words = nil, v.T("time.again")
 		return v.showTime(f)
 	} else if err != nil {

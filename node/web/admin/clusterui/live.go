@@ -15,7 +15,7 @@ import (
 // keptCurrent makes an open page read its body again once the node knows something else than w, or a referral changes.
 // The stamper must be from before the page has read.
 func (v *visit) keptCurrent(stamper web.Stamper, w health.Watch, body templ.Component) templ.Component {
-	shown, console, by := stateOf(w), v.console, v.By // the stamp outlives this request, and should not hold on to it
+	shown, console, by := stateOf(w), v.Admin, v.By // the stamp outlives this request, and should not hold on to it
 	ctx := context.WithoutCancel(v.Ctx)
 	stamp := stamper.StampWhile(func() bool {
 		now, err := console.Watch(ctx, by)

@@ -32,7 +32,7 @@ func watchRoutes(r router) {
 
 // watch is how all balai are, in the visitor's language.
 func (v *visit) watch() (health.Watch, error) {
-	w, err := v.console.Watch(v.Ctx, v.By)
+	w, err := v.Admin.Watch(v.Ctx, v.By)
 	return healthparts.WatchFor(v.Visit, w), err
 }
 
@@ -70,7 +70,7 @@ func (v *visit) watchedPage() error {
 	var own *ownNode
 	if err == nil && b.Balai == w.Balai && v.May(domain.ManageNode) {
 		own = &ownNode{}
-		if own.Checkup, err = v.console.CheckupAsAdmin(v.Ctx, v.By); err == nil {
+		if own.Checkup, err = v.Admin.CheckupAsAdmin(v.Ctx, v.By); err == nil {
 			own.report, own.Checkup = own.Report(v.Lang, v.Zone), healthparts.CheckupFor(v.Visit, own.Checkup)
 		}
 	}
@@ -89,8 +89,8 @@ type ownNode struct {
 
 func (v *visit) showWatching(f *ui.Form) error {
 	w, err := v.watch()
-	chosen, also := v.console.Watching(v.Ctx, v.By)
-	alerts, too := v.people.Alerts(v.Ctx, v.By)
+	chosen, also := v.Admin.Watching(v.Ctx, v.By)
+	alerts, too := v.Accounts.Alerts(v.Ctx, v.By)
 	if err = cmp.Or(err, also, too); err != nil {
 		return err
 	}
@@ -108,7 +108,7 @@ func (v *visit) showWatching(f *ui.Form) error {
 func (v *visit) saveWatching() error {
 	f := v.Form()
 	chosen := access.Watching{All: f.Has("all", "true"), Balai: ui.Chosen[domain.BalaiCode](f, "balai")}
-	_, err := v.console.SetWatching(v.Ctx, v.By, chosen)
+	_, err := v.Admin.SetWatching(v.Ctx, v.By, chosen)
 	return v.Finish(f, err, v.showWatching, paths.ClusterHealth, v.T("watch.tell.saved"))
 }
 

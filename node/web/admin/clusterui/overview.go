@@ -46,14 +46,14 @@ func (v *visit) overviewOf(w health.Watch) overview {
 }
 
 func (v *visit) countWaiting() (map[domain.BalaiCode]waitingReferrals, error) {
-	if v.handoffs == nil {
+	if v.OpenHandoffs == nil {
 		return nil, nil
 	}
 	const longestPage = 100
 	waitsHere := []referral.Cause{referral.CauseChecking, referral.CauseTrouble, referral.CauseUndecided, referral.CauseOurTurn}
 	counts := map[domain.BalaiCode]waitingReferrals{}
 	for cursor := ""; ; {
-		page, err := v.handoffs.OpenHandoffs(v.Ctx, v.By, cursor, longestPage)
+		page, err := v.OpenHandoffs.OpenHandoffs(v.Ctx, v.By, cursor, longestPage)
 		if err != nil {
 			return nil, err
 		}

@@ -12,9 +12,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	people   *access.Accounts
-	console  healthparts.Console
-	handoffs referral.OpenLister // may be nil
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -28,9 +26,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, people: d.Accounts, console: d.Admin, handoffs: d.OpenHandoffs}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	certificateRoutes(r)
 	consoleRoutes(r)
 	return r.Section()

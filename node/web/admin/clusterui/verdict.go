@@ -21,7 +21,7 @@ func (v *visit) matter() membership.Matter {
 }
 
 func (v *visit) showVerdict(f *ui.Form) error {
-	x, err := v.console.VerdictMotion(v.Ctx, v.By, v.matter())
+	x, err := v.Admin.VerdictMotion(v.Ctx, v.By, v.matter())
 	if err != nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func (v *visit) showVerdict(f *ui.Form) error {
 }
 
 func (v *visit) motionFile() error {
-	x, err := v.console.VerdictMotion(v.Ctx, v.By, v.matter())
+	x, err := v.Admin.VerdictMotion(v.Ctx, v.By, v.matter())
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (v *visit) signMotion() error {
 	if m.Code == "" {
 		show, page, after = v.showTime, timePath, timePath
 	}
-	decision, err := v.console.SignVerdict(v.Ctx, v.By, m, f.Trim("code"), f.Trim("signature"))
+	decision, err := v.Admin.SignVerdict(v.Ctx, v.By, m, f.Trim("code"), f.Trim("signature"))
 	if !decision.Done {
 		return v.Finish(f, err, show, page, v.T("verdict.taken"))
 	}

@@ -30,11 +30,11 @@ type Deps struct {
 
 // Pages returns the page of the keepers of room.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.PeerBackups} })
-	r.Page("GET "+path, func(v *visit) error { return show(v.Visit, v.room, v.Form()) }, "listKeepers", domain.ReadStatus)
-	r.Page("POST "+path, func(v *visit) error { return choose(v.Visit, v.room) }, "chooseKeepers giveUpNewerCopy", access.ChooseKeepers)
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
+	r.Page("GET "+path, func(v *visit) error { return show(v.Visit, v.PeerBackups, v.Form()) }, "listKeepers", domain.ReadStatus)
+	r.Page("POST "+path, func(v *visit) error { return choose(v.Visit, v.PeerBackups) }, "chooseKeepers giveUpNewerCopy", access.ChooseKeepers)
 	r.Setting(path, func(v *visit) (ui.Setting, error) {
-		k, err := v.room.Keepers(v.Ctx, v.By)
+		k, err := v.PeerBackups.Keepers(v.Ctx, v.By)
 		return state(v.Visit, k), err
 	})
 	return r.Section()
@@ -43,7 +43,7 @@ func Pages(d Deps) web.Section {
 // visit is a request, with the service that these pages use.
 type visit struct {
 	*web.Visit
-	room Keeping
+	Deps
 }
 
 func show(v *web.Visit, room Keeping, f *ui.Form) error {

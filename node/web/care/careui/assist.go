@@ -30,11 +30,11 @@ func assistRoutes(r router) {
 }
 
 func (v *visit) assistedPage() error {
-	people, err := v.cases.Assistance().People(v.Ctx, v.By)
+	people, err := v.Cases.Assistance().People(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
-	places, err := v.cases.Assistance().Workplaces(v.Ctx, v.By)
+	places, err := v.Cases.Assistance().Workplaces(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func (v *visit) briefPage() error {
 }
 
 func (v *visit) showBrief(f *ui.Form) error {
-	b, err := careparts.ReadBrief(v.Visit, v.cases)
+	b, err := careparts.ReadBrief(v.Visit, v.Cases)
 	if err != nil {
 		return err
 	}
@@ -115,12 +115,12 @@ func (v *visit) addOwnNote() error {
 	f := v.DraftForm(ownNoteDraft(v.Form().Value("corrects")), v.CaseID())
 	note := ui.Read[caseload.OwnNote](f, "kind", "tellWorker", "corrects")
 	note.Text, note.Danger = parts.LongText(f, "text"), danger.Urgent(f.Value("urgent") != "")
-	_, err := v.cases.Assistance().AddNote(v.Ctx, v.By, v.CaseID(), note)
+	_, err := v.Cases.Assistance().AddNote(v.Ctx, v.By, v.CaseID(), note)
 	return v.Finish(f, err, v.showBrief, paths.Brief(v.CaseID()), v.T("casefile.noted", "person", ui.SavedName))
 }
 
 func (v *visit) finishOwnTask() error {
-	err := v.cases.Assistance().FinishTask(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")))
+	err := v.Cases.Assistance().FinishTask(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")))
 	back := paths.Local(cmp.Or(v.Form().Value("kembali"), paths.Brief(v.CaseID())))
 	return v.Pressed(err, back, v.T("assist.task.finished"))
 }
@@ -129,7 +129,7 @@ func (v *visit) dispatchPage() error { return v.showDispatches(v.FilterForm("sur
 
 // showDispatches shows the book, or the form for the letter that f names.
 func (v *visit) showDispatches(f *ui.Form) error {
-	all, err := v.letters.Dispatches(v.Ctx, v.By)
+	all, err := v.Letters.Dispatches(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -152,6 +152,6 @@ func (v *visit) showDispatches(f *ui.Form) error {
 
 func (v *visit) noteDispatch() error {
 	f := v.Form()
-	_, err := v.letters.NoteDispatch(v.Ctx, v.By, letter.ID(f.Value("surat")), f.Value("note"))
+	_, err := v.Letters.NoteDispatch(v.Ctx, v.By, letter.ID(f.Value("surat")), f.Value("note"))
 	return v.Finish(f, err, v.showDispatches, paths.Dispatch, v.T("dispatch.done"))
 }

@@ -33,7 +33,7 @@ func (v *visit) sayBack() error {
 	if !m.isAway() {
 		return domain.Conflict.Because("a colleague has answered meanwhile, so nothing was saved; look at the list again")
 	}
-	_, err = v.handoffs.AddNote(v.Ctx, v.By, m.Journey.Handoff, referral.NewHandoffNote{Kind: referral.NoteReturned})
+	_, err = v.Handoffs.AddNote(v.Ctx, v.By, m.Journey.Handoff, referral.NewHandoffNote{Kind: referral.NoteReturned})
 	next := v.backToRound(v.ownHome("obat"))
 	if len(m.Status.Lines) > 0 {
 		next = m.show.Link("/kembali")

@@ -16,11 +16,11 @@ import (
 )
 
 func (v *visit) boardPage() error {
-	board, err := v.care.BoardAndUnhoused(v.Ctx, v.By)
+	board, err := v.Care.BoardAndUnhoused(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
-	vacancies, err := v.directory.Vacancies(v.Ctx, v.By)
+	vacancies, err := v.Directory.Vacancies(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -35,7 +35,7 @@ func (v *visit) expectedResidents(awaited []domain.HandoffID, unhoused []care.Un
 		return nil
 	}
 	for q := (referral.HandoffQuery{Among: awaited}); ; {
-		page, err := v.handoffs.List(v.Ctx, v.By, q)
+		page, err := v.Handoffs.List(v.Ctx, v.By, q)
 		if err != nil && !errors.Is(err, domain.Forbidden) {
 			v.Log.Warn("the expected residents could not be read", "request", v.RequestID, "err", err)
 		}
@@ -195,7 +195,7 @@ func (v *visit) admitActs(houses []care.HouseView, p care.Unhoused) []ui.Act {
 
 // suggestedBed is the one that the board offers to the person of the page, or "".
 func (v *visit) suggestedBed() care.ID {
-	board, err := v.care.BoardAndUnhoused(v.Ctx, v.By)
+	board, err := v.Care.BoardAndUnhoused(v.Ctx, v.By)
 	v.WarnIf(err, "the beds could not be read")
 	person, _ := domain.First(board.Unhoused, func(p care.Unhoused) bool { return p.Case == v.CaseID() && p.Family == 0 })
 	return person.Bed

@@ -8,11 +8,11 @@ import (
 
 // askBeforeClosingDays shows who is booked on the days that a calendar closes, unless the reader has seen just these.
 func (v *visit) askBeforeClosingDays(f *ui.Form, next care.Calendar) (asked bool, err error) {
-	was, err := v.care.Calendar(v.Ctx, v.By)
+	was, err := v.Care.Calendar(v.Ctx, v.By)
 	if err != nil || was.Version != v.Version() {
 		return false, err
 	}
-	booked, err := v.waits.BookedIfClosed(v.Ctx, v.By, was, next)
+	booked, err := v.Tasks.BookedIfClosed(v.Ctx, v.By, was, next)
 	if err != nil {
 		return false, err
 	}
@@ -20,7 +20,7 @@ func (v *visit) askBeforeClosingDays(f *ui.Form, next care.Calendar) (asked bool
 }
 
 func (v *visit) calendarState() (ui.Setting, error) {
-	c, err := v.care.Calendar(v.Ctx, v.By)
+	c, err := v.Care.Calendar(v.Ctx, v.By)
 	if year := c.Missing(v.Today()); year != 0 {
 		return ui.Setting{State: v.T("settings.calendar.missing", "year", year), Kind: ui.Bad}, err
 	}

@@ -41,7 +41,7 @@ const lastServices = 5
 
 func (v *visit) showServices(sent *ui.Form) (err error) {
 	var tab servicesTab
-	if tab.File, err = careparts.ReadPart(v.Visit, v.care, care.PartServices); err != nil {
+	if tab.File, err = careparts.ReadPart(v.Visit, v.Care, care.PartServices); err != nil {
 		return err
 	}
 	if tab.medicines, err = v.medicinesIfAllowed(); err != nil {
@@ -50,7 +50,7 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 	if tab.room, err = v.roomOf(tab.File); err != nil {
 		return err
 	}
-	summary, err := v.cases.Summary(v.Ctx, v.By, v.CaseID(), v.Lang)
+	summary, err := v.Cases.Summary(v.Ctx, v.By, v.CaseID(), v.Lang)
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 }
 
 func (v *visit) givenService(file care.File, r care.Record[care.Service]) givenService {
-	s, d := givenService{BriefSession: v.cases.Assistance().SessionOf(v.By, r)}, r.Data
+	s, d := givenService{BriefSession: v.Cases.Assistance().SessionOf(v.By, r)}, r.Data
 	s.Fresh = s.Fresh && file.Write == nil && file.Case.State == domain.Open
 	var amount, value, elsewhere string
 	if d.Value > 0 {
@@ -106,7 +106,7 @@ func (v *visit) roomOf(file care.File) ([]care.BedView, error) {
 	if !lives {
 		return nil, nil
 	}
-	houses, err := v.care.Board(v.Ctx, v.By)
+	houses, err := v.Care.Board(v.Ctx, v.By)
 	if errors.Is(err, domain.Forbidden) {
 		return nil, nil
 	}

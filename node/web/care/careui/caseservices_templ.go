@@ -213,7 +213,7 @@ func servicesTabBody(v *visit, t servicesTab) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = caseparts.ProposalLinks(v.Visit, v.proposals, t.Case.ID).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = caseparts.ProposalLinks(v.Visit, v.Programmes, t.Case.ID).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -39,16 +39,16 @@ func (v *visit) requestClosure(f *ui.Form, frame web.CaseFile) error {
 	var request caseload.ClosureRequest
 	in, err := careparts.Read[caseload.NewClosure](f, slices.Concat(endInputs, contactInputs))
 	if err == nil {
-		request, err = v.care.RequestClosure(v.Ctx, v.By, v.CaseID(), in)
+		request, err = v.Care.RequestClosure(v.Ctx, v.By, v.CaseID(), in)
 	}
 	next, told := v.CasePath(endingPlace), v.T("care.ending.done")
 	switch {
 	case err != nil:
 	case frame.Can(domain.Assign):
-		_, err = v.care.ApproveClosure(v.Ctx, v.By, v.CaseID(), request.ID)
+		_, err = v.Care.ApproveClosure(v.Ctx, v.By, v.CaseID(), request.ID)
 	default:
 		next = v.CasePath("terminasi")
-		told = taskparts.SavedFor(v.Visit, v.waits, v.T("closure.requested"), tasklist.ToApproveClosure, next)
+		told = taskparts.SavedFor(v.Visit, v.Tasks, v.T("closure.requested"), tasklist.ToApproveClosure, next)
 	}
 	return v.FinishEdit(f, web.FaultsAt(err, "papers", "papers"), v.endPage, next, told)
 }
@@ -66,7 +66,7 @@ func (v *visit) showClosureRequest(f *ui.Form, frame web.CaseFile) error {
 
 func (v *visit) approveClosure() error {
 	f := v.Form()
-	_, err := v.care.ApproveClosure(v.Ctx, v.By, v.CaseID(), care.ID(f.Value("request")))
+	_, err := v.Care.ApproveClosure(v.Ctx, v.By, v.CaseID(), care.ID(f.Value("request")))
 	if errors.Is(err, domain.Invalid) { // the case has changed since the request, which must be sent back
 		frame, failed := v.CaseFile()
 		if failed == nil && frame.Review.ClosureWaits() {
@@ -78,7 +78,7 @@ func (v *visit) approveClosure() error {
 }
 
 func (v *visit) withdrawClosure() error {
-	return v.Pressed(v.care.WithdrawClosure(v.Ctx, v.By, v.CaseID()), v.CasePath(), v.T("closure.withdrawn"))
+	return v.Pressed(v.Care.WithdrawClosure(v.Ctx, v.By, v.CaseID()), v.CasePath(), v.T("closure.withdrawn"))
 }
 
 func (v *visit) sendBackPage() error {
@@ -99,7 +99,7 @@ func (v *visit) showSendBack(f *ui.Form) error {
 
 func (v *visit) sendBack() error {
 	f := v.Form()
-	_, err := v.cases.SendBack(v.Ctx, v.By, v.CaseID(), caseload.Objection{
+	_, err := v.Cases.SendBack(v.Ctx, v.By, v.CaseID(), caseload.Objection{
 		Subject: caseload.ReviewSubject(f.Value("subject")), Sheet: forms.SheetID(f.Value("sheet")), Reason: parts.LongText(f, "reason"),
 	})
 	return v.Finish(f, err, v.showSendBack, v.CasePath(), v.T("sendback.done"))
@@ -113,7 +113,7 @@ func (v *visit) showReopen(f *ui.Form) error {
 	if !frame.Can(domain.WriteCase) && !f.Bad() {
 		return v.Redirect(v.CasePath())
 	}
-	others, err := v.cases.OtherOpenCases(v.Ctx, v.By, v.CaseID())
+	others, err := v.Cases.OtherOpenCases(v.Ctx, v.By, v.CaseID())
 	f.SetVersion(frame.Case.Version)
 	return v.Present(err, ui.PageProps{Title: v.T("reopen.title"), Form: f}, reopenBody(v, f, frame.Case, others))
 }
@@ -127,7 +127,7 @@ func (v *visit) reopenOptions(c domain.Case, others []caseload.CaseLink) (option
 
 func (v *visit) reopen() error {
 	f := v.Form()
-	others, err := v.cases.OtherOpenCases(v.Ctx, v.By, v.CaseID())
+	others, err := v.Cases.OtherOpenCases(v.Ctx, v.By, v.CaseID())
 	chosen := domain.CaseID(f.Value("which"))
 	switch {
 	case err != nil:
@@ -138,6 +138,6 @@ func (v *visit) reopen() error {
 	case chosen != "" && chosen != v.CaseID():
 		return v.Done(v.CasePath(), v.T("reopen.other"))
 	}
-	_, err = v.cases.TakeBackClosure(v.Ctx, v.By, v.CaseID(), v.Version(), "")
+	_, err = v.Cases.TakeBackClosure(v.Ctx, v.By, v.CaseID(), v.Version(), "")
 	return v.Finish(f, err, v.showReopen, v.CasePath(), v.T("reopen.done"))
 }

@@ -133,7 +133,7 @@ func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Com
 				return templ_7745c5c3_Err
 			}
 		} else {
-			who, _ := taskparts.Awaited(v.Visit, v.waits, tasklist.ToApproveClosure, v.CasePath("terminasi"))
+			who, _ := taskparts.Awaited(v.Visit, v.Tasks, tasklist.ToApproveClosure, v.CasePath("terminasi"))
 			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("errand.closure approve"), who).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

@@ -38,18 +38,18 @@ func conferenceRoutes(r router) {
 }
 
 func (v *visit) showConference(form *ui.Form) error {
-	file, err := careparts.ReadPart(v.Visit, v.care, care.PartConference)
+	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartConference)
 	if errors.Is(file.Write, domain.Forbidden) { // a task leads here, and whoever only reads the case follows it, too
 		return v.Redirect(v.CasePath(sheetPlaces[conferenceSheet.Path]))
 	}
 	if err := cmp.Or(err, file.Write); err != nil {
 		return err
 	}
-	f, err := caseparts.FileWithSituation(v.Visit, v.cases)
+	f, err := caseparts.FileWithSituation(v.Visit, v.Cases)
 	if err != nil {
 		return err
 	}
-	body, err := careparts.ConferenceFormOf(v.Visit, v.people, f, form)
+	body, err := careparts.ConferenceFormOf(v.Visit, v.Accounts, f, form)
 	return v.Present(err, ui.PageProps{Title: v.T("care.conferences.new"), Form: form}, body)
 }
 
@@ -62,7 +62,7 @@ func (v *visit) saveConference() error {
 	}
 	decided, tasks, lines := readDecisions(form, c.Day)
 	c.Decisions = strings.TrimSpace(strings.Join(append(decided, parts.LongText(form, "decisions")), "\n"))
-	err := v.care.Confer(v.Ctx, v.By, v.CaseID(), c, tasks)
+	err := v.Care.Confer(v.Ctx, v.By, v.CaseID(), c, tasks)
 	if v.MarkFaults(form, err) {
 		form.Faults = conferenceFaults(form.Faults, lines, c.Decisions == "")
 		return v.showConference(form)

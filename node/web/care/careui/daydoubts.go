@@ -6,10 +6,10 @@ import (
 )
 
 func (v *visit) askIfSureOfDay(f *ui.Form) error {
-	return caseparts.AskIfSureOfDay(v.Visit, f, v.cases.DayDoubts)
+	return caseparts.AskIfSureOfDay(v.Visit, f, v.Cases.DayDoubts)
 }
 
 // askIfSureOfEnd is for the last day of a stay or a case.
 func (v *visit) askIfSureOfEnd(f *ui.Form) error {
-	return caseparts.AskIfSureOfDay(v.Visit, f, v.cases.Care().EndDoubts)
+	return caseparts.AskIfSureOfDay(v.Visit, f, v.Cases.Care().EndDoubts)
 }

@@ -22,7 +22,7 @@ func (v *visit) earlierAid(k careparts.Sheet, f *ui.Form) ([]care.ReceivedAid, e
 	if !typed.IsAid() {
 		return nil, nil
 	}
-	earlier, err := v.care.EarlierAid(v.Ctx, v.By, v.CaseID(), typed.AidItem())
+	earlier, err := v.Care.EarlierAid(v.Ctx, v.By, v.CaseID(), typed.AidItem())
 	isEdited := func(aid care.ReceivedAid) bool { return string(aid.Entry) == v.Part("row") }
 	if errors.Is(err, domain.Invalid) || slices.ContainsFunc(earlier, isEdited) {
 		return nil, nil

@@ -50,7 +50,7 @@ const endingPlace = "rencana#terminasi"
 
 // endPage takes the record of termination.
 func (v *visit) endPage(f *ui.Form, both []web.Difference) error {
-	file, err := careparts.ReadPart(v.Visit, v.care, care.PartEnding)
+	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartEnding)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (v *visit) endCase() error {
 		err = v.askIfSureOfEnd(f)
 	}
 	if err == nil {
-		_, err = v.care.Discharge(v.Ctx, v.By, v.CaseID(), v.Version(), d)
+		_, err = v.Care.Discharge(v.Ctx, v.By, v.CaseID(), v.Version(), d)
 	}
 	return v.FinishEdit(f, web.FaultsAt(err, "papers", "papers"), v.endPage, v.CasePath(endingPlace), v.T("care.ending.done"))
 }
@@ -137,7 +137,7 @@ func (v *visit) aidBeforeSettling(f *ui.Form) ([]care.ReceivedAid, error) {
 	if item == "" || len(typed.Check()) > 0 {
 		return nil, nil
 	}
-	return v.care.EarlierAid(v.Ctx, v.By, v.CaseID(), item)
+	return v.Care.EarlierAid(v.Ctx, v.By, v.CaseID(), item)
 }
 
 func (v *visit) saveSettlement(f *ui.Form) error {
@@ -152,7 +152,7 @@ func (v *visit) saveSettlement(f *ui.Form) error {
 	if len(earlier) > 0 && f.Value(fieldRepeat) == "" {
 		return domain.Faulty(domain.Fault{Field: fieldRepeat, Words: "this person already got this item"})
 	}
-	_, err = v.care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), in)
+	_, err = v.Care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), in)
 	return err
 }
 
@@ -235,7 +235,7 @@ func readHolidays(text string) []care.Holiday {
 func (v *visit) calendarPage() error { return v.calendarAgain(nil, nil) }
 
 func (v *visit) calendarAgain(f *ui.Form, both []web.Difference) error {
-	c, err := v.care.Calendar(v.Ctx, v.By)
+	c, err := v.Care.Calendar(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -270,7 +270,7 @@ func (v *visit) saveCalendar() error {
 		}
 	}
 	if err == nil {
-		_, err = v.care.SetCalendar(v.Ctx, v.By, v.Version(), c)
+		_, err = v.Care.SetCalendar(v.Ctx, v.By, v.Version(), c)
 	}
 	if faults := domain.Faults(err); len(faults) > 0 {
 		err = domain.Faulty(v.lineFaults(faults)...)

@@ -48,7 +48,7 @@ func (v *visit) inputOptions(in careparts.Input, f care.File) []ui.Option {
 		out = v.WithEmpty(nil)
 	}
 	if in.List == "programme" {
-		out = append(out, careparts.OwnProgrammeOptions(v.Visit, v.proposals)...)
+		out = append(out, careparts.OwnProgrammeOptions(v.Visit, v.Programmes)...)
 	}
 	return append(out, v.Options("care."+in.List, in.Codes...)...)
 }

@@ -14,7 +14,7 @@ func (v *visit) askIfSureOfMember(k careparts.Sheet, row care.ID, f *ui.Form) er
 		return nil
 	}
 	m, unread := careparts.Read[care.HouseholdMember](f, k.Inputs)
-	list, refused := v.care.Kept().Members.List(v.Ctx, v.By, v.CaseID())
+	list, refused := v.Care.Kept().Members.List(v.Ctx, v.By, v.CaseID())
 	if unread != nil || refused != nil || len(m.Check()) > 0 {
 		return nil
 	}

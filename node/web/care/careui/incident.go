@@ -71,7 +71,7 @@ func (v *visit) reportIncident() error {
 	var i caseload.ReportedIncident
 	var err error
 	if in.At, err = v.Moment(form, "day"); err == nil {
-		i, err = v.cases.ReportIncident(v.Ctx, v.By, v.CaseID(), in)
+		i, err = v.Cases.ReportIncident(v.Ctx, v.By, v.CaseID(), in)
 	}
 	if err != nil {
 		return v.ShowFaults(form, web.FaultsAt(web.FaultsAt(err, "kind", "event"), "day", "at"), v.showIncidentForm)
@@ -100,7 +100,7 @@ func (v *visit) showReportedIncident(form *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	all, err := v.cases.Incidents(v.Ctx, v.By, v.CaseID())
+	all, err := v.Cases.Incidents(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -116,7 +116,7 @@ func (v *visit) handleIncident() error {
 	form := v.handlingForm()
 	in := ui.Read[caseload.IncidentHandling](form, "next", "due")
 	in.Done = parts.LongText(form, "done")
-	_, err := v.cases.HandleIncident(v.Ctx, v.By, v.CaseID(), v.Part("row"), in)
+	_, err := v.Cases.HandleIncident(v.Ctx, v.By, v.CaseID(), v.Part("row"), in)
 	if errors.Is(err, domain.Conflict) { // what was typed stays as a draft
 		return v.Done(v.CasePath("kejadian", v.Part("row")), v.ErrorText(err))
 	}
@@ -179,7 +179,7 @@ func (v *visit) incidentLine(i caseload.ReportedIncident, mayAdd bool) (string, 
 // incidentsOfCase is the group Kejadian of the tab of services.
 func (v *visit) incidentsOfCase(mayAdd bool) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
-		all, err := v.cases.Incidents(v.Ctx, v.By, v.CaseID())
+		all, err := v.Cases.Incidents(v.Ctx, v.By, v.CaseID())
 		if err != nil {
 			return err
 		}

@@ -16,7 +16,7 @@ func (v *visit) isLateService(k careparts.Sheet) bool {
 }
 
 func (v *visit) lateServicePage(k careparts.Sheet, f *ui.Form) error {
-	o, err := v.cases.Get(v.Ctx, v.By, v.CaseID())
+	o, err := v.Cases.Get(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -32,7 +32,7 @@ func (v *visit) lateServicePage(k careparts.Sheet, f *ui.Form) error {
 
 func (v *visit) saveLateService(k careparts.Sheet) error {
 	f := v.Form()
-	err := k.Save(v.Visit, v.care.Kept(), "", 0, f)
+	err := k.Save(v.Visit, v.Care.Kept(), "", 0, f)
 	if errors.Is(err, domain.Conflict) {
 		f.Words = v.ErrorText(err)
 		return v.lateServicePage(k, f)

@@ -44,7 +44,7 @@ func medicineRoutes(r router, under string) {
 	r.Page("POST "+at+"/{row}/dosis", (*visit).writeDose, "writeDose", access.Assist)
 }
 
-func (v *visit) medicines() medicines.Service { return medicines.Over(v.cases) }
+func (v *visit) medicines() medicines.Service { return medicines.Over(v.Cases) }
 
 // medicineDay is a chart as the pages show it.
 type medicineDay struct {

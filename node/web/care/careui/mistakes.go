@@ -24,7 +24,7 @@ func (v *visit) showClosureReason(f *ui.Form) error {
 
 func (v *visit) correctClosure() error {
 	f := v.Form()
-	_, err := v.cases.CorrectClosure(v.Ctx, v.By, v.CaseID(), v.Version(), f.Value("reason"))
+	_, err := v.Cases.CorrectClosure(v.Ctx, v.By, v.CaseID(), v.Version(), f.Value("reason"))
 	return v.Finish(f, err, v.showClosureReason, v.CasePath(endingPlace), v.T("mistake.reason.done"))
 }
 
@@ -41,6 +41,6 @@ func (v *visit) showMistakenRegistration(f *ui.Form) error {
 
 func (v *visit) takeBackRegistration() error {
 	f := v.Form()
-	_, err := v.cases.TakeBackRegistration(v.Ctx, v.By, v.CaseID(), v.Version(), f.Trim("why"))
+	_, err := v.Cases.TakeBackRegistration(v.Ctx, v.By, v.CaseID(), v.Version(), f.Trim("why"))
 	return v.Finish(f, err, v.showMistakenRegistration, v.CasePath(), v.T("mistake.registration.done"))
 }

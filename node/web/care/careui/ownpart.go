@@ -44,7 +44,7 @@ func (v *visit) ownHome(group string) string {
 // showOwn writes such a page in its frame.
 func (v *visit) showOwn(status int, p ui.PageProps, body templ.Component) error {
 	if careparts.UnderBrief(v.Visit) {
-		b, err := careparts.ReadBrief(v.Visit, v.cases)
+		b, err := careparts.ReadBrief(v.Visit, v.Cases)
 		if err != nil {
 			return err
 		}
@@ -112,7 +112,7 @@ func (v *visit) recordSession() error {
 	}
 	var s caseload.BriefSession
 	if err == nil {
-		s, err = v.cases.Assistance().RecordSession(v.Ctx, v.By, v.CaseID(), in)
+		s, err = v.Cases.Assistance().RecordSession(v.Ctx, v.By, v.CaseID(), in)
 	}
 	switch {
 	case err != nil && careparts.UnderBrief(v.Visit):
@@ -128,7 +128,7 @@ func (v *visit) recordSession() error {
 }
 
 func (v *visit) takeBackSession() error {
-	err := v.cases.Assistance().TakeBackSession(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")))
+	err := v.Cases.Assistance().TakeBackSession(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")))
 	return v.Pressed(err, v.ownHome("tujuan"), v.T("session.undone"))
 }
 

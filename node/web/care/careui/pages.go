@@ -16,15 +16,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases     *caseload.Cases
-	forms     *caseload.Forms
-	care      *caseload.Care
-	people    *access.Accounts
-	waits     *tasklist.Index
-	handoffs  referral.Service
-	directory *directory.Directory
-	letters   *letter.Service
-	proposals *programme.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -44,20 +36,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{
-			Visit:     v,
-			cases:     d.Cases,
-			forms:     d.Forms,
-			care:      d.Care,
-			people:    d.Accounts,
-			waits:     d.Tasks,
-			handoffs:  d.Handoffs,
-			directory: d.Directory,
-			letters:   d.Letters,
-			proposals: d.Programmes,
-		}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	assistRoutes(r)
 	careRoutes(r)
 	incidentRoutes(r)

@@ -59,13 +59,13 @@ func (v *visit) savePlan() error {
 	if f.Value("kirim") != "" {
 		return v.sendPlan(f)
 	}
-	_, err := v.care.EditPlan(v.Ctx, v.By, v.CaseID(), v.Version(), ui.Read[care.PlanHead](f))
+	_, err := v.Care.EditPlan(v.Ctx, v.By, v.CaseID(), v.Version(), ui.Read[care.PlanHead](f))
 	return v.Finish(f, err, v.showPlanTab, paths.Case(v.CaseID(), "rencana"), v.T("care.saved"))
 }
 
 // sendPlan lets the plan rest on the last conference unless it names one, and takes the proposed goals that were ticked.
 func (v *visit) sendPlan(f *ui.Form) error {
-	file, err := careparts.ReadPart(v.Visit, v.care, care.PartPlan)
+	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -84,18 +84,18 @@ func (v *visit) sendPlan(f *ui.Form) error {
 			return v.showPlanTab(f)
 		}
 	}
-	_, err = v.care.SendPlan(v.Ctx, v.By, v.CaseID(), v.Version(), head, goals)
+	_, err = v.Care.SendPlan(v.Ctx, v.By, v.CaseID(), v.Version(), head, goals)
 	return v.Finish(f, err, v.showPlanTab, v.CasePath(), v.T("plan.sent"))
 }
 
 func (v *visit) approvePlan() error {
 	f := v.Form()
-	_, err := v.care.ApprovePlan(v.Ctx, v.By, v.CaseID(), v.Version())
+	_, err := v.Care.ApprovePlan(v.Ctx, v.By, v.CaseID(), v.Version())
 	return v.Finish(f, err, v.showPlanTab, v.CasePath(), v.T("care.plan.approved.told"))
 }
 
 func (v *visit) goalPage(f *ui.Form, both []web.Difference) error {
-	file, err := careparts.ReadPart(v.Visit, v.care, care.PartPlan)
+	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -150,11 +150,11 @@ const fieldRevises = "_revisi"
 
 func (v *visit) putGoal(f *ui.Form, g care.Goal) (err error) {
 	if f.Value(fieldRevises) == "" {
-		_, err = v.care.PutGoal(v.Ctx, v.By, v.CaseID(), v.Version(), g)
+		_, err = v.Care.PutGoal(v.Ctx, v.By, v.CaseID(), v.Version(), g)
 		return err
 	}
 	with := ui.Read[care.PlanHead](f, "withPerson", "withFamily")
-	_, err = v.care.RevisePlan(v.Ctx, v.By, v.CaseID(), v.Version(), g, with)
+	_, err = v.Care.RevisePlan(v.Ctx, v.By, v.CaseID(), v.Version(), g, with)
 	return err
 }
 
@@ -176,19 +176,19 @@ func (v *visit) goalPairs(err error, typed care.Goal) []web.Difference {
 
 // dropGoal begins no revision, because its button cannot ask with whom that was made.
 func (v *visit) dropGoal() error {
-	file, err := careparts.ReadPart(v.Visit, v.care, care.PartPlan)
+	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
 	if file.Write == nil && file.Plan.Draft == nil {
 		return domain.Conflict.Because("someone else changed this meanwhile")
 	}
-	_, err = v.care.DropGoal(v.Ctx, v.By, v.CaseID(), v.Version(), care.ID(v.Part("row")))
+	_, err = v.Care.DropGoal(v.Ctx, v.By, v.CaseID(), v.Version(), care.ID(v.Part("row")))
 	return v.Pressed(err, paths.Case(v.CaseID(), "rencana"), v.T("care.goal.dropped"))
 }
 
 func (v *visit) resultPage(f *ui.Form, both []web.Difference) error {
-	file, err := careparts.ReadPart(v.Visit, v.care, care.PartPlan)
+	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -221,7 +221,7 @@ func (v *visit) saveResult() error {
 	f := v.DraftForm("care result "+string(row), v.CaseID())
 	said, err := careparts.Read[care.GoalResult](f, resultInputs)
 	if err == nil {
-		_, err = v.care.EndGoal(v.Ctx, v.By, v.CaseID(), v.Version(), row, said)
+		_, err = v.Care.EndGoal(v.Ctx, v.By, v.CaseID(), v.Version(), row, said)
 	}
 	return v.FinishEdit(f, err, v.resultPage, v.afterSaving("rencana"), v.T("care.saved"))
 }

@@ -67,7 +67,7 @@ func planStep(v *visit, t planTab) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var3 string
-					templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(nextstep.ErrandTodo(v.Visit, v.forms, v.directory, t.file, errand).Detail)
+					templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(nextstep.ErrandTodo(v.Visit, v.Forms, v.Directory, t.file, errand).Detail)
 					if templ_7745c5c3_Err != nil {
 						return templ.Error{Err: templ_7745c5c3_Err, FileName: `care/careui/plan.templ`, Line: 24, Col: 82}
 					}

@@ -25,19 +25,19 @@ type planTab struct {
 
 func (v *visit) showPlanTab(form *ui.Form) (err error) {
 	var t planTab
-	if t.plan, err = careparts.ReadPart(v.Visit, v.care, care.PartPlan); err != nil {
+	if t.plan, err = careparts.ReadPart(v.Visit, v.Care, care.PartPlan); err != nil {
 		return err
 	}
-	if t.conferences, err = careparts.ReadPart(v.Visit, v.care, care.PartConference); err != nil {
+	if t.conferences, err = careparts.ReadPart(v.Visit, v.Care, care.PartConference); err != nil {
 		return err
 	}
-	if t.tasks, err = careparts.ReadPart(v.Visit, v.care, care.PartTasks); err != nil {
+	if t.tasks, err = careparts.ReadPart(v.Visit, v.Care, care.PartTasks); err != nil {
 		return err
 	}
-	if t.ending, err = careparts.ReadPart(v.Visit, v.care, care.PartEnding); err != nil {
+	if t.ending, err = careparts.ReadPart(v.Visit, v.Care, care.PartEnding); err != nil {
 		return err
 	}
-	if t.forms, err = v.forms.Sheets(v.Ctx, v.By, v.CaseID()); err != nil {
+	if t.forms, err = v.Forms.Sheets(v.Ctx, v.By, v.CaseID()); err != nil {
 		return err
 	}
 	if t.file, err = v.CaseFileWithWaits(); err != nil {
@@ -97,6 +97,6 @@ func (t planTab) expectsVisits() bool {
 
 func (v *visit) beginSheet() error {
 	form := v.Form()
-	s, err := v.forms.Begin(v.Ctx, v.By, v.CaseID(), form.Value("form"))
+	s, err := v.Forms.Begin(v.Ctx, v.By, v.CaseID(), form.Value("form"))
 	return v.Finish(form, err, v.showPlanTab, v.CasePath("formulir", string(s.ID)), "")
 }

@@ -54,7 +54,7 @@ func (v *visit) recordPage(k careparts.Sheet, f *ui.Form, both []web.Difference)
 	if v.isLateService(k) {
 		return v.lateServicePage(k, v.Form())
 	}
-	file, err := careparts.ReadPart(v.Visit, v.care, k.Part)
+	file, err := careparts.ReadPart(v.Visit, v.Care, k.Part)
 	if err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (v *visit) saveRecord(k careparts.Sheet) error {
 		err = v.askIfSureOfAid(k, f)
 	}
 	if err == nil {
-		err = k.Save(v.Visit, v.care.Kept(), row, v.Version(), f)
+		err = k.Save(v.Visit, v.Care.Kept(), row, v.Version(), f)
 	}
 	again := func(f *ui.Form, both []web.Difference) error { return v.recordPage(k, f, both) }
 	return v.FinishEdit(f, err, again, v.afterSaving(cmp.Or(sheetPlaces[k.Path], k.Path)), v.T("care.saved"))
@@ -149,7 +149,7 @@ func (v *visit) careForm(p careFormProps) (err error) {
 		return p.file.Write
 	}
 	if p.catalogue {
-		if p.services, err = v.care.Catalogue(v.Ctx, v.By); err != nil {
+		if p.services, err = v.Care.Catalogue(v.Ctx, v.By); err != nil {
 			return err
 		}
 	}
@@ -170,7 +170,7 @@ func (v *visit) editedVersion(f *ui.Form, both []web.Difference, stored uint64) 
 // householdPage leads to the tab, unless the list is to be taken away.
 func (v *visit) householdPage() error {
 	if v.WantsTable() {
-		return v.TakeAway(v.cases.MembersTable(v.Ctx, v.By, v.CaseID(), v.Query("lihat"), v.Lang))
+		return v.TakeAway(v.Cases.MembersTable(v.Ctx, v.By, v.CaseID(), v.Query("lihat"), v.Lang))
 	}
 	return v.Redirect(paths.WithQuery(v.CasePath("orang"), v.Request.URL.Query()) + "#anggota")
 }

@@ -56,10 +56,10 @@ type onDay struct {
 // staySteps are all of them; which are offered follows from where the person is.
 var staySteps = []stayStep{
 	{path: "masuk", words: "admit", inputs: bedInputs, do: stayChange(func(v *visit, a care.Admission) (any, error) {
-		return v.care.Admit(v.Ctx, v.By, v.CaseID(), a)
+		return v.Care.Admit(v.Ctx, v.By, v.CaseID(), a)
 	})},
 	{path: "pindah", words: "move", inputs: bedInputs, living: true, do: stayChange(func(v *visit, a care.Admission) (any, error) {
-		stay, err := v.care.MoveBed(v.Ctx, v.By, v.CaseID(), v.Version(), a)
+		stay, err := v.Care.MoveBed(v.Ctx, v.By, v.CaseID(), v.Version(), a)
 		if errors.Is(err, caseload.ErrSameBeds) { // a family is offered its own beds, so that it can change only some
 			_, text := domain.Explain(err)
 			err = domain.Faulty(domain.Fault{Field: "bed", Words: text})
@@ -71,7 +71,7 @@ var staySteps = []stayStep{
 		if a.LeftAt, err = v.readInstant(v.Form(), string(a.From), "at"); err != nil {
 			return nil, err
 		}
-		stay, err := v.care.GoAway(v.Ctx, v.By, v.CaseID(), v.Version(), a, v.Form().Value("sure") != "")
+		stay, err := v.Care.GoAway(v.Ctx, v.By, v.CaseID(), v.Version(), a, v.Form().Value("sure") != "")
 		return stay, web.FaultsAt(err, "sure", "sureOfTime")
 	})},
 	{path: "kembali", words: "back", inputs: backInputs, away: true, do: stayChange(func(v *visit, d onDay) (any, error) {
@@ -79,13 +79,13 @@ var staySteps = []stayStep{
 		if err != nil {
 			return nil, err
 		}
-		return v.care.ComeBackAt(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, at)
+		return v.Care.ComeBackAt(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, at)
 	})},
 	{path: "keluar", words: "leave", inputs: leaveInputs, living: true, do: stayChange(func(v *visit, d onDay) (any, error) {
 		if err := v.askIfSureOfEnd(v.Form()); err != nil {
 			return nil, err
 		}
-		return v.care.Leave(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, d.Left)
+		return v.Care.Leave(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, d.Left)
 	})},
 }
 
@@ -117,7 +117,7 @@ func stayRoutes(r router) {
 }
 
 func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error {
-	file, err := careparts.ReadPart(v.Visit, v.care, care.PartStay)
+	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartStay)
 	if err != nil {
 		return err
 	}
@@ -187,7 +187,7 @@ func (v *visit) stayWords(s care.Stay) [5]string {
 func (v *visit) bedOptions(file care.File) []ui.Option {
 	hasFamily := v.familySize(file) > 0
 	out := []ui.Option{{Label: v.T("care.choose")}}
-	board, err := v.care.Board(v.Ctx, v.By)
+	board, err := v.Care.Board(v.Ctx, v.By)
 	v.WarnIf(err, "the beds could not be read")
 	for _, h := range board {
 		for _, b := range h.Beds {
@@ -216,7 +216,7 @@ func (v *visit) familyBedOptions(file care.File) (options []ui.Option, members i
 	if members == 0 {
 		return nil, 0
 	}
-	board, err := v.care.Board(v.Ctx, v.By)
+	board, err := v.Care.Board(v.Ctx, v.By)
 	v.WarnIf(err, "the beds could not be read")
 	for _, b := range bedsWhere(board, func(b care.BedView) bool { return b.Free() || b.Case == file.Case.ID }) {
 		options = append(options, ui.Option{Value: string(b.Bed.ID), Label: b.place})
@@ -304,7 +304,7 @@ func (v *visit) house() (care.House, error) {
 	if row == "" {
 		return care.House{}, nil
 	}
-	board, err := v.care.Board(v.Ctx, v.By)
+	board, err := v.Care.Board(v.Ctx, v.By)
 	h, err := sliceutil.Find(board, err, domain.NotFound.Because("there is no such house"), func(h care.HouseView) bool { return h.House.ID == row })
 	return h.House, err
 }
@@ -338,7 +338,7 @@ func (v *visit) saveHouse() error {
 	h, err := careparts.Read[care.House](f, houseInputs[:5])
 	if err == nil {
 		h.ID, h.Beds = was.ID, readBeds(f.Trim("beds"), was.Beds)
-		_, err = v.care.PutHouse(v.Ctx, v.By, v.Version(), h)
+		_, err = v.Care.PutHouse(v.Ctx, v.By, v.Version(), h)
 	}
 	return v.FinishEdit(f, web.FaultsAt(err, "beds", "beds"), v.housePage, "/hunian", v.T("care.saved"))
 }

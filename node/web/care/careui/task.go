@@ -69,10 +69,10 @@ func (v *visit) addTask() error {
 	f := v.DraftForm(taskDraft, v.CaseID())
 	t, err := careparts.Read[care.Task](f, taskInputs)
 	if err == nil && t.At != "" { // only then is it an appointment
-		err = careparts.DoubtsDay(v.Visit, v.care, f, "due", t.Due, t.At)
+		err = careparts.DoubtsDay(v.Visit, v.Care, f, "due", t.Due, t.At)
 	}
 	if err == nil {
-		_, err = v.care.AddTask(v.Ctx, v.By, v.CaseID(), t)
+		_, err = v.Care.AddTask(v.Ctx, v.By, v.CaseID(), t)
 	}
 	return v.Finish(f, err, v.showPlanTab, v.CasePath(), v.T("care.saved"))
 }

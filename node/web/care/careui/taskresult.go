@@ -29,7 +29,7 @@ func (v *visit) taskPage() error { return v.showTask(v.resultForm()) }
 
 // showTask asks for the result of one task.
 func (v *visit) showTask(f *ui.Form) error {
-	file, err := careparts.ReadPart(v.Visit, v.care, care.PartTasks)
+	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartTasks)
 	if err != nil {
 		return err
 	}
@@ -46,7 +46,7 @@ func (v *visit) showTask(f *ui.Form) error {
 	}
 	lead := i18n.Dotted(v.Day(d.Due), taskparts.TaskDetails(v.Visit, d))
 	if d.Kind == care.DueFeedback {
-		lead = i18n.Dotted(lead, v.TOf("agent.dial", "phone", v.directory.Phone(domain.BalaiCode(d.What))))
+		lead = i18n.Dotted(lead, v.TOf("agent.dial", "phone", v.Directory.Phone(domain.BalaiCode(d.What))))
 	}
 	page := ui.PageProps{Title: v.T("today.act.due"), Head: i18n.Stored(v.Ctx, taskparts.DueWords(v.Visit, d)), Lead: lead, Form: f}
 	if d.Kind == care.DueReview {
@@ -56,7 +56,7 @@ func (v *visit) showTask(f *ui.Form) error {
 }
 
 func (v *visit) toGoalResult(d care.Due) error {
-	file, err := careparts.ReadPart(v.Visit, v.care, care.PartPlan)
+	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -73,9 +73,9 @@ func (v *visit) finishTask() error {
 	task, result, fears := care.ID(v.Part("row")), parts.LongText(f, "result"), danger.Urgent(f.Value("urgent") != "")
 	var err error
 	if f.Value("visit") != "" || fears != "" { // whoever is alerted needs a note to read
-		_, err = v.cases.Alarms().FinishVisit(v.Ctx, v.By, v.CaseID(), task, result, fears)
+		_, err = v.Cases.Alarms().FinishVisit(v.Ctx, v.By, v.CaseID(), task, result, fears)
 	} else {
-		_, err = v.care.FinishTask(v.Ctx, v.By, v.CaseID(), task, result)
+		_, err = v.Care.FinishTask(v.Ctx, v.By, v.CaseID(), task, result)
 	}
 	return v.Finish(f, err, v.showTask, paths.Local(cmp.Or(f.Value("kembali"), v.CasePath(paths.TasksPlace))), v.T("care.task.done"))
 }

@@ -33,7 +33,7 @@ type sheetView struct {
 }
 
 func (v *visit) travelSheetPage() error {
-	sheet, err := v.medicines().TravelSheet(v.Ctx, v.By, v.CaseID(), v.directory.Names())
+	sheet, err := v.medicines().TravelSheet(v.Ctx, v.By, v.CaseID(), v.Directory.Names())
 	if err != nil {
 		return err
 	}

@@ -89,9 +89,9 @@ func (v *visit) choosePeople() error {
 	}
 	f := v.Form()
 	ids := ui.Chosen[domain.CaseID](f, "kasus")
-	rule, err := v.field.Rule(v.Ctx, v.By)
+	rule, err := v.Fieldwork.Rule(v.Ctx, v.By)
 	if err == nil && f.Value("semua") == "1" {
-		ids, err = v.lists.Matches(v.Ctx, v.By, f.Value("saring"), fieldwork.MaxPeople)
+		ids, err = v.Lists.Matches(v.Ctx, v.By, f.Value("saring"), fieldwork.MaxPeople)
 	}
 	if err != nil {
 		return err
@@ -127,18 +127,18 @@ func (v *visit) takePack() error {
 	for id := range strings.FieldsFuncSeq(f.Value("cases"), func(r rune) bool { return r == ',' }) {
 		in.Cases = append(in.Cases, domain.CaseID(id))
 	}
-	return v.answerScript(v.field.Take(v.Ctx, v.By, in, v.Lang))
+	return v.answerScript(v.Fieldwork.Take(v.Ctx, v.By, in, v.Lang))
 }
 
 func (v *visit) packStatus() error {
-	return v.answerScript(v.field.Status(v.Ctx, v.By, v.Query("paket")))
+	return v.answerScript(v.Fieldwork.Status(v.Ctx, v.By, v.Query("paket")))
 }
 
 func (v *visit) receiveEntry() error {
 	f := v.Form()
 	clock, _ := time.Parse(time.RFC3339, f.Value("clock")) // an unreadable clock is a wrong clock
 	in := fieldwork.SealedEntry{Writer: domain.UserID(f.Value("writer")), Sealed: f.Value("sealed"), Clock: clock}
-	return v.answerScript(v.field.Receive(v.Ctx, v.By, in))
+	return v.answerScript(v.Fieldwork.Receive(v.Ctx, v.By, in))
 }
 
 // answerScript puts into JSON the refusals that a worker can act on. Any other error gets its usual page and log line.

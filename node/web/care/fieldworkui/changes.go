@@ -4,5 +4,5 @@ import "serasi/node/care/fieldwork"
 
 func (v *visit) packChanges() error {
 	has := fieldwork.PhoneCopy{Pack: v.Query("paket"), Have: v.Query("ada"), Entries: v.Query("isian")}
-	return v.answerScript(v.field.Changes(v.Ctx, v.By, has, v.Lang))
+	return v.answerScript(v.Fieldwork.Changes(v.Ctx, v.By, has, v.Lang))
 }

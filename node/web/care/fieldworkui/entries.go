@@ -23,7 +23,7 @@ func entryPath(id string) string { return entriesPath + "/" + id }
 
 func (v *visit) entriesPage() error {
 	cursor, limit := v.Paging()
-	page, err := v.field.Waiting(v.Ctx, v.By, cursor, limit)
+	page, err := v.Fieldwork.Waiting(v.Ctx, v.By, cursor, limit)
 	return v.Present(err, ui.PageProps{Title: v.T("fieldwork.entries")}, entriesBody(v, page))
 }
 
@@ -48,7 +48,7 @@ func (v *visit) fileSeveral() error {
 	filed := 0
 	for _, value := range v.Form().Values["entry"] {
 		id, reason, _ := strings.Cut(value, " ")
-		receipt, err := v.field.File(v.Ctx, v.By, id, fieldwork.FieldDecision{Accept: fieldwork.Reason(reason)})
+		receipt, err := v.Fieldwork.File(v.Ctx, v.By, id, fieldwork.FieldDecision{Accept: fieldwork.Reason(reason)})
 		if err != nil && !errors.Is(err, domain.NotFound) { // else a colleague came first
 			return err
 		}
@@ -60,7 +60,7 @@ func (v *visit) fileSeveral() error {
 }
 
 func (v *visit) showEntry(f *ui.Form) error {
-	content, err := v.field.Content(v.Ctx, v.By, v.Part("entry"))
+	content, err := v.Fieldwork.Content(v.Ctx, v.By, v.Part("entry"))
 	if err != nil {
 		return err
 	}
@@ -73,7 +73,7 @@ func (v *visit) fileEntry() error {
 	var receipt fieldwork.FieldReceipt
 	decision, err := v.readDecision(f)
 	if err == nil {
-		receipt, err = v.field.File(v.Ctx, v.By, v.Part("entry"), decision)
+		receipt, err = v.Fieldwork.File(v.Ctx, v.By, v.Part("entry"), decision)
 	}
 	told := v.T("fieldwork.filed")
 	if !receipt.Filed {
@@ -86,7 +86,7 @@ func (v *visit) readDecision(f *ui.Form) (fieldwork.FieldDecision, error) {
 	d := fieldwork.FieldDecision{Accept: fieldwork.Reason(f.Value("accept")), Day: domain.Day(f.Date("day"))}
 	switch chosen := f.Value("case"); {
 	case f.Trim("number") != "":
-		d.Case = v.cases.Assistance().CaseNumbered(v.By, f.Trim("number"))
+		d.Case = v.Cases.Assistance().CaseNumbered(v.By, f.Trim("number"))
 		if d.Case == "" {
 			return d, domain.Faulty(domain.Fault{Field: "number", Words: "is not in the list"})
 		}
@@ -99,11 +99,11 @@ func (v *visit) readDecision(f *ui.Form) (fieldwork.FieldDecision, error) {
 }
 
 func (v *visit) discardEntry() error {
-	return v.Pressed(v.field.Discard(v.Ctx, v.By, v.Part("entry")), entriesPath, v.T("fieldwork.discarded"))
+	return v.Pressed(v.Fieldwork.Discard(v.Ctx, v.By, v.Part("entry")), entriesPath, v.T("fieldwork.discarded"))
 }
 
 func (v *visit) entryPicture() error {
-	content, err := v.field.Content(v.Ctx, v.By, v.Part("entry"))
+	content, err := v.Fieldwork.Content(v.Ctx, v.By, v.Part("entry"))
 	if err != nil || len(content.Entry.Picture) == 0 {
 		return cmp.Or(err, web.ErrNoPage)
 	}

@@ -22,9 +22,7 @@ const (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	field *fieldwork.Service
-	cases *caseload.Cases
-	lists *caselist.Service
+	Deps
 }
 
 // Deps are what these pages need.
@@ -36,9 +34,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, field: d.Fieldwork, cases: d.Cases, lists: d.Lists}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /lapangan/aturan", (*visit).rulePage, "getFieldRule", access.AllowOffline)
 	r.Page("POST /lapangan/aturan", (*visit).setRule, "setFieldRule", access.AllowOffline)
 	r.Setting(rulePath, (*visit).ruleState)
@@ -76,7 +72,7 @@ func (v *visit) rulePage() error {
 	if !v.May(access.AllowOffline) {
 		return errRole
 	}
-	rule, err := v.field.Rule(v.Ctx, v.By)
+	rule, err := v.Fieldwork.Rule(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -91,28 +87,28 @@ func (v *visit) showRule(f *ui.Form) error {
 
 func (v *visit) setRule() error {
 	f := v.Form()
-	_, err := v.field.SetRule(v.Ctx, v.By, ui.Read[fieldwork.FieldRule](f))
+	_, err := v.Fieldwork.SetRule(v.Ctx, v.By, ui.Read[fieldwork.FieldRule](f))
 	return v.Finish(f, err, v.showRule, rulePath, v.T("fieldwork.rule.saved"))
 }
 
 func (v *visit) ruleState() (ui.Setting, error) {
-	rule, err := v.field.Rule(v.Ctx, v.By)
+	rule, err := v.Fieldwork.Rule(v.Ctx, v.By)
 	return v.SwitchedSetting(rule.Allowed, "settings.allowed", "settings.forbidden"), err
 }
 
 func (v *visit) phonesPage() error {
 	cursor, limit := v.Paging()
-	page, err := v.field.Phones(v.Ctx, v.By, cursor, limit)
+	page, err := v.Fieldwork.Phones(v.Ctx, v.By, cursor, limit)
 	return v.Present(err, ui.PageProps{Title: v.T("fieldwork.phones")}, phonesBody(v, page))
 }
 
 func (v *visit) phonePage() error {
 	cursor, limit := v.Paging()
-	exposure, err := v.field.Exposure(v.Ctx, v.By, v.Part("phone"), cursor, limit)
+	exposure, err := v.Fieldwork.Exposure(v.Ctx, v.By, v.Part("phone"), cursor, limit)
 	return v.Present(err, ui.PageProps{Title: v.T("fieldwork.phone")}, phoneBody(v, exposure))
 }
 
 func (v *visit) reportLost() error {
-	err := v.field.ReportLost(v.Ctx, v.By, v.Part("phone"))
+	err := v.Fieldwork.ReportLost(v.Ctx, v.By, v.Part("phone"))
 	return v.Pressed(err, phonesPath+"/"+v.Part("phone"), "")
 }

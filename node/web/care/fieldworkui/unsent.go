@@ -28,7 +28,7 @@ func (v *visit) reportPhone() error {
 	if err != nil {
 		unsent = -1 // which the use case refuses, after its access check
 	}
-	return v.answerScript(v.field.Report(v.Ctx, v.By, fieldwork.PhoneReport{Device: f.Value("device"), Unsent: unsent}))
+	return v.answerScript(v.Fieldwork.Report(v.Ctx, v.By, fieldwork.PhoneReport{Device: f.Value("device"), Unsent: unsent}))
 }
 
 func (v *visit) showUpload(f *ui.Form) error {
@@ -43,7 +43,7 @@ func (v *visit) uploadEntries() error {
 	if v.Upload == nil {
 		return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "file", Words: "is missing"}), v.showUpload)
 	}
-	result, err := v.field.Upload(v.Ctx, v.By, v.Upload)
+	result, err := v.Fieldwork.Upload(v.Ctx, v.By, v.Upload)
 	if result.Refused > 0 {
 		words := v.T("fieldwork.upload.refused", "refused", result.Refused, "arrived", result.Filed+result.Waiting)
 		f.Faults = []domain.Fault{{Field: "file", Words: words}}

@@ -21,7 +21,7 @@ type Deps struct {
 
 // Pages returns the pages of the trips of room.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Outreach} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /penjangkauan", (*visit).tripsPage, "listTrips listTripsCSV", access.Outreach)
 	r.Page("GET /penjangkauan/baru", (*visit).tripPlanPage, "getTrip", access.Outreach)
 	r.Page("POST /penjangkauan/baru", (*visit).saveTripPlan, "planTrip replanTrip", access.Outreach)
@@ -39,7 +39,7 @@ func Pages(d Deps) web.Section {
 // visit is a request, and the one room that these pages reach.
 type visit struct {
 	*web.Visit
-	room *outreach.Service
+	Deps
 }
 
 func tripPath(id string) string { return "/penjangkauan/" + id }
@@ -51,9 +51,9 @@ func (v *visit) tripQuery() outreach.Query {
 
 func (v *visit) tripsPage() error {
 	if v.WantsTable() {
-		return v.TakeAway(v.room.TripsTable(v.Ctx, v.By, v.Query("lihat"), v.Lang))
+		return v.TakeAway(v.Outreach.TripsTable(v.Ctx, v.By, v.Query("lihat"), v.Lang))
 	}
-	list, err := v.room.Trips(v.Ctx, v.By, v.tripQuery())
+	list, err := v.Outreach.Trips(v.Ctx, v.By, v.tripQuery())
 	if err != nil {
 		return err
 	}
@@ -63,9 +63,9 @@ func (v *visit) tripsPage() error {
 // trip is the trip of this address, or a new one.
 func (v *visit) trip() (outreach.Trip, error) {
 	if id := v.Part("trip"); id != "" {
-		return v.room.Trip(v.Ctx, v.By, id)
+		return v.Outreach.Trip(v.Ctx, v.By, id)
 	}
-	_, err := v.room.Trips(v.Ctx, v.By, outreach.Query{Limit: 1}) // refuses whoever may plan none
+	_, err := v.Outreach.Trips(v.Ctx, v.By, outreach.Query{Limit: 1}) // refuses whoever may plan none
 	plan := outreach.TripPlan{Kind: outreach.Kinds[0], Day: v.Today(), Team: []domain.UserID{v.By.User}}
 	return outreach.Trip{Host: v.Balai, TripPlan: plan}, err
 }
@@ -102,20 +102,20 @@ func (v *visit) saveTripPlan() (err error) {
 	f := v.Form()
 	var t outreach.Trip
 	if id, plan := v.Part("trip"), ui.Read[outreach.TripPlan](f); id == "" {
-		t, err = v.room.Plan(v.Ctx, v.By, plan)
+		t, err = v.Outreach.Plan(v.Ctx, v.By, plan)
 	} else if t, err = v.trip(); err == nil {
 		if t.Host != v.Balai { // the form of an invited balai has only the team
 			t.Team = plan.Team
 			plan = t.TripPlan
 		}
-		t, err = v.room.Replan(v.Ctx, v.By, id, v.Version(), plan)
+		t, err = v.Outreach.Replan(v.Ctx, v.By, id, v.Version(), plan)
 	}
 	return v.Finish(f, err, v.showTripPlan, tripPath(t.ID), v.T("care.saved"))
 }
 
 func (v *visit) tripPage() error {
 	if v.WantsTable() {
-		return v.TakeAway(v.room.PeopleTable(v.Ctx, v.By, v.Part("trip"), v.Query("lihat"), v.Lang))
+		return v.TakeAway(v.Outreach.PeopleTable(v.Ctx, v.By, v.Part("trip"), v.Query("lihat"), v.Lang))
 	}
 	return v.showTrip(v.Form())
 }
@@ -124,7 +124,7 @@ func (v *visit) showTrip(f *ui.Form) error {
 	t, err := v.trip()
 	var people outreach.PeopleList
 	if err == nil && t.OpenTo(v.By) {
-		people, err = v.room.People(v.Ctx, v.By, t.ID, v.tripQuery())
+		people, err = v.Outreach.People(v.Ctx, v.By, t.ID, v.tripQuery())
 	}
 	if err != nil {
 		return err
@@ -134,7 +134,7 @@ func (v *visit) showTrip(f *ui.Form) error {
 
 func (v *visit) meetPerson() error {
 	f := v.Form()
-	met, err := v.room.Meet(v.Ctx, v.By, v.Part("trip"), ui.Read[outreach.Meeting](f))
+	met, err := v.Outreach.Meet(v.Ctx, v.By, v.Part("trip"), ui.Read[outreach.Meeting](f))
 	return v.Finish(f, err, v.showTrip, tripPath(v.Part("trip"))+"?catat=1", v.T("trip.written", "number", met.Number))
 }
 
@@ -151,14 +151,14 @@ func (v *visit) showTripReport(f *ui.Form) error {
 
 func (v *visit) closeTrip() error {
 	f := v.Form()
-	t, err := v.room.Close(v.Ctx, v.By, v.Part("trip"), ui.Read[outreach.TripReport](f))
+	t, err := v.Outreach.Close(v.Ctx, v.By, v.Part("trip"), ui.Read[outreach.TripReport](f))
 	return v.Finish(f, err, v.showTripReport, tripPath(t.ID), v.T("care.saved"))
 }
 
 func (v *visit) personMetPage() error { return v.showPersonMet(v.Form()) }
 
 func (v *visit) showPersonMet(f *ui.Form) error {
-	t, p, err := v.room.Person(v.Ctx, v.By, v.Part("trip"), v.Part("number"))
+	t, p, err := v.Outreach.Person(v.Ctx, v.By, v.Part("trip"), v.Part("number"))
 	if err != nil {
 		return err
 	}
@@ -176,12 +176,12 @@ func (v *visit) showPersonMet(f *ui.Form) error {
 func (v *visit) takePersonOn() error {
 	f, id, number := v.Form(), v.Part("trip"), v.Part("number")
 	if f.Values.Has("dibantu") {
-		if err := v.room.SetHelped(v.Ctx, v.By, id, number, f.Value("dibantu") == "1"); err != nil {
+		if err := v.Outreach.SetHelped(v.Ctx, v.By, id, number, f.Value("dibantu") == "1"); err != nil {
 			return err
 		}
 		return v.Done(tripPath(id), v.T("care.saved"))
 	}
-	opened, err := v.room.OpenCase(v.Ctx, v.By, id, number, ui.Read[outreach.TripIntake](f))
+	opened, err := v.Outreach.OpenCase(v.Ctx, v.By, id, number, ui.Read[outreach.TripIntake](f))
 	if err != nil {
 		return v.ShowFaults(f, err, v.showPersonMet)
 	}

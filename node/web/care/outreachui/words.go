@@ -22,7 +22,7 @@ func (v *visit) tripOptions(codes []string) (options []ui.Option) {
 
 func (v *visit) invitationOptions(t outreach.Trip) (options []ui.Option) {
 	seen := map[domain.BalaiCode]bool{}
-	for _, code := range append(v.room.OtherBalai(), t.Invited...) {
+	for _, code := range append(v.Outreach.OtherBalai(), t.Invited...) {
 		if !seen[code] {
 			seen[code], options = true, append(options, ui.Option{Value: string(code), Label: v.BalaiName(code)})
 		}

@@ -31,7 +31,7 @@ func (v *visit) attendeeOption(p caseload.Assisted) ui.Option {
 
 // showAttendance shows the recorded ticks. On a new list, one button ticks everybody who was at the balai.
 func (v *visit) showAttendance(f *ui.Form) error {
-	list, err := v.shifts.Attendance(v.Ctx, v.By, v.placeID(), v.paperDay())
+	list, err := v.Shifts.Attendance(v.Ctx, v.By, v.placeID(), v.paperDay())
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func (v *visit) recordAttendance() error {
 	}
 	isPresent := func(id domain.CaseID) bool { return slices.Contains(in.Present, id) }
 	in.Absent = slices.DeleteFunc(ui.Chosen[domain.CaseID](f, fieldShown), isPresent)
-	err := v.shifts.RecordAttendance(v.Ctx, v.By, v.placeID(), in)
+	err := v.Shifts.RecordAttendance(v.Ctx, v.By, v.placeID(), in)
 	back := paths.Attendance(v.placeID()) + "?" + queryDay + "=" + string(in.Day)
 	return v.Finish(f, err, v.showAttendance, back, v.T("house.attendance.saved", "n", len(in.Present)))
 }
@@ -78,9 +78,9 @@ func (v *visit) groupSessionPage() error { return v.showGroupSession(v.FilterFor
 // sessionPeople are the residents of a house, or without one all whom the visitor helps or leads.
 func (v *visit) sessionPeople(house string) ([]caseload.Assisted, error) {
 	if house == "" {
-		return v.cases.Assistance().People(v.Ctx, v.By)
+		return v.Cases.Assistance().People(v.Ctx, v.By)
 	}
-	h, err := v.shifts.House(v.Ctx, v.By, care.ID(house), shift.Query{})
+	h, err := v.Shifts.House(v.Ctx, v.By, care.ID(house), shift.Query{})
 	return sliceutil.Map(h.Residents, func(r shift.Resident) caseload.Assisted { return r.Person }), err
 }
 
@@ -112,6 +112,6 @@ func (v *visit) recordGroupSession() error {
 		Day: domain.Day(f.Value("day")), Activity: f.Trim("activity"), Component: f.Value("component"),
 		Present: ui.Chosen[domain.CaseID](f, fieldPresent),
 	}
-	err := v.shifts.RecordGroupSession(v.Ctx, v.By, in)
+	err := v.Shifts.RecordGroupSession(v.Ctx, v.By, in)
 	return v.Finish(f, err, v.showGroupSession, "/", v.T("house.attendance.saved", "n", len(in.Present)))
 }

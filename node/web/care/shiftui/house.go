@@ -50,7 +50,7 @@ func (v *visit) housePath(part string, pairs ...string) string {
 func (v *visit) readHouse(q shift.Query) (shift.HouseShift, error) {
 	q.Day = cmp.Or(q.Day, v.paperDay())
 	q.Days, _ = strconv.Atoi(v.Query("sejak")) // anything else is the usual day
-	return v.shifts.House(v.Ctx, v.By, v.placeID(), q)
+	return v.Shifts.House(v.Ctx, v.By, v.placeID(), q)
 }
 
 func (v *visit) showHouse(status int, h shift.HouseShift, part string, f *ui.Form, body templ.Component) error {
@@ -190,7 +190,7 @@ func atRows(err error, list string, fields []string) error {
 }
 
 func (v *visit) portrait() error {
-	picture, err := v.shifts.Portrait(v.Ctx, v.By, v.CaseID())
+	picture, err := v.Shifts.Portrait(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -202,5 +202,5 @@ func (v *visit) setPortrait() error {
 	if in.Document == "" {
 		told = v.T("house.portrait.dropped")
 	}
-	return v.Pressed(v.shifts.SetPortrait(v.Ctx, v.By, v.CaseID(), in), v.CasePath("berkas"), told)
+	return v.Pressed(v.Shifts.SetPortrait(v.Ctx, v.By, v.CaseID(), in), v.CasePath("berkas"), told)
 }

@@ -57,6 +57,6 @@ func (v *visit) addNotes() error {
 	for _, n := range in.Notes {
 		fields = append(fields, noteField(n.Case))
 	}
-	err := v.shifts.AddNotes(v.Ctx, v.By, v.placeID(), in)
+	err := v.Shifts.AddNotes(v.Ctx, v.By, v.placeID(), in)
 	return v.Finish(f, atRows(err, "notes", fields), v.showNotes, v.housePath(partNotes), v.T("house.notes.saved", "n", len(in.Notes)))
 }

@@ -12,9 +12,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	shifts   *shift.Service
-	cases    *caseload.Cases
-	accounts *access.Accounts
+	Deps
 
 	names   map[domain.UserID]string // see colleagues
 	stamper web.Stamper              // only the round has one
@@ -29,9 +27,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, shifts: d.Shifts, cases: d.Cases, accounts: d.Accounts}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /wisma/{row}", web.Unfilled((*visit).showRollCall), "getShift", access.Assist)
 	r.Page("POST /wisma/{row}", (*visit).takeRollCall, "takeRollCall", access.Assist)
 	r.Page("GET /wisma/{row}/obat", (*visit).roundPage, "getShift", access.Assist)

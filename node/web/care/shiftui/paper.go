@@ -153,7 +153,7 @@ func (v *visit) asNeededWords(line medchart.LineStatus) string {
 }
 
 func (v *visit) chartsPage() error {
-	charts, err := v.shifts.Charts(v.Ctx, v.By, v.placeID(), v.Query("bulan"), domain.CaseID(v.Query("pm")))
+	charts, err := v.Shifts.Charts(v.Ctx, v.By, v.placeID(), v.Query("bulan"), domain.CaseID(v.Query("pm")))
 	if err != nil {
 		return err
 	}

@@ -89,6 +89,6 @@ func (v *visit) takeRollCall() error {
 			told = v.T("house.rollcall.missing")
 		}
 	}
-	err := v.shifts.TakeRollCall(v.Ctx, v.By, v.placeID(), in)
+	err := v.Shifts.TakeRollCall(v.Ctx, v.By, v.placeID(), in)
 	return v.Finish(f, atRows(err, "changes", fields), v.showRollCall, v.housePath(partRollCall), told)
 }

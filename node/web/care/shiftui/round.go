@@ -380,7 +380,7 @@ func (v *visit) recordRound() error {
 	if err != nil {
 		return v.ShowFaults(f, err, v.showDoses)
 	}
-	err = medicines.Over(v.cases).RecordRound(v.Ctx, v.By, v.CaseID(), in)
+	err = medicines.Over(v.Cases).RecordRound(v.Ctx, v.By, v.CaseID(), in)
 	if both, stale := domain.BothVersions(err); stale {
 		slot, _ := both.Current.(care.Slot)
 		first, _ := slot.Settled()
@@ -402,7 +402,7 @@ func (v *visit) takeBackRound() error {
 	f := v.Form()
 	in := medicines.WrongRound{Day: domain.Day(f.Value("day")), Time: f.Value("time")}
 	in.Written, _ = time.Parse(time.RFC3339Nano, f.Value("written")) // anything else takes nothing back
-	return v.Pressed(medicines.Over(v.cases).TakeBackRound(v.Ctx, v.By, v.CaseID(), in), v.backToRow(doseparts.Undone), "")
+	return v.Pressed(medicines.Over(v.Cases).TakeBackRound(v.Ctx, v.By, v.CaseID(), in), v.backToRow(doseparts.Undone), "")
 }
 
 // arrivalActs answer whether somebody is still here, whose arrival another balai has recorded.
@@ -430,6 +430,6 @@ func (v *visit) backPath(r shift.Resident) string {
 }
 
 func (v *visit) disputeArrival() error {
-	err := v.shifts.DisputeArrival(v.Ctx, v.By, v.placeID(), shift.StillHere{Case: v.CaseID()})
+	err := v.Shifts.DisputeArrival(v.Ctx, v.By, v.placeID(), shift.StillHere{Case: v.CaseID()})
 	return v.Pressed(err, v.backToRow(doseparts.Disputed), "")
 }

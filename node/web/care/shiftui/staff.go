@@ -15,7 +15,7 @@ import (
 )
 
 func (v *visit) showStaff(f *ui.Form) error {
-	place, err := v.accounts.StaffAt(v.Ctx, v.By, v.placeID())
+	place, err := v.Accounts.StaffAt(v.Ctx, v.By, v.placeID())
 	slices.SortFunc(place.Staff, func(a, b access.StaffAssignment) int {
 		return cmp.Or(cmp.Compare(b.As, a.As), cmp.Compare(v.colleague(a.User), v.colleague(b.User)))
 	})
@@ -52,13 +52,13 @@ func (v *visit) dosesAct(place access.WorkplaceStaff, s access.StaffAssignment) 
 }
 
 func (v *visit) allowDoses() error {
-	place, err := v.accounts.StaffAt(v.Ctx, v.By, v.placeID())
+	place, err := v.Accounts.StaffAt(v.Ctx, v.By, v.placeID())
 	if err != nil {
 		return err
 	}
 	s, _ := domain.First(place.Staff, func(s access.StaffAssignment) bool { return string(s.User) == v.Form().Value("user") })
 	carer := access.Assignee{User: s.User, As: s.As, GivesDoses: v.Form().Value("gives") != ""}
-	_, err = v.accounts.AssignStaff(v.Ctx, v.By, v.placeID(), access.NewAssignments{Staff: []access.Assignee{carer}, Until: s.Until})
+	_, err = v.Accounts.AssignStaff(v.Ctx, v.By, v.placeID(), access.NewAssignments{Staff: []access.Assignee{carer}, Until: s.Until})
 	return v.Pressed(err, paths.Staff(v.placeID()), v.T("house.staff.saved"))
 }
 
@@ -93,11 +93,11 @@ func (v *visit) assignStaff() error {
 	if lastDay != "" {
 		in.Until = lastDay.Plus(1).In(v.Zone)
 	}
-	_, err := v.accounts.AssignStaff(v.Ctx, v.By, v.placeID(), in)
+	_, err := v.Accounts.AssignStaff(v.Ctx, v.By, v.placeID(), in)
 	return v.Finish(f, err, v.showStaff, paths.Staff(v.placeID()), v.T("house.staff.saved"))
 }
 
 func (v *visit) endAssignment() error {
-	err := v.accounts.EndAssignment(v.Ctx, v.By, v.placeID(), domain.UserID(v.Form().Value("user")))
+	err := v.Accounts.EndAssignment(v.Ctx, v.By, v.placeID(), domain.UserID(v.Form().Value("user")))
 	return v.Pressed(err, paths.Staff(v.placeID()), v.T("house.staff.ended"))
 }

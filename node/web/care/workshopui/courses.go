@@ -32,9 +32,9 @@ func (v *visit) courseID() care.ID { return care.ID(v.Part("row")) }
 func (v *visit) coursesPage() error {
 	q := v.workshopQuery()
 	if v.WantsTable() {
-		return v.TakeAway(v.workshop.CourseTable(v.Ctx, v.By, q.Show, v.Lang))
+		return v.TakeAway(v.Workshop.CourseTable(v.Ctx, v.By, q.Show, v.Lang))
 	}
-	list, err := v.workshop.Courses(v.Ctx, v.By, q)
+	list, err := v.Workshop.Courses(v.Ctx, v.By, q)
 	if err != nil {
 		return err
 	}
@@ -67,13 +67,13 @@ func (v *visit) courseLine(c workshop.CourseView) ui.LineProps {
 
 func (v *visit) coursePage() error {
 	if v.WantsTable() {
-		return v.TakeAway(v.workshop.ClassTable(v.Ctx, v.By, v.courseID(), v.Lang))
+		return v.TakeAway(v.Workshop.ClassTable(v.Ctx, v.By, v.courseID(), v.Lang))
 	}
 	return v.showCourse(v.FilterForm("kasus"))
 }
 
 func (v *visit) showCourse(f *ui.Form) error {
-	c, err := v.workshop.Course(v.Ctx, v.By, v.courseID())
+	c, err := v.Workshop.Course(v.Ctx, v.By, v.courseID())
 	if err != nil {
 		return err
 	}
@@ -111,7 +111,7 @@ func (v *visit) setParticipant() (err error) {
 		id, err = v.caseInField(f)
 	}
 	if err == nil {
-		_, err = v.workshop.SetParticipant(v.Ctx, v.By, id, v.courseID(), ui.Read[workshop.Participation](f))
+		_, err = v.Workshop.SetParticipant(v.Ctx, v.By, id, v.courseID(), ui.Read[workshop.Participation](f))
 	}
 	return v.Finish(f, err, v.showCourse, v.Request.URL.Path, v.T("care.saved"))
 }
@@ -119,7 +119,7 @@ func (v *visit) setParticipant() (err error) {
 func (v *visit) courseFormPage() error {
 	f := v.Form()
 	if v.courseID() != "" {
-		c, err := v.workshop.Course(v.Ctx, v.By, v.courseID())
+		c, err := v.Workshop.Course(v.Ctx, v.By, v.courseID())
 		if err != nil {
 			return err
 		}
@@ -144,14 +144,14 @@ func (v *visit) saveCourse() (err error) {
 	in.Places, _ = strconv.Atoi(f.Trim("places")) // the use case refuses 0
 	var c workshop.CourseView
 	if v.courseID() == "" {
-		c, err = v.workshop.AddCourse(v.Ctx, v.By, in)
+		c, err = v.Workshop.AddCourse(v.Ctx, v.By, in)
 	} else {
-		c, err = v.workshop.ChangeCourse(v.Ctx, v.By, v.courseID(), v.Version(), in)
+		c, err = v.Workshop.ChangeCourse(v.Ctx, v.By, v.courseID(), v.Version(), in)
 	}
 	return v.Finish(f, err, v.showCourseForm, "/kursus/"+string(c.ID), v.T("care.saved"))
 }
 
 func (v *visit) coursesState() (ui.Setting, error) {
-	has, err := v.cases.Facilities()
+	has, err := v.Cases.Facilities()
 	return v.SwitchedSetting(has.Courses, "settings.kept", "settings.none"), err
 }

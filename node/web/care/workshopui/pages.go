@@ -11,10 +11,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases     *caseload.Cases
-	care      *caseload.Care
-	directory *directory.Directory
-	workshop  *workshop.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -29,9 +26,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, care: d.Care, directory: d.Directory, workshop: d.Workshop}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	courseRoutes(r)
 	workshopRoutes(r)
 	return r.Section()

@@ -48,13 +48,13 @@ type workshopView struct {
 func (v *visit) workshopPage() error {
 	q := v.workshopQuery()
 	if v.WantsTable() {
-		return v.TakeAway(v.workshop.Table(v.Ctx, v.By, q.Show, v.Lang))
+		return v.TakeAway(v.Workshop.Table(v.Ctx, v.By, q.Show, v.Lang))
 	}
-	list, err := v.workshop.List(v.Ctx, v.By, q)
+	list, err := v.Workshop.List(v.Ctx, v.By, q)
 	if err != nil {
 		return err
 	}
-	promises, err := v.workshop.Promises(v.Ctx, v.By)
+	promises, err := v.Workshop.Promises(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (v *visit) workshopPage() error {
 
 // workshops returns the lists of this balai, and the other balai that take orders.
 func (v *visit) workshops() (own []directory.WorkshopQueue, others []directory.Profile, err error) {
-	all, err := v.directory.All(v.Ctx, v.By)
+	all, err := v.Directory.All(v.Ctx, v.By)
 	for _, c := range all {
 		if queues := c.Profile.Registers.Workshop; c.Profile.Code == v.Balai {
 			own = queues
@@ -166,7 +166,7 @@ func (v *visit) queuesWords(queues []directory.WorkshopQueue) string {
 }
 
 func (v *visit) promisesPage() error {
-	p, err := v.workshop.Promises(v.Ctx, v.By)
+	p, err := v.Workshop.Promises(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -193,7 +193,7 @@ func (v *visit) savePromises() error {
 			p.Items = append(p.Items, workshop.Promise{Device: device, Days: days})
 		}
 	}
-	if _, err := v.workshop.SetPromises(v.Ctx, v.By, v.Version(), p); err != nil {
+	if _, err := v.Workshop.SetPromises(v.Ctx, v.By, v.Version(), p); err != nil {
 		return v.ShowFaults(f, err, parts.WithFaultsAt(fields, v.showPromises))
 	}
 	if !v.May(access.RunWorkshop) {
@@ -204,14 +204,14 @@ func (v *visit) savePromises() error {
 
 // doubtsFitting asks nothing about an appointment that stays as it was.
 func (v *visit) doubtsFitting(f *ui.Form, id care.ID, day domain.Day, clock string) error {
-	d, err := v.workshop.Device(v.Ctx, v.By, id)
+	d, err := v.Workshop.Device(v.Ctx, v.By, id)
 	if err != nil || d.Appointment == day && d.Hour == parts.TypedTimeOfDay(clock) {
 		return err
 	}
-	return careparts.DoubtsDay(v.Visit, v.care, f, "appointment", day, clock)
+	return careparts.DoubtsDay(v.Visit, v.Care, f, "appointment", day, clock)
 }
 
 func (v *visit) workshopState() (ui.Setting, error) {
-	p, err := v.workshop.Promises(v.Ctx, v.By)
+	p, err := v.Workshop.Promises(v.Ctx, v.By)
 	return v.CountedSetting("settings.devices", len(p.Items), ""), err
 }

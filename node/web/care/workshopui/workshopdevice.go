@@ -25,7 +25,7 @@ func (v *visit) caseInField(f *ui.Form) (domain.CaseID, error) {
 	if text == "" {
 		return "", domain.Faulty(domain.Fault{Field: "kasus", Words: "is missing"})
 	}
-	found, err := v.cases.List(v.Ctx, v.By, domain.Query{Text: text})
+	found, err := v.Cases.List(v.Ctx, v.By, domain.Query{Text: text})
 	for _, card := range found.Items {
 		if strings.EqualFold(card.Number, text) {
 			return card.ID, nil
@@ -42,7 +42,7 @@ func (v *visit) ownPeopleOptions() (options []ui.Option, err error) {
 	if !v.choosesFromTeam() {
 		return nil, nil
 	}
-	people, err := v.cases.Assistance().People(v.Ctx, v.By)
+	people, err := v.Cases.Assistance().People(v.Ctx, v.By)
 	for _, p := range people {
 		options = append(options, ui.Option{Value: string(p.Case), Label: i18n.Dotted(p.Name, p.Number)})
 	}
@@ -89,13 +89,13 @@ func (v *visit) askDevice() error {
 	id, err := v.caseInField(f)
 	var d workshop.Device
 	if err == nil {
-		d, err = v.workshop.Ask(v.Ctx, v.By, id, in)
+		d, err = v.Workshop.Ask(v.Ctx, v.By, id, in)
 	}
 	return v.Finish(f, err, v.showAskDevice, devicePath(d), v.T("care.saved"))
 }
 
 func (v *visit) showDevice(f *ui.Form) error {
-	d, err := v.workshop.Device(v.Ctx, v.By, care.ID(v.Part("row")))
+	d, err := v.Workshop.Device(v.Ctx, v.By, care.ID(v.Part("row")))
 	if err != nil {
 		return err
 	}
@@ -140,9 +140,9 @@ func (v *visit) changeDevice() (err error) {
 	var d workshop.Device
 	if f.Value("cara") == "pesan" {
 		order := workshop.OrderRequest{To: domain.BalaiCode(f.Value("to")), Measures: in.Measures}
-		d, err = v.workshop.Order(v.Ctx, v.By, id, v.Version(), order)
+		d, err = v.Workshop.Order(v.Ctx, v.By, id, v.Version(), order)
 	} else {
-		d, err = v.workshop.Change(v.Ctx, v.By, id, v.Version(), in)
+		d, err = v.Workshop.Change(v.Ctx, v.By, id, v.Version(), in)
 	}
 	switch {
 	case err != nil:
@@ -185,7 +185,7 @@ func (v *visit) deviceFacts(d workshop.Device) []ui.Fact {
 	f.Add(v.T("workshop.note"), d.Note)
 	f.Add(v.T("workshop.lead"), v.NameOf(d.Lead))
 	if other := cmp.Or(d.For, d.Order.Balai); other != "" {
-		f.Add(v.T("workshop.phone", "balai", v.BalaiTown(other)), v.directory.Phone(other))
+		f.Add(v.T("workshop.phone", "balai", v.BalaiTown(other)), v.Directory.Phone(other))
 	}
 	return f
 }

@@ -13,13 +13,13 @@ import (
 func (v *visit) showLibrary(form *ui.Form) error { return v.showLibraryWith(form, nil) }
 
 func (v *visit) showLibraryWith(form *ui.Form, preview *forms.Preview) error {
-	list, err := v.forms.Library(v.Ctx, v.By)
+	list, err := v.Forms.Library(v.Ctx, v.By)
 	return v.Present(err, ui.PageProps{Title: v.T("form.library"), Form: form}, libraryBody(v, form, list, preview))
 }
 
 // previewForm shows what a version would change. Nothing is kept by it.
 func (v *visit) previewForm(form *ui.Form, def forms.Form) error {
-	p, err := v.forms.Preview(v.Ctx, v.By, def)
+	p, err := v.Forms.Preview(v.Ctx, v.By, def)
 	if err != nil {
 		return v.ShowFaults(form, err, v.showLibrary)
 	}
@@ -34,14 +34,14 @@ func (v *visit) putForm() error {
 		return v.previewForm(form, def)
 	}
 	if err == nil {
-		def, err = v.forms.PutForm(v.Ctx, v.By, def)
+		def, err = v.Forms.PutForm(v.Ctx, v.By, def)
 	}
 	return v.Finish(form, err, v.showLibrary, "/formulir", v.T("form.put", "form", string(def.Ref())))
 }
 
 // downloadForm sends the JSON of a form, to be changed and put back.
 func (v *visit) downloadForm() error {
-	list, err := v.forms.Library(v.Ctx, v.By)
+	list, err := v.Forms.Library(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (v *visit) downloadForm() error {
 }
 
 func (v *visit) formsState() (ui.Setting, error) {
-	all, err := v.forms.Library(v.Ctx, v.By)
+	all, err := v.Forms.Library(v.Ctx, v.By)
 	own := sliceutil.Count(all, forms.Form.IsOwn)
 	return ui.Setting{State: v.T("settings.forms", "national", len(all)-own, "own", own)}, err
 }

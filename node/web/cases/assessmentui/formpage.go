@@ -31,7 +31,7 @@ func formRoutes(r router) {
 
 // formOf leads to the newest sheet of a form. If there is none, it shows the first questions.
 func (v *visit) formOf(code string) error {
-	view, err := formparts.SheetView(v.Visit, v.forms, code)
+	view, err := formparts.SheetView(v.Visit, v.Forms, code)
 	switch {
 	case err != nil:
 		return err
@@ -54,9 +54,9 @@ func (v *visit) beginByAddress() error {
 	if domain.IsID(v.Part("sheet")) {
 		return nil
 	}
-	view, err := formparts.SheetView(v.Visit, v.forms, v.Part("sheet"))
+	view, err := formparts.SheetView(v.Visit, v.Forms, v.Part("sheet"))
 	if err == nil && !isBegun(view) {
-		view.Sheet, err = v.forms.Begin(v.Ctx, v.By, v.CaseID(), v.Part("sheet"))
+		view.Sheet, err = v.Forms.Begin(v.Ctx, v.By, v.CaseID(), v.Part("sheet"))
 	}
 	v.Request.SetPathValue("sheet", string(view.Sheet.ID))
 	return err
@@ -69,7 +69,7 @@ func (v *visit) sheetPage() error {
 	if !domain.IsID(v.Part("sheet")) { // "F2": the form of that code
 		return v.formOf(v.Part("sheet"))
 	}
-	view, err := v.forms.Sheet(v.Ctx, v.By, v.CaseID(), v.sheetID())
+	view, err := v.Forms.Sheet(v.Ctx, v.By, v.CaseID(), v.sheetID())
 	if err != nil {
 		return err
 	}
@@ -88,9 +88,9 @@ func (v *visit) signSheet() error {
 }
 
 func (v *visit) signAs(form *ui.Form, g forms.Signature) error {
-	s, err := v.forms.Sign(v.Ctx, v.By, v.CaseID(), v.sheetID(), g)
+	s, err := v.Forms.Sign(v.Ctx, v.By, v.CaseID(), v.sheetID(), g)
 	if errors.Is(err, domain.Invalid) {
-		view, failed := v.forms.Sheet(v.Ctx, v.By, v.CaseID(), v.sheetID())
+		view, failed := v.Forms.Sheet(v.Ctx, v.By, v.CaseID(), v.sheetID())
 		if failed != nil {
 			return failed
 		}
@@ -147,7 +147,7 @@ func (v *visit) fieldName(form forms.Form, field string) string {
 
 // sectionOf finds the section that the address names.
 func (v *visit) sectionOf() (forms.SheetView, int, error) {
-	view, err := formparts.SheetView(v.Visit, v.forms, v.Part("sheet"))
+	view, err := formparts.SheetView(v.Visit, v.Forms, v.Part("sheet"))
 	if err != nil {
 		return view, 0, err
 	}
@@ -196,7 +196,7 @@ func (v *visit) saveSection() error {
 	if err != nil {
 		return err
 	}
-	if err := caseparts.SaveSex(v.Visit, v.cases, form); err != nil {
+	if err := caseparts.SaveSex(v.Visit, v.Cases, form); err != nil {
 		return err
 	}
 	view.Sheet.ID = v.sheetID()
@@ -209,7 +209,7 @@ func (v *visit) afterSection(view forms.SheetView, i, last int, form *ui.Form) e
 	switch {
 	case form.Value("lanjut") == "":
 	case form.Value("lanjut") == formparts.AndSign:
-		if err := v.cases.Drafts().Drop(v.Ctx, v.By, form.Draft, form.Case); err != nil {
+		if err := v.Cases.Drafts().Drop(v.Ctx, v.By, form.Draft, form.Case); err != nil {
 			return err
 		}
 		return v.signAs(ui.NewForm(nil), forms.Signature{Profession: forms.SocialWorker})

@@ -94,7 +94,7 @@ func (v *visit) askForm(s formparts.FoldedSheet) *ui.Form {
 func (v *visit) askForSection() error {
 	f, back := v.Form(), v.CasePath("formulir", string(v.sheetID()))
 	if id := f.Value("tarik"); id != "" {
-		err := v.forms.WithdrawRequest(v.Ctx, v.By, v.CaseID(), forms.RequestID(id))
+		err := v.Forms.WithdrawRequest(v.Ctx, v.By, v.CaseID(), forms.RequestID(id))
 		return v.Pressed(err, back, v.T("ask.withdrawn"))
 	}
 	if err := v.beginByAddress(); err != nil {
@@ -102,12 +102,12 @@ func (v *visit) askForSection() error {
 	}
 	in := ui.Read[caseforms.NewSectionRequest](f, "section", "to")
 	in.Question, in.Due = parts.LongText(f, "question"), domain.Day(f.Date("due"))
-	r, err := v.forms.AskForSection(v.Ctx, v.By, v.CaseID(), v.sheetID(), in)
+	r, err := v.Forms.AskForSection(v.Ctx, v.By, v.CaseID(), v.sheetID(), in)
 	if err == nil {
 		return v.Done(v.CasePath("formulir", string(r.Sheet)), v.T("ask.sent", "name", v.NameOf(r.To)))
 	}
 	return v.ShowFaults(f, err, func(f *ui.Form) error {
-		view, err := v.forms.Sheet(v.Ctx, v.By, v.CaseID(), v.sheetID())
+		view, err := v.Forms.Sheet(v.Ctx, v.By, v.CaseID(), v.sheetID())
 		if err != nil {
 			return err
 		}
@@ -141,7 +141,7 @@ func (v *visit) askedForm(a caseforms.AskedSection) *ui.Form {
 }
 
 func (v *visit) askedSectionPage() error {
-	a, err := v.forms.AskedSection(v.Ctx, v.By, v.CaseID(), v.requestID())
+	a, err := v.Forms.AskedSection(v.Ctx, v.By, v.CaseID(), v.requestID())
 	if err != nil {
 		return err
 	}
@@ -167,7 +167,7 @@ func (v *visit) showAsked(status int, a caseforms.AskedSection, answers, refusal
 	if refusal == nil {
 		refusal = web.FormTo(answers.Action + "/kembalikan")
 	}
-	b, err := careparts.ReadBrief(v.Visit, v.cases)
+	b, err := careparts.ReadBrief(v.Visit, v.Cases)
 	if err != nil {
 		return err
 	}
@@ -178,7 +178,7 @@ func (v *visit) showAsked(status int, a caseforms.AskedSection, answers, refusal
 
 // saveAskedSection saves first, so that a signature that is refused loses nothing.
 func (v *visit) saveAskedSection() error {
-	a, err := v.forms.AskedSection(v.Ctx, v.By, v.CaseID(), v.requestID())
+	a, err := v.Forms.AskedSection(v.Ctx, v.By, v.CaseID(), v.requestID())
 	if err != nil {
 		return err
 	}
@@ -186,7 +186,7 @@ func (v *visit) saveAskedSection() error {
 	if reshaped, err := formparts.Reshape(v.Visit, f); reshaped {
 		return err
 	}
-	saved, err := v.forms.SaveAsked(v.Ctx, v.By, v.CaseID(), v.requestID(), v.Version(), formparts.AnswersOf(f, "", section))
+	saved, err := v.Forms.SaveAsked(v.Ctx, v.By, v.CaseID(), v.requestID(), v.Version(), formparts.AnswersOf(f, "", section))
 	if both, stale := domain.BothVersions(err); stale {
 		current, _ := both.Current.(forms.Answer)
 		yours, _ := both.Yours.(forms.Answer)
@@ -196,7 +196,7 @@ func (v *visit) saveAskedSection() error {
 	signs := f.Value("tanda") != ""
 	if err == nil && signs {
 		f.Values.Set("_versi", strconv.FormatUint(saved.Version, 10))
-		_, err = v.forms.SignAsked(v.Ctx, v.By, v.CaseID(), v.requestID(), saved.Version)
+		_, err = v.Forms.SignAsked(v.Ctx, v.By, v.CaseID(), v.requestID(), saved.Version)
 	}
 	switch {
 	case v.MarkFaults(f, err):
@@ -210,12 +210,12 @@ func (v *visit) saveAskedSection() error {
 }
 
 func (v *visit) declineAskedSection() error {
-	a, err := v.forms.AskedSection(v.Ctx, v.By, v.CaseID(), v.requestID())
+	a, err := v.Forms.AskedSection(v.Ctx, v.By, v.CaseID(), v.requestID())
 	if err != nil {
 		return err
 	}
 	f := v.Form()
-	err = v.forms.DeclineAsked(v.Ctx, v.By, v.CaseID(), v.requestID(), f.Trim("why"))
+	err = v.Forms.DeclineAsked(v.Ctx, v.By, v.CaseID(), v.requestID(), f.Trim("why"))
 	if err == nil {
 		return v.FormDone(v.askedForm(a), "/", v.T("ask.back.done"))
 	}
@@ -227,7 +227,7 @@ func (v *visit) declineAskedSection() error {
 // assessmentPage leads to the newest assessment, and with ?minta to where a colleague is asked on it.
 func (v *visit) assessmentPage() error {
 	if v.Query("minta") != "" {
-		view, err := formparts.SheetView(v.Visit, v.forms, forms.Assessment)
+		view, err := formparts.SheetView(v.Visit, v.Forms, forms.Assessment)
 		if err != nil {
 			return err
 		}

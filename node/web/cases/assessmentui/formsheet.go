@@ -17,7 +17,7 @@ import (
 )
 
 func (v *visit) showSheet(status int, s formparts.FoldedSheet) (err error) {
-	if s.File, err = caseparts.FileWithSituation(v.Visit, v.cases); err != nil {
+	if s.File, err = caseparts.FileWithSituation(v.Visit, v.Cases); err != nil {
 		return err
 	}
 	if status == http.StatusOK && s.Current != formparts.NoSection && s.Writable() {

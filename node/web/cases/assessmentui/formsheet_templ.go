@@ -199,7 +199,7 @@ func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if s.Open && s.Form.Stage == s.File.Case.Stage {
-			stage := nextstep.StageTodo(v.Visit, v.care, v.people, s.File)
+			stage := nextstep.StageTodo(v.Visit, v.Care, v.Accounts, s.File)
 			templ_7745c5c3_Err = ui.Tag(stage.TagKind, stage.Tag).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -473,7 +473,7 @@ func afterSheet(v *visit, s formparts.FoldedSheet) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				for _, need := range nextstep.StageTodo(v.Visit, v.care, v.people, s.File).Needs {
+				for _, need := range nextstep.StageTodo(v.Visit, v.Care, v.Accounts, s.File).Needs {
 					if !s.File.Reached[need.Of] && (need.Of == domain.TeamHeard || need.Of == domain.Conferred) {
 						templ_7745c5c3_Err = ui.Stop(ui.Later, v.T("front.do."+string(need.Of)), "").Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {

@@ -18,7 +18,7 @@ func (v *visit) saveOne(s *formparts.FoldedSheet, i int, prefix string) error {
 	if i != s.Current && version == 0 && len(section.Clean(values)) == 0 {
 		return nil
 	}
-	saved, err := v.forms.Save(v.Ctx, v.By, v.CaseID(), v.sheetID(), section.Key, version, values)
+	saved, err := v.Forms.Save(v.Ctx, v.By, v.CaseID(), v.sheetID(), section.Key, version, values)
 	both, stale := domain.BothVersions(err)
 	switch {
 	case stale:

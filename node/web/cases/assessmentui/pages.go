@@ -10,10 +10,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases  *caseload.Cases
-	forms  *caseload.Forms
-	care   *caseload.Care
-	people *access.Accounts
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -28,9 +25,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, forms: d.Forms, care: d.Care, people: d.Accounts}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	formRoutes(r)
 	sectionRequestRoutes(r)
 	return r.Section()

@@ -16,7 +16,7 @@ func (v *visit) saveAgreement() error {
 	c.Scope, c.Purpose, c.Text = domain.ForProcessing, agreedPurpose, consentparts.Text
 	var err error
 	if c.At, err = v.Moment(form, "at"); err == nil {
-		c, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
+		c, err = v.Cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
 	}
 	if v.MarkFaults(form, err) {
 		return v.Show(ui.PageProps{Title: v.T("front.do.agreement"), Form: form}, nextstep.AgreementForm(v.Visit, form))

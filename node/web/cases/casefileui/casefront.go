@@ -28,7 +28,7 @@ func (v *visit) casePage() error {
 		return err
 	}
 	if f.Initials != "" {
-		late, err := v.cases.Notes(v.Ctx, v.By, v.CaseID(), v.Query("dari"), web.PerPage)
+		late, err := v.Cases.Notes(v.Ctx, v.By, v.CaseID(), v.Query("dari"), web.PerPage)
 		if err != nil {
 			return err
 		}
@@ -40,7 +40,7 @@ func (v *visit) casePage() error {
 	if f, err = v.CaseFileWithWaits(); err != nil {
 		return err
 	}
-	if f.Situation, err = v.cases.Situation(v.Ctx, v.By, v.CaseID(), v.Lang); err != nil {
+	if f.Situation, err = v.Cases.Situation(v.Ctx, v.By, v.CaseID(), v.Lang); err != nil {
 		return err
 	}
 	if f.ShortPath, err = v.ShortPathOf(f); err != nil {

@@ -46,11 +46,11 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 		switch {
 		case strings.HasPrefix(e.Kind, tasklist.IsDue), e.Kind == tasklist.Resting, e.Kind == tasklist.HalfTyped:
 		case slices.Contains(questionsToPerson, e.Kind):
-			ofOthers = append(ofOthers, nextstep.ErrandTodo(v.Visit, v.forms, v.directory, f, e))
+			ofOthers = append(ofOthers, nextstep.ErrandTodo(v.Visit, v.Forms, v.Directory, f, e))
 		case e.Urgency != "" || nextstep.IsWaitedFor(v.Visit, e) || e.Kind == tasklist.ToApprove && f.Next == domain.PlanApproved:
-			pressing = append(pressing, nextstep.ErrandTodo(v.Visit, v.forms, v.directory, f, e))
+			pressing = append(pressing, nextstep.ErrandTodo(v.Visit, v.Forms, v.Directory, f, e))
 		default:
-			ofOthers = append(ofOthers, nextstep.ErrandTodo(v.Visit, v.forms, v.directory, f, e))
+			ofOthers = append(ofOthers, nextstep.ErrandTodo(v.Visit, v.Forms, v.Directory, f, e))
 		}
 	}
 	notes := f.MomentsOf("note")
@@ -77,7 +77,7 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 		return next, slices.Concat(messages, pressing, later)
 	}
 	if _, sent := taskparts.PlanErrand(f); f.Case.Died == "" && (!sent || f.Next != domain.PlanApproved) {
-		pressing = append(pressing, nextstep.StageTodo(v.Visit, v.care, v.people, f))
+		pressing = append(pressing, nextstep.StageTodo(v.Visit, v.Care, v.Accounts, f))
 	}
 	all := append(pressing, later...)
 	return all[0], append(messages, all[1:]...)
@@ -85,7 +85,7 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 
 // toStageWork leads from the task to finish a stage to the form that the stage still needs.
 func (v *visit) toStageWork(f web.CaseFile) error {
-	todo := nextstep.StageTodo(v.Visit, v.care, v.people, f)
+	todo := nextstep.StageTodo(v.Visit, v.Care, v.Accounts, f)
 	if todo.Href == "" || !todo.Press.IsZero() { // the case says why, or has the button
 		return v.Redirect(v.CasePath())
 	}

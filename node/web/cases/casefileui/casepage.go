@@ -125,7 +125,7 @@ func (v *visit) editCase() error {
 	if text := form.Trim("alert"); form.Values.Has("alert") {
 		alert = &text
 	}
-	c, err := v.cases.Edit(v.Ctx, v.By, v.CaseID(), v.Version(), domain.Patch{
+	c, err := v.Cases.Edit(v.Ctx, v.By, v.CaseID(), v.Version(), domain.Patch{
 		Alert:   alert,
 		Mode:    &in.Mode,
 		Cluster: &in.Cluster,
@@ -169,13 +169,13 @@ func (v *visit) showAssign(form *ui.Form) error {
 	}
 	form.SetVersion(f.Case.Version)
 	ui.Fill(form, f.Case, "lead", "unit")
-	leads, err := reportparts.LeadOptions(v.Visit, v.registers, f)
+	leads, err := reportparts.LeadOptions(v.Visit, v.Registers, f)
 	return v.Present(err, ui.PageProps{Title: v.T("casefile.assign"), Form: form}, assignBody(v, form, leads))
 }
 
 func (v *visit) assign() error {
 	form := v.Form()
 	lead, unit := domain.UserID(form.Value("lead")), form.Trim("unit")
-	_, err := v.cases.Edit(v.Ctx, v.By, v.CaseID(), v.Version(), domain.Patch{Lead: &lead, Unit: &unit})
+	_, err := v.Cases.Edit(v.Ctx, v.By, v.CaseID(), v.Version(), domain.Patch{Lead: &lead, Unit: &unit})
 	return v.Finish(form, err, v.showAssign, v.CasePath(), v.T("casefile.assigned"))
 }

@@ -37,18 +37,18 @@ func (v *visit) showPapers(form *ui.Form) error {
 		return err
 	}
 	var p casePapers
-	if p.documents, err = v.cases.Documents(v.Ctx, v.By, v.CaseID(), v.Query("dari"), documentsPerPage); err != nil {
+	if p.documents, err = v.Cases.Documents(v.Ctx, v.By, v.CaseID(), v.Query("dari"), documentsPerPage); err != nil {
 		return err
 	}
 	if v.May(domain.Find) {
-		if p.letters, _, err = v.letters.ListAndCount(v.Ctx, v.By, letter.Query{Case: v.CaseID(), Limit: web.PerPage}); err != nil {
+		if p.letters, _, err = v.Letters.ListAndCount(v.Ctx, v.By, letter.Query{Case: v.CaseID(), Limit: web.PerPage}); err != nil {
 			return err
 		}
 	}
-	if p.welfare, err = careparts.ReadPart(v.Visit, v.care, care.PartWelfare); err != nil {
+	if p.welfare, err = careparts.ReadPart(v.Visit, v.Care, care.PartWelfare); err != nil {
 		return err
 	}
-	if p.doubles, err = v.cases.Doubles(v.Ctx, v.By, v.CaseID()); err != nil {
+	if p.doubles, err = v.Cases.Doubles(v.Ctx, v.By, v.CaseID()); err != nil {
 		return err
 	}
 	form.Action = v.CasePath("dokumen")
@@ -71,7 +71,7 @@ func (v *visit) addDocument() error {
 	d := domain.Document{Kind: form.Value("kind"), Title: form.Trim("title"), Addendum: form.Value("addendum") != ""}
 	err := domain.Faulty(domain.Fault{Field: "file", Words: "is missing"})
 	if v.Upload != nil {
-		_, err = v.cases.AddDocument(v.Ctx, v.By, v.CaseID(), d, v.Upload)
+		_, err = v.Cases.AddDocument(v.Ctx, v.By, v.CaseID(), d, v.Upload)
 	}
 	return v.Finish(form, web.FaultsAt(err, "file", "content", "media"), v.showPapers, v.CasePath("berkas"), v.T("casefile.document.added"))
 }
@@ -82,11 +82,11 @@ func (v *visit) openDocument() error {
 	if v.Query("kecil") != "" {
 		return v.sendThumbnail()
 	}
-	return v.SendDocument(v.cases.OpenDocument(v.Ctx, v.By, v.CaseID(), domain.DocumentID(v.Part("doc"))))
+	return v.SendDocument(v.Cases.OpenDocument(v.Ctx, v.By, v.CaseID(), domain.DocumentID(v.Part("doc"))))
 }
 
 func (v *visit) sendThumbnail() error {
-	picture, err := v.cases.Thumbnail(v.Ctx, v.By, v.CaseID(), domain.DocumentID(v.Part("doc")))
+	picture, err := v.Cases.Thumbnail(v.Ctx, v.By, v.CaseID(), domain.DocumentID(v.Part("doc")))
 	if err != nil {
 		return err
 	}

@@ -124,7 +124,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = caseparts.ProposalLinks(v.Visit, v.proposals, f.Case.ID).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = caseparts.ProposalLinks(v.Visit, v.Programmes, f.Case.ID).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -19,7 +19,7 @@ import (
 func (v *visit) stagePage() error { return v.showStage(v.DraftForm("tahap", v.CaseID())) }
 
 func (v *visit) showStage(form *ui.Form) error {
-	ready, err := v.forms.Readiness(v.Ctx, v.By, v.CaseID())
+	ready, err := v.Forms.Readiness(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -37,9 +37,9 @@ func (v *visit) moveStage() error {
 	if err != nil {
 		to = 0 // the use case says which there are
 	}
-	move := v.cases.MoveStage
+	move := v.Cases.MoveStage
 	if seen, err := strconv.ParseUint(form.Value("dari"), 10, 8); err == nil && to < seen {
-		move = v.cases.MoveBack
+		move = v.Cases.MoveBack
 	}
 	_, err = move(v.Ctx, v.By, v.CaseID(), v.Version(), domain.Stage(to), parts.LongText(form, "reason"), domain.Day(form.Date("day")))
 	if forms.LacksOf(err) != nil {
@@ -98,7 +98,7 @@ func (v *visit) addClaim() error {
 	}
 	form := v.DraftForm("klaim", v.CaseID())
 	c := ui.Read[domain.Claim](form, "kind", "value", "standing", "source", "village")
-	_, warnings, err := v.cases.AddClaims(v.Ctx, v.By, v.CaseID(), []domain.Claim{c})
+	_, warnings, err := v.Cases.AddClaims(v.Ctx, v.By, v.CaseID(), []domain.Claim{c})
 	if v.MarkFaults(form, err) {
 		for i, x := range form.Faults {
 			form.Faults[i].Field = strings.TrimPrefix(x.Field, "claims.0.")
@@ -144,7 +144,7 @@ func noteDraft(corrects domain.NoteID) string {
 // toCorrect finds a note of this case; without an id it is an empty one.
 func (v *visit) toCorrect(id string) (domain.Note, error) {
 	for next := ""; id != ""; {
-		page, err := v.cases.Notes(v.Ctx, v.By, v.CaseID(), next, web.PerPage)
+		page, err := v.Cases.Notes(v.Ctx, v.By, v.CaseID(), next, web.PerPage)
 		if err != nil {
 			return domain.Note{}, err
 		}
@@ -159,7 +159,7 @@ func (v *visit) toCorrect(id string) (domain.Note, error) {
 }
 
 func (v *visit) showNote(form *ui.Form) error {
-	f, err := caseparts.FileWithSituation(v.Visit, v.cases)
+	f, err := caseparts.FileWithSituation(v.Visit, v.Cases)
 	if err != nil {
 		return err
 	}
@@ -179,7 +179,7 @@ func (v *visit) addNote() error {
 	n.Text, n.Response, n.FollowUp = parts.LongText(form, "text"), parts.LongText(form, "response"), parts.LongText(form, "followUp")
 	var err error
 	if n.At, err = v.Moment(form, "at"); err == nil {
-		_, err = v.cases.Alarms().AddNote(v.Ctx, v.By, v.CaseID(), n, danger.Urgent(form.Value("urgent") != ""))
+		_, err = v.Cases.Alarms().AddNote(v.Ctx, v.By, v.CaseID(), n, danger.Urgent(form.Value("urgent") != ""))
 	}
 	if errors.Is(err, domain.Frozen) && !n.Addendum {
 		form.Words = v.ErrorText(err)

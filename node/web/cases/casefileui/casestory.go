@@ -24,17 +24,17 @@ import (
 // historyPage shows what happened in a case: a page of it, or all of it for printing.
 func (v *visit) historyPage(f web.CaseFile) error {
 	kind := v.Query("jenis")
-	page, err := v.cases.History(v.Ctx, v.By, v.CaseID(), kind, v.Query("dari"), web.PerPage)
+	page, err := v.Cases.History(v.Ctx, v.By, v.CaseID(), kind, v.Query("dari"), web.PerPage)
 	for err == nil && page.Next != "" && v.Query("semua") != "" {
 		var more domain.Page[caseload.Moment]
-		more, err = v.cases.History(v.Ctx, v.By, v.CaseID(), kind, page.Next, 100)
+		more, err = v.Cases.History(v.Ctx, v.By, v.CaseID(), kind, page.Next, 100)
 		page.Items, page.Next = append(page.Items, more.Items...), more.Next
 	}
 	if err != nil {
 		return err
 	}
 	if slices.ContainsFunc(page.Items, func(m caseload.Moment) bool { return m.Step != nil && m.Step.What == domain.FormSigned }) {
-		sheets, err := v.cases.History(v.Ctx, v.By, v.CaseID(), "form", "", 100) // they have the titles
+		sheets, err := v.Cases.History(v.Ctx, v.By, v.CaseID(), "form", "", 100) // they have the titles
 		if f.Moments = sheets.Items; err != nil {
 			return err
 		}
@@ -80,7 +80,7 @@ func (v *visit) storyEventOf(f web.CaseFile, m caseload.Moment) (e storyEvent) {
 		e.href = v.CasePath("dokumen", string(m.Document.ID))
 	case m.Consent != nil:
 		e.title, e.who = v.T("story.consent"), v.Author(m.Consent.By, m.Consent.Balai, m.At)
-		e.text = consentparts.Words(v.Visit, v.partners, *m.Consent)
+		e.text = consentparts.Words(v.Visit, v.Partners, *m.Consent)
 	case m.Handoff != nil:
 		h := m.Handoff
 		e.title = v.T("story.handoff."+string(h.Kind), "from", v.SpokenBalai(h.From), "to", v.SpokenBalai(h.To))

@@ -23,7 +23,7 @@ func dangerRoutes(r router) {
 }
 
 func (v *visit) showDanger(form *ui.Form) error {
-	d, err := v.cases.Danger(v.Ctx, v.By, v.CaseID(), v.Lang)
+	d, err := v.Cases.Danger(v.Ctx, v.By, v.CaseID(), v.Lang)
 	if err != nil {
 		return err
 	}
@@ -36,7 +36,7 @@ func (v *visit) showDanger(form *ui.Form) error {
 
 // dangerNotice says who is in danger, where, and what to do, to somebody who may know no more.
 func (v *visit) dangerNotice() error {
-	d, err := v.cases.Danger(v.Ctx, v.By, v.CaseID(), v.Lang)
+	d, err := v.Cases.Danger(v.Ctx, v.By, v.CaseID(), v.Lang)
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (v *visit) dangerNotice() error {
 
 func (v *visit) knowDanger() error {
 	form := v.Form()
-	err := v.cases.KnowDanger(v.Ctx, v.By, v.CaseID(), strings.Fields(form.Value("signs")))
+	err := v.Cases.KnowDanger(v.Ctx, v.By, v.CaseID(), strings.Fields(form.Value("signs")))
 	return v.Pressed(err, paths.Local(form.Value("kembali")), v.T("danger.known"))
 }
 
@@ -59,7 +59,7 @@ func (v *visit) lowerDanger() error {
 	}
 	l := ui.Read[danger.Lowering](form, "signs", "reason")
 	l.Words = parts.LongText(form, "words")
-	left, err := v.cases.LowerDanger(v.Ctx, v.By, v.CaseID(), l)
+	left, err := v.Cases.LowerDanger(v.Ctx, v.By, v.CaseID(), l)
 	switch {
 	case errors.Is(err, domain.Conflict):
 		form.Words = v.ErrorText(err)

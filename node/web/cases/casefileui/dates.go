@@ -67,7 +67,7 @@ func (v *visit) showDate(form *ui.Form) error {
 // findDatedStep finds a step of the case of this visit; nil if id is "".
 func (v *visit) findDatedStep(id string) (*domain.Step, error) {
 	for next := ""; id != ""; {
-		page, err := v.cases.History(v.Ctx, v.By, v.CaseID(), "step", next, 100)
+		page, err := v.Cases.History(v.Ctx, v.By, v.CaseID(), "step", next, 100)
 		if err != nil {
 			return nil, err
 		}
@@ -83,6 +83,6 @@ func (v *visit) findDatedStep(id string) (*domain.Step, error) {
 
 func (v *visit) redate() error {
 	form := v.Form()
-	_, err := v.cases.Redate(v.Ctx, v.By, v.CaseID(), v.Version(), form.Value("langkah"), domain.Day(form.Date("day")))
+	_, err := v.Cases.Redate(v.Ctx, v.By, v.CaseID(), v.Version(), form.Value("langkah"), domain.Day(form.Date("day")))
 	return v.Finish(form, err, v.showDate, v.CasePath(), v.T("dates.done"))
 }

@@ -33,9 +33,9 @@ func (v *visit) saveDeath() (err error) {
 	next, said := v.CasePath("kematian"), v.T("death.saved")
 	if form.Values.Has("why") {
 		next, said = v.CasePath(), v.T("death.undone")
-		_, err = v.cases.TakeBackDeath(v.Ctx, v.By, v.CaseID(), form.Trim("why"))
-	} else if err = caseparts.AskIfSureOfDay(v.Visit, form, v.cases.Care().EndDoubts); err == nil {
-		_, err = v.cases.RecordDeath(v.Ctx, v.By, v.CaseID(), caseload.DeathReport{Day: domain.Day(form.Date("day")), Note: form.Trim("note")})
+		_, err = v.Cases.TakeBackDeath(v.Ctx, v.By, v.CaseID(), form.Trim("why"))
+	} else if err = caseparts.AskIfSureOfDay(v.Visit, form, v.Cases.Care().EndDoubts); err == nil {
+		_, err = v.Cases.RecordDeath(v.Ctx, v.By, v.CaseID(), caseload.DeathReport{Day: domain.Day(form.Date("day")), Note: form.Trim("note")})
 	}
 	return v.Finish(form, err, v.showDeath, next, said)
 }

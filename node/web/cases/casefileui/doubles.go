@@ -15,7 +15,7 @@ func doubleRoutes(r router) {
 func (v *visit) judgeDouble() error {
 	f := v.Form()
 	j := domain.Judgement{Verdict: domain.Verdict(f.Value("verdict")), Why: f.Trim("why_" + f.Value("other"))}
-	_, err := v.cases.Judge(v.Ctx, v.By, v.CaseID(), domain.CaseID(f.Value("other")), j)
+	_, err := v.Cases.Judge(v.Ctx, v.By, v.CaseID(), domain.CaseID(f.Value("other")), j)
 	return v.Finish(f, err, v.showPapers, v.CasePath("berkas"), v.T("double.done."+string(j.Verdict)))
 }
 

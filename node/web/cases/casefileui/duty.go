@@ -32,7 +32,7 @@ func (v *visit) showDuty(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	d, err := v.people.Duty(v.Ctx, v.By)
+	d, err := v.Accounts.Duty(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (v *visit) unreachedWords(d access.Duty, names map[domain.UserID]string) (l
 
 func (v *visit) setDuty() error {
 	f := v.Form()
-	_, err := v.people.SetDuty(v.Ctx, v.By, access.Duty{Users: ui.Chosen[domain.UserID](f, "users")})
+	_, err := v.Accounts.SetDuty(v.Ctx, v.By, access.Duty{Users: ui.Chosen[domain.UserID](f, "users")})
 	return v.Finish(f, err, v.showDuty, "/piket", v.T("duty.done"))
 }
 
@@ -73,7 +73,7 @@ func (v *visit) workerPage() error {
 }
 
 func (v *visit) showWorker(f *ui.Form) error {
-	page, err := v.waits.Errands(v.Ctx, v.By, tasklist.ErrandQuery{Case: v.CaseID()})
+	page, err := v.Tasks.Errands(v.Ctx, v.By, tasklist.ErrandQuery{Case: v.CaseID()})
 	if err != nil {
 		return err
 	}
@@ -83,14 +83,14 @@ func (v *visit) showWorker(f *ui.Form) error {
 	}
 	e := page.Items[i]
 	v.Subject = i18n.Dotted(e.Name, e.Number)
-	leads, err := reportparts.WorkerOptions(v.Visit, v.registers)
+	leads, err := reportparts.WorkerOptions(v.Visit, v.Registers)
 	return v.Present(err, ui.PageProps{Title: v.T("casefile.assign"), Form: f}, workerBody(v, f, e, leads))
 }
 
 func (v *visit) giveWorker() error {
 	f := v.Form()
 	worker := domain.UserID(f.Value("worker"))
-	err := v.cases.GiveWorker(v.Ctx, v.By, v.CaseID(), worker)
+	err := v.Cases.GiveWorker(v.Ctx, v.By, v.CaseID(), worker)
 	switch {
 	case v.MarkFaults(f, err):
 		return v.showWorker(f)
@@ -110,7 +110,7 @@ func (v *visit) classesPage() error {
 	if !v.May(domain.GrantSecrecy) {
 		return domain.Forbidden.Because("only the kepala balai may do this, and says why")
 	}
-	page, err := v.waits.Errands(v.Ctx, v.By, tasklist.ErrandQuery{
+	page, err := v.Tasks.Errands(v.Ctx, v.By, tasklist.ErrandQuery{
 		Kind:   tasklist.ToClass,
 		Cursor: v.Query("dari"),
 		Limit:  parts.MostErrands,
@@ -126,12 +126,12 @@ func (v *visit) classesPage() error {
 func (v *visit) classify() error {
 	ids := ui.Chosen[domain.CaseID](v.Form(), "kasus")
 	for _, id := range ids {
-		o, err := v.cases.Get(v.Ctx, v.By, id)
+		o, err := v.Cases.Get(v.Ctx, v.By, id)
 		if err != nil {
 			return err
 		}
 		groups := slices.Concat(o.Case.Secrecy, o.Case.Undecided())
-		if _, err := v.cases.Edit(v.Ctx, v.By, id, o.Case.Version, domain.Patch{Secrecy: &groups}); err != nil {
+		if _, err := v.Cases.Edit(v.Ctx, v.By, id, o.Case.Version, domain.Patch{Secrecy: &groups}); err != nil {
 			return err
 		}
 	}
@@ -139,7 +139,7 @@ func (v *visit) classify() error {
 }
 
 func (v *visit) dutyState() (ui.Setting, error) {
-	d, err := v.people.Duty(v.Ctx, v.By)
+	d, err := v.Accounts.Duty(v.Ctx, v.By)
 	if len(d.Users) == 0 {
 		return ui.Setting{State: v.T("settings.duty.none"), Kind: ui.Bad}, err
 	}

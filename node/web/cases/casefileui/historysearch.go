@@ -24,7 +24,7 @@ func (v *visit) searchHistory() error {
 		return err
 	}
 	f := v.Form()
-	page, err := v.cases.SearchHistory(v.Ctx, v.By, v.CaseID(), caseload.HistorySearch{
+	page, err := v.Cases.SearchHistory(v.Ctx, v.By, v.CaseID(), caseload.HistorySearch{
 		Words: f.Trim("q"), Kind: f.Value("kind"), From: domain.Day(f.Date("from")), Until: domain.Day(f.Date("until")),
 		Cursor: f.Value("dari"), Limit: web.PerPage,
 	})

@@ -17,16 +17,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases     *caseload.Cases
-	forms     *caseload.Forms
-	care      *caseload.Care
-	people    *access.Accounts
-	waits     *tasklist.Index
-	directory *directory.Directory
-	partners  *partner.Register
-	letters   *letter.Service
-	proposals *programme.Service
-	registers *registers.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -47,21 +38,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{
-			Visit:     v,
-			cases:     d.Cases,
-			forms:     d.Forms,
-			care:      d.Care,
-			people:    d.Accounts,
-			waits:     d.Tasks,
-			directory: d.Directory,
-			partners:  d.Partners,
-			letters:   d.Letters,
-			proposals: d.Programmes,
-			registers: d.Registers,
-		}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	caseRoutes(r)
 	dangerRoutes(r)
 	doubleRoutes(r)

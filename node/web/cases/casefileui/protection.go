@@ -33,7 +33,7 @@ func (v *visit) endWarning() error {
 		form.Faults = []domain.Fault{{Field: "warning", Words: v.T("ui.chooseone")}}
 		return v.showWarnings(form)
 	}
-	err := v.cases.EndWarning(v.Ctx, v.By, v.CaseID(), form.Value("warning"), form.Trim("why"))
+	err := v.Cases.EndWarning(v.Ctx, v.By, v.CaseID(), form.Value("warning"), form.Trim("why"))
 	return v.Finish(form, err, v.showWarnings, v.CasePath(), v.T("protection.warning.ended"))
 }
 
@@ -42,6 +42,6 @@ const followUpField = "tindaklanjut"
 
 func (v *visit) followUpDanger(form *ui.Form) error {
 	in := caseload.RiskFollowUp{Signs: strings.Fields(form.Value(followUpField)), Words: parts.LongText(form, "words")}
-	err := v.cases.FollowUpDanger(v.Ctx, v.By, v.CaseID(), in)
+	err := v.Cases.FollowUpDanger(v.Ctx, v.By, v.CaseID(), in)
 	return v.Finish(form, err, v.showDanger, v.CasePath("bahaya"), v.T("care.saved"))
 }

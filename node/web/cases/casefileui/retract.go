@@ -86,7 +86,7 @@ func (v *visit) justWritten(since []caseload.FileEntry) (caseload.FileEntry, boo
 // showRetractions shows the form for one entry, one retraction to review, or else both lists.
 func (v *visit) showRetractions(form *ui.Form) error {
 	query := v.entryQuery()
-	entries, err := v.cases.Entries(v.Ctx, v.By, v.CaseID(), query)
+	entries, err := v.Cases.Entries(v.Ctx, v.By, v.CaseID(), query)
 	if err != nil {
 		return err
 	}
@@ -102,7 +102,7 @@ func (v *visit) showRetractions(form *ui.Form) error {
 	if query.About != nil || !query.Since.IsZero() {
 		return v.Show(page, retractionsBody(v, nil, entries))
 	}
-	marked, err := v.cases.Retractions(v.Ctx, v.By, v.CaseID())
+	marked, err := v.Cases.Retractions(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -121,7 +121,7 @@ func (v *visit) retract() error {
 	}
 	in := caseload.NewRetraction{Entry: v.Query("entri"), Reason: form.Value("reason"), Why: form.Trim("why"), MoveTo: form.Trim("moveTo")}
 	if in.MoveTo != "" {
-		target, err := v.cases.PreviewMove(v.Ctx, v.By, v.CaseID(), in)
+		target, err := v.Cases.PreviewMove(v.Ctx, v.By, v.CaseID(), in)
 		if err != nil {
 			return v.ShowFaults(form, err, v.showRetractions)
 		}
@@ -130,7 +130,7 @@ func (v *visit) retract() error {
 			return v.Show(ui.PageProps{Title: v.T("undo.entry"), Form: form}, confirmMoveBody(v, form, target))
 		}
 	}
-	r, err := v.cases.Retract(v.Ctx, v.By, v.CaseID(), in)
+	r, err := v.Cases.Retract(v.Ctx, v.By, v.CaseID(), in)
 	said := v.T("retract.done")
 	switch {
 	case in.MoveTo != "":
@@ -145,7 +145,7 @@ func (v *visit) retract() error {
 
 func (v *visit) reviewRetraction() error {
 	in := caseload.RetractionReview{Undo: v.Form().Value("undo") != "", Checked: v.Form().Value("checked") != ""}
-	r, err := v.cases.ReviewRetraction(v.Ctx, v.By, v.CaseID(), v.Part("row"), in)
+	r, err := v.Cases.ReviewRetraction(v.Ctx, v.By, v.CaseID(), v.Part("row"), in)
 	return v.Pressed(err, v.CasePath("salah-input"), v.retractionState(r))
 }
 

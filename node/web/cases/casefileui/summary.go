@@ -162,9 +162,9 @@ func missingIdentity(f web.CaseFile) []domain.Claim {
 // takeEarlierIdentity is for a case that did not get the identity with its worker: that worker may
 // not read the earlier case, or an earlier release opened it.
 func (v *visit) takeEarlierIdentity() error {
-	f, err := caseparts.FileWithSituation(v.Visit, v.cases)
+	f, err := caseparts.FileWithSituation(v.Visit, v.Cases)
 	if claims := missingIdentity(f); err == nil && len(claims) > 0 {
-		_, _, err = v.cases.AddClaims(v.Ctx, v.By, v.CaseID(), claims)
+		_, _, err = v.Cases.AddClaims(v.Ctx, v.By, v.CaseID(), claims)
 	}
 	return v.Pressed(err, v.CasePath(), v.T("casefile.claimed"))
 }

@@ -19,7 +19,7 @@ type Deps struct {
 
 // Pages returns the pages of the wishes of room.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.DataRights} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /kasus/{id}/privasi/pemegang", (*visit).holdersPage, "listHolders", domain.KeepPrivacy)
 	r.Page("GET /privasi/terusan/{wish}", (*visit).wishPage, "getWish", domain.Oversee)
 	r.Page("POST /privasi/terusan/{wish}", (*visit).decide, "decideWish", domain.KeepPrivacy)
@@ -32,13 +32,13 @@ func Pages(d Deps) web.Section {
 // visit is a request, and the one room that these pages reach.
 type visit struct {
 	*web.Visit
-	room *datarights.Service
+	Deps
 }
 
 func wishPath(id string) string { return "/privasi/terusan/" + id }
 
 func (v *visit) holdersPage() error {
-	all, err := v.room.Holders(v.Ctx, v.By, domain.CaseID(v.Part("id")))
+	all, err := v.DataRights.Holders(v.Ctx, v.By, domain.CaseID(v.Part("id")))
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (v *visit) holdersPage() error {
 func (v *visit) wishPage() error { return v.showWish(v.Form()) }
 
 func (v *visit) showWish(f *ui.Form) error {
-	w, err := v.room.Get(v.Ctx, v.By, v.Part("wish"))
+	w, err := v.DataRights.Get(v.Ctx, v.By, v.Part("wish"))
 	if err != nil {
 		return err
 	}
@@ -63,7 +63,7 @@ func (v *visit) decide() error {
 			return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "refuse", Words: "is missing"}), v.showWish)
 		}
 	}
-	w, err := v.room.Decide(v.Ctx, v.By, v.Part("wish"), in)
+	w, err := v.DataRights.Decide(v.Ctx, v.By, v.Part("wish"), in)
 	if err != nil {
 		return v.ShowFaults(f, err, v.showWish)
 	}
@@ -71,7 +71,7 @@ func (v *visit) decide() error {
 }
 
 func (v *visit) sheetPage() error {
-	sheet, err := v.room.Sheet(v.Ctx, v.By, v.Part("wish"))
+	sheet, err := v.DataRights.Sheet(v.Ctx, v.By, v.Part("wish"))
 	if err != nil {
 		return err
 	}
@@ -89,7 +89,7 @@ func (v *visit) letterPath() string { return wishPath(v.Part("wish")) + "/surat/
 func (v *visit) letterPage() error { return v.showLetter(v.Form()) }
 
 func (v *visit) showLetter(f *ui.Form) error {
-	paper, err := v.room.Letter(v.Ctx, v.By, v.Part("wish"), v.holder())
+	paper, err := v.DataRights.Letter(v.Ctx, v.By, v.Part("wish"), v.holder())
 	if err != nil {
 		return err
 	}
@@ -99,7 +99,7 @@ func (v *visit) showLetter(f *ui.Form) error {
 func (v *visit) noteReply() error {
 	f := v.Form()
 	in := ui.Read[datarights.WishReply](f)
-	w, err := v.room.NoteReply(v.Ctx, v.By, v.Part("wish"), v.holder(), in)
+	w, err := v.DataRights.NoteReply(v.Ctx, v.By, v.Part("wish"), v.holder(), in)
 	switch {
 	case err != nil:
 		return v.ShowFaults(f, err, v.showLetter)

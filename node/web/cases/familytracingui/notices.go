@@ -19,7 +19,7 @@ type Deps struct {
 
 // Pages returns the pages of room.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Tracing} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /telusur", (*visit).boardPage, "listTracingNotices", domain.Find)
 	r.Page("GET /telusur/jatah", (*visit).budgetsPage, "listTracingBudgets", domain.ReadStatus)
 	r.Page("GET /kasus/{id}/telusur", (*visit).casePage, "getTracing", domain.ReadCase)
@@ -38,7 +38,7 @@ func Pages(d Deps) web.Section {
 // visit is a request, and the one room that these pages reach.
 type visit struct {
 	*web.Visit
-	room *familytracing.Service
+	Deps
 }
 
 func (v *visit) caseID() domain.CaseID { return domain.CaseID(v.Part("id")) }
@@ -54,7 +54,7 @@ func (v *visit) path(below ...string) string {
 	return path
 }
 
-func (v *visit) file() (familytracing.File, error) { return v.room.File(v.Ctx, v.By, v.caseID()) }
+func (v *visit) file() (familytracing.File, error) { return v.Tracing.File(v.Ctx, v.By, v.caseID()) }
 
 // pressed ends the handler of a button, which has no fields to mend.
 func (v *visit) pressed(err error, told string) error {
@@ -67,7 +67,7 @@ func (v *visit) pressed(err error, told string) error {
 func (v *visit) boardPage() error {
 	q := familytracing.Query{Kind: v.Query("jenis"), Sex: v.Query("kelamin")}
 	q.Cursor, q.Limit = v.Paging()
-	page, err := v.room.Board(v.Ctx, v.By, q)
+	page, err := v.Tracing.Board(v.Ctx, v.By, q)
 	if err != nil {
 		return err
 	}
@@ -75,7 +75,7 @@ func (v *visit) boardPage() error {
 }
 
 func (v *visit) budgetsPage() error {
-	list, err := v.room.Budgets(v.Ctx, v.By)
+	list, err := v.Tracing.Budgets(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -95,14 +95,14 @@ func (v *visit) showCase(f *ui.Form) error {
 
 func (v *visit) ask() error {
 	f := v.Form()
-	if _, err := v.room.Ask(v.Ctx, v.By, v.caseID(), ui.Read[familytracing.Asking](f)); err != nil {
+	if _, err := v.Tracing.Ask(v.Ctx, v.By, v.caseID(), ui.Read[familytracing.Asking](f)); err != nil {
 		return v.ShowFaults(f, err, v.showCase)
 	}
 	return v.Done(v.path(), v.T("tracing.ask.done"))
 }
 
 func (v *visit) setWish() error {
-	return v.pressed(v.room.SetWish(v.Ctx, v.By, v.caseID(), ui.Read[care.TracingWish](v.Form())), v.T("tracing.wish.done"))
+	return v.pressed(v.Tracing.SetWish(v.Ctx, v.By, v.caseID(), ui.Read[care.TracingWish](v.Form())), v.T("tracing.wish.done"))
 }
 
 func (v *visit) postingPage() error { return v.showPosting(v.Form()) }
@@ -128,7 +128,7 @@ func (v *visit) showPosting(f *ui.Form) error {
 
 func (v *visit) post() error {
 	f := v.Form()
-	if _, err := v.room.Post(v.Ctx, v.By, v.caseID(), ui.Read[familytracing.Posting](f)); err != nil {
+	if _, err := v.Tracing.Post(v.Ctx, v.By, v.caseID(), ui.Read[familytracing.Posting](f)); err != nil {
 		return v.ShowFaults(f, err, v.showPosting)
 	}
 	return v.Done(v.path(), v.T("tracing.post.done"))
@@ -139,7 +139,7 @@ func (v *visit) judge() error {
 	if j.Maybe {
 		told = v.T("tracing.pair.told", "balai", v.SpokenBalai(j.Balai))
 	}
-	return v.pressed(v.room.Judge(v.Ctx, v.By, v.caseID(), v.Part("matter"), j), told)
+	return v.pressed(v.Tracing.Judge(v.Ctx, v.By, v.caseID(), v.Part("matter"), j), told)
 }
 
 func (v *visit) contactPage() error { return v.showContact(v.Form()) }
@@ -167,7 +167,7 @@ func (v *visit) showContact(f *ui.Form) error {
 
 func (v *visit) agree() error {
 	f := v.Form()
-	c, err := v.room.Agree(v.Ctx, v.By, v.caseID(), v.Part("matter"), ui.Read[familytracing.Agreement](f))
+	c, err := v.Tracing.Agree(v.Ctx, v.By, v.caseID(), v.Part("matter"), ui.Read[familytracing.Agreement](f))
 	if err != nil {
 		return v.ShowFaults(f, err, v.showContact)
 	}
@@ -176,12 +176,12 @@ func (v *visit) agree() error {
 
 func (v *visit) reunite() error {
 	f := v.Form()
-	if err := v.room.Reunite(v.Ctx, v.By, v.caseID(), v.Part("matter"), ui.Read[familytracing.Reunion](f)); err != nil {
+	if err := v.Tracing.Reunite(v.Ctx, v.By, v.caseID(), v.Part("matter"), ui.Read[familytracing.Reunion](f)); err != nil {
 		return v.ShowFaults(f, err, v.showContact)
 	}
 	return v.Done(v.path(), v.T("tracing.reunion.done"))
 }
 
 func (v *visit) end() error {
-	return v.pressed(v.room.End(v.Ctx, v.By, v.caseID(), v.Part("matter")), v.T("tracing.end.done"))
+	return v.pressed(v.Tracing.End(v.Ctx, v.By, v.caseID(), v.Part("matter")), v.T("tracing.end.done"))
 }

@@ -109,21 +109,21 @@ func (v *visit) showCircle(open string, about care.ID, sent *ui.Form) (err error
 
 func (v *visit) readCircle(c *circleView) (err error) {
 	id := v.CaseID()
-	if c.Circle, err = v.cases.Circle(v.Ctx, v.By, id, v.Lang); err != nil {
+	if c.Circle, err = v.Cases.Circle(v.Ctx, v.By, id, v.Lang); err != nil {
 		return err
 	}
-	if c.Relatives, err = v.cases.Relatives(v.Ctx, v.By, id); err != nil {
+	if c.Relatives, err = v.Cases.Relatives(v.Ctx, v.By, id); err != nil {
 		return err
 	}
-	if c.team, err = v.people.Team(v.Ctx, v.By, id); err != nil {
+	if c.team, err = v.Accounts.Team(v.Ctx, v.By, id); err != nil {
 		return err
 	}
-	if c.consents, err = v.cases.Consents(v.Ctx, v.By, id); err != nil {
+	if c.consents, err = v.Cases.Consents(v.Ctx, v.By, id); err != nil {
 		return err
 	}
 	c.consents = slices.DeleteFunc(c.consents, func(x domain.Consent) bool { return !x.Valid(v.Now()) })
 	if len(c.Members) > 0 {
-		if c.care, err = careparts.ReadPart(v.Visit, v.care, care.PartMembers); err != nil {
+		if c.care, err = careparts.ReadPart(v.Visit, v.Care, care.PartMembers); err != nil {
 			return err
 		}
 	}
@@ -139,13 +139,13 @@ func (v *visit) changeCircle() (err error) {
 	var a caseload.Around
 	switch open {
 	case askingForm:
-		a, err = v.cases.RecordAnswer(v.Ctx, v.By, id, about, ui.Read[caseload.NewsAnswer](f))
+		a, err = v.Cases.RecordAnswer(v.Ctx, v.By, id, about, ui.Read[caseload.NewsAnswer](f))
 		told = answerTold(a)
 	case changingForm:
-		a, err = v.cases.ChangeSomeone(v.Ctx, v.By, id, about, v.Version(), ui.Read[care.SomeoneDetails](f))
+		a, err = v.Cases.ChangeSomeone(v.Ctx, v.By, id, about, v.Version(), ui.Read[care.SomeoneDetails](f))
 	default:
 		open = addingForm
-		a, err = v.cases.AddSomeone(v.Ctx, v.By, id, ui.Read[care.SomeoneDetails](f))
+		a, err = v.Cases.AddSomeone(v.Ctx, v.By, id, ui.Read[care.SomeoneDetails](f))
 	}
 	if _, stale := domain.BothVersions(err); stale {
 		return v.showChangedSomeone(f, about, err)
@@ -166,7 +166,7 @@ func answerTold(a caseload.Around) string {
 
 // showChangedSomeone keeps what was typed under the line as a colleague has left it. Saving again replaces that.
 func (v *visit) showChangedSomeone(f *ui.Form, about care.ID, stale error) error {
-	circle, err := v.cases.Circle(v.Ctx, v.By, v.CaseID(), v.Lang)
+	circle, err := v.Cases.Circle(v.Ctx, v.By, v.CaseID(), v.Lang)
 	a, found := domain.First(circle.People, func(a caseload.Around) bool { return a.ID == about })
 	if err != nil || !found {
 		return cmp.Or(err, stale)
@@ -182,25 +182,25 @@ func (v *visit) showChangedSomeone(f *ui.Form, about care.ID, stale error) error
 
 func (v *visit) giveCode() error {
 	f := v.Form()
-	issued, err := v.requests.GiveCodeTo(v.Ctx, v.By, v.CaseID(), care.ID(f.Value("orang")))
+	issued, err := v.Requests.GiveCodeTo(v.Ctx, v.By, v.CaseID(), care.ID(f.Value("orang")))
 	if errors.Is(err, domain.Invalid) {
 		f.Words = v.T("circle.code.anew")
 		return v.showCircle(addingForm, "", f)
 	} else if err != nil {
 		return err
 	}
-	return requestparts.ShowIssuedCode(v.Visit, v.requests, issued, ui.NavItem{Href: v.CasePath("orang"), Label: v.T("circle.back")})
+	return requestparts.ShowIssuedCode(v.Visit, v.Requests, issued, ui.NavItem{Href: v.CasePath("orang"), Label: v.T("circle.back")})
 }
 
 func (v *visit) addMember() error {
 	f := v.Form()
-	_, err := v.people.AddMember(v.Ctx, v.By, v.CaseID(), access.NewTeamMember{
+	_, err := v.Accounts.AddMember(v.Ctx, v.By, v.CaseID(), access.NewTeamMember{
 		User: domain.UserID(f.Value("user")), As: f.Value("as"), Until: parts.DayIn(v.Visit, f, "until"),
 	})
 	return v.Finish(f, err, v.circleWith(teamForm, ""), v.CasePath("orang"), v.T("team.added"))
 }
 
 func (v *visit) dropMember() error {
-	err := v.people.DropMember(v.Ctx, v.By, v.CaseID(), domain.UserID(v.Form().Value("user")))
+	err := v.Accounts.DropMember(v.Ctx, v.By, v.CaseID(), domain.UserID(v.Form().Value("user")))
 	return v.Pressed(err, v.CasePath("orang"), v.T("team.dropped"))
 }

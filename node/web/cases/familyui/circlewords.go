@@ -161,7 +161,7 @@ func (v *visit) givenConsents(c circleView) (list []ui.Fact) {
 			how = i18n.Sentences(how, v.T("circle.given.by", "who", cmp.Or(x.Name, consentparts.GivenWords(v.Visit, x.GivenBy, ""))))
 		}
 		how = i18n.Sentences(how, v.TOf("circle.given.noted", "who", v.Author(x.By, x.Balai, x.At)))
-		list = append(list, ui.Fact{Label: consentparts.Title(v.Visit, v.partners, x), Value: how})
+		list = append(list, ui.Fact{Label: consentparts.Title(v.Visit, v.Partners, x), Value: how})
 	}
 	return list
 }

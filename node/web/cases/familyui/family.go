@@ -113,7 +113,7 @@ func (v *visit) isLostGuardian(c circleView, r caseload.Relative) bool {
 // relativesPage leads to the tab, unless the list is to be taken away.
 func (v *visit) relativesPage() error {
 	if v.WantsTable() {
-		return v.TakeAway(v.cases.RelativesTable(v.Ctx, v.By, v.CaseID(), v.Query("lihat"), v.Lang))
+		return v.TakeAway(v.Cases.RelativesTable(v.Ctx, v.By, v.CaseID(), v.Query("lihat"), v.Lang))
 	}
 	return v.Redirect(v.CasePath("orang") + "#keluarga")
 }
@@ -123,7 +123,7 @@ func (v *visit) possibleRelatives(form *ui.Form) (found []ui.Option, _ error) {
 	if form.Trim("q") == "" {
 		return nil, nil
 	}
-	page, err := v.cases.List(v.Ctx, v.By, domain.Query{Text: form.Trim("q"), Limit: caseparts.MostMatches})
+	page, err := v.Cases.List(v.Ctx, v.By, domain.Query{Text: form.Trim("q"), Limit: caseparts.MostMatches})
 	if err != nil && !v.MarkFaults(form, err) {
 		return nil, err
 	}
@@ -138,7 +138,7 @@ func (v *visit) relate() (err error) {
 	form := v.Form()
 	switch {
 	case form.Values.Has("hapus"):
-		err = v.cases.Unrelate(v.Ctx, v.By, v.CaseID(), domain.CaseID(form.Value("hapus")))
+		err = v.Cases.Unrelate(v.Ctx, v.By, v.CaseID(), domain.CaseID(form.Value("hapus")))
 	case form.Values.Has("kind"):
 		err = v.relateIfSure(form)
 	default: // a search
@@ -150,9 +150,9 @@ func (v *visit) relate() (err error) {
 // relateIfSure asks once more about a relation that the ages speak against.
 func (v *visit) relateIfSure(form *ui.Form) error {
 	r := ui.Read[caseload.Relation](form)
-	doubt, err := v.cases.DoubtOfRelation(v.Ctx, v.By, v.CaseID(), r)
+	doubt, err := v.Cases.DoubtOfRelation(v.Ctx, v.By, v.CaseID(), r)
 	if err == nil && doubt != "" && form.Value("sure") == "" {
 		return domain.Faulty(domain.Fault{Field: "sure", Words: "must be ticked, because their ages do not fit this relation"})
 	}
-	return v.cases.Relate(v.Ctx, v.By, v.CaseID(), r) // it refuses whatever the question did
+	return v.Cases.Relate(v.Ctx, v.By, v.CaseID(), r) // it refuses whatever the question did
 }

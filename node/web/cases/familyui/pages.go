@@ -12,11 +12,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases    *caseload.Cases
-	care     *caseload.Care
-	people   *access.Accounts
-	partners *partner.Register
-	requests *publicrequest.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -32,9 +28,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, care: d.Care, people: d.Accounts, partners: d.Partners, requests: d.Requests}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	familyRoutes(r)
 	return r.Section()
 }

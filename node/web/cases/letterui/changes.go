@@ -31,7 +31,7 @@ func (v *visit) chartChanges(got letter.View) ([]letter.LaterChange, error) {
 	if !isSigned || l.HealthText() == "" || !v.May(domain.ReadCase) {
 		return nil, nil
 	}
-	summary, err := v.cases.Summary(v.Ctx, v.By, l.Case, domain.Indonesian)
+	summary, err := v.Cases.Summary(v.Ctx, v.By, l.Case, domain.Indonesian)
 	if errors.Is(err, domain.Forbidden) || errors.Is(err, domain.NotFound) {
 		return nil, nil
 	}

@@ -27,7 +27,7 @@ func (v *visit) letterForm(id domain.CaseID) *ui.Form {
 }
 
 func (v *visit) editLetterPage() error {
-	got, err := v.letters.Get(v.Ctx, v.By, v.letterID())
+	got, err := v.Letters.Get(v.Ctx, v.By, v.letterID())
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (v *visit) showLetterForm(f *ui.Form, got letter.View) error {
 			f.Set(rowField(i, j), r.Value)
 		}
 	}
-	s, err := v.letters.Settings(v.Ctx, v.By)
+	s, err := v.Letters.Settings(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -86,7 +86,7 @@ func letterPatch(f *ui.Form, l letter.Letter) letter.Patch {
 }
 
 func (v *visit) editLetter() error {
-	got, err := v.letters.Get(v.Ctx, v.By, v.letterID())
+	got, err := v.Letters.Get(v.Ctx, v.By, v.letterID())
 	if err != nil {
 		return err
 	}
@@ -95,12 +95,12 @@ func (v *visit) editLetter() error {
 		return v.showLetterForm(f, got)
 	}
 	told := v.T("letter.saved")
-	saved, err := v.letters.Edit(v.Ctx, v.By, v.letterID(), v.Version(), letterPatch(f, got.Letter))
+	saved, err := v.Letters.Edit(v.Ctx, v.By, v.letterID(), v.Version(), letterPatch(f, got.Letter))
 	if err == nil && f.Value("lanjut") != "" {
 		f.Values.Set("_versi", strconv.FormatUint(saved.Letter.Version, 10)) // it is saved, whatever comes of the next step
 		f.Values.Del(shownField)
 		got, told = saved, v.T("letter.done.submit")
-		_, err = v.letters.Act(v.Ctx, v.By, v.letterID(), saved.Letter.Version, letter.Submit, "")
+		_, err = v.Letters.Act(v.Ctx, v.By, v.letterID(), saved.Letter.Version, letter.Submit, "")
 	}
 	again := func(f *ui.Form) error { return v.showLetterForm(f, got) }
 	return v.Finish(f, web.FaultsAt(err, "copies", "copies"), again, paths.Letter(v.letterID()), told)

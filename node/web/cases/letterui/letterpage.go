@@ -20,7 +20,7 @@ import (
 )
 
 func (v *visit) showLetter(f *ui.Form) error {
-	got, err := v.letters.Get(v.Ctx, v.By, v.letterID())
+	got, err := v.Letters.Get(v.Ctx, v.By, v.letterID())
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func (v *visit) carrierOf(l letter.Letter) referral.Handoff {
 	if !sent || l.Handoff == "" || l.Replaces != "" || !l.Revoked.IsZero() {
 		return referral.Handoff{}
 	}
-	h, err := v.handoffs.Get(v.Ctx, v.By, l.Handoff)
+	h, err := v.Handoffs.Get(v.Ctx, v.By, l.Handoff)
 	if err != nil {
 		v.Log.Warn("the handoff of a letter could not be read", "request", v.RequestID, "err", err)
 		return referral.Handoff{}

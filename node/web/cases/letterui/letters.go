@@ -69,7 +69,7 @@ func (v *visit) showLetters(f *ui.Form) error {
 		Cursor:  v.Query("dari"),
 		Limit:   web.PerPage,
 	}
-	page, counts, err := v.letters.ListAndCount(v.Ctx, v.By, q)
+	page, counts, err := v.Letters.ListAndCount(v.Ctx, v.By, q)
 	if err != nil && !v.MarkFaults(f, err) {
 		return err
 	}
@@ -108,7 +108,7 @@ func (v *visit) letterKinds(kinds ...letter.Kind) []ui.Option {
 
 func (v *visit) beginLetter() error {
 	f := v.Form()
-	got, err := v.letters.Begin(v.Ctx, v.By, letter.NewLetter{
+	got, err := v.Letters.Begin(v.Ctx, v.By, letter.NewLetter{
 		Kind:    letter.Kind(f.Value("kind")),
 		Case:    domain.CaseID(f.Value("kasus")),
 		Handoff: domain.HandoffID(f.Value("rujukan")),
@@ -132,9 +132,9 @@ func (v *visit) actOnLetter() (err error) {
 	f := v.Form()
 	act := letter.Act(f.Value("act"))
 	if f.Value("sekaligus") != "" {
-		_, err = v.letters.ActThrough(v.Ctx, v.By, v.letterID(), v.Version(), act)
+		_, err = v.Letters.ActThrough(v.Ctx, v.By, v.letterID(), v.Version(), act)
 	} else {
-		_, err = v.letters.Act(v.Ctx, v.By, v.letterID(), v.Version(), act, f.Trim("words-"+string(act)))
+		_, err = v.Letters.Act(v.Ctx, v.By, v.letterID(), v.Version(), act, f.Trim("words-"+string(act)))
 	}
 	if act == letter.Sign && errors.Is(err, domain.Conflict) {
 		f.Words = i18n.Sentences(v.ErrorText(err), v.T("prefill.unsigned"))
@@ -144,7 +144,7 @@ func (v *visit) actOnLetter() (err error) {
 }
 
 func (v *visit) correctLetter() error {
-	got, err := v.letters.Correct(v.Ctx, v.By, v.letterID())
+	got, err := v.Letters.Correct(v.Ctx, v.By, v.letterID())
 	return v.Pressed(err, paths.Letter(got.Letter.ID)+"/ubah", v.T("letter.correct.begun"))
 }
 
@@ -152,7 +152,7 @@ func (v *visit) correctLetter() error {
 // the letter which one it is.
 func (v *visit) scanLetter() error {
 	f := v.Form()
-	got, err := v.letters.Get(v.Ctx, v.By, v.letterID())
+	got, err := v.Letters.Get(v.Ctx, v.By, v.letterID())
 	if err != nil {
 		return err
 	}
@@ -163,7 +163,7 @@ func (v *visit) scanLetter() error {
 	if got.Letter.Case == "" {
 		return domain.Conflict.Because("there is no case here yet to keep the scan with")
 	}
-	doc, err := v.cases.AddDocument(v.Ctx, v.By, got.Letter.Case, domain.Document{
+	doc, err := v.Cases.AddDocument(v.Ctx, v.By, got.Letter.Case, domain.Document{
 		Kind:     "letter",
 		Title:    v.letterName(got.Letter),
 		Addendum: true,
@@ -171,14 +171,14 @@ func (v *visit) scanLetter() error {
 	if err != nil {
 		return v.ShowFaults(f, err, v.showLetter)
 	}
-	_, err = v.letters.Attach(v.Ctx, v.By, got.Letter.ID, v.Version(), doc.ID)
+	_, err = v.Letters.Attach(v.Ctx, v.By, got.Letter.ID, v.Version(), doc.ID)
 	return v.Pressed(err, paths.Letter(got.Letter.ID), v.T("letter.scan.done"))
 }
 
 // letterAs sends the letter as a file, which one of the next three functions makes.
 func letterAs(send func(*visit, letter.Letter) error) func(*visit) error {
 	return func(v *visit) error {
-		got, err := v.letters.Print(v.Ctx, v.By, v.letterID())
+		got, err := v.Letters.Print(v.Ctx, v.By, v.letterID())
 		if err != nil {
 			return err
 		}
@@ -215,7 +215,7 @@ func (v *visit) letterYear() string {
 func (v *visit) letterRegisterPage() error {
 	f := v.Form()
 	f.Set("tahun", v.letterYear())
-	list, err := v.letters.Register(v.Ctx, v.By, v.letterYear())
+	list, err := v.Letters.Register(v.Ctx, v.By, v.letterYear())
 	if v.MarkFaults(f, err) {
 		f.Faults[0].Field = "tahun"
 		list, err = nil, nil
@@ -230,7 +230,7 @@ func (v *visit) letterRegisterPage() error {
 
 func (v *visit) letterRegisterCSV() error {
 	var b strings.Builder
-	if err := v.letters.RegisterCSV(v.Ctx, v.By, v.letterYear(), &b); err != nil {
+	if err := v.Letters.RegisterCSV(v.Ctx, v.By, v.letterYear(), &b); err != nil {
 		return err
 	}
 	return v.SendSandboxed("text/csv; charset=utf-8", "agenda-surat.csv", []byte(b.String()))

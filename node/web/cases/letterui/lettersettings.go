@@ -28,11 +28,11 @@ const (
 )
 
 func (v *visit) showLetterSettings(f *ui.Form) error {
-	s, err := v.letters.Settings(v.Ctx, v.By)
+	s, err := v.Letters.Settings(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
-	people, err := v.people.Colleagues(v.Ctx, v.By)
+	people, err := v.Accounts.Colleagues(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -48,7 +48,7 @@ func (v *visit) showLetterSettings(f *ui.Form) error {
 // changeLetterSettings adds one row to a list, or takes one out of it.
 func (v *visit) changeLetterSettings() error {
 	f := v.Form()
-	s, err := v.letters.Settings(v.Ctx, v.By)
+	s, err := v.Letters.Settings(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (v *visit) changeLetterSettings() error {
 	if version != s.Version {
 		return domain.Conflict.Because("someone else changed this meanwhile")
 	}
-	_, err = v.letters.SetUp(v.Ctx, v.By, version, s)
+	_, err = v.Letters.SetUp(v.Ctx, v.By, version, s)
 	if v.MarkFaults(f, err) {
 		for i, x := range f.Faults {
 			// The new row is the last of its list: its faults belong to the form.
@@ -179,7 +179,7 @@ func (v *visit) settingRows(s letter.Settings, people []domain.Colleague) map[st
 }
 
 func (v *visit) lettersState() (ui.Setting, error) {
-	s, err := v.letters.Settings(v.Ctx, v.By)
+	s, err := v.Letters.Settings(v.Ctx, v.By)
 	if head, _ := s.HeadOn(string(v.Today())); len(head.Lines) > 0 {
 		return ui.Setting{State: v.T("settings.letters.known", "place", head.Place)}, err
 	}

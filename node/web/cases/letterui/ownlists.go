@@ -11,7 +11,7 @@ import (
 )
 
 func (v *visit) ownListsPage() error {
-	own, err := v.proposals.Lists(v.Ctx, v.By)
+	own, err := v.Programmes.Lists(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -34,7 +34,7 @@ func (v *visit) changeOwnLists() error {
 	f := v.Form()
 	own := letter.OwnLists{Programmes: format.Lines(f.Value("programmes")), Laws: ui.Read[ownLaws](f).Laws}
 	own.Laws = slices.DeleteFunc(own.Laws, func(l letter.OwnLaw) bool { return l.Code+l.Title == "" })
-	_, err := v.proposals.SetLists(v.Ctx, v.By, v.Version(), own)
+	_, err := v.Programmes.SetLists(v.Ctx, v.By, v.Version(), own)
 	if !v.MarkFaults(f, err) {
 		return v.Pressed(err, "/daftar-balai", v.T("care.saved"))
 	}
@@ -49,6 +49,6 @@ func (v *visit) changeOwnLists() error {
 }
 
 func (v *visit) ownListsState() (ui.Setting, error) {
-	own, err := v.proposals.Lists(v.Ctx, v.By)
+	own, err := v.Programmes.Lists(v.Ctx, v.By)
 	return v.CountedSetting("settings.ownlists", len(own.Programmes)+len(own.Laws), ""), err
 }

@@ -15,14 +15,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases     *caseload.Cases
-	care      *caseload.Care
-	people    *access.Accounts
-	waits     *tasklist.Index
-	handoffs  referral.Service
-	partners  *partner.Register
-	letters   *letter.Service
-	proposals *programme.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -41,19 +34,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{
-			Visit:     v,
-			cases:     d.Cases,
-			care:      d.Care,
-			people:    d.Accounts,
-			waits:     d.Tasks,
-			handoffs:  d.Handoffs,
-			partners:  d.Partners,
-			letters:   d.Letters,
-			proposals: d.Programmes,
-		}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	letterRoutes(r)
 	proposalRoutes(r)
 	return r.Section()

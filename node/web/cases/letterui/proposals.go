@@ -43,9 +43,9 @@ func (v *visit) proposalsPage() error {
 		Limit:     web.PerPage,
 	}
 	if v.WantsTable() {
-		return v.TakeAway(v.proposals.Table(v.Ctx, v.By, q, v.Lang))
+		return v.TakeAway(v.Programmes.Table(v.Ctx, v.By, q, v.Lang))
 	}
-	list, err := v.proposals.List(v.Ctx, v.By, q)
+	list, err := v.Programmes.List(v.Ctx, v.By, q)
 	return v.Present(err, ui.PageProps{Title: v.T("proposal.title"), OwnHead: true}, proposalsBody(v, list))
 }
 
@@ -101,7 +101,8 @@ func nomineeOptions(p programme.Proposal, states ...string) (out []ui.Option) {
 }
 
 func (v *visit) allProgrammeOptions(blank string) []ui.Option {
-	return web.WithBlank(blank, append(web.NamedOptions(caseload.BuiltInProgrammes(), programme.Title), careparts.OwnProgrammeOptions(v.Visit, v.proposals)...))
+	builtIn := web.NamedOptions(caseload.BuiltInProgrammes(), programme.Title)
+	return web.WithBlank(blank, append(builtIn, careparts.OwnProgrammeOptions(v.Visit, v.Programmes)...))
 }
 
 // proposalChoices are what the form for a new proposal offers.
@@ -114,7 +115,7 @@ func (v *visit) proposalForm(f *ui.Form) error {
 	if v.Query("kasus") == "" {
 		return v.Redirect(paths.SelectFor("propose", ""))
 	}
-	partners, err := v.partners.Partners(v.Ctx, v.By, "")
+	partners, err := v.Partners.Partners(v.Ctx, v.By, "")
 	if err != nil {
 		return err
 	}
@@ -131,7 +132,7 @@ func (v *visit) proposalForm(f *ui.Form) error {
 	}
 	c.offices, f.Action = append(c.offices, others...), paths.WithQuery(v.Request.URL.Path, v.Request.URL.Query())
 	page := ui.PageProps{Title: v.T("proposal.new"), Lead: v.T("proposal.new.lead"), Form: f}
-	c.one, err = v.care.File(v.Ctx, v.By, domain.CaseID(v.Query("kasus")), care.PartWelfare)
+	c.one, err = v.Care.File(v.Ctx, v.By, domain.CaseID(v.Query("kasus")), care.PartWelfare)
 	page.Head = v.T("proposal.new.for", "name", c.one.Person.Name())
 	return v.Present(err, page, proposalFormBody(v, f, c))
 }
@@ -162,12 +163,12 @@ func (v *visit) proposePeople() error {
 	} else if err := v.recordProposalConsent(f, in); err != nil {
 		return v.ShowFaults(f, err, v.proposalForm)
 	}
-	made, err := v.proposals.Propose(v.Ctx, v.By, in)
+	made, err := v.Programmes.Propose(v.Ctx, v.By, in)
 	if err != nil {
 		return v.ShowFaults(f, err, v.proposalForm)
 	}
 	at := "/usulan/" + made[0].ID
-	notice := taskparts.SavedFor(v.Visit, v.waits, v.T("proposal.made"), tasklist.ProposalToSign, at)
+	notice := taskparts.SavedFor(v.Visit, v.Tasks, v.T("proposal.made"), tasklist.ProposalToSign, at)
 	return v.Done(at, notice)
 }
 
@@ -176,11 +177,11 @@ func (v *visit) recordProposalConsent(f *ui.Form, in programme.NewProposal) erro
 	if len(in.Cases) != 1 || in.Programme == "" || in.Partner == "" {
 		return nil // Propose says what is missing
 	}
-	return consentparts.Record(v.Visit, v.cases, f, in.Cases[0], in.Partner, v.T("proposal.head", "programme", programme.Title(in.Programme)))
+	return consentparts.Record(v.Visit, v.Cases, f, in.Cases[0], in.Partner, v.T("proposal.head", "programme", programme.Title(in.Programme)))
 }
 
 func (v *visit) showProposal(f *ui.Form) error {
-	p, err := v.proposals.Get(v.Ctx, v.By, v.Part("usulan"))
+	p, err := v.Programmes.Get(v.Ctx, v.By, v.Part("usulan"))
 	if err != nil {
 		return err
 	}
@@ -196,9 +197,9 @@ func (v *visit) showProposal(f *ui.Form) error {
 func (v *visit) actOnProposal() (err error) {
 	f, id := v.Form(), v.Part("usulan")
 	if f.Value("buat") == "tandatangan" {
-		_, err = v.proposals.Sign(v.Ctx, v.By, id, v.Version(), programme.ProposalSigning{Due: domain.Day(f.Date("due"))})
+		_, err = v.Programmes.Sign(v.Ctx, v.By, id, v.Version(), programme.ProposalSigning{Due: domain.Day(f.Date("due"))})
 	} else {
-		err = v.proposals.Answer(v.Ctx, v.By, id, programme.ProposalAnswer{
+		err = v.Programmes.Answer(v.Ctx, v.By, id, programme.ProposalAnswer{
 			Cases:  ui.Chosen[domain.CaseID](f, "cases"),
 			Answer: f.Value("answer"),
 			Day:    domain.Day(f.Date("day")),
@@ -208,7 +209,7 @@ func (v *visit) actOnProposal() (err error) {
 	if err != nil {
 		return v.ShowFaults(f, err, v.showProposal)
 	}
-	if _, err := v.proposals.Get(v.Ctx, v.By, id); errors.Is(err, domain.NotFound) { // its last person was withdrawn
+	if _, err := v.Programmes.Get(v.Ctx, v.By, id); errors.Is(err, domain.NotFound) { // its last person was withdrawn
 		return v.Done("/usulan", v.T("care.saved"))
 	}
 	return v.Done("/usulan/"+id, v.T("care.saved"))
@@ -223,13 +224,13 @@ func (v *visit) proposalState(state string) string { return programme.StateName(
 func (v *visit) proposalAnnexPage() error {
 	id := v.Part("usulan")
 	if v.WantsTable() {
-		return v.TakeAway(v.proposals.AnnexTable(v.Ctx, v.By, id))
+		return v.TakeAway(v.Programmes.AnnexTable(v.Ctx, v.By, id))
 	}
-	annex, err := v.proposals.Annex(v.Ctx, v.By, id)
+	annex, err := v.Programmes.Annex(v.Ctx, v.By, id)
 	if err != nil {
 		return err
 	}
-	cover, err := v.letters.Print(v.Ctx, v.By, letter.ID(id))
+	cover, err := v.Letters.Print(v.Ctx, v.By, letter.ID(id))
 	if err != nil {
 		return err
 	}

@@ -44,7 +44,7 @@ func (v *visit) verify() error {
 
 func (v *visit) answerProof(f *ui.Form, p letter.Proof) error {
 	f.Action = "/v"
-	verdict, err := v.letters.Verify(p)
+	verdict, err := v.Letters.Verify(p)
 	if err != nil {
 		return v.ShowFaults(f, err, v.showVerify)
 	}

@@ -29,7 +29,7 @@ func (v *visit) basisChoice() (basisChoice, error) {
 			return basisChoice{waiting: file.Withdrawal, reads: true, writes: file.Can(domain.WriteCase)}, err
 		}
 	}
-	all, err := v.cases.Withdrawals(v.Ctx, v.By)
+	all, err := v.Cases.Withdrawals(v.Ctx, v.By)
 	if w, found := domain.First(all, func(w caseload.Withdrawal) bool { return w.Case == v.CaseID() }); found {
 		return basisChoice{waiting: &w}, err
 	}
@@ -63,7 +63,7 @@ func (v *visit) showBasis(f *ui.Form) error {
 
 func (v *visit) decideBasis() error {
 	f := v.Form()
-	if err := v.cases.DecideBasis(v.Ctx, v.By, v.CaseID(), ui.Read[caseload.BasisDecision](f)); err != nil {
+	if err := v.Cases.DecideBasis(v.Ctx, v.By, v.CaseID(), ui.Read[caseload.BasisDecision](f)); err != nil {
 		return v.ShowFaults(f, err, v.showBasis)
 	}
 	c, err := v.basisChoice()

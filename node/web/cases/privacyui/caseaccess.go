@@ -34,7 +34,7 @@ func caseAccessRoutes(r router) {
 
 // looksPage shows who looked at a case, newest first.
 func (v *visit) looksPage() error {
-	page, err := v.cases.WhoLooked(v.Ctx, v.By, v.CaseID(), v.Query("dari"), web.PerPage)
+	page, err := v.Cases.WhoLooked(v.Ctx, v.By, v.CaseID(), v.Query("dari"), web.PerPage)
 	return v.Present(err, ui.PageProps{Title: v.T("looks.title")}, looksBody(v, page))
 }
 
@@ -77,7 +77,7 @@ func (v *visit) accessedPart(what string) string {
 
 // looksPaper is what the person of a case is given.
 func (v *visit) looksPaper() error {
-	looks, err := v.privacy.Looks(v.Ctx, v.By, v.CaseID())
+	looks, err := v.Privacy.Looks(v.Ctx, v.By, v.CaseID())
 	return v.Present(err, ui.PageProps{Title: v.T("looks.paper"), Print: true}, looksPaperBody(v, looks))
 }
 
@@ -91,7 +91,7 @@ func (v *visit) showGlass(f *ui.Form) error {
 
 func (v *visit) breakGlass() error {
 	f := v.Form()
-	_, err := v.people.BreakGlass(v.Ctx, v.By, v.CaseID(), ui.Read[access.NewGlass](f))
+	_, err := v.Accounts.BreakGlass(v.Ctx, v.By, v.CaseID(), ui.Read[access.NewGlass](f))
 	if v.MarkFaults(f, err) {
 		return v.showGlass(f)
 	}
@@ -132,7 +132,7 @@ func (v *visit) showLoosen(form *ui.Form) error {
 func (v *visit) loosen() error {
 	form := v.Form()
 	stays := ui.Chosen[domain.Secrecy](form, "secrecy")
-	c, err := v.cases.Edit(v.Ctx, v.By, v.CaseID(), v.Version(), domain.Patch{
+	c, err := v.Cases.Edit(v.Ctx, v.By, v.CaseID(), v.Version(), domain.Patch{
 		Secrecy: &stays,
 		Why:     form.Trim("why"),
 	})
@@ -146,7 +146,7 @@ func (v *visit) loosen() error {
 }
 
 func (v *visit) showGrants(f *ui.Form) error {
-	grants, err := v.people.Grants(v.Ctx, v.By)
+	grants, err := v.Accounts.Grants(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -162,12 +162,12 @@ func (v *visit) grant() error {
 	f := v.Form()
 	in := ui.Read[access.NewGrant](f)
 	in.Until = v.grantEnd(f)
-	_, err := v.people.Grant(v.Ctx, v.By, in)
+	_, err := v.Accounts.Grant(v.Ctx, v.By, in)
 	return v.Finish(f, err, v.showGrants, "/izin", v.T("grant.made"))
 }
 
 func (v *visit) endGrant() error {
-	err := v.people.EndGrant(v.Ctx, v.By, v.Form().Value("izin"))
+	err := v.Accounts.EndGrant(v.Ctx, v.By, v.Form().Value("izin"))
 	return v.Pressed(err, "/izin", v.T("grant.ended"))
 }
 
@@ -187,6 +187,6 @@ func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {
 }
 
 func (v *visit) grantsState() (ui.Setting, error) {
-	all, err := v.people.Grants(v.Ctx, v.By)
+	all, err := v.Accounts.Grants(v.Ctx, v.By)
 	return v.CountedSetting("settings.grants.held", sliceutil.Count(all, func(g access.Grant) bool { return g.Holds(v.Now()) }), ""), err
 }

@@ -69,7 +69,7 @@ func (v *visit) addConsent() error {
 		c.Until, err = v.dayAfter(form, "until")
 	}
 	if err == nil {
-		c, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
+		c, err = v.Cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
 	}
 	next := v.CasePath(paths.ConsentPlace)
 	if c.Scope == domain.ForProcessing && !c.Refused { // the work on the case goes on from it
@@ -91,7 +91,7 @@ func (v *visit) answeredAt(form *ui.Form, refused bool) (time.Time, error) {
 	case refused:
 		return day.Plus(1).In(v.Zone).Add(-time.Second), nil
 	}
-	onFile, err := v.cases.Consents(v.Ctx, v.By, v.CaseID())
+	onFile, err := v.Cases.Consents(v.Ctx, v.By, v.CaseID())
 	if slices.ContainsFunc(onFile, func(c domain.Consent) bool { return domain.DayOf(c.Withdrawn.In(v.Zone)) == day }) {
 		at = day.In(v.Zone)
 	}
@@ -112,7 +112,7 @@ func (v *visit) dayAfter(form *ui.Form, name string) (time.Time, error) {
 }
 
 func (v *visit) withdrawPage() error {
-	list, err := v.cases.Consents(v.Ctx, v.By, v.CaseID())
+	list, err := v.Cases.Consents(v.Ctx, v.By, v.CaseID())
 	c, err := sliceutil.Find(list, err, domain.NotFound.Because("there is no such consent"), func(c domain.Consent) bool {
 		return string(c.ID) == v.Part("consent")
 	})
@@ -120,7 +120,7 @@ func (v *visit) withdrawPage() error {
 }
 
 func (v *visit) withdraw() error {
-	_, err := v.cases.WithdrawConsent(v.Ctx, v.By, v.CaseID(), domain.ConsentID(v.Part("consent")))
+	_, err := v.Cases.WithdrawConsent(v.Ctx, v.By, v.CaseID(), domain.ConsentID(v.Part("consent")))
 	return v.Pressed(err, v.CasePath(paths.ConsentPlace), v.T("consent.withdrawn.done"))
 }
 
@@ -154,7 +154,8 @@ func (v *visit) consentLine(f web.CaseFile, c domain.Consent) ui.LineProps {
 	}
 	line.What = i18n.Dotted(line.What, v.TOf("consent.seen", "who", c.Witness))
 	if c.Withdrawn.IsZero() && f.Can(domain.WriteCase) {
-		line.Act = ui.GoTo(v.CasePath("persetujuan", string(c.ID), "tarik"), v.T("consent.withdraw")).About(consentparts.Words(v.Visit, v.partners, c))
+		withdraw := ui.GoTo(v.CasePath("persetujuan", string(c.ID), "tarik"), v.T("consent.withdraw"))
+		line.Act = withdraw.About(consentparts.Words(v.Visit, v.Partners, c))
 	}
 	return line
 }

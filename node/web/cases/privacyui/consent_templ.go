@@ -225,7 +225,7 @@ func consentLines(v *visit, f web.CaseFile, list []domain.Consent) templ.Compone
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Line(consentparts.Title(v.Visit, v.partners, c), v.consentLine(f, c)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Line(consentparts.Title(v.Visit, v.Partners, c), v.consentLine(f, c)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -351,7 +351,7 @@ func withdrawBody(v *visit, form *ui.Form, c domain.Consent) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var16 string
-		templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(consentparts.Words(v.Visit, v.partners, c))
+		templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(consentparts.Words(v.Visit, v.Partners, c))
 		if templ_7745c5c3_Err != nil {
 			return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/privacyui/consent.templ`, Line: 65, Col: 48}
 		}

@@ -19,7 +19,7 @@ func (v *visit) showRenewal(form *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	due, err := v.cases.Renewal(v.Ctx, v.By, v.CaseID())
+	due, err := v.Cases.Renewal(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -38,7 +38,7 @@ func (v *visit) showRenewal(form *ui.Form) error {
 // renew records a new consent for each matter that was ticked.
 func (v *visit) renew() error {
 	form := v.Form()
-	due, err := v.cases.Renewal(v.Ctx, v.By, v.CaseID())
+	due, err := v.Cases.Renewal(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -53,7 +53,7 @@ func (v *visit) renew() error {
 		c := ui.Read[domain.Consent](form, "how", "givenBy", "name", "witness")
 		c.Scope, c.Recipient, c.Partner = old.Scope, old.Recipient, old.Partner
 		c.Purpose, c.Until, c.Text = old.Purpose, old.Until, consentparts.Text
-		added, err = v.cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
+		added, err = v.Cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
 		if err != nil {
 			break
 		}
@@ -63,6 +63,6 @@ func (v *visit) renew() error {
 
 func (v *visit) renewalOptions(due caseload.Renewal) []ui.Option {
 	return sliceutil.Map(due.Consents, func(c domain.Consent) ui.Option {
-		return ui.Option{Value: string(c.ID), Label: i18n.Dotted(consentparts.Title(v.Visit, v.partners, c), c.Purpose)}
+		return ui.Option{Value: string(c.ID), Label: i18n.Dotted(consentparts.Title(v.Visit, v.Partners, c), c.Purpose)}
 	})
 }

@@ -52,17 +52,17 @@ func (i deskItem) deadline() time.Time {
 }
 
 func (v *visit) deskItems() ([]deskItem, error) {
-	emergencies, err := v.people.Emergencies(v.Ctx, v.By)
+	emergencies, err := v.Accounts.Emergencies(v.Ctx, v.By)
 	if err != nil {
 		return nil, err
 	}
-	requests, errRequests := v.privacy.Requests(v.Ctx, v.By)
-	incidents, errIncidents := v.privacy.Incidents(v.Ctx, v.By)
-	erasures, errErasures := v.privacy.Erasures(v.Ctx, v.By)
-	withdrawals, errWithdrawals := v.cases.Withdrawals(v.Ctx, v.By)
+	requests, errRequests := v.Privacy.Requests(v.Ctx, v.By)
+	incidents, errIncidents := v.Privacy.Incidents(v.Ctx, v.By)
+	erasures, errErasures := v.Privacy.Erasures(v.Ctx, v.By)
+	withdrawals, errWithdrawals := v.Cases.Withdrawals(v.Ctx, v.By)
 	var notices []datarights.Wish
-	if v.notices != nil {
-		notices, err = v.notices.All(v.Ctx, v.By)
+	if v.DataRights != nil {
+		notices, err = v.DataRights.All(v.Ctx, v.By)
 	}
 	return slices.Concat(
 		sliceutil.Map(emergencies, v.emergencyItem), sliceutil.Map(incidents, v.incidentItem),

@@ -25,7 +25,7 @@ func (v *visit) showGrantRenewal(f *ui.Form) error {
 	if !v.May(domain.GrantSecrecy) {
 		return domain.Forbidden.Because("your role may not do this")
 	}
-	grants, err := v.people.Grants(v.Ctx, v.By)
+	grants, err := v.Accounts.Grants(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -60,7 +60,7 @@ func (v *visit) renewGrants() error {
 		in.Until = v.grantEnd(f)
 		told = v.T("grant.renew.done")
 	}
-	_, err := v.people.RenewGrants(v.Ctx, v.By, in)
+	_, err := v.Accounts.RenewGrants(v.Ctx, v.By, in)
 	return v.Finish(f, err, v.showGrantRenewal, "/izin", told)
 }
 

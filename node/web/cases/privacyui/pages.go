@@ -14,11 +14,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases    *caseload.Cases
-	people   *access.Accounts
-	privacy  *privacy.Service
-	partners *partner.Register
-	notices  *datarights.Service // nil: the site has no other balai or partner to notify
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -34,9 +30,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, cases: d.Cases, people: d.Accounts, privacy: d.Privacy, partners: d.Partners, notices: d.DataRights}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	caseAccessRoutes(r)
 	consentRoutes(r)
 	privacyRoutes(r)

@@ -51,7 +51,7 @@ func (v *visit) dueTag(done bool, due time.Time) (kind, text string) {
 }
 
 func (v *visit) showGlassReview(f *ui.Form) error {
-	all, err := v.people.Emergencies(v.Ctx, v.By)
+	all, err := v.Accounts.Emergencies(v.Ctx, v.By)
 	g, err := sliceutil.Find(all, err, domain.NotFound.Because("there is no such emergency"), func(g access.Glass) bool {
 		return string(g.Case) == v.Part("case") && g.ID == v.Part("glass")
 	})
@@ -60,7 +60,7 @@ func (v *visit) showGlassReview(f *ui.Form) error {
 
 func (v *visit) glassReview() error {
 	f := v.Form()
-	_, err := v.people.JudgeEmergency(v.Ctx, v.By, domain.CaseID(v.Part("case")), v.Part("glass"), ui.Read[access.GlassReview](f))
+	_, err := v.Accounts.JudgeEmergency(v.Ctx, v.By, domain.CaseID(v.Part("case")), v.Part("glass"), ui.Read[access.GlassReview](f))
 	return v.Finish(f, err, v.showGlassReview, "/privasi", v.T("review.done"))
 }
 
@@ -79,23 +79,23 @@ type casePrivacy struct {
 
 func (v *visit) showCasePrivacy(f *ui.Form) (err error) {
 	var p casePrivacy
-	if p.restriction, p.restricted, err = v.privacy.Restriction(v.Ctx, v.By, v.CaseID()); err != nil {
+	if p.restriction, p.restricted, err = v.Privacy.Restriction(v.Ctx, v.By, v.CaseID()); err != nil {
 		return err
 	}
 	if v.May(domain.KeepPrivacy) {
-		if p.hold, _, err = v.privacy.Held(v.Ctx, v.By, v.CaseID()); err != nil {
+		if p.hold, _, err = v.Privacy.Held(v.Ctx, v.By, v.CaseID()); err != nil {
 			return err
 		}
 		if p.requests, err = v.openRequests(); err != nil {
 			return err
 		}
-		if p.inCare, err = v.privacy.InCare(v.Ctx, v.By, v.CaseID()); err != nil {
+		if p.inCare, err = v.Privacy.InCare(v.Ctx, v.By, v.CaseID()); err != nil {
 			return err
 		}
 	}
 	if v.May(domain.ReadCase) {
 		if p.file, err = v.CaseFile(); err == nil {
-			p.consents, err = v.cases.Consents(v.Ctx, v.By, v.CaseID())
+			p.consents, err = v.Cases.Consents(v.Ctx, v.By, v.CaseID())
 		}
 		if p.reads = err == nil; !p.reads && !errors.Is(err, domain.Forbidden) && !errors.Is(err, domain.NotFound) {
 			return err
@@ -118,32 +118,32 @@ func (v *visit) toPrivacy(f *ui.Form, err error, told string) error {
 
 func (v *visit) restrict() error {
 	f := v.Form()
-	_, err := v.privacy.Restrict(v.Ctx, v.By, v.CaseID(), privacy.NewRestriction{Why: f.Trim("why")})
+	_, err := v.Privacy.Restrict(v.Ctx, v.By, v.CaseID(), privacy.NewRestriction{Why: f.Trim("why")})
 	return v.toPrivacy(f, err, v.T("restrict.made"))
 }
 
 func (v *visit) lift() error {
-	return v.toPrivacy(v.Form(), v.privacy.Lift(v.Ctx, v.By, v.CaseID()), v.T("restrict.lifted"))
+	return v.toPrivacy(v.Form(), v.Privacy.Lift(v.Ctx, v.By, v.CaseID()), v.T("restrict.lifted"))
 }
 
 // hold keeps a case from being erased, or lets it be erased again.
 func (v *visit) hold() error {
 	f := v.Form()
 	if f.Value("simpan") == "lepas" {
-		return v.toPrivacy(f, v.privacy.EndHold(v.Ctx, v.By, v.CaseID()), v.T("hold.ended"))
+		return v.toPrivacy(f, v.Privacy.EndHold(v.Ctx, v.By, v.CaseID()), v.T("hold.ended"))
 	}
-	_, err := v.privacy.Hold(v.Ctx, v.By, v.CaseID(), ui.Read[privacy.NewHold](f))
+	_, err := v.Privacy.Hold(v.Ctx, v.By, v.CaseID(), ui.Read[privacy.NewHold](f))
 	return v.toPrivacy(f, err, v.T("hold.made"))
 }
 
 func (v *visit) askErasure() error {
 	f := v.Form()
-	_, err := v.privacy.AskErasure(v.Ctx, v.By, v.CaseID(), ui.Read[privacy.NewErasure](f))
+	_, err := v.Privacy.AskErasure(v.Ctx, v.By, v.CaseID(), ui.Read[privacy.NewErasure](f))
 	return v.toPrivacy(f, err, v.T("erase.asked"))
 }
 
 func (v *visit) erasurePage() error {
-	all, err := v.privacy.Erasures(v.Ctx, v.By)
+	all, err := v.Privacy.Erasures(v.Ctx, v.By)
 	isAsked := func(e privacy.Erasure) bool { return e.ID == v.Part("erasure") }
 	e, err := sliceutil.Find(all, err, domain.NotFound.Because("nobody asked for this erasure"), isAsked)
 	if err != nil {
@@ -170,17 +170,17 @@ func (v *visit) traceOptions(e privacy.Erasure, waiting bool) (list []ui.Option)
 
 func (v *visit) decideErasure() error {
 	if v.Form().Value("putusan") == "batal" {
-		return v.Pressed(v.privacy.DropErasure(v.Ctx, v.By, v.Part("erasure")), "/privasi", v.T("erase.dropped"))
+		return v.Pressed(v.Privacy.DropErasure(v.Ctx, v.By, v.Part("erasure")), "/privasi", v.T("erase.dropped"))
 	}
 	if f := v.Form(); f.Value("jejak") != "" {
-		if _, err := v.privacy.Spare(v.Ctx, v.By, v.Part("erasure"), privacy.SparedTraces{Traces: f.Values["lain"]}); err != nil {
+		if _, err := v.Privacy.Spare(v.Ctx, v.By, v.Part("erasure"), privacy.SparedTraces{Traces: f.Values["lain"]}); err != nil {
 			return err
 		}
 		if f.Value("putusan") == "simpan" {
 			return v.Done(v.Request.URL.Path, v.T("erase.traces.saved"))
 		}
 	}
-	_, err := v.privacy.ConfirmErasure(v.Ctx, v.By, v.Part("erasure"))
+	_, err := v.Privacy.ConfirmErasure(v.Ctx, v.By, v.Part("erasure"))
 	return v.Pressed(err, v.Request.URL.Path, v.T("erase.done"))
 }
 
@@ -228,12 +228,12 @@ func (v *visit) newIncident() error {
 	f := v.DraftForm("insiden", "")
 	in := ui.Read[privacy.NewBreach](f, "kinds", "how", "measures", "user", "token", "case", "digest")
 	in.Known, in.From, in.To = v.momentIn(f, "known"), v.momentIn(f, "from"), v.endIn(f, "to")
-	i, err := v.privacy.NoteIncident(v.Ctx, v.By, in)
+	i, err := v.Privacy.NoteIncident(v.Ctx, v.By, in)
 	return v.Finish(f, err, v.showNewIncident, "/privasi/insiden/"+i.ID, v.T("incident.made"))
 }
 
 func (v *visit) showIncident(f *ui.Form) error {
-	i, affected, err := v.privacy.Affected(v.Ctx, v.By, v.Part("incident"))
+	i, affected, err := v.Privacy.Affected(v.Ctx, v.By, v.Part("incident"))
 	if err != nil {
 		return err
 	}
@@ -256,13 +256,13 @@ func (v *visit) changeIncident() error {
 	case "tutup":
 		p.Closed = &yes
 	}
-	_, err := v.privacy.ChangeIncident(v.Ctx, v.By, v.Part("incident"), v.Version(), p)
+	_, err := v.Privacy.ChangeIncident(v.Ctx, v.By, v.Part("incident"), v.Version(), p)
 	return v.Finish(f, err, v.showIncident, v.Request.URL.Path, v.T("incident.saved"))
 }
 
 // affectedList is the list of those affected as a table for a spreadsheet.
 func (v *visit) affectedList() error {
-	_, affected, err := v.privacy.Affected(v.Ctx, v.By, v.Part("incident"))
+	_, affected, err := v.Privacy.Affected(v.Ctx, v.By, v.Part("incident"))
 	if err != nil {
 		return err
 	}

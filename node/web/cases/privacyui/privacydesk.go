@@ -105,7 +105,7 @@ func (v *visit) matters() ([]matter, error) {
 		cases = append(cases, item.cases...)
 	}
 	slices.Sort(cases)
-	subjects, err := v.privacy.Subjects(v.Ctx, v.By, slices.Compact(cases)...)
+	subjects, err := v.Privacy.Subjects(v.Ctx, v.By, slices.Compact(cases)...)
 	return groupByPerson(items, subjects), err
 }
 

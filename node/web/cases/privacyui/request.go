@@ -47,7 +47,7 @@ func (v *visit) showFind(f *ui.Form) error {
 
 func (v *visit) findSubject() error {
 	f := v.Form()
-	s, err := v.privacy.FindSubject(v.Ctx, v.By, privacy.SubjectQuery{Number: f.Trim("number")})
+	s, err := v.Privacy.FindSubject(v.Ctx, v.By, privacy.SubjectQuery{Number: f.Trim("number")})
 	if errors.Is(err, domain.NotFound) {
 		f.Words = v.ErrorText(err)
 		return v.showFind(f)
@@ -60,26 +60,26 @@ func (v *visit) findSubject() error {
 
 // whose names a case by its number and the initials, which let the reader notice a mistyped number.
 func (v *visit) whose(id domain.CaseID, number string) (string, error) {
-	subjects, err := v.privacy.Subjects(v.Ctx, v.By, id)
+	subjects, err := v.Privacy.Subjects(v.Ctx, v.By, id)
 	return i18n.Dotted(cmp.Or(number, subjects[id].Number), subjects[id].Initials), err
 }
 
 func (v *visit) openRequests() ([]deskItem, error) {
-	all, err := v.privacy.Requests(v.Ctx, v.By)
+	all, err := v.Privacy.Requests(v.Ctx, v.By)
 	open := sliceutil.Filter(all, func(r privacy.SubjectRequest) bool { return r.Case == v.CaseID() && r.Done.IsZero() })
 	return sliceutil.Map(open, v.requestItem), err
 }
 
 func (v *visit) askRequest() error {
 	f := v.Form()
-	r, err := v.privacy.AskRequest(v.Ctx, v.By, v.CaseID(), privacy.NewSubjectRequest{
+	r, err := v.Privacy.AskRequest(v.Ctx, v.By, v.CaseID(), privacy.NewSubjectRequest{
 		Kind: f.Value("kind"), From: f.Value("from"), Words: f.Trim("words"), At: parts.DayIn(v.Visit, f, "at"),
 	})
 	return v.Finish(f, err, v.showCasePrivacy, requestPath(r), v.T("request.made"))
 }
 
 func (v *visit) request() (privacy.SubjectRequest, error) {
-	all, err := v.privacy.Requests(v.Ctx, v.By)
+	all, err := v.Privacy.Requests(v.Ctx, v.By)
 	return sliceutil.Find(all, err, domain.NotFound.Because("there is no such request"), func(r privacy.SubjectRequest) bool {
 		return string(r.Case) == v.Part("case") && r.ID == v.Part("request")
 	})
@@ -102,7 +102,7 @@ func (v *visit) changesSince(r privacy.SubjectRequest) (*caseload.CaseChanges, e
 	if r.Next != privacy.StepCorrect || !v.May(domain.KeepPrivacy) {
 		return nil, nil
 	}
-	changes, err := v.cases.ChangesSince(v.Ctx, v.By, r.Case, r.ID)
+	changes, err := v.Cases.ChangesSince(v.Ctx, v.By, r.Case, r.ID)
 	if errors.Is(err, domain.Forbidden) || errors.Is(err, domain.NotFound) {
 		return nil, nil
 	}
@@ -120,7 +120,7 @@ func (v *visit) requestAct(r privacy.SubjectRequest) (ui.Act, error) {
 	case r.Next == privacy.StepRestrict:
 		return ui.PostTo(requestPath(r)+"/batasi", v.T("request.restrict")).Filled(), nil
 	case r.Next == privacy.StepConfirm:
-		all, err := v.privacy.Erasures(v.Ctx, v.By)
+		all, err := v.Privacy.Erasures(v.Ctx, v.By)
 		e, _ := domain.First(all, func(e privacy.Erasure) bool { return e.Open() && slices.Contains(e.Cases, r.Case) })
 		return ui.GoTo("/privasi/hapus/"+e.ID, v.T("wish.second.open")), err
 	}
@@ -136,7 +136,7 @@ func sentTo(f *ui.Form, action string) *ui.Form {
 func (v *visit) answerRequest() error {
 	f := v.Form()
 	in := privacy.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: cmp.Or(f.Trim("refusal"), f.Trim("answer"))}
-	_, err := v.privacy.AnswerRequest(v.Ctx, v.By, domain.CaseID(v.Part("case")), v.Part("request"), in)
+	_, err := v.Privacy.AnswerRequest(v.Ctx, v.By, domain.CaseID(v.Part("case")), v.Part("request"), in)
 	if errors.Is(err, domain.Conflict) { // the page has the step that is missing, and keeps what was typed
 		f.Words = v.ErrorText(err)
 		return v.showRequest(f)
@@ -148,13 +148,13 @@ func (v *visit) answerRequest() error {
 }
 
 func (v *visit) restrictOnRequest() error {
-	_, err := v.privacy.Restrict(v.Ctx, v.By, domain.CaseID(v.Part("case")), privacy.NewRestriction{Why: restrictedOnRequest})
+	_, err := v.Privacy.Restrict(v.Ctx, v.By, domain.CaseID(v.Part("case")), privacy.NewRestriction{Why: restrictedOnRequest})
 	return v.Pressed(err, "/privasi", v.T("restrict.made"))
 }
 
 func (v *visit) eraseOnRequest() error {
 	f := v.Form()
 	in := privacy.NewErasure{Reason: revocation.ErasedOnRequest, Letter: f.Trim("letter")}
-	e, err := v.privacy.AskErasure(v.Ctx, v.By, domain.CaseID(v.Part("case")), in)
+	e, err := v.Privacy.AskErasure(v.Ctx, v.By, domain.CaseID(v.Part("case")), in)
 	return v.Finish(f, err, v.showRequest, "/privasi/hapus/"+e.ID, v.T("erase.asked"))
 }

@@ -31,7 +31,7 @@ type Deps struct {
 
 // Pages returns the page, and its forms.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, work: d.Work, missing: d.MissingWork} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET "+path, (*visit).showMissing, "getMissingWork getLeftBehind", domain.ReadStatus)
 	r.Page("POST "+path+"/lanjut", func(v *visit) error {
 		return v.Pressed(d.ContinueWhileBehind(v.Ctx, v.By), path, v.T("missing.wenton"))
@@ -50,7 +50,7 @@ func (v *visit) confirmCheck() error {
 	id := v.Form().Value("kasus")
 	switch {
 	case domain.IsID(id):
-		return v.Pressed(v.missing.ConfirmCheck(v.Ctx, v.By, domain.CaseID(id)), path, v.T("missing.checked"))
+		return v.Pressed(v.MissingWork.ConfirmCheck(v.Ctx, v.By, domain.CaseID(id)), path, v.T("missing.checked"))
 	case v.May(domain.FollowUp):
 		return domain.NotFound.Because("there is no such record")
 	}
@@ -61,7 +61,7 @@ func (v *visit) showMissing() error {
 	if v.By.Replaced {
 		return v.show()
 	}
-	m, err := v.missing.List(v.Ctx, v.By)
+	m, err := v.MissingWork.List(v.Ctx, v.By)
 	p := ui.PageProps{Title: v.T("missing.title")}
 	if m.Behind == nil && len(m.Gaps)+len(m.SetAside)+len(m.Unchecked)+len(m.Folders) == 0 {
 		p.Lead = v.T("replaced.not")

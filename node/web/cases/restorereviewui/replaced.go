@@ -22,12 +22,11 @@ type Lister interface {
 // visit is a request, with the service that the page uses.
 type visit struct {
 	*web.Visit
-	work    Lister
-	missing MissingWork
+	Deps
 }
 
 func (v *visit) show() error {
-	left, err := v.work.LeftBehind(v.Ctx, v.By, domain.Day(v.Query("sejak")))
+	left, err := v.Work.LeftBehind(v.Ctx, v.By, domain.Day(v.Query("sejak")))
 	p := ui.PageProps{Title: v.T("replaced.title"), Lead: v.T("replaced.not")}
 	if left.Replaced {
 		p.Lead = v.T("replaced.lead")

@@ -64,8 +64,8 @@ func (v *visit) showHandbook(title string, body templ.Component) error {
 		return v.Show(p, body)
 	}
 	if c, err := v.Request.Cookie(referralparts.AgentCookie(v.Visit)); err == nil {
-		if agent, err := v.district.Desk().Agent(v.Ctx, c.Value); err == nil {
-			p = referralparts.WithAgentMenu(v.Visit, v.district, p, agent, c.Value, 0)
+		if agent, err := v.Intake.Desk().Agent(v.Ctx, c.Value); err == nil {
+			p = referralparts.WithAgentMenu(v.Visit, v.Intake, p, agent, c.Value, 0)
 		}
 	}
 	return v.Show(p, body)

@@ -26,6 +26,6 @@ func (v *visit) wordsPage() error {
 
 // lawsPage is every rule the work rests on, those that were replaced too.
 func (v *visit) lawsPage() error {
-	laws, err := v.letters.Laws()
+	laws, err := v.Letters.Laws()
 	return v.Present(err, ui.PageProps{Title: v.T("help.laws")}, lawsBody(v, laws))
 }

@@ -10,8 +10,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	district *partnerintake.Register
-	letters  *letter.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -24,9 +23,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, district: d.Intake, letters: d.Letters}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	helpRoutes(r)
 	return r.Section()
 }

@@ -27,12 +27,12 @@ const (
 var outcomes = []batch.Outcome{batch.Kept, batch.LeftOut, batch.Ready, batch.Done, batch.TakenBack}
 
 func (v *visit) listPage() error {
-	page, err := v.batches.List(v.Ctx, v.By, v.Query("dari"), web.PerPage)
+	page, err := v.Batches.List(v.Ctx, v.By, v.Query("dari"), web.PerPage)
 	return v.Present(err, ui.PageProps{Title: v.T("batch.list"), Lead: v.T("batch.list.lead")}, listBody(v, page))
 }
 
 func (v *visit) batchPage() error {
-	b, err := v.batches.Get(v.Ctx, v.By, v.Part("batch"), v.Query("dari"), peoplePerPage)
+	b, err := v.Batches.Get(v.Ctx, v.By, v.Part("batch"), v.Query("dari"), peoplePerPage)
 	if err != nil {
 		return err
 	}
@@ -45,11 +45,11 @@ func (v *visit) batchPage() error {
 }
 
 func (v *visit) start() error {
-	return v.showResult(v.batches.Start(v.Ctx, v.By, v.Part("batch")))
+	return v.showResult(v.Batches.Start(v.Ctx, v.By, v.Part("batch")))
 }
 
 func (v *visit) undo() error {
-	return v.showResult(v.batches.Undo(v.Ctx, v.By, v.Part("batch")))
+	return v.showResult(v.Batches.Undo(v.Ctx, v.By, v.Part("batch")))
 }
 
 func (v *visit) showResult(b batch.Batch, err error) error {
@@ -60,7 +60,7 @@ func (v *visit) showResult(b batch.Batch, err error) error {
 }
 
 func (v *visit) receiptPage() error {
-	list, err := v.batches.Receipts(v.Ctx, v.By, v.Part("batch"), domain.CaseID(v.Query("kasus")))
+	list, err := v.Batches.Receipts(v.Ctx, v.By, v.Part("batch"), domain.CaseID(v.Query("kasus")))
 	return v.Present(err, ui.PageProps{Title: v.T("batch.receipt"), OwnHead: true, Print: true}, receiptBody(v, list))
 }
 

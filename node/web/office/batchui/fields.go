@@ -64,7 +64,7 @@ func (v *visit) readInput(f *ui.Form, action string) (in batch.BatchInput, err e
 	case batch.ScheduleVisit:
 		in.Visit, err = readRecord[batch.PlannedVisit](f, action)
 		if err == nil {
-			err = careparts.DoubtsDay(v.Visit, v.care, f, "visit.due", in.Visit.Due, in.Visit.At)
+			err = careparts.DoubtsDay(v.Visit, v.Care, f, "visit.due", in.Visit.Due, in.Visit.At)
 		}
 	case batch.Propose:
 		in.Proposal = new(ui.Read[batch.ProposalTerms](f.Under("proposal.")))

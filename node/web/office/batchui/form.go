@@ -41,7 +41,7 @@ func (v *visit) submitForm() error {
 	var preview batch.Batch
 	in, err := v.readInput(f, action)
 	if err == nil {
-		preview, err = v.batches.Preview(v.Ctx, v.By, batch.NewBatch{Action: action, Selection: selectionOf(f), BatchInput: in})
+		preview, err = v.Batches.Preview(v.Ctx, v.By, batch.NewBatch{Action: action, Selection: selectionOf(f), BatchInput: in})
 	}
 	if err != nil {
 		return v.ShowFaults(f, err, v.showForm)
@@ -55,7 +55,7 @@ func (v *visit) submitForm() error {
 
 func (v *visit) beginForm(f *ui.Form) error {
 	if id := f.Value("ubah"); id != "" {
-		earlier, err := v.batches.Get(v.Ctx, v.By, id, "", 1)
+		earlier, err := v.Batches.Get(v.Ctx, v.By, id, "", 1)
 		if err != nil {
 			return err
 		}
@@ -70,7 +70,7 @@ func (v *visit) beginForm(f *ui.Form) error {
 func (v *visit) showForm(f *ui.Form) error {
 	action := f.Value("aksi")
 	page := ui.PageProps{Title: v.T("batch.action." + action), Form: f}
-	ids, err := v.batches.Select(v.Ctx, v.By, selectionOf(f))
+	ids, err := v.Batches.Select(v.Ctx, v.By, selectionOf(f))
 	if faults := domain.Faults(err); len(faults) > 0 {
 		f.Faults, f.Words = nil, v.Say(faults[0].Words)
 		return v.Show(page, noSelectionBody(v))
@@ -87,7 +87,7 @@ func (v *visit) showForm(f *ui.Form) error {
 func (v *visit) optionsFor(action string) ([]ui.Option, error) {
 	switch action {
 	case batch.Assign:
-		workers, err := reportparts.LeadOptions(v.Visit, v.registers, web.CaseFile{Colleagues: v.Colleagues()})
+		workers, err := reportparts.LeadOptions(v.Visit, v.Registers, web.CaseFile{Colleagues: v.Colleagues()})
 		if err != nil {
 			return nil, err
 		}
@@ -103,7 +103,7 @@ func (v *visit) optionsFor(action string) ([]ui.Option, error) {
 }
 
 func (v *visit) officeOptions() (options []ui.Option, _ error) {
-	partners, err := v.partners.Partners(v.Ctx, v.By, "")
+	partners, err := v.Partners.Partners(v.Ctx, v.By, "")
 	for _, p := range partners {
 		if !p.Ended {
 			options = append(options, ui.Option{Value: string(p.Code), Label: p.Name})
@@ -113,7 +113,7 @@ func (v *visit) officeOptions() (options []ui.Option, _ error) {
 }
 
 func (v *visit) courseOptions() (options []ui.Option, _ error) {
-	courses, err := v.workshop.Courses(v.Ctx, v.By, workshop.Query{})
+	courses, err := v.Workshop.Courses(v.Ctx, v.By, workshop.Query{})
 	for _, c := range courses.Items {
 		places := v.T("refer.places", "free", c.Free, "total", c.Places)
 		options = append(options, ui.Option{Value: string(c.ID), Label: c.Name, Hint: i18n.Dotted(v.Day(c.From), places)})
@@ -123,5 +123,5 @@ func (v *visit) courseOptions() (options []ui.Option, _ error) {
 
 func (v *visit) programmeOptions() []ui.Option {
 	builtIn := web.NamedOptions(caseload.BuiltInProgrammes(), programme.Title)
-	return web.WithBlank(v.T("care.choose"), append(builtIn, careparts.OwnProgrammeOptions(v.Visit, v.proposals)...))
+	return web.WithBlank(v.T("care.choose"), append(builtIn, careparts.OwnProgrammeOptions(v.Visit, v.Programmes)...))
 }

@@ -20,12 +20,7 @@ const (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	batches   *batch.Service
-	care      *caseload.Care
-	partners  *partner.Register
-	proposals *programme.Service
-	workshop  *workshop.Service
-	registers *registers.Service
+	Deps
 }
 
 // Deps are what these pages need.
@@ -42,15 +37,7 @@ type Deps struct {
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
 		v.MenuPath = "/kasus"
-		return &visit{
-			Visit:     v,
-			batches:   d.Batches,
-			care:      d.Care,
-			partners:  d.Partners,
-			proposals: d.Programmes,
-			workshop:  d.Workshop,
-			registers: d.Registers,
-		}
+		return &visit{Visit: v, Deps: d}
 	})
 	orOthers := []domain.Action{domain.Assign, domain.PrepareOffer, domain.WriteCase}
 	r.Page("POST /kasus/bersama", (*visit).submitForm, "previewBatch", domain.AddToCase, orOthers...)

@@ -24,29 +24,29 @@ type Deps struct {
 
 // Pages returns the pages of the circulars of room.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Circulars} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET "+path, func(v *visit) error {
-		all, err := v.room.List(v.Ctx, v.By)
+		all, err := v.Circulars.List(v.Ctx, v.By)
 		if err != nil {
 			return err
 		}
 		return v.Show(ui.PageProps{Title: v.T("circular.title"), Lead: v.T("circular.about")}, listBody(v.Visit, all))
 	}, "listCirculars", domain.ReadStatus)
 	r.Page("GET "+path+"/{edaran}", func(v *visit) error {
-		c, err := v.room.Get(v.Ctx, v.By, v.Part("edaran"))
+		c, err := v.Circulars.Get(v.Ctx, v.By, v.Part("edaran"))
 		switch {
 		case err != nil:
 			return err
 		case v.Query("unduh") != "":
 			return v.SendFile(fileName(c.Circular), "application/octet-stream", c.File)
 		case v.Query("tarik") != "":
-			paper, err := v.room.ProposeWithdrawal(v.Ctx, v.By, c.ID)
+			paper, err := v.Circulars.ProposeWithdrawal(v.Ctx, v.By, c.ID)
 			if err != nil {
 				return err
 			}
 			return sendPaper(v.Visit, paper)
 		case v.Query("petugas") != "":
-			all, err := v.room.ToSign(v.Ctx, v.By)
+			all, err := v.Circulars.ToSign(v.Ctx, v.By)
 			if err != nil {
 				return err
 			}
@@ -56,7 +56,7 @@ func Pages(d Deps) web.Section {
 	}, "getCircular", domain.ReadStatus)
 	signingPages(r)
 	r.Setting(path, func(v *visit) (ui.Setting, error) {
-		all, err := v.room.List(v.Ctx, v.By)
+		all, err := v.Circulars.List(v.Ctx, v.By)
 		switch n := len(inState(all, circular.Published)); {
 		case len(inState(all, circular.Unreadable)) > 0:
 			return ui.Setting{State: v.T("circular.state.unreadable"), Kind: ui.Bad}, err
@@ -71,7 +71,7 @@ func Pages(d Deps) web.Section {
 // visit is a request, with the service that these pages use.
 type visit struct {
 	*web.Visit
-	room *circular.Service
+	Deps
 }
 
 func inState(all circular.Circulars, states ...string) []circular.Circular {

@@ -31,7 +31,7 @@ func signingPages(r web.Router[*visit]) {
 }
 
 func (v *visit) showNew(f *ui.Form) error {
-	all, err := v.room.ToSign(v.Ctx, v.By)
+	all, err := v.Circulars.ToSign(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (v *visit) propose() error {
 	if err != nil {
 		return err
 	}
-	p, err := v.room.Propose(v.Ctx, v.By, f.Value("kind"), f.Trim("title"), file)
+	p, err := v.Circulars.Propose(v.Ctx, v.By, f.Value("kind"), f.Trim("title"), file)
 	if err != nil {
 		return v.ShowFaults(f, err, func(f *ui.Form) error {
 			v.placeFaults(f, err)
@@ -78,7 +78,7 @@ func sendPaper(v *web.Visit, p circular.Paper) error {
 }
 
 func (v *visit) showHandIn(f *ui.Form) error {
-	if _, err := v.room.ToSign(v.Ctx, v.By); err != nil {
+	if _, err := v.Circulars.ToSign(v.Ctx, v.By); err != nil {
 		return err
 	}
 	return v.Show(ui.PageProps{Title: v.T("circular.hand"), Lead: v.T("circular.hand.about"), Form: f}, handInBody(v.Visit, f))
@@ -100,7 +100,7 @@ func (v *visit) handIn() error {
 	if json.Unmarshal(text, &p) != nil || p.Approval == nil {
 		return v.ShowFaults(f, errUnsigned, v.showHandIn)
 	}
-	c, err := v.room.Sign(v.Ctx, v.By, circular.CircularSignature{Text: p.Text, Approval: *p.Approval, File: p.File})
+	c, err := v.Circulars.Sign(v.Ctx, v.By, circular.CircularSignature{Text: p.Text, Approval: *p.Approval, File: p.File})
 	if errors.Is(err, domain.Invalid) { // all its parts are in the one field
 		err = errUnsigned
 	}

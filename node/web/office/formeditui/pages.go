@@ -26,8 +26,7 @@ const root = "/susun-formulir"
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	editor  *formedit.Service
-	library *caseload.Forms
+	Deps
 
 	// What the address names.
 	draft   formedit.FormDraft
@@ -45,7 +44,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, editor: d.Editor, library: d.Forms} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET "+root, (*visit).showList, "listFormDrafts", domain.SetUp)
 	r.Page("GET "+root+"/baru", web.Unfilled((*visit).showNew), "createFormDraft", domain.SetUp)
 	r.Page("POST "+root+"/baru", (*visit).create, "createFormDraft", domain.SetUp)
@@ -64,7 +63,7 @@ func Pages(d Deps) web.Section {
 	r.Page("POST "+root+"/{form}/buang", (*visit).discard, "discardFormDraft", domain.SetUp)
 	r.Page("GET /formulir-kosong/{form}", (*visit).showBlank, "listForms", domain.ReadStatus)
 	r.Setting(root, func(v *visit) (ui.Setting, error) {
-		drafts, err := v.editor.List(v.Ctx, v.By)
+		drafts, err := v.Editor.List(v.Ctx, v.By)
 		return ui.Setting{State: v.T("editor.drafts", "n", len(drafts))}, err
 	})
 	return r.Section()
@@ -73,7 +72,7 @@ func Pages(d Deps) web.Section {
 // withDraft reads what the address names before it calls a handler.
 func withDraft(handler func(*visit, *ui.Form) error) func(*visit) error {
 	return func(v *visit) (err error) {
-		if v.draft, err = v.editor.Get(v.Ctx, v.By, v.Part("form")); err != nil {
+		if v.draft, err = v.Editor.Get(v.Ctx, v.By, v.Part("form")); err != nil {
 			return err
 		}
 		v.section, _ = v.draft.Form.Section(v.Part("section"))
@@ -109,7 +108,7 @@ func (v *visit) page(title string, form *ui.Form, body templ.Component) error {
 
 // save edits the draft. If a colleague was quicker, the page keeps what was typed, and it can be sent again.
 func (v *visit) save(form *ui.Form, show func(*ui.Form) error, next string, edit func(*forms.Form) error) error {
-	_, err := v.editor.Edit(v.Ctx, v.By, v.Part("form"), v.Version(), edit)
+	_, err := v.Editor.Edit(v.Ctx, v.By, v.Part("form"), v.Version(), edit)
 	if errors.Is(err, domain.Conflict) {
 		form.Words = v.T("editor.stale")
 		return show(form)
@@ -124,8 +123,8 @@ type listedForm struct {
 }
 
 func (v *visit) showList() error {
-	drafts, draftsErr := v.editor.List(v.Ctx, v.By)
-	all, err := v.library.Library(v.Ctx, v.By)
+	drafts, draftsErr := v.Editor.List(v.Ctx, v.By)
+	all, err := v.Forms.Library(v.Ctx, v.By)
 	list := sliceutil.Map(drafts, func(d formedit.FormDraft) listedForm { return listedForm{d.Form, true} })
 	for _, f := range all {
 		current, inUse := forms.Current(all, f.Code, v.Now().In(v.Zone))
@@ -144,7 +143,7 @@ func (v *visit) draftTag(f listedForm) string {
 }
 
 func (v *visit) showNew(form *ui.Form) error {
-	_, err := v.editor.List(v.Ctx, v.By) // refuses those who could not save the form
+	_, err := v.Editor.List(v.Ctx, v.By) // refuses those who could not save the form
 	return v.Present(err, ui.PageProps{Title: v.T("editor.new"), Form: form}, v.pasteStep(form, v.T("editor.form.title")))
 }
 
@@ -154,7 +153,7 @@ func (v *visit) create() error {
 	if !v.isConfirmed(form, paste, func() error { return paste.AddSection(&forms.Form{}) }) {
 		return v.showNew(form)
 	}
-	d, err := v.editor.Create(v.Ctx, v.By, pasted(form))
+	d, err := v.Editor.Create(v.Ctx, v.By, pasted(form))
 	return v.Finish(form, err, v.showNew, root+"/"+d.Form.Code, v.T("editor.saved"))
 }
 
@@ -191,7 +190,7 @@ func (v *visit) button(action, label string) ui.Act {
 }
 
 func (v *visit) publish() error {
-	d, err := v.editor.Publish(v.Ctx, v.By, v.Part("form"), v.Version())
+	d, err := v.Editor.Publish(v.Ctx, v.By, v.Part("form"), v.Version())
 	if d.NeedsHead {
 		return v.Pressed(err, v.formPath(), v.T("editor.asked"))
 	}
@@ -199,5 +198,5 @@ func (v *visit) publish() error {
 }
 
 func (v *visit) discard() error {
-	return v.Pressed(v.editor.Discard(v.Ctx, v.By, v.Part("form"), v.Version()), root, v.T("editor.discarded"))
+	return v.Pressed(v.Editor.Discard(v.Ctx, v.By, v.Part("form"), v.Version()), root, v.T("editor.discarded"))
 }

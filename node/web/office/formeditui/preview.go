@@ -40,7 +40,7 @@ func (v *visit) nextPreview() ui.Act {
 
 // showBlank prints the version in use.
 func (v *visit) showBlank() error {
-	all, err := v.library.Library(v.Ctx, v.By)
+	all, err := v.Forms.Library(v.Ctx, v.By)
 	def, inUse := forms.Current(all, v.Part("form"), v.Now().In(v.Zone))
 	if err != nil || !inUse {
 		return cmp.Or(err, web.ErrNoPage)

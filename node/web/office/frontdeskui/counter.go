@@ -67,13 +67,13 @@ func (v *visit) showCounter(f *ui.Form) (err error) {
 	if c.drafts, err = v.unfinishedIntakes(f.Draft); err != nil {
 		return err
 	}
-	if c.queues, err = v.counter.Queues(v.Ctx, v.By); err != nil {
+	if c.queues, err = v.FrontDesk.Queues(v.Ctx, v.By); err != nil {
 		return err
 	}
-	if c.expected, err = v.counter.Expected(v.Ctx, v.By); err != nil {
+	if c.expected, err = v.FrontDesk.Expected(v.Ctx, v.By); err != nil {
 		return err
 	}
-	if c.mode, err = v.cases.BalaiMode(); err != nil {
+	if c.mode, err = v.Cases.BalaiMode(); err != nil {
 		return err
 	}
 	if c.known, err = v.namesakes(f); err != nil {
@@ -99,7 +99,7 @@ func (v *visit) namesakes(f *ui.Form) ([]domain.Card, error) {
 	if f.Trim("name") == "" {
 		return nil, nil
 	}
-	found, err := v.cases.List(v.Ctx, v.By, domain.Query{Text: f.Trim("name"), Limit: caseparts.MostMatches})
+	found, err := v.Cases.List(v.Ctx, v.By, domain.Query{Text: f.Trim("name"), Limit: caseparts.MostMatches})
 	if errors.Is(err, domain.Invalid) {
 		return nil, nil
 	}
@@ -177,7 +177,7 @@ func (v *visit) admitVisitor() error {
 		return v.showCounter(f)
 	}
 	asked := v.Now()
-	t, err := v.counter.Arrive(v.Ctx, v.By, a)
+	t, err := v.FrontDesk.Arrive(v.Ctx, v.By, a)
 	if err != nil {
 		return v.ShowFaults(f, err, v.showCounter)
 	}
@@ -195,12 +195,12 @@ func (v *visit) admitVisitor() error {
 }
 
 func (v *visit) admitExpectedVisitor() error {
-	t, err := v.counter.ArriveByAppointment(v.Ctx, v.By, publicrequest.ID(v.Form().Value("request")))
+	t, err := v.FrontDesk.ArriveByAppointment(v.Ctx, v.By, publicrequest.ID(v.Form().Value("request")))
 	return v.Pressed(err, ticketPath(t), "")
 }
 
 func (v *visit) callNextVisitor() error {
-	t, err := v.counter.CallNext(v.Ctx, v.By, v.Form().Value("desk"))
+	t, err := v.FrontDesk.CallNext(v.Ctx, v.By, v.Form().Value("desk"))
 	if errors.Is(err, domain.Conflict) { // a colleague was quicker
 		return v.Done("/loket", v.T("counter.nobody"))
 	}

@@ -19,7 +19,7 @@ import (
 )
 
 func (v *visit) counterDesksPage() error {
-	desks, err := v.counter.Desks(v.Ctx, v.By)
+	desks, err := v.FrontDesk.Desks(v.Ctx, v.By)
 	return v.Present(err, ui.PageProps{Title: v.T("counter.desks"), Lead: v.T("counter.desks.lead")}, counterDesksBody(v, desks))
 }
 
@@ -46,7 +46,7 @@ func freeDeskLetter(desks frontdesk.DeskList) string {
 }
 
 func (v *visit) counterDeskPage() error {
-	desks, err := v.counter.Desks(v.Ctx, v.By)
+	desks, err := v.FrontDesk.Desks(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (v *visit) saveCounterDesk() error {
 	d.Letter, d.Place = v.Part("huruf"), strings.TrimSpace(format.Capitalize(strings.ToLower(kind))+" "+strings.ToUpper(mark))
 	d.WaitMinutes, d.ServeMinutes = parts.NumberOrInvalid(f, "waitMinutes"), parts.NumberOrInvalid(f, "serveMinutes")
 	d.Targets = format.Lines(f.Value("targets"))
-	desks, err := v.counter.SetDesk(v.Ctx, v.By, v.Version(), d)
+	desks, err := v.FrontDesk.SetDesk(v.Ctx, v.By, v.Version(), d)
 	if errors.Is(err, domain.Conflict) {
 		web.Rebase(f, desks.Version, v.T("counter.desk.stale"))
 		return v.showCounterDesk(f)
@@ -89,9 +89,9 @@ func (v *visit) counterMonthPage() error {
 		return err
 	}
 	if v.WantsTable() {
-		return v.TakeAway(v.counter.MonthTable(v.Ctx, v.By, string(month), v.Lang))
+		return v.TakeAway(v.FrontDesk.MonthTable(v.Ctx, v.By, string(month), v.Lang))
 	}
-	desks, err := v.counter.Month(v.Ctx, v.By, string(month))
+	desks, err := v.FrontDesk.Month(v.Ctx, v.By, string(month))
 	if err != nil {
 		return err
 	}
@@ -111,6 +111,6 @@ func (v *visit) againstStandard(d frontdesk.DeskTimes) string {
 }
 
 func (v *visit) desksState() (ui.Setting, error) {
-	list, err := v.counter.Desks(v.Ctx, v.By)
+	list, err := v.FrontDesk.Desks(v.Ctx, v.By)
 	return v.CountedSetting("settings.desks", sliceutil.Count(list.Desks, func(d frontdesk.Desk) bool { return !d.Closed }), ui.Bad), err
 }

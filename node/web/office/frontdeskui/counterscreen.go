@@ -15,7 +15,7 @@ import (
 const screenWait = 20 * time.Second
 
 func (v *visit) screenPage() error {
-	list, _, err := v.counter.Announcements()
+	list, _, err := v.FrontDesk.Announcements()
 	if err != nil {
 		return err
 	}
@@ -30,7 +30,7 @@ func serialOf(a frontdesk.Announcement) string { return strconv.FormatUint(a.Ser
 
 // nextScreen answers as soon as the latest call is another one than the screen shows.
 func (v *visit) nextScreen() error {
-	list, next, err := v.counter.Announcements()
+	list, next, err := v.FrontDesk.Announcements()
 	if err != nil {
 		return err
 	}

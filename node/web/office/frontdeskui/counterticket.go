@@ -41,18 +41,18 @@ func (t ticketView) openDesk() string {
 
 func (v *visit) showTicket(f *ui.Form) (err error) {
 	var t ticketView
-	if t.TicketFile, err = v.counter.Ticket(v.Ctx, v.By, v.ticketID()); err != nil {
+	if t.TicketFile, err = v.FrontDesk.Ticket(v.Ctx, v.By, v.ticketID()); err != nil {
 		return err
 	}
-	desks, err := v.counter.Desks(v.Ctx, v.By)
+	desks, err := v.FrontDesk.Desks(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
 	t.desk, _ = desks.Desk(t.Desk)
-	if t.queues, err = v.counter.Queues(v.Ctx, v.By); err != nil {
+	if t.queues, err = v.FrontDesk.Queues(v.Ctx, v.By); err != nil {
 		return err
 	}
-	if t.mode, err = v.cases.BalaiMode(); err != nil {
+	if t.mode, err = v.Cases.BalaiMode(); err != nil {
 		return err
 	}
 	if t.targets, err = v.deskTargets(t.desk); err != nil {
@@ -64,7 +64,7 @@ func (v *visit) showTicket(f *ui.Form) (err error) {
 
 // deskTargets are the offices that a desk refers to, and the partners in its field of the ministry or in none.
 func (v *visit) deskTargets(d frontdesk.Desk) ([]ui.Option, error) {
-	partners, err := v.partners.Partners(v.Ctx, v.By, "")
+	partners, err := v.Partners.Partners(v.Ctx, v.By, "")
 	names := slices.Clone(d.Targets)
 	for _, p := range partners {
 		if !p.Ended && (p.Bidang == "" || p.Bidang == d.Bidang) {
@@ -88,15 +88,15 @@ func (v *visit) ticketAct() (err error) {
 	var t frontdesk.Ticket
 	switch state := frontdesk.State(f.Value("state")); state {
 	case frontdesk.Called:
-		t, err = v.counter.Call(v.Ctx, v.By, v.ticketID())
+		t, err = v.FrontDesk.Call(v.Ctx, v.By, v.ticketID())
 	case frontdesk.Waiting:
-		t, err = v.counter.Move(v.Ctx, v.By, v.ticketID(), f.Value("desk"))
+		t, err = v.FrontDesk.Move(v.Ctx, v.By, v.ticketID(), f.Value("desk"))
 	default:
 		end := frontdesk.TicketEnd{State: state, Answer: parts.LongText(f, "answer"), To: cmp.Or(f.Trim("elsewhere"), f.Value("to"))}
 		if end.Rating, err = strconv.Atoi(cmp.Or(f.Value("rating"), "0")); err != nil {
 			end.Rating = -1 // End refuses it, together with any other fault
 		}
-		t, err = v.counter.End(v.Ctx, v.By, v.ticketID(), end)
+		t, err = v.FrontDesk.End(v.Ctx, v.By, v.ticketID(), end)
 	}
 	switch {
 	case err != nil:
@@ -182,13 +182,13 @@ func (v *visit) ticketsPage() error {
 		return web.ErrNoPage
 	}
 	if v.WantsTable() {
-		return v.TakeAway(v.counter.TicketTable(v.Ctx, v.By, q, v.Lang))
+		return v.TakeAway(v.FrontDesk.TicketTable(v.Ctx, v.By, q, v.Lang))
 	}
-	page, counts, err := v.counter.Tickets(v.Ctx, v.By, q)
+	page, counts, err := v.FrontDesk.Tickets(v.Ctx, v.By, q)
 	if err != nil && !v.MarkFaults(f, err) {
 		return err
 	}
-	desks, err := v.counter.Desks(v.Ctx, v.By)
+	desks, err := v.FrontDesk.Desks(v.Ctx, v.By)
 	options := web.WithBlank(v.T("counter.all"), sliceutil.Map(desks.Desks, deskOption))
 	return v.Present(err, ui.PageProps{Title: v.T("counter.list"), Form: f}, ticketsBody(v, f, q, page, v.ticketChips(q, counts), options))
 }

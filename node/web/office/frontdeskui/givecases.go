@@ -62,7 +62,7 @@ func (v *visit) giveCase(ticked string, to domain.Colleague) error {
 	if to.Unit != "" {
 		patch.Unit = &to.Unit
 	}
-	_, err := v.cases.Edit(v.Ctx, v.By, domain.CaseID(id), version, patch)
+	_, err := v.Cases.Edit(v.Ctx, v.By, domain.CaseID(id), version, patch)
 	return err
 }
 

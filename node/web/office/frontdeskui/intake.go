@@ -88,7 +88,7 @@ func (v *visit) showIntake(form *ui.Form, suspects []caseload.Double) error {
 
 // intakeForm is the form F1 of today.
 func (v *visit) intakeForm() (forms.Form, error) {
-	all, err := v.forms.Library(v.Ctx, v.By)
+	all, err := v.Forms.Library(v.Ctx, v.By)
 	if err != nil {
 		return forms.Form{}, err
 	}
@@ -179,7 +179,7 @@ func describesNobody(r caseload.Registration) bool {
 // suspects are the cases that may be of those who come.
 func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err error) {
 	for _, p := range r.People {
-		list, err := v.cases.Suspects(v.Ctx, v.By, p.Claims)
+		list, err := v.Cases.Suspects(v.Ctx, v.By, p.Claims)
 		if err != nil {
 			return nil, err
 		}

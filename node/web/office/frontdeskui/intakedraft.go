@@ -60,7 +60,7 @@ func draftQuery(form *ui.Form) url.Values {
 
 // unfinishedIntakes lead to the reader's drafts of registrations. They show only initials, because visitors see the screen.
 func (v *visit) unfinishedIntakes(but string) (links []ui.NavItem, err error) {
-	mine, err := v.cases.Drafts().OutsideCases(v.By)
+	mine, err := v.Cases.Drafts().OutsideCases(v.By)
 	if err != nil {
 		return nil, err
 	}
@@ -80,7 +80,7 @@ func (v *visit) unfinishedIntakes(but string) (links []ui.NavItem, err error) {
 
 // restoreSeat puts back where the visitor of a draft is to wait. Visit.DraftForm leaves such hidden fields out.
 func (v *visit) restoreSeat(form *ui.Form) error {
-	d, err := v.cases.Drafts().Begun(v.By, form.Draft, "")
+	d, err := v.Cases.Drafts().Begun(v.By, form.Draft, "")
 	if err != nil {
 		return err
 	}

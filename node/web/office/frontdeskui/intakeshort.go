@@ -51,7 +51,7 @@ func (v *visit) lookUpNewcomer(form *ui.Form, r caseload.Registration) error {
 	// A part of a name is no double yet, and a full list of suspects may have been cut.
 	mayMiss := len(suspects) == 0 || len(suspects) >= caseparts.FirstMatches
 	if name := form.Trim("name"); name != "" && err == nil && mayMiss {
-		page, err := v.cases.List(v.Ctx, v.By, domain.Query{Text: name, Limit: caseparts.MostMatches})
+		page, err := v.Cases.List(v.Ctx, v.By, domain.Query{Text: name, Limit: caseparts.MostMatches})
 		if err != nil {
 			return err
 		}

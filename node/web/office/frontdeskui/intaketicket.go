@@ -23,7 +23,7 @@ func (v *visit) intakeTicket() frontdesk.TicketID {
 
 // showIntakeOfTicket opens the full form with all that the visitor said at the counter.
 func (v *visit) showIntakeOfTicket(form *ui.Form) error {
-	t, err := v.counter.Ticket(v.Ctx, v.By, v.intakeTicket())
+	t, err := v.FrontDesk.Ticket(v.Ctx, v.By, v.intakeTicket())
 	if err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func (v *visit) intakeOfArrival(typed *ui.Form, a frontdesk.Arrival) error {
 		return v.showIntake(form, nil)
 	}
 	if a.Case != "" {
-		cards, err := v.cases.Cards(v.Ctx, v.By, []domain.CaseID{a.Case})
+		cards, err := v.Cases.Cards(v.Ctx, v.By, []domain.CaseID{a.Case})
 		if err != nil {
 			return err
 		}
@@ -83,7 +83,7 @@ func (v *visit) fillIntake(form *ui.Form, a frontdesk.Arrival, full bool) error 
 	if !full {
 		return nil
 	}
-	desks, err := v.counter.Desks(v.Ctx, v.By)
+	desks, err := v.FrontDesk.Desks(v.Ctx, v.By)
 	desk, _ := desks.Desk(a.Desk)
 	form.Set("f1.penerimaan.loket", desk.Name)
 	return err
@@ -98,12 +98,12 @@ func (v *visit) seatOf(form *ui.Form) (seat frontdesk.Seat, waits bool) {
 // registerIntake also gives the visit at the counter its case, or the new case its place in the queue.
 func (v *visit) registerIntake(form *ui.Form, r caseload.Registration) (list []caseload.Registered, t frontdesk.Ticket, err error) {
 	if seat, waits := v.seatOf(form); waits {
-		return v.counter.RegisterSeated(v.Ctx, v.By, seat, r)
+		return v.FrontDesk.RegisterSeated(v.Ctx, v.By, seat, r)
 	}
 	if id := v.intakeTicket(); id != "" {
-		list, err = v.counter.RegisterAs(v.Ctx, v.By, id, r)
+		list, err = v.FrontDesk.RegisterAs(v.Ctx, v.By, id, r)
 	} else {
-		list, err = v.forms.Register(v.Ctx, v.By, r)
+		list, err = v.Forms.Register(v.Ctx, v.By, r)
 	}
 	return list, t, err
 }
@@ -111,12 +111,12 @@ func (v *visit) registerIntake(form *ui.Form, r caseload.Registration) (list []c
 // tellWorker leaves the visit alone without a text: the known person is then one of a group.
 func (v *visit) tellWorker(form *ui.Form, c domain.CaseID, m caseload.Message) (card domain.Card, t frontdesk.Ticket, err error) {
 	if seat, waits := v.seatOf(form); waits && parts.AtCounter(v.Visit) {
-		return v.counter.AnnounceSeated(v.Ctx, v.By, seat, c, m)
+		return v.FrontDesk.AnnounceSeated(v.Ctx, v.By, seat, c, m)
 	}
 	if id := v.intakeTicket(); id != "" && m.Text != "" {
-		card, err = v.counter.Attach(v.Ctx, v.By, id, c, m.Text)
+		card, err = v.FrontDesk.Attach(v.Ctx, v.By, id, c, m.Text)
 	} else {
-		card, err = v.cases.TellWorker(v.Ctx, v.By, c, m)
+		card, err = v.Cases.TellWorker(v.Ctx, v.By, c, m)
 	}
 	return card, t, err
 }

@@ -7,15 +7,11 @@ import (
 	"strconv"
 	"strings"
 
-	"serasi/node/cases/caseload"
 	"serasi/node/domain"
 	"serasi/node/domain/data/paging"
 	"serasi/node/office/batch"
 	"serasi/node/office/caselist"
-	"serasi/node/office/importexport"
-	"serasi/node/office/publicrequest"
 	"serasi/node/office/tasklist"
-	"serasi/node/referrals/directory"
 	"serasi/node/web"
 	"serasi/node/web/parts/format"
 	"serasi/node/web/ui"
@@ -24,27 +20,12 @@ import (
 // listVisit is a request to the case list.
 type listVisit struct {
 	*web.Visit
-	lists     *caselist.Service
-	cases     *caseload.Cases
-	waits     *tasklist.Index
-	directory *directory.Directory
-	requests  *publicrequest.Service
-	tables    *importexport.Service
+	Deps
 }
 
 // ListPages returns the case list with its search, filters, counts, saved lists and export.
 func ListPages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *listVisit {
-		return &listVisit{
-			Visit:     v,
-			lists:     d.Lists,
-			cases:     d.Cases,
-			waits:     d.Tasks,
-			directory: d.Directory,
-			requests:  d.Requests,
-			tables:    d.Imports,
-		}
-	})
+	r := web.NewRouter(func(v *web.Visit) *listVisit { return &listVisit{Visit: v, Deps: d} })
 	r.Page("GET "+listPath, withAddress((*listVisit).listPage), "filterCases getWorklist listCases", domain.Find)
 	r.Page("POST "+listPath, (*listVisit).search, "searchCases", domain.Find)
 	r.Page("GET "+filterPath, withAddress((*listVisit).filterPage), "listCaseAttributes countCases", domain.Find)
@@ -90,9 +71,9 @@ func (v *listVisit) listPage(a listAddress) error {
 }
 
 func (v *listVisit) readList(a listAddress) (listView, error) {
-	list, err := v.lists.List(v.Ctx, v.By, a.query(), v.Query("dari"), v.Lang)
+	list, err := v.Lists.List(v.Ctx, v.By, a.query(), v.Query("dari"), v.Lang)
 	if errors.Is(err, paging.ErrCursor) { // a bookmark may hold a cursor of an earlier release
-		list, err = v.lists.List(v.Ctx, v.By, a.query(), "", v.Lang)
+		list, err = v.Lists.List(v.Ctx, v.By, a.query(), "", v.Lang)
 	}
 	if err != nil {
 		return listView{}, err
@@ -197,5 +178,5 @@ func (v *listVisit) export() error {
 	if f.Value("jawaban") != "" {
 		contents = caselist.WithServicesAndAnswers
 	}
-	return v.SendMade(v.lists.Export(v.Ctx, v.By, q, only, contents, v.Lang))
+	return v.SendMade(v.Lists.Export(v.Ctx, v.By, q, only, contents, v.Lang))
 }

@@ -993,7 +993,7 @@ func foundRequests(v *listVisit, page publicrequest.PublicRequests) templ.Compon
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = requestparts.WhereRequestWent(v.Visit, v.directory, page.WentTo, nil).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = requestparts.WhereRequestWent(v.Visit, v.Directory, page.WentTo, nil).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

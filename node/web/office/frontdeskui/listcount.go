@@ -23,7 +23,7 @@ func (v *listVisit) countPage(a listAddress) error {
 	if len(a.By) == 0 {
 		a.By = []string{"sex"}
 	}
-	all, err := v.lists.Attributes(v.Ctx, v.By, v.Lang)
+	all, err := v.Lists.Attributes(v.Ctx, v.By, v.Lang)
 	if err != nil {
 		return err
 	}
@@ -42,7 +42,7 @@ func (v *listVisit) countPage(a listAddress) error {
 			view.measures = append(view.measures, option)
 		}
 	}
-	view.CaseCount, err = v.lists.Count(v.Ctx, v.By, a.query(), v.Lang)
+	view.CaseCount, err = v.Lists.Count(v.Ctx, v.By, a.query(), v.Lang)
 	for i, rows := range [][]caselist.CountRow{view.Rows, view.Columns}[:min(len(a.By), len(axisFields))] {
 		if axis, _ := attributeNamed(all, a.By[i]); axis.Kind == caselist.Date {
 			v.nameMonths(rows)
@@ -209,5 +209,5 @@ func (v *listVisit) sendWorkbook(sheet report.Worksheet) error {
 	if v.Visit.ShowsInventedData() {
 		sheet.Footer = report.InventedFooter
 	}
-	return v.SendMade(v.tables.TakeAwaySheet(v.Ctx, v.By, "rekap", "xlsx", sheet))
+	return v.SendMade(v.Imports.TakeAwaySheet(v.Ctx, v.By, "rekap", "xlsx", sheet))
 }

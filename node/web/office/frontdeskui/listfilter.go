@@ -27,7 +27,7 @@ type linkGroup struct {
 
 // filterPage shows the common filters, one attribute (atribut), or the questions of the form that has a question (formulir).
 func (v *listVisit) filterPage(a listAddress) error {
-	all, err := v.lists.Attributes(v.Ctx, v.By, v.Lang)
+	all, err := v.Lists.Attributes(v.Ctx, v.By, v.Lang)
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ func (v *listVisit) filterField(a listAddress, attribute caselist.CaseAttribute)
 		offer(value.Value, value.Label)
 	}
 	if len(attribute.Values) == 0 && attribute.Kind != caselist.Number {
-		inUse, err := v.lists.Count(v.Ctx, v.By, caselist.Query{By: []string{attribute.Name}}, v.Lang)
+		inUse, err := v.Lists.Count(v.Ctx, v.By, caselist.Query{By: []string{attribute.Name}}, v.Lang)
 		if err != nil {
 			return field, err
 		}

@@ -27,7 +27,7 @@ func (v *listVisit) savedLists(a listAddress, worklists []tasklist.FilterCount) 
 			items = append(items, item)
 		}
 	}
-	saved, err := v.lists.Saved(v.Ctx, v.By)
+	saved, err := v.Lists.Saved(v.Ctx, v.By)
 	for _, list := range saved {
 		items = append(items, ui.NavItem{Href: start.ofSaved(list), Label: list.Name, Current: list.Filter == current})
 	}
@@ -62,7 +62,7 @@ func (a listAddress) ofSaved(list caselist.SavedList) string {
 func (v *listVisit) savedPage(a listAddress) error { return v.showSaved(a, v.Form()) }
 
 func (v *listVisit) showSaved(a listAddress, f *ui.Form) error {
-	saved, err := v.lists.Saved(v.Ctx, v.By)
+	saved, err := v.Lists.Saved(v.Ctx, v.By)
 	f.Action = a.on(savedPath)
 	return v.Present(err, ui.PageProps{Title: v.T("caselist.save"), Form: f}, savedBody(v, a, f, saved))
 }
@@ -70,10 +70,10 @@ func (v *listVisit) showSaved(a listAddress, f *ui.Form) error {
 func (v *listVisit) save(a listAddress) error {
 	f := v.Form()
 	if id := f.Value("hapus"); id != "" {
-		return v.Pressed(v.lists.Delete(v.Ctx, v.By, id), a.on(savedPath), v.T("caselist.deleted"))
+		return v.Pressed(v.Lists.Delete(v.Ctx, v.By, id), a.on(savedPath), v.T("caselist.deleted"))
 	}
 	list := caselist.SavedList{Name: f.Trim("name"), Filter: a.query().String(), Shared: f.Value("shared") != ""}
-	_, err := v.lists.Save(v.Ctx, v.By, list)
+	_, err := v.Lists.Save(v.Ctx, v.By, list)
 	show := func(f *ui.Form) error { return v.showSaved(a, f) }
 	return v.Finish(f, err, show, a.onItsPage(), v.T("caselist.saved"))
 }

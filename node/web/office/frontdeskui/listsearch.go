@@ -54,7 +54,7 @@ func (v *listVisit) readSearch(a listAddress) (listView, error) {
 	if err != nil {
 		return view, err
 	}
-	page, err := v.cases.List(v.Ctx, v.By, q)
+	page, err := v.Cases.List(v.Ctx, v.By, q)
 	if err != nil {
 		return view, err
 	}
@@ -64,7 +64,7 @@ func (v *listVisit) readSearch(a listAddress) (listView, error) {
 	if v.May(domain.ReadCase) {
 		own = view.search.setColleaguesAside(page.Items)
 	}
-	lines, err := v.waits.Lines(v.Ctx, v.By, own)
+	lines, err := v.Tasks.Lines(v.Ctx, v.By, own)
 	for _, line := range lines {
 		view.Items = append(view.Items, caselist.CaseListRow{Line: line})
 	}
@@ -153,7 +153,7 @@ func (v *listVisit) searchQuery(a listAddress, text string) (domain.Query, error
 // findOthers looks for villages, and for a request from the public that is no case yet.
 func (v *listVisit) findOthers(a listAddress, text string) (*searchResult, error) {
 	found := &searchResult{text: text}
-	villages, err := v.lists.Villages(v.Ctx, v.By, text)
+	villages, err := v.Lists.Villages(v.Ctx, v.By, text)
 	if err != nil {
 		return nil, err
 	}
@@ -161,8 +161,8 @@ func (v *listVisit) findOthers(a listAddress, text string) (*searchResult, error
 		label := v.T("caselist.village", "name", village.Label)
 		found.villages = append(found.villages, ui.NavItem{Href: a.on(listPath, caselist.Village, village.Value), Label: label})
 	}
-	if number, whole := publicrequest.WholeNumber(text); whole && v.requests != nil && v.May(access.AnswerRequests) {
-		found.requests, err = v.requests.List(v.Ctx, v.By, publicrequest.Query{Number: number})
+	if number, whole := publicrequest.WholeNumber(text); whole && v.Requests != nil && v.May(access.AnswerRequests) {
+		found.requests, err = v.Requests.List(v.Ctx, v.By, publicrequest.Query{Number: number})
 	}
 	return found, err
 }

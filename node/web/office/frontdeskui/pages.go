@@ -17,14 +17,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases     *caseload.Cases
-	forms     *caseload.Forms
-	waits     *tasklist.Index
-	directory *directory.Directory
-	partners  *partner.Register
-	requests  *publicrequest.Service
-	counter   *frontdesk.Service
-	reports   *report.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -45,19 +38,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{
-			Visit:     v,
-			cases:     d.Cases,
-			forms:     d.Forms,
-			waits:     d.Tasks,
-			directory: d.Directory,
-			partners:  d.Partners,
-			requests:  d.Requests,
-			counter:   d.FrontDesk,
-			reports:   d.Reports,
-		}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	counterRoutes(r)
 	assignRoutes(r)
 	intakeRoutes(r)

@@ -15,7 +15,7 @@ import (
 const earlierPath = "/impor/lama"
 
 func (v *visit) earlierImportsForm(f *ui.Form) error {
-	list, err := v.cases.RegisterImport().EarlierImports(v.Ctx, v.By)
+	list, err := v.Cases.RegisterImport().EarlierImports(v.Ctx, v.By)
 	options := sliceutil.Map(list, func(e registerimport.EarlierImport) ui.Option {
 		return ui.Option{Value: string(e.Day), Label: v.Day(e.Day), Hint: v.T("earlier.people", "n", e.People, "uncounted", e.Uncounted)}
 	})
@@ -28,7 +28,7 @@ func (v *visit) repairEarlierImports() error {
 	if len(days) == 0 { // the use case would take all
 		return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "days", Words: "is missing"}), v.earlierImportsForm)
 	}
-	done, err := v.cases.RegisterImport().RepairEarlierImports(v.Ctx, v.By, days)
+	done, err := v.Cases.RegisterImport().RepairEarlierImports(v.Ctx, v.By, days)
 	told := v.T("earlier.done", "n", done.People, "assigned", done.Assigned, "origins", done.Origins)
 	return v.Finish(f, err, v.earlierImportsForm, "/impor", told)
 }

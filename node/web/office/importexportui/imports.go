@@ -46,7 +46,7 @@ func importPath(id importexport.ImportID, parts ...string) string {
 }
 
 func (v *visit) importsForm(f *ui.Form) error {
-	list, err := v.exchange.Uploads(v.Ctx, v.By)
+	list, err := v.Imports.Uploads(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (v *visit) uploadTable() error {
 		f.Faults = []domain.Fault{{Field: "file", Words: v.T("import.file.missing")}}
 		return v.importsForm(f)
 	}
-	u, err := v.exchange.Upload(v.Ctx, v.By, v.importKind(), v.Upload.Name, v.Upload)
+	u, err := v.Imports.Upload(v.Ctx, v.By, v.importKind(), v.Upload.Name, v.Upload)
 	return v.Finish(f, err, v.importsForm, importPath(u.ID, "kolom"), "")
 }
 
@@ -70,7 +70,7 @@ func (v *visit) uploadTable() error {
 const importPatience = 1500 * time.Millisecond
 
 func (v *visit) importPage() error {
-	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{Wait: importPatience})
+	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{Wait: importPatience})
 	if err != nil {
 		return err
 	}
@@ -99,7 +99,7 @@ func importReloadAct(ctx context.Context, u importexport.Upload, reloads bool) u
 
 func (v *visit) mappingPage() error {
 	f := v.Form()
-	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{People: true})
+	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{People: true})
 	if err != nil {
 		return err
 	}
@@ -136,7 +136,7 @@ func (v *visit) mappingForm(f *ui.Form, u importexport.Upload) error {
 	if u.State != importexport.ImportMapping && u.State != importexport.ImportChecked {
 		return v.Redirect(importPath(u.ID))
 	}
-	page, err := v.exchange.Rows(v.Ctx, v.By, u.ID, "", "", 4)
+	page, err := v.Imports.Rows(v.Ctx, v.By, u.ID, "", "", 4)
 	if err != nil {
 		return err
 	}
@@ -146,7 +146,7 @@ func (v *visit) mappingForm(f *ui.Form, u importexport.Upload) error {
 
 func (v *visit) mapImport() error {
 	f := v.Form()
-	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{})
+	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{})
 	if err != nil {
 		return err
 	}
@@ -175,13 +175,13 @@ func (v *visit) mapImport() error {
 		answer := cmp.Or(f.Trim(typedAnswerField(i)), f.Value(answerField(i)), f.Date(answerField(i)), q.Answer)
 		m.Answers = append(m.Answers, importexport.ImportAnswer{Key: q.Key, Answer: answer})
 	}
-	_, err = v.exchange.Map(v.Ctx, v.By, u.ID, v.Version(), m)
+	_, err = v.Imports.Map(v.Ctx, v.By, u.ID, v.Version(), m)
 	return v.Finish(f, err, v.refusedMappingForm, importPath(u.ID), "")
 }
 
 // refusedMappingForm reads the import again, so that the audit trail has only the cases that a page has shown.
 func (v *visit) refusedMappingForm(f *ui.Form) error {
-	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{People: true})
+	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{People: true})
 	if err != nil {
 		return err
 	}
@@ -190,7 +190,7 @@ func (v *visit) refusedMappingForm(f *ui.Form) error {
 
 func (v *visit) runImport() error {
 	f := v.Form()
-	u, err := v.exchange.Start(v.Ctx, v.By, v.importID(), v.Version(), importexport.RunChoice{
+	u, err := v.Imports.Start(v.Ctx, v.By, v.importID(), v.Version(), importexport.RunChoice{
 		Doubles:   f.Value("doubles") == "1",
 		OnlyReady: f.Value("onlyReady") == "1",
 	})
@@ -198,46 +198,46 @@ func (v *visit) runImport() error {
 }
 
 func (v *visit) undoImport() error {
-	u, err := v.exchange.Undo(v.Ctx, v.By, v.importID(), v.Version())
+	u, err := v.Imports.Undo(v.Ctx, v.By, v.importID(), v.Version())
 	return v.Pressed(err, importPath(u.ID), "")
 }
 
 func (v *visit) discardImport() error {
-	err := v.exchange.Discard(v.Ctx, v.By, v.importID(), v.Version())
+	err := v.Imports.Discard(v.Ctx, v.By, v.importID(), v.Version())
 	return v.Pressed(err, "/impor", v.T("import.discarded"))
 }
 
 func (v *visit) importRowsPage() error {
-	u, err := v.exchange.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{})
+	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{})
 	if err != nil {
 		return err
 	}
-	page, err := v.exchange.Rows(v.Ctx, v.By, u.ID, v.Query("keadaan"), v.Query("dari"), 0)
+	page, err := v.Imports.Rows(v.Ctx, v.By, u.ID, v.Query("keadaan"), v.Query("dari"), 0)
 	return v.Present(err, ui.PageProps{Title: v.T("import.rows"), Lead: u.Name}, importRowsBody(v, u, page))
 }
 
 func (v *visit) importTemplate() error {
-	return v.SendMade(v.exchange.Template(v.Ctx, v.By, v.importKind(), i18n.Lang(v.Ctx)))
+	return v.SendMade(v.Imports.Template(v.Ctx, v.By, v.importKind(), i18n.Lang(v.Ctx)))
 }
 
 func (v *visit) importCorrections() error {
-	return v.SendMade(v.exchange.Corrections(v.Ctx, v.By, v.importID(), i18n.Lang(v.Ctx)))
+	return v.SendMade(v.Imports.Corrections(v.Ctx, v.By, v.importID(), i18n.Lang(v.Ctx)))
 }
 
 func (v *visit) archivePage() error {
 	if !v.May(domain.ReadCase) && v.May(domain.KeepPrivacy) { // a privacy officer who returns after giving the person a copy
 		return v.Redirect(v.CasePath("privasi"))
 	}
-	o, err := v.cases.Get(v.Ctx, v.By, v.CaseID())
+	o, err := v.Cases.Get(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
-	_, restricted, err := v.privacy.Restriction(v.Ctx, v.By, v.CaseID())
+	_, restricted, err := v.Privacy.Restriction(v.Ctx, v.By, v.CaseID())
 	return v.Present(err, ui.PageProps{Title: v.T("archive.title")}, archiveBody(v, o, restricted))
 }
 
 func (v *visit) archive() error {
-	a, err := v.exchange.Archive(v.Ctx, v.By, v.CaseID(), v.Form().Value("kind"))
+	a, err := v.Imports.Archive(v.Ctx, v.By, v.CaseID(), v.Form().Value("kind"))
 	if err != nil {
 		return err
 	}
@@ -265,7 +265,7 @@ func (v *visit) registerForm(f *ui.Form) error {
 
 func (v *visit) feedRegister() error {
 	f := v.Form()
-	file, err := v.exchange.Feed(v.Ctx, v.By, importexport.FeedOrder{
+	file, err := v.Imports.Feed(v.Ctx, v.By, importexport.FeedOrder{
 		Month:  reportparts.MonthInPath(v.Visit),
 		People: f.Value("people") == "yes",
 		Format: f.Value("format"),
@@ -290,6 +290,6 @@ func columnNames(u importexport.Upload, columns []int) string {
 }
 
 func (v *visit) importsState() (ui.Setting, error) {
-	all, err := v.exchange.Uploads(v.Ctx, v.By)
+	all, err := v.Imports.Uploads(v.Ctx, v.By)
 	return v.CountedSetting("settings.imports", len(all), ""), err
 }

@@ -28,7 +28,7 @@ type preview struct {
 
 func (v *visit) readPreview(u importexport.Upload) (preview, error) {
 	if u.State != importexport.ImportChecked {
-		page, err := v.exchange.Rows(v.Ctx, v.By, u.ID, "", "", previewRows)
+		page, err := v.Imports.Rows(v.Ctx, v.By, u.ID, "", "", previewRows)
 		return preview{others: page.Items}, err
 	}
 	rows := map[string][]importexport.ImportRow{}
@@ -40,7 +40,7 @@ func (v *visit) readPreview(u importexport.Upload) (preview, error) {
 		case importexport.RowsMarked, importexport.RowsNews:
 			limit = searchedForRisk
 		}
-		page, err := v.exchange.Rows(v.Ctx, v.By, u.ID, c.state, "", limit)
+		page, err := v.Imports.Rows(v.Ctx, v.By, u.ID, c.state, "", limit)
 		if err != nil {
 			return preview{}, err
 		}
@@ -48,7 +48,7 @@ func (v *visit) readPreview(u importexport.Upload) (preview, error) {
 	}
 	marked := sliceutil.Take(riskFirst(rows[importexport.RowsMarked]), previewRows)
 	news := sliceutil.Take(riskFirst(rows[importexport.RowsNews]), previewRows)
-	unclear, err := v.exchange.Rows(v.Ctx, v.By, u.ID, importexport.RowsUnclear, "", searchedForRisk)
+	unclear, err := v.Imports.Rows(v.Ctx, v.By, u.ID, importexport.RowsUnclear, "", searchedForRisk)
 	if err != nil {
 		return preview{}, err
 	}

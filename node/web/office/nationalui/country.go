@@ -22,7 +22,7 @@ type Deps struct {
 
 // Pages returns the pages of room.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.National} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /nasional", (*visit).countryPage, "getLatestCountry", access.ReadNational)
 	r.Page("GET /nasional/{bulan}", (*visit).countryPage, "getCountry listCountryColumns", access.ReadNational)
 	r.Page("GET /nasional/{bulan}/unduh", (*visit).download,
@@ -37,7 +37,7 @@ func Pages(d Deps) web.Section {
 // visit is a request, and the one room that these pages reach.
 type visit struct {
 	*web.Visit
-	room *national.Service
+	Deps
 }
 
 func (v *visit) month() report.Month { return report.Month(v.Part("bulan")) }
@@ -54,7 +54,7 @@ type sheet struct {
 }
 
 func (v *visit) countryPage() error {
-	c, err := v.room.Country(v.Ctx, v.By, v.month())
+	c, err := v.National.Country(v.Ctx, v.By, v.month())
 	if err != nil {
 		return err
 	}
@@ -65,16 +65,16 @@ func (v *visit) countryPage() error {
 func (v *visit) download() error {
 	switch format := v.Query("bentuk"); format {
 	case "json":
-		return v.SendMade(v.room.Proof(v.Ctx, v.By, v.month()))
+		return v.SendMade(v.National.Proof(v.Ctx, v.By, v.month()))
 	case "kosong":
-		return v.SendMade(v.room.Blank(v.Ctx, v.By, v.month(), "xlsx", v.Lang))
+		return v.SendMade(v.National.Blank(v.Ctx, v.By, v.month(), "xlsx", v.Lang))
 	default:
-		return v.SendMade(v.room.Download(v.Ctx, v.By, v.month(), format, v.Lang))
+		return v.SendMade(v.National.Download(v.Ctx, v.By, v.month(), format, v.Lang))
 	}
 }
 
 func (v *visit) ownPage() error {
-	own, err := v.room.Own(v.Ctx, v.By, v.month())
+	own, err := v.National.Own(v.Ctx, v.By, v.month())
 	if err != nil {
 		return err
 	}
@@ -83,7 +83,7 @@ func (v *visit) ownPage() error {
 }
 
 func (v *visit) correct() error {
-	if _, err := v.room.Correct(v.Ctx, v.By, v.month(), v.Form().Value("hash")); err != nil {
+	if _, err := v.National.Correct(v.Ctx, v.By, v.month(), v.Form().Value("hash")); err != nil {
 		return err
 	}
 	return v.Done(monthPath(v.month(), "/ralat"), v.T("national.own.corrected"))
@@ -96,7 +96,7 @@ func (v *visit) tablesPage() error {
 }
 
 func (v *visit) showTables(f *ui.Form) error {
-	c, err := v.room.Country(v.Ctx, v.By, v.month())
+	c, err := v.National.Country(v.Ctx, v.By, v.month())
 	if err != nil {
 		return err
 	}
@@ -124,16 +124,16 @@ func (v *visit) enter() (err error) {
 	var lines []national.CountryBalai
 	switch file := v.SentFile(); {
 	case f.Values.Has("tarik"):
-		if err := v.room.Withdraw(v.Ctx, v.By, m, f.Value("tarik")); err != nil {
+		if err := v.National.Withdraw(v.Ctx, v.By, m, f.Value("tarik")); err != nil {
 			return err
 		}
 		return v.Done(monthPath(m, "/tabel"), v.T("national.tables.withdrawn"))
 	case file != nil:
-		lines, err = v.room.EnterFile(v.Ctx, v.By, m, file)
+		lines, err = v.National.EnterFile(v.Ctx, v.By, m, file)
 	case f.Values.Has("balai"):
-		lines, err = v.room.Enter(v.Ctx, v.By, m, []national.BalaiTable{v.typedTable(f)})
+		lines, err = v.National.Enter(v.Ctx, v.By, m, []national.BalaiTable{v.typedTable(f)})
 	default:
-		lines, err = v.room.EnterFile(v.Ctx, v.By, m, strings.NewReader(""))
+		lines, err = v.National.EnterFile(v.Ctx, v.By, m, strings.NewReader(""))
 	}
 	if err != nil {
 		return v.ShowFaults(f, err, v.showTables)

@@ -60,7 +60,7 @@ func (v *visit) askFromHomePage() error {
 }
 
 func (v *visit) showAskFromHome(f *ui.Form, status int) error {
-	p, err := v.directory.Profile(v.Ctx, v.By)
+	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func (v *visit) askFromHome() error {
 	}
 	in := ui.Read[publicrequest.Submission](f)
 	in.Complaint = f.Action == paths.Complain
-	code, err := v.requests.Ask(v.Ctx, v.RemoteHost(), f.Value(web.FieldNumber), in)
+	code, err := v.Requests.Ask(v.Ctx, v.RemoteHost(), f.Value(web.FieldNumber), in)
 	if status := v.refuseInForm(f, err); status != 0 {
 		return v.showAskFromHome(f, status)
 	} else if err != nil {
@@ -131,13 +131,13 @@ func (v *visit) follow() (err error) {
 	code := f.Trim("code")
 	switch f.Value("buat") {
 	case "tambah":
-		err = v.requests.Add(v.Ctx, code, f.Trim("text"))
+		err = v.Requests.Add(v.Ctx, code, f.Trim("text"))
 	case "janji":
-		err = v.requests.Book(v.Ctx, code, publicrequest.ParseAppointment(f.Value("appointment")))
+		err = v.Requests.Book(v.Ctx, code, publicrequest.ParseAppointment(f.Value("appointment")))
 	case "tarik":
-		err = v.requests.Withdraw(v.Ctx, code)
+		err = v.Requests.Withdraw(v.Ctx, code)
 	default:
-		_, err = v.requests.Follow(code)
+		_, err = v.Requests.Follow(code)
 	}
 	if status := v.refuseInForm(f, err); status != 0 {
 		return v.showStatus(f, code, status)
@@ -151,18 +151,18 @@ func (v *visit) follow() (err error) {
 func (v *visit) showStatus(f *ui.Form, code string, status int) error {
 	f.Action = paths.Status
 	page := ui.PageProps{Title: v.T("home.follow"), OwnHead: true, Form: f}
-	p, err := v.directory.Profile(v.Ctx, v.By)
+	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
-	st, err := v.requests.Follow(code)
+	st, err := v.Requests.Follow(code)
 	if errors.Is(err, domain.Invalid) {
 		return v.ShowStatus(status, page, enterCodeBody(v, f, p))
 	} else if err != nil {
 		return err
 	}
 	if st.Balai != "" {
-		p.Phone, p.Opening, p.Asks = cmp.Or(v.directory.Phone(st.Balai), p.Phone), "", ""
+		p.Phone, p.Opening, p.Asks = cmp.Or(v.Directory.Phone(st.Balai), p.Phone), "", ""
 	}
 	return v.ShowStatus(status, page, followBody(v, f, st, p))
 }

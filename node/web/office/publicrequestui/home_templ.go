@@ -562,7 +562,7 @@ func followBody(v *visit, f *ui.Form, st publicrequest.Status, p directory.Profi
 			}
 		}
 		if now == 1 {
-			templ_7745c5c3_Err = requestparts.CodeSlip(v.Visit, v.requests, st.Code, st.Number).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = requestparts.CodeSlip(v.Visit, v.Requests, st.Code, st.Number).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -626,7 +626,7 @@ func followBody(v *visit, f *ui.Form, st publicrequest.Status, p directory.Profi
 			}
 			ctx = templ.InitializeContext(ctx)
 			if now > 1 {
-				templ_7745c5c3_Err = requestparts.CodeSlip(v.Visit, v.requests, st.Code, st.Number).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = requestparts.CodeSlip(v.Visit, v.Requests, st.Code, st.Number).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -68,14 +68,14 @@ func (v *visit) inboxPage() (err error) {
 		return v.Redirect(paths.OpenHandoffs) // this list would be empty for an IT admin, whatever is open
 	case v.WantsTable() && b.Door == inbox.Home:
 		state := cmp.Or(b.Status, map[string]string{inbox.Waiting: publicrequest.Waiting, inbox.Ended: publicrequest.Answered}[b.View])
-		return v.TakeAway(v.requests.Table(v.Ctx, v.By, publicrequest.Query{State: state, Network: b.Network}, v.Lang))
+		return v.TakeAway(v.Requests.Table(v.Ctx, v.By, publicrequest.Query{State: state, Network: b.Network}, v.Lang))
 	case v.WantsTable() && v.Query("pintu") == inbox.Partner:
 		filter := cmp.Or(b.Status, map[string]string{inbox.Waiting: "owed"}[b.View])
-		return v.TakeAway(v.district.Table(v.Ctx, v.By, partnerintake.Query{Filter: filter, Partner: b.Partner, Number: b.Text}, v.Lang))
+		return v.TakeAway(v.Intake.Table(v.Ctx, v.By, partnerintake.Query{Filter: filter, Partner: b.Partner, Number: b.Text}, v.Lang))
 	}
 	rooms := inbox.Rooms{
-		Requests: v.requests, District: v.district, Registers: v.registers, Directory: v.directory,
-		Partners: v.partners, Handoffs: v.handoffs, Waits: v.waits,
+		Requests: v.Requests, District: v.Intake, Registers: v.Registers, Directory: v.Directory,
+		Partners: v.Partners, Handoffs: v.Handoffs, Waits: v.Tasks,
 	}
 	if b.Items, err = rooms.List(v.Ctx, v.By, b.Query); err != nil {
 		return err
@@ -256,6 +256,6 @@ func (v *visit) casesWithRequestNumber(text string) ([]domain.Card, error) {
 	if !whole || !v.May(domain.Find) {
 		return nil, nil
 	}
-	page, err := v.cases.List(v.Ctx, v.By, domain.Query{Text: number})
+	page, err := v.Cases.List(v.Ctx, v.By, domain.Query{Text: number})
 	return page.Items, err
 }

@@ -128,7 +128,7 @@ func inboxBody(v *visit, b boxView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		case len(b.cases) > 0 || b.WentTo != "":
-			templ_7745c5c3_Err = requestparts.WhereRequestWent(v.Visit, v.directory, b.WentTo, b.cases).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = requestparts.WhereRequestWent(v.Visit, v.Directory, b.WentTo, b.cases).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -16,14 +16,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases     *caseload.Cases
-	waits     *tasklist.Index
-	handoffs  referral.Service
-	directory *directory.Directory
-	partners  *partner.Register
-	district  *partnerintake.Register
-	requests  *publicrequest.Service
-	registers *registers.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -42,19 +35,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{
-			Visit:     v,
-			cases:     d.Cases,
-			waits:     d.Tasks,
-			handoffs:  d.Handoffs,
-			directory: d.Directory,
-			partners:  d.Partners,
-			district:  d.Intake,
-			requests:  d.Requests,
-			registers: d.Registers,
-		}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	inboxRoutes(r)
 	publicRequestRoutes(r)
 	return r.Section()

@@ -16,8 +16,8 @@ import (
 )
 
 func (v *visit) showPublicPort(f *ui.Form) error {
-	port, err1 := v.requests.PublicPort(v.Ctx, v.By)
-	hours, err2 := v.requests.Hours(v.Ctx, v.By)
+	port, err1 := v.Requests.PublicPort(v.Ctx, v.By)
+	hours, err2 := v.Requests.Hours(v.Ctx, v.By)
 	if err := cmp.Or(err1, err2); err != nil {
 		return err
 	}
@@ -40,11 +40,11 @@ func (v *visit) portSwitchAct(port publicrequest.PublicPort) ui.Act {
 func (v *visit) savePublicPort() (err error) {
 	f := v.Form()
 	if f.Values.Has("port") {
-		_, err = v.requests.SwitchPort(v.Ctx, v.By, f.Value("port") == "on")
+		_, err = v.Requests.SwitchPort(v.Ctx, v.By, f.Value("port") == "on")
 	} else if f.Values.Has("words") { // an empty field is a fault, and no withdrawal
-		_, err = v.requests.AcceptRisk(v.Ctx, v.By, cmp.Or(f.Trim("words"), "?"))
+		_, err = v.Requests.AcceptRisk(v.Ctx, v.By, cmp.Or(f.Trim("words"), "?"))
 	} else if f.Values.Has("withdraw") {
-		_, err = v.requests.AcceptRisk(v.Ctx, v.By, "")
+		_, err = v.Requests.AcceptRisk(v.Ctx, v.By, "")
 	} else {
 		var hours publicrequest.BookingHours
 		hours.Places, _ = strconv.Atoi(f.Trim("places")) // SetHours refuses 0
@@ -55,18 +55,18 @@ func (v *visit) savePublicPort() (err error) {
 			return err
 		}
 		hours.CallOff = f.Value(careparts.FieldAnyway) != "" // the reader has seen who is booked
-		_, err = v.requests.SetHours(v.Ctx, v.By, hours)
+		_, err = v.Requests.SetHours(v.Ctx, v.By, hours)
 	}
 	return v.Finish(f, err, v.showPublicPort, f.Action, v.T("requests.port.saved"))
 }
 
 // askBeforeRemovingHours is the same for the hours that askers can book.
 func (v *visit) askBeforeRemovingHours(f *ui.Form, next publicrequest.BookingHours) (asked bool, err error) {
-	was, err := v.requests.Hours(v.Ctx, v.By)
+	was, err := v.Requests.Hours(v.Ctx, v.By)
 	if err != nil || !v.May(domain.SetUp) {
 		return false, err
 	}
-	page, err := v.requests.List(v.Ctx, v.By, publicrequest.Query{State: publicrequest.Appointed, Limit: 1000})
+	page, err := v.Requests.List(v.Ctx, v.By, publicrequest.Query{State: publicrequest.Appointed, Limit: 1000})
 	if err != nil {
 		return false, err
 	}
@@ -81,6 +81,6 @@ func (v *visit) askBeforeRemovingHours(f *ui.Form, next publicrequest.BookingHou
 }
 
 func (v *visit) publicState() (ui.Setting, error) {
-	port, err := v.requests.PublicPort(v.Ctx, v.By)
+	port, err := v.Requests.PublicPort(v.Ctx, v.By)
 	return v.SwitchedSetting(port.On, "settings.open", "settings.closed"), err
 }

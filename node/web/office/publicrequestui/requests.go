@@ -41,7 +41,7 @@ func (v *visit) closeAsSpam() error {
 	for _, shown := range v.Request.PostForm["shown"] {
 		id, seen, _ := strings.Cut(shown, " ")
 		version, _ := strconv.ParseUint(seen, 10, 64)
-		_, err := v.requests.Close(v.Ctx, v.By, publicrequest.ID(id), version, publicrequest.RequestEnding{Outcome: publicrequest.Spam})
+		_, err := v.Requests.Close(v.Ctx, v.By, publicrequest.ID(id), version, publicrequest.RequestEnding{Outcome: publicrequest.Spam})
 		if err != nil && !errors.Is(err, domain.Conflict) {
 			return err
 		}
@@ -50,11 +50,11 @@ func (v *visit) closeAsSpam() error {
 }
 
 func (v *visit) showPublicRequest(f *ui.Form) error {
-	r, err := v.requests.Get(v.Ctx, v.By, publicrequest.ID(v.Part("request")))
+	r, err := v.Requests.Get(v.Ctx, v.By, publicrequest.ID(v.Part("request")))
 	if err != nil {
 		return err
 	}
-	others, err := v.requests.Destinations(v.Ctx, v.By, r.Said.Place)
+	others, err := v.Requests.Destinations(v.Ctx, v.By, r.Said.Place)
 	if err != nil {
 		return err
 	}
@@ -110,7 +110,7 @@ func newsConsentIn(f *ui.Form, prefix string) publicrequest.NewsConsent {
 }
 
 func (v *visit) actOnPublicRequest() (err error) {
-	f, id, requests := v.Form(), publicrequest.ID(v.Part("request")), v.requests
+	f, id, requests := v.Form(), publicrequest.ID(v.Part("request")), v.Requests
 	step, next := f.Value("buat"), paths.Inbox
 	for _, fields := range [][2]string{{"givenBy", "how"}, {"consent.givenBy", "consent.how"}, {"agreedBy", "agreedHow"}} {
 		if err := consentparts.WholeConsent(f, fields[0], fields[1]); err != nil {
@@ -148,7 +148,7 @@ func (v *visit) knownCaseOfRequest(number string) (domain.CaseID, error) {
 	if number == "" {
 		return "", nil
 	}
-	page, err := v.cases.List(v.Ctx, v.By, domain.Query{Text: number})
+	page, err := v.Cases.List(v.Ctx, v.By, domain.Query{Text: number})
 	for _, c := range page.Items {
 		if strings.EqualFold(c.Number, number) {
 			return c.ID, nil
@@ -173,7 +173,7 @@ func (v *visit) openCaseFromRequest(f *ui.Form, id publicrequest.ID) error {
 	}
 	in := ui.Read[publicrequest.CaseFromRequest](f)
 	in.Consent = newsConsentIn(f, "consent.")
-	opened, err := v.requests.OpenCase(v.Ctx, v.By, id, v.Version(), in)
+	opened, err := v.Requests.OpenCase(v.Ctx, v.By, id, v.Version(), in)
 	if err != nil {
 		return v.showRefusedStep(f, err)
 	}
@@ -194,7 +194,7 @@ func (v *visit) replyToAsker(f *ui.Form, id publicrequest.ID) error {
 		at = publicrequest.ParseAppointment(f.Value("free"))
 	}
 	in := publicrequest.WriteBack{Text: f.Trim("text"), Appointment: at, Strict: f.Value(careparts.FieldAnyway) != at.Key()}
-	_, err := v.requests.Reply(v.Ctx, v.By, id, v.Version(), in)
+	_, err := v.Requests.Reply(v.Ctx, v.By, id, v.Version(), in)
 	if errors.As(err, new(publicrequest.Doubted)) {
 		f.Values.Set(careparts.FieldAsked, at.Key())
 	}
@@ -215,9 +215,10 @@ func (v *visit) showTakeDown(f *ui.Form) error {
 
 func (v *visit) takeDown() error {
 	f := v.Form()
-	issued, err := v.requests.TakeDown(v.Ctx, v.By, ui.Read[publicrequest.Submission](f))
+	issued, err := v.Requests.TakeDown(v.Ctx, v.By, ui.Read[publicrequest.Submission](f))
 	if err != nil {
 		return v.ShowFaults(f, err, v.showTakeDown)
 	}
-	return requestparts.ShowIssuedCode(v.Visit, v.requests, issued, ui.NavItem{Href: paths.Requests + "/" + string(issued.ID), Label: v.T("requests.one", "number", issued.Number)})
+	request := ui.NavItem{Href: paths.Requests + "/" + string(issued.ID), Label: v.T("requests.one", "number", issued.Number)}
+	return requestparts.ShowIssuedCode(v.Visit, v.Requests, issued, request)
 }

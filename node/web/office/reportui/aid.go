@@ -19,7 +19,7 @@ const queryAfterSigning = "setelah"
 func (v *visit) aidPage() error {
 	period := reportparts.MonthInPath(v.Visit)
 	q := report.AidQuery{AfterSigning: v.Query(queryAfterSigning) != "", Cursor: v.Query("dari")}
-	audit, err := v.reports.AidChanges(v.Ctx, v.By, period, q)
+	audit, err := v.Reports.AidChanges(v.Ctx, v.By, period, q)
 	return v.Present(err, ui.PageProps{Title: v.T("aid.title", "month", reportparts.MonthName(v.Ctx, period))}, aidBody(v, period, audit))
 }
 

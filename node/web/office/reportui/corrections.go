@@ -21,18 +21,18 @@ func correctionRoutes(r router) {
 }
 
 func (v *visit) showCorrection(f *ui.Form) error {
-	r, err := v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
+	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
 	if err != nil {
 		return err
 	}
-	changes, err := v.reports.Changes(v.Ctx, v.By, r.Month, v.Query("dari"))
+	changes, err := v.Reports.Changes(v.Ctx, v.By, r.Month, v.Query("dari"))
 	title := v.T("report.correct", "month", reportparts.MonthName(v.Ctx, r.Month))
 	return v.Present(err, ui.PageProps{Title: title, Form: f}, correctionBody(v, f, r, changes))
 }
 
 func (v *visit) signCorrection() error {
 	f, period := v.Form(), reportparts.MonthInPath(v.Visit)
-	_, err := v.reports.SignCorrection(v.Ctx, v.By, period, f.Value("hash"), f.Trim("reason"))
+	_, err := v.Reports.SignCorrection(v.Ctx, v.By, period, f.Value("hash"), f.Trim("reason"))
 	if period.Length() == report.OneMonth {
 		return v.Finish(f, err, v.showCorrection, web.NationalPath+"/"+string(period)+"/ralat", v.T("report.correct.national"))
 	}
@@ -62,7 +62,7 @@ func (v *visit) revisionPage() error {
 	if err != nil {
 		return web.ErrNoPage
 	}
-	r, err := v.reports.AsSigned(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), revision)
+	r, err := v.Reports.AsSigned(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), revision)
 	if err != nil {
 		return err
 	}

@@ -33,7 +33,7 @@ func officeRoutes(r router) {
 
 func (v *visit) staffPage() error {
 	gone := v.Query("keluar") != ""
-	all, err := v.registers.Staff(v.Ctx, v.By, gone)
+	all, err := v.Registers.Staff(v.Ctx, v.By, gone)
 	if err != nil {
 		return err
 	}
@@ -51,7 +51,7 @@ func staffOf(f *ui.Form) registers.NewStaff {
 }
 
 func (v *visit) staffForm(f *ui.Form) error {
-	colleagues, err := v.people.Colleagues(v.Ctx, v.By)
+	colleagues, err := v.Accounts.Colleagues(v.Ctx, v.By)
 	return v.Present(err, ui.PageProps{Title: v.T("staff.one"), Form: f}, oneOfStaffBody(v, f, colleagues))
 }
 
@@ -59,12 +59,12 @@ func (v *visit) newStaffPage() error { return v.staffForm(v.DraftForm("pegawai",
 
 func (v *visit) addStaff() error {
 	f := v.DraftForm("pegawai", "")
-	s, err := v.registers.AddStaff(v.Ctx, v.By, staffOf(f))
+	s, err := v.Registers.AddStaff(v.Ctx, v.By, staffOf(f))
 	return v.Finish(f, err, v.staffForm, "/pegawai", v.T("staff.saved", "name", s.Name))
 }
 
 func (v *visit) oneOfStaffPage() error {
-	s, err := v.registers.OneOfStaff(v.Ctx, v.By, v.Part("pegawai"))
+	s, err := v.Registers.OneOfStaff(v.Ctx, v.By, v.Part("pegawai"))
 	if err != nil {
 		return err
 	}
@@ -76,7 +76,7 @@ func (v *visit) oneOfStaffPage() error {
 
 func (v *visit) changeStaff() error {
 	f := v.Form()
-	s, err := v.registers.ChangeStaff(v.Ctx, v.By, v.Part("pegawai"), v.Version(), staffOf(f))
+	s, err := v.Registers.ChangeStaff(v.Ctx, v.By, v.Part("pegawai"), v.Version(), staffOf(f))
 	return v.Finish(f, err, v.staffForm, "/pegawai", v.T("staff.saved", "name", s.Name))
 }
 
@@ -102,7 +102,7 @@ func (v *visit) complain() error {
 	f := v.DraftForm("pengaduan", "")
 	in := ui.Read[registers.NewComplaint](f)
 	in.At = v.momentOf(domain.Day(f.Date("day")))
-	c, err := v.registers.Complain(v.Ctx, v.By, in)
+	c, err := v.Registers.Complain(v.Ctx, v.By, in)
 	f.Called("at", v.T("complaint.day"))
 	if err != nil {
 		return v.ShowFaults(f, err, v.complaintForm)
@@ -115,7 +115,7 @@ func (v *visit) complain() error {
 }
 
 func (v *visit) showComplaint(f *ui.Form) error {
-	c, err := v.registers.Complaint(v.Ctx, v.By, v.Part("aduan"))
+	c, err := v.Registers.Complaint(v.Ctx, v.By, v.Part("aduan"))
 	if err != nil {
 		return err
 	}
@@ -127,7 +127,7 @@ func (v *visit) showComplaint(f *ui.Form) error {
 
 func (v *visit) answerComplaint() error {
 	f := v.Form()
-	_, err := v.registers.AnswerComplaint(v.Ctx, v.By, v.Part("aduan"), v.Version(), f.Trim("answer"))
+	_, err := v.Registers.AnswerComplaint(v.Ctx, v.By, v.Part("aduan"), v.Version(), f.Trim("answer"))
 	return v.Finish(f, err, v.showComplaint, paths.Inbox, v.T("complaint.answered"))
 }
 
@@ -197,6 +197,6 @@ func thingName(ctx context.Context, t report.Thing) string {
 }
 
 func (v *visit) staffState() (ui.Setting, error) {
-	all, err := v.registers.Staff(v.Ctx, v.By, false)
+	all, err := v.Registers.Staff(v.Ctx, v.By, false)
 	return v.CountedSetting("settings.staff", len(all), ""), err
 }

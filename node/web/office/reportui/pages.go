@@ -11,9 +11,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	people    *access.Accounts
-	reports   *report.Service
-	registers *registers.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -27,9 +25,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, people: d.Accounts, reports: d.Reports, registers: d.Registers}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	reportRoutes(r)
 	return r.Section()
 }

@@ -33,10 +33,10 @@ func (v *visit) reportPage() (err error) {
 	}
 	p := monthPage{unfolded: v.Query("semua") != ""}
 	if v.Query("untuk") == "luar" {
-		p.Report, err = v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), true)
+		p.Report, err = v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), true)
 	} else {
 		p.isCurrent = true
-		p.Comparison, err = v.reports.Compare(v.Ctx, v.By, reportparts.MonthInPath(v.Visit))
+		p.Comparison, err = v.Reports.Compare(v.Ctx, v.By, reportparts.MonthInPath(v.Visit))
 	}
 	if err != nil {
 		return err

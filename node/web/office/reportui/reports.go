@@ -36,7 +36,7 @@ func reportRoutes(r router) {
 
 func (v *visit) reportsPage() error {
 	last := report.Month(v.Query("sampai"))
-	months, err := v.reports.Months(v.Ctx, v.By, last)
+	months, err := v.Reports.Months(v.Ctx, v.By, last)
 	return v.Present(err, ui.PageProps{Title: v.T("report.title"), OwnHead: true}, reportsBody(v, months))
 }
 
@@ -124,7 +124,7 @@ func groupName(ctx context.Context, by, group string) string {
 
 func (v *visit) breakdownPage() error {
 	by := cmp.Or(v.Query("menurut"), report.BySex)
-	r, err := v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("untuk") == "luar")
+	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("untuk") == "luar")
 	if err != nil {
 		return err
 	}
@@ -135,18 +135,18 @@ func (v *visit) breakdownPage() error {
 }
 
 func (v *visit) behindPage() error {
-	b, err := v.reports.Behind(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("angka"), v.Query("dari"))
+	b, err := v.Reports.Behind(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("angka"), v.Query("dari"))
 	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.Visit))
 	return v.Present(err, ui.PageProps{Title: v.T("report.behind", "month", month)}, behindBody(v, b))
 }
 
 func (v *visit) takePeople() error {
 	f := v.Form()
-	return v.SendMade(v.reports.People(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), f.Value("angka"), f.Value("bentuk"), v.Lang))
+	return v.SendMade(v.Reports.People(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), f.Value("angka"), f.Value("bentuk"), v.Lang))
 }
 
 func (v *visit) downloadReport() error {
-	return v.SendMade(v.reports.Download(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("bentuk"), v.Query("untuk") == "luar", v.Lang))
+	return v.SendMade(v.Reports.Download(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("bentuk"), v.Query("untuk") == "luar", v.Lang))
 }
 
 // byHand are the figures that people enter.
@@ -156,7 +156,7 @@ func byHand(r report.Report) []report.Figure {
 
 func (v *visit) entriesPage() error {
 	f := v.DraftForm("laporan-"+string(reportparts.MonthInPath(v.Visit)), "")
-	e, err := v.reports.Entries(v.Ctx, v.By, reportparts.MonthInPath(v.Visit))
+	e, err := v.Reports.Entries(v.Ctx, v.By, reportparts.MonthInPath(v.Visit))
 	if err != nil {
 		return err
 	}
@@ -168,7 +168,7 @@ func (v *visit) entriesPage() error {
 }
 
 func (v *visit) entriesForm(f *ui.Form) error {
-	r, err := v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
+	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
 	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.Visit))
 	return v.Present(err, ui.PageProps{Title: v.T("report.entries", "month", month), Form: f}, entriesBody(v, f, r))
 }
@@ -181,12 +181,12 @@ func (v *visit) saveEntries() error {
 			in.Values[code] = f.Trim(name)
 		}
 	}
-	_, err := v.reports.Enter(v.Ctx, v.By, v.Version(), in)
+	_, err := v.Reports.Enter(v.Ctx, v.By, v.Version(), in)
 	return v.Finish(f, err, v.entriesForm, "/laporan/"+string(reportparts.MonthInPath(v.Visit)), v.T("report.entries.saved"))
 }
 
 func (v *visit) signPage() error {
-	r, err := v.reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
+	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
 	if err != nil {
 		return err
 	}
@@ -196,7 +196,7 @@ func (v *visit) signPage() error {
 }
 
 func (v *visit) sign() error {
-	_, err := v.reports.Sign(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Form().Value("hash"))
+	_, err := v.Reports.Sign(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Form().Value("hash"))
 	return v.Pressed(err, "/laporan/"+string(reportparts.MonthInPath(v.Visit)), v.T("report.signed"))
 }
 
@@ -209,7 +209,7 @@ func missingEntries(r report.Report) int {
 func (v *visit) companionPage() error {
 	m := cmp.Or(report.Month(v.Query("bulan")), report.MonthOf(v.Now().In(v.Zone)))
 	user := cmp.Or(domain.UserID(v.Query("petugas")), v.By.User)
-	c, err := v.reports.Companion(v.Ctx, v.By, m, user)
+	c, err := v.Reports.Companion(v.Ctx, v.By, m, user)
 	if err != nil {
 		return err
 	}
@@ -225,7 +225,7 @@ func (v *visit) companionPage() error {
 func (v *visit) tellObstacles() error {
 	m := report.Month(v.Form().Value("bulan"))
 	f := v.DraftForm("laporan-saya-"+string(m), "")
-	if err := v.reports.Tell(v.Ctx, v.By, m, f.Trim("words")); err != nil {
+	if err := v.Reports.Tell(v.Ctx, v.By, m, f.Trim("words")); err != nil {
 		return err
 	}
 	return v.FormDone(f, "/laporan/saya?bulan="+string(m), v.T("report.mine.saved"))

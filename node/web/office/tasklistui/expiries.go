@@ -15,7 +15,7 @@ func expiryRoutes(r router) {
 }
 
 func (v *visit) expiriesPage() error {
-	all, err := v.waits.Expiries(v.Ctx, v.By)
+	all, err := v.Tasks.Expiries(v.Ctx, v.By)
 	page, rest := parts.PageOf(v.Visit, all, func(e expiry.Expiry) string { return string(e.Kind) + e.ID })
 	return v.Present(err, ui.PageProps{Title: v.T("expiry.title"), Lead: v.T("expiry.lead")}, expiriesBody(v, page, rest))
 }
@@ -42,7 +42,7 @@ func (v *visit) expiryLine(e expiry.Expiry) ui.LineProps {
 }
 
 func (v *visit) expiriesState() (ui.Setting, error) {
-	all, err := v.waits.Expiries(v.Ctx, v.By)
+	all, err := v.Tasks.Expiries(v.Ctx, v.By)
 	if due := sliceutil.Count(all, v.needsRenewal); due > 0 {
 		return ui.Setting{State: v.T("expiry.due", "n", due), Kind: ui.Wait}, err
 	}

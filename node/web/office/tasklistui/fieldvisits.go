@@ -38,10 +38,10 @@ const fieldPagePath = "/lapangan/bawa"
 
 // usesFieldPage reports whether the field page takes the place of the offline note for this reader.
 func (v *visit) usesFieldPage() bool {
-	if v.field == nil || v.Practice || !v.May(domain.AddToCase) {
+	if v.Fieldwork == nil || v.Practice || !v.May(domain.AddToCase) {
 		return false
 	}
-	rule, err := v.field.Rule(v.Ctx, v.By)
+	rule, err := v.Fieldwork.Rule(v.Ctx, v.By)
 	v.WarnIf(err, "the rule for field work could not be read")
 	return rule.Allowed
 }
@@ -55,12 +55,12 @@ type fieldState struct {
 }
 
 func (v *visit) fieldState() (state fieldState, err error) {
-	rule, err := v.cases.Assistance().Offline(v.Ctx, v.By)
+	rule, err := v.Cases.Assistance().Offline(v.Ctx, v.By)
 	if err != nil {
 		return state, err
 	}
 	state.User, state.Key, state.TrainingCookie = string(v.By.User), rule.Key, v.TrainingCookie()
-	drafts, err := v.cases.Drafts().List(v.Ctx, v.By)
+	drafts, err := v.Cases.Drafts().List(v.Ctx, v.By)
 	state.unfiled = slices.DeleteFunc(drafts, func(d caseload.Draft) bool { return !d.IsVisit() })
 	return state, err
 }
@@ -141,7 +141,7 @@ func (v *visit) showFieldVisit(f *ui.Form) error {
 	if v.May(access.AllowOffline) && !v.May(access.Assist) {
 		return v.Show(ui.PageProps{Title: v.T("offline.rule")}, offlineRule(v, state))
 	}
-	people, err := v.cases.Assistance().People(v.Ctx, v.By)
+	people, err := v.Cases.Assistance().People(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -153,7 +153,7 @@ func (v *visit) showFieldVisit(f *ui.Form) error {
 }
 
 func (v *visit) addFieldVisit() (err error) {
-	f, assistance := v.fieldVisitForm(), v.cases.Assistance()
+	f, assistance := v.fieldVisitForm(), v.Cases.Assistance()
 	id := assistance.CaseNumbered(v.By, cmp.Or(f.Trim("number"), f.Value("who")))
 	note := caseload.OwnNote{Kind: "visit", Text: parts.LongText(f, "text")}
 	if note.At, err = v.Moment(f, "at"); id == "" {
@@ -173,20 +173,20 @@ func (v *visit) addOverdueVisits(state *fieldState) error {
 	if !v.May(access.AllowOffline) {
 		return nil
 	}
-	visits, err := v.cases.Assistance().OverdueVisits(v.Ctx, v.By)
+	visits, err := v.Cases.Assistance().OverdueVisits(v.Ctx, v.By)
 	if err != nil || len(visits) == 0 {
 		return err
 	}
 	for _, x := range visits {
 		state.overdue = append(state.overdue, ui.Option{Value: x.ID, Label: i18n.Dotted(x.Holder, i18n.Time(v.Ctx, x.Since))})
 	}
-	state.workers, err = reportparts.WorkerOptions(v.Visit, v.registers)
+	state.workers, err = reportparts.WorkerOptions(v.Visit, v.Registers)
 	return err
 }
 
 func (v *visit) passVisit() error {
 	f := v.Form()
-	err := v.cases.Assistance().PassVisit(v.Ctx, v.By, f.Value("visit"), domain.UserID(f.Value("to")))
+	err := v.Cases.Assistance().PassVisit(v.Ctx, v.By, f.Value("visit"), domain.UserID(f.Value("to")))
 	return v.Pressed(err, paths.FieldVisit, v.T("offline.passed"))
 }
 
@@ -210,7 +210,7 @@ func (v *visit) offlinePage() error {
 func (v *visit) visitsOfBrowser() error {
 	p := ui.OfflineProps{User: string(v.By.User), TrainingCookie: v.TrainingCookie()}
 	if v.May(access.Assist) {
-		rule, err := v.cases.Assistance().Offline(v.Ctx, v.By)
+		rule, err := v.Cases.Assistance().Offline(v.Ctx, v.By)
 		if err != nil {
 			return err
 		}
@@ -233,7 +233,7 @@ func (v *visit) offlineWorker() error {
 }
 
 func (v *visit) receiveSealedVisit() error {
-	receipt, err := v.cases.Assistance().ReceiveVisit(v.Ctx, v.By, v.Form().Value("sealed"))
+	receipt, err := v.Cases.Assistance().ReceiveVisit(v.Ctx, v.By, v.Form().Value("sealed"))
 	if err != nil {
 		return err
 	}
@@ -246,11 +246,11 @@ func (v *visit) receiveSealedVisit() error {
 }
 
 func (v *visit) allowOffline() error {
-	_, err := v.cases.Assistance().AllowOffline(v.Ctx, v.By, v.Form().Value("allowed") == "yes")
+	_, err := v.Cases.Assistance().AllowOffline(v.Ctx, v.By, v.Form().Value("allowed") == "yes")
 	return v.Pressed(err, paths.FieldVisit, "")
 }
 
 func (v *visit) offlineState() (ui.Setting, error) {
-	rule, err := v.cases.Assistance().Offline(v.Ctx, v.By)
+	rule, err := v.Cases.Assistance().Offline(v.Ctx, v.By)
 	return v.SwitchedSetting(rule.Allowed, "settings.allowed", "settings.forbidden"), err
 }

@@ -45,7 +45,7 @@ func linkInGroup(group string, tasks []tasklist.Errand) string {
 // openNextTask looks the task up again, because a colleague may have done it meanwhile.
 func (v *visit) openNextTask() error {
 	group := v.Query(queryGroup)
-	page, err := v.waits.Errands(v.Ctx, v.By, tasklist.ErrandQuery{Group: group, From: v.Query(queryNext), Limit: 2})
+	page, err := v.Tasks.Errands(v.Ctx, v.By, tasklist.ErrandQuery{Group: group, From: v.Query(queryNext), Limit: 2})
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (v *visit) openNextTask() error {
 // showMoreErrands lists the tasks of a folded row.
 func (v *visit) showMoreErrands() error {
 	q := tasklist.ErrandQuery{Group: v.Query(queryGroup), Cursor: v.Query("dari"), Limit: parts.MostErrands}
-	page, err := v.waits.Errands(v.Ctx, v.By, q)
+	page, err := v.Tasks.Errands(v.Ctx, v.By, q)
 	if errors.Is(err, domain.Invalid) || err == nil && len(page.Items) == 0 { // all is done, or the address is truncated
 		return v.Redirect("/")
 	}

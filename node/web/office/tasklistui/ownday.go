@@ -33,20 +33,20 @@ const leastOwnRows = 5
 func (v *visit) ownDay(listed tasklist.Day) (day ownDay, err error) {
 	room := max(spareRows(listed), leastOwnRows)
 	if access.ProfessionOf(v.By.Roles) != "" {
-		day.places, err = v.cases.Assistance().Workplaces(v.Ctx, v.By)
+		day.places, err = v.Cases.Assistance().Workplaces(v.Ctx, v.By)
 		if err != nil {
 			return day, err
 		}
 	}
 	if v.onlyAssists() {
-		people, err := v.cases.Assistance().People(v.Ctx, v.By)
+		people, err := v.Cases.Assistance().People(v.Ctx, v.By)
 		if err != nil {
 			return day, err
 		}
 		day.addPeople(people, casesWithRow(listed), room)
 	}
 	if v.OnlyDispatches() {
-		letters, err := v.letters.Dispatches(v.Ctx, v.By)
+		letters, err := v.Letters.Dispatches(v.Ctx, v.By)
 		if err != nil {
 			return day, err
 		}

@@ -15,14 +15,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases     *caseload.Cases
-	care      *caseload.Care
-	waits     *tasklist.Index
-	directory *directory.Directory
-	letters   *letter.Service
-	registers *registers.Service
-	field     *fieldwork.Service // nil on a site without field work
-	console   healthparts.Console
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -41,19 +34,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{
-			Visit:     v,
-			cases:     d.Cases,
-			care:      d.Care,
-			waits:     d.Tasks,
-			directory: d.Directory,
-			letters:   d.Letters,
-			registers: d.Registers,
-			field:     d.Fieldwork,
-			console:   d.Admin,
-		}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	fieldVisitRoutes(r)
 	todayRoutes(r)
 	expiryRoutes(r)

@@ -319,7 +319,7 @@ func otherTasks(v *visit, tasks []tasklist.Errand, workers []tasklist.Carer) tem
 			for _, e := range tasks {
 				title, line := v.errandLine(e, workers)
 				what := taskparts.ErrandWhat(v.Visit, e)
-				item := ui.NewsProps{Note: i18n.Dotted(taskparts.ErrandDetail(v.Visit, v.directory, e), line.When, e.Where)}
+				item := ui.NewsProps{Note: i18n.Dotted(taskparts.ErrandDetail(v.Visit, v.Directory, e), line.When, e.Where)}
 				if e.Acknowledge {
 					item.Href = e.Form
 				}

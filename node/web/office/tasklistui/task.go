@@ -25,7 +25,7 @@ func (v *visit) tasksPage() error {
 		Cursor: v.Query("dari"),
 		Limit:  web.PerPage,
 	}
-	page, counts, err := v.care.TasksAndCounts(v.Ctx, v.By, q)
+	page, counts, err := v.Care.TasksAndCounts(v.Ctx, v.By, q)
 	return v.Present(err, ui.PageProps{Title: v.T("today.tasks.all")}, tasksBody(v, q, page, counts))
 }
 

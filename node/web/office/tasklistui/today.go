@@ -28,7 +28,7 @@ func todayRoutes(r router) {
 
 func (v *visit) acknowledge() error {
 	f := v.Form()
-	return v.Pressed(v.waits.Acknowledge(v.Ctx, v.By, f.Value("key")), paths.Local(f.Value("kembali")), "")
+	return v.Pressed(v.Tasks.Acknowledge(v.Ctx, v.By, f.Value("key")), paths.Local(f.Value("kembali")), "")
 }
 
 // mostLater is how many tasks of later days it shows.
@@ -52,7 +52,7 @@ func (v *visit) todayPage() error {
 	if v.Query("dari") != "" || v.Query(queryGroup) != "" {
 		return v.showMoreErrands()
 	}
-	day, err := v.waits.Day(v.Ctx, v.By)
+	day, err := v.Tasks.Day(v.Ctx, v.By)
 	if err != nil {
 		v.Log.Error("what waits cannot be shown", "request", v.RequestID, "err", err)
 		day.Partial = true
@@ -89,7 +89,7 @@ func (v *visit) laterTasks(day tasklist.Day) ([]care.Due, error) {
 		return nil, nil
 	}
 	hasRow := casesWithRow(day)
-	next, err := v.care.NextTasks(v.Ctx, v.By, v.Today().Plus(tasklist.DaysAhead), room)
+	next, err := v.Care.NextTasks(v.Ctx, v.By, v.Today().Plus(tasklist.DaysAhead), room)
 	var later []care.Due
 	for _, d := range next {
 		if !hasRow[d.Case] {
@@ -102,7 +102,7 @@ func (v *visit) laterTasks(day tasklist.Day) ([]care.Due, error) {
 
 // dailyWork are the pages that the visitor needs now and then, and does not reach by the menu.
 func (v *visit) dailyWork(day tasklist.Day) (links parts.NavLinks) {
-	has, _ := v.cases.Facilities() // drawMenu logs the error
+	has, _ := v.Cases.Facilities() // drawMenu logs the error
 	add := func(needed bool, href, label string) { links.Add(needed && !v.InMenu(href, has), href, label) }
 	beds := day.Beds.Taken + day.Beds.Free
 	links.Add(beds > 0, "/hunian", v.T("today.beds.taken", "taken", day.Beds.Taken, "all", beds))
@@ -136,7 +136,7 @@ func (v *visit) errandLine(e tasklist.Errand, workers []tasklist.Carer) (title s
 	p = ui.LineProps{
 		Href: e.Page(),
 		Note: cmp.Or(v.YearsOld(e.Age), e.Number),
-		What: taskparts.ErrandDetail(v.Visit, v.directory, e),
+		What: taskparts.ErrandDetail(v.Visit, v.Directory, e),
 		Late: taskparts.IsLate(v.Visit, e),
 		Act:  taskparts.Button(v.Visit, e),
 	}
@@ -223,7 +223,7 @@ func (v *visit) onlyAssists() bool { return v.May(access.Assist) && !v.May(domai
 
 // checkup is the state of the node, in the visitor's language.
 func (v *visit) checkup() (health.Checkup, error) {
-	c, err := v.console.CheckupAsAdmin(v.Ctx, v.By)
+	c, err := v.Admin.CheckupAsAdmin(v.Ctx, v.By)
 	return healthparts.CheckupFor(v.Visit, c), err
 }
 

@@ -19,9 +19,9 @@ type Deps struct {
 // Pages returns the sheet and the file of each case. They do not lie under the case's address, where
 // every page says whose it is.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Custody} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /tanggung-jawab/{id}", func(v *visit) error {
-		sheet, err := v.room.Sheet(v.Ctx, v.By, domain.CaseID(v.Part("id")))
+		sheet, err := v.Custody.Sheet(v.Ctx, v.By, domain.CaseID(v.Part("id")))
 		if err != nil {
 			return err
 		}
@@ -29,7 +29,7 @@ func Pages(d Deps) web.Section {
 		return v.Show(page, sheetBody(v.Visit, sheet))
 	}, "getCustodySheet", domain.ReadCase, domain.FollowUp)
 	r.Page("GET /tanggung-jawab/{id}/berkas", func(v *visit) error {
-		name, content, err := v.room.File(v.Ctx, v.By, domain.CaseID(v.Part("id")))
+		name, content, err := v.Custody.File(v.Ctx, v.By, domain.CaseID(v.Part("id")))
 		if err != nil {
 			return err
 		}
@@ -41,7 +41,7 @@ func Pages(d Deps) web.Section {
 // visit is a request, with the service that these pages use.
 type visit struct {
 	*web.Visit
-	room membership.Custodies
+	Deps
 }
 
 func periodEnd(v *web.Visit, s membership.CustodySheet, p membership.CustodyPeriod) string {

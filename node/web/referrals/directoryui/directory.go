@@ -38,7 +38,7 @@ func directoryRoutes(r router) {
 }
 
 func (v *visit) profilePage() error {
-	p, err := v.directory.Profile(v.Ctx, v.By)
+	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -73,7 +73,7 @@ func fillProfile(f *ui.Form, p directory.Profile) {
 }
 
 func (v *visit) showProfile(f *ui.Form, rows int) error {
-	counted, err := v.directory.CountsBeds()
+	counted, err := v.Directory.CountsBeds()
 	if err != nil {
 		return err
 	}
@@ -109,7 +109,7 @@ func (v *visit) saveProfile() error {
 	if f.Bad() {
 		return v.showProfile(f, rows)
 	}
-	_, err := v.directory.SetProfile(v.Ctx, v.By, v.Version(), p)
+	_, err := v.Directory.SetProfile(v.Ctx, v.By, v.Version(), p)
 	return v.Finish(f, err, func(f *ui.Form) error { return v.showProfile(f, rows) }, "/direktori", v.T("directory.saved"))
 }
 
@@ -199,7 +199,7 @@ func (v *visit) capabilityOptions() []ui.Option {
 }
 
 func (v *visit) profileState() (ui.Setting, error) {
-	p, err := v.directory.Profile(v.Ctx, v.By)
+	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if p.Phone == "" {
 		return ui.Setting{State: v.T("settings.profile.phone"), Kind: ui.Bad}, err
 	}
@@ -207,7 +207,7 @@ func (v *visit) profileState() (ui.Setting, error) {
 }
 
 func (v *visit) housesState() (ui.Setting, error) {
-	p, err := v.directory.Profile(v.Ctx, v.By)
+	p, err := v.Directory.Profile(v.Ctx, v.By)
 	_, beds := p.FreeFor("", -1)
 	return v.CountedSetting("settings.beds", beds, ""), err
 }

@@ -42,7 +42,7 @@ var (
 )
 
 func (v *visit) directoryPage() error {
-	all, err := v.directory.All(v.Ctx, v.By)
+	all, err := v.Directory.All(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}

@@ -25,7 +25,7 @@ func (i sharedInstitution) passes(filter string) bool {
 }
 
 func (v *visit) institutionsPage() error {
-	balais, err := v.directory.All(v.Ctx, v.By)
+	balais, err := v.Directory.All(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}

@@ -25,9 +25,9 @@ var siteItems = []struct {
 
 func (v *visit) sitesPage() error {
 	if v.WantsTable() {
-		return v.TakeAway(v.directory.SiteTable(v.Ctx, v.By, v.Query("lihat"), v.Lang))
+		return v.TakeAway(v.Directory.SiteTable(v.Ctx, v.By, v.Query("lihat"), v.Lang))
 	}
-	list, err := v.directory.Sites(v.Ctx, v.By, v.Query("lihat"))
+	list, err := v.Directory.Sites(v.Ctx, v.By, v.Query("lihat"))
 	if err != nil {
 		return err
 	}
@@ -88,7 +88,7 @@ const fieldLastDay = "lalu.day"
 // siteCheckPage keeps the rooms of the last check. It leaves access and environment empty,
 // so that nobody renews the day without looking.
 func (v *visit) siteCheckPage() error {
-	p, err := v.directory.Profile(v.Ctx, v.By)
+	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -128,10 +128,10 @@ func (v *visit) saveSiteCheck() error {
 			report.Findings = append(report.Findings, directory.SiteFinding{Item: item, Condition: condition})
 		}
 	}
-	_, err := v.directory.CheckSite(v.Ctx, v.By, report)
+	_, err := v.Directory.CheckSite(v.Ctx, v.By, report)
 	return v.Finish(f, err, parts.WithFaultsAt(fields, v.showSiteCheck), "/direktori/lokasi", v.T("care.saved"))
 }
 
 func (v *visit) dropSiteCheck() error {
-	return v.Pressed(v.directory.DropSiteCheck(v.Ctx, v.By, v.Part("row")), "/direktori/lokasi", v.T("care.saved"))
+	return v.Pressed(v.Directory.DropSiteCheck(v.Ctx, v.By, v.Part("row")), "/direktori/lokasi", v.T("care.saved"))
 }

@@ -11,7 +11,7 @@ import (
 )
 
 func (v *visit) identityPage() error {
-	p, err := v.directory.Profile(v.Ctx, v.By)
+	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -28,7 +28,7 @@ func (v *visit) identityPage() error {
 }
 
 func (v *visit) showIdentity(f *ui.Form) error {
-	p, err := v.directory.Profile(v.Ctx, v.By)
+	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (v *visit) saveIdentity() error {
 		id.Zone = zone
 	}
 	id.Sentra, _ = strconv.Atoi(f.Value("sentra")) // anything else chooses no unit
-	p, err := v.directory.Identify(v.Ctx, v.By, id)
+	p, err := v.Directory.Identify(v.Ctx, v.By, id)
 	next, saved := "/direktori/balai", v.T("identity.saved", "name", p.Name)
 	switch {
 	case p.ExpectedZone() != "":

@@ -10,8 +10,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	directory *directory.Directory
-	requests  *publicrequest.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -24,9 +23,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, directory: d.Directory, requests: d.Requests}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	directoryRoutes(r)
 	return r.Section()
 }

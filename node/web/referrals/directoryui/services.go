@@ -4,7 +4,7 @@ import "serasi/node/web/ui"
 
 // servicesPage is for whoever thinks of coming, and to be put up on the wall.
 func (v *visit) servicesPage() error {
-	p, err := v.directory.Profile(v.Ctx, v.By)
+	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}

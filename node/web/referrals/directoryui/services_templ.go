@@ -155,7 +155,7 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			if address := requestparts.PublicAddress(v.Visit, v.requests, paths.Ask); address != "" {
+			if address := requestparts.PublicAddress(v.Visit, v.Requests, paths.Ask); address != "" {
 				templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -224,7 +224,7 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if address := requestparts.PublicAddress(v.Visit, v.requests, paths.Complain); address != "" {
+				if address := requestparts.PublicAddress(v.Visit, v.Requests, paths.Complain); address != "" {
 					templ_7745c5c3_Err = ui.More(address, v.T("home.complain")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err

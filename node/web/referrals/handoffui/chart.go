@@ -24,7 +24,7 @@ func (v *visit) currentChart(h referral.Handoff) (*medicines.MedicineChart, erro
 	if h.Case == "" || hasLeft || h.Died || !v.May(domain.ReadCase) {
 		return nil, nil
 	}
-	chart, err := medicines.Over(v.cases).Chart(v.Ctx, v.By, h.Case, "")
+	chart, err := medicines.Over(v.Cases).Chart(v.Ctx, v.By, h.Case, "")
 	if errors.Is(err, domain.Forbidden) || errors.Is(err, domain.NotFound) {
 		return nil, nil
 	}

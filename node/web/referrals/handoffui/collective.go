@@ -42,7 +42,7 @@ func (v *visit) showCollective(f *ui.Form) error {
 	if len(ids) > referral.MaxGroup {
 		return domain.Invalid.Because("select at most %d cases; narrow the list with a filter", referral.MaxGroup)
 	}
-	cards, err := v.cases.Cards(v.Ctx, v.By, ids)
+	cards, err := v.Cases.Cards(v.Ctx, v.By, ids)
 	if err != nil {
 		return err
 	}
@@ -81,7 +81,7 @@ func (v *visit) partingsOf(kind referral.HandoffKind, group []domain.CaseID) (pa
 		if len(stay) == 0 {
 			continue
 		}
-		if o, err := v.cases.Get(v.Ctx, v.By, id); err == nil { // else the offer says what is wrong with the case
+		if o, err := v.Cases.Get(v.Ctx, v.By, id); err == nil { // else the offer says what is wrong with the case
 			parted = append(parted, parting{cmp.Or(o.Initials, o.Person.Name(), o.Case.Number), stay})
 		}
 	}

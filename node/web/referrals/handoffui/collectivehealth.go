@@ -16,7 +16,7 @@ import (
 // currentHealth is what a single offer of the case would begin with. known is false if the reader may not refer
 // that case; the offer itself then says so.
 func (v *visit) currentHealth(id domain.CaseID) (text string, known bool, err error) {
-	advice, err := v.directory.Suggest(v.Ctx, v.By, id)
+	advice, err := v.Directory.Suggest(v.Ctx, v.By, id)
 	if errors.Is(err, domain.Forbidden) || errors.Is(err, domain.NotFound) {
 		return "", false, nil
 	}
@@ -90,14 +90,14 @@ func (v *visit) preparedGroup(f *ui.Form) ([]ui.Option, error) {
 	if f.Value("siapan") == "" {
 		return nil, nil
 	}
-	p, err := v.handoffs.Prepared(v.Ctx, v.By, f.Value("siapan"))
+	p, err := v.Handoffs.Prepared(v.Ctx, v.By, f.Value("siapan"))
 	if err != nil || p.What.Offer == nil || len(p.What.Offer.Healths) == 0 {
 		return nil, err
 	}
 	if err := v.restoreHealths(f, p); err != nil {
 		return nil, err
 	}
-	cards, err := v.cases.Cards(v.Ctx, v.By, p.What.About())
+	cards, err := v.Cases.Cards(v.Ctx, v.By, p.What.About())
 	return sliceutil.Map(cards, personOption), err
 }
 

@@ -54,7 +54,7 @@ func (v *visit) travellerSummary(h referral.Handoff) (caseload.Summary, error) {
 	if h.Case == "" || !v.May(domain.ReadCase) {
 		return caseload.Summary{}, nil
 	}
-	s, err := v.cases.Summary(v.Ctx, v.By, h.Case, domain.Indonesian)
+	s, err := v.Cases.Summary(v.Ctx, v.By, h.Case, domain.Indonesian)
 	if errors.Is(err, domain.Forbidden) || errors.Is(err, domain.NotFound) {
 		return s, nil
 	}
@@ -165,7 +165,7 @@ func (v *visit) planJourney(h referral.Handoff) error {
 		return err
 	}
 	in := referral.NewHandoffNote{Kind: referral.NotePlanned, When: v.typedTime(f, "day"), Escort: f.Trim("form.handedBy"), Text: text}
-	_, err = v.handoffs.AddNote(v.Ctx, v.By, h.ID, in)
+	_, err = v.Handoffs.AddNote(v.Ctx, v.By, h.ID, in)
 	if errors.Is(err, domain.Conflict) {
 		return v.Done(path, v.ErrorText(err))
 	}

@@ -27,18 +27,18 @@ func needsDriver(h referral.Handoff) bool {
 }
 
 func (v *visit) driverPage() error {
-	h, err := v.handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
+	h, err := v.Handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
 	if err != nil {
 		return err
 	}
 	if !needsDriver(h) {
 		return v.Done("/rujukan/"+string(h.ID), v.T("driver.notnow"))
 	}
-	seen, err := v.cases.Passenger(v.Ctx, v.By, h.Case)
+	seen, err := v.Cases.Passenger(v.Ctx, v.By, h.Case)
 	if err != nil {
 		return err
 	}
-	all, err := v.directory.All(v.Ctx, v.By)
+	all, err := v.Directory.All(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}

@@ -78,7 +78,7 @@ func (v *visit) nameInGroup(h referral.Handoff) string {
 
 // nameAndNumber is empty if the reader may not read the case.
 func (v *visit) nameAndNumber(id domain.CaseID) string {
-	o, err := v.cases.Get(v.Ctx, v.By, id)
+	o, err := v.Cases.Get(v.Ctx, v.By, id)
 	if err != nil {
 		return ""
 	}
@@ -87,7 +87,7 @@ func (v *visit) nameAndNumber(id domain.CaseID) string {
 
 // showGroup keeps no draft of its form: that would hold several people's data outside their cases.
 func (v *visit) showGroup(f *ui.Form, phase referral.Phase) error {
-	read, err := v.handoffs.Group(v.Ctx, v.By, v.Part("group"))
+	read, err := v.Handoffs.Group(v.Ctx, v.By, v.Part("group"))
 	if err != nil {
 		return err
 	}

@@ -26,7 +26,7 @@ var senderFields = append([]string{"handedBy"}, luggageFields...)
 // fillGroup puts what is known into the fields that f lacks.
 func (v *visit) fillGroup(f *ui.Form, g *groupView) (err error) {
 	if g.phase == referral.PhaseAnswer {
-		g.own, err = v.directory.Profile(v.Ctx, v.By)
+		g.own, err = v.Directory.Profile(v.Ctx, v.By)
 	}
 	switch {
 	case err != nil || len(g.rows) == 0:
@@ -120,7 +120,7 @@ func sharedValue(rows []groupRow, of func(referral.Handoff) string) (shared stri
 }
 
 func (v *visit) saveGroup(page referral.Phase) error {
-	g, err := v.handoffs.Group(v.Ctx, v.By, v.Part("group"))
+	g, err := v.Handoffs.Group(v.Ctx, v.By, v.Part("group"))
 	if err != nil {
 		return err
 	}
@@ -134,7 +134,7 @@ func (v *visit) saveGroup(page referral.Phase) error {
 	}
 	step, err := v.readGroupStep(f, g, phase)
 	if err == nil {
-		_, err = v.handoffs.ActOnGroup(v.Ctx, v.By, g.ID, phase, step)
+		_, err = v.Handoffs.ActOnGroup(v.Ctx, v.By, g.ID, phase, step)
 	}
 	if faults := domain.Faults(err); len(faults) > 0 { // whatever its kind, it says whom it concerns
 		err = domain.Faulty(faults...)

@@ -80,7 +80,7 @@ func stepsOf(h referral.Handoff) (list []stepLink) {
 // nobody was chosen there.
 func (v *visit) carers(f *ui.Form, id domain.HandoffID) []ui.Option {
 	out := []ui.Option{{Label: v.T("handoff.worker.later")}}
-	list, err := v.waits.Carers(v.Ctx, v.By, id)
+	list, err := v.Tasks.Carers(v.Ctx, v.By, id)
 	v.WarnIf(err, "nobody can be proposed to look after somebody")
 	for i, c := range list {
 		if i == 0 {
@@ -121,7 +121,7 @@ func stepDraft(h referral.Handoff, slug string) string {
 }
 
 func (v *visit) stepPage() error {
-	h, err := v.handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
+	h, err := v.Handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
 	if err != nil {
 		return err
 	}
@@ -190,7 +190,7 @@ func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
 
 // step takes a step with its words, or prepares it for the head.
 func (v *visit) step() error {
-	h, err := v.handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
+	h, err := v.Handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
 	if err != nil {
 		return err
 	}
@@ -237,7 +237,7 @@ func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error)
 	case s.Act == "onward":
 		return v.onward(f, h, s)
 	case s.Act == "lay-aside":
-		_, err = v.handoffs.LayAside(v.Ctx, v.By, h.ID)
+		_, err = v.Handoffs.LayAside(v.Ctx, v.By, h.ID)
 	case s.Prepare:
 		f.Set("catatan", f.Value("catatan-"+answerOf[s.Slug]))
 		p, err := v.prepare(f, referral.NewPrepared{Handoff: h.ID, Act: s.Act, Said: v.readStep(f, s)})
@@ -246,7 +246,7 @@ func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error)
 		}
 		return v.donePrepared(f, p)
 	default:
-		_, err = v.handoffs.Act(v.Ctx, v.By, h.ID, s.Act, v.readStep(f, s))
+		_, err = v.Handoffs.Act(v.Ctx, v.By, h.ID, s.Act, v.readStep(f, s))
 	}
 	if err != nil {
 		return err
@@ -271,7 +271,7 @@ func (v *visit) dropOtherAnswers(h referral.Handoff, given string) {
 		if answer == given {
 			continue
 		}
-		if err := v.cases.Drafts().Drop(v.Ctx, v.By, stepDraft(h, answer), h.Case); err != nil {
+		if err := v.Cases.Drafts().Drop(v.Ctx, v.By, stepDraft(h, answer), h.Case); err != nil {
 			v.Log.Warn("the draft of an answer could not be dropped", "request", v.RequestID, "err", err)
 		}
 	}
@@ -285,7 +285,7 @@ func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
 		in.Reason, in.To, in.Wanted = cmp.Or(in.Reason, "diteruskan"), domain.BalaiCode(f.Value("to")), f.Trim("wanted")
 	}
 	in.Reason = cmp.Or(in.Reason, "dikembalikan")
-	o, err := v.handoffs.Onward(v.Ctx, v.By, h.ID, in)
+	o, err := v.Handoffs.Onward(v.Ctx, v.By, h.ID, in)
 	if err != nil {
 		return err
 	}
@@ -305,7 +305,7 @@ func (v *visit) reasonOptions(act string) []ui.Option {
 // connectedOptions are the balai that have a node, but for some.
 func (v *visit) connectedOptions(but ...domain.BalaiCode) []ui.Option {
 	out := []ui.Option{{Label: v.T("handoff.balai.choose")}}
-	all, err := v.directory.All(v.Ctx, v.By)
+	all, err := v.Directory.All(v.Ctx, v.By)
 	v.WarnIf(err, "the directory cannot be read")
 	for _, c := range all {
 		if c.Connected && c.Profile.Code != v.Balai && !slices.Contains(but, c.Profile.Code) {

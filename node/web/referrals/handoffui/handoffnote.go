@@ -95,7 +95,7 @@ func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err 
 		err = askIfSureOfArrival(f, h)
 	}
 	if err == nil {
-		_, err = v.handoffs.AddNote(v.Ctx, v.By, h.ID, in)
+		_, err = v.Handoffs.AddNote(v.Ctx, v.By, h.ID, in)
 	}
 	if errors.Is(err, domain.Conflict) {
 		return v.Done(path, v.ErrorText(err))

@@ -55,7 +55,7 @@ func (h handoffView) awaitsAnswer() bool { return h.can("terima") || h.can("tola
 func (v *visit) handoffPage() error {
 	watch, open := web.NewStamper(v.Visit), v.openHandoff
 	if v.IsRefresh() { // nobody may be looking, so the other balai gets no read receipt
-		open = v.handoffs.Get
+		open = v.Handoffs.Get
 	}
 	read, err := open(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
 	if err != nil {
@@ -67,9 +67,9 @@ func (v *visit) handoffPage() error {
 // openHandoff reads a handoff for its page, and tells the other balai so. If the disk has no room for that receipt,
 // the page opens without it, and a later visit sends it.
 func (v *visit) openHandoff(ctx context.Context, by domain.Actor, id domain.HandoffID) (referral.Handoff, error) {
-	h, err := v.handoffs.Read(ctx, by, id)
+	h, err := v.Handoffs.Read(ctx, by, id)
 	if errors.Is(err, domain.Unavailable) {
-		return v.handoffs.Get(ctx, by, id)
+		return v.Handoffs.Get(ctx, by, id)
 	}
 	return h, err
 }
@@ -80,10 +80,10 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string, wat
 	h.status = handoffstatus.Of(read, handoffstatus.Reader{MayRefer: v.May(domain.PrepareOffer)})
 	v.MenuPath = listOf(read)
 	if h.awaitsAnswer() && h.Summary != nil {
-		if h.own, err = v.directory.Profile(v.Ctx, v.By); err != nil {
+		if h.own, err = v.Directory.Profile(v.Ctx, v.By); err != nil {
 			return err
 		}
-		h.counted, _ = v.directory.CountsBeds() // it only adds a hint
+		h.counted, _ = v.Directory.CountsBeds() // it only adds a hint
 	}
 	if h.chart, err = v.currentChart(read); err != nil {
 		return err
@@ -127,7 +127,7 @@ func (v *visit) stampOf(h handoffView, watch web.Stamper) string {
 	if h.chart != nil {
 		cases = append(cases, h.Case)
 	}
-	directory, other := v.directory, otherBalai(h.Handoff) // the stamp must not keep the request or the handoff in memory
+	directory, other := v.Directory, otherBalai(h.Handoff) // the stamp must not keep the request or the handoff in memory
 	cause := cmp.Or(h.Outage.Cause, directory.Outage(other).Cause)
 	var until time.Time
 	if h.Checking && cause == "" {

@@ -61,11 +61,11 @@ func (v *visit) handoffsBulk() error {
 	}
 	switch f.Value("buat") {
 	case "tugaskan":
-		err := v.handoffs.Assign(v.Ctx, v.By, ids, domain.UserID(f.Value("petugas")))
+		err := v.Handoffs.Assign(v.Ctx, v.By, ids, domain.UserID(f.Value("petugas")))
 		return v.Pressed(err, back, v.N("handoff.bulk.assigned", len(ids)))
 	case "dibaca":
 		for _, id := range ids {
-			if _, err := v.handoffs.Read(v.Ctx, v.By, id); err != nil {
+			if _, err := v.Handoffs.Read(v.Ctx, v.By, id); err != nil {
 				return err
 			}
 		}
@@ -83,7 +83,7 @@ func (v *visit) handoffsPrint() error {
 	var list, separate []referral.Handoff
 	ids := sliceutil.Take(v.Request.URL.Query()["h"], web.PerPage)
 	for _, id := range ids {
-		h, err := v.handoffs.Get(v.Ctx, v.By, domain.HandoffID(id))
+		h, err := v.Handoffs.Get(v.Ctx, v.By, domain.HandoffID(id))
 		if err != nil {
 			return err
 		}
@@ -98,7 +98,7 @@ func (v *visit) handoffsPrint() error {
 
 // groupPage leads to the handoffs of one collective letter, on whichever side this balai is.
 func (v *visit) groupPage() error {
-	page, err := v.handoffs.List(v.Ctx, v.By, referral.HandoffQuery{Group: v.Part("group"), Limit: 1})
+	page, err := v.Handoffs.List(v.Ctx, v.By, referral.HandoffQuery{Group: v.Part("group"), Limit: 1})
 	if err != nil || len(page.Items) == 0 {
 		return cmp.Or(err, domain.NotFound.Because("there is no such handoff"))
 	}

@@ -211,6 +211,6 @@ func (v *visit) hasWorker(h referral.Handoff) bool {
 	if h.Case == "" {
 		return false
 	}
-	cards, err := v.cases.Cards(v.Ctx, v.By, []domain.CaseID{h.Case})
+	cards, err := v.Cases.Cards(v.Ctx, v.By, []domain.CaseID{h.Case})
 	return err == nil && len(cards) == 1 && cards[0].Lead != ""
 }

@@ -29,11 +29,11 @@ func inquiryRoutes(r router) {
 }
 
 func (v *visit) showAround(f *ui.Form) error {
-	advice, err := v.directory.Suggest(v.Ctx, v.By, v.CaseID())
+	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
-	asked, err := v.directory.Inquiries(v.Ctx, v.By, v.CaseID())
+	asked, err := v.Directory.Inquiries(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -53,12 +53,12 @@ func (v *visit) showAround(f *ui.Form) error {
 
 func (v *visit) askAround() error {
 	f := v.Form()
-	_, err := v.directory.AskAround(v.Ctx, v.By, v.CaseID(), ui.Chosen[domain.BalaiCode](f, "to"))
+	_, err := v.Directory.AskAround(v.Ctx, v.By, v.CaseID(), ui.Chosen[domain.BalaiCode](f, "to"))
 	return v.Finish(f, err, v.showAround, v.CasePath("tanya"), v.T("around.asked"))
 }
 
 func (v *visit) showHeard(f *ui.Form) error {
-	list, err := v.directory.Heard(v.Ctx, v.By)
+	list, err := v.Directory.Heard(v.Ctx, v.By)
 	q, err := sliceutil.Find(list, err, web.ErrNoPage, func(q directory.HeardInquiry) bool { return q.ID == v.Part("tanya") })
 	if err != nil {
 		return err
@@ -74,7 +74,7 @@ func (v *visit) showHeard(f *ui.Form) error {
 
 func (v *visit) answerHeard() error {
 	f := v.Form()
-	_, err := v.directory.AnswerInquiry(v.Ctx, v.By, v.Part("tanya"), v.placeAnswerOf(f))
+	_, err := v.Directory.AnswerInquiry(v.Ctx, v.By, v.Part("tanya"), v.placeAnswerOf(f))
 	return v.Finish(f, err, v.showHeard, paths.Inbox, v.T("around.answered"))
 }
 

@@ -28,7 +28,7 @@ func (v *visit) signedNotice(p referral.Prepared) string {
 		return v.T("prepared.done.sent.step", "balai", v.SpokenBalai(p.To))
 	}
 	if len(p.Sent) == 1 {
-		if h, err := v.handoffs.Get(v.Ctx, v.By, p.Sent[0]); err == nil { // the notice is true without the name, too
+		if h, err := v.Handoffs.Get(v.Ctx, v.By, p.Sent[0]); err == nil { // the notice is true without the name, too
 			v.namePersonOf(h)
 		}
 	}

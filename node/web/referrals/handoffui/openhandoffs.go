@@ -15,18 +15,18 @@ import (
 // adminVisit is a request of somebody who runs the node, and may read no case.
 type adminVisit struct {
 	*web.Visit
-	handoffs referral.OpenLister
+	Deps
 }
 
 // AdminPages returns the IT admin's list of open handoffs.
 func AdminPages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *adminVisit { return &adminVisit{Visit: v, handoffs: d.OpenHandoffs} })
+	r := web.NewRouter(func(v *web.Visit) *adminVisit { return &adminVisit{Visit: v, Deps: d} })
 	r.Page("GET /antrean/rujukan", (*adminVisit).openHandoffsPage, "listOpenHandoffs", access.Watch)
 	return r.Section()
 }
 
 func (v *adminVisit) openHandoffsPage() error {
-	page, err := v.handoffs.OpenHandoffs(v.Ctx, v.By, v.Query("dari"), web.PerPage)
+	page, err := v.OpenHandoffs.OpenHandoffs(v.Ctx, v.By, v.Query("dari"), web.PerPage)
 	if err != nil {
 		return err
 	}

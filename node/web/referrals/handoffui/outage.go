@@ -11,7 +11,7 @@ import (
 
 // sendWarning is what staff must know before they refer somebody to a balai, or "" if it can be reached.
 func (v *visit) sendWarning(code domain.BalaiCode) string {
-	o := v.directory.Outage(code)
+	o := v.Directory.Outage(code)
 	if o.Cause == "" {
 		return ""
 	}
@@ -20,8 +20,8 @@ func (v *visit) sendWarning(code domain.BalaiCode) string {
 
 // unreachable returns the members to which a referral would not be delivered now.
 func (v *visit) unreachable() (codes []domain.BalaiCode) {
-	for _, member := range v.directory.OtherMembers() {
-		if v.directory.Outage(member.Code).Cause != "" {
+	for _, member := range v.Directory.OtherMembers() {
+		if v.Directory.Outage(member.Code).Cause != "" {
 			codes = append(codes, member.Code)
 		}
 	}

@@ -175,7 +175,7 @@ func warnBeforeSending(v *visit, to domain.BalaiCode) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if o := v.directory.Outage(to); o.Cause != "" {
+		if o := v.Directory.Outage(to); o.Cause != "" {
 			templ_7745c5c3_Err = outageNotice(v, v.T("delay.before"), v.T("delay.before.more"), to, o).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err

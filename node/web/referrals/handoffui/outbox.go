@@ -12,7 +12,7 @@ import (
 // queuePage shows what is on its way to the ledger, and why it waits.
 func (v *visit) queuePage() error {
 	state := v.Query("keadaan")
-	page, err := v.handoffs.Outbox(v.Ctx, v.By, state, v.Query("dari"), web.PerPage)
+	page, err := v.Handoffs.Outbox(v.Ctx, v.By, state, v.Query("dari"), web.PerPage)
 	if err != nil {
 		return err
 	}
@@ -21,7 +21,7 @@ func (v *visit) queuePage() error {
 
 // queueNow tries at once what waits.
 func (v *visit) queueNow() error {
-	return v.Pressed(v.handoffs.TryNow(v.Ctx, v.By), "/antrean", v.T("queue.tried"))
+	return v.Pressed(v.Handoffs.TryNow(v.Ctx, v.By), "/antrean", v.T("queue.tried"))
 }
 
 // queueDecide says what becomes of a command that waited in a backup.
@@ -31,7 +31,7 @@ func (v *visit) queueDecide() error {
 		return web.ErrNoPage
 	}
 	send := f.Value("buat") == "kirim"
-	err := v.handoffs.Decide(v.Ctx, v.By, f.Value("baris"), send)
+	err := v.Handoffs.Decide(v.Ctx, v.By, f.Value("baris"), send)
 	return v.Pressed(err, "/antrean", cmp.Or(v.WordsIf(send, "queue.sent"), v.T("queue.dropped")))
 }
 

@@ -15,13 +15,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases     *caseload.Cases
-	care      *caseload.Care
-	waits     *tasklist.Index
-	handoffs  Handoffs
-	directory *directory.Directory
-	partners  *partner.Register
-	letters   *letter.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -40,18 +34,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{
-			Visit:     v,
-			cases:     d.Cases,
-			care:      d.Care,
-			waits:     d.Tasks,
-			handoffs:  d.Handoffs,
-			directory: d.Directory,
-			partners:  d.Partners,
-			letters:   d.Letters,
-		}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	handoffRoutes(r)
 	inquiryRoutes(r)
 	return r.Section()

@@ -85,7 +85,7 @@ func (v *visit) placeAnswerOf(f *ui.Form) directory.PlaceAnswer {
 func (v *visit) fillQuickLetter(f *ui.Form, advice directory.Advice) error {
 	f.Set("kind", string(referral.Transfer))
 	f.Set(bedField, bedAnswer(true))
-	draft, err := v.cases.Drafts().Get(v.Ctx, v.By, referDraft, v.CaseID())
+	draft, err := v.Cases.Drafts().Get(v.Ctx, v.By, referDraft, v.CaseID())
 	if err != nil && !errors.Is(err, domain.NotFound) {
 		return err
 	}
@@ -118,7 +118,7 @@ func (v *visit) quickLetter(asked []directory.Inquiry, advice directory.Advice) 
 // whole or too long to have been read beside the button, it shows the usual form with all else filled in. The yes
 // may have run out, or been taken back, since the button was drawn.
 func (v *visit) offerToYes() error {
-	advice, err := v.directory.Suggest(v.Ctx, v.By, v.CaseID())
+	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -126,7 +126,7 @@ func (v *visit) offerToYes() error {
 	if err := v.fillQuickLetter(f, advice); err != nil {
 		return err
 	}
-	asked, err := v.directory.Inquiries(v.Ctx, v.By, v.CaseID())
+	asked, err := v.Directory.Inquiries(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}

@@ -21,7 +21,7 @@ func (v *visit) preparedPage() error { return v.showPrepared(nil) }
 
 // showPrepared shows what waits for the head, with the form that was sent, or else its draft.
 func (v *visit) showPrepared(f *ui.Form) error {
-	p, err := v.handoffs.Prepared(v.Ctx, v.By, v.Part("siapan"))
+	p, err := v.Handoffs.Prepared(v.Ctx, v.By, v.Part("siapan"))
 	if err != nil {
 		return err
 	}
@@ -41,7 +41,7 @@ func (v *visit) showPrepared(f *ui.Form) error {
 	}
 	var people []domain.Card
 	if about := p.What.About(); len(about) > 0 && p.Open() {
-		if people, err = v.cases.Cards(v.Ctx, v.By, about); err != nil {
+		if people, err = v.Cases.Cards(v.Ctx, v.By, about); err != nil {
 			return err
 		}
 	}
@@ -54,7 +54,7 @@ func (v *visit) handoffOf(p referral.Prepared) (h referral.Handoff, found bool) 
 	if p.What.Handoff == "" {
 		return h, false
 	}
-	h, err := v.handoffs.Get(v.Ctx, v.By, p.What.Handoff)
+	h, err := v.Handoffs.Get(v.Ctx, v.By, p.What.Handoff)
 	return h, err == nil
 }
 
@@ -83,7 +83,7 @@ func (v *visit) leaveOutActs(p referral.Prepared) []ui.Act {
 
 // leaveOutBlocked takes the people with an obstacle out of a prepared group.
 func (v *visit) leaveOutBlocked(id string, version uint64) (referral.Prepared, error) {
-	p, err := v.handoffs.Prepared(v.Ctx, v.By, id)
+	p, err := v.Handoffs.Prepared(v.Ctx, v.By, id)
 	if err != nil || p.What.Offer == nil {
 		return p, err
 	}
@@ -91,7 +91,7 @@ func (v *visit) leaveOutBlocked(id string, version uint64) (referral.Prepared, e
 	o.Cases = sendableCases(p)
 	maps.DeleteFunc(o.Healths, func(id domain.CaseID, _ string) bool { return !slices.Contains(o.Cases, id) })
 	maps.DeleteFunc(o.Grounds, func(id domain.CaseID, _ referral.Ground) bool { return !slices.Contains(o.Cases, id) })
-	return v.handoffs.ChangePrepared(v.Ctx, v.By, id, version, p.What)
+	return v.Handoffs.ChangePrepared(v.Ctx, v.By, id, version, p.What)
 }
 
 func sendableCases(p referral.Prepared) []domain.CaseID {
@@ -104,20 +104,20 @@ func sendableCases(p referral.Prepared) []domain.CaseID {
 // consent that was given just now, or another basis.
 func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (p referral.Prepared, err error) {
 	if consentparts.GivesConsent(f) || f.Value("basis") != "" {
-		if p, err = v.handoffs.Prepared(v.Ctx, v.By, id); err != nil || len(p.What.About()) == 0 {
+		if p, err = v.Handoffs.Prepared(v.Ctx, v.By, id); err != nil || len(p.What.About()) == 0 {
 			return p, err
 		}
 		if !consentparts.GivesConsent(f) {
-			p, err = v.handoffs.ChangePrepared(v.Ctx, v.By, id, version, withBasis(p.What, domain.Basis(f.Value("basis")), f.Trim("basisWhy")))
+			p, err = v.Handoffs.ChangePrepared(v.Ctx, v.By, id, version, withBasis(p.What, domain.Basis(f.Value("basis")), f.Trim("basisWhy")))
 			version = p.Version
 		} else if p.Version == version { // another version may name somebody else than the page did
-			err = consentparts.Record(v.Visit, v.cases, f, p.What.About()[0], p.To, v.T("refer.purpose"))
+			err = consentparts.Record(v.Visit, v.Cases, f, p.What.About()[0], p.To, v.T("refer.purpose"))
 		}
 	}
 	if err != nil {
 		return p, err
 	}
-	return v.handoffs.SignPrepared(v.Ctx, v.By, id, version)
+	return v.Handoffs.SignPrepared(v.Ctx, v.By, id, version)
 }
 
 func withBasis(what referral.NewPrepared, basis domain.Basis, why string) referral.NewPrepared {
@@ -146,9 +146,9 @@ func (v *visit) preparedAct() (err error) {
 	case "tanpa":
 		p, err = v.leaveOutBlocked(id, version)
 	case "kembalikan":
-		p, err = v.handoffs.ReturnPrepared(v.Ctx, v.By, id, version, f.Trim("text"))
+		p, err = v.Handoffs.ReturnPrepared(v.Ctx, v.By, id, version, f.Trim("text"))
 	case "batal":
-		p, err = v.handoffs.DropPrepared(v.Ctx, v.By, id, version)
+		p, err = v.Handoffs.DropPrepared(v.Ctx, v.By, id, version)
 	default:
 		return domain.Invalid.Because("there is no such step of a handoff")
 	}
@@ -185,12 +185,12 @@ func sentPath(p referral.Prepared, id domain.HandoffID) string {
 // No page says by itself who is waited for. It asks package tasklist, which also makes the page of the day.
 
 func (v *visit) awaitedWords(kind, page string) string {
-	sentence, _ := taskparts.Awaited(v.Visit, v.waits, kind, page)
+	sentence, _ := taskparts.Awaited(v.Visit, v.Tasks, kind, page)
 	return sentence
 }
 
 func preparedPath(p referral.Prepared) string { return "/rujukan/disiapkan/" + p.ID }
 
 func (v *visit) preparedNotice(p referral.Prepared) string {
-	return taskparts.SavedFor(v.Visit, v.waits, v.T("prepared.asked"), tasklist.ToSign, taskPath(p))
+	return taskparts.SavedFor(v.Visit, v.Tasks, v.T("prepared.asked"), tasklist.ToSign, taskPath(p))
 }

@@ -23,7 +23,7 @@ const referDraft = "rujuk"
 
 // referPage chooses the balai and begins the letter with what the file says.
 func (v *visit) referPage() error {
-	advice, err := v.directory.Suggest(v.Ctx, v.By, v.CaseID())
+	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -61,7 +61,7 @@ func (v *visit) referPage() error {
 // fillRefused begins the letter with what the refused one asked for, and why. Its journey and its contact were
 // written for the other balai, and its health text and its services may be out of date.
 func (v *visit) fillRefused(f *ui.Form, a directory.Advice) error {
-	h, err := v.handoffs.Get(v.Ctx, v.By, a.After)
+	h, err := v.Handoffs.Get(v.Ctx, v.By, a.After)
 	if err != nil {
 		return err
 	}
@@ -84,14 +84,14 @@ func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
 	if a.Proposed != "" {
 		f.Set("to", string(a.Proposed))
 	}
-	c, err := v.care.Calendar(v.Ctx, v.By)
+	c, err := v.Care.Calendar(v.Ctx, v.By)
 	f.Set("answerIn", strconv.Itoa(int(c.AnswerIn(a.Wish.Urgency, v.Today()).Hours()/24)))
 	return err
 }
 
 // fillPrepared puts a letter that waits for the head back into the form.
 func (v *visit) fillPrepared(f *ui.Form, id string, a directory.Advice) error {
-	p, err := v.handoffs.Prepared(v.Ctx, v.By, id)
+	p, err := v.Handoffs.Prepared(v.Ctx, v.By, id)
 	if err != nil {
 		return err
 	}
@@ -138,7 +138,7 @@ func (v *visit) refer() error {
 }
 
 func (v *visit) showReferAgain(f *ui.Form) error {
-	advice, err := v.directory.Suggest(v.Ctx, v.By, v.CaseID())
+	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -185,7 +185,7 @@ func (v *visit) sendOffer(f *ui.Form) error {
 	}
 	err = domain.Faulty(v.offerFaults(f, o)...) // before a consent is kept for nothing
 	if err == nil {
-		err = caseparts.SaveSex(v.Visit, v.cases, f)
+		err = caseparts.SaveSex(v.Visit, v.Cases, f)
 	}
 	if err == nil {
 		err = v.consentHere(f, v.CaseID(), o.To)
@@ -204,13 +204,13 @@ func (v *visit) sendReferral(f *ui.Form, what referral.NewPrepared) error {
 	case signs && mends && !v.By.StepUp: // before the change, which could not be repeated
 		return v.AskStepUp()
 	case signs && !mends && what.Outside != nil:
-		sent, err := v.partners.Refer(v.Ctx, v.By, what.Case, *what.Outside)
+		sent, err := v.Partners.Refer(v.Ctx, v.By, what.Case, *what.Outside)
 		if err != nil {
 			return err
 		}
 		return v.FormDone(f, "/rujukan/luar/"+string(sent.ID), v.referralNotice(sent.ID))
 	case signs && !mends:
-		made, err := v.handoffs.Offer(v.Ctx, v.By, *what.Offer)
+		made, err := v.Handoffs.Offer(v.Ctx, v.By, *what.Offer)
 		if err != nil {
 			return err
 		}
@@ -222,7 +222,7 @@ func (v *visit) sendReferral(f *ui.Form, what referral.NewPrepared) error {
 	p, err := v.prepare(f, what)
 	if err == nil && signs && p.Updated.IsZero() { // else the case has changed the text, and the head reads it first
 		f.Values.Set("siapanVersi", strconv.FormatUint(p.Version, 10)) // it is changed, whatever comes of the signature
-		p, err = v.handoffs.SignPrepared(v.Ctx, v.By, p.ID, p.Version)
+		p, err = v.Handoffs.SignPrepared(v.Ctx, v.By, p.ID, p.Version)
 	}
 	if err != nil {
 		return err
@@ -238,9 +238,9 @@ func (v *visit) prepare(f *ui.Form, in referral.NewPrepared) (referral.Prepared,
 		if err != nil {
 			return referral.Prepared{}, domain.Invalid.Because("what was sent is no form")
 		}
-		return v.handoffs.ChangePrepared(v.Ctx, v.By, id, version, in)
+		return v.Handoffs.ChangePrepared(v.Ctx, v.By, id, version, in)
 	}
-	return v.handoffs.Prepare(v.Ctx, v.By, in)
+	return v.Handoffs.Prepare(v.Ctx, v.By, in)
 }
 
 // consentHere stores the consent that a form says was given now, if it says so. What is
@@ -250,7 +250,7 @@ func (v *visit) consentHere(f *ui.Form, id domain.CaseID, to domain.BalaiCode) e
 		return nil
 	}
 	f.Values.Set("basis", "")
-	err := consentparts.Record(v.Visit, v.cases, f, id, to, v.T("refer.purpose"))
+	err := consentparts.Record(v.Visit, v.Cases, f, id, to, v.T("refer.purpose"))
 	if errors.Is(err, domain.Forbidden) && !v.May(domain.Offer) {
 		err = domain.Faulty(domain.Fault{
 			Field: "givenBy",

@@ -33,7 +33,7 @@ func (v *visit) suggestionOf(a directory.Advice) (suggestion, error) {
 	if a.After == "" {
 		return suggestion{}, nil
 	}
-	h, err := v.handoffs.Get(v.Ctx, v.By, a.After)
+	h, err := v.Handoffs.Get(v.Ctx, v.By, a.After)
 	if err != nil {
 		return suggestion{}, err
 	}
@@ -77,7 +77,7 @@ func (v *visit) addAdvice(f *ui.Form, o *referral.NewOffer) error {
 	if f.Value(adviceField) == "" || o.Reason == "" {
 		return nil
 	}
-	a, err := v.directory.Suggest(v.Ctx, v.By, v.CaseID())
+	a, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}

@@ -31,7 +31,7 @@ type referView struct {
 }
 
 func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
-	all, err := v.directory.All(v.Ctx, v.By)
+	all, err := v.Directory.All(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}

@@ -24,11 +24,11 @@ const outsideDraft = "rujuk-mitra"
 // toOutside leads from the form for a balai to that for a partner, with what was typed
 // there: what only the file said stands there by itself.
 func (v *visit) toOutside(f *ui.Form) error {
-	advice, err := v.directory.Suggest(v.Ctx, v.By, v.CaseID())
+	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
-	d, err := v.cases.Drafts().Get(v.Ctx, v.By, outsideDraft, v.CaseID())
+	d, err := v.Cases.Drafts().Get(v.Ctx, v.By, outsideDraft, v.CaseID())
 	if err != nil && !errors.Is(err, domain.NotFound) {
 		return err
 	}
@@ -43,7 +43,7 @@ func (v *visit) toOutside(f *ui.Form) error {
 		}
 	}
 	if typed {
-		if err := v.cases.Drafts().Save(v.Ctx, v.By, outsideDraft, v.CaseID(), fields); err != nil {
+		if err := v.Cases.Drafts().Save(v.Ctx, v.By, outsideDraft, v.CaseID(), fields); err != nil {
 			return err
 		}
 	}
@@ -53,7 +53,7 @@ func (v *visit) toOutside(f *ui.Form) error {
 // newOutsidePage begins a letter to a partner with what the file says, or with what
 // waits for the head.
 func (v *visit) newOutsidePage() error {
-	advice, err := v.directory.Suggest(v.Ctx, v.By, v.CaseID())
+	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
 	}
@@ -62,7 +62,7 @@ func (v *visit) newOutsidePage() error {
 	}
 	f := v.DraftForm(outsideDraft, v.CaseID())
 	if id := v.Query("siapan"); id != "" {
-		p, err := v.handoffs.Prepared(v.Ctx, v.By, id)
+		p, err := v.Handoffs.Prepared(v.Ctx, v.By, id)
 		if err != nil {
 			return err
 		}
@@ -76,7 +76,7 @@ func (v *visit) newOutsidePage() error {
 }
 
 func (v *visit) showOutsideForm(f *ui.Form) error {
-	all, err := v.partners.Partners(v.Ctx, v.By, "")
+	all, err := v.Partners.Partners(v.Ctx, v.By, "")
 	if err != nil {
 		return err
 	}
@@ -129,7 +129,7 @@ func (v *visit) referOutside() error {
 }
 
 func (v *visit) showOutside(f *ui.Form) error {
-	o, err := v.partners.Outside(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
+	o, err := v.Partners.Outside(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
 	if err != nil {
 		return err
 	}
@@ -147,7 +147,7 @@ func (v *visit) referralNotice(id domain.HandoffID) string {
 
 // paperOf is the letter that goes to a partner; it is zero if there is none.
 func (v *visit) paperOf(id domain.HandoffID) letter.Card {
-	page, err := v.letters.List(v.Ctx, v.By, letter.Query{Handoff: id, Limit: 1})
+	page, err := v.Letters.List(v.Ctx, v.By, letter.Query{Handoff: id, Limit: 1})
 	v.WarnIf(err, "the letter to a partner cannot be found")
 	if len(page.Items) == 0 {
 		return letter.Card{}
@@ -160,11 +160,11 @@ func (v *visit) outsideAct() (err error) {
 	do := f.Value("buat")
 	switch do {
 	case "jawaban":
-		_, err = v.partners.Answer(v.Ctx, v.By, id, referralparts.ReplyOf(v.Visit, f))
+		_, err = v.Partners.Answer(v.Ctx, v.By, id, referralparts.ReplyOf(v.Visit, f))
 	case "tutup":
-		_, err = v.partners.Close(v.Ctx, v.By, id)
+		_, err = v.Partners.Close(v.Ctx, v.By, id)
 	case "tarik":
-		_, err = v.partners.Recall(v.Ctx, v.By, id, f.Trim("text"))
+		_, err = v.Partners.Recall(v.Ctx, v.By, id, f.Trim("text"))
 	default:
 		return domain.Invalid.Because("there is no such step of a handoff")
 	}

@@ -53,7 +53,7 @@ func (v *visit) askToCompare(f *ui.Form, name, current string) {
 // form was not prefilled. A form that has faults afterwards must be shown again.
 func (v *visit) recheckForm(f *ui.Form) (prefill *referral.CaseText, _ error) {
 	if f.Values.Has(parts.PrefillField("reason")) {
-		advice, err := v.directory.Suggest(v.Ctx, v.By, v.CaseID())
+		advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 		if err != nil {
 			return nil, err
 		}
@@ -65,7 +65,7 @@ func (v *visit) recheckForm(f *ui.Form) (prefill *referral.CaseText, _ error) {
 
 // reviewRefused has the writer compare the text of a refused referral with the case, if that may have changed since.
 func (v *visit) reviewRefused(f *ui.Form, h referral.Handoff, a directory.Advice) error {
-	marked, err := v.cases.Retractions(v.Ctx, v.By, v.CaseID())
+	marked, err := v.Cases.Retractions(v.Ctx, v.By, v.CaseID())
 	hasRetraction := slices.ContainsFunc(marked, func(r caseload.Retraction) bool { return r.At.After(h.Created) })
 	current := adviceText(a)
 	for _, name := range []string{"reason", "wanted"} {
@@ -84,7 +84,7 @@ func (v *visit) keepPreparedTerms(f *ui.Form, o *referral.NewOffer) error {
 	if f.Value("siapan") == "" {
 		return nil
 	}
-	p, err := v.handoffs.Prepared(v.Ctx, v.By, f.Value("siapan"))
+	p, err := v.Handoffs.Prepared(v.Ctx, v.By, f.Value("siapan"))
 	if before := p.What.Offer; before != nil && slices.Contains(before.Cases, v.CaseID()) {
 		o.Cases, o.Grounds, o.Follows = before.Cases, before.Grounds, before.Follows
 		o.Healths = before.Healths
@@ -113,7 +113,7 @@ func (v *visit) obstacleFacts(list []referral.Obstacle, people []domain.Card) (f
 
 // showUnreferable stands in place of the referral form if the case cannot be referred at all.
 func (v *visit) showUnreferable(a directory.Advice) error {
-	people, err := v.cases.Cards(v.Ctx, v.By, []domain.CaseID{v.CaseID()})
+	people, err := v.Cases.Cards(v.Ctx, v.By, []domain.CaseID{v.CaseID()})
 	if err != nil {
 		return err
 	}

@@ -14,7 +14,7 @@ import (
 // whoStays returns the relatives who stay at this balai if the person of a case is handed over. The page
 // works without them.
 func (v *visit) whoStays(id domain.CaseID) []caseload.Relative {
-	list, err := v.cases.StayBehind(v.Ctx, v.By, id)
+	list, err := v.Cases.StayBehind(v.Ctx, v.By, id)
 	v.WarnIf(err, "a page cannot say who stays behind")
 	return list
 }

@@ -14,7 +14,7 @@ const path = "/penggabungan"
 // visit is a request, with the service that this page uses.
 type visit struct {
 	*web.Visit
-	mergers *merger.Service
+	Deps
 }
 
 // Deps are what these pages need.
@@ -24,7 +24,7 @@ type Deps struct {
 
 // Pages returns the page of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, mergers: d.Mergers} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET "+path, (*visit).show, "listMergers", domain.SetUp)
 	r.Page("POST "+path, (*visit).approve, "approveMerger", domain.Offer)
 	r.Setting(path, (*visit).setting)
@@ -32,17 +32,17 @@ func Pages(d Deps) web.Section {
 }
 
 func (v *visit) show() error {
-	list, err := v.mergers.List(v.Ctx, v.By)
+	list, err := v.Mergers.List(v.Ctx, v.By)
 	return v.Present(err, ui.PageProps{Title: v.T("merger.title")}, body(v, list))
 }
 
 func (v *visit) approve() error {
-	_, err := v.mergers.Approve(v.Ctx, v.By, domain.BalaiCode(v.Form().Value("from")))
+	_, err := v.Mergers.Approve(v.Ctx, v.By, domain.BalaiCode(v.Form().Value("from")))
 	return v.Pressed(err, path, v.T("merger.approved"))
 }
 
 func (v *visit) setting() (ui.Setting, error) {
-	list, err := v.mergers.List(v.Ctx, v.By)
+	list, err := v.Mergers.List(v.Ctx, v.By)
 	for _, m := range list {
 		if m.Stage != merger.Done {
 			return ui.Setting{State: v.T("merger.stage." + string(m.Stage)), Kind: ui.Wait}, nil

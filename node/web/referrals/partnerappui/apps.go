@@ -25,7 +25,7 @@ type Deps struct {
 // Pages returns the pages of room. publicURL is "" while the public port is closed.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, room: d.Apps, public: d.PublicURL(), parts: d.Parts}
+		return &visit{Visit: v, Deps: d, public: d.PublicURL()}
 	})
 	r.Page("GET /aplikasi", (*visit).listPage, "listApps", partnerapp.Right)
 	r.Page("POST /aplikasi", (*visit).switchOpenData, "setOpenData", partnerapp.Right)
@@ -38,9 +38,8 @@ func Pages(d Deps) web.Section {
 // visit is a request, and the one room that these pages reach.
 type visit struct {
 	*web.Visit
-	room   *partnerapp.Service
+	Deps
 	public string
-	parts  []Part
 }
 
 func appPath(code domain.BalaiCode) string { return "/mitra/" + string(code) + "/aplikasi" }
@@ -48,7 +47,7 @@ func appPath(code domain.BalaiCode) string { return "/mitra/" + string(code) + "
 func (v *visit) code() domain.BalaiCode { return domain.BalaiCode(v.Part("mitra")) }
 
 func (v *visit) setting() (ui.Setting, error) {
-	all, err := v.room.List(v.Ctx, v.By)
+	all, err := v.Apps.List(v.Ctx, v.By)
 	if ending, found := domain.First(all.Items, v.endsSoon); found {
 		return ui.Setting{State: v.T("app.setting.ends", "name", ending.Name, "day", v.lastDay(ending)), Kind: ui.Bad}, err
 	}
@@ -59,7 +58,7 @@ func (v *visit) setting() (ui.Setting, error) {
 }
 
 func (v *visit) listPage() error {
-	all, err := v.room.List(v.Ctx, v.By)
+	all, err := v.Apps.List(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
@@ -71,14 +70,14 @@ func (v *visit) listPage() error {
 }
 
 func (v *visit) switchOpenData() error {
-	if err := v.room.SetOpenData(v.Ctx, v.By, v.Form().Value("data") == "on"); err != nil {
+	if err := v.Apps.SetOpenData(v.Ctx, v.By, v.Form().Value("data") == "on"); err != nil {
 		return err
 	}
 	return v.Done(listPath, v.T("care.saved"))
 }
 
 func (v *visit) showApp(f *ui.Form) error {
-	app, err := v.room.Get(v.Ctx, v.By, v.code())
+	app, err := v.Apps.Get(v.Ctx, v.By, v.code())
 	if err != nil {
 		return err
 	}
@@ -102,14 +101,14 @@ func (v *visit) act() (err error) {
 		if told = v.T("app.switched.off"); what == "cabut" {
 			id, told = cmp.Or(f.Value("kunci"), "?"), v.T("app.key.ended") // without an id all would end
 		}
-		_, err = v.room.Revoke(v.Ctx, v.By, v.code(), id)
+		_, err = v.Apps.Revoke(v.Ctx, v.By, v.code(), id)
 	case "loket":
-		_, err = v.room.AddToken(v.Ctx, v.By, v.code(), partnerapp.NewAppToken{Through: cmp.Or(f.Trim("through"), "?")})
+		_, err = v.Apps.AddToken(v.Ctx, v.By, v.code(), partnerapp.NewAppToken{Through: cmp.Or(f.Trim("through"), "?")})
 	case "kunci":
 		return v.giveKey(f)
 	default:
 		terms := partnerapp.AppTerms{Purpose: f.Trim("purpose"), Scopes: ui.Chosen[partnerapp.Scope](f, "scopes")}
-		if _, err = v.room.SetTerms(v.Ctx, v.By, v.code(), terms); err == nil && what == "sambung" {
+		if _, err = v.Apps.SetTerms(v.Ctx, v.By, v.code(), terms); err == nil && what == "sambung" {
 			return v.giveKey(f)
 		}
 	}
@@ -119,7 +118,7 @@ func (v *visit) act() (err error) {
 // giveKey shows the secret in its answer, since it is kept nowhere.
 func (v *visit) giveKey(f *ui.Form) error {
 	days, _ := strconv.Atoi(f.Value("days")) // 0 is the usual time
-	app, err := v.room.AddToken(v.Ctx, v.By, v.code(), partnerapp.NewAppToken{Days: days})
+	app, err := v.Apps.AddToken(v.Ctx, v.By, v.code(), partnerapp.NewAppToken{Days: days})
 	if err != nil {
 		return v.ShowFaults(f, err, v.showApp)
 	}

@@ -22,7 +22,7 @@ type Part func(*web.Visit, partnerapp.App) (templ.Component, error)
 
 func (v *visit) drawParts(app partnerapp.App) (templ.Component, error) {
 	var drawn []templ.Component
-	for _, part := range v.parts {
+	for _, part := range v.Parts {
 		if c, err := part(v.Visit, app); err != nil {
 			return nil, err
 		} else if c != nil {

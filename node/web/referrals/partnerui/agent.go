@@ -63,7 +63,7 @@ func (v *agentVisit) sendList() error {
 	if err != nil {
 		return err
 	}
-	return v.SendMade(v.exchange.TakeAway(v.Ctx, by, table))
+	return v.SendMade(v.Imports.TakeAway(v.Ctx, by, table))
 }
 
 // todoLine says what a referral needs of the agent.
@@ -243,7 +243,7 @@ func (v *agentVisit) stepDone(f *ui.Form, id partnerintake.ID, err error) string
 
 // balaiPhone is "" if the balai has announced none.
 func (v *agentVisit) balaiPhone() string {
-	balai, _ := v.directory.Profile(v.Ctx, v.By) // the page then leads to where the balai presents itself
+	balai, _ := v.Directory.Profile(v.Ctx, v.By) // the page then leads to where the balai presents itself
 	return balai.Phone
 }
 

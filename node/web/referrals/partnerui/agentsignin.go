@@ -31,7 +31,7 @@ type agentVisit struct {
 // agentRoute adds a page for agents with a right or, if right is empty, for anybody.
 func agentRoute(r router, pattern string, right partnerintake.Right, p func(*agentVisit) error) {
 	r.Open(pattern, func(plain *visit) (err error) {
-		v := &agentVisit{visit: plain, desk: plain.district.Desk()}
+		v := &agentVisit{visit: plain, desk: plain.Intake.Desk()}
 		v.token = v.CookieValue(referralparts.AgentCookie(v.Visit))
 		page := func(*web.Visit) error { return p(v) }
 		if right == "" {
@@ -51,7 +51,7 @@ func agentRoute(r router, pattern string, right partnerintake.Right, p func(*age
 
 // showInFrame shows a page with the agent's menu.
 func (v *agentVisit) showInFrame(p ui.PageProps, body templ.Component) error {
-	return v.Show(referralparts.WithAgentMenu(v.Visit, v.district, p, v.agent, v.token, v.waits), body)
+	return v.Show(referralparts.WithAgentMenu(v.Visit, v.Intake, p, v.agent, v.token, v.waits), body)
 }
 
 // finish shows a form again with its faults, or leads on to a page that says what was done.

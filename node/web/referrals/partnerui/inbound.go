@@ -31,7 +31,7 @@ func inboundRoutes(r router) {
 func (v *visit) inboundID() partnerintake.ID { return partnerintake.ID(v.Part("kiriman")) }
 
 func (v *visit) openInboundDocument() error {
-	return v.SendDocument(v.district.Document(v.Ctx, v.By, v.inboundID(), v.Part("doc")))
+	return v.SendDocument(v.Intake.Document(v.Ctx, v.By, v.inboundID(), v.Part("doc")))
 }
 
 func (v *visit) inboundDocuments(r partnerintake.InboundReferral) (links []ui.NavItem) {
@@ -74,7 +74,7 @@ func (v *visit) inboundChips(filters []string, counts map[string]int) (chips []u
 }
 
 func (v *visit) showPaperInbound(f *ui.Form) error {
-	all, err := v.partners.Partners(v.Ctx, v.By, "")
+	all, err := v.Partners.Partners(v.Ctx, v.By, "")
 	if err != nil {
 		return err
 	}
@@ -94,7 +94,7 @@ func (v *visit) enterInbound() error {
 	}
 	in := ui.Read[partnerintake.PaperReferral](f)
 	in.Born = f.Date("born")
-	r, err := v.district.Enter(v.Ctx, v.By, in)
+	r, err := v.Intake.Enter(v.Ctx, v.By, in)
 	if err != nil {
 		return v.ShowFaults(f, err, v.showPaperInbound)
 	}
@@ -105,13 +105,13 @@ func (v *visit) enterInbound() error {
 }
 
 func (v *visit) showInbound(f *ui.Form) error {
-	r, err := v.district.Get(v.Ctx, v.By, v.inboundID())
+	r, err := v.Intake.Get(v.Ctx, v.By, v.inboundID())
 	if err != nil {
 		return err
 	}
 	var known []ui.Option
 	if r.State == partnerintake.Sent && len(r.Claims()) > 0 {
-		doubles, err := v.cases.Suspects(v.Ctx, v.By, r.Claims())
+		doubles, err := v.Cases.Suspects(v.Ctx, v.By, r.Claims())
 		if err != nil {
 			return err
 		}
@@ -129,7 +129,7 @@ func (v *visit) showInbound(f *ui.Form) error {
 const fieldAsksKnown = "_dikenal"
 
 func (v *visit) actOnInbound() (err error) {
-	f, register := v.Form(), v.district
+	f, register := v.Form(), v.Intake
 	seen, _ := strconv.Atoi(f.Value("seen")) // a wrong count marks nothing as read
 	if err := consentparts.WholeConsent(f, "agrees", "agreesHow"); err != nil {
 		return v.ShowFaults(f, err, v.showInbound)

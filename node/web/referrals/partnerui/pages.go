@@ -14,12 +14,7 @@ import (
 // visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
-	cases     *caseload.Cases
-	directory *directory.Directory
-	partners  *partner.Register
-	district  *partnerintake.Register
-	requests  *publicrequest.Service
-	exchange  *importexport.Service
+	Deps
 }
 
 type router = web.Router[*visit]
@@ -36,17 +31,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{
-			Visit:     v,
-			cases:     d.Cases,
-			directory: d.Directory,
-			partners:  d.Partners,
-			district:  d.Intake,
-			requests:  d.Requests,
-			exchange:  d.Imports,
-		}
-	})
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	partnerRoutes(r)
 	return r.Section()
 }

@@ -17,13 +17,13 @@ func (v *visit) partnerCode() domain.BalaiCode { return domain.BalaiCode(v.Part(
 func (v *visit) addPartnerScan() error {
 	f, err := v.Form(), domain.Faulty(domain.Fault{Field: "file", Words: "is missing"})
 	if v.Upload != nil {
-		_, err = v.partners.AddScan(v.Ctx, v.By, v.partnerCode(), f.Trim("title"), v.Upload)
+		_, err = v.Partners.AddScan(v.Ctx, v.By, v.partnerCode(), f.Trim("title"), v.Upload)
 	}
 	return v.Finish(f, err, v.showPartner, "/mitra/"+v.Part("mitra"), v.T("partner.saved"))
 }
 
 func (v *visit) openPartnerScan() error {
-	scan, content, err := v.partners.OpenScan(v.Ctx, v.By, v.partnerCode(), v.Part("scan"))
+	scan, content, err := v.Partners.OpenScan(v.Ctx, v.By, v.partnerCode(), v.Part("scan"))
 	if err != nil {
 		return err
 	}
@@ -37,7 +37,7 @@ func (v *visit) openPartnerScan() error {
 }
 
 func (v *visit) dropPartnerScan() error {
-	err := v.partners.DropScan(v.Ctx, v.By, v.partnerCode(), v.Part("scan"))
+	err := v.Partners.DropScan(v.Ctx, v.By, v.partnerCode(), v.Part("scan"))
 	return v.Pressed(err, "/mitra/"+v.Part("mitra"), v.T("partner.saved"))
 }
 
@@ -48,23 +48,23 @@ func readFreePlaces(f *ui.Form) partner.FreePlaces {
 
 func (v *visit) setPartnerPlaces() error {
 	f := v.Form()
-	err := v.partners.SetPlaces(v.Ctx, v.By, v.partnerCode(), readFreePlaces(f))
+	err := v.Partners.SetPlaces(v.Ctx, v.By, v.partnerCode(), readFreePlaces(f))
 	return v.Finish(f, err, v.showPartner, "/mitra/"+v.Part("mitra"), v.T("partner.places.saved"))
 }
 
 func (v *visit) partnerAccountsPage() error {
 	if v.WantsTable() {
-		return v.TakeAway(v.district.AccountsTable(v.Ctx, v.By, v.partnerCode(), v.Lang))
+		return v.TakeAway(v.Intake.AccountsTable(v.Ctx, v.By, v.partnerCode(), v.Lang))
 	}
 	return v.showPartnerAccounts(v.Form())
 }
 
 func (v *visit) showPartnerAccounts(f *ui.Form) error {
-	list, err := v.district.Accounts(v.Ctx, v.By, v.partnerCode())
+	list, err := v.Intake.Accounts(v.Ctx, v.By, v.partnerCode())
 	if err != nil {
 		return err
 	}
-	p, _, err := v.partners.Partner(v.Ctx, v.By, v.partnerCode())
+	p, _, err := v.Partners.Partner(v.Ctx, v.By, v.partnerCode())
 	return v.Present(err, ui.PageProps{Title: v.T("partner.accounts"), Head: p.Name, Form: f}, partnerAccountsBody(v, f, p, list))
 }
 
@@ -73,12 +73,12 @@ func (v *visit) keepPartnerAccount() (err error) {
 	var account partnerintake.PartnerAccount
 	switch id, do := domain.UserID(f.Value("akun")), f.Value("buat"); do {
 	case "tautan":
-		account, err = v.district.LinkAccount(v.Ctx, v.By, id)
+		account, err = v.Intake.LinkAccount(v.Ctx, v.By, id)
 	case "ubah", "tutup":
 		change := partnerintake.PartnerAccountChange{Role: partnerintake.Role(f.Value("role." + string(id))), Disabled: do == "tutup"}
-		account, err = v.district.ChangeAccount(v.Ctx, v.By, id, change)
+		account, err = v.Intake.ChangeAccount(v.Ctx, v.By, id, change)
 	default:
-		account, err = v.district.AddAccount(v.Ctx, v.By, v.partnerCode(), ui.Read[partnerintake.NewPartnerAccount](f))
+		account, err = v.Intake.AddAccount(v.Ctx, v.By, v.partnerCode(), ui.Read[partnerintake.NewPartnerAccount](f))
 	}
 	if err != nil {
 		return v.ShowFaults(f, err, v.showPartnerAccounts)

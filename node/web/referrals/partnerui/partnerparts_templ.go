@@ -557,7 +557,7 @@ func publicPortOffNotice(v *visit) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if v.requests.PublicURL() == "" {
+		if v.Requests.PublicURL() == "" {
 			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("partner.accounts.off"), v.T("partner.accounts.off.more")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -606,7 +606,7 @@ func partnerLinkBody(v *visit, link access.AccountLink) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.CopyText("tautan", v.requests.PublicURL()+partnerintake.LinkPage+"#"+link.Code, v.T("link.copy"), v.T("link.copied")).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.CopyText("tautan", v.Requests.PublicURL()+partnerintake.LinkPage+"#"+link.Code, v.T("link.copy"), v.T("link.copied")).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

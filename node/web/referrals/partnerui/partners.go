@@ -42,9 +42,9 @@ func partnerRoutes(r router) {
 func (v *visit) partnersPage() error {
 	f := v.FilterForm("q")
 	if v.WantsTable() {
-		return v.TakeAway(v.partners.Table(v.Ctx, v.By, f.Value("q"), v.Lang))
+		return v.TakeAway(v.Partners.Table(v.Ctx, v.By, f.Value("q"), v.Lang))
 	}
-	all, err := v.partners.Partners(v.Ctx, v.By, f.Value("q"))
+	all, err := v.Partners.Partners(v.Ctx, v.By, f.Value("q"))
 	if err != nil {
 		return err
 	}
@@ -59,7 +59,7 @@ func (v *visit) newPartnerPage() error { return v.showPartner(v.DraftForm("mitra
 
 // showPartner shows a partner, or the form for a new one. What was typed into one of its forms stays.
 func (v *visit) showPartner(f *ui.Form) error {
-	all, err := v.partners.Partners(v.Ctx, v.By, "")
+	all, err := v.Partners.Partners(v.Ctx, v.By, "")
 	if err != nil {
 		return err
 	}
@@ -67,7 +67,7 @@ func (v *visit) showPartner(f *ui.Form) error {
 	if v.partnerCode() == "" {
 		return v.Show(ui.PageProps{Title: v.T("partner.new"), Form: f}, partnerForm(v, f, partner.Partner{}, others))
 	}
-	p, warnings, err := v.partners.Partner(v.Ctx, v.By, v.partnerCode())
+	p, warnings, err := v.Partners.Partner(v.Ctx, v.By, v.partnerCode())
 	if err != nil {
 		return err
 	}
@@ -84,13 +84,13 @@ func (v *visit) showPartner(f *ui.Form) error {
 
 func (v *visit) addPartner() error {
 	f := v.DraftForm("mitra", "")
-	p, err := v.partners.Add(v.Ctx, v.By, ui.Read[partner.Details](f))
+	p, err := v.Partners.Add(v.Ctx, v.By, ui.Read[partner.Details](f))
 	return v.Finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.T("partner.saved"))
 }
 
 func (v *visit) changePartner() error {
 	f := v.Form()
-	p, err := v.partners.Change(v.Ctx, v.By, v.partnerCode(), v.Version(), ui.Read[partner.Details](f))
+	p, err := v.Partners.Change(v.Ctx, v.By, v.partnerCode(), v.Version(), ui.Read[partner.Details](f))
 	return v.Finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.T("partner.saved"))
 }
 
@@ -102,9 +102,9 @@ func (v *visit) replyPage() error {
 
 func (v *visit) reply() error {
 	f := v.Form()
-	note, err := v.partners.Note(v.Ctx, v.RemoteHost(), f.Value("code"))
+	note, err := v.Partners.Note(v.Ctx, v.RemoteHost(), f.Value("code"))
 	if err == nil && f.Value("buat") == "jawab" {
-		err = v.partners.ReplyTo(v.Ctx, v.RemoteHost(), f.Value("code"), referralparts.ReplyOf(v.Visit, f))
+		err = v.Partners.ReplyTo(v.Ctx, v.RemoteHost(), f.Value("code"), referralparts.ReplyOf(v.Visit, f))
 		v.ShownOnce = err == nil
 	}
 	if err != nil && !v.MarkFaults(f, err) {
@@ -118,6 +118,6 @@ func partnerOption(p partner.Partner) ui.Option {
 }
 
 func (v *visit) partnersState() (ui.Setting, error) {
-	all, err := v.partners.Partners(v.Ctx, v.By, "")
+	all, err := v.Partners.Partners(v.Ctx, v.By, "")
 	return v.CountedSetting("settings.partners.known", len(all), ""), err
 }

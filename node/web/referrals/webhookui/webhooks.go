@@ -27,7 +27,7 @@ type Deps struct {
 
 // Pages returns the pages of room.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, room: d.Webhooks} })
+	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /mitra/{mitra}/webhook", func(v *visit) error { return v.show(v.Form()) },
 		"getWebhook listWebhookDeliveries", partnerapp.Right)
 	r.Page("POST /mitra/{mitra}/webhook", (*visit).act,
@@ -36,31 +36,31 @@ func Pages(d Deps) web.Section {
 }
 
 // Part returns what the page of a program says of its webhook.
-func Part(room *webhook.Service) func(*web.Visit, partnerapp.App) (templ.Component, error) {
+func Part(webhooks *webhook.Service) func(*web.Visit, partnerapp.App) (templ.Component, error) {
 	return func(v *web.Visit, app partnerapp.App) (templ.Component, error) {
-		w, err := room.Get(v.Ctx, v.By, app.Partner)
+		w, err := webhooks.Get(v.Ctx, v.By, app.Partner)
 		if err != nil || w.URL == "" && !slices.Contains(app.Scopes, partnerapp.Changes) {
 			return nil, err
 		}
-		return part(&visit{v, room}, w), nil
+		return part(&visit{Visit: v, Deps: Deps{Webhooks: webhooks}}, w), nil
 	}
 }
 
 // visit is a request, and the one room that these pages reach.
 type visit struct {
 	*web.Visit
-	room *webhook.Service
+	Deps
 }
 
 func (v *visit) code() domain.BalaiCode { return domain.BalaiCode(v.Part("mitra")) }
 
 func (v *visit) show(f *ui.Form) error {
 	cursor, limit := v.Paging()
-	w, err := v.room.Get(v.Ctx, v.By, v.code())
+	w, err := v.Webhooks.Get(v.Ctx, v.By, v.code())
 	if err != nil {
 		return err
 	}
-	log, err := v.room.Deliveries(v.Ctx, v.By, v.code(), v.Query("lihat"), cursor, limit)
+	log, err := v.Webhooks.Deliveries(v.Ctx, v.By, v.code(), v.Query("lihat"), cursor, limit)
 	if err != nil {
 		return err
 	}
@@ -74,14 +74,14 @@ func (v *visit) act() (err error) {
 	switch f.Value("buat") {
 	case "hapus":
 		told = v.T("webhook.removed")
-		w, err = v.room.Remove(v.Ctx, v.By, v.code())
+		w, err = v.Webhooks.Remove(v.Ctx, v.By, v.code())
 	case "rahasia":
-		w, err = v.room.NewSecret(v.Ctx, v.By, v.code())
+		w, err = v.Webhooks.NewSecret(v.Ctx, v.By, v.code())
 	case "ulang":
 		told = v.T("webhook.again.done")
-		w, err = v.room.SendAgain(v.Ctx, v.By, v.code(), f.Value("kabar"))
+		w, err = v.Webhooks.SendAgain(v.Ctx, v.By, v.code(), f.Value("kabar"))
 	default:
-		w, err = v.room.SetAddress(v.Ctx, v.By, v.code(), webhook.WebhookAddress{URL: f.Value("url")})
+		w, err = v.Webhooks.SetAddress(v.Ctx, v.By, v.code(), webhook.WebhookAddress{URL: f.Value("url")})
 	}
 	if err == nil && w.Secret != "" { // in this answer, and never again
 		return v.Show(ui.PageProps{Title: v.T("webhook.secret"), Head: v.T("webhook.secret.for", "name", w.Name), Lead: v.T("webhook.secret.once")}, secretBody(v, w))
