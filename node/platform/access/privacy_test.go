@@ -32,7 +32,8 @@ func newOffice(t *testing.T, groups ...domain.Secrecy) *office {
 	o := &office{ward: newWard(t, groups...)}
 	var err error
 	o.Service, err = privacy.New(privacy.Config{
-		Accounts: o.ward.Accounts, Zone: time.FixedZone("WIB", 7*3600), RemoveFromIndex: func(id domain.CaseID) { o.forgot = append(o.forgot, id) }, Shred: o.shred,
+		Accounts: o.ward.Accounts, Zone: time.FixedZone("WIB", 7*3600), Shred: o.shred,
+		RemoveFromIndex: func(id domain.CaseID) { o.forgot = append(o.forgot, id) },
 		Keepers: func() feature.Keepers {
 			return feature.Keepers{{Search: func(_ domain.Tx, see func(feature.Row)) error {
 				for id, key := range o.beside {

@@ -28,7 +28,7 @@ type Deps struct {
 	PeerBackups Keeping
 }
 
-// Pages returns the page of the keepers of room.
+// Pages returns the page of the backup peers.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET "+path, func(v *visit) error { return show(v.Visit, v.PeerBackups, v.Form()) }, "listKeepers", domain.ReadStatus)

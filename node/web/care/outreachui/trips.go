@@ -19,7 +19,7 @@ type Deps struct {
 	Outreach *outreach.Service
 }
 
-// Pages returns the pages of the trips of room.
+// Pages returns the pages of outreach trips.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /penjangkauan", (*visit).tripsPage, "listTrips listTripsCSV", access.Outreach)
@@ -36,7 +36,7 @@ func Pages(d Deps) web.Section {
 	return r.Section()
 }
 
-// visit is a request, and the one room that these pages reach.
+// visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
 	Deps

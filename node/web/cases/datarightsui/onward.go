@@ -17,7 +17,7 @@ type Deps struct {
 	DataRights *datarights.Service
 }
 
-// Pages returns the pages of the wishes of room.
+// Pages returns the pages of forwarded data subject requests.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /kasus/{id}/privasi/pemegang", (*visit).holdersPage, "listHolders", domain.KeepPrivacy)
@@ -29,7 +29,7 @@ func Pages(d Deps) web.Section {
 	return r.Section()
 }
 
-// visit is a request, and the one room that these pages reach.
+// visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
 	Deps

@@ -17,7 +17,7 @@ type Deps struct {
 	Tracing *familytracing.Service
 }
 
-// Pages returns the pages of room.
+// Pages returns the pages of family tracing.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /telusur", (*visit).boardPage, "listTracingNotices", domain.Find)
@@ -35,7 +35,7 @@ func Pages(d Deps) web.Section {
 	return r.Section()
 }
 
-// visit is a request, and the one room that these pages reach.
+// visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
 	Deps

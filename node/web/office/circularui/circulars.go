@@ -22,7 +22,7 @@ type Deps struct {
 	Circulars *circular.Service
 }
 
-// Pages returns the pages of the circulars of room.
+// Pages returns the pages of circulars.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET "+path, func(v *visit) error {

@@ -20,7 +20,7 @@ type Deps struct {
 	National *national.Service
 }
 
-// Pages returns the pages of room.
+// Pages returns the pages of the national report.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /nasional", (*visit).countryPage, "getLatestCountry", access.ReadNational)
@@ -34,7 +34,7 @@ func Pages(d Deps) web.Section {
 	return r.Section()
 }
 
-// visit is a request, and the one room that these pages reach.
+// visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
 	Deps

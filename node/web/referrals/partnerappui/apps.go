@@ -18,11 +18,11 @@ const listPath = "/aplikasi"
 // Deps are what these pages need.
 type Deps struct {
 	Apps      *partnerapp.Service
-	PublicURL func() string
+	PublicURL func() string // returns "" while the public port is closed
 	Parts     []Part
 }
 
-// Pages returns the pages of room. publicURL is "" while the public port is closed.
+// Pages returns the pages of the partners' API clients.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit {
 		return &visit{Visit: v, Deps: d, public: d.PublicURL()}
@@ -35,7 +35,7 @@ func Pages(d Deps) web.Section {
 	return r.Section()
 }
 
-// visit is a request, and the one room that these pages reach.
+// visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
 	Deps

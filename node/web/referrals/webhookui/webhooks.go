@@ -25,7 +25,7 @@ type Deps struct {
 	Webhooks *webhook.Service
 }
 
-// Pages returns the pages of room.
+// Pages returns the pages of webhooks.
 func Pages(d Deps) web.Section {
 	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
 	r.Page("GET /mitra/{mitra}/webhook", func(v *visit) error { return v.show(v.Form()) },
@@ -46,7 +46,7 @@ func Part(webhooks *webhook.Service) func(*web.Visit, partnerapp.App) (templ.Com
 	}
 }
 
-// visit is a request, and the one room that these pages reach.
+// visit is a request, with the services that these pages use.
 type visit struct {
 	*web.Visit
 	Deps
