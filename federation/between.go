@@ -207,7 +207,7 @@ func (g *Gossip) takePassed(from *link.Conn, b []byte) {
 	case b[0] == framePacket:
 		g.wire.deliver(from, b[1:])
 	case b[0] == frameNews:
-		g.hear(b[1:])
+		g.handleMessage(b[1:])
 	case b[0] == frameBeat:
 		if id, unheard := g.view.passedBeat(b[1:]); unheard { // it is new or back, and has not heard us either
 			g.send(id, frame{frameBeat, g.freshMeta()})

@@ -1,7 +1,6 @@
 package federation
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,42 +14,41 @@ import (
 	"github.com/hashicorp/memberlist"
 )
 
-// State is how well a member can be reached from here.
+// State says how well this node can reach another member.
 type State string
 
-// The states.
+// A member is in one of these states.
 const (
-	Connected State = "connected" // alive, and heard of lately
-	Slow      State = "slow"      // others say it is alive, or its answers take long
-	Away      State = "away"      // nobody here reaches it
+	Connected State = "connected" // The member is alive, and this node has heard from it recently.
+	Slow      State = "slow"      // The member's answers take long, or only other members report that it is alive.
+	Away      State = "away"      // Gossip on this node does not count the member as alive.
 )
 
-// A Peer is what is known of one active member.
+// A Peer is what gossip knows about another active member.
 type Peer struct {
 	ID          string
 	Incarnation uint32
-	Addr        string // where it says it can be dialled; a hint
+	Addr        string // Addr is where the member says that it can be dialled. It is only a hint.
 	State       State
-	LastHeard   time.Time     // when its key last sent something to us; zero if never
-	Quiet       time.Duration // since then, whatever the wall clock did
+	LastHeard   time.Time     // LastHeard is when the member last sent something to this node, or zero if it never has.
+	Quiet       time.Duration // Quiet is the time since LastHeard. Setting the wall clock does not affect it.
 	RoundTrip   time.Duration
-	Position    Position      // as it signed it
-	Signed      time.Time     // by its own clock; zero if nothing is known
-	Clock       time.Duration // how far its wall clock is proven to be ahead of ours
+	Position    Position      // Position is how far the member has followed the ledger, by its own signed report.
+	Signed      time.Time     // Signed is when the member signed that report, by its own clock, or zero if there is none.
+	Clock       time.Duration // Clock is how far the member's wall clock is proven to be ahead of this node's.
 	ClockKnown  bool
-	// Missed says how long voters that normally hear it all the time have not heard it, by
-	// their codes.
+	// Missed maps the code of a voter that normally hears this member all the time to how long it has not heard it.
 	Missed map[string]time.Duration
 
-	// What it says of how it is reached; all zero if it has said nothing.
-	Closed   bool     // nobody can dial it
-	Carriers []string // members to which it holds a line
-	Carries  bool     // it can be dialled, and carries for others
-	NoCases  bool     // it only carries and votes
+	// The remaining fields are the member's own statement of how it is reached. They are zero if it has made none.
+	Closed   bool     // Closed says that nobody can dial the member, for example because it is behind NAT.
+	Carriers []string // Carriers are the relays to which the member keeps a control connection.
+	Carries  bool     // Carries says that the member can be dialled, and relays connections for others.
+	NoCases  bool     // NoCases says that the member only relays and votes, and has no cases.
 }
 
-// Gossip is this node's part in the federation's gossip. Use it from any
-// goroutine.
+// Gossip is this node's part in the federation's gossip. It uses memberlist to learn which members are alive, and spreads
+// each node's signed metadata: its address, its position in the ledger and its clock. All methods may be called from any goroutine.
 type Gossip struct {
 	self    string
 	conf    Config
@@ -63,17 +61,17 @@ type Gossip struct {
 	boards  *statements
 	way     ownWay
 	between goBetweens
-	at      atomic.Pointer[Position] // where this node last was
+	at      atomic.Pointer[Position] // at is this node's position in the ledger when refreshPosition last read it.
 
-	updating chan struct{} // holds a token during one: two calls of memberlist's UpdateNode race with each other
+	// updating holds a token while memberlist's UpdateNode runs, because two concurrent calls of it race with each other.
+	updating chan struct{}
 
-	ctx  context.Context // ends with Close
+	ctx  context.Context // ctx is cancelled by Close, which ends the background goroutines.
 	stop context.CancelFunc
 	wg   sync.WaitGroup
 }
 
-// Open starts taking part. It returns at once; the members are found in the
-// background. Close ends it; the port stays open.
+// Open starts gossip on the given port. It returns at once, and finds the other members in the background.
 func Open(c Config) (*Gossip, error) {
 	if err := c.Check(); err != nil {
 		return nil, fmt.Errorf("gossip: %w", err)
@@ -87,7 +85,7 @@ func Open(c Config) (*Gossip, error) {
 	g := &Gossip{self: c.Port.Self(), conf: c, timing: c.timing(), log: c.Log, updating: make(chan struct{}, 1)}
 	g.ctx, g.stop = context.WithCancel(context.Background())
 	g.view = newView(c, nodeName(g.self, c.Incarnation))
-	if err := g.renew(); err != nil {
+	if err := g.refreshPosition(); err != nil {
 		g.stop()
 		return nil, fmt.Errorf("gossip: %w", err)
 	}
@@ -97,8 +95,12 @@ func Open(c Config) (*Gossip, error) {
 	g.wire = newTransport(g)
 	g.wire.wg.Go(g.wire.accept)
 
+	// memberlist opens no socket of its own. All its traffic goes through the port, which authenticates both ends.
 	conf := c.memberlistConfig()
-	conf.Transport, conf.Delegate, conf.Alive, conf.Events = g.wire, delegate{g.view, g.dir, g.hear}, g.view, g.view
+	conf.Transport = g.wire
+	conf.Delegate = delegate{g.view, g.dir, g.handleMessage}
+	conf.Alive = g.view
+	conf.Events = g.view
 	conf.Ping = g.view
 	conf.LogOutput = logWriter{c.Log}
 	list, err := memberlist.Create(conf)
@@ -107,19 +109,24 @@ func Open(c Config) (*Gossip, error) {
 		return nil, errors.Join(fmt.Errorf("gossip: %w", err), g.wire.Shutdown())
 	}
 	g.list = list
+	// From now on, the port also dials the addresses and relays that members announce through gossip.
 	c.Port.SetHint(g.view.addrOf)
 	c.Port.SetGuide(guide{g})
-	g.wg.Go(g.spread)
+	g.startWorkers()
+	return g, nil
+}
+
+func (g *Gossip) startWorkers() {
+	g.wg.Go(g.spreadMeta)
 	g.wg.Go(g.spreadStatements)
 	g.wg.Go(g.compareStatements)
 	g.wg.Go(g.rejoin)
 	g.wg.Go(g.runClockChecks)
 	g.wg.Go(g.tellMissing)
 	g.wg.Go(func() { g.dir.fetch(g.ctx, g.wire) })
-	return g, nil
 }
 
-// Close says goodbye, so that the others know at once, and stops.
+// Close stops gossip. It tells the other members, so that they need not wait for a time-out. The port stays open.
 func (g *Gossip) Close() error {
 	g.stop()
 	g.wg.Wait()
@@ -128,96 +135,99 @@ func (g *Gossip) Close() error {
 	return g.list.Shutdown()
 }
 
-// Peers returns all active members but this one, in the order of their codes.
+// Peers returns all active members except this node, in the order of their codes.
 func (g *Gossip) Peers() []Peer {
-	var all []Peer
+	var peers []Peer
 	for _, m := range g.conf.Port.Registry().Peers() {
-		if m.ID != g.self {
-			p := g.view.peer(m.ID)
-			if w, said := g.WayOf(m.ID); said {
-				p.Closed, p.Carriers, p.Carries, p.NoCases = w.Closed, w.Carriers, w.Carries, w.NoCases
-			}
-			all = append(all, p)
+		if m.ID == g.self {
+			continue
 		}
+		p := g.view.peer(m.ID)
+		if stated, ok := g.WayOf(m.ID); ok {
+			p.Closed, p.Carriers = stated.Closed, stated.Carriers
+			p.Carries, p.NoCases = stated.Carries, stated.NoCases
+		}
+		peers = append(peers, p)
 	}
-	return all
+	return peers
 }
 
-// Wake receives after the view or the directory changed. It holds one token and
-// carries no data: whoever hears it asks Peers.
+// Wake returns a channel that receives a value after a member's state or the directory has changed. Several changes may give
+// only one value, so the receiver calls Peers or Directory for the current state.
 func (g *Gossip) Wake() <-chan struct{} { return g.view.wake }
 
-// ClockOffset is how far the median of the voters' wall clocks is ahead of
-// ours, and how many clocks it rests on. Our own counts if we vote. Trust it
-// from three clocks on: a single liar then moves nothing.
+// ClockOffset returns how far the median of the voters' wall clocks is ahead of this node's clock, and how many clocks are
+// known. This node's own clock counts if it is a voter. With three or more clocks, a single wrong one cannot decide the result.
 func (g *Gossip) ClockOffset() (ahead time.Duration, clocks int) {
-	var all []time.Duration
+	var offsets []time.Duration
 	for _, m := range g.conf.Port.Registry().Peers() {
-		switch {
-		case !m.Voter:
-		case m.ID == g.self:
-			all = append(all, 0)
-		default:
-			if p := g.view.peer(m.ID); p.ClockKnown {
-				all = append(all, p.Clock)
-			}
+		if !m.Voter {
+			continue
+		}
+		if m.ID == g.self {
+			offsets = append(offsets, 0)
+		} else if p := g.view.peer(m.ID); p.ClockKnown {
+			offsets = append(offsets, p.Clock)
 		}
 	}
-	if len(all) == 0 {
+	if len(offsets) == 0 {
 		return 0, 0
 	}
-	slices.SortFunc(all, cmp.Compare[time.Duration])
-	mid := len(all) / 2
-	if len(all)%2 == 1 {
-		return all[mid], len(all)
+	slices.Sort(offsets)
+	mid := len(offsets) / 2
+	if len(offsets)%2 == 1 {
+		return offsets[mid], len(offsets)
 	}
-	return (all[mid-1] + all[mid]) / 2, len(all)
+	return (offsets[mid-1] + offsets[mid]) / 2, len(offsets)
 }
 
-// Publish signs body as this node's entry of the directory and spreads it in
-// place of the one before. It has at most MaxEntry bytes.
+// Publish signs body as this node's entry in the directory of balai, and sends it to the other members, where it replaces the
+// previous entry. body may have at most MaxEntry bytes.
 func (g *Gossip) Publish(body []byte) error { return g.dir.publish(body) }
 
-// Directory returns the newest known entries of active members, in the order of
-// their codes. Store them if they should outlive a restart; Config.Known takes
-// them back.
+// Directory returns the newest known directory entry of each active member, in the order of their codes. Gossip keeps them
+// only in memory. To have them after a restart, store them and pass them in Config.Known.
 func (g *Gossip) Directory() []Entry { return g.dir.all() }
 
-// hear takes a message that came beside memberlist's own. One of an unknown kind is passed over.
-func (g *Gossip) hear(b []byte) {
-	switch {
-	case len(b) == 0:
-	case b[0] == newsMissing:
+// handleMessage handles one of this package's own gossip messages, whose first byte is its kind. A message of an unknown kind
+// is ignored, because it may come from a later release.
+func (g *Gossip) handleMessage(b []byte) {
+	if len(b) == 0 {
+		return
+	}
+	switch b[0] {
+	case newsMissing:
 		_ = g.view.hearMissing(b)
-	case b[0] == newsStatement:
+	case newsStatement:
 		g.boards.hear(b[1:])
-	case b[0] == newsNotice:
+	case newsNotice:
 		g.boards.hearNotice(b[1:])
-	case b[0] == newsDoubt:
+	case newsDoubt:
 		g.way.doubt()
 	}
 }
 
-// tell sends such a message to one member, as a packet: it may be lost.
-func (g *Gossip) tell(id string, b []byte) {
+// sendMessage sends a message to the handleMessage of one member. It is sent as a gossip packet, so it may be lost.
+func (g *Gossip) sendMessage(id string, b []byte) {
 	_ = g.list.SendToAddress(memberlist.Address{Addr: g.wire.placeholder(), Name: nodeName(id, 0)}, b)
 }
 
-// renew signs a meta of this node with where it is now.
-func (g *Gossip) renew() error {
+// refreshPosition reads this node's current position in the ledger, and signs its metadata with it.
+func (g *Gossip) refreshPosition() error {
 	at := g.conf.Position()
 	g.at.Store(&at)
-	return g.sign()
+	return g.signMeta()
 }
 
-// sign signs the meta of this node as of now. It waits for nobody, so that a node whose
-// disk hangs does not fall silent.
-func (g *Gossip) sign() error {
+// signMeta signs this node's metadata with the current time. It uses the position that was last read and does not ask the
+// ledger, so that a node whose disk hangs still sends heartbeats.
+func (g *Gossip) signMeta() error {
 	m := meta{
 		id: g.self, incarnation: g.conf.Incarnation, addr: g.conf.Port.Advertised(),
 		at: *g.at.Load(), wall: time.Unix(g.conf.Now().Unix(), 0),
 	}
-	if last, _, _, err := parseMeta(g.view.ownMeta()); err == nil && last == m { // the beats to all members come in one second
+	// The heartbeats to all members are usually sent within one second, so they can share one signature.
+	if last, _, _, err := parseMeta(g.view.ownMeta()); err == nil && last == m {
 		return nil
 	}
 	b, err := m.sign(g.conf.Sign)
@@ -228,71 +238,78 @@ func (g *Gossip) sign() error {
 	return nil
 }
 
-// freshMeta is the meta of this node as it is now. Each beat has its own: one that
-// was signed minutes before would make a right clock look wrong.
+// freshMeta returns this node's metadata for a heartbeat, signed with the current time. The receiver compares that time with
+// its own clock, so an older signature would make this node's clock look slow.
 func (g *Gossip) freshMeta() []byte {
-	if err := g.sign(); err != nil {
+	if err := g.signMeta(); err != nil {
 		g.log.Error("gossip meta is not signed", "err", err)
 	}
 	return g.view.ownMeta()
 }
 
-// spread keeps this node's meta fresh, and lets memberlist spread it now and then, for
-// members that are not reached directly.
-func (g *Gossip) spread() {
-	beat := time.NewTicker(g.timing.Beat / 2)
-	defer beat.Stop()
-	last := time.Now().Add(-rand.N(g.timing.Spread)) // nodes that started together do not all speak in one minute of each hour
-	spreadFlags := g.at.Load().Flags
+// spreadMeta keeps this node's signed metadata current until gossip is closed. Directly connected members get the metadata
+// with each heartbeat. For the others, spreadMeta has memberlist broadcast it now and then.
+func (g *Gossip) spreadMeta() {
+	ticker := time.NewTicker(g.timing.Beat / 2)
+	defer ticker.Stop()
+	// The first broadcast is due at a random time, so that nodes that started together do not all broadcast together.
+	lastBroadcast := time.Now().Add(-rand.N(g.timing.Spread))
+	broadcastFlags := g.at.Load().Flags
 	for round := 1; ; round++ {
 		select {
 		case <-g.ctx.Done():
 			return
-		case <-beat.C:
-			beat.Reset(g.view.pace(g.timing.Beat) / 2)
+		case <-ticker.C:
+			ticker.Reset(g.view.pace(g.timing.Beat) / 2)
 		}
-		if err := g.renew(); err != nil {
+		if err := g.refreshPosition(); err != nil {
 			g.log.Error("gossip meta is not signed", "err", err)
 			continue
 		}
+		// The ticker runs at twice the heartbeat rate, so members without a direct connection get a heartbeat every second round.
 		if round%2 == 0 {
 			g.beatAfar()
 		}
-		flags := g.at.Load().Flags // a node that starts believes memberlist's copy of them
-		if flags != spreadFlags || g.spreadIsDue(time.Since(last)) {
-			last, spreadFlags = time.Now(), flags
+		// Changed flags are broadcast at once, because a node that starts takes them from memberlist's copy of the metadata.
+		flags := g.at.Load().Flags
+		if flags != broadcastFlags || g.isBroadcastDue(time.Since(lastBroadcast)) {
+			lastBroadcast, broadcastFlags = time.Now(), flags
 			g.updateMeta()
 		}
 	}
 }
 
-// rareSpread is how much longer a node waits to spread a meta that all get with its beats.
+// rareSpread is the factor by which a node broadcasts its metadata less often while its heartbeats reach all members directly.
 const rareSpread = 8
 
-func (g *Gossip) spreadIsDue(waited time.Duration) bool {
-	every := g.view.pace(g.timing.Spread)
-	return waited >= rareSpread*every || waited >= every && !g.beatsReachAll()
+func (g *Gossip) isBroadcastDue(sinceLast time.Duration) bool {
+	interval := g.view.pace(g.timing.Spread)
+	if sinceLast >= rareSpread*interval {
+		return true
+	}
+	return sinceLast >= interval && !g.beatsReachAll()
 }
 
-// beatsReachAll reports whether this node has a connection of its own to every living member.
+// beatsReachAll reports whether this node has its own gossip connection to every member that is alive.
 func (g *Gossip) beatsReachAll() bool {
 	for _, m := range g.conf.Port.Registry().Peers() {
-		if m.ID != g.self && g.view.isAlive(m.ID) && !g.wire.isConnected(m.ID) {
+		isLivePeer := m.ID != g.self && g.view.isAlive(m.ID)
+		if isLivePeer && !g.wire.isConnected(m.ID) {
 			return false
 		}
 	}
 	return true
 }
 
-// updateMeta has memberlist spread the meta of this node.
+// updateMeta has memberlist broadcast this node's current metadata to all members.
 func (g *Gossip) updateMeta() {
 	g.updating <- struct{}{}
 	defer func() { <-g.updating }()
-	// The error says that nobody has taken it yet; gossip goes on trying.
+	// UpdateNode fails only if the broadcast has not gone out within the time-out. It stays queued, so the error is ignored.
 	_ = g.list.UpdateNode(g.timing.Gossip)
 }
 
-// logWriter passes memberlist's log on. It speaks of nodes and addresses only.
+// logWriter writes memberlist's log to this node's debug log. That is safe, because memberlist knows no personal data.
 type logWriter struct{ log *slog.Logger }
 
 func (w logWriter) Write(b []byte) (int, error) {

@@ -250,7 +250,7 @@ func (g *Gossip) tellStatements(topics map[string]bool) {
 		e, _ := g.boards.boards[topic].of(g.self)
 		if raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...); len(e.Body) <= maxPacket {
 			for _, id := range g.handOver(via, hearers, frame{frameNews, raw}) {
-				g.tell(id, raw)
+				g.sendMessage(id, raw)
 			}
 		} else if topic != directoryTopic {
 			g.compareWithAll()

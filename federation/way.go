@@ -226,6 +226,6 @@ func (g guide) Missed(id string) {
 	}
 	if at, told := g.way.told.Load(id); !told || time.Since(at.(time.Time)) > 2*g.timing.RejoinMin {
 		g.way.told.Store(id, time.Now())
-		g.tell(id, []byte{newsDoubt})
+		g.sendMessage(id, []byte{newsDoubt})
 	}
 }

@@ -1,27 +1,30 @@
 // Package replication replicates the ledger to all nodes with hashicorp/raft. Most callers want [Open], [Log.Propose],
-// [Log.Since] and [Log.Subscribe]. It knows no cases or people, and leaves certificates to its [Network].
+// [Log.Since] and [Log.Subscribe]. It knows nothing of cases or people, and its [Network] authenticates the other nodes.
 //
 // # Parts
 //
-// [Log] connects these parts, and none of them refers to it:
+// [Log] is this node's replica of the ledger. It connects the following packages, none of which refers back to it:
 //
-//	participation       whether a node may answer, vote, lead or propose: one table, in rules.go
-//	internal/instance   keeps the facts for that decision
-//	internal/fsm        the state machine and its file, ledger.db
-//	internal/storage    Raft's log, term, vote and snapshots
-//	internal/transport  Raft's calls, and the checks that each call and answer must pass
+//	participation       decides whether a node may answer, vote, lead or propose, by the table in rules.go
+//	internal/instance   keeps the facts that the decision needs, such as whether the node was restored
+//	internal/fsm        applies committed entries, and writes the result to ledger.db
+//	internal/storage    stores Raft's log, term, vote and snapshots
+//	internal/transport  sends and receives Raft's calls, and checks each call and answer
 //
 // Package ledger has the rules that the state machine applies, and voting chooses the voters. Packages pages and
 // internal/disk detect damaged files and a disk that hangs.
 //
 // # The path of a command
 //
-//  1. It is forwarded to the leader, which adds the time (propose.go).
-//  2. It is verified by the leader and by each follower before Raft sees it (internal/fsm/verify.go, called from
-//     propose.go and internal/transport/verify.go). So no leader can forge a command.
-//  3. It is stored in Raft's log (internal/storage/wal.go), and is committed once a majority has it on disk.
-//  4. It is applied in memory (internal/fsm/apply.go), and the proposer gets the result.
-//  5. It is flushed to ledger.db (internal/fsm/flush.go). Readers see only flushed state (read.go).
+//  1. The proposing node forwards the signed command to the leader, which adds the time (propose.go).
+//  2. The leader and each follower verify the signature before Raft sees the command (internal/fsm/verify.go, called
+//     from propose.go and internal/transport/verify.go). So no leader can forge a command.
+//  3. Raft stores the command in its log (internal/storage/wal.go), and commits it once a majority has it on disk.
+//  4. Every node applies the command in memory (internal/fsm/apply.go), and the proposer gets the result.
+//  5. Every node flushes the changes to ledger.db (internal/fsm/flush.go). Readers see only flushed state (read.go).
+//
+// If the proposer crashes or the result is lost, the proposer sends the same bytes again. The ledger recognises a command
+// that it has already applied, and returns its first result, so the command takes effect only once.
 //
 // # Why a restored node may not vote
 //
@@ -30,9 +33,10 @@
 // called an incarnation) with a new Raft id. It votes only after a majority without it has removed the old id and
 // added the new one.
 //
-// A node can also forget without being restored. At each start it compares its files with each other (datadir.go), and
-// asks the voters what they remember of it (confirm.go). While it runs, it replays its history (check.go) and compares
-// it with the others' (compare.go). The ways back are in repair.go, rejoin.go and, if most voters are lost, recover.go.
+// A node can also lose state without being restored, for example through a damaged disk. To notice that, it compares its
+// files with each other at each start (datadir.go), and asks the voters what they remember of it (confirm.go). While it
+// runs, it replays its history (check.go) and compares it with the others' (compare.go). A node that has lost state
+// returns through repair.go or rejoin.go. If most voters are lost, recover.go starts a new group.
 //
 // DESIGN.md lists each fault with its safeguard and its test.
 package replication

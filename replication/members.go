@@ -88,10 +88,10 @@ func (l *Log) nextChange() *change {
 // make: followers judge it by that state. So no proposal enters meanwhile, and a
 // barrier lets all that entered before take effect.
 func (l *Log) changeOnce(ctx context.Context) error {
-	if err := l.intake.Acquire(ctx, allShares); err != nil {
+	if err := l.appendLock.Acquire(ctx, allShares); err != nil {
 		return err
 	}
-	defer l.intake.Release(allShares)
+	defer l.appendLock.Release(allShares)
 	if err := l.await(ctx, l.raft.Barrier(enqueueTimeout)); err != nil {
 		return err
 	}

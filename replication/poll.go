@@ -128,7 +128,7 @@ func (l *Log) canPoll() bool {
 // runPoll polls until the log ends. It sleeps while no inquiry is open and no claim stands.
 func (l *Log) runPoll() {
 	pause := l.pollInterval()
-	for !l.down.Load() {
+	for !l.isShutDown.Load() {
 		var again <-chan time.Time
 		if l.pollOnce() {
 			again = time.After(pause)

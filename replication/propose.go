@@ -7,6 +7,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/hashicorp/raft"
 	"golang.org/x/time/rate"
 
 	"serasi/replication/internal/fsm"
@@ -14,20 +15,21 @@ import (
 	"serasi/replication/participation"
 )
 
-// Propose offers p to the group, through whoever leads, and waits for the
-// ledger's answer. A refusal is an answer; if its reason is not Final, the same
-// bytes may be sent again later. Every error but ErrDiverged and ErrStopped is
-// ErrUnknown: the outcome may yet be either, and the same bytes must be sent
-// again until there is an answer. Without a leader it waits for one as long as
-// ctx lasts.
+// Propose sends a signed command to the Raft leader, and waits for the ledger's result. While there is no leader, it waits
+// for one until ctx ends.
 //
-// The answer says what the ledger holds, not that Since shows it here already.
+// A refusal is a result and not an error. If its reason is not final, the caller may send the same bytes again later.
+// Every error but ErrDiverged and ErrStopped wraps ErrUnknown, which means that the command may or may not take effect. The
+// caller must then send the same bytes again until it gets a result. That is safe, because the ledger applies a command once.
+//
+// When Propose returns, the command's event may not be visible to [Log.Since] on this node yet.
 func (l *Log) Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
 	for {
+		// The channel is taken before the attempt, so that a change of leader during the attempt is not missed.
 		leaderChanged := l.leadership.Load().over.Done()
-		r, err := l.attempt(ctx, p)
-		if none := (NotLeader{}); !errors.As(err, &none) {
-			return r, err
+		result, err := l.proposeOnce(ctx, p)
+		if !errors.As(err, new(NotLeader)) {
+			return result, err
 		}
 		select {
 		case <-ctx.Done():
@@ -40,12 +42,12 @@ func (l *Log) Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, er
 	}
 }
 
-// pollInterval is how long to wait before asking again who leads.
+// pollInterval is how long a caller that found no leader waits before it looks for one again.
 func (l *Log) pollInterval() time.Duration {
 	return min(max(l.conf.Timing.Heartbeat/20, 5*time.Millisecond), 500*time.Millisecond)
 }
 
-// checkMayPropose puts a refusal into the errors that Propose promises.
+// checkMayPropose returns ErrDiverged or an ErrStopped if the participation rules do not allow this node to propose.
 func (l *Log) checkMayPropose() error {
 	facts := l.tracker.Facts()
 	d := participation.Decide(facts)
@@ -61,7 +63,9 @@ func (l *Log) checkMayPropose() error {
 	return fmt.Errorf("%w: %s", ErrStopped, d.Reason)
 }
 
-func (l *Log) attempt(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
+// proposeOnce commits a proposal here if this node leads, and otherwise forwards it to the leader. A NotLeader error means
+// that the caller should try again with the next leader.
+func (l *Log) proposeOnce(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
 	if err := l.checkMayPropose(); err != nil {
 		return ledger.Result{}, err
 	}
@@ -69,31 +73,39 @@ func (l *Log) attempt(ctx context.Context, p ledger.Proposal) (ledger.Result, er
 		return l.commit(ctx, string(l.conf.Self), p)
 	}
 	leader := l.leader()
-	if leader == "" || leader == string(l.conf.Self) || l.conf.Forward == nil {
+	anotherNodeLeads := leader != "" && leader != string(l.conf.Self)
+	if !anotherNodeLeads || l.conf.Forward == nil {
 		return ledger.Result{}, NotLeader{}
 	}
-	asked := l.leadership.Load()
-	ctx, end := l.whileLeads(ctx, leader)
-	b, err := l.conf.Forward.Propose(ctx, leader, p.Encode())
-	deposed := end()
-	l.reachability.noteAnswer(asked, err)
-	if none := (NotLeader{}); errors.As(err, &none) || err != nil && deposed {
-		return ledger.Result{}, none // the same bytes go to the next one
-	}
-	if err != nil {
-		return ledger.Result{}, fmt.Errorf("%w: through %s: %w", ErrUnknown, leader, err)
-	}
-	r, err := ledger.DecodeResult(b)
-	if err != nil {
-		return r, fmt.Errorf("%w: answer of %s: %w", ErrUnknown, leader, err)
-	}
-	return r, nil
+	return l.forward(ctx, leader, p)
 }
 
-// Receive answers a proposal that another node forwarded. from is its proven
-// code, proposal and the answer are as encoded by the ledger. The error is a
-// NotLeader if this node does not lead, and else means that the outcome is
-// unknown.
+// forward sends a proposal to the leader, where Receive handles it, and returns the leader's result.
+func (l *Log) forward(ctx context.Context, leader string, p ledger.Proposal) (ledger.Result, error) {
+	leadership := l.leadership.Load()
+	ctx, end := l.whileLeads(ctx, leader)
+	answer, err := l.conf.Forward.Propose(ctx, leader, p.Encode())
+	leaderWasReplaced := end()
+	l.reachability.noteAnswer(leadership, err)
+	if err != nil {
+		// A leader that was replaced during the call may have committed the command. Sending it to the next leader is still
+		// safe, because the ledger answers a repeated command with its first result.
+		var notLeader NotLeader
+		if errors.As(err, &notLeader) || leaderWasReplaced {
+			return ledger.Result{}, notLeader
+		}
+		return ledger.Result{}, fmt.Errorf("%w: through %s: %w", ErrUnknown, leader, err)
+	}
+	result, err := ledger.DecodeResult(answer)
+	if err != nil {
+		return result, fmt.Errorf("%w: answer of %s: %w", ErrUnknown, leader, err)
+	}
+	return result, nil
+}
+
+// Receive commits an encoded proposal that another node has forwarded, and returns the encoded result. from is the
+// authenticated balai code of that node. The error is a NotLeader if this node does not lead. Any other error means that
+// the command may or may not take effect.
 func (l *Log) Receive(ctx context.Context, from string, proposal []byte) ([]byte, error) {
 	p, err := ledger.DecodeProposal(proposal)
 	if err != nil {
@@ -109,8 +121,8 @@ func (l *Log) Receive(ctx context.Context, from string, proposal []byte) ([]byte
 	return r.Encode(), nil
 }
 
-// commit orders p as the leader. What it refuses by itself rests on facts that
-// every node's Apply would find too.
+// commit is the leader's part of a proposal: it adds the time, checks the sender's budget and the signature, and has Raft
+// replicate the entry. Apart from the budget, it refuses only what the ledger would refuse too.
 func (l *Log) commit(ctx context.Context, from string, p ledger.Proposal) (ledger.Result, error) {
 	stamp, err := l.stampFor(p)
 	if err != nil {
@@ -121,42 +133,58 @@ func (l *Log) commit(ctx context.Context, from string, p ledger.Proposal) (ledge
 	}
 	start := time.Now()
 	entry := ledger.Entry{Stamp: stamp, Proposal: p}.Encode()
-	if why := l.screen(entry); why != ledger.NotRefused {
+	if why := l.verifyEntry(entry); why != ledger.NotRefused {
 		return ledger.Result{Refused: why}, nil
 	}
 	if err := l.conf.Point("leader.before-append"); err != nil {
-		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
+		return ledger.Result{}, unknownOutcome(err)
 	}
-	if err := l.intake.Acquire(ctx, 1); err != nil {
-		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
+
+	if err := l.appendLock.Acquire(ctx, 1); err != nil {
+		return ledger.Result{}, unknownOutcome(err)
 	}
 	l.committing.Add(1)
 	defer l.committing.Add(-1)
+	// A leader that is handing over its leadership takes no new entries, so that its successor can catch up with its log.
 	if l.isHandingOver() {
-		l.intake.Release(1)
+		l.appendLock.Release(1)
 		return ledger.Result{}, NotLeader{}
 	}
-	f := l.raft.Apply(entry, enqueueTimeout)
-	l.intake.Release(1)
-	if err := l.await(ctx, f); err != nil {
-		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err) // raft's errors do not say whether it was taken
-	}
-	a, ok := f.Response().(fsm.Response)
-	if !ok {
-		return ledger.Result{}, ErrUnknown
-	}
-	if a.Err != nil {
-		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, a.Err)
+	future := l.raft.Apply(entry, enqueueTimeout)
+	l.appendLock.Release(1)
+
+	result, err := l.awaitResult(ctx, future)
+	if err != nil {
+		return ledger.Result{}, err
 	}
 	l.latency.Add(time.Since(start))
 	if err := l.conf.Point("leader.after-commit"); err != nil {
-		return ledger.Result{}, fmt.Errorf("%w: %w", ErrUnknown, err)
+		return ledger.Result{}, unknownOutcome(err)
 	}
-	return a.Result, nil
+	return result, nil
 }
 
-// screen keeps out of the log what every guard would refuse to store.
-func (l *Log) screen(entry []byte) ledger.Reason {
+// awaitResult waits until Raft has committed an entry and this node has applied it. Every error wraps ErrUnknown, because
+// Raft's errors do not say whether the entry will still be committed.
+func (l *Log) awaitResult(ctx context.Context, future raft.ApplyFuture) (ledger.Result, error) {
+	if err := l.await(ctx, future); err != nil {
+		return ledger.Result{}, unknownOutcome(err)
+	}
+	response, ok := future.Response().(fsm.Response)
+	if !ok {
+		return ledger.Result{}, ErrUnknown
+	}
+	if response.Err != nil {
+		return ledger.Result{}, unknownOutcome(response.Err)
+	}
+	return response.Result, nil
+}
+
+func unknownOutcome(cause error) error { return fmt.Errorf("%w: %w", ErrUnknown, cause) }
+
+// verifyEntry refuses an entry that is malformed or not signed by a member. The followers would refuse to store such an
+// entry, and in the leader's log it would block all entries after it.
+func (l *Log) verifyEntry(entry []byte) ledger.Reason {
 	members := l.fsm.Roster()
 	known, err := l.fsm.Vet(members, entry)
 	switch {
@@ -173,8 +201,7 @@ func (l *Log) screen(entry []byte) ledger.Reason {
 	}
 }
 
-// SetBudget bounds what members may propose from now on; zero fields are the
-// defaults.
+// SetBudget changes how fast each member may send proposals while this node leads. A zero field means its default.
 func (l *Log) SetBudget(limit Budget) {
 	l.budgets.mu.Lock()
 	defer l.budgets.mu.Unlock()
@@ -185,14 +212,15 @@ func (l *Log) SetBudget(limit Budget) {
 	}
 }
 
-// budgets is what each member may still propose. Only the leader asks it, before it appends a proposal to the log.
+// budgets limits how fast each member may propose. Only the leader checks it, before it appends a proposal to the log.
 // Applying an entry never does, so the leader's clock cannot make the ledgers of two nodes differ.
 type budgets struct {
-	mu    sync.Mutex // guards both
+	mu    sync.Mutex // mu guards limit and all.
 	limit Budget
-	all   map[string]*rate.Limiter
+	all   map[string]*rate.Limiter // all has a token bucket for each member that has proposed, by balai code.
 }
 
+// spend takes one proposal from a member's budget. It reports false if the budget is used up for now.
 func (b *budgets) spend(from string) bool {
 	b.mu.Lock()
 	defer b.mu.Unlock()

@@ -41,7 +41,7 @@ func (l *Log) ReadIndex(ctx context.Context) (ReadPoint, error) {
 		return ReadPoint{}, err
 	}
 	at := ReadPoint{Index: l.fsm.Applied(), Event: l.fsm.Flushed().Event}
-	for term, now := l.settled.Load(), time.Now(); !l.majorityFollowed(term, now); {
+	for term, now := l.barrierTerm.Load(), time.Now(); !l.majorityFollowed(term, now); {
 		if err := l.await(ctx, l.raft.VerifyLeader()); err != nil {
 			return ReadPoint{}, notLeading(err)
 		}
@@ -80,7 +80,7 @@ func notLeading(err error) error {
 // leader is applied here.
 func (l *Log) settle(ctx context.Context) error {
 	term := l.raft.CurrentTerm()
-	if l.settled.Load() == term {
+	if l.barrierTerm.Load() == term {
 		return nil
 	}
 	if err := l.await(ctx, l.raft.Barrier(enqueueTimeout)); err != nil {
@@ -89,7 +89,7 @@ func (l *Log) settle(ctx context.Context) error {
 	if l.raft.CurrentTerm() != term || l.raft.State() != raft.Leader {
 		return NotLeader{}
 	}
-	l.settled.Store(term)
+	l.barrierTerm.Store(term)
 	return nil
 }
 

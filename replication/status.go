@@ -195,7 +195,7 @@ func (l *Log) peer(srv raft.Server) Peer {
 }
 
 func (l *Log) role() Role {
-	if l.down.Load() {
+	if l.isShutDown.Load() {
 		return Stopped
 	}
 	switch l.raft.State() {

@@ -51,7 +51,7 @@ func (c *call) payer() payer { return payer{c.from, c.origin} }
 // anyNewcomer is the origin of all calls that are passed on for somebody who is no member.
 const anyNewcomer = "*"
 
-func (p *Port) originOf(asked plea) string {
+func (p *Port) originOf(asked relayRequest) string {
 	if asked.onward || len(asked.proof) == 0 {
 		return ""
 	}
@@ -116,11 +116,11 @@ func (p *Port) Loads() (all []Load) {
 	a := &k.accounts
 	a.mu.Lock()
 	defer a.mu.Unlock()
-	for id := range k.lines {
+	for id := range k.controls {
 		a.of(id)
 	}
 	for id := range a.all {
-		if one, line := a.of(id), k.lines[id] != nil; line || one.bytes > 0 {
+		if one, line := a.of(id), k.controls[id] != nil; line || one.bytes > 0 {
 			all = append(all, Load{ID: id, Line: line, Bytes: one.bytes, Spent: one.spent > 0 && one.spent >= a.perDay})
 		}
 	}

@@ -39,8 +39,8 @@ type attemptError struct {
 
 func (e *attemptError) Unwrap() error { return e.error }
 
-// withAttempt adds to the error of a direct way what it met.
-func (w way) withAttempt(err error, connected bool) error {
+// withAttempt adds to the error of a direct path what it met.
+func (w path) withAttempt(err error, connected bool) error {
 	switch {
 	case err == nil, w.addr == "", errors.Is(err, context.Canceled):
 		return err

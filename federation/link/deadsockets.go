@@ -143,9 +143,9 @@ func (p *Port) dialUntilMet(ctx context.Context, id string) netip.Addr {
 		if !isMember {
 			return netip.Addr{}
 		}
-		ways := append(p.directWays(p.addresses(peer)...), p.carriedWays(id, p.guided().WayTo(id))...)
-		if c, won, err := p.dialFirst(ctx, id, Gossip, ways); err == nil {
-			p.noteOutcome(ctx, id, won, false, nil) // the connections that replace the dead ones try this path at once
+		paths := append(p.directPaths(p.addresses(peer)...), p.relayedPaths(id, p.currentGuide().WayTo(id))...)
+		if c, won, err := p.dialFirst(ctx, id, Gossip, paths); err == nil {
+			p.noteDialSuccess(id, won) // the connections that replace the dead ones try this path at once
 			_ = c.Close()
 			if won.via != "" {
 				return netip.Addr{}

@@ -19,7 +19,7 @@ import (
 )
 
 const (
-	dialTimeout  = 10 * time.Second // for one way, if the caller is more patient
+	dialTimeout  = 10 * time.Second // for one path, if the caller is more patient
 	maxOverrides = 1 << 20          // bytes of the file of overrides
 	maxAddr      = 64               // bytes of an address; gossip has room for no more
 )
@@ -57,21 +57,22 @@ func (p *Port) Dial(ctx context.Context, id, proto string) (*Conn, error) {
 	if !ok {
 		return nil, fmt.Errorf("dial %s: %w", id, ErrStranger)
 	}
-	told := p.guided().WayTo(id)
-	carried := p.carriedWays(id, told)
-	c, won, err := p.dialFirst(ctx, id, proto, append(p.directWays(p.addresses(peer)...), carried...))
-	p.noteOutcome(ctx, id, won, len(carried) > 0, err)
+	told := p.currentGuide().WayTo(id)
+	carried := p.relayedPaths(id, told)
+	c, won, err := p.dialFirst(ctx, id, proto, append(p.directPaths(p.addresses(peer)...), carried...))
 	if err == nil {
-		p.deserted.Delete(id)
+		p.noteDialSuccess(id, won)
+		p.notListening.Delete(id)
 		if IsBulk(ctx) {
 			c.SetBulk()
 		}
 		return c, nil
 	}
+	p.noteDialFailure(ctx, id, len(carried) > 0, err)
 	if errors.Is(err, syscall.ECONNREFUSED) && !told.Closed { // the address of a carried member may be anybody's
-		p.deserted.Store(id, true)
+		p.notListening.Store(id, true)
 	} else if ctx.Err() == nil {
-		p.deserted.Delete(id)
+		p.notListening.Delete(id)
 	}
 	return nil, fmt.Errorf("dial %s: %w", id, err)
 }
@@ -82,20 +83,20 @@ func (p *Port) dialDirect(ctx context.Context, id, proto string) (*Conn, error) 
 	if !ok {
 		return nil, ErrStranger
 	}
-	c, won, err := p.dialFirst(ctx, id, proto, p.directWays(p.addresses(peer)...))
+	c, won, err := p.dialFirst(ctx, id, proto, p.directPaths(p.addresses(peer)...))
 	if err == nil {
-		p.noteOutcome(ctx, id, won, false, nil)
+		p.noteDialSuccess(id, won)
 	}
 	return c, err
 }
 
-// dialFirst keeps the first connection on which the member proves itself. The way that
+// dialFirst keeps the first connection on which the member proves itself. The path that
 // did so last time is tried at once.
-func (p *Port) dialFirst(ctx context.Context, id, proto string, ways []way) (*Conn, way, error) {
+func (p *Port) dialFirst(ctx context.Context, id, proto string, paths []path) (*Conn, path, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	defer context.AfterFunc(p.ctx, cancel)()
-	return race(ctx, preferring(ways, p.routes.get(id).last), func(ctx context.Context, raw net.Conn, via string) (*Conn, error) {
+	return racePaths(ctx, orderPaths(paths, p.routes.get(id).last), func(ctx context.Context, raw net.Conn, via string) (*Conn, error) {
 		wire := meter(raw, p.counters.bytes[Handshakes])
 		c := &Conn{wire: wire, port: p, via: via}
 		conf := clientConfig(p.registry, *p.self.Load(), id, proto)
@@ -181,7 +182,7 @@ var ErrUnsure = errors.New("whoever is at that address is slow")
 // tried instead: ErrElsewhere says that it is there.
 func (p *Port) Try(ctx context.Context, id, addr, proto string) error {
 	other := p.override(id)
-	c, _, err := p.dialFirst(ctx, id, proto, p.directWays(cmp.Or(other, addr)))
+	c, _, err := p.dialFirst(ctx, id, proto, p.directPaths(cmp.Or(other, addr)))
 	if err == nil {
 		if err = c.Close(); other != "" {
 			err = ErrElsewhere

@@ -7,13 +7,13 @@
 // ledger, and what it takes away ends at once: handshakes fail and open connections are
 // cut.
 //
-// A member that nobody can dial holds lines to two members that can be dialled, its
-// carriers. A carrier joins two TCP connections into one, and the usual handshake runs
-// through it from end to end: ways.go chooses the way, lines.go is the carried end, and
-// carrier.go the one in the middle.
+// A member that nobody can dial keeps control connections to two members that can be dialled, its relays. When somebody
+// calls it, the relay asks it to dial back, and joins the two TCP connections. The usual TLS handshake then runs from end
+// to end, so the relay cannot read the traffic. paths.go chooses between direct and relayed paths, control.go is the relayed
+// member's side, and carrier.go is the relay's side.
 //
-// The room knows nothing of gRPC, raft, gossip or the ledger. It does not
-// decide who may do what, only who is calling.
+// The package knows nothing of gRPC, raft, gossip or the ledger. It establishes who is calling, and does not decide what
+// the caller may do.
 package link
 
 // The protocols of the port as they stand in ALPN. A connection speaks exactly

@@ -38,20 +38,22 @@ type Newcomer struct {
 
 // Join connects to an inviter over the Join protocol: at its addresses, or through carriers.
 func (n Newcomer) Join(ctx context.Context, inviter Host, carriers ...Host) (*Conn, error) {
-	ways := addressWays(n.Network, n.Proxy, false, inviter.Addrs)
+	paths := addressPaths(n.Network, n.Proxy, false, inviter.Addrs)
 	if n.StandIn != nil {
-		ways = []way{{open: func(ctx context.Context, _ func()) (net.Conn, error) { return n.StandIn.ring(ctx, inviter.ID) }}}
+		paths = []path{{open: func(ctx context.Context, _ func()) (net.Conn, error) {
+			return n.StandIn.requestDialBack(ctx, inviter.ID)
+		}}}
 	}
 	for _, carrier := range carriers {
-		ways = append(ways, way{via: carrier.ID, open: func(ctx context.Context, answered func()) (net.Conn, error) {
-			c, err := n.plead(ctx, carrier, plea{want: wantCall, to: inviter.ID}, answered)
+		paths = append(paths, path{via: carrier.ID, open: func(ctx context.Context, answered func()) (net.Conn, error) {
+			c, err := n.askRelay(ctx, carrier, relayRequest{want: wantCall, to: inviter.ID}, answered)
 			if err != nil {
 				return nil, fmt.Errorf("carrier %s: %w", carrier.ID, err)
 			}
 			return c.bare(), nil
 		}})
 	}
-	c, err := n.dial(ctx, inviter, Join, ways)
+	c, err := n.dial(ctx, inviter, Join, paths)
 	if err != nil {
 		return nil, fmt.Errorf("join through %s: %w", inviter.ID, err)
 	}
@@ -69,7 +71,7 @@ func (n Newcomer) Trial(ctx context.Context, by Host, listen string, shut bool) 
 	defer func() { _ = port.Close() }()
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout+trialTimeout)
 	defer cancel()
-	c, err := n.plead(ctx, by, plea{want: wantTrial, port: port.Addr().(*net.TCPAddr).AddrPort().Port()}, func() {})
+	c, err := n.askRelay(ctx, by, relayRequest{want: wantTrial, port: port.Addr().(*net.TCPAddr).AddrPort().Port()}, func() {})
 	if err != nil {
 		return "", fmt.Errorf("trial by %s: %w", by.ID, err)
 	}
@@ -85,8 +87,8 @@ func (n Newcomer) Trial(ctx context.Context, by Host, listen string, shut bool) 
 }
 
 // plead asks a member something as its guest.
-func (n Newcomer) plead(ctx context.Context, of Host, p plea, answered func()) (*Conn, error) {
-	c, err := n.dial(ctx, of, Guest, addressWays(n.Network, n.Proxy, false, of.Addrs))
+func (n Newcomer) askRelay(ctx context.Context, of Host, p relayRequest, answered func()) (*Conn, error) {
+	c, err := n.dial(ctx, of, Guest, addressPaths(n.Network, n.Proxy, false, of.Addrs))
 	if err != nil {
 		return nil, err
 	}
@@ -97,7 +99,7 @@ func (n Newcomer) plead(ctx context.Context, of Host, p plea, answered func()) (
 	return c, ask(ctx, c, p)
 }
 
-func (n Newcomer) dial(ctx context.Context, to Host, proto string, ways []way) (*Conn, error) {
+func (n Newcomer) dial(ctx context.Context, to Host, proto string, paths []path) (*Conn, error) {
 	if n.Self.leaf == nil {
 		return nil, errors.New("identity is empty")
 	}
@@ -105,7 +107,7 @@ func (n Newcomer) dial(ctx context.Context, to Host, proto string, ways []way) (
 	if err != nil {
 		return nil, err
 	}
-	c, _, err := race(ctx, ways, func(ctx context.Context, raw net.Conn, via string) (*Conn, error) {
+	c, _, err := racePaths(ctx, paths, func(ctx context.Context, raw net.Conn, via string) (*Conn, error) {
 		wire := meter(raw, &traffic{})
 		c := &Conn{Conn: tls.Client(wire, conf), wire: wire, proto: proto, via: via}
 		if err := c.HandshakeContext(ctx); err != nil {
@@ -129,7 +131,7 @@ func (p *Port) SetHosts(h Hosts) {
 }
 
 // serveGuest answers a newcomer, if it was invited.
-func (p *Port) serveGuest(c *Conn, asked plea) error {
+func (p *Port) serveGuest(c *Conn, asked relayRequest) error {
 	p.carrier.mu.Lock()
 	hosts := p.carrier.hosts
 	p.carrier.mu.Unlock()
@@ -168,12 +170,12 @@ func (p *Port) serveTrial(c *Conn, code, filed string, port uint16) error {
 			if there, err := self.Join(ctx, Host{ID: code, Addrs: []string{addr}, Pin: pin}); err == nil {
 				found[i] = addr
 				there.cut()
-				time.AfterFunc(nextWay/4, cancel) // the better address has a moment more
+				time.AfterFunc(nextPathDelay/4, cancel) // the better address has a moment more
 			}
 		})
 	}
 	trying.Wait()
-	if err := writeLine(c, append([]byte{granted}, cmp.Or(found...)...)...); err != nil {
+	if err := writeControl(c, append([]byte{granted}, cmp.Or(found...)...)...); err != nil {
 		return err
 	}
 	return c.Close()

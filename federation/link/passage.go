@@ -15,15 +15,15 @@ import (
 
 // A passage brings strangers from a carrier's public address to a member that nobody can dial. The
 // member keeps a few connections of the protocol Visit waiting at the carrier, and each takes one
-// visitor. Strangers thus cause no ring, use no place of a call or of the day's allowance, and make
+// visitor. Strangers thus cause no dial-back, use no place of a call or of the day's allowance, and make
 // the member dial only as fast as the pace lets them.
 const (
 	waitingAtMost = 8                // connections of one member that wait for a visitor
-	passagePulse  = 25 * time.Second // less than lineSilence
+	passagePulse  = 25 * time.Second // less than controlTimeout
 	visitAnswer   = 4 * time.Second  // until the next waiting connection is tried
 	visitCost     = 12 << 10         // bytes of the handshake that replaces a used connection
 
-	visitorComes byte = 'v' // from the carrier, with an address of sixteen bytes; on the wire, beside linePulse
+	visitorComes byte = 'v' // from the carrier, with an address of sixteen bytes; on the wire, beside controlPulse
 )
 
 // passages are both ends of that.
@@ -81,7 +81,7 @@ func (p *Port) serveWaiting(c *Conn) {
 			verdict = byte(ErrOverLimit)
 		}
 	}
-	err := writeLine(c, verdict)
+	err := writeControl(c, verdict)
 	for pulse := time.Tick(passagePulse); err == nil && verdict == granted; {
 		select {
 		case one.ready <- c:
@@ -89,7 +89,7 @@ func (p *Port) serveWaiting(c *Conn) {
 		case <-one.ctx.Done():
 			err = one.ctx.Err()
 		case <-pulse:
-			err = sayAndHear(one.ctx, c, linePulse)
+			err = sayAndHear(one.ctx, c, controlPulse)
 		}
 	}
 	_ = c.Close()
@@ -161,7 +161,7 @@ func (p *Port) AwaitVisitor(ctx context.Context, carrier string, waits func()) (
 func awaitVisitor(c *Conn, waits func()) (network netip.Addr, err error) {
 	var b [16]byte
 	read := func(n int) error {
-		_ = c.SetReadDeadline(time.Now().Add(lineSilence))
+		_ = c.SetReadDeadline(time.Now().Add(controlTimeout))
 		_, err := io.ReadFull(c, b[:n])
 		return err
 	}
@@ -174,7 +174,7 @@ func awaitVisitor(c *Conn, waits func()) (network netip.Addr, err error) {
 	waits()
 	for !network.IsValid() {
 		switch err = read(1); {
-		case err != nil, b[0] == linePulse:
+		case err != nil, b[0] == controlPulse:
 		case b[0] == visitorComes:
 			err = read(len(b))
 			network = netip.AddrFrom16(b).Unmap()
@@ -182,7 +182,7 @@ func awaitVisitor(c *Conn, waits func()) (network netip.Addr, err error) {
 			err = errors.New("the carrier says something unknown")
 		}
 		if err == nil {
-			err = writeLine(c, linePulse)
+			err = writeControl(c, controlPulse)
 		}
 		if err != nil {
 			return network, err

@@ -32,7 +32,7 @@ func (p *Port) serverIdentity() Identity {
 
 // needsStandIn reports whether this port would take a stand-in for the member called id as its relay.
 func (p *Port) needsStandIn(id string) bool {
-	l := &p.lines
+	l := &p.controls
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if held := l.held[id]; held != nil {
@@ -80,10 +80,10 @@ func (r *routes) endBackoff() {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for id, one := range r.all {
-		one.failures, one.restUntil = 0, time.Time{}
+		one.failures, one.backoffUntil = 0, time.Time{}
 		r.all[id] = one
 	}
 }
 
 // RelaysFor reports whether the member called id uses this port as its relay.
-func (p *Port) RelaysFor(id string) bool { return p.carrier.lineOf(id) != nil }
+func (p *Port) RelaysFor(id string) bool { return p.carrier.controlConnOf(id) != nil }

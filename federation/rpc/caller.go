@@ -63,7 +63,7 @@ func (s *Server) identify(ctx context.Context) (*link.Conn, error) {
 }
 
 // admit is the one check of who is calling.
-func (s *Server) admit(ctx context.Context, r rule) (Caller, error) {
+func (s *Server) admit(ctx context.Context, r callPolicy) (Caller, error) {
 	conn, err := s.identify(ctx)
 	if err != nil {
 		return Caller{}, err

@@ -2,10 +2,10 @@ package rpc
 
 import "errors"
 
-// A Name is that of a call in serasi.proto: service and method.
+// A Name identifies a gRPC call of serasi.proto, in the form "Service/Method".
 type Name string
 
-// The calls between members.
+// These are all the calls that one member of the federation can make to another.
 const (
 	LedgerPropose     Name = "Ledger/Propose"
 	LedgerReadIndex   Name = "Ledger/ReadIndex"
@@ -14,7 +14,7 @@ const (
 	KeeperKeep        Name = "Keeper/Keep"
 	PacketsFetch      Name = "Packets/Fetch"
 	CourierDeliver    Name = "Courier/Deliver"
-	InquiriesTell     Name = "Inquiries/Tell" // only sent, never answered: see Client.Tell
+	InquiriesTell     Name = "Inquiries/Tell" // This node only makes this call, and never serves it. See Client.Tell.
 	RelayCall         Name = "Relay/Call"
 	CustodyWitness    Name = "Custody/Witness"
 	TracingEvaluation Name = "Tracing/Evaluation"
@@ -27,14 +27,14 @@ const protoPackage = "serasi.federation.v1"
 
 func (n Name) path() string { return "/" + protoPackage + "." + string(n) }
 
-// A rule is one row of the table of calls. Sizes and costs are in bytes.
-type rule struct {
-	least      Standing // who may ask
-	maxRequest int64    // all its messages together
+// A callPolicy says who may make a call, how large it may be, and what it costs the caller. Sizes and costs are in bytes.
+type callPolicy struct {
+	least      Standing // least is the lowest standing that a caller must have to make the call.
+	maxRequest int64    // maxRequest limits the size of all request messages of one call together.
 	maxAnswer  int64
-	cost       int64 // to the caller's budget
-	// An essential call is answered whatever the budget, and costs only when it is refused. Its handler
-	// limits what it stores: the ledger by the day, the backup peer by size, the courier by this same budget.
+	cost       int64 // cost is what each call takes from the caller's Budget.
+	// An essential call is answered even if the caller's budget is used up, and is charged only when it is refused. Its
+	// handler has its own limit on what it stores: the ledger by the day, the backup peer by size, the courier by this budget.
 	essential bool
 }
 
@@ -43,38 +43,39 @@ const (
 	miB = 1 << 20
 )
 
-// calls is the table of all that one member can ask of another.
-var calls = map[Name]rule{
-	// The signed history of members is the proof by which a machine believes that it was replaced.
+// calls has the policy of every call between members. The server refuses to start with a handler that is missing here.
+var calls = map[Name]callPolicy{
+	// A machine that was replaced may still fetch the ledger's signed events, because they prove to it that it must stop.
 	LedgerFetch: {least: Former, maxRequest: kiB, maxAnswer: MaxMessage, cost: kiB, essential: true},
 
-	// What a machine needs in order to be restored and to enter the ledger.
+	// A machine that is being restored is not in the ledger yet. It needs these calls to fetch its backup and to enter the ledger.
 	LedgerPropose:   {least: Pending, maxRequest: MaxMessage, maxAnswer: MaxMessage, cost: kiB, essential: true},
 	LedgerReadIndex: {least: Pending, maxRequest: kiB, maxAnswer: kiB, cost: kiB, essential: true},
 	StatusPing:      {least: Pending, maxRequest: kiB, maxAnswer: kiB, cost: kiB, essential: true},
 	KeeperKeep:      {least: Pending, maxRequest: MaxMessage, maxAnswer: MaxMessage, cost: kiB, essential: true},
 
+	// Only a member's current machine may make the remaining calls. CustodyWitness costs most, because it reads the whole ledger.
 	PacketsFetch:      {least: Current, maxRequest: kiB, maxAnswer: 1024 * miB, cost: kiB, essential: true},
 	CourierDeliver:    {least: Current, maxRequest: 260 * kiB, maxAnswer: kiB, cost: kiB, essential: true},
 	InquiriesTell:     {least: Current, maxRequest: 260 * kiB, maxAnswer: kiB, cost: kiB, essential: true},
 	RelayCall:         {least: Current, maxRequest: 128 * miB, maxAnswer: 8 * miB, cost: kiB / 4},
-	CustodyWitness:    {least: Current, maxRequest: kiB, maxAnswer: kiB, cost: 64 * kiB}, // it reads the whole ledger
+	CustodyWitness:    {least: Current, maxRequest: kiB, maxAnswer: kiB, cost: 64 * kiB},
 	TracingEvaluation: {least: Current, maxRequest: kiB, maxAnswer: kiB, cost: kiB},
 	MonthsFetch:       {least: Current, maxRequest: kiB, maxAnswer: miB, cost: kiB},
 	CircularsFetch:    {least: Current, maxRequest: kiB, maxAnswer: 512 * kiB, cost: 4 * kiB},
 	ReleasesFetch:     {least: Current, maxRequest: kiB, maxAnswer: 512 * kiB, cost: 16 * kiB},
 }
 
-// A Budget limits what each member can cost this node.
+// A Budget limits how much work each member can cause this node through its calls, measured in bytes.
 type Budget interface {
 	// Affords reports whether the member has so many bytes left.
 	Affords(member string, bytes int64) bool
 	Charge(member string, bytes int64)
 }
 
-// charges reports whether a call that ended with err costs its caller. "Try again" costs nothing, or a
-// member that does try again would never recover.
-func (r rule) charges(err error) bool {
+// charges reports whether a call that ended with err is charged to the caller's budget. An answer that tells the caller to
+// try again later is free, because otherwise the retries would keep its budget empty for ever.
+func (r callPolicy) charges(err error) bool {
 	refused := errors.Is(err, Invalid) || errors.Is(err, Forbidden) || errors.Is(err, NotFound)
 	if r.essential {
 		return refused

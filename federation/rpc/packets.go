@@ -14,20 +14,21 @@ import (
 	"serasi/federation/link"
 )
 
-const maxHandoffID = 66 // hex digits: a handoff, a part and a document
+// maxHandoffID is the most hex digits in the name of a packet, which may identify a handoff, a part of its file and a document.
+const maxHandoffID = 66
 
-// A Packet is the open answer to a call that fetches by name.
+// A Packet is a file that this node has opened in order to send it to another member, such as an encrypted case file.
 type Packet struct {
 	Content io.ReadSeekCloser
-	Size    int64             // in bytes
-	Digest  [sha256.Size]byte // of all of Content
+	Size    int64             // Size is the length of Content in bytes.
+	Digest  [sha256.Size]byte // Digest is the SHA-256 of the whole Content, also if the caller fetches only its end.
 }
 
-// An Opener opens what a caller asks for by name. The server closes it.
+// An Opener opens the packet that a caller asks for by name. The server closes the packet's Content after sending it.
 type Opener func(ctx context.Context, caller Caller, name string) (Packet, error)
 
-// HandlePackets returns the handler that sends the sealed parts of case files. open must refuse
-// every member that has no right to that file.
+// HandlePackets returns the handler that sends encrypted case files. The handler does not check who may have which file, so
+// open must refuse every member that has no right to the one it asks for.
 func HandlePackets(open Opener) Handler {
 	return Handler{name: PacketsFetch, serve: func(x *exchange) error {
 		r := new(federationpb.PacketRequest)
@@ -41,11 +42,14 @@ func HandlePackets(open Opener) Handler {
 	}}
 }
 
-// HandleFetch returns the handler of a call that takes a NamedRequest.
+// HandleFetch returns the handler of a call that fetches a small file by name. give returns the whole file in memory.
 func HandleFetch(call Name, give func(ctx context.Context, caller Caller, name string) ([]byte, error)) Handler {
 	open := func(ctx context.Context, caller Caller, name string) (Packet, error) {
 		content, err := give(ctx, caller, name)
-		return Packet{Content: inMemory{bytes.NewReader(content)}, Size: int64(len(content)), Digest: sha256.Sum256(content)}, err
+		if err != nil {
+			return Packet{}, err
+		}
+		return Packet{Content: inMemory{bytes.NewReader(content)}, Size: int64(len(content)), Digest: sha256.Sum256(content)}, nil
 	}
 	return Handler{name: call, serve: func(x *exchange) error {
 		r := new(federationpb.NamedRequest)
@@ -60,7 +64,8 @@ type inMemory struct{ *bytes.Reader }
 
 func (inMemory) Close() error { return nil }
 
-// sendPacket sends the header and then what the caller lacks.
+// sendPacket sends a header with the packet's size and digest, and then its content from offset on. A caller whose download
+// was interrupted passes the number of bytes that it already has.
 func (x *exchange) sendPacket(open Opener, name string, offset uint64) error {
 	p, err := open(x.stream.Context(), x.caller, name)
 	if err != nil {
@@ -81,51 +86,60 @@ func (x *exchange) sendPacket(open Opener, name string, offset uint64) error {
 	if _, err := p.Content.Seek(int64(offset), io.SeekStart); err != nil {
 		return err
 	}
-	return send(x, io.LimitReader(p.Content, p.Size-int64(offset)))
+	return x.sendChunks(io.LimitReader(p.Content, p.Size-int64(offset)))
 }
 
-// send cuts content into chunks. Only whole chunks count after a cut, so they
-// are small: on a line of 32 kbit/s this one takes two seconds. Each chunk has a
-// buffer of its own: gRPC may still read it when Send has returned.
-func send(out *exchange, content io.Reader) error {
+// sendChunks sends content in small messages. A broken connection loses the message that is under way, and at 32 kbit/s even
+// one of this size takes two seconds.
+func (x *exchange) sendChunks(content io.Reader) error {
 	for {
-		b := make([]byte, chunk)
-		n, err := io.ReadFull(content, b)
+		// Each chunk needs its own buffer, because gRPC may still read the buffer after Send has returned.
+		buffer := make([]byte, chunk)
+		n, readErr := io.ReadFull(content, buffer)
 		if n > 0 {
-			part := &federationpb.PacketPart{Part: &federationpb.PacketPart_Data{Data: b[:n]}}
-			if err := out.send(part); err != nil {
+			part := &federationpb.PacketPart{Part: &federationpb.PacketPart_Data{Data: buffer[:n]}}
+			if err := x.send(part); err != nil {
 				return err
 			}
 		}
-		switch {
-		case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
+		if errors.Is(readErr, io.EOF) || errors.Is(readErr, io.ErrUnexpectedEOF) {
 			return nil
-		case err != nil:
-			return err
+		}
+		if readErr != nil {
+			return readErr
 		}
 	}
 }
 
+// isHandoffID reports whether s has the form of a packet's name: lower-case hex, of at most maxHandoffID digits.
 func isHandoffID(s string) bool {
+	if s == "" || len(s) > maxHandoffID {
+		return false
+	}
 	b, err := hex.DecodeString(s)
-	return err == nil && len(b) > 0 && len(s) <= maxHandoffID && hex.EncodeToString(b) == s
+	if err != nil {
+		return false
+	}
+	return hex.EncodeToString(b) == s
 }
 
-// PacketInfo is what the source says of a packet before it sends it.
+// PacketInfo is the header that the sending node announces before a packet's content.
 type PacketInfo struct {
 	Size   int64
-	Digest [32]byte // SHA-256 of the whole packet
+	Digest [32]byte // Digest is the SHA-256 of the whole packet.
 }
 
-// FetchPacket asks node for the sealed packet of a handoff, from offset on, and
-// writes what comes to w. It returns how many bytes were written, which counts
-// also after an error: a later call with offset moved on by as much resumes.
+// FetchPacket downloads the encrypted case file of a handoff from node, starting at offset, and writes it to w. It returns
+// the number of bytes written, also after an error. To resume, call it again with offset increased by that number.
 //
-// Before the first byte, accept is asked about the packet; its error ends the
-// call. The digest covers the whole packet, so the caller checks it, or uses
-// Download. The kinds are Forbidden (we are not the destination), NotFound,
-// Invalid (offset is beyond the end) and Unavailable (cut off: resume).
-func (c *Client) FetchPacket(ctx context.Context, node, handoff string, offset int64, w io.Writer, accept func(PacketInfo) error) (int64, error) {
+// Before the first byte is written, accept is called with the packet's header, and its error ends the call. FetchPacket does
+// not check the digest, because it may see only a part of the packet. The caller must check it, or use Download.
+//
+// The error is Forbidden if this node is not the handoff's destination, NotFound if there is no such packet, Invalid if offset
+// is beyond its end, and Unavailable if the connection broke and the download can be resumed.
+func (c *Client) FetchPacket(
+	ctx context.Context, node, handoff string, offset int64, w io.Writer, accept func(PacketInfo) error,
+) (int64, error) {
 	request := &federationpb.PacketRequest{Handoff: handoff, Offset: uint64(offset)}
 	return c.fetch(ctx, node, PacketsFetch, request, w, func(p PacketInfo) error {
 		if err := calls[PacketsFetch].checkAnswer(p); err != nil {
@@ -135,8 +149,8 @@ func (c *Client) FetchPacket(ctx context.Context, node, handoff string, offset i
 	})
 }
 
-// Fetch makes a call that takes a NamedRequest, and returns the answer from offset on. With an error it
-// returns what had arrived by then.
+// Fetch downloads a small file by name from node, starting at offset. After an error it also returns the bytes that had
+// arrived, so that the caller can resume.
 func (c *Client) Fetch(ctx context.Context, node string, call Name, name string, offset int64) ([]byte, error) {
 	var answer bytes.Buffer
 	request := &federationpb.NamedRequest{Name: name, Offset: uint64(offset)}
@@ -144,7 +158,7 @@ func (c *Client) Fetch(ctx context.Context, node string, call Name, name string,
 	return answer.Bytes(), err
 }
 
-func (r rule) checkAnswer(p PacketInfo) error {
+func (r callPolicy) checkAnswer(p PacketInfo) error {
 	if p.Size > r.maxAnswer {
 		return Invalid.Because("an answer of %d bytes is too large for this call", p.Size)
 	}
@@ -153,10 +167,12 @@ func (r rule) checkAnswer(p PacketInfo) error {
 
 type fetchRequest interface{ GetOffset() uint64 }
 
+// fetch sends a request for a packet, has accept check the header of the answer, and writes the content to w.
 func (c *Client) fetch(
 	ctx context.Context, node string, call Name, r fetchRequest, w io.Writer, accept func(PacketInfo) error,
 ) (int64, error) {
-	ctx, cancel := context.WithCancel(ctx) // ends the stream however we leave
+	// gRPC releases a stream that was not read to its end only when its context is cancelled.
+	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
 	in, err := c.stream(ctx, node, call)
 	if err != nil {
@@ -165,7 +181,8 @@ func (c *Client) fetch(
 	if link.IsBulk(ctx) {
 		go c.keepAlive(ctx, node)
 	}
-	if err := in.SendMsg(r); err != nil && !errors.Is(err, io.EOF) { // after EOF, reading tells why
+	// SendMsg returns io.EOF if the server has already ended the stream. The RecvMsg below then returns the server's reason.
+	if err := in.SendMsg(r); err != nil && !errors.Is(err, io.EOF) {
 		return 0, c.failure(node, err)
 	}
 	first := new(federationpb.PacketPart)
@@ -173,45 +190,50 @@ func (c *Client) fetch(
 		return 0, c.failure(node, err)
 	}
 	offset := int64(r.GetOffset())
-	info, err := infoOf(first.GetHeader(), offset)
+	info, err := parsePacketHeader(first.GetHeader(), offset)
 	if err != nil {
 		return 0, err
 	}
 	if err := accept(info); err != nil {
 		return 0, err
 	}
-	return receive(node, in, info.Size-offset, w)
+	return receiveChunks(node, in, info.Size-offset, w)
 }
 
-func infoOf(h *federationpb.PacketHeader, offset int64) (info PacketInfo, err error) {
-	info.Size = int64(h.GetSize())
-	if h == nil || info.Size < offset || copy(info.Digest[:], h.GetDigest()) != len(info.Digest) || len(h.GetDigest()) != len(info.Digest) {
+// parsePacketHeader checks the header of a packet that was requested from offset on.
+func parsePacketHeader(h *federationpb.PacketHeader, offset int64) (PacketInfo, error) {
+	size := int64(h.GetSize())
+	hasDigest := len(h.GetDigest()) == sha256.Size
+	if !hasDigest || size < offset {
 		return PacketInfo{}, Invalid.Because("the packet's header makes no sense")
 	}
-	return info, nil
+	return PacketInfo{Size: size, Digest: [sha256.Size]byte(h.GetDigest())}, nil
 }
 
-// receive writes exactly want bytes to w.
-func receive(node string, in grpc.ClientStream, want int64, w io.Writer) (got int64, err error) {
+// receiveChunks writes the content of a packet to w. It fails unless the sender sends exactly want bytes, and never writes more.
+func receiveChunks(node string, in grpc.ClientStream, want int64, w io.Writer) (got int64, err error) {
 	for {
 		part := new(federationpb.PacketPart)
 		err := in.RecvMsg(part)
-		switch {
-		case errors.Is(err, io.EOF) && got == want:
-			return got, nil
-		case errors.Is(err, io.EOF):
-			return got, Unavailable.Because("the packet ended early")
-		case err != nil:
+		if errors.Is(err, io.EOF) {
+			break
+		}
+		if err != nil {
 			return got, fromWire(node, err)
 		}
-		b := part.GetData()
-		if len(b) == 0 || len(b) > maxChunk || int64(len(b)) > want-got {
+		data := part.GetData()
+		limit := min(maxChunk, want-got)
+		if len(data) == 0 || int64(len(data)) > limit {
 			return got, Invalid.Because("the packet is not what its header said")
 		}
-		n, err := w.Write(b)
+		n, err := w.Write(data)
 		got += int64(n)
 		if err != nil {
 			return got, err
 		}
 	}
+	if got != want {
+		return got, Unavailable.Because("the packet ended early")
+	}
+	return got, nil
 }

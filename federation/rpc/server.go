@@ -167,7 +167,7 @@ func (s *Server) answer(h Handler, stream grpc.ServerStream) error {
 	return toWire(err)
 }
 
-func (s *Server) withinBudget(caller Caller, r rule, serve func() error) error {
+func (s *Server) withinBudget(caller Caller, r callPolicy, serve func() error) error {
 	budget := s.cfg.Budget
 	if budget == nil {
 		return serve()

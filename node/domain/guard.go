@@ -10,32 +10,36 @@ import (
 	"serasi/node/domain/data/writehook"
 )
 
-// A Guard runs use cases: the gate before them, their line in the trail with
-// them. What is refused is in the trail too.
+// A Guard runs a use case in a transaction, with an access check before it and an entry in the audit log after it. If
+// access is denied, the audit log records that too.
+//
+// In its methods, by is the user who acts, act is the permission that the use case needs, and what names the use case in
+// the audit log.
 type Guard struct {
 	Store Store
 	Gate  Gate
 	Trail Trail
 }
 
-// Read runs f on a consistent copy, if by may do act to no case in particular, then records it.
-// What f found may be given out only if Read returns nil, which means that the line is durable.
-// Within an auditbatch.Batch, that holds once the batch is committed.
+// Read checks a permission that concerns no particular case, runs f on a snapshot, and then writes the audit entry.
+// The caller may show what f has read only if Read returns nil, because only then is the entry on disk. Within an
+// auditbatch.Batch, the caller must also wait until the batch is committed.
 func (g Guard) Read(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	return g.ReadVia(ctx, by, act, what, onNoCase(act, f))
 }
 
-// Write is Read for a change, which is durable together with its line or not at all.
+// Write checks a permission that concerns no particular case, and runs f in a write transaction. The audit entry is part of
+// that transaction, so no change is ever stored without its entry.
 func (g Guard) Write(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	return g.WriteVia(ctx, by, act, what, onNoCase(act, f))
 }
 
-// ReadCase is Read for one case.
+// ReadCase is like [Guard.Read], but checks the permission for one case and passes that case to f.
 func (g Guard) ReadCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*Reader, Case) error) error {
 	return g.ReadVia(ctx, by, act, what, onCase(act, id, f))
 }
 
-// WriteCase is Write for one case.
+// WriteCase is like [Guard.Write], but checks the permission for one case and passes that case to f.
 func (g Guard) WriteCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*Reader, Case) error) error {
 	return g.WriteVia(ctx, by, act, what, onCase(act, id, f))
 }
@@ -59,46 +63,56 @@ func onCase(act Action, id CaseID, f func(*Reader, Case) error) func(*Reader) er
 	}
 }
 
-// ReadVia is Read for an f that first has to find out what to ask the gate. It fails if f never did.
-// The line is written apart, so that reading never holds the store's one writer.
+// ReadVia is like [Guard.Read], but f makes the access check itself, for example after it has looked up which case is meant.
+// If f returns nil without having passed a check, ReadVia fails.
 func (g Guard) ReadVia(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
 	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
-		return g.refuse(ctx, r, err)
+		return g.auditIfDenied(ctx, r, err)
 	}
 	r.Line.Cases = r.Shown(ctx)
-	r.isFirstRead(ctx, r.Line.Case) // so that a list on the case's own page does not cover it again
+	// This call marks the entry's own case as audited in the batch, so that a list on the same page does not name it again.
+	r.isFirstRead(ctx, r.Line.Case)
+	// The audit entry gets a transaction of its own, so that a slow read never holds up the store's single writer.
 	return auditbatch.Write(ctx, g.Store, func(tx Tx) error { return g.recordAll(tx, r) })
 }
 
-// WriteVia is ReadVia for a change.
+// WriteVia is like [Guard.Write], but f makes the access check itself. If f returns nil without having passed a check,
+// WriteVia fails and stores nothing.
 func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
-	return g.refuse(ctx, r, g.Store.Update(ctx, func(tx Tx) error {
+	err := g.Store.Update(ctx, func(tx Tx) error {
 		if err := r.runWrite(ctx, tx, f); err != nil {
 			return err
 		}
-		r.Line.Cases = r.Shown(context.Background()) // the line does not wait for a batch
+		// The audit entry of a change is committed with the change, so it must not rely on a batch that ctx may carry.
+		r.Line.Cases = r.Shown(context.Background())
 		return g.recordAll(tx, r)
-	}))
+	})
+	if err != nil {
+		return g.auditIfDenied(ctx, r, err)
+	}
+	return nil
 }
 
-// Peek is ReadVia that records only a refusal, and the cases of a list whose files were read. It is for what is read
-// before a write that has the line, and for lists that name nobody. A test lists its callers.
+// Peek is like [Guard.ReadVia], but writes an audit entry only if access is denied, or if f has read the files of listed
+// cases. It is for a read that prepares a write with its own entry, and for lists that name no person. A test in
+// node/tests/architecture lists every caller.
 func (g Guard) Peek(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
 	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
 	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
-		return g.refuse(ctx, r, err)
+		return g.auditIfDenied(ctx, r, err)
 	}
-	line := by.Did(Find, what)
-	if line.Cases = r.Shown(ctx); line.Cases == "" {
+	entry := by.Did(Find, what)
+	entry.Cases = r.Shown(ctx)
+	if entry.Cases == "" {
 		return nil
 	}
-	return g.RecordApart(ctx, line)
+	return g.RecordApart(ctx, entry)
 }
 
-// Ask records only a refusal. If by may do act to no case in particular, it runs f as Plain does.
-// f may be nil.
+// Ask checks a permission that concerns no particular case, and writes an audit entry only if it is denied. If it is granted
+// and f is not nil, Ask runs f as [Guard.Plain] does, without access to any person's data.
 func (g Guard) Ask(ctx context.Context, by Actor, act Action, what string, f func(Tx) error) error {
 	return g.Peek(ctx, by, act, what, onNoCase(act, func(r *Reader) error {
 		if f == nil {
@@ -108,13 +122,14 @@ func (g Guard) Ask(ctx context.Context, by Actor, act Action, what string, f fun
 	}))
 }
 
-// Plain runs f on a consistent copy that gives nothing of a person: settings, lists, accounts.
+// Plain runs f on a snapshot without an access check or an audit entry. f can read settings, lists and accounts, but gets an
+// error from every table that holds a person's data.
 func (g Guard) Plain(f func(Tx) error) error {
 	return g.Store.View(func(tx Tx) error { return f(&Reader{tx: tx}) })
 }
 
-// ForReading returns g for use cases that only read what their act is about: a token needs the
-// scope "read" for them, and nobody needs a fresh proof.
+// ForReading returns a Guard for use cases that only read, although they check a permission to change something. With it, an
+// API token needs only the scope "read", and a user is not asked to prove their identity again.
 func (g Guard) ForReading() Guard {
 	if gate, ok := g.Gate.(readChecker); ok {
 		g.Gate = readingGate{gate}
@@ -132,14 +147,19 @@ func (g readingGate) Check(tx Tx, by Actor, act Action, c *Case) error {
 	return g.CheckRead(tx, by, act, c)
 }
 
+// run calls the use case f. It fails if f has passed no access check, so that a forgotten check cannot go unnoticed.
 func (r *Reader) run(tx Tx, f func(*Reader) error) error {
 	r.tx = tx
-	if err := f(r); err != nil || r.passed {
+	if err := f(r); err != nil {
 		return err
 	}
-	return errors.New("a use case never asked the gate")
+	if !r.passed {
+		return errors.New("a use case never asked the gate")
+	}
+	return nil
 }
 
+// runWrite calls the use case f in a write transaction. If ctx carries a write hook, the hook runs around f in that transaction.
 func (r *Reader) runWrite(ctx context.Context, tx Tx, f func(*Reader) error) error {
 	r.check = writehook.ReadCheckFrom(ctx)
 	hook := writehook.From[*Reader](ctx)
@@ -150,39 +170,43 @@ func (r *Reader) runWrite(ctx context.Context, tx Tx, f func(*Reader) error) err
 	return hook(&Reader{tx: tx, gate: r.gate, by: r.by}, func() error { return r.run(tx, f) })
 }
 
+// recordAll writes the audit entry of a use case, and one more for each further case or handoff that it has touched.
 func (g Guard) recordAll(tx Tx, r *Reader) error {
-	err := g.Record(tx, r.Line)
-	if err != nil {
+	if err := g.Record(tx, r.Line); err != nil {
 		return err
 	}
-	for _, l := range r.further {
-		line := r.Line
-		line.Act, line.Case, line.Person, line.Document, line.Cases = l.Act, l.Case, l.Person, "", ""
-		if l.Handoff != "" {
-			line.Handoff = l.Handoff
+	for _, further := range r.further {
+		entry := r.Line
+		entry.Act, entry.Case, entry.Person = further.Act, further.Case, further.Person
+		entry.Document, entry.Cases = "", ""
+		if further.Handoff != "" {
+			entry.Handoff = further.Handoff
 		}
-		if err := g.Record(tx, line); err != nil {
+		if err := g.Record(tx, entry); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// refuse records a refusal, also one that whoever asked takes for a missing case.
-func (g Guard) refuse(ctx context.Context, r *Reader, err error) error {
-	if r.refused.Case != "" && r.Line.Case != "" { // not one that was opened before it
+// auditIfDenied returns the error of a failed use case. If the cause was a denied access, it first records the denial.
+func (g Guard) auditIfDenied(ctx context.Context, r *Reader, err error) error {
+	// If the use case opened one case and was then denied another, the audit entry must name the denied one.
+	if r.refused.Case != "" && r.Line.Case != "" {
 		r.Line.Case, r.Line.Person = r.refused.Case, r.refused.Person
 	}
-	if r.hid != nil && errors.Is(err, NotFound) {
-		if failed := g.Deny(ctx, r.Line, r.hid); !errors.Is(failed, Forbidden) {
-			return failed
-		}
-		return err
+	caseWasHidden := r.hid != nil && errors.Is(err, NotFound)
+	if !caseWasHidden {
+		return g.Deny(ctx, r.Line, err)
 	}
-	return g.Deny(ctx, r.Line, err)
+	// The user must not learn that a confidential case exists. So the audit log gets the denial, and the user gets NotFound.
+	if auditErr := g.Deny(ctx, r.Line, r.hid); !errors.Is(auditErr, Forbidden) {
+		return auditErr
+	}
+	return err
 }
 
-// Record writes a line in the transaction of what it tells of.
+// Record writes an audit entry in the transaction of the action that it describes.
 func (g Guard) Record(tx Tx, line Line) error {
 	if err := g.Trail.Record(tx, line); err != nil {
 		return fmt.Errorf("write the audit line: %w", err)
@@ -190,27 +214,30 @@ func (g Guard) Record(tx Tx, line Line) error {
 	return nil
 }
 
-// RecordApart writes lines outside the transaction of what they tell of, in commits so small that
-// other writers need not wait. That may be given out only if RecordApart returns nil.
+// RecordApart writes audit entries in transactions of their own, for data that were read earlier. The caller may show those
+// data only if RecordApart returns nil.
 func (g Guard) RecordApart(ctx context.Context, lines ...Line) error {
-	for some := range slices.Chunk(lines, 200) {
-		if err := auditbatch.Write(ctx, g.Store, func(tx Tx) (err error) {
-			for _, line := range some {
-				if err := g.Record(tx, line); err != nil {
+	// A long list of entries is split into small transactions, so that other writers need not wait for all of it.
+	const entriesPerTransaction = 200
+	for entries := range slices.Chunk(lines, entriesPerTransaction) {
+		err := auditbatch.Write(ctx, g.Store, func(tx Tx) error {
+			for _, entry := range entries {
+				if err := g.Record(tx, entry); err != nil {
 					return err
 				}
 			}
 			return nil
-		}); err != nil {
+		})
+		if err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-// Deny returns err. If it is a refusal of the gate, which undid the transaction
-// it happened in, line is in the trail as denied before that. If it cannot be,
-// the error says so, and nothing else may be answered.
+// Deny returns err, after recording line as denied if err is Forbidden. The denial needs a transaction of its own, because
+// the one in which it happened was rolled back. If it cannot be recorded, Deny returns that failure instead of err, and the
+// caller must give no other answer.
 func (g Guard) Deny(ctx context.Context, line Line, err error) error {
 	if !errors.Is(err, Forbidden) {
 		return err
@@ -222,8 +249,8 @@ func (g Guard) Deny(ctx context.Context, line Line, err error) error {
 	return err
 }
 
-// Refused records line as denied in a transaction of its own. It is durable before Refused
-// returns, even if ctx has ended: a caller must not escape the audit trail by disconnecting.
+// Refused records line as denied, in a transaction of its own. The entry is on disk before Refused returns, even if ctx has
+// ended, so that a user cannot avoid the audit log by disconnecting.
 func (g Guard) Refused(ctx context.Context, line Line) error {
 	line.Outcome, line.Cases = Denied, ""
 	if err := g.Store.Update(context.WithoutCancel(ctx), func(tx Tx) error { return g.Record(tx, line) }); err != nil {

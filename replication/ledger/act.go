@@ -1,79 +1,81 @@
 package ledger
 
-// Act is what a command does. The numbers are stored and signed: only ever add.
+// Act is the type of a command. The numbers are signed and stored, so a new act gets a new number and none is ever changed.
 type Act uint8
 
-// The acts on the federation and its members.
+// These acts change the federation or its members. A quorum is the number of federation officers who must sign a decision.
 const (
-	Genesis  Act = 1  // founders: the federation begins
-	Invite   Act = 2  // a member's node: one balai code may ask to join
-	Request  Act = 3  // the inviting node: a balai asks, with its keys
-	Approve  Act = 4  // any member's node: carries one officer's signature on a motion
-	Activate Act = 5  // any member's node: k signatures make a balai a member
-	Rotate   Act = 6  // the member: a new signing, TLS or sealing key
-	Suspend  Act = 7  // two officers: no commands and connections for 72 hours
-	Revoke   Act = 8  // k officers: for ever
-	Relocate Act = 9  // the member: a new address
-	Succeed  Act = 10 // k officers: merged into another balai
-	Renew    Act = 11 // the member: back as a new incarnation after a restore
-	Anchor   Act = 12 // the member: head of its audit log
-	Seat     Act = 13 // who votes: a voter within the rule of growth, or k officers
-	Council  Act = 14 // k officers: who the officers are, how many must sign, how many seats
-	Switch   Act = 15 // k officers: the version in force
-	Tick     Act = 16 // a voter: time passes
-	Resume   Act = 17 // the clock: a suspension is over
-	Reassign Act = 18 // k officers: custody of a case whose balai is silent beyond its lease
-	Recover  Act = 19 // k officers: most voters are lost, and one survivor begins a new group
-	Leave    Act = 20 // the member: it goes, and answers for nothing any more. Version 2
-	SetBack  Act = 21 // k officers: a time that has leapt ahead returns to the voters' clocks. Version 3
-	Void     Act = 22 // k officers: what a member's retired keys signed from an event on counts no more. Version 4
+	Genesis  Act = 1  // The founding balai create the federation.
+	Invite   Act = 2  // A member allows the balai with a given code to ask to join.
+	Request  Act = 3  // The inviting member files the invited balai's request to join, with its keys.
+	Approve  Act = 4  // Any member records one officer's signature on a motion.
+	Activate Act = 5  // Any member admits a balai whose request a quorum of officers has signed.
+	Rotate   Act = 6  // A member replaces its own signing, TLS or sealing key.
+	Suspend  Act = 7  // Two officers bar a member from commands and connections for 72 hours.
+	Revoke   Act = 8  // A quorum of officers bars a member permanently.
+	Relocate Act = 9  // A member changes its own network address.
+	Succeed  Act = 10 // A quorum of officers merges one balai into another.
+	Renew    Act = 11 // A member that was restored from a backup returns with a new Raft id.
+	Anchor   Act = 12 // A member records the latest hash of its audit log, so that later changes to that log show.
+	Seat     Act = 13 // A voter changes the set of Raft voters within the limits of seatByRule, or a quorum of officers does.
+	Council  Act = 14 // A quorum of officers changes the list of officers, the quorum or the number of voter seats.
+	Switch   Act = 15 // A quorum of officers puts a new version of the ledger's rules in force.
+	Tick     Act = 16 // A voter advances the ledger's time, so that deadlines also pass while nothing else happens.
+	Resume   Act = 17 // The ledger itself ends a suspension whose time is over.
+	Reassign Act = 18 // A quorum of officers gives a case to another balai, after its custodian was silent for longer than Lease.
+	Recover  Act = 19 // A quorum of officers lets one surviving node start a new Raft group after most voters were lost.
+	Leave    Act = 20 // A member that is responsible for no case or handoff leaves the federation.
+	SetBack  Act = 21 // A quorum of officers resets the ledger's time to the voters' clocks after it has jumped ahead.
+	Void     Act = 22 // A quorum of officers invalidates what a member's retired keys signed from a given event on.
 )
 
-// The acts on handoffs, that is transfers and referrals.
+// These acts are the steps of a handoff, which is a transfer or a referral. The table in moves.go says who may take each step.
 const (
 	Offer         Act = 32
 	Accept        Act = 33
-	Wait          Act = 34 // waiting list
+	Wait          Act = 34 // The destination puts the person on its waiting list.
 	Ask           Act = 35
 	Answer        Act = 36
 	Decline       Act = 37
 	Redirect      Act = 38
 	Withdraw      Act = 39
-	Expire        Act = 40 // the clock
+	Expire        Act = 40 // The ledger itself ends an offer that was not answered in time.
 	Depart        Act = 41
-	Cancel        Act = 42 // asked by the source after acceptance
+	Cancel        Act = 42 // The source asks to cancel a transfer that the destination has already accepted.
 	ConfirmCancel Act = 43
-	Lapse         Act = 44 // the clock
-	Receive       Act = 45 // custody moves here and at no other act
-	Start         Act = 46 // referral: in service
+	Lapse         Act = 44 // The ledger itself ends an accepted transfer whose person did not arrive in time.
+	Receive       Act = 45 // The destination confirms the arrival. This is the only step of a handoff that moves custody.
+	Start         Act = 46 // The destination of a referral starts or resumes the service.
 	Hold          Act = 47
-	Report        Act = 48 // referral: the outcome
-	Close         Act = 49 // referral: the source has read the outcome
-	Deliver       Act = 50 // the destination's node has it; changes no stage
-	Read          Act = 51 // the other side has read the last message; changes no stage
-	Fade          Act = 52 // the clock: the last payload of an ended handoff is dropped
+	Report        Act = 48 // The destination of a referral reports the outcome.
+	Close         Act = 49 // The source of a referral confirms that it has read the outcome.
+	Deliver       Act = 50 // The destination's node confirms that it has received the offer. The stage does not change.
+	Read          Act = 51 // One side confirms that it has read the other side's last message. The stage does not change.
+	Fade          Act = 52 // The ledger itself deletes the last message of an ended handoff that nobody has read in time.
 )
 
-// since is the version that brought an act; the others were always there.
-var since = map[Act]uint16{Leave: 2, SetBack: 3, Void: 4}
+// introducedIn maps an act to the ledger version that added it. An act that is missing here exists in every version.
+var introducedIn = map[Act]uint16{Leave: 2, SetBack: 3, Void: 4}
 
-// Least is the lowest version of commands that has an act on a kind of subject. Members
-// that were not upgraded yet understand a command signed with it.
+// Least returns the lowest ledger version that allows an act on a kind of subject. A node signs its commands with that
+// version, so that members that were not upgraded yet can still read them.
 func Least(a Act, on SubjectKind) uint16 {
 	if a == Reassign && on == OfHandoff {
 		return 2
 	}
-	return max(1, since[a])
+	return max(1, introducedIn[a])
 }
 
 var actNames = map[Act]string{
 	Genesis: "genesis", Invite: "invite", Request: "request", Approve: "approve", Activate: "activate", Rotate: "rotate",
 	Suspend: "suspend", Revoke: "revoke", Relocate: "relocate", Succeed: "succeed", Renew: "renew", Anchor: "anchor",
-	Seat: "seat", Council: "council", Switch: "switch", Tick: "tick", Resume: "resume", Reassign: "reassign", Recover: "recover", Leave: "leave",
-	SetBack: "set-back", Offer: "offer", Accept: "accept", Wait: "wait", Ask: "ask", Answer: "answer", Decline: "decline", Redirect: "redirect",
+	Seat: "seat", Council: "council", Switch: "switch", Tick: "tick", Resume: "resume", Reassign: "reassign", Recover: "recover",
+	Leave: "leave", SetBack: "set-back", Void: "void",
+
+	Offer: "offer", Accept: "accept", Wait: "wait", Ask: "ask", Answer: "answer", Decline: "decline", Redirect: "redirect",
 	Withdraw: "withdraw", Expire: "expire", Depart: "depart", Cancel: "cancel", ConfirmCancel: "confirm-cancel",
 	Lapse: "lapse", Receive: "receive", Start: "start", Hold: "hold", Report: "report", Close: "close",
-	Deliver: "deliver", Read: "read", Fade: "fade", Void: "void",
+	Deliver: "deliver", Read: "read", Fade: "fade",
 }
 
 func (a Act) String() string {
@@ -93,42 +95,42 @@ func ParseAct(name string) (Act, bool) {
 	return 0, false
 }
 
-// Reason says why a command was refused, or must be tried again. The numbers are on the
-// wire: only ever add.
+// Reason says why the ledger refused a command. The numbers are sent between nodes, so a new reason gets a new number and
+// none is ever changed.
 type Reason uint8
 
-// The reasons. Those of Retry come first: what they rest on may change.
+// The reasons below Malformed are temporary: the same command may succeed later. The others are final; see [Reason.Final].
 const (
 	NotRefused     Reason = 0
-	NoFederation   Reason = 1 // nothing but a genesis is possible yet
-	NotInForce     Reason = 2 // a version above the one in force
-	UnknownKey     Reason = 3 // not a member's key, yet
+	NoFederation   Reason = 1 // The federation is not founded yet, so the ledger accepts only a Genesis command.
+	NotInForce     Reason = 2 // The command has a newer version than the one that is in force.
+	UnknownKey     Reason = 3 // The signing key belongs to no member, though it may be admitted later.
 	ActorSuspended Reason = 4
-	PeerNotActive  Reason = 5  // the other balai is not an active member now
-	LeaseNotOver   Reason = 6  // the custodian was heard too recently
-	TooSoon        Reason = 7  // seats moved too recently, or a date too far ahead
-	OverBudget     Reason = 8  // the actor has spent its daily budget
-	NotYet         Reason = 9  // it rests on what is not in the ledger yet
-	TooManyOpen    Reason = 10 // of invitations or motions of one member or officer
-	StillNeeded    Reason = 11 // a balai that wants to leave answers for a case or a handoff, or is the only voter
+	PeerNotActive  Reason = 5  // The other balai that the command names is not an active member now.
+	LeaseNotOver   Reason = 6  // The case cannot be reassigned, because its custodian was heard from within Lease.
+	TooSoon        Reason = 7  // The voters changed too recently, or the command names a date that is still too far ahead.
+	OverBudget     Reason = 8  // The member has sent more commands than its budget allows for now.
+	NotYet         Reason = 9  // The command depends on something that is not in the ledger yet.
+	TooManyOpen    Reason = 10 // The member has too many open invitations, or the officer too many open motions.
+	StillNeeded    Reason = 11 // The balai cannot leave, because it is responsible for a case or a handoff, or is the only voter.
 
 	Malformed       Reason = 32
 	WrongFederation Reason = 33
 	BadSignature    Reason = 34
-	KeyRetired      Reason = 35 // the key was replaced, or its member revoked
-	IDTaken         Reason = 36 // another command has this id
-	MovedOn         Reason = 37 // prev is not the head of the subject
-	NotYours        Reason = 38 // the other side's act, or a third party
-	NotNow          Reason = 39 // not a legal move at this stage
-	OldSealKey      Reason = 40 // sealed to a key that is not current: seal again
+	KeyRetired      Reason = 35 // The signing key was replaced, or its member was revoked.
+	IDTaken         Reason = 36 // A different command of the same member already has this id.
+	MovedOn         Reason = 37 // Another command has changed the subject meanwhile, so Command.Prev is out of date.
+	NotYours        Reason = 38 // The act belongs to the other side, or the member is no party to the subject.
+	NotNow          Reason = 39 // The act is not allowed at the subject's current stage.
+	OldSealKey      Reason = 40 // The payload is encrypted for a key that the recipient has replaced. The sender must encrypt it again.
 	NotCustodian    Reason = 41
-	CaseMoved       Reason = 42 // the custody head named is not the current one
+	CaseMoved       Reason = 42 // The custody of the case has changed since the offer was made, or another transfer of it is open.
 	TooFewOfficers  Reason = 43
-	BadInvitation   Reason = 44 // unknown, used, expired, or for another balai
-	BadTerms        Reason = 45 // a field out of bounds for this act
-	WrongPayload    Reason = 46 // missing, too large, or not the signed digest
-	WrongContent    Reason = 47 // digest of the packet is not the offered one
-	NoSuch          Reason = 48 // the subject does not exist
+	BadInvitation   Reason = 44 // The invitation is unknown, used, expired, or for another balai.
+	BadTerms        Reason = 45 // A field of the command has a value that its act does not allow.
+	WrongPayload    Reason = 46 // The payload is missing, not allowed, too large, or does not match its signed digest.
+	WrongContent    Reason = 47 // The digest of the received case file differs from the digest in the offer.
+	NoSuch          Reason = 48 // The member, handoff or case that the command is about does not exist.
 )
 
 var reasonNames = map[Reason]string{
@@ -143,6 +145,5 @@ var reasonNames = map[Reason]string{
 
 func (r Reason) String() string { return reasonNames[r] }
 
-// Final reports whether the refusal can never turn into consent, so that the
-// same bytes need not be sent again.
+// Final reports whether the ledger will always refuse this command, so that there is no point in sending it again.
 func (r Reason) Final() bool { return r >= Malformed }

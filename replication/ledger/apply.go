@@ -9,8 +9,8 @@ import (
 	"slices"
 )
 
-// ErrNewer means that a version is in force that this binary lacks. The node
-// must stop following the ledger and be upgraded; to guess would fork.
+// ErrNewer means that the federation uses a ledger version that this program does not know. The node must stop applying
+// entries until it is upgraded, because with older rules its ledger would differ from the others'.
 var ErrNewer = errors.New("ledger: a newer version is in force, upgrade this node")
 
 // Verify checks an Ed25519 signature. It is a parameter so that a node can
@@ -18,14 +18,14 @@ var ErrNewer = errors.New("ledger: a newer version is in force, upgrade this nod
 // arguments. Nil means ed25519.Verify.
 type Verify func(pub ed25519.PublicKey, msg, sig []byte) bool
 
-// A State is one ledger in the rows of a transaction.
+// A State is a ledger that can be changed. It keeps its rows in a key-value transaction.
 type State struct {
 	View
 	kv     KV
 	verify Verify
 }
 
-// New returns the state that lies in kv. It is valid as long as kv.
+// New returns the ledger that is stored in kv. The result may be used only as long as kv is valid.
 func New(kv KV, verify Verify) *State {
 	if verify == nil {
 		verify = ed25519.Verify
@@ -35,13 +35,13 @@ func New(kv KV, verify Verify) *State {
 
 // A Result is the ledger's answer to one command: an event, or a refusal.
 type Result struct {
-	Event   uint64 // its number; zero if refused
+	Event   uint64 // Event is the number of the event that the command made, or zero if the command was refused.
 	Time    Time
 	Outcome Outcome
 	Refused Reason
 }
 
-// Encode writes r for the way back to the proposer.
+// Encode returns the bytes in which the leader sends the result back to the node that proposed the command.
 func (r Result) Encode() []byte {
 	var e encoder
 	e.u64(r.Event)
@@ -60,209 +60,229 @@ func DecodeResult(b []byte) (r Result, err error) {
 	return r, d.end()
 }
 
-// Apply answers one entry of the log. It is a pure function of the rows and the
-// entry, and never panics on any entry. First the clock closes what is due by
-// the entry's stamp; then the command is judged. A refusal is an answer and
-// changes nothing. The error is ErrNewer, and then nothing was changed.
+// Apply applies one entry of Raft's log. The result depends only on the rows and the entry, so every node gets the same, and
+// no entry makes it panic. A refused command is a result and not an error, and has no effect of its own.
+// The only error is ErrNewer, after which nothing has changed.
 func (s *State) Apply(entry []byte) (Result, error) {
-	if r, ok := s.Realm(); ok && r.Version > Version {
+	if realm, founded := s.Realm(); founded && realm.Version > Version {
 		return Result{}, ErrNewer
 	}
-	n, err := DecodeEntry(entry)
+	e, err := DecodeEntry(entry)
 	if err != nil {
 		return Result{Refused: Malformed}, nil
 	}
-	_, _, last := s.Head()
-	for s.deriveNext(max(last, n.Stamp)) {
+	// Deadlines that have passed by the entry's time take effect before its command. So an answer that comes too late
+	// finds the offer expired.
+	_, _, lastEventTime := s.Head()
+	for s.deriveNext(max(lastEventTime, e.Stamp)) {
 	}
-	return s.command(n.Stamp, n.Proposal), nil
+	return s.applyProposal(e.Stamp, e.Proposal), nil
 }
 
-// turn is what a rule needs of the command it judges.
-type turn struct {
+// An execution is one command while it is being applied, with all that its rule needs to know.
+type execution struct {
 	*State
-	stamp   Time   // of the entry
-	now     Time   // the stamp, or the time of the last event if that is later
-	n       uint64 // number the event will have
+	stamp   Time   // stamp is the time that the leader gave the log entry.
+	now     Time   // now is stamp, or the time of the last event if that is later, because a slow clock must not turn time back.
+	n       uint64 // n is the number that the event gets if the command is accepted.
 	cmd     Command
 	signed  Signed
-	hash    Hash // of the signed command
+	hash    Hash // hash is the hash of the signed command, which becomes the new head of its subject.
 	payload []byte
-	replay  bool           // from a snapshot: payloads of ended handoffs are gone
-	checked *vettedCommand // may be nil
+	replay  bool           // replay says that the command comes from a snapshot or an excerpt, and therefore without its payload.
+	checked *vettedCommand // checked is what Vet has already verified of this command, or nil.
 	realm   Realm
 	actor   Member
 }
 
-// rule judges one act and, if it is legal, changes the rows. It must check
-// everything before it changes anything.
-type rule func(*turn) (Outcome, Reason)
+// A rule checks a command of one act and, if the command is legal, changes the rows. It must finish all its checks before
+// its first change, because nothing is rolled back after a refusal.
+type rule func(*execution) (Outcome, Reason)
 
 func ruleFor(a Act) rule {
 	switch a {
 	case Invite:
-		return (*turn).invite
+		return (*execution).invite
 	case Request:
-		return (*turn).request
+		return (*execution).request
 	case Approve:
-		return (*turn).approve
+		return (*execution).approve
 	case Activate:
-		return (*turn).activate
+		return (*execution).activate
 	case Rotate:
-		return (*turn).rotate
+		return (*execution).rotate
 	case Suspend, Revoke:
-		return (*turn).verdict
+		return (*execution).verdict
 	case Relocate:
-		return (*turn).relocate
+		return (*execution).relocate
 	case Succeed:
-		return (*turn).succeed
+		return (*execution).succeed
 	case Renew:
-		return (*turn).renew
+		return (*execution).renew
 	case Anchor:
-		return (*turn).anchor
+		return (*execution).anchor
 	case Seat:
-		return (*turn).seat
+		return (*execution).seat
 	case Council:
-		return (*turn).council
+		return (*execution).council
 	case Switch:
-		return (*turn).switchVersion
+		return (*execution).switchVersion
 	case Tick:
-		return (*turn).tick
+		return (*execution).tick
 	case Reassign:
-		return (*turn).reassign
+		return (*execution).reassign
 	case Recover:
-		return (*turn).recover
+		return (*execution).recover
 	case Leave:
-		return (*turn).leave
+		return (*execution).leave
 	case SetBack:
-		return (*turn).setBack
+		return (*execution).setBack
 	case Void:
-		return (*turn).void
+		return (*execution).void
 	case Offer:
-		return (*turn).offer
+		return (*execution).offer
 	case Deliver, Read:
-		return (*turn).receipt
+		return (*execution).receipt
 	default:
-		return (*turn).step
+		return (*execution).step
 	}
 }
 
-// command judges one command that came with that stamp.
-func (s *State) command(stamp Time, p Proposal) Result {
-	upto := s.upto()
-	if c := s.vetted.take(p, upto); c != nil {
-		return s.judgeVetted(stamp, c.cmd, p, false, c)
+// applyProposal decodes and executes the command of a log entry. If Vet has already decoded and verified the same bytes,
+// that work is not repeated.
+func (s *State) applyProposal(stamp Time, p Proposal) Result {
+	maxVersion := s.readableVersion()
+	if vetted := s.vetted.take(p, maxVersion); vetted != nil {
+		return s.newExecution(stamp, vetted.cmd, p, vetted).run()
 	}
-	cmd, err := decodeCommand(p.Bytes, upto)
+	cmd, err := decodeCommand(p.Bytes, maxVersion)
 	if err != nil {
 		return Result{Refused: Malformed}
 	}
-	return s.judge(stamp, cmd, p, false)
+	return s.newExecution(stamp, cmd, p, nil).run()
 }
 
-// judge judges a command that was decoded from the proposal.
-func (s *State) judge(stamp Time, cmd Command, p Proposal, replay bool) Result {
-	return s.judgeVetted(stamp, cmd, p, replay, nil)
+// replayCommand executes a command of a snapshot or an excerpt again. It makes the same checks as for a new command,
+// except that the payload may be missing.
+func (s *State) replayCommand(stamp Time, cmd Command, signed Signed) Result {
+	x := s.newExecution(stamp, cmd, Proposal{Signed: signed}, nil)
+	x.replay = true
+	return x.run()
 }
 
-// judgeVetted is judge with what Vet has found of the proposal, which may be nil.
-func (s *State) judgeVetted(stamp Time, cmd Command, p Proposal, replay bool, checked *vettedCommand) Result {
-	last, _, then := s.Head()
-	x := &turn{
+func (s *State) newExecution(stamp Time, cmd Command, p Proposal, checked *vettedCommand) *execution {
+	lastEvent, _, lastEventTime := s.Head()
+	return &execution{
 		State:   s,
 		stamp:   stamp,
-		now:     max(then, stamp),
-		n:       last + 1,
+		now:     max(lastEventTime, stamp),
+		n:       lastEvent + 1,
 		cmd:     cmd,
 		signed:  p.Signed,
 		hash:    p.Hash(),
 		payload: p.Payload,
-		replay:  replay,
 		checked: checked,
 	}
-	var founded bool
-	if x.realm, founded = s.Realm(); !founded {
-		if cmd.Act != Genesis || cmd.Version > Version {
-			return Result{Refused: NoFederation}
-		}
-		return x.finish((*turn).found)
-	}
-	switch {
-	case cmd.Federation != x.realm.ID:
-		return Result{Refused: WrongFederation}
-	case cmd.Version > x.realm.Version:
-		return Result{Refused: NotInForce}
-	}
-	if r, seen := x.seen(); seen {
-		return r
-	}
-	if cmd.Act == Genesis {
-		return Result{Refused: NotNow}
-	}
-	if why := x.identify(); why != NotRefused {
-		return Result{Refused: why}
-	}
-	return x.finish(ruleFor(cmd.Act))
 }
 
-// doneRow remembers a command id beside its actor, so that no other balai can
-// use up the ids of one.
-func (x *turn) doneRow() []byte { return row(rowDone, []byte(x.cmd.Actor), x.cmd.ID[:]) }
+// run checks a command's federation, version, id and signature, and then applies the rule of its act. The order of all
+// checks is part of the ledger's rules, because every node must refuse a command for the same reason.
+func (x *execution) run() Result {
+	var founded bool
+	x.realm, founded = x.Realm()
+	if !founded {
+		return x.runBeforeFounding()
+	}
+	if x.cmd.Federation != x.realm.ID {
+		return Result{Refused: WrongFederation}
+	}
+	if x.cmd.Version > x.realm.Version {
+		return Result{Refused: NotInForce}
+	}
+	// A repeated command is recognised before its key is checked, so it gets its first result even if the key has been
+	// replaced since.
+	if result, isRepeated := x.earlierResult(); isRepeated {
+		return result
+	}
+	if x.cmd.Act == Genesis {
+		return Result{Refused: NotNow}
+	}
+	if why := x.authenticate(); why != NotRefused {
+		return Result{Refused: why}
+	}
+	return x.applyRule(ruleFor(x.cmd.Act))
+}
 
-// seen answers a command that has taken effect before with its first result.
-func (x *turn) seen() (Result, bool) {
-	b := x.kv.Get(x.doneRow())
-	if len(b) != 8 {
+// runBeforeFounding executes a command on an empty ledger, which accepts only the Genesis that founds the federation.
+func (x *execution) runBeforeFounding() Result {
+	if x.cmd.Act != Genesis || x.cmd.Version > Version {
+		return Result{Refused: NoFederation}
+	}
+	return x.applyRule((*execution).found)
+}
+
+// doneRow returns the key of the row that records the command as applied. The key includes the actor, so that one balai
+// cannot block another's command by using its id first.
+func (x *execution) doneRow() []byte { return row(rowDone, []byte(x.cmd.Actor), x.cmd.ID[:]) }
+
+// earlierResult returns the first result of a command that was already applied. A sender that crashed or lost the answer
+// can therefore send the same bytes again, and the command still takes effect only once.
+func (x *execution) earlierResult() (result Result, isRepeated bool) {
+	eventNumber := x.kv.Get(x.doneRow())
+	if len(eventNumber) != 8 {
 		return Result{}, false
 	}
-	e, ok := x.Event(binary.BigEndian.Uint64(b))
+	e, ok := x.Event(binary.BigEndian.Uint64(eventNumber))
 	if !ok || !bytes.Equal(e.Signed.Bytes, x.signed.Bytes) {
 		return Result{Refused: IDTaken}, true
 	}
 	return Result{Event: e.N, Time: e.Time, Outcome: e.Outcome}, true
 }
 
-// identify finds the actor by its key and checks its signature.
-func (x *turn) identify() Reason {
-	code := x.kv.Get(row(rowKey, x.cmd.Key[:]))
-	if code == nil {
+// authenticate checks that the command is signed with the current key of its actor, and that this member may act.
+// It sets x.actor.
+func (x *execution) authenticate() Reason {
+	keyOwner := x.kv.Get(row(rowKey, x.cmd.Key[:]))
+	if keyOwner == nil {
 		return UnknownKey
 	}
-	if NodeID(code) != x.cmd.Actor {
+	if NodeID(keyOwner) != x.cmd.Actor {
 		return BadSignature
 	}
 	x.actor, _ = x.Member(x.cmd.Actor)
-	for _, k := range x.actor.Sign {
-		if KeyIDOf(k.Key) != x.cmd.Key {
-			continue
-		}
-		switch {
-		case !x.checked.isSignedBy(k.Key) && !x.verify(k.Key, signedBytes(x.signed.Bytes), x.signed.Sig[:]):
-			return BadSignature
-		case k.Until != 0:
-			return KeyRetired
-		case x.actor.Standing == Suspended:
-			return ActorSuspended
-		case !x.actor.Standing.MayAct():
-			return KeyRetired
-		}
-		return NotRefused
+	i := slices.IndexFunc(x.actor.Sign, func(k KeySpan) bool { return KeyIDOf(k.Key) == x.cmd.Key })
+	if i < 0 {
+		// The key was the actor's, but was replaced so long ago that the member's record no longer lists it.
+		return KeyRetired
 	}
-	return KeyRetired // so long ago that the key itself was forgotten
+	key := x.actor.Sign[i]
+	hasValidSignature := x.checked.isSignedBy(key.Key) || x.verify(key.Key, signedBytes(x.signed.Bytes), x.signed.Sig[:])
+	switch {
+	case !hasValidSignature:
+		return BadSignature
+	case key.Until != 0:
+		return KeyRetired
+	case x.actor.Standing == Suspended:
+		return ActorSuspended
+	case !x.actor.Standing.MayAct():
+		return KeyRetired
+	}
+	return NotRefused
 }
 
-// finish judges by the rule and, if it agrees, writes the event.
-func (x *turn) finish(judge rule) Result {
-	if x.cmd.Act != Genesis && !x.headFits() {
+// applyRule checks a command's head, payload and budget, and runs the rule of its act. If the rule accepts the command,
+// applyRule appends the event and records the command as applied.
+func (x *execution) applyRule(apply rule) Result {
+	if x.cmd.Act != Genesis && !x.matchesHead() {
 		return Result{Refused: MovedOn}
 	}
-	if why := x.payloadFits(); why != NotRefused {
+	if why := x.checkPayload(); why != NotRefused {
 		return Result{Refused: why}
 	}
 	if !x.affords() {
 		return Result{Refused: OverBudget}
 	}
-	out, why := judge(x)
+	out, why := apply(x)
 	if why != NotRefused {
 		return Result{Refused: why}
 	}
@@ -282,34 +302,45 @@ func (x *turn) finish(judge rule) Result {
 	return Result{Event: e.N, Time: e.Time, Outcome: out}
 }
 
-// headFits is the compare of compare-and-set. A withdrawal may come before the
-// offer whose fate its sender does not know; it then takes the id.
-func (x *turn) headFits() bool {
+// matchesHead reports whether the actor has seen the latest change of the command's subject. This is a compare-and-set: of
+// two commands that were made on the same state, such as an acceptance and a withdrawal, only the first one takes effect.
+func (x *execution) matchesHead() bool {
+	// A source may withdraw an offer without knowing whether it has reached the ledger. If it has not, there is no head
+	// to compare, and withdrawBeforeOffer handles the command.
 	if x.cmd.Act == Withdraw {
-		if _, ok := x.Handoff(x.cmd.Subject.ID()); !ok {
+		if _, known := x.Handoff(x.cmd.Subject.ID()); !known {
 			return true
 		}
 	}
 	return x.cmd.Prev == x.HeadFor(x.cmd.Act, x.cmd.Subject)
 }
 
-// payloadFits checks the payload against its signed digest.
-func (x *turn) payloadFits() Reason {
-	switch {
-	case x.cmd.Payload.IsZero():
+// checkPayload checks that the command has a payload only if its act allows one, and that it matches the signed digest.
+func (x *execution) checkPayload() Reason {
+	if x.cmd.Payload.IsZero() {
 		if len(x.payload) > 0 || x.cmd.Act == Offer {
 			return WrongPayload
 		}
-	case x.cmd.Subject.Kind != OfHandoff || x.cmd.Act == Deliver || x.cmd.Act == Read:
+		return NotRefused
+	}
+	isReceipt := x.cmd.Act == Deliver || x.cmd.Act == Read
+	if x.cmd.Subject.Kind != OfHandoff || isReceipt {
 		return WrongPayload
-	case len(x.payload) == 0 && x.replay:
-	case len(x.payload) == 0, len(x.payload) > MaxPayload, x.checked == nil && sha256.Sum256(x.payload) != x.cmd.Payload:
+	}
+	if len(x.payload) == 0 && x.replay {
+		return NotRefused
+	}
+	if len(x.payload) == 0 || len(x.payload) > MaxPayload {
+		return WrongPayload
+	}
+	// If Vet has checked this command, it has already compared the payload with the digest.
+	if x.checked == nil && sha256.Sum256(x.payload) != x.cmd.Payload {
 		return WrongPayload
 	}
 	return NotRefused
 }
 
-// write appends an event and moves the head.
+// write appends an event to the ledger's hash chain, and makes it the last event.
 func (s *State) write(e Event) {
 	_, before, _ := s.Head()
 	b := e.encode()
@@ -318,44 +349,61 @@ func (s *State) write(e Event) {
 	s.kv.Put(headRow, slices.Concat(be(e.N), h[:], be(uint64(e.Time))))
 }
 
-// upto is the version up to which commands are read now.
-func (v View) upto() uint16 {
+// readableVersion returns the highest command version that is both in force and known to this program.
+func (v View) readableVersion() uint16 {
 	if r, founded := v.Realm(); founded {
 		return min(Version, r.Version)
 	}
 	return Version
 }
 
-// Vet says whether an entry may be stored before it is applied: it decodes, its
-// payload is the signed one, and its signature is good. Known is false if its
-// key is no member's yet; only Apply can judge it then. A key that was replaced
-// is vetted as known: entries that were in order when they were stored stay so.
+// Vet checks an entry before Raft stores it: the entry must decode, its payload must match the signed digest, and its
+// signature must be valid. If the ledger does not list the signing key, known is false and the error is nil, because only
+// Apply can decide then. A key that was replaced still counts as known, so that an entry that the leader stored before the
+// replacement can still be copied to the followers.
 func (v View) Vet(entry []byte, verify Verify) (known bool, err error) {
-	n, err := DecodeEntry(entry)
+	e, err := DecodeEntry(entry)
 	if err != nil {
 		return false, err
 	}
-	upto := v.upto()
-	cmd, err := decodeCommand(n.Bytes, upto)
+	maxVersion := v.readableVersion()
+	cmd, err := decodeCommand(e.Bytes, maxVersion)
 	if err != nil {
 		return false, err
 	}
-	if cmd.Payload.IsZero() != (len(n.Payload) == 0) || len(n.Payload) > 0 && sha256.Sum256(n.Payload) != cmd.Payload {
+	hasPayload := len(e.Payload) > 0
+	namesPayload := !cmd.Payload.IsZero()
+	if hasPayload != namesPayload {
 		return false, ErrMalformed
 	}
-	code := v.r.Get(row(rowKey, cmd.Key[:]))
-	if code == nil {
+	if hasPayload && sha256.Sum256(e.Payload) != cmd.Payload {
+		return false, ErrMalformed
+	}
+
+	keyOwner := v.r.Get(row(rowKey, cmd.Key[:]))
+	if keyOwner == nil {
 		return false, nil
 	}
-	m, _ := v.Member(NodeID(code))
+	m, _ := v.Member(NodeID(keyOwner))
+	if m.Code != cmd.Actor {
+		return false, errNotSignedByActor
+	}
+	isListed := false
 	for _, k := range m.Sign {
-		if KeyIDOf(k.Key) == cmd.Key && m.Code == cmd.Actor && verify(k.Key, signedBytes(n.Bytes), n.Sig[:]) {
-			v.vetted.keep(&vettedCommand{n.Proposal, upto, cmd, k.Key})
+		if KeyIDOf(k.Key) != cmd.Key {
+			continue
+		}
+		isListed = true
+		if verify(k.Key, signedBytes(e.Bytes), e.Sig[:]) {
+			v.vetted.keep(&vettedCommand{e.Proposal, maxVersion, cmd, k.Key})
 			return true, nil
 		}
 	}
-	if m.Code == cmd.Actor && !slices.ContainsFunc(m.Sign, func(k KeySpan) bool { return KeyIDOf(k.Key) == cmd.Key }) {
-		return false, nil // replaced long ago: Apply refuses it
+	if !isListed {
+		// The key was replaced so long ago that the member's record no longer lists it. Apply will refuse the command.
+		return false, nil
 	}
-	return false, errors.New("ledger: signature is not the actor's")
+	return false, errNotSignedByActor
 }
+
+var errNotSignedByActor = errors.New("ledger: signature is not the actor's")

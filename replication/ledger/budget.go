@@ -33,7 +33,7 @@ func (c Command) price() uint64 {
 
 // debt is what the actor has spent and not yet won back. The whole of a day's
 // budget comes back within a day, evenly.
-func (x *turn) debt() uint64 {
+func (x *execution) debt() uint64 {
 	b := x.kv.Get(row(rowHeard, []byte(x.cmd.Actor)))
 	if len(b) != 16 {
 		return 0
@@ -52,15 +52,15 @@ func (r Realm) daily() uint64 {
 
 // affords reports whether the actor has budget left for this command. A budget does not
 // fill while the time stands still, and must not bar the way back.
-func (x *turn) affords() bool {
-	if x.cmd.setsBack() && x.realm.Version >= since[SetBack] {
+func (x *execution) affords() bool {
+	if x.cmd.setsBack() && x.realm.Version >= introducedIn[SetBack] {
 		return true
 	}
 	return x.debt()+x.cmd.price() <= x.realm.daily()*dayMillis
 }
 
 // chargeActor records the time and the cost of the actor's command.
-func (x *turn) chargeActor() {
+func (x *execution) chargeActor() {
 	debt := x.debt() + x.cmd.price()
 	x.kv.Put(row(rowHeard, []byte(x.cmd.Actor)), append(be(uint64(x.now)), be(debt)...))
 }

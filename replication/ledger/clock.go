@@ -88,7 +88,7 @@ func (s *State) timeout(e *Event, t Time) {
 		return
 	}
 	for _, act := range []Act{Expire, Lapse} {
-		if m, ok := find(h.Kind, h.Stage, act); ok {
+		if m, ok := findMove(h.Kind, h.Stage, act); ok {
 			e.Act, h.Stage = act, m.To
 		}
 	}

@@ -7,55 +7,59 @@ import (
 	"encoding/binary"
 )
 
-// Bounds of what travels. What is larger is malformed.
+// These are the size limits of a log entry and its parts. The decoders refuse anything larger as malformed.
 const (
-	MaxCommand = 16 << 10       // bytes of one signed command
-	MaxPayload = 64<<10 + 2<<10 // bytes of one sealed payload: 64 KiB of text and its envelope
+	MaxCommand = 16 << 10       // MaxCommand is the most bytes of one signed command.
+	MaxPayload = 64<<10 + 2<<10 // MaxPayload is the most bytes of one encrypted payload: 64 KiB of text and its envelope.
 	MaxEntry   = MaxCommand + MaxPayload + 128
 )
 
-// What is signed begins with a string that no other protocol signs.
+// Each kind of signed message starts with its own prefix, so that a signature for one purpose is never valid for another.
 const (
 	commandDomain = "SERASI ledger command v1\x00"
 	newKeyDomain  = "SERASI ledger new key v1\x00"
 )
 
-// A Command is what one node says should happen. Build it, Sign it, and from
-// then on pass on the signed bytes.
+// A Command is one member's request to change the ledger. Build it and call [Sign]. After that, pass on only the signed bytes.
 type Command struct {
 	Version    uint16
 	Federation Hash
 	ID         ID
 	Actor      NodeID
-	Key        KeyID // of the actor's signing key
+	Key        KeyID // Key identifies the key with which the actor signed the command.
 	Act        Act
 	Subject    Subject
-	Prev       Hash // hash of the subject's last event; zero for a new subject
-	Payload    Hash // SHA-256 of the sealed payload that rides along; zero for none
+	Prev       Hash // Prev is the subject's head as the actor last saw it, or zero for a new subject. See matchesHead.
+	Payload    Hash // Payload is the SHA-256 of the encrypted payload that is sent with the command, or zero if there is none.
 	Staff      Staff
-	Minute     int64 // when it was made, Unix minutes of the actor's clock; informative
+	Minute     int64 // Minute is when the command was made, in Unix minutes of the actor's clock. It is only for information.
 	Body       Body
 }
 
-// Signed is a command as signed. The bytes are never encoded anew.
+// Signed is an encoded command with its signature. Nodes store and forward exactly these bytes and never encode the command
+// again, so the signature stays valid.
 type Signed struct {
 	Bytes []byte
 	Sig   [ed25519.SignatureSize]byte
 }
 
-// Hash names the command, and is the head of its subject once applied.
+// Hash identifies the command. Once the command is applied, this hash is the head of its subject, which the next command
+// on that subject must name in Prev.
 func (s Signed) Hash() Hash { return sha256.Sum256(s.Bytes) }
 
-// Sign encodes c and signs it with the actor's key. The error is ErrMalformed
-// if c is not well formed or its key is another.
+// Sign encodes c and signs it with the actor's key. It returns ErrMalformed if other nodes could not decode the command.
 func Sign(key ed25519.PrivateKey, c Command) (Signed, error) {
 	c.Key = KeyIDOf(key.Public().(ed25519.PublicKey))
-	b := c.encode()
-	if again, err := DecodeCommand(b); err != nil || again.Act != c.Act {
+	encoded := c.encode()
+	decoded, err := DecodeCommand(encoded)
+	if err != nil {
 		return Signed{}, ErrMalformed
 	}
-	s := Signed{Bytes: b}
-	copy(s.Sig[:], ed25519.Sign(key, signedBytes(b)))
+	if decoded.Act != c.Act {
+		return Signed{}, ErrMalformed
+	}
+	s := Signed{Bytes: encoded}
+	copy(s.Sig[:], ed25519.Sign(key, signedBytes(encoded)))
 	return s, nil
 }
 
@@ -78,12 +82,13 @@ func (c Command) encode() []byte {
 	e.fixed(c.Payload[:])
 	e.fixed(c.Staff[:])
 	e.u64(uint64(c.Minute))
-	at := len(e.b)
+	// The body's length comes before the body, so its four bytes are reserved here and filled in afterwards.
+	lengthAt := len(e.b)
 	e.u32(0)
 	if c.Body != nil {
 		c.Body.encode(&e)
 	}
-	binary.BigEndian.PutUint32(e.b[at:], uint32(len(e.b)-at-4))
+	binary.BigEndian.PutUint32(e.b[lengthAt:], uint32(len(e.b)-lengthAt-4))
 	return e.b
 }
 
@@ -92,10 +97,9 @@ func (c Command) encode() []byte {
 // Version is returned with its header only.
 func DecodeCommand(b []byte) (Command, error) { return decodeCommand(b, Version) }
 
-// decodeCommand is DecodeCommand for a reader that knows versions up to upto. What is
-// judged is read up to the version in force, so that every binary says the same of what
-// lies above it.
-func decodeCommand(b []byte, upto uint16) (Command, error) {
+// decodeCommand is DecodeCommand for a reader that knows the versions up to maxVersion. Apply passes the version in force,
+// so that older and newer programs give the same answer to a command of a later version.
+func decodeCommand(b []byte, maxVersion uint16) (Command, error) {
 	if len(b) > MaxCommand {
 		return Command{}, ErrMalformed
 	}
@@ -113,32 +117,40 @@ func decodeCommand(b []byte, upto uint16) (Command, error) {
 	d.fixed(c.Staff[:])
 	c.Minute = int64(d.u64())
 	body := d.view(MaxCommand)
-	if err := d.end(); err != nil || c.Version == 0 || c.Actor == "" || c.ID.IsZero() || !c.Subject.valid() {
+	if err := d.end(); err != nil {
 		return Command{}, ErrMalformed
 	}
-	if c.Version > upto {
+	headerIsComplete := c.Version != 0 && c.Actor != "" && !c.ID.IsZero() && c.Subject.valid()
+	if !headerIsComplete {
+		return Command{}, ErrMalformed
+	}
+	if c.Version > maxVersion {
 		return c, nil
 	}
+
 	c.Body = newBody(c.Act)
-	if c.Body == nil || c.Version < since[c.Act] {
+	if c.Body == nil || c.Version < introducedIn[c.Act] {
 		return Command{}, ErrMalformed
 	}
-	bd := decoder{b: body}
-	c.Body.decode(&bd)
-	if err := bd.end(); err != nil || !bytes.Equal(c.encode(), b) {
+	bodyDecoder := decoder{b: body}
+	c.Body.decode(&bodyDecoder)
+	if err := bodyDecoder.end(); err != nil {
+		return Command{}, ErrMalformed
+	}
+	// A command is identified by the hash of its bytes, so only one encoding of each command may be valid.
+	if !bytes.Equal(c.encode(), b) {
 		return Command{}, ErrMalformed
 	}
 	return c, nil
 }
 
-// A Proposal is what a node sends to be ordered: a signed command and its
-// sealed payload, if it has one.
+// A Proposal is what a node sends to the Raft leader: a signed command, and its encrypted payload if it has one.
 type Proposal struct {
 	Signed
 	Payload []byte
 }
 
-// Encode writes p for the way to the leader.
+// Encode returns the bytes in which a node forwards the proposal to the leader.
 func (p Proposal) Encode() []byte {
 	var e encoder
 	p.encodeTo(&e)
@@ -157,8 +169,8 @@ func (p *Proposal) decodeFrom(d *decoder) {
 	p.Payload = d.view(MaxPayload)
 }
 
-// DecodeProposal reads what Encode wrote. The command in it is not judged. The
-// proposal lies in b, which must not change.
+// DecodeProposal reads what [Proposal.Encode] wrote. It does not check the command inside. The result shares memory with b,
+// so the caller must not change b afterwards.
 func DecodeProposal(b []byte) (p Proposal, err error) {
 	if len(b) > MaxEntry {
 		return Proposal{}, ErrMalformed
@@ -168,8 +180,7 @@ func DecodeProposal(b []byte) (p Proposal, err error) {
 	return p, d.end()
 }
 
-// An Entry is one line of the replicated log: a proposal with the time at which
-// the leader took it.
+// An Entry is one entry of Raft's log: a proposal, and the time at which the leader accepted it.
 type Entry struct {
 	Stamp Time
 	Proposal
@@ -177,7 +188,7 @@ type Entry struct {
 
 const entryFormat = 1
 
-// Encode writes n for the log.
+// Encode returns the bytes of the entry as Raft's log stores them.
 func (n Entry) Encode() []byte {
 	e := encoder{b: make([]byte, 0, len(n.Bytes)+len(n.Payload)+96)}
 	e.u8(entryFormat)
@@ -186,8 +197,8 @@ func (n Entry) Encode() []byte {
 	return e.b
 }
 
-// DecodeEntry reads what Encode wrote. The command in it is not judged. The
-// entry lies in b, which must not change.
+// DecodeEntry reads what [Entry.Encode] wrote. It does not check the command inside. The result shares memory with b, so
+// the caller must not change b afterwards.
 func DecodeEntry(b []byte) (n Entry, err error) {
 	if len(b) > MaxEntry {
 		return Entry{}, ErrMalformed
@@ -202,7 +213,8 @@ func DecodeEntry(b []byte) (n Entry, err error) {
 	return n, d.end()
 }
 
-// ProveKey signs that the holder of a new signing key takes it for a member.
+// ProveKey signs a member's code with its new signing key. The signature proves that the member holds the private key, so
+// that no member can register somebody else's public key as its own.
 func ProveKey(key ed25519.PrivateKey, federation Hash, member NodeID) (sig [ed25519.SignatureSize]byte) {
 	copy(sig[:], ed25519.Sign(key, newKeyBytes(federation, member, key.Public().(ed25519.PublicKey))))
 	return sig

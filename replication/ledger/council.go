@@ -6,7 +6,7 @@ import (
 
 // seat changes who votes. Without officers a voter may let the group grow to
 // its seats, or exchange one voter or do with two fewer, no more than once in SeatCooldown.
-func (x *turn) seat() (Outcome, Reason) {
+func (x *execution) seat() (Outcome, Reason) {
 	b := x.cmd.Body.(*SeatBody)
 	if x.cmd.Subject != Federation() || len(b.Voters)%2 == 0 {
 		return Outcome{}, BadTerms
@@ -38,7 +38,7 @@ func (x *turn) seat() (Outcome, Reason) {
 	return Outcome{Head: x.hash}, NotRefused
 }
 
-func (x *turn) seatByRule(old, next []NodeID) Reason {
+func (x *execution) seatByRule(old, next []NodeID) Reason {
 	gone := 0
 	for _, code := range old {
 		if !slices.Contains(next, code) {
@@ -66,7 +66,7 @@ const ShrinkVersion uint16 = 5
 // FewestByRule is how many voters remain at least, unless the officers decide.
 const FewestByRule = 3
 
-func (x *turn) shrinks(old, next []NodeID, gone int) bool {
+func (x *execution) shrinks(old, next []NodeID, gone int) bool {
 	isAllowed := x.realm.Version >= ShrinkVersion && !x.realm.VotersAreChosen()
 	return isAllowed && gone == 2 && len(next) == len(old)-2 && len(next) >= FewestByRule
 }
@@ -84,7 +84,7 @@ func (v View) voters() (codes []NodeID) {
 	return codes
 }
 
-func (x *turn) council() (Outcome, Reason) {
+func (x *execution) council() (Outcome, Reason) {
 	b := x.cmd.Body.(*CouncilBody)
 	if x.cmd.Subject != Federation() {
 		return Outcome{}, BadTerms
@@ -105,7 +105,7 @@ func (x *turn) council() (Outcome, Reason) {
 	return Outcome{Head: x.hash}, NotRefused
 }
 
-func (x *turn) switchVersion() (Outcome, Reason) {
+func (x *execution) switchVersion() (Outcome, Reason) {
 	b := x.cmd.Body.(*SwitchBody)
 	if x.cmd.Subject != Federation() || b.Version <= x.realm.Version {
 		return Outcome{}, BadTerms
@@ -120,7 +120,7 @@ func (x *turn) switchVersion() (Outcome, Reason) {
 }
 
 // tick lets time pass when nothing else does; what was due is closed by then.
-func (x *turn) tick() (Outcome, Reason) {
+func (x *execution) tick() (Outcome, Reason) {
 	if x.cmd.Subject != Federation() {
 		return Outcome{}, BadTerms
 	}

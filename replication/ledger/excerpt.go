@@ -152,12 +152,12 @@ func (s *State) replayOne(told ExcerptEvent) (Event, Reason) {
 			return Event{}, MovedOn
 		}
 	}
-	cmd, err := decodeCommand(told.Signed.Bytes, s.upto())
+	cmd, err := decodeCommand(told.Signed.Bytes, s.readableVersion())
 	if err != nil {
 		return Event{}, Malformed
 	}
 	before, _, _ := s.Head()
-	r := s.judge(told.Time, s.withoutLeftOut(cmd), Proposal{Signed: told.Signed}, true)
+	r := s.replayCommand(told.Time, s.withoutLeftOut(cmd), told.Signed)
 	if r.Refused == NotRefused && (r.Event <= before || r.Time != told.Time) { // told twice, or out of its time
 		r.Refused = NotNow
 	}

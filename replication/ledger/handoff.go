@@ -2,47 +2,51 @@ package ledger
 
 import "time"
 
-// Lease is how long a custodian may be silent before officers may give its case
-// to another balai: a node that applied nothing new for 14 days allows addenda
-// only, and one day more covers clocks.
+// Lease is how long the custodian of a case must have been silent before officers may give the case to another balai.
+// A node that has applied nothing new for 14 days allows only addenda to its cases, so two balai never edit one case.
+// The fifteenth day allows for wrong clocks.
 const Lease = 15 * 24 * time.Hour
 
-// FadeAfter is how long the last sealed message of an ended handoff waits for its reader.
+// FadeAfter is how long the ledger keeps the last encrypted message of an ended handoff if the other side does not read it.
 const FadeAfter = 90 * 24 * time.Hour
 
-// MaxWords is how many sealed payloads one open handoff may hold, so that two
-// balai cannot fill the disks of all. Acts without one go on.
+// MaxWords is how many encrypted messages one open handoff may hold, so that two balai cannot fill the disks of all members.
+// Steps without a message are still possible at this limit.
 const MaxWords = 32
 
-// MaxExpected bounds the date a waiting list may name.
+// MaxExpected is how far ahead the expected date of a place on a waiting list may be.
 const MaxExpected = 366 * 24 * time.Hour
 
 func (s *State) putHandoff(h Handoff) { s.kv.Put(row(rowHandoff, h.ID[:]), h.encode()) }
 func (s *State) putCustody(c Custody) { s.kv.Put(row(rowCustody, c.Case[:]), c.encode()) }
 
-func (x *turn) offer() (Outcome, Reason) {
+// offer is the rule for Offer, which opens a handoff. A transfer also marks the case's custody record as having an open
+// transfer, so that the case cannot be offered to a second balai meanwhile.
+func (x *execution) offer() (Outcome, Reason) {
 	b := x.cmd.Body.(*OfferBody)
-	if x.cmd.Subject.Kind != OfHandoff || !b.fit(x.cmd.Actor) {
+	if x.cmd.Subject.Kind != OfHandoff || !b.hasValidTerms(x.cmd.Actor) {
 		return Outcome{}, BadTerms
 	}
-	h := Handoff{
-		ID: x.cmd.Subject.ID(), Kind: b.Kind, From: x.cmd.Actor, To: b.To, Case: b.Case, Group: b.Group, Stage: Offered,
-		Head: x.hash, Content: b.Content, SizeBucket: b.SizeBucket, SealKey: b.SealKey, Residential: b.Residential,
-		AnswerIn: b.AnswerIn, ArriveIn: b.ArriveIn, Offered: x.now, Deadline: x.now.Add(seconds(b.AnswerIn)), Last: x.n,
-	}
-	if _, known := x.Handoff(h.ID); known {
-		return Outcome{}, NotNow // the table has offers at the beginning only
+	if _, known := x.Handoff(x.cmd.Subject.ID()); known {
+		// An offer is only ever the first step of a handoff, so it must not overwrite one that exists.
+		return Outcome{}, NotNow
 	}
 	custody, why := x.custodyFor(b)
 	if why != NotRefused {
 		return Outcome{}, why
 	}
-	to, ok := x.Member(b.To)
-	if !ok || to.Standing != Active {
+	destination, ok := x.Member(b.To)
+	if !ok || destination.Standing != Active {
 		return Outcome{}, PeerNotActive
 	}
-	if x.decoded.sealKeyOf(to) != b.SealKey {
+	if x.decoded.sealKeyOf(destination) != b.SealKey {
 		return Outcome{}, OldSealKey
+	}
+
+	h := Handoff{
+		ID: x.cmd.Subject.ID(), Kind: b.Kind, From: x.cmd.Actor, To: b.To, Case: b.Case, Group: b.Group, Stage: Offered,
+		Head: x.hash, Content: b.Content, SizeBucket: b.SizeBucket, SealKey: b.SealKey, Residential: b.Residential,
+		AnswerIn: b.AnswerIn, ArriveIn: b.ArriveIn, Offered: x.now, Deadline: x.now.Add(seconds(b.AnswerIn)), Last: x.n,
 	}
 	if h.Kind == Transfer {
 		custody.Open, custody.Head = h.ID, x.hash
@@ -57,22 +61,32 @@ func (x *turn) offer() (Outcome, Reason) {
 
 func seconds(n uint32) time.Duration { return time.Duration(n) * time.Second }
 
-// fit checks the terms of an offer as far as they can be judged alone.
-func (b *OfferBody) fit(actor NodeID) bool {
-	within := func(n uint32) bool { return seconds(n) >= MinAnswerIn && seconds(n) <= MaxAnswerIn }
+// hasValidTerms checks the fields of an offer as far as that is possible without reading the ledger.
+func (b *OfferBody) hasValidTerms(actor NodeID) bool {
+	isValidPeriod := func(n uint32) bool { return seconds(n) >= MinAnswerIn && seconds(n) <= MaxAnswerIn }
+	if b.To == "" || b.To == actor {
+		return false
+	}
+	if !isValidPeriod(b.AnswerIn) {
+		return false
+	}
 	switch b.Kind {
 	case Transfer:
-		return b.To != "" && b.To != actor && !b.Case.IsZero() && !b.Content.IsZero() && within(b.AnswerIn) && within(b.ArriveIn)
+		namesCaseAndFile := !b.Case.IsZero() && !b.Content.IsZero()
+		return namesCaseAndFile && isValidPeriod(b.ArriveIn)
 	case Referral:
-		return b.To != "" && b.To != actor && b.Case.IsZero() && b.CaseHead.IsZero() && within(b.AnswerIn) && b.ArriveIn == 0 && !b.Residential
+		// A referral moves neither the case nor the person, so it must name no custody and no arrival.
+		namesCustody := !b.Case.IsZero() || !b.CaseHead.IsZero()
+		expectsArrival := b.ArriveIn != 0 || b.Residential
+		return !namesCustody && !expectsArrival
 	default:
 		return false
 	}
 }
 
-// custodyFor returns the custody that a transfer rests on. The first offer of a
-// case opens it, in the name of the balai that offers.
-func (x *turn) custodyFor(b *OfferBody) (Custody, Reason) {
+// custodyFor returns the custody record of the case that a transfer offers, if the actor may offer that case now. The ledger
+// first hears of a case in its first offer, and takes the offering balai as its custodian.
+func (x *execution) custodyFor(b *OfferBody) (Custody, Reason) {
 	if b.Kind == Referral {
 		return Custody{}, NotRefused
 	}
@@ -90,69 +104,88 @@ func (x *turn) custodyFor(b *OfferBody) (Custody, Reason) {
 	return c, NotRefused
 }
 
-// step judges every later act on a handoff by the table of moves.
-func (x *turn) step() (Outcome, Reason) {
-	b, ok := x.cmd.Body.(*StepBody)
-	if !ok || x.cmd.Subject.Kind != OfHandoff || !b.fit(x.cmd.Act) {
+// step is the rule for the steps of a handoff after its offer. The table in moves.go says which of them are legal.
+func (x *execution) step() (Outcome, Reason) {
+	b, isStep := x.cmd.Body.(*StepBody)
+	if !isStep || x.cmd.Subject.Kind != OfHandoff {
+		return Outcome{}, BadTerms
+	}
+	if !b.hasValidFields(x.cmd.Act) {
 		return Outcome{}, BadTerms
 	}
 	h, known := x.Handoff(x.cmd.Subject.ID())
-	if !known {
-		if x.cmd.Act != Withdraw {
-			return Outcome{}, NoSuch
-		}
+	if !known && x.cmd.Act == Withdraw {
 		return x.withdrawBeforeOffer()
 	}
-	by, legal := side(h.Kind, x.cmd.Act)
+	if !known {
+		return Outcome{}, NoSuch
+	}
+	allowedSide, legal := sideOf(h.Kind, x.cmd.Act)
 	if !legal {
 		return Outcome{}, NotNow
 	}
-	if h.Side(x.cmd.Actor) != by {
+	if h.Side(x.cmd.Actor) != allowedSide {
 		return Outcome{}, NotYours
 	}
-	m, legal := find(h.Kind, h.Stage, x.cmd.Act)
+	m, legal := findMove(h.Kind, h.Stage, x.cmd.Act)
 	if !legal {
 		return Outcome{}, NotNow
 	}
-	if why := x.termsFit(h, b); why != NotRefused {
+	if why := x.checkStepTerms(h, b); why != NotRefused {
+		return Outcome{}, why
+	}
+	if why := x.checkStepMessage(h, b); why != NotRefused {
 		return Outcome{}, why
 	}
 	return x.move(h, m, b), NotRefused
 }
 
-// termsFit checks what a step says against the handoff.
-func (x *turn) termsFit(h Handoff, b *StepBody) Reason {
-	if x.cmd.Act == Receive && b.Content != h.Content {
-		return WrongContent
-	}
-	if x.cmd.Act == Receive && h.Residential && b.Record.IsZero() {
-		return BadTerms // a person who travels is handed over with a record
-	}
-	if x.cmd.Act == Wait && b.Expected <= x.now {
-		return BadTerms
-	}
-	if x.cmd.Act == Wait && b.Expected > x.now.Add(MaxExpected) {
-		return TooSoon
-	}
-	if x.cmd.Act == Redirect && (b.Redirect == h.From || b.Redirect == h.To) {
-		return BadTerms
-	}
-	if x.cmd.Act == Redirect {
-		if to, ok := x.Member(b.Redirect); !ok || to.Standing != Active {
+// checkStepTerms checks the fields of a Receive, Wait or Redirect against the handoff and the ledger's time.
+func (x *execution) checkStepTerms(h Handoff, b *StepBody) Reason {
+	switch x.cmd.Act {
+	case Receive:
+		// Custody moves only if the destination names the digest of the very case file that was offered.
+		if b.Content != h.Content {
+			return WrongContent
+		}
+		// A person who moves into the destination's residence must be received with a handover record.
+		if h.Residential && b.Record.IsZero() {
+			return BadTerms
+		}
+	case Wait:
+		if b.Expected <= x.now {
+			return BadTerms
+		}
+		// A date that is too far ahead becomes valid as time passes. So it is the command that comes too soon, and the
+		// refusal must not be a final one.
+		if b.Expected > x.now.Add(MaxExpected) {
+			return TooSoon
+		}
+	case Redirect:
+		if b.Redirect == h.From || b.Redirect == h.To {
+			return BadTerms
+		}
+		if suggested, ok := x.Member(b.Redirect); !ok || suggested.Standing != Active {
 			return PeerNotActive
 		}
 	}
+	return NotRefused
+}
+
+// checkStepMessage checks that a step's message, if it has one, is encrypted for the other side's current key, and that the
+// handoff may hold one more message.
+func (x *execution) checkStepMessage(h Handoff, b *StepBody) Reason {
 	if x.cmd.Payload.IsZero() {
 		if b.SealKey != (KeyID{}) {
 			return BadTerms
 		}
 		return NotRefused
 	}
-	other := h.From
+	recipient := h.From
 	if x.cmd.Actor == h.From {
-		other = h.To
+		recipient = h.To
 	}
-	if m, ok := x.Member(other); !ok || x.decoded.sealKeyOf(m) != b.SealKey {
+	if m, ok := x.Member(recipient); !ok || x.decoded.sealKeyOf(m) != b.SealKey {
 		return OldSealKey
 	}
 	if x.countPayloads(h.ID) >= MaxWords {
@@ -161,9 +194,9 @@ func (x *turn) termsFit(h Handoff, b *StepBody) Reason {
 	return NotRefused
 }
 
-// withdrawBeforeOffer lets a withdrawal take the id of an offer that has not come. When
-// the offer comes late it finds the id taken.
-func (x *turn) withdrawBeforeOffer() (Outcome, Reason) {
+// withdrawBeforeOffer handles a withdrawal whose offer has not reached the ledger. It records the handoff as withdrawn, so
+// that the offer is refused if it still arrives.
+func (x *execution) withdrawBeforeOffer() (Outcome, Reason) {
 	if !x.cmd.Payload.IsZero() {
 		return Outcome{}, WrongPayload
 	}
@@ -180,8 +213,8 @@ func (x *turn) withdrawBeforeOffer() (Outcome, Reason) {
 	return Outcome{Stage: h.Stage, Head: h.Head}, NotRefused
 }
 
-// move carries out a legal step.
-func (x *turn) move(h Handoff, m Move, b *StepBody) Outcome {
+// move applies a step that has passed all checks. It updates the handoff, its deadline and the custody of its case.
+func (x *execution) move(h Handoff, m Move, b *StepBody) Outcome {
 	if m.To == Cancelling {
 		h.Before = h.Stage
 	}
@@ -190,7 +223,8 @@ func (x *turn) move(h Handoff, m Move, b *StepBody) Outcome {
 		h.Answered = x.now
 	}
 	if m.By == Destination {
-		h.SourceRead = 0 // a new message to read
+		// The source has not read this new step of the destination yet, so its earlier read receipt no longer counts.
+		h.SourceRead = 0
 	}
 	switch x.cmd.Act {
 	case Accept:
@@ -216,25 +250,29 @@ func (x *turn) move(h Handoff, m Move, b *StepBody) Outcome {
 	return Outcome{Stage: h.Stage, Epoch: c.Epoch, Owner: c.Owner, Head: h.Head}
 }
 
-// deadlineAfter says until when the next act must come.
+// deadlineAfter returns the time by which the next step of a handoff must follow an act, or zero if there is no deadline.
+// h is the handoff after the act.
 func deadlineAfter(h Handoff, act Act, now Time) Time {
+	startsArrivalPeriod := act == Accept || act == Depart
 	switch {
 	case h.Stage.Ended():
 		return 0
 	case act == Wait && h.Expected != 0:
+		// An offer on a waiting list must not expire before the date on which a place is expected.
 		return max(h.Deadline, h.Expected.Add(seconds(h.AnswerIn)))
 	case act == Wait, act == Answer:
 		return max(h.Deadline, now.Add(seconds(h.AnswerIn)))
-	case h.Kind == Transfer && (act == Accept || act == Depart):
+	case h.Kind == Transfer && startsArrivalPeriod:
 		return now.Add(seconds(h.ArriveIn))
 	case h.Kind == Referral && h.Stage >= Accepted:
+		// An accepted referral has no deadline, because its service may last for any time.
 		return 0
 	default:
 		return h.Deadline
 	}
 }
 
-// reschedule moves the deadline of h.
+// reschedule gives a handoff a new deadline, also in the ledger's index of deadlines. Zero means no deadline.
 func (s *State) reschedule(h Handoff, to Time) Handoff {
 	s.undue(h.Deadline, OfHandoff, h.ID[:])
 	h.Deadline = to
@@ -242,25 +280,26 @@ func (s *State) reschedule(h Handoff, to Time) Handoff {
 	return h
 }
 
-// end closes h: the sealed payloads so far are dropped. If the last act brought one, it
-// waits for its reader, and the deadline of h is when it fades.
-func (s *State) end(h Handoff, now Time, word bool) Handoff {
+// end marks a handoff as ended, and deletes its encrypted messages so far. If the ending step has a message of its own, the
+// handoff gets one more deadline, at which that message is deleted even if nobody has read it.
+func (s *State) end(h Handoff, now Time, hasLastMessage bool) Handoff {
 	s.dropPayloads(h.ID)
 	h.Ended = now
-	if !word {
+	if !hasLastMessage {
 		return s.reschedule(h, 0)
 	}
 	return s.reschedule(h, now.Add(FadeAfter))
 }
 
-// moveCustody lets the custody of a transfer follow its stage. Only Received
-// changes the owner.
+// moveCustody updates the custody record of a case when its transfer ends, so that the case can be offered again. The
+// custodian changes only if the transfer ended as Received.
 func (s *State) moveCustody(h Handoff, head Hash, now Time) Custody {
 	if h.Kind != Transfer {
 		return Custody{}
 	}
 	c, known := s.Custody(h.Case)
-	if !known || c.Open != h.ID || !h.Stage.Ended() {
+	isOpenTransfer := known && c.Open == h.ID
+	if !isOpenTransfer || !h.Stage.Ended() {
 		return c
 	}
 	c.Open, c.Head = ID{}, head
@@ -272,9 +311,9 @@ func (s *State) moveCustody(h Handoff, head Hash, now Time) Custody {
 	return c
 }
 
-// receipt records that the other side has, or has read, the last message. It moves neither
-// stage nor head, so that a receipt never outruns a withdrawal.
-func (x *turn) receipt() (Outcome, Reason) {
+// receipt is the rule for Deliver and Read, by which one side confirms that it has received or read a message. A receipt
+// changes neither the stage nor the head of the handoff, so it can never make a simultaneous withdrawal fail.
+func (x *execution) receipt() (Outcome, Reason) {
 	h, known := x.Handoff(x.cmd.Subject.ID())
 	if x.cmd.Subject.Kind != OfHandoff || *x.cmd.Body.(*StepBody) != (StepBody{}) {
 		return Outcome{}, BadTerms
@@ -282,23 +321,26 @@ func (x *turn) receipt() (Outcome, Reason) {
 	if !known {
 		return Outcome{}, NoSuch
 	}
-	var flag *Time
+	var confirmedAt *Time
 	switch by := h.Side(x.cmd.Actor); {
 	case x.cmd.Act == Deliver && by == Destination:
-		flag = &h.Delivered
+		confirmedAt = &h.Delivered
 	case x.cmd.Act == Read && by == Destination:
-		flag = &h.Read
+		confirmedAt = &h.Read
 	case x.cmd.Act == Read && by == Source:
-		flag = &h.SourceRead
+		confirmedAt = &h.SourceRead
 	default:
 		return Outcome{}, NotYours
 	}
-	last := h.Stage.Ended() && h.Deadline != 0 && x.cmd.Act == Read && x.endedByOtherSide(h)
-	if *flag != 0 && !last {
+	// An ended handoff has a deadline only while its last message is kept. Once the recipient has read that message, the
+	// ledger deletes it. This one receipt is accepted even if the same side has confirmed an earlier message.
+	keepsLastMessage := h.Stage.Ended() && h.Deadline != 0
+	readsLastMessage := keepsLastMessage && x.cmd.Act == Read && x.endedByOtherSide(h)
+	if *confirmedAt != 0 && !readsLastMessage {
 		return Outcome{}, NotNow
 	}
-	*flag = x.now
-	if last {
+	*confirmedAt = x.now
+	if readsLastMessage {
 		x.dropPayloads(h.ID)
 		h = x.reschedule(h, 0)
 	}
@@ -306,22 +348,23 @@ func (x *turn) receipt() (Outcome, Reason) {
 	return Outcome{Stage: h.Stage, Head: h.Head}, NotRefused
 }
 
-// endedByOtherSide reports whether the act that ended h was not the reader's.
-func (x *turn) endedByOtherSide(h Handoff) bool {
+// endedByOtherSide reports whether somebody other than the command's actor took the step that ended the handoff.
+func (x *execution) endedByOtherSide(h Handoff) bool {
 	e, ok := x.Event(h.Last)
 	return ok && e.Actor != x.cmd.Actor
 }
 
-// keepPayload keeps what rides along. In a replay, which meets the payloads only
-// at the end, it leaves a mark that one is owed.
-func (x *turn) keepPayload(id ID) {
-	switch {
-	case x.cmd.Payload.IsZero():
-	case x.replay:
-		x.kv.Put(row(rowPayload, id[:], be(x.n)), []byte{0})
-	default:
-		x.kv.Put(row(rowPayload, id[:], be(x.n)), x.payload)
+// keepPayload stores the command's encrypted message, if it has one, under the handoff's id.
+func (x *execution) keepPayload(id ID) {
+	if x.cmd.Payload.IsZero() {
+		return
 	}
+	payload := x.payload
+	if x.replay {
+		// A snapshot has its payloads after all its events, so a replay stores a placeholder until it reaches them.
+		payload = []byte{0}
+	}
+	x.kv.Put(row(rowPayload, id[:], be(x.n)), payload)
 }
 
 // countPayloads returns how many sealed payloads of a handoff are kept.
@@ -341,9 +384,9 @@ func (s *State) dropPayloads(id ID) {
 	}
 }
 
-// reassign gives custody to another balai when officers say so and the owner is
-// silent beyond its lease. An open transfer of the case ends with it.
-func (x *turn) reassign() (Outcome, Reason) {
+// reassign is the rule for Reassign, by which officers give a case to another balai after its custodian has been silent for
+// longer than Lease. An open transfer of the case lapses. A Reassign that names a handoff instead of a case goes to release.
+func (x *execution) reassign() (Outcome, Reason) {
 	b := x.cmd.Body.(*ReassignBody)
 	switch {
 	case x.cmd.Subject.Kind == OfHandoff && x.cmd.Version >= Least(Reassign, OfHandoff):

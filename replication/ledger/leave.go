@@ -3,7 +3,7 @@ package ledger
 // leave ends a membership at the member's own request. Whoever answers for a case or a
 // handoff stays until it has handed it on; the last voter stays, because the ledger would
 // end with it.
-func (x *turn) leave() (Outcome, Reason) {
+func (x *execution) leave() (Outcome, Reason) {
 	m, ok := x.self()
 	switch {
 	case !ok:
@@ -37,7 +37,7 @@ func (v View) answersFor(code NodeID) (yes bool) {
 // release ends a service referral that its destination accepted and will never
 // report on, when officers say so and that balai is silent beyond its lease.
 // The case stays where it always was, with the sender.
-func (x *turn) release(b *ReassignBody) (Outcome, Reason) {
+func (x *execution) release(b *ReassignBody) (Outcome, Reason) {
 	h, known := x.Handoff(x.cmd.Subject.ID())
 	switch {
 	case !known:

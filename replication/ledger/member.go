@@ -16,7 +16,7 @@ const (
 
 // found judges the genesis: the charter whose hash is the federation, signed by
 // every founder.
-func (x *turn) found() (Outcome, Reason) {
+func (x *execution) found() (Outcome, Reason) {
 	b := x.cmd.Body.(*GenesisBody)
 	ch, err := DecodeCharter(b.Core)
 	if err != nil || len(b.Sigs) != len(ch.Founders) {
@@ -78,7 +78,7 @@ func (ch Charter) distinct() bool {
 func CharterBytes(core []byte) []byte { return append([]byte("SERASI charter v1\x00"), core...) }
 
 // admit makes f the keys and address of m from this event on.
-func (x *turn) admit(m *Member, f Founding) {
+func (x *execution) admit(m *Member, f Founding) {
 	x.undue(m.Until, OfMember, []byte(m.Code))
 	m.Standing, m.Raft, m.Addr, m.TLS = Active, f.Raft, f.Addr, [][]byte{f.TLS}
 	m.Seal, m.SealSince, m.Pending, m.Until, m.Successor = f.Seal, x.now, nil, 0, ""
@@ -93,7 +93,7 @@ func (x *turn) admit(m *Member, f Founding) {
 }
 
 // newSign makes pub the one signing key of m, from this event on.
-func (x *turn) newSign(m *Member, pub []byte) {
+func (x *execution) newSign(m *Member, pub []byte) {
 	x.retireKeys(m)
 	m.Sign = append(m.Sign, KeySpan{Key: pub, From: x.n})
 	m.Sign = m.Sign[max(0, len(m.Sign)-keySpans):]
@@ -102,7 +102,7 @@ func (x *turn) newSign(m *Member, pub []byte) {
 
 // unseat takes the vote of m, if it has one. Whoever chooses voters next must
 // have seen it.
-func (x *turn) unseat(m *Member) {
+func (x *execution) unseat(m *Member) {
 	if m.Voter {
 		m.Voter = false
 		x.realm.SeatHead = x.hash
@@ -110,7 +110,7 @@ func (x *turn) unseat(m *Member) {
 	}
 }
 
-func (x *turn) retireKeys(m *Member) {
+func (x *execution) retireKeys(m *Member) {
 	for i := range m.Sign {
 		if m.Sign[i].Until == 0 {
 			m.Sign[i].Until = x.n
@@ -122,7 +122,7 @@ func (s *State) putMember(m Member) { s.kv.Put(row(rowMember, []byte(m.Code)), m
 func (s *State) putRealm(r Realm)   { s.kv.Put(row(rowRealm), r.encode()) }
 
 // subject returns the member the command is about.
-func (x *turn) subject() (Member, bool) {
+func (x *execution) subject() (Member, bool) {
 	if x.cmd.Subject.Kind != OfMember {
 		return Member{}, false
 	}
@@ -130,7 +130,7 @@ func (x *turn) subject() (Member, bool) {
 }
 
 // changed stores m with this command as its head.
-func (x *turn) changed(m Member) (Outcome, Reason) {
+func (x *execution) changed(m Member) (Outcome, Reason) {
 	m.Head = x.hash
 	x.putMember(m)
 	return Outcome{Status: m.Standing, Head: m.Head}, NotRefused
@@ -139,7 +139,7 @@ func (x *turn) changed(m Member) (Outcome, Reason) {
 // invite lets one balai ask to join. It moves no head: the invited may be a
 // member that lost its keys, and nobody else's act may get in the way of its
 // own.
-func (x *turn) invite() (Outcome, Reason) {
+func (x *execution) invite() (Outcome, Reason) {
 	b := x.cmd.Body.(*InviteBody)
 	switch {
 	case x.cmd.Subject.Kind != OfMember || b.Expires <= x.now || x.kv.Get(row(rowInvite, b.Key[:])) != nil:
@@ -178,7 +178,7 @@ const (
 )
 
 // openInvitations returns the invitations of the actor that can still be used.
-func (x *turn) openInvitations() (open []byte) {
+func (x *execution) openInvitations() (open []byte) {
 	b := x.kv.Get(row(rowHost, []byte(x.cmd.Actor)))
 	for ; len(b) >= invitationSize; b = b[invitationSize:] {
 		if _, expires, ok := x.Invitation(b[:ed25519.PublicKeySize]); ok && expires > x.now {
@@ -188,7 +188,7 @@ func (x *turn) openInvitations() (open []byte) {
 	return open
 }
 
-func (x *turn) request() (Outcome, Reason) {
+func (x *execution) request() (Outcome, Reason) {
 	b := x.cmd.Body.(*RequestBody)
 	if x.kv.Get(row(rowInvite, b.Key[:])) == nil {
 		return Outcome{}, NotYet
@@ -216,7 +216,7 @@ func keyRow(pub []byte) []byte {
 	return row(rowKey, id[:])
 }
 
-func (x *turn) activate() (Outcome, Reason) {
+func (x *execution) activate() (Outcome, Reason) {
 	b := x.cmd.Body.(*ActivateBody)
 	m, known := x.subject()
 	switch {
@@ -236,11 +236,11 @@ func (x *turn) activate() (Outcome, Reason) {
 }
 
 // self returns the actor if the command is about itself.
-func (x *turn) self() (Member, bool) {
+func (x *execution) self() (Member, bool) {
 	return x.actor, x.cmd.Subject == MemberOf(x.cmd.Actor)
 }
 
-func (x *turn) rotate() (Outcome, Reason) {
+func (x *execution) rotate() (Outcome, Reason) {
 	b := x.cmd.Body.(*RotateBody)
 	m, ok := x.self()
 	if !ok {
@@ -275,7 +275,7 @@ func (x *turn) rotate() (Outcome, Reason) {
 
 // verdict suspends or revokes. A suspension needs two officers, so that a theft
 // found at night can be stopped before a quorum of them is awake.
-func (x *turn) verdict() (Outcome, Reason) {
+func (x *execution) verdict() (Outcome, Reason) {
 	b := x.cmd.Body.(*VerdictBody)
 	m, known := x.subject()
 	if !known || m.Standing.Out() || m.Docket.IsZero() {
@@ -303,7 +303,7 @@ func (x *turn) verdict() (Outcome, Reason) {
 	return x.changed(m)
 }
 
-func (x *turn) relocate() (Outcome, Reason) {
+func (x *execution) relocate() (Outcome, Reason) {
 	b := x.cmd.Body.(*RelocateBody)
 	m, ok := x.self()
 	switch {
@@ -316,7 +316,7 @@ func (x *turn) relocate() (Outcome, Reason) {
 	return x.changed(m)
 }
 
-func (x *turn) succeed() (Outcome, Reason) {
+func (x *execution) succeed() (Outcome, Reason) {
 	b := x.cmd.Body.(*SucceedBody)
 	m, known := x.subject()
 	heir, found := x.Member(b.Successor)
@@ -339,7 +339,7 @@ func (x *turn) succeed() (Outcome, Reason) {
 // renew brings the actor back as a new incarnation. Its audit log may be that
 // of a backup, shorter than what was anchored; the renewal stands in the history
 // for all to see.
-func (x *turn) renew() (Outcome, Reason) {
+func (x *execution) renew() (Outcome, Reason) {
 	b := x.cmd.Body.(*RenewBody)
 	m, ok := x.self()
 	switch {
@@ -359,7 +359,7 @@ func (x *turn) renew() (Outcome, Reason) {
 
 // anchor keeps the head of a member's audit log. It does not move the member's
 // head, so that it never races a key rotation.
-func (x *turn) anchor() (Outcome, Reason) {
+func (x *execution) anchor() (Outcome, Reason) {
 	b := x.cmd.Body.(*AnchorBody)
 	m, ok := x.self()
 	if !ok {

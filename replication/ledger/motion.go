@@ -174,11 +174,11 @@ func (v View) live(m Motion) bool {
 
 // approve keeps one officer's signature where the others find it. It does not
 // move the head of the subject, so that signatures can be gathered in any order.
-func (x *turn) approve() (Outcome, Reason) {
+func (x *execution) approve() (Outcome, Reason) {
 	b := x.cmd.Body.(*ApproveBody)
 	m, hash := b.Motion, b.Motion.Hash()
 	switch {
-	case !byCouncil[m.Act] || x.realm.Version < since[m.Act]: // as a program says that lacks the act
+	case !byCouncil[m.Act] || x.realm.Version < introducedIn[m.Act]: // as a program says that lacks the act
 		return Outcome{}, BadTerms
 	case m.Subject != x.cmd.Subject || !x.live(m):
 		return Outcome{}, MovedOn
@@ -203,7 +203,7 @@ func (x *turn) approve() (Outcome, Reason) {
 
 // approvalsOf returns the motions that came to nothing, and how many live ones
 // an officer has signed.
-func (x *turn) approvalsOf(officer KeyID) (dead []Motion, open int) {
+func (x *execution) approvalsOf(officer KeyID) (dead []Motion, open int) {
 	x.kv.Scan(row(rowMotion), nil, func(k, b []byte) bool {
 		var m Motion
 		d := decoder{b: b}
@@ -220,7 +220,7 @@ func (x *turn) approvalsOf(officer KeyID) (dead []Motion, open int) {
 }
 
 // countApprovals returns how many officers of the present council signed m.
-func (x *turn) countApprovals(m Motion, list []Approval) int {
+func (x *execution) countApprovals(m Motion, list []Approval) int {
 	return m.SignedBy(x.realm.Officers, list, x.verify)
 }
 
@@ -239,17 +239,17 @@ func (m Motion) SignedBy(officers [][]byte, list []Approval, verify Verify) (n i
 }
 
 // motion is what officers must have signed for the command.
-func (x *turn) motion() Motion {
+func (x *execution) motion() Motion {
 	return x.MotionFor(x.cmd.Act, x.cmd.Subject, ContentOf(x.cmd.Body))
 }
 
 // decided reports whether enough officers signed what the command would do.
-func (x *turn) decided(need int, list []Approval) bool {
+func (x *execution) decided(need int, list []Approval) bool {
 	return x.countApprovals(x.motion(), list) >= need
 }
 
 // dropMotion drops a motion and the signatures gathered for it.
-func (x *turn) dropMotion(m Motion) {
+func (x *execution) dropMotion(m Motion) {
 	hash := m.Hash()
 	for _, a := range x.Approvals(m) {
 		x.kv.Delete(row(rowApproval, hash[:], a.Officer[:]))

@@ -2,21 +2,21 @@ package ledger
 
 import "slices"
 
-// Stage is where a handoff stands. The numbers are stored: only ever add.
+// Stage is the state of a handoff. The numbers are stored, so a new stage gets a new number and none is ever changed.
 type Stage uint8
 
-// The stages. Those from Declined on are ends.
+// A handoff is open in the stages below Declined, and has ended in the others.
 const (
 	NoStage    Stage = 0
 	Offered    Stage = 1
-	Asked      Stage = 2 // the destination wants to know more
+	Asked      Stage = 2 // The destination has asked a question, and waits for the source's answer.
 	Waitlisted Stage = 3
 	Accepted   Stage = 4
 	Departed   Stage = 5
-	Cancelling Stage = 6 // the source asked to cancel; the destination decides
-	InService  Stage = 7 // referral
-	OnHold     Stage = 8 // referral
-	Reported   Stage = 9 // referral: outcome known, the source has not read it
+	Cancelling Stage = 6 // The source has asked to cancel. The destination either confirms that or receives the person.
+	InService  Stage = 7 // The destination of a referral is providing the service.
+	OnHold     Stage = 8 // The destination of a referral has paused the service.
+	Reported   Stage = 9 // The destination of a referral has reported the outcome, and the source has not closed it yet.
 
 	Declined   Stage = 32
 	Redirected Stage = 33
@@ -37,7 +37,7 @@ var stageNames = map[Stage]string{
 
 func (s Stage) String() string { return stageNames[s] }
 
-// Ended reports whether s is an end.
+// Ended reports whether a handoff at this stage is over, so that no further move is possible.
 func (s Stage) Ended() bool { return s >= Declined }
 
 // ParseStage returns the stage with that name.
@@ -50,14 +50,14 @@ func ParseStage(name string) (Stage, bool) {
 	return 0, false
 }
 
-// Side is who makes a move.
+// Side is the party that takes a step of a handoff.
 type Side uint8
 
-// The sides.
+// The source is the balai that made the offer, and the destination is the balai that it was made to.
 const (
 	Source      Side = 1
 	Destination Side = 2
-	Clock       Side = 3 // a deadline, closed by every node alike
+	Clock       Side = 3 // Clock is the ledger itself: when a deadline passes, every node takes the same step without a command.
 )
 
 func (s Side) String() string {
@@ -73,10 +73,9 @@ type Move struct {
 	To   Stage
 }
 
-// moves is the whole life of a handoff: the one table that the state machine,
-// the API and the pages read. Each act belongs to one side only, so the sides
-// cannot contradict each other here.
-var moves = expand([]moveRow{
+// moves lists every legal step of a handoff. The state machine, the API and the pages all read this one table. Each act
+// belongs to one side only, so neither balai can take a step in the other's name.
+var moves = expandMoves([]moveRow{
 	{Transfer, []Stage{NoStage}, Offer, Source, Offered},
 	{Transfer, []Stage{Offered, Waitlisted}, Ask, Destination, Asked},
 	{Transfer, []Stage{Asked}, Answer, Source, Offered},
@@ -113,7 +112,7 @@ type moveRow struct {
 	to   Stage
 }
 
-func expand(rows []moveRow) (all []Move) {
+func expandMoves(rows []moveRow) (all []Move) {
 	for _, r := range rows {
 		for _, from := range r.from {
 			all = append(all, Move{r.kind, from, r.act, r.by, r.to})
@@ -125,8 +124,8 @@ func expand(rows []moveRow) (all []Move) {
 // Moves returns the table of legal moves.
 func Moves() []Move { return slices.Clone(moves) }
 
-// find returns the move of a kind from a stage by an act.
-func find(kind HandoffKind, from Stage, act Act) (Move, bool) {
+// findMove returns the move that an act makes from a stage, or false if the act is not legal there.
+func findMove(kind HandoffKind, from Stage, act Act) (Move, bool) {
 	for _, m := range moves {
 		if m.Kind == kind && m.From == from && m.Act == act {
 			return m, true
@@ -135,8 +134,8 @@ func find(kind HandoffKind, from Stage, act Act) (Move, bool) {
 	return Move{}, false
 }
 
-// side returns which side an act on a handoff belongs to.
-func side(kind HandoffKind, act Act) (Side, bool) {
+// sideOf returns the side that may take an act, or false if this kind of handoff has no such act.
+func sideOf(kind HandoffKind, act Act) (Side, bool) {
 	for _, m := range moves {
 		if m.Kind == kind && m.Act == act {
 			return m.By, true
@@ -145,10 +144,10 @@ func side(kind HandoffKind, act Act) (Side, bool) {
 	return 0, false
 }
 
-// fields of StepBody that an act may use beside SealKey.
-type fields struct{ reason, redirect, expected, conditional, content bool }
+// stepFields says which fields of StepBody an act may set. Every act may also set SealKey.
+type stepFields struct{ reason, redirect, expected, conditional, content bool }
 
-var uses = map[Act]fields{
+var allowedFields = map[Act]stepFields{
 	Accept:   {conditional: true},
 	Wait:     {expected: true},
 	Decline:  {reason: true},
@@ -159,12 +158,21 @@ var uses = map[Act]fields{
 	Receive:  {content: true},
 }
 
-// fit reports whether a step uses only the fields of its act, and those it must.
-func (b *StepBody) fit(a Act) bool {
-	u := uses[a]
-	return (u.reason || b.Reason == 0) &&
-		(u.redirect == (b.Redirect != "")) &&
-		(u.expected || b.Expected == 0) &&
-		(u.conditional || !b.Conditional) &&
-		(u.content || b.Content.IsZero() && b.Record.IsZero())
+// hasValidFields reports whether a step sets only the fields that its act allows. A Redirect must also name a balai.
+func (b *StepBody) hasValidFields(a Act) bool {
+	allowed := allowedFields[a]
+	hasDigests := !b.Content.IsZero() || !b.Record.IsZero()
+	switch {
+	case b.Reason != 0 && !allowed.reason:
+		return false
+	case (b.Redirect != "") != allowed.redirect:
+		return false
+	case b.Expected != 0 && !allowed.expected:
+		return false
+	case b.Conditional && !allowed.conditional:
+		return false
+	case hasDigests && !allowed.content:
+		return false
+	}
+	return true
 }

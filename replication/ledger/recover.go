@@ -27,7 +27,7 @@ func (v View) Cluster() (Cluster, bool) {
 //
 // Base is what the officers saw when they signed. It is no condition, so that a node that
 // has learnt only the acts on members can follow them through a recovery.
-func (x *turn) recover() (Outcome, Reason) {
+func (x *execution) recover() (Outcome, Reason) {
 	b := x.cmd.Body.(*RecoverBody)
 	switch {
 	case x.cmd.Subject != Federation() || b.Survivor != x.cmd.Actor:

@@ -20,7 +20,7 @@ func (v View) lastSetBack() (h Hash) {
 // during the leap gets its whole term from now on, for nobody knows how much of it is
 // over. A time that is not ahead is no refusal, so that a node that has learnt only the
 // acts on members, and so not the leap, can follow them through it.
-func (x *turn) setBack() (Outcome, Reason) {
+func (x *execution) setBack() (Outcome, Reason) {
 	switch {
 	case x.cmd.Subject != Federation():
 		return Outcome{}, BadTerms
@@ -47,7 +47,7 @@ func (c Command) setsBack() bool {
 
 // setBackMembers counts a balai that was heard during the leap as heard now: its lease
 // begins anew, and so does its budget, which could not fill while the time stood still.
-func (x *turn) setBackMembers() {
+func (x *execution) setBackMembers() {
 	x.realm.Seated = min(x.realm.Seated, x.now)
 	x.putRealm(x.realm)
 	for _, m := range x.Members() {
@@ -65,7 +65,7 @@ func (x *turn) setBackMembers() {
 }
 
 // setBackInvitations uses up those that the leap has ended, which would else be open again.
-func (x *turn) setBackInvitations(leapt Time) {
+func (x *execution) setBackInvitations(leapt Time) {
 	var keys []ed25519.PublicKey
 	x.kv.Scan(row(rowInvite), nil, func(k, _ []byte) bool {
 		keys = append(keys, append([]byte(nil), k[1:]...))
@@ -82,7 +82,7 @@ func (x *turn) setBackInvitations(leapt Time) {
 	}
 }
 
-func (x *turn) setBackHandoffs() {
+func (x *execution) setBackHandoffs() {
 	var changed []Handoff
 	x.Handoffs(ID{}, func(h Handoff) bool {
 		was := h
@@ -112,7 +112,7 @@ func latestDeadline(h Handoff, now Time) Time {
 	}
 }
 
-func (x *turn) setBackCustody() {
+func (x *execution) setBackCustody() {
 	var changed []Custody
 	x.Custodies(func(c Custody) bool {
 		if c.Since > x.now {

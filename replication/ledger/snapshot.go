@@ -260,7 +260,7 @@ func (s *State) replay(e decoded) error {
 	if e.Derived() {
 		s.deriveNext(e.Time)
 	} else {
-		s.judge(e.Time, e.cmd, Proposal{Signed: e.Signed}, true)
+		s.replayCommand(e.Time, e.cmd, e.Signed)
 	}
 	if h, ok := s.HashAt(e.N); !ok || h != chain(before, e.bytes) {
 		return fmt.Errorf("%w: event %d does not follow", ErrSnapshot, e.N)

@@ -17,9 +17,9 @@ type Vetted struct {
 // A vettedCommand decodes, has the payload that it names, and is signed by key.
 type vettedCommand struct {
 	Proposal
-	upto uint16 // the version up to which it was read
-	cmd  Command
-	key  ed25519.PublicKey
+	maxVersion uint16 // the version up to which it was read
+	cmd        Command
+	key        ed25519.PublicKey
 }
 
 // vettedGeneration bounds the bytes of one generation. Apply takes a command out, so only those that are never applied grow old.
@@ -45,7 +45,7 @@ func (m *Vetted) keep(c *vettedCommand) {
 }
 
 // take returns what is known of exactly these bytes under this version, and forgets it; or nil.
-func (m *Vetted) take(p Proposal, upto uint16) *vettedCommand {
+func (m *Vetted) take(p Proposal, maxVersion uint16) *vettedCommand {
 	if m == nil {
 		return nil
 	}
@@ -57,7 +57,7 @@ func (m *Vetted) take(p Proposal, upto uint16) *vettedCommand {
 	delete(m.young, p.Sig)
 	delete(m.old, p.Sig)
 	m.mu.Unlock()
-	if c == nil || c.upto != upto {
+	if c == nil || c.maxVersion != maxVersion {
 		return nil
 	}
 	if !bytes.Equal(c.Bytes, p.Bytes) || !bytes.Equal(c.Payload, p.Payload) {

@@ -32,7 +32,7 @@ func (b *VoidBody) Covers(p KeyPeriod) bool { return p.Until != 0 && p.Ended > b
 func voidRows(code NodeID) []byte { return row(rowVoid, []byte(code), []byte{0}) }
 
 // void also works after the member was admitted again: false texts are often found late.
-func (x *turn) void() (Outcome, Reason) {
+func (x *execution) void() (Outcome, Reason) {
 	b := x.cmd.Body.(*VoidBody)
 	m, known := x.subject()
 	switch {

@@ -9,38 +9,38 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// group is what the updates of one commit wrote so far. Later updates of the
-// group read it as if it were stored.
+// A group holds the writes of all updates that share one commit, and so one sync of the disk. A later update of the group
+// reads the writes of the earlier ones as if they were already stored.
 type group struct {
-	mem     *memory            // a clone of that of the store
-	items   []*item            // what was written, in order
-	keys    map[string]dataKey // by owner, those used
-	nextKey uint64             // number of the data key made next
-	size    int                // bytes written
-	low     bool               // the disk is nearly full: only Config.Reserve is written
+	mem       *memory            // mem is a copy of the store's rows in memory, with the group's writes added.
+	items     []*item            // items are the group's writes, in the order in which they were made.
+	keys      map[string]dataKey // keys caches the data keys that the group has used, by owner.
+	nextKey   uint64             // nextKey is the number that the next new data key will get.
+	size      int                // size is how many bytes the group has written.
+	diskIsLow bool               // diskIsLow says that the disk is nearly full, so only the tables of Config.Reserve may be written.
 }
 
 const (
-	groupSize  = 16 << 20  // bytes; a commit takes no further update beyond
-	updateSize = 256 << 20 // bytes; more in one update is refused
+	groupSize  = 16 << 20  // A commit takes no further update once it has written this many bytes.
+	updateSize = 256 << 20 // An update that has written this many bytes may write no more.
 )
 
-// update is the domain.Tx of one caller's function. It writes to the memory
-// of the group and can take all of it back.
+// An update is the domain.Tx of one call of DB.Update. It writes to the memory of its group, and remembers how to undo each
+// write, so that a failed update leaves the other updates of the group untouched.
 type update struct {
 	view
-	group *group
-	undo  []undo
-	made  []string // owners whose key this update made
-	size  int
-	hooks []func()
-	lack  error // a row was refused for lack of room
+	group       *group
+	undo        []undo
+	newOwners   []string // newOwners are the owners for which this update has created a data key.
+	size        int
+	afterCommit []func()
+	diskFullErr error // diskFullErr is set when a write of this update was refused for lack of disk space.
 }
 
-// undo is one step back: what was written, and what was there before.
+// An undo records one write of an update: the new item, and the item that it replaced in memory, if there was one.
 type undo struct{ now, before *item }
 
-// rollBack takes back all that this update wrote.
+// rollBack removes the writes of a failed update from its group's memory, the last one first.
 func (u *update) rollBack() {
 	for _, step := range slices.Backward(u.undo) {
 		if step.before != nil {
@@ -49,15 +49,16 @@ func (u *update) rollBack() {
 			u.mem.Delete(slotOf(step.now))
 		}
 	}
-	for _, owner := range u.made {
+	for _, owner := range u.newOwners {
 		delete(u.group.keys, owner)
 	}
 }
 
-// keep hands what this update wrote to the commit.
-func (u *update) keep() {
+// addToGroup adds the writes of a successful update to those that the group's commit will store.
+func (u *update) addToGroup() {
 	for _, step := range u.undo {
 		u.group.items = append(u.group.items, step.now)
+		// An item without a sequence number is not committed yet. If the same group overwrites it, it need not be stored at all.
 		if step.before != nil && step.before.seq == 0 {
 			step.before.replaced = true
 		}
@@ -65,7 +66,7 @@ func (u *update) keep() {
 	u.group.size += u.size
 }
 
-func (u *update) After(f func()) { u.hooks = append(u.hooks, f) }
+func (u *update) After(f func()) { u.afterCommit = append(u.afterCommit, f) }
 
 func (u *update) set(it *item) {
 	before, _ := u.mem.ReplaceOrInsert(slotOf(it))
@@ -73,7 +74,7 @@ func (u *update) set(it *item) {
 	u.size += len(it.key) + len(it.value) + len(it.text)
 }
 
-// ownerKey returns the data key of an owner and makes it if there is none.
+// ownerKey returns the key that encrypts the rows of an owner. If the owner has none yet, it creates one.
 func (u *update) ownerKey(owner string) (dataKey, error) {
 	if k, ok := u.group.keys[owner]; ok {
 		return k, nil
@@ -86,26 +87,33 @@ func (u *update) ownerKey(owner string) (dataKey, error) {
 		u.group.keys[owner] = k
 		return k, nil
 	}
+	return u.createOwnerKey(owner)
+}
+
+// createOwnerKey creates the data key of a new owner, and stores it in encrypted form as part of this update.
+func (u *update) createOwnerKey(owner string) (dataKey, error) {
 	k, wrapped, err := newKey(u.db.cfg.Vault, u.group.nextKey)
 	if err != nil {
 		return dataKey{}, err
 	}
-	u.group.nextKey++ // also if this update fails: a number is never used twice
+	// The key's number stays used even if this update is rolled back, so that two different keys never share a number.
+	u.group.nextKey++
 	u.db.ring.put(k.no, k.box)
 	u.group.keys[owner] = k
-	u.made = append(u.made, owner)
+	u.newOwners = append(u.newOwners, owner)
 	u.set(&item{key: inBucket(inKeys, keyNo(k.no)), value: wrapped})
 	u.set(&item{key: inBucket(inRows, ownerKey(owner)), value: keyNo(k.no)})
 	return k, nil
 }
 
-// storedKey returns the data key of an owner; its number is 0 if there is none.
+// storedKey returns the stored data key of an owner. If the owner has none, the number of the result is 0.
 func (v *view) storedKey(owner string) (dataKey, error) {
 	entry := v.stored(inRows, ownerKey(owner))
-	if entry == nil && v.isLostOwner(owner) {
-		return dataKey{}, ErrDamaged
-	}
 	if entry == nil {
+		// An owner whose key was lost to damage must not look like a new owner, or it would get a second key.
+		if v.isLostOwner(owner) {
+			return dataKey{}, ErrDamaged
+		}
 		return dataKey{}, v.file.outcome(nil)
 	}
 	no, err := readKeyNo(entry)
@@ -117,6 +125,30 @@ func (v *view) storedKey(owner string) (dataKey, error) {
 }
 
 func (u *update) Put(t table.Name, owner, id string, value any) error {
+	if err := u.checkPut(t, owner, id); err != nil {
+		return err
+	}
+	it := &item{key: itemKey(t, owner, id), ver: u.db.cfg.schema(t)}
+	if err := it.setRow(t, value); err != nil {
+		return err
+	}
+	if len(it.text) > maxRow || u.size > updateSize {
+		return domain.Invalid.Because("this is too large to be stored at once")
+	}
+	key, err := u.ownerKey(owner)
+	if err != nil {
+		return err
+	}
+	it.box = key
+	if owner != domain.NodeOwner {
+		u.markTableOwned(t)
+	}
+	u.set(it)
+	return nil
+}
+
+// checkPut returns an error if the row may not be written, because of its address or the state of the store or the disk.
+func (u *update) checkPut(t table.Name, owner, id string) error {
 	if err := u.check(t, owner, id); err != nil {
 		return err
 	}
@@ -126,28 +158,37 @@ func (u *update) Put(t table.Name, owner, id string, value any) error {
 	if err := u.db.refusal(t); err != nil {
 		return err
 	}
-	if u.group.low && !u.db.cfg.Reserve(t) {
-		u.lack = errFull()
-		return u.lack
+	if u.group.diskIsLow && !u.db.cfg.Reserve(t) {
+		u.diskFullErr = errFull()
+		return u.diskFullErr
 	}
-	it := &item{key: itemKey(t, owner, id), ver: u.db.cfg.schema(t)}
-	var err error
+	return nil
+}
+
+// setRow gives the item its value as JSON. A hotRow is rewritten by many updates, so it is encoded only once, at the commit.
+func (it *item) setRow(t table.Name, value any) error {
 	if hot, ok := value.(hotRow); ok {
 		it.decoded = hot
-	} else if it.text, err = json.Marshal(value); err != nil {
+		return nil
+	}
+	text, err := json.Marshal(value)
+	if err != nil {
+		// The encoder's error may quote the value, which can be personal data, so only the type is reported.
 		return fmt.Errorf("store: write a row of table %s: %T does not become JSON", t, value)
 	}
-	if len(it.text) > maxRow || u.size > updateSize {
-		return domain.Invalid.Because("this is too large to be stored at once")
-	}
-	if it.box, err = u.ownerKey(owner); err != nil {
-		return err
-	}
-	if owner != domain.NodeOwner && !u.db.hasOwned(t) && u.find(inBucket(inMeta, ownedKey(t))) == nil {
-		u.set(&item{key: inBucket(inMeta, ownedKey(t)), value: []byte{1}})
-	}
-	u.set(it)
+	it.text = text
 	return nil
+}
+
+// markTableOwned records, once for each table, that the table has rows of an owner other than the node.
+func (u *update) markTableOwned(t table.Name) {
+	if u.db.hasOwned(t) {
+		return
+	}
+	key := inBucket(inMeta, ownedKey(t))
+	if u.find(key) == nil {
+		u.set(&item{key: key, value: []byte{1}})
+	}
 }
 
 func (u *update) Delete(t table.Name, owner, id string) error {
@@ -157,25 +198,30 @@ func (u *update) Delete(t table.Name, owner, id string) error {
 	if err := u.db.refusal(t); err != nil {
 		return err
 	}
+	// A deletion is an item without a value, which hides the stored row from later reads.
 	u.set(&item{key: itemKey(t, owner, id)})
 	return nil
 }
 
-// tellWatcher lets whoever watches know of the rows of a commit that is durable.
-func (db *DB) tellWatcher(items []*item) {
-	f := db.watcher.Load()
+// notifyWatchers calls the functions registered with Watch for each row of a commit that has reached the disk.
+func (db *DB) notifyWatchers(items []*item) {
+	watcher := db.watcher.Load()
+	if watcher == nil {
+		return
+	}
 	for _, it := range items {
-		if f != nil && it.key[0] == inRows {
-			if t, owner, id := partsOfKey(it.key[1:]); t != "" {
-				db.runHook(func() { (*f)(t, owner, id) })
-			}
+		if it.key[0] != inRows {
+			continue
+		}
+		if t, owner, id := partsOfKey(it.key[1:]); t != "" {
+			db.runHook(func() { (*watcher)(t, owner, id) })
 		}
 	}
 }
 
-// Watch makes the store call f for each row that is written or removed from now on, once
-// that is durable and before whoever did it goes on. f must be quick and not ask the
-// store. Each call adds a watcher; two calls must not run at once.
+// Watch registers f to be called for each row that is written or deleted from now on. f is called after the change is on
+// disk and before its Update returns. It runs on the store's writer goroutine, so it must be quick and must not call the
+// store. Each call of Watch adds a watcher, and two calls must not run at the same time.
 func (db *DB) Watch(f func(t table.Name, owner, id string)) {
 	all := f
 	if earlier := db.watcher.Load(); earlier != nil {
@@ -187,12 +233,13 @@ func (db *DB) Watch(f func(t table.Name, owner, id string)) {
 	db.watcher.Store(&all)
 }
 
-// frozenView returns a view of what u sees now, for a walk during which more may be
-// written: rows written by then may or may not be met.
+// frozenView returns a view of the update's rows for Each and All, whose callback may write while they iterate. The
+// iteration may or may not see the rows that the callback writes.
 func (u *update) frozenView() *view {
 	v := u.view
 	v.mem = u.mem.Clone()
-	v.scratch = nil // the walk and what happens in it open rows side by side
+	// The iteration and its callback both decrypt rows, so they must not share one scratch buffer.
+	v.scratch = nil
 	return &v
 }
 

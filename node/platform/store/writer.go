@@ -12,26 +12,17 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// runWriter is the one goroutine that commits. It ends when the queue is closed and
-// empty, and leaves all commits in node.db.
+// runWriter is the only goroutine that commits. It takes the waiting updates from the queue, and commits them in groups that
+// share one sync of the disk. It ends when the queue is closed and empty, after it has copied all commits to node.db.
 func (db *DB) runWriter() {
 	var jobs []*job
-	inOrder := false
+	endedNormally := false
 	defer close(db.written)
 	defer func() {
-		_ = db.awaitCheckpoint() // a checkpoint ends before its writer
-		if inOrder {
-			return
-		}
-		// Only a function that ends this goroutine (runtime.Goexit, as
-		// testing.T.Fatal does) comes here. Nobody may wait for ever.
-		_ = db.fail(errors.New("store: a transaction ended the writer"))
-		for _, j := range slices.Concat(jobs, db.queue.stop(db.broken())) {
-			select {
-			case <-j.done:
-			default:
-				j.answer(db.broken())
-			}
+		// A checkpoint that runs in the background must end before the writer does, because the files are closed after that.
+		_ = db.awaitCheckpoint()
+		if !endedNormally {
+			db.failAfterWriterExit(jobs)
 		}
 	}()
 	for {
@@ -51,53 +42,74 @@ func (db *DB) runWriter() {
 		db.figures.commit(len(jobs))
 	}
 	if db.broken() == nil {
-		_ = db.checkpointAll() // what fails here is taken from the journal at the next start
+		// If this last checkpoint fails, no commit is lost, because the next start reads them from the journal.
+		_ = db.checkpointAll()
 	}
-	inOrder = true
+	endedNormally = true
 }
 
+// failAfterWriterExit stops the store and answers every waiting update with an error, so that no caller waits for ever. It is
+// needed only if a transaction ends the writer goroutine with runtime.Goexit, as testing.T.Fatal does.
+func (db *DB) failAfterWriterExit(taken []*job) {
+	_ = db.fail(errors.New("store: a transaction ended the writer"))
+	for _, j := range slices.Concat(taken, db.queue.stop(db.broken())) {
+		select {
+		case <-j.done:
+		default:
+			j.answer(db.broken())
+		}
+	}
+}
+
+// runAlone runs a job that needs the store to itself, between two commits.
 func (db *DB) runAlone(j *job) {
 	if !j.state.CompareAndSwap(queued, running) {
+		return // The job's caller has cancelled it while it was queued.
+	}
+	if err := db.broken(); err != nil {
+		j.answer(err)
 		return
 	}
-	err := db.broken()
-	if err == nil {
-		err = j.alone()
-	}
-	j.answer(err)
+	j.answer(j.alone())
 }
 
-// commit runs the functions of jobs one after the other, from an index on, and makes all that
-// succeeded durable together. It returns the index of the first that did not fit.
+// commit runs the updates in jobs one after the other, starting at the index from, and stores all successful ones with one
+// sync. It may append newly queued updates to jobs. It returns the index of the first update that is left for the next commit.
 func (db *DB) commit(jobs *[]*job, from int) (next int) {
-	low, err := db.lowBeforeCommit()
+	diskIsLow, err := db.lowBeforeCommit()
 	if err := errors.Join(db.broken(), err); err != nil {
-		refuse(*jobs, err)
+		failQueued(*jobs, err)
 		return len(*jobs)
 	}
 	db.refill()
 	if err := db.ensureJournalRoom(); err != nil {
-		refuse(*jobs, err)
+		failQueued(*jobs, err)
 		return len(*jobs)
 	}
-	g := &group{mem: db.memory.Clone(), nextKey: db.nextKey, keys: map[string]dataKey{}, low: low}
-	kept, next, err := db.runAll(g, jobs, from)
-	db.nextKey = g.nextKey
-	if err == nil {
-		err = db.flush(g)
+	g := &group{mem: db.memory.Clone(), nextKey: db.nextKey, keys: map[string]dataKey{}, diskIsLow: diskIsLow}
+	succeeded, next, err := db.runUpdates(g, jobs, from)
+	if err != nil {
+		failQueued(*jobs, err)
+		return len(*jobs)
 	}
-	for _, j := range kept {
-		for _, hook := range j.hooks {
-			if err == nil {
-				db.runHook(hook)
-			}
+	db.nextKey = g.nextKey
+	if err := db.flush(g); err != nil {
+		for _, j := range succeeded {
+			j.answer(err)
 		}
-		j.answer(err)
+		return next
+	}
+	for _, j := range succeeded {
+		for _, hook := range j.hooks {
+			db.runHook(hook)
+		}
+		j.answer(nil)
 	}
 	return next
 }
 
-func refuse(jobs []*job, err error) {
+// failQueued answers with err every job that has neither started nor been cancelled.
+func failQueued(jobs []*job, err error) {
 	for _, j := range jobs {
 		if j.state.CompareAndSwap(queued, running) {
 			j.answer(err)
@@ -105,66 +117,84 @@ func refuse(jobs []*job, err error) {
 	}
 }
 
-// joinFor is how long a commit takes further updates in, while the first ones wait for their answer.
-const joinFor = 2 * time.Millisecond
+// joinWindow is how long after its start a commit still takes newly queued updates. It is short, because the first updates of
+// the commit wait for their answer meanwhile.
+const joinWindow = 2 * time.Millisecond
 
-// runAll runs jobs on what is durable and the growing group. It answers those
-// that fail, and returns those that wait for the commit. Updates that are queued
-// meanwhile join jobs, and share the sync.
-func (db *DB) runAll(g *group, jobs *[]*job, from int) (kept []*job, next int, err error) {
+// runUpdates runs the functions of jobs in memory, starting at the index from, until none is left or the group is full. It
+// answers the updates that fail at once, and returns the successful ones, which must wait for the sync. After an error no
+// update has run.
+func (db *DB) runUpdates(g *group, jobs *[]*job, from int) (succeeded []*job, next int, err error) {
 	tx, err := db.begin()
 	if err != nil {
-		refuse(*jobs, err)
-		return nil, len(*jobs), err
+		return nil, from, err
 	}
 	defer tx.end()
-	const usualRows = 8 // of one update
-	base, steps := tx.view(g.mem), make([]undo, 0, 2*usualRows)
+	const usualRowsPerUpdate = 8
+	base := tx.view(g.mem)
+	undoBuffer := make([]undo, 0, 2*usualRowsPerUpdate)
 	for next = from; g.size <= groupSize; next++ {
-		// A caller who was refused may come back, and must be judged by the disk as it is then.
-		if next == len(*jobs) && len(kept) == next && db.figures.hanging() < joinFor {
-			if n, _ := db.queue.len(); n == 0 && max(next, db.lastGroup) > 1 {
-				runtime.Gosched() // the callers of the last commit may be about to come back
-			}
-			*jobs = append(*jobs, db.queue.updates(db.cfg.MaxGroup-next)...)
+		// Newly queued updates join this commit only while none has failed. A caller that was refused for a full disk may
+		// try again at once, and needs a new commit, which checks the free space again.
+		noneFailed := len(succeeded) == next
+		if next == len(*jobs) && noneFailed {
+			*jobs = append(*jobs, db.takeLateUpdates(next)...)
 		}
 		if next == len(*jobs) {
 			break
 		}
 		j := (*jobs)[next]
 		if !j.state.CompareAndSwap(queued, running) {
-			continue
+			continue // The update's caller has cancelled it while it was queued.
 		}
-		u := &update{view: *base, group: g, undo: steps[:0]}
-		if err := db.run(j, u); err != nil {
+		u := &update{view: *base, group: g, undo: undoBuffer[:0]}
+		if err := db.runUpdate(j, u); err != nil {
 			u.rollBack()
 			j.answer(err)
 			continue
 		}
-		u.keep()
-		j.hooks = u.hooks
+		u.addToGroup()
+		j.hooks = u.afterCommit
 		base.scratch = u.scratch
-		kept = append(kept, j)
+		succeeded = append(succeeded, j)
 	}
-	return kept, next, nil
+	return succeeded, next, nil
 }
 
-func (db *DB) run(j *job, u *update) (err error) {
+// takeLateUpdates returns the updates that were queued while the current commit ran its first ones, so that they share its
+// sync. taken is how many updates the commit has so far.
+func (db *DB) takeLateUpdates(taken int) []*job {
+	if db.figures.hanging() >= joinWindow {
+		return nil
+	}
+	waiting, _ := db.queue.len()
+	if waiting == 0 && max(taken, db.lastGroup) > 1 {
+		// Several callers are writing, and those of the last commit may be about to queue their next update. Let them run.
+		runtime.Gosched()
+	}
+	return db.queue.updates(db.cfg.MaxGroup - taken)
+}
+
+// runUpdate calls the function of one update. A panic in it becomes that update's error, so that the writer keeps running.
+func (db *DB) runUpdate(j *job, u *update) (err error) {
 	defer func() {
 		u.ended = true
 		if p := recover(); p != nil {
-			// The text of a panic may hold what a person typed: only its type is kept.
+			// The value of a panic may contain personal data, so only its type is logged and returned.
 			db.cfg.Log.Error("a transaction panicked", "type", fmt.Sprintf("%T", p), "stack", string(debug.Stack()))
 			err = fmt.Errorf("store: a transaction panicked (%T)", p)
 		}
 	}()
-	u.file.failed = false // the last update has had its answer
+	// The updates of a group share one reader of the file. A damaged page that an earlier one met must not fail this one.
+	u.file.failed = false
 	if err := u.file.outcome(j.f(u)); err != nil {
 		return err
 	}
-	return u.lack
+	// A write that was refused for lack of space fails the whole update, even if its function has ignored the error.
+	return u.diskFullErr
 }
 
+// runHook calls a function that follows a commit. A panic in it is only logged, because the commit is already on disk.
 func (db *DB) runHook(hook func()) {
 	defer func() {
 		if p := recover(); p != nil {
@@ -174,53 +204,68 @@ func (db *DB) runHook(hook func()) {
 	hook()
 }
 
-// flush seals what the group wrote and makes it durable with one record of the
-// journal. After an error of the journal nobody can say what the disk holds, so
-// the store stops.
+// flush encrypts the writes of a group and appends them to the journal as one record, so that a crash keeps all or none of
+// them. Only then do readers see them. If the journal fails, the store stops, because nobody knows what the disk holds then.
 func (db *DB) flush(g *group) error {
-	items := g.living()
+	items := g.finalItems()
 	if len(items) == 0 {
 		return nil
 	}
-	for _, it := range items {
-		if it.decoded != nil {
-			var err error
-			if it.text, err = encodeHot(it.decoded); err != nil {
-				return err
-			}
-		}
+	if err := encodeHotRows(items); err != nil {
+		return err
 	}
 	db.sealAll(items)
 	seq := db.journals.seq + 1
 	for _, it := range items {
+		// The item stays in memory until the next checkpoint, so it must keep neither its plain text nor its key.
 		it.seq, it.text, it.box = seq, nil, dataKey{}
+		// The only metadata that an update writes is the mark of markTableOwned.
 		if it.key[0] == inMeta {
 			db.owned.Store(table.Name(it.key[1+len(ownedStart):]), true)
 		}
 	}
-	began, done := time.Now(), db.figures.awaitDisk()
-	defer done()
+
+	began := time.Now()
+	diskAnswered := db.figures.awaitDisk()
+	defer diskAnswered()
 	if err := db.journals.pair[db.journals.active].add(seq, items); err != nil {
 		return db.fail(err)
 	}
 	db.lock.noteCommit(seq)
-	done()
+	diskAnswered()
+
 	db.journals.seq, db.journals.syncTook = seq, time.Since(began)
 	db.history.noteCommit(db.moment+1, items)
 	db.changes.noteCommit(seq, items, db.notKept)
 	db.publish(g.mem)
-	db.tellWatcher(items)
+	db.notifyWatchers(items)
 	return nil
 }
 
-// living returns the items that no later one of the group replaced.
-func (g *group) living() []*item {
+// encodeHotRows encodes the rows whose encoding update.Put has left to the commit.
+func encodeHotRows(items []*item) error {
+	for _, it := range items {
+		if it.decoded == nil {
+			continue
+		}
+		text, err := encodeHot(it.decoded)
+		if err != nil {
+			return err
+		}
+		it.text = text
+	}
+	return nil
+}
+
+// finalItems returns the writes of the group without those that a later write of the same group has overwritten.
+func (g *group) finalItems() []*item {
 	return slices.DeleteFunc(g.items, func(it *item) bool { return it.replaced })
 }
 
-// sealAll seals the rows among items, on all processors if there are many.
+// sealAll compresses and encrypts the rows among items. If there are many, it uses all processors.
 func (db *DB) sealAll(items []*item) {
-	const worth = 16 // rows; sealing one takes about ten microseconds
+	// Sealing one row takes about ten microseconds, so another goroutine pays off only for this many rows.
+	const rowsPerWorker = 16
 	seal := func(items []*item) {
 		var scratch []byte
 		for _, it := range items {
@@ -229,13 +274,13 @@ func (db *DB) sealAll(items []*item) {
 			}
 		}
 	}
-	workers := min(runtime.GOMAXPROCS(0), len(items)/worth+1)
+	workers := min(runtime.GOMAXPROCS(0), len(items)/rowsPerWorker+1)
 	part := (len(items) + workers - 1) / workers
 	var wg sync.WaitGroup
 	for len(items) > part {
-		mine := items[:part]
+		share := items[:part]
 		items = items[part:]
-		wg.Go(func() { seal(mine) })
+		wg.Go(func() { seal(share) })
 	}
 	seal(items)
 	wg.Wait()

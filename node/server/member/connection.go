@@ -45,9 +45,9 @@ type Connection struct {
 	voting    votingView
 	rollCall  rollCall
 	health    atomic.Pointer[map[string]heardHealth] // the health that each member last reported, by its code
-	versions  sync.Map                               // code -> the program version that the member last reported
-	asked     sync.Map                               // code -> when refreshPeers last asked the member
-	positions sync.Map                               // code -> toldPosition
+	versions  sync.Map                               // the program version that each member last reported, by its code
+	asked     sync.Map                               // when refreshPeers last called each member, by its code
+	positions sync.Map                               // the toldPosition that each member last reported, by its code
 	reopening atomic.Bool                            // true once the node is about to close and open again
 	deferring sync.Mutex                             // held while the stored deferred or withdrawn invitations are updated
 

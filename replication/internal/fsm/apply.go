@@ -13,48 +13,60 @@ import (
 
 var errAppliedBefore = errors.New("the entry was applied before")
 
-// Response is what applying an entry hands to the Propose that waits for it.
+// Response is the outcome of applying one entry. On the leader, Raft hands it to the Propose call that waits for the entry.
 type Response struct {
 	ledger.Result
 	Err error
 }
 
-// ApplyBatch runs committed entries on the state, in memory. After a fault it does
-// nothing more: the state stays a true prefix of the ledger instead of becoming
-// a fork of it.
-func (sm *FSM) ApplyBatch(logs []*raft.Log) (answers []any, err error) {
+// ApplyBatch applies committed entries to the state in memory, and returns one Response for each command. After an entry
+// fails, it applies none of the later ones. The state then lags behind the other nodes' ledger, but never differs from it.
+func (sm *FSM) ApplyBatch(entries []*raft.Log) (responses []any, err error) {
+	// If the flusher has fallen far behind, applying waits for a flush, so that the unwritten rows cannot fill the memory.
 	if sm.isFull() {
 		sm.Flush()
 	}
 	sm.mu.Lock()
 	defer sm.mu.Unlock()
-	s, end := sm.stack()
-	defer end()
-	answers = make([]any, len(logs))
-	for i, e := range logs {
+	rows, release := sm.stack()
+	defer release()
+	responses = make([]any, len(entries))
+	for i, e := range entries {
 		if e.Index <= sm.applied.Load() {
-			answers[i] = Response{Err: errAppliedBefore} // Raft repeats entries after a restart; nobody waits
+			// After a restart Raft repeats entries that ledger.db already contains. No proposer waits for their responses.
+			responses[i] = Response{Err: errAppliedBefore}
 			continue
 		}
-		if err == nil && e.Type == raft.LogCommand {
-			answers[i], err = sm.applyCommand(s, e)
+		if err == nil {
+			responses[i], err = sm.applyEntry(rows, e)
 		}
 		if err != nil {
-			answers[i] = Response{Err: err}
-			continue
+			responses[i] = Response{Err: err}
 		}
-		if s.dirty {
-			sm.publishRoster(s)
-		}
-		sm.noteTerm(e.Index, e.Term)
-		sm.applied.Store(e.Index)
 	}
 	sm.wakeFlusher()
-	return answers, err
+	return responses, err
 }
 
-// applyCommand applies one entry. A row that does not decode is a broken disk, which
-// the ledger reports by a panic.
+// applyEntry applies one entry and advances the applied index. The response is nil for an entry that is no command, such
+// as a change of the Raft configuration.
+func (sm *FSM) applyEntry(rows *stack, e *raft.Log) (response any, err error) {
+	if e.Type == raft.LogCommand {
+		response, err = sm.applyCommand(rows, e)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if rows.dirty {
+		sm.publishRoster(rows)
+	}
+	sm.noteTerm(e.Index, e.Term)
+	sm.applied.Store(e.Index)
+	return response, nil
+}
+
+// applyCommand runs the ledger's rules on one command. The ledger panics when a stored row does not decode, which means that
+// the disk is damaged. applyCommand turns that panic into an error, and refuses all later commands.
 func (sm *FSM) applyCommand(s *stack, e *raft.Log) (a Response, err error) {
 	if sm.broken {
 		return a, ErrStopped
@@ -72,14 +84,15 @@ func (sm *FSM) applyCommand(s *stack, e *raft.Log) (a Response, err error) {
 	return Response{Result: r}, err
 }
 
-// stack returns the state as a ledger.KV, and what ends its use. b.mu must be
-// held between the two.
+// stack returns the current state as a ledger.KV: the rows that are not flushed yet, on top of those in ledger.db. The
+// caller must hold sm.mu until it has called the returned function, which releases the file.
 func (sm *FSM) stack() (*stack, func()) {
 	var tx *bbolt.Tx
 	s := &stack{layers: []*Layer{sm.active}, hot: sm.hot}
 	if sm.flushing != nil {
 		s.layers = append(s.layers, sm.flushing)
 	}
+	// The read transaction on ledger.db is opened only when a row is not found in memory.
 	var rows reader
 	s.base = func() reader {
 		if tx == nil {
@@ -93,26 +106,28 @@ func (sm *FSM) stack() (*stack, func()) {
 	}
 	return s, func() {
 		if tx != nil {
-			_ = tx.Rollback() // it only reads
+			_ = tx.Rollback() // The transaction has only read, so a failed rollback loses nothing.
 		}
 	}
 }
 
-// publishRoster lets the guards see who is a member now.
+// publishRoster makes a change of the members visible at once, before it is flushed. The transport checks the senders and
+// signatures of later entries against that roster.
 func (sm *FSM) publishRoster(s *stack) {
 	n, _, _ := ledger.On(s).Head()
 	sm.roster.Store(sm.roster.Load().next(sm.hot, n))
 	s.dirty = false
 }
 
+// isFull reports whether the changes that are applied but not yet flushed exceed their limit.
 func (sm *FSM) isFull() bool {
 	sm.mu.Lock()
 	defer sm.mu.Unlock()
 	return sm.active.count > maxPendingRows || sm.active.bytes > maxPendingBytes
 }
 
-// advanceApplied says that everything up to index is applied, though the state machine
-// never saw the last of it: entries like barriers pass it by.
+// advanceApplied records that all entries up to index are applied. It is needed because Raft does not pass some entries,
+// such as barriers, to the state machine.
 func (sm *FSM) advanceApplied(index, term uint64) {
 	sm.mu.Lock()
 	defer sm.mu.Unlock()

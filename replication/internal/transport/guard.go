@@ -14,15 +14,16 @@ import (
 	"serasi/replication/participation"
 )
 
-// guard checks every call before Raft sees it, because Raft believes whoever can connect. It refuses only what no
-// later state could make valid: the leader resends a refused entry unchanged, which would block a follower for ever.
+// A guard checks every incoming call before Raft sees it, because Raft trusts whoever can connect. It refuses an entry
+// only if the entry is wrong in itself: the leader resends a refused entry unchanged, so a mistaken refusal would block
+// this follower for ever.
 type guard struct {
 	Node
 	raft      *raft.Raft
 	successor atomic.Pointer[successor]
 }
 
-// A successor may ask for votes in a term although there is a leader.
+// A successor is the voter to which the leader hands over. It may ask for votes in the given term although a leader exists.
 type successor struct {
 	code string
 	term uint64
@@ -35,42 +36,48 @@ func (g *guard) isSuccessor(peer string, term uint64) bool {
 
 func (g *guard) configuration() raft.Configuration { return g.raft.GetConfiguration().Configuration() }
 
-func nothing(raft.RPCResponse) {}
+func ignoreResponse(raft.RPCResponse) {}
 
-// check checks one call by who sent it and what it says. after must be run with
-// raft's answer. Calls are checked one at a time, each until raft has answered,
-// so that what is looked up here still holds when raft acts on it.
+// check returns an error if a call must not reach Raft. Otherwise the caller passes the call to Raft, and then calls after
+// with Raft's response. Calls are handled one at a time, so the state that is checked here still holds when Raft acts.
 func (g *guard) check(peer string, cmd any) (after func(raft.RPCResponse), err error) {
 	if err := g.checkCaller(peer, cmd); err != nil {
 		return nil, err
 	}
 	switch req := cmd.(type) {
 	case *raft.AppendEntriesRequest:
-		if err := g.checkAppend(req); err != nil {
-			return nil, err
-		}
-		last := req.PrevLogEntry + uint64(len(req.Entries))
-		g.skipAppliedEntries(req)
-		return func(r raft.RPCResponse) {
-			if a, ok := r.Response.(*raft.AppendEntriesResponse); ok && a.Success {
-				g.notePromise(raft.ServerID(req.ID), peer, req.Term, last)
-			}
-		}, nil
+		return g.admitAppend(peer, req)
 	case *raft.InstallSnapshotRequest:
 		return g.checkInstall(req)
 	case *raft.RequestVoteRequest:
+		// Raft lets a request with this flag depose a working leader, so only the successor that the leader named may set it.
 		if req.LeadershipTransfer && !g.isSuccessor(peer, req.Term) {
 			return nil, errors.New("leadership is not transferred")
 		}
-		return nothing, g.checkVote(participation.Vote, peer, req.LastLogTerm, req.LastLogIndex)
+		return ignoreResponse, g.checkVote(participation.Vote, peer, req.LastLogTerm, req.LastLogIndex)
 	case *raft.RequestPreVoteRequest:
-		return nothing, g.checkVote(participation.PreVote, peer, req.LastLogTerm, req.LastLogIndex)
+		return ignoreResponse, g.checkVote(participation.PreVote, peer, req.LastLogTerm, req.LastLogIndex)
 	default:
 		return nil, fmt.Errorf("%T is not used here", cmd)
 	}
 }
 
-// checkCaller reports why a call is not one that its sender may make at all.
+// admitAppend checks an append and prepares it for Raft. If Raft then accepts the entries, the returned function records the
+// sender's term and last index, so that this node notices if the sender later returns without them.
+func (g *guard) admitAppend(peer string, req *raft.AppendEntriesRequest) (after func(raft.RPCResponse), err error) {
+	if err := g.checkAppend(req); err != nil {
+		return nil, err
+	}
+	lastIndex := req.PrevLogEntry + uint64(len(req.Entries))
+	g.skipAppliedEntries(req)
+	return func(r raft.RPCResponse) {
+		if response, ok := r.Response.(*raft.AppendEntriesResponse); ok && response.Success {
+			g.notePromise(raft.ServerID(req.ID), peer, req.Term, lastIndex)
+		}
+	}, nil
+}
+
+// checkCaller returns an error if the authenticated peer may not make this call at all, or if this node may not answer it.
 func (g *guard) checkCaller(peer string, cmd any) error {
 	h, ok := cmd.(raft.WithRPCHeader)
 	if !ok {
@@ -89,10 +96,9 @@ func (g *guard) checkCaller(peer string, cmd any) error {
 	return nil
 }
 
-// checkSender reports why a node with that raft id may not send raft calls: only
-// voters lead or stand for election. A voter that the ledger has just relieved
-// counts while our own raft configuration says so, since it must lead the change
-// that relieves it.
+// checkSender returns an error unless the peer is a voter under this Raft id, because only voters lead or stand for election.
+// A voter that the ledger has just demoted still counts while this node's Raft configuration lists it, because as the
+// leader it must replicate the configuration change that demotes it.
 func (g *guard) checkSender(peer, id string) error {
 	if g.FSM.Roster().IsBarred(ledger.NodeID(peer)) {
 		return errors.New("the sender is turned away by the ledger")
@@ -100,28 +106,29 @@ func (g *guard) checkSender(peer, id string) error {
 	if g.isLedgerVoter(peer, id) || g.isRaftVoter(id, peer) {
 		return nil
 	}
+	// This node's ledger may be too old to know a new voter. It asks other members, so that the sender's next call can pass.
 	g.Members.Learn()
 	return errors.New("the sender is no voter, or not in this incarnation")
 }
 
-// isLedgerVoter reports whether this node believes another to be a voter under that
-// raft id: from its own ledger; from what later acts prove; or, for a newcomer
-// that does not find itself in its ledger yet, from what it was told on joining.
+// isLedgerVoter reports whether a peer is a voter under this Raft id, according to this node's ledger or to later signed
+// events that it has learned from other members.
 func (g *guard) isLedgerVoter(peer, id string) bool {
-	code, members := ledger.NodeID(peer), g.FSM.Roster()
-	is := func(m ledger.Member) bool {
+	code, roster := ledger.NodeID(peer), g.FSM.Roster()
+	isVoter := func(m ledger.Member) bool {
 		return m.Voter && fsm.BelongsInRaft(m) && string(fsm.ServerID(m.Raft)) == id
 	}
-	if is(members.Members[code]) || is(g.Members.Present().Members[code]) {
+	if isVoter(roster.Members[code]) || isVoter(g.Members.Present().Members[code]) {
 		return true
 	}
-	if self, ok := members.Members[g.Self]; ok && self.Raft == g.ID {
+	if self, ok := roster.Members[g.Self]; ok && self.Raft == g.ID {
 		return false
 	}
+	// This node has just joined and is not in its own ledger yet. Until it is, it trusts the voters that it was told on joining.
 	return slices.Contains(g.Introduced, raft.Server{ID: raft.ServerID(id), Address: raft.ServerAddress(peer), Suffrage: raft.Voter})
 }
 
-// isRaftVoter reports whether our latest raft configuration has it as a voter.
+// isRaftVoter reports whether this node's latest Raft configuration lists the peer as a voter under this Raft id.
 func (g *guard) isRaftVoter(id, peer string) bool {
 	for _, s := range g.configuration().Servers {
 		if string(s.ID) == id && string(s.Address) == peer && s.Suffrage == raft.Voter {
@@ -131,25 +138,24 @@ func (g *guard) isRaftVoter(id, peer string) bool {
 	return false
 }
 
-// checkAppend checks the order, terms, stamps and configurations of the entries.
+// checkAppend checks the order, terms, time stamps and Raft configurations of the entries in an append.
 func (g *guard) checkAppend(req *raft.AppendEntriesRequest) error {
-	before := req.PrevLogTerm
+	previousTerm := req.PrevLogTerm
 	conf := g.configuration()
 	for i, e := range req.Entries {
-		if e.Index != req.PrevLogEntry+1+uint64(i) || e.Term < before || e.Term > req.Term {
+		hasNextIndex := e.Index == req.PrevLogEntry+1+uint64(i)
+		hasPossibleTerm := previousTerm <= e.Term && e.Term <= req.Term
+		if !hasNextIndex || !hasPossibleTerm {
 			return fmt.Errorf("entry %d is out of order", e.Index)
 		}
-		before = e.Term
+		previousTerm = e.Term
 		if err := errors.Join(g.checkNotRewritten(e), g.checkStamp(e, req, conf)); err != nil {
 			return fmt.Errorf("entry %d: %w", e.Index, err)
 		}
 		if e.Type != raft.LogConfiguration {
 			continue
 		}
-		next, err := fsm.DecodeConfiguration(e.Data)
-		if err == nil && e.Index > g.FSM.Applied() && req.PrevLogEntry <= g.raft.LastIndex() {
-			err = g.checkConfiguration(conf, next, e.Index, req.Entries[:i])
-		}
+		next, err := g.checkConfigurationEntry(req, i, conf)
 		if err != nil {
 			return fmt.Errorf("entry %d: %w", e.Index, err)
 		}
@@ -158,26 +164,45 @@ func (g *guard) checkAppend(req *raft.AppendEntriesRequest) error {
 	return nil
 }
 
-// skipAppliedEntries lets an append begin behind what is applied here, if raft could not
-// find where it begins. Raft looks for the entry before an append in the log
-// only, where what a snapshot covers is no more: a follower that stored the first
-// entries after a snapshot, and whose answer was lost, would refuse the rest until
-// its leader changes. What was applied with the same term is what the leader
-// means. It must not commit more than this append reaches.
-func (g *guard) skipAppliedEntries(req *raft.AppendEntriesRequest) {
-	applied, before := g.FSM.Applied(), req.PrevLogEntry
-	if before == 0 || before > applied || before >= g.raft.LastIndex() || !g.FSM.MatchesTerm(before, req.PrevLogTerm) {
-		return
+// checkConfigurationEntry checks the Raft configuration in entry i of an append against the one before it, and returns it.
+func (g *guard) checkConfigurationEntry(req *raft.AppendEntriesRequest, i int, old raft.Configuration) (raft.Configuration, error) {
+	e := req.Entries[i]
+	next, err := fsm.DecodeConfiguration(e.Data)
+	if err != nil {
+		return raft.Configuration{}, err
 	}
-	if err := g.Logs.GetLog(before, new(raft.Log)); !errors.Is(err, raft.ErrLogNotFound) {
-		return
+	// An entry that is already applied needs no second check. If the append begins beyond the end of this node's log, Raft
+	// refuses all of it, and the leader sends it again after the missing entries.
+	if e.Index <= g.FSM.Applied() || req.PrevLogEntry > g.raft.LastIndex() {
+		return next, nil
 	}
-	req.LeaderCommitIndex = min(req.LeaderCommitIndex, before+uint64(len(req.Entries)))
-	req.PrevLogEntry, req.PrevLogTerm = 0, 0
-	req.Entries = req.Entries[min(applied-before, uint64(len(req.Entries))):]
+	return next, g.checkConfiguration(old, next, e.Index, req.Entries[:i])
 }
 
-// checkNotRewritten refuses another entry where one was committed or applied.
+// skipAppliedEntries works around a gap in hashicorp/raft, by removing from an append the entries that are already applied.
+//
+// Raft looks for the entry before an append only in its log, which no longer has the entries that a snapshot covers. So if a
+// follower has stored the first entries after a snapshot and its answer is lost, it refuses the repeated append until the
+// leader changes. If that previous entry was applied here with the same term, both logs agree, and the lookup can be left out.
+func (g *guard) skipAppliedEntries(req *raft.AppendEntriesRequest) {
+	applied, previous := g.FSM.Applied(), req.PrevLogEntry
+	previousIsApplied := previous != 0 && previous <= applied
+	if !previousIsApplied || previous >= g.raft.LastIndex() {
+		return
+	}
+	if !g.FSM.MatchesTerm(previous, req.PrevLogTerm) {
+		return
+	}
+	if err := g.Logs.GetLog(previous, new(raft.Log)); !errors.Is(err, raft.ErrLogNotFound) {
+		return
+	}
+	// Entries beyond the end of this append were not compared with the leader's, so the append must not commit them.
+	req.LeaderCommitIndex = min(req.LeaderCommitIndex, previous+uint64(len(req.Entries)))
+	req.PrevLogEntry, req.PrevLogTerm = 0, 0
+	req.Entries = req.Entries[min(applied-previous, uint64(len(req.Entries))):]
+}
+
+// checkNotRewritten refuses an entry that would replace one that this node has already applied or knows to be committed.
 func (g *guard) checkNotRewritten(e *raft.Log) error {
 	if e.Index <= g.FSM.Applied() && !g.FSM.MatchesTerm(e.Index, e.Term) {
 		return errors.New("rewrites what was applied")
@@ -186,100 +211,129 @@ func (g *guard) checkNotRewritten(e *raft.Log) error {
 		return nil
 	}
 	var ours raft.Log
-	if err := g.Logs.GetLog(e.Index, &ours); err == nil && ours.Term != e.Term {
-		return errors.New("rewrites what was committed")
-	}
-	return nil // compacted: raft looks no further than that either
-}
-
-// MaxStampAhead is how far a stamp may lie beyond the voters' clocks.
-const MaxStampAhead = 5 * time.Minute
-
-// checkStamp refuses a stamp from the future, by which a leader could let all that
-// waits for an answer expire at once: it needs our vote for the entry. That others gave
-// theirs counts only if they say so themselves. The only voter needs no vote of ours, and
-// of two clocks nobody knows which is right.
-//
-// A stamp from the past moves nothing, but for the one that sets the time back. That is
-// checked while it is new: later it is old by right.
-func (g *guard) checkStamp(e *raft.Log, req *raft.AppendEntriesRequest, conf raft.Configuration) error {
-	n, ok := fsm.CommandIn(e)
-	if !ok || e.Index <= g.FSM.Applied() || fsm.HasOneVoter(conf) {
+	if err := g.Logs.GetLog(e.Index, &ours); err != nil {
+		// A snapshot has replaced this part of the log, so there is no entry to compare. Raft does not compare it either.
 		return nil
 	}
-	now, committed := g.VotersTime(), e.Index <= req.LeaderCommitIndex
-	switch {
-	case n.Stamp > now.Add(MaxStampAhead) && !(committed && g.IsBehindMostVoters()):
+	if ours.Term != e.Term {
+		return errors.New("rewrites what was committed")
+	}
+	return nil
+}
+
+// MaxStampAhead is how far the time stamp of a log entry may be ahead of the voters' clocks before followers refuse the entry.
+const MaxStampAhead = 5 * time.Minute
+
+// checkStamp refuses an entry whose time stamp is far from the voters' clocks. With a stamp from the future, a faulty leader
+// could make all open offers expire at once.
+func (g *guard) checkStamp(e *raft.Log, req *raft.AppendEntriesRequest, conf raft.Configuration) error {
+	entry, isCommand := fsm.CommandIn(e)
+	if !isCommand || e.Index <= g.FSM.Applied() {
+		return nil
+	}
+	// A sole voter commits without this node, and with only two clocks nobody can tell which one is wrong.
+	if fsm.HasOneVoter(conf) {
+		return nil
+	}
+	now := g.VotersTime()
+	isCommitted := e.Index <= req.LeaderCommitIndex
+
+	if entry.Stamp > now.Add(MaxStampAhead) {
+		// The leader's claim that a majority has accepted the stamp counts only if most voters themselves report a longer
+		// ledger than this node has.
+		if isCommitted && g.IsBehindMostVoters() {
+			return nil
+		}
 		return errors.New("its time has not come")
-	case n.Stamp < now.Add(-MaxStampAhead) && !committed && e.Term == req.Term && fsm.SetsTimeBack(n.Signed):
+	}
+
+	// A stamp from the past is harmless, except on a SetBack command, which resets the ledger's time to its stamp. That is
+	// checked only while the entry is new, because a follower that catches up later rightly finds the stamp old.
+	isNew := !isCommitted && e.Term == req.Term
+	isFarBehind := entry.Stamp < now.Add(-MaxStampAhead)
+	if isNew && isFarBehind && fsm.SetsTimeBack(entry.Signed) {
 		return errors.New("it sets the time back beyond the voters' clocks")
 	}
 	return nil
 }
 
-// checkConfiguration reports why a configuration must not follow the one before it.
+// checkConfiguration returns an error if the Raft configuration at index gives a server a role that the ledger does not.
+// batch holds the entries before it in the same append.
 func (g *guard) checkConfiguration(old, next raft.Configuration, index uint64, batch []*raft.Log) error {
-	members := g.FSM.Roster()
-	if !members.Founded {
-		return nil // it comes before the genesis, from one who was introduced to us
+	roster := g.FSM.Roster()
+	if !roster.Founded {
+		// This node's ledger is still empty, so it has no roles to compare. The sender is a voter that it was told on joining.
+		return nil
 	}
-	err := checkRoles(old, next, members)
-	if err == nil || g.FSM.Applied() >= index-1 {
+	err := checkRoles(old, next, roster)
+	if err == nil {
+		return nil
+	}
+	if g.FSM.Applied() >= index-1 {
 		return err
 	}
-	pending, perr := g.FSM.RosterBefore(g.Logs, index, batch)
-	if perr != nil {
-		return perr
+	// The command that grants the role may be among the earlier entries that are not applied yet, so check again with those.
+	pendingRoster, err := g.FSM.RosterBefore(g.Logs, index, batch)
+	if err != nil {
+		return err
 	}
-	return checkRoles(old, next, pending)
+	return checkRoles(old, next, pendingRoster)
 }
 
-// checkRoles reports why next gives someone more than it has. A server in old may stay as it
-// is.
-func checkRoles(old, next raft.Configuration, r *fsm.Roster) error {
-	had := map[raft.Server]bool{}
-	for _, s := range old.Servers {
-		had[s] = true
-	}
+// checkRoles returns an error if the configuration next adds or promotes a server against the ledger's roster. A server of
+// the configuration old may always keep its role or be demoted.
+func checkRoles(old, next raft.Configuration, roster *fsm.Roster) error {
 	for _, s := range next.Servers {
-		m, known := r.Members[ledger.NodeID(s.Address)]
-		same := known && fsm.BelongsInRaft(m) && fsm.ServerID(m.Raft) == s.ID
-		demoted := s
-		demoted.Suffrage = raft.Voter
-		switch {
-		case had[s]:
-		case s.Suffrage == raft.Nonvoter && (same || had[demoted]):
-		case s.Suffrage == raft.Voter && same && m.Voter:
-		default:
+		if !mayHaveRole(s, old, roster) {
 			return fmt.Errorf("configuration gives %s a role it does not have", s.Address)
 		}
 	}
 	return nil
 }
 
-// checkInstall checks the header of a snapshot. The snapshot store has its content verified.
+func mayHaveRole(s raft.Server, old raft.Configuration, roster *fsm.Roster) bool {
+	if slices.Contains(old.Servers, s) {
+		return true
+	}
+	m, known := roster.Members[ledger.NodeID(s.Address)]
+	isCurrentInstance := known && fsm.BelongsInRaft(m) && fsm.ServerID(m.Raft) == s.ID
+	switch s.Suffrage {
+	case raft.Nonvoter:
+		wasVoter := slices.Contains(old.Servers, raft.Server{ID: s.ID, Address: s.Address, Suffrage: raft.Voter})
+		return isCurrentInstance || wasVoter
+	case raft.Voter:
+		return isCurrentInstance && m.Voter
+	default:
+		return false
+	}
+}
+
+// checkInstall checks the header of a snapshot that the leader sends. The snapshot store verifies the content later.
 func (g *guard) checkInstall(req *raft.InstallSnapshotRequest) (func(raft.RPCResponse), error) {
-	applied, last := g.FSM.Applied(), g.raft.LastIndex()
+	applied, lastIndex := g.FSM.Applied(), g.raft.LastIndex()
+	isInconsistent := req.LastLogTerm > req.Term || req.ConfigurationIndex > req.LastLogIndex || req.Size < 0
+	// A snapshot that ends at the applied index brings nothing new. It counts as old if this node's log goes further.
+	isBehindOwnLog := req.LastLogIndex == applied && lastIndex > applied
 	switch {
 	case req.SnapshotVersion != raft.SnapshotVersionMax:
 		return nil, errors.New("snapshot of another version")
-	case req.LastLogTerm > req.Term || req.ConfigurationIndex > req.LastLogIndex || req.Size < 0:
+	case isInconsistent:
 		return nil, errors.New("snapshot contradicts itself")
-	case req.LastLogIndex < applied, req.LastLogIndex == applied && last > applied:
+	case req.LastLogIndex < applied, isBehindOwnLog:
 		return nil, errors.New("snapshot is older than what is applied here")
 	}
 	if _, err := fsm.DecodeConfiguration(req.Configuration); err != nil {
 		return nil, err
 	}
 	return func(r raft.RPCResponse) {
-		if a, ok := r.Response.(*raft.InstallSnapshotResponse); ok && a.Success {
-			g.OnSnapshotInstalled(req.LastLogIndex, req.LastLogTerm, last)
+		if response, ok := r.Response.(*raft.InstallSnapshotResponse); ok && response.Success {
+			g.OnSnapshotInstalled(req.LastLogIndex, req.LastLogTerm, lastIndex)
 		}
 	}, nil
 }
 
-// CheckSnapshotConfiguration checks the configuration of a snapshot by the history in it. Roles
-// may have moved since that configuration was made.
+// CheckSnapshotConfiguration checks the Raft configuration of a snapshot against the members r in the snapshot's own history.
+// Roles may have changed since that configuration was made, so a server also counts as a voter if this node knows it as one.
 func (t *Transport) CheckSnapshotConfiguration(conf raft.Configuration, r *fsm.Roster) error {
 	for _, s := range conf.Servers {
 		code := ledger.NodeID(s.Address)
@@ -287,9 +341,9 @@ func (t *Transport) CheckSnapshotConfiguration(conf raft.Configuration, r *fsm.R
 		if !known {
 			return fmt.Errorf("%w: its configuration has a stranger", ledger.ErrSnapshot)
 		}
-		isLedgerVoter := m.Voter && fsm.ServerID(m.Raft) == s.ID
-		said := isLedgerVoter || t.guard.isLedgerVoter(string(code), string(s.ID)) || t.guard.isRaftVoter(string(s.ID), string(code))
-		if s.Suffrage == raft.Voter && !said {
+		votesInSnapshot := m.Voter && fsm.ServerID(m.Raft) == s.ID
+		mayVote := votesInSnapshot || t.guard.isLedgerVoter(string(code), string(s.ID)) || t.guard.isRaftVoter(string(s.ID), string(code))
+		if s.Suffrage == raft.Voter && !mayVote {
 			return fmt.Errorf("%w: its configuration gives %s a vote it does not have", ledger.ErrSnapshot, code)
 		}
 	}

@@ -9,36 +9,36 @@ import (
 	"net"
 )
 
-// A plea is the one thing that a connection of Carry or Guest asks. Where it is granted
+// A relayRequest is the one thing that a connection of Carry or Guest asks. Where it is granted
 // a bare connection, both ends leave their TLS behind, and each is silent until the other
 // has read all: see Conn.bare.
-type plea struct {
+type relayRequest struct {
 	want   byte
 	to     string // wantCall: the member that is wanted
 	onward bool   // wantCall: the carrier may ask the carriers of that member
-	ticket uint64 // wantAnswer: of the ring; wantCall: flags, which releases up to 0.7 ignore
+	ticket uint64 // wantAnswer: of the request to dial back; wantCall: flags, which releases up to 0.7 ignore
 	port   uint16 // wantTrial: at which the newcomer listens
 	proof  []byte // of a newcomer: that it was invited; of a relay that passes a call on: the code of the caller
 }
 
 const (
-	pleaVersion = 1
-	maxPlea     = 512 // bytes
+	relayRequestVersion = 1
+	maxRelayRequest     = 512 // bytes
 )
 
 // What is asked. The numbers are on the wire.
 const (
-	wantLine   byte = 1 // keep this connection, and ring on it when somebody wants me
-	wantCall   byte = 2 // connect me to a member, which may be you
-	wantAnswer byte = 3 // you rang; there is no verdict
-	wantTrial  byte = 4 // dial me, and say where you found me
+	wantControl byte = 1 // keep this connection, and ask me on it to dial back when somebody wants me
+	wantCall    byte = 2 // connect me to a member, which may be you
+	wantAnswer  byte = 3 // you asked me to dial back; there is no verdict
+	wantTrial   byte = 4 // dial me, and say where you found me
 )
 
 // bulkFlag asks the relay to let a call give way to other traffic. The number is on the wire.
 const bulkFlag = 1
 
-func (p plea) encode() []byte {
-	b := []byte{pleaVersion, p.want, 0, byte(len(p.to))}
+func (p relayRequest) encode() []byte {
+	b := []byte{relayRequestVersion, p.want, 0, byte(len(p.to))}
 	if p.onward {
 		b[2] = 1
 	}
@@ -47,33 +47,36 @@ func (p plea) encode() []byte {
 	return append(binary.BigEndian.AppendUint32(b, uint32(len(p.proof))), p.proof...)
 }
 
-// parsePlea reads what encode wrote, and nothing else.
-func parsePlea(b []byte) (plea, error) {
+// parseRelayRequest reads what encode wrote, and nothing else.
+func parseRelayRequest(b []byte) (relayRequest, error) {
 	r := Message{Rest: b}
 	version, want, onward := r.Byte(), r.Byte(), r.Byte()
-	p := plea{want: want, onward: onward == 1, to: r.Short(), ticket: r.Uint64(), port: r.Uint16(), proof: r.Long()}
-	if !r.Done() || version != pleaVersion || want < wantLine || want > wantTrial || onward > 1 || want == wantCall && CheckID(p.to) != nil {
-		return plea{}, errors.New("the plea to a carrier is malformed")
+	p := relayRequest{want: want, onward: onward == 1, to: r.Short(), ticket: r.Uint64(), port: r.Uint16(), proof: r.Long()}
+	isWellFormed := r.Done() && version == relayRequestVersion && onward <= 1
+	isKnown := wantControl <= want && want <= wantTrial
+	callsNobody := want == wantCall && CheckID(p.to) != nil
+	if !isWellFormed || !isKnown || callsNobody {
+		return relayRequest{}, errors.New("the plea to a carrier is malformed")
 	}
 	return p, nil
 }
 
-func writePlea(w io.Writer, p plea) error {
+func writeRelayRequest(w io.Writer, p relayRequest) error {
 	b := p.encode()
 	_, err := w.Write(append(binary.BigEndian.AppendUint16(nil, uint16(len(b))), b...))
 	return err
 }
 
-func readPlea(r io.Reader) (plea, error) {
+func readRelayRequest(r io.Reader) (relayRequest, error) {
 	var size [2]byte
 	if _, err := io.ReadFull(r, size[:]); err != nil {
-		return plea{}, err
+		return relayRequest{}, err
 	}
-	b := make([]byte, min(binary.BigEndian.Uint16(size[:]), maxPlea))
+	b := make([]byte, min(binary.BigEndian.Uint16(size[:]), maxRelayRequest))
 	if _, err := io.ReadFull(r, b); err != nil {
-		return plea{}, err
+		return relayRequest{}, err
 	}
-	return parsePlea(b)
+	return parseRelayRequest(b)
 }
 
 // A Refusal is why a carrier does not do what it was asked. The numbers are on the wire.
@@ -103,11 +106,11 @@ func (r Refusal) Error() string {
 	return fmt.Sprintf("it refuses, for reason %d", byte(r))
 }
 
-// ask says a plea on c and waits for the verdict. After an error c is closed.
-func ask(ctx context.Context, c *Conn, p plea) error {
+// ask sends a request on c and waits for the verdict. After an error c is closed.
+func ask(ctx context.Context, c *Conn, p relayRequest) error {
 	return within(ctx, c, func() error {
 		var verdict [1]byte
-		if err := writePlea(c, p); err != nil {
+		if err := writeRelayRequest(c, p); err != nil {
 			return err
 		}
 		if _, err := io.ReadFull(c, verdict[:]); err != nil || verdict[0] == granted {
@@ -117,8 +120,8 @@ func ask(ctx context.Context, c *Conn, p plea) error {
 	})
 }
 
-// callThrough returns a bare connection to the member that a plea names, from a carrier.
-func (p *Port) callThrough(ctx context.Context, carrier string, call plea, answered func()) (net.Conn, error) {
+// callThrough returns a bare connection to the member that a request names, from a carrier.
+func (p *Port) callThrough(ctx context.Context, carrier string, call relayRequest, answered func()) (net.Conn, error) {
 	c, err := p.dialDirect(ctx, carrier, Carry)
 	if err != nil {
 		// Not wrapped: a carrier's machine that refuses says nothing of the member's.
