@@ -27,25 +27,25 @@ func testMembersFindEachOther(t *testing.T) {
 		wait.For(t, n.id+" to hear where SOE is", func() bool { return n.sees("SOE").Position == want })
 		p := n.sees("SOE")
 		if p.Incarnation != 1 || p.Addr != all[0].port.Advertised() || p.LastHeard.IsZero() || p.Signed.IsZero() {
-			t.Errorf("%s knows of SOE: %+v", n.id, p)
+			t.Errorf("%s sees SOE as %+v, want its incarnation, address and times", n.id, p)
 		}
 		select {
 		case <-n.gossip.Wake():
 		case <-time.After(wait.Minute()):
-			t.Errorf("%s was not woken", n.id)
+			t.Errorf("Wake of %s did not report the change", n.id)
 		}
 	}
 	if s := all[0].port.Stats(); s.In[link.Gossip] == 0 || s.Open[link.GRPC] != 0 {
-		t.Errorf("gossip went another way: %+v", s)
+		t.Errorf("the port's statistics are %+v, want gossip traffic and no gRPC connection", s)
 	}
 }
 
 // A node that starts first gets memberlist's copy of each meta, which may be hours old.
-func TestAStartingNodeHearsOfNoFlagThatHasEnded(t *testing.T) {
-	virtual.Test(t, testAStartingNodeHearsOfNoFlagThatHasEnded)
+func TestStartingNodeSeesNoOutdatedFlag(t *testing.T) {
+	virtual.Test(t, testStartingNodeSeesNoOutdatedFlag)
 }
 
-func testAStartingNodeHearsOfNoFlagThatHasEnded(t *testing.T) {
+func testStartingNodeSeesNoOutdatedFlag(t *testing.T) {
 	all := start(t, "SOE", "ANT", "GAU")
 	all.allSee(t)
 	restored, starting := all[0], all[2]
@@ -73,7 +73,7 @@ func testAStartingNodeHearsOfNoFlagThatHasEnded(t *testing.T) {
 	restart(starting)
 	wait.For(t, "news of SOE from ANT", func() bool { return starting.sees("SOE").Incarnation == 2 })
 	if got := starting.sees("SOE").Position; got != caughtUp {
-		t.Errorf("SOE is taken to be at %+v", got)
+		t.Errorf("the starting node sees SOE at %+v, want its current position and flags", got)
 	}
 }
 
@@ -120,9 +120,9 @@ func testRevokedMemberLeavesGossip(t *testing.T) {
 
 // A name that is not in the registry stays out, also when a good member spreads
 // it.
-func TestUnknownNamesStayOut(t *testing.T) { virtual.Test(t, testUnknownNamesStayOut) }
+func TestGossipIgnoresNonMembers(t *testing.T) { virtual.Test(t, testGossipIgnoresNonMembers) }
 
-func testUnknownNamesStayOut(t *testing.T) {
+func testGossipIgnoresNonMembers(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	all[1].knows(t, all[:2]) // ANT has never heard of GAU
 	for _, n := range all {
@@ -134,7 +134,7 @@ func testUnknownNamesStayOut(t *testing.T) {
 	all[0].move(federation.Position{Event: 5})
 	wait.For(t, "ANT to hear of SOE", func() bool { return all[1].sees("SOE").Position.Event == 5 })
 	if names := all[1].gossip.Names(); slices.Contains(names, "GAU-1") {
-		t.Errorf("ANT lets in %v", names)
+		t.Errorf("ANT's memberlist has %v, want it without the non-member GAU", names)
 	}
 	// The control: once admitted, it is found without anybody's help.
 	all[1].knows(t, all)
@@ -142,9 +142,11 @@ func testUnknownNamesStayOut(t *testing.T) {
 }
 
 // A member whose key signs nothing is not believed to be alive.
-func TestUnsignedMetaStaysOut(t *testing.T) { virtual.Test(t, testUnsignedMetaStaysOut) }
+func TestGossipIgnoresUnsignedMetadata(t *testing.T) {
+	virtual.Test(t, testGossipIgnoresUnsignedMetadata)
+}
 
-func testUnsignedMetaStaysOut(t *testing.T) {
+func testGossipIgnoresUnsignedMetadata(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	all[1].key = keyOf("somebody else")
 	for _, n := range all {
@@ -153,7 +155,7 @@ func testUnsignedMetaStaysOut(t *testing.T) {
 	wait.For(t, "SOE to see GAU (control)", func() bool { return all[0].sees("GAU").State == federation.Connected })
 	wait.For(t, "ANT to be heard", func() bool { return !all[0].sees("ANT").LastHeard.IsZero() })
 	if p := all[0].sees("ANT"); p.State != federation.Away || p.ClockKnown || !p.Signed.IsZero() {
-		t.Errorf("SOE believes in %+v", p)
+		t.Errorf("SOE accepted metadata without a valid signature, and sees ANT as %+v", p)
 	}
 }
 
@@ -192,16 +194,18 @@ func testAliveMessagesAreChecked(t *testing.T) {
 	for name, tt := range tests {
 		virtual.Step(t, name, func(t *testing.T) {
 			if err := all[0].gossip.Hear(tt.name, tt.meta, tt.placeholder); (err == nil) != tt.ok {
-				t.Errorf("heard %s: %v", tt.name, err)
+				t.Errorf("the alive message of %s returned %v, want the opposite outcome", tt.name, err)
 			}
 		})
 	}
 }
 
 // A restored node is let in when its old life is over, and nobody has two.
-func TestOneIncarnationAtATime(t *testing.T) { virtual.Test(t, testOneIncarnationAtATime) }
+func TestOnlyOneInstanceOfAMemberIsAlive(t *testing.T) {
+	virtual.Test(t, testOnlyOneInstanceOfAMemberIsAlive)
+}
 
-func testOneIncarnationAtATime(t *testing.T) {
+func testOnlyOneInstanceOfAMemberIsAlive(t *testing.T) {
 	all := start(t, "SOE", "ANT")
 	all.allSee(t)
 	next, err := federation.SignedMeta("ANT", 2, "10.0.0.1:7443", federation.Position{}, time.Now(), all[1].sign)
@@ -209,12 +213,12 @@ func testOneIncarnationAtATime(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := all[0].gossip.Hear("ANT-2", next, true); err == nil {
-		t.Error("a second life was let in")
+		t.Error("a second instance of ANT was accepted while the first was alive")
 	}
 	all[1].close(t)
 	wait.For(t, "the first to end", func() bool { return all[0].sees("ANT").State == federation.Away })
 	if err := all[0].gossip.Hear("ANT-2", next, true); err != nil {
-		t.Errorf("the second was kept out: %v", err)
+		t.Errorf("the second instance of ANT is still refused: %v", err)
 	}
 }
 
@@ -226,9 +230,11 @@ func alter(b []byte) []byte {
 
 // A beat counts only from the node that signed it: over another's connection it
 // would move that node's clock.
-func TestBeatsAreBoundToTheirSender(t *testing.T) { virtual.Test(t, testBeatsAreBoundToTheirSender) }
+func TestHeartbeatCountsOnlyForItsSender(t *testing.T) {
+	virtual.Test(t, testHeartbeatCountsOnlyForItsSender)
+}
 
-func testBeatsAreBoundToTheirSender(t *testing.T) {
+func testHeartbeatCountsOnlyForItsSender(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	all[0].open(t, all[0].config())
 	beat := func(id string, event uint64) []byte {
@@ -254,10 +260,10 @@ func testBeatsAreBoundToTheirSender(t *testing.T) {
 		_ = c.SetReadDeadline(time.Now().Add(wait.Minute()))
 		_, err := io.Copy(io.Discard, c)
 		if timeout := net.Error(nil); errors.As(err, &timeout) && timeout.Timeout() {
-			t.Errorf("a beat %s did not end the connection", name)
+			t.Errorf("a heartbeat %s did not end the connection", name)
 		}
 		if p, q := all[0].sees("GAU"), all[0].sees("ANT"); p.ClockKnown || q.ClockKnown {
-			t.Errorf("a beat %s counted", name)
+			t.Errorf("a heartbeat %s was accepted", name)
 		}
 	}
 	send(beat("ANT", 7))
@@ -289,14 +295,16 @@ func testClockIsTheMedianOfVoters(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got, n := all[0].gossip.ClockOffset(); got != 0 || n != 0 {
-		t.Errorf("nobody votes: %v of %d clocks", got, n)
+		t.Errorf("without voters, ClockOffset = %v, %d; want 0, 0", got, n)
 	}
 }
 
 // A node that comes back is known as what it is now, at its new address.
-func TestNodeComesBack(t *testing.T) { virtual.Test(t, testNodeComesBack) }
+func TestRestoredNodeRejoinsAtANewAddress(t *testing.T) {
+	virtual.Test(t, testRestoredNodeRejoinsAtANewAddress)
+}
 
-func testNodeComesBack(t *testing.T) {
+func testRestoredNodeRejoinsAtANewAddress(t *testing.T) {
 	all := start(t, "SOE", "ANT")
 	all.allSee(t)
 	all[1].close(t)
@@ -383,15 +391,15 @@ func testIdleConnectionsAreForgotten(t *testing.T) {
 		t.Fatal(err)
 	}
 	if all[0].gossip.Boxes() != 1 {
-		t.Fatal("there is no outbox")
+		t.Fatal("the node does not have exactly one outbox")
 	}
 	virtual.Sleep(shipped.Idle)
 	wait.For(t, "the outbox to be forgotten", func() bool { return all[0].gossip.Boxes() == 0 })
 }
 
-func TestProfiles(t *testing.T) { virtual.Test(t, testProfiles) }
+func TestBothTimingProfilesAreValid(t *testing.T) { virtual.Test(t, testBothTimingProfilesAreValid) }
 
-func testProfiles(t *testing.T) {
+func testBothTimingProfilesAreValid(t *testing.T) {
 	for _, p := range []federation.Profile{federation.LAN, federation.WAN} {
 		n := ports(t, "SOE")[0]
 		c := n.config()
@@ -403,17 +411,19 @@ func testProfiles(t *testing.T) {
 	}
 	wan, _ := federation.WAN.Timing()
 	if wan.ProbeTimeout != 4*time.Second || wan.Suspicion != 8 || wan.Rejoin != 30*time.Second {
-		t.Errorf("wan: %+v", wan)
+		t.Errorf("the wan profile is %+v, want a probe time-out of 4s, suspicion 8 and rejoin after 30s", wan)
 	}
 }
 
-func TestConfigTellsAllFaults(t *testing.T) { virtual.Test(t, testConfigTellsAllFaults) }
+func TestConfigReportsEveryInvalidField(t *testing.T) {
+	virtual.Test(t, testConfigReportsEveryInvalidField)
+}
 
-func testConfigTellsAllFaults(t *testing.T) {
+func testConfigReportsEveryInvalidField(t *testing.T) {
 	_, err := federation.Open(federation.Config{Profile: "moon"})
 	for _, what := range []string{"port", "position", "sign", "verify", "moon"} {
 		if err == nil || !strings.Contains(err.Error(), what) {
-			t.Errorf("no word of %s: %v", what, err)
+			t.Errorf("the error does not mention %s: %v", what, err)
 		}
 	}
 	broken := shipped
@@ -421,6 +431,6 @@ func testConfigTellsAllFaults(t *testing.T) {
 	c := ports(t, "SOE")[0].config()
 	c.Timing = &broken
 	if _, err := federation.Open(c); err == nil {
-		t.Error("opened with an interval of nothing")
+		t.Error("Open accepted an interval of zero")
 	}
 }

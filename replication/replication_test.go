@@ -18,7 +18,7 @@ import (
 
 var five = []ledger.NodeID{"AAA", "BBB", "CCC", "DDD", "EEE"}
 
-func TestGroupsDecideFromAnyNode(t *testing.T) {
+func TestEveryNodeCanProposeACommand(t *testing.T) {
 	t.Parallel()
 	for name, size := range map[string]int{"one": 1, "three": 3, "five": 5} {
 		virtual.Run(t, name, func(t *testing.T) {
@@ -26,7 +26,7 @@ func TestGroupsDecideFromAnyNode(t *testing.T) {
 			for _, n := range g.running() {
 				first := g.must(n, g.anchor(n, 1))
 				if again := g.must(n, g.anchor(n, 2)); again.Event <= first.Event {
-					t.Errorf("%s: event %d after event %d", n.conf.Self, again.Event, first.Event)
+					t.Errorf("%s: the second command got event %d, want one after event %d", n.conf.Self, again.Event, first.Event)
 				}
 			}
 			g.settled(uint64(1 + 2*size))
@@ -34,27 +34,27 @@ func TestGroupsDecideFromAnyNode(t *testing.T) {
 	}
 }
 
-func TestTheSameBytesAgainGetTheFirstAnswer(t *testing.T) {
-	virtual.Test(t, testTheSameBytesAgainGetTheFirstAnswer)
+func TestRepeatedProposalGetsItsFirstResult(t *testing.T) {
+	virtual.Test(t, testRepeatedProposalGetsItsFirstResult)
 }
 
-func testTheSameBytesAgainGetTheFirstAnswer(t *testing.T) {
+func testRepeatedProposalGetsItsFirstResult(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	leader, other := g.leader(), g.follower()
 	p := g.anchor(leader, 1)
 	first := g.must(leader, p)
 	g.must(leader, g.anchor(leader, 2))
 	if again := g.must(other, p); again != first {
-		t.Errorf("again: %+v, want %+v", again, first)
+		t.Errorf("the repeated proposal got %+v, want the first result %+v", again, first)
 	}
 	g.settled(3)
 }
 
-func TestIntakeRefusesWhatGuardsWouldRefuse(t *testing.T) {
-	virtual.Test(t, testIntakeRefusesWhatGuardsWouldRefuse)
+func TestLeaderAppendsNoEntryThatFollowersWouldRefuse(t *testing.T) {
+	virtual.Test(t, testLeaderAppendsNoEntryThatFollowersWouldRefuse)
 }
 
-func testIntakeRefusesWhatGuardsWouldRefuse(t *testing.T) {
+func testLeaderAppendsNoEntryThatFollowersWouldRefuse(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	n := g.leader()
 	altered := g.anchor(n, 1)
@@ -77,7 +77,7 @@ func testIntakeRefusesWhatGuardsWouldRefuse(t *testing.T) {
 			before := n.Status().Last
 			g.refused(n, row.p, row.why)
 			if after := n.Status().Last; after != before {
-				t.Errorf("the log grew from %d to %d", before, after)
+				t.Errorf("refused proposals made Raft's log grow from index %d to %d", before, after)
 			}
 		})
 	}
@@ -95,7 +95,7 @@ func testLeaderDiesAndNothingIsLost(t *testing.T) {
 	g.close(code)
 	n := g.leader()
 	if r := g.must(n, p); r != want {
-		t.Errorf("after the leader died: %+v, want %+v", r, want)
+		t.Errorf("after the leader died, the repeated proposal got %+v, want %+v", r, want)
 	}
 	g.must(n, g.anchor(n, 1))
 	g.open(code)
@@ -103,24 +103,26 @@ func testLeaderDiesAndNothingIsLost(t *testing.T) {
 }
 
 // Whoever asked a leader that then stands still is answered by the next one.
-func TestNobodyWaitsForALeaderThatStandsStill(t *testing.T) {
-	virtual.Test(t, testNobodyWaitsForALeaderThatStandsStill)
+func TestProposalToAHungLeaderIsAnsweredByTheNext(t *testing.T) {
+	virtual.Test(t, testProposalToAHungLeaderIsAnsweredByTheNext)
 }
 
-func testNobodyWaitsForALeaderThatStandsStill(t *testing.T) {
+func testProposalToAHungLeaderIsAnsweredByTheNext(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	leader, other := g.leader(), g.follower()
 	g.mesh.freeze(string(leader.conf.Self))
 	if r := g.must(other, g.anchor(other, 1)); r.Event != 2 { // the next one may lose its reign, too
-		t.Errorf("the answer is %+v", r)
+		t.Errorf("the proposal got %+v, want event 2", r)
 	}
 }
 
 // A quiet group is level, though raft's own entries, as that of a new term, never
 // come to the state machine.
-func TestAQuietGroupIsLevel(t *testing.T) { virtual.Test(t, testAQuietGroupIsLevel) }
+func TestIdleNodesApplyTheWholeLogAfterAnElection(t *testing.T) {
+	virtual.Test(t, testIdleNodesApplyTheWholeLogAfterAnElection)
+}
 
-func testAQuietGroupIsLevel(t *testing.T) {
+func testIdleNodesApplyTheWholeLogAfterAnElection(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	first := g.leader()
 	term := first.Status().Term
@@ -129,7 +131,7 @@ func testAQuietGroupIsLevel(t *testing.T) {
 		wait.For(t, "nothing to be left to apply at "+string(n.conf.Self), func() bool {
 			s := n.Status()
 			if s.Applied > s.Commit {
-				t.Fatalf("%d applied of %d committed", s.Applied, s.Commit)
+				t.Fatalf("the applied index %d is beyond the commit index %d", s.Applied, s.Commit)
 			}
 			return s.Term > term && s.Leader != "" && s.Commit == s.Last && s.Applied == s.Commit
 		})
@@ -165,7 +167,7 @@ func testRestartedAloneKeepsItsState(t *testing.T) {
 	}
 	n := g.open("BBB")
 	if s := n.Status(); s.Event != 2 || s.Head.IsZero() {
-		t.Errorf("alone it shows %d events", s.Event)
+		t.Errorf("restarted alone, the node shows %d events, want 2 and their hash", s.Event)
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), 3*wanTimeout)
 	defer cancel()
@@ -180,30 +182,30 @@ func testRestartedAloneKeepsItsState(t *testing.T) {
 	g.settled(3)
 }
 
-func TestFreshShowsWhatOthersWereTold(t *testing.T) {
-	virtual.Test(t, testFreshShowsWhatOthersWereTold)
+func TestFreshShowsCommandsOfOtherNodes(t *testing.T) {
+	virtual.Test(t, testFreshShowsCommandsOfOtherNodes)
 }
 
-func testFreshShowsWhatOthersWereTold(t *testing.T) {
+func testFreshShowsCommandsOfOtherNodes(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	leader, other := g.leader(), g.follower()
 	for i := range uint64(10) {
 		r := g.must(leader, g.anchor(leader, i+1))
 		asOf, err := other.Fresh(t.Context())
 		if err != nil || asOf < r.Event {
-			t.Fatalf("fresh as of %d, %v; want at least %d", asOf, err, r.Event)
+			t.Fatalf("Fresh = %d, %v; want at least event %d", asOf, err, r.Event)
 		}
 		if events, err := other.Since(r.Event-1, 1); err != nil || len(events) != 1 {
-			t.Fatalf("event %d is not shown: %v", r.Event, err)
+			t.Fatalf("Since does not return event %d after Fresh: %v", r.Event, err)
 		}
 	}
 }
 
 // Members without a vote still answer a leader that no other voter hears. Raft
 // takes that for a majority, while the voters may have chosen another.
-func TestFreshAsksThoseWhoVote(t *testing.T) { virtual.Test(t, testFreshAsksThoseWhoVote) }
+func TestFreshNeedsAMajorityOfVoters(t *testing.T) { virtual.Test(t, testFreshNeedsAMajorityOfVoters) }
 
-func testFreshAsksThoseWhoVote(t *testing.T) {
+func testFreshNeedsAMajorityOfVoters(t *testing.T) {
 	g := start(t, func(c *replication.Config) {
 		c.Timing.PromoteAfter = time.Hour
 	}, five[:3]...)
@@ -216,7 +218,7 @@ func testFreshAsksThoseWhoVote(t *testing.T) {
 		g.mesh.set(string(code), code != leader.conf.Self)
 	}
 	if at, err := leader.ReadIndex(t.Context()); err == nil {
-		t.Errorf("a leader without voters vouches for event %d", at.Event)
+		t.Errorf("ReadIndex returned event %d although the leader reaches no other voter", at.Event)
 	}
 	for _, code := range five[:3] {
 		g.mesh.set(string(code), false)
@@ -224,9 +226,11 @@ func testFreshAsksThoseWhoVote(t *testing.T) {
 	g.answered(leader, func(ctx context.Context) error { _, err := leader.Fresh(ctx); return err })
 }
 
-func TestSubscribersAreWokenApart(t *testing.T) { virtual.Test(t, testSubscribersAreWokenApart) }
+func TestEachSubscriberIsNotifiedUntilItCancels(t *testing.T) {
+	virtual.Test(t, testEachSubscriberIsNotifiedUntilItCancels)
+}
 
-func testSubscribersAreWokenApart(t *testing.T) {
+func testEachSubscriberIsNotifiedUntilItCancels(t *testing.T) {
 	g := start(t, nil, five[:1]...)
 	n := g.leader()
 	one, stopOne := n.Subscribe()
@@ -245,7 +249,7 @@ func testSubscribersAreWokenApart(t *testing.T) {
 	<-two
 	select {
 	case <-one:
-		t.Error("woken after it stopped")
+		t.Error("a subscriber was notified after it had cancelled")
 	default:
 	}
 }
@@ -275,7 +279,7 @@ func TestFilesThatDoNotFitAreRefused(t *testing.T) {
 			g.close("AAA")
 			row.damage(t, &g.nodes["AAA"].conf)
 			if err := g.tryOpen("AAA"); !errors.Is(err, row.want) {
-				t.Fatalf("opened: %v, want %v", err, row.want)
+				t.Fatalf("Open returned %v, want %v", err, row.want)
 			}
 			if row.want == nil {
 				g.settled(2)
@@ -316,9 +320,9 @@ func testLostLedgerIsRebuiltFromTheLog(t *testing.T) {
 }
 
 // Raft forgets whom it owes an answer when it shuts down.
-func TestCloseAnswersWhoeverWaits(t *testing.T) { virtual.Test(t, testCloseAnswersWhoeverWaits) }
+func TestCloseEndsWaitingCalls(t *testing.T) { virtual.Test(t, testCloseEndsWaitingCalls) }
 
-func testCloseAnswersWhoeverWaits(t *testing.T) {
+func testCloseEndsWaitingCalls(t *testing.T) {
 	for range 3 {
 		g := start(t, nil, five[:3]...)
 		n := g.leader()

@@ -122,7 +122,7 @@ func newSiege(t *testing.T) *siege {
 func (s *siege) holds(before replication.Status) {
 	s.t.Helper()
 	if now := s.victim.Status(); now.Head != before.Head || now.Event != before.Event {
-		s.t.Errorf("the victim moved from event %d to %d", before.Event, now.Event)
+		s.t.Errorf("a refused call changed the follower's ledger: event %d before, %d after", before.Event, now.Event)
 	}
 	leader := s.group.leader()
 	r := s.must(leader, s.anchor(leader, before.Event+100))
@@ -248,7 +248,7 @@ func testHostileAppendsAreRefused(t *testing.T) {
 				t.Errorf("answer %+v, %v; want a refusal", resp, err)
 			}
 			if now := s.victim.Status(); now.Last != before.Last || now.Head != before.Head {
-				t.Errorf("the log went from %d to %d", before.Last, now.Last)
+				t.Errorf("a refused append changed the follower's log: last index %d before, %d after", before.Last, now.Last)
 			}
 		})
 	}
@@ -258,7 +258,7 @@ func testHostileAppendsAreRefused(t *testing.T) {
 	req.Term = 0
 	var resp raft.AppendEntriesResponse
 	if err := r.AppendEntries("", raft.ServerAddress(s.victim.conf.Self), req, &resp); err != nil || resp.Success {
-		t.Errorf("an honest call: %+v, %v; want raft's own no", resp, err)
+		t.Errorf("a valid append got %+v, %v; want it to pass the guard and be rejected by Raft", resp, err)
 	}
 	s.holds(s.victim.Status())
 }
@@ -291,7 +291,7 @@ func testHostileCallsAreRefused(t *testing.T) {
 	for name, call := range rows {
 		virtual.Step(t, name, func(t *testing.T) {
 			if err := call(); err == nil || !strings.Contains(err.Error(), "refused") {
-				t.Errorf("answer: %v, want a refusal", err)
+				t.Errorf("the call returned %v, want a refusal", err)
 			}
 		})
 	}
@@ -353,7 +353,7 @@ func testHostileSnapshotsAreRefused(t *testing.T) {
 				t.Errorf("answer %+v, %v; want a refusal", resp, err)
 			}
 			if now := s.victim.Status(); now.Head != before.Head || now.SnapshotIndex != before.SnapshotIndex {
-				t.Errorf("the victim took it: event %d, snapshot %d", now.Event, now.SnapshotIndex)
+				t.Errorf("the follower installed the invalid snapshot: event %d, snapshot index %d", now.Event, now.SnapshotIndex)
 			}
 		})
 	}
@@ -361,9 +361,11 @@ func testHostileSnapshotsAreRefused(t *testing.T) {
 }
 
 // A peer that comes back with less than it once said is turned away, for good.
-func TestRegressedPeerIsTurnedAway(t *testing.T) { virtual.Test(t, testRegressedPeerIsTurnedAway) }
+func TestPeerThatHasLostRaftStateIsRefused(t *testing.T) {
+	virtual.Test(t, testPeerThatHasLostRaftStateIsRefused)
+}
 
-func testRegressedPeerIsTurnedAway(t *testing.T) {
+func testPeerThatHasLostRaftStateIsRefused(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	victim, peer := g.leader().conf.Self, g.follower().conf.Self
 	g.close(peer)
@@ -387,16 +389,16 @@ func testRegressedPeerIsTurnedAway(t *testing.T) {
 	for _, row := range rows {
 		virtual.Step(t, row.name, func(t *testing.T) {
 			if got := try(peer, row.term, row.last); got != row.welcome {
-				t.Errorf("welcome: %v, want %v", got, row.welcome)
+				t.Errorf("the peer is accepted: %v, want %v", got, row.welcome)
 			}
 		})
 	}
 	g.close(victim)
 	g.open(victim)
 	if try(peer, 50, 1300) {
-		t.Error("forgotten in a restart")
+		t.Error("after a restart, the node accepts the peer that has lost state")
 	}
 	if !try("XXX", 90, 9000) || !try(peer, 51, 1200) {
-		t.Error("a third party spoke for the peer")
+		t.Error("the position of another node affected whether the peer is accepted")
 	}
 }

@@ -56,28 +56,30 @@ func (n *node) reopen(t *testing.T, c link.Config) {
 }
 
 // The two ends prove their own keys to each other, and the carrier counts what it passes on.
-func TestACarrierJoinsTwoEnds(t *testing.T) { virtual.Test(t, testACarrierJoinsTwoEnds) }
+func TestRelayConnectsToAMemberBehindNAT(t *testing.T) {
+	virtual.Test(t, testRelayConnectsToAMemberBehindNAT)
+}
 
-func testACarrierJoinsTwoEnds(t *testing.T) {
+func testRelayConnectsToAMemberBehindNAT(t *testing.T) {
 	caller, carrier, shut, _ := carried(t)
 	c := dial(t, caller, "GAU", link.GRPC)
 	roundTrip(t, c)
 	if c.Peer() != "GAU" || c.Via() != "SOE" || !bytes.Equal(c.PeerCertificate(), shut.self.Certificate()) {
-		t.Errorf("met %s through %q", c.Peer(), c.Via())
+		t.Errorf("connected to %s through %q, want GAU with its own certificate through SOE", c.Peer(), c.Via())
 	}
 	loads := carrier.port.Loads()
 	if len(loads) != 2 || loads[0].Line || !loads[1].Line || loads[1].ID != "GAU" || loads[1].Bytes == 0 {
-		t.Errorf("the carrier shows %+v", loads)
+		t.Errorf("the relay's loads are %+v, want the caller, and GAU with a control connection and traffic", loads)
 	}
 	wait.For(t, "ANT to say no", func() bool { return slices.Equal(shut.port.Declined(), []string{"ANT"}) })
 }
 
 // Newcomers have heard no offer yet. By chance, eight take the same two of eight once in ten thousand million runs.
-func TestNewcomersDoNotAllTakeTheSameCarriers(t *testing.T) {
-	virtual.Test(t, testNewcomersDoNotAllTakeTheSameCarriers)
+func TestNewcomersDoNotAllChooseTheSameRelays(t *testing.T) {
+	virtual.Test(t, testNewcomersDoNotAllChooseTheSameRelays)
 }
 
-func testNewcomersDoNotAllTakeTheSameCarriers(t *testing.T) {
+func testNewcomersDoNotAllChooseTheSameRelays(t *testing.T) {
 	all := start(t, "C1", "C2", "C3", "C4", "C5", "C6", "C7", "C8", "N1", "N2", "N3", "N4", "N5", "N6", "N7", "N8")
 	for _, n := range all[:8] {
 		n.port.SetOffer(generous)
@@ -91,25 +93,27 @@ func testNewcomersDoNotAllTakeTheSameCarriers(t *testing.T) {
 		}
 	}
 	if len(taken) <= 2 {
-		t.Errorf("all hang on %v", taken)
+		t.Errorf("all newcomers chose the relays %v", taken)
 	}
 }
 
 // A carrier that answers in the place of the member that was wanted is found out.
-func TestACarrierSpeaksForNobody(t *testing.T) { virtual.Test(t, testACarrierSpeaksForNobody) }
+func TestRelayedMemberMustProveItsKey(t *testing.T) {
+	virtual.Test(t, testRelayedMemberMustProveItsKey)
+}
 
-func testACarrierSpeaksForNobody(t *testing.T) {
+func testRelayedMemberMustProveItsKey(t *testing.T) {
 	caller, carrier, _, all := carried(t)
 	echo(t, carrier, link.GRPC)
 	forged := peers(all)
 	forged[2].Certs = [][]byte{identity(t, "GAU").Certificate()} // so the one that the carrier rings is not GAU
 	set(t, caller, forged)
 	if _, err := caller.port.Dial(t.Context(), "GAU", link.GRPC); err == nil {
-		t.Error("another key passed for GAU's")
+		t.Error("Dial through the relay accepted another key as GAU's")
 	}
 }
 
-func TestACarrierHasLimits(t *testing.T) {
+func TestRelayEnforcesItsLimits(t *testing.T) {
 	t.Parallel()
 	for name, tt := range map[string]struct {
 		change func(t *testing.T, carrier *node, all []*node)
@@ -128,16 +132,16 @@ func TestACarrierHasLimits(t *testing.T) {
 			tt.change(t, carrier, all)
 			wait.For(t, "the call to end", func() bool { return tryRoundTrip(c) != nil })
 			if _, err := caller.port.Dial(t.Context(), "GAU", link.GRPC); err == nil || tt.want != nil && !errors.Is(err, tt.want) {
-				t.Errorf("the next call: %v", err)
+				t.Errorf("a call beyond the relay's limit returned %v, want a refusal", err)
 			}
 		})
 	}
 }
 
 // Whoever names another machine as its address gets no connection to it from a carrier.
-func TestACarrierOpensNoWayElsewhere(t *testing.T) { virtual.Test(t, testACarrierOpensNoWayElsewhere) }
+func TestRelayConnectsOnlyToMembers(t *testing.T) { virtual.Test(t, testRelayConnectsOnlyToMembers) }
 
-func testACarrierOpensNoWayElsewhere(t *testing.T) {
+func testRelayConnectsOnlyToMembers(t *testing.T) {
 	all := start(t, "ANT", "SOE", "GAU")
 	printer := virtual.Serve(t, http.NotFoundHandler())
 	named := peers(all)
@@ -148,15 +152,15 @@ func testACarrierOpensNoWayElsewhere(t *testing.T) {
 	all[1].port.SetOffer(generous)
 	all[0].port.SetGuide(says{"GAU": {Carriers: []string{"SOE"}}})
 	if _, err := all[0].port.Dial(t.Context(), "GAU", link.GRPC); !errors.Is(err, link.ErrNoWay) {
-		t.Errorf("the carrier said %v", err)
+		t.Errorf("Dial returned %v, want ErrNoWay", err)
 	}
 }
 
-func TestOnlyInvitedNewcomersAreCarried(t *testing.T) {
-	virtual.Test(t, testOnlyInvitedNewcomersAreCarried)
+func TestOnlyInvitedNewcomersAreRelayed(t *testing.T) {
+	virtual.Test(t, testOnlyInvitedNewcomersAreRelayed)
 }
 
-func testOnlyInvitedNewcomersAreCarried(t *testing.T) {
+func testOnlyInvitedNewcomersAreRelayed(t *testing.T) {
 	_, carrier, shut, _ := carried(t)
 	echo(t, shut, link.Join)
 	carrier.port.SetHosts(func(_ *link.Conn, proof []byte) (string, string, bool) { return "BUD", "", string(proof) == "undangan" })
@@ -167,7 +171,7 @@ func testOnlyInvitedNewcomersAreCarried(t *testing.T) {
 		return link.Newcomer{Network: virtual.Host(t), Self: identity(t, "BUD"), Prove: func(*link.Conn) ([]byte, error) { return []byte(proof), nil }}
 	}
 	if _, err := showing("tebakan").Join(t.Context(), host(shut), host(carrier)); !errors.Is(err, link.ErrNotInvited) {
-		t.Errorf("a stranger: %v", err)
+		t.Errorf("Join without an invitation returned %v, want ErrNotInvited", err)
 	}
 	c, err := showing("undangan").Join(t.Context(), host(shut), host(carrier))
 	if err != nil {
@@ -215,7 +219,7 @@ func testDialThroughAProxy(t *testing.T) {
 	set(t, all[0], known)
 	var no *link.ProxyRefusal
 	if _, err := all[0].port.Dial(t.Context(), "SOE", link.GRPC); !errors.As(err, &no) || no.Status != http.StatusForbidden {
-		t.Errorf("a proxy that refuses: %v", err)
+		t.Errorf("Dial through a refusing proxy returned %v, want status 403", err)
 	}
 	open.Store(true)
 	roundTrip(t, dial(t, all[0], "SOE", link.GRPC))

@@ -38,13 +38,13 @@ func withLines(t *testing.T, n int) (caller, carrier *node, shut []*node) {
 	return caller, carrier, shut
 }
 
-func TestACarrierHoldsSoManyLines(t *testing.T) { virtual.Test(t, testACarrierHoldsSoManyLines) }
+func TestMembersPerRelayAreLimited(t *testing.T) { virtual.Test(t, testMembersPerRelayAreLimited) }
 
-func testACarrierHoldsSoManyLines(t *testing.T) {
+func testMembersPerRelayAreLimited(t *testing.T) {
 	_, _, shut := withLines(t, 65)
 	for i, one := range shut {
 		if carried := len(one.port.Carriers()) > 0; carried != (i < 64) {
-			t.Errorf("member %d is carried: %v", i+1, carried)
+			t.Errorf("member %d has a relay: %v, want one for the first 64 only", i+1, carried)
 		}
 	}
 	if err := shut[0].port.Close(); err != nil {
@@ -53,9 +53,11 @@ func testACarrierHoldsSoManyLines(t *testing.T) {
 	wait.For(t, "the last to get the line that is free", func() bool { return len(shut[64].port.Carriers()) > 0 })
 }
 
-func TestAMemberHasSoManyCallsAtOnce(t *testing.T) { virtual.Test(t, testAMemberHasSoManyCallsAtOnce) }
+func TestRelayedCallsPerMemberAreLimited(t *testing.T) {
+	virtual.Test(t, testRelayedCallsPerMemberAreLimited)
+}
 
-func testAMemberHasSoManyCallsAtOnce(t *testing.T) {
+func testRelayedCallsPerMemberAreLimited(t *testing.T) {
 	caller, _, shut := withLines(t, 8) // none of them takes that many from one member
 	for _, one := range shut {
 		echo(t, one, link.GRPC)
@@ -65,7 +67,7 @@ func testAMemberHasSoManyCallsAtOnce(t *testing.T) {
 		last = dial(t, caller, shut[i%len(shut)].id, link.GRPC)
 	}
 	if _, err := caller.port.Dial(t.Context(), shut[0].id, link.GRPC); !errors.Is(err, link.ErrOverLimit) {
-		t.Errorf("one call more: %v", err)
+		t.Errorf("a call beyond the limit returned %v, want ErrOverLimit", err)
 	}
 	roundTrip(t, last)
 	_ = last.Close()
@@ -94,7 +96,7 @@ func testANewcomerHasFourCallsAtOnce(t *testing.T) {
 			defer c.Close()
 		}
 		if i == 4 && !errors.Is(err, link.ErrOverLimit) || i != 4 && err != nil {
-			t.Errorf("call %d, of %s: %v", i+1, code, err)
+			t.Errorf("call %d, by %s, returned %v; want ErrOverLimit for the fifth only", i+1, code, err)
 		}
 	}
 	roundTrip(t, dial(t, member, "GAU", link.GRPC))
@@ -115,6 +117,6 @@ func testANewcomersCallEndsAfterAMinute(t *testing.T) {
 	_ = c.SetReadDeadline(begun.Add(2 * time.Minute))
 	_, err = io.Copy(io.Discard, c)
 	if lasted := time.Since(begun); lasted < 50*time.Second || lasted > 100*time.Second {
-		t.Errorf("it ended after %v: %v", lasted, err)
+		t.Errorf("the newcomer's call ended after %v with %v, want about a minute", lasted, err)
 	}
 }

@@ -13,9 +13,9 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-func TestEverythingOverOnePort(t *testing.T) { virtual.Test(t, testEverythingOverOnePort) }
+func TestAllProtocolsShareOnePort(t *testing.T) { virtual.Test(t, testAllProtocolsShareOnePort) }
 
-func testEverythingOverOnePort(t *testing.T) {
+func testAllProtocolsShareOnePort(t *testing.T) {
 	nodes := start(t, "SOE", "ANT", "GAU", "SAT")
 	members := []string{link.GRPC, link.Raft, link.Gossip}
 	for _, n := range nodes {
@@ -60,7 +60,7 @@ func testServerKnowsWhoCalls(t *testing.T) {
 	defer func() { _ = in.Close() }()
 	caller, ok := in.(*link.Conn)
 	if !ok || caller.Peer() != "ANT" {
-		t.Fatalf("the server met %v", in)
+		t.Fatalf("the server accepted %v, want a connection from ANT", in)
 	}
 	here, err := caller.Exporter("EXPORTER-test")
 	if err != nil {
@@ -68,7 +68,7 @@ func testServerKnowsWhoCalls(t *testing.T) {
 	}
 	there, err := c.Exporter("EXPORTER-test")
 	if err != nil || string(here) != string(there) || len(here) != 32 {
-		t.Errorf("the two ends export %x and %x, %v", here, there, err)
+		t.Errorf("the two ends export the keying material %x and %x (%v), want the same 32 bytes", here, there, err)
 	}
 }
 
@@ -115,12 +115,12 @@ func testStrangersAreRefused(t *testing.T) {
 			}
 			if tt.want == "" {
 				if err != nil {
-					t.Errorf("refused: %v", err)
+					t.Errorf("a valid caller was refused: %v", err)
 				}
 				return
 			}
 			if err == nil {
-				t.Error("served")
+				t.Error("a caller that must be refused was served")
 			}
 			wait.For(t, "the refusal to be counted", func() bool { return nodes[0].port.Stats().Refused[tt.want] > before })
 		})
@@ -128,7 +128,7 @@ func testStrangersAreRefused(t *testing.T) {
 	select {
 	case <-nodes[0].port.Strangers():
 	default:
-		t.Error("nobody was told of the strangers")
+		t.Error("Strangers did not report the unknown keys")
 	}
 }
 
@@ -157,9 +157,9 @@ func certificate(t *testing.T, i link.Identity) tls.Certificate {
 
 // Whoever answers a dial must hold a key of the member that was dialled, wherever the
 // bytes went.
-func TestDialMeetsWhomItMeant(t *testing.T) { virtual.Test(t, testDialMeetsWhomItMeant) }
+func TestDialVerifiesTheMembersKey(t *testing.T) { virtual.Test(t, testDialVerifiesTheMembersKey) }
 
-func testDialMeetsWhomItMeant(t *testing.T) {
+func testDialVerifiesTheMembersKey(t *testing.T) {
 	nodes := start(t, "SOE", "ANT", "GAU")
 	impostor := &node{id: "ANT", self: identity(t, "ANT"), reg: link.NewRegistry()}
 	impostor.open(t, "")
@@ -186,7 +186,7 @@ func testDialMeetsWhomItMeant(t *testing.T) {
 				err = tryRoundTrip(c)
 			}
 			if (err == nil) != tt.ok {
-				t.Errorf("dialled ANT at %s: %v", name, err)
+				t.Errorf("dialling ANT at %s returned %v, want the opposite outcome", name, err)
 			}
 		})
 	}
@@ -196,16 +196,18 @@ func testDialMeetsWhomItMeant(t *testing.T) {
 }
 
 // When the registry's address is out of date, what gossip has heard helps.
-func TestHintIsTheLastResort(t *testing.T) { virtual.Test(t, testHintIsTheLastResort) }
+func TestDialFallsBackToTheHintedAddress(t *testing.T) {
+	virtual.Test(t, testDialFallsBackToTheHintedAddress)
+}
 
-func testHintIsTheLastResort(t *testing.T) {
+func testDialFallsBackToTheHintedAddress(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	echo(t, nodes[1], link.GRPC)
 	moved := nodes[1].peer()
 	moved.Addr = "127.0.0.1:1"
 	set(t, nodes[0], []link.Peer{nodes[0].peer(), moved})
 	if _, err := nodes[0].port.Dial(t.Context(), "ANT", link.GRPC); err == nil {
-		t.Fatal("the old address answers")
+		t.Fatal("Dial succeeded at the old address before the hint was set")
 	}
 	nodes[0].port.SetHint(func(string) string { return nodes[1].port.Advertised() })
 	roundTrip(t, dial(t, nodes[0], "ANT", link.GRPC))
@@ -233,24 +235,24 @@ func testPortShedsLoadBeforeCrypto(t *testing.T) {
 	}
 	defer func() { _ = late.Close() }()
 	if !endsSoon(late) {
-		t.Error("one more connection was kept waiting")
+		t.Error("a connection beyond the limit of handshakes was not closed")
 	}
 
 	c, err := dialTLS(t, virtual.Network(t).Host("elsewhere"), n.port.Addr().String(), &tls.Config{
 		InsecureSkipVerify: true, NextProtos: []string{link.Join}, Certificates: []tls.Certificate{certificate(t, n.self)},
 	})
 	if err != nil {
-		t.Fatalf("another source is kept out: %v", err)
+		t.Fatalf("a connection from another address was refused: %v", err)
 	}
 	_ = c.Close()
 }
 
 // Not even a member may take all our file descriptors.
-func TestOnePeerHoldsSoManyConnections(t *testing.T) {
-	virtual.Test(t, testOnePeerHoldsSoManyConnections)
+func TestConnectionsPerMemberAreLimited(t *testing.T) {
+	virtual.Test(t, testConnectionsPerMemberAreLimited)
 }
 
-func testOnePeerHoldsSoManyConnections(t *testing.T) {
+func testConnectionsPerMemberAreLimited(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	echo(t, nodes[0], link.Raft)
 	refused := func() bool { return nodes[0].port.Stats().Refused[link.RefusedTooMany] > 0 }
@@ -258,7 +260,7 @@ func testOnePeerHoldsSoManyConnections(t *testing.T) {
 		roundTrip(t, dial(t, nodes[1], "SOE", link.Raft))
 	}
 	if refused() {
-		t.Fatal("refused too early")
+		t.Fatal("a connection was refused before the limit was reached")
 	}
 	last := dial(t, nodes[1], "SOE", link.Raft)
 	wait.For(t, "the 65th to be refused", refused)
@@ -267,9 +269,9 @@ func testOnePeerHoldsSoManyConnections(t *testing.T) {
 	}
 }
 
-func TestCloseCutsEverything(t *testing.T) { virtual.Test(t, testCloseCutsEverything) }
+func TestCloseEndsAllConnections(t *testing.T) { virtual.Test(t, testCloseEndsAllConnections) }
 
-func testCloseCutsEverything(t *testing.T) {
+func testCloseEndsAllConnections(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	echo(t, nodes[0], link.GRPC)
 	out := dial(t, nodes[1], "SOE", link.GRPC)
@@ -287,7 +289,7 @@ func testCloseCutsEverything(t *testing.T) {
 		t.Errorf("Accept after Close: %v", err)
 	}
 	if _, err := nodes[0].port.Dial(t.Context(), "ANT", link.GRPC); err == nil {
-		t.Error("a closed port dials")
+		t.Error("Dial succeeded on a closed port")
 	}
 }
 
@@ -320,16 +322,18 @@ func testJoinPinsTheInviter(t *testing.T) {
 		virtual.Step(t, name, func(t *testing.T) {
 			if c, err := asNewcomer(t, newcomer).Join(t.Context(), link.Host{ID: tt.id, Addrs: []string{addr}, Pin: tt.pin}); err == nil {
 				_ = c.Close()
-				t.Error("connected")
+				t.Error("Join connected to a node that is not the pinned inviter")
 			}
 		})
 	}
 }
 
 // A guest that joins is shown to the server by its certificate only.
-func TestGuestHasNoName(t *testing.T) { virtual.Test(t, testGuestHasNoName) }
+func TestNewcomerIsNotIdentifiedAsAMember(t *testing.T) {
+	virtual.Test(t, testNewcomerIsNotIdentifiedAsAMember)
+}
 
-func testGuestHasNoName(t *testing.T) {
+func testNewcomerIsNotIdentifiedAsAMember(t *testing.T) {
 	n := start(t, "SOE")[0]
 	guest := identity(t, "SOE")
 	c, err := asNewcomer(t, guest).Join(t.Context(), link.Host{ID: "SOE", Addrs: []string{n.port.Advertised()}, Pin: n.self.Key()})
@@ -343,17 +347,17 @@ func testGuestHasNoName(t *testing.T) {
 	}
 	defer func() { _ = in.Close() }()
 	if known := in.(*link.Conn); known.Peer() != "" || string(known.PeerCertificate()) != string(guest.Certificate()) {
-		t.Errorf("the guest is called %q", known.Peer())
+		t.Errorf("the newcomer's connection names the member %q, want no member and the newcomer's certificate", known.Peer())
 	}
 	if _, err := n.reg.Identify(in.(*link.Conn).ConnectionState()); !errors.Is(err, link.ErrStranger) {
 		t.Errorf("a guest is identified as a member: %v", err)
 	}
 }
 
-func TestConfigTellsAllFaults(t *testing.T) {
+func TestConfigReportsEveryInvalidField(t *testing.T) {
 	_, err := link.Listen(link.Config{Listen: "nowhere", Advertise: "host:0"})
 	if err == nil {
-		t.Fatal("opened")
+		t.Fatal("Listen accepted an invalid configuration")
 	}
 	var all interface{ Unwrap() []error }
 	if !errors.As(err, &all) || len(all.Unwrap()) != 4 {
@@ -361,9 +365,9 @@ func TestConfigTellsAllFaults(t *testing.T) {
 	}
 }
 
-func TestSlowHandshakeEnds(t *testing.T) { virtual.Test(t, testSlowHandshakeEnds) }
+func TestSlowHandshakeTimesOut(t *testing.T) { virtual.Test(t, testSlowHandshakeTimesOut) }
 
-func testSlowHandshakeEnds(t *testing.T) {
+func testSlowHandshakeTimesOut(t *testing.T) {
 	n := start(t, "SOE")[0]
 	c, err := virtual.Dial(t, n.port.Addr().String())
 	if err != nil {
@@ -373,7 +377,7 @@ func testSlowHandshakeEnds(t *testing.T) {
 	_ = c.SetReadDeadline(time.Now().Add(wait.Minute()))
 	_, err = io.Copy(io.Discard, c)
 	if timeout := net.Error(nil); errors.As(err, &timeout) && timeout.Timeout() {
-		t.Error("the port waits for ever")
+		t.Error("the port did not close a connection whose handshake never ends")
 	}
 	wait.For(t, "the time-out to be counted", func() bool { return n.port.Stats().Refused[link.RefusedTimeout] == 1 })
 }

@@ -150,7 +150,7 @@ func testACallThatIsRegisteredTwiceOrUnknownStopsTheStart(t *testing.T) {
 	for call, want := range map[rpc.Name]string{rpc.MonthsFetch: "registered twice", "Months/Smuggle": "not in the table"} {
 		_, err := rpc.Serve(rpc.ServerConfig{Port: o.soe.port, Handlers: append(o.handlers(), rpc.HandleFetch(call, nil))})
 		if err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: %v", call, err)
+			t.Errorf("Serve with a wrong handler for %s returned %v, want an error that names the mistake", call, err)
 		}
 	}
 }
@@ -200,7 +200,7 @@ func TestEveryCallChecksItsCaller(t *testing.T) {
 				}
 			}
 			if told := len(c.ToldReplaced()) > 0; told != errors.Is(tt.refusal, rpc.Replaced) {
-				t.Errorf("told that it was replaced: %v", told)
+				t.Errorf("the caller was told that it was replaced: %v, want the opposite", told)
 			}
 		})
 	}
@@ -215,7 +215,7 @@ func testACallerWithoutAnIncarnationCannotAct(t *testing.T) {
 	c := o.client("now")
 	c.StateNoIncarnation()
 	if served, err := o.try(c, rpc.CourierDeliver); !errors.Is(err, rpc.Unavailable) {
-		t.Errorf("got %v, and the handler saw %q", err, served)
+		t.Errorf("the call returned %v and the handler saw %q, want Unavailable", err, served)
 	}
 }
 
@@ -237,7 +237,7 @@ func testAMessageReachesAMemberThatLacksTheCourierCall(t *testing.T) {
 		t.Fatal(err)
 	}
 	if got := <-heard; got != "withdrawal" {
-		t.Errorf("it heard %q", got)
+		t.Errorf("the member received %q, want the withdrawal", got)
 	}
 }
 
@@ -251,12 +251,12 @@ func testSizesAreLimitedByTheTable(t *testing.T) {
 			continue
 		}
 		if served, err := o.tryWith(c, call, strings.Repeat("a", int(limit))); err == nil || served != "" {
-			t.Errorf("%s takes more than %d bytes", call, limit)
+			t.Errorf("%s accepted a request of more than %d bytes", call, limit)
 		}
 	}
 	for _, call := range byName {
 		if got, err := c.Fetch(within(t), "SOE", call, "large", 0); !errors.Is(err, rpc.Invalid) || len(got) > 0 {
-			t.Errorf("%s brought %d bytes: %v", call, len(got), err)
+			t.Errorf("%s returned %d bytes of an oversized answer and %v, want none and Invalid", call, len(got), err)
 		}
 	}
 }

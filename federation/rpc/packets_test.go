@@ -41,18 +41,20 @@ func testPacketArrives(t *testing.T) {
 			var info rpc.PacketInfo
 			n, err := nodes[1].client.FetchPacket(within(t), "SOE", handoff, 0, &got, func(p rpc.PacketInfo) error { info = p; return nil })
 			if err != nil || n != int64(size) || !bytes.Equal(got.Bytes(), content) {
-				t.Errorf("%d of %d bytes, %v", n, size, err)
+				t.Errorf("FetchPacket wrote %d of %d bytes and returned %v, want the packet unchanged", n, size, err)
 			}
 			if info.Size != int64(size) || info.Digest != sha256.Sum256(content) {
-				t.Errorf("announced as %+v", info)
+				t.Errorf("the header is %+v, want the packet's size and digest", info)
 			}
 		})
 	}
 }
 
-func TestPacketIsForOneBalai(t *testing.T) { virtual.Test(t, testPacketIsForOneBalai) }
+func TestOnlyTheDestinationCanFetchAPacket(t *testing.T) {
+	virtual.Test(t, testOnlyTheDestinationCanFetchAPacket)
+}
 
-func testPacketIsForOneBalai(t *testing.T) {
+func testOnlyTheDestinationCanFetchAPacket(t *testing.T) {
 	nodes := start(t, "SOE", "ANT", "GAU")
 	nodes[0].back.put(handoff, "ANT", noise(10))
 	tests := map[string]struct {
@@ -81,7 +83,7 @@ func testPacketIsForOneBalai(t *testing.T) {
 				t.Errorf("%v, want %v", err, tt.want)
 			}
 			if tt.want != nil && got.Len() != 0 {
-				t.Errorf("%d bytes came all the same", got.Len())
+				t.Errorf("a refused fetch still received %d bytes", got.Len())
 			}
 		})
 	}
@@ -116,20 +118,22 @@ func testDownloadResumesAfterCuts(t *testing.T) {
 			t.Fatal(err)
 		}
 		if cuts++; cuts > 100 {
-			t.Fatalf("no end in sight: %v", err)
+			t.Fatalf("the download is not finished after 100 broken connections: %v", err)
 		}
 	}
 	if cuts < 3 {
-		t.Errorf("the line was cut %d times only", cuts)
+		t.Errorf("the connection broke only %d times, want at least 3 to test resuming", cuts)
 	}
 	if got := readAll(t, file); !bytes.Equal(got, content) {
-		t.Error("the file is not the packet")
+		t.Error("the downloaded file differs from the packet")
 	}
 }
 
-func TestDownloadChecksWhatComes(t *testing.T) { virtual.Test(t, testDownloadChecksWhatComes) }
+func TestDownloadVerifiesTheReceivedPacket(t *testing.T) {
+	virtual.Test(t, testDownloadVerifiesTheReceivedPacket)
+}
 
-func testDownloadChecksWhatComes(t *testing.T) {
+func testDownloadVerifiesTheReceivedPacket(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	content := noise(200 << 10)
 	right := sha256.Sum256(content)
@@ -163,22 +167,24 @@ func testDownloadChecksWhatComes(t *testing.T) {
 				t.Fatalf("%v, want %v", err, tt.want)
 			}
 			if got := sizeOf(t, file); got != int64(tt.remain) {
-				t.Errorf("%d bytes are here, want %d", got, tt.remain)
+				t.Errorf("the file has %d bytes, want %d", got, tt.remain)
 			}
 		})
 	}
 }
 
 // A source that does not keep to its header is noticed before its bytes count.
-func TestPacketShorterThanAnnounced(t *testing.T) { virtual.Test(t, testPacketShorterThanAnnounced) }
+func TestPacketShorterThanAnnouncedIsAnError(t *testing.T) {
+	virtual.Test(t, testPacketShorterThanAnnouncedIsAnError)
+}
 
-func testPacketShorterThanAnnounced(t *testing.T) {
+func testPacketShorterThanAnnouncedIsAnError(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	nodes[0].back.packets[handoff] = stored{to: "ANT", content: noise(100), gate: bytes.NewReader(noise(60))}
 	var got bytes.Buffer
 	n, err := nodes[1].client.FetchPacket(within(t), "SOE", handoff, 0, &got, anything)
 	if !errors.Is(err, rpc.Unavailable) || n != 60 {
-		t.Errorf("%d bytes, %v; want 60 and an early end", n, err)
+		t.Errorf("FetchPacket = %d, %v; want 60 and Unavailable", n, err)
 	}
 }
 
@@ -202,7 +208,7 @@ func testRevokedMemberLosesItsStream(t *testing.T) {
 	<-first
 	set(t, nodes[0], nodes[:1])
 	if err := <-result; err == nil {
-		t.Error("the packet went on")
+		t.Error("the download succeeded although its member was revoked")
 	}
 	_ = w.CloseWithError(io.ErrClosedPipe)
 }

@@ -28,7 +28,7 @@ func guarded(t *testing.T) (domain.Guard, *pages, domain.Actor) {
 	return domain.Guard{Store: store, Gate: access.Gate{}, Trail: trail}, trail, domain.Actor{User: "s", Unit: "u", Roles: []domain.Role{domain.Supervisor}}
 }
 
-func TestSecretAndUnknownAreTheSame(t *testing.T) {
+func TestConfidentialCaseLooksLikeAMissingOne(t *testing.T) {
 	g, trail, supervisor := guarded(t)
 	admin := domain.Actor{User: "a", Roles: []domain.Role{domain.AdminIT}}
 	read := func(by domain.Actor, id domain.CaseID) error {
@@ -40,10 +40,10 @@ func TestSecretAndUnknownAreTheSame(t *testing.T) {
 	for _, by := range []domain.Actor{supervisor, admin} {
 		trail.lines = nil
 		if secret, unknown := read(by, "secret"), read(by, "never"); !errors.Is(secret, domain.NotFound) || errors.Is(secret, domain.Forbidden) || secret.Error() != unknown.Error() {
-			t.Errorf("%s: %v, and %v", by.Roles, secret, unknown)
+			t.Errorf("%s: a confidential case gives %v and a missing one %v, want the same NotFound", by.Roles, secret, unknown)
 		}
 		if len(trail.lines) != 1 || trail.lines[0].Outcome != domain.Denied || trail.lines[0].Case != "secret" {
-			t.Errorf("%s: the trail says %+v", by.Roles, trail.lines)
+			t.Errorf("%s: the audit log has %+v, want one denial for the confidential case", by.Roles, trail.lines)
 		}
 	}
 	supervisor.Grants = []domain.Secrecy{domain.SecretHIV}
@@ -52,7 +52,7 @@ func TestSecretAndUnknownAreTheSame(t *testing.T) {
 	}
 }
 
-func TestAReadWithoutTheGateFails(t *testing.T) {
+func TestReadWithoutAnAccessCheckFails(t *testing.T) {
 	g, _, by := guarded(t)
 	walk := func(string, string, func(any) error) (bool, error) { return true, nil }
 	for name, f := range map[string]func(*domain.Reader) error{
@@ -69,15 +69,15 @@ func TestAReadWithoutTheGateFails(t *testing.T) {
 		},
 	} {
 		if err := g.ReadVia(t.Context(), by, domain.ReadCase, "", f); err == nil || !strings.Contains(err.Error(), "the gate") {
-			t.Errorf("%s: %v", name, err)
+			t.Errorf("reading %s without an access check returned %v, want an error that says so", name, err)
 		}
 	}
 	if err := g.Plain(func(tx domain.Tx) error { return tx.All(table.Drafts, walk) }); err == nil {
-		t.Error("a plain view gives drafts")
+		t.Error("Plain could read drafts, which are personal data")
 	}
 }
 
-func TestEachOpenedCaseHasItsLine(t *testing.T) {
+func TestEachOpenedCaseGetsAnAuditEntry(t *testing.T) {
 	g, trail, by := guarded(t)
 	err := g.WriteCase(t.Context(), by, domain.ReadCase, "pair", "plain", func(r *domain.Reader, _ domain.Case) error {
 		_, err1 := r.Case(domain.ReadCase, "other")
@@ -85,7 +85,7 @@ func TestEachOpenedCaseHasItsLine(t *testing.T) {
 		return errors.Join(err1, err2)
 	})
 	if err != nil || len(trail.lines) != 2 || trail.lines[0].Case != "plain" || trail.lines[1].Case != "other" || trail.lines[1].What != "pair" {
-		t.Errorf("%v, %+v", err, trail.lines)
+		t.Errorf("WriteCase returned %v with the audit entries %+v, want one for each of the two cases", err, trail.lines)
 	}
 }
 
@@ -102,11 +102,11 @@ func TestWhoMayOnlyFindGetsOnlyTheCard(t *testing.T) {
 		t.Error(err)
 	}
 	if err := read(desk, table.Notes); err == nil || !strings.Contains(err.Error(), "the gate") {
-		t.Errorf("the front desk reads notes: %v", err)
+		t.Errorf("the front desk's read of notes returned %v, want a missing access check", err)
 	}
 }
 
-func TestAnUnopenedCaseOpensOnlyByTheGate(t *testing.T) {
+func TestUnopenedCaseNeedsAnAccessCheck(t *testing.T) {
 	g, trail, by := guarded(t)
 	missing := domain.NotFound.Because("there is no such letter")
 	for id, want := range map[domain.CaseID]error{"plain": nil, "secret": missing} {
@@ -114,10 +114,10 @@ func TestAnUnopenedCaseOpensOnlyByTheGate(t *testing.T) {
 		err := g.Read(t.Context(), by, domain.Find, "", func(r *domain.Reader) error {
 			u, err := domain.UnopenedCase(r, id)
 			if verdict := u.May(r, g.Gate, by, domain.ReadCase); err != nil || (verdict == nil) != (want == nil) {
-				t.Errorf("%s: %v, and the verdict %v", id, err, verdict)
+				t.Errorf("%s: UnopenedCase returned %v, and its May returned the unexpected %v", id, err, verdict)
 			}
 			if _, err := r.Last(table.Notes, string(id)); err == nil {
-				t.Errorf("%s: a verdict gives its notes", id)
+				t.Errorf("%s: the notes could be read after May, before the case was opened", id)
 			}
 			c, err := r.Open(domain.ReadCase, u, missing, "offer")
 			_, ofCase := r.Last(table.Notes, string(id))
@@ -128,12 +128,12 @@ func TestAnUnopenedCaseOpensOnlyByTheGate(t *testing.T) {
 			return err
 		})
 		if !errors.Is(err, want) || len(trail.lines) != 1 || (trail.lines[0].Outcome == domain.Done) != (want == nil) {
-			t.Errorf("%s: %v, and the trail says %+v", id, err, trail.lines)
+			t.Errorf("%s: Read returned %v with the audit entries %+v, want one entry with that outcome", id, err, trail.lines)
 		}
 	}
 }
 
-func TestAYesToAskGivesNothingOfAPerson(t *testing.T) {
+func TestAskGivesNoAccessToPersonalData(t *testing.T) {
 	g, trail, by := guarded(t)
 	read := func(act domain.Action, name table.Name) error {
 		return g.Ask(t.Context(), by, act, "", func(tx domain.Tx) error { _, err := tx.Last(name, domain.NodeOwner); return err })
@@ -164,7 +164,7 @@ func TestPeopleReachOnlyTheirOwnRows(t *testing.T) {
 		})
 	})
 	if err != nil || len(seen) != 1 {
-		t.Errorf("she walks over %q: %v", seen, err)
+		t.Errorf("Each visited %q and returned %v, want only the user's own draft", seen, err)
 	}
 	for name, f := range map[string]func(domain.Tx) error{
 		"reads a colleague's draft": func(tx domain.Tx) error {
@@ -177,7 +177,7 @@ func TestPeopleReachOnlyTheirOwnRows(t *testing.T) {
 		"joins its team":            func(tx domain.Tx) error { return tx.Put(table.Teams, "secret", "ani", struct{}{}) },
 	} {
 		if err := do("ani", f); err == nil || !strings.Contains(err.Error(), "the gate") {
-			t.Errorf("she %s: %v", name, err)
+			t.Errorf("a user who %s got %v, want a missing access check", name, err)
 		}
 	}
 }

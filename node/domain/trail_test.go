@@ -31,7 +31,7 @@ func (p *pages) Record(_ domain.Tx, l domain.Line) error {
 	return p.err
 }
 
-func TestWhatIsDoneOrRefusedIsInTheTrail(t *testing.T) {
+func TestAllowedAndDeniedActionsAreAudited(t *testing.T) {
 	trail := &pages{}
 	g := domain.Guard{Store: &domaintest.Store{}, Gate: heads{}, Trail: trail}
 	head := domain.Actor{User: "h", Name: "Kepala", Roles: []domain.Role{domain.Head}, Via: "api", Token: "t1"}
@@ -41,24 +41,24 @@ func TestWhatIsDoneOrRefusedIsInTheTrail(t *testing.T) {
 		trail.lines, trail.err, ran = nil, nil, 0
 		f := func(*domain.Reader) error { ran++; return nil }
 		if err := run(t.Context(), head, domain.SetUp, "profile", f); err != nil || ran != 1 {
-			t.Errorf("%s: %v, ran %d times", name, err, ran)
+			t.Errorf("%s by the head returned %v and ran %d times, want success and one run", name, err, ran)
 		}
 		if err := run(t.Context(), worker, domain.SetUp, "profile", f); !errors.Is(err, domain.Forbidden) || ran != 1 {
-			t.Errorf("%s by whom may not: %v, ran %d times", name, err, ran)
+			t.Errorf("%s without the permission returned %v after %d runs in all, want Forbidden and no second run", name, err, ran)
 		}
 		want := []domain.Line{
 			{User: "h", Name: "Kepala", Role: domain.Head, Via: "api", Token: "t1", Act: string(domain.SetUp), What: "profile", Outcome: domain.Done},
 			{User: "w", Role: domain.Worker, Act: string(domain.SetUp), What: "profile", Outcome: domain.Denied, Why: "only the head"},
 		}
 		if !slices.Equal(trail.lines, want) {
-			t.Errorf("%s: the trail says %+v", name, trail.lines)
+			t.Errorf("%s: the audit log has %+v, want one allowed and one denied entry", name, trail.lines)
 		}
 		trail.err = errors.New("out of paper")
 		if err := run(t.Context(), head, domain.SetUp, "profile", f); !errors.Is(err, trail.err) {
-			t.Errorf("%s without a line: %v", name, err)
+			t.Errorf("%s with a failing audit log returned %v, want the audit log's error", name, err)
 		}
 		if err := run(t.Context(), worker, domain.SetUp, "profile", f); errors.Is(err, domain.Forbidden) || !errors.Is(err, trail.err) {
-			t.Errorf("%s refused without a line: %v", name, err)
+			t.Errorf("a denied %s with a failing audit log returned %v, want only the audit log's error", name, err)
 		}
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-func TestTwoOffersOfOneCase(t *testing.T) {
+func TestCaseHasOnlyOneOpenTransfer(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	first, p1 := w.offer(1, "MGL", "SRK", 7)
 	second, p2 := w.offer(2, "MGL", "GWA", 7) // rests on the same past
@@ -54,17 +54,17 @@ func TestOfferDoesNotOverwriteAHandoff(t *testing.T) {
 	w.consistent()
 }
 
-func TestForestalledOffer(t *testing.T) {
+func TestOfferIsRefusedAfterItsWithdrawal(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	late, p := w.offer(1, "MGL", "SRK", 7)
 	withdraw := w.step(1, "MGL", ledger.Withdraw, ledger.StepBody{Reason: 2})
 	w.must(withdraw, nil)
 	w.refused(late, p, ledger.MovedOn)
 	if h := w.handoff(1); h.Stage != ledger.Withdrawn || h.From != "MGL" {
-		t.Errorf("it stands at %+v", h)
+		t.Errorf("the handoff is %+v, want it withdrawn by MGL", h)
 	}
 	if r := w.apply(withdraw, nil); r.Refused != 0 {
-		t.Errorf("the withdrawal again: %v", r.Refused)
+		t.Errorf("the repeated withdrawal was refused: %v", r.Refused)
 	}
 	for _, a := range handoffActs {
 		if a != ledger.Offer {
@@ -72,7 +72,7 @@ func TestForestalledOffer(t *testing.T) {
 		}
 	}
 	if _, ok := w.state.Custody(ledger.ID{7}); ok {
-		t.Error("a forestalled offer opened custody")
+		t.Error("an offer that came after its withdrawal created a custody record")
 	}
 	w.must(w.offer(2, "MGL", "SRK", 7))
 	w.consistent()
@@ -96,7 +96,7 @@ func TestWithdrawalThatCrossedTheOffer(t *testing.T) {
 				w.must(w.step(1, "SRK", ledger.Accept, ledger.StepBody{}), nil)
 			}
 			if r := w.apply(withdraw, nil); r.Refused != tt.want {
-				t.Errorf("answer %q, want %q", r.Refused, tt.want)
+				t.Errorf("the withdrawal's refusal is %q, want %q", r.Refused, tt.want)
 			}
 			w.consistent()
 		})
@@ -117,7 +117,7 @@ func TestNonResidentialNeedsNoRecord(t *testing.T) {
 
 // Accept against withdraw, and receive against cancel: the order of the ledger
 // decides, and the loser is refused for good.
-func TestRaces(t *testing.T) {
+func TestFirstOfTwoConcurrentStepsWins(t *testing.T) {
 	tests := map[string]struct {
 		stage         ledger.Stage
 		one, two      ledger.Act
@@ -142,7 +142,7 @@ func TestRaces(t *testing.T) {
 				w.must(a, nil)
 				w.refused(b, nil, ledger.MovedOn)
 				if h := w.handoff(1); h.Stage != want {
-					t.Errorf("it stands at %q, want %q", h.Stage, want)
+					t.Errorf("the handoff's stage is %q, want %q", h.Stage, want)
 				}
 				w.consistent()
 			}
@@ -150,7 +150,7 @@ func TestRaces(t *testing.T) {
 	}
 }
 
-func TestReassign(t *testing.T) {
+func TestOfficersCanReassignACase(t *testing.T) {
 	w := reach(t, ledger.Transfer, ledger.Departed)
 	two := w.officers[:2]
 	heard := w.state.Heard("MGL")
@@ -164,7 +164,7 @@ func TestReassign(t *testing.T) {
 	w.refuses("GWA", "XYZ", ledger.PeerNotActive, two...)
 	w.must(w.reassign("SRK", 7, "GWA", two...), nil)
 	if c := w.custody(7); c.Owner != "GWA" || c.Epoch != 2 || !c.Open.IsZero() {
-		t.Errorf("custody after reassign: %+v", c)
+		t.Errorf("custody after the reassignment is %+v, want GWA in epoch 2 and no open transfer", c)
 	}
 	w.must(w.offer(2, "GWA", "SRK", 7))
 	w.consistent()
@@ -201,18 +201,18 @@ func TestReassignEndsTheOpenTransfer(t *testing.T) {
 	w.pass(ledger.Lease + time.Hour)
 	w.must(w.reassign("GWA", 7, "GWA", w.officers[:2]...), nil)
 	if h := w.handoff(1); h.Stage != ledger.Lapsed {
-		t.Errorf("the transfer stands at %q, want lapsed", h.Stage)
+		t.Errorf("the transfer's stage is %q, want lapsed", h.Stage)
 	}
 	w.refused(receive, nil, ledger.MovedOn)
 	if c := w.custody(7); c.Owner != "GWA" || c.Epoch != 2 {
-		t.Errorf("custody: %+v", c)
+		t.Errorf("custody is %+v, want GWA in epoch 2", c)
 	}
 	w.pass(100 * 24 * time.Hour)
 	w.consistent()
 }
 
 // The officers' signatures on one reassignment cannot be used for another.
-func TestReassignIsDecidedOnce(t *testing.T) {
+func TestReassignSignaturesCannotBeReused(t *testing.T) {
 	w := reach(t, ledger.Transfer, ledger.Expired)
 	w.pass(ledger.Lease + time.Hour)
 	body := &ledger.ReassignBody{To: "SRK"}

@@ -76,7 +76,7 @@ func TestNobodyActsForAnother(t *testing.T) {
 }
 
 // No balai can use up the command ids of another.
-func TestIDsAreOfTheirActor(t *testing.T) {
+func TestTwoMembersMayUseTheSameCommandID(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	id := ledger.ID{42}
 	anchor := func(who ledger.NodeID) ledger.Signed {
@@ -99,13 +99,13 @@ func TestRepeatedCommandGetsItsFirstResult(t *testing.T) {
 	w.pass(24 * time.Hour)
 	for _, payload := range [][]byte{p, nil, word("another")} {
 		if again := w.apply(s, payload); again != first {
-			t.Errorf("again: %+v, want %+v", again, first)
+			t.Errorf("the repeated command got %+v, want the first result %+v", again, first)
 		}
 	}
 	w.consistent()
 }
 
-func TestKeysAtTheirTime(t *testing.T) {
+func TestReplacedKeyIsRefusedButStillVetted(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	anchor := func(k ed25519.PrivateKey, n uint64) ledger.Signed {
 		return signWith(t, k, w.command("SRK", ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberOf("SRK"), Body: &ledger.AnchorBody{Count: n}}))
@@ -124,7 +124,7 @@ func TestKeysAtTheirTime(t *testing.T) {
 		w.must(w.rotateSign("SRK", i), nil)
 	}
 	if n := len(w.member("SRK").Sign); n > 16 {
-		t.Errorf("the row of a member holds %d keys", n)
+		t.Errorf("a member's record holds %d keys, want at most 16", n)
 	}
 	w.refused(anchor(signKey("SRK", 1), 2), nil, ledger.KeyRetired)
 	if known, err := w.state.Vet(entry(anchor(signKey("SRK", 1), 2)), ed25519.Verify); known || err != nil {
@@ -135,7 +135,7 @@ func TestKeysAtTheirTime(t *testing.T) {
 }
 
 // Vet refuses only what no later state could make valid.
-func TestVet(t *testing.T) {
+func TestVetRefusesOnlyEntriesThatCanNeverBeValid(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	s, p := w.offer(1, "MGL", "SRK", 7)
 	entry := func(s ledger.Signed, p []byte) []byte {
@@ -163,14 +163,14 @@ func TestVet(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			if known, err := w.state.Vet(tt.entry, ed25519.Verify); known != tt.known || (err == nil) != tt.ok {
-				t.Errorf("known %v, %v; want known %v, ok %v", known, err, tt.known, tt.ok)
+				t.Errorf("Vet = %v, %v; want known %v, and success %v", known, err, tt.known, tt.ok)
 			}
 		})
 	}
 }
 
 // Each value has one encoding; whatever else decodes to it is malformed.
-func TestOneEncoding(t *testing.T) {
+func TestCommandHasOnlyOneEncoding(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	s, _ := w.offer(1, "MGL", "SRK", 7)
 	c, err := ledger.DecodeCommand(s.Bytes)
@@ -183,13 +183,13 @@ func TestOneEncoding(t *testing.T) {
 			b[i] ^= bit
 			other, err := ledger.DecodeCommand(b)
 			if err == nil && reflect.DeepEqual(other, c) {
-				t.Errorf("byte %d changed and the command did not", i)
+				t.Errorf("changing byte %d gives a second encoding of the same command", i)
 			}
 		}
 	}
 	for n := range s.Bytes {
 		if _, err := ledger.DecodeCommand(s.Bytes[:n]); !errors.Is(err, ledger.ErrMalformed) {
-			t.Fatalf("cut to %d bytes: %v", n, err)
+			t.Fatalf("decoding the first %d bytes of a command returned %v, want ErrMalformed", n, err)
 		}
 	}
 	c.Key = ledger.KeyIDOf(public(w.keys["MGL"]))
@@ -207,7 +207,7 @@ func TestOneEncoding(t *testing.T) {
 }
 
 // A member that floods is told to come back; the others are not held up.
-func TestBudget(t *testing.T) {
+func TestDailyBudgetLimitsEachMember(t *testing.T) {
 	ch := charter("MGL", "SRK", "GWA")
 	ch.Daily = 1000
 	w := unfounded(t, ch)
@@ -240,14 +240,14 @@ func TestBudget(t *testing.T) {
 	for ; offer(said+more).Refused == 0; more++ {
 	}
 	if more < 5 || more > 6 {
-		t.Errorf("two hours later %d more, want about a twelfth of a day's", more)
+		t.Errorf("two hours later %d more offers were accepted, want a twelfth of a day's", more)
 	}
 	w.pass(48 * time.Hour)
 	all := 0
 	for ; offer(500+all).Refused == 0; all++ {
 	}
 	if all != said {
-		t.Errorf("two days later %d, want no more than a day's %d", all, said)
+		t.Errorf("two days later %d offers were accepted, want one day's %d", all, said)
 	}
 	w.consistent()
 }

@@ -25,7 +25,7 @@ func TestTransferMovesCustodyOnce(t *testing.T) {
 	received := w.step(1, "SRK", ledger.Receive, receipt(7))
 	w.must(received, nil)
 	if c := w.custody(7); c.Owner != "SRK" || c.Epoch != 2 || !c.Open.IsZero() {
-		t.Errorf("custody after receipt: %+v", c)
+		t.Errorf("custody after the arrival is %+v, want SRK in epoch 2 and no open transfer", c)
 	}
 	if r := w.apply(received, nil); r.Refused != 0 || w.custody(7).Epoch != 2 {
 		t.Errorf("the receipt again: %v, epoch %d; want the first result and no effect", r.Refused, w.custody(7).Epoch)
@@ -49,7 +49,7 @@ func TestOldReceiptDoesNotReturnCustody(t *testing.T) {
 		t.Errorf("the old receipt answers %+v, want what it answered first", r.Outcome)
 	}
 	if c := w.custody(7); c.Owner != "GWA" || c.Epoch != 3 {
-		t.Errorf("custody went back: %+v", c)
+		t.Errorf("a repeated old Receive changed custody to %+v, want GWA in epoch 3", c)
 	}
 	w.consistent()
 }

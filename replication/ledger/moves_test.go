@@ -87,7 +87,7 @@ func sideOf(s ledger.Side) ledger.NodeID {
 	return "SRK"
 }
 
-func TestEveryMove(t *testing.T) {
+func TestEveryMoveInTheTableIsAccepted(t *testing.T) {
 	for _, m := range ledger.Moves() {
 		t.Run(fmt.Sprintf("%v/%v from %v", m.Kind, m.Act, m.From), func(t *testing.T) {
 			w := reach(t, m.Kind, m.From)
@@ -107,7 +107,7 @@ func TestEveryMove(t *testing.T) {
 				w.must(w.act(sideOf(m.By), m.Kind, m.Act))
 			}
 			if h := w.handoff(1); h.Stage != m.To {
-				t.Errorf("it stands at %q, want %q", h.Stage, m.To)
+				t.Errorf("the handoff's stage is %q, want %q", h.Stage, m.To)
 			}
 			owner := ledger.NodeID("MGL")
 			if m.To == ledger.Received {
@@ -123,7 +123,7 @@ func TestEveryMove(t *testing.T) {
 
 // What is not in the table is refused, whoever says it, and Actions names what
 // is in it.
-func TestNothingButTheMoves(t *testing.T) {
+func TestEveryMoveOutsideTheTableIsRefused(t *testing.T) {
 	legal := map[string]bool{}
 	for _, m := range ledger.Moves() {
 		legal[fmt.Sprint(m.Kind, m.From, m.Act, m.By)] = true
@@ -145,7 +145,7 @@ func TestNothingButTheMoves(t *testing.T) {
 							continue
 						}
 						if want := legal[fmt.Sprint(kind, stage, a, by)]; may[a] != want && stage != ledger.NoStage {
-							t.Errorf("actions of the %v name %v: %v, want %v", by, a, may[a], want)
+							t.Errorf("the allowed actions of the %v include %v: %v, want %v", by, a, may[a], want)
 						} else if !want {
 							w.neverNow(sideOf(by), kind, a)
 						}
@@ -171,7 +171,7 @@ func (w *world) neverNow(actor ledger.NodeID, kind ledger.HandoffKind, a ledger.
 }
 
 // The table and the tests cover each other: every stage is met, and every act.
-func TestTheTableIsWhole(t *testing.T) {
+func TestMovesCoverEveryActAndStage(t *testing.T) {
 	acts, stages := map[ledger.Act]bool{}, map[ledger.Stage]bool{ledger.NoStage: true}
 	for _, m := range ledger.Moves() {
 		acts[m.Act], stages[m.To] = true, true
@@ -184,7 +184,7 @@ func TestTheTableIsWhole(t *testing.T) {
 	}
 	for _, a := range handoffActs {
 		if !acts[a] {
-			t.Errorf("no move does %v", a)
+			t.Errorf("no move has the act %v", a)
 		}
 	}
 	for _, s := range allStages {
@@ -197,7 +197,7 @@ func TestTheTableIsWhole(t *testing.T) {
 	}
 }
 
-func TestTermsOfOffers(t *testing.T) {
+func TestOfferFieldsAreValidated(t *testing.T) {
 	tests := map[string]struct {
 		spoil func(*ledger.OfferBody)
 		want  ledger.Reason
@@ -238,7 +238,7 @@ func TestTermsOfOffers(t *testing.T) {
 	}
 }
 
-func TestTermsOfSteps(t *testing.T) {
+func TestStepFieldsAreValidated(t *testing.T) {
 	tests := map[string]struct {
 		kind  ledger.HandoffKind
 		stage ledger.Stage

@@ -28,7 +28,7 @@ func (w *world) holds(when string, want ...string) {
 	}
 }
 
-func TestPayloadsLiveWithTheHandoff(t *testing.T) {
+func TestMessagesAreKeptOnlyWhileTheHandoffNeedsThem(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	w.must(w.offer(1, "MGL", "SRK", 7))
 	w.must(w.said(1, "SRK", ledger.Ask, ledger.StepBody{}, "question"))
@@ -44,7 +44,7 @@ func TestPayloadsLiveWithTheHandoff(t *testing.T) {
 	w.consistent()
 }
 
-func TestLastWordFades(t *testing.T) {
+func TestUnreadLastMessageIsDeletedAtItsDeadline(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	w.must(w.offer(1, "MGL", "SRK", 7))
 	w.must(w.step(1, "SRK", ledger.Read, ledger.StepBody{}), nil)
@@ -55,13 +55,13 @@ func TestLastWordFades(t *testing.T) {
 	w.pass(time.Hour)
 	w.holds("after it fades")
 	if h := w.handoff(1); h.Stage != ledger.Withdrawn || h.Deadline != 0 {
-		t.Errorf("fading left %+v", h)
+		t.Errorf("after its last message was deleted, the handoff is %+v, want it withdrawn and without a deadline", h)
 	}
 	w.consistent()
 }
 
 // Nothing waits for a reader where nothing was said, so nothing fades.
-func TestSilentEndLeavesNoEvent(t *testing.T) {
+func TestEndWithoutAMessageCausesNoLaterEvent(t *testing.T) {
 	for _, stage := range []ledger.Stage{ledger.Withdrawn, ledger.Declined, ledger.Expired, ledger.Received} {
 		w := reach(t, ledger.Transfer, stage)
 		w.holds(stage.String())
@@ -73,7 +73,7 @@ func TestSilentEndLeavesNoEvent(t *testing.T) {
 	}
 }
 
-func TestReceipts(t *testing.T) {
+func TestReceiptsChangeNeitherStageNorHead(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	w.must(w.offer(1, "MGL", "SRK", 7))
 	head := w.handoff(1).Head
@@ -82,7 +82,7 @@ func TestReceipts(t *testing.T) {
 	w.must(read, nil)
 	h := w.handoff(1)
 	if h.Delivered == 0 || h.Read <= h.Delivered || h.Head != head || h.Stage != ledger.Offered || h.Answered != 0 {
-		t.Errorf("after two receipts: %+v", h)
+		t.Errorf("after Deliver and Read the handoff is %+v, want both times set and nothing else changed", h)
 	}
 	w.refused(w.step(1, "SRK", ledger.Deliver, ledger.StepBody{}), nil, ledger.NotNow)
 	w.refused(w.step(1, "SRK", ledger.Read, ledger.StepBody{}), nil, ledger.NotNow)
@@ -95,17 +95,17 @@ func TestReceipts(t *testing.T) {
 	w.must(w.step(1, "SRK", ledger.Accept, ledger.StepBody{}), nil)
 	w.must(w.step(1, "MGL", ledger.Read, ledger.StepBody{}), nil)
 	if h := w.handoff(1); h.SourceRead == 0 || h.Answered == 0 {
-		t.Errorf("after the answer was read: %+v", h)
+		t.Errorf("after the source read the answer, the handoff is %+v, want SourceRead and Answered set", h)
 	}
 	w.must(w.step(1, "MGL", ledger.Cancel, ledger.StepBody{}), nil)
 	w.must(w.step(1, "SRK", ledger.ConfirmCancel, ledger.StepBody{}), nil)
 	if h := w.handoff(1); h.SourceRead != 0 {
-		t.Error("a new word of the destination counts as read")
+		t.Error("a new message of the destination already counts as read")
 	}
 	w.consistent()
 }
 
-func TestPayloadIsTheSignedOne(t *testing.T) {
+func TestPayloadMustMatchItsSignedDigest(t *testing.T) {
 	big := bytes.Repeat([]byte{1}, ledger.MaxPayload)
 	tests := map[string]struct {
 		signed, sent []byte
@@ -145,7 +145,7 @@ func TestPayloadIsTheSignedOne(t *testing.T) {
 }
 
 // A word to a key that the other side has replaced would never be opened.
-func TestWordsAreSealedToTheCurrentKey(t *testing.T) {
+func TestMessagesMustBeEncryptedForTheCurrentKey(t *testing.T) {
 	w := reach(t, ledger.Transfer, ledger.Offered)
 	before, p := w.said(1, "SRK", ledger.Ask, ledger.StepBody{}, "question")
 	w.must(w.rotate("MGL", ledger.ForSealing, sealKey("MGL", 2)), nil)
@@ -158,7 +158,7 @@ func TestWordsAreSealedToTheCurrentKey(t *testing.T) {
 
 // Two balai that talk for ever do not fill the disks of all; without sealed payloads they
 // may go on.
-func TestWordsAreBounded(t *testing.T) {
+func TestMessagesPerHandoffAreLimited(t *testing.T) {
 	w := reach(t, ledger.Referral, ledger.InService)
 	acts := [2]ledger.Act{ledger.Hold, ledger.Start}
 	for i := range ledger.MaxWords - 1 { // the offer brought one

@@ -130,7 +130,7 @@ func TestRowsSurviveARestart(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := db.Update(t.Context(), func(domain.Tx) error { return nil }); !errors.Is(err, domain.Unavailable) {
-		t.Errorf("update after close: %v", err)
+		t.Errorf("Update after Close returned %v, want Unavailable", err)
 	}
 	c.Vault = openVault(t, dir, root)
 	db = open(t, c)
@@ -158,21 +158,21 @@ func TestAFailedUpdateLeavesNothing(t *testing.T) {
 			boom)
 	})
 	if !errors.Is(err, boom) || after != 0 {
-		t.Errorf("err %v, hooks %d", err, after)
+		t.Errorf("Update returned %v and ran %d After functions, want its function's error and none", err, after)
 	}
 	if v, found := get[int](t, db, table.Notes, "c1", "n1"); !found || v != 1 {
-		t.Errorf("n1 is %d %v", v, found)
+		t.Errorf("after the failed update n1 is %d (found: %v), want 1", v, found)
 	}
 	for _, at := range [][2]string{{"c1", "n2"}, {"c2", "n3"}} {
 		if _, found := get[int](t, db, table.Notes, at[0], at[1]); found {
-			t.Errorf("%v was kept", at)
+			t.Errorf("row %v of the failed update was stored", at)
 		}
 	}
 }
 
-// TestOneCommitManyUpdates holds the writer while updates of all kinds queue up,
+// TestConcurrentUpdatesShareOneCommit holds the writer while updates of all kinds queue up,
 // so that they share a commit, and looks at what each saw and left.
-func TestOneCommitManyUpdates(t *testing.T) {
+func TestConcurrentUpdatesShareOneCommit(t *testing.T) {
 	db, _ := fresh(t)
 	put(t, db, table.Notes, "c1", "a", 0)
 	gate, held := make(chan struct{}), make(chan struct{})
@@ -219,7 +219,7 @@ func TestOneCommitManyUpdates(t *testing.T) {
 		switch {
 		case i == 7:
 			if !errors.Is(err, context.Canceled) {
-				t.Errorf("cancelled: %v", err)
+				t.Errorf("the cancelled update returned %v, want context.Canceled", err)
 			}
 		case i%4 == 1:
 			if !errors.Is(err, boom) {
@@ -227,7 +227,7 @@ func TestOneCommitManyUpdates(t *testing.T) {
 			}
 		case i%4 == 2:
 			if err == nil || strings.Contains(err.Error(), "no)") {
-				t.Errorf("panic: %v", err)
+				t.Errorf("the update that panicked returned %v, want an error without the panic's text", err)
 			}
 		default:
 			kept++
@@ -240,11 +240,11 @@ func TestOneCommitManyUpdates(t *testing.T) {
 		t.Errorf("%d updates counted, want %d", n, kept)
 	}
 	if got := db.Stats().Commits - before; got != 2 {
-		t.Errorf("%d commits, want that of the gate and one for all", got)
+		t.Errorf("%d commits, want one for the blocking update and one for all others", got)
 	}
 }
 
-func TestReadsSeeTheGroupAndTheFile(t *testing.T) {
+func TestReadsMergeUncommittedAndStoredRows(t *testing.T) {
 	db, _ := fresh(t)
 	update(t, db, func(tx domain.Tx) error {
 		for _, id := range []string{"b", "d", "f", "h"} {
@@ -268,27 +268,27 @@ func TestReadsSeeTheGroupAndTheFile(t *testing.T) {
 			}
 		}
 		if last, err := tx.Last(table.Notes, "c1"); last != "f" || err != nil {
-			t.Errorf("last is %q, %v", last, err)
+			t.Errorf("Last = %q, %v; want f", last, err)
 		}
 		return errors.New("take it back")
 	})
 	if err == nil {
-		t.Fatal("the error is gone")
+		t.Fatal("Update returned nil, want its function's error")
 	}
 	err = db.View(func(tx domain.Tx) error {
 		if got, want := shelf(t, tx, "c1", ""), "b=file d=file f=file h=file"; got != want {
 			t.Errorf("afterwards %s, want %s", got, want)
 		}
 		if last, _ := tx.Last(table.Notes, "c1"); last != "h" {
-			t.Errorf("last is %q", last)
+			t.Errorf("after the rollback Last = %q, want h", last)
 		}
 		if last, _ := tx.Last(table.Notes, "nobody"); last != "" {
-			t.Errorf("last of nobody is %q", last)
+			t.Errorf("Last of an owner without rows = %q, want it empty", last)
 		}
 		return tx.Put(table.Notes, "c1", "x", 1)
 	})
 	if err == nil {
-		t.Error("a view wrote")
+		t.Error("a write in a view succeeded")
 	}
 }
 
@@ -307,7 +307,7 @@ func shelf(t *testing.T, tx domain.Tx, owner, from string) string {
 	return strings.Join(got, " ")
 }
 
-func TestAllMeetsEachRowOnce(t *testing.T) {
+func TestAllVisitsEachRowOnce(t *testing.T) {
 	db, _ := fresh(t)
 	var want []string
 	update(t, db, func(tx domain.Tx) error {
@@ -338,13 +338,13 @@ func TestAllMeetsEachRowOnce(t *testing.T) {
 	}
 	err := db.View(func(tx domain.Tx) error {
 		if got := all(tx, table.Cases); !slices.Equal(got, want) {
-			t.Errorf("cases: %v", got)
+			t.Errorf("All visited the wrong cases: %v", got)
 		}
 		if got := all(tx, table.Audit); len(got) != 60 || got[59] != "" {
-			t.Errorf("audit: %v", got)
+			t.Errorf("All visited %v in the audit table, want 60 rows of the node", got)
 		}
 		if got := all(tx, table.Correspondence); got != nil {
-			t.Errorf("parcels: %v", got)
+			t.Errorf("All visited %v in an empty table", got)
 		}
 		return nil
 	})
@@ -355,12 +355,12 @@ func TestAllMeetsEachRowOnce(t *testing.T) {
 		err := errors.Join(tx.Delete(table.Cases, "case00", "case00"), tx.Put(table.Cases, "case99", "case99", 1), tx.Put(table.Cases, "case01", "case01", 2))
 		got, want := all(tx, table.Cases), append(slices.Clone(want[1:]), "case99")
 		if !slices.Equal(got, want) {
-			t.Errorf("inside an update: %v", got)
+			t.Errorf("inside an update, All visited the wrong rows: %v", got)
 		}
 		n := 0
 		err = errors.Join(err, tx.All(table.Cases, func(string, string, func(any) error) (bool, error) { n++; return n < 5, nil }))
 		if n != 5 {
-			t.Errorf("went on to %d", n)
+			t.Errorf("All visited %d rows, want it to stop after 5", n)
 		}
 		return errors.Join(err, errors.New("take it back"))
 	})
@@ -369,11 +369,11 @@ func TestAllMeetsEachRowOnce(t *testing.T) {
 func TestSecondOpenGivesUp(t *testing.T) {
 	_, c := fresh(t)
 	if _, err := store.Open(c); err == nil || !strings.Contains(err.Error(), "another process") {
-		t.Errorf("two have one store open: %v", err)
+		t.Errorf("the second Open returned %v, want an error that names another process", err)
 	}
 }
 
-func TestConfigSaysAllFaults(t *testing.T) {
+func TestConfigReportsEveryInvalidField(t *testing.T) {
 	_, err := store.Open(store.Config{MaxBlob: -1})
 	for _, word := range []string{"Dir", "Vault", "MaxBlob"} {
 		if err == nil || !strings.Contains(err.Error(), word) {
@@ -393,7 +393,7 @@ func TestATransactionEndsWithItsFunction(t *testing.T) {
 
 func goexit() { runtime.Goexit() }
 
-func TestWriterEndedByATransaction(t *testing.T) {
+func TestStoreStopsWhenATransactionEndsItsWriter(t *testing.T) {
 	c := config(t, t.TempDir(), rootFile(t))
 	db, err := store.Open(c)
 	if err != nil {
@@ -402,7 +402,7 @@ func TestWriterEndedByATransaction(t *testing.T) {
 	ends := make(chan error)
 	go func() { ends <- db.Update(context.Background(), func(domain.Tx) error { goexit(); return nil }) }()
 	if err := <-ends; !errors.Is(err, domain.Unavailable) {
-		t.Errorf("the caller was told %v", err)
+		t.Errorf("the update that ended the writer returned %v, want Unavailable", err)
 	}
 	if err := db.Update(t.Context(), func(domain.Tx) error { return nil }); err == nil {
 		t.Error("the store goes on without a writer")
@@ -411,6 +411,6 @@ func TestWriterEndedByATransaction(t *testing.T) {
 		t.Error(err)
 	}
 	if entries, _ := os.ReadDir(c.Dir); len(entries) == 0 {
-		t.Error("no files")
+		t.Error("the store's folder is empty")
 	}
 }

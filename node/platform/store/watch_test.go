@@ -10,7 +10,7 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-func TestWatchersHearOfDurableRowsBeforeTheWriterGoesOn(t *testing.T) {
+func TestWatchersSeeCommittedRowsBeforeUpdateReturns(t *testing.T) {
 	db, _ := fresh(t)
 	var heard []string
 	db.Watch(func(name table.Name, owner, id string) {
@@ -27,6 +27,6 @@ func TestWatchersHearOfDurableRowsBeforeTheWriterGoesOn(t *testing.T) {
 		return errors.Join(tx.Put("notes", "c1", "n1", 1), tx.Put("notes", "c1", "n2", 2), tx.Delete("notes", "c1", "n2"), tx.Put("users", "", "u1", 3))
 	})
 	if want := []string{"notes c1 n1 true", "notes c1 n2 false", "users  u1 true", "after"}; !slices.Equal(heard, want) {
-		t.Errorf("heard %q, want %q", heard, want)
+		t.Errorf("the watchers saw %q, want %q", heard, want)
 	}
 }
