@@ -111,7 +111,7 @@ fuzz:
 	@.ci/fuzz $(FUZZTIME)
 
 ## mutants: disable each security check in turn, and list those that no test misses
-GUARDED ?= ./node/platform/access ./node/domain/disclosure ./node/referrals/handoff/... ./node/cases/familytracing ./node/server/backup/peerbackup ./replication/ledger
+GUARDED ?= ./node/platform/access ./node/cases/privacy ./node/domain/disclosure ./node/referrals/handoff/... ./node/cases/familytracing ./node/server/backup/peerbackup ./replication/ledger
 mutants:
 	@mkdir -p bin
 	@$(GO) run ./cmd/tools/mutants $(MUTANTS) $(GUARDED) >bin/mutants.new; code=$$?; \

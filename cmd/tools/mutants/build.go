@@ -28,8 +28,11 @@ type source struct {
 }
 
 // tested returns the package whose tests judge the mutants of s. A part of a feature, under node/NAME/internal,
-// is tested through that feature.
+// is tested through that feature. The tests of privacy lie in access, whose accounts and restores they need.
 func (s *source) tested() (importPath, dir string) {
+	if node, isPrivacy := strings.CutSuffix(s.importPath, "/cases/privacy"); isPrivacy {
+		return node + "/platform/access", filepath.Join(s.dir, "..", "..", "platform", "access")
+	}
 	feature, part, isPart := strings.Cut(s.importPath, "/internal/")
 	if !isPart || path.Base(path.Dir(feature)) != "node" {
 		return s.importPath, s.dir

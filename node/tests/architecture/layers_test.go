@@ -84,7 +84,11 @@ func layerFaults(pkg, imported string) (all []string) {
 	if isPages && matches("node/web/...", imported) && !matchesAny(sharedByPages, imported) && !matches(pkg+"/...", imported) {
 		refuse("areas of pages share code through node/web/parts")
 	}
-	if matches("cmd/...", pkg) && matchesAny([]string{"node/platform/access", "node/cases/caseload", "node/referrals/handoff"}, imported) {
+	caseServices := []string{
+		"node/platform/access", "node/cases/privacy", "node/cases/caseload", "node/cases/caseload/caseforms",
+		"node/cases/caseload/registerimport", "node/referrals/handoff",
+	}
+	if matches("cmd/...", pkg) && matchesAny(caseServices, imported) {
 		refuse("commands reach cases through node/client")
 	}
 	return all
