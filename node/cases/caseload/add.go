@@ -88,7 +88,7 @@ func (cs *Cases) addNote(
 		if by.FromField && fears == "" && danger.Suspected(n.Text) { // the page on the phone may be older than its question
 			return f.askToCheck()
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 	return stored.UnlessFailed(n, err)
 }
@@ -164,7 +164,7 @@ func (cs *Cases) addDocument(ctx context.Context, by domain.Actor, id domain.Cas
 				return err
 			}
 			d = same
-			return f.save(true)
+			return f.Save(true)
 		}
 		how, err := cs.lateAddition(f.c, d.Addendum)
 		if err != nil {
@@ -174,7 +174,7 @@ func (cs *Cases) addDocument(ctx context.Context, by domain.Actor, id domain.Cas
 		if err := put(f.tx, table.Documents, id, string(d.ID), d); err != nil {
 			return err
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 	if err != nil {
 		if dropErr := cs.cfg.Blobs.DropBlob(d.Blob); dropErr != nil {
@@ -336,7 +336,7 @@ func fileConsent(f *caseTx, c domain.Consent) (domain.Consent, error) {
 	if err := put(f.tx, table.Consents, f.c.ID, string(c.ID), c); err != nil {
 		return c, err
 	}
-	if err := f.save(true); err != nil {
+	if err := f.Save(true); err != nil {
 		return c, err
 	}
 	counted, err := disclosure.Consents(f.tx, f.c)
@@ -377,7 +377,7 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by domain.Actor, id domain
 		if err := f.keepConsents(ChangeWithdrawal, func() error { return f.withdrawals().Withdraw(&c) }); err != nil {
 			return err
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 	if closed {
 		c = domain.Consent{ID: c.ID, Case: c.Case, Withdrawn: c.Withdrawn}

@@ -45,7 +45,7 @@ func (m *merger) addenda(a Addenda) error {
 		}
 	}
 	if m.added {
-		if err := m.save(true); err != nil {
+		if err := m.Save(true); err != nil {
 			return err
 		}
 	}
@@ -90,7 +90,7 @@ func (cs *Cases) Adopt(tx domain.Tx, b Bundle, a Arrival) (domain.Case, error) {
 		if err := f.setLink(a.Handoff, linkReceived); err != nil || !m.added {
 			return f.c, err
 		}
-		return f.c, f.save(true)
+		return f.c, f.Save(true)
 	}
 	if err := m.keepChanges(b, a.Handoff); err != nil {
 		return f.c, err
@@ -120,7 +120,7 @@ func (cs *Cases) Adopt(tx domain.Tx, b Bundle, a Arrival) (domain.Case, error) {
 		return f.c, cs.recordCustody(tx, f.c, t)
 	}
 	if m.added {
-		err = f.save(true)
+		err = f.Save(true)
 	}
 	return f.c, err
 }

@@ -127,7 +127,7 @@ func (f *caseTx) dropTasksAboutDeath() error {
 			if err := f.tx.Delete(table.Tasks, string(f.c.ID), string(r.ID)); err != nil {
 				return err
 			}
-			if err := f.save(true); err != nil {
+			if err := f.Save(true); err != nil {
 				return err
 			}
 		}

@@ -87,7 +87,7 @@ func (a Alarms) RaiseWaiting(tx domain.Tx, id domain.CaseID, w WaitingDanger) er
 		if err := w.raise(f); err != nil {
 			return err
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 	if errors.Is(err, errNoNewSign) || errors.Is(err, domain.NotFound) { // the case, or a form that came with another case
 		return nil

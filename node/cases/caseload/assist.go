@@ -369,7 +369,7 @@ func (f *caseTx) addOwnNote(by domain.Actor, in OwnNote) (n domain.Note, err err
 	if err := f.putNote(n, in.Danger); err != nil {
 		return n, err
 	}
-	return n, f.save(true)
+	return n, f.Save(true)
 }
 
 // FinishTask says that a task of by is done. The error is NotFound if by has no such open task.

@@ -125,7 +125,7 @@ func (c *AssistedCase) MakeUrgent(note domain.NoteID, fears danger.Kind) error {
 	if err := c.f.incidentWaits(string(note), "", fears); err != nil {
 		return err
 	}
-	return c.f.save(true)
+	return c.f.Save(true)
 }
 
 // Components returns the kinds of service that the user gives to this person.

@@ -205,15 +205,15 @@ func newRecord[T any](f *caseTx, data T) care.Record[T] {
 		By:      f.by,
 		Balai:   f.cfg.Balai,
 		Written: f.now,
-		Handoff: f.outgoingTransfer(),
+		Handoff: f.OutgoingTransfer(),
 		Version: 1,
 		Data:    data,
 	}
 }
 
-// outgoingTransfer is the transfer under which what is written now goes out to the other end, as an addendum. It is
+// OutgoingTransfer is the transfer under which what is written now goes out to the other end, as an addendum. It is
 // empty unless the case is leaving, or its person has come before the handover.
-func (f *caseTx) outgoingTransfer() domain.HandoffID {
+func (f *caseTx) OutgoingTransfer() domain.HandoffID {
 	if f.c.State == domain.OnOffer || f.c.AwaitsHandover() || f.c.TakesAddenda {
 		return f.c.Handoff
 	}
@@ -230,7 +230,7 @@ func saveRecord[T any](f *caseTx, t table.Name, r care.Record[T]) error {
 	if err := put(f.tx, t, f.c.ID, string(r.ID), r); err != nil {
 		return err
 	}
-	if err := f.save(true); err != nil {
+	if err := f.Save(true); err != nil {
 		return err
 	}
 	return f.noticeDeathInRecord(r.Data)
@@ -271,7 +271,7 @@ func saveVersion[T any](f *caseTx, t table.Name, r *care.Record[T], version uint
 		return domain.Stale(r.Data, data)
 	}
 	r.Data, r.Version = data, r.Version+1
-	r.Handoff = cmp.Or(f.outgoingTransfer(), r.Handoff)
+	r.Handoff = cmp.Or(f.OutgoingTransfer(), r.Handoff)
 	return saveRecord(f, t, *r)
 }
 

@@ -91,7 +91,7 @@ func (k *Care) Settle(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 			return err
 		}
 		if in.Component != "" {
-			given := newRecord(f, in.Service(f.day(f.eventTime())))
+			given := newRecord(f, in.Service(f.day(f.EventTime())))
 			if err := put(f.tx, table.Services, id, string(given.ID), given); err != nil {
 				return err
 			}

@@ -369,7 +369,7 @@ func (f *caseTx) putStayEnd(why string) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	day, hasBed := f.day(f.eventTime()), r.ID != "" && r.Data.Until == ""
+	day, hasBed := f.day(f.EventTime()), r.ID != "" && r.Data.Until == ""
 	if !hasBed {
 		return r.Data.NowAway() != nil, f.putAbsenceEnd(cmp.Or(f.c.Died, day))
 	}

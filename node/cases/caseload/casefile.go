@@ -9,8 +9,8 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// This file has the methods by which a caseTx is a casewrite.File, and so a File of the packages caseforms and
-// registerimport. Those interfaces document them.
+// The packages below this one cannot name caseTx, so they take it as an interface: casewrite.File, or caseforms.File and
+// registerimport.File, which add to that. This file has the methods that only they call; the interfaces document them.
 
 func (f *caseTx) Tx() domain.Tx           { return f.tx }
 func (f *caseTx) Case() *domain.Case      { return &f.c }
@@ -36,12 +36,6 @@ func (f *caseTx) Knows(c, other domain.Case) bool {
 
 func (f *caseTx) Put(t table.Name, id string, row any) error { return put(f.tx, t, f.c.ID, id, row) }
 
-func (f *caseTx) Step(s domain.Step) error { return f.step(s) }
-
-func (f *caseTx) Save(touched bool) error { return f.save(touched) }
-
-func (f *caseTx) OutgoingTransfer() domain.HandoffID { return f.outgoingTransfer() }
-
 func (f *caseTx) NewTask(task care.Task) care.Record[care.Task] { return newRecord(f, task) }
 
 func (f *caseTx) PutTask(task care.Record[care.Task]) error {
@@ -53,8 +47,6 @@ func (f *caseTx) SaveTask(task care.Record[care.Task]) error { return saveRecord
 func (f *caseTx) TasksChanged(id domain.CaseID) { f.tx.After(func() { f.waits.Changed(id) }) }
 
 func (f *caseTx) Other(id domain.CaseID) (casewrite.File, error) { return f.loadFile(f.tx, id) }
-
-func (f *caseTx) EventTime() time.Time { return f.eventTime() }
 
 func (f *caseTx) SetEventTime(at time.Time) { f.at = at }
 

@@ -48,7 +48,7 @@ type caseTx struct {
 	at  time.Time      // when the recorded event happened; zero: now
 	own *domain.Person // the row under the case as written in this transaction; nil: as stored
 
-	numbers casenumbers.Counter // save writes it
+	numbers casenumbers.Counter // Save writes it
 
 	newConsent domain.ConsentID // written in this transaction: its row has only the time when it was given
 
@@ -148,9 +148,9 @@ func count(tx domain.Tx, t table.Name, owner domain.CaseID) (int, error) {
 	return len(ids), err
 }
 
-// save writes the case if anything about it changed. Version grows with the
+// Save writes the case if anything about it changed. Version grows with the
 // case's own fields; touched says that something beside them has changed.
-func (f *caseTx) save(touched bool) error {
+func (f *caseTx) Save(touched bool) error {
 	changed := !reflect.DeepEqual(&f.was, &f.c)
 	if !changed && !touched {
 		return nil
@@ -220,9 +220,9 @@ func (f *caseTx) indexAfterCommit(e domain.Entry) {
 	})
 }
 
-// step writes what became of the case.
-func (f *caseTx) step(s domain.Step) error {
-	s.ID, s.Case, s.At, s.By, s.Balai, s.Stage = f.cfg.NewID(), f.c.ID, f.eventTime(), f.by, f.cfg.Balai, f.c.Stage
+// Step writes what became of the case.
+func (f *caseTx) Step(s domain.Step) error {
+	s.ID, s.Case, s.At, s.By, s.Balai, s.Stage = f.cfg.NewID(), f.c.ID, f.EventTime(), f.by, f.cfg.Balai, f.c.Stage
 	if f.at.IsZero() {
 		s.Clock = f.clockIsWrong()
 	} else {

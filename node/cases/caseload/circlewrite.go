@@ -181,7 +181,7 @@ func (f *caseTx) agreeToNews(a Around, in NewsAnswer) error {
 func (f *caseTx) stampConsent(c domain.Consent) domain.Consent {
 	c = withStoredWay(c)
 	c.ID, c.Case, c.By, c.Balai, c.At = domain.ConsentID(f.cfg.NewID()), f.c.ID, f.by, f.cfg.Balai, f.now
-	c.Handoff = f.outgoingTransfer()
+	c.Handoff = f.OutgoingTransfer()
 	return c
 }
 
@@ -258,7 +258,7 @@ func (f *caseTx) putSomeone(r care.Record[care.Someone]) error {
 	if r.Version == 0 {
 		r.Written = f.now
 	}
-	r.Case, r.By, r.Balai, r.Version, r.Handoff = f.c.ID, f.by, f.cfg.Balai, r.Version+1, cmp.Or(f.outgoingTransfer(), r.Handoff)
+	r.Case, r.By, r.Balai, r.Version, r.Handoff = f.c.ID, f.by, f.cfg.Balai, r.Version+1, cmp.Or(f.OutgoingTransfer(), r.Handoff)
 	before, err := stored.Row[contactRecord](f.tx, table.Circle, f.c.ID, r.ID)
 	if err != nil {
 		return err
@@ -274,7 +274,7 @@ func (f *caseTx) keepSomeone(r care.Record[care.Someone]) error {
 	if err := f.putSomeone(r); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }
 
 func (f *caseTx) someoneWithKey(key string) (care.Record[care.Someone], bool, error) {

@@ -86,7 +86,7 @@ func (k *Care) ApproveClosure(ctx context.Context, by domain.Actor, id domain.Ca
 			if err := f.discharge(row.Closure.Discharge); err != nil {
 				return err
 			}
-			return f.save(false)
+			return f.Save(false)
 		})
 		c = f.c
 		return err

@@ -11,7 +11,7 @@ func (f *caseTx) addOwnClaims(claims []domain.Claim) error {
 		if err := f.addClaims(claims); err != nil {
 			return err
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 }
 

@@ -145,5 +145,5 @@ func (f *caseTx) addMessage(m Message) error {
 	if danger.Suspected(n.Text) {
 		return f.askToCheck()
 	}
-	return f.save(true)
+	return f.Save(true)
 }

@@ -174,8 +174,8 @@ func (cs *Cases) TakeOver(tx domain.Tx, id domain.CaseID, h domain.HandoffID, ep
 		set: func(c *domain.Case) {
 			c.Epoch, c.Ended, c.Reason = max(c.Epoch, epoch), time.Time{}, ""
 			// The person can arrive days before the file. The case then begins here on the day of the arrival.
-			if f.eventTime().Before(c.Opened) {
-				c.Opened = f.eventTime()
+			if f.EventTime().Before(c.Opened) {
+				c.Opened = f.EventTime()
 			}
 		},
 	})
@@ -333,10 +333,10 @@ func (f *caseTx) applyMove(move custodyMove) (moved bool, err error) {
 		move.step.Arrived = f.c.Arrived
 	}
 	f.c.Arrived = time.Time{}
-	if err := f.step(move.step); err != nil {
+	if err := f.Step(move.step); err != nil {
 		return false, err
 	}
-	return true, f.save(false)
+	return true, f.Save(false)
 }
 
 // changeCase gives the case the state and the fields of a move.

@@ -39,10 +39,10 @@ func (cs *Cases) Unclose(tx domain.Tx, id domain.CaseID) error {
 	f.c.State, f.c.Ended, f.c.Reason = domain.Open, time.Time{}, ""
 	// Save the case before the step is written. A step lists the changes that are not saved yet, and those would
 	// be sent after the case like an edit by staff.
-	if err := f.save(false); err != nil {
+	if err := f.Save(false); err != nil {
 		return err
 	}
-	return f.step(domain.Step{What: domain.WasReopened})
+	return f.Step(domain.Step{What: domain.WasReopened})
 }
 
 // TakeBack makes a case that was handed over editable here again, as it was when it left. The federation officers

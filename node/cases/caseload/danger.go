@@ -354,10 +354,10 @@ func (f *caseTx) raise(s danger.Sign) (bool, error) {
 	return true, put(f.tx, table.Dangers, f.c.ID, string(r.ID), r)
 }
 
-// transferUnderWay is outgoingTransfer for what the destination may write before the person has come.
+// transferUnderWay is OutgoingTransfer for what the destination may write before the person has come.
 func (f *caseTx) transferUnderWay() domain.HandoffID {
 	if f.c.State == domain.Arriving {
 		return f.c.Handoff
 	}
-	return f.outgoingTransfer()
+	return f.OutgoingTransfer()
 }

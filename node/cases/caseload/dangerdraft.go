@@ -53,7 +53,7 @@ func (cs *Cases) raiseFromDraft(ctx context.Context, by domain.Actor, d Draft) e
 		case !isNew:
 			return errNoNewSign
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 	if errors.Is(err, errNoNewSign) || errors.Is(err, domain.Forbidden) || errors.Is(err, domain.NotFound) {
 		return nil // a draft stays its writer's, also if they could no longer save it
@@ -87,7 +87,7 @@ func (f *caseTx) beginForDraft(name string) (string, error) {
 			continue
 		}
 		s, err := caseforms.LastSheet(f.tx, f.c.ID, form.Code)
-		if err == nil && (s.ID == "" || !s.Ended().IsZero() || s.Handoff != f.outgoingTransfer() || f.c.Freezes(s.Balai, s.Handoff)) {
+		if err == nil && (s.ID == "" || !s.Ended().IsZero() || s.Handoff != f.OutgoingTransfer() || f.c.Freezes(s.Balai, s.Handoff)) {
 			s, err = caseforms.BeginSheet(f, form, s)
 		}
 		return SectionDraft(string(s.ID), section), err

@@ -57,8 +57,8 @@ func (f *caseTx) tryEventDay(day domain.Day) ([]domain.Fault, error) {
 	return nil, err
 }
 
-// eventTime returns the time of the event that f records.
-func (f *caseTx) eventTime() time.Time {
+// EventTime returns the time of the event that f records.
+func (f *caseTx) EventTime() time.Time {
 	if f.at.IsZero() {
 		return f.now
 	}

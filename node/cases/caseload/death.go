@@ -65,10 +65,10 @@ func (cs *Cases) RecordDeath(ctx context.Context, by domain.Actor, id domain.Cas
 
 // writeHistory adds a line to the file, which is Indonesian.
 func (f *caseTx) writeHistory(line string) error {
-	if err := f.step(domain.Step{What: domain.WasEdited, Words: strings.TrimSpace(line)}); err != nil {
+	if err := f.Step(domain.Step{What: domain.WasEdited, Words: strings.TrimSpace(line)}); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }
 
 func (f *caseTx) deathDayFaults(field string, day domain.Day, p domain.Person) []domain.Fault {
@@ -133,7 +133,7 @@ func (f *caseTx) raiseDeath(day domain.Day, noted time.Time) error {
 // setDied leaves the version as it is: whoever frees the bed and then closes the case is not refused.
 func (f *caseTx) setDied(day domain.Day) error {
 	f.was.Died, f.c.Died = day, day
-	return f.save(true)
+	return f.Save(true)
 }
 
 // noticeDeathInCase finds a death in the reason for which the case was just closed.

@@ -78,7 +78,7 @@ func (f *caseTx) edit(by domain.Actor, act domain.Action, p domain.Patch) error 
 	if err := f.decideByEdit(); err != nil {
 		return err
 	}
-	return f.step(domain.Step{What: domain.WasEdited, Words: strings.TrimSpace(f.changedAlert() + " " + p.Why)})
+	return f.Step(domain.Step{What: domain.WasEdited, Words: strings.TrimSpace(f.changedAlert() + " " + p.Why)})
 }
 
 // needsSecrecyRight reports whether p needs the right to grant secrecy: it takes the case out of a group, or
@@ -175,7 +175,7 @@ func (f *caseTx) changeAtVersion(version uint64, open func(domain.Case) error, d
 		err = domain.Stale(f.was, f.c)
 	}
 	if err == nil {
-		err = f.save(false)
+		err = f.Save(false)
 	}
 	return f.c, err
 }
@@ -270,9 +270,9 @@ func (f *caseTx) end(reason string) error {
 	if err != nil {
 		return err
 	}
-	next.Ended, next.Reason, next.Stage = f.eventTime(), reason, domain.Termination
+	next.Ended, next.Reason, next.Stage = f.EventTime(), reason, domain.Termination
 	f.c = next
-	return f.step(domain.Step{What: domain.WasClosed})
+	return f.Step(domain.Step{What: domain.WasClosed})
 }
 
 // Reopen opens a closed case again. Its stage stays the last one, from where

@@ -23,7 +23,7 @@ func (cs *Cases) Escalate(tx domain.Tx, id domain.CaseID, urgency domain.Urgency
 		}
 	}
 	sameGroups := slices.Equal(f.was.Secrecy, f.c.Secrecy)
-	if err := f.save(false); err != nil || sameGroups {
+	if err := f.Save(false); err != nil || sameGroups {
 		return err
 	}
 	return cs.record(tx, domain.Actor{Via: "node"}, domain.GrantSecrecy, ofSecrecy, f.c)

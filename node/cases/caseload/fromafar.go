@@ -38,7 +38,7 @@ func (cs *Cases) TakeWithdrawal(
 	if err := f.withdrawals().EndConsent(&c, at); err != nil {
 		return c, err
 	}
-	if err := f.save(true); err != nil {
+	if err := f.Save(true); err != nil {
 		return c, err
 	}
 	return c, f.recordAsNode(ofConsents)
@@ -60,7 +60,7 @@ func (cs *Cases) TakeClaims(tx domain.Tx, id domain.CaseID, claims []domain.Clai
 	if err := f.enforceRetractions(nil); err != nil {
 		return err
 	}
-	if err := f.save(true); err != nil {
+	if err := f.Save(true); err != nil {
 		return err
 	}
 	return f.recordAsNode(ofClaims)

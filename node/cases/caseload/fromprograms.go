@@ -37,5 +37,5 @@ func (cs *Cases) AddSenderDocument(tx domain.Tx, d domain.Document) error {
 	if err := put(tx, table.Documents, d.Case, string(d.ID), d); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }

@@ -15,7 +15,7 @@ func (cs *Cases) Hide(tx domain.Tx, id domain.CaseID) error {
 	if f.c.Hidden = true; f.c.State != domain.HandedOver {
 		f.c.Secrecy, f.c.Hidden = f.c.Groups(), false
 	}
-	if err := f.save(false); err != nil {
+	if err := f.Save(false); err != nil {
 		return err
 	}
 	return cs.record(tx, domain.Actor{Via: "node"}, domain.GrantSecrecy, ofSecrecy, f.c)
@@ -31,5 +31,5 @@ func (cs *Cases) AskLeadToCall(tx domain.Tx, id domain.CaseID, balai domain.Bala
 	if err := f.withdrawals().AddTask(what); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }

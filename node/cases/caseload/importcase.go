@@ -136,7 +136,7 @@ func (f *caseTx) raiseImported(l Legacy) error {
 			return err
 		}
 	}
-	return f.save(true)
+	return f.Save(true)
 }
 
 // writeLegacyHistory writes what is known of a case from before it was entered.

@@ -146,7 +146,7 @@ func (cs *Cases) WithdrawGoal(tx domain.Tx, by domain.Actor, id domain.CaseID, r
 		if err := tx.Delete(table.Plans, string(id), string(view.Draft.ID)); err != nil {
 			return err
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 	return err
 }
@@ -177,7 +177,7 @@ func (cs *Cases) EnterDocument(tx domain.Tx, by domain.Actor, d domain.Document)
 		if err := put(tx, table.Documents, d.Case, string(d.ID), d); err != nil {
 			return err
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 	return number, receipt, err
 }
@@ -200,7 +200,7 @@ func (cs *Cases) WithdrawDocument(tx domain.Tx, by domain.Actor, id domain.CaseI
 		if err := tx.Delete(table.Documents, string(id), receipt[0]); err != nil {
 			return err
 		}
-		return f.save(true) // housekeeping removes the content, which a running backup may still be reading
+		return f.Save(true) // housekeeping removes the content, which a running backup may still be reading
 	})
 	return err
 }

@@ -119,7 +119,7 @@ func (f *caseTx) reportIncident(by domain.Actor, in IncidentReport) (domain.Note
 	if err := f.putNote(n, in.Fears()); err != nil {
 		return n, err
 	}
-	return n, f.save(true)
+	return n, f.Save(true)
 }
 
 func (in IncidentReport) check() []domain.Fault {

@@ -26,7 +26,7 @@ func endRecord[T any](f *caseTx, kind ChangeKind, t table.Name, r *care.Record[T
 		return domain.Conflict.Because("this was written at %s; only that balai changes it", r.Balai)
 	}
 	*r = ended
-	r.Handoff = cmp.Or(f.outgoingTransfer(), r.Handoff)
+	r.Handoff = cmp.Or(f.OutgoingTransfer(), r.Handoff)
 	return f.keepRecord(kind, t, r.ID, func() error { return saveRecord(f, t, *r) })
 }
 
@@ -76,7 +76,7 @@ func (f *caseTx) endStaysElsewhere() error {
 	}
 	left := care.Stay{Until: f.day(f.c.Opened), Left: "pindah balai"}
 	if transferEnds {
-		left.Until = f.day(f.eventTime())
+		left.Until = f.day(f.EventTime())
 	}
 	for _, r := range all {
 		if r.Balai == f.cfg.Balai || r.Data.Until != "" {

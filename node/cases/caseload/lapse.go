@@ -66,7 +66,7 @@ func (cs *Cases) EndStay(tx domain.Tx, id domain.CaseID) error {
 	if !hasChanged {
 		return nil
 	}
-	return f.save(true)
+	return f.Save(true)
 }
 
 // NoteBack records that the person of a transfer is back at this balai. The caller has asked the gate.

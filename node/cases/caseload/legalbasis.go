@@ -149,7 +149,7 @@ func (cs *Cases) DecideBasis(ctx context.Context, by domain.Actor, id domain.Cas
 		if err := f.writeDecision(*waiting, in.Why); err != nil {
 			return err
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 }
 

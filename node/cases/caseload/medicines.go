@@ -149,12 +149,12 @@ func NewRecord[T any](w RecordWriter, data T) care.Record[T] { return newRecord(
 // PutRecords stores new records, and further versions of those that this balai wrote.
 func PutRecords[T any](w RecordWriter, t table.Name, list ...care.Record[T]) error {
 	for _, r := range list {
-		r.Handoff = cmp.Or(w.f.outgoingTransfer(), r.Handoff)
+		r.Handoff = cmp.Or(w.f.OutgoingTransfer(), r.Handoff)
 		if err := put(w.f.tx, t, w.f.c.ID, string(r.ID), r); err != nil {
 			return err
 		}
 	}
-	return w.f.save(len(list) > 0)
+	return w.f.Save(len(list) > 0)
 }
 
 // voidDoseDigest must follow every write and removal of a row. It drops a medchart.Digest that the row makes untrue.

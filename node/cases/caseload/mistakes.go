@@ -79,7 +79,7 @@ func (f *caseTx) restoreOpenCase(closure *KeptChange, why string) error {
 	if err := f.openAgain(domain.Step{Cancelled: true, Words: why}); err != nil {
 		return err
 	}
-	if err := f.save(false); err != nil {
+	if err := f.Save(false); err != nil {
 		return err
 	}
 	if known, err := (versions{f}).restoreState(ChangeClosure, why); known || err != nil {

@@ -259,10 +259,10 @@ func (cs *Cases) Entrust(tx domain.Tx, by domain.UserID, id domain.CaseID, worke
 	if f.c.Lead = worker; u.Unit != "" {
 		f.c.Unit = u.Unit
 	}
-	if err := f.step(domain.Step{What: domain.WasEdited}); err != nil {
+	if err := f.Step(domain.Step{What: domain.WasEdited}); err != nil {
 		return err
 	}
-	return f.save(false)
+	return f.Save(false)
 }
 
 // GiveWorker gives a worker to a case that nobody looks after. Whoever is on duty may,
@@ -324,7 +324,7 @@ func (f *caseTx) saveNew() error {
 	if err := f.numbers.Register(f); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }
 
 // checkBeforeImport makes the checks of saveNew that do not depend on the person. An import commits its batch also when

@@ -154,7 +154,7 @@ func (cs *Cases) WithdrawOutcome(tx domain.Tx, by domain.Actor, id domain.CaseID
 		if err := tx.Delete(table.Name(receipt[0]), string(id), receipt[1]); err != nil {
 			return err
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 }
 

@@ -155,7 +155,7 @@ func (f *caseTx) rowsToRetract(e FileEntry) ([]revocation.RowRef, error) {
 }
 
 // isAtTwoBalai reports whether what is written now goes to the other end of a transfer, which may have lapsed.
-func (f *caseTx) isAtTwoBalai() bool { return f.outgoingTransfer() != "" || f.c.Lapsed != "" }
+func (f *caseTx) isAtTwoBalai() bool { return f.OutgoingTransfer() != "" || f.c.Lapsed != "" }
 
 // takesAlong reports whether a row that rests on e goes with it, when it is marked here.
 func (e FileEntry) takesAlong(writer, here domain.BalaiCode) bool {

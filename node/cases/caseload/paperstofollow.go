@@ -39,7 +39,7 @@ func (f *caseTx) trackPapers(papers forms.Section, answers forms.Values) error {
 		case follows && !known:
 			task = newRecord(f, care.Task{What: what, Kind: care.DueTask, Due: f.day(f.now).Plus(paperDays)})
 		case !follows && answer != "" && known && task.Data.Done.IsZero():
-			task.Data.Done, task.Data.DoneBy, task.Handoff = f.now, f.by, f.outgoingTransfer()
+			task.Data.Done, task.Data.DoneBy, task.Handoff = f.now, f.by, f.OutgoingTransfer()
 			task.Version++
 		default:
 			continue

@@ -237,7 +237,7 @@ func (cs *Cases) AddConsentIn(tx domain.Tx, by domain.Actor, id domain.CaseID, c
 	if err := put(tx, table.Consents, id, string(c.ID), c); err != nil {
 		return err
 	}
-	if err := f.save(true); err != nil {
+	if err := f.Save(true); err != nil {
 		return err
 	}
 	return cs.record(tx, by, domain.WriteCase, ofConsents, f.c)

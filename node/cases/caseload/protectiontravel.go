@@ -196,5 +196,5 @@ func (cs *Cases) TakeSigns(tx domain.Tx, id domain.CaseID, signs []danger.Sign) 
 	if err := f.enforceRetractions(nil); err != nil {
 		return err
 	}
-	return f.save(isNew)
+	return f.Save(isNew)
 }

@@ -44,7 +44,7 @@ func addRefusal(ctx context.Context, cs *Cases, by domain.Actor, refusal domain.
 		if err := f.keepConsents(ChangeRefusal, func() error { return f.fileRefusal(&refusal) }); err != nil {
 			return err
 		}
-		return f.save(true)
+		return f.Save(true)
 	})
 	return stored.UnlessFailed(refusal, err)
 }

@@ -205,7 +205,7 @@ func (cs *Cases) settleWithInformation(tx domain.Tx, by domain.Actor, opened []R
 			if err := f.end(domain.EndedHere); err != nil {
 				return err
 			}
-			return f.save(true)
+			return f.Save(true)
 		})
 		if err != nil {
 			return err

@@ -43,14 +43,14 @@ func (f *caseTx) readmit() error {
 	if err := (versions{f}).drop(ChangeClosure); err != nil {
 		return err
 	}
-	f.at = f.eventTime() // the report knows a return by its named day, also if that is today
+	f.at = f.EventTime() // the report knows a return by its named day, also if that is today
 	return f.openAgain(domain.Step{})
 }
 
 func (f *caseTx) openAgain(s domain.Step) error {
 	f.c.State, f.c.Ended, f.c.Reason = domain.Open, time.Time{}, ""
 	s.What = domain.WasReopened
-	return f.step(s)
+	return f.Step(s)
 }
 
 // changeClosingStep changes the last step that closed the case.

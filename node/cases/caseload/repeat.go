@@ -29,7 +29,7 @@ func (cs *Cases) RepeatWithdrawal(tx domain.Tx, id domain.CaseID, consent domain
 	if err := f.withdrawals().NoteInHistory(c); err != nil {
 		return err
 	}
-	if err := f.save(true); err != nil {
+	if err := f.Save(true); err != nil {
 		return err
 	}
 	return f.recordAsNode(ofConsents)
@@ -43,5 +43,5 @@ func (cs *Cases) CloseForErasure(tx domain.Tx, id domain.CaseID) error {
 		return err
 	}
 	f.c.State = domain.Closed
-	return f.save(false)
+	return f.Save(false)
 }

@@ -262,7 +262,7 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact feature.Retracted) err
 	if err != nil {
 		return err
 	}
-	row.Case, row.Handoff = f.c.ID, f.outgoingTransfer()
+	row.Case, row.Handoff = f.c.ID, f.OutgoingTransfer()
 	r, err := f.removeAndHold(row, nil)
 	if err != nil {
 		return err
@@ -281,7 +281,7 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact feature.Retracted) err
 	if err := f.rollStageBack(before); err != nil {
 		return err
 	}
-	if err := f.save(true); err != nil {
+	if err := f.Save(true); err != nil {
 		return err
 	}
 	if err := r.askAboutEnding(); err != nil {

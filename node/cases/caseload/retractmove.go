@@ -165,7 +165,7 @@ func (m entryMove) carryOut(r *domain.Reader, from entryUser, e FileEntry) error
 			return err
 		}
 	}
-	if err := to.save(true); err != nil {
+	if err := to.Save(true); err != nil {
 		return err
 	}
 	return to.record(r, from.actor, domain.AddToCase, what, to.c)

@@ -230,7 +230,7 @@ func (f *caseTx) applyUndo(row *RetractionRow, fact feature.Retracted) error {
 	if err := f.putBack(row); err != nil {
 		return err
 	}
-	if err := f.save(true); err != nil {
+	if err := f.Save(true); err != nil {
 		return err
 	}
 	fact.Retraction, fact.Origin, fact.Case = row.Retraction, row.Origin, f.c
@@ -239,7 +239,7 @@ func (f *caseTx) applyUndo(row *RetractionRow, fact feature.Retracted) error {
 
 // putBack stores row, which is undone. What another retraction names too goes into that one's hold.
 func (f *caseTx) putBack(row *RetractionRow) error {
-	row.Case, row.Handoff = f.c.ID, f.outgoingTransfer()
+	row.Case, row.Handoff = f.c.ID, f.OutgoingTransfer()
 	held, err := stored.Row[[]heldRow](f.tx, table.RetractedRows, f.c.ID, row.ID)
 	if err != nil {
 		return err

@@ -118,7 +118,7 @@ func (cs *Cases) dropInheritedIdentity(tx domain.Tx, id domain.CaseID, other dom
 			if err := f.putPerson(e.Own); err != nil {
 				return err
 			}
-			if err := f.save(true); err != nil {
+			if err := f.Save(true); err != nil {
 				return err
 			}
 			return f.recordAsNode(ofClaims)

@@ -196,7 +196,7 @@ func (f *caseTx) returnWork(s *SentBack) error {
 		if err := f.reopen(); err != nil {
 			return err
 		}
-		return f.save(false)
+		return f.Save(false)
 	}
 	if err := f.editable(f.c); err != nil {
 		return err

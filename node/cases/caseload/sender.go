@@ -181,5 +181,5 @@ func (cs *Cases) addOutsideNote(f *caseTx, n domain.Note) (err error) {
 	if err := put(f.tx, table.Notes, f.c.ID, string(n.ID), n); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }

@@ -69,7 +69,7 @@ func (f *caseTx) moveByHand(to domain.Stage, why string) error {
 		return err
 	}
 	f.c = next
-	if err := f.step(domain.Step{What: domain.WasMoved, Words: why}); err != nil {
+	if err := f.Step(domain.Step{What: domain.WasMoved, Words: why}); err != nil {
 		return err
 	}
 	return f.Timeline().TakeAsKnown(domain.Termination, "")

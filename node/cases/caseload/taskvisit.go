@@ -55,5 +55,5 @@ func (f *caseTx) addVisitNote(by domain.Actor, text string, fears danger.Kind) e
 	if err := f.putNote(n, fears); err != nil {
 		return err
 	}
-	return f.save(true)
+	return f.Save(true)
 }

@@ -34,7 +34,7 @@ func (v versions) restoreRow(row keptRow) error {
 	if now.Balai == f.cfg.Balai { // other balai take over a higher version; only its author counts those
 		before.Version = now.Version + 1
 	}
-	before.Handoff = cmp.Or(f.outgoingTransfer(), now.Handoff)
+	before.Handoff = cmp.Or(f.OutgoingTransfer(), now.Handoff)
 	switch row.Table {
 	case table.Stays:
 		return withType(before, v.restoreStay)
@@ -293,7 +293,7 @@ func (v versions) restoreState(kind ChangeKind, why string) (known bool, _ error
 			}
 		}
 	}
-	return true, v.f.save(true)
+	return true, v.f.Save(true)
 }
 
 func (v versions) restoreIfUntouched(row keptRow, of KeptChange, why string) error {

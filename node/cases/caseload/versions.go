@@ -158,7 +158,7 @@ func (v versions) keepAs(change KeptChange, watched []rowKey, do func() error) e
 			return err
 		}
 	}
-	change.By, change.Balai, change.Written, change.Handoff = f.by, f.cfg.Balai, f.now, f.outgoingTransfer()
+	change.By, change.Balai, change.Written, change.Handoff = f.by, f.cfg.Balai, f.now, f.OutgoingTransfer()
 	return v.add(change)
 }
 
