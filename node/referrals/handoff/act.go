@@ -8,98 +8,133 @@ import (
 	"serasi/node/domain/referral"
 	"serasi/node/referrals/handoff/internal/checks/permission"
 	"serasi/node/referrals/handoff/internal/outbox"
+	"serasi/node/referrals/handoff/internal/record"
 	"serasi/replication/ledger"
 )
 
-// Act takes a step of a handoff in the name of this balai. It is checked against
-// what was pulled, written to the outbox, and takes effect when the ledger has
-// it: until then the handoff that is returned shows it as Pending.
+// Act takes a step of a handoff, such as "accept", in the name of this balai. The step is checked against the events that
+// this node has pulled, and is written to the outbox. It takes effect when the ledger commits it. Until then, the
+// returned handoff shows it as Pending.
 //
-// A receive waits in the outbox until the file is here and checked. A withdraw
-// of an offer that was never sent ends it at once.
+// A "receive" waits in the outbox until the case file has arrived and was checked. A "withdraw"
+// of an offer that was never sent ends the offer at once.
 //
-// Nothing happens unless all of this holds:
+// The steps "withdraw", "cancel" and "confirm-cancel" take a handoff back. Nothing happens unless all of this holds:
 //
-//   - act is a step that people take (else Invalid)
-//   - unless act takes back, the ledger of this node has not diverged and was heard since a restore (else Unavailable)
-//   - the handoff is known here, and not secret to by (else NotFound)
-//   - by has the right that gates names for the step (else Forbidden)
-//   - unless the step only ends or protects, the person has not said "stop" (else Forbidden or Invalid)
+//   - act is a step that people take, and not one that the node takes by itself (else Invalid)
+//   - unless the step takes back, this node's ledger has not diverged and has caught up after a restore (else Unavailable)
+//   - the handoff is known at this node, and is not confidential to the user (else NotFound)
+//   - the user has the right that permission.RightFor names for the step (else Forbidden)
+//   - unless the step only ends the handoff or protects the person, the person has not objected (else Forbidden or Invalid)
 //   - an offer that the step answers is not from a member that must upgrade (else Conflict)
-//   - no other step of the handoff waits in the outbox, unless this one takes back (else Conflict)
-//   - the table of moves allows the step to this balai now (else Conflict)
-//   - for a receive, the file is not known to be lost (else Conflict)
-//   - in is well formed, with its day and its worker (else Invalid with the fields)
-//   - a step that parts a child from their carer states why (else Invalid with the field separation)
+//   - unless the step takes back, no other step of the handoff waits in the outbox (else Conflict)
+//   - the ledger's table of moves allows this balai the step at the current stage (else Conflict)
+//   - for a "receive", the case file is not known to be lost (else Conflict)
+//   - input is well formed, including its day and its worker (else Invalid, with the fields)
+//   - a step that parts a child from their carer states why (else Invalid, with the field "separation")
 func (svc *Service) Act(
-	ctx context.Context, by domain.Actor, id domain.HandoffID, act string, in referral.Said,
+	ctx context.Context, by domain.Actor, id domain.HandoffID, act string, input referral.Said,
 ) (referral.Handoff, error) {
-	return svc.act(ctx, by, id, act, in, func(*domain.Reader) error { return nil })
+	return svc.act(ctx, by, id, act, input, func(*domain.Reader) error { return nil })
 }
 
-// act is Act with more to write in its transaction.
+// act implements Act. It calls alsoWrite inside the transaction of the step, so that SignPrepared can
+// mark a draft as sent in the same commit.
 func (svc *Service) act(
-	ctx context.Context, by domain.Actor, id domain.HandoffID, act string, in referral.Said, also func(*domain.Reader) error,
+	ctx context.Context, by domain.Actor, id domain.HandoffID, name string, input referral.Said, alsoWrite func(*domain.Reader) error,
 ) (referral.Handoff, error) {
-	a, ok := ledger.ParseAct(act)
-	gate, mine := permission.Gates[a]
-	if !ok || !mine {
+	act, isKnown := ledger.ParseAct(name)
+	right, isForPeople := permission.RightFor[act]
+	if !isKnown || !isForPeople {
 		return referral.Handoff{}, domain.Invalid.Because("there is no such step of a handoff")
 	}
-	reader := by
-	by.TakesBack = outbox.TakesBack(a)
-	if err := svc.replica.Writable(); err != nil && !by.TakesBack { // that waits in the outbox
-		return referral.Handoff{}, err
+	// The access check lets a user take a handoff back even while their access is suspended after a restore.
+	// That exception must not decide what they see afterwards, so viewer keeps the user's ordinary rights.
+	viewer := by
+	by.TakesBack = outbox.TakesBack(act)
+	// Taking back is allowed even while this node cannot trust its ledger. The step then waits in the outbox.
+	if !by.TakesBack {
+		if err := svc.replica.Writable(); err != nil {
+			return referral.Handoff{}, err
+		}
 	}
 	if err := svc.steps.WaitUntilPulled(ctx, id); err != nil {
 		return referral.Handoff{}, err
 	}
-	var out referral.Handoff
-	end := svc.cfg.Step(id, "decide "+act)
-	err := svc.cfg.WriteVia(ctx, by, gate, act, func(r *domain.Reader) error {
-		rec, err := permission.NamedRecord(r, id)
+
+	var shown referral.Handoff
+	endSpan := svc.cfg.TraceStep(id, "decide "+name)
+	err := svc.cfg.WriteVia(ctx, by, right, name, func(tx *domain.Reader) error {
+		rec, err := svc.openForStep(tx, by, id, act, input)
 		if err != nil {
 			return err
 		}
-		if err := svc.permissions.Open(r, by, gate, rec); err != nil {
+		if err := svc.steps.QueueAct(tx, by, rec, act, input); err != nil {
 			return err
 		}
-		if err := svc.disclosure.MayTake(r, rec, a, strings.TrimSpace(in.Text) != ""); err != nil {
+		if err := alsoWrite(tx); err != nil {
 			return err
 		}
-		if err := svc.steps.QueueAct(r, by, rec, a, in); err != nil {
+		shown, err = svc.finishStep(tx, by, rec, act, input)
+		if err != nil {
 			return err
 		}
-		if err := also(r); err != nil {
-			return err
+		if by.TakesBack {
+			shown, err = svc.views.ViewAfterTakingBack(tx, viewer, rec)
 		}
-		if err := svc.drafts.EndOverruled(r, by, rec, a, in.Worker); err != nil {
-			return err
-		}
-		if err := svc.notes.TellDifferences(r, id, in.Form); err != nil {
-			return err
-		}
-		if out, err = svc.views.View(r, by, id); err != nil {
-			return err
-		}
-		if err := svc.steps.WriteLetter(r, by, out, act, in); err != nil || !by.TakesBack {
-			return err
-		}
-		out, err = svc.views.ViewAfterTakingBack(r, reader, rec)
 		return err
 	})
-	end(err)
+	endSpan(err)
 	if err != nil {
 		return referral.Handoff{}, err
 	}
-	svc.cfg.Point("act.queued")
-	return out, nil
+	svc.cfg.FailPoint("act.queued")
+	return shown, nil
 }
 
-// TryNow tries everything at once that waits for its next try: commands on their
-// way to the ledger, and packets on their way here. It does nothing that the node
-// would not do by itself, so whoever may see the outbox may ask for it.
+// openForStep returns the record of a handoff, if the user has the right to take the step and the person has not objected to it.
+func (svc *Service) openForStep(
+	tx *domain.Reader, by domain.Actor, id domain.HandoffID, act ledger.Act, input referral.Said,
+) (record.Record, error) {
+	rec, err := permission.NamedRecord(tx, id)
+	if err != nil {
+		return record.Record{}, err
+	}
+	if err := svc.permissions.Open(tx, by, permission.RightFor[act], rec); err != nil {
+		return record.Record{}, err
+	}
+	hasText := strings.TrimSpace(input.Text) != ""
+	if err := svc.disclosure.MayTake(tx, rec, act, hasText); err != nil {
+		return record.Record{}, err
+	}
+	return rec, nil
+}
+
+// finishStep writes what follows from a step that was just queued, and returns the handoff as the user now sees it.
+// It ends the drafts that the step overrules, reports differences in the handover record, and writes the official letter.
+func (svc *Service) finishStep(
+	tx *domain.Reader, by domain.Actor, rec record.Record, act ledger.Act, input referral.Said,
+) (referral.Handoff, error) {
+	if err := svc.drafts.EndOverruled(tx, by, rec, act, input.Worker); err != nil {
+		return referral.Handoff{}, err
+	}
+	if err := svc.notes.TellDifferences(tx, rec.ID, input.Form); err != nil {
+		return referral.Handoff{}, err
+	}
+	shown, err := svc.views.View(tx, by, rec.ID)
+	if err != nil {
+		return referral.Handoff{}, err
+	}
+	if err := svc.steps.WriteLetter(tx, by, shown, act.String(), input); err != nil {
+		return referral.Handoff{}, err
+	}
+	return shown, nil
+}
+
+// TryNow retries at once all commands and downloads that are waiting for their next try.
+// The node would retry them later anyway, so every user who may see the outbox may ask for it.
 func (svc *Service) TryNow(ctx context.Context, by domain.Actor) error {
+	// The empty transaction checks the user's right and writes the audit entry.
 	err := svc.cfg.Write(ctx, by, domain.ReadStatus, "try now", func(*domain.Reader) error { return nil })
 	if err != nil {
 		return err
@@ -108,9 +143,9 @@ func (svc *Service) TryNow(ctx context.Context, by domain.Actor) error {
 	return nil
 }
 
-// retryAll ends the backoff of all commands and fetches.
+// retryAll ends the backoff of all commands and downloads.
 func (svc *Service) retryAll() {
-	svc.outbox.Hurry(true)
-	svc.outbox.Kick()
+	svc.outbox.EndAllBackoffs()
+	svc.outbox.Wake()
 	svc.fetches.RetryAll()
 }

@@ -11,7 +11,7 @@ func (svc *Service) Hooks() feature.Hooks {
 func (svc *Service) eventHandlers() feature.Answers {
 	return feature.Answers{
 		Death:           feature.Nothing[feature.Death]("it follows how a person stands by itself: see FollowStanding"),
-		Handover:        feature.Nothing[feature.Handover]("it is this room that hands a case over"),
+		Handover:        feature.Nothing[feature.Handover]("it is this package that hands a case over"),
 		ClosedCase:      feature.Nothing[feature.ClosedCase]("a case on offer cannot be closed, and a referral outlives its case"),
 		Joined:          feature.Nothing[feature.Joined]("it follows how a person stands by itself: see FollowStanding"),
 		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a handoff waits for roles, and for the chiefs in place of a worker who has left"),

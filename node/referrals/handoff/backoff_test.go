@@ -26,12 +26,12 @@ func (b *balai) awaitQueued(why string) {
 
 func TestAnArrivalIsSentAsSoonAsItsFileIsHere(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 91, "MGL", "SRK", "GWA")
+		w := newWorld(t, 91, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		srk.neverRetry()
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
-		mgl.cable(false)
+		mgl.setOnline(false)
 		srk.act(h, "accept", referral.Said{})
 		srk.sees(h, "accepted")
 		srk.act(h, "receive", referral.Said{})
@@ -39,28 +39,28 @@ func TestAnArrivalIsSentAsSoonAsItsFileIsHere(t *testing.T) {
 		idle()
 		w.wantEqual("tries of a command that was never sent", srk.outbox(handoff.Pending)[0].Tries, 0)
 
-		mgl.cable(true)
+		mgl.setOnline(true)
 		mgl.sees(h, "accepted")
-		srk.desk.Reached("MGL")
+		srk.service.Reached("MGL")
 		srk.sees(h, "received")
 
 		// SRK may have asked for the addenda before MGL knew of the arrival, and here it never retries by itself.
 		mgl.sees(h, "received")
-		srk.desk.Reached("MGL")
+		srk.service.Reached("MGL")
 		w.settled()
 	})
 }
 
 func TestAStepIsSentAsSoonAsASuspensionEnds(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 92, "MGL", "SRK", "GWA")
+		w := newWorld(t, 92, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		mgl.neverRetry()
 		id := mgl.open("SRK")
-		mgl.cable(false)
+		mgl.setOnline(false)
 		h := mgl.offer(letter("SRK", id))
 		w.decide(ledger.Suspend, "SRK")
-		mgl.cable(true)
+		mgl.setOnline(true)
 		mgl.awaitQueued("the other balai is not an active member now")
 
 		w.pass(73 * time.Hour)
@@ -69,21 +69,21 @@ func TestAStepIsSentAsSoonAsASuspensionEnds(t *testing.T) {
 	})
 }
 
-func TestAFileComesSoonFromANodeThatWasNotReadyWhenItReturned(t *testing.T) {
+func TestDownloadIsRetriedSoonIfAReturningPeerWasNotReady(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 93, "MGL", "SRK", "GWA")
+		w := newWorld(t, 93, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		srk.configure = func(cfg *handoff.Config) { cfg.MaxBackoff = 0 } // as shipped
 		srk.restart()
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
-		mgl.cable(false)
+		mgl.setOnline(false)
 		srk.act(h, "accept", referral.Said{})
 		<-time.After(5 * time.Minute)
 
-		srk.desk.Reached("MGL")
+		srk.service.Reached("MGL")
 		idle()
-		mgl.cable(true)
+		mgl.setOnline(true)
 		<-time.After(10 * time.Second)
 		w.wantEqual("the file", srk.get(h).Packet, "here")
 	})

@@ -21,7 +21,7 @@ func accepted(from, to *balai) domain.HandoffID {
 // A packet that comes over a line that hardly moves keeps no other waiting.
 func TestASlowPacketHoldsUpNoOther(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 41, "MGL", "SRK", "GWA")
+		w := newWorld(t, 41, "MGL", "SRK", "GWA")
 		mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
 		stuck, move := make(chan struct{}), make(chan struct{})
 		var fetches atomic.Int32
@@ -46,9 +46,9 @@ func TestASlowPacketHoldsUpNoOther(t *testing.T) {
 
 // However long a node would wait until it tries again: when the other answers,
 // it does.
-func TestWhoIsReachedIsAskedAtOnce(t *testing.T) {
+func TestDownloadIsRetriedAsSoonAsThePeerIsReachable(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 42, "MGL", "SRK", "GWA")
+		w := newWorld(t, 42, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		var tried atomic.Int32
 		srk.waits = 1000 * time.Hour
@@ -62,12 +62,12 @@ func TestWhoIsReachedIsAskedAtOnce(t *testing.T) {
 		srk.arm()
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
-		mgl.cable(false)
+		mgl.setOnline(false)
 		srk.act(h, "accept", referral.Said{})
 		wait.For(t, "a try in vain", func() bool { return tried.Load() > 0 })
-		mgl.cable(true)
+		mgl.setOnline(true)
 		wait.For(t, "the packet", func() bool {
-			srk.desk.Reached("MGL")
+			srk.service.Reached("MGL")
 			return srk.get(h).Packet == "here"
 		})
 	})

@@ -25,147 +25,173 @@ import (
 	"serasi/replication/ledger"
 )
 
-// What the service needs of other packages. The packages under internal describe the methods.
+// These are the interfaces through which the service uses other packages. The packages under internal describe the methods.
 type (
-	// Ledger is the replicated log. replication.Log is one.
+	// Ledger is the log that all balai replicate. replication.Log implements it.
 	Ledger = replica.Log
-	// Files keeps large content outside the rows.
+	// Files stores content that is too large for a database row, such as documents and packets.
 	Files = packet.Files
-	// A Partial is a packet being fetched.
+	// A Partial is a packet whose download has begun and can be resumed.
 	Partial = packet.Partial
-	// Peers are the other nodes.
+	// Peers downloads packets from the nodes of other balai.
 	Peers = fetch.Peers
-	// Letters writes the official letters. letter.Service is one.
+	// Letters writes the official letters that go with the steps of a handoff. letter.Service implements it.
 	Letters = outbox.Letters
-	// Partners refers cases to organisations that run no node. partner.Register is one.
+	// Partners refers cases to organisations that run no node. partner.Register implements it.
 	Partners = drafts.Partners
 )
 
-// Packing takes cases apart and puts them together, inside our transactions.
+// Packing turns a local case into a bundle that can travel, and a bundle into a local case.
+// Its methods run inside the transactions of this package.
 type Packing interface {
 	// Export returns the file of a case as it would travel now.
 	Export(tx domain.Tx, r disclosure.Release) (caseload.Bundle, error)
-	// MarkOf returns the mark that the file of a case has now.
+	// SizeOf returns how large the file of a case is, so that an offer that is too large is refused before it is packed.
 	SizeOf(tx domain.Tx, id domain.CaseID) (caseload.FileSize, error)
+	// MarkOf returns the current version stamp of a case. Freeze compares stamps to notice an edit since the export.
 	MarkOf(tx domain.Tx, id domain.CaseID) (caseload.Mark, error)
-	// Place returns the case here that has a handle, if it ever travelled.
+	// Place returns the local id of the case that has a handle. It knows only cases that were offered or have arrived.
 	Place(tx domain.Tx, handle string) (domain.CaseID, bool, error)
-	// Adopt stores a bundle as an arriving case; again, it adds nothing.
+	// Adopt stores a bundle as an arriving case. A second call with the same bundle adds nothing.
 	Adopt(tx domain.Tx, b caseload.Bundle, a caseload.Arrival) (domain.Case, error)
-	// Attach adds what the other end wrote meanwhile; again, it adds nothing.
+	// Attach adds the entries that another balai wrote during a transfer. A second call with the same entries adds nothing.
 	Attach(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, a caseload.Addenda, blobs map[domain.DocumentID]string) error
 }
 
-// Moves does to a case what the ledger says, inside our transactions. All of
-// it is idempotent by handoff.
+// Moves changes the state of a local case to match the ledger. Its methods run inside the transactions of this package.
+// Each is idempotent: a second call for the same handoff changes nothing.
 type Moves interface {
-	// Freeze puts a case on offer. It is Conflict if the case changed since mark.
+	// Freeze puts a case on offer, which blocks edits. The error is Conflict if the case has changed since mark was taken.
 	Freeze(
 		tx domain.Tx, by domain.UserID, id domain.CaseID, mark caseload.Mark, h domain.HandoffID, to domain.BalaiCode,
 	) (domain.Case, error)
-	// Thaw makes it editable again after an offer that moved nothing.
+	// Thaw makes a frozen case editable again, after its transfer has ended without a handover.
 	Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error)
-	// Revive lets a transfer that had ended here freeze the case again.
+	// Revive lets a transfer that had ended at this node freeze its case again.
 	Revive(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error
-	// Unclose opens a case that is closed here though another balai received it.
+	// Unclose reopens a case that is closed at this node although another balai has received it.
 	Unclose(tx domain.Tx, id domain.CaseID) error
-	// HandOver leaves a stub of a case that another balai has received.
+	// HandOver turns a case that another balai has received into a read-only stub.
 	HandOver(tx domain.Tx, s caseload.Stub) (domain.Case, error)
-	// TakeOver makes an arriving case editable here. at is when the person came; zero: now.
+	// TakeOver makes an arriving case editable at this balai. at is when the person arrived, and zero means now.
 	TakeOver(tx domain.Tx, id domain.CaseID, h domain.HandoffID, epoch uint64, at time.Time) (domain.Case, error)
-	// TakeBack makes a case that went elsewhere editable here again: officers
-	// said so.
+	// TakeBack makes a handed-over case editable again, after the federation officers have reassigned it to this balai.
 	TakeBack(tx domain.Tx, id domain.CaseID, h domain.HandoffID, epoch uint64) (domain.Case, error)
-	// Release ends the arrival of a case that was not received.
+	// Release ends the arrival of a case whose transfer has ended without a handover.
 	Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error)
-	// SawEpoch notes the custody epoch; it never goes back.
+	// SawEpoch stores the custody epoch of a case, which grows whenever another balai becomes responsible.
+	// It ignores an epoch that is lower than the stored one.
 	SawEpoch(tx domain.Tx, id domain.CaseID, epoch uint64) error
 }
 
-// Cases are the use cases on local cases. caseload.Cases is one.
+// Cases is everything that this package does to local cases. caseload.Cases implements it.
 type Cases interface {
 	Packing
 	Moves
-	// LostDocuments completes the documents that follow the record of their case.
+	// LostDocuments returns the service for documents whose content is missing, or has yet to follow their case.
 	LostDocuments() lostdocs.Service
-	// Link notes a referral of a case for its timeline.
+	// Link ties a handoff to a case, so that the timeline of the case shows it.
 	Link(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error
-	// Entrust gives a case that is here or on its way to a worker.
+	// Entrust makes a worker the lead of a case that is open or arriving at this balai.
 	Entrust(tx domain.Tx, by domain.UserID, id domain.CaseID, worker domain.UserID) error
-	// AnswerIn returns how long another balai has to answer an offer that is made
-	// now of a case so urgent, if the letter does not say it.
+	// AnswerIn returns how long the destination has to answer an offer of this urgency, if the offer names no term.
 	AnswerIn(tx domain.Tx, u domain.Urgency) (time.Duration, error)
-	// Hide makes a case need every grant.
+	// Hide makes a case so confidential that a reader needs the grants of all confidentiality groups.
 	Hide(tx domain.Tx, id domain.CaseID) error
-	// TakeSigns puts on a case the signs of danger that came after its file.
+	// TakeSigns adds the signs of danger that the source reported after it had packed the case file.
 	TakeSigns(tx domain.Tx, id domain.CaseID, signs []danger.Sign) error
-	// AskLeadToCall has a balai told by telephone what its node did not hear.
+	// AskLeadToCall gives the lead of a case the task to phone a balai whose node did not get a message.
 	AskLeadToCall(tx domain.Tx, id domain.CaseID, balai domain.BalaiCode) error
-	// TakeBackToldDeath corrects the copy that an ended transfer has left here.
+	// TakeBackToldDeath removes a mistaken report of a death from the copy that an ended transfer has left at this balai.
 	TakeBackToldDeath(tx domain.Tx, id domain.CaseID, from domain.BalaiCode) error
 }
 
-// Config is what a Service needs. What has no default in its comment is required.
+// Config holds the dependencies of a Service. A field is required unless its comment says what its zero value means.
 type Config struct {
-	Jobs *schedule.Scheduler // runs KeepHouse; nil: one that stores nothing
-
 	feature.Base
+	Timing
+	TestHooks
+
+	// Federation is the id of the federation. Every sealed message is bound to it.
 	Federation ledger.Hash
-	Ledger     Ledger
-	Cases      Cases
-	Files      Files
-	Peers      Peers
-	Courier    *peerqueue.Courier
-	// NoCases reports whether a member only carries and votes; nil means that none does.
-	NoCases func(domain.BalaiCode) bool
-	// Releases says which members get nothing of a case until they upgrade, or are heard; nil means that all are supported.
-	Releases peer.SupportFunc
-	// EndStay frees the bed of somebody who has left the destination of an open transfer; nil means that there are no beds.
-	EndStay func(domain.Tx, domain.CaseID) error
-	// MedicineAccess is caseload.Assistance.MedicineAccess; nil means that nobody gives doses.
-	MedicineAccess func(*domain.Reader, domain.Actor, domain.Case, bool) (caseload.MedicineAccess, error)
-	// Preconnect begins to dial a member, and does not wait. It may be nil.
-	Preconnect func(domain.BalaiCode)
-	// Relayed reports whether calls to a member go through a relay; nil means that none do.
-	Relayed func(domain.BalaiCode) bool
-	// Outage says why nothing reaches a balai now, and BalaiName what it is called. Neither waits; both may be nil.
-	Outage    func(domain.BalaiCode) referral.Outage
-	BalaiName func(domain.BalaiCode) string
-	// DutyPhone returns the duty phone number of a balai, or "". It does not wait, and may be nil.
-	DutyPhone func(domain.BalaiCode) string
-	// Sign completes a command (version, federation, actor, key) and signs it.
-	Sign func(ledger.Command) (ledger.Signed, error)
-	// TrailHead returns how many lines the audit trail has and the hash of the last, in hex.
-	TrailHead func(tx domain.Tx) (count uint64, hash string, err error)
-	// Incarnation is this node's raft id. If it is zero, whichever the ledger lists counts as this node.
+	// Incarnation is this node's Raft id. If it is zero, the node that the ledger lists for this balai counts as this node.
 	Incarnation ledger.RaftID
 
-	// NewTimedID draws the id of a handoff or a command, which begins with the time.
+	Ledger Ledger
+	Cases  Cases
+	Files  Files
+	Peers  Peers
+	// Courier delivers the messages that go directly to another balai and not through the ledger, such as notes.
+	Courier *peerqueue.Courier
+	// Jobs runs the housekeeping. If it is nil, the service uses a scheduler that stores nothing.
+	Jobs *schedule.Scheduler
+
+	// Sign fills in the version, federation, actor and key of a command, and signs it.
+	Sign func(ledger.Command) (ledger.Signed, error)
+	// NewTimedID returns a new id for a handoff or a command. The id begins with the current time.
 	NewTimedID func() ledger.ID
+	// TrailHead returns the number of entries in the audit trail, and the hash of the last one in hex.
+	TrailHead func(tx domain.Tx) (count uint64, hash string, err error)
 
-	// Letters and Partners are asked for when they are needed, because they come after the
-	// service. Letters nil: none are written. Partners nil: nobody signs one to them.
-	Letters  func() Letters
+	// HoldsNoCases reports whether a member only relays and votes, and so takes no offers. If it is nil, all members take offers.
+	HoldsNoCases func(domain.BalaiCode) bool
+	// Releases says which members get nothing of a case, because their release is too old or unknown.
+	// If it is nil, all members are supported.
+	Releases peer.SupportFunc
+	// Preconnect starts to dial a member, so that a later download begins sooner. It must not block, and may be nil.
+	Preconnect func(domain.BalaiCode)
+	// Relayed reports whether calls to a member go through a relay. If it is nil, none do.
+	Relayed func(domain.BalaiCode) bool
+	// Outage says why a balai cannot be reached now. It must not block, and may be nil.
+	Outage func(domain.BalaiCode) referral.Outage
+	// BalaiName returns the name of a balai. It must not block, and may be nil.
+	BalaiName func(domain.BalaiCode) string
+	// DutyPhone returns the duty phone number of a balai, or "". It must not block, and may be nil.
+	DutyPhone func(domain.BalaiCode) string
+
+	// EndStay frees the bed of a person who has left the destination of an open transfer. If it is nil, there are no beds.
+	EndStay func(domain.Tx, domain.CaseID) error
+	// MedicineAccess says what a user may see and do of a person's medicines. If it is nil, nobody gives doses.
+	MedicineAccess func(*domain.Reader, domain.Actor, domain.Case, bool) (caseload.MedicineAccess, error)
+	// Letters returns the letter service, which is created after this one. If it is nil, no letters are written.
+	Letters func() Letters
+	// Partners returns the partner service, which is created after this one. If it is nil, no referral to a partner can be signed.
 	Partners func() Partners
-	// Tell writes a notice to people here, inside our transactions; nil: nobody is told.
-	Tell  func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
-	Point func(name string) // named fail points, for tests; nil: none
-	// Step is told when a step of a handoff begins, and what it returns when that
-	// ends, with its error; nil: nobody is told. Neither may wait. The first step
-	// of all is called offer.
-	Step func(handoff domain.HandoffID, name string) (end func(error))
+	// Notify writes a notice to users of this balai, inside the caller's transaction. If it is nil, nobody is notified.
+	Notify func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
 
-	Poll         time.Duration // how often to look without a ring; 0: 1 s
-	Backoff      time.Duration // wait after the first failed try; 0: 500 ms
-	MaxBackoff   time.Duration // longest wait; 0: 15 min
-	AnswerWithin time.Duration // for one Propose; 0: 20 s
-	RotateEvery  time.Duration // age of a sealing key; 0: 7 days
-	AnchorEvery  time.Duration // head of the audit trail into the ledger; 0: 24 h
-	KeepSealed   time.Duration // a packet after it was received; 0: 90 days
-	KeepHouse    time.Duration // how often to rotate, anchor and tidy; 0: 10 min
+	// TraceStep starts a trace span for one phase of a handoff, and returns the function that ends the span.
+	// The first span of a handoff is named "offer". Neither function may block. If it is nil, nothing is traced.
+	TraceStep func(handoff domain.HandoffID, name string) (end func(error))
 }
 
-// Check returns all that is wrong with c.
+// Timing holds the intervals and timeouts of a Service. A zero field gets its default.
+type Timing struct {
+	// Poll is how often a loop with unfinished work looks again if nothing wakes it. The default is 1 second.
+	Poll time.Duration
+	// Backoff is the pause after the first failed try of a command or download. The default is 500 milliseconds.
+	Backoff time.Duration
+	// MaxBackoff is the longest pause between two tries of a command or download. The default is 15 minutes.
+	MaxBackoff time.Duration
+	// AnswerWithin is how long the outbox waits for the ledger to answer one command. The default is 20 seconds.
+	AnswerWithin time.Duration
+	// RotateEvery is the age at which this node replaces its sealing key. The default is 7 days.
+	RotateEvery time.Duration
+	// AnchorEvery is how often the latest hash of the audit trail is written to the ledger. The default is 24 hours.
+	AnchorEvery time.Duration
+	// KeepSealed is how long the source keeps a packet after the handover. The default is 90 days.
+	KeepSealed time.Duration
+	// KeepHouse is how often the service looks for housekeeping that is due. The default is 10 minutes.
+	KeepHouse time.Duration
+}
+
+// TestHooks lets tests interrupt a Service. A node in production leaves it zero.
+type TestHooks struct {
+	// FailPoint is called with the name of each place at which a crash test may kill the node, such as "offer.queued".
+	FailPoint func(name string)
+}
+
+// Check returns an error that names every required field that is missing, and every duration that is negative.
 func (c Config) Check() error {
 	errs := []error{domain.Lacking("handoff", map[string]bool{
 		"Federation": c.Federation.IsZero(),
@@ -189,6 +215,7 @@ func (c Config) Check() error {
 	return errors.Join(errs...)
 }
 
+// withDefaults returns a copy of c in which the optional durations and functions have their defaults.
 func (c Config) withDefaults() Config {
 	c.Poll = cmp.Or(c.Poll, time.Second)
 	c.Backoff = cmp.Or(c.Backoff, 500*time.Millisecond)
@@ -218,11 +245,11 @@ func (c Config) withDefaults() Config {
 	if c.Relayed == nil {
 		c.Relayed = func(domain.BalaiCode) bool { return false }
 	}
-	if c.Point == nil {
-		c.Point = func(string) {}
+	if c.FailPoint == nil {
+		c.FailPoint = func(string) {}
 	}
-	if c.Step == nil {
-		c.Step = func(domain.HandoffID, string) func(error) { return func(error) {} }
+	if c.TraceStep == nil {
+		c.TraceStep = func(domain.HandoffID, string) func(error) { return func(error) {} }
 	}
 	return c
 }

@@ -49,23 +49,23 @@ func (p *people) step() bool {
 		}
 		switch o.Case.State {
 		case domain.Open:
-			if _, err := mgl.desk.Offer(p.t.Context(), head, letter("SRK", id)); err != nil && !errors.Is(err, errDead) {
+			if _, err := mgl.service.Offer(p.t.Context(), head, letter("SRK", id)); err != nil && !errors.Is(err, errDead) {
 				p.t.Fatalf("offer: %v", err)
 			}
 		case domain.HandedOver:
 			done++
 		}
 	}
-	page, err := srk.desk.List(p.t.Context(), head, referral.HandoffQuery{Box: referral.In, State: "open", Limit: 100})
+	page, err := srk.service.List(p.t.Context(), head, referral.HandoffQuery{Box: referral.In, State: "open", Limit: 100})
 	if err != nil {
 		return false
 	}
 	for _, h := range page.Items {
 		for _, act := range []string{"accept", "receive"} {
 			if slices.Contains(h.Actions, act) {
-				_, err := srk.desk.Act(p.t.Context(), head, h.ID, act, referral.Said{})
+				_, err := srk.service.Act(p.t.Context(), head, h.ID, act, referral.Said{})
 				if err != nil && !errors.Is(err, errDead) && !errors.Is(err, domain.Conflict) {
-					p.t.Fatalf("%s: %v", act, err)
+					p.t.Fatalf("the step %s failed: %v", act, err)
 				}
 			}
 		}
@@ -107,7 +107,7 @@ func TestCrashAtEachPoint(t *testing.T) {
 	for name, code := range points {
 		t.Run(name, func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 1, "MGL", "SRK", "GWA")
+				w := newWorld(t, 1, "MGL", "SRK", "GWA")
 				var hits, crashes atomic.Int32
 				b := w.balai[code]
 				b.point = func(at string) bool {
@@ -138,14 +138,14 @@ func TestCrashAtEachPoint(t *testing.T) {
 	}
 }
 
-// Whatever the line does, and however often nodes die: in the end each case has
+// Whatever the network does, and however often nodes crash: in the end each case has
 // one custodian, every row of every outbox has ended, and each transfer was
 // received once.
-func TestStormsEndWell(t *testing.T) {
+func TestEachTransferCompletesOnceDespiteRandomFaultsAndCrashes(t *testing.T) {
 	for seed := range uint64(6) {
 		t.Run(fmt.Sprint("seed ", seed), func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, seed, "MGL", "SRK", "GWA")
+				w := newWorld(t, seed, "MGL", "SRK", "GWA")
 				w.with(faults{lost: 25, unanswered: 25, twice: 25})
 				for _, code := range []domain.BalaiCode{"MGL", "SRK"} {
 					b := w.balai[code]
@@ -170,9 +170,9 @@ func TestStormsEndWell(t *testing.T) {
 
 // custodyFaults notices when a node believes what the ledger does
 // not say.
-func TestTwoCustodiansAreNoticed(t *testing.T) {
+func TestCustodyCheckNoticesATakeoverWithoutTheLedger(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 3, "MGL", "SRK", "GWA")
+		w := newWorld(t, 3, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))
@@ -195,9 +195,9 @@ func TestTwoCustodiansAreNoticed(t *testing.T) {
 
 // The destination dies after the receipt was committed and before it is pulled,
 // and so does the source: custody follows when they come back.
-func TestBothAsleepWhenCustodyMoves(t *testing.T) {
+func TestHandoverCompletesAfterBothNodesWereDown(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 4, "MGL", "SRK", "GWA")
+		w := newWorld(t, 4, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))
@@ -214,7 +214,7 @@ func TestBothAsleepWhenCustodyMoves(t *testing.T) {
 		wait.For(t, "the crash", srk.dead.Load)
 		srk.stop()
 		if n := w.received(); n != 1 {
-			t.Fatalf("custody moved %d times while both were asleep, want 1", n)
+			t.Fatalf("custody moved %d times while both nodes were down, want 1", n)
 		}
 		srk.point = nil
 		srk.start()
@@ -229,7 +229,7 @@ func TestBothAsleepWhenCustodyMoves(t *testing.T) {
 // by itself.
 func TestReceiveWaitsForTheFile(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 5, "MGL", "SRK", "GWA")
+		w := newWorld(t, 5, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
@@ -251,9 +251,9 @@ func TestReceiveWaitsForTheFile(t *testing.T) {
 }
 
 // A file that is not the one offered is never taken in.
-func TestForeignFileIsNotTakenIn(t *testing.T) {
+func TestAlteredPacketIsNotAdopted(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 6, "MGL", "SRK", "GWA")
+		w := newWorld(t, 6, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
@@ -271,8 +271,12 @@ func TestForeignFileIsNotTakenIn(t *testing.T) {
 		srk.short = func(size int64) int64 { tries.Add(1); return size }
 		srk.start()
 		wait.For(t, "several tries", func() bool { return tries.Load() > 3 })
-		if got := srk.get(h); got.Packet != "fetching" || got.Case != "" {
-			t.Errorf("the packet is %s, the case %q: a changed file was taken in", got.Packet, got.Case)
+		got := srk.get(h)
+		if got.Packet != "fetching" {
+			t.Errorf("the altered packet is %s, want fetching", got.Packet)
+		}
+		if got.Case != "" {
+			t.Error("the altered packet was stored as a case")
 		}
 		w.pass(30 * 24 * time.Hour)
 		srk.sees(h, "lapsed")

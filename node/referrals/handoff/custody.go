@@ -90,7 +90,10 @@ func (svc *Service) alignIfNeeded(ctx context.Context) error {
 	if svc.alignAfter != nil {
 		<-svc.alignAfter
 	}
-	err := errors.Join(svc.aligner.AlignAllCases(ctx), svc.inbound.RebuildForgotten(ctx))
+	// A case that cannot be corrected must not keep the lost ones from being requested, so both steps run.
+	alignErr := svc.aligner.AlignAllCases(ctx)
+	rebuildErr := svc.inbound.RebuildForgotten(ctx)
+	err := errors.Join(alignErr, rebuildErr)
 	if err != nil {
 		svc.replica.Misaligned.Store(true)
 	}

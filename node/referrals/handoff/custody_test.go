@@ -88,13 +88,13 @@ func (b *balai) waitsFor(id domain.CaseID, text string) {
 // A person came to a balai, left, came again and left again. Whatever day the disk
 // of that balai is put back to, they are at the one that has them, and there alone;
 // and what is written where they were meanwhile follows them.
-func TestTheDiskIsOfAnEarlierDay(t *testing.T) {
+func TestRevertedDiskLeavesOneBalaiResponsible(t *testing.T) {
 	days := []string{"before", "here", "gone", "here again", "on offer"}
 	for day, name := range days {
 		for _, how := range []string{"restored", "turned back", "copied"} {
 			t.Run(name+", "+how, func(t *testing.T) {
 				wait.Bubble(t, func(t *testing.T) {
-					w := found(t, 61, "MGL", "SRK", "GWA")
+					w := newWorld(t, 61, "MGL", "SRK", "GWA")
 					mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
 					var disks []disk
 					save := func() { srk.level(); disks = append(disks, srk.snapshot()) }
@@ -114,7 +114,7 @@ func TestTheDiskIsOfAnEarlierDay(t *testing.T) {
 					srk.sees(last, "received")
 					w.settled()
 
-					srk.cable(false)
+					srk.setOnline(false)
 					old := disks[day]
 					if how == "restored" {
 						maps.DeleteFunc(old.backup.rows, func(k rowKey, _ []byte) bool { return handoff.IsSealingKey(k.t, k.owner, k.id) })
@@ -135,7 +135,7 @@ func TestTheDiskIsOfAnEarlierDay(t *testing.T) {
 							t.Fatalf("a note with no line: %v", err)
 						}
 					}
-					srk.cable(true)
+					srk.setOnline(true)
 					if how == "restored" {
 						srk.reconciled()
 					}
@@ -154,22 +154,22 @@ func TestTheDiskIsOfAnEarlierDay(t *testing.T) {
 // A balai whose disk was set back, and that cannot know it, offers somebody who has
 // left long ago. The ledger refuses, and the case is where it was; what the balai was
 // told of the person meanwhile is there, too.
-func TestOfferedFromAnEarlierDay(t *testing.T) {
+func TestOfferFromARevertedDiskIsRefused(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 66, "MGL", "SRK", "GWA")
+		w := newWorld(t, 66, "MGL", "SRK", "GWA")
 		mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
 		id := srk.open("GWA", "MGL")
 		srk.level()
 		old := srk.snapshot()
 		_, there := srk.moves(id, gwa)
 		w.settled()
-		srk.cable(false)
+		srk.setOnline(false)
 		srk.turnBack(old, false)
 		if _, _, err := srk.cases.AddClaims(t.Context(), head, id, []domain.Claim{{Kind: domain.ClaimAlias, Value: "Ujang"}}); err != nil {
 			t.Fatal(err)
 		}
 		h := srk.offer(letter("MGL", id))
-		srk.cable(true)
+		srk.setOnline(true)
 		wait.For(t, "a word to who offered", func() bool { return srk.told(ledger.Offer, h) })
 		wait.For(t, "the case to stand right", func() bool { return srk.theCase(id).State == domain.HandedOver })
 		w.settled()
@@ -185,16 +185,16 @@ func TestOfferedFromAnEarlierDay(t *testing.T) {
 
 // A restored node without a line lets people write down care, and says why it lets
 // them do no more; whom it registers since is surely its own.
-func TestRestoredWithoutALine(t *testing.T) {
+func TestRestoredOfflineNodeAllowsAddendaAndNewCases(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 62, "MGL", "SRK", "GWA")
+		w := newWorld(t, 62, "MGL", "SRK", "GWA")
 		mgl, gwa := w.balai["MGL"], w.balai["GWA"]
 		gone, kept := mgl.open("GWA"), mgl.open("GWA")
 		w.settled()
 		saved := mgl.backup()
 		_, there := mgl.moves(gone, gwa)
 		w.settled()
-		mgl.cable(false)
+		mgl.setOnline(false)
 		mgl.restore(saved)
 		for _, id := range []domain.CaseID{gone, kept} {
 			_, err := mgl.cases.AddNote(t.Context(), head, id, domain.Note{Kind: "progress", Text: "x", At: mgl.now()})
@@ -214,7 +214,7 @@ func TestRestoredWithoutALine(t *testing.T) {
 		if _, err := mgl.cases.Edit(t.Context(), head, fresh, mgl.theCase(fresh).Version, domain.Patch{Need: &need}); err != nil {
 			t.Errorf("who came after the restore: %v", err)
 		}
-		mgl.cable(true)
+		mgl.setOnline(true)
 		mgl.reconciled()
 		gwa.waitsFor(there, "she slept badly")
 		if list, err := gwa.cases.Care().Services.List(t.Context(), head, there); err != nil || len(list) != 1 {
@@ -239,24 +239,24 @@ func TestBackdatedIntakeIsEditableAfterARestore(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 62, "MGL", "SRK", "GWA")
+				w := newWorld(t, 62, "MGL", "SRK", "GWA")
 				mgl := w.balai["MGL"]
 				before := []domain.CaseID{mgl.open(), mgl.openBackdated()}
 				w.settled()
-				mgl.cable(false)
+				mgl.setOnline(false)
 				comeBack(mgl)
 				retyped := mgl.openBackdated()
 				for range 2 {
 					mgl.note(retyped, "typed in from paper")
 					for _, id := range before {
-						if err := mgl.desk.Editable(mgl.theCase(id)); !errors.Is(err, domain.Frozen) {
+						if err := mgl.service.Editable(mgl.theCase(id)); !errors.Is(err, domain.Frozen) {
 							t.Errorf("a case that may have left is not frozen: %v", err)
 						}
 					}
 					mgl.restart()
 				}
 				mgl.turnBack(mgl.snapshot(), true)
-				if err := mgl.desk.Editable(mgl.theCase(retyped)); !errors.Is(err, domain.Frozen) {
+				if err := mgl.service.Editable(mgl.theCase(retyped)); !errors.Is(err, domain.Frozen) {
 					t.Errorf("in a second copy, a case that was opened since the first is not frozen: %v", err)
 				}
 			})
@@ -280,15 +280,15 @@ func (b *balai) openBackdated() domain.CaseID {
 
 // A note that is written while a person is on their way reaches whoever cares for
 // them, however fast they moved on, and with a document.
-func TestLateWordsFollow(t *testing.T) {
+func TestNotesWrittenDuringATransferReachTheResponsibleBalai(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 63, "MGL", "SRK", "GWA", "BKS", "TMS")
+		w := newWorld(t, 63, "MGL", "SRK", "GWA", "BKS", "TMS")
 		mgl, srk, gwa, bks := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"], w.balai["BKS"]
 		home := mgl.open("SRK", "GWA", "BKS")
 		h := mgl.offer(letter("SRK", home))
 		srk.sees(h, "offered")
 		srk.takes(h)
-		mgl.cable(false)
+		mgl.setOnline(false)
 		mgl.addendum(home, "she needs insulin")
 		doc := domain.Document{Kind: "medical", Title: "letter", Media: "text/plain", Addendum: true}
 		if _, err := mgl.cases.AddDocument(t.Context(), head, home, doc, strings.NewReader("insulin, twice a day")); err != nil {
@@ -298,7 +298,7 @@ func TestLateWordsFollow(t *testing.T) {
 		srk.sees(h, "received")
 		_, second := srk.moves(srk.get(h).Case, gwa)
 		_, third := gwa.moves(second, bks)
-		mgl.cable(true)
+		mgl.setOnline(true)
 		bks.waitsFor(third, "she needs insulin")
 		wait.For(t, "its writer to see where it went", func() bool {
 			page, err := mgl.cases.Notes(t.Context(), head, home, "", 100)
@@ -315,11 +315,11 @@ func TestLateWordsFollow(t *testing.T) {
 // A sealed file that was lost with the disk of its sender is known to be lost, at
 // both ends, with what to do next; and nothing waits for it. The case itself may have
 // been lost with it.
-func TestASealedFileIsLost(t *testing.T) {
+func TestLostPacketIsReportedAtBothEnds(t *testing.T) {
 	for name, younger := range map[string]bool{"the backup has the case": false, "the case is younger than the backup": true} {
 		t.Run(name, func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 64, "MGL", "SRK", "GWA")
+				w := newWorld(t, 64, "MGL", "SRK", "GWA")
 				mgl, srk := w.balai["MGL"], w.balai["SRK"]
 				saved := mgl.backup()
 				id := mgl.open("SRK")
@@ -328,15 +328,16 @@ func TestASealedFileIsLost(t *testing.T) {
 				}
 				h := mgl.offer(letter("SRK", id))
 				srk.sees(h, "offered")
-				mgl.cable(false)
+				mgl.setOnline(false)
 				srk.act(h, "accept", referral.Said{})
 				srk.sees(h, "accepted")
 				srk.act(h, "receive", referral.Said{})
-				if _, _, _, err := srk.desk.OpenPacket(t.Context(), "MGL", string(h)+"04"); !errors.Is(err, handoff.ErrLost) || srk.get(h).Packet != "fetching" {
-					t.Errorf("asked for a copy of what is still on its way to it, SRK says %v, and the packet is %s", err, srk.get(h).Packet)
+				_, _, _, copyErr := srk.service.OpenPacket(t.Context(), "MGL", string(h)+"04")
+				if !errors.Is(copyErr, handoff.ErrLost) || srk.get(h).Packet != "fetching" {
+					t.Errorf("asked for a copy of what is still on its way to it, SRK says %v, and the packet is %s", copyErr, srk.get(h).Packet)
 				}
 				mgl.restore(saved)
-				mgl.cable(true)
+				mgl.setOnline(true)
 				mgl.reconciled()
 				wait.For(t, "both ends to know", func() bool {
 					return srk.get(h).Packet == "lost" && srk.get(h).Trouble != "" && mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != ""
@@ -353,7 +354,7 @@ func TestASealedFileIsLost(t *testing.T) {
 				mgl.restore(saved) // and the disk is lost once more, with what was known of that
 				mgl.reconciled()
 				wait.For(t, "the sender to know again", func() bool { return mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != "" })
-				if _, err := srk.desk.Act(t.Context(), head, h, "receive", referral.Said{}); !errors.Is(err, domain.Conflict) {
+				if _, err := srk.service.Act(t.Context(), head, h, "receive", referral.Said{}); !errors.Is(err, domain.Conflict) {
 					t.Errorf("an arrival without a file: %v", err)
 				}
 				mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
@@ -375,9 +376,9 @@ func TestASealedFileIsLost(t *testing.T) {
 
 // Both balai lose their disks after a person was received. The one that has them
 // gets the file from those that still have copies.
-func TestCopiesOfALostFile(t *testing.T) {
+func TestLostFileIsRebuiltFromTheCopiesOfOtherBalai(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 65, "MGL", "SRK", "GWA")
+		w := newWorld(t, 65, "MGL", "SRK", "GWA")
 		mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
 		empty := gwa.backup()
 		_, there := mgl.moves(mgl.open("SRK", "GWA", "MGL"), srk)

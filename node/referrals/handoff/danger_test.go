@@ -11,13 +11,13 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-func (b *balai) mark(id domain.CaseID) {
+func (b *balai) flagRisk(id domain.CaseID) {
 	sign := danger.Sign{ID: newID(), Kind: danger.SuicidePlan, Since: b.now(), Balai: b.code}
 	b.write(func(tx domain.Tx) error { return b.cases.TakeSigns(tx, id, []danger.Sign{sign}) })
 }
 
-// toldOf returns whether a handoff has a mark here, and whether people are asked to telephone about it.
-func (b *balai) toldOf(h domain.HandoffID) (marked, unheard bool) {
+// riskFlag reports whether a handoff has a risk flag at this balai, and whether the flag has yet to reach the other one.
+func (b *balai) riskFlag(h domain.HandoffID) (flagged, undelivered bool) {
 	var rec referral.Stored
 	var told referral.Told
 	b.write(func(tx domain.Tx) error {
@@ -30,7 +30,7 @@ func (b *balai) toldOf(h domain.HandoffID) (marked, unheard bool) {
 	return told.Danger != nil && len(told.Danger.Signs) > 0, told.DangerUnheard
 }
 
-func TestAMarkThatMayNotLeaveIsTelephonedAndFollows(t *testing.T) {
+func TestWithheldRiskFlagAsksForAPhoneCallAndIsSentOnceAllowed(t *testing.T) {
 	for name, hinder := range map[string]func(b *balai, id domain.CaseID, on bool){
 		"a restriction": func(b *balai, id domain.CaseID, on bool) {
 			if b.lift(id); on {
@@ -55,13 +55,15 @@ func TestAMarkThatMayNotLeaveIsTelephonedAndFollows(t *testing.T) {
 				id := mgl.sees(h, "accepted").Case
 				mgl.act(h, "depart", referral.Said{})
 				mgl.sees(h, "departed")
-				mgl.mark(id)
+				mgl.flagRisk(id)
 				for _, hindered := range []bool{true, false} {
 					hinder(mgl, id, hindered)
 					mgl.follows()
-					_, unheard := mgl.toldOf(h)
-					if there, _ := srk.toldOf(h); unheard != hindered || there == hindered {
-						t.Errorf("hindered %t: unheard %t, marked there %t", hindered, unheard, there)
+					if _, undelivered := mgl.riskFlag(h); undelivered != hindered {
+						t.Errorf("the source shows the risk flag as undelivered: %t, want %t", undelivered, hindered)
+					}
+					if flagged, _ := srk.riskFlag(h); flagged == hindered {
+						t.Errorf("the destination has the risk flag: %t, want %t", flagged, !hindered)
 					}
 				}
 			})
@@ -69,7 +71,7 @@ func TestAMarkThatMayNotLeaveIsTelephonedAndFollows(t *testing.T) {
 	}
 }
 
-func TestAFullQueueHoldsBackNoMarkAndNoStop(t *testing.T) {
+func TestRiskFlagAndRestrictionSurviveFullQueue(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
 		srk.takes(h)
@@ -83,12 +85,15 @@ func TestAFullQueueHoldsBackNoMarkAndNoStop(t *testing.T) {
 			}
 			return err
 		})
-		mgl.mark(id)
-		mgl.wantError(mgl.desk.FollowStanding(t.Context()), nil)
+		mgl.flagRisk(id)
+		mgl.wantError(mgl.service.FollowStanding(t.Context()), nil)
 		mgl.restrict(id)
-		mgl.wantError(mgl.desk.FollowStanding(t.Context()), nil)
-		if _, unheard := mgl.toldOf(h); !unheard || mgl.get(h).Stopped.IsZero() {
-			t.Error("the mark or the stop was rolled back")
+		mgl.wantError(mgl.service.FollowStanding(t.Context()), nil)
+		if _, undelivered := mgl.riskFlag(h); !undelivered {
+			t.Error("the risk flag is not marked as undelivered")
+		}
+		if mgl.get(h).Stopped.IsZero() {
+			t.Error("the restriction was not recorded")
 		}
 	})
 }

@@ -28,12 +28,12 @@ func TestADeathWithdrawsAnOffer(t *testing.T) {
 		if n := len(there.Talk); n == 0 || !strings.Contains(there.Talk[n-1].Text, "meninggal dunia") {
 			t.Errorf("the other balai is not told why: %+v", there)
 		}
-		_, err := mgl.desk.Offer(t.Context(), head, letter("SRK", id))
+		_, err := mgl.service.Offer(t.Context(), head, letter("SRK", id))
 		mgl.wantError(err, domain.Conflict)
 	})
 }
 
-func TestADeathOnTheRoadIsAnErrandOfBothHeads(t *testing.T) {
+func TestDeathDuringTheJourneyGivesBothHeadsATask(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
 		srk.takes(h)

@@ -2,65 +2,85 @@
 // to the ledger through an outbox, the node pulls the ledger's events and applies
 // them, and case files travel from node to node as sealed packets.
 //
-// People call Offer, Act, Read, List, Get and Outbox of a [Service]; other nodes call
-// OpenPacket; Run drives the loops that send, pull and fetch. The Service itself makes offers,
-// applies the ledger's events and recovers from a restore. Each other subject is a package under
-// internal, which parts.go connects. They share the rows of package record.
+// Staff call Offer, Act, Read, List, Get and Outbox of a [Service], and other nodes call
+// OpenPacket. Run drives the loops that send, pull and fetch. The Service itself makes offers,
+// applies the ledger's events and recovers from a restore. Every other subject is a package under
+// internal, and parts.go connects them. They share the rows of package record.
 //
-// Two things are called a receipt. To people it is the proof of the handover: the act
-// "receive" with its record. In outbox.Row.Receipt it is a tick that the node sends by
-// itself, "deliver" or "read", and that moves no case.
+// # Terms
+//
+//   - A handoff is a transfer, which moves the responsibility for a case, or a service referral, which does not.
+//   - The source is the balai that offers, and the destination is the balai that answers.
+//   - The ledger is the log that all balai replicate with Raft. It alone decides which balai is responsible for a case.
+//   - A step (ledger.Act) is one move of a handoff, such as accept or depart. A node signs it as a command.
+//     When the ledger commits the command, it becomes a numbered event.
+//   - A frozen case accepts no edits, only added entries (addenda). To thaw it makes it editable again.
+//   - A packet is a case file in the form in which it travels. To seal is to encrypt to the other balai's public key.
+//   - A handle is the random id by which all balai know one case. Each node also has a local id for it.
+//   - A receipt is a command that the node sends by itself to report a message as delivered or read. It moves no case.
+//     The step "receive" is something else: it is the handover.
 //
 // # From a click on Kirim rujukan (send referral) to the handover
 //
 //  1. Source, offer.go. The page (refer in node/web/referrals/handoffui) calls [Service.Offer]. If
-//     the user may not sign, package drafts keeps the offer until the head's SignPrepared.
-//     draft packs the file. queueOffer freezes the case and writes the handoff and an
+//     the user may not sign, package drafts keeps the offer until the head calls SignPrepared.
+//     packOffer packs the file. queueOffer freezes the case, and writes the handoff and an
 //     outbox row. The request ends here, without having used the network.
-//  2. Source, package outbox. Run wakes and calls try: sealAndSign seals a summary to
-//     the destination's key and signs the command, and Ledger.Propose sends it. An
-//     error leads to postpone, a refusal to handleRefusal.
+//  2. Source, send.go in package outbox. Run wakes up and calls try. sealAndSign seals a summary to
+//     the destination's key and signs the command, and propose sends it to the ledger.
 //  3. Both ends, pull.go and apply.go. Pull reads the new event and calls applyEvent.
-//     At the source closeAnsweredRows closes the outbox row. At the destination
-//     newRecord puts the offer into the inbox, and a receipt reports it delivered.
+//     At the source, closeAnsweredRows closes the outbox row. At the destination,
+//     newRecord puts the offer into the inbox, and a receipt reports it as delivered.
 //  4. Destination, act.go and package steps. The head accepts with [Service.Act]. Like every
-//     act, this one then goes through steps 2 and 3; replication/ledger/moves.go says
-//     which acts are legal. applyAtDestination schedules the download in package fetch.
-//  5. Destination, package inbound. fetchPacket downloads the file. The source answers in
+//     step, this one then goes through 2 and 3. replication/ledger/moves.go says
+//     which steps are legal. applyAtDestination schedules the download in package fetch.
+//  5. Destination, file.go in package inbound. fetchPacket downloads the file. The source answers in
 //     [Service.OpenPacket] (serve.go): package recipients asks the ledger, and sealPart encrypts.
 //     unpack checks the digest against the offer, and adopt stores the case as arriving.
-//     Package documents then fetches the documents singly, and the source asks
-//     until all are confirmed. From now on,
-//     package changes carries what either end adds to the other.
+//     Package documents then fetches the documents one by one, and the source asks until all are confirmed.
+//     From now on, package changes sends each end the entries that the other end adds.
 //  6. Destination, act.go. The person arrives and somebody calls Act with "receive", which
 //     also writes the handover record (BAST). The outbox holds the command until
-//     the record is here. Responsibility moves at the moment when the ledger commits it.
+//     the case file has arrived. Responsibility moves at the moment when the ledger commits the command.
 //     Care does not wait for that: record.BeginCare follows the signature, or a note of the arrival.
-//  7. Both ends, apply.go. applyAtDestination makes the case editable (Cases.TakeOver).
-//     applyAtSource leaves a stub (Cases.HandOver), and its page shows the handover.
+//  7. Both ends, apply.go. takeOverCase makes the case editable at the destination.
+//     handOverCase leaves a read-only stub at the source, whose page shows the handover.
 //
-// Until the handover, notes record the person's moves, and take them back: see journey.go in package record.
+// Until the handover, notes record where the person is, and can be taken back. See journey.go in package record.
 //
-// If a transfer ends in any other way, applyAtSource thaws the case. That moves nobody: after an arrival,
-// the destination goes on caring for the person. See lapse.go, and package journey for the rule.
+// If a transfer ends in any other way, thawCase makes the case editable at the source again. That moves nobody: if the
+// person has arrived, the destination goes on caring for them. See lapse.go, and package journey for the rule.
 // A service referral uses the same outbox and pull, but freezes no case and sends no file.
 //
-// Each step that lets something out asks package disclosure at its own moment. Package protective
-// ends what a person has stopped, and tells the balai before of a new secret.
+// # When the source crashes
+//
+// Nothing that a transfer needs is kept only in memory, so there is no recovery code for a crash.
+// After a restart, Run starts the same loops, and they continue from the stored rows.
+//
+//   - Before the transaction of the offer commits, the case is not frozen and no offer exists.
+//     A packet that was already written belongs to no row, and is swept later.
+//   - That transaction writes the freeze, the handoff, the outbox row and the audit entry together.
+//     So a frozen case always has a command on its way, and the outbox finds its row after a restart.
+//   - The outbox stores the signed bytes before it first sends them. If the row has no bytes, nothing was
+//     sent, and the outbox signs it now. If it has bytes, the outbox sends the same bytes again.
+//   - The ledger remembers the id of each command that it has committed, and answers a repetition with the
+//     first result. So the offer takes effect once, however often it is sent.
+//   - The ledger's consent does not close the outbox row. Pull closes it, in the transaction that applies the event and
+//     advances the cursor. So a consent that was lost in a crash is not needed, and no event is applied twice.
+//   - If the ledger refuses the offer for good, one transaction closes the row and thaws the case.
+//     After a crash before that transaction, the same bytes are refused again.
+//
+// The node pulls and the ledger never pushes, because a push would miss the events that arrive inside a snapshot.
+// A node that comes back from a backup has lost rows, which is a harder case. See restore.go and applyrestored.go.
+//
+// # What may leave
+//
+// Each step that sends something of a person asks package disclosure at the moment of sending. Package protective
+// ends a handoff when the person withdraws consent, and tells the earlier balai when a case becomes confidential.
 //
 // Nothing of a case goes to a member that runs release 0.9 or earlier, or whose release is unknown. Config.Releases
-// decides that, and each way out asks it: the outbox for the words of a step, OpenPacket for files, and the courier for notes.
-//
-// # Three rules
-//
-//   - What must be true together is one transaction: the freeze of a case with its audit
-//     line and outbox row; the effects of events with the cursor.
-//   - The node pulls and the ledger never pushes, because a push would miss the entries
-//     that arrive inside a snapshot.
-//   - The sender stores a command's bytes before it first sends them, and repeats those
-//     bytes until the ledger answers. "Outcome unknown" is a state of the outbox, never
-//     an answer to a person.
+// decides that. The outbox asks it for the message of a step, OpenPacket for files, and the courier for notes.
 //
 // The package does not know how rows are stored, what a case says, how the ledger is
-// replicated, or who may do what: it uses the interfaces of [Config] for those.
+// replicated, or who may do what. It uses the interfaces of [Config] for those.
 package handoff

@@ -164,7 +164,7 @@ type inFlight struct {
 func inTheMiddle(t *testing.T, test func(inFlight)) {
 	t.Helper()
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 58, "TMG", "KPG", "PLU", "GWA", "MDN")
+		w := newWorld(t, 58, "TMG", "KPG", "PLU", "GWA", "MDN")
 		s := inFlight{world: w, tmg: w.balai["TMG"], kpg: w.balai["KPG"], plu: w.balai["PLU"]}
 		s.atTMG, s.atKPG = s.tmg.metered(unlimited), s.kpg.metered(5*scanSize/2)
 		s.here = s.tmg.open("TMG", "KPG", "PLU", "GWA")
@@ -235,11 +235,11 @@ func TestTheRecordComesFirstAndDocumentsResume(t *testing.T) {
 		s.wantError(s.tmg.mayErase(s.here), domain.Conflict)
 		s.wantText(must(s.tmg.post.Unfinished()), "documents")
 		s.wantEqual("sealed documents at the sender", s.tmg.sealedDocuments(), 1)
-		s.wantEqual("stalled transfers", len(must(s.kpg.desk.Status()).Awaited), 0)
+		s.wantEqual("stalled transfers", len(must(s.kpg.service.Status()).Awaited), 0)
 
 		s.pass(100 * 24 * time.Hour) // longer than the sealed record is kept
-		s.wantError(s.tmg.desk.KeepHouse(s.t.Context()), nil)
-		s.wantText(must(s.kpg.desk.Status()).Awaited, string(s.h))
+		s.wantError(s.tmg.service.KeepHouse(s.t.Context()), nil)
+		s.wantText(must(s.kpg.service.Status()).Awaited, string(s.h))
 		s.tmg.restart()
 		s.reconnect()
 		s.allReach(s.kpg)
@@ -403,7 +403,7 @@ func TestDocumentsThatARestoreLostAreFetchedAgain(t *testing.T) {
 		s.kpg.loseFiles()
 		missing := must(s.kpg.cases.LostDocuments().MarkLostDocuments(s.t.Context(), func(string) bool { return false }))
 		s.wantEqual("documents that staff must bring", len(must(s.kpg.cases.LostDocuments().StillWanted(missing))), 0)
-		s.wantError(s.kpg.cases.LostDocuments().AskForAwaitedDocuments(s.t.Context(), missing, s.kpg.desk.RequestAwaitedDocuments), nil)
+		s.wantError(s.kpg.cases.LostDocuments().AskForAwaitedDocuments(s.t.Context(), missing, s.kpg.service.RequestAwaitedDocuments), nil)
 		s.allReach(s.kpg)
 	})
 }
@@ -443,7 +443,7 @@ func TestNoOtherBalaiGetsADocumentOrItsCount(t *testing.T) {
 		s.wantError(s.kpg.serve("PLU", s.h, "06"), domain.NotFound)
 		added, foreign := s.tmg.scan(s.here), s.tmg.scan(s.tmg.open())
 		for _, d := range []domain.Document{added, foreign} {
-			_, size, _, err := s.tmg.desk.OpenPacket(s.t.Context(), "KPG", string(s.h)+"05"+string(d.ID))
+			_, size, _, err := s.tmg.service.OpenPacket(s.t.Context(), "KPG", string(s.h)+"05"+string(d.ID))
 			s.wantEqual("bytes of a document that was not offered", fmt.Sprint(size, err), "0 <nil>")
 		}
 		s.arrive()

@@ -19,13 +19,17 @@ const (
 	sealedHead  = 1 + 8 + 1120
 )
 
-func TestEnvelopeOfAnySize(t *testing.T) {
+func TestEnvelopeRoundTripsAtEveryChunkBoundary(t *testing.T) {
 	k := handoff.NewTestKey(1, "packet")
 	for _, size := range []int{0, 1, 64<<10 - 1, 64 << 10, 64<<10 + 1, 3 * 64 << 10, 200_000} {
 		text := bytes.Repeat([]byte{7}, size)
 		sealed := k.Seal(text)
-		if got, err := k.Open(sealed); err != nil || !bytes.Equal(got, text) {
-			t.Errorf("%d bytes: %d came back, %v", size, len(got), err)
+		got, err := k.Open(sealed)
+		if err != nil {
+			t.Fatalf("an envelope of %d bytes does not open: %v", size, err)
+		}
+		if !bytes.Equal(got, text) {
+			t.Errorf("an envelope of %d bytes opened to %d different ones", size, len(got))
 		}
 		if bytes.Equal(sealed, k.Seal(text)) {
 			t.Errorf("%d bytes: two envelopes are alike", size)
@@ -33,7 +37,7 @@ func TestEnvelopeOfAnySize(t *testing.T) {
 	}
 }
 
-func TestEnvelopeThatIsNotRight(t *testing.T) {
+func TestAlteredOrMisaddressedEnvelopeDoesNotOpen(t *testing.T) {
 	k := handoff.NewTestKey(1, "packet")
 	text := bytes.Repeat([]byte("page of a file "), 13_000) // three chunks
 	sealed := k.Seal(text)
@@ -70,7 +74,7 @@ func TestEnvelopeThatIsNotRight(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			if _, err := tt.key.Open(tt.sealed); !errors.Is(err, handoff.ErrSealed) {
-				t.Errorf("%v, want that it does not open", err)
+				t.Errorf("Open returned %v, want ErrSealed", err)
 			}
 		})
 	}
@@ -93,12 +97,18 @@ func FuzzOpenEnvelope(f *testing.F) {
 func TestPaddingHidesLength(t *testing.T) {
 	for size, want := range map[int]int{0: 1 << 10, 1000: 1 << 10, 1021: 4 << 10, 5000: 16 << 10, 20_000: 64 << 10, 64<<10 - 4: 64 << 10} {
 		padded, err := handoff.Pad(bytes.Repeat([]byte{'x'}, size))
-		if err != nil || len(padded) != want {
-			t.Errorf("%d bytes padded to %d, want %d: %v", size, len(padded), want, err)
-			continue
+		if err != nil {
+			t.Fatalf("pad %d bytes: %v", size, err)
 		}
-		if text, err := handoff.Unpad(padded); err != nil || len(text) != size {
-			t.Errorf("%d bytes came back as %d: %v", size, len(text), err)
+		if len(padded) != want {
+			t.Fatalf("%d bytes were padded to %d, want %d", size, len(padded), want)
+		}
+		text, err := handoff.Unpad(padded)
+		if err != nil {
+			t.Fatalf("unpad %d bytes: %v", size, err)
+		}
+		if len(text) != size {
+			t.Errorf("%d bytes were unpadded to %d", size, len(text))
 		}
 		padded[len(padded)-1] |= 1
 		if _, err := handoff.Unpad(padded); err == nil && size < want-4 {
@@ -149,19 +159,31 @@ func sample() (caseload.Bundle, map[domain.DocumentID][]byte) {
 	return b, contents
 }
 
-func TestPacketComesBackWhole(t *testing.T) {
+func TestPacketRoundTripsAndRefusesDamage(t *testing.T) {
 	b, contents := sample()
 	packet, err := handoff.WritePacket(b, contents)
 	if err != nil {
 		t.Fatal(err)
 	}
 	got, back, err := handoff.ReadPacket(packet)
-	if err != nil || got.Case.Number != b.Case.Number || len(back) != 2 || !bytes.Equal(back[b.Documents[1].ID], contents[b.Documents[1].ID]) {
-		t.Fatalf("came back as %+v with %d contents, %v", got.Case, len(back), err)
+	if err != nil {
+		t.Fatalf("read the packet: %v", err)
+	}
+	if got.Case.Number != b.Case.Number {
+		t.Fatalf("the case number is %q, want %q", got.Case.Number, b.Case.Number)
+	}
+	if len(back) != 2 {
+		t.Fatalf("the packet has %d documents, want 2", len(back))
+	}
+	if id := b.Documents[1].ID; !bytes.Equal(back[id], contents[id]) {
+		t.Fatal("the content of the second document has changed")
 	}
 	again, err := handoff.WritePacket(b, contents)
-	if err != nil || !bytes.Equal(packet[32:], again[32:]) {
-		t.Errorf("the same case packs differently, %v", err)
+	if err != nil {
+		t.Fatalf("write the packet again: %v", err)
+	}
+	if !bytes.Equal(packet[32:], again[32:]) {
+		t.Error("two packets of one case differ after their salt")
 	}
 	if bytes.Equal(packet[:32], again[:32]) {
 		t.Error("two packets of one case have one digest: guesses could be tested against it")

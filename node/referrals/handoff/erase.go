@@ -57,7 +57,11 @@ func (svc *Service) forget(ctx context.Context, erased feature.Who, rows []featu
 		if err != nil {
 			return err
 		}
-		err = errors.Join(svc.cfg.Files.DropPacket("in-"+row.ID), svc.cfg.Files.DropPacket(changes.AddendaFile(r.ID)), svc.dropPacket(ctx, r))
+		// Every file of an erased person is deleted, even if deleting another one has failed.
+		downloadErr := svc.cfg.Files.DropPacket("in-" + row.ID)
+		addendaErr := svc.cfg.Files.DropPacket(changes.AddendaFile(r.ID))
+		packetErr := svc.dropPacket(ctx, r)
+		err = errors.Join(downloadErr, addendaErr, packetErr)
 		if err != nil {
 			return err
 		}
@@ -70,7 +74,10 @@ func (svc *Service) forget(ctx context.Context, erased feature.Who, rows []featu
 		return err
 	}
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		return errors.Join(svc.redactCompanions(tx, erased.Cases, due), families.EraseLinks(tx, erased.Cases, due))
+		if err := svc.redactCompanions(tx, erased.Cases, due); err != nil {
+			return err
+		}
+		return families.EraseLinks(tx, erased.Cases, due)
 	})
 }
 
@@ -191,7 +198,10 @@ func (svc *Service) redactCompanions(tx domain.Tx, cases []domain.CaseID, erased
 			}
 			maps.DeleteFunc(names, func(w string, _ bool) bool { return own[w] })
 		}
-		if err := errors.Join(names.redactHandoff(tx, r), names.redactPrepared(tx, r)); err != nil {
+		if err := names.redactHandoff(tx, r); err != nil {
+			return err
+		}
+		if err := names.redactPrepared(tx, r); err != nil {
 			return err
 		}
 		if svc.cfg.Letters != nil {

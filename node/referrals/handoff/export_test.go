@@ -18,7 +18,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-// What is inside envelopes and packets has no door of its own. These are for the
+// What is inside envelopes and packets has no public interface. These are for the
 // tests that try to break them.
 
 // A TestKey is one sealing key and an envelope's place.
@@ -112,7 +112,7 @@ func WordsFor(why ledger.Reason) string { return outbox.WordsFor(why) }
 // Unsign puts the step of a handoff that waits back to before the sender came to it.
 func Unsign(tx domain.Tx, id domain.HandoffID) error {
 	r, _, err := outbox.PendingAct(tx, id)
-	r.Forget()
+	r.DropSignature()
 	return errors.Join(err, outbox.Put(tx, r))
 }
 

@@ -15,7 +15,7 @@ import (
 
 func TestRetentionShowsAConfidentialOfferToNobodyNew(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 73, "MGL", "SRK")
+		w := newWorld(t, 73, "MGL", "SRK")
 		mgl, srk, ctx := w.balai["MGL"], w.balai["SRK"], t.Context()
 		id := mgl.open("SRK")
 		mgl.makeSecret(id)
@@ -28,14 +28,14 @@ func TestRetentionShowsAConfidentialOfferToNobodyNew(t *testing.T) {
 		w.settled()
 		w.pass(100 * 24 * time.Hour)
 		srk.sees(mgl.offer(letter("SRK", mgl.open("SRK"))), "offered") // retention goes by the ledger's time
-		srk.wantError(feature.KeepersOf(srk.desk).Sweep(ctx), nil)
+		srk.wantError(feature.KeepersOf(srk.service).Sweep(ctx), nil)
 		if srk.get(secret).Summary != nil {
 			t.Fatal("the summary is still there")
 		}
 		by := withoutGrants(domain.Supervisor)
 		check := func() {
-			srk.wantError(errorOf(srk.desk.Get(ctx, by, secret)), domain.NotFound)
-			page, err := srk.desk.List(ctx, by, referral.HandoffQuery{State: "declined"})
+			srk.wantError(errorOf(srk.service.Get(ctx, by, secret)), domain.NotFound)
+			page, err := srk.service.List(ctx, by, referral.HandoffQuery{State: "declined"})
 			if err != nil || len(page.Items) != 1 || page.Items[0].ID != plain {
 				t.Errorf("listed: %+v, %v", page.Items, err)
 			}

@@ -32,7 +32,7 @@ func (b *balai) isHidden(id domain.CaseID) (hidden bool) {
 
 // chain hands a case from MGL over SRK to GWA.
 func chain(t *testing.T) (all [3]*balai, ids [3]domain.CaseID) {
-	w := found(t, 39, "MGL", "SRK", "GWA")
+	w := newWorld(t, 39, "MGL", "SRK", "GWA")
 	all = [3]*balai{w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]}
 	ids[0] = all[0].open("SRK", "GWA", "MGL")
 	_, ids[1] = all[0].moves(ids[0], all[1])
@@ -62,7 +62,7 @@ func TestAllBalaiBeforeHideSomebodyWhoGoesIntoHiding(t *testing.T) {
 
 func TestASecretThatTheOfferNamedHidesNothing(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 40, "MGL", "SRK", "GWA")
+		w := newWorld(t, 40, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		mgl.makeSecret(id)
@@ -75,7 +75,7 @@ func TestASecretThatTheOfferNamedHidesNothing(t *testing.T) {
 
 func TestHidingOutlivesARestoreOfTheBalaiBefore(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 41, "MGL", "SRK", "GWA")
+		w := newWorld(t, 41, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		early := mgl.backup() // it does not even know of the handover
@@ -95,28 +95,28 @@ func TestHidingOutlivesARestoreOfTheSecretEnd(t *testing.T) {
 	for _, when := range []string{"before the arrival", "before the secrecy", "before it was queued", "before it was delivered"} {
 		t.Run("backup "+when, func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 42, "MGL", "SRK", "GWA")
+				w := newWorld(t, 42, "MGL", "SRK", "GWA")
 				mgl, srk := w.balai["MGL"], w.balai["SRK"]
 				id := mgl.open("SRK")
 				saved := map[string]backup{"before the arrival": srk.backup()}
 				h, there := mgl.moves(id, srk)
 				w.settled()
 				saved["before the secrecy"] = srk.backup()
-				srk.cable(false)
+				srk.setOnline(false)
 				secretIsLost := when == "before the arrival" || when == "before the secrecy"
 				srk.makeSecret(there)
 				saved["before it was queued"] = srk.backup()
-				srk.wantError(srk.desk.FollowStanding(t.Context()), nil)
+				srk.wantError(srk.service.FollowStanding(t.Context()), nil)
 				saved["before it was delivered"] = srk.backup()
 				if secretIsLost { // else the disk is lost before MGL has heard
-					srk.cable(true)
+					srk.setOnline(true)
 					wait.For(t, "the case to be hidden", func() bool { srk.follows(); return mgl.isHidden(id) })
 				} else if mgl.isHidden(id) {
 					t.Fatal("MGL has heard without a line")
 				}
 
 				srk.restore(saved[when])
-				srk.cable(true)
+				srk.setOnline(true)
 				srk.reconciled()
 				wait.For(t, "the file", func() bool { return srk.get(h).Case != "" })
 				if when == "before the arrival" && !srk.theCase(srk.get(h).Case).NeedsGrant() {

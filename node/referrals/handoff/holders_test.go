@@ -12,7 +12,7 @@ import (
 func (b *balai) unaware(id domain.CaseID) (said string) {
 	c := b.theCase(id)
 	b.write(func(tx domain.Tx) error {
-		all, err := b.desk.Hooks().Shares[0].Given(tx, c)
+		all, err := b.service.Hooks().Shares[0].Given(tx, c)
 		for _, h := range all {
 			said += fmt.Sprint(h.Holder, ":", h.Unaware, " ")
 		}
@@ -24,7 +24,7 @@ func (b *balai) unaware(id domain.CaseID) (said string) {
 // The first balai knows of the last only from the ledger. Taken for unaware, that one would hear "hide" in place of a withdrawal.
 func TestWhoGotTheFileLaterKnowsItsSecret(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 46, "MGL", "SRK", "GWA")
+		w := newWorld(t, 46, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK", "GWA")
 		mgl.makeSecret(id)

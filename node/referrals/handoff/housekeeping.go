@@ -185,5 +185,8 @@ func (svc *Service) forgetOld(ctx context.Context) error {
 		return nil //nolint:nilerr // nothing is due without that time
 	}
 	due, err := svc.records.Where(func(r record.Record) bool { return svc.forgettable(r, now) })
-	return errors.Join(err, svc.forgetStrangers(ctx, due))
+	if err != nil {
+		return err
+	}
+	return svc.forgetStrangers(ctx, due)
 }

@@ -26,21 +26,21 @@ func (b *balai) blobCount() int {
 // The head of the audit trail goes into the ledger, once in its time.
 func TestAuditHeadIsAnchored(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 31, "MGL", "SRK", "GWA")
+		w := newWorld(t, 31, "MGL", "SRK", "GWA")
 		mgl := w.balai["MGL"]
 		anchored := func() (a ledger.AnchorBody) {
 			w.view(func(v ledger.View) { m, _ := v.Member("MGL"); a = m.Audit })
 			return a
 		}
 		mgl.open()
-		if err := mgl.desk.KeepHouse(t.Context()); err != nil {
+		if err := mgl.service.KeepHouse(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		wait.For(t, "the first anchor", func() bool { return anchored().Count > 0 })
 		first := anchored()
 		mgl.open()
 		w.pass(24 * time.Hour)
-		if err := mgl.desk.KeepHouse(t.Context()); err != nil {
+		if err := mgl.service.KeepHouse(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		w.settled()
@@ -48,7 +48,7 @@ func TestAuditHeadIsAnchored(t *testing.T) {
 			t.Error("anchored again before its time")
 		}
 		w.pass(1000 * time.Hour)
-		if err := mgl.desk.KeepHouse(t.Context()); err != nil {
+		if err := mgl.service.KeepHouse(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		wait.For(t, "the second anchor", func() bool { return anchored().Count > first.Count })
@@ -58,7 +58,7 @@ func TestAuditHeadIsAnchored(t *testing.T) {
 // Packets go when they have had their time, and not before.
 func TestPacketsAreDropped(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 32, "MGL", "SRK", "GWA")
+		w := newWorld(t, 32, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		refused := mgl.offer(letter("SRK", mgl.open("SRK")))
 		taken := mgl.offer(letter("SRK", mgl.open("SRK")))
@@ -78,7 +78,7 @@ func TestPacketsAreDropped(t *testing.T) {
 			left int
 		}{{0, 3}, {80 * 24 * time.Hour, 3}, {20 * 24 * time.Hour, 2}} {
 			w.pass(step.wait)
-			if err := mgl.desk.KeepHouse(t.Context()); err != nil {
+			if err := mgl.service.KeepHouse(t.Context()); err != nil {
 				t.Fatal(err)
 			}
 			if n := mgl.blobCount(); n != step.left {
@@ -86,7 +86,7 @@ func TestPacketsAreDropped(t *testing.T) {
 			}
 		}
 		mgl.wantError(store{mgl.disk, &life{}}.View(func(tx domain.Tx) error {
-			named, err := feature.KeepersOf(mgl.desk).Files(tx)
+			named, err := feature.KeepersOf(mgl.service).Files(tx)
 			if len(named) != 0 {
 				t.Errorf("%d packets are still named", len(named))
 			}
@@ -95,7 +95,7 @@ func TestPacketsAreDropped(t *testing.T) {
 		if srk.get(refused).Summary == nil {
 			t.Fatal("what was told of the declined one is gone too early")
 		}
-		if err := feature.KeepersOf(srk.desk).Sweep(t.Context()); err != nil {
+		if err := feature.KeepersOf(srk.service).Sweep(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		if got := srk.get(refused); got.Summary != nil || got.Stage != "declined" {
@@ -111,7 +111,7 @@ func TestThePacketOfAWithdrawnOfferStaysForAWeek(t *testing.T) {
 		mgl.sees(h, "withdrawn")
 		for _, want := range []string{"sealed", "gone"} {
 			mgl.pass(4 * 24 * time.Hour)
-			mgl.wantError(mgl.desk.KeepHouse(t.Context()), nil)
+			mgl.wantError(mgl.service.KeepHouse(t.Context()), nil)
 			if got := mgl.get(h).Packet; got != want {
 				t.Errorf("the packet is %s, want %s", got, want)
 			}
@@ -123,7 +123,7 @@ func TestThePacketOfAWithdrawnOfferStaysForAWeek(t *testing.T) {
 // written in their handoffs lies under keys that are known.
 func TestSealedCopiesGoWithTheirCase(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 35, "MGL", "SRK", "GWA")
+		w := newWorld(t, 35, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		left, other := mgl.open("SRK"), mgl.open("SRK")
 		h, stays := mgl.offer(letter("SRK", left)), mgl.offer(letter("SRK", other))
@@ -146,7 +146,7 @@ func TestSealedCopiesGoWithTheirCase(t *testing.T) {
 		if got := mgl.get(h).Packet; got != "gone" {
 			t.Errorf("the packet is %s", got)
 		}
-		if _, _, _, err := mgl.desk.OpenPacket(t.Context(), "SRK", string(h)); err == nil {
+		if _, _, _, err := mgl.service.OpenPacket(t.Context(), "SRK", string(h)); err == nil {
 			t.Error("the sealed copy is still given out")
 		}
 		about, err := srk.erase(srk.get(h).Case)
@@ -159,7 +159,7 @@ func TestSealedCopiesGoWithTheirCase(t *testing.T) {
 // An emergency does not wait a week for its answer, unless the letter says so.
 func TestAnswersAreDueAsUrgentlyAsTheCaseIs(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 34, "MGL", "SRK")
+		w := newWorld(t, 34, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		due := func(u domain.Urgency, said time.Duration) time.Duration {
 			id := mgl.open("SRK")
@@ -195,7 +195,7 @@ func TestAnswersAreDueAsUrgentlyAsTheCaseIs(t *testing.T) {
 
 func TestListsArePaged(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 33, "MGL", "SRK", "GWA")
+		w := newWorld(t, 33, "MGL", "SRK", "GWA")
 		mgl := w.balai["MGL"]
 		var want []domain.HandoffID
 		for range 5 {
@@ -204,7 +204,7 @@ func TestListsArePaged(t *testing.T) {
 		w.settled()
 		var got []domain.HandoffID
 		for cursor := ""; ; {
-			p, err := mgl.desk.List(t.Context(), head, referral.HandoffQuery{Limit: 2, Cursor: cursor})
+			p, err := mgl.service.List(t.Context(), head, referral.HandoffQuery{Limit: 2, Cursor: cursor})
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -223,7 +223,7 @@ func TestListsArePaged(t *testing.T) {
 		}
 		rows := 0
 		for cursor := ""; ; {
-			p, err := mgl.desk.Outbox(t.Context(), head, handoff.Committed, cursor, 2)
+			p, err := mgl.service.Outbox(t.Context(), head, handoff.Committed, cursor, 2)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -236,16 +236,16 @@ func TestListsArePaged(t *testing.T) {
 			t.Errorf("%d committed rows over all pages, want at least 5", rows)
 		}
 		for _, f := range []referral.HandoffQuery{{Box: "up"}, {State: "sideways"}, {Cursor: "x"}, {Limit: 101}, {Limit: -1}, {Within: 366}} {
-			if _, err := mgl.desk.List(t.Context(), head, f); !errors.Is(err, domain.Invalid) {
+			if _, err := mgl.service.List(t.Context(), head, f); !errors.Is(err, domain.Invalid) {
 				t.Errorf("%+v: %v, want Invalid", f, err)
 			}
 		}
 		for _, bad := range [][2]string{{"lost", ""}, {"", "zz"}, {"", "12"}} {
-			if _, err := mgl.desk.Outbox(t.Context(), head, bad[0], bad[1], 10); !errors.Is(err, domain.Invalid) {
+			if _, err := mgl.service.Outbox(t.Context(), head, bad[0], bad[1], 10); !errors.Is(err, domain.Invalid) {
 				t.Errorf("outbox %q: %v, want Invalid", bad, err)
 			}
 		}
-		if _, err := mgl.desk.List(t.Context(), nobody, referral.HandoffQuery{}); !errors.Is(err, domain.Forbidden) {
+		if _, err := mgl.service.List(t.Context(), nobody, referral.HandoffQuery{}); !errors.Is(err, domain.Forbidden) {
 			t.Errorf("a list for nobody in particular: %v", err)
 		}
 	})
@@ -253,16 +253,16 @@ func TestListsArePaged(t *testing.T) {
 
 func TestCustodyByTheLedger(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 34, "MGL", "SRK", "GWA")
+		w := newWorld(t, 34, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
-		c, err := mgl.desk.Custody(t.Context(), head, id, false)
+		c, err := mgl.service.Custody(t.Context(), head, id, false)
 		if err != nil || c.Owner != "MGL" || c.Epoch != 0 || c.Open != "" {
 			t.Errorf("before any offer: %+v, %v", c, err)
 		}
 		h := mgl.offer(letter("SRK", id))
 		mgl.sees(h, "offered")
-		c, err = mgl.desk.Custody(t.Context(), head, id, true)
+		c, err = mgl.service.Custody(t.Context(), head, id, true)
 		if err != nil || c.Owner != "MGL" || c.Epoch != 1 || c.Open != h || c.AsOf == 0 {
 			t.Errorf("on offer: %+v, %v", c, err)
 		}
@@ -270,24 +270,24 @@ func TestCustodyByTheLedger(t *testing.T) {
 		srk.takes(h)
 		srk.act(h, "receive", referral.Said{})
 		mgl.sees(h, "received")
-		c, err = mgl.desk.Custody(t.Context(), head, id, false)
+		c, err = mgl.service.Custody(t.Context(), head, id, false)
 		if err != nil || c.Owner != "SRK" || c.Epoch != 2 || c.Open != "" {
 			t.Errorf("after receipt: %+v, %v", c, err)
 		}
-		mgl.cable(false)
-		if _, err := mgl.desk.Custody(t.Context(), head, id, true); !errors.Is(err, domain.Unavailable) {
+		mgl.setOnline(false)
+		if _, err := mgl.service.Custody(t.Context(), head, id, true); !errors.Is(err, domain.Unavailable) {
 			t.Errorf("a strong read without a leader: %v, want Unavailable", err)
 		}
-		if _, err := mgl.desk.Custody(t.Context(), nobody, id, false); !errors.Is(err, domain.Forbidden) {
+		if _, err := mgl.service.Custody(t.Context(), nobody, id, false); !errors.Is(err, domain.Forbidden) {
 			t.Errorf("custody for nobody in particular: %v", err)
 		}
 	})
 }
 
 // A case that comes back keeps its id and what was written here before.
-func TestCaseComesBack(t *testing.T) {
+func TestReturningCaseKeepsItsIDAndEntries(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 35, "MGL", "SRK", "GWA")
+		w := newWorld(t, 35, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		move := func(from, to *balai, c domain.CaseID) domain.CaseID {
@@ -324,7 +324,7 @@ func TestReassignedCaseIsArchived(t *testing.T) {
 	for _, onOffer := range []bool{false, true} {
 		t.Run(fmt.Sprint("on offer ", onOffer), func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 36, "MGL", "SRK", "GWA")
+				w := newWorld(t, 36, "MGL", "SRK", "GWA")
 				mgl, srk := w.balai["MGL"], w.balai["SRK"]
 				id := mgl.open("SRK")
 				o := letter("SRK", id)
@@ -336,12 +336,12 @@ func TestReassignedCaseIsArchived(t *testing.T) {
 					mgl.sees(h, "declined")
 				}
 				w.settled()
-				mgl.cable(false)
+				mgl.setOnline(false)
 				w.pass(20 * 24 * time.Hour)
 				w.reassign(mgl.theCase(id).Handle, "GWA")
-				mgl.cable(true)
+				mgl.setOnline(true)
 				wait.For(t, "the case to be archived", func() bool { return mgl.theCase(id).State == domain.HandedOver })
-				c, err := mgl.desk.Custody(t.Context(), head, id, false)
+				c, err := mgl.service.Custody(t.Context(), head, id, false)
 				if err != nil || c.Owner != "GWA" || c.Epoch != 2 {
 					t.Errorf("custody: %+v, %v", c, err)
 				}
@@ -360,7 +360,7 @@ func TestReassignedCaseIsArchived(t *testing.T) {
 // sender, who goes on from what it had; a signature alone does nothing.
 func TestReassignedBackToTheSender(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 37, "MGL", "SRK", "GWA")
+		w := newWorld(t, 37, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))
@@ -369,7 +369,7 @@ func TestReassignedBackToTheSender(t *testing.T) {
 		srk.act(h, "receive", referral.Said{})
 		mgl.sees(h, "received")
 		w.settled()
-		srk.cable(false)
+		srk.setOnline(false)
 		w.pass(20 * 24 * time.Hour)
 		w.approve(mgl.theCase(id).Handle, "MGL")
 		w.settled()
@@ -382,7 +382,7 @@ func TestReassignedBackToTheSender(t *testing.T) {
 		if c := mgl.theCase(id); c.Epoch != 3 || c.To != "" || !c.Ended.IsZero() {
 			t.Errorf("the case came back as %+v", c)
 		}
-		srk.cable(true)
+		srk.setOnline(true)
 		wait.For(t, "the case to be archived there", func() bool {
 			for _, c := range srk.own() {
 				if c.State != domain.HandedOver || c.To != "MGL" {
@@ -395,17 +395,17 @@ func TestReassignedBackToTheSender(t *testing.T) {
 }
 
 func TestConfigSaysAllThatIsMissing(t *testing.T) {
-	err := handoff.Config{Poll: -1}.Check()
+	err := handoff.Config{Timing: handoff.Timing{Poll: -1}}.Check()
 	for _, want := range []string{"Federation", "Ledger", "Cases", "TrailHead", "Files", "Peers", "Sign", "Poll"} {
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s is not named in: %v", want, err)
 		}
 	}
 	if _, err := handoff.Open(handoff.Config{}); err == nil {
-		t.Error("a desk was opened without anything")
+		t.Error("Open accepted an empty Config")
 	}
 }
 
 func (b *balai) erase(id domain.CaseID) (keys []string, err error) {
-	return feature.KeepersOf(b.desk).Erase(context.Background(), store{b.disk, &life{}}, []domain.CaseID{id}, nil)
+	return feature.KeepersOf(b.service).Erase(context.Background(), store{b.disk, &life{}}, []domain.CaseID{id}, nil)
 }

@@ -13,7 +13,7 @@ import (
 // renewal puts that key in force. It then makes another at once, so that files open.
 func TestRenewalWithADestroyedSealingKey(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 31, "MGL", "SRK")
+		w := newWorld(t, 31, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		inForce := func() (id ledger.KeyID) {
 			w.view(func(v ledger.View) { m, _ := v.Member("SRK"); id = m.SealKey() })
@@ -25,12 +25,12 @@ func TestRenewalWithADestroyedSealingKey(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if err := srk.desk.RotateKey(t.Context()); err != nil {
+		if err := srk.service.RotateKey(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		wait.For(t, "a newer key", func() bool { return inForce() != first })
 		w.settled()
-		if err := srk.desk.KeepHouse(t.Context()); err != nil {
+		if err := srk.service.KeepHouse(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		w.command("SRK", ledger.Command{
@@ -48,7 +48,7 @@ func TestRenewalWithADestroyedSealingKey(t *testing.T) {
 // A newcomer first reads its own invitation in the ledger, where it has no key yet.
 func TestANewcomersKeyIsNotOld(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 32, "MGL")
+		w := newWorld(t, 32, "MGL")
 		invited := &ledger.InviteBody{Key: [32]byte(seedKey("invitation")[32:]), Expires: ledger.At(start.Add(time.Hour))}
 		w.command("MGL", ledger.Command{Act: ledger.Invite, Subject: ledger.MemberOf("SRK"), Body: invited})
 		srk := &balai{
@@ -57,7 +57,7 @@ func TestANewcomersKeyIsNotOld(t *testing.T) {
 		}
 		srk.catchUp()
 		srk.start()
-		if s, err := srk.desk.Status(); err != nil || s.Head != 2 || s.KeyAge > 0 {
+		if s, err := srk.service.Status(); err != nil || s.Head != 2 || s.KeyAge > 0 {
 			t.Errorf("at event %d its key is %v old: %v", s.Head, s.KeyAge, err)
 		}
 	})

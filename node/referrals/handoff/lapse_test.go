@@ -12,7 +12,7 @@ import (
 // A sender that is gone for good can make no new offer, so the officers give the case to the balai that has the person.
 func TestAReassignmentAfterALapseDoesNotInterruptCare(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 38, "MGL", "SRK", "GWA")
+		w := newWorld(t, 38, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))
@@ -20,11 +20,11 @@ func TestAReassignmentAfterALapseDoesNotInterruptCare(t *testing.T) {
 		srk.act(h, "accept", referral.Said{})
 		wait.For(t, "the file", func() bool { return srk.get(h).Packet == "here" })
 		arrival := referral.NewHandoffNote{Kind: referral.NoteArrived, Text: "lelah"}
-		if _, err := srk.desk.AddNote(t.Context(), head, h, arrival); err != nil {
+		if _, err := srk.service.AddNote(t.Context(), head, h, arrival); err != nil {
 			t.Fatal(err)
 		}
 		wait.For(t, "the arrival at the sender", func() bool { return !mgl.get(h).Arrived.IsZero() })
-		mgl.cable(false)
+		mgl.setOnline(false)
 		w.pass(20 * 24 * time.Hour)
 		srk.sees(h, "lapsed")
 		there := srk.get(h).Case
@@ -34,7 +34,7 @@ func TestAReassignmentAfterALapseDoesNotInterruptCare(t *testing.T) {
 		if c := srk.theCase(there); c.Handoff != h || c.Lapsed != "" {
 			t.Errorf("the case was not taken over as it stood: %+v", c)
 		}
-		mgl.cable(true)
+		mgl.setOnline(true)
 		wait.For(t, "the sender to give the case up", func() bool { return mgl.theCase(id).State == domain.HandedOver })
 		if mgl.get(h).CareContinues() || srk.get(h).CareContinues() {
 			t.Error("the heads are still asked about the lapse")

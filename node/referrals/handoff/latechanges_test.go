@@ -25,7 +25,7 @@ func TestEditsOnAnOldDiskFollowTheCase(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 67, "MGL", "SRK", "GWA")
+				w := newWorld(t, 67, "MGL", "SRK", "GWA")
 				srk := w.balai["SRK"]
 				id := srk.open("GWA", "MGL", "SRK")
 				edit := func(need string) {
@@ -42,7 +42,7 @@ func TestEditsOnAnOldDiskFollowTheCase(t *testing.T) {
 					has = w.balai[code]
 				}
 				w.settled()
-				srk.cable(false)
+				srk.setOnline(false)
 				srk.turnBack(old, false)
 				edit("insulin " + strings.Repeat("x", domain.MaxText-8))
 				want := []string{"Kebutuhan: insulin"}
@@ -52,7 +52,7 @@ func TestEditsOnAnOldDiskFollowTheCase(t *testing.T) {
 					}
 					want = append(want, "ditutup, meninggal dunia")
 				}
-				srk.cable(true)
+				srk.setOnline(true)
 				told := func(text string) bool {
 					return slices.ContainsFunc(has.notes(there), func(n string) bool { return strings.Contains(n, text) })
 				}
@@ -75,7 +75,7 @@ func TestEditsOnAnOldDiskFollowTheCase(t *testing.T) {
 // Half of what was written late has come when the case is erased.
 func TestAnErasureEndsTheFetchOfLateEdits(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 68, "MGL", "SRK", "GWA")
+		w := newWorld(t, 68, "MGL", "SRK", "GWA")
 		srk, gwa := w.balai["SRK"], w.balai["GWA"]
 		var broken atomic.Bool
 		var tries atomic.Int64
@@ -90,11 +90,11 @@ func TestAnErasureEndsTheFetchOfLateEdits(t *testing.T) {
 		old := srk.snapshot()
 		_, there := srk.moves(id, gwa)
 		w.settled()
-		srk.cable(false)
+		srk.setOnline(false)
 		srk.turnBack(old, false)
 		srk.note(id, "ditulis terlambat")
 		broken.Store(true)
-		srk.cable(true)
+		srk.setOnline(true)
 		halves := func() int {
 			gwa.drawer.mu.Lock()
 			defer gwa.drawer.mu.Unlock()

@@ -50,10 +50,10 @@ func (svc *Service) OfferToSuccessor(
 	if err := errors.Join(err, svc.replica.Writable()); err != nil {
 		return err
 	}
-	var dr draft
+	var offer packedOffer
 	var b caseload.Bundle
 	err = svc.cfg.Store.View(func(tx domain.Tx) (err error) {
-		if b, err = svc.exportForSuccessor(tx, &dr, id, o.To); err != nil {
+		if b, err = svc.exportForSuccessor(tx, &offer, id, o.To); err != nil {
 			return err
 		}
 		b.Succession.Holders, err = holders(tx, b.Case)
@@ -62,25 +62,30 @@ func (svc *Service) OfferToSuccessor(
 	if err != nil {
 		return err
 	}
-	if dr, err = svc.finishDraft(ctx, dr, o, b); err != nil {
+	if offer, err = svc.summarizeAndPack(ctx, offer, o, b); err != nil {
 		return err
 	}
-	dr.rec.Merger = true
+	offer.rec.Merger = true
 	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		if err := caseload.BeginSuccession(tx, id, dr.rec.ID, svc.records.Now()); err != nil {
+		if err := caseload.BeginSuccession(tx, id, offer.rec.ID, svc.records.Now()); err != nil {
 			return err
 		}
 		line := record.TheNode.Did(domain.Offer, "merger")
-		line.Case, line.Handoff = id, dr.rec.ID
-		return errors.Join(svc.queueOffer(tx, record.TheNode, o, &dr), svc.cfg.Record(tx, line))
+		line.Case, line.Handoff = id, offer.rec.ID
+		if err := svc.queueOffer(tx, record.TheNode, o, &offer); err != nil {
+			return err
+		}
+		return svc.cfg.Record(tx, line)
 	})
 	if err != nil {
-		svc.dropDrafts([]draft{dr})
+		svc.discardPackets([]packedOffer{offer})
 	}
 	return err
 }
 
-func (svc *Service) exportForSuccessor(tx domain.Tx, dr *draft, id domain.CaseID, to domain.BalaiCode) (b caseload.Bundle, _ error) {
+func (svc *Service) exportForSuccessor(
+	tx domain.Tx, offer *packedOffer, id domain.CaseID, to domain.BalaiCode,
+) (b caseload.Bundle, _ error) {
 	release, err := svc.disclosure.ToCustodian(tx, id, to)
 	if err != nil {
 		return b, err
@@ -97,8 +102,8 @@ func (svc *Service) exportForSuccessor(tx domain.Tx, dr *draft, id domain.CaseID
 	if b.Succession.Ties, err = caseload.TiesOf(tx, b.Case); err != nil {
 		return b, err
 	}
-	dr.mark = b.Mark()
-	b, dr.danger, err = svc.withMark(tx, b)
+	offer.stamp = b.Mark()
+	b, offer.danger, err = withDangerSigns(tx, b)
 	return b, err
 }
 

@@ -18,7 +18,7 @@ import (
 // that this balai never had.
 func TestNoWriteListsCasesOrHandoffs(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 71, "MGL", "SRK", "GWA")
+		w := newWorld(t, 71, "MGL", "SRK", "GWA")
 		for _, b := range w.balai {
 			b.noScans = []table.Name{table.Cases, table.Handoffs}
 			b.restart()
@@ -37,7 +37,7 @@ func TestNoWriteListsCasesOrHandoffs(t *testing.T) {
 		if err := gwa.post.Hear(t.Context(), "MGL", notice); err != nil { // its author waits for an answer
 			t.Errorf("a notice about a file that is not here: %v", err)
 		}
-		srk.cable(false)
+		srk.setOnline(false)
 		w.pass(20 * 24 * time.Hour)
 		w.reassign(mgl.theCase(home).Handle, "MGL")
 		wait.For(t, "the case to be open again", func() bool { return mgl.theCase(home).State == domain.Open })
@@ -47,19 +47,19 @@ func TestNoWriteListsCasesOrHandoffs(t *testing.T) {
 
 func TestTheReassignmentOfAnErasedCaseIsPassedOver(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 73, "MGL", "SRK", "GWA")
+		w := newWorld(t, 73, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		handle := mgl.theCase(id).Handle
 		mgl.moves(id, srk)
 		w.settled()
-		srk.cable(false)
+		srk.setOnline(false)
 		w.pass(20 * 24 * time.Hour)
 		mgl.stop()
 		erased := mgl.shredded(t.Context(), string(id))
 		w.reassign(handle, "GWA")
 		mgl.catchUp()
-		if err := errors.Join(erased, mgl.desk.Pull(t.Context())); err != nil {
+		if err := errors.Join(erased, mgl.service.Pull(t.Context())); err != nil {
 			t.Errorf("the balai no longer follows the ledger: %v", err)
 		}
 	})
@@ -67,7 +67,7 @@ func TestTheReassignmentOfAnErasedCaseIsPassedOver(t *testing.T) {
 
 func TestOnlyOneOfManyGetsTheLastPlaceBeforeTheHead(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		mgl := found(t, 72, "MGL", "SRK").balai["MGL"]
+		mgl := newWorld(t, 72, "MGL", "SRK").balai["MGL"]
 		offer := letter("SRK", mgl.open("SRK"))
 		err := store{mgl.disk, &life{}}.Update(t.Context(), func(tx domain.Tx) (err error) {
 			for i := range 600 {
@@ -79,7 +79,7 @@ func TestOnlyOneOfManyGetsTheLastPlaceBeforeTheHead(t *testing.T) {
 		var refused atomic.Int32
 		for range 8 {
 			all.Go(func() {
-				if _, err := mgl.desk.Prepare(t.Context(), worker, referral.NewPrepared{Offer: &offer}); errors.Is(err, domain.TooMany) {
+				if _, err := mgl.service.Prepare(t.Context(), worker, referral.NewPrepared{Offer: &offer}); errors.Is(err, domain.TooMany) {
 					refused.Add(1)
 				}
 			})

@@ -43,7 +43,7 @@ func (w *world) wantError(err, want error) {
 
 // sendNote writes a note and lets the courier try once.
 func (b *balai) sendNote(id domain.HandoffID, n referral.NewHandoffNote) error {
-	_, err := b.desk.AddNote(b.t.Context(), head, id, n)
+	_, err := b.service.AddNote(b.t.Context(), head, id, n)
 	return errors.Join(err, b.post.Deliver(b.t.Context()))
 }
 
@@ -54,14 +54,14 @@ func (b *balai) hearNote(from domain.BalaiCode, id domain.HandoffID, fields stri
 
 func (b *balai) wantListed(state string, n int) {
 	b.t.Helper()
-	page, err := b.desk.List(b.t.Context(), head, referral.HandoffQuery{State: state})
+	page, err := b.service.List(b.t.Context(), head, referral.HandoffQuery{State: state})
 	if err != nil || len(page.Items) != n {
 		b.t.Errorf("%s lists %d as %s, want %d: %v", b.code, len(page.Items), state, n, err)
 	}
 }
 
 func offeredTransfer(t *testing.T) (mgl, srk *balai, h domain.HandoffID) {
-	w := found(t, 71, "MGL", "SRK", "GWA")
+	w := newWorld(t, 71, "MGL", "SRK", "GWA")
 	mgl, srk = w.balai["MGL"], w.balai["SRK"]
 	h = mgl.offer(letter("SRK", mgl.open("SRK")))
 	srk.sees(h, "offered")
@@ -84,7 +84,7 @@ func TestNotesOfAJourneyMoveNeitherStageNorCustody(t *testing.T) {
 		mgl.sees(h, "accepted")
 		srk.wantError(srk.sendNote(h, planNote), domain.Conflict)
 		mgl.wantError(mgl.sendNote(h, arrivalNote), domain.Conflict)
-		_, err := mgl.desk.AddNote(t.Context(), nobody, h, planNote)
+		_, err := mgl.service.AddNote(t.Context(), nobody, h, planNote)
 		mgl.wantError(err, domain.Forbidden)
 		for _, days := range []int{-1, 60} {
 			plan, arrival := planNote, arrivalNote
@@ -158,7 +158,7 @@ func TestNotesGoWithTheCorrespondence(t *testing.T) {
 		id := mgl.sees(h, "declined").Case
 		mgl.wantError(mgl.sendNote(h, differsNote), nil)
 		srk.pass(100 * 24 * time.Hour)
-		srk.wantError(feature.KeepersOf(srk.desk).Sweep(t.Context()), nil)
+		srk.wantError(feature.KeepersOf(srk.service).Sweep(t.Context()), nil)
 		_, err := mgl.erase(id)
 		mgl.wantError(errors.Join(err, mgl.shredded(t.Context(), string(id), string(h))), nil)
 		for b, other := range map[*balai]*balai{mgl: srk, srk: mgl} {

@@ -33,7 +33,7 @@ func (svc *Service) Onward(
 		if rec.Box != referral.In || rec.Stage != ledger.Received.String() || rec.Case == "" {
 			return domain.Conflict.Because("only somebody who was received here can be sent back or on")
 		}
-		if err := record.NotSentOn(r, rec); err != nil {
+		if err := record.CheckNotSentOn(r, rec); err != nil {
 			return err
 		}
 		o = referral.NewOffer{

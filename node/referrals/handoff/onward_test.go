@@ -16,7 +16,7 @@ import (
 // each other.
 func TestReturnInOneStep(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 61, "MGL", "SRK")
+		w := newWorld(t, 61, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		there := referral.NewOnward{Reason: "dikembalikan", Text: "needs a hospital first", Basis: domain.ByPublicTask, BasisWhy: "letter 7"}
 		id := mgl.open("SRK")
@@ -24,24 +24,24 @@ func TestReturnInOneStep(t *testing.T) {
 		first.Bidang = referral.Protection
 		h := mgl.offer(first)
 		srk.sees(h, "offered")
-		if _, err := srk.desk.SendOn(t.Context(), head, h, there); !errors.Is(err, domain.Conflict) {
+		if _, err := srk.service.SendOn(t.Context(), head, h, there); !errors.Is(err, domain.Conflict) {
 			t.Errorf("sent back before it was received: %v", err)
 		}
 		srk.act(h, "accept", referral.Said{})
 		srk.sees(h, "accepted")
 		srk.act(h, "receive", referral.Said{})
 		got := srk.sees(h, "received")
-		if _, err := srk.desk.SendOn(t.Context(), head, h, referral.NewOnward{Reason: "because"}); len(domain.Faults(err)) != 2 {
+		if _, err := srk.service.SendOn(t.Context(), head, h, referral.NewOnward{Reason: "because"}); len(domain.Faults(err)) != 2 {
 			t.Errorf("no reason, no words: %v", err)
 		}
-		back, err := srk.desk.SendOn(t.Context(), head, h, there)
+		back, err := srk.service.SendOn(t.Context(), head, h, there)
 		if err != nil {
 			t.Fatal(err)
 		}
 		if back.To != "MGL" || back.Follows != h || back.Case != got.Case || srk.get(h).Next != back.ID || back.Summary.Bidang != first.Bidang {
-			t.Errorf("%+v", back)
+			t.Errorf("the return transfer has unexpected terms: %+v", back)
 		}
-		if _, err := srk.desk.SendOn(t.Context(), head, h, there); !errors.Is(err, domain.Conflict) {
+		if _, err := srk.service.SendOn(t.Context(), head, h, there); !errors.Is(err, domain.Conflict) {
 			t.Errorf("sent back twice: %v", err)
 		}
 		mgl.sees(back.ID, "offered")
@@ -58,14 +58,14 @@ func TestReturnInOneStep(t *testing.T) {
 
 func TestAssignHandoffs(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 62, "MGL", "SRK")
+		w := newWorld(t, 62, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		other := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
 		srk.sees(other, "offered")
 		user := domain.UserID("00112233445566778899aabbccddeeff")
-		if err := srk.desk.Assign(t.Context(), head, []domain.HandoffID{h}, user); err != nil {
+		if err := srk.service.Assign(t.Context(), head, []domain.HandoffID{h}, user); err != nil {
 			t.Fatal(err)
 		}
 		for name, q := range map[string]struct {
@@ -81,17 +81,17 @@ func TestAssignHandoffs(t *testing.T) {
 			"tomorrow":   {referral.HandoffQuery{Within: 1}, 0},
 			"this month": {referral.HandoffQuery{Within: 30}, 2},
 		} {
-			if p, err := srk.desk.List(t.Context(), head, q.query); err != nil || len(p.Items) != q.want {
-				t.Errorf("%s: %d, %v", name, len(p.Items), err)
+			if p, err := srk.service.List(t.Context(), head, q.query); err != nil || len(p.Items) != q.want {
+				t.Errorf("the list %s has %d handoffs, want %d (error: %v)", name, len(p.Items), q.want, err)
 			}
 		}
-		if err := srk.desk.Assign(t.Context(), nobody, []domain.HandoffID{h}, user); !errors.Is(err, domain.Forbidden) {
+		if err := srk.service.Assign(t.Context(), nobody, []domain.HandoffID{h}, user); !errors.Is(err, domain.Forbidden) {
 			t.Errorf("without a role: %v", err)
 		}
-		if err := srk.desk.Assign(t.Context(), head, nil, "x"); len(domain.Faults(err)) != 2 {
+		if err := srk.service.Assign(t.Context(), head, nil, "x"); len(domain.Faults(err)) != 2 {
 			t.Errorf("nothing to nobody: %v", err)
 		}
-		if _, err := mgl.desk.LayAside(t.Context(), head, h); !errors.Is(err, domain.Conflict) {
+		if _, err := mgl.service.LayAside(t.Context(), head, h); !errors.Is(err, domain.Conflict) {
 			t.Errorf("laid aside though the other side is there: %v", err)
 		}
 	})
@@ -101,19 +101,20 @@ func TestAssignHandoffs(t *testing.T) {
 // of another.
 func TestOfferToMergedBalai(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 63, "MGL", "SRK", "BTR")
+		w := newWorld(t, 63, "MGL", "SRK", "BTR")
 		mgl := w.balai["MGL"]
 		alone, shared := mgl.open("BTR"), mgl.open("BTR", "SRK")
 		w.merge("BTR", "SRK")
-		if _, err := mgl.desk.Offer(t.Context(), head, letter("BTR", alone)); len(domain.Faults(err)) != 1 || !strings.Contains(err.Error(), "SRK") {
+		toMerged := letter("BTR", alone)
+		if _, err := mgl.service.Offer(t.Context(), head, toMerged); len(domain.Faults(err)) != 1 || !strings.Contains(err.Error(), "SRK") {
 			t.Errorf("the person never agreed to the successor: %v", err)
 		}
-		p, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: new(letter("BTR", shared))})
+		p, err := mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: new(letter("BTR", shared))})
 		if err != nil || p.To != "SRK" {
 			t.Errorf("prepared for %s: %v", p.To, err)
 		}
 		w.balai["SRK"].sees(mgl.offer(letter("BTR", shared)), "offered")
-		if _, err := w.balai["SRK"].desk.Offer(t.Context(), head, letter("BTR", w.balai["SRK"].open("BTR"))); !errors.Is(err, domain.Invalid) {
+		if _, err := w.balai["SRK"].service.Offer(t.Context(), head, letter("BTR", w.balai["SRK"].open("BTR"))); !errors.Is(err, domain.Invalid) {
 			t.Errorf("offered to itself under an old code: %v", err)
 		}
 	})

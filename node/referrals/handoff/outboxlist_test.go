@@ -34,11 +34,11 @@ func (b *balai) fillOutbox(rows int) map[string][]string {
 
 func TestTheOutboxPagesGiveEachRowOnce(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		mgl := found(t, 33, "MGL", "SRK", "GWA").balai["MGL"]
+		mgl := newWorld(t, 33, "MGL", "SRK", "GWA").balai["MGL"]
 		for state, want := range mgl.fillOutbox(26) {
 			cursor := ""
 			for wantPage := range slices.Chunk(want, 3) {
-				page, err := mgl.desk.Outbox(t.Context(), head, state, cursor, 3)
+				page, err := mgl.service.Outbox(t.Context(), head, state, cursor, 3)
 				same := slices.EqualFunc(page.Items, wantPage, func(q referral.Queued, id string) bool { return q.ID == id })
 				if err != nil || !same || page.Total != len(want) {
 					t.Fatalf("filter %q: %+v, %v; want %v of %d", state, page, err, wantPage, len(want))
@@ -54,11 +54,11 @@ func TestTheOutboxPagesGiveEachRowOnce(t *testing.T) {
 
 func TestAnOutboxPageDoesNotReadOlderEndedRows(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		mgl := found(t, 33, "MGL", "SRK", "GWA").balai["MGL"]
+		mgl := newWorld(t, 33, "MGL", "SRK", "GWA").balai["MGL"]
 		ids := mgl.fillOutbox(26)
 		mgl.putRow(table.Outbox, "sent", slices.Min(ids[handoff.Committed]), "reading this row fails")
 		for _, state := range []string{"", handoff.Pending, handoff.Undecided} {
-			page, err := mgl.desk.Outbox(t.Context(), head, state, "", 10)
+			page, err := mgl.service.Outbox(t.Context(), head, state, "", 10)
 			if err != nil || page.Total != len(ids[state]) {
 				t.Errorf("filter %q: %d rows, %v; want %d", state, page.Total, err, len(ids[state]))
 			}

@@ -128,18 +128,18 @@ func (w *world) bring(all []*pair) {
 // Of every two acts that the two sides may take at one stage, the later one counts if it is
 // still possible, though whoever took it was offline and did not know of the first. If it is
 // not, they are told.
-func TestEveryPairOfActs(t *testing.T) {
+func TestLaterOfTwoConflictingStepsCountsIfStillLegal(t *testing.T) {
 	for _, first := range []ledger.Side{ledger.Source, ledger.Destination} {
 		t.Run(first.String()+" first", func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 51, "MGL", "SRK", "GWA")
+				w := newWorld(t, 51, "MGL", "SRK", "GWA")
 				all := pairs(first)
 				if len(all) < 20 {
 					t.Fatalf("%d pairs only", len(all))
 				}
 				w.bring(all)
 				early, late := w.side(first), w.side(ledger.Source+ledger.Destination-first)
-				late.cable(false)
+				late.setOnline(false)
 				for _, p := range all {
 					early.act(p.id, p.first.Act.String(), said[p.first.Act])
 					late.act(p.id, p.then.Act.String(), said[p.then.Act])
@@ -147,7 +147,7 @@ func TestEveryPairOfActs(t *testing.T) {
 				for _, p := range all {
 					early.sees(p.id, p.first.To.String())
 				}
-				late.cable(true)
+				late.setOnline(true)
 				for _, p := range all {
 					stage, counts := p.ends()
 					early.sees(p.id, stage.String())
@@ -164,21 +164,21 @@ func TestEveryPairOfActs(t *testing.T) {
 
 // The same with both sides acting at one moment: whoever is first, both see the same, and
 // whoever did not get their way knows it.
-func TestEveryPairAtOneMoment(t *testing.T) {
+func TestSimultaneousStepsLeaveBothBalaiInAgreement(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 52, "MGL", "SRK", "GWA")
+		w := newWorld(t, 52, "MGL", "SRK", "GWA")
 		all := pairs(ledger.Source)
 		w.bring(all)
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		for _, b := range []*balai{mgl, srk} {
-			b.cable(false)
+			b.setOnline(false)
 		}
 		for _, p := range all {
 			mgl.act(p.id, p.first.Act.String(), said[p.first.Act])
 			srk.act(p.id, p.then.Act.String(), said[p.then.Act])
 		}
 		for _, b := range []*balai{mgl, srk} {
-			b.cable(true)
+			b.setOnline(true)
 		}
 		w.settled()
 		for _, p := range all {
@@ -195,17 +195,17 @@ func TestEveryPairAtOneMoment(t *testing.T) {
 
 // An acceptance that waited for a line until the offer had expired is no promise
 // that anybody comes.
-func TestAcceptedTooLate(t *testing.T) {
+func TestAcceptanceAfterExpiryIsRejected(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 53, "MGL", "SRK", "GWA")
+		w := newWorld(t, 53, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
-		srk.cable(false)
+		srk.setOnline(false)
 		srk.act(h, "accept", referral.Said{})
 		w.pass(30 * 24 * time.Hour)
 		mgl.sees(h, "expired")
-		srk.cable(true)
+		srk.setOnline(true)
 		srk.sees(h, "expired")
 		wait.For(t, "a word to who accepted", func() bool { return srk.told(ledger.Accept, h) })
 	})

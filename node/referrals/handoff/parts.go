@@ -51,8 +51,8 @@ func (svc *Service) connect() {
 	svc.permissions = permission.New(permission.Config{Base: cfg.Base})
 	svc.outbox = outbox.New(outbox.Config{
 		Base: cfg.Base, Ledger: cfg.Ledger, Cases: cfg.Cases, Realign: realign, OfferToSeal: offerToSeal,
-		MessageToSeal: messageToSeal, Sign: cfg.Sign, NewTimedID: cfg.NewTimedID, Letters: cfg.Letters, Tell: cfg.Tell,
-		Point: cfg.Point, Step: cfg.Step, Poll: cfg.Poll, Backoff: cfg.Backoff, MaxBackoff: cfg.MaxBackoff,
+		MessageToSeal: messageToSeal, Sign: cfg.Sign, NewTimedID: cfg.NewTimedID, Letters: cfg.Letters, Notify: cfg.Notify,
+		FailPoint: cfg.FailPoint, TraceStep: cfg.TraceStep, Poll: cfg.Poll, Backoff: cfg.Backoff, MaxBackoff: cfg.MaxBackoff,
 		AnswerWithin: cfg.AnswerWithin, Preconnect: cfg.Preconnect, Releases: cfg.Releases,
 		Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
 	})
@@ -61,7 +61,7 @@ func (svc *Service) connect() {
 		Outbox: svc.outbox,
 	})
 	svc.fetches = fetch.New(fetch.Config{
-		Base: cfg.Base, Ledger: cfg.Ledger, Files: cfg.Files, Peers: cfg.Peers, Fetch: fetchAll, Point: cfg.Point,
+		Base: cfg.Base, Ledger: cfg.Ledger, Files: cfg.Files, Peers: cfg.Peers, Fetch: fetchAll, FailPoint: cfg.FailPoint,
 		Backoff: cfg.Backoff, MaxBackoff: cfg.MaxBackoff, Replica: svc.replica,
 	})
 	svc.recipients = recipients.New(recipients.Config{
@@ -74,12 +74,12 @@ func (svc *Service) connect() {
 	})
 	svc.documents = documents.New(documents.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Peers: cfg.Peers, Courier: cfg.Courier, Relayed: cfg.Relayed,
-		Point: cfg.Point, Packets: svc.packets, Records: svc.records, Replica: svc.replica, SealKeys: svc.sealKeys,
+		FailPoint: cfg.FailPoint, Packets: svc.packets, Records: svc.records, Replica: svc.replica, SealKeys: svc.sealKeys,
 		Fetches: svc.fetches, Recipients: svc.recipients,
 	})
 	svc.changes = changes.New(changes.Config{
 		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Courier: cfg.Courier, Releases: cfg.Releases, Outage: cfg.Outage,
-		DutyPhone: cfg.DutyPhone, Point: cfg.Point, Poll: cfg.Poll, KeepSealed: cfg.KeepSealed,
+		DutyPhone: cfg.DutyPhone, FailPoint: cfg.FailPoint, Poll: cfg.Poll, KeepSealed: cfg.KeepSealed,
 		Packets: svc.packets, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure, SealKeys: svc.sealKeys,
 		Fetches: svc.fetches, Recipients: svc.recipients, Documents: svc.documents,
 	})
@@ -89,11 +89,11 @@ func (svc *Service) connect() {
 		Base:         cfg.Base, Cases: cfg.Cases, Records: svc.records, Replica: svc.replica, Permissions: svc.permissions,
 	})
 	svc.obstacles = obstacles.New(obstacles.Config{
-		Base: cfg.Base, Cases: cfg.Cases, NoCases: cfg.NoCases, Releases: cfg.Releases, Records: svc.records, Replica: svc.replica,
+		Base: cfg.Base, Cases: cfg.Cases, HoldsNoCases: cfg.HoldsNoCases, Releases: cfg.Releases, Records: svc.records, Replica: svc.replica,
 		Disclosure: svc.disclosure, Permissions: svc.permissions,
 	})
 	svc.drafts = drafts.New(drafts.Config{
-		Base: cfg.Base, Partners: cfg.Partners, Tell: cfg.Tell, Poll: cfg.Poll, KeepHouse: cfg.KeepHouse, Records: svc.records,
+		Base: cfg.Base, Partners: cfg.Partners, Notify: cfg.Notify, Poll: cfg.Poll, KeepHouse: cfg.KeepHouse, Records: svc.records,
 		Replica: svc.replica, Permissions: svc.permissions, Families: svc.families, Obstacles: svc.obstacles,
 	})
 	svc.steps = steps.New(steps.Config{
@@ -106,7 +106,8 @@ func (svc *Service) connect() {
 		Changes: svc.changes, Drafts: svc.drafts, Releases: cfg.Releases,
 	})
 	svc.groups = groups.New(groups.Config{
-		Base: cfg.Base, Point: cfg.Point, Step: cfg.Step, Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
+		Base: cfg.Base, FailPoint: cfg.FailPoint, TraceStep: cfg.TraceStep,
+		Records: svc.records, Replica: svc.replica, Disclosure: svc.disclosure,
 		Permissions: svc.permissions, Notes: svc.notes, Families: svc.families, Steps: svc.steps, Views: svc.views, Drafts: svc.drafts,
 	})
 	svc.protective = protective.New(protective.Config{
@@ -117,7 +118,7 @@ func (svc *Service) connect() {
 		Base: cfg.Base, Ledger: cfg.Ledger, Records: svc.records, Replica: svc.replica, Documents: svc.documents,
 	})
 	svc.inbound = inbound.New(inbound.Config{
-		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, Point: cfg.Point, Step: cfg.Step, Packets: svc.packets,
+		Base: cfg.Base, Cases: cfg.Cases, Files: cfg.Files, FailPoint: cfg.FailPoint, TraceStep: cfg.TraceStep, Packets: svc.packets,
 		Records: svc.records, Replica: svc.replica, Outbox: svc.outbox, SealKeys: svc.sealKeys, Fetches: svc.fetches,
 		Documents: svc.documents, Changes: svc.changes, Aligner: svc.aligner, Families: svc.families,
 	})

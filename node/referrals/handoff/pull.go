@@ -16,232 +16,274 @@ import (
 	"serasi/replication/ledger"
 )
 
-// findCases sets caseSeen in the events that name a case by its handle alone: a reassignment, and
-// a transfer from here that this node has forgotten.
-func (svc *Service) findCases(tx domain.Tx, events []pulledEvent) (err error) {
-	seen := map[ledger.ID]domain.CaseID{}
-	for i, s := range events {
-		var handle ledger.ID
-		switch {
-		case s.Act == ledger.Approve:
-		case s.Subject.Kind == ledger.OfCase:
-			handle = s.Subject.ID()
-		case !s.h.Case.IsZero() && s.h.Side(ledger.NodeID(svc.cfg.Balai)) != ledger.Destination:
-			if _, known, err := record.Load(tx, domain.HandoffID(s.h.ID.String())); err != nil {
-				return err
-			} else if !known {
-				handle = s.h.Case
-			}
-		}
-		if _, done := seen[handle]; !done && !handle.IsZero() {
-			if seen[handle], err = svc.records.CaseOf(tx, handle.String()); err != nil {
-				return err
-			}
-		}
-		events[i].caseSeen = seen[handle]
-	}
-	return nil
-}
-
-// ErrDiverged means that the ledger of this node does not contain what effects
-// were written from before: its disk was exchanged, or its history was. No
-// handoff and no edit is possible until people have found out which is true.
+// ErrDiverged means that this node's copy of the ledger contradicts the events that the node has already applied.
+// Its disk or its history was exchanged. No handoff and no edit is possible until an admin has found out which is right.
 var ErrDiverged = errors.New("handoff: the ledger here is not the one that was followed")
 
-// ErrBehind means that the ledger of this node has not yet come as far as it was
-// followed before, because it is being rebuilt. Nothing is lost: wait.
+// ErrBehind means that this node's copy of the ledger is being rebuilt, and does not yet reach the last event that the
+// node has applied. Nothing is lost, and the error ends once the copy has caught up.
 var ErrBehind = errors.New("handoff: the ledger here is behind what was followed")
 
-// Pull writes the effects of all events since the cursor. Effects and cursor go
-// into one transaction, so a crash loses nothing and doubles nothing. Run calls
-// it; only one call may run at a time. The error is ErrDiverged, ErrBehind, or
-// one of the store or the ledger.
+// Pull applies all new events of the ledger to the local handoffs and cases. A stored cursor names the last event that was
+// applied. It advances in the same transaction as the effects, so a crash neither skips an event nor applies one twice.
+//
+// Run calls Pull, and only one call may run at a time. The error is ErrDiverged, ErrBehind, or one of the store or the ledger.
 func (svc *Service) Pull(ctx context.Context) error {
 	for {
-		at, err := svc.replica.CursorNow()
+		cursor, err := svc.replica.CursorNow()
 		if err != nil {
 			return err
 		}
-		if err := svc.sameHistory(at); err != nil {
-			turned, also := svc.rewindCursor(ctx, at)
-			if !turned {
-				return errors.Join(err, also)
+		if mismatch := svc.checkCursor(cursor); mismatch != nil {
+			// A mismatch is expected if this node has rejoined a federation that was recovered from an earlier event.
+			// The cursor then goes back to the last event that both histories share.
+			rewound, err := svc.rewindCursor(ctx, cursor)
+			if !rewound {
+				return errors.Join(mismatch, err)
 			}
 			continue
 		}
-		events, err := svc.cfg.Ledger.Since(at.N, replica.PullBatch)
+		events, err := svc.cfg.Ledger.Since(cursor.N, replica.PullBatch)
 		if err != nil {
-			return fmt.Errorf("read events after %d: %w", at.N, err)
+			return fmt.Errorf("read events after %d: %w", cursor.N, err)
 		}
 		if len(events) == 0 {
-			return svc.finishRestore(ctx, at)
+			return svc.finishPull(ctx, cursor)
 		}
-		svc.cfg.Point("pull.before")
-		if err := svc.pullBatch(ctx, at, events); err != nil {
+		svc.cfg.FailPoint("pull.before")
+		if err := svc.pullBatch(ctx, cursor, events); err != nil {
 			return err
 		}
-		svc.cfg.Point("pull.after")
+		svc.cfg.FailPoint("pull.after")
 		if slices.ContainsFunc(events, mayLiftRefusal) {
 			svc.retryAll()
 		}
 	}
 }
 
-// mayLiftRefusal reports whether an event brings a balai back or puts a ledger version in force.
-func mayLiftRefusal(e ledger.Event) bool {
-	return e.Act == ledger.Activate || e.Act == ledger.Renew || e.Act == ledger.Resume || e.Act == ledger.Switch
+// finishPull runs when all events are applied. Only then can the local cases be compared with the ledger.
+func (svc *Service) finishPull(ctx context.Context, cursor replica.Cursor) error {
+	if svc.replica.Restored.Load() {
+		return svc.finishRestore(ctx, cursor)
+	}
+	// Correcting the cases does not depend on dropping the history from before a recovery, so it runs even if that fails.
+	forgetErr := svc.forgetPast(ctx)
+	alignErr := svc.alignIfNeeded(ctx)
+	return errors.Join(forgetErr, alignErr)
 }
 
-// sameHistory compares the ledger with the cursor.
-func (svc *Service) sameHistory(at replica.Cursor) error {
-	var hash ledger.Hash
-	var known bool
-	var head uint64
-	err := svc.cfg.Ledger.View(func(v ledger.View) error {
-		var last ledger.Time
-		head, _, last = v.Head()
-		svc.noteNews(at, head, last)
-		hash, known = v.HashAt(at.N)
+// mayLiftRefusal reports whether the ledger may now accept commands that it refused before the event.
+// That is so when a balai becomes an active member, or when a new ledger version comes into force.
+func mayLiftRefusal(event ledger.Event) bool {
+	return slices.Contains([]ledger.Act{ledger.Activate, ledger.Renew, ledger.Resume, ledger.Switch}, event.Act)
+}
+
+// checkCursor returns nil if this node's copy of the ledger contains the event that the cursor names.
+// It also records whether the ledger has diverged, and when its newest event arrived.
+func (svc *Service) checkCursor(cursor replica.Cursor) error {
+	var newest uint64
+	var hashAtCursor ledger.Hash
+	var hasCursorEvent bool
+	err := svc.cfg.Ledger.View(func(view ledger.View) error {
+		var newestTime ledger.Time
+		newest, _, newestTime = view.Head()
+		svc.noteNews(cursor, newest, newestTime)
+		hashAtCursor, hasCursorEvent = view.HashAt(cursor.N)
 		return nil
 	})
-	switch {
-	case err != nil:
+	if err != nil {
 		return fmt.Errorf("read the ledger: %w", err)
-	case at.N == 0:
+	}
+	if cursor.N == 0 {
+		// This node has applied no event yet, so no history can contradict it.
 		return nil
-	case !known || head < at.N:
-		return fmt.Errorf("%w: event %d of %d", ErrBehind, head, at.N)
-	case hash != at.Hash:
+	}
+	if !hasCursorEvent || newest < cursor.N {
+		return fmt.Errorf("%w: event %d of %d", ErrBehind, newest, cursor.N)
+	}
+	if hashAtCursor != cursor.Hash {
 		svc.replica.Diverged.Store(true)
-		return fmt.Errorf("%w: event %d", ErrDiverged, at.N)
+		return fmt.Errorf("%w: event %d", ErrDiverged, cursor.N)
 	}
 	svc.replica.Diverged.Store(false)
 	return nil
 }
 
-// pulledEvent is one event with all that its effect needs, read and opened before the
-// transaction.
+// A pulledEvent is an event of the ledger together with everything that is needed to apply it.
+// All of that is read and decrypted beforehand, so that the write transaction stays short.
 type pulledEvent struct {
 	ledger.Event
-	cmd     ledger.Command // zero for events of the clock
-	h       ledger.Handoff // as the ledger has it now, perhaps later than the event
-	step    ledger.StepBody
+	// command is what a balai signed. It is zero for an event that the ledger made by itself, such as an expiry.
+	command ledger.Command
+	// step is the body of the command, if the command is a step of a handoff.
+	step ledger.StepBody
+	// handoff is the ledger's current state of the handoff, which may already include later events.
+	handoff ledger.Handoff
+
+	// payload is what the other balai sealed to this one. openPayload decrypts it into summary or message.
 	payload []byte
 	summary *record.SealedOffer
 	message *record.Message
-	digest  ledger.Hash // of the text of message
-	closed  bool        // the payload did not open
+	// messageDigest is the SHA-256 of the decrypted message. A "receive" signs this digest as its handover record.
+	messageDigest ledger.Hash
+	// isUnreadable is true if the event has a payload that could not be decrypted.
+	isUnreadable bool
 
-	caseSeen domain.CaseID // see findCases
+	// foundCase is the local case of an event for which no handoff record names one. findCases sets it.
+	foundCase domain.CaseID
 }
 
-func (svc *Service) pullBatch(ctx context.Context, at replica.Cursor, events []ledger.Event) error {
-	ours, err := svc.relevantEvents(events)
+// handoffID returns the id of the handoff that the event is about.
+func (event pulledEvent) handoffID() domain.HandoffID {
+	return domain.HandoffID(event.handoff.ID.String())
+}
+
+// pullBatch applies the events that follow the cursor, and advances the cursor past them in the same transaction.
+func (svc *Service) pullBatch(ctx context.Context, cursor replica.Cursor, batch []ledger.Event) error {
+	events, err := svc.relevantEvents(batch)
 	if err != nil {
 		return err
 	}
-	if err := svc.cfg.Store.View(func(tx domain.Tx) error { return svc.findCases(tx, ours) }); err != nil {
+	if err := svc.cfg.Store.View(func(tx domain.Tx) error { return svc.findCases(tx, events) }); err != nil {
 		return err
 	}
 	keys := svc.sealKeys.Keys()
-	for i := range ours {
-		svc.openPayload(keys, &ours[i])
+	for i := range events {
+		svc.openPayload(keys, &events[i])
 	}
-	last := events[len(events)-1]
-	var ends []func(error)
-	for _, s := range ours {
-		if s.Subject.Kind == ledger.OfHandoff {
-			ends = append(ends, svc.cfg.Step(domain.HandoffID(s.Subject.ID().String()), "follow "+s.Act.String()))
+
+	var endSpans []func(error)
+	for _, event := range events {
+		if event.Subject.Kind == ledger.OfHandoff {
+			id := domain.HandoffID(event.Subject.ID().String())
+			endSpans = append(endSpans, svc.cfg.TraceStep(id, "follow "+event.Act.String()))
 		}
 	}
 	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		now, err := replica.LoadCursor(tx)
+		// If another pull has moved the cursor since this batch was read, writing the batch could move it backwards.
+		current, err := replica.LoadCursor(tx)
 		if err != nil {
 			return err
 		}
-		if now != at {
-			return fmt.Errorf("the cursor moved from %d to %d meanwhile", at.N, now.N)
+		if current != cursor {
+			return fmt.Errorf("the cursor moved from %d to %d meanwhile", cursor.N, current.N)
 		}
-		for _, s := range ours {
-			if err := svc.applyEvent(tx, s); err != nil {
-				return fmt.Errorf("event %d, %s: %w", s.N, s.Act, err)
+		for _, event := range events {
+			if err := svc.applyEvent(tx, event); err != nil {
+				return fmt.Errorf("event %d, %s: %w", event.N, event.Act, err)
 			}
 		}
-		return tx.Put(table.Settings, domain.NodeOwner, replica.CursorRow, replica.Cursor{
-			N: last.N, Hash: last.Hash, Pulled: ledger.At(svc.records.Now()),
-		})
+		// The cursor moves to the end of the whole batch, so it also passes the events that concern only other balai.
+		last := batch[len(batch)-1]
+		next := replica.Cursor{N: last.N, Hash: last.Hash, Pulled: ledger.At(svc.records.Now())}
+		return tx.Put(table.Settings, domain.NodeOwner, replica.CursorRow, next)
 	})
-	for _, end := range ends {
-		end(err)
+	for _, endSpan := range endSpans {
+		endSpan(err)
 	}
 	return err
 }
 
-// relevantEvents picks the events that concern this balai and copies what they need out
-// of the ledger in one short view.
-func (svc *Service) relevantEvents(events []ledger.Event) (ours []pulledEvent, err error) {
+// relevantEvents returns the events that concern this balai, each with the data that it needs from the ledger.
+func (svc *Service) relevantEvents(batch []ledger.Event) ([]pulledEvent, error) {
 	self := ledger.NodeID(svc.cfg.Balai)
-	err = svc.cfg.Ledger.View(func(v ledger.View) error {
-		for _, e := range events {
-			s := pulledEvent{Event: e}
-			if !e.Derived() {
-				if s.cmd, err = e.Command(); err != nil {
-					return fmt.Errorf("event %d: %w", e.N, err)
-				}
-				if b, ok := s.cmd.Body.(*ledger.StepBody); ok {
-					s.step = *b
-				}
+	var relevant []pulledEvent
+	err := svc.cfg.Ledger.View(func(view ledger.View) error {
+		for _, raw := range batch {
+			event, err := decodeEvent(view, raw)
+			if err != nil {
+				return err
 			}
-			switch e.Subject.Kind {
-			case ledger.OfHandoff:
-				s.h, _ = v.Handoff(e.Subject.ID())
-				if s.h.Side(self) == 0 {
-					continue
-				}
-				if e.Actor != self && !s.cmd.Payload.IsZero() {
-					s.payload = v.Payload(s.h.ID, e.N)
-				}
-			case ledger.OfCase:
-			default:
-				if e.Actor != self && e.Act != ledger.SetBack {
-					continue
-				}
+			if !event.concerns(self) {
+				continue
 			}
-			ours = append(ours, s)
+			// A payload is sealed to its recipient, so this balai can open only those that the other one has sent.
+			isFromOtherEnd := event.Subject.Kind == ledger.OfHandoff && event.Actor != self
+			if isFromOtherEnd && !event.command.Payload.IsZero() {
+				event.payload = view.Payload(event.handoff.ID, event.N)
+			}
+			relevant = append(relevant, event)
 		}
 		return nil
 	})
 	if err != nil {
 		return nil, fmt.Errorf("read the ledger: %w", err)
 	}
-	return ours, nil
+	return relevant, nil
 }
 
-// openPayload opens what the other side sealed. HPKE proves no sender: that is
-// why the ledger has checked the signature first, and the digest is checked
-// here. What does not open, because its key died with an old disk, leaves a gap
-// that people see.
-func (svc *Service) openPayload(keys envelope.Keyring, s *pulledEvent) {
-	if len(s.payload) == 0 {
-		return
+// decodeEvent returns an event with its decoded command and the current state of its handoff.
+func decodeEvent(view ledger.View, raw ledger.Event) (pulledEvent, error) {
+	event := pulledEvent{Event: raw}
+	if raw.Subject.Kind == ledger.OfHandoff {
+		event.handoff, _ = view.Handoff(raw.Subject.ID())
 	}
-	if sha256.Sum256(s.payload) != s.cmd.Payload {
-		s.closed = true
-		return
+	if raw.Derived() {
+		// The ledger made this event by itself when a deadline passed, so it has no command.
+		return event, nil
 	}
-	at := svc.replica.AddressOf(s.h.ID, domain.BalaiCode(s.Actor), svc.cfg.Balai, s.Act.String())
-	var err error
-	if s.Act == ledger.Offer {
-		at.Part, s.summary = packet.PartSummary, new(record.SealedOffer)
-		_, err = envelope.OpenText(s.payload, keys, at, s.summary)
-	} else {
-		var text []byte
-		s.message = new(record.Message)
-		text, err = envelope.OpenText(s.payload, keys, at, s.message)
-		s.digest = sha256.Sum256(text)
-	}
+	command, err := raw.Command()
 	if err != nil {
-		svc.cfg.Log.Warn("what came with an event does not open", "event", s.N, "handoff", s.h.ID, "err", err)
-		s.summary, s.message, s.closed = nil, nil, true
+		return event, fmt.Errorf("event %d: %w", raw.N, err)
 	}
+	event.command = command
+	if step, isStep := command.Body.(*ledger.StepBody); isStep {
+		event.step = *step
+	}
+	return event, nil
+}
+
+// concerns reports whether the event may change anything at a balai.
+func (event pulledEvent) concerns(balai ledger.NodeID) bool {
+	switch event.Subject.Kind {
+	case ledger.OfHandoff:
+		isSourceOrDestination := event.handoff.Side(balai) != 0
+		return isSourceOrDestination
+	case ledger.OfCase:
+		// Any balai may hold a copy of a case that the federation officers reassign.
+		return true
+	default:
+		// A balai's own command closes a row of its outbox, and a correction of the ledger's time may change any deadline.
+		return event.Actor == balai || event.Act == ledger.SetBack
+	}
+}
+
+// openPayload decrypts the summary or message that the other balai sent with an event. A payload that cannot be opened,
+// for example because its key was lost with a disk, does not stop the pull. Staff see a placeholder in its place.
+func (svc *Service) openPayload(keys envelope.Keyring, event *pulledEvent) {
+	if len(event.payload) == 0 {
+		return
+	}
+	// The encryption does not prove who sent a payload. The ledger has verified the signature of the command,
+	// and the command names the payload's digest, so this comparison proves the sender.
+	if sha256.Sum256(event.payload) != event.command.Payload {
+		event.isUnreadable = true
+		return
+	}
+	if err := svc.decryptPayload(keys, event); err != nil {
+		svc.cfg.Log.Warn("what came with an event does not open", "event", event.N, "handoff", event.handoff.ID, "err", err)
+		event.isUnreadable = true
+	}
+}
+
+// decryptPayload sets the summary of an offer, or the message of any other step. If it fails, it sets neither.
+func (svc *Service) decryptPayload(keys envelope.Keyring, event *pulledEvent) error {
+	address := svc.replica.AddressOf(event.handoff.ID, domain.BalaiCode(event.Actor), svc.cfg.Balai, event.Act.String())
+	if event.Act == ledger.Offer {
+		address.Part = packet.PartSummary
+		var summary record.SealedOffer
+		if _, err := envelope.OpenText(event.payload, keys, address, &summary); err != nil {
+			return err
+		}
+		event.summary = &summary
+		return nil
+	}
+	var message record.Message
+	text, err := envelope.OpenText(event.payload, keys, address, &message)
+	if err != nil {
+		return err
+	}
+	event.message = &message
+	event.messageDigest = sha256.Sum256(text)
+	return nil
 }

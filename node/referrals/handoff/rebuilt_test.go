@@ -13,7 +13,7 @@ func TestAnAddendumReachesACaseThatWasRebuilt(t *testing.T) {
 	for _, again := range []string{"never", "before the cancellation", "after the cancellation"} {
 		t.Run("restored again "+again, func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 58, "TMG", "KPG", "PLU")
+				w := newWorld(t, 58, "TMG", "KPG", "PLU")
 				tmg, kpg := w.balai["TMG"], w.balai["KPG"]
 				idle()
 				empty := tmg.snapshot()
@@ -54,7 +54,7 @@ func TestAnAddendumReachesACaseThatWasRebuilt(t *testing.T) {
 // A restored destination does not know yet that the transfer was cancelled and its addenda were fetched.
 func TestAnAddendumToAnOutdatedCopyReachesTheCase(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 58, "TMG", "KPG", "PLU")
+		w := newWorld(t, 58, "TMG", "KPG", "PLU")
 		tmg, kpg := w.balai["TMG"], w.balai["KPG"]
 		id := tmg.open("KPG")
 		h := tmg.offer(letter("KPG", id))
@@ -66,10 +66,10 @@ func TestAnAddendumToAnOutdatedCopyReachesTheCase(t *testing.T) {
 		kpg.act(h, "confirm-cancel", referral.Said{})
 		tmg.sees(h, "cancelled")
 		w.settled()
-		kpg.cable(false)
+		kpg.setOnline(false)
 		kpg.restore(arriving)
 		kpg.addendum(kpg.get(h).Case, "written while catching up")
-		kpg.cable(true)
+		kpg.setOnline(true)
 		tmg.waitsFor(id, "written while catching up")
 	})
 }

@@ -33,11 +33,11 @@ const (
 )
 
 func (b *balai) serve(to domain.BalaiCode, h domain.HandoffID, part string) error {
-	_, _, _, err := b.desk.OpenPacket(b.t.Context(), to, string(h)+part)
+	_, _, _, err := b.service.OpenPacket(b.t.Context(), to, string(h)+part)
 	return err
 }
 
-func TestWhoGetsWhichPartAtEachStage(t *testing.T) {
+func TestEachPartIsServedOnlyToTheEntitledBalaiAtEachStage(t *testing.T) {
 	for stage, want := range map[string][]string{
 		"offered":    nil,
 		"accepted":   {"MGL to SRK " + thePacket, "SRK to MGL " + theCopy},
@@ -175,13 +175,13 @@ func TestATransferDoesNotEndWithoutItsCase(t *testing.T) {
 		s.mgl.asIs().refuses("a withdrawal", s.mgl.tryAct(unsent, "withdraw", sentByMistake), errDisk)
 		s.srk.pauseWith(withFaultyCases)
 		s.pass(15 * 24 * time.Hour)
-		s.srk.asIs().refuses("a lapse", s.srk.desk.Pull(t.Context()), errDisk)
+		s.srk.asIs().refuses("a lapse", s.srk.service.Pull(t.Context()), errDisk)
 	})
 }
 
 func TestAReassignmentDoesNotPassAnArrivingCase(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 84, "MGL", "SRK", "GWA")
+		w := newWorld(t, 84, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		o := letter("SRK", mgl.open("SRK"))
 		o.ArriveIn = 2 * ledger.Lease
@@ -193,7 +193,7 @@ func TestAReassignmentDoesNotPassAnArrivingCase(t *testing.T) {
 		srk.pauseWith(withFaultyCases)
 		w.pass(ledger.Lease)
 		w.reassign(mgl.get(h).Handle, "SRK")
-		srk.asIs().refuses("the reassignment", srk.desk.Pull(t.Context()), errDisk)
+		srk.asIs().refuses("the reassignment", srk.service.Pull(t.Context()), errDisk)
 	})
 }
 
@@ -224,8 +224,8 @@ func TestNothingIsSignedWithAMalformedDigest(t *testing.T) {
 				cfg.AnchorEvery = time.Nanosecond
 			})
 			s.wantText(s.mgl.serve("SRK", s.h, theCopy), "is no digest")
-			s.wantText(s.mgl.desk.KeepHouse(t.Context()), "is no SHA-256")
-			s.wantEqual("commands that wait", must(s.mgl.desk.Status()).Pending, 0)
+			s.wantText(s.mgl.service.KeepHouse(t.Context()), "is no SHA-256")
+			s.wantEqual("commands that wait", must(s.mgl.service.Status()).Pending, 0)
 		}
 	})
 }

@@ -128,7 +128,7 @@ func TestOnlyWhoHadTheFileAnnouncesAddenda(t *testing.T) {
 
 // held asks what a data subject request from another balai would reach here.
 func (b *balai) held(from domain.BalaiCode, way, ref string, proof domain.HandoffID) error {
-	share, _ := domain.First(b.desk.Hooks().Shares, func(s feature.Share) bool { return s.Way == way })
+	share, _ := domain.First(b.service.Hooks().Shares, func(s feature.Share) bool { return s.Way == way })
 	return errorOf(share.Held(&memoryTx{rows: b.disk.now(), view: true}, from, feature.Thing{Way: way, Ref: ref, Proof: string(proof)}))
 }
 
@@ -187,12 +187,12 @@ func TestADangerIsRepeatedOnlyWhileItMayLeave(t *testing.T) {
 		wait.Bubble(t, func(t *testing.T) {
 			s := handoffAt(t, referral.Referral, "accepted")
 			unaware := s.srk.disk.now()
-			s.mgl.mark(s.here)
+			s.mgl.flagRisk(s.here)
 			s.mgl.follows()
 			s.srk.disk.set(unaware)
 			tt.meanwhile(s.mgl, s.here)
 			s.wantError(errors.Join(s.mgl.post.Watch(t.Context()), s.mgl.post.Deliver(t.Context())), nil)
-			marked, _ := s.srk.toldOf(s.h)
+			marked, _ := s.srk.riskFlag(s.h)
 			s.wantEqual(name, marked, tt.repeated)
 		})
 	}
@@ -247,13 +247,13 @@ func TestAQueuedQuestionIsDroppedAfterARestriction(t *testing.T) {
 
 func TestAHiddenCaseIsNewsEvenIfAllGroupsWereTold(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		mgl := found(t, 83, "MGL", "SRK").balai["MGL"]
+		mgl := newWorld(t, 83, "MGL", "SRK").balai["MGL"]
 		id := mgl.open("SRK")
 		mgl.editCase(id, func(c *domain.Case) { c.Secrecy = domain.Secrecies })
 		mgl.sees(mgl.offer(offerOf(referral.Referral, "SRK", id)), "offered")
 		for _, hidden := range []bool{false, true} {
 			c := mgl.editCase(id, func(c *domain.Case) { c.Hidden = hidden })
-			holders := must(mgl.desk.Hooks().Shares[1].Given(&memoryTx{rows: mgl.disk.now()}, c))
+			holders := must(mgl.service.Hooks().Shares[1].Given(&memoryTx{rows: mgl.disk.now()}, c))
 			mgl.wantEqual("SRK has to be told", holders[0].Unaware, hidden)
 		}
 	})
@@ -273,10 +273,10 @@ func TestAHeldBackDangerLeavesWhenTheRestrictionIsLifted(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := handoffAt(t, referral.Referral, "accepted")
 		s.mgl.restrict(s.here)
-		s.mgl.mark(s.here)
+		s.mgl.flagRisk(s.here)
 		for _, want := range []bool{false, true} {
 			s.mgl.follows()
-			marked, _ := s.srk.toldOf(s.h)
+			marked, _ := s.srk.riskFlag(s.h)
 			s.wantEqual("SRK knows of the danger", marked, want)
 			s.mgl.lift(s.here)
 		}

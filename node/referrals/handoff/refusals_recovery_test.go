@@ -51,10 +51,10 @@ func TestAnOvertakenPullDoesNotTurnTheCursorBack(t *testing.T) {
 		s.pass(time.Minute)
 		s.srk.onceAt("pull.before", func() {
 			s.pass(time.Minute)
-			s.wantError(s.srk.desk.Pull(t.Context()), nil)
+			s.wantError(s.srk.service.Pull(t.Context()), nil)
 		})
-		s.wantText(s.srk.desk.Pull(t.Context()), "the cursor moved")
-		status := must(s.srk.desk.Status())
+		s.wantText(s.srk.service.Pull(t.Context()), "the cursor moved")
+		status := must(s.srk.service.Status())
 		s.wantEqual("the cursor", status.Cursor, status.Head)
 	})
 }
@@ -68,7 +68,7 @@ func TestAnUndecidedCommandOfAConfidentialCaseLooksUnknown(t *testing.T) {
 		mgl.restore(mgl.backup())
 		for _, row := range []string{mgl.outbox(handoff.Undecided)[0].ID, "unknown"} {
 			by := withoutGrants(domain.Head)
-			mgl.asIs().refuses(row, mgl.desk.Decide(t.Context(), by, row, true), domain.NotFound, "no such command")
+			mgl.asIs().refuses(row, mgl.service.Decide(t.Context(), by, row, true), domain.NotFound, "no such command")
 		}
 	})
 }
@@ -111,10 +111,10 @@ func TestARebuiltCaseOnOfferMustBeOfferedAgain(t *testing.T) {
 		s.mgl.editRecord(s.h, func(r *handoff.Record) { r.Packed, r.Ready = nil, nil })
 		s.srk.paused = true
 		s.srk.restore(saved)
-		s.srk.cable(false) // it follows the ledger, and cannot finish the restore yet
-		s.wantText(s.srk.desk.Pull(t.Context()), "waits for a leader")
+		s.srk.setOnline(false) // it follows the ledger, and cannot finish the restore yet
+		s.wantText(s.srk.service.Pull(t.Context()), "waits for a leader")
 		s.srk.editRecord(s.h, func(r *handoff.Record) { r.Packet = "lost" })
-		s.srk.cable(true)
+		s.srk.setOnline(true)
 		s.srk.resume()
 		s.wantText(s.srk.get(onward).Trouble, "cancel, and offer again")
 	})
@@ -127,7 +127,7 @@ func TestARecoveryIsNotFinishedWhileACaseStillArrives(t *testing.T) {
 		s.srk.write(handoff.BeginNewFederation)
 		s.srk.configure = withFaultyCases
 		s.srk.pauseAsRestored()
-		s.wantError(s.srk.desk.Pull(t.Context()), errDisk)
-		s.wantEqual("still restoring", s.srk.desk.Restoring(), true)
+		s.wantError(s.srk.service.Pull(t.Context()), errDisk)
+		s.wantEqual("still restoring", s.srk.service.Restoring(), true)
 	})
 }

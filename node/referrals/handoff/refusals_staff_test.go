@@ -20,19 +20,19 @@ func TestEachUseCaseNeedsItsRight(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s, ctx := transferAt(t, "accepted"), t.Context()
 		mgl := s.mgl
-		prepared := must(mgl.desk.Prepare(ctx, head, referral.NewPrepared{Handoff: s.h, Act: "depart"}))
+		prepared := must(mgl.service.Prepare(ctx, head, referral.NewPrepared{Handoff: s.h, Act: "depart"}))
 		mgl.without(domain.PrepareAnswer)
-		mgl.asIs().refuses("assigning", mgl.desk.Assign(ctx, head, []domain.HandoffID{s.h}, colleague), domain.Forbidden)
-		mgl.asIs().refuses("the drafts", errorOf(mgl.desk.Preparations(ctx, head)), domain.Forbidden)
+		mgl.asIs().refuses("assigning", mgl.service.Assign(ctx, head, []domain.HandoffID{s.h}, colleague), domain.Forbidden)
+		mgl.asIs().refuses("the drafts", errorOf(mgl.service.Preparations(ctx, head)), domain.Forbidden)
 		mgl.without(domain.PrepareOffer)
 		mgl.asIs().refuses("a note", mgl.sendNote(s.h, differsNote), domain.Forbidden)
 		mgl.without(domain.ReadStatus)
-		mgl.asIs().refuses("the outbox", errorOf(mgl.desk.Outbox(ctx, head, "", "", 0)), domain.Forbidden)
+		mgl.asIs().refuses("the outbox", errorOf(mgl.service.Outbox(ctx, head, "", "", 0)), domain.Forbidden)
 
-		offer := must(mgl.desk.Prepare(ctx, head, referral.NewPrepared{Offer: new(letter("GWA", mgl.open("GWA")))}))
+		offer := must(mgl.service.Prepare(ctx, head, referral.NewPrepared{Offer: new(letter("GWA", mgl.open("GWA")))}))
 		mgl.without(domain.ReadCase)
-		mgl.asIs().refuses("a drafted step", errorOf(mgl.desk.Prepared(ctx, head, prepared.ID)), domain.Forbidden)
-		mgl.asIs().refuses("a drafted offer", errorOf(mgl.desk.Prepared(ctx, head, offer.ID)), domain.Forbidden)
+		mgl.asIs().refuses("a drafted step", errorOf(mgl.service.Prepared(ctx, head, prepared.ID)), domain.Forbidden)
+		mgl.asIs().refuses("a drafted offer", errorOf(mgl.service.Prepared(ctx, head, offer.ID)), domain.Forbidden)
 		mgl.wantListed("", 0)
 
 		s.srk.without(domain.Assign)
@@ -65,7 +65,7 @@ func TestOnlyPossibleStepsAndNotesAreOffered(t *testing.T) {
 func TestWhoMayOnlyRecordAnArrivalIsOfferedNothingElse(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "cancelling")
-		h := must(s.srk.without(domain.ReadCase, domain.Answer).desk.Act(t.Context(), head, s.h, "receive", referral.Said{}))
+		h := must(s.srk.without(domain.ReadCase, domain.Answer).service.Act(t.Context(), head, s.h, "receive", referral.Said{}))
 		s.wantEqual("steps and notes", fmt.Sprint(h.Actions, h.Prepares, h.MayNote), "[] [] []")
 	})
 }
@@ -81,7 +81,7 @@ func TestOnlyWhoCanGrantAccessLearnsOfAConfidentialOffer(t *testing.T) {
 			"": domain.Forbidden, domain.PrepareAnswer: domain.NotFound, domain.GrantSecrecy: domain.NotFound,
 		} {
 			srk.without(lacks)
-			srk.asIs().refuses("without "+string(lacks), errorOf(srk.desk.Get(t.Context(), withoutGrants(domain.Head), h)), want)
+			srk.asIs().refuses("without "+string(lacks), errorOf(srk.service.Get(t.Context(), withoutGrants(domain.Head), h)), want)
 		}
 	})
 }
@@ -103,9 +103,9 @@ func TestAStepWaitsForTheOneBefore(t *testing.T) {
 		s.srk.asIs().refuses("the same step", s.srk.tryAct(s.h, "accept", referral.Said{}), domain.Conflict, "already")
 		s.srk.asIs().refuses("another step", s.srk.tryAct(s.h, "decline", noPlace), domain.Conflict, "wait for its answer")
 		row := s.srk.outbox(handoff.Pending)[0].ID
-		s.srk.asIs().refuses("dropping it as if restored", s.srk.desk.Decide(t.Context(), head, row, false), domain.NotFound)
+		s.srk.asIs().refuses("dropping it as if restored", s.srk.service.Decide(t.Context(), head, row, false), domain.NotFound)
 
-		s.mgl.cable(false)
+		s.mgl.setOnline(false)
 		perhapsSent := s.mgl.offer(letter("SRK", s.mgl.open("SRK")))
 		s.mgl.resume()
 		s.mgl.pause()
@@ -117,7 +117,7 @@ func TestAStepWaitsForTheOneBefore(t *testing.T) {
 func TestAnArrivalThatMayHaveBeenSentIsNotTakenBack(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "cancelling")
-		s.srk.cable(false)
+		s.srk.setOnline(false)
 		s.srk.act(s.h, "receive", referral.Said{})
 		s.srk.resume()
 		s.srk.pause()
@@ -153,7 +153,7 @@ func TestNoHandoffGoesToAWorkerWhoHasLeft(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "offered")
 		for name, give := range map[string]func() error{
-			"assigning": func() error { return s.srk.desk.Assign(t.Context(), head, []domain.HandoffID{s.h}, colleague) },
+			"assigning": func() error { return s.srk.service.Assign(t.Context(), head, []domain.HandoffID{s.h}, colleague) },
 			"accepting": func() error { return s.srk.tryAct(s.h, "accept", referral.Said{Worker: colleague}) },
 		} {
 			s.srk.putRow(table.Users, domain.NodeOwner, string(colleague), domain.User{Disabled: true})
@@ -179,7 +179,7 @@ func TestNothingOfARestrictedCaseIsQueued(t *testing.T) {
 			"a draft for a group":   {Offer: new(letter("GWA", second, s.here))},
 			"a draft for a partner": {Case: s.here, Outside: &referral.NewOutside{Partner: "M00001", Reason: "x", Wanted: "y"}},
 		} {
-			mgl.asIs().refuses(name, errorOf(mgl.desk.Prepare(ctx, head, draft)), domain.Forbidden)
+			mgl.asIs().refuses(name, errorOf(mgl.service.Prepare(ctx, head, draft)), domain.Forbidden)
 		}
 
 		mgl.onceAt("offer.packed", func() { mgl.restrict(second) })
@@ -211,15 +211,17 @@ func (w *world) decide(act ledger.Act, about ledger.NodeID) {
 
 func TestOnlyAMemberThatTakesCasesIsOfferedOne(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 82, "MGL", "SRK", "GWA")
+		w := newWorld(t, 82, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK", "GWA", "TMS")
-		mgl.pauseWith(func(cfg *handoff.Config) { cfg.NoCases = func(code domain.BalaiCode) bool { return code == "GWA" } })
+		mgl.pauseWith(func(cfg *handoff.Config) {
+			cfg.HoldsNoCases = func(code domain.BalaiCode) bool { return code == "GWA" }
+		})
 		refused := func(what string, to domain.BalaiCode) {
 			o := letter(to, id)
 			mgl.asIs().refuses(what, mgl.tryOffer(o), domain.Invalid, "to: ")
 			draft := referral.NewPrepared{Offer: &o}
-			mgl.asIs().refuses(what+", a draft", errorOf(mgl.desk.Prepare(t.Context(), head, draft)), domain.Invalid, "to: ")
+			mgl.asIs().refuses(what+", a draft", errorOf(mgl.service.Prepare(t.Context(), head, draft)), domain.Invalid, "to: ")
 		}
 		refused("a relay", "GWA")
 
@@ -238,7 +240,7 @@ func TestOnlyAMemberThatTakesCasesIsOfferedOne(t *testing.T) {
 		srk.pause()
 		w.decide(ledger.Revoke, "SRK")
 		refused("revoked", "SRK")
-		srk.asIs().refuses("a new key of a revoked balai", srk.desk.RotateKey(t.Context()), domain.Conflict)
+		srk.asIs().refuses("a new key of a revoked balai", srk.service.RotateKey(t.Context()), domain.Conflict)
 	})
 }
 
@@ -247,7 +249,7 @@ func TestOnlyWhoWasReceivedIsSentOn(t *testing.T) {
 		s := transferAt(t, "received")
 		srk := s.srk
 		onward := func() error {
-			return errorOf(srk.desk.Onward(t.Context(), head, s.h, referral.NewOnward{Reason: "dikembalikan", Text: "needs a hospital"}))
+			return errorOf(srk.service.Onward(t.Context(), head, s.h, referral.NewOnward{Reason: "dikembalikan", Text: "needs a hospital"}))
 		}
 		following := letter("GWA", s.there)
 		following.Follows = s.h
@@ -269,14 +271,14 @@ func TestADraftIsDecidedOnceAndAsItWasRead(t *testing.T) {
 		s, ctx := transferAt(t, "offered"), t.Context()
 		srk := s.srk
 		for _, act := range []string{"dance", "expire"} {
-			srk.asIs().refuses(act, errorOf(srk.desk.Prepare(ctx, head, referral.NewPrepared{Handoff: s.h, Act: act})), domain.Invalid)
+			srk.asIs().refuses(act, errorOf(srk.service.Prepare(ctx, head, referral.NewPrepared{Handoff: s.h, Act: act})), domain.Invalid)
 		}
 		in := referral.NewPrepared{Handoff: s.h, Act: "accept"}
-		read := must(srk.desk.Prepare(ctx, worker, in))
-		changed := must(srk.desk.ChangePrepared(ctx, worker, read.ID, read.Version, in))
-		srk.asIs().refuses("signing an old version", errorOf(srk.desk.SignPrepared(ctx, head, read.ID, read.Version)), domain.Conflict)
-		dropped := must(srk.desk.DropPrepared(ctx, head, read.ID, changed.Version))
-		srk.asIs().refuses("a late change", errorOf(srk.desk.ChangePrepared(ctx, worker, read.ID, dropped.Version, in)), domain.Conflict)
+		read := must(srk.service.Prepare(ctx, worker, in))
+		changed := must(srk.service.ChangePrepared(ctx, worker, read.ID, read.Version, in))
+		srk.asIs().refuses("signing an old version", errorOf(srk.service.SignPrepared(ctx, head, read.ID, read.Version)), domain.Conflict)
+		dropped := must(srk.service.DropPrepared(ctx, head, read.ID, changed.Version))
+		srk.asIs().refuses("a late change", errorOf(srk.service.ChangePrepared(ctx, worker, read.ID, dropped.Version, in)), domain.Conflict)
 	})
 }
 
@@ -284,7 +286,7 @@ func TestTheLedgerFreezesACaseWhateverItsRowSays(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		offered, received := transferAt(t, "offered"), transferAt(t, "received")
 		editable := func(b *balai, s scene, epoch uint64) error {
-			return b.desk.Editable(domain.Case{Handle: s.handle, State: domain.Open, Epoch: epoch})
+			return b.service.Editable(domain.Case{Handle: s.handle, State: domain.Open, Epoch: epoch})
 		}
 		offered.mgl.asIs().refuses("on offer", editable(offered.mgl, offered, 1), domain.Frozen)
 		mgl, srk := received.mgl, received.srk
@@ -295,6 +297,6 @@ func TestTheLedgerFreezesACaseWhateverItsRowSays(t *testing.T) {
 		srk.asIs().refuses("an unreadable ledger", editable(srk, received, 2), domain.Frozen)
 
 		mgl.pauseAsRestored()
-		mgl.wantEqual("a case that never travelled waits for the ledger", mgl.desk.CheckingCustody(domain.Case{}), false)
+		mgl.wantEqual("a case that never travelled waits for the ledger", mgl.service.CheckingCustody(domain.Case{}), false)
 	})
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // Every reason the ledger knows has words of its own, in both languages.
-func TestEveryRefusalHasWords(t *testing.T) {
+func TestEveryLedgerRefusalHasAMessageInBothLanguages(t *testing.T) {
 	newer := handoff.WordsFor(ledger.Reason(255))
 	seen := 0
 	for why := ledger.Reason(1); why < 255; why++ {
@@ -36,7 +36,7 @@ func TestEveryRefusalHasWords(t *testing.T) {
 // for them, and is not told that somebody else was quicker.
 func TestActWaitsForThePull(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 41, "MGL", "SRK")
+		w := newWorld(t, 41, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))

@@ -72,7 +72,7 @@ func (svc *Service) holdRestored() error {
 		rows, err := outbox.PendingOf(tx, func(r outbox.Row) bool { return r.State == outbox.Pending })
 		for i := 0; err == nil && i < len(rows); i++ {
 			r := rows[i]
-			if !r.IsStored() && r.Handoff == "" { // about this node itself: it is made anew
+			if !r.IsSigned() && r.Handoff == "" { // about this node itself: it is made anew
 				err = svc.outbox.Close(tx, r, outbox.Rejected, "this node was restored from a backup", 0)
 				continue
 			}
@@ -111,9 +111,6 @@ func noteLastCase(tx domain.Tx, r restoration) (restoration, error) {
 // were followed event by event, and rows that the ledger has were closed by the
 // ids of their commands.
 func (svc *Service) finishRestore(ctx context.Context, at replica.Cursor) error {
-	if !svc.replica.Restored.Load() {
-		return errors.Join(svc.forgetPast(ctx), svc.alignIfNeeded(ctx))
-	}
 	asOf, err := svc.cfg.Ledger.Fresh(ctx)
 	if err != nil {
 		return fmt.Errorf("a restored node waits for a leader: %w", err)
@@ -157,7 +154,7 @@ func (svc *Service) finishRestore(ctx context.Context, at replica.Cursor) error 
 	svc.cfg.Log.Warn("this node was restored and is level with the ledger", "copy", since.Copied,
 		"cases", report.Cases, "archived", len(report.Archived),
 		"missing", len(report.Missing), "undecided", len(report.Undecided), "astray", len(report.Astray))
-	svc.outbox.Kick()
+	svc.outbox.Wake()
 	loop.Ring(svc.housekeeping) // it paused during the restore, and the sealing key in force may be younger than the backup
 	return nil
 }
@@ -240,24 +237,24 @@ func (svc *Service) compareCases(tx domain.Tx, theirs map[string]ledger.Custody,
 	if err != nil {
 		return err
 	}
-	carriers := map[string]record.Record{} // the last handoff of each case that is missing
+	lastHandoffs := map[string]record.Record{} // the last handoff of each case that is missing
 	err = record.Each(tx, func(r record.Record) (bool, error) {
 		if r.WantsPacket() {
 			here[r.Handle] = true
 		}
-		if last, seen := carriers[r.Handle]; r.Handle != "" && (!seen || r.Event > last.Event) {
-			carriers[r.Handle] = r
+		if last, seen := lastHandoffs[r.Handle]; r.Handle != "" && (!seen || r.Event > last.Event) {
+			lastHandoffs[r.Handle] = r
 		}
 		return true, nil
 	})
 	var lost []record.Record
 	for handle, c := range theirs {
-		if err != nil || c.Owner != self || here[handle] || carriers[handle].Erased { // no copy must bring the erased back
+		if err != nil || c.Owner != self || here[handle] || lastHandoffs[handle].Erased { // no copy must bring the erased back
 			continue
 		}
 		report.Missing = append(report.Missing, handle)
-		if carrier, found := carriers[handle]; found {
-			lost = append(lost, carrier)
+		if last, found := lastHandoffs[handle]; found {
+			lost = append(lost, last)
 		}
 	}
 	if err == nil {
@@ -282,7 +279,7 @@ func (svc *Service) Decide(ctx context.Context, by domain.Actor, outID string, s
 		if err != nil || !waiting || row.State != outbox.Undecided {
 			return cmp.Or(err, missing)
 		}
-		act := cmp.Or(permission.Gates[row.LedgerAct()], domain.Offer)
+		act := cmp.Or(permission.RightFor[row.LedgerAct()], domain.Offer)
 		r.Line.Act = string(act)
 		rec, err := permission.NamedRecord(r, row.Handoff)
 		if err == nil {
@@ -297,7 +294,7 @@ func (svc *Service) Decide(ctx context.Context, by domain.Actor, outID string, s
 			return svc.outbox.Reject(r, row, "dropped after this node was restored from a backup")
 		}
 		row.State = outbox.Pending
-		r.After(svc.outbox.Kick)
+		r.After(svc.outbox.Wake)
 		return outbox.Put(r, row)
 	})
 }

@@ -75,8 +75,8 @@ func (b *balai) reconciled() handoff.Reconciled {
 	b.until("the restore to be reconciled", func() bool {
 		var ok bool
 		var err error
-		r, ok, err = b.desk.LastReconciled()
-		s, sErr := b.desk.Status()
+		r, ok, err = b.service.LastReconciled()
+		s, sErr := b.service.Status()
 		return err == nil && sErr == nil && ok && !s.Restoring
 	})
 	return r
@@ -84,22 +84,22 @@ func (b *balai) reconciled() handoff.Reconciled {
 
 // Six cases at six points of their way, and then the source is restored from a
 // backup made before they moved on.
-func TestSourceComesBackFromABackup(t *testing.T) {
+func TestRestoredSourceCatchesUpWithItsTransfers(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 21, "MGL", "SRK", "GWA")
+		w := newWorld(t, 21, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		quiet, gone, offered, waiting := mgl.open("SRK"), mgl.open("SRK"), mgl.open("SRK"), mgl.open("SRK")
 		committed := mgl.open("SRK")
 		mgl.sees(mgl.offer(letter("SRK", quiet)), "offered")
 		w.settled()
-		mgl.cable(false)
+		mgl.setOnline(false)
 		unsent := mgl.offer(letter("SRK", waiting))
 		sent := mgl.offer(letter("SRK", committed))
 		saved := mgl.backup()
 		mgl.stop()
 		mgl.lose(unsent) // the old disk dies before this one was ever sent
 		mgl.start()
-		mgl.cable(true)
+		mgl.setOnline(true)
 		mgl.sees(sent, "offered")
 
 		away := mgl.offer(letter("SRK", gone))
@@ -134,13 +134,13 @@ func TestSourceComesBackFromABackup(t *testing.T) {
 		if len(rows) != 1 || rows[0].Handoff != unsent {
 			t.Fatalf("undecided rows: %+v, want the offer that the ledger never saw", rows)
 		}
-		if err := mgl.desk.Decide(t.Context(), head, rows[0].ID, false); err != nil {
+		if err := mgl.service.Decide(t.Context(), head, rows[0].ID, false); err != nil {
 			t.Fatal(err)
 		}
 		if c := mgl.theCase(waiting); c.State != domain.Open {
 			t.Errorf("the case of a dropped offer is %s, want open", c.State)
 		}
-		if err := mgl.desk.Decide(t.Context(), head, rows[0].ID, true); err == nil {
+		if err := mgl.service.Decide(t.Context(), head, rows[0].ID, true); err == nil {
 			t.Error("a row was decided about twice")
 		}
 		srk.act(open, "decline", referral.Said{Reason: "penuh"})
@@ -155,7 +155,7 @@ func TestSourceComesBackFromABackup(t *testing.T) {
 // again from the sender, sealed to its new key, and is responsible at once.
 func TestDestinationFetchesAgainAfterARestore(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 22, "MGL", "SRK", "GWA")
+		w := newWorld(t, 22, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		saved := srk.backup()
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
@@ -181,9 +181,9 @@ func TestDestinationFetchesAgainAfterARestore(t *testing.T) {
 
 // The disk of a balai is lost while a case is on its way on. Its file comes again from
 // the balai before, and leaves with the person.
-func TestACaseThatCameAgainLeaves(t *testing.T) {
+func TestRefetchedCaseFollowsItsOnwardTransfer(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 26, "MGL", "SRK", "GWA")
+		w := newWorld(t, 26, "MGL", "SRK", "GWA")
 		mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
 		saved := srk.backup()
 		came, there := mgl.moves(mgl.open("SRK", "GWA"), srk)
@@ -214,29 +214,29 @@ func TestACaseThatCameAgainLeaves(t *testing.T) {
 // Nothing may be edited or offered before a restored node is level again.
 func TestRestoredNodeWaitsForTheLedger(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 23, "MGL", "SRK", "GWA")
+		w := newWorld(t, 23, "MGL", "SRK", "GWA")
 		mgl := w.balai["MGL"]
 		id := mgl.open("SRK")
 		w.settled()
 		saved := mgl.backup()
-		mgl.cable(false)
+		mgl.setOnline(false)
 		mgl.restore(saved)
-		if err := mgl.desk.Editable(domain.Case{Epoch: 1}); err == nil {
+		if err := mgl.service.Editable(domain.Case{Epoch: 1}); err == nil {
 			t.Error("a restored node that hears nobody lets edit what the ledger knows")
 		}
-		if _, err := mgl.desk.Offer(t.Context(), head, letter("SRK", id)); err == nil || !strings.Contains(err.Error(), "restored") {
+		if _, err := mgl.service.Offer(t.Context(), head, letter("SRK", id)); err == nil || !strings.Contains(err.Error(), "restored") {
 			t.Errorf("a restored node that hears nobody offers: %v", err)
 		}
-		mgl.cable(true)
+		mgl.setOnline(true)
 		mgl.reconciled()
 		mgl.sees(mgl.offer(letter("SRK", id)), "offered")
 		w.settled()
 	})
 }
 
-func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
+func TestRestoredNodeQueuesWithdrawalsAndCancellations(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 43, "MGL", "SRK", "GWA")
+		w := newWorld(t, 43, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		var offers [3]domain.HandoffID
 		for i := range offers {
@@ -245,7 +245,7 @@ func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
 		}
 		quiet, asked, gone := offers[0], offers[1], offers[2]
 		w.settled()
-		mgl.cable(false)
+		mgl.setOnline(false)
 		unsure := mgl.offer(letter("SRK", mgl.open("SRK")))
 		unsent := mgl.offer(letter("SRK", mgl.open("SRK")))
 		saved := mgl.backup()
@@ -255,7 +255,7 @@ func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
 			return errors.Join(err, tx.Delete(table.Outbox, domain.NodeOwner, last))
 		})
 		mgl.start()
-		mgl.cable(true)
+		mgl.setOnline(true)
 		srk.sees(unsure, "offered")
 		srk.act(asked, "ask", referral.Said{Text: "Kapan berangkat?"})
 		srk.takes(gone)
@@ -263,7 +263,7 @@ func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
 		mgl.sees(gone, "received")
 		w.settled()
 
-		mgl.cable(false)
+		mgl.setOnline(false)
 		mgl.restore(saved)
 		why := referral.Said{Reason: "persetujuan ditarik"}
 		for _, h := range offers {
@@ -277,7 +277,7 @@ func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
 		}
 		mgl.stop()
 		mgl.start()
-		mgl.cable(true)
+		mgl.setOnline(true)
 		mgl.reconciled()
 		if h := mgl.sees(unsent, "rejected"); h.Pending != "" || h.Trouble != "" || mgl.theCase(h.Case).State != domain.Open {
 			t.Errorf("the offer that was never sent is %+v", h)
@@ -298,9 +298,9 @@ func TestARestoredNodeQueuesWhatTakesBack(t *testing.T) {
 // A machine is put back to a day before its last sealing key. Files that come for it are
 // sealed to that: it makes another as soon as it is level, and does not wait for the next
 // housekeeping.
-func TestPutBackBeforeItsSealingKey(t *testing.T) {
+func TestRevertedNodeReplacesItsMissingSealingKey(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 29, "MGL", "SRK")
+		w := newWorld(t, 29, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		key := func() (id ledger.KeyID) {
 			w.view(func(v ledger.View) { m, _ := v.Member("SRK"); id = m.SealKey() })
@@ -308,7 +308,7 @@ func TestPutBackBeforeItsSealingKey(t *testing.T) {
 		}
 		w.settled()
 		before, first := srk.snapshot(), key()
-		if err := srk.desk.RotateKey(t.Context()); err != nil {
+		if err := srk.service.RotateKey(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		wait.For(t, "the key that will be lost", func() bool { return key() != first })
@@ -316,15 +316,15 @@ func TestPutBackBeforeItsSealingKey(t *testing.T) {
 		w.settled()
 		now := srk.snapshot()
 		before.rows, before.applied = now.rows, now.applied // the ledger came back first
-		srk.cable(false)
+		srk.setOnline(false)
 		srk.turnBack(before, true)
 		began := srk.now()
 		wait.For(t, "some rounds that end nothing", func() bool { // the first housekeeping is among them
-			s, err := srk.desk.Status()
+			s, err := srk.service.Status()
 			w.pass(time.Second)
 			return err == nil && s.Restoring && srk.now().Sub(began) > 20*time.Second
 		})
-		srk.cable(true)
+		srk.setOnline(true)
 		wait.For(t, "another key", func() bool { return key() != lost })
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")

@@ -1,7 +1,6 @@
 package handoff
 
 import (
-	"cmp"
 	"slices"
 
 	"serasi/node/cases/caseload"
@@ -34,16 +33,23 @@ func (svc *Service) answerRetracted(tx domain.Tx, fact feature.Retracted) error 
 		return svc.sendRestoredEntry(tx, fact)
 	}
 	links, err := stored.Rows[caseload.HandoffLink](tx, table.CaseHandoffs, fact.Case.ID)
+	if err != nil {
+		return err
+	}
 	for _, link := range links {
-		rec, _, failed := record.Load(tx, link.Handoff)
+		rec, _, err := record.Load(tx, link.Handoff)
+		if err != nil {
+			return err
+		}
 		if rec.Packed != nil || len(rec.Ready) > 0 {
 			rec.Outdated = true
-			failed = record.Put(tx, rec)
+			if err := record.Put(tx, rec); err != nil {
+				return err
+			}
 		}
-		err = cmp.Or(err, failed)
 	}
-	if err != nil || !fact.InOffer {
-		return err
+	if !fact.InOffer {
+		return nil
 	}
 	return svc.withdrawSealed(tx, fact.Case.Handoff)
 }
@@ -58,7 +64,10 @@ func (svc *Service) withdrawSealed(tx domain.Tx, id domain.HandoffID) error {
 		return err
 	}
 	err = svc.steps.QueueAct(tx, record.TheNode, rec, ledger.Withdraw, referral.Said{Reason: "lainnya", Text: withdrawnForRetraction})
-	return cmp.Or(err, svc.records.Audit(tx, domain.Offer, ledger.Withdraw.String(), rec))
+	if err != nil {
+		return err
+	}
+	return svc.records.Audit(tx, domain.Offer, ledger.Withdraw.String(), rec)
 }
 
 // sendRestoredEntry has an entry follow a case that may have left without it.
@@ -76,9 +85,14 @@ func (svc *Service) repeatRetractions(tx domain.Tx, rec record.Record, s pulledE
 		return nil
 	}
 	facts, err := caseload.RetractedDuring(tx, rec.Case, rec.ID)
+	if err != nil {
+		return err
+	}
 	for _, fact := range facts {
 		fact.Notify, fact.Shared = true, true
-		err = cmp.Or(err, feature.Raise(svc.cfg.Facts, tx, fact))
+		if err := feature.Raise(svc.cfg.Facts, tx, fact); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }

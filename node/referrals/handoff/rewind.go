@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"crypto/sha256"
-	"errors"
 	"fmt"
 
 	"serasi/node/domain"
@@ -76,10 +75,10 @@ func RecordHistory(tx domain.Tx, followed ledger.View, base uint64) error {
 // BeginNewFederation prepares the rows of a balai whose cases begin a new federation: what was under way
 // with others ends.
 func BeginNewFederation(tx domain.Tx) error {
-	return errors.Join(
-		tx.Delete(table.Settings, domain.NodeOwner, replica.CursorRow),
-		tx.Put(table.Settings, domain.NodeOwner, pastRow, pastHistory{First: 1, Parted: true, Gone: true}),
-	)
+	if err := tx.Delete(table.Settings, domain.NodeOwner, replica.CursorRow); err != nil {
+		return err
+	}
+	return tx.Put(table.Settings, domain.NodeOwner, pastRow, pastHistory{First: 1, Parted: true, Gone: true})
 }
 
 // Rewind prepares the rows of a node that the federation was recovered without, and that knows

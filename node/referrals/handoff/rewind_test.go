@@ -34,7 +34,7 @@ func (w *world) splits(survivor domain.BalaiCode, meanwhile func()) *fork {
 	f := &fork{world: w, old: map[*balai]rows{}, here: map[ledger.NodeID]bool{ledger.NodeID(survivor): true}}
 	w.view(func(v ledger.View) { f.base, _, _ = v.Head() })
 	f.at = len(w.entries)
-	w.balai[survivor].cable(false)
+	w.balai[survivor].setOnline(false)
 	meanwhile()
 	for _, code := range slices.Sorted(maps.Keys(w.balai)) {
 		if code == survivor {
@@ -66,7 +66,7 @@ func (w *world) splits(survivor domain.BalaiCode, meanwhile func()) *fork {
 		}
 	}
 	w.mu.Unlock()
-	w.balai[survivor].cable(true)
+	w.balai[survivor].setOnline(true)
 	return f
 }
 
@@ -96,7 +96,7 @@ func (f *fork) back(code domain.BalaiCode) {
 	f.here[ledger.NodeID(code)] = true
 	b.renew(2)
 	b.start()
-	b.cable(true)
+	b.setOnline(true)
 	b.reconciled()
 }
 
@@ -104,7 +104,7 @@ func (f *fork) back(code domain.BalaiCode) {
 // is done again, once, and nobody has to do anything.
 func TestWhatAReturningBalaiKnowsIsNotLost(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 31, "SRK", "MGL", "GWA")
+		w := newWorld(t, 31, "SRK", "MGL", "GWA")
 		srk, mgl, gwa := w.balai["SRK"], w.balai["MGL"], w.balai["GWA"]
 		old, moved, declined, unheard, home := mgl.open("GWA"), mgl.open("GWA"), mgl.open("GWA"), mgl.open("SRK"), srk.open("MGL")
 		before := mgl.offer(letter("GWA", old))
@@ -163,9 +163,9 @@ func TestWhatAReturningBalaiKnowsIsNotLost(t *testing.T) {
 
 // Where the survivor decided otherwise, its word stands; the others are told, and
 // every case has one custodian.
-func TestTheSurvivorsWordStands(t *testing.T) {
+func TestRecoveredLedgerOverrulesLostSteps(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 32, "SRK", "MGL", "GWA")
+		w := newWorld(t, 32, "SRK", "MGL", "GWA")
 		srk, mgl := w.balai["SRK"], w.balai["MGL"]
 		taken, gone, kept := mgl.open("SRK"), srk.open("MGL"), srk.open("MGL")
 		withdrawn, received, accepted := mgl.offer(letter("SRK", taken)), srk.offer(letter("MGL", gone)), srk.offer(letter("MGL", kept))
@@ -175,7 +175,7 @@ func TestTheSurvivorsWordStands(t *testing.T) {
 		f := w.splits("SRK", func() {
 			mgl.act(withdrawn, "withdraw", referral.Said{Reason: "rencana berubah"})
 			mgl.sees(withdrawn, "withdrawn")
-			if err := mgl.desk.KeepHouse(t.Context()); err != nil { // it must spare the packet
+			if err := mgl.service.KeepHouse(t.Context()); err != nil { // it must spare the packet
 				t.Fatal(err)
 			}
 			mgl.act(received, "accept", referral.Said{})
@@ -207,9 +207,9 @@ func TestTheSurvivorsWordStands(t *testing.T) {
 
 // A case was received by a balai that the survivor did not hear any more, and the
 // transfer has lapsed since: the ledger's custodian is the only one.
-func TestACaseThatTwoHistoriesGiveToTwo(t *testing.T) {
+func TestRecoveredLedgerDecidesBetweenTwoCustodians(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 34, "SRK", "MGL", "GWA")
+		w := newWorld(t, 34, "SRK", "MGL", "GWA")
 		srk, mgl := w.balai["SRK"], w.balai["MGL"]
 		id := srk.open("MGL")
 		h := srk.offer(letter("MGL", id))
@@ -237,7 +237,7 @@ func TestACaseThatTwoHistoriesGiveToTwo(t *testing.T) {
 // federation that was recovered from an earlier event.
 func TestABackupFromBeforeARecovery(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 33, "SRK", "MGL", "GWA")
+		w := newWorld(t, 33, "SRK", "MGL", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		home, away := mgl.open("SRK"), mgl.open("GWA")
 		var saved backup
@@ -259,7 +259,7 @@ func TestABackupFromBeforeARecovery(t *testing.T) {
 			mgl.level()
 			saved = mgl.backup()
 		})
-		mgl.cable(true)
+		mgl.setOnline(true)
 		mgl.restore(saved)
 		f.here["MGL"] = true
 		if r := mgl.reconciled(); len(r.Astray) != 1 || r.Astray[0] != id {
@@ -277,7 +277,7 @@ func TestABackupFromBeforeARecovery(t *testing.T) {
 func (b *balai) level() {
 	b.t.Helper()
 	b.until(string(b.code)+" to be level", func() bool {
-		s, err := b.desk.Status()
+		s, err := b.service.Status()
 		return err == nil && s.Cursor == s.Head && s.Pending == 0
 	})
 }

@@ -31,7 +31,7 @@ type scene struct {
 func transferAt(t *testing.T, stage string) scene { return handoffAt(t, referral.Transfer, stage) }
 
 func handoffAt(t *testing.T, kind referral.HandoffKind, stage string) scene {
-	w := found(t, 81, "MGL", "SRK", "GWA")
+	w := newWorld(t, 81, "MGL", "SRK", "GWA")
 	s := scene{world: w, mgl: w.balai["MGL"], srk: w.balai["SRK"], gwa: w.balai["GWA"]}
 	s.here = s.mgl.open("SRK", "MGL", "GWA")
 	s.handle = s.mgl.theCase(s.here).Handle
@@ -103,7 +103,7 @@ func (b *balai) pauseAsRestored() {
 func (b *balai) onceAt(point string, f func()) {
 	var done atomic.Bool
 	b.pauseWith(func(cfg *handoff.Config) {
-		cfg.Point = func(name string) {
+		cfg.FailPoint = func(name string) {
 			if name == point && !done.Swap(true) {
 				f()
 			}
@@ -127,11 +127,11 @@ func (b *balai) editRecord(id domain.HandoffID, edit func(*handoff.Record)) {
 }
 
 func (b *balai) tryAct(id domain.HandoffID, act string, in referral.Said) error {
-	return errorOf(b.desk.Act(b.t.Context(), head, id, act, in))
+	return errorOf(b.service.Act(b.t.Context(), head, id, act, in))
 }
 
 func (b *balai) tryOffer(o referral.NewOffer) error {
-	return errorOf(b.desk.Offer(b.t.Context(), head, o))
+	return errorOf(b.service.Offer(b.t.Context(), head, o))
 }
 
 // A checkpoint holds the rows of a paused node before a call that must change nothing.
@@ -187,13 +187,13 @@ func must[T any](v T, err error) T {
 	return v
 }
 
-// lackingGate is the access check, less some rights.
-type lackingGate struct {
+// lackingAuthorizer is the access check, less some rights.
+type lackingAuthorizer struct {
 	access.Gate
 	lacks []domain.Action
 }
 
-func (g lackingGate) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
+func (g lackingAuthorizer) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
 	if err := g.Gate.Check(tx, by, act, c); err != nil || !slices.Contains(g.lacks, act) {
 		return err
 	}
@@ -202,6 +202,6 @@ func (g lackingGate) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *
 
 // without takes these rights from everybody at a node, and gives all others back.
 func (b *balai) without(rights ...domain.Action) *balai {
-	b.pauseWith(func(cfg *handoff.Config) { cfg.Gate = lackingGate{access.Gate{Clock: b.now}, rights} })
+	b.pauseWith(func(cfg *handoff.Config) { cfg.Gate = lackingAuthorizer{access.Gate{Clock: b.now}, rights} })
 	return b
 }

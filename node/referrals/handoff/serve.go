@@ -20,12 +20,204 @@ import (
 	"serasi/replication/ledger"
 )
 
-// A sealed file dies with the disk of the balai that packed it. Both ends then know
-// it and know what to do next, and nothing waits for it.
+// OpenPacket answers another balai's request for a part of a handoff. caller is the balai whose key the connection has proved.
+// name is the id of the handoff followed by a suffix from packet.Suffixes, which selects one of these parts:
+//
+//   - The packet is the case file as it was offered. Only the destination of an accepted transfer gets it.
+//   - The copy is the case file as this node has it now. Only the balai that is now responsible for the case gets it.
+//   - A document is the content of one document that a packet or a copy has listed. An empty answer means "not yet".
+//   - The changes are the entries that were written after the packet. See package changes.
+//   - The confirmation tells the sender of documents how many of them have arrived.
+//
+// All parts but the confirmation are sealed to the caller, and go only to a caller that is known to run release 1.0 or later.
+// Any other caller gets Unavailable. size and digest (SHA-256) describe the sealed bytes.
+//
+// The error is NotFound for every caller who may not have the part, so that guessing a name reveals nothing.
+// It is Unavailable if the part may be available later, and ErrLost if it never will be.
+func (svc *Service) OpenPacket(
+	ctx context.Context, caller domain.BalaiCode, name string,
+) (content io.ReadSeekCloser, size int64, digest [32]byte, err error) {
+	request, isValid := packet.ParseName(name)
+	if isValid && request.Part == packet.PartConfirmation {
+		confirmation, err := svc.documents.GiveConfirmation(caller, request.Handoff)
+		if err != nil {
+			return nil, 0, digest, err
+		}
+		return unsealedAnswer(confirmation)
+	}
+	if svc.cfg.Releases.Of(caller) != peer.Supported {
+		return nil, 0, digest, errUnsupportedCaller
+	}
+	if !isValid {
+		return nil, 0, digest, packet.ErrNotFound
+	}
+	sealed, err := svc.sealedFileFor(ctx, caller, request)
+	if errors.Is(err, packet.ErrNotYet) {
+		return unsealedAnswer(nil)
+	}
+	if err != nil {
+		return nil, 0, digest, err
+	}
+	content, err = svc.cfg.Files.Packet(sealed.Name)
+	if err != nil {
+		return nil, 0, digest, fmt.Errorf("open a sealed packet: %w", err)
+	}
+	return content, sealed.Size, sealed.Digest, nil
+}
 
-// noteLostAtSource notes at the source that the other end has asked for a sealed file in
-// vain.
-func (svc *Service) noteLostAtSource(ctx context.Context, id domain.HandoffID) error {
+// errUnsupportedCaller refuses a node whose release is too old or unknown. Its kind is Unavailable because every release
+// retries after that, so the download continues by itself once the caller has been upgraded.
+var errUnsupportedCaller = domain.Unavailable.Because("case files go only to a server that is known to run SERASI 1.0 or later")
+
+// inMemory lets bytes in memory stand in for a file. It has nothing to close.
+type inMemory struct{ *bytes.Reader }
+
+func (inMemory) Close() error { return nil }
+
+// unsealedAnswer returns the results of OpenPacket for an answer that says nothing of a person, and so is not encrypted.
+func unsealedAnswer(text []byte) (io.ReadSeekCloser, int64, [32]byte, error) {
+	return inMemory{bytes.NewReader(text)}, int64(len(text)), sha256.Sum256(text), nil
+}
+
+// sealedFileFor returns the file that holds the requested part, sealed to the caller, if the caller may have that part.
+func (svc *Service) sealedFileFor(ctx context.Context, caller domain.BalaiCode, request packet.Name) (packet.SealedFile, error) {
+	switch request.Part {
+	case packet.PartChanges:
+		return svc.changes.Serve(ctx, caller, request)
+	case packet.PartDocument:
+		return svc.documents.ReadyDocument(ctx, caller, request)
+	default:
+		return svc.sealedCaseFile(ctx, caller, request.Handoff, request.Part)
+	}
+}
+
+// sealedCaseFile returns the packet or the copy of a case, sealed to the caller.
+// The ledger must entitle the caller to it, and the person's consent and restrictions must allow it to leave.
+func (svc *Service) sealedCaseFile(ctx context.Context, caller domain.BalaiCode, id ledger.ID, part string) (packet.SealedFile, error) {
+	if part == packet.PartPacket {
+		svc.awaitAcceptance(ctx, caller, id)
+	}
+	recipient, err := svc.recipients.MayFetch(caller, id, part)
+	if err != nil {
+		return packet.SealedFile{}, err
+	}
+	rec, err := svc.records.Get(domain.HandoffID(id.String()))
+	if err != nil {
+		return packet.SealedFile{}, err
+	}
+	var permit disclosure.Release
+	err = svc.cfg.Store.View(func(tx domain.Tx) (err error) {
+		permit, err = svc.recipients.ReleasePart(tx, rec, part, caller)
+		return err
+	})
+	if err != nil {
+		return packet.SealedFile{}, err
+	}
+	if !permit.Reaches(recipient.Code) {
+		return packet.SealedFile{}, errors.New("handoff: the part was not released for this balai")
+	}
+
+	// Sealing gives different bytes each time. An interrupted download can resume only with the same bytes,
+	// so a file that was sealed earlier is served again as long as its key and content are current.
+	revision := permit.Case().Revision
+	earlier, wasSealed := rec.Ready[part]
+	isOutdatedCopy := part == packet.PartCopy && earlier.Revision != revision
+	hasCurrentKey := earlier.Key == ledger.KeyIDOf(recipient.Seal).String()
+	isCurrent := wasSealed && hasCurrentKey && !isOutdatedCopy
+	if isCurrent && svc.packets.IsIntact(earlier) {
+		return earlier, nil
+	}
+	return svc.sealPart(ctx, rec, part, recipient, revision)
+}
+
+// awaitAcceptance briefly delays the request of a destination whose acceptance has not yet reached this node's copy of the ledger.
+// Refusing the request would cost the destination a backoff. The delay grants nothing, because MayFetch reads the ledger afterwards.
+func (svc *Service) awaitAcceptance(ctx context.Context, caller domain.BalaiCode, id ledger.ID) {
+	const atMost = 500 * time.Millisecond
+	ctx, cancel := context.WithTimeout(ctx, atMost)
+	defer cancel()
+	newEvents, unsubscribe := svc.cfg.Ledger.Subscribe()
+	defer unsubscribe()
+	for {
+		handoff, _, err := svc.replica.Handoff(id)
+		if err != nil {
+			return
+		}
+		isUnanswered := handoff.Stage == ledger.Offered || handoff.Stage == ledger.Asked || handoff.Stage == ledger.Waitlisted
+		if !isUnanswered || handoff.To != ledger.NodeID(caller) {
+			return
+		}
+		if !loop.Pause(ctx, atMost, newEvents) {
+			return
+		}
+	}
+}
+
+// sealPart encrypts the packet or the copy of a case into a file, and stores the file's name in the record of the handoff.
+func (svc *Service) sealPart(
+	ctx context.Context, rec record.Record, part string, to packet.Recipient, revision uint64,
+) (packet.SealedFile, error) {
+	// Two requests for one part would write the same file, so the second one is told to try again later.
+	file := "out-" + string(rec.ID) + "-" + part
+	if _, isBeingSealed := svc.packets.Sealing.LoadOrStore(file, true); isBeingSealed {
+		return packet.SealedFile{}, packet.ErrBeingSealed
+	}
+	defer svc.packets.Sealing.Delete(file)
+
+	var plain packet.UnsealedPart
+	var err error
+	if part == packet.PartCopy {
+		plain, err = svc.plainCopy(rec, to.Code)
+	} else {
+		plain, err = svc.plainPacket(rec)
+	}
+	// A missing packet stops its transfer, so staff are told. A balai that has no copy to give has lost nothing.
+	if part == packet.PartPacket && errors.Is(err, packet.ErrLost) {
+		reportErr := svc.reportLostPacket(ctx, rec.ID)
+		return packet.SealedFile{}, errors.Join(err, reportErr)
+	}
+	if err != nil {
+		return packet.SealedFile{}, err
+	}
+	address := svc.replica.AddressOf(rec.LedgerID(), svc.cfg.Balai, to.Code, part)
+	sealed, err := svc.packets.SealFile(ctx, file, plain.Write, to, address)
+	if err != nil {
+		return packet.SealedFile{}, err
+	}
+	sealed.Revision = revision
+
+	err = svc.records.Update(ctx, rec.ID, func(tx domain.Tx, rec record.Record) error {
+		if rec.Ready == nil {
+			rec.Ready = map[string]packet.SealedFile{}
+		}
+		rec.Ready[part] = sealed
+		// If documents follow the sealed file, this node keeps asking the recipient until it has confirmed all of them.
+		packetListsDocuments := part == packet.PartPacket && rec.SendsDocumentsSingly()
+		if packetListsDocuments || len(plain.Listed) > 0 {
+			if err := svc.documents.AwaitConfirmation(tx, rec, to.Code, plain.Listed...); err != nil {
+				return err
+			}
+		}
+		if err := svc.records.Audit(tx, "send file", part, rec); err != nil {
+			return err
+		}
+		return record.Put(tx, rec)
+	})
+	return sealed, err
+}
+
+// plainPacket returns the unencrypted packet that was stored with the offer. The error is ErrLost if it is no longer on this disk.
+func (svc *Service) plainPacket(rec record.Record) (packet.UnsealedPart, error) {
+	if rec.Packed == nil {
+		return packet.UnsealedPart{}, packet.ErrLost
+	}
+	write, err := svc.packets.BlobWriter(rec.Case, rec.Packed.Blobs()...)
+	return packet.UnsealedPart{Write: write}, err
+}
+
+// reportLostPacket shows the staff of the source what to do about a packet that was lost with this node's disk.
+// The destination learns of the loss from the error of its request, so neither balai keeps waiting.
+func (svc *Service) reportLostPacket(ctx context.Context, id domain.HandoffID) error {
 	return svc.records.Update(ctx, id, func(tx domain.Tx, rec record.Record) error {
 		if rec.HasEnded() {
 			return nil
@@ -41,195 +233,52 @@ func (svc *Service) noteLostAtSource(ctx context.Context, id domain.HandoffID) e
 	})
 }
 
-// OpenPacket returns a sealed part of a handoff for the balai at its other end,
-// and for nobody else: the packet, for the destination of a transfer that was accepted. Whoever
-// has the case now, by the ledger, gets with the suffix 04 the file as it lies here. The caller is the one whose key the
-// connection proved. With 05 and an id it gets one document that such a part listed; an empty
-// answer means "not yet". With 06 the sender of documents learns how many have arrived.
-// With 07 and a digest it gets the changes of the case: see package changes.
-// A caller that is not known to run release 1.0 or later gets only the count of 06, and Unavailable for all else.
-//
-// The size and the SHA-256 are those of the sealed bytes. The error is NotFound
-// for all who may not have it, so that a guess learns nothing, Unavailable if it may
-// be had later, and ErrLost if it never will.
-func (svc *Service) OpenPacket(
-	ctx context.Context, caller domain.BalaiCode, name string,
-) (content io.ReadSeekCloser, size int64, digest [32]byte, err error) {
-	asked, ok := packet.ParseName(name)
-	var ready packet.SealedFile
-	switch {
-	case ok && asked.Part == packet.PartConfirmation:
-		return plainAnswer(svc.documents.GiveConfirmation(caller, asked.Handoff))
-	case svc.cfg.Releases.Of(caller) != peer.Supported:
-		err = errUnsupportedCaller
-	case !ok:
-		err = packet.ErrNotFound
-	case asked.Part == packet.PartChanges:
-		ready, err = svc.changes.Serve(ctx, caller, asked)
-	case asked.Part == packet.PartDocument:
-		ready, err = svc.documents.ReadyDocument(ctx, caller, asked)
-	default:
-		ready, err = svc.readyPart(ctx, caller, asked.Handoff, asked.Part)
-	}
-	if errors.Is(err, packet.ErrNotYet) {
-		return plainAnswer(nil, nil)
-	}
-	if err != nil {
-		return nil, 0, digest, err
-	}
-	if content, err = svc.cfg.Files.Packet(ready.Name); err != nil {
-		return nil, 0, digest, fmt.Errorf("open a sealed packet: %w", err)
-	}
-	return content, ready.Size, ready.Digest, nil
-}
-
-// errUnsupportedCaller is Unavailable because every release asks again after that, also once it is upgraded.
-var errUnsupportedCaller = domain.Unavailable.Because("case files go only to a server that is known to run SERASI 1.0 or later")
-
-type inMemory struct{ *bytes.Reader }
-
-func (inMemory) Close() error { return nil }
-
-func plainAnswer(text []byte, err error) (io.ReadSeekCloser, int64, [32]byte, error) {
-	if err != nil {
-		return nil, 0, [32]byte{}, err
-	}
-	return inMemory{bytes.NewReader(text)}, int64(len(text)), sha256.Sum256(text), nil
-}
-
-// awaitAcceptance holds the call of a destination that has learned of its own acceptance a moment before this node.
-// A refusal would cost it a backoff and a second call. It decides nothing: MayFetch reads the ledger afterwards.
-func (svc *Service) awaitAcceptance(ctx context.Context, caller domain.BalaiCode, id ledger.ID) {
-	const atMost = 500 * time.Millisecond
-	ctx, cancel := context.WithTimeout(ctx, atMost)
-	defer cancel()
-	news, unsubscribe := svc.cfg.Ledger.Subscribe()
-	defer unsubscribe()
-	for {
-		h, _, err := svc.replica.Handoff(id)
-		isUnanswered := h.Stage == ledger.Offered || h.Stage == ledger.Asked || h.Stage == ledger.Waitlisted
-		mayFollow := err == nil && isUnanswered && h.To == ledger.NodeID(caller)
-		if !mayFollow || !loop.Pause(ctx, atMost, news) {
-			return
-		}
-	}
-}
-
-func (svc *Service) readyPart(ctx context.Context, caller domain.BalaiCode, id ledger.ID, part string) (packet.SealedFile, error) {
-	if part == packet.PartPacket {
-		svc.awaitAcceptance(ctx, caller, id)
-	}
-	key, err := svc.recipients.MayFetch(caller, id, part)
-	if err != nil {
-		return packet.SealedFile{}, err
-	}
-	rec, err := svc.records.Get(domain.HandoffID(id.String()))
-	if err != nil {
-		return packet.SealedFile{}, err
-	}
-	var release disclosure.Release
-	err = svc.cfg.Store.View(func(tx domain.Tx) (err error) {
-		release, err = svc.recipients.ReleasePart(tx, rec, part, caller)
-		return err
-	})
-	if err != nil {
-		return packet.SealedFile{}, err
-	}
-	return svc.sealedPart(ctx, release, rec, part, key)
-}
-
-// sealedPart returns a part as it was sealed before, or seals it.
-func (svc *Service) sealedPart(
-	ctx context.Context, release disclosure.Release, rec record.Record, part string, key packet.Recipient,
-) (packet.SealedFile, error) {
-	if !release.Reaches(key.Code) {
-		return packet.SealedFile{}, errors.New("handoff: the part was not released for this balai")
-	}
-	ready, ok := rec.Ready[part]
-	isStale := part == packet.PartCopy && ready.Revision != release.Case().Revision
-	isCurrent := ok && !isStale && ready.Key == ledger.KeyIDOf(key.Seal).String()
-	if isCurrent && svc.packets.IsIntact(ready) {
-		return ready, nil
-	}
-	return svc.sealPart(ctx, rec, part, key, release.Case().Revision)
-}
-
-// sealPart seals a part for the other end and keeps it, so that a fetch that was
-// cut off goes on with the same bytes.
-func (svc *Service) sealPart(
-	ctx context.Context, rec record.Record, part string, to packet.Recipient, revision uint64,
-) (packet.SealedFile, error) {
-	file := "out-" + string(rec.ID) + "-" + part
-	if _, busy := svc.packets.Sealing.LoadOrStore(file, true); busy {
-		return packet.SealedFile{}, packet.ErrBeingSealed
-	}
-	defer svc.packets.Sealing.Delete(file)
-	plain, err := svc.plainPart(rec, part, to.Code)
-	if part == packet.PartPacket && errors.Is(err, packet.ErrLost) { // a balai without a copy to give has lost nothing
-		err = errors.Join(err, svc.noteLostAtSource(ctx, rec.ID))
-	}
-	if err != nil {
-		return packet.SealedFile{}, err
-	}
-	ready, err := svc.packets.SealFile(ctx, file, plain.Write, to, svc.replica.AddressOf(rec.LedgerID(), svc.cfg.Balai, to.Code, part))
-	if err != nil {
-		return packet.SealedFile{}, err
-	}
-	ready.Revision = revision
-	return ready, svc.records.Update(ctx, rec.ID, func(tx domain.Tx, rec record.Record) error {
-		if rec.Ready == nil {
-			rec.Ready = map[string]packet.SealedFile{}
-		}
-		rec.Ready[part] = ready
-		if len(plain.Listed) > 0 || part == packet.PartPacket && rec.SendsDocumentsSingly() {
-			if err := svc.documents.AwaitConfirmation(tx, rec, to.Code, plain.Listed...); err != nil {
-				return err
-			}
-		}
-		return errors.Join(svc.records.Audit(tx, "send file", part, rec), record.Put(tx, rec))
-	})
-}
-
-func (svc *Service) plainPart(rec record.Record, part string, to domain.BalaiCode) (packet.UnsealedPart, error) {
-	switch {
-	case part == packet.PartCopy:
-		return svc.plainCopy(rec, to)
-	case rec.Packed == nil:
-		return packet.UnsealedPart{}, packet.ErrLost
-	}
-	write, err := svc.packets.BlobWriter(rec.Case, rec.Packed.Blobs()...)
-	return packet.UnsealedPart{Write: write}, err
-}
-
-// plainCopy writes the file of a case as it lies here.
+// plainCopy returns the unencrypted file of a case as this node has it now, for a responsible balai that has lost its own.
 func (svc *Service) plainCopy(rec record.Record, to domain.BalaiCode) (packet.UnsealedPart, error) {
-	var b caseload.Bundle
-	err := svc.cfg.Store.View(func(tx domain.Tx) error {
-		id, err := svc.records.CaseOf(tx, rec.Handle)
-		if err == nil && id == "" {
-			err = packet.ErrLost
-		}
-		if err != nil {
-			return err
-		}
-		release, err := svc.disclosure.ToCustodian(tx, id, to)
-		if err == nil {
-			b, err = svc.cfg.Cases.Export(tx, release)
-		}
-		if err == nil {
-			b, err = b.WithProtectionAsSent(tx)
-		}
-		if b.Case.Hidden { // earlier releases know only the groups
-			b.Case.Secrecy = b.Case.Groups()
-		}
+	var bundle caseload.Bundle
+	err := svc.cfg.Store.View(func(tx domain.Tx) (err error) {
+		bundle, err = svc.exportCopy(tx, rec.Handle, to)
 		return err
 	})
 	if err != nil {
 		return packet.UnsealedPart{}, err
 	}
-	b.Documents = slices.DeleteFunc(b.Documents, func(d domain.Document) bool { // lost, and not marked so yet
-		_, err := svc.packets.BlobWriter(d.Case, d.Blob)
-		return !d.Awaited && errors.Is(err, packet.ErrLost)
+	// A document whose content is missing from this disk is left out, because the recipient would ask for it in vain.
+	// One that is still on its way to this node stays listed.
+	bundle.Documents = slices.DeleteFunc(bundle.Documents, func(document domain.Document) bool {
+		_, err := svc.packets.BlobWriter(document.Case, document.Blob)
+		return !document.Awaited && errors.Is(err, packet.ErrLost)
 	})
-	return packet.UnsealedPart{Write: packet.Writer(packet.CaseLine, packet.Travelling(b)), Listed: packet.IdsOf(b.Documents)}, nil
+	return packet.UnsealedPart{
+		Write:  packet.Writer(packet.CaseLine, packet.Travelling(bundle)),
+		Listed: packet.IdsOf(bundle.Documents),
+	}, nil
+}
+
+// exportCopy exports the local case that has a handle. The error is ErrLost if this node has no such case.
+func (svc *Service) exportCopy(tx domain.Tx, handle string, to domain.BalaiCode) (caseload.Bundle, error) {
+	id, err := svc.records.CaseOf(tx, handle)
+	if err != nil {
+		return caseload.Bundle{}, err
+	}
+	if id == "" {
+		return caseload.Bundle{}, packet.ErrLost
+	}
+	permit, err := svc.disclosure.ToCustodian(tx, id, to)
+	if err != nil {
+		return caseload.Bundle{}, err
+	}
+	bundle, err := svc.cfg.Cases.Export(tx, permit)
+	if err != nil {
+		return caseload.Bundle{}, err
+	}
+	bundle, err = bundle.WithProtectionAsSent(tx)
+	if err != nil {
+		return caseload.Bundle{}, err
+	}
+	// Earlier releases do not know hidden cases. They still protect one if its file names all the groups that a reader needs.
+	if bundle.Case.Hidden {
+		bundle.Case.Secrecy = bundle.Case.Groups()
+	}
+	return bundle, nil
 }

@@ -12,10 +12,10 @@ import (
 
 // A node that is cut off stops editing after its lease, also if the last event that it has
 // is dated next year, and however often it starts.
-func TestALeapDoesNotLengthenTheLease(t *testing.T) {
+func TestFutureLedgerTimeDoesNotExtendTheLease(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		const day = 24 * time.Hour
-		w := found(t, 16, "MGL", "SRK")
+		w := newWorld(t, 16, "MGL", "SRK")
 		mgl := w.balai["MGL"]
 		w.settled()
 		tick := ledger.Command{ID: ledger.ID{1}, Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}}
@@ -34,11 +34,11 @@ func TestALeapDoesNotLengthenTheLease(t *testing.T) {
 		}
 		mgl.catchUp()
 		w.settled()
-		mgl.cable(false)
+		mgl.setOnline(false)
 		w.mu.Lock()
 		w.clock = w.clock.Add(15 * day)
 		w.mu.Unlock()
 		mgl.restart()
-		wait.For(t, "addenda only", func() bool { return errors.Is(mgl.desk.Editable(domain.Case{Epoch: 1}), domain.Frozen) })
+		wait.For(t, "addenda only", func() bool { return errors.Is(mgl.service.Editable(domain.Case{Epoch: 1}), domain.Frozen) })
 	})
 }

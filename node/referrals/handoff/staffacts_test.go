@@ -59,7 +59,7 @@ func letter(to domain.BalaiCode, cases ...domain.CaseID) referral.NewOffer {
 // offer puts one case on offer.
 func (b *balai) offer(o referral.NewOffer) domain.HandoffID {
 	b.t.Helper()
-	hs, err := b.desk.Offer(b.t.Context(), head, o)
+	hs, err := b.service.Offer(b.t.Context(), head, o)
 	if err != nil {
 		b.t.Fatal(err)
 	}
@@ -68,13 +68,13 @@ func (b *balai) offer(o referral.NewOffer) domain.HandoffID {
 
 func (b *balai) act(id domain.HandoffID, act string, in referral.Said) {
 	b.t.Helper()
-	if _, err := b.desk.Act(b.t.Context(), head, id, act, in); err != nil {
+	if _, err := b.service.Act(b.t.Context(), head, id, act, in); err != nil {
 		b.t.Fatalf("%s at %s: %v", act, b.code, err)
 	}
 }
 
 func (b *balai) get(id domain.HandoffID) referral.Handoff {
-	h, err := b.desk.Get(context.Background(), head, id)
+	h, err := b.service.Get(context.Background(), head, id)
 	if err != nil && !errors.Is(err, domain.NotFound) && !errors.Is(err, errDead) {
 		b.t.Errorf("get at %s: %v", b.code, err)
 	}
@@ -129,7 +129,7 @@ func (b *balai) own() map[string]domain.Case {
 // outbox returns the rows about handoffs.
 func (b *balai) outbox(state string) []referral.Queued {
 	b.t.Helper()
-	p, err := b.desk.Outbox(context.Background(), head, state, "", 100)
+	p, err := b.service.Outbox(context.Background(), head, state, "", 100)
 	if err != nil && !errors.Is(err, errDead) {
 		b.t.Errorf("outbox of %s: %v", b.code, err)
 	}

@@ -48,7 +48,7 @@ func (b *balai) isRestricted(id domain.CaseID) (yes bool) {
 // follows does what the node does after a write. The store of these tests keeps no history to ring for it.
 func (b *balai) follows() {
 	b.t.Helper()
-	b.wantError(b.desk.FollowStanding(b.t.Context()), nil)
+	b.wantError(b.service.FollowStanding(b.t.Context()), nil)
 	b.wantError(b.post.Deliver(b.t.Context()), nil)
 }
 
@@ -56,7 +56,7 @@ func eachStop(t *testing.T, f func(t *testing.T, mgl, srk *balai, id domain.Case
 	for reason, stop := range map[string]func(*balai, domain.CaseID){"lainnya": (*balai).restrict, "persetujuan ditarik": (*balai).withdrawConsent} {
 		t.Run(reason, func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 37, "MGL", "SRK", "GWA")
+				w := newWorld(t, 37, "MGL", "SRK", "GWA")
 				mgl := w.balai["MGL"]
 				id := mgl.open("SRK")
 				f(t, mgl, w.balai["SRK"], id, func() { stop(mgl, id) }, reason)
@@ -65,7 +65,7 @@ func eachStop(t *testing.T, f func(t *testing.T, mgl, srk *balai, id domain.Case
 	}
 }
 
-func TestAStopWithdrawsAnOffer(t *testing.T) {
+func TestObjectionWithdrawsAnOffer(t *testing.T) {
 	eachStop(t, func(t *testing.T, mgl, srk *balai, id domain.CaseID, stop func(), reason string) {
 		h := mgl.offer(letter("SRK", id))
 		mgl.sees(h, "offered")
@@ -80,14 +80,14 @@ func TestAStopWithdrawsAnOffer(t *testing.T) {
 	})
 }
 
-func TestAStopHoldsBackAnOfferWhileTheLineIsDown(t *testing.T) {
+func TestObjectionHoldsBackAnOfferThatWasQueuedOffline(t *testing.T) {
 	eachStop(t, func(t *testing.T, mgl, _ *balai, id domain.CaseID, stop func(), _ string) {
-		mgl.cable(false)
+		mgl.setOnline(false)
 		h := mgl.offer(letter("SRK", id))
 		wait.For(t, "a first try", func() bool { return mgl.outbox(handoff.Pending)[0].Tries > 0 })
 		stop()
 		mgl.follows()
-		mgl.cable(true)
+		mgl.setOnline(true)
 		mgl.sees(h, "withdrawn")
 		mgl.view(func(v ledger.View) {
 			hid, _ := ledger.ParseID(string(h))
@@ -99,7 +99,7 @@ func TestAStopHoldsBackAnOfferWhileTheLineIsDown(t *testing.T) {
 }
 
 // The destination accepts before the source has looked.
-func TestAStopKeepsTheFileOfAnAcceptedOfferHere(t *testing.T) {
+func TestObjectionKeepsTheFileOfAnAcceptedOfferAtTheSource(t *testing.T) {
 	eachStop(t, func(t *testing.T, mgl, srk *balai, id domain.CaseID, stop func(), _ string) {
 		h := mgl.offer(letter("SRK", id))
 		srk.sees(h, "offered")
@@ -107,23 +107,23 @@ func TestAStopKeepsTheFileOfAnAcceptedOfferHere(t *testing.T) {
 		srk.act(h, "accept", referral.Said{})
 		mgl.sees(h, "accepted")
 		srk.sees(h, "accepted")
-		_, _, _, err := mgl.desk.OpenPacket(t.Context(), "SRK", string(h))
+		_, _, _, err := mgl.service.OpenPacket(t.Context(), "SRK", string(h))
 		mgl.wantError(err, domain.Unavailable)
-		if _, err := mgl.desk.Act(t.Context(), head, h, "depart", referral.Said{}); !disclosure.ObstacleIn(err).IsStop() {
+		if _, err := mgl.service.Act(t.Context(), head, h, "depart", referral.Said{}); !disclosure.ObstacleIn(err).IsStop() {
 			t.Errorf("setting out after a stop: %v", err)
 		}
 		srk.act(h, "receive", referral.Said{}) // it waits for a file that never comes
 		mgl.follows()
 		wait.For(t, "the request to cancel", func() bool { return srk.get(h).Stage == "cancelling" })
 		if there := srk.get(h); there.Stopped.IsZero() || there.Case != "" {
-			t.Errorf("the other balai has no errand, or has the file: %+v", there)
+			t.Errorf("the other balai has no task, or has the file: %+v", there)
 		}
 		srk.act(h, "confirm-cancel", referral.Said{})
 		mgl.sees(h, "cancelled")
 	})
 }
 
-func TestAStopOnTheRoadIsAnErrandOfBothHeads(t *testing.T) {
+func TestObjectionDuringTheJourneyGivesBothHeadsATask(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
 		srk.takes(h)
@@ -141,7 +141,7 @@ func TestAStopOnTheRoadIsAnErrandOfBothHeads(t *testing.T) {
 		}
 		mgl.restrict(id)
 		want(true)
-		srk.write(func(tx domain.Tx) error { // as after the word of a wish, a letter for their care may still leave
+		srk.write(func(tx domain.Tx) error { // as after a data subject request, a letter for their care may still leave
 			_, err := disclosure.MayLeave(tx, there, disclosure.Addressee(), time.Now())
 			return err
 		})
@@ -159,17 +159,17 @@ func TestTakingBackDoesNotWaitForTheStepBefore(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
 		srk.takes(h)
 		mgl.sees(h, "accepted")
-		mgl.cable(false)
+		mgl.setOnline(false)
 		mgl.act(h, "depart", referral.Said{})
 		mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
-		mgl.cable(true)
+		mgl.setOnline(true)
 		srk.sees(h, "cancelling")
 	})
 }
 
 func TestUnderARestrictionAServiceOnlyEnds(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 44, "MGL", "SRK", "GWA")
+		w := newWorld(t, 44, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		offer := letter("SRK", id)
@@ -181,9 +181,9 @@ func TestUnderARestrictionAServiceOnlyEnds(t *testing.T) {
 		srk.sees(h, "accepted")
 		mgl.restrict(id)
 		mgl.follows()
-		_, err := srk.desk.Act(t.Context(), head, h, "start", referral.Said{})
+		_, err := srk.service.Act(t.Context(), head, h, "start", referral.Said{})
 		srk.wantError(err, domain.Forbidden)
-		_, err = srk.desk.Act(t.Context(), head, h, "report", referral.Said{Reason: "selesai", Text: "Hasil asesmen"})
+		_, err = srk.service.Act(t.Context(), head, h, "report", referral.Said{Reason: "selesai", Text: "Hasil asesmen"})
 		srk.wantError(err, domain.Invalid)
 		srk.act(h, "report", referral.Said{Reason: "tidak dapat dilayani"})
 		mgl.sees(h, "reported")
@@ -192,9 +192,9 @@ func TestUnderARestrictionAServiceOnlyEnds(t *testing.T) {
 	})
 }
 
-func TestARestrictionOvertakesAStepThatWaits(t *testing.T) {
+func TestRestrictionRejectsAQueuedStep(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 45, "MGL", "SRK", "GWA")
+		w := newWorld(t, 45, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		offer := letter("SRK", id)
@@ -206,13 +206,13 @@ func TestARestrictionOvertakesAStepThatWaits(t *testing.T) {
 		srk.act(h, "report", referral.Said{Reason: "selesai"})
 		mgl.sees(h, "reported")
 		w.settled()
-		mgl.cable(false)
+		mgl.setOnline(false)
 		mgl.act(h, "close", referral.Said{Text: "Ia kini tinggal di Selo"})
 		mgl.stop()
 		mgl.write(func(tx domain.Tx) error { return handoff.Unsign(tx, h) })
 		mgl.restrict(id)
 		mgl.start()
-		mgl.cable(true)
+		mgl.setOnline(true)
 		wait.For(t, "the step to be given up", func() bool { return mgl.get(h).Pending == "" })
 		mgl.act(h, "close", referral.Said{})
 		if talk := fmt.Sprint(srk.sees(h, "closed").Talk); strings.Contains(talk, "Selo") {
@@ -221,10 +221,10 @@ func TestARestrictionOvertakesAStepThatWaits(t *testing.T) {
 	})
 }
 
-func TestAStopHoldsBackANoteThatWaits(t *testing.T) {
+func TestObjectionHoldsBackAQueuedNote(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
-		_, err := mgl.desk.AddNote(t.Context(), head, h, differsNote)
+		_, err := mgl.service.AddNote(t.Context(), head, h, differsNote)
 		mgl.wantError(err, nil)
 		mgl.restrict(mgl.get(h).Case)
 		mgl.wantError(mgl.post.Deliver(t.Context()), nil)
@@ -239,7 +239,7 @@ func FuzzStopAndHide(f *testing.F) {
 	f.Add(`"stopped":true,"restricted":true,"epoch":0`)
 	f.Add(`"handoff":"../x","handle":"","epoch":99`)
 	f.Fuzz(func(t *testing.T, fields string) {
-		w := found(t, 38, "MGL", "SRK", "GWA")
+		w := newWorld(t, 38, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		h, there := mgl.moves(id, srk)
@@ -256,21 +256,21 @@ func FuzzStopAndHide(f *testing.F) {
 
 func TestWhoPreparesIsAskedForTheConsent(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		mgl := found(t, 42, "MGL", "SRK", "GWA").balai["MGL"]
+		mgl := newWorld(t, 42, "MGL", "SRK", "GWA").balai["MGL"]
 		offer := letter("SRK", mgl.open())
-		_, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer, Complete: true})
+		_, err := mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer, Complete: true})
 		if !disclosure.ObstacleIn(err).LacksConsent() {
 			t.Errorf("what must be complete, without a consent: %v", err)
 		}
-		p, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
+		p, err := mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
 		mgl.wantError(err, nil)
-		if p, err = mgl.desk.Prepared(t.Context(), head, p.ID); err != nil || !p.LacksConsent {
+		if p, err = mgl.service.Prepared(t.Context(), head, p.ID); err != nil || !p.LacksConsent {
 			t.Errorf("the head is not told of the missing consent: %+v, %v", p, err)
 		}
 		mgl.restrict(p.Case)
-		_, err = mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
+		_, err = mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
 		mgl.wantError(err, domain.Forbidden)
-		_, err = mgl.desk.DropPrepared(t.Context(), head, p.ID, p.Version)
+		_, err = mgl.service.DropPrepared(t.Context(), head, p.ID, p.Version)
 		mgl.wantError(err, nil)
 	})
 }

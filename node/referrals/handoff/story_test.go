@@ -29,9 +29,9 @@ func bast() map[string]string {
 	return form
 }
 
-func TestTransferFromClickToReceipt(t *testing.T) {
+func TestTransferMovesTheCaseFromOfferToHandover(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 1, "MGL", "SRK", "GWA")
+		w := newWorld(t, 1, "MGL", "SRK", "GWA")
 		mgl, srk, gwa := w.balai["MGL"], w.balai["SRK"], w.balai["GWA"]
 		id := mgl.open("SRK")
 		o := letter("SRK", id)
@@ -41,19 +41,28 @@ func TestTransferFromClickToReceipt(t *testing.T) {
 			t.Fatalf("the case is %s after the offer, want on offer", c.State)
 		}
 		in := srk.sees(h, "offered")
-		if in.Summary == nil || !strings.Contains(in.Summary.Reason, canary) || in.Summary.Initials != "K. R." {
-			t.Fatalf("summary at the destination: %+v", in.Summary)
+		if in.Summary == nil {
+			t.Fatal("the destination has no summary")
+		}
+		if !strings.Contains(in.Summary.Reason, canary) {
+			t.Fatalf("the reason in the summary is %q, want the one that was offered", in.Summary.Reason)
+		}
+		if in.Summary.Initials != "K. R." {
+			t.Fatalf("the initials in the summary are %q, want K. R.", in.Summary.Initials)
 		}
 		wait.For(t, "the delivery tick", func() bool { return !mgl.get(h).Ticks.Delivered.IsZero() })
-		if _, err := srk.desk.Read(t.Context(), head, h); err != nil {
+		if _, err := srk.service.Read(t.Context(), head, h); err != nil {
 			t.Fatal(err)
 		}
 		wait.For(t, "the tick of a reader", func() bool { return !mgl.get(h).Ticks.Read.IsZero() })
 
 		srk.act(h, "accept", referral.Said{Conditional: true, Text: "the X-ray must follow"})
 		out := mgl.sees(h, "accepted")
-		if !out.Conditional || len(out.Talk) != 1 || out.Talk[0].Text != "the X-ray must follow" {
-			t.Errorf("acceptance as the source sees it: conditional %v, talk %+v", out.Conditional, out.Talk)
+		if !out.Conditional {
+			t.Error("the source does not see that the acceptance is conditional")
+		}
+		if len(out.Talk) != 1 || out.Talk[0].Text != "the X-ray must follow" {
+			t.Errorf("the source has the messages %+v, want only the condition", out.Talk)
 		}
 		wait.For(t, "the packet", func() bool { return srk.get(h).Packet == "here" })
 		there := srk.get(h).Case
@@ -63,8 +72,8 @@ func TestTransferFromClickToReceipt(t *testing.T) {
 		mgl.act(h, "depart", referral.Said{})
 		srk.sees(h, "departed")
 		mgl.addendum(id, "told on the way")
-		if _, err := srk.desk.Act(t.Context(), head, h, "receive", referral.Said{}); len(domain.Faults(err)) != referral.RecordNeeded {
-			t.Errorf("receipt without a record: %v", err)
+		if _, err := srk.service.Act(t.Context(), head, h, "receive", referral.Said{}); len(domain.Faults(err)) != referral.RecordNeeded {
+			t.Errorf("a handover without its record returned %v, want an error for each required field", err)
 		}
 		srk.act(h, "receive", referral.Said{Form: bast()})
 		srk.sees(h, "received")
@@ -75,16 +84,34 @@ func TestTransferFromClickToReceipt(t *testing.T) {
 			t.Errorf("at the destination the case is %s in epoch %d, want open in 2", c.State, c.Epoch)
 		}
 		o2, err := mgl.cases.Get(t.Context(), head, id)
-		if err != nil || o2.Case.State != domain.HandedOver || o2.Stub == nil || o2.Stub.To != "SRK" || !strings.Contains(o2.Stub.Contact, "0271") {
-			t.Errorf("at the source: %s, stub %+v, %v", o2.Case.State, o2.Stub, err)
+		if err != nil {
+			t.Fatalf("read the case at the source: %v", err)
+		}
+		if o2.Case.State != domain.HandedOver {
+			t.Errorf("the case is %s at the source, want handed over", o2.Case.State)
+		}
+		if o2.Stub == nil {
+			t.Fatal("the source has no stub")
+		}
+		if o2.Stub.To != "SRK" {
+			t.Errorf("the stub names %s, want SRK", o2.Stub.To)
+		}
+		if !strings.Contains(o2.Stub.Contact, "0271") {
+			t.Errorf("the contact in the stub is %q, want the one from the handover record", o2.Stub.Contact)
 		}
 		notes, err := srk.cases.Notes(t.Context(), head, there, "", 50)
-		if err != nil || len(notes.Items) != 2 {
-			t.Errorf("%d notes at the destination, want the first one and the addendum: %v", len(notes.Items), err)
+		if err != nil {
+			t.Fatalf("list the notes at the destination: %v", err)
+		}
+		if len(notes.Items) != 2 {
+			t.Errorf("the destination has %d notes, want the first one and the addendum", len(notes.Items))
 		}
 		docs, err := srk.cases.Documents(t.Context(), head, there, "", 50)
-		if err != nil || len(docs.Items) != 1 {
-			t.Fatalf("%d documents at the destination: %v", len(docs.Items), err)
+		if err != nil {
+			t.Fatalf("list the documents at the destination: %v", err)
+		}
+		if len(docs.Items) != 1 {
+			t.Fatalf("the destination has %d documents, want 1", len(docs.Items))
 		}
 		if _, r, err := srk.cases.OpenDocument(t.Context(), head, there, docs.Items[0].ID); err != nil {
 			t.Errorf("the document does not open: %v", err)
@@ -94,8 +121,11 @@ func TestTransferFromClickToReceipt(t *testing.T) {
 		if talk := mgl.get(h).Talk; talk[len(talk)-1].Form["condition"] != "filled in" {
 			t.Errorf("the handover record did not come back: %+v", talk)
 		}
-		if holds(gwa.disk, gwa.drawer, canary) || !holds(srk.disk, srk.drawer, canary) {
-			t.Error("what was handed over must be at the destination and nowhere else")
+		if holds(gwa.disk, gwa.drawer, canary) {
+			t.Error("a third balai holds text of the case")
+		}
+		if !holds(srk.disk, srk.drawer, canary) {
+			t.Error("the destination lacks the text of the case")
 		}
 		for _, b := range w.balai {
 			for _, row := range b.rows {
@@ -108,9 +138,9 @@ func TestTransferFromClickToReceipt(t *testing.T) {
 }
 
 // A person who came two days ago counts from then on, at both balai.
-func TestAnArrivalIsWrittenDownLate(t *testing.T) {
+func TestBackdatedArrivalCountsFromItsDayAtBothBalai(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 1, "MGL", "SRK", "GWA")
+		w := newWorld(t, 1, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))
@@ -121,8 +151,8 @@ func TestAnArrivalIsWrittenDownLate(t *testing.T) {
 		came := domain.DayOf(w.now())
 		w.pass(48 * time.Hour)
 		for _, day := range []domain.Day{came.Plus(-1), came.Plus(3), "soon"} {
-			if _, err := srk.desk.Act(t.Context(), head, h, "receive", referral.Said{Day: day}); len(domain.Faults(err)) != 1 || domain.Faults(err)[0].Field != "day" {
-				t.Errorf("received on %s: %v", day, err)
+			if _, err := srk.service.Act(t.Context(), head, h, "receive", referral.Said{Day: day}); len(domain.Faults(err)) != 1 || domain.Faults(err)[0].Field != "day" {
+				t.Errorf("a handover on %s returned %v, want an error for the field day", day, err)
 			}
 		}
 		srk.act(h, "receive", referral.Said{Day: came})
@@ -150,7 +180,7 @@ func TestAnArrivalIsWrittenDownLate(t *testing.T) {
 }
 
 // Each of these ends gives the case back to its source.
-func TestEndsThatMoveNothing(t *testing.T) {
+func TestTransferThatEndsWithoutHandoverThawsTheCase(t *testing.T) {
 	tests := map[string]struct {
 		stage string
 		do    func(w *world, h domain.HandoffID)
@@ -178,7 +208,7 @@ func TestEndsThatMoveNothing(t *testing.T) {
 		"lapsed": {"lapsed", func(w *world, h domain.HandoffID) {
 			w.balai["SRK"].act(h, "accept", referral.Said{})
 			w.until("the packet", func() bool { return w.balai["SRK"].get(h).Packet == "here" })
-			w.balai["SRK"].addendum(w.balai["SRK"].get(h).Case, "she is at the door")
+			w.balai["SRK"].addendum(w.balai["SRK"].get(h).Case, "she is at the entrance")
 			w.pass(15 * 24 * time.Hour)
 		}},
 		"cancelled": {"cancelled", func(w *world, h domain.HandoffID) {
@@ -186,7 +216,7 @@ func TestEndsThatMoveNothing(t *testing.T) {
 			srk.act(h, "accept", referral.Said{})
 			mgl.sees(h, "accepted")
 			w.until("the packet", func() bool { return srk.get(h).Packet == "here" })
-			srk.addendum(srk.get(h).Case, "she is at the door")
+			srk.addendum(srk.get(h).Case, "she is at the entrance")
 			mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
 			srk.sees(h, "cancelling")
 			srk.act(h, "confirm-cancel", referral.Said{})
@@ -195,7 +225,7 @@ func TestEndsThatMoveNothing(t *testing.T) {
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
 			wait.Bubble(t, func(t *testing.T) {
-				w := found(t, 2, "MGL", "SRK", "GWA")
+				w := newWorld(t, 2, "MGL", "SRK", "GWA")
 				mgl, srk := w.balai["MGL"], w.balai["SRK"]
 				id := mgl.open("SRK")
 				h := mgl.offer(letter("SRK", id))
@@ -214,7 +244,7 @@ func TestEndsThatMoveNothing(t *testing.T) {
 				}
 				want := 2
 				if srk.get(h).Case != "" {
-					want = 3 // what was written at the door came back
+					want = 3 // The addendum of the destination has come back to the source.
 				}
 				if len(notes.Items) != want {
 					t.Errorf("%d notes at the source, want %d", len(notes.Items), want)
@@ -226,7 +256,7 @@ func TestEndsThatMoveNothing(t *testing.T) {
 
 func TestReferralMovesNoCustody(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 3, "MGL", "SRK")
+		w := newWorld(t, 3, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		o := letter("SRK", id)
@@ -250,16 +280,16 @@ func TestReferralMovesNoCustody(t *testing.T) {
 
 // Twenty offers with the cable cut, the node killed meanwhile: each is committed
 // once and no one is told that it failed.
-func TestOffersMadeAlone(t *testing.T) {
+func TestOfflineOffersSurviveARestartAndCommitOnce(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 4, "MGL", "SRK")
+		w := newWorld(t, 4, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		var cases []domain.CaseID
 		for range 20 {
 			cases = append(cases, mgl.open("SRK"))
 		}
-		mgl.cable(false)
-		group, err := mgl.desk.Offer(t.Context(), head, letter("SRK", cases[:10]...))
+		mgl.setOnline(false)
+		group, err := mgl.service.Offer(t.Context(), head, letter("SRK", cases[:10]...))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -271,9 +301,9 @@ func TestOffersMadeAlone(t *testing.T) {
 			t.Fatalf("%d rows wait, want 20", len(rows))
 		}
 		w.with(faults{lost: 20, unanswered: 30, twice: 20})
-		mgl.cable(true)
+		mgl.setOnline(true)
 		wait.For(t, "20 offers at the destination", func() bool {
-			p, err := srk.desk.List(t.Context(), head, referral.HandoffQuery{Box: referral.In, State: "offered", Limit: 100})
+			p, err := srk.service.List(t.Context(), head, referral.HandoffQuery{Box: referral.In, State: "offered", Limit: 100})
 			return err == nil && len(p.Items) == 20
 		})
 		w.settled()
@@ -296,24 +326,24 @@ func TestOffersMadeAlone(t *testing.T) {
 
 // One letter for three, of whom one has consented, one is sent for another reason,
 // and one has neither: all that is missing is named at once.
-func TestAGroupRestsOnAGroundEach(t *testing.T) {
+func TestEachCaseOfAGroupNeedsItsOwnLegalBasis(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 4, "MGL", "SRK")
+		w := newWorld(t, 4, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		agreed, urgent, without := mgl.open("SRK"), mgl.open(), mgl.open()
 		o := letter("SRK", agreed, urgent, without)
-		_, err := mgl.desk.Offer(t.Context(), head, o)
+		_, err := mgl.service.Offer(t.Context(), head, o)
 		if got := domain.Faults(err); len(got) != 2 || got[0].Field != "grounds."+string(urgent)+".basis" || got[1].Field != "grounds."+string(without)+".basis" {
-			t.Fatalf("faults %+v", got)
+			t.Fatalf("the field errors are %+v, want one for each case without a legal basis", got)
 		}
 		o.Grounds = map[domain.CaseID]referral.Ground{urgent: {Basis: domain.ByVitalInterest}, "x": {Basis: domain.ByPublicTask, Why: "x"}}
-		_, err = mgl.desk.Offer(t.Context(), head, o)
+		_, err = mgl.service.Offer(t.Context(), head, o)
 		if got := domain.Faults(err); len(got) != 2 {
-			t.Fatalf("a basis without words, and one of nobody: %+v", got)
+			t.Fatalf("the field errors are %+v, want one for the unexplained basis and one for the unknown case", got)
 		}
 		o.Cases = o.Cases[:2]
 		o.Grounds = map[domain.CaseID]referral.Ground{urgent: {Basis: domain.ByVitalInterest, Why: "perlu medis segera"}}
-		made, err := mgl.desk.Offer(t.Context(), head, o)
+		made, err := mgl.service.Offer(t.Context(), head, o)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -326,38 +356,38 @@ func TestAGroupRestsOnAGroundEach(t *testing.T) {
 	})
 }
 
-func TestWithdrawBeforeTheLedgerHasIt(t *testing.T) {
+func TestWithdrawalRacesWithItsOfferAndTheAcceptance(t *testing.T) {
 	t.Run("never sent", func(t *testing.T) {
 		wait.Bubble(t, func(t *testing.T) {
-			w := found(t, 5, "MGL", "SRK")
+			w := newWorld(t, 5, "MGL", "SRK")
 			mgl := w.balai["MGL"]
 			id := mgl.open("SRK")
 			mgl.point = func(name string) bool { return name == "outbox.before-store" } // the bytes are never stored, so never sent
 			mgl.restart()
-			if err := mgl.desk.KeepHouse(t.Context()); err != nil { // what it queues is not to crash
+			if err := mgl.service.KeepHouse(t.Context()); err != nil { // what it queues is not to crash
 				t.Fatal(err)
 			}
 			w.settled()
 			mgl.arm()
 			h := mgl.offer(letter("SRK", id))
 			wait.For(t, "the crash", mgl.dead.Load)
-			mgl.cable(false)
+			mgl.setOnline(false)
 			mgl.point = nil
 			mgl.restart()
 			if got := mgl.get(h).Stage; got != "queued" {
-				t.Fatalf("after the crash the offer is %s", got)
+				t.Fatalf("the offer is %s after the crash, want queued", got)
 			}
 			mgl.stop() // nobody sends
 			mgl.act(h, "withdraw", referral.Said{Reason: "salah kirim"})
 			mgl.restart()
-			mgl.cable(true)
+			mgl.setOnline(true)
 			wait.For(t, "the case to thaw", func() bool { return mgl.theCase(id).State == domain.Open })
 			w.settled()
 		})
 	})
 	t.Run("perhaps sent", func(t *testing.T) {
 		wait.Bubble(t, func(t *testing.T) {
-			w := found(t, 6, "MGL", "SRK")
+			w := newWorld(t, 6, "MGL", "SRK")
 			mgl, srk := w.balai["MGL"], w.balai["SRK"]
 			id := mgl.open("SRK")
 			w.with(faults{lost: 100})
@@ -373,28 +403,32 @@ func TestWithdrawBeforeTheLedgerHasIt(t *testing.T) {
 			if c := mgl.theCase(id); c.State != domain.Open {
 				t.Errorf("the case is %s, want open", c.State)
 			}
-			if p, err := srk.desk.List(t.Context(), head, referral.HandoffQuery{State: "open"}); err != nil || len(p.Items) != 0 {
-				t.Errorf("the destination sees %d open handoffs, %v", len(p.Items), err)
+			open, err := srk.service.List(t.Context(), head, referral.HandoffQuery{State: "open"})
+			if err != nil {
+				t.Fatalf("list the handoffs at the destination: %v", err)
+			}
+			if len(open.Items) != 0 {
+				t.Errorf("the destination sees %d open handoffs, want none", len(open.Items))
 			}
 		})
 	})
 	t.Run("committed and accepted meanwhile", func(t *testing.T) {
 		wait.Bubble(t, func(t *testing.T) {
-			w := found(t, 7, "MGL", "SRK")
+			w := newWorld(t, 7, "MGL", "SRK")
 			mgl, srk := w.balai["MGL"], w.balai["SRK"]
 			h := mgl.offer(letter("SRK", mgl.open("SRK")))
 			mgl.sees(h, "offered")
-			mgl.cable(false)
+			mgl.setOnline(false)
 			mgl.act(h, "withdraw", referral.Said{Reason: "salah kirim"})
 			srk.sees(h, "offered")
 			srk.act(h, "accept", referral.Said{})
 			srk.sees(h, "accepted")
-			mgl.cable(true)
+			mgl.setOnline(true)
 			mgl.sees(h, "accepted")
 			w.settled()
 			rejected := mgl.outbox(handoff.Rejected)
 			if len(rejected) != 1 || !strings.Contains(rejected[0].Reason, "acted first") {
-				t.Errorf("the withdrawal that came too late: %+v", rejected)
+				t.Errorf("the rejected rows are %+v, want only the withdrawal that came too late", rejected)
 			}
 		})
 	})
@@ -402,11 +436,11 @@ func TestWithdrawBeforeTheLedgerHasIt(t *testing.T) {
 
 func TestTwoOffersOfOneCase(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 8, "MGL", "SRK", "GWA")
+		w := newWorld(t, 8, "MGL", "SRK", "GWA")
 		mgl := w.balai["MGL"]
 		id := mgl.open("SRK", "GWA")
 		h := mgl.offer(letter("SRK", id))
-		if _, err := mgl.desk.Offer(t.Context(), head, letter("GWA", id)); !errors.Is(err, domain.Frozen) {
+		if _, err := mgl.service.Offer(t.Context(), head, letter("GWA", id)); !errors.Is(err, domain.Frozen) {
 			t.Errorf("a second offer: %v, want Frozen", err)
 		}
 		mgl.sees(h, "offered")
@@ -416,35 +450,35 @@ func TestTwoOffersOfOneCase(t *testing.T) {
 
 // An offer sealed to a key that was replaced before the ledger saw it is sealed
 // again, and still read by the destination; a final refusal never doubles it.
-func TestSealedAgainAfterRotation(t *testing.T) {
+func TestOfferIsSealedAgainAfterAKeyRotation(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 9, "MGL", "SRK")
+		w := newWorld(t, 9, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		mgl.waits = 1000 * time.Hour // what is signed anew goes at once, or never
 		mgl.restart()
 		id := mgl.open("SRK")
 		w.with(faults{lost: 100})
-		mgl.cable(false)
+		mgl.setOnline(false)
 		h := mgl.offer(letter("SRK", id))
 		wait.For(t, "stored bytes", func() bool { rows := mgl.outbox(handoff.Pending); return len(rows) == 1 && rows[0].Tries > 0 })
 		w.with(faults{})
 		var before, after ledger.KeyID
 		w.view(func(v ledger.View) { m, _ := v.Member("SRK"); before = m.SealKey() })
 		w.pass(8 * 24 * time.Hour)
-		if err := srk.desk.KeepHouse(t.Context()); err != nil {
+		if err := srk.service.KeepHouse(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		wait.For(t, "the new key", func() bool {
 			w.view(func(v ledger.View) { m, _ := v.Member("SRK"); after = m.SealKey() })
 			return before != after
 		})
-		mgl.cable(true)
+		mgl.setOnline(true)
 		if in := srk.sees(h, "offered"); in.Summary == nil {
 			t.Error("the summary that was sealed again does not open")
 		}
 		w.settled()
 		wait.For(t, "the old key to be destroyed", func() bool {
-			if err := srk.desk.KeepHouse(t.Context()); err != nil {
+			if err := srk.service.KeepHouse(t.Context()); err != nil {
 				t.Fatal(err)
 			}
 			srk.shredMu.Lock()
@@ -456,20 +490,20 @@ func TestSealedAgainAfterRotation(t *testing.T) {
 }
 
 // A key that an open handoff names outlives its rotation.
-func TestKeyOfAnOpenHandoffStays(t *testing.T) {
+func TestSealingKeyIsKeptWhileAnOpenHandoffNeedsIt(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 10, "MGL", "SRK")
+		w := newWorld(t, 10, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		o := letter("SRK", mgl.open("SRK"))
 		o.AnswerIn = 60 * 24 * time.Hour
 		h := mgl.offer(o)
 		srk.sees(h, "offered")
 		w.pass(8 * 24 * time.Hour)
-		if err := srk.desk.KeepHouse(t.Context()); err != nil {
+		if err := srk.service.KeepHouse(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		w.settled()
-		if err := srk.desk.KeepHouse(t.Context()); err != nil {
+		if err := srk.service.KeepHouse(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		srk.shredMu.Lock()
@@ -482,9 +516,9 @@ func TestKeyOfAnOpenHandoffStays(t *testing.T) {
 	})
 }
 
-func TestPacketGoesOnWhereItBroke(t *testing.T) {
+func TestInterruptedDownloadResumes(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 11, "MGL", "SRK")
+		w := newWorld(t, 11, "MGL", "SRK")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		w.noChanges.Store(true)
 		var calls atomic.Int32
@@ -493,7 +527,7 @@ func TestPacketGoesOnWhereItBroke(t *testing.T) {
 		srk.sees(h, "offered")
 		srk.takes(h)
 		if n := calls.Load(); n < 10 || n > 12 {
-			t.Errorf("%d calls for a record and a document that each come in fifths", n)
+			t.Errorf("%d calls for a record and a document that each come in fifths, want 10 to 12", n)
 		}
 		w.noChanges.Store(false)
 		mgl.sees(h, "accepted")
@@ -502,13 +536,13 @@ func TestPacketGoesOnWhereItBroke(t *testing.T) {
 }
 
 // Packets go to the destination of an accepted transfer and to nobody else.
-func TestWhoGetsAPacket(t *testing.T) {
+func TestOnlyTheAcceptingDestinationGetsThePacket(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 12, "MGL", "SRK", "GWA")
+		w := newWorld(t, 12, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		ask := func(caller domain.BalaiCode, name string) error {
-			content, _, _, err := mgl.desk.OpenPacket(t.Context(), caller, name)
+			content, _, _, err := mgl.service.OpenPacket(t.Context(), caller, name)
 			if err == nil {
 				err = content.Close()
 			}
@@ -534,7 +568,7 @@ func TestWhoGetsAPacket(t *testing.T) {
 }
 
 func TestBadInputChangesNothing(t *testing.T) {
-	w := found(t, 13, "MGL", "SRK")
+	w := newWorld(t, 13, "MGL", "SRK")
 	mgl, srk := w.balai["MGL"], w.balai["SRK"]
 	id := mgl.open("SRK")
 	stranger := mgl.open()
@@ -565,16 +599,19 @@ func TestBadInputChangesNothing(t *testing.T) {
 		t.Run("offer: "+name, func(t *testing.T) {
 			o := letter("SRK", id)
 			tt.change(&o)
-			_, err := mgl.desk.Offer(t.Context(), tt.by, o)
+			_, err := mgl.service.Offer(t.Context(), tt.by, o)
 			if !errors.Is(err, tt.want) {
-				t.Fatalf("%v, want %v", err, tt.want)
+				t.Fatalf("Offer returned %v, want %v", err, tt.want)
 			}
 			named := slices.ContainsFunc(domain.Faults(err), func(f domain.Fault) bool { return f.Field == tt.field })
 			if tt.field != "" && !named {
 				t.Errorf("field %s is not named: %v", tt.field, err)
 			}
-			if c := mgl.theCase(id); c.State != domain.Open || len(mgl.outbox("")) != 0 {
-				t.Error("a refused offer changed something")
+			if c := mgl.theCase(id); c.State != domain.Open {
+				t.Errorf("the case is %s after a refused offer, want open", c.State)
+			}
+			if rows := mgl.outbox(""); len(rows) != 0 {
+				t.Errorf("a refused offer left %d outbox rows", len(rows))
 			}
 		})
 	}
@@ -607,15 +644,15 @@ func TestBadInputChangesNothing(t *testing.T) {
 	}
 	for name, tt := range acts {
 		t.Run("act: "+name, func(t *testing.T) {
-			if _, err := tt.at.desk.Act(t.Context(), head, h, tt.act, tt.in); !errors.Is(err, tt.want) {
-				t.Errorf("%v, want %v", err, tt.want)
+			if _, err := tt.at.service.Act(t.Context(), head, h, tt.act, tt.in); !errors.Is(err, tt.want) {
+				t.Errorf("Act returned %v, want %v", err, tt.want)
 			}
 		})
 	}
-	if _, err := srk.desk.Act(t.Context(), nobody, h, "accept", referral.Said{}); !errors.Is(err, domain.Forbidden) {
-		t.Errorf("accepted by nobody in particular: %v", err)
+	if _, err := srk.service.Act(t.Context(), nobody, h, "accept", referral.Said{}); !errors.Is(err, domain.Forbidden) {
+		t.Errorf("an acceptance by a user without the right returned %v, want Forbidden", err)
 	}
-	if _, err := srk.desk.Act(t.Context(), head, domain.HandoffID(newID()), "accept", referral.Said{}); !errors.Is(err, domain.NotFound) {
+	if _, err := srk.service.Act(t.Context(), head, domain.HandoffID(newID()), "accept", referral.Said{}); !errors.Is(err, domain.NotFound) {
 		t.Error("a handoff that does not exist was accepted")
 	}
 	if rows := srk.outbox(handoff.Pending); len(rows) != 0 {
@@ -632,15 +669,18 @@ func TestBadInputChangesNothing(t *testing.T) {
 			return true, err
 		})
 	})
-	if err != nil || denied != 1 {
-		t.Errorf("%d denials recorded, want 1: %v", denied, err)
+	if err != nil {
+		t.Fatalf("read the audit trail: %v", err)
+	}
+	if denied != 1 {
+		t.Errorf("the audit trail has %d denials, want 1", denied)
 	}
 }
 
-// A person who pulls the ledger of another history is stopped.
+// A node whose ledger contradicts the events that it has applied refuses edits and steps, but still queues a withdrawal.
 func TestDivergedLedgerStopsEverything(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 14, "MGL", "SRK")
+		w := newWorld(t, 14, "MGL", "SRK")
 		mgl := w.balai["MGL"]
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))
@@ -655,25 +695,31 @@ func TestDivergedLedgerStopsEverything(t *testing.T) {
 		}
 		mgl.logMu.Unlock()
 		mgl.start()
-		wait.For(t, "the fork to be noticed", func() bool { s, err := mgl.desk.Status(); return err == nil && s.Diverged })
-		if err := mgl.desk.Pull(context.Background()); !errors.Is(err, handoff.ErrDiverged) {
+		wait.For(t, "the fork to be noticed", func() bool { s, err := mgl.service.Status(); return err == nil && s.Diverged })
+		if err := mgl.service.Pull(context.Background()); !errors.Is(err, handoff.ErrDiverged) {
 			t.Errorf("pull: %v, want ErrDiverged", err)
 		}
-		if err := mgl.desk.Editable(domain.Case{Epoch: 1}); !errors.Is(err, domain.Unavailable) {
-			t.Errorf("editing goes on: %v", err)
+		if err := mgl.service.Editable(domain.Case{Epoch: 1}); !errors.Is(err, domain.Unavailable) {
+			t.Errorf("Editable returned %v, want Unavailable", err)
 		}
-		if _, err := mgl.desk.Act(t.Context(), head, h, "answer", referral.Said{Text: "Besok"}); !errors.Is(err, domain.Unavailable) {
-			t.Errorf("acting goes on: %v", err)
+		if _, err := mgl.service.Act(t.Context(), head, h, "answer", referral.Said{Text: "Besok"}); !errors.Is(err, domain.Unavailable) {
+			t.Errorf("Act returned %v, want Unavailable", err)
 		}
-		back, err := mgl.desk.Act(t.Context(), head, h, "withdraw", referral.Said{Reason: "salah kirim"})
-		if err != nil || back.Pending != "withdraw" || !strings.Contains(back.Trouble, "phone") {
-			t.Errorf("taking back is refused, or seems to have worked: %+v, %v", back, err)
+		back, err := mgl.service.Act(t.Context(), head, h, "withdraw", referral.Said{Reason: "salah kirim"})
+		if err != nil {
+			t.Fatalf("a withdrawal on a diverged ledger was refused: %v", err)
+		}
+		if back.Pending != "withdraw" {
+			t.Errorf("the pending step is %q, want withdraw", back.Pending)
+		}
+		if !strings.Contains(back.Trouble, "phone") {
+			t.Errorf("staff read %q, want the advice to phone", back.Trouble)
 		}
 	})
 }
 
-func TestLease(t *testing.T) {
-	w := found(t, 15, "MGL", "SRK")
+func TestSharedCasesFreezeWhenTheLeaseExpires(t *testing.T) {
+	w := newWorld(t, 15, "MGL", "SRK")
 	mgl := w.balai["MGL"]
 	w.settled()
 	for _, tt := range []struct {
@@ -687,8 +733,8 @@ func TestLease(t *testing.T) {
 			w.mu.Lock()
 			w.clock = start.Add(time.Duration(tt.days) * 24 * time.Hour)
 			w.mu.Unlock()
-			if err := mgl.desk.Editable(tt.c); !errors.Is(err, tt.want) {
-				t.Errorf("%v, want %v", err, tt.want)
+			if err := mgl.service.Editable(tt.c); !errors.Is(err, tt.want) {
+				t.Errorf("Editable returned %v, want %v", err, tt.want)
 			}
 		})
 	}

@@ -58,7 +58,7 @@ func TestAnOfferToAMemberThatMustUpgradeIsRefused(t *testing.T) {
 			"a group":            letter("GWA", one, another),
 		} {
 			mgl.asIs().refuses(name, mgl.tryOffer(o), domain.Conflict, "GWA"+mustUpgrade)
-			_, err := mgl.desk.Prepare(t.Context(), head, referral.NewPrepared{Offer: &o})
+			_, err := mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: &o})
 			mgl.asIs().refuses("the draft of "+name, err, domain.Conflict, "GWA"+mustUpgrade)
 		}
 	})
@@ -97,13 +97,13 @@ func TestAnAnswerThatWasQueuedEarlierWaitsForTheUpgrade(t *testing.T) {
 
 func TestAnOfferToAMemberThatWasNeverHeardIsQueuedAndSaysWhy(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 74, "MGL", "SRK", "GWA")
+		w := newWorld(t, 74, "MGL", "SRK", "GWA")
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		srk.isKnownAs(peer.NeverHeard)
-		mgl.cable(false)
-		made := must(mgl.desk.Offer(t.Context(), head, letter("SRK", mgl.open("SRK"))))[0]
+		mgl.setOnline(false)
+		made := must(mgl.service.Offer(t.Context(), head, letter("SRK", mgl.open("SRK"))))[0]
 		w.wantText(made.Trouble, "has not heard from SRK")
-		mgl.cable(true)
+		mgl.setOnline(true)
 		for support, why := range map[peer.Support]string{peer.NeverHeard: "has not heard from SRK", peer.NeedsUpgrade: "SRK" + mustUpgrade} {
 			srk.isKnownAs(support)
 			idle()
@@ -138,20 +138,20 @@ func TestATransferUnderWayGoesOnAfterTheUpgrade(t *testing.T) {
 		srk.act(h, "accept", referral.Said{})
 		mgl.sees(h, "accepted")
 		mgl.addendum(here, "she needs insulin")
-		mgl.mark(here)
+		mgl.flagRisk(here)
 		mgl.wantError(mgl.sendNote(h, planNote), nil)
 		mgl.act(h, "depart", referral.Said{Text: "with her insulin"})
 		idle()
 		mgl.follows()
 		there := srk.get(h)
-		isMarked, _ := srk.toldOf(h)
+		isMarked, _ := srk.riskFlag(h)
 		arrived := []any{len(srk.own()), len(there.Notes), len(there.Talk), isMarked}
 		mgl.wantEqual("cases, notes, remarks and marks at SRK", arrived, "[0 0 0 false]")
 		shown := mgl.get(h)
 		mgl.wantEqual("cause", shown.Delivery.Cause, referral.CauseOlderRelease)
 		mgl.wantText(shown.Trouble, "SRK"+mustUpgrade)
 		mgl.wantEqual("delivery of the note", shown.Notes[0].Delivery, "stalled")
-		if _, isUnheard := mgl.toldOf(h); !isUnheard || mgl.record(h).Unheard.IsZero() {
+		if _, isUnheard := mgl.riskFlag(h); !isUnheard || mgl.record(h).UndeliveredSince.IsZero() {
 			t.Error("nobody is asked to phone about the mark and the note")
 		}
 
@@ -160,7 +160,7 @@ func TestATransferUnderWayGoesOnAfterTheUpgrade(t *testing.T) {
 		srk.until("the file", func() bool { return srk.get(h).Packet == "here" })
 		srk.waitsFor(srk.get(h).Case, "she needs insulin")
 		there = srk.sees(h, "departed")
-		isMarked, _ = srk.toldOf(h)
+		isMarked, _ = srk.riskFlag(h)
 		mgl.wantEqual("notes, remarks and marks at SRK", []any{len(there.Notes), len(there.Talk), isMarked}, "[1 1 true]")
 	})
 }
@@ -188,7 +188,7 @@ func TestEachHeldEntryOfCareRenewsTheTaskToPhone(t *testing.T) {
 				mgl.resume()
 				s.wantEqual("the task after a restart", mgl.record(s.h).Withheld, first.Withheld)
 				if stage == "accepted" {
-					mgl.mark(s.here)
+					mgl.flagRisk(s.here)
 					idle()
 					s.wantEqual("a renewed task", mgl.record(s.h).Withheld.After(first.Withheld), true)
 				}
@@ -211,7 +211,7 @@ func TestTheDestinationIsAskedToPhoneASenderThatMustUpgrade(t *testing.T) {
 		s.wantError(srk.sendNote(s.h, arrivalNote), nil)
 		idle()
 		s.wantEqual("a task before any entry", srk.record(s.h).Withheld.IsZero(), true)
-		srk.mark(s.there)
+		srk.flagRisk(s.there)
 		srk.until("the task", func() bool { return srk.record(s.h).WithheldFrom == "MGL" })
 
 		mgl.isKnownAs(peer.Supported)

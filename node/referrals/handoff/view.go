@@ -78,7 +78,7 @@ func (svc *Service) AddNote(
 func (svc *Service) openForNote(
 	r *domain.Reader, by domain.Actor, rec record.Record, kind referral.NoteKind,
 ) (readsHandoff bool, err error) {
-	act := rec.NoteGate(kind)
+	act := rec.RightForNote(kind)
 	isBack := kind == referral.NoteReturned && rec.Box == referral.Out && rec.Case != ""
 	onlyAssists := svc.permissions.May(r, by, act, rec) != nil && svc.permissions.May(r, by, access.Assist, rec) == nil
 	if isBack && onlyAssists {

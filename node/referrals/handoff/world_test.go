@@ -108,8 +108,8 @@ type balai struct {
 	// read through current only.
 	incMu sync.Mutex // guards the three below against other nodes
 	*life
-	desk  *handoff.Service
-	cases *caseload.Cases
+	service *handoff.Service
+	cases   *caseload.Cases
 
 	post    *peerqueue.Courier                // delivers only when a test says so
 	started atomic.Pointer[peerqueue.Courier] // post, for other goroutines
@@ -127,8 +127,8 @@ func seedKey(seed string) ed25519.PrivateKey {
 	return ed25519.NewKeyFromSeed(sum[:])
 }
 
-// found makes a federation and starts its nodes.
-func found(t *testing.T, seed uint64, codes ...domain.BalaiCode) *world {
+// newWorld makes a federation and starts its nodes.
+func newWorld(t *testing.T, seed uint64, codes ...domain.BalaiCode) *world {
 	t.Helper()
 	w := &world{t: t, balai: map[domain.BalaiCode]*balai{}, clock: start, dice: mathrand.New(mathrand.NewPCG(seed, 7))}
 	w.state = ledger.New(rows{}, w.verify)
@@ -287,7 +287,7 @@ func (b *balai) catchUp() {
 	}
 }
 
-func (b *balai) cable(in bool) {
+func (b *balai) setOnline(in bool) {
 	b.logMu.Lock()
 	b.cut = !in
 	b.logMu.Unlock()
@@ -375,14 +375,14 @@ type peers struct {
 
 func (p peers) FetchPacket(ctx context.Context, from domain.BalaiCode, name string, offset int64, w io.Writer, accept func(int64, [32]byte) error) (int64, error) {
 	source := p.balai.world.balai[from]
-	desk, alive := source.current()
+	service, alive := source.current()
 	if err := p.err(); err != nil || p.isCut() || source.isCut() || alive.err() != nil {
 		return 0, errors.Join(errors.New("not reachable"), err)
 	}
 	if p.world.noChanges.Load() && strings.HasPrefix(name[32:], theChanges) {
 		return 0, errors.New("not reachable")
 	}
-	content, size, digest, err := desk.OpenPacket(ctx, p.code, name)
+	content, size, digest, err := service.OpenPacket(ctx, p.code, name)
 	if err != nil {
 		return 0, err
 	}
@@ -436,7 +436,7 @@ func (b *balai) carry(ctx context.Context, to domain.BalaiCode, text []byte) err
 func (b *balai) current() (*handoff.Service, *life) {
 	b.incMu.Lock()
 	defer b.incMu.Unlock()
-	return b.desk, b.life
+	return b.service, b.life
 }
 
 func newID() string {
@@ -462,12 +462,12 @@ func (b *balai) start() {
 		Index: index{},
 		Blobs: f,
 		CheckEditable: func(c domain.Case) error {
-			desk, _ := b.current()
-			return desk.Editable(c)
+			service, _ := b.current()
+			return service.Editable(c)
 		},
 		LateEntriesReceiver: func(tx domain.Tx, c domain.Case) domain.BalaiCode {
-			desk, _ := b.current()
-			return desk.Went(tx, c)
+			service, _ := b.current()
+			return service.Went(tx, c)
 		},
 	})
 	if err != nil {
@@ -482,32 +482,34 @@ func (b *balai) start() {
 		},
 		Federation: b.fed, Ledger: port{b, alive}, Cases: cases, TrailHead: trail{}.Head, Files: f, Peers: peers{b, alive}, Sign: b.signs,
 		NewTimedID: func() ledger.ID { id, _ := ledger.ParseID(newID()); return id },
-		Tell:       tell, Courier: b.post,
+		Notify:     tell, Courier: b.post,
 		Releases: b.supportOf,
-		Point: func(name string) {
+		TestHooks: handoff.TestHooks{FailPoint: func(name string) {
 			if point != nil && b.armed.Load() && alive.err() == nil && point(name) {
 				alive.dead.Store(true)
 			}
-		},
+		}},
 		// With random faults, the shipped longest wait would now and then outlast a test's patience.
-		Backoff: b.waits, MaxBackoff: cmp.Or(b.waits, time.Second), KeepHouse: time.Hour, AnchorEvery: 1000 * time.Hour,
+		Timing: handoff.Timing{
+			Backoff: b.waits, MaxBackoff: cmp.Or(b.waits, time.Second), KeepHouse: time.Hour, AnchorEvery: 1000 * time.Hour,
+		},
 	}
 	if b.configure != nil {
 		b.configure(&cfg)
 	}
-	desk, err := handoff.Open(cfg)
+	service, err := handoff.Open(cfg)
 	if err != nil {
 		b.t.Fatal(err)
 	}
 	b.incMu.Lock()
-	b.life, b.desk, b.cases = alive, desk, cases
+	b.life, b.service, b.cases = alive, service, cases
 	b.incMu.Unlock()
 	ctx, cancel := context.WithCancel(context.Background())
 	post := b.post
 	b.started.Store(post)
 	var running sync.WaitGroup
 	if !b.paused {
-		running.Go(func() { desk.Run(ctx) })
+		running.Go(func() { service.Run(ctx) })
 		running.Go(func() { deliverLate(ctx, post) })
 	}
 	b.stop = sync.OnceFunc(func() { cancel(); running.Wait() })
@@ -573,7 +575,7 @@ func (w *world) settled() {
 	for _, code := range slices.Sorted(maps.Keys(w.balai)) {
 		b := w.balai[code]
 		w.until("the outbox of "+string(code)+" to empty", func() bool {
-			s, err := b.desk.Status()
+			s, err := b.service.Status()
 			return err == nil && s.Pending == 0 && s.Fetching == 0 && s.Late == 0 && s.Cursor == s.Head && len(b.outbox(handoff.Pending)) == 0
 		})
 	}

@@ -97,7 +97,7 @@ func (svc *Service) fileHolders(tx domain.Tx, c domain.Case) ([]feature.Holding,
 }
 
 // transfersOf returns all transfers of a case, oldest first, and who has it. The ledger has no index for
-// that, and is asked only when a person who has travelled has a wish.
+// that, and is asked only when a person who has travelled makes a data subject request.
 func (svc *Service) transfersOf(handle string) (list []ledger.Handoff, owner domain.BalaiCode) {
 	id, err := ledger.ParseID(handle)
 	if err == nil {
@@ -158,12 +158,15 @@ func (svc *Service) heldCase(tx domain.Tx, from domain.BalaiCode, t feature.Thin
 	if id == "" || errors.Is(err, domain.NotFound) {
 		return svc.heldWithoutCase(tx, t.Ref)
 	}
+	if err != nil {
+		return nil, err
+	}
 	held := &feature.Held{Case: c, Owner: string(c.ID), Number: c.Number, Secret: c.NeedsGrant(), Busy: c.State == domain.Arriving}
-	return held, errors.Join(err, eachOfCase(tx, c, func(rec record.Record, _ record.Correspondence) {
+	return held, eachOfCase(tx, c, func(rec record.Record, _ record.Correspondence) {
 		if rec.Kind == referral.Transfer && rec.Accepted {
 			held.Proof = string(rec.ID)
 		}
-	}))
+	})
 }
 
 // heldWithoutCase is for a file that is still to come, or was lost: its offer may be here all the same.
@@ -265,5 +268,8 @@ func changeSummary(tx domain.Tx, ref string, change func(record.Record, *referra
 		return err
 	}
 	change(rec, p.Summary)
-	return errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec)) // lists follow the record
+	if err := record.PutCorrespondence(tx, rec, p); err != nil {
+		return err
+	}
+	return record.Put(tx, rec) // lists follow the record
 }

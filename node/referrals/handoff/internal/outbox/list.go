@@ -72,7 +72,7 @@ type rowKey struct {
 func keysInState(tx domain.Tx, state string) (keys []rowKey, err error) {
 	owners := []string{domain.NodeOwner}
 	if state != Pending && state != Undecided {
-		owners = append(owners, sentOwner)
+		owners = append(owners, closedOwner)
 	}
 	for _, owner := range owners {
 		ids, err := idsInState(tx, owner, state)
@@ -107,9 +107,9 @@ func idsInState(tx domain.Tx, owner, state string) (ids []string, err error) {
 func (svc *Queue) queued(r Row) referral.Queued {
 	q := r.Queued
 	if r.State == Pending {
-		a := svc.attempt(r.ID)
-		q.Tries += a.n
-		q.Waits = a.waits
+		sending := svc.progressOf(r.ID)
+		q.Tries += sending.tries
+		q.Waits = sending.delay.text()
 	}
 	return q
 }

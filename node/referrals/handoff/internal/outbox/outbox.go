@@ -32,11 +32,10 @@ type Config struct {
 	Sign          func(ledger.Command) (ledger.Signed, error)
 	NewTimedID    func() ledger.ID
 	Letters       func() Letters
-	Tell          func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
+	Notify        func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
 	Releases      peer.SupportFunc
 	Preconnect    func(domain.BalaiCode)
-	Point         func(name string)
-	Step          func(handoff domain.HandoffID, name string) (end func(error))
+	TraceStep     func(handoff domain.HandoffID, name string) (end func(error))
 	Poll          time.Duration
 	Backoff       time.Duration
 	MaxBackoff    time.Duration
@@ -45,19 +44,23 @@ type Config struct {
 	Records    *record.Store
 	Replica    *replica.Ledger
 	Disclosure *mayleave.Policy
+
+	// FailPoint is a test hook. See handoff.TestHooks.
+	FailPoint func(name string)
 }
 
-// A Queue may be used concurrently.
+// A Queue is the durable outbox of this node. A use case adds a row in its own transaction, and Run sends the row's
+// command until the ledger has committed or refused it. Its methods may be called concurrently.
 type Queue struct {
 	cfg Config
 
-	bell chan struct{}
+	wake chan struct{} // A send on this channel makes Run look for rows that are due.
 
-	mu    sync.Mutex         // guards tries
-	tries map[string]attempt // by id of the row; of rows that wait
+	mu       sync.Mutex          // mu guards progress.
+	progress map[string]progress // This holds the tries and backoff of each pending row, by the row's id.
 }
 
-// New returns a Queue.
+// New returns a Queue that sends nothing until Run is called.
 func New(cfg Config) *Queue {
-	return &Queue{cfg: cfg, bell: make(chan struct{}, 1), tries: map[string]attempt{}}
+	return &Queue{cfg: cfg, wake: make(chan struct{}, 1), progress: map[string]progress{}}
 }

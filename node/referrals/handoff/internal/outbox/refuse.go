@@ -1,6 +1,7 @@
 package outbox
 
 import (
+	"context"
 	"slices"
 
 	"serasi/node/domain"
@@ -9,55 +10,146 @@ import (
 	"serasi/replication/ledger"
 )
 
-// remedy is what to do about a refusal.
+// A remedy is what the outbox does with a row whose command the ledger has refused.
 type remedy uint8
 
 const (
-	again    remedy = iota + 1 // the same bytes later: what it rests on may change
-	anew                       // seal and sign again, as a new command: this one is void for ever
-	onward                     // somebody acted before: see remedyAfterMove
-	giveUp                     // tell the person
-	needless                   // it is so already
+	sendSameLater remedy = iota + 1 // The cause of the refusal may pass, so the same bytes are sent again later.
+	signAgain                       // The refused bytes can never take effect, so a new command replaces them.
+	reconsider                      // The other balai has acted first, and remedyAfterMove decides between the other remedies.
+	giveUp                          // The step is impossible, so the row is rejected and its author is notified.
+	dropSilently                    // The goal of the step has been reached in another way, so the row is closed.
 )
 
-// remedyFor is the one place where a refusal of the ledger gets its remedy. A
-// refusal that is final means that those bytes never took effect and never will,
-// so a new command for the same wish cannot double it.
-func remedyFor(r Row, why ledger.Reason) remedy {
+// handleRefusal applies the remedy for the ledger's refusal of a row's command.
+func (svc *Queue) handleRefusal(ctx context.Context, row Row, why ledger.Reason) {
+	chosen := remedyFor(row, why)
+	if chosen == sendSameLater {
+		svc.backOff(row, delay{reason: refusedForNow, refusal: why})
+		return
+	}
+	// If the other balai has acted first, the remedy depends on its step, so the row waits until this node has pulled that.
+	wasOvertaken := why == ledger.MovedOn && row.Step != nil
+	if wasOvertaken && !svc.hasPulledOvertakingStep(row) {
+		svc.backOff(row, delay{reason: eventNotPulled})
+		return
+	}
+	err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
+		chosen, err = svc.applyRemedy(tx, row, why, chosen)
+		return err
+	})
+	if err != nil {
+		svc.backOffAfterError(row, err)
+		return
+	}
+	isSignedAgain := chosen == signAgain
+	svc.cfg.Log.Info("the ledger refused a command",
+		"row", row.ID, "act", row.Act, "handoff", row.Handoff, "why", why, "made anew", isSignedAgain)
+	if isSignedAgain {
+		svc.scheduleNewCommand(row)
+	}
+	// The row has been closed or changed, so it or the next row of its handoff may be due now.
+	svc.Wake()
+}
+
+// applyRemedy changes the stored row of a refused command, and returns the remedy that was finally chosen.
+func (svc *Queue) applyRemedy(tx domain.Tx, refused Row, why ledger.Reason, chosen remedy) (remedy, error) {
+	row, isOpen, err := Load(tx, refused.ID)
+	if err != nil {
+		return chosen, err
+	}
+	if !isOpen || row.Command != refused.Command {
+		// The pull has closed or changed the row while its command was on the way, so the refusal is out of date.
+		return chosen, nil
+	}
+	if chosen == reconsider {
+		chosen, err = row.remedyAfterMove(tx, svc.cfg.Balai)
+		if err != nil {
+			return chosen, err
+		}
+	}
+	switch chosen {
+	case signAgain:
+		row.DropSignature()
+		row.Tries++
+		return chosen, Put(tx, row)
+	case dropSilently:
+		return chosen, svc.Close(tx, row, Rejected, "it was recorded already", 0)
+	default:
+		return chosen, svc.RejectAndNotify(tx, row, WordsFor(why))
+	}
+}
+
+// scheduleNewCommand makes a row due at once after its refused command was dropped, however long its backoff was.
+// If the replacement is refused too, this node probably lacks an event, and the row backs off as usual.
+func (svc *Queue) scheduleNewCommand(row Row) {
+	why := delay{reason: signingAgain}
+	if svc.progressOf(row.ID).wasSignedAgain {
+		svc.backOff(row, why)
+		return
+	}
+	svc.setProgress(row.ID, progress{wasSignedAgain: true, delay: why})
+}
+
+// hasPulledOvertakingStep reports whether the local record of a handoff has moved past the state on which a row was based.
+// Until then, a user who was told to look at the handoff again would see nothing new.
+func (svc *Queue) hasPulledOvertakingStep(row Row) bool {
+	var rec record.Record
+	var found bool
+	err := svc.cfg.Store.View(func(tx domain.Tx) (err error) {
+		rec, found, err = record.Load(tx, row.Handoff)
+		return err
+	})
+	if err != nil {
+		return false
+	}
+	if !found {
+		// Without a record there is nothing to wait for.
+		return true
+	}
+	return rec.Stage != record.StageQueued && rec.Head != row.Prev
+}
+
+// remedyFor chooses the remedy for every refusal of the ledger. A final refusal means that the refused bytes
+// never took effect and never will, so a new command for the same step cannot make it happen twice.
+func remedyFor(row Row, why ledger.Reason) remedy {
+	isAutomatic := row.Receipt || row.Rotate != nil || row.Anchor != nil
 	switch {
 	case !why.Final():
-		return again
+		return sendSameLater
 	case why == ledger.OldSealKey, why == ledger.KeyRetired, why == ledger.IDTaken:
-		return anew
-	case r.Receipt && why == ledger.NotNow:
-		return needless // somebody recorded it before us: an older copy of this node
-	case why == ledger.MovedOn && (r.Receipt || r.Rotate != nil || r.Anchor != nil):
-		return anew // nobody decided anything by it, so it may follow the head
-	case why == ledger.MovedOn && r.Step != nil:
-		return onward
+		return signAgain
+	case row.Receipt && why == ledger.NotNow:
+		// The ledger already has this receipt, from an earlier copy of this node.
+		return dropSilently
+	case why == ledger.MovedOn && isAutomatic:
+		// No person decided this command, so it can be based on the newer state without asking anybody.
+		return signAgain
+	case why == ledger.MovedOn && row.Step != nil:
+		return reconsider
 	}
 	return giveUp
 }
 
-// remedyAfterMove decides about a step that somebody took before they knew of the other
-// balai's last one: whoever records an arrival offline must not lose it because the departure
-// was recorded a minute later. A step that is still legal is based on the new head. One whose
-// goal the other step has reached too is dropped silently. Any other is a conflict, which the
-// first step wins.
+// remedyAfterMove decides about a step that staff took before they knew of the other balai's latest step. For example,
+// an arrival that was recorded offline must not be lost because the departure was recorded a minute later.
+// A step that is still legal is based on the new state. One whose goal the other step has also reached is dropped silently.
+// Any other is a conflict, which the step that reached the ledger first wins.
 func (r *Row) remedyAfterMove(tx domain.Tx, self domain.BalaiCode) (remedy, error) {
 	rec, err := record.Need(tx, r.Handoff)
 	if err != nil {
 		return 0, err
 	}
-	h := rec.AsLedger()
+	handoff := rec.AsLedger()
 	switch {
-	case slices.Contains(h.Actions(ledger.NodeID(self)), r.LedgerAct()):
+	case slices.Contains(handoff.Actions(ledger.NodeID(self)), r.LedgerAct()):
 		r.Prev = rec.Head
-		return anew, nil
-	case r.LedgerAct() == ledger.Depart: // the move stands without the ledger
-		return needless, nil
-	case slices.Contains(actsThatKeepCase, r.LedgerAct()) && slices.Contains(endsThatKeepCase, h.Stage):
-		return needless, nil
+		return signAgain, nil
+	case r.LedgerAct() == ledger.Depart:
+		// The departure is already stored in the local record, and counts without the ledger.
+		return dropSilently, nil
+	case slices.Contains(actsThatKeepCase, r.LedgerAct()) && slices.Contains(endsThatKeepCase, handoff.Stage):
+		return dropSilently, nil
 	}
 	return giveUp, nil
 }
@@ -101,10 +193,7 @@ var refusalWords = map[ledger.Reason]string{
 	ledger.NoSuch:          "the ledger does not know this handoff",
 }
 
-// notPulled is what a step waits for that the ledger refused because somebody
-// was quicker, while this node has not yet seen who.
-const notPulled = "there is news of this handoff that is not here yet"
-
+// WordsFor returns the sentence that staff read about a refusal of the ledger.
 func WordsFor(why ledger.Reason) string {
 	if w, ok := refusalWords[why]; ok {
 		return w
@@ -112,10 +201,18 @@ func WordsFor(why ledger.Reason) string {
 	return "the ledger of a newer version refused it"
 }
 
-// TellRefused tells whoever took a step that it does not count: they may be preparing a bed,
+// RejectAndNotify rejects a row, and tells the user who took its step.
+func (svc *Queue) RejectAndNotify(tx domain.Tx, row Row, reason string) error {
+	if err := svc.Reject(tx, row, reason); err != nil {
+		return err
+	}
+	return svc.notifyAuthor(tx, row)
+}
+
+// notifyAuthor tells the user who took a step that it does not count. They may be preparing a bed,
 // or believe that somebody is on the way.
-func (svc *Queue) TellRefused(tx domain.Tx, r Row) error {
-	if r.By == "" || r.Handoff == "" || svc.cfg.Tell == nil {
+func (svc *Queue) notifyAuthor(tx domain.Tx, r Row) error {
+	if r.By == "" || r.Handoff == "" || svc.cfg.Notify == nil {
 		return nil
 	}
 	rec, err := record.Need(tx, r.Handoff)
@@ -135,5 +232,5 @@ func (svc *Queue) TellRefused(tx domain.Tx, r Row) error {
 		}
 		n.Number = c.Number
 	}
-	return svc.cfg.Tell(tx, n, r.By)
+	return svc.cfg.Notify(tx, n, r.By)
 }

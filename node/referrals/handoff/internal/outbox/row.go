@@ -12,212 +12,273 @@ import (
 	"serasi/replication/ledger"
 )
 
-// QueueReceipt tells the other balai that its last message arrived, or that somebody read it.
-func (svc *Queue) QueueReceipt(tx domain.Tx, rec record.Record, act ledger.Act) error {
-	waiting, err := PendingOf(tx, func(r Row) bool { return r.Handoff == rec.ID && r.Receipt && r.LedgerAct() == act })
-	if err != nil || len(waiting) > 0 {
-		return err
-	}
-	row := Row{Queued: referral.Queued{Handoff: rec.ID, Act: act.String(), To: rec.Other()}, Receipt: true}
-	return svc.Enqueue(tx, &row)
-}
-
-// Letters writes the official letters, inside our transactions. letter.Service is one.
-type Letters interface {
-	// Along writes the letter that an act calls for, signed by that act. A refusal does not block
-	// the act.
-	Along(tx domain.Tx, by domain.Actor, h referral.Handoff, act string, said referral.Said) error
-	// Void revokes the letter of an act that does not count.
-	Void(tx domain.Tx, id domain.HandoffID, act, why string) error
-	// Redact takes an erased person out of the letters of a handoff.
-	Redact(tx domain.Tx, id domain.HandoffID, redact func(texts ...*string) bool) error
-}
-
-// States of an outbox row. They are stored and shown.
+// These are the states of an outbox row. Their values are stored, and REST shows them.
 const (
-	Pending   = "pending"
-	Committed = "committed"
-	Rejected  = "rejected"
-	Undecided = "undecided" // waited when a backup was made: a person decides whether it still holds
+	Pending   = "pending"   // The row is sent again and again until the ledger commits or refuses its command.
+	Committed = "committed" // The ledger has committed the command, and this node has applied the event.
+	Rejected  = "rejected"  // The command will never take effect, and the row's Reason says why.
+	Undecided = "undecided" // The row came back from a backup, and a person must decide whether it is still to be sent.
 )
 
-// Row is a row of Outbox: one command on its way to the ledger. A row that
-// ended moves to the owner sentOwner, so that those that wait are few.
+// A Row is one command on its way to the ledger, as the table Outbox stores it.
+//
+// A use case stores the row unsigned. The sender later signs it and stores the bytes, and only then sends them.
+// The row is closed when the pull applies the command's event, or when the ledger refuses the command for good.
 type Row struct {
 	referral.Queued
-	Handle  string             `json:"handle,omitempty"` // case, for the words of a rejection
-	Prev    ledger.Hash        `json:"prev"`             // head of the subject as the person saw it
-	Offer   *ledger.OfferBody  `json:"offer,omitempty"`
-	Step    *ledger.StepBody   `json:"step,omitempty"`
-	Rotate  *ledger.RotateBody `json:"rotate,omitempty"`
-	Anchor  *ledger.AnchorBody `json:"anchor,omitempty"`
-	Held    string             `json:"held,omitempty"`    // owner of the words that go sealed with it
-	HasWord bool               `json:"hasWord,omitempty"` // there are some
-	Staff   ledger.Staff       `json:"staff"`
-	By      domain.UserID      `json:"by,omitempty"`
-	Receipt bool               `json:"receipt,omitempty"` // deliver and read: made by the node
-	Command ledger.ID          `json:"command"`           // id of the command below
-	Bytes   []byte             `json:"bytes,omitempty"`   // as signed: the same for ever
-	Sig     [64]byte           `json:"sig"`
-	Payload []byte             `json:"payload,omitempty"`
+	// Handle is the id by which all balai know the case of a transfer.
+	Handle string `json:"handle,omitempty"`
+	// Prev is the hash of the handoff's latest step as the user saw it. The ledger refuses the command if another step came since.
+	Prev ledger.Hash `json:"prev"`
+
+	// One of these four fields is the body of the command. A receipt has none of them.
+	Offer  *ledger.OfferBody  `json:"offer,omitempty"`
+	Step   *ledger.StepBody   `json:"step,omitempty"`
+	Rotate *ledger.RotateBody `json:"rotate,omitempty"`
+	Anchor *ledger.AnchorBody `json:"anchor,omitempty"`
+
+	// Held is the id of the case or handoff under which the step's message is stored.
+	Held string `json:"held,omitempty"`
+	// HasMessage is true if staff wrote a message that is sent with the step.
+	HasMessage bool `json:"hasWord,omitempty"`
+	// Staff is the pseudonym under which the ledger shows the user who took the step.
+	Staff ledger.Staff `json:"staff"`
+	// By is the user who took the step, and who is notified if the ledger refuses it.
+	By domain.UserID `json:"by,omitempty"`
+	// Receipt is true for "deliver" and "read", which the node sends by itself.
+	Receipt bool `json:"receipt,omitempty"`
+
+	// The remaining fields are zero until the row is signed. Every try then sends exactly these bytes,
+	// so that the ledger can recognise a repetition by the id in Command.
+	Command ledger.ID `json:"command"`
+	Bytes   []byte    `json:"bytes,omitempty"`
+	Sig     [64]byte  `json:"sig"`
+	Payload []byte    `json:"payload,omitempty"`
 }
 
-// counterRow is the row of Settings that numbers the rows.
+// counterRow is the key in the table Settings under which the number of the newest outbox row is stored.
 const counterRow = "outbox counter"
 
-// sentOwner owns the outbox rows that have ended.
-const sentOwner = "sent"
+// closedOwner is the owner under which the table Outbox keeps closed rows. The sender reads only the node's own rows,
+// so the closed ones do not slow it down.
+const closedOwner = "sent"
 
+// rowID returns the id of the outbox row with a number. The ids have a fixed width, so they sort in the order of the numbers.
 func rowID(number uint64) string { return fmt.Sprintf("%016x", number) }
 
+// LedgerAct returns the act of the row's command in the ledger's type.
 func (r Row) LedgerAct() ledger.Act {
-	a, _ := ledger.ParseAct(r.Act)
-	return a
+	act, _ := ledger.ParseAct(r.Act)
+	return act
 }
 
-// IsStored reports whether bytes of this row may have been sent.
-func (r Row) IsStored() bool { return len(r.Bytes) > 0 }
+// isStepOfStaff reports whether the row is a step of a handoff, and not a receipt or a command about this balai itself.
+func (r Row) isStepOfStaff() bool { return r.Handoff != "" && !r.Receipt }
 
+// IsSigned reports whether the row holds signed bytes. If it does, they may have reached the ledger.
+// If it does not, this node has sent nothing of the row that can still take effect.
+func (r Row) IsSigned() bool { return len(r.Bytes) > 0 }
+
+// Proposal returns the signed command and its payload in the form in which the ledger takes them.
 func (r Row) Proposal() ledger.Proposal {
 	return ledger.Proposal{Signed: ledger.Signed{Bytes: r.Bytes, Sig: r.Sig}, Payload: r.Payload}
 }
 
-// Forget drops the bytes, so that the row is sealed and signed anew. It is only
-// for a command that can never take effect any more.
-func (r *Row) Forget() {
-	r.Command, r.Bytes, r.Sig, r.Payload = ledger.ID{}, nil, [64]byte{}, nil
+// DropSignature removes the signed bytes, so that the next try seals and signs a new command.
+// Call it only if the old command can never take effect, or the step could happen twice.
+func (r *Row) DropSignature() {
+	r.Command = ledger.ID{}
+	r.dropBytes()
 }
 
-// Enqueue gives r an id, the next in order, and writes it. The worker is called
-// once the transaction is durable.
-func (svc *Queue) Enqueue(tx domain.Tx, r *Row) error {
-	var last uint64
-	if _, err := tx.Get(table.Settings, domain.NodeOwner, counterRow, &last); err != nil {
+func (r *Row) dropBytes() {
+	r.Bytes = nil
+	r.Sig = [64]byte{}
+	r.Payload = nil
+}
+
+// Enqueue gives a row the next id and stores it as pending, inside the caller's transaction.
+// The sender is woken once that transaction has committed.
+func (svc *Queue) Enqueue(tx domain.Tx, row *Row) error {
+	var number uint64
+	if _, err := tx.Get(table.Settings, domain.NodeOwner, counterRow, &number); err != nil {
 		return fmt.Errorf("read the outbox counter: %w", err)
 	}
-	last++
-	if err := tx.Put(table.Settings, domain.NodeOwner, counterRow, last); err != nil {
+	number++
+	if err := tx.Put(table.Settings, domain.NodeOwner, counterRow, number); err != nil {
 		return fmt.Errorf("write the outbox counter: %w", err)
 	}
-	r.ID, r.State, r.Created = rowID(last), Pending, svc.cfg.Records.Now()
-	tx.After(svc.Kick)
-	return Put(tx, *r)
+	row.ID = rowID(number)
+	row.State = Pending
+	row.Created = svc.cfg.Records.Now()
+	tx.After(svc.Wake)
+	return Put(tx, *row)
 }
 
-func Put(tx domain.Tx, r Row) error {
-	return tx.Put(table.Outbox, domain.NodeOwner, r.ID, r)
+// Put stores an outbox row that has not been closed.
+func Put(tx domain.Tx, row Row) error {
+	return tx.Put(table.Outbox, domain.NodeOwner, row.ID, row)
 }
 
-// PendingOf returns the rows that have not ended and that want is true of, in
-// order.
+// Load returns the outbox row with an id. isOpen is false if there is no such row, or if it has been closed.
+func Load(tx domain.Tx, id string) (row Row, isOpen bool, err error) {
+	isOpen, err = tx.Get(table.Outbox, domain.NodeOwner, id, &row)
+	if err != nil {
+		return row, false, fmt.Errorf("read outbox row %s: %w", id, err)
+	}
+	return row, isOpen, nil
+}
+
+// PendingOf returns the pending and undecided rows for which want is true, oldest first.
 func PendingOf(tx domain.Tx, want func(Row) bool) ([]Row, error) {
 	rows, err := stored.Rows[Row](tx, table.Outbox, domain.NodeOwner)
-	return slices.DeleteFunc(rows, func(r Row) bool { return !want(r) }), err
+	return slices.DeleteFunc(rows, func(row Row) bool { return !want(row) }), err
 }
 
-func Load(tx domain.Tx, id string) (r Row, waits bool, err error) {
-	waits, err = tx.Get(table.Outbox, domain.NodeOwner, id, &r)
+// OfHandoff returns a filter for PendingOf that selects the rows of one handoff.
+func OfHandoff(id domain.HandoffID) func(Row) bool {
+	return func(row Row) bool { return row.Handoff == id }
+}
+
+// PendingAct returns the newest step of a handoff that staff have taken and the ledger has not yet settled. Receipts do not count.
+func PendingAct(tx domain.Tx, id domain.HandoffID) (newest Row, found bool, err error) {
+	rows, err := PendingOf(tx, func(row Row) bool { return row.Handoff == id && !row.Receipt })
 	if err != nil {
-		return r, false, fmt.Errorf("read outbox row %s: %w", id, err)
+		return Row{}, false, err
 	}
-	return r, waits, nil
+	if len(rows) == 0 {
+		return Row{}, false, nil
+	}
+	return rows[len(rows)-1], true, nil
 }
 
-// messageRow is the row of Correspondence for what a person wrote with an act that waits. It
-// lies with the case, so that it is erased with it.
-func messageRow(outID string) string { return "word " + outID }
+// messageKey returns the key in the table Correspondence under which the message of an outbox row is stored.
+func messageKey(id string) string { return "word " + id }
 
-func (svc *Queue) PutMessage(tx domain.Tx, r Row, w record.Message) error {
-	return tx.Put(table.Correspondence, r.Held, messageRow(r.ID), w)
+// PutMessage stores the message that staff wrote with a queued step. It is stored with the case and not in the
+// outbox row, so that erasing the person also erases the message.
+func (svc *Queue) PutMessage(tx domain.Tx, row Row, message record.Message) error {
+	return tx.Put(table.Correspondence, row.Held, messageKey(row.ID), message)
 }
 
-func LoadMessage(tx domain.Tx, r Row) (w record.Message, err error) {
-	if !r.HasWord {
-		return w, nil
+// LoadMessage returns the message that staff wrote with a queued step, or an empty message if they wrote none.
+func LoadMessage(tx domain.Tx, row Row) (message record.Message, err error) {
+	if !row.HasMessage {
+		return message, nil
 	}
-	if _, err := tx.Get(table.Correspondence, r.Held, messageRow(r.ID), &w); err != nil {
-		return w, fmt.Errorf("read the words of outbox row %s: %w", r.ID, err)
+	if _, err := tx.Get(table.Correspondence, row.Held, messageKey(row.ID), &message); err != nil {
+		return message, fmt.Errorf("read the words of outbox row %s: %w", row.ID, err)
 	}
-	return w, nil
+	return message, nil
 }
 
-// Close closes r. What was written on it has gone to the talk of the handoff, or
-// is of no use any more, and what was sealed is in the ledger or void.
-func (svc *Queue) Close(tx domain.Tx, r Row, state, reason string, event uint64) error {
-	r.State, r.Reason, r.Event, r.Ended = state, reason, event, svc.cfg.Records.Now()
-	if r.HasWord {
-		if err := tx.Delete(table.Correspondence, r.Held, messageRow(r.ID)); err != nil {
-			return fmt.Errorf("drop the words of outbox row %s: %w", r.ID, err)
+// Close ends the sending of a row, and keeps it as Committed or Rejected. event is the number of a committed row's event.
+// The row's message and signed bytes are deleted, because they have either reached the ledger or are void.
+func (svc *Queue) Close(tx domain.Tx, row Row, state, reason string, event uint64) error {
+	row.State = state
+	row.Reason = reason
+	row.Event = event
+	row.Ended = svc.cfg.Records.Now()
+	if row.HasMessage {
+		if err := tx.Delete(table.Correspondence, row.Held, messageKey(row.ID)); err != nil {
+			return fmt.Errorf("drop the words of outbox row %s: %w", row.ID, err)
 		}
 	}
-	r.HasWord, r.Bytes, r.Payload, r.Sig = false, nil, nil, [64]byte{}
+	row.HasMessage = false
+	row.dropBytes()
 	tx.After(func() {
-		svc.forget(r.ID)
-		svc.Kick() // the next in line may go
+		svc.dropProgress(row.ID)
+		// The next row of the same handoff has waited behind this one, and may be sent now.
+		svc.Wake()
 	})
-	if err := tx.Put(table.Outbox, sentOwner, r.ID, r); err != nil {
-		return fmt.Errorf("close outbox row %s: %w", r.ID, err)
+	if err := tx.Put(table.Outbox, closedOwner, row.ID, row); err != nil {
+		return fmt.Errorf("close outbox row %s: %w", row.ID, err)
 	}
-	return tx.Delete(table.Outbox, domain.NodeOwner, r.ID)
+	return tx.Delete(table.Outbox, domain.NodeOwner, row.ID)
 }
 
-// Reject closes a row that can never take effect, and undoes what was done here
-// because of it.
-func (svc *Queue) Reject(tx domain.Tx, r Row, words string) error {
-	if err := svc.Close(tx, r, Rejected, words, 0); err != nil {
+// Letters writes the official letters of a handoff, inside the caller's transaction. letter.Service implements it.
+type Letters interface {
+	// Along writes the letter that a step calls for, and counts the step as its signature.
+	// If it refuses because the letter is incomplete, the step is taken nevertheless.
+	Along(tx domain.Tx, by domain.Actor, h referral.Handoff, act string, said referral.Said) error
+	// Void revokes the letter of a step that will never take effect.
+	Void(tx domain.Tx, id domain.HandoffID, act, why string) error
+	// Redact removes an erased person from the letters of a handoff.
+	Redact(tx domain.Tx, id domain.HandoffID, redact func(texts ...*string) bool) error
+}
+
+// Reject closes a row whose command can never take effect, and undoes what was done at this node when it was queued.
+// It revokes the step's letter. For an offer, it also ends the handoff and thaws the case.
+func (svc *Queue) Reject(tx domain.Tx, row Row, reason string) error {
+	if err := svc.Close(tx, row, Rejected, reason, 0); err != nil {
 		return err
 	}
-	if svc.cfg.Letters != nil && r.Handoff != "" {
-		if err := svc.cfg.Letters().Void(tx, r.Handoff, r.Act, words); err != nil {
+	if svc.cfg.Letters != nil && row.Handoff != "" {
+		if err := svc.cfg.Letters().Void(tx, row.Handoff, row.Act, reason); err != nil {
 			return fmt.Errorf("revoke the letter of a step: %w", err)
 		}
 	}
-	if r.Offer == nil {
+	if row.Offer == nil {
 		return nil
 	}
-	rec, found, err := record.Load(tx, r.Handoff)
-	if err != nil || !found || rec.Stage != record.StageQueued {
+	return svc.undoOffer(tx, row.Handoff, reason)
+}
+
+// undoOffer ends a handoff whose offer the ledger will never commit, and makes the case of a transfer editable again.
+func (svc *Queue) undoOffer(tx domain.Tx, id domain.HandoffID, reason string) error {
+	rec, found, err := record.Load(tx, id)
+	if err != nil {
 		return err
 	}
-	rec.Stage, rec.Ended, rec.Reason = record.StageRejected, svc.cfg.Records.Now(), words
+	if !found || rec.Stage != record.StageQueued {
+		// A handoff that has left the stage "queued" has ended already, or is in the ledger, whose events alone may end it.
+		return nil
+	}
+	rec.Stage = record.StageRejected
+	rec.Ended = svc.cfg.Records.Now()
+	rec.Reason = reason
 	if rec.Kind == referral.Transfer {
+		// A case that refuses the thaw is no longer frozen by this offer, so that refusal is ignored.
 		if _, err := svc.cfg.Cases.Thaw(tx, rec.Case, rec.ID); err != nil && !record.IsRefusal(err) {
 			return fmt.Errorf("thaw case %s: %w", rec.Case, err)
 		}
-		if err := svc.cfg.Realign(domain.AsNode(tx), rec.Case); err != nil { // perhaps it was refused because the case is elsewhere
+		// The ledger may have refused the offer because another balai has the case. The case must then not stay editable.
+		if err := svc.cfg.Realign(domain.AsNode(tx), rec.Case); err != nil {
 			return err
 		}
 	}
 	return record.Put(tx, rec)
 }
 
-// OfHandoff selects the rows of one handoff.
-func OfHandoff(id domain.HandoffID) func(Row) bool {
-	return func(r Row) bool { return r.Handoff == id }
-}
-
-// PendingAct returns what people here have asked of a handoff and the ledger has
-// not answered yet; the last of it, if there are two.
-func PendingAct(tx domain.Tx, id domain.HandoffID) (r Row, found bool, err error) {
-	rows, err := PendingOf(tx, func(r Row) bool { return r.Handoff == id && !r.Receipt })
-	if err != nil || len(rows) == 0 {
-		return Row{}, false, err
-	}
-	return rows[len(rows)-1], true, nil
-}
-
-// TellRead queues the receipt that the last message of the other side was read, if the ledger
-// does not have it yet.
-func (svc *Queue) TellRead(tx domain.Tx, rec record.Record) error {
-	h, known, err := svc.cfg.Replica.Handoff(rec.LedgerID())
-	if err != nil || !known {
+// QueueReceipt queues a "deliver" or "read" receipt for the other balai's latest message, unless the same one is already queued.
+func (svc *Queue) QueueReceipt(tx domain.Tx, rec record.Record, act ledger.Act) error {
+	queued, err := PendingOf(tx, func(row Row) bool { return row.Handoff == rec.ID && row.Receipt && row.LedgerAct() == act })
+	if err != nil {
 		return err
 	}
-	unreadThere := h.Read == 0
-	if rec.Box == referral.Out {
-		unreadThere = h.SourceRead == 0 && h.Answered != 0
+	if len(queued) > 0 {
+		return nil
 	}
-	if !unreadThere {
+	row := Row{Queued: referral.Queued{Handoff: rec.ID, Act: act.String(), To: rec.Other()}, Receipt: true}
+	return svc.Enqueue(tx, &row)
+}
+
+// TellRead queues the receipt that staff have read the other balai's latest message, unless the ledger already has it.
+func (svc *Queue) TellRead(tx domain.Tx, rec record.Record) error {
+	handoff, isInLedger, err := svc.cfg.Replica.Handoff(rec.LedgerID())
+	if err != nil {
+		return err
+	}
+	if !isInLedger {
+		return nil
+	}
+	// The destination reads the offer. The source has something to read only once the destination has answered.
+	needsReceipt := handoff.Read == 0
+	if rec.Box == referral.Out {
+		needsReceipt = handoff.SourceRead == 0 && handoff.Answered != 0
+	}
+	if !needsReceipt {
 		return nil
 	}
 	return svc.QueueReceipt(tx, rec, ledger.Read)

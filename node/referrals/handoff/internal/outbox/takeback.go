@@ -1,7 +1,6 @@
 package outbox
 
 import (
-	"errors"
 	"slices"
 
 	"serasi/node/domain"
@@ -22,24 +21,42 @@ func (r Row) YieldsTo(a ledger.Act) bool {
 // MayWaitForEver reports whether r was never sent, and is a step that a stop holds back: an answer,
 // or a receive that waits for the file.
 func (r Row) MayWaitForEver() bool {
-	return !r.IsStored() && (r.LedgerAct() == ledger.Answer || r.LedgerAct() == ledger.Receive)
+	return !r.IsSigned() && (r.LedgerAct() == ledger.Answer || r.LedgerAct() == ledger.Receive)
 }
 
 // DropTakenBack ends the steps that were taken back while a restored node could not know whether the
 // lost disk had sent them. It has caught up now, so the ledger has none of those that still wait.
 func (svc *Queue) DropTakenBack(tx domain.Tx) error {
-	rows, err := PendingOf(tx, func(r Row) bool { return r.Handoff != "" && !r.Receipt })
+	rows, err := PendingOf(tx, Row.isStepOfStaff)
+	if err != nil {
+		return err
+	}
 	for i, r := range rows {
 		later := rows[i+1:]
 		back := slices.IndexFunc(later, func(l Row) bool { return l.Handoff == r.Handoff && l.State == Pending && TakesBack(l.LedgerAct()) })
-		switch {
-		case back < 0, TakesBack(r.LedgerAct()):
-		case r.Offer != nil && (r.State == Undecided || !r.IsStored()):
-			const words = "withdrawn before it was sent"
-			err = errors.Join(err, svc.Reject(tx, r, words), svc.Close(tx, later[back], Rejected, words, 0))
-		case r.State == Undecided || r.MayWaitForEver():
-			err = errors.Join(err, svc.Reject(tx, r, "taken back before it was sent"))
+		if back < 0 || TakesBack(r.LedgerAct()) {
+			continue
+		}
+		if err := svc.dropUnsent(tx, r, later[back]); err != nil {
+			return err
 		}
 	}
-	return err
+	return nil
+}
+
+// dropUnsent rejects a row that a later row takes back, if the ledger cannot have it.
+// Without its offer a withdrawal has nothing to withdraw, so it is closed too.
+func (svc *Queue) dropUnsent(tx domain.Tx, r, takingBack Row) error {
+	isUnsent := r.State == Undecided || !r.IsSigned()
+	if r.Offer != nil && isUnsent {
+		const reason = "withdrawn before it was sent"
+		if err := svc.Reject(tx, r, reason); err != nil {
+			return err
+		}
+		return svc.Close(tx, takingBack, Rejected, reason, 0)
+	}
+	if r.State == Undecided || r.MayWaitForEver() {
+		return svc.Reject(tx, r, "taken back before it was sent")
+	}
+	return nil
 }

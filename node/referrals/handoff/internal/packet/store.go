@@ -120,7 +120,8 @@ func (svc *Store) Pack(ctx context.Context, owner domain.CaseID, write func(io.W
 	for {
 		name, size, _, err := svc.cfg.Files.PutBlob(ctx, string(owner), io.LimitReader(in, PacketPiece))
 		if err != nil {
-			return Info{}, errors.Join(fmt.Errorf("write a packet: %w", err), svc.DropPacked(p))
+			dropErr := svc.DropPacked(p)
+			return Info{}, errors.Join(fmt.Errorf("write a packet: %w", err), dropErr)
 		}
 		if p.Blob == "" {
 			p.Blob = name

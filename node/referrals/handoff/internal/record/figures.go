@@ -10,7 +10,7 @@ import (
 
 // UncountOffer takes an offer that was sent by mistake out of the month in which it was made.
 func UncountOffer(tx domain.Tx, r Record, zone *time.Location) error {
-	if r.Box != referral.Out || r.Forgot { // a restored node has not counted it
+	if r.Box != referral.Out || r.RebuiltFromLedger { // a restored node has not counted it
 		return nil
 	}
 	p, err := LoadCorrespondence(tx, r)

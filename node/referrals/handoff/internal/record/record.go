@@ -17,7 +17,7 @@ type Config struct {
 	Cases Cases
 }
 
-// A Store may be used concurrently.
+// A Store reads and updates the records of handoffs. Its methods may be called concurrently.
 type Store struct {
 	cfg Config
 }

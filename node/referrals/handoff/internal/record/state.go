@@ -57,8 +57,8 @@ func (r Record) NextMergerAct() ledger.Act {
 	return 0
 }
 
-// NoteGate is the right that a note takes.
-func (r Record) NoteGate(kind referral.NoteKind) domain.Action {
+// RightForNote is the right that a note takes.
+func (r Record) RightForNote(kind referral.NoteKind) domain.Action {
 	switch {
 	case kind == referral.NoteReconciled && r.Case == "":
 		return domain.Answer
@@ -113,7 +113,7 @@ func (r Record) KeepsNotes(p Correspondence) bool {
 
 // ClearNoteTimes removes what notes have left in the row, which outlives them.
 func (r *Record) ClearNoteTimes() {
-	r.Planned, r.Arrived, r.Unreconciled, r.Unheard = time.Time{}, time.Time{}, time.Time{}, time.Time{}
+	r.Planned, r.Arrived, r.Unreconciled, r.UndeliveredSince = time.Time{}, time.Time{}, time.Time{}, time.Time{}
 	r.Disputed, r.Journey.ArrivalTold, r.Journey.DepartureTold = time.Time{}, time.Time{}, time.Time{}
 	r.AfterLapse, r.Returned, r.Back, r.Left = "", time.Time{}, time.Time{}, time.Time{}
 	r.Trips, r.Stays, r.Nurses = nil, nil, nil

@@ -4,7 +4,6 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -21,284 +20,419 @@ import (
 	"serasi/replication/ledger"
 )
 
-// ReasonWord is the code behind a number in the ledger.
-func ReasonWord(act ledger.Act, n uint8) string {
-	if list := referral.ActReasons(act.String()); n > 0 && int(n) <= len(list) {
-		return list[n-1]
-	}
-	if n > 0 {
-		return "lainnya" // of a newer program
-	}
-	return ""
-}
+const (
+	// maxPullWait is how long WaitUntilPulled delays a step at most.
+	maxPullWait = 3 * time.Second
+	// pullCheckInterval is how often WaitUntilPulled checks whether the pull has caught up.
+	pullCheckInterval = 20 * time.Millisecond
+)
 
-// WaitUntilPulled waits until Pull has applied what the local ledger knows of a handoff, so
-// that nobody decides on an outdated view: the ledger answers a moment before Pull writes the
-// effects. It waits only briefly; the ledger itself catches later conflicts.
+// WaitUntilPulled waits until the record of a handoff includes every step that this node's copy of the ledger has.
+// An event reaches that copy a moment before the pull applies it, and a step taken in between would be based on an outdated
+// record. The wait is short, and giving up is no error, because the ledger itself refuses a step that is outdated.
 func (svc *Service) WaitUntilPulled(ctx context.Context, id domain.HandoffID) error {
-	give, cancel := context.WithTimeout(ctx, pullWait)
+	limited, cancel := context.WithTimeout(ctx, maxPullWait)
 	defer cancel()
 	for {
 		rec, err := svc.cfg.Records.Get(id)
 		if err != nil {
 			return err
 		}
-		h, _, err := svc.cfg.Replica.Handoff(rec.LedgerID())
-		if err != nil || h.Head == rec.Head || svc.cfg.Replica.Writable() != nil || !loop.Pause(give, pullPoll, nil) {
+		if !svc.isPullAboutToChange(rec) {
+			return ctx.Err()
+		}
+		if !loop.Pause(limited, pullCheckInterval, nil) {
 			return ctx.Err()
 		}
 	}
 }
 
-// How long an act waits for the pull, and how often it looks.
-const (
-	pullWait = 3 * time.Second
-	pullPoll = 20 * time.Millisecond
-)
-
-func (svc *Service) QueueAct(tx domain.Tx, by domain.Actor, rec record.Record, a ledger.Act, in referral.Said) error {
-	return svc.QueueActWith(tx, by, rec, a, in, nil)
+// isPullAboutToChange reports whether the ledger has a step that a record lacks, and the pull can be expected to apply it soon.
+func (svc *Service) isPullAboutToChange(rec record.Record) bool {
+	inLedger, _, err := svc.cfg.Replica.Handoff(rec.LedgerID())
+	if err != nil {
+		return false
+	}
+	return inLedger.Head != rec.Head && svc.cfg.Replica.Writable() == nil
 }
 
-// QueueActWith is QueueAct for a step that is taken together with others.
+// A request is one step that a user wants to take, with what they have entered for it.
+type request struct {
+	by    domain.Actor
+	rec   record.Record
+	act   ledger.Act
+	input referral.Said
+	// together holds the steps that the user takes for relatives at the same time. It is nil for a single step.
+	together families.PlannedActs
+}
+
+// checkInput returns an Invalid error that names every field of the input that does not fit the step.
+func (req request) checkInput() error {
+	return domain.Faulty(req.input.Check(req.act.String(), req.rec.Handoff)...)
+}
+
+// newRow returns the outbox row of the step, still without its body.
+func (req request) newRow() outbox.Row {
+	return outbox.Row{
+		Queued: referral.Queued{Handoff: req.rec.ID, Act: req.act.String(), To: req.rec.Other()},
+		Handle: req.rec.Handle,
+		Prev:   req.rec.Head,
+		By:     req.by.User,
+		Staff:  outbox.StaffPseudonym(req.rec.Salt, req.by.User),
+		Held:   req.rec.Held,
+	}
+}
+
+// QueueAct checks that a step of a handoff is possible now, and writes it to the outbox. The caller has checked the user's right.
+func (svc *Service) QueueAct(tx domain.Tx, by domain.Actor, rec record.Record, act ledger.Act, input referral.Said) error {
+	return svc.QueueActWith(tx, by, rec, act, input, nil)
+}
+
+// QueueActWith is QueueAct for a step that is taken together with steps for relatives.
+// Those count in the check whether the step parts a child from their carer.
 func (svc *Service) QueueActWith(
-	tx domain.Tx, by domain.Actor, rec record.Record, a ledger.Act, in referral.Said, together families.PlannedActs,
+	tx domain.Tx, by domain.Actor, rec record.Record, act ledger.Act, input referral.Said, together families.PlannedActs,
 ) error {
-	waiting, busy, err := outbox.PendingAct(tx, rec.ID)
+	req := request{by: by, rec: rec, act: act, input: input, together: together}
+	queued, hasQueued, err := outbox.PendingAct(tx, rec.ID)
 	if err != nil {
 		return err
 	}
-	row := outbox.Row{
-		Queued: referral.Queued{Handoff: rec.ID, Act: a.String(), To: rec.Other()}, Handle: rec.Handle,
-		Prev: rec.Head, By: by.User, Staff: outbox.StaffPseudonym(rec.Salt, by.User), Held: rec.Held,
+
+	// Three rare steps would fail the ordinary checks below although they are allowed, so they are handled first.
+	if act == ledger.Depart && rec.DepartsByNote() {
+		return svc.departAgain(tx, req)
 	}
-	switch {
-	case a == ledger.Depart && rec.DepartsByNote():
-		return svc.departAgain(tx, by, rec, in, together)
-	case busy && waiting.LedgerAct() == a && waiting.State == outbox.Undecided && outbox.TakesBack(a): // to say it again decides it
-		waiting.State = outbox.Pending
-		tx.After(svc.cfg.Outbox.Kick)
-		return outbox.Put(tx, waiting)
-	case a == ledger.Withdraw && rec.Stage == record.StageQueued && rec.Box == referral.Out:
-		return svc.withdrawQueued(tx, rec, row, in)
-	case busy && waiting.LedgerAct() == a:
+	if hasQueued && confirmsRestoredRow(act, queued) {
+		return svc.resumeRestoredRow(tx, queued)
+	}
+	isOfferUncommitted := rec.Box == referral.Out && rec.Stage == record.StageQueued
+	if act == ledger.Withdraw && isOfferUncommitted {
+		return svc.withdrawQueuedOffer(tx, req)
+	}
+
+	if hasQueued {
+		if err := checkMayFollow(queued, act); err != nil {
+			return err
+		}
+	}
+	if err := svc.checkStep(req); err != nil {
+		return err
+	}
+	if hasQueued {
+		if err := svc.dropIfBlocking(tx, queued); err != nil {
+			return err
+		}
+	}
+	return svc.queueStep(tx, req)
+}
+
+// checkMayFollow refuses a step while an earlier one of its handoff waits in the outbox, unless the new step takes the handoff back.
+func checkMayFollow(queued outbox.Row, act ledger.Act) error {
+	if queued.LedgerAct() == act {
 		return domain.Conflict.Because("this is on its way to the ledger already")
-	case busy && !waiting.YieldsTo(a):
-		return domain.Conflict.Because("%s is on its way to the ledger; wait for its answer", waiting.Act)
-	case a == ledger.Receive && rec.Packet == record.PacketLost:
+	}
+	if !queued.YieldsTo(act) {
+		return domain.Conflict.Because("%s is on its way to the ledger; wait for its answer", queued.Act)
+	}
+	return nil
+}
+
+// checkStep refuses a step that is not possible at the handoff's current stage, or whose input is not valid.
+func (svc *Service) checkStep(req request) error {
+	if req.act == ledger.Receive && req.rec.Packet == record.PacketLost {
 		return record.ErrLostThere
-	case !slices.Contains(rec.AsLedger().Actions(ledger.NodeID(svc.cfg.Balai)), a):
-		return domain.Conflict.Because("%s is not possible now: the handoff is %s", a, rec.Stage)
 	}
-	if err := domain.Faulty(in.Check(a.String(), rec.Handoff)...); err != nil {
-		return err
+	legal := req.rec.AsLedger().Actions(ledger.NodeID(svc.cfg.Balai))
+	if !slices.Contains(legal, req.act) {
+		return domain.Conflict.Because("%s is not possible now: the handoff is %s", req.act, req.rec.Stage)
 	}
-	if busy && waiting.MayWaitForEver() && !svc.cfg.Replica.Restored.Load() { // else see DropTakenBack
-		if err := svc.cfg.Outbox.Reject(tx, waiting, "taken back before it was sent"); err != nil {
-			return err
-		}
-	}
-	if in.Worker != "" {
-		if err := svc.entrust(tx, by, rec, in.Worker); err != nil {
-			return err
-		}
-	}
-	if err := svc.noteDeparture(tx, rec.ID, a); err != nil {
-		return err
-	}
-	w, err := svc.messageOf(tx, by, rec, a, in, together)
-	if err != nil {
-		return err
-	}
-	if a == ledger.Receive && !rec.Merger { // nobody travels in a merger
-		if err := svc.noteArrival(tx, rec.ID, w); err != nil {
-			return err
-		}
-	}
-	row.HasWord = w.Said()
-	if row.Step, err = stepOf(in, a, rec, w); err != nil {
-		return err
-	}
-	if err := svc.cfg.Outbox.Enqueue(tx, &row); err != nil || !row.HasWord {
-		return err
-	}
-	return svc.cfg.Outbox.PutMessage(tx, row, w)
+	return req.checkInput()
 }
 
-func (svc *Service) departAgain(tx domain.Tx, by domain.Actor, rec record.Record, in referral.Said,
-	together families.PlannedActs) error {
-	if err := domain.Faulty(in.Check(ledger.Depart.String(), rec.Handoff)...); err != nil {
-		return err
-	}
-	w, err := svc.messageOf(tx, by, rec, ledger.Depart, in, together)
-	if err != nil {
-		return err
-	}
-	return svc.cfg.SendDeparture(tx, rec, w)
-}
-
-// noteDeparture keeps the time of a departure at once, because the step may wait days for a majority.
-func (svc *Service) noteDeparture(tx domain.Tx, id domain.HandoffID, a ledger.Act) error {
-	if a != ledger.Depart {
+// dropIfBlocking rejects an unsent step that could wait for ever, so that the step that takes the handoff back can be sent.
+func (svc *Service) dropIfBlocking(tx domain.Tx, queued outbox.Row) error {
+	// A restored node cannot know whether it sent the step before it lost its disk.
+	// The outbox's DropTakenBack decides that once the node has caught up with the ledger.
+	if !queued.MayWaitForEver() || svc.cfg.Replica.Restored.Load() {
 		return nil
 	}
-	return record.SetDeparture(tx, id, svc.cfg.Records.Now())
+	return svc.cfg.Outbox.Reject(tx, queued, "taken back before it was sent")
 }
 
-// noteArrival takes a signed handover as the arrival, because it may wait days for a majority. A note of the arrival
-// is more exact, unless the handover names an earlier day, or either balai has recorded a return since.
-func (svc *Service) noteArrival(tx domain.Tx, id domain.HandoffID, handover record.Message) error {
+// queueStep writes a checked step and its message to the outbox. The step may wait days for the ledger,
+// so the worker, the departure and the arrival that it names are stored at once.
+func (svc *Service) queueStep(tx domain.Tx, req request) error {
+	if req.input.Worker != "" {
+		if err := svc.assignWorker(tx, req.by, req.rec, req.input.Worker); err != nil {
+			return err
+		}
+	}
+	if req.act == ledger.Depart {
+		if err := record.SetDeparture(tx, req.rec.ID, svc.cfg.Records.Now()); err != nil {
+			return err
+		}
+	}
+	message, err := svc.messageOf(tx, req)
+	if err != nil {
+		return err
+	}
+	// When two balai merge, only the files move, so no arrival of a person is recorded.
+	if req.act == ledger.Receive && !req.rec.Merger {
+		if err := svc.recordArrival(tx, req.rec.ID, message); err != nil {
+			return err
+		}
+	}
+	row := req.newRow()
+	row.HasMessage = message.Said()
+	row.Step, err = stepBody(req, message)
+	if err != nil {
+		return err
+	}
+	if err := svc.cfg.Outbox.Enqueue(tx, &row); err != nil {
+		return err
+	}
+	if !row.HasMessage {
+		return nil
+	}
+	return svc.cfg.Outbox.PutMessage(tx, row, message)
+}
+
+// assignWorker stores who will look after the person at this balai, and makes them the lead of the case if it has arrived.
+// Otherwise package inbound makes them the lead when it stores the case file.
+func (svc *Service) assignWorker(tx domain.Tx, by domain.Actor, rec record.Record, worker domain.UserID) error {
+	_, faults, err := domain.MayWork(tx, "worker", worker, true)
+	if err != nil {
+		return err
+	}
+	if err := domain.Faulty(faults...); err != nil {
+		return err
+	}
+	rec.Worker = worker
+	if err := record.Put(tx, rec); err != nil {
+		return err
+	}
+	if rec.Case == "" {
+		return nil
+	}
+	localCase, err := domain.CaseOf(tx, rec.Case)
+	if err != nil {
+		return err
+	}
+	// A handed-over case is only the stub of a person who is coming back. It gets its lead when the new file has arrived.
+	if localCase.Lead == worker || localCase.State == domain.HandedOver {
+		return nil
+	}
+	if err := svc.cfg.Gate.Check(tx, by, domain.Assign, &localCase); err != nil {
+		return err
+	}
+	return svc.cfg.Cases.Entrust(tx, by.User, rec.Case, worker)
+}
+
+// messageOf returns the message that is sealed and sent with a step. It checks the day that the user has entered,
+// and asks for a reason if the step parts a child from their carer.
+func (svc *Service) messageOf(tx domain.Tx, req request) (record.Message, error) {
+	message := record.NewMessage(req.act.String(), strings.TrimSpace(req.input.Text), req.input.Form)
+	day, err := svc.dayOfMove(req, message)
+	if err != nil {
+		return message, err
+	}
+	message.Day = day
+	// A move that is dated before the previous step of the journey is probably a mistake, so the user must confirm it.
+	if !req.input.SureOfTime {
+		move := journey.MoveTime{IsArrival: req.act == ledger.Receive, Day: req.input.Day}
+		laterStep := move.StepAfter(req.rec.Shown(), svc.cfg.Records.Now().In(svc.cfg.Zone))
+		if !laterStep.IsZero() {
+			return message, journey.ErrBeforePreviousStep
+		}
+	}
+	separations, err := svc.cfg.Families.CheckSeparation(tx, req.by, req.rec, req.act, req.input, req.together)
+	if err != nil {
+		return message, err
+	}
+	if err := svc.cfg.Families.StoreSeparations(tx, req.rec, &message, separations); err != nil {
+		return message, err
+	}
+	return message, envelope.CheckPayloadSize(message)
+}
+
+// dayOfMove returns the day on which the person left or arrived, or "" if the step names none. Both balai count by that day.
+func (svc *Service) dayOfMove(req request, message record.Message) (domain.Day, error) {
+	day := req.input.Day
+	today := svc.cfg.Today()
+	if day == "" {
+		// A handover may wait days for the network, so its message keeps the day on which it was written.
+		if req.act == ledger.Receive && message.Said() {
+			return today, nil
+		}
+		return "", nil
+	}
+	if day > today {
+		return "", domain.Faulty(domain.Fault{Field: "day", Words: "is in the future"})
+	}
+	if day < domain.DayOf(req.rec.EarliestEvent().In(svc.cfg.Zone)) {
+		return "", domain.Faulty(domain.Fault{Field: "day", Words: "is before the offer was made"})
+	}
+	return day, nil
+}
+
+// recordArrival takes a signed handover as the person's arrival, so that care can begin before the ledger has committed it.
+func (svc *Service) recordArrival(tx domain.Tx, id domain.HandoffID, handover record.Message) error {
 	rec, err := record.Need(tx, id)
 	if err != nil {
 		return err
 	}
 	now := svc.cfg.Records.Now()
-	hasReturned := len(rec.Trips)+len(rec.Stays) > 0
-	isNew := rec.Arrived.IsZero() || journey.FollowsReturn(rec.Handoff)
+	// An earlier note of the arrival has the more exact time, unless either balai has since recorded that the person went back.
+	isNewArrival := rec.Arrived.IsZero() || journey.FollowsReturn(rec.Handoff)
 	arrived := rec.Arrived
-	if isNew {
+	if isNewArrival {
 		arrived = now
 	}
-	if day := handover.Day; day != "" && day < domain.DayOf(arrived.In(svc.cfg.Zone)) {
-		arrived = day.In(svc.cfg.Zone).Add(12 * time.Hour).UTC()
+	// If the handover names an earlier day, the person counts as having arrived at noon of that day.
+	if handover.Day != "" && handover.Day < domain.DayOf(arrived.In(svc.cfg.Zone)) {
+		arrived = handover.Day.In(svc.cfg.Zone).Add(12 * time.Hour).UTC()
 	}
-	if isNew && hasReturned {
+	// An arrival after a return is sent as a note, so that both balai add it to the person's earlier trips.
+	hasReturned := len(rec.Trips)+len(rec.Stays) > 0
+	if isNewArrival && hasReturned {
 		return svc.cfg.SendArrival(tx, rec, arrived, handover.Form["condition"])
 	}
-	rec.Arrived, rec.Journey.NotArrived = arrived, false
+	rec.Arrived = arrived
+	rec.Journey.NotArrived = false
 	if err := record.Put(tx, rec); err != nil {
 		return err
 	}
 	return record.BeginCare(tx, rec, now)
 }
 
-// messageOf returns what goes sealed with a step.
-func (svc *Service) messageOf(
-	tx domain.Tx, by domain.Actor, rec record.Record, a ledger.Act, in referral.Said, together families.PlannedActs,
-) (record.Message, error) {
-	w := record.NewMessage(a.String(), strings.TrimSpace(in.Text), in.Form)
-	if err := svc.setMessageDay(&w, in.Day, a, rec); err != nil {
-		return w, err
+// stepBody returns the part of a step that the ledger stores unencrypted. Every member can read it, so it holds no free text.
+func stepBody(req request, message record.Message) (*ledger.StepBody, error) {
+	input := req.input
+	body := &ledger.StepBody{Conditional: input.Conditional, Redirect: ledger.NodeID(input.Redirect)}
+	if input.Reason != "" {
+		// The ledger stores a reason as its position in the act's list of reasons, counted from 1.
+		body.Reason = uint8(1 + slices.Index(referral.ActReasons(req.act.String()), input.Reason))
 	}
-	move := journey.MoveTime{IsArrival: a == ledger.Receive, Day: in.Day}
-	if !in.SureOfTime && !move.StepAfter(rec.Shown(), svc.cfg.Records.Now().In(svc.cfg.Zone)).IsZero() {
-		return w, journey.ErrBeforePreviousStep
+	if !input.Expected.IsZero() {
+		body.Expected = ledger.At(input.Expected)
 	}
-	parted, err := svc.cfg.Families.CheckSeparation(tx, by, rec, a, in, together)
-	if err != nil {
-		return w, err
+	if req.act != ledger.Receive {
+		return body, nil
 	}
-	if err := svc.cfg.Families.StoreSeparations(tx, rec, &w, parted); err != nil {
-		return w, err
-	}
-	return w, envelope.CheckPayloadSize(w)
-}
-
-// setMessageDay puts into w the day on which the person left or arrived: both balai count by
-// it. A handover that waits for the network keeps the day on which it was written.
-func (svc *Service) setMessageDay(w *record.Message, day domain.Day, a ledger.Act, rec record.Record) error {
-	today := svc.cfg.Today()
-	switch {
-	case day == "" && a == ledger.Receive && w.Said():
-		day = today
-	case day > today:
-		return domain.Faulty(domain.Fault{Field: "day", Words: "is in the future"})
-	case day != "" && day < domain.DayOf(rec.EarliestEvent().In(svc.cfg.Zone)):
-		return domain.Faulty(domain.Fault{Field: "day", Words: "is before the offer was made"})
-	}
-	w.Day = day
-	return nil
-}
-
-// entrust notes who looks after the person at this balai. A case that is still on its
-// way gets its worker when it is here.
-func (svc *Service) entrust(tx domain.Tx, by domain.Actor, rec record.Record, worker domain.UserID) error {
-	_, faults, err := domain.MayWork(tx, "worker", worker, true)
-	if err := errors.Join(domain.Faulty(faults...), err); err != nil {
-		return err
-	}
-	rec.Worker = worker
-	if err := record.Put(tx, rec); err != nil || rec.Case == "" {
-		return err
-	}
-	c, err := domain.CaseOf(tx, rec.Case)
-	if err != nil || c.Lead == worker || c.State == domain.HandedOver { // it comes back: see adopt
-		return err
-	}
-	if err := svc.cfg.Gate.Check(tx, by, domain.Assign, &c); err != nil {
-		return err
-	}
-	return svc.cfg.Cases.Entrust(tx, by.User, rec.Case, worker)
-}
-
-// withdrawQueued withdraws an offer that the ledger has not answered. An unsent offer ends
-// here. A sent one may still reach the ledger, so the withdrawal names it as its predecessor,
-// which voids it. The withdrawal carries no message, because there may be nobody to read it.
-func (svc *Service) withdrawQueued(tx domain.Tx, rec record.Record, row outbox.Row, in referral.Said) error {
-	rows, err := outbox.PendingOf(tx, outbox.OfHandoff(rec.ID))
-	if err != nil {
-		return err
-	}
-	if err := domain.Faulty(in.Check(ledger.Withdraw.String(), rec.Handoff)...); err != nil {
-		return err
-	}
-	for _, r := range slices.Backward(rows) {
-		switch {
-		case r.LedgerAct() == ledger.Withdraw:
-			return domain.Conflict.Because("this is on its way to the ledger already")
-		case r.Offer != nil && r.IsStored():
-			row.Prev = r.Proposal().Hash()
-		case r.Offer != nil && !svc.cfg.Replica.Restored.Load(): // else see DropTakenBack
-			if (referral.Handoff{Stage: ledger.Withdrawn.String(), Reason: in.Reason}).WasSentInError() {
-				if err := record.UncountOffer(tx, rec, svc.cfg.Zone); err != nil {
-					return err
-				}
-			}
-			return svc.cfg.Outbox.Reject(tx, r, "withdrawn before it was sent")
+	// A "receive" signs the digests of the case file and of the handover record, so that neither can be disputed later.
+	body.Content = req.rec.Content
+	if len(input.Form) > 0 {
+		text, err := json.Marshal(message)
+		if err != nil {
+			return nil, fmt.Errorf("encode the handover record: %w", err)
 		}
+		body.Record = sha256.Sum256(text)
 	}
-	if row.Step, err = stepOf(in, ledger.Withdraw, rec, record.Message{}); err != nil {
-		return err
-	}
-	return svc.cfg.Outbox.Enqueue(tx, &row)
+	return body, nil
 }
 
-// stepOf makes the terms of an act. The record of a handover is named by the
-// digest of the words that carry it.
-func stepOf(in referral.Said, a ledger.Act, rec record.Record, w record.Message) (*ledger.StepBody, error) {
-	b := &ledger.StepBody{Conditional: in.Conditional, Redirect: ledger.NodeID(in.Redirect)}
-	if in.Reason != "" {
-		b.Reason = uint8(1 + slices.Index(referral.ActReasons(a.String()), in.Reason))
+// ReasonCode returns the code of the reason that the ledger stores as a number, or "" for the number 0.
+func ReasonCode(act ledger.Act, number uint8) string {
+	if number == 0 {
+		return ""
 	}
-	if !in.Expected.IsZero() {
-		b.Expected = ledger.At(in.Expected)
+	codes := referral.ActReasons(act.String())
+	if int(number) > len(codes) {
+		// A newer release has sent a reason that this one does not know, so it is shown as "other".
+		return "lainnya"
 	}
-	if a == ledger.Receive {
-		b.Content = rec.Content
-		if len(in.Form) > 0 {
-			text, err := json.Marshal(w)
-			if err != nil {
-				return nil, fmt.Errorf("encode the handover record: %w", err)
-			}
-			b.Record = sha256.Sum256(text)
-		}
-	}
-	return b, nil
+	return codes[number-1]
 }
 
-// WriteLetter writes the letter of an act. An incomplete letter does not block the act: people
-// finish it later.
-func (svc *Service) WriteLetter(tx domain.Tx, by domain.Actor, h referral.Handoff, act string, said referral.Said) error {
+// WriteLetter writes the official letter of a step. An incomplete letter does not block the step, and staff finish it later.
+func (svc *Service) WriteLetter(tx domain.Tx, by domain.Actor, handoff referral.Handoff, act string, input referral.Said) error {
 	if svc.cfg.Letters == nil {
 		return nil
 	}
-	err := svc.cfg.Letters().Along(tx, by, h, act, said)
-	if kind, _ := domain.Explain(err); err != nil && kind != domain.Internal {
-		svc.cfg.Log.Info("the letter of a step is not signed yet", "handoff", h.ID, "act", act, "why", kind)
+	err := svc.cfg.Letters().Along(tx, by, handoff, act, input)
+	if err == nil {
 		return nil
 	}
-	if err != nil {
+	kind, _ := domain.Explain(err)
+	if kind == domain.Internal {
 		return fmt.Errorf("write the letter of %s: %w", act, err)
 	}
+	svc.cfg.Log.Info("the letter of a step is not signed yet", "handoff", handoff.ID, "act", act, "why", kind)
 	return nil
+}
+
+// departAgain records a departure after an earlier one was taken back. The ledger allows only one departure
+// in a transfer, so this one goes to the other balai as a note.
+func (svc *Service) departAgain(tx domain.Tx, req request) error {
+	if err := req.checkInput(); err != nil {
+		return err
+	}
+	message, err := svc.messageOf(tx, req)
+	if err != nil {
+		return err
+	}
+	return svc.cfg.SendDeparture(tx, req.rec, message)
+}
+
+// confirmsRestoredRow reports whether a user takes a handoff back with the very step that came back from a backup as undecided.
+// Repeating the step is their decision that it is still to be sent.
+func confirmsRestoredRow(act ledger.Act, queued outbox.Row) bool {
+	isSameUndecidedStep := queued.State == outbox.Undecided && queued.LedgerAct() == act
+	return isSameUndecidedStep && outbox.TakesBack(act)
+}
+
+// resumeRestoredRow lets the outbox send a row that came back from a backup.
+func (svc *Service) resumeRestoredRow(tx domain.Tx, row outbox.Row) error {
+	row.State = outbox.Pending
+	tx.After(svc.cfg.Outbox.Wake)
+	return outbox.Put(tx, row)
+}
+
+// withdrawQueuedOffer withdraws an offer that the ledger has not answered. An offer that was never sent ends at once.
+// Otherwise a withdrawal is queued. It carries no message, because the destination may never see the offer.
+func (svc *Service) withdrawQueuedOffer(tx domain.Tx, req request) error {
+	queuedRows, err := outbox.PendingOf(tx, outbox.OfHandoff(req.rec.ID))
+	if err != nil {
+		return err
+	}
+	if err := req.checkInput(); err != nil {
+		return err
+	}
+	withdrawal := req.newRow()
+	for _, queued := range slices.Backward(queuedRows) {
+		if queued.LedgerAct() == ledger.Withdraw {
+			return domain.Conflict.Because("this is on its way to the ledger already")
+		}
+		if queued.Offer == nil {
+			continue
+		}
+		if queued.IsSigned() {
+			// A signed offer may still reach the ledger. The withdrawal names it as its predecessor, which voids it.
+			withdrawal.Prev = queued.Proposal().Hash()
+			continue
+		}
+		// An unsigned offer was never sent, unless this node was restored and sent it before it lost its disk.
+		// In that case the outbox's DropTakenBack decides, once the node has caught up with the ledger.
+		if !svc.cfg.Replica.Restored.Load() {
+			return svc.dropUnsentOffer(tx, req, queued)
+		}
+	}
+	withdrawal.Step, err = stepBody(req, record.Message{})
+	if err != nil {
+		return err
+	}
+	return svc.cfg.Outbox.Enqueue(tx, &withdrawal)
+}
+
+// dropUnsentOffer ends an offer that was withdrawn before it left this node, which also thaws its case.
+func (svc *Service) dropUnsentOffer(tx domain.Tx, req request, offer outbox.Row) error {
+	// An offer that was withdrawn as a mistake must not count as a referral in the monthly figures.
+	withdrawn := referral.Handoff{Stage: ledger.Withdrawn.String(), Reason: req.input.Reason}
+	if withdrawn.WasSentInError() {
+		if err := record.UncountOffer(tx, req.rec, svc.cfg.Zone); err != nil {
+			return err
+		}
+	}
+	return svc.cfg.Outbox.Reject(tx, offer, "withdrawn before it was sent")
 }

@@ -23,8 +23,9 @@ type Config struct {
 	Cases   Cases
 	Letters func() outbox.Letters
 
+	// SendArrival sends a note of an arrival that follows a return of the person.
+	SendArrival func(tx domain.Tx, rec record.Record, at time.Time, condition string) error
 	// SendDeparture tells of a departure that the ledger cannot take, because it has one that was taken back.
-	SendArrival   func(tx domain.Tx, rec record.Record, at time.Time, condition string) error
 	SendDeparture func(domain.Tx, record.Record, record.Message) error
 
 	Records  *record.Store
@@ -33,7 +34,7 @@ type Config struct {
 	Families *families.Service
 }
 
-// A Service may be used concurrently.
+// A Service checks the steps that staff take and writes them to the outbox. Its methods may be called concurrently.
 type Service struct {
 	cfg Config
 }

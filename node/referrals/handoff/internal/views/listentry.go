@@ -68,7 +68,7 @@ func entryOf(r record.Record) *listEntry {
 }
 
 // listEntries returns the entries that a query asks for. All readers share them, so the caller asks
-// the gate about each.
+// the access check about each.
 func (svc *Service) listEntries(tx domain.Tx, f referral.HandoffQuery, now time.Time) ([]*listEntry, error) {
 	tx = domain.AsNode(tx)
 	list, err := svc.listed.Select(tx, table.Handoffs, entryOf, func(e *listEntry) bool { return e.fits(f, now) })
@@ -88,7 +88,7 @@ func (svc *Service) listEntries(tx domain.Tx, f referral.HandoffQuery, now time.
 	return sorted, nil
 }
 
-// byUrgency returns a copy of e that sorts as an errand does.
+// byUrgency returns a copy of e that sorts as a task does.
 func (e listEntry) byUrgency(u domain.Urgency) *listEntry {
 	due := int64(math.MaxInt64)
 	if !e.deadline.IsZero() && !e.ended {

@@ -268,7 +268,7 @@ func (svc *Service) withActions(tx domain.Tx, by domain.Actor, rec record.Record
 	}
 	by.StepUp = true // one more proof is asked for when the act is done
 	for _, a := range acts {
-		if c.May(tx, svc.cfg.Gate, by, permission.Gates[a]) == nil {
+		if c.May(tx, svc.cfg.Gate, by, permission.RightFor[a]) == nil {
 			h.Actions = append(h.Actions, a.String())
 		} else if svc.cfg.Permissions.MayPrepareAct(tx, by, rec) {
 			h.Prepares = append(h.Prepares, a.String())

@@ -12,8 +12,8 @@ import (
 	"serasi/replication/ledger"
 )
 
-// How a person stands changes in other rooms: a restriction, a consent, a category, an assessment,
-// two records that are joined. None of them has to remember the handoffs, because this room looks
+// How a person stands changes in other packages: a restriction, a consent, a category, an assessment,
+// two records that are joined. None of them has to remember the handoffs, because this package looks
 // at what was written. Until it has, nothing leaves either: each way out asks at its own moment.
 
 // MayLeave asks whether what an offer of this balai holds may go to its destination now.

@@ -216,7 +216,7 @@ func (svc *Checker) CheckCustody(c domain.Case) error {
 	return err
 }
 
-// OpenPrevious asks the gate about the handoff that an onward transfer names. A confidential one counts as missing.
+// OpenPrevious checks access to the handoff that an onward transfer names. A confidential one counts as missing.
 func (svc *Checker) OpenPrevious(r *domain.Reader, by domain.Actor, o *referral.NewOffer) error {
 	if o == nil || o.Follows == "" {
 		return nil
@@ -240,7 +240,7 @@ func CheckFollows(tx domain.Tx, follows domain.HandoffID, id domain.CaseID) erro
 	case previous.Case != id || previous.Box != referral.In || previous.Stage != ledger.Received.String():
 		return domain.Conflict.Because("only somebody who was received here can be sent back or on")
 	}
-	return record.NotSentOn(tx, previous)
+	return record.CheckNotSentOn(tx, previous)
 }
 
 // checkSummarySize measures the summary without reading the whole file. It assumes the longest values for what it does not read.
@@ -321,7 +321,7 @@ func (svc *Checker) checkDestination(to domain.BalaiCode) error {
 			Words: "is not a balai of this federation; the members stand on the page /pantau and in serasi member list",
 		})
 	}
-	if svc.cfg.NoCases != nil && svc.cfg.NoCases(to) {
+	if svc.cfg.HoldsNoCases != nil && svc.cfg.HoldsNoCases(to) {
 		return domain.Faulty(domain.Fault{Field: "to", Words: "is a server that only relays and votes; it takes no cases"})
 	}
 	if m.Standing.Out() || m.Standing == ledger.Merged {

@@ -20,9 +20,9 @@ type Cases interface {
 // Config is what a Checker needs. handoff.Config describes the fields of the same name.
 type Config struct {
 	feature.Base
-	Cases    Cases
-	NoCases  func(domain.BalaiCode) bool
-	Releases peer.SupportFunc
+	Cases        Cases
+	HoldsNoCases func(domain.BalaiCode) bool
+	Releases     peer.SupportFunc
 
 	Records     *record.Store
 	Replica     *replica.Ledger

@@ -8,7 +8,7 @@ import (
 	"serasi/node/referrals/handoff/internal/record"
 )
 
-// Judged is what the gate judges for a handoff.
+// Judged is what the access check judges for a handoff.
 func Judged(tx domain.Tx, rec record.Record) (domain.Unopened, error) {
 	if rec.Erased && rec.Case == "" { // the groups that kept the offer confidential were erased with it
 		return domain.Unopened{}, record.ErrNoHandoff
@@ -20,7 +20,7 @@ func Judged(tx domain.Tx, rec record.Record) (domain.Unopened, error) {
 	return c, err
 }
 
-// May asks the gate about a handoff, and opens nothing.
+// May checks access to a handoff, and opens nothing.
 func (svc *Checker) May(tx domain.Tx, by domain.Actor, act domain.Action, rec record.Record) error {
 	c, err := Judged(tx, rec)
 	if err != nil {

@@ -9,8 +9,8 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Gates says which action of the permission table each act is.
-var Gates = map[ledger.Act]domain.Action{
+// RightFor says which action of the permission table each act is.
+var RightFor = map[ledger.Act]domain.Action{
 	ledger.Answer:        domain.Offer,
 	ledger.Withdraw:      domain.Offer,
 	ledger.Depart:        domain.PrepareOffer,

@@ -49,7 +49,6 @@ type Config struct {
 	Releases   peer.SupportFunc
 	Outage     func(domain.BalaiCode) referral.Outage
 	DutyPhone  func(domain.BalaiCode) string
-	Point      func(name string)
 	Poll       time.Duration
 	KeepSealed time.Duration
 
@@ -61,6 +60,9 @@ type Config struct {
 	Fetches    *fetch.Queue
 	Recipients *recipients.Rules
 	Documents  *documents.Service
+
+	// FailPoint is a test hook. See handoff.TestHooks.
+	FailPoint func(name string)
 }
 
 // A Service may be used concurrently.

@@ -28,10 +28,13 @@ func (svc *Service) ForwardChanges(tx domain.Tx, rec record.Record) error {
 		return err
 	}
 	var forgotten time.Time
-	if rec.Forgot {
+	if rec.RebuiltFromLedger {
 		forgotten = rec.Created
 	}
-	return errors.Join(record.Put(tx, rec), svc.ForwardAddenda(tx, c, forgotten))
+	if err := record.Put(tx, rec); err != nil {
+		return err
+	}
+	return svc.ForwardAddenda(tx, c, forgotten)
 }
 
 // ForwardEntry sends an entry that was just added to a handed-over case on to the balai that has the case now.
@@ -71,11 +74,13 @@ func (svc *Service) ForgetLate(ctx context.Context, now time.Time) error {
 	if err != nil || len(old) == 0 {
 		return err
 	}
-	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
+	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		for _, handle := range old {
-			err = errors.Join(err, tx.Delete(table.LateAddenda, domain.NodeOwner, handle))
+			if err := tx.Delete(table.LateAddenda, domain.NodeOwner, handle); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }
 
@@ -125,10 +130,13 @@ func (svc *Service) ReleaseCopy(tx domain.Tx, rec record.Record) error {
 		return err
 	}
 	c, err := svc.cfg.Cases.Release(tx, rec.Case, rec.ID)
-	if err != nil || c.State != domain.HandedOver || before.Revision == rec.Frozen {
+	if err != nil || c.State != domain.HandedOver || before.Revision == rec.FrozenRevision {
 		return err
 	}
-	return errors.Join(record.Put(tx, rec), svc.ForwardAddenda(tx, c, time.Time{}))
+	if err := record.Put(tx, rec); err != nil {
+		return err
+	}
+	return svc.ForwardAddenda(tx, c, time.Time{})
 }
 
 // Went returns the balai that has got the addenda written here since a case went on offer, or
@@ -269,7 +277,9 @@ func (svc *Service) ReaddressLate(ctx context.Context) error {
 	})
 	for _, handle := range handles {
 		repeat := func(tx domain.Tx) error { return openAddenda{svc}.Repeat(tx, peerqueue.Thing{ID: handle}) }
-		err = errors.Join(err, svc.cfg.Store.Update(ctx, repeat))
+		// Each notice has its own transaction, so that one that fails does not hold back those of other cases.
+		repeatErr := svc.cfg.Store.Update(ctx, repeat)
+		err = errors.Join(err, repeatErr)
 	}
 	return err
 }

@@ -20,7 +20,7 @@ import (
 	"serasi/node/referrals/handoff/internal/record"
 )
 
-// errAwaited keeps the errand of an ended transfer in the download queue, and so on the health page.
+// errAwaited keeps the job of an ended transfer in the download queue, and so on the health page.
 var errAwaited = errors.New("handoff: the last changes of the other balai have not come")
 
 // errBusy puts off a balai whose changes do not come to rest, so that it does not occupy the download queue.
@@ -115,7 +115,7 @@ func (svc *Service) Fetch(ctx context.Context, a fetch.Request) error {
 		if err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error { return svc.take(tx, a, id, set, asked) }); err != nil {
 			return svc.logRefusal(a, err)
 		}
-		svc.cfg.Point("changes.stored")
+		svc.cfg.FailPoint("changes.stored")
 		have = set.Digest
 	}
 	return errBusy
@@ -353,7 +353,7 @@ func (svc *Service) noteAnswer(tx domain.Tx, rec record.Record, note func(*recor
 		rec.Follow = record.FollowHere
 	}
 	if wasWanted && rec.Follow == record.FollowHere {
-		svc.cfg.Fetches.Schedule(tx, rec.ID) // which ends the errand of AwaitLast
+		svc.cfg.Fetches.Schedule(tx, rec.ID) // which ends the download job of AwaitLast
 	}
 	return rec.Follow == record.FollowWanted, record.Put(tx, rec)
 }

@@ -178,7 +178,7 @@ func (svc *Service) seal(ctx context.Context, rec record.Record, to packet.Recip
 		return packet.SealedFile{}, err
 	}
 	ready.Revision = version
-	svc.cfg.Point("changes.sealed")
+	svc.cfg.FailPoint("changes.sealed")
 	err = svc.cfg.Records.Update(ctx, rec.ID, func(tx domain.Tx, rec record.Record) error {
 		return svc.noteSealed(tx, rec, to.Code, set, ready)
 	})
@@ -229,7 +229,7 @@ func (svc *Service) DeliveryOf(tx domain.Tx, rec record.Record, p record.Corresp
 	if state.Confirmed == "" {
 		d.Missing = slices.Insert(d.Missing, 0, referral.ChangeFile)
 	}
-	if len(d.Missing) == 0 && state.Revision != c.Revision && c.Revision != rec.Frozen { // written a moment ago
+	if len(d.Missing) == 0 && state.Revision != c.Revision && c.Revision != rec.FrozenRevision { // written a moment ago
 		d.Missing = []referral.ChangeKind{referral.ChangeOther}
 	}
 	outage := svc.outageOf(rec.To)

@@ -72,7 +72,9 @@ func (svc *Service) AwaitConfirmation(tx domain.Tx, rec record.Record, from doma
 // awaitAddedDocuments is AwaitConfirmation at the end of a transfer, if the other end has yet to hear of a document.
 func (svc *Service) awaitAddedDocuments(tx domain.Tx, rec record.Record) error {
 	docs, err := stored.Rows[domain.Document](tx, table.Documents, rec.Case)
-	added := func(d domain.Document) bool { return rec.Forgot || d.Handoff == rec.ID && d.Balai == svc.cfg.Balai }
+	added := func(d domain.Document) bool {
+		return rec.RebuiltFromLedger || d.Handoff == rec.ID && d.Balai == svc.cfg.Balai
+	}
 	unconfirmed := rec.Box == referral.Out && rec.Documents != nil && rec.Documents.Pending() > 0
 	if err != nil || !unconfirmed && !slices.ContainsFunc(docs, added) {
 		return err
@@ -201,9 +203,14 @@ func (svc *Service) ErasedAt(tx domain.Tx, balai domain.BalaiCode, handle string
 		return err
 	}
 	open, err := svc.unconfirmed(tx)
+	if err != nil {
+		return err
+	}
 	for _, a := range open {
 		if a.Handle == handle {
-			err = errors.Join(err, svc.cfg.Fetches.DeleteRequest(tx, a))
+			// The sealed files of an erased person are all deleted, even if deleting one of them fails.
+			deleteErr := svc.cfg.Fetches.DeleteRequest(tx, a)
+			err = errors.Join(err, deleteErr)
 		}
 	}
 	return err
@@ -236,7 +243,7 @@ func (svc openDocuments) Open(tx domain.Tx) (things []peerqueue.Thing, err error
 }
 
 func (svc openDocuments) Repeat(tx domain.Tx, t peerqueue.Thing) error {
-	svc.cfg.Fetches.Schedule(tx, domain.HandoffID(fetch.AskErrand+t.ID))
+	svc.cfg.Fetches.Schedule(tx, domain.HandoffID(fetch.RequestJob+t.ID))
 	return nil
 }
 

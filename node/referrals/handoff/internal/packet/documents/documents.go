@@ -27,7 +27,6 @@ type Config struct {
 	Peers   fetch.Peers
 	Courier *peerqueue.Courier
 	Relayed func(domain.BalaiCode) bool
-	Point   func(name string)
 
 	Packets    *packet.Store
 	Records    *record.Store
@@ -35,6 +34,9 @@ type Config struct {
 	SealKeys   *sealkeys.Rotator
 	Fetches    *fetch.Queue
 	Recipients *recipients.Rules
+
+	// FailPoint is a test hook. See handoff.TestHooks.
+	FailPoint func(name string)
 }
 
 // A Service may be used concurrently.

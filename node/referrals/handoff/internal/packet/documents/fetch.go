@@ -68,7 +68,10 @@ func (svc *Service) RequestAwaitedDocuments(tx domain.Tx, id domain.CaseID) erro
 		if _, err := tx.Get(table.FilesAsked, domain.NodeOwner, a.ID(), &a); err != nil {
 			return err
 		}
-		if err := errors.Join(svc.cfg.Fetches.Request(tx, a), countDocuments(tx, a.Handoff)); err != nil {
+		if err := svc.cfg.Fetches.Request(tx, a); err != nil {
+			return err
+		}
+		if err := countDocuments(tx, a.Handoff); err != nil {
 			return err
 		}
 	}
@@ -136,7 +139,10 @@ func (svc *Service) FetchDocuments(ctx context.Context, a fetch.Request) error {
 	if domain.Since(svc.cfg.Records.Now(), a.Progressed) > giveUpDocumentsAfter {
 		lost = append(lost, late...)
 	}
-	return errors.Join(interrupted, svc.giveUpDocuments(ctx, a, lost), svc.endRound(ctx, a))
+	// An interrupted round must still store which documents are lost, and with which one to resume.
+	giveUpErr := svc.giveUpDocuments(ctx, a, lost)
+	endErr := svc.endRound(ctx, a)
+	return errors.Join(interrupted, giveUpErr, endErr)
 }
 
 // fetchDocument brings one document, unless it has stopped being awaited while others were fetched.
@@ -212,7 +218,7 @@ func (svc *Service) takeDocument(ctx context.Context, a fetch.Request, d domain.
 	if size != d.Size || digest != d.Digest {
 		return errors.Join(packet.ErrContent, svc.cfg.Files.DropBlob(blob))
 	}
-	svc.cfg.Point("document.unpacked")
+	svc.cfg.FailPoint("document.unpacked")
 	var taken bool
 	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
 		taken, err = svc.cfg.Cases.LostDocuments().StoreAwaited(tx, a.Case, d.ID, blob)
@@ -227,7 +233,7 @@ func (svc *Service) takeDocument(ctx context.Context, a fetch.Request, d domain.
 	if !taken {
 		return svc.cfg.Files.DropBlob(blob)
 	}
-	svc.cfg.Point("document.stored")
+	svc.cfg.FailPoint("document.stored")
 	svc.cfg.Fetches.UpdateProgress(a.FetchID(), func(p *fetch.Progress) { p.Stored, p.Got = p.Stored+p.Got, 0 })
 	return nil
 }
@@ -269,7 +275,10 @@ func (svc *Service) endRound(ctx context.Context, a fetch.Request) error {
 	var left []domain.Document
 	err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) (err error) {
 		left, err = a.Awaited(tx)
-		if err = errors.Join(err, countDocuments(tx, a.Handoff)); err != nil {
+		if err != nil {
+			return err
+		}
+		if err := countDocuments(tx, a.Handoff); err != nil {
 			return err
 		}
 		if len(left) > 0 {
@@ -320,7 +329,13 @@ func (svc *Service) StalledDocuments(tx domain.Tx) (stalled []domain.HandoffID, 
 // PutWithDocuments stores rec after a packet with these documents has come, and fetches those that are awaited.
 func (svc *Service) PutWithDocuments(tx domain.Tx, rec record.Record, docs []domain.Document) error {
 	rec.ExpectDocuments(docs)
-	return errors.Join(record.Put(tx, rec), countDocuments(tx, rec.ID), svc.RequestAwaitedDocuments(tx, rec.Case))
+	if err := record.Put(tx, rec); err != nil {
+		return err
+	}
+	if err := countDocuments(tx, rec.ID); err != nil {
+		return err
+	}
+	return svc.RequestAwaitedDocuments(tx, rec.Case)
 }
 
 // RequestLostDocuments asks every balai that had one of these cases for its copy, and takes from it the

@@ -139,7 +139,7 @@ func (svc *Service) sealDocument(
 	if err != nil {
 		return packet.SealedFile{}, err
 	}
-	svc.cfg.Point("document.sealed")
+	svc.cfg.FailPoint("document.sealed")
 	err = svc.cfg.Records.Update(ctx, rec.ID, func(tx domain.Tx, rec record.Record) error {
 		a, err := confirmationOf(tx, rec, to.Code)
 		if err != nil {
@@ -151,7 +151,10 @@ func (svc *Service) sealDocument(
 		a.Current, a.Sealed = d.ID, &ready
 		line := record.TheNode.Did("send file", packet.PartDocument)
 		line.Case, line.Handoff, line.Document = d.Case, rec.ID, d.ID
-		return errors.Join(svc.cfg.Fetches.Request(tx, a), svc.cfg.Record(tx, line))
+		if err := svc.cfg.Fetches.Request(tx, a); err != nil {
+			return err
+		}
+		return svc.cfg.Record(tx, line)
 	})
 	if err != nil {
 		return packet.SealedFile{}, errors.Join(err, svc.cfg.Files.DropPacket(file))

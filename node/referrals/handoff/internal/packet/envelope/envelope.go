@@ -12,165 +12,182 @@ import (
 	"serasi/replication/ledger"
 )
 
-// An envelope is one byte for the suite, the id of the key it is sealed to, the
-// encapsulated key, and the text in chunks of 64 KiB, each one HPKE message. The
-// counter of HPKE keeps their order, and its additional data says which one is
-// the last. The numbers are stored and travel: only ever add.
+// An envelope has a header and one or more chunks. The header holds one byte for the cipher suite, the id of the recipient's key,
+// and the encapsulated key. Each chunk is one HPKE message with up to 64 KiB of the plaintext.
+// HPKE's message counter protects the order of the chunks.
+//
+// Envelopes are stored and are read by other releases, so these values must never change. A new format gets a new suite number.
 const (
-	suite1     = 1 // HPKE base mode: ML-KEM-768 with X25519, HKDF-SHA256, AES-256-GCM
+	suite1     = 1 // Suite 1 is HPKE in base mode, with ML-KEM-768 and X25519, HKDF-SHA256 and AES-256-GCM.
 	encapSize  = 1120
 	chunkSize  = 64 << 10
 	tagSize    = 16
-	headerSize = 1 + len(ledger.KeyID{}) + encapSize
+	keyIDSize  = len(ledger.KeyID{})
+	headerSize = 1 + keyIDSize + encapSize
 )
 
-// Additional data of a chunk.
-var (
-	moreToCome = []byte{0}
-	lastChunk  = []byte{1}
-)
+// additionalData returns the byte that is authenticated with a chunk, and that says whether the chunk is the last one.
+// It keeps an envelope that was cut off between two chunks from passing as complete.
+func additionalData(isLast bool) []byte {
+	if isLast {
+		return []byte{1}
+	}
+	return []byte{0}
+}
 
-// ErrSealed says all that may be said about an envelope that does not open.
+// ErrSealed is the error for every envelope that cannot be opened. The decryption does not reveal which of the causes applies.
 var ErrSealed = errors.New("handoff: the envelope is not for us, altered, in another order, or cut")
 
-// Address says what an envelope is for. It is bound to the text: an envelope does
-// not open as part of another handoff.
+// An Address says for which handoff, balai and part an envelope was made. It enters the derivation of the key,
+// so an envelope that is replayed under any other address does not open.
 type Address struct {
 	Federation ledger.Hash
 	Handoff    ledger.ID
-	From, To   ledger.NodeID // who sealed it, and who may open it
-	Part       string        // summary, packet, addenda, or the name of an act
+	From       ledger.NodeID // From is the balai that seals the envelope.
+	To         ledger.NodeID // To is the balai that may open the envelope.
+	Part       string        // Part names the content, such as "summary", "packet", or the act of a step.
 }
 
-func (p Address) info(key ledger.KeyID) []byte {
-	b := append([]byte("SERASI sealed v1\x00"), p.Federation[:]...)
-	b = append(b, p.Handoff[:]...)
-	for _, s := range []string{string(p.From), string(p.To), string(key[:]), p.Part} {
-		b = binary.BigEndian.AppendUint16(b, uint16(len(s)))
-		b = append(b, s...)
+// info encodes the address and the recipient's key id as HPKE's info parameter.
+// Each string is preceded by its length, so that two different addresses never have the same encoding.
+func (a Address) info(key ledger.KeyID) []byte {
+	info := append([]byte("SERASI sealed v1\x00"), a.Federation[:]...)
+	info = append(info, a.Handoff[:]...)
+	for _, field := range []string{string(a.From), string(a.To), string(key[:]), a.Part} {
+		info = binary.BigEndian.AppendUint16(info, uint16(len(field)))
+		info = append(info, field...)
 	}
-	return b
+	return info
 }
 
-// Seal writes what src holds to dst, for the owner of the public key only.
-func Seal(dst io.Writer, src io.Reader, public []byte, at Address) error {
-	to, err := hpke.MLKEM768X25519().NewPublicKey(public)
+// Seal encrypts all of src into an envelope that only the owner of publicKey can open, and writes the envelope to dst.
+func Seal(dst io.Writer, src io.Reader, publicKey []byte, address Address) error {
+	recipient, err := hpke.MLKEM768X25519().NewPublicKey(publicKey)
 	if err != nil {
 		return fmt.Errorf("read a sealing key: %w", err)
 	}
-	key := ledger.KeyIDOf(public)
-	enc, sender, err := hpke.NewSender(to, hpke.HKDFSHA256(), hpke.AES256GCM(), at.info(key))
+	keyID := ledger.KeyIDOf(publicKey)
+	encapsulatedKey, sender, err := hpke.NewSender(recipient, hpke.HKDFSHA256(), hpke.AES256GCM(), address.info(keyID))
 	if err != nil {
 		return fmt.Errorf("seal: %w", err)
 	}
-	head := append([]byte{suite1}, key[:]...)
-	if _, err := dst.Write(append(head, enc...)); err != nil {
+	header := append([]byte{suite1}, keyID[:]...)
+	header = append(header, encapsulatedKey...)
+	if _, err := dst.Write(header); err != nil {
 		return err
 	}
-	in, buf := bufio.NewReaderSize(src, chunkSize+1), make([]byte, chunkSize)
+	input := bufio.NewReaderSize(src, chunkSize+1)
+	buffer := make([]byte, chunkSize)
 	for {
-		text, last, err := nextChunk(in, buf)
+		plain, isLast, err := readChunk(input, buffer)
 		if err != nil {
 			return err
 		}
-		sealed, err := sender.Seal(mark(last), text)
+		sealed, err := sender.Seal(additionalData(isLast), plain)
 		if err != nil {
 			return fmt.Errorf("seal: %w", err)
 		}
-		if _, err := dst.Write(sealed); err != nil || last {
+		if _, err := dst.Write(sealed); err != nil {
 			return err
+		}
+		if isLast {
+			return nil
 		}
 	}
 }
 
-func mark(last bool) []byte {
-	if last {
-		return lastChunk
-	}
-	return moreToCome
-}
-
-// nextChunk fills buf as far as it can and says whether that was all. A source
-// that breaks does not look like one that ends.
-func nextChunk(in *bufio.Reader, buf []byte) (text []byte, last bool, err error) {
-	n, err := io.ReadFull(in, buf)
-	if err != nil && !errors.Is(err, io.EOF) && !errors.Is(err, io.ErrUnexpectedEOF) {
+// readChunk fills buffer as far as the input reaches, and reports whether the input has ended.
+// A read error is returned as such, so that an input that breaks off is never taken for a complete one.
+func readChunk(input *bufio.Reader, buffer []byte) (chunk []byte, isLast bool, err error) {
+	n, err := io.ReadFull(input, buffer)
+	if err != nil && !isEndOfInput(err) {
 		return nil, false, err
 	}
-	switch _, err := in.Peek(1); {
-	case errors.Is(err, io.EOF):
-		return buf[:n], true, nil
-	case err != nil:
+	// A chunk that fills the buffer may still be the last one, which only a look at the next byte can tell.
+	_, err = input.Peek(1)
+	if errors.Is(err, io.EOF) {
+		return buffer[:n], true, nil
+	}
+	if err != nil {
 		return nil, false, err
 	}
-	return buf[:n], false, nil
+	return buffer[:n], false, nil
 }
 
-// Keyring finds private sealing keys by id; nil if the key is gone.
+// isEndOfInput reports whether an error of io.ReadFull means that the input was shorter than the buffer.
+func isEndOfInput(err error) bool {
+	return errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF)
+}
+
+// A Keyring returns this node's private sealing key with an id, or nil if the node does not have that key.
 type Keyring func(ledger.KeyID) hpke.PrivateKey
 
-// Open returns the text of an envelope as a stream. Until it has given
-// io.EOF the text may be only a part: use nothing of it before.
-func Open(src io.Reader, keys Keyring, at Address) (io.Reader, error) {
-	head := make([]byte, headerSize)
-	if _, err := io.ReadFull(src, head); err != nil {
-		return nil, sealedOr(err)
-	}
-	if head[0] != suite1 {
+// Open returns a reader of the plaintext of an envelope. A damaged or shortened envelope shows only when the reader reaches
+// the damage, so the caller must not act on any of the plaintext before the reader has returned io.EOF.
+func Open(src io.Reader, keys Keyring, address Address) (io.Reader, error) {
+	header := make([]byte, headerSize)
+	_, err := io.ReadFull(src, header)
+	if isEndOfInput(err) {
 		return nil, ErrSealed
 	}
-	id := ledger.KeyID(head[1 : 1+len(ledger.KeyID{})])
-	key := keys(id)
-	if key == nil {
-		return nil, fmt.Errorf("%w: it is sealed to key %s, which is not here", ErrSealed, id)
+	if err != nil {
+		// A read error is not ErrSealed, because the envelope may be intact and need not be fetched again.
+		return nil, err
 	}
-	from, err := hpke.NewRecipient(head[1+len(id):], key, hpke.HKDFSHA256(), hpke.AES256GCM(), at.info(id))
+	if header[0] != suite1 {
+		return nil, ErrSealed
+	}
+	keyID := ledger.KeyID(header[1 : 1+keyIDSize])
+	encapsulatedKey := header[1+keyIDSize:]
+	key := keys(keyID)
+	if key == nil {
+		return nil, fmt.Errorf("%w: it is sealed to key %s, which is not here", ErrSealed, keyID)
+	}
+	recipient, err := hpke.NewRecipient(encapsulatedKey, key, hpke.HKDFSHA256(), hpke.AES256GCM(), address.info(keyID))
 	if err != nil {
 		return nil, ErrSealed
 	}
-	return &envelopeReader{src: bufio.NewReaderSize(src, chunkSize+tagSize+1), from: from, buf: make([]byte, chunkSize+tagSize)}, nil
+	return &envelopeReader{
+		src:       bufio.NewReaderSize(src, chunkSize+tagSize+1),
+		recipient: recipient,
+		buffer:    make([]byte, chunkSize+tagSize),
+	}, nil
 }
 
-// sealedOr keeps the errors of a disk apart from those of an envelope.
-func sealedOr(err error) error {
-	if errors.Is(err, io.EOF) || errors.Is(err, io.ErrUnexpectedEOF) {
-		return ErrSealed
-	}
-	return err
-}
-
-// envelopeReader reads the chunks of an envelope.
+// An envelopeReader decrypts the chunks of an envelope one at a time, so that a large file is never in memory as a whole.
 type envelopeReader struct {
-	src  *bufio.Reader
-	from *hpke.Recipient
-	buf  []byte
-	text []byte // opened and not yet read
-	end  error  // after text
+	src       *bufio.Reader
+	recipient *hpke.Recipient
+	buffer    []byte
+	unread    []byte // unread is the plaintext that has been decrypted, but that Read has not yet returned.
+	err       error  // Read returns err once unread is empty. After the last chunk it is io.EOF.
 }
 
-func (o *envelopeReader) Read(p []byte) (int, error) {
-	for len(o.text) == 0 {
-		if o.end != nil {
-			return 0, o.end
+// Read implements io.Reader.
+func (r *envelopeReader) Read(p []byte) (int, error) {
+	for len(r.unread) == 0 {
+		if r.err != nil {
+			return 0, r.err
 		}
-		o.text, o.end = o.next()
+		r.unread, r.err = r.openNextChunk()
 	}
-	n := copy(p, o.text)
-	o.text = o.text[n:]
+	n := copy(p, r.unread)
+	r.unread = r.unread[n:]
 	return n, nil
 }
 
-func (o *envelopeReader) next() ([]byte, error) {
-	sealed, last, err := nextChunk(o.src, o.buf)
+// openNextChunk returns the plaintext of the next chunk. With the last chunk it also returns io.EOF.
+func (r *envelopeReader) openNextChunk() ([]byte, error) {
+	sealed, isLast, err := readChunk(r.src, r.buffer)
 	if err != nil {
 		return nil, err
 	}
-	text, err := o.from.Open(mark(last), sealed)
+	plain, err := r.recipient.Open(additionalData(isLast), sealed)
 	if err != nil {
 		return nil, ErrSealed
 	}
-	if last {
-		return text, io.EOF
+	if isLast {
+		return plain, io.EOF
 	}
-	return text, nil
+	return plain, nil
 }

@@ -24,7 +24,7 @@ type Peers interface {
 
 // IncomingPart is a sealed part that comes into a file here.
 type IncomingPart struct {
-	ID         domain.HandoffID // of the errand, for its progress
+	ID         domain.HandoffID // of the download job, for its progress
 	From       domain.BalaiCode
 	File, Name string // here and there
 }
@@ -48,7 +48,7 @@ func (svc *Queue) Download(ctx context.Context, p IncomingPart) (io.ReadCloser, 
 		w.of, digest = size, sum
 		return nil
 	})
-	svc.cfg.Point("fetch.received")
+	svc.cfg.FailPoint("fetch.received")
 	if err != nil || part.Size() != w.of {
 		err = errors.Join(err, part.Close())
 		if errors.Is(err, domain.Invalid) { // what is here is longer than the part
@@ -62,7 +62,7 @@ func (svc *Queue) Download(ctx context.Context, p IncomingPart) (io.ReadCloser, 
 	if err := part.Commit(hex.EncodeToString(digest[:])); err != nil {
 		return nil, err
 	}
-	svc.cfg.Point("fetch.committed")
+	svc.cfg.FailPoint("fetch.committed")
 	return svc.cfg.Files.Packet(file)
 }
 

@@ -19,11 +19,13 @@ type Config struct {
 	Files      packet.Files
 	Peers      Peers
 	Fetch      func(ctx context.Context, id domain.HandoffID) (from domain.BalaiCode, err error) // one try
-	Point      func(name string)
 	Backoff    time.Duration
 	MaxBackoff time.Duration
 
 	Replica *replica.Ledger
+
+	// FailPoint is a test hook. See handoff.TestHooks.
+	FailPoint func(name string)
 }
 
 // A Queue may be used concurrently.

@@ -27,7 +27,7 @@ func (svc *Queue) Schedule(tx domain.Tx, id domain.HandoffID) {
 	})
 }
 
-// fetchState is how the fetch loop has fared with one handoff or errand.
+// fetchState is how the fetch loop has fared with one handoff or other job.
 type fetchState struct {
 	from    domain.BalaiCode // whom it was asked of last
 	tries   int              // in a row that brought nothing
@@ -76,15 +76,16 @@ func (svc *Queue) loadWanted() error {
 				want(r.ID)
 			}
 			if r.MissesFile() {
-				want(domain.HandoffID(LostErrand + r.ID))
+				want(domain.HandoffID(LostFileJob + r.ID))
 			}
 			return true, nil
 		})
-		return errors.Join(err,
-			tx.Each(table.FilesAsked, domain.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
-				want(domain.HandoffID(AskErrand + id))
-				return true, nil
-			}))
+		// An unreadable handoff must not keep the stored requests from being resumed.
+		requestsErr := tx.Each(table.FilesAsked, domain.NodeOwner, "", func(id string, _ func(any) error) (bool, error) {
+			want(domain.HandoffID(RequestJob + id))
+			return true, nil
+		})
+		return errors.Join(err, requestsErr)
 	})
 }
 
@@ -184,11 +185,11 @@ func (svc *Queue) UnderWay() (handoffs []domain.HandoffID, parts int) {
 	svc.fetchMu.Lock()
 	defer svc.fetchMu.Unlock()
 	for id := range svc.wanted {
-		switch kind, _ := ErrandOf(id); kind {
+		switch kind, _ := SplitJobID(id); kind {
 		case "":
 			handoffs = append(handoffs, id)
 			parts++
-		case AskErrand:
+		case RequestJob:
 			if !asksFor(id, packet.PartConfirmation) {
 				parts++
 			}
@@ -197,15 +198,15 @@ func (svc *Queue) UnderWay() (handoffs []domain.HandoffID, parts int) {
 	return handoffs, parts
 }
 
-// Errands of the fetch loop beside handoffs, by how their ids begin.
+// These prefixes mark the ids of download jobs that are not simply the id of a handoff.
 const (
-	AskErrand  = "ask "  // followed by the id of a row of FilesAsked
-	LostErrand = "lost " // followed by the id of a handoff to us whose file was lost
+	RequestJob  = "ask "  // followed by the id of a row of FilesAsked
+	LostFileJob = "lost " // followed by the id of a handoff to us whose file was lost
 )
 
-// ErrandOf splits the id of what the fetch loop does.
-func ErrandOf(id domain.HandoffID) (kind, about string) {
-	for _, kind := range []string{AskErrand, LostErrand} {
+// SplitJobID returns the prefix of a download job's id, and the rest of the id.
+func SplitJobID(id domain.HandoffID) (kind, about string) {
+	for _, kind := range []string{RequestJob, LostFileJob} {
 		if about, is := strings.CutPrefix(string(id), kind); is {
 			return kind, about
 		}

@@ -56,12 +56,12 @@ func (svc *Queue) PeerIsGone(a Request) bool {
 // Request is a row of FilesAsked: a part of a case that this balai, as its owner, requests
 // from another. It outlives a restart.
 type Request struct {
-	From    domain.BalaiCode `json:"from"`
-	Handoff domain.HandoffID `json:"handoff"` // a transfer of the case that it took part in
-	Handle  string           `json:"handle"`
-	Part    string           `json:"part"`          // late, copy, document or confirmation
-	For     domain.HandoffID `json:"for,omitempty"` // of a copy: the handoff here whose file is lost; empty: only documents are
-	No      int              `json:"no,omitempty"`  // how often it said that there is none
+	From     domain.BalaiCode `json:"from"`
+	Handoff  domain.HandoffID `json:"handoff"` // a transfer of the case that it took part in
+	Handle   string           `json:"handle"`
+	Part     string           `json:"part"`          // late, copy, document or confirmation
+	For      domain.HandoffID `json:"for,omitempty"` // of a copy: the handoff here whose file is lost; empty: only documents are
+	Refusals int              `json:"no,omitempty"`  // how often the other balai has answered "not found"
 
 	Case       domain.CaseID       `json:"case,omitempty"`      // of documents
 	Progressed time.Time           `json:"progressed,omitzero"` // of documents: when the last one came
@@ -72,7 +72,7 @@ type Request struct {
 }
 
 // FetchID names a in the fetch loop.
-func (a Request) FetchID() domain.HandoffID { return domain.HandoffID(AskErrand + a.ID()) }
+func (a Request) FetchID() domain.HandoffID { return domain.HandoffID(RequestJob + a.ID()) }
 
 func (a Request) LedgerID() ledger.ID {
 	id, _ := ledger.ParseID(string(a.Handoff)) // checked when it was asked for
@@ -80,7 +80,7 @@ func (a Request) LedgerID() ledger.ID {
 }
 
 func asksFor(id domain.HandoffID, part string) bool {
-	return strings.HasPrefix(string(id), AskErrand+part+" ")
+	return strings.HasPrefix(string(id), RequestJob+part+" ")
 }
 
 func isAboutDocuments(id domain.HandoffID) bool {
@@ -102,7 +102,10 @@ func UpdateRequest(tx domain.Tx, id string, change func(*Request)) error {
 }
 
 func (svc *Queue) DeleteRequest(tx domain.Tx, a Request) error {
-	return errors.Join(svc.cfg.Files.DropPacket(AskedFile(a.ID())), tx.Delete(table.FilesAsked, domain.NodeOwner, a.ID()))
+	if err := svc.cfg.Files.DropPacket(AskedFile(a.ID())); err != nil {
+		return err
+	}
+	return tx.Delete(table.FilesAsked, domain.NodeOwner, a.ID())
 }
 
 func (a Request) ID() string { return a.Part + " " + string(a.Handoff) + " " + string(a.From) }
@@ -131,7 +134,9 @@ func (svc *Queue) StopAsking(ctx context.Context, handle string) error {
 		all, err := stored.Rows[Request](tx, table.FilesAsked, domain.NodeOwner)
 		for _, a := range all {
 			if a.Handle == handle {
-				err = errors.Join(err, svc.DeleteRequest(tx, a))
+				// The downloads of an erased person are all deleted, even if deleting one of them fails.
+				deleteErr := svc.DeleteRequest(tx, a)
+				err = errors.Join(err, deleteErr)
 			}
 		}
 		return err
@@ -159,19 +164,25 @@ func (svc *Queue) RequestCopies(tx domain.Tx, lost ...record.Record) (n int, err
 		})
 		return nil
 	})
+	if err != nil {
+		return 0, err
+	}
 	for _, rec := range lost {
 		for code, id := range had[rec.Handle] {
 			n++
-			err = errors.Join(err, svc.Request(tx, Request{
+			err := svc.Request(tx, Request{
 				From:    domain.BalaiCode(code),
 				Handoff: domain.HandoffID(id.String()),
 				Handle:  rec.Handle,
 				Part:    packet.PartCopy,
 				For:     rec.ID,
-			}))
+			})
+			if err != nil {
+				return n, err
+			}
 		}
 	}
-	return n, err
+	return n, nil
 }
 
 // hadFile reports whether a member that is still there had the file that h moves.

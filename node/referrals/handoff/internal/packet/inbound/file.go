@@ -17,14 +17,15 @@ import (
 	"serasi/replication/ledger"
 )
 
-// FetchAll brings what is missing of one handoff: the packet, then the addenda.
-// It tells from whom. Other errands run likewise.
+// FetchAll runs one job of the download queue, and returns the balai from which it has tried to download.
+// Ordinarily id is that of a handoff, and the job fetches what the handoff lacks: first the packet, then the last entries.
+// If FetchAll returns an error, the queue calls it again after a backoff.
 func (svc *Service) FetchAll(ctx context.Context, id domain.HandoffID) (from domain.BalaiCode, err error) {
-	switch kind, about := fetch.ErrandOf(id); kind {
-	case fetch.AskErrand:
-		return svc.fetchAsked(ctx, about)
-	case fetch.LostErrand:
-		return svc.askAgain(ctx, domain.HandoffID(about))
+	switch prefix, subject := fetch.SplitJobID(id); prefix {
+	case fetch.RequestJob:
+		return svc.fetchAsked(ctx, subject)
+	case fetch.LostFileJob:
+		return svc.askAgain(ctx, domain.HandoffID(subject))
 	}
 	rec, err := svc.cfg.Records.Get(id)
 	if err != nil {
@@ -32,14 +33,18 @@ func (svc *Service) FetchAll(ctx context.Context, id domain.HandoffID) (from dom
 	}
 	from = rec.Other()
 	if rec.WantsPacket() {
-		end := svc.cfg.Step(id, "fetch packet")
+		endSpan := svc.cfg.TraceStep(id, "fetch packet")
 		err := svc.fetchPacket(ctx, rec)
-		if end(err); err != nil {
+		endSpan(err)
+		if err != nil {
 			return from, fmt.Errorf("packet: %w", err)
 		}
-		svc.cfg.Outbox.Hurry(false) // a receive may have waited for it
-		svc.cfg.Outbox.Kick()
-		if rec, err = svc.cfg.Records.Get(id); err != nil {
+		// A "receive" may have been waiting in the outbox for this packet, and can be sent now.
+		svc.cfg.Outbox.EndBackoffsAfterNews()
+		svc.cfg.Outbox.Wake()
+		// The record of the handoff is read again, because storing the packet has changed it.
+		rec, err = svc.cfg.Records.Get(id)
+		if err != nil {
 			return from, err
 		}
 	}
@@ -51,11 +56,11 @@ func (svc *Service) FetchAll(ctx context.Context, id domain.HandoffID) (from dom
 	return from, nil
 }
 
-// fetchPacket brings the file of a case, checks it against what was offered, and
-// adopts it.
+// fetchPacket downloads the case file of an accepted transfer, checks it against the offer, and stores it as a local case.
+// The download stays on disk until the case is stored, so that a crash does not make the node fetch it again.
 func (svc *Service) fetchPacket(ctx context.Context, rec record.Record) error {
-	if newer, err := svc.yieldsToNewerFile(rec); err != nil || newer {
-		return errors.Join(err, errNewer)
+	if err := svc.checkNoNewerFile(rec); err != nil {
+		return err
 	}
 	file := "in-" + string(rec.ID)
 	sealed, err := svc.cfg.Fetches.Download(ctx, fetch.IncomingPart{ID: rec.ID, From: rec.From, File: file, Name: string(rec.ID)})
@@ -65,90 +70,45 @@ func (svc *Service) fetchPacket(ctx context.Context, rec record.Record) error {
 	if err != nil {
 		return err
 	}
-	b, a, err := svc.unpack(ctx, rec, sealed)
-	if err = errors.Join(err, sealed.Close()); err != nil {
-		if packet.IsBad(err) {
-			svc.cfg.Log.Error("a packet is not what was offered; it is fetched again", "handoff", rec.ID, "from", rec.From, "err", err)
-			err = errors.Join(err, svc.cfg.Files.DropPacket(file))
-		}
-		return err
-	}
-	svc.cfg.Point("fetch.unpacked")
-	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error { return svc.adopt(tx, rec.ID, b, a) })
+
+	bundle, arrival, err := svc.unpack(ctx, rec, sealed)
+	err = errors.Join(err, sealed.Close())
 	if err != nil {
-		svc.cfg.Packets.DropBlobs(a.Blobs)
-		if record.IsRefusal(err) {
-			return errors.Join(err, svc.noteTrouble(ctx, rec.ID, err))
-		}
-		return err
+		return svc.discardIfCorrupt(rec, file, err)
 	}
-	svc.cfg.Point("fetch.adopted")
+	svc.cfg.FailPoint("fetch.unpacked")
+
+	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error { return svc.adopt(tx, rec.ID, bundle, arrival) })
+	if err != nil {
+		// No row refers to the document contents that unpack has stored, so they are removed.
+		svc.cfg.Packets.DropBlobs(arrival.Blobs)
+		return svc.reportIfRefused(ctx, rec.ID, err)
+	}
+	svc.cfg.FailPoint("fetch.adopted")
 	return svc.cfg.Files.DropPacket(file)
 }
 
-// noteTrouble shows people why the file of a handoff cannot be taken in.
-func (svc *Service) noteTrouble(ctx context.Context, id domain.HandoffID, why error) error {
-	return svc.cfg.Records.Update(ctx, id, func(tx domain.Tx, rec record.Record) error {
-		isReceived := rec.Stage == ledger.Received.String()
-		if isReceived && rec.Erased {
-			return nil
-		}
-		if isReceived && errors.Is(why, domain.NotFound) {
-			why = errLostInRestore
-		}
-		rec.Trouble = record.InWords(why)
-		return record.Put(tx, rec)
-	})
-}
-
-// errLostInRestore is about somebody who came back after their old copy was erased here. A backup from before
-// their return knows only of the erasure, and refuses their file.
-var errLostInRestore = domain.Conflict.Because(
-	"this person was handed over to this balai, but a restore has lost their case; ask the IT admin to restore from the backup peers")
-
-// arrivesAs is the case here that a packet belongs to: one that comes back, or a
-// new id that stays the same however often the packet is unpacked.
-// A new transfer of somebody whose old copy was erased here gets a new id. The file of a past transfer does not,
-// because fetching it again would undo the erasure.
-func (svc *Service) arrivesAs(ctx context.Context, rec record.Record) (id domain.CaseID, err error) {
-	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		known, found, err := svc.cfg.Cases.Place(tx, rec.Handle)
-		if err != nil {
-			return err
-		}
-		now, err := record.Need(tx, rec.ID)
-		if err != nil {
-			return err
-		}
-		replacesErased := found && isErased(tx, known) && now.Stage != ledger.Received.String()
-		switch {
-		case found && !replacesErased:
-			id = known
-			return nil
-		case now.Arrives == "":
-			now.Arrives = domain.CaseID(svc.cfg.NewID())
-			err = record.Put(tx, now)
-		}
-		id = now.Arrives
-		return err
-	})
-	return id, err
-}
-
-func isErased(tx domain.Tx, id domain.CaseID) bool {
-	_, err := domain.UnopenedCase(tx, id)
-	return errors.Is(err, domain.NotFound)
-}
-
-// unpack opens a sealed packet, stores the contents of its documents, and
-// returns its bundle, once all of it was checked against the ledger.
-func (svc *Service) unpack(ctx context.Context, rec record.Record, sealed io.Reader) (b caseload.Bundle, a caseload.Arrival, err error) {
-	owner, err := svc.arrivesAs(ctx, rec)
-	if err != nil {
-		return b, a, err
+// discardIfCorrupt deletes a download whose content could not be unpacked, so that the next try fetches it from the start.
+// After any other failure, such as a full disk, the download is kept. The result includes cause in both cases.
+func (svc *Service) discardIfCorrupt(rec record.Record, file string, cause error) error {
+	if !packet.IsBad(cause) {
+		return cause
 	}
-	a = caseload.Arrival{
-		Case:    owner,
+	svc.cfg.Log.Error("a packet is not what was offered; it is fetched again", "handoff", rec.ID, "from", rec.From, "err", cause)
+	return errors.Join(cause, svc.cfg.Files.DropPacket(file))
+}
+
+// unpack decrypts a packet, and returns its case file if the packet is exactly the one whose digest the offer names.
+// Packets of older releases include the contents of documents, which unpack stores and lists in the arrival.
+func (svc *Service) unpack(
+	ctx context.Context, rec record.Record, sealed io.Reader,
+) (bundle caseload.Bundle, arrival caseload.Arrival, err error) {
+	caseID, err := svc.reserveCaseID(ctx, rec)
+	if err != nil {
+		return bundle, arrival, err
+	}
+	arrival = caseload.Arrival{
+		Case:    caseID,
 		Handoff: rec.ID,
 		From:    rec.From,
 		Epoch:   rec.Epoch,
@@ -157,24 +117,64 @@ func (svc *Service) unpack(ctx context.Context, rec record.Record, sealed io.Rea
 	address := svc.cfg.Replica.AddressOf(rec.LedgerID(), rec.Other(), svc.cfg.Balai, packet.PartPacket)
 	plain, err := envelope.Open(sealed, svc.cfg.SealKeys.Keys(), address)
 	if err != nil {
-		return b, a, err
+		return bundle, arrival, err
 	}
-	sum := sha256.New()
-	docs := packet.CheckedDocuments(&b, rec.From, rec.Handle)
-	err = packet.Read(io.TeeReader(plain, sum), packet.CaseLine, &b, docs, svc.cfg.Packets.BlobStorer(ctx, owner, a.Blobs))
-	if err == nil && ledger.Hash(sum.Sum(nil)) != rec.Content {
-		err = packet.ErrContent
+	digest := sha256.New()
+	listDocuments := packet.CheckedDocuments(&bundle, rec.From, rec.Handle)
+	storeContent := svc.cfg.Packets.BlobStorer(ctx, caseID, arrival.Blobs)
+	if err := packet.Read(io.TeeReader(plain, digest), packet.CaseLine, &bundle, listDocuments, storeContent); err != nil {
+		svc.cfg.Packets.DropBlobs(arrival.Blobs)
+		return bundle, arrival, err
 	}
-	if err != nil {
-		svc.cfg.Packets.DropBlobs(a.Blobs)
+	// Anybody can seal a packet to this balai. Only the digest in the signed offer proves that the source packed this one.
+	if ledger.Hash(digest.Sum(nil)) != rec.Content {
+		svc.cfg.Packets.DropBlobs(arrival.Blobs)
+		return bundle, arrival, packet.ErrContent
 	}
-	return b, a, err
+	return bundle, arrival, nil
 }
 
-// adopt takes the case in. If the ledger says already that it was received, this
-// node lost the file and has fetched it again: where the case stands now is another
-// matter.
-func (svc *Service) adopt(tx domain.Tx, id domain.HandoffID, b caseload.Bundle, a caseload.Arrival) error {
+// reserveCaseID returns the local id under which the case of a transfer will be stored. A case that comes back keeps its old id.
+// A new id is stored in the record, so that it stays the same however often the packet is unpacked.
+func (svc *Service) reserveCaseID(ctx context.Context, rec record.Record) (id domain.CaseID, err error) {
+	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		oldID, wasHere, err := svc.cfg.Cases.Place(tx, rec.Handle)
+		if err != nil {
+			return err
+		}
+		current, err := record.Need(tx, rec.ID)
+		if err != nil {
+			return err
+		}
+		if wasHere && !replacesErasedCase(tx, current, oldID) {
+			id = oldID
+			return nil
+		}
+		if current.NewCaseID != "" {
+			id = current.NewCaseID
+			return nil
+		}
+		id = domain.CaseID(svc.cfg.NewID())
+		current.NewCaseID = id
+		return record.Put(tx, current)
+	})
+	return id, err
+}
+
+// replacesErasedCase reports whether a new transfer brings back a person whose old case was erased at this balai.
+// Such a case gets a new id. The file of a completed transfer does not, because fetching it again would undo the erasure.
+func replacesErasedCase(tx domain.Tx, rec record.Record, oldID domain.CaseID) bool {
+	_, err := domain.UnopenedCase(tx, oldID)
+	wasErased := errors.Is(err, domain.NotFound)
+	return wasErased && !isHandedOver(rec)
+}
+
+// isHandedOver reports whether the ledger has committed the handover of a transfer.
+// The destination needs the packet to get that far, so it fetches the packet of such a transfer only after losing data.
+func isHandedOver(rec record.Record) bool { return rec.Stage == ledger.Received.String() }
+
+// adopt stores an unpacked case file as a local case, and marks the packet of its transfer as arrived.
+func (svc *Service) adopt(tx domain.Tx, id domain.HandoffID, bundle caseload.Bundle, arrival caseload.Arrival) error {
 	rec, err := record.Need(tx, id)
 	if err != nil {
 		return err
@@ -182,32 +182,40 @@ func (svc *Service) adopt(tx domain.Tx, id domain.HandoffID, b caseload.Bundle, 
 	if !rec.WantsPacket() {
 		return domain.Conflict.Because("the transfer has ended meanwhile")
 	}
-	a.Epoch = rec.Epoch
+	// The pull may have raised the custody epoch while the packet was being downloaded, so the current one is used.
+	arrival.Epoch = rec.Epoch
+	// Only the transfer of a merger may bring a case that is closed or restricted, so any other loses that part of its file.
 	if !rec.Merger {
-		b.Succession = nil
+		bundle.Succession = nil
 	}
-	documents.NoteSender(b.Documents, a.Blobs, rec.From, rec.ID)
-	var c domain.Case
-	if rec.Stage == ledger.Received.String() {
-		c, err = svc.takeFile(tx, b, a)
+	documents.NoteSender(bundle.Documents, arrival.Blobs, rec.From, rec.ID)
+
+	var adopted domain.Case
+	if isHandedOver(rec) {
+		adopted, err = svc.adoptAfterLoss(tx, bundle, arrival)
 	} else {
-		c, err = svc.cfg.Cases.Adopt(tx, b, a)
+		adopted, err = svc.cfg.Cases.Adopt(tx, bundle, arrival)
 	}
 	if err != nil {
 		return err
 	}
 	if rec.Worker != "" {
-		// A worker who has left since gets no case.
-		if err := svc.cfg.Cases.Entrust(tx, "", c.ID, rec.Worker); err != nil && !record.IsRefusal(err) {
+		// Entrust refuses a worker who has left since the acceptance. The case is then stored without that worker.
+		if err := svc.cfg.Cases.Entrust(tx, "", adopted.ID, rec.Worker); err != nil && !record.IsRefusal(err) {
 			return err
 		}
 	}
-	rec.Case, rec.Packet, rec.Trouble, rec.Frozen = c.ID, record.PacketHere, "", c.Revision
+
+	rec.Case = adopted.ID
+	rec.Packet = record.PacketHere
+	rec.Trouble = ""
+	rec.FrozenRevision = adopted.Revision
 	rec.Fetched = svc.cfg.Fetches.FetchedOf(id).Got
+	// The person may have arrived before their file, in which case their care begins now.
 	if err := record.BeginCare(tx, rec, svc.cfg.Records.Now()); err != nil {
 		return err
 	}
-	if err := svc.cfg.Documents.PutWithDocuments(tx, rec, b.Documents); err != nil {
+	if err := svc.cfg.Documents.PutWithDocuments(tx, rec, bundle.Documents); err != nil {
 		return err
 	}
 	if err := svc.cfg.Families.AdoptLinks(tx, rec); err != nil {
@@ -216,59 +224,109 @@ func (svc *Service) adopt(tx domain.Tx, id domain.HandoffID, b caseload.Bundle, 
 	return svc.cfg.Changes.Begin(tx, rec.ID)
 }
 
-// takeFile takes in a file of a case that was received long ago. The case opens if
-// it is here now, by the ledger, and was not here already; else it stands where the
-// ledger says, or gets what it lacks.
-func (svc *Service) takeFile(tx domain.Tx, b caseload.Bundle, a caseload.Arrival) (domain.Case, error) {
-	k, _, err := svc.cfg.Replica.CustodyOf(tx, b.Case.Handle)
+// reportIfRefused shows staff why a downloaded case file was refused. Other failures are only retried.
+// The result includes cause in both cases.
+func (svc *Service) reportIfRefused(ctx context.Context, id domain.HandoffID, cause error) error {
+	if !record.IsRefusal(cause) {
+		return cause
+	}
+	err := svc.cfg.Records.Update(ctx, id, func(tx domain.Tx, rec record.Record) error {
+		if isHandedOver(rec) && rec.Erased {
+			// The person was erased after this transfer, so refusing their file is right and needs no attention.
+			return nil
+		}
+		rec.Trouble = record.InWords(cause)
+		if isHandedOver(rec) && errors.Is(cause, domain.NotFound) {
+			rec.Trouble = record.InWords(errLostInRestore)
+		}
+		return record.Put(tx, rec)
+	})
+	return errors.Join(cause, err)
+}
+
+// errLostInRestore is shown for a person who came back after their old case was erased at this balai.
+// A backup from before their return knows only of the erasure, so the restored node refuses their file.
+var errLostInRestore = domain.Conflict.Because(
+	"this person was handed over to this balai, but a restore has lost their case; ask the IT admin to restore from the backup peers")
+
+// errNewerFileFirst makes the download queue retry an old file of a case later.
+var errNewerFileFirst = errors.New("handoff: a newer file of this case comes first")
+
+// checkNoNewerFile postpones the file of a completed transfer while a newer file of the same case is still to come.
+// That happens when a restored node fetches a case that it received more than once. The old file is merged into the newest.
+func (svc *Service) checkNoNewerFile(rec record.Record) error {
+	if !isHandedOver(rec) {
+		return nil
+	}
+	return svc.cfg.Store.View(func(tx domain.Tx) error {
+		awaitsNewer, err := svc.cfg.Aligner.AwaitsNewerFile(tx, rec.Handle, rec.Epoch)
+		if err != nil {
+			return err
+		}
+		if awaitsNewer {
+			return errNewerFileFirst
+		}
+		return nil
+	})
+}
+
+// adoptAfterLoss stores the file of a case that this node once had and then lost. The case may have moved on since,
+// so its state follows the ledger's current custody, and not the transfer that brought the file.
+func (svc *Service) adoptAfterLoss(tx domain.Tx, bundle caseload.Bundle, arrival caseload.Arrival) (domain.Case, error) {
+	custody, _, err := svc.cfg.Replica.CustodyOf(tx, bundle.Case.Handle)
 	if err != nil {
 		return domain.Case{}, err
 	}
-	ours := k.Owner == ledger.NodeID(svc.cfg.Balai)
-	if here, known, err := svc.cfg.Cases.Place(tx, b.Case.Handle); err != nil {
+	isOurs := custody.Owner == ledger.NodeID(svc.cfg.Balai)
+	existingID, exists, err := svc.cfg.Cases.Place(tx, bundle.Case.Handle)
+	if err != nil {
 		return domain.Case{}, err
-	} else if known {
-		c, err := domain.CaseOf(tx, here)
+	}
+	if exists {
+		existing, err := domain.CaseOf(tx, existingID)
 		if err != nil {
-			return c, err
+			return existing, err
 		}
-		a.Old = !ours || c.State != domain.HandedOver
+		// The file reopens the stub of a case that is ours again. Any other existing case only gets the entries that it lacks.
+		reopensStub := isOurs && existing.State == domain.HandedOver
+		arrival.Old = !reopensStub
 	}
-	if ours {
-		a.Epoch = k.Epoch
+	if isOurs {
+		arrival.Epoch = custody.Epoch
 	}
-	c, err := svc.cfg.Cases.Adopt(tx, b, a)
-	if err != nil || a.Old {
-		return c, err
+	adopted, err := svc.cfg.Cases.Adopt(tx, bundle, arrival)
+	if err != nil {
+		return adopted, err
 	}
-	if c, err = svc.cfg.Cases.TakeOver(tx, c.ID, a.Handoff, a.Epoch, svc.cfg.Records.Now()); err != nil {
-		return c, err
+	if arrival.Old {
+		return adopted, nil
 	}
-	return c, errors.Join(svc.linkHandoffs(tx, c), svc.cfg.Aligner.AlignCase(tx, c.ID))
+	adopted, err = svc.cfg.Cases.TakeOver(tx, adopted.ID, arrival.Handoff, arrival.Epoch, svc.cfg.Records.Now())
+	if err != nil {
+		return adopted, err
+	}
+	if err := svc.linkHandoffs(tx, adopted); err != nil {
+		return adopted, err
+	}
+	// If the ledger says that the case is on offer or has left again, it is frozen or handed over now.
+	return adopted, svc.cfg.Aligner.AlignCase(tx, adopted.ID)
 }
 
-// linkHandoffs links c to the handoffs that were pulled while its file was missing, including
-// one that takes it away again.
-func (svc *Service) linkHandoffs(tx domain.Tx, c domain.Case) error {
-	without, err := record.Where(tx, func(r record.Record) bool { return r.Handle == c.Handle && r.Case == "" })
-	for _, r := range without {
-		r.Case = c.ID
-		err = errors.Join(err, record.Put(tx, r), svc.cfg.Cases.Link(tx, c.ID, r.ID))
-	}
-	return err
-}
-
-// errNewer postpones an old file of a case until the newest has arrived, into which it is
-// merged.
-var errNewer = errors.New("handoff: a newer file of this case comes first")
-
-func (svc *Service) yieldsToNewerFile(rec record.Record) (newer bool, err error) {
-	if rec.Stage != ledger.Received.String() {
-		return false, nil
-	}
-	err = svc.cfg.Store.View(func(tx domain.Tx) (err error) {
-		newer, err = svc.cfg.Aligner.AwaitsNewerFile(tx, rec.Handle, rec.Epoch)
+// linkHandoffs ties a recovered case to the handoffs that were pulled while its file was missing,
+// including one that takes the case away again.
+func (svc *Service) linkHandoffs(tx domain.Tx, recovered domain.Case) error {
+	unlinked, err := record.Where(tx, func(rec record.Record) bool { return rec.Handle == recovered.Handle && rec.Case == "" })
+	if err != nil {
 		return err
-	})
-	return newer, err
+	}
+	for _, rec := range unlinked {
+		rec.Case = recovered.ID
+		if err := record.Put(tx, rec); err != nil {
+			return err
+		}
+		if err := svc.cfg.Cases.Link(tx, recovered.ID, rec.ID); err != nil {
+			return err
+		}
+	}
+	return nil
 }

@@ -31,10 +31,9 @@ type Cases interface {
 // Config is what a Service needs. handoff.Config describes the fields of the same name.
 type Config struct {
 	feature.Base
-	Cases Cases
-	Files packet.Files
-	Point func(name string)
-	Step  func(handoff domain.HandoffID, name string) (end func(error))
+	Cases     Cases
+	Files     packet.Files
+	TraceStep func(handoff domain.HandoffID, name string) (end func(error))
 
 	Packets   *packet.Store
 	Records   *record.Store
@@ -46,9 +45,12 @@ type Config struct {
 	Changes   *changes.Service
 	Aligner   *reconcile.Aligner
 	Families  *families.Service
+
+	// FailPoint is a test hook. See handoff.TestHooks.
+	FailPoint func(name string)
 }
 
-// A Service may be used concurrently.
+// A Service downloads case files and stores them as local cases. Its methods may be called concurrently.
 type Service struct {
 	cfg Config
 }

@@ -72,13 +72,18 @@ func (svc *Service) noteLostAtDestination(ctx context.Context, id domain.Handoff
 			}
 		}
 		waiting, err := outbox.PendingOf(tx, func(r outbox.Row) bool { return r.Handoff == id && r.LedgerAct() == ledger.Receive })
+		if err != nil {
+			return err
+		}
 		for _, r := range waiting {
-			err = errors.Join(err, svc.cfg.Outbox.Reject(tx, r, record.InWords(record.ErrLostThere)), svc.cfg.Outbox.TellRefused(tx, r))
+			if err := svc.cfg.Outbox.RejectAndNotify(tx, r, record.InWords(record.ErrLostThere)); err != nil {
+				return err
+			}
 		}
 		if rec.MissesFile() {
-			svc.cfg.Fetches.Schedule(tx, domain.HandoffID(fetch.LostErrand+id))
+			svc.cfg.Fetches.Schedule(tx, domain.HandoffID(fetch.LostFileJob+id))
 		}
-		return errors.Join(err, record.Put(tx, rec))
+		return record.Put(tx, rec)
 	})
 }
 
@@ -100,7 +105,10 @@ func (svc *Service) askAgain(ctx context.Context, id domain.HandoffID) (from dom
 	if err != nil {
 		return rec.From, err
 	}
-	return rec.From, errors.Join(sealed.Close(), svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+	if err := sealed.Close(); err != nil {
+		return rec.From, err
+	}
+	return rec.From, svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		rec, err := record.Need(tx, id)
 		if err != nil || !rec.MissesFile() {
 			return err
@@ -108,7 +116,7 @@ func (svc *Service) askAgain(ctx context.Context, id domain.HandoffID) (from dom
 		rec.Packet, rec.Trouble = record.PacketFetching, ""
 		svc.cfg.Fetches.Schedule(tx, id)
 		return record.Put(tx, rec)
-	}))
+	})
 }
 
 // recoverLostFile looks for copies of the file of a case that is here by the ledger, and
@@ -129,7 +137,7 @@ func (svc *Service) recoverLostFile(tx domain.Tx, rec record.Record) (string, er
 // A restore does so too, but a machine that was reverted to an earlier day does not know that it was.
 func (svc *Service) RebuildForgotten(ctx context.Context) error {
 	forgotten, err := svc.cfg.Records.Where(func(r record.Record) bool {
-		return r.Forgot && r.Accepted && r.Case == "" && r.Trouble == "" && !r.Erased
+		return r.RebuiltFromLedger && r.Accepted && r.Case == "" && r.Trouble == "" && !r.Erased
 	})
 	if err != nil || len(forgotten) == 0 {
 		return err

@@ -45,7 +45,7 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from domain.Bala
 		return a.From, svc.cfg.Documents.FetchConfirmation(ctx, a)
 	}
 	p := fetch.IncomingPart{
-		ID:   domain.HandoffID(fetch.AskErrand + id),
+		ID:   domain.HandoffID(fetch.RequestJob + id),
 		From: a.From,
 		File: file,
 		Name: string(a.Handoff) + packet.Suffixes[a.Part],
@@ -76,12 +76,13 @@ func (svc *Service) fetchAsked(ctx context.Context, id string) (from domain.Bala
 
 // refusedPart counts a refusal, and gives up after maxRefusals or if the part is lost.
 func (svc *Service) refusedPart(ctx context.Context, a fetch.Request, why error) error {
-	if a.No++; a.No >= maxRefusals || errors.Is(why, packet.ErrLost) {
+	if a.Refusals++; a.Refusals >= maxRefusals || errors.Is(why, packet.ErrLost) {
 		return svc.doneAsking(ctx, a)
 	}
-	return errors.Join(why, svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		return fetch.UpdateRequest(tx, a.ID(), func(now *fetch.Request) { now.No = a.No })
-	}))
+	err := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		return fetch.UpdateRequest(tx, a.ID(), func(now *fetch.Request) { now.Refusals = a.Refusals })
+	})
+	return errors.Join(why, err)
 }
 
 // doneAsking deletes a request and what came for it. If it was the last one for a lost file and
@@ -104,8 +105,12 @@ func (svc *Service) doneAsking(ctx context.Context, a fetch.Request) error {
 		if err = errors.Join(err, also); err != nil || more || rec.Case != "" {
 			return err
 		}
-		if here, err := svc.cfg.Records.CaseOf(tx, rec.Handle); err != nil || here != "" { // as a backup had it
-			return errors.Join(err, svc.linkRebuiltCase(tx, rec, here))
+		here, err := svc.cfg.Records.CaseOf(tx, rec.Handle)
+		if err != nil {
+			return err
+		}
+		if here != "" { // as a backup had it
+			return svc.linkRebuiltCase(tx, rec, here)
 		}
 		rec.Trouble = record.InWords(domain.Conflict.Because("the file was lost, and no balai that had it has a copy: register the person anew, and ask those balai for papers"))
 		if rec.IsLeaving() {
@@ -135,7 +140,7 @@ func (svc *Service) takeCopy(ctx context.Context, a fetch.Request, plain io.Read
 	if err != nil {
 		return err
 	}
-	owner, err := svc.arrivesAs(ctx, rec)
+	owner, err := svc.reserveCaseID(ctx, rec)
 	if err != nil {
 		return err
 	}
@@ -158,9 +163,12 @@ func (svc *Service) adoptCopy(tx domain.Tx, a fetch.Request, b caseload.Bundle, 
 	}
 	documents.NoteSender(b.Documents, in.Blobs, a.From, a.Handoff)
 	b.Succession = nil // only the file of a merger's transfer may close or restrict a case
-	c, err := svc.takeFile(tx, b, in)
+	c, err := svc.adoptAfterLoss(tx, b, in)
 	if err != nil {
 		return err
 	}
-	return errors.Join(svc.linkRebuiltCase(tx, rec, c.ID), svc.cfg.Documents.RequestAwaitedDocuments(tx, c.ID))
+	if err := svc.linkRebuiltCase(tx, rec, c.ID); err != nil {
+		return err
+	}
+	return svc.cfg.Documents.RequestAwaitedDocuments(tx, c.ID)
 }

@@ -133,7 +133,7 @@ func (svc *Rotator) RotateKey(ctx context.Context) error {
 	if err := svc.newSealKey(ctx, self, svc.Keys()(self.SealKey()) != nil); err != nil {
 		return err
 	}
-	svc.cfg.Outbox.Kick()
+	svc.cfg.Outbox.Wake()
 	return nil
 }
 

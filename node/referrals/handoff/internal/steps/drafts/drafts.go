@@ -18,7 +18,7 @@ import (
 type Config struct {
 	feature.Base
 	Partners  func() Partners
-	Tell      func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
+	Notify    func(tx domain.Tx, n access.Notice, to ...domain.UserID) error
 	Poll      time.Duration
 	KeepHouse time.Duration
 

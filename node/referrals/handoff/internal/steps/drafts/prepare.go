@@ -44,6 +44,9 @@ func (svc *Service) RemoveFromPrepared(ctx context.Context, cases []domain.CaseI
 			}
 			return true, err
 		})
+		if err != nil {
+			return err
+		}
 		for _, p := range due {
 			o := p.What.Offer
 			p.What = referral.NewPrepared{Offer: &referral.NewOffer{
@@ -58,9 +61,11 @@ func (svc *Service) RemoveFromPrepared(ctx context.Context, cases []domain.CaseI
 			if p.Talk, p.Version, p.Changed = nil, p.Version+1, svc.cfg.Records.Now(); p.Open() {
 				p.State = referral.PreparedReturned
 			}
-			err = errors.Join(err, PutPrepared(tx, string(p.Case), p))
+			if err := PutPrepared(tx, string(p.Case), p); err != nil {
+				return err
+			}
 		}
-		return err
+		return nil
 	})
 }
 
@@ -216,7 +221,7 @@ func (svc *Service) storeContent(tx domain.Tx, owner string, p referral.Prepared
 
 // actNames are the names of all acts on a handoff that people take.
 func actNames() (all []string) {
-	for a := range permission.Gates {
+	for a := range permission.RightFor {
 		all = append(all, a.String())
 	}
 	slices.Sort(all)
@@ -239,7 +244,7 @@ func (svc *Service) locatePrepared(tx domain.Tx, p *referral.Prepared, in referr
 		return "", err
 	}
 	a, ok := ledger.ParseAct(in.Act)
-	if _, mine := permission.Gates[a]; !ok || !mine {
+	if _, mine := permission.RightFor[a]; !ok || !mine {
 		return "", domain.Faulty(domain.Fault{Field: "act", Words: "must be one of: " + strings.Join(actNames(), ", ")})
 	}
 	p.Case, p.To = rec.Case, rec.Other()
@@ -357,7 +362,7 @@ func (svc *Service) SendOutside(
 		if err != nil {
 			return err
 		}
-		if svc.cfg.Tell != nil && p.By != by.User && !o.SignedLater {
+		if svc.cfg.Notify != nil && p.By != by.User && !o.SignedLater {
 			n := access.Notice{
 				Kind:   access.NoticeLetter,
 				Case:   p.Case,
@@ -365,7 +370,7 @@ func (svc *Service) SendOutside(
 				About:  string(o.ID),
 				By:     o.Name,
 			}
-			if err := svc.cfg.Tell(r, n, p.By); err != nil {
+			if err := svc.cfg.Notify(r, n, p.By); err != nil {
 				return err
 			}
 		}
@@ -468,7 +473,7 @@ func loadPrepared(tx domain.Tx, id string) (p referral.Prepared, err error) {
 	return stored.Need[referral.Prepared](tx, table.Prepared, mark.Owner, id, errNoPrepared)
 }
 
-// preparedAbout returns the ids that the gate has to judge for a preparation, and its version.
+// preparedAbout returns the ids that the access check has to judge for a preparation, and its version.
 func preparedAbout(tx domain.Tx, id string) (c domain.CaseID, h domain.HandoffID, all []domain.CaseID, version uint64, err error) {
 	p, err := loadPrepared(domain.AsNode(tx), id)
 	return p.Case, p.What.Handoff, p.What.About(), p.Version, err

@@ -124,7 +124,7 @@ func keepsProposed(said, proposed referral.Said) bool {
 func (svc *Service) EndOverruled(tx domain.Tx, by domain.Actor, rec record.Record, a ledger.Act, lead domain.UserID) error {
 	isDecided := func(p referral.Prepared) bool {
 		proposed, _ := ledger.ParseAct(p.What.Act)
-		return permission.Gates[proposed] == permission.Gates[a]
+		return permission.RightFor[proposed] == permission.RightFor[a]
 	}
 	list, err := openProposals(tx, rec)
 	if err != nil {
@@ -145,14 +145,14 @@ func (svc *Service) EndOverruled(tx domain.Tx, by domain.Actor, rec record.Recor
 // tellOverruled tells the author of p that by has ended it unsigned, if it waited for the head.
 func (svc *Service) tellOverruled(tx domain.Tx, by domain.Actor, p referral.Prepared, withPage bool) error {
 	waitedForAnother := p.State == referral.PreparedWaiting && p.By != by.User
-	if svc.cfg.Tell == nil || !waitedForAnother {
+	if svc.cfg.Notify == nil || !waitedForAnother {
 		return nil
 	}
 	n := access.Notice{Kind: access.NoticeOverruled, By: by.Name}
 	if withPage {
 		n.About = "/rujukan/disiapkan/" + p.ID
 	}
-	return svc.cfg.Tell(tx, n, p.By)
+	return svc.cfg.Notify(tx, n, p.By)
 }
 
 func (svc *Service) endProposals(tx domain.Tx, rec record.Record, isOver func(referral.Prepared) bool) error {

@@ -53,7 +53,8 @@ func (svc *Service) markBlocked(ctx context.Context, since rowcache.Moment) (see
 		return err
 	})
 	for _, id := range changed {
-		err = errors.Join(err, svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+		// Each referral has its own transaction, so that one that fails does not keep the others from being marked.
+		markErr := svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 			p, err := loadPrepared(tx, id)
 			if err != nil {
 				return err
@@ -62,7 +63,8 @@ func (svc *Service) markBlocked(ctx context.Context, since rowcache.Moment) (see
 				return err
 			}
 			return PutPrepared(tx, string(p.Case), p)
-		}))
+		})
+		err = errors.Join(err, markErr)
 	}
 	return seen, err
 }

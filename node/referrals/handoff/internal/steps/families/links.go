@@ -225,16 +225,20 @@ func StoreFamilyNews(
 }
 
 // replaceLinks also updates the relatives' offers, which may have been sent before this one was thought of.
-func replaceLinks(tx domain.Tx, rec record.Record, p *record.Correspondence, links []record.FamilyLink) (err error) {
+func replaceLinks(tx domain.Tx, rec record.Record, p *record.Correspondence, links []record.FamilyLink) error {
 	for _, old := range p.Links {
 		old.Relations = nil
-		err = errors.Join(err, mirrorLink(tx, rec, old))
+		if err := mirrorLink(tx, rec, old); err != nil {
+			return err
+		}
 	}
 	p.Links = WellFormedLinks(links, rec.Handle)
 	for _, l := range p.Links {
-		err = errors.Join(err, mirrorLink(tx, rec, l))
+		if err := mirrorLink(tx, rec, l); err != nil {
+			return err
+		}
 	}
-	return err
+	return nil
 }
 
 // mirrorLink writes the reverse of l into the relative's open offer. A link without relations removes it.
@@ -323,15 +327,22 @@ func EraseLinks(tx domain.Tx, cases []domain.CaseID, erased []record.Record) err
 		gone[c.Handle] = true
 	}
 	transfers, err := record.Where(tx, func(r record.Record) bool { return r.Kind == referral.Transfer && r.Held != "" && !r.Erased })
+	if err != nil {
+		return err
+	}
 	for _, rec := range transfers {
-		p, loadErr := record.LoadCorrespondence(tx, rec)
+		p, err := record.LoadCorrespondence(tx, rec)
+		if err != nil {
+			return err
+		}
 		before := len(p.Links) + len(p.Separations)
 		p.Links = slices.DeleteFunc(p.Links, func(l record.FamilyLink) bool { return gone[l.Handle] })
 		p.Separations = slices.DeleteFunc(p.Separations, func(s record.Separation) bool { return gone[s.Handle] })
-		err = errors.Join(err, loadErr)
 		if len(p.Links)+len(p.Separations) < before {
-			err = errors.Join(err, record.PutCorrespondence(tx, rec, p))
+			if err := record.PutCorrespondence(tx, rec, p); err != nil {
+				return err
+			}
 		}
 	}
-	return err
+	return nil
 }

@@ -136,7 +136,7 @@ func (svc *Service) ActOnGroup(
 		return referral.HandoffGroup{}, domain.Invalid.Because("there is no such step of a handoff")
 	}
 	usual, _ := ledger.ParseAct(phase.Acts()[0])
-	step := groupStep{Service: svc, by: by, phase: phase, in: in, right: permission.Gates[usual], acts: families.PlannedActs{}}
+	step := groupStep{Service: svc, by: by, phase: phase, in: in, right: permission.RightFor[usual], acts: families.PlannedActs{}}
 	if phase == referral.PhasePlan {
 		step.right = domain.PrepareOffer
 	}
@@ -146,7 +146,7 @@ func (svc *Service) ActOnGroup(
 	var ends []func(error)
 	for member, a := range step.acts {
 		if phase != referral.PhasePlan {
-			ends = append(ends, svc.cfg.Step(member, "decide "+a.Act.String()))
+			ends = append(ends, svc.cfg.TraceStep(member, "decide "+a.Act.String()))
 		}
 	}
 	err := svc.cfg.WriteVia(ctx, by, step.right, string(phase), step.write)
@@ -156,7 +156,7 @@ func (svc *Service) ActOnGroup(
 	if err != nil {
 		return referral.HandoffGroup{}, err
 	}
-	svc.cfg.Point("act.queued")
+	svc.cfg.FailPoint("act.queued")
 	return svc.Group(ctx, by, id)
 }
 

@@ -18,8 +18,7 @@ import (
 // Config is what a Service needs. handoff.Config describes the fields of the same name.
 type Config struct {
 	feature.Base
-	Point func(name string)
-	Step  func(handoff domain.HandoffID, name string) (end func(error))
+	TraceStep func(handoff domain.HandoffID, name string) (end func(error))
 
 	Records     *record.Store
 	Replica     *replica.Ledger
@@ -30,6 +29,9 @@ type Config struct {
 	Steps       *steps.Service
 	Views       *views.Service
 	Drafts      *drafts.Service
+
+	// FailPoint is a test hook. See handoff.TestHooks.
+	FailPoint func(name string)
 }
 
 // A Service may be used concurrently.

@@ -186,5 +186,8 @@ func (svc *Service) receiveNoteAgain(tx domain.Tx, from domain.BalaiCode, m note
 	if planned := (referral.Handoff{Notes: p.Notes}).LastNote(referral.NotePlanned); m.Kind == referral.NotePlanned {
 		rec.Planned = planned.When
 	}
-	return errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
+	if err := record.PutCorrespondence(tx, rec, p); err != nil {
+		return err
+	}
+	return record.Put(tx, rec)
 }

@@ -51,7 +51,7 @@ func (svc *Service) TellDifferences(tx domain.Tx, id domain.HandoffID, form map[
 	}
 	if _, refused := svc.releaseNote(tx, rec, note.Kind); disclosure.ObstacleIn(refused) != 0 {
 		note.Delivery = string(peerqueue.Stopped)
-		rec.Unheard = note.At
+		rec.UndeliveredSince = note.At
 		_, err = svc.storeNote(tx, rec, move{HandoffNote: note}, svc.cfg.NewID())
 	} else {
 		err = svc.SendNote(tx, rec, note)

@@ -48,7 +48,7 @@ func (svc *Service) PossibleNotes(tx domain.Tx, by domain.Actor, rec record.Reco
 		if refused != nil || svc.cfg.Permissions.MayRead(tx, by, rec) != nil {
 			return true
 		}
-		return svc.cfg.Permissions.May(tx, by, rec.NoteGate(k), rec) != nil && !svc.MaySayBack(tx, by, rec, k)
+		return svc.cfg.Permissions.May(tx, by, rec.RightForNote(k), rec) != nil && !svc.MaySayBack(tx, by, rec, k)
 	})
 }
 
@@ -177,7 +177,10 @@ func (svc *Service) storeNote(tx domain.Tx, rec record.Record, n move, id string
 	}
 	p.Notes = append(p.Notes, n.HandoffNote)
 	p.SetNoteID(len(p.Notes)-1, id)
-	return len(p.Notes) - 1, errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
+	if err := record.PutCorrespondence(tx, rec, p); err != nil {
+		return 0, err
+	}
+	return len(p.Notes) - 1, record.Put(tx, rec)
 }
 
 // receiveNote stores a note of the other end of a handoff.
@@ -262,11 +265,14 @@ func (svc *Service) putDeliveries(tx domain.Tx, rec record.Record, p record.Corr
 			unheard = n.Undelivered()
 		}
 	}
-	if rec.Unheard.IsZero() != unheard {
+	if rec.UndeliveredSince.IsZero() != unheard {
 		return record.PutCorrespondence(tx, rec, p)
 	}
-	if rec.Unheard = (time.Time{}); unheard {
-		rec.Unheard = svc.cfg.Records.Now()
+	if rec.UndeliveredSince = (time.Time{}); unheard {
+		rec.UndeliveredSince = svc.cfg.Records.Now()
 	}
-	return errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
+	if err := record.PutCorrespondence(tx, rec, p); err != nil {
+		return err
+	}
+	return record.Put(tx, rec)
 }

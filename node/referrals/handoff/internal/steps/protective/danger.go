@@ -96,9 +96,14 @@ func (svc *Service) followDanger(tx domain.Tx, rec record.Record) error {
 	if news != nil {
 		p.Danger, p.DangerUnheard, p.DangerHeld = news, len(news.Signs) > 0, held
 		if !held {
-			err = svc.sendDanger(tx, rec, *news)
+			if err := svc.sendDanger(tx, rec, *news); err != nil {
+				return err
+			}
 		}
-		return errors.Join(err, record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
+		if err := record.PutCorrespondence(tx, rec, p); err != nil {
+			return err
+		}
+		return record.Put(tx, rec)
 	}
 	if err := svc.cfg.Cases.TakeSigns(tx, rec.Case, signs); errors.Is(err, domain.NotFound) || errors.Is(err, domain.Conflict) {
 		return nil // the case is looked at again when its file has come
@@ -144,7 +149,10 @@ func (svc *Service) dangerDone(tx domain.Tx, m peerqueue.Message, outcome peerqu
 		return err
 	}
 	p.DangerUnheard, p.DangerHeld = outcome == peerqueue.Stopped, outcome == peerqueue.Stopped
-	return errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec))
+	if err := record.PutCorrespondence(tx, rec, p); err != nil {
+		return err
+	}
+	return record.Put(tx, rec)
 }
 
 func (svc *Service) receiveDanger(tx domain.Tx, from domain.BalaiCode, m dangerMessage) error {
@@ -180,7 +188,13 @@ func (svc *Service) receiveDanger(tx domain.Tx, from domain.BalaiCode, m dangerM
 	for _, s := range m.Signs {
 		p.Danger.Signs = append(p.Danger.Signs, s.Bare())
 	}
-	return errors.Join(record.PutCorrespondence(tx, rec, p), record.Put(tx, rec), svc.followDanger(tx, rec))
+	if err := record.PutCorrespondence(tx, rec, p); err != nil {
+		return err
+	}
+	if err := record.Put(tx, rec); err != nil {
+		return err
+	}
+	return svc.followDanger(tx, rec)
 }
 
 // openDangers are the marks of people whom this balai has offered to another.
@@ -217,7 +231,10 @@ func (svc openDangers) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 	if errors.Is(err2, domain.NotFound) || p.Danger == nil || p.HasUntoldSecret(c) {
 		return err1
 	}
-	return errors.Join(err1, err2, svc.sendDanger(tx, rec, *p.Danger))
+	if err := errors.Join(err1, err2); err != nil {
+		return err
+	}
+	return svc.sendDanger(tx, rec, *p.Danger)
 }
 
 // End has nothing to do: a balai that has left expects nobody.

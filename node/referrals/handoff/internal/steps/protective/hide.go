@@ -53,6 +53,9 @@ func (svc *Service) tellHiding(tx domain.Tx, rec record.Record) error {
 	}
 	first := rec.HiddenAt == nil
 	steps, err := stored.Rows[domain.Step](tx, table.Steps, rec.Case)
+	if err != nil {
+		return err
+	}
 	before := []domain.BalaiCode{rec.Other()}
 	for _, s := range steps {
 		if s.What == domain.WasReceived && s.Other != "" && s.Other != svc.cfg.Balai && !slices.Contains(before, s.Other) {
@@ -61,9 +64,11 @@ func (svc *Service) tellHiding(tx domain.Tx, rec record.Record) error {
 	}
 	rec.HiddenAt, rec.HideFailed = before, false
 	for _, to := range before {
-		err = errors.Join(err, svc.sendHide(tx, rec, to, first))
+		if err := svc.sendHide(tx, rec, to, first); err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, record.Put(tx, rec))
+	return record.Put(tx, rec)
 }
 
 // firstTry marks the Ref of a message whose failure people are told of.

@@ -15,7 +15,7 @@ import (
 
 // A person's stop, or their death, ends an offer that is under way: the node withdraws it, or asks to cancel it. Once
 // the person has set out or a service has begun, only people can end it. So from the acceptance on
-// the other balai is told, and both heads have an errand until the handoff has ended.
+// the other balai is told, and both heads have a task until the handoff has ended.
 // A death cancels no accepted transfer: it may be a slip, and a cancellation is final.
 
 const kindStop peerqueue.Kind = "handoff stop"
@@ -58,8 +58,14 @@ func (svc *Service) followStop(tx domain.Tx, rec record.Record) error {
 	rec.DeathUndone = isBeingWithdrawn && *stop != disclosure.Died
 	rec.Stop, rec.StopAt, rec.Died = *stop, rec.Position(), *stop == disclosure.Died
 	rec.SetStopped(*stop != 0, svc.cfg.Records.Now())
-	if err := errors.Join(record.Put(tx, rec), svc.sendStop(tx, rec)); err != nil || *stop == 0 {
+	if err := record.Put(tx, rec); err != nil {
 		return err
+	}
+	if err := svc.sendStop(tx, rec); err != nil {
+		return err
+	}
+	if *stop == 0 {
+		return nil
 	}
 	waiting, _, err := outbox.PendingAct(tx, rec.ID)
 	if err != nil {
@@ -124,14 +130,14 @@ func (svc *Service) sendStop(tx domain.Tx, rec record.Record) error {
 // stopDone has somebody telephone if the other node has not heard.
 func (svc *Service) stopDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Outcome) error {
 	rec, found, err := record.Load(tx, domain.HandoffID(m.Ref))
-	if !found || outcome == peerqueue.Delivered || rec.Stop == 0 || !rec.Unheard.IsZero() {
+	if !found || outcome == peerqueue.Delivered || rec.Stop == 0 || !rec.UndeliveredSince.IsZero() {
 		return err
 	}
-	rec.Unheard = svc.cfg.Records.Now()
+	rec.UndeliveredSince = svc.cfg.Records.Now()
 	return record.Put(tx, rec)
 }
 
-// receiveStop gives the head an errand, and restricts the file if it is here already.
+// receiveStop gives the head a task, and restricts the file if it is here already.
 func (svc *Service) receiveStop(tx domain.Tx, from domain.BalaiCode, m stopMessage) error {
 	if !domain.IsID(string(m.Handoff)) {
 		return domain.Invalid.Because("this is not the id of a handoff")
@@ -160,9 +166,11 @@ func (svc *Service) receiveStop(tx domain.Tx, from domain.BalaiCode, m stopMessa
 	rec.DeathUndone = m.Undone && !rec.Died
 	rec.SetStopped(m.Stopped, svc.cfg.Records.Now())
 	if was != m.Restricted { // said again, it does not undo what was decided here since
-		err = svc.passRestriction(tx, rec)
+		if err := svc.passRestriction(tx, rec); err != nil {
+			return err
+		}
 	}
-	return errors.Join(err, record.Put(tx, rec))
+	return record.Put(tx, rec)
 }
 
 // passRestriction restricts the case of an incoming handoff whose source has. Nothing is lifted from afar.

@@ -97,10 +97,11 @@ func (svc *Service) touched(tx domain.Tx) (list []record.Record, err error) {
 		}
 	}
 	for id := range cases {
-		err = errors.Join(err, tx.Each(table.CaseHandoffs, id, "", func(h string, _ func(any) error) (bool, error) {
+		readErr := tx.Each(table.CaseHandoffs, id, "", func(h string, _ func(any) error) (bool, error) {
 			ids[domain.HandoffID(h)] = true
 			return true, nil
-		}))
+		})
+		err = errors.Join(err, readErr)
 	}
 	for _, id := range slices.Sorted(maps.Keys(ids)) {
 		rec, _, also := record.Load(tx, id)

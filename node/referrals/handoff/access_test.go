@@ -27,19 +27,19 @@ func (b *balai) lines(of domain.UserID) (lines []domain.Line) {
 	return slices.DeleteFunc(lines, func(l domain.Line) bool { return l.User != of })
 }
 
-func TestWhatIsSecretIsLikeWhatNeverWas(t *testing.T) {
+func TestConfidentialHandoffLooksLikeAnUnknownOne(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		w := found(t, 71, "MGL", "SRK")
+		w := newWorld(t, 71, "MGL", "SRK")
 		mgl, srk, ctx := w.balai["MGL"], w.balai["SRK"], t.Context()
 		secret, plain := mgl.open("SRK"), letter("SRK", mgl.open("SRK"))
 		mgl.makeSecret(secret)
 		o := letter("SRK", secret)
-		prepared, err := mgl.desk.Prepare(ctx, worker, referral.NewPrepared{Offer: &o})
+		prepared, err := mgl.service.Prepare(ctx, worker, referral.NewPrepared{Offer: &o})
 		mgl.wantError(err, nil)
 		offered := mgl.offer(o)
 		srk.sees(offered, "offered")
 
-		by, d := withoutGrants(domain.Head), mgl.desk
+		by, d := withoutGrants(domain.Head), mgl.service
 		ask := func(c domain.CaseID, h domain.HandoffID, p string) map[string]error {
 			o, onward := letter("SRK", c), plain
 			onward.Follows = h
@@ -58,7 +58,7 @@ func TestWhatIsSecretIsLikeWhatNeverWas(t *testing.T) {
 				"change":    errorOf(d.ChangePrepared(ctx, by, p, 99, referral.NewPrepared{Offer: &plain})),
 				"sign":      errorOf(d.SignPrepared(ctx, by, p, 1)),
 				"drop":      errorOf(d.DropPrepared(ctx, by, p, 1)),
-				"incoming":  errorOf(srk.desk.Get(ctx, withoutGrants(domain.Supervisor), h)),
+				"incoming":  errorOf(srk.service.Get(ctx, withoutGrants(domain.Supervisor), h)),
 			}
 		}
 		unknown := ask(domain.CaseID(newID()), domain.HandoffID(newID()), newID())
@@ -74,25 +74,25 @@ func TestWhatIsSecretIsLikeWhatNeverWas(t *testing.T) {
 			t.Errorf("prepared: %+v, %v", list, err)
 		}
 
-		page, err := srk.desk.List(ctx, by, referral.HandoffQuery{})
+		page, err := srk.service.List(ctx, by, referral.HandoffQuery{})
 		if err != nil || len(page.Items) != 1 || !page.Items[0].Secret || page.Items[0].Summary != nil {
 			t.Errorf("whoever gives grants sees that an offer needs one: %+v, %v", page, err)
 		}
-		srk.wantError(errorOf(srk.desk.Get(ctx, by, offered)), domain.Forbidden)
+		srk.wantError(errorOf(srk.service.Get(ctx, by, offered)), domain.Forbidden)
 	})
 }
 
-func TestEachOfSeveralHandoffsHasOneLine(t *testing.T) {
+func TestEachOfSeveralHandoffsHasOneAuditEntry(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
-		mgl, by := found(t, 72, "MGL", "SRK").balai["MGL"], withoutGrants(domain.Head)
-		made, err := mgl.desk.Offer(t.Context(), by, letter("SRK", mgl.open("SRK"), mgl.open("SRK")))
+		mgl, by := newWorld(t, 72, "MGL", "SRK").balai["MGL"], withoutGrants(domain.Head)
+		made, err := mgl.service.Offer(t.Context(), by, letter("SRK", mgl.open("SRK"), mgl.open("SRK")))
 		if err != nil {
 			t.Fatal(err)
 		}
-		mgl.wantError(mgl.desk.Assign(t.Context(), by, []domain.HandoffID{made[0].ID, made[1].ID}, ""), nil)
+		mgl.wantError(mgl.service.Assign(t.Context(), by, []domain.HandoffID{made[0].ID, made[1].ID}, ""), nil)
 		lines := mgl.lines(by.User)
 		if len(lines) != 4 {
-			t.Fatalf("%+v", lines)
+			t.Fatalf("the audit entries are %+v, want two for each of the two handoffs", lines)
 		}
 		for i, l := range lines {
 			if h := made[i%2]; l.Handoff != h.ID || l.Case != h.Case || l.What != []string{"transfer", "assign handoff"}[i/2] {
