@@ -90,7 +90,7 @@ LINT_BASELINE = $(shell git log --reverse --format=%H -- node/domain | head -1)
 lint: $(LINTER)
 	GOGC=200 $(LINTER) run ./...
 	GOGC=200 $(LINTER) run --config .ci/golangci-new.yml --new-from-rev $(LINT_BASELINE) ./...
-	$(GO) run ./cmd/tools/firsterror $(LINT_BASELINE)
+	$(GO) run ./cmd/tools/firsterror
 
 ## generate: rewrite the generated code and pages
 # Some generators are tests, for which go would vet every package again.
