@@ -71,7 +71,7 @@ func TestConfidentialHandoffLooksLikeAnUnknownOne(t *testing.T) {
 			t.Errorf("each try at the secret is one refusal in the trail: %+v", lines)
 		}
 		if list, err := d.Preparations(ctx, by); err != nil || len(list) > 0 {
-			t.Errorf("prepared: %+v, %v", list, err)
+			t.Errorf("a user without the grant lists the drafts %+v (error: %v), want none", list, err)
 		}
 
 		page, err := srk.service.List(ctx, by, referral.HandoffQuery{})

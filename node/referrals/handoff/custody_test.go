@@ -307,7 +307,7 @@ func TestNotesWrittenDuringATransferReachTheResponsibleBalai(t *testing.T) {
 		w.settled()
 		docs, err := bks.cases.Documents(t.Context(), head, third, "", 50)
 		if err != nil || len(docs.Items) != 2 {
-			t.Errorf("%d documents, %v", len(docs.Items), err)
+			t.Errorf("the case has %d documents (error: %v), want 2", len(docs.Items), err)
 		}
 	})
 }

@@ -37,7 +37,7 @@ func TestRetentionShowsAConfidentialOfferToNobodyNew(t *testing.T) {
 			srk.wantError(errorOf(srk.service.Get(ctx, by, secret)), domain.NotFound)
 			page, err := srk.service.List(ctx, by, referral.HandoffQuery{State: "declined"})
 			if err != nil || len(page.Items) != 1 || page.Items[0].ID != plain {
-				t.Errorf("listed: %+v, %v", page.Items, err)
+				t.Errorf("the list has %+v (error: %v), want only the offer that is not confidential", page.Items, err)
 			}
 		}
 		check()

@@ -137,7 +137,7 @@ func TestSealedCopiesGoWithTheirCase(t *testing.T) {
 		for range 2 { // a crash may have it done again
 			about, err := mgl.erase(left)
 			if err != nil || !slices.Equal(about, []string{string(h)}) {
-				t.Fatalf("%v, %v", about, err)
+				t.Fatalf("the erasure at the source names the keys %v (error: %v), want that of the handoff", about, err)
 			}
 		}
 		if n := mgl.blobCount(); n != before-1 {
@@ -151,7 +151,7 @@ func TestSealedCopiesGoWithTheirCase(t *testing.T) {
 		}
 		about, err := srk.erase(srk.get(h).Case)
 		if err != nil || !slices.Equal(about, []string{string(h)}) {
-			t.Errorf("at the destination: %v, %v", about, err)
+			t.Errorf("the erasure at the destination names the keys %v (error: %v), want that of the handoff", about, err)
 		}
 	})
 }
@@ -258,13 +258,13 @@ func TestCustodyByTheLedger(t *testing.T) {
 		id := mgl.open("SRK")
 		c, err := mgl.service.Custody(t.Context(), head, id, false)
 		if err != nil || c.Owner != "MGL" || c.Epoch != 0 || c.Open != "" {
-			t.Errorf("before any offer: %+v, %v", c, err)
+			t.Errorf("custody before any offer is %+v (error: %v), want MGL in epoch 0", c, err)
 		}
 		h := mgl.offer(letter("SRK", id))
 		mgl.sees(h, "offered")
 		c, err = mgl.service.Custody(t.Context(), head, id, true)
 		if err != nil || c.Owner != "MGL" || c.Epoch != 1 || c.Open != h || c.AsOf == 0 {
-			t.Errorf("on offer: %+v, %v", c, err)
+			t.Errorf("custody during the offer is %+v (error: %v), want MGL in epoch 1 with the offer open", c, err)
 		}
 		srk.sees(h, "offered")
 		srk.takes(h)
@@ -272,7 +272,7 @@ func TestCustodyByTheLedger(t *testing.T) {
 		mgl.sees(h, "received")
 		c, err = mgl.service.Custody(t.Context(), head, id, false)
 		if err != nil || c.Owner != "SRK" || c.Epoch != 2 || c.Open != "" {
-			t.Errorf("after receipt: %+v, %v", c, err)
+			t.Errorf("custody after the handover is %+v (error: %v), want SRK in epoch 2", c, err)
 		}
 		mgl.setOnline(false)
 		if _, err := mgl.service.Custody(t.Context(), head, id, true); !errors.Is(err, domain.Unavailable) {
@@ -343,7 +343,7 @@ func TestReassignedCaseIsArchived(t *testing.T) {
 				wait.For(t, "the case to be archived", func() bool { return mgl.theCase(id).State == domain.HandedOver })
 				c, err := mgl.service.Custody(t.Context(), head, id, false)
 				if err != nil || c.Owner != "GWA" || c.Epoch != 2 {
-					t.Errorf("custody: %+v, %v", c, err)
+					t.Errorf("custody after the reassignment is %+v (error: %v), want GWA in epoch 2", c, err)
 				}
 				if stub := mgl.theCase(id); stub.To != "GWA" {
 					t.Errorf("the stub points to %q", stub.To)

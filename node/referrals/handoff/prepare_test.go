@@ -45,7 +45,7 @@ func TestPreparedOffer(t *testing.T) {
 		}
 		list, err := mgl.service.Preparations(t.Context(), head)
 		if err != nil || len(list) != 1 || list[0].ID != p.ID || list[0].What.Offer != nil {
-			t.Fatalf("waiting: %+v %v", list, err)
+			t.Fatalf("the head lists %+v (error: %v), want the one draft without its text", list, err)
 		}
 		p, err = mgl.service.SignPrepared(t.Context(), head, p.ID, p.Version)
 		if err != nil || p.State != referral.PreparedSent || len(p.Sent) != 1 {
@@ -59,7 +59,7 @@ func TestPreparedOffer(t *testing.T) {
 			t.Errorf("summary: %+v", h.Summary)
 		}
 		if list, err := mgl.service.Preparations(t.Context(), head); err != nil || len(list) != 0 {
-			t.Errorf("still waiting: %+v %v", list, err)
+			t.Errorf("after the signature the head lists %+v (error: %v), want no draft", list, err)
 		}
 	})
 }
