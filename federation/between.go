@@ -13,7 +13,7 @@ import (
 )
 
 // In a large federation no node keeps a connection to every other. The members fall into circles by their codes.
-// A node gives what it has for a circle to one carrier there, its go-between, which passes it on.
+// A node gives what it has for a circle to one relay there, its go-between, which passes it on.
 const (
 	// Large is the most members of which each gossips with each. Below it the second hop would cost more
 	// than the connections do.
@@ -27,9 +27,9 @@ const (
 
 func circleOf(id string) byte { return sha256.Sum256([]byte(id))[0] % circles }
 
-// serves reports whether a carrier passes gossip on to a member: also for a circle that has no carrier.
-func serves(carrier, member string) bool {
-	return (circleOf(carrier)+circles-circleOf(member))%circles <= 1
+// serves reports whether a relay passes gossip on to a member: also for a circle that has no relay.
+func serves(relay, member string) bool {
+	return (circleOf(relay)+circles-circleOf(member))%circles <= 1
 }
 
 // goBetweens are those of this node.
@@ -70,13 +70,13 @@ func (g *Gossip) chooseGoBetweens() map[string]string {
 	if g.view.members.Load() <= Large {
 		return nil
 	}
-	own, _ := g.conf.Port.Registry().Find(g.self)
+	own, _ := g.conf.Endpoint.Registry().Find(g.self)
 	if ahead, _ := g.ClockOffset(); own.Voter || ahead.Abs() > beatWindow/2 {
 		return nil
 	}
 	var best [circles]string
 	var takers []string
-	for _, m := range g.conf.Port.Registry().Peers() {
+	for _, m := range g.conf.Endpoint.Registry().Peers() {
 		carries, takes := g.passesGossip(m.ID)
 		if takes && m.ID != g.self {
 			takers = append(takers, m.ID)
@@ -172,7 +172,7 @@ func (o onward) encode() []byte {
 }
 
 func parseOnward(b []byte) (o onward, err error) {
-	r := link.Message{Rest: b}
+	r := link.Decoder{Rest: b}
 	n := int(r.Byte())
 	for range min(n, maxOnward) {
 		o.to = append(o.to, r.Short())
@@ -192,7 +192,7 @@ func (g *Gossip) passOn(b []byte) error {
 	passed := frame{framePassed, append([]byte{o.kind}, o.body...)}
 	slices.Sort(o.to)
 	for _, id := range slices.Compact(o.to) {
-		_, member := g.conf.Port.Registry().Find(id)
+		_, member := g.conf.Endpoint.Registry().Find(id)
 		if _, takes := g.passesGossip(id); member && takes && id != g.self && serves(g.self, id) {
 			g.wire.post(id, passed)
 		}

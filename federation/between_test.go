@@ -12,11 +12,11 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-// large is a federation too large for each to gossip with each, of which three run. The carrier is
+// large is a federation too large for each to gossip with each, of which three run. The relay is
 // of the circle of the receiver, and serves no other that runs.
 type large struct {
-	sender, carrier, receiver *node
-	voter, neighbour, afar    *node // they do not run; the last two are of the carrier's circle and of another
+	sender, relay, receiver *node
+	voter, neighbour, afar  *node // they do not run; the last two are of the relay's circle and of another
 }
 
 func startLarge(t *testing.T, idle time.Duration) (l large) {
@@ -38,7 +38,7 @@ func startLarge(t *testing.T, idle time.Duration) (l large) {
 	for i, n := range all {
 		peers = append(peers, link.Peer{ID: n.id, Certs: [][]byte{n.self.Certificate()}, Active: true, Voter: n == l.voter})
 		if i < 3 {
-			peers[i].Addr = n.port.Advertised()
+			peers[i].Addr = n.endpoint.Advertised()
 		}
 	}
 	timing := shipped // only beats tell of a position
@@ -50,15 +50,15 @@ func startLarge(t *testing.T, idle time.Duration) (l large) {
 	}
 	for _, n := range all[:3] {
 		c := n.config()
-		c.Timing, c.Statements = &timing, map[string][]federation.Entry{"weather": nil}
+		c.Timing, c.Statements = &timing, map[string][]federation.Statement{"weather": nil}
 		n.open(t, c)
-		if err := n.gossip.StateWay(federation.Way{Carries: n == l.carrier}); err != nil {
+		if err := n.gossip.PublishReachability(federation.Reachability{Carries: n == l.relay}); err != nil {
 			t.Fatal(err)
 		}
 	}
 	all[:3].allSee(t)
 	wait.For(t, "the carrier to go between", func() bool {
-		return l.sender.gossip.GoBetween(l.receiver.id) == l.carrier.id && len(l.carrier.gossip.Statements(federation.WayTopic)) == 3
+		return l.sender.gossip.GoBetween(l.receiver.id) == l.relay.id && len(l.relay.gossip.Statements(federation.WayTopic)) == 3
 	})
 	return l
 }
@@ -88,7 +88,7 @@ func testALargeFederationGossipsThroughGoBetweens(t *testing.T) {
 		t.Error("the sender has dialled the receiver for it")
 	}
 
-	l.carrier.close(t)
+	l.relay.close(t)
 	wait.For(t, "the sender to do without", func() bool { return from.gossip.GoBetween(to.id) == "" })
 	tell(8)
 }
@@ -100,9 +100,9 @@ func TestAnEarlierReleaseIsToldDirectly(t *testing.T) {
 func testAnEarlierReleaseIsToldDirectly(t *testing.T) {
 	l := startLarge(t, time.Hour)
 	g := l.sender.gossip
-	g.Pass(federation.WayTopic, federation.Entry{Owner: l.neighbour.id, Version: 1, Body: []byte{1, 0, 0}}, l.neighbour.sign)
-	g.Pass(federation.WayTopic, federation.Entry{Owner: l.voter.id, Version: 1, Body: []byte{1, 8, 0}}, l.voter.sign)
-	wait.For(t, "a later way to count", func() bool { return g.GoBetween(l.voter.id) == l.carrier.id })
+	g.Pass(federation.WayTopic, federation.Statement{Owner: l.neighbour.id, Version: 1, Body: []byte{1, 0, 0}}, l.neighbour.sign)
+	g.Pass(federation.WayTopic, federation.Statement{Owner: l.voter.id, Version: 1, Body: []byte{1, 8, 0}}, l.voter.sign)
+	wait.For(t, "a later way to count", func() bool { return g.GoBetween(l.voter.id) == l.relay.id })
 	if via := g.GoBetween(l.neighbour.id); via != "" {
 		t.Errorf("it goes through %s, and would hang up", via)
 	}
@@ -118,9 +118,9 @@ func testAGoBetweenServesOnlyItsCircle(t *testing.T) {
 	for _, c := range []struct {
 		at, to *node
 		want   bool
-	}{{l.carrier, l.afar, false}, {l.receiver, l.neighbour, false}, {l.carrier, l.neighbour, true}} {
+	}{{l.relay, l.afar, false}, {l.receiver, l.neighbour, false}, {l.relay, l.neighbour, true}} {
 		// Closed, so that nobody looks for it.
-		c.at.gossip.Pass(federation.WayTopic, federation.Entry{Owner: c.to.id, Version: 1, Body: []byte{1, 9, 0}}, c.to.sign)
+		c.at.gossip.Pass(federation.WayTopic, federation.Statement{Owner: c.to.id, Version: 1, Body: []byte{1, 9, 0}}, c.to.sign)
 		wait.For(t, "what it was told as one who is away", func() bool { return !c.at.gossip.HasBox(c.to.id) })
 		if err := c.at.gossip.PassOn(c.to.id, []byte("x")); err != nil || c.at.gossip.HasBox(c.to.id) != c.want {
 			t.Errorf("%s to %s: want %v: %v", c.at.id, c.to.id, c.want, err)
@@ -143,7 +143,7 @@ func testABeatAtSecondHand(t *testing.T) {
 		{"an older one", l.afar, l.afar, now.Add(-2 * time.Hour), false},
 		{"one of a clock that ran ahead", l.afar, l.afar, now.AddDate(1, 0, 0), true},
 		{"and was set right", l.afar, l.afar, now, true},
-		{"a forged one", l.afar, l.carrier, now.Add(time.Minute), false},
+		{"a forged one", l.afar, l.relay, now.Add(time.Minute), false},
 		{"a voter's", l.voter, l.voter, now, false},
 	} {
 		at := federation.Position{Event: uint64(i + 1)}

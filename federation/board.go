@@ -17,21 +17,21 @@ import (
 )
 
 const (
-	// MaxEntry bounds the body of an entry, in bytes: with its frame it stays
+	// MaxStatement bounds the body of an entry, in bytes: with its frame it stays
 	// under 64 KiB.
-	MaxEntry = 63 << 10
+	MaxStatement = 63 << 10
 
-	directoryDomain  = "SERASI directory entry v1\x00"
-	statementDomain  = "SERASI statement v1\x00"
-	directoryVersion = 1
-	maxEncodedEntry  = MaxEntry + 256
-	maxOwners        = 4096 // entries of one digest
-	digestsWaiting   = 16
+	directoryDomain     = "SERASI directory entry v1\x00"
+	statementDomain     = "SERASI statement v1\x00"
+	directoryVersion    = 1
+	maxEncodedStatement = MaxStatement + 256
+	maxOwners           = 4096 // entries of one digest
+	digestsWaiting      = 16
 )
 
-// An Entry is what one balai says about itself under one topic: in the directory its
+// A Statement is what one balai says about itself under one topic: in the directory its
 // services, capacity, opening and partners. Body is for the node to understand.
-type Entry struct {
+type Statement struct {
 	Owner   string
 	Version uint64 // the highest wins
 	Body    []byte
@@ -39,33 +39,33 @@ type Entry struct {
 }
 
 // signed is what the owner signs, so that an entry counts under its own topic alone.
-func (e Entry) signed(topic string) []byte {
+func (s Statement) signed(topic string) []byte {
 	domain := directoryDomain
 	if topic != directoryTopic {
 		domain = statementDomain + topic + "\x00"
 	}
-	b := append([]byte(domain), byte(len(e.Owner)))
-	b = append(b, e.Owner...)
-	b = binary.BigEndian.AppendUint64(b, e.Version)
-	return append(b, e.Body...)
+	b := append([]byte(domain), byte(len(s.Owner)))
+	b = append(b, s.Owner...)
+	b = binary.BigEndian.AppendUint64(b, s.Version)
+	return append(b, s.Body...)
 }
 
-func (e Entry) encode() []byte {
-	b := append([]byte{directoryVersion, byte(len(e.Owner))}, e.Owner...)
-	b = binary.BigEndian.AppendUint64(b, e.Version)
-	b = binary.BigEndian.AppendUint32(b, uint32(len(e.Body)))
-	return append(append(b, e.Body...), e.Sig...)
+func (s Statement) encode() []byte {
+	b := append([]byte{directoryVersion, byte(len(s.Owner))}, s.Owner...)
+	b = binary.BigEndian.AppendUint64(b, s.Version)
+	b = binary.BigEndian.AppendUint32(b, uint32(len(s.Body)))
+	return append(append(b, s.Body...), s.Sig...)
 }
 
-// parseEntry reads what encode wrote, and nothing else.
-func parseEntry(b []byte) (Entry, error) {
-	r := link.Message{Rest: b}
+// parseStatement reads what encode wrote, and nothing else.
+func parseStatement(b []byte) (Statement, error) {
+	r := link.Decoder{Rest: b}
 	version := r.Byte()
-	e := Entry{Owner: r.Short(), Version: r.Uint64()}
+	e := Statement{Owner: r.Short(), Version: r.Uint64()}
 	e.Body = r.Take(int(r.Uint32()))
 	e.Sig = r.Take(sigSize)
-	if !r.Done() || version != directoryVersion || link.CheckID(e.Owner) != nil || len(e.Body) > MaxEntry {
-		return Entry{}, errors.New("directory entry is malformed")
+	if !r.Done() || version != directoryVersion || link.CheckID(e.Owner) != nil || len(e.Body) > MaxStatement {
+		return Statement{}, errors.New("directory entry is malformed")
 	}
 	return e, nil
 }
@@ -87,7 +87,7 @@ func (d digest) encode() []byte {
 }
 
 func parseDigest(b []byte) (digest, error) {
-	r := link.Message{Rest: b}
+	r := link.Decoder{Rest: b}
 	version := r.Byte()
 	d := digest{from: r.Short(), have: map[string]uint64{}}
 	n := r.Uint32()
@@ -116,17 +116,17 @@ type board struct {
 	founded  func(node string) time.Time
 	now      func() time.Time
 	log      *slog.Logger
-	ring     func(Entry) // told of each entry that is news
-	heard    chan []byte // digests that wait to be compared
+	ring     func(Statement) // told of each entry that is news
+	heard    chan []byte     // digests that wait to be compared
 
 	mu      sync.Mutex // guards entries
-	entries map[string]Entry
+	entries map[string]Statement
 }
 
-func newBoard(c Config, topic string, known []Entry, ring func(Entry)) *board {
+func newBoard(c Config, topic string, known []Statement, ring func(Statement)) *board {
 	d := &board{
-		topic: topic, self: c.Port.Self(), registry: c.Port.Registry(), sign: c.Sign, verify: c.Verify, now: c.Now, log: c.Log,
-		ring: func(Entry) {}, heard: make(chan []byte, digestsWaiting), entries: map[string]Entry{}, founded: c.Founded,
+		topic: topic, self: c.Endpoint.Self(), registry: c.Endpoint.Registry(), sign: c.Sign, verify: c.Verify, now: c.Now, log: c.Log,
+		ring: func(Statement) {}, heard: make(chan []byte, digestsWaiting), entries: map[string]Statement{}, founded: c.Founded,
 	}
 	for _, e := range known {
 		if err := d.merge(e); err != nil {
@@ -138,11 +138,11 @@ func newBoard(c Config, topic string, known []Entry, ring func(Entry)) *board {
 }
 
 func (d *board) publish(body []byte) error {
-	if len(body) > MaxEntry {
-		return fmt.Errorf("a directory entry has at most %d bytes", MaxEntry)
+	if len(body) > MaxStatement {
+		return fmt.Errorf("a directory entry has at most %d bytes", MaxStatement)
 	}
 	now := max(1, d.firstVersion(d.self), uint64(d.now().UnixMilli()))
-	return d.put(func(Entry) ([]byte, uint64) { return body, now })
+	return d.put(func(Statement) ([]byte, uint64) { return body, now })
 }
 
 // firstVersion is the lowest version that a member's statement can have in this federation. A
@@ -158,7 +158,7 @@ func (d *board) firstVersion(owner string) uint64 {
 // returns, and above the entry it stands in for. If that one changed while this was
 // signed, say is asked again: this node's latest entry must not lose to one from before a
 // restore. A version of 0 leaves all as it is.
-func (d *board) put(say func(last Entry) (body []byte, version uint64)) error {
+func (d *board) put(say func(last Statement) (body []byte, version uint64)) error {
 	for {
 		d.mu.Lock()
 		last := d.entries[d.self]
@@ -167,7 +167,7 @@ func (d *board) put(say func(last Entry) (body []byte, version uint64)) error {
 		if version == 0 {
 			return nil
 		}
-		e := Entry{Owner: d.self, Version: max(version, last.Version+1), Body: bytes.Clone(body)}
+		e := Statement{Owner: d.self, Version: max(version, last.Version+1), Body: bytes.Clone(body)}
 		if e.Sig = d.sign(e.signed(d.topic)); len(e.Sig) != sigSize {
 			return fmt.Errorf("sign directory entry: a signature of %d bytes", len(e.Sig))
 		}
@@ -179,7 +179,7 @@ func (d *board) put(say func(last Entry) (body []byte, version uint64)) error {
 }
 
 // replace stores e if this node's entry still has the version that it had.
-func (d *board) replace(was uint64, e Entry) bool {
+func (d *board) replace(was uint64, e Statement) bool {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	if d.entries[d.self].Version != was {
@@ -190,14 +190,14 @@ func (d *board) replace(was uint64, e Entry) bool {
 }
 
 // of returns the entry of one member, which must not be changed.
-func (d *board) of(owner string) (Entry, bool) {
+func (d *board) of(owner string) (Statement, bool) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	e, have := d.entries[owner]
 	return e, have
 }
 
-func (d *board) all() (all []Entry) {
+func (d *board) all() (all []Statement) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, e := range d.entries {
@@ -206,7 +206,7 @@ func (d *board) all() (all []Entry) {
 			all = append(all, e)
 		}
 	}
-	slices.SortFunc(all, func(a, b Entry) int { return cmp.Compare(a.Owner, b.Owner) })
+	slices.SortFunc(all, func(a, b Statement) int { return cmp.Compare(a.Owner, b.Owner) })
 	return all
 }
 
@@ -280,7 +280,7 @@ func (d *board) lacking(theirs digest) (owners []string) {
 // count.
 func (d *board) mergeAll(from string, found [][]byte) {
 	for _, b := range found {
-		e, err := parseEntry(b)
+		e, err := parseStatement(b)
 		if err == nil {
 			err = d.merge(e)
 		}
@@ -293,14 +293,14 @@ func (d *board) mergeAll(from string, found [][]byte) {
 // merge keeps e if its owner signed it and it is newer. An entry of this node that is
 // newer than ours dates from before a restore: if the node has published since, merge
 // publishes that again with a higher version.
-func (d *board) merge(e Entry) error {
+func (d *board) merge(e Statement) error {
 	if _, ok := d.registry.Find(e.Owner); !ok {
 		return fmt.Errorf("%s: %w", e.Owner, link.ErrStranger)
 	}
 	if ours, have := d.of(e.Owner); have && ours.Version == e.Version && bytes.Equal(ours.Sig, e.Sig) {
 		return nil // gossip brings the same many times
 	}
-	if len(e.Body) > MaxEntry || !d.verify(e.Owner, e.signed(d.topic), e.Sig) {
+	if len(e.Body) > MaxStatement || !d.verify(e.Owner, e.signed(d.topic), e.Sig) {
 		return fmt.Errorf("the entry is not signed by %s", e.Owner)
 	}
 	if e.Version < d.firstVersion(e.Owner) {
@@ -324,7 +324,7 @@ func (d *board) merge(e Entry) error {
 	if !republish {
 		return nil
 	}
-	return d.put(func(last Entry) ([]byte, uint64) {
+	return d.put(func(last Statement) ([]byte, uint64) {
 		if last.Version > e.Version {
 			return nil, 0 // published anew meanwhile
 		}

@@ -76,11 +76,11 @@ func TestOldMessagesAreNoWrongClock(t *testing.T) {
 			for event, old := range []time.Duration{67 * time.Second, 150 * time.Second, 90 * time.Second, 10 * time.Minute} {
 				for _, n := range all[1:] {
 					old := time.Now().Add(-old)
-					b, err := federation.SignedMeta(n.id, 1, n.port.Advertised(), federation.Position{Event: uint64(event + 1)}, old, n.sign)
+					b, err := federation.SignedMeta(n.id, 1, n.endpoint.Advertised(), federation.Position{Event: uint64(event + 1)}, old, n.sign)
 					if err != nil {
 						t.Fatal(err)
 					}
-					conn, err := n.port.Dial(t.Context(), "SOE", link.Gossip)
+					conn, err := n.endpoint.Dial(t.Context(), "SOE", link.Gossip)
 					if err != nil {
 						t.Fatal(err)
 					}

@@ -82,8 +82,8 @@ func (t Timing) check() error {
 
 // Config says how this node takes part.
 type Config struct {
-	Port        *link.Port // its Self is who we are, its Registry who the others are
-	Incarnation uint32     // grows each time the node is restored
+	Endpoint    *link.Endpoint // its Self is who we are, its Registry who the others are
+	Incarnation uint32         // grows each time the node is restored
 
 	Profile Profile // lan or wan
 	Timing  *Timing // in place of the profile's; nil means the profile's
@@ -112,9 +112,9 @@ type Config struct {
 
 	// Statements names the topics under which this node keeps a signed statement of each
 	// member, with those that it kept before a restart. WayTopic is always kept.
-	Statements map[string][]Entry
+	Statements map[string][]Statement
 
-	Known []Entry          // directory from before a restart; may be empty
+	Known []Statement      // directory from before a restart; may be empty
 	Now   func() time.Time // the node's wall clock; nil means time.Now
 	Log   *slog.Logger     // nil means none
 }
@@ -123,7 +123,7 @@ type Config struct {
 func (c Config) Check() error {
 	var errs []error
 	for name, missing := range map[string]bool{
-		"port": c.Port == nil, "position": c.Position == nil, "sign": c.Sign == nil, "verify": c.Verify == nil,
+		"port": c.Endpoint == nil, "position": c.Position == nil, "sign": c.Sign == nil, "verify": c.Verify == nil,
 	} {
 		if missing {
 			errs = append(errs, fmt.Errorf("%s is missing", name))
@@ -134,8 +134,8 @@ func (c Config) Check() error {
 	} else if _, ok := c.Profile.Timing(); !ok {
 		errs = append(errs, fmt.Errorf("there is no profile %q", c.Profile))
 	}
-	if c.Port != nil {
-		if err := link.CheckAddr(c.Port.Advertised()); err != nil {
+	if c.Endpoint != nil {
+		if err := link.CheckAddr(c.Endpoint.Advertised()); err != nil {
 			errs = append(errs, fmt.Errorf("advertised address: %w", err))
 		}
 	}
@@ -158,7 +158,7 @@ func (c Config) memberlistConfig() *memberlist.Config {
 		conf = memberlist.DefaultWANConfig()
 	}
 	t := c.timing()
-	conf.Name = nodeName(c.Port.Self(), c.Incarnation)
+	conf.Name = nodeName(c.Endpoint.Self(), c.Incarnation)
 	conf.ProbeInterval, conf.ProbeTimeout = t.Probe, t.ProbeTimeout
 	conf.GossipInterval, conf.GossipToTheDeadTime = t.Gossip, t.Forget
 	conf.PushPullInterval, conf.TCPTimeout = t.PushPull, t.Patience

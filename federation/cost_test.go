@@ -21,7 +21,7 @@ func (g group) bytesMoved(t testing.TB) (sent, received []uint64) {
 	wait.For(t, "all to fall silent", func() bool {
 		sent, received = make([]uint64, len(g)), make([]uint64, len(g))
 		for i, n := range g {
-			stats := n.port.Stats()
+			stats := n.endpoint.Stats()
 			for protocol := range stats.Out {
 				sent[i], received[i] = sent[i]+stats.Out[protocol], received[i]+stats.In[protocol]
 			}
@@ -35,7 +35,7 @@ func (g group) bytesMoved(t testing.TB) (sent, received []uint64) {
 }
 
 // Forty-one nodes say nothing but statements. Each states one, alone, so that no two share a packet; then each
-// compares once. A day is eight statements of health of each, twice what a quiet node makes, two as a keeper, which
+// compares once. A day is eight statements of health of each, twice what a quiet node makes, two as a backup peer, which
 // makes one only at a start or a change, and the comparisons of the profile.
 func BenchmarkStatementsOfADay(t *testing.B) {
 	const statementsADay, goal = 8, 1e6
@@ -54,7 +54,8 @@ func BenchmarkStatementsOfADay(t *testing.B) {
 	topics := []string{federation.WayTopic, "health", "releases", "keeping"}
 	for _, n := range all {
 		c := n.config()
-		c.Profile, c.Timing, c.Statements = federation.WAN, &silent, map[string][]federation.Entry{"health": nil, "releases": nil, "keeping": nil}
+		c.Profile, c.Timing, c.Statements = federation.WAN, &silent,
+			map[string][]federation.Statement{"health": nil, "releases": nil, "keeping": nil}
 		n.open(t, c)
 	}
 	wait.For(t, "all to know all", func() bool {
@@ -95,7 +96,9 @@ func BenchmarkStatementsOfADay(t *testing.B) {
 			}
 			wait.For(t, "all to have it", func() bool {
 				return !slices.ContainsFunc(all, func(m *node) bool {
-					return !slices.ContainsFunc(m.gossip.Statements(topic), func(e federation.Entry) bool { return e.Owner == n.id && len(e.Body) == len(body) })
+					return !slices.ContainsFunc(m.gossip.Statements(topic), func(e federation.Statement) bool {
+						return e.Owner == n.id && len(e.Body) == len(body)
+					})
 				})
 			})
 		})

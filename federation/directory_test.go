@@ -24,7 +24,7 @@ func TestDirectoryReachesEverybody(t *testing.T) { virtual.Test(t, testDirectory
 
 func testDirectoryReachesEverybody(t *testing.T) {
 	all := start(t, "SOE", "ANT", "GAU")
-	big := bytes.Repeat([]byte("x"), federation.MaxEntry)
+	big := bytes.Repeat([]byte("x"), federation.MaxStatement)
 	for _, body := range [][]byte{[]byte("40 beds"), []byte("39 beds"), big} {
 		if err := all[0].gossip.Publish(body); err != nil {
 			t.Fatal(err)
@@ -53,8 +53,8 @@ func testDirectoryMerge(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	all[0].open(t, all[0].config())
 	signed := func(owner string, version uint64, body, key string) []byte {
-		e := federation.Entry{Owner: owner, Version: version, Body: []byte(body)}
-		return federation.EncodeEntry(federation.SignEntry(e, (&node{key: keyOf(key)}).sign))
+		e := federation.Statement{Owner: owner, Version: version, Body: []byte(body)}
+		return federation.EncodeStatement(federation.SignStatement(e, (&node{key: keyOf(key)}).sign))
 	}
 	all[0].gossip.Merge("ANT", [][]byte{
 		[]byte("garbage"),
@@ -80,9 +80,9 @@ func TestDirectoryAfterALoss(t *testing.T) {
 	for name, tt := range tests {
 		virtual.Run(t, name, func(t *testing.T) {
 			all := ports(t, "SOE", "ANT")
-			e := federation.Entry{Owner: "SOE", Version: 1 << 60, Body: []byte("before")} // by a clock far ahead
+			e := federation.Statement{Owner: "SOE", Version: 1 << 60, Body: []byte("before")} // by a clock far ahead
 			c := all[1].config()
-			c.Known = []federation.Entry{federation.SignEntry(e, all[0].sign), {Owner: "GAU", Body: []byte("no member")}}
+			c.Known = []federation.Statement{federation.SignStatement(e, all[0].sign), {Owner: "GAU", Body: []byte("no member")}}
 			all[1].open(t, c)
 			if n := len(all[1].gossip.Directory()); n != 1 {
 				t.Fatalf("%d stored entries were taken, want 1", n)
@@ -110,7 +110,9 @@ func TestPublishingWhileTheOldEntryComes(t *testing.T) {
 func testPublishingWhileTheOldEntryComes(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	old := func(version uint64) []byte {
-		return federation.EncodeEntry(federation.SignEntry(federation.Entry{Owner: "SOE", Version: version, Body: []byte("before")}, all[0].sign))
+		return federation.EncodeStatement(
+			federation.SignStatement(federation.Statement{Owner: "SOE", Version: version, Body: []byte("before")}, all[0].sign),
+		)
 	}
 	c := all[0].config()
 	var meanwhile []func() // what happens while an entry is signed, in turn
@@ -158,11 +160,11 @@ func FuzzMeta(f *testing.F) {
 }
 
 func FuzzEntry(f *testing.F) {
-	e := federation.Entry{Owner: "SOE", Version: 1, Body: []byte("40 beds")}
-	f.Add(federation.EncodeEntry(federation.SignEntry(e, (&node{key: keyOf("SOE")}).sign)))
+	e := federation.Statement{Owner: "SOE", Version: 1, Body: []byte("40 beds")}
+	f.Add(federation.EncodeStatement(federation.SignStatement(e, (&node{key: keyOf("SOE")}).sign)))
 	f.Add([]byte{1, 200})
 	f.Fuzz(func(t *testing.T, b []byte) {
-		if again, err := federation.RecodeEntry(b); err == nil && !bytes.Equal(again, b) {
+		if again, err := federation.RecodeStatement(b); err == nil && !bytes.Equal(again, b) {
 			t.Errorf("%x became %x", b, again)
 		}
 	})

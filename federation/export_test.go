@@ -57,17 +57,17 @@ func RecodeMeta(b []byte) ([]byte, error) {
 	return m.sign(func([]byte) []byte { return sig })
 }
 
-// EncodeEntry and RecodeEntry are the directory's wire format.
-func EncodeEntry(e Entry) []byte { return e.encode() }
+// EncodeStatement and RecodeStatement are the directory's wire format.
+func EncodeStatement(e Statement) []byte { return e.encode() }
 
-// RecodeEntry decodes an entry and encodes it again.
-func RecodeEntry(b []byte) ([]byte, error) {
-	e, err := parseEntry(b)
+// RecodeStatement decodes an entry and encodes it again.
+func RecodeStatement(b []byte) ([]byte, error) {
+	e, err := parseStatement(b)
 	return e.encode(), err
 }
 
-// SignEntry signs e as its owner would.
-func SignEntry(e Entry, sign func([]byte) []byte) Entry {
+// SignStatement signs e as its owner would.
+func SignStatement(e Statement, sign func([]byte) []byte) Statement {
 	e.Sig = sign(e.signed(directoryTopic))
 	return e
 }
@@ -98,7 +98,7 @@ func Pace(members int, every time.Duration) time.Duration {
 }
 
 // Pass gives this node alone a statement, signed as its owner would.
-func (g *Gossip) Pass(topic string, e Entry, sign func([]byte) []byte) {
+func (g *Gossip) Pass(topic string, e Statement, sign func([]byte) []byte) {
 	e.Sig = sign(e.signed(topic))
 	g.boards.hear(withTopic(topic, e.encode()))
 }

@@ -19,12 +19,12 @@ var shipped, _ = federation.WAN.Timing()
 
 // node is one balai that gossips.
 type node struct {
-	id     string
-	self   link.Identity
-	key    ed25519.PrivateKey // its sign key
-	reg    *link.Registry
-	port   *link.Port
-	gossip *federation.Gossip
+	id       string
+	self     link.Identity
+	key      ed25519.PrivateKey // its sign key
+	reg      *link.Registry
+	endpoint *link.Endpoint
+	gossip   *federation.Gossip
 
 	mu sync.Mutex // guards at
 	at federation.Position
@@ -84,13 +84,13 @@ func (n *node) host(t testing.TB) link.Network {
 
 func (n *node) listen(t testing.TB) {
 	t.Helper()
-	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Network: n.host(t)})
+	endpoint, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Network: n.host(t)})
 	if err != nil {
 		t.Fatal(err)
 	}
-	n.port = port
+	n.endpoint = endpoint
 	t.Cleanup(func() {
-		if err := port.Close(); err != nil {
+		if err := endpoint.Close(); err != nil {
 			t.Errorf("close %s: %v", n.id, err)
 		}
 	})
@@ -109,7 +109,7 @@ func (n *node) knows(t testing.TB, g group) {
 	var peers []link.Peer
 	for _, m := range g {
 		peers = append(peers, link.Peer{
-			ID: m.id, Certs: [][]byte{m.self.Certificate()}, Addr: m.port.Advertised(), Active: true, Voter: true,
+			ID: m.id, Certs: [][]byte{m.self.Certificate()}, Addr: m.endpoint.Advertised(), Active: true, Voter: true,
 		})
 	}
 	if err := n.reg.Set(peers); err != nil {
@@ -119,7 +119,7 @@ func (n *node) knows(t testing.TB, g group) {
 
 func (n *node) config() federation.Config {
 	return federation.Config{
-		Port: n.port, Incarnation: 1, Profile: federation.WAN, Position: n.position, Sign: n.sign, Verify: verify,
+		Endpoint: n.endpoint, Incarnation: 1, Profile: federation.WAN, Position: n.position, Sign: n.sign, Verify: verify,
 	}
 }
 

@@ -41,10 +41,10 @@ type Peer struct {
 	Missed map[string]time.Duration
 
 	// The remaining fields are the member's own statement of how it is reached. They are zero if it has made none.
-	Closed   bool     // Closed says that nobody can dial the member, for example because it is behind NAT.
-	Carriers []string // Carriers are the relays to which the member keeps a control connection.
-	Carries  bool     // Carries says that the member can be dialled, and relays connections for others.
-	NoCases  bool     // NoCases says that the member only relays and votes, and has no cases.
+	Closed  bool     // Closed says that nobody can dial the member, for example because it is behind NAT.
+	Relays  []string // Relays are the relays to which the member keeps a control connection.
+	Carries bool     // Carries says that the member can be dialled, and relays connections for others.
+	NoCases bool     // NoCases says that the member only relays and votes, and has no cases.
 }
 
 // Gossip is this node's part in the federation's gossip. It uses memberlist to learn which members are alive, and spreads
@@ -82,7 +82,7 @@ func Open(c Config) (*Gossip, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	g := &Gossip{self: c.Port.Self(), conf: c, timing: c.timing(), log: c.Log, updating: make(chan struct{}, 1)}
+	g := &Gossip{self: c.Endpoint.Self(), conf: c, timing: c.timing(), log: c.Log, updating: make(chan struct{}, 1)}
 	g.ctx, g.stop = context.WithCancel(context.Background())
 	g.view = newView(c, nodeName(g.self, c.Incarnation))
 	if err := g.refreshPosition(); err != nil {
@@ -110,8 +110,8 @@ func Open(c Config) (*Gossip, error) {
 	}
 	g.list = list
 	// From now on, the port also dials the addresses and relays that members announce through gossip.
-	c.Port.SetHint(g.view.addrOf)
-	c.Port.SetGuide(guide{g})
+	c.Endpoint.SetHint(g.view.addrOf)
+	c.Endpoint.SetReachabilitySource(guide{g})
 	g.startWorkers()
 	return g, nil
 }
@@ -131,20 +131,20 @@ func (g *Gossip) Close() error {
 	g.stop()
 	g.wg.Wait()
 	g.sayGoodbye()
-	g.conf.Port.SetHint(func(string) string { return "" })
+	g.conf.Endpoint.SetHint(func(string) string { return "" })
 	return g.list.Shutdown()
 }
 
 // Peers returns all active members except this node, in the order of their codes.
 func (g *Gossip) Peers() []Peer {
 	var peers []Peer
-	for _, m := range g.conf.Port.Registry().Peers() {
+	for _, m := range g.conf.Endpoint.Registry().Peers() {
 		if m.ID == g.self {
 			continue
 		}
 		p := g.view.peer(m.ID)
-		if stated, ok := g.WayOf(m.ID); ok {
-			p.Closed, p.Carriers = stated.Closed, stated.Carriers
+		if stated, ok := g.ReachabilityOf(m.ID); ok {
+			p.Closed, p.Relays = stated.Closed, stated.Relays
 			p.Carries, p.NoCases = stated.Carries, stated.NoCases
 		}
 		peers = append(peers, p)
@@ -152,15 +152,15 @@ func (g *Gossip) Peers() []Peer {
 	return peers
 }
 
-// Wake returns a channel that receives a value after a member's state or the directory has changed. Several changes may give
+// Changed returns a channel that receives a value after a member's state or the directory has changed. Several changes may give
 // only one value, so the receiver calls Peers or Directory for the current state.
-func (g *Gossip) Wake() <-chan struct{} { return g.view.wake }
+func (g *Gossip) Changed() <-chan struct{} { return g.view.wake }
 
 // ClockOffset returns how far the median of the voters' wall clocks is ahead of this node's clock, and how many clocks are
 // known. This node's own clock counts if it is a voter. With three or more clocks, a single wrong one cannot decide the result.
 func (g *Gossip) ClockOffset() (ahead time.Duration, clocks int) {
 	var offsets []time.Duration
-	for _, m := range g.conf.Port.Registry().Peers() {
+	for _, m := range g.conf.Endpoint.Registry().Peers() {
 		if !m.Voter {
 			continue
 		}
@@ -182,12 +182,12 @@ func (g *Gossip) ClockOffset() (ahead time.Duration, clocks int) {
 }
 
 // Publish signs body as this node's entry in the directory of balai, and sends it to the other members, where it replaces the
-// previous entry. body may have at most MaxEntry bytes.
+// previous entry. body may have at most MaxStatement bytes.
 func (g *Gossip) Publish(body []byte) error { return g.dir.publish(body) }
 
 // Directory returns the newest known directory entry of each active member, in the order of their codes. Gossip keeps them
 // only in memory. To have them after a restart, store them and pass them in Config.Known.
-func (g *Gossip) Directory() []Entry { return g.dir.all() }
+func (g *Gossip) Directory() []Statement { return g.dir.all() }
 
 // handleMessage handles one of this package's own gossip messages, whose first byte is its kind. A message of an unknown kind
 // is ignored, because it may come from a later release.
@@ -223,7 +223,7 @@ func (g *Gossip) refreshPosition() error {
 // ledger, so that a node whose disk hangs still sends heartbeats.
 func (g *Gossip) signMeta() error {
 	m := meta{
-		id: g.self, incarnation: g.conf.Incarnation, addr: g.conf.Port.Advertised(),
+		id: g.self, incarnation: g.conf.Incarnation, addr: g.conf.Endpoint.Advertised(),
 		at: *g.at.Load(), wall: time.Unix(g.conf.Now().Unix(), 0),
 	}
 	// The heartbeats to all members are usually sent within one second, so they can share one signature.
@@ -292,7 +292,7 @@ func (g *Gossip) isBroadcastDue(sinceLast time.Duration) bool {
 
 // beatsReachAll reports whether this node has its own gossip connection to every member that is alive.
 func (g *Gossip) beatsReachAll() bool {
-	for _, m := range g.conf.Port.Registry().Peers() {
+	for _, m := range g.conf.Endpoint.Registry().Peers() {
 		isLivePeer := m.ID != g.self && g.view.isAlive(m.ID)
 		if isLivePeer && !g.wire.isConnected(m.ID) {
 			return false

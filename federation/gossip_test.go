@@ -26,16 +26,16 @@ func testMembersFindEachOther(t *testing.T) {
 	for _, n := range all[1:] {
 		wait.For(t, n.id+" to hear where SOE is", func() bool { return n.sees("SOE").Position == want })
 		p := n.sees("SOE")
-		if p.Incarnation != 1 || p.Addr != all[0].port.Advertised() || p.LastHeard.IsZero() || p.Signed.IsZero() {
+		if p.Incarnation != 1 || p.Addr != all[0].endpoint.Advertised() || p.LastHeard.IsZero() || p.Signed.IsZero() {
 			t.Errorf("%s sees SOE as %+v, want its incarnation, address and times", n.id, p)
 		}
 		select {
-		case <-n.gossip.Wake():
+		case <-n.gossip.Changed():
 		case <-time.After(wait.Minute()):
 			t.Errorf("Wake of %s did not report the change", n.id)
 		}
 	}
-	if s := all[0].port.Stats(); s.In[link.Gossip] == 0 || s.Open[link.GRPC] != 0 {
+	if s := all[0].endpoint.Stats(); s.In[link.Gossip] == 0 || s.Open[link.GRPC] != 0 {
 		t.Errorf("the port's statistics are %+v, want gossip traffic and no gRPC connection", s)
 	}
 }
@@ -51,7 +51,7 @@ func testStartingNodeSeesNoOutdatedFlag(t *testing.T) {
 	restored, starting := all[0], all[2]
 	restart := func(n *node) {
 		n.close(t)
-		if err := n.port.Close(); err != nil {
+		if err := n.endpoint.Close(); err != nil {
 			t.Fatal(err)
 		}
 		n.listen(t)
@@ -245,7 +245,7 @@ func testHeartbeatCountsOnlyForItsSender(t *testing.T) {
 		return b
 	}
 	send := func(b []byte) *link.Conn {
-		c, err := all[1].port.Dial(t.Context(), "SOE", link.Gossip)
+		c, err := all[1].endpoint.Dial(t.Context(), "SOE", link.Gossip)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -309,7 +309,7 @@ func testRestoredNodeRejoinsAtANewAddress(t *testing.T) {
 	all.allSee(t)
 	all[1].close(t)
 	wait.For(t, "SOE to miss ANT", func() bool { return all[0].sees("ANT").State == federation.Away })
-	if err := all[1].port.Close(); err != nil {
+	if err := all[1].endpoint.Close(); err != nil {
 		t.Fatal(err)
 	}
 	all[1].listen(t)
@@ -320,7 +320,7 @@ func testRestoredNodeRejoinsAtANewAddress(t *testing.T) {
 	all.allSee(t)
 	wait.For(t, "the new incarnation", func() bool {
 		p := all[0].sees("ANT")
-		return p.Incarnation == 2 && p.Addr == all[1].port.Advertised()
+		return p.Incarnation == 2 && p.Addr == all[1].endpoint.Advertised()
 	})
 }
 
@@ -332,13 +332,13 @@ func testGossipKnowsTheNewAddress(t *testing.T) {
 	all := start(t, "SOE", "ANT")
 	all.allSee(t)
 	stale := []link.Peer{
-		{ID: "SOE", Certs: [][]byte{all[0].self.Certificate()}, Addr: all[0].port.Advertised(), Active: true},
+		{ID: "SOE", Certs: [][]byte{all[0].self.Certificate()}, Addr: all[0].endpoint.Advertised(), Active: true},
 		{ID: "ANT", Certs: [][]byte{all[1].self.Certificate()}, Addr: "127.0.0.1:1", Active: true},
 	}
 	if err := all[0].reg.Set(stale); err != nil {
 		t.Fatal(err)
 	}
-	c, err := all[0].port.Dial(t.Context(), "ANT", link.GRPC)
+	c, err := all[0].endpoint.Dial(t.Context(), "ANT", link.GRPC)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -71,7 +71,7 @@ func parseMeta(b []byte) (m meta, signed, sig []byte, err error) {
 		return meta{}, nil, nil, bad
 	}
 	body, sig := b[:len(b)-sigSize], b[len(b)-sigSize:]
-	r := link.Message{Rest: body}
+	r := link.Decoder{Rest: body}
 	version := r.Byte()
 	m.id = r.Short()
 	m.incarnation = r.Uint32()

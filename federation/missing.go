@@ -51,7 +51,7 @@ func parseMissing(b []byte) (m missingVoters, signed, sig []byte, err error) {
 		return m, nil, nil, bad
 	}
 	body, sig := b[:len(b)-sigSize], b[len(b)-sigSize:]
-	r := link.Message{Rest: body}
+	r := link.Decoder{Rest: body}
 	version := r.Byte()
 	m = missingVoters{by: r.Short(), stamp: r.Uint64(), silent: map[string]time.Duration{}}
 	n, last := int(r.Byte()), ""

@@ -30,7 +30,7 @@ func (s *statements) lacks(n notice) bool {
 
 // hearNotice remembers who holds a statement that this node lacks: one holder for each topic and member.
 func (s *statements) hearNotice(b []byte) {
-	r := link.Message{Rest: b}
+	r := link.Decoder{Rest: b}
 	n := notice{topic: r.Short(), owner: r.Short(), holder: r.Short(), version: r.Uint64(), since: time.Now()}
 	_, member := s.view.registry.Find(n.owner)
 	if !r.Done() || !member || s.boards[n.topic] == nil || !s.lacks(n) {

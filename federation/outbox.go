@@ -57,7 +57,7 @@ func (t *transport) prune() {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	for id, x := range t.boxes {
-		if _, ok := t.port.Registry().Find(id); !ok {
+		if _, ok := t.endpoint.Registry().Find(id); !ok {
 			close(x.quit)
 			delete(t.boxes, id)
 		}

@@ -47,7 +47,7 @@ func (g *Gossip) Reach(ctx context.Context, id, addr string) (found bool, seen s
 // the next beat: it has moved.
 func (g *Gossip) Speak() {
 	beat := frame{frameBeat, g.freshMeta()}
-	for _, m := range g.conf.Port.Registry().Peers() {
+	for _, m := range g.conf.Endpoint.Registry().Peers() {
 		if m.ID != g.self {
 			g.send(m.ID, beat)
 		}
@@ -59,7 +59,7 @@ func (g *Gossip) Speak() {
 type reached struct {
 	said    byte
 	seen    string
-	carried bool // the question went through a carrier
+	carried bool // the question went through a relay
 }
 
 func (t *transport) reach(ctx context.Context, id, addr string) (a reached, err error) {
@@ -77,7 +77,7 @@ func (t *transport) reach(ctx context.Context, id, addr string) (a reached, err 
 	if err != nil { // it does not know the question and hung up, maybe before it was all said
 		return a, errors.Join(ErrNoAnswer, err)
 	}
-	r := link.Message{Rest: b}
+	r := link.Decoder{Rest: b}
 	version := r.Byte()
 	a = reached{said: r.Byte(), seen: r.Short(), carried: c.Via() != ""}
 	if r.Fault || version != reachVersion {
@@ -100,7 +100,7 @@ func (t *transport) answerReach(c *link.Conn) error {
 	if err != nil {
 		return err
 	}
-	r := link.Message{Rest: b}
+	r := link.Decoder{Rest: b}
 	version, addr := r.Byte(), r.Short()
 	if !r.Done() || version != reachVersion || link.CheckAddr(addr) != nil {
 		return errors.New("question for an address is malformed")
@@ -123,7 +123,7 @@ func (t *transport) answerReach(c *link.Conn) error {
 func (t *transport) try(id, addr string) byte {
 	ctx, cancel := context.WithTimeout(t.ctx, t.timing.Patience)
 	defer cancel()
-	switch err := t.port.Try(ctx, id, addr, link.Gossip); {
+	switch err := t.endpoint.Try(ctx, id, addr, link.Gossip); {
 	case err == nil:
 		return reachFound
 	case errors.Is(err, link.ErrElsewhere):
@@ -159,7 +159,7 @@ func (g *Gossip) Survey(ctx context.Context, addr string) Trial { return g.try(c
 
 func (g *Gossip) try(ctx context.Context, addr string, toTheEnd bool) (t Trial) {
 	var first, rest, last []string
-	for _, m := range g.conf.Port.Registry().Peers() {
+	for _, m := range g.conf.Endpoint.Registry().Peers() {
 		switch {
 		case m.ID == g.self:
 		case g.Closed(m.ID):

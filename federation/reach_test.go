@@ -30,10 +30,10 @@ func testMembersTryAnAddress(t *testing.T) {
 		addr  string
 		found bool
 	}{
-		"its own":    {soe.port.Advertised(), true},
-		"another's":  {all[2].port.Advertised(), false},
+		"its own":    {soe.endpoint.Advertised(), true},
+		"another's":  {all[2].endpoint.Advertised(), false},
 		"of nobody":  {closed.Addr().String(), false},
-		"by a name":  {strings.Replace(soe.port.Advertised(), "127.0.0.1", "localhost", 1), true},
+		"by a name":  {strings.Replace(soe.endpoint.Advertised(), "127.0.0.1", "localhost", 1), true},
 		"no address": {"here", false},
 	} {
 		virtual.Step(t, name, func(t *testing.T) {
@@ -54,7 +54,7 @@ func TestOldMembersCannotTry(t *testing.T) { virtual.Test(t, testOldMembersCanno
 func testOldMembersCannotTry(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	all[0].open(t, all[0].config())
-	ln := all[1].port.Listener(link.Gossip)
+	ln := all[1].endpoint.Listener(link.Gossip)
 	done := make(chan struct{})
 	go func() {
 		defer close(done)
@@ -67,10 +67,10 @@ func testOldMembersCannotTry(t *testing.T) {
 		}
 	}()
 	t.Cleanup(func() { _ = ln.Close(); <-done })
-	if _, _, err := all[0].gossip.Reach(t.Context(), "ANT", all[0].port.Advertised()); !errors.Is(err, federation.ErrNoAnswer) {
+	if _, _, err := all[0].gossip.Reach(t.Context(), "ANT", all[0].endpoint.Advertised()); !errors.Is(err, federation.ErrNoAnswer) {
 		t.Errorf("an old member answered: %v", err)
 	}
-	if got := all[0].gossip.Try(t.Context(), all[0].port.Advertised()); got.Silent != 1 || len(got.Lost) > 0 {
+	if got := all[0].gossip.Try(t.Context(), all[0].endpoint.Advertised()); got.Silent != 1 || len(got.Lost) > 0 {
 		t.Errorf("%+v", got)
 	}
 }
@@ -89,12 +89,12 @@ func testMovedNodeIsHeardAtOnce(t *testing.T) {
 	}
 	all.allSee(t)
 	const moved = "ant.balai.test:7400"
-	if err := all[1].port.Advertise(moved); err != nil {
+	if err := all[1].endpoint.Advertise(moved); err != nil {
 		t.Fatal(err)
 	}
 	all[1].gossip.Speak()
 	wait.For(t, "SOE to know where ANT is", func() bool { return all[0].sees("ANT").Addr == moved })
-	if err := all[1].port.Advertise("nowhere"); err == nil {
+	if err := all[1].endpoint.Advertise("nowhere"); err == nil {
 		t.Error("an address that is none was taken")
 	}
 }

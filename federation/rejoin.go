@@ -29,9 +29,9 @@ func (g *Gossip) rejoin() {
 	tries := retries{of: map[string]*retry{}}
 	var members []link.Peer
 	for pruned := time.Now(); ; {
-		changed := g.conf.Port.Registry().Changed()
+		changed := g.conf.Endpoint.Registry().Changed()
 		// A node sets its registry every second while it misses a member, and seldom to anything new.
-		if now := g.conf.Port.Registry().Peers(); !slices.EqualFunc(now, members, sameMember) || time.Since(pruned) >= g.timing.Rejoin {
+		if now := g.conf.Endpoint.Registry().Peers(); !slices.EqualFunc(now, members, sameMember) || time.Since(pruned) >= g.timing.Rejoin {
 			members, pruned = now, time.Now()
 			g.view.prune()
 			g.boards.prune()
@@ -58,7 +58,7 @@ type retries struct {
 	made  int // since then
 }
 
-// take allows a crew of tries in an interval. Where most are off, each try also troubles two carriers.
+// take allows a crew of tries in an interval. Where most are off, each try also troubles two relays.
 func (r *retries) take(now time.Time, interval time.Duration) bool {
 	if now.Sub(r.since) >= interval {
 		r.since, r.made = now, 0
@@ -119,7 +119,7 @@ func (g *Gossip) joinDue(members []link.Peer, tries *retries) {
 }
 
 // leftToItself reports whether a member that is away is better not dialled. Asking for a carried one costs up to ten handshakes
-// among the carriers, and it can only come back by dialling. In a small federation that does not count.
+// among the relays, and it can only come back by dialling. In a small federation that does not count.
 func (g *Gossip) leftToItself(id string) bool { return g.view.members.Load() > crew && g.Closed(id) }
 
 // join exchanges all states with one member. Its incarnation is not known yet;

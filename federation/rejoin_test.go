@@ -21,7 +21,7 @@ func TestNobodyIsJoinedBeforeSignaturesCanBeChecked(t *testing.T) {
 func testNobodyIsJoinedBeforeSignaturesCanBeChecked(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	var exchanges, checks atomic.Int32
-	ln, done := all[1].port.Listener(link.Gossip), make(chan struct{})
+	ln, done := all[1].endpoint.Listener(link.Gossip), make(chan struct{})
 	go func() {
 		defer close(done)
 		for c, err := ln.Accept(); err == nil; c, err = ln.Accept() {
@@ -80,7 +80,7 @@ func testAStatementIsNotSentToAllWhoAreAway(t *testing.T) {
 	}
 	all := ports(t, codes...)
 	for _, n := range all[1:] {
-		if err := n.port.Close(); err != nil {
+		if err := n.endpoint.Close(); err != nil {
 			t.Fatal(err)
 		}
 	}

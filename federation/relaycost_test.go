@@ -48,7 +48,7 @@ func TestShortProbesAreAnswered(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		all := start(t, "SRK", "MGL")
 		for _, n := range all { // else each keeps asking the other
-			if err := n.gossip.StateWay(federation.Way{}); err != nil {
+			if err := n.gossip.PublishReachability(federation.Reachability{}); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -93,19 +93,19 @@ func startBehindRelays(t *testing.T, members, relays, relayed int) group {
 	}
 	all, network := ports(t, codes...), virtual.Network(t)
 	for i, n := range all {
-		n.port.SetOffer(link.Offer{Calls: i < relays, Lines: i < relays, PerDay: 2 << 30})
+		n.endpoint.SetOffer(link.Offer{Calls: i < relays, ControlConns: i < relays, PerDay: 2 << 30})
 	}
 	for _, n := range all[members-relayed:] {
 		for _, other := range slices.DeleteFunc(slices.Clone(codes), func(code string) bool { return code == n.id }) {
 			network.Host(other).Set(network.Host(n.id), memnet.Down)
 		}
-		n.port.SeekCarriers(true)
-		wait.For(t, n.id+" to have two relays", func() bool { return len(n.port.Carriers()) == 2 })
+		n.endpoint.SeekRelays(true)
+		wait.For(t, n.id+" to have two relays", func() bool { return len(n.endpoint.Relays()) == 2 })
 	}
 	for i, n := range all {
 		n.open(t, n.config())
-		way := federation.Way{Closed: i >= members-relayed, Carries: i < relays, Carriers: n.port.Carriers()}
-		if err := n.gossip.StateWay(way); err != nil {
+		way := federation.Reachability{Closed: i >= members-relayed, Carries: i < relays, Relays: n.endpoint.Relays()}
+		if err := n.gossip.PublishReachability(way); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -116,7 +116,7 @@ func startBehindRelays(t *testing.T, members, relays, relayed int) group {
 func (g group) sent() []float64 {
 	sent := make([]float64, len(g))
 	for i, n := range g {
-		for _, bytes := range n.port.Stats().Out {
+		for _, bytes := range n.endpoint.Stats().Out {
 			sent[i] += float64(bytes)
 		}
 	}

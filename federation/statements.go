@@ -54,15 +54,15 @@ type statements struct {
 }
 
 func newStatements(c Config, v *view) *statements {
-	s := &statements{self: c.Port.Self(), view: v, boards: map[string]*board{}, wake: make(chan struct{}, 1), unsent: map[string]bool{}}
+	s := &statements{self: c.Endpoint.Self(), view: v, boards: map[string]*board{}, wake: make(chan struct{}, 1), unsent: map[string]bool{}}
 	s.noticed = map[string]notice{}
-	known := map[string][]Entry{WayTopic: nil}
+	known := map[string][]Statement{WayTopic: nil}
 	maps.Copy(known, c.Statements)
 	known[directoryTopic] = c.Known
 	for topic, entries := range known {
-		s.boards[topic] = newBoard(c, topic, entries, func(e Entry) {
+		s.boards[topic] = newBoard(c, topic, entries, func(e Statement) {
 			if s.news(topic, e); topic == WayTopic {
-				c.Port.Expect(e.Owner)
+				c.Endpoint.ResetBackoff(e.Owner)
 			}
 		})
 	}
@@ -70,7 +70,7 @@ func newStatements(c Config, v *view) *statements {
 }
 
 // State signs body as this node's statement under a topic of Config.Statements, and spreads
-// it in place of the one before. It has at most MaxEntry bytes, and every member can read it.
+// it in place of the one before. It has at most MaxStatement bytes, and every member can read it.
 func (g *Gossip) State(topic string, body []byte) error {
 	if b := g.boards.boards[topic]; b != nil {
 		return b.publish(body)
@@ -80,7 +80,7 @@ func (g *Gossip) State(topic string, body []byte) error {
 
 // Statements returns the newest known statement of each active member under a topic, in the
 // order of their codes. Config.Statements takes them back after a restart.
-func (g *Gossip) Statements(topic string) []Entry {
+func (g *Gossip) Statements(topic string) []Statement {
 	if b := g.boards.boards[topic]; b != nil {
 		return b.all()
 	}
@@ -88,7 +88,7 @@ func (g *Gossip) Statements(topic string) []Entry {
 }
 
 // StatementOf returns the newest known statement of one member, which the caller must not change.
-func (g *Gossip) StatementOf(topic, id string) (e Entry, known bool) {
+func (g *Gossip) StatementOf(topic, id string) (e Statement, known bool) {
 	if b := g.boards.boards[topic]; b != nil {
 		return b.of(id)
 	}
@@ -132,12 +132,12 @@ func withTopic(topic string, b []byte) []byte {
 
 // boardOf takes the topic off a message. The board is nil if this node does not keep it.
 func (s *statements) boardOf(b []byte) (*board, []byte) {
-	r := link.Message{Rest: b}
+	r := link.Decoder{Rest: b}
 	return s.boards[r.Short()], r.Rest
 }
 
 // news passes on a statement that this node did not have.
-func (s *statements) news(topic string, e Entry) {
+func (s *statements) news(topic string, e Statement) {
 	raw := append([]byte{newsStatement}, withTopic(topic, e.encode())...)
 	if len(raw) > maxRumour {
 		raw = notice{topic: topic, owner: e.Owner, version: e.Version, holder: s.self}.encode()
@@ -162,7 +162,7 @@ func (s *statements) news(topic string, e Entry) {
 // hear takes a statement from whoever passes it on.
 func (s *statements) hear(b []byte) {
 	if board, rest := s.boardOf(b); board != nil {
-		if e, err := parseEntry(rest); err == nil {
+		if e, err := parseStatement(rest); err == nil {
 			_ = board.merge(e) // a newcomer cannot check it yet, and compares later
 		}
 	}
@@ -295,7 +295,7 @@ func (g *Gossip) compareStatements() {
 		var comparing sync.WaitGroup
 		n := 0
 		for _, p := range peers {
-			_, known := g.WayOf(p.ID)
+			_, known := g.ReachabilityOf(p.ID)
 			is, again := p.State != Away, 6*g.timing.Probe
 			if !is {
 				again = max(g.timing.PushPull, 30*g.timing.Probe)

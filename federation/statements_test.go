@@ -14,15 +14,17 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-func keeping(t *testing.T, n *node, known ...federation.Entry) {
+func keeping(t *testing.T, n *node, known ...federation.Statement) {
 	t.Helper()
 	c := n.config()
-	c.Statements = map[string][]federation.Entry{"weather": known}
+	c.Statements = map[string][]federation.Statement{"weather": known}
 	n.open(t, c)
 }
 
 func (n *node) hasStatement(owner, body string) bool {
-	return slices.ContainsFunc(n.gossip.Statements("weather"), func(e federation.Entry) bool { return e.Owner == owner && string(e.Body) == body })
+	return slices.ContainsFunc(n.gossip.Statements("weather"), func(e federation.Statement) bool {
+		return e.Owner == owner && string(e.Body) == body
+	})
 }
 
 // A statement reaches all, also a member that comes when its owner has gone; a long one too.
@@ -32,14 +34,14 @@ func testStatementsAreKeptByAll(t *testing.T) {
 	all := ports(t, "SOE", "ANT", "GAU")
 	keeping(t, all[0])
 	keeping(t, all[1])
-	long := string(make([]byte, federation.MaxEntry))
+	long := string(make([]byte, federation.MaxStatement))
 	for _, body := range []string{"rain", long, "sun"} {
 		if err := all[0].gossip.State("weather", []byte(body)); err != nil {
 			t.Fatal(err)
 		}
 		wait.For(t, "ANT to have it", func() bool { return all[1].hasStatement("SOE", body) })
 	}
-	if err := all[0].port.Close(); err != nil {
+	if err := all[0].endpoint.Close(); err != nil {
 		t.Fatal(err)
 	}
 	keeping(t, all[2])
@@ -56,7 +58,7 @@ func TestAStatementCountsUnderItsOwnTopic(t *testing.T) {
 
 func testAStatementCountsUnderItsOwnTopic(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
-	keeping(t, all[0], federation.SignEntry(federation.Entry{Owner: "ANT", Version: 1, Body: []byte("rain")}, all[1].sign))
+	keeping(t, all[0], federation.SignStatement(federation.Statement{Owner: "ANT", Version: 1, Body: []byte("rain")}, all[1].sign))
 	if got := all[0].gossip.Statements("weather"); len(got) > 0 {
 		t.Errorf("it keeps %v", got)
 	}
@@ -66,7 +68,7 @@ func FuzzWay(f *testing.F) {
 	f.Add([]byte("\x01\x05\x02\x03SOE\x03ANT"))
 	f.Fuzz(func(t *testing.T, b []byte) {
 		w, err := federation.ParseWay(b)
-		for _, code := range w.Carriers {
+		for _, code := range w.Relays {
 			if err != nil || link.CheckID(code) != nil {
 				t.Errorf("%x names the carrier %q: %v", b, code, err)
 			}
@@ -83,7 +85,7 @@ func testANoticeBringsAStatement(t *testing.T) {
 	rare.PushPull = time.Hour // and so are comparisons
 	for _, n := range all {
 		c := n.config()
-		c.Timing, c.Statements = &rare, map[string][]federation.Entry{"weather": nil}
+		c.Timing, c.Statements = &rare, map[string][]federation.Statement{"weather": nil}
 		if n.id == "SOE" { // it would tell all itself
 			c.Statements = nil
 		}
@@ -95,7 +97,7 @@ func testANoticeBringsAStatement(t *testing.T) {
 	all.allSee(t)
 	for version := range uint64(3) { // the first may come with the comparison after the start
 		body := strings.Repeat("rain", 100+int(version))
-		all[1].gossip.Pass("weather", federation.Entry{Owner: "SOE", Version: version + 1, Body: []byte(body)}, all[0].sign)
+		all[1].gossip.Pass("weather", federation.Statement{Owner: "SOE", Version: version + 1, Body: []byte(body)}, all[0].sign)
 		wait.For(t, "GAU to have it from ANT", func() bool { return all[2].hasStatement("SOE", body) })
 	}
 }
@@ -110,16 +112,16 @@ func testWhatAFormerKeySignedOutranksNothing(t *testing.T) {
 	var key atomic.Value
 	key.Store("SOE")
 	c := all[1].config()
-	c.Statements = map[string][]federation.Entry{"weather": nil}
+	c.Statements = map[string][]federation.Statement{"weather": nil}
 	c.Verify = func(id string, msg, sig []byte) bool { return id == "SOE" && verify(key.Load().(string), msg, sig) }
 	all[1].open(t, c)
-	all[1].gossip.Pass("weather", federation.Entry{Owner: "SOE", Version: 1 << 62, Body: []byte("rain")}, all[0].sign)
-	all[1].gossip.Pass("weather", federation.Entry{Owner: "SOE", Version: 5, Body: []byte("snow")}, all[0].sign)
+	all[1].gossip.Pass("weather", federation.Statement{Owner: "SOE", Version: 1 << 62, Body: []byte("rain")}, all[0].sign)
+	all[1].gossip.Pass("weather", federation.Statement{Owner: "SOE", Version: 5, Body: []byte("snow")}, all[0].sign)
 	if !all[1].hasStatement("SOE", "rain") {
 		t.Fatal("an older statement counts")
 	}
 	key.Store("new")
-	all[1].gossip.Pass("weather", federation.Entry{Owner: "SOE", Version: 5, Body: []byte("sun")}, (&node{key: keyOf("new")}).sign)
+	all[1].gossip.Pass("weather", federation.Statement{Owner: "SOE", Version: 5, Body: []byte("sun")}, (&node{key: keyOf("new")}).sign)
 	if !all[1].hasStatement("SOE", "sun") {
 		t.Error("the statement of the former key stays")
 	}
@@ -131,13 +133,13 @@ func TestOldNewsIsNotAllPassedOn(t *testing.T) { virtual.Test(t, testOldNewsIsNo
 func testOldNewsIsNotAllPassedOn(t *testing.T) {
 	all := ports(t, "SOE", "ANT")
 	c := all[0].config()
-	c.Statements = map[string][]federation.Entry{}
+	c.Statements = map[string][]federation.Statement{}
 	for i := range 200 {
 		c.Statements[fmt.Sprint("topic ", i)] = nil
 	}
 	all[0].open(t, c)
 	for topic := range c.Statements {
-		all[0].gossip.Pass(topic, federation.Entry{Owner: "ANT", Version: 1}, all[1].sign)
+		all[0].gossip.Pass(topic, federation.Statement{Owner: "ANT", Version: 1}, all[1].sign)
 	}
 	if n := all[0].gossip.Rumours(); n != 64 {
 		t.Errorf("%d rumours wait", n)
@@ -154,7 +156,7 @@ func TestAFoundersStatementFromAnotherFederationIsVoid(t *testing.T) {
 		founding := time.Now().Add(time.Hour) // so the clock of SOE is behind
 		for _, n := range all[:2] {
 			c := n.config()
-			c.Statements = map[string][]federation.Entry{"weather": all[2].gossip.Statements("weather")}
+			c.Statements = map[string][]federation.Statement{"weather": all[2].gossip.Statements("weather")}
 			c.Founded = func(string) time.Time { return founding }
 			n.open(t, c)
 		}
@@ -177,11 +179,11 @@ func TestARelayThatStaysOnIsAskedFirst(t *testing.T) {
 		all.allSee(t)
 		for _, want := range [][]string{{"ANT", "GAU"}, {"GAU", "ANT"}} {
 			for _, n := range all[1:] {
-				if err := n.gossip.StateWay(federation.Way{Carries: true, PartTime: n.id == want[1]}); err != nil {
+				if err := n.gossip.PublishReachability(federation.Reachability{Carries: true, PartTime: n.id == want[1]}); err != nil {
 					t.Fatal(err)
 				}
 			}
-			wait.For(t, want[0]+" to come first", func() bool { return slices.Equal(all[0].gossip.Carriers(), want) })
+			wait.For(t, want[0]+" to come first", func() bool { return slices.Equal(all[0].gossip.Relays(), want) })
 		}
 	})
 }

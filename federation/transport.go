@@ -24,15 +24,15 @@ const (
 // transport carries memberlist over the port. A node is found by its name, so
 // what memberlist calls an address is a placeholder.
 type transport struct {
-	gossip *Gossip // but not its list, which may not be there yet
-	port   *link.Port
-	ln     net.Listener
-	view   *view
-	dir    *board
-	boards *statements
-	timing Timing
-	log    *slog.Logger
-	tries  chan struct{} // one token an address that is dialled for others
+	gossip   *Gossip // but not its list, which may not be there yet
+	endpoint *link.Endpoint
+	ln       net.Listener
+	view     *view
+	dir      *board
+	boards   *statements
+	timing   Timing
+	log      *slog.Logger
+	tries    chan struct{} // one token an address that is dialled for others
 
 	packets chan *memberlist.Packet
 	streams chan net.Conn
@@ -51,7 +51,8 @@ type transport struct {
 func newTransport(g *Gossip) *transport {
 	c := g.conf
 	t := &transport{
-		gossip: g, port: c.Port, ln: c.Port.Listener(link.Gossip), view: g.view, dir: g.dir, boards: g.boards, timing: g.timing, log: c.Log,
+		gossip: g, endpoint: c.Endpoint, ln: c.Endpoint.Listener(link.Gossip), view: g.view, dir: g.dir, boards: g.boards,
+		timing: g.timing, log: c.Log,
 		packets: make(chan *memberlist.Packet, packetsWaiting), streams: make(chan net.Conn, streamsWaiting),
 		outward: g.ctx, boxes: map[string]*peerOutbox{}, tries: make(chan struct{}, triesAtOnce),
 	}
@@ -196,7 +197,7 @@ func (t *transport) WriteToAddress(b []byte, to memberlist.Address) (time.Time, 
 	if len(b) > maxFrame {
 		return time.Time{}, fmt.Errorf("a gossip packet of %d bytes is too long", len(b))
 	}
-	if _, ok := t.port.Registry().Find(id); ok {
+	if _, ok := t.endpoint.Registry().Find(id); ok {
 		t.gossip.send(id, frame{framePacket, shortenProbe(b)})
 	}
 	return time.Now(), nil
@@ -206,7 +207,7 @@ func (t *transport) WriteToAddress(b []byte, to memberlist.Address) (time.Time, 
 func (t *transport) dial(ctx context.Context, id string, kind byte, timeout time.Duration) (*link.Conn, error) {
 	ctx, cancel := context.WithTimeout(ctx, min(timeout, t.timing.Patience))
 	defer cancel()
-	c, err := t.port.Dial(ctx, id, link.Gossip)
+	c, err := t.endpoint.Dial(ctx, id, link.Gossip)
 	if err != nil {
 		return nil, err
 	}
@@ -249,7 +250,7 @@ func (t *transport) ask(ctx context.Context, id string, owners []string) (found 
 		return nil, err
 	}
 	for range owners {
-		kind, b, err := readFrame(c, maxEncodedEntry)
+		kind, b, err := readFrame(c, maxEncodedStatement)
 		if errors.Is(err, io.EOF) {
 			break // it has no more
 		}
@@ -273,7 +274,7 @@ func (t *transport) answerDirectory(c *link.Conn) error {
 		return err
 	}
 	var owners []string
-	for r := (link.Message{Rest: question}); len(r.Rest) > 0; {
+	for r := (link.Decoder{Rest: question}); len(r.Rest) > 0; {
 		owners = append(owners, r.Short())
 		if r.Fault || len(owners) > maxOwners {
 			return errors.New("question to the directory is malformed")

@@ -36,7 +36,7 @@ type view struct {
 	members  atomic.Int32              // of the federation, this node included
 	living   atomic.Int32              // other members that memberlist holds for alive
 	keyed    atomic.Bool               // see hasKeys
-	directly atomic.Pointer[time.Time] // when a packet last came without a carrier
+	directly atomic.Pointer[time.Time] // when a packet last came without a relay
 
 	mu         sync.Mutex // guards all below, never held while verifying
 	own        []byte     // signed meta of this node
@@ -62,7 +62,7 @@ type sighting struct {
 
 func newView(c Config, name string) *view {
 	v := &view{
-		registry: c.Port.Registry(),
+		registry: c.Endpoint.Registry(),
 		verify:   c.Verify,
 		now:      c.Now,
 		name:     name,
@@ -79,7 +79,7 @@ func newView(c Config, name string) *view {
 	return v
 }
 
-// ring wakes whoever reads Wake.
+// ring wakes whoever reads Changed.
 func (v *view) ring() {
 	select {
 	case v.wake <- struct{}{}:

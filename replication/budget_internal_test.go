@@ -8,7 +8,7 @@ import (
 
 func TestEachMemberHasItsOwnBudgetWhichRefillsAndFollowsAReload(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		var leader Log
+		var leader Replica
 		wantLeft := func(when, member string, want int) {
 			t.Helper()
 			got := 0

@@ -19,72 +19,72 @@ import (
 var ErrNoClaim = errors.New("replication: that member has shown no events that this node lacks")
 
 // standingClaims never waits for the disk.
-func (l *Log) standingClaims() []instance.Claim {
-	return l.tracker.State().StandingClaims(l.fsm.Flushed().Event)
+func (rep *Replica) standingClaims() []instance.Claim {
+	return rep.tracker.State().StandingClaims(rep.fsm.Flushed().Event)
 }
 
 // storeClaim keeps a claim on disk, so that a restart while the member is off does not end it.
-func (l *Log) storeClaim(c instance.Claim) {
-	if had := l.tracker.State(); had.Overrules(c) || slices.Contains(had.Claims, c) {
+func (rep *Replica) storeClaim(c instance.Claim) {
+	if had := rep.tracker.State(); had.Overrules(c) || slices.Contains(had.Claims, c) {
 		return
 	}
-	l.log.Info("a member has events that this node lacks", "peer", c.Member, "event", c.Event)
-	l.tracker.TryUpdate(func(s *instance.State) { s.SetClaim(c) })
+	rep.log.Info("a member has events that this node lacks", "peer", c.Member, "event", c.Event)
+	rep.tracker.TryUpdate(func(s *instance.State) { s.SetClaim(c) })
 }
 
 // dropEndedClaims removes the claims whose events have arrived. It also removes an overruling whose events have arrived
 // after all, so that the member counts again.
-func (l *Log) dropEndedClaims() {
+func (rep *Replica) dropEndedClaims() {
 	var ended []instance.Claim
-	for _, c := range l.tracker.State().Claims {
-		if l.hasEnded(c) {
+	for _, c := range rep.tracker.State().Claims {
+		if rep.hasEnded(c) {
 			ended = append(ended, c)
 		}
 	}
 	if len(ended) > 0 {
-		l.tracker.TryUpdate(func(s *instance.State) {
+		rep.tracker.TryUpdate(func(s *instance.State) {
 			s.DropClaims(func(c instance.Claim) bool { return slices.Contains(ended, c) })
 		})
 	}
 }
 
-func (l *Log) hasEnded(c instance.Claim) (hasEnded bool) {
+func (rep *Replica) hasEnded(c instance.Claim) (hasEnded bool) {
 	look := func(v ledger.View) error {
 		hasEnded = hasEvent(v, c.Event, c.Hash)
 		return nil
 	}
 	if c.Overruled {
-		return l.View(look) == nil && hasEnded
+		return rep.View(look) == nil && hasEnded
 	}
-	if l.fsm.Flushed().Event >= c.Event { // it is that event, or the member's history does not continue this one any more
+	if rep.fsm.Flushed().Event >= c.Event { // it is that event, or the member's history does not continue this one any more
 		return true
 	}
 	var entry raft.Log
-	if err := l.store.WAL.Peek(c.Index, &entry); err != nil {
+	if err := rep.store.WAL.Peek(c.Index, &entry); err != nil {
 		return false
 	}
-	return entry.Term == c.Term && l.viewWholeLog(look) == nil && hasEnded
+	return entry.Term == c.Term && rep.viewWholeLog(look) == nil && hasEnded
 }
 
 // checkCandidate returns why this node must not help to elect a candidate whose log ends with an entry of that term and index.
-func (l *Log) checkCandidate(code string, term, index uint64) error {
-	defer l.poll.noteElection()
-	if len(l.standingClaims()) == 0 {
+func (rep *Replica) checkCandidate(code string, term, index uint64) error {
+	defer rep.poll.noteElection()
+	if len(rep.standingClaims()) == 0 {
 		return nil
 	}
-	l.dropEndedClaims()
-	ownTerm, ownIndex := l.End()
+	rep.dropEndedClaims()
+	ownTerm, ownIndex := rep.End()
 	end := []uint64{term, index}
 	isAheadOfThisNode := slices.Compare(end, []uint64{ownTerm, ownIndex}) > 0
-	applied := l.poll.headOf(ledger.NodeID(code))
-	for _, c := range l.standingClaims() {
+	applied := rep.poll.headOf(ledger.NodeID(code))
+	for _, c := range rep.standingClaims() {
 		reachesTheEntry := isAheadOfThisNode && slices.Compare(end, []uint64{c.Term, c.Index}) >= 0
 		hasAllShown := applied >= c.Shown
 		if reachesTheEntry || hasAllShown && !c.MayHaveMore {
 			continue
 		}
 		if hasAllShown { // only the member's word speaks against this candidate
-			l.poll.challenge(c.Member)
+			rep.poll.challenge(c.Member)
 		}
 		return fmt.Errorf("the candidate lacks events that %s has", c.Member)
 	}
@@ -94,7 +94,7 @@ func (l *Log) checkCandidate(code string, term, index uint64) error {
 // Overrule makes the stopped node in c.Dir vote without the events that a member has shown it. The error is ErrNoClaim
 // if there are none.
 func Overrule(c Config, member ledger.NodeID) error {
-	return withStoppedLog(c, func(l *Log) error {
+	return withStoppedReplica(c, func(l *Replica) error {
 		standing := l.standingClaims()
 		i := slices.IndexFunc(standing, func(c instance.Claim) bool { return c.Member == member })
 		if i < 0 {

@@ -80,14 +80,14 @@ func (c *clock) premature(e *raft.Log) bool {
 // stampFor returns the stamp of a proposal, or why this leader holds it back. An entry that
 // the others refuse would stay in its log, and with one voter of three away nobody could
 // lead who lacks it.
-func (l *Log) stampFor(p ledger.Proposal) (ledger.Time, error) {
-	now := l.conf.Clock() // first: what is known of other clocks is dropped when this one is set
+func (rep *Replica) stampFor(p ledger.Proposal) (ledger.Time, error) {
+	now := rep.conf.Clock() // first: what is known of other clocks is dropped when this one is set
 	switch {
-	case fsm.HasOneVoter(l.configuration()):
-		if l.clock.leap(now) > 0 {
+	case fsm.HasOneVoter(rep.configuration()):
+		if rep.clock.leap(now) > 0 {
 			return 0, fmt.Errorf("%w: %w", ErrUnknown, ErrLeap)
 		}
-	case !l.clock.seconded(), !l.clock.agreed() && fsm.SetsTimeBack(p.Signed):
+	case !rep.clock.seconded(), !rep.clock.agreed() && fsm.SetsTimeBack(p.Signed):
 		return 0, NotLeader{}
 	}
 	return ledger.At(now), nil
@@ -147,20 +147,20 @@ func (c *clock) leap(now time.Time) time.Duration {
 }
 
 // unconfirmed is the leap about which this node asks a person, or zero.
-func (l *Log) unconfirmed() time.Duration {
-	if !l.onlyVoter() {
+func (rep *Replica) unconfirmed() time.Duration {
+	if !rep.onlyVoter() {
 		return 0
 	}
-	return l.clock.leap(l.conf.Clock())
+	return rep.clock.leap(rep.conf.Clock())
 }
 
 // ConfirmTime takes a person's word that it is now that late. The only voter then goes on,
 // as long as its clock is not a day beyond it.
-func (l *Log) ConfirmTime(now time.Time) error {
-	l.clock.seen.mu.Lock()
-	l.clock.seen.wall, l.clock.seen.at = now.Round(0), time.Now()
-	l.clock.seen.mu.Unlock()
-	return l.clock.writeSeenTime()
+func (rep *Replica) ConfirmTime(now time.Time) error {
+	rep.clock.seen.mu.Lock()
+	rep.clock.seen.wall, rep.clock.seen.at = now.Round(0), time.Now()
+	rep.clock.seen.mu.Unlock()
+	return rep.clock.writeSeenTime()
 }
 
 func (c *clock) seenTimePath() string { return filepath.Join(c.conf.Dir, "time") }

@@ -138,20 +138,20 @@ func testARecoveryLeavesOutAStampOfTheFuture(t *testing.T) {
 // setBack switches to the version that has the act, and returns it, signed by the officers.
 func (g *group) setBack(n *node) ledger.Proposal {
 	g.t.Helper()
-	g.decided(n, ledger.Switch, ledger.Federation(), func(a []ledger.Approval) ledger.Body {
+	g.decided(n, ledger.Switch, ledger.FederationSubject(), func(a []ledger.Approval) ledger.Body {
 		return &ledger.SwitchBody{Version: 3, Approvals: a}
 	})
 	g.answered(n, func(ctx context.Context) error { _, err := n.Fresh(ctx); return err })
 	var m ledger.Motion
 	if err := n.View(func(v ledger.View) error {
-		m = v.MotionFor(ledger.SetBack, ledger.Federation(), ledger.Hash{})
+		m = v.MotionFor(ledger.SetBack, ledger.FederationSubject(), ledger.Hash{})
 		return nil
 	}); err != nil {
 		g.t.Fatal(err)
 	}
 	s, err := ledger.Sign(key("sign"+string(n.conf.Self)), ledger.Command{
 		Version: 3, Federation: g.fed.id, ID: randomID(), Actor: n.conf.Self,
-		Act: ledger.SetBack, Subject: ledger.Federation(), Body: &ledger.SetBackBody{Approvals: g.fed.approvals(m)},
+		Act: ledger.SetBack, Subject: ledger.FederationSubject(), Body: &ledger.SetBackBody{Approvals: g.fed.approvals(m)},
 	})
 	if err != nil {
 		g.t.Fatal(err)

@@ -30,21 +30,21 @@ type claim struct {
 // called as often as gossip arrives. When most voters differ from this node it neither proposes
 // nor votes any more; when one peer differs, Status names it and this node checks its own
 // files. That is all a single liar can do.
-func (l *Log) Compare(code string, n uint64, hash [8]byte) { l.CompareAt(code, 0, n, hash) }
+func (rep *Replica) Compare(code string, n uint64, hash [8]byte) { rep.CompareAt(code, 0, n, hash) }
 
 // CompareAt is Compare for a node that also says its Status.Applied.
-func (l *Log) CompareAt(code string, applied, n uint64, hash [8]byte) {
+func (rep *Replica) CompareAt(code string, applied, n uint64, hash [8]byte) {
 	if n == 0 {
 		return
 	}
-	l.histories.noteClaim(code, applied, historyPoint{n, hash})
-	l.histories.compareClaim(code, l.appliedAt)
-	l.histories.noteDivergence()
+	rep.histories.noteClaim(code, applied, historyPoint{n, hash})
+	rep.histories.compareClaim(code, rep.appliedAt)
+	rep.histories.noteDivergence()
 }
 
 // appliedAt returns up to which committed index the state stays as it is at index.
-func (l *Log) appliedAt(index uint64) uint64 {
-	return l.store.SkipNonCommands(index, l.raft.CommitIndex())
+func (rep *Replica) appliedAt(index uint64) uint64 {
+	return rep.store.SkipNonCommands(index, rep.raft.CommitIndex())
 }
 
 // histories compares this node's history with what other members say of theirs.
@@ -163,7 +163,7 @@ func (h *histories) divergentPeers() []string {
 
 // Diverged reports whether most voters tell another history than this node.
 // Edits must stop then.
-func (l *Log) Diverged() bool { return l.histories.mostVotersDiffer() }
+func (rep *Replica) Diverged() bool { return rep.histories.mostVotersDiffer() }
 
 func (h *histories) mostVotersDiffer() bool {
 	odd := h.divergentPeers()

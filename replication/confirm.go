@@ -23,22 +23,22 @@ const copyWaitsFor = 4
 
 // confirmPosition asks the voters whether they remember more of this node than it does. The node votes once a
 // majority has said no, and asks the rest until it follows a leader. Alone it could not win an election anyway.
-func (l *Log) confirmPosition() {
+func (rep *Replica) confirmPosition() {
 	var allWelcomed time.Time
-	for wait := l.pollInterval(); !l.isHalted(); wait = min(2*wait, l.conf.Timing.Heartbeat) { // alone it may be for weeks
-		asked, need := l.whomToAsk()
-		welcomes, disputes := l.greet(asked)
+	for wait := rep.pollInterval(); !rep.isHalted(); wait = min(2*wait, rep.conf.Timing.Heartbeat) { // alone it may be for weeks
+		asked, need := rep.whomToAsk()
+		welcomes, disputes := rep.greet(asked)
 		if welcomes >= need && disputes == 0 {
-			l.tracker.Confirm()
-			l.poll.nudge() // the network is up, so the members can be asked now
+			rep.tracker.Confirm()
+			rep.poll.nudge() // the network is up, so the members can be asked now
 		}
-		allWelcomed = l.confirmCopy(asked, allWelcomed)
-		nobodyIsLeft := welcomes == len(asked) || l.leader() != "" || l.onlyVoter()
-		if nobodyIsLeft && !l.tracker.Reported().Unconfirmed && !l.tracker.State().Copied {
+		allWelcomed = rep.confirmCopy(asked, allWelcomed)
+		nobodyIsLeft := welcomes == len(asked) || rep.leader() != "" || rep.onlyVoter()
+		if nobodyIsLeft && !rep.tracker.Reported().Unconfirmed && !rep.tracker.State().Copied {
 			return
 		}
 		select {
-		case <-l.ctx.Done():
+		case <-rep.ctx.Done():
 			return
 		case <-time.After(wait):
 		}
@@ -47,10 +47,10 @@ func (l *Log) confirmPosition() {
 
 // whomToAsk returns the other voters, and how many of them make a majority with this node.
 // The only voter asks the other members, and needs none of them.
-func (l *Log) whomToAsk() (others []string, need int) {
-	alone, voters, self := l.onlyVoter(), 0, 0
-	for _, s := range l.configuration().Servers {
-		votes, isSelf := s.Suffrage == raft.Voter, string(s.Address) == string(l.conf.Self)
+func (rep *Replica) whomToAsk() (others []string, need int) {
+	alone, voters, self := rep.onlyVoter(), 0, 0
+	for _, s := range rep.configuration().Servers {
+		votes, isSelf := s.Suffrage == raft.Voter, string(s.Address) == string(rep.conf.Self)
 		if votes {
 			voters++
 		}
@@ -65,10 +65,10 @@ func (l *Log) whomToAsk() (others []string, need int) {
 }
 
 // greet dials those who have not given their verdict yet, and counts all verdicts.
-func (l *Log) greet(codes []string) (welcomes, disputes int) {
-	l.dialAll(slices.DeleteFunc(slices.Clone(codes), func(code string) bool { return l.transport.Peers.Get(code).HasVerdict }))
+func (rep *Replica) greet(codes []string) (welcomes, disputes int) {
+	rep.dialAll(slices.DeleteFunc(slices.Clone(codes), func(code string) bool { return rep.transport.Peers.Get(code).HasVerdict }))
 	for _, code := range codes {
-		switch k := l.transport.Peers.Get(code); {
+		switch k := rep.transport.Peers.Get(code); {
 		case k.Verdict == transport.Reverted:
 			disputes++
 		case k.HasVerdict && k.Verdict == transport.Accepted:
@@ -79,12 +79,12 @@ func (l *Log) greet(codes []string) (welcomes, disputes int) {
 }
 
 // dialAll greets some members at once, and counts those that welcome this node.
-func (l *Log) dialAll(codes []string) int {
+func (rep *Replica) dialAll(codes []string) int {
 	var dialling sync.WaitGroup
 	var welcomes atomic.Int64
 	for _, code := range codes {
 		dialling.Go(func() {
-			if l.transport.Greet(code) {
+			if rep.transport.Greet(code) {
 				welcomes.Add(1)
 			}
 		})
@@ -95,41 +95,41 @@ func (l *Log) dialAll(codes []string) int {
 
 // confirmCopy lets a copy vote again when it has all that a leader has committed. If all voters keep welcoming it and
 // still elect nobody, they were probably moved together. It returns since when they have done so, or zero.
-func (l *Log) confirmCopy(voters []string, since time.Time) time.Time {
-	if !l.tracker.State().Copied {
+func (rep *Replica) confirmCopy(voters []string, since time.Time) time.Time {
+	if !rep.tracker.State().Copied {
 		return time.Time{}
 	}
-	ctx, cancel := context.WithTimeout(l.ctx, l.conf.Timing.RPC)
+	ctx, cancel := context.WithTimeout(rep.ctx, rep.conf.Timing.RPC)
 	defer cancel()
-	_, err := l.Fresh(ctx)
-	isAlone := l.onlyVoter() && !l.tracker.Reported().Unconfirmed
+	_, err := rep.Fresh(ctx)
+	isAlone := rep.onlyVoter() && !rep.tracker.Reported().Unconfirmed
 	isConfirmed := err == nil || isAlone
 	switch {
 	case isConfirmed:
-	case l.leader() != "" || l.dialAll(voters) < len(voters):
+	case rep.leader() != "" || rep.dialAll(voters) < len(voters):
 		return time.Time{}
 	case since.IsZero():
 		return time.Now()
-	case time.Since(since) <= copyWaitsFor*l.conf.Timing.Election:
+	case time.Since(since) <= copyWaitsFor*rep.conf.Timing.Election:
 		return since
 	}
-	l.tracker.TryUpdate(func(s *instance.State) { s.Copied = false })
+	rep.tracker.TryUpdate(func(s *instance.State) { s.Copied = false })
 	return time.Time{}
 }
 
 // markReverted ends this instance, because a peer remembers a later state of it. Only the first verdict of each voter
 // after a start counts, or any member could stop the leader.
-func (l *Log) markReverted(code string) {
-	asked, _ := l.whomToAsk()
-	hasLed := l.onlyVoter() && !l.tracker.Reported().Unconfirmed
-	if hasLed || !slices.Contains(asked, code) || !l.tracker.Has(instance.VotersAreAskedAtStart) {
+func (rep *Replica) markReverted(code string) {
+	asked, _ := rep.whomToAsk()
+	hasLed := rep.onlyVoter() && !rep.tracker.Reported().Unconfirmed
+	if hasLed || !slices.Contains(asked, code) || !rep.tracker.Has(instance.VotersAreAskedAtStart) {
 		return
 	}
-	if err := l.tracker.Update(func(s *instance.State) { s.RevertedBy = code }); err != nil {
-		l.halt(participation.Reverted, errors.Join(errReverted, err))
+	if err := rep.tracker.Update(func(s *instance.State) { s.RevertedBy = code }); err != nil {
+		rep.halt(participation.Reverted, errors.Join(errReverted, err))
 		return
 	}
-	l.fail(fmt.Errorf("%w: %w", ErrRestart, errReverted)) // whatever else the node has stored is as old
+	rep.fail(fmt.Errorf("%w: %w", ErrRestart, errReverted)) // whatever else the node has stored is as old
 }
 
 var errReverted = errors.New("replication: a voter remembers a later state of this node; it returns by: serasi restore")

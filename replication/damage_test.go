@@ -232,9 +232,10 @@ func TestADamagedNodeWithTheLastEventsKeepsThemForTheOfficers(t *testing.T) {
 		s.switchOff(s.victim)
 		s.require(replication.Recover(s.nodes[s.victim].conf, func(at replication.Remains, v ledger.View) (*ledger.Signed, error) {
 			body := &ledger.RecoverBody{Survivor: s.victim, Base: at.Event, BaseHash: at.Head}
-			motion := v.MotionFor(ledger.Recover, ledger.Federation(), ledger.ContentOf(body))
+			motion := v.MotionFor(ledger.Recover, ledger.FederationSubject(), ledger.ContentOf(body))
 			body.Approvals = s.fed.approvals(motion)
-			signed := s.fed.sign(t, s.victim, ledger.Command{Act: ledger.Recover, Subject: ledger.Federation(), Prev: motion.Prev, Body: body})
+			signed := s.fed.sign(t, s.victim,
+				ledger.Command{Act: ledger.Recover, Subject: ledger.FederationSubject(), Prev: motion.Prev, Body: body})
 			return &signed, nil
 		}))
 		s.machines[s.victim].intact = true

@@ -32,7 +32,7 @@ func (f *fuse) on(code ledger.NodeID) func(*replication.Config) {
 		if c.Self != code {
 			return
 		}
-		c.Point = func(name string) error {
+		c.FailPoint = func(name string) error {
 			if name == f.point && f.blow.Load() {
 				return f.how()
 			}
@@ -72,7 +72,7 @@ func TestDiskFaultStopsTheNodeOnly(t *testing.T) {
 				g.open("CCC")
 			}
 			done := make(chan struct{})
-			log, proposal := sick.Log, g.anchor(g.nodes["BBB"], 1)
+			log, proposal := sick.Replica, g.anchor(g.nodes["BBB"], 1)
 			go func() { // it may or may not be answered
 				defer close(done)
 				_, _ = log.Propose(t.Context(), proposal)
@@ -167,7 +167,7 @@ func testARebuiltLedgerIsSyncedOnTheWay(t *testing.T) {
 	g := start(t, func(c *replication.Config) {
 		c.SnapshotThreshold, c.TrailingLogs, c.WALSegment = 20, 1, 8<<10
 		if c.Self == "CCC" {
-			c.Point = func(name string) error {
+			c.FailPoint = func(name string) error {
 				if name == "snapshot.sync" {
 					syncs.Add(1)
 				}
@@ -204,7 +204,7 @@ func testInstallationThatACrashEnded(t *testing.T) {
 		t.Fatal("it never came to the installation")
 	}
 	g.close(late)
-	conf.Point = nil
+	conf.FailPoint = nil
 	lead := g.leader().conf.Self
 	g.close(lead) // the next leader has not seen that a snapshot was needed
 	g.open(lead)
@@ -245,7 +245,7 @@ func TestNewerVersionStopsFollowingNotTheNode(t *testing.T) {
 func testNewerVersionStopsFollowingNotTheNode(t *testing.T) {
 	g := start(t, nil, five[:3]...)
 	n := g.leader()
-	p := g.motion(n, ledger.Switch, ledger.Federation(), func(a []ledger.Approval) ledger.Body {
+	p := g.motion(n, ledger.Switch, ledger.FederationSubject(), func(a []ledger.Approval) ledger.Body {
 		return &ledger.SwitchBody{Version: ledger.Version + 1, Approvals: a}
 	})
 	wait.For(t, "the switch", func() bool { // which stops whoever has to ask for its outcome a second time

@@ -1,9 +1,9 @@
-// Package replication replicates the ledger to all nodes with hashicorp/raft. Most callers want [Open], [Log.Propose],
-// [Log.Since] and [Log.Subscribe]. It knows nothing of cases or people, and its [Network] authenticates the other nodes.
+// Package replication replicates the ledger to all nodes with hashicorp/raft. Most callers want [Open], [Replica.Propose],
+// [Replica.Since] and [Replica.Subscribe]. It knows nothing of cases or people, and its [Network] authenticates the other nodes.
 //
 // # Parts
 //
-// [Log] is this node's replica of the ledger. It connects the following packages, none of which refers back to it:
+// [Replica] is this node's replica of the ledger. It connects the following packages, none of which refers back to it:
 //
 //	participation       decides whether a node may answer, vote, lead or propose, by the table in rules.go
 //	internal/instance   keeps the facts that the decision needs, such as whether the node was restored

@@ -34,8 +34,8 @@ type evidence struct {
 }
 
 // Evidence answers a voter whose ledger ends at event from. It includes at most so many signed events.
-func (l *Log) Evidence(from uint64, signed int) (b []byte, err error) {
-	err = l.fsm.Speculate(&fsm.Layer{}, func(at fsm.Mark, rows ledger.KV) error {
+func (rep *Replica) Evidence(from uint64, signed int) (b []byte, err error) {
+	err = rep.fsm.Speculate(&fsm.Layer{}, func(at fsm.Mark, rows ledger.KV) error {
 		v := ledger.On(rows)
 		recovery, _ := v.Cluster()
 		header := evidence{recovery: recovery.ID, head: at.Event, term: at.Term, index: at.Index}
@@ -76,16 +76,16 @@ type question struct {
 
 // judgeEvidence verifies an answer, and returns the member's last event. The claim is zero unless the answer has a
 // signed event that this node's log lacks. Events that the clock derives prove nothing, because nobody signs them.
-func (l *Log) judgeEvidence(q question, answer []byte) (head uint64, claim instance.Claim, err error) {
+func (rep *Replica) judgeEvidence(q question, answer []byte) (head uint64, claim instance.Claim, err error) {
 	e, err := decodeEvidence(answer)
 	if err != nil {
 		return 0, claim, err
 	}
-	members := l.learner.Present()
+	members := rep.learner.Present()
 	if members.Members[q.member].Standing != ledger.Active {
 		return 0, claim, fmt.Errorf("%w: it is from no active member", errNoEvidence)
 	}
-	shown, err := l.replayContinuation(q.from, e.continuation)
+	shown, err := rep.replayContinuation(q.from, e.continuation)
 	if err != nil {
 		return 0, claim, err
 	}
@@ -93,7 +93,7 @@ func (l *Log) judgeEvidence(q question, answer []byte) (head uint64, claim insta
 		return e.head, claim, nil
 	}
 	var lacking []ledger.Event
-	err = l.viewWholeLog(func(v ledger.View) error {
+	err = rep.viewWholeLog(func(v ledger.View) error {
 		if recovery, _ := v.Cluster(); recovery.ID != e.recovery {
 			return fmt.Errorf("%w: it is of another recovery", errNoEvidence)
 		}
@@ -116,14 +116,14 @@ func (l *Log) judgeEvidence(q question, answer []byte) (head uint64, claim insta
 }
 
 // replayContinuation tries events on a copy of the ledger, and returns the signed ones.
-func (l *Log) replayContinuation(from uint64, continuation []byte) (signed []ledger.Event, err error) {
-	err = l.fsm.Speculate(&fsm.Layer{}, func(_ fsm.Mark, rows ledger.KV) error {
-		state := ledger.New(rows, l.fsm.VerifySignature)
+func (rep *Replica) replayContinuation(from uint64, continuation []byte) (signed []ledger.Event, err error) {
+	err = rep.fsm.Speculate(&fsm.Layer{}, func(_ fsm.Mark, rows ledger.KV) error {
+		state := ledger.New(rows, rep.fsm.VerifySignature)
 		signed, err = state.Continue(from, continuation)
 		if err != nil {
 			return err
 		}
-		if realm, isFounded := state.Realm(); isFounded && realm.ID != l.conf.Federation {
+		if federationState, isFounded := state.Realm(); isFounded && federationState.ID != rep.conf.Federation {
 			return fmt.Errorf("%w: it is of another federation", errNoEvidence)
 		}
 		return nil
@@ -133,12 +133,12 @@ func (l *Log) replayContinuation(from uint64, continuation []byte) (signed []led
 
 // viewWholeLog shows the ledger as it would be with the whole log applied. After a power cut, a voter often has committed
 // entries that it has not applied yet.
-func (l *Log) viewWholeLog(look func(ledger.View) error) error {
-	return l.fsm.Speculate(&fsm.Layer{}, func(at fsm.Mark, rows ledger.KV) error {
-		state := ledger.New(rows, l.fsm.VerifySignature)
-		for i, last := at.Index+1, l.raft.LastIndex(); i <= last; i++ {
+func (rep *Replica) viewWholeLog(look func(ledger.View) error) error {
+	return rep.fsm.Speculate(&fsm.Layer{}, func(at fsm.Mark, rows ledger.KV) error {
+		state := ledger.New(rows, rep.fsm.VerifySignature)
+		for i, last := at.Index+1, rep.raft.LastIndex(); i <= last; i++ {
 			var entry raft.Log
-			if err := l.store.WAL.Peek(i, &entry); err != nil {
+			if err := rep.store.WAL.Peek(i, &entry); err != nil {
 				return fmt.Errorf("entry %d: %w", i, err)
 			}
 			if entry.Type != raft.LogCommand {

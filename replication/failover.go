@@ -15,20 +15,20 @@ import (
 // and lowers the time-out when the leader's lease is over. Pre-votes still protect a leader that a majority hears.
 
 // watchSilence makes Raft give up a leader that has been silent for a lease. It runs until the log ends.
-func (l *Log) watchSilence() {
-	timing := l.conf.Timing
+func (rep *Replica) watchSilence() {
+	timing := rep.conf.Timing
 	hasGivenUp := false
 	for {
-		heard := l.raft.LastContact()
+		heard := rep.raft.LastContact()
 		leaseLeft := timing.Lease - time.Since(heard)
 		isLeaseOver := !heard.IsZero() && leaseLeft <= 0
-		givesUp := isLeaseOver && l.raft.State() != raft.Leader && l.isRaftVoter()
+		givesUp := isLeaseOver && rep.raft.State() != raft.Leader && rep.isRaftVoter()
 		switch {
 		case givesUp && !hasGivenUp:
-			l.transport.HoldPreVotes(l.electionTurn())
-			l.setRaftTimeouts(timing.Lease, timing.Lease)
+			rep.transport.HoldPreVotes(rep.electionTurn())
+			rep.setRaftTimeouts(timing.Lease, timing.Lease)
 		case !givesUp && hasGivenUp:
-			l.setRaftTimeouts(timing.Heartbeat, timing.Election)
+			rep.setRaftTimeouts(timing.Heartbeat, timing.Election)
 		}
 		hasGivenUp = givesUp
 
@@ -37,7 +37,7 @@ func (l *Log) watchSilence() {
 			pause = timing.Lease / 2 // soon enough to notice a new contact before its lease is over too
 		}
 		select {
-		case <-l.ctx.Done():
+		case <-rep.ctx.Done():
 			return
 		case <-time.After(pause):
 		}
@@ -49,39 +49,39 @@ func (l *Log) watchSilence() {
 // has been elected, its pre-votes fail and disturb nobody.
 
 // watchOwnLease runs until the log ends.
-func (l *Log) watchOwnLease() {
-	for l.ctx.Err() == nil {
-		current := l.leadership.Load()
-		led, term := l.raft.State() == raft.Leader, l.raft.CurrentTerm()
+func (rep *Replica) watchOwnLease() {
+	for rep.ctx.Err() == nil {
+		current := rep.leadership.Load()
+		led, term := rep.raft.State() == raft.Leader, rep.raft.CurrentTerm()
 		select {
-		case <-l.ctx.Done():
+		case <-rep.ctx.Done():
 		case <-current.over.Done():
 		}
-		hasLostLease := led && l.raft.State() == raft.Follower && l.raft.CurrentTerm() == term
+		hasLostLease := led && rep.raft.State() == raft.Follower && rep.raft.CurrentTerm() == term
 		if hasLostLease {
-			l.standAgain(term)
+			rep.standAgain(term)
 		}
 	}
 }
 
 // standAgain asks for pre-votes until a majority grants them, another leads, or Raft's own timers take over.
-func (l *Log) standAgain(ledTerm uint64) {
-	ctx, cancel := context.WithTimeout(l.leadership.Load().over, l.conf.Timing.Lease)
+func (rep *Replica) standAgain(ledTerm uint64) {
+	ctx, cancel := context.WithTimeout(rep.leadership.Load().over, rep.conf.Timing.Lease)
 	defer cancel()
 	mayStand := func() bool {
-		isLeaderless := l.raft.State() == raft.Follower && l.leader() == ""
-		return isLeaderless && l.isRaftVoter() && l.may(participation.Lead)
+		isLeaderless := rep.raft.State() == raft.Follower && rep.leader() == ""
+		return isLeaderless && rep.isRaftVoter() && rep.may(participation.Lead)
 	}
 	for ctx.Err() == nil && mayStand() {
-		term := l.raft.CurrentTerm()
-		isWanted := l.transport.WouldBeElected(ctx, l.raft.LastIndex(), ledTerm) // a leader's last entry is of its own term
-		if isWanted && l.raft.CurrentTerm() == term && mayStand() {
-			l.transport.Campaign(ctx)
+		term := rep.raft.CurrentTerm()
+		isWanted := rep.transport.WouldBeElected(ctx, rep.raft.LastIndex(), ledTerm) // a leader's last entry is of its own term
+		if isWanted && rep.raft.CurrentTerm() == term && mayStand() {
+			rep.transport.Campaign(ctx)
 			return
 		}
 		select {
 		case <-ctx.Done():
-		case <-time.After(l.conf.Timing.Lease / 16):
+		case <-time.After(rep.conf.Timing.Lease / 16):
 		}
 	}
 }
@@ -89,30 +89,30 @@ func (l *Log) standAgain(ledTerm uint64) {
 // electionTurn is how long this voter holds back its pre-votes after it has given up the leader. The first voter waits
 // until the others have given up too. They then stand in the order of their codes, because candidates that stand at
 // the same moment split the vote. The silent leader has no turn, nor has a voter that nobody can dial.
-func (l *Log) electionTurn() time.Duration {
-	lease, silent := l.conf.Timing.Lease, l.LeaderID()
+func (rep *Replica) electionTurn() time.Duration {
+	lease, silent := rep.conf.Timing.Lease, rep.LeaderID()
 	turn := lease / 8
-	for _, s := range l.configuration().Servers {
+	for _, s := range rep.configuration().Servers {
 		code := ledger.NodeID(s.Address)
-		mayStand := s.Suffrage == raft.Voter && code != silent && !l.conf.Closed(code)
-		if mayStand && code < l.conf.Self {
+		mayStand := s.Suffrage == raft.Voter && code != silent && !rep.conf.Closed(code)
+		if mayStand && code < rep.conf.Self {
 			turn += lease / 6
 		}
 	}
 	return turn
 }
 
-func (l *Log) setRaftTimeouts(heartbeat, election time.Duration) {
-	l.reloadRaft(func(c *raft.ReloadableConfig) { c.HeartbeatTimeout, c.ElectionTimeout = heartbeat, election })
+func (rep *Replica) setRaftTimeouts(heartbeat, election time.Duration) {
+	rep.reloadRaft(func(c *raft.ReloadableConfig) { c.HeartbeatTimeout, c.ElectionTimeout = heartbeat, election })
 }
 
 // reloadRaft changes some of Raft's settings, and keeps those that another goroutine has changed.
-func (l *Log) reloadRaft(change func(*raft.ReloadableConfig)) {
-	l.reloading.Lock()
-	defer l.reloading.Unlock()
-	c := l.raft.ReloadableConfig()
+func (rep *Replica) reloadRaft(change func(*raft.ReloadableConfig)) {
+	rep.reloading.Lock()
+	defer rep.reloading.Unlock()
+	c := rep.raft.ReloadableConfig()
 	change(&c)
-	if err := l.raft.ReloadConfig(c); err != nil { // Config.Check has excluded all that Raft refuses
-		l.log.Error("Raft refuses its settings", "err", err)
+	if err := rep.raft.ReloadConfig(c); err != nil { // Config.Check has excluded all that Raft refuses
+		rep.log.Error("Raft refuses its settings", "err", err)
 	}
 }

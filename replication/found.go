@@ -26,7 +26,7 @@ func Found(c Config, genesis ledger.Signed) error {
 	if err != nil {
 		return err
 	}
-	i := slices.IndexFunc(ch.Founders, func(f ledger.Founding) bool { return f.Code == c.Self })
+	i := slices.IndexFunc(ch.Founders, func(f ledger.MemberIdentity) bool { return f.Code == c.Self })
 	if ch.Federation() != c.Federation || i < 0 || ch.Founders[i].Raft != c.Raft {
 		return fmt.Errorf("replication: %s is no founder of this federation in this incarnation", c.Self)
 	}
@@ -47,7 +47,7 @@ func bootstrap(c Config, ch ledger.Charter) error {
 	for _, f := range ch.Founders {
 		first.Servers = append(first.Servers, raft.Server{ID: fsm.ServerID(f.Raft), Address: raft.ServerAddress(f.Code)})
 	}
-	return withStoppedLog(c, func(l *Log) error {
+	return withStoppedReplica(c, func(l *Replica) error {
 		s := l.store
 		return disk.Ignore(raft.BootstrapCluster(l.raftConfig(), s.Logs, s.WAL, s.Snapshots, nil, first), raft.ErrCantBootstrap)
 	})

@@ -189,13 +189,13 @@ func testALedgerFileOfALaterFormatIsRefused(t *testing.T) {
 		return tx.Bucket([]byte("meta")).Put([]byte("format"), []byte{newestFormat + 1})
 	})
 	_, verified := replication.Verify(srk)
-	for door, err := range map[string]error{
+	for entryPoint, err := range map[string]error{
 		"Open":   goldenGroup(t, dir).tryOpen("SRK"),
 		"Peek":   replication.Peek(srk, holdsCases(goldenCases)),
 		"Verify": verified,
 	} {
-		if err == nil || door != "Verify" && !strings.Contains(err.Error(), "a later release") {
-			t.Errorf("%s: %v", door, err)
+		if err == nil || entryPoint != "Verify" && !strings.Contains(err.Error(), "a later release") {
+			t.Errorf("%s: %v", entryPoint, err)
 		}
 	}
 	if is := formatOf(t, srk); is != newestFormat+1 {

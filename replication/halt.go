@@ -8,55 +8,55 @@ import (
 
 // halt stops following the ledger. What is applied stays readable, and the node goes on with its own cases.
 // Raft stops too, unless the node only needs an upgrade.
-func (l *Log) halt(reason participation.Reason, cause error) {
-	if l.tracker.Halt(reason, cause) {
-		l.log.Error("the ledger is not followed any more", "why", cause.Error())
+func (rep *Replica) halt(reason participation.Reason, cause error) {
+	if rep.tracker.Halt(reason, cause) {
+		rep.log.Error("the ledger is not followed any more", "why", cause.Error())
 	}
 	if reason != participation.NeedsUpgrade {
-		l.shutdown()
+		rep.shutdown()
 	}
 }
 
-func (l *Log) isHalted() bool { return l.tracker.HaltedBy() != nil }
+func (rep *Replica) isHalted() bool { return rep.tracker.HaltedBy() != nil }
 
 // stoppedBy keeps only the words of the cause, because ErrRestart and ErrRejoin are meant for Config.Fatal alone.
 func stoppedBy(cause error) error { return fmt.Errorf("%w: %s", ErrStopped, cause.Error()) }
 
 // haltIfUnfit stops raft before it answers anybody, if the files show that it must not.
-func (l *Log) haltIfUnfit() {
-	switch s := l.tracker.State(); {
-	case l.dir.damage != nil:
-		l.halt(participation.Damaged, l.dir.damage)
-		l.wg.Go(l.awaitMajority)
+func (rep *Replica) haltIfUnfit() {
+	switch s := rep.tracker.State(); {
+	case rep.dir.damage != nil:
+		rep.halt(participation.Damaged, rep.dir.damage)
+		rep.wg.Go(rep.awaitMajority)
 	case s.RevertedBy != "":
-		l.halt(participation.Reverted, errReverted)
+		rep.halt(participation.Reverted, errReverted)
 	}
-	l.checkWitness()
+	rep.checkWitness()
 }
 
 // fail stops the log for good: nothing is written after a fault of the disk.
-func (l *Log) fail(err error) {
-	err = l.dir.prepareRepair(err)
-	l.mu.Lock()
-	first := l.fault == nil && !l.closed
+func (rep *Replica) fail(err error) {
+	err = rep.dir.prepareRepair(err)
+	rep.mu.Lock()
+	first := rep.fault == nil && !rep.closed
 	if first {
-		l.fault = err
-		l.tracker.Halt(participation.Failed, err)
+		rep.fault = err
+		rep.tracker.Halt(participation.Failed, err)
 	}
-	l.mu.Unlock()
+	rep.mu.Unlock()
 	if !first {
 		return
 	}
-	l.log.Error("the ledger is stopped", "err", err)
-	l.store.WAL.StopWrites()
-	if !l.tracker.Reported().Starting {
-		l.shutdown()
+	rep.log.Error("the ledger is stopped", "err", err)
+	rep.store.WAL.StopWrites()
+	if !rep.tracker.Reported().Starting {
+		rep.shutdown()
 	}
-	l.conf.Fatal(err)
+	rep.conf.Fatal(err)
 }
 
-func (l *Log) hasFailed() bool {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.fault != nil || l.closed
+func (rep *Replica) hasFailed() bool {
+	rep.mu.Lock()
+	defer rep.mu.Unlock()
+	return rep.fault != nil || rep.closed
 }

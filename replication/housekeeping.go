@@ -31,21 +31,21 @@ type housekeeping struct {
 }
 
 // runHousekeeping does the periodic work until the log ends.
-func (l *Log) runHousekeeping() {
-	tick := time.NewTicker(l.conf.Timing.Housekeeping)
+func (rep *Replica) runHousekeeping() {
+	tick := time.NewTicker(rep.conf.Timing.Housekeeping)
 	defer tick.Stop()
 	for {
 		select {
-		case <-l.ctx.Done():
+		case <-rep.ctx.Done():
 			return
 		case <-tick.C:
-		case <-l.raft.LeaderCh(): // a new leader has most to do
+		case <-rep.raft.LeaderCh(): // a new leader has most to do
 		}
-		l.housekeepAsMember()
-		if l.leads() && l.may(participation.Propose) {
-			ctx, cancel := context.WithTimeout(l.ctx, max(10*l.conf.Timing.Housekeeping, 5*time.Second))
-			if err := l.housekeepAsLeader(ctx); err != nil && l.ctx.Err() == nil {
-				l.log.Warn("housekeeping of the leader", "err", err)
+		rep.housekeepAsMember()
+		if rep.leads() && rep.may(participation.Propose) {
+			ctx, cancel := context.WithTimeout(rep.ctx, max(10*rep.conf.Timing.Housekeeping, 5*time.Second))
+			if err := rep.housekeepAsLeader(ctx); err != nil && rep.ctx.Err() == nil {
+				rep.log.Warn("housekeeping of the leader", "err", err)
 			}
 			cancel()
 		}
@@ -53,52 +53,52 @@ func (l *Log) runHousekeeping() {
 }
 
 // writeWitnessAndTime tries both files, because each is of use without the other.
-func (l *Log) writeWitnessAndTime() error {
-	witnessErr := l.writeWitness()
-	timeErr := l.clock.writeSeenTime()
+func (rep *Replica) writeWitnessAndTime() error {
+	witnessErr := rep.writeWitness()
+	timeErr := rep.clock.writeSeenTime()
 	return errors.Join(witnessErr, timeErr)
 }
 
 // housekeepAsMember is what every node does.
-func (l *Log) housekeepAsMember() {
-	l.checkWitness()
-	l.histories.compareClaims(l.appliedAt)
-	if now := time.Now(); now.Sub(l.housekeeping.witnessed) > witnessEvery {
-		l.housekeeping.witnessed = now
-		if err := l.writeWitnessAndTime(); err != nil {
-			l.log.Warn("writing the witness and the time", "err", err)
+func (rep *Replica) housekeepAsMember() {
+	rep.checkWitness()
+	rep.histories.compareClaims(rep.appliedAt)
+	if now := time.Now(); now.Sub(rep.housekeeping.witnessed) > witnessEvery {
+		rep.housekeeping.witnessed = now
+		if err := rep.writeWitnessAndTime(); err != nil {
+			rep.log.Warn("writing the witness and the time", "err", err)
 		}
-		if err := l.transport.DropStaleSnapshot(); err != nil {
-			l.log.Warn("dropping what came of a snapshot", "err", err)
+		if err := rep.transport.DropStaleSnapshot(); err != nil {
+			rep.log.Warn("dropping what came of a snapshot", "err", err)
 		}
-		if err := l.dropFormer(); err != nil {
-			l.log.Warn("dropping the files of the former instance", "err", err)
+		if err := rep.dropFormer(); err != nil {
+			rep.log.Warn("dropping the files of the former instance", "err", err)
 		}
-		l.notePosition(0)
-		l.followRepairRequest()
+		rep.notePosition(0)
+		rep.followRepairRequest()
 	}
-	if now := time.Now(); !l.isHalted() && l.leader() == "" && now.Sub(l.housekeeping.asked) > 10*l.conf.Timing.Heartbeat {
-		first := l.housekeeping.asked.IsZero()
-		l.housekeeping.asked = now
+	if now := time.Now(); !rep.isHalted() && rep.leader() == "" && now.Sub(rep.housekeeping.asked) > 10*rep.conf.Timing.Heartbeat {
+		first := rep.housekeeping.asked.IsZero()
+		rep.housekeeping.asked = now
 		// After a power cut nobody has a leader yet, and all would ask all. Only a voter could go on in a group that was given up.
-		if first && !l.fsm.Roster().Members[l.conf.Self].Voter && len(l.learner.knownPeers()) > enoughAnswers {
-			l.Learn()
+		if first && !rep.fsm.Roster().Members[rep.conf.Self].Voter && len(rep.learner.knownPeers()) > enoughAnswers {
+			rep.Learn()
 		} else {
-			l.learner.SuspectRecovery()
+			rep.learner.SuspectRecovery()
 		}
 	}
-	if !l.isHalted() && l.learner.notInRoster() {
-		l.Learn()
+	if !rep.isHalted() && rep.learner.notInRoster() {
+		rep.Learn()
 	}
-	l.reviewProgress()
-	self, known := l.fsm.Roster().Members[l.conf.Self]
+	rep.reviewProgress()
+	self, known := rep.fsm.Roster().Members[rep.conf.Self]
 	if !known { // yet
 		return
 	}
-	if reason, cause := dismissed(self, l.conf.Raft, l.housekeeping.member); cause != nil {
-		l.halt(reason, cause)
+	if reason, cause := dismissed(self, rep.conf.Raft, rep.housekeeping.member); cause != nil {
+		rep.halt(reason, cause)
 	}
-	l.housekeeping.member = l.housekeeping.member || self.Raft == l.conf.Raft
+	rep.housekeeping.member = rep.housekeeping.member || self.Raft == rep.conf.Raft
 }
 
 // dismissed says why an incarnation is no part of the group any more, from what the ledger
@@ -119,66 +119,66 @@ func dismissed(self ledger.Member, incarnation ledger.RaftID, was bool) (partici
 }
 
 // housekeepAsLeader is what the leader does.
-func (l *Log) housekeepAsLeader(ctx context.Context) error {
-	if term := l.raft.CurrentTerm(); term != l.housekeeping.term {
-		l.housekeeping.term, l.housekeeping.since = term, time.Now()
-		l.housekeeping.configured = l.raft.LastIndex()
-		l.transport.Peers.ResetForTerm()
+func (rep *Replica) housekeepAsLeader(ctx context.Context) error {
+	if term := rep.raft.CurrentTerm(); term != rep.housekeeping.term {
+		rep.housekeeping.term, rep.housekeeping.since = term, time.Now()
+		rep.housekeeping.configured = rep.raft.LastIndex()
+		rep.transport.Peers.ResetForTerm()
 	}
-	if err := l.settle(ctx); err != nil {
+	if err := rep.settle(ctx); err != nil {
 		return err
 	}
-	if !l.fsm.Roster().Founded {
-		if l.dir.genesis == nil {
+	if !rep.fsm.Roster().Founded {
+		if rep.dir.genesis == nil {
 			return nil
 		}
-		_, err := l.commit(ctx, string(l.conf.Self), ledger.Proposal{Signed: *l.dir.genesis})
+		_, err := rep.commit(ctx, string(rep.conf.Self), ledger.Proposal{Signed: *rep.dir.genesis})
 		return err
 	}
-	if _, err := l.stampFor(ledger.Proposal{}); err != nil { // Status says so, once and not in every round
-		return l.reconcile(ctx)
+	if _, err := rep.stampFor(ledger.Proposal{}); err != nil { // Status says so, once and not in every round
+		return rep.reconcile(ctx)
 	}
 	// The three steps do not depend on each other, so each is tried.
-	tickErr := l.tick(ctx)
-	reconcileErr := l.reconcile(ctx)
-	seatErr := l.seat(ctx)
+	tickErr := rep.tick(ctx)
+	reconcileErr := rep.reconcile(ctx)
+	seatErr := rep.seat(ctx)
 	return errors.Join(tickErr, reconcileErr, seatErr)
 }
 
 // tick lets ledger time pass when something is due or nothing has happened for
 // long. A ledger whose time has leapt ahead gets its ticks too: by them the members know
 // that they still follow it.
-func (l *Log) tick(ctx context.Context) error {
+func (rep *Replica) tick(ctx context.Context) error {
 	var due, last ledger.Time
 	var prev ledger.Hash
-	err := l.View(func(v ledger.View) error {
+	err := rep.View(func(v ledger.View) error {
 		due = v.Due()
 		_, _, last = v.Head()
-		prev = v.HeadFor(ledger.Tick, ledger.Federation())
+		prev = v.HeadFor(ledger.Tick, ledger.FederationSubject())
 		return nil
 	})
-	now := l.clock.stamp()
-	every := l.conf.Timing.TickEvery
-	quiet := now >= last.Add(every) || last > now.Add(every) && time.Since(l.housekeeping.ticked) >= every
-	if err != nil || (due == 0 || due > now) && !quiet || !l.fsm.Roster().Members[l.conf.Self].Voter {
+	now := rep.clock.stamp()
+	every := rep.conf.Timing.TickEvery
+	quiet := now >= last.Add(every) || last > now.Add(every) && time.Since(rep.housekeeping.ticked) >= every
+	if err != nil || (due == 0 || due > now) && !quiet || !rep.fsm.Roster().Members[rep.conf.Self].Voter {
 		return err
 	}
-	l.housekeeping.ticked = time.Now()
-	return l.propose(ctx, ledger.Command{
+	rep.housekeeping.ticked = time.Now()
+	return rep.propose(ctx, ledger.Command{
 		Act:     ledger.Tick,
-		Subject: ledger.Federation(),
+		Subject: ledger.FederationSubject(),
 		Prev:    prev,
 		Body:    &ledger.TickBody{},
 	})
 }
 
 // propose signs a command of the leader's own and proposes it.
-func (l *Log) propose(ctx context.Context, c ledger.Command) error {
-	signed, err := l.conf.Sign(c)
+func (rep *Replica) propose(ctx context.Context, c ledger.Command) error {
+	signed, err := rep.conf.Sign(c)
 	if err != nil {
 		return fmt.Errorf("sign %v: %w", c.Act, err)
 	}
-	r, err := l.commit(ctx, string(l.conf.Self), ledger.Proposal{Signed: signed})
+	r, err := rep.commit(ctx, string(rep.conf.Self), ledger.Proposal{Signed: signed})
 	if err == nil && r.Refused != ledger.NotRefused {
 		err = refusal{c.Act, r.Refused}
 	}
@@ -195,19 +195,19 @@ func (r refusal) Unwrap() error { return ErrRefused }
 func (r refusal) Error() string { return fmt.Sprintf("replication: %v refused: %v", r.act, r.why) }
 
 // notePosition stores how far Raft has got. last is zero while it runs.
-func (l *Log) notePosition(last uint64) {
-	had := l.tracker.State()
+func (rep *Replica) notePosition(last uint64) {
+	had := rep.tracker.State()
 	next := had
-	next.Term, next.Applied, next.Last = max(had.Term, l.raft.CurrentTerm()), max(had.Applied, l.fsm.Flushed().Index), last
-	end := l.raft.LastIndex()
+	next.Term, next.Applied, next.Last = max(had.Term, rep.raft.CurrentTerm()), max(had.Applied, rep.fsm.Flushed().Index), last
+	end := rep.raft.LastIndex()
 	// Raft stores an entry before it changes its configuration, so the disk is asked last.
-	if isCommitted, conf := end == l.raft.CommitIndex(), l.configuration(); isCommitted && end == l.store.End() {
+	if isCommitted, conf := end == rep.raft.CommitIndex(), rep.configuration(); isCommitted && end == rep.store.End() {
 		next.Configuration, next.ConfigurationAt = storage.ChecksumOf(conf), end
 	}
 	if had.Damaged || reflect.DeepEqual(had, next) {
 		return
 	}
-	l.tracker.TryUpdate(func(s *instance.State) {
+	rep.tracker.TryUpdate(func(s *instance.State) {
 		s.Term, s.Applied, s.Last = max(s.Term, next.Term), next.Applied, next.Last
 		s.Configuration, s.ConfigurationAt = next.Configuration, next.ConfigurationAt
 	})

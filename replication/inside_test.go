@@ -69,7 +69,7 @@ func TestWhoIsDismissed(t *testing.T) {
 	old, ours, next := ledger.RaftID{1}, ledger.RaftID{2}, ledger.RaftID{3}
 	rows := map[string]struct {
 		raft     ledger.RaftID
-		standing ledger.Standing
+		standing ledger.MemberStatus
 		was      bool
 		want     string
 	}{
@@ -96,7 +96,7 @@ func TestWhoIsDismissed(t *testing.T) {
 
 // The raft configuration follows the ledger by the safest single steps.
 func TestNextChange(t *testing.T) {
-	member := func(code string, s ledger.Standing, voter bool) ledger.Member {
+	member := func(code string, s ledger.MemberStatus, voter bool) ledger.Member {
 		return ledger.Member{Code: ledger.NodeID(code), Standing: s, Voter: voter, Raft: ledger.RaftID{code[0]}}
 	}
 	have := func(code string, s raft.ServerSuffrage) raft.Server {
@@ -178,7 +178,7 @@ func TestInstalledSnapshotThatRaftCannotGoOnFrom(t *testing.T) {
 			var fatal error
 			c := Config{Dir: t.TempDir(), Self: "AAA", Profile: LAN, Fatal: func(err error) { fatal = err }}.filled()
 			for range row.came { // each in another life of the process
-				l := newLog(c)
+				l := newReplica(c)
 				if err := l.openFiles(); err != nil {
 					t.Fatal(err)
 				}

@@ -23,18 +23,18 @@ func newLeadership() *leadership {
 var errDeposed = errors.New("replication: who was asked leads no more")
 
 // watchLeader ends the current leadership when raft has another leader, or none.
-func (l *Log) watchLeader() {
+func (rep *Replica) watchLeader() {
 	seen := make(chan raft.Observation, 1) // a second one says no more than the first
 	o := raft.NewObserver(seen, false, func(o *raft.Observation) bool { _, is := o.Data.(raft.LeaderObservation); return is })
-	l.raft.RegisterObserver(o)
-	defer l.raft.DeregisterObserver(o)
+	rep.raft.RegisterObserver(o)
+	defer rep.raft.DeregisterObserver(o)
 	for {
 		select {
-		case <-l.ctx.Done():
-			l.leadership.Load().end()
+		case <-rep.ctx.Done():
+			rep.leadership.Load().end()
 			return
 		case <-seen:
-			l.leadership.Swap(newLeadership()).end()
+			rep.leadership.Swap(newLeadership()).end()
 		}
 	}
 }
@@ -42,11 +42,11 @@ func (l *Log) watchLeader() {
 // whileLeads returns a context for a call to the leader, which ends as soon as it
 // leads no more: it may stand still and never answer. end must be called, and
 // tells whether that happened.
-func (l *Log) whileLeads(ctx context.Context, leader string) (_ context.Context, end func() (deposed bool)) {
-	now := l.leadership.Load()
+func (rep *Replica) whileLeads(ctx context.Context, leader string) (_ context.Context, end func() (deposed bool)) {
+	now := rep.leadership.Load()
 	ctx, cancel := context.WithCancelCause(ctx)
 	stop := context.AfterFunc(now.over, func() { cancel(errDeposed) })
-	if l.leader() != leader { // since before we looked
+	if rep.leader() != leader { // since before we looked
 		cancel(errDeposed)
 	}
 	return ctx, func() bool {

@@ -51,7 +51,7 @@ type learningState struct {
 }
 
 // Learn asks other members who is a member now. It never waits.
-func (l *Log) Learn() { l.learner.Learn() }
+func (rep *Replica) Learn() { rep.learner.Learn() }
 
 // A learner finds out who is a member before the local ledger has caught up.
 type learner struct {
@@ -143,9 +143,9 @@ func (l *learner) Present() *fsm.Roster {
 // Present calls f with who is a member, as far as can be proven here; it may be
 // ahead of View, and holds members and nothing else. It reports false, and does
 // not call f, while this node was told of no history that it is part of.
-func (l *Log) Present(f func(ledger.View)) bool {
-	r := l.learner.Present()
-	if len(r.Members[l.conf.Self].Sign) == 0 {
+func (rep *Replica) Present(f func(ledger.View)) bool {
+	r := rep.learner.Present()
+	if len(r.Members[rep.conf.Self].Sign) == 0 {
 		return false
 	}
 	f(r.View())
@@ -154,7 +154,7 @@ func (l *Log) Present(f func(ledger.View)) bool {
 
 // PresentSerial is a number that stays the same for as long as Present tells the same. Take it
 // before you read.
-func (l *Log) PresentSerial() uint64 { return l.learner.Present().Serial }
+func (rep *Replica) PresentSerial() uint64 { return rep.learner.Present().Serial }
 
 // learnFromPeers asks members, in no order that one of them could use, until one has news or enough have none.
 // A node that may be of another group than the others asks all, and so does one for as long as it is
@@ -331,7 +331,7 @@ func (l *learner) tryOut(s ledger.KV, entry []byte) (news bool, err error) {
 	if err != nil {
 		return false, err
 	}
-	if realm, founded := state.Realm(); !founded || realm.ID != l.conf.Federation {
+	if federationState, founded := state.Realm(); !founded || federationState.ID != l.conf.Federation {
 		return false, errFalseLesson
 	}
 	if listed && !l.isListedIn(state.View) {
@@ -350,8 +350,8 @@ func (l *learner) endsSuspensionEarly(v ledger.View, stamp ledger.Time) bool {
 
 // headsOf are the last changes of all members and of the council and the voters.
 func headsOf(v ledger.View) map[ledger.Hash]bool {
-	realm, _ := v.Realm()
-	heads := map[ledger.Hash]bool{{}: true, realm.Head: true, realm.SeatHead: true}
+	state, _ := v.Realm()
+	heads := map[ledger.Hash]bool{{}: true, state.Head: true, state.SeatHead: true}
 	for _, m := range v.Members() {
 		heads[m.Head] = true
 	}

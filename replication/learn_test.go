@@ -21,7 +21,7 @@ func standing(n *node, code ledger.NodeID) (m ledger.Member) {
 
 func (g *group) relocate(n *node, addr string) ledger.Proposal {
 	g.t.Helper()
-	s := ledger.MemberOf(n.conf.Self)
+	s := ledger.MemberSubject(n.conf.Self)
 	return ledger.Proposal{Signed: g.fed.sign(g.t, n.conf.Self, ledger.Command{
 		Act: ledger.Relocate, Subject: s, Prev: g.head(n, ledger.Relocate, s), Body: &ledger.RelocateBody{Addr: addr},
 	})}
@@ -81,7 +81,9 @@ func testNoLessonHidesARevocation(t *testing.T) {
 	}
 	g.mesh.mu.Unlock()
 	wait.For(t, "the lie to be believed", func() bool { victim.Learn(); return standing(victim, "EEE").Addr == "elsewhere.test:1" })
-	g.decided(g.leader(), ledger.Revoke, ledger.MemberOf("EEE"), func(a []ledger.Approval) ledger.Body { return &ledger.VerdictBody{Approvals: a} })
+	g.decided(g.leader(), ledger.Revoke, ledger.MemberSubject("EEE"), func(a []ledger.Approval) ledger.Body {
+		return &ledger.VerdictBody{Approvals: a}
+	})
 	wait.For(t, "the revocation", func() bool { return standing(victim, "EEE").Standing == ledger.Revoked })
 	victim.Learn()
 	g.must(victim, g.anchor(victim, 1)) // EEE may still believe that it leads
@@ -120,7 +122,7 @@ func testANewcomerAsksUntilItFindsItself(t *testing.T) {
 	}
 	closed := sync.OnceValue(l.Close)
 	t.Cleanup(func() { _ = closed() })
-	wait.For(t, "the newcomer to find itself", func() bool { return standing(&node{Log: l}, "FFF").Standing == ledger.Active })
+	wait.For(t, "the newcomer to find itself", func() bool { return standing(&node{Replica: l}, "FFF").Standing == ledger.Active })
 	if err := closed(); err != nil {
 		t.Fatal(err)
 	}

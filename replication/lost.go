@@ -18,7 +18,7 @@ import (
 // and officers sign for one state only. It also leaves out acts on a handoff that the
 // clock has ended: nobody waits for it any more.
 func Lost(c Config, base uint64) (all []ledger.Proposal, err error) {
-	err = withStoppedLog(c, func(l *Log) error {
+	err = withStoppedReplica(c, func(l *Replica) error {
 		place := map[ledger.Hash]int{}
 		err := l.View(func(v ledger.View) error {
 			head, _, _ := v.Head()
@@ -48,15 +48,15 @@ func canProposeAgain(v ledger.View, e ledger.Event) bool {
 
 // fillIn finds sealed payloads that the ledger has dropped, since their handoff has ended,
 // in the raft log.
-func (l *Log) fillIn(all []ledger.Proposal, place map[ledger.Hash]int) error {
-	first, err1 := l.store.WAL.FirstIndex()
-	last, err2 := l.store.WAL.LastIndex()
+func (rep *Replica) fillIn(all []ledger.Proposal, place map[ledger.Hash]int) error {
+	first, err1 := rep.store.WAL.FirstIndex()
+	last, err2 := rep.store.WAL.LastIndex()
 	if err := errors.Join(err1, err2); err != nil || first == 0 {
 		return err
 	}
 	for i := last; i >= first && len(place) > 0; i-- {
 		var e raft.Log
-		if err := l.store.WAL.GetLog(i, &e); err != nil {
+		if err := rep.store.WAL.GetLog(i, &e); err != nil {
 			return fmt.Errorf("entry %d: %w", i, err)
 		}
 		if e.Type != raft.LogCommand {

@@ -22,12 +22,12 @@ const (
 // each with its time. The commands prove themselves; this node need not be
 // believed. Whoever claims to be beyond the last recovery is told it first, since
 // its history may be another.
-func (l *Log) Events(from uint64) ([]byte, error) { return l.eventsUpTo(from, math.MaxUint64) }
+func (rep *Replica) Events(from uint64) ([]byte, error) { return rep.eventsUpTo(from, math.MaxUint64) }
 
-func (l *Log) eventsUpTo(from, last uint64) ([]byte, error) {
+func (rep *Replica) eventsUpTo(from, last uint64) ([]byte, error) {
 	var upto uint64
 	var told []byte
-	err := l.View(func(v ledger.View) error {
+	err := rep.View(func(v ledger.View) error {
 		head, _, _ := v.Head()
 		head = min(head, last)
 		if c, any := v.Cluster(); any && c.Event <= min(from, last) {

@@ -68,45 +68,45 @@ func nextChange(conf raft.Configuration, r *fsm.Roster, ready func(raft.Server) 
 
 // reconcile makes the raft configuration follow the ledger, one change at a
 // time.
-func (l *Log) reconcile(ctx context.Context) error {
-	for l.nextChange() != nil {
-		if err := l.changeOnce(ctx); err != nil {
+func (rep *Replica) reconcile(ctx context.Context) error {
+	for rep.nextChange() != nil {
+		if err := rep.changeOnce(ctx); err != nil {
 			return err
 		}
 	}
 	return nil
 }
 
-func (l *Log) nextChange() *change {
+func (rep *Replica) nextChange() *change {
 	isReady := func(s raft.Server) bool { // it gives no vote before it has the entry that added it
-		return l.caughtUp(string(s.Address)) && l.transport.Peers.Get(string(s.Address)).Match >= l.housekeeping.configured
+		return rep.caughtUp(string(s.Address)) && rep.transport.Peers.Get(string(s.Address)).Match >= rep.housekeeping.configured
 	}
-	return nextChange(l.configuration(), l.fsm.Roster(), isReady)
+	return nextChange(rep.configuration(), rep.fsm.Roster(), isReady)
 }
 
 // changeOnce makes one change on exactly the state that the entries before it
 // make: followers judge it by that state. So no proposal enters meanwhile, and a
 // barrier lets all that entered before take effect.
-func (l *Log) changeOnce(ctx context.Context) error {
-	if err := l.appendLock.Acquire(ctx, allShares); err != nil {
+func (rep *Replica) changeOnce(ctx context.Context) error {
+	if err := rep.appendLock.Acquire(ctx, allShares); err != nil {
 		return err
 	}
-	defer l.appendLock.Release(allShares)
-	if err := l.await(ctx, l.raft.Barrier(enqueueTimeout)); err != nil {
+	defer rep.appendLock.Release(allShares)
+	if err := rep.await(ctx, rep.raft.Barrier(enqueueTimeout)); err != nil {
 		return err
 	}
-	c := l.nextChange()
+	c := rep.nextChange()
 	if c == nil {
 		return nil
 	}
-	if err := l.conf.Point("leader.before-change"); err != nil {
+	if err := rep.conf.FailPoint("leader.before-change"); err != nil {
 		return err
 	}
-	l.log.Info("raft configuration", "change", c.what)
-	before := len(l.configuration().Servers)
-	err := l.await(ctx, c.do(l.raft))
-	if len(l.configuration().Servers) > before {
-		l.housekeeping.configured = l.raft.LastIndex()
+	rep.log.Info("raft configuration", "change", c.what)
+	before := len(rep.configuration().Servers)
+	err := rep.await(ctx, c.do(rep.raft))
+	if len(rep.configuration().Servers) > before {
+		rep.housekeeping.configured = rep.raft.LastIndex()
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", c.what, err)
@@ -115,10 +115,10 @@ func (l *Log) changeOnce(ctx context.Context) error {
 }
 
 // caughtUp reports whether a peer was just reached and has nearly all of the log.
-func (l *Log) caughtUp(code string) bool {
+func (rep *Replica) caughtUp(code string) bool {
 	const lag = 256
-	k := l.transport.Peers.Get(code)
-	return time.Since(k.LastFollowed) < 3*l.conf.Timing.Heartbeat && k.Match > 0 && k.Match+lag >= l.raft.CommitIndex()
+	k := rep.transport.Peers.Get(code)
+	return time.Since(k.LastFollowed) < 3*rep.conf.Timing.Heartbeat && k.Match > 0 && k.Match+lag >= rep.raft.CommitIndex()
 }
 
 // A candidate is a member without a vote that follows the log.
@@ -128,14 +128,14 @@ type candidate struct {
 }
 
 // candidates returns the one that is due first at the front.
-func (l *Log) candidates(r *fsm.Roster) (all []candidate) {
+func (rep *Replica) candidates(r *fsm.Roster) (all []candidate) {
 	for code, m := range r.Members {
-		if m.Standing != ledger.Active || m.Voter || code == l.conf.Self {
+		if m.Standing != ledger.Active || m.Voter || code == rep.conf.Self {
 			continue
 		}
-		since := l.transport.Peers.StableSince(string(code), l.caughtUp(string(code)))
+		since := rep.transport.Peers.StableSince(string(code), rep.caughtUp(string(code)))
 		if !since.IsZero() {
-			all = append(all, candidate{code, since.Add(l.conf.Timing.PromoteAfter)})
+			all = append(all, candidate{code, since.Add(rep.conf.Timing.PromoteAfter)})
 		}
 	}
 	slices.SortFunc(all, func(a, b candidate) int {
@@ -156,12 +156,12 @@ func codesOf(all []candidate) (codes []ledger.NodeID, due int) {
 }
 
 // compareAsVoters orders the successors of a leader: those that stay on first, and among equals those that can be dialled.
-func (l *Log) compareAsVoters(a, b ledger.NodeID) int {
+func (rep *Replica) compareAsVoters(a, b ledger.NodeID) int {
 	rank := func(code ledger.NodeID) (n int) {
-		if partTime, _ := l.conf.Hours(code); partTime {
+		if partTime, _ := rep.conf.Hours(code); partTime {
 			n += 2
 		}
-		if l.conf.Closed(code) {
+		if rep.conf.Closed(code) {
 			n++
 		}
 		return n
@@ -170,33 +170,33 @@ func (l *Log) compareAsVoters(a, b ledger.NodeID) int {
 }
 
 // seat proposes the next change of voters, if there is one.
-func (l *Log) seat(ctx context.Context) error {
-	r := l.fsm.Roster()
-	all := l.candidates(r)
-	l.planPromotions(r, all)
+func (rep *Replica) seat(ctx context.Context) error {
+	r := rep.fsm.Roster()
+	all := rep.candidates(r)
+	rep.planPromotions(r, all)
 	codes, due := codesOf(all)
 	free := codes[:due]
-	mayPropose := r.Members[l.conf.Self].Voter && !time.Now().Before(l.housekeeping.seatRest)
-	if len(free) == 0 || !mayPropose || l.nextChange() != nil {
+	mayPropose := r.Members[rep.conf.Self].Voter && !time.Now().Before(rep.housekeeping.seatRest)
+	if len(free) == 0 || !mayPropose || rep.nextChange() != nil {
 		return nil
 	}
-	history, err := l.VoterHistory()
+	history, err := rep.VoterHistory()
 	if err != nil || history.Head != r.Realm.SeatHead { // the last change is not on disk yet
 		return err
 	}
-	next := l.situation(r, history, free).Next()
+	next := rep.situation(r, history, free).Next()
 	if next == nil {
 		return nil
 	}
 	slices.Sort(next)
-	err = l.propose(ctx, ledger.Command{
-		Act: ledger.Seat, Subject: ledger.Federation(), Prev: r.Realm.SeatHead, Body: &ledger.SeatBody{Voters: next},
+	err = rep.propose(ctx, ledger.Command{
+		Act: ledger.Seat, Subject: ledger.FederationSubject(), Prev: r.Realm.SeatHead, Body: &ledger.SeatBody{Voters: next},
 	})
 	if err != nil {
-		l.housekeeping.seatRest = time.Now().Add(60 * l.conf.Timing.Housekeeping)
+		rep.housekeeping.seatRest = time.Now().Add(60 * rep.conf.Timing.Housekeeping)
 		return err
 	}
-	return l.reconcile(ctx) // members already see the new voters, and may rely on them
+	return rep.reconcile(ctx) // members already see the new voters, and may rely on them
 }
 
 // server is how the raft group names a member; its address is its code.
@@ -209,11 +209,11 @@ func voter(code ledger.NodeID, id ledger.RaftID) raft.Server {
 }
 
 // isRaftVoter reports whether Raft's latest configuration gives this instance a vote.
-func (l *Log) isRaftVoter() bool {
-	return slices.Contains(l.configuration().Servers, voter(l.conf.Self, l.conf.Raft))
+func (rep *Replica) isRaftVoter() bool {
+	return slices.Contains(rep.configuration().Servers, voter(rep.conf.Self, rep.conf.Raft))
 }
 
 // onlyVoter reports whether this node votes, and no other.
-func (l *Log) onlyVoter() bool {
-	return fsm.HasOneVoter(l.configuration()) && l.isRaftVoter()
+func (rep *Replica) onlyVoter() bool {
+	return fsm.HasOneVoter(rep.configuration()) && rep.isRaftVoter()
 }

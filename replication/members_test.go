@@ -77,7 +77,7 @@ func testAVoteCountsOnlyInRaft(t *testing.T) {
 	var held atomic.Bool
 	g := start(t, func(c *replication.Config) {
 		c.Timing.PromoteAfter = time.Minute
-		c.Point = func(name string) error {
+		c.FailPoint = func(name string) error {
 			if name == "leader.before-change" && held.Load() {
 				return errors.New("held back")
 			}
@@ -108,7 +108,7 @@ func testRevokedMemberLeavesTheGroup(t *testing.T) {
 	n := g.leader()
 	gone := g.follower()
 	code := gone.conf.Self
-	g.decided(n, ledger.Revoke, ledger.MemberOf(code), func(a []ledger.Approval) ledger.Body {
+	g.decided(n, ledger.Revoke, ledger.MemberSubject(code), func(a []ledger.Approval) ledger.Body {
 		return &ledger.VerdictBody{Approvals: a}
 	})
 	wait.For(t, "the removal", func() bool {
@@ -401,7 +401,7 @@ func testRelaysAreOff(t *testing.T) {
 	}, five[:3]...)
 	g.close("CCC")
 	n := g.leader()
-	g.decided(n, ledger.Seat, ledger.Federation(), func(a []ledger.Approval) ledger.Body { // or the score would prefer DDD
+	g.decided(n, ledger.Seat, ledger.FederationSubject(), func(a []ledger.Approval) ledger.Body { // or the score would prefer DDD
 		return &ledger.SeatBody{Voters: five[:3], Approvals: a}
 	})
 	g.invite(n, "EEE")

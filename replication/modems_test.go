@@ -50,12 +50,12 @@ func (n inNamespace) Listen(network, addr string) (ln net.Listener, err error) {
 	return ln, err
 }
 
-type raftPort struct{ port *link.Port }
+type raftPort struct{ endpoint *link.Endpoint }
 
-func (p raftPort) Listener() net.Listener { return p.port.Listener(link.Raft) }
+func (p raftPort) Listener() net.Listener { return p.endpoint.Listener(link.Raft) }
 
 func (p raftPort) Dial(ctx context.Context, code string) (net.Conn, error) {
-	c, err := p.port.Dial(ctx, code, link.Raft)
+	c, err := p.endpoint.Dial(ctx, code, link.Raft)
 	if err != nil {
 		return nil, err
 	}
@@ -74,13 +74,13 @@ func startBehindModems(t *testing.T) *modemGroup {
 		self, err := link.NewIdentity(string(code), nil)
 		g.check(err)
 		modem, registry := g.internet.ServerBehindModem(goodModem), link.NewRegistry()
-		port, err := link.Listen(link.Config{
+		endpoint, err := link.Listen(link.Config{
 			Listen: modem.Address + ":7400", Identity: self, Registry: registry, Network: inNamespace{modem.Host},
 		})
 		g.check(err)
-		t.Cleanup(func() { _ = port.Close() })
-		g.modems[code], g.networks[code] = modem, raftPort{port}
-		members = append(members, link.Peer{ID: string(code), Certs: [][]byte{self.Certificate()}, Addr: port.Advertised(), Active: true})
+		t.Cleanup(func() { _ = endpoint.Close() })
+		g.modems[code], g.networks[code] = modem, raftPort{endpoint}
+		members = append(members, link.Peer{ID: string(code), Certs: [][]byte{self.Certificate()}, Addr: endpoint.Advertised(), Active: true})
 		registries = append(registries, registry)
 	}
 	for _, registry := range registries {

@@ -120,88 +120,88 @@ func (p *poll) headOf(code ledger.NodeID) (head uint64) {
 }
 
 // canPoll is false for a node that has nobody to ask.
-func (l *Log) canPoll() bool {
-	hasOthers := len(l.fsm.Roster().Members) > 1 || len(l.configuration().Servers) > 1
-	return hasOthers && l.conf.Forward != nil && l.tracker.Has(instance.MembersArePolled)
+func (rep *Replica) canPoll() bool {
+	hasOthers := len(rep.fsm.Roster().Members) > 1 || len(rep.configuration().Servers) > 1
+	return hasOthers && rep.conf.Forward != nil && rep.tracker.Has(instance.MembersArePolled)
 }
 
 // runPoll polls until the log ends. It sleeps while no inquiry is open and no claim stands.
-func (l *Log) runPoll() {
-	pause := l.pollInterval()
-	for !l.isShutDown.Load() {
+func (rep *Replica) runPoll() {
+	pause := rep.pollInterval()
+	for !rep.isShutDown.Load() {
 		var again <-chan time.Time
-		if l.pollOnce() {
+		if rep.pollOnce() {
 			again = time.After(pause)
-			pause = min(2*pause, l.conf.Timing.Heartbeat)
+			pause = min(2*pause, rep.conf.Timing.Heartbeat)
 		} else {
-			pause = l.pollInterval()
+			pause = rep.pollInterval()
 		}
 		select {
-		case <-l.ctx.Done():
+		case <-rep.ctx.Done():
 			return
-		case <-l.poll.wake:
+		case <-rep.poll.wake:
 		case <-again:
 		}
 	}
 }
 
 // pollOnce asks the members if that is due, and reports whether it must be called again.
-func (l *Log) pollOnce() (again bool) {
-	l.dropEndedClaims()
-	if !l.canPoll() {
+func (rep *Replica) pollOnce() (again bool) {
+	rep.dropEndedClaims()
+	if !rep.canPoll() {
 		return false
 	}
 	var q *inquiry
 	var was inquiry
-	l.poll.locked(func(now *inquiry) { q, was = now, *now })
-	isOpen := !was.isOver || len(l.standingClaims()) > 0
-	hasLeader := l.hasLeaderSince(q.began)
-	mayVote := was.isWanted || l.isRaftVoter()
+	rep.poll.locked(func(now *inquiry) { q, was = now, *now })
+	isOpen := !was.isOver || len(rep.standingClaims()) > 0
+	hasLeader := rep.hasLeaderSince(q.began)
+	mayVote := was.isWanted || rep.isRaftVoter()
 	if isDue := isOpen && mayVote && !(was.isAsked && hasLeader); isDue {
-		wasOnline := hasLeader || q.isOfStart && !l.tracker.Reported().Unconfirmed
-		l.askMembers(q)
-		isOnline := wasOnline || l.mostVotersAnswered(q, q.began)
-		l.poll.locked(func(*inquiry) { q.isAsked = q.isAsked || isOnline })
+		wasOnline := hasLeader || q.isOfStart && !rep.tracker.Reported().Unconfirmed
+		rep.askMembers(q)
+		isOnline := wasOnline || rep.mostVotersAnswered(q, q.began)
+		rep.poll.locked(func(*inquiry) { q.isAsked = q.isAsked || isOnline })
 		if isOnline && !was.isAsked && q.isOfStart {
-			l.leadIfOnlyVoter()
+			rep.leadIfOnlyVoter()
 		}
 	}
-	isLevel := hasLeader && l.fsm.Flushed().Event >= l.poll.headOf(l.LeaderID())
-	l.poll.locked(func(*inquiry) {
+	isLevel := hasLeader && rep.fsm.Flushed().Event >= rep.poll.headOf(rep.LeaderID())
+	rep.poll.locked(func(*inquiry) {
 		if isLevel && (q.isAsked || !mayVote) {
 			q.isAsked, q.isOver = true, true
 		}
 		again = !q.isOver
 	})
-	l.noteBlocked(q)
-	return again || len(l.standingClaims()) > 0
+	rep.noteBlocked(q)
+	return again || len(rep.standingClaims()) > 0
 }
 
 // hasLeaderSince does not trust Raft's memory of a leader, which a resumed machine has from its snapshot.
-func (l *Log) hasLeaderSince(t time.Time) bool {
-	if l.raft.State() == raft.Leader {
-		return l.leads() && l.majorityFollowed(l.raft.CurrentTerm(), t)
+func (rep *Replica) hasLeaderSince(t time.Time) bool {
+	if rep.raft.State() == raft.Leader {
+		return rep.leads() && rep.majorityFollowed(rep.raft.CurrentTerm(), t)
 	}
-	return l.leader() != "" && l.raft.LastContact().After(t)
+	return rep.leader() != "" && rep.raft.LastContact().After(t)
 }
 
 // askMembers asks all at once, and waits a fixed time at most. An answer that comes later still counts.
-func (l *Log) askMembers(q *inquiry) {
-	questions := l.questions(q)
+func (rep *Replica) askMembers(q *inquiry) {
+	questions := rep.questions(q)
 	done := make(chan struct{}, len(questions))
 	for _, question := range questions {
-		l.wg.Go(func() {
-			l.askMember(q, question)
+		rep.wg.Go(func() {
+			rep.askMember(q, question)
 			done <- struct{}{}
 		})
 	}
-	timeout := time.After(l.conf.Timing.Heartbeat / pollWaitShare)
+	timeout := time.After(rep.conf.Timing.Heartbeat / pollWaitShare)
 	for range questions {
 		select {
 		case <-done:
 		case <-timeout:
 			return
-		case <-l.ctx.Done():
+		case <-rep.ctx.Done():
 			return
 		}
 	}
@@ -209,13 +209,13 @@ func (l *Log) askMembers(q *inquiry) {
 
 // questions go to the voters in each round. Other members are asked until they answer, and again once the events that
 // they have shown are here while they have more.
-func (l *Log) questions(q *inquiry) (all []question) {
-	at, voters, claims := l.fsm.Flushed(), l.otherVoters(), l.standingClaims()
-	codes := slices.Concat(l.learner.knownPeers(), voters)
+func (rep *Replica) questions(q *inquiry) (all []question) {
+	at, voters, claims := rep.fsm.Flushed(), rep.otherVoters(), rep.standingClaims()
+	codes := slices.Concat(rep.learner.knownPeers(), voters)
 	slices.Sort(codes)
-	unapplied := int(min(max(l.raft.LastIndex(), at.Index)-at.Index, evidenceEvents-1))
-	l.poll.mu.Lock()
-	defer l.poll.mu.Unlock()
+	unapplied := int(min(max(rep.raft.LastIndex(), at.Index)-at.Index, evidenceEvents-1))
+	rep.poll.mu.Lock()
+	defer rep.poll.mu.Unlock()
 	for _, code := range slices.Compact(codes) {
 		answer, hasAnswered := q.answers[code]
 		hasClaim := slices.ContainsFunc(claims, func(c instance.Claim) bool { return c.Member == code })
@@ -232,9 +232,9 @@ func (l *Log) questions(q *inquiry) (all []question) {
 	return all
 }
 
-func (l *Log) otherVoters() (codes []ledger.NodeID) {
-	for _, s := range l.configuration().Servers {
-		if code := ledger.NodeID(s.Address); s.Suffrage == raft.Voter && code != l.conf.Self {
+func (rep *Replica) otherVoters() (codes []ledger.NodeID) {
+	for _, s := range rep.configuration().Servers {
+		if code := ledger.NodeID(s.Address); s.Suffrage == raft.Voter && code != rep.conf.Self {
 			codes = append(codes, code)
 		}
 	}
@@ -242,39 +242,39 @@ func (l *Log) otherVoters() (codes []ledger.NodeID) {
 }
 
 // askMember notes the answer of one member. One that cannot be verified counts as silence about the ledger.
-func (l *Log) askMember(q *inquiry, asked question) {
-	timeout := l.conf.Timing.RPC
+func (rep *Replica) askMember(q *inquiry, asked question) {
+	timeout := rep.conf.Timing.RPC
 	if asked.isChallenge {
 		timeout += Carrying(evidenceSize)
 	}
-	ctx, cancel := context.WithTimeout(l.ctx, timeout)
+	ctx, cancel := context.WithTimeout(rep.ctx, timeout)
 	defer cancel()
-	b, err := l.conf.Forward.Evidence(ctx, string(asked.member), asked.from, asked.signed)
-	if l.ctx.Err() != nil {
+	b, err := rep.conf.Forward.Evidence(ctx, string(asked.member), asked.from, asked.signed)
+	if rep.ctx.Err() != nil {
 		return
 	}
 	var head uint64
 	var claim instance.Claim
 	hasAnswered := err == nil
 	if hasAnswered {
-		head, claim, err = l.judgeEvidence(asked, b)
+		head, claim, err = rep.judgeEvidence(asked, b)
 	}
 	if err != nil {
-		l.log.Debug("a member gave no evidence", "peer", asked.member, "err", err)
+		rep.log.Debug("a member gave no evidence", "peer", asked.member, "err", err)
 	}
-	l.noteClaim(q, asked, claim)
+	rep.noteClaim(q, asked, claim)
 	if hasAnswered {
-		l.poll.locked(func(*inquiry) { q.answers[asked.member] = pollAnswer{time.Now(), head} })
+		rep.poll.locked(func(*inquiry) { q.answers[asked.member] = pollAnswer{time.Now(), head} })
 	}
 }
 
 // noteClaim stores the claim of an answer, which may be zero. A member that was challenged is believed to have no more
 // than it has shown then.
-func (l *Log) noteClaim(q *inquiry, asked question, claim instance.Claim) {
-	standing := l.standingClaims()
+func (rep *Replica) noteClaim(q *inquiry, asked question, claim instance.Claim) {
+	standing := rep.standingClaims()
 	i := slices.IndexFunc(standing, func(c instance.Claim) bool { return c.Member == asked.member })
 	hasClaim, isProof, wasChallenged := i >= 0, claim.Event > 0, false
-	l.poll.locked(func(*inquiry) {
+	rep.poll.locked(func(*inquiry) {
 		if !hasClaim {
 			delete(q.challenge, asked.member)
 		}
@@ -282,27 +282,27 @@ func (l *Log) noteClaim(q *inquiry, asked question, claim instance.Claim) {
 	})
 	switch {
 	case isProof && (asked.isChallenge || !wasChallenged):
-		l.storeClaim(claim)
+		rep.storeClaim(claim)
 	case asked.isChallenge && hasClaim:
 		standing[i].MayHaveMore = false
-		l.storeClaim(standing[i])
+		rep.storeClaim(standing[i])
 	}
-	if len(standing) == 0 && len(l.standingClaims()) > 0 { // runPoll may sleep, if the answer has come late
-		l.poll.nudge()
+	if len(standing) == 0 && len(rep.standingClaims()) > 0 { // runPoll may sleep, if the answer has come late
+		rep.poll.nudge()
 	}
 }
 
 // mostVotersAnswered reports whether this node and the voters that have answered or called since a time are a majority.
-func (l *Log) mostVotersAnswered(q *inquiry, since time.Time) bool {
-	others := l.otherVoters()
+func (rep *Replica) mostVotersAnswered(q *inquiry, since time.Time) bool {
+	others := rep.otherVoters()
 	voters, heard := len(others), 0
-	if l.isRaftVoter() {
+	if rep.isRaftVoter() {
 		voters, heard = voters+1, 1
 	}
-	l.poll.mu.Lock()
-	defer l.poll.mu.Unlock()
+	rep.poll.mu.Lock()
+	defer rep.poll.mu.Unlock()
 	for _, code := range others {
-		if !q.answers[code].at.Before(since) || !l.transport.Peers.Get(string(code)).LastHeard.Before(since) {
+		if !q.answers[code].at.Before(since) || !rep.transport.Peers.Get(string(code)).LastHeard.Before(since) {
 			heard++
 		}
 	}
@@ -310,32 +310,32 @@ func (l *Log) mostVotersAnswered(q *inquiry, since time.Time) bool {
 }
 
 // noteBlocked tells a blocked election from an ordinary outage, in which too few voters are on.
-func (l *Log) noteBlocked(q *inquiry) {
-	lately := time.Now().Add(-2*l.conf.Timing.Heartbeat - l.conf.Timing.RPC)
-	isBlocked := len(l.standingClaims()) > 0 && !l.followsAnother() && l.mostVotersAnswered(q, lately)
-	l.poll.mu.Lock()
-	defer l.poll.mu.Unlock()
+func (rep *Replica) noteBlocked(q *inquiry) {
+	lately := time.Now().Add(-2*rep.conf.Timing.Heartbeat - rep.conf.Timing.RPC)
+	isBlocked := len(rep.standingClaims()) > 0 && !rep.followsAnother() && rep.mostVotersAnswered(q, lately)
+	rep.poll.mu.Lock()
+	defer rep.poll.mu.Unlock()
 	switch {
 	case !isBlocked:
-		l.poll.blockedSince = time.Time{}
-	case l.poll.blockedSince.IsZero():
-		l.poll.blockedSince = time.Now()
+		rep.poll.blockedSince = time.Time{}
+	case rep.poll.blockedSince.IsZero():
+		rep.poll.blockedSince = time.Now()
 	}
 }
 
-func (l *Log) followsAnother() bool {
-	leader := l.LeaderID()
-	return leader != "" && leader != l.conf.Self
+func (rep *Replica) followsAnother() bool {
+	leader := rep.LeaderID()
+	return leader != "" && leader != rep.conf.Self
 }
 
 // blockingClaim returns the furthest claim, once claims have prevented an election for some time.
-func (l *Log) blockingClaim() (furthest instance.Claim, isBlocked bool) {
-	l.poll.mu.Lock()
-	since := l.poll.blockedSince
-	l.poll.mu.Unlock()
-	claims := l.standingClaims()
-	isOverdue := !since.IsZero() && time.Since(since) > blockedAfter*l.conf.Timing.Election
-	if !isOverdue || len(claims) == 0 || l.followsAnother() {
+func (rep *Replica) blockingClaim() (furthest instance.Claim, isBlocked bool) {
+	rep.poll.mu.Lock()
+	since := rep.poll.blockedSince
+	rep.poll.mu.Unlock()
+	claims := rep.standingClaims()
+	isOverdue := !since.IsZero() && time.Since(since) > blockedAfter*rep.conf.Timing.Election
+	if !isOverdue || len(claims) == 0 || rep.followsAnother() {
 		return furthest, false
 	}
 	return slices.MaxFunc(claims, func(a, b instance.Claim) int {

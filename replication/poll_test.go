@@ -445,14 +445,14 @@ func TestALyingMemberDoesNotStopElections(t *testing.T) {
 		"true events, and a position beyond them": func(e example) {
 			e.switchOff(e.behind)
 			e.commitLaterEvents()
-			member := e.nodes[e.member].Log
+			member := e.nodes[e.member].Replica
 			e.show(e.member, func(from uint64, signed int) []byte {
 				b, _ := member.Evidence(from, signed) // without it the answer is only shorter
 				return withFarPosition(b)
 			})
 		},
 		"an event of a member that is suspended": func(e example) {
-			e.decided(e.nodes[e.leader], ledger.Suspend, ledger.MemberOf(e.member), func(a []ledger.Approval) ledger.Body {
+			e.decided(e.nodes[e.leader], ledger.Suspend, ledger.MemberSubject(e.member), func(a []ledger.Approval) ledger.Body {
 				return &ledger.VerdictBody{Approvals: a}
 			})
 			wait.For(e.t, "both voters to know of it", func() bool {
@@ -476,7 +476,7 @@ func TestAMemberThatCannotAnswerCountsAsSilent(t *testing.T) {
 	t.Parallel()
 	for name, silence := range map[string]func(example){
 		"it runs release 1.0": func(e example) {
-			member := e.nodes[e.member].Log
+			member := e.nodes[e.member].Replica
 			e.show(e.member, func(from uint64, _ int) []byte {
 				lesson, _ := member.Events(from) // an error would be silence too
 				return lesson

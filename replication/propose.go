@@ -22,34 +22,34 @@ import (
 // Every error but ErrDiverged and ErrStopped wraps ErrUnknown, which means that the command may or may not take effect. The
 // caller must then send the same bytes again until it gets a result. That is safe, because the ledger applies a command once.
 //
-// When Propose returns, the command's event may not be visible to [Log.Since] on this node yet.
-func (l *Log) Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
+// When Propose returns, the command's event may not be visible to [Replica.Since] on this node yet.
+func (rep *Replica) Propose(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
 	for {
 		// The channel is taken before the attempt, so that a change of leader during the attempt is not missed.
-		leaderChanged := l.leadership.Load().over.Done()
-		result, err := l.proposeOnce(ctx, p)
+		leaderChanged := rep.leadership.Load().over.Done()
+		result, err := rep.proposeOnce(ctx, p)
 		if !errors.As(err, new(NotLeader)) {
 			return result, err
 		}
 		select {
 		case <-ctx.Done():
 			return ledger.Result{}, fmt.Errorf("%w: %w: %w", ErrUnknown, err, ctx.Err())
-		case <-l.ctx.Done():
+		case <-rep.ctx.Done():
 			return ledger.Result{}, ErrStopped
 		case <-leaderChanged:
-		case <-time.After(l.pollInterval()):
+		case <-time.After(rep.pollInterval()):
 		}
 	}
 }
 
 // pollInterval is how long a caller that found no leader waits before it looks for one again.
-func (l *Log) pollInterval() time.Duration {
-	return min(max(l.conf.Timing.Heartbeat/20, 5*time.Millisecond), 500*time.Millisecond)
+func (rep *Replica) pollInterval() time.Duration {
+	return min(max(rep.conf.Timing.Heartbeat/20, 5*time.Millisecond), 500*time.Millisecond)
 }
 
 // checkMayPropose returns ErrDiverged or an ErrStopped if the participation rules do not allow this node to propose.
-func (l *Log) checkMayPropose() error {
-	facts := l.tracker.Facts()
+func (rep *Replica) checkMayPropose() error {
+	facts := rep.tracker.Facts()
 	d := participation.Decide(facts)
 	if d.May(participation.Propose) {
 		return nil
@@ -57,7 +57,7 @@ func (l *Log) checkMayPropose() error {
 	if facts.Diverged {
 		return ErrDiverged
 	}
-	if cause := l.tracker.HaltedBy(); cause != nil {
+	if cause := rep.tracker.HaltedBy(); cause != nil {
 		return stoppedBy(cause)
 	}
 	return fmt.Errorf("%w: %s", ErrStopped, d.Reason)
@@ -65,28 +65,28 @@ func (l *Log) checkMayPropose() error {
 
 // proposeOnce commits a proposal here if this node leads, and otherwise forwards it to the leader. A NotLeader error means
 // that the caller should try again with the next leader.
-func (l *Log) proposeOnce(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
-	if err := l.checkMayPropose(); err != nil {
+func (rep *Replica) proposeOnce(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
+	if err := rep.checkMayPropose(); err != nil {
 		return ledger.Result{}, err
 	}
-	if l.leads() {
-		return l.commit(ctx, string(l.conf.Self), p)
+	if rep.leads() {
+		return rep.commit(ctx, string(rep.conf.Self), p)
 	}
-	leader := l.leader()
-	anotherNodeLeads := leader != "" && leader != string(l.conf.Self)
-	if !anotherNodeLeads || l.conf.Forward == nil {
+	leader := rep.leader()
+	anotherNodeLeads := leader != "" && leader != string(rep.conf.Self)
+	if !anotherNodeLeads || rep.conf.Forward == nil {
 		return ledger.Result{}, NotLeader{}
 	}
-	return l.forward(ctx, leader, p)
+	return rep.forward(ctx, leader, p)
 }
 
 // forward sends a proposal to the leader, where Receive handles it, and returns the leader's result.
-func (l *Log) forward(ctx context.Context, leader string, p ledger.Proposal) (ledger.Result, error) {
-	leadership := l.leadership.Load()
-	ctx, end := l.whileLeads(ctx, leader)
-	answer, err := l.conf.Forward.Propose(ctx, leader, p.Encode())
+func (rep *Replica) forward(ctx context.Context, leader string, p ledger.Proposal) (ledger.Result, error) {
+	leadership := rep.leadership.Load()
+	ctx, end := rep.whileLeads(ctx, leader)
+	answer, err := rep.conf.Forward.Propose(ctx, leader, p.Encode())
 	leaderWasReplaced := end()
-	l.reachability.noteAnswer(leadership, err)
+	rep.reachability.noteAnswer(leadership, err)
 	if err != nil {
 		// A leader that was replaced during the call may have committed the command. Sending it to the next leader is still
 		// safe, because the ledger answers a repeated command with its first result.
@@ -106,15 +106,15 @@ func (l *Log) forward(ctx context.Context, leader string, p ledger.Proposal) (le
 // Receive commits an encoded proposal that another node has forwarded, and returns the encoded result. from is the
 // authenticated balai code of that node. The error is a NotLeader if this node does not lead. Any other error means that
 // the command may or may not take effect.
-func (l *Log) Receive(ctx context.Context, from string, proposal []byte) ([]byte, error) {
+func (rep *Replica) Receive(ctx context.Context, from string, proposal []byte) ([]byte, error) {
 	p, err := ledger.DecodeProposal(proposal)
 	if err != nil {
 		return ledger.Result{Refused: ledger.Malformed}.Encode(), nil
 	}
-	if !l.leads() {
-		return nil, NotLeader{l.leader()}
+	if !rep.leads() {
+		return nil, NotLeader{rep.leader()}
 	}
-	r, err := l.commit(ctx, from, p)
+	r, err := rep.commit(ctx, from, p)
 	if err != nil {
 		return nil, err
 	}
@@ -123,42 +123,42 @@ func (l *Log) Receive(ctx context.Context, from string, proposal []byte) ([]byte
 
 // commit is the leader's part of a proposal: it adds the time, checks the sender's budget and the signature, and has Raft
 // replicate the entry. Apart from the budget, it refuses only what the ledger would refuse too.
-func (l *Log) commit(ctx context.Context, from string, p ledger.Proposal) (ledger.Result, error) {
-	stamp, err := l.stampFor(p)
+func (rep *Replica) commit(ctx context.Context, from string, p ledger.Proposal) (ledger.Result, error) {
+	stamp, err := rep.stampFor(p)
 	if err != nil {
 		return ledger.Result{}, err
 	}
-	if !l.budgets.spend(from) {
+	if !rep.budgets.spend(from) {
 		return ledger.Result{Refused: ledger.OverBudget}, nil
 	}
 	start := time.Now()
 	entry := ledger.Entry{Stamp: stamp, Proposal: p}.Encode()
-	if why := l.verifyEntry(entry); why != ledger.NotRefused {
+	if why := rep.verifyEntry(entry); why != ledger.NotRefused {
 		return ledger.Result{Refused: why}, nil
 	}
-	if err := l.conf.Point("leader.before-append"); err != nil {
+	if err := rep.conf.FailPoint("leader.before-append"); err != nil {
 		return ledger.Result{}, unknownOutcome(err)
 	}
 
-	if err := l.appendLock.Acquire(ctx, 1); err != nil {
+	if err := rep.appendLock.Acquire(ctx, 1); err != nil {
 		return ledger.Result{}, unknownOutcome(err)
 	}
-	l.committing.Add(1)
-	defer l.committing.Add(-1)
+	rep.committing.Add(1)
+	defer rep.committing.Add(-1)
 	// A leader that is handing over its leadership takes no new entries, so that its successor can catch up with its log.
-	if l.isHandingOver() {
-		l.appendLock.Release(1)
+	if rep.isHandingOver() {
+		rep.appendLock.Release(1)
 		return ledger.Result{}, NotLeader{}
 	}
-	future := l.raft.Apply(entry, enqueueTimeout)
-	l.appendLock.Release(1)
+	future := rep.raft.Apply(entry, enqueueTimeout)
+	rep.appendLock.Release(1)
 
-	result, err := l.awaitResult(ctx, future)
+	result, err := rep.awaitResult(ctx, future)
 	if err != nil {
 		return ledger.Result{}, err
 	}
-	l.latency.Add(time.Since(start))
-	if err := l.conf.Point("leader.after-commit"); err != nil {
+	rep.latency.Add(time.Since(start))
+	if err := rep.conf.FailPoint("leader.after-commit"); err != nil {
 		return ledger.Result{}, unknownOutcome(err)
 	}
 	return result, nil
@@ -166,8 +166,8 @@ func (l *Log) commit(ctx context.Context, from string, p ledger.Proposal) (ledge
 
 // awaitResult waits until Raft has committed an entry and this node has applied it. Every error wraps ErrUnknown, because
 // Raft's errors do not say whether the entry will still be committed.
-func (l *Log) awaitResult(ctx context.Context, future raft.ApplyFuture) (ledger.Result, error) {
-	if err := l.await(ctx, future); err != nil {
+func (rep *Replica) awaitResult(ctx context.Context, future raft.ApplyFuture) (ledger.Result, error) {
+	if err := rep.await(ctx, future); err != nil {
 		return ledger.Result{}, unknownOutcome(err)
 	}
 	response, ok := future.Response().(fsm.Response)
@@ -184,9 +184,9 @@ func unknownOutcome(cause error) error { return fmt.Errorf("%w: %w", ErrUnknown,
 
 // verifyEntry refuses an entry that is malformed or not signed by a member. The followers would refuse to store such an
 // entry, and in the leader's log it would block all entries after it.
-func (l *Log) verifyEntry(entry []byte) ledger.Reason {
-	members := l.fsm.Roster()
-	known, err := l.fsm.Vet(members, entry)
+func (rep *Replica) verifyEntry(entry []byte) ledger.Reason {
+	members := rep.fsm.Roster()
+	known, err := rep.fsm.Vet(members, entry)
 	switch {
 	case errors.Is(err, ledger.ErrMalformed):
 		return ledger.Malformed
@@ -202,13 +202,13 @@ func (l *Log) verifyEntry(entry []byte) ledger.Reason {
 }
 
 // SetBudget changes how fast each member may send proposals while this node leads. A zero field means its default.
-func (l *Log) SetBudget(limit Budget) {
-	l.budgets.mu.Lock()
-	defer l.budgets.mu.Unlock()
-	l.budgets.limit = limit.filled()
-	for _, bucket := range l.budgets.all {
-		bucket.SetLimit(rate.Limit(l.budgets.limit.PerSecond))
-		bucket.SetBurst(l.budgets.limit.Burst)
+func (rep *Replica) SetBudget(limit Budget) {
+	rep.budgets.mu.Lock()
+	defer rep.budgets.mu.Unlock()
+	rep.budgets.limit = limit.filled()
+	for _, bucket := range rep.budgets.all {
+		bucket.SetLimit(rate.Limit(rep.budgets.limit.PerSecond))
+		bucket.SetBurst(rep.budgets.limit.Burst)
 	}
 }
 

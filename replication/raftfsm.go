@@ -13,7 +13,7 @@ import (
 
 // raftFSM adapts the state machine to Raft's interface. That interface lets Apply return no error, so raftFSM stops the
 // replica when the state machine fails.
-type raftFSM struct{ log *Log }
+type raftFSM struct{ log *Replica }
 
 var _ raft.BatchingFSM = raftFSM{}
 

@@ -51,35 +51,35 @@ func (s *reachability) closedFor(code ledger.NodeID) time.Duration {
 }
 
 // noteClosed returns the voters that can be dialled, and remembers since when the others cannot.
-func (l *Log) noteClosed() (open []ledger.NodeID) {
-	closed, group := map[ledger.NodeID]time.Time{}, l.configuration().Servers
+func (rep *Replica) noteClosed() (open []ledger.NodeID) {
+	closed, group := map[ledger.NodeID]time.Time{}, rep.configuration().Servers
 	canLead := func(code ledger.NodeID) bool { // a seat in the ledger is no vote yet: a leader has to give it
 		return slices.ContainsFunc(group, func(s raft.Server) bool { return string(s.Address) == string(code) && s.Suffrage == raft.Voter })
 	}
-	for _, code := range l.fsm.Roster().Voters() {
-		if l.conf.Closed(code) {
-			closed[code] = time.Now().Add(-l.reachability.closedFor(code))
-		} else if code != l.conf.Self && canLead(code) {
+	for _, code := range rep.fsm.Roster().Voters() {
+		if rep.conf.Closed(code) {
+			closed[code] = time.Now().Add(-rep.reachability.closedFor(code))
+		} else if code != rep.conf.Self && canLead(code) {
 			open = append(open, code)
 		}
 	}
-	l.reachability.mu.Lock()
-	defer l.reachability.mu.Unlock()
-	l.reachability.closed = closed
+	rep.reachability.mu.Lock()
+	defer rep.reachability.mu.Unlock()
+	rep.reachability.closed = closed
 	return open
 }
 
 // noteFollowers notes at the leader who has all that is committed, or has got further.
-func (l *Log) noteFollowers() {
-	commit := l.raft.CommitIndex()
-	for code := range l.fsm.Roster().Members {
-		l.transport.Peers.NoteProgress(string(code), commit)
+func (rep *Replica) noteFollowers() {
+	commit := rep.raft.CommitIndex()
+	for code := range rep.fsm.Roster().Members {
+		rep.transport.Peers.NoteProgress(string(code), commit)
 	}
 }
 
 // astray says at the leader for how long a peer has not followed, within this leadership.
-func (l *Log) astray(k transport.Contact) time.Duration {
-	since := l.reachability.leadsSince.Load()
+func (rep *Replica) astray(k transport.Contact) time.Duration {
+	since := rep.reachability.leadsSince.Load()
 	if since == nil || k.LastProgress.IsZero() {
 		return 0
 	}
@@ -89,48 +89,48 @@ func (l *Log) astray(k transport.Contact) time.Duration {
 // watchReachability keeps ways until the log ends. A node that nobody can dial does not
 // stand for election, and a leader that becomes one lets its lease run out as soon as a
 // voter that can be dialled has the log. Each time that nobody takes over, it stays twice as long.
-func (l *Log) watchReachability() {
-	s, ledAt, stay := &l.reachability, time.Now(), time.Duration(0)
+func (rep *Replica) watchReachability() {
+	s, ledAt, stay := &rep.reachability, time.Now(), time.Duration(0)
 	for {
-		open, since := l.noteClosed(), s.leadsSince.Load()
-		closed := s.closedFor(l.conf.Self) > 0 && len(open) > 0
+		open, since := rep.noteClosed(), s.leadsSince.Load()
+		closed := s.closedFor(rep.conf.Self) > 0 && len(open) > 0
 		switch now := time.Now(); {
-		case l.role() == Leader:
+		case rep.role() == Leader:
 			if ledAt = now; since == nil {
 				since = &now
 				s.leadsSince.Store(since)
 			}
-			l.noteFollowers()
+			rep.noteFollowers()
 			if !closed {
-				l.tracker.SetUndialable(false)
-			} else if now.Sub(*since) >= stay && !l.tracker.Reported().Undialable && l.anyCaughtUp(open) {
-				l.log.Warn("nobody can dial this node: it leaves the lead to another")
-				l.tracker.SetUndialable(true)
-				stay = min(max(2*stay, l.conf.Timing.Election), l.conf.Timing.AwayAfter)
+				rep.tracker.SetUndialable(false)
+			} else if now.Sub(*since) >= stay && !rep.tracker.Reported().Undialable && rep.anyCaughtUp(open) {
+				rep.log.Warn("nobody can dial this node: it leaves the lead to another")
+				rep.tracker.SetUndialable(true)
+				stay = min(max(2*stay, rep.conf.Timing.Election), rep.conf.Timing.AwayAfter)
 			}
-		case l.leader() != "":
+		case rep.leader() != "":
 			s.leadsSince.Store(nil)
 			ledAt, stay = now, 0
-			l.tracker.SetUndialable(closed)
+			rep.tracker.SetUndialable(closed)
 		default:
 			s.leadsSince.Store(nil)
-			l.tracker.SetUndialable(closed && now.Sub(ledAt) < standInAfter*l.conf.Timing.Election)
+			rep.tracker.SetUndialable(closed && now.Sub(ledAt) < standInAfter*rep.conf.Timing.Election)
 		}
-		pause := l.conf.Timing.Housekeeping
-		if closed || l.leader() == "" { // the lead may have to move
+		pause := rep.conf.Timing.Housekeeping
+		if closed || rep.leader() == "" { // the lead may have to move
 			pause = min(pause, time.Second)
 		}
 		select {
-		case <-l.ctx.Done():
+		case <-rep.ctx.Done():
 			return
 		case <-time.After(pause):
 		}
 	}
 }
 
-func (l *Log) anyCaughtUp(codes []ledger.NodeID) bool {
+func (rep *Replica) anyCaughtUp(codes []ledger.NodeID) bool {
 	for _, code := range codes {
-		if l.caughtUp(string(code)) {
+		if rep.caughtUp(string(code)) {
 			return true
 		}
 	}

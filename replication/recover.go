@@ -42,8 +42,8 @@ type Remains struct {
 // If Raft's files are damaged, the group begins at the end of ledger.db. The error
 // wraps ErrRejoin if that is empty too: this node is no survivor.
 func Recover(c Config, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
-	var begun *Log
-	err := withStoppedLog(c, func(l *Log) error {
+	var begun *Replica
+	err := withStoppedReplica(c, func(l *Replica) error {
 		if err := l.seedSpare(); err != nil {
 			return err
 		}
@@ -66,24 +66,24 @@ func Recover(c Config, look func(Remains, ledger.View) (*ledger.Signed, error)) 
 }
 
 // seedSpare makes ledger.db the snapshot of the spare files, if those are in use.
-func (l *Log) seedSpare() error {
-	at := l.fsm.Flushed()
-	if l.dir.damage == nil || at.Event == 0 {
+func (rep *Replica) seedSpare() error {
+	at := rep.fsm.Flushed()
+	if rep.dir.damage == nil || at.Event == 0 {
 		return nil
 	}
 	_, peers := raft.NewInmemTransport("") // it only encodes addresses
-	alone := aloneConfiguration(l.conf)
-	sink, err := l.store.Snapshots.FileSnapshotStore.Create(raft.SnapshotVersionMax, at.Index, at.Term, alone, at.Index, peers)
+	alone := aloneConfiguration(rep.conf)
+	sink, err := rep.store.Snapshots.FileSnapshotStore.Create(raft.SnapshotVersionMax, at.Index, at.Term, alone, at.Index, peers)
 	if err != nil {
 		return err
 	}
-	if err := l.View(func(v ledger.View) error { return ledger.WriteSnapshot(sink, v, at.Index, at.Term) }); err != nil {
+	if err := rep.View(func(v ledger.View) error { return ledger.WriteSnapshot(sink, v, at.Index, at.Term) }); err != nil {
 		return errors.Join(err, sink.Cancel())
 	}
 	if err := sink.Close(); err != nil {
 		return err
 	}
-	return l.store.WAL.SetTerm(max(at.Term, l.tracker.State().Term))
+	return rep.store.WAL.SetTerm(max(at.Term, rep.tracker.State().Term))
 }
 
 // trustFiles ends every doubt in this instance, since the officers have made its history the federation's.
@@ -110,12 +110,12 @@ func aloneConfiguration(c Config) raft.Configuration {
 	return raft.Configuration{Servers: []raft.Server{voter(c.Self, c.Raft)}}
 }
 
-// withStoppedLog opens the files of a node that does not run, calls f and closes them.
-func withStoppedLog(c Config, f func(*Log) error) (err error) {
+// withStoppedReplica opens the files of a node that does not run, calls f and closes them.
+func withStoppedReplica(c Config, f func(*Replica) error) (err error) {
 	if err := c.Check(); err != nil {
 		return err
 	}
-	l := newLog(c.filled())
+	l := newReplica(c.filled())
 	defer l.stop()
 	if err := l.fsm.Open(); err != nil { // also keeps others out
 		return err
@@ -130,24 +130,24 @@ func withStoppedLog(c Config, f func(*Log) error) (err error) {
 }
 
 // lastEntry finds where the log ends. It refuses files that do not fit each other.
-func (l *Log) lastEntry() (last raft.Log, err error) {
-	list, err := l.store.Snapshots.List()
+func (rep *Replica) lastEntry() (last raft.Log, err error) {
+	list, err := rep.store.Snapshots.List()
 	if err != nil {
 		return last, fmt.Errorf("list snapshots: %w", err)
 	}
 	if len(list) > 0 {
 		last.Index, last.Term = list[0].Index, list[0].Term
 	}
-	at := l.fsm.Flushed()
+	at := rep.fsm.Flushed()
 	if last.Index > at.Index {
 		return last, errors.New("replication: a snapshot waits to be read: start this node once, stop it, and recover then")
 	}
-	end, err := l.store.WAL.LastIndex()
+	end, err := rep.store.WAL.LastIndex()
 	if err != nil {
 		return last, err
 	}
 	if end > last.Index {
-		if err := l.store.WAL.GetLog(end, &last); err != nil {
+		if err := rep.store.WAL.GetLog(end, &last); err != nil {
 			return last, err
 		}
 	}
@@ -160,17 +160,17 @@ func (l *Log) lastEntry() (last raft.Log, err error) {
 // applyTail applies the log up to its end, and returns the last entry that counts. No other voter
 // has taken a stamp of the future, or anything behind it, so that was never decided. A clock that
 // is behind the ledger's own time cannot judge that.
-func (l *Log) applyTail(flushed fsm.Mark, end raft.Log) (last raft.Log, err error) {
+func (rep *Replica) applyTail(flushed fsm.Mark, end raft.Log) (last raft.Log, err error) {
 	last = raft.Log{Index: flushed.Index, Term: flushed.Term}
 	for i := flushed.Index + 1; i <= end.Index; i++ {
 		var e raft.Log
-		if err := l.store.WAL.GetLog(i, &e); err != nil {
+		if err := rep.store.WAL.GetLog(i, &e); err != nil {
 			return last, fmt.Errorf("entry %d: %w", i, err)
 		}
-		if !l.clock.ahead(flushed.Time) && l.clock.premature(&e) {
+		if !rep.clock.ahead(flushed.Time) && rep.clock.premature(&e) {
 			return last, nil
 		}
-		if _, err := l.fsm.ApplyBatch([]*raft.Log{&e}); err != nil {
+		if _, err := rep.fsm.ApplyBatch([]*raft.Log{&e}); err != nil {
 			return last, fmt.Errorf("entry %d: %w", i, err)
 		}
 		last = e
@@ -178,18 +178,18 @@ func (l *Log) applyTail(flushed fsm.Mark, end raft.Log) (last raft.Log, err erro
 	return end, nil
 }
 
-func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
-	flushed := l.fsm.Flushed()
-	last, err := l.applyTail(flushed, end)
+func (rep *Replica) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.Signed, error)) error {
+	flushed := rep.fsm.Flushed()
+	last, err := rep.applyTail(flushed, end)
 	if err != nil {
 		return err
 	}
 	at := Remains{Term: last.Term, Last: last.Index, Future: end.Index - last.Index}
-	facts := l.tracker.Facts()
-	facts.Damaged = l.dir.damage != nil // it is not stored, because looking must change nothing
+	facts := rep.tracker.Facts()
+	facts.Damaged = rep.dir.damage != nil // it is not stored, because looking must change nothing
 	at.Abstains = participation.Decide(facts).Abstention != ""
 	var signed *ledger.Signed
-	err = l.fsm.ViewApplied(func(v ledger.View) (err error) {
+	err = rep.fsm.ViewApplied(func(v ledger.View) (err error) {
 		at.Event, at.Head, at.Time = v.Head()
 		at.Tail = at.Event - flushed.Event
 		signed, err = look(at, v)
@@ -198,7 +198,7 @@ func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.
 	if err != nil || signed == nil {
 		return err
 	}
-	voted, err := l.store.WAL.Term()
+	voted, err := rep.store.WAL.Term()
 	if err != nil {
 		return fmt.Errorf("read the term: %w", err)
 	}
@@ -211,22 +211,22 @@ func (l *Log) beginGroup(end raft.Log, look func(Remains, ledger.View) (*ledger.
 			Type:  raft.LogCommand,
 			Data:  ledger.Entry{Stamp: at.Time, Proposal: ledger.Proposal{Signed: *signed}}.Encode(),
 		},
-		{Index: last.Index + 2, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(aloneConfiguration(l.conf))},
+		{Index: last.Index + 2, Term: term, Type: raft.LogConfiguration, Data: raft.EncodeConfiguration(aloneConfiguration(rep.conf))},
 	}
-	answers, err := l.fsm.ApplyBatch(entries[:1])
+	answers, err := rep.fsm.ApplyBatch(entries[:1])
 	if err != nil {
 		return err
 	}
 	if a := answers[0].(fsm.Response); a.Refused != ledger.NotRefused {
 		return refusal{ledger.Recover, a.Refused}
 	}
-	if err := l.store.WAL.SetTerm(term); err != nil {
+	if err := rep.store.WAL.SetTerm(term); err != nil {
 		return err
 	}
 	if last.Index < end.Index {
-		if err := l.store.WAL.DeleteRange(last.Index+1, end.Index); err != nil {
+		if err := rep.store.WAL.DeleteRange(last.Index+1, end.Index); err != nil {
 			return err
 		}
 	}
-	return l.store.WAL.StoreLogs(entries)
+	return rep.store.WAL.StoreLogs(entries)
 }

@@ -20,9 +20,9 @@ import (
 // recovery is what the officers sign for a survivor, as its folder has it.
 func (g *group) recovery(code ledger.NodeID, at replication.Remains, v ledger.View) *ledger.Signed {
 	body := &ledger.RecoverBody{Survivor: code, Base: at.Event, BaseHash: at.Head}
-	m := v.MotionFor(ledger.Recover, ledger.Federation(), ledger.ContentOf(body))
+	m := v.MotionFor(ledger.Recover, ledger.FederationSubject(), ledger.ContentOf(body))
 	body.Approvals = g.fed.approvals(m)
-	signed := g.fed.sign(g.t, code, ledger.Command{Act: ledger.Recover, Subject: ledger.Federation(), Prev: m.Prev, Body: body})
+	signed := g.fed.sign(g.t, code, ledger.Command{Act: ledger.Recover, Subject: ledger.FederationSubject(), Prev: m.Prev, Body: body})
 	return &signed
 }
 
@@ -50,7 +50,7 @@ func (g *group) reborn(code ledger.NodeID, by *node) *node {
 	n.conf.Raft = raftID(code, 2)
 	n.conf.Introduced = []replication.Introduced{{Code: by.conf.Self, Raft: by.conf.Raft, Voter: true}}
 	g.open(code)
-	f, s := founding(code), ledger.MemberOf(code)
+	f, s := founding(code), ledger.MemberSubject(code)
 	g.must(by, ledger.Proposal{Signed: g.fed.sign(g.t, code, ledger.Command{
 		Act: ledger.Renew, Subject: s, Prev: g.head(by, ledger.Renew, s),
 		Body: &ledger.RenewBody{Raft: n.conf.Raft, TLS: f.TLS, Seal: append([]byte{99}, f.Seal[1:]...), Addr: f.Addr},
@@ -96,8 +96,9 @@ func testMajorityIsLostAndRecovered(t *testing.T) {
 	// Without enough officers nothing happens, and looking changes nothing.
 	conf := g.nodes[first].conf
 	err := replication.Recover(conf, func(at replication.Remains, v ledger.View) (*ledger.Signed, error) {
-		s := g.fed.sign(t, first, ledger.Command{Act: ledger.Recover, Subject: ledger.Federation(), Prev: v.HeadFor(ledger.Recover, ledger.Federation()),
-			Body: &ledger.RecoverBody{Survivor: first, Base: at.Event, BaseHash: at.Head}})
+		s := g.fed.sign(t, first,
+			ledger.Command{Act: ledger.Recover, Subject: ledger.FederationSubject(), Prev: v.HeadFor(ledger.Recover, ledger.FederationSubject()),
+				Body: &ledger.RecoverBody{Survivor: first, Base: at.Event, BaseHash: at.Head}})
 		return &s, nil
 	})
 	if err == nil || !strings.Contains(err.Error(), "too few officers") {
@@ -241,7 +242,7 @@ func (g *group) council(by *node, keys ...ed25519.PrivateKey) {
 		pubs = append(pubs, k.Public().(ed25519.PublicKey))
 	}
 	slices.SortFunc(pubs, bytes.Compare)
-	g.decided(by, ledger.Council, ledger.Federation(), func(a []ledger.Approval) ledger.Body {
+	g.decided(by, ledger.Council, ledger.FederationSubject(), func(a []ledger.Approval) ledger.Body {
 		return &ledger.CouncilBody{Approvals: a, K: 2, Seats: 5, Daily: 4_000_000_000, Officers: pubs}
 	})
 }

@@ -21,7 +21,7 @@ func compacting(t *testing.T, point func(name string) error) *group {
 	t.Helper()
 	return start(t, func(c *replication.Config) {
 		c.SnapshotThreshold, c.TrailingLogs, c.WALSegment = 20, 1, 8<<10
-		c.Point = point
+		c.FailPoint = point
 	}, five[:3]...)
 }
 

@@ -23,7 +23,7 @@ func Repair(c Config, onFork func(followed ledger.View) error) error {
 	if err := c.Check(); err != nil || !isRepairRequested(c.Dir) {
 		return err
 	}
-	l := newLog(c.filled())
+	l := newReplica(c.filled())
 	defer l.stop()
 	return l.dir.rebuildFSM(onFork)
 }

@@ -19,7 +19,7 @@ func testASlowFollowerCatchesUpByASnapshot(t *testing.T) {
 	conf := &g.nodes[late].conf
 	tooLong := wanTimeout * 3 / 2
 	var installs atomic.Int64
-	conf.Point = func(name string) error {
+	conf.FailPoint = func(name string) error {
 		if name == "snapshot.before-rename" {
 			<-time.After(tooLong) // the slow machine
 			installs.Add(1)
@@ -39,7 +39,7 @@ func testASlowFollowerCatchesUpByASnapshot(t *testing.T) {
 // slowToInstall opens a member that needs a snapshot, and calls slow while it installs one.
 func slowToInstall(t *testing.T, slow func()) (*group, *node) {
 	g, late := far(t)
-	g.nodes[late].conf.Point = func(name string) error {
+	g.nodes[late].conf.FailPoint = func(name string) error {
 		if name == "snapshot.before-rename" {
 			slow()
 		}

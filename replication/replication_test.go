@@ -60,7 +60,9 @@ func testLeaderAppendsNoEntryThatFollowersWouldRefuse(t *testing.T) {
 	altered := g.anchor(n, 1)
 	altered.Bytes = slices.Clone(altered.Bytes)
 	altered.Bytes[len(altered.Bytes)-1] ^= 1
-	stranger := ledger.Proposal{Signed: g.fed.sign(t, "XXX", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})}
+	stranger := ledger.Proposal{
+		Signed: g.fed.sign(t, "XXX", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}}),
+	}
 	short := g.fed.offer(t, n.conf.Self, g.follower().conf.Self, 64)
 	short.Payload = short.Payload[:63]
 	rows := map[string]struct {
@@ -326,7 +328,7 @@ func testCloseEndsWaitingCalls(t *testing.T) {
 	for range 3 {
 		g := start(t, nil, five[:3]...)
 		n := g.leader()
-		log := n.Log // outlives its place in the group
+		log := n.Replica // outlives its place in the group
 		var asking sync.WaitGroup
 		for i := range 16 {
 			offer := g.fed.offer(t, n.conf.Self, g.follower().conf.Self, 16)

@@ -155,7 +155,9 @@ func testHostileAppendsAreRefused(t *testing.T) {
 	entry := func(p ledger.Proposal) []byte { return ledger.Entry{Stamp: 1, Proposal: p}.Encode() }
 	forged := s.anchor(s.nodes[s.victim.conf.Self], 50)
 	forged.Sig[0] ^= 1
-	stranger := ledger.Proposal{Signed: s.fed.sign(t, "XXX", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})}
+	stranger := ledger.Proposal{
+		Signed: s.fed.sign(t, "XXX", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}}),
+	}
 	rows := map[string]func() (ledger.NodeID, *raft.AppendEntriesRequest){
 		"command with a forged signature": func() (ledger.NodeID, *raft.AppendEntriesRequest) {
 			return s.fallen, s.append(s.fallen, &raft.Log{Type: raft.LogCommand, Data: entry(forged)})

@@ -107,20 +107,20 @@ type Peer struct {
 type Spread struct{ P50, P99 time.Duration }
 
 // Status says how the log stands.
-func (l *Log) Status() Status {
-	at, r := l.fsm.Flushed(), l.fsm.Roster()
-	self, stored := r.Members[l.conf.Self], l.tracker.State()
-	facts := l.tracker.Facts()
+func (rep *Replica) Status() Status {
+	at, r := rep.fsm.Flushed(), rep.fsm.Roster()
+	self, stored := r.Members[rep.conf.Self], rep.tracker.State()
+	facts := rep.tracker.Facts()
 	decision := participation.Decide(facts)
 	s := Status{
-		Role:          l.role(),
-		Leader:        ledger.NodeID(l.leader()),
-		Raft:          l.conf.Raft,
-		Voter:         self.Voter && self.Raft == l.conf.Raft,
-		Term:          l.raft.CurrentTerm(),
-		Last:          l.raft.LastIndex(),
-		Commit:        l.raft.CommitIndex(),
-		Applied:       l.fsm.Applied(),
+		Role:          rep.role(),
+		Leader:        ledger.NodeID(rep.leader()),
+		Raft:          rep.conf.Raft,
+		Voter:         self.Voter && self.Raft == rep.conf.Raft,
+		Term:          rep.raft.CurrentTerm(),
+		Last:          rep.raft.LastIndex(),
+		Commit:        rep.raft.CommitIndex(),
+		Applied:       rep.fsm.Applied(),
 		Flushed:       at.Index,
 		Event:         at.Event,
 		Head:          at.Head,
@@ -128,43 +128,43 @@ func (l *Log) Status() Status {
 		LastContact:   -1,
 		Reason:        decision.Reason,
 		Skewed:        facts.ClockSkewed,
-		Stalled:       l.stalled.Load(),
-		Leap:          l.unconfirmed(),
-		Unanswered:    l.reachability.unanswered.Load() == l.leadership.Load(),
+		Stalled:       rep.stalled.Load(),
+		Leap:          rep.unconfirmed(),
+		Unanswered:    rep.reachability.unanswered.Load() == rep.leadership.Load(),
 		Abstains:      Abstention(decision.Abstention),
 		Repaired:      stored.Repairs.Rebuilt,
 		Diverge:       facts.Diverged || facts.Contradicted,
-		Odd:           l.histories.divergentPeers(),
-		Regress:       l.transport.Peers.ReportingRevert(),
+		Odd:           rep.histories.divergentPeers(),
+		Regress:       rep.transport.Peers.ReportingRevert(),
 		Newer:         r.Realm.Version > ledger.Version || facts.NeedsUpgrade,
-		Pending:       l.fsm.PendingRows(),
-		SnapshotIndex: l.store.Snapshots.LatestIndex(),
-		Hanging:       l.watchdog.Longest(),
+		Pending:       rep.fsm.PendingRows(),
+		SnapshotIndex: rep.store.Snapshots.LatestIndex(),
+		Hanging:       rep.watchdog.Longest(),
 	}
-	s.Fsync.P50, s.Fsync.P99 = l.store.WAL.Fsync.Percentiles()
-	s.CommitLatency.P50, s.CommitLatency.P99 = l.latency.Percentiles()
-	if claim, isBlocked := l.blockingClaim(); isBlocked && s.Abstains == "" {
+	s.Fsync.P50, s.Fsync.P99 = rep.store.WAL.Fsync.Percentiles()
+	s.CommitLatency.P50, s.CommitLatency.P99 = rep.latency.Percentiles()
+	if claim, isBlocked := rep.blockingClaim(); isBlocked && s.Abstains == "" {
 		s.Abstains, s.Ahead, s.AheadEvent = Outdated, claim.Member, claim.Shown
 	}
-	if cause := l.tracker.HaltedBy(); cause != nil {
+	if cause := rep.tracker.HaltedBy(); cause != nil {
 		s.Halted = cause.Error()
 	}
 	if by := stored.RevertedBy; by != "" && !slices.Contains(s.Regress, by) {
 		s.Regress = append(s.Regress, by)
 	}
-	s.First, _ = l.store.WAL.FirstIndex() // known without the disk; a closed log has none
-	s.Applied = l.store.SkipNonCommands(s.Applied, s.Commit)
-	if heard := l.raft.LastContact(); s.Role == Leader {
+	s.First, _ = rep.store.WAL.FirstIndex() // known without the disk; a closed log has none
+	s.Applied = rep.store.SkipNonCommands(s.Applied, s.Commit)
+	if heard := rep.raft.LastContact(); s.Role == Leader {
 		s.LastContact = 0
 	} else if !heard.IsZero() {
 		s.LastContact = time.Since(heard)
 	}
-	for _, srv := range l.configuration().Servers {
-		if string(srv.Address) == string(l.conf.Self) {
-			s.RaftVoter = srv.ID == fsm.ServerID(l.conf.Raft) && srv.Suffrage == raft.Voter
+	for _, srv := range rep.configuration().Servers {
+		if string(srv.Address) == string(rep.conf.Self) {
+			s.RaftVoter = srv.ID == fsm.ServerID(rep.conf.Raft) && srv.Suffrage == raft.Voter
 			continue
 		}
-		s.Peers = append(s.Peers, l.peer(srv))
+		s.Peers = append(s.Peers, rep.peer(srv))
 	}
 	slices.SortFunc(s.Peers, func(a, b Peer) int { return cmp.Compare(a.Code, b.Code) })
 	return s
@@ -172,33 +172,33 @@ func (l *Log) Status() Status {
 
 // End returns the term and index of the last entry in the log, by which survivors
 // are compared: see Remains.
-func (l *Log) End() (term, index uint64) {
+func (rep *Replica) End() (term, index uint64) {
 	var e raft.Log
-	index = l.raft.LastIndex()
-	if l.store.WAL.Peek(index, &e) == nil {
+	index = rep.raft.LastIndex()
+	if rep.store.WAL.Peek(index, &e) == nil {
 		return e.Term, index
 	}
-	at := l.fsm.Flushed() // the log is empty behind a snapshot, which is applied
+	at := rep.fsm.Flushed() // the log is empty behind a snapshot, which is applied
 	return at.Term, max(index, at.Index)
 }
 
-func (l *Log) peer(srv raft.Server) Peer {
+func (rep *Replica) peer(srv raft.Server) Peer {
 	p := Peer{Code: ledger.NodeID(srv.Address), Raft: fsm.RaftIDOf(srv.ID), Voter: srv.Suffrage == raft.Voter, Age: -1}
-	k := l.transport.Peers.Get(string(srv.Address))
+	k := rep.transport.Peers.Get(string(srv.Address))
 	if !k.LastHeard.IsZero() {
 		p.Age = time.Since(k.LastHeard)
 	}
-	if l.leads() {
-		p.Match, p.Astray = k.Match, l.astray(k)
+	if rep.leads() {
+		p.Match, p.Astray = k.Match, rep.astray(k)
 	}
 	return p
 }
 
-func (l *Log) role() Role {
-	if l.isShutDown.Load() {
+func (rep *Replica) role() Role {
+	if rep.isShutDown.Load() {
 		return Stopped
 	}
-	switch l.raft.State() {
+	switch rep.raft.State() {
 	case raft.Leader:
 		return Leader
 	case raft.Candidate:

@@ -30,55 +30,55 @@ const (
 )
 
 // reviewProgress decides whether this node stands back now. The only voter never does.
-func (l *Log) reviewProgress() {
-	s, now, election := &l.housekeeping.standing, time.Now(), l.conf.Timing.Election
-	conf := l.configuration()
-	if commit := l.raft.CommitIndex(); commit != s.commit {
+func (rep *Replica) reviewProgress() {
+	s, now, election := &rep.housekeeping.standing, time.Now(), rep.conf.Timing.Election
+	conf := rep.configuration()
+	if commit := rep.raft.CommitIndex(); commit != s.commit {
 		s.commit, s.moved = commit, now
-		l.stalled.Store(false)
+		rep.stalled.Store(false)
 	}
 	if fsm.HasOneVoter(conf) {
-		l.tracker.SetStalled(false)
+		rep.tracker.SetStalled(false)
 		return
 	}
-	leads := l.leads()
-	if !leads || l.raft.LastIndex() <= s.commit {
+	leads := rep.leads()
+	if !leads || rep.raft.LastIndex() <= s.commit {
 		s.moved = now
 	}
-	if !leads || l.clock.seconded() {
+	if !leads || rep.clock.seconded() {
 		s.backed = now
 	}
-	future, why := l.holdsFutureEntry(), ""
+	future, why := rep.holdsFutureEntry(), ""
 	switch {
 	case future && !s.future:
 		why = "the log holds an entry of the future"
 	case now.Sub(s.backed) > secondedWithin*election:
 		why = "no other voter's clock is as far on as this one"
-	case min(now.Sub(s.moved), now.Sub(l.lastCatchUp(conf))) > commitWithin*election+l.conf.Timing.RPC:
+	case min(now.Sub(s.moved), now.Sub(rep.lastCatchUp(conf))) > commitWithin*election+rep.conf.Timing.RPC:
 		why = "nothing is committed"
 	}
 	s.future = future
 	if why != "" {
-		l.log.Warn("another node has to lead", "why", why)
+		rep.log.Warn("another node has to lead", "why", why)
 		s.until = now.Add(standBackFor * election)
 		if leads {
-			l.stalled.Store(true)
+			rep.stalled.Store(true)
 		}
 	}
-	l.tracker.SetStalled(now.Before(s.until))
+	rep.tracker.SetStalled(now.Before(s.until))
 }
 
 // holdsFutureEntry reports whether an entry that is not known to be committed is stamped
 // with the future: a clock ran ahead when this node led, and was set right. The others
 // refuse it until that time, and all that is sent with it; only another leader can replace
 // it. Raft forgets in a restart what was committed, so the applied index counts as well.
-func (l *Log) holdsFutureEntry() bool {
-	for i := max(l.fsm.Applied(), l.raft.CommitIndex()) + 1; i <= l.raft.LastIndex(); i++ {
+func (rep *Replica) holdsFutureEntry() bool {
+	for i := max(rep.fsm.Applied(), rep.raft.CommitIndex()) + 1; i <= rep.raft.LastIndex(); i++ {
 		var e raft.Log
-		if l.store.Logs.GetLog(i, &e) != nil {
+		if rep.store.Logs.GetLog(i, &e) != nil {
 			return false // it was replaced a moment ago
 		}
-		if l.clock.premature(&e) {
+		if rep.clock.premature(&e) {
 			return true
 		}
 	}
@@ -87,10 +87,10 @@ func (l *Log) holdsFutureEntry() bool {
 
 // lastCatchUp is when a voter last took some of the committed entries that it lacks. Over a
 // poor line that may take hours, and another leader would be no quicker.
-func (l *Log) lastCatchUp(conf raft.Configuration) (last time.Time) {
-	applied := l.fsm.Applied()
+func (rep *Replica) lastCatchUp(conf raft.Configuration) (last time.Time) {
+	applied := rep.fsm.Applied()
 	for _, s := range conf.Servers {
-		if k := l.transport.Peers.Get(string(s.Address)); s.Suffrage == raft.Voter && k.Match <= applied && k.LastAppended.After(last) {
+		if k := rep.transport.Peers.Get(string(s.Address)); s.Suffrage == raft.Voter && k.Match <= applied && k.LastAppended.After(last) {
 			last = k.LastAppended
 		}
 	}

@@ -113,7 +113,7 @@ func (l *learner) isBindingRecovery(entry []byte, told ledger.View, now *fsm.Ros
 		fresh = isUnknownRecovery(v, entry)
 		return nil
 	})
-	m := told.MotionFor(ledger.Recover, ledger.Federation(), ledger.ContentOf(body))
+	m := told.MotionFor(ledger.Recover, ledger.FederationSubject(), ledger.ContentOf(body))
 	return err == nil && fresh && m.SignedBy(now.Realm.Officers, body.Approvals, l.fsm.VerifySignature) >= int(now.Realm.K)
 }
 
@@ -135,13 +135,13 @@ func (l *learner) supersededPath() string { return filepath.Join(l.conf.Dir, "su
 
 // haltIfSuperseded keeps a node stopped that was passed over before it was restarted. If
 // the note of it is damaged, the others say it again.
-func (l *Log) haltIfSuperseded() {
-	_, yes, err := Superseded(l.conf.Dir)
+func (rep *Replica) haltIfSuperseded() {
+	_, yes, err := Superseded(rep.conf.Dir)
 	if err != nil {
-		l.log.Error("the note of a recovery is damaged", "err", err)
+		rep.log.Error("the note of a recovery is damaged", "err", err)
 	}
-	if yes && l.fsm.Roster().Members[l.conf.Self].Raft == l.conf.Raft {
-		l.halt(participation.Superseded, ErrSuperseded)
+	if yes && rep.fsm.Roster().Members[rep.conf.Self].Raft == rep.conf.Raft {
+		rep.halt(participation.Superseded, ErrSuperseded)
 	}
 }
 

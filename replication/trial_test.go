@@ -101,7 +101,7 @@ func (tr *trial) require(err error) {
 	}
 }
 
-func (tr *trial) isOn(code ledger.NodeID) bool { return tr.nodes[code].Log != nil }
+func (tr *trial) isOn(code ledger.NodeID) bool { return tr.nodes[code].Replica != nil }
 
 // roles returns the leader and the others.
 func (tr *trial) roles() (leader ledger.NodeID, others []ledger.NodeID) {
@@ -122,7 +122,7 @@ func (tr *trial) switchOn(codes ...ledger.NodeID) {
 		if m.renews {
 			ctx, cancel := context.WithCancel(context.Background())
 			var renewing sync.WaitGroup
-			log, conf := n.Log, n.conf
+			log, conf := n.Replica, n.conf
 			renewing.Go(func() { m.renews = !tr.renew(ctx, log, conf, m.instance) })
 			m.stop = func() { cancel(); renewing.Wait() }
 		}
@@ -130,8 +130,8 @@ func (tr *trial) switchOn(codes ...ledger.NodeID) {
 }
 
 // renew hands the command of a new instance to each member in turn, and reports whether the ledger has it.
-func (tr *trial) renew(ctx context.Context, log *replication.Log, c replication.Config, instance byte) bool {
-	f, subject := founding(c.Self), ledger.MemberOf(c.Self)
+func (tr *trial) renew(ctx context.Context, log *replication.Replica, c replication.Config, instance byte) bool {
+	f, subject := founding(c.Self), ledger.MemberSubject(c.Self)
 	body := &ledger.RenewBody{Raft: c.Raft, TLS: f.TLS, Seal: append([]byte{instance}, f.Seal[1:]...), Addr: f.Addr}
 	for !log.IsCurrent(c.Self, c.Raft) {
 		var prev ledger.Hash
@@ -283,10 +283,10 @@ func ignoreMissing(err error) error {
 // send proposes a new command at a node, and notes the answer whenever it comes.
 func (tr *trial) send(code ledger.NodeID) {
 	n := tr.nodes[code]
-	if n.Log == nil {
+	if n.Replica == nil {
 		return
 	}
-	log, p := n.Log, tr.fed.offer(tr.t, tr.codes[0], tr.codes[1], 8)
+	log, p := n.Replica, tr.fed.offer(tr.t, tr.codes[0], tr.codes[1], 8)
 	tr.clients.Go(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), 3*trialTimeout)
 		defer cancel()

@@ -21,13 +21,13 @@ type Site struct {
 }
 
 // VoterHistory returns the history of the voters as it is on disk here. Callers share its slices.
-func (l *Log) VoterHistory() (history ledger.VoterHistory, err error) {
-	err = l.View(func(v ledger.View) error {
-		realm, _ := v.Realm()
-		known := l.reachability.voterHistory.Load()
-		if known == nil || known.Head != realm.SeatHead {
+func (rep *Replica) VoterHistory() (history ledger.VoterHistory, err error) {
+	err = rep.View(func(v ledger.View) error {
+		state, _ := v.Realm()
+		known := rep.reachability.voterHistory.Load()
+		if known == nil || known.Head != state.SeatHead {
 			known = new(v.VoterHistory())
-			l.reachability.voterHistory.Store(known)
+			rep.reachability.voterHistory.Store(known)
 		}
 		history = *known
 		return nil
@@ -47,28 +47,28 @@ type promotionPlan struct {
 }
 
 // Promotions returns who will join the voters, the earliest first. Only the leader knows any.
-func (l *Log) Promotions() []Promotion {
-	plan := l.reachability.promotions.Load()
-	isCurrent := plan != nil && plan.term == l.raft.CurrentTerm()
-	if !isCurrent || !l.leads() {
+func (rep *Replica) Promotions() []Promotion {
+	plan := rep.reachability.promotions.Load()
+	isCurrent := plan != nil && plan.term == rep.raft.CurrentTerm()
+	if !isCurrent || !rep.leads() {
 		return nil
 	}
 	return slices.Clone(plan.all)
 }
 
 // planPromotions foresees the growth of the voters by the rule that will decide it.
-func (l *Log) planPromotions(r *fsm.Roster, all []candidate) {
-	plan := &promotionPlan{term: l.housekeeping.term}
-	defer l.reachability.promotions.Store(plan)
+func (rep *Replica) planPromotions(r *fsm.Roster, all []candidate) {
+	plan := &promotionPlan{term: rep.housekeeping.term}
+	defer rep.reachability.promotions.Store(plan)
 	if len(all) == 0 || len(r.Voters()) >= int(r.Realm.Seats) {
 		return
 	}
-	history, err := l.VoterHistory()
+	history, err := rep.VoterHistory()
 	if err != nil { // then no voter is seated either, and that is logged
 		return
 	}
 	codes, due := codesOf(all)
-	for _, step := range l.situation(r, history, codes).Growth(due) {
+	for _, step := range rep.situation(r, history, codes).Growth(due) {
 		for _, code := range slices.Sorted(slices.Values(step.Added)) {
 			plan.all = append(plan.all, Promotion{Code: code, At: all[step.After].due})
 		}
@@ -76,39 +76,39 @@ func (l *Log) planPromotions(r *fsm.Roster, all []candidate) {
 }
 
 // situation gathers what the next change of voters depends on.
-func (l *Log) situation(r *fsm.Roster, history ledger.VoterHistory, candidates []ledger.NodeID) voting.Situation[ledger.NodeID] {
-	sites, servers := l.conf.Sites(), map[ledger.NodeID]voting.Server{}
+func (rep *Replica) situation(r *fsm.Roster, history ledger.VoterHistory, candidates []ledger.NodeID) voting.Situation[ledger.NodeID] {
+	sites, servers := rep.conf.Sites(), map[ledger.NodeID]voting.Server{}
 	for code, m := range r.Members {
 		if m.Standing == ledger.Active || m.Voter {
-			site, off := sites[code], voting.TimesOf(l.conf.Week(code))
-			servers[code] = voting.Server{Off: off, NeedsRelay: l.conf.Closed(code), IsRelay: site.IsRelay, Island: site.Island}
+			site, off := sites[code], voting.TimesOf(rep.conf.Week(code))
+			servers[code] = voting.Server{Off: off, NeedsRelay: rep.conf.Closed(code), IsRelay: site.IsRelay, Island: site.Island}
 		}
 	}
-	others := slices.DeleteFunc(r.Voters(), func(code ledger.NodeID) bool { return code == l.conf.Self })
+	others := slices.DeleteFunc(r.Voters(), func(code ledger.NodeID) bool { return code == rep.conf.Self })
 	s := voting.Situation[ledger.NodeID]{
 		Federation:    voting.NewFederation(servers),
 		Seats:         int(r.Realm.Seats),
-		Voters:        append(slices.Clone(others), l.conf.Self), // last, because the leader's own vote costs an election
+		Voters:        append(slices.Clone(others), rep.conf.Self), // last, because the leader's own vote costs an election
 		Candidates:    candidates,
 		Chosen:        history.Chosen,
 		ChosenIsLimit: history.ChosenIsLimit,
-		MayExchange:   l.clock.stamp() >= r.Realm.Seated.Add(ledger.SeatCooldown),
+		MayExchange:   rep.clock.stamp() >= r.Realm.Seated.Add(ledger.SeatCooldown),
 	}
 	for _, code := range others {
-		if l.astray(l.transport.Peers.Get(string(code))) > l.conf.Timing.AwayAfter && !l.mayBeAway(code, servers) {
+		if rep.astray(rep.transport.Peers.Get(string(code))) > rep.conf.Timing.AwayAfter && !rep.mayBeAway(code, servers) {
 			s.Failed = append(s.Failed, code)
 		}
 	}
 	s.HasUnknown = slices.ContainsFunc(slices.Concat(others, candidates), func(code ledger.NodeID) bool { return sites[code].IsUnknown })
 	s.IsUnsettled = slices.ContainsFunc(s.Voters, func(code ledger.NodeID) bool {
-		return servers[code].NeedsRelay && l.reachability.closedFor(code) <= l.conf.Timing.AwayAfter
+		return servers[code].NeedsRelay && rep.reachability.closedFor(code) <= rep.conf.Timing.AwayAfter
 	})
 	return s
 }
 
 // mayBeAway reports whether a plan explains the absence of a member: its own, or those of all the relays.
-func (l *Log) mayBeAway(code ledger.NodeID, servers map[ledger.NodeID]voting.Server) bool {
-	if _, mayBeOff := l.conf.Hours(code); mayBeOff || !servers[code].NeedsRelay {
+func (rep *Replica) mayBeAway(code ledger.NodeID, servers map[ledger.NodeID]voting.Server) bool {
+	if _, mayBeOff := rep.conf.Hours(code); mayBeOff || !servers[code].NeedsRelay {
 		return mayBeOff
 	}
 	hasRelay := false
@@ -116,7 +116,7 @@ func (l *Log) mayBeAway(code ledger.NodeID, servers map[ledger.NodeID]voting.Ser
 		if !s.IsRelay {
 			continue
 		}
-		if _, mayBeOff := l.conf.Hours(relay); !mayBeOff {
+		if _, mayBeOff := rep.conf.Hours(relay); !mayBeOff {
 			return false
 		}
 		hasRelay = true

@@ -91,21 +91,21 @@ func keepFormerRaft(dir string) error {
 const formerKept = 30 * 24 * time.Hour
 
 // dropFormer removes them once the history here has all that they have, or after that time.
-func (l *Log) dropFormer() error {
-	former := formerPath(l.conf.Dir)
+func (rep *Replica) dropFormer() error {
+	former := formerPath(rep.conf.Dir)
 	info, err := os.Stat(former)
-	if err != nil || l.tracker.Decide().Abstention != "" {
+	if err != nil || rep.tracker.Decide().Abstention != "" {
 		return disk.Ignore(err, os.ErrNotExist)
 	}
 	isContained := false
 	if witness, err := readMarkFile(filepath.Join(former, "witness")); err == nil {
-		_ = l.View(func(v ledger.View) error { // a ledger that cannot be read contains nothing
+		_ = rep.View(func(v ledger.View) error { // a ledger that cannot be read contains nothing
 			hash, _ := v.HashAt(witness.Event)
 			isContained = hash == witness.Head
 			return nil
 		})
 	}
-	if !isContained && l.fsm.Flushed().Time.Time().Sub(info.ModTime()) < formerKept {
+	if !isContained && rep.fsm.Flushed().Time.Time().Sub(info.ModTime()) < formerKept {
 		return nil
 	}
 	return os.RemoveAll(former)

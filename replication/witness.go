@@ -20,12 +20,12 @@ import (
 func witnessPath(dir string) string { return filepath.Join(dir, "witness") }
 
 // writeWitness writes the present head, if there is one.
-func (l *Log) writeWitness() error {
-	at := l.fsm.Flushed()
-	if at.Event == 0 || l.pendingWitness() != nil {
+func (rep *Replica) writeWitness() error {
+	at := rep.fsm.Flushed()
+	if at.Event == 0 || rep.pendingWitness() != nil {
 		return nil
 	}
-	return writeMark(witnessPath(l.conf.Dir), at.Event, at.Head)
+	return writeMark(witnessPath(rep.conf.Dir), at.Event, at.Head)
 }
 
 // writeMark writes a point of history into a file, whole or not at all.
@@ -35,12 +35,12 @@ func writeMark(path string, event uint64, head ledger.Hash) error {
 
 // readWitness reads what this node has seen before. A file that cannot be read is
 // no witness: the balai needs its cases, and the next one is written soon.
-func (l *Log) readWitness() {
-	w, err := readMarkFile(witnessPath(l.conf.Dir))
+func (rep *Replica) readWitness() {
+	w, err := readMarkFile(witnessPath(rep.conf.Dir))
 	if err == nil {
-		l.witness = &w
+		rep.witness = &w
 	} else if !errors.Is(err, os.ErrNotExist) {
-		l.log.Error("the witness of the ledger is damaged", "err", err)
+		rep.log.Error("the witness of the ledger is damaged", "err", err)
 	}
 }
 
@@ -67,30 +67,30 @@ func parseWitness(s string) (w fsm.Mark, err error) {
 	return w, nil
 }
 
-func (l *Log) pendingWitness() *fsm.Mark {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	return l.witness
+func (rep *Replica) pendingWitness() *fsm.Mark {
+	rep.mu.Lock()
+	defer rep.mu.Unlock()
+	return rep.witness
 }
 
 // checkWitness compares the history with the witness, once it is long enough. If it is another, a rejoin would
 // only meet it again, and the witness may be the one that is right. So the node stops and keeps all files.
-func (l *Log) checkWitness() {
-	w := l.pendingWitness()
-	if w == nil || l.fsm.Flushed().Event < w.Event || l.tracker.State().Contradicted {
+func (rep *Replica) checkWitness() {
+	w := rep.pendingWitness()
+	if w == nil || rep.fsm.Flushed().Event < w.Event || rep.tracker.State().Contradicted {
 		return
 	}
 	var ours ledger.Hash
-	if err := l.View(func(v ledger.View) error { ours, _ = v.HashAt(w.Event); return nil }); err != nil {
+	if err := rep.View(func(v ledger.View) error { ours, _ = v.HashAt(w.Event); return nil }); err != nil {
 		return
 	}
 	if ours != w.Head {
-		l.tracker.TryUpdate(func(s *instance.State) { s.Contradicted = true })
-		l.halt(participation.Diverged, fmt.Errorf("%w: event %d is not the one this node has seen before", ErrDiverged, w.Event))
-		l.checks.suspectDamage()
+		rep.tracker.TryUpdate(func(s *instance.State) { s.Contradicted = true })
+		rep.halt(participation.Diverged, fmt.Errorf("%w: event %d is not the one this node has seen before", ErrDiverged, w.Event))
+		rep.checks.suspectDamage()
 		return
 	}
-	l.mu.Lock()
-	l.witness = nil
-	l.mu.Unlock()
+	rep.mu.Lock()
+	rep.witness = nil
+	rep.mu.Unlock()
 }

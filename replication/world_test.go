@@ -44,8 +44,8 @@ func raftID(code ledger.NodeID, incarnation byte) ledger.RaftID {
 	return ledger.RaftID{code[0], code[1], code[2], incarnation}
 }
 
-func founding(code ledger.NodeID) ledger.Founding {
-	return ledger.Founding{
+func founding(code ledger.NodeID) ledger.MemberIdentity {
+	return ledger.MemberIdentity{
 		Code: code, Sign: key("sign" + string(code)).Public().(ed25519.PublicKey), TLS: []byte("cert " + code),
 		Seal: bytes.Repeat([]byte{1, code[0], code[1], code[2]}, 304), Raft: raftID(code, 1), Addr: "127.0.0.1:7001",
 	}
@@ -77,7 +77,7 @@ func newFederation(t testing.TB, founders ...ledger.NodeID) *federation {
 	for _, c := range founders {
 		body.Sigs = append(body.Sigs, [64]byte(ed25519.Sign(f.keys[c], ledger.CharterBytes(body.Core))))
 	}
-	f.genesis = f.sign(t, founders[0], ledger.Command{Act: ledger.Genesis, Subject: ledger.Federation(), Body: body})
+	f.genesis = f.sign(t, founders[0], ledger.Command{Act: ledger.Genesis, Subject: ledger.FederationSubject(), Body: body})
 	return f
 }
 
@@ -130,7 +130,7 @@ type mesh struct {
 
 	mu    sync.Mutex // guards what follows
 	addrs map[string]string
-	logs  map[string]*replication.Log
+	logs  map[string]*replication.Replica
 	cut   map[string]bool                                 // cut off from all others
 	still map[string]bool                                 // takes calls and never answers
 	lies  map[string]func(from uint64) []byte             // what a member teaches instead of the truth
@@ -140,8 +140,9 @@ type mesh struct {
 
 func newMesh(t testing.TB) *mesh {
 	return &mesh{
-		network: virtual.Network(t), addrs: map[string]string{}, logs: map[string]*replication.Log{}, cut: map[string]bool{}, still: map[string]bool{},
-		lies: map[string]func(uint64) []byte{}, wrote: map[[2]string]int{},
+		network: virtual.Network(t), addrs: map[string]string{}, logs: map[string]*replication.Replica{}, cut: map[string]bool{},
+		still: map[string]bool{},
+		lies:  map[string]func(uint64) []byte{}, wrote: map[[2]string]int{},
 		shows: map[string]func(uint64, int) []byte{},
 	}
 }
@@ -154,7 +155,7 @@ func (m *mesh) host(code string) (link.Network, string) {
 	return m.network.Host(code), ":0"
 }
 
-func (m *mesh) find(from, to string) (addr string, log *replication.Log) {
+func (m *mesh) find(from, to string) (addr string, log *replication.Replica) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.cut[from] || m.cut[to] {
@@ -267,7 +268,7 @@ func (l identifying) Accept() (net.Conn, error) {
 
 // The port is a Forwarder that calls the other logs directly.
 
-func (p *port) reach(to string) (*replication.Log, error) {
+func (p *port) reach(to string) (*replication.Replica, error) {
 	if p.network != nil {
 		virtual.Sleep(memnet.Delay)
 	}
@@ -334,7 +335,7 @@ func (p *port) Evidence(ctx context.Context, peer string, from uint64, signed in
 
 // node is one member in a test.
 type node struct {
-	*replication.Log
+	*replication.Replica
 	conf  replication.Config
 	fatal chan error
 }
@@ -422,7 +423,7 @@ func (g *group) tryOpen(code ledger.NodeID) error {
 		return errors.Join(err, ignoreClosed(p.ln.Close()))
 	}
 	n := g.nodes[code]
-	n.Log, n.conf = l, c
+	n.Replica, n.conf = l, c
 	g.mesh.mu.Lock()
 	g.mesh.logs[string(code)] = l
 	g.mesh.mu.Unlock()
@@ -445,13 +446,13 @@ func (g *group) close(code ledger.NodeID) {
 	if err := g.nodes[code].Close(); err != nil {
 		g.t.Fatalf("close %s: %v", code, err)
 	}
-	g.nodes[code].Log = nil
+	g.nodes[code].Replica = nil
 }
 
 // running are the nodes that are open, by code.
 func (g *group) running() (all []*node) {
 	for _, code := range slices.Sorted(maps.Keys(g.nodes)) {
-		if n := g.nodes[code]; n.Log != nil {
+		if n := g.nodes[code]; n.Replica != nil {
 			all = append(all, n)
 		}
 	}
@@ -571,7 +572,7 @@ func (g *group) refused(n *node, p ledger.Proposal, why ledger.Reason) {
 // anchor is a command that a member may always give about itself.
 func (g *group) anchor(n *node, count uint64) ledger.Proposal {
 	g.t.Helper()
-	subject := ledger.MemberOf(n.conf.Self)
+	subject := ledger.MemberSubject(n.conf.Self)
 	return ledger.Proposal{Signed: g.fed.sign(g.t, n.conf.Self, ledger.Command{
 		Act: ledger.Anchor, Subject: subject, Prev: g.head(n, ledger.Anchor, subject), Body: &ledger.AnchorBody{Count: count, Head: ledger.Hash{byte(count)}},
 	})}
@@ -607,7 +608,7 @@ func (g *group) motion(n *node, act ledger.Act, s ledger.Subject, body func([]le
 func (g *group) invite(by *node, code ledger.NodeID) {
 	g.t.Helper()
 	ticket := key("invitation " + string(code))
-	subject := ledger.MemberOf(code)
+	subject := ledger.MemberSubject(code)
 	fresh := func() {
 		g.t.Helper()
 		g.answered(by, func(ctx context.Context) error { _, err := by.Fresh(ctx); return err })

@@ -93,7 +93,7 @@ func (c *console) report(err error) int {
 	if kind == domain.Internal {
 		words = err.Error()
 	}
-	for _, fault := range domain.SayFaults(language, err) {
+	for _, fault := range domain.SayFieldErrors(language, err) {
 		words += "\n  " + fault.Field + ": " + fault.Words
 		code = exitUsage
 	}

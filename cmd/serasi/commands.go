@@ -68,7 +68,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		reportcmd.New(a).NationalCommand(),
 		privacycmd.New(a).AuditCommand(),
 		privacycmd.New(a).ErasureCommand(),
-		privacycmd.New(a).WishCommand(),
+		privacycmd.New(a).NoticeCommand(),
 		handoffcmd.New(a).PlaceCommand(),
 		handoffcmd.New(a).CustodyCommand(),
 	)
@@ -90,7 +90,7 @@ func addCommands(a *cli.App, root *cobra.Command) {
 		rootkeycmd.New(a).RootKeyCommand(),
 		backupcmd.New(a).RecoveryCommand(),
 		backupcmd.New(a).BackupCommand(),
-		backupcmd.New(a).KeeperCommand(),
+		backupcmd.New(a).BackupPeerCommand(),
 		backupcmd.New(a).ReplacedCommand(),
 	)
 	under("federation", a.T("Federasi:", "The federation:"),

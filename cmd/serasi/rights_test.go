@@ -25,7 +25,7 @@ type askingVerb struct {
 	args string
 }
 
-// addAsking is for the file of a room: var _ = addAsking(...).
+// addAsking is for the file of a feature: var _ = addAsking(...).
 func addAsking(verbs map[string]askingVerb) bool {
 	maps.Copy(asking, verbs)
 	return true
@@ -349,7 +349,7 @@ func allowed(role domain.Role, act domain.Action, onCase bool) bool {
 	case near == "":
 		near = access.SameBalai
 	}
-	return access.Gate{}.Rule(by, act, near) == nil
+	return access.Authorizer{}.Rule(by, act, near) == nil
 }
 
 // tokenOf writes a token of somebody into a file.

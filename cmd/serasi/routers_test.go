@@ -45,8 +45,8 @@ func TestRoutersThatLetLittleOut(t *testing.T) {
 }
 
 // The largest document arrives although the receiver's router gets another address and the
-// carrier loses its power. Neither is announced: connections just fall silent.
-func TestRoutersAndCarriersFail(t *testing.T) {
+// relay loses its power. Neither is announced: connections just fall silent.
+func TestRoutersAndRelaysFail(t *testing.T) {
 	const size, underWay = 25 << 20, 512 << 10
 	w := newInternet(t, 7400, "tc")
 	ctx := t.Context()
@@ -87,16 +87,16 @@ func TestRoutersAndCarriersFail(t *testing.T) {
 	}
 	srk, btr := passedOn("SRK"), passedOn("BTR")
 	reach(h.Got + size/10)
-	carrier := "SRK"
+	relay := "SRK"
 	if passedOn("BTR")-btr > passedOn("SRK")-srk {
-		carrier = "BTR"
+		relay = "BTR"
 	}
-	w.network.Run(w.sites[carrier].host, "ip link set wan down")
-	w.must(w.Processes[carrier].Cmd.Process.Kill())
+	w.network.Run(w.sites[relay].host, "ip link set wan down")
+	w.must(w.Processes[relay].Cmd.Process.Kill())
 
 	h = w.await("GWA", h.ID, func(h client.Handoff) bool { return h.Packet == "here" })
 	came := w.cameOverGRPC("GWA") - before
-	t.Logf("%.0f bytes more than the document came, in %v; %s died", came-size, time.Since(h.Created).Round(time.Second), carrier)
+	t.Logf("%.0f bytes more than the document came, in %v; %s died", came-size, time.Since(h.Created).Round(time.Second), relay)
 	if came < size || came > size+2*underWay {
 		t.Errorf("%.0f bytes came for a document of %d", came, size)
 	}
@@ -242,8 +242,8 @@ func (w *internet) join(code string, s site, host, way string) {
 	if err := errors.Join(s.host.Inside(cmd.Run), json.Unmarshal([]byte(out.String()), &made)); err != nil || made.Way != way {
 		w.t.Fatalf("%s joins, and should be %s: %v\n%s%s", code, way, err, &out, &said)
 	}
-	w.must(w.Approve(ctx, c, n, member.Made{Fingerprint: made.Fingerprint}, w.officer))
-	w.must(s.host.Inside(func() error { return w.StartWithAdmin(ctx, n, member.Made{FirstCode: made.FirstCode}) }))
+	w.must(w.Approve(ctx, c, n, member.SetupResult{Fingerprint: made.Fingerprint}, w.officer))
+	w.must(s.host.Inside(func() error { return w.StartWithAdmin(ctx, n, member.SetupResult{FirstCode: made.FirstCode}) }))
 	w.must(w.CreateAllAccounts(ctx, n))
 	_, err = w.RelayedMembers(ctx)
 	w.must(err)

@@ -161,8 +161,8 @@ func (n neighbour) restricts(other neighbour, which int) (done func() bool) {
 	n.ok(n.head.RestrictCase(n.t.Context(), id, client.NewRestriction{Why: "diminta oleh orangnya"}))
 	confirmed := func(l client.WishLine) bool { return l.Holder == other.code && l.State == "done" }
 	return func() bool {
-		wishes, _ := n.head.ListWishes(n.t.Context(), client.ListWishesQuery{})
-		return slices.ContainsFunc(wishes.Items, func(w client.Wish) bool {
+		notices, _ := n.head.ListWishes(n.t.Context(), client.ListWishesQuery{})
+		return slices.ContainsFunc(notices.Items, func(w client.Wish) bool {
 			return w.Case == id && w.Kind == "restriction" && !w.Heard && slices.ContainsFunc(w.Lines, confirmed)
 		})
 	}

@@ -7,7 +7,7 @@ import (
 	"time"
 )
 
-// The limits of a carrier. They bind the caller, so that nobody can use up what another
+// The limits of a relay. They bind the caller, so that nobody can use up what another
 // member may receive.
 const (
 	callsAMember  = 256 // at once; a leader keeps about five to each member
@@ -17,7 +17,7 @@ const (
 	guestPerDay   = 256 << 20 // bytes; a newcomer asks every few seconds until it is admitted
 )
 
-// accounts count what a carrier moves for each balai.
+// accounts count what a relay moves for each balai.
 type accounts struct {
 	mu       sync.Mutex // guards all
 	perDay   uint64
@@ -51,11 +51,11 @@ func (c *call) payer() payer { return payer{c.from, c.origin} }
 // anyNewcomer is the origin of all calls that are passed on for somebody who is no member.
 const anyNewcomer = "*"
 
-func (p *Port) originOf(asked relayRequest) string {
+func (e *Endpoint) originOf(asked relayRequest) string {
 	if asked.onward || len(asked.proof) == 0 {
 		return ""
 	}
-	if origin, member := p.registry.Find(string(asked.proof)); member {
+	if origin, member := e.registry.Find(string(asked.proof)); member {
 		return origin.ID
 	}
 	return anyNewcomer
@@ -100,7 +100,7 @@ func (a *accounts) charge(c *call, n uint64) bool {
 	return true
 }
 
-// A Load is what a carrier does for one balai.
+// A Load is what a relay does for one balai.
 type Load struct {
 	ID    string
 	Line  bool   // that balai holds a line to this port
@@ -109,8 +109,8 @@ type Load struct {
 }
 
 // Loads returns what this port carries, in the order of the codes.
-func (p *Port) Loads() (all []Load) {
-	k := &p.carrier
+func (e *Endpoint) Loads() (all []Load) {
+	k := &e.relayServer
 	k.mu.Lock()
 	defer k.mu.Unlock()
 	a := &k.accounts

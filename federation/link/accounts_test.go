@@ -18,16 +18,16 @@ func TestARelayIsNotChargedForWhatItPassesOn(t *testing.T) {
 func testARelayIsNotChargedForWhatItPassesOn(t *testing.T) {
 	all := start(t, "ANT", "MID", "SOE", "GAU")
 	ant, mid, soe, gau := all[0], all[1], all[2], all[3]
-	gau.reopen(t, link.Config{Shut: true})
+	gau.reopen(t, link.Config{RefuseDirect: true})
 	for _, n := range all {
 		set(t, n, peers(all))
 	}
-	mid.port.SetOffer(link.Offer{Calls: true, PerDay: 1 << 30})
-	soe.port.SetOffer(link.Offer{Calls: true, Lines: true, PerDay: 64 << 10})
-	ant.port.SetGuide(says{"GAU": {Closed: true, Carriers: []string{"MID"}}})
-	mid.port.SetGuide(says{"GAU": {Closed: true, Carriers: []string{"SOE"}}})
-	gau.port.SeekCarriers(true)
-	wait.For(t, "a line", func() bool { return slices.Equal(gau.port.Carriers(), []string{"SOE"}) })
+	mid.endpoint.SetOffer(link.Offer{Calls: true, PerDay: 1 << 30})
+	soe.endpoint.SetOffer(link.Offer{Calls: true, ControlConns: true, PerDay: 64 << 10})
+	ant.endpoint.SetReachabilitySource(says{"GAU": {Closed: true, Relays: []string{"MID"}}})
+	mid.endpoint.SetReachabilitySource(says{"GAU": {Closed: true, Relays: []string{"SOE"}}})
+	gau.endpoint.SeekRelays(true)
+	wait.For(t, "a line", func() bool { return slices.Equal(gau.endpoint.Relays(), []string{"SOE"}) })
 	echo(t, gau, link.GRPC)
 
 	c := dial(t, ant, "GAU", link.GRPC)

@@ -93,9 +93,9 @@ func AttemptsIn(err error) (all []Attempt) {
 }
 
 // LastAttempts says how the last dial of a member failed. It is empty if that dial worked.
-func (p *Port) LastAttempts(id string) []Attempt {
-	failed := p.routes.get(id).attempts
-	if addr, refuses := p.refusing.Load(id); refuses && len(failed) == 0 {
+func (e *Endpoint) LastAttempts(id string) []Attempt {
+	failed := e.routes.get(id).attempts
+	if addr, refuses := e.refusing.Load(id); refuses && len(failed) == 0 {
 		return []Attempt{{addr.(string), KeyRefused}}
 	}
 	return slices.Clone(failed)

@@ -28,7 +28,7 @@ func testADialSaysWhatItMet(t *testing.T) {
 		t.Helper()
 		peer.Addr = addr
 		set(t, caller, []link.Peer{caller.peer(), peer, other.peer()})
-		c, err := caller.port.Dial(t.Context(), peer.ID, link.GRPC)
+		c, err := caller.endpoint.Dial(t.Context(), peer.ID, link.GRPC)
 		if err == nil {
 			err = tryRoundTrip(c)
 		}
@@ -36,7 +36,7 @@ func testADialSaysWhatItMet(t *testing.T) {
 		if outcome != "" {
 			want = []link.Attempt{{Addr: addr, Outcome: outcome}}
 		}
-		if got := caller.port.LastAttempts(peer.ID); !slices.Equal(got, want) {
+		if got := caller.endpoint.LastAttempts(peer.ID); !slices.Equal(got, want) {
 			t.Errorf("got %v, want %v: %v", got, want, err)
 		}
 	}
@@ -47,7 +47,7 @@ func testADialSaysWhatItMet(t *testing.T) {
 	expect(called.peer(), mute.Addr().String(), link.Refused)
 	virtual.Host(t).(*memnet.Host).Set(far, memnet.Silent)
 	expect(called.peer(), mute.Addr().String(), link.Silence)
-	expect(called.peer(), other.port.Advertised(), link.NotTheMember)
+	expect(called.peer(), other.endpoint.Advertised(), link.NotTheMember)
 
 	outdated := called.peer()
 	outdated.Certs = [][]byte{identity(t, called.id).Certificate()}
@@ -66,9 +66,9 @@ func TestAnExtraAddressIsTriedBesideTheKnownOne(t *testing.T) {
 func testAnExtraAddressIsTriedBesideTheKnownOne(t *testing.T) {
 	all := start(t, "ANT", "SOE", "GAU")
 	caller, moved, stayed := all[0], all[1], all[2]
-	_ = moved.port.Close()
+	_ = moved.endpoint.Close()
 	moved.reopen(t, link.Config{})
-	caller.reopen(t, link.Config{ExtraAddresses: writeFile(t, "SOE "+moved.port.Advertised()+"\nGAU 127.0.0.1:1\n")})
+	caller.reopen(t, link.Config{ExtraAddresses: writeFile(t, "SOE "+moved.endpoint.Advertised()+"\nGAU 127.0.0.1:1\n")})
 	for _, n := range []*node{moved, stayed} {
 		echo(t, n, link.GRPC)
 		roundTrip(t, dial(t, caller, n.id, link.GRPC))

@@ -13,10 +13,10 @@ const (
 
 // SetPeerClock tells the port how to ask a member for its time of day. Bulk data then give way only to a queue on their
 // way out. Without it, or without answers, they also give way to a queue on the way back.
-func (p *Port) SetPeerClock(ask func(ctx context.Context, member string) (time.Time, error)) {
-	p.prober.mu.Lock()
-	defer p.prober.mu.Unlock()
-	p.prober.ask = ask
+func (e *Endpoint) SetPeerClock(ask func(ctx context.Context, member string) (time.Time, error)) {
+	e.prober.mu.Lock()
+	defer e.prober.mu.Unlock()
+	e.prober.ask = ask
 }
 
 // A prober sends the probes of all connections of a port, and limits them for each member.

@@ -15,12 +15,12 @@ import (
 // stops being a member, and when the port closes.
 type Conn struct {
 	*tls.Conn
-	wire    *metered
-	port    *Port // nil if the connection belongs to no port
-	inbound bool
-	via     string      // the carrier next to this end, or empty
-	dialled string      // the address, if this end has dialled directly
-	taken   atomic.Bool // the other end has answered, and so takes our key
+	wire     *metered
+	endpoint *Endpoint // nil if the connection belongs to no port
+	inbound  bool
+	via      string      // the relay next to this end, or empty
+	dialled  string      // the address, if this end has dialled directly
+	taken    atomic.Bool // the other end has answered, and so takes our key
 
 	standInFor string // the member whose stand-in answered the handshake, or empty
 
@@ -34,8 +34,8 @@ type Conn struct {
 // the Join protocol.
 func (c *Conn) Peer() string { return c.peer }
 
-// Via is the code of the carrier through which the connection goes, or empty if it is
-// direct. RemoteAddr is then that carrier's.
+// Via is the code of the relay through which the connection goes, or empty if it is
+// direct. RemoteAddr is then that relay's.
 func (c *Conn) Via() string { return c.via }
 
 // Protocol is the protocol that the connection speaks.
@@ -58,29 +58,29 @@ func (c *Conn) Exporter(label string) ([]byte, error) {
 // the handshake and then says so, where its first answer would be.
 func (c *Conn) Read(b []byte) (int, error) {
 	n, err := c.Conn.Read(b)
-	if c.port != nil && errors.Is(err, syscall.ECONNRESET) { // A new address at this end can cause that too.
-		c.port.sockets.doubt(c.nextMember())
+	if c.endpoint != nil && errors.Is(err, syscall.ECONNRESET) { // A new address at this end can cause that too.
+		c.endpoint.sockets.doubt(c.nextMember())
 	}
-	if c.port == nil || c.inbound || c.standInFor != "" || c.taken.Load() {
+	if c.endpoint == nil || c.inbound || c.standInFor != "" || c.taken.Load() {
 		return n, err
 	}
 	var told *net.OpError
 	switch {
 	case n > 0:
 		c.taken.Store(true)
-		c.port.refusing.Delete(c.peer)
+		c.endpoint.refusing.Delete(c.peer)
 	case errors.As(err, &told) && told.Op == "remote error": // what crypto/tls calls an alert
-		c.port.refusing.Store(c.peer, c.dialled)
+		c.endpoint.refusing.Store(c.peer, c.dialled)
 	}
 	return n, err
 }
 
 // IsOpen reports whether a connection of a port was neither closed nor cut.
 func (c *Conn) IsOpen() bool {
-	if c.port == nil {
+	if c.endpoint == nil {
 		return false
 	}
-	r := c.port.registry
+	r := c.endpoint.registry
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	_, open := r.conns[c]
@@ -89,8 +89,8 @@ func (c *Conn) IsOpen() bool {
 
 // Close closes the connection and forgets it.
 func (c *Conn) Close() error {
-	if c.port != nil {
-		c.port.registry.forget(c)
+	if c.endpoint != nil {
+		c.endpoint.registry.forget(c)
 	}
 	return c.Conn.Close()
 }
@@ -102,8 +102,8 @@ func (c *Conn) cut() { _ = c.wire.Close() }
 // bare leaves the TLS of c behind and returns the TCP connection below it. Neither end
 // may have anything under way: what TLS has read ahead would be lost.
 func (c *Conn) bare() net.Conn {
-	if c.port != nil {
-		c.port.registry.forget(c)
+	if c.endpoint != nil {
+		c.endpoint.registry.forget(c)
 	}
 	_ = c.wire.SetDeadline(time.Time{})
 	return c.wire.Conn

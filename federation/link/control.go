@@ -29,7 +29,7 @@ const (
 // These are the messages of a control connection. The numbers are on the wire.
 const (
 	controlPulse    byte = 'p'
-	controlDialBack byte = 'r' // from the carrier, with a ticket of eight bytes
+	controlDialBack byte = 'r' // from the relay, with a ticket of eight bytes
 )
 
 // controlConns are the control connections that this node keeps to its relays. They carry only pulses and requests to dial
@@ -50,10 +50,10 @@ func (l *controlConns) poke() {
 	}
 }
 
-// SeekCarriers makes the port keep control connections to two relays, and take another relay when one fails. With false it
+// SeekRelays makes the port keep control connections to two relays, and take another relay when one fails. With false it
 // closes them. The connections through a relay end with its control connection, and are dialled anew.
-func (p *Port) SeekCarriers(yes bool) {
-	l := &p.controls
+func (e *Endpoint) SeekRelays(yes bool) {
+	l := &e.controls
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.wanted = yes; !yes {
@@ -65,27 +65,27 @@ func (p *Port) SeekCarriers(yes bool) {
 	l.poke()
 }
 
-// Carriers returns the relays to which this node has a control connection, in the order of their codes.
-func (p *Port) Carriers() []string {
-	p.controls.mu.Lock()
-	defer p.controls.mu.Unlock()
-	return slices.Sorted(maps.Keys(p.controls.held))
+// Relays returns the relays to which this node has a control connection, in the order of their codes.
+func (e *Endpoint) Relays() []string {
+	e.controls.mu.Lock()
+	defer e.controls.mu.Unlock()
+	return slices.Sorted(maps.Keys(e.controls.held))
 }
 
-// DropCarrier closes the control connection to one relay. The port then looks for another relay.
-func (p *Port) DropCarrier(code string) {
-	p.controls.mu.Lock()
-	defer p.controls.mu.Unlock()
-	if c := p.controls.held[code]; c != nil {
+// DropRelay closes the control connection to one relay. The port then looks for another relay.
+func (e *Endpoint) DropRelay(code string) {
+	e.controls.mu.Lock()
+	defer e.controls.mu.Unlock()
+	if c := e.controls.held[code]; c != nil {
 		c.cut()
 	}
 }
 
 // Declined returns the members that were reached, but refused to be this node's relay.
-func (p *Port) Declined() (codes []string) {
-	p.controls.mu.Lock()
-	defer p.controls.mu.Unlock()
-	for code, err := range p.controls.said {
+func (e *Endpoint) Declined() (codes []string) {
+	e.controls.mu.Lock()
+	defer e.controls.mu.Unlock()
+	for code, err := range e.controls.said {
 		if no := Refusal(0); errors.As(err, &no) {
 			codes = append(codes, code)
 		}
@@ -95,22 +95,22 @@ func (p *Port) Declined() (codes []string) {
 }
 
 // keepControlConns asks members to be this node's relay whenever it has too few, until the port closes.
-func (p *Port) keepControlConns() {
+func (e *Endpoint) keepControlConns() {
 	failures, asked := map[string]int{}, map[string]time.Time{}
 	for {
 		var again <-chan time.Time
-		if missing := p.relaysMissing(); missing > 0 {
+		if missing := e.relaysMissing(); missing > 0 {
 			longest := longestWithOne
 			if missing == relaysWanted {
 				longest = longestWithout
 			}
-			due := slices.DeleteFunc(p.possibleCarriers(), func(code string) bool {
+			due := slices.DeleteFunc(e.possibleRelays(), func(code string) bool {
 				return time.Since(asked[code]) < min(minBackoff<<min(failures[code], 16), longest)
 			})
 			// Who failed goes last, or members that hang would keep all others from being asked.
 			slices.SortStableFunc(due, func(a, b string) int { return failures[a] - failures[b] })
 			due = due[:min(len(due), 2*relaysWanted)]
-			for i, ok := range p.openControlConns(due) {
+			for i, ok := range e.openControlConns(due) {
 				asked[due[i]] = time.Now()
 				if failures[due[i]]++; ok {
 					failures[due[i]] = 0
@@ -119,50 +119,50 @@ func (p *Port) keepControlConns() {
 			again = time.After(2 * minBackoff)
 		}
 		select {
-		case <-p.ctx.Done():
+		case <-e.ctx.Done():
 			return
-		case <-p.controls.wake:
+		case <-e.controls.wake:
 		case <-again:
 		}
 	}
 }
 
-func (p *Port) relaysMissing() int {
-	p.controls.mu.Lock()
-	defer p.controls.mu.Unlock()
-	if !p.controls.wanted {
+func (e *Endpoint) relaysMissing() int {
+	e.controls.mu.Lock()
+	defer e.controls.mu.Unlock()
+	if !e.controls.wanted {
 		return 0
 	}
-	return relaysWanted - len(p.controls.held)
+	return relaysWanted - len(e.controls.held)
 }
 
-// possibleCarriers are those who offer to carry, and then all of whom nothing speaks against
+// possibleRelays are those who offer to carry, and then all of whom nothing speaks against
 // it: a newcomer has not heard anybody's offer yet. Of those the voters come first, who can be dialled, and
 // the order is by the dice, or all newcomers would hang on the same two.
-func (p *Port) possibleCarriers() []string {
-	guide, held := p.currentGuide(), p.Carriers()
-	all := guide.Carriers()
-	members := p.registry.Peers()
+func (e *Endpoint) possibleRelays() []string {
+	guide, held := e.currentGuide(), e.Relays()
+	all := guide.Relays()
+	members := e.registry.Peers()
 	rand.Shuffle(len(members), func(i, j int) { members[i], members[j] = members[j], members[i] })
 	voters := slices.DeleteFunc(slices.Clone(members), func(m Peer) bool { return !m.Voter })
 	for _, m := range append(voters, members...) {
-		if !slices.Contains(all, m.ID) && !guide.WayTo(m.ID).Closed {
+		if !slices.Contains(all, m.ID) && !guide.ReachabilityTo(m.ID).Closed {
 			all = append(all, m.ID)
 		}
 	}
-	return slices.DeleteFunc(all, func(code string) bool { return code == p.Self() || slices.Contains(held, code) })
+	return slices.DeleteFunc(all, func(code string) bool { return code == e.Self() || slices.Contains(held, code) })
 }
 
 // openControlConns asks members for a control connection, as many at once as relays are missing, and one more whenever one
 // is slow. It reports for each member that it asked whether that member accepted.
-func (p *Port) openControlConns(codes []string) []bool {
+func (e *Endpoint) openControlConns(codes []string) []bool {
 	gave, done := make([]bool, len(codes)), make(chan struct{}, len(codes))
 	next, running, slow := 0, 0, 0
 	for {
-		for ; next < len(codes) && running < p.relaysMissing()+slow && p.relaysMissing() > 0; next++ {
+		for ; next < len(codes) && running < e.relaysMissing()+slow && e.relaysMissing() > 0; next++ {
 			i := next
 			running++
-			go func() { gave[i] = p.openControlConn(codes[i]); done <- struct{}{} }()
+			go func() { gave[i] = e.openControlConn(codes[i]); done <- struct{}{} }()
 		}
 		if running == 0 {
 			return gave[:next]
@@ -177,21 +177,21 @@ func (p *Port) openControlConns(codes []string) []bool {
 }
 
 // openControlConn asks one member for a control connection, and keeps it if a relay is still missing.
-func (p *Port) openControlConn(code string) bool {
-	ctx, cancel := context.WithTimeout(p.ctx, dialTimeout)
+func (e *Endpoint) openControlConn(code string) bool {
+	ctx, cancel := context.WithTimeout(e.ctx, dialTimeout)
 	defer cancel()
-	c, err := p.dialDirect(ctx, code, Carry)
+	c, err := e.dialDirect(ctx, code, Carry)
 	if err == nil {
 		err = ask(ctx, c, relayRequest{want: wantControl})
 	}
-	l := &p.controls
+	l := &e.controls
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.held == nil {
 		l.held, l.said = map[string]*Conn{}, map[string]error{}
 	}
 	if l.said[code] = err; err != nil {
-		p.log.Debug("a member gives no line", "member", code, "err", err)
+		e.log.Debug("a member gives no line", "member", code, "err", err)
 		return false
 	}
 	if !l.wanted || len(l.held) >= relaysWanted {
@@ -199,19 +199,19 @@ func (p *Port) openControlConn(code string) bool {
 		return true
 	}
 	if len(l.held) == 0 {
-		p.routes.endBackoff() // the dials failed for lack of a relay
+		e.routes.endBackoff() // the dials failed for lack of a relay
 	}
 	l.held[code] = c
-	p.log.Info("this node is carried", "by", code, "stand-in", c.standInFor != "")
-	p.wg.Go(func() { p.holdControlConn(code, c) })
+	e.log.Info("this node is carried", "by", code, "stand-in", c.standInFor != "")
+	e.wg.Go(func() { e.holdControlConn(code, c) })
 	return true
 }
 
 // holdControlConn answers one relay's requests to dial back, until the control connection ends.
-func (p *Port) holdControlConn(code string, c *Conn) {
-	ctx, cancel := context.WithCancel(p.ctx)
+func (e *Endpoint) holdControlConn(code string, c *Conn) {
+	ctx, cancel := context.WithCancel(e.ctx)
 	defer cancel()
-	p.wg.Go(func() {
+	e.wg.Go(func() {
 		defer c.cut()
 		for pulse := time.Tick(pulseEvery); ; {
 			select {
@@ -230,28 +230,28 @@ func (p *Port) holdControlConn(code string, c *Conn) {
 		select {
 		case answering <- struct{}{}:
 			requested := ticket
-			p.wg.Go(func() { p.dialBack(ctx, code, requested); <-answering })
+			e.wg.Go(func() { e.dialBack(ctx, code, requested); <-answering })
 		default: // the caller's patience ends
 		}
 	}
-	p.registry.forget(c)
-	p.controls.mu.Lock()
-	delete(p.controls.held, code)
-	p.controls.mu.Unlock()
-	p.controls.poke()
-	if p.ctx.Err() == nil {
-		p.log.Info("the line to a carrier has ended", "carrier", code, "err", err)
-		p.cutThrough(code)
+	e.registry.forget(c)
+	e.controls.mu.Lock()
+	delete(e.controls.held, code)
+	e.controls.mu.Unlock()
+	e.controls.poke()
+	if e.ctx.Err() == nil {
+		e.log.Info("the line to a carrier has ended", "carrier", code, "err", err)
+		e.cutThrough(code)
 	}
 }
 
 // cutThrough ends the connections that go through a relay whose control connection has ended. If it
 // lost its power, nothing else would end them for minutes.
-func (p *Port) cutThrough(carrier string) {
-	for _, c := range p.registry.connsOf(p) {
-		if c.via == carrier {
+func (e *Endpoint) cutThrough(relay string) {
+	for _, c := range e.registry.connsOf(e) {
+		if c.via == relay {
 			c.cut()
-			p.registry.forget(c)
+			e.registry.forget(c)
 		}
 	}
 }
@@ -281,16 +281,16 @@ func awaitDialBackRequest(c *Conn) (ticket uint64, err error) {
 }
 
 // dialBack dials the relay that asked for it, and handles that connection as an incoming one.
-func (p *Port) dialBack(ctx context.Context, carrier string, ticket uint64) {
+func (e *Endpoint) dialBack(ctx context.Context, relay string, ticket uint64) {
 	ctx, cancel := context.WithTimeout(ctx, dialBackTimeout)
 	defer cancel()
-	c, err := p.dialDirect(ctx, carrier, Carry)
+	c, err := e.dialDirect(ctx, relay, Carry)
 	if err == nil {
 		err = within(ctx, c, func() error { return writeRelayRequest(c, relayRequest{want: wantAnswer, ticket: ticket}) })
 	}
 	if err != nil {
-		p.log.Debug("a ring was not answered", "carrier", carrier, "err", err)
+		e.log.Debug("a ring was not answered", "carrier", relay, "err", err)
 		return
 	}
-	p.handleIncoming(c.bare(), carrier)
+	e.handleIncoming(c.bare(), relay)
 }

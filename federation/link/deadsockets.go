@@ -28,14 +28,14 @@ const (
 var urgentKeepAlive = net.KeepAliveConfig{Enable: true, Idle: time.Second, Interval: time.Second, Count: -1}
 
 // Moved receives after the port has found that this node probably has a new address. The port then seeks relays,
-// until SeekCarriers ends that.
-func (p *Port) Moved() <-chan struct{} { return p.moved }
+// until SeekRelays ends that.
+func (e *Endpoint) Moved() <-chan struct{} { return e.moved }
 
 // watchSockets starts a check for each member whose sockets have stalled or are doubted, until the port closes.
-func (p *Port) watchSockets() {
-	for tick := time.Tick(watchEvery); awaitTick(p.ctx, tick); {
+func (e *Endpoint) watchSockets() {
+	for tick := time.Tick(watchEvery); awaitTick(e.ctx, tick); {
 		byMember := map[string]map[*socket]liveness{}
-		for one, state := range p.sockets.read(p.sockets.all()) {
+		for one, state := range e.sockets.read(e.sockets.all()) {
 			if byMember[one.member] == nil {
 				byMember[one.member] = map[*socket]liveness{}
 			}
@@ -43,11 +43,11 @@ func (p *Port) watchSockets() {
 		}
 		for member, states := range byMember {
 			suspects := stalledSockets(states, time.Now())
-			if p.sockets.takeDoubt(member) && len(suspects) == 0 {
+			if e.sockets.takeDoubt(member) && len(suspects) == 0 {
 				suspects = slices.Collect(maps.Keys(states))
 			}
-			if len(suspects) > 0 && p.sockets.setChecking(member, true) {
-				p.wg.Go(func() { p.checkSockets(member, suspects) })
+			if len(suspects) > 0 && e.sockets.setChecking(member, true) {
+				e.wg.Go(func() { e.checkSockets(member, suspects) })
 			}
 		}
 	}
@@ -102,9 +102,9 @@ func (l *lossCount) isEnough(states map[*socket]liveness, now time.Time) bool {
 }
 
 // checkSockets returns when one of the suspects has answered, or when they are closed.
-func (p *Port) checkSockets(member string, suspects []*socket) {
-	defer p.sockets.setChecking(member, false)
-	ctx, cancel := context.WithCancel(p.ctx)
+func (e *Endpoint) checkSockets(member string, suspects []*socket) {
+	defer e.sockets.setChecking(member, false)
+	ctx, cancel := context.WithCancel(e.ctx)
 	defer cancel()
 	began := time.Now()
 	setKeepAlive(suspects, urgentKeepAlive)
@@ -114,22 +114,22 @@ func (p *Port) checkSockets(member string, suspects []*socket) {
 	var sinceProof, sincePatience lossCount
 	isDialling := false
 	for tick := time.Tick(watchEvery / 2); awaitTick(ctx, tick); {
-		states, now := p.sockets.read(suspects), time.Now()
+		states, now := e.sockets.read(suspects), time.Now()
 		if len(states) == 0 || lastHeard(states).After(began) {
 			return
 		}
 		if !isDialling && len(stalledSockets(states, now)) > 0 {
 			isDialling = true
-			if !p.sockets.anyHeardSince(now.Add(-redialAfter)) { // It may be this node that has moved.
-				p.sockets.doubtAll()
+			if !e.sockets.anyHeardSince(now.Add(-redialAfter)) { // It may be this node that has moved.
+				e.sockets.doubtAll()
 			}
-			p.wg.Go(func() { foundAt.Store(new(p.dialUntilMet(ctx, member))) })
+			e.wg.Go(func() { foundAt.Store(new(e.dialUntilMet(ctx, member))) })
 		}
-		if p.sockets.lastMet(member).After(began) && sinceProof.isEnough(states, now) {
-			p.closeDead(member, suspects, foundAt.Load())
+		if e.sockets.lastMet(member).After(began) && sinceProof.isEnough(states, now) {
+			e.closeDead(member, suspects, foundAt.Load())
 			return
 		}
-		isOnlySilentMember := now.Sub(began) > relayPatience && p.sockets.anyHeardSince(began.Add(relayPatience/2))
+		isOnlySilentMember := now.Sub(began) > relayPatience && e.sockets.anyHeardSince(began.Add(relayPatience/2))
 		if isOnlySilentMember && sincePatience.isEnough(states, now) {
 			closeSockets(slices.DeleteFunc(slices.Clone(suspects), func(one *socket) bool { return !one.toRelay }))
 		}
@@ -137,15 +137,15 @@ func (p *Port) checkSockets(member string, suspects []*socket) {
 }
 
 // dialUntilMet makes one handshake with a member, on any path. It returns the member's host if that path was direct.
-func (p *Port) dialUntilMet(ctx context.Context, id string) netip.Addr {
+func (e *Endpoint) dialUntilMet(ctx context.Context, id string) netip.Addr {
 	for pause := redialAfter; ; pause *= 2 {
-		peer, isMember := p.registry.Find(id)
+		peer, isMember := e.registry.Find(id)
 		if !isMember {
 			return netip.Addr{}
 		}
-		paths := append(p.directPaths(p.addresses(peer)...), p.relayedPaths(id, p.currentGuide().WayTo(id))...)
-		if c, won, err := p.dialFirst(ctx, id, Gossip, paths); err == nil {
-			p.noteDialSuccess(id, won) // the connections that replace the dead ones try this path at once
+		paths := append(e.directPaths(e.addresses(peer)...), e.relayedPaths(id, e.currentGuide().ReachabilityTo(id))...)
+		if c, won, err := e.dialFirst(ctx, id, Gossip, paths); err == nil {
+			e.noteDialSuccess(id, won) // the connections that replace the dead ones try this path at once
 			_ = c.Close()
 			if won.via != "" {
 				return netip.Addr{}
@@ -160,17 +160,17 @@ func (p *Port) dialUntilMet(ctx context.Context, id string) netip.Addr {
 
 // closeDead closes the sockets to a member. If the member is still where they led, it is this node that has moved. Its
 // other sockets are then dead too, and until the others know its new address they can reach it only through relays.
-func (p *Port) closeDead(member string, dead []*socket, foundAt *netip.Addr) {
+func (e *Endpoint) closeDead(member string, dead []*socket, foundAt *netip.Addr) {
 	hasMoved := foundAt != nil && anyEndsAt(dead, *foundAt)
-	p.log.Info("the connections to a member are dead, and are dialled anew", "member", member, "this node has moved", hasMoved)
+	e.log.Info("the connections to a member are dead, and are dialled anew", "member", member, "this node has moved", hasMoved)
 	closeSockets(dead)
 	if !hasMoved {
 		return
 	}
-	p.sockets.doubtAll()
-	p.SeekCarriers(true)
+	e.sockets.doubtAll()
+	e.SeekRelays(true)
 	select {
-	case p.moved <- struct{}{}:
+	case e.moved <- struct{}{}:
 	default: // a token is waiting; one is enough
 	}
 }

@@ -46,7 +46,7 @@ func (n *lossyNetwork) DialContext(ctx context.Context, network, addr string) (n
 func (n *lossyNetwork) silence(t *testing.T, to *node) (end func()) {
 	n.mu.Lock()
 	defer n.mu.Unlock()
-	elsewhere := func(c *net.TCPConn) bool { return c.RemoteAddr().String() != to.port.Advertised() }
+	elsewhere := func(c *net.TCPConn) bool { return c.RemoteAddr().String() != to.endpoint.Advertised() }
 	silenced := slices.DeleteFunc(slices.Clone(n.dialled), elsewhere)
 	keepBytes := func(count uint32) {
 		filter := unix.SockFprog{Len: 1, Filter: &unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K, K: count}}
@@ -73,15 +73,15 @@ func startOnTCP(t *testing.T, codes ...string) (*lossyNetwork, []*node) {
 		n := &node{id: code, self: identity(t, code), reg: link.NewRegistry()}
 		config := link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg}
 		if i == 0 {
-			config.Network, config.Shut = network, true
+			config.Network, config.RefuseDirect = network, true
 		}
-		port, err := link.Listen(config)
+		endpoint, err := link.Listen(config)
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(func() { _ = port.Close() })
-		n.port = port
-		port.SetOffer(generous)
+		t.Cleanup(func() { _ = endpoint.Close() })
+		n.endpoint = endpoint
+		endpoint.SetOffer(generous)
 		echo(t, n, link.GRPC)
 		echo(t, n, link.Gossip)
 		all = append(all, n)
@@ -109,9 +109,9 @@ func TestDeadConnectionsAreClosedOnceANewOneWorks(t *testing.T) {
 	network.silence(t, all[1])
 
 	mustBeClosedByThePort(t, busy)
-	wait.For(t, "the node to notice that it has moved", func() bool { return len(moved.port.Moved()) > 0 })
+	wait.For(t, "the node to notice that it has moved", func() bool { return len(moved.endpoint.Moved()) > 0 })
 	mustBeClosedByThePort(t, idle)
-	wait.For(t, "a relay", func() bool { return slices.Equal(moved.port.Carriers(), []string{"GAU"}) })
+	wait.For(t, "a relay", func() bool { return slices.Equal(moved.endpoint.Relays(), []string{"GAU"}) })
 	roundTrip(t, dial(t, moved, "GAU", link.GRPC))
 }
 
@@ -119,7 +119,7 @@ func TestConnectionsOutliveAnOutage(t *testing.T) {
 	network, all := startOnTCP(t, "ANT", "GAU")
 	c := dial(t, all[0], "GAU", link.GRPC)
 	roundTrip(t, c)
-	network.unreachable.Store(new(all[1].port.Advertised()))
+	network.unreachable.Store(new(all[1].endpoint.Advertised()))
 	end := network.silence(t, all[1])
 	time.AfterFunc(4*time.Second, func() {
 		end()
@@ -144,11 +144,11 @@ func TestAStalledConnectionStaysWhileAnOlderOneAnswers(t *testing.T) {
 func TestASilentRelayIsGivenUpWhileOthersAreHeard(t *testing.T) {
 	network, all := startOnTCP(t, "ANT", "SOE", "GAU", "PLU")
 	caller, relay, called := all[0], all[1], all[2]
-	caller.port.SetGuide(says{"GAU": {Closed: true, Carriers: []string{"SOE"}}})
-	network.unreachable.Store(new(called.port.Advertised()))
+	caller.endpoint.SetReachabilitySource(says{"GAU": {Closed: true, Relays: []string{"SOE"}}})
+	network.unreachable.Store(new(called.endpoint.Advertised()))
 	relayed, other := dial(t, caller, "GAU", link.GRPC), dial(t, caller, "PLU", link.GRPC)
 	roundTrip(t, relayed)
-	network.unreachable.Store(new(relay.port.Advertised()))
+	network.unreachable.Store(new(relay.endpoint.Advertised()))
 	network.silence(t, relay)
 	go func() {
 		for tick := time.Tick(time.Second); tryRoundTrip(other) == nil; {
@@ -157,7 +157,7 @@ func TestASilentRelayIsGivenUpWhileOthersAreHeard(t *testing.T) {
 	}()
 
 	mustBeClosedByThePort(t, relayed)
-	if len(caller.port.Moved()) > 0 {
+	if len(caller.endpoint.Moved()) > 0 {
 		t.Error("the node takes the loss of a relay for a move of its own")
 	}
 }

@@ -43,71 +43,71 @@ func space(r rune) bool { return r <= ' ' || r == 0x7f }
 // SetHint gives the port one more place to look for an address: where a peer
 // was last heard of. It is asked only when the registry's address does not
 // answer, and returns "" if it does not know. It must not block.
-func (p *Port) SetHint(hint func(id string) string) { p.hint.Store(&hint) }
+func (e *Endpoint) SetHint(hint func(id string) string) { e.hint.Store(&hint) }
 
 // Dial connects to the active member called id, over one protocol of members. It
 // looks for the address in the overrides, else in the registry, and then in the hint;
-// where that leads nowhere it goes through a carrier. Whoever answers must hold a key of
+// where that leads nowhere it goes through a relay. Whoever answers must hold a key of
 // that member.
 //
 // The error is ErrStranger if there is no such member. A member that does not
 // know us yet lets the handshake pass and then closes: the first Read says so.
-func (p *Port) Dial(ctx context.Context, id, proto string) (*Conn, error) {
-	peer, ok := p.registry.Find(id)
+func (e *Endpoint) Dial(ctx context.Context, id, proto string) (*Conn, error) {
+	peer, ok := e.registry.Find(id)
 	if !ok {
 		return nil, fmt.Errorf("dial %s: %w", id, ErrStranger)
 	}
-	told := p.currentGuide().WayTo(id)
-	carried := p.relayedPaths(id, told)
-	c, won, err := p.dialFirst(ctx, id, proto, append(p.directPaths(p.addresses(peer)...), carried...))
+	told := e.currentGuide().ReachabilityTo(id)
+	carried := e.relayedPaths(id, told)
+	c, won, err := e.dialFirst(ctx, id, proto, append(e.directPaths(e.addresses(peer)...), carried...))
 	if err == nil {
-		p.noteDialSuccess(id, won)
-		p.notListening.Delete(id)
+		e.noteDialSuccess(id, won)
+		e.notListening.Delete(id)
 		if IsBulk(ctx) {
 			c.SetBulk()
 		}
 		return c, nil
 	}
-	p.noteDialFailure(ctx, id, len(carried) > 0, err)
+	e.noteDialFailure(ctx, id, len(carried) > 0, err)
 	if errors.Is(err, syscall.ECONNREFUSED) && !told.Closed { // the address of a carried member may be anybody's
-		p.notListening.Store(id, true)
+		e.notListening.Store(id, true)
 	} else if ctx.Err() == nil {
-		p.notListening.Delete(id)
+		e.notListening.Delete(id)
 	}
 	return nil, fmt.Errorf("dial %s: %w", id, err)
 }
 
-// dialDirect is Dial without carriers.
-func (p *Port) dialDirect(ctx context.Context, id, proto string) (*Conn, error) {
-	peer, ok := p.registry.Find(id)
+// dialDirect is Dial without relays.
+func (e *Endpoint) dialDirect(ctx context.Context, id, proto string) (*Conn, error) {
+	peer, ok := e.registry.Find(id)
 	if !ok {
 		return nil, ErrStranger
 	}
-	c, won, err := p.dialFirst(ctx, id, proto, p.directPaths(p.addresses(peer)...))
+	c, won, err := e.dialFirst(ctx, id, proto, e.directPaths(e.addresses(peer)...))
 	if err == nil {
-		p.noteDialSuccess(id, won)
+		e.noteDialSuccess(id, won)
 	}
 	return c, err
 }
 
 // dialFirst keeps the first connection on which the member proves itself. The path that
 // did so last time is tried at once.
-func (p *Port) dialFirst(ctx context.Context, id, proto string, paths []path) (*Conn, path, error) {
+func (e *Endpoint) dialFirst(ctx context.Context, id, proto string, paths []path) (*Conn, path, error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	defer context.AfterFunc(p.ctx, cancel)()
-	return racePaths(ctx, orderPaths(paths, p.routes.get(id).last), func(ctx context.Context, raw net.Conn, via string) (*Conn, error) {
-		wire := meter(raw, p.counters.bytes[Handshakes])
-		c := &Conn{wire: wire, port: p, via: via}
-		conf := clientConfig(p.registry, *p.self.Load(), id, proto)
-		if proto == Carry && p.needsStandIn(id) {
-			p.allowStandIn(conf, c, id)
+	defer context.AfterFunc(e.ctx, cancel)()
+	return racePaths(ctx, orderPaths(paths, e.routes.get(id).last), func(ctx context.Context, raw net.Conn, via string) (*Conn, error) {
+		wire := meter(raw, e.counters.bytes[Handshakes])
+		c := &Conn{wire: wire, endpoint: e, via: via}
+		conf := clientConfig(e.registry, *e.self.Load(), id, proto)
+		if proto == Carry && e.needsStandIn(id) {
+			e.allowStandIn(conf, c, id)
 		}
 		c.Conn = tls.Client(wire, conf)
-		if err := p.finishHandshake(ctx, c, dialTimeout); err != nil {
+		if err := e.finishHandshake(ctx, c, dialTimeout); err != nil {
 			return nil, err
 		}
-		if p.ctx.Err() != nil { // Close may have passed before c was known to it
+		if e.ctx.Err() != nil { // Close may have passed before c was known to it
 			return nil, errors.Join(net.ErrClosed, c.Close())
 		}
 		return c, nil
@@ -115,30 +115,30 @@ func (p *Port) dialFirst(ctx context.Context, id, proto string, paths []path) (*
 }
 
 // addresses lists where peer may be, best first.
-func (p *Port) addresses(peer Peer) []string {
-	if addr := p.override(peer.ID); addr != "" {
+func (e *Endpoint) addresses(peer Peer) []string {
+	if addr := e.override(peer.ID); addr != "" {
 		return []string{addr} // the operator set it: try nothing else
 	}
 	var all []string
 	if peer.Addr != "" {
 		all = append(all, peer.Addr)
 	}
-	if hint := p.hint.Load(); hint != nil {
+	if hint := e.hint.Load(); hint != nil {
 		if addr := (*hint)(peer.ID); addr != "" && addr != peer.Addr {
 			all = append(all, addr)
 		}
 	}
-	if addr := p.lookUp(p.extra, peer.ID); addr != "" && !slices.Contains(all, addr) {
+	if addr := e.lookUp(e.extra, peer.ID); addr != "" && !slices.Contains(all, addr) {
 		all = append(all, addr)
 	}
 	return all
 }
 
-func (p *Port) override(id string) string { return p.lookUp(p.overrides, id) }
+func (e *Endpoint) override(id string) string { return e.lookUp(e.overrides, id) }
 
 // lookUp finds id in a file of addresses. It logs and skips bad lines: a typo must not cut off
 // the other peers.
-func (p *Port) lookUp(file, id string) string {
+func (e *Endpoint) lookUp(file, id string) string {
 	if file == "" {
 		return ""
 	}
@@ -147,7 +147,7 @@ func (p *Port) lookUp(file, id string) string {
 		return ""
 	}
 	if err != nil {
-		p.log.Warn("peer overrides are not readable", "err", err)
+		e.log.Warn("peer overrides are not readable", "err", err)
 		return ""
 	}
 	defer func() { _ = f.Close() }()
@@ -158,13 +158,13 @@ func (p *Port) lookUp(file, id string) string {
 		switch {
 		case len(words) == 0 || strings.HasPrefix(words[0], "#"):
 		case len(words) != 2 || CheckAddr(words[1]) != nil:
-			p.log.Warn("peer override is not CODE host:port", "line", n)
+			e.log.Warn("peer override is not CODE host:port", "line", n)
 		case words[0] == id:
 			found = words[1] // the last line counts
 		}
 	}
 	if err := lines.Err(); err != nil {
-		p.log.Warn("peer overrides are not readable", "err", err)
+		e.log.Warn("peer overrides are not readable", "err", err)
 	}
 	return found
 }
@@ -177,18 +177,18 @@ var ErrElsewhere = errors.New("this node dials that member elsewhere")
 // to prove who it is.
 var ErrUnsure = errors.New("whoever is at that address is slow")
 
-// Try dials the member called id at one address, without a carrier, and hangs up. The
+// Try dials the member called id at one address, without a relay, and hangs up. The
 // error is nil if it is there. Where a person named another address for it, that one is
 // tried instead: ErrElsewhere says that it is there.
-func (p *Port) Try(ctx context.Context, id, addr, proto string) error {
-	other := p.override(id)
-	c, _, err := p.dialFirst(ctx, id, proto, p.directPaths(cmp.Or(other, addr)))
+func (e *Endpoint) Try(ctx context.Context, id, addr, proto string) error {
+	other := e.override(id)
+	c, _, err := e.dialFirst(ctx, id, proto, e.directPaths(cmp.Or(other, addr)))
 	if err == nil {
 		if err = c.Close(); other != "" {
 			err = ErrElsewhere
 		}
 	}
-	if peer, _ := p.registry.Find(id); errors.Is(err, errSlow) && (other != "" || addr == peer.Addr) {
+	if peer, _ := e.registry.Find(id); errors.Is(err, errSlow) && (other != "" || addr == peer.Addr) {
 		err = ErrUnsure
 	}
 	if err != nil {

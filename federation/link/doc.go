@@ -1,5 +1,5 @@
 // Package link is the transport between balai: one TLS 1.3 port that multiplexes gRPC, raft, gossip and join
-// requests by ALPN, with relays for nodes behind NAT. Most callers want Listen, Port.Listener and Port.Dial.
+// requests by ALPN, with relays for nodes behind NAT. Most callers want Listen, Endpoint.Listener and Endpoint.Dial.
 //
 // There is no certificate authority. A node is its Ed25519 key; a self-signed certificate
 // without an end date only carries that key through TLS. Only the Registry says which keys
@@ -10,7 +10,7 @@
 // A member that nobody can dial keeps control connections to two members that can be dialled, its relays. When somebody
 // calls it, the relay asks it to dial back, and joins the two TCP connections. The usual TLS handshake then runs from end
 // to end, so the relay cannot read the traffic. paths.go chooses between direct and relayed paths, control.go is the relayed
-// member's side, and carrier.go is the relay's side.
+// member's side, and relay.go is the relay's side.
 //
 // The package knows nothing of gRPC, raft, gossip or the ledger. It establishes who is calling, and does not decide what
 // the caller may do.
@@ -26,11 +26,11 @@ const (
 	// nothing else.
 	Join = "serasi-join/1"
 
-	// Carry and Guest ask something of a carrier, for a member and for a newcomer. The
+	// Carry and Guest ask something of a relay, for a member and for a newcomer. The
 	// port answers them itself. Releases that do not carry refuse both.
 	Carry = "serasi-carry/1"
 	Guest = "serasi-guest/1"
-	// Visit waits at a carrier for a stranger who wants the public pages of the caller: see passage.go.
+	// Visit waits at a relay for a stranger who wants the public pages of the caller: see passage.go.
 	Visit = "serasi-visit/1"
 	// Former is for a machine whose keys were replaced. Any key gets in, and one that was a member's learns why.
 	Former = "serasi-former/1"

@@ -13,29 +13,29 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-// withLines opens a caller, a carrier, and n members that ask it for a line, one after the other.
-func withLines(t *testing.T, n int) (caller, carrier *node, shut []*node) {
+// withLines opens a caller, a relay, and n members that ask it for a line, one after the other.
+func withLines(t *testing.T, n int) (caller, relay *node, shut []*node) {
 	t.Helper()
 	all := start(t, "ANT", "SOE")
-	caller, carrier = all[0], all[1]
-	carrier.port.SetOffer(generous)
+	caller, relay = all[0], all[1]
+	relay.endpoint.SetOffer(generous)
 	ways := says{}
 	for i := range n {
 		one := &node{id: fmt.Sprintf("B%03d", i), reg: link.NewRegistry()}
 		one.self = identity(t, one.id)
-		one.reopen(t, link.Config{Shut: true})
-		set(t, one, peers([]*node{caller, carrier, one}))
-		shut, ways[one.id] = append(shut, one), link.Way{Closed: true, Carriers: []string{"SOE"}}
+		one.reopen(t, link.Config{RefuseDirect: true})
+		set(t, one, peers([]*node{caller, relay, one}))
+		shut, ways[one.id] = append(shut, one), link.Reachability{Closed: true, Relays: []string{"SOE"}}
 	}
 	for _, end := range all {
 		set(t, end, peers(slices.Concat(all, shut)))
 	}
-	caller.port.SetGuide(ways)
+	caller.endpoint.SetReachabilitySource(ways)
 	for _, one := range shut {
-		one.port.SeekCarriers(true)
-		wait.For(t, "an answer to "+one.id, func() bool { return slices.Contains(append(one.port.Carriers(), one.port.Declined()...), "SOE") })
+		one.endpoint.SeekRelays(true)
+		wait.For(t, "an answer to "+one.id, func() bool { return slices.Contains(append(one.endpoint.Relays(), one.endpoint.Declined()...), "SOE") })
 	}
-	return caller, carrier, shut
+	return caller, relay, shut
 }
 
 func TestMembersPerRelayAreLimited(t *testing.T) { virtual.Test(t, testMembersPerRelayAreLimited) }
@@ -43,14 +43,14 @@ func TestMembersPerRelayAreLimited(t *testing.T) { virtual.Test(t, testMembersPe
 func testMembersPerRelayAreLimited(t *testing.T) {
 	_, _, shut := withLines(t, 65)
 	for i, one := range shut {
-		if carried := len(one.port.Carriers()) > 0; carried != (i < 64) {
+		if carried := len(one.endpoint.Relays()) > 0; carried != (i < 64) {
 			t.Errorf("member %d has a relay: %v, want one for the first 64 only", i+1, carried)
 		}
 	}
-	if err := shut[0].port.Close(); err != nil {
+	if err := shut[0].endpoint.Close(); err != nil {
 		t.Fatal(err)
 	}
-	wait.For(t, "the last to get the line that is free", func() bool { return len(shut[64].port.Carriers()) > 0 })
+	wait.For(t, "the last to get the line that is free", func() bool { return len(shut[64].endpoint.Relays()) > 0 })
 }
 
 func TestRelayedCallsPerMemberAreLimited(t *testing.T) {
@@ -66,23 +66,24 @@ func testRelayedCallsPerMemberAreLimited(t *testing.T) {
 	for i := range 256 {
 		last = dial(t, caller, shut[i%len(shut)].id, link.GRPC)
 	}
-	if _, err := caller.port.Dial(t.Context(), shut[0].id, link.GRPC); !errors.Is(err, link.ErrOverLimit) {
+	if _, err := caller.endpoint.Dial(t.Context(), shut[0].id, link.GRPC); !errors.Is(err, link.ErrOverLimit) {
 		t.Errorf("a call beyond the limit returned %v, want ErrOverLimit", err)
 	}
 	roundTrip(t, last)
 	_ = last.Close()
-	wait.For(t, "room for a call", func() bool { _, err := caller.port.Dial(t.Context(), shut[0].id, link.GRPC); return err == nil })
+	wait.For(t, "room for a call", func() bool { _, err := caller.endpoint.Dial(t.Context(), shut[0].id, link.GRPC); return err == nil })
 }
 
-// guests returns how a newcomer with a code calls its inviter through a carrier that takes its word.
+// guests returns how a newcomer with a code calls its inviter through a relay that takes its word.
 func guests(t *testing.T) (join func(code string) (*link.Conn, error), member *node) {
 	t.Helper()
-	member, carrier, shut, _ := carried(t)
+	member, relay, shut, _ := carried(t)
 	echo(t, shut, link.Join)
-	carrier.port.SetHosts(func(_ *link.Conn, proof []byte) (string, string, bool) { return string(proof), "", true })
+	relay.endpoint.SetHosts(func(_ *link.Conn, proof []byte) (string, string, bool) { return string(proof), "", true })
 	return func(code string) (*link.Conn, error) {
 		n := link.Newcomer{Network: virtual.Host(t), Self: identity(t, code), Prove: func(*link.Conn) ([]byte, error) { return []byte(code), nil }}
-		return n.Join(t.Context(), link.Host{ID: shut.id, Pin: shut.self.Key()}, link.Host{ID: carrier.id, Addrs: []string{carrier.port.Advertised()}, Pin: carrier.self.Key()})
+		return n.Join(t.Context(), link.Host{ID: shut.id, Pin: shut.self.Key()},
+			link.Host{ID: relay.id, Addrs: []string{relay.endpoint.Advertised()}, Pin: relay.self.Key()})
 	}, member
 }
 

@@ -18,10 +18,10 @@ func TestMain(m *testing.M) { wait.Main(m) }
 
 // node is one balai with one open port.
 type node struct {
-	id   string
-	self link.Identity
-	reg  *link.Registry
-	port *link.Port
+	id       string
+	self     link.Identity
+	reg      *link.Registry
+	endpoint *link.Endpoint
 }
 
 // start opens ports for codes, each of which knows all the others.
@@ -41,13 +41,15 @@ func start(t *testing.T, codes ...string) []*node {
 
 func (n *node) open(t *testing.T, overrides string) {
 	t.Helper()
-	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides, Network: virtual.Host(t)})
+	endpoint, err := link.Listen(
+		link.Config{Listen: "127.0.0.1:0", Identity: n.self, Registry: n.reg, Overrides: overrides, Network: virtual.Host(t)},
+	)
 	if err != nil {
 		t.Fatal(err)
 	}
-	n.port = port
+	n.endpoint = endpoint
 	t.Cleanup(func() {
-		if err := port.Close(); err != nil {
+		if err := endpoint.Close(); err != nil {
 			t.Errorf("close %s: %v", n.id, err)
 		}
 	})
@@ -61,7 +63,7 @@ func peers(nodes []*node) (all []link.Peer) {
 }
 
 func (n *node) peer() link.Peer {
-	return link.Peer{ID: n.id, Certs: [][]byte{n.self.Certificate()}, Addr: n.port.Advertised(), Active: true}
+	return link.Peer{ID: n.id, Certs: [][]byte{n.self.Certificate()}, Addr: n.endpoint.Advertised(), Active: true}
 }
 
 func set(t *testing.T, n *node, peers []link.Peer) {
@@ -88,7 +90,7 @@ func identity(t *testing.T, id string) link.Identity {
 func echo(t *testing.T, n *node, proto string) {
 	t.Helper()
 	done := make(chan struct{})
-	ln := n.port.Listener(proto)
+	ln := n.endpoint.Listener(proto)
 	go func() {
 		defer close(done)
 		for {
@@ -140,7 +142,7 @@ func endsSoon(c net.Conn) bool {
 
 func dial(t *testing.T, from *node, to, proto string) *link.Conn {
 	t.Helper()
-	c, err := from.port.Dial(t.Context(), to, proto)
+	c, err := from.endpoint.Dial(t.Context(), to, proto)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -63,7 +63,7 @@ func (h *protocolListener) Close() error {
 		select {
 		case c := <-h.conns:
 			c.cut()
-			c.port.registry.forget(c)
+			c.endpoint.registry.forget(c)
 		default:
 			return nil
 		}

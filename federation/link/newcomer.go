@@ -30,25 +30,25 @@ type Newcomer struct {
 	Self    Identity
 	Proxy   Proxy   // nil means none
 	Network Network // nil means the operating system's
-	// Prove returns what shows a carrier, on this connection alone, that the newcomer was invited.
+	// Prove returns what shows a relay, on this connection alone, that the newcomer was invited.
 	Prove func(*Conn) ([]byte, error)
 	// StandIn is the port at which the inviter dials the newcomer, if it cannot be dialled itself; or nil.
-	StandIn *Port
+	StandIn *Endpoint
 }
 
-// Join connects to an inviter over the Join protocol: at its addresses, or through carriers.
-func (n Newcomer) Join(ctx context.Context, inviter Host, carriers ...Host) (*Conn, error) {
+// Join connects to an inviter over the Join protocol: at its addresses, or through relays.
+func (n Newcomer) Join(ctx context.Context, inviter Host, relays ...Host) (*Conn, error) {
 	paths := addressPaths(n.Network, n.Proxy, false, inviter.Addrs)
 	if n.StandIn != nil {
 		paths = []path{{open: func(ctx context.Context, _ func()) (net.Conn, error) {
 			return n.StandIn.requestDialBack(ctx, inviter.ID)
 		}}}
 	}
-	for _, carrier := range carriers {
-		paths = append(paths, path{via: carrier.ID, open: func(ctx context.Context, answered func()) (net.Conn, error) {
-			c, err := n.askRelay(ctx, carrier, relayRequest{want: wantCall, to: inviter.ID}, answered)
+	for _, relay := range relays {
+		paths = append(paths, path{via: relay.ID, open: func(ctx context.Context, answered func()) (net.Conn, error) {
+			c, err := n.askRelay(ctx, relay, relayRequest{want: wantCall, to: inviter.ID}, answered)
 			if err != nil {
-				return nil, fmt.Errorf("carrier %s: %w", carrier.ID, err)
+				return nil, fmt.Errorf("carrier %s: %w", relay.ID, err)
 			}
 			return c.bare(), nil
 		}})
@@ -64,14 +64,14 @@ func (n Newcomer) Join(ctx context.Context, inviter Host, carriers ...Host) (*Co
 // address at which it was found: the one in its request, or the one that it calls from. It
 // is empty if it was found at neither. After an error nothing is known.
 func (n Newcomer) Trial(ctx context.Context, by Host, listen string, shut bool) (found string, err error) {
-	port, err := Listen(Config{Listen: listen, Identity: n.Self, Registry: NewRegistry(), Shut: shut, Network: n.Network})
+	endpoint, err := Listen(Config{Listen: listen, Identity: n.Self, Registry: NewRegistry(), RefuseDirect: shut, Network: n.Network})
 	if err != nil {
 		return "", err
 	}
-	defer func() { _ = port.Close() }()
+	defer func() { _ = endpoint.Close() }()
 	ctx, cancel := context.WithTimeout(ctx, dialTimeout+trialTimeout)
 	defer cancel()
-	c, err := n.askRelay(ctx, by, relayRequest{want: wantTrial, port: port.Addr().(*net.TCPAddr).AddrPort().Port()}, func() {})
+	c, err := n.askRelay(ctx, by, relayRequest{want: wantTrial, port: endpoint.Addr().(*net.TCPAddr).AddrPort().Port()}, func() {})
 	if err != nil {
 		return "", fmt.Errorf("trial by %s: %w", by.ID, err)
 	}
@@ -124,17 +124,17 @@ func (n Newcomer) dial(ctx context.Context, to Host, proto string, paths []path)
 type Hosts func(c *Conn, proof []byte) (code, addr string, invited bool)
 
 // SetHosts says who is a guest; without it nobody is.
-func (p *Port) SetHosts(h Hosts) {
-	p.carrier.mu.Lock()
-	defer p.carrier.mu.Unlock()
-	p.carrier.hosts = h
+func (e *Endpoint) SetHosts(h Hosts) {
+	e.relayServer.mu.Lock()
+	defer e.relayServer.mu.Unlock()
+	e.relayServer.hosts = h
 }
 
 // serveGuest answers a newcomer, if it was invited.
-func (p *Port) serveGuest(c *Conn, asked relayRequest) error {
-	p.carrier.mu.Lock()
-	hosts := p.carrier.hosts
-	p.carrier.mu.Unlock()
+func (e *Endpoint) serveGuest(c *Conn, asked relayRequest) error {
+	e.relayServer.mu.Lock()
+	hosts := e.relayServer.hosts
+	e.relayServer.mu.Unlock()
 	if hosts == nil {
 		return ErrNotInvited
 	}
@@ -143,16 +143,16 @@ func (p *Port) serveGuest(c *Conn, asked relayRequest) error {
 	case !invited:
 		return ErrNotInvited
 	case asked.want == wantCall:
-		return p.serveCall(c, &call{from: code, to: asked.to, guest: true}, true)
+		return e.serveCall(c, &call{from: code, to: asked.to, guest: true}, true)
 	case asked.want == wantTrial:
-		return p.serveTrial(c, code, addr, asked.port)
+		return e.serveTrial(c, code, addr, asked.port)
 	}
 	return ErrNotCarrying
 }
 
 // serveTrial dials a newcomer. It sends nothing but a handshake, only the newcomer's key
 // counts, and all members will dial the address of its request anyway.
-func (p *Port) serveTrial(c *Conn, code, filed string, port uint16) error {
+func (e *Endpoint) serveTrial(c *Conn, code, filed string, port uint16) error {
 	pin, err := CheckCertificate(code, c.PeerCertificate())
 	if err != nil {
 		return err
@@ -161,9 +161,9 @@ func (p *Port) serveTrial(c *Conn, code, filed string, port uint16) error {
 	if CheckAddr(filed) == nil && filed != addrs[0] {
 		addrs = []string{filed, addrs[0]}
 	}
-	ctx, cancel := context.WithTimeout(p.ctx, trialTimeout)
+	ctx, cancel := context.WithTimeout(e.ctx, trialTimeout)
 	defer cancel()
-	self, found := Newcomer{Self: *p.self.Load(), Proxy: p.proxy, Network: p.network}, make([]string, len(addrs))
+	self, found := Newcomer{Self: *e.self.Load(), Proxy: e.proxy, Network: e.network}, make([]string, len(addrs))
 	var trying sync.WaitGroup
 	for i, addr := range addrs {
 		trying.Go(func() {

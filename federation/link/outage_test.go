@@ -23,20 +23,20 @@ func startTriangle(t *testing.T) triangle {
 	for _, code := range []string{"ANT", "SOE", "GAU"} {
 		n := &node{id: code, self: identity(t, code), reg: link.NewRegistry()}
 		host := network.Host(code)
-		port, err := link.Listen(link.Config{Listen: host.Addr(7400), Identity: n.self, Registry: n.reg, Network: host})
+		endpoint, err := link.Listen(link.Config{Listen: host.Addr(7400), Identity: n.self, Registry: n.reg, Network: host})
 		if err != nil {
 			t.Fatal(err)
 		}
-		t.Cleanup(func() { _ = port.Close() })
-		n.port = port
+		t.Cleanup(func() { _ = endpoint.Close() })
+		n.endpoint = endpoint
 		all = append(all, n)
 	}
 	for _, n := range all {
 		set(t, n, peers(all))
-		n.port.SetOffer(generous)
+		n.endpoint.SetOffer(generous)
 	}
 	echo(t, all[2], link.GRPC)
-	all[0].port.SetGuide(says{"GAU": {Alive: true, Carriers: []string{"SOE"}}})
+	all[0].endpoint.SetReachabilitySource(says{"GAU": {Alive: true, Relays: []string{"SOE"}}})
 	tr := triangle{caller: all[0], called: all[2]}
 	tr.setDirect = func(s memnet.State) { network.Host("ANT").Set(network.Host("GAU"), s) }
 	tr.mustConnectVia(t, "")
@@ -56,7 +56,7 @@ func (tr triangle) mustConnectVia(t *testing.T, relay string) {
 func (tr triangle) mustFailFor(t *testing.T, seconds int) {
 	t.Helper()
 	for second := range seconds {
-		if c, err := tr.caller.port.Dial(t.Context(), "GAU", link.GRPC); err == nil {
+		if c, err := tr.caller.endpoint.Dial(t.Context(), "GAU", link.GRPC); err == nil {
 			t.Fatalf("connected through %q in second %d of the outage", c.Via(), second)
 		}
 		virtual.Sleep(time.Second)
@@ -100,7 +100,7 @@ func TestAMemberThatSaysItIsUnreachableIsRelayedAtTheFirstDial(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		tr := startTriangle(t)
 		tr.setDirect(memnet.Down)
-		tr.caller.port.SetGuide(says{"GAU": {Closed: true, Carriers: []string{"SOE"}}})
+		tr.caller.endpoint.SetReachabilitySource(says{"GAU": {Closed: true, Relays: []string{"SOE"}}})
 		tr.mustConnectVia(t, "SOE")
 	})
 }
@@ -111,7 +111,7 @@ func TestACallThatWaitsAtARelayTakesANewControlConnection(t *testing.T) {
 		tr, network := startTriangle(t), virtual.Network(t)
 		tr.setDirect(memnet.Silent)
 		network.Host("SOE").Set(network.Host("GAU"), memnet.Silent)
-		time.AfterFunc(3*time.Second, func() { tr.called.port.SeekCarriers(true) })
+		time.AfterFunc(3*time.Second, func() { tr.called.endpoint.SeekRelays(true) })
 		tr.mustConnectVia(t, "SOE")
 	})
 }

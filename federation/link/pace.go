@@ -29,7 +29,7 @@ type lane struct {
 	visits int
 }
 
-// A visit is the connection of one stranger, between a carrier and a member.
+// A visit is the connection of one stranger, between a relay and a member.
 type visit struct {
 	net.Conn
 	network netip.Addr
@@ -106,7 +106,7 @@ func (v *visit) over(c *Conn) net.Conn {
 	v.Conn = c
 	context.AfterFunc(v.ctx, func() {
 		c.cut()
-		c.port.registry.forget(c)
+		c.endpoint.registry.forget(c)
 	})
 	return v
 }

@@ -13,8 +13,8 @@ import (
 	"time"
 )
 
-// A passage brings strangers from a carrier's public address to a member that nobody can dial. The
-// member keeps a few connections of the protocol Visit waiting at the carrier, and each takes one
+// A passage brings strangers from a relay's public address to a member that nobody can dial. The
+// member keeps a few connections of the protocol Visit waiting at the relay, and each takes one
 // visitor. Strangers thus cause no dial-back, use no place of a call or of the day's allowance, and make
 // the member dial only as fast as the pace lets them.
 const (
@@ -23,18 +23,18 @@ const (
 	visitAnswer   = 4 * time.Second  // until the next waiting connection is tried
 	visitCost     = 12 << 10         // bytes of the handshake that replaces a used connection
 
-	visitorComes byte = 'v' // from the carrier, with an address of sixteen bytes; on the wire, beside controlPulse
+	visitorComes byte = 'v' // from the relay, with an address of sixteen bytes; on the wire, beside controlPulse
 )
 
 // passages are both ends of that.
 type passages struct {
-	home pace // of what this node sends to visitors that came through a carrier
+	home pace // of what this node sends to visitors that came through a relay
 
 	mu   sync.Mutex // guards open
 	open map[string]*passage
 }
 
-// A passage is the carrier's end, for one member.
+// A passage is the relay's end, for one member.
 type passage struct {
 	ready   chan *Conn // unbuffered: only a connection that still waits can be taken
 	waiting atomic.Int32
@@ -44,8 +44,8 @@ type passage struct {
 }
 
 // SetPassages says for which members the port passes visitors on, and ends the visits of all others.
-func (p *Port) SetPassages(codes []string) {
-	all := &p.passages
+func (e *Endpoint) SetPassages(codes []string) {
+	all := &e.passages
 	all.mu.Lock()
 	defer all.mu.Unlock()
 	before := all.open
@@ -60,21 +60,21 @@ func (p *Port) SetPassages(codes []string) {
 	for _, code := range codes {
 		if all.open[code] == nil {
 			one := &passage{ready: make(chan *Conn)}
-			one.ctx, one.end = context.WithCancel(p.ctx)
+			one.ctx, one.end = context.WithCancel(e.ctx)
 			all.open[code] = one
 		}
 	}
 }
 
-func (p *Port) passageOf(code string) *passage {
-	p.passages.mu.Lock()
-	defer p.passages.mu.Unlock()
-	return p.passages.open[code]
+func (e *Endpoint) passageOf(code string) *passage {
+	e.passages.mu.Lock()
+	defer e.passages.mu.Unlock()
+	return e.passages.open[code]
 }
 
 // serveWaiting keeps a connection of Visit until a visitor takes it.
-func (p *Port) serveWaiting(c *Conn) {
-	one, verdict := p.passageOf(c.peer), byte(ErrNotCarrying)
+func (e *Endpoint) serveWaiting(c *Conn) {
+	one, verdict := e.passageOf(c.peer), byte(ErrNotCarrying)
 	if one != nil {
 		defer one.waiting.Add(-1)
 		if verdict = granted; one.waiting.Add(1) > waitingAtMost {
@@ -111,8 +111,8 @@ func sayAndHear(ctx context.Context, c *Conn, b ...byte) error {
 // PassVisitor returns a connection to the public pages of a member, for a visitor from a network. It
 // waits for the member until ctx ends. The error is ErrNotCarrying without a passage for that member,
 // and ErrOverLimit if the network has too many visits already.
-func (p *Port) PassVisitor(ctx context.Context, code string, network netip.Addr) (net.Conn, error) {
-	one := p.passageOf(code)
+func (e *Endpoint) PassVisitor(ctx context.Context, code string, network netip.Addr) (net.Conn, error) {
+	one := e.passageOf(code)
 	if one == nil {
 		return nil, ErrNotCarrying
 	}
@@ -132,28 +132,28 @@ func (p *Port) PassVisitor(ctx context.Context, code string, network netip.Addr)
 		case <-v.ctx.Done():
 		}
 	}
-	return nil, ErrNoWay
+	return nil, ErrNoPath
 }
 
-// AwaitVisitor waits at a carrier until it brings a visitor, and returns that connection; its remote
-// address is the visitor's network, and it ends with ctx. It calls waits once the carrier has agreed.
-// The error is ErrNotCarrying if the carrier's operator has not.
-func (p *Port) AwaitVisitor(ctx context.Context, carrier string, waits func()) (net.Conn, error) {
-	c, err := p.dialDirect(ctx, carrier, Visit)
+// AwaitVisitor waits at a relay until it brings a visitor, and returns that connection; its remote
+// address is the visitor's network, and it ends with ctx. It calls waits once the relay has agreed.
+// The error is ErrNotCarrying if the relay's operator has not.
+func (e *Endpoint) AwaitVisitor(ctx context.Context, relay string, waits func()) (net.Conn, error) {
+	c, err := e.dialDirect(ctx, relay, Visit)
 	if err != nil {
-		return nil, fmt.Errorf("reach the carrier %s: %w", carrier, err)
+		return nil, fmt.Errorf("reach the carrier %s: %w", relay, err)
 	}
 	stop := context.AfterFunc(ctx, c.cut)
 	network, err := awaitVisitor(c, waits)
 	stop()
 	var v *visit
 	if err == nil {
-		v, err = p.passages.home.admit(ctx, network, 4*visitsANetwork) // the carrier has the limit, and sees visits end sooner
+		v, err = e.passages.home.admit(ctx, network, 4*visitsANetwork) // the relay has the limit, and sees visits end sooner
 	}
 	if err != nil {
 		c.cut()
-		p.registry.forget(c)
-		return nil, fmt.Errorf("carrier %s: %w", carrier, err)
+		e.registry.forget(c)
+		return nil, fmt.Errorf("carrier %s: %w", relay, err)
 	}
 	return v.over(c), nil
 }

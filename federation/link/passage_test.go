@@ -22,7 +22,7 @@ func receive(t *testing.T, member *node, serve func(net.Conn)) {
 	t.Cleanup(all.Wait)
 	all.Go(func() {
 		for {
-			c, err := member.port.AwaitVisitor(t.Context(), "SOE", func() {})
+			c, err := member.endpoint.AwaitVisitor(t.Context(), "SOE", func() {})
 			if err != nil {
 				return
 			}
@@ -36,13 +36,13 @@ func echoVisitor(c net.Conn) { io.Copy(c, c) }
 func TestAVisitorComesThroughWithTheirNetwork(t *testing.T) {
 	t.Parallel()
 	for name, end := range map[string]func(*testing.T, *node, []*node){
-		"the operator says no":  func(_ *testing.T, k *node, _ []*node) { k.port.SetPassages(nil) },
+		"the operator says no":  func(_ *testing.T, k *node, _ []*node) { k.endpoint.SetPassages(nil) },
 		"the member is revoked": func(t *testing.T, k *node, all []*node) { set(t, k, peers(all[:2])) },
 	} {
 		virtual.Run(t, name, func(t *testing.T) {
-			other, carrier, shut, all := carried(t)
-			carrier.port.SetPassages([]string{"GAU"})
-			if _, err := other.port.AwaitVisitor(t.Context(), "SOE", func() {}); !errors.Is(err, link.ErrNotCarrying) {
+			other, relay, shut, all := carried(t)
+			relay.endpoint.SetPassages([]string{"GAU"})
+			if _, err := other.endpoint.AwaitVisitor(t.Context(), "SOE", func() {}); !errors.Is(err, link.ErrNotCarrying) {
 				t.Errorf("a member that was not named waits for visitors: %v", err)
 			}
 			seen := make(chan string, 2)
@@ -50,7 +50,7 @@ func TestAVisitorComesThroughWithTheirNetwork(t *testing.T) {
 			var c net.Conn
 			for network, want := range map[string]string{"192.0.2.7": "192.0.2.7:0", "2001:db8:1::": "[2001:db8:1::]:0"} {
 				var err error
-				if c, err = carrier.port.PassVisitor(t.Context(), "GAU", netip.MustParseAddr(network)); err != nil {
+				if c, err = relay.endpoint.PassVisitor(t.Context(), "GAU", netip.MustParseAddr(network)); err != nil {
 					t.Fatal(err)
 				}
 				defer c.Close()
@@ -58,7 +58,7 @@ func TestAVisitorComesThroughWithTheirNetwork(t *testing.T) {
 					t.Errorf("%s came as somebody else", network)
 				}
 			}
-			end(t, carrier, all)
+			end(t, relay, all)
 			wait.For(t, "the visit to end", func() bool { return tryRoundTrip(c) != nil })
 		})
 	}
@@ -70,9 +70,9 @@ func TestStrangersStarveNeitherTheLedgerNorEachOther(t *testing.T) {
 }
 
 func testStrangersStarveNeitherTheLedgerNorEachOther(t *testing.T) {
-	caller, carrier, shut, _ := carried(t)
-	carrier.port.SetOffer(link.Offer{Calls: true, Lines: true, PerDay: 100 << 10})
-	carrier.port.SetPassages([]string{"GAU"})
+	caller, relay, shut, _ := carried(t)
+	relay.endpoint.SetOffer(link.Offer{Calls: true, ControlConns: true, PerDay: 100 << 10})
+	relay.endpoint.SetPassages([]string{"GAU"})
 	greedy, began := netip.MustParseAddr("192.0.2.7"), time.Now()
 	flood := make(chan struct{})
 	receive(t, shut, func(c net.Conn) {
@@ -88,7 +88,7 @@ func testStrangersStarveNeitherTheLedgerNorEachOther(t *testing.T) {
 	})
 	var got atomic.Int64
 	for visits := 0; ; visits++ {
-		c, err := carrier.port.PassVisitor(t.Context(), "GAU", greedy)
+		c, err := relay.endpoint.PassVisitor(t.Context(), "GAU", greedy)
 		if errors.Is(err, link.ErrOverLimit) && visits == 32 {
 			break
 		}
@@ -108,7 +108,7 @@ func testStrangersStarveNeitherTheLedgerNorEachOther(t *testing.T) {
 	close(flood)
 	wait.For(t, "the flood", func() bool { return got.Load() > 512<<10 })
 	roundTrip(t, dial(t, caller, "GAU", link.GRPC)) // although more than a day's allowance has moved
-	family, err := carrier.port.PassVisitor(t.Context(), "GAU", netip.MustParseAddr("198.51.100.1"))
+	family, err := relay.endpoint.PassVisitor(t.Context(), "GAU", netip.MustParseAddr("198.51.100.1"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,35 +26,35 @@ const (
 	briefOutage = 10 * time.Second
 )
 
-// A Way is what gossip says about how a member can be reached. It only affects which paths are dialled. Whoever answers must
+// A Reachability is what gossip says about how a member can be reached. It only affects which paths are dialled. Whoever answers must
 // still prove that it is that member.
-type Way struct {
-	Closed   bool     // Closed says that nobody can dial the member directly.
-	Carriers []string // Carriers are the relays to which the member keeps a control connection.
-	Alive    bool     // Alive says that other members can reach the member now.
+type Reachability struct {
+	Closed bool     // Closed says that nobody can dial the member directly.
+	Relays []string // Relays are the relays to which the member keeps a control connection.
+	Alive  bool     // Alive says that other members can reach the member now.
 }
 
-// A Guide gives the port what gossip knows about reaching members. Its methods must not block.
-type Guide interface {
-	// WayTo returns how the member id can be reached, or the zero value if nothing is known.
-	WayTo(id string) Way
-	// Carriers returns the members that offer to relay, the best first.
-	Carriers() []string
-	// Missed is called when the port has failed to reach the member id.
-	Missed(id string)
+// A ReachabilitySource gives the port what gossip knows about reaching members. Its methods must not block.
+type ReachabilitySource interface {
+	// ReachabilityTo returns how the member id can be reached, or the zero value if nothing is known.
+	ReachabilityTo(id string) Reachability
+	// Relays returns the members that offer to relay, the best first.
+	Relays() []string
+	// NoteUnreachable is called when the port has failed to reach the member id.
+	NoteUnreachable(id string)
 }
 
-// noGuide is the Guide of a port until gossip has started.
+// noGuide is the ReachabilitySource of a port until gossip has started.
 type noGuide struct{}
 
-func (noGuide) WayTo(string) Way   { return Way{} }
-func (noGuide) Carriers() []string { return nil }
-func (noGuide) Missed(string)      {}
+func (noGuide) ReachabilityTo(string) Reachability { return Reachability{} }
+func (noGuide) Relays() []string                   { return nil }
+func (noGuide) NoteUnreachable(string)             {}
 
-// SetGuide makes the port ask g how members can be reached, from the next dial on.
-func (p *Port) SetGuide(g Guide) { p.guide.Store(&g) }
+// SetReachabilitySource makes the port ask g how members can be reached, from the next dial on.
+func (e *Endpoint) SetReachabilitySource(g ReachabilitySource) { e.guide.Store(&g) }
 
-func (p *Port) currentGuide() Guide { return *p.guide.Load() }
+func (e *Endpoint) currentGuide() ReachabilitySource { return *e.guide.Load() }
 
 // A path is one possibility to get a TCP connection to a member: directly, through a web proxy, or through a relay. The TLS
 // handshake with the member follows on that connection.
@@ -82,8 +82,8 @@ func (w path) id() pathID { return pathID{addr: w.addr, via: w.via, proxy: w.pro
 func (w path) isRelayed() bool { return w.via != "" }
 
 // directPaths returns the paths to a member's addresses that need no relay.
-func (p *Port) directPaths(addrs ...string) []path {
-	return addressPaths(p.network, p.proxy, p.routes.proxied.Load(), addrs)
+func (e *Endpoint) directPaths(addrs ...string) []path {
+	return addressPaths(e.network, e.proxy, e.routes.proxied.Load(), addrs)
 }
 
 // addressPaths returns a direct path to each address, each followed by one through the web proxy if that address has a proxy.
@@ -107,26 +107,26 @@ func addressPaths(network Network, proxy Proxy, proxyAtOnce bool, addrs []string
 }
 
 // relayedPaths returns the paths to the member id that lead through a relay, in the order in which they should be tried.
-func (p *Port) relayedPaths(id string, stated Way) (paths []path) {
+func (e *Endpoint) relayedPaths(id string, stated Reachability) (paths []path) {
 	// If this node is itself a relay of the member, it can ask the member to dial back without troubling a third node.
-	if p.carrier.controlConnOf(id) != nil {
-		askToDialBack := func(ctx context.Context, _ func()) (net.Conn, error) { return p.requestDialBack(ctx, id) }
-		paths = append(paths, path{via: p.Self(), atOnce: stated.Closed, open: askToDialBack})
+	if e.relayServer.controlConnOf(id) != nil {
+		askToDialBack := func(ctx context.Context, _ func()) (net.Conn, error) { return e.requestDialBack(ctx, id) }
+		paths = append(paths, path{via: e.Self(), atOnce: stated.Closed, open: askToDialBack})
 	}
-	r := p.routes.get(id)
+	r := e.routes.get(id)
 	if time.Now().Before(r.backoffUntil) {
 		return paths
 	}
-	relays := p.relaysTo(id, stated)
+	relays := e.relaysTo(id, stated)
 	expectDirect := !stated.Closed && r.wasDirectLately()
-	lastUsedOtherRelay := r.last.via != "" && r.last.via != p.Self()
+	lastUsedOtherRelay := r.last.via != "" && r.last.via != e.Self()
 	for i := range relays {
 		// Each failed dial moves another relay to the front, so that one that hangs does not use up the caller's time every time.
 		relay := relays[(i+r.failures)%len(relays)]
 		// A member that cannot be dialled needs one relayed path at once. If a relay worked last time, orderPaths picks that one.
 		atOnce := stated.Closed && len(paths) == 0 && !lastUsedOtherRelay
 		callThroughRelay := func(ctx context.Context, answered func()) (net.Conn, error) {
-			return p.callThrough(ctx, relay, relayRequest{want: wantCall, to: id, onward: true}, answered)
+			return e.callThrough(ctx, relay, relayRequest{want: wantCall, to: id, onward: true}, answered)
 		}
 		paths = append(paths, path{via: relay, atOnce: atOnce, onlyIfHung: expectDirect, open: callThroughRelay})
 	}
@@ -135,13 +135,13 @@ func (p *Port) relayedPaths(id string, stated Way) (paths []path) {
 
 // relaysTo returns the other members that could relay a connection to the member id: first that member's own relays, and then
 // those that this node is known to reach. The latter help if this node's firewall allows only some outgoing ports.
-func (p *Port) relaysTo(id string, stated Way) (relays []string) {
-	reachable := p.Carriers()
+func (e *Endpoint) relaysTo(id string, stated Reachability) (relays []string) {
+	reachable := e.Relays()
 	if len(reachable) == 0 && stated.Alive {
-		reachable = p.directlyReachedRelays(id)
+		reachable = e.directlyReachedRelays(id)
 	}
-	for _, code := range slices.Concat(stated.Carriers, reachable) {
-		isThirdParty := code != id && code != p.Self()
+	for _, code := range slices.Concat(stated.Relays, reachable) {
+		isThirdParty := code != id && code != e.Self()
 		if isThirdParty && !slices.Contains(relays, code) {
 			relays = append(relays, code)
 		}
@@ -150,12 +150,12 @@ func (p *Port) relaysTo(id string, stated Way) (relays []string) {
 }
 
 // directlyReachedRelays returns up to relaysWanted members that offer to relay, and that this node last reached without a relay.
-func (p *Port) directlyReachedRelays(except string) (relays []string) {
-	for _, code := range p.currentGuide().Carriers() {
+func (e *Endpoint) directlyReachedRelays(except string) (relays []string) {
+	for _, code := range e.currentGuide().Relays() {
 		if len(relays) == relaysWanted {
 			break
 		}
-		if code != except && p.routes.get(code).direct {
+		if code != except && e.routes.get(code).direct {
 			relays = append(relays, code)
 		}
 	}
@@ -358,20 +358,20 @@ func (r *routes) update(id string, change func(*route)) {
 }
 
 // noteDialSuccess remembers the path on which a member was reached, and forgets the earlier failures.
-func (p *Port) noteDialSuccess(id string, used path) {
-	p.routes.update(id, func(r *route) { *r = route{last: used.id(), direct: !used.isRelayed()} })
+func (e *Endpoint) noteDialSuccess(id string, used path) {
+	e.routes.update(id, func(r *route) { *r = route{last: used.id(), direct: !used.isRelayed()} })
 	if !used.isRelayed() {
-		p.routes.proxied.Store(used.proxy)
+		e.routes.proxied.Store(used.proxy)
 	}
 }
 
-// noteDialFailure remembers that a member was not reached on any path, and tells the Guide.
-func (p *Port) noteDialFailure(ctx context.Context, id string, askedRelays bool, err error) {
+// noteDialFailure remembers that a member was not reached on any path, and tells the ReachabilitySource.
+func (e *Endpoint) noteDialFailure(ctx context.Context, id string, askedRelays bool, err error) {
 	// A dial that its caller cancelled, or that ended because the port was closed, says nothing about the member.
-	if errors.Is(ctx.Err(), context.Canceled) || p.ctx.Err() != nil {
+	if errors.Is(ctx.Err(), context.Canceled) || e.ctx.Err() != nil {
 		return
 	}
-	p.routes.update(id, func(r *route) {
+	e.routes.update(id, func(r *route) {
 		now := time.Now()
 		if r.direct {
 			r.relayFrom = now.Add(briefOutage)
@@ -388,22 +388,22 @@ func (p *Port) noteDialFailure(ctx context.Context, id string, askedRelays bool,
 		}
 	})
 	if !errors.Is(err, errSlow) {
-		p.currentGuide().Missed(id)
+		e.currentGuide().NoteUnreachable(id)
 	}
 }
 
-// Expect ends the backoff for the member id, so that the next dial asks its relays however often that has failed. Call it when
+// ResetBackoff ends the backoff for the member id, so that the next dial asks its relays however often that has failed. Call it when
 // there is a sign that the member is running again.
-func (p *Port) Expect(id string) {
+func (e *Endpoint) ResetBackoff(id string) {
 	if id != "" {
-		p.routes.update(id, func(r *route) { r.backoffUntil = time.Time{} })
+		e.routes.update(id, func(r *route) { r.backoffUntil = time.Time{} })
 	}
 }
 
-// Unreached returns for how long every dial of the member id has failed. It returns zero if the last dial succeeded, or if
+// UnreachableFor returns for how long every dial of the member id has failed. It returns zero if the last dial succeeded, or if
 // that dial is longer ago than lately.
-func (p *Port) Unreached(id string, lately time.Duration) time.Duration {
-	r := p.routes.get(id)
+func (e *Endpoint) UnreachableFor(id string, lately time.Duration) time.Duration {
+	r := e.routes.get(id)
 	if r.firstFailure.IsZero() || time.Since(r.lastFailure) > lately {
 		return 0
 	}

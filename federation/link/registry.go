@@ -283,11 +283,11 @@ func (r *Registry) forget(c *Conn) {
 }
 
 // connsOf returns the open connections of one port.
-func (r *Registry) connsOf(p *Port) (all []*Conn) {
+func (r *Registry) connsOf(p *Endpoint) (all []*Conn) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	for c := range r.conns {
-		if c.port == p {
+		if c.endpoint == p {
 			all = append(all, c)
 		}
 	}

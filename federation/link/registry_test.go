@@ -36,16 +36,16 @@ func TestRevokedMemberIsCutOff(t *testing.T) {
 			if tryRoundTrip(out) == nil {
 				t.Error("our open connection to it goes on")
 			}
-			if c, err := nodes[1].port.Dial(t.Context(), "SOE", link.GRPC); err == nil {
+			if c, err := nodes[1].endpoint.Dial(t.Context(), "SOE", link.GRPC); err == nil {
 				if _, err := c.Read(make([]byte, 1)); err == nil {
 					t.Error("it is served again")
 				}
 				_ = c.Close()
 			}
-			if !nodes[1].port.Refuses("SOE") || nodes[2].port.Refuses("SOE") {
+			if !nodes[1].endpoint.RejectsOurKey("SOE") || nodes[2].endpoint.RejectsOurKey("SOE") {
 				t.Error("it does not know that its key is not taken, or another believes so")
 			}
-			if _, err := nodes[0].port.Dial(t.Context(), "ANT", link.GRPC); err == nil {
+			if _, err := nodes[0].endpoint.Dial(t.Context(), "ANT", link.GRPC); err == nil {
 				t.Error("it can still be dialled")
 			}
 			roundTrip(t, other) // the control: nobody else was cut
@@ -70,7 +70,7 @@ func testKeyIsReplacedWithoutAGap(t *testing.T) {
 		set(t, n, []link.Peer{nodes[0].peer(), both})
 	}
 	roundTrip(t, old)
-	if err := nodes[1].port.SetIdentity(next); err != nil {
+	if err := nodes[1].endpoint.SetIdentity(next); err != nil {
 		t.Fatal(err)
 	}
 	fresh := dial(t, nodes[1], "SOE", link.GRPC)
@@ -84,7 +84,7 @@ func testKeyIsReplacedWithoutAGap(t *testing.T) {
 		t.Error("the old key's connection goes on")
 	}
 	roundTrip(t, fresh)
-	if err := nodes[1].port.SetIdentity(identity(t, "GAU")); err == nil {
+	if err := nodes[1].endpoint.SetIdentity(identity(t, "GAU")); err == nil {
 		t.Error("a port changed its name")
 	}
 }

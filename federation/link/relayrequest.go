@@ -15,7 +15,7 @@ import (
 type relayRequest struct {
 	want   byte
 	to     string // wantCall: the member that is wanted
-	onward bool   // wantCall: the carrier may ask the carriers of that member
+	onward bool   // wantCall: the relay may ask the relays of that member
 	ticket uint64 // wantAnswer: of the request to dial back; wantCall: flags, which releases up to 0.7 ignore
 	port   uint16 // wantTrial: at which the newcomer listens
 	proof  []byte // of a newcomer: that it was invited; of a relay that passes a call on: the code of the caller
@@ -49,7 +49,7 @@ func (p relayRequest) encode() []byte {
 
 // parseRelayRequest reads what encode wrote, and nothing else.
 func parseRelayRequest(b []byte) (relayRequest, error) {
-	r := Message{Rest: b}
+	r := Decoder{Rest: b}
 	version, want, onward := r.Byte(), r.Byte(), r.Byte()
 	p := relayRequest{want: want, onward: onward == 1, to: r.Short(), ticket: r.Uint64(), port: r.Uint16(), proof: r.Long()}
 	isWellFormed := r.Done() && version == relayRequestVersion && onward <= 1
@@ -79,7 +79,7 @@ func readRelayRequest(r io.Reader) (relayRequest, error) {
 	return parseRelayRequest(b)
 }
 
-// A Refusal is why a carrier does not do what it was asked. The numbers are on the wire.
+// A Refusal is why a relay does not do what it was asked. The numbers are on the wire.
 type Refusal byte
 
 const granted = 0
@@ -88,7 +88,7 @@ const granted = 0
 const (
 	ErrNotCarrying Refusal = 1 // its operator said no, or nobody can dial it either
 	ErrOverLimit   Refusal = 2
-	ErrNoWay       Refusal = 3 // it does not reach that member
+	ErrNoPath      Refusal = 3 // it does not reach that member
 	ErrNotInvited  Refusal = 4
 )
 
@@ -98,7 +98,7 @@ func (r Refusal) Error() string {
 		return "it does not carry"
 	case ErrOverLimit:
 		return "it has carried all that its limits allow"
-	case ErrNoWay:
+	case ErrNoPath:
 		return "it does not reach that balai either"
 	case ErrNotInvited:
 		return "it does not know the invitation"
@@ -120,19 +120,19 @@ func ask(ctx context.Context, c *Conn, p relayRequest) error {
 	})
 }
 
-// callThrough returns a bare connection to the member that a request names, from a carrier.
-func (p *Port) callThrough(ctx context.Context, carrier string, call relayRequest, answered func()) (net.Conn, error) {
-	c, err := p.dialDirect(ctx, carrier, Carry)
+// callThrough returns a bare connection to the member that a request names, from a relay.
+func (e *Endpoint) callThrough(ctx context.Context, relay string, call relayRequest, answered func()) (net.Conn, error) {
+	c, err := e.dialDirect(ctx, relay, Carry)
 	if err != nil {
-		// Not wrapped: a carrier's machine that refuses says nothing of the member's.
-		return nil, errors.New("reach the carrier " + carrier + ": " + err.Error())
+		// Not wrapped: a relay's machine that refuses says nothing of the member's.
+		return nil, errors.New("reach the carrier " + relay + ": " + err.Error())
 	}
 	answered()
 	if IsBulk(ctx) {
 		call.ticket |= bulkFlag
 	}
 	if err := ask(ctx, c, call); err != nil {
-		return nil, fmt.Errorf("carrier %s: %w", carrier, err)
+		return nil, fmt.Errorf("carrier %s: %w", relay, err)
 	}
 	return c.bare(), nil
 }

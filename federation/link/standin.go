@@ -23,27 +23,27 @@ func standInIdentity(federation [32]byte, id string) (Identity, error) {
 }
 
 // serverIdentity is the key that the port shows to those who dial it.
-func (p *Port) serverIdentity() Identity {
-	if p.standIn != nil {
-		return *p.standIn
+func (e *Endpoint) serverIdentity() Identity {
+	if e.standIn != nil {
+		return *e.standIn
 	}
-	return *p.self.Load()
+	return *e.self.Load()
 }
 
 // needsStandIn reports whether this port would take a stand-in for the member called id as its relay.
-func (p *Port) needsStandIn(id string) bool {
-	l := &p.controls
+func (e *Endpoint) needsStandIn(id string) bool {
+	l := &e.controls
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if held := l.held[id]; held != nil {
 		return held.standInFor != ""
 	}
-	return l.wanted && len(l.held) == 0 && p.federation != [32]byte{}
+	return l.wanted && len(l.held) == 0 && e.federation != [32]byte{}
 }
 
 // allowStandIn lets the handshake of c also succeed with a stand-in for the member called id.
-func (p *Port) allowStandIn(conf *tls.Config, c *Conn, id string) {
-	standIn, err := standInIdentity(p.federation, id)
+func (e *Endpoint) allowStandIn(conf *tls.Config, c *Conn, id string) {
+	standIn, err := standInIdentity(e.federation, id)
 	if err != nil {
 		return // no member has such a code
 	}
@@ -86,4 +86,4 @@ func (r *routes) endBackoff() {
 }
 
 // RelaysFor reports whether the member called id uses this port as its relay.
-func (p *Port) RelaysFor(id string) bool { return p.carrier.controlConnOf(id) != nil }
+func (e *Endpoint) RelaysFor(id string) bool { return e.relayServer.controlConnOf(id) != nil }

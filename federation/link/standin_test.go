@@ -23,38 +23,38 @@ func testAStandInRelaysAndIsTrustedWithNothingElse(t *testing.T) {
 	}
 	standIn := &node{id: "SRK", self: identity(t, "SRK"), reg: named}
 	standIn.reopen(t, link.Config{Federation: federation, StandIn: true})
-	standIn.port.SetOffer(generous)
+	standIn.endpoint.SetOffer(generous)
 	for _, n := range all[:3] {
-		n.reopen(t, link.Config{Federation: federation, Shut: true})
+		n.reopen(t, link.Config{Federation: federation, RefuseDirect: true})
 	}
 	members := peers(all)
-	members[3].Addr = standIn.port.Advertised()
+	members[3].Addr = standIn.endpoint.Advertised()
 	for _, n := range all[:3] {
 		set(t, n, members)
 		echo(t, n, link.GRPC)
 	}
-	if _, err := mgl.port.Dial(t.Context(), "SRK", link.Carry); err == nil {
+	if _, err := mgl.endpoint.Dial(t.Context(), "SRK", link.Carry); err == nil {
 		t.Error("a member that needs no relay accepts the stand-in")
 	}
 	for _, n := range all[:3] {
-		n.port.SeekCarriers(true)
+		n.endpoint.SeekRelays(true)
 	}
 	wait.For(t, "both to be relayed", func() bool {
-		return slices.Equal(mgl.port.Carriers(), []string{"SRK"}) && slices.Equal(gwa.port.Carriers(), []string{"SRK"})
+		return slices.Equal(mgl.endpoint.Relays(), []string{"SRK"}) && slices.Equal(gwa.endpoint.Relays(), []string{"SRK"})
 	})
 	relayed := dial(t, mgl, "GWA", link.GRPC)
 	roundTrip(t, relayed)
 
 	for _, proto := range []string{link.GRPC, link.Raft, link.Gossip, link.Visit} {
-		if _, err := mgl.port.Dial(t.Context(), "SRK", proto); err == nil {
+		if _, err := mgl.endpoint.Dial(t.Context(), "SRK", proto); err == nil {
 			t.Errorf("the stand-in passes for the member in %s", proto)
 		}
 	}
-	if c, err := standIn.port.Dial(t.Context(), "MGL", link.GRPC); err == nil && tryRoundTrip(c) == nil {
+	if c, err := standIn.endpoint.Dial(t.Context(), "MGL", link.GRPC); err == nil && tryRoundTrip(c) == nil {
 		t.Error("a member answers keys that nobody has admitted")
 	}
-	unnamed.port.SetGuide(says{"GWA": {Closed: true, Carriers: []string{"SRK"}}})
-	if _, err := unnamed.port.Dial(t.Context(), "GWA", link.GRPC); err == nil {
+	unnamed.endpoint.SetReachabilitySource(says{"GWA": {Closed: true, Relays: []string{"SRK"}}})
+	if _, err := unnamed.endpoint.Dial(t.Context(), "GWA", link.GRPC); err == nil {
 		t.Error("the stand-in relays for somebody whom its invitation does not name")
 	}
 	members[3].Active = false

@@ -59,15 +59,15 @@ func (c *counters) refuse(reason string) {
 }
 
 // Stats returns the figures as they are now.
-func (p *Port) Stats() Stats {
+func (e *Endpoint) Stats() Stats {
 	s := Stats{In: map[string]uint64{}, Out: map[string]uint64{}, Refused: map[string]uint64{}, Open: map[string]int{}}
-	for name, t := range p.counters.bytes {
+	for name, t := range e.counters.bytes {
 		s.In[name], s.Out[name] = t.in.Load(), t.out.Load()
 	}
-	p.counters.mu.Lock()
-	maps.Copy(s.Refused, p.counters.refused)
-	p.counters.mu.Unlock()
-	for _, c := range p.registry.connsOf(p) {
+	e.counters.mu.Lock()
+	maps.Copy(s.Refused, e.counters.refused)
+	e.counters.mu.Unlock()
+	for _, c := range e.registry.connsOf(e) {
 		s.Open[c.proto]++
 	}
 	return s

@@ -55,7 +55,7 @@ func (s *Server) identify(ctx context.Context) (*link.Conn, error) {
 	if !ok {
 		return nil, Forbidden.Because("the caller is unknown")
 	}
-	member, err := s.cfg.Port.Registry().Identify(who.conn.ConnectionState())
+	member, err := s.cfg.Endpoint.Registry().Identify(who.conn.ConnectionState())
 	if err != nil || member.ID != who.conn.Peer() {
 		return nil, Forbidden.Because("the caller is no active member")
 	}
@@ -101,7 +101,7 @@ func (s *Server) meansSuccessor(expected string) bool {
 	if known == nil || expected == "" || expected == unlisted || expected == known.Own() {
 		return false
 	}
-	return known.Standing(s.cfg.Port.Self(), expected) != Former
+	return known.Standing(s.cfg.Endpoint.Self(), expected) != Former
 }
 
 func header(ctx context.Context, name string) string {

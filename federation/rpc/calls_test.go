@@ -85,7 +85,7 @@ func (o *office) handlers() []rpc.Handler {
 		}))
 	}
 	return append(all,
-		rpc.HandleKeeper(o.Propose),
+		rpc.HandleBackupPeer(o.Propose),
 		rpc.HandleRelay(func(_ context.Context, c rpc.Caller, _ io.Reader) ([]byte, error) { return o.note(c) }),
 		rpc.HandlePing(func(context.Context) rpc.Position {
 			o.note("ping")
@@ -99,7 +99,7 @@ func (o *office) handlers() []rpc.Handler {
 }
 
 func (o *office) client(incarnation string) *rpc.Client {
-	c := rpc.NewClient(o.ant.port, incarnation)
+	c := rpc.NewClient(o.ant.endpoint, incarnation)
 	o.t.Cleanup(func() { c.Close() })
 	return c
 }
@@ -148,7 +148,7 @@ func TestACallThatIsRegisteredTwiceOrUnknownStopsTheStart(t *testing.T) {
 func testACallThatIsRegisteredTwiceOrUnknownStopsTheStart(t *testing.T) {
 	o := newOffice(t)
 	for call, want := range map[rpc.Name]string{rpc.MonthsFetch: "registered twice", "Months/Smuggle": "not in the table"} {
-		_, err := rpc.Serve(rpc.ServerConfig{Port: o.soe.port, Handlers: append(o.handlers(), rpc.HandleFetch(call, nil))})
+		_, err := rpc.Serve(rpc.ServerConfig{Endpoint: o.soe.endpoint, Handlers: append(o.handlers(), rpc.HandleFetch(call, nil))})
 		if err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("Serve with a wrong handler for %s returned %v, want an error that names the mistake", call, err)
 		}

@@ -16,13 +16,13 @@ func TestARefusalIsNoticedWhenAWriteFailsFirst(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	listen := func(code string) (*link.Port, link.Identity) {
+	listen := func(code string) (*link.Endpoint, link.Identity) {
 		id, err := link.NewIdentity(code, rand.Reader)
 		must(err)
-		port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: id, Registry: link.NewRegistry()})
+		endpoint, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: id, Registry: link.NewRegistry()})
 		must(err)
-		t.Cleanup(func() { port.Close() })
-		return port, id
+		t.Cleanup(func() { endpoint.Close() })
+		return endpoint, id
 	}
 	member, id := listen("SRK")
 	stranger, _ := listen("MGL")
@@ -36,7 +36,7 @@ func TestARefusalIsNoticedWhenAWriteFailsFirst(t *testing.T) {
 		_, err := conn.Write([]byte("preface"))
 		return err != nil
 	})
-	if !stranger.Refuses("SRK") {
+	if !stranger.RejectsOurKey("SRK") {
 		t.Error("the refusal looks like silence")
 	}
 }

@@ -23,7 +23,7 @@ const (
 type FormerHistory func(certificate []byte, from uint64) ([]byte, error)
 
 func (s *Server) serveFormerKeys(ctx context.Context) {
-	listener := s.cfg.Port.Listener(link.Former)
+	listener := s.cfg.Endpoint.Listener(link.Former)
 	defer context.AfterFunc(ctx, func() { _ = listener.Close() })()
 	for {
 		conn, err := listener.Accept()
@@ -59,7 +59,7 @@ func (s *Server) answerFormerKey(conn *link.Conn) error {
 // FetchAsFormer asks a member that refuses this node's key for the acts on members after an event.
 // What comes is as good as the signatures in it.
 func (c *Client) FetchAsFormer(ctx context.Context, node string, from uint64) ([]byte, error) {
-	conn, err := c.port.Dial(ctx, node, link.Former)
+	conn, err := c.endpoint.Dial(ctx, node, link.Former)
 	if err != nil {
 		return nil, err
 	}

@@ -19,9 +19,9 @@ import (
 const (
 	invitationPrefix  = "serasi-inv-"
 	invitationVersion = 1
-	withCarriers      = 2 // the version of one that names carriers; earlier releases do not read it
-	withStandIn       = 3 // the version of one that has a StandIn, and no carriers
-	maxCarriers       = 3
+	withRelays        = 2 // the version of one that names relays; earlier releases do not read it
+	withStandIn       = 3 // the version of one that has a StandIn, and no relays
+	maxRelays         = 3
 	invitationCheck   = 4 // bytes of SHA-256 that detect a typo
 	maxEndpoints      = 8
 	maxInvitation     = 1800 // characters
@@ -38,13 +38,13 @@ type Invitation struct {
 	Seed       [16]byte  // secret that the one-time key grows from
 	Code       string    // balai code of the newcomer
 	Expires    time.Time // to the minute
-	Carriers   []Carrier // through which the inviter can be reached, 0 to 3
+	Relays     []Relay   // through which the inviter can be reached, 0 to 3
 	StandIn    *StandIn  // nil, unless the inviter dials the newcomer
 	Ledger     uint16    // ledger version that the newcomer must know. Unless it is 0, releases up to 0.6 cannot use the invitation
 }
 
-// A Carrier is a member that connects a newcomer to its inviter.
-type Carrier struct {
+// A Relay is a member that connects a newcomer to its inviter.
+type Relay struct {
 	Code, Addr string
 	Pin        link.Key
 }
@@ -77,17 +77,17 @@ func (i Invitation) Check() error {
 			errs = append(errs, fmt.Errorf("endpoint: %w", err))
 		}
 	}
-	if len(i.Carriers) > maxCarriers {
-		errs = append(errs, fmt.Errorf("an invitation has at most %d carriers", maxCarriers))
+	if len(i.Relays) > maxRelays {
+		errs = append(errs, fmt.Errorf("an invitation has at most %d carriers", maxRelays))
 	}
-	for _, c := range i.Carriers {
+	for _, c := range i.Relays {
 		if err := errors.Join(link.CheckID(c.Code), link.CheckAddr(c.Addr)); err != nil {
 			errs = append(errs, fmt.Errorf("carrier: %w", err))
 		}
 	}
 	if i.StandIn != nil {
 		errs = append(errs, i.StandIn.check())
-		if len(i.Carriers) > 0 {
+		if len(i.Relays) > 0 {
 			errs = append(errs, errors.New("an invitation for a stand-in has no carriers"))
 		}
 	}
@@ -113,10 +113,10 @@ func (i Invitation) Encode() (string, error) {
 	b = append(append(b, i.Pin[:]...), i.Seed[:]...)
 	b = putShort(b, i.Code)
 	b = binary.BigEndian.AppendUint32(b, uint32(i.Expires.Unix()/60))
-	if len(i.Carriers) > 0 {
-		b[0] = withCarriers
-		b = append(b, byte(len(i.Carriers)))
-		for _, c := range i.Carriers {
+	if len(i.Relays) > 0 {
+		b[0] = withRelays
+		b = append(b, byte(len(i.Relays)))
+		for _, c := range i.Relays {
 			b = append(putShort(putShort(b, c.Code), c.Addr), c.Pin[:]...)
 		}
 	}
@@ -143,7 +143,7 @@ func ParseInvitation(text string) (Invitation, error) {
 	if sum := sha256.Sum256(body); string(sum[:invitationCheck]) != string(check) {
 		return Invitation{}, Invalid.Because("the invitation is damaged or not complete")
 	}
-	r := link.Message{Rest: body}
+	r := link.Decoder{Rest: body}
 	var i Invitation
 	version := r.Byte()
 	if version < invitationVersion || version > withStandIn {
@@ -158,18 +158,18 @@ func ParseInvitation(text string) (Invitation, error) {
 	copy(i.Seed[:], r.Take(len(i.Seed)))
 	i.Code = r.Short()
 	i.Expires = time.Unix(int64(r.Uint32())*60, 0).UTC()
-	if version == withCarriers {
-		for range min(r.Byte(), maxCarriers+1) {
-			c := Carrier{Code: r.Short(), Addr: r.Short()}
+	if version == withRelays {
+		for range min(r.Byte(), maxRelays+1) {
+			c := Relay{Code: r.Short(), Addr: r.Short()}
 			copy(c.Pin[:], r.Take(len(c.Pin)))
-			i.Carriers = append(i.Carriers, c)
+			i.Relays = append(i.Relays, c)
 		}
 	}
 	if version == withStandIn {
 		i.StandIn = readStandIn(&r)
 	}
 	i = i.withoutUpgradeNotice()
-	if !r.Done() || i.Check() != nil || (version == withCarriers) != (len(i.Carriers) > 0) {
+	if !r.Done() || i.Check() != nil || (version == withRelays) != (len(i.Relays) > 0) {
 		return Invitation{}, Invalid.Because("the invitation makes no sense")
 	}
 	return i, nil

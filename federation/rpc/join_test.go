@@ -74,11 +74,11 @@ func inviter(t *testing.T, tries int) (*gate, rpc.Invitation) {
 	t.Helper()
 	nodes := start(t, "SOE", "ANT")
 	inv := rpc.Invitation{
-		Federation: [32]byte{1, 2, 3}, Inviter: "SOE", Endpoints: []string{nodes[0].port.Advertised()},
+		Federation: [32]byte{1, 2, 3}, Inviter: "SOE", Endpoints: []string{nodes[0].endpoint.Advertised()},
 		Pin: nodes[0].self.Key(), Seed: rpc.NewSeed(), Code: "BUD", Expires: time.Now().Add(24 * time.Hour).Truncate(time.Minute),
 	}
 	g := &gate{invited: inv, members: nodes[0].reg.Peers()}
-	s, err := rpc.ServeJoin(rpc.JoinConfig{Port: nodes[0].port, Gate: g, Tries: tries})
+	s, err := rpc.ServeJoin(rpc.JoinConfig{Endpoint: nodes[0].endpoint, Gate: g, Tries: tries})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -424,17 +424,17 @@ func TestInvitationIsChecked(t *testing.T) {
 	}
 }
 
-// Only an invitation that names carriers has the form that earlier releases do not read.
-func TestAnInvitationNamesCarriers(t *testing.T) { virtual.Test(t, testAnInvitationNamesCarriers) }
+// Only an invitation that names relays has the form that earlier releases do not read.
+func TestAnInvitationNamesRelays(t *testing.T) { virtual.Test(t, testAnInvitationNamesRelays) }
 
-func testAnInvitationNamesCarriers(t *testing.T) {
+func testAnInvitationNamesRelays(t *testing.T) {
 	_, inv := inviter(t, 0)
-	for version, carriers := range map[string][]rpc.Carrier{"AQ": nil, "Ag": {{Code: "ANT", Addr: "ant.balai.test:443", Pin: link.Key{7}}}} {
-		inv.Carriers = carriers
+	for version, relays := range map[string][]rpc.Relay{"AQ": nil, "Ag": {{Code: "ANT", Addr: "ant.balai.test:443", Pin: link.Key{7}}}} {
+		inv.Relays = relays
 		text, err := inv.Encode()
 		got, err2 := rpc.ParseInvitation(text)
-		if err != nil || err2 != nil || !slices.Equal(got.Carriers, carriers) || !strings.HasPrefix(text, "serasi-inv-"+version) {
-			t.Errorf("%.14s is read with %v: %v, %v", text, got.Carriers, err, err2)
+		if err != nil || err2 != nil || !slices.Equal(got.Relays, relays) || !strings.HasPrefix(text, "serasi-inv-"+version) {
+			t.Errorf("%.14s is read with %v: %v, %v", text, got.Relays, err, err2)
 		}
 	}
 }

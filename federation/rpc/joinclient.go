@@ -13,9 +13,9 @@ import (
 type Newcomer struct {
 	Self       link.Identity // that its entry names
 	Invitation Invitation
-	Proxy      link.Proxy   // nil means none
-	StandIn    *link.Port   // see link.Newcomer
-	Network    link.Network // nil means the operating system's
+	Proxy      link.Proxy     // nil means none
+	StandIn    *link.Endpoint // see link.Newcomer
+	Network    link.Network   // nil means the operating system's
 }
 
 // ErrSilent is part of the error of a newcomer to which nobody answered.
@@ -41,8 +41,8 @@ func (n Newcomer) Progress(ctx context.Context) (JoinReply, error) {
 // Trial has a member of the invitation dial the newcomer: see link.Newcomer.Trial. A member
 // of an earlier release cannot.
 func (n Newcomer) Trial(ctx context.Context, listen string, shut bool) (found string, err error) {
-	inviter, carriers := n.hosts()
-	for _, by := range append(carriers, inviter) {
+	inviter, relays := n.hosts()
+	for _, by := range append(relays, inviter) {
 		if found, err = n.dialler().Trial(ctx, by, listen, shut); err == nil {
 			break
 		}
@@ -50,15 +50,15 @@ func (n Newcomer) Trial(ctx context.Context, listen string, shut bool) (found st
 	return found, err
 }
 
-func (n Newcomer) hosts() (inviter link.Host, carriers []link.Host) {
+func (n Newcomer) hosts() (inviter link.Host, relays []link.Host) {
 	inv := n.Invitation
-	for _, c := range inv.Carriers {
-		carriers = append(carriers, link.Host{ID: c.Code, Addrs: []string{c.Addr}, Pin: c.Pin})
+	for _, c := range inv.Relays {
+		relays = append(relays, link.Host{ID: c.Code, Addrs: []string{c.Addr}, Pin: c.Pin})
 	}
-	return link.Host{ID: inv.Inviter, Addrs: inv.Endpoints, Pin: inv.Pin}, carriers
+	return link.Host{ID: inv.Inviter, Addrs: inv.Endpoints, Pin: inv.Pin}, relays
 }
 
-// dialler proves the invitation to a carrier by a question for progress.
+// dialler proves the invitation to a relay by a question for progress.
 func (n Newcomer) dialler() link.Newcomer {
 	return link.Newcomer{Self: n.Self, Proxy: n.Proxy, Network: n.Network, StandIn: n.StandIn, Prove: func(c *link.Conn) ([]byte, error) {
 		return n.message(c, guestLabel, wantProgress, nil)
@@ -82,8 +82,8 @@ func (n Newcomer) exchange(ctx context.Context, want byte, entry []byte) (JoinRe
 	if n.Self.ID() != inv.Code {
 		return JoinReply{}, Invalid.Because("the invitation is for %s", inv.Code)
 	}
-	inviter, carriers := n.hosts()
-	c, err := n.dialler().Join(ctx, inviter, carriers...)
+	inviter, relays := n.hosts()
+	c, err := n.dialler().Join(ctx, inviter, relays...)
 	if err != nil {
 		return JoinReply{}, fmt.Errorf("%w: %w: %w", Unavailable.Because("%s does not answer", inv.Inviter), ErrSilent, err)
 	}

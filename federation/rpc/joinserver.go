@@ -47,10 +47,10 @@ type Gate interface {
 	Progress(ctx context.Context, r JoinRequest) (JoinReply, error)
 }
 
-// JoinConfig says how requests to join are taken. Port and Gate are needed.
+// JoinConfig says how requests to join are taken. Endpoint and Gate are needed.
 type JoinConfig struct {
-	Port *link.Port
-	Gate Gate
+	Endpoint *link.Endpoint
+	Gate     Gate
 	// Invited says whether a newcomer, of this balai or of another, may be carried and dialled
 	// as a trial, and which address its request names if that is filed. Nil means nobody.
 	Invited func(JoinRequest) (addr string, ok bool)
@@ -64,7 +64,7 @@ type JoinConfig struct {
 // Check returns all that is wrong with c.
 func (c JoinConfig) Check() error {
 	var errs []error
-	if c.Port == nil {
+	if c.Endpoint == nil {
 		errs = append(errs, errors.New("port is missing"))
 	}
 	if c.Gate == nil {
@@ -104,18 +104,18 @@ func ServeJoin(c JoinConfig) (*JoinServer, error) {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
 	s := &JoinServer{
-		gate: c.Gate, ln: c.Port.Listener(link.Join), log: c.Log, hindrance: c.Hindrance,
+		gate: c.Gate, ln: c.Endpoint.Listener(link.Join), log: c.Log, hindrance: c.Hindrance,
 		tries: newTries(c.Tries, joinWindow, c.Now), room: make(chan struct{}, joinsAtOnce),
 	}
 	s.ctx, s.stop = context.WithCancel(context.Background())
 	if c.Invited != nil {
-		c.Port.SetHosts(hosts(c.Invited))
+		c.Endpoint.SetHosts(hosts(c.Invited))
 	}
 	s.wg.Go(s.accept)
 	return s, nil
 }
 
-// hosts checks the proof that a newcomer gives to a carrier.
+// hosts checks the proof that a newcomer gives to a relay.
 func hosts(invited func(JoinRequest) (string, bool)) link.Hosts {
 	return func(c *link.Conn, proof []byte) (code, addr string, ok bool) {
 		m, err := decodeJoin(proof)

@@ -11,7 +11,7 @@ import (
 const (
 	joinVersion     = 1
 	joinLabel       = "EXPORTER-SERASI-join-v1"  // of the TLS exporter
-	guestLabel      = "EXPORTER-SERASI-guest-v1" // the same, towards a carrier
+	guestLabel      = "EXPORTER-SERASI-guest-v1" // the same, towards a relay
 	joinDomain      = "SERASI join v1\x00"
 	maxJoinEntry    = 64 << 10 // bytes
 	maxJoinRequest  = maxJoinEntry + 1<<10
@@ -52,7 +52,7 @@ func (m joinMessage) encode() []byte { return append(m.body(), m.signature...) }
 // decodeJoin reads a message and checks its form. The signature is checked by
 // verify, because that needs the connection.
 func decodeJoin(b []byte) (joinMessage, error) {
-	r := link.Message{Rest: b}
+	r := link.Decoder{Rest: b}
 	var m joinMessage
 	version := r.Byte()
 	m.want = r.Byte()
@@ -132,7 +132,7 @@ func (j JoinReply) encode() []byte {
 }
 
 func decodeReply(b []byte) (JoinReply, error) {
-	r := link.Message{Rest: b}
+	r := link.Decoder{Rest: b}
 	var j JoinReply
 	version := r.Byte()
 	j.State = JoinState(r.Byte())

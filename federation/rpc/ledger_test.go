@@ -197,7 +197,7 @@ func TestClientKeepsItsConnections(t *testing.T) { virtual.Test(t, testClientKee
 
 func testClientKeepsItsConnections(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
-	open := func() int { return nodes[1].port.Stats().Open[link.GRPC] }
+	open := func() int { return nodes[1].endpoint.Stats().Open[link.GRPC] }
 	for range 5 {
 		if _, err := nodes[1].client.Ping(within(t), "SOE"); err != nil {
 			t.Fatal(err)
@@ -236,7 +236,7 @@ func testAPeerThatIsBackAnswersAtOnce(t *testing.T) {
 			t.Fatal("somebody answered where nobody is")
 		}
 	}
-	if err := os.WriteFile(peers, []byte("SOE "+nodes[0].port.Advertised()), 0o600); err != nil {
+	if err := os.WriteFile(peers, []byte("SOE "+nodes[0].endpoint.Advertised()), 0o600); err != nil {
 		t.Fatal(err)
 	}
 	if _, err := nodes[1].client.Ping(within(t), "SOE"); err != nil {
@@ -254,7 +254,7 @@ func testOddPathsAreNoWayIn(t *testing.T) {
 	nodes[0].back.propose = func(context.Context, string, []byte) ([]byte, error) { called = true; return nil, nil }
 	cc, err := grpc.NewClient("passthrough:///x", grpc.WithTransportCredentials(throughPort{}), grpc.WithNoProxy(),
 		grpc.WithContextDialer(func(ctx context.Context, _ string) (net.Conn, error) {
-			return nodes[1].port.Dial(ctx, "SOE", link.GRPC)
+			return nodes[1].endpoint.Dial(ctx, "SOE", link.GRPC)
 		}))
 	if err != nil {
 		t.Fatal(err)

@@ -118,11 +118,11 @@ func newPacingTrial(t *testing.T) *pacingTrial {
 // newRelayTrial is an office that relays another balai's document over its uplink.
 func newRelayTrial(t *testing.T) *pacingTrial {
 	p := newPacingTrial(t)
-	p.sender = p.addWith("BTR", fibre, link.Config{Network: link.ForMembers(nil), Shut: true})
-	p.office.port.SetOffer(link.Offer{Calls: true, Lines: true, PerDay: 1 << 30})
-	p.receiver.port.SetGuide(relayedBy{p.sender.id, p.office.id})
-	p.sender.port.SeekCarriers(true)
-	wait.For(t, "a relay", func() bool { return len(p.sender.port.Carriers()) > 0 })
+	p.sender = p.addWith("BTR", fibre, link.Config{Network: link.ForMembers(nil), RefuseDirect: true})
+	p.office.endpoint.SetOffer(link.Offer{Calls: true, ControlConns: true, PerDay: 1 << 30})
+	p.receiver.endpoint.SetReachabilitySource(relayedBy{p.sender.id, p.office.id})
+	p.sender.endpoint.SeekRelays(true)
+	wait.For(t, "a relay", func() bool { return len(p.sender.endpoint.Relays()) > 0 })
 	return p
 }
 

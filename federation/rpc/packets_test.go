@@ -97,7 +97,7 @@ func testDownloadResumesAfterCuts(t *testing.T) {
 	nodes := start(t, "SOE", "ANT")
 	content := noise(3 << 20)
 	nodes[0].back.put(handoff, "ANT", content)
-	line := newCutter(t, nodes[0].port.Addr().String())
+	line := newCutter(t, nodes[0].endpoint.Addr().String())
 	far := &node{id: "ANT", self: nodes[1].self, reg: nodes[1].reg, back: nodes[1].back}
 	far.listen(t, writeFile(t, "SOE "+line.addr()+"\n"))
 

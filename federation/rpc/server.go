@@ -56,7 +56,7 @@ func unary[T any, Request interface {
 
 // ServerConfig says what is served.
 type ServerConfig struct {
-	Port     *link.Port
+	Endpoint *link.Endpoint
 	Handlers []Handler
 
 	Incarnations Incarnations  // nil: there is no ledger, and every member may act
@@ -68,7 +68,7 @@ type ServerConfig struct {
 // Check returns all that is wrong with c.
 func (c ServerConfig) Check() error {
 	var errs []error
-	if c.Port == nil {
+	if c.Endpoint == nil {
 		errs = append(errs, errors.New("the port is missing"))
 	}
 	if len(c.Handlers) == 0 {
@@ -114,7 +114,7 @@ func Serve(c ServerConfig) (*Server, error) {
 	s.register()
 	s.wg.Go(func() { s.serveFormerKeys(ctx) })
 	s.wg.Go(func() {
-		if err := s.grpc.Serve(c.Port.Listener(link.GRPC)); err != nil {
+		if err := s.grpc.Serve(c.Endpoint.Listener(link.GRPC)); err != nil {
 			c.Log.Error("calls of other balai are no longer answered", "err", err)
 		}
 	})

@@ -36,7 +36,7 @@ func (s *StandIn) appendTo(b []byte) []byte {
 	return b
 }
 
-func readStandIn(r *link.Message) *StandIn {
+func readStandIn(r *link.Decoder) *StandIn {
 	s := &StandIn{Addr: r.Short()}
 	for range min(r.Byte(), MaxStandInMembers+1) {
 		m := link.Host{ID: r.Short()}

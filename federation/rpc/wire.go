@@ -20,7 +20,7 @@ func putLong(b, p []byte) []byte {
 }
 
 // flag reads a byte that says yes or no, in one way each.
-func flag(r *link.Message) bool {
+func flag(r *link.Decoder) bool {
 	b := r.Byte()
 	r.Fault = r.Fault || b > 1
 	return b == 1

@@ -68,7 +68,7 @@ func years(born, at time.Time) int {
 
 // Born returns the birth date p is shown with.
 func (p Person) Born() (Born, bool) {
-	b, err := ParseBorn(p.Value(ClaimBorn))
+	b, err := ParseBorn(p.Value(DetailBorn))
 	return b, err == nil
 }
 
@@ -92,12 +92,12 @@ func (p Person) TooOld(at time.Time) bool {
 }
 
 // CheckBirths returns which of claims say that somebody is born after today. The names
-// of the fields are those of CheckClaims.
-func CheckBirths(field string, claims []Claim, today Day) []Fault {
+// of the fields are those of CheckIdentityDetails.
+func CheckBirths(field string, claims []IdentityDetail, today Day) []FieldError {
 	var f Checker
 	for i, c := range claims {
-		if c.Kind == ClaimBorn && (Person{Claims: claims[i : i+1]}).BornAfter(today) {
-			f.Addf(Indexed(field, i)+".value", "is in the future")
+		if c.Kind == DetailBorn && (Person{Claims: claims[i : i+1]}).BornAfter(today) {
+			f.Addf(IndexedFieldName(field, i)+".value", "is in the future")
 		}
 	}
 	return f

@@ -111,16 +111,16 @@ const (
 	ByLegitimate    Basis = "legitimate interest"
 )
 
-// Secrecy is a group of cases that needs a grant of its own to be seen.
-type Secrecy string
+// ConfidentialityGroup is a group of cases that needs a grant of its own to be seen.
+type ConfidentialityGroup string
 
 // The secrecy groups: children before the court (UU 11/2012), addiction (UU
 // 35/2009), HIV, and trafficking with sexual violence (UU 21/2007, UU 12/2022).
 const (
-	SecretABH   Secrecy = "ABH"
-	SecretNAPZA Secrecy = "NAPZA"
-	SecretHIV   Secrecy = "HIV"
-	SecretTPPO  Secrecy = "TPPO"
+	SecretABH   ConfidentialityGroup = "ABH"
+	SecretNAPZA ConfidentialityGroup = "NAPZA"
+	SecretHIV   ConfidentialityGroup = "HIV"
+	SecretTPPO  ConfidentialityGroup = "TPPO"
 )
 
 // Mode is how a balai serves at its door.
@@ -135,44 +135,46 @@ const (
 
 // A Case is one episode of one person at one balai.
 type Case struct {
-	ID          CaseID    `json:"id"`
-	Handle      string    `json:"handle"`                // the case in the ledger: 32 hex digits, random, travels with the case
-	Number      string    `json:"number"`                // KODE-YYYY-nnnnn, given offline by this node
-	Register    string    `json:"register,omitempty"`    // YYYY/nnnnn in this balai's register, without gaps; given when the person is taken in
-	NumberThere string    `json:"numberThere,omitempty"` // its number at the balai it came from
-	Person      PersonID  `json:"person"`
-	Home        CaseID    `json:"home,omitempty"` // always empty since store format 3: it could name a secret case
-	State       State     `json:"state"`
-	Stage       Stage     `json:"stage"`
-	Mode        Mode      `json:"mode,omitempty"`
-	Cluster     string    `json:"cluster,omitempty"` // code of the versioned list of clusters
-	PPKS        []string  `json:"ppks,omitempty"`    // codes 01 to 26; the first is the main one
-	Ragam       []string  `json:"ragam,omitempty"`   // kinds of disability: fisik, intelektual, mental, sensorik
-	Secrecy     []Secrecy `json:"secrecy,omitempty"`
-	Cleared     []Secrecy `json:"cleared,omitempty"` // groups of its categories that it was taken out of, with a reason
-	Hidden      bool      `json:"hidden,omitempty" doc:"It was handed over, and has become secret since. The reason is not known here, so it needs every grant"`
-	Assessed    []Secrecy `json:"-"` // groups that its assessments call for; not stored: see forms.AssessedGroups
-	Urgency     Urgency   `json:"urgency"`
-	Basis       Basis     `json:"basis"`
-	Source      string    `json:"source,omitempty"` // cara masuk, form F1
-	Need        string    `json:"need,omitempty"`   // what the person needs, in words
-	Alert       string    `json:"alert,omitempty" doc:"What whoever looks after the person must know at once, such as seizures or an allergy"`
-	Lead        UserID    `json:"lead,omitempty"` // PJ kasus
-	Unit        string    `json:"unit,omitempty"` // work unit inside the balai
-	By          UserID    `json:"by,omitempty"`   // who opened it
-	Opened      time.Time `json:"opened"`
-	Clock       bool      `json:"clock,omitempty" doc:"Opened is of a clock that was off: see whether the day is right"`
-	Ended       time.Time `json:"ended,omitzero"`
-	Reason      string    `json:"reason,omitempty"` // code of why it ended
-	Died        Day       `json:"died,omitempty" doc:"The day on which the person died, in whichever of their cases it was written down"`
-	Epoch       uint64    `json:"epoch"`             // custody epoch of the ledger as last pulled; 0 before the first offer
-	Handoff     HandoffID `json:"handoff,omitempty"` // the transfer that froze it, brought it or took it away
-	From        BalaiCode `json:"from,omitempty"`    // balai it was received from
-	To          BalaiCode `json:"to,omitempty"`      // balai it was handed over to
-	Arrived     time.Time `json:"arrived,omitzero" doc:"Only while it is arriving: since when the person is here, and can be cared for"`
-	Version     uint64    `json:"version"`  // grows by one with each change of these fields; the ETag
-	Revision    uint64    `json:"revision"` // grows by one with each change of anything a packet of the case would hold
-	Changed     time.Time `json:"changed"`
+	ID CaseID `json:"id"`
+	// the case in the ledger: 32 hex digits, random, travels with the case
+	Handle string `json:"handle"`
+	Number string `json:"number"` // KODE-YYYY-nnnnn, given offline by this node
+	// YYYY/nnnnn in this balai's register, without gaps; given when the person is taken in
+	Register        string                 `json:"register,omitempty"`
+	NumberThere     string                 `json:"numberThere,omitempty"` // its number at the balai it came from
+	Person          PersonID               `json:"person"`
+	Home            CaseID                 `json:"home,omitempty"` // always empty since store format 3: it could name a secret case
+	State           State                  `json:"state"`
+	Stage           Stage                  `json:"stage"`
+	Mode            Mode                   `json:"mode,omitempty"`
+	Cluster         string                 `json:"cluster,omitempty"` // code of the versioned list of clusters
+	PPKS            []string               `json:"ppks,omitempty"`    // codes 01 to 26; the first is the main one
+	Ragam           []string               `json:"ragam,omitempty"`   // kinds of disability: fisik, intelektual, mental, sensorik
+	Confidentiality []ConfidentialityGroup `json:"secrecy,omitempty"`
+	Cleared         []ConfidentialityGroup `json:"cleared,omitempty"` // groups of its categories that it was taken out of, with a reason
+	Hidden          bool                   `json:"hidden,omitempty" doc:"It was handed over, and has become secret since. The reason is not known here, so it needs every grant"`
+	Assessed        []ConfidentialityGroup `json:"-"` // groups that its assessments call for; not stored: see forms.AssessedGroups
+	Urgency         Urgency                `json:"urgency"`
+	Basis           Basis                  `json:"basis"`
+	Source          string                 `json:"source,omitempty"` // cara masuk, form F1
+	Need            string                 `json:"need,omitempty"`   // what the person needs, in words
+	Alert           string                 `json:"alert,omitempty" doc:"What whoever looks after the person must know at once, such as seizures or an allergy"`
+	Lead            UserID                 `json:"lead,omitempty"` // PJ kasus
+	Unit            string                 `json:"unit,omitempty"` // work unit inside the balai
+	By              UserID                 `json:"by,omitempty"`   // who opened it
+	Opened          time.Time              `json:"opened"`
+	Clock           bool                   `json:"clock,omitempty" doc:"Opened is of a clock that was off: see whether the day is right"`
+	Ended           time.Time              `json:"ended,omitzero"`
+	Reason          string                 `json:"reason,omitempty"` // code of why it ended
+	Died            Day                    `json:"died,omitempty" doc:"The day on which the person died, in whichever of their cases it was written down"`
+	Epoch           uint64                 `json:"epoch"`             // custody epoch of the ledger as last pulled; 0 before the first offer
+	Handoff         HandoffID              `json:"handoff,omitempty"` // the transfer that froze it, brought it or took it away
+	From            BalaiCode              `json:"from,omitempty"`    // balai it was received from
+	To              BalaiCode              `json:"to,omitempty"`      // balai it was handed over to
+	Arrived         time.Time              `json:"arrived,omitzero" doc:"Only while it is arriving: since when the person is here, and can be cared for"`
+	Version         uint64                 `json:"version"`  // grows by one with each change of these fields; the ETag
+	Revision        uint64                 `json:"revision"` // grows by one with each change of anything a packet of the case would hold
+	Changed         time.Time              `json:"changed"`
 
 	FormerNumber string `json:"formerNumber,omitempty" doc:"Its number in the register that it was imported from"`
 

@@ -16,11 +16,11 @@ import (
 // Limits on what one field may hold. They are generous for a person and small
 // for a program that means harm.
 const (
-	MaxText     = 20_000   // runes of a note or of what is needed
-	MaxValue    = 500      // runes of any other field
-	MaxClaims   = 200      // claims in one call
-	MaxCodes    = 30       // codes in one field
-	MaxDocument = 25 << 20 // bytes of one document
+	MaxText            = 20_000   // runes of a note or of what is needed
+	MaxValue           = 500      // runes of any other field
+	MaxIdentityDetails = 200      // claims in one call
+	MaxCodes           = 30       // codes in one field
+	MaxDocument        = 25 << 20 // bytes of one document
 )
 
 var shape = map[string]*regexp.Regexp{
@@ -49,18 +49,18 @@ func IsCluster(s string) bool { return shape[ListCluster].MatchString(s) }
 func IsPPKS(s string) bool { return shape[ListPPKS].MatchString(s) }
 
 // A Checker gathers what is wrong with one input, so that a person hears of all
-// faults at once. Every room checks its records with it.
-type Checker []Fault
+// faults at once. Every feature checks its records with it.
+type Checker []FieldError
 
 // Addf notes a fault in words for the person.
 func (f *Checker) Addf(field, format string, args ...any) {
 	if len(*f) < inputlimit.MaxFaults {
-		*f = append(*f, Fault{Field: field, Words: fmt.Sprintf(format, args...)})
+		*f = append(*f, FieldError{Field: field, Words: fmt.Sprintf(format, args...)})
 	}
 }
 
 // Within adds the faults of a nested field.
-func (f *Checker) Within(field string, inner []Fault) {
+func (f *Checker) Within(field string, inner []FieldError) {
 	for _, in := range inner[:min(len(inner), max(inputlimit.MaxFaults-len(*f), 0))] {
 		in.Field = field + "." + in.Field
 		*f = append(*f, in)
@@ -116,8 +116,8 @@ func (f *Checker) OneOf(field, s string, list ...string) {
 
 const oneOf = "must be one of: "
 
-// OneOf reports whether f names the codes that may stand in its field.
-func (f Fault) OneOf() bool { return strings.HasPrefix(f.Words, oneOf) }
+// OneOf reports whether e names the codes that may stand in its field.
+func (e FieldError) OneOf() bool { return strings.HasPrefix(e.Words, oneOf) }
 
 // ID checks an ID that may be left empty.
 func (f *Checker) ID(field, s string) {
@@ -147,7 +147,7 @@ func (f *Checker) Codes(field string, codes []string, ok func(string) bool) {
 		return
 	}
 	for i, c := range codes {
-		at := Indexed(field, i)
+		at := IndexedFieldName(field, i)
 		switch {
 		case !ok(c):
 			f.Addf(at, "is not in the list")
@@ -173,11 +173,11 @@ func StringsOf[S ~string](list ...S) []string {
 	return out
 }
 
-// Indexed names the i-th item of a field, as in "claims.2".
-func Indexed(field string, i int) string { return field + "." + strconv.Itoa(i) }
+// IndexedFieldName names the i-th item of a field, as in "claims.2".
+func IndexedFieldName(field string, i int) string { return field + "." + strconv.Itoa(i) }
 
-// Joined lists codes with commas, for a refusal that names the choices.
-func Joined[S ~string](all []S) string { return strings.Join(StringsOf(all...), ", ") }
+// JoinCodes lists codes with commas, for a refusal that names the choices.
+func JoinCodes[S ~string](all []S) string { return strings.Join(StringsOf(all...), ", ") }
 
 // MaxTerm is the longest time that an answer or an arrival may be given.
 const MaxTerm = 90 * 24 * time.Hour
@@ -186,8 +186,8 @@ const MaxTerm = 90 * 24 * time.Hour
 const MaxRows = 50_000
 
 // Row checks the i-th row of a list that another balai sent.
-func (f *Checker) Row(field string, i int, id string, balai BalaiCode, inner []Fault) {
-	at := Indexed(field, i)
+func (f *Checker) Row(field string, i int, id string, balai BalaiCode, inner []FieldError) {
+	at := IndexedFieldName(field, i)
 	f.NeedID(at+".id", id)
 	f.NeedBalai(at+".balai", balai)
 	f.Within(at, inner)

@@ -11,7 +11,7 @@ import (
 )
 
 // names returns the fields that are at fault.
-func names(faults []domain.Fault) string {
+func names(faults []domain.FieldError) string {
 	var out []string
 	for _, f := range faults {
 		out = append(out, f.Field)
@@ -20,42 +20,46 @@ func names(faults []domain.Fault) string {
 }
 
 func TestClaimCheck(t *testing.T) {
-	claim := func(kind domain.ClaimKind, value string) domain.Claim {
-		return domain.Claim{Kind: kind, Value: value, Standing: domain.Stated}
+	claim := func(kind domain.DetailKind, value string) domain.IdentityDetail {
+		return domain.IdentityDetail{Kind: kind, Value: value, Standing: domain.Stated}
 	}
 	tests := map[string]struct {
-		claim domain.Claim
+		claim domain.IdentityDetail
 		want  string // fields at fault
 	}{
-		"name of one word":     {claim(domain.ClaimName, "Paimin"), ""},
-		"name not known":       {claim(domain.ClaimName, domain.NotYet), ""},
-		"nothing known":        {domain.Claim{Kind: domain.ClaimName, Standing: domain.NotKnown}, ""},
-		"empty":                {claim(domain.ClaimName, " "), "value"},
-		"500 runes":            {claim(domain.ClaimMarks, strings.Repeat("é", domain.MaxValue)), ""},
-		"501 runes":            {claim(domain.ClaimMarks, strings.Repeat("é", domain.MaxValue+1)), "value"},
-		"line break":           {claim(domain.ClaimName, "Pai\nmin"), "value"},
-		"turned direction":     {claim(domain.ClaimName, "nim\u202eiaP"), "value"},
-		"not UTF-8":            {claim(domain.ClaimName, "\xff"), "value"},
-		"no such kind":         {claim("shoe size", "42"), "kind"},
-		"no such standing":     {domain.Claim{Kind: domain.ClaimName, Value: "x", Standing: "sure"}, "standing"},
-		"long source":          {domain.Claim{Kind: domain.ClaimName, Value: "x", Standing: domain.Stated, Source: strings.Repeat("a", 501)}, "source"},
-		"NIK":                  {claim(domain.ClaimNIK, "3372041708500001"), ""},
-		"NIK with spaces":      {claim(domain.ClaimNIK, "337204 170850 0001"), ""},
-		"NIK, incomplete":      {claim(domain.ClaimNIK, "33720417"), ""},
-		"NIK of 17 digits":     {claim(domain.ClaimNIK, "33720417085000011"), "value"},
-		"NIK with letters":     {claim(domain.ClaimNIK, "33720417O8500001"), "value"},
-		"NIK, other digits":    {claim(domain.ClaimNIK, "٣٣٧٢"), "value"},
-		"BPJS of 14 digits":    {claim(domain.ClaimBPJS, "00012345678901"), "value"},
-		"sex":                  {claim(domain.ClaimSex, "P"), ""},
-		"sex not known":        {claim(domain.ClaimSex, "unknown"), ""},
-		"sex in English":       {claim(domain.ClaimSex, "F"), "value"},
-		"region":               {claim(domain.ClaimRegion, "33.72"), ""},
-		"region without dot":   {claim(domain.ClaimRegion, "3372"), "value"},
-		"phone":                {claim(domain.ClaimPhone, "+62 812-3456-7890"), ""},
-		"phone in words":       {claim(domain.ClaimPhone, "milik tetangga"), "value"},
-		"born, day":            {claim(domain.ClaimBorn, "2015-08-17"), ""},
-		"born, words":          {claim(domain.ClaimBorn, "sekitar 2015"), "value"},
-		"written by who knows": {domain.Claim{Kind: domain.ClaimName, Value: "x", Standing: domain.Stated, By: "me", Balai: "srk"}, "by balai"},
+		"name of one word": {claim(domain.DetailName, "Paimin"), ""},
+		"name not known":   {claim(domain.DetailName, domain.NotYet), ""},
+		"nothing known":    {domain.IdentityDetail{Kind: domain.DetailName, Standing: domain.NotKnown}, ""},
+		"empty":            {claim(domain.DetailName, " "), "value"},
+		"500 runes":        {claim(domain.DetailMarks, strings.Repeat("é", domain.MaxValue)), ""},
+		"501 runes":        {claim(domain.DetailMarks, strings.Repeat("é", domain.MaxValue+1)), "value"},
+		"line break":       {claim(domain.DetailName, "Pai\nmin"), "value"},
+		"turned direction": {claim(domain.DetailName, "nim\u202eiaP"), "value"},
+		"not UTF-8":        {claim(domain.DetailName, "\xff"), "value"},
+		"no such kind":     {claim("shoe size", "42"), "kind"},
+		"no such standing": {domain.IdentityDetail{Kind: domain.DetailName, Value: "x", Standing: "sure"}, "standing"},
+		"long source": {
+			domain.IdentityDetail{Kind: domain.DetailName, Value: "x", Standing: domain.Stated, Source: strings.Repeat("a", 501)}, "source",
+		},
+		"NIK":                {claim(domain.DetailNIK, "3372041708500001"), ""},
+		"NIK with spaces":    {claim(domain.DetailNIK, "337204 170850 0001"), ""},
+		"NIK, incomplete":    {claim(domain.DetailNIK, "33720417"), ""},
+		"NIK of 17 digits":   {claim(domain.DetailNIK, "33720417085000011"), "value"},
+		"NIK with letters":   {claim(domain.DetailNIK, "33720417O8500001"), "value"},
+		"NIK, other digits":  {claim(domain.DetailNIK, "٣٣٧٢"), "value"},
+		"BPJS of 14 digits":  {claim(domain.DetailBPJS, "00012345678901"), "value"},
+		"sex":                {claim(domain.DetailSex, "P"), ""},
+		"sex not known":      {claim(domain.DetailSex, "unknown"), ""},
+		"sex in English":     {claim(domain.DetailSex, "F"), "value"},
+		"region":             {claim(domain.DetailRegion, "33.72"), ""},
+		"region without dot": {claim(domain.DetailRegion, "3372"), "value"},
+		"phone":              {claim(domain.DetailPhone, "+62 812-3456-7890"), ""},
+		"phone in words":     {claim(domain.DetailPhone, "milik tetangga"), "value"},
+		"born, day":          {claim(domain.DetailBorn, "2015-08-17"), ""},
+		"born, words":        {claim(domain.DetailBorn, "sekitar 2015"), "value"},
+		"written by who knows": {
+			domain.IdentityDetail{Kind: domain.DetailName, Value: "x", Standing: domain.Stated, By: "me", Balai: "srk"}, "by balai",
+		},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -64,18 +68,20 @@ func TestClaimCheck(t *testing.T) {
 			}
 		})
 	}
-	many := make([]domain.Claim, domain.MaxClaims+1)
-	if got := names(domain.CheckClaims("claims", many)); got != "claims" {
+	many := make([]domain.IdentityDetail, domain.MaxIdentityDetails+1)
+	if got := names(domain.CheckIdentityDetails("claims", many)); got != "claims" {
 		t.Errorf("too many claims: %q", got)
 	}
-	if got := names(domain.CheckClaims("claims", []domain.Claim{claim(domain.ClaimName, "x"), claim(domain.ClaimSex, "M")})); got != "claims.1.value" {
+	if got := names(
+		domain.CheckIdentityDetails("claims", []domain.IdentityDetail{claim(domain.DetailName, "x"), claim(domain.DetailSex, "M")}),
+	); got != "claims.1.value" {
 		t.Errorf("the second claim: %q", got)
 	}
 }
 
 func TestWordsOfAFaultRepeatNothing(t *testing.T) {
 	secret := "3372041708500001X"
-	for _, f := range (domain.Claim{Kind: domain.ClaimNIK, Value: secret, Standing: domain.Stated}).Check() {
+	for _, f := range (domain.IdentityDetail{Kind: domain.DetailNIK, Value: secret, Standing: domain.Stated}).Check() {
 		if strings.Contains(f.Words, secret) {
 			t.Fatalf("%q repeats what was typed", f.Words)
 		}
@@ -84,7 +90,7 @@ func TestWordsOfAFaultRepeatNothing(t *testing.T) {
 
 func TestCaseCheck(t *testing.T) {
 	good := domain.Case{Urgency: domain.Within3d, Basis: domain.ByConsent, Mode: domain.SEP, Cluster: "anak", PPKS: []string{"02", "05"},
-		Ragam: []string{"fisik"}, Secrecy: []domain.Secrecy{domain.SecretABH}, Need: "satu\n\tdua"}
+		Ragam: []string{"fisik"}, Confidentiality: []domain.ConfidentialityGroup{domain.SecretABH}, Need: "satu\n\tdua"}
 	tests := map[string]struct {
 		spoil func(*domain.Case)
 		want  string
@@ -96,7 +102,7 @@ func TestCaseCheck(t *testing.T) {
 		"twice":         {func(c *domain.Case) { c.PPKS = []string{"02", "02"} }, "ppks.1"},
 		"too many":      {func(c *domain.Case) { c.PPKS = make([]string, domain.MaxCodes+1) }, "ppks"},
 		"ganda derived": {func(c *domain.Case) { c.Ragam = []string{"ganda"} }, "ragam.0"},
-		"secrecy":       {func(c *domain.Case) { c.Secrecy = []domain.Secrecy{"TOP"} }, "secrecy.0"},
+		"secrecy":       {func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{"TOP"} }, "secrecy.0"},
 		"urgency":       {func(c *domain.Case) { c.Urgency = "" }, "urgency"},
 		"basis":         {func(c *domain.Case) { c.Basis = "because" }, "basis"},
 		"need":          {func(c *domain.Case) { c.Need = "a\x00b" }, "need"},
@@ -133,8 +139,8 @@ func TestNoteDocumentConsentCheck(t *testing.T) {
 	sharing := consent
 	sharing.Scope, sharing.Recipient = domain.ForSharing, "SRK"
 	tests := map[string]struct {
-		faults []domain.Fault
-		want   string
+		fieldErrors []domain.FieldError
+		want        string
 	}{
 		"note":                       {note.Check(), ""},
 		"note, 20,000":               {with(note, func(n *domain.Note) { n.Text = strings.Repeat("é", domain.MaxText) }).Check(), ""},
@@ -159,7 +165,7 @@ func TestNoteDocumentConsentCheck(t *testing.T) {
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
-			if got := names(tt.faults); got != tt.want {
+			if got := names(tt.fieldErrors); got != tt.want {
 				t.Fatalf("at fault: %q, want %q", got, tt.want)
 			}
 		})

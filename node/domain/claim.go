@@ -7,53 +7,53 @@ import (
 	"serasi/node/domain/input/spelling"
 )
 
-var claimKinds = []ClaimKind{
-	ClaimName, ClaimAlias, ClaimNIK, ClaimKK, ClaimBorn, ClaimBirthplace, ClaimSex, ClaimMother, ClaimAddress, ClaimDomicile,
-	ClaimRegion, ClaimPhone, ClaimBPJS, ClaimLanguage, ClaimMarks, ClaimFound,
+var detailKinds = []DetailKind{
+	DetailName, DetailAlias, DetailNIK, DetailKK, DetailBorn, DetailBirthplace, DetailSex, DetailMother, DetailAddress, DetailDomicile,
+	DetailRegion, DetailPhone, DetailBPJS, DetailLanguage, DetailMarks, DetailFound,
 }
 
 var standings = []Standing{Verified, Documented, Stated, Estimated, Recording, NotKnown}
 
-// Check returns what is wrong with c. What is merely doubtful (a NIK that does
+// Check returns what is wrong with d. What is merely doubtful (a NIK that does
 // not fit the birth date, a number that is too short) is no fault: people come
 // with what they have.
-func (c Claim) Check() []Fault {
+func (d IdentityDetail) Check() []FieldError {
 	var f Checker
-	oneCodeOf(&f, "kind", c.Kind, claimKinds...)
-	oneCodeOf(&f, "standing", c.Standing, standings...)
-	f.Text("source", c.Source, MaxValue)
-	f.Text("village", c.Village, MaxValue)
-	if c.Village != "" && !c.isAddress() {
+	oneCodeOf(&f, "kind", d.Kind, detailKinds...)
+	oneCodeOf(&f, "standing", d.Standing, standings...)
+	f.Text("source", d.Source, MaxValue)
+	f.Text("village", d.Village, MaxValue)
+	if d.Village != "" && !d.isAddress() {
 		f.Addf("village", "goes only with an address or a domicile")
 	}
-	f.ID("by", string(c.By))
-	if c.Balai != "" && !IsBalai(c.Balai) {
+	f.ID("by", string(d.By))
+	if d.Balai != "" && !IsBalai(d.Balai) {
 		f.Addf("balai", "is not the code of a balai")
 	}
-	if c.Value == "" && c.Standing == NotKnown || c.Value == NotYet {
+	if d.Value == "" && d.Standing == NotKnown || d.Value == NotYet {
 		return f
 	}
-	f.Need("value", c.Value, MaxValue)
-	f.claimValue(c)
+	f.Need("value", d.Value, MaxValue)
+	f.claimValue(d)
 	return f
 }
 
-func (f *Checker) claimValue(c Claim) {
+func (f *Checker) claimValue(c IdentityDetail) {
 	switch c.Kind {
-	case ClaimNIK, ClaimKK:
+	case DetailNIK, DetailKK:
 		f.digits(c.Value, 16)
-	case ClaimBPJS:
+	case DetailBPJS:
 		f.digits(c.Value, 13)
-	case ClaimBorn:
+	case DetailBorn:
 		if _, err := ParseBorn(c.Value); err != nil {
 			_, words := Explain(err)
 			f.Addf("value", "%s", words)
 		}
-	case ClaimSex:
+	case DetailSex:
 		f.OneOf("value", c.Value, "L", "P", NotYet)
-	case ClaimRegion:
+	case DetailRegion:
 		f.Region("value", c.Value)
-	case ClaimPhone:
+	case DetailPhone:
 		if !spelling.IsPhone(c.Value) {
 			f.Addf("value", "is not a phone number")
 		}
@@ -78,16 +78,16 @@ func (f *Checker) digits(s string, limit int) {
 	}
 }
 
-// CheckClaims returns what is wrong with a list of claims; the names of the
+// CheckIdentityDetails returns what is wrong with a list of claims; the names of the
 // fields begin with field.
-func CheckClaims(field string, claims []Claim) []Fault {
+func CheckIdentityDetails(field string, claims []IdentityDetail) []FieldError {
 	var f Checker
-	if len(claims) > MaxClaims {
-		f.Addf(field, "has %d claims; at most %d are possible", len(claims), MaxClaims)
+	if len(claims) > MaxIdentityDetails {
+		f.Addf(field, "has %d claims; at most %d are possible", len(claims), MaxIdentityDetails)
 		return f
 	}
 	for i, c := range claims {
-		f.Within(Indexed(field, i), c.Check())
+		f.Within(IndexedFieldName(field, i), c.Check())
 	}
 	return f
 }

@@ -5,12 +5,12 @@ import (
 	"time"
 )
 
-// ClaimKinds returns all kinds of claim.
-func ClaimKinds() []ClaimKind { return slices.Clone(claimKinds) }
+// DetailKinds returns all kinds of claim.
+func DetailKinds() []DetailKind { return slices.Clone(detailKinds) }
 
 // ChangedSince returns the current claims of p whose value is known, and is not the one that it was before.
-func (p Person) ChangedSince(before Person) (changed []Claim) {
-	for _, kind := range claimKinds {
+func (p Person) ChangedSince(before Person) (changed []IdentityDetail) {
+	for _, kind := range detailKinds {
 		if value := p.Value(kind); value != "" && value != before.Value(kind) {
 			claim, _ := p.Current(kind)
 			changed = append(changed, claim)
@@ -21,6 +21,6 @@ func (p Person) ChangedSince(before Person) (changed []Claim) {
 
 // AsOf returns p without the claims that were written down after a time.
 func (p Person) AsOf(at time.Time) Person {
-	p.Claims = slices.DeleteFunc(slices.Clone(p.Claims), func(c Claim) bool { return c.At.After(at) })
+	p.Claims = slices.DeleteFunc(slices.Clone(p.Claims), func(c IdentityDetail) bool { return c.At.After(at) })
 	return p
 }

@@ -71,7 +71,7 @@ func (d Display) With(chosen func(part string) string) Display {
 }
 
 // Check returns a fault for each part that is none of its choices.
-func (d Display) Check() []Fault {
+func (d Display) Check() []FieldError {
 	var faults Checker
 	parts := d.Parts()
 	for i, p := range DisplayParts {

@@ -19,9 +19,9 @@
 //
 // # Reading order
 //
-//  1. people.go: a Person is a list of Claims.
-//  2. case.go, stage.go, step.go, intake.go: a Case, its states, stages and history.
-//  3. who.go, secrecy.go, visibility.go: roles, actions, and who may see what.
+//  1. people.go: a Person is a list of IdentityDetails.
+//  2. case.go, stage.go, history.go, intake.go: a Case, its states, stages and history.
+//  3. who.go, confidentiality.go, visibility.go: roles, actions, and who may see what.
 //  4. tx.go, trail.go: one use case is one transaction with its audit line.
 //  5. error.go, check.go, say.go: errors, checks of input, and their translation.
 //
@@ -52,19 +52,17 @@
 //
 // The package tells which one is meant.
 //
-//	visit     web: one HTTP request. counter: somebody's call at the front desk. caseload: a
+//	visit     frontdesk: somebody's call at the front desk. caseload: a
 //	          home visit, kept as a note. care: a contact in after-care. outreach: a kind of trip
-//	line      Line: an entry of the audit trail. In lists: a row. Between balai: the network;
-//	          in federation/link, the connection that a carried member holds open
+//	line      an AuditEntry. In lists: a row. Between balai: the network
 //	words     any text for people. Language.Words translates it; web/words is the pages' catalogue
 //	Card      the short form that a list shows: of a case (here), a form (forms), a letter
 //	          (letter), a partner's referral (district) or a request from home (request)
 //	Book      sheet: an uploaded workbook. once: the writes already done. words: one language
-//	Second    access: an act that a second person must confirm. SecondFactor is the
+//	Second    access: the prefix of the acts of a TwoPersonRequest. SecondFactor is the
 //	          authenticator app, and has nothing to do with it
-//	Echo      waits: who has answered a question of this balai since the asker last looked
+//	Echo      tasklist: who has answered a question of this balai since the asker last looked
 //	Lamp      health: how a node is, in a word: healthy, not sure or cut off
-//	Ailment   health: one thing that is wrong with a node, never with a person; a "finding"
 //	Estate    membership: what the ledger says a balai answers for
 //	exchange  the package of imports and exports; what moves between balai is in handoff
 //	district  the package of referrals that partners send; the partners themselves are in partner

@@ -35,7 +35,7 @@ type Judgement struct {
 }
 
 // Check returns what is wrong with j.
-func (j Judgement) Check() []Fault {
+func (j Judgement) Check() []FieldError {
 	var f Checker
 	f.OneOf("verdict", string(j.Verdict), string(Undecided), string(SameOne), string(Different))
 	f.Text("why", j.Why, MaxText)

@@ -16,7 +16,7 @@ func Doubts(c Case, p Person, at time.Time) []Warning {
 			out = append(out, cat.doubts(c, p, at)...)
 		}
 	}
-	if p.Unborn && p.Value(ClaimBorn) != "" {
+	if p.Unborn && p.Value(DetailBorn) != "" {
 		out = append(out, Warning{Field: "unborn", Code: "age", Words: "an unborn child has a birth date"})
 	}
 	if p.TooOld(at) {
@@ -39,16 +39,16 @@ func (cat Category) doubts(c Case, p Person, at time.Time) []Warning {
 			warn("ppks", "age", "the age does not fit category %s", cat.Code)
 		}
 	}
-	if sex := p.Value(ClaimSex); cat.Sex != "" && sex != "" && sex != cat.Sex {
+	if sex := p.Value(DetailSex); cat.Sex != "" && sex != "" && sex != cat.Sex {
 		warn("ppks", "sex", "the sex does not fit category %s", cat.Code)
 	}
 	if cat.Disability && len(c.Ragam) == 0 {
 		warn("ragam", "ragam", "category %s needs the kind of disability", cat.Code)
 	}
-	if slices.Contains(c.Undecided(), cat.Secrecy) {
-		warn("secrecy", "secrecy", "category %s is confidential: the kepala balai decides whether the case is in group %s", cat.Code, cat.Secrecy)
+	if slices.Contains(c.Undecided(), cat.Confidentiality) {
+		warn("secrecy", "secrecy", "category %s is confidential: the kepala balai decides whether the case is in group %s", cat.Code, cat.Confidentiality)
 	}
-	if slices.Contains(violence, cat.Code) && !slices.Contains(c.Secrecy, SecretTPPO) {
+	if slices.Contains(violence, cat.Code) && !slices.Contains(c.Confidentiality, SecretTPPO) {
 		warn("secrecy", "secrecy", "if the violence was sexual, keep the case in confidentiality group TPPO")
 	}
 	return out
@@ -58,7 +58,7 @@ func (cat Category) doubts(c Case, p Person, at time.Time) []Warning {
 var violence = []string{"06", "19"}
 
 func (p Person) doubtsOfNIK(at time.Time) []Warning {
-	text := p.Value(ClaimNIK)
+	text := p.Value(DetailNIK)
 	if text == "" {
 		return nil
 	}
@@ -67,5 +67,5 @@ func (p Person) doubtsOfNIK(at time.Time) []Warning {
 		_, words := Explain(err)
 		return []Warning{{Field: "nik", Code: "nik", Words: words}}
 	}
-	return n.Doubts(Facts{Today: at, Born: p.Value(ClaimBorn), Sex: p.Value(ClaimSex)})
+	return n.Doubts(Facts{Today: at, Born: p.Value(DetailBorn), Sex: p.Value(DetailSex)})
 }

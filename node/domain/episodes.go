@@ -18,7 +18,7 @@ func PersonOf(tx Tx, c Case) (Person, error) {
 
 // PersonFor is PersonOf without the claims of episodes that by, who may read c, may not see: to
 // lead one case of somebody opens no other.
-func PersonFor(tx Tx, g Gate, by Actor, c Case) (Person, error) {
+func PersonFor(tx Tx, g Authorizer, by Actor, c Case) (Person, error) {
 	return personWith(tx, c, func(other Case) (bool, error) {
 		_, err := other.Unopened().Sees(tx, g, by)
 		if errors.Is(err, Forbidden) {
@@ -29,7 +29,7 @@ func PersonFor(tx Tx, g Gate, by Actor, c Case) (Person, error) {
 }
 
 func personWith(tx Tx, c Case, reads func(other Case) (bool, error)) (Person, error) {
-	all, err := EpisodesWithSecret(tx, c)
+	all, err := EpisodesIncludingConfidential(tx, c)
 	if err != nil {
 		return Person{}, err
 	}
@@ -55,15 +55,15 @@ type episode struct {
 	Own  Person // the row under the case: only its own claims, but all cases
 }
 
-// EpisodesWithSecret reads all episodes of the person of c, with c as it is given. It asks no
-// gate: the caller must not show them, nor how many they are.
-func EpisodesWithSecret(tx Tx, c Case) (Episodes, error) {
+// EpisodesIncludingConfidential reads all episodes of the person of c, with c as it is given. It asks no
+// authorizer: the caller must not show them, nor how many they are.
+func EpisodesIncludingConfidential(tx Tx, c Case) (Episodes, error) {
 	this, err := episodeOf(tx, c)
 	if err != nil || len(this.Own.Cases) < 2 {
 		return Episodes{this}, err
 	}
 	var all Episodes
-	tx = AsNode(tx)
+	tx = UnguardedTx(tx)
 	for _, id := range this.Own.Cases {
 		if id == c.ID {
 			all = append(all, this)
@@ -112,7 +112,7 @@ func (all Episodes) union(takes func(Case) bool) (p Person) {
 		default:
 			p.Cases, p.Version = append(p.Cases, e.Case.ID), p.Version+e.Own.Version
 			p.Claims = slices.Concat(p.Claims, p.Lacks(e.Own.Claims))
-			slices.SortStableFunc(p.Claims, func(a, b Claim) int { return a.At.Compare(b.At) })
+			slices.SortStableFunc(p.Claims, func(a, b IdentityDetail) int { return a.At.Compare(b.At) })
 		}
 	}
 	return p
@@ -120,9 +120,9 @@ func (all Episodes) union(takes func(Case) bool) (p Person) {
 
 // Lacks returns those of claims that p does not have. A claim that has travelled may have lost its
 // author and its balai, and is still the same.
-func (p Person) Lacks(claims []Claim) []Claim {
-	return slices.DeleteFunc(slices.Clone(claims), func(a Claim) bool {
-		return slices.ContainsFunc(p.Claims, func(b Claim) bool {
+func (p Person) Lacks(claims []IdentityDetail) []IdentityDetail {
+	return slices.DeleteFunc(slices.Clone(claims), func(a IdentityDetail) bool {
+		return slices.ContainsFunc(p.Claims, func(b IdentityDetail) bool {
 			return a.Kind == b.Kind && a.Value == b.Value && a.Standing == b.Standing && a.Source == b.Source && a.At.Equal(b.At)
 		})
 	})
@@ -130,13 +130,15 @@ func (p Person) Lacks(claims []Claim) []Claim {
 
 // Covers reports whether c is in every secrecy group that other is in, or waits to be put in.
 func (c Case) Covers(other Case) bool {
-	return !slices.ContainsFunc(slices.Concat(other.Groups(), other.Undecided()), func(g Secrecy) bool { return !slices.Contains(c.Groups(), g) })
+	return !slices.ContainsFunc(slices.Concat(other.Groups(), other.Undecided()), func(g ConfidentialityGroup) bool {
+		return !slices.Contains(c.Groups(), g)
+	})
 }
 
 // Decisions returns the newest verdict about each other person. It counts only those that were
 // said of two cases that known accepts; nil accepts all.
 func (all Episodes) Decisions(tx Tx, known func(Case) bool) (newest []PairDecision, err error) {
-	tx = AsNode(tx)
+	tx = UnguardedTx(tx)
 	for _, e := range all {
 		if known != nil && !known(e.Case) {
 			continue
@@ -164,12 +166,12 @@ func (all Episodes) Decisions(tx Tx, known func(Case) bool) (newest []PairDecisi
 	return newest, nil
 }
 
-// CasesWithSecret returns c, the other episodes of its person, and those of all records that were
-// joined to theirs. It asks no gate: the caller must not show them, nor how many they are.
-func CasesWithSecret(tx Tx, c Case) ([]Case, error) { return casesOfPerson(tx, c, nil) }
+// CasesIncludingConfidential returns c, the other episodes of its person, and those of all records that were
+// joined to theirs. It asks no authorizer: the caller must not show them, nor how many they are.
+func CasesIncludingConfidential(tx Tx, c Case) ([]Case, error) { return casesOfPerson(tx, c, nil) }
 
-// OwnCases is CasesWithSecret as far as it may show in c: it has no case that is more secret, and no
-// record that only such a case has joined. It asks no gate.
+// OwnCases is CasesIncludingConfidential as far as it may show in c: it has no case that is more secret, and no
+// record that only such a case has joined. It asks no authorizer.
 func (c Case) OwnCases(tx Tx) ([]Case, error) {
 	return casesOfPerson(tx, c, func(other Case) bool { return other.ID == c.ID || c.Covers(other) })
 }
@@ -180,9 +182,9 @@ func (c Case) Among(cases []Case) bool {
 }
 
 func casesOfPerson(tx Tx, c Case, known func(Case) bool) ([]Case, error) {
-	cases, tx := []Case{c}, AsNode(tx)
+	cases, tx := []Case{c}, UnguardedTx(tx)
 	for records := []Case{c}; len(records) > 0; records = records[1:] {
-		all, err := EpisodesWithSecret(tx, records[0])
+		all, err := EpisodesIncludingConfidential(tx, records[0])
 		if err != nil {
 			return nil, err
 		}

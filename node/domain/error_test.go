@@ -14,13 +14,15 @@ func TestExplain(t *testing.T) {
 	conflict := domain.Conflict.Because("handoff %s is closed", "h1")
 	tests := map[string]struct {
 		err   error
-		kind  domain.Kind
+		kind  domain.ErrorKind
 		words string
 	}{
-		"as made":         {conflict, domain.Conflict, "handoff h1 is closed"},
-		"wrapped":         {fmt.Errorf("close handoff: %w", conflict), domain.Conflict, "handoff h1 is closed"},
-		"stale":           {domain.Stale(1, 2), domain.Conflict, "someone else changed this meanwhile"},
-		"faulty":          {domain.Faulty(domain.Fault{Field: "a", Words: "is missing"}), domain.Invalid, "some fields need a correction"},
+		"as made": {conflict, domain.Conflict, "handoff h1 is closed"},
+		"wrapped": {fmt.Errorf("close handoff: %w", conflict), domain.Conflict, "handoff h1 is closed"},
+		"stale":   {domain.Stale(1, 2), domain.Conflict, "someone else changed this meanwhile"},
+		"faulty": {
+			domain.Faulty(domain.FieldError{Field: "a", Words: "is missing"}), domain.Invalid, "some fields need a correction",
+		},
 		"of someone else": {fmt.Errorf("write node.db: %w", io.ErrShortWrite), domain.Internal, ""},
 	}
 	for name, tt := range tests {
@@ -39,14 +41,15 @@ func TestFaultyHoldsThemAll(t *testing.T) {
 	if domain.Faulty() != nil {
 		t.Fatal("no fault is an error")
 	}
-	err := fmt.Errorf("open: %w", domain.Faulty(domain.Fault{Field: "a", Words: "is missing"}, domain.Fault{Field: "b.0", Words: "is not in the list"}))
-	if got := names(domain.Faults(err)); got != "a b.0" {
+	err := fmt.Errorf("open: %w",
+		domain.Faulty(domain.FieldError{Field: "a", Words: "is missing"}, domain.FieldError{Field: "b.0", Words: "is not in the list"}))
+	if got := names(domain.FieldErrors(err)); got != "a b.0" {
 		t.Errorf("fields %q", got)
 	}
 	if !strings.Contains(err.Error(), "b.0: is not in the list") {
 		t.Errorf("the log reads %q", err)
 	}
-	if domain.Faults(io.EOF) != nil {
+	if domain.FieldErrors(io.EOF) != nil {
 		t.Error("faults of an error that has none")
 	}
 }

@@ -16,36 +16,36 @@ import (
 // In its methods, by is the user who acts, act is the permission that the use case needs, and what names the use case in
 // the audit log.
 type Guard struct {
-	Store Store
-	Gate  Gate
-	Trail Trail
+	Store      Store
+	Authorizer Authorizer
+	Trail      AuditTrail
 }
 
 // Read checks a permission that concerns no particular case, runs f on a snapshot, and then writes the audit entry.
 // The caller may show what f has read only if Read returns nil, because only then is the entry on disk. Within an
 // auditbatch.Batch, the caller must also wait until the batch is committed.
-func (g Guard) Read(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
+func (g Guard) Read(ctx context.Context, by Actor, act Action, what string, f func(*GuardedTx) error) error {
 	return g.ReadVia(ctx, by, act, what, onNoCase(act, f))
 }
 
 // Write checks a permission that concerns no particular case, and runs f in a write transaction. The audit entry is part of
 // that transaction, so no change is ever stored without its entry.
-func (g Guard) Write(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
+func (g Guard) Write(ctx context.Context, by Actor, act Action, what string, f func(*GuardedTx) error) error {
 	return g.WriteVia(ctx, by, act, what, onNoCase(act, f))
 }
 
 // ReadCase is like [Guard.Read], but checks the permission for one case and passes that case to f.
-func (g Guard) ReadCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*Reader, Case) error) error {
+func (g Guard) ReadCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*GuardedTx, Case) error) error {
 	return g.ReadVia(ctx, by, act, what, onCase(act, id, f))
 }
 
 // WriteCase is like [Guard.Write], but checks the permission for one case and passes that case to f.
-func (g Guard) WriteCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*Reader, Case) error) error {
+func (g Guard) WriteCase(ctx context.Context, by Actor, act Action, what string, id CaseID, f func(*GuardedTx, Case) error) error {
 	return g.WriteVia(ctx, by, act, what, onCase(act, id, f))
 }
 
-func onNoCase(act Action, f func(*Reader) error) func(*Reader) error {
-	return func(r *Reader) error {
+func onNoCase(act Action, f func(*GuardedTx) error) func(*GuardedTx) error {
+	return func(r *GuardedTx) error {
 		if err := r.May(act, nil); err != nil {
 			return err
 		}
@@ -53,8 +53,8 @@ func onNoCase(act Action, f func(*Reader) error) func(*Reader) error {
 	}
 }
 
-func onCase(act Action, id CaseID, f func(*Reader, Case) error) func(*Reader) error {
-	return func(r *Reader) error {
+func onCase(act Action, id CaseID, f func(*GuardedTx, Case) error) func(*GuardedTx) error {
+	return func(r *GuardedTx) error {
 		c, err := r.Case(act, id)
 		if err != nil {
 			return err
@@ -65,8 +65,8 @@ func onCase(act Action, id CaseID, f func(*Reader, Case) error) func(*Reader) er
 
 // ReadVia is like [Guard.Read], but f makes the access check itself, for example after it has looked up which case is meant.
 // If f returns nil without having passed a check, ReadVia fails.
-func (g Guard) ReadVia(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
-	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
+func (g Guard) ReadVia(ctx context.Context, by Actor, act Action, what string, f func(*GuardedTx) error) error {
+	r := &GuardedTx{authorizer: g.Authorizer, by: by, Line: by.Did(act, what)}
 	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
 		return g.auditIfDenied(ctx, r, err)
 	}
@@ -79,8 +79,8 @@ func (g Guard) ReadVia(ctx context.Context, by Actor, act Action, what string, f
 
 // WriteVia is like [Guard.Write], but f makes the access check itself. If f returns nil without having passed a check,
 // WriteVia fails and stores nothing.
-func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
-	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
+func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, f func(*GuardedTx) error) error {
+	r := &GuardedTx{authorizer: g.Authorizer, by: by, Line: by.Did(act, what)}
 	err := g.Store.Update(ctx, func(tx Tx) error {
 		if err := r.runWrite(ctx, tx, f); err != nil {
 			return err
@@ -98,8 +98,8 @@ func (g Guard) WriteVia(ctx context.Context, by Actor, act Action, what string, 
 // Peek is like [Guard.ReadVia], but writes an audit entry only if access is denied, or if f has read the files of listed
 // cases. It is for a read that prepares a write with its own entry, and for lists that name no person. A test in
 // node/tests/architecture lists every caller.
-func (g Guard) Peek(ctx context.Context, by Actor, act Action, what string, f func(*Reader) error) error {
-	r := &Reader{gate: g.Gate, by: by, Line: by.Did(act, what)}
+func (g Guard) Peek(ctx context.Context, by Actor, act Action, what string, f func(*GuardedTx) error) error {
+	r := &GuardedTx{authorizer: g.Authorizer, by: by, Line: by.Did(act, what)}
 	if err := g.Store.View(func(tx Tx) error { return r.run(tx, f) }); err != nil {
 		return g.auditIfDenied(ctx, r, err)
 	}
@@ -111,28 +111,28 @@ func (g Guard) Peek(ctx context.Context, by Actor, act Action, what string, f fu
 	return g.RecordApart(ctx, entry)
 }
 
-// Ask checks a permission that concerns no particular case, and writes an audit entry only if it is denied. If it is granted
-// and f is not nil, Ask runs f as [Guard.Plain] does, without access to any person's data.
-func (g Guard) Ask(ctx context.Context, by Actor, act Action, what string, f func(Tx) error) error {
-	return g.Peek(ctx, by, act, what, onNoCase(act, func(r *Reader) error {
+// Authorize checks a permission that concerns no particular case, and writes an audit entry only if it is denied. If it is granted
+// and f is not nil, Authorize runs f as [Guard.ViewImpersonal] does, without access to any person's data.
+func (g Guard) Authorize(ctx context.Context, by Actor, act Action, what string, f func(Tx) error) error {
+	return g.Peek(ctx, by, act, what, onNoCase(act, func(r *GuardedTx) error {
 		if f == nil {
 			return nil
 		}
-		return f(&Reader{tx: r.tx})
+		return f(&GuardedTx{tx: r.tx})
 	}))
 }
 
-// Plain runs f on a snapshot without an access check or an audit entry. f can read settings, lists and accounts, but gets an
+// ViewImpersonal runs f on a snapshot without an access check or an audit entry. f can read settings, lists and accounts, but gets an
 // error from every table that holds a person's data.
-func (g Guard) Plain(f func(Tx) error) error {
-	return g.Store.View(func(tx Tx) error { return f(&Reader{tx: tx}) })
+func (g Guard) ViewImpersonal(f func(Tx) error) error {
+	return g.Store.View(func(tx Tx) error { return f(&GuardedTx{tx: tx}) })
 }
 
 // ForReading returns a Guard for use cases that only read, although they check a permission to change something. With it, an
 // API token needs only the scope "read", and a user is not asked to prove their identity again.
 func (g Guard) ForReading() Guard {
-	if gate, ok := g.Gate.(readChecker); ok {
-		g.Gate = readingGate{gate}
+	if gate, ok := g.Authorizer.(readChecker); ok {
+		g.Authorizer = readingAuthorizer{gate}
 	}
 	return g
 }
@@ -141,37 +141,37 @@ type readChecker interface {
 	CheckRead(tx Tx, by Actor, act Action, c *Case) error
 }
 
-type readingGate struct{ readChecker }
+type readingAuthorizer struct{ readChecker }
 
-func (g readingGate) Check(tx Tx, by Actor, act Action, c *Case) error {
+func (g readingAuthorizer) Check(tx Tx, by Actor, act Action, c *Case) error {
 	return g.CheckRead(tx, by, act, c)
 }
 
 // run calls the use case f. It fails if f has passed no access check, so that a forgotten check cannot go unnoticed.
-func (r *Reader) run(tx Tx, f func(*Reader) error) error {
-	r.tx = tx
-	if err := f(r); err != nil {
+func (g *GuardedTx) run(tx Tx, f func(*GuardedTx) error) error {
+	g.tx = tx
+	if err := f(g); err != nil {
 		return err
 	}
-	if !r.passed {
+	if !g.passed {
 		return errors.New("a use case never asked the gate")
 	}
 	return nil
 }
 
 // runWrite calls the use case f in a write transaction. If ctx carries a write hook, the hook runs around f in that transaction.
-func (r *Reader) runWrite(ctx context.Context, tx Tx, f func(*Reader) error) error {
-	r.check = writehook.ReadCheckFrom(ctx)
-	hook := writehook.From[*Reader](ctx)
+func (g *GuardedTx) runWrite(ctx context.Context, tx Tx, f func(*GuardedTx) error) error {
+	g.check = writehook.ReadCheckFrom(ctx)
+	hook := writehook.From[*GuardedTx](ctx)
 	if hook == nil {
-		return r.run(tx, f)
+		return g.run(tx, f)
 	}
-	// The hook has its own Reader, so that its access checks do not stand in for those of the use case.
-	return hook(&Reader{tx: tx, gate: r.gate, by: r.by}, func() error { return r.run(tx, f) })
+	// The hook has its own GuardedTx, so that its access checks do not stand in for those of the use case.
+	return hook(&GuardedTx{tx: tx, authorizer: g.authorizer, by: g.by}, func() error { return g.run(tx, f) })
 }
 
 // recordAll writes the audit entry of a use case, and one more for each further case or handoff that it has touched.
-func (g Guard) recordAll(tx Tx, r *Reader) error {
+func (g Guard) recordAll(tx Tx, r *GuardedTx) error {
 	if err := g.Record(tx, r.Line); err != nil {
 		return err
 	}
@@ -190,7 +190,7 @@ func (g Guard) recordAll(tx Tx, r *Reader) error {
 }
 
 // auditIfDenied returns the error of a failed use case. If the cause was a denied access, it first records the denial.
-func (g Guard) auditIfDenied(ctx context.Context, r *Reader, err error) error {
+func (g Guard) auditIfDenied(ctx context.Context, r *GuardedTx, err error) error {
 	// If the use case opened one case and was then denied another, the audit entry must name the denied one.
 	if r.refused.Case != "" && r.Line.Case != "" {
 		r.Line.Case, r.Line.Person = r.refused.Case, r.refused.Person
@@ -207,7 +207,7 @@ func (g Guard) auditIfDenied(ctx context.Context, r *Reader, err error) error {
 }
 
 // Record writes an audit entry in the transaction of the action that it describes.
-func (g Guard) Record(tx Tx, line Line) error {
+func (g Guard) Record(tx Tx, line AuditEntry) error {
 	if err := g.Trail.Record(tx, line); err != nil {
 		return fmt.Errorf("write the audit line: %w", err)
 	}
@@ -216,7 +216,7 @@ func (g Guard) Record(tx Tx, line Line) error {
 
 // RecordApart writes audit entries in transactions of their own, for data that were read earlier. The caller may show those
 // data only if RecordApart returns nil.
-func (g Guard) RecordApart(ctx context.Context, lines ...Line) error {
+func (g Guard) RecordApart(ctx context.Context, lines ...AuditEntry) error {
 	// A long list of entries is split into small transactions, so that other writers need not wait for all of it.
 	const entriesPerTransaction = 200
 	for entries := range slices.Chunk(lines, entriesPerTransaction) {
@@ -238,20 +238,20 @@ func (g Guard) RecordApart(ctx context.Context, lines ...Line) error {
 // Deny returns err, after recording line as denied if err is Forbidden. The denial needs a transaction of its own, because
 // the one in which it happened was rolled back. If it cannot be recorded, Deny returns that failure instead of err, and the
 // caller must give no other answer.
-func (g Guard) Deny(ctx context.Context, line Line, err error) error {
+func (g Guard) Deny(ctx context.Context, line AuditEntry, err error) error {
 	if !errors.Is(err, Forbidden) {
 		return err
 	}
 	_, line.Why = Explain(err)
-	if failed := g.Refused(ctx, line); failed != nil {
+	if failed := g.RecordDenial(ctx, line); failed != nil {
 		return failed
 	}
 	return err
 }
 
-// Refused records line as denied, in a transaction of its own. The entry is on disk before Refused returns, even if ctx has
+// RecordDenial records line as denied, in a transaction of its own. The entry is on disk before RecordDenial returns, even if ctx has
 // ended, so that a user cannot avoid the audit log by disconnecting.
-func (g Guard) Refused(ctx context.Context, line Line) error {
+func (g Guard) RecordDenial(ctx context.Context, line AuditEntry) error {
 	line.Outcome, line.Cases = Denied, ""
 	if err := g.Store.Update(context.WithoutCancel(ctx), func(tx Tx) error { return g.Record(tx, line) }); err != nil {
 		return fmt.Errorf("record a denial: %w", err)

@@ -11,16 +11,16 @@ import (
 // services (PPKS, Permensos 8/2012). Its limits only ever lead to a warning: a
 // balai takes whoever stands at its door.
 type Category struct {
-	Code       string // "01" to "26"
-	Name       Label
-	AgeMin     int     // whole years, -1 if there is no limit
-	AgeMax     int     // whole years, -1 if there is no limit
-	Sex        string  // L or P if the category is for one sex only
-	Unit       string  // person, family or community
-	Disability bool    // the kind of disability must be given
-	Secrecy    Secrecy // group such a case belongs to, or ""
-	Rule       Label   // the rule in words, for the screen
-	Cluster    string  // clusters of ATENSI it is served in, in words
+	Code            string // "01" to "26"
+	Name            Label
+	AgeMin          int                  // whole years, -1 if there is no limit
+	AgeMax          int                  // whole years, -1 if there is no limit
+	Sex             string               // L or P if the category is for one sex only
+	Unit            string               // person, family or community
+	Disability      bool                 // the kind of disability must be given
+	Confidentiality ConfidentialityGroup `json:"Secrecy"` // group such a case belongs to, or ""
+	Rule            Label                // the rule in words, for the screen
+	Cluster         string               // clusters of ATENSI it is served in, in words
 }
 
 // A Cluster is one of the groups ATENSI serves. The list changed in 2022, so a
@@ -107,16 +107,16 @@ func First[T any](all []T, fits func(T) bool) (T, bool) {
 var (
 	categories = refdata.Of("ppks_26", func(r refdata.Row) Category {
 		return Category{
-			Code:       r["code"],
-			Name:       labelOf(r, "name", "en"),
-			AgeMin:     r.Number("age_min", -1),
-			AgeMax:     r.Number("age_max", -1),
-			Sex:        r["sex"],
-			Unit:       r["unit"],
-			Disability: r["disability_kind_required"] == "yes",
-			Secrecy:    Secrecy(r["secrecy_group"]),
-			Rule:       labelOf(r, "rule_text", "rule_en"),
-			Cluster:    r["atensi_cluster"],
+			Code:            r["code"],
+			Name:            labelOf(r, "name", "en"),
+			AgeMin:          r.Number("age_min", -1),
+			AgeMax:          r.Number("age_max", -1),
+			Sex:             r["sex"],
+			Unit:            r["unit"],
+			Disability:      r["disability_kind_required"] == "yes",
+			Confidentiality: ConfidentialityGroup(r["secrecy_group"]),
+			Rule:            labelOf(r, "rule_text", "rule_en"),
+			Cluster:         r["atensi_cluster"],
 		}
 	})
 	clusters = refdata.Of("clusters", func(r refdata.Row) Cluster {

@@ -31,7 +31,7 @@ func TestLists(t *testing.T) {
 	if !ok || elderly.AgeMin != 60 || elderly.AgeMax != -1 {
 		t.Errorf("category 08: %+v, %v", elderly, ok)
 	}
-	if c, ok := domain.CategoryOf("17"); !ok || c.Secrecy != domain.SecretNAPZA {
+	if c, ok := domain.CategoryOf("17"); !ok || c.Confidentiality != domain.SecretNAPZA {
 		t.Errorf("category 17: %+v, %v", c, ok)
 	}
 	if _, ok := domain.CategoryOf("27"); ok {

@@ -99,7 +99,7 @@ func (n NIK) Doubts(f Facts) []Warning {
 	}
 	var out []Warning
 	warn := func(code, words string) {
-		out = append(out, Warning{Field: string(ClaimNIK), Code: code, Words: words})
+		out = append(out, Warning{Field: string(DetailNIK), Code: code, Words: words})
 	}
 	if n[12:] == "0000" {
 		warn("nik serial", "the NIK ends in 0000; a spreadsheet may have rounded it")

@@ -9,19 +9,19 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// ViewOwn is Plain that also gives what by keeps for themselves, such as a draft: the rows that are
+// ViewOwn is ViewImpersonal that also gives what by keeps for themselves, such as a draft: the rows that are
 // named after them in a table declared personal.
 func (g Guard) ViewOwn(by Actor, f func(Tx) error) error {
-	return g.Store.View(func(tx Tx) error { return f(ownTx{&Reader{tx: tx}, string(by.User)}) })
+	return g.Store.View(func(tx Tx) error { return f(ownTx{&GuardedTx{tx: tx}, string(by.User)}) })
 }
 
 // UpdateOwn is ViewOwn for a change. It asks no right and leaves no line, so it writes only those rows.
 func (g Guard) UpdateOwn(ctx context.Context, by Actor, f func(Tx) error) error {
-	return g.Store.Update(ctx, func(tx Tx) error { return f(ownTx{&Reader{tx: tx}, string(by.User)}) })
+	return g.Store.Update(ctx, func(tx Tx) error { return f(ownTx{&GuardedTx{tx: tx}, string(by.User)}) })
 }
 
 type ownTx struct {
-	*Reader
+	*GuardedTx
 	user string
 }
 
@@ -34,12 +34,12 @@ func (o ownTx) Get(t table.Name, owner, id string, into any) (bool, error) {
 	if o.has(t, id) {
 		return o.tx.Get(t, owner, id, into)
 	}
-	return o.Reader.Get(t, owner, id, into)
+	return o.GuardedTx.Get(t, owner, id, into)
 }
 
 func (o ownTx) Each(t table.Name, owner, from string, f func(string, func(any) error) (bool, error)) error {
 	if !o.has(t, from) {
-		return o.Reader.Each(t, owner, from, f)
+		return o.GuardedTx.Each(t, owner, from, f)
 	}
 	return o.tx.Each(t, owner, from, func(id string, decode func(any) error) (bool, error) {
 		if !o.has(t, id) {
@@ -65,5 +65,5 @@ func (o ownTx) Delete(t table.Name, owner, id string) error {
 
 // UpdateOwnInBatch is UpdateOwn, but within an auditbatch.Batch f runs only when that is committed.
 func (g Guard) UpdateOwnInBatch(ctx context.Context, by Actor, f func(Tx) error) error {
-	return auditbatch.Write(ctx, g.Store, func(tx Tx) error { return f(ownTx{&Reader{tx: tx}, string(by.User)}) })
+	return auditbatch.Write(ctx, g.Store, func(tx Tx) error { return f(ownTx{&GuardedTx{tx: tx}, string(by.User)}) })
 }

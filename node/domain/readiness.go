@@ -81,10 +81,10 @@ func Missing(c Case, to Stage, reached func(Milestone) bool) []Need {
 // field is the milestone, so that a page can lead to where it is reached. It
 // returns nil if nothing is missing, or a reason stands in for all of it.
 func Unready(missing []Need, why string) error {
-	var list []Fault
+	var list []FieldError
 	for _, n := range missing {
 		if !n.Reason || Visible(why) == "" {
-			list = append(list, Fault{Field: string(n.Of), Words: n.Words})
+			list = append(list, FieldError{Field: string(n.Of), Words: n.Words})
 		}
 	}
 	if list == nil {

@@ -106,11 +106,11 @@ const UnclearPlaceWords = "the place of origin fits no region or several: it was
 // ResolveRegions returns claims with the regions that their text means. A place that matches no region,
 // or several, must not block an intake: it is kept as it was written, in the domicile, and is
 // returned as unclear. A village is kept there too, and gets the region that was written after it.
-func ResolveRegions(claims []Claim) (out []Claim, unclear string) {
+func ResolveRegions(claims []IdentityDetail) (out []IdentityDetail, unclear string) {
 	out = slices.Clone(claims)
 	for i := range claims {
 		c := &out[i]
-		if c.Kind != ClaimRegion || c.Value == "" || c.Value == NotYet {
+		if c.Kind != DetailRegion || c.Value == "" || c.Value == NotYet {
 			continue
 		}
 		if slices.Contains(nobodyKnows, strings.ToLower(strings.TrimSpace(c.Value))) {
@@ -126,10 +126,11 @@ func ResolveRegions(claims []Claim) (out []Claim, unclear string) {
 		} else {
 			region.Value, unclear = NotYet, c.Value
 		}
-		if home := slices.IndexFunc(out, func(o Claim) bool { return o.Kind == ClaimDomicile && o.Value != "" && o.Value != NotYet }); home >= 0 {
+		if home := slices.IndexFunc(out,
+			func(o IdentityDetail) bool { return o.Kind == DetailDomicile && o.Value != "" && o.Value != NotYet }); home >= 0 {
 			out[home].Value += ", " + c.Value
 			*c = region
-		} else if c.Kind = ClaimDomicile; region.Value != NotYet {
+		} else if c.Kind = DetailDomicile; region.Value != NotYet {
 			out = append(out, region)
 		}
 	}

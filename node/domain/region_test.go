@@ -42,8 +42,10 @@ func TestRegions(t *testing.T) {
 			t.Errorf("%s is %q, want %q", code, got, want)
 		}
 	}
-	claim := domain.Claim{Kind: domain.ClaimRegion, Value: "Magelang", Standing: domain.Stated, By: domain.UserID(strings.Repeat("a", 32))}
-	faults := domain.SayFaults(domain.Indonesian, domain.Faulty(claim.Check()...))
+	claim := domain.IdentityDetail{
+		Kind: domain.DetailRegion, Value: "Magelang", Standing: domain.Stated, By: domain.UserID(strings.Repeat("a", 32)),
+	}
+	faults := domain.SayFieldErrors(domain.Indonesian, domain.Faulty(claim.Check()...))
 	if len(faults) != 1 || faults[0].Words != "ada beberapa; tulis yang mana: Kabupaten Magelang; Kota Magelang" {
 		t.Errorf("a name of two regions: %v", faults)
 	}
@@ -51,37 +53,43 @@ func TestRegions(t *testing.T) {
 
 // A place that no list has stops nobody at the door.
 func TestPlacesAsTheyAreWritten(t *testing.T) {
-	region := func(s string) domain.Claim { return domain.Claim{Kind: domain.ClaimRegion, Value: s} }
-	home := domain.Claim{Kind: domain.ClaimDomicile, Value: "Jl. Mawar 3"}
+	region := func(s string) domain.IdentityDetail {
+		return domain.IdentityDetail{Kind: domain.DetailRegion, Value: s}
+	}
+	home := domain.IdentityDetail{Kind: domain.DetailDomicile, Value: "Jl. Mawar 3"}
 	for name, tt := range map[string]struct {
-		claims           []domain.Claim
+		claims           []domain.IdentityDetail
 		region, domicile string
 		unclear          bool
 	}{
-		"known":                      {[]domain.Claim{region("Solo")}, "33.72", "", false},
-		"several":                    {[]domain.Claim{region("Bekasi")}, "", "Bekasi", true},
-		"none":                       {[]domain.Claim{region("Manahan")}, "", "Manahan", true},
-		"the capital":                {[]domain.Claim{region("Jakarta")}, "31", "", false},
-		"its short name":             {[]domain.Claim{region("DKI Jakarta")}, "31", "", false},
-		"a town's short name around": {[]domain.Claim{region("Banjarsari, Solo")}, "33.72.05", "", false},
-		"a kelurahan":                {[]domain.Claim{region("Manahan, Banjarsari, Solo")}, "33.72.05", "Manahan, Banjarsari, Solo", false},
-		"and a domicile":             {[]domain.Claim{region("Manahan, Surakarta"), home}, "33.72", "Jl. Mawar 3, Manahan, Surakarta", false},
-		"beside a domicile":          {[]domain.Claim{region("Bekasi"), home}, domain.NotYet, "Jl. Mawar 3, Bekasi", true},
-		"not known":                  {[]domain.Claim{region("tidak tahu")}, domain.NotYet, "", false},
-		"nothing was said":           {[]domain.Claim{home}, "", "Jl. Mawar 3", false},
-		"a code, as it came":         {[]domain.Claim{region("33.72.01")}, "33.72.01", "", false},
+		"known":                      {[]domain.IdentityDetail{region("Solo")}, "33.72", "", false},
+		"several":                    {[]domain.IdentityDetail{region("Bekasi")}, "", "Bekasi", true},
+		"none":                       {[]domain.IdentityDetail{region("Manahan")}, "", "Manahan", true},
+		"the capital":                {[]domain.IdentityDetail{region("Jakarta")}, "31", "", false},
+		"its short name":             {[]domain.IdentityDetail{region("DKI Jakarta")}, "31", "", false},
+		"a town's short name around": {[]domain.IdentityDetail{region("Banjarsari, Solo")}, "33.72.05", "", false},
+		"a kelurahan": {
+			[]domain.IdentityDetail{region("Manahan, Banjarsari, Solo")}, "33.72.05", "Manahan, Banjarsari, Solo", false,
+		},
+		"and a domicile": {
+			[]domain.IdentityDetail{region("Manahan, Surakarta"), home}, "33.72", "Jl. Mawar 3, Manahan, Surakarta", false,
+		},
+		"beside a domicile":  {[]domain.IdentityDetail{region("Bekasi"), home}, domain.NotYet, "Jl. Mawar 3, Bekasi", true},
+		"not known":          {[]domain.IdentityDetail{region("tidak tahu")}, domain.NotYet, "", false},
+		"nothing was said":   {[]domain.IdentityDetail{home}, "", "Jl. Mawar 3", false},
+		"a code, as it came": {[]domain.IdentityDetail{region("33.72.01")}, "33.72.01", "", false},
 	} {
 		claims, unclear := domain.ResolveRegions(tt.claims)
 		p := domain.Person{Claims: claims}
-		at := func(kind domain.ClaimKind) string { c, _ := p.Current(kind); return c.Value }
-		if at(domain.ClaimRegion) != tt.region || at(domain.ClaimDomicile) != tt.domicile || (unclear != "") != tt.unclear {
+		at := func(kind domain.DetailKind) string { c, _ := p.Current(kind); return c.Value }
+		if at(domain.DetailRegion) != tt.region || at(domain.DetailDomicile) != tt.domicile || (unclear != "") != tt.unclear {
 			t.Errorf("%s: %+v, unclear %v", name, claims, unclear)
 		}
 	}
 }
 
 func TestAnAreaOffersItsRegions(t *testing.T) {
-	_, unclear := domain.ResolveRegions([]domain.Claim{{Kind: domain.ClaimRegion, Value: "Soloraya"}})
+	_, unclear := domain.ResolveRegions([]domain.IdentityDetail{{Kind: domain.DetailRegion, Value: "Soloraya"}})
 	const want = "tambahkan yang mana: Kota Surakarta; Kabupaten Boyolali; Kabupaten Klaten; Kabupaten Sukoharjo; Kabupaten Wonogiri; " +
 		"Kabupaten Karanganyar; Kabupaten Sragen"
 	if got := domain.Indonesian.Words(domain.UnclearPlace(unclear)[0].Words); !strings.HasSuffix(got, want) {

@@ -34,14 +34,14 @@ const (
 // Say returns the kind of an error and what a person may read of it, in l. A
 // text that no table knows is said in English: better than nothing, and a test
 // finds it.
-func Say(l Language, err error) (Kind, string) {
+func Say(l Language, err error) (ErrorKind, string) {
 	kind, words := Explain(err)
 	return kind, l.Words(words)
 }
 
-// SayFaults returns the faulty fields that err names, in l.
-func SayFaults(l Language, err error) []Fault {
-	faults := slices.Clone(Faults(err))
+// SayFieldErrors returns the faulty fields that err names, in l.
+func SayFieldErrors(l Language, err error) []FieldError {
+	faults := slices.Clone(FieldErrors(err))
 	for i, f := range faults {
 		faults[i].Words = l.Words(f.Words)
 	}

@@ -25,7 +25,8 @@ func TestSay(t *testing.T) {
 	if _, words := domain.Say(domain.English, err); words != "case SRK-2026-00001 is on offer and cannot become closed" {
 		t.Errorf("in English: %s", words)
 	}
-	faults := domain.SayFaults(domain.Indonesian, domain.Faulty(domain.Fault{Field: "title", Words: "has 300 characters; at most 200 are possible"}))
+	faults := domain.SayFieldErrors(domain.Indonesian,
+		domain.Faulty(domain.FieldError{Field: "title", Words: "has 300 characters; at most 200 are possible"}))
 	if len(faults) != 1 || faults[0].Words != "berisi 300 huruf; paling banyak 200" {
 		t.Errorf("faults: %v", faults)
 	}
@@ -41,11 +42,11 @@ func TestSayingsAreWhole(t *testing.T) {
 }
 
 // TestEverythingIsSaidInIndonesian looks for each text that a person may read
-// in the source of the rooms, and for its own line in the tables: a text that
+// in the source of the features, and for its own line in the tables: a text that
 // only fits the pattern of another comes out garbled.
 func TestEverythingIsSaidInIndonesian(t *testing.T) {
 	said, found := tables(t), 0
-	for dir, files := range rooms(t) {
+	for dir, files := range featureSources(t) {
 		for _, s := range texts(files) {
 			found++
 			if s.unclear {
@@ -107,8 +108,8 @@ func tables(t *testing.T) map[string]bool {
 	return said
 }
 
-// rooms are the sources of all rooms that say something to people.
-func rooms(t *testing.T) map[string][]*ast.File {
+// featureSources are the sources of all features that say something to people.
+func featureSources(t *testing.T) map[string][]*ast.File {
 	found := map[string][]*ast.File{}
 	for _, path := range sourcefiles.WithoutTests(t, "../**/*.go") {
 		if strings.Contains(path, "nodetest") || strings.Contains(path, "webtest") || strings.Contains(path, "simyear") {

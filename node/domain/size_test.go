@@ -10,7 +10,7 @@ import (
 	"serasi/testdata/sourcefiles"
 )
 
-// Every room imports casework, so it must stay small enough to read in one sitting.
+// Every feature imports casework, so it must stay small enough to read in one sitting.
 func TestExportsFewerThan300Names(t *testing.T) {
 	paths := sourcefiles.Matching(t, "*.go")
 	exported := 0

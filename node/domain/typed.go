@@ -6,7 +6,7 @@ import (
 	"unicode/utf8"
 )
 
-// StripInvisible returns s as somebody would have typed it, for every door through which
+// StripInvisible returns s as somebody would have typed it, for every API through which
 // text comes in. Messengers and word processors put marks around what is copied that
 // nobody sees: they are dropped, and a soft break of lines becomes a line if s has
 // lines, else a blank. What a script needs within its words stays.

@@ -44,7 +44,7 @@ type Colleague struct {
 // MayWork reads the account of somebody who is to get work, inside the transaction that gives it.
 // The faults say why they cannot have it: whoever has left gets no work, and only a social worker
 // or supervisor leads a case. An id that is no account here gives no fault.
-func MayWork(tx Tx, field string, id UserID, leads bool) (u User, f []Fault, err error) {
+func MayWork(tx Tx, field string, id UserID, leads bool) (u User, f []FieldError, err error) {
 	if id == "" {
 		return u, nil, nil
 	}
@@ -54,9 +54,9 @@ func MayWork(tx Tx, field string, id UserID, leads bool) (u User, f []Fault, err
 		return u, nil, fmt.Errorf("read the account of somebody who is to get work: %w", err)
 	case !found:
 	case u.Disabled:
-		f = []Fault{{Field: field, Words: "has left: choose somebody who works here"}}
+		f = []FieldError{{Field: field, Words: "has left: choose somebody who works here"}}
 	case leads && !slices.ContainsFunc(u.Roles, func(r Role) bool { return r == Worker || r == Supervisor }):
-		f = []Fault{{Field: field, Words: "cannot work with cases: choose a social worker or a supervisor"}}
+		f = []FieldError{{Field: field, Words: "cannot work with cases: choose a social worker or a supervisor"}}
 	}
 	return u, f, nil
 }

@@ -27,7 +27,7 @@ type Query struct {
 	Cursor string // Next of the page before; not with Text
 	Limit  int    // 1 to 100; 0: 50
 
-	Hide []Secrecy // groups that are left out, as if there were no such case
+	Hide []ConfidentialityGroup // groups that are left out, as if there were no such case
 }
 
 // A Card is the least that tells cases apart in a list. Name holds initials
@@ -58,53 +58,53 @@ type Card struct {
 
 // An Entry is one case as the search index holds it, in memory only.
 type Entry struct {
-	ID      CaseID
-	Person  PersonID
-	Names   []string // the current name first, then the other names and aliases
-	Numbers []string // NIK, KK, BPJS, case numbers, register number
-	Former  string   // its number in an imported register, which may have any shape
-	Mother  string   // her name
-	Born    Born     // zero: not known
-	Sex     string
-	Region  string
-	Stage   Stage
-	State   State
-	Lead    UserID
-	Unit    string
-	Secrecy []Secrecy
-	Changed time.Time
+	ID              CaseID
+	Person          PersonID
+	Names           []string // the current name first, then the other names and aliases
+	Numbers         []string // NIK, KK, BPJS, case numbers, register number
+	Former          string   // its number in an imported register, which may have any shape
+	Mother          string   // her name
+	Born            Born     // zero: not known
+	Sex             string
+	Region          string
+	Stage           Stage
+	State           State
+	Lead            UserID
+	Unit            string
+	Confidentiality []ConfidentialityGroup `json:"Secrecy"`
+	Changed         time.Time
 }
 
 // EntryOf makes the index entry of c and its person.
 func EntryOf(c Case, p Person) Entry {
 	e := Entry{
-		ID:      c.ID,
-		Person:  c.Person,
-		Numbers: []string{c.Number},
-		Former:  c.FormerNumber,
-		Mother:  p.Value(ClaimMother),
-		Sex:     p.Value(ClaimSex),
-		Region:  p.Value(ClaimRegion),
-		Stage:   c.Stage,
-		State:   c.State,
-		Lead:    c.Lead,
-		Unit:    c.Unit,
-		Secrecy: c.Groups(),
-		Changed: c.Changed,
+		ID:              c.ID,
+		Person:          c.Person,
+		Numbers:         []string{c.Number},
+		Former:          c.FormerNumber,
+		Mother:          p.Value(DetailMother),
+		Sex:             p.Value(DetailSex),
+		Region:          p.Value(DetailRegion),
+		Stage:           c.Stage,
+		State:           c.State,
+		Lead:            c.Lead,
+		Unit:            c.Unit,
+		Confidentiality: c.Groups(),
+		Changed:         c.Changed,
 	}
 	e.Born, _ = p.Born()
 	for _, n := range []string{c.NumberThere, c.Register} {
 		e.Numbers = appendNew(e.Numbers, n)
 	}
-	e.Names = appendNew(e.Names, p.Value(ClaimName))
+	e.Names = appendNew(e.Names, p.Value(DetailName))
 	for _, cl := range p.Claims {
 		if cl.Value == NotYet {
 			continue
 		}
 		switch cl.Kind {
-		case ClaimName, ClaimAlias:
+		case DetailName, DetailAlias:
 			e.Names = appendNew(e.Names, cl.Value)
-		case ClaimNIK, ClaimKK, ClaimBPJS:
+		case DetailNIK, DetailKK, DetailBPJS:
 			e.Numbers = appendNew(e.Numbers, cl.Value)
 		}
 	}
@@ -132,7 +132,7 @@ func (k Card) Known(p Person, at time.Time) Card {
 			k.Age += "-" + strconv.Itoa(old)
 		}
 	}
-	if k.From = p.Value(ClaimRegion); IsRegion(k.From) {
+	if k.From = p.Value(DetailRegion); IsRegion(k.From) {
 		k.From = Place(k.From[:min(len(k.From), len("33.72"))])
 	} else if strings.ContainsAny(k.From, "0123456789") { // an address
 		k.From = ""
@@ -144,7 +144,7 @@ func (k Card) Known(p Person, at time.Time) Card {
 // "S…no W…jo".
 func (p Person) letters() string {
 	var parts []string
-	for _, word := range strings.Fields(cmp.Or(p.Value(ClaimName), p.Value(ClaimAlias))) {
+	for _, word := range strings.Fields(cmp.Or(p.Value(DetailName), p.Value(DetailAlias))) {
 		all := slices.DeleteFunc([]rune(word), func(r rune) bool { return !unicode.IsLetter(r) })
 		if len(all) == 0 {
 			continue
@@ -163,7 +163,7 @@ func CardOf(c Case, p Person, full bool, at time.Time) Card {
 		Number:   c.Number,
 		Name:     p.Name(),
 		Initials: !full,
-		Sex:      p.Value(ClaimSex),
+		Sex:      p.Value(DetailSex),
 		AgeBand:  p.AgeBand(c.AgedUntil(at)),
 		Stage:    c.Stage,
 		State:    c.State,
@@ -186,7 +186,7 @@ func CardOf(c Case, p Person, full bool, at time.Time) Card {
 // Initials returns the initials of p's name, for lists on shared screens and
 // for what may be told before the file may: "S. W.", or "X." without a name.
 func (p Person) Initials() string {
-	name := cmp.Or(p.Value(ClaimName), p.Value(ClaimAlias))
+	name := cmp.Or(p.Value(DetailName), p.Value(DetailAlias))
 	var parts []string
 	for _, word := range strings.Fields(name) {
 		for _, r := range word {

@@ -11,7 +11,7 @@ import (
 
 var noon = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 
-func person(claims ...domain.Claim) domain.Person {
+func person(claims ...domain.IdentityDetail) domain.Person {
 	for i := range claims {
 		if claims[i].Standing == "" {
 			claims[i].Standing = domain.Stated
@@ -22,20 +22,22 @@ func person(claims ...domain.Claim) domain.Person {
 }
 
 func TestCurrentClaim(t *testing.T) {
-	name := func(v string, s domain.Standing) domain.Claim {
-		return domain.Claim{Kind: domain.ClaimName, Value: v, Standing: s}
+	name := func(v string, s domain.Standing) domain.IdentityDetail {
+		return domain.IdentityDetail{Kind: domain.DetailName, Value: v, Standing: s}
 	}
 	tests := map[string]struct {
-		claims []domain.Claim
+		claims []domain.IdentityDetail
 		want   string
 	}{
-		"none":                  {nil, "Tidak dikenal"},
-		"the newest":            {[]domain.Claim{name("pagi", domain.Stated), name("sore", domain.Stated)}, "sore"},
-		"the firmest":           {[]domain.Claim{name("KTP", domain.Verified), name("sore", domain.Stated)}, "KTP"},
-		"unknown comes last":    {[]domain.Claim{name("kira-kira", domain.Estimated), name(domain.NotYet, domain.Verified)}, "kira-kira"},
-		"only unknown":          {[]domain.Claim{name(domain.NotYet, domain.NotKnown)}, "Tidak dikenal"},
-		"alias without a name":  {[]domain.Claim{{Kind: domain.ClaimAlias, Value: "Min"}}, "Min"},
-		"name before the alias": {[]domain.Claim{name("Paimin", domain.Stated), {Kind: domain.ClaimAlias, Value: "Min"}}, "Paimin"},
+		"none":        {nil, "Tidak dikenal"},
+		"the newest":  {[]domain.IdentityDetail{name("pagi", domain.Stated), name("sore", domain.Stated)}, "sore"},
+		"the firmest": {[]domain.IdentityDetail{name("KTP", domain.Verified), name("sore", domain.Stated)}, "KTP"},
+		"unknown comes last": {
+			[]domain.IdentityDetail{name("kira-kira", domain.Estimated), name(domain.NotYet, domain.Verified)}, "kira-kira",
+		},
+		"only unknown":          {[]domain.IdentityDetail{name(domain.NotYet, domain.NotKnown)}, "Tidak dikenal"},
+		"alias without a name":  {[]domain.IdentityDetail{{Kind: domain.DetailAlias, Value: "Min"}}, "Min"},
+		"name before the alias": {[]domain.IdentityDetail{name("Paimin", domain.Stated), {Kind: domain.DetailAlias, Value: "Min"}}, "Paimin"},
 	}
 	for what, tt := range tests {
 		t.Run(what, func(t *testing.T) {
@@ -50,7 +52,7 @@ func TestInitials(t *testing.T) {
 	for name, want := range map[string]string{
 		"Paimin": "P.", "siti nur aida": "S. N. A.", "Dg. Sangkala": "D. S.", "": "X.", "123": "X.", "a b c d e f": "A. B. C. D.", "'Aisyah": "A.",
 	} {
-		if got := person(domain.Claim{Kind: domain.ClaimName, Value: name}).Initials(); got != want {
+		if got := person(domain.IdentityDetail{Kind: domain.DetailName, Value: name}).Initials(); got != want {
 			t.Errorf("%q gives %q, want %q", name, got, want)
 		}
 	}
@@ -60,7 +62,7 @@ func TestAgeBand(t *testing.T) {
 	for born, want := range map[string]string{
 		"2024": "0-5", "2015": "6-17", "2008-03-02": "18-59", "2008-03-03": "6-17", "1950": "60+", "1964..1970": "", "unknown": "",
 	} {
-		if got := person(domain.Claim{Kind: domain.ClaimBorn, Value: born}).AgeBand(noon); got != want {
+		if got := person(domain.IdentityDetail{Kind: domain.DetailBorn, Value: born}).AgeBand(noon); got != want {
 			t.Errorf("%s is in band %q, want %q", born, got, want)
 		}
 	}
@@ -73,18 +75,18 @@ func TestDoubts(t *testing.T) {
 		want string // codes
 	}{
 		"nothing known":    {domain.Case{}, person(), ""},
-		"child":            {domain.Case{PPKS: []string{"02"}}, person(domain.Claim{Kind: domain.ClaimBorn, Value: "2015"}), ""},
-		"old child":        {domain.Case{PPKS: []string{"02"}}, person(domain.Claim{Kind: domain.ClaimBorn, Value: "1950"}), "age"},
-		"young elder":      {domain.Case{PPKS: []string{"08"}}, person(domain.Claim{Kind: domain.ClaimBorn, Value: "1990"}), "age"},
-		"may just be 18":   {domain.Case{PPKS: []string{"04"}}, person(domain.Claim{Kind: domain.ClaimBorn, Value: "2005..2010"}), ""},
-		"man among women":  {domain.Case{PPKS: []string{"23"}}, person(domain.Claim{Kind: domain.ClaimSex, Value: "L"}), "sex"},
+		"child":            {domain.Case{PPKS: []string{"02"}}, person(domain.IdentityDetail{Kind: domain.DetailBorn, Value: "2015"}), ""},
+		"old child":        {domain.Case{PPKS: []string{"02"}}, person(domain.IdentityDetail{Kind: domain.DetailBorn, Value: "1950"}), "age"},
+		"young elder":      {domain.Case{PPKS: []string{"08"}}, person(domain.IdentityDetail{Kind: domain.DetailBorn, Value: "1990"}), "age"},
+		"may just be 18":   {domain.Case{PPKS: []string{"04"}}, person(domain.IdentityDetail{Kind: domain.DetailBorn, Value: "2005..2010"}), ""},
+		"man among women":  {domain.Case{PPKS: []string{"23"}}, person(domain.IdentityDetail{Kind: domain.DetailSex, Value: "L"}), "sex"},
 		"no disability":    {domain.Case{PPKS: []string{"09"}}, person(), "ragam"},
 		"open secret":      {domain.Case{PPKS: []string{"16"}}, person(), "secrecy"},
 		"sexual or not":    {domain.Case{PPKS: []string{"19"}}, person(), "secrecy"},
-		"kept secret":      {domain.Case{PPKS: []string{"16"}, Secrecy: []domain.Secrecy{domain.SecretHIV}}, person(), ""},
-		"born unborn":      {domain.Case{}, with(person(domain.Claim{Kind: domain.ClaimBorn, Value: "2026"}), func(p *domain.Person) { p.Unborn = true }), "age"},
-		"incomplete NIK":   {domain.Case{}, person(domain.Claim{Kind: domain.ClaimNIK, Value: "3372"}), "nik"},
-		"NIK and sex":      {domain.Case{}, person(domain.Claim{Kind: domain.ClaimNIK, Value: "3372041708500001"}, domain.Claim{Kind: domain.ClaimSex, Value: "P"}), "nik sex"},
+		"kept secret":      {domain.Case{PPKS: []string{"16"}, Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}}, person(), ""},
+		"born unborn":      {domain.Case{}, with(person(domain.IdentityDetail{Kind: domain.DetailBorn, Value: "2026"}), func(p *domain.Person) { p.Unborn = true }), "age"},
+		"incomplete NIK":   {domain.Case{}, person(domain.IdentityDetail{Kind: domain.DetailNIK, Value: "3372"}), "nik"},
+		"NIK and sex":      {domain.Case{}, person(domain.IdentityDetail{Kind: domain.DetailNIK, Value: "3372041708500001"}, domain.IdentityDetail{Kind: domain.DetailSex, Value: "P"}), "nik sex"},
 		"unknown category": {domain.Case{PPKS: []string{"99"}}, person(), ""},
 	}
 	for name, tt := range tests {
@@ -123,10 +125,11 @@ func TestPatch(t *testing.T) {
 
 func TestEntryOf(t *testing.T) {
 	p := person(
-		domain.Claim{Kind: domain.ClaimName, Value: "Sutejo"}, domain.Claim{Kind: domain.ClaimName, Value: "Soetedjo", Standing: domain.Documented},
-		domain.Claim{Kind: domain.ClaimName, Value: domain.NotYet}, domain.Claim{Kind: domain.ClaimAlias, Value: "Tejo"},
-		domain.Claim{Kind: domain.ClaimNIK, Value: "3372041708500001"}, domain.Claim{Kind: domain.ClaimPhone, Value: "08123"},
-		domain.Claim{Kind: domain.ClaimBorn, Value: "1950"},
+		domain.IdentityDetail{Kind: domain.DetailName, Value: "Sutejo"},
+		domain.IdentityDetail{Kind: domain.DetailName, Value: "Soetedjo", Standing: domain.Documented},
+		domain.IdentityDetail{Kind: domain.DetailName, Value: domain.NotYet}, domain.IdentityDetail{Kind: domain.DetailAlias, Value: "Tejo"},
+		domain.IdentityDetail{Kind: domain.DetailNIK, Value: "3372041708500001"}, domain.IdentityDetail{Kind: domain.DetailPhone, Value: "08123"},
+		domain.IdentityDetail{Kind: domain.DetailBorn, Value: "1950"},
 	)
 	e := domain.EntryOf(domain.Case{Number: "SRK-2026-00001", Register: "2026/00001", NumberThere: "MGL-2026-00007"}, p)
 	if want := []string{"Soetedjo", "Sutejo", "Tejo"}; !slices.Equal(e.Names, want) {

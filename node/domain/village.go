@@ -7,22 +7,22 @@ import (
 
 // Village returns the desa or kelurahan of the current address, else that of the domicile, or "".
 func (p Person) Village() string {
-	address, _ := p.Current(ClaimAddress)
-	domicile, _ := p.Current(ClaimDomicile)
+	address, _ := p.Current(DetailAddress)
+	domicile, _ := p.Current(DetailDomicile)
 	return cmp.Or(address.Village, domicile.Village)
 }
 
-func (c Claim) isAddress() bool { return c.Kind == ClaimAddress || c.Kind == ClaimDomicile }
+func (d IdentityDetail) isAddress() bool { return d.Kind == DetailAddress || d.Kind == DetailDomicile }
 
 // WithVillageInValue makes the text of an address name its village, for letters and for older nodes, which drop the field.
-func (c Claim) WithVillageInValue() Claim {
-	c.Village = strings.TrimSpace(c.Village)
+func (d IdentityDetail) WithVillageInValue() IdentityDetail {
+	d.Village = strings.TrimSpace(d.Village)
 	switch {
-	case !c.isAddress(): // Check refuses its village
-	case c.Value == "" || c.Value == NotYet:
-		c.Value = cmp.Or(c.Village, c.Value)
-	case !strings.Contains(strings.ToLower(c.Value), strings.ToLower(c.Village)):
-		c.Value += ", " + c.Village
+	case !d.isAddress(): // Check refuses its village
+	case d.Value == "" || d.Value == NotYet:
+		d.Value = cmp.Or(d.Village, d.Value)
+	case !strings.Contains(strings.ToLower(d.Value), strings.ToLower(d.Village)):
+		d.Value += ", " + d.Village
 	}
-	return c
+	return d
 }

@@ -6,7 +6,7 @@ import (
 
 // Check returns what is wrong with the content of c, which people write. What the node sets (ids,
 // number, state) is checked where it comes from elsewhere: see caseload.Bundle.Check.
-func (c Case) Check(known Known) []Fault {
+func (c Case) Check(known Known) []FieldError {
 	var f Checker
 	f.OneOfOrEmpty("mode", string(c.Mode), StringsOf(SRP, SEP, OSS)...)
 	if c.Cluster != "" && !known.has(ListCluster, c.Cluster) {
@@ -14,8 +14,8 @@ func (c Case) Check(known Known) []Fault {
 	}
 	f.Codes("ppks", c.PPKS, func(s string) bool { return known.has(ListPPKS, s) })
 	f.Codes("ragam", c.Ragam, func(s string) bool { return slices.Contains(Ragams, s) })
-	groups := StringsOf(Secrecies...)
-	f.Codes("secrecy", StringsOf(c.Secrecy...), func(s string) bool { return slices.Contains(groups, s) })
+	groups := StringsOf(ConfidentialityGroups...)
+	f.Codes("secrecy", StringsOf(c.Confidentiality...), func(s string) bool { return slices.Contains(groups, s) })
 	f.Codes("cleared", StringsOf(c.Cleared...), func(s string) bool { return slices.Contains(groups, s) })
 	oneCodeOf(&f, "urgency", c.Urgency, Within24h, Within3d, NotUrgent)
 	oneCodeOf(&f, "basis", c.Basis, ByConsent, ByContract, ByLegalDuty, ByVitalInterest, ByPublicTask, ByLegitimate)
@@ -29,7 +29,7 @@ func (c Case) Check(known Known) []Fault {
 }
 
 // Check returns what is wrong with n, except for what the node sets.
-func (n Note) Check() []Fault {
+func (n Note) Check() []FieldError {
 	var f Checker
 	f.OneOf("kind", n.Kind, NoteKinds...)
 	f.Need("text", n.Text, MaxText)
@@ -48,7 +48,7 @@ func (n Note) Check() []Fault {
 }
 
 // Check returns what is wrong with d, except for what the node sets.
-func (d Document) Check() []Fault {
+func (d Document) Check() []FieldError {
 	var f Checker
 	f.OneOf("kind", d.Kind, DocumentKinds...)
 	f.Need("title", d.Title, MaxValue)
@@ -65,7 +65,7 @@ func (d Document) Check() []Fault {
 }
 
 // Check returns what is wrong with c, except for what the node sets.
-func (c Consent) Check() []Fault {
+func (c Consent) Check() []FieldError {
 	var f Checker
 	f.OneOf("scope", c.Scope, ConsentScopes...)
 	switch {

@@ -71,11 +71,11 @@ type Actor struct {
 	Name    string // for letters and the screen; never for a log
 	Roles   []Role
 	Unit    string
-	Grants  []Secrecy // secrecy groups this person may see
-	Token   string    // id of the API token, if one was used
-	Session string    // id of the login session, if a browser's was used
-	StepUp  bool      // proved again within the last five minutes
-	Via     string    // api, web, cli, node, folder
+	Grants  []ConfidentialityGroup // secrecy groups this person may see
+	Token   string                 // id of the API token, if one was used
+	Session string                 // id of the login session, if a browser's was used
+	StepUp  bool                   // proved again within the last five minutes
+	Via     string                 // api, web, cli, node, folder
 
 	OneUnit   bool // accounts and cases without a unit form one unit in this balai
 	Suspended bool // access waits for its review after a restore; for what pages offer, and not for decisions
@@ -90,13 +90,13 @@ type Actor struct {
 }
 
 // Lacks returns the secrecy groups that a may not see.
-func (a Actor) Lacks() []Secrecy {
-	return slices.DeleteFunc(slices.Clone(Secrecies), func(g Secrecy) bool { return slices.Contains(a.Grants, g) })
+func (a Actor) Lacks() []ConfidentialityGroup {
+	return slices.DeleteFunc(slices.Clone(ConfidentialityGroups), func(g ConfidentialityGroup) bool { return slices.Contains(a.Grants, g) })
 }
 
-// Line is one entry of the audit trail: who did what to what, and why. It is
+// AuditEntry is one entry of the audit trail: who did what to what, and why. It is
 // written before the answer is sent. It holds no content.
-type Line struct {
+type AuditEntry struct {
 	Seq     uint64    `json:"seq"`
 	At      time.Time `json:"at"`
 	User    UserID    `json:"user,omitempty"`
@@ -112,7 +112,7 @@ type Line struct {
 	// Document is the one that was opened or added; lines of older programs do
 	// not name it.
 	Document DocumentID `json:"document,omitempty"`
-	// Cases are the ids of the further cases that the answer showed, with spaces between them, so that a Line can be
+	// Cases are the ids of the further cases that the answer showed, with spaces between them, so that an AuditEntry can be
 	// compared. Only package access stores them, and no interface gives them out.
 	Cases string `json:"-"`
 

@@ -112,7 +112,7 @@ func (a auth) AskNewAdmin(ctx context.Context, token, login, name string) (acces
 	return request, err
 }
 
-func (a auth) Seconds(ctx context.Context, by domain.Actor) ([]access.Second, error) {
+func (a auth) Seconds(ctx context.Context, by domain.Actor) ([]access.TwoPersonRequest, error) {
 	all, err := a.Accounts.Seconds(ctx, by)
 	for i, s := range all {
 		if s.Link.Code != "" {

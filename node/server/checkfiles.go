@@ -16,10 +16,10 @@ import (
 // CheckFiles returns all that is wrong with the files that cfg names. It opens
 // nothing for writing and needs no node to be there. The error is Invalid.
 func CheckFiles(cfg datadir.Config) error {
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	add := func(field string, err error) {
 		if err != nil {
-			faults = append(faults, domain.Faults(unusable(field, err))...)
+			faults = append(faults, domain.FieldErrors(unusable(field, err))...)
 		}
 	}
 	if cfg.Certificate != "" {
@@ -55,5 +55,5 @@ func unusable(field string, err error) error {
 	if errors.As(err, &path) {
 		err = errors.New(path.Path + ": " + path.Err.Error())
 	}
-	return domain.Faulty(domain.Fault{Field: field, Words: "cannot be used: " + err.Error()})
+	return domain.Faulty(domain.FieldError{Field: field, Words: "cannot be used: " + err.Error()})
 }

@@ -21,8 +21,8 @@ type services struct {
 	webServices
 	serverServices
 
-	features []feature.Feature // see register
-	keepers  feature.Keepers   // the table hooks of all features, set by checkFeatures
+	features      []feature.Feature     // see register
+	allTableHooks feature.TableHookList // the table hooks of all features, set by checkFeatures
 }
 
 // openServices creates each service after those that it calls, which is why the folders take turns.
@@ -94,12 +94,12 @@ func (n *Node) featuresInHookOrder() []feature.Feature {
 // feature has no handler for an event, or if a table's declaration asks for a hook that no feature has.
 func (n *Node) checkFeatures() error {
 	features, tables := n.featuresInHookOrder(), table.All()
-	n.keepers = feature.KeepersOf(features...)
-	if err := errors.Join(n.keepers.Check(tables), table.Check(tables), care.CheckKinds(tables)); err != nil {
+	n.allTableHooks = feature.TableHooksOf(features...)
+	if err := errors.Join(n.allTableHooks.Check(tables), table.Check(tables), care.CheckKinds(tables)); err != nil {
 		return err
 	}
 	return n.folder.Facts.Reach(features...)
 }
 
 // tableHooks is a callback for the features that are opened before checkFeatures has collected the hooks.
-func (n *Node) tableHooks() feature.Keepers { return n.keepers }
+func (n *Node) tableHooks() feature.TableHookList { return n.allTableHooks }

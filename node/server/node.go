@@ -323,13 +323,13 @@ func (n *Node) URL() string { return n.staffPort.URL() }
 
 // Addr returns the address of the port between balai, or "" if the node is not a member yet.
 func (n *Node) Addr() string {
-	if port := n.linkPort(); port != nil {
-		return port.Addr().String()
+	if endpoint := n.linkPort(); endpoint != nil {
+		return endpoint.Addr().String()
 	}
 	return ""
 }
 
-func (n *Node) linkPort() *link.Port {
+func (n *Node) linkPort() *link.Endpoint {
 	if conn := n.member.Connection(); conn != nil {
 		return conn.Port()
 	}

@@ -90,7 +90,7 @@ func buildGround(ctx context.Context, host *datadir.Folder, sessions web.Session
 	ctx, g.stop = context.WithCancel(ctx)
 	indexErr := n.cases.Rebuild(ctx, nil)
 	g.running.Go(func() { n.imports.Run(ctx) })
-	g.staff, err = training.Populate(ctx, training.Rooms{
+	g.staff, err = training.Populate(ctx, training.Services{
 		Accounts: n.accounts,
 		Cases:    n.cases,
 		Partners: n.partners,

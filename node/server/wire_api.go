@@ -18,7 +18,7 @@ import (
 // apiServices are those of node/api.
 type apiServices struct {
 	webhooks *webhook.Service
-	gateway  *apigateway.Gate
+	gateway  *apigateway.Gateway
 }
 
 // openAPI opens the APIs for the programs of partners. Other balai can relay calls to them, so they are ready
@@ -61,8 +61,8 @@ func (n *Node) openGateway() error {
 	if err != nil {
 		return fmt.Errorf("hsds: %w", err)
 	}
-	apis := []apigateway.Door{
-		partnerapi.Door(partnerapi.Config{
+	apis := []apigateway.API{
+		partnerapi.API(partnerapi.Config{
 			Balai:     f.ID.Balai(),
 			Clock:     f.Clock,
 			Desk:      n.intake.Desk(),
@@ -71,19 +71,19 @@ func (n *Node) openGateway() error {
 			Directory: n.directory.Roll,
 			Country:   n.national.Published,
 		}),
-		fhir.Door(fhir.Config{Desk: n.intake.Desk(), Balai: f.ID.Balai(), Name: n.BalaiName, Zone: f.Zone, Clock: f.Clock}),
-		fhir.TokenDoor(n.apps),
-		n.webhooks.Door(),
-		hsds.Door(hsds.Config{Balai: f.ID.Balai(), Roll: n.directory.Roll, Name: texts[domain.Indonesian].Code, Clock: f.Clock}),
+		fhir.API(fhir.Config{Desk: n.intake.Desk(), Balai: f.ID.Balai(), Name: n.BalaiName, Zone: f.Zone, Clock: f.Clock}),
+		fhir.TokenAPI(n.apps),
+		n.webhooks.API(),
+		hsds.API(hsds.Config{Balai: f.ID.Balai(), Roll: n.directory.Roll, Name: texts[domain.Indonesian].Code, Clock: f.Clock}),
 	}
 	n.gateway = apigateway.New(apigateway.Config{
-		Apps: n.apps, Doors: apis, Balai: f.ID.Balai(), Members: n.member, URL: n.publicPort.URL, Clock: f.Clock, Log: f.Log,
+		Apps: n.apps, APIs: apis, Balai: f.ID.Balai(), Members: n.member, URL: n.publicPort.URL, Clock: f.Clock, Log: f.Log,
 	})
 	return nil
 }
 
-// ProgramDoors returns the APIs for the programs of partners, with all their routes.
-func (n *Node) ProgramDoors() []apigateway.Door { return n.gateway.Doors() }
+// ProgramAPIs returns the APIs for the programs of partners, with all their routes.
+func (n *Node) ProgramAPIs() []apigateway.API { return n.gateway.APIs() }
 
 // newStaffAPI builds the staff's REST API from the calls that were given to serve.
 func (n *Node) newStaffAPI() (*staffapi.API, error) {

@@ -72,7 +72,7 @@ func (n *Node) serveCases() {
 	n.serve(staffapi.PrivacyCalls(n.cases, n.privacy, n.admin), privacyui.Pages(privacyui.Deps{
 		Cases: n.cases, Accounts: n.accounts, Privacy: n.privacy, Partners: n.partners, DataRights: n.dataRights,
 	}))
-	n.serve(staffapi.WishCalls(n.dataRights), datarightsui.Pages(datarightsui.Deps{DataRights: n.dataRights}))
+	n.serve(staffapi.NoticeCalls(n.dataRights), datarightsui.Pages(datarightsui.Deps{DataRights: n.dataRights}))
 	n.serve(staffapi.MissingWorkCalls(n.restoreReview, n.peerBackups.GoOn), restorereviewui.Pages(restorereviewui.Deps{
 		Work: n.accounts, MissingWork: n.restoreReview, ContinueWhileBehind: n.peerBackups.GoOn,
 	}))
@@ -111,7 +111,7 @@ func refuseCases(f *datadir.Folder) error {
 	if !f.Config.NoCases {
 		return nil
 	}
-	refusal := domain.Fault{Field: "no-cases", Words: "is for a server without cases, and this folder holds some: take the setting out"}
+	refusal := domain.FieldError{Field: "no-cases", Words: "is for a server without cases, and this folder holds some: take the setting out"}
 	return f.DB.View(func(tx domain.Tx) error {
 		return tx.All(table.Cases, func(string, string, func(any) error) (bool, error) {
 			return false, domain.Faulty(refusal)
@@ -157,7 +157,7 @@ func (n *Node) openPrivacy() (err error) {
 		Accounts:        n.accounts,
 		Shred:           n.folder.DB.Shred,
 		Zone:            n.folder.Zone,
-		Keepers:         n.tableHooks,
+		TableHooks:      n.tableHooks,
 		RemoveFromIndex: n.dropFromIndexes,
 	})
 	if err != nil {
@@ -173,7 +173,7 @@ func (n *Node) openDataRights() (err error) {
 		Cases:       n.cases,
 		Courier:     n.peerQueue,
 		Shares:      feature.SharesOf(n.featuresInHookOrder()...),
-		Keepers:     n.tableHooks,
+		TableHooks:  n.tableHooks,
 		AskErasure:  n.privacy.AskErasure,
 		Office:      n.letters,
 		PartnerName: partnerName,

@@ -47,7 +47,7 @@ func (n *Node) openPlatform() (err error) {
 		Store:        f.DB,
 		Clock:        f.Clock,
 		Zone:         f.Zone,
-		Keepers:      n.tableHooks,
+		TableHooks:   n.tableHooks,
 		Cost:         f.Config.Tuning.Password,
 		SecondFactor: secondFactorRoles(f.Config),
 		AlertWays:    access.AlertWays{Mail: f.Config.Alerts.Relay != "", Phone: f.Config.Alerts.Gateway != ""},

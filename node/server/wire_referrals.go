@@ -34,7 +34,7 @@ type referralServices struct {
 	programmes *programme.Service
 	directory  *directory.Directory
 	partners   *partner.Register
-	intake     *partnerintake.Register
+	intake     *partnerintake.StaffService
 	custody    *custody.Service
 	mergers    *merger.Service
 	apps       *partnerapp.Service
@@ -221,7 +221,7 @@ func (n *Node) openMergers() error {
 		BalaiName:  n.BalaiName,
 		Releases:   n.member.SupportOf,
 		Notify:     n.accounts.Tell,
-		Keepers:    n.tableHooks,
+		TableHooks: n.tableHooks,
 		Holders:    holders,
 	})
 	n.register(n.mergers)

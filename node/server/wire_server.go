@@ -22,7 +22,7 @@ import (
 // serverServices are those of the packages under node/server. They keep the node running, and do no casework.
 type serverServices struct {
 	housekeeper *housekeeping.Housekeeper
-	backups     *backup.Keeper
+	backups     *backup.Service
 	peerBackups *peerbackup.Service
 	monitor     *monitor.Monitor
 	admin       *admin.Service
@@ -33,7 +33,7 @@ func (n *Node) serveServer() {
 		Accounts: n.accounts, Admin: n.admin, OpenHandoffs: n.handoffs,
 	}))
 	n.serve(staffapi.UptimeCalls(n.admin))
-	n.serve(staffapi.KeeperCalls(n.peerBackups), peerbackupui.Pages(peerbackupui.Deps{PeerBackups: n.peerBackups}))
+	n.serve(staffapi.BackupPeerCalls(n.peerBackups), peerbackupui.Pages(peerbackupui.Deps{PeerBackups: n.peerBackups}))
 	n.serve(staffapi.CertificateCalls(n.staffPort.Certificates))
 	n.serve(staffapi.RecoveryKeyCalls(n.backups))
 }
@@ -43,7 +43,7 @@ func (n *Node) openHousekeeping() error {
 		Folder:     n.folder,
 		Member:     n.member,
 		Cases:      n.cases,
-		Keepers:    n.keepers,
+		TableHooks: n.allTableHooks,
 		Privacy:    n.privacy,
 		Accounts:   n.accounts,
 		Handoffs:   n.handoffs,
@@ -63,7 +63,7 @@ func (n *Node) openHousekeeping() error {
 
 // openBackups opens the backup files on this machine, and the continuous backup at two other balai.
 func (n *Node) openBackups() error {
-	n.backups = backup.NewKeeper(n.folder, n.member, n.accounts, n.handoffs)
+	n.backups = backup.New(n.folder, n.member, n.accounts, n.handoffs)
 	rules := n.revocationRules()
 	if err := rules.Check(table.All()); err != nil {
 		return err
@@ -96,7 +96,7 @@ func (n *Node) revocationRules() revocation.Rules {
 // reapplyRevocations carries out the revocations that a restore has brought, before any port answers.
 // One that fails does not stop the start: it is tried again while the node runs.
 func (n *Node) reapplyRevocations() error {
-	n.peerBackups.RepeatNoes(context.Background())
+	n.peerBackups.RepeatRevocations(context.Background())
 	return nil
 }
 
@@ -111,7 +111,7 @@ func (n *Node) openMonitor() error {
 		Tracer:             n.tracer,
 		Staff:              n.staffPort,
 		Public:             n.publicPort,
-		Keeper:             n.backups,
+		BackupService:      n.backups,
 		AddPeerBackupFacts: n.peerBackups.AddFacts,
 		ReleaseProgress:    n.releases.Progress,
 		Meter:              health.NewMeter(),

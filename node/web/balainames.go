@@ -10,7 +10,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-// balaiNamer is the part of a Visit that names balai.
+// balaiNamer is the part of a PageRequest that names balai.
 type balaiNamer struct {
 	names        *directory.Names
 	otherMembers func() []directory.Nameplate
@@ -39,10 +39,10 @@ func (v balaiNamer) WithBalaiNames(text string) string {
 }
 
 // Say translates a sentence of a use case, and names the balai in it.
-func (v *Visit) Say(english string) string { return v.forReader(v.Lang.Words(english)) }
+func (v *PageRequest) Say(english string) string { return v.forReader(v.Lang.Words(english)) }
 
 // forReader fits a translated error or warning to the visitor. Only an IT admin reads of nodes and the ledger.
-func (v *Visit) forReader(said string) string {
+func (v *PageRequest) forReader(said string) string {
 	if !slices.Contains(v.By.Roles, domain.AdminIT) {
 		said = i18n.InStaffTerms(said)
 	}

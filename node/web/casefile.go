@@ -12,15 +12,15 @@ import (
 	"serasi/node/web/parts/sliceutil"
 )
 
-// CaseFileWithWaits reads the case of this visit and what waits in it, unless the page has done so.
-func (v *Visit) CaseFileWithWaits() (f CaseFile, err error) {
+// CaseFileWithTasks reads the case of this visit and what waits in it, unless the page has done so.
+func (v *PageRequest) CaseFileWithTasks() (f CaseFile, err error) {
 	if v.framed == nil {
 		if _, err := v.CaseFile(); err != nil {
 			return f, err
 		}
 	}
-	if f = *v.framed; f.Initials == "" && f.Waits == nil {
-		f.Waits, err = v.site.cfg.Waits.InCase(v.Ctx, v.By, v.CaseID())
+	if f = *v.framed; f.Initials == "" && f.Tasks == nil {
+		f.Tasks, err = v.site.cfg.TaskIndex.InCase(v.Ctx, v.By, v.CaseID())
 		v.framed = &f
 	}
 	return f, err
@@ -39,12 +39,12 @@ func (f CaseFile) MayAdd() bool {
 // MayCare is MayAdd for what needs the person to be here.
 func (f CaseFile) MayCare() bool { return f.Can(domain.AddToCase) && f.Case.InCare() }
 
-// TakesSecrecyInTransfer reports whether a secrecy group can be added to a case that is being transferred.
+// TakesConfidentialityInTransfer reports whether a secrecy group can be added to a case that is being transferred.
 // If the stage is not known, the use case decides: that must not keep anybody from protecting a person.
-func (f CaseFile) TakesSecrecyInTransfer(v *Visit) bool {
+func (f CaseFile) TakesConfidentialityInTransfer(v *PageRequest) bool {
 	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, f.Case.Handoff)
 	v.WarnIf(err, "the stage of a transfer is not known")
-	follows := caseload.SecrecyFollowsAt(h.Stage) || h.CareContinues()
+	follows := caseload.ConfidentialityFollowsAt(h.Stage) || h.CareContinues()
 	return err != nil || follows
 }
 
@@ -54,10 +54,10 @@ func (f CaseFile) MayRecordDeath() bool {
 }
 
 func (f CaseFile) taskPages() []string {
-	if f.Waits == nil {
+	if f.Tasks == nil {
 		return nil
 	}
-	return f.Waits.Pages()
+	return f.Tasks.Pages()
 }
 
 func (f CaseFile) IsUnread(n domain.Note) bool {
@@ -65,7 +65,7 @@ func (f CaseFile) IsUnread(n domain.Note) bool {
 }
 
 // CasePath is the address of a page of the case of this visit.
-func (v *Visit) CasePath(parts ...string) string {
+func (v *PageRequest) CasePath(parts ...string) string {
 	return "/kasus/" + strings.Join(append([]string{string(v.CaseID())}, parts...), "/")
 }
 
@@ -77,12 +77,12 @@ type CaseFile struct {
 	Names      map[domain.UserID]string
 	Colleagues []domain.Colleague
 
-	Waits     CaseTasks  // see CaseFileWithWaits
+	Tasks     CaseTasks  // see CaseFileWithTasks
 	ShortPath *ShortPath // on the first page of the case only; nil: all seven stages
 }
 
 // CaseFile reads the case of this visit.
-func (v *Visit) CaseFile() (CaseFile, error) {
+func (v *PageRequest) CaseFile() (CaseFile, error) {
 	o, err := v.site.cfg.Cases.Frame(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return CaseFile{}, err
@@ -96,7 +96,7 @@ func (v *Visit) CaseFile() (CaseFile, error) {
 
 // NameCase makes the page say whose file it is. A caseworker with forty tabs open must
 // not write into the wrong file. Of somebody who was handed over only initials are known.
-func (v *Visit) NameCase(c domain.Case, p domain.Person, initials string) {
+func (v *PageRequest) NameCase(c domain.Case, p domain.Person, initials string) {
 	v.subjectBorn, _ = p.Born()
 	v.subjectAgedUntil = c.AgedUntil(v.Now().In(v.Zone))
 	parts := []string{cmp.Or(initials, p.Name()), c.Number}
@@ -107,7 +107,7 @@ func (v *Visit) NameCase(c domain.Case, p domain.Person, initials string) {
 }
 
 // AboutCase has the page say whose file a case is, to whoever may read it.
-func (v *Visit) AboutCase(id domain.CaseID) {
+func (v *PageRequest) AboutCase(id domain.CaseID) {
 	if !v.May(domain.ReadCase) {
 		return
 	}
@@ -130,12 +130,12 @@ func (f CaseFile) MayAddLate() bool {
 	return f.Can(domain.AddToCase) && f.Case.State == domain.Closed && !f.Case.RegisteredInError()
 }
 
-func (f CaseFile) MomentsOf(kind string) []caseload.Moment {
-	return sliceutil.Filter(f.Moments, func(m caseload.Moment) bool { return m.Kind() == kind })
+func (f CaseFile) MomentsOf(kind string) []caseload.TimelineEntry {
+	return sliceutil.Filter(f.Moments, func(m caseload.TimelineEntry) bool { return m.Kind() == kind })
 }
 
 // turns reports whether a moment changes the story so much that it stands among the notes.
-func turns(m caseload.Moment) bool {
+func turns(m caseload.TimelineEntry) bool {
 	if m.Step != nil {
 		return slices.Contains([]string{domain.WasReceived, domain.WentAway, domain.WentBack, domain.WasClosed, domain.WasReopened}, m.Step.What)
 	}
@@ -143,7 +143,7 @@ func turns(m caseload.Moment) bool {
 }
 
 // LatestStory is the newest notes with the turns between them, and apart from these all else that happened.
-func (f CaseFile) LatestStory() (story, rest []caseload.Moment) {
+func (f CaseFile) LatestStory() (story, rest []caseload.TimelineEntry) {
 	notes, others := 0, 0
 	for _, m := range f.Moments {
 		switch {
@@ -191,7 +191,7 @@ var shortPaths = map[domain.Mode]*ShortPath{
 }
 
 // ShortPathOf is nil for a case that shows all seven stages. A mode never hides work that has begun.
-func (v *Visit) ShortPathOf(f CaseFile) (*ShortPath, error) {
+func (v *PageRequest) ShortPathOf(f CaseFile) (*ShortPath, error) {
 	c := f.Case
 	if c.Stage != domain.Access && (c.Stage != domain.Termination || f.Beneficiary) || f.Reached[domain.Planned] {
 		return nil, nil
@@ -204,14 +204,14 @@ func (v *Visit) ShortPathOf(f CaseFile) (*ShortPath, error) {
 	return shortPaths[mode], err
 }
 
-// TaskCourses is what Config.Waits needs besides Tasks, for lists to name the work of a stage.
+// TaskCourses is what Config.TaskIndex needs besides Tasks, for lists to name the work of a stage.
 type TaskCourses interface {
 	CourseOf(ctx context.Context, by domain.Actor, cases *caseload.Cases, id domain.CaseID) (caseload.ListedCourse, error)
 }
 
 // ListedCaseFile has only what decides the next work of a case. It is zero unless the visitor may read the case.
-func (v *Visit) ListedCaseFile(id domain.CaseID) (f CaseFile, err error) {
-	tasks, ok := v.site.cfg.Waits.(TaskCourses)
+func (v *PageRequest) ListedCaseFile(id domain.CaseID) (f CaseFile, err error) {
+	tasks, ok := v.site.cfg.TaskIndex.(TaskCourses)
 	if !ok || !v.May(domain.Find) {
 		return f, nil
 	}

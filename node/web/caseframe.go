@@ -59,7 +59,7 @@ func tabOf(page string) string {
 }
 
 // ShowInCase has a page with an address of its own, such as a new letter, stand in the frame of a case.
-func (v *Visit) ShowInCase(id domain.CaseID, page string) {
+func (v *PageRequest) ShowInCase(id domain.CaseID, page string) {
 	if id != "" {
 		v.Request.SetPathValue("id", string(id))
 		v.casePart = page
@@ -68,7 +68,7 @@ func (v *Visit) ShowInCase(id domain.CaseID, page string) {
 
 // frame returns the frame of the case that this page is about. It is nil for any other page, for a
 // paper, and for a visitor who may not read the case.
-func (v *Visit) frame(p ui.PageProps) templ.Component {
+func (v *PageRequest) frame(p ui.PageProps) templ.Component {
 	if p.Frame != nil {
 		return p.Frame
 	}
@@ -81,7 +81,7 @@ func (v *Visit) frame(p ui.PageProps) templ.Component {
 	if p.Number != "" || slices.Contains(unframed, page) || !v.May(domain.ReadCase) && v.framed == nil {
 		return nil
 	}
-	f, err := v.CaseFileWithWaits()
+	f, err := v.CaseFileWithTasks()
 	if err != nil {
 		v.Log.Warn("a page cannot say whose case it is about", "request", v.RequestID, "err", err)
 		return nil
@@ -94,11 +94,11 @@ func (v *Visit) frame(p ui.PageProps) templ.Component {
 }
 
 // isTab reports whether this is the page of a tab itself, which needs no heading but the tab.
-func (v *Visit) isTab() bool {
+func (v *PageRequest) isTab() bool {
 	return slices.ContainsFunc(caseTabs, func(t caseTab) bool { return v.route == "GET "+paths.Case("{id}", t.path) }) && !v.AsksForHistory()
 }
 
-func (v *Visit) tabs(f CaseFile, current string) (tabs []ui.Tab) {
+func (v *PageRequest) tabs(f CaseFile, current string) (tabs []ui.Tab) {
 	waiting := map[string]int{}
 	for _, address := range f.taskPages() {
 		if page, ok := pageUnderCase(address); ok && page != "tugas" { // the first page has the tasks that are due
@@ -116,18 +116,18 @@ func (v *Visit) tabs(f CaseFile, current string) (tabs []ui.Tab) {
 	return tabs
 }
 
-func (v *Visit) personHead(f CaseFile) ui.PersonProps {
+func (v *PageRequest) personHead(f CaseFile) ui.PersonProps {
 	initials := []rune(strings.NewReplacer(".", "", " ", "").Replace(cmp.Or(f.Initials, f.Person.Initials())))
 	head := ui.PersonProps{Initials: string(sliceutil.Take(initials, 2)), Details: f.Case.Number}
 	if f.Initials != "" {
 		return head
 	}
-	sex, age := v.Code("sex", f.Person.Value(domain.ClaimSex)), ""
+	sex, age := v.Code("sex", f.Person.Value(domain.DetailSex)), ""
 	if born, known := f.Person.Born(); known {
 		age = v.AgeWords(born)
 	}
 	about := []string{cmp.Or(v.HouseholdWords(f), format.Capitalize(format.JoinNonEmpty(sex, age))), format.Excerpt(f.Case.Need, FrontNeedLetters)}
-	about = append(about, v.TOf("front.speaks", "language", f.Person.Value(domain.ClaimLanguage)))
+	about = append(about, v.TOf("front.speaks", "language", f.Person.Value(domain.DetailLanguage)))
 	if f.Person.Unborn {
 		about = append(about, v.T("casefile.unborn"))
 	}
@@ -145,7 +145,7 @@ func (v *Visit) personHead(f CaseFile) ui.PersonProps {
 
 // glassPath is where a page of a case that was refused can be opened in an
 // emergency, or "".
-func (v *Visit) glassPath(kind domain.Kind) string {
+func (v *PageRequest) glassPath(kind domain.ErrorKind) string {
 	rest, ok := strings.CutPrefix(v.Request.URL.Path, "/kasus/")
 	id, _, _ := strings.Cut(rest, "/")
 	if !ok || kind != domain.Forbidden || !domain.IsID(id) || strings.HasSuffix(rest, "/darurat") || !v.May(domain.BreakGlass) {
@@ -157,7 +157,7 @@ func (v *Visit) glassPath(kind domain.Kind) string {
 const FrontNeedLetters = 120
 
 // AsksForHistory reports whether the address asks for the history of the case instead of its summary.
-func (v *Visit) AsksForHistory() bool {
+func (v *PageRequest) AsksForHistory() bool {
 	q := v.Request.URL.Query()
 	return v.Request.URL.Path == v.CasePath() && (q.Has("jenis") || q.Has("dari") || q.Has("semua"))
 }
@@ -168,11 +168,11 @@ var formsForTheLiving = []string{
 }
 
 // unlessDead has such a page lead to what is left to do. What is posted is still judged by its use case.
-func unlessDead(pattern string, page func(*Visit) error) func(*Visit) error {
+func unlessDead(pattern string, page func(*PageRequest) error) func(*PageRequest) error {
 	if rest, under := strings.CutPrefix(pattern, "GET /kasus/{id}/"); !under || !slices.Contains(formsForTheLiving, rest) {
 		return page
 	}
-	return func(v *Visit) error {
+	return func(v *PageRequest) error {
 		if v.May(domain.ReadCase) {
 			if f, err := v.CaseFile(); err == nil && f.Case.Died != "" {
 				return v.Redirect(v.CasePath("kematian"))
@@ -183,7 +183,7 @@ func unlessDead(pattern string, page func(*Visit) error) func(*Visit) error {
 }
 
 // HouseholdWords say that a case is for a family or community; "" for one person.
-func (v *Visit) HouseholdWords(f CaseFile) string {
+func (v *PageRequest) HouseholdWords(f CaseFile) string {
 	switch unit, people := care.HouseholdOn(v.Today(), f.Case.PPKS, f.Members); {
 	case unit == care.ForPerson:
 		return ""

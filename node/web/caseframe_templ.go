@@ -23,7 +23,7 @@ import (
 // caseFrame stands above every page of a case.
 //
 //go:noinline
-func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
+func caseFrame(v *PageRequest, f CaseFile, tabs []ui.Tab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -116,7 +116,7 @@ func caseFrame(v *Visit, f CaseFile, tabs []ui.Tab) templ.Component {
 // caseState says why a case cannot be written to, and what can be done.
 //
 //go:noinline
-func caseState(v *Visit, f CaseFile) templ.Component {
+func caseState(v *PageRequest, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -243,7 +243,7 @@ func caseState(v *Visit, f CaseFile) templ.Component {
 // phoneOf gives the duty phone of another balai, if the directory has it.
 //
 //go:noinline
-func phoneOf(v *Visit, balai domain.BalaiCode) templ.Component {
+func phoneOf(v *PageRequest, balai domain.BalaiCode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -316,7 +316,7 @@ func phoneOf(v *Visit, balai domain.BalaiCode) templ.Component {
 }
 
 //go:noinline
-func handoffLink(v *Visit, f CaseFile) templ.Component {
+func handoffLink(v *PageRequest, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -344,7 +344,7 @@ func handoffLink(v *Visit, f CaseFile) templ.Component {
 }
 
 //go:noinline
-func DangerBand(v *Visit, id domain.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
+func DangerBand(v *PageRequest, id domain.CaseID, m danger.Mark, links []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -431,7 +431,7 @@ func DangerBand(v *Visit, id domain.CaseID, m danger.Mark, links []ui.NavItem) t
 // caseDanger is the band on every tab of a case.
 //
 //go:noinline
-func caseDanger(v *Visit, f CaseFile) templ.Component {
+func caseDanger(v *PageRequest, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -461,7 +461,7 @@ func caseDanger(v *Visit, f CaseFile) templ.Component {
 // deathNotice stands on every tab of a case whose person has died.
 //
 //go:noinline
-func deathNotice(v *Visit, f CaseFile) templ.Component {
+func deathNotice(v *PageRequest, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

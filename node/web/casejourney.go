@@ -17,7 +17,7 @@ type transferNotice struct {
 
 // transferNotices say how far the transfers of a case have come, in the words of their own pages. There are two if a new
 // offer is open while an ended transfer still says where the person is.
-func (v *Visit) transferNotices(c domain.Case) (notices []transferNotice) {
+func (v *PageRequest) transferNotices(c domain.Case) (notices []transferNotice) {
 	ended := cmp.Or(c.Lapsed, c.Unsettled)
 	if c.Died == "" && ended != "" && c.State != domain.Closed {
 		if notice, speaks := v.endedTransferNotice(c, ended); speaks {
@@ -31,7 +31,7 @@ func (v *Visit) transferNotices(c domain.Case) (notices []transferNotice) {
 	return notices
 }
 
-func (v *Visit) openTransferNotice(c domain.Case) transferNotice {
+func (v *PageRequest) openTransferNotice(c domain.Case) transferNotice {
 	n := transferNotice{title: v.T("casefile.frozen"), more: v.T("casefile.frozen.more"), handoff: c.Handoff}
 	if c.State == domain.Arriving {
 		n.title, n.more = v.T("status.head.transfer.in", "balai", v.SpokenBalai(c.From)), v.arrivalWords(c)
@@ -48,7 +48,7 @@ func (v *Visit) openTransferNotice(c domain.Case) transferNotice {
 }
 
 // arrivalWords say what can be done in an arriving case until the handover.
-func (v *Visit) arrivalWords(c domain.Case) string {
+func (v *PageRequest) arrivalWords(c domain.Case) string {
 	sender := v.SpokenBalai(c.From)
 	switch {
 	case c.Died != "":
@@ -60,7 +60,7 @@ func (v *Visit) arrivalWords(c domain.Case) string {
 }
 
 // endedTransferNotice reports false if a move of a later transfer says where the person is.
-func (v *Visit) endedTransferNotice(c domain.Case, id domain.HandoffID) (_ transferNotice, speaks bool) {
+func (v *PageRequest) endedTransferNotice(c domain.Case, id domain.HandoffID) (_ transferNotice, speaks bool) {
 	n := transferNotice{title: v.T("status.ended.died"), handoff: id}
 	h, err := v.site.cfg.Handoffs.Get(v.Ctx, v.By, id)
 	if err != nil {
@@ -86,7 +86,7 @@ func (v *Visit) endedTransferNotice(c domain.Case, id domain.HandoffID) (_ trans
 }
 
 // transferTitle names a transfer, and says its stage and whose turn it is.
-func (v *Visit) transferTitle(h referral.Handoff) string {
+func (v *PageRequest) transferTitle(h referral.Handoff) string {
 	other, stage := v.BalaiName(otherEnd(h)), journey.Stage(h)
 	if h.Undelivered() {
 		stage = "queued"
@@ -103,10 +103,12 @@ func otherEnd(h referral.Handoff) domain.BalaiCode {
 }
 
 // DutyPhoneOf is the number at which another balai can be reached at any hour, or "".
-func (v *Visit) DutyPhoneOf(balai domain.BalaiCode) string { return v.site.cfg.Names.Of(balai).Phone }
+func (v *PageRequest) DutyPhoneOf(balai domain.BalaiCode) string {
+	return v.site.cfg.Names.Of(balai).Phone
+}
 
 // goneTitle says why another balai has the case.
-func (v *Visit) goneTitle(f CaseFile) string {
+func (v *PageRequest) goneTitle(f CaseFile) string {
 	if f.Stub != nil && f.Stub.NoHandover {
 		return v.T("casefile.unmoved", "balai", v.SpokenBalai(f.Case.To))
 	}

@@ -110,7 +110,7 @@ type Stamper struct {
 }
 
 // NewStamper must be called before the page reads what it shows.
-func NewStamper(v *Visit) Stamper {
+func NewStamper(v *PageRequest) Stamper {
 	c := v.site.cfg.Changes
 	if c == nil {
 		return Stamper{}
@@ -142,7 +142,7 @@ func (s Stamper) StampWhile(isTrue func() bool) string {
 }
 
 // IsRefresh reports whether a page asks by itself, to renew a part. Nobody may be looking at it.
-func (v *Visit) IsRefresh() bool { return v.Request.Header.Get(refreshHeader) != "" }
+func (v *PageRequest) IsRefresh() bool { return v.Request.Header.Get(refreshHeader) != "" }
 
 func (s Stamper) stamp(about []string, until time.Time, isTrue func() bool) string {
 	c := s.changes

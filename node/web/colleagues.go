@@ -11,7 +11,7 @@ import (
 )
 
 // AllNames returns how the accounts in use are called.
-func (v *Visit) AllNames() (map[domain.UserID]string, []domain.Colleague, error) {
+func (v *PageRequest) AllNames() (map[domain.UserID]string, []domain.Colleague, error) {
 	list, err := v.site.cfg.People.Colleagues(v.Ctx, v.By)
 	names := make(map[domain.UserID]string, len(list))
 	for _, c := range list {
@@ -21,20 +21,20 @@ func (v *Visit) AllNames() (map[domain.UserID]string, []domain.Colleague, error)
 }
 
 // ColleaguesByID are the accounts here by name. Without them a page is still of use.
-func (v *Visit) ColleaguesByID() (map[domain.UserID]string, []domain.Colleague) {
+func (v *PageRequest) ColleaguesByID() (map[domain.UserID]string, []domain.Colleague) {
 	who, list, err := v.AllNames()
 	v.WarnIf(err, "the names of colleagues are missing")
 	return who, list
 }
 
 // Colleagues are the people that work may be given to.
-func (v *Visit) Colleagues() []domain.Colleague {
+func (v *PageRequest) Colleagues() []domain.Colleague {
 	_, all := v.ColleaguesByID()
 	return all
 }
 
 // Assignees are the colleagues who may be given a task in each of some cases.
-func (v *Visit) Assignees(cases ...domain.CaseID) []domain.Colleague {
+func (v *PageRequest) Assignees(cases ...domain.CaseID) []domain.Colleague {
 	ids, err := v.site.cfg.Cases.Assignees(v.Ctx, v.By, cases...)
 	v.WarnIf(err, "who may be given a task is not known")
 	return slices.DeleteFunc(v.Colleagues(), func(c domain.Colleague) bool { return !slices.Contains(ids, c.ID) })
@@ -47,7 +47,7 @@ func NameOf(list []domain.Colleague, id domain.UserID) string {
 }
 
 // NameOf is what a colleague is called today, or "". For the author of an entry, see Author.
-func (v *Visit) NameOf(id domain.UserID) string {
+func (v *PageRequest) NameOf(id domain.UserID) string {
 	if id == "" {
 		return ""
 	}
@@ -64,7 +64,7 @@ func PeopleOptions(people []domain.Colleague, none string) []ui.Option {
 
 // AuthorName is what the author of an entry was called when it was written, also if their account is closed now.
 // It is "" for anybody who has no account here. NameOf is for those who have work today, such as the lead of a case.
-func (v *Visit) AuthorName(id domain.UserID, written time.Time) string {
+func (v *PageRequest) AuthorName(id domain.UserID, written time.Time) string {
 	if id == "" {
 		return ""
 	}
@@ -77,7 +77,7 @@ func (v *Visit) AuthorName(id domain.UserID, written time.Time) string {
 }
 
 // Author is AuthorName for an entry of this balai, and names the balai of any other.
-func (v *Visit) Author(id domain.UserID, balai domain.BalaiCode, written time.Time) string {
+func (v *PageRequest) Author(id domain.UserID, balai domain.BalaiCode, written time.Time) string {
 	if balai != "" && balai != v.Balai {
 		return v.SpokenBalai(balai)
 	}
@@ -85,15 +85,15 @@ func (v *Visit) Author(id domain.UserID, balai domain.BalaiCode, written time.Ti
 }
 
 // OrSomebody is for a sentence that needs a name.
-func (v *Visit) OrSomebody(name string) string { return cmp.Or(name, v.T("care.somebody")) }
+func (v *PageRequest) OrSomebody(name string) string { return cmp.Or(name, v.T("care.somebody")) }
 
 // LedBy says who answers for a person, if somebody does.
-func (v *Visit) LedBy(worker string) string {
+func (v *PageRequest) LedBy(worker string) string {
 	return v.TOf("front.lead", "name", worker)
 }
 
 // ColleagueOptions are the colleagues who may ever do act, and those who are chosen already.
-func (v *Visit) ColleagueOptions(act domain.Action, chosen []domain.UserID) ([]ui.Option, error) {
+func (v *PageRequest) ColleagueOptions(act domain.Action, chosen []domain.UserID) ([]ui.Option, error) {
 	all, err := v.site.cfg.People.Colleagues(v.Ctx, v.By)
 	all = slices.DeleteFunc(all, func(c domain.Colleague) bool {
 		return !slices.Contains(chosen, c.ID) && !v.site.cfg.Allowed(domain.Actor{User: c.ID, Roles: c.Roles}, act)
@@ -102,7 +102,7 @@ func (v *Visit) ColleagueOptions(act domain.Action, chosen []domain.UserID) ([]u
 }
 
 // ColleagueNames are the names of the accounts here.
-func (v *Visit) ColleagueNames() map[domain.UserID]string {
+func (v *PageRequest) ColleagueNames() map[domain.UserID]string {
 	names, _ := v.ColleaguesByID()
 	return names
 }

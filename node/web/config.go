@@ -25,12 +25,12 @@ type Config struct {
 	Changes  *Changes          // nil: open pages do not follow a case
 	Once     *idempotency.Book // remembers the forms that were sent
 
-	Cases    *caseload.Cases  // drafts, and the frame of a case
-	People   *access.Accounts // the names of colleagues
-	Waits    Tasks            // the counts on the tabs of a case
-	Handoffs referral.Service // how far the offer of a case has come
-	Workshop Workshop         // whether the menu leads to a workshop
-	Imports  Tables           // lists as CSV
+	Cases     *caseload.Cases  // drafts, and the frame of a case
+	People    *access.Accounts // the names of colleagues
+	TaskIndex Tasks            // the counts on the tabs of a case
+	Handoffs  referral.Service // how far the offer of a case has come
+	Workshop  Workshop         // whether the menu leads to a workshop
+	Imports   Tables           // lists as CSV
 
 	Training *training.Mode // nil: there is no training mode
 	Practice bool           // these are the pages of its practice ground
@@ -74,7 +74,7 @@ func (c Config) Check() error {
 		"Workshop":    c.Workshop == nil,
 		"Imports":     c.Imports == nil,
 		"People":      c.People == nil,
-		"Waits":       c.Waits == nil,
+		"Waits":       c.TaskIndex == nil,
 		"Sessions":    c.Sessions == nil,
 		"Handoffs":    c.Handoffs == nil,
 		"News":        c.News == nil,

@@ -66,7 +66,7 @@ func text(v any) string {
 
 // FinishEdit is finish for a form that also handles a stale edit. Then show
 // gets the differences, never nil, and the form can be sent again on the current version.
-func (v *Visit) FinishEdit(f *ui.Form, err error, show func(*ui.Form, []Difference) error, path, told string) error {
+func (v *PageRequest) FinishEdit(f *ui.Form, err error, show func(*ui.Form, []Difference) error, path, told string) error {
 	if _, stale := domain.BothVersions(err); stale {
 		return show(f, append([]Difference{}, BothTexts(err)...))
 	}
@@ -86,7 +86,7 @@ func BothTexts(err error) []Difference {
 }
 
 // ShowEdit shows a form: 200, 422 with faults, or 409 beside what a colleague wrote meanwhile.
-func (v *Visit) ShowEdit(title string, f *ui.Form, both []Difference, body templ.Component) error {
+func (v *PageRequest) ShowEdit(title string, f *ui.Form, both []Difference, body templ.Component) error {
 	if both != nil {
 		return v.ShowStatus(http.StatusConflict, ui.PageProps{Title: title, Form: f}, body)
 	}
@@ -101,10 +101,10 @@ func Rebase(f *ui.Form, stored uint64, why string) {
 
 // FaultsAt puts the faults that err has under some names, or their entries, at the one field that a form has for them.
 func FaultsAt(err error, field string, names ...string) error {
-	if !errors.Is(err, domain.Invalid) || len(domain.Faults(err)) == 0 {
+	if !errors.Is(err, domain.Invalid) || len(domain.FieldErrors(err)) == 0 {
 		return err
 	}
-	faults := slices.Clone(domain.Faults(err))
+	faults := slices.Clone(domain.FieldErrors(err))
 	for i, x := range faults {
 		if name, _, _ := strings.Cut(x.Field, "."); slices.Contains(names, name) {
 			faults[i].Field = field

@@ -19,19 +19,19 @@ func SignIDs(m danger.Mark) []string {
 }
 
 // DangerWords says what is feared.
-func (v *Visit) DangerWords(kinds []danger.Kind) string {
+func (v *PageRequest) DangerWords(kinds []danger.Kind) string {
 	return v.T("danger.is", "what", danger.Names(kinds, v.Lang))
 }
 
 // DangerWarning says what is feared and what to do, or "" if nothing is.
-func (v *Visit) DangerWarning(kinds []danger.Kind) string {
+func (v *PageRequest) DangerWarning(kinds []danger.Kind) string {
 	if len(kinds) == 0 {
 		return ""
 	}
 	return v.DangerWords(kinds) + ". " + danger.Advice(kinds, v.Lang)
 }
 
-func (v *Visit) alarmProps(id domain.CaseID, m danger.Mark) ui.AlarmProps {
+func (v *PageRequest) alarmProps(id domain.CaseID, m danger.Mark) ui.AlarmProps {
 	p := ui.AlarmProps{ToldLabel: v.T("danger.told")}
 	for _, t := range m.Told {
 		as := v.Code("role", t.As)
@@ -54,7 +54,7 @@ func (v *Visit) alarmProps(id domain.CaseID, m danger.Mark) ui.AlarmProps {
 }
 
 // SignOrigin says since when a sign stands, from what, and who wrote it.
-func (v *Visit) SignOrigin(s danger.Sign) string {
+func (v *PageRequest) SignOrigin(s danger.Sign) string {
 	when, form := v.DayAndTime(s.Since), strings.ToLower(s.Form.In(v.Lang))
 	var origin string
 	switch {
@@ -74,7 +74,7 @@ func (v *Visit) SignOrigin(s danger.Sign) string {
 
 // originsOf says for each thing that is feared where its newest sign comes from, the gravest first.
 // Signs of one origin share a line, and a single line need not repeat what the band's title says.
-func originsOf(v *Visit, m danger.Mark) []string {
+func originsOf(v *PageRequest, m danger.Mark) []string {
 	var origins []string
 	feared := map[string][]danger.Kind{}
 	for _, kind := range m.Kinds() {
@@ -105,7 +105,7 @@ func SignPath(id domain.CaseID, s danger.Sign) string {
 }
 
 // alarmLinks are the ways on from the band of a case.
-func (v *Visit) alarmLinks(f CaseFile) (links []ui.NavItem) {
+func (v *PageRequest) alarmLinks(f CaseFile) (links []ui.NavItem) {
 	id, m := f.Case.ID, f.Danger
 	add := func(possible bool, href, label string) {
 		if possible && href != "" && href != v.Request.URL.Path {

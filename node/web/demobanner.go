@@ -8,7 +8,7 @@ import (
 )
 
 // fillDemoBanner tells the demo's visitor, who has a tab for each role, which one this is.
-func (v *Visit) fillDemoBanner(p *ui.PageProps) {
+func (v *PageRequest) fillDemoBanner(p *ui.PageProps) {
 	if !p.Demo {
 		return
 	}
@@ -24,7 +24,7 @@ func (v *Visit) fillDemoBanner(p *ui.PageProps) {
 }
 
 // roleNames is empty for a visitor who has not signed in.
-func (v *Visit) roleNames(p *ui.PageProps) string {
+func (v *PageRequest) roleNames(p *ui.PageProps) string {
 	if isPartner := p.SignOut != ""; isPartner {
 		return v.T("demo.partner")
 	}

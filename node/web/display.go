@@ -10,8 +10,8 @@ import (
 )
 
 func displayRoutes(r router) {
-	r.Open("GET /tampilan", (*Visit).lookPage, "getDisplay")
-	r.Open("POST /tampilan", (*Visit).saveLook, "setDisplay")
+	r.Open("GET /tampilan", (*PageRequest).lookPage, "getDisplay")
+	r.Open("POST /tampilan", (*PageRequest).saveLook, "setDisplay")
 }
 
 // displayCookie holds how somebody wants the pages of this balai before they sign
@@ -35,7 +35,7 @@ func withLanguage(d domain.Display, r *http.Request) domain.Display {
 }
 
 // useDisplay applies the account's display settings, if it has any.
-func (v *Visit) useDisplay(d domain.Display) {
+func (v *PageRequest) useDisplay(d domain.Display) {
 	if d != (domain.Display{}) {
 		v.display = withLanguage(d, v.Request)
 		v.Lang = v.display.Lang.WithUnit(v.site.cfg.UnitName)
@@ -43,7 +43,7 @@ func (v *Visit) useDisplay(d domain.Display) {
 	}
 }
 
-func (v *Visit) lookPage() error {
+func (v *PageRequest) lookPage() error {
 	f := v.Form()
 	now := v.display.Parts()
 	for i, p := range domain.DisplayParts {
@@ -54,7 +54,7 @@ func (v *Visit) lookPage() error {
 }
 
 // saveLook takes the whole form, or only a language.
-func (v *Visit) saveLook() error {
+func (v *PageRequest) saveLook() error {
 	f := v.Form()
 	look := v.display.With(f.Value)
 	if v.SignedIn() {
@@ -69,7 +69,7 @@ func (v *Visit) saveLook() error {
 }
 
 // UseLanguage draws this one page in another language. An unknown language changes nothing.
-func (v *Visit) UseLanguage(lang domain.Language) {
+func (v *PageRequest) UseLanguage(lang domain.Language) {
 	if v.site.books[lang] != nil {
 		look := v.display
 		look.Lang = lang

@@ -8,10 +8,10 @@
 //
 //  1. Add its route to the area's [Router], with the REST calls that do the same and its right.
 //     A form also says in waysback.txt how it is taken back.
-//  2. Write the handler as a method of the area's type visit, which embeds [Visit] and Deps. A returned
+//  2. Write the handler as a method of the area's type pageRequest, which embeds [PageRequest] and Deps. A returned
 //     error becomes an error page. If the use case wants the password again, the server asks for
 //     it and repeats the request.
-//  3. Write the body in a templ file from the components of package ui. [Visit.Show] adds the
+//  3. Write the body in a templ file from the components of package ui. [PageRequest.Show] adds the
 //     frame, the heading, the summary of faults and the flash message.
 //  4. Put every text into i18n/catalogue, in both languages.
 //  5. Run go generate ./node/web/... and commit what it writes.

@@ -26,7 +26,7 @@ const (
 	sandboxed      = "; sandbox allow-same-origin"
 )
 
-func (v *Visit) SendDocument(d domain.Document, content io.ReadCloser, err error) error {
+func (v *PageRequest) SendDocument(d domain.Document, content io.ReadCloser, err error) error {
 	if err != nil {
 		return err
 	}
@@ -92,7 +92,7 @@ func (f *forwardSeeker) Read(b []byte) (n int, err error) {
 }
 
 // SendSandboxed sends a file whose name says nothing of a person.
-func (v *Visit) SendSandboxed(media, name string, content []byte) error {
+func (v *PageRequest) SendSandboxed(media, name string, content []byte) error {
 	h := v.Response.Header()
 	h.Set("Content-Type", media)
 	h.Set("Content-Disposition", `attachment; filename="`+name+`"`)
@@ -103,8 +103,8 @@ func (v *Visit) SendSandboxed(media, name string, content []byte) error {
 	return nil
 }
 
-// SendMade sends the file that a room made, or returns err.
-func (v *Visit) SendMade(f paging.File, err error) error {
+// SendMade sends the file that a feature made, or returns err.
+func (v *PageRequest) SendMade(f paging.File, err error) error {
 	if err != nil {
 		return err
 	}
@@ -112,14 +112,14 @@ func (v *Visit) SendMade(f paging.File, err error) error {
 }
 
 // SendBytes answers with something that is no page.
-func (v *Visit) SendBytes(media string, content []byte) error {
+func (v *PageRequest) SendBytes(media string, content []byte) error {
 	v.Response.Header().Set("Content-Type", media)
 	_, _ = v.Response.Write(content) // fails only if the reader has gone
 	return nil
 }
 
 // Send gives a file to the browser to keep.
-func (v *Visit) Send(f paging.File) error {
+func (v *PageRequest) Send(f paging.File) error {
 	h := v.Response.Header()
 	h.Set("Content-Length", strconv.Itoa(len(f.Content)))
 	h.Set("Content-Disposition", mime.FormatMediaType("attachment", map[string]string{"filename": f.Name}))
@@ -127,7 +127,7 @@ func (v *Visit) Send(f paging.File) error {
 }
 
 // TakeAwayLink leads to the list of this page as a file, with the same filters.
-func (v *Visit) TakeAwayLink() templ.Component {
+func (v *PageRequest) TakeAwayLink() templ.Component {
 	q := v.Request.URL.Query()
 	q.Del("dari")
 	q.Set("bentuk", "csv")
@@ -135,7 +135,7 @@ func (v *Visit) TakeAwayLink() templ.Component {
 }
 
 // ListEnd is the pager of a list, and TakeAwayLink unless the list has no rows.
-func (v *Visit) ListEnd(next string, total int) templ.Component {
+func (v *PageRequest) ListEnd(next string, total int) templ.Component {
 	if total == 0 {
 		return v.CountedPager(next, total)
 	}
@@ -143,10 +143,10 @@ func (v *Visit) ListEnd(next string, total int) templ.Component {
 }
 
 // WantsTable reports whether the visitor followed TakeAwayLink.
-func (v *Visit) WantsTable() bool { return v.Query("bentuk") == "csv" }
+func (v *PageRequest) WantsTable() bool { return v.Query("bentuk") == "csv" }
 
 // TakeAway sends a whole list as CSV.
-func (v *Visit) TakeAway(t paging.Table, err error) error {
+func (v *PageRequest) TakeAway(t paging.Table, err error) error {
 	if err != nil {
 		return err
 	}
@@ -154,9 +154,9 @@ func (v *Visit) TakeAway(t paging.Table, err error) error {
 }
 
 // SendFile gives a file to the browser to keep. Its name must say nothing about a person.
-func (v *Visit) SendFile(name, media string, content []byte) error {
+func (v *PageRequest) SendFile(name, media string, content []byte) error {
 	return v.Send(paging.File{Name: name, Media: media, Content: content})
 }
 
 // ShowsInventedData reports whether this is a demo or a practice ground, whose printouts must say so.
-func (v *Visit) ShowsInventedData() bool { return v.site.cfg.Demo || v.Practice }
+func (v *PageRequest) ShowsInventedData() bool { return v.site.cfg.Demo || v.Practice }

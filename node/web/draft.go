@@ -16,9 +16,9 @@ import (
 const saveDraftRoute = "POST /draf"
 
 func draftRoutes(r router) {
-	r.Page("GET /draf", (*Visit).draftPage, onlyDraft, NoRight)
-	r.Page(saveDraftRoute, (*Visit).saveDraft, onlyDraft, NoRight)
-	r.Page("POST /draf/buang", (*Visit).dropDraft, onlyDraft, NoRight)
+	r.Page("GET /draf", (*PageRequest).draftPage, onlyDraft, NoRight)
+	r.Page(saveDraftRoute, (*PageRequest).saveDraft, onlyDraft, NoRight)
+	r.Page("POST /draf/buang", (*PageRequest).dropDraft, onlyDraft, NoRight)
 }
 
 // FieldDraftPage is the field of a draft with the page that it was typed on. A form sends it if another address opens its draft.
@@ -29,7 +29,7 @@ const FieldDraftPage = "_halaman"
 const fieldBoxes = "_kotak"
 
 // saveDraft keeps what stands in a form while it is being typed.
-func (v *Visit) saveDraft() error {
+func (v *PageRequest) saveDraft() error {
 	err := v.KeepDraft(v.Request.PostForm, v.back())
 	if errors.Is(err, caseload.ErrTooManyDrafts) { // the script shows these words below the form
 		http.Error(v.Response, v.T("draft.toomany"), http.StatusTooManyRequests)
@@ -43,7 +43,7 @@ func (v *Visit) saveDraft() error {
 }
 
 // KeepDraft stores sent fields as the draft that they name, typed on a page.
-func (v *Visit) KeepDraft(sent url.Values, page string) error {
+func (v *PageRequest) KeepDraft(sent url.Values, page string) error {
 	if sent.Get("_draf") == "" {
 		return domain.Invalid.Because("this is no form that keeps drafts")
 	}
@@ -78,7 +78,7 @@ func DraftPath(name string, id domain.CaseID) string {
 
 // draftPage shows what somebody typed, also if they may no longer send it: the words
 // stay theirs, to copy or to pass on.
-func (v *Visit) draftPage() error {
+func (v *PageRequest) draftPage() error {
 	if v.Query("nama") == "" {
 		return v.draftsPage()
 	}
@@ -95,7 +95,7 @@ func (v *Visit) draftPage() error {
 }
 
 // draftsPage lists all drafts of the visitor, so that somebody at the limit can discard some.
-func (v *Visit) draftsPage() error {
+func (v *PageRequest) draftsPage() error {
 	mine, err := v.site.cfg.Cases.Drafts().List(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -109,7 +109,7 @@ func (v *Visit) draftsPage() error {
 	return v.Show(ui.PageProps{Title: v.T("draft.all")}, draftsBody(links))
 }
 
-func (v *Visit) dropDraft() error {
+func (v *PageRequest) dropDraft() error {
 	err := v.dropWithHealths(v.Ctx, v.Request.PostForm.Get("_draf"), domain.CaseID(v.Request.PostForm.Get("_kasus")))
 	return v.Pressed(err, "/", v.T("draft.dropped"))
 }

@@ -14,7 +14,7 @@ import (
 )
 
 // fail shows an error once, as a page of its kind: what, why, and what to do.
-func (v *Visit) fail(err error) {
+func (v *PageRequest) fail(err error) {
 	switch {
 	case v.site.cfg.NeedsStepUp(err):
 		err = v.AskStepUp()
@@ -59,12 +59,12 @@ func (v *Visit) fail(err error) {
 }
 
 // kindID is the kind as an id of the catalogue.
-func kindID(k domain.Kind) string {
-	return cmp.Or(map[domain.Kind]string{domain.NotFound: "notfound", domain.TooMany: "toomany"}[k], string(k))
+func kindID(k domain.ErrorKind) string {
+	return cmp.Or(map[domain.ErrorKind]string{domain.NotFound: "notfound", domain.TooMany: "toomany"}[k], string(k))
 }
 
 // back is the page that an error leads back to.
-func (v *Visit) back() string {
+func (v *PageRequest) back() string {
 	u, err := url.Parse(v.Request.Referer())
 	if err != nil || u.Host != v.Request.Host || u.Path == v.Request.URL.Path && v.Request.Method == http.MethodGet {
 		return "/"

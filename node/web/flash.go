@@ -8,14 +8,14 @@ import (
 const flashKey = "flash"
 
 // Flash keeps a notice for the next page that the visitor sees.
-func (v *Visit) Flash(told string) {
+func (v *PageRequest) Flash(told string) {
 	if told != "" {
 		v.keepFlash(told + v.savedMark())
 	}
 }
 
 // flashWithOutcome is Flash just before a redirect. The notice shares one commit with the outcome of the form.
-func (v *Visit) flashWithOutcome(told string) {
+func (v *PageRequest) flashWithOutcome(told string) {
 	if v.lastCommit == nil {
 		v.Flash(told)
 		return
@@ -25,20 +25,20 @@ func (v *Visit) flashWithOutcome(told string) {
 	}
 }
 
-func (v *Visit) keepFlash(notice string) {
+func (v *PageRequest) keepFlash(notice string) {
 	if v.cookie != "" && !inBackground(v.Request) {
 		v.WarnIf(v.site.cfg.Sessions.Put(v.Ctx, v.cookie, flashKey, notice), "a notice could not be kept")
 	}
 }
 
 // AddToFlash appends a sentence to the notice that a form has left.
-func AddToFlash(v *Visit, told string) {
+func AddToFlash(v *PageRequest, told string) {
 	earlier, mark, _ := strings.Cut(v.takeFlash(), savedSeparator)
 	v.keepFlash(strings.TrimSpace(earlier+" "+told) + savedSeparator + mark)
 }
 
 // takeFlash returns the notice for the top of this page. It may end with a savedMark.
-func (v *Visit) takeFlash() string {
+func (v *PageRequest) takeFlash() string {
 	if inBackground(v.Request) {
 		return ""
 	}

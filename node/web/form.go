@@ -20,7 +20,7 @@ func FormTo(action string) *ui.Form {
 }
 
 // Version is what a form was made from: its hidden field "_versi".
-func (v *Visit) Version() uint64 {
+func (v *PageRequest) Version() uint64 {
 	n, err := strconv.ParseUint(v.Request.PostForm.Get("_versi"), 10, 64)
 	if err != nil {
 		return 0
@@ -30,7 +30,7 @@ func (v *Visit) Version() uint64 {
 
 // FormVersion is the version that a form is made from. A draft keeps the version that it
 // began with, so that its writer sees later changes before overwriting them.
-func (v *Visit) FormVersion(f *ui.Form, now uint64) string {
+func (v *PageRequest) FormVersion(f *ui.Form, now uint64) string {
 	if f.Found && f.Value("_versi") != "" {
 		return f.Value("_versi")
 	}
@@ -39,7 +39,7 @@ func (v *Visit) FormVersion(f *ui.Form, now uint64) string {
 
 // DraftForm returns the form of this page: what was sent, else the draft that is
 // kept under name, else nothing. id is the case it is about, if it is known.
-func (v *Visit) DraftForm(name string, id domain.CaseID) *ui.Form {
+func (v *PageRequest) DraftForm(name string, id domain.CaseID) *ui.Form {
 	f := v.Form()
 	f.Draft, f.Case = name, id
 	if v.Request.Method == http.MethodPost || !v.SignedIn() {
@@ -61,7 +61,7 @@ func (v *Visit) DraftForm(name string, id domain.CaseID) *ui.Form {
 }
 
 // Form is a form that names no draft. If it has a text area, it gets one when it is drawn.
-func (v *Visit) Form() *ui.Form {
+func (v *PageRequest) Form() *ui.Form {
 	f := ui.NewForm(nil)
 	if v.Request.Method == http.MethodPost {
 		f.Values = v.Request.PostForm
@@ -70,11 +70,11 @@ func (v *Visit) Form() *ui.Form {
 	return f
 }
 
-// faults are the fields that err names. For a choice it does not list the allowed codes:
+// fieldErrors are the fields that err names. For a choice it does not list the allowed codes:
 // they mean nothing to people, and the page shows the options.
-func (v *Visit) faults(err error) []domain.Fault {
-	said := domain.SayFaults(v.Lang, err)
-	for i, f := range domain.Faults(err) {
+func (v *PageRequest) fieldErrors(err error) []domain.FieldError {
+	said := domain.SayFieldErrors(v.Lang, err)
+	for i, f := range domain.FieldErrors(err) {
 		said[i].Words = v.forReader(said[i].Words)
 		if f.OneOf() {
 			said[i].Words = v.T("ui.chooseone")
@@ -85,28 +85,28 @@ func (v *Visit) faults(err error) []domain.Fault {
 
 // MarkFaults reports whether err is about what was typed, and puts it at the fields.
 // The page is then shown again.
-func (v *Visit) MarkFaults(f *ui.Form, err error) bool {
+func (v *PageRequest) MarkFaults(f *ui.Form, err error) bool {
 	if !errors.Is(err, domain.Invalid) {
 		return false
 	}
-	f.Faults = v.faults(err)
-	for i, fault := range domain.Faults(err) {
+	f.FieldErrors = v.fieldErrors(err)
+	for i, fault := range domain.FieldErrors(err) {
 		hasThreeBoxes := f.Values.Has(fault.Field + ".y")
 		if hasThreeBoxes && strings.HasPrefix(fault.Words, "is not a date such as") { // its example does not fit them
-			f.Faults[i].Words = v.T("typed.nodate")
+			f.FieldErrors[i].Words = v.T("typed.nodate")
 		}
 		if f.HasImplausibleYear(fault.Field) { // the use case saw only that it is no date
-			f.Faults[i].Words = v.Lang.Words(inputlimit.YearsFault())
+			f.FieldErrors[i].Words = v.Lang.Words(inputlimit.YearsFault())
 		}
 	}
-	if len(f.Faults) == 0 {
+	if len(f.FieldErrors) == 0 {
 		f.Words = v.ErrorText(err)
 	}
 	return f.Bad()
 }
 
 // ShowFaults shows a form again if err is about what was typed, and otherwise returns err.
-func (v *Visit) ShowFaults(f *ui.Form, err error, show func(*ui.Form) error) error {
+func (v *PageRequest) ShowFaults(f *ui.Form, err error, show func(*ui.Form) error) error {
 	if v.MarkFaults(f, err) {
 		return show(f)
 	}
@@ -114,7 +114,7 @@ func (v *Visit) ShowFaults(f *ui.Form, err error, show func(*ui.Form) error) err
 }
 
 // Finish ends the handler of a form: it shows the form again with its faults, or is done.
-func (v *Visit) Finish(f *ui.Form, err error, show func(*ui.Form) error, path, told string) error {
+func (v *PageRequest) Finish(f *ui.Form, err error, show func(*ui.Form) error, path, told string) error {
 	if err != nil {
 		return v.ShowFaults(f, err, show)
 	}
@@ -122,7 +122,7 @@ func (v *Visit) Finish(f *ui.Form, err error, show func(*ui.Form) error, path, t
 }
 
 // Pressed is finish for a button, which has no fields to mend.
-func (v *Visit) Pressed(err error, path, told string) error {
+func (v *PageRequest) Pressed(err error, path, told string) error {
 	if err != nil {
 		return err
 	}
@@ -136,7 +136,7 @@ func Unfilled[V interface{ Form() *ui.Form }](show func(V, *ui.Form) error) func
 
 // FormDone drops the draft of a form and leads on to a page, which tells once what
 // was done. f may be nil.
-func (v *Visit) FormDone(f *ui.Form, path, told string) error {
+func (v *PageRequest) FormDone(f *ui.Form, path, told string) error {
 	if f != nil && f.Draft != "" && v.SignedIn() {
 		v.FormStored = !f.Values.Has("_versi") // else a stale edit is noticed
 		v.WarnIf(v.dropWithHealths(cmp.Or(v.lastCommit, v.Ctx), f.Draft, f.Case), "a draft could not be dropped")
@@ -145,7 +145,7 @@ func (v *Visit) FormDone(f *ui.Form, path, told string) error {
 }
 
 // Done leads on to a page, which tells once what was done.
-func (v *Visit) Done(path, told string) error {
+func (v *PageRequest) Done(path, told string) error {
 	v.flashWithOutcome(told)
 	return v.Redirect(path)
 }

@@ -16,13 +16,13 @@ const ownerSeparator = "."
 var errOthersForm = domain.Conflict.Because("this form was opened by another user, so nothing was saved; open the page again")
 
 // sessionUser is the account that holds the session, also while it is locked or in training. It is empty without a session.
-func (v *Visit) sessionUser() domain.UserID {
+func (v *PageRequest) sessionUser() domain.UserID {
 	trainee, _ := v.Request.Context().Value(traineeKey{}).(domain.UserID)
 	return cmp.Or(trainee, v.session.User, v.By.User, v.partner)
 }
 
 // ownerSuffix ends the numbers of the forms of this page. A page that names nobody has forms for everybody.
-func (v *Visit) ownerSuffix() string {
+func (v *PageRequest) ownerSuffix() string {
 	if !v.SignedIn() && v.partner == "" {
 		return ""
 	}
@@ -42,7 +42,7 @@ func CheckFormIsOf(user domain.UserID, fields url.Values) error {
 
 // checkFormOwner checks a form that is sent to the staff's port. Pages that need no account take any form,
 // apart from the one that stores the display settings with the account.
-func (v *Visit) checkFormOwner(k routeKind) error {
+func (v *PageRequest) checkFormOwner(k routeKind) error {
 	if k.open && v.route != "POST /tampilan" {
 		return nil
 	}

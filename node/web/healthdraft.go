@@ -20,7 +20,7 @@ const fieldHealths = "_kesehatan"
 func healthDraft(form string) string { return "_kesehatan " + form }
 
 // keepHealthsApart moves the health texts out of the fields of a draft.
-func (v *Visit) keepHealthsApart(form string, fields url.Values) error {
+func (v *PageRequest) keepHealthsApart(form string, fields url.Values) error {
 	byCase := map[domain.CaseID]url.Values{}
 	for name, values := range fields {
 		_, id, isHealth := strings.Cut(name, referral.HealthField(""))
@@ -57,7 +57,7 @@ func isAsPrefilled(pair url.Values) bool {
 }
 
 // addHealths puts the health texts back into the fields of a draft, as far as the visitor may still read their cases.
-func (v *Visit) addHealths(form string, fields url.Values) error {
+func (v *PageRequest) addHealths(form string, fields url.Values) error {
 	if !fields.Has(fieldHealths) {
 		return nil
 	}
@@ -83,7 +83,7 @@ func caseIDs(ids []string) []domain.CaseID {
 }
 
 // dropWithHealths drops a draft and the health texts that it names.
-func (v *Visit) dropWithHealths(ctx context.Context, form string, id domain.CaseID) error {
+func (v *PageRequest) dropWithHealths(ctx context.Context, form string, id domain.CaseID) error {
 	drafts := v.site.cfg.Cases.Drafts()
 	d, err := drafts.Begun(v.By, form, id)
 	if err != nil {

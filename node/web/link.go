@@ -15,14 +15,14 @@ import (
 // it is typed. From then on a cookie holds it, so that the page can be loaded again.
 
 func linkRoutes(r router) {
-	r.Open("GET /awal", (*Visit).linkPage, "behindLink")
-	r.Open("POST /awal", (*Visit).claimLink, "claimLink")
-	r.Open("POST /awal/buka", (*Visit).openLink, "behindLink")
+	r.Open("GET /awal", (*PageRequest).linkPage, "behindLink")
+	r.Open("POST /awal", (*PageRequest).claimLink, "claimLink")
+	r.Open("POST /awal/buka", (*PageRequest).openLink, "behindLink")
 }
 
-func (v *Visit) linkCookie() string { return v.site.cookieName() + "-awal" }
+func (v *PageRequest) linkCookie() string { return v.site.cookieName() + "-awal" }
 
-func (v *Visit) openLink() error {
+func (v *PageRequest) openLink() error {
 	f := v.Form()
 	code := LinkCodeIn(f)
 	if _, err := v.site.cfg.Sessions.BehindLink(v.Ctx, code, v.RemoteHost()); err != nil {
@@ -32,7 +32,7 @@ func (v *Visit) openLink() error {
 	return v.Redirect(access.LinkPage)
 }
 
-func (v *Visit) linkPage() error {
+func (v *PageRequest) linkPage() error {
 	code := v.CookieValue(v.linkCookie())
 	if code == "" {
 		return v.noLink(v.Form(), nil)
@@ -48,7 +48,7 @@ func (v *Visit) linkPage() error {
 }
 
 // noLink asks for the code, and says what was wrong with the one there was.
-func (v *Visit) noLink(f *ui.Form, err error) error {
+func (v *PageRequest) noLink(f *ui.Form, err error) error {
 	switch {
 	case errors.Is(err, domain.Forbidden), errors.Is(err, domain.TooMany):
 		f.Words = v.ErrorText(err)
@@ -60,7 +60,7 @@ func (v *Visit) noLink(f *ui.Form, err error) error {
 	return v.Show(ui.PageProps{Title: v.T("link.title"), Form: f}, LinkCodeForm(v.T("link.code.why"), f))
 }
 
-func (v *Visit) showLink(f *ui.Form, l access.LinkedAccount) error {
+func (v *PageRequest) showLink(f *ui.Form, l access.LinkedAccount) error {
 	title, lead := v.T("link.welcome", "name", l.Name), v.T("link.until", "time", i18n.Time(v.Ctx, l.Expires))
 	if l.Founds {
 		title, lead = v.T("link.founds"), v.T("link.founds.what")+" "+lead
@@ -68,7 +68,7 @@ func (v *Visit) showLink(f *ui.Form, l access.LinkedAccount) error {
 	return v.Show(ui.PageProps{Title: v.T("link.title"), Head: title, Lead: lead, Form: f}, linkBody(f, l))
 }
 
-func (v *Visit) claimLink() error {
+func (v *PageRequest) claimLink() error {
 	f, code := v.Form(), v.CookieValue(v.linkCookie())
 	l, err := v.site.cfg.Sessions.BehindLink(v.Ctx, code, v.RemoteHost())
 	if err != nil {
@@ -103,9 +103,9 @@ func (v *Visit) claimLink() error {
 }
 
 // TypedTwiceAlike reports whether a form has no fault, after marking a password that was repeated wrongly.
-func (v *Visit) TypedTwiceAlike(f *ui.Form) bool {
+func (v *PageRequest) TypedTwiceAlike(f *ui.Form) bool {
 	if f.Value("password") != f.Value("again") {
-		f.Faults = []domain.Fault{{Field: "again", Words: v.T("link.apart")}}
+		f.FieldErrors = []domain.FieldError{{Field: "again", Words: v.T("link.apart")}}
 	}
 	return !f.Bad()
 }

@@ -23,7 +23,7 @@ type lockCookieKey struct{}
 
 func (s *Site) lockCookie() string { return s.cookieName() + "-kunci" }
 
-func (v *Visit) lockCookie() string {
+func (v *PageRequest) lockCookie() string {
 	if name, isPractice := v.Request.Context().Value(lockCookieKey{}).(string); isPractice {
 		return name
 	}
@@ -32,7 +32,7 @@ func (v *Visit) lockCookie() string {
 
 // applyRequestedLock must run before the session is read. It lets a draft pass, which shows nothing: the tab saves
 // its last words just after the lock was pressed.
-func (v *Visit) applyRequestedLock() error {
+func (v *PageRequest) applyRequestedLock() error {
 	if v.CookieValue(v.lockCookie()) != lockRequested || v.route == saveDraftRoute {
 		return nil
 	}
@@ -50,7 +50,7 @@ func (v *Visit) applyRequestedLock() error {
 }
 
 // forgetAppliedLock is for a request whose session is open.
-func (v *Visit) forgetAppliedLock() {
+func (v *PageRequest) forgetAppliedLock() {
 	if v.CookieValue(v.lockCookie()) == lockApplied {
 		v.SendCookie(v.lockCookie(), "")
 	}
@@ -58,6 +58,6 @@ func (v *Visit) forgetAppliedLock() {
 
 // secondsLeft is how long the session lasts without further use. It is rounded up, so that a page which has
 // waited this long finds the session ended.
-func (v *Visit) secondsLeft() int {
+func (v *PageRequest) secondsLeft() int {
 	return int(max(0, domain.Left(v.Now(), v.session.Expires)).Seconds()) + 1
 }

@@ -7,7 +7,7 @@ const handoffRoute = "GET /rujukan/{id}"
 
 // majorityNotice is what every page tells staff while there is no majority. Only the IT admin is told which voters are missing,
 // and what to do. That this node is offline is an ordinary state for everybody else, so they are not told.
-func (v *Visit) majorityNotice() string {
+func (v *PageRequest) majorityNotice() string {
 	if v.site.cfg.NoMajority == nil || v.Practice || v.route == handoffRoute {
 		return ""
 	}

@@ -77,7 +77,7 @@ func menuOf(role domain.Role, mode domain.Mode) []*menuEntry {
 }
 
 // Activities are the pages behind Kegiatan that the balai has and the visitor may open, and the one that is open.
-func (v *Visit) Activities(has caseload.Facilities) (tabs []ui.Tab) {
+func (v *PageRequest) Activities(has caseload.Facilities) (tabs []ui.Tab) {
 	instructs := slices.Contains(v.By.Roles, staffing.Instructor) // somebody has to enter the first course
 	for i, kept := range []bool{v.site.cfg.Workshop.MakesAnything(v.Ctx, v.By), has.Courses || instructs, has.Outreach} {
 		href := toActivities.under[i]
@@ -89,7 +89,7 @@ func (v *Visit) Activities(has caseload.Facilities) (tabs []ui.Tab) {
 }
 
 // drawMenu fills in the top line, what hangs under the visitor's name, and the tabs of Kegiatan.
-func (v *Visit) drawMenu(p *ui.PageProps) {
+func (v *PageRequest) drawMenu(p *ui.PageProps) {
 	has, err := v.site.cfg.Cases.Facilities()
 	v.WarnIf(err, "what the balai has could not be read")
 	activities := v.Activities(has)
@@ -111,7 +111,7 @@ func (v *Visit) drawMenu(p *ui.PageProps) {
 }
 
 // InMenu reports whether the menu of one of the visitor's roles has a page, or the section that it belongs to.
-func (v *Visit) InMenu(href string, has caseload.Facilities) bool {
+func (v *PageRequest) InMenu(href string, has caseload.Facilities) bool {
 	leadsThere := func(e *menuEntry) bool {
 		return e.href == href && (e != toBeds || has.Beds) || e == toActivities && slices.Contains(e.under, href)
 	}
@@ -119,7 +119,7 @@ func (v *Visit) InMenu(href string, has caseload.Facilities) bool {
 }
 
 // menuItems marks the entry whose address is nearest to that of this page.
-func (v *Visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui.NavItem) {
+func (v *PageRequest) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui.NavItem) {
 	nearest, length, here := -1, 0, cmp.Or(v.MenuPath, v.Request.URL.Path)
 	for i, e := range entries {
 		item := ui.NavItem{Href: e.href, Label: v.T(e.words)}
@@ -144,7 +144,7 @@ func (v *Visit) menuItems(entries []*menuEntry, activities []ui.Tab) (items []ui
 	return items
 }
 
-func (v *Visit) ownMenu(here string) []ui.NavItem {
+func (v *PageRequest) ownMenu(here string) []ui.NavItem {
 	own := []ui.NavItem{{Href: "/akun", Label: v.T("account.nav")}, {Href: ui.LookHref(here), Label: v.T("ui.look")}}
 	if t := v.site.cfg.Training; t != nil && (v.Practice || v.May(access.RunTraining) || t.IsOn()) {
 		own = append(own, ui.NavItem{Href: trainingPath, Label: v.T("training.nav")})
@@ -152,12 +152,12 @@ func (v *Visit) ownMenu(here string) []ui.NavItem {
 	return append(own, ui.NavItem{Href: "/bantuan", Label: v.T("ui.help")})
 }
 
-func (v *Visit) OnlyDispatches() bool {
+func (v *PageRequest) OnlyDispatches() bool {
 	return v.May(domain.KeepLetters) && !v.May(domain.ReadCase)
 }
 
 // ShowAmongOthers shows a page of the section Balai lain under its tabs.
-func (v *Visit) ShowAmongOthers(p ui.PageProps, body templ.Component) error {
+func (v *PageRequest) ShowAmongOthers(p ui.PageProps, body templ.Component) error {
 	for _, tab := range []struct {
 		href, label string
 		right       domain.Action
@@ -179,7 +179,7 @@ func (v *Visit) ShowAmongOthers(p ui.PageProps, body templ.Component) error {
 }
 
 // OwnReader is the visitor's part of the handbook. It is empty for whoever is not signed in.
-func (v *Visit) OwnReader() handbook.Reader {
+func (v *PageRequest) OwnReader() handbook.Reader {
 	if v.PublicPort {
 		return handbook.Partner
 	}
@@ -187,7 +187,7 @@ func (v *Visit) OwnReader() handbook.Reader {
 }
 
 // helpForPage is where the foot of this page leads. The pages of families have no such link.
-func (v *Visit) helpForPage() string {
+func (v *PageRequest) helpForPage() string {
 	task := v.OwnReader().TaskAt(v.site.pages[v.route].Path)
 	switch {
 	case v.PublicPort && !handbook.Partner.Has(task):

@@ -27,13 +27,13 @@ const (
 
 var ErrNoPage = domain.NotFound.Because("there is no page at this address")
 
-type visitKey struct{}
+type requestKey struct{}
 
-func visitOf(r *http.Request) *Visit {
-	if v, ok := r.Context().Value(visitKey{}).(*Visit); ok {
+func pageRequestOf(r *http.Request) *PageRequest {
+	if v, ok := r.Context().Value(requestKey{}).(*PageRequest); ok {
 		return v
 	}
-	return &Visit{}
+	return &PageRequest{}
 }
 
 // guard is what every request goes through: it is named, gets strict headers,
@@ -42,7 +42,7 @@ func visitOf(r *http.Request) *Visit {
 func (s *Site) guard(next http.Handler) http.Handler {
 	cross := http.NewCrossOriginProtection()
 	cross.SetDenyHandler(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
-		visitOf(r).serve(w, r, func(*Visit) error {
+		pageRequestOf(r).serve(w, r, func(*PageRequest) error {
 			return domain.Forbidden.Because("this form was not sent from a page of this balai")
 		}, routeKind{open: true})
 	}))
@@ -57,13 +57,13 @@ func (s *Site) guard(next http.Handler) http.Handler {
 		w := &loggedResponse{ResponseWriter: rw}
 		s.setSecurityHeaders(w.Header())
 		w.Header().Set("X-Request-Id", v.RequestID)
-		r = r.WithContext(context.WithValue(r.Context(), visitKey{}, v))
+		r = r.WithContext(context.WithValue(r.Context(), requestKey{}, v))
 		defer func() {
 			cause := recover()
 			if err, _ := cause.(error); cause != nil && !errors.Is(err, http.ErrAbortHandler) {
 				s.cfg.Log.Error("a page panicked", "request", v.RequestID, "route", v.route, "cause", fmt.Sprintf("%T", cause), "stack", string(debug.Stack()))
 				if w.status == 0 {
-					v.serve(w, r, func(*Visit) error { return domain.Internal }, routeKind{open: true})
+					v.serve(w, r, func(*PageRequest) error { return domain.Internal }, routeKind{open: true})
 				}
 			}
 			s.cfg.Log.Log(r.Context(), level, "page", "request", v.RequestID, "method", r.Method, "route", v.route,
@@ -94,15 +94,15 @@ func (s *Site) setSecurityHeaders(h http.Header) {
 
 // route finds the page of a request.
 func (s *Site) route(w http.ResponseWriter, r *http.Request) {
-	v := visitOf(r)
+	v := pageRequestOf(r)
 	isTooLong := len(r.URL.RawQuery) > maxQuery && r.URL.Path != changesPath // a large house has many stamps
 	if r.URL.Path == "" || path.Clean(r.URL.Path) != r.URL.Path || isTooLong {
-		v.serve(w, r, func(*Visit) error { return ErrNoPage }, routeKind{open: true})
+		v.serve(w, r, func(*PageRequest) error { return ErrNoPage }, routeKind{open: true})
 		return
 	}
 	_, v.route = s.mux.Handler(r)
 	if v.route == "" {
-		v.serve(w, r, func(*Visit) error { return ErrNoPage }, routeKind{open: true})
+		v.serve(w, r, func(*PageRequest) error { return ErrNoPage }, routeKind{open: true})
 		return
 	}
 	s.mux.ServeHTTP(w, r)

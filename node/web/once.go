@@ -54,7 +54,7 @@ var repeatable = map[string]bool{
 var postForm = []byte(`<form method="post"`)
 
 // numberForms gives each form of a page that writes its number, and the task that led to it.
-func (v *Visit) numberForms(page []byte) []byte {
+func (v *PageRequest) numberForms(page []byte) []byte {
 	var out bytes.Buffer
 	number, owner := v.site.formMark()+rand.Text(), v.ownerSuffix()
 	for n := 0; ; n++ {
@@ -93,7 +93,7 @@ const (
 )
 
 // once runs a page that writes, or tells what came of it before.
-func (v *Visit) once(p func(*Visit) error) error {
+func (v *PageRequest) once(p func(*PageRequest) error) error {
 	if strings.HasPrefix(v.route, "POST "+partnerPrefix) { // agentRoute calls OnceFor when it knows the agent
 		return p(v)
 	}
@@ -101,7 +101,7 @@ func (v *Visit) once(p func(*Visit) error) error {
 }
 
 // OnceFor is once for an account of the staff or of a partner or, if user is empty, for a stranger.
-func (v *Visit) OnceFor(user domain.UserID, p func(*Visit) error) error {
+func (v *PageRequest) OnceFor(user domain.UserID, p func(*PageRequest) error) error {
 	if isPartner := user != "" && !v.SignedIn(); isPartner {
 		v.partner = user
 		if err := CheckFormIsOf(user, v.Request.PostForm); err != nil {
@@ -172,7 +172,7 @@ func (s *sending) over(now time.Time) bool {
 }
 
 // runAndObserve runs a page and returns what came of it.
-func (v *Visit) runAndObserve(s *sending, p func(*Visit) error) (o idempotency.Outcome, err error) {
+func (v *PageRequest) runAndObserve(s *sending, p func(*PageRequest) error) (o idempotency.Outcome, err error) {
 	err = p(v)
 	kind, _ := domain.Explain(err)
 	switch {
@@ -200,7 +200,7 @@ func (v *Visit) runAndObserve(s *sending, p func(*Visit) error) (o idempotency.O
 }
 
 // runAndRecord runs a page under the number of its form, which the node remembers for a day.
-func (v *Visit) runAndRecord(user domain.UserID, number string, s *sending, p func(*Visit) error) error {
+func (v *PageRequest) runAndRecord(user domain.UserID, number string, s *sending, p func(*PageRequest) error) error {
 	number = "form " + number // no program can name such a key
 	old, found, err := v.reserveForm(user, number)
 	if found && old.State == idempotency.Done && old.Status != http.StatusCreated && !strings.HasPrefix(old.Digest, s.digest) {
@@ -232,11 +232,11 @@ func (v *Visit) runAndRecord(user domain.UserID, number string, s *sending, p fu
 	return err
 }
 
-// caseworkPages begin the addresses of the forms whose first effect is a transaction of the store, under Visit.Ctx.
+// caseworkPages begin the addresses of the forms whose first effect is a transaction of the store, under PageRequest.Ctx.
 var caseworkPages = []string{"kasus", "dampingan", "wisma"}
 
 // reserveForm takes the number of a form. For casework, the use case's transaction stores it.
-func (v *Visit) reserveForm(user domain.UserID, number string) (old idempotency.Outcome, found bool, err error) {
+func (v *PageRequest) reserveForm(user domain.UserID, number string) (old idempotency.Outcome, found bool, err error) {
 	first, _, _ := strings.Cut(strings.TrimPrefix(v.route, "POST /"), "/")
 	if v.Upload != nil || !slices.Contains(caseworkPages, first) {
 		return v.site.cfg.Once.Reserve(v.Ctx, user, number, v.route)
@@ -247,7 +247,7 @@ func (v *Visit) reserveForm(user domain.UserID, number string) (old idempotency.
 }
 
 // answerResent answers a form that was sent before.
-func (v *Visit) answerResent(old idempotency.Outcome, digest string) error {
+func (v *PageRequest) answerResent(old idempotency.Outcome, digest string) error {
 	switch {
 	case old.State != idempotency.Done:
 		return v.showSent("sent.unknown", "")
@@ -260,7 +260,7 @@ func (v *Visit) answerResent(old idempotency.Outcome, digest string) error {
 }
 
 // repeat gives the answer of the first sending.
-func (v *Visit) repeat(s *sending) error {
+func (v *PageRequest) repeat(s *sending) error {
 	for _, c := range s.cookies {
 		v.Response.Header().Add("Set-Cookie", c)
 	}
@@ -276,7 +276,7 @@ func (v *Visit) repeat(s *sending) error {
 
 // digest tells apart what was typed, without giving it away: the number of the form
 // is in it, which is kept nowhere.
-func (v *Visit) digest(fields url.Values) string {
+func (v *PageRequest) digest(fields url.Values) string {
 	sum := sha256.New()
 	_, _ = io.WriteString(sum, fields.Encode())
 	if v.Upload != nil {
@@ -286,7 +286,7 @@ func (v *Visit) digest(fields url.Values) string {
 }
 
 // EarlierRedirect returns where a form led that was sent before the session ended, or "".
-func (v *Visit) EarlierRedirect(user domain.UserID, fields url.Values) string {
+func (v *PageRequest) EarlierRedirect(user domain.UserID, fields url.Values) string {
 	old, found, err := v.site.cfg.Once.Known(user, "form "+fields.Get(FieldNumber))
 	if err != nil || !found || old.State != idempotency.Done || !strings.HasPrefix(old.Digest, v.digest(fields)) {
 		return ""
@@ -295,6 +295,6 @@ func (v *Visit) EarlierRedirect(user domain.UserID, fields url.Values) string {
 }
 
 // showSent says that a form was sent before, and lets the reader decide.
-func (v *Visit) showSent(why, led string) error {
+func (v *PageRequest) showSent(why, led string) error {
 	return v.ShowStatus(http.StatusConflict, ui.PageProps{Title: v.T("sent.title")}, sentBody(v, why, led, v.typed()))
 }

@@ -14,8 +14,8 @@ import (
 var oneCommitPages = map[string]bool{"GET /{$}": true, "GET /kasus": true, "GET /kasus/{id}": true, "GET /kotak": true}
 
 // withOneAuditCommit holds the response of a page back until the audit lines of all its reads are durable.
-func withOneAuditCommit(page func(*Visit) error) func(*Visit) error {
-	return func(v *Visit) error {
+func withOneAuditCommit(page func(*PageRequest) error) func(*PageRequest) error {
+	return func(v *PageRequest) error {
 		before, recorded := *v, false
 		defer func() {
 			if !recorded { // also after a panic: the error page must show nothing that was read

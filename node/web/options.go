@@ -8,16 +8,16 @@ import (
 )
 
 // Options are stored words to choose from.
-func (v *Visit) Options(list string, all ...string) []ui.Option {
+func (v *PageRequest) Options(list string, all ...string) []ui.Option {
 	return NamedOptions(all, func(word string) string { return v.Code(list, word) })
 }
 
-func (v *Visit) WordOptions(prefix string, codes []string) []ui.Option {
+func (v *PageRequest) WordOptions(prefix string, codes []string) []ui.Option {
 	return NamedOptions(codes, func(code string) string { return v.T(prefix + code) })
 }
 
 // ListOptions are the entries of a short list, by their words in the catalogue.
-func (v *Visit) ListOptions(group string, codes []string) []ui.Option {
+func (v *PageRequest) ListOptions(group string, codes []string) []ui.Option {
 	return WithBlank(v.T("outside.choose"), v.WordOptions(group, codes))
 }
 
@@ -27,12 +27,12 @@ func WithBlank(label string, options []ui.Option) []ui.Option {
 }
 
 // WithEmpty is a list that need not be chosen from.
-func (v *Visit) WithEmpty(options []ui.Option) []ui.Option {
+func (v *PageRequest) WithEmpty(options []ui.Option) []ui.Option {
 	return WithBlank(v.T("casefile.notsaid"), options)
 }
 
 // Code is a stored word in the visitor's language; one nobody knows stays.
-func (v *Visit) Code(list, word string) string {
+func (v *PageRequest) Code(list, word string) string {
 	return i18n.Code(v.Ctx, list, word)
 }
 
@@ -42,7 +42,7 @@ func NamedOptions(codes []string, name func(code string) string) []ui.Option {
 }
 
 // PPKSOptions are the categories of PPKS.
-func (v *Visit) PPKSOptions() (out []ui.Option) {
+func (v *PageRequest) PPKSOptions() (out []ui.Option) {
 	for _, c := range domain.Categories() {
 		out = append(out, ui.Option{
 			Value: c.Code,
@@ -54,4 +54,4 @@ func (v *Visit) PPKSOptions() (out []ui.Option) {
 }
 
 // CategoryOptions are the categories of PPKS, of which none need be chosen.
-func (v *Visit) CategoryOptions() []ui.Option { return v.WithEmpty(v.PPKSOptions()) }
+func (v *PageRequest) CategoryOptions() []ui.Option { return v.WithEmpty(v.PPKSOptions()) }

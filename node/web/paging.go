@@ -13,7 +13,7 @@ import (
 const PerPage = 25
 
 // FilterForm is the filter of a list, with these fields taken from the address.
-func (v *Visit) FilterForm(names ...string) *ui.Form {
+func (v *PageRequest) FilterForm(names ...string) *ui.Form {
 	f := v.Form()
 	for _, name := range names {
 		f.Set(name, v.Query(name))
@@ -22,7 +22,7 @@ func (v *Visit) FilterForm(names ...string) *ui.Form {
 }
 
 // UrlWithout is this address less one field of the filter, and back at the start.
-func (v *Visit) UrlWithout(name string) string {
+func (v *PageRequest) UrlWithout(name string) string {
 	q := v.Request.URL.Query()
 	q.Del(name)
 	q.Del("dari")
@@ -30,7 +30,7 @@ func (v *Visit) UrlWithout(name string) string {
 }
 
 // PageURL is this address at another place of the list.
-func (v *Visit) PageURL(cursor string) string {
+func (v *PageRequest) PageURL(cursor string) string {
 	if cursor == "" {
 		return ""
 	}
@@ -40,17 +40,17 @@ func (v *Visit) PageURL(cursor string) string {
 }
 
 // Pager leads to the first page of the list, and to the one at next.
-func (v *Visit) Pager(next string) templ.Component {
+func (v *PageRequest) Pager(next string) templ.Component {
 	return ui.Pager(v.FirstPageURL(), v.PageURL(next))
 }
 
 // CountedPager is Pager with the number of rows that all pages have together.
-func (v *Visit) CountedPager(next string, total int) templ.Component {
+func (v *PageRequest) CountedPager(next string, total int) templ.Component {
 	return ui.CountedPager(v.FirstPageURL(), v.PageURL(next), total)
 }
 
 // FirstPageURL is the address of the first page of the list, unless this is it.
-func (v *Visit) FirstPageURL() string {
+func (v *PageRequest) FirstPageURL() string {
 	if v.Query("dari") == "" {
 		return ""
 	}
@@ -58,7 +58,7 @@ func (v *Visit) FirstPageURL() string {
 }
 
 // FilterChip leads to the first page of this list with one filter changed. An empty value clears it.
-func (v *Visit) FilterChip(name, value, label string) ui.NavItem {
+func (v *PageRequest) FilterChip(name, value, label string) ui.NavItem {
 	query := v.Request.URL.Query()
 	query.Del("dari")
 	query.Del(name)
@@ -70,4 +70,4 @@ func (v *Visit) FilterChip(name, value, label string) ui.NavItem {
 }
 
 // Paging says which page of a list is asked for.
-func (v *Visit) Paging() (cursor string, limit int) { return v.Query("dari"), PerPage }
+func (v *PageRequest) Paging() (cursor string, limit int) { return v.Query("dari"), PerPage }

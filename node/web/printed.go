@@ -16,10 +16,10 @@ func RepeatedAllergies(words string) string {
 }
 
 // ListsMedicines has each printed sheet of a page about one person repeat their allergies beside their name.
-func (v *Visit) ListsMedicines(allergyWords string) { v.allergies = allergyWords }
+func (v *PageRequest) ListsMedicines(allergyWords string) { v.allergies = allergyWords }
 
 // printedAbout is what heads each printed sheet of a page.
-func (v *Visit) printedAbout(p ui.PageProps) string {
+func (v *PageRequest) printedAbout(p ui.PageProps) string {
 	who := cmp.Or(p.About, i18n.Stored(v.Ctx, v.Subject))
 	if who == "" {
 		return ""

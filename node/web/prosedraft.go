@@ -23,9 +23,11 @@ var (
 )
 
 // proseDrafts is the ui.DraftKeeper of a signed-in member of staff.
-type proseDrafts struct{ v *Visit }
+type proseDrafts struct{ v *PageRequest }
 
-func (v *Visit) keepsDrafts() bool { return v.SignedIn() && !v.isOpenPage && v.site.cfg.Cases != nil }
+func (v *PageRequest) keepsDrafts() bool {
+	return v.SignedIn() && !v.isOpenPage && v.site.cfg.Cases != nil
+}
 
 func (k proseDrafts) DraftOf(form ui.ProseForm) ui.ProseDraft {
 	v := k.v
@@ -67,7 +69,7 @@ func subjectDigest(form ui.ProseForm) string {
 
 // caseOfDrafts is the case whose key seals the drafts of this page. It is empty unless the page has shown that the visitor
 // may open the case. An erasure finds the other drafts by the address of their page and by their words.
-func (v *Visit) caseOfDrafts() domain.CaseID {
+func (v *PageRequest) caseOfDrafts() domain.CaseID {
 	if v.framed != nil && v.framed.Initials == "" {
 		return v.framed.Case.ID
 	}
@@ -78,8 +80,8 @@ func (v *Visit) caseOfDrafts() domain.CaseID {
 }
 
 // droppingProseDraft returns a page that drops the draft of the sent form once that form is done.
-func droppingProseDraft(page func(*Visit) error) func(*Visit) error {
-	return func(v *Visit) error {
+func droppingProseDraft(page func(*PageRequest) error) func(*PageRequest) error {
+	return func(v *PageRequest) error {
 		name, id := v.Request.PostForm.Get("_draf"), domain.CaseID(v.Request.PostForm.Get("_kasus"))
 		if err := page(v); err != nil {
 			return err

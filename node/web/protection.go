@@ -17,7 +17,7 @@ import (
 )
 
 // MedicineTimes says when a medicine is taken, with its interval if it is not daily.
-func (v *Visit) MedicineTimes(p care.Prescription) string {
+func (v *PageRequest) MedicineTimes(p care.Prescription) string {
 	if len(p.Times) == 0 {
 		return v.T("medicine.asneeded")
 	}
@@ -38,7 +38,7 @@ func (v *Visit) MedicineTimes(p care.Prescription) string {
 }
 
 // RisksOf returns the marks of those cases that the visitor may read.
-func (v *Visit) RisksOf(ids ...domain.CaseID) ([]caseload.Risk, error) {
+func (v *PageRequest) RisksOf(ids ...domain.CaseID) ([]caseload.Risk, error) {
 	ids = slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(ids))), func(id domain.CaseID) bool { return id == "" })
 	if len(ids) == 0 || !v.May(domain.ReadCase) {
 		return nil, nil
@@ -48,7 +48,7 @@ func (v *Visit) RisksOf(ids ...domain.CaseID) ([]caseload.Risk, error) {
 
 // RiskBands shows the risks on a page outside the case where somebody signs something about these people.
 // The page fails if they cannot be read.
-func (v *Visit) RiskBands(ids ...domain.CaseID) templ.Component {
+func (v *PageRequest) RiskBands(ids ...domain.CaseID) templ.Component {
 	risks, err := v.RisksOf(ids...)
 	if err != nil || len(risks) == 0 {
 		return templ.Raw("", err)
@@ -57,7 +57,7 @@ func (v *Visit) RiskBands(ids ...domain.CaseID) templ.Component {
 }
 
 // OfferedRiskBand is RiskBands for somebody whom another balai offers, as long as they have no case here.
-func (v *Visit) OfferedRiskBand(id domain.HandoffID, here domain.CaseID) templ.Component {
+func (v *PageRequest) OfferedRiskBand(id domain.HandoffID, here domain.CaseID) templ.Component {
 	if id == "" || here != "" {
 		return templ.NopComponent
 	}
@@ -72,7 +72,7 @@ func (v *Visit) OfferedRiskBand(id domain.HandoffID, here domain.CaseID) templ.C
 }
 
 // SendBackPath leads to the form with which a supervisor sends something back. Only an assessment has a sheet.
-func (v *Visit) SendBackPath(subject caseload.ReviewSubject, sheet forms.SheetID) string {
+func (v *PageRequest) SendBackPath(subject caseload.ReviewSubject, sheet forms.InstanceID) string {
 	query := url.Values{"hal": {string(subject)}}
 	if sheet != "" {
 		query.Set("lembar", string(sheet))

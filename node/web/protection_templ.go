@@ -19,7 +19,7 @@ import (
 // protectionLinks lead to what other cases say of the person.
 //
 //go:noinline
-func protectionLinks(v *Visit, f CaseFile) templ.Component {
+func protectionLinks(v *PageRequest, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -73,7 +73,7 @@ func protectionLinks(v *Visit, f CaseFile) templ.Component {
 // reviewNotices say what was sent back and why, until it is answered.
 //
 //go:noinline
-func reviewNotices(v *Visit, f CaseFile) templ.Component {
+func reviewNotices(v *PageRequest, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -131,7 +131,7 @@ func reviewNotices(v *Visit, f CaseFile) templ.Component {
 // riskBands are never printed: the paper goes to people outside the balai.
 //
 //go:noinline
-func riskBands(v *Visit, risks []caseload.Risk) templ.Component {
+func riskBands(v *PageRequest, risks []caseload.Risk) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -12,7 +12,7 @@ import (
 )
 
 // A Route is a page as it was declared. The use case behind it decides and writes the audit
-// line; its rights hide the links to it, and TestEveryDoorAsksItsRight holds them to the truth.
+// line; its rights hide the links to it, and TestEveryEndpointAsksItsRight holds them to the truth.
 type Route struct {
 	Method, Path string
 	Calls        string          // the REST calls that do the same; or, after a dash, why there is none
@@ -59,7 +59,7 @@ type routeKind struct {
 // noTimeLimit is the span of a file, which takes its time on a poor line.
 const noTimeLimit time.Duration = -1
 
-func (s *Site) add(pattern string, p func(*Visit) error, calls string, k routeKind, right domain.Action, or ...domain.Action) {
+func (s *Site) add(pattern string, p func(*PageRequest) error, calls string, k routeKind, right domain.Action, or ...domain.Action) {
 	method, path, _ := strings.Cut(pattern, " ")
 	s.pages[pattern] = Route{method, path, calls, append([]domain.Action{right}, or...), k.open, s.isPublic}
 	if oneCommitPages[pattern] {
@@ -69,12 +69,12 @@ func (s *Site) add(pattern string, p func(*Visit) error, calls string, k routeKi
 		if k.noCookies {
 			r.Header.Del("Cookie")
 		}
-		visitOf(r).serve(w, r, p, k)
+		pageRequestOf(r).serve(w, r, p, k)
 	})
 }
 
 // RouteOf returns the page that a link leads to, if it is one of ours.
-func (v *Visit) RouteOf(href string) (Route, bool) {
+func (v *PageRequest) RouteOf(href string) (Route, bool) {
 	path, _, _ := strings.Cut(href, "?")
 	_, pattern := v.site.mux.Handler(&http.Request{Method: http.MethodGet, URL: &url.URL{Path: path}, Host: v.Request.Host})
 	r, found := v.site.pages[pattern]
@@ -82,14 +82,14 @@ func (v *Visit) RouteOf(href string) (Route, bool) {
 }
 
 // Opens reports whether a link is of use to the visitor; see ui.WithLeads.
-func (v *Visit) Opens(href string) bool {
+func (v *PageRequest) Opens(href string) bool {
 	r, found := v.RouteOf(href)
 	return !found || r.Rights[0] == NoRight || slices.ContainsFunc(r.Rights, v.May)
 }
 
 // OpensUnder reports whether the reader of f may open a page under it. For the acts that not
 // all readers of a case may do, f knows better than the visitor's roles.
-func (v *Visit) OpensUnder(f CaseFile, href string) bool {
+func (v *PageRequest) OpensUnder(f CaseFile, href string) bool {
 	byCase := []domain.Action{domain.PrepareOffer, domain.ReadAudit, domain.WriteCase, domain.Assign}
 	r, found := v.RouteOf(href)
 	return !found || slices.ContainsFunc(r.Rights, func(act domain.Action) bool { return f.Can(act) || !slices.Contains(byCase, act) })

@@ -13,16 +13,16 @@ type Section struct {
 	adds []func(*Site)
 }
 
-// A Router collects the pages of one area. V is what their handlers get: a Visit together with the
+// A Router collects the pages of one area. V is what their handlers get: a PageRequest together with the
 // services of that area. Copies of a Router add to the same Section.
 type Router[V any] struct {
 	section *Section
-	wrap    func(*Visit) V
+	wrap    func(*PageRequest) V
 	public  bool
 }
 
 // NewRouter returns a router for the staff's port. It calls wrap for each request.
-func NewRouter[V any](wrap func(*Visit) V) Router[V] {
+func NewRouter[V any](wrap func(*PageRequest) V) Router[V] {
 	return Router[V]{section: new(Section), wrap: wrap}
 }
 
@@ -61,7 +61,7 @@ func (r Router[V]) WithoutSession(pattern string, serve func(V) error, calls str
 // A refused form is shown again at the address to which it was sent, and signing in returns the user there.
 func (r Router[V]) LeadsTo(pattern, place, calls string, right domain.Action, or ...domain.Action) {
 	tab, part, _ := strings.Cut(place, "#")
-	redirect := func(v *Visit) error {
+	redirect := func(v *PageRequest) error {
 		to := paths.Case(v.CaseID(), tab)
 		if query := v.Request.URL.RawQuery; query != "" {
 			to += "?" + query
@@ -75,15 +75,17 @@ func (r Router[V]) LeadsTo(pattern, place, calls string, right domain.Action, or
 // sets State, and Kind if something is amiss or switched on.
 func (r Router[V]) Setting(href string, state func(V) (ui.Setting, error)) {
 	r.section.adds = append(r.section.adds, func(s *Site) {
-		s.settings[href] = func(v *Visit) (ui.Setting, error) { return state(r.wrap(v)) }
+		s.settings[href] = func(v *PageRequest) (ui.Setting, error) { return state(r.wrap(v)) }
 	})
 }
 
-func (r Router[V]) handler(serve func(V) error) func(*Visit) error {
-	return func(v *Visit) error { return serve(r.wrap(v)) }
+func (r Router[V]) handler(serve func(V) error) func(*PageRequest) error {
+	return func(v *PageRequest) error { return serve(r.wrap(v)) }
 }
 
-func (r Router[V]) add(pattern string, serve func(*Visit) error, calls string, k routeKind, right domain.Action, or ...domain.Action) {
+func (r Router[V]) add(
+	pattern string, serve func(*PageRequest) error, calls string, k routeKind, right domain.Action, or ...domain.Action,
+) {
 	r.section.adds = append(r.section.adds, func(s *Site) {
 		if r.public {
 			s = s.public
@@ -93,11 +95,11 @@ func (r Router[V]) add(pattern string, serve func(*Visit) error, calls string, k
 }
 
 // router adds the server's own pages.
-type router = Router[*Visit]
+type router = Router[*PageRequest]
 
 // addRoutes adds the server's own pages, and those of every area.
 func (s *Site) addRoutes() {
-	r := NewRouter(func(v *Visit) *Visit { return v })
+	r := NewRouter(func(v *PageRequest) *PageRequest { return v })
 	signInRoutes(r)
 	displayRoutes(r)
 	displayRoutes(r.Public())

@@ -23,10 +23,10 @@ const withoutUndo = -1
 
 // NameInNotice makes the notice after this form begin with the person of a case, although the form's address is of no case.
 // The visitor must be allowed to read that case.
-func (v *Visit) NameInNotice(id domain.CaseID) { v.noticeCase = id }
+func (v *PageRequest) NameInNotice(id domain.CaseID) { v.noticeCase = id }
 
 // savedMark is "" unless the visitor has sent a form about one case.
-func (v *Visit) savedMark() string {
+func (v *PageRequest) savedMark() string {
 	if v.noticeCase != "" {
 		return fmt.Sprint(savedSeparator, v.noticeCase, " ", withoutUndo)
 	}
@@ -43,7 +43,7 @@ func (v *Visit) savedMark() string {
 }
 
 // savedLinks reads what savedMark wrote.
-func (v *Visit) savedLinks(mark string) (person []ui.NavItem, undo ui.NavItem) {
+func (v *PageRequest) savedLinks(mark string) (person []ui.NavItem, undo ui.NavItem) {
 	var id domain.CaseID
 	var since int64
 	if _, err := fmt.Sscan(mark, &id, &since); err != nil {
@@ -70,7 +70,7 @@ func (v *Visit) savedLinks(mark string) (person []ui.NavItem, undo ui.NavItem) {
 }
 
 // subjectOf returns name and number of a case, or "" if the visitor may not know them.
-func subjectOf(v *Visit, id domain.CaseID) string {
+func subjectOf(v *PageRequest, id domain.CaseID) string {
 	if v.May(domain.ReadCase) {
 		o, err := v.site.cfg.Cases.Get(v.Ctx, v.By, id)
 		if err == nil {
@@ -87,14 +87,14 @@ func subjectOf(v *Visit, id domain.CaseID) string {
 }
 
 // NamePerson has a page that stands outside the frame of its case say whose that is, also to a carer.
-func (v *Visit) NamePerson(id domain.CaseID) {
+func (v *PageRequest) NamePerson(id domain.CaseID) {
 	if !v.May(domain.ReadCase) {
 		v.Subject = subjectOf(v, id)
 	}
 }
 
 // slipLink leads from a page of a case to the entries of its tab. The tab of papers has the link to all entries.
-func (v *Visit) slipLink(p ui.PageProps) ui.NavItem {
+func (v *PageRequest) slipLink(p ui.PageProps) ui.NavItem {
 	_, route, _ := strings.Cut(v.route, " ")
 	page, isOfCase := pageUnderCase(route)
 	showsResults := v.isTab() || page == "obat" || page == "kejadian"

@@ -12,8 +12,8 @@ import (
 const settingsPath = "/pengaturan"
 
 func settingsRoutes(r router) {
-	r.Page("GET "+settingsPath, (*Visit).settingsPage, "ownProfile getCalendar getDuty getPublicPort listDesks listForms", NoRight)
-	r.Setting("/penjangkauan", (*Visit).outreachState)
+	r.Page("GET "+settingsPath, (*PageRequest).settingsPage, "ownProfile getCalendar getDuty getPublicPort listDesks listForms", NoRight)
+	r.Setting("/penjangkauan", (*PageRequest).outreachState)
 }
 
 // A settingLine leads to one setting of the balai, and is shown to those who have the right to change it.
@@ -58,7 +58,7 @@ func settingLines() []settingLine {
 }
 
 // settingsUnder are the other addresses that belong to an entry of the menu.
-func (v *Visit) settingsUnder(e *menuEntry) []string {
+func (v *PageRequest) settingsUnder(e *menuEntry) []string {
 	under := slices.Clone(e.under)
 	if e == toSettings {
 		for _, line := range settingLines() {
@@ -69,7 +69,7 @@ func (v *Visit) settingsUnder(e *menuEntry) []string {
 }
 
 // settingsPage shows every line even if the state of one cannot be read: its own page may mend it.
-func (v *Visit) settingsPage() error {
+func (v *PageRequest) settingsPage() error {
 	var groups []ui.SettingGroup
 	amiss := 0
 	for _, line := range settingLines() {
@@ -100,7 +100,7 @@ func (v *Visit) settingsPage() error {
 }
 
 // CountedSetting is the state of a setting that is a list; none is the kind of an empty one.
-func (v *Visit) CountedSetting(id string, n int, none string) ui.Setting {
+func (v *PageRequest) CountedSetting(id string, n int, none string) ui.Setting {
 	if n == 0 {
 		return ui.Setting{State: v.T("settings.none"), Kind: none}
 	}
@@ -108,20 +108,20 @@ func (v *Visit) CountedSetting(id string, n int, none string) ui.Setting {
 }
 
 // SwitchedSetting is the state of a setting that is on or off. It takes the ids of both texts.
-func (v *Visit) SwitchedSetting(on bool, ifOn, ifOff string) ui.Setting {
+func (v *PageRequest) SwitchedSetting(on bool, ifOn, ifOff string) ui.Setting {
 	if on {
 		return ui.Setting{State: v.T(ifOn), Kind: ui.Good}
 	}
 	return ui.Setting{State: v.T(ifOff)}
 }
 
-func (v *Visit) outreachState() (ui.Setting, error) {
+func (v *PageRequest) outreachState() (ui.Setting, error) {
 	has, err := v.site.cfg.Cases.Facilities()
 	return v.SwitchedSetting(has.Outreach, "settings.kept", "settings.none"), err
 }
 
 // settingState asks the area that has the page of a setting.
-func (v *Visit) settingState(href string) (ui.Setting, error) {
+func (v *PageRequest) settingState(href string) (ui.Setting, error) {
 	if state := v.site.settings[href]; state != nil {
 		return state(v)
 	}

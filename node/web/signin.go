@@ -15,16 +15,16 @@ import (
 )
 
 func signInRoutes(r router) {
-	r.Open("GET /masuk", (*Visit).signInPage, OnlyForm)
-	r.Open("POST /masuk", (*Visit).signIn, "signIn")
-	r.Open("GET /masuk/pertama", Unfilled((*Visit).showFirst), OnlyForm)
-	r.Open("POST /masuk/pertama", (*Visit).first, "claimFirst")
-	r.Page("GET /masuk/ulang", (*Visit).againPage, OnlyForm, NoRight)
-	r.Page("POST /masuk/ulang", (*Visit).again, "createToken", NoRight)
-	r.Open("POST /keluar", (*Visit).leave, "endLogin")
-	r.Open("GET /tutup", (*Visit).closedPage, QuickExit)
+	r.Open("GET /masuk", (*PageRequest).signInPage, OnlyForm)
+	r.Open("POST /masuk", (*PageRequest).signIn, "signIn")
+	r.Open("GET /masuk/pertama", Unfilled((*PageRequest).showFirst), OnlyForm)
+	r.Open("POST /masuk/pertama", (*PageRequest).first, "claimFirst")
+	r.Page("GET /masuk/ulang", (*PageRequest).againPage, OnlyForm, NoRight)
+	r.Page("POST /masuk/ulang", (*PageRequest).again, "createToken", NoRight)
+	r.Open("POST /keluar", (*PageRequest).leave, "endLogin")
+	r.Open("GET /tutup", (*PageRequest).closedPage, QuickExit)
 	linkRoutes(r)
-	r.Public().Open("GET /tutup", (*Visit).closedPage, QuickExit)
+	r.Public().Open("GET /tutup", (*PageRequest).closedPage, QuickExit)
 }
 
 // cookieName has the code of the balai in it: browsers keep cookies apart by
@@ -39,13 +39,13 @@ func (s *Site) cookieNameAt(balai domain.BalaiCode) string {
 	return "serasi-" + string(balai)
 }
 
-func (v *Visit) setCookie(value string) { v.SendCookie(v.site.cookieName(), value) }
+func (v *PageRequest) setCookie(value string) { v.SendCookie(v.site.cookieName(), value) }
 
 // SendCookie sets a cookie until the browser closes. An empty value deletes it.
-func (v *Visit) SendCookie(name, value string) { v.KeepCookie(name, value, 0) }
+func (v *PageRequest) SendCookie(name, value string) { v.KeepCookie(name, value, 0) }
 
 // KeepCookie sends a cookie that a browser keeps for so long; zero: until it closes.
-func (v *Visit) KeepCookie(name, value string, span time.Duration) {
+func (v *PageRequest) KeepCookie(name, value string, span time.Duration) {
 	c := &http.Cookie{
 		Name:     name,
 		Value:    value,
@@ -66,7 +66,7 @@ func (v *Visit) KeepCookie(name, value string, span time.Duration) {
 const BrowserCookie = "-kenal"
 
 // BrowserSecret is the secret of the visitor's browser, a new one if it has none.
-func (v *Visit) BrowserSecret() string {
+func (v *PageRequest) BrowserSecret() string {
 	if c, err := v.Request.Cookie(v.site.cookieName() + BrowserCookie); err == nil && c.Value != "" {
 		return c.Value
 	}
@@ -75,7 +75,7 @@ func (v *Visit) BrowserSecret() string {
 
 // findSession reads who the visitor is. If the session is over, the actor is zero.
 // An unattended request does not keep the session alive.
-func (v *Visit) findSession(isUnattended bool) (by domain.Actor, s access.Session, err error) {
+func (v *PageRequest) findSession(isUnattended bool) (by domain.Actor, s access.Session, err error) {
 	ctx := v.Ctx
 	if isUnattended {
 		ctx = access.Unattended(ctx)
@@ -102,7 +102,7 @@ const (
 // querySession is set by the script, when it asks for a page because the session of an open tab has changed.
 const querySession = "sesi"
 
-func (v *Visit) signInPage() error {
+func (v *PageRequest) signInPage() error {
 	if v.SignedIn() {
 		return v.Redirect(paths.Local(v.Query("kembali")))
 	}
@@ -111,7 +111,7 @@ func (v *Visit) signInPage() error {
 	return v.showSignIn(f, http.StatusOK)
 }
 
-func (v *Visit) showSignIn(f *ui.Form, status int) error {
+func (v *PageRequest) showSignIn(f *ui.Form, status int) error {
 	f.Action = "/masuk"
 	if f.Bad() {
 		status = http.StatusUnprocessableEntity
@@ -129,7 +129,7 @@ func (v *Visit) showSignIn(f *ui.Form, status int) error {
 
 // askSignIn shows the sign-in page in place of a page, and keeps what was sent:
 // after signing in it stands in its form again.
-func (v *Visit) askSignIn() error {
+func (v *PageRequest) askSignIn() error {
 	f := ui.NewForm(nil)
 	if v.Request.Method != http.MethodPost {
 		return v.Redirect(signInAddress(v.Request))
@@ -153,7 +153,7 @@ func signInAddress(r *http.Request) string {
 	return "/masuk?" + query
 }
 
-func (v *Visit) signIn() error {
+func (v *PageRequest) signIn() error {
 	f := v.Form()
 	in := access.SignIn{
 		Login:    f.Value("login"),
@@ -200,7 +200,7 @@ func (v *Visit) signIn() error {
 }
 
 // leave signs out, or locks the session for a page without script.
-func (v *Visit) leave() error {
+func (v *PageRequest) leave() error {
 	quick := v.Request.PostForm.Get("cara") == "tutup"
 	if v.cookie != "" {
 		act := v.site.cfg.Sessions.SignOut
@@ -221,7 +221,7 @@ func (v *Visit) leave() error {
 }
 
 // closedPage says nothing about what was on the screen.
-func (v *Visit) closedPage() error {
+func (v *PageRequest) closedPage() error {
 	noSession := !v.SignedIn() && !v.PublicPort
 	v.By = domain.Actor{}
 	if v.Query(querySession) != "" { // the script has left a page whose user is gone
@@ -233,11 +233,11 @@ func (v *Visit) closedPage() error {
 	return v.Show(ui.PageProps{Title: v.T("door.neutral"), NoSession: noSession}, neutralBody(v.Now()))
 }
 
-func (v *Visit) showFirst(f *ui.Form) error {
+func (v *PageRequest) showFirst(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("door.first"), Lead: v.T("door.first.why"), Form: f}, firstBody(f))
 }
 
-func (v *Visit) first() error {
+func (v *PageRequest) first() error {
 	f := v.Form()
 	err := v.site.cfg.Sessions.ClaimFirst(v.Ctx, f.Trim("code"), f.Trim("login"), f.Value("password"))
 	if v.MarkFaults(f, err) {
@@ -257,7 +257,7 @@ func (v *Visit) first() error {
 const CookieYear = 365 * 24 * time.Hour
 
 // SignOut ends the session of this browser, if it has one.
-func (v *Visit) SignOut() error {
+func (v *PageRequest) SignOut() error {
 	if v.cookie != "" {
 		if err := v.site.cfg.Sessions.SignOut(v.Ctx, v.cookie); err != nil {
 			return err
@@ -269,17 +269,17 @@ func (v *Visit) SignOut() error {
 }
 
 // SessionPut keeps a small value with the session, for what must not stand in an address.
-func (v *Visit) SessionPut(key, value string) error {
+func (v *PageRequest) SessionPut(key, value string) error {
 	return v.site.cfg.Sessions.Put(v.Ctx, v.cookie, key, value)
 }
 
 // SessionGet reads a value of the session. It is "" if there is none.
-func SessionGet(v *Visit, key string) (string, error) {
+func SessionGet(v *PageRequest, key string) (string, error) {
 	return v.site.cfg.Sessions.Get(v.Ctx, v.cookie, key)
 }
 
 // Certificate describes the certificate of the staff's port.
-func (v *Visit) Certificate() certs.StaffCertificate {
+func (v *PageRequest) Certificate() certs.StaffCertificate {
 	if v.site.cfg.Certificate == nil {
 		return certs.StaffCertificate{Source: certs.PlainHTTP}
 	}
@@ -287,7 +287,7 @@ func (v *Visit) Certificate() certs.StaffCertificate {
 }
 
 // CookieValue is "" for a cookie that the browser did not send.
-func (v *Visit) CookieValue(name string) string {
+func (v *PageRequest) CookieValue(name string) string {
 	if c, err := v.Request.Cookie(name); err == nil {
 		return c.Value
 	}
@@ -295,4 +295,4 @@ func (v *Visit) CookieValue(name string) string {
 }
 
 // CookieName is the name of the session's cookie. The names of an area's own cookies begin with it.
-func (v *Visit) CookieName() string { return v.site.cookieName() }
+func (v *PageRequest) CookieName() string { return v.site.cookieName() }

@@ -29,7 +29,7 @@ type Site struct {
 	outer http.Handler
 	ended chan struct{} // closed by Stop
 
-	settings map[string]func(*Visit) (ui.Setting, error) // the state of each setting, by its address
+	settings map[string]func(*PageRequest) (ui.Setting, error) // the state of each setting, by its address
 
 	public   *Site // the site at the public port; nil in that site itself
 	isPublic bool
@@ -51,7 +51,7 @@ func New(cfg Config) (*Site, error) {
 		cfg.Log = slog.New(slog.DiscardHandler)
 	}
 	s := &Site{cfg: cfg, mux: http.NewServeMux(), pages: map[string]Route{}, ended: make(chan struct{})}
-	s.settings = map[string]func(*Visit) (ui.Setting, error){}
+	s.settings = map[string]func(*PageRequest) (ui.Setting, error){}
 	var err error
 	if s.books, err = i18n.OpenWithUnit(cfg.Zone, cfg.UnitName); err != nil {
 		return nil, fmt.Errorf("web: %w", err)
@@ -113,7 +113,7 @@ func (s *Site) assets() error {
 		var joined []byte
 		if _, err := fs.Stat(files, name); err != nil {
 			if joined = joinedStyles(files, name); joined == nil {
-				visitOf(r).serve(w, r, func(*Visit) error { return ErrNoPage }, routeKind{open: true})
+				pageRequestOf(r).serve(w, r, func(*PageRequest) error { return ErrNoPage }, routeKind{open: true})
 				return
 			}
 		}

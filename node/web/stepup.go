@@ -48,7 +48,7 @@ var stepUpActs = map[string]string{
 }
 
 // pendingActName is what the visitor is about to do, in words.
-func (v *Visit) pendingActName() string {
+func (v *PageRequest) pendingActName() string {
 	step := cmp.Or(v.Part("langkah"), v.Request.PostForm.Get("langkah"))
 	about := v.Subject
 	id, known := stepUpActs[v.route]
@@ -73,7 +73,7 @@ func (v *Visit) pendingActName() string {
 
 // AskStepUp stores the request as a draft and leads to the page that asks for
 // the password once more.
-func (v *Visit) AskStepUp() error {
+func (v *PageRequest) AskStepUp() error {
 	fields := url.Values{}
 	maps.Copy(fields, v.Request.PostForm)
 	fields[fieldWay] = []string{v.Request.Method, v.Request.URL.RequestURI(), v.back()}
@@ -90,7 +90,7 @@ func (v *Visit) AskStepUp() error {
 }
 
 // pendingAct returns what a page that asks for the password is for; nothing if it was done.
-func (v *Visit) pendingAct(number string) (way []string, fields url.Values, err error) {
+func (v *PageRequest) pendingAct(number string) (way []string, fields url.Values, err error) {
 	if number == "" || strings.Trim(number, "abcdefghijklmnopqrstuvwxyz0123456789") != "" {
 		return nil, nil, nil
 	}
@@ -101,13 +101,13 @@ func (v *Visit) pendingAct(number string) (way []string, fields url.Values, err 
 	return way, d.Fields, err
 }
 
-func (v *Visit) againPage() error {
+func (v *PageRequest) againPage() error {
 	f := v.Form()
 	f.Set(fieldPending, v.Query(fieldPending))
 	return v.showStepUp(f)
 }
 
-func (v *Visit) showStepUp(f *ui.Form) error {
+func (v *PageRequest) showStepUp(f *ui.Form) error {
 	way, fields, err := v.pendingAct(f.Value(fieldPending))
 	if err != nil {
 		return err
@@ -119,7 +119,7 @@ func (v *Visit) showStepUp(f *ui.Form) error {
 }
 
 // again checks the password and then does the act that was waiting for it.
-func (v *Visit) again() error {
+func (v *PageRequest) again() error {
 	f := v.Form()
 	way, fields, err := v.pendingAct(f.Value(fieldPending))
 	if err != nil {

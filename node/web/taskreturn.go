@@ -57,7 +57,7 @@ func (r taskRef) hiddenField() string {
 }
 
 // TaskLink returns a link to the form of a task, from which the visitor returns to this page.
-func (v *Visit) TaskLink(form, key string) string {
+func (v *PageRequest) TaskLink(form, key string) string {
 	if v.Request.Method != http.MethodGet {
 		return form
 	}
@@ -68,14 +68,14 @@ func (v *Visit) TaskLink(form, key string) string {
 func TaskLinkThen(form, key, then string) string { return taskRef(key + then).addTo(form) }
 
 // Here returns the address of this page, without the task that led to it.
-func (v *Visit) Here() string {
+func (v *PageRequest) Here() string {
 	query := v.Request.URL.Query()
 	query.Del(queryTask)
 	return paths.WithQuery(v.Request.URL.Path, query)
 }
 
 // taskOfRequest returns the task that the visitor is working on, or "".
-func (v *Visit) taskOfRequest() taskRef {
+func (v *PageRequest) taskOfRequest() taskRef {
 	if !v.SignedIn() || repeatable[v.route] {
 		return ""
 	}
@@ -96,14 +96,14 @@ func (v *Visit) taskOfRequest() taskRef {
 	return parseTaskRef(from.Query().Get(queryTask))
 }
 
-func (r taskRef) isOpen(v *Visit) bool {
-	open, err := v.site.cfg.Waits.IsOpen(v.Ctx, v.By, r.key(), v.CaseID())
+func (r taskRef) isOpen(v *PageRequest) bool {
+	open, err := v.site.cfg.TaskIndex.IsOpen(v.Ctx, v.By, r.key(), v.CaseID())
 	v.WarnIf(err, "whether a task has ended is not known")
 	return open || err != nil
 }
 
 // redirectTarget returns where a redirect to address leads while the visitor works on a task.
-func (r taskRef) redirectTarget(v *Visit, address string) string {
+func (r taskRef) redirectTarget(v *PageRequest, address string) string {
 	switch {
 	case r == "", address == "/", address == r.origin(), strings.HasPrefix(address, "/masuk"):
 		return address

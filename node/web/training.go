@@ -29,9 +29,9 @@ const (
 var realPages = []string{"latihan", "masuk", "keluar", "tutup", "awal", "akun", "tampilan", "aset"}
 
 func trainingRoutes(r router) {
-	r.Page("GET /latihan", (*Visit).trainingPage, "getTraining", domain.ReadStatus)
-	r.Page("POST /latihan", (*Visit).switchTraining, "switchTraining resetTraining", access.RunTraining)
-	r.Page("POST /latihan/peran", (*Visit).chooseTrainingRole, onlyPractice, NoRight)
+	r.Page("GET /latihan", (*PageRequest).trainingPage, "getTraining", domain.ReadStatus)
+	r.Page("POST /latihan", (*PageRequest).switchTraining, "switchTraining resetTraining", access.RunTraining)
+	r.Page("POST /latihan/peran", (*PageRequest).chooseTrainingRole, onlyPractice, NoRight)
 }
 
 func (s *Site) trainingCookie() string { return s.cookieName() + "-latihan" }
@@ -131,7 +131,7 @@ func (s *Site) formMark() string {
 
 // checkFormOrigin refuses a form that the other site drew. All tabs of a browser share the cookie, so
 // an old tab could put an invented person into the real register, or lose a real note in training.
-func (v *Visit) checkFormOrigin() error {
+func (v *PageRequest) checkFormOrigin() error {
 	sent := v.Request.PostForm
 	foreign := func(form url.Values) bool {
 		return strings.HasPrefix(form.Get(FieldNumber), practiceMark) != v.Practice
@@ -150,17 +150,17 @@ func (v *Visit) checkFormOrigin() error {
 }
 
 // practises reports whether a page bears the marks of training.
-func (v *Visit) practises() bool {
+func (v *PageRequest) practises() bool {
 	return v.Practice || (v.Request.URL.Path == trainingPath || v.Request.URL.Path == "/tampilan") && v.site.traineeRole(v.Request) != ""
 }
 
-func (v *Visit) leaveTraining() {
+func (v *PageRequest) leaveTraining() {
 	if v.site.traineeRole(v.Request) != "" {
 		v.SendCookie(v.site.trainingCookie(), "")
 	}
 }
 
-func (v *Visit) trainingPage() error {
+func (v *PageRequest) trainingPage() error {
 	setting, err := v.site.cfg.Training.Setting(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -176,7 +176,7 @@ func (v *Visit) trainingPage() error {
 	return v.Show(props, trainingBody(v, f, setting.On, v.Options("role", sliceutil.Strings(training.Roles)...)))
 }
 
-func (v *Visit) switchTraining() (err error) {
+func (v *PageRequest) switchTraining() (err error) {
 	step := v.Form().Value("langkah")
 	switch step {
 	case "reset":
@@ -190,7 +190,7 @@ func (v *Visit) switchTraining() (err error) {
 }
 
 // chooseTrainingRole enters the training, or leaves it if no role was sent.
-func (v *Visit) chooseTrainingRole() error {
+func (v *PageRequest) chooseTrainingRole() error {
 	role := v.Form().Value("role")
 	if role == "" {
 		v.leaveTraining()
@@ -214,4 +214,4 @@ func (v *Visit) chooseTrainingRole() error {
 }
 
 // TrainingCookie is the name of the cookie that says in which role a browser practises.
-func (v *Visit) TrainingCookie() string { return v.site.trainingCookie() }
+func (v *PageRequest) TrainingCookie() string { return v.site.trainingCookie() }

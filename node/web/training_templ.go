@@ -15,7 +15,7 @@ import (
 )
 
 //go:noinline
-func trainingBody(v *Visit, f *ui.Form, on bool, roles []ui.Option) templ.Component {
+func trainingBody(v *PageRequest, f *ui.Form, on bool, roles []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -21,7 +21,7 @@ type written struct{ label, text string }
 var idIn = regexp.MustCompile(`[0-9a-f]{32}|-\d{4}-\d{2}`)
 
 // formKey names the form of a draft, whatever it is about, in the visitor's language.
-func (v *Visit) formKey(draft string) string {
+func (v *PageRequest) formKey(draft string) string {
 	if draft == "" {
 		_, draft, _ = strings.Cut(v.route, " ")
 	}
@@ -30,7 +30,7 @@ func (v *Visit) formKey(draft string) string {
 
 // rememberTextLabels notes what a form calls its fields for text, so that an error page
 // can label what was typed.
-func (v *Visit) rememberTextLabels(f *ui.Form) {
+func (v *PageRequest) rememberTextLabels(f *ui.Form) {
 	if f != nil && len(f.Texts()) > 0 {
 		v.site.texts.Store(v.formKey(f.Draft), f.Texts())
 	}
@@ -41,7 +41,7 @@ var secret = []string{"password", "again", "old", "colleague-password", "code", 
 
 // writtenIn are the texts among sent fields. If nobody saw their form since the node
 // was started, they are those that look like text, the longest first.
-func (v *Visit) writtenIn(draft string, fields map[string][]string) (out []written) {
+func (v *PageRequest) writtenIn(draft string, fields map[string][]string) (out []written) {
 	known, found := v.site.texts.Load(v.formKey(draft))
 	if found {
 		for _, f := range known.([]ui.TextField) {
@@ -62,7 +62,7 @@ func (v *Visit) writtenIn(draft string, fields map[string][]string) (out []writt
 }
 
 // typed are the texts that came with this request.
-func (v *Visit) typed() []written {
+func (v *PageRequest) typed() []written {
 	if v.Request.Method != http.MethodPost || !v.SignedIn() || repeatable[v.route] {
 		return nil
 	}
@@ -71,7 +71,7 @@ func (v *Visit) typed() []written {
 
 // keepRefused keeps a refused form as its writer's draft and returns its page, or ""
 // if there is none.
-func (v *Visit) keepRefused(why error) string {
+func (v *PageRequest) keepRefused(why error) string {
 	sent := v.Request.PostForm
 	if sent.Get("_draf") == "" || !v.SignedIn() || repeatable[v.route] {
 		return ""

@@ -311,7 +311,7 @@ func draftBody(f *ui.Form, d caseload.Draft, typed []written, page string) templ
 // send or to leave.
 //
 //go:noinline
-func sentBody(v *Visit, why, led string, typed []written) templ.Component {
+func sentBody(v *PageRequest, why, led string, typed []written) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -16,7 +16,7 @@ import (
 const changesPath = "/perubahan"
 
 func updateRoutes(r router) {
-	r.add("GET "+changesPath, (*Visit).sendUpdate, onlyNews, routeKind{open: true, unattended: true}, NoRight)
+	r.add("GET "+changesPath, (*PageRequest).sendUpdate, onlyNews, routeKind{open: true, unattended: true}, NoRight)
 }
 
 // The query of that address.
@@ -50,7 +50,7 @@ type pageUpdate struct {
 	Session  sessionState `json:"session"`
 	Inbox    int          `json:"inbox"`
 	Outdated []int        `json:"outdated,omitempty"` // places in the list of stamps
-	Left     int          `json:"left"`               // see Visit.secondsLeft
+	Left     int          `json:"left"`               // see PageRequest.secondsLeft
 
 	// The words for a count that has grown, and for the link beside them. They come here to keep every page smaller.
 	News   string `json:"news"`
@@ -58,7 +58,7 @@ type pageUpdate struct {
 }
 
 // updatesAddress is where the page that is being drawn will ask.
-func (v *Visit) updatesAddress() string {
+func (v *PageRequest) updatesAddress() string {
 	query := url.Values{queryUser: {string(v.sessionUser())}}
 	if v.Practice {
 		query.Set(queryPractice, "1")
@@ -66,7 +66,7 @@ func (v *Visit) updatesAddress() string {
 	return changesPath + "?" + query.Encode()
 }
 
-func (v *Visit) sendUpdate() error {
+func (v *PageRequest) sendUpdate() error {
 	update, err := v.awaitUpdate()
 	if err != nil {
 		return err
@@ -81,12 +81,12 @@ func (v *Visit) sendUpdate() error {
 }
 
 // sendEvent answers as an event stream, because the metrics would count any other waiting request as a slow page.
-func (v *Visit) sendEvent(data string) error {
+func (v *PageRequest) sendEvent(data string) error {
 	return v.SendBytes("text/event-stream", []byte("data: "+data+"\n\n"))
 }
 
 // awaitUpdate returns as soon as something differs from what the page shows, and after changesWait at the latest.
-func (v *Visit) awaitUpdate() (pageUpdate, error) {
+func (v *PageRequest) awaitUpdate() (pageUpdate, error) {
 	state, err := v.pageSession(v.Query(queryTyped) == "")
 	if err != nil || state != sessionOpen {
 		return pageUpdate{Session: state}, err
@@ -104,7 +104,7 @@ func (v *Visit) awaitUpdate() (pageUpdate, error) {
 }
 
 // waitForChange returns shown with what has changed.
-func (v *Visit) waitForChange(shown pageUpdate, stamps []string) (pageUpdate, error) {
+func (v *PageRequest) waitForChange(shown pageUpdate, stamps []string) (pageUpdate, error) {
 	giveUp, tick, inbox := time.After(changesWait), time.Tick(time.Second), v.watchInbox(shown.Inbox)
 	for {
 		var written <-chan struct{}
@@ -131,7 +131,7 @@ func (v *Visit) waitForChange(shown pageUpdate, stamps []string) (pageUpdate, er
 }
 
 // watchInbox delivers the count of the inbox once it differs from shown. It stops when the request ends.
-func (v *Visit) watchInbox(shown int) <-chan int {
+func (v *PageRequest) watchInbox(shown int) <-chan int {
 	changed, ctx, by, news := make(chan int, 1), v.Ctx, v.By, v.site.cfg.News
 	go func() {
 		if update, err := news.Watch(ctx, by, uint64(max(shown, 0))+1); err == nil { // after an error, the next request counts again
@@ -142,7 +142,7 @@ func (v *Visit) watchInbox(shown int) <-chan int {
 }
 
 // pageSession reads the session again, and compares it with the one in which the asking page was drawn.
-func (v *Visit) pageSession(isUnattended bool) (sessionState, error) {
+func (v *PageRequest) pageSession(isUnattended bool) (sessionState, error) {
 	if v.SignedIn() || v.session.Locked {
 		if v.sessionUser() != domain.UserID(v.Query(queryUser)) {
 			return sessionGone, nil
@@ -163,7 +163,7 @@ func (v *Visit) pageSession(isUnattended bool) (sessionState, error) {
 	return sessionEnded, nil
 }
 
-func (v *Visit) askedStamps() []string {
+func (v *PageRequest) askedStamps() []string {
 	if v.Query(queryStamps) == "" {
 		return nil
 	}
@@ -171,4 +171,4 @@ func (v *Visit) askedStamps() []string {
 }
 
 // Stopping is closed when the server stops. A handler that waits for long must then return.
-func (v *Visit) Stopping() <-chan struct{} { return v.site.ended }
+func (v *PageRequest) Stopping() <-chan struct{} { return v.site.ended }

@@ -26,7 +26,7 @@ const maxUpload = 1 << 30
 // parse reads what was typed into a form, up to its file, which is the last field.
 // The file waits in v.sent for a handler that wants it: whoever is not let in has
 // sent it for nothing.
-func (v *Visit) parse() error {
+func (v *PageRequest) parse() error {
 	var err error
 	if strings.HasPrefix(v.Request.Header.Get("Content-Type"), "multipart/") {
 		err = v.parseParts()
@@ -55,7 +55,7 @@ var secretFields = []string{"password", "again", "old"}
 
 var errLarge = domain.Invalid.Because("what was sent is too large")
 
-func (v *Visit) parseParts() error {
+func (v *PageRequest) parseParts() error {
 	parts, err := v.Request.MultipartReader()
 	if err != nil {
 		return err
@@ -94,14 +94,14 @@ func (s *limitedUpload) Read(b []byte) (int, error) {
 	n, err := s.Reader.Read(b)
 	var large *http.MaxBytesError
 	if s.n += n; s.n > domain.MaxDocument+64<<10 || errors.As(err, &large) {
-		err = domain.Faulty(domain.Fault{Field: "file", Words: "is larger than 25 MiB"})
+		err = domain.Faulty(domain.FieldError{Field: "file", Words: "is larger than 25 MiB"})
 	}
 	return n, err
 }
 
 // drainUpload takes the rest of a file that nobody wanted: a browser that is still
 // sending does not show the answer.
-func (v *Visit) drainUpload() {
+func (v *PageRequest) drainUpload() {
 	if v.Upload != nil && v.SignedIn() {
 		_, _ = io.Copy(io.Discard, v.Upload) // for the digest of a form that is sent twice
 		_, _ = io.Copy(io.Discard, v.Upload.all)
@@ -110,7 +110,7 @@ func (v *Visit) drainUpload() {
 }
 
 // SentFile is the file of the form that was sent as a plain reader, or nil.
-func (v *Visit) SentFile() io.Reader {
+func (v *PageRequest) SentFile() io.Reader {
 	if v.Upload == nil {
 		return nil
 	}

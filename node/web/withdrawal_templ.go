@@ -19,7 +19,7 @@ import (
 // withdrawalNotice stands on every tab of a case until somebody has decided about a withdrawn consent to be served.
 //
 //go:noinline
-func withdrawalNotice(v *Visit, f CaseFile) templ.Component {
+func withdrawalNotice(v *PageRequest, f CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -68,7 +68,7 @@ func withdrawalNotice(v *Visit, f CaseFile) templ.Component {
 }
 
 // BasisWords name the legal basis of a case, and say so if that is a consent which was withdrawn or never asked for.
-func (v *Visit) BasisWords(f CaseFile) string {
+func (v *PageRequest) BasisWords(f CaseFile) string {
 	if f.ConsentWithdrawn && f.Case.Basis == domain.ByConsent {
 		return v.T("withdrawal.title")
 	}

@@ -14,7 +14,7 @@ import (
 )
 
 // Day writes a day of the calendar.
-func (v *Visit) Day(d domain.Day) string {
+func (v *PageRequest) Day(d domain.Day) string {
 	if !d.Valid() {
 		return ""
 	}
@@ -22,7 +22,7 @@ func (v *Visit) Day(d domain.Day) string {
 }
 
 // DayOf is the day of t at this balai.
-func (v *Visit) DayOf(t time.Time) domain.Day {
+func (v *PageRequest) DayOf(t time.Time) domain.Day {
 	if t.IsZero() {
 		return ""
 	}
@@ -31,7 +31,7 @@ func (v *Visit) DayOf(t time.Time) domain.Day {
 
 // Moment reads a day and a time of day, in the zone of the node. Without a day
 // it is zero: now. The error is Invalid and names the field.
-func (v *Visit) Moment(form *ui.Form, name string) (time.Time, error) {
+func (v *PageRequest) Moment(form *ui.Form, name string) (time.Time, error) {
 	day, clock := form.Date(name), strings.ReplaceAll(form.Trim(name+".t"), ".", ":")
 	if day == "" && clock == "" {
 		return time.Time{}, nil
@@ -39,7 +39,7 @@ func (v *Visit) Moment(form *ui.Form, name string) (time.Time, error) {
 	day, clock = cmp.Or(day, string(v.Today())), cmp.Or(clock, "12:00")
 	t, err := time.ParseInLocation("2006-01-02 15:04", day+" "+clock, v.Zone)
 	if err != nil {
-		return t, domain.Faulty(domain.Fault{Field: name, Words: "is not a day and a time such as 14.30"})
+		return t, domain.Faulty(domain.FieldError{Field: name, Words: "is not a day and a time such as 14.30"})
 	}
 	if now := v.Now(); form.Trim(name+".t") == "" && t.After(now) && domain.Left(now, t) < 12*time.Hour {
 		t = now.UTC() // today, though it is not noon yet
@@ -48,7 +48,7 @@ func (v *Visit) Moment(form *ui.Form, name string) (time.Time, error) {
 }
 
 // AgeWords is an age as far as it is known. That of the person of the page's case stops at their death.
-func (v *Visit) AgeWords(b domain.Born) string {
+func (v *PageRequest) AgeWords(b domain.Born) string {
 	at := v.Now().In(v.Zone)
 	if !v.subjectAgedUntil.IsZero() && b.First.Equal(v.subjectBorn.First) && b.Last.Equal(v.subjectBorn.Last) {
 		at = v.subjectAgedUntil
@@ -61,7 +61,7 @@ func (v *Visit) AgeWords(b domain.Born) string {
 }
 
 // DayAndTime is a moment as people say it: "hari ini 09.40".
-func (v *Visit) DayAndTime(t time.Time) string {
+func (v *PageRequest) DayAndTime(t time.Time) string {
 	if v.DaysUntil(t) == 0 {
 		return v.T("danger.today", "time", v.HourAndMinute(t))
 	}
@@ -69,10 +69,10 @@ func (v *Visit) DayAndTime(t time.Time) string {
 }
 
 // DaysUntil counts as people do: the 26th is seven days after the 19th.
-func (v *Visit) DaysUntil(t time.Time) int { return v.Today().Until(v.DayOf(t)) }
+func (v *PageRequest) DaysUntil(t time.Time) int { return v.Today().Until(v.DayOf(t)) }
 
 // NearMoment is the time of a moment today, and else its day, without the year if it is this one.
-func (v *Visit) NearMoment(t time.Time) string {
+func (v *PageRequest) NearMoment(t time.Time) string {
 	switch v.DaysUntil(t) {
 	case 0:
 		return v.HourAndMinute(t)
@@ -84,7 +84,7 @@ func (v *Visit) NearMoment(t time.Time) string {
 }
 
 // HourAndMinute writes the time of day at the balai, or "" for the zero time.
-func (v *Visit) HourAndMinute(t time.Time) string {
+func (v *PageRequest) HourAndMinute(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
@@ -92,12 +92,12 @@ func (v *Visit) HourAndMinute(t time.Time) string {
 }
 
 // YearsOld writes the age of a card, "" if it is not known.
-func (v *Visit) YearsOld(age string) string {
+func (v *PageRequest) YearsOld(age string) string {
 	return v.TOf("find.age", "band", strings.Replace(age, "-", "–", 1))
 }
 
 // HandoffSubject tells the people of a list of handoffs apart, without a name.
-func (v *Visit) HandoffSubject(h referral.Handoff) string {
+func (v *PageRequest) HandoffSubject(h referral.Handoff) string {
 	if h.Secret {
 		return v.T("handoff.secret")
 	}
@@ -110,19 +110,19 @@ func (v *Visit) HandoffSubject(h referral.Handoff) string {
 
 // NamedHandoffSubject is HandoffSubject for a page about one handoff. It has the name if the case is here, which at the
 // destination is from the acceptance on, and the visitor may open it.
-func (v *Visit) NamedHandoffSubject(h referral.Handoff) string {
+func (v *PageRequest) NamedHandoffSubject(h referral.Handoff) string {
 	if h.Case == "" || h.Secret || !v.May(domain.ReadCase) {
 		return v.HandoffSubject(h)
 	}
 	return cmp.Or(subjectOf(v, h.Case), v.HandoffSubject(h))
 }
 
-func (v *Visit) BandWords(band string) string {
+func (v *PageRequest) BandWords(band string) string {
 	return v.TOf("handoff.years", "band", band)
 }
 
 // OfferedAge is the age band of an offer, or what it says of an estimate between two bands.
-func (v *Visit) OfferedAge(band string, estimate referral.AgeEstimate) string {
+func (v *PageRequest) OfferedAge(band string, estimate referral.AgeEstimate) string {
 	switch {
 	case band != "" || estimate == "":
 		return v.BandWords(band)
@@ -133,10 +133,10 @@ func (v *Visit) OfferedAge(band string, estimate referral.AgeEstimate) string {
 }
 
 // HasText reports whether the catalogue has a text.
-func (v *Visit) HasText(id string) bool { return i18n.Has(v.Ctx, id) }
+func (v *PageRequest) HasText(id string) bool { return i18n.Has(v.Ctx, id) }
 
 // AgeAndSex writes what a card says of them.
-func (v *Visit) AgeAndSex(c domain.Card) string {
+func (v *PageRequest) AgeAndSex(c domain.Card) string {
 	age := v.YearsOld(cmp.Or(c.Age, c.AgeBand))
 	if c.Sex != "L" && c.Sex != "P" {
 		return age
@@ -145,10 +145,10 @@ func (v *Visit) AgeAndSex(c domain.Card) string {
 }
 
 // Today is the day at the balai.
-func (v *Visit) Today() domain.Day { return domain.DayOf(v.Now().In(v.Zone)) }
+func (v *PageRequest) Today() domain.Day { return domain.DayOf(v.Now().In(v.Zone)) }
 
 // WordsIf is a text of the catalogue if the condition holds, and else "".
-func (v *Visit) WordsIf(condition bool, id string) string {
+func (v *PageRequest) WordsIf(condition bool, id string) string {
 	if !condition {
 		return ""
 	}
@@ -156,7 +156,7 @@ func (v *Visit) WordsIf(condition bool, id string) string {
 }
 
 // BriefDay fits into the narrow column of a line: "17 Nov", "kemarin".
-func (v *Visit) BriefDay(d domain.Day) string {
+func (v *PageRequest) BriefDay(d domain.Day) string {
 	if d == v.Today() {
 		return strings.ToLower(v.T("today.title"))
 	}

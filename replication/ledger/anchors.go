@@ -4,7 +4,7 @@ package ledger
 // earlier incarnations, whose log a restore may have shortened. It reads the history.
 func (v View) Anchors(code NodeID) (all []AnchorBody) {
 	v.eachCommand([]Act{Anchor, Renew, Activate}, func(_ Event, c Command) bool {
-		if c.Subject != MemberOf(code) {
+		if c.Subject != MemberSubject(code) {
 			return true
 		}
 		if anchor, is := c.Body.(*AnchorBody); is {

@@ -64,7 +64,7 @@ func DecodeResult(b []byte) (r Result, err error) {
 // no entry makes it panic. A refused command is a result and not an error, and has no effect of its own.
 // The only error is ErrNewer, after which nothing has changed.
 func (s *State) Apply(entry []byte) (Result, error) {
-	if realm, founded := s.Realm(); founded && realm.Version > Version {
+	if state, founded := s.Realm(); founded && state.Version > Version {
 		return Result{}, ErrNewer
 	}
 	e, err := DecodeEntry(entry)
@@ -91,7 +91,7 @@ type execution struct {
 	payload []byte
 	replay  bool           // replay says that the command comes from a snapshot or an excerpt, and therefore without its payload.
 	checked *vettedCommand // checked is what Vet has already verified of this command, or nil.
-	realm   Realm
+	realm   FederationState
 	actor   Member
 }
 

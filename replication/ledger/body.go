@@ -83,8 +83,8 @@ const (
 	sealKeyBytes = 1216
 )
 
-// A Founding is what a balai brings into the federation: its keys and address.
-type Founding struct {
+// A MemberIdentity is what a balai brings into the federation: its keys and address.
+type MemberIdentity struct {
 	Code NodeID
 	Sign []byte // Ed25519 public key
 	TLS  []byte // self-signed certificate, DER
@@ -93,37 +93,37 @@ type Founding struct {
 	Addr string // host:port between balai
 }
 
-func (f Founding) encode(e *encoder) {
-	e.string(string(f.Code))
-	e.bytes(f.Sign)
-	e.bytes(f.TLS)
-	e.bytes(f.Seal)
-	e.fixed(f.Raft[:])
-	e.string(f.Addr)
+func (m MemberIdentity) encode(e *encoder) {
+	e.string(string(m.Code))
+	e.bytes(m.Sign)
+	e.bytes(m.TLS)
+	e.bytes(m.Seal)
+	e.fixed(m.Raft[:])
+	e.string(m.Addr)
 }
 
-func (f *Founding) decode(d *decoder) {
-	f.Code = d.node()
-	f.Sign, f.TLS, f.Seal = d.bytes(ed25519.PublicKeySize), d.bytes(maxKey), d.bytes(maxKey)
-	d.fixed(f.Raft[:])
-	f.Addr = d.string(maxAddr)
-	d.bad = d.bad || !f.valid()
+func (m *MemberIdentity) decode(d *decoder) {
+	m.Code = d.node()
+	m.Sign, m.TLS, m.Seal = d.bytes(ed25519.PublicKeySize), d.bytes(maxKey), d.bytes(maxKey)
+	d.fixed(m.Raft[:])
+	m.Addr = d.string(maxAddr)
+	d.bad = d.bad || !m.valid()
 }
 
-func (f Founding) valid() bool {
-	return f.Code.Valid() && len(f.Sign) == ed25519.PublicKeySize && len(f.TLS) > 0 && len(f.Seal) == sealKeyBytes &&
-		f.Raft != RaftID{} && validAddr(f.Addr)
+func (m MemberIdentity) valid() bool {
+	return m.Code.Valid() && len(m.Sign) == ed25519.PublicKeySize && len(m.TLS) > 0 && len(m.Seal) == sealKeyBytes &&
+		m.Raft != RaftID{} && validAddr(m.Addr)
 }
 
-// Encode writes f alone: what a joining balai sends and officers approve.
-func (f Founding) Encode() []byte {
+// Encode writes m alone: what a joining balai sends and officers approve.
+func (m MemberIdentity) Encode() []byte {
 	var e encoder
-	f.encode(&e)
+	m.encode(&e)
 	return e.b
 }
 
-// DecodeFounding reads what Encode wrote.
-func DecodeFounding(b []byte) (f Founding, err error) {
+// DecodeMemberIdentity reads what Encode wrote.
+func DecodeMemberIdentity(b []byte) (f MemberIdentity, err error) {
 	d := decoder{b: b}
 	f.decode(&d)
 	return f, d.end()
@@ -174,7 +174,7 @@ func (b *InviteBody) decode(d *decoder) { d.fixed(b.Key[:]); b.Expires = d.time(
 
 // RequestBody is a balai's wish to join, proven by the one-time key.
 type RequestBody struct {
-	Entry Founding
+	Entry MemberIdentity
 	Key   [ed25519.PublicKeySize]byte // of the invitation
 	Sig   [ed25519.SignatureSize]byte // by it, see RequestBytes
 }
@@ -183,7 +183,7 @@ func (b *RequestBody) encode(e *encoder) { b.Entry.encode(e); e.fixed(b.Key[:]);
 func (b *RequestBody) decode(d *decoder) { b.Entry.decode(d); d.fixed(b.Key[:]); d.fixed(b.Sig[:]) }
 
 // RequestBytes is what the one-time key of an invitation signs.
-func RequestBytes(federation Hash, entry Founding) []byte {
+func RequestBytes(federation Hash, entry MemberIdentity) []byte {
 	e := encoder{b: []byte("SERASI ledger join v1\x00")}
 	e.fixed(federation[:])
 	entry.encode(&e)
@@ -192,7 +192,7 @@ func RequestBytes(federation Hash, entry Founding) []byte {
 
 // ActivateBody makes a balai a member. Anyone can verify it alone.
 type ActivateBody struct {
-	Entry     Founding
+	Entry     MemberIdentity
 	Approvals []Approval
 }
 

@@ -43,11 +43,11 @@ func (x *execution) debt() uint64 {
 	return debt - min(debt, back)
 }
 
-func (r Realm) daily() uint64 {
-	if r.Daily == 0 {
+func (f FederationState) daily() uint64 {
+	if f.Daily == 0 {
 		return DefaultDaily
 	}
-	return uint64(r.Daily)
+	return uint64(f.Daily)
 }
 
 // affords reports whether the actor has budget left for this command. A budget does not

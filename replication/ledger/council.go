@@ -8,7 +8,7 @@ import (
 // its seats, or exchange one voter or do with two fewer, no more than once in SeatCooldown.
 func (x *execution) seat() (Outcome, Reason) {
 	b := x.cmd.Body.(*SeatBody)
-	if x.cmd.Subject != Federation() || len(b.Voters)%2 == 0 {
+	if x.cmd.Subject != FederationSubject() || len(b.Voters)%2 == 0 {
 		return Outcome{}, BadTerms
 	}
 	old := x.voters()
@@ -73,7 +73,7 @@ func (x *execution) shrinks(old, next []NodeID, gone int) bool {
 
 // VotersAreChosen reports whether nothing has touched the voters or the council since the founders or the officers
 // named the voters. It is a rule of version 5. VoterHistory has the officers' choice, which lasts longer.
-func (r Realm) VotersAreChosen() bool { return r.SeatHead == r.SeatDocket }
+func (f FederationState) VotersAreChosen() bool { return f.SeatHead == f.SeatDocket }
 
 func (v View) voters() (codes []NodeID) {
 	for _, m := range v.Members() {
@@ -86,7 +86,7 @@ func (v View) voters() (codes []NodeID) {
 
 func (x *execution) council() (Outcome, Reason) {
 	b := x.cmd.Body.(*CouncilBody)
-	if x.cmd.Subject != Federation() {
+	if x.cmd.Subject != FederationSubject() {
 		return Outcome{}, BadTerms
 	}
 	for _, pub := range b.Officers {
@@ -107,7 +107,7 @@ func (x *execution) council() (Outcome, Reason) {
 
 func (x *execution) switchVersion() (Outcome, Reason) {
 	b := x.cmd.Body.(*SwitchBody)
-	if x.cmd.Subject != Federation() || b.Version <= x.realm.Version {
+	if x.cmd.Subject != FederationSubject() || b.Version <= x.realm.Version {
 		return Outcome{}, BadTerms
 	}
 	if !x.decided(int(x.realm.K), b.Approvals) {
@@ -121,7 +121,7 @@ func (x *execution) switchVersion() (Outcome, Reason) {
 
 // tick lets time pass when nothing else does; what was due is closed by then.
 func (x *execution) tick() (Outcome, Reason) {
-	if x.cmd.Subject != Federation() {
+	if x.cmd.Subject != FederationSubject() {
 		return Outcome{}, BadTerms
 	}
 	if !x.actor.Voter {

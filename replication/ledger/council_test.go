@@ -12,7 +12,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-func (w *world) standing(code ledger.NodeID, want ledger.Standing) {
+func (w *world) standing(code ledger.NodeID, want ledger.MemberStatus) {
 	w.t.Helper()
 	if m := w.member(code); m.Standing != want {
 		w.t.Errorf("%s is %v, want %v", code, m.Standing, want)
@@ -47,7 +47,7 @@ func TestOldSuspensionsDoNotRevive(t *testing.T) {
 	two := officers(3)[:2]
 	tests := map[string]struct {
 		then []func(*world)
-		want ledger.Standing
+		want ledger.MemberStatus
 	}{
 		"suspended again": {[]func(*world){
 			func(w *world) { w.pass(71 * time.Hour) },
@@ -103,13 +103,20 @@ func TestRevocationCannotBeDodged(t *testing.T) {
 	verdict := w.verdict("GWA", ledger.Revoke, "SRK", w.officers[:2]...)
 	w.must(w.rotateSign("SRK", 2), nil)
 	w.must(w.rotate("SRK", ledger.ForTLS, []byte("next")), nil)
-	w.must(w.sign("SRK", ledger.Command{Act: ledger.Relocate, Subject: ledger.MemberOf("SRK"), Body: &ledger.RelocateBody{Addr: "a:1"}}), nil)
+	w.must(w.sign("SRK", ledger.Command{Act: ledger.Relocate, Subject: ledger.MemberSubject("SRK"), Body: &ledger.RelocateBody{Addr: "a:1"}}),
+		nil)
 	w.must(w.invite("SRK", "SRK", "seed"), nil)
 	w.must(w.request("SRK", founding("SRK", 4), "seed"), nil)
 	w.join("SRK", "BTR", 1)
 	w.must(w.seat("SRK", []ledger.NodeID{"BTR", "GWA", "SRK"}), nil)
 	f := founding("SRK", 5)
-	w.must(w.sign("SRK", ledger.Command{Act: ledger.Renew, Subject: ledger.MemberOf("SRK"), Body: &ledger.RenewBody{Raft: f.Raft, TLS: f.TLS, Seal: f.Seal, Addr: f.Addr}}), nil)
+	w.must(
+		w.sign(
+			"SRK", ledger.Command{
+				Act: ledger.Renew, Subject: ledger.MemberSubject("SRK"), Body: &ledger.RenewBody{Raft: f.Raft, TLS: f.TLS, Seal: f.Seal, Addr: f.Addr},
+			},
+		), nil,
+	)
 	w.must(verdict, nil)
 	w.standing("SRK", ledger.Revoked)
 
@@ -125,9 +132,9 @@ func TestRevocationCannotBeDodged(t *testing.T) {
 // Signatures gathered for one thing serve for nothing else.
 func TestMotionsServeOnce(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
-	signed := w.approvals(ledger.Suspend, ledger.MemberOf("SRK"), &ledger.VerdictBody{}, w.officers...)
+	signed := w.approvals(ledger.Suspend, ledger.MemberSubject("SRK"), &ledger.VerdictBody{}, w.officers...)
 	with := func(act ledger.Act, about ledger.NodeID) ledger.Signed {
-		return w.sign("GWA", ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: &ledger.VerdictBody{Approvals: signed}})
+		return w.sign("GWA", ledger.Command{Act: act, Subject: ledger.MemberSubject(about), Body: &ledger.VerdictBody{Approvals: signed}})
 	}
 	w.refused(with(ledger.Revoke, "SRK"), nil, ledger.TooFewOfficers)
 	w.refused(with(ledger.Suspend, "MGL"), nil, ledger.TooFewOfficers)
@@ -141,8 +148,8 @@ func TestMotionsServeOnce(t *testing.T) {
 func (w *world) council(k, seats uint8, keys []ed25519.PrivateKey, by ...ed25519.PrivateKey) ledger.Signed {
 	w.t.Helper()
 	b := &ledger.CouncilBody{K: k, Seats: seats, Officers: publics(keys)}
-	b.Approvals = w.approvals(ledger.Council, ledger.Federation(), b, by...)
-	return w.sign("SRK", ledger.Command{Act: ledger.Council, Subject: ledger.Federation(), Body: b})
+	b.Approvals = w.approvals(ledger.Council, ledger.FederationSubject(), b, by...)
+	return w.sign("SRK", ledger.Command{Act: ledger.Council, Subject: ledger.FederationSubject(), Body: b})
 }
 
 // After the council has changed, what the old one signed is void, also by those
@@ -165,7 +172,9 @@ func TestCouncil(t *testing.T) {
 	w.must(w.verdict("GWA", ledger.Revoke, "SRK", next[:3]...), nil)
 	for _, bad := range [][2]uint8{{0, 5}, {7, 5}, {3, 4}, {3, 9}} {
 		b := &ledger.CouncilBody{K: bad[0], Seats: bad[1], Officers: publics(next)}
-		if _, err := ledger.Sign(w.keys["GWA"], w.command("GWA", ledger.Command{Act: ledger.Council, Subject: ledger.Federation(), Body: b})); !errors.Is(err, ledger.ErrMalformed) {
+		if _, err := ledger.Sign(
+			w.keys["GWA"], w.command("GWA", ledger.Command{Act: ledger.Council, Subject: ledger.FederationSubject(), Body: b}),
+		); !errors.Is(err, ledger.ErrMalformed) {
 			t.Errorf("a council of k %d and %d seats was signed: %v", bad[0], bad[1], err)
 		}
 	}
@@ -179,7 +188,7 @@ func (w *world) approve(actor ledger.NodeID, m ledger.Motion, by ed25519.Private
 
 func TestApprovalsMeetInTheLedger(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
-	m := w.state.MotionFor(ledger.Revoke, ledger.MemberOf("SRK"), ledger.ContentOf(&ledger.VerdictBody{}))
+	m := w.state.MotionFor(ledger.Revoke, ledger.MemberSubject("SRK"), ledger.ContentOf(&ledger.VerdictBody{}))
 	w.refused(w.approve("MGL", m, key("no officer")), nil, ledger.TooFewOfficers)
 	wrong := &ledger.ApproveBody{Motion: m, Approval: approval(m, w.officers[0])}
 	wrong.Approval.Officer = ledger.KeyIDOf(public(w.officers[1]))
@@ -211,7 +220,7 @@ func TestApprovalsMeetInTheLedger(t *testing.T) {
 func TestMotionsAreBounded(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	motion := func(n int) ledger.Motion {
-		return w.state.MotionFor(ledger.Seat, ledger.Federation(), ledger.Hash{byte(n), 1})
+		return w.state.MotionFor(ledger.Seat, ledger.FederationSubject(), ledger.Hash{byte(n), 1})
 	}
 	for n := range 32 {
 		w.must(w.approve("MGL", motion(n), w.officers[0]), nil)
@@ -267,7 +276,8 @@ func TestSeats(t *testing.T) {
 	w.must(w.seat("BTR", nodes{"BKS", "BTR", "GWA", "MGL", "SRK"}), nil)
 	w.must(w.seat("MGL", nodes{"GWA", "MGL", "SRK"}, w.officers[:2]...), nil)
 	voters("GWA", "MGL", "SRK")
-	w.refused(w.sign("BTR", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}}), nil, ledger.NotYours)
+	w.refused(w.sign("BTR", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}}),
+		nil, ledger.NotYours)
 	w.consistent()
 }
 
@@ -314,9 +324,9 @@ func TestSeatsCannotOutrunOfficers(t *testing.T) {
 	w.join("MGL", "BTR", 1)
 	b := &ledger.SeatBody{Voters: []ledger.NodeID{"GWA", "SRK", "MGL"}}
 	slices.Sort(b.Voters)
-	b.Approvals = w.approvals(ledger.Seat, ledger.Federation(), b, w.officers[:2]...)
+	b.Approvals = w.approvals(ledger.Seat, ledger.FederationSubject(), b, w.officers[:2]...)
 	decision := func() ledger.Signed {
-		return w.sign("GWA", ledger.Command{Act: ledger.Seat, Subject: ledger.Federation(), Body: b})
+		return w.sign("GWA", ledger.Command{Act: ledger.Seat, Subject: ledger.FederationSubject(), Body: b})
 	}
 	w.now = w.now.Add(ledger.SeatCooldown)
 	w.must(w.seat("MGL", []ledger.NodeID{"BTR", "GWA", "MGL"}), nil)
@@ -354,8 +364,8 @@ func TestSwitchStopsOldBinaries(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	to := func(v uint16, by ...ed25519.PrivateKey) ledger.Signed {
 		b := &ledger.SwitchBody{Version: v}
-		b.Approvals = w.approvals(ledger.Switch, ledger.Federation(), b, by...)
-		return w.sign("GWA", ledger.Command{Act: ledger.Switch, Subject: ledger.Federation(), Body: b})
+		b.Approvals = w.approvals(ledger.Switch, ledger.FederationSubject(), b, by...)
+		return w.sign("GWA", ledger.Command{Act: ledger.Switch, Subject: ledger.FederationSubject(), Body: b})
 	}
 	w.refused(to(2, w.officers[0]), nil, ledger.TooFewOfficers)
 	w.refused(to(1, w.officers...), nil, ledger.BadTerms)

@@ -182,7 +182,7 @@ func TestReassignNeedsSilence(t *testing.T) {
 	w := reach(t, ledger.Transfer, ledger.Offered)
 	for range 4 {
 		w.pass(ledger.Lease / 2) // the tick is signed by GWA
-		w.must(w.sign("MGL", ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberOf("MGL"), Body: &ledger.AnchorBody{}}), nil)
+		w.must(w.sign("MGL", ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberSubject("MGL"), Body: &ledger.AnchorBody{}}), nil)
 	}
 	w.refuses("GWA", "GWA", ledger.LeaseNotOver, w.officers...)
 	w.pass(ledger.Lease)

@@ -8,7 +8,7 @@ import (
 // Decoded holds the realm and the members of a state, which every command needs and few
 // change. It cannot go stale: a record is used only for the very bytes it was decoded from.
 type Decoded struct {
-	realm   decodedRow[Realm]
+	realm   decodedRow[FederationState]
 	members map[NodeID]*decodedRow[Member]
 }
 
@@ -21,8 +21,8 @@ type decodedRow[T any] struct {
 // Decode decodes the realm and the members of v, for [View.With].
 func (v View) Decode() *Decoded {
 	d := &Decoded{members: make(map[NodeID]*decodedRow[Member], v.decoded.count())}
-	if realm, ok := v.Realm(); ok {
-		d.realm = decodedRow[Realm]{from: bytes.Clone(v.r.Get(realmRow)), record: realm}
+	if state, ok := v.Realm(); ok {
+		d.realm = decodedRow[FederationState]{from: bytes.Clone(v.r.Get(federationRow)), record: state}
 	}
 	v.r.Scan(row(rowMember), nil, func(k, b []byte) bool {
 		if known := v.decoded.rowOf(NodeID(k[1:]), b); known != nil {
@@ -39,9 +39,9 @@ func (v View) Decode() *Decoded {
 // in them are shared and must not be changed.
 func (v View) With(d *Decoded) View { return View{v.r, d, v.vetted} }
 
-func (d *Decoded) realmFrom(b []byte) (Realm, error) {
+func (d *Decoded) realmFrom(b []byte) (FederationState, error) {
 	if d == nil || d.realm.from == nil || !bytes.Equal(d.realm.from, b) {
-		return decodeRealm(b)
+		return decodeFederationState(b)
 	}
 	return d.realm.record, nil
 }

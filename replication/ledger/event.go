@@ -6,11 +6,11 @@ import "crypto/sha256"
 // so that nodes whose rules differ notice at once.
 type Outcome struct {
 	Subject Subject
-	Stage   Stage    // of a handoff
-	Status  Standing // of a member
-	Epoch   uint64   // custody epoch after it, for transfers and reassignments
-	Owner   NodeID   // custodian after it, likewise
-	Head    Hash     // of the subject after it
+	Stage   Stage        // of a handoff
+	Status  MemberStatus // of a member
+	Epoch   uint64       // custody epoch after it, for transfers and reassignments
+	Owner   NodeID       // custodian after it, likewise
+	Head    Hash         // of the subject after it
 }
 
 func (o Outcome) encodeTo(e *encoder) {
@@ -25,7 +25,7 @@ func (o Outcome) encodeTo(e *encoder) {
 
 func (o *Outcome) decodeFrom(d *decoder) {
 	o.Subject = Subject{Kind: SubjectKind(d.u8()), Name: d.string(16)}
-	o.Stage, o.Status, o.Epoch, o.Owner = Stage(d.u8()), Standing(d.u8()), d.u64(), d.node()
+	o.Stage, o.Status, o.Epoch, o.Owner = Stage(d.u8()), MemberStatus(d.u8()), d.u64(), d.node()
 	d.fixed(o.Head[:])
 }
 

@@ -80,11 +80,14 @@ func TestTwoMembersMayUseTheSameCommandID(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	id := ledger.ID{42}
 	anchor := func(who ledger.NodeID) ledger.Signed {
-		return w.sign(who, ledger.Command{ID: id, Act: ledger.Anchor, Subject: ledger.MemberOf(who), Body: &ledger.AnchorBody{Count: 1}})
+		return w.sign(who, ledger.Command{ID: id, Act: ledger.Anchor, Subject: ledger.MemberSubject(who), Body: &ledger.AnchorBody{Count: 1}})
 	}
 	w.must(anchor("GWA"), nil)
 	w.must(anchor("SRK"), nil)
-	w.refused(w.sign("SRK", ledger.Command{ID: id, Act: ledger.Anchor, Subject: ledger.MemberOf("SRK"), Body: &ledger.AnchorBody{Count: 2}}), nil, ledger.IDTaken)
+	w.refused(
+		w.sign("SRK", ledger.Command{ID: id, Act: ledger.Anchor, Subject: ledger.MemberSubject("SRK"), Body: &ledger.AnchorBody{Count: 2}}),
+		nil, ledger.IDTaken,
+	)
 	w.consistent()
 }
 
@@ -108,7 +111,9 @@ func TestRepeatedCommandGetsItsFirstResult(t *testing.T) {
 func TestReplacedKeyIsRefusedButStillVetted(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	anchor := func(k ed25519.PrivateKey, n uint64) ledger.Signed {
-		return signWith(t, k, w.command("SRK", ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberOf("SRK"), Body: &ledger.AnchorBody{Count: n}}))
+		return signWith(
+			t, k, w.command("SRK", ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberSubject("SRK"), Body: &ledger.AnchorBody{Count: n}}),
+		)
 	}
 	w.refused(anchor(signKey("SRK", 2), 1), nil, ledger.UnknownKey)
 	w.must(w.rotateSign("SRK", 2), nil)
@@ -141,8 +146,10 @@ func TestVetRefusesOnlyEntriesThatCanNeverBeValid(t *testing.T) {
 	entry := func(s ledger.Signed, p []byte) []byte {
 		return ledger.Entry{Stamp: w.now, Proposal: ledger.Proposal{Signed: s, Payload: p}}.Encode()
 	}
-	stranger := signWith(t, key("stranger"), w.command("NEW", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}}))
-	forged := signWith(t, w.keys["GWA"], w.command("SRK", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}}))
+	stranger := signWith(t, key("stranger"),
+		w.command("NEW", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}}))
+	forged := signWith(t, w.keys["GWA"],
+		w.command("SRK", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}}))
 	bent := s
 	bent.Sig[5] ^= 1
 	tests := map[string]struct {
@@ -201,7 +208,8 @@ func TestCommandHasOnlyOneEncoding(t *testing.T) {
 		t.Errorf("an offer with the body of an anchor was signed: %v", err)
 	}
 	huge := &ledger.RelocateBody{Addr: string(bytes.Repeat([]byte{'a'}, 1<<15))}
-	if _, err := ledger.Sign(w.keys["MGL"], w.command("MGL", ledger.Command{Act: ledger.Relocate, Subject: ledger.MemberOf("MGL"), Body: huge})); err == nil {
+	if _, err := ledger.Sign(w.keys["MGL"],
+		w.command("MGL", ledger.Command{Act: ledger.Relocate, Subject: ledger.MemberSubject("MGL"), Body: huge})); err == nil {
 		t.Error("an address of 32 KiB was signed")
 	}
 }
@@ -213,7 +221,7 @@ func TestDailyBudgetLimitsEachMember(t *testing.T) {
 	w := unfounded(t, ch)
 	w.must(w.genesis(), nil)
 	anchor := func(who ledger.NodeID) ledger.Signed {
-		return w.sign(who, ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberOf(who), Body: &ledger.AnchorBody{}})
+		return w.sign(who, ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberSubject(who), Body: &ledger.AnchorBody{}})
 	}
 	offer := func(n int) ledger.Result {
 		id := ledger.ID{1, byte(n >> 8), byte(n)}

@@ -137,7 +137,7 @@ func FuzzReadSnapshot(f *testing.F) {
 func FuzzDecodeFounding(f *testing.F) {
 	f.Add(unlines(f, golden(f, "founding.hex"))[0])
 	f.Fuzz(func(t *testing.T, b []byte) {
-		if got, err := ledger.DecodeFounding(b); err == nil && !bytes.Equal(got.Encode(), b) {
+		if got, err := ledger.DecodeMemberIdentity(b); err == nil && !bytes.Equal(got.Encode(), b) {
 			t.Fatal("two encodings of one founding")
 		}
 	})

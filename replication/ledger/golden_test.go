@@ -28,7 +28,7 @@ func chronicle(t tb) *world {
 	two := w.officers[:2]
 	say := func(id byte, who ledger.NodeID, a ledger.Act, b ledger.StepBody) { w.must(w.step(id, who, a, b), nil) }
 	self := func(who ledger.NodeID, a ledger.Act, b ledger.Body) {
-		w.must(w.sign(who, ledger.Command{Act: a, Subject: ledger.MemberOf(who), Body: b}), nil)
+		w.must(w.sign(who, ledger.Command{Act: a, Subject: ledger.MemberSubject(who), Body: b}), nil)
 	}
 	w.join("MGL", "GWA", 1)
 	w.join("MGL", "BKS", 1)
@@ -84,7 +84,7 @@ func chronicle(t tb) *world {
 	self("BKS", ledger.Renew, &ledger.RenewBody{Raft: f.Raft, TLS: f.TLS, Seal: f.Seal, Addr: f.Addr})
 	w.must(w.verdict("SRK", ledger.Suspend, "GWA", two...), nil)
 	w.pass(ledger.SuspendedFor)
-	m := w.state.MotionFor(ledger.Revoke, ledger.MemberOf("GWA"), ledger.ContentOf(&ledger.VerdictBody{}))
+	m := w.state.MotionFor(ledger.Revoke, ledger.MemberSubject("GWA"), ledger.ContentOf(&ledger.VerdictBody{}))
 	w.must(w.approve("SRK", m, w.officers[2]), nil)
 	w.must(w.verdict("SRK", ledger.Revoke, "GWA", two...), nil)
 	w.must(w.succession("BKS", "SRK", two...), nil)
@@ -93,7 +93,10 @@ func chronicle(t tb) *world {
 
 	w.pass(100 * 24 * time.Hour) // the last word of 1 fades
 	w.must(w.reassign("SRK", 2, "SRK", w.officers[:3]...), nil)
-	w.must(w.approve("SRK", w.state.MotionFor(ledger.Suspend, ledger.MemberOf("MGL"), ledger.ContentOf(&ledger.VerdictBody{})), w.officers[0]), nil)
+	w.must(
+		w.approve("SRK", w.state.MotionFor(ledger.Suspend, ledger.MemberSubject("MGL"), ledger.ContentOf(&ledger.VerdictBody{})), w.officers[0]),
+		nil,
+	)
 	w.must(w.invite("SRK", "KRT", "seed"), nil)
 	w.must(w.request("SRK", founding("KRT", 1), "seed"), nil)
 	w.must(w.offer(10, "SRK", "MGL", 1)) // left open, with its words
@@ -105,8 +108,8 @@ func chronicle(t tb) *world {
 func table(v ledger.View) []byte {
 	var b bytes.Buffer
 	n, h, at := v.Head()
-	realm, _ := v.Realm()
-	fmt.Fprintf(&b, "events %d\nhead %s\ntime %d\nfederation %s\n", n, h, at, realm.ID)
+	state, _ := v.Realm()
+	fmt.Fprintf(&b, "events %d\nhead %s\ntime %d\nfederation %s\n", n, h, at, state.ID)
 	for _, m := range v.Members() {
 		fmt.Fprintf(&b, "member %s %v voter %v raft %s keys %d seal %s heard %d\n", m.Code, m.Standing, m.Voter, m.Raft, len(m.Sign), m.SealKey(), v.Heard(m.Code))
 		for _, p := range v.Keys(m.Code).Periods {
@@ -137,8 +140,8 @@ func commands(w *world) []byte {
 		seen[e.Act] = true
 	}
 	sw := &ledger.SwitchBody{Version: 2}
-	sw.Approvals = w.approvals(ledger.Switch, ledger.Federation(), sw, w.officers[:3]...)
-	s := w.sign("SRK", ledger.Command{Act: ledger.Switch, Subject: ledger.Federation(), Body: sw})
+	sw.Approvals = w.approvals(ledger.Switch, ledger.FederationSubject(), sw, w.officers[:3]...)
+	s := w.sign("SRK", ledger.Command{Act: ledger.Switch, Subject: ledger.FederationSubject(), Body: sw})
 	fmt.Fprintf(&b, "%d %v %x\n", ledger.Switch, ledger.Switch, s.Bytes)
 	return b.Bytes()
 }
@@ -203,7 +206,7 @@ func TestGolden(t *testing.T) {
 		"result.hex":    lines([][]byte{result.Encode()}),
 		"commands.txt":  commands(w),
 		"commands2.txt": commands2(t),
-		"motion.hex":    lines([][]byte{w.state.MotionFor(ledger.Seat, ledger.Federation(), ledger.Hash{1}).Bytes()}),
+		"motion.hex":    lines([][]byte{w.state.MotionFor(ledger.Seat, ledger.FederationSubject(), ledger.Hash{1}).Bytes()}),
 		"handshake.hex": lines([][]byte{ledger.RequestBytes(w.fed, founding("SRK", 1)), ledger.CharterBytes([]byte("core"))}),
 	}
 	after := recovered(t)

@@ -7,12 +7,12 @@ import "time"
 // The fifteenth day allows for wrong clocks.
 const Lease = 15 * 24 * time.Hour
 
-// FadeAfter is how long the ledger keeps the last encrypted message of an ended handoff if the other side does not read it.
-const FadeAfter = 90 * 24 * time.Hour
+// KeepLastMessage is how long the ledger keeps the last encrypted message of an ended handoff if the other side does not read it.
+const KeepLastMessage = 90 * 24 * time.Hour
 
-// MaxWords is how many encrypted messages one open handoff may hold, so that two balai cannot fill the disks of all members.
+// MaxMessages is how many encrypted messages one open handoff may hold, so that two balai cannot fill the disks of all members.
 // Steps without a message are still possible at this limit.
-const MaxWords = 32
+const MaxMessages = 32
 
 // MaxExpected is how far ahead the expected date of a place on a waiting list may be.
 const MaxExpected = 366 * 24 * time.Hour
@@ -188,7 +188,7 @@ func (x *execution) checkStepMessage(h Handoff, b *StepBody) Reason {
 	if m, ok := x.Member(recipient); !ok || x.decoded.sealKeyOf(m) != b.SealKey {
 		return OldSealKey
 	}
-	if x.countPayloads(h.ID) >= MaxWords {
+	if x.countPayloads(h.ID) >= MaxMessages {
 		return BadTerms
 	}
 	return NotRefused
@@ -288,7 +288,7 @@ func (s *State) end(h Handoff, now Time, hasLastMessage bool) Handoff {
 	if !hasLastMessage {
 		return s.reschedule(h, 0)
 	}
-	return s.reschedule(h, now.Add(FadeAfter))
+	return s.reschedule(h, now.Add(KeepLastMessage))
 }
 
 // moveCustody updates the custody record of a case when its transfer ends, so that the case can be offered again. The

@@ -140,11 +140,11 @@ type Subject struct {
 	Name string
 }
 
-// Federation is the subject of commands about the federation itself.
-func Federation() Subject { return Subject{Kind: OfFederation} }
+// FederationSubject is the subject of commands about the federation itself.
+func FederationSubject() Subject { return Subject{Kind: OfFederation} }
 
-// MemberOf is the subject of commands about one member.
-func MemberOf(n NodeID) Subject { return Subject{OfMember, string(n)} }
+// MemberSubject is the subject of commands about one member.
+func MemberSubject(n NodeID) Subject { return Subject{OfMember, string(n)} }
 
 // HandoffOf is the subject of commands about one handoff.
 func HandoffOf(id ID) Subject { return Subject{OfHandoff, string(id[:])} }

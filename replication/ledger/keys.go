@@ -14,7 +14,7 @@ import (
 // The event or date inside a signed text is only its signer's word, and a thief can backdate it. So a
 // text that replaces another must pass MaySign, or be ranked by Generation.
 type Keys struct {
-	Standing Standing
+	Standing MemberStatus
 	Periods  []KeyPeriod // the oldest first
 }
 
@@ -33,7 +33,7 @@ type KeyPeriod struct {
 const retirementGrace = time.Hour
 
 // MayAct reports whether a member with this standing may sign and connect.
-func (s Standing) MayAct() bool { return s == Active || s == Merged }
+func (s MemberStatus) MayAct() bool { return s == Active || s == Merged }
 
 // CurrentKey returns the one key that may sign for m now, or nil. It is Keys.Current without the history.
 func (m Member) CurrentKey() ed25519.PublicKey { return m.recentKeys().Current() }
@@ -139,7 +139,7 @@ func (v View) timeOf(event uint64) Time {
 // keysBefore returns the keys that a member had before the one that came with an event.
 func (v View) keysBefore(code NodeID, event uint64) (periods []KeyPeriod) {
 	v.eachCommand([]Act{Genesis, Activate, Rotate, Revoke, Leave}, func(e Event, c Command) bool {
-		if c.Act != Genesis && c.Subject != MemberOf(code) {
+		if c.Act != Genesis && c.Subject != MemberSubject(code) {
 			return true
 		}
 		key := newSigningKey(c, code)

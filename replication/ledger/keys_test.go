@@ -13,8 +13,8 @@ func (w *world) void(about ledger.NodeID, from uint64, by ...ed25519.PrivateKey)
 	w.t.Helper()
 	named, _ := w.state.Event(from)
 	body := &ledger.VoidBody{From: from, Since: named.Time}
-	body.Approvals = w.approvals(ledger.Void, ledger.MemberOf(about), body, by...)
-	return w.sign("BTR", ledger.Command{Act: ledger.Void, Subject: ledger.MemberOf(about), Body: body})
+	body.Approvals = w.approvals(ledger.Void, ledger.MemberSubject(about), body, by...)
+	return w.sign("BTR", ledger.Command{Act: ledger.Void, Subject: ledger.MemberSubject(about), Body: body})
 }
 
 // theft is the event of voided from which SRK's keys do not count.

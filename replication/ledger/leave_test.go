@@ -12,13 +12,13 @@ import (
 func (w *world) switchTo(v uint16) {
 	w.t.Helper()
 	b := &ledger.SwitchBody{Version: v}
-	b.Approvals = w.approvals(ledger.Switch, ledger.Federation(), b, w.officers...)
-	w.must(w.sign(w.charter.Founders[0].Code, ledger.Command{Act: ledger.Switch, Subject: ledger.Federation(), Body: b}), nil)
+	b.Approvals = w.approvals(ledger.Switch, ledger.FederationSubject(), b, w.officers...)
+	w.must(w.sign(w.charter.Founders[0].Code, ledger.Command{Act: ledger.Switch, Subject: ledger.FederationSubject(), Body: b}), nil)
 }
 
 func (w *world) leave(code ledger.NodeID) ledger.Signed {
 	w.t.Helper()
-	return w.sign(code, ledger.Command{Act: ledger.Leave, Subject: ledger.MemberOf(code), Body: &ledger.LeaveBody{}})
+	return w.sign(code, ledger.Command{Act: ledger.Leave, Subject: ledger.MemberSubject(code), Body: &ledger.LeaveBody{}})
 }
 
 // release ends a service referral by the officers' word.
@@ -36,7 +36,8 @@ func TestLeave(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	w.refused(w.leave("GWA"), nil, ledger.NotInForce)
 	w.switchTo(2)
-	w.refused(w.sign("SRK", ledger.Command{Act: ledger.Leave, Subject: ledger.MemberOf("GWA"), Body: &ledger.LeaveBody{}}), nil, ledger.NotYours)
+	w.refused(w.sign("SRK", ledger.Command{Act: ledger.Leave, Subject: ledger.MemberSubject("GWA"), Body: &ledger.LeaveBody{}}),
+		nil, ledger.NotYours)
 	w.must(w.offer(1, "MGL", "SRK", 7))
 	w.refused(w.leave("MGL"), nil, ledger.StillNeeded)
 	w.refused(w.leave("SRK"), nil, ledger.StillNeeded) // the offer waits for its answer
@@ -86,7 +87,7 @@ func TestReferralOfABalaiThatIsGone(t *testing.T) {
 // it and by one that does not.
 func TestNotInForceYet(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
-	c := w.command("MGL", ledger.Command{Act: ledger.Leave, Subject: ledger.MemberOf("MGL"), Body: &ledger.LeaveBody{}})
+	c := w.command("MGL", ledger.Command{Act: ledger.Leave, Subject: ledger.MemberSubject("MGL"), Body: &ledger.LeaveBody{}})
 	c.Version = 1 // an act that version 1 does not have
 	if _, err := ledger.Sign(w.keys["MGL"], c); !errors.Is(err, ledger.ErrMalformed) {
 		t.Errorf("signed: %v", err)

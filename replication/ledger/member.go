@@ -23,7 +23,7 @@ func (x *execution) found() (Outcome, Reason) {
 		return Outcome{}, Malformed
 	}
 	id := Hash(sha256.Sum256(b.Core))
-	if x.cmd.Federation != id || x.cmd.Subject != Federation() || !x.cmd.Prev.IsZero() {
+	if x.cmd.Federation != id || x.cmd.Subject != FederationSubject() || !x.cmd.Prev.IsZero() {
 		return Outcome{}, WrongFederation
 	}
 	for i, f := range ch.Founders {
@@ -45,7 +45,7 @@ func (x *execution) found() (Outcome, Reason) {
 		x.admit(&m, f)
 		x.putMember(m)
 	}
-	x.putRealm(Realm{
+	x.putRealm(FederationState{
 		ID: id, Version: x.cmd.Version, K: ch.K, Seats: ch.Seats, Daily: ch.Daily, Officers: ch.Officers,
 		Head: x.hash, SeatHead: x.hash, SeatDocket: x.hash, Seated: x.now,
 	})
@@ -78,7 +78,7 @@ func (ch Charter) distinct() bool {
 func CharterBytes(core []byte) []byte { return append([]byte("SERASI charter v1\x00"), core...) }
 
 // admit makes f the keys and address of m from this event on.
-func (x *execution) admit(m *Member, f Founding) {
+func (x *execution) admit(m *Member, f MemberIdentity) {
 	x.undue(m.Until, OfMember, []byte(m.Code))
 	m.Standing, m.Raft, m.Addr, m.TLS = Active, f.Raft, f.Addr, [][]byte{f.TLS}
 	m.Seal, m.SealSince, m.Pending, m.Until, m.Successor = f.Seal, x.now, nil, 0, ""
@@ -118,8 +118,8 @@ func (x *execution) retireKeys(m *Member) {
 	}
 }
 
-func (s *State) putMember(m Member) { s.kv.Put(row(rowMember, []byte(m.Code)), m.encode()) }
-func (s *State) putRealm(r Realm)   { s.kv.Put(row(rowRealm), r.encode()) }
+func (s *State) putMember(m Member)         { s.kv.Put(row(rowMember, []byte(m.Code)), m.encode()) }
+func (s *State) putRealm(r FederationState) { s.kv.Put(row(rowFederation), r.encode()) }
 
 // subject returns the member the command is about.
 func (x *execution) subject() (Member, bool) {
@@ -237,7 +237,7 @@ func (x *execution) activate() (Outcome, Reason) {
 
 // self returns the actor if the command is about itself.
 func (x *execution) self() (Member, bool) {
-	return x.actor, x.cmd.Subject == MemberOf(x.cmd.Actor)
+	return x.actor, x.cmd.Subject == MemberSubject(x.cmd.Actor)
 }
 
 func (x *execution) rotate() (Outcome, Reason) {

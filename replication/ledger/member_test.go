@@ -25,7 +25,7 @@ func TestGenesis(t *testing.T) {
 		"of another federation":       {command: func(c *ledger.Command) { c.Federation[0]++ }, want: ledger.WrongFederation},
 		"by another founder":          {command: func(c *ledger.Command) { c.Actor = "MGL" }, want: ledger.NotYours},
 		"with a past":                 {command: func(c *ledger.Command) { c.Prev = ledger.Hash{1} }, want: ledger.WrongFederation},
-		"about a member":              {command: func(c *ledger.Command) { c.Subject = ledger.MemberOf("GWA") }, want: ledger.WrongFederation},
+		"about a member":              {command: func(c *ledger.Command) { c.Subject = ledger.MemberSubject("GWA") }, want: ledger.WrongFederation},
 		"an unsigned command":         {bend: true, want: ledger.BadSignature},
 		"not a genesis":               {command: func(c *ledger.Command) { c.Act, c.Body = ledger.Tick, &ledger.TickBody{} }, want: ledger.NoFederation},
 		"of a newer version":          {command: func(c *ledger.Command) { c.Version = ledger.Version + 1 }, want: ledger.NoFederation},
@@ -58,7 +58,7 @@ func TestGenesis(t *testing.T) {
 			if tt.body != nil {
 				tt.body(body)
 			}
-			c := w.command("GWA", ledger.Command{Act: ledger.Genesis, Subject: ledger.Federation(), Body: body})
+			c := w.command("GWA", ledger.Command{Act: ledger.Genesis, Subject: ledger.FederationSubject(), Body: body})
 			if tt.command != nil {
 				tt.command(&c)
 			}
@@ -89,7 +89,7 @@ func TestJoin(t *testing.T) {
 	w.must(w.invite("MGL", "BTR", "seed"), nil)
 	w.refused(w.invite("SRK", "BTR", "seed"), nil, ledger.BadTerms)
 	w.refused(w.request("MGL", founding("BKS", 1), "seed"), nil, ledger.BadInvitation)
-	forged := w.command("MGL", ledger.Command{Act: ledger.Request, Subject: ledger.MemberOf("BTR"), Body: &ledger.RequestBody{
+	forged := w.command("MGL", ledger.Command{Act: ledger.Request, Subject: ledger.MemberSubject("BTR"), Body: &ledger.RequestBody{
 		Entry: f, Key: [32]byte(public(key("seed"))), Sig: [64]byte(ed25519.Sign(key("thief"), ledger.RequestBytes(w.fed, f))),
 	}})
 	w.refused(signWith(t, w.keys["MGL"], forged), nil, ledger.BadInvitation)
@@ -102,7 +102,8 @@ func TestJoin(t *testing.T) {
 		t.Errorf("while it asks: %+v", m)
 	}
 	w.keys["BTR"] = signKey("BTR", 1)
-	w.refused(w.sign("BTR", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}}), nil, ledger.UnknownKey)
+	w.refused(w.sign("BTR", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}}),
+		nil, ledger.UnknownKey)
 	s, p := w.offer(1, "MGL", "BTR", 7)
 	w.refused(s, p, ledger.PeerNotActive)
 
@@ -112,8 +113,11 @@ func TestJoin(t *testing.T) {
 	w.refused(w.activate("MGL", f, two[0], key("no officer")), nil, ledger.TooFewOfficers)
 	w.refused(w.activate("MGL", f, two[0], w.keys["MGL"]), nil, ledger.TooFewOfficers)
 	other := founding("BTR", 2)
-	swapped := &ledger.ActivateBody{Entry: other, Approvals: w.approvals(ledger.Activate, ledger.MemberOf("BTR"), &ledger.ActivateBody{Entry: f}, two...)}
-	w.refused(w.sign("MGL", ledger.Command{Act: ledger.Activate, Subject: ledger.MemberOf("BTR"), Body: swapped}), nil, ledger.TooFewOfficers)
+	swapped := &ledger.ActivateBody{
+		Entry: other, Approvals: w.approvals(ledger.Activate, ledger.MemberSubject("BTR"), &ledger.ActivateBody{Entry: f}, two...),
+	}
+	w.refused(w.sign("MGL", ledger.Command{Act: ledger.Activate, Subject: ledger.MemberSubject("BTR"), Body: swapped}), nil,
+		ledger.TooFewOfficers)
 	w.must(w.activate("SRK", f, two...), nil)
 	if m := w.member("BTR"); m.Standing != ledger.Active || m.Voter || m.Pending != nil || !bytes.Equal(m.SignKey(), f.Sign) {
 		t.Errorf("once a member: %+v", m)
@@ -128,9 +132,17 @@ func TestInvitationsEnd(t *testing.T) {
 	w.must(w.invite("MGL", "BTR", "seed"), nil)
 	w.now = w.now.Add(24 * time.Hour)
 	w.refused(w.request("MGL", founding("BTR", 1), "seed"), nil, ledger.BadInvitation)
-	far := w.sign("MGL", ledger.Command{Act: ledger.Invite, Subject: ledger.MemberOf("BTR"), Body: &ledger.InviteBody{Key: [32]byte{1}, Expires: w.now.Add(72 * time.Hour)}})
+	far := w.sign(
+		"MGL", ledger.Command{
+			Act: ledger.Invite, Subject: ledger.MemberSubject("BTR"), Body: &ledger.InviteBody{Key: [32]byte{1}, Expires: w.now.Add(72 * time.Hour)},
+		},
+	)
 	w.refused(far, nil, ledger.TooSoon)
-	past := w.sign("MGL", ledger.Command{Act: ledger.Invite, Subject: ledger.MemberOf("BTR"), Body: &ledger.InviteBody{Key: [32]byte{1}, Expires: w.now}})
+	past := w.sign(
+		"MGL", ledger.Command{
+			Act: ledger.Invite, Subject: ledger.MemberSubject("BTR"), Body: &ledger.InviteBody{Key: [32]byte{1}, Expires: w.now},
+		},
+	)
 	w.refused(past, nil, ledger.BadTerms)
 	w.consistent()
 }
@@ -171,7 +183,7 @@ func TestReadmission(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	w.must(w.offer(1, "SRK", "MGL", 7))
 	f := founding("SRK", 2)
-	w.must(w.sign("SRK", ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberOf("SRK"), Body: &ledger.AnchorBody{Count: 9}}), nil)
+	w.must(w.sign("SRK", ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberSubject("SRK"), Body: &ledger.AnchorBody{Count: 9}}), nil)
 	w.must(w.invite("MGL", "SRK", "seed"), nil)
 	request := w.request("MGL", f, "seed")
 	activate := w.activate("MGL", f, w.officers[:2]...)
@@ -192,7 +204,11 @@ func TestRotate(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
 	next := signKey("SRK", 2)
 	rotation := func(pub []byte, proof [64]byte) ledger.Signed {
-		return w.sign("SRK", ledger.Command{Act: ledger.Rotate, Subject: ledger.MemberOf("SRK"), Body: &ledger.RotateBody{Use: ledger.ForSigning, Key: pub, Proof: proof}})
+		return w.sign(
+			"SRK", ledger.Command{
+				Act: ledger.Rotate, Subject: ledger.MemberSubject("SRK"), Body: &ledger.RotateBody{Use: ledger.ForSigning, Key: pub, Proof: proof},
+			},
+		)
 	}
 	w.refused(rotation(public(next), ledger.ProveKey(key("x"), w.fed, "SRK")), nil, ledger.BadSignature)
 	w.refused(rotation(public(next), ledger.ProveKey(next, w.fed, "MGL")), nil, ledger.BadSignature)
@@ -207,7 +223,7 @@ func TestRotate(t *testing.T) {
 	w.refused(w.rotate("SRK", ledger.ForTLS, founding("MGL", 1).TLS), nil, ledger.BadTerms)
 	w.refused(w.rotate("SRK", ledger.ForTLS, founding("SRK", 1).TLS), nil, ledger.BadTerms)
 	w.refused(w.rotate("SRK", ledger.ForSealing, []byte("short")), nil, ledger.BadTerms)
-	w.refused(w.sign("SRK", ledger.Command{Act: ledger.Rotate, Subject: ledger.MemberOf("MGL"), Body: &ledger.RotateBody{
+	w.refused(w.sign("SRK", ledger.Command{Act: ledger.Rotate, Subject: ledger.MemberSubject("MGL"), Body: &ledger.RotateBody{
 		Use: ledger.ForSealing, Key: sealKey("SRK", 2),
 	}}), nil, ledger.NotYours)
 
@@ -226,7 +242,7 @@ func TestRotate(t *testing.T) {
 
 func TestRenewRelocateAnchor(t *testing.T) {
 	w := found(t, "MGL", "SRK", "GWA")
-	self := ledger.MemberOf("SRK")
+	self := ledger.MemberSubject("SRK")
 	renew := func(b ledger.RenewBody) ledger.Signed {
 		return w.sign("SRK", ledger.Command{Act: ledger.Renew, Subject: self, Body: &b})
 	}

@@ -114,7 +114,7 @@ func (p *play) draw() saying {
 	case what > 19:
 		return saying{signed: p.setBack(actor, p.officers[:rapid.IntRange(1, 3).Draw(rt, "officers")]...)}
 	default:
-		return saying{signed: p.sign(actor, ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})}
+		return saying{signed: p.sign(actor, ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}})}
 	}
 }
 
@@ -179,7 +179,11 @@ func (p *play) drawMembership(actor ledger.NodeID) ledger.Signed {
 		return p.seat(actor, []ledger.NodeID{"GWA", "MGL", "SRK"}, two...)
 	default:
 		f := founding(actor, incarnation)
-		return p.sign(actor, ledger.Command{Act: ledger.Renew, Subject: ledger.MemberOf(actor), Body: &ledger.RenewBody{Raft: f.Raft, TLS: f.TLS, Seal: f.Seal, Addr: f.Addr}})
+		return p.sign(
+			actor, ledger.Command{
+				Act: ledger.Renew, Subject: ledger.MemberSubject(actor), Body: &ledger.RenewBody{Raft: f.Raft, TLS: f.TLS, Seal: f.Seal, Addr: f.Addr},
+			},
+		)
 	}
 }
 

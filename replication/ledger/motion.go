@@ -10,7 +10,7 @@ import (
 // once there is another council: too few signatures stay too few.
 type Motion struct {
 	Federation Hash
-	Council    Hash // Realm.Head when it was signed
+	Council    Hash // FederationState.Head when it was signed
 	Act        Act
 	Subject    Subject
 	Prev       Hash

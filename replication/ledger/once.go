@@ -52,7 +52,7 @@ func (s *State) freshSeal(code NodeID, seal []byte) bool {
 func (s *State) freshRaft(id RaftID) bool { return s.kv.Get(taken(takenRaft, id[:])) == nil }
 
 // fresh reports whether all that f brings may be used.
-func (s *State) fresh(f Founding) bool {
+func (s *State) fresh(f MemberIdentity) bool {
 	return s.freshSign(f.Sign) && s.freshTLS(f.Code, f.TLS) && s.freshSeal(f.Code, f.Seal) && s.freshRaft(f.Raft)
 }
 

@@ -50,7 +50,7 @@ func TestUnreadLastMessageIsDeletedAtItsDeadline(t *testing.T) {
 	w.must(w.step(1, "SRK", ledger.Read, ledger.StepBody{}), nil)
 	w.must(w.said(1, "MGL", ledger.Withdraw, ledger.StepBody{}, "sorry"))
 	w.must(w.step(1, "MGL", ledger.Read, ledger.StepBody{}), nil) // its own word
-	w.pass(ledger.FadeAfter - time.Hour)
+	w.pass(ledger.KeepLastMessage - time.Hour)
 	w.holds("before it fades", "sorry")
 	w.pass(time.Hour)
 	w.holds("after it fades")
@@ -66,7 +66,7 @@ func TestEndWithoutAMessageCausesNoLaterEvent(t *testing.T) {
 		w := reach(t, ledger.Transfer, stage)
 		w.holds(stage.String())
 		n, _, _ := w.state.Head()
-		w.pass(2 * ledger.FadeAfter)
+		w.pass(2 * ledger.KeepLastMessage)
 		if after, _, _ := w.state.Head(); after != n+1 {
 			t.Errorf("after %v the clock made %d events, want none", stage, after-n-1)
 		}
@@ -139,7 +139,7 @@ func TestPayloadMustMatchItsSignedDigest(t *testing.T) {
 	}
 	w := found(t, "MGL", "SRK", "GWA")
 	anchor := w.sign("MGL", ledger.Command{
-		Act: ledger.Anchor, Subject: ledger.MemberOf("MGL"), Payload: sha256.Sum256(word("a")), Body: &ledger.AnchorBody{Count: 1},
+		Act: ledger.Anchor, Subject: ledger.MemberSubject("MGL"), Payload: sha256.Sum256(word("a")), Body: &ledger.AnchorBody{Count: 1},
 	})
 	w.refused(anchor, word("a"), ledger.WrongPayload)
 }
@@ -161,10 +161,10 @@ func TestMessagesMustBeEncryptedForTheCurrentKey(t *testing.T) {
 func TestMessagesPerHandoffAreLimited(t *testing.T) {
 	w := reach(t, ledger.Referral, ledger.InService)
 	acts := [2]ledger.Act{ledger.Hold, ledger.Start}
-	for i := range ledger.MaxWords - 1 { // the offer brought one
+	for i := range ledger.MaxMessages - 1 { // the offer brought one
 		w.must(w.said(1, "SRK", acts[i%2], ledger.StepBody{}, "word"))
 	}
-	next := acts[(ledger.MaxWords-1)%2]
+	next := acts[(ledger.MaxMessages-1)%2]
 	s, p := w.said(1, "SRK", next, ledger.StepBody{}, "word")
 	w.refused(s, p, ledger.BadTerms)
 	w.must(w.step(1, "SRK", next, ledger.StepBody{}), nil)

@@ -14,7 +14,7 @@ type Charter struct {
 	Seats    uint8  // voters to grow to; odd, at most seven
 	Daily    uint32 // points a member may spend a day; zero means DefaultDaily
 	Officers [][]byte
-	Founders []Founding // all voters at first; sorted by code
+	Founders []MemberIdentity // all voters at first; sorted by code
 }
 
 // Encode writes ch. Its hash is the id of the federation.
@@ -38,7 +38,7 @@ func DecodeCharter(b []byte) (ch Charter, err error) {
 	d.fixed(ch.Nonce[:])
 	ch.Minute = int64(d.u64())
 	ch.K, ch.Seats, ch.Daily, ch.Officers = decodeCouncil(&d)
-	ch.Founders = make([]Founding, d.count(maxFounders))
+	ch.Founders = make([]MemberIdentity, d.count(maxFounders))
 	for i := range ch.Founders {
 		ch.Founders[i].decode(&d)
 		d.bad = d.bad || i > 0 && ch.Founders[i].Code <= ch.Founders[i-1].Code
@@ -52,8 +52,8 @@ func DecodeCharter(b []byte) (ch Charter, err error) {
 // Federation returns the id of the federation that ch founds.
 func (ch Charter) Federation() Hash { return sha256.Sum256(ch.Encode()) }
 
-// A Realm is the federation as it now stands.
-type Realm struct {
+// A FederationState is the federation as it now stands.
+type FederationState struct {
 	ID         Hash
 	Version    uint16 // in force
 	K          uint8
@@ -66,19 +66,19 @@ type Realm struct {
 	Seated     Time // when voters were last chosen
 }
 
-func (r Realm) encode() []byte {
+func (f FederationState) encode() []byte {
 	var e encoder
-	e.fixed(r.ID[:])
-	e.u16(r.Version)
-	encodeCouncil(&e, r.K, r.Seats, r.Daily, r.Officers)
-	e.fixed(r.Head[:])
-	e.fixed(r.SeatHead[:])
-	e.fixed(r.SeatDocket[:])
-	e.time(r.Seated)
+	e.fixed(f.ID[:])
+	e.u16(f.Version)
+	encodeCouncil(&e, f.K, f.Seats, f.Daily, f.Officers)
+	e.fixed(f.Head[:])
+	e.fixed(f.SeatHead[:])
+	e.fixed(f.SeatDocket[:])
+	e.time(f.Seated)
 	return e.b
 }
 
-func decodeRealm(b []byte) (r Realm, err error) {
+func decodeFederationState(b []byte) (r FederationState, err error) {
 	d := decoder{b: b}
 	d.fixed(r.ID[:])
 	r.Version = d.u16()
@@ -90,26 +90,26 @@ func decodeRealm(b []byte) (r Realm, err error) {
 	return r, d.end()
 }
 
-// Standing says whether a member may act. The numbers are stored.
-type Standing uint8
+// MemberStatus says whether a member may act. The numbers are stored.
+type MemberStatus uint8
 
 // The standings of a member.
 const (
-	Invited   Standing = 1
-	Requested Standing = 2
-	Active    Standing = 3
-	Suspended Standing = 4
-	Revoked   Standing = 5
-	Merged    Standing = 6 // became part of its successor
-	Left      Standing = 7 // left at its own request
+	Invited   MemberStatus = 1
+	Requested MemberStatus = 2
+	Active    MemberStatus = 3
+	Suspended MemberStatus = 4
+	Revoked   MemberStatus = 5
+	Merged    MemberStatus = 6 // became part of its successor
+	Left      MemberStatus = 7 // left at its own request
 )
 
-func (s Standing) String() string {
+func (s MemberStatus) String() string {
 	return [...]string{"", "invited", "requested", "active", "suspended", "revoked", "merged", "left"}[min(s, 7)]
 }
 
 // Out reports whether a member is one no more, unless it is invited anew.
-func (s Standing) Out() bool { return s == Revoked || s == Left }
+func (s MemberStatus) Out() bool { return s == Revoked || s == Left }
 
 // A KeySpan is one signing key and the events it may sign: from the first on,
 // and before the second unless that is zero.
@@ -125,7 +125,7 @@ const keySpans = 16
 // A Member is what the ledger knows of one balai.
 type Member struct {
 	Code      NodeID
-	Standing  Standing
+	Standing  MemberStatus
 	Head      Hash // last event about it
 	Docket    Hash // last decision of officers about it; neither its own acts nor the clock move this
 	Voter     bool
@@ -135,8 +135,8 @@ type Member struct {
 	TLS       [][]byte  // certificates in force, newest first, at most two
 	Seal      []byte    // current sealing key
 	SealSince Time
-	Until     Time      // of a suspension
-	Pending   *Founding // asked for, not yet approved
+	Until     Time            // of a suspension
+	Pending   *MemberIdentity // asked for, not yet approved
 	Successor NodeID
 	Audit     AnchorBody
 	Since     Time // first active
@@ -188,7 +188,7 @@ func (m Member) encode() []byte {
 func decodeMember(b []byte) (m Member, err error) {
 	d := decoder{b: bytes.Clone(b)} // one copy for all keys in it
 	m.Code = d.node()
-	m.Standing = Standing(d.u8())
+	m.Standing = MemberStatus(d.u8())
 	d.fixed(m.Head[:])
 	d.fixed(m.Docket[:])
 	m.Voter = d.bool()
@@ -203,7 +203,7 @@ func decodeMember(b []byte) (m Member, err error) {
 	m.Seal = d.view(maxKey)
 	m.SealSince, m.Until = d.time(), d.time()
 	if d.bool() {
-		m.Pending = &Founding{}
+		m.Pending = &MemberIdentity{}
 		m.Pending.decode(&d)
 	}
 	m.Successor = d.node()

@@ -30,7 +30,7 @@ func (v View) Cluster() (Cluster, bool) {
 func (x *execution) recover() (Outcome, Reason) {
 	b := x.cmd.Body.(*RecoverBody)
 	switch {
-	case x.cmd.Subject != Federation() || b.Survivor != x.cmd.Actor:
+	case x.cmd.Subject != FederationSubject() || b.Survivor != x.cmd.Actor:
 		return Outcome{}, BadTerms
 	case !x.decided(int(x.realm.K), b.Approvals):
 		return Outcome{}, TooFewOfficers

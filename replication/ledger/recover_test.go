@@ -14,14 +14,14 @@ func (w *world) recover(survivor ledger.NodeID, by ...ed25519.PrivateKey) ledger
 	w.t.Helper()
 	n, h, _ := w.state.Head()
 	b := &ledger.RecoverBody{Survivor: survivor, Base: n, BaseHash: h}
-	b.Approvals = w.approvals(ledger.Recover, ledger.Federation(), b, by...)
-	return w.sign(survivor, ledger.Command{Act: ledger.Recover, Subject: ledger.Federation(), Body: b})
+	b.Approvals = w.approvals(ledger.Recover, ledger.FederationSubject(), b, by...)
+	return w.sign(survivor, ledger.Command{Act: ledger.Recover, Subject: ledger.FederationSubject(), Body: b})
 }
 
 func (w *world) renew(who ledger.NodeID, incarnation byte) ledger.Signed {
 	w.t.Helper()
 	f := founding(who, incarnation)
-	return w.sign(who, ledger.Command{Act: ledger.Renew, Subject: ledger.MemberOf(who), Body: &ledger.RenewBody{
+	return w.sign(who, ledger.Command{Act: ledger.Renew, Subject: ledger.MemberSubject(who), Body: &ledger.RenewBody{
 		Raft: f.Raft, TLS: f.TLS, Seal: f.Seal, Addr: f.Addr,
 	}})
 }
@@ -58,10 +58,10 @@ func TestRecover(t *testing.T) {
 	// What officers signed for one survivor is of no use to another.
 	n, h, _ := w.state.Head()
 	b := &ledger.RecoverBody{Survivor: "SRK", Base: n, BaseHash: h}
-	b.Approvals = w.approvals(ledger.Recover, ledger.Federation(), b, two...)
-	w.refused(w.sign("MGL", ledger.Command{Act: ledger.Recover, Subject: ledger.Federation(), Body: b}), nil, ledger.BadTerms)
+	b.Approvals = w.approvals(ledger.Recover, ledger.FederationSubject(), b, two...)
+	w.refused(w.sign("MGL", ledger.Command{Act: ledger.Recover, Subject: ledger.FederationSubject(), Body: b}), nil, ledger.BadTerms)
 	b.Survivor = "MGL"
-	w.refused(w.sign("MGL", ledger.Command{Act: ledger.Recover, Subject: ledger.Federation(), Body: b}), nil, ledger.TooFewOfficers)
+	w.refused(w.sign("MGL", ledger.Command{Act: ledger.Recover, Subject: ledger.FederationSubject(), Body: b}), nil, ledger.TooFewOfficers)
 
 	old := w.member("MGL").Raft
 	r := w.must(w.recover("SRK", two...), nil)
@@ -81,11 +81,11 @@ func TestRecover(t *testing.T) {
 	}
 
 	// The same signatures serve once; a return is a new incarnation.
-	w.refused(w.sign("SRK", ledger.Command{Act: ledger.Recover, Subject: ledger.Federation(), Body: &ledger.RecoverBody{
+	w.refused(w.sign("SRK", ledger.Command{Act: ledger.Recover, Subject: ledger.FederationSubject(), Body: &ledger.RecoverBody{
 		Survivor: "SRK", Base: n, BaseHash: h, Approvals: b.Approvals,
 	}}), nil, ledger.TooFewOfficers)
 	f := founding("MGL", 2)
-	w.refused(w.sign("MGL", ledger.Command{Act: ledger.Renew, Subject: ledger.MemberOf("MGL"), Body: &ledger.RenewBody{
+	w.refused(w.sign("MGL", ledger.Command{Act: ledger.Renew, Subject: ledger.MemberSubject("MGL"), Body: &ledger.RenewBody{
 		Raft: old, TLS: f.TLS, Seal: f.Seal, Addr: f.Addr,
 	}}), nil, ledger.BadTerms)
 	w.must(w.renew("MGL", 2), nil)

@@ -30,8 +30,8 @@ func mixedMembers(t tb) *world {
 
 func TestACommandAboutTheWrongSubjectIsRefused(t *testing.T) {
 	w := mixedMembers(t)
-	srk := ledger.MemberOf("SRK")
-	motion := w.state.MotionFor(ledger.Suspend, ledger.MemberOf("GWA"), ledger.Hash{})
+	srk := ledger.MemberSubject("SRK")
+	motion := w.state.MotionFor(ledger.Suspend, ledger.MemberSubject("GWA"), ledger.Hash{})
 	fresh := founding("MGL", 2)
 	for _, tt := range []struct {
 		act     ledger.Act
@@ -50,13 +50,13 @@ func TestACommandAboutTheWrongSubjectIsRefused(t *testing.T) {
 		{ledger.Approve, srk, &ledger.ApproveBody{Motion: motion, Approval: approval(motion, w.officers[0])}, ledger.MovedOn},
 		{ledger.Anchor, srk, &ledger.AnchorBody{}, ledger.NotYours},
 		{ledger.Renew, srk, &ledger.RenewBody{Raft: fresh.Raft, TLS: fresh.TLS, Seal: fresh.Seal, Addr: fresh.Addr}, ledger.NotYours},
-		{ledger.Invite, ledger.Federation(), &ledger.InviteBody{Expires: w.now.Add(time.Hour)}, ledger.BadTerms},
+		{ledger.Invite, ledger.FederationSubject(), &ledger.InviteBody{Expires: w.now.Add(time.Hour)}, ledger.BadTerms},
 		{ledger.Read, ledger.CaseOf(ledger.ID{1}), &ledger.StepBody{}, ledger.BadTerms},
 		{ledger.Reassign, ledger.CaseOf(ledger.ID{9}), &ledger.ReassignBody{To: "GWA"}, ledger.NoSuch},
 		{ledger.Reassign, ledger.HandoffOf(ledger.ID{9}), &ledger.ReassignBody{To: "MGL"}, ledger.NoSuch},
 		{ledger.Reassign, ledger.HandoffOf(ledger.ID{2}), &ledger.ReassignBody{To: "GWA"}, ledger.BadTerms},
-		{ledger.Revoke, ledger.MemberOf("TMS"), &ledger.VerdictBody{}, ledger.NoSuch},
-		{ledger.Void, ledger.MemberOf("TMS"), &ledger.VoidBody{From: 1}, ledger.NoSuch},
+		{ledger.Revoke, ledger.MemberSubject("TMS"), &ledger.VerdictBody{}, ledger.NoSuch},
+		{ledger.Void, ledger.MemberSubject("TMS"), &ledger.VoidBody{From: 1}, ledger.NoSuch},
 	} {
 		t.Run(tt.act.String(), func(t *testing.T) {
 			w.t = t
@@ -93,7 +93,7 @@ func TestAnInvitationAdmitsOnlyItsOwnBalai(t *testing.T) {
 	asSRK := w.request("MGL", founding("SRK", 2), "for TMS")
 	w.refused(asSRK, nil, ledger.BadInvitation)
 	c, _ := ledger.DecodeCommand(asSRK.Bytes)
-	w.refused(w.decided(ledger.Request, ledger.MemberOf("TMS"), c.Body), nil, ledger.BadInvitation)
+	w.refused(w.decided(ledger.Request, ledger.MemberSubject("TMS"), c.Body), nil, ledger.BadInvitation)
 }
 
 func TestARenewalNeedsWholeKeys(t *testing.T) {
@@ -102,13 +102,13 @@ func TestARenewalNeedsWholeKeys(t *testing.T) {
 		{Raft: f.Raft, Seal: f.Seal, Addr: f.Addr},
 		{Raft: f.Raft, TLS: f.TLS, Seal: f.Seal[1:], Addr: f.Addr},
 	} {
-		w.refused(w.decided(ledger.Renew, ledger.MemberOf("MGL"), &body), nil, ledger.BadTerms)
+		w.refused(w.decided(ledger.Renew, ledger.MemberSubject("MGL"), &body), nil, ledger.BadTerms)
 	}
 }
 
 func TestGenesisNamesTheKeyOfTheFirstFounder(t *testing.T) {
 	w := unfounded(t, charter("MGL"))
-	c := w.command("MGL", ledger.Command{Act: ledger.Genesis, Subject: ledger.Federation(), Body: w.genesisBody()})
+	c := w.command("MGL", ledger.Command{Act: ledger.Genesis, Subject: ledger.FederationSubject(), Body: w.genesisBody()})
 	w.refused(signWith(t, key("another"), c), nil, ledger.NotYours)
 }
 
@@ -146,7 +146,7 @@ func TestAMalformedCommandIsNotSigned(t *testing.T) {
 			c.Act, c.Body = ledger.Genesis, &ledger.GenesisBody{Core: make([]byte, ledger.MaxCommand-20)}
 		},
 	} {
-		c := w.command("MGL", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})
+		c := w.command("MGL", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}})
 		change(&c)
 		if _, err := ledger.Sign(w.keys["MGL"], c); !errors.Is(err, ledger.ErrMalformed) {
 			t.Errorf("%s: %v", name, err)
@@ -164,7 +164,7 @@ func TestAnEntryOfAnotherFormatIsNotRead(t *testing.T) {
 
 func TestATruncatedCommandIsNotRead(t *testing.T) {
 	w := found(t, "MGL")
-	c := w.command("MGL", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})
+	c := w.command("MGL", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}})
 	c.Version = ledger.Version + 1 // its body is not read, so only the frame can be wrong
 	whole := signWith(t, w.keys["MGL"], c).Bytes
 	if _, err := ledger.DecodeCommand(whole[:len(whole)-4]); !errors.Is(err, ledger.ErrMalformed) {

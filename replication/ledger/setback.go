@@ -5,7 +5,7 @@ import "crypto/ed25519"
 // setBackRow holds the hash of the last command that set the time back. Officers sign on
 // it, so their signatures serve once. The head of the council does not move: what officers
 // have signed for other matters stays good.
-var setBackRow = row(rowRealm, []byte("back"))
+var setBackRow = row(rowFederation, []byte("back"))
 
 func (v View) lastSetBack() (h Hash) {
 	copy(h[:], v.r.Get(setBackRow))
@@ -22,7 +22,7 @@ func (v View) lastSetBack() (h Hash) {
 // acts on members, and so not the leap, can follow them through it.
 func (x *execution) setBack() (Outcome, Reason) {
 	switch {
-	case x.cmd.Subject != Federation():
+	case x.cmd.Subject != FederationSubject():
 		return Outcome{}, BadTerms
 	case !x.decided(int(x.realm.K), x.cmd.Body.(*SetBackBody).Approvals):
 		return Outcome{}, TooFewOfficers
@@ -104,7 +104,7 @@ func (x *execution) setBackHandoffs() {
 func latestDeadline(h Handoff, now Time) Time {
 	switch {
 	case h.Stage.Ended():
-		return now.Add(FadeAfter)
+		return now.Add(KeepLastMessage)
 	case h.Stage >= Accepted:
 		return now.Add(seconds(h.ArriveIn))
 	default:

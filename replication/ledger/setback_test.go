@@ -13,12 +13,12 @@ const day = 24 * time.Hour
 func (w *world) setBack(actor ledger.NodeID, by ...ed25519.PrivateKey) ledger.Signed {
 	w.t.Helper()
 	b := &ledger.SetBackBody{}
-	b.Approvals = w.approvals(ledger.SetBack, ledger.Federation(), b, by...)
-	return w.sign(actor, ledger.Command{Act: ledger.SetBack, Subject: ledger.Federation(), Body: b})
+	b.Approvals = w.approvals(ledger.SetBack, ledger.FederationSubject(), b, by...)
+	return w.sign(actor, ledger.Command{Act: ledger.SetBack, Subject: ledger.FederationSubject(), Body: b})
 }
 
 func (w *world) setBackMotion() ledger.Motion {
-	return w.state.MotionFor(ledger.SetBack, ledger.Federation(), ledger.ContentOf(&ledger.SetBackBody{}))
+	return w.state.MotionFor(ledger.SetBack, ledger.FederationSubject(), ledger.ContentOf(&ledger.SetBackBody{}))
 }
 
 // leap commits one tick of a clock that is ahead. Later stamps are right again.
@@ -69,7 +69,7 @@ func TestWhatFollowsWhenTheTimeIsSetBack(t *testing.T) {
 		1: {ledger.Lapsed, 0},
 		2: {ledger.Offered, back.Add(time.Hour)},
 		3: {ledger.Accepted, back.Add(2 * time.Hour)},
-		4: {ledger.Declined, back.Add(ledger.FadeAfter)},
+		4: {ledger.Declined, back.Add(ledger.KeepLastMessage)},
 	} {
 		if h := w.handoff(id); h.Stage != want.stage || h.Deadline != want.deadline || h.Offered > back || h.Ended > back {
 			t.Errorf("handoff %d: %+v, want %+v", id, h, want)
@@ -105,9 +105,9 @@ func TestOnlyOfficersSetTheTimeBackAndOnlyOnce(t *testing.T) {
 	w.switchTo(3)
 	w.refused(w.setBack("SRK", two[0]), nil, ledger.TooFewOfficers)
 
-	other := w.state.MotionFor(ledger.Suspend, ledger.MemberOf("GWA"), ledger.Hash{})
+	other := w.state.MotionFor(ledger.Suspend, ledger.MemberSubject("GWA"), ledger.Hash{})
 	w.must(w.approve("SRK", other, two[0]), nil)
-	signed := w.approvals(ledger.SetBack, ledger.Federation(), &ledger.SetBackBody{}, two...)
+	signed := w.approvals(ledger.SetBack, ledger.FederationSubject(), &ledger.SetBackBody{}, two...)
 	first := w.setBack("SRK", two...)
 	if r := w.must(first, nil); r.Time != w.now || len(w.state.Motions()[other]) != 1 {
 		t.Errorf("set back to %v; motions that wait: %v", r.Time.Time(), w.state.Motions())
@@ -116,7 +116,10 @@ func TestOnlyOfficersSetTheTimeBackAndOnlyOnce(t *testing.T) {
 	w.leap(day)
 	leapt := w.time()
 	w.must(first, nil) // answered as before
-	w.refused(w.sign("MGL", ledger.Command{Act: ledger.SetBack, Subject: ledger.Federation(), Body: &ledger.SetBackBody{Approvals: signed}}), nil, ledger.TooFewOfficers)
+	w.refused(
+		w.sign("MGL", ledger.Command{Act: ledger.SetBack, Subject: ledger.FederationSubject(), Body: &ledger.SetBackBody{Approvals: signed}}),
+		nil, ledger.TooFewOfficers,
+	)
 	if w.time() != leapt {
 		t.Error("old signatures set the time back again")
 	}
@@ -169,7 +172,7 @@ func TestASpentBudgetDoesNotBarTheWayBack(t *testing.T) {
 	w.switchTo(3)
 	w.leap(400 * day)
 	tick := func() ledger.Signed {
-		return w.sign("SRK", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})
+		return w.sign("SRK", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}})
 	}
 	for w.apply(tick(), nil).Refused == 0 {
 	}

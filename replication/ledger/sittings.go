@@ -1,6 +1,6 @@
 package ledger
 
-// A Sitting is the time in which Realm.Head stays the same. A change of the council, a new version and
+// A Sitting is the time in which FederationState.Head stays the same. A change of the council, a new version and
 // a recovery each begin another. An officer's signature that has decided nothing ends with its sitting.
 type Sitting struct {
 	Head  Hash
@@ -11,9 +11,9 @@ type Sitting struct {
 }
 
 // Sittings returns all sittings, the oldest first. It reads the history. The answer stays the same
-// while Realm.Head and the head for SetBack do.
+// while FederationState.Head and the head for SetBack do.
 func (v View) Sittings() (all []Sitting) {
-	realm, _ := v.Realm()
+	state, _ := v.Realm()
 	lastSetBack := v.lastSetBack()
 	var now Sitting
 	var setBack Hash
@@ -27,7 +27,7 @@ func (v View) Sittings() (all []Sitting) {
 			now = now.after(e, c)
 			all = append(all, now)
 		}
-		return now.Head != realm.Head || setBack != lastSetBack
+		return now.Head != state.Head || setBack != lastSetBack
 	})
 	return all
 }

@@ -58,9 +58,9 @@ func ReadSnapshotHeader(r io.Reader) (h SnapshotHeader, err error) {
 
 // WriteSnapshot writes the history in v, applied up to index in term.
 func WriteSnapshot(w io.Writer, v View, index, term uint64) error {
-	realm, _ := v.Realm()
+	state, _ := v.Realm()
 	n, head, _ := v.Head()
-	return v.writeSnapshot(w, SnapshotHeader{realm.ID, index, term, n, head})
+	return v.writeSnapshot(w, SnapshotHeader{state.ID, index, term, n, head})
 }
 
 // WriteEvents is WriteSnapshot that takes its header from the events, for a state whose other rows may be damaged.
@@ -248,7 +248,7 @@ func (e *decoded) read(in io.Reader, n uint64) (err error) {
 // recorded.
 func (s *State) replay(e decoded) error {
 	_, before, last := s.Head()
-	if realm, ok := s.Realm(); ok && realm.Version > Version {
+	if state, ok := s.Realm(); ok && state.Version > Version {
 		return ErrNewer
 	}
 	if e.Time < last && e.cmd.Act != SetBack || e.Time > MaxStamp {
@@ -311,7 +311,7 @@ func (p Replay) ends(s *State, h SnapshotHeader) error {
 			return fmt.Errorf("%w: it does not contain what is known here", ErrSnapshot)
 		}
 	}
-	if realm, _ := s.Realm(); realm.ID != h.Federation {
+	if state, _ := s.Realm(); state.ID != h.Federation {
 		return fmt.Errorf("%w: of another federation", ErrSnapshot)
 	}
 	return nil

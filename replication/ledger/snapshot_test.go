@@ -239,7 +239,7 @@ func atOnce(n int, f func(int)) {
 // nor an officer's approval.
 func TestReplayTellsSignaturesApart(t *testing.T) {
 	anchor := func(w *world, n uint64) ledger.Signed {
-		return w.sign("SRK", ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberOf("SRK"), Body: &ledger.AnchorBody{Count: n}})
+		return w.sign("SRK", ledger.Command{Act: ledger.Anchor, Subject: ledger.MemberSubject("SRK"), Body: &ledger.AnchorBody{Count: n}})
 	}
 	forgeries := map[string]struct {
 		forge func(*world, ledger.Signed) ledger.Signed
@@ -254,7 +254,7 @@ func TestReplayTellsSignaturesApart(t *testing.T) {
 			for _, o := range w.officers {
 				b.Approvals = append(b.Approvals, ledger.Approval{Officer: ledger.KeyIDOf(public(o)), Sig: good.Sig})
 			}
-			return w.sign("GWA", ledger.Command{Act: ledger.Revoke, Subject: ledger.MemberOf("MGL"), Body: b})
+			return w.sign("GWA", ledger.Command{Act: ledger.Revoke, Subject: ledger.MemberSubject("MGL"), Body: b})
 		}, false},
 	}
 	for name, tt := range forgeries {

@@ -28,32 +28,32 @@ type KV interface {
 
 // Rows of the state by their first byte. They are stored: only ever add.
 const (
-	rowRealm    = 'f'
-	rowHead     = 't'
-	rowMember   = 'm' // code
-	rowKey      = 'k' // id of a signing key -> code
-	rowHandoff  = 'h' // id
-	rowCustody  = 'c' // case
-	rowEvent    = 'e' // number -> H(n), event
-	rowDone     = 'r' // actor, command id -> number of its event
-	rowPayload  = 'p' // handoff id, number of the event
-	rowDue      = 'd' // time, kind of what, name
-	rowApproval = 'a' // hash of the motion, officer -> signature
-	rowMotion   = 'o' // hash of the motion -> motion
-	rowHeard    = 'l' // code -> time of the last event it signed, debt of its budget
-	rowInvite   = 'i' // key of the invitation -> code, expiry; one byte once used
-	rowHost     = 'j' // code -> the invitations it has open
-	rowVoid     = 'v' // code, zero, number of the event -> what officers voided
-	rowTaken    = 'x' // what may be used once only: see once.go
+	rowFederation = 'f'
+	rowHead       = 't'
+	rowMember     = 'm' // code
+	rowKey        = 'k' // id of a signing key -> code
+	rowHandoff    = 'h' // id
+	rowCustody    = 'c' // case
+	rowEvent      = 'e' // number -> H(n), event
+	rowDone       = 'r' // actor, command id -> number of its event
+	rowPayload    = 'p' // handoff id, number of the event
+	rowDue        = 'd' // time, kind of what, name
+	rowApproval   = 'a' // hash of the motion, officer -> signature
+	rowMotion     = 'o' // hash of the motion -> motion
+	rowHeard      = 'l' // code -> time of the last event it signed, debt of its budget
+	rowInvite     = 'i' // key of the invitation -> code, expiry; one byte once used
+	rowHost       = 'j' // code -> the invitations it has open
+	rowVoid       = 'v' // code, zero, number of the event -> what officers voided
+	rowTaken      = 'x' // what may be used once only: see once.go
 )
 
 // clusterRow holds the last recovery: hash of its command, number of
 // its event, and the event it went on from.
 // The key begins like the realm's, so every node keeps the row in memory.
-var clusterRow = row(rowRealm, []byte("cluster"))
+var clusterRow = row(rowFederation, []byte("cluster"))
 
 // The keys that every command asks for.
-var realmRow, headRow, dueRows = row(rowRealm), row(rowHead), row(rowDue)
+var federationRow, headRow, dueRows = row(rowFederation), row(rowHead), row(rowDue)
 
 func row(kind byte, parts ...[]byte) []byte {
 	k := make([]byte, 1, 32)
@@ -88,8 +88,8 @@ func (v View) Head() (n uint64, h Hash, t Time) {
 }
 
 // Realm returns the federation. It reports false before the genesis.
-func (v View) Realm() (Realm, bool) {
-	return load(v.r, realmRow, v.decoded.realmFrom)
+func (v View) Realm() (FederationState, bool) {
+	return load(v.r, federationRow, v.decoded.realmFrom)
 }
 
 // Member returns what is known of one balai.
@@ -235,17 +235,17 @@ func (v View) Approvals(m Motion) (all []Approval) {
 // MotionFor returns what officers must sign for an act on a subject as it now
 // stands. Content is ContentOf the body of the act.
 func (v View) MotionFor(act Act, s Subject, content Hash) Motion {
-	realm, _ := v.Realm()
+	state, _ := v.Realm()
 	m := Motion{
-		Federation: realm.ID,
-		Council:    realm.Head,
+		Federation: state.ID,
+		Council:    state.Head,
 		Act:        act,
 		Subject:    s,
 		Prev:       v.HeadFor(act, s),
 		Content:    content,
 	}
 	if act == Seat {
-		m.Prev = realm.SeatDocket // else voters could outrun the officers
+		m.Prev = state.SeatDocket // else voters could outrun the officers
 	}
 	return m
 }

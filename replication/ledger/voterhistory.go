@@ -13,7 +13,7 @@ type VoterChange struct {
 
 // A VoterHistory says how the voters came to be who they are. It follows from the signed events, and has no row.
 type VoterHistory struct {
-	Head    Hash // Realm.SeatHead; the history stays the same while that does
+	Head    Hash // FederationState.SeatHead; the history stays the same while that does
 	Seats   int
 	Changes []VoterChange // since the founding, the oldest first
 
@@ -25,7 +25,7 @@ type VoterHistory struct {
 
 // VoterHistory reads the history.
 func (v View) VoterHistory() VoterHistory {
-	realm, _ := v.Realm()
+	state, _ := v.Realm()
 	r := voterReplay{members: map[NodeID]bool{}}
 	v.eachCommand([]Act{Genesis, Seat, Council, Recover, Activate, Renew, Revoke, Succeed, Leave}, func(e Event, c Command) bool {
 		before := r.voters
@@ -33,17 +33,17 @@ func (v View) VoterHistory() VoterHistory {
 		if c.Act != Genesis && !slices.Equal(before, r.voters) {
 			r.Changes = append(r.Changes, VoterChange{Event: e.N, Time: e.Time, Act: c.Act, Voters: r.voters, IsChoice: isChoice})
 		}
-		return e.Outcome.Head != realm.SeatHead
+		return e.Outcome.Head != state.SeatHead
 	})
-	r.Head = realm.SeatHead
+	r.Head = state.SeatHead
 	return r.VoterHistory
 }
 
 // ChoiceWouldLimit reports whether a choice of so many voters, made now, would also decide against more.
 func (v View) ChoiceWouldLimit(voters int) bool {
-	realm, _ := v.Realm()
+	state, _ := v.Realm()
 	members := slices.DeleteFunc(v.Members(), func(m Member) bool { return m.Standing != Active && m.Standing != Suspended })
-	return isLimit(voters, int(realm.Seats), len(members))
+	return isLimit(voters, int(state.Seats), len(members))
 }
 
 func isLimit(voters, seats, members int) bool { return voters+2 <= min(seats, members) }

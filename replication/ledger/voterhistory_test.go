@@ -13,8 +13,8 @@ func TestTheOfficersChoiceLastsUntilTheirNext(t *testing.T) {
 	two := w.officers[:2]
 	council := func(seats uint8) {
 		b := &ledger.CouncilBody{K: 2, Seats: seats, Officers: publics(w.officers)}
-		b.Approvals = w.approvals(ledger.Council, ledger.Federation(), b, two...)
-		w.must(w.sign("SRK", ledger.Command{Act: ledger.Council, Subject: ledger.Federation(), Body: b}), nil)
+		b.Approvals = w.approvals(ledger.Council, ledger.FederationSubject(), b, two...)
+		w.must(w.sign("SRK", ledger.Command{Act: ledger.Council, Subject: ledger.FederationSubject(), Body: b}), nil)
 	}
 	expect := func(when string, changes int, chosen []ledger.NodeID, isLimit bool) {
 		t.Helper()

@@ -54,8 +54,8 @@ func sealKey(code ledger.NodeID, incarnation byte) []byte {
 	return bytes.Repeat([]byte{incarnation, code[0], code[1], code[2]}, 304)
 }
 
-func founding(code ledger.NodeID, incarnation byte) ledger.Founding {
-	return ledger.Founding{
+func founding(code ledger.NodeID, incarnation byte) ledger.MemberIdentity {
+	return ledger.MemberIdentity{
 		Code: code, Sign: public(signKey(code, incarnation)), TLS: []byte("cert " + string(code) + string('0'+rune(incarnation))),
 		Seal: sealKey(code, incarnation), Raft: ledger.RaftID{code[0], code[1], code[2], incarnation},
 		Addr: "127.0.0.1:700" + string('0'+rune(incarnation)),
@@ -119,7 +119,7 @@ func (w *world) genesisBody() *ledger.GenesisBody {
 
 func (w *world) genesis() ledger.Signed {
 	w.t.Helper()
-	return w.sign(w.charter.Founders[0].Code, ledger.Command{Act: ledger.Genesis, Subject: ledger.Federation(), Body: w.genesisBody()})
+	return w.sign(w.charter.Founders[0].Code, ledger.Command{Act: ledger.Genesis, Subject: ledger.FederationSubject(), Body: w.genesisBody()})
 }
 
 // command completes c in the name of a balai. Give a Prev to set it.
@@ -206,7 +206,9 @@ func (w *world) pass(d time.Duration) {
 
 func (w *world) tick() {
 	w.t.Helper()
-	w.must(w.sign(w.charter.Founders[0].Code, ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}}), nil)
+	w.must(
+		w.sign(w.charter.Founders[0].Code, ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}}), nil,
+	)
 }
 
 // word is a sealed payload, as far as the ledger is concerned.
@@ -283,15 +285,15 @@ func approval(m ledger.Motion, k ed25519.PrivateKey) ledger.Approval {
 func (w *world) verdict(actor ledger.NodeID, act ledger.Act, about ledger.NodeID, by ...ed25519.PrivateKey) ledger.Signed {
 	w.t.Helper()
 	b := &ledger.VerdictBody{}
-	b.Approvals = w.approvals(act, ledger.MemberOf(about), b, by...)
-	return w.sign(actor, ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: b})
+	b.Approvals = w.approvals(act, ledger.MemberSubject(about), b, by...)
+	return w.sign(actor, ledger.Command{Act: act, Subject: ledger.MemberSubject(about), Body: b})
 }
 
 func (w *world) seat(actor ledger.NodeID, voters []ledger.NodeID, by ...ed25519.PrivateKey) ledger.Signed {
 	w.t.Helper()
 	b := &ledger.SeatBody{Voters: voters}
-	b.Approvals = w.approvals(ledger.Seat, ledger.Federation(), b, by...)
-	return w.sign(actor, ledger.Command{Act: ledger.Seat, Subject: ledger.Federation(), Body: b})
+	b.Approvals = w.approvals(ledger.Seat, ledger.FederationSubject(), b, by...)
+	return w.sign(actor, ledger.Command{Act: ledger.Seat, Subject: ledger.FederationSubject(), Body: b})
 }
 
 func (w *world) reassign(actor ledger.NodeID, caseID byte, to ledger.NodeID, by ...ed25519.PrivateKey) ledger.Signed {
@@ -305,23 +307,23 @@ func (w *world) reassign(actor ledger.NodeID, caseID byte, to ledger.NodeID, by 
 // invite signs an invitation whose one-time key is made from seed.
 func (w *world) invite(actor, code ledger.NodeID, seed string) ledger.Signed {
 	w.t.Helper()
-	return w.sign(actor, ledger.Command{Act: ledger.Invite, Subject: ledger.MemberOf(code), Body: &ledger.InviteBody{
+	return w.sign(actor, ledger.Command{Act: ledger.Invite, Subject: ledger.MemberSubject(code), Body: &ledger.InviteBody{
 		Key: [32]byte(public(key(seed))), Expires: w.now.Add(24 * time.Hour),
 	}})
 }
 
-func (w *world) request(actor ledger.NodeID, f ledger.Founding, seed string) ledger.Signed {
+func (w *world) request(actor ledger.NodeID, f ledger.MemberIdentity, seed string) ledger.Signed {
 	w.t.Helper()
-	return w.sign(actor, ledger.Command{Act: ledger.Request, Subject: ledger.MemberOf(f.Code), Body: &ledger.RequestBody{
+	return w.sign(actor, ledger.Command{Act: ledger.Request, Subject: ledger.MemberSubject(f.Code), Body: &ledger.RequestBody{
 		Entry: f, Key: [32]byte(public(key(seed))), Sig: [64]byte(ed25519.Sign(key(seed), ledger.RequestBytes(w.fed, f))),
 	}})
 }
 
-func (w *world) activate(actor ledger.NodeID, f ledger.Founding, by ...ed25519.PrivateKey) ledger.Signed {
+func (w *world) activate(actor ledger.NodeID, f ledger.MemberIdentity, by ...ed25519.PrivateKey) ledger.Signed {
 	w.t.Helper()
 	b := &ledger.ActivateBody{Entry: f}
-	b.Approvals = w.approvals(ledger.Activate, ledger.MemberOf(f.Code), b, by...)
-	return w.sign(actor, ledger.Command{Act: ledger.Activate, Subject: ledger.MemberOf(f.Code), Body: b})
+	b.Approvals = w.approvals(ledger.Activate, ledger.MemberSubject(f.Code), b, by...)
+	return w.sign(actor, ledger.Command{Act: ledger.Activate, Subject: ledger.MemberSubject(f.Code), Body: b})
 }
 
 // join takes a balai from invitation to membership.
@@ -415,7 +417,7 @@ func (w *world) invariants() {
 
 func (w *world) rotate(who ledger.NodeID, use ledger.KeyUse, key []byte) ledger.Signed {
 	w.t.Helper()
-	return w.sign(who, ledger.Command{Act: ledger.Rotate, Subject: ledger.MemberOf(who), Body: &ledger.RotateBody{Use: use, Key: key}})
+	return w.sign(who, ledger.Command{Act: ledger.Rotate, Subject: ledger.MemberSubject(who), Body: &ledger.RotateBody{Use: use, Key: key}})
 }
 
 // rotateSign replaces the signing key of a balai. From then on it signs with
@@ -423,7 +425,7 @@ func (w *world) rotate(who ledger.NodeID, use ledger.KeyUse, key []byte) ledger.
 func (w *world) rotateSign(who ledger.NodeID, incarnation byte) ledger.Signed {
 	w.t.Helper()
 	next := signKey(who, incarnation)
-	s := w.sign(who, ledger.Command{Act: ledger.Rotate, Subject: ledger.MemberOf(who), Body: &ledger.RotateBody{
+	s := w.sign(who, ledger.Command{Act: ledger.Rotate, Subject: ledger.MemberSubject(who), Body: &ledger.RotateBody{
 		Use: ledger.ForSigning, Key: public(next), Proof: ledger.ProveKey(next, w.fed, who),
 	}})
 	if !slices.ContainsFunc(w.member(who).Sign, func(k ledger.KeySpan) bool { return bytes.Equal(k.Key, public(next)) }) && incarnation > 1 {
@@ -436,6 +438,6 @@ func (w *world) rotateSign(who ledger.NodeID, incarnation byte) ledger.Signed {
 func (w *world) succession(code, heir ledger.NodeID, by ...ed25519.PrivateKey) ledger.Signed {
 	w.t.Helper()
 	b := &ledger.SucceedBody{Successor: heir}
-	b.Approvals = w.approvals(ledger.Succeed, ledger.MemberOf(code), b, by...)
-	return w.sign("MGL", ledger.Command{Act: ledger.Succeed, Subject: ledger.MemberOf(code), Body: b})
+	b.Approvals = w.approvals(ledger.Succeed, ledger.MemberSubject(code), b, by...)
+	return w.sign("MGL", ledger.Command{Act: ledger.Succeed, Subject: ledger.MemberSubject(code), Body: b})
 }

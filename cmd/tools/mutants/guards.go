@@ -14,7 +14,7 @@ import (
 var (
 	checkName = regexp.MustCompile(
 		`^(?i:may|check|verif|allow|admit|refusal|refuseIf|release|genuine|sees|opens$|reaches|covers|notSuspended)|^[cC]an([A-Z]|$)`)
-	protectionName = regexp.MustCompile(`(?i)secre[tc]|hidden|restrict|consent|obstacle|suspended|revoked|unwilling|^may$`)
+	protectionName = regexp.MustCompile(`(?i)secre[tc]|confidentiality|IncludingConfidential|hidden|restrict|consent|obstacle|suspended|revoked|unwilling|^may$`)
 	refusalType    = regexp.MustCompile(`\.(Reason|Obstacle)$`)
 	errorMaker     = regexp.MustCompile(`^(Because|Detailed|Stale|New|Errorf|[eE]rr[A-Z].*)$`)
 )

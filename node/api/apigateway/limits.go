@@ -83,12 +83,12 @@ func (l *limiter) holdLarge(who string) (release func()) {
 // A lane lets few calls use the processor at a time, so that staff can work during a rush.
 type lane chan struct{}
 
-func (l lane) run(ctx context.Context, f func() (Answer, error)) (Answer, error) {
+func (l lane) run(ctx context.Context, f func() (Response, error)) (Response, error) {
 	select {
 	case l <- struct{}{}:
 		defer func() { <-l }()
 		return f()
 	case <-ctx.Done():
-		return Answer{}, domain.Unavailable.Because("the balai is busy; send the same message again later")
+		return Response{}, domain.Unavailable.Because("the balai is busy; send the same message again later")
 	}
 }

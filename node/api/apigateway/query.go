@@ -70,7 +70,7 @@ func (v *visit) checkUnderstood() error {
 	if meant := v.Header.Get("X-HTTP-Method-Override"); meant != "" && !strings.EqualFold(meant, v.Method) {
 		return WithStatus(http.StatusBadRequest, domain.Invalid.Because("X-HTTP-Method-Override is not supported; use the method itself"))
 	}
-	if !v.door.StrictQuery || v.relayed { // the first balai has checked it, and only that one sees Prefer
+	if !v.api.StrictQuery || v.relayed { // the first balai has checked it, and only that one sees Prefer
 		return nil
 	}
 	applied := []string{BalaiParam}

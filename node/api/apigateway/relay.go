@@ -23,10 +23,10 @@ import (
 // BalaiParam is the parameter of the query by which a central counter names another balai.
 const BalaiParam = "balai"
 
-// Members is what a gate needs of the federation.
+// Members is what a gateway needs of the federation.
 type Members interface {
 	Codes() []domain.BalaiCode
-	// Relay gives the parts of a request to Gate.Hear at another balai. The error is NotFound if that has no gate.
+	// Relay gives the parts of a request to Gateway.Hear at another balai. The error is NotFound if that has no gateway.
 	Relay(ctx context.Context, to domain.BalaiCode, request ...[]byte) ([]byte, error)
 }
 
@@ -55,9 +55,9 @@ type relayAnswer struct {
 }
 
 // otherBalai returns the balai that a call is for, or "" if that is this one.
-func (g *Gate) otherBalai(v *visit) domain.BalaiCode {
+func (g *Gateway) otherBalai(v *visit) domain.BalaiCode {
 	to := domain.BalaiCode(strings.ToUpper(v.URL.Query().Get(BalaiParam)))
-	if !v.door.Relays || v.route == nil || v.route.Scope == "" || to == g.cfg.Balai {
+	if !v.api.Relays || v.route == nil || v.route.Scope == "" || to == g.cfg.Balai {
 		return ""
 	}
 	return to
@@ -65,9 +65,9 @@ func (g *Gate) otherBalai(v *visit) domain.BalaiCode {
 
 var errLineDown = domain.Unavailable.Because("that balai cannot be reached now, and nothing is kept here; send the same message again later, it counts once")
 
-func (g *Gate) forward(v *visit, to domain.BalaiCode) (Answer, error) {
+func (g *Gateway) forward(v *visit, to domain.BalaiCode) (Response, error) {
 	if !slices.Contains(g.cfg.Members.Codes(), to) {
-		return Answer{}, domain.Faulty(domain.Fault{Field: BalaiParam, Words: "is not the code of a balai that has a node"})
+		return Response{}, domain.Faulty(domain.FieldError{Field: BalaiParam, Words: "is not the code of a balai that has a node"})
 	}
 	v.noted.Balai = to
 	query := v.URL.Query()
@@ -78,25 +78,25 @@ func (g *Gate) forward(v *visit, to domain.BalaiCode) (Answer, error) {
 	})
 	ctx, cancel := context.WithTimeout(v.Context(), relayPatience+time.Duration(len(v.Data)/relayBytes)*time.Second)
 	defer cancel()
-	return g.relays.run(ctx, func() (Answer, error) {
+	return g.relays.run(ctx, func() (Response, error) {
 		text, err := g.cfg.Members.Relay(ctx, to, append(head, '\n'), v.Data)
 		if errors.Is(err, domain.NotFound) {
-			return Answer{}, domain.NotFound.Because("that balai runs a release that takes no calls of programs")
+			return Response{}, domain.NotFound.Because("that balai runs a release that takes no calls of programs")
 		}
 		a, understood := readRelayAnswer(text)
 		if err != nil || !understood {
-			return Answer{}, errLineDown
+			return Response{}, errLineDown
 		}
 		return a, nil
 	})
 }
 
-func readRelayAnswer(text []byte) (a Answer, understood bool) {
+func readRelayAnswer(text []byte) (a Response, understood bool) {
 	var in relayAnswer
 	if json.Unmarshal(text, &in) != nil || in.Status < 200 || in.Status > 599 || in.Status/100 == 3 {
 		return a, false
 	}
-	a = Answer{Status: in.Status, Header: http.Header{}, Body: []byte(in.Body)}
+	a = Response{Status: in.Status, Header: http.Header{}, Body: []byte(in.Body)}
 	if in.Retry != "" && strings.Trim(in.Retry, "0123456789") == "" {
 		a.Header.Set("Retry-After", in.Retry)
 	}
@@ -122,18 +122,18 @@ func readRelayed(ctx context.Context, request io.Reader) (*http.Request, domain.
 
 // Hear answers a call that another balai has passed on for its central counter. The error is Invalid if that is
 // no such call; a refusal of the counter is an answer.
-func (g *Gate) Hear(ctx context.Context, from domain.BalaiCode, request io.Reader) ([]byte, error) {
+func (g *Gateway) Hear(ctx context.Context, from domain.BalaiCode, request io.Reader) ([]byte, error) {
 	r, counter, err := readRelayed(ctx, request)
 	if err != nil {
 		return nil, err
 	}
-	d := g.doorAt(r.URL.Path)
+	d := g.apiAt(r.URL.Path)
 	if d == nil || !d.Relays {
 		return nil, errNotRelayed
 	}
 	r.RemoteAddr = string(from)
 	caller, refused := g.cfg.Apps.AdmitThrough(from, counter)
-	out := g.answer(&visit{Call: Call{Request: r, Caller: caller}, door: d, relayed: true}, refused)
+	out := g.answer(&visit{Call: Call{Request: r, Caller: caller}, api: d, relayed: true}, refused)
 	return json.Marshal(relayAnswer{out.Status, out.Header.Get("Retry-After"), out.Body})
 }
 

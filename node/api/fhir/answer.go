@@ -11,7 +11,7 @@ import (
 )
 
 // A heard is a referral as its partner may hear of it. Every resource is made of this alone, so that
-// the door cannot say more than the partners' pages. All resources of a referral have its id.
+// the API cannot say more than the partners' pages. All resources of a referral have its id.
 type heard struct {
 	partnerintake.InboundReferral
 	labels map[string]string

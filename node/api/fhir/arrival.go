@@ -42,7 +42,7 @@ func readArrival(b *bundle, us balai, today domain.Day) (a *arrival, err error) 
 		return nil, err
 	}
 	a.person, err = b.personOf(a.requests)
-	if err := cmp.Or(err, checkSecrecy(b.root)); err != nil {
+	if err := cmp.Or(err, checkConfidentiality(b.root)); err != nil {
 		return nil, err
 	}
 	a.requests = slices.DeleteFunc(a.requests, func(e *entry) bool { return slices.Contains(a.person.others, e) })
@@ -50,7 +50,7 @@ func readArrival(b *bundle, us balai, today domain.Day) (a *arrival, err error) 
 		e.fate = served
 	}
 	a.leaveOutOthers()
-	a.text.Secrecy = a.secrecy()
+	a.text.Confidentiality = a.confidentiality()
 	if a.text.Urgency, err = a.urgency(); err != nil {
 		return nil, err
 	}
@@ -67,7 +67,7 @@ func readArrival(b *bundle, us balai, today domain.Day) (a *arrival, err error) 
 	return a, nil
 }
 
-// The labels that a referral keeps for this door. They are stored, and outlive an erasure like its number.
+// The labels that a referral keeps for this API. They are stored, and outlive an erasure like its number.
 const (
 	codeLabel      = "fhir code"
 	ownerLabel     = "fhir owner"

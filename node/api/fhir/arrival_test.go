@@ -194,7 +194,7 @@ func TestADiagnosisOrALabelMakesAReferralSecret(t *testing.T) {
 		without := worker
 		without.Grants = nil
 		_, err := w.register.Get(ctx, without, partnerintake.ID(id))
-		if got := fmt.Sprint(w.arrived(id).Secrecy); got != want || (err == nil) != (want == "[]") {
+		if got := fmt.Sprint(w.arrived(id).Confidentiality); got != want || (err == nil) != (want == "[]") {
 			t.Errorf("the groups are %s, want %s; without a grant: %v", got, want, err)
 		}
 	}

@@ -133,7 +133,7 @@ func (a *arrival) news(h heard) (more partnerintake.Addition) {
 	said := map[string]int{}
 	count := func(text string) {
 		lines := strings.Split(strings.TrimSpace(text), "\n")
-		if len(lines) > 1 { // as this door sends it back
+		if len(lines) > 1 { // as this API sends it back
 			lines = append(lines, text)
 		}
 		for _, line := range lines {

@@ -48,7 +48,7 @@ func TestTheFrontDeskFindsNoClinicalWord(t *testing.T) {
 			then(w, id)
 			whole := w.arrived(id)
 			seen := asJSON(must(w.register.Get(ctx, desk, whole.ID)), must(w.register.List(ctx, desk, partnerintake.Query{})),
-				must(w.register.List(ctx, desk, partnerintake.Query{Number: "RJK"})), must(w.waits.Errands(ctx, desk, tasklist.ErrandQuery{})))
+				must(w.register.List(ctx, desk, partnerintake.Query{Number: "RJK"})), must(w.taskIndex.TaskItems(ctx, desk, tasklist.TaskQuery{})))
 			_, _, err := w.register.Document(ctx, desk, whole.ID, whole.Documents[0].Blob)
 			if strings.Contains(strings.ToLower(seen), strings.ToLower(marker)) || strings.Contains(seen, "M24.5") || err == nil {
 				t.Errorf("the front desk reads %s; of the document: %v", seen, err)
@@ -98,7 +98,7 @@ func TestALaterMessageTellsNothingOfTheAnswer(t *testing.T) {
 		func(w *world, id string) { w.decide(id, partnerintake.ReferralDecision{Text: "Penuh."}) },
 		func(w *world, id string) { w.decide(id, accept) },
 		func(w *world, id string) {
-			w.decide(id, partnerintake.ReferralDecision{Accept: true, Secrecy: []domain.Secrecy{domain.SecretHIV}})
+			w.decide(id, partnerintake.ReferralDecision{Accept: true, Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}})
 		},
 		func(w *world, id string) {
 			w.changeCase(w.decide(id, accept), func(c *domain.Case) { c.State, c.To = domain.HandedOver, "MGL" })
@@ -151,12 +151,12 @@ func TestWhatTheLastReleaseJoinedWronglyIsListed(t *testing.T) {
 	supervisor := staff(5, domain.Supervisor)
 	wantListed := func(want map[string]string) {
 		t.Helper()
-		w.ok(feature.KeepersOf(w.register).Mend(ctx))
+		w.ok(feature.TableHooksOf(w.register).Mend(ctx))
 		got := map[string]string{}
 		for _, r := range must(w.register.List(ctx, supervisor, partnerintake.Query{Filter: "review"})).Items {
 			got[r.Number] = string(r.Review) + r.Twin
 		}
-		tasks := must(w.waits.Errands(ctx, supervisor, tasklist.ErrandQuery{Kind: tasklist.InboundToReview})).Items
+		tasks := must(w.taskIndex.TaskItems(ctx, supervisor, tasklist.TaskQuery{Kind: tasklist.InboundToReview})).Items
 		if !maps.Equal(got, want) || len(tasks) != len(want) {
 			t.Errorf("listed are %v with %d tasks, want %v", got, len(tasks), want)
 		}

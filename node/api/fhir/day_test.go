@@ -18,7 +18,7 @@ import (
 	"serasi/node/referrals/partnerintake"
 )
 
-// inWorld runs f in virtual time, in which the gate's minimum time for an answer costs nothing.
+// inWorld runs f in virtual time, in which the gateway's minimum time for an answer costs nothing.
 func inWorld(t *testing.T, name string, f func(t *testing.T, w *world)) {
 	t.Run(name, func(t *testing.T) { synctest.Test(t, func(t *testing.T) { f(t, newWorld(t)) }) })
 }
@@ -40,7 +40,7 @@ func (w *world) filed(id string) string {
 
 // alerted asks what package alert asks before it calls somebody, and before it calls again.
 func (w *world) alerted(by domain.Actor) bool {
-	return len(must(w.waits.UrgentMarks(ctx, by))) > 0 && must(w.waits.EmergencyWaits(ctx, by))
+	return len(must(w.taskIndex.UrgentMarks(ctx, by))) > 0 && must(w.taskIndex.EmergencyWaits(ctx, by))
 }
 
 func (w *world) wantEmergency(id string) {
@@ -50,7 +50,7 @@ func (w *world) wantEmergency(id string) {
 		w.t.Errorf("it is %s, and due in %s", r.Urgency, left)
 	}
 	listed := must(w.register.List(ctx, onDuty, partnerintake.Query{Filter: "owed"})).Items
-	if n := must(w.waits.Inbox(ctx, onDuty)); n != len(listed) {
+	if n := must(w.taskIndex.Inbox(ctx, onDuty)); n != len(listed) {
 		w.t.Errorf("the menu counts %d, and the inbox has %d", n, len(listed))
 	}
 	if !w.alerted(onDuty) || w.alerted(desk) {
@@ -100,7 +100,7 @@ func TestAHospitalsWholeDay(t *testing.T) {
 			w.call(200, "POST", "/ServiceRequest", last).has("id", one)
 			w.wantEmergency(one)
 			if _, err := w.register.Get(ctx, desk, partnerintake.ID(one)); !errors.Is(err, domain.NotFound) || w.caseOf(c).OpensTo(nil) {
-				t.Errorf("the case has the groups %v, and the front desk hears %v", w.caseOf(c).Secrecy, err)
+				t.Errorf("the case has the groups %v, and the front desk hears %v", w.caseOf(c).Confidentiality, err)
 			}
 			must(w.register.Settle(ctx, worker, partnerintake.ID(one), partnerintake.ReferralReading{Seen: 1}))
 			if text := w.filed(one); strings.Contains(text, second.words) || !strings.Contains(text, "B24") || w.referrals() != 2 || w.alerted(onDuty) {
@@ -164,7 +164,7 @@ func TestMessagesInAnyOrderReachOnlyTheirOwnPatient(t *testing.T) {
 						r.Fatalf("the words of patient %d, and the file of patient %d: %s", j, i, text)
 					}
 				}
-				if slices.Contains(got.Secrecy, domain.SecretHIV) != hidden[i] || (got.Urgency == domain.Within24h) != urgent[i] ||
+				if slices.Contains(got.Confidentiality, domain.SecretHIV) != hidden[i] || (got.Urgency == domain.Within24h) != urgent[i] ||
 					got.Case != "" && w.caseOf(got.Case).NeedsGrant() != hidden[i] {
 					r.Fatalf("want hidden %t and urgent %t: %s", hidden[i], urgent[i], text)
 				}

@@ -1,5 +1,5 @@
 // Package fhir serves the FHIR R4 API through which hospitals and Puskesmas refer people. The words of that
-// standard end here: what arrives becomes one referral of partnerintake.Desk, and what leaves is made of what a
+// standard end here: what arrives becomes one referral of partnerintake.PartnerService, and what leaves is made of what a
 // person at that partner would hear of it. The package stores nothing.
 //
 // A body is read without types (element.go), so that no descriptive field is a reason to refuse. A filter, method,

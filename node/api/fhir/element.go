@@ -158,7 +158,7 @@ func (e element) find(wanted func(element) bool) (path string, found bool) {
 	return "", false
 }
 
-// checkModifiers refuses what may turn the meaning of a resource around. This door knows no modifier extension.
+// checkModifiers refuses what may turn the meaning of a resource around. This API knows no modifier extension.
 func checkModifiers(root string, e element) error {
 	if path, found := e.find(func(e element) bool { return len(e.list("modifierExtension")) > 0 }); found {
 		return at(root+path+".modifierExtension",

@@ -90,10 +90,12 @@ func TestWithoutConsentEveryAnswerLooksTheSame(t *testing.T) {
 		func(w *world, id string) { w.decide(id, partnerintake.ReferralDecision{Text: "Penuh."}) },
 		func(w *world, id string) { w.decide(id, partnerintake.ReferralDecision{Accept: true}) },
 		func(w *world, id string) {
-			w.decide(id, partnerintake.ReferralDecision{Accept: true, Agrees: "guardian", Secrecy: []domain.Secrecy{domain.SecretTPPO}})
+			w.decide(
+				id, partnerintake.ReferralDecision{Accept: true, Agrees: "guardian", Confidentiality: []domain.ConfidentialityGroup{domain.SecretTPPO}},
+			)
 		},
 		func(w *world, id string) {
-			w.changeCase(w.decide(id, acceptAndTell), func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretABH} })
+			w.changeCase(w.decide(id, acceptAndTell), func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretABH} })
 		},
 	}
 	for _, bundle := range []string{sample("referral"), sample("referral", "M24.5", "B24")} {
@@ -213,7 +215,7 @@ func TestASearchNamesItsCasesInTheTrailAndItsNIKNowhere(t *testing.T) {
 	w.call(404, "GET", "/Patient/"+sought, "")
 	w.call(404, "GET", "/Encounter?subject="+sought, "")
 
-	lines, _, err := access.Trail{}.List(w.store, access.Filter{}, "", 100)
+	lines, _, err := access.AuditTrail{}.List(w.store, access.Filter{}, "", 100)
 	w.ok(err)
 	var named []domain.CaseID
 	for _, l := range lines {

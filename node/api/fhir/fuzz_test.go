@@ -34,7 +34,7 @@ func isRefusal(t *testing.T, err error) bool {
 	return err != nil
 }
 
-// Whatever the door does not refuse, the register takes, and all that is sent back of it is well formed.
+// Whatever the API does not refuse, the register takes, and all that is sent back of it is well formed.
 func FuzzBundle(f *testing.F) {
 	for _, name := range []string{"testdata/referral.json", "testdata/approval.json"} {
 		body, err := os.ReadFile(name)

@@ -20,23 +20,23 @@ type receipt struct {
 }
 
 // receive is the one path of every write. POST, PUT and PATCH arrive here as a transaction of one entry.
-func (d *door) receive(c *apigateway.Call, b *bundle) (receipt, error) {
-	a, err := readArrival(b, d.us(), domain.DayOf(d.Clock().In(d.Zone)))
+func (srv *server) receive(c *apigateway.Call, b *bundle) (receipt, error) {
+	a, err := readArrival(b, srv.us(), domain.DayOf(srv.Clock().In(srv.Zone)))
 	if err != nil {
 		return receipt{}, err
 	}
-	m, err := d.messageOf(c, a)
+	m, err := srv.messageOf(c, a)
 	if err != nil {
 		return receipt{}, err
 	}
-	r, effect, err := d.Desk.Receive(c.Context(), c.Caller.Agent, m)
+	r, effect, err := srv.Desk.Receive(c.Context(), c.Caller.Agent, m)
 	if err != nil {
 		return receipt{}, err
 	}
 	if effect != partnerintake.Unchanged {
 		c.Took()
 	}
-	out := receipt{a, d.heard(r, d.us()), http.StatusOK}
+	out := receipt{a, srv.heard(r, srv.us()), http.StatusOK}
 	joined := effect == partnerintake.Updated && m.To == "" && !m.Cancel // to its sender, such a request is a new resource
 	if effect == partnerintake.Created || joined && (r.Number != a.text.Number || len(m.BasedOn) > 0) {
 		out.status = http.StatusCreated
@@ -45,9 +45,9 @@ func (d *door) receive(c *apigateway.Call, b *bundle) (receipt, error) {
 }
 
 // messageOf evaluates the conditions of HTTP, which need what is stored.
-func (d *door) messageOf(c *apigateway.Call, a *arrival) (partnerintake.Message, error) {
+func (srv *server) messageOf(c *apigateway.Call, a *arrival) (partnerintake.Message, error) {
 	if id := a.addressed(); id != "" {
-		h, err := d.get(c, id)
+		h, err := srv.get(c, id)
 		if err != nil {
 			return partnerintake.Message{}, err
 		}
@@ -62,7 +62,7 @@ func (d *door) messageOf(c *apigateway.Call, a *arrival) (partnerintake.Message,
 		if query == "" {
 			continue
 		}
-		found, err := d.matching(c, e.kind, query)
+		found, err := srv.matching(c, e.kind, query)
 		if err != nil {
 			return m, err
 		}
@@ -81,8 +81,8 @@ func (d *door) messageOf(c *apigateway.Call, a *arrival) (partnerintake.Message,
 }
 
 // matching is never lenient: an ignored filter would choose another patient's referral.
-func (d *door) matching(c *apigateway.Call, kind, rawQuery string) ([]heard, error) {
-	s, err := parseSearch(kind, rawQuery, d.Zone)
+func (srv *server) matching(c *apigateway.Call, kind, rawQuery string) ([]heard, error) {
+	s, err := parseSearch(kind, rawQuery, srv.Zone)
 	if err != nil {
 		return nil, err
 	}
@@ -90,7 +90,7 @@ func (d *door) matching(c *apigateway.Call, kind, rawQuery string) ([]heard, err
 		return nil, apigateway.Unapplied(append(s.unapplied, s.ignored...)...)
 	}
 	s.count, s.cursor = 2, ""
-	page, _, err := d.find(c, s)
+	page, _, err := srv.find(c, s)
 	return page.Items, err
 }
 
@@ -159,7 +159,7 @@ func (e *entry) isNationalStep() bool {
 }
 
 func (a *arrival) common() partnerintake.Message {
-	return partnerintake.Message{Subject: a.person.keys, Urgency: a.text.Urgency, Groups: a.text.Secrecy, Cancel: a.cancels()}
+	return partnerintake.Message{Subject: a.person.keys, Urgency: a.text.Urgency, Groups: a.text.Confidentiality, Cancel: a.cancels()}
 }
 
 // message is an arrival that names no referral by its id.

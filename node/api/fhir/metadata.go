@@ -8,10 +8,10 @@ import (
 	"serasi/node/api/apigateway"
 )
 
-// statementDate is when what the door can do last changed.
+// statementDate is when what the API can do last changed.
 const statementDate = "2026-12-28"
 
-// statement is the CapabilityStatement. It is drawn from the tables that the door works by.
+// statement is the CapabilityStatement. It is drawn from the tables that the API works by.
 func statement(us balai, base string, routes []apigateway.Route) object {
 	var resources []object
 	for _, kind := range kinds {

@@ -24,16 +24,18 @@ const (
 	grantField      = "grant_type"
 )
 
-// TokenDoor returns the OAuth 2 endpoint for the client credentials grant (RFC 6749, section 4.4). The client
+// TokenAPI returns the OAuth 2 endpoint for the client credentials grant (RFC 6749, section 4.4). The client
 // secret is the program's token. It identifies the program by itself, so any client id will do.
-func TokenDoor(apps *partnerapp.Service) apigateway.Door {
+func TokenAPI(apps *partnerapp.Service) apigateway.API {
 	route := apigateway.Route{
 		Method: http.MethodPost, Path: tokenPath, Scope: partnerapp.FHIR, MaxBody: maxTokenRequest,
 		Reads:   true, // some programs ask before each call, which must not use up their writes
-		Serve:   func(c *apigateway.Call) (apigateway.Answer, error) { return issueToken(apps, c) },
+		Serve:   func(c *apigateway.Call) (apigateway.Response, error) { return issueToken(apps, c) },
 		Example: apigateway.Example{Type: "application/x-www-form-urlencoded", Body: "grant_type=client_credentials"},
 	}
-	return apigateway.Door{Path: oauthPath, Type: "application/json", Routes: []apigateway.Route{route}, Refuse: oauthError, Credential: clientSecret}
+	return apigateway.API{
+		Path: oauthPath, Type: "application/json", Routes: []apigateway.Route{route}, Refuse: oauthError, Credential: clientSecret,
+	}
 }
 
 func formIn(body []byte) url.Values {
@@ -54,12 +56,12 @@ func clientSecret(r *http.Request) string {
 	return strings.TrimSpace(formIn(body).Get("client_secret"))
 }
 
-func issueToken(apps *partnerapp.Service, c *apigateway.Call) (apigateway.Answer, error) {
+func issueToken(apps *partnerapp.Service, c *apigateway.Call) (apigateway.Response, error) {
 	if cmp.Or(formIn(c.Data).Get(grantField), c.URL.Query().Get(grantField)) != "client_credentials" {
-		return apigateway.Answer{}, badRequest(at(grantField, domain.Invalid.Because("grant_type must be client_credentials")))
+		return apigateway.Response{}, badRequest(at(grantField, domain.Invalid.Because("grant_type must be client_credentials")))
 	}
 	token, life, err := apps.AccessToken(c.Context(), c.Caller)
-	return apigateway.Answer{Body: object{
+	return apigateway.Response{Body: object{
 		"access_token": token,
 		"token_type":   "Bearer",
 		"expires_in":   int(life.Seconds()),
@@ -77,7 +79,7 @@ func oauthError(r apigateway.Refusal) any {
 		code = "unauthorized_client"
 	case r.Status >= http.StatusTooManyRequests:
 		code = "temporarily_unavailable"
-	case len(r.Faults) > 0 && r.Faults[0].Field == grantField:
+	case len(r.FieldErrors) > 0 && r.FieldErrors[0].Field == grantField:
 		code = "unsupported_grant_type"
 	}
 	return object{"error": code, "error_description": r.Words}

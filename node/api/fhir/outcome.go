@@ -12,7 +12,7 @@ import (
 // at adds to an error the FHIRPath of what it is about.
 func at(path string, err error) error {
 	kind, words := domain.Explain(err)
-	return kind.Detailed(words, []domain.Fault{{Field: path}}, nil)
+	return kind.Detailed(words, []domain.FieldError{{Field: path}}, nil)
 }
 
 func badRequest(err error) error { return apigateway.WithStatus(http.StatusBadRequest, err) }
@@ -34,11 +34,11 @@ var issueCodes = map[int]string{
 	http.StatusServiceUnavailable:    "transient",
 }
 
-// outcomeOf writes a refusal, be it of this door, of the gate or of the register.
+// outcomeOf writes a refusal, be it of this API, of the gateway or of the register.
 func outcomeOf(r apigateway.Refusal) any {
 	whole := issue{Severity: "error", Code: cmp.Or(issueCodes[r.Status], "processing"), Details: concept{Text: r.Words}}
 	var parts []issue
-	for _, f := range r.Faults {
+	for _, f := range r.FieldErrors {
 		if f.Field == apigateway.QueryField { // programs show only the first issue
 			whole.Code, whole.Details.Text = "not-supported", whole.Details.Text+". It "+f.Words
 			continue

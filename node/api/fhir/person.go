@@ -140,7 +140,7 @@ func (a *arrival) takePerson(p person) {
 		return
 	}
 	for _, m := range p.mentions {
-		a.claim(&a.text.Name, domain.ClaimName, "Nama lain", m.display)
+		a.claim(&a.text.Name, domain.DetailName, "Nama lain", m.display)
 		if !m.conditional {
 			a.note(recordLabel, m.key)
 		}
@@ -153,16 +153,16 @@ func (a *arrival) takePatient(e *entry) {
 		if use := name.text("use"); use == "anonymous" || use == "temp" {
 			a.note("Sebutan sementara", nameIn(name))
 		} else {
-			a.claim(&a.text.Name, domain.ClaimName, "Nama lain", nameIn(name))
+			a.claim(&a.text.Name, domain.DetailName, "Nama lain", nameIn(name))
 		}
 	}
-	a.claim(&a.text.Born, domain.ClaimBorn, "Tanggal lahir", e.text("birthDate"))
+	a.claim(&a.text.Born, domain.DetailBorn, "Tanggal lahir", e.text("birthDate"))
 	a.text.Sex = sexes[e.text("gender")]
 	for _, address := range preferred(e.list("address"), "home", "") {
 		if address.text("use") == "old" {
 			a.note("Alamat lama", addressIn(address))
 		} else {
-			a.claim(&a.text.Address, domain.ClaimAddress, "Alamat lain", addressIn(address))
+			a.claim(&a.text.Address, domain.DetailAddress, "Alamat lain", addressIn(address))
 		}
 	}
 	for _, way := range preferred(e.list("telecom"), "mobile", "home", "") {
@@ -170,7 +170,7 @@ func (a *arrival) takePatient(e *entry) {
 		case way.text("use") == "old":
 			a.note("Kontak lama", way.text("value"))
 		case system == "phone" || system == "sms":
-			a.claim(&a.text.Phone, domain.ClaimPhone, "Kontak", way.text("value"))
+			a.claim(&a.text.Phone, domain.DetailPhone, "Kontak", way.text("value"))
 		default:
 			a.note("Kontak", way.text("value"))
 		}
@@ -187,9 +187,9 @@ func (a *arrival) takePatient(e *entry) {
 }
 
 // claim puts value into a field that is still empty, if the register takes it there, and else into the notes.
-func (a *arrival) claim(field *string, kind domain.ClaimKind, label, value string) {
-	c := domain.Claim{Kind: kind, Value: value, Standing: domain.Stated}
-	if *field == "" && len(c.Check()) == 0 && len(domain.CheckBirths("", []domain.Claim{c}, a.today)) == 0 {
+func (a *arrival) claim(field *string, kind domain.DetailKind, label, value string) {
+	c := domain.IdentityDetail{Kind: kind, Value: value, Standing: domain.Stated}
+	if *field == "" && len(c.Check()) == 0 && len(domain.CheckBirths("", []domain.IdentityDetail{c}, a.today)) == 0 {
 		*field = value
 	} else if value != *field {
 		a.note(label, value)

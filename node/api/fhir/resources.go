@@ -16,14 +16,14 @@ const (
 	taskStatuses    = "http://hl7.org/fhir/task-status"
 	snomed          = "http://snomed.info/sct"
 
-	balaiSystem   = "urn:serasi:balai"
-	numberSystem  = "urn:serasi:referral-number"
-	stageSystem   = "urn:serasi:referral-stage"
-	outputSystem  = "urn:serasi:referral-output"
-	secrecySystem = "urn:serasi:secrecy"
+	balaiSystem           = "urn:serasi:balai"
+	numberSystem          = "urn:serasi:referral-number"
+	stageSystem           = "urn:serasi:referral-stage"
+	outputSystem          = "urn:serasi:referral-output"
+	confidentialitySystem = "urn:serasi:secrecy"
 )
 
-// The types below hold what this door sends. FHIR allows no empty string, list or object, so every
+// The types below hold what this API sends. FHIR allows no empty string, list or object, so every
 // field that may be empty is left out then.
 
 // head is what all resources begin with.

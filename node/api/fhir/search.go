@@ -414,7 +414,7 @@ func (s *search) cut(all []heard) (page domain.Page[heard], total int, err error
 	return page, len(all), nil
 }
 
-// answer makes the Bundle of a page. Base is the address of the door.
+// answer makes the Bundle of a page. Base is the address of the API.
 func (s *search) answer(page domain.Page[heard], total int, base string) *sentBundle {
 	out := &sentBundle{head: head{ResourceType: "Bundle"}, Type: "searchset", Total: &total}
 	out.Link = []link{{"self", strings.TrimSuffix(base+"/"+s.kind+"?"+s.used.Encode(), "?")}}

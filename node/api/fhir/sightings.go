@@ -16,7 +16,7 @@ type sighting struct {
 }
 
 // sightings give meta.lastUpdated. The register's own time of change would tell of an answer or a case that the
-// partner may not hear of, and news has only a day, which may lie in the past. So a state is dated when this door
+// partner may not hear of, and news has only a day, which may lie in the past. So a state is dated when this API
 // first sees it: that is after the program's last look, so _lastUpdated misses nothing. They are kept in memory;
 // after a start, the referrals that have been answered count as changed once more.
 type sightings struct {

@@ -12,7 +12,7 @@ import (
 // answersFolder names the variable that makes the tests keep each answer as a file.
 const answersFolder = "FHIR_ANSWERS"
 
-// It runs all other tests once more, and judges what the door said in them.
+// It runs all other tests once more, and judges what the API said in them.
 func TestAllThatIsSentIsValidByTheDefinitionsOfR4(t *testing.T) {
 	long.ProofOnly(t)
 	others, dir := npm.Install(t, "@medplum/core@4.5.2", "@medplum/definitions@4.5.2"), t.TempDir()

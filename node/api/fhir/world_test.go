@@ -50,31 +50,31 @@ var (
 
 func staff(n int, role domain.Role) domain.Actor {
 	id := domain.UserID(fmt.Sprintf("%032d", n))
-	return domain.Actor{User: id, Name: "Rina", Roles: []domain.Role{role}, Unit: "anak", StepUp: true, Grants: domain.Secrecies}
+	return domain.Actor{User: id, Name: "Rina", Roles: []domain.Role{role}, Unit: "anak", StepUp: true, Grants: domain.ConfidentialityGroups}
 }
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return v
 }
 
 // world is a balai with a hospital whose program has a token.
 type world struct {
-	t        testing.TB
-	now      time.Time
-	store    *domaintest.Store
-	cases    *caseload.Cases
-	partners *partner.Register
-	register *partnerintake.Register
-	apps     *partnerapp.Service
-	waits    *tasklist.Index
-	blobs    blobs
-	log      bytes.Buffer
-	door     apigateway.Door
-	gate     http.Handler
-	token    string
+	t         testing.TB
+	now       time.Time
+	store     *domaintest.Store
+	cases     *caseload.Cases
+	partners  *partner.Register
+	register  *partnerintake.StaffService
+	apps      *partnerapp.Service
+	taskIndex *tasklist.Index
+	blobs     blobs
+	log       bytes.Buffer
+	api       apigateway.API
+	gate      http.Handler
+	token     string
 }
 
 // index finds nothing.
@@ -122,14 +122,16 @@ func newWorld(t testing.TB) *world {
 func newWorldWithoutIndex(t testing.TB) *world {
 	w := &world{t: t, now: time.Date(2026, 3, 2, 3, 0, 0, 0, time.UTC), store: &domaintest.Store{}, blobs: blobs{Map: &sync.Map{}}}
 	clock := func() time.Time { return w.now }
-	room := featuretest.Base("SRK", w.store, clock)
+	base := featuretest.Base("SRK", w.store, clock)
 	accounts := must(access.New(access.Config{Store: w.store, Clock: clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
-	w.cases = must(caseload.New(caseload.Config{Base: room, Index: index{}, Blobs: w.blobs}))
-	w.waits = tasklist.Over(w.cases)
-	w.store.Wrote = w.waits.Wrote
-	w.partners = must(partner.Open(partner.Config{Base: room, Cases: w.cases}))
-	w.register = must(partnerintake.Open(partnerintake.Config{Base: room, Accounts: accounts, Cases: w.cases, Partners: w.partners, Blobs: w.blobs}))
-	w.apps = must(partnerapp.New(partnerapp.Config{Base: room, Desk: w.register.Desk()}))
+	w.cases = must(caseload.New(caseload.Config{Base: base, Index: index{}, Blobs: w.blobs}))
+	w.taskIndex = tasklist.Over(w.cases)
+	w.store.Wrote = w.taskIndex.Wrote
+	w.partners = must(partner.Open(partner.Config{Base: base, Cases: w.cases}))
+	w.register = must(
+		partnerintake.Open(partnerintake.Config{Base: base, Accounts: accounts, Cases: w.cases, Partners: w.partners, Blobs: w.blobs}),
+	)
+	w.apps = must(partnerapp.New(partnerapp.Config{Base: base, Desk: w.register.Desk()}))
 	for _, a := range []domain.Actor{worker, head, desk, onDuty} {
 		row := map[string]any{"id": a.User, "roles": a.Roles, "unit": a.Unit, "password": "x"}
 		w.ok(w.store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Users, "", string(a.User), row) }))
@@ -141,14 +143,14 @@ func newWorldWithoutIndex(t testing.TB) *world {
 	return w
 }
 
-// restart builds the door anew, so that it has nothing in memory.
+// restart builds the API anew, so that it has nothing in memory.
 func (w *world) restart() {
 	clock := func() time.Time { return w.now }
 	name := func(domain.BalaiCode) string { return "Sentra Contoh" }
-	w.door = fhir.Door(fhir.Config{Desk: w.register.Desk(), Balai: "SRK", Name: name, Zone: time.FixedZone("WIB", 7*3600), Clock: clock})
-	doors := []apigateway.Door{w.door, fhir.TokenDoor(w.apps), partnerapi.Door(partnerapi.Config{Desk: w.register.Desk()})}
+	w.api = fhir.API(fhir.Config{Desk: w.register.Desk(), Balai: "SRK", Name: name, Zone: time.FixedZone("WIB", 7*3600), Clock: clock})
+	apis := []apigateway.API{w.api, fhir.TokenAPI(w.apps), partnerapi.API(partnerapi.Config{Desk: w.register.Desk()})}
 	w.gate = apigateway.New(apigateway.Config{
-		Apps: w.apps, Doors: doors, Balai: "SRK", URL: func() string { return strings.TrimSuffix(base, "/fhir") }, Clock: clock,
+		Apps: w.apps, APIs: apis, Balai: "SRK", URL: func() string { return strings.TrimSuffix(base, "/fhir") }, Clock: clock,
 		Log: slog.New(slog.NewTextHandler(&w.log, &slog.HandlerOptions{Level: slog.LevelDebug})),
 	}).Before(http.NotFoundHandler())
 }
@@ -162,11 +164,11 @@ func (w *world) addHospital(name string) (token string) {
 func (w *world) ok(err error) {
 	w.t.Helper()
 	if err != nil {
-		w.t.Fatal(err, domain.Faults(err))
+		w.t.Fatal(err, domain.FieldErrors(err))
 	}
 }
 
-// An answer is what the door said.
+// An answer is what the API said.
 type answer struct {
 	*httptest.ResponseRecorder
 	t     testing.TB

@@ -3,5 +3,5 @@
 //
 // It stores nothing and reads no case: all comes from the profiles that balai publish to each other,
 // and of those only the part that names nobody. The words of the standard end here. objects.go has
-// them, catalogue.go makes them from profiles, and door.go and query.go answer HTTP.
+// them, catalogue.go makes them from profiles, and api.go and query.go answer HTTP.
 package hsds

@@ -52,15 +52,15 @@ func country() []directory.Candidate {
 }
 
 type world struct {
-	t    testing.TB
-	door apigateway.Door
-	now  time.Time
-	all  []directory.Candidate
+	t   testing.TB
+	api apigateway.API
+	now time.Time
+	all []directory.Candidate
 }
 
 func newWorld(t testing.TB) *world {
 	w := &world{t: t, now: now, all: country()}
-	w.door = hsds.Door(hsds.Config{
+	w.api = hsds.API(hsds.Config{
 		Balai: "SRK", Clock: func() time.Time { return w.now },
 		Roll: func() ([]directory.Candidate, error) { return w.all, nil },
 		Name: func(_, code string) string { return code },
@@ -68,14 +68,14 @@ func newWorld(t testing.TB) *world {
 	return w
 }
 
-// try calls the route of a path, as the gate does.
+// try calls the route of a path, as the gateway does.
 func (w *world) try(path, query string) ([]byte, error) {
 	r := &http.Request{Method: http.MethodGet, URL: &url.URL{RawQuery: query}}
 	if list, id, one := strings.Cut(strings.TrimPrefix(path, "/"), "/"); one {
 		path = "/" + list + "/{uuid}"
 		r.SetPathValue("uuid", id)
 	}
-	route, _ := domain.First(w.door.Routes, func(r apigateway.Route) bool { return r.Path == path })
+	route, _ := domain.First(w.api.Routes, func(r apigateway.Route) bool { return r.Path == path })
 	a, err := route.Serve(&apigateway.Call{Request: r})
 	if err != nil {
 		return nil, err
@@ -230,7 +230,7 @@ func TestEveryFilterNarrowsOrIsRefusedByName(t *testing.T) {
 			postcode=0 proximity=1 modified_after=2999-01-01 status=inactive search=&search=zq`) {
 			name, _, _ := strings.Cut(query, "=")
 			_, err := w.try(list, query)
-			if err != nil && !strings.Contains(fmt.Sprint(domain.Faults(err)), name) {
+			if err != nil && !strings.Contains(fmt.Sprint(domain.FieldErrors(err)), name) {
 				t.Errorf("%s?%s: %v", list, query, err)
 			}
 			if err == nil && w.get(list+"?"+query).at("total_items").String() == all {
@@ -244,7 +244,7 @@ func TestEveryObjectIsFoundByItsOwnIDAndNamesNobody(t *testing.T) {
 	w := newWorld(t)
 	isUUID := regexp.MustCompile(`^[0-9a-f]{8}-[0-9a-f]{4}-5[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$`)
 	var seen []string
-	for _, r := range w.door.Routes {
+	for _, r := range w.api.Routes {
 		if r.Example.Path != "" {
 			w.get(r.Example.Path)
 			continue

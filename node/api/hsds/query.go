@@ -27,7 +27,7 @@ type query struct {
 	minimal, full, fullService, topOnly bool
 }
 
-// parseQuery refuses what the standard knows and this door cannot do: to pass it over would give a
+// parseQuery refuses what the standard knows and this API cannot do: to pass it over would give a
 // wrong answer that looks right.
 func parseQuery(raw string) (q query, _ error) {
 	var f domain.Checker

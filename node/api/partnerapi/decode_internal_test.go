@@ -13,7 +13,7 @@ import (
 func readsBack[T any](t *testing.T, data []byte) {
 	in, err := decode[T](data)
 	if err != nil {
-		if faults := domain.Faults(err); !errors.Is(err, domain.Invalid) || len(faults) != 1 || len(faults[0].Field) > 40 {
+		if faults := domain.FieldErrors(err); !errors.Is(err, domain.Invalid) || len(faults) != 1 || len(faults[0].Field) > 40 {
 			t.Errorf("%T: %v", in, err)
 		}
 		return
@@ -31,7 +31,7 @@ func FuzzBodies(f *testing.F) {
 		reflect.TypeFor[NewRequest](): readsBack[NewRequest], reflect.TypeFor[RequestAddition](): readsBack[RequestAddition],
 		reflect.TypeFor[Results](): readsBack[Results],
 	}
-	for _, route := range Door(Config{}).Routes {
+	for _, route := range API(Config{}).Routes {
 		if f.Add([]byte(route.Example.Body)); route.In != nil && decoders[reflect.TypeOf(route.In)] == nil {
 			f.Errorf("the body of %s is not fuzzed", route.Name)
 		}
@@ -46,7 +46,7 @@ func FuzzBodies(f *testing.F) {
 
 // Each reference of the document leads somewhere, a body takes no unknown field, and an answer may get new ones.
 func TestTheDocumentIsWhole(t *testing.T) {
-	doc := document(Door(Config{}).Routes)
+	doc := document(API(Config{}).Routes)
 	text, err := doc.MarshalJSON()
 	if _, older := doc.Downgrade(); err != nil || older != nil {
 		t.Fatal(err, older)

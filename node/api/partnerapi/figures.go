@@ -51,7 +51,7 @@ type House struct {
 	Free   int    `json:"free"`
 }
 
-func (a api) places(c *apigateway.Call) (apigateway.Answer, error) {
+func (a api) places(c *apigateway.Call) (apigateway.Response, error) {
 	all, err := a.Directory()
 	out := Places{Balai: []BalaiPlaces{}}
 	for _, b := range all {
@@ -69,7 +69,7 @@ func (a api) places(c *apigateway.Call) (apigateway.Answer, error) {
 	if err == nil && c.Caller.Has(partnerapp.AnyScope) { // open data is nobody's read
 		err = a.Desk.NoteRead(c.Context(), c.Caller.Agent, "free places")
 	}
-	return apigateway.Answer{Body: out}, err
+	return apigateway.Response{Body: out}, err
 }
 
 // A Month is the figures of the whole country.
@@ -118,14 +118,14 @@ func sumOf(s national.CountrySum) Sum {
 	return Sum{s.ID, s.Name, s.Counted, s.Expected, figuresOf(s.Figures)}
 }
 
-func (a api) month(c *apigateway.Call) (apigateway.Answer, error) {
+func (a api) month(c *apigateway.Call) (apigateway.Response, error) {
 	m := report.Month(c.PathValue("month"))
 	if m == "latest" {
 		m = ""
 	}
 	all, err := a.Country(m)
 	if err != nil {
-		return apigateway.Answer{}, err
+		return apigateway.Response{}, err
 	}
 	out := Month{
 		Month: string(all.Month), Months: append([]string{}, domain.StringsOf(all.Months...)...), Total: sumOf(all.Total),
@@ -137,5 +137,5 @@ func (a api) month(c *apigateway.Call) (apigateway.Answer, error) {
 	for _, b := range all.Balai {
 		out.Balai = append(out.Balai, BalaiMonth{b.ID, b.Name, b.State, b.Revision, figuresOf(b.Figures)})
 	}
-	return apigateway.Answer{Body: out}, a.Desk.NoteRead(c.Context(), c.Caller.Agent, "month of the country")
+	return apigateway.Response{Body: out}, a.Desk.NoteRead(c.Context(), c.Caller.Agent, "month of the country")
 }

@@ -24,9 +24,9 @@ func documentRoutes() []apigateway.Route {
 		var once sync.Once
 		var text []byte
 		var err error
-		return apigateway.Route{Method: http.MethodGet, Path: path, Serve: func(c *apigateway.Call) (apigateway.Answer, error) {
+		return apigateway.Route{Method: http.MethodGet, Path: path, Serve: func(c *apigateway.Call) (apigateway.Response, error) {
 			once.Do(func() { text, err = write(document(c.Routes)) })
-			return apigateway.Answer{Body: text}, err
+			return apigateway.Response{Body: text}, err
 		}}
 	}
 	return []apigateway.Route{route("/openapi.json", (*huma.OpenAPI).MarshalJSON), route("/openapi-3.0.json", (*huma.OpenAPI).Downgrade)}

@@ -27,14 +27,14 @@ import (
 	"serasi/node/referrals/programme"
 )
 
-// Path is where the door stands.
+// Path is where the API stands.
 const Path = "/partner/v1"
 
-// Config is what the door needs. All of it is required.
+// Config is what the API needs. All of it is required.
 type Config struct {
 	Balai     domain.BalaiCode
 	Clock     func() time.Time
-	Desk      *partnerintake.Desk
+	Desk      *partnerintake.PartnerService
 	Requests  *publicrequest.Service
 	Proposals *programme.Service
 	Directory func() ([]directory.Candidate, error)
@@ -43,8 +43,8 @@ type Config struct {
 
 type api struct{ Config }
 
-// Door returns the door. Routes that another room adds at Path stand in its OpenAPI document too.
-func Door(cfg Config) apigateway.Door {
+// API returns the API. Routes that another feature adds at Path stand in its OpenAPI document too.
+func API(cfg Config) apigateway.API {
 	a := api{cfg}
 	routes := append(documentRoutes(), apigateway.Route{
 		Method: http.MethodGet, Path: "/program", Scope: partnerapp.AnyScope, Serve: a.program,
@@ -53,7 +53,7 @@ func Door(cfg Config) apigateway.Door {
 	for _, more := range [][]apigateway.Route{a.referralRoutes(), a.requestRoutes(), a.figureRoutes(), a.resultRoutes()} {
 		routes = append(routes, more...)
 	}
-	return apigateway.Door{Path: Path, Type: "application/json", Relays: true, StrictQuery: true, Refuse: problemOf, Routes: routes}
+	return apigateway.API{Path: Path, Type: "application/json", Relays: true, StrictQuery: true, Refuse: problemOf, Routes: routes}
 }
 
 // A Program is the caller, as the balai knows it.
@@ -66,9 +66,11 @@ type Program struct {
 	Expires time.Time `json:"expires" doc:"Ask the kepala balai for a new token before then"`
 }
 
-func (a api) program(c *apigateway.Call) (apigateway.Answer, error) {
+func (a api) program(c *apigateway.Call) (apigateway.Response, error) {
 	p := c.Caller
-	return apigateway.Answer{Body: Program{string(a.Balai), string(p.Partner.Code), p.Partner.Name, p.Purpose, domain.StringsOf(p.Scopes...), p.Expires}}, nil
+	return apigateway.Response{
+		Body: Program{string(a.Balai), string(p.Partner.Code), p.Partner.Name, p.Purpose, domain.StringsOf(p.Scopes...), p.Expires},
+	}, nil
 }
 
 // A Problem is the body of every error.
@@ -86,7 +88,7 @@ type ProblemField struct {
 
 func problemOf(r apigateway.Refusal) any {
 	p := Problem{Code: string(r.Kind), Message: r.Words}
-	for _, f := range r.Faults {
+	for _, f := range r.FieldErrors {
 		p.Fields = append(p.Fields, ProblemField{f.Field, f.Words})
 	}
 	return p
@@ -115,18 +117,18 @@ func decode[T any](data []byte) (in T, err error) {
 }
 
 // taking makes a handler of f, which gets the body.
-func taking[T any](f func(*apigateway.Call, T) (apigateway.Answer, error)) func(*apigateway.Call) (apigateway.Answer, error) {
-	return func(c *apigateway.Call) (apigateway.Answer, error) {
+func taking[T any](f func(*apigateway.Call, T) (apigateway.Response, error)) func(*apigateway.Call) (apigateway.Response, error) {
+	return func(c *apigateway.Call) (apigateway.Response, error) {
 		in, err := decode[T](c.Data)
 		if err != nil {
-			return apigateway.Answer{}, err
+			return apigateway.Response{}, err
 		}
 		return f(c, in)
 	}
 }
 
 // handedIn answers 201 for what is new, and 200 for what came before.
-func handedIn(c *apigateway.Call, fresh bool, a apigateway.Answer) apigateway.Answer {
+func handedIn(c *apigateway.Call, fresh bool, a apigateway.Response) apigateway.Response {
 	if fresh {
 		c.Took()
 		a.Status = http.StatusCreated

@@ -40,23 +40,23 @@ func (a api) referralRoutes() []apigateway.Route {
 
 // A NewReferral is what a partner says of the person whom it sends.
 type NewReferral struct {
-	Number     string           `json:"number" maxLength:"60" doc:"Your own, one for each person, and never used again"`
-	Need       string           `json:"need" maxLength:"2000" doc:"What happened, and what is needed"`
-	Name       string           `json:"name,omitempty"`
-	Born       string           `json:"born,omitempty" doc:"2015-08-17, 2015-08 or 2015"`
-	Sex        string           `json:"sex,omitempty" enum:"L,P"`
-	NIK        string           `json:"nik,omitempty"`
-	Address    string           `json:"address,omitempty"`
-	Phone      string           `json:"phone,omitempty"`
-	Bidang     string           `json:"bidang,omitempty" enum:"rehabilitasi,jaminan,pemberdayaan,kemiskinan"`
-	Urgency    string           `json:"urgency,omitempty" enum:"normal,3d,24h"`
-	Secrecy    []domain.Secrecy `json:"secrecy,omitempty" enum:"ABH,NAPZA,HIV,TPPO" doc:"Few at the balai then read it, and you hear only that it was received"`
-	Recommends bool             `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
-	Agrees     string           `json:"agrees,omitempty" enum:"person,guardian" doc:"Who agreed that you get replies. Staff ask again"`
-	AgreesHow  string           `json:"agreesHow,omitempty" doc:"written or spoken"`
-	By         string           `json:"by,omitempty" doc:"Name of who refers"`
-	Note       string           `json:"note,omitempty" maxLength:"2000" doc:"What has no field"`
-	Documents  []NewDocument    `json:"documents,omitempty" maxItems:"10" doc:"A referral holds 10, of 10 MiB together"`
+	Number          string                        `json:"number" maxLength:"60" doc:"Your own, one for each person, and never used again"`
+	Need            string                        `json:"need" maxLength:"2000" doc:"What happened, and what is needed"`
+	Name            string                        `json:"name,omitempty"`
+	Born            string                        `json:"born,omitempty" doc:"2015-08-17, 2015-08 or 2015"`
+	Sex             string                        `json:"sex,omitempty" enum:"L,P"`
+	NIK             string                        `json:"nik,omitempty"`
+	Address         string                        `json:"address,omitempty"`
+	Phone           string                        `json:"phone,omitempty"`
+	Bidang          string                        `json:"bidang,omitempty" enum:"rehabilitasi,jaminan,pemberdayaan,kemiskinan"`
+	Urgency         string                        `json:"urgency,omitempty" enum:"normal,3d,24h"`
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty" enum:"ABH,NAPZA,HIV,TPPO" doc:"Few at the balai then read it, and you hear only that it was received"`
+	Recommends      bool                          `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
+	Agrees          string                        `json:"agrees,omitempty" enum:"person,guardian" doc:"Who agreed that you get replies. Staff ask again"`
+	AgreesHow       string                        `json:"agreesHow,omitempty" doc:"written or spoken"`
+	By              string                        `json:"by,omitempty" doc:"Name of who refers"`
+	Note            string                        `json:"note,omitempty" maxLength:"2000" doc:"What has no field"`
+	Documents       []NewDocument                 `json:"documents,omitempty" maxItems:"10" doc:"A referral holds 10, of 10 MiB together"`
 }
 
 // A NewDocument comes with a referral.
@@ -73,8 +73,8 @@ type ReferralAddition struct {
 	By        string        `json:"by,omitempty" doc:"Name of who writes"`
 	Documents []NewDocument `json:"documents,omitempty" maxItems:"10"`
 
-	Urgency string           `json:"urgency,omitempty" enum:"normal,3d,24h" doc:"Raises that of the referral, and never lowers it"`
-	Secrecy []domain.Secrecy `json:"secrecy,omitempty" enum:"ABH,NAPZA,HIV,TPPO" doc:"Groups to add to the referral and its case"`
+	Urgency         string                        `json:"urgency,omitempty" enum:"normal,3d,24h" doc:"Raises that of the referral, and never lowers it"`
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty" enum:"ABH,NAPZA,HIV,TPPO" doc:"Groups to add to the referral and its case"`
 }
 
 // A ReferralLine is what is known of each referral.
@@ -144,7 +144,7 @@ func documentsOf(list []NewDocument) (out []partnerintake.NewDocument) {
 func (in NewReferral) delivery() partnerintake.Delivery {
 	text := partnerintake.ReferralText{
 		Number: in.Number, Name: in.Name, Born: in.Born, Sex: in.Sex, NIK: in.NIK, Address: in.Address, Phone: in.Phone, Need: in.Need,
-		Bidang: referral.Bidang(in.Bidang), Urgency: domain.Urgency(in.Urgency), Secrecy: in.Secrecy,
+		Bidang: referral.Bidang(in.Bidang), Urgency: domain.Urgency(in.Urgency), Confidentiality: in.Confidentiality,
 		Recommends: in.Recommends, Agrees: in.Agrees, AgreesHow: in.AgreesHow,
 	}
 	return partnerintake.Delivery{ReferralText: text, By: in.By, Note: in.Note, Documents: documentsOf(in.Documents)}
@@ -161,7 +161,7 @@ func progressOf(p caseload.Progress) *Progress {
 	return &Progress{string(p.Accepted), string(p.Served), string(p.Referred), string(p.Left)}
 }
 
-func tell(c *apigateway.Call, r partnerintake.InboundReferral) apigateway.Answer {
+func tell(c *apigateway.Call, r partnerintake.InboundReferral) apigateway.Response {
 	c.Gave(r)
 	out := Referral{ReferralLine: lineOf(r), TakesAdditions: r.TakesMessages(), Progress: progressOf(r.Progress)}
 	if a := r.Answer; a != nil {
@@ -173,15 +173,15 @@ func tell(c *apigateway.Call, r partnerintake.InboundReferral) apigateway.Answer
 	for _, d := range r.Documents {
 		out.Documents = append(out.Documents, Document{d.Title, d.Media, d.Size, d.Digest})
 	}
-	return apigateway.Answer{Body: out}
+	return apigateway.Response{Body: out}
 }
 
 // withNews refuses while a node that has just started would call an accepted referral only received: a program
 // would store that.
-func (a api) withNews(serve func(*apigateway.Call) (apigateway.Answer, error)) func(*apigateway.Call) (apigateway.Answer, error) {
-	return func(c *apigateway.Call) (apigateway.Answer, error) {
+func (a api) withNews(serve func(*apigateway.Call) (apigateway.Response, error)) func(*apigateway.Call) (apigateway.Response, error) {
+	return func(c *apigateway.Call) (apigateway.Response, error) {
 		if err := a.Desk.KnowsNews(); err != nil {
-			return apigateway.Answer{}, err
+			return apigateway.Response{}, err
 		}
 		return serve(c)
 	}
@@ -189,7 +189,7 @@ func (a api) withNews(serve func(*apigateway.Call) (apigateway.Answer, error)) f
 
 func referralID(c *apigateway.Call) partnerintake.ID { return partnerintake.ID(c.PathValue("id")) }
 
-func (a api) handIn(c *apigateway.Call, in NewReferral) (apigateway.Answer, error) {
+func (a api) handIn(c *apigateway.Call, in NewReferral) (apigateway.Response, error) {
 	r, fresh, err := a.Desk.HandIn(c.Context(), c.Caller.Agent, in.delivery())
 	if err == nil && !fresh {
 		err = a.Desk.KnowsNews()
@@ -197,26 +197,26 @@ func (a api) handIn(c *apigateway.Call, in NewReferral) (apigateway.Answer, erro
 	return handedIn(c, fresh, tell(c, r)), err
 }
 
-func (a api) getReferral(c *apigateway.Call) (apigateway.Answer, error) {
+func (a api) getReferral(c *apigateway.Call) (apigateway.Response, error) {
 	r, err := a.Desk.Get(c.Context(), c.Caller.Agent, referralID(c))
 	return tell(c, r), err
 }
 
-func (a api) addToReferral(c *apigateway.Call, in ReferralAddition) (apigateway.Answer, error) {
+func (a api) addToReferral(c *apigateway.Call, in ReferralAddition) (apigateway.Response, error) {
 	more := partnerintake.Addition{Number: in.Number, By: in.By, Text: in.Text, Documents: documentsOf(in.Documents)}
-	m := partnerintake.Message{To: referralID(c), Urgency: domain.Urgency(in.Urgency), Groups: in.Secrecy, Later: more}
+	m := partnerintake.Message{To: referralID(c), Urgency: domain.Urgency(in.Urgency), Groups: in.Confidentiality, Later: more}
 	r, effect, err := a.Desk.Receive(c.Context(), c.Caller.Agent, m)
 	return handedIn(c, effect != partnerintake.Unchanged, tell(c, r)), err
 }
 
-func (a api) withdrawReferral(c *apigateway.Call) (apigateway.Answer, error) {
+func (a api) withdrawReferral(c *apigateway.Call) (apigateway.Response, error) {
 	if err := a.Desk.Withdraw(c.Context(), c.Caller.Agent, referralID(c)); err != nil {
-		return apigateway.Answer{}, err
+		return apigateway.Response{}, err
 	}
 	return a.getReferral(c)
 }
 
-func (a api) listReferrals(c *apigateway.Call) (apigateway.Answer, error) {
+func (a api) listReferrals(c *apigateway.Call) (apigateway.Response, error) {
 	query := c.URL.Query()
 	q := partnerintake.Query{Filter: query.Get("state"), Number: query.Get("number"), Cursor: query.Get("cursor")}
 	var f domain.Checker
@@ -226,7 +226,7 @@ func (a api) listReferrals(c *apigateway.Call) (apigateway.Answer, error) {
 		q.Limit, err = limitOf(c)
 	}
 	if err != nil {
-		return apigateway.Answer{}, err
+		return apigateway.Response{}, err
 	}
 	day, err := a.Desk.Day(c.Context(), c.Caller.Agent, q)
 	out := Referrals{Items: []ReferralLine{}, Next: day.Next}
@@ -234,5 +234,5 @@ func (a api) listReferrals(c *apigateway.Call) (apigateway.Answer, error) {
 		out.Items = append(out.Items, lineOf(r))
 	}
 	c.Gave(day.Items...)
-	return apigateway.Answer{Body: out}, err
+	return apigateway.Response{Body: out}, err
 }

@@ -74,9 +74,9 @@ func counterOf(c *apigateway.Call) publicrequest.Counter {
 	return publicrequest.Counter{Partner: p.Partner.Code, Name: p.Partner.Name, Reads: p.Read(what), Writes: p.Wrote(what)}
 }
 
-func (a api) tellRequest(c *apigateway.Call, id string, fresh bool, failed error) (apigateway.Answer, error) {
+func (a api) tellRequest(c *apigateway.Call, id string, fresh bool, failed error) (apigateway.Response, error) {
 	if failed != nil {
-		return apigateway.Answer{}, failed
+		return apigateway.Response{}, failed
 	}
 	st, err := a.Requests.FollowFor(c.Context(), counterOf(c), id)
 	out := Request{
@@ -90,25 +90,25 @@ func (a api) tellRequest(c *apigateway.Call, id string, fresh bool, failed error
 		out.Messages = append(out.Messages, Message{FromBalai: true, At: m.At, Text: m.Text})
 	}
 	c.Told(out.Progress != nil)
-	return handedIn(c, fresh, apigateway.Answer{Body: out}), err
+	return handedIn(c, fresh, apigateway.Response{Body: out}), err
 }
 
-func (a api) ask(c *apigateway.Call, in NewRequest) (apigateway.Answer, error) {
+func (a api) ask(c *apigateway.Call, in NewRequest) (apigateway.Response, error) {
 	fresh, err := a.Requests.AskFor(c.Context(), counterOf(c), in.Number, publicrequest.Submission{
 		Complaint: in.Complaint, Need: in.Need, Age: in.Age, Name: in.Name, Place: in.Place, Relation: in.Relation, Asker: in.Asker, Reach: in.Reach,
 	})
 	return a.tellRequest(c, counterOf(c).IDOf(in.Number), fresh, err)
 }
 
-func (a api) getRequest(c *apigateway.Call) (apigateway.Answer, error) {
+func (a api) getRequest(c *apigateway.Call) (apigateway.Response, error) {
 	return a.tellRequest(c, c.PathValue("id"), false, nil)
 }
 
-func (a api) addToRequest(c *apigateway.Call, in RequestAddition) (apigateway.Answer, error) {
+func (a api) addToRequest(c *apigateway.Call, in RequestAddition) (apigateway.Response, error) {
 	fresh, err := a.Requests.AddFor(c.Context(), counterOf(c), c.PathValue("id"), in.Number, in.Text)
 	return a.tellRequest(c, c.PathValue("id"), fresh, err)
 }
 
-func (a api) withdrawRequest(c *apigateway.Call) (apigateway.Answer, error) {
+func (a api) withdrawRequest(c *apigateway.Call) (apigateway.Response, error) {
 	return a.tellRequest(c, c.PathValue("id"), false, a.Requests.WithdrawFor(c.Context(), counterOf(c), c.PathValue("id")))
 }

@@ -37,12 +37,12 @@ type ResultsReceipt struct {
 	Received int `json:"received" doc:"How many were sent. Whoever stays without an answer goes on waiting at the balai"`
 }
 
-func (a api) deliver(c *apigateway.Call, in Results) (apigateway.Answer, error) {
+func (a api) deliver(c *apigateway.Call, in Results) (apigateway.Response, error) {
 	var list []programme.Result
 	for _, r := range in.Results {
 		list = append(list, programme.Result{Case: r.Case, Answer: r.Answer, Day: domain.Day(r.Day), Number: r.Number, Remark: r.Remark})
 	}
 	from := programme.Office{Partner: c.Caller.Partner.Code, Line: c.Caller.Wrote("result of a proposal")}
 	c.Took()
-	return apigateway.Answer{Body: ResultsReceipt{len(list)}}, a.Proposals.Deliver(c.Context(), from, in.Letter, list)
+	return apigateway.Response{Body: ResultsReceipt{len(list)}}, a.Proposals.Deliver(c.Context(), from, in.Letter, list)
 }

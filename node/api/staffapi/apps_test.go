@@ -13,7 +13,7 @@ import (
 )
 
 func (w *world) newApps() *partnerapp.Service {
-	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: w.accounts.trail}
+	guard := domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: w.accounts.trail}
 	s, err := partnerapp.New(partnerapp.Config{
 		Base: feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}, Desk: w.newDistrict().Desk(),
 	})
@@ -23,7 +23,7 @@ func (w *world) newApps() *partnerapp.Service {
 	return s
 }
 
-var _ = addRoom("apps", func(w *world) staffapi.Calls { return staffapi.AppCalls(w.newApps()) }, everyAppCall)
+var _ = addFeature("apps", func(w *world) staffapi.Calls { return staffapi.AppCalls(w.newApps()) }, everyAppCall)
 
 func everyAppCall(w *world, do doer) {
 	at := do(w, "head", "POST", base+"/partners", `{"name":"Dinsos Contoh","kind":"dinsos"}`, 201).Header().Get("Location") + "/app"

@@ -10,7 +10,7 @@ import (
 )
 
 func (w *world) newTraining() *training.Mode {
-	return training.New(domain.Guard{Store: w.store, Gate: access.Gate{}, Trail: w.accounts.trail}, nil)
+	return training.New(domain.Guard{Store: w.store, Authorizer: access.Authorizer{}, Trail: w.accounts.trail}, nil)
 }
 
 func everyProfessionCall(w *world, do doer) {
@@ -57,7 +57,7 @@ func everyDispatchCall(w *world, do doer, c domain.Case) {
 	do(w, "head", "POST", base+"/dispatches/"+id, `{"note":""}`, 422)
 	do(w, "head", "POST", base+"/dispatches/"+id, `{"note":"pos"}`, 200)
 	do(w, "head", "POST", base+"/dispatches/"+id, `{"note":"pos"}`, 409)
-	c.Secrecy = []domain.Secrecy{domain.SecretHIV}
+	c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV}
 	err := w.store.Update(w.t.Context(), func(tx domain.Tx) error { return tx.Put(table.Cases, string(c.ID), string(c.ID), c) })
 	if err != nil {
 		w.t.Fatal(err)

@@ -48,7 +48,7 @@ func TestNobodyGetsIn(t *testing.T) {
 	}
 }
 
-// TestWhoMay asks some calls as every role. The use cases and the gate decide;
+// TestWhoMay asks some calls as every role. The use cases and the authorizer decide;
 // what is tested is that the API asks them with the right action.
 func TestWhoMay(t *testing.T) {
 	w := newWorld(t)

@@ -10,8 +10,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-var _ = addRoom("batches", func(w *world) staffapi.Calls {
-	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
+var _ = addFeature("batches", func(w *world) staffapi.Calls {
+	guard := domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}}
 	shared := feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: w.disk.newID}
 	return staffapi.BatchCalls(batch.New(batch.Config{Base: shared, Cases: w.cases}))
 }, everyBatchCall)

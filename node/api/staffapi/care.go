@@ -18,10 +18,10 @@ func CareCalls(
 	forms *caseload.Forms,
 	care *caseload.Care,
 	letters *letter.Service,
-	waits *tasklist.Index,
+	taskIndex *tasklist.Index,
 ) Calls {
 	return func(a *API) {
-		calls := careCalls{a, cases, forms, care, letters, waits}
+		calls := careCalls{a, cases, forms, care, letters, taskIndex}
 		calls.careRoutes()
 		calls.taskRoutes()
 		calls.assistRoutes()
@@ -31,11 +31,11 @@ func CareCalls(
 
 type careCalls struct {
 	*API
-	cases   *caseload.Cases
-	forms   *caseload.Forms
-	care    *caseload.Care
-	letters *letter.Service
-	waits   *tasklist.Index
+	cases     *caseload.Cases
+	forms     *caseload.Forms
+	care      *caseload.Care
+	letters   *letter.Service
+	taskIndex *tasklist.Index
 }
 
 func (a careCalls) careRoutes() {

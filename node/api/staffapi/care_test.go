@@ -38,10 +38,10 @@ func everyCareCall(w *world, do doer) {
 	if got := do(w, "budi", "GET", base+"/errands?limit=1", "", 200).Body.String(); !strings.Contains(got, `"due stage"`) {
 		t.Errorf("errands %s", got)
 	}
-	var errands struct{ Items []struct{ Key string } }
-	do(w, "budi", "GET", base+"/errands?kind=due+stage", "", 200).into(&errands)
-	do(w, "budi", "POST", base+"/errands/"+errands.Items[0].Key+"/acknowledge", "", 409)
-	do(w, "head", "POST", base+"/errands/"+errands.Items[0].Key+"/acknowledge", "", 204) // it is not on that list
+	var items struct{ Items []struct{ Key string } }
+	do(w, "budi", "GET", base+"/errands?kind=due+stage", "", 200).into(&items)
+	do(w, "budi", "POST", base+"/errands/"+items.Items[0].Key+"/acknowledge", "", 409)
+	do(w, "head", "POST", base+"/errands/"+items.Items[0].Key+"/acknowledge", "", 204) // it is not on that list
 
 	// Emergency first, then a plan, its approval, a service under it.
 	do(w, "budi", "POST", at+"/services", `{"day":"2026-03-02","component":"K1","activity":"makan","base":"residensial"}`, 201)
@@ -89,10 +89,10 @@ func everyCareCall(w *world, do doer) {
 	}
 
 	// A bed, a hospital, another day.
-	var house care.House
+	var dormitory care.Dormitory
 	do(w, "budi", "POST", base+"/houses", `{"name":"Anggrek","beds":[{"name":"1"}]}`, 403)
-	do(w, "sari", "POST", base+"/houses", `{"name":"Anggrek","beds":[{"name":"1"},{"name":"2"}]}`, 201).into(&house)
-	bed := func(i int) string { return `{"bed":"` + string(house.Beds[i].ID) + `","from":"2026-03-02"}` }
+	do(w, "sari", "POST", base+"/houses", `{"name":"Anggrek","beds":[{"name":"1"},{"name":"2"}]}`, 201).into(&dormitory)
+	bed := func(i int) string { return `{"bed":"` + string(dormitory.Beds[i].ID) + `","from":"2026-03-02"}` }
 	s := do(w, "budi", "POST", at+"/stays", bed(0), 201)
 	do(w, "budi", "POST", w.served()+"/stays", bed(0), 409)
 	s = do(w, "budi", "POST", at+"/stays/away", `{"kind":"rumah sakit","from":"2026-03-02"}`, 200, ifMatch(s.Header().Get("ETag")))
@@ -103,8 +103,9 @@ func everyCareCall(w *world, do doer) {
 	}
 	other := do(w, "budi", "POST", w.served()+"/stays", bed(0), 201)
 	do(w, "budi", "POST", base+"/cases/"+caseOf(other)+"/stays/leave", `{"day":"2026-03-02","left":"keluarga"}`, 200, ifMatch(other.Header().Get("ETag")))
-	do(w, "sari", "PUT", base+"/houses/"+string(house.ID), `{"name":"Anggrek 2","beds":[{"id":"`+string(house.Beds[1].ID)+`","name":"2"}]}`, 200, ifMatch(`"1"`))
-	var board struct{ Items []care.HouseView }
+	do(w, "sari", "PUT", base+"/houses/"+string(dormitory.ID),
+		`{"name":"Anggrek 2","beds":[{"id":"`+string(dormitory.Beds[1].ID)+`","name":"2"}]}`, 200, ifMatch(`"1"`))
+	var board struct{ Items []care.DormitoryView }
 	do(w, "desk", "GET", base+"/houses", "", 200).into(&board)
 	if len(board.Items) != 1 || board.Items[0].Taken != 1 {
 		t.Errorf("the board is %+v", board)

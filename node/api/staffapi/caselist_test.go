@@ -12,10 +12,10 @@ import (
 	"serasi/node/platform/feature"
 )
 
-var _ = addRoom("case list", caseListCalls, everyCaseListCall)
+var _ = addFeature("case list", caseListCalls, everyCaseListCall)
 
 func caseListCalls(w *world) staffapi.Calls {
-	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
+	guard := domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}}
 	return staffapi.CaseListCalls(caselist.New(caselist.Config{
 		Base:  feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID},
 		Cases: w.cases,

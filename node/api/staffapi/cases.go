@@ -12,9 +12,9 @@ import (
 var caseETag = etag(func(c domain.Case) uint64 { return c.Version })
 
 // CaseCalls returns the calls about cases, their documents and danger.
-func CaseCalls(cases *caseload.Cases, imports *importexport.Service, waits *tasklist.Index) Calls {
+func CaseCalls(cases *caseload.Cases, imports *importexport.Service, taskIndex *tasklist.Index) Calls {
 	return func(a *API) {
-		calls := caseCalls{a, cases, imports, waits}
+		calls := caseCalls{a, cases, imports, taskIndex}
 		calls.caseRoutes()
 		calls.paperRoutes()
 		calls.dangerRoutes()
@@ -24,9 +24,9 @@ func CaseCalls(cases *caseload.Cases, imports *importexport.Service, waits *task
 
 type caseCalls struct {
 	*API
-	cases   *caseload.Cases
-	imports *importexport.Service
-	waits   *tasklist.Index
+	cases     *caseload.Cases
+	imports   *importexport.Service
+	taskIndex *tasklist.Index
 }
 
 func (a caseCalls) caseRoutes() {
@@ -66,7 +66,7 @@ func (a caseCalls) caseRoutes() {
 	r.post("/cases/{id}/claims", "addClaims", domain.WriteCase, created).does(
 		"Add what somebody said or showed about the person; nothing is overwritten",
 		withBody(func(c call, b claimsInBody) (claimed, error) {
-			person, warnings, err := cases.AddClaims(c, c.by, c.caseID(), into[[]domain.Claim](b.Claims))
+			person, warnings, err := cases.AddClaims(c, c.by, c.caseID(), into[[]domain.IdentityDetail](b.Claims))
 			return claimed{person, orEmpty(warnings)}, err
 		}))
 
@@ -96,7 +96,7 @@ func (a caseCalls) caseRoutes() {
 			return cases.Redate(c, c.by, c.caseID(), c.version, string(b.Step), b.Day)
 		}))
 	r.get("/cases/{id}/timeline", "timeline", domain.ReadCase).does("All that happened in a case, newest first",
-		withParams(func(c call, q timelineQuery) (domain.Page[caseload.Moment], error) {
+		withParams(func(c call, q timelineQuery) (domain.Page[caseload.TimelineEntry], error) {
 			return cases.History(c, c.by, c.caseID(), q.Kind, q.Cursor, q.Limit)
 		}))
 	r.post("/cases/{id}/timeline/search", "searchTimeline", domain.ReadCase, readOnly).does(
@@ -105,7 +105,7 @@ func (a caseCalls) caseRoutes() {
 	r.post("/doubles", "findDoubles", domain.Find, readOnly).does(
 		"Who may be registered already as the person these claims describe; ask before you open a case",
 		withBody(func(c call, b suspectsInBody) ([]caseload.Double, error) {
-			return cases.Suspects(c, c.by, into[[]domain.Claim](b.Claims))
+			return cases.Suspects(c, c.by, into[[]domain.IdentityDetail](b.Claims))
 		}))
 	r.post("/cases/{id}/here", "announce", domain.Register).does(
 		"Tell who looks after a case that its person is at the counter; it takes no more than finding the case",
@@ -138,7 +138,7 @@ func (a caseCalls) openCase(c call, b intakeInput) (o openedCase, err error) {
 	}
 	o.Warnings = orEmpty(o.Warnings)
 	if o.Case.Lead != c.by.User {
-		if o.Told, err = a.waits.Told(c, c.by, o.Case.ID); err != nil { // the case is open all the same
+		if o.Told, err = a.taskIndex.Told(c, c.by, o.Case.ID); err != nil { // the case is open all the same
 			a.cfg.Log.Error("it is not known who was told of a new case", "err", err)
 		}
 	}
@@ -166,23 +166,23 @@ type claimInput struct {
 
 // intakeInput is domain.Intake as a caller may fill it in.
 type intakeInput struct {
-	Claims  []claimInput `json:"claims,omitempty"`
-	Unborn  bool         `json:"unborn,omitempty"`
-	Mother  string       `json:"mother,omitempty" doc:"Case of the mother, if she is registered here"`
-	Again   string       `json:"again,omitempty" doc:"An earlier case of the same person here"`
-	Mode    string       `json:"mode,omitempty"`
-	Cluster string       `json:"cluster,omitempty"`
-	PPKS    []string     `json:"ppks,omitempty"`
-	Ragam   []string     `json:"ragam,omitempty"`
-	Secrecy []string     `json:"secrecy,omitempty"`
-	Urgency string       `json:"urgency"`
-	Basis   string       `json:"basis"`
-	Source  string       `json:"source,omitempty"`
-	Need    string       `json:"need,omitempty"`
-	Alert   string       `json:"alert,omitempty" doc:"What must be known at once about the person"`
-	Lead    string       `json:"lead,omitempty"`
-	Unit    string       `json:"unit,omitempty"`
-	At      time.Time    `json:"at,omitzero" doc:"When the person came; without it: now"`
+	Claims          []claimInput `json:"claims,omitempty"`
+	Unborn          bool         `json:"unborn,omitempty"`
+	Mother          string       `json:"mother,omitempty" doc:"Case of the mother, if she is registered here"`
+	Again           string       `json:"again,omitempty" doc:"An earlier case of the same person here"`
+	Mode            string       `json:"mode,omitempty"`
+	Cluster         string       `json:"cluster,omitempty"`
+	PPKS            []string     `json:"ppks,omitempty"`
+	Ragam           []string     `json:"ragam,omitempty"`
+	Confidentiality []string     `json:"secrecy,omitempty"`
+	Urgency         string       `json:"urgency"`
+	Basis           string       `json:"basis"`
+	Source          string       `json:"source,omitempty"`
+	Need            string       `json:"need,omitempty"`
+	Alert           string       `json:"alert,omitempty" doc:"What must be known at once about the person"`
+	Lead            string       `json:"lead,omitempty"`
+	Unit            string       `json:"unit,omitempty"`
+	At              time.Time    `json:"at,omitzero" doc:"When the person came; without it: now"`
 }
 
 type openedCase struct {

@@ -25,7 +25,7 @@ func (w *world) newCases() *caseload.Cases {
 	w.t.Helper()
 	cases, err := caseload.New(caseload.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.disk, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+			Guard: domain.Guard{Store: w.disk, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}},
 			Clock: w.clock.now, Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600), NewID: w.disk.newID,
 		},
 		Index: index{search.New()}, Blobs: w.disk,

@@ -27,7 +27,8 @@ func (c *certificates) ChangeOver(context.Context, domain.Actor) (certs.StaffCer
 	return c.state, nil
 }
 
-var _ = addRoom("certificate", func(w *world) staffapi.Calls { return staffapi.CertificateCalls(w.newCertificates()) }, everyCertificateCall)
+var _ = addFeature("certificate", func(w *world) staffapi.Calls { return staffapi.CertificateCalls(w.newCertificates()) },
+	everyCertificateCall)
 
 func everyCertificateCall(w *world, do doer) {
 	do(w, "sari", "POST", base+"/certificate/next", "", 200)

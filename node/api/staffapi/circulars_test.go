@@ -21,7 +21,7 @@ func (a alone) Sittings() (multisig.Sittings, error) {
 }
 
 func (w *world) newCirculars() *circular.Service {
-	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
+	guard := domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}}
 	return circular.New(circular.Config{
 		Base: feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}, Members: alone{},
 		Notify:      func(domain.Tx, access.Notice, ...domain.UserID) error { return nil },
@@ -29,7 +29,7 @@ func (w *world) newCirculars() *circular.Service {
 	})
 }
 
-var _ = addRoom("circulars", func(w *world) staffapi.Calls { return staffapi.CircularCalls(w.newCirculars()) }, everyCircularCall)
+var _ = addFeature("circulars", func(w *world) staffapi.Calls { return staffapi.CircularCalls(w.newCirculars()) }, everyCircularCall)
 
 func everyCircularCall(w *world, do doer) {
 	file := []byte("code,title,use,valid_from,valid_until,replaced_by,certainty\nPermensos 9/2031,Contoh,referral,2031,,,official\n")

@@ -17,7 +17,7 @@ func (a careCalls) ownPartRoutes() {
 
 	r.post("/cases/{id}/forms/{sheet}/requests", "askForSection", domain.WriteCase).does("Ask a colleague to fill in a section and to sign it",
 		withBody(func(c call, b caseforms.NewSectionRequest) (forms.Request, error) {
-			return sheets.AskForSection(c, c.by, c.caseID(), forms.SheetID(c.param("sheet")), b)
+			return sheets.AskForSection(c, c.by, c.caseID(), forms.InstanceID(c.param("sheet")), b)
 		}))
 	r.delete("/cases/{id}/section-requests/{row}", "withdrawSectionRequest", domain.WriteCase).does("Ask the colleague no more",
 		noInput(func(c call) (noContent, error) { return done(sheets.WithdrawRequest(c, c.by, c.caseID(), request(c))) }))
@@ -26,8 +26,8 @@ func (a careCalls) ownPartRoutes() {
 		noInput(func(c call) (caseforms.AskedSection, error) {
 			return sheets.AskedSection(c, c.by, c.caseID(), request(c))
 		}))
-	r.put(at, "saveAskedSection", access.Assist, ifMatch, etag(func(f forms.Answer) uint64 { return f.Version })).does("Answer that section",
-		withBody(func(c call, b askedAnswers) (forms.Answer, error) {
+	r.put(at, "saveAskedSection", access.Assist, ifMatch, etag(func(f forms.SavedSection) uint64 { return f.Version })).does("Answer that section",
+		withBody(func(c call, b askedAnswers) (forms.SavedSection, error) {
 			return sheets.SaveAsked(c, c.by, c.caseID(), request(c), c.version, b.Values)
 		}))
 	r.post(at+"/signature", "signAskedSection", access.Assist, ifMatch).does("Sign that section as you saw it; the worker is told",

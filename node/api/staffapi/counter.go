@@ -61,7 +61,7 @@ func (a counterCalls) counterRoutes() {
 	r.post("/tickets/{ticket}/end", "endTicket", access.ServeCounter).does("Say how the visit ended", passIDBody(desks.End))
 	r.post("/tickets/{ticket}/register", "registerVisitor", access.ServeCounter, created).does("Open a case from all that the visitor said",
 		withBody(func(c call, b visitorSecrecy) (openedCase, error) {
-			opened, err := desks.Register(c, c.by, c.ticketID(), b.Secrecy)
+			opened, err := desks.Register(c, c.by, c.ticketID(), b.Confidentiality)
 			return openedCase(opened), err
 		}))
 	r.post("/tickets/{ticket}/attach", "attachVisitor", access.ServeCounter).does("The visitor has a case already: tell its worker",
@@ -77,7 +77,7 @@ type deskChoice struct {
 }
 
 type visitorSecrecy struct {
-	Secrecy []domain.Secrecy `json:"secrecy,omitempty" doc:"Groups of the new case: ABH, NAPZA, HIV, TPPO"`
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty" doc:"Groups of the new case: ABH, NAPZA, HIV, TPPO"`
 }
 
 type visitorCase struct {

@@ -14,7 +14,7 @@ import (
 func (w *world) newCounter() *frontdesk.Service {
 	svc, err := frontdesk.New(frontdesk.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.disk, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
+			Guard: domain.Guard{Store: w.disk, Authorizer: access.Authorizer{}, Trail: access.AuditTrail{Clock: w.clock.now}},
 			Zone:  time.UTC,
 			Clock: w.clock.now,
 			Shred: func(context.Context, ...string) error { return nil },

@@ -26,7 +26,7 @@ func (c oneCustody) File(ctx context.Context, by domain.Actor, id domain.CaseID)
 	return "proof.serasi", []byte("SERASI custody 1\n"), err
 }
 
-var _ = addRoom("custody", func(w *world) staffapi.Calls { return staffapi.CustodyCalls(oneCustody{}) }, everyCustodyCall)
+var _ = addFeature("custody", func(w *world) staffapi.Calls { return staffapi.CustodyCalls(oneCustody{}) }, everyCustodyCall)
 
 func everyCustodyCall(w *world, do doer) {
 	for _, part := range []string{"/custody/sheet", "/custody/file"} {

@@ -6,26 +6,26 @@ import (
 )
 
 // DayCalls returns the calls about a user's task list.
-func DayCalls(waits *tasklist.Index) Calls {
-	return func(a *API) { dayCalls{a, waits}.dayRoutes() }
+func DayCalls(taskIndex *tasklist.Index) Calls {
+	return func(a *API) { dayCalls{a, taskIndex}.dayRoutes() }
 }
 
 type dayCalls struct {
 	*API
-	waits *tasklist.Index
+	taskIndex *tasklist.Index
 }
 
 func (a dayCalls) dayRoutes() {
 	r := a.chapter("cases")
 	r.get("/day", "getDay", noRight).does("Your first page: what waits in sections, the schedule of today, and notifications",
-		passActor(a.waits.Day))
+		passActor(a.taskIndex.Day))
 	r.post("/errands/{id}/acknowledge", "acknowledgeErrand", noRight).does(
-		"Take a task off your own list after reading it or making its phone call; id is its key", passIDNoContent(a.waits.Acknowledge))
+		"Take a task off your own list after reading it or making its phone call; id is its key", passIDNoContent(a.taskIndex.Acknowledge))
 	r.get("/expiries", "listExpiries", domain.ReadStatus).does("What ends on a date and is yours to renew, the earliest first",
-		passActor(a.waits.Expiries))
+		passActor(a.taskIndex.Expiries))
 	r.get("/worklist", "getWorklist", domain.Find).does("Open cases, the most urgent first, and how many each filter shows",
 		withParams(func(c call, q worklistQuery) (tasklist.Worklist, error) {
-			return a.waits.Worklist(c, c.by, into[tasklist.WorklistQuery](q))
+			return a.taskIndex.Worklist(c, c.by, into[tasklist.WorklistQuery](q))
 		}))
 }
 

@@ -10,7 +10,7 @@
 //		"Another bed from a day on", passIDVersionBody(care.MoveBed))
 //
 // The rows of a feature make a value of type Calls, as in outreach.go, from the services that they use.
-// The node gives it to Config, and the tests of a new feature add it with addRoom.
+// The node gives it to Config, and the tests of a new feature add it with addFeature.
 //
 // A new call also needs a request in TestEveryCall. The names of body and result types
 // are published as the names of schemas: see schemas.go before renaming one.

@@ -41,8 +41,8 @@ func completeDocument(spec []byte) ([]byte, error) {
 		addCodes(document, at, list)
 	}
 	describeActs(document)
-	listCodes(document, "/inbox", "get", "door", inbox.Doors[inbox.In])
-	listCodes(document, "/sent", "get", "door", inbox.Doors[inbox.Out])
+	listCodes(document, "/inbox", "get", "door", inbox.Channels[inbox.In])
+	listCodes(document, "/sent", "get", "door", inbox.Channels[inbox.Out])
 	eachObject(document, markExtension)
 	if err := openAnswers(document); err != nil {
 		return nil, err

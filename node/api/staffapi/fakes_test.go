@@ -20,17 +20,17 @@ import (
 	"serasi/node/platform/access"
 )
 
-// fakeHandoffs keeps what it is told. The real room needs a ledger.
+// fakeHandoffs keeps what it is told. The real feature needs a ledger.
 type fakeHandoffs struct {
 	disk  *disk
 	cases *caseload.Cases
 
 	mu       sync.Mutex // guards all below
 	handoffs []referral.Handoff
-	said     map[string]referral.Said // by act
+	said     map[string]referral.StepInput // by act
 	acts     int
 	quorum   bool
-	prepared map[string]referral.Prepared // by id
+	prepared map[string]referral.Draft // by id
 }
 
 func (d *fakeHandoffs) taken() int {
@@ -40,7 +40,7 @@ func (d *fakeHandoffs) taken() int {
 }
 
 func (d *fakeHandoffs) may(by domain.Actor, act domain.Action) error {
-	return d.disk.View(func(tx domain.Tx) error { return access.Gate{}.Check(tx, by, act, nil) })
+	return d.disk.View(func(tx domain.Tx) error { return access.Authorizer{}.Check(tx, by, act, nil) })
 }
 
 func mayOnCase(tx domain.Tx, by domain.Actor, act domain.Action, id domain.CaseID) error {
@@ -48,17 +48,17 @@ func mayOnCase(tx domain.Tx, by domain.Actor, act domain.Action, id domain.CaseI
 	if err != nil {
 		return err
 	}
-	return access.Gate{}.Check(tx, by, act, &c)
+	return access.Authorizer{}.Check(tx, by, act, &c)
 }
 
 func texts(fields map[string]string) error {
-	var f []domain.Fault
+	var f []domain.FieldError
 	for name, text := range fields {
 		if strings.ContainsFunc(text, func(r rune) bool { return unicode.IsControl(r) && r != '\n' }) {
-			f = append(f, domain.Fault{Field: name, Words: "has a control character"})
+			f = append(f, domain.FieldError{Field: name, Words: "has a control character"})
 		}
 		if len(text) > 8000 {
-			f = append(f, domain.Fault{Field: name, Words: "is too long"})
+			f = append(f, domain.FieldError{Field: name, Words: "is too long"})
 		}
 	}
 	return domain.Faulty(f...)
@@ -69,7 +69,7 @@ func (d *fakeHandoffs) Offer(ctx context.Context, by domain.Actor, o referral.Ne
 		return nil, err
 	}
 	if !domain.IsBalai(o.To) {
-		return nil, domain.Faulty(domain.Fault{Field: "to", Words: "must be the code of another balai"})
+		return nil, domain.Faulty(domain.FieldError{Field: "to", Words: "must be the code of another balai"})
 	}
 	for _, id := range o.Cases {
 		h := referral.Handoff{ID: domain.HandoffID(d.disk.newID()), Kind: o.Kind, Box: referral.Out, From: "SRK", To: o.To, Case: id, Stage: "queued"}
@@ -110,7 +110,9 @@ func (d *fakeHandoffs) find(id domain.HandoffID) (referral.Handoff, error) {
 	return referral.Handoff{}, domain.NotFound.Because("there is no such handoff")
 }
 
-func (d *fakeHandoffs) Act(_ context.Context, by domain.Actor, id domain.HandoffID, act string, in referral.Said) (h referral.Handoff, err error) {
+func (d *fakeHandoffs) Act(
+	_ context.Context, by domain.Actor, id domain.HandoffID, act string, in referral.StepInput,
+) (h referral.Handoff, err error) {
 	if h, err = d.find(id); err != nil {
 		return h, err
 	}
@@ -125,7 +127,7 @@ func (d *fakeHandoffs) Act(_ context.Context, by domain.Actor, id domain.Handoff
 		return h, err
 	}
 	if act == "wait" && in.Expected.IsZero() {
-		return h, domain.Faulty(domain.Fault{Field: "expected", Words: "is missing: when may a place come free"})
+		return h, domain.Faulty(domain.FieldError{Field: "expected", Words: "is missing: when may a place come free"})
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -149,7 +151,7 @@ func (d *fakeHandoffs) Get(_ context.Context, by domain.Actor, id domain.Handoff
 
 func (d *fakeHandoffs) List(_ context.Context, by domain.Actor, q referral.HandoffQuery) (p domain.Page[referral.Handoff], err error) {
 	if q.Cursor != "" {
-		return p, domain.Faulty(domain.Fault{Field: "cursor", Words: "is not one of ours"})
+		return p, domain.Faulty(domain.FieldError{Field: "cursor", Words: "is not one of ours"})
 	}
 	d.mu.Lock()
 	defer d.mu.Unlock()
@@ -163,7 +165,7 @@ func (d *fakeHandoffs) List(_ context.Context, by domain.Actor, q referral.Hando
 
 func (d *fakeHandoffs) Outbox(_ context.Context, by domain.Actor, state, cursor string, _ int) (p domain.Page[referral.Queued], err error) {
 	if cursor != "" {
-		return p, domain.Faulty(domain.Fault{Field: "cursor", Words: "is not one of ours"})
+		return p, domain.Faulty(domain.FieldError{Field: "cursor", Words: "is not one of ours"})
 	}
 	p.Items = []referral.Queued{{ID: "0000000000000001", Act: "offer", State: "pending"}}
 	return p, d.may(by, domain.ReadStatus)
@@ -193,15 +195,15 @@ func (d *fakeHandoffs) Custody(_ context.Context, by domain.Actor, id domain.Cas
 	return referral.Custody{Case: id, Owner: "SRK", AsOf: 7, Strong: strong}, nil
 }
 
-// accountsPort is the real access room as an staffapi.Access.
+// accountsPort is the real access feature as an staffapi.Access.
 type accountsPort struct {
 	*access.Accounts
 	store *domaintest.Store
-	trail access.Trail
+	trail access.AuditTrail
 }
 
 func (d accountsPort) Allow(ctx context.Context, by domain.Actor, act domain.Action) error {
-	err := d.store.View(func(tx domain.Tx) error { return access.Gate{}.Check(tx, by, act, nil) })
+	err := d.store.View(func(tx domain.Tx) error { return access.Authorizer{}.Check(tx, by, act, nil) })
 	return domain.Guard{Store: d.store, Trail: d.trail}.Deny(ctx, by.Did(act, ""), err)
 }
 
@@ -285,7 +287,7 @@ func (s *fakeNode) Motion(_ context.Context, m membership.Matter) (membership.Mo
 
 func (s *fakeNode) Sign(_ context.Context, _ domain.Actor, m membership.Matter, g membership.Signature) (membership.Decision, error) {
 	if strings.HasPrefix(g.Signature, "ffff") {
-		return membership.Decision{}, domain.Faulty(domain.Fault{Field: "signature", Words: "does not fit the motion"})
+		return membership.Decision{}, domain.Faulty(domain.FieldError{Field: "signature", Words: "does not fit the motion"})
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -323,7 +325,7 @@ func (o fakeOwn) did(ctx context.Context, by domain.Actor, wrong bool, field str
 	case err != nil:
 		return m, err
 	case wrong:
-		return m, domain.Faulty(domain.Fault{Field: field, Words: "is wrong"})
+		return m, domain.Faulty(domain.FieldError{Field: field, Words: "is wrong"})
 	}
 	o.s.mu.Lock()
 	defer o.s.mu.Unlock()
@@ -380,8 +382,8 @@ func (s *fakeNode) Backups(context.Context, domain.Actor) (health.Backups, error
 
 func (s *fakeNode) BackUp(context.Context, domain.Actor) error { return nil }
 
-func (s *fakeNode) Watch(context.Context, domain.Actor) (health.Watch, error) {
-	return health.Watch{Balai: "SRK", Today: "2026-11-22", Balais: []health.Watched{}}.Completed(nil, nil), nil
+func (s *fakeNode) Watch(context.Context, domain.Actor) (health.ClusterHealth, error) {
+	return health.ClusterHealth{Balai: "SRK", Today: "2026-11-22", Balais: []health.MemberHealth{}}.Completed(nil, nil), nil
 }
 
 func (s *fakeNode) Watching(context.Context, domain.Actor) (access.Watching, error) {
@@ -395,12 +397,15 @@ func (s *fakeNode) SetWatching(_ context.Context, _ domain.Actor, w access.Watch
 func (s *fakeNode) Tail(context.Context) []string { return []string{`{"msg":"started"}`} }
 
 func (s *fakeNode) Checkup(context.Context) health.Checkup {
-	return health.Checkup{Balai: "SRK", Lamp: health.Healthy, Title: "Everything works.", Ailments: []health.Ailment{}, Balais: []health.Contact{}, Checked: []string{"disk.full"}}
+	return health.Checkup{
+		Balai: "SRK", Lamp: health.Healthy, Title: "Everything works.", Findings: []health.Finding{}, Balais: []health.Contact{},
+		Checked: []string{"disk.full"},
+	}
 }
 
 func (s *fakeNode) Backup(_ context.Context, _ domain.Actor, recipient string, w io.Writer) error {
 	if recipient == "nobody" {
-		return domain.Faulty(domain.Fault{Field: "recipient", Words: "is not an age recipient"})
+		return domain.Faulty(domain.FieldError{Field: "recipient", Words: "is not an age recipient"})
 	}
 	s.mu.Lock()
 	cut := s.cut
@@ -412,12 +417,14 @@ func (s *fakeNode) Backup(_ context.Context, _ domain.Actor, recipient string, w
 	return err
 }
 
-func (s *fakeNode) Lines(_ context.Context, _ domain.Actor, f staffapi.LineFilter, cursor string, _ int) (p domain.Page[domain.Line], err error) {
+func (s *fakeNode) Lines(
+	_ context.Context, _ domain.Actor, f staffapi.LineFilter, cursor string, _ int,
+) (p domain.Page[domain.AuditEntry], err error) {
 	if cursor != "" {
-		return p, domain.Faulty(domain.Fault{Field: "cursor", Words: "is not one of ours"})
+		return p, domain.Faulty(domain.FieldError{Field: "cursor", Words: "is not one of ours"})
 	}
 	s.mu.Lock()
 	defer s.mu.Unlock()
 	s.lines = f
-	return domain.Page[domain.Line]{Items: []domain.Line{{Seq: 1, User: f.User}}}, nil
+	return domain.Page[domain.AuditEntry]{Items: []domain.AuditEntry{{Seq: 1, User: f.User}}}, nil
 }

@@ -13,8 +13,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-var _ = addRoom("field work", func(w *world) staffapi.Calls {
-	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
+var _ = addFeature("field work", func(w *world) staffapi.Calls {
+	guard := domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}}
 	shared := feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: w.disk.newID}
 	return staffapi.FieldCalls(fieldwork.New(fieldwork.Config{Base: shared, Cases: w.cases}))
 }, everyFieldCall)

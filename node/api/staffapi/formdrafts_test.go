@@ -12,11 +12,11 @@ import (
 )
 
 func (w *world) featureBase() feature.Base {
-	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
+	guard := domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}}
 	return feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: w.disk.newID}
 }
 
-var _ = addRoom("form drafts", func(w *world) staffapi.Calls {
+var _ = addFeature("form drafts", func(w *world) staffapi.Calls {
 	return staffapi.FormDraftCalls(formedit.New(w.featureBase(), w.cases.Forms(), nil))
 }, everyFormDraftCall)
 

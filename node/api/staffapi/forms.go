@@ -20,8 +20,8 @@ type formCalls struct {
 
 func (a formCalls) formRoutes() {
 	r, library := a.chapter("forms"), a.forms
-	sheetID := func(c call) forms.SheetID { return forms.SheetID(c.param("sheet")) }
-	answerETag := etag(func(f forms.Answer) uint64 { return f.Version })
+	sheetID := func(c call) forms.InstanceID { return forms.InstanceID(c.param("sheet")) }
+	answerETag := etag(func(f forms.SavedSection) uint64 { return f.Version })
 	r.get("/forms", "listForms", domain.ReadStatus).does("Every form this node knows, with all its versions and questions",
 		passActor(library.Library))
 	r.post("/forms", "putForm", domain.SetUp, created).does(
@@ -42,23 +42,23 @@ func (a formCalls) formRoutes() {
 		}))
 	r.post("/cases/{id}/forms", "beginSheet", domain.AddToCase, created).does(
 		"Begin a form; one of that code that is open already is that one",
-		withBody(func(c call, b beginInBody) (forms.Sheet, error) {
+		withBody(func(c call, b beginInBody) (forms.FormInstance, error) {
 			return library.Begin(c, c.by, c.caseID(), b.Form)
 		}))
 	r.get("/cases/{id}/forms/{sheet}", "getSheet", domain.ReadCase).does("A form as it was filled in, with its questions and scores",
-		noInput(func(c call) (forms.SheetView, error) {
+		noInput(func(c call) (forms.InstanceView, error) {
 			v, err := library.Sheet(c, c.by, c.caseID(), sheetID(c))
 			v.Sections = orEmpty(v.Sections)
 			return v, err
 		}))
 	r.put("/cases/{id}/forms/{sheet}/sections/{section}", "saveSection", domain.AddToCase, ifMatch, answerETag).does(
 		`Answer one section; If-Match is the version of its answer, "0" for none yet`,
-		withParams(func(c call, in sectionIn) (forms.Answer, error) {
+		withParams(func(c call, in sectionIn) (forms.SavedSection, error) {
 			return library.Save(c, c.by, c.caseID(), sheetID(c), in.Section, c.version, in.Body.Values)
 		}))
 	r.post("/cases/{id}/forms/{sheet}/signatures", "signSheet", domain.AddToCase, created).does(
 		"Sign a form; the social worker's signature ends it",
-		withBody(func(c call, b sheetSignatureBody) (forms.Sheet, error) {
+		withBody(func(c call, b sheetSignatureBody) (forms.FormInstance, error) {
 			return library.Sign(c, c.by, c.caseID(), sheetID(c), into[forms.Signature](b))
 		}))
 
@@ -85,7 +85,7 @@ func (a formCalls) formRoutes() {
 
 // sharedFaults moves the faults of a registration's intake under "shared", where the body has these fields.
 func sharedFaults(err error) error {
-	faults := domain.Faults(err)
+	faults := domain.FieldErrors(err)
 	if len(faults) == 0 {
 		return err
 	}

@@ -59,7 +59,7 @@ func everyFormCall(w *world, do doer) {
 	}
 	var begun forms.CaseForms
 	w.do("budi", "GET", at+"/forms", "").want(200).into(&begun)
-	var intake forms.SheetView
+	var intake forms.InstanceView
 	w.do("budi", "GET", at+"/forms/"+string(begun.Sheets[0].Sheet.ID), "").want(200).into(&intake)
 	if rows := intake.Sections[3].Answer.Values.Rows("bawaan"); len(rows) != 2 || rows[1].N != 1 || rows[1].Values.One("jumlah") != "2" {
 		t.Errorf("the belongings came back as %+v", rows)
@@ -69,13 +69,13 @@ func everyFormCall(w *world, do doer) {
 	for _, at := range []string{"body.bawaan[0].jumlah", "body.bawaan.x.barang", "body.bawaan"} {
 		bad.fault(at)
 	}
-	var s forms.Sheet
+	var s forms.FormInstance
 	do(w, "budi", "POST", at+"/forms", `{"form":"F4"}`, 201).into(&s)
 	sheet := at + "/forms/" + string(s.ID)
 	do(w, "budi", "PUT", sheet+"/sections/isi", `{"values":{"tujuan":["pulang"],"layanan":["makan"],"hak":["dijelaskan"],"kewajiban":["dijelaskan"]}}`, 200, ifMatch(`"0"`))
 	do(w, "budi", "PUT", sheet+"/sections/pihak", `{"values":{"oleh":["pm"],"bahasa":["Jawa"],"cara":["jempol"],"tanggal":["2026-03-02"]}}`, 200, ifMatch(`"0"`))
 	do(w, "budi", "POST", sheet+"/signatures", `{"profession":"pekerja sosial"}`, 201)
-	var view forms.SheetView
+	var view forms.InstanceView
 	do(w, "budi", "GET", sheet, "", 200).into(&view)
 	if view.Open || len(view.Sections) != 2 || view.Sections[0].Answer == nil || view.Sections[0].Answer.Values.One("tujuan") != "pulang" {
 		t.Errorf("read back %+v", view)
@@ -98,7 +98,7 @@ func TestFormsOverREST(t *testing.T) {
 func TestAStaleSectionIsAConflict(t *testing.T) {
 	w := newWorld(t)
 	at := w.served()
-	var s forms.Sheet
+	var s forms.FormInstance
 	w.do("budi", "POST", at+"/forms", `{"form":"F3"}`).want(201).into(&s)
 	section := at + "/forms/" + string(s.ID) + "/sections/spiritual"
 	w.do("budi", "PUT", section, `{"values":{"ibadah":["rajin"]}}`).want(http.StatusPreconditionRequired)

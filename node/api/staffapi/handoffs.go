@@ -11,9 +11,9 @@ import (
 )
 
 // HandoffCalls returns the calls about handoffs.
-func HandoffCalls(handoffs referral.Service, waits *tasklist.Index) Calls {
+func HandoffCalls(handoffs referral.Service, taskIndex *tasklist.Index) Calls {
 	return func(a *API) {
-		calls := handoffCalls{a, handoffs, waits}
+		calls := handoffCalls{a, handoffs, taskIndex}
 		calls.handoffRoutes()
 		calls.groupRoutes()
 		calls.preparedRoutes()
@@ -22,8 +22,8 @@ func HandoffCalls(handoffs referral.Service, waits *tasklist.Index) Calls {
 
 type handoffCalls struct {
 	*API
-	handoffs referral.Service
-	waits    *tasklist.Index
+	handoffs  referral.Service
+	taskIndex *tasklist.Index
 }
 
 func (a handoffCalls) handoffRoutes() {
@@ -49,7 +49,7 @@ func (a handoffCalls) handoffRoutes() {
 		"Take a step; 202, it takes effect when the ledger has it",
 		withParams(func(c call, in actIn) (referral.Handoff, error) {
 			h, err := handoffs.Act(c, c.by, c.handoffID(), in.Act, orZero(in.Body))
-			if errors.Is(err, domain.Invalid) && len(domain.Faults(err)) == 0 {
+			if errors.Is(err, domain.Invalid) && len(domain.FieldErrors(err)) == 0 {
 				_, words := domain.Explain(err) // no field is at fault, so the act itself is
 				err = fault("path.act", words)
 			}
@@ -72,7 +72,7 @@ func (a handoffCalls) handoffRoutes() {
 		}))
 	r.get("/handoffs/{id}/carers", "listCarers", domain.PrepareAnswer).does(
 		"Who here could look after the person, the best first; worker of accept and receive takes one",
-		passID(a.waits.Carers))
+		passID(a.taskIndex.Carers))
 	r.get("/cases/{id}/custody", "custody", domain.ReadCase, or(domain.FollowUp)).does("Which balai is responsible; strong asks a majority",
 		withParams(func(c call, q custodyQuery) (referral.Custody, error) {
 			return handoffs.Custody(c, c.by, c.caseID(), q.Consistency == "strong")
@@ -165,7 +165,7 @@ type handoffsQuery struct {
 
 type actIn struct {
 	Act  string `path:"act" pattern:"^[a-z][a-z -]{0,29}$" patternDescription:"the name of an act" doc:"One of the handoff's actions"`
-	Body *referral.Said
+	Body *referral.StepInput
 }
 
 type groupInBody struct {

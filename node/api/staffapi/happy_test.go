@@ -144,8 +144,8 @@ func TestEveryCall(t *testing.T) {
 	t.Run("forms", func(t *testing.T) { everyFormCall(w.in(t), do) })
 	t.Run("counter", func(t *testing.T) { everyCounterCall(w.in(t), do) })
 	t.Run("care", func(t *testing.T) { everyCareCall(w.in(t), do) })
-	for _, room := range addedRooms {
-		t.Run(room.name, func(t *testing.T) { room.everyCall(w.in(t), do) })
+	for _, added := range addedFeatures {
+		t.Run(added.name, func(t *testing.T) { added.everyCall(w.in(t), do) })
 	}
 	t.Run("workshop", func(t *testing.T) { everyWorkshopCall(w.in(t), do) })
 	t.Run("imports", func(t *testing.T) { everyImportCall(w.in(t), do) })
@@ -356,10 +356,10 @@ func everyPeopleCall(w *world, do doer) {
 		t.Helper()
 		for _, yes := range []string{"refuse", "confirm"} {
 			w.do("sari", method, path, body).want(403)
-			var all struct{ Items []access.Second }
+			var all struct{ Items []access.TwoPersonRequest }
 			do(w, "head", "GET", base+"/seconds", "", 200).into(&all)
-			i := slices.IndexFunc(all.Items, func(s access.Second) bool { return s.Open(w.clock.now()) })
-			var s access.Second
+			i := slices.IndexFunc(all.Items, func(s access.TwoPersonRequest) bool { return s.Open(w.clock.now()) })
+			var s access.TwoPersonRequest
 			do(w, "head", "POST", base+"/seconds/"+all.Items[i].ID+"/"+yes, "", 200).into(&s)
 			code = s.Code
 		}

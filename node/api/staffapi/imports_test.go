@@ -22,7 +22,7 @@ func newImports(t testing.TB, w *world) *importexport.Service {
 	months := newReports(t, w.store, w.clock)
 	desk, err := importexport.New(importexport.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
+			Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{}, Trail: access.AuditTrail{Clock: w.clock.now}},
 			Shred: func(context.Context, ...string) error { return nil }, Clock: w.clock.now, NewID: w.disk.newID, Balai: "SRK", Zone: time.UTC, Log: slog.New(slog.DiscardHandler),
 		},
 		Cases:           w.cases,

@@ -10,11 +10,11 @@ import (
 	"serasi/node/referrals/partnerintake"
 )
 
-func (w *world) newDistrict() *partnerintake.Register {
+func (w *world) newDistrict() *partnerintake.StaffService {
 	register, err := partnerintake.Open(partnerintake.Config{
 		Blobs: w.disk,
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: w.accounts.trail},
+			Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: w.accounts.trail},
 			Balai: "SRK",
 			Zone:  time.UTC,
 			Clock: w.clock.now,

@@ -8,15 +8,15 @@ import (
 
 func (a requestCalls) inboxRoutes() {
 	r := a.chapter("cases")
-	rooms := inbox.Rooms{
+	services := inbox.Services{
 		Requests: a.requests, District: a.district, Registers: a.registers, Directory: a.directory,
-		Partners: a.partners, Handoffs: a.handoffs, Waits: a.waits,
+		Partners: a.partners, Handoffs: a.handoffs, TaskIndex: a.taskIndex,
 	}
 	list := func(box string) func(call, inboxQuery) (inbox.Items, error) {
 		return func(c call, in inboxQuery) (inbox.Items, error) {
 			q := into[inbox.Query](in)
 			q.Box = box
-			return rooms.List(c, c.by, q)
+			return services.List(c, c.by, q)
 		}
 	}
 	others := or(domain.PrepareAnswer, domain.ReadReport)
@@ -25,7 +25,7 @@ func (a requestCalls) inboxRoutes() {
 	r.post("/inbox/search", "searchInbox", access.AnswerRequests, others, readOnly).does(
 		"What came in, answered or not, with a name or with the number of any balai or partner; 100 a page",
 		withBody(func(c call, b inboxSearch) (inbox.Items, error) {
-			return rooms.List(c, c.by, inbox.Query{Text: b.Q, Cursor: b.Cursor, Limit: mostFoundInInbox})
+			return services.List(c, c.by, inbox.Query{Text: b.Q, Cursor: b.Cursor, Limit: mostFoundInInbox})
 		}))
 	r.get("/sent", "listSent", domain.PrepareAnswer, or(domain.Find, domain.SetUp)).does(
 		"What was prepared here, or sent to other balai and to partners, in the same order", withParams(list(inbox.Out)))
@@ -34,8 +34,8 @@ func (a requestCalls) inboxRoutes() {
 const mostFoundInInbox = 100
 
 type inboxQuery struct {
-	Door string `query:"door" enum:"home,partner,balai,complaint,prepared" doc:"Without it: all that you may look at"`
-	View string `query:"view" enum:"waiting,ongoing,ended,all" doc:"Without it: waiting"`
+	Channel string `query:"door" enum:"home,partner,balai,complaint,prepared" doc:"Without it: all that you may look at"`
+	View    string `query:"view" enum:"waiting,ongoing,ended,all" doc:"Without it: waiting"`
 	Paging
 }
 

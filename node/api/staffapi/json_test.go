@@ -15,8 +15,8 @@ func TestPastedText(t *testing.T) {
 	w.do("budi", "POST", at+"/claims", "{\"claims\":[{\"kind\":\"name\",\"value\":\"Tugi\u00adman\"}]}").want(201)
 	var o caseload.Overview
 	w.do("budi", "GET", at, "").want(200).into(&o)
-	for kind, want := range map[domain.ClaimKind]string{
-		domain.ClaimPhone: "+62 812-3456-7890", domain.ClaimAddress: "Jl. Mawar 3 RT 02/05", domain.ClaimName: "Tugiman",
+	for kind, want := range map[domain.DetailKind]string{
+		domain.DetailPhone: "+62 812-3456-7890", domain.DetailAddress: "Jl. Mawar 3 RT 02/05", domain.DetailName: "Tugiman",
 	} {
 		if got := o.Person.Value(kind); got != want {
 			t.Errorf("%s is kept as %q, want %q", kind, got, want)

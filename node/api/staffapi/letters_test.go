@@ -19,7 +19,11 @@ func (w *world) newLetters() *letter.Service {
 	w.t.Helper()
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	d, err := letter.New(letter.Config{
-		Base:     feature.Base{Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600), Guard: domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}, Clock: w.clock.now, NewID: w.disk.newID},
+		Base: feature.Base{
+			Balai: "SRK", Zone: time.FixedZone("WIB", 7*3600), Guard: domain.Guard{
+				Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now},
+			}, Clock: w.clock.now, NewID: w.disk.newID,
+		},
 		Handoffs: w.handoffs,
 		Sign:     func(b []byte) []byte { return ed25519.Sign(key, b) },
 		Keys: func(domain.BalaiCode) []ed25519.PublicKey {
@@ -40,7 +44,10 @@ func (w *world) newLetters() *letter.Service {
 // filed puts a case of budi into the store, where letters look for it.
 func (w *world) filed() domain.Case {
 	w.t.Helper()
-	p := domain.Person{ID: domain.PersonID(w.disk.newID()), Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Siti Rahayu", Standing: domain.Stated}}}
+	p := domain.Person{
+		ID:     domain.PersonID(w.disk.newID()),
+		Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Siti Rahayu", Standing: domain.Stated}},
+	}
 	c := domain.Case{
 		ID: domain.CaseID(w.disk.newID()), Number: "SRK-2026-00009", Person: p.ID, State: domain.Open, Stage: domain.Assessment,
 		Urgency: domain.NotUrgent, Basis: domain.ByConsent, Lead: w.users["budi"].ID, Unit: "anak",

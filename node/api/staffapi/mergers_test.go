@@ -11,10 +11,10 @@ import (
 	"serasi/node/referrals/merger"
 )
 
-var _ = addRoom("mergers", func(w *world) staffapi.Calls {
+var _ = addFeature("mergers", func(w *world) staffapi.Calls {
 	runsEarlierRelease := func(domain.BalaiCode) peer.Support { return peer.NeedsUpgrade }
-	noKeepers := func() feature.Keepers { return nil }
-	return staffapi.MergerCalls(merger.New(merger.Config{Base: w.featureBase(), Releases: runsEarlierRelease, Keepers: noKeepers}))
+	noBackupPeers := func() feature.TableHookList { return nil }
+	return staffapi.MergerCalls(merger.New(merger.Config{Base: w.featureBase(), Releases: runsEarlierRelease, TableHooks: noBackupPeers}))
 }, everyMergerCall)
 
 func everyMergerCall(w *world, do doer) {

@@ -25,7 +25,7 @@ func (missingWork) ConfirmCheck(context.Context, domain.Actor, domain.CaseID) er
 
 func (missingWork) DestroyFolder(context.Context, domain.Actor, string) error { return nil }
 
-var _ = addRoom("missing work", func(*world) staffapi.Calls {
+var _ = addFeature("missing work", func(*world) staffapi.Calls {
 	return staffapi.MissingWorkCalls(missingWork{}, func(context.Context, domain.Actor) error { return nil })
 }, func(w *world, do doer) {
 	id := strings.Repeat("a", 32)

@@ -43,7 +43,7 @@ func (w *world) newNational() *national.Service {
 	return s
 }
 
-var _ = addRoom("national", func(w *world) staffapi.Calls { return staffapi.NationalCalls(w.newNational()) }, everyNationalCall)
+var _ = addFeature("national", func(w *world) staffapi.Calls { return staffapi.NationalCalls(w.newNational()) }, everyNationalCall)
 
 func everyNationalCall(w *world, do doer) {
 	at := base + "/national/" + string(report.MonthOf(w.clock.now().UTC()).Add(-2))

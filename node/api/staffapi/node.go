@@ -32,7 +32,7 @@ func (a *API) nodeRoutes() {
 		}))
 	r.get("/watch", "watch", access.Watch, folderToken).does(
 		"How every balai is, the worst first: faults, first steps, figures and 90 days; and the handoffs that are late by the ledger",
-		withParams(func(c call, _ AcceptLanguage) (health.Watch, error) {
+		withParams(func(c call, _ AcceptLanguage) (health.ClusterHealth, error) {
 			w, err := node.Watch(c, c.by)
 			return w.In(c.lang), err
 		}))

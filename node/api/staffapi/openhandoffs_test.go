@@ -15,6 +15,7 @@ func (oneOpenHandoff) OpenHandoffs(context.Context, domain.Actor, string, int) (
 	return domain.Page[referral.OpenHandoff]{Items: []referral.OpenHandoff{h}}, nil
 }
 
-var _ = addRoom("open handoffs", func(*world) staffapi.Calls { return staffapi.OpenHandoffCalls(oneOpenHandoff{}) }, func(w *world, do doer) {
-	do(w, "head", "GET", base+"/open-handoffs?limit=1", "", 200)
-})
+var _ = addFeature("open handoffs", func(*world) staffapi.Calls { return staffapi.OpenHandoffCalls(oneOpenHandoff{}) },
+	func(w *world, do doer) {
+		do(w, "head", "GET", base+"/open-handoffs?limit=1", "", 200)
+	})

@@ -32,7 +32,7 @@ func (w *world) newOutreach() *outreach.Service {
 	}
 	s, err := outreach.New(outreach.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+			Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}},
 			Balai: "SRK",
 			Zone:  time.UTC,
 			Clock: w.clock.now,
@@ -49,7 +49,7 @@ func (w *world) newOutreach() *outreach.Service {
 	return s
 }
 
-var _ = addRoom("outreach", func(w *world) staffapi.Calls { return staffapi.OutreachCalls(w.newOutreach()) }, everyOutreachCall)
+var _ = addFeature("outreach", func(w *world) staffapi.Calls { return staffapi.OutreachCalls(w.newOutreach()) }, everyOutreachCall)
 
 func everyOutreachCall(w *world, do doer) {
 	const plan = `{"kind":"visit","place":"Pasar Legi","day":"2020-01-02"}`

@@ -14,14 +14,14 @@ import (
 )
 
 // PartnerCalls returns the calls about partners and what they send.
-func PartnerCalls(partners *partner.Register, district *partnerintake.Register) Calls {
+func PartnerCalls(partners *partner.Register, district *partnerintake.StaffService) Calls {
 	return func(a *API) { partnerCalls{a, partners, district}.partnerRoutes() }
 }
 
 type partnerCalls struct {
 	*API
 	partners *partner.Register
-	district *partnerintake.Register
+	district *partnerintake.StaffService
 }
 
 func (a partnerCalls) partnerRoutes() {
@@ -69,28 +69,28 @@ func (a partnerCalls) partnerRoutes() {
 		noInput(func(c call) (noContent, error) { return done(partners.DropScan(c, c.by, c.code(), c.param("scan"))) }))
 	a.inboundRoutes()
 
-	outsideURL := location(func(o referral.Outside) string { return "/outside/" + string(o.ID) })
+	outsideURL := location(func(o referral.PartnerReferral) string { return "/outside/" + string(o.ID) })
 	r.post("/cases/{id}/outside", "referOutside", domain.Offer, created, outsideURL).does(
 		"Refer somebody to a partner by letter, with a reply code", passIDBody(partners.Refer))
 	r.get("/outside", "listOutside", domain.Find, or(domain.SetUp)).does("Letters to partners, the overdue first",
-		withParams(func(c call, q outsidesQuery) (domain.Page[referral.Outside], error) {
-			return partners.Outsides(c, c.by, into[referral.OutsideQuery](q))
+		withParams(func(c call, q outsidesQuery) (domain.Page[referral.PartnerReferral], error) {
+			return partners.Outsides(c, c.by, into[referral.PartnerReferralQuery](q))
 		}))
 	r.get("/outside/{id}", "getOutside", domain.ReadCase, or(domain.FollowUp), outsideURL).does("One of them, with its reply code", passID(partners.Outside))
 	r.post("/outside/{id}/answer", "answerOutside", domain.PrepareOffer, outsideURL).does(
 		"Enter what the partner answered by letter or phone",
-		withBody(func(c call, b ReplyBody) (referral.Outside, error) {
+		withBody(func(c call, b ReplyBody) (referral.PartnerReferral, error) {
 			return partners.Answer(c, c.by, c.handoffID(), into[referral.Reply](b))
 		}))
 	r.post("/outside/{id}/close", "closeOutside", domain.PrepareOffer, outsideURL).does("The answer was read: the loop is closed",
 		passID(partners.Close))
 	r.post("/outside/{id}/recall", "recallOutside", domain.PrepareOffer, outsideURL).does("Take the letter back; its code is void",
-		withBody(func(c call, b recallInBody) (referral.Outside, error) {
+		withBody(func(c call, b recallInBody) (referral.PartnerReferral, error) {
 			return partners.Recall(c, c.by, c.handoffID(), b.Text)
 		}))
 	r.post("/replies/look", "lookUpReply", noRight, public, readOnly).does(
 		"For a partner: what letter a reply code belongs to; nothing of a person",
-		withBody(func(c call, b lookUpInBody) (referral.OutsideNote, error) {
+		withBody(func(c call, b lookUpInBody) (referral.PartnerReferralNote, error) {
 			return partners.Note(c, c.from, b.Code)
 		}))
 	r.post("/replies", "reply", noRight, public).does("For a partner: answer a letter with its reply code",

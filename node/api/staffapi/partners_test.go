@@ -20,10 +20,10 @@ import (
 	"serasi/node/referrals/partner"
 )
 
-// rooms are the real directory and register of partners, on the test's store.
-func (w *world) rooms() (*directory.Directory, *partner.Register) {
+// partnerServices are the real directory and register of partners, on the test's store.
+func (w *world) partnerServices() (*directory.Directory, *partner.Register) {
 	w.t.Helper()
-	trail, gate := access.Trail{Clock: w.clock.now}, access.Gate{Clock: w.clock.now}
+	trail, authorizer := access.AuditTrail{Clock: w.clock.now}, access.Authorizer{Clock: w.clock.now}
 	places, err := peerqueue.New(peerqueue.Config{
 		Self: "SRK", Store: w.store, NewID: w.disk.newID, Clock: w.clock.now,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "BTR"} },
@@ -34,7 +34,7 @@ func (w *world) rooms() (*directory.Directory, *partner.Register) {
 	}
 	dir, err := directory.Open(directory.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: gate, Trail: trail},
+			Guard: domain.Guard{Store: w.store, Authorizer: authorizer, Trail: trail},
 			Balai: "SRK", Clock: w.clock.now, NewID: w.disk.newID, Zone: time.UTC, Log: slog.New(slog.DiscardHandler),
 		},
 		Files:   exporter{},
@@ -47,7 +47,7 @@ func (w *world) rooms() (*directory.Directory, *partner.Register) {
 	}
 	partners, err := partner.Open(partner.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: gate, Trail: trail},
+			Guard: domain.Guard{Store: w.store, Authorizer: authorizer, Trail: trail},
 			Balai: "SRK",
 			Zone:  time.UTC,
 			Clock: w.clock.now,
@@ -67,20 +67,20 @@ func (exporter) HandoffsOf(domain.Tx, domain.CaseID) ([]referral.Handoff, error)
 // exporter takes a case out of the store as it lies there.
 type exporter struct{}
 
-func (exporter) SummaryIn(*domain.Reader, domain.Actor, domain.Case, domain.Language) (caseload.Summary, error) {
+func (exporter) SummaryIn(*domain.GuardedTx, domain.Actor, domain.Case, domain.Language) (caseload.Summary, error) {
 	return caseload.Summary{}, nil
 }
 
-func (exporter) Export(_ domain.Tx, r disclosure.Release) (caseload.Bundle, error) {
+func (exporter) Export(_ domain.Tx, r disclosure.DisclosurePermit) (caseload.Bundle, error) {
 	return caseload.Bundle{Case: r.Case()}, nil
 }
 
-func (exporter) MayRead(tx domain.Tx, id domain.CaseID, named func(domain.Consent) bool) (disclosure.Release, bool, error) {
-	r, err := disclosure.MayLeave(tx, id, disclosure.Outsider(named, nil), time.Now())
+func (exporter) MayRead(tx domain.Tx, id domain.CaseID, named func(domain.Consent) bool) (disclosure.DisclosurePermit, bool, error) {
+	r, err := disclosure.AuthorizeDisclosure(tx, id, disclosure.Outsider(named, nil), time.Now())
 	return r, err == nil, nil
 }
 
-// stored puts a case into the store, where the real rooms look.
+// stored puts a case into the store, where the real features look.
 func (w *world) stored(lead domain.UserID) domain.CaseID {
 	w.t.Helper()
 	id := domain.CaseID(w.disk.newID())
@@ -147,7 +147,7 @@ func everyPartnerCall(w *world, do doer) {
 	do(w, "budi", "GET", base+"/partners?q=moewardi", "", 200)
 	id := w.stored(w.users["budi"].ID)
 	offerBody := `{"partner":"` + tail(at) + `","reason":"demam","wanted":"rawat","basis":"vital interest","basisWhy":"darurat"}`
-	var o referral.Outside
+	var o referral.PartnerReferral
 	a := do(w, "head", "POST", base+"/cases/"+string(id)+"/outside", offerBody, 201)
 	a.into(&o)
 	at = a.Header().Get("Location")
@@ -156,7 +156,7 @@ func everyPartnerCall(w *world, do doer) {
 	}
 	do(w, "budi", "GET", base+"/outside?state=open", "", 200)
 	do(w, "budi", "GET", at, "", 200)
-	var note referral.OutsideNote
+	var note referral.PartnerReferralNote
 	do(w, "", "POST", base+"/replies/look", `{"code":"`+o.Code+`"}`, 200).into(&note)
 	if note.From != "SRK" || note.Answered {
 		t.Errorf("note %+v", note)
@@ -164,7 +164,7 @@ func everyPartnerCall(w *world, do doer) {
 	do(w, "", "POST", base+"/replies", `{"code":"`+o.Code+`","answer":"diterima","signed":"IGD"}`, 204)
 	do(w, "budi", "POST", at+"/answer", `{"answer":"sudah dilayani","signed":"poli"}`, 200)
 	do(w, "budi", "POST", at+"/close", "", 200)
-	var other referral.Outside
+	var other referral.PartnerReferral
 	do(w, "head", "POST", base+"/cases/"+string(id)+"/outside", offerBody, 201).into(&other)
 	do(w, "budi", "POST", base+"/outside/"+string(other.ID)+"/recall", `{"text":"sembuh"}`, 200)
 }
@@ -174,7 +174,7 @@ func everyPreparedCall(w *world, do doer) {
 	t := w.t
 	one := tail(w.open())
 	body := `{"offer":{"kind":"transfer","cases":["` + one + `"],` + offerBody[1:] + `,"ask":true}`
-	var p referral.Prepared
+	var p referral.Draft
 	a := do(w, "budi", "POST", base+"/prepared", body, 201)
 	a.into(&p)
 	at := a.Header().Get("Location")

@@ -84,11 +84,11 @@ func (d accountsPort) ClaimLink(ctx context.Context, in access.LinkClaim, want s
 	return out, signed, err
 }
 
-// row stores a case as the rooms on people read it, and returns its address.
+// row stores a case as the features on people read it, and returns its address.
 func (w *world) row(id domain.CaseID, state domain.State, lead string) string {
 	w.t.Helper()
 	c := domain.Case{ID: id, Number: "SRK-2026-00001", Person: "p", State: state, Lead: w.users[lead].ID, Unit: "anak"}
-	who := domain.Person{ID: "p", Cases: []domain.CaseID{id}, Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Sri Rahayu"}}}
+	who := domain.Person{ID: "p", Cases: []domain.CaseID{id}, Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Sri Rahayu"}}}
 	err := w.store.Update(w.t.Context(), func(tx domain.Tx) error {
 		if err := tx.Put(table.Persons, string(id), "p", who); err != nil {
 			return err
@@ -120,7 +120,7 @@ func guarded(t testing.TB) *world {
 	return w
 }
 
-// everyPrivacyCall does each call of the rooms for people and privacy once.
+// everyPrivacyCall does each call of the features for people and privacy once.
 func everyPrivacyCall(w *world, do doer) {
 	t := w.t
 	w = guarded(t)
@@ -275,7 +275,7 @@ func TestBadWordsOfPrivacy(t *testing.T) {
 	}
 }
 
-// No call of the people's rooms tells an admin IT anything of a case.
+// No call of the people's features tells an admin IT anything of a case.
 func TestAdminITSeesNoCase(t *testing.T) {
 	w := guarded(t)
 	at := w.row("0000000000000000000000000000c001", domain.Closed, "boss")

@@ -122,7 +122,7 @@ type Node interface {
 	Checkup(ctx context.Context, by domain.Actor) (health.Checkup, error)
 	// Watch is the whole federation as the node knows it. Watching says of which balai the caller is told when they
 	// fall gravely ill.
-	Watch(ctx context.Context, by domain.Actor) (health.Watch, error)
+	Watch(ctx context.Context, by domain.Actor) (health.ClusterHealth, error)
 	Watching(ctx context.Context, by domain.Actor) (access.Watching, error)
 	SetWatching(ctx context.Context, by domain.Actor, w access.Watching) (access.Watching, error)
 	// Tail returns the last lines of the log, oldest first. They name nobody.
@@ -147,5 +147,5 @@ type Node interface {
 type Trail interface {
 	// Lines returns a page of the lines that by may see, newest first, and
 	// records the look.
-	Lines(ctx context.Context, by domain.Actor, f LineFilter, cursor string, limit int) (domain.Page[domain.Line], error)
+	Lines(ctx context.Context, by domain.Actor, f LineFilter, cursor string, limit int) (domain.Page[domain.AuditEntry], error)
 }

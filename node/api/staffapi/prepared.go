@@ -11,7 +11,7 @@ func (a handoffCalls) preparedRoutes() {
 	r, handoffs := a.chapter("handoffs"), a.handoffs
 	preparedETag := etag(func(p preparedView) uint64 { return p.Version })
 	preparedURL := location(func(p preparedView) string { return "/prepared/" + p.ID })
-	view := func(p referral.Prepared, err error) (preparedView, error) { return viewPrepared(p), err }
+	view := func(p referral.Draft, err error) (preparedView, error) { return viewPrepared(p), err }
 	r.post("/prepared", "prepare", domain.PrepareOffer, or(domain.PrepareAnswer), created, preparedETag, preparedURL).does(
 		"Prepare an offer, a letter to a partner or an answer for the head to decide; nothing is sent",
 		withBody(func(c call, b preparedBody) (preparedView, error) {
@@ -53,19 +53,19 @@ type preparedBody struct {
 		Follows string   `json:"follows,omitempty" doc:"Handoff this one goes on from"`
 		Terms
 	} `json:"offer,omitempty"`
-	Outside *referral.NewOutside `json:"outside,omitempty" doc:"Of a letter to a partner that runs no node"`
-	Case    domain.CaseID        `json:"case,omitempty" doc:"Of a letter to a partner: the case it is about"`
-	Handoff domain.HandoffID     `json:"handoff,omitempty" doc:"Of an answer: which handoff"`
-	Act     string               `json:"act,omitempty" doc:"Of an answer: accept, decline, ..."`
-	Said    *referral.Said       `json:"said,omitempty"`
-	Note    string               `json:"note,omitempty" doc:"For the head"`
-	Ask     bool                 `json:"ask,omitempty" doc:"It is ready: ask the head"`
+	Outside *referral.NewPartnerReferral `json:"outside,omitempty" doc:"Of a letter to a partner that runs no node"`
+	Case    domain.CaseID                `json:"case,omitempty" doc:"Of a letter to a partner: the case it is about"`
+	Handoff domain.HandoffID             `json:"handoff,omitempty" doc:"Of an answer: which handoff"`
+	Act     string                       `json:"act,omitempty" doc:"Of an answer: accept, decline, ..."`
+	Said    *referral.StepInput          `json:"said,omitempty"`
+	Note    string                       `json:"note,omitempty" doc:"For the head"`
+	Ask     bool                         `json:"ask,omitempty" doc:"It is ready: ask the head"`
 
 	Prefill *referral.CaseText `json:"prefill,omitempty" doc:"The advice that you wrote from. With it, empty fields follow the case too"`
 }
 
-func (b preparedBody) prepared() referral.NewPrepared {
-	p := referral.NewPrepared{Outside: b.Outside, Case: b.Case, Handoff: b.Handoff, Act: b.Act, Prefill: b.Prefill}
+func (b preparedBody) prepared() referral.NewDraft {
+	p := referral.NewDraft{Outside: b.Outside, Case: b.Case, Handoff: b.Handoff, Act: b.Act, Prefill: b.Prefill}
 	p.Said, p.Note, p.Ask = orZero(b.Said), b.Note, b.Ask
 	if b.Offer != nil {
 		p.Offer = new(offerOf(*b.Offer))
@@ -75,24 +75,24 @@ func (b preparedBody) prepared() referral.NewPrepared {
 
 // preparedView is what a caller sees of a preparation.
 type preparedView struct {
-	ID      string               `json:"id"`
-	Version uint64               `json:"version"`
-	State   string               `json:"state" doc:"draft, waiting, returned, sent or dropped"`
-	What    referral.NewPrepared `json:"what" doc:"answerIn and arriveIn in nanoseconds"`
-	Case    domain.CaseID        `json:"case,omitempty"`
-	To      domain.BalaiCode     `json:"to,omitempty" doc:"The other balai, or the partner"`
-	Partner string               `json:"partner,omitempty" doc:"Name of the partner"`
-	By      domain.UserID        `json:"by"`
-	Created time.Time            `json:"created"`
-	Changed time.Time            `json:"changed"`
-	Talk    []referral.Aside     `json:"talk,omitempty"`
-	Sent    []domain.HandoffID   `json:"sent,omitempty" doc:"Handoffs, or the letter to the partner"`
+	ID      string             `json:"id"`
+	Version uint64             `json:"version"`
+	State   string             `json:"state" doc:"draft, waiting, returned, sent or dropped"`
+	What    referral.NewDraft  `json:"what" doc:"answerIn and arriveIn in nanoseconds"`
+	Case    domain.CaseID      `json:"case,omitempty"`
+	To      domain.BalaiCode   `json:"to,omitempty" doc:"The other balai, or the partner"`
+	Partner string             `json:"partner,omitempty" doc:"Name of the partner"`
+	By      domain.UserID      `json:"by"`
+	Created time.Time          `json:"created"`
+	Changed time.Time          `json:"changed"`
+	Talk    []referral.Aside   `json:"talk,omitempty"`
+	Sent    []domain.HandoffID `json:"sent,omitempty" doc:"Handoffs, or the letter to the partner"`
 
 	Updated   time.Time           `json:"updated,omitzero" doc:"When it last changed with its case, which makes a new version"`
 	Obstacles []referral.Obstacle `json:"obstacles,omitempty" doc:"Why it cannot be signed now; not in a list"`
 }
 
-func viewPrepared(p referral.Prepared) preparedView {
+func viewPrepared(p referral.Draft) preparedView {
 	return preparedView{
 		ID:      p.ID,
 		Version: p.Version,

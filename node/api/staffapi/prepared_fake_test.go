@@ -7,11 +7,11 @@ import (
 	"serasi/node/domain/referral"
 )
 
-func (d *fakeHandoffs) Prepare(_ context.Context, by domain.Actor, in referral.NewPrepared) (referral.Prepared, error) {
-	return d.keep(referral.Prepared{ID: d.disk.newID(), By: by.User}, 0, in, referral.PreparedDraft)
+func (d *fakeHandoffs) Prepare(_ context.Context, by domain.Actor, in referral.NewDraft) (referral.Draft, error) {
+	return d.keep(referral.Draft{ID: d.disk.newID(), By: by.User}, 0, in, referral.PreparedDraft)
 }
 
-func (d *fakeHandoffs) keep(p referral.Prepared, version uint64, in referral.NewPrepared, state string) (referral.Prepared, error) {
+func (d *fakeHandoffs) keep(p referral.Draft, version uint64, in referral.NewDraft, state string) (referral.Draft, error) {
 	if err := domain.Faulty(in.Check("SRK")...); err != nil {
 		return p, err
 	}
@@ -26,13 +26,13 @@ func (d *fakeHandoffs) keep(p referral.Prepared, version uint64, in referral.New
 		p.State = referral.PreparedWaiting
 	}
 	if d.prepared == nil {
-		d.prepared = map[string]referral.Prepared{}
+		d.prepared = map[string]referral.Draft{}
 	}
 	d.prepared[p.ID] = p
 	return p, nil
 }
 
-func (d *fakeHandoffs) Prepared(_ context.Context, _ domain.Actor, id string) (referral.Prepared, error) {
+func (d *fakeHandoffs) Prepared(_ context.Context, _ domain.Actor, id string) (referral.Draft, error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	p, ok := d.prepared[id]
@@ -42,7 +42,7 @@ func (d *fakeHandoffs) Prepared(_ context.Context, _ domain.Actor, id string) (r
 	return p, nil
 }
 
-func (d *fakeHandoffs) turn(by domain.Actor, id string, version uint64, state string) (referral.Prepared, error) {
+func (d *fakeHandoffs) turn(by domain.Actor, id string, version uint64, state string) (referral.Draft, error) {
 	p, err := d.Prepared(context.Background(), by, id)
 	if err != nil {
 		return p, err
@@ -50,7 +50,9 @@ func (d *fakeHandoffs) turn(by domain.Actor, id string, version uint64, state st
 	return d.keep(p, version, p.What, state)
 }
 
-func (d *fakeHandoffs) ChangePrepared(ctx context.Context, by domain.Actor, id string, version uint64, in referral.NewPrepared) (referral.Prepared, error) {
+func (d *fakeHandoffs) ChangePrepared(
+	ctx context.Context, by domain.Actor, id string, version uint64, in referral.NewDraft,
+) (referral.Draft, error) {
 	p, err := d.Prepared(ctx, by, id)
 	if err != nil {
 		return p, err
@@ -58,7 +60,7 @@ func (d *fakeHandoffs) ChangePrepared(ctx context.Context, by domain.Actor, id s
 	return d.keep(p, version, in, referral.PreparedDraft)
 }
 
-func (d *fakeHandoffs) Preparations(context.Context, domain.Actor) (list []referral.Prepared, err error) {
+func (d *fakeHandoffs) Preparations(context.Context, domain.Actor) (list []referral.Draft, err error) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	for _, p := range d.prepared {
@@ -67,18 +69,18 @@ func (d *fakeHandoffs) Preparations(context.Context, domain.Actor) (list []refer
 	return list, nil
 }
 
-func (d *fakeHandoffs) SignPrepared(_ context.Context, by domain.Actor, id string, version uint64) (referral.Prepared, error) {
+func (d *fakeHandoffs) SignPrepared(_ context.Context, by domain.Actor, id string, version uint64) (referral.Draft, error) {
 	return d.turn(by, id, version, referral.PreparedSent)
 }
 
-func (d *fakeHandoffs) ReturnPrepared(_ context.Context, by domain.Actor, id string, version uint64, text string) (referral.Prepared, error) {
+func (d *fakeHandoffs) ReturnPrepared(_ context.Context, by domain.Actor, id string, version uint64, text string) (referral.Draft, error) {
 	if err := domain.Faulty(referral.Aside{Text: text}.Check()...); err != nil {
-		return referral.Prepared{}, err
+		return referral.Draft{}, err
 	}
 	return d.turn(by, id, version, referral.PreparedReturned)
 }
 
-func (d *fakeHandoffs) DropPrepared(_ context.Context, by domain.Actor, id string, version uint64) (referral.Prepared, error) {
+func (d *fakeHandoffs) DropPrepared(_ context.Context, by domain.Actor, id string, version uint64) (referral.Draft, error) {
 	return d.turn(by, id, version, referral.PreparedDropped)
 }
 
@@ -93,7 +95,7 @@ func (d *fakeHandoffs) SendOn(_ context.Context, _ domain.Actor, id domain.Hando
 
 func (d *fakeHandoffs) Assign(_ context.Context, _ domain.Actor, ids []domain.HandoffID, to domain.UserID) error {
 	if to != "" && !domain.IsID(string(to)) {
-		return domain.Faulty(domain.Fault{Field: "to", Words: "is not an id"})
+		return domain.Faulty(domain.FieldError{Field: "to", Words: "is not an id"})
 	}
 	_, err := d.find(ids[0])
 	return err

@@ -95,7 +95,7 @@ func (a privacyCalls) privacyRoutes() {
 
 	r = a.chapter("audit")
 	r.get("/audit", "audit", domain.ReadAudit).does("Who read or changed a case, or what one account did; newest first",
-		withParams(func(c call, q auditQuery) (domain.Page[domain.Line], error) {
+		withParams(func(c call, q auditQuery) (domain.Page[domain.AuditEntry], error) {
 			f := LineFilter{Case: domain.CaseID(q.Case), User: domain.UserID(q.User)}
 			if f.Case != "" && f.User == "" { // only caseload knows who may see the trail of one case
 				return a.cases.WhoLooked(c, c.by, f.Case, q.Cursor, q.Limit)

@@ -14,7 +14,7 @@ import (
 
 // titles are the short names of the kinds. They do not change from one
 // occurrence to the next (RFC 9457, 3.1.3).
-var titles = map[domain.Kind]string{
+var titles = map[domain.ErrorKind]string{
 	domain.Invalid:     "The input needs a correction",
 	domain.Unknown:     "Who is asking is not known",
 	domain.Forbidden:   "Not allowed",
@@ -136,7 +136,7 @@ func (a *API) problem(err error, place string) *Problem {
 		Status: kind.HTTPStatus(),
 		Detail: words,
 	}
-	for _, f := range domain.Faults(err) {
+	for _, f := range domain.FieldErrors(err) {
 		p.Errors = append(p.Errors, ProblemError{place + "." + indexed(f.Field), f.Words})
 	}
 	if both, ok := domain.BothVersions(err); ok {

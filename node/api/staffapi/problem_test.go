@@ -17,7 +17,7 @@ import (
 
 // kinds reads the kinds of errors from where they are declared, so that a new
 // one without a status is noticed.
-func kinds(t *testing.T) (out []domain.Kind) {
+func kinds(t *testing.T) (out []domain.ErrorKind) {
 	t.Helper()
 	f, err := parser.ParseFile(token.NewFileSet(), "../../domain/error.go", nil, 0)
 	if err != nil {
@@ -28,7 +28,7 @@ func kinds(t *testing.T) (out []domain.Kind) {
 		if !ok {
 			return true
 		}
-		if name, ok := spec.Type.(*ast.Ident); !ok || name.Name != "Kind" {
+		if name, ok := spec.Type.(*ast.Ident); !ok || name.Name != "ErrorKind" {
 			return true
 		}
 		for _, v := range spec.Values {
@@ -36,7 +36,7 @@ func kinds(t *testing.T) (out []domain.Kind) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			out = append(out, domain.Kind(s))
+			out = append(out, domain.ErrorKind(s))
 		}
 		return true
 	})
@@ -50,7 +50,7 @@ func TestEveryKindHasAStatus(t *testing.T) {
 	if len(all) < 11 {
 		t.Fatalf("only %d kinds were found", len(all))
 	}
-	want := map[domain.Kind]int{
+	want := map[domain.ErrorKind]int{
 		domain.Invalid: 422, domain.Unknown: 401, domain.Forbidden: 403, domain.NotFound: 404, domain.Conflict: 409,
 		domain.Frozen: 423, domain.Waiting: 409, domain.TooMany: 429, domain.Unavailable: 503, domain.Unsupported: 501,
 		domain.Internal: 500,

@@ -14,7 +14,7 @@ func newProposals(t testing.TB, w *world) *programme.Service {
 	t.Helper()
 	proposals, err := programme.New(programme.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock.now}},
+			Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{}, Trail: access.AuditTrail{Clock: w.clock.now}},
 			Balai: "SRK", Clock: w.clock.now, Zone: time.UTC, NewID: w.disk.newID,
 		},
 		Cases:   w.cases,

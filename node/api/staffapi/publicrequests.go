@@ -17,13 +17,13 @@ func RequestCalls(
 	handoffs referral.Service,
 	directory *directory.Directory,
 	partners *partner.Register,
-	district *partnerintake.Register,
+	district *partnerintake.StaffService,
 	registers *registers.Service,
 	requests *publicrequest.Service,
-	waits *tasklist.Index,
+	taskIndex *tasklist.Index,
 ) Calls {
 	return func(a *API) {
-		calls := requestCalls{a, handoffs, directory, partners, district, registers, requests, waits}
+		calls := requestCalls{a, handoffs, directory, partners, district, registers, requests, taskIndex}
 		calls.publicRequestRoutes()
 		calls.inboxRoutes()
 	}
@@ -34,10 +34,10 @@ type requestCalls struct {
 	handoffs  referral.Service
 	directory *directory.Directory
 	partners  *partner.Register
-	district  *partnerintake.Register
+	district  *partnerintake.StaffService
 	registers *registers.Service
 	requests  *publicrequest.Service
-	waits     *tasklist.Index
+	taskIndex *tasklist.Index
 }
 
 func (a requestCalls) publicRequestRoutes() {

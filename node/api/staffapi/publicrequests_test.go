@@ -31,7 +31,7 @@ func (w *world) newRequests() *publicrequest.Service {
 	}
 	s, err := publicrequest.New(publicrequest.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+			Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}},
 			Balai: "SRK",
 			Zone:  time.UTC,
 			Clock: w.clock.now,

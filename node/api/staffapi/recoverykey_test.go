@@ -20,7 +20,8 @@ func (recoveryKeys) ProveRecoveryKey(context.Context, domain.Actor, health.Recov
 	return health.RecoveryKey{Fingerprint: "ab12", TypedBack: time.Now()}, nil
 }
 
-var _ = addRoom("recovery key", func(*world) staffapi.Calls { return staffapi.RecoveryKeyCalls(recoveryKeys{}) }, func(w *world, do doer) {
-	do(w, "sari", "GET", base+"/node/recovery-key", "", 200)
-	do(w, "sari", "POST", base+"/node/recovery-key/proof", `{"answer":"YWdl"}`, 200)
-})
+var _ = addFeature("recovery key", func(*world) staffapi.Calls { return staffapi.RecoveryKeyCalls(recoveryKeys{}) },
+	func(w *world, do doer) {
+		do(w, "sari", "GET", base+"/node/recovery-key", "", 200)
+		do(w, "sari", "POST", base+"/node/recovery-key/proof", `{"answer":"YWdl"}`, 200)
+	})

@@ -31,20 +31,20 @@ func (alone) Fetch(context.Context, domain.BalaiCode, peer.Call, string, int64) 
 }
 
 func (a alone) Allow(ctx context.Context, by domain.Actor, act domain.Action) error {
-	return a.guard.Ask(ctx, by, act, "", nil)
+	return a.guard.Authorize(ctx, by, act, "", nil)
 }
 
-func (alone) Record(context.Context, domain.Line) error { return nil }
+func (alone) Record(context.Context, domain.AuditEntry) error { return nil }
 
 func (w *world) newReleases() *upgrade.Service {
-	a := alone{domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}}
+	a := alone{domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}}}
 	return upgrade.New(upgrade.Config{
 		Dir: w.t.TempDir(), Self: "SRK", Version: "v1", Members: a, Node: a,
 		SpareBytes: func() uint64 { return 1 << 30 }, Log: slog.New(slog.DiscardHandler),
 	})
 }
 
-var _ = addRoom("releases", func(w *world) staffapi.Calls { return staffapi.ReleaseCalls(w.newReleases()) }, everyReleaseCall)
+var _ = addFeature("releases", func(w *world) staffapi.Calls { return staffapi.ReleaseCalls(w.newReleases()) }, everyReleaseCall)
 
 func everyReleaseCall(w *world, do doer) {
 	body := func(v any) string {

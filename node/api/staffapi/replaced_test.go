@@ -17,6 +17,6 @@ func (replaced) LeftBehind(_ context.Context, _ domain.Actor, since domain.Day) 
 	return access.LeftBehind{Replaced: true, At: time.Now(), Since: since, Items: []access.LeftWork{work}}, nil
 }
 
-var _ = addRoom("replaced", func(*world) staffapi.Calls { return staffapi.ReplacedCalls(replaced{}) }, func(w *world, do doer) {
+var _ = addFeature("replaced", func(*world) staffapi.Calls { return staffapi.ReplacedCalls(replaced{}) }, func(w *world, do doer) {
 	do(w, "head", "GET", base+"/node/replaced?since=2026-01-02", "", 200)
 })

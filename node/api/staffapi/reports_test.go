@@ -17,7 +17,7 @@ import (
 
 func reportBase(store *domaintest.Store, c *clock) feature.Base {
 	return feature.Base{
-		Guard: domain.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: c.now}},
+		Guard: domain.Guard{Store: store, Authorizer: access.Authorizer{}, Trail: access.AuditTrail{Clock: c.now}},
 		Clock: c.now, Balai: "MGL", Zone: time.UTC,
 	}
 }

@@ -14,7 +14,7 @@ func ShiftCalls(shifts *shift.Service, cases *caseload.Cases, accounts *access.A
 	return func(a *API) {
 		r := a.chapter("professions")
 		workplaceRoutes(r, cases, accounts)
-		houseShiftRoutes(r, shifts)
+		dormitoryShiftRoutes(r, shifts)
 		attendanceRoutes(r, shifts)
 	}
 }
@@ -32,12 +32,12 @@ func workplaceRoutes(r chapter, cases *caseload.Cases, accounts *access.Accounts
 		}))
 }
 
-func houseShiftRoutes(r chapter, shifts *shift.Service) {
+func dormitoryShiftRoutes(r chapter, shifts *shift.Service) {
 	r.get("/houses/{id}/shift", "getShift", access.Assist).does("The residents whom you help, their doses, and what has happened",
-		withParams(func(c call, q shiftQuery) (shift.HouseShift, error) {
+		withParams(func(c call, q shiftQuery) (shift.DormitoryShift, error) {
 			query := shift.Query{Case: domain.CaseID(q.Case), Day: domain.Day(q.Day), Days: q.Days, Notes: q.With == "notes"}
 			query.Paper = q.With == "paper"
-			return shifts.House(c, c.by, care.ID(c.id()), query)
+			return shifts.Dormitory(c, c.by, care.ID(c.id()), query)
 		}))
 	r.get("/houses/{id}/dose-charts", "getDoseCharts", access.Assist).does("The doses of a month",
 		withParams(func(c call, q doseChartsQuery) (shift.DoseCharts, error) {

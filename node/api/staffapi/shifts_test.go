@@ -11,8 +11,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-var _ = addRoom("shifts", func(w *world) staffapi.Calls {
-	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}}
+var _ = addFeature("shifts", func(w *world) staffapi.Calls {
+	guard := domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}}
 	shared := feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}
 	return staffapi.ShiftCalls(shift.New(shared, w.cases, nil), w.cases, w.accounts.Accounts)
 }, everyShiftCall)
@@ -20,12 +20,12 @@ var _ = addRoom("shifts", func(w *world) staffapi.Calls {
 func everyShiftCall(w *world, do doer) {
 	at, today := w.open(), w.clock.now().UTC().Format(time.DateOnly)
 	id := tail(at)
-	var house care.House
+	var dormitory care.Dormitory
 	var medicine, course struct{ ID string }
-	w.do("head", "POST", base+"/houses", `{"name":"Cempaka","beds":[{"name":"1"}]}`).want(201).into(&house)
-	w.do("budi", "POST", at+"/stays", `{"bed":"`+string(house.Beds[0].ID)+`","from":"`+today+`"}`).want(201)
+	w.do("head", "POST", base+"/houses", `{"name":"Cempaka","beds":[{"name":"1"}]}`).want(201).into(&dormitory)
+	w.do("budi", "POST", at+"/stays", `{"bed":"`+string(dormitory.Beds[0].ID)+`","from":"`+today+`"}`).want(201)
 	w.do("budi", "POST", at+"/medicines", `{"name":"Metformin","dose":"1","prescriber":"dokter","times":["00:00"]}`).want(201).into(&medicine)
-	home, staff := base+"/houses/"+string(house.ID), base+"/workplaces/"+string(house.ID)+"/staff"
+	home, staff := base+"/houses/"+string(dormitory.ID), base+"/workplaces/"+string(dormitory.ID)+"/staff"
 	do(w, "budi", "POST", at+"/rounds", `{"time":"00:00","doses":[{"medicine":"`+medicine.ID+`","step":1,"outcome":"taken"}]}`, 204)
 	do(w, "budi", "POST", home+"/roll-call", `{"changes":[{"case":"`+id+`","state":"izin"}]}`, 204)
 	do(w, "budi", "POST", home+"/still-here", `{"case":"`+id+`"}`, 204)

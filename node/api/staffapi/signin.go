@@ -175,13 +175,13 @@ func (l Login) from(c call) access.SignIn {
 type startFactorInBody struct{ Login }
 
 type whoYouAre struct {
-	User   domain.UserID    `json:"user"`
-	Name   string           `json:"name"`
-	Roles  []domain.Role    `json:"roles"`
-	Unit   string           `json:"unit,omitempty"`
-	Grants []domain.Secrecy `json:"grants,omitempty"`
-	Token  string           `json:"token" doc:"Id of the token you use"`
-	StepUp bool             `json:"stepUp" doc:"It counts as having proved again who you are"`
+	User   domain.UserID                 `json:"user"`
+	Name   string                        `json:"name"`
+	Roles  []domain.Role                 `json:"roles"`
+	Unit   string                        `json:"unit,omitempty"`
+	Grants []domain.ConfidentialityGroup `json:"grants,omitempty"`
+	Token  string                        `json:"token" doc:"Id of the token you use"`
+	StepUp bool                          `json:"stepUp" doc:"It counts as having proved again who you are"`
 }
 
 type admitted struct {

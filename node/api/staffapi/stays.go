@@ -32,11 +32,11 @@ func (a careCalls) stayRoutes() {
 			return records.Leave(c, c.by, c.caseID(), c.version, domain.Day(b.Day), b.Left)
 		}))
 
-	houseETag := etag(func(h care.House) uint64 { return h.Version })
-	putHouse := withBody(func(c call, b housePlan) (care.House, error) {
-		house := into[care.House](b)
-		house.ID = c.row() // a new house has neither id nor version
-		return records.PutHouse(c, c.by, c.version, house)
+	houseETag := etag(func(h care.Dormitory) uint64 { return h.Version })
+	putHouse := withBody(func(c call, b housePlan) (care.Dormitory, error) {
+		dormitory := into[care.Dormitory](b)
+		dormitory.ID = c.row() // a new house has neither id nor version
+		return records.PutDormitory(c, c.by, c.version, dormitory)
 	})
 	r.get("/houses", "listHouses", domain.Find).does("Houses, beds, who has them, and who may need one",
 		passActor(records.BoardAndUnhoused))

@@ -31,8 +31,8 @@ func (a careCalls) taskRoutes() {
 	r.get("/errands", "listErrands", noRight).does(
 		"All that waits for you, risk and urgency first and then by deadline: "+
 			"handoffs, cases without a worker, signatures, tasks, notices, drafts",
-		withParams(func(c call, q errandsQuery) (tasklist.Errands, error) {
-			return a.waits.Errands(c, c.by, into[tasklist.ErrandQuery](q))
+		withParams(func(c call, q taskItemsQuery) (tasklist.TaskItems, error) {
+			return a.taskIndex.TaskItems(c, c.by, into[tasklist.TaskQuery](q))
 		}))
 
 	calendarETag := etag(func(c care.Calendar) uint64 { return c.Version })
@@ -48,7 +48,7 @@ func (a careCalls) taskRoutes() {
 			for day := range strings.FieldsFuncSeq(q.Days, func(r rune) bool { return r == ',' }) {
 				days = append(days, domain.Day(day))
 			}
-			list, err := a.waits.Booked(c, c.by, days)
+			list, err := a.taskIndex.Booked(c, c.by, days)
 			return append([]care.Booking{}, list...), err
 		}))
 }
@@ -57,7 +57,7 @@ func (a careCalls) taskRoutes() {
 func (a careCalls) setCalendar(c call, next care.Calendar) (care.Calendar, error) {
 	var booked []care.Booking
 	if was, err := a.care.Calendar(c, c.by); err == nil && next.Check() == nil { // else SetCalendar says what is wrong
-		if booked, err = a.waits.BookedIfClosed(c, c.by, was, next); err != nil {
+		if booked, err = a.taskIndex.BookedIfClosed(c, c.by, was, next); err != nil {
 			return care.Calendar{}, err
 		}
 	}
@@ -104,7 +104,7 @@ type taskDoneInBody struct {
 	Danger string `json:"danger,omitempty" doc:"This is urgent: the kind of danger, such as other. It marks the person"`
 }
 
-type errandsQuery struct {
+type taskItemsQuery struct {
 	Case    string `query:"case" pattern:"^([0-9a-f]{32})?$" patternDescription:"an id of 32 hex digits" doc:"Only what waits in this case, whoever is waited for"`
 	Kind    string `query:"kind" maxLength:"100" doc:"Only tasks of this kind; secrecy: each case of a secret category that is in no confidentiality group"`
 	Section string `query:"section" maxLength:"100" doc:"Only tasks of this section of GET /day"`

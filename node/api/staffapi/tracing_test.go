@@ -29,7 +29,7 @@ func (w *world) newTracing() *familytracing.Service {
 	}
 	s, err := familytracing.New(familytracing.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+			Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}},
 			Balai: "SRK", Zone: time.UTC, Clock: w.clock.now, NewID: newTripID,
 		},
 		Cases: w.cases, Courier: post, Members: both, Peers: struct{ peer.Fetcher }{}, // no other balai answers
@@ -47,7 +47,7 @@ func (w *world) newTracing() *familytracing.Service {
 	return s
 }
 
-var _ = addRoom("tracing", func(w *world) staffapi.Calls { return staffapi.TracingCalls(w.newTracing()) }, everyTracingCall)
+var _ = addFeature("tracing", func(w *world) staffapi.Calls { return staffapi.TracingCalls(w.newTracing()) }, everyTracingCall)
 
 func everyTracingCall(w *world, do doer) {
 	const intake = `{"claims":[{"kind":"name","value":"Sutinah","standing":"stated"}],"ppks":["13"],"urgency":"normal","basis":"public task"}`

@@ -5,7 +5,8 @@ import (
 	"serasi/node/referrals/directory"
 )
 
-var _ = addRoom("travel sheet", func(w *world) staffapi.Calls { return staffapi.TravelSheetCalls(w.cases, new(directory.Names)) }, everySheetCall)
+var _ = addFeature("travel sheet",
+	func(w *world) staffapi.Calls { return staffapi.TravelSheetCalls(w.cases, new(directory.Names)) }, everySheetCall)
 
 func everySheetCall(w *world, do doer) {
 	at := w.open()

@@ -29,7 +29,7 @@ func (uptime) HealthEvents(_ context.Context, _ domain.Actor, q health.EventQuer
 	return paging.Cut(all, func(e health.HealthEvent) paging.Key { return paging.By.Newest(e.Start) }, q.Cursor, q.Limit)
 }
 
-var _ = addRoom("uptime", func(*world) staffapi.Calls { return staffapi.UptimeCalls(uptime{}) }, everyUptimeCall)
+var _ = addFeature("uptime", func(*world) staffapi.Calls { return staffapi.UptimeCalls(uptime{}) }, everyUptimeCall)
 
 func everyUptimeCall(w *world, do doer) {
 	do(w, "sari", "PUT", base+"/node/plan/hours", `{"days":[1,2,3,4,5],"from":"07:00","until":"17:00"}`, 200)

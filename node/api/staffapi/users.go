@@ -37,9 +37,9 @@ func (a accountCalls) userRoutes() {
 	r.post("/seconds/{second}/confirm", "confirmSecond", domain.Confirm, shownOnce).does(
 		"Be the second person: what was asked is then carried out. "+
 			"If that opens an account, the answer has a code for its owner",
-		noInput(func(c call) (access.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), true) }))
+		noInput(func(c call) (access.TwoPersonRequest, error) { return accounts.AnswerSecond(c, c.by, c.id(), true) }))
 	r.post("/seconds/{second}/refuse", "refuseSecond", domain.Confirm).does("Refuse it, or take back what you asked",
-		noInput(func(c call) (access.Second, error) { return accounts.AnswerSecond(c, c.by, c.id(), false) }))
+		noInput(func(c call) (access.TwoPersonRequest, error) { return accounts.AnswerSecond(c, c.by, c.id(), false) }))
 
 	r.get("/second-factor/policy", "getFactorPolicy", domain.ManageUsers).does(
 		"Which roles must have a second factor to use the pages and tokens; admin IT",
@@ -64,10 +64,10 @@ func (a accountCalls) userRoutes() {
 // Seconds lets a second person confirm what an admin IT may not do alone.
 type Seconds interface {
 	// Seconds returns the acts that wait or waited for a second person, newest first.
-	Seconds(ctx context.Context, by domain.Actor) ([]access.Second, error)
+	Seconds(ctx context.Context, by domain.Actor) ([]access.TwoPersonRequest, error)
 	// AnswerSecond confirms or refuses it. The error is NotFound, Conflict if it
 	// does not wait any more, or Forbidden, also for whoever asked.
-	AnswerSecond(ctx context.Context, by domain.Actor, id string, yes bool) (access.Second, error)
+	AnswerSecond(ctx context.Context, by domain.Actor, id string, yes bool) (access.TwoPersonRequest, error)
 }
 
 type passwordInBody struct {

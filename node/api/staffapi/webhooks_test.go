@@ -19,7 +19,7 @@ import (
 
 // newWebhooks has a line that leads nowhere.
 func (w *world) newWebhooks() *webhook.Service {
-	guard := domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: w.accounts.trail}
+	guard := domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: w.accounts.trail}
 	s, err := webhook.New(webhook.Config{
 		Base: feature.Base{Guard: guard, Balai: "SRK", Zone: time.UTC, Clock: w.clock.now}, Desk: w.newDistrict().Desk(), Callers: w.newApps().Callers,
 		Notify: func(domain.Tx, access.Notice, ...domain.UserID) error { return nil },
@@ -35,7 +35,7 @@ func (w *world) newWebhooks() *webhook.Service {
 	return s
 }
 
-var _ = addRoom("webhooks", func(w *world) staffapi.Calls { return staffapi.WebhookCalls(w.newWebhooks()) }, everyWebhookCall)
+var _ = addFeature("webhooks", func(w *world) staffapi.Calls { return staffapi.WebhookCalls(w.newWebhooks()) }, everyWebhookCall)
 
 func everyWebhookCall(w *world, do doer) {
 	partner := do(w, "head", "POST", base+"/partners", `{"name":"RSUD Contoh","kind":"rumah sakit"}`, 201).Header().Get("Location")

@@ -28,7 +28,7 @@ func (w *world) newWorkshop() *workshop.Service {
 	}
 	s, err := workshop.New(workshop.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: access.Gate{Clock: w.clock.now}, Trail: access.Trail{Clock: w.clock.now}},
+			Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: w.clock.now}, Trail: access.AuditTrail{Clock: w.clock.now}},
 			Balai: "SRK",
 			Zone:  time.UTC,
 			Clock: w.clock.now,

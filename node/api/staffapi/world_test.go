@@ -134,10 +134,10 @@ func newWorld(t testing.TB) *world {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w.accounts = accountsPort{Accounts: accounts, store: w.store, trail: access.Trail{Clock: w.clock.now}}
+	w.accounts = accountsPort{Accounts: accounts, store: w.store, trail: access.AuditTrail{Clock: w.clock.now}}
 	w.disk = &disk{Store: w.store}
 	w.cases = w.newCases()
-	w.handoffs = &fakeHandoffs{disk: w.disk, cases: w.cases, said: map[string]referral.Said{}}
+	w.handoffs = &fakeHandoffs{disk: w.disk, cases: w.cases, said: map[string]referral.StepInput{}}
 	w.admin = admin.New(admin.Config{
 		Allow: w.accounts.Allow, Monitor: w.node, Federation: w.node, Trail: w.node, LogTail: w.node.Tail, WriteBackup: w.node.Backup,
 		ClusterHealth: w.node, Backups: w.node, Membership: fakeOwn{w.node},
@@ -148,8 +148,8 @@ func newWorld(t testing.TB) *world {
 		MaxBody: 64 << 10, Version: "1.0", Log: slog.New(slog.NewTextHandler(w.logs, nil)), Clock: w.clock.now,
 	}
 	w.addCaseworkCalls()
-	for _, room := range addedRooms {
-		w.conf.Features = append(w.conf.Features, room.calls(w))
+	for _, added := range addedFeatures {
+		w.conf.Features = append(w.conf.Features, added.calls(w))
 	}
 	w.restart()
 	w.populate()
@@ -158,7 +158,7 @@ func newWorld(t testing.TB) *world {
 
 // addCaseworkCalls builds the services that share their calls, each after those that it needs.
 func (w *world) addCaseworkCalls() {
-	w.directory, w.partners = w.rooms()
+	w.directory, w.partners = w.partnerServices()
 	district := w.newDistrict()
 	w.letters = w.newLetters()
 	training := w.newTraining()
@@ -236,7 +236,7 @@ func (w *world) hire(by domain.Actor, login string, role domain.Role) {
 		_, err = w.accounts.CreateUser(w.t.Context(), by, in)
 		second := domain.Actor{User: "second", Roles: []domain.Role{domain.Head}, StepUp: true}
 		all, failed := w.accounts.Seconds(w.t.Context(), second)
-		i := slices.IndexFunc(all, func(s access.Second) bool { return s.Open(w.clock.now()) })
+		i := slices.IndexFunc(all, func(s access.TwoPersonRequest) bool { return s.Open(w.clock.now()) })
 		if failed != nil || i < 0 {
 			w.t.Fatalf("%v, %v", err, failed)
 		}

@@ -49,7 +49,8 @@ func TestAProgramHearsEachStepOnce(t *testing.T) {
 	if feed := w.feed(hospital, ""); !reflect.DeepEqual(feed.Items, sent) || len(w.feed(clinic, "").Items) > 0 {
 		t.Errorf("the feed has %+v, and the webhook got %+v", feed.Items, sent)
 	}
-	if !slices.ContainsFunc(w.trail.lines, func(l domain.Line) bool { return l.Case == opened && strings.Contains(l.Why, "rujukan pasien") }) {
+	if !slices.ContainsFunc(w.trail.lines,
+		func(l domain.AuditEntry) bool { return l.Case == opened && strings.Contains(l.Why, "rujukan pasien") }) {
 		t.Errorf("the trail does not name case and purpose: %+v", w.trail.lines)
 	}
 	want := fmt.Sprintf(`{"specversion":"1.0","id":%q,"source":"urn:serasi:balai:SRK","type":"id.serasi.referral.accepted","time":"2026-03-02T03:00:02Z",`+
@@ -61,15 +62,15 @@ func TestAProgramHearsEachStepOnce(t *testing.T) {
 
 // Its mere time would tell that the balai has decided.
 func TestAnAnswerThatThePartnerMayNotHearIsNoEvent(t *testing.T) {
-	hiv := []domain.Secrecy{"HIV"}
+	hiv := []domain.ConfidentialityGroup{"HIV"}
 	for name, tt := range map[string]struct {
-		marked []domain.Secrecy
+		marked []domain.ConfidentialityGroup
 		answer partnerintake.ReferralDecision
 	}{
 		"accepted without consent":     {answer: partnerintake.ReferralDecision{Accept: true}},
 		"declined without consent":     {answer: partnerintake.ReferralDecision{Text: "penuh"}},
-		"accepted, and found secret":   {answer: partnerintake.ReferralDecision{Accept: true, Agrees: "person", Secrecy: hiv}},
-		"declined, and found secret":   {answer: partnerintake.ReferralDecision{Text: "penuh", Agrees: "person", Secrecy: hiv}},
+		"accepted, and found secret":   {answer: partnerintake.ReferralDecision{Accept: true, Agrees: "person", Confidentiality: hiv}},
+		"declined, and found secret":   {answer: partnerintake.ReferralDecision{Text: "penuh", Agrees: "person", Confidentiality: hiv}},
 		"sent as secret, and agreeing": {hiv, acceptAndTell},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -97,16 +98,16 @@ var waysToHide = map[string]func(*world, domain.CaseID){
 			return string(c.ID)
 		})
 	},
-	"the case turns secret": func(w *world, id domain.CaseID) { setSecrecy(w, id, "HIV") },
+	"the case turns secret": func(w *world, id domain.CaseID) { setConfidentiality(w, id, "HIV") },
 	"the person is erased": func(w *world, id domain.CaseID) {
-		keys := must(feature.KeepersOf(w.register).Erase(ctx, w.store, []domain.CaseID{id}, nil))
+		keys := must(feature.TableHooksOf(w.register).Erase(ctx, w.store, []domain.CaseID{id}, nil))
 		w.is(nil, w.cfg.Shred(ctx, append(keys, string(id))...))
 	},
 }
 
-func setSecrecy(w *world, id domain.CaseID, groups ...domain.Secrecy) {
+func setConfidentiality(w *world, id domain.CaseID, groups ...domain.ConfidentialityGroup) {
 	edit(w, table.Cases, string(id), func(c *domain.Case) string {
-		c.Secrecy = groups
+		c.Confidentiality = groups
 		return string(c.ID)
 	})
 }
@@ -185,9 +186,9 @@ func TestAReaderOfTheFeedMissesNothing(t *testing.T) {
 	w.pass(time.Second)
 	w.refer(hospital, "RS-4")
 	w.pass(time.Second)
-	setSecrecy(w, opened, "HIV") // for a moment, between two looks
+	setConfidentiality(w, opened, "HIV") // for a moment, between two looks
 	catchUp("received")
-	setSecrecy(w, opened)
+	setConfidentiality(w, opened)
 	w.pass(time.Second)
 	catchUp("accepted")
 

@@ -53,7 +53,7 @@ type Events struct {
 	More  bool    `json:"more"`
 }
 
-var errAfter = domain.Faulty(domain.Fault{Field: "after", Words: "is not one that a page before gave"})
+var errAfter = domain.Faulty(domain.FieldError{Field: "after", Words: "is not one that a page before gave"})
 
 // Feed returns the events behind a cursor whose news the program can still read. The error is Invalid, or
 // Unavailable just after a start.
@@ -82,12 +82,12 @@ func (s *Service) Feed(ctx context.Context, a partnerintake.Agent, after string,
 		})
 		return told, err
 	})
-	return stored.UnlessFailed(page, err)
+	return stored.ZeroOnError(page, err)
 }
 
-// Door returns the feed, to be joined to the door at /partner/v1.
-func (s *Service) Door() apigateway.Door {
-	return apigateway.Door{Path: "/partner/v1", Routes: []apigateway.Route{{
+// API returns the feed, to be joined to the API at /partner/v1.
+func (s *Service) API() apigateway.API {
+	return apigateway.API{Path: "/partner/v1", Routes: []apigateway.Route{{
 		Method: http.MethodGet, Path: "/events", Scope: partnerapp.Changes, Serve: s.serveFeed,
 		Name: "listEvents", Summary: "What has changed about your referrals: the events that a webhook gets", Out: Events{},
 		Example: apigateway.Example{Path: "/events?limit=1"}, // events of the same second have no fixed order; more tells of a second one
@@ -98,7 +98,7 @@ func (s *Service) Door() apigateway.Door {
 	}}}
 }
 
-func (s *Service) serveFeed(c *apigateway.Call) (apigateway.Answer, error) {
+func (s *Service) serveFeed(c *apigateway.Call) (apigateway.Response, error) {
 	query := c.URL.Query()
 	limit, err := strconv.Atoi(cmp.Or(query.Get("limit"), "0"))
 	if err != nil {
@@ -109,5 +109,5 @@ func (s *Service) serveFeed(c *apigateway.Call) (apigateway.Answer, error) {
 	for _, e := range page.Items {
 		c.Told(e.Data.State != "" && e.Data.State != string(partnerintake.Received) && e.Data.State != string(partnerintake.Withdrawn))
 	}
-	return apigateway.Answer{Body: page}, err
+	return apigateway.Response{Body: page}, err
 }

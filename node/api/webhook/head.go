@@ -64,8 +64,8 @@ func load(tx domain.Tx, code domain.BalaiCode) (hookRow, error) {
 
 // read runs f for whoever keeps the programs. It names nobody, so only a refusal is in the trail.
 func (s *Service) read(ctx context.Context, by domain.Actor, code domain.BalaiCode, f func(domain.Tx, hookRow) error) error {
-	return s.cfg.Deny(ctx, by.Did(partnerapp.Right, ofWebhook), s.cfg.Plain(func(tx domain.Tx) error {
-		if err := s.cfg.ForReading().Gate.Check(tx, by, partnerapp.Right, nil); err != nil {
+	return s.cfg.Deny(ctx, by.Did(partnerapp.Right, ofWebhook), s.cfg.ViewImpersonal(func(tx domain.Tx) error {
+		if err := s.cfg.ForReading().Authorizer.Check(tx, by, partnerapp.Right, nil); err != nil {
 			return err
 		}
 		h, err := load(tx, code)
@@ -134,7 +134,7 @@ func (s *Service) Deliveries(
 
 // change shows a secret that f has made. The trail gets only the host of the address, whose path may be a secret too.
 func (s *Service) change(ctx context.Context, by domain.Actor, code domain.BalaiCode, what string, f func(domain.Tx, *hookRow) error) (w Webhook, err error) {
-	err = s.cfg.Write(ctx, by, partnerapp.Right, what, func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, partnerapp.Right, what, func(tx *domain.GuardedTx) error {
 		h, err := load(tx, code)
 		if err != nil {
 			return err

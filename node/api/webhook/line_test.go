@@ -145,7 +145,7 @@ func TestAnAddressIsCheckedAsItIsTyped(t *testing.T) {
 		"http://simrs.example": "https://", "http://203.0.113.7": "https://",
 		"https://10.0.0.5": "webhook-allow", "https://[::1]:8080": "webhook-allow", "https://[::ffff:10.0.0.6]": "webhook-allow",
 	} {
-		faults := domain.Faults(unplugged.Check(address))
+		faults := domain.FieldErrors(unplugged.Check(address))
 		if want == "" && faults != nil || want != "" && (len(faults) != 1 || !strings.Contains(faults[0].Words, want)) {
 			t.Errorf("%q: %v, want %q", address, faults, want)
 		}

@@ -45,7 +45,7 @@ func (s *Service) lookInTurn(ctx context.Context, last *lastLook) error {
 	return s.look(ctx, last, true)
 }
 
-// catchUp lets a reader of the feed find what it has just handed in. Readers hold the gate's few lanes, so only one
+// catchUp lets a reader of the feed find what it has just handed in. Readers hold the authorizer's few lanes, so only one
 // waits for the loop, and not for long. What fails here, the loop tries again and reports.
 func (s *Service) catchUp(ctx context.Context) {
 	if !s.catchingUp.TryLock() {

@@ -47,7 +47,7 @@ func (s *Service) Send(ctx context.Context) error {
 func (s *Service) dispatch(ctx context.Context, all *sync.WaitGroup) error {
 	var hooks []hookRow
 	var suspended error
-	err := s.cfg.Plain(func(tx domain.Tx) (err error) {
+	err := s.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		hooks, err = allHooks(tx)
 		suspended = access.NotSuspended(tx)
 		return err

@@ -208,7 +208,7 @@ func TestAfterARestoreNothingIsSentUntilTheHeadSaysSo(t *testing.T) {
 	w.refer(hospital, "RS-1")
 	w.is(nil, w.Look(ctx))
 	w.is(nil, w.store.Update(ctx, func(tx domain.Tx) error {
-		return errorOf(access.Trail{Clock: w.now}.Suspend(tx, access.AfterBackup, w.now()))
+		return errorOf(access.AuditTrail{Clock: w.now}.Suspend(tx, access.AfterBackup, w.now()))
 	}))
 	w.pass(time.Hour)
 	w.store.Drop(func(k domaintest.Key) bool { return k.ID == access.SuspensionRow }) // the review is done

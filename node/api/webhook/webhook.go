@@ -14,10 +14,10 @@ import (
 	"serasi/node/referrals/partnerintake"
 )
 
-// Config is what the room needs. All but CrashPoint and Poll is required.
+// Config is what the feature needs. All but CrashPoint and Poll is required.
 type Config struct {
 	feature.Base
-	Desk *partnerintake.Desk
+	Desk *partnerintake.PartnerService
 	// Callers returns the programs that have a scope and would be let in now.
 	Callers    func(partnerapp.Scope) ([]partnerapp.Caller, error)
 	Notify     func(domain.Tx, access.Notice, ...domain.UserID) error
@@ -38,7 +38,7 @@ type Service struct {
 	sending    sync.Map // partners whose address is being called
 }
 
-// New returns the room, or says what cfg lacks. It starts nothing: see Run.
+// New returns the feature, or says what cfg lacks. It starts nothing: see Run.
 func New(cfg Config) (*Service, error) {
 	if cfg.Poll = cmp.Or(cfg.Poll, time.Second); cfg.CrashPoint == nil {
 		cfg.CrashPoint = func(string) {}
@@ -89,14 +89,14 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers say that nothing follows here from any fact.
-func (s *Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("events follow from district.Desk, which reads the death from the case"),
-		Handover:        feature.Nothing[feature.Handover]("events follow from district.Desk, which reads where the case is"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("events follow from district.Desk, which reads the closure from the case"),
-		Joined:          feature.Nothing[feature.Joined]("an event is about one referral"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a webhook belongs to a partner"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("events are sent on any day"),
-		Retracted:       feature.Nothing[feature.Retracted]("an event quotes no entry"),
+func (s *Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("events follow from district.Desk, which reads the death from the case"),
+		Handover:        feature.Ignore[feature.Handover]("events follow from district.Desk, which reads where the case is"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("events follow from district.Desk, which reads the closure from the case"),
+		Joined:          feature.Ignore[feature.Joined]("an event is about one referral"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("a webhook belongs to a partner"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("events are sent on any day"),
+		Retracted:       feature.Ignore[feature.Retracted]("an event quotes no entry"),
 	}
 }

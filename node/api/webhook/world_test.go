@@ -54,7 +54,7 @@ type world struct {
 	store    *domaintest.Store
 	trail    *trail
 	cases    *caseload.Cases
-	register *partnerintake.Register
+	register *partnerintake.StaffService
 	apps     *partnerapp.Service
 	agents   map[domain.BalaiCode]partnerintake.Agent
 	at       map[domain.BalaiCode]*receiver
@@ -76,33 +76,33 @@ func (index) Doubles(domain.Person, int) []caseload.Match { return nil }
 
 type trail struct {
 	mu    sync.Mutex
-	lines []domain.Line
+	lines []domain.AuditEntry
 }
 
-func (t *trail) Record(_ domain.Tx, line domain.Line) error {
+func (t *trail) Record(_ domain.Tx, line domain.AuditEntry) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.lines = append(t.lines, line)
 	return nil
 }
 
-func (*trail) OfCase(domain.CaseID, string, int) ([]domain.Line, string, error) {
+func (*trail) OfCase(domain.CaseID, string, int) ([]domain.AuditEntry, string, error) {
 	return nil, "", nil
 }
 
-// gate lets the head keep programs without a second factor.
-type gate struct{ access.Gate }
+// authorizer lets the head keep programs without a second factor.
+type authorizer struct{ access.Authorizer }
 
-func (g gate) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
+func (g authorizer) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
 	if act == partnerapp.Right && by.User == head.User {
 		return nil
 	}
-	return g.Gate.Check(tx, by, act, c)
+	return g.Authorizer.Check(tx, by, act, c)
 }
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return v
 }
@@ -124,7 +124,7 @@ func newWorld(t testing.TB) *world {
 	w := &world{t: t, store: &domaintest.Store{}, trail: &trail{}, agents: map[domain.BalaiCode]partnerintake.Agent{}}
 	w.at = map[domain.BalaiCode]*receiver{hospital: newReceiver(t), clinic: newReceiver(t)}
 	base := featuretest.Base("SRK", w.store, w.now)
-	base.Trail, base.Gate = w.trail, gate{access.Gate{Clock: w.now}}
+	base.Trail, base.Authorizer = w.trail, authorizer{access.Authorizer{Clock: w.now}}
 	accounts := must(access.New(access.Config{Store: w.store, Clock: w.now, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
 	for _, a := range []domain.Actor{worker, head} {
 		row := map[string]any{"id": a.User, "roles": a.Roles, "unit": a.Unit, "password": "x"}
@@ -141,7 +141,7 @@ func newWorld(t testing.TB) *world {
 	return w
 }
 
-// start builds the rooms anew on the same store, as a node does that has not read its cases yet.
+// start builds the features anew on the same store, as a node does that has not read its cases yet.
 func (w *world) start(base feature.Base, accounts *access.Accounts) {
 	blobs := struct{ partner.Blobs }{}
 	w.cases = must(caseload.New(caseload.Config{Base: base, Index: index{}, Blobs: blobs}))
@@ -243,8 +243,8 @@ func (w *world) listen(code domain.BalaiCode) (secret string) {
 	return must(w.SetAddress(ctx, head, code, webhook.WebhookAddress{URL: w.at[code].URL + "/serasi"})).Secret
 }
 
-func (w *world) refer(code domain.BalaiCode, number string, secrecy ...domain.Secrecy) partnerintake.ID {
-	text := partnerintake.ReferralText{Number: number, Name: "Wagiman", Need: "kursi roda", Secrecy: secrecy}
+func (w *world) refer(code domain.BalaiCode, number string, confidentiality ...domain.ConfidentialityGroup) partnerintake.ID {
+	text := partnerintake.ReferralText{Number: number, Name: "Wagiman", Need: "kursi roda", Confidentiality: confidentiality}
 	r, _, err := w.register.Desk().HandIn(ctx, w.agents[code], partnerintake.Delivery{ReferralText: text})
 	return must(r, err).ID
 }
@@ -281,7 +281,7 @@ func (w *world) got(code domain.BalaiCode, kinds string) (events []webhook.Event
 	return events
 }
 
-// edit changes the rows of a case behind the back of all rooms, as any future use case might.
+// edit changes the rows of a case behind the back of all features, as any future use case might.
 func edit[T any](w *world, t table.Name, owner string, f func(*T) (id string)) {
 	w.is(nil, w.store.Update(ctx, func(tx domain.Tx) error {
 		for _, row := range must(stored.Rows[T](tx, t, domain.CaseID(owner))) {

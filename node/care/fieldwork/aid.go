@@ -7,7 +7,7 @@ import (
 )
 
 // earlierAid returns when the person of a case got the item of an entry, as far as the user of r may read that.
-func (e FieldEntry) earlierAid(r *domain.Reader, id domain.CaseID) ([]care.ReceivedAid, error) {
+func (e FieldEntry) earlierAid(r *domain.GuardedTx, id domain.CaseID) ([]care.ReceivedAid, error) {
 	if e.Kind != KindService || id == "" {
 		return nil, nil
 	}
@@ -20,7 +20,7 @@ func (e FieldEntry) earlierAid(r *domain.Reader, id domain.CaseID) ([]care.Recei
 }
 
 // repeatsAid must be asked before the entry is written.
-func (a *attempt) repeatsAid(r *domain.Reader) (bool, error) {
+func (a *attempt) repeatsAid(r *domain.GuardedTx) (bool, error) {
 	if a.card.accepts(RepeatedAid) {
 		return false, nil
 	}

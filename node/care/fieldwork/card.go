@@ -38,23 +38,23 @@ func (r Reason) IsAboutPhone() bool {
 
 // A Card describes a waiting entry without its content.
 type Card struct {
-	ID       string           `json:"id"`
-	Kind     EntryKind        `json:"kind"`
-	Writer   domain.UserID    `json:"writer"`
-	Case     domain.CaseID    `json:"case,omitempty"`
-	Parent   string           `json:"parent,omitempty"`
-	Owner    domain.CaseID    `json:"owner,omitempty"` // whose key seals the content; empty: the node's
-	At       time.Time        `json:"at"`
-	Received time.Time        `json:"received"`
-	Taken    bool             `json:"taken,omitempty"` // the person was on the writer's phone, so the entry may follow a handover
-	Danger   bool             `json:"danger,omitempty"`
-	Marked   bool             `json:"marked,omitempty"` // its danger was raised in its case
-	Groups   []domain.Secrecy `json:"groups,omitempty"` // the grants that its content needs
+	ID       string                        `json:"id"`
+	Kind     EntryKind                     `json:"kind"`
+	Writer   domain.UserID                 `json:"writer"`
+	Case     domain.CaseID                 `json:"case,omitempty"`
+	Parent   string                        `json:"parent,omitempty"`
+	Owner    domain.CaseID                 `json:"owner,omitempty"` // whose key seals the content; empty: the node's
+	At       time.Time                     `json:"at"`
+	Received time.Time                     `json:"received"`
+	Taken    bool                          `json:"taken,omitempty"` // the person was on the writer's phone, so the entry may follow a handover
+	Danger   bool                          `json:"danger,omitempty"`
+	Marked   bool                          `json:"marked,omitempty"` // its danger was raised in its case
+	Groups   []domain.ConfidentialityGroup `json:"groups,omitempty"` // the grants that its content needs
 
-	Doubts   []Reason       `json:"doubts,omitempty"` // found on arrival
-	Accepted []Reason       `json:"accepted,omitempty"`
-	Reason   Reason         `json:"reason"`
-	Faults   []domain.Fault `json:"faults,omitempty"` // of Refused
+	Doubts      []Reason            `json:"doubts,omitempty"` // found on arrival
+	Accepted    []Reason            `json:"accepted,omitempty"`
+	Reason      Reason              `json:"reason"`
+	FieldErrors []domain.FieldError `json:"faults,omitempty"` // of Refused
 }
 
 // receiptRow says that an entry has arrived. Without a Card and unless Filed, it was discarded or erased.

@@ -71,7 +71,7 @@ type FieldEntryState struct {
 func (s *Service) Changes(ctx context.Context, by domain.Actor, has PhoneCopy, lang domain.Language) (FieldChanges, error) {
 	changes := FieldChanges{People: []FieldPerson{}}
 	guard := s.cfg.ForReading()
-	err := guard.ReadVia(ctx, by, domain.Find, ofPhones, func(r *domain.Reader) (err error) {
+	err := guard.ReadVia(ctx, by, domain.Find, ofPhones, func(r *domain.GuardedTx) (err error) {
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
@@ -82,15 +82,15 @@ func (s *Service) Changes(ctx context.Context, by domain.Actor, has PhoneCopy, l
 		return s.compare(r, by, has, lang, &changes)
 	})
 	if err != nil || len(changes.People) == 0 {
-		return stored.UnlessFailed(changes, err)
+		return stored.ZeroOnError(changes, err)
 	}
-	err = guard.ReadVia(ctx, by, domain.ReadCase, ofPack, func(r *domain.Reader) error {
+	err = guard.ReadVia(ctx, by, domain.ReadCase, ofPack, func(r *domain.GuardedTx) error {
 		return nameInTrail(r, changes.People)
 	})
-	return stored.UnlessFailed(changes, err)
+	return stored.ZeroOnError(changes, err)
 }
 
-func nameInTrail(r *domain.Reader, people []FieldPerson) error {
+func nameInTrail(r *domain.GuardedTx, people []FieldPerson) error {
 	for _, person := range people {
 		if _, err := r.Case(domain.ReadCase, person.Case); err != nil {
 			return err
@@ -99,7 +99,7 @@ func nameInTrail(r *domain.Reader, people []FieldPerson) error {
 	return nil
 }
 
-func (s *Service) compare(r *domain.Reader, by domain.Actor, has PhoneCopy, lang domain.Language, changes *FieldChanges) error {
+func (s *Service) compare(r *domain.GuardedTx, by domain.Actor, has PhoneCopy, lang domain.Language, changes *FieldChanges) error {
 	row, valid, err := s.validPack(r, has.Pack)
 	if err != nil || !valid || row.User != by.User {
 		return err
@@ -151,9 +151,9 @@ func versionOf(key []byte, content any) (string, error) {
 	return hex.EncodeToString(mac.Sum(nil))[:versionLength], nil
 }
 
-func (s *Service) entryStates(r *domain.Reader, by domain.Actor, ids []string) ([]FieldEntryState, error) {
+func (s *Service) entryStates(r *domain.GuardedTx, by domain.Actor, ids []string) ([]FieldEntryState, error) {
 	if len(ids) > maxAskedEntries {
-		return nil, domain.Faulty(domain.Fault{Field: "entries", Words: "is too long"})
+		return nil, domain.Faulty(domain.FieldError{Field: "entries", Words: "is too long"})
 	}
 	states := []FieldEntryState{}
 	if len(ids) == 0 {
@@ -165,7 +165,7 @@ func (s *Service) entryStates(r *domain.Reader, by domain.Actor, ids []string) (
 	}
 	for _, id := range ids {
 		if !domain.IsID(id) {
-			return nil, domain.Faulty(domain.Fault{Field: "entries", Words: "is not an id"})
+			return nil, domain.Faulty(domain.FieldError{Field: "entries", Words: "is not an id"})
 		}
 		state, err := stateOf(r, receiptID(by.User, id), waiting)
 		if err != nil {

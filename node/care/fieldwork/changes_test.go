@@ -84,7 +84,7 @@ func TestOnlyItsOwnerUpdatesAValidPack(t *testing.T) {
 		stays, hidden, deleted := b.open("Paimin"), b.open("Tukijo"), b.open("Sarjono")
 		phone := b.TakeAlong("worker", stays.ID, hidden.ID, deleted.ID)
 		b.open("Ngatinem")
-		b.Edit(hidden, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+		b.Edit(hidden, domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 		names := func(login string) string {
 			text := b.read(login, "/field/packs/"+phone.Pack.ID+"/changes?have="+string(deleted.ID[:12]))
 			return strings.Join(nodetest.Leaks([]byte(text), "Paimin", "Tukijo", "Sarjono", "Ngatinem"), " ")

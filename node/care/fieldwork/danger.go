@@ -34,7 +34,7 @@ func (e FieldEntry) incident() caseload.IncidentReport {
 
 // markWhileWaiting marks the person of a waiting entry, once. An entry without a case marks the cases that have its NIK.
 // A match by name alone would be a guess, and is left to the emergency task of the entry.
-func (a *attempt) markWhileWaiting(r *domain.Reader) error {
+func (a *attempt) markWhileWaiting(r *domain.GuardedTx) error {
 	if a.card.Case != "" {
 		return a.markOwnCase(r)
 	}
@@ -55,7 +55,7 @@ func (a *attempt) markWhileWaiting(r *domain.Reader) error {
 	return a.markMatches(r, person, waiting)
 }
 
-func (a *attempt) markOwnCase(r *domain.Reader) error {
+func (a *attempt) markOwnCase(r *domain.GuardedTx) error {
 	if !a.card.Danger || a.card.Marked {
 		return nil
 	}
@@ -69,7 +69,7 @@ func (a *attempt) markOwnCase(r *domain.Reader) error {
 	return a.cfg.Cases.Alarms().RaiseWaiting(r, a.card.Case, w)
 }
 
-func (a *attempt) markMatches(r *domain.Reader, person Card, waiting []Card) error {
+func (a *attempt) markMatches(r *domain.GuardedTx, person Card, waiting []Card) error {
 	registration, err := person.entry(r)
 	if err != nil {
 		return err

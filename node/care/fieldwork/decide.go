@@ -20,7 +20,7 @@ type FieldDecision struct {
 // File tries an entry again, in the name of by. If it is still not filed, it waits with a new reason.
 func (s *Service) File(ctx context.Context, by domain.Actor, id string, in FieldDecision) (FieldReceipt, error) {
 	a := &attempt{Service: s, by: by}
-	err := s.cfg.ReadVia(ctx, by, domain.AddToCase, ofEntry, func(r *domain.Reader) error {
+	err := s.cfg.ReadVia(ctx, by, domain.AddToCase, ofEntry, func(r *domain.GuardedTx) error {
 		card, err := s.openCard(r, by, id)
 		if err != nil {
 			return err
@@ -39,10 +39,10 @@ func (s *Service) File(ctx context.Context, by domain.Actor, id string, in Field
 	if errors.Is(err, errSettled) {
 		err = nil
 	}
-	return stored.UnlessFailed(FieldReceipt{Entry: a.entry.ID, Filed: a.filed}, err)
+	return stored.ZeroOnError(FieldReceipt{Entry: a.entry.ID, Filed: a.filed}, err)
 }
 
-func (a *attempt) apply(r *domain.Reader, in FieldDecision) error {
+func (a *attempt) apply(r *domain.GuardedTx, in FieldDecision) error {
 	var f domain.Checker
 	f.Day("day", in.Day)
 	f.ID("case", string(in.Case))
@@ -75,7 +75,7 @@ func (a *attempt) apply(r *domain.Reader, in FieldDecision) error {
 
 // Discard deletes a waiting entry for good. A new person takes the entries about them along.
 func (s *Service) Discard(ctx context.Context, by domain.Actor, id string) error {
-	return s.cfg.WriteVia(ctx, by, domain.AddToCase, ofDiscarded, func(r *domain.Reader) error {
+	return s.cfg.WriteVia(ctx, by, domain.AddToCase, ofDiscarded, func(r *domain.GuardedTx) error {
 		card, err := s.openCard(r, by, id)
 		if err != nil {
 			return err

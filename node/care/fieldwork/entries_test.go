@@ -84,7 +84,7 @@ func TestEntriesFollowATransfer(t *testing.T) {
 func TestAPossibleDuplicateWaitsWithItsEntries(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		known, phone := b.open("Paimin Wiryo"), b.TakeAlong("worker")
-		b.Claim(known.ID, domain.ClaimNIK, "3323010101500001", domain.Stated, "")
+		b.Claim(known.ID, domain.DetailNIK, "3323010101500001", domain.Stated, "")
 		register := func() fieldwork.WaitingEntry {
 			receipt := phone.Send(person("Paimin Wiryo", "nik", "3323010101500001"))
 			phone.Send(about(receipt, rapid("", "ancaman", "yes")))
@@ -173,7 +173,7 @@ func TestEntriesOfAWorkerWhoHasLeft(t *testing.T) {
 
 		b.Must("admin", http.MethodPatch, "/users/"+string(leaver), nodetest.At{Version: 1, Body: object{"disabled": true}}, nil)
 		b.send("worker", phone.Seal(visit(id)))
-		secret, _ := domain.First(domain.Categories(), func(c domain.Category) bool { return c.Secrecy != "" })
+		secret, _ := domain.First(domain.Categories(), func(c domain.Category) bool { return c.Confidentiality != "" })
 		b.send("worker", phone.Seal(person("Tukijo", "ppks", secret.Code))) // the supervisor has no grant for it
 		b.waiting("worker")
 		at := "/field/entries/" + b.waiting("supervisor", fieldwork.WriterLeft)[0].ID

@@ -122,8 +122,8 @@ func (e FieldEntry) consent(at time.Time) domain.Consent {
 	})
 }
 
-var typedClaims = []domain.ClaimKind{
-	domain.ClaimName, domain.ClaimSex, domain.ClaimBorn, domain.ClaimNIK, domain.ClaimMother, domain.ClaimPhone,
+var typedClaims = []domain.DetailKind{
+	domain.DetailName, domain.DetailSex, domain.DetailBorn, domain.DetailNIK, domain.DetailMother, domain.DetailPhone,
 }
 
 // intake uses the legal bases of an outreach trip. A consent is an entry of its own.
@@ -138,15 +138,15 @@ func (e FieldEntry) intake(at time.Time) domain.Intake {
 	}
 	for _, kind := range typedClaims {
 		if value := one(string(kind)); value != "" {
-			in.Claims = append(in.Claims, domain.Claim{Kind: kind, Value: value})
+			in.Claims = append(in.Claims, domain.IdentityDetail{Kind: kind, Value: value})
 		}
 	}
 	if place := cmp.Or(one("domicile"), one("village")); place != "" {
-		in.Claims = append(in.Claims, domain.Claim{Kind: domain.ClaimDomicile, Value: place, Village: one("village")})
+		in.Claims = append(in.Claims, domain.IdentityDetail{Kind: domain.DetailDomicile, Value: place, Village: one("village")})
 	}
 	if age, err := strconv.Atoi(one("age")); err == nil && one("born") == "" {
 		years := fmt.Sprintf("%d..%d", at.Year()-age-1, at.Year()-age)
-		in.Claims = append(in.Claims, domain.Claim{Kind: domain.ClaimBorn, Value: years, Standing: domain.Estimated})
+		in.Claims = append(in.Claims, domain.IdentityDetail{Kind: domain.DetailBorn, Value: years, Standing: domain.Estimated})
 	}
 	return in
 }

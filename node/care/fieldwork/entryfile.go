@@ -40,9 +40,11 @@ type fileEntry struct {
 type fileEntries []fileEntry
 
 var (
-	errNoEntryFile    = domain.Faulty(domain.Fault{Field: "file", Words: "is no complete file of entries from the field"})
-	errLaterEntryFile = domain.Faulty(domain.Fault{Field: "file", Words: "was saved by a later release; upgrade this node first"})
-	errLargeEntryFile = domain.Faulty(domain.Fault{Field: "file", Words: "is larger than 25 MiB"})
+	errNoEntryFile    = domain.Faulty(domain.FieldError{Field: "file", Words: "is no complete file of entries from the field"})
+	errLaterEntryFile = domain.Faulty(
+		domain.FieldError{Field: "file", Words: "was saved by a later release; upgrade this node first"},
+	)
+	errLargeEntryFile = domain.Faulty(domain.FieldError{Field: "file", Words: "is larger than 25 MiB"})
 )
 
 // UnmarshalJSON stops at the limit, because millions of empty entries would take far more memory than their file.
@@ -99,7 +101,7 @@ type UploadResult struct {
 
 // Upload receives each entry of a file as if the phone had sent it. After an error, the same file can be uploaded again.
 func (s *Service) Upload(ctx context.Context, by domain.Actor, from io.Reader) (UploadResult, error) {
-	err := s.cfg.ReadVia(ctx, by, domain.AddToCase, ofEntry, func(r *domain.Reader) error { return mayEver(r, by) })
+	err := s.cfg.ReadVia(ctx, by, domain.AddToCase, ofEntry, func(r *domain.GuardedTx) error { return mayEver(r, by) })
 	if err != nil {
 		return UploadResult{}, err
 	}

@@ -61,7 +61,7 @@ func TestABadFileOfEntriesIsRefusedWithItsReason(t *testing.T) {
 		"large":          {golden + strings.Repeat(" ", 25<<20), "larger than 25 MiB"},
 	} {
 		_, err := fieldwork.ParseEntryFile(strings.NewReader(c.text))
-		if faults := domain.Faults(err); len(faults) != 1 || !strings.Contains(faults[0].Words, c.words) {
+		if faults := domain.FieldErrors(err); len(faults) != 1 || !strings.Contains(faults[0].Words, c.words) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}

@@ -44,11 +44,11 @@ func (a *attempt) run(ctx context.Context) error {
 		a.filed = true
 		return a.fileReleased(ctx)
 	}
-	a.card.Reason, a.card.Faults = reasonFor(err)
+	a.card.Reason, a.card.FieldErrors = reasonFor(err)
 	if a.card.Reason == "" {
 		return err
 	}
-	return a.cfg.WriteVia(ctx, a.by, domain.AddToCase, ofEntry, func(r *domain.Reader) error {
+	return a.cfg.WriteVia(ctx, a.by, domain.AddToCase, ofEntry, func(r *domain.GuardedTx) error {
 		if err := mayEver(r, a.by); err != nil {
 			return err
 		}
@@ -57,7 +57,7 @@ func (a *attempt) run(ctx context.Context) error {
 }
 
 // reasonFor returns no reason for an error that may pass by itself.
-func reasonFor(err error) (Reason, []domain.Fault) {
+func reasonFor(err error) (Reason, []domain.FieldError) {
 	var wait waitError
 	kind, words := domain.Explain(err)
 	switch {
@@ -65,12 +65,12 @@ func reasonFor(err error) (Reason, []domain.Fault) {
 		return Reason(wait), nil
 	case errors.Is(err, caseforms.ErrNewerAnswers):
 		return NewerAnswers, nil
-	case len(domain.Faults(err)) > 0:
-		return Refused, domain.Faults(err)
+	case len(domain.FieldErrors(err)) > 0:
+		return Refused, domain.FieldErrors(err)
 	case kind == domain.Forbidden || kind == domain.NotFound:
-		return NoAccess, []domain.Fault{{Words: words}}
+		return NoAccess, []domain.FieldError{{Words: words}}
 	case kind == domain.Invalid || kind == domain.Conflict || kind == domain.Frozen:
-		return Refused, []domain.Fault{{Words: words}}
+		return Refused, []domain.FieldError{{Words: words}}
 	}
 	return "", nil
 }
@@ -91,7 +91,7 @@ func (a *attempt) file(ctx context.Context) error {
 }
 
 // aroundAddition runs in the transaction of the use case.
-func (a *attempt) aroundAddition(tx *domain.Reader, write func() error) error {
+func (a *attempt) aroundAddition(tx *domain.GuardedTx, write func() error) error {
 	c, err := tx.Case(domain.AddToCase, a.card.Case)
 	if err != nil {
 		return cmp.Or(write(), err) // the use case's own refusal names the case in the audit trail
@@ -204,7 +204,7 @@ func (a *attempt) fileReleased(ctx context.Context) error {
 }
 
 // hold keeps the entry for a decision, unless its person is gone. Its danger does not wait.
-func (a *attempt) hold(tx *domain.Reader) error {
+func (a *attempt) hold(tx *domain.GuardedTx) error {
 	if err := a.checkUnsettled(tx); err != nil {
 		return err
 	}

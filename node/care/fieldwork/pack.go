@@ -84,7 +84,7 @@ func CheckSelection(ids []domain.CaseID) error {
 }
 
 func (in NewFieldPack) check() error {
-	f := domain.Checker(domain.Faults(CheckSelection(in.Cases)))
+	f := domain.Checker(domain.FieldErrors(CheckSelection(in.Cases)))
 	f.NeedID("device", in.Device)
 	f.Need("label", in.Label, 60)
 	return domain.Faulty(f...)
@@ -96,7 +96,7 @@ func (s *Service) Take(ctx context.Context, by domain.Actor, in NewFieldPack, la
 	row := packRow{ID: s.cfg.NewID(), User: by.User, Device: in.Device, Label: in.Label, At: s.cfg.Now()}
 	pack := FieldPack{ID: row.ID, User: by.User, At: row.At, Expires: row.expires(), People: []FieldPerson{}}
 	// Reading 100 thick files must not hold the store's one writer, so the record of the pack is written afterwards.
-	err := s.cfg.ReadVia(ctx, by, domain.ReadCase, ofPack, func(r *domain.Reader) error {
+	err := s.cfg.ReadVia(ctx, by, domain.ReadCase, ofPack, func(r *domain.GuardedTx) error {
 		rule, err := readRule(r)
 		if err := cmp.Or(mayEver(r, by), err, in.check()); err != nil {
 			return err
@@ -119,18 +119,18 @@ func (s *Service) Take(ctx context.Context, by domain.Actor, in NewFieldPack, la
 	for _, p := range pack.People {
 		row.Cases = append(row.Cases, p.Case)
 	}
-	err = s.cfg.WriteVia(ctx, by, domain.AddToCase, ofPhones, func(r *domain.Reader) error {
+	err = s.cfg.WriteVia(ctx, by, domain.AddToCase, ofPhones, func(r *domain.GuardedTx) error {
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
 		return r.Put(table.FieldPacks, domain.NodeOwner, row.ID, row)
 	})
-	return stored.UnlessFailed(pack, err)
+	return stored.ZeroOnError(pack, err)
 }
 
 // fill builds the cards and the library. The caller names in the audit trail the cards that it gives out.
 func (s *Service) fill(
-	r *domain.Reader, by domain.Actor, pack *FieldPack, rule ruleRow, ids []domain.CaseID, lang domain.Language,
+	r *domain.GuardedTx, by domain.Actor, pack *FieldPack, rule ruleRow, ids []domain.CaseID, lang domain.Language,
 ) error {
 	pack.Rule = rule.FieldRule
 	library, err := forms.Available(r)
@@ -170,7 +170,7 @@ func (set formSet) add(list []forms.Form) (refs []forms.Ref) {
 	return refs
 }
 
-func (s *Service) mayTake(r *domain.Reader, id domain.CaseID) (bool, error) {
+func (s *Service) mayTake(r *domain.GuardedTx, id domain.CaseID) (bool, error) {
 	c, mine, err := r.Listed(domain.AddToCase, id)
 	inCare := c.State == domain.Open || c.State == domain.OnOffer
 	if !mine || !inCare || c.Died != "" {
@@ -180,7 +180,7 @@ func (s *Service) mayTake(r *domain.Reader, id domain.CaseID) (bool, error) {
 	if err != nil || stands.Secret || stands.Restricted {
 		return false, err
 	}
-	_, err = disclosure.MayLeave(r, id, disclosure.CarriedOut(), s.cfg.Now())
+	_, err = disclosure.AuthorizeDisclosure(r, id, disclosure.CarriedOut(), s.cfg.Now())
 	if disclosure.ObstacleIn(err) != 0 {
 		return false, nil
 	}
@@ -198,7 +198,7 @@ type FieldStatus struct {
 // Status tells a phone whom it must forget, such as people who were erased or made confidential.
 func (s *Service) Status(ctx context.Context, by domain.Actor, packID string) (FieldStatus, error) {
 	status := FieldStatus{User: by.User, Keep: []domain.CaseID{}}
-	err := s.cfg.ForReading().ReadVia(ctx, by, domain.Find, ofPhones, func(r *domain.Reader) error {
+	err := s.cfg.ForReading().ReadVia(ctx, by, domain.Find, ofPhones, func(r *domain.GuardedTx) error {
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
@@ -219,7 +219,7 @@ func (s *Service) Status(ctx context.Context, by domain.Actor, packID string) (F
 		}
 		return nil
 	})
-	return stored.UnlessFailed(status, err)
+	return stored.ZeroOnError(status, err)
 }
 
 func (s *Service) validPack(tx domain.Tx, id string) (pack packRow, valid bool, err error) {

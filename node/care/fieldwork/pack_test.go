@@ -34,8 +34,8 @@ func TestAPackHoldsOnlyWhatAVisitNeeds(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		id := b.Open("Paimin", object{"alert": "Ada anjing galak"}).ID
 		at := "/cases/" + string(id)
-		b.Claim(id, domain.ClaimDomicile, "Dusun Krajan", domain.Stated, "")
-		b.Claim(id, domain.ClaimNIK, "3323010101500001", domain.Stated, "")
+		b.Claim(id, domain.DetailDomicile, "Dusun Krajan", domain.Stated, "")
+		b.Claim(id, domain.DetailNIK, "3323010101500001", domain.Stated, "")
 		b.Note(id, "visit", "Sudah bisa duduk")
 		b.Must("worker", http.MethodPost, at+"/notes", object{"kind": "visit", "text": "Hanya untuk saya", "confidential": true}, nil)
 		b.Must("worker", http.MethodPut, at+"/allergies", nodetest.At{Body: object{"to": "udang, nevirapine"}}, nil)
@@ -85,7 +85,7 @@ func TestALostPhone(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		stays, hidden := b.open("Paimin"), b.open("Tukijo")
 		phone := b.TakeAlong("worker", stays.ID, hidden.ID)
-		b.Edit(hidden, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+		b.Edit(hidden, domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 		if got := b.status(phone); got.Revoked || !slices.Equal(got.Keep, []domain.CaseID{stays.ID}) {
 			t.Errorf("after one person became confidential: %+v", got)
 		}

@@ -55,17 +55,17 @@ type FieldVisit struct {
 
 // FieldTraits are forms.Traits as JSON.
 type FieldTraits struct {
-	Clusters []string         `json:"clusters,omitempty"`
-	PPKS     []string         `json:"ppks,omitempty"`
-	Ragam    bool             `json:"ragam,omitempty"`
-	Secrecy  []domain.Secrecy `json:"secrecy,omitempty"`
-	Sex      string           `json:"sex,omitempty"`
-	Youngest int              `json:"youngest"`
-	Oldest   int              `json:"oldest" doc:"0: the age is not known"`
+	Clusters        []string                      `json:"clusters,omitempty"`
+	PPKS            []string                      `json:"ppks,omitempty"`
+	Ragam           bool                          `json:"ragam,omitempty"`
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty"`
+	Sex             string                        `json:"sex,omitempty"`
+	Youngest        int                           `json:"youngest"`
+	Oldest          int                           `json:"oldest" doc:"0: the age is not known"`
 }
 
 func (s *Service) personOf(
-	r *domain.Reader, by domain.Actor, id domain.CaseID, lang domain.Language, needed formSet,
+	r *domain.GuardedTx, by domain.Actor, id domain.CaseID, lang domain.Language, needed formSet,
 ) (FieldPerson, error) {
 	c, readable, err := r.Listed(domain.ReadCase, id)
 	if err == nil && !readable {
@@ -82,8 +82,8 @@ func (s *Service) personOf(
 		Case:      id,
 		Number:    c.Number,
 		Name:      p.Name(),
-		Address:   cmp.Or(p.Value(domain.ClaimDomicile), p.Value(domain.ClaimAddress)),
-		Phone:     p.Value(domain.ClaimPhone),
+		Address:   cmp.Or(p.Value(domain.DetailDomicile), p.Value(domain.DetailAddress)),
+		Phone:     p.Value(domain.DetailPhone),
 		Warning:   facts.Warning,
 		Dangers:   facts.Dangers,
 		Goals:     goals,

@@ -59,7 +59,7 @@ func phoneOf(tx domain.Tx, p packRow) (FieldPhone, error) {
 // Phones lists the phones of the last two years, the one used last first.
 func (s *Service) Phones(ctx context.Context, by domain.Actor, cursor string, limit int) (domain.Page[FieldPhone], error) {
 	var phones []FieldPhone
-	err := s.cfg.ForReading().Read(ctx, by, domain.KeepPrivacy, ofPhones, func(r *domain.Reader) error {
+	err := s.cfg.ForReading().Read(ctx, by, domain.KeepPrivacy, ofPhones, func(r *domain.GuardedTx) error {
 		packs, err := packsOf(r, "")
 		seen := map[string]bool{}
 		for _, p := range packs {
@@ -80,7 +80,7 @@ func (s *Service) Phones(ctx context.Context, by domain.Actor, cursor string, li
 
 // Exposure includes earlier packs, because the node cannot know that a phone has really deleted them.
 func (s *Service) Exposure(ctx context.Context, by domain.Actor, device, cursor string, limit int) (out FieldExposure, err error) {
-	err = s.cfg.ForReading().Read(ctx, by, domain.KeepPrivacy, ofPhones, func(r *domain.Reader) error {
+	err = s.cfg.ForReading().Read(ctx, by, domain.KeepPrivacy, ofPhones, func(r *domain.GuardedTx) error {
 		packs, err := packsOf(r, device)
 		if err != nil || device == "" {
 			return cmp.Or(err, errNoRecord)
@@ -101,7 +101,7 @@ func (s *Service) Exposure(ctx context.Context, by domain.Actor, device, cursor 
 		}
 		return nil
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // lastOfEachWorker needs the packs newest first. On a shared phone, a pack replaces only that of the same worker.
@@ -133,7 +133,7 @@ func peopleIn(packs []packRow) (people []TakenPerson) {
 	return people
 }
 
-func (t *TakenPerson) describe(r *domain.Reader) error {
+func (t *TakenPerson) describe(r *domain.GuardedTx) error {
 	c, found, err := r.Listed(domain.KeepPrivacy, t.Case)
 	if !found {
 		return err
@@ -151,7 +151,7 @@ func (t *TakenPerson) describe(r *domain.Reader) error {
 // ReportLost makes entries from a phone wait for a decision, and makes the phone delete its people at its next contact.
 // It ends the sessions of its owner, since the phone may have one. A phone that is found again only needs a new pack.
 func (s *Service) ReportLost(ctx context.Context, by domain.Actor, device string) error {
-	return s.cfg.Write(ctx, by, domain.KeepPrivacy, ofLoss, func(r *domain.Reader) error {
+	return s.cfg.Write(ctx, by, domain.KeepPrivacy, ofLoss, func(r *domain.GuardedTx) error {
 		if !domain.IsID(device) {
 			return errNoRecord
 		}

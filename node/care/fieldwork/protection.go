@@ -14,24 +14,24 @@ import (
 // A Queue is the waiting entries as one transaction sees them. All entries about one person share one protection:
 // that of their contents together, and of the person's case or the cases that match them.
 type Queue struct {
-	tx      domain.Tx
-	gate    domain.Gate
-	match   caseload.Matcher
-	cards   []Card
-	byID    map[string]Card
-	content map[string][]domain.Secrecy      // by person
-	known   map[string]disclosure.Protection // by person, as far as it was asked for
+	tx         domain.Tx
+	authorizer domain.Authorizer
+	match      caseload.Matcher
+	cards      []Card
+	byID       map[string]Card
+	content    map[string][]domain.ConfidentialityGroup // by person
+	known      map[string]disclosure.Protection         // by person, as far as it was asked for
 }
 
 // ReadQueue reads the cards of all waiting entries.
-func ReadQueue(tx domain.Tx, gate domain.Gate, match caseload.Matcher) (*Queue, error) {
+func ReadQueue(tx domain.Tx, authorizer domain.Authorizer, match caseload.Matcher) (*Queue, error) {
 	cards, err := stored.Rows[Card](tx, table.FieldCards, domain.NodeOwner)
 	if err != nil {
 		return nil, err
 	}
 	q := &Queue{
-		tx: tx, gate: gate, match: match, cards: cards,
-		byID: map[string]Card{}, content: map[string][]domain.Secrecy{}, known: map[string]disclosure.Protection{},
+		tx: tx, authorizer: authorizer, match: match, cards: cards,
+		byID: map[string]Card{}, content: map[string][]domain.ConfidentialityGroup{}, known: map[string]disclosure.Protection{},
 	}
 	for _, card := range cards {
 		q.byID[card.ID] = card
@@ -43,7 +43,7 @@ func ReadQueue(tx domain.Tx, gate domain.Gate, match caseload.Matcher) (*Queue, 
 	return q, nil
 }
 
-func joinGroups(a, b []domain.Secrecy) []domain.Secrecy {
+func joinGroups(a, b []domain.ConfidentialityGroup) []domain.ConfidentialityGroup {
 	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(a, b))))
 }
 
@@ -87,11 +87,11 @@ func (q *Queue) OpensTo(by domain.Actor, id string) (bool, error) {
 	if err != nil {
 		return false, err
 	}
-	return p.OpensTo(q.tx, q.gate, by)
+	return p.OpensTo(q.tx, q.authorizer, by)
 }
 
 // decides reports whether by may read and decide about an entry: as its writer, as the lead of its case, or as a supervisor.
-func (q *Queue) decides(r *domain.Reader, by domain.Actor, card Card) (bool, error) {
+func (q *Queue) decides(r *domain.GuardedTx, by domain.Actor, card Card) (bool, error) {
 	isWriter := card.Writer == by.User
 	if card.Case == "" {
 		if !isWriter && !supervises(by) {
@@ -112,7 +112,7 @@ func (q *Queue) decides(r *domain.Reader, by domain.Actor, card Card) (bool, err
 
 // shown returns a card as the reader may know it. If only a colleague can see the possible duplicate,
 // the entry seems to wait as it did before that colleague tried to file it.
-func (q *Queue) shown(r *domain.Reader, card Card) (Card, error) {
+func (q *Queue) shown(r *domain.GuardedTx, card Card) (Card, error) {
 	if card.Reason != Duplicate {
 		return card, nil
 	}

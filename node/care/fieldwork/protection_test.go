@@ -18,7 +18,7 @@ const (
 	markedVisit = "QXVISITQX"
 )
 
-var hiv = []domain.Secrecy{domain.SecretHIV}
+var hiv = []domain.ConfidentialityGroup{domain.SecretHIV}
 
 func (b balai) hireGranted() {
 	id := b.Hire("granted", domain.Supervisor, "read", "write")
@@ -28,7 +28,7 @@ func (b balai) hireGranted() {
 
 func (b balai) openMarked(more object) domain.Case {
 	c := b.Open(markedName, more)
-	b.Claim(c.ID, domain.ClaimNIK, markedNIK, domain.Stated, "")
+	b.Claim(c.ID, domain.DetailNIK, markedNIK, domain.Stated, "")
 	return c
 }
 
@@ -86,7 +86,7 @@ func TestEntriesTakeTheProtectionOfAMatchingCase(t *testing.T) {
 
 		var now struct{ Case domain.Case }
 		b.Must("worker", http.MethodGet, "/cases/"+string(known.ID), nil, &now)
-		b.Edit(now.Case, domain.Patch{Secrecy: &hiv})
+		b.Edit(now.Case, domain.Patch{Confidentiality: &hiv})
 		entries := b.waiting("worker", fieldwork.Duplicate, fieldwork.PersonWaits)
 		b.wantNoTrace(entries)
 		tasks := b.read("head", "/errands?kind=field+danger")

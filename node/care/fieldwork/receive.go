@@ -33,13 +33,13 @@ type FieldReceipt struct {
 // clockSlack allows for a phone whose time was set by hand in another of the country's three zones.
 const clockSlack = 3 * time.Hour
 
-var errNotSealed = domain.Faulty(domain.Fault{Field: "sealed", Words: "was not sealed for this balai and this account"})
+var errNotSealed = domain.Faulty(domain.FieldError{Field: "sealed", Words: "was not sealed for this balai and this account"})
 
 // Receive takes an entry once, however often it is sent, and also after the head has ended field work.
 // After any error the phone must keep the entry.
 func (s *Service) Receive(ctx context.Context, by domain.Actor, in SealedEntry) (FieldReceipt, error) {
 	a := &attempt{Service: s, by: by, isNew: true}
-	err := s.cfg.ReadVia(ctx, by, domain.AddToCase, ofEntry, func(r *domain.Reader) error {
+	err := s.cfg.ReadVia(ctx, by, domain.AddToCase, ofEntry, func(r *domain.GuardedTx) error {
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
@@ -51,11 +51,11 @@ func (s *Service) Receive(ctx context.Context, by domain.Actor, in SealedEntry) 
 	if errors.Is(err, errSettled) {
 		err = nil
 	}
-	return stored.UnlessFailed(FieldReceipt{Entry: a.entry.ID, Filed: a.filed}, err)
+	return stored.ZeroOnError(FieldReceipt{Entry: a.entry.ID, Filed: a.filed}, err)
 }
 
 // unseal opens an entry and makes its card.
-func (a *attempt) unseal(tx *domain.Reader, in SealedEntry) error {
+func (a *attempt) unseal(tx *domain.GuardedTx, in SealedEntry) error {
 	rule, err := readRule(tx)
 	if err != nil {
 		return err
@@ -117,7 +117,7 @@ func (a *attempt) setTime(pack packRow, phoneNow time.Time) {
 }
 
 // classify notes whether the entry signals danger, and which grants its content needs. It does not rely on the phone for either.
-func (a *attempt) classify(r *domain.Reader) error {
+func (a *attempt) classify(r *domain.GuardedTx) error {
 	e := a.entry
 	a.card.Danger = e.fears() != "" || e.Kind == KindIncident || danger.Suspected(e.Values.One("text"), e.Values.One("need"))
 	if e.Kind == KindPerson {
@@ -136,15 +136,15 @@ func (a *attempt) classify(r *domain.Reader) error {
 		values := section.Clean(e.Answers[section.Key])
 		a.card.Danger = a.card.Danger || len(form.Dangers(section.Key, rules[section.Key], values)) > 0
 		if len(values) > 0 {
-			a.card.addGroups(form.SectionProtection(section, forms.Answer{}).Groups...)
+			a.card.addGroups(form.SectionProtection(section, forms.SavedSection{}).Groups...)
 		}
-		a.card.addGroups(forms.GroupsOfAnswers([]forms.Answer{{Section: section.Key, Version: 1, Values: values}})...)
+		a.card.addGroups(forms.GroupsOfAnswers([]forms.SavedSection{{Section: section.Key, Version: 1, Values: values}})...)
 	}
 	return err
 }
 
 // formOf returns an empty form if it is not known, or if it came with a case that the reader may not open.
-func formOf(r *domain.Reader, id domain.CaseID, ref forms.Ref) (forms.Form, error) {
+func formOf(r *domain.GuardedTx, id domain.CaseID, ref forms.Ref) (forms.Form, error) {
 	if form, found := forms.BuiltInByRef(ref); found {
 		return form, nil
 	}
@@ -158,7 +158,7 @@ func formOf(r *domain.Reader, id domain.CaseID, ref forms.Ref) (forms.Form, erro
 	return stored.Row[forms.Form](r, table.FormsThere, id, ref)
 }
 
-func (c *Card) addGroups(groups ...domain.Secrecy) {
+func (c *Card) addGroups(groups ...domain.ConfidentialityGroup) {
 	c.Groups = joinGroups(c.Groups, groups)
 }
 

@@ -16,21 +16,21 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("the case is checked when a phone asks or an entry is filed"),
-		Handover:        feature.Nothing[feature.Handover]("an entry about somebody who was taken along follows their case"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("the case is checked when a phone asks or an entry is filed"),
-		Joined:          feature.Nothing[feature.Joined]("an entry is filed in the case that it names"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("an entry of a closed account waits for a decision"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("a pack expires after calendar days"),
-		Retracted:       feature.Nothing[feature.Retracted]("a phone gets the changed card at its next contact"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("the case is checked when a phone asks or an entry is filed"),
+		Handover:        feature.Ignore[feature.Handover]("an entry about somebody who was taken along follows their case"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("the case is checked when a phone asks or an entry is filed"),
+		Joined:          feature.Ignore[feature.Joined]("an entry is filed in the case that it names"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("an entry of a closed account waits for a decision"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("a pack expires after calendar days"),
+		Retracted:       feature.Ignore[feature.Retracted]("a phone gets the changed card at its next contact"),
 	}
 }
 
 // tableHooks returns the hooks for erasure and retention.
-func (s *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{
+func (s *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{
 		{Table: table.FieldPacks, Sweep: s.sweep},
 		{
 			Table: table.FieldEntries, Label: domain.Label{ID: "Isian dari lapangan", EN: "Entry from the field"},

@@ -72,17 +72,17 @@ func readRule(tx domain.Tx) (ruleRow, error) {
 // Rule returns the rule to anybody who works at the balai.
 func (s *Service) Rule(ctx context.Context, by domain.Actor) (FieldRule, error) {
 	var row ruleRow
-	err := s.cfg.Ask(ctx, by, domain.ReadStatus, ofRule, func(tx domain.Tx) (err error) {
+	err := s.cfg.Authorize(ctx, by, domain.ReadStatus, ofRule, func(tx domain.Tx) (err error) {
 		row, err = readRule(tx)
 		return err
 	})
-	return stored.UnlessFailed(row.FieldRule, err)
+	return stored.ZeroOnError(row.FieldRule, err)
 }
 
 // SetRule is for the head. After a ban, each phone deletes its people at its next contact.
 func (s *Service) SetRule(ctx context.Context, by domain.Actor, rule FieldRule) (FieldRule, error) {
 	rule.Contact, rule.Phone = strings.TrimSpace(rule.Contact), strings.TrimSpace(rule.Phone)
-	err := s.cfg.Write(ctx, by, access.AllowOffline, ofRule, func(r *domain.Reader) error {
+	err := s.cfg.Write(ctx, by, access.AllowOffline, ofRule, func(r *domain.GuardedTx) error {
 		if err := rule.check(); err != nil {
 			return err
 		}
@@ -96,7 +96,7 @@ func (s *Service) SetRule(ctx context.Context, by domain.Actor, rule FieldRule) 
 		row.FieldRule = rule
 		return r.Put(table.Settings, domain.NodeOwner, ruleSetting, row)
 	})
-	return stored.UnlessFailed(rule, err)
+	return stored.ZeroOnError(rule, err)
 }
 
 func (rule FieldRule) check() error {
@@ -111,7 +111,7 @@ func (rule FieldRule) check() error {
 }
 
 // mayEver refuses a user, or a token, that could not add even to a case of their own.
-func mayEver(r *domain.Reader, by domain.Actor) error {
+func mayEver(r *domain.GuardedTx, by domain.Actor) error {
 	return r.May(domain.AddToCase, &domain.Case{Lead: by.User, State: domain.Open})
 }
 

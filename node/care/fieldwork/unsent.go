@@ -53,7 +53,7 @@ func (in PhoneReport) check() error {
 func (s *Service) Report(ctx context.Context, by domain.Actor, in PhoneReport) (PhoneReportAnswer, error) {
 	answer := PhoneReportAnswer{Now: s.cfg.Now(), Phones: []PhoneInUse{}}
 	var newest packRow
-	err := s.cfg.ReadVia(ctx, by, domain.AddToCase, ofPhones, func(r *domain.Reader) error {
+	err := s.cfg.ReadVia(ctx, by, domain.AddToCase, ofPhones, func(r *domain.GuardedTx) error {
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
@@ -76,11 +76,11 @@ func (s *Service) Report(ctx context.Context, by domain.Actor, in PhoneReport) (
 	if err == nil && newest.ID != "" && isNews {
 		err = s.saveReport(ctx, by, newest.ID, in.Unsent)
 	}
-	return stored.UnlessFailed(answer, err)
+	return stored.ZeroOnError(answer, err)
 }
 
 func (s *Service) saveReport(ctx context.Context, by domain.Actor, packID string, unsent int) error {
-	return s.cfg.WriteVia(ctx, by, domain.AddToCase, ofPhones, func(r *domain.Reader) error {
+	return s.cfg.WriteVia(ctx, by, domain.AddToCase, ofPhones, func(r *domain.GuardedTx) error {
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
@@ -96,7 +96,7 @@ func (s *Service) saveReport(ctx context.Context, by domain.Actor, packID string
 // PhonesInUse lists the phones to ask before the staff's address changes or the balai leaves. Most unsent work comes first.
 func (s *Service) PhonesInUse(ctx context.Context, by domain.Actor) ([]PhoneInUse, error) {
 	var phones []PhoneInUse
-	err := s.cfg.ForReading().Read(ctx, by, domain.ManageNode, ofPhones, func(r *domain.Reader) error {
+	err := s.cfg.ForReading().Read(ctx, by, domain.ManageNode, ofPhones, func(r *domain.GuardedTx) error {
 		packs, err := packsOf(r, "")
 		if err != nil {
 			return err
@@ -104,7 +104,7 @@ func (s *Service) PhonesInUse(ctx context.Context, by domain.Actor) ([]PhoneInUs
 		phones, err = s.phonesInUse(r, packs)
 		return err
 	})
-	return stored.UnlessFailed(phones, err)
+	return stored.ZeroOnError(phones, err)
 }
 
 // phonesInUse needs the packs newest first.

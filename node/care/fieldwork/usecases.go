@@ -90,7 +90,7 @@ func (a *attempt) register(ctx context.Context) error {
 	} else if a.continues(known) {
 		return a.addToCase(writehook.With(ctx, a.aroundAddition))
 	}
-	in.Again, in.Secrecy = a.card.Case, groups
+	in.Again, in.Confidentiality = a.card.Case, groups
 	in.AlreadyWaits = true
 	registration := caseload.Registration{Intake: in, People: []caseload.Newcomer{{}}}
 	_, err = a.cfg.Cases.Forms().RegisterWith(ctx, a.by, registration, a.afterRegistration)
@@ -99,9 +99,9 @@ func (a *attempt) register(ctx context.Context) error {
 
 // knownCaseAndGroups returns the case that somebody has said is the person's, and the groups in which a new case must open:
 // those of that case, and of all entries about the person. A mere match adds none, because the new case would reveal it.
-func (a *attempt) knownCaseAndGroups(ctx context.Context) (known domain.Case, groups []domain.Secrecy, err error) {
+func (a *attempt) knownCaseAndGroups(ctx context.Context) (known domain.Case, groups []domain.ConfidentialityGroup, err error) {
 	var children []Card
-	err = a.cfg.ReadVia(ctx, a.by, domain.Find, ofEntry, func(r *domain.Reader) (err error) {
+	err = a.cfg.ReadVia(ctx, a.by, domain.Find, ofEntry, func(r *domain.GuardedTx) (err error) {
 		if err := mayEver(r, a.by); err != nil {
 			return err
 		}
@@ -121,10 +121,10 @@ func (a *attempt) knownCaseAndGroups(ctx context.Context) (known domain.Case, gr
 // continues reports whether the person's case is still open here, and is as confidential as the entry.
 func (a *attempt) continues(known domain.Case) bool {
 	ended := slices.Contains([]domain.State{domain.Closed, domain.HandedOver}, known.State)
-	return !ended && known.Covers(domain.Case{Secrecy: a.card.Groups})
+	return !ended && known.Covers(domain.Case{Confidentiality: a.card.Groups})
 }
 
-func (a *attempt) checkNoDuplicate(ctx context.Context, claims []domain.Claim) error {
+func (a *attempt) checkNoDuplicate(ctx context.Context, claims []domain.IdentityDetail) error {
 	if a.card.accepts(Duplicate) {
 		return nil
 	}

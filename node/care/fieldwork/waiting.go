@@ -19,17 +19,17 @@ import (
 
 // A WaitingEntry has reached the node and is in no case yet.
 type WaitingEntry struct {
-	ID     string         `json:"id"`
-	Kind   EntryKind      `json:"kind"`
-	Writer string         `json:"writer" doc:"Name of who wrote it"`
-	Case   domain.CaseID  `json:"case,omitempty"`
-	Number string         `json:"number,omitempty"`
-	Name   string         `json:"name,omitempty"`
-	Parent string         `json:"parent,omitempty" doc:"The waiting entry that registers its person"`
-	At     time.Time      `json:"at" doc:"When it happened. With the reason clock, this is an estimate"`
-	Danger bool           `json:"danger,omitempty"`
-	Reason Reason         `json:"reason" doc:"Such as duplicate, newer answers, clock, writer left or refused"`
-	Faults []domain.Fault `json:"faults,omitempty" doc:"Why its use case refused it"`
+	ID          string              `json:"id"`
+	Kind        EntryKind           `json:"kind"`
+	Writer      string              `json:"writer" doc:"Name of who wrote it"`
+	Case        domain.CaseID       `json:"case,omitempty"`
+	Number      string              `json:"number,omitempty"`
+	Name        string              `json:"name,omitempty"`
+	Parent      string              `json:"parent,omitempty" doc:"The waiting entry that registers its person"`
+	At          time.Time           `json:"at" doc:"When it happened. With the reason clock, this is an estimate"`
+	Danger      bool                `json:"danger,omitempty"`
+	Reason      Reason              `json:"reason" doc:"Such as duplicate, newer answers, clock, writer left or refused"`
+	FieldErrors []domain.FieldError `json:"faults,omitempty" doc:"Why its use case refused it"`
 }
 
 // WaitingContent is what a person needs to decide about an entry.
@@ -45,11 +45,11 @@ type WaitingContent struct {
 
 func supervises(by domain.Actor) bool { return slices.Contains(by.Roles, domain.Supervisor) }
 
-func (s *Service) queue(r *domain.Reader) (*Queue, error) {
-	return ReadQueue(r, s.cfg.Gate, s.cfg.Cases.Assistance().Match)
+func (s *Service) queue(r *domain.GuardedTx) (*Queue, error) {
+	return ReadQueue(r, s.cfg.Authorizer, s.cfg.Cases.Assistance().Match)
 }
 
-func (s *Service) visibleCards(r *domain.Reader, by domain.Actor) (visible []Card, _ error) {
+func (s *Service) visibleCards(r *domain.GuardedTx, by domain.Actor) (visible []Card, _ error) {
 	q, err := s.queue(r)
 	if err != nil {
 		return nil, err
@@ -72,7 +72,7 @@ func (s *Service) visibleCards(r *domain.Reader, by domain.Actor) (visible []Car
 }
 
 // openCard returns a card that by decides about, and names its case in the audit trail.
-func (s *Service) openCard(r *domain.Reader, by domain.Actor, id string) (Card, error) {
+func (s *Service) openCard(r *domain.GuardedTx, by domain.Actor, id string) (Card, error) {
 	if err := mayEver(r, by); err != nil {
 		return Card{}, err
 	}
@@ -91,11 +91,11 @@ func (s *Service) openCard(r *domain.Reader, by domain.Actor, id string) (Card, 
 	return q.shown(r, card)
 }
 
-func describe(r *domain.Reader, card Card) (WaitingEntry, error) {
+func describe(r *domain.GuardedTx, card Card) (WaitingEntry, error) {
 	writer, err := accountOf(r, card.Writer)
 	w := WaitingEntry{
 		ID: card.ID, Kind: card.Kind, Writer: writer.NameAt(card.At), Case: card.Case, At: card.At,
-		Danger: card.Danger, Reason: card.Reason, Faults: card.Faults,
+		Danger: card.Danger, Reason: card.Reason, FieldErrors: card.FieldErrors,
 	}
 	if card.Reason == PersonWaits {
 		w.Parent = card.Parent
@@ -121,7 +121,7 @@ func (s *Service) Waiting(ctx context.Context, by domain.Actor, cursor string, l
 	key := func(c Card) paging.Key {
 		return paging.By.Text(strconv.FormatBool(!c.Danger)).Text(c.At.UTC().Format(time.RFC3339)).Text(c.ID)
 	}
-	err = s.cfg.ForReading().ReadVia(ctx, by, domain.Find, ofEntry, func(r *domain.Reader) error {
+	err = s.cfg.ForReading().ReadVia(ctx, by, domain.Find, ofEntry, func(r *domain.GuardedTx) error {
 		if err := mayEver(r, by); err != nil {
 			return err
 		}
@@ -138,12 +138,12 @@ func (s *Service) Waiting(ctx context.Context, by domain.Actor, cursor string, l
 		}
 		return err
 	})
-	return stored.UnlessFailed(page, err)
+	return stored.ZeroOnError(page, err)
 }
 
 // Content returns a waiting entry. The error is NotFound unless by can decide about it.
 func (s *Service) Content(ctx context.Context, by domain.Actor, id string) (out WaitingContent, err error) {
-	err = s.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofEntry, func(r *domain.Reader) error {
+	err = s.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofEntry, func(r *domain.GuardedTx) error {
 		card, err := s.openCard(r, by, id)
 		if err != nil {
 			return err
@@ -162,5 +162,5 @@ func (s *Service) Content(ctx context.Context, by domain.Actor, id string) (out 
 	if err == nil && out.Reason == Duplicate {
 		out.Duplicates, err = s.cfg.Cases.Suspects(ctx, by, out.Entry.intake(out.At).Claims)
 	}
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }

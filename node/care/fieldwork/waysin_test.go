@@ -41,9 +41,9 @@ func (b balai) signs(id domain.CaseID) []danger.Sign {
 }
 
 // wantTaskToday waits until somebody has a task that is due today at the latest.
-func (b balai) wantTaskToday(login string, is func(tasklist.Errand) bool) {
+func (b balai) wantTaskToday(login string, is func(tasklist.TaskItem) bool) {
 	b.t.Helper()
-	var page struct{ Items []tasklist.Errand }
+	var page struct{ Items []tasklist.TaskItem }
 	defer func() {
 		if b.t.Failed() {
 			b.t.Logf("the tasks: %+v", page.Items)
@@ -52,7 +52,7 @@ func (b balai) wantTaskToday(login string, is func(tasklist.Errand) bool) {
 	b.cluster.WaitFor("a task for today for the "+login, func() bool {
 		page.Items = nil
 		b.Must(login, http.MethodGet, "/errands", nil, &page)
-		return slices.ContainsFunc(page.Items, func(e tasklist.Errand) bool {
+		return slices.ContainsFunc(page.Items, func(e tasklist.TaskItem) bool {
 			if e.Due.IsZero() { // to read a mark has no deadline: it stands above all else
 				return is(e) && e.Kind == tasklist.InDanger
 			}
@@ -66,12 +66,12 @@ func (b balai) wantAlarm(id domain.CaseID) {
 	if signs := b.signs(id); len(signs) != 1 {
 		b.t.Fatalf("want one sign, have %+v", signs)
 	}
-	b.wantTaskToday("supervisor", func(e tasklist.Errand) bool { return e.Case == id && len(e.Dangers) > 0 })
+	b.wantTaskToday("supervisor", func(e tasklist.TaskItem) bool { return e.Case == id && len(e.Dangers) > 0 })
 }
 
 var signsByWay = map[string]func(b balai, id domain.CaseID){
 	"a form": func(b balai, id domain.CaseID) {
-		var sheet forms.Sheet
+		var sheet forms.FormInstance
 		b.Must("worker", http.MethodPost, "/cases/"+string(id)+"/forms", object{"form": "F2"}, &sheet)
 		answers := nodetest.At{Body: object{"values": values("bunuh_diri", "rencana")}}
 		b.Must("worker", http.MethodPut, "/cases/"+string(id)+"/forms/"+string(sheet.ID)+"/sections/keselamatan", answers, nil)
@@ -88,11 +88,11 @@ var signsByWay = map[string]func(b balai, id domain.CaseID){
 		b.post("worker", "/cases/"+string(id)+"/tasks/"+string(task.ID)+"/done", object{"result": "Lebam", "visit": true, "danger": "other"})
 	},
 	"a shift note that is sent again as urgent": func(b balai, id domain.CaseID) {
-		var house care.House
-		b.Must("head", http.MethodPost, "/houses", object{"name": "Cempaka", "beds": []care.Bed{{Room: "A", Name: "1"}}}, &house)
-		b.post("worker", "/cases/"+string(id)+"/stays", care.Admission{Bed: house.Beds[0].ID, From: domain.DayOf(b.Now().UTC())})
+		var dormitory care.Dormitory
+		b.Must("head", http.MethodPost, "/houses", object{"name": "Cempaka", "beds": []care.Bed{{Room: "A", Name: "1"}}}, &dormitory)
+		b.post("worker", "/cases/"+string(id)+"/stays", care.Admission{Bed: dormitory.Beds[0].ID, From: domain.DayOf(b.Now().UTC())})
 		for _, fears := range []string{"", "other", "other"} {
-			b.post("worker", "/houses/"+string(house.ID)+"/notes", object{"notes": []object{{"case": id, "text": "Gelisah", "danger": fears}}})
+			b.post("worker", "/houses/"+string(dormitory.ID)+"/notes", object{"notes": []object{{"case": id, "text": "Gelisah", "danger": fears}}})
 		}
 	},
 	"an incident": func(b balai, id domain.CaseID) {
@@ -160,10 +160,10 @@ func TestAWaitingEntryMarksItsPersonOnce(t *testing.T) {
 				atBalai(t, func(t *testing.T, b balai) {
 					b.Hire("sutini", domain.Worker, "read", "write")
 					id, namesake := b.open("Paimin").ID, b.open("Paimin").ID
-					b.Claim(id, domain.ClaimNIK, knownNIK, domain.Stated, "")
+					b.Claim(id, domain.DetailNIK, knownNIK, domain.Stated, "")
 					file := hold(b, id, of(id))
 					b.wantAlarm(id)
-					b.wantTaskToday("supervisor", func(e tasklist.Errand) bool { return e.Kind == tasklist.FieldDangerWaits })
+					b.wantTaskToday("supervisor", func(e tasklist.TaskItem) bool { return e.Kind == tasklist.FieldDangerWaits })
 					file()
 					b.waiting("worker")
 					b.wantAlarm(id)
@@ -212,7 +212,7 @@ func TestEveryDoubtIsATaskForToday(t *testing.T) {
 		t.Run(way, func(t *testing.T) {
 			atBalai(t, func(_ *testing.T, b balai) {
 				doubt.enter(b)
-				b.wantTaskToday(doubt.told, func(e tasklist.Errand) bool { return e.Doubt })
+				b.wantTaskToday(doubt.told, func(e tasklist.TaskItem) bool { return e.Doubt })
 				for _, c := range b.Cases() {
 					if signs := b.signs(c.ID); len(signs) > 0 {
 						b.t.Errorf("mere words marked somebody: %+v", signs)
@@ -238,6 +238,6 @@ func TestTheDangerOfAWaitingEntryFollowsATransfer(t *testing.T) {
 		b.waiting("worker", fieldwork.OtherSender)
 		there := kpg.Handoff(h).Case
 		b.cluster.WaitFor("the mark", func() bool { return len(kpg.signs(there)) > 0 })
-		kpg.wantTaskToday("supervisor", func(e tasklist.Errand) bool { return len(e.Dangers) > 0 })
+		kpg.wantTaskToday("supervisor", func(e tasklist.TaskItem) bool { return len(e.Dangers) > 0 })
 	}, "KPG")
 }

@@ -18,7 +18,7 @@ func (r resident) casePage(rest string) *browser {
 	return r.browser("worker").open("/kasus/" + string(r.id) + rest)
 }
 
-func (r resident) houseShift() (house shift.HouseShift) {
+func (r resident) houseShift() (house shift.DormitoryShift) {
 	r.Must("worker", http.MethodGet, "/houses/"+string(r.house.ID)+"/shift", nil, &house)
 	return house
 }

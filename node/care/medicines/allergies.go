@@ -44,5 +44,5 @@ func (s Service) SetAllergies(
 		row.Data.Replaces = replaces
 		return caseload.PutRecords(c.writer, table.Allergies, row)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }

@@ -101,7 +101,7 @@ func (r resident) stays() (list []string) {
 }
 
 func (r resident) takenBeds() int {
-	var houses struct{ Items []care.HouseView }
+	var houses struct{ Items []care.DormitoryView }
 	r.Must("head", http.MethodGet, "/houses", nil, &houses)
 	return houses.Items[0].Taken
 }

@@ -54,7 +54,7 @@ func (s Service) AnswerBacklog(ctx context.Context, by domain.Actor, id domain.C
 		}
 		return c.answerAll(slots, NewDose{Outcome: in.Outcome, Remark: in.Remark})
 	})
-	return stored.UnlessFailed(n, err)
+	return stored.ZeroOnError(n, err)
 }
 
 func (c *change) answerAll(slots []care.Slot, in NewDose) error {

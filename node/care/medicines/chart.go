@@ -70,23 +70,23 @@ func (s Service) Chart(ctx context.Context, by domain.Actor, id domain.CaseID, d
 	if len(faults) > 0 {
 		return chart, domain.Faulty(faults...)
 	}
-	err = s.read(ctx, by, id, ofMedicines, func(r *domain.Reader, c domain.Case, readsFile bool) error {
+	err = s.read(ctx, by, id, ofMedicines, func(r *domain.GuardedTx, c domain.Case, readsFile bool) error {
 		chart, err = s.chart(r, by, c, readsFile, cmp.Or(day, s.base.Today()))
 		return err
 	})
-	return stored.UnlessFailed(chart, err)
+	return stored.ZeroOnError(chart, err)
 }
 
 // read opens a case to read its file if by may, and otherwise to assist.
 func (s Service) read(
 	ctx context.Context, by domain.Actor, id domain.CaseID, what string,
-	do func(_ *domain.Reader, _ domain.Case, readsFile bool) error,
+	do func(_ *domain.GuardedTx, _ domain.Case, readsFile bool) error,
 ) error {
 	act := access.Assist
-	if (access.Gate{}).Ever(by, domain.ReadCase) {
+	if (access.Authorizer{}).Ever(by, domain.ReadCase) {
 		act = domain.ReadCase
 	}
-	return s.base.ForReading().ReadVia(ctx, by, act, what, func(r *domain.Reader) error {
+	return s.base.ForReading().ReadVia(ctx, by, act, what, func(r *domain.GuardedTx) error {
 		c, err := r.Case(act, id)
 		readsFile := err == nil && act == domain.ReadCase
 		isClosed := errors.Is(err, domain.Forbidden) || by.Suspended && errors.Is(err, domain.NotFound)
@@ -100,7 +100,7 @@ func (s Service) read(
 	})
 }
 
-func (s Service) chart(r *domain.Reader, by domain.Actor, c domain.Case, readsFile bool, day domain.Day) (MedicineChart, error) {
+func (s Service) chart(r *domain.GuardedTx, by domain.Actor, c domain.Case, readsFile bool, day domain.Day) (MedicineChart, error) {
 	may, err := s.cases.Assistance().MedicineAccess(r, by, c, readsFile)
 	chart := MedicineChart{Day: day, InPart: may.InPart}
 	switch {
@@ -204,7 +204,7 @@ func (m *MedicineChart) addAllergies(file File, may caseload.MedicineAccess) {
 // UnlistedAllergies returns the mentions that somebody is asked to add.
 func (f File) UnlistedAllergies(may caseload.MedicineAccess) []caseload.AllergyMention {
 	return slices.DeleteFunc(slices.Clone(f.Person.Allergies.Unlisted), func(m caseload.AllergyMention) bool {
-		return !may.Keeps || m.Secrecy != "" && may.ClosedInForms(m.Secrecy)
+		return !may.Keeps || m.Confidentiality != "" && may.ClosedInForms(m.Confidentiality)
 	})
 }
 

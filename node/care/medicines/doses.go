@@ -105,7 +105,7 @@ func (s Service) WriteDose(ctx context.Context, by domain.Actor, id domain.CaseI
 	if failed := s.auditAllergyCheck(ctx, by, single); failed != nil {
 		return care.Slot{}, failed
 	}
-	return stored.UnlessFailed(slot, err)
+	return stored.ZeroOnError(slot, err)
 }
 
 func (c *change) slotWith(e medchart.Entry) care.Slot {
@@ -155,7 +155,9 @@ func (c *change) answer(in NewDose) (care.Slot, []medchart.Entry, error) {
 func (c *change) findSlot(line *medchart.Line, in *NewDose) (care.Slot, error) {
 	now := c.loader.Now
 	day := cmp.Or(in.Day, domain.DayOf(now))
-	errNoTime := domain.Faulty(domain.Fault{Field: "time", Words: "is not a time of this medicine on that day; the list may have changed"})
+	errNoTime := domain.Faulty(
+		domain.FieldError{Field: "time", Words: "is not a time of this medicine on that day; the list may have changed"},
+	)
 	if in.Time == "" && in.GivenAt.IsZero() {
 		if day != domain.DayOf(now) || line.Unscheduled(now).Extra && !in.Extra {
 			return care.Slot{}, errNoTime
@@ -174,7 +176,7 @@ func (c *change) findSlot(line *medchart.Line, in *NewDose) (care.Slot, error) {
 	case !isKnown:
 		in.GivenAt = cmp.Or(in.GivenAt, slot.At)
 	case in.GivenAt.IsZero() && len(slot.Written) == 0 && now.Before(slot.At.Add(-care.DoseLeeway)):
-		return slot, domain.Faulty(domain.Fault{Field: "time", Words: "is more than an hour ahead"})
+		return slot, domain.Faulty(domain.FieldError{Field: "time", Words: "is more than an hour ahead"})
 	}
 	return slot, nil
 }

@@ -230,7 +230,7 @@ func TestConfidentialityFollowsWithTheEntriesThatNeedIt(t *testing.T) {
 		})
 		s.next.GrantAllToHead()
 		there, err := s.next.Case(s.next.id)
-		s.next.same([]any{there.Case.Secrecy, err}, "[[HIV] <nil>]")
+		s.next.same([]any{there.Case.Confidentiality, err}, "[[HIV] <nil>]")
 	})
 }
 

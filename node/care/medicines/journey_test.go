@@ -47,8 +47,8 @@ func withOrdinaryTransfer(t *testing.T, test func(*transfer, *walk)) {
 		x.next.Must("head", http.MethodPost, "/houses", object{"name": "Melati", "beds": []care.Bed{{Name: "1"}}}, &x.next.house)
 		x.sender.setAllergies(object{})
 		x.insulin = x.sender.add(order("Amoksisilin", "1 kapsul", "19:00"))
-		x.sender.Claim(x.sender.id, domain.ClaimSex, "P", domain.Stated, "")
-		x.sender.Claim(x.sender.id, domain.ClaimBorn, "1960-03-04", domain.Stated, "")
+		x.sender.Claim(x.sender.id, domain.DetailSex, "P", domain.Stated, "")
+		x.sender.Claim(x.sender.id, domain.DetailBorn, "1960-03-04", domain.Stated, "")
 		w.do(x.sender, "worker", "/kasus/"+string(x.sender.id), following("Rujuk"),
 			pressing("Ajukan ke kepala", "to", "GWA", "kind", "transfer", "residential", "1", "givenBy", "person", "how", "spoken",
 				"reason", "Dekat dengan keluarga", "wanted", "Asrama"))
@@ -136,7 +136,7 @@ func (r resident) barred() (names []string) {
 
 func TestABanTravelsLikeARisk(t *testing.T) {
 	withOffer(t, func(x *transfer) {
-		var husband caseload.Around
+		var husband caseload.RelatedPersonView
 		x.accept()
 		x.sender.post("/people", object{"name": "Karto", "relation": "suami", "phone": "0800-0000-0199"}, &husband)
 		x.depart()
@@ -210,5 +210,5 @@ func restoreDuring(x *transfer, code string) {
 	restored.Start()
 	x.WaitFor("the note again", func() bool { return restored.hasNote("hasil tes") && !restored.Handoff(x.id).Arrived.IsZero() })
 	note, _ := domain.First(restored.Notes(restored.id), func(n domain.Note) bool { return n.Text == "hasil tes" })
-	restored.same([]any{note.Balai, restored.file().Secrecy, other.file().Secrecy}, "["+code+" [HIV] [HIV]]")
+	restored.same([]any{note.Balai, restored.file().Confidentiality, other.file().Confidentiality}, "["+code+" [HIV] [HIV]]")
 }

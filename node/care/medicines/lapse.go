@@ -38,14 +38,14 @@ func (l Loader) addOpenTransfer(h *medchart.History, id domain.HandoffID) error 
 		return err
 	}
 	if !transfer.Back.IsZero() {
-		l.addDestinationsOrders(h, domain.Step{Handoff: id, Balai: l.Here, At: transfer.Back}, transfer.Replaces)
+		l.addDestinationsOrders(h, domain.HistoryEntry{Handoff: id, Balai: l.Here, At: transfer.Back}, transfer.Replaces)
 	}
 	l.addJourney(h, transfer, medchart.Absence{})
 	return nil
 }
 
 // addThaw takes the sender's step for a transfer that ended without a handover. That end brings nobody back.
-func (l Loader) addThaw(h *medchart.History, c domain.Case, ended domain.Step, steps []domain.Step) error {
+func (l Loader) addThaw(h *medchart.History, c domain.Case, ended domain.HistoryEntry, steps []domain.HistoryEntry) error {
 	transfer, err := l.transfer(ended.Handoff)
 	if err != nil {
 		return err
@@ -75,7 +75,7 @@ func (l Loader) addThaw(h *medchart.History, c domain.Case, ended domain.Step, s
 }
 
 // addDestinationsOrders lets each line wait for a confirmation when the person is back, if the destination has written an order.
-func (l Loader) addDestinationsOrders(h *medchart.History, back domain.Step, replaced domain.HandoffID) {
+func (l Loader) addDestinationsOrders(h *medchart.History, back domain.HistoryEntry, replaced domain.HandoffID) {
 	isDestinationsOrder := func(s medchart.Step) bool {
 		isOfTransfer := s.Handoff == back.Handoff || s.Handoff == cmp.Or(replaced, back.Handoff)
 		isOrder := !s.Data.Confirms && s.Data.Stopped == ""
@@ -88,9 +88,9 @@ func (l Loader) addDestinationsOrders(h *medchart.History, back domain.Step, rep
 
 // stayedOn reports whether a transfer brought the file, and its destination neither got the case by it nor gave it back.
 // The steps travel with the case, so every later balai can tell.
-func stayedOn(steps []domain.Step, id domain.HandoffID) bool {
+func stayedOn(steps []domain.HistoryEntry, id domain.HandoffID) bool {
 	has := func(what string) bool {
-		return slices.ContainsFunc(steps, func(s domain.Step) bool { return s.What == what && s.Handoff == id })
+		return slices.ContainsFunc(steps, func(s domain.HistoryEntry) bool { return s.What == what && s.Handoff == id })
 	}
 	hasEnded := has(domain.WentBack) || has(domain.WasReceived)
 	return has(domain.Came) && !hasEnded
@@ -98,7 +98,7 @@ func stayedOn(steps []domain.Step, id domain.HandoffID) bool {
 
 // firstFile returns the step by which the file came for a transfer, or for the first lapsed one that it has replaced.
 // Medicines that were checked since then need no second check. The steps are in order.
-func firstFile(steps []domain.Step, id domain.HandoffID) (first domain.Step) {
+func firstFile(steps []domain.HistoryEntry, id domain.HandoffID) (first domain.HistoryEntry) {
 	for _, s := range steps {
 		switch s.What {
 		case domain.Came:
@@ -112,7 +112,7 @@ func firstFile(steps []domain.Step, id domain.HandoffID) (first domain.Step) {
 			if s.Handoff == id {
 				return first
 			}
-			first = domain.Step{}
+			first = domain.HistoryEntry{}
 		}
 	}
 	return first

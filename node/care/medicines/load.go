@@ -56,7 +56,7 @@ func (l Loader) Load(c domain.Case) (File, error) {
 	h.OutOfCare, h.Elsewhere = map[domain.CaseID][]medchart.Period{}, map[domain.CaseID]medchart.Period{}
 	if l.ForOnlooker {
 		h.Allergies = slices.DeleteFunc(slices.Clone(h.Allergies), func(a medchart.Allergy) bool {
-			isSecret := func(m caseload.AllergyMention) bool { return m.ID == a.ID && m.Secrecy != "" }
+			isSecret := func(m caseload.AllergyMention) bool { return m.ID == a.ID && m.Confidentiality != "" }
 			return person.HiddenIn[a.ID] != "" || slices.ContainsFunc(person.Allergies.Unlisted, isSecret)
 		})
 	}
@@ -216,11 +216,11 @@ func (l Loader) addTransfers(h *medchart.History, c domain.Case) error {
 	if len(h.Steps) == 0 && c.From == "" {
 		return nil
 	}
-	steps, err := stored.Rows[domain.Step](l.Tx, table.Steps, c.ID)
+	steps, err := stored.Rows[domain.HistoryEntry](l.Tx, table.Steps, c.ID)
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(steps, func(a, b domain.Step) int {
+	slices.SortFunc(steps, func(a, b domain.HistoryEntry) int {
 		return cmp.Or(cmp.Or(a.Written, a.At).Compare(cmp.Or(b.Written, b.At)), cmp.Compare(a.What, b.What))
 	})
 	var closed time.Time
@@ -246,7 +246,7 @@ func (l Loader) addTransfers(h *medchart.History, c domain.Case) error {
 	}
 	switch {
 	case c.AwaitsHandover():
-		return l.addArrival(h, domain.Step{Arrived: c.Arrived, Balai: l.Here, Other: c.From, Handoff: c.Handoff}, steps)
+		return l.addArrival(h, domain.HistoryEntry{Arrived: c.Arrived, Balai: l.Here, Other: c.From, Handoff: c.Handoff}, steps)
 	case c.State == domain.OnOffer:
 		return l.addOpenTransfer(h, c.Handoff)
 	case len(h.Arrivals) == 0 && c.From != "" && !c.InCare(): // the doses follow the sender's clock until the person arrives
@@ -256,7 +256,7 @@ func (l Loader) addTransfers(h *medchart.History, c domain.Case) error {
 }
 
 // addArrival takes the step of a handover, or what is known of one that is still to come.
-func (l Loader) addArrival(h *medchart.History, received domain.Step, steps []domain.Step) error {
+func (l Loader) addArrival(h *medchart.History, received domain.HistoryEntry, steps []domain.HistoryEntry) error {
 	came := firstFile(steps, received.Handoff)
 	at := cmp.Or(received.Arrived, received.At)
 	arrival := medchart.Arrival{At: at, FileCame: cmp.Or(came.Written, came.At, at), Balai: received.Balai}

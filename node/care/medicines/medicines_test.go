@@ -114,7 +114,7 @@ func TestAHouseThatRecordsNothingGetsOneTask(t *testing.T) {
 		r.assign("yanti", staffing.Nurse)
 		tasks := r.tasks("yanti", tasklist.ToGiveDose)
 		r.same([]any{len(tasks), tasks[0].Count, tasks[0].Since.Equal(jan(2, 7, 0)), r.chart("").OpenCount}, "[1 5 true 180]")
-		var house shift.HouseShift
+		var house shift.DormitoryShift
 		r.Must("yanti", http.MethodGet, "/houses/"+string(r.house.ID)+"/shift?case="+string(r.id), nil, &house)
 		r.same(house.Events[len(house.Events)-1].State, shift.StillOpen)
 

@@ -76,7 +76,7 @@ func (s Service) writeStep(
 	if failed := s.auditAllergyCheck(ctx, by, d); failed != nil {
 		return medchart.Step{}, failed
 	}
-	return stored.UnlessFailed(saved, err)
+	return stored.ZeroOnError(saved, err)
 }
 
 // auditAllergyCheck has its own transaction, because a refusal has undone that of the order.
@@ -84,7 +84,7 @@ func (s Service) auditAllergyCheck(ctx context.Context, by domain.Actor, d *draf
 	if d == nil {
 		return nil
 	}
-	var lines []domain.Line
+	var lines []domain.AuditEntry
 	for _, id := range slices.Compact(d.checked) {
 		line := by.Did(domain.ReadCase, ofAllergyCheck)
 		line.Case = id
@@ -169,7 +169,7 @@ func (d *draft) word(in NewPrescription) domain.Checker {
 	return nil
 }
 
-var faultAllergic = domain.Fault{
+var faultAllergic = domain.FieldError{
 	Field: "despiteAllergy", Words: "the allergies of this person name this medicine; ask the prescriber first",
 }
 
@@ -218,7 +218,7 @@ func (s Service) Preview(
 	if err := checkLength(in.Prescription); err != nil {
 		return preview, err
 	}
-	err = s.base.ForReading().ReadCase(ctx, by, access.Assist, ofMedicines, id, func(r *domain.Reader, c domain.Case) error {
+	err = s.base.ForReading().ReadCase(ctx, by, access.Assist, ofMedicines, id, func(r *domain.GuardedTx, c domain.Case) error {
 		ch, err := s.begin(r, by, c, scope{what: ofMedicines})
 		if err != nil {
 			return err
@@ -238,7 +238,7 @@ func (s Service) Preview(
 		preview.Allergic = care.Allergies{To: d.allergyText(d.may)}.Name(in.Name)
 		return nil
 	})
-	return stored.UnlessFailed(preview, err)
+	return stored.ZeroOnError(preview, err)
 }
 
 // Confirm lifts the holds of a medicine that the caller has seen, such as after a transfer. The errors are those of Change.

@@ -64,7 +64,7 @@ func completed(in NewPrescription, line *medchart.Line, now time.Time) care.Pres
 	}
 	p.Name, p.AsNeededFor, p.Giver = strings.TrimSpace(p.Name), strings.TrimSpace(p.AsNeededFor), strings.TrimSpace(p.Giver)
 	p.Times, p.Weekdays = slices.Compact(slices.Sorted(slices.Values(p.Times))), sortedWeekdays(p.Weekdays)
-	p.Secrecy = cmp.Or(p.Secrecy, care.SecrecyOfMedicine(p.Name), was.Secrecy)
+	p.Confidentiality = cmp.Or(p.Confidentiality, care.ConfidentialityOfMedicine(p.Name), was.Confidentiality)
 	if len(p.Times) > 0 {
 		p.AsNeededFor = ""
 	}

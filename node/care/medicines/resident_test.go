@@ -34,7 +34,7 @@ type resident struct {
 	*nodetest.Balai
 	t     *testing.T
 	id    domain.CaseID
-	house care.House
+	house care.Dormitory
 }
 
 // withResident begins on the 2nd at 05:00.
@@ -173,8 +173,8 @@ func (r resident) wantOpen(want string) {
 	r.same(strings.Join(doses, ", "), want)
 }
 
-func (r resident) tasks(login, kind string) (tasks []tasklist.Errand) {
-	var page tasklist.Errands
+func (r resident) tasks(login, kind string) (tasks []tasklist.TaskItem) {
+	var page tasklist.TaskItems
 	r.Must(login, http.MethodGet, "/errands", nil, &page)
 	for _, e := range page.Items {
 		if e.Kind == kind {

@@ -43,7 +43,7 @@ func (in GivenRound) check() error {
 		faults.Addf("doses", "is missing")
 	}
 	for i, dose := range in.Doses {
-		field := domain.Indexed("doses", i)
+		field := domain.IndexedFieldName("doses", i)
 		faults.NeedID(field+".medicine", string(dose.Medicine))
 		faults.OneOf(field+".outcome", dose.Outcome, care.DoseTaken, care.DoseRefused, care.DoseWithheld, care.DoseUnknown)
 		if dose.Outcome == care.DoseRefused || dose.Outcome == care.DoseWithheld || dose.Reason != "" {
@@ -89,7 +89,7 @@ func (c *change) writeDoses(doses []NewDose) error {
 	var all []medchart.Entry
 	for i, in := range doses {
 		if slices.ContainsFunc(doses[:i], in.isSameDose) {
-			faults.Addf(domain.Indexed("doses", i), "is there twice")
+			faults.Addf(domain.IndexedFieldName("doses", i), "is there twice")
 			return domain.Faulty(faults...)
 		}
 		_, entries, err := c.answer(in)
@@ -107,10 +107,10 @@ func (in NewDose) isSameDose(other NewDose) bool {
 
 // atDose says which dose of a list a fault belongs to. Day and time are those of the whole round.
 func atDose(i int, err error) error {
-	faults := slices.Clone(domain.Faults(err))
+	faults := slices.Clone(domain.FieldErrors(err))
 	for n, fault := range faults {
 		if fault.Field != "day" && fault.Field != "time" {
-			faults[n].Field = domain.Indexed("doses", i) + "." + fault.Field
+			faults[n].Field = domain.IndexedFieldName("doses", i) + "." + fault.Field
 		}
 	}
 	return cmp.Or(domain.Faulty(faults...), err)

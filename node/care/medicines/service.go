@@ -46,15 +46,15 @@ func (s Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("the chart reads the death from the case"),
-		Handover:        feature.Nothing[feature.Handover]("orders and doses travel with the case"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("the chart reads the closure from the case"),
-		Joined:          feature.Nothing[feature.Joined]("the chart reads all cases of the person"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("no dose waits for one account"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("doses are due on holidays too"),
-		Retracted:       feature.Nothing[feature.Retracted]("removing an order or a round drops the digest that quotes it"),
+func (Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("the chart reads the death from the case"),
+		Handover:        feature.Ignore[feature.Handover]("orders and doses travel with the case"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("the chart reads the closure from the case"),
+		Joined:          feature.Ignore[feature.Joined]("the chart reads all cases of the person"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("no dose waits for one account"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("doses are due on holidays too"),
+		Retracted:       feature.Ignore[feature.Retracted]("removing an order or a round drops the digest that quotes it"),
 	}
 }
 
@@ -65,7 +65,7 @@ const upgradedRow = "doses open since"
 // time that a wrong clock has put in the future, which would keep every dose from being asked for.
 func (s Service) NoteUpgrade(ctx context.Context) error {
 	now := s.base.Clock().UTC()
-	since, err := stored.In(s.base.Plain, upgraded)
+	since, err := stored.In(s.base.ViewImpersonal, upgraded)
 	if err != nil || !since.IsZero() && !since.After(now) {
 		return err
 	}
@@ -91,7 +91,7 @@ type scope struct {
 	earliest domain.Day
 }
 
-func (s Service) begin(r *domain.Reader, by domain.Actor, c domain.Case, in scope) (*change, error) {
+func (s Service) begin(r *domain.GuardedTx, by domain.Actor, c domain.Case, in scope) (*change, error) {
 	may, err := s.cases.Assistance().MedicineAccess(r, by, c, false)
 	if err != nil {
 		return nil, err
@@ -119,7 +119,7 @@ func (s Service) loader(tx domain.Tx, earliest domain.Day) Loader {
 }
 
 func (s Service) write(ctx context.Context, by domain.Actor, id domain.CaseID, in scope, do func(*change) error) error {
-	return s.base.WriteCase(ctx, by, access.Assist, in.what, id, func(r *domain.Reader, c domain.Case) error {
+	return s.base.WriteCase(ctx, by, access.Assist, in.what, id, func(r *domain.GuardedTx, c domain.Case) error {
 		ch, err := s.begin(r, by, c, in)
 		if err != nil {
 			return err

@@ -31,7 +31,7 @@ func (c *change) listSingleDose(in *NewDose) (*draft, error) {
 	}
 	start := in.GivenAt.Truncate(time.Minute)
 	d.step.Data.Prescription = care.Prescription{
-		Name: name, Dose: strings.TrimSpace(in.Amount), Prescriber: withoutPrescriber, Secrecy: care.SecrecyOfMedicine(name),
+		Name: name, Dose: strings.TrimSpace(in.Amount), Prescriber: withoutPrescriber, Confidentiality: care.ConfidentialityOfMedicine(name),
 		From: domain.DayOf(start), Until: domain.DayOf(start), StartsAt: start, EndsAt: start.Add(time.Minute),
 	}
 	// It names no stop or allergy as seen, so that they hold the dose.

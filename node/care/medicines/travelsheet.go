@@ -105,7 +105,7 @@ type SheetStop struct {
 func (s Service) TravelSheet(
 	ctx context.Context, by domain.Actor, id domain.CaseID, names *directory.Names,
 ) (sheet TravelSheet, err error) {
-	err = s.read(ctx, by, id, ofTravelSheet, func(r *domain.Reader, c domain.Case, readsFile bool) error {
+	err = s.read(ctx, by, id, ofTravelSheet, func(r *domain.GuardedTx, c domain.Case, readsFile bool) error {
 		may, err := s.cases.Assistance().MedicineAccess(r, by, c, readsFile)
 		if err != nil {
 			return err
@@ -120,7 +120,7 @@ func (s Service) TravelSheet(
 		sheet = TravelSheet{
 			At: s.base.Now(), Number: c.Number, Planned: h.Planned, Departed: h.Departed,
 			From: sheetBalai(names.Of(h.From)), To: sheetBalai(names.Of(h.To)),
-			InPart: !may.Reads || slices.ContainsFunc(domain.Secrecies, may.ClosedInForms),
+			InPart: !may.Reads || slices.ContainsFunc(domain.ConfidentialityGroups, may.ClosedInForms),
 		}
 		if wayBack {
 			sheet.WayBack, sheet.From, sheet.To = true, sheet.To, sheet.From
@@ -140,7 +140,7 @@ func (s Service) TravelSheet(
 		}
 		return s.addChart(&sheet, r, by, c, may)
 	})
-	return stored.UnlessFailed(sheet, err)
+	return stored.ZeroOnError(sheet, err)
 }
 
 func sheetBalai(n directory.Nameplate) SheetBalai {
@@ -181,17 +181,17 @@ func (s Service) offerOf(tx domain.Tx, c domain.Case) (referral.Stored, error) {
 	if !h.Stopped.IsZero() {
 		return h, errNoJourney
 	}
-	_, err = disclosure.MayLeave(tx, c.ID, disclosure.Balai(h.To, ""), s.base.Now())
+	_, err = disclosure.AuthorizeDisclosure(tx, c.ID, disclosure.Balai(h.To, ""), s.base.Now())
 	return h, err
 }
 
 func (s Service) addTraveller(sheet *TravelSheet, tx domain.Tx, by domain.Actor, c domain.Case) error {
-	p, err := caseload.PersonForTeam(tx, access.Gate{Clock: s.base.Clock}, by, c)
+	p, err := caseload.PersonForTeam(tx, access.Authorizer{Clock: s.base.Clock}, by, c)
 	if err != nil {
 		return err
 	}
 	sheet.Person, sheet.Name = p, p.Name()
-	sheet.Sex, sheet.Born, sheet.Language = p.Value(domain.ClaimSex), p.Value(domain.ClaimBorn), p.Value(domain.ClaimLanguage)
+	sheet.Sex, sheet.Born, sheet.Language = p.Value(domain.DetailSex), p.Value(domain.DetailBorn), p.Value(domain.DetailLanguage)
 	sheet.Warning, sheet.Dangers, err = caseload.WarningsOf(tx, c, s.base.Balai)
 	return err
 }
@@ -277,7 +277,7 @@ func sheetStops(chart *medchart.Chart, now time.Time) (list []SheetStop) {
 func lastChange(tx domain.Tx, c domain.Case, chart *medchart.Chart, person caseload.PersonRecords) (time.Time, error) {
 	times := []time.Time{chart.LastWritten(), person.Allergies.List.Written}
 	for _, a := range person.Checked {
-		isShown := func(m caseload.AllergyMention) bool { return m.ID == a.ID && m.Secrecy == "" }
+		isShown := func(m caseload.AllergyMention) bool { return m.ID == a.ID && m.Confidentiality == "" }
 		if slices.ContainsFunc(person.Allergies.Unlisted, isShown) {
 			times = append(times, a.From)
 		}

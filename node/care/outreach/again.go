@@ -27,17 +27,17 @@ type listReturn listUpdate
 // a balai that has lost it.
 type openLists struct{ *Service }
 
-func (s openLists) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
+func (s openLists) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
 	all, err := stored.Rows[Trip](tx, table.Trips, domain.NodeOwner)
 	for _, t := range slices.DeleteFunc(all, func(t Trip) bool { return t.Erased }) {
 		for _, share := range t.Shares {
-			open = append(open, peerqueue.Thing{With: share.Balai, ID: t.ID, Awaited: t.Closed == ""})
+			open = append(open, peerqueue.OpenItem{With: share.Balai, ID: t.ID, Awaited: t.Closed == ""})
 		}
 	}
 	return open, err
 }
 
-func (s openLists) Repeat(tx domain.Tx, x peerqueue.Thing) error {
+func (s openLists) Repeat(tx domain.Tx, x peerqueue.OpenItem) error {
 	if err := s.giveBack(tx, x.ID, x.With); err != nil {
 		return err
 	}
@@ -75,7 +75,7 @@ func (s *Service) probeDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue
 	return nil
 }
 
-func (s openLists) End(tx domain.Tx, x peerqueue.Thing) error {
+func (s openLists) End(tx domain.Tx, x peerqueue.OpenItem) error {
 	return s.changeShare(tx, x.ID, x.With, func(to *TripShare) { to.State = string(peerqueue.Gone) })
 }
 

@@ -11,8 +11,8 @@ import (
 )
 
 // tableHooks look after the lists of trips.
-func (s *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{{
+func (s *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{{
 		Table: table.TripPeople,
 		Label: domain.Label{ID: "Baris dalam daftar penjangkauan", EN: "A line on the list of a trip"},
 		Sweep: s.Sweep,

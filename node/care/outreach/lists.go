@@ -84,9 +84,9 @@ func pageOf[T viewable](all []T, views []string, q Query) (page domain.Page[T], 
 }
 
 // read gives out what f has found only once the audit line is durable. A token that may only read is enough.
-func read[T any](ctx context.Context, s *Service, by domain.Actor, what string, f func(*domain.Reader, *T) error) (T, error) {
+func read[T any](ctx context.Context, s *Service, by domain.Actor, what string, f func(*domain.GuardedTx, *T) error) (T, error) {
 	var found, nothing T
-	err := s.cfg.ForReading().Read(ctx, by, access.Outreach, what, func(r *domain.Reader) error { return f(r, &found) })
+	err := s.cfg.ForReading().Read(ctx, by, access.Outreach, what, func(r *domain.GuardedTx) error { return f(r, &found) })
 	if err != nil {
 		return nothing, err
 	}
@@ -95,7 +95,7 @@ func read[T any](ctx context.Context, s *Service, by domain.Actor, what string, 
 
 // Trips lists the trips of this balai, and those to which it was invited.
 func (s *Service) Trips(ctx context.Context, by domain.Actor, q Query) (TripList, error) {
-	return read(ctx, s, by, "read trips", func(r *domain.Reader, list *TripList) error {
+	return read(ctx, s, by, "read trips", func(r *domain.GuardedTx, list *TripList) error {
 		all, err := stored.Rows[Trip](r, table.Trips, domain.NodeOwner)
 		if err != nil {
 			return err
@@ -107,7 +107,7 @@ func (s *Service) Trips(ctx context.Context, by domain.Actor, q Query) (TripList
 
 // Trip returns one trip without its people.
 func (s *Service) Trip(ctx context.Context, by domain.Actor, id string) (Trip, error) {
-	return read(ctx, s, by, auditWords("read trip", id), func(r *domain.Reader, trip *Trip) error {
+	return read(ctx, s, by, auditWords("read trip", id), func(r *domain.GuardedTx, trip *Trip) error {
 		t, err := loadTrip(r, id)
 		*trip = t.Trip
 		return err
@@ -116,7 +116,7 @@ func (s *Service) Trip(ctx context.Context, by domain.Actor, id string) (Trip, e
 
 // People lists who was met on a trip that is open to by.
 func (s *Service) People(ctx context.Context, by domain.Actor, id string, q Query) (PeopleList, error) {
-	return read(ctx, s, by, auditWords("read people met", id), func(r *domain.Reader, list *PeopleList) error {
+	return read(ctx, s, by, auditWords("read people met", id), func(r *domain.GuardedTx, list *PeopleList) error {
 		t, err := loadTripFor(r, by, id)
 		if err != nil {
 			return err
@@ -140,7 +140,7 @@ func (s *Service) People(ctx context.Context, by domain.Actor, id string, q Quer
 // Person returns one line of a list, and its trip.
 func (s *Service) Person(ctx context.Context, by domain.Actor, id, number string) (Trip, PersonMet, error) {
 	var t tripRow
-	p, err := read(ctx, s, by, auditWords("read people met", id), func(r *domain.Reader, p *PersonMet) (err error) {
+	p, err := read(ctx, s, by, auditWords("read people met", id), func(r *domain.GuardedTx, p *PersonMet) (err error) {
 		if t, err = loadTripFor(r, by, id); err != nil {
 			return err
 		}
@@ -155,7 +155,7 @@ func (s *Service) Person(ctx context.Context, by domain.Actor, id, number string
 
 // shown names the case of a line only to whoever may read it. To all others a secret case, an erased
 // one and none look the same.
-func shown(r *domain.Reader, p PersonMet) (PersonMet, error) {
+func shown(r *domain.GuardedTx, p PersonMet) (PersonMet, error) {
 	if p = p.told(); p.Case == "" {
 		return p, nil
 	}
@@ -171,7 +171,7 @@ func (s *Service) TripsTable(ctx context.Context, by domain.Actor, view string, 
 		"Mulai|Sampai|Jenis|Tempat|Balai|Ditemui|Menunggu|Ditutup", "From|Until|Kind|Place|Balai|Met|Waiting|Closed")
 	for _, t := range list.Items {
 		out.Rows = append(out.Rows, []string{
-			string(t.Day), string(t.LastDay()), Label(t.Kind).In(lang), t.Place, domain.Joined(t.allBalai()),
+			string(t.Day), string(t.LastDay()), Label(t.Kind).In(lang), t.Place, domain.JoinCodes(t.allBalai()),
 			strconv.Itoa(t.Met), strconv.Itoa(t.Waiting), string(t.Closed),
 		})
 	}
@@ -183,7 +183,7 @@ func (s *Service) PeopleTable(ctx context.Context, by domain.Actor, id, view str
 	list, err := s.People(ctx, by, id, Query{View: view})
 	out := paging.New("ditemui", lang, "Nomor|Jenis kelamin|Umur|Kebutuhan|Ditangani", "Number|Sex|Age|Need|Taken on by")
 	for _, p := range list.Items {
-		out.Rows = append(out.Rows, []string{p.Number, p.Sex, p.Age, Label(p.Need).In(lang), domain.Joined(p.TakenBy)})
+		out.Rows = append(out.Rows, []string{p.Number, p.Sex, p.Age, Label(p.Need).In(lang), domain.JoinCodes(p.TakenBy)})
 	}
 	return out, err
 }

@@ -98,7 +98,7 @@ func (d *disaster) newBalai(self code) *balai {
 func (d *disaster) is(err, want error) {
 	d.Helper()
 	if !errors.Is(err, want) {
-		d.Fatalf("%v %v, want %v", err, domain.Faults(err), want)
+		d.Fatalf("%v %v, want %v", err, domain.FieldErrors(err), want)
 	}
 }
 

@@ -171,7 +171,7 @@ func (s *Service) Meet(ctx context.Context, by domain.Actor, id string, m Meetin
 	if len(f) > 0 {
 		return ListNumber{}, domain.Faulty(f...)
 	}
-	named := domain.Person{Claims: []domain.Claim{{Kind: domain.ClaimName, Value: m.Name}}}
+	named := domain.Person{Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: m.Name}}}
 	p := PersonMet{SharedFacts: m.SharedFacts, Initials: named.Initials(), Name: m.Name, Note: m.Note, At: s.cfg.Clock().UTC()}
 	_, err := s.change(ctx, by, id, "person met", func(tx domain.Tx, t *tripRow) (err error) {
 		if t.Closed != "" {
@@ -287,16 +287,16 @@ func (s *Service) registration(t Trip, p PersonMet, in TripIntake) caseload.Regi
 		r.Urgency, r.Basis = domain.Within24h, domain.ByVitalInterest
 	}
 	r.PPKS = slices.Compact(strings.Fields(in.Category + " " + t.VictimCategory()))
-	claim := func(kind domain.ClaimKind, value string, standing domain.Standing) {
+	claim := func(kind domain.DetailKind, value string, standing domain.Standing) {
 		if value != "" {
-			r.Claims = append(r.Claims, domain.Claim{Kind: kind, Value: value, Standing: standing})
+			r.Claims = append(r.Claims, domain.IdentityDetail{Kind: kind, Value: value, Standing: standing})
 		}
 	}
-	claim(domain.ClaimName, cmp.Or(in.Name, p.Name), domain.Stated)
-	claim(domain.ClaimSex, p.Sex, domain.Stated)
-	claim(domain.ClaimFound, strings.TrimSuffix(fmt.Sprintf("%.400s, %s", t.Place, p.Where), ", "), domain.Stated)
+	claim(domain.DetailName, cmp.Or(in.Name, p.Name), domain.Stated)
+	claim(domain.DetailSex, p.Sex, domain.Stated)
+	claim(domain.DetailFound, strings.TrimSuffix(fmt.Sprintf("%.400s, %s", t.Place, p.Where), ", "), domain.Stated)
 	if age, err := strconv.Atoi(p.Age); err == nil {
-		claim(domain.ClaimBorn, strconv.Itoa(p.At.In(s.cfg.Zone).Year()-age), domain.Estimated)
+		claim(domain.DetailBorn, strconv.Itoa(p.At.In(s.cfg.Zone).Year()-age), domain.Estimated)
 	}
 	return r
 }

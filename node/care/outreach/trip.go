@@ -130,7 +130,7 @@ func (s *Service) change(
 	ctx context.Context, by domain.Actor, id, what string, f func(domain.Tx, *tripRow) error,
 ) (Trip, error) {
 	var t tripRow
-	err := s.cfg.Write(ctx, by, access.Outreach, auditWords(what, id), func(r *domain.Reader) (err error) {
+	err := s.cfg.Write(ctx, by, access.Outreach, auditWords(what, id), func(r *domain.GuardedTx) (err error) {
 		if t, err = loadTripFor(r, by, id); err != nil {
 			return err
 		}
@@ -177,7 +177,7 @@ func (s *Service) save(tx domain.Tx, t *tripRow) error {
 // Plan adds a trip.
 func (s *Service) Plan(ctx context.Context, by domain.Actor, p TripPlan) (Trip, error) {
 	t := tripRow{Trip: Trip{ID: s.cfg.NewID(), Host: s.cfg.Balai, By: by.User}, Key: s.cfg.NewID()}
-	err := s.cfg.Write(ctx, by, access.Outreach, auditWords("trip", t.ID), func(r *domain.Reader) (err error) {
+	err := s.cfg.Write(ctx, by, access.Outreach, auditWords("trip", t.ID), func(r *domain.GuardedTx) (err error) {
 		t.Series.Life, err = s.post.Restored(r)
 		if err != nil {
 			return err

@@ -27,7 +27,7 @@ func TestAccessFollowsTheBedAndTheAssignment(t *testing.T) {
 		}
 		b.wantTasks("wulan", tasklist.ToGiveDose, 1)
 		b.wantAccess(false, "yanti", b.Open("Slamet", nil).ID)
-		elsewhere := care.Admission{Bed: b.addHouse("Melati").Beds[0].ID, From: b.today()}
+		elsewhere := care.Admission{Bed: b.addDormitory("Melati").Beds[0].ID, From: b.today()}
 		b.post("worker", casePath(moves, "/stays/move"), nodetest.At{Version: 1, Body: elsewhere})
 		b.wantAccess(false, "yanti", moves)
 		b.Close(b.caseOf(dies))
@@ -54,7 +54,7 @@ func TestAnAssignmentShowsWhatATeamMemberSees(t *testing.T) {
 		b.post("wulan", casePath(id, "/incident-reports"), object{"event": "menyakiti diri", "account": "Luka di lengan"})
 		for assigned, role := range map[string]domain.Role{"yanti": staffing.Nurse, "painem": staffing.Carer} {
 			b.post("head", casePath(id, "/team"), b.hire(string(role), role))
-			paths := []string{"/assisted/" + string(id), "/cases?q=Kasmin", "/errands", b.housePath("/shift?with=notes")}
+			paths := []string{"/assisted/" + string(id), "/cases?q=Kasmin", "/errands", b.dormitoryPath("/shift?with=notes")}
 			for _, part := range []string{"", "/medicines", "/danger", "/notes", "/timeline", "/documents"} {
 				paths = append(paths, casePath(id, part))
 			}
@@ -65,7 +65,7 @@ func TestAnAssignmentShowsWhatATeamMemberSees(t *testing.T) {
 				}
 			}
 		}
-		seen := b.text("painem", b.housePath("/shift?with=notes")) + b.text("painem", b.housePath("/dose-charts"))
+		seen := b.text("painem", b.dormitoryPath("/shift?with=notes")) + b.text("painem", b.dormitoryPath("/dose-charts"))
 		if strings.Contains(seen, "Amlodipin") || strings.Contains(seen, "Luka") {
 			t.Errorf("the carer reads %s", seen)
 		}
@@ -96,7 +96,7 @@ func TestAnAssignmentNeverOpensTheFile(t *testing.T) {
 		for _, login := range []string{"worker", "yanti", "admin"} {
 			b.refuses(http.StatusForbidden, login, path, access.NewAssignments{Staff: []access.Assignee{b.staff["yanti"]}})
 		}
-		b.refuses(http.StatusForbidden, "gunawan", b.housePath("/roll-call"), shift.RollCall{})
+		b.refuses(http.StatusForbidden, "gunawan", b.dormitoryPath("/roll-call"), shift.RollCall{})
 	})
 }
 
@@ -104,7 +104,7 @@ func TestAConfidentialResidentKeepsTheGrant(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		b.prescribe(b.admit("Kasmin", 0), "Amlodipin 5 mg")
 		view := func() string {
-			all := b.text("yanti", b.housePath("/shift")) + b.text("yanti", b.housePath("/dose-charts")) + b.text("yanti", "/day")
+			all := b.text("yanti", b.dormitoryPath("/shift")) + b.text("yanti", b.dormitoryPath("/dose-charts")) + b.text("yanti", "/day")
 			return clock.ReplaceAllString(all, "")
 		}
 		before := view()
@@ -154,7 +154,7 @@ func TestATransferEndsAccess(t *testing.T) {
 		handoff := b.Offer(id, "KPG", nil).ID
 		next.WaitStage(handoff, "offered")
 		b.post("yanti", casePath(id, "/rounds"), round) // care goes on until the person leaves
-		b.post("painem", b.housePath("/notes"), shift.DailyNotes{Notes: []shift.DailyNote{{Case: id, Text: "Sudah berkemas"}}})
+		b.post("painem", b.dormitoryPath("/notes"), shift.DailyNotes{Notes: []shift.DailyNote{{Case: id, Text: "Sudah berkemas"}}})
 		next.Act(handoff, "accept", nil)
 		next.WaitPacket(handoff)
 		next.Act(handoff, "receive", nil)

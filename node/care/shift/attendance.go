@@ -67,7 +67,7 @@ func (r request) class(id care.ID, day domain.Day) (c class, _ error) {
 	missing := domain.NotFound.Because("there is no such record")
 	course, err1 := stored.Need[workshop.Course](r.tx, table.Courses, domain.NodeOwner, id, missing)
 	ids, err2 := place.Cases(r.tx)
-	own, err3 := access.Gate{Clock: r.base.Clock}.Workplaces(r.tx, r.by)
+	own, err3 := access.Authorizer{Clock: r.base.Clock}.Workplaces(r.tx, r.by)
 	if err := cmp.Or(err1, err2, err3); err != nil {
 		return c, err
 	}
@@ -160,7 +160,7 @@ func (s *Service) Attendance(ctx context.Context, by domain.Actor, id care.ID, d
 	slices.SortFunc(out.People, func(a, b Attendee) int {
 		return cmp.Or(cmp.Compare(a.Person.Name, b.Person.Name), cmp.Compare(a.Person.Number, b.Person.Number))
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func itself(id domain.CaseID) domain.CaseID { return id }
@@ -173,7 +173,7 @@ func (s *Service) RecordAttendance(ctx context.Context, by domain.Actor, id care
 			return err
 		}
 		if day := c.service.Day; c.course.Cancelled || day < c.course.From || day > c.course.Until {
-			return domain.Faulty(domain.Fault{Field: "day", Words: "the course does not run on that day"})
+			return domain.Faulty(domain.FieldError{Field: "day", Words: "the course does not run on that day"})
 		}
 		for _, one := range in.Present {
 			if err := r.markPresent(c.people[one], c); err != nil {
@@ -209,7 +209,7 @@ func (r request) markAbsent(person *caseload.AssistedCase, c class) error {
 	}
 	err = person.TakeBackSession(service)
 	if errors.Is(err, domain.NotFound) || errors.Is(err, domain.Conflict) {
-		return domain.Faulty(domain.Fault{
+		return domain.Faulty(domain.FieldError{
 			Field: "absent", Words: "only whoever recorded an attendance takes it back, until the next day; ask the social worker",
 		})
 	}
@@ -231,7 +231,9 @@ func (s *Service) RecordGroupSession(ctx context.Context, by domain.Actor, in Gr
 				return err
 			}
 			if person != nil && !slices.Contains(person.Components(), in.Component) {
-				return domain.Faulty(domain.Fault{Field: "component", Words: "is not a service that your profession gives to all these people"})
+				return domain.Faulty(
+					domain.FieldError{Field: "component", Words: "is not a service that your profession gives to all these people"},
+				)
 			}
 			if err := r.markPresent(person, class{service: service}); err != nil {
 				return err

@@ -46,7 +46,7 @@ func TestAttendanceBelongsToItsCourseAndDay(t *testing.T) {
 		late := b.admit("Tukimin", 3)
 		b.Must("worker", http.MethodPut, casePath(late, path), object{}, nil)
 		b.Must("worker", http.MethodPut, casePath(paimin, path), object{"state": "berhenti", "day": first.Plus(1)}, nil)
-		b.post("yanti", b.housePath("/roll-call"), object{"changes": []object{{"case": kasmin, "state": "rumah sakit"}}})
+		b.post("yanti", b.dormitoryPath("/roll-call"), object{"changes": []object{{"case": kasmin, "state": "rumah sakit"}}})
 		b.wantClass("gunawan", course, first.Plus(2), "Kasmin~ Rasmin Tukimin")
 		b.wantClass("worker", course, first, "Kasmin+ Paimin Rasmin+")
 		b.wantClass("gunawan", course, first, "Kasmin+ Paimin Rasmin+")

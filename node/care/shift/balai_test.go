@@ -33,7 +33,7 @@ type balai struct {
 	*nodetest.Balai
 	t       *testing.T
 	cluster *nodetest.Cluster
-	house   care.House
+	house   care.Dormitory
 	staff   map[string]access.Assignee
 }
 
@@ -43,7 +43,7 @@ func atBalai(t *testing.T, test func(*testing.T, balai)) {
 
 func furnish(t *testing.T, cluster *nodetest.Cluster) balai {
 	b := balai{Balai: cluster.Of("TMG"), t: t, cluster: cluster, staff: map[string]access.Assignee{}}
-	b.house = b.addHouse("Cempaka")
+	b.house = b.addDormitory("Cempaka")
 	b.assign(b.house.ID, b.hire("yanti", staffing.Nurse), b.hire("wulan", staffing.Nurse), b.hire("painem", staffing.Carer))
 	return b
 }
@@ -55,19 +55,19 @@ func (b balai) hire(login string, role domain.Role) access.Assignee {
 	return b.staff[login]
 }
 
-// addHouse enters the beds of its two rooms in turns.
-func (b balai) addHouse(name string) (house care.House) {
+// addDormitory enters the beds of its two rooms in turns.
+func (b balai) addDormitory(name string) (dormitory care.Dormitory) {
 	var beds []care.Bed
 	for i := range 6 {
 		beds = append(beds, care.Bed{Room: []string{"A", "B"}[i%2], Name: strconv.Itoa(i)})
 	}
-	b.Must("head", http.MethodPost, "/houses", object{"name": name, "beds": beds}, &house)
-	return house
+	b.Must("head", http.MethodPost, "/houses", object{"name": name, "beds": beds}, &dormitory)
+	return dormitory
 }
 
 func staffPath(place care.ID) string                { return "/workplaces/" + string(place) + "/staff" }
 func casePath(id domain.CaseID, rest string) string { return "/cases/" + string(id) + rest }
-func (b balai) housePath(rest string) string        { return "/houses/" + string(b.house.ID) + rest }
+func (b balai) dormitoryPath(rest string) string    { return "/houses/" + string(b.house.ID) + rest }
 
 func (b balai) assign(place care.ID, staff ...access.Assignee) {
 	b.Must("supervisor", http.MethodPost, staffPath(place), access.NewAssignments{Staff: staff}, nil)
@@ -90,7 +90,7 @@ func (b balai) caseOf(id domain.CaseID) domain.Case {
 }
 
 func (b balai) hide(id domain.CaseID) {
-	b.Edit(b.caseOf(id), domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+	b.Edit(b.caseOf(id), domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 }
 
 func tablet(name string) object {
@@ -112,9 +112,9 @@ func (b balai) daysLater(days int) {
 	b.SetClock(time.Duration(days) * 24 * time.Hour)
 }
 
-func (b balai) shift(login, query string) (h shift.HouseShift) {
+func (b balai) shift(login, query string) (h shift.DormitoryShift) {
 	b.t.Helper()
-	b.Must(login, http.MethodGet, b.housePath("/shift"+query), nil, &h)
+	b.Must(login, http.MethodGet, b.dormitoryPath("/shift"+query), nil, &h)
 	return h
 }
 
@@ -130,7 +130,7 @@ func (b balai) text(login, path string) string {
 // wantAccess asks every call by which a member of the house's staff reaches a person.
 func (b balai) wantAccess(want bool, login string, id domain.CaseID) {
 	b.t.Helper()
-	for _, path := range []string{"/assisted", "/assisted/" + string(id), b.housePath("/shift")} {
+	for _, path := range []string{"/assisted", "/assisted/" + string(id), b.dormitoryPath("/shift")} {
 		if strings.Contains(b.text(login, path), string(id)) != want {
 			b.t.Errorf("%s reads %s: want access to be %v", login, path, want)
 		}
@@ -140,9 +140,9 @@ func (b balai) wantAccess(want bool, login string, id domain.CaseID) {
 	}
 }
 
-func (b balai) wantTasks(login, kind string, want int) (tasks []tasklist.Errand) {
+func (b balai) wantTasks(login, kind string, want int) (tasks []tasklist.TaskItem) {
 	b.t.Helper()
-	var page tasklist.Errands
+	var page tasklist.TaskItems
 	b.Must(login, http.MethodGet, "/errands", nil, &page)
 	for _, e := range page.Items {
 		if e.Kind == kind {

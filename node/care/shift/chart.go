@@ -44,17 +44,17 @@ func (s *Service) Charts(ctx context.Context, by domain.Actor, id care.ID, month
 	err := s.read(ctx, by, ofMedicines, func(r request) error {
 		first, err := time.Parse(MonthLayout, out.Month)
 		if err != nil || out.Month[0] != '2' {
-			return domain.Faulty(domain.Fault{Field: "month", Words: "is not a month such as 2026-11"})
+			return domain.Faulty(domain.FieldError{Field: "month", Words: "is not a month such as 2026-11"})
 		}
-		house, err := r.house(id)
+		dormitory, err := r.dormitory(id)
 		if err != nil {
 			return err
 		}
-		out.Name = house.Name
+		out.Name = dormitory.Name
 		if out.GrantNotice, err = r.grantNotice(); err != nil {
 			return err
 		}
-		people, err := r.occupants(house, only)
+		people, err := r.occupants(dormitory, only)
 		for _, o := range people {
 			chart, err := r.chart(o, domain.DayOf(first), domain.DayOf(first.AddDate(0, 1, -1)))
 			if err != nil {
@@ -66,7 +66,7 @@ func (s *Service) Charts(ctx context.Context, by domain.Actor, id care.ID, month
 		}
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func (r request) chart(o occupant, first, last domain.Day) (*DoseChart, error) {

@@ -21,8 +21,8 @@ type GrantNotice struct {
 
 // An EndedGrant is a group that the reader may no longer see.
 type EndedGrant struct {
-	Group   domain.Secrecy `json:"group"`
-	LastDay domain.Day     `json:"lastDay"`
+	Group   domain.ConfidentialityGroup `json:"group"`
+	LastDay domain.Day                  `json:"lastDay"`
 }
 
 // grantNotice returns nil if no grant of the user has ended.

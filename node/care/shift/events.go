@@ -15,7 +15,7 @@ import (
 // An EventKind is something that the next shift must know.
 type EventKind string
 
-// The kinds of HouseEvent.
+// The kinds of DormitoryEvent.
 const (
 	Incident        EventKind = "incident"
 	MissedDose      EventKind = "dose"
@@ -28,8 +28,8 @@ const (
 // EventKinds has the most pressing kind first.
 var EventKinds = []EventKind{Incident, FlaggedDose, MissedDose, ChangedMedicine, Departure, Arrival}
 
-// A HouseEvent is something that happened to a resident.
-type HouseEvent struct {
+// A DormitoryEvent is something that happened to a resident.
+type DormitoryEvent struct {
 	Kind      EventKind     `json:"kind" doc:"incident, flagged (a dose that was taken although it was not offered), dose (not taken), medicine, departure or arrival"`
 	Case      domain.CaseID `json:"case"`
 	At        time.Time     `json:"at"`
@@ -38,7 +38,7 @@ type HouseEvent struct {
 }
 
 // incidents goes by the entries that each incident leaves beside its note, so that years of notes are not read.
-func (r request) incidents(o occupant, since time.Time) (events []HouseEvent, _ error) {
+func (r request) incidents(o occupant, since time.Time) (events []DormitoryEvent, _ error) {
 	entries, err := stored.Rows[care.Record[danger.Entry]](r.tx, table.Dangers, o.ID())
 	for _, entry := range entries {
 		if entry.Data.Reported == "" || entry.Written.Before(since) {
@@ -55,34 +55,34 @@ func (r request) incidents(o occupant, since time.Time) (events []HouseEvent, _ 
 	return events, err
 }
 
-func (r request) incident(o occupant, id string) (_ HouseEvent, readable bool, _ error) {
+func (r request) incident(o occupant, id string) (_ DormitoryEvent, readable bool, _ error) {
 	note, err := stored.Row[domain.Note](r.tx, table.Notes, o.ID(), id)
 	if err != nil {
-		return HouseEvent{}, false, err
+		return DormitoryEvent{}, false, err
 	}
 	if note.ID != "" {
 		shown, err := o.ReadNote(note)
-		return HouseEvent{Kind: Incident, At: note.At, State: note.Event}, shown != nil, err
+		return DormitoryEvent{Kind: Incident, At: note.At, State: note.Event}, shown != nil, err
 	}
 	entry, err := stored.Row[care.Record[care.Incident]](r.tx, table.CareIncidents, o.ID(), id)
-	return HouseEvent{Kind: Incident, At: entry.Written, State: entry.Data.Kind}, entry.ID != "" && o.ReadsFile(), err
+	return DormitoryEvent{Kind: Incident, At: entry.Written, State: entry.Data.Kind}, entry.ID != "" && o.ReadsFile(), err
 }
 
 // arrivals leaves out an imported stay, which is written long after it began.
-func arrivals(stay care.Record[care.Stay], since, now time.Time) (events []HouseEvent) {
+func arrivals(stay care.Record[care.Stay], since, now time.Time) (events []DormitoryEvent) {
 	firstDay := domain.DayOf(since)
 	if stay.Written.After(since) && stay.Data.From >= firstDay.Plus(-PaperDays) {
-		events = append(events, HouseEvent{Kind: Arrival, At: stay.Written, State: "bed"})
+		events = append(events, DormitoryEvent{Kind: Arrival, At: stay.Written, State: "bed"})
 	}
 	if away := stay.Data.Away; len(away) > 0 && away[len(away)-1].Until >= firstDay {
 		day := min(away[len(away)-1].Until, domain.DayOf(now))
-		events = append(events, HouseEvent{Kind: Arrival, At: day.In(since.Location()), State: "back"})
+		events = append(events, DormitoryEvent{Kind: Arrival, At: day.In(since.Location()), State: "back"})
 	}
 	return events
 }
 
 // departures go by the day, because some have no hour. departed is the absence of a transfer, and may be nil.
-func departures(stay care.Stay, departed *care.Absence, since, now time.Time) (events []HouseEvent) {
+func departures(stay care.Stay, departed *care.Absence, since, now time.Time) (events []DormitoryEvent) {
 	absences := slices.Clone(stay.Away)
 	if departed != nil {
 		absences = append(absences, *departed)
@@ -90,7 +90,7 @@ func departures(stay care.Stay, departed *care.Absence, since, now time.Time) (e
 	for _, a := range absences {
 		if a.From >= domain.DayOf(since) {
 			day := min(a.From, domain.DayOf(now))
-			events = append(events, HouseEvent{Kind: Departure, At: day.In(since.Location()), State: a.Kind})
+			events = append(events, DormitoryEvent{Kind: Departure, At: day.In(since.Location()), State: a.Kind})
 		}
 	}
 	return events
@@ -101,12 +101,12 @@ var missedStates = []string{care.DoseRefused, care.DoseWithheld, care.DoseUnknow
 // isHarmless is true for a flag that says only when or where a dose was given.
 func isHarmless(flag care.DoseHold) bool { return flag == care.HoldLate || flag == care.HoldAway }
 
-func doseEvents(recent []MedicineRound, since time.Time) (events []HouseEvent) {
+func doseEvents(recent []MedicineRound, since time.Time) (events []DormitoryEvent) {
 	add := func(kind EventKind, at time.Time, state, name string) {
-		i := slices.IndexFunc(events, func(e HouseEvent) bool { return e.Kind == kind && e.State == state && e.At.Equal(at) })
+		i := slices.IndexFunc(events, func(e DormitoryEvent) bool { return e.Kind == kind && e.State == state && e.At.Equal(at) })
 		if i < 0 {
 			i = len(events)
-			events = append(events, HouseEvent{Kind: kind, At: at, State: state})
+			events = append(events, DormitoryEvent{Kind: kind, At: at, State: state})
 		}
 		events[i].Medicines = append(events[i].Medicines, name)
 	}
@@ -128,11 +128,11 @@ func doseEvents(recent []MedicineRound, since time.Time) (events []HouseEvent) {
 // StillOpen is the state of the one MissedDose that stands for all open doses from before the other events.
 const StillOpen = "open"
 
-func olderDoses(status medchart.Status, since time.Time) []HouseEvent {
+func olderDoses(status medchart.Status, since time.Time) []DormitoryEvent {
 	if status.Oldest.IsZero() || status.Oldest.After(since) {
 		return nil
 	}
-	return []HouseEvent{{Kind: MissedDose, At: status.Oldest, State: StillOpen}}
+	return []DormitoryEvent{{Kind: MissedDose, At: status.Oldest, State: StillOpen}}
 }
 
 // lastChange counts a planned order once more when it starts.
@@ -148,7 +148,7 @@ func lastChange(changes []medchart.Step, now time.Time) (last medchart.Step) {
 	return last
 }
 
-func changedMedicines(chart *medchart.Chart, since, now time.Time) (events []HouseEvent) {
+func changedMedicines(chart *medchart.Chart, since, now time.Time) (events []DormitoryEvent) {
 	for _, line := range chart.Lines() {
 		changes := line.Changes()
 		step, state := lastChange(changes, now), "changed"
@@ -160,10 +160,10 @@ func changedMedicines(chart *medchart.Chart, since, now time.Time) (events []Hou
 		case len(changes) == 1:
 			state = "added"
 		}
-		i := slices.IndexFunc(events, func(e HouseEvent) bool { return e.State == state && distance(e.At, step.Written) < time.Hour })
+		i := slices.IndexFunc(events, func(e DormitoryEvent) bool { return e.State == state && distance(e.At, step.Written) < time.Hour })
 		if i < 0 {
 			i = len(events)
-			events = append(events, HouseEvent{Kind: ChangedMedicine, At: step.Written, State: state})
+			events = append(events, DormitoryEvent{Kind: ChangedMedicine, At: step.Written, State: state})
 		}
 		events[i].Medicines = append(events[i].Medicines, step.Data.Name)
 	}

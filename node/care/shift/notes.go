@@ -36,26 +36,26 @@ func distance(a, b time.Time) time.Duration { return max(domain.Since(a, b), dom
 // AddNotes saves all notes or none. The error is Invalid with the fields, NotFound or Forbidden.
 func (s *Service) AddNotes(ctx context.Context, by domain.Actor, id care.ID, in DailyNotes) error {
 	return s.write(ctx, by, ofNotes, func(r request) error {
-		house, err1 := r.house(id)
+		dormitory, err1 := r.dormitory(id)
 		day, err2 := s.recentDay(in.Day)
 		err3 := checkList("notes", in.Notes, func(n DailyNote) domain.CaseID { return n.Case })
 		if len(in.Notes) == 0 {
-			err3 = domain.Faulty(domain.Fault{Field: "notes", Words: "write a note for at least one person"})
+			err3 = domain.Faulty(domain.FieldError{Field: "notes", Words: "write a note for at least one person"})
 		}
 		if err := cmp.Or(err1, err2, err3); err != nil {
 			return err
 		}
 		for i, note := range in.Notes {
-			if err := r.addNote(house, note, day); err != nil {
-				return within(domain.Indexed("notes", i), err)
+			if err := r.addNote(dormitory, note, day); err != nil {
+				return within(domain.IndexedFieldName("notes", i), err)
 			}
 		}
 		return nil
 	})
 }
 
-func (r request) addNote(house care.House, note DailyNote, day domain.Day) error {
-	o, err := r.occupant(house, note.Case)
+func (r request) addNote(dormitory care.Dormitory, note DailyNote, day domain.Day) error {
+	o, err := r.occupant(dormitory, note.Case)
 	if o == nil || err != nil {
 		return cmp.Or(err, notListed("case"))
 	}

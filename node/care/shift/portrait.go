@@ -63,11 +63,13 @@ func (s *Service) SetPortrait(ctx context.Context, by domain.Actor, id domain.Ca
 			return err
 		}
 	}
-	return s.base.WriteCase(ctx, by, domain.AddToCase, ofPortrait, id, func(tx *domain.Reader, _ domain.Case) error {
+	return s.base.WriteCase(ctx, by, domain.AddToCase, ofPortrait, id, func(tx *domain.GuardedTx, _ domain.Case) error {
 		if err := dropPortrait(tx, id); err != nil || in.Document == "" {
 			return err
 		}
-		unusable := domain.Faulty(domain.Fault{Field: "document", Words: "must be a readable JPEG or PNG of the kind photo in this case"})
+		unusable := domain.Faulty(
+			domain.FieldError{Field: "document", Words: "must be a readable JPEG or PNG of the kind photo in this case"},
+		)
 		if picture == nil {
 			return unusable
 		}
@@ -95,5 +97,5 @@ func (s *Service) Portrait(ctx context.Context, by domain.Actor, id domain.CaseI
 		row, err2 = stored.Row[portrait](r.tx, table.Portraits, id, document)
 		return cmp.Or(err1, err2)
 	})
-	return stored.UnlessFailed(row.JPEG, err)
+	return stored.ZeroOnError(row.JPEG, err)
 }

@@ -54,16 +54,16 @@ func StateOf(away *care.Absence) string {
 // miss the same person report one incident. The error is Invalid with the fields, NotFound or Forbidden.
 func (s *Service) TakeRollCall(ctx context.Context, by domain.Actor, id care.ID, in RollCall) error {
 	return s.write(ctx, by, ofRollCall, func(r request) error {
-		house, err1 := r.house(id)
+		dormitory, err1 := r.dormitory(id)
 		day, err2 := s.recentDay(in.Day)
 		err3 := checkList("changes", in.Changes, func(c RollCallChange) domain.CaseID { return c.Case })
 		if err := cmp.Or(err1, err2, err3); err != nil {
 			return err
 		}
-		if err := r.changeStates(house, in.Changes, day); err != nil {
+		if err := r.changeStates(dormitory, in.Changes, day); err != nil {
 			return err
 		}
-		if err := r.checkWorksAt(house); err != nil || day != s.base.Today() {
+		if err := r.checkWorksAt(dormitory); err != nil || day != s.base.Today() {
 			return err
 		}
 		return r.tx.Put(table.RollCalls, domain.NodeOwner, string(id), RollCallStamp{At: s.base.Clock().UTC(), By: by.User})
@@ -71,13 +71,13 @@ func (s *Service) TakeRollCall(ctx context.Context, by domain.Actor, id care.ID,
 }
 
 // checkWorksAt keeps somebody who sees no resident from saying that all were counted.
-func (r request) checkWorksAt(house care.House) error {
-	for _, bed := range house.Beds {
+func (r request) checkWorksAt(dormitory care.Dormitory) error {
+	for _, bed := range dormitory.Beds {
 		use, err := stored.Row[caseload.BedUse](r.tx, table.Beds, domain.NodeOwner, bed.ID)
 		if err != nil {
 			return err
 		}
-		if o, err := r.findOccupant(house, use.Case); o != nil || err != nil {
+		if o, err := r.findOccupant(dormitory, use.Case); o != nil || err != nil {
 			return err
 		}
 	}
@@ -85,24 +85,24 @@ func (r request) checkWorksAt(house care.House) error {
 }
 
 // changeStates returns the faults of all rows at once.
-func (r request) changeStates(house care.House, changes []RollCallChange, day domain.Day) error {
+func (r request) changeStates(dormitory care.Dormitory, changes []RollCallChange, day domain.Day) error {
 	var faults domain.Checker
 	for i, change := range changes {
-		err := r.changeState(house, change, day)
-		if err != nil && len(domain.Faults(err)) == 0 {
+		err := r.changeState(dormitory, change, day)
+		if err != nil && len(domain.FieldErrors(err)) == 0 {
 			return err
 		}
-		faults.Within(domain.Indexed("changes", i), domain.Faults(err))
+		faults.Within(domain.IndexedFieldName("changes", i), domain.FieldErrors(err))
 	}
 	return domain.Faulty(faults...)
 }
 
-var errOnTransfer = domain.Faulty(domain.Fault{
+var errOnTransfer = domain.Faulty(domain.FieldError{
 	Field: "state", Words: "this person has left for another balai, and a roll call cannot change that; nothing was saved",
 })
 
-func (r request) changeState(house care.House, change RollCallChange, day domain.Day) error {
-	o, err := r.occupant(house, change.Case)
+func (r request) changeState(dormitory care.Dormitory, change RollCallChange, day domain.Day) error {
+	o, err := r.occupant(dormitory, change.Case)
 	if o == nil || err != nil {
 		return cmp.Or(err, notListed("case"))
 	}
@@ -122,7 +122,7 @@ func (r request) changeState(house care.House, change RollCallChange, day domain
 	if change.State != Missing {
 		return o.SaveStay(o.stay, nil)
 	}
-	return o.SaveStay(o.stay, &caseload.IncidentReport{Event: missingEvent, Account: missingAccount, Place: house.Name, At: r.timeOn(day)})
+	return o.SaveStay(o.stay, &caseload.IncidentReport{Event: missingEvent, Account: missingAccount, Place: dormitory.Name, At: r.timeOn(day)})
 }
 
 // setState leaves the hour of an earlier day unknown.

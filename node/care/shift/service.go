@@ -53,14 +53,14 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("a death frees the bed, from which the lists are read"),
-		Handover:        feature.Nothing[feature.Handover]("a handover frees the bed, from which the lists are read"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("a closure frees the bed, from which the lists are read"),
-		Joined:          feature.Nothing[feature.Joined]("joining leaves one bed, from which the lists are read"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a closed account cannot open its house"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("a house has shifts on every day"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("a death frees the bed, from which the lists are read"),
+		Handover:        feature.Ignore[feature.Handover]("a handover frees the bed, from which the lists are read"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("a closure frees the bed, from which the lists are read"),
+		Joined:          feature.Ignore[feature.Joined]("joining leaves one bed, from which the lists are read"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("a closed account cannot open its house"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("a house has shifts on every day"),
 		Retracted:       feature.Follows(dropRetractedPortrait),
 	}
 }
@@ -68,7 +68,7 @@ func (*Service) eventHandlers() feature.Answers {
 // A request is the transaction of one use case.
 type request struct {
 	*Service
-	tx *domain.Reader
+	tx *domain.GuardedTx
 	by domain.Actor
 
 	careSetAside func() (restorestate.CareSetAside, error) // reads once for all residents
@@ -83,8 +83,8 @@ func (s *Service) write(ctx context.Context, by domain.Actor, what string, f fun
 }
 
 // ifAssists refuses a role that could not help even with a case of its own.
-func (s *Service) ifAssists(by domain.Actor, f func(request) error) func(*domain.Reader) error {
-	return func(tx *domain.Reader) error {
+func (s *Service) ifAssists(by domain.Actor, f func(request) error) func(*domain.GuardedTx) error {
+	return func(tx *domain.GuardedTx) error {
 		if err := tx.May(access.Assist, &domain.Case{Lead: by.User}); err != nil {
 			return err
 		}
@@ -114,7 +114,7 @@ func (s *Service) recentDay(day domain.Day) (domain.Day, error) {
 		return today, nil
 	}
 	if !day.Valid() || day > today || day < today.Plus(-PaperDays) {
-		return "", domain.Faulty(domain.Fault{Field: "day", Words: "must be today or one of the seven days before"})
+		return "", domain.Faulty(domain.FieldError{Field: "day", Words: "must be today or one of the seven days before"})
 	}
 	return day, nil
 }
@@ -128,7 +128,7 @@ func checkList[T any, K comparable](field string, list []T, key func(T) K) error
 	}
 	for i, entry := range list {
 		if slices.ContainsFunc(list[:i], func(other T) bool { return key(other) == key(entry) }) {
-			faults.Addf(domain.Indexed(field, i), "is there twice")
+			faults.Addf(domain.IndexedFieldName(field, i), "is there twice")
 		}
 	}
 	return domain.Faulty(faults...)
@@ -136,15 +136,15 @@ func checkList[T any, K comparable](field string, list []T, key func(T) K) error
 
 // notListed is the same for a person who has moved, is confidential, or never existed.
 func notListed(field string) error {
-	return domain.Faulty(domain.Fault{Field: field, Words: "this person is not on your list any more; nothing was saved"})
+	return domain.Faulty(domain.FieldError{Field: field, Words: "this person is not on your list any more; nothing was saved"})
 }
 
 // within says which entry of a list the faults of err belong to.
 func within(field string, err error) error {
-	if len(domain.Faults(err)) == 0 {
+	if len(domain.FieldErrors(err)) == 0 {
 		return err
 	}
 	var faults domain.Checker
-	faults.Within(field, domain.Faults(err))
+	faults.Within(field, domain.FieldErrors(err))
 	return domain.Faulty(faults...)
 }

@@ -87,7 +87,7 @@ func (b balai) wantEvents(login, query, want string) {
 
 func TestAMissingPersonGetsOneIncident(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
-		missing, ill, path := b.admit("Kasmin", 1), b.admit("Paimin", 2), b.housePath("/roll-call")
+		missing, ill, path := b.admit("Kasmin", 1), b.admit("Paimin", 2), b.dormitoryPath("/roll-call")
 		afterLeaving := tablet("Amlodipin 5 mg")
 		afterLeaving["times"] = []string{"09:30"}
 		b.post("worker", casePath(ill, "/medicines"), afterLeaving)
@@ -117,26 +117,26 @@ func TestPaperIsEnteredAfterAPowerCut(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		id, cut := b.admit("Kasmin", 0), b.today()
 		round := b.prescribe(id, "Amlodipin 5 mg")
-		b.post("yanti", b.housePath("/notes"), shift.DailyNotes{Notes: []shift.DailyNote{{Case: id, Text: "Lama"}}})
+		b.post("yanti", b.dormitoryPath("/notes"), shift.DailyNotes{Notes: []shift.DailyNote{{Case: id, Text: "Lama"}}})
 		b.daysLater(2)
 		b.wantEvents("yanti", "?days=7&with=notes", "arrival:1 dose:2 medicine:1")
 		round.Day = cut
 		b.post("yanti", casePath(id, "/rounds"), round)
 		notes := shift.DailyNotes{Day: cut, Notes: []shift.DailyNote{{Case: id, Text: "Tidur nyenyak"}}}
-		b.post("painem", b.housePath("/notes"), notes)
-		b.post("painem", b.housePath("/notes"), notes)
-		b.post("painem", b.housePath("/roll-call"), shift.RollCall{Day: cut.Plus(1), Changes: []shift.RollCallChange{{Case: id, State: "izin"}}})
+		b.post("painem", b.dormitoryPath("/notes"), notes)
+		b.post("painem", b.dormitoryPath("/notes"), notes)
+		b.post("painem", b.dormitoryPath("/roll-call"), shift.RollCall{Day: cut.Plus(1), Changes: []shift.RollCallChange{{Case: id, State: "izin"}}})
 		b.wantEvents("yanti", "?days=7", "arrival:1 departure:1 dose:1 medicine:1") // nobody knows whether he left before yesterday's dose
 		if got := b.shift("yanti", "?with=notes").Residents[0].Notes; len(got) != 1 || domain.DayOf(got[0].At) != cut {
 			t.Errorf("the notes are %+v", got)
 		}
 		var month shift.DoseCharts
-		b.Must("wulan", http.MethodGet, b.housePath("/dose-charts?month="+string(cut[:7])), nil, &month)
+		b.Must("wulan", http.MethodGet, b.dormitoryPath("/dose-charts?month="+string(cut[:7])), nil, &month)
 		if states := month.Charts[0].Rows[0].States; states[(cut[:8]+"01").Until(cut)] != care.DoseTaken {
 			t.Errorf("the month is %q", states)
 		}
 		notes.Day = b.today().Plus(-shift.PaperDays - 1)
-		b.refuses(http.StatusUnprocessableEntity, "painem", b.housePath("/notes"), notes)
+		b.refuses(http.StatusUnprocessableEntity, "painem", b.dormitoryPath("/notes"), notes)
 	})
 }
 
@@ -226,7 +226,7 @@ func TestTheHistorySearchFindsOnlyWhatItsReaderMaySee(t *testing.T) {
 	atBalai(t, func(t *testing.T, b balai) {
 		id := b.admit("Kasmin", 0)
 		b.post("head", casePath(id, "/team"), object{"user": b.hire("rekan", domain.Worker).User, "as": "instruktur"})
-		b.post("yanti", b.housePath("/notes"), shift.DailyNotes{Notes: []shift.DailyNote{{Case: id, Text: "Kejang dua menit"}}})
+		b.post("yanti", b.dormitoryPath("/notes"), shift.DailyNotes{Notes: []shift.DailyNote{{Case: id, Text: "Kejang dua menit"}}})
 		b.Document(id, "medical", "Surat dokter tentang kejangnya", "isi")
 		path := casePath(id, "/timeline/search")
 		for q, want := range map[caseload.HistorySearch][2]int{
@@ -238,7 +238,7 @@ func TestTheHistorySearchFindsOnlyWhatItsReaderMaySee(t *testing.T) {
 			{Words: "kejang", From: b.today().Plus(1)}:           {0, 0},
 		} {
 			for i, login := range []string{"worker", "rekan"} {
-				var page domain.Page[caseload.Moment]
+				var page domain.Page[caseload.TimelineEntry]
 				b.Must(login, http.MethodPost, path, q, &page)
 				if len(page.Items) != want[i] || page.Total != want[i] {
 					t.Errorf("%s finds %d of %d with %+v, want %d", login, len(page.Items), page.Total, q, want[i])

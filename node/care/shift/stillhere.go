@@ -43,11 +43,11 @@ func (s *Service) DisputeArrival(ctx context.Context, by domain.Actor, id care.I
 		if len(faults) > 0 {
 			return domain.Faulty(faults...)
 		}
-		house, err := r.house(id)
+		dormitory, err := r.dormitory(id)
 		if err != nil {
 			return err
 		}
-		o, err := r.occupant(house, in.Case)
+		o, err := r.occupant(dormitory, in.Case)
 		if o == nil || err != nil {
 			return cmp.Or(err, notListed("case"))
 		}

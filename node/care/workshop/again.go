@@ -17,17 +17,17 @@ const Forgotten = "forgotten"
 // openOrders are the orders that this balai has placed, and those that its workshop has in hand.
 type openOrders struct{ *Service }
 
-func (openOrders) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
+func (openOrders) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
 	placed, err := stored.Rows[placedOrder](tx, table.PlacedOrders, domain.NodeOwner)
 	if err != nil {
 		return nil, err
 	}
 	for _, p := range placed {
-		open = append(open, peerqueue.Thing{With: p.Order.Balai, ID: p.Order.ID, Awaited: true})
+		open = append(open, peerqueue.OpenItem{With: p.Order.Balai, ID: p.Order.ID, Awaited: true})
 	}
 	if err := eachOrder(tx, func(o Order) {
 		if o.Data.IsAwaited() {
-			open = append(open, peerqueue.Thing{With: o.Balai, ID: string(o.ID), Awaited: true})
+			open = append(open, peerqueue.OpenItem{With: o.Balai, ID: string(o.ID), Awaited: true})
 		}
 	}); err != nil {
 		return nil, err
@@ -36,7 +36,7 @@ func (openOrders) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
 }
 
 // atEitherEnd calls the function that fits t, and none if nobody waits for it any more.
-func atEitherEnd(tx domain.Tx, t peerqueue.Thing, placed func(provision) error, inHand func(Order) error) error {
+func atEitherEnd(tx domain.Tx, t peerqueue.OpenItem, placed func(provision) error, inHand func(Order) error) error {
 	if r, err := orderedDevice(tx, t.With, t.ID); err == nil {
 		return placed(r)
 	} else if !errors.Is(err, domain.NotFound) {
@@ -49,7 +49,7 @@ func atEitherEnd(tx domain.Tx, t peerqueue.Thing, placed func(provision) error, 
 	return inHand(o)
 }
 
-func (s openOrders) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (s openOrders) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	return atEitherEnd(tx, t,
 		func(r provision) error { return s.repeatOrder(tx, r) },
 		func(o Order) error { return s.tellProgress(tx, o, true) })
@@ -65,18 +65,18 @@ func (s *Service) repeatOrder(tx domain.Tx, r provision) error {
 	if err = errors.Join(err, also); err != nil {
 		return err
 	}
-	// What is secret or restricted leaves only through the gate of placeOrder, and nobody stands there now.
-	release, err := s.mayOrder(tx, r.Case, r.Data.Order.Balai)
+	// What is secret or restricted leaves only through the authorizer of placeOrder, and nobody stands there now.
+	permit, err := s.mayOrder(tx, r.Case, r.Data.Order.Balai)
 	if err != nil && disclosure.ObstacleIn(err) == 0 {
 		return err
-	} else if err != nil || disclosure.Secret(tx, release.Case()) {
+	} else if err != nil || disclosure.Secret(tx, permit.Case()) {
 		id := r.Data.Order.ID
 		body := orderCheck{Order: id, HeardOf: placed.Heard, MeasuresAt: placed.MeasuresAt}
 		return s.post.Send(tx, disclosure.NothingOfAPerson(), peerqueue.Message{To: r.Data.Order.Balai, Kind: kindCheck, About: id, Ref: id, Body: body})
 	}
 	m := s.orderMessageOf(r, person, placed)
 	m.Again, m.Heard, m.HeardOf = true, r.Data.Work, placed.Heard
-	return s.sendOrder(tx, release, r, m)
+	return s.sendOrder(tx, permit, r, m)
 }
 
 func (s *Service) receiveCheck(tx domain.Tx, from domain.BalaiCode, m orderCheck) error {
@@ -110,7 +110,7 @@ func (s *Service) checkDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue
 	return s.saveNews(tx, r)
 }
 
-func (s openOrders) End(tx domain.Tx, t peerqueue.Thing) error {
+func (s openOrders) End(tx domain.Tx, t peerqueue.OpenItem) error {
 	return atEitherEnd(tx, t,
 		func(r provision) error {
 			r.Data.Order.State = string(peerqueue.Gone)

@@ -15,7 +15,7 @@ import (
 func TestOnlyAnOrderThatIsNotHiddenIsSaidAgain(t *testing.T) {
 	restrict := func(b *balai, c domain.Case) { b.put(table.Limits, c.ID, string(c.ID), struct{}{}) }
 	makeSecret := func(b *balai, c domain.Case) {
-		c.Secrecy = domain.Secrecies[:1]
+		c.Confidentiality = domain.ConfidentialityGroups[:1]
 		b.setState(c, c.State)
 	}
 	for name, row := range map[string]struct {
@@ -41,7 +41,7 @@ func TestOnlyAnOrderThatIsNotHiddenIsSaidAgain(t *testing.T) {
 			must(0, w.mgl.cfg.Courier.Deliver(w.ctx))
 			told := strings.Contains(w.wire, "32 cm") || strings.Contains(w.wire, "6-17")
 			w.settle()
-			w.want(row.want, told, w.mgl.get(id).Order.State, w.srk.store.Count(table.WorkOrders), w.mgl.errands(worker))
+			w.want(row.want, told, w.mgl.get(id).Order.State, w.srk.store.Count(table.WorkOrders), w.mgl.tasks(worker))
 		})
 	}
 }
@@ -62,7 +62,8 @@ func TestAWithdrawalForgetsThePersonOfAnEndedOrder(t *testing.T) {
 			must(0, w.mgl.cfg.Courier.Deliver(w.ctx))
 			w.want("0 true", len(w.srk.list(head).Items), w.srk.store.Holds(table.WorkOrders, "32 cm"))
 			w.settle()
-			w.want("false false []", w.srk.store.Holds(table.WorkOrders, "32 cm"), w.srk.store.Holds(table.WorkOrders, "6-17"), w.srk.errands(therapist))
+			w.want("false false []", w.srk.store.Holds(table.WorkOrders, "32 cm"), w.srk.store.Holds(table.WorkOrders, "6-17"),
+				w.srk.tasks(therapist))
 		})
 	}
 }

@@ -24,15 +24,15 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (s *Service) eventHandlers() feature.Answers {
-	return feature.Answers{
+func (s *Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
 		Death:           feature.Follows(s.answerDeath),
 		Handover:        feature.Follows(s.answerHandover),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("a place is free with its case, and people go home while their wheelchair is made"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("a place is free with its case, and people go home while their wheelchair is made"),
 		Joined:          feature.Follows(s.answerJoined),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives a device to whoever else makes them"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("waits gives a device to whoever else makes them"),
 		ChangedCalendar: feature.Follows(s.tellOfClosedDays),
-		Retracted:       feature.Nothing[feature.Retracted]("an order is withdrawn once its device is no longer in the file"),
+		Retracted:       feature.Ignore[feature.Retracted]("an order is withdrawn once its device is no longer in the file"),
 	}
 }
 
@@ -118,7 +118,7 @@ func (s *Service) answerHandover(tx domain.Tx, h feature.Handover) error {
 
 // answerJoined leaves one person one place in each course: the one that was taken first.
 func (s *Service) answerJoined(tx domain.Tx, j feature.Joined) error {
-	cases, err := domain.CasesWithSecret(tx, j.Cases[0])
+	cases, err := domain.CasesIncludingConfidential(tx, j.Cases[0])
 	if err != nil || j.Apart {
 		return err
 	}

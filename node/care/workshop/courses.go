@@ -77,7 +77,7 @@ func loadCourse(tx domain.Tx, id care.ID) (c Course, taken int, err error) {
 
 // AddCourse opens a course.
 func (s *Service) AddCourse(ctx context.Context, by domain.Actor, in CourseDetails) (v CourseView, err error) {
-	err = s.cfg.Write(ctx, by, access.RunCourses, "course", func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, access.RunCourses, "course", func(tx *domain.GuardedTx) error {
 		v = s.courseView(Course{care.ID(s.cfg.NewID()), 1, in}, 0)
 		return putCourse(tx, v)
 	})
@@ -88,7 +88,7 @@ func (s *Service) AddCourse(ctx context.Context, by domain.Actor, in CourseDetai
 func (s *Service) ChangeCourse(
 	ctx context.Context, by domain.Actor, id care.ID, version uint64, in CourseDetails,
 ) (v CourseView, err error) {
-	err = s.cfg.Write(ctx, by, access.RunCourses, "course", func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, access.RunCourses, "course", func(tx *domain.GuardedTx) error {
 		was, taken, err := loadCourse(tx, id)
 		if err != nil {
 			return err
@@ -130,10 +130,10 @@ type CourseList struct {
 
 // Courses returns the courses in the phase q.Show, or without one all that are not over.
 func (s *Service) Courses(_ context.Context, by domain.Actor, q Query) (list CourseList, err error) {
-	err = s.cfg.Plain(func(tx domain.Tx) (err error) {
+	err = s.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		var f domain.Checker
 		f.OneOfOrEmpty("show", q.Show, Phases...)
-		if err = cmp.Or(s.gate.CheckRead(tx, by, access.RunCourses, nil), domain.Faulty(f...)); err == nil {
+		if err = cmp.Or(s.authorizer.CheckRead(tx, by, access.RunCourses, nil), domain.Faulty(f...)); err == nil {
 			list, err = s.courses(tx, q)
 		}
 		return err

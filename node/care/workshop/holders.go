@@ -13,7 +13,7 @@ import (
 // shares say which workshops have the measures of a person. An order names nobody and needs no consent, and
 // a restriction or a death withdraws it by its own message. So only an erasure or a correction is left to tell.
 func (s *Service) shares() []feature.Share {
-	hears := []feature.WishKind{feature.Erasure, feature.Correction}
+	hears := []feature.SubjectNoticeKind{feature.Erasure, feature.Correction}
 	return []feature.Share{{Way: wayOrder, Hears: hears, Given: s.ordersOf, Held: heldOrder, Correct: correctOrder}}
 }
 
@@ -29,7 +29,7 @@ func (s *Service) ordersOf(tx domain.Tx, c domain.Case) (list []feature.Holding,
 	for _, r := range all {
 		if h := orderAt(r.Data.Order); h.Ref != "" && r.Balai == s.cfg.Balai {
 			h.Since = r.Data.DayOf(care.Asked).In(s.cfg.Zone)
-			h.Kinds, h.Idle = []domain.ClaimKind{domain.ClaimBorn, domain.ClaimSex}, !IsOpen(r.Data.Order)
+			h.Kinds, h.Idle = []domain.DetailKind{domain.DetailBorn, domain.DetailSex}, !IsOpen(r.Data.Order)
 			list = append(list, h)
 		}
 	}

@@ -51,7 +51,7 @@ func (s *Service) loadIndex(tx domain.Tx) error {
 	if s.index.loaded.Load() {
 		return nil
 	}
-	err := domain.AsNode(tx).All(table.Provisions, func(owner, id string, _ func(any) error) (bool, error) {
+	err := domain.UnguardedTx(tx).All(table.Provisions, func(owner, id string, _ func(any) error) (bool, error) {
 		s.Wrote(table.Provisions, owner, id)
 		return true, nil
 	})
@@ -124,7 +124,7 @@ func (s *Service) jobOfCase(c domain.Case, r provision) job {
 }
 
 // findJob answers for a case that is secret to the reader as for a device that does not exist.
-func (s *Service) findJob(tx *domain.Reader, id care.ID) (job, error) {
+func (s *Service) findJob(tx *domain.GuardedTx, id care.ID) (job, error) {
 	if !domain.IsID(string(id)) {
 		return job{}, errNoRecord
 	}

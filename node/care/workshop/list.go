@@ -72,7 +72,7 @@ func (s *Service) device(tx domain.Tx, by domain.Actor, j job, promises Promises
 
 // Device returns one device. The error is Forbidden or NotFound.
 func (s *Service) Device(ctx context.Context, by domain.Actor, id care.ID) (d Device, err error) {
-	err = s.cfg.ForReading().Read(ctx, by, access.RunWorkshop, "workshop", func(tx *domain.Reader) error {
+	err = s.cfg.ForReading().Read(ctx, by, access.RunWorkshop, "workshop", func(tx *domain.GuardedTx) error {
 		j, err := s.findJob(tx, id)
 		if err != nil {
 			return err
@@ -134,7 +134,7 @@ func (j job) sortKey() paging.Key {
 func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (DeviceList, error) {
 	list, seen := DeviceList{Counts: map[string]int{}}, s.changes.Load()
 	q.Show = cmp.Or(q.Show, Awaited)
-	err := s.cfg.ForReading().Read(ctx, by, access.RunWorkshop, "workshop", func(tx *domain.Reader) error {
+	err := s.cfg.ForReading().Read(ctx, by, access.RunWorkshop, "workshop", func(tx *domain.GuardedTx) error {
 		var f domain.Checker
 		filters := []string{care.Cancelled, Awaited, Late, ForOthers, Elsewhere}
 		f.OneOf("show", q.Show, slices.Concat(care.DeviceSteps, filters, care.Devices)...)

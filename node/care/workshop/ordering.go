@@ -59,10 +59,10 @@ type OrderRequest struct {
 
 // Order asks the workshop of another balai to make a device, and withdraws an order elsewhere.
 func (s *Service) Order(ctx context.Context, by domain.Actor, id care.ID, version uint64, in OrderRequest) (d Device, err error) {
-	if err := s.cfg.Plain(s.loadIndex); err != nil {
+	if err := s.cfg.ViewImpersonal(s.loadIndex); err != nil {
 		return d, err
 	}
-	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *domain.GuardedTx) error {
 		j, err := s.jobToChange(tx, id, version)
 		switch {
 		case err != nil:
@@ -85,7 +85,7 @@ func (s *Service) placeOrder(tx domain.Tx, by domain.Actor, j job, to domain.Bal
 	f.NeedBalai("to", to)
 	order, work := &j.Data.Order, &j.Data.Work
 	work.Note = ""
-	if err := cmp.Or(s.gate.Check(tx, by, domain.PrepareOffer, j.of), s.checkWork(tx, by, j, f)); err != nil {
+	if err := cmp.Or(s.authorizer.Check(tx, by, domain.PrepareOffer, j.of), s.checkWork(tx, by, j, f)); err != nil {
 		return Device{}, err
 	}
 	if !IsOpen(*order) || order.Balai != to {
@@ -99,17 +99,17 @@ func (s *Service) placeOrder(tx domain.Tx, by domain.Actor, j job, to domain.Bal
 		*order = care.DeviceOrder{}
 		return s.save(tx, by, &j)
 	}
-	release, err := s.mayOrder(tx, j.Case, to)
+	permit, err := s.mayOrder(tx, j.Case, to)
 	if err != nil {
 		return Device{}, err
 	}
-	person, err := domain.PersonFor(tx, s.gate, by, *j.of)
+	person, err := domain.PersonFor(tx, s.authorizer, by, *j.of)
 	placed, also := loadPlaced(tx, order.ID)
 	if err = cmp.Or(err, also); err != nil {
 		return Device{}, err
 	}
 	placed.MeasuresAt = s.after(placed.MeasuresAt)
-	if err := s.sendOrder(tx, release, j.provision, s.orderMessageOf(j.provision, person, placed)); err != nil {
+	if err := s.sendOrder(tx, permit, j.provision, s.orderMessageOf(j.provision, person, placed)); err != nil {
 		return Device{}, err
 	}
 	d, err := s.save(tx, by, &j)
@@ -140,12 +140,12 @@ func (s *Service) orderMessageOf(r provision, person domain.Person, placed place
 }
 
 // mayOrder needs no consent, because an order names nobody.
-func (s *Service) mayOrder(tx domain.Tx, id domain.CaseID, at domain.BalaiCode) (disclosure.Release, error) {
-	return disclosure.MayLeave(tx, id, disclosure.Balai(at, ""), s.cfg.Clock())
+func (s *Service) mayOrder(tx domain.Tx, id domain.CaseID, at domain.BalaiCode) (disclosure.DisclosurePermit, error) {
+	return disclosure.AuthorizeDisclosure(tx, id, disclosure.Balai(at, ""), s.cfg.Clock())
 }
 
-func (s *Service) sendOrder(tx domain.Tx, release disclosure.Release, r provision, m orderMessage) error {
-	return s.post.Send(tx, release, peerqueue.Message{
+func (s *Service) sendOrder(tx domain.Tx, permit disclosure.DisclosurePermit, r provision, m orderMessage) error {
+	return s.post.Send(tx, permit, peerqueue.Message{
 		To:    r.Data.Order.Balai,
 		Kind:  kindOrder,
 		About: m.Order,
@@ -175,7 +175,7 @@ func (s *Service) tellWithdrawn(tx domain.Tx, to domain.BalaiCode, id string) er
 }
 
 // tell sends news of an order, unless that balai has left the federation.
-func (s *Service) tell(tx domain.Tx, r disclosure.Release, m peerqueue.Message) error {
+func (s *Service) tell(tx domain.Tx, r disclosure.DisclosurePermit, m peerqueue.Message) error {
 	if err := s.post.Send(tx, r, m); !errors.Is(err, domain.Invalid) {
 		return err
 	}
@@ -211,7 +211,7 @@ func (s *Service) saveNews(tx domain.Tx, r provision) error {
 	return s.cfg.Record(tx, line)
 }
 
-func nodeLine() domain.Line {
+func nodeLine() domain.AuditEntry {
 	return domain.Actor{Via: "node"}.Did(access.RunWorkshop, "device order")
 }
 

@@ -238,8 +238,8 @@ func (s *Service) Tidy(ctx context.Context) error {
 }
 
 // tableHooks shred the orders of other balai that ended more than keepDays ago.
-func (s *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{{Table: table.WorkOrders, Sweep: func(ctx context.Context) error {
+func (s *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{{Table: table.WorkOrders, Sweep: func(ctx context.Context) error {
 		var old []string
 		err := s.cfg.Store.View(func(tx domain.Tx) error {
 			return eachOrder(tx, func(o Order) {

@@ -46,7 +46,7 @@ func takenPlaces(tx domain.Tx, course care.ID) (int, error) {
 }
 
 func takenSeats(tx domain.Tx, course care.ID) ([]seat, error) {
-	seats, err := seatsOf(domain.AsNode(tx), course, everyCase)
+	seats, err := seatsOf(domain.UnguardedTx(tx), course, everyCase)
 	return slices.DeleteFunc(seats, func(x seat) bool { return !x.isTaken() }), err
 }
 
@@ -71,7 +71,7 @@ func seatsOf(tx domain.Tx, course care.ID, wanted caseFilter) (seats []seat, err
 	return seats, err
 }
 
-func (s *Service) classList(tx *domain.Reader, by domain.Actor, id care.ID) (CourseView, error) {
+func (s *Service) classList(tx *domain.GuardedTx, by domain.Actor, id care.ID) (CourseView, error) {
 	c, taken, err := loadCourse(tx, id)
 	if err != nil {
 		return CourseView{}, err
@@ -94,7 +94,7 @@ func (s *Service) classList(tx *domain.Reader, by domain.Actor, id care.ID) (Cou
 
 // Course returns a course with its class list.
 func (s *Service) Course(ctx context.Context, by domain.Actor, id care.ID) (v CourseView, err error) {
-	err = s.cfg.ForReading().Read(ctx, by, access.RunCourses, "course", func(tx *domain.Reader) (err error) {
+	err = s.cfg.ForReading().Read(ctx, by, access.RunCourses, "course", func(tx *domain.GuardedTx) (err error) {
 		v, err = s.classList(tx, by, id)
 		return err
 	})
@@ -123,7 +123,7 @@ func (s *Service) SetParticipant(
 	ctx context.Context, by domain.Actor, id domain.CaseID, course care.ID, in Participation,
 ) (v CourseView, err error) {
 	state, day := cmp.Or(in.State, Attending), cmp.Or(in.Day, s.cfg.Today())
-	err = s.cfg.Write(ctx, by, access.RunCourses, "provision", func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, access.RunCourses, "provision", func(tx *domain.GuardedTx) error {
 		of, err := openToAdd(tx, id)
 		if err != nil {
 			return err
@@ -197,8 +197,8 @@ func (v CourseView) Results() []string {
 
 // keepOnePlace refuses a second place for one person. The place of a secret case refuses nobody who may
 // not know of it: it is freed instead.
-func (s *Service) keepOnePlace(tx *domain.Reader, c domain.Case, course care.ID) error {
-	all, err := domain.CasesWithSecret(tx, c)
+func (s *Service) keepOnePlace(tx *domain.GuardedTx, c domain.Case, course care.ID) error {
+	all, err := domain.CasesIncludingConfidential(tx, c)
 	if err != nil || len(all) == 1 {
 		return err
 	}

@@ -50,8 +50,8 @@ func (p Promises) Due(d care.Provision) domain.Day {
 
 // Promises returns what the workshop makes.
 func (s *Service) Promises(_ context.Context, by domain.Actor) (p Promises, err error) {
-	err = s.cfg.Plain(func(tx domain.Tx) (err error) {
-		if err = s.gate.Check(tx, by, domain.ReadStatus, nil); err == nil {
+	err = s.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
+		if err = s.authorizer.Check(tx, by, domain.ReadStatus, nil); err == nil {
 			p, err = PromisesOf(tx)
 		}
 		return err
@@ -62,10 +62,10 @@ func (s *Service) Promises(_ context.Context, by domain.Actor) (p Promises, err 
 // SetPromises replaces the promises that by saw at version.
 func (s *Service) SetPromises(ctx context.Context, by domain.Actor, version uint64, p Promises) (Promises, error) {
 	p.Version = version + 1
-	return p, s.cfg.Write(ctx, by, domain.SetUp, "workshop", func(tx *domain.Reader) error {
+	return p, s.cfg.Write(ctx, by, domain.SetUp, "workshop", func(tx *domain.GuardedTx) error {
 		var f domain.Checker
 		for i, promise := range p.Items[:min(len(p.Items), len(care.Devices)+1)] { // one more is sure to be a fault
-			at := domain.Indexed("items", i)
+			at := domain.IndexedFieldName("items", i)
 			f.OneOf(at+".device", promise.Device, care.Devices...)
 			if (Promises{Items: p.Items[:i]}).DaysFor(promise.Device) != 0 {
 				f.Addf(at+".device", "is there twice")

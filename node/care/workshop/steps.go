@@ -27,7 +27,7 @@ func itemOf(device string) string { return strings.ReplaceAll(device, "_", " ") 
 
 // Ask adds a device to a case that by works with.
 func (s *Service) Ask(ctx context.Context, by domain.Actor, id domain.CaseID, in DeviceRequest) (d Device, err error) {
-	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *domain.GuardedTx) error {
 		c, err := openToAdd(tx, id)
 		if err != nil {
 			return err
@@ -118,11 +118,11 @@ func (s *Service) isOver(day domain.Day, hour string) bool {
 // Change records what became of a device that by saw at version. If another balai ordered
 // it, that balai hears of it.
 func (s *Service) Change(ctx context.Context, by domain.Actor, id care.ID, version uint64, in DeviceChange) (d Device, err error) {
-	if err := s.cfg.Plain(s.loadIndex); err != nil {
+	if err := s.cfg.ViewImpersonal(s.loadIndex); err != nil {
 		return d, err
 	}
 	by.TakesBack = in == DeviceChange{Step: care.Cancelled, Day: in.Day, Note: in.Note}
-	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, access.RunWorkshop, "provision", func(tx *domain.GuardedTx) error {
 		j, err := s.jobToChange(tx, id, version)
 		if err != nil {
 			return err
@@ -153,12 +153,12 @@ func (s *Service) Change(ctx context.Context, by domain.Actor, id care.ID, versi
 		}
 		return err
 	})
-	return stored.UnlessFailed(d, err)
+	return stored.ZeroOnError(d, err)
 }
 
 var errEnded = domain.Conflict.Because("this device is no longer awaited")
 
-func (s *Service) jobToChange(tx *domain.Reader, id care.ID, version uint64) (job, error) {
+func (s *Service) jobToChange(tx *domain.GuardedTx, id care.ID, version uint64) (job, error) {
 	j, err := s.findJob(tx, id)
 	if err == nil && j.Version != version {
 		err = domain.Conflict.Because("someone else changed this meanwhile")
@@ -193,12 +193,12 @@ var longNumber = regexp.MustCompile(`\d{10}`) // a NIK or a telephone number
 // it: to anybody else a refusal would confirm a guess.
 func (s *Service) checkWork(tx domain.Tx, by domain.Actor, j job, f domain.Checker) error {
 	var names []string
-	if j.of != nil && s.gate.MayName(tx, by, j.of) {
-		p, err := domain.PersonFor(tx, s.gate, by, *j.of)
+	if j.of != nil && s.authorizer.MayName(tx, by, j.of) {
+		p, err := domain.PersonFor(tx, s.authorizer, by, *j.of)
 		if err != nil {
 			return err
 		}
-		names = wordsOf(p.Value(domain.ClaimName))
+		names = wordsOf(p.Value(domain.DetailName))
 	}
 	isName := func(word string) bool { return len(word) > 2 && slices.Contains(names, word) }
 	check := func(field, text string) {

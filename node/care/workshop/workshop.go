@@ -31,12 +31,12 @@ type Config struct {
 // A Service is the workshop and the courses of one balai. All methods may be called
 // concurrently. The store must tell it of each row that is written: see Wrote.
 type Service struct {
-	cfg       Config
-	post      *peerqueue.Post
-	gate      access.Gate
-	index     deviceIndex
-	changes   atomic.Uint64
-	described atomic.Pointer[description]
+	cfg        Config
+	post       *peerqueue.Post
+	authorizer access.Authorizer
+	index      deviceIndex
+	changes    atomic.Uint64
+	described  atomic.Pointer[description]
 }
 
 // New returns the service and registers its messages with the courier.
@@ -45,7 +45,7 @@ func New(cfg Config) (*Service, error) {
 	if err != nil {
 		return nil, err
 	}
-	s := &Service{cfg: cfg, gate: access.Gate{Clock: cfg.Clock}}
+	s := &Service{cfg: cfg, authorizer: access.Authorizer{Clock: cfg.Clock}}
 	s.index.cases = map[care.ID]domain.CaseID{}
 	s.index.owners, s.index.listed = map[domain.CaseID]bool{}, map[domain.CaseID]uint64{}
 	s.post = cfg.Courier.Join("orders", openOrders{s})
@@ -61,7 +61,7 @@ type provision = care.Record[care.Provision]
 var errNoRecord = domain.NotFound.Because("there is no such record")
 
 // openToAdd opens a case if the reader works with it, as its social worker or in its team.
-func openToAdd(tx *domain.Reader, id domain.CaseID) (domain.Case, error) {
+func openToAdd(tx *domain.GuardedTx, id domain.CaseID) (domain.Case, error) {
 	c, assists, err := tx.Listed(access.Assist, id)
 	if err == nil && !assists {
 		c, err = tx.Case(domain.AddToCase, id)
@@ -76,7 +76,7 @@ type caseFilter func(domain.CaseID) (bool, error)
 func everyCase(domain.CaseID) (bool, error) { return true, nil }
 
 // openFor opens each case to which the reader may do one of some acts.
-func openFor(tx *domain.Reader, acts ...domain.Action) caseFilter {
+func openFor(tx *domain.GuardedTx, acts ...domain.Action) caseFilter {
 	return func(id domain.CaseID) (bool, error) {
 		for _, act := range acts {
 			if _, ok, err := tx.Listed(act, id); ok || err != nil {
@@ -121,9 +121,9 @@ type Recipient struct {
 }
 
 func (s *Service) recipient(tx domain.Tx, by domain.Actor, c domain.Case) (Recipient, error) {
-	p, err := caseload.PersonForTeam(tx, s.gate, by, c)
+	p, err := caseload.PersonForTeam(tx, s.authorizer, by, c)
 	r := s.anonymous(p)
-	if s.gate.MayName(tx, by, &c) {
+	if s.authorizer.MayName(tx, by, &c) {
 		r.Case, r.Number, r.Name, r.Age = c.ID, c.Number, p.Name(), domain.Card{}.Known(p, s.cfg.Now()).Age
 	}
 	return r, err
@@ -131,7 +131,7 @@ func (s *Service) recipient(tx domain.Tx, by domain.Actor, c domain.Case) (Recip
 
 func (s *Service) anonymous(p domain.Person) Recipient {
 	r := Recipient{Age: p.AgeBand(s.cfg.Now())}
-	if sex := p.Value(domain.ClaimSex); sex == "L" || sex == "P" {
+	if sex := p.Value(domain.DetailSex); sex == "L" || sex == "P" {
 		r.Sex = sex
 	}
 	return r

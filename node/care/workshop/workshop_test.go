@@ -67,9 +67,9 @@ func TestChangesThatAreRefused(t *testing.T) {
 func TestTheListBetraysNoNameAndNoSecretCase(t *testing.T) {
 	b := newWorld(t).srk
 	b.ask(b.open("Suparno"), "")
-	seen := func() string { return fmt.Sprint(b.list(therapist), b.list(head), b.described(), b.errands(therapist)) }
+	seen := func() string { return fmt.Sprint(b.list(therapist), b.list(head), b.described(), b.tasks(therapist)) }
 	before := seen()
-	wulan := b.open("Wulan", domain.Secrecies[0])
+	wulan := b.open("Wulan", domain.ConfidentialityGroups[0])
 	secret := b.ask(wulan, "")
 	b.want("not found", refusal(b.Ask(b.ctx, therapist, wulan.ID, workshop.DeviceRequest{})))
 	b.want("not found", refusal(b.SetParticipant(b.ctx, head, wulan.ID, "", workshop.Participation{})))
@@ -77,7 +77,7 @@ func TestTheListBetraysNoNameAndNoSecretCase(t *testing.T) {
 	b.want("not found", refusal(b.Device(b.ctx, head, secret)))
 	b.want("not found", refusal(b.Change(b.ctx, therapist, secret, 9, workshop.DeviceChange{})))
 	b.want("{   6-17 L}", b.list(therapist).Items[0].Recipient)
-	e := must(b.waits.Day(b.ctx, therapist)).Sections[0].Items[0]
+	e := must(b.taskIndex.Day(b.ctx, therapist)).Sections[0].Items[0]
 	b.want(b.list(therapist).Items[0].Reference, e.Name, e.Number, e.Case)
 	first := must(b.List(b.ctx, worker, workshop.Query{Limit: 1}))
 	second := must(b.List(b.ctx, worker, workshop.Query{Limit: 1, Cursor: first.Next}))
@@ -89,17 +89,17 @@ func TestADeviceWaitsForTheWorkshopAndThenClimbs(t *testing.T) {
 	c := b.open("Suparno")
 	id := b.ask(c, "")
 	ref := b.get(id).Reference
-	b.want("["+ref+": device asked] []", b.errands(therapist), b.errands(worker))
+	b.want("["+ref+": device asked] []", b.tasks(therapist), b.tasks(worker))
 	must(b.change(id, workshop.DeviceChange{Appointment: new(domain.Day("2026-03-04")), Hour: "09.30"}))
-	b.want("["+ref+": device appointment] [Suparno: device appointment]", b.errands(therapist), b.errands(worker))
+	b.want("["+ref+": device appointment] [Suparno: device appointment]", b.tasks(therapist), b.tasks(worker))
 	b.setState(c, domain.Closed) // he goes home meanwhile
 	b.step(id, care.Measured)
 	b.pass(31)
-	b.want("["+ref+": device due] [] true", b.errands(therapist), b.errands(head), b.get(id).Late)
+	b.want("["+ref+": device due] [] true", b.tasks(therapist), b.tasks(head), b.get(id).Late)
 	b.pass(7)
-	b.want("[Suparno: device due] [Suparno: device due]", b.errands(worker), b.errands(head))
+	b.want("[Suparno: device due] [Suparno: device due]", b.tasks(worker), b.tasks(head))
 	b.step(id, care.HandedOver)
-	b.want("[] []", b.errands(therapist), b.errands(head))
+	b.want("[] []", b.tasks(therapist), b.tasks(head))
 }
 
 func TestAnOrderNamesNobodyAndItsProgressComesBack(t *testing.T) {
@@ -110,17 +110,17 @@ func TestAnOrderNamesNobodyAndItsProgressComesBack(t *testing.T) {
 	there, here := w.srk.list(head).Items[0], w.mgl.get(id)
 	w.want("MGL 6-17 32 cm "+here.Reference, there.For, there.Age, there.Measures, there.Reference)
 	w.want("taken 2026-04-01 [{kursi_roda 1 30}]", here.Order.State, here.Due, w.srk.described().Workshop)
-	w.want("["+here.Reference+": device asked]", w.srk.errands(therapist))
+	w.want("["+here.Reference+": device asked]", w.srk.tasks(therapist))
 	w.want("conflict", refusal(w.mgl.change(id, workshop.DeviceChange{Step: care.Made})))
 	must(w.mgl.Order(w.ctx, worker, id, here.Version, workshop.OrderRequest{To: "SRK", Measures: new("34 cm")}))
 	w.pass(5)
 	w.srk.step(there.ID, care.Made) // crosses the new measures on the way
 	w.settle()
 	w.want("2026-03-07 34 cm 34 cm", w.mgl.get(id).Made, w.mgl.get(id).Measures, w.srk.get(there.ID).Measures)
-	w.want("["+here.Reference+": device asked]", w.srk.errands(therapist))
+	w.want("["+here.Reference+": device asked]", w.srk.tasks(therapist))
 	w.srk.step(there.ID, care.HandedOver)
 	w.settle()
-	w.want("dibuat [Rizal: device sent]", w.mgl.get(id).Step, w.mgl.errands(worker))
+	w.want("dibuat [Rizal: device sent]", w.mgl.get(id).Step, w.mgl.tasks(worker))
 	w.mgl.step(id, care.HandedOver)
 	for _, private := range []string{"Rizal", "2016", c.Number, string(c.ID), string(c.Person), string(id)} {
 		if strings.Contains(w.wire, private) {
@@ -129,7 +129,7 @@ func TestAnOrderNamesNobodyAndItsProgressComesBack(t *testing.T) {
 	}
 	w.pass(91)
 	w.settle()
-	w.want("0 0 []", w.srk.store.Count(table.WorkOrders), w.mgl.store.Count(table.PlacedOrders), w.mgl.errands(worker))
+	w.want("0 0 []", w.srk.store.Count(table.WorkOrders), w.mgl.store.Count(table.PlacedOrders), w.mgl.tasks(worker))
 }
 
 func TestAnOrderThatComesToNothingWaitsForTheSocialWorker(t *testing.T) {
@@ -141,7 +141,7 @@ func TestAnOrderThatComesToNothingWaitsForTheSocialWorker(t *testing.T) {
 	w.srk.step(w.srk.list(head).Items[0].ID, care.Cancelled)
 	w.settle()
 	w.want("unsupported declined declined", w.mgl.get(old).Order.State, w.mgl.get(cancelled).Order.State, w.mgl.get(notMade).Order.State)
-	w.want(fmt.Sprint(slices.Repeat([]string{"Rizal: device unplaced"}, 3)), w.mgl.errands(worker))
+	w.want(fmt.Sprint(slices.Repeat([]string{"Rizal: device unplaced"}, 3)), w.mgl.tasks(worker))
 }
 
 func TestAnOrderEndsWhenNobodyWaitsForIt(t *testing.T) {
@@ -230,7 +230,7 @@ func TestFreePlacesOfACourseFollowItsParticipants(t *testing.T) {
 		done := refusal(b.SetParticipant(b.ctx, worker, c.ID, course, workshop.Participation{State: state}))
 		return fmt.Sprint(done, ":", b.described().Courses[0].Free)
 	}
-	dewi, wulan, tri := b.open("Dewi"), b.open("Wulan", domain.Secrecies[0]), b.open("Tri")
+	dewi, wulan, tri := b.open("Dewi"), b.open("Wulan", domain.ConfidentialityGroups[0]), b.open("Tri")
 	b.want("done:1 done:1 done:0 conflict:0", set(dewi, ""), set(dewi, ""), set(wulan, ""), set(tri, ""))
 	named := func(by domain.Actor) int { return len(must(b.Course(b.ctx, by, course)).Participants) }
 	b.want("2 1 0", named(worker), named(head), named(teacher))
@@ -239,34 +239,34 @@ func TestFreePlacesOfACourseFollowItsParticipants(t *testing.T) {
 	b.want("invalid places", refusal(b.ChangeCourse(b.ctx, teacher, course, 1, in)))
 	b.want("done:1 done:0 conflict:0", set(dewi, "berhenti"), set(tri, ""), set(dewi, ""))
 	b.setState(wulan, domain.HandedOver)
-	b.want("1 []", b.described().Courses[0].Free, b.errands(worker))
+	b.want("1 []", b.described().Courses[0].Free, b.tasks(worker))
 	b.pass(30)
-	b.want("[] [Tri: course result]", b.described().Courses, b.errands(worker))
+	b.want("[] [Tri: course result]", b.described().Courses, b.tasks(worker))
 	must(b.SetParticipant(b.ctx, worker, tri.ID, course, workshop.Participation{State: "lulus"}))
-	b.want("[] map[selesai:1]", b.errands(worker), must(b.Courses(b.ctx, teacher, workshop.Query{})).Counts)
+	b.want("[] map[selesai:1]", b.tasks(worker), must(b.Courses(b.ctx, teacher, workshop.Query{})).Counts)
 }
 
 func TestTheCheckOfASiteComesDueEachYear(t *testing.T) {
 	b := newWorld(t).srk
 	b.put(table.SiteChecks, "", "1", directory.SiteReport{Site: "Manahan", Day: "2025-04-15"})
-	b.want("[]", b.errands(head))
+	b.want("[]", b.tasks(head))
 	b.pass(20)
-	b.want("[: site check] []", b.errands(head), b.errands(worker))
+	b.want("[: site check] []", b.tasks(head), b.tasks(worker))
 }
 
 func TestSitesThatWereNeverCheckedWaitAsOneAfterThreeMonths(t *testing.T) {
 	b := newWorld(t).srk
 	b.put(table.Users, "", "first", domain.User{ID: "first", Created: b.now})
 	b.pass(80)
-	b.want("[]", b.errands(head))
+	b.want("[]", b.tasks(head))
 	b.put(table.Settings, "", caseload.ProfileRow, directory.Profile{Sites: []string{"Manahan"}, Updated: b.now})
-	b.want("[]", b.errands(head))
+	b.want("[]", b.tasks(head))
 	b.pass(20)
 	for _, site := range []string{"Manahan", "Gedung utama"} {
-		b.want("[: site check] []", b.errands(head), b.errands(worker))
+		b.want("[: site check] []", b.tasks(head), b.tasks(worker))
 		b.put(table.SiteChecks, "", site, directory.SiteReport{Site: site, Day: "2026-06-01"})
 	}
-	b.want("[]", b.errands(head))
+	b.want("[]", b.tasks(head))
 }
 
 func TestTheFirstWriteAfterAStartListsNothing(t *testing.T) {

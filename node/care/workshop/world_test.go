@@ -50,19 +50,21 @@ type world struct {
 type balai struct {
 	*world
 	*workshop.Service
-	cfg   workshop.Config
-	store domaintest.Store
-	waits *tasklist.Index
-	facts feature.Facts // reach no room until a test says so
+	cfg       workshop.Config
+	store     domaintest.Store
+	taskIndex *tasklist.Index
+	facts     feature.Facts // reach no room until a test says so
 }
 
 type noIndex struct{ caseload.Index }
 
 func (noIndex) Put(domain.Entry) error { return nil }
 
-type trail struct{ domain.Trail }
+type trail struct{ domain.AuditTrail }
 
-func (trail) Record(tx domain.Tx, line domain.Line) error { return access.Trail{}.Record(tx, line) }
+func (trail) Record(tx domain.Tx, line domain.AuditEntry) error {
+	return access.AuditTrail{}.Record(tx, line)
+}
 
 // must is for steps that a test takes for granted.
 func must[T any](v T, err error) T {
@@ -88,14 +90,14 @@ func (w *world) newID() string {
 }
 
 func (w *world) newBalai(self domain.BalaiCode) *balai {
-	b, gate := &balai{world: w}, access.Gate{Clock: w.clock}
+	b, authorizer := &balai{world: w}, access.Authorizer{Clock: w.clock}
 	b.cfg = workshop.Config{Base: featuretest.Base(self, &b.store, w.clock)}
 	b.cfg.NewID, b.cfg.Zone, b.cfg.Shred = w.newID, time.UTC, b.shred
 	store := domaintest.NoScans(&b.store, table.WorkOrders, table.Provisions)
-	b.cfg.Guard = domain.Guard{Store: store, Gate: gate, Trail: trail{}}
+	b.cfg.Guard = domain.Guard{Store: store, Authorizer: authorizer, Trail: trail{}}
 	b.cfg.Cases = must(caseload.New(caseload.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: &b.store, Gate: gate, Trail: trail{}},
+			Guard: domain.Guard{Store: &b.store, Authorizer: authorizer, Trail: trail{}},
 			Clock: w.clock, NewID: w.newID, Balai: self, Zone: time.UTC, Facts: &b.facts,
 		},
 		Index: noIndex{}, Blobs: struct{ caseload.Blobs }{},
@@ -112,10 +114,10 @@ func (w *world) newBalai(self domain.BalaiCode) *balai {
 		NewID:   w.newID,
 		Clock:   w.clock,
 	}))
-	b.Service, b.waits = must(workshop.New(b.cfg)), tasklist.Over(b.cfg.Cases)
+	b.Service, b.taskIndex = must(workshop.New(b.cfg)), tasklist.Over(b.cfg.Cases)
 	b.store.Wrote = func(t table.Name, owner, id string) {
 		b.Wrote(t, owner, id)
-		b.waits.Wrote(t, owner, id)
+		b.taskIndex.Wrote(t, owner, id)
 	}
 	for _, a := range []domain.Actor{worker, therapist, head} {
 		b.put(table.Users, "", string(a.User), map[string]any{"id": a.User, "roles": a.Roles, "password": "set"})
@@ -143,7 +145,7 @@ func (b *balai) shred(_ context.Context, owners ...string) error {
 // settle does what both nodes do by themselves.
 func (w *world) settle() {
 	for _, b := range []*balai{w.mgl, w.srk} {
-		must(0, errors.Join(b.Tidy(w.ctx), feature.KeepersOf(b).Sweep(w.ctx), b.cfg.Courier.Deliver(w.ctx)))
+		must(0, errors.Join(b.Tidy(w.ctx), feature.TableHooksOf(b).Sweep(w.ctx), b.cfg.Courier.Deliver(w.ctx)))
 	}
 }
 
@@ -152,10 +154,10 @@ func (b *balai) put(t table.Name, owner domain.CaseID, id string, row any) {
 }
 
 // open returns a case that worker leads.
-func (b *balai) open(name string, secrecy ...domain.Secrecy) domain.Case {
-	in := domain.Intake{Urgency: domain.NotUrgent, Basis: "consent", Secrecy: secrecy}
-	for kind, value := range map[domain.ClaimKind]string{domain.ClaimName: name, domain.ClaimSex: "L", "born": "2016-05-17"} {
-		in.Claims = append(in.Claims, domain.Claim{Kind: kind, Value: value, Standing: "stated"})
+func (b *balai) open(name string, confidentiality ...domain.ConfidentialityGroup) domain.Case {
+	in := domain.Intake{Urgency: domain.NotUrgent, Basis: "consent", Confidentiality: confidentiality}
+	for kind, value := range map[domain.DetailKind]string{domain.DetailName: name, domain.DetailSex: "L", "born": "2016-05-17"} {
+		in.Claims = append(in.Claims, domain.IdentityDetail{Kind: kind, Value: value, Standing: "stated"})
 	}
 	c, _, _, err := b.cfg.Cases.Open(b.ctx, worker, in)
 	return must(c, err)
@@ -189,9 +191,9 @@ func (b *balai) described() (r directory.Registers) {
 	return r
 }
 
-// errands returns what of this room waits for by, as "name: kind".
-func (b *balai) errands(by domain.Actor) (list []string) {
-	for _, e := range must(b.waits.Errands(b.ctx, by, tasklist.ErrandQuery{})).Items {
+// tasks returns what of this feature waits for by, as "name: kind".
+func (b *balai) tasks(by domain.Actor) (list []string) {
+	for _, e := range must(b.taskIndex.TaskItems(b.ctx, by, tasklist.TaskQuery{})).Items {
 		if family, _, _ := strings.Cut(e.Kind, " "); slices.Contains([]string{"device", "course", "site"}, family) {
 			list = append(list, e.Name+": "+e.Kind)
 		}
@@ -213,8 +215,8 @@ func refusal(_ any, err error) string {
 		return "done"
 	}
 	kind, _ := domain.Explain(err)
-	for _, f := range domain.Faults(err) {
-		kind += domain.Kind(" " + f.Field)
+	for _, f := range domain.FieldErrors(err) {
+		kind += domain.ErrorKind(" " + f.Field)
 	}
 	return string(kind)
 }

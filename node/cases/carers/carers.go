@@ -79,9 +79,9 @@ func New(base feature.Base, cases *caseload.Cases, messages *peerqueue.Courier, 
 // nothingOpen has nothing to repeat after a restore, because every question comes again within the hour.
 type nothingOpen struct{}
 
-func (nothingOpen) Open(domain.Tx) ([]peerqueue.Thing, error) { return nil, nil }
-func (nothingOpen) Repeat(domain.Tx, peerqueue.Thing) error   { return nil }
-func (nothingOpen) End(domain.Tx, peerqueue.Thing) error      { return nil }
+func (nothingOpen) Open(domain.Tx) ([]peerqueue.OpenItem, error) { return nil, nil }
+func (nothingOpen) Repeat(domain.Tx, peerqueue.OpenItem) error   { return nil }
+func (nothingOpen) End(domain.Tx, peerqueue.OpenItem) error      { return nil }
 
 // Hooks implements feature.Feature.
 func (s *Service) Hooks() feature.Hooks {
@@ -89,15 +89,15 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (s *Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("each answer reads the carer's case as it is"),
+func (s *Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("each answer reads the carer's case as it is"),
 		Handover:        feature.Follows(s.linkChildrenWhoStay),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("each answer reads the carer's case as it is"),
-		Joined:          feature.Nothing[feature.Joined]("each answer reads the person's cases as they are"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("no question waits for an account"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("it asks on any day"),
-		Retracted:       feature.Nothing[feature.Retracted]("a link quotes no entry"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("each answer reads the carer's case as it is"),
+		Joined:          feature.Ignore[feature.Joined]("each answer reads the person's cases as they are"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("no question waits for an account"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("it asks on any day"),
+		Retracted:       feature.Ignore[feature.Retracted]("a link quotes no entry"),
 	}
 }
 

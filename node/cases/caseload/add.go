@@ -64,7 +64,7 @@ func (cs *Cases) addNote(
 	if n.At.IsZero() {
 		n.At = now
 	}
-	faults := slices.Concat(n.Check(), fears.Check(), futureTimeFaults(n.At, now))
+	faults := slices.Concat(n.Check(), fears.Check(), futureTimeFieldErrors(n.At, now))
 	if err := domain.Faulty(faults...); err != nil {
 		return domain.Note{}, err
 	}
@@ -90,7 +90,7 @@ func (cs *Cases) addNote(
 		}
 		return f.Save(true)
 	})
-	return stored.UnlessFailed(n, err)
+	return stored.ZeroOnError(n, err)
 }
 
 // mayCorrect lets people correct what they wrote themselves, once, and keeps a confidential note
@@ -106,7 +106,7 @@ func mayCorrect(tx domain.Tx, n *domain.Note) error {
 	old := index.Find(n.Corrects)
 	switch {
 	case old == nil:
-		return domain.Faulty(domain.Fault{Field: "corrects", Words: "is no note of this case"})
+		return domain.Faulty(domain.FieldError{Field: "corrects", Words: "is no note of this case"})
 	case old.By != n.By || old.Balai != n.Balai:
 		return domain.Forbidden.Because("only who wrote a note corrects it; add a note of your own")
 	case index.CorrectedBy(n.Corrects) != "":
@@ -123,7 +123,7 @@ func mayCorrect(tx domain.Tx, n *domain.Note) error {
 //
 // The errors are those of AddNote.
 func (cs *Cases) AddDocument(ctx context.Context, by domain.Actor, id domain.CaseID, d domain.Document, r io.Reader) (domain.Document, error) {
-	return stored.UnlessFailed(cs.addDocument(ctx, by, id, d, r))
+	return stored.ZeroOnError(cs.addDocument(ctx, by, id, d, r))
 }
 
 func (cs *Cases) addDocument(ctx context.Context, by domain.Actor, id domain.CaseID, d domain.Document, r io.Reader) (domain.Document, error) {
@@ -186,7 +186,7 @@ func (cs *Cases) addDocument(ctx context.Context, by domain.Actor, id domain.Cas
 
 // mayAdd also returns the lost documents that an upload may bring back.
 func (cs *Cases) mayAdd(ctx context.Context, by domain.Actor, id domain.CaseID, addendum bool) (lost []domain.Document, err error) {
-	err = cs.cfg.Peek(ctx, by, domain.AddToCase, ofDocuments, func(r *domain.Reader) error {
+	err = cs.cfg.Peek(ctx, by, domain.AddToCase, ofDocuments, func(r *domain.GuardedTx) error {
 		c, err := r.Case(domain.AddToCase, id)
 		if err != nil {
 			return err
@@ -222,11 +222,11 @@ func sniff(r *bufio.Reader, stated string) (string, error) {
 		if err != nil && !errors.Is(err, io.EOF) {
 			return "", fmt.Errorf("receive the document: %w", err)
 		}
-		return "", domain.Faulty(domain.Fault{Field: "content", Words: "is empty"})
+		return "", domain.Faulty(domain.FieldError{Field: "content", Words: "is empty"})
 	}
 	found, known := domain.Sniff(head)
 	if !known {
-		return "", domain.Faulty(domain.Fault{
+		return "", domain.Faulty(domain.FieldError{
 			Field: "content",
 			Words: "is of a kind that cannot be kept; use PDF, DOCX, JPEG, PNG, WebP, GIF, BMP, HEIC, a recording or plain text",
 		})
@@ -235,7 +235,7 @@ func sniff(r *bufio.Reader, stated string) (string, error) {
 		return found.Type, nil
 	}
 	if base, _, err := mime.ParseMediaType(stated); err != nil || base != found.Type && !slices.Contains(found.Also, base) {
-		return "", domain.Faulty(domain.Fault{
+		return "", domain.Faulty(domain.FieldError{
 			Field: "media",
 			Words: "does not fit the content, which looks like " + found.Type,
 		})
@@ -252,7 +252,7 @@ type cappedReader struct {
 func (c *cappedReader) Read(b []byte) (int, error) {
 	n, err := c.r.Read(b)
 	if c.left -= int64(n); c.left < 0 {
-		return 0, domain.Faulty(domain.Fault{Field: "content", Words: "is larger than 25 MiB"})
+		return 0, domain.Faulty(domain.FieldError{Field: "content", Words: "is larger than 25 MiB"})
 	}
 	return n, err
 }
@@ -282,9 +282,9 @@ func (cs *Cases) addConsent(ctx context.Context, by domain.Actor, id domain.Case
 	if c.At.IsZero() {
 		c.At = now
 	}
-	faults := futureTimeFaults(c.At, now)
+	faults := futureTimeFieldErrors(c.At, now)
 	if !c.Withdrawn.IsZero() || c.InError {
-		faults = append(faults, domain.Fault{Field: "withdrawn", Words: "cannot be given along with the consent"})
+		faults = append(faults, domain.FieldError{Field: "withdrawn", Words: "cannot be given along with the consent"})
 	}
 	if c.Refused {
 		c = asRefusal(c)
@@ -295,7 +295,7 @@ func (cs *Cases) addConsent(ctx context.Context, by domain.Actor, id domain.Case
 	if c.Refused {
 		return addRefusal(ctx, cs, by, c)
 	}
-	err := cs.cfg.WriteVia(ctx, by, domain.WriteCase, ofConsents, func(r *domain.Reader) error {
+	err := cs.cfg.WriteVia(ctx, by, domain.WriteCase, ofConsents, func(r *domain.GuardedTx) error {
 		act := domain.WriteCase
 		if c.Scope == domain.ForSharing && c.Recipient != "" && cs.mayOnly(r, by, domain.Offer, id) {
 			act, r.Line.Act = domain.Offer, string(domain.Offer)
@@ -322,7 +322,7 @@ func (cs *Cases) addConsent(ctx context.Context, by domain.Actor, id domain.Case
 		c, err = fileConsent(f, c)
 		return err
 	})
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }
 
 // fileConsent stores a consent, and returns it as it counts. One that is entered after a later withdrawal is
@@ -349,16 +349,17 @@ func fileConsent(f *caseTx, c domain.Consent) (domain.Consent, error) {
 }
 
 // mayOnly reports whether by may not write a case, but could do act to it after a fresh proof. It
-// only chooses what the gate is asked, which then tells of a case that cannot be read.
+// only chooses what the authorizer is asked, which then tells of a case that cannot be read.
 func (cs *Cases) mayOnly(tx domain.Tx, by domain.Actor, act domain.Action, id domain.CaseID) bool {
 	c, err := domain.UnopenedCase(tx, id)
-	return err == nil && errors.Is(c.May(tx, cs.gate, by, domain.WriteCase), domain.Forbidden) && c.May(tx, cs.gate, withStepUp(by), act) == nil
+	return err == nil && errors.Is(c.May(tx, cs.authorizer, by, domain.WriteCase), domain.Forbidden) &&
+		c.May(tx, cs.authorizer, withStepUp(by), act) == nil
 }
 
 // WithdrawConsent ends a consent now, and all others about the same matter.
 // It is possible in every state of a case, also after it was
 // handed over; a second call changes nothing. Nothing more leaves under it, and an offer that
-// rests on it ends. Whoever holds data under it is told: see feature.Wish.
+// rests on it ends. Whoever holds data under it is told: see feature.SubjectNotice.
 func (cs *Cases) WithdrawConsent(ctx context.Context, by domain.Actor, id domain.CaseID, consent domain.ConsentID) (domain.Consent, error) {
 	var c domain.Consent
 	var closed bool
@@ -382,5 +383,5 @@ func (cs *Cases) WithdrawConsent(ctx context.Context, by domain.Actor, id domain
 	if closed {
 		c = domain.Consent{ID: c.ID, Case: c.Case, Withdrawn: c.Withdrawn}
 	}
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }

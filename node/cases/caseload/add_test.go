@@ -98,7 +98,7 @@ func TestDocuments(t *testing.T) {
 			doc, err := d.AddDocument(ctx, worker, c.ID, domain.Document{Kind: "letter", Title: "Surat", Media: tt.media}, strings.NewReader(tt.content))
 			if field, bad := strings.CutPrefix(tt.want, "*"); bad {
 				kind(t, err, domain.Invalid)
-				if f := domain.Faults(err); len(f) != 1 || f[0].Field != field {
+				if f := domain.FieldErrors(err); len(f) != 1 || f[0].Field != field {
 					t.Fatalf("faults %v, want %s", f, field)
 				}
 				if d.blobs.count() != 0 {
@@ -249,7 +249,7 @@ func TestTimelineHoldsEverything(t *testing.T) {
 
 func TestWhoLooked(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
-	d.conf.Trail = access.Trail{Clock: d.now}
+	d.conf.Trail = access.AuditTrail{Clock: d.now}
 	d.Cases = surely(caseload.New(d.conf))
 	c, other := opened(t, d), opened(t, d)
 	for _, id := range []domain.CaseID{c.ID, other.ID} {

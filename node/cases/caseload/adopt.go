@@ -28,8 +28,8 @@ func (cs *Cases) Attach(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, a
 
 func (m *merger) addenda(a Addenda) error {
 	for _, part := range []func() error{
-		func() error { return m.recallSecrecy(a.ToldGroups) },
-		func() error { return m.secrecy(a.NewGroups) },
+		func() error { return m.recallConfidentiality(a.ToldGroups) },
+		func() error { return m.confidentiality(a.NewGroups) },
 		func() error { return m.person(domain.Person{Claims: a.Claims}, false) },
 		func() error { return m.lateNotes(a.Notes) },
 		func() error { return m.documents(a.Documents) },
@@ -105,7 +105,7 @@ func (cs *Cases) Adopt(tx domain.Tx, b Bundle, a Arrival) (domain.Case, error) {
 		from:    linkNone,
 		to:      linkArriving,
 		state:   domain.Arriving,
-		step:    domain.Step{What: domain.Came, Other: a.From},
+		step:    domain.HistoryEntry{What: domain.Came, Other: a.From},
 		set:     func(c *domain.Case) { *c = arriving(*c, b, a) },
 	}
 	done, err := f.applyMove(t)
@@ -179,11 +179,11 @@ func arriving(c domain.Case, b Bundle, a Arrival) domain.Case {
 	if alert, said := b.alert(); said {
 		c.Alert = alert
 	}
-	c.Secrecy, c.Hidden = union(c.Secrecy, t.Groups()), false
+	c.Confidentiality, c.Hidden = union(c.Confidentiality, t.Groups()), false
 	c.Cleared, c.Assessed = t.Cleared, t.Assessed
-	c = c.WithSecrecy(domain.Case{})
+	c = c.WithConfidentiality(domain.Case{})
 	c.Assessed = nil // as stored, or the same packet a second time would count as a change
-	slices.Sort(c.Secrecy)
+	slices.Sort(c.Confidentiality)
 	return c
 }
 

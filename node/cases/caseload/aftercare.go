@@ -54,7 +54,7 @@ func (cs *Cases) isBackInConfidence(tx domain.Tx, by domain.Actor, visit afterca
 
 func (cs *Cases) mayReadAll(tx domain.Tx, by domain.Actor, cases []domain.Case) error {
 	for _, c := range cases {
-		if _, err := c.Unopened().Sees(tx, cs.gate, by); err != nil {
+		if _, err := c.Unopened().Sees(tx, cs.authorizer, by); err != nil {
 			return err
 		}
 	}

@@ -20,7 +20,7 @@ type aidLog struct{ f *caseTx }
 type serviceRecord = care.Record[care.Service]
 
 // AidNeedsReason is the fault of changing aid without a reason once its report is signed.
-var AidNeedsReason = domain.Fault{Field: "why", Words: "this aid is in a signed report; say why it changes"}
+var AidNeedsReason = domain.FieldError{Field: "why", Words: "this aid is in a signed report; say why it changes"}
 
 // isReportSigned reports whether the month, quarter or year of a day is signed. Package report writes these rows.
 func isReportSigned(tx domain.Tx, day domain.Day) (bool, error) {
@@ -269,7 +269,7 @@ func (l aidLog) followRegistration() error {
 }
 
 // takeWhy moves the reason out of a service, which never stores it.
-func (l aidLog) takeWhy(s *care.Service) []domain.Fault {
+func (l aidLog) takeWhy(s *care.Service) []domain.FieldError {
 	var faults domain.Checker
 	faults.Text("why", s.Why, domain.MaxValue)
 	l.f.whyAidChanges, s.Why = strings.TrimSpace(s.Why), ""

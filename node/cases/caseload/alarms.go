@@ -102,7 +102,7 @@ func (w WaitingDanger) prepare(f *caseTx) error {
 		if err != nil {
 			return err
 		}
-		if p.Value(domain.ClaimNIK) != w.NIK {
+		if p.Value(domain.DetailNIK) != w.NIK {
 			return errNoNewSign
 		}
 	}
@@ -131,7 +131,7 @@ func (w WaitingDanger) raise(f *caseTx) error {
 	if err != nil {
 		return err
 	}
-	var sheet forms.Sheet
+	var sheet forms.FormInstance
 	if f.c.InCare() {
 		if sheet, err = f.raiseOnSheet(form.Form, w.Filling); err != nil {
 			return err
@@ -141,7 +141,7 @@ func (w WaitingDanger) raise(f *caseTx) error {
 }
 
 // raiseOnSheet treats a filling like a draft of the sheet on which it will be filed, so that filing it raises nothing twice.
-func (f *caseTx) raiseOnSheet(form forms.Form, in caseforms.Filling) (forms.Sheet, error) {
+func (f *caseTx) raiseOnSheet(form forms.Form, in caseforms.Filling) (forms.FormInstance, error) {
 	f.at = in.At
 	sheet, err := caseforms.SheetFor(f, form, in)
 	if err != nil {
@@ -165,7 +165,7 @@ func (f *caseTx) raiseOnSheet(form forms.Form, in caseforms.Filling) (forms.Shee
 
 // RaiseUnmarked raises each danger of a filling for which no sign stands. An answer that repeats a stored one raises
 // nothing by itself, but from the field it is news: the worker has just asked again.
-func (f *caseTx) RaiseUnmarked(form forms.Classified, sheet forms.SheetID, in caseforms.Filling) error {
+func (f *caseTx) RaiseUnmarked(form forms.Classified, sheet forms.InstanceID, in caseforms.Filling) error {
 	signs := f.signsOfFilling(form, sheet, in)
 	if len(signs) == 0 {
 		return nil
@@ -176,7 +176,9 @@ func (f *caseTx) RaiseUnmarked(form forms.Classified, sheet forms.SheetID, in ca
 	}
 	standing := file.episodes[0].standing(file.episodes)
 	for _, sign := range signs {
-		covers := func(s danger.Sign) bool { return s.Kind == sign.Kind && (s.Secrecy == "" || s.Secrecy == sign.Secrecy) }
+		covers := func(s danger.Sign) bool {
+			return s.Kind == sign.Kind && (s.Confidentiality == "" || s.Confidentiality == sign.Confidentiality)
+		}
 		if slices.ContainsFunc(standing, covers) {
 			continue
 		}
@@ -187,14 +189,14 @@ func (f *caseTx) RaiseUnmarked(form forms.Classified, sheet forms.SheetID, in ca
 	return nil
 }
 
-func (f *caseTx) signsOfFilling(form forms.Classified, sheet forms.SheetID, in caseforms.Filling) (signs []danger.Sign) {
+func (f *caseTx) signsOfFilling(form forms.Classified, sheet forms.InstanceID, in caseforms.Filling) (signs []danger.Sign) {
 	rules := form.DangerRules()
 	for _, section := range form.Sections {
 		for _, d := range form.Dangers(section.Key, rules[section.Key], section.Clean(in.Answers[section.Key])) {
 			signs = append(signs, danger.Sign{
 				ID: signID("filling", f.cfg.NewID()), Kind: d.Kind, Since: f.now, By: f.by, Balai: f.cfg.Balai,
 				Form: form.Title, Sheet: string(sheet), Section: section.Key,
-				Secrecy: watchedSheet{form: form}.groupOf(section.Key, d.Question, forms.Answer{}),
+				Confidentiality: watchedSheet{form: form}.groupOf(section.Key, d.Question, forms.SavedSection{}),
 			})
 		}
 	}

@@ -33,8 +33,8 @@ type AllergyMention struct {
 	ID care.ID `json:"id"`
 	To string  `json:"to"`
 
-	Secrecy domain.Secrecy `json:"-"` // of its section, if that is more confidential than the case
-	since   time.Time
+	Confidentiality domain.ConfidentialityGroup `json:"-"` // of its section, if that is more confidential than the case
+	since           time.Time
 }
 
 // replaces reports whether a list ends an earlier one. A list that names none of its own case is from release 0.5 or
@@ -99,7 +99,7 @@ func (a *PersonAllergies) mergeLists(own domain.Case, all []allergyRecord) {
 
 func (a *PersonAllergies) addMentions(mentions []AllergyMention, lists []allergyRecord) {
 	namesOne := a.List.Data.To != "" ||
-		slices.ContainsFunc(mentions, func(m AllergyMention) bool { return m.To != forms.UnnamedAllergy && m.Secrecy == "" })
+		slices.ContainsFunc(mentions, func(m AllergyMention) bool { return m.To != forms.UnnamedAllergy && m.Confidentiality == "" })
 	for _, m := range mentions {
 		isStruckOut := slices.ContainsFunc(lists, func(r allergyRecord) bool { return slices.Contains(r.Data.Replaces, m.ID) })
 		if isStruckOut || a.List.Data.Covers(m.To) || m.To == forms.UnnamedAllergy && namesOne {
@@ -124,19 +124,19 @@ func (p personFile) allergyMentions() (mentions []AllergyMention, _ error) {
 	for _, w := range warnings {
 		add(p.own().Handle+w.Text, forms.AllergiesIn(w.Text), AllergyMention{})
 	}
-	mayPrefill := func(group domain.Secrecy) bool { return copyrules.MayPrefill(p.own(), group) }
+	mayPrefill := func(group domain.ConfidentialityGroup) bool { return copyrules.MayPrefill(p.own(), group) }
 	for _, c := range p.Known() {
 		filled, err := filledForms(p.Rows, c.ID)
 		if err != nil {
 			return nil, err
 		}
-		err = eachLatestAnswer(p.Rows, c.ID, filled, func(form forms.Classified, section forms.Section, a forms.Answer) {
+		err = eachLatestAnswer(p.Rows, c.ID, filled, func(form forms.Classified, section forms.Section, a forms.SavedSection) {
 			_, open := form.Open(section, a, mayPrefill)
 			named := form.Allergies(section, open.Values)
 			add(string(a.Sheet)+a.Section, named, AllergyMention{since: a.At})
 			closed := slices.DeleteFunc(form.Allergies(section, a.Values), func(item string) bool { return slices.Contains(named, item) })
-			group, _ := domain.First(form.SectionProtection(section, a).Groups, func(g domain.Secrecy) bool { return !mayPrefill(g) })
-			add(string(a.Sheet)+a.Section, closed, AllergyMention{since: a.At, Secrecy: group})
+			group, _ := domain.First(form.SectionProtection(section, a).Groups, func(g domain.ConfidentialityGroup) bool { return !mayPrefill(g) })
+			add(string(a.Sheet)+a.Section, closed, AllergyMention{since: a.At, Confidentiality: group})
 		})
 		if err != nil {
 			return nil, err
@@ -147,7 +147,7 @@ func (p personFile) allergyMentions() (mentions []AllergyMention, _ error) {
 
 // eachLatestAnswer visits closed answers too.
 func eachLatestAnswer(
-	tx domain.Tx, id domain.CaseID, filled forms.FilledForms, visit func(forms.Classified, forms.Section, forms.Answer),
+	tx domain.Tx, id domain.CaseID, filled forms.FilledForms, visit func(forms.Classified, forms.Section, forms.SavedSection),
 ) error {
 	for _, sheet := range filled.Sheets {
 		form, err := forms.ClassifiedOfCase(tx, id, sheet.Form)
@@ -166,10 +166,10 @@ func eachLatestAnswer(
 
 // Shown returns the list with what the warnings and forms add, and without what would give away a closed group.
 // It is nil if nobody has asked, and wherever "no allergies" might be untrue.
-func (a PersonAllergies) Shown(closed func(domain.Secrecy) bool) *allergyRecord {
+func (a PersonAllergies) Shown(closed func(domain.ConfidentialityGroup) bool) *allergyRecord {
 	list := a.List
 	for _, m := range a.Unlisted {
-		if m.Secrecy == "" {
+		if m.Confidentiality == "" {
 			list.Data.To = care.MergeAllergies(list.Data.To, m.To)
 		}
 	}

@@ -11,14 +11,14 @@ func (cs *Cases) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (cs *Cases) eventHandlers() feature.Answers {
-	return feature.Answers{
+func (cs *Cases) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
 		Death:           feature.Follows(cs.answerDeath),
 		Handover:        feature.Follows(cs.answerHandover),
 		ClosedCase:      feature.Follows(cs.answerClosedCase),
 		Joined:          feature.Follows(cs.answerJoined),
 		Presence:        feature.Follows(cs.answerPresence),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives their tasks to the lead, and asks the chiefs for a new lead"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("waits gives their tasks to the lead, and asks the chiefs for a new lead"),
 		Retracted:       feature.Follows(cs.answerRetracted),
 		ChangedCalendar: feature.Follows(cs.tellOfClosedDays),
 	}

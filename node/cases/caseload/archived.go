@@ -22,7 +22,9 @@ type Archived struct {
 
 // CheckArchived refuses an archive whose case is still here, was erased here, or lacks a form.
 func CheckArchived(tx domain.Tx, b Bundle) error {
-	refuse := func(words string) error { return domain.Faulty(domain.Fault{Field: "file", Words: words}) }
+	refuse := func(words string) error {
+		return domain.Faulty(domain.FieldError{Field: "file", Words: words})
+	}
 	imported := b.Case.ID // or the case that an earlier import made of it
 	if _, err := tx.Get(table.ImportedArchives, domain.NodeOwner, string(b.Case.ID), &imported); err != nil {
 		return err
@@ -63,46 +65,46 @@ func (cs *Cases) StoreArchived(ctx context.Context, b Bundle, contents [][]byte)
 
 // EnterArchived is Enter for a whole file. The case gets a new number and a new handle: only the
 // ledger moves responsibility. Of in, it takes the lead and the unit.
-func (cs *Cases) EnterArchived(tx domain.Tx, by domain.Actor, a Archived, in domain.Intake) (domain.Case, Mark, error) {
+func (cs *Cases) EnterArchived(tx domain.Tx, by domain.Actor, a Archived, in domain.Intake) (domain.Case, VersionStamp, error) {
 	b, old := a.bundle, a.bundle.AssessedCase()
 	f := &caseTx{Cases: cs, tx: tx, by: by.User, c: cs.newCase(by, in), now: cs.now()}
 	c := &f.c
 	c.ID, c.NumberThere, c.Opened, c.Stage, c.Mode = a.id, old.Number, cmp.Or(old.Opened, f.now), old.Stage, old.Mode
-	c.Cluster, c.PPKS, c.Ragam, c.Secrecy, c.Assessed = old.Cluster, old.PPKS, old.Ragam, old.Groups(), old.Assessed
+	c.Cluster, c.PPKS, c.Ragam, c.Confidentiality, c.Assessed = old.Cluster, old.PPKS, old.Ragam, old.Groups(), old.Assessed
 	c.Urgency, c.Basis, c.Source, c.Need, c.Alert = old.Urgency, old.Basis, old.Source, old.Need, old.Alert
 	c.FormerNumber = old.FormerNumber
-	*c = c.WithSecrecy(domain.Case{}) // only the head of this balai takes a case out of a group
+	*c = c.WithConfidentiality(domain.Case{}) // only the head of this balai takes a case out of a group
 	if old.Died.Valid() {
 		c.Died = old.Died
 	}
 	if old.State == domain.Closed {
 		c.State, c.Ended, c.Reason = domain.Closed, cmp.Or(old.Ended, f.now), old.Reason
 	}
-	faults := append(beforeBirthFaults("at", f.day(c.Opened), b.Person), f.futureDayFaults("at", f.day(c.Opened))...)
+	faults := append(beforeBirthFieldErrors("at", f.day(c.Opened), b.Person), f.futureDayFieldErrors("at", f.day(c.Opened))...)
 	refusal := cmp.Or(cs.unlock(tx, by, domain.Register, c.ID, nil), CheckArchived(tx, b), domain.Faulty(faults...))
 	if err := cmp.Or(refusal, f.checkBeforeImport()); err != nil {
-		return *c, Mark{}, err
+		return *c, VersionStamp{}, err
 	}
 	if err := f.mergeArchived(b); err != nil {
-		return *c, Mark{}, err
+		return *c, VersionStamp{}, err
 	}
 	if err := tx.Put(table.ImportedArchives, domain.NodeOwner, string(b.Case.ID), c.ID); err != nil {
-		return *c, Mark{}, err
+		return *c, VersionStamp{}, err
 	}
 	history := Legacy{Stage: c.Stage, Ended: c.Ended, Reason: c.Reason}
 	history.Note = "Diimpor dari arsip kasus " + old.Number + ". Persetujuan berbagi data perlu diminta lagi."
 	if err := f.writeLegacyHistory(history, c.Opened); err != nil {
-		return *c, Mark{}, err
+		return *c, VersionStamp{}, err
 	}
 	if err := f.saveNew(); err != nil {
-		return *c, Mark{}, err
+		return *c, VersionStamp{}, err
 	}
 	if old.Died.Valid() {
 		if err := f.noteDeath(old.Died, f.now); err != nil {
-			return *c, Mark{}, err
+			return *c, VersionStamp{}, err
 		}
 	}
-	return *c, Mark{Case: c.Revision, Person: f.own.Version}, cs.record(tx, by, domain.Import, ofImport, *c)
+	return *c, VersionStamp{Case: c.Revision, Person: f.own.Version}, cs.record(tx, by, domain.Import, ofImport, *c)
 }
 
 func (f *caseTx) mergeArchived(b Bundle) error {
@@ -132,7 +134,7 @@ func (f *caseTx) mergeArchived(b Bundle) error {
 func (b Bundle) withoutAccounts() Bundle {
 	out := b.withoutAuthors()
 	out.Notes = clearedCopy(b.Notes, func(n *domain.Note) { n.By, n.For = "", "" })
-	out.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) {
+	out.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.FormInstance) {
 		s.By, s.Signatures = "", clearedCopy(s.Signatures, func(g *forms.Signature) {
 			if g.Name != "" && g.Signer == "" && g.Name != string(casewrite.ArchiveOrigin) {
 				g.TypedBy = cmp.Or(g.TypedBy, string(g.Balai))

@@ -12,7 +12,7 @@ import (
 
 // addAssessed adds the contacts that the rapid assessment names. That answer is free text, so it leaves out
 // whoever resembles somebody who is barred or stays unnamed.
-func (people *intakePeople) addAssessed(tx domain.Tx, c domain.Case, rows []care.Record[care.Someone], sees forms.Sight) error {
+func (people *intakePeople) addAssessed(tx domain.Tx, c domain.Case, rows []care.Record[care.RelatedPerson], sees forms.Sight) error {
 	filled, err := answersFor(tx, c, sees)
 	listed := slices.Concat(people.shown, people.barred)
 	for _, r := range rows {

@@ -31,7 +31,7 @@ func (cs *Cases) taskAccessOf(tx domain.Tx, u domain.User, c domain.Case) (taskA
 		return noTaskAccess, err
 	}
 	colleague := domain.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit, Grants: grants}
-	may := func(act domain.Action) bool { return cs.gate.Check(tx, colleague, act, &c) == nil }
+	may := func(act domain.Action) bool { return cs.authorizer.Check(tx, colleague, act, &c) == nil }
 	reads := may(domain.ReadCase)
 	switch {
 	case reads && may(domain.AddToCase):
@@ -44,8 +44,8 @@ func (cs *Cases) taskAccessOf(tx domain.Tx, u domain.User, c domain.Case) (taskA
 	return noTaskAccess, nil
 }
 
-// assigneeFaults refuses a colleague whom a new task of the case would not reach. Without a colleague it is the lead's.
-func (f *caseTx) assigneeFaults(id domain.UserID) ([]domain.Fault, error) {
+// assigneeFieldErrors refuses a colleague whom a new task of the case would not reach. Without a colleague it is the lead's.
+func (f *caseTx) assigneeFieldErrors(id domain.UserID) ([]domain.FieldError, error) {
 	u, faults, err := domain.MayWork(f.tx, "for", id, false)
 	if err != nil {
 		return nil, err
@@ -59,7 +59,7 @@ func (f *caseTx) assigneeFaults(id domain.UserID) ([]domain.Fault, error) {
 		return nil, err
 	}
 	if has == noTaskAccess {
-		return []domain.Fault{{Field: "for", Words: "may not open this case: choose somebody of its team"}}, nil
+		return []domain.FieldError{{Field: "for", Words: "may not open this case: choose somebody of its team"}}, nil
 	}
 	return nil, nil
 }
@@ -91,7 +91,7 @@ func (cs *Cases) passToLead(tx domain.Tx, c domain.Case, dues []care.Due) error 
 
 // Assignees returns the colleagues who may be given a task in each of some cases. A case that by may not read is left out.
 func (cs *Cases) Assignees(ctx context.Context, by domain.Actor, cases ...domain.CaseID) (ids []domain.UserID, err error) {
-	err = cs.cfg.Read(ctx, by, domain.Find, ofTasks, func(r *domain.Reader) error {
+	err = cs.cfg.Read(ctx, by, domain.Find, ofTasks, func(r *domain.GuardedTx) error {
 		users, err := stored.Rows[domain.User](r, table.Users, domain.NodeOwner)
 		if err != nil {
 			return err
@@ -103,17 +103,17 @@ func (cs *Cases) Assignees(ctx context.Context, by domain.Actor, cases ...domain
 		}
 		for _, u := range users {
 			colleague := domain.Actor{User: u.ID, Roles: u.Roles}
-			worksWithCases := access.Gate{}.Ever(colleague, domain.AddToCase) || access.Gate{}.Ever(colleague, access.Assist)
+			worksWithCases := access.Authorizer{}.Ever(colleague, domain.AddToCase) || access.Authorizer{}.Ever(colleague, access.Assist)
 			if worksWithCases && !u.Disabled {
 				ids = append(ids, u.ID)
 			}
 		}
 		return nil
 	})
-	return stored.UnlessFailed(ids, err)
+	return stored.ZeroOnError(ids, err)
 }
 
-func (cs *Cases) assigneesAmong(r *domain.Reader, users []domain.User, id domain.CaseID) (fit []domain.User, err error) {
+func (cs *Cases) assigneesAmong(r *domain.GuardedTx, users []domain.User, id domain.CaseID) (fit []domain.User, err error) {
 	c, reads, err := r.Listed(domain.ReadCase, id)
 	if err != nil {
 		return nil, err

@@ -119,17 +119,17 @@ var OwnNoteKinds = []string{"progress", "visit", "incident"}
 
 const briefNotes = 25
 
-func (a Assistance) gate() access.Gate { return access.Gate{Clock: a.cs.cfg.Clock} }
+func (a Assistance) authorizer() access.Authorizer { return access.Authorizer{Clock: a.cs.cfg.Clock} }
 
 // assists refuses whoever assists with no case at all.
-func assists(r *domain.Reader, by domain.Actor) error {
+func assists(r *domain.GuardedTx, by domain.Actor) error {
 	return r.May(access.Assist, &domain.Case{Lead: by.User})
 }
 
 // People returns whom by helps or leads now, by name. The error is Forbidden.
 func (a Assistance) People(ctx context.Context, by domain.Actor) ([]Assisted, error) {
 	list := []Assisted{}
-	err := a.cs.cfg.ForReading().ReadVia(ctx, by, access.Assist, ofList, func(r *domain.Reader) error {
+	err := a.cs.cfg.ForReading().ReadVia(ctx, by, access.Assist, ofList, func(r *domain.GuardedTx) error {
 		if err := assists(r, by); err != nil {
 			return err
 		}
@@ -148,13 +148,13 @@ func (a Assistance) People(ctx context.Context, by domain.Actor) ([]Assisted, er
 		return err
 	})
 	slices.SortStableFunc(list, func(x, y Assisted) int { return cmp.Compare(x.Name, y.Name) })
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // casesOf returns the cases in whose team by is, and the open ones that by leads.
 func (a Assistance) casesOf(tx domain.Tx, by domain.Actor) ([]domain.CaseID, error) {
 	ids, err1 := access.TeamCases(tx, by.User)
-	places, err2 := a.gate().Workplaces(tx, by)
+	places, err2 := a.authorizer().Workplaces(tx, by)
 	err := cmp.Or(err1, err2)
 	for _, place := range places {
 		there, failed := place.Cases(tx)
@@ -172,7 +172,7 @@ func (a Assistance) casesOf(tx domain.Tx, by domain.Actor) ([]domain.CaseID, err
 
 // identify returns what every profession knows of a person.
 func (a Assistance) identify(tx domain.Tx, by domain.Actor, c domain.Case) (Assisted, domain.Person, error) {
-	p, err := PersonForTeam(tx, a.gate(), by, c)
+	p, err := PersonForTeam(tx, a.authorizer(), by, c)
 	if err != nil {
 		return Assisted{}, p, err
 	}
@@ -185,7 +185,7 @@ func (a Assistance) identify(tx domain.Tx, by domain.Actor, c domain.Case) (Assi
 	if err != nil {
 		return who, p, err
 	}
-	bans, err := bansAsWarnings(tx, a.gate(), by, file)
+	bans, err := bansAsWarnings(tx, a.authorizer(), by, file)
 	if err != nil {
 		return who, p, err
 	}
@@ -201,7 +201,7 @@ func (a Assistance) identify(tx domain.Tx, by domain.Actor, c domain.Case) (Assi
 // outline is a brief without facts, goals and notes.
 func (a Assistance) outline(tx domain.Tx, by domain.Actor, c domain.Case) (b Brief, err error) {
 	who, p, err1 := a.identify(tx, by, c)
-	member, _, err2 := a.gate().MemberOf(tx, by, c.ID)
+	member, _, err2 := a.authorizer().MemberOf(tx, by, c.ID)
 	stays, err3 := records[care.Stay](tx, table.Stays, c.ID)
 	dues, err4 := a.cs.Care().duesOf(tx, by, c)
 	away, err5 := journey.Away(tx, c, care.LatestStay(stays, a.cs.cfg.Balai).Data, a.cs.cfg.Zone)
@@ -211,7 +211,7 @@ func (a Assistance) outline(tx domain.Tx, by domain.Actor, c domain.Case) (b Bri
 	b.Assisted = who
 	as := member.ProfessionFor(by)
 	b.As, b.GivesDoses = as, as == staffing.Carer && member.GivesDoses
-	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(domain.ClaimSex), p.Value(domain.ClaimLanguage)
+	b.Initials, b.Sex, b.Language = p.Initials(), p.Value(domain.DetailSex), p.Value(domain.DetailLanguage)
 	if stay, found := care.CurrentStay(stays, a.cs.cfg.Balai); found && needsToKnow[as].bed {
 		b.Where, b.Away, b.House = stay.Data.Place, away, stay.Data.House
 	}
@@ -219,8 +219,8 @@ func (a Assistance) outline(tx domain.Tx, by domain.Actor, c domain.Case) (b Bri
 		b.Need = c.Need
 	}
 	if needsToKnow[as].address {
-		b.Where = cmp.Or(p.Value(domain.ClaimDomicile), p.Value(domain.ClaimAddress))
-		b.Phone = p.Value(domain.ClaimPhone)
+		b.Where = cmp.Or(p.Value(domain.DetailDomicile), p.Value(domain.DetailAddress))
+		b.Phone = p.Value(domain.DetailPhone)
 	}
 	for _, d := range dues {
 		if isOwnTask(by, d) {
@@ -240,7 +240,7 @@ func isOwnTask(by domain.Actor, d care.Due) bool {
 func (a Assistance) Brief(
 	ctx context.Context, by domain.Actor, id domain.CaseID, lang domain.Language, cursor string,
 ) (b Brief, err error) {
-	err = a.cs.cfg.ForReading().ReadCase(ctx, by, access.Assist, ofCase, id, func(tx *domain.Reader, c domain.Case) (err error) {
+	err = a.cs.cfg.ForReading().ReadCase(ctx, by, access.Assist, ofCase, id, func(tx *domain.GuardedTx, c domain.Case) (err error) {
 		if c.State == domain.Closed { // helping ends when the case does
 			return domain.Forbidden.Because("case %s is closed", c.Number)
 		}
@@ -265,7 +265,7 @@ func (a Assistance) Brief(
 		b.Worker = worker.Name
 		return b.addNotes(tx, by, cursor)
 	})
-	return stored.UnlessFailed(b, err)
+	return stored.ZeroOnError(b, err)
 }
 
 func (b *Brief) addNotes(tx domain.Tx, by domain.Actor, cursor string) error {
@@ -312,11 +312,11 @@ func (a Assistance) AddNote(ctx context.Context, by domain.Actor, id domain.Case
 		n, err = f.addOwnNote(by, in)
 		return err
 	})
-	return stored.UnlessFailed(briefNote(n, by.Name, by), err)
+	return stored.ZeroOnError(briefNote(n, by.Name, by), err)
 }
 
 func (f *caseTx) addOwnNote(by domain.Actor, in OwnNote) (n domain.Note, err error) {
-	as, err := f.Assistance().gate().ProfessionIn(f.tx, by, f.c.ID)
+	as, err := f.Assistance().authorizer().ProfessionIn(f.tx, by, f.c.ID)
 	if err != nil {
 		return n, err
 	}
@@ -355,7 +355,7 @@ func (f *caseTx) addOwnNote(by domain.Actor, in OwnNote) (n domain.Note, err err
 	}
 	var faults domain.Checker
 	if faults.OneOf("kind", n.Kind, OwnNoteKinds...); len(faults) == 0 {
-		faults = slices.Concat(n.Check(), in.Danger.Check(), futureTimeFaults(n.At, f.now))
+		faults = slices.Concat(n.Check(), in.Danger.Check(), futureTimeFieldErrors(n.At, f.now))
 	}
 	if err := cmp.Or(domain.Faulty(faults...), mayCorrect(f.tx, &n)); err != nil {
 		return n, err

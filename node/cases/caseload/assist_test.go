@@ -31,10 +31,10 @@ import (
 // careTeam is one case with every profession in its team, behind the real permission table.
 type careTeam struct {
 	*desk
-	accounts *access.Accounts
-	waits    *tasklist.Index
-	c        domain.Case
-	staff    map[domain.Role]domain.Actor
+	accounts  *access.Accounts
+	taskIndex *tasklist.Index
+	c         domain.Case
+	staff     map[domain.Role]domain.Actor
 }
 
 var (
@@ -54,10 +54,10 @@ func surely[T any](v T, err error) T {
 
 func newCareTeam(t testing.TB) *careTeam {
 	w := &careTeam{desk: newDesk(t, "SRK", wib), staff: map[domain.Role]domain.Actor{}}
-	w.conf.Gate, w.conf.Trail = access.Gate{Clock: w.now}, access.Trail{Clock: w.now}
+	w.conf.Authorizer, w.conf.Trail = access.Authorizer{Clock: w.now}, access.AuditTrail{Clock: w.now}
 	w.Cases = surely(caseload.New(w.conf))
-	w.waits = tasklist.Over(w.Cases)
-	w.store.Wrote = w.waits.Wrote
+	w.taskIndex = tasklist.Over(w.Cases)
+	w.store.Wrote = w.taskIndex.Wrote
 	w.accounts = surely(access.New(access.Config{Store: w.store, Clock: w.now, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}}))
 	for i, role := range append([]domain.Role{domain.Worker, domain.AdminIT}, assistants...) {
 		in := access.NewUser{Login: fmt.Sprint("user", i), Name: "Uji", Roles: []domain.Role{role}, Password: "kuda laut makan pisang"}
@@ -66,7 +66,7 @@ func newCareTeam(t testing.TB) *careTeam {
 	var err error
 	w.c, _, _, err = w.Open(ctx, w.staff[domain.Worker], domain.Intake{
 		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Need: "#need",
-		Claims: []domain.Claim{named("Siti Aminah"), {Kind: domain.ClaimAddress, Value: "#address", Standing: domain.Stated}},
+		Claims: []domain.IdentityDetail{named("Siti Aminah"), {Kind: domain.DetailAddress, Value: "#address", Standing: domain.Stated}},
 	})
 	ok(t, err)
 	for _, role := range assistants {
@@ -146,7 +146,7 @@ func TestAnAdminWidensNoViewByChangingRoles(t *testing.T) {
 
 func TestTheNarrowViewEnds(t *testing.T) {
 	for name, change := range map[string]func(*domain.Case){
-		"secret":      func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} },
+		"secret":      func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} },
 		"closed":      func(c *domain.Case) { c.State = domain.Closed },
 		"handed over": func(c *domain.Case) { c.State = domain.HandedOver },
 		"out of team": nil,
@@ -251,7 +251,7 @@ func TestALateVisitIsNotLost(t *testing.T) {
 	if len(kept) != 2 || len(passed) != 1 || surely(w.Drafts().Get(ctx, by, kept[0].Form, "")).Fields == nil {
 		t.Errorf("after two months the writer has %v, and the worker %v", kept, passed)
 	}
-	surely(feature.KeepersOf(w.Cases).Erase(ctx, w.store, []domain.CaseID{w.c.ID}, nil))
+	surely(feature.TableHooksOf(w.Cases).Erase(ctx, w.store, []domain.CaseID{w.c.ID}, nil))
 	if w.store.Count(table.Drafts) != 1 || !w.store.Holds(table.Drafts, "Karto") {
 		t.Error("an erasure must take the visits by number and by name, and no other")
 	}
@@ -270,9 +270,9 @@ func TestTheTeamKnowsWhoHasComeBack(t *testing.T) {
 	ok(t, w.accounts.IndexOldTeams(ctx))
 	for _, want := range []string{"Siti Aminah", "Tidak dikenal"} {
 		if people := surely(w.Assistance().People(ctx, nurse)); len(people) != 1 || people[0].Name != want {
-			t.Errorf("first episode in %v: the nurse has %+v, want %s", w.c.Secrecy, people, want)
+			t.Errorf("first episode in %v: the nurse has %+v, want %s", w.c.Confidentiality, people, want)
 		}
-		w.change(t, func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} })
+		w.change(t, func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} })
 	}
 }
 

@@ -15,11 +15,11 @@ import (
 
 // Workplaces returns the houses and courses to which by is assigned.
 func (a Assistance) Workplaces(ctx context.Context, by domain.Actor) (places []access.Workplace, err error) {
-	err = a.cs.cfg.Ask(ctx, by, domain.ReadStatus, ofList, func(tx domain.Tx) error {
-		places, err = a.gate().Workplaces(tx, by)
+	err = a.cs.cfg.Authorize(ctx, by, domain.ReadStatus, ofList, func(tx domain.Tx) error {
+		places, err = a.authorizer().Workplaces(tx, by)
 		return err
 	})
-	return stored.UnlessFailed(places, err)
+	return stored.ZeroOnError(places, err)
 }
 
 // An AssistedCase applies the rules of one case inside the transaction of a use case for many people.
@@ -33,13 +33,13 @@ type AssistedCase struct {
 
 // Open returns nil unless the person is alive, in the care of this balai, and helped or led by the user of r.
 // The caller names the case in the audit trail.
-func (a Assistance) Open(r *domain.Reader, by domain.Actor, id domain.CaseID) (*AssistedCase, error) {
+func (a Assistance) Open(r *domain.GuardedTx, by domain.Actor, id domain.CaseID) (*AssistedCase, error) {
 	c, ok, err := r.Listed(access.Assist, id)
 	if !ok || !c.InCare() || c.Died != "" {
 		return nil, err
 	}
-	member, _, err := a.gate().MemberOf(r, by, id)
-	reads := a.gate().CheckRead(r, withoutToken(by), domain.AddToCase, &c) == nil
+	member, _, err := a.authorizer().MemberOf(r, by, id)
+	reads := a.authorizer().CheckRead(r, withoutToken(by), domain.AddToCase, &c) == nil
 	return &AssistedCase{a.cs.caseIn(r, c, by.User), by, member, needsToKnow[member.ProfessionFor(by)], reads}, err
 }
 
@@ -104,7 +104,7 @@ func (c *AssistedCase) ReadNote(n domain.Note) (*BriefNote, error) {
 		}
 	}
 	author, err := accountOf(c.f.tx, n.By)
-	inFile := c.reads && (!n.Confidential || c.f.gate.MaySee(c.f.tx, c.by, c.f.c, domain.Secret, "") == nil)
+	inFile := c.reads && (!n.Confidential || c.f.authorizer.MaySee(c.f.tx, c.by, c.f.c, domain.Secret, "") == nil)
 	if !inFile && !c.needs.reads(c.by, n, author) {
 		return nil, err
 	}
@@ -138,7 +138,7 @@ func (c *AssistedCase) Components() []string {
 
 // ComponentsOf returns the kinds of service that by could give to somebody. It is no permission.
 func ComponentsOf(by domain.Actor) (components []string) {
-	if (access.Gate{}).Ever(by, domain.AddToCase) {
+	if (access.Authorizer{}).Ever(by, domain.AddToCase) {
 		return care.Components
 	}
 	for _, role := range by.Roles {

@@ -13,7 +13,7 @@ import (
 
 // Only somebody who has seen a ban lifts it. So each version of a contact lists the bans that its author knew of.
 
-type contactRecord = care.Record[care.Someone]
+type contactRecord = care.Record[care.RelatedPerson]
 
 func isBarred(r contactRecord) bool { return r.Data.Barred && !r.Data.Removed }
 
@@ -63,7 +63,7 @@ func hasSeenBans(version, barred contactRecord) bool {
 }
 
 func asContact(r care.Record[care.Checked]) contactRecord {
-	data, _ := r.Data.(care.Someone)
+	data, _ := r.Data.(care.RelatedPerson)
 	return contactRecord{Balai: r.Balai, Version: r.Version, Data: data}
 }
 

@@ -22,7 +22,7 @@ type ContactBan struct {
 
 // bansOf returns those whom one case bars, in its list of people or in its intake form.
 func (p personFile) bansOf(c domain.Case) (bans []ContactBan, _ error) {
-	rows, err1 := records[care.Someone](p.Rows, table.Circle, c.ID)
+	rows, err1 := records[care.RelatedPerson](p.Rows, table.Circle, c.ID)
 	intake, err2 := intakePeopleOf(p.Rows, c, domain.Indonesian, forms.WithoutGrants)
 	people := intake.with(c, rows)
 	if err := cmp.Or(err1, err2); err != nil {
@@ -81,10 +81,10 @@ func BarredNames(tx domain.Tx, c domain.Case) (names []string, _ error) {
 }
 
 // withInheritedBans bars those whom another case of the person bars, and adds them if they are not listed.
-func (p personFile) withInheritedBans(people []Around) ([]Around, error) {
+func (p personFile) withInheritedBans(people []RelatedPersonView) ([]RelatedPersonView, error) {
 	bans, err := p.inheritedBans()
 	for _, b := range bans {
-		isMeant := func(a Around) bool { return !a.Removed && feature.SameName(a.row.Data.Name, b.Name) }
+		isMeant := func(a RelatedPersonView) bool { return !a.Removed && feature.SameName(a.row.Data.Name, b.Name) }
 		if !b.unnamed && !slices.ContainsFunc(people, isMeant) {
 			people = append(people, b.asAround(p.own(), people))
 		}
@@ -98,11 +98,11 @@ func (p personFile) withInheritedBans(people []Around) ([]Around, error) {
 	return people, err
 }
 
-func (b ContactBan) asAround(c domain.Case, listed []Around) Around {
-	who := care.Someone{SomeoneDetails: care.SomeoneDetails{Name: b.Name, Relation: b.Relation}}
+func (b ContactBan) asAround(c domain.Case, listed []RelatedPersonView) RelatedPersonView {
+	who := care.RelatedPerson{RelatedPersonDetails: care.RelatedPersonDetails{Name: b.Name, Relation: b.Relation}}
 	row := unstored(c, b.Name, who)
-	for slices.ContainsFunc(listed, func(a Around) bool { return a.ID == row.ID }) { // that row was renamed or removed
+	for slices.ContainsFunc(listed, func(a RelatedPersonView) bool { return a.ID == row.ID }) { // that row was renamed or removed
 		row = unstored(c, string(row.ID), who)
 	}
-	return Around{ID: row.ID, SomeoneDetails: who.SomeoneDetails, row: row}
+	return RelatedPersonView{ID: row.ID, RelatedPersonDetails: who.RelatedPersonDetails, row: row}
 }

@@ -22,7 +22,7 @@ func (a bedNights) overlaps(b bedNights) bool {
 
 // noteNights follows every stay that is written. A stay at another balai has no bed here.
 func noteNights(tx domain.Tx, r care.Record[care.Stay]) error {
-	if here, err := tx.Get(table.Houses, domain.NodeOwner, string(r.Data.House), new(care.House)); err != nil || !here {
+	if here, err := tx.Get(table.Houses, domain.NodeOwner, string(r.Data.House), new(care.Dormitory)); err != nil || !here {
 		return err
 	}
 	for _, bed := range r.Data.Beds() {
@@ -93,7 +93,7 @@ func checkNights(tx domain.Tx, r care.Record[care.Stay], field string) error {
 func (cs *Cases) noteEarlierNights(ctx context.Context) error {
 	const doneRow = "bed nights" // in Settings
 	var done bool
-	err := cs.cfg.Plain(func(tx domain.Tx) (err error) {
+	err := cs.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		_, err = tx.Get(table.Settings, domain.NodeOwner, doneRow, &done)
 		return err
 	})

@@ -33,10 +33,10 @@ func TestABedIsCheckedOverAllItsDays(t *testing.T) {
 			ok(t, d.store.Update(ctx, func(tx domain.Tx) error {
 				return tx.Delete(table.BedNights, domain.NodeOwner, string(bed)+"/"+string(stay.ID))
 			}))
-			ok(t, feature.KeepersOf(d.Cases).Mend(ctx))
+			ok(t, feature.TableHooksOf(d.Cases).Mend(ctx))
 		}
 		_, err = k.Admit(ctx, worker, wartini.ID, care.Admission{Bed: bed, From: "2026-03-05"})
-		if faults := domain.Faults(err); len(faults) != 1 || !strings.Contains(faults[0].Words, "2026-03-20") {
+		if faults := domain.FieldErrors(err); len(faults) != 1 || !strings.Contains(faults[0].Words, "2026-03-20") {
 			t.Fatalf("upgraded %t: a bed that was taken then: %v", upgraded, err)
 		}
 		_, err = k.Admit(ctx, worker, wartini.ID, care.Admission{Bed: bed, From: "2026-03-20"})
@@ -59,8 +59,8 @@ func TestACorrectedEndingPutsNobodyIntoAnothersBed(t *testing.T) {
 	ok(t, err)
 	var closing string
 	ok(t, d.store.View(func(tx domain.Tx) error {
-		steps, err := stored.Rows[domain.Step](tx, table.Steps, first.ID)
-		step, _ := domain.First(steps, func(s domain.Step) bool { return s.What == domain.WasClosed })
+		steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, first.ID)
+		step, _ := domain.First(steps, func(s domain.HistoryEntry) bool { return s.What == domain.WasClosed })
 		closing = step.ID
 		return err
 	}))
@@ -70,21 +70,22 @@ func TestACorrectedEndingPutsNobodyIntoAnothersBed(t *testing.T) {
 	ok(t, err)
 }
 
-func TestAHouseIsHeldAgainstThoseWhoLiveInIt(t *testing.T) {
+func TestADormitoryIsHeldAgainstThoseWhoLiveInIt(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	k := d.Care()
-	_, house := asylum(t, k)
-	woman := opened(t, d, domain.Claim{Kind: domain.ClaimSex, Value: "P"}, domain.Claim{Kind: domain.ClaimBorn, Value: "1956-01-01"})
-	_, err := k.Admit(ctx, worker, woman.ID, care.Admission{Bed: house.Beds[1].ID, From: "2026-03-02"})
+	_, dormitory := asylum(t, k)
+	woman := opened(t, d, domain.IdentityDetail{Kind: domain.DetailSex, Value: "P"},
+		domain.IdentityDetail{Kind: domain.DetailBorn, Value: "1956-01-01"})
+	_, err := k.Admit(ctx, worker, woman.ID, care.Admission{Bed: dormitory.Beds[1].ID, From: "2026-03-02"})
 	ok(t, err)
-	forMen, forChildren, forWomen := house, house, house
+	forMen, forChildren, forWomen := dormitory, dormitory, dormitory
 	forMen.Sex, forChildren.AgeMax, forWomen.Sex = "L", 17, "P"
-	for _, h := range []care.House{forMen, forChildren} {
-		_, err = k.PutHouse(ctx, supervisor, house.Version, h)
-		if faults := domain.Faults(err); len(faults) != 1 || !strings.HasSuffix(faults[0].Words, ": A 2") {
+	for _, h := range []care.Dormitory{forMen, forChildren} {
+		_, err = k.PutDormitory(ctx, supervisor, dormitory.Version, h)
+		if faults := domain.FieldErrors(err); len(faults) != 1 || !strings.HasSuffix(faults[0].Words, ": A 2") {
 			t.Errorf("sex %q, up to %d years: %v", h.Sex, h.AgeMax, err)
 		}
 	}
-	_, err = k.PutHouse(ctx, supervisor, house.Version, forWomen)
+	_, err = k.PutDormitory(ctx, supervisor, dormitory.Version, forWomen)
 	ok(t, err)
 }

@@ -14,17 +14,17 @@ import (
 // A Bundle is a case file as it travels: all that the balai that receives it
 // needs. The contents of the documents travel beside it, by digest.
 type Bundle struct {
-	Format    int               `json:"format"` // 1
-	Balai     domain.BalaiCode  `json:"balai"`  // who packed it
-	Case      domain.Case       `json:"case"`
-	Person    domain.Person     `json:"person"`
-	Steps     []domain.Step     `json:"steps,omitempty"`
-	Notes     []domain.Note     `json:"notes,omitempty"`
-	Documents []domain.Document `json:"documents,omitempty"`
-	Consents  []domain.Consent  `json:"consents,omitempty"`
-	Filled    forms.FilledForms `json:"filled,omitzero"`
-	Care      care.Care         `json:"care,omitzero"`
-	Letters   []letter.Letter   `json:"letters,omitempty"` // signed ones, of whichever balai
+	Format    int                   `json:"format"` // 1
+	Balai     domain.BalaiCode      `json:"balai"`  // who packed it
+	Case      domain.Case           `json:"case"`
+	Person    domain.Person         `json:"person"`
+	Steps     []domain.HistoryEntry `json:"steps,omitempty"`
+	Notes     []domain.Note         `json:"notes,omitempty"`
+	Documents []domain.Document     `json:"documents,omitempty"`
+	Consents  []domain.Consent      `json:"consents,omitempty"`
+	Filled    forms.FilledForms     `json:"filled,omitzero"`
+	Care      care.Care             `json:"care,omitzero"`
+	Letters   []letter.Letter       `json:"letters,omitempty"` // signed ones, of whichever balai
 
 	Retractions []revocation.Retraction `json:"retractions,omitempty"`
 
@@ -37,20 +37,20 @@ type Bundle struct {
 // BundleFormat is the format of a Bundle that this program writes and reads.
 const BundleFormat = 1
 
-// A Mark says how a case and its person stood when they were packed. A case
+// A VersionStamp says how a case and its person stood when they were packed. A case
 // whose marks differ has changed and must be packed again.
-type Mark struct {
+type VersionStamp struct {
 	Case   uint64 `json:"case"`   // Case.Revision
 	Person uint64 `json:"person"` // Person.Version
 
-	Records uint64 `json:"records,omitempty"` // sum of the versions in Care.More, whichever room wrote them
+	Records uint64 `json:"records,omitempty"` // sum of the versions in Care.More, whichever feature wrote them
 
 	Again bool `json:"again,omitempty" doc:"It was imported as a further stay, and person is of its own row"`
 }
 
 // Mark returns the mark of what b holds.
-func (b Bundle) Mark() Mark {
-	mark := Mark{Case: b.Case.Revision, Person: b.Person.Version}
+func (b Bundle) Mark() VersionStamp {
+	mark := VersionStamp{Case: b.Case.Revision, Person: b.Person.Version}
 	for _, list := range (care.Care{More: b.Care.More}).All() {
 		for _, r := range list {
 			mark.Records += r.Version
@@ -85,20 +85,20 @@ type Addenda struct {
 	Documents []domain.Document `json:"documents,omitempty"`
 	Consents  []domain.Consent  `json:"consents,omitempty"` // given or withdrawn meanwhile
 
-	Filled  forms.FilledForms `json:"filled,omitzero"` // forms that were begun meanwhile
-	Care    care.Care         `json:"care,omitzero"`
-	Letters []letter.Letter   `json:"letters,omitempty"` // signed until then
-	Claims  []domain.Claim    `json:"claims,omitempty"`  // what the person said meanwhile, if the transfer was forgotten
+	Filled  forms.FilledForms       `json:"filled,omitzero"` // forms that were begun meanwhile
+	Care    care.Care               `json:"care,omitzero"`
+	Letters []letter.Letter         `json:"letters,omitempty"` // signed until then
+	Claims  []domain.IdentityDetail `json:"claims,omitempty"`  // what the person said meanwhile, if the transfer was forgotten
 
 	Retractions []revocation.Retraction `json:"retractions,omitempty"`
 	Succession  *Succession             `json:"succession,omitempty"`
 
 	// Package handoff sets these from what the other balai says, and only if they are news here.
-	NewGroups []domain.Secrecy `json:"-"`
-	NewDeath  *domain.Day      `json:"-"` // an empty day takes a death back
+	NewGroups []domain.ConfidentialityGroup `json:"-"`
+	NewDeath  *domain.Day                   `json:"-"` // an empty day takes a death back
 
-	ToldGroups []domain.Secrecy `json:"-"` // those that the other end of an open transfer has from this balai
-	ToldDeath  DeathEntry       `json:"-"` // also if the death itself came earlier, by another route
+	ToldGroups []domain.ConfidentialityGroup `json:"-"` // those that the other end of an open transfer has from this balai
+	ToldDeath  DeathEntry                    `json:"-"` // also if the death itself came earlier, by another route
 }
 
 // Empty reports whether there is nothing to send.
@@ -110,7 +110,7 @@ func (a Addenda) Empty() bool {
 // Check returns what is wrong with b, which another balai made: ids, sizes and
 // every row of it. Codes are checked for shape only, because the sender may
 // have a newer list.
-func (b Bundle) Check() []domain.Fault {
+func (b Bundle) Check() []domain.FieldError {
 	var f domain.Checker
 	if b.Format != BundleFormat {
 		f.Addf("format", "is %d; this node reads %d", b.Format, BundleFormat)
@@ -127,8 +127,8 @@ func (b Bundle) Check() []domain.Fault {
 	}
 	f.Text("case.number", b.Case.Number, domain.MaxValue)
 	// Merging compares each claim with all others, so their number needs a limit.
-	if n := len(b.Person.Claims); n > 10*domain.MaxClaims {
-		f.Addf("person.claims", "are %d; at most %d are possible", n, 10*domain.MaxClaims)
+	if n := len(b.Person.Claims); n > 10*domain.MaxIdentityDetails {
+		f.Addf("person.claims", "are %d; at most %d are possible", n, 10*domain.MaxIdentityDetails)
 		return f
 	}
 	if n := len(b.Steps); n > domain.MaxRows {
@@ -136,10 +136,10 @@ func (b Bundle) Check() []domain.Fault {
 		return f
 	}
 	for i, c := range b.Person.Claims {
-		f.Within(domain.Indexed("person.claims", i), c.Check())
+		f.Within(domain.IndexedFieldName("person.claims", i), c.Check())
 	}
 	for i, s := range b.Steps {
-		f.Within(domain.Indexed("steps", i), s.Check())
+		f.Within(domain.IndexedFieldName("steps", i), s.Check())
 	}
 	return append(f, Addenda{
 		Notes: b.Notes, Documents: b.Documents, Consents: b.Consents, Filled: b.Filled, Care: b.Care, Letters: b.Letters,
@@ -148,7 +148,7 @@ func (b Bundle) Check() []domain.Fault {
 }
 
 // Check returns what is wrong with a, which another balai made.
-func (a Addenda) Check() []domain.Fault {
+func (a Addenda) Check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedID("handoff", string(a.Handoff))
 	if len(a.Claims) > domain.MaxRows {
@@ -156,12 +156,12 @@ func (a Addenda) Check() []domain.Fault {
 		return f
 	}
 	for i, c := range a.Claims {
-		f.Within(domain.Indexed("claims", i), c.Check())
+		f.Within(domain.IndexedFieldName("claims", i), c.Check())
 	}
 	return append(f, a.rows()...)
 }
 
-func (a Addenda) rows() []domain.Fault {
+func (a Addenda) rows() []domain.FieldError {
 	var f domain.Checker
 	if n := len(a.Notes) + len(a.Documents) + len(a.Consents); n > domain.MaxRows {
 		f.Addf("notes", "and documents and consents are %d; at most %d are possible", n, domain.MaxRows)
@@ -173,7 +173,7 @@ func (a Addenda) rows() []domain.Fault {
 	for i, d := range a.Documents {
 		f.Row("documents", i, string(d.ID), d.Balai, d.Check())
 		if d.Digest == "" {
-			f.Addf(domain.Indexed("documents", i)+".digest", "is missing")
+			f.Addf(domain.IndexedFieldName("documents", i)+".digest", "is missing")
 		}
 	}
 	for i, c := range a.Consents {
@@ -197,23 +197,24 @@ func (a Addenda) rows() []domain.Fault {
 // person (data level "Tingkat 1"): no name, no number, no address, no day of
 // birth. Why, what is wanted and what was given are for the caller to add.
 func (b Bundle) Summary(at time.Time) referral.Summary {
-	groups := append([]domain.Secrecy{}, b.AssessedCase().WithSecrecy(domain.Case{}).Secrecy...) // not nil: an empty list says "no groups"
+	// not nil: an empty list says "no groups"
+	groups := append([]domain.ConfidentialityGroup{}, b.AssessedCase().WithConfidentiality(domain.Case{}).Confidentiality...)
 	s := referral.Summary{
-		Initials: b.Person.Initials(),
-		AgeBand:  b.Person.AgeBand(at),
-		Sex:      b.Person.Value(domain.ClaimSex),
-		Cluster:  b.Case.Cluster,
-		PPKS:     b.Case.PPKS,
-		Ragam:    b.Case.Ragam,
-		Urgency:  b.Case.Urgency,
-		Basis:    b.Case.Basis,
-		Number:   b.Case.Number,
-		Pages:    len(b.Documents),
-		Secrecy:  &groups,
+		Initials:        b.Person.Initials(),
+		AgeBand:         b.Person.AgeBand(at),
+		Sex:             b.Person.Value(domain.DetailSex),
+		Cluster:         b.Case.Cluster,
+		PPKS:            b.Case.PPKS,
+		Ragam:           b.Case.Ragam,
+		Urgency:         b.Case.Urgency,
+		Basis:           b.Case.Basis,
+		Number:          b.Case.Number,
+		Pages:           len(b.Documents),
+		Confidentiality: &groups,
 
 		AgeEstimate: referral.AgeEstimateOf(b.Person, at),
 	}
-	if r := b.Person.Value(domain.ClaimRegion); len(r) >= 5 {
+	if r := b.Person.Value(domain.DetailRegion); len(r) >= 5 {
 		s.Region = r[:5] // the regency: a village would name too few people
 	}
 	for _, d := range b.Documents {

@@ -87,7 +87,7 @@ func TestCareThatComesIsChecked(t *testing.T) {
 	} {
 		b := careBundle()
 		row.spoil(&b.Care)
-		if f := b.Check(); !slices.ContainsFunc(f, func(f domain.Fault) bool { return f.Field == row.field }) {
+		if f := b.Check(); !slices.ContainsFunc(f, func(f domain.FieldError) bool { return f.Field == row.field }) {
 			t.Errorf("nothing was said of %s: %v", row.field, f)
 		}
 	}
@@ -122,7 +122,7 @@ var update = flag.Bool("update", false, "write the golden files")
 
 var noon = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 
-func person(claims ...domain.Claim) domain.Person {
+func person(claims ...domain.IdentityDetail) domain.Person {
 	for i := range claims {
 		if claims[i].Standing == "" {
 			claims[i].Standing = domain.Stated
@@ -138,16 +138,21 @@ func bundle() caseload.Bundle {
 	c := domain.Case{
 		ID: domain.CaseID(id("1")), Handle: id("2"), Number: "MGL-2026-00007", Register: "2026/00007", Person: domain.PersonID(id("b")),
 		State: domain.Open, Stage: domain.Planning, Mode: domain.OSS, Cluster: "anak", PPKS: []string{"05"}, Ragam: []string{"fisik"},
-		Secrecy: []domain.Secrecy{domain.SecretABH}, Urgency: domain.Within3d, Basis: domain.ByConsent, Source: "rujukan dinsos",
-		Need: "kursi roda", Lead: domain.UserID(id("3")), Unit: "anak", By: domain.UserID(id("3")), Opened: noon, Epoch: 1, Version: 4, Revision: 9, Changed: noon,
+		Confidentiality: []domain.ConfidentialityGroup{domain.SecretABH}, Urgency: domain.Within3d, Basis: domain.ByConsent,
+		Source: "rujukan dinsos",
+		Need:   "kursi roda", Lead: domain.UserID(id("3")), Unit: "anak", By: domain.UserID(id("3")), Opened: noon, Epoch: 1, Version: 4,
+		Revision: 9, Changed: noon,
 	}
-	p := person(domain.Claim{Kind: domain.ClaimName, Value: "R. Contoh"}, domain.Claim{Kind: domain.ClaimBorn, Value: "2014..2016"},
-		domain.Claim{Kind: domain.ClaimSex, Value: "L"}, domain.Claim{Kind: domain.ClaimRegion, Value: "33.07.01.2001"},
-		domain.Claim{Kind: domain.ClaimNIK, Value: "3307011708150001"})
+	p := person(domain.IdentityDetail{Kind: domain.DetailName, Value: "R. Contoh"},
+		domain.IdentityDetail{Kind: domain.DetailBorn, Value: "2014..2016"},
+		domain.IdentityDetail{Kind: domain.DetailSex, Value: "L"}, domain.IdentityDetail{Kind: domain.DetailRegion, Value: "33.07.01.2001"},
+		domain.IdentityDetail{Kind: domain.DetailNIK, Value: "3307011708150001"})
 	p.Cases = []domain.CaseID{c.ID}
 	return caseload.Bundle{
 		Format: caseload.BundleFormat, Balai: "MGL", Case: c, Person: p,
-		Steps:     []domain.Step{{ID: id("4"), Case: c.ID, At: noon, By: c.By, Balai: "MGL", What: domain.WasMoved, Stage: domain.Planning, Words: "wali hadir"}},
+		Steps: []domain.HistoryEntry{
+			{ID: id("4"), Case: c.ID, At: noon, By: c.By, Balai: "MGL", What: domain.WasMoved, Stage: domain.Planning, Words: "wali hadir"},
+		},
 		Notes:     []domain.Note{{ID: domain.NoteID(id("5")), Case: c.ID, At: noon, Written: noon, By: c.By, Balai: "MGL", Kind: "visit", Text: "di rumah", Version: 1}},
 		Documents: []domain.Document{{ID: domain.DocumentID(id("6")), Case: c.ID, Kind: "medical", Title: "Rontgen", Media: "image/png", Size: 1234, Digest: id("7") + id("7"), Blob: "x", At: noon, By: c.By, Balai: "MGL"}},
 		Consents: []domain.Consent{{ID: domain.ConsentID(id("8")), Case: c.ID, Scope: domain.ForSharing, Recipient: "SRK", Purpose: "terapi", How: "thumbprint",
@@ -194,7 +199,7 @@ func TestSummaryTellsNoIdentity(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, c := range b.Person.Claims {
-		if c.Kind != domain.ClaimSex && strings.Contains(string(raw), c.Value) {
+		if c.Kind != domain.DetailSex && strings.Contains(string(raw), c.Value) {
 			t.Errorf("the summary holds %q: %s", c.Value, raw)
 		}
 	}

@@ -95,9 +95,9 @@ type recordSheet[T care.Checked] struct {
 	what     string
 	act      domain.Action
 	open     func(domain.Case) error
-	validate func(f *caseTx, x *T) ([]domain.Fault, error) // what Check cannot know; may complete x
-	preserve func(was T, x *T)                             // what an edit does not take away; nil: nothing
-	added    func(*caseTx, care.Record[T]) error           // what follows from a new record; nil: nothing
+	validate func(f *caseTx, x *T) ([]domain.FieldError, error) // what Check cannot know; may complete x
+	preserve func(was T, x *T)                                  // what an edit does not take away; nil: nothing
+	added    func(*caseTx, care.Record[T]) error                // what follows from a new record; nil: nothing
 
 	afterHandover func(*caseTx, T) error // whether the sender may still add a record; nil: never
 
@@ -106,13 +106,15 @@ type recordSheet[T care.Checked] struct {
 }
 
 // newSheet is for records that whoever adds to a case writes, also late in a closed case.
-func newSheet[T care.Checked](cs *Cases, t table.Name, what string, validate func(*caseTx, *T) ([]domain.Fault, error)) *recordSheet[T] {
+func newSheet[T care.Checked](
+	cs *Cases, t table.Name, what string, validate func(*caseTx, *T) ([]domain.FieldError, error),
+) *recordSheet[T] {
 	return &recordSheet[T]{cs: cs, table: t, what: what, act: domain.AddToCase, open: cs.takesRecords, validate: validate}
 }
 
 // dated validates a record of something that has happened.
-func dated[T any](field string, day func(*T) domain.Day) func(*caseTx, *T) ([]domain.Fault, error) {
-	return func(f *caseTx, x *T) ([]domain.Fault, error) { return f.futureDayFaults(field, day(x)), nil }
+func dated[T any](field string, day func(*T) domain.Day) func(*caseTx, *T) ([]domain.FieldError, error) {
+	return func(f *caseTx, x *T) ([]domain.FieldError, error) { return f.futureDayFieldErrors(field, day(x)), nil }
 }
 
 // Add writes a new record.
@@ -137,7 +139,7 @@ func (s *recordSheet[T]) Add(ctx context.Context, by domain.Actor, id domain.Cas
 		}
 		return saveRecord(f, s.table, r)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 func (s *recordSheet[T]) mayAdd(f *caseTx, data T) error {
@@ -185,12 +187,12 @@ func (s *recordSheet[T]) Edit(ctx context.Context, by domain.Actor, id domain.Ca
 		}
 		return updateRecord(f, s.table, &r, version, data)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // List returns the records of a case, newest first.
 func (s *recordSheet[T]) List(ctx context.Context, by domain.Actor, id domain.CaseID) ([]care.Record[T], error) {
-	return read(ctx, s.cs, by, string(s.table), id, func(r *domain.Reader, _ domain.Case) ([]care.Record[T], error) {
+	return read(ctx, s.cs, by, string(s.table), id, func(r *domain.GuardedTx, _ domain.Case) ([]care.Record[T], error) {
 		list, err := records[T](r, s.table, id)
 		slices.Reverse(list)
 		return list, err
@@ -280,7 +282,7 @@ func records[T any](tx domain.Tx, t table.Name, id domain.CaseID) ([]care.Record
 	return care.RecordsOf[T](tx, t, id)
 }
 
-// SaveRecord writes a record for another room, which has opened the case and checked the data. r is
+// SaveRecord writes a record for another feature, which has opened the case and checked the data. r is
 // new if it has no ID, and else as it was read. The file counts as changed, and a record that is
 // written during a transfer follows it.
 func SaveRecord[T any](cs *Cases, tx domain.Tx, by domain.UserID, t table.Name, r care.Record[T]) (care.Record[T], error) {
@@ -305,8 +307,8 @@ func SaveRecord[T any](cs *Cases, tx domain.Tx, by domain.UserID, t table.Name, 
 }
 
 // validateService checks the goal that a service names. A service without one is saved too: see care.DuePlan.
-func validateService(f *caseTx, x *care.Service) ([]domain.Fault, error) {
-	list := append(f.futureDayFaults("day", x.Day), aidLog{f}.takeWhy(x)...)
+func validateService(f *caseTx, x *care.Service) ([]domain.FieldError, error) {
+	list := append(f.futureDayFieldErrors("day", x.Day), aidLog{f}.takeWhy(x)...)
 	if x.Goal == "" {
 		return list, nil
 	}
@@ -322,8 +324,8 @@ func validateService(f *caseTx, x *care.Service) ([]domain.Fault, error) {
 	return append(list, more...), err
 }
 
-func validateProvision(f *caseTx, x *care.Provision) ([]domain.Fault, error) {
-	list := f.futureDayFaults("since", x.Since)
+func validateProvision(f *caseTx, x *care.Provision) ([]domain.FieldError, error) {
+	list := f.futureDayFieldErrors("since", x.Since)
 	if x.Asked == "" || x.Asked > x.Since {
 		x.Asked = x.Since
 	}
@@ -335,12 +337,12 @@ func validateProvision(f *caseTx, x *care.Provision) ([]domain.Fault, error) {
 }
 
 // inPlan returns a fault if no approved version of the plan has this goal.
-func (f *caseTx) inPlan(field string, goal care.ID) ([]domain.Fault, error) {
+func (f *caseTx) inPlan(field string, goal care.ID) ([]domain.FieldError, error) {
 	all, err := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	for _, r := range all {
 		if _, ok := r.Data.Goal(goal); ok && !r.Data.Approved.IsZero() {
 			return nil, err
 		}
 	}
-	return []domain.Fault{{Field: field, Words: "is not in an approved plan of this case"}}, err
+	return []domain.FieldError{{Field: field, Words: "is not in an approved plan of this case"}}, err
 }

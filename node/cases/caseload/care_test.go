@@ -96,7 +96,7 @@ func TestBadPlansChangeNothing(t *testing.T) {
 	_, err := k.PutGoal(ctx, worker, c.ID, p.Version, bad)
 	kind(t, err, domain.Invalid)
 	var fields []string
-	for _, f := range domain.Faults(err) {
+	for _, f := range domain.FieldErrors(err) {
 		fields = append(fields, f.Field)
 	}
 	if !slices.Equal(fields, []string{"component", "until"}) {
@@ -179,7 +179,7 @@ func TestAServedCaseEndsWithItsRecord(t *testing.T) {
 	f10 := care.Discharge{Reason: "tujuan tercapai", Outcome: "tercapai", Functioning: 4, Destination: "rumah", With: "nenek", After: "Puskesos"}
 	_, err = k.Discharge(ctx, worker, c.ID, c.Version, f10)
 	kind(t, err, domain.Invalid)
-	if f := domain.Faults(err); len(f) != 1 || f[0].Field != "goals" {
+	if f := domain.FieldErrors(err); len(f) != 1 || f[0].Field != "goals" {
 		t.Fatalf("missing is %v", f)
 	}
 	_, err = k.EndGoal(ctx, worker, c.ID, p.Version, p.Data.Goals[0].ID, care.GoalResult{Outcome: "tercapai"})
@@ -212,7 +212,7 @@ func TestTasksOfOnesOwnUnitAndBalai(t *testing.T) {
 		return tx.Put(table.Users, domain.NodeOwner, string(worker.User), domain.User{ID: worker.User, Roles: worker.Roles, Unit: worker.Unit})
 	}))
 	k := d.Care()
-	mine, _, _, err := d.Open(ctx, worker, domain.Intake{Claims: []domain.Claim{named("Siti Contoh")}, Urgency: domain.Within24h, Basis: domain.ByPublicTask, Lead: worker.User, Unit: "anak"})
+	mine, _, _, err := d.Open(ctx, worker, domain.Intake{Claims: []domain.IdentityDetail{named("Siti Contoh")}, Urgency: domain.Within24h, Basis: domain.ByPublicTask, Lead: worker.User, Unit: "anak"})
 	ok(t, err)
 	other, _, _, err := d.Open(ctx, worker, domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByVitalInterest, Lead: supervisor.User, Unit: "lansia"})
 	ok(t, err)
@@ -417,9 +417,9 @@ func TestFrozenCasesKeepTheirCare(t *testing.T) {
 	}
 }
 
-// TestCareAsksTheGate goes through all that reads or writes: whoever may not is refused, nothing
+// TestCareAsksTheAuthorizer goes through all that reads or writes: whoever may not is refused, nothing
 // is left, and the denial is a line.
-func TestCareAsksTheGate(t *testing.T) {
+func TestCareAsksTheAuthorizer(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	k := d.Care()
 	women, _ := asylum(t, k)
@@ -500,8 +500,8 @@ func TestCareAsksTheGate(t *testing.T) {
 			_, err := k.Discharge(x, worker, c.ID, c.Version, care.Discharge{})
 			return err
 		}},
-		"PutHouse":    {domain.SetUp, func(x context.Context) error { _, err := k.PutHouse(x, worker, women.Version, women); return err }},
-		"SetCalendar": {domain.SetUp, func(x context.Context) error { _, err := k.SetCalendar(x, worker, cal.Version, cal); return err }},
+		"PutDormitory": {domain.SetUp, func(x context.Context) error { _, err := k.PutDormitory(x, worker, women.Version, women); return err }},
+		"SetCalendar":  {domain.SetUp, func(x context.Context) error { _, err := k.SetCalendar(x, worker, cal.Version, cal); return err }},
 		"DischargeGone": {domain.WriteCase, func(x context.Context) error {
 			_, err := k.Discharge(x, worker, lived.ID, 1, care.Discharge{})
 			return err

@@ -16,7 +16,7 @@ import (
 
 // raisePresence lets the node look at the person's other cases, which the user may not be allowed to open.
 func (f *caseTx) raisePresence(returned bool) error {
-	all, err := domain.CasesWithSecret(f.tx, f.c)
+	all, err := domain.CasesIncludingConfidential(f.tx, f.c)
 	if err != nil {
 		return err
 	}
@@ -158,7 +158,7 @@ func (f *caseTx) shareReturn(returned care.Stay) error {
 // eachOtherAbsence calls do, as work of the node, for the person's other cases that have an open absence and may know of this
 // case. stay holds the absence.
 func (f *caseTx) eachOtherAbsence(do func(other *caseTx, stay stayRecord) error) error {
-	all, err := domain.CasesWithSecret(f.tx, f.c)
+	all, err := domain.CasesIncludingConfidential(f.tx, f.c)
 	if err != nil {
 		return err
 	}

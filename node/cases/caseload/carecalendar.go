@@ -16,7 +16,7 @@ import (
 )
 
 // CalendarOf returns the calendar of this balai, or the one each begins with.
-// It says nothing of any case, so rooms may ask freely.
+// It says nothing of any case, so features may ask freely.
 func CalendarOf(tx domain.Tx) (care.Calendar, error) { return carelists.CalendarOf(tx) }
 
 // AnswerIn returns how long another balai has to answer an offer made now with urgency u, unless
@@ -29,7 +29,7 @@ func (cs *Cases) AnswerIn(tx domain.Tx, u domain.Urgency) (time.Duration, error)
 // Calendar returns the calendar of this balai for whoever works here.
 func (k *Care) Calendar(_ context.Context, by domain.Actor) (care.Calendar, error) {
 	c, err := setting(k.cs, by, CalendarOf)
-	return stored.UnlessFailed(k.withExpected(c), err)
+	return stored.ZeroOnError(k.withExpected(c), err)
 }
 
 // withExpected adds the holidays that are expected this year, and in the next once its decree is due.
@@ -43,8 +43,8 @@ func (k *Care) withExpected(c care.Calendar) care.Calendar {
 
 // setting reads what says nothing of a person, for anybody who works here. It leaves no line.
 func setting[T any](cs *Cases, by domain.Actor, read func(domain.Tx) (T, error)) (v T, err error) {
-	err = cs.cfg.Plain(func(tx domain.Tx) (err error) {
-		if err = cs.gate.Check(tx, by, domain.ReadStatus, nil); err == nil {
+	err = cs.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
+		if err = cs.authorizer.Check(tx, by, domain.ReadStatus, nil); err == nil {
 			v, err = read(tx)
 		}
 		return err
@@ -59,7 +59,7 @@ func (k *Care) SetCalendar(ctx context.Context, by domain.Actor, version uint64,
 		return care.Calendar{}, err
 	}
 	c = care.Calendar{Holidays: c.Holidays, Deadlines: c.Deadlines}.Sorted()
-	err := k.cs.cfg.Write(ctx, by, domain.SetUp, ofCalendar, func(tx *domain.Reader) error {
+	err := k.cs.cfg.Write(ctx, by, domain.SetUp, ofCalendar, func(tx *domain.GuardedTx) error {
 		was, err := CalendarOf(tx)
 		if err != nil {
 			return err
@@ -73,7 +73,7 @@ func (k *Care) SetCalendar(ctx context.Context, by domain.Actor, version uint64,
 		}
 		return k.cs.CareLists().PutCalendar(tx, was, c)
 	})
-	return stored.UnlessFailed(k.withExpected(c), err)
+	return stored.ZeroOnError(k.withExpected(c), err)
 }
 
 // tellOfClosedDays tells those whose task has a time on a day that is closed now, and the lead of its case.

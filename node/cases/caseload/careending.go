@@ -27,7 +27,7 @@ func (cs *Cases) closeCase(
 			return err
 		})
 	})
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }
 
 // keepClosure runs end, which closes and saves the case, and keeps what that replaces.

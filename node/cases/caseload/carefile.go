@@ -36,11 +36,12 @@ func (k *Care) File(ctx context.Context, by domain.Actor, id domain.CaseID, name
 	var out care.File
 	tables, ok := careParts[name]
 	if !ok {
-		return out, domain.Invalid.Because("there is no such part of a case; there are: %s", domain.Joined(slices.Sorted(maps.Keys(careParts))))
+		return out, domain.Invalid.Because("there is no such part of a case; there are: %s",
+			domain.JoinCodes(slices.Sorted(maps.Keys(careParts))))
 	}
-	err := k.cs.cfg.ReadCase(ctx, by, domain.ReadCase, name, id, func(tx *domain.Reader, c domain.Case) (err error) {
+	err := k.cs.cfg.ReadCase(ctx, by, domain.ReadCase, name, id, func(tx *domain.GuardedTx, c domain.Case) (err error) {
 		out.Case, out.Today, out.Here = c, k.cs.cfg.Today(), k.cs.cfg.Balai
-		if out.Person, err = domain.PersonFor(tx, k.cs.gate, by, c); err != nil {
+		if out.Person, err = domain.PersonFor(tx, k.cs.authorizer, by, c); err != nil {
 			return err
 		}
 		if out.Care, err = care.Read(tx, id, tables...); err != nil {
@@ -55,7 +56,7 @@ func (k *Care) File(ctx context.Context, by domain.Actor, id domain.CaseID, name
 		}
 		out.Plan = care.PlanOf(out.Care.Plans)
 		out.Write = k.writable(tx, by, c, name)
-		out.Decide = errors.Join(k.cs.gate.Check(tx, by, domain.Assign, &c), k.cs.editable(c))
+		out.Decide = errors.Join(k.cs.authorizer.Check(tx, by, domain.Assign, &c), k.cs.editable(c))
 		if name == care.PartPlan && out.Write == nil {
 			out.Proposed, err = k.proposedGoals(tx, by, c, out.Plan)
 		}
@@ -64,7 +65,7 @@ func (k *Care) File(ctx context.Context, by domain.Actor, id domain.CaseID, name
 		}
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // writable returns why by cannot change a part of c now, or nil.
@@ -80,7 +81,7 @@ func (k *Care) writable(tx domain.Tx, by domain.Actor, c domain.Case, name strin
 	case care.PartTasks:
 		open = tasksOpen
 	}
-	if err := k.cs.gate.Check(tx, by, act, &c); err != nil {
+	if err := k.cs.authorizer.Check(tx, by, act, &c); err != nil {
 		return err
 	}
 	return open(c)

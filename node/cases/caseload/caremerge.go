@@ -43,7 +43,7 @@ func (m *merger) careRecord(kind care.Kind, r care.Record[care.Checked]) error {
 	if err != nil || !counts {
 		return err
 	}
-	if s, ok := r.Data.(care.Someone); ok {
+	if s, ok := r.Data.(care.RelatedPerson); ok {
 		if err := indexNumbers(m.tx, m.c.ID, s); err != nil {
 			return err
 		}

@@ -33,7 +33,7 @@ func (f *caseTx) setPlanHead(p *care.Plan, h care.PlanHead) error {
 	var have struct{}
 	found, err := f.tx.Get(table.Conferences, string(f.c.ID), string(h.Conference), &have)
 	if err == nil && !found {
-		err = domain.Faulty(domain.Fault{Field: "conference", Words: "is not a conference of this case"})
+		err = domain.Faulty(domain.FieldError{Field: "conference", Words: "is not a conference of this case"})
 	}
 	return err
 }
@@ -120,7 +120,7 @@ func (k *Care) editPlan(
 		r = newRecord(f, mine)
 		return saveRecord(f, table.Plans, r)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // planDraft returns what the next change of the plan starts from, and whether that
@@ -179,7 +179,7 @@ func (k *Care) ApprovePlan(ctx context.Context, by domain.Actor, id domain.CaseI
 		p.Approved, p.ApprovedBy = f.now, by.User
 		return changeRecord(f, ChangeApproval, table.Plans, &r, version, p)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // EndGoal says how far a goal of the plan in force was reached. It changes no
@@ -216,7 +216,7 @@ func (k *Care) EndGoal(
 			return f.endGoalInDraft(v.Draft, goal, said)
 		})
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // endGoalInDraft is for a draft that was copied before the result was known. It may be nil.

@@ -107,7 +107,7 @@ func needsProtection(tx domain.Tx, c domain.Case, here domain.BalaiCode) (bool, 
 	if err != nil || person.Restricted {
 		return true, err
 	}
-	all, err := domain.CasesWithSecret(tx, c)
+	all, err := domain.CasesIncludingConfidential(tx, c)
 	if err != nil || slices.ContainsFunc(all, func(one domain.Case) bool { return disclosure.Secret(tx, one) }) {
 		return true, err
 	}

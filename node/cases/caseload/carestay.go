@@ -35,7 +35,7 @@ func (k *Care) Admit(ctx context.Context, by domain.Actor, id domain.CaseID, in 
 		r, err = f.admit(in)
 		return err
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // ErrSameBeds comes with the Conflict of a move that would change nothing.
@@ -76,19 +76,19 @@ func (k *Care) GoAway(
 		if now.Data.NowAway() != nil {
 			return domain.Conflict.Because("case %s is away already", f.c.Number)
 		}
-		var hourFaults []domain.Fault
+		var hourFaults []domain.FieldError
 		a.Until, a.BackAt = "", time.Time{}
 		a.LeftAt, hourFaults = f.instantOn(a.From, a.LeftAt, time.Time{})
 		s := now.Data.WithAbsence(a)
-		faults := slices.Concat(a.Check(), f.futureDayFaults("from", a.From), hourFaults)
+		faults := slices.Concat(a.Check(), f.futureDayFieldErrors("from", a.From), hourFaults)
 		if a.From.Valid() && a.From < min(s.From, f.day(f.now)) {
-			faults = append(faults, domain.Fault{Field: "from", Words: "is before it begins"})
+			faults = append(faults, domain.FieldError{Field: "from", Words: "is before it begins"})
 		}
 		if err := domain.Faulty(faults...); err != nil {
 			return err
 		}
 		if !sureOfTime && now.Data.BeginsBeforeReturn(a, f.now.In(f.cfg.Zone)) {
-			return domain.Faulty(domain.Fault{Field: "sureOfTime", Words: "that time is before the person's last return"})
+			return domain.Faulty(domain.FieldError{Field: "sureOfTime", Words: "that time is before the person's last return"})
 		}
 		return changeRecord(f, ChangeAbsence, table.Stays, now, now.Version, s)
 	})
@@ -101,7 +101,7 @@ func (k *Care) ComeBack(ctx context.Context, by domain.Actor, id domain.CaseID, 
 }
 
 // instantOn checks the time that somebody gave for a day. Without one it is now for today, and else stays unknown.
-func (f *caseTx) instantOn(day domain.Day, given, earliest time.Time) (time.Time, []domain.Fault) {
+func (f *caseTx) instantOn(day domain.Day, given, earliest time.Time) (time.Time, []domain.FieldError) {
 	var faults domain.Checker
 	switch {
 	case given.IsZero() && day == f.day(f.now):
@@ -134,7 +134,7 @@ func (k *Care) ComeBackAt(
 		}
 		return nil
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 func (f *caseTx) comeBack(r *care.Record[care.Stay], day domain.Day, at time.Time) error {
@@ -145,7 +145,7 @@ func (f *caseTx) comeBack(r *care.Record[care.Stay], day domain.Day, at time.Tim
 	last := &s.Away[len(s.Away)-1]
 	backAt, hourFaults := f.instantOn(day, at, last.LeftAt)
 	last.BackAt = backAt
-	if err := domain.Faulty(slices.Concat(dayFaults(f, "day", day), last.Check(), hourFaults)...); err != nil {
+	if err := domain.Faulty(slices.Concat(dayFieldErrors(f, "day", day), last.Check(), hourFaults)...); err != nil {
 		return err
 	}
 	if err := changeRecord(f, ChangeReturn, table.Stays, r, r.Version, s); err != nil {
@@ -185,7 +185,7 @@ func (k *Care) changeStay(
 		}
 		return domain.Stale(now.Data, r.Data)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // stayNow returns the stay here that has not ended, or nil.
@@ -210,7 +210,7 @@ func (f *caseTx) latestStay() (care.Record[care.Stay], error) {
 // admit begins a stay.
 func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	var r care.Record[care.Stay]
-	h, bed, err := houseOfBed(f.tx, in.Bed)
+	h, bed, err := dormitoryOfBed(f.tx, in.Bed)
 	if err != nil {
 		return r, err
 	}
@@ -218,7 +218,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	if err != nil {
 		return r, err
 	}
-	faults := slices.Concat(dayFaults(f, "from", in.From), beforeBirthFaults("from", in.From, p), h.Suits(p, f.now.In(f.cfg.Zone)))
+	faults := slices.Concat(dayFieldErrors(f, "from", in.From), beforeBirthFieldErrors("from", in.From, p), h.Suits(p, f.now.In(f.cfg.Zone)))
 	if err := domain.Faulty(faults...); err != nil {
 		return r, err
 	}
@@ -245,7 +245,7 @@ func (f *caseTx) admit(in care.Admission) (care.Record[care.Stay], error) {
 	for _, one := range before { // whoever saw the stay before has not seen this one
 		r.Version = max(r.Version, one.Version+1)
 		if one.Balai == f.cfg.Balai && in.From < one.Data.Until {
-			return r, domain.Faulty(domain.Fault{
+			return r, domain.Faulty(domain.FieldError{
 				Field: "from",
 				Words: "is before the person left the bed they had until then",
 			})
@@ -283,7 +283,7 @@ func checkBedIsFree(tx domain.Tx, bed care.Bed) error {
 	return nil
 }
 
-func placeOfBed(h care.House, bed care.Bed) string {
+func placeOfBed(h care.Dormitory, bed care.Bed) string {
 	return strings.Join(slices.DeleteFunc([]string{h.Site, h.Name, bed.Room, bed.Name}, func(s string) bool { return s == "" }), ", ")
 }
 
@@ -315,7 +315,7 @@ func caseErased(tx domain.Tx, id domain.CaseID) bool {
 func (f *caseTx) leave(r *care.Record[care.Stay], day domain.Day, why string) error {
 	s := r.Data
 	s.Until, s.Left = day, why
-	faults := dayFaults(f, "day", day)
+	faults := dayFieldErrors(f, "day", day)
 	for _, x := range s.Check() {
 		if x.Field == "until" {
 			x.Field = "day"
@@ -323,7 +323,7 @@ func (f *caseTx) leave(r *care.Record[care.Stay], day domain.Day, why string) er
 		faults = append(faults, x)
 	}
 	if why == "" {
-		faults = append(faults, domain.Fault{Field: "left", Words: "is missing"})
+		faults = append(faults, domain.FieldError{Field: "left", Words: "is missing"})
 	}
 	if err := domain.Faulty(faults...); err != nil {
 		return err

@@ -14,11 +14,13 @@ import (
 
 // asylum is a house for women with two beds, one of them out of use, and one
 // for all with two.
-func asylum(t failer, k *caseload.Care) (women, all care.House) {
+func asylum(t failer, k *caseload.Care) (women, all care.Dormitory) {
 	t.Helper()
-	women, err := k.PutHouse(ctx, supervisor, 0, care.House{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "1"}, {Name: "2", Closed: true}}})
+	women, err := k.PutDormitory(ctx, supervisor, 0,
+		care.Dormitory{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "1"}, {Name: "2", Closed: true}}})
 	ok(t, err)
-	all, err = k.PutHouse(ctx, supervisor, 0, care.House{Site: "Manahan", Name: "Anggrek", Beds: []care.Bed{{Room: "A", Name: "1"}, {Room: "A", Name: "2"}}})
+	all, err = k.PutDormitory(ctx, supervisor, 0,
+		care.Dormitory{Site: "Manahan", Name: "Anggrek", Beds: []care.Bed{{Room: "A", Name: "1"}, {Room: "A", Name: "2"}}})
 	ok(t, err)
 	return women, all
 }
@@ -27,8 +29,8 @@ func TestNoBedTwice(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	k := d.Care()
 	women, all := asylum(t, k)
-	man := opened(t, d, domain.Claim{Kind: domain.ClaimSex, Value: "L"})
-	woman := opened(t, d, domain.Claim{Kind: domain.ClaimSex, Value: "P"})
+	man := opened(t, d, domain.IdentityDetail{Kind: domain.DetailSex, Value: "L"})
+	woman := opened(t, d, domain.IdentityDetail{Kind: domain.DetailSex, Value: "P"})
 	at := func(b care.Bed) care.Admission { return care.Admission{Bed: b.ID, From: "2026-03-02"} }
 
 	_, err := k.Admit(ctx, worker, man.ID, at(women.Beds[0]))
@@ -77,13 +79,13 @@ func TestNoBedTwice(t *testing.T) {
 	}
 	cut := all
 	cut.Beds = all.Beds[:1]
-	_, err = k.PutHouse(ctx, supervisor, all.Version, cut)
+	_, err = k.PutDormitory(ctx, supervisor, all.Version, cut)
 	kind(t, err, domain.Conflict) // somebody sleeps there
 	_, err = k.Leave(ctx, worker, man.ID, moved.Version, "2026-03-02", "keluarga")
 	ok(t, err)
-	_, err = k.PutHouse(ctx, supervisor, all.Version, cut)
+	_, err = k.PutDormitory(ctx, supervisor, all.Version, cut)
 	ok(t, err)
-	_, err = k.PutHouse(ctx, supervisor, all.Version, cut)
+	_, err = k.PutDormitory(ctx, supervisor, all.Version, cut)
 	kind(t, err, domain.Conflict) // stale
 }
 
@@ -185,6 +187,6 @@ func TestTheBedOfAnErasedCaseCanBeRemoved(t *testing.T) {
 	ok(t, err)
 	ok(t, d.store.Update(ctx, func(tx domain.Tx) error { return tx.Delete(table.Cases, string(c.ID), string(c.ID)) }))
 	all.Beds = all.Beds[:1]
-	_, err = k.PutHouse(ctx, supervisor, all.Version, all)
+	_, err = k.PutDormitory(ctx, supervisor, all.Version, all)
 	ok(t, err)
 }

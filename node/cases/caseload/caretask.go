@@ -27,14 +27,14 @@ func (k *Care) AddTask(ctx context.Context, by domain.Actor, id domain.CaseID, t
 		if err := tasksOpen(f.c); err != nil {
 			return err
 		}
-		faults, err := f.assigneeFaults(t.For)
+		faults, err := f.assigneeFieldErrors(t.For)
 		if err := errors.Join(domain.Faulty(faults...), err); err != nil {
 			return err
 		}
 		r = newRecord(f, t)
 		return saveRecord(f, table.Tasks, r)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // FinishTask says that something is done, whether somebody wrote it down or the node derived it
@@ -49,7 +49,7 @@ func (k *Care) FinishTask(ctx context.Context, by domain.Actor, id domain.CaseID
 		r, err = k.finishTask(f, by, task, result)
 		return err
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 func (k *Care) finishTask(f *caseTx, by domain.Actor, task care.ID, result string) (r care.Record[care.Task], err error) {
@@ -132,7 +132,7 @@ func (cs *Cases) dues(tx domain.Tx, c domain.Case, cal care.Calendar) ([]care.Du
 		return nil, err
 	}
 	for _, row := range steps {
-		d.Steps = append(d.Steps, row.Step)
+		d.Steps = append(d.Steps, row.HistoryEntry)
 		d.Imported = cmp.Or(d.Imported, row.Imported)
 	}
 	if d.Consents, err = stored.Rows[domain.Consent](tx, table.Consents, c.ID); err != nil {
@@ -163,7 +163,7 @@ func (cs *Cases) dues(tx domain.Tx, c domain.Case, cal care.Calendar) ([]care.Du
 	return cs.withoutAftercareIfBack(tx, c, dues)
 }
 
-// duesIn returns a function that lists the tasks of a case in tx, for the index of waits.
+// duesIn returns a function that lists the tasks of a case in tx, for the task index.
 func (cs *Cases) duesIn(tx domain.Tx, cal care.Calendar) func(domain.Case) ([]care.Due, error) {
 	return func(c domain.Case) ([]care.Due, error) { return cs.dues(tx, c, cal) }
 }
@@ -172,7 +172,7 @@ func (cs *Cases) duesIn(tx domain.Tx, cal care.Calendar) func(domain.Case) ([]ca
 // another case exists, and so does the absence of an aftercare visit.
 func (cs *Cases) maySeeDue(tx domain.Tx, by domain.Actor, d care.Due) (bool, error) {
 	if !asksForDouble(d) && !isAftercare(d) {
-		isClosed, err := quotesClosedNote(tx, cs.gate, by, d)
+		isClosed, err := quotesClosedNote(tx, cs.authorizer, by, d)
 		return !isClosed, err
 	}
 	c, err := domain.CaseOf(tx, d.Case)
@@ -206,12 +206,12 @@ func (k *Care) TasksAndCounts(
 	if q.Whose == care.TasksAll || q.Whose == care.TasksUnit {
 		of = ""
 	}
-	list, err := k.cs.waits.Dues(ctx, cmp.Or(q.For, of))
+	list, err := k.cs.taskIndex.Dues(ctx, cmp.Or(q.For, of))
 	if err != nil {
 		return page, counts, err
 	}
 	list = slices.DeleteFunc(list, func(d care.Due) bool { return !inScope(by, q, d, today) })
-	err = k.cs.cfg.Read(ctx, by, domain.Find, ofTasks, func(r *domain.Reader) (err error) {
+	err = k.cs.cfg.Read(ctx, by, domain.Find, ofTasks, func(r *domain.GuardedTx) (err error) {
 		if list, err = k.readableDues(r, by, list, today); err != nil {
 			return err
 		}
@@ -231,7 +231,7 @@ func (k *Care) TasksAndCounts(
 
 // NextTasks returns the first n of by's own tasks that are due after a day. It opens no more cases than those need.
 func (k *Care) NextTasks(ctx context.Context, by domain.Actor, after domain.Day, n int) (next []care.Due, err error) {
-	list, err := k.cs.waits.Dues(ctx, by.User)
+	list, err := k.cs.taskIndex.Dues(ctx, by.User)
 	if err != nil {
 		return nil, err
 	}
@@ -240,7 +240,7 @@ func (k *Care) NextTasks(ctx context.Context, by domain.Actor, after domain.Day,
 		return nil, nil
 	}
 	care.SortDues(list)
-	err = k.cs.cfg.Read(ctx, by, domain.Find, ofTasks, func(r *domain.Reader) error {
+	err = k.cs.cfg.Read(ctx, by, domain.Find, ofTasks, func(r *domain.GuardedTx) error {
 		for len(next) < n && len(list) > 0 {
 			take := min(n-len(next), len(list))
 			readable, err := k.readableDues(r, by, list[:take], k.cs.cfg.Today())
@@ -253,18 +253,18 @@ func (k *Care) NextTasks(ctx context.Context, by domain.Actor, after domain.Day,
 		care.SortDues(next)
 		return nameDues(r, next)
 	})
-	return stored.UnlessFailed(next, err)
+	return stored.ZeroOnError(next, err)
 }
 
 func (k *Care) markRisks(tx domain.Tx, by domain.Actor, list []care.Due) {
-	atRisk := k.cs.waits.AtRisk(tx, by)
+	atRisk := k.cs.taskIndex.AtRisk(tx, by)
 	for i := range list {
 		list[i].AtRisk = atRisk[list[i].Case]
 	}
 }
 
 // readableDues returns those of list that by may read.
-func (k *Care) readableDues(r *domain.Reader, by domain.Actor, list []care.Due, today domain.Day) (out []care.Due, err error) {
+func (k *Care) readableDues(r *domain.GuardedTx, by domain.Actor, list []care.Due, today domain.Day) (out []care.Due, err error) {
 	reads, out := map[domain.CaseID]bool{}, make([]care.Due, 0, len(list))
 	for _, d := range list {
 		may, seen := reads[d.Case]
@@ -304,7 +304,7 @@ func inScope(by domain.Actor, q care.TaskQuery, d care.Due, today domain.Day) bo
 }
 
 // nameDues adds who each task is about. It is for the few that are shown, whose cases are open already.
-func nameDues(r *domain.Reader, list []care.Due) error {
+func nameDues(r *domain.GuardedTx, list []care.Due) error {
 	for i, d := range list {
 		c, err := domain.CaseOf(r, d.Case)
 		if err != nil {
@@ -331,9 +331,9 @@ func readMissingWork(tx domain.Tx, d *care.Dossier) (err error) {
 	if err != nil || d.Imported.Backlog == "" {
 		return err
 	}
-	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, d.Case.ID)
+	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, d.Case.ID)
 	bySocialWorker := func(g forms.Signature) bool { return g.Profession == forms.SocialWorker }
-	d.Assessed = slices.ContainsFunc(sheets, func(s forms.Sheet) bool {
+	d.Assessed = slices.ContainsFunc(sheets, func(s forms.FormInstance) bool {
 		code, _, _, _ := s.Form.Split()
 		return code == forms.Assessment && slices.ContainsFunc(s.Signatures, bySocialWorker)
 	})

@@ -14,7 +14,7 @@ import (
 // BoardAndUnhoused returns what Board returns, and who may need a bed among the cases that by may
 // read, the most pressing first. It is one line in the trail.
 func (k *Care) BoardAndUnhoused(ctx context.Context, by domain.Actor) (board care.Board, err error) {
-	dues, err := k.cs.waits.Dues(ctx, "")
+	dues, err := k.cs.taskIndex.Dues(ctx, "")
 	if err != nil {
 		return care.Board{}, err
 	}
@@ -22,9 +22,9 @@ func (k *Care) BoardAndUnhoused(ctx context.Context, by domain.Actor) (board car
 	rank := func(d care.Due) int { return slices.Index(care.BedReasons, d.BedReason(today)) }
 	dues = slices.DeleteFunc(dues, func(d care.Due) bool { return rank(d) < 0 })
 	slices.SortFunc(dues, func(a, b care.Due) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.Number, b.Number)) })
-	err = k.cs.cfg.Read(ctx, by, domain.Find, ofBoard, func(tx *domain.Reader) (err error) {
+	err = k.cs.cfg.Read(ctx, by, domain.Find, ofBoard, func(tx *domain.GuardedTx) (err error) {
 		if board.Items, err = k.board(tx, by); err != nil || len(board.Items) == 0 {
-			board.Items = []care.HouseView{} // REST sends an empty list, not null
+			board.Items = []care.DormitoryView{} // REST sends an empty list, not null
 			return err
 		}
 		seen := map[domain.CaseID]bool{}
@@ -44,11 +44,11 @@ func (k *Care) BoardAndUnhoused(ctx context.Context, by domain.Actor) (board car
 		}
 		return nil
 	})
-	return stored.UnlessFailed(board, err)
+	return stored.ZeroOnError(board, err)
 }
 
 // unhoused returns the person of a case, or nil if by may not read it or the person has had a bed here.
-func (k *Care) unhoused(tx *domain.Reader, by domain.Actor, id domain.CaseID) (*care.Unhoused, error) {
+func (k *Care) unhoused(tx *domain.GuardedTx, by domain.Actor, id domain.CaseID) (*care.Unhoused, error) {
 	c, ok, err := tx.Listed(domain.ReadCase, id)
 	if !ok || !k.cs.readsCases(tx, by) {
 		return nil, err

@@ -44,7 +44,7 @@ func (f *caseTx) PutTask(task care.Record[care.Task]) error {
 
 func (f *caseTx) SaveTask(task care.Record[care.Task]) error { return saveRecord(f, table.Tasks, task) }
 
-func (f *caseTx) TasksChanged(id domain.CaseID) { f.tx.After(func() { f.waits.Changed(id) }) }
+func (f *caseTx) TasksChanged(id domain.CaseID) { f.tx.After(func() { f.taskIndex.Changed(id) }) }
 
 func (f *caseTx) Other(id domain.CaseID) (casewrite.File, error) { return f.loadFile(f.tx, id) }
 
@@ -61,12 +61,12 @@ func (cs *Cases) loadFile(tx domain.Tx, id domain.CaseID) (casewrite.File, error
 
 // Short names for what this package shares with the packages below it.
 var (
-	later            = casewrite.Later
-	isResponsible    = casewrite.IsResponsible
-	idOfWords        = casewrite.RowID
-	checkInCare      = casewrite.CheckInCare
-	accountOf        = casewrite.AccountOf
-	futureTimeFaults = casewrite.FutureTimeFaults
-	tasksOpen        = casewrite.TasksOpen
-	hasEnded         = casewrite.HasEnded
+	later                 = casewrite.Later
+	isResponsible         = casewrite.IsResponsible
+	idOfWords             = casewrite.RowID
+	checkInCare           = casewrite.CheckInCare
+	accountOf             = casewrite.AccountOf
+	futureTimeFieldErrors = casewrite.FutureTimeFieldErrors
+	tasksOpen             = casewrite.TasksOpen
+	hasEnded              = casewrite.HasEnded
 )

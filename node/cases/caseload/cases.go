@@ -15,12 +15,12 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Gate is what the gate of Config must be: it also judges the parts of a case.
-type Gate interface {
-	domain.Gate
+// Authorizer is what Config.Authorizer must be: it also judges the parts of a case.
+type Authorizer interface {
+	domain.Authorizer
 	// MaySee returns nil if by, who may read c, may see a part of it that is of
 	// a class and a secrecy group; "" is none. The error is Forbidden.
-	MaySee(tx domain.Tx, by domain.Actor, c domain.Case, class domain.Class, group domain.Secrecy) error
+	MaySee(tx domain.Tx, by domain.Actor, c domain.Case, class domain.Class, group domain.ConfidentialityGroup) error
 }
 
 // Index finds cases by name, number and place in the lists. It lives in memory and may be behind
@@ -92,29 +92,29 @@ type Config struct {
 // Cases holds the use cases on the cases of this balai. It starts no goroutine; all methods may be
 // called concurrently.
 type Cases struct {
-	cfg  Config
-	gate Gate
+	cfg        Config
+	authorizer Authorizer
 
 	indexer *caseindex.Keeper
 	hidden  hiddencases.Finder
 
-	waits Waits
-	doors sync.Map // of Door, by ByRequest and ByReferral
+	taskIndex TaskIndex
+	channels  sync.Map // of IntakeChannel, by ByRequest and ByReferral
 
 	decoding chan struct{} // full while Thumbnail has a picture in memory
 }
 
 // New returns the use cases, with nothing in the index yet: see Rebuild.
 func New(c Config) (*Cases, error) {
-	gate, _ := c.Gate.(Gate)
-	lacks := map[string]bool{"Gate": gate == nil, "Index": c.Index == nil, "Blobs": c.Blobs == nil}
+	authorizer, _ := c.Authorizer.(Authorizer)
+	lacks := map[string]bool{"Gate": authorizer == nil, "Index": c.Index == nil, "Blobs": c.Blobs == nil}
 	if err := domain.Lacking("caseload", lacks); err != nil {
 		return nil, err
 	}
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	cs := &Cases{cfg: c, gate: gate, waits: noWaits{}, decoding: make(chan struct{}, 1)}
+	cs := &Cases{cfg: c, authorizer: authorizer, taskIndex: noTaskIndex{}, decoding: make(chan struct{}, 1)}
 	cs.indexer = &caseindex.Keeper{Store: c.Store, Index: c.Index, Log: c.Log}
 	cs.hidden = hiddencases.Finder{
 		Guard: c.Guard, NewID: c.NewID, Tell: c.NotifyLead,
@@ -126,7 +126,7 @@ func New(c Config) (*Cases, error) {
 	if c.Facts != nil {
 		return cs, nil
 	}
-	cs.cfg.Facts = new(feature.Facts) // no other room is open
+	cs.cfg.Facts = new(feature.Facts) // no other feature is open
 	return cs, cs.cfg.Facts.Reach(cs)
 }
 

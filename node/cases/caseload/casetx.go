@@ -66,7 +66,7 @@ func (cs *Cases) caseIn(tx domain.Tx, c domain.Case, by domain.UserID) *caseTx {
 	return &caseTx{Cases: cs, tx: tx, by: by, was: c, c: c, now: cs.now()}
 }
 
-// loadCase is for a caller who has asked the gate, or is the node.
+// loadCase is for a caller who has asked the authorizer, or is the node.
 func (cs *Cases) loadCase(tx domain.Tx, id domain.CaseID, by domain.UserID) (*caseTx, error) {
 	c, err := domain.CaseOf(tx, id)
 	if err != nil {
@@ -78,12 +78,12 @@ func (cs *Cases) loadCase(tx domain.Tx, id domain.CaseID, by domain.UserID) (*ca
 // errNoCase is all that is heard of a case that is secret, erased or unknown.
 var errNoCase = domain.NotFound.Because("there is no such case, or it needs a grant that you do not have")
 
-// Other rooms bring their own transaction. If that is a Reader, listed and unlock open cases in it.
+// Other features bring their own transaction. If that is a Reader, listed and unlock open cases in it.
 // They leave its line alone.
 
-// listed is Reader.Listed for any transaction.
+// listed is GuardedTx.Listed for any transaction.
 func (cs *Cases) listed(tx domain.Tx, by domain.Actor, act domain.Action, id domain.CaseID) (domain.Case, bool, error) {
-	if r, ok := tx.(*domain.Reader); ok {
+	if r, ok := tx.(*domain.GuardedTx); ok {
 		return r.Listed(act, id)
 	}
 	c, err := cs.permitted(tx, by, act, id)
@@ -93,22 +93,22 @@ func (cs *Cases) listed(tx domain.Tx, by domain.Actor, act domain.Action, id dom
 	return c, err == nil, err
 }
 
-// unlock is Reader.Admit for any transaction. c is nil for a case that is being opened.
+// unlock is GuardedTx.Admit for any transaction. c is nil for a case that is being opened.
 func (cs *Cases) unlock(tx domain.Tx, by domain.Actor, act domain.Action, id domain.CaseID, c *domain.Case) error {
-	if r, ok := tx.(*domain.Reader); ok {
+	if r, ok := tx.(*domain.GuardedTx); ok {
 		return r.Admit(act, string(id), c, errNoCase)
 	}
-	return cs.gate.Check(tx, by, act, c)
+	return cs.authorizer.Check(tx, by, act, c)
 }
 
 // permitted returns a case if by may do act to it, and else the refusal.
 func (cs *Cases) permitted(tx domain.Tx, by domain.Actor, act domain.Action, id domain.CaseID) (c domain.Case, err error) {
-	r, ok := tx.(*domain.Reader)
+	r, ok := tx.(*domain.GuardedTx)
 	if !ok {
 		if c, err = domain.CaseOf(tx, id); err == nil {
-			err = cs.gate.Check(tx, by, act, &c)
+			err = cs.authorizer.Check(tx, by, act, &c)
 		}
-		return stored.UnlessFailed(c, err)
+		return stored.ZeroOnError(c, err)
 	}
 	u, err := domain.UnopenedCase(r, id)
 	if err != nil {
@@ -216,12 +216,12 @@ func (f *caseTx) Save(touched bool) error {
 func (f *caseTx) indexAfterCommit(e domain.Entry) {
 	f.tx.After(func() {
 		f.indexer.Put(e)
-		f.waits.Changed(e.ID)
+		f.taskIndex.Changed(e.ID)
 	})
 }
 
 // Step writes what became of the case.
-func (f *caseTx) Step(s domain.Step) error {
+func (f *caseTx) Step(s domain.HistoryEntry) error {
 	s.ID, s.Case, s.At, s.By, s.Balai, s.Stage = f.cfg.NewID(), f.c.ID, f.EventTime(), f.by, f.cfg.Balai, f.c.Stage
 	if f.at.IsZero() {
 		s.Clock = f.clockIsWrong()
@@ -242,21 +242,21 @@ func (f *caseTx) Step(s domain.Step) error {
 
 // write is Guard.WriteCase for a change of the case itself.
 func (cs *Cases) write(ctx context.Context, by domain.Actor, act domain.Action, what string, id domain.CaseID, f func(*caseTx) error) error {
-	return cs.cfg.WriteCase(ctx, by, act, what, id, func(r *domain.Reader, c domain.Case) error { return f(cs.caseIn(r, c, by.User)) })
+	return cs.cfg.WriteCase(ctx, by, act, what, id, func(r *domain.GuardedTx, c domain.Case) error { return f(cs.caseIn(r, c, by.User)) })
 }
 
 // read returns what f makes of a case that by may read, once the line is durable.
 func read[T any](
-	ctx context.Context, cs *Cases, by domain.Actor, what string, id domain.CaseID, f func(*domain.Reader, domain.Case) (T, error),
+	ctx context.Context, cs *Cases, by domain.Actor, what string, id domain.CaseID, f func(*domain.GuardedTx, domain.Case) (T, error),
 ) (v T, err error) {
-	err = cs.cfg.ReadCase(ctx, by, domain.ReadCase, what, id, func(r *domain.Reader, c domain.Case) (err error) {
+	err = cs.cfg.ReadCase(ctx, by, domain.ReadCase, what, id, func(r *domain.GuardedTx, c domain.Case) (err error) {
 		v, err = f(r, c)
 		return err
 	})
-	return stored.UnlessFailed(v, err)
+	return stored.ZeroOnError(v, err)
 }
 
-// record writes a line about c beside that of the use case, which may be another room's.
+// record writes a line about c beside that of the use case, which may be another feature's.
 func (cs *Cases) record(tx domain.Tx, by domain.Actor, act domain.Action, what string, c domain.Case) error {
 	line := by.Did(act, what)
 	line.Case, line.Person = c.ID, c.Person

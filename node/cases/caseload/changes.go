@@ -14,11 +14,11 @@ import (
 
 // A CaseChange is an entry that was written, or marked as entered in error, after a correction request.
 type CaseChange struct {
-	Kind      table.Name       `json:"kind" doc:"Its table, as for an entry"`
-	Claim     domain.ClaimKind `json:"claim,omitempty"`
-	Text      string           `json:"text,omitempty" doc:"The data protection officer gets it only for identity details"`
-	At        time.Time        `json:"at"`
-	Retracted bool             `json:"retracted,omitempty"`
+	Kind      table.Name        `json:"kind" doc:"Its table, as for an entry"`
+	Claim     domain.DetailKind `json:"claim,omitempty"`
+	Text      string            `json:"text,omitempty" doc:"The data protection officer gets it only for identity details"`
+	At        time.Time         `json:"at"`
+	Retracted bool              `json:"retracted,omitempty"`
 }
 
 // CaseChanges are what somebody compares with a correction request before answering it.
@@ -33,7 +33,7 @@ const maxChanges = 50
 // The error is NotFound or Forbidden.
 func (cs *Cases) ChangesSince(ctx context.Context, by domain.Actor, id domain.CaseID, request string) (CaseChanges, error) {
 	var all []CaseChange
-	err := cs.cfg.ForReading().ReadCase(ctx, by, domain.KeepPrivacy, ofEntries, id, func(r *domain.Reader, c domain.Case) error {
+	err := cs.cfg.ForReading().ReadCase(ctx, by, domain.KeepPrivacy, ofEntries, id, func(r *domain.GuardedTx, c domain.Case) error {
 		q, err := stored.Row[privacy.SubjectRequest](r, table.Requests, id, request)
 		if err != nil || q.ID == "" {
 			return cmp.Or(err, errNoEntry)
@@ -41,13 +41,13 @@ func (cs *Cases) ChangesSince(ctx context.Context, by domain.Actor, id domain.Ca
 		if !c.OpensTo(by.Grants) {
 			return domain.Forbidden.Because("this case is confidential; ask the head for the grant")
 		}
-		u := entryUser{caseTx: cs.caseIn(r, c, by.User), actor: by, reads: cs.gate.Check(r, by, domain.ReadCase, &c) == nil}
+		u := entryUser{caseTx: cs.caseIn(r, c, by.User), actor: by, reads: cs.authorizer.Check(r, by, domain.ReadCase, &c) == nil}
 		all, err = u.changesSince(q.At)
 		return err
 	})
 	slices.SortStableFunc(all, func(a, b CaseChange) int { return cmp.Or(cmp.Compare(a.rank(), b.rank()), b.At.Compare(a.At)) })
 	shown := min(len(all), maxChanges)
-	return stored.UnlessFailed(CaseChanges{Items: append([]CaseChange{}, all[:shown]...), More: len(all) - shown}, err)
+	return stored.ZeroOnError(CaseChanges{Items: append([]CaseChange{}, all[:shown]...), More: len(all) - shown}, err)
 }
 
 // rank puts what is likely to be a correction before a resident's daily entries.

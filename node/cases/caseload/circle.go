@@ -43,19 +43,19 @@ const (
 
 // A Circle is the people around the person of a case.
 type Circle struct {
-	People []Around `json:"people"`
-	Silent string   `json:"silent,omitempty" doc:"Why the person is not asked: secret, restricted or died"`
-	Hidden bool     `json:"hidden,omitempty" doc:"Your part in the team does not include the family"`
+	People []RelatedPersonView `json:"people"`
+	Silent string              `json:"silent,omitempty" doc:"Why the person is not asked: secret, restricted or died"`
+	Hidden bool                `json:"hidden,omitempty" doc:"Your part in the team does not include the family"`
 
 	Carers []referral.DistantCarer `json:"carers,omitempty" doc:"Of a child, if other balai serve them"`
 }
 
-// An Around is somebody around the person, as staff see them. A barred one has no telephone, and
+// A RelatedPersonView is somebody around the person, as staff see them. A barred one has no telephone, and
 // an unnamed one nothing that says who they are.
-type Around struct {
+type RelatedPersonView struct {
 	ID      care.ID `json:"id"`
 	Version uint64  `json:"version" doc:"0 as long as only the intake form or a consent names them"`
-	care.SomeoneDetails
+	care.RelatedPersonDetails
 	Came     string    `json:"came,omitempty" doc:"request, referral, code or intake; absent if added by hand"`
 	Reporter bool      `json:"reporter,omitempty" doc:"The intake form names them as who reported"`
 	ByForm   bool      `json:"byForm,omitempty" doc:"It is the intake form that bars them or keeps them unnamed"`
@@ -72,37 +72,37 @@ type Around struct {
 	Waits    bool             `json:"waits,omitempty" doc:"They wait for news, and the person has not been asked"`
 	MayAsk   bool             `json:"mayAsk,omitempty" doc:"The person can be asked about them now"`
 
-	row  care.Record[care.Someone]
+	row  care.Record[care.RelatedPerson]
 	held []domain.Consent // that name them and hold now
 
 	inheritedBans []string // the keys of bans on them in other cases of the person
 }
 
-// A Door is a room through which people ask for a person and hear back.
-type Door interface {
+// An IntakeChannel is a feature through which people ask for a person and hear back.
+type IntakeChannel interface {
 	// Shows reports whether the request or referral ref is still here, and whether news would show on it.
 	Shows(tx domain.Tx, ref string) (kept, shows bool, err error)
 	// Agreed says that the person lets its author hear under a consent, perhaps in place of an earlier one.
 	Agreed(tx domain.Tx, ref string, was, now domain.ConsentID) error
 }
 
-// UseDoor connects the room of ByRequest or of ByReferral. Call it before any use case runs.
-func (cs *Cases) UseDoor(came string, d Door) { cs.doors.Store(came, d) }
+// UseIntakeChannel connects the feature of ByRequest or of ByReferral. Call it before any use case runs.
+func (cs *Cases) UseIntakeChannel(came string, d IntakeChannel) { cs.channels.Store(came, d) }
 
-func (cs *Cases) door(came string) Door {
+func (cs *Cases) channel(came string) IntakeChannel {
 	if came != care.ByReferral {
 		came = care.ByRequest
 	}
-	found, _ := cs.doors.Load(came)
-	d, _ := found.(Door)
+	found, _ := cs.channels.Load(came)
+	d, _ := found.(IntakeChannel)
 	return d
 }
 
 // Circle returns the people around the person, those who wait first. The error is NotFound or Forbidden.
 func (cs *Cases) Circle(ctx context.Context, by domain.Actor, id domain.CaseID, lang domain.Language) (Circle, error) {
-	return read(ctx, cs, by, ofCircle, id, func(r *domain.Reader, c domain.Case) (Circle, error) {
+	return read(ctx, cs, by, ofCircle, id, func(r *domain.GuardedTx, c domain.Case) (Circle, error) {
 		circle, err := cs.circleFor(r, by, c, lang)
-		circle.People = slices.DeleteFunc(circle.People, func(a Around) bool { return a.Removed })
+		circle.People = slices.DeleteFunc(circle.People, func(a RelatedPersonView) bool { return a.Removed })
 		if err != nil || circle.Hidden || !isResponsible(c) {
 			return circle, err
 		}
@@ -118,8 +118,8 @@ func (cs *Cases) circleFor(tx domain.Tx, by domain.Actor, c domain.Case, lang do
 
 // circleIn takes people from those answers that sees allows.
 func (cs *Cases) circleIn(tx domain.Tx, by domain.Actor, c domain.Case, lang domain.Language, sees forms.Sight) (Circle, error) {
-	if err := cs.gate.MaySee(tx, by, c, domain.Specific, ""); errors.Is(err, domain.Forbidden) {
-		return Circle{People: []Around{}, Hidden: true}, nil
+	if err := cs.authorizer.MaySee(tx, by, c, domain.Specific, ""); errors.Is(err, domain.Forbidden) {
+		return Circle{People: []RelatedPersonView{}, Hidden: true}, nil
 	} else if err != nil {
 		return Circle{}, err
 	}
@@ -128,7 +128,7 @@ func (cs *Cases) circleIn(tx domain.Tx, by domain.Actor, c domain.Case, lang dom
 		return Circle{}, err
 	}
 	for i := range circle.People {
-		if err := cs.lookAtDoors(tx, &circle.People[i]); err != nil {
+		if err := cs.lookAtChannels(tx, &circle.People[i]); err != nil {
 			return Circle{}, err
 		}
 	}
@@ -149,12 +149,12 @@ func (cs *Cases) contacts(
 	return list, err
 }
 
-func seesAll(domain.Secrecy) bool { return true }
+func seesAll(domain.ConfidentialityGroup) bool { return true }
 
 func (cs *Cases) circleOf(
 	tx domain.Tx, c domain.Case, lang domain.Language, sees forms.Sight,
 ) (Circle, error) {
-	rows, err1 := records[care.Someone](tx, table.Circle, c.ID)
+	rows, err1 := records[care.RelatedPerson](tx, table.Circle, c.ID)
 	consents, err2 := disclosure.Consents(tx, c)
 	intake, err3 := intakePeopleOf(tx, c, lang, sees)
 	file, err4 := personFileOf(tx, c)
@@ -195,36 +195,43 @@ func (cs *Cases) circleOf(
 		a.MayAsk = circle.Silent == "" && !a.Barred && !a.Unnamed && !a.Removed && checkResponsible(c) == nil
 		a.Waits = a.MayAsk && a.Hears == "" && !a.row.Data.Asked.IsZero() && c.State != domain.Closed
 	}
-	slices.SortStableFunc(circle.People, func(a, b Around) int { return a.rank() - b.rank() })
+	slices.SortStableFunc(circle.People, func(a, b RelatedPersonView) int { return a.rank() - b.rank() })
 	return circle, err
 }
 
-func (a Around) rank() int { return slices.Index([]bool{a.Waits, a.Guardian, !a.Barred, true}, true) }
+func (v RelatedPersonView) rank() int {
+	return slices.Index([]bool{v.Waits, v.Guardian, !v.Barred, true}, true)
+}
 
 // unstored is the row that somebody gets once anything is written about them. Its id tells nothing of the name.
-func unstored(c domain.Case, name string, s care.Someone) care.Record[care.Someone] {
+func unstored(c domain.Case, name string, s care.RelatedPerson) care.Record[care.RelatedPerson] {
 	sum := sha256.Sum256(fmt.Appendf(nil, "%s %d %s", c.ID, c.Opened.UnixNano(), strings.ToLower(name)))
-	return care.Record[care.Someone]{ID: care.ID(hex.EncodeToString(sum[:16])), Data: s}
+	return care.Record[care.RelatedPerson]{ID: care.ID(hex.EncodeToString(sum[:16])), Data: s}
 }
 
 // withConsentsOnly adds those whom only a consent names: their request was deleted before cases
 // kept who asked, or the case came from an older node.
-func withConsentsOnly(c domain.Case, rows []care.Record[care.Someone], consents []domain.Consent) []care.Record[care.Someone] {
+func withConsentsOnly(c domain.Case, rows []care.Record[care.RelatedPerson], consents []domain.Consent) []care.Record[care.RelatedPerson] {
 	for _, consent := range consents {
 		o, news := outsiderOf(consent)
-		if news && !slices.ContainsFunc(rows, func(r care.Record[care.Someone]) bool { return namedBy(r, o.Key) }) {
-			rows = append(rows, unstored(c, o.Key, care.Someone{SomeoneDetails: care.SomeoneDetails{Name: o.Name}, Came: care.ByCode, Key: o.Key}))
+		if news && !slices.ContainsFunc(rows, func(r care.Record[care.RelatedPerson]) bool { return namedBy(r, o.Key) }) {
+			rows = append(
+				rows, unstored(c, o.Key,
+					care.RelatedPerson{RelatedPersonDetails: care.RelatedPersonDetails{Name: o.Name}, Came: care.ByCode, Key: o.Key}),
+			)
 		}
 	}
 	return rows
 }
 
 // with lists the rows and the people of the intake form, each once.
-func (people intakePeople) with(c domain.Case, rows []care.Record[care.Someone]) []Around {
-	list, left := []Around{}, slices.Clone(people.shown)
+func (people intakePeople) with(c domain.Case, rows []care.Record[care.RelatedPerson]) []RelatedPersonView {
+	list, left := []RelatedPersonView{}, slices.Clone(people.shown)
 	for _, r := range rows {
 		s := r.Data
-		a := Around{ID: r.ID, Version: r.Version, SomeoneDetails: s.SomeoneDetails, Came: s.Came, Office: s.Office, Asked: s.Asked, row: r}
+		a := RelatedPersonView{
+			ID: r.ID, Version: r.Version, RelatedPersonDetails: s.RelatedPersonDetails, Came: s.Came, Office: s.Office, Asked: s.Asked, row: r,
+		}
 		if len(s.Numbers) > 0 {
 			a.Number = s.Numbers[0]
 		}
@@ -241,9 +248,9 @@ func (people intakePeople) with(c domain.Case, rows []care.Record[care.Someone])
 		list = append(list, people.protect(a))
 	}
 	for _, x := range left {
-		r := unstored(c, x.Name, care.Someone{SomeoneDetails: care.SomeoneDetails{Name: x.Name}, Came: care.ByIntake})
-		if !slices.ContainsFunc(list, func(a Around) bool { return a.ID == r.ID }) {
-			a := Around{ID: r.ID, SomeoneDetails: r.Data.SomeoneDetails, Came: care.ByIntake, row: r}
+		r := unstored(c, x.Name, care.RelatedPerson{RelatedPersonDetails: care.RelatedPersonDetails{Name: x.Name}, Came: care.ByIntake})
+		if !slices.ContainsFunc(list, func(a RelatedPersonView) bool { return a.ID == r.ID }) {
+			a := RelatedPersonView{ID: r.ID, RelatedPersonDetails: r.Data.RelatedPersonDetails, Came: care.ByIntake, row: r}
 			a.takeFrom(x)
 			list = append(list, people.protect(a))
 		}
@@ -251,16 +258,16 @@ func (people intakePeople) with(c domain.Case, rows []care.Record[care.Someone])
 	return list
 }
 
-func (a *Around) takeFrom(x Contact) {
-	if a.Asked.IsZero() {
-		a.Relation = cmp.Or(a.Relation, x.Relation)
+func (v *RelatedPersonView) takeFrom(x Contact) {
+	if v.Asked.IsZero() {
+		v.Relation = cmp.Or(v.Relation, x.Relation)
 	} else { // a request knows only "family"
-		a.Relation = cmp.Or(x.Relation, a.Relation)
+		v.Relation = cmp.Or(x.Relation, v.Relation)
 	}
-	a.Phone, a.Guardian, a.Reporter = cmp.Or(a.Phone, x.Phone), a.Guardian || x.Guardian, x.Reporter
+	v.Phone, v.Guardian, v.Reporter = cmp.Or(v.Phone, x.Phone), v.Guardian || x.Guardian, x.Reporter
 }
 
-func (people intakePeople) protect(a Around) Around {
+func (people intakePeople) protect(a RelatedPersonView) RelatedPersonView {
 	if slices.ContainsFunc(people.barred, func(x Contact) bool { return feature.SameName(a.Name, x.Name) }) {
 		a.Barred, a.ByForm = true, true
 	}
@@ -268,23 +275,23 @@ func (people intakePeople) protect(a Around) Around {
 		a.Phone = ""
 	}
 	if a.Unnamed {
-		a.SomeoneDetails = care.SomeoneDetails{Barred: a.Barred, Unnamed: true, Removed: a.Removed}
+		a.RelatedPersonDetails = care.RelatedPersonDetails{Barred: a.Barred, Unnamed: true, Removed: a.Removed}
 		a.Office, a.Number, a.Reporter = "", "", false
 	}
 	return a
 }
 
-// ownKey ends the key by which each balai names somebody who did not come through its own door.
+// ownKey ends the key by which each balai names somebody who did not come through its own channel.
 func ownKey(id care.ID) string { return " O-" + strings.ToUpper(string(id[max(len(id)-8, 0):])) }
 
-func namedBy(r care.Record[care.Someone], key string) bool {
+func namedBy(r care.Record[care.RelatedPerson], key string) bool {
 	return key != "" && (key == r.Data.Key || strings.HasSuffix(key, ownKey(r.ID)))
 }
 
 func (cs *Cases) isKeyHere(key string) bool { return strings.HasPrefix(key, string(cs.cfg.Balai)+" ") }
 
 // outsider is somebody as the consents of this balai name them. It is the office that hears, not its volunteer.
-func (cs *Cases) outsider(r care.Record[care.Someone]) Outsider {
+func (cs *Cases) outsider(r care.Record[care.RelatedPerson]) Outsider {
 	o := Outsider{Key: r.Data.Key, Name: cmp.Or(r.Data.Office, r.Data.Name, NamelessHolder)}
 	if !cs.isKeyHere(o.Key) {
 		o.Key = string(cs.cfg.Balai) + ownKey(r.ID)
@@ -296,7 +303,7 @@ func (cs *Cases) outsider(r care.Record[care.Someone]) Outsider {
 const NamelessHolder = "Pemegang kode"
 
 // readAnswer says what the person has answered about a.
-func (cs *Cases) readAnswer(a *Around, person disclosure.Standing, consents []domain.Consent) {
+func (cs *Cases) readAnswer(a *RelatedPersonView, person disclosure.Standing, consents []domain.Consent) {
 	s, now := a.row.Data, cs.now()
 	if s.Refusal != nil {
 		a.Hears, a.Answered = HearsNothing, s.Answered
@@ -337,10 +344,10 @@ func HeardUnder(c domain.Consent) string {
 	return HearsProgress
 }
 
-// lookAtDoors says whether a has a code or a desk here.
-func (cs *Cases) lookAtDoors(tx domain.Tx, a *Around) error {
+// lookAtChannels says whether a has a code or a desk here.
+func (cs *Cases) lookAtChannels(tx domain.Tx, a *RelatedPersonView) error {
 	s := a.row.Data
-	if d := cs.door(s.Came); d != nil && s.Ref != "" && cs.isKeyHere(s.Key) {
+	if d := cs.channel(s.Came); d != nil && s.Ref != "" && cs.isKeyHere(s.Key) {
 		kept, shows, err := d.Shows(tx, s.Ref)
 		if err != nil {
 			return err
@@ -349,7 +356,7 @@ func (cs *Cases) lookAtDoors(tx domain.Tx, a *Around) error {
 			a.Ref = s.Ref
 		}
 	}
-	if d := cs.door(care.ByCode); d != nil && s.Code != "" {
+	if d := cs.channel(care.ByCode); d != nil && s.Code != "" {
 		_, shows, err := d.Shows(tx, s.Code)
 		a.Follows = a.Follows || shows
 		return err
@@ -358,20 +365,22 @@ func (cs *Cases) lookAtDoors(tx domain.Tx, a *Around) error {
 }
 
 // Unasked returns those who wait for news of a case, and about whom the person has not been asked.
-// It is for the index of what waits, and asks no gate.
-func (cs *Cases) Unasked(tx domain.Tx, c domain.Case) ([]Around, error) {
-	rows, err := stored.Rows[care.Record[care.Someone]](tx, table.Circle, c.ID)
-	if !slices.ContainsFunc(rows, func(r care.Record[care.Someone]) bool { return !r.Data.Asked.IsZero() && r.Data.Answered.IsZero() }) {
+// It is for the index of what waits, and asks no authorizer.
+func (cs *Cases) Unasked(tx domain.Tx, c domain.Case) ([]RelatedPersonView, error) {
+	rows, err := stored.Rows[care.Record[care.RelatedPerson]](tx, table.Circle, c.ID)
+	if !slices.ContainsFunc(rows, func(r care.Record[care.RelatedPerson]) bool {
+		return !r.Data.Asked.IsZero() && r.Data.Answered.IsZero()
+	}) {
 		return nil, err
 	}
 	circle, err := cs.circleOf(tx, c, domain.Indonesian, seesAll)
-	return slices.DeleteFunc(circle.People, func(a Around) bool { return !a.Waits }), err
+	return slices.DeleteFunc(circle.People, func(a RelatedPersonView) bool { return !a.Waits }), err
 }
 
 // isBarred reports whether an outsider must not be contacted, whatever the person agreed to before.
 func (cs *Cases) isBarred(tx domain.Tx, c domain.Case, to Outsider) (bool, error) {
 	circle, err := cs.circleOf(tx, c, domain.Indonesian, seesAll)
-	return slices.ContainsFunc(circle.People, func(a Around) bool { return a.Barred && namedBy(a.row, to.Key) }), err
+	return slices.ContainsFunc(circle.People, func(a RelatedPersonView) bool { return a.Barred && namedBy(a.row, to.Key) }), err
 }
 
 // countPeople counts the people around the person whom by is shown, and the team with its lead.
@@ -382,5 +391,5 @@ func (cs *Cases) countPeople(tx domain.Tx, by domain.Actor, c domain.Case) (n in
 	if c.Lead != "" {
 		n++
 	}
-	return n + len(slices.DeleteFunc(circle.People, func(a Around) bool { return a.Removed })), cmp.Or(err1, err2)
+	return n + len(slices.DeleteFunc(circle.People, func(a RelatedPersonView) bool { return a.Removed })), cmp.Or(err1, err2)
 }

@@ -13,7 +13,7 @@ import (
 
 func (d *desk) introduce(t *testing.T, id domain.CaseID, name, key string) {
 	t.Helper()
-	s := care.Someone{Came: care.ByRequest, Key: key, Numbers: []string{"P-ABCDEF"}, Asked: d.now()}
+	s := care.RelatedPerson{Came: care.ByRequest, Key: key, Numbers: []string{"P-ABCDEF"}, Asked: d.now()}
 	s.Name, s.Phone = name, "0800 1"
 	ok(t, d.store.Update(ctx, func(tx domain.Tx) error {
 		_, err := d.Introduce(tx, worker.User, id, s)
@@ -65,7 +65,7 @@ func TestThePersonsCopyNamesNoReporter(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d, named("Aida"))
 	d.introduce(t, c.ID, "Pemohon", "SRK P-ABCDEF")
-	for _, in := range []care.SomeoneDetails{{Name: "Bibi"}, {Name: "Guru", Unnamed: true}} {
+	for _, in := range []care.RelatedPersonDetails{{Name: "Bibi"}, {Name: "Guru", Unnamed: true}} {
 		_, err := d.AddSomeone(ctx, worker, c.ID, in)
 		ok(t, err)
 	}

@@ -16,27 +16,29 @@ import (
 // healthPurpose tells the wider consent to news from the usual one. It is stored: never reword it.
 const healthPurpose = "Kabar tentang tempat dan tahap, dan lewat petugas juga tentang kesehatan"
 
-// maxAround is how many people staff can add to one case.
-const maxAround = 50
+// maxRelatedPersons is how many people staff can add to one case.
+const maxRelatedPersons = 50
 
 // AddSomeone puts somebody among the people around the person. They hear nothing until the person says so.
 //
 // The error is Invalid, Conflict, Forbidden or NotFound.
-func (cs *Cases) AddSomeone(ctx context.Context, by domain.Actor, id domain.CaseID, in care.SomeoneDetails) (Around, error) {
+func (cs *Cases) AddSomeone(
+	ctx context.Context, by domain.Actor, id domain.CaseID, in care.RelatedPersonDetails,
+) (RelatedPersonView, error) {
 	faults := in.Check()
 	if domain.Visible(in.Name) == "" {
 		faults.Addf("name", "is missing")
 	}
 	in.Removed = false
 	return cs.changeCircle(ctx, by, changeOfDetails(in), id, func(f *caseTx, circle Circle) (care.ID, error) {
-		listed := slices.DeleteFunc(circle.People, func(a Around) bool { return a.Removed })
-		if slices.ContainsFunc(listed, func(a Around) bool { return feature.SameName(a.Name, in.Name) }) {
+		listed := slices.DeleteFunc(circle.People, func(a RelatedPersonView) bool { return a.Removed })
+		if slices.ContainsFunc(listed, func(a RelatedPersonView) bool { return feature.SameName(a.Name, in.Name) }) {
 			faults.Addf("name", "is on the list already; change that line, or add what tells the two apart")
 		}
-		if len(listed) >= maxAround {
+		if len(listed) >= maxRelatedPersons {
 			return "", domain.Conflict.Because("this list is full; remove somebody first")
 		}
-		r := newRecord(f, care.Someone{SomeoneDetails: in})
+		r := newRecord(f, care.RelatedPerson{RelatedPersonDetails: in})
 		if err := domain.Faulty(faults...); err != nil {
 			return r.ID, err
 		}
@@ -49,11 +51,11 @@ func (cs *Cases) AddSomeone(ctx context.Context, by domain.Actor, id domain.Case
 //
 // The errors are those of AddSomeone.
 func (cs *Cases) ChangeSomeone(
-	ctx context.Context, by domain.Actor, id domain.CaseID, row care.ID, version uint64, in care.SomeoneDetails,
-) (Around, error) {
-	return cs.changeAround(ctx, by, changeOfDetails(in), id, row, func(f *caseTx, a Around) error {
+	ctx context.Context, by domain.Actor, id domain.CaseID, row care.ID, version uint64, in care.RelatedPersonDetails,
+) (RelatedPersonView, error) {
+	return cs.changeAround(ctx, by, changeOfDetails(in), id, row, func(f *caseTx, a RelatedPersonView) error {
 		if a.Version != version {
-			return domain.Stale(a.SomeoneDetails, in)
+			return domain.Stale(a.RelatedPersonDetails, in)
 		}
 		faults := in.Check()
 		if a.Came == "" && !a.Unnamed && domain.Visible(in.Name) == "" {
@@ -65,7 +67,7 @@ func (cs *Cases) ChangeSomeone(
 		if err := domain.Faulty(faults...); err != nil {
 			return err
 		}
-		a.row.Data.SomeoneDetails = a.changedTo(in)
+		a.row.Data.RelatedPersonDetails = a.changedTo(in)
 		if !in.Barred || in.Removed {
 			if err := f.endProtections(a.inheritedBans, ""); err != nil {
 				return err
@@ -79,7 +81,7 @@ func (cs *Cases) ChangeSomeone(
 }
 
 // silence stores a, and withdraws the consents to tell them. Without any, the line can simply be set again.
-func (f *caseTx) silence(kind ChangeKind, a Around) error {
+func (f *caseTx) silence(kind ChangeKind, a RelatedPersonView) error {
 	if len(a.held) == 0 {
 		return f.keepSomeone(a.row)
 	}
@@ -92,9 +94,9 @@ func (f *caseTx) silence(kind ChangeKind, a Around) error {
 }
 
 // changedTo stores only what differs from what was shown, so that the intake form still speaks for the rest.
-func (a Around) changedTo(in care.SomeoneDetails) care.SomeoneDetails {
-	shown, d := a.SomeoneDetails, a.row.Data.SomeoneDetails
-	if a.Came != care.ByIntake {
+func (v RelatedPersonView) changedTo(in care.RelatedPersonDetails) care.RelatedPersonDetails {
+	shown, d := v.RelatedPersonDetails, v.row.Data.RelatedPersonDetails
+	if v.Came != care.ByIntake {
 		d.Name = ifChanged(d.Name, shown.Name, in.Name)
 	}
 	d.Relation, d.Phone = ifChanged(d.Relation, shown.Relation, in.Relation), ifChanged(d.Phone, shown.Phone, in.Phone)
@@ -124,12 +126,14 @@ var errMayNotAsk = domain.Conflict.Because("this person may not be told anything
 // the news. A no withdraws any earlier yes. Either ends the wait for the question.
 //
 // The errors are those of AddSomeone.
-func (cs *Cases) RecordAnswer(ctx context.Context, by domain.Actor, id domain.CaseID, row care.ID, in NewsAnswer) (Around, error) {
+func (cs *Cases) RecordAnswer(
+	ctx context.Context, by domain.Actor, id domain.CaseID, row care.ID, in NewsAnswer,
+) (RelatedPersonView, error) {
 	var faults domain.Checker
 	faults.OneOf("answer", in.Answer, NewsAnswers...)
 	faults.OneOf("givenBy", in.GivenBy, NewsGivers...)
 	faults.OneOf("how", in.How, AllWays...)
-	return cs.changeAround(ctx, by, circleChange{what: ofConsents}, id, row, func(f *caseTx, a Around) (err error) {
+	return cs.changeAround(ctx, by, circleChange{what: ofConsents}, id, row, func(f *caseTx, a RelatedPersonView) (err error) {
 		s := &a.row.Data
 		switch s.Answered, s.Refusal = f.now, nil; {
 		case faults != nil:
@@ -150,7 +154,7 @@ func (cs *Cases) RecordAnswer(ctx context.Context, by domain.Actor, id domain.Ca
 }
 
 // agreeToNews leaves one consent of this balai for a, so that one withdrawal ends the news.
-func (f *caseTx) agreeToNews(a Around, in NewsAnswer) error {
+func (f *caseTx) agreeToNews(a RelatedPersonView, in NewsAnswer) error {
 	to := f.outsider(a.row)
 	was, _ := domain.First(a.held, to.isNamedIn)
 	fresh := f.stampConsent(to.Consent(in.GivenBy, in.How))
@@ -172,7 +176,7 @@ func (f *caseTx) agreeToNews(a Around, in NewsAnswer) error {
 			return err
 		}
 	}
-	if d := f.door(a.Came); d != nil && a.Ref != "" {
+	if d := f.channel(a.Came); d != nil && a.Ref != "" {
 		return d.Agreed(f.tx, a.Ref, was.ID, c.ID)
 	}
 	return nil
@@ -203,7 +207,7 @@ type circleChange struct {
 	bars bool
 }
 
-func changeOfDetails(in care.SomeoneDetails) circleChange {
+func changeOfDetails(in care.RelatedPersonDetails) circleChange {
 	return circleChange{what: ofCircle, bars: in.Barred && !in.Removed}
 }
 
@@ -218,7 +222,7 @@ func (k circleChange) check(c domain.Case) error {
 // changeCircle runs a change, and returns how the one whom it names stands afterwards.
 func (cs *Cases) changeCircle(
 	ctx context.Context, by domain.Actor, kind circleChange, id domain.CaseID, change func(*caseTx, Circle) (care.ID, error),
-) (out Around, err error) {
+) (out RelatedPersonView, err error) {
 	err = cs.write(ctx, by, domain.WriteCase, kind.what, id, func(f *caseTx) error {
 		circle, err := cs.circleFor(f.tx, by, f.c, domain.Indonesian)
 		if err := cmp.Or(err, kind.check(f.c)); err != nil {
@@ -232,12 +236,12 @@ func (cs *Cases) changeCircle(
 		out, _ = circle.find(row)
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func (cs *Cases) changeAround(
-	ctx context.Context, by domain.Actor, kind circleChange, id domain.CaseID, row care.ID, change func(*caseTx, Around) error,
-) (Around, error) {
+	ctx context.Context, by domain.Actor, kind circleChange, id domain.CaseID, row care.ID, change func(*caseTx, RelatedPersonView) error,
+) (RelatedPersonView, error) {
 	return cs.changeCircle(ctx, by, kind, id, func(f *caseTx, circle Circle) (care.ID, error) {
 		a, err := circle.find(row)
 		if err != nil {
@@ -247,14 +251,14 @@ func (cs *Cases) changeAround(
 	})
 }
 
-func (c Circle) find(row care.ID) (Around, error) {
-	if a, found := domain.First(c.People, func(a Around) bool { return a.ID == row }); found {
+func (c Circle) find(row care.ID) (RelatedPersonView, error) {
+	if a, found := domain.First(c.People, func(a RelatedPersonView) bool { return a.ID == row }); found {
 		return a, nil
 	}
-	return Around{}, domain.NotFound.Because("there is no such record")
+	return RelatedPersonView{}, domain.NotFound.Because("there is no such record")
 }
 
-func (f *caseTx) putSomeone(r care.Record[care.Someone]) error {
+func (f *caseTx) putSomeone(r care.Record[care.RelatedPerson]) error {
 	if r.Version == 0 {
 		r.Written = f.now
 	}
@@ -270,23 +274,23 @@ func (f *caseTx) putSomeone(r care.Record[care.Someone]) error {
 	return put(f.tx, table.Circle, f.c.ID, string(r.ID), r)
 }
 
-func (f *caseTx) keepSomeone(r care.Record[care.Someone]) error {
+func (f *caseTx) keepSomeone(r care.Record[care.RelatedPerson]) error {
 	if err := f.putSomeone(r); err != nil {
 		return err
 	}
 	return f.Save(true)
 }
 
-func (f *caseTx) someoneWithKey(key string) (care.Record[care.Someone], bool, error) {
-	rows, err := records[care.Someone](f.tx, table.Circle, f.c.ID)
-	r, found := domain.First(rows, func(r care.Record[care.Someone]) bool { return namedBy(r, key) })
+func (f *caseTx) someoneWithKey(key string) (care.Record[care.RelatedPerson], bool, error) {
+	rows, err := records[care.RelatedPerson](f.tx, table.Circle, f.c.ID)
+	r, found := domain.First(rows, func(r care.Record[care.RelatedPerson]) bool { return namedBy(r, key) })
 	return r, found, err
 }
 
-// Introduce puts whoever came through a door among the people around the person, inside the caller's
+// Introduce puts whoever came through a channel among the people around the person, inside the caller's
 // transaction. A partner that refers once more takes the place of its earlier line. The caller has
-// asked the gate. A case that this balai does not answer for takes nobody, and then done is false.
-func (cs *Cases) Introduce(tx domain.Tx, by domain.UserID, id domain.CaseID, s care.Someone) (done bool, _ error) {
+// asked the authorizer. A case that this balai does not answer for takes nobody, and then done is false.
+func (cs *Cases) Introduce(tx domain.Tx, by domain.UserID, id domain.CaseID, s care.RelatedPerson) (done bool, _ error) {
 	f, err := cs.loadCase(tx, id, by)
 	if err != nil || checkResponsible(f.c) != nil {
 		return false, err
@@ -309,7 +313,7 @@ func (cs *Cases) Introduce(tx domain.Tx, by domain.UserID, id domain.CaseID, s c
 
 // IntroduceLate is Introduce for what an earlier release linked to a case. It replaces nobody, and does
 // not count as work on the case. It leaves a case that is on its way for another day.
-func (cs *Cases) IntroduceLate(tx domain.Tx, id domain.CaseID, s care.Someone) (done bool, _ error) {
+func (cs *Cases) IntroduceLate(tx domain.Tx, id domain.CaseID, s care.RelatedPerson) (done bool, _ error) {
 	f, err := cs.loadCase(tx, id, "")
 	if errors.Is(err, domain.NotFound) {
 		return true, nil
@@ -326,10 +330,10 @@ func (cs *Cases) IntroduceLate(tx domain.Tx, id domain.CaseID, s care.Someone) (
 	if found {
 		return true, nil
 	}
-	return true, f.putSomeone(care.Record[care.Someone]{ID: care.ID(cs.cfg.NewID()), Data: s})
+	return true, f.putSomeone(care.Record[care.RelatedPerson]{ID: care.ID(cs.cfg.NewID()), Data: s})
 }
 
-// noteAgreed ends the wait for the question when a door has taken the yes itself.
+// noteAgreed ends the wait for the question when a channel has taken the yes itself.
 func (f *caseTx) noteAgreed(to Outsider) error {
 	r, found, err := f.someoneWithKey(to.Key)
 	if !found {
@@ -366,4 +370,4 @@ func (cs *Cases) HandCode(
 }
 
 // MayGetCode reports whether a code would show a anything.
-func (a Around) MayGetCode() bool { return a.MayAsk && a.Consent != "" && a.AgreedAt == "" }
+func (v RelatedPersonView) MayGetCode() bool { return v.MayAsk && v.Consent != "" && v.AgreedAt == "" }

@@ -48,7 +48,7 @@ func (k *Care) RequestClosure(ctx context.Context, by domain.Actor, id domain.Ca
 		r = ClosureRequest{NewClosure: in, ID: care.ID(f.cfg.NewID()), By: f.by, At: f.now}
 		return f.setClosureRequest(&r)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // WithdrawClosure says that the case goes on. It ends a request to close it, and an objection to its closure.
@@ -91,5 +91,5 @@ func (k *Care) ApproveClosure(ctx context.Context, by domain.Actor, id domain.Ca
 		c = f.c
 		return err
 	})
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }

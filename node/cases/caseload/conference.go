@@ -15,14 +15,14 @@ func (k *Care) Confer(ctx context.Context, by domain.Actor, id domain.CaseID, c 
 		if err := k.cs.takesRecords(f.c); err != nil {
 			return err
 		}
-		faults := domain.Checker(append(c.Check(), f.futureDayFaults("day", c.Day)...))
+		faults := domain.Checker(append(c.Check(), f.futureDayFieldErrors("day", c.Day)...))
 		for i, t := range tasks {
 			t = care.Task{What: t.What, Due: t.Due, For: t.For}
-			unfit, err := f.assigneeFaults(t.For)
+			unfit, err := f.assigneeFieldErrors(t.For)
 			if err != nil {
 				return err
 			}
-			faults.Within(domain.Indexed("tasks", i), append(t.Check(), unfit...))
+			faults.Within(domain.IndexedFieldName("tasks", i), append(t.Check(), unfit...))
 			r := newRecord(f, t)
 			if err := put(f.tx, table.Tasks, id, string(r.ID), r); err != nil {
 				return err

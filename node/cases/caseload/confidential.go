@@ -27,7 +27,7 @@ func (cs *Cases) notesFor(
 		if !n.Confidential || n.By == by.User {
 			continue
 		}
-		switch err := cs.gate.MaySee(tx, by, c, domain.Secret, ""); {
+		switch err := cs.authorizer.MaySee(tx, by, c, domain.Secret, ""); {
 		case errors.Is(err, domain.Forbidden):
 			list[i] = n.Veiled()
 		case err != nil:

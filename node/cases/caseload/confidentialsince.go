@@ -19,8 +19,10 @@ func (f *caseTx) noteMadeConfidential() error {
 
 // HiddenSince reports whether a case is confidential and hidden from by. If it was an ordinary case before, since is
 // when that changed. The caller must show neither result.
-func HiddenSince(tx domain.Tx, gate domain.Gate, by domain.Actor, id domain.CaseID) (isHidden bool, since time.Time, err error) {
-	hidden, err := hiddencases.Lookup(tx, gate, by, id)
+func HiddenSince(
+	tx domain.Tx, authorizer domain.Authorizer, by domain.Actor, id domain.CaseID,
+) (isHidden bool, since time.Time, err error) {
+	hidden, err := hiddencases.Lookup(tx, authorizer, by, id)
 	if err != nil {
 		return false, since, err
 	}

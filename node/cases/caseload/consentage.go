@@ -23,7 +23,7 @@ func (f *caseTx) checkGiver(c domain.Consent) error {
 	if err != nil || !c.NeedsGuardian {
 		return err
 	}
-	return domain.Faulty(domain.Fault{Field: "givenBy", Words: "must be a parent or guardian, because the person is under 18"})
+	return domain.Faulty(domain.FieldError{Field: "givenBy", Words: "must be a parent or guardian, because the person is under 18"})
 }
 
 // renews reports whether a new consent is the adult's answer to one that was given in childhood.
@@ -53,7 +53,7 @@ type Renewal struct {
 // Renewal returns the consents of a case that must be asked for again now, to whoever may record them.
 // The error is NotFound or Forbidden.
 func (cs *Cases) Renewal(ctx context.Context, by domain.Actor, id domain.CaseID) (out Renewal, err error) {
-	err = cs.cfg.ReadCase(ctx, by, domain.ReadCase, ofConsents, id, func(tx *domain.Reader, c domain.Case) error {
+	err = cs.cfg.ReadCase(ctx, by, domain.ReadCase, ofConsents, id, func(tx *domain.GuardedTx, c domain.Case) error {
 		if err := tx.May(domain.WriteCase, &c); err != nil {
 			return err
 		}
@@ -66,5 +66,5 @@ func (cs *Cases) Renewal(ctx context.Context, by domain.Actor, id domain.CaseID)
 		out.Consents = ConsentsToRenew(cs.cfg.Balai, born, consents, cs.now())
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }

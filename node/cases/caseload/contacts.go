@@ -45,7 +45,7 @@ func intakePeopleOf(
 		return people, err
 	}
 	_, form, err1 := caseforms.SheetOf(tx, c.ID, sheet.ID)
-	answers, err2 := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
+	answers, err2 := stored.Rows[forms.SavedSection](tx, table.FormAnswers, c.ID)
 	latest := forms.Latest(answers, sheet.ID)
 	section, _ := form.Section(sectionFamily)
 	family := mergeContacts(familyContacts(form.Form, section, latest[sectionFamily].Values, lang))

@@ -6,7 +6,7 @@ import (
 )
 
 // addOwnClaims is addClaims for what somebody here has typed.
-func (f *caseTx) addOwnClaims(claims []domain.Claim) error {
+func (f *caseTx) addOwnClaims(claims []domain.IdentityDetail) error {
 	return f.correcting(func() error {
 		if err := f.addClaims(claims); err != nil {
 			return err
@@ -32,7 +32,7 @@ func (f *caseTx) correctFormer(former domain.CaseID) error {
 	if former == "" {
 		return nil
 	}
-	all, err := domain.EpisodesWithSecret(f.tx, f.c)
+	all, err := domain.EpisodesIncludingConfidential(f.tx, f.c)
 	if err != nil || len(all) < 2 {
 		return err
 	}
@@ -46,5 +46,6 @@ func (f *caseTx) raiseCorrection(before domain.Person) error {
 	if err != nil || len(changed) == 0 {
 		return err
 	}
-	return feature.Raise(f.cfg.Facts, f.tx, feature.Wish{Kind: feature.Correction, Cases: []domain.Case{f.c}, Claims: changed, Before: before})
+	return feature.Raise(f.cfg.Facts, f.tx,
+		feature.SubjectNotice{Kind: feature.Correction, Cases: []domain.Case{f.c}, Claims: changed, Before: before})
 }

@@ -46,12 +46,12 @@ func (m Message) check() (faults domain.Checker) {
 // The error is Invalid, NotFound, Forbidden, or Conflict if nobody here works with the case any
 // more: then a new episode begins.
 func (cs *Cases) TellWorker(ctx context.Context, by domain.Actor, id domain.CaseID, m Message) (card domain.Card, err error) {
-	err = cs.cfg.WriteVia(ctx, by, domain.Register, ofCase, func(r *domain.Reader) error {
+	err = cs.cfg.WriteVia(ctx, by, domain.Register, ofCase, func(r *domain.GuardedTx) error {
 		c, shown, err := cs.tellWorker(r, by, id, m)
 		card, r.Line.Case, r.Line.Person = shown, c.ID, c.Person
 		return err
 	})
-	return stored.UnlessFailed(card, err)
+	return stored.ZeroOnError(card, err)
 }
 
 // TellWorkerIn is TellWorker inside the caller's transaction. The caller audits a refusal.
@@ -64,7 +64,7 @@ func (cs *Cases) TellWorkerIn(tx domain.Tx, by domain.Actor, id domain.CaseID, m
 }
 
 func (cs *Cases) tellWorker(tx domain.Tx, by domain.Actor, id domain.CaseID, m Message) (c domain.Case, card domain.Card, err error) {
-	if err := cmp.Or(domain.Faulty(m.check()...), cs.gate.Check(tx, by, domain.Register, nil)); err != nil {
+	if err := cmp.Or(domain.Faulty(m.check()...), cs.authorizer.Check(tx, by, domain.Register, nil)); err != nil {
 		return c, card, err
 	}
 	if c, err = cs.findableCase(tx, by, id); err != nil {
@@ -92,7 +92,7 @@ func (cs *Cases) FindCard(tx domain.Tx, by domain.Actor, id domain.CaseID) (doma
 	return cs.cardFor(tx, by, c)
 }
 
-// KeepMessage adds a note of by to a case. The caller has asked the gate. The audit line is in the
+// KeepMessage adds a note of by to a case. The caller has asked the authorizer. The audit line is in the
 // node's name: people read their own lines, and by need not be allowed to know of this case.
 func (cs *Cases) KeepMessage(tx domain.Tx, by domain.Actor, id domain.CaseID, m Message) error {
 	if m.Text == "" {
@@ -105,7 +105,7 @@ func (cs *Cases) KeepMessage(tx domain.Tx, by domain.Actor, id domain.CaseID, m 
 func (cs *Cases) addUnseen(
 	tx domain.Tx, by domain.UserID, id domain.CaseID, act domain.Action, what string, add func(*caseTx) error,
 ) error {
-	f, err := cs.loadCase(domain.AsNode(tx), id, by)
+	f, err := cs.loadCase(domain.UnguardedTx(tx), id, by)
 	if err != nil {
 		return err
 	}

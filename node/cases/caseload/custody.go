@@ -47,7 +47,7 @@ type HandoffLink struct {
 // The error is Conflict if the case has changed since it was packed, is closed or is at another balai, and Frozen if
 // it is on offer with another handoff. A second call with the same handoff has no effect.
 func (cs *Cases) Freeze(
-	tx domain.Tx, by domain.UserID, id domain.CaseID, packed Mark, h domain.HandoffID, to domain.BalaiCode,
+	tx domain.Tx, by domain.UserID, id domain.CaseID, packed VersionStamp, h domain.HandoffID, to domain.BalaiCode,
 ) (domain.Case, error) {
 	f, err := cs.loadCase(tx, id, by)
 	if err != nil {
@@ -72,14 +72,14 @@ func (cs *Cases) Freeze(
 		from:    linkNone,
 		to:      linkOffered,
 		state:   domain.OnOffer,
-		step:    domain.Step{What: domain.WasOffered, Other: to},
+		step:    domain.HistoryEntry{What: domain.WasOffered, Other: to},
 		set:     func(c *domain.Case) { c.Handoff, c.To = h, to },
 	})
 	return f.c, err
 }
 
 // checkOffer returns an error if the case may not be offered, or is no longer as it was packed.
-func (f *caseTx) checkOffer(link HandoffLink, packed Mark) error {
+func (f *caseTx) checkOffer(link HandoffLink, packed VersionStamp) error {
 	// A merger also moves the closed cases of a balai, although nobody may edit them.
 	isClosedCaseOfMerger := link.movesClosedCase() && f.c.State == domain.Closed
 	if !isClosedCaseOfMerger {
@@ -119,7 +119,7 @@ func (cs *Cases) HandOver(tx domain.Tx, stub Stub) (domain.Case, error) {
 		from:    linkOffered,
 		to:      linkGone,
 		state:   domain.HandedOver,
-		step:    domain.Step{What: domain.WentAway, Other: stub.To},
+		step:    domain.HistoryEntry{What: domain.WentAway, Other: stub.To},
 		at:      stub.At,
 		set: func(c *domain.Case) {
 			c.To, c.Epoch, c.Stage = stub.To, max(c.Epoch, stub.Epoch), domain.Termination
@@ -169,7 +169,7 @@ func (cs *Cases) TakeOver(tx domain.Tx, id domain.CaseID, h domain.HandoffID, ep
 		from:    linkArriving,
 		to:      linkReceived,
 		state:   domain.Open,
-		step:    domain.Step{What: domain.WasReceived, Other: f.c.From},
+		step:    domain.HistoryEntry{What: domain.WasReceived, Other: f.c.From},
 		at:      at,
 		set: func(c *domain.Case) {
 			c.Epoch, c.Ended, c.Reason = max(c.Epoch, epoch), time.Time{}, ""
@@ -209,7 +209,7 @@ func (cs *Cases) Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domai
 		from:    linkOffered,
 		to:      linkThawed,
 		state:   domain.Open,
-		step:    domain.Step{What: domain.WasThawed},
+		step:    domain.HistoryEntry{What: domain.WasThawed},
 		set:     func(c *domain.Case) { c.Handoff, c.To = "", "" },
 	})
 	return c, err
@@ -228,7 +228,7 @@ func (cs *Cases) Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (do
 		from:    linkArriving,
 		to:      linkBack,
 		state:   domain.HandedOver,
-		step:    domain.Step{What: domain.WentBack, Other: arriving.From},
+		step:    domain.HistoryEntry{What: domain.WentBack, Other: arriving.From},
 		set:     func(c *domain.Case) { c.To = c.From },
 	})
 	if err != nil {
@@ -279,11 +279,11 @@ func (cs *Cases) Link(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error 
 // A custodyMove describes how one event of a transfer changes the case at this balai.
 type custodyMove struct {
 	handoff  domain.HandoffID
-	from, to string             // the stage that the HandoffLink must have before the move, and has after it
-	state    domain.State       // the state of the case after the move
-	step     domain.Step        // what the history of the case shows for the move
-	at       time.Time          // when the event happened; zero means now
-	set      func(*domain.Case) // changes the other fields of the case
+	from, to string              // the stage that the HandoffLink must have before the move, and has after it
+	state    domain.State        // the state of the case after the move
+	step     domain.HistoryEntry // what the history of the case shows for the move
+	at       time.Time           // when the event happened; zero means now
+	set      func(*domain.Case)  // changes the other fields of the case
 }
 
 // applyLedgerMove loads a case and applies a move that no user has asked for, so the audit entry names the node.

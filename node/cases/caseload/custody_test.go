@@ -44,7 +44,7 @@ func (d *desk) export(t failer, id domain.CaseID) caseload.Bundle {
 	return b
 }
 
-func (d *desk) freeze(id domain.CaseID, mark caseload.Mark, h domain.HandoffID, to domain.BalaiCode) event {
+func (d *desk) freeze(id domain.CaseID, mark caseload.VersionStamp, h domain.HandoffID, to domain.BalaiCode) event {
 	return func(tx domain.Tx) (domain.Case, error) { return d.Freeze(tx, worker.User, id, mark, h, to) }
 }
 
@@ -112,7 +112,7 @@ func TestACaseTravelsAndComesBack(t *testing.T) {
 	mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
 	opened(t, srk) // so that the numbers of the two differ
 	c := furnished(t, mgl, false)
-	_, _, err := mgl.AddClaims(ctx, worker, c.ID, []domain.Claim{named("R."), {Kind: domain.ClaimBorn, Value: "2014..2016"}})
+	_, _, err := mgl.AddClaims(ctx, worker, c.ID, []domain.IdentityDetail{named("R."), {Kind: domain.DetailBorn, Value: "2014..2016"}})
 	ok(t, err)
 	_, err = mgl.AddNote(ctx, worker, c.ID, domain.Note{Kind: "progress", Text: "kurus"})
 	ok(t, err)
@@ -153,7 +153,8 @@ func TestACaseTravelsAndComesBack(t *testing.T) {
 	sameFile(t, mgl, c.ID, srk, there.ID)
 
 	// Two months later at Surakarta, then home.
-	_, _, err = srk.AddClaims(ctx, worker, there.ID, []domain.Claim{{Kind: domain.ClaimNIK, Value: "3307041708150001", Standing: domain.Verified}})
+	_, _, err = srk.AddClaims(ctx, worker, there.ID,
+		[]domain.IdentityDetail{{Kind: domain.DetailNIK, Value: "3307041708150001", Standing: domain.Verified}})
 	ok(t, err)
 	_, err = srk.AddDocument(ctx, worker, there.ID, domain.Document{Kind: "akta", Title: "Akta"}, strings.NewReader("akta kelahiran"))
 	ok(t, err)
@@ -173,7 +174,7 @@ func TestACaseTravelsAndComesBack(t *testing.T) {
 	o, err = mgl.Get(ctx, worker, c.ID)
 	ok(t, err)
 	wantValue(t, "the stub of the returned case", o.Stub, nil)
-	wantValue(t, "the NIK that the other balai added", o.Person.Value(domain.ClaimNIK), "3307041708150001")
+	wantValue(t, "the NIK that the other balai added", o.Person.Value(domain.DetailNIK), "3307041708150001")
 	wantValue(t, "the number of documents", o.Documents, 2)
 	wantValue(t, "the name", o.Person.Name(), "R.")
 	sameFile(t, mgl, c.ID, srk, there.ID)
@@ -203,7 +204,7 @@ func onlyAddenda(t *testing.T, d *desk, id domain.CaseID) {
 	kind(t, err, domain.Frozen)
 	_, err = d.Reopen(ctx, worker, id, c.Version, "")
 	kind(t, err, domain.Frozen)
-	_, _, err = d.AddClaims(ctx, worker, id, []domain.Claim{named("X")})
+	_, _, err = d.AddClaims(ctx, worker, id, []domain.IdentityDetail{named("X")})
 	kind(t, err, domain.Frozen)
 	_, err = d.AddNote(ctx, worker, id, domain.Note{Kind: "progress", Text: "x"})
 	kind(t, err, domain.Frozen)
@@ -332,7 +333,8 @@ func TestFreezeRefusesWhatChangedSincePacking(t *testing.T) {
 		"a document": func(d *desk, c domain.Case) error { _, err := useCases()["AddDocument"].call(d, c); return err },
 		"a consent":  func(d *desk, c domain.Case) error { _, err := useCases()["AddConsent"].call(d, c); return err },
 		"a claim by way of another case of the person": func(d *desk, c domain.Case) error {
-			_, _, _, err := d.Open(ctx, worker, domain.Intake{Again: c.ID, Claims: []domain.Claim{named("X")}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask})
+			_, _, _, err := d.Open(ctx, worker,
+				domain.Intake{Again: c.ID, Claims: []domain.IdentityDetail{named("X")}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask})
 			return err
 		},
 	} {
@@ -370,7 +372,7 @@ func TestAnEventThatDoesNotFitTheCaseIsRefused(t *testing.T) {
 func TestAHostileBundleChangesNothingOfOurs(t *testing.T) {
 	mgl, srk := newDesk(t, "MGL", wib), newDesk(t, "SRK", wib)
 	c := furnished(t, mgl, false)
-	_, _, err := mgl.AddClaims(ctx, worker, c.ID, []domain.Claim{named("R.")})
+	_, _, err := mgl.AddClaims(ctx, worker, c.ID, []domain.IdentityDetail{named("R.")})
 	ok(t, err)
 	note, err := mgl.AddNote(ctx, worker, c.ID, domain.Note{Kind: "progress", Text: "yang asli"})
 	ok(t, err)
@@ -386,7 +388,8 @@ func TestAHostileBundleChangesNothingOfOurs(t *testing.T) {
 	forged := note
 	forged.ID = id[domain.NoteID]("9")
 	back.Notes = append(back.Notes, forged) // says that it was written here
-	back.Person.Claims = append(back.Person.Claims, domain.Claim{Kind: domain.ClaimName, Value: "Bukan R.", Standing: domain.Stated, Balai: "MGL", At: start})
+	back.Person.Claims = append(back.Person.Claims,
+		domain.IdentityDetail{Kind: domain.DetailName, Value: "Bukan R.", Standing: domain.Stated, Balai: "MGL", At: start})
 	back.Case.Number, back.Case.Lead, back.Case.Register = "MGL-2026-00099", id[domain.UserID]("9"), "2026/00099"
 	back.Consents[0].Purpose = "apa saja"
 	home := mgl.apply(t, mgl.adopt(back, mgl.arrival(t, srk, back, h2)))
@@ -426,7 +429,8 @@ func TestABundleThatIsNotWellFormedIsRefused(t *testing.T) {
 		"digest":   func(b *caseload.Bundle, _ *caseload.Arrival) { b.Documents[0].Digest = "" },
 		"a script": func(b *caseload.Bundle, _ *caseload.Arrival) { b.Documents[0].Media = "text/html" },
 		"claims without end": func(b *caseload.Bundle, _ *caseload.Arrival) {
-			b.Person.Claims = slices.Repeat([]domain.Claim{{Kind: domain.ClaimName, Value: "Ani", Standing: domain.Stated}}, 10*domain.MaxClaims+1)
+			b.Person.Claims = slices.Repeat([]domain.IdentityDetail{{Kind: domain.DetailName, Value: "Ani", Standing: domain.Stated}},
+				10*domain.MaxIdentityDetails+1)
 		},
 		"no content": func(_ *caseload.Bundle, a *caseload.Arrival) { a.Blobs = nil },
 	} {
@@ -523,7 +527,7 @@ func TestAnEpochOnlyGrowsAndLeavesTheVersionAlone(t *testing.T) {
 	wantValue(t, "the revision", o.Case.Revision, c.Revision)
 }
 
-// FuzzAdopt gives the room whatever a hostile member may have sealed.
+// FuzzAdopt gives the feature whatever a hostile member may have sealed.
 func FuzzAdopt(f *testing.F) {
 	mgl := newDesk(f, "MGL", wib)
 	c := opened(f, mgl, named("R."))

@@ -42,7 +42,7 @@ func (cs *Cases) Unclose(tx domain.Tx, id domain.CaseID) error {
 	if err := f.Save(false); err != nil {
 		return err
 	}
-	return f.Step(domain.Step{What: domain.WasReopened})
+	return f.Step(domain.HistoryEntry{What: domain.WasReopened})
 }
 
 // TakeBack makes a case that was handed over editable here again, as it was when it left. The federation officers
@@ -58,12 +58,12 @@ func (cs *Cases) TakeBack(tx domain.Tx, id domain.CaseID, h domain.HandoffID, ep
 		from:    linkNone,
 		to:      linkReceived,
 		state:   domain.Open,
-		step:    domain.Step{What: domain.WasReceived, Other: f.c.To},
+		step:    domain.HistoryEntry{What: domain.WasReceived, Other: f.c.To},
 		set: func(c *domain.Case) {
 			c.Handoff, c.To, c.Epoch, c.Ended, c.Reason = h, "", max(c.Epoch, epoch), time.Time{}, ""
 			// If the case became confidential after it left, only the other balai knew why. The case then
 			// gets all confidentiality groups as its own, and the head here decides which of them stay.
-			c.Secrecy, c.Hidden = c.Groups(), false
+			c.Confidentiality, c.Hidden = c.Groups(), false
 		},
 	})
 	return f.c, err

@@ -48,7 +48,7 @@ var errNoMark = domain.NotFound.Because("this person has no mark of danger that 
 // Danger returns the mark of the person of a case, to whoever reads the case, helps with it, or is on
 // duty. The error is Forbidden or NotFound; the latter also for those on duty if there is no mark.
 func (cs *Cases) Danger(ctx context.Context, by domain.Actor, id domain.CaseID, lang domain.Language) (v DangerView, err error) {
-	err = cs.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofDanger, func(r *domain.Reader) error {
+	err = cs.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofDanger, func(r *domain.GuardedTx) error {
 		c, act, err := openForDanger(r, by, id, reaches...)
 		if err != nil {
 			return err
@@ -63,12 +63,12 @@ func (cs *Cases) Danger(ctx context.Context, by domain.Actor, id domain.CaseID, 
 		if OnlyWatches(act) && !v.Mark.Stands() {
 			return errNoMark
 		}
-		if seen := file.seenBy(r, cs.gate, by); OnlyWatches(act) {
+		if seen := file.seenBy(r, cs.authorizer, by); OnlyWatches(act) {
 			veilLine(r, seen)
 		} else if !slices.ContainsFunc(seen, seenSign.isOpen) {
 			r.Line.What = ofCase
 		}
-		p, err1 := PersonForTeam(r, cs.Assistance().gate(), by, c)
+		p, err1 := PersonForTeam(r, cs.Assistance().authorizer(), by, c)
 		stays, err2 := records[care.Stay](r, table.Stays, id)
 		worker, err3 := accountOf(r, c.Lead)
 		stay, _ := care.CurrentStay(stays, cs.cfg.Balai)
@@ -85,19 +85,19 @@ func (cs *Cases) Danger(ctx context.Context, by domain.Actor, id domain.CaseID, 
 		}
 		return errors.Join(err, err1, err2, err3)
 	})
-	return stored.UnlessFailed(v, err)
+	return stored.ZeroOnError(v, err)
 }
 
 // isOpen reports whether every reader of the case may know of s.
 func (s seenSign) isOpen() bool { return !s.apart && !s.ofSecretSection() }
 
 func (s seenSign) ofSecretSection() bool {
-	return s.Secrecy != "" && !slices.Contains(s.in.Groups(), s.Secrecy)
+	return s.Confidentiality != "" && !slices.Contains(s.in.Groups(), s.Confidentiality)
 }
 
 // veilLine keeps the trail of a case from telling its readers of signs that are hidden from them. The line
 // goes under the secret episode. Of a secret section it says only that the case was read.
-func veilLine(r *domain.Reader, signs []seenSign) {
+func veilLine(r *domain.GuardedTx, signs []seenSign) {
 	if slices.ContainsFunc(signs, seenSign.isOpen) {
 		return
 	}
@@ -112,7 +112,7 @@ func veilLine(r *domain.Reader, signs []seenSign) {
 }
 
 // openForDanger opens a case by the first of some rights that whoever asks has.
-func openForDanger(r *domain.Reader, by domain.Actor, id domain.CaseID, acts ...domain.Action) (domain.Case, domain.Action, error) {
+func openForDanger(r *domain.GuardedTx, by domain.Actor, id domain.CaseID, acts ...domain.Action) (domain.Case, domain.Action, error) {
 	chosen := acts[0]
 	for _, act := range acts {
 		c, ok, err := r.Listed(act, id)
@@ -139,7 +139,7 @@ func (cs *Cases) markOf(tx domain.Tx, by domain.Actor, c domain.Case) (danger.Ma
 }
 
 func (cs *Cases) markFor(tx domain.Tx, by domain.Actor, file DangerFile) (m danger.Mark, err error) {
-	m = file.For(tx, cs.gate, by)
+	m = file.For(tx, cs.authorizer, by)
 	if !m.Stands() || hasEnded(file.Case) {
 		return m, nil
 	}
@@ -147,7 +147,7 @@ func (cs *Cases) markFor(tx domain.Tx, by domain.Actor, file DangerFile) (m dang
 	if err != nil {
 		return m, err
 	}
-	m.MayLower = !hasLeft && checkInCare(file.Case) == nil && cs.gate.Check(tx, withStepUp(by), domain.Assign, &file.Case) == nil
+	m.MayLower = !hasLeft && checkInCare(file.Case) == nil && cs.authorizer.Check(tx, withStepUp(by), domain.Assign, &file.Case) == nil
 	m.Told, err = cs.toldOf(tx, file, m)
 	m.Unread = file.KnownTo(by.User, m.Signs).IsZero() && slices.ContainsFunc(m.Told, func(t danger.Told) bool { return t.User == by.User })
 	return m, err
@@ -179,7 +179,7 @@ func (cs *Cases) toldOf(tx domain.Tx, file DangerFile, m danger.Mark) (list []da
 				who.Grants = append(who.Grants, g.Group)
 			}
 		}
-		shared := slices.DeleteFunc(file.For(tx, cs.gate, who).Signs, func(s danger.Sign) bool { return !m.Has(s.ID) })
+		shared := slices.DeleteFunc(file.For(tx, cs.authorizer, who).Signs, func(s danger.Sign) bool { return !m.Has(s.ID) })
 		if len(shared) > 0 {
 			order[u.ID] = cmp.Or(part, len(parts))
 			list = append(list, danger.Told{User: u.ID, Name: u.Name, As: parts[part], Knows: file.KnownTo(u.ID, shared)})
@@ -195,7 +195,7 @@ func (cs *Cases) toldOf(tx domain.Tx, file DangerFile, m danger.Mark) (list []da
 func (d DangerFile) planFacts(lang domain.Language) (facts []BriefFact) {
 	var plan watchedSheet
 	for _, s := range d.episodes[0].sheets {
-		if s.isSafetyPlan() && (plan.ID == "" || forms.CompareSheets(s.Sheet, plan.Sheet) < 0) {
+		if s.isSafetyPlan() && (plan.ID == "" || forms.CompareInstances(s.FormInstance, plan.FormInstance) < 0) {
 			plan = s
 		}
 	}
@@ -217,7 +217,7 @@ func (d DangerFile) planFacts(lang domain.Language) (facts []BriefFact) {
 func (cs *Cases) loweredIn(tx domain.Tx, by domain.Actor, file DangerFile) (list []danger.Lowered) {
 	for _, r := range slices.Backward(file.episodes[0].entries) {
 		l := r.Data.Lowered
-		if l == nil || r.Data.Secrecy != "" && cs.gate.MaySee(tx, by, file.Case, domain.Secret, r.Data.Secrecy) != nil {
+		if l == nil || r.Data.Confidentiality != "" && cs.authorizer.MaySee(tx, by, file.Case, domain.Secret, r.Data.Confidentiality) != nil {
 			continue
 		}
 		var signs []danger.Sign
@@ -233,7 +233,7 @@ func (cs *Cases) loweredIn(tx domain.Tx, by domain.Actor, file DangerFile) (list
 // KnowDanger notes that by knows of these signs. One that has come since stays unread, and one that no
 // longer stands is passed over. The error is Forbidden or NotFound.
 func (cs *Cases) KnowDanger(ctx context.Context, by domain.Actor, id domain.CaseID, signs []string) error {
-	return cs.cfg.WriteVia(ctx, by, access.Assist, ofDangerKnown, func(r *domain.Reader) error {
+	return cs.cfg.WriteVia(ctx, by, access.Assist, ofDangerKnown, func(r *domain.GuardedTx) error {
 		c, _, err := openForDanger(r, by, id, access.Assist, domain.Assign, domain.Entrust, domain.PrepareAnswer)
 		if err != nil {
 			return err
@@ -242,7 +242,7 @@ func (cs *Cases) KnowDanger(ctx context.Context, by domain.Actor, id domain.Case
 		if err != nil {
 			return err
 		}
-		known := slices.DeleteFunc(file.seenBy(r, cs.gate, by), func(s seenSign) bool { return isOver(c) || !slices.Contains(signs, s.ID) })
+		known := slices.DeleteFunc(file.seenBy(r, cs.authorizer, by), func(s seenSign) bool { return isOver(c) || !slices.Contains(signs, s.ID) })
 		if veilLine(r, known); len(known) == 0 {
 			return nil
 		}
@@ -266,7 +266,7 @@ func withoutToken(by domain.Actor) domain.Actor {
 // The error is Invalid with the fields, Conflict if a sign stands no longer or the case is not in the care
 // of this balai, Frozen, Forbidden or NotFound.
 func (cs *Cases) LowerDanger(ctx context.Context, by domain.Actor, id domain.CaseID, l danger.Lowering) (m danger.Mark, err error) {
-	err = cs.cfg.WriteCase(ctx, by, domain.Assign, ofDangerLowered, id, func(r *domain.Reader, c domain.Case) error {
+	err = cs.cfg.WriteCase(ctx, by, domain.Assign, ofDangerLowered, id, func(r *domain.GuardedTx, c domain.Case) error {
 		if err := cmp.Or(checkInCare(c), domain.Faulty(l.Check()...)); err != nil {
 			return err
 		}
@@ -277,7 +277,7 @@ func (cs *Cases) LowerDanger(ctx context.Context, by domain.Actor, id domain.Cas
 		if err != nil {
 			return err
 		}
-		chosen := slices.DeleteFunc(file.seenBy(r, cs.gate, by), func(s seenSign) bool { return !slices.Contains(l.Signs, s.ID) })
+		chosen := slices.DeleteFunc(file.seenBy(r, cs.authorizer, by), func(s seenSign) bool { return !slices.Contains(l.Signs, s.ID) })
 		if len(chosen) != len(slices.Compact(slices.Sorted(slices.Values(l.Signs)))) {
 			return domain.Conflict.Because("the mark has changed meanwhile; look at it again")
 		}
@@ -286,7 +286,7 @@ func (cs *Cases) LowerDanger(ctx context.Context, by domain.Actor, id domain.Cas
 			return err
 		}
 		if l.Reason == danger.Reassessed && !file.assessedAfter(chosen[len(chosen)-1].Sign, review) {
-			return domain.Faulty(domain.Fault{Field: "reason", Words: "needs a new assessment that is signed; have one made first"})
+			return domain.Faulty(domain.FieldError{Field: "reason", Words: "needs a new assessment that is signed; have one made first"})
 		}
 		veilLine(r, chosen)
 		if err := cs.writeLowering(r, by, file, chosen, l); err != nil {
@@ -295,7 +295,7 @@ func (cs *Cases) LowerDanger(ctx context.Context, by domain.Actor, id domain.Cas
 		m, err = cs.markOf(r, by, c)
 		return err
 	})
-	return stored.UnlessFailed(m, err)
+	return stored.ZeroOnError(m, err)
 }
 
 // assessedAfter reports whether another form that looks for danger was signed in the case since a sign.
@@ -306,14 +306,14 @@ func (d DangerFile) assessedAfter(s danger.Sign, review CaseReview) bool {
 }
 
 // writeLowering writes what is secret apart: under the secret episode, and with the group of the section.
-func (cs *Cases) writeLowering(r *domain.Reader, by domain.Actor, file DangerFile, signs []seenSign, l danger.Lowering) error {
+func (cs *Cases) writeLowering(r *domain.GuardedTx, by domain.Actor, file DangerFile, signs []seenSign, l danger.Lowering) error {
 	type place struct {
 		id    domain.CaseID
-		group domain.Secrecy
+		group domain.ConfidentialityGroup
 	}
 	ids := map[place][]string{}
 	for _, s := range signs {
-		at := place{file.Case.ID, s.Secrecy}
+		at := place{file.Case.ID, s.Confidentiality}
 		if s.apart {
 			at.id = s.in.ID
 		}
@@ -329,7 +329,8 @@ func (cs *Cases) writeLowering(r *domain.Reader, by domain.Actor, file DangerFil
 		if err != nil {
 			return err
 		}
-		f, entry := cs.caseIn(r, c, by.User), danger.Entry{Lowered: &danger.Lowering{Signs: list, Reason: l.Reason, Words: l.Words}, Secrecy: at.group}
+		f, entry := cs.caseIn(r, c, by.User),
+			danger.Entry{Lowered: &danger.Lowering{Signs: list, Reason: l.Reason, Words: l.Words}, Confidentiality: at.group}
 		if err := saveRecord(f, table.Dangers, newRecord(f, entry)); err != nil {
 			return err
 		}

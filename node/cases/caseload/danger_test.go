@@ -24,17 +24,17 @@ import (
 type ward struct {
 	*desk
 	t                                     *testing.T
-	waits                                 *tasklist.Index
+	taskIndex                             *tasklist.Index
 	c                                     domain.Case
 	lead, chief, nurse, duty, other, head domain.Actor
 }
 
 func newWard(t *testing.T, code domain.BalaiCode) *ward {
 	w := &ward{desk: newDesk(t, code, wib), t: t}
-	w.conf.Gate, w.conf.Trail = access.Gate{Clock: w.now}, access.Trail{Clock: w.now}
+	w.conf.Authorizer, w.conf.Trail = access.Authorizer{Clock: w.now}, access.AuditTrail{Clock: w.now}
 	w.Cases = surely(caseload.New(w.conf))
-	w.waits = tasklist.Over(w.Cases)
-	w.store.Wrote = w.waits.Wrote
+	w.taskIndex = tasklist.Over(w.Cases)
+	w.store.Wrote = w.taskIndex.Wrote
 	hire := func(digit string, role domain.Role, unit string) domain.Actor {
 		a := domain.Actor{User: id[domain.UserID](digit), Name: "Staf " + digit, Roles: []domain.Role{role}, Unit: unit}
 		w.put(table.Users, "", string(a.User), map[string]any{"id": a.User, "name": a.Name, "roles": a.Roles, "unit": unit, "password": "x"})
@@ -43,7 +43,7 @@ func newWard(t *testing.T, code domain.BalaiCode) *ward {
 	w.lead, w.chief, w.nurse = hire("1", domain.Worker, "satu"), hire("2", domain.Supervisor, "satu"), hire("3", staffing.Nurse, "")
 	w.duty, w.other, w.head = hire("4", domain.Worker, "dua"), hire("5", domain.Worker, "satu"), hire("6", domain.Head, "")
 	ok(t, w.store.Update(ctx, access.Duty{Users: []domain.UserID{w.duty.User}}.Put))
-	w.c = w.open(w.lead, domain.Intake{Claims: []domain.Claim{named("Siti Aminah")}})
+	w.c = w.open(w.lead, domain.Intake{Claims: []domain.IdentityDetail{named("Siti Aminah")}})
 	w.put(table.Teams, w.c.ID, string(w.nurse.User), access.TeamMember{User: w.nurse.User, As: "perawat", Narrow: true})
 	return w
 }
@@ -67,7 +67,7 @@ func (w *ward) edit(id domain.CaseID, change func(*domain.Case)) {
 }
 
 // answer saves one section of a form a minute later. Pairs are keys and values.
-func (w *ward) answer(code, section string, pairs ...string) forms.Sheet {
+func (w *ward) answer(code, section string, pairs ...string) forms.FormInstance {
 	w.at(w.now().Add(time.Minute))
 	s := surely(w.Forms().Begin(ctx, w.lead, w.c.ID, code))
 	view := surely(w.Forms().Sheet(ctx, w.lead, w.c.ID, s.ID))
@@ -115,14 +115,14 @@ func (w *ward) lower(by domain.Actor, reason string) error {
 	return err
 }
 
-// asked holds the errands about danger of lead, supervisor, nurse, duty, another worker and the head against want.
+// asked holds the tasks about danger of lead, supervisor, nurse, duty, another worker and the head against want.
 func (w *ward) asked(want string) {
 	w.t.Helper()
 	var all []string
 	for _, by := range []domain.Actor{w.lead, w.chief, w.nurse, w.duty, w.other, w.head} {
 		var kinds []string
 		below := false
-		for _, e := range surely(w.waits.Errands(ctx, by, tasklist.ErrandQuery{})).Items {
+		for _, e := range surely(w.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items {
 			ordinary := e.Dangers == nil && e.Kind != tasklist.IncidentOpen
 			if below = below || ordinary; ordinary || e.Case != w.c.ID {
 				continue
@@ -139,7 +139,7 @@ func (w *ward) asked(want string) {
 }
 
 func (w *ward) listed(by domain.Actor) int {
-	list := surely(w.waits.Worklist(ctx, by, tasklist.WorklistQuery{Filter: "danger"}))
+	list := surely(w.taskIndex.Worklist(ctx, by, tasklist.WorklistQuery{Filter: "danger"}))
 	if len(list.Items) != list.Total || slices.ContainsFunc(list.Items, func(l tasklist.CaseLine) bool { return l.Dangers == nil }) {
 		w.t.Errorf("the filter gives %s %+v", by.Name, list)
 	}
@@ -165,7 +165,7 @@ func TestADangerousAnswerReachesThoseWhoMustAct(t *testing.T) {
 	if w.listed(w.chief) != 1 || w.listed(w.other) != 0 {
 		t.Error("the list does not show the mark to those who read the case, and to them alone")
 	}
-	called := surely(w.waits.UrgentMarks(ctx, w.duty))
+	called := surely(w.taskIndex.UrgentMarks(ctx, w.duty))
 
 	ok(t, w.KnowDanger(ctx, w.duty, w.c.ID, w.signs(w.duty)))
 	ok(t, w.KnowDanger(ctx, w.head, w.c.ID, w.signs(w.head)))
@@ -190,7 +190,7 @@ func TestADangerousAnswerReachesThoseWhoMustAct(t *testing.T) {
 
 	w.answer(forms.Rapid, "keselamatan", "bunuh_diri", "rencana", "ancaman", "yes")
 	w.asked(allAsked)
-	if again := surely(w.waits.UrgentMarks(ctx, w.duty)); len(called) != 1 || len(again) != 1 || again[0] == called[0] {
+	if again := surely(w.taskIndex.UrgentMarks(ctx, w.duty)); len(called) != 1 || len(again) != 1 || again[0] == called[0] {
 		t.Errorf("a new sign must call anew: %v, then %v", called, again)
 	}
 	surely(w.ReportIncident(ctx, w.nurse, w.c.ID, caseload.IncidentReport{Event: "sakit", Account: "Sesak"}))
@@ -273,13 +273,13 @@ func TestTheMarkIsOnThePersonAndKeepsSecrets(t *testing.T) {
 		t.Errorf("the worker of the new case, who does not read the old one, sees %+v", s)
 	}
 
-	w.edit(first.ID, func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} })
+	w.edit(first.ID, func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} })
 	w.asked(nobodyAsked)
 	w.fears(w.other)
 	if w.listed(w.chief) != 0 || len(w.travelling()) != 0 {
 		t.Error("the sign of a secret episode is in a list, or travels")
 	}
-	w.chief.Grants = []domain.Secrecy{domain.SecretHIV}
+	w.chief.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	w.asked("|safety||||")
 	ok(t, w.lower(w.chief, danger.Slip))
 	w.asked(nobodyAsked)
@@ -292,7 +292,7 @@ func TestJoinedRecordsShareTheirMark(t *testing.T) {
 	w := newWard(t, "SRK")
 	first := w.c
 	w.answer(forms.Rapid, "keselamatan", "bunuh_diri", "rencana")
-	w.c = w.open(w.other, domain.Intake{Claims: []domain.Claim{named("Siti Aminah")}})
+	w.c = w.open(w.other, domain.Intake{Claims: []domain.IdentityDetail{named("Siti Aminah")}})
 	w.asked(nobodyAsked)
 	surely(w.Judge(ctx, w.chief, w.c.ID, first.ID, domain.Judgement{Verdict: domain.SameOne, Why: "dikenali keluarganya"}))
 	w.fears(w.other, danger.SuicidePlan)
@@ -303,7 +303,7 @@ func TestASecretCaseOrSectionTellsNobodyElseOfItsDanger(t *testing.T) {
 	w := newWard(t, "SRK")
 	label := domain.Label{ID: "x", EN: "x"}
 	question := forms.Field{Key: "q", Label: label, Kind: forms.FieldYesNo, Danger: []forms.DangerRule{{Kind: danger.Threat, Is: []string{forms.Yes}}}}
-	section := forms.Section{Key: "s", Title: label, Class: domain.Secret, Secrecy: domain.SecretTPPO, Fields: []forms.Field{question}}
+	section := forms.Section{Key: "s", Title: label, Class: domain.Secret, Confidentiality: domain.SecretTPPO, Fields: []forms.Field{question}}
 	surely(w.Forms().PutForm(ctx, w.head, forms.Form{Code: "X", From: "2020-01-01", Title: label, Sections: []forms.Section{section}}))
 	w.answer("X", "s", "q", forms.Yes)
 	w.asked("safety|||||")
@@ -314,12 +314,12 @@ func TestASecretCaseOrSectionTellsNobodyElseOfItsDanger(t *testing.T) {
 	w.fears(w.chief, danger.SuicidePlan)
 	w.fears(w.lead, danger.SuicidePlan, danger.Threat)
 
-	w.edit(w.c.ID, func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretTPPO} })
+	w.edit(w.c.ID, func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretTPPO} })
 	w.asked("safety|||||")
 	for _, by := range []domain.Actor{w.duty, w.head} {
 		_, err := w.Danger(ctx, by, w.c.ID, domain.English)
 		kind(t, err, domain.NotFound)
-		if marks := surely(w.waits.UrgentMarks(ctx, by)); marks != nil {
+		if marks := surely(w.taskIndex.UrgentMarks(ctx, by)); marks != nil {
 			t.Errorf("%s is called", by.Name)
 		}
 	}

@@ -56,11 +56,11 @@ func (d DangerFile) NeedsFollowUp() bool {
 }
 
 // toFollowUp returns the signs of a closed case that still ask something of its readers.
-func (d DangerFile) toFollowUp(tx domain.Tx, gate Gate, by domain.Actor) []seenSign {
-	if !d.NeedsFollowUp() || Reach(tx, gate, by, d.Case) != domain.ReadCase {
+func (d DangerFile) toFollowUp(tx domain.Tx, authorizer Authorizer, by domain.Actor) []seenSign {
+	if !d.NeedsFollowUp() || Reach(tx, authorizer, by, d.Case) != domain.ReadCase {
 		return nil
 	}
-	return slices.DeleteFunc(d.seenBy(tx, gate, by), func(s seenSign) bool { return slices.Contains(d.followedUp, s.ID) })
+	return slices.DeleteFunc(d.seenBy(tx, authorizer, by), func(s seenSign) bool { return slices.Contains(d.followedUp, s.ID) })
 }
 
 // FollowUpDanger takes signs of a closed case off the list of the supervisor and the head, which only they may.
@@ -72,12 +72,12 @@ func (cs *Cases) FollowUpDanger(ctx context.Context, by domain.Actor, id domain.
 		faults.Addf("signs", "is missing")
 	}
 	in.Signs = slices.Compact(slices.Sorted(slices.Values(in.Signs)))
-	return cs.cfg.WriteCase(ctx, by, domain.Assign, ofDangerFollowUp, id, func(r *domain.Reader, c domain.Case) error {
+	return cs.cfg.WriteCase(ctx, by, domain.Assign, ofDangerFollowUp, id, func(r *domain.GuardedTx, c domain.Case) error {
 		file, err := DangersOf(r, c, cs.cfg.Balai)
 		if err := cmp.Or(err, domain.Faulty(faults...)); err != nil {
 			return err
 		}
-		chosen := slices.DeleteFunc(file.toFollowUp(r, cs.gate, by), func(s seenSign) bool { return !slices.Contains(in.Signs, s.ID) })
+		chosen := slices.DeleteFunc(file.toFollowUp(r, cs.authorizer, by), func(s seenSign) bool { return !slices.Contains(in.Signs, s.ID) })
 		if len(chosen) != len(in.Signs) {
 			return domain.Conflict.Because("the mark has changed meanwhile; look at it again")
 		}
@@ -93,7 +93,7 @@ func (cs *Cases) FollowUpDanger(ctx context.Context, by domain.Actor, id domain.
 // followUpsFor returns the follow-ups of which by sees every sign, newest first.
 func (cs *Cases) followUpsFor(tx domain.Tx, by domain.Actor, file DangerFile) (list []RiskFollowedUp, _ error) {
 	row, err := reviewRowOf(tx, file.Case.ID)
-	seen := danger.Mark{Signs: plainSigns(file.seenBy(tx, cs.gate, by))}
+	seen := danger.Mark{Signs: plainSigns(file.seenBy(tx, cs.authorizer, by))}
 	for _, done := range slices.Backward(row.FollowUps) {
 		if !slices.ContainsFunc(done.Signs, func(id string) bool { return !seen.Has(id) }) {
 			list = append(list, done)

@@ -32,7 +32,7 @@ func (cs *Cases) raiseFromDraft(ctx context.Context, by domain.Actor, d Draft) e
 		return nil
 	}
 	// The line has the word of any answer, because the section may be secret.
-	err := cs.cfg.WriteVia(ctx, by, domain.AddToCase, caseforms.PartAnswers, func(r *domain.Reader) error {
+	err := cs.cfg.WriteVia(ctx, by, domain.AddToCase, caseforms.PartAnswers, func(r *domain.GuardedTx) error {
 		c, act, err := openForDanger(r, by, d.Case, domain.AddToCase, access.Assist)
 		f := cs.caseIn(r, c, by.User)
 		if err == nil && act == access.Assist {
@@ -104,10 +104,10 @@ func (f *caseTx) signsOfDraft(by domain.Actor, d Draft) (signs []danger.Sign, er
 	for _, s := range all {
 		key, ours := strings.CutPrefix(d.Form, SectionDraft(string(s.ID), ""))
 		section, _ := s.form.Section(key)
-		if !ours || s.rules[key] == nil || !s.Ended().IsZero() || caseforms.CheckWritable(f.c, s.Sheet) != nil {
+		if !ours || s.rules[key] == nil || !s.Ended().IsZero() || caseforms.CheckWritable(f.c, s.FormInstance) != nil {
 			continue
 		}
-		if section, _ = s.form.Open(section, forms.Answer{}, f.sightOf(f.tx, by, f.c)); len(section.Fields) == 0 {
+		if section, _ = s.form.Open(section, forms.SavedSection{}, f.sightOf(f.tx, by, f.c)); len(section.Fields) == 0 {
 			continue
 		}
 		signs = append(signs, f.signsOfTyped(s, section, d.Fields, all)...)
@@ -118,7 +118,9 @@ func (f *caseTx) signsOfDraft(by domain.Actor, d Draft) (signs []danger.Sign, er
 // signsOfTyped returns the signs that saving some values in a section would add.
 func (f *caseTx) signsOfTyped(s watchedSheet, section forms.Section, values forms.Values, all []watchedSheet) (signs []danger.Sign) {
 	key, saved := section.Key, s.answers[section.Key]
-	typed := forms.Answer{Section: key, Values: section.Clean(values), Secrecy: section.Secrecy, At: f.now, By: f.by, Balai: f.cfg.Balai}
+	typed := forms.SavedSection{
+		Section: key, Values: section.Clean(values), Confidentiality: section.Confidentiality, At: f.now, By: f.by, Balai: f.cfg.Balai,
+	}
 	known := s.signsIn(key, saved, all)
 	if len(saved) > 0 { // what was carried over and still stands in the form is no news
 		known = append(known, s.signsIn(key, append(slices.Clone(saved), saved[len(saved)-1]), all)...)

@@ -64,7 +64,7 @@ func (p personFile) dangers(tx domain.Tx, c domain.Case, here domain.BalaiCode) 
 	for _, one := range p.Cases {
 		e := episodeSigns{of: one.Case, apart: one.ID != c.ID && (!one.Known || !isOrdinary(one.Case)), bridges: one.Links}
 		opened := true
-		if r, asks := tx.(*domain.Reader); asks && e.apart {
+		if r, asks := tx.(*domain.GuardedTx); asks && e.apart {
 			_, opened, err = r.Listed(domain.ReadCase, one.ID)
 		}
 		if opened {
@@ -147,11 +147,12 @@ type seenSign struct {
 
 // signs returns what stands, newest first, for a reader who reads some secret episodes and secret sections.
 // What is hidden from them neither raises nor lowers anything.
-func (d DangerFile) signs(episode func(domain.Case) bool, section func(domain.Case, domain.Secrecy) bool) (list []seenSign) {
+func (d DangerFile) signs(episode func(domain.Case) bool, section func(domain.Case, domain.ConfidentialityGroup) bool) (list []seenSign) {
 	seen := slices.DeleteFunc(slices.Clone(d.episodes), func(e episodeSigns) bool { return !e.showsTo(episode) })
 	for _, e := range seen {
 		for _, s := range e.standing(seen) {
-			if s.Secrecy != "" && !section(e.of, s.Secrecy) || slices.ContainsFunc(list, func(has seenSign) bool { return has.ID == s.ID }) {
+			if s.Confidentiality != "" && !section(e.of, s.Confidentiality) ||
+				slices.ContainsFunc(list, func(has seenSign) bool { return has.ID == s.ID }) {
 				continue
 			}
 			if e.of.ID != d.Case.ID {
@@ -176,8 +177,8 @@ func plainSigns(list []seenSign) (signs []danger.Sign) {
 // episode, and those of a secret section only if the whole case needs that grant.
 func (d DangerFile) Travelling() []danger.Sign {
 	never := func(domain.Case) bool { return false }
-	covered := func(of domain.Case, g domain.Secrecy) bool {
-		return of.ID == d.Case.ID && of.Covers(domain.Case{Secrecy: []domain.Secrecy{g}})
+	covered := func(of domain.Case, g domain.ConfidentialityGroup) bool {
+		return of.ID == d.Case.ID && of.Covers(domain.Case{Confidentiality: []domain.ConfidentialityGroup{g}})
 	}
 	return clearedCopy(plainSigns(d.signs(never, covered)), func(s *danger.Sign) { *s = s.Bare() })
 }
@@ -201,21 +202,23 @@ func reachesMark(act domain.Action, by domain.Actor, c domain.Case) bool {
 }
 
 // Reach returns the right by which somebody may know of the mark of c, or "".
-func Reach(tx domain.Tx, gate domain.Gate, by domain.Actor, c domain.Case) domain.Action {
+func Reach(tx domain.Tx, authorizer domain.Authorizer, by domain.Actor, c domain.Case) domain.Action {
 	by = withStepUp(withoutToken(by))
-	act, _ := domain.First(reaches, func(act domain.Action) bool { return reachesMark(act, by, c) && gate.Check(tx, by, act, &c) == nil })
+	act, _ := domain.First(reaches, func(act domain.Action) bool {
+		return reachesMark(act, by, c) && authorizer.Check(tx, by, act, &c) == nil
+	})
 	return act
 }
 
-func (d DangerFile) seenBy(tx domain.Tx, gate Gate, by domain.Actor) []seenSign {
-	reach := Reach(tx, gate, by, d.Case)
+func (d DangerFile) seenBy(tx domain.Tx, authorizer Authorizer, by domain.Actor) []seenSign {
+	reach := Reach(tx, authorizer, by, d.Case)
 	if reach == "" {
 		return nil
 	}
 	by = withoutToken(by)
-	reads := func(c domain.Case) bool { return gate.Check(tx, by, domain.ReadCase, &c) == nil }
-	list := d.signs(reads, func(c domain.Case, g domain.Secrecy) bool {
-		return reads(c) && gate.MaySee(tx, by, c, domain.Secret, g) == nil
+	reads := func(c domain.Case) bool { return authorizer.Check(tx, by, domain.ReadCase, &c) == nil }
+	list := d.signs(reads, func(c domain.Case, g domain.ConfidentialityGroup) bool {
+		return reads(c) && authorizer.MaySee(tx, by, c, domain.Secret, g) == nil
 	})
 	if reach != domain.ReadCase {
 		list = clearedCopy(list, func(s *seenSign) { s.Sheet, s.Section, s.Incident = "", "", "" })
@@ -225,14 +228,14 @@ func (d DangerFile) seenBy(tx domain.Tx, gate Gate, by domain.Actor) []seenSign 
 
 // For returns the mark as by may know it, without who was told. The caller asks a token for its scope.
 // Nothing asks for somebody who has died, or whose case was handed over.
-func (d DangerFile) For(tx domain.Tx, gate Gate, by domain.Actor) (m danger.Mark) {
+func (d DangerFile) For(tx domain.Tx, authorizer Authorizer, by domain.Actor) (m danger.Mark) {
 	if d.Case.State == domain.Closed {
-		return danger.Mark{Signs: plainSigns(d.toFollowUp(tx, gate, by))}
+		return danger.Mark{Signs: plainSigns(d.toFollowUp(tx, authorizer, by))}
 	}
 	if isOver(d.Case) || !d.HasSigns() {
 		return m
 	}
-	if m.Signs = plainSigns(d.seenBy(tx, gate, by)); m.Stands() && d.plannedFor(m.Signs...) {
+	if m.Signs = plainSigns(d.seenBy(tx, authorizer, by)); m.Stands() && d.plannedFor(m.Signs...) {
 		m.Planned = d.Planned
 	}
 	return m
@@ -253,7 +256,7 @@ func (d DangerFile) plannedFor(signs ...danger.Sign) bool {
 }
 
 // NotePlanned keeps which signs stand, if what was just written on a sheet has made a safety plan.
-func (f *caseTx) NotePlanned(s forms.Sheet) error {
+func (f *caseTx) NotePlanned(s forms.FormInstance) error {
 	form, err := forms.OfCase(f.tx, f.c.ID, s.Form)
 	if err != nil || form.Code != forms.SafetyPlan {
 		return err

@@ -17,7 +17,7 @@ import (
 // trailTells reports whether the audit trail of a case speaks of danger.
 func (w *ward) trailTells(id domain.CaseID) (tells bool) {
 	ok(w.t, w.store.View(func(tx domain.Tx) error {
-		lines, err := stored.Rows[domain.Line](tx, table.Audit, domain.NodeOwner)
+		lines, err := stored.Rows[domain.AuditEntry](tx, table.Audit, domain.NodeOwner)
 		for _, l := range lines {
 			tells = tells || l.Case == id && strings.Contains(l.What, "danger")
 		}
@@ -27,11 +27,11 @@ func (w *ward) trailTells(id domain.CaseID) (tells bool) {
 }
 
 // ownForm has one dangerous question in the section s.
-func (w *ward) ownForm(class domain.Class, group domain.Secrecy) {
+func (w *ward) ownForm(class domain.Class, group domain.ConfidentialityGroup) {
 	label := domain.Label{ID: "x", EN: "x"}
 	question := forms.Field{Key: "q", Label: label, Kind: forms.FieldYesNo, Danger: []forms.DangerRule{{Kind: danger.Threat, Is: []string{forms.Yes}}}}
 	sections := []forms.Section{
-		{Key: "s", Title: label, Class: class, Secrecy: group, Fields: []forms.Field{question}},
+		{Key: "s", Title: label, Class: class, Confidentiality: group, Fields: []forms.Field{question}},
 		{Key: "t", Title: label, Class: domain.Common, Fields: []forms.Field{question}},
 	}
 	surely(w.Forms().PutForm(ctx, w.head, forms.Form{Code: "X", From: "2020-01-01", Title: label, Sections: sections}))
@@ -42,10 +42,10 @@ func (w *ward) join(a, b domain.Case) {
 }
 
 func (w *ward) another() domain.Case {
-	return w.open(w.other, domain.Intake{Claims: []domain.Claim{named("Siti Aminah")}})
+	return w.open(w.other, domain.Intake{Claims: []domain.IdentityDetail{named("Siti Aminah")}})
 }
 
-func secretHIV(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} }
+func secretHIV(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} }
 
 func TestTheTrailTellsNothingOfAHiddenMark(t *testing.T) {
 	for name, mark := range map[string]func(*ward){
@@ -66,7 +66,7 @@ func TestTheTrailTellsNothingOfAHiddenMark(t *testing.T) {
 		w := newWard(t, "SRK")
 		first := w.c
 		mark(w)
-		w.chief.Grants = []domain.Secrecy{domain.SecretHIV}
+		w.chief.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 		ok(t, w.KnowDanger(ctx, w.chief, w.c.ID, w.signs(w.chief)))
 		ok(t, w.lower(w.chief, danger.Slip))
 		if w.trailTells(w.c.ID) != (name == "an open sign") || first.ID != w.c.ID && !w.trailTells(first.ID) {
@@ -90,7 +90,7 @@ func TestAMarkDoesNotCrossAJoinThatOnlyASecretCaseMakes(t *testing.T) {
 	if len(w.travelling()) > 0 {
 		t.Error("the sign travels")
 	}
-	w.chief.Grants = []domain.Secrecy{domain.SecretHIV}
+	w.chief.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	w.fears(w.chief, danger.SuicidePlan)
 }
 

@@ -17,22 +17,22 @@ import (
 
 // A watchedSheet is a sheet whose form names dangerous answers, or a safety plan.
 type watchedSheet struct {
-	forms.Sheet
+	forms.FormInstance
 	form    forms.Classified
 	rules   map[string]forms.DangerRules
-	answers map[string][]forms.Answer // by section, oldest first
+	answers map[string][]forms.SavedSection // by section, oldest first
 }
 
 func (s watchedSheet) isSafetyPlan() bool { return s.form.Code == forms.SafetyPlan }
 
 // watchedSheets decodes only the sections that matter, because it runs for every open case when a node starts.
 func watchedSheets(tx domain.Tx, id domain.CaseID) (list []watchedSheet, err error) {
-	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
+	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
 	}
 	for _, sheet := range sheets {
-		s := watchedSheet{Sheet: sheet, answers: map[string][]forms.Answer{}}
+		s := watchedSheet{FormInstance: sheet, answers: map[string][]forms.SavedSection{}}
 		if s.form.Form, err = forms.OfCase(tx, id, sheet.Form); err != nil {
 			return nil, err
 		}
@@ -48,7 +48,7 @@ func watchedSheets(tx domain.Tx, id domain.CaseID) (list []watchedSheet, err err
 			if section, _, _ := strings.Cut(rest, "."); !ours || s.rules[section] == nil && !s.isSafetyPlan() {
 				return ours, nil
 			}
-			var a forms.Answer
+			var a forms.SavedSection
 			err := decode(&a)
 			s.answers[a.Section] = append(s.answers[a.Section], a)
 			return true, err
@@ -73,7 +73,7 @@ func typedID(saved string) string { return signID("draft", saved) }
 // signsIn returns a sign for each time that one of the versions of a section became dangerous. A later
 // version takes none away: only a supervisor does. What was carried over from the sheet before counts
 // again once somebody stands by it, with a signature or by saving the section.
-func (s watchedSheet) signsIn(section string, versions []forms.Answer, all []watchedSheet) (signs []danger.Sign) {
+func (s watchedSheet) signsIn(section string, versions []forms.SavedSection, all []watchedSheet) (signs []danger.Sign) {
 	var before []forms.Danger
 	times := map[forms.Danger]int{}
 	for i, a := range versions {
@@ -92,7 +92,7 @@ func (s watchedSheet) signsIn(section string, versions []forms.Answer, all []wat
 			times[d]++
 			signs = append(signs, danger.Sign{
 				ID: signID(s.ID, section, d.Question, d.Kind, times[d]), Kind: d.Kind, Since: a.At, By: a.By, Balai: a.Balai,
-				Form: s.form.Title, Sheet: string(s.ID), Section: section, Secrecy: s.groupOf(section, d.Question, a),
+				Form: s.form.Title, Sheet: string(s.ID), Section: section, Confidentiality: s.groupOf(section, d.Question, a),
 			})
 		}
 		before = now
@@ -101,7 +101,7 @@ func (s watchedSheet) signsIn(section string, versions []forms.Answer, all []wat
 }
 
 // groupOf returns the group of a sign. If key names no question, as that of a score, the whole section decides.
-func (s watchedSheet) groupOf(sectionKey, key string, a forms.Answer) domain.Secrecy {
+func (s watchedSheet) groupOf(sectionKey, key string, a forms.SavedSection) domain.ConfidentialityGroup {
 	section, _ := s.form.Section(sectionKey)
 	if question, asked := section.Field(key); asked {
 		return s.form.Protection(section, question, a).Group()
@@ -112,20 +112,20 @@ func (s watchedSheet) groupOf(sectionKey, key string, a forms.Answer) domain.Sec
 // classified gives a stored sign, which a draft has raised, the group that its question has now.
 func (e episodeSigns) classified(sign danger.Sign) danger.Sign {
 	sheet, watched := domain.First(e.sheets, func(s watchedSheet) bool { return string(s.ID) == sign.Sheet })
-	if !watched || sign.Secrecy != "" {
+	if !watched || sign.Confidentiality != "" {
 		return sign
 	}
 	saved, found := domain.First(e.signs, func(s danger.Sign) bool { return typedID(s.ID) == sign.ID })
-	sign.Secrecy = saved.Secrecy
+	sign.Confidentiality = saved.Confidentiality
 	if !found {
-		sign.Secrecy = sheet.groupOf(sign.Section, "", forms.Answer{})
+		sign.Confidentiality = sheet.groupOf(sign.Section, "", forms.SavedSection{})
 	}
 	return sign
 }
 
-func (s watchedSheet) carriedOver(a forms.Answer, all []watchedSheet) bool {
+func (s watchedSheet) carriedOver(a forms.SavedSection, all []watchedSheet) bool {
 	last, _ := domain.First(all, func(other watchedSheet) bool { return other.ID == s.After })
-	return slices.ContainsFunc(last.answers[a.Section], func(was forms.Answer) bool { return was.At.Equal(a.At) && was.By == a.By })
+	return slices.ContainsFunc(last.answers[a.Section], func(was forms.SavedSection) bool { return was.At.Equal(a.At) && was.By == a.By })
 }
 
 func signsOfSheets(all []watchedSheet) (signs []danger.Sign) {
@@ -145,7 +145,7 @@ func (s watchedSheet) madeAt(here domain.BalaiCode) (at time.Time, by domain.Use
 		}
 	}
 	for _, section := range s.form.Sections {
-		var a forms.Answer
+		var a forms.SavedSection
 		if versions := s.answers[section.Key]; versions != nil {
 			a = versions[len(versions)-1]
 		}

@@ -13,22 +13,22 @@ import (
 
 const ofDay = "day"
 
-// futureDayFaults returns a fault if d has not come yet: what is recorded has happened.
-func (f *caseTx) futureDayFaults(field string, d domain.Day) []domain.Fault {
+// futureDayFieldErrors returns a fault if d has not come yet: what is recorded has happened.
+func (f *caseTx) futureDayFieldErrors(field string, d domain.Day) []domain.FieldError {
 	if d.Valid() && d > f.day(f.now) {
-		return []domain.Fault{{Field: field, Words: "is in the future"}}
+		return []domain.FieldError{{Field: field, Words: "is in the future"}}
 	}
 	return nil
 }
 
-func dayFaults(f *caseTx, field string, d domain.Day) []domain.Fault {
+func dayFieldErrors(f *caseTx, field string, d domain.Day) []domain.FieldError {
 	switch {
 	case d == "":
-		return []domain.Fault{{Field: field, Words: "is missing"}}
+		return []domain.FieldError{{Field: field, Words: "is missing"}}
 	case !d.Valid():
-		return []domain.Fault{{Field: field, Words: "is not a day such as 2026-03-19"}}
+		return []domain.FieldError{{Field: field, Words: "is not a day such as 2026-03-19"}}
 	}
-	return f.futureDayFaults(field, d)
+	return f.futureDayFieldErrors(field, d)
 }
 
 // setEventDay sets the day of the event that f records; "" is now. People often record an event days later.
@@ -39,16 +39,16 @@ func (f *caseTx) setEventDay(day domain.Day) error {
 }
 
 // tryEventDay is setEventDay for callers that report its faults together with their own.
-func (f *caseTx) tryEventDay(day domain.Day) ([]domain.Fault, error) {
+func (f *caseTx) tryEventDay(day domain.Day) ([]domain.FieldError, error) {
 	if day == "" || day == f.day(f.now) {
 		return nil, nil
 	}
-	if faults := dayFaults(f, "day", day); len(faults) > 0 {
+	if faults := dayFieldErrors(f, "day", day); len(faults) > 0 {
 		return faults, nil
 	}
 	last, err := f.Timeline().LastStepTime(f.c.Opened)
 	if err == nil && day < f.day(last) {
-		return []domain.Fault{{
+		return []domain.FieldError{{
 			Field: "day",
 			Words: "is before what was written down of the case until then; correct the day of that first",
 		}}, nil
@@ -80,10 +80,10 @@ func (f *caseTx) setLedgerTime(at time.Time) error {
 // clockIsWrong reports whether the node's clock is known to be wrong.
 func (cs *Cases) clockIsWrong() bool { return cs.cfg.ClockIsWrong != nil && cs.cfg.ClockIsWrong() }
 
-// beforeBirthFaults returns a fault if day is before the birth of p.
-func beforeBirthFaults(field string, day domain.Day, p domain.Person) []domain.Fault {
+// beforeBirthFieldErrors returns a fault if day is before the birth of p.
+func beforeBirthFieldErrors(field string, day domain.Day, p domain.Person) []domain.FieldError {
 	if p.BornAfter(day) {
-		return []domain.Fault{{Field: field, Words: "is before the person was born"}}
+		return []domain.FieldError{{Field: field, Words: "is before the person was born"}}
 	}
 	return nil
 }
@@ -104,9 +104,9 @@ func (cs *Cases) Redate(ctx context.Context, by domain.Actor, id domain.CaseID, 
 		if err != nil {
 			return err
 		}
-		faults := dayFaults(f, "day", day)
+		faults := dayFieldErrors(f, "day", day)
 		if len(faults) == 0 {
-			faults = beforeBirthFaults("day", day, p)
+			faults = beforeBirthFieldErrors("day", day, p)
 		}
 		if err := domain.Faulty(faults...); err != nil {
 			return err

@@ -13,7 +13,7 @@ import (
 func TestWrittenDownLate(t *testing.T) {
 	d := newDesk(t, "SRK", wib) // 2 March 2026
 	in := domain.Intake{
-		Claims:  []domain.Claim{named("Siti"), {Kind: domain.ClaimBorn, Value: "2026-02-10"}},
+		Claims:  []domain.IdentityDetail{named("Siti"), {Kind: domain.DetailBorn, Value: "2026-02-10"}},
 		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, At: start.AddDate(0, 0, -25),
 	}
 	_, _, _, err := d.Open(ctx, worker, in)
@@ -97,9 +97,12 @@ func TestAClockThatWasOff(t *testing.T) {
 
 func TestBirthsThatCannotBe(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
-	born := func(day string) domain.Claim { return domain.Claim{Kind: domain.ClaimBorn, Value: day} }
+	born := func(day string) domain.IdentityDetail {
+		return domain.IdentityDetail{Kind: domain.DetailBorn, Value: day}
+	}
 	for day, want := range map[string]string{"2026-03-02": "", "2026": "", "2026-03-03": "claims.0.value", "2062-03-05": "claims.0.value", "2027": "claims.0.value"} {
-		_, _, _, err := d.Open(ctx, worker, domain.Intake{Claims: []domain.Claim{born(day)}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask})
+		_, _, _, err := d.Open(ctx, worker,
+			domain.Intake{Claims: []domain.IdentityDetail{born(day)}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask})
 		if want == "" {
 			ok(t, err)
 		} else {
@@ -107,10 +110,10 @@ func TestBirthsThatCannotBe(t *testing.T) {
 		}
 	}
 	c := opened(t, d)
-	_, _, err := d.AddClaims(ctx, worker, c.ID, []domain.Claim{born("2027-01-01")})
+	_, _, err := d.AddClaims(ctx, worker, c.ID, []domain.IdentityDetail{born("2027-01-01")})
 	fault(t, err, "claims.0.value")
 	for day, asks := range map[string]bool{"1890-01-01": true, "1915..1917": false, "1916": false} {
-		_, doubts, err := d.AddClaims(ctx, worker, opened(t, d).ID, []domain.Claim{born(day)})
+		_, doubts, err := d.AddClaims(ctx, worker, opened(t, d).ID, []domain.IdentityDetail{born(day)})
 		ok(t, err)
 		if (len(doubts) == 1 && doubts[0].Field == "born") != asks {
 			t.Errorf("born in %s: %v", day, doubts)
@@ -121,7 +124,7 @@ func TestBirthsThatCannotBe(t *testing.T) {
 // fault asserts that err names one field.
 func fault(t *testing.T, err error, field string) {
 	t.Helper()
-	if f := domain.Faults(err); len(f) != 1 || f[0].Field != field {
+	if f := domain.FieldErrors(err); len(f) != 1 || f[0].Field != field {
 		t.Fatalf("error %v names %v, want %s", err, f, field)
 	}
 }

@@ -14,7 +14,7 @@ import (
 // day: it may be true. The error is Invalid, NotFound or Forbidden.
 func (cs *Cases) DayDoubts(ctx context.Context, by domain.Actor, id domain.CaseID, day domain.Day) ([]domain.Warning, error) {
 	var doubts []domain.Warning
-	err := cs.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofDay, func(r *domain.Reader) error {
+	err := cs.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofDay, func(r *domain.GuardedTx) error {
 		c, _, err := openForDanger(r, by, id, domain.ReadCase, access.Assist)
 		if err != nil {
 			return err
@@ -24,14 +24,14 @@ func (cs *Cases) DayDoubts(ctx context.Context, by domain.Actor, id domain.CaseI
 		doubts = care.DayDoubts(c, day, cs.cfg.Now())
 		return domain.Faulty(faults...)
 	})
-	return stored.UnlessFailed(doubts, err)
+	return stored.ZeroOnError(doubts, err)
 }
 
 // EndDoubts is DayDoubts for the day of a death, a closure or the end of a stay. It also doubts a day before
 // something that is recorded in the case. The errors are those of DayDoubts.
 func (k *Care) EndDoubts(ctx context.Context, by domain.Actor, id domain.CaseID, day domain.Day) ([]domain.Warning, error) {
 	var doubts []domain.Warning
-	err := k.cs.cfg.ForReading().ReadCase(ctx, by, domain.ReadCase, ofDay, id, func(r *domain.Reader, c domain.Case) error {
+	err := k.cs.cfg.ForReading().ReadCase(ctx, by, domain.ReadCase, ofDay, id, func(r *domain.GuardedTx, c domain.Case) error {
 		var faults domain.Checker
 		faults.Day("day", day)
 		if len(faults) > 0 {
@@ -45,7 +45,7 @@ func (k *Care) EndDoubts(ctx context.Context, by domain.Actor, id domain.CaseID,
 		}
 		return err
 	})
-	return stored.UnlessFailed(doubts, err)
+	return stored.ZeroOnError(doubts, err)
 }
 
 // lastRecordedDay is the last day on which somebody saw the person, by the records.

@@ -46,7 +46,7 @@ func (cs *Cases) RecordDeath(ctx context.Context, by domain.Actor, id domain.Cas
 		if err := cmp.Or(err, cs.checkInCareOrClosed(f.c)); err != nil {
 			return err
 		}
-		faults := domain.Checker(f.deathDayFaults("day", in.Day, p))
+		faults := domain.Checker(f.deathDayFieldErrors("day", in.Day, p))
 		faults.Text("note", in.Note, domain.MaxValue)
 		if err := domain.Faulty(faults...); err != nil {
 			return err
@@ -60,22 +60,22 @@ func (cs *Cases) RecordDeath(ctx context.Context, by domain.Actor, id domain.Cas
 		c = f.c
 		return err
 	})
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }
 
 // writeHistory adds a line to the file, which is Indonesian.
 func (f *caseTx) writeHistory(line string) error {
-	if err := f.Step(domain.Step{What: domain.WasEdited, Words: strings.TrimSpace(line)}); err != nil {
+	if err := f.Step(domain.HistoryEntry{What: domain.WasEdited, Words: strings.TrimSpace(line)}); err != nil {
 		return err
 	}
 	return f.Save(true)
 }
 
-func (f *caseTx) deathDayFaults(field string, day domain.Day, p domain.Person) []domain.Fault {
-	if faults := dayFaults(f, field, day); len(faults) > 0 {
+func (f *caseTx) deathDayFieldErrors(field string, day domain.Day, p domain.Person) []domain.FieldError {
+	if faults := dayFieldErrors(f, field, day); len(faults) > 0 {
 		return faults
 	}
-	return beforeBirthFaults(field, day, p)
+	return beforeBirthFieldErrors(field, day, p)
 }
 
 // TakeBackDeath says that the person of a case is alive after all. Their cases that were closed by the
@@ -93,7 +93,7 @@ func (cs *Cases) TakeBackDeath(ctx context.Context, by domain.Actor, id domain.C
 		c = f.c
 		return err
 	})
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }
 
 func (f *caseTx) takeBackDeath(why string) error {
@@ -122,7 +122,7 @@ func (f *caseTx) noteDeath(day domain.Day, noted time.Time) error {
 	return f.raiseDeath(day, noted)
 }
 
-// raiseDeath sets the day of death, or takes it away, and tells all rooms.
+// raiseDeath sets the day of death, or takes it away, and tells all features.
 func (f *caseTx) raiseDeath(day domain.Day, noted time.Time) error {
 	if err := f.setDied(day); err != nil {
 		return err
@@ -178,7 +178,7 @@ func (f *caseTx) noticeDeathInVisit(v care.Visit) error {
 		return f.askToConfirmDeath(string(v.Died))
 	}
 	p, err := domain.PersonOf(f.tx, f.c)
-	if err := cmp.Or(err, domain.Faulty(f.deathDayFaults("died", v.Died, p)...)); err != nil {
+	if err := cmp.Or(err, domain.Faulty(f.deathDayFieldErrors("died", v.Died, p)...)); err != nil {
 		return err
 	}
 	return f.noteDeath(v.Died, f.now)

@@ -1,9 +1,9 @@
 // Package caseload implements case management for one balai: opening, finding, editing and closing cases, their
 // notes, documents and consents, and the changes that a transfer makes.
 //
-// One use case is one transaction of a domain.Reader, written with its
+// One use case is one transaction of a domain.GuardedTx, written with its
 // line in the audit trail. What is read is given out only once that line is
-// durable; a denial is a line too. The room does not know how rows are stored,
+// durable; a denial is a line too. The feature does not know how rows are stored,
 // how names are searched, who decides about permissions, or what a ledger is:
 // it meets those through the small interfaces of Config.
 //

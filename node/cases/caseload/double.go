@@ -37,21 +37,22 @@ const ofDoubles = "doubles"
 // Suspects returns the cases that may be of the person whom claims describe, as far as by may find
 // them, the likeliest first. It is asked before a case is opened and changes nothing; the look is
 // recorded as a search.
-func (cs *Cases) Suspects(ctx context.Context, by domain.Actor, claims []domain.Claim) ([]Double, error) {
+func (cs *Cases) Suspects(ctx context.Context, by domain.Actor, claims []domain.IdentityDetail) ([]Double, error) {
 	claims, _ = domain.ResolveRegions(claims)
-	faults := append(domain.CheckClaims("claims", cs.stampClaims(claims, by.User, cs.now())), domain.CheckBirths("claims", claims, cs.cfg.Today())...)
+	faults := append(domain.CheckIdentityDetails("claims", cs.stampClaims(claims, by.User, cs.now())),
+		domain.CheckBirths("claims", claims, cs.cfg.Today())...)
 	if err := domain.Faulty(faults...); err != nil {
 		return nil, err
 	}
 	var out []Double
-	err := cs.hidden.Search(ctx, by, ofDoubles, "", func(r *domain.Reader) (_ []domain.Case, err error) {
+	err := cs.hidden.Search(ctx, by, ofDoubles, "", func(r *domain.GuardedTx) (_ []domain.Case, err error) {
 		matches := cs.cfg.Index.Doubles(domain.Person{Claims: claims}, 4*maxDoubles)
 		if out, err = cs.visibleDoubles(r, by, matches); err != nil {
 			return nil, err
 		}
 		return cs.hidden.Among(r, by, perhapsHidden(matches))
 	})
-	return stored.UnlessFailed(out[:min(len(out), maxDoubles)], err)
+	return stored.ZeroOnError(out[:min(len(out), maxDoubles)], err)
 }
 
 // visibleDoubles makes doubles of the matches that by may find.
@@ -91,10 +92,10 @@ func (cs *Cases) findableMatches(tx domain.Tx, by domain.Actor, matches []Match,
 }
 
 func (cs *Cases) cardFor(tx domain.Tx, by domain.Actor, c domain.Case) (domain.Card, error) {
-	read, full := domain.PersonOf, cs.gate.Check(tx, by, domain.ReadCase, &c) == nil
+	read, full := domain.PersonOf, cs.authorizer.Check(tx, by, domain.ReadCase, &c) == nil
 	if full {
 		read = func(tx domain.Tx, c domain.Case) (domain.Person, error) {
-			return domain.PersonFor(tx, cs.gate, by, c)
+			return domain.PersonFor(tx, cs.authorizer, by, c)
 		}
 	}
 	p, err := read(tx, c)
@@ -105,7 +106,7 @@ func (cs *Cases) cardFor(tx domain.Tx, by domain.Actor, c domain.Case) (domain.C
 	card := domain.CardOf(c, p, full, at).Known(p, c.AgedUntil(at))
 	card.Checking = cs.cfg.IsCustodyInDoubt != nil && cs.cfg.IsCustodyInDoubt(c)
 	if !full {
-		if _, err = c.Unopened().Sees(tx, cs.gate, by); errors.Is(err, domain.Forbidden) {
+		if _, err = c.Unopened().Sees(tx, cs.authorizer, by); errors.Is(err, domain.Forbidden) {
 			card.Shut, err = true, nil
 		} else {
 			card.To = c.To
@@ -118,7 +119,7 @@ func (cs *Cases) cardFor(tx domain.Tx, by domain.Actor, c domain.Case) (domain.C
 // those nobody has decided about, the likeliest first, then those decided to be of others. Cases
 // of the very same person record are not doubles.
 func (cs *Cases) Doubles(ctx context.Context, by domain.Actor, id domain.CaseID) ([]Double, error) {
-	return read(ctx, cs, by, ofDoubles, id, func(r *domain.Reader, c domain.Case) ([]Double, error) {
+	return read(ctx, cs, by, ofDoubles, id, func(r *domain.GuardedTx, c domain.Case) ([]Double, error) {
 		return cs.doublesOf(r, by, c)
 	})
 }
@@ -163,12 +164,12 @@ func (cs *Cases) doublesOf(tx domain.Tx, by domain.Actor, c domain.Case) ([]Doub
 // decisionsFor returns the episodes of the person of c, secret ones too, and the verdicts about them
 // that were said of two cases that by may find.
 func (cs *Cases) decisionsFor(tx domain.Tx, by domain.Actor, c domain.Case) (domain.Episodes, []domain.PairDecision, error) {
-	all, err := domain.EpisodesWithSecret(tx, c)
+	all, err := domain.EpisodesIncludingConfidential(tx, c)
 	if err != nil {
 		return nil, nil, err
 	}
 	decisions, err := all.Decisions(tx, func(one domain.Case) bool {
-		return one.ID == c.ID || cs.gate.Check(tx, by, domain.Find, &one) == nil
+		return one.ID == c.ID || cs.authorizer.Check(tx, by, domain.Find, &one) == nil
 	})
 	return all, decisions, err
 }
@@ -185,8 +186,8 @@ func (cs *Cases) likelyDoubles(tx domain.Tx, c domain.Case) ([]Match, error) {
 	if !LooksForDoubles(c) {
 		return nil, nil
 	}
-	tx = domain.AsNode(tx)
-	all, err := domain.EpisodesWithSecret(tx, c)
+	tx = domain.UnguardedTx(tx)
+	all, err := domain.EpisodesIncludingConfidential(tx, c)
 	if err != nil {
 		return nil, err
 	}
@@ -226,9 +227,9 @@ func likelyDouble(tx domain.Tx, c domain.Case, m Match, here domain.BalaiCode) (
 	if other.From != "" || other.ID == c.ID {
 		return other, false, nil
 	}
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
-	leftHere := func(s domain.Step) bool { return s.What == domain.Came && s.Other == here }
-	isOlder := func(s domain.Step) bool { return !s.At.After(other.Opened) }
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	leftHere := func(s domain.HistoryEntry) bool { return s.What == domain.Came && s.Other == here }
+	isOlder := func(s domain.HistoryEntry) bool { return !s.At.After(other.Opened) }
 	if err != nil || !slices.ContainsFunc(steps, leftHere) || !slices.ContainsFunc(steps, isOlder) {
 		return other, false, err
 	}
@@ -273,7 +274,7 @@ func (cs *Cases) Judge(ctx context.Context, by domain.Actor, id, other domain.Ca
 		if f.c.NeedsGrant() {
 			second, err = cs.findableCase(f.tx, by, other)
 		} else if second, err = cs.permitted(f.tx, by, domain.Find, other); err == nil {
-			_, err = second.Unopened().Sees(f.tx, cs.gate, by)
+			_, err = second.Unopened().Sees(f.tx, cs.authorizer, by)
 		}
 		if err != nil {
 			return err
@@ -281,7 +282,7 @@ func (cs *Cases) Judge(ctx context.Context, by domain.Actor, id, other domain.Ca
 		if second.Person == f.c.Person {
 			return domain.Conflict.Because("both cases are of one person record already")
 		}
-		f.tx.After(func() { cs.waits.Changed(id); cs.waits.Changed(other) }) // it may have been due
+		f.tx.After(func() { cs.taskIndex.Changed(id); cs.taskIndex.Changed(other) }) // it may have been due
 		if out, err = f.judge(second, j); err != nil {
 			return err
 		}
@@ -292,7 +293,7 @@ func (cs *Cases) Judge(ctx context.Context, by domain.Actor, id, other domain.Ca
 		}
 		return f.raiseVerdict(second, out)
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // judge stores a verdict under the case and under the other one.
@@ -325,7 +326,7 @@ func (cs *Cases) relatedCards(tx domain.Tx, by domain.Actor, c domain.Case) ([]d
 		}
 		id, who := d.Other(c.Person)
 		rows := withPersonRows(tx, func(domain.CaseID) bool { return true })
-		joined, err := domain.EpisodesWithSecret(rows, domain.Case{ID: id, Person: who})
+		joined, err := domain.EpisodesIncludingConfidential(rows, domain.Case{ID: id, Person: who})
 		if err != nil {
 			return nil, err
 		}

@@ -21,15 +21,15 @@ func TestSuspectsBeforeACaseIsOpened(t *testing.T) {
 	ctx := context.Background()
 	d := newDesk(t, "BKS", wib)
 	first := opened(t, d, named("Paimin Kromo"))
-	got, err := d.Suspects(ctx, worker, []domain.Claim{named("Paimin Kromo")})
+	got, err := d.Suspects(ctx, worker, []domain.IdentityDetail{named("Paimin Kromo")})
 	ok(t, err)
 	if len(got) != 1 || got[0].Card.ID != first.ID || !got[0].Strong || got[0].Verdict != domain.Undecided {
 		t.Errorf("suspects %+v", got)
 	}
-	if got, err := d.Suspects(ctx, worker, []domain.Claim{named("Suroso")}); err != nil || len(got) != 0 {
+	if got, err := d.Suspects(ctx, worker, []domain.IdentityDetail{named("Suroso")}); err != nil || len(got) != 0 {
 		t.Errorf("for somebody else: %v, %v", got, err)
 	}
-	_, err = d.Suspects(ctx, worker, []domain.Claim{{Kind: "colour", Value: "red", Standing: domain.Stated}})
+	_, err = d.Suspects(ctx, worker, []domain.IdentityDetail{{Kind: "colour", Value: "red", Standing: domain.Stated}})
 	kind(t, err, domain.Invalid)
 	last := d.trail.lines()[len(d.trail.lines())-1]
 	if last.What != "doubles" || last.Act != string(domain.Find) {

@@ -23,6 +23,6 @@ func (cs *Cases) Drafts() formdrafts.Service {
 		return nil
 	}
 	return formdrafts.Service{
-		Guard: cs.cfg.Guard, Now: cs.now, InCases: cs.waits.Drafts, MarkDanger: cs.raiseFromDraft, CheckNotErased: checkNotErased,
+		Guard: cs.cfg.Guard, Now: cs.now, InCases: cs.taskIndex.Drafts, MarkDanger: cs.raiseFromDraft, CheckNotErased: checkNotErased,
 	}
 }

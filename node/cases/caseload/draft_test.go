@@ -136,7 +136,7 @@ func TestDraftsDoNotTravel(t *testing.T) {
 // A draft in somebody else's case goes only for the NIK: a name there may be a namesake's.
 func TestAnErasureFindsTheNIKInTheTextOfADraft(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
-	erased := opened(t, d, named("Siti Aminah"), domain.Claim{Kind: domain.ClaimNIK, Value: "3372045708900001"})
+	erased := opened(t, d, named("Siti Aminah"), domain.IdentityDetail{Kind: domain.DetailNIK, Value: "3372045708900001"})
 	other := opened(t, d, named("Budi"))
 	drafts := []struct {
 		of    domain.CaseID
@@ -152,7 +152,7 @@ func TestAnErasureFindsTheNIKInTheTextOfADraft(t *testing.T) {
 	for i, draft := range drafts {
 		ok(t, d.Drafts().Save(ctx, worker, fmt.Sprint("form", i), draft.of, map[string][]string{"text": {draft.text}}))
 	}
-	_, err := feature.KeepersOf(d.Cases).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil)
+	_, err := feature.TableHooksOf(d.Cases).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil)
 	ok(t, err)
 	for i, draft := range drafts {
 		if got, err := d.Drafts().Get(ctx, worker, fmt.Sprint("form", i), draft.of); err != nil || len(got.Fields) > 0 != draft.stays {
@@ -183,7 +183,7 @@ func TestAnErasureEndsTheDraftOfThatPersonsRegistration(t *testing.T) {
 	ok(t, d.Drafts().Save(ctx, worker, "daftar a", "", map[string][]string{"name": {"Siti Aminah"}}))
 	ok(t, d.Drafts().Save(ctx, worker, "daftar b", "", map[string][]string{"_lagi": {string(erased.ID)}}))
 	ok(t, d.Drafts().Save(ctx, worker, "daftar c", "", map[string][]string{"name": {"Budi"}}))
-	surely(feature.KeepersOf(d.Cases).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil))
+	surely(feature.TableHooksOf(d.Cases).Erase(ctx, d.store, []domain.CaseID{erased.ID}, nil))
 	if left := surely(d.Drafts().OutsideCases(worker)); len(left) != 1 || left[0].Form != "daftar c" {
 		t.Errorf("left are %v", left)
 	}

@@ -118,7 +118,7 @@ func valuesAt(v any, path string) (all []any) {
 }
 
 // ownSteps are the steps of b without those that only repeat fields which came too.
-func (b Bundle) ownSteps() []domain.Step {
+func (b Bundle) ownSteps() []domain.HistoryEntry {
 	texts := b.droppedInWords()
-	return slices.DeleteFunc(slices.Clone(b.Steps), func(s domain.Step) bool { return slices.Contains(texts, s.Words) })
+	return slices.DeleteFunc(slices.Clone(b.Steps), func(s domain.HistoryEntry) bool { return slices.Contains(texts, s.Words) })
 }

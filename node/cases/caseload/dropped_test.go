@@ -22,7 +22,7 @@ func rowsOf[T any](data ...T) (rows []care.Record[T]) {
 	return rows
 }
 
-func saidOfDropped(steps []domain.Step) (texts []string) {
+func saidOfDropped(steps []domain.HistoryEntry) (texts []string) {
 	for _, s := range steps {
 		if lines, is := strings.CutPrefix(s.Words, droppedLead+"\n"); is {
 			texts = append(texts, lines)
@@ -34,7 +34,7 @@ func saidOfDropped(steps []domain.Step) (texts []string) {
 func TestWhatAnOlderNodeDropsIsSaid(t *testing.T) {
 	at := time.Date(2026, 3, 2, 8, 0, 0, 0, wib)
 	b := caseload.Bundle{
-		Steps: []domain.Step{{At: at}, {At: at, Written: at.AddDate(0, 0, 1), Clock: true}},
+		Steps: []domain.HistoryEntry{{At: at}, {At: at, Written: at.AddDate(0, 0, 1), Clock: true}},
 		Care: care.Care{
 			Members: rowsOf(care.HouseholdMember{
 				Name: "Sumi", Role: "spouse", Sex: "P", Born: 1961, Persons: 2, Need: "kacamata", Since: "2026-01-05", Until: "2026-02-01",
@@ -109,7 +109,7 @@ func TestWordsReachNoNewReaders(t *testing.T) {
 			t.Errorf("%s is not of the rows that every reader of a case reads", path)
 		}
 	}
-	b := caseload.Bundle{Case: domain.Case{Cleared: []domain.Secrecy{domain.SecretHIV}}}
+	b := caseload.Bundle{Case: domain.Case{Cleared: []domain.ConfidentialityGroup{domain.SecretHIV}}}
 	if steps := b.InWords().Steps; len(steps) > 0 {
 		t.Errorf("of a secrecy group the history says %v", steps)
 	}

@@ -14,7 +14,7 @@ import (
 // EarlierAid tells whoever is about to record aid when the person got that item before. No use case refuses
 // it a second time: that may be right. The error is Invalid, NotFound or Forbidden.
 func (k *Care) EarlierAid(ctx context.Context, by domain.Actor, id domain.CaseID, item string) ([]care.ReceivedAid, error) {
-	return read(ctx, k.cs, by, care.PartServices, id, func(r *domain.Reader, c domain.Case) ([]care.ReceivedAid, error) {
+	return read(ctx, k.cs, by, care.PartServices, id, func(r *domain.GuardedTx, c domain.Case) ([]care.ReceivedAid, error) {
 		var faults domain.Checker
 		faults.Text("item", item, domain.MaxValue)
 		if err := domain.Faulty(faults...); err != nil {
@@ -26,7 +26,7 @@ func (k *Care) EarlierAid(ctx context.Context, by domain.Actor, id domain.CaseID
 
 // EarlierAid returns when the person of c got an item, in any spelling, newest first.
 // It looks only into those of their cases that the user of r may read, and that may show in c.
-func EarlierAid(r *domain.Reader, c domain.Case, item string) (list []care.ReceivedAid, _ error) {
+func EarlierAid(r *domain.GuardedTx, c domain.Case, item string) (list []care.ReceivedAid, _ error) {
 	if item == "" {
 		return nil, nil
 	}
@@ -68,5 +68,5 @@ func receivedAid(tx domain.Tx, c domain.Case) (list []care.ReceivedAid, _ error)
 			list = append(list, care.ReceivedAid{Entry: p.ID, Number: c.Number, Balai: p.Balai, Day: d.Since, Item: d.Item})
 		}
 	}
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }

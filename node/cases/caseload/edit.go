@@ -32,8 +32,8 @@ func (cs *Cases) Edit(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 	if p.Assigns() && !p.Writes() {
 		act, open = domain.Assign, assignable
 	}
-	err = cs.cfg.WriteVia(ctx, by, act, ofCase, func(r *domain.Reader) error {
-		if classes, err := cs.needsSecrecyRight(r, by, id, p); err != nil {
+	err = cs.cfg.WriteVia(ctx, by, act, ofCase, func(r *domain.GuardedTx) error {
+		if classes, err := cs.needsConfidentialityRight(r, by, id, p); err != nil {
 			return err
 		} else if classes {
 			act, open, r.Line = domain.GrantSecrecy, cs.editableOrClosed, by.Did(domain.GrantSecrecy, ofSecrecy)
@@ -42,7 +42,7 @@ func (cs *Cases) Edit(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 		if err != nil {
 			return err
 		}
-		if follows, err := secrecyFollows(r, was, p); err != nil {
+		if follows, err := confidentialityFollows(r, was, p); err != nil {
 			return err
 		} else if follows {
 			open = assignable
@@ -50,13 +50,13 @@ func (cs *Cases) Edit(ctx context.Context, by domain.Actor, id domain.CaseID, ve
 		c, err = cs.caseIn(r, was, by.User).changeAtVersion(version, open, func(f *caseTx) error { return f.edit(by, act, p) })
 		return err
 	})
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }
 
-// edit applies p for somebody who has passed the gate for act.
+// edit applies p for somebody who has passed the authorizer for act.
 func (f *caseTx) edit(by domain.Actor, act domain.Action, p domain.Patch) error {
 	if p.Assigns() && p.Writes() {
-		if err := f.gate.Check(f.tx, by, domain.Assign, &f.was); err != nil {
+		if err := f.authorizer.Check(f.tx, by, domain.Assign, &f.was); err != nil {
 			return err
 		}
 	}
@@ -66,7 +66,7 @@ func (f *caseTx) edit(by domain.Actor, act domain.Action, p domain.Patch) error 
 	}
 	f.was.Assessed, f.c.Assessed = assessed, assessed
 	f.c = p.Apply(f.c)
-	if err := f.checkSecrecyEdit(act, p); err != nil || reflect.DeepEqual(f.c, f.was) {
+	if err := f.checkConfidentialityEdit(act, p); err != nil || reflect.DeepEqual(f.c, f.was) {
 		return err
 	}
 	if err := f.checkNewLead(); err != nil {
@@ -78,28 +78,28 @@ func (f *caseTx) edit(by domain.Actor, act domain.Action, p domain.Patch) error 
 	if err := f.decideByEdit(); err != nil {
 		return err
 	}
-	return f.Step(domain.Step{What: domain.WasEdited, Words: strings.TrimSpace(f.changedAlert() + " " + p.Why)})
+	return f.Step(domain.HistoryEntry{What: domain.WasEdited, Words: strings.TrimSpace(f.changedAlert() + " " + p.Why)})
 }
 
-// needsSecrecyRight reports whether p needs the right to grant secrecy: it takes the case out of a group, or
+// needsConfidentialityRight reports whether p needs the right to grant secrecy: it takes the case out of a group, or
 // is about the groups alone and by may not write the case.
-func (cs *Cases) needsSecrecyRight(tx domain.Tx, by domain.Actor, id domain.CaseID, p domain.Patch) (bool, error) {
-	if p.Secrecy == nil {
+func (cs *Cases) needsConfidentialityRight(tx domain.Tx, by domain.Actor, id domain.CaseID, p domain.Patch) (bool, error) {
+	if p.Confidentiality == nil {
 		return false, nil
 	}
-	tx = domain.AsNode(tx)
+	tx = domain.UnguardedTx(tx)
 	c, err := domain.CaseOf(tx, id)
 	if err == nil {
 		c.Assessed, err = forms.AssessedGroups(tx, id)
 	}
-	return err == nil && (p.Loosens(c) || p.OnlySecrecy() && cs.mayOnly(tx, by, domain.GrantSecrecy, id)), err
+	return err == nil && (p.Loosens(c) || p.OnlyConfidentiality() && cs.mayOnly(tx, by, domain.GrantSecrecy, id)), err
 }
 
-// checkSecrecyEdit checks an edit that decides about secrecy groups: a caller who passed the gate for that
+// checkConfidentialityEdit checks an edit that decides about secrecy groups: a caller who passed the authorizer for that
 // may change nothing else, and must say why more people may see the case.
-func (f *caseTx) checkSecrecyEdit(act domain.Action, p domain.Patch) error {
+func (f *caseTx) checkConfidentialityEdit(act domain.Action, p domain.Patch) error {
 	rest := f.c
-	rest.Secrecy, rest.Cleared = f.was.Secrecy, f.was.Cleared
+	rest.Confidentiality, rest.Cleared = f.was.Confidentiality, f.was.Cleared
 	switch loosens := p.Loosens(f.was); {
 	case act != domain.GrantSecrecy && !loosens:
 		return nil
@@ -159,7 +159,7 @@ func (cs *Cases) change(
 		c, err = f.changeAtVersion(version, open, do)
 		return err
 	})
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }
 
 // changeAtVersion runs do on a case that is open for it, and stores what has changed if the case
@@ -185,15 +185,17 @@ func (f *caseTx) changeAtVersion(version uint64, open func(domain.Case) error, d
 // the person, and what is doubtful now.
 //
 // The errors are those of Edit, but never Stale: claims do not conflict.
-func (cs *Cases) AddClaims(ctx context.Context, by domain.Actor, id domain.CaseID, claims []domain.Claim) (domain.Person, []domain.Warning, error) {
+func (cs *Cases) AddClaims(
+	ctx context.Context, by domain.Actor, id domain.CaseID, claims []domain.IdentityDetail,
+) (domain.Person, []domain.Warning, error) {
 	var (
 		p domain.Person
 		c domain.Case
 	)
 	claims = cs.stampClaims(claims, by.User, cs.now())
-	faults := append(domain.CheckClaims("claims", claims), domain.CheckBirths("claims", claims, cs.cfg.Today())...)
+	faults := append(domain.CheckIdentityDetails("claims", claims), domain.CheckBirths("claims", claims, cs.cfg.Today())...)
 	if len(claims) == 0 {
-		faults = append(faults, domain.Fault{Field: "claims", Words: "is missing"})
+		faults = append(faults, domain.FieldError{Field: "claims", Words: "is missing"})
 	}
 	if err := domain.Faulty(faults...); err != nil {
 		return p, nil, err
@@ -206,7 +208,7 @@ func (cs *Cases) AddClaims(ctx context.Context, by domain.Actor, id domain.CaseI
 			return err
 		}
 		c = f.c
-		p, err = domain.PersonFor(f.tx, cs.gate, by, f.c)
+		p, err = domain.PersonFor(f.tx, cs.authorizer, by, f.c)
 		return err
 	})
 	if err != nil {
@@ -232,7 +234,7 @@ func checkWords(field, words string) error {
 // The errors are those of Edit.
 func (cs *Cases) Close(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, reason string, day domain.Day) (domain.Case, error) {
 	if !slices.Contains(domain.Endings, reason) {
-		return domain.Case{}, domain.Faulty(domain.Fault{Field: "reason", Words: "is not in the list of endings"})
+		return domain.Case{}, domain.Faulty(domain.FieldError{Field: "reason", Words: "is not in the list of endings"})
 	}
 	return cs.closeCase(ctx, by, id, version, closureRows, func(f *caseTx) error {
 		if err := f.mustBeDischarged(); err != nil {
@@ -272,7 +274,7 @@ func (f *caseTx) end(reason string) error {
 	}
 	next.Ended, next.Reason, next.Stage = f.EventTime(), reason, domain.Termination
 	f.c = next
-	return f.Step(domain.Step{What: domain.WasClosed})
+	return f.Step(domain.HistoryEntry{What: domain.WasClosed})
 }
 
 // Reopen opens a closed case again. Its stage stays the last one, from where
@@ -307,8 +309,8 @@ func referred(tx domain.Tx, id domain.CaseID) (bool, error) {
 	return slices.ContainsFunc(list, func(h referral.Handoff) bool { return h.Kind == referral.Referral && !h.Ended.IsZero() }), err
 }
 
-// HandoffsOf returns the handoffs of a case, in no order. It is for rooms that
-// have asked the gate.
+// HandoffsOf returns the handoffs of a case, in no order. It is for features that
+// have asked the authorizer.
 func (cs *Cases) HandoffsOf(tx domain.Tx, id domain.CaseID) ([]referral.Handoff, error) {
 	return handoffsOf(tx, id)
 }

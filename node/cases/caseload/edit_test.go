@@ -62,7 +62,7 @@ func TestEditChecksTheFields(t *testing.T) {
 	bad, codes := domain.Mode("XXX"), []string{"77"}
 	_, err := d.Edit(ctx, worker, c.ID, c.Version, domain.Patch{Mode: &bad, PPKS: &codes})
 	kind(t, err, domain.Invalid)
-	if f := domain.Faults(err); len(f) != 2 || f[0].Field != "mode" || f[1].Field != "ppks.0" {
+	if f := domain.FieldErrors(err); len(f) != 2 || f[0].Field != "mode" || f[1].Field != "ppks.0" {
 		t.Fatalf("faults %v", f)
 	}
 }
@@ -124,7 +124,7 @@ func TestStages(t *testing.T) {
 	}
 	page, err := d.History(ctx, worker, c.ID, "", "", 0)
 	ok(t, err)
-	if !slices.ContainsFunc(page.Items, func(m caseload.Moment) bool {
+	if !slices.ContainsFunc(page.Items, func(m caseload.TimelineEntry) bool {
 		return m.Step != nil && m.Step.Words == "wali tidak dapat dihubungi" && m.Step.Stage == domain.Assessment
 	}) {
 		t.Fatalf("the reason is not in the timeline: %+v", page.Items)
@@ -169,8 +169,11 @@ func TestCloseAndReopen(t *testing.T) {
 func TestClaimsAreOnlyEverAdded(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d, named("Sutejo"))
-	forged := domain.Claim{Kind: domain.ClaimName, Value: "Soetedjo", Standing: domain.Documented, Balai: "XXX", By: id[domain.UserID]("9"), At: start.AddDate(-9, 0, 0)}
-	p, _, err := d.AddClaims(ctx, worker, c.ID, []domain.Claim{forged})
+	forged := domain.IdentityDetail{
+		Kind: domain.DetailName, Value: "Soetedjo", Standing: domain.Documented, Balai: "XXX", By: id[domain.UserID]("9"),
+		At: start.AddDate(-9, 0, 0),
+	}
+	p, _, err := d.AddClaims(ctx, worker, c.ID, []domain.IdentityDetail{forged})
 	ok(t, err)
 	if len(p.Claims) != 2 || p.Name() != "Soetedjo" {
 		t.Fatalf("claims %+v", p.Claims)

@@ -19,15 +19,15 @@ import (
 
 // A FileEntry is one thing in a case file that can be marked as entered in error.
 type FileEntry struct {
-	ID      string           `json:"id" doc:"For a note, a document or a record: its own id"`
-	Kind    table.Name       `json:"kind" doc:"Its table, such as documents, notes, persons (a claim), allergies or form answers"`
-	Claim   domain.ClaimKind `json:"claim,omitempty"`
-	Text    string           `json:"text,omitempty" doc:"Enough to recognise it; absent after a handover"`
-	Written time.Time        `json:"written"`
-	By      domain.UserID    `json:"by,omitempty"`
-	Balai   domain.BalaiCode `json:"balai,omitempty"`
-	Movable bool             `json:"movable,omitempty" doc:"It can be moved to the right case"`
-	InOffer bool             `json:"inOffer,omitempty" doc:"Marking it withdraws the offer of the case, unless that is accepted"`
+	ID      string            `json:"id" doc:"For a note, a document or a record: its own id"`
+	Kind    table.Name        `json:"kind" doc:"Its table, such as documents, notes, persons (a claim), allergies or form answers"`
+	Claim   domain.DetailKind `json:"claim,omitempty"`
+	Text    string            `json:"text,omitempty" doc:"Enough to recognise it; absent after a handover"`
+	Written time.Time         `json:"written"`
+	By      domain.UserID     `json:"by,omitempty"`
+	Balai   domain.BalaiCode  `json:"balai,omitempty"`
+	Movable bool              `json:"movable,omitempty" doc:"It can be moved to the right case"`
+	InOffer bool              `json:"inOffer,omitempty" doc:"Marking it withdraws the offer of the case, unless that is accepted"`
 
 	Change         ChangeKind    `json:"change,omitempty" doc:"Of a change: edit, absence, return, bed, stay end, approval, goal result, task done, withdrawal, refusal, ban, closure, reopening or death"`
 	Of             table.Name    `json:"of,omitempty" doc:"The kind that it is about: of a change, its record; of a note or a risk entry, an incident"`
@@ -48,13 +48,13 @@ type FileEntry struct {
 
 // visibility says who among the readers of a case may see an entry.
 type visibility struct {
-	Specific bool             `json:"specific,omitempty"`
-	Groups   []domain.Secrecy `json:"groups,omitempty"`
+	Specific bool                          `json:"specific,omitempty"`
+	Groups   []domain.ConfidentialityGroup `json:"groups,omitempty"`
 }
 
-func (v *visibility) needs(groups ...domain.Secrecy) {
+func (v *visibility) needs(groups ...domain.ConfidentialityGroup) {
 	v.Specific = true
-	v.Groups = union(v.Groups, slices.DeleteFunc(slices.Clone(groups), func(g domain.Secrecy) bool { return g == "" }))
+	v.Groups = union(v.Groups, slices.DeleteFunc(slices.Clone(groups), func(g domain.ConfidentialityGroup) bool { return g == "" }))
 }
 
 // rowStamp has the fields in which the rows of a case file say who wrote them.
@@ -212,7 +212,7 @@ var (
 	actsToMoveInto    = []domain.Action{domain.AddToCase, access.Assist}
 )
 
-func (cs *Cases) openEntries(r *domain.Reader, by domain.Actor, id domain.CaseID, acts []domain.Action) (entryUser, error) {
+func (cs *Cases) openEntries(r *domain.GuardedTx, by domain.Actor, id domain.CaseID, acts []domain.Action) (entryUser, error) {
 	chosen := acts[0]
 	for _, act := range acts {
 		c, allowed, err := r.Listed(act, id)
@@ -231,7 +231,7 @@ func (cs *Cases) openEntries(r *domain.Reader, by domain.Actor, id domain.CaseID
 	if err != nil {
 		return entryUser{}, err
 	}
-	supervises := cs.gate.Check(r, withoutToken(by), domain.Assign, &c) == nil
+	supervises := cs.authorizer.Check(r, withoutToken(by), domain.Assign, &c) == nil
 	return entryUser{cs.caseIn(r, c, by.User), by, supervises, chosen != access.Assist}, nil
 }
 
@@ -240,8 +240,8 @@ func (u entryUser) isAuthor(by domain.UserID, balai domain.BalaiCode) bool {
 }
 
 func (u entryUser) sees(v visibility) bool {
-	lacks := func(group domain.Secrecy) bool {
-		return u.gate.MaySee(u.tx, u.actor, u.c, domain.Secret, group) != nil
+	lacks := func(group domain.ConfidentialityGroup) bool {
+		return u.authorizer.MaySee(u.tx, u.actor, u.c, domain.Secret, group) != nil
 	}
 	return u.reads && (!v.Specific || !lacks("")) && !slices.ContainsFunc(v.Groups, lacks)
 }
@@ -252,7 +252,7 @@ func (u entryUser) mayRetract(e FileEntry) error {
 	isOwn := u.isAuthor(e.By, e.Balai) && !e.hasOthers
 	switch {
 	case e.isOfCase():
-		return u.gate.Check(u.tx, withoutToken(u.actor), domain.WriteCase, &u.c)
+		return u.authorizer.Check(u.tx, withoutToken(u.actor), domain.WriteCase, &u.c)
 	case isOwn:
 		return nil
 	case !u.sees(e.visibility):
@@ -299,7 +299,7 @@ func (cs *Cases) Entries(ctx context.Context, by domain.Actor, id domain.CaseID,
 	}
 	key := func(e FileEntry) paging.Key { return newestFirst(e.Written, e.ID+string(e.Kind)) }
 	return pageOf(q.Cursor, q.Limit, key, func() (list []FileEntry, err error) {
-		err = cs.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofEntries, func(r *domain.Reader) error {
+		err = cs.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofEntries, func(r *domain.GuardedTx) error {
 			u, err := cs.openEntries(r, by, id, actsToListEntries)
 			if err != nil {
 				return err

@@ -72,12 +72,12 @@ func consentEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 
 // stepEntries are the words of the history. The newest line about the alert is left out, because programs read it.
 func stepEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	steps, err := stored.Rows[domain.Step](f.tx, t, f.c.ID)
+	steps, err := stored.Rows[domain.HistoryEntry](f.tx, t, f.c.ID)
 	if err != nil {
 		return nil, err
 	}
 	_, alertAt, _ := alertInWords(steps)
-	return entriesOf(f, t, func(s domain.Step, e *FileEntry) bool {
+	return entriesOf(f, t, func(s domain.HistoryEntry, e *FileEntry) bool {
 		e.Text = s.Words
 		setsAlert := strings.HasPrefix(s.Words, alertLead) && s.At.Equal(alertAt)
 		return s.Words != "" && s.What != domain.FormSigned && !setsAlert && !tellsOfRetraction(s)
@@ -93,11 +93,11 @@ func letterEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 
 // answerEntries has one entry for each section, with all its versions: a save repeats the answers of the one before.
 func answerEntries(f *caseTx, t table.Name) (list []FileEntry, _ error) {
-	answers, err := stored.Rows[forms.Answer](f.tx, t, f.c.ID)
+	answers, err := stored.Rows[forms.SavedSection](f.tx, t, f.c.ID)
 	if err != nil {
 		return nil, err
 	}
-	answers = slices.DeleteFunc(answers, func(a forms.Answer) bool { return len(a.Values) == 0 })
+	answers = slices.DeleteFunc(answers, func(a forms.SavedSection) bool { return len(a.Values) == 0 })
 	for i, a := range answers {
 		sheet, form, err := caseforms.SheetOf(f.tx, f.c.ID, a.Sheet)
 		if err != nil {
@@ -115,7 +115,7 @@ func answerEntries(f *caseTx, t table.Name) (list []FileEntry, _ error) {
 	return list, nil
 }
 
-func (e *FileEntry) include(form forms.Classified, section forms.Section, a forms.Answer) {
+func (e *FileEntry) include(form forms.Classified, section forms.Section, a forms.SavedSection) {
 	e.hasOthers = e.hasOthers || a.By != e.By
 	if p := form.SectionProtection(section, a); p.Specific {
 		e.visibility.needs(p.Groups...)
@@ -123,8 +123,8 @@ func (e *FileEntry) include(form forms.Classified, section forms.Section, a form
 }
 
 func sheetEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	answers, failed := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
-	list, err := entriesOf(f, t, func(s forms.Sheet, e *FileEntry) bool {
+	answers, failed := stored.Rows[forms.SavedSection](f.tx, table.FormAnswers, f.c.ID)
+	list, err := entriesOf(f, t, func(s forms.FormInstance, e *FileEntry) bool {
 		form, err := forms.ClassifiedOfCase(f.tx, f.c.ID, s.Form)
 		failed = cmp.Or(failed, err)
 		e.Text = form.Title.ID
@@ -162,10 +162,10 @@ func medicineEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 	return list, cmp.Or(err1, err2, err3)
 }
 
-func groupsOfMedicine(steps []care.Record[care.Medicine], line care.ID) (groups []domain.Secrecy) {
+func groupsOfMedicine(steps []care.Record[care.Medicine], line care.ID) (groups []domain.ConfidentialityGroup) {
 	for _, step := range steps {
 		if step.Data.Line == line {
-			groups = append(groups, step.Data.Secrecy)
+			groups = append(groups, step.Data.Confidentiality)
 		}
 	}
 	return groups
@@ -185,10 +185,10 @@ func roundEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
 
 // circleEntries names people as the case's page does, which keeps a reporter unnamed.
 func circleEntries(f *caseTx, t table.Name) ([]FileEntry, error) {
-	rows, err1 := records[care.Someone](f.tx, t, f.c.ID)
+	rows, err1 := records[care.RelatedPerson](f.tx, t, f.c.ID)
 	intake, err2 := intakePeopleOf(f.tx, f.c, domain.Indonesian, seesAll)
 	circle := Circle{People: intake.with(f.c, rows)}
-	list, err3 := entriesOf(f, t, func(r care.Record[care.Someone], e *FileEntry) bool {
+	list, err3 := entriesOf(f, t, func(r care.Record[care.RelatedPerson], e *FileEntry) bool {
 		shown, _ := circle.find(r.ID)
 		e.Text, e.visibility.Specific = shown.Name, true
 		return true
@@ -225,8 +225,9 @@ func recordVisibility(r care.Record[care.Checked]) visibility {
 			v.needs(data.Group())
 		}
 	case care.Allergies:
-		for _, group := range domain.Secrecies {
-			shown := care.AllergiesWithout([]care.Record[care.Allergies]{{Data: data}}, func(g domain.Secrecy) bool { return g == group })
+		for _, group := range domain.ConfidentialityGroups {
+			shown := care.AllergiesWithout([]care.Record[care.Allergies]{{Data: data}},
+				func(g domain.ConfidentialityGroup) bool { return g == group })
 			if len(shown) == 0 || shown[0].Data.To != data.To {
 				v.needs(group)
 			}

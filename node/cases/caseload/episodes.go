@@ -10,7 +10,7 @@ import (
 )
 
 // newPerson is the row of a case that has no other episode yet.
-func (f *caseTx) newPerson(id domain.PersonID, claims []domain.Claim) domain.Person {
+func (f *caseTx) newPerson(id domain.PersonID, claims []domain.IdentityDetail) domain.Person {
 	f.c.Person = id
 	return domain.Person{ID: id, Claims: claims, Cases: []domain.CaseID{f.c.ID}, Version: 1, Created: f.now}
 }
@@ -48,11 +48,11 @@ func (f *caseTx) episodes() (domain.Episodes, error) {
 	if f.own != nil && len(f.own.Cases) == 1 {
 		return domain.Episodes{{Case: f.c, Own: *f.own}}, nil
 	}
-	return domain.EpisodesWithSecret(f.tx, f.c)
+	return domain.EpisodesIncludingConfidential(f.tx, f.c)
 }
 
 // addClaims writes claims down with the case.
-func (f *caseTx) addClaims(claims []domain.Claim) error {
+func (f *caseTx) addClaims(claims []domain.IdentityDetail) error {
 	var own domain.Person
 	if found, err := f.tx.Get(table.Persons, string(f.c.ID), string(f.c.Person), &own); err != nil || !found {
 		return errors.Join(errors.New("the person of a case cannot be read"), err)
@@ -64,12 +64,12 @@ func (f *caseTx) addClaims(claims []domain.Claim) error {
 
 // identityFor returns name, sex, birth and NIK of known, as far as p lacks them, as if they had
 // been typed when c was opened.
-func identityFor(c domain.Case, p, known domain.Person) (claims []domain.Claim) {
-	kinds := []domain.ClaimKind{domain.ClaimName, domain.ClaimSex, domain.ClaimBorn, domain.ClaimNIK}
-	if !hasName(p) && known.Value(domain.ClaimName) == "" {
-		kinds = append(kinds, domain.ClaimAlias)
+func identityFor(c domain.Case, p, known domain.Person) (claims []domain.IdentityDetail) {
+	kinds := []domain.DetailKind{domain.DetailName, domain.DetailSex, domain.DetailBorn, domain.DetailNIK}
+	if !hasName(p) && known.Value(domain.DetailName) == "" {
+		kinds = append(kinds, domain.DetailAlias)
 	}
-	for _, kind := range slices.DeleteFunc(kinds, func(k domain.ClaimKind) bool { return p.Value(k) != "" || known.Value(k) == "" }) {
+	for _, kind := range slices.DeleteFunc(kinds, func(k domain.DetailKind) bool { return p.Value(k) != "" || known.Value(k) == "" }) {
 		claim, _ := known.Current(kind)
 		claim.Source, claim.By, claim.At = "", c.By, c.Opened
 		claims = append(claims, claim)
@@ -78,5 +78,5 @@ func identityFor(c domain.Case, p, known domain.Person) (claims []domain.Claim) 
 }
 
 func hasName(p domain.Person) bool {
-	return p.Value(domain.ClaimName) != "" || p.Value(domain.ClaimAlias) != ""
+	return p.Value(domain.DetailName) != "" || p.Value(domain.DetailAlias) != ""
 }

@@ -13,26 +13,29 @@ import (
 )
 
 var (
-	trafficked = []domain.Secrecy{domain.SecretTPPO}
+	trafficked = []domain.ConfidentialityGroup{domain.SecretTPPO}
 	ungranted  = domain.Actor{User: id[domain.UserID]("4"), Roles: []domain.Role{domain.Head}, Via: "api"}
-	hideout    = []domain.Claim{claim(domain.ClaimAlias, "Melati"), claim(domain.ClaimDomicile, "Rumah Aman")}
+	hideout    = []domain.IdentityDetail{claim(domain.DetailAlias, "Melati"), claim(domain.DetailDomicile, "Rumah Aman")}
 )
 
 // secretsNeedAGrant lets everybody do everything, but for one who has no grant.
 func secretsNeedAGrant(by domain.Actor, _ domain.Action, c *domain.Case) bool {
-	return c == nil || len(c.Secrecy) == 0 || by.User != ungranted.User
+	return c == nil || len(c.Confidentiality) == 0 || by.User != ungranted.User
 }
 
-func episode(t *testing.T, d *desk, after domain.CaseID, groups []domain.Secrecy, claims ...domain.Claim) domain.Case {
+func episode(
+	t *testing.T, d *desk, after domain.CaseID, groups []domain.ConfidentialityGroup, claims ...domain.IdentityDetail,
+) domain.Case {
 	t.Helper()
-	c, _, _, err := d.Open(ctx, worker, domain.Intake{Again: after, Secrecy: groups, Claims: claims, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask})
+	c, _, _, err := d.Open(ctx, worker,
+		domain.Intake{Again: after, Confidentiality: groups, Claims: claims, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask})
 	ok(t, err)
 	return c
 }
 
-func setSecrecy(t *testing.T, d *desk, id domain.CaseID, groups []domain.Secrecy) {
+func setConfidentiality(t *testing.T, d *desk, id domain.CaseID, groups []domain.ConfidentialityGroup) {
 	t.Helper()
-	_, err := d.Edit(ctx, worker, id, d.export(t, id).Case.Version, domain.Patch{Secrecy: &groups, Why: "keputusan kepala balai"})
+	_, err := d.Edit(ctx, worker, id, d.export(t, id).Case.Version, domain.Patch{Confidentiality: &groups, Why: "keputusan kepala balai"})
 	ok(t, err)
 }
 
@@ -64,7 +67,7 @@ func TestASecretEpisodeMakesNoDifferenceToAnEarlierOne(t *testing.T) {
 	first, cover := opened(t, d, named("Sri Rahayu")), opened(t, d, named("Melati"))
 	before := through(t, d, first.ID) + through(t, d, cover.ID)
 	lines := func() int {
-		return len(slices.DeleteFunc(d.trail.lines(), func(l domain.Line) bool { return l.Case != first.ID }))
+		return len(slices.DeleteFunc(d.trail.lines(), func(l domain.AuditEntry) bool { return l.Case != first.ID }))
 	}
 	had := lines()
 
@@ -78,14 +81,14 @@ func TestASecretEpisodeMakesNoDifferenceToAnEarlierOne(t *testing.T) {
 	if after := through(t, d, first.ID) + through(t, d, cover.ID); after != before {
 		t.Errorf("before the secret episode:\n%s\nwith it:\n%s", before, after)
 	}
-	if p := d.export(t, secret.ID).Person; p.Name() != "Sri Rahayu" || p.Value(domain.ClaimDomicile) != "Rumah Aman" {
+	if p := d.export(t, secret.ID).Person; p.Name() != "Sri Rahayu" || p.Value(domain.DetailDomicile) != "Rumah Aman" {
 		t.Errorf("the secret episode is about %+v", p)
 	}
 	if also := surely(d.Get(ctx, worker, first.ID)).Also; len(also) != 2 {
 		t.Errorf("whoever has the grant is led to %+v", also)
 	}
 	ok(t, d.store.View(func(tx domain.Tx) error {
-		all, err := domain.CasesWithSecret(tx, cover)
+		all, err := domain.CasesIncludingConfidential(tx, cover)
 		if len(all) != 3 {
 			t.Errorf("an erasure would reach %d of 3 cases", len(all))
 		}
@@ -114,13 +117,13 @@ func TestAnEpisodeAfterASecretOne(t *testing.T) {
 	}
 }
 
-func TestClaimsFollowTheSecrecyOfTheirCase(t *testing.T) {
+func TestClaimsFollowTheConfidentialityOfTheirCase(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	d.allow(secretsNeedAGrant)
 	first := opened(t, d, named("Sri Rahayu"))
 	second := episode(t, d, first.ID, nil, hideout...)
-	for _, groups := range [][]domain.Secrecy{trafficked, {}, trafficked} {
-		setSecrecy(t, d, second.ID, groups)
+	for _, groups := range [][]domain.ConfidentialityGroup{trafficked, {}, trafficked} {
+		setConfidentiality(t, d, second.ID, groups)
 		wantWords(t, through(t, d, first.ID), len(groups) == 0, "Melati", "Rumah Aman", string(second.ID))
 		entry := d.index.get(first.ID)
 		if ok(t, d.Rebuild(ctx, nil)); !reflect.DeepEqual(entry, d.index.get(first.ID)) {
@@ -138,10 +141,10 @@ func TestWhatComesBackStaysUnderItsOwnCase(t *testing.T) {
 	there := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
 	srk.apply(t, srk.takeOver(there.ID, h1, 2))
 	mgl.apply(t, mgl.handOver(second.ID, h1, "SRK", 2))
-	setSecrecy(t, mgl, first.ID, trafficked)
-	_, _, err := srk.AddClaims(ctx, worker, there.ID, []domain.Claim{claim(domain.ClaimMarks, "tahi lalat")})
+	setConfidentiality(t, mgl, first.ID, trafficked)
+	_, _, err := srk.AddClaims(ctx, worker, there.ID, []domain.IdentityDetail{claim(domain.DetailMarks, "tahi lalat")})
 	ok(t, err)
-	episode(t, srk, there.ID, trafficked, claim(domain.ClaimAddress, "Gang Kenari"))
+	episode(t, srk, there.ID, trafficked, claim(domain.DetailAddress, "Gang Kenari"))
 
 	b = offered(t, srk, there.ID, h2, "MGL")
 	mgl.apply(t, mgl.adopt(b, mgl.arrival(t, srk, b, h2)))
@@ -158,7 +161,7 @@ func TestACaseThatArrivesBesideASecretOneKeepsItsFile(t *testing.T) {
 	b := offered(t, mgl, first.ID, h1, "SRK")
 	one := srk.apply(t, srk.adopt(b, srk.arrival(t, mgl, b, h1)))
 	srk.apply(t, srk.takeOver(one.ID, h1, 2))
-	setSecrecy(t, srk, one.ID, trafficked)
+	setConfidentiality(t, srk, one.ID, trafficked)
 	_, _, err := srk.AddClaims(ctx, worker, one.ID, hideout)
 	ok(t, err)
 
@@ -171,9 +174,9 @@ func TestACaseThatArrivesBesideASecretOneKeepsItsFile(t *testing.T) {
 func TestAnImportWithASecretEpisodeStaysAndDoesNotSayWhy(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	why := func(touch func(domain.CaseID)) (why string) {
-		var mark caseload.Mark
+		var mark caseload.VersionStamp
 		c := d.apply(t, func(tx domain.Tx) (c domain.Case, err error) {
-			in := domain.Intake{Claims: []domain.Claim{named("Paimin")}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
+			in := domain.Intake{Claims: []domain.IdentityDetail{named("Paimin")}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
 			c, mark, err = d.Enter(tx, worker, caseload.Legacy{Intake: in})
 			return c, err
 		})

@@ -7,7 +7,7 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// raise tells all rooms of a fact, and reads the case again: an answer may have changed it.
+// raise tells all features of a fact, and reads the case again: an answer may have changed it.
 func raise[F any](f *caseTx, fact F) error {
 	if err := feature.Raise(f.cfg.Facts, f.tx, fact); err != nil {
 		return err
@@ -18,7 +18,7 @@ func raise[F any](f *caseTx, fact F) error {
 	return err
 }
 
-// raiseFacts tells all rooms what has become true of the case that was just saved. Every door and
+// raiseFacts tells all features what has become true of the case that was just saved. Every API and
 // every import comes through here.
 func (f *caseTx) raiseFacts(was domain.Case) error {
 	if err := f.noticeDeathInCase(was); err != nil {
@@ -41,7 +41,7 @@ func (f *caseTx) raiseFacts(was domain.Case) error {
 	return nil
 }
 
-// raiseVerdict tells all rooms if d joins the record of the case to that of another, or parts them.
+// raiseVerdict tells all features if d joins the record of the case to that of another, or parts them.
 func (f *caseTx) raiseVerdict(other domain.Case, d domain.PairDecision) error {
 	apart := d.Verdict != domain.SameOne
 	hadOthers := f.c.Died != "" || other.Died != "" // a verdict about two of their other cases may have joined them

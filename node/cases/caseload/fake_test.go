@@ -24,10 +24,10 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// gate is a permission table in one function.
-type gate func(by domain.Actor, act domain.Action, c *domain.Case) bool
+// authorizer is a permission table in one function.
+type authorizer func(by domain.Actor, act domain.Action, c *domain.Case) bool
 
-func (g gate) Check(_ domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
+func (g authorizer) Check(_ domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
 	if g(by, act, c) {
 		return nil
 	}
@@ -35,7 +35,7 @@ func (g gate) Check(_ domain.Tx, by domain.Actor, act domain.Action, c *domain.C
 }
 
 // MaySee asks the same function, as if the part were a case of its own group.
-func (g gate) MaySee(_ domain.Tx, by domain.Actor, c domain.Case, class domain.Class, group domain.Secrecy) error {
+func (g authorizer) MaySee(_ domain.Tx, by domain.Actor, c domain.Case, class domain.Class, group domain.ConfidentialityGroup) error {
 	what := string(group)
 	if what == "" {
 		what = string(class)
@@ -52,7 +52,7 @@ type trail struct {
 	fail  error
 }
 
-func (t *trail) Record(tx domain.Tx, line domain.Line) error {
+func (t *trail) Record(tx domain.Tx, line domain.AuditEntry) error {
 	if t.fail != nil {
 		return t.fail
 	}
@@ -69,11 +69,11 @@ func (t *trail) Record(tx domain.Tx, line domain.Line) error {
 	return tx.Put(table.Audit, domain.NodeOwner, fmt.Sprintf("%016x", line.Seq), line)
 }
 
-func (t *trail) lines() []domain.Line {
-	var out []domain.Line
+func (t *trail) lines() []domain.AuditEntry {
+	var out []domain.AuditEntry
 	err := t.store.View(func(tx domain.Tx) error {
 		return tx.Each(table.Audit, domain.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var l domain.Line
+			var l domain.AuditEntry
 			err := decode(&l)
 			out = append(out, l)
 			return true, err
@@ -215,23 +215,23 @@ func (b *blobs) count() int {
 	return len(b.data)
 }
 
-// desk is the case room of one balai with everything around it faked.
+// desk is the case feature of one balai with everything around it faked.
 type desk struct {
 	*caseload.Cases
-	waits *tasklist.Index
-	conf  caseload.Config
-	store *domaintest.Store
-	trail *trail
-	index *index
-	blobs *blobs
+	taskIndex *tasklist.Index
+	conf      caseload.Config
+	store     *domaintest.Store
+	trail     *trail
+	index     *index
+	blobs     *blobs
 
 	mu   sync.Mutex // guards the three below
 	time time.Time
-	may  gate
+	may  authorizer
 	lets func(domain.Case) error
 }
 
-func (d *desk) allow(g gate) {
+func (d *desk) allow(g authorizer) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.may = g
@@ -276,7 +276,7 @@ func newDesk(t failer, code domain.BalaiCode, zone *time.Location) *desk {
 			Guard: domain.Guard{
 				Store: store,
 				Trail: d.trail,
-				Gate: gate(func(by domain.Actor, act domain.Action, c *domain.Case) bool {
+				Authorizer: authorizer(func(by domain.Actor, act domain.Action, c *domain.Case) bool {
 					d.mu.Lock()
 					may := d.may
 					d.mu.Unlock()
@@ -314,8 +314,8 @@ func newDesk(t failer, code domain.BalaiCode, zone *time.Location) *desk {
 		t.Fatalf("Rebuild: %v", err)
 	}
 	d.Cases = cs
-	d.waits = tasklist.Over(cs)
-	d.store.Wrote = d.waits.Wrote
+	d.taskIndex = tasklist.Over(cs)
+	d.store.Wrote = d.taskIndex.Wrote
 	return d
 }
 
@@ -325,7 +325,7 @@ var worker = domain.Actor{User: "11111111111111111111111111111111", Roles: []dom
 func id[S ~string](digit string) S { return S(strings.Repeat(digit, 32)) }
 
 // opened opens a plain case.
-func opened(t failer, d *desk, claims ...domain.Claim) domain.Case {
+func opened(t failer, d *desk, claims ...domain.IdentityDetail) domain.Case {
 	t.Helper()
 	c, _, _, err := d.Open(context.Background(), worker, domain.Intake{Claims: claims, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask})
 	if err != nil {
@@ -334,12 +334,12 @@ func opened(t failer, d *desk, claims ...domain.Claim) domain.Case {
 	return c
 }
 
-func named(name string) domain.Claim {
-	return domain.Claim{Kind: domain.ClaimName, Value: name}
+func named(name string) domain.IdentityDetail {
+	return domain.IdentityDetail{Kind: domain.DetailName, Value: name}
 }
 
 // kind asserts what kind of error err is.
-func kind(t *testing.T, err error, want domain.Kind) {
+func kind(t *testing.T, err error, want domain.ErrorKind) {
 	t.Helper()
 	if got, words := domain.Explain(err); err == nil || got != want {
 		t.Fatalf("error %v (%s, %q), want %s", err, got, words, want)

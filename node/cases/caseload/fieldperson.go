@@ -22,7 +22,7 @@ type FieldFacts struct {
 }
 
 // FieldFacts is for a caller who has checked that by may read the case. It leaves out all that needs a grant, even if by has it.
-func (cs *Cases) FieldFacts(r *domain.Reader, by domain.Actor, c domain.Case, lang domain.Language) (FieldFacts, error) {
+func (cs *Cases) FieldFacts(r *domain.GuardedTx, by domain.Actor, c domain.Case, lang domain.Language) (FieldFacts, error) {
 	protection, err1 := cs.protectionFor(r, by, c)
 	contacts, err2 := cs.contacts(r, by, c, lang, forms.WithoutGrants)
 	file, err3 := DangersOf(r, c, cs.cfg.Balai)
@@ -33,7 +33,7 @@ func (cs *Cases) FieldFacts(r *domain.Reader, by domain.Actor, c domain.Case, la
 	facts := FieldFacts{Warning: protection.Warning(), Dangers: file.kindsWithoutGrant(), Contacts: contacts, Bans: protection.Bans}
 	if protection.Allergies != nil {
 		records := []allergyRecord{{Data: *protection.Allergies}}
-		for _, shown := range care.AllergiesWithout(records, func(domain.Secrecy) bool { return true }) {
+		for _, shown := range care.AllergiesWithout(records, func(domain.ConfidentialityGroup) bool { return true }) {
 			facts.Allergies = &shown.Data
 		}
 	}

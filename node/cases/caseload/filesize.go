@@ -31,5 +31,5 @@ func (b Bundle) hasTooManyRows() bool {
 	entries := len(b.Notes) + len(b.Documents) + len(b.Consents)
 	forms := len(b.Filled.Sheets) + len(b.Filled.Answers)
 	longest := max(len(b.Steps), entries, len(b.Letters), forms, b.Care.Rows())
-	return longest > domain.MaxRows || len(b.Person.Claims) > 10*domain.MaxClaims || len(b.Retractions) > maxRetractions
+	return longest > domain.MaxRows || len(b.Person.Claims) > 10*domain.MaxIdentityDetails || len(b.Retractions) > maxRetractions
 }

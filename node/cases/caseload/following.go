@@ -70,24 +70,24 @@ func (a Addenda) Vital() Addenda {
 	return Addenda{Handoff: a.Handoff, Care: a.Care.Vital(), Retractions: slices.DeleteFunc(slices.Clone(a.Retractions), isOfOtherTable)}
 }
 
-// secrecy adds the groups that the other balai has given the case. They never fall away from afar.
-func (m *merger) secrecy(groups []domain.Secrecy) error {
-	all := union(m.c.Secrecy, groups)
-	if len(all) == len(m.c.Secrecy) {
+// confidentiality adds the groups that the other balai has given the case. They never fall away from afar.
+func (m *merger) confidentiality(groups []domain.ConfidentialityGroup) error {
+	all := union(m.c.Confidentiality, groups)
+	if len(all) == len(m.c.Confidentiality) {
 		return nil
 	}
 	slices.Sort(all)
-	m.c.Secrecy, m.added = all, true
-	m.c = m.c.WithSecrecy(m.c)
+	m.c.Confidentiality, m.added = all, true
+	m.c = m.c.WithConfidentiality(m.c)
 	return m.record(m.tx, domain.Actor{Via: "node"}, domain.GrantSecrecy, ofSecrecy, m.c)
 }
 
-// recallSecrecy gives a restored case the groups that it had, if the other balai was told of all of them.
-func (m *merger) recallSecrecy(told []domain.Secrecy) error {
+// recallConfidentiality gives a restored case the groups that it had, if the other balai was told of all of them.
+func (m *merger) recallConfidentiality(told []domain.ConfidentialityGroup) error {
 	if lost := m.c.GroupsBeforeRestore(); lost == 0 || len(told) < lost {
 		return nil
 	}
-	m.c.Secrecy, m.c.LostGroups, m.added = slices.Sorted(slices.Values(told)), 0, true
+	m.c.Confidentiality, m.c.LostGroups, m.added = slices.Sorted(slices.Values(told)), 0, true
 	return m.record(m.tx, domain.Actor{Via: "node"}, domain.GrantSecrecy, ofSecrecy, m.c)
 }
 
@@ -121,17 +121,17 @@ func copyOf(tx domain.Tx, c domain.Case) (referral.Copy, error) {
 	return h.CopyStatus(), err
 }
 
-// secrecyFollows reports whether p only adds secrecy groups to a case whose transfer is accepted, so that they reach
+// confidentialityFollows reports whether p only adds secrecy groups to a case whose transfer is accepted, so that they reach
 // the other balai. An offer that is still unanswered can be withdrawn instead.
-func secrecyFollows(tx domain.Tx, c domain.Case, p domain.Patch) (bool, error) {
-	if c.State != domain.OnOffer && c.State != domain.Arriving || !p.OnlySecrecy() || p.Loosens(c) {
+func confidentialityFollows(tx domain.Tx, c domain.Case, p domain.Patch) (bool, error) {
+	if c.State != domain.OnOffer && c.State != domain.Arriving || !p.OnlyConfidentiality() || p.Loosens(c) {
 		return false, nil
 	}
 	h, err := stored.Row[referral.Stored](tx, table.Handoffs, domain.NodeOwner, c.Handoff)
-	return SecrecyFollowsAt(h.Stage) || h.CareContinues(), err
+	return ConfidentialityFollowsAt(h.Stage) || h.CareContinues(), err
 }
 
-// SecrecyFollowsAt reports whether a secrecy group can be added to a case whose transfer is at this stage.
-func SecrecyFollowsAt(stage string) bool {
+// ConfidentialityFollowsAt reports whether a secrecy group can be added to a case whose transfer is at this stage.
+func ConfidentialityFollowsAt(stage string) bool {
 	return slices.Contains([]string{"accepted", "departed", "cancelling"}, stage)
 }

@@ -18,8 +18,8 @@ func textQuestion(key string) forms.Field {
 	return forms.Field{Key: key, Label: domain.Label{ID: key, EN: key}, Kind: forms.FieldText}
 }
 
-func sectionOf(key string, group domain.Secrecy, questions ...forms.Field) forms.Section {
-	s := forms.Section{Key: key, Title: domain.Label{ID: key, EN: key}, Secrecy: group, Fields: questions}
+func sectionOf(key string, group domain.ConfidentialityGroup, questions ...forms.Field) forms.Section {
+	s := forms.Section{Key: key, Title: domain.Label{ID: key, EN: key}, Confidentiality: group, Fields: questions}
 	if group != "" {
 		s.Class = domain.Secret
 	}
@@ -49,7 +49,7 @@ func (w *ward) wantWords(by domain.Actor, id domain.CaseID, want ...string) {
 	}
 }
 
-func withGrants(by domain.Actor, groups ...domain.Secrecy) domain.Actor {
+func withGrants(by domain.Actor, groups ...domain.ConfidentialityGroup) domain.Actor {
 	by.Grants = groups
 	return by
 }
@@ -81,7 +81,7 @@ func TestAStricterSectionProtectsEarlierAnswersUntilTheHeadLoosensIt(t *testing.
 
 func TestAVersionThatAnEarlierReleaseStoredProtectsToo(t *testing.T) {
 	w := newWard(t, "SRK")
-	for i, group := range []domain.Secrecy{"", domain.SecretHIV} {
+	for i, group := range []domain.ConfidentialityGroup{"", domain.SecretHIV} {
 		form := formX(sectionOf("s", group, textQuestion("test")))
 		form.Balai, form.Version = "SRK", i+1
 		w.put(table.Forms, domain.NodeOwner, string(form.Ref()), form)
@@ -143,7 +143,7 @@ func TestAStricterClassKeepsAnswersOutOfTheSummary(t *testing.T) {
 	}
 	own, _ := forms.BuiltInByRef("F3/1")
 	own.Sections = slices.Clone(own.Sections)
-	own.Sections[0].Class, own.Sections[0].Secrecy, own.Goals = domain.Secret, domain.SecretHIV, nil
+	own.Sections[0].Class, own.Sections[0].Confidentiality, own.Goals = domain.Secret, domain.SecretHIV, nil
 	surely(w.Forms().PutForm(ctx, w.head, own))
 	if got := summary(); strings.Contains(got, "ZQ") {
 		t.Errorf("the summary has %s", got)
@@ -167,12 +167,12 @@ func TestAClosedSectionLooksTheSameWhateverItHolds(t *testing.T) {
 				surely(w.Forms().Save(ctx, w.lead, w.c.ID, sheet.ID, "h", 0, values))
 			}
 			view := surely(w.Forms().Sheet(ctx, w.chief, w.c.ID, sheet.ID))
-			view.Sheet = forms.Sheet{}
+			view.Sheet = forms.FormInstance{}
 			_, err := w.Forms().Sign(ctx, w.chief, w.c.ID, sheet.ID, forms.Signature{Profession: forms.SocialWorker})
 			if (err != nil) != (name == "asked") {
 				t.Errorf("%s, %v: signing gives %v", name, values, err)
 			}
-			seen = append(seen, []any{view, fmt.Sprint(err), domain.Faults(err)})
+			seen = append(seen, []any{view, fmt.Sprint(err), domain.FieldErrors(err)})
 			if !reflect.DeepEqual(seen[0], seen[len(seen)-1]) {
 				t.Errorf("%s: %v shows as\n%+v\nand no answer as\n%+v", name, values, seen[len(seen)-1], seen[0])
 			}
@@ -184,12 +184,12 @@ func TestAMilestoneTellsNothingOfAConfidentialDomain(t *testing.T) {
 	w := newWard(t, "SRK")
 	own, _ := forms.BuiltInByRef("F3/1")
 	own.Sections = slices.Clone(own.Sections[:4])
-	own.Sections[0].Class, own.Sections[0].Secrecy, own.Goals, own.Scores = domain.Secret, domain.SecretHIV, nil, nil
+	own.Sections[0].Class, own.Sections[0].Confidentiality, own.Goals, own.Scores = domain.Secret, domain.SecretHIV, nil, nil
 	surely(w.Forms().PutForm(ctx, w.head, own))
 	reached := func() bool {
 		return slices.Contains(surely(w.Forms().Readiness(ctx, w.chief, w.c.ID)).Reached, domain.FourDomains)
 	}
-	var sheet forms.Sheet
+	var sheet forms.FormInstance
 	for _, section := range own.Sections {
 		sheet = w.answer(forms.Assessment, section.Key)
 	}

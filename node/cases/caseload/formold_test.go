@@ -21,8 +21,8 @@ func TestAnIntakeOfTheFormerVersion(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d)
 	library := d.Forms()
-	sheet := forms.Sheet{ID: id[forms.SheetID]("0"), Case: c.ID, Form: "F1/1", At: start.AddDate(0, 0, -1), Balai: "SRK"}
-	var a forms.Answer
+	sheet := forms.FormInstance{ID: id[forms.InstanceID]("0"), Case: c.ID, Form: "F1/1", At: start.AddDate(0, 0, -1), Balai: "SRK"}
+	var a forms.SavedSection
 	ok(t, json.Unmarshal([]byte(oldIntake), &a))
 	a.Sheet, a.Case = sheet.ID, c.ID
 	ok(t, d.store.Update(ctx, func(tx domain.Tx) error {

@@ -24,19 +24,19 @@ func (cs *Cases) Forms() *Forms {
 		Now:          cs.cfg.Now,
 		Open:         func(tx domain.Tx, c domain.Case, by domain.UserID) caseforms.File { return cs.caseIn(tx, c, by) },
 		MaySeeGroup:  cs.maySeeGroup,
-		ProfessionIn: cs.Assistance().gate().ProfessionIn,
+		ProfessionIn: cs.Assistance().authorizer().ProfessionIn,
 		KnownAnswers: knownToAsked,
 	})}
 }
 
 // sightOf says which answers by may see in a case that they may read. If that cannot be decided, they see none.
 func (cs *Cases) sightOf(tx domain.Tx, by domain.Actor, c domain.Case) forms.Sight {
-	return func(group domain.Secrecy) bool { return cs.maySeeGroup(tx, by, c, group) == nil }
+	return func(group domain.ConfidentialityGroup) bool { return cs.maySeeGroup(tx, by, c, group) == nil }
 }
 
-func (cs *Cases) maySeeGroup(tx domain.Tx, by domain.Actor, c domain.Case, group domain.Secrecy) error {
+func (cs *Cases) maySeeGroup(tx domain.Tx, by domain.Actor, c domain.Case, group domain.ConfidentialityGroup) error {
 	if group == "" {
-		return cs.gate.MaySee(tx, by, c, domain.Specific, "")
+		return cs.authorizer.MaySee(tx, by, c, domain.Specific, "")
 	}
-	return cs.gate.MaySee(tx, by, c, domain.Secret, group)
+	return cs.authorizer.MaySee(tx, by, c, domain.Secret, group)
 }

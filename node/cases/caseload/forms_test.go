@@ -30,7 +30,7 @@ func filledIn(s forms.Section, f forms.Form) forms.Values {
 }
 
 // complete fills in a sheet and has the social worker sign it.
-func complete(t *testing.T, d *desk, id domain.CaseID, code string) forms.Sheet {
+func complete(t *testing.T, d *desk, id domain.CaseID, code string) forms.FormInstance {
 	t.Helper()
 	library := d.Forms()
 	s, err := library.Begin(ctx, worker, id, code)
@@ -71,7 +71,7 @@ func TestAFormFromBeginningToSignature(t *testing.T) {
 
 	_, err = library.Sign(ctx, worker, c.ID, s.ID, forms.Signature{Profession: forms.SocialWorker})
 	kind(t, err, domain.Invalid)
-	if f := domain.Faults(err); len(f) == 0 || f[0].Field != "keselamatan.ancaman" {
+	if f := domain.FieldErrors(err); len(f) == 0 || f[0].Field != "keselamatan.ancaman" {
 		t.Fatalf("what is missing: %v", f)
 	}
 	_, err = library.Save(ctx, worker, c.ID, s.ID, "keselamatan", 0, forms.Values{"ancaman": {"perhaps"}})
@@ -116,7 +116,8 @@ func TestAStaleSectionShowsBothTexts(t *testing.T) {
 	_, err = library.Save(ctx, worker, c.ID, s.ID, "spiritual", 0, mine)
 	kind(t, err, domain.Conflict)
 	v, both := domain.BothVersions(err)
-	if !both || v.Current.(forms.Answer).Values.One("ibadah") != "rajin" || v.Yours.(forms.Answer).Values.One("ibadah") != "jarang" {
+	if !both || v.Current.(forms.SavedSection).Values.One("ibadah") != "rajin" ||
+		v.Yours.(forms.SavedSection).Values.One("ibadah") != "jarang" {
 		t.Fatalf("versions %+v", v)
 	}
 	same, err := library.Save(ctx, worker, c.ID, s.ID, "spiritual", 0, theirs)
@@ -274,36 +275,36 @@ func TestReadiness(t *testing.T) {
 // formCalls are the use cases on forms, with the action each asks for.
 func formCalls() map[string]struct {
 	act  domain.Action
-	call func(*desk, domain.CaseID, forms.SheetID) (any, error)
+	call func(*desk, domain.CaseID, forms.InstanceID) (any, error)
 } {
-	type call = func(*desk, domain.CaseID, forms.SheetID) (any, error)
+	type call = func(*desk, domain.CaseID, forms.InstanceID) (any, error)
 	type row = struct {
 		act  domain.Action
 		call call
 	}
 	return map[string]row{
-		"Sheets": {domain.ReadCase, func(d *desk, c domain.CaseID, _ forms.SheetID) (any, error) {
+		"Sheets": {domain.ReadCase, func(d *desk, c domain.CaseID, _ forms.InstanceID) (any, error) {
 			return d.Forms().Sheets(ctx, worker, c)
 		}},
-		"Sheet": {domain.ReadCase, func(d *desk, c domain.CaseID, s forms.SheetID) (any, error) {
+		"Sheet": {domain.ReadCase, func(d *desk, c domain.CaseID, s forms.InstanceID) (any, error) {
 			return d.Forms().Sheet(ctx, worker, c, s)
 		}},
-		"Readiness": {domain.ReadCase, func(d *desk, c domain.CaseID, _ forms.SheetID) (any, error) {
+		"Readiness": {domain.ReadCase, func(d *desk, c domain.CaseID, _ forms.InstanceID) (any, error) {
 			return d.Forms().Readiness(ctx, worker, c)
 		}},
-		"Begin": {domain.AddToCase, func(d *desk, c domain.CaseID, _ forms.SheetID) (any, error) {
+		"Begin": {domain.AddToCase, func(d *desk, c domain.CaseID, _ forms.InstanceID) (any, error) {
 			return d.Forms().Begin(ctx, worker, c, forms.Assessment)
 		}},
-		"Save": {domain.AddToCase, func(d *desk, c domain.CaseID, s forms.SheetID) (any, error) {
+		"Save": {domain.AddToCase, func(d *desk, c domain.CaseID, s forms.InstanceID) (any, error) {
 			return d.Forms().Save(ctx, worker, c, s, "kebutuhan", 0, forms.Values{"kontak": {"nenek"}})
 		}},
-		"Sign, team": {domain.AddToCase, func(d *desk, c domain.CaseID, s forms.SheetID) (any, error) {
+		"Sign, team": {domain.AddToCase, func(d *desk, c domain.CaseID, s forms.InstanceID) (any, error) {
 			return d.Forms().Sign(ctx, worker, c, s, forms.Signature{Profession: "psikolog"})
 		}},
 	}
 }
 
-func TestFormsAskTheGateAndLeaveALine(t *testing.T) {
+func TestFormsAskTheAuthorizerAndLeaveALine(t *testing.T) {
 	for name, u := range formCalls() {
 		t.Run(name, func(t *testing.T) {
 			d := newDesk(t, "SRK", wib)

@@ -14,10 +14,10 @@ import (
 func filledForms(tx domain.Tx, id domain.CaseID) (forms.FilledForms, error) {
 	var out forms.FilledForms
 	var err error
-	if out.Sheets, err = stored.Rows[forms.Sheet](tx, table.FormSheets, id); err != nil {
+	if out.Sheets, err = stored.Rows[forms.FormInstance](tx, table.FormSheets, id); err != nil {
 		return out, err
 	}
-	if out.Answers, err = stored.Rows[forms.Answer](tx, table.FormAnswers, id); err != nil {
+	if out.Answers, err = stored.Rows[forms.SavedSection](tx, table.FormAnswers, id); err != nil {
 		return out, err
 	}
 	for _, s := range out.Sheets {
@@ -81,7 +81,7 @@ func (m *merger) filled(in forms.FilledForms) error {
 	return nil
 }
 
-func (m *merger) sheet(s forms.Sheet) error {
+func (m *merger) sheet(s forms.FormInstance) error {
 	if _, err := forms.OfCase(m.tx, m.c.ID, s.Form); err != nil {
 		return domain.Invalid.Because("the packet lacks a form that was filled in")
 	}
@@ -90,7 +90,7 @@ func (m *merger) sheet(s forms.Sheet) error {
 	for i := range s.Signatures {
 		s.Signatures[i].Balai = m.origin(s.Signatures[i].Balai)
 	}
-	var have forms.Sheet
+	var have forms.FormInstance
 	found, err := m.tx.Get(table.FormSheets, string(m.c.ID), string(s.ID), &have)
 	if err != nil {
 		return err

@@ -55,7 +55,7 @@ func (cs *Cases) Frame(ctx context.Context, by domain.Actor, id domain.CaseID) (
 		f.Counts, err = cs.counts(tx, by, c)
 		return err
 	})
-	return stored.UnlessFailed(f, err)
+	return stored.ZeroOnError(f, err)
 }
 
 // counts has only rows that every reader of the case is shown: a number must not tell of a hidden one.

@@ -45,7 +45,7 @@ func (cs *Cases) TakeWithdrawal(
 }
 
 // TakeClaims adds those of the claims that the person lacks. The earlier ones stay, as always.
-func (cs *Cases) TakeClaims(tx domain.Tx, id domain.CaseID, claims []domain.Claim) error {
+func (cs *Cases) TakeClaims(tx domain.Tx, id domain.CaseID, claims []domain.IdentityDetail) error {
 	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
 		return err

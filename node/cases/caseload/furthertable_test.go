@@ -13,7 +13,7 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// loan is the record of a room that package caseload has never heard of.
+// loan is the record of a feature that package caseload has never heard of.
 type loan struct {
 	Book   string          `json:"book"`
 	Secret bool            `json:"secret,omitempty"`
@@ -24,9 +24,9 @@ type loan struct {
 func (l loan) InWords() string { return "buku " + l.Book }
 func (l loan) Private() bool   { return l.Secret }
 
-func (l loan) Check() (faults []domain.Fault) {
+func (l loan) Check() (faults []domain.FieldError) {
 	if l.Book == "" {
-		faults = append(faults, domain.Fault{Field: "book", Words: "is missing"})
+		faults = append(faults, domain.FieldError{Field: "book", Words: "is missing"})
 	}
 	return faults
 }

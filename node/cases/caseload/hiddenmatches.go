@@ -6,7 +6,7 @@ import (
 
 // readsCases reports whether by reads cases at all. Front desk staff do not.
 func (cs *Cases) readsCases(tx domain.Tx, by domain.Actor) bool {
-	return cs.gate.Check(tx, by, domain.ReadCase, &domain.Case{Lead: by.User}) == nil
+	return cs.authorizer.Check(tx, by, domain.ReadCase, &domain.Case{Lead: by.User}) == nil
 }
 
 // perhapsHidden leaves out the matches that the index knows to be in no secrecy group.

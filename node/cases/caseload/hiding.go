@@ -13,7 +13,7 @@ func (cs *Cases) Hide(tx domain.Tx, id domain.CaseID) error {
 		return err
 	}
 	if f.c.Hidden = true; f.c.State != domain.HandedOver {
-		f.c.Secrecy, f.c.Hidden = f.c.Groups(), false
+		f.c.Confidentiality, f.c.Hidden = f.c.Groups(), false
 	}
 	if err := f.Save(false); err != nil {
 		return err

@@ -22,7 +22,7 @@ type HistorySearch struct {
 
 func (q HistorySearch) check() error {
 	var f domain.Checker
-	if q.Kind != "" && !slices.Contains(MomentKinds, q.Kind) {
+	if q.Kind != "" && !slices.Contains(TimelineKinds, q.Kind) {
 		f.Addf("kind", "is not in the list")
 	}
 	f.Text("q", q.Words, domain.MaxValue)
@@ -33,7 +33,7 @@ func (q HistorySearch) check() error {
 }
 
 // matches must get an entry as its reader gets it, so that a hit tells nothing of a hidden text.
-func (q HistorySearch) matches(m Moment, zone *time.Location) bool {
+func (q HistorySearch) matches(m TimelineEntry, zone *time.Location) bool {
 	day := domain.DayOf(m.At.In(zone))
 	if q.Kind != "" && m.Kind() != q.Kind || day < q.From || q.Until != "" && day > q.Until {
 		return false
@@ -46,29 +46,29 @@ func (q HistorySearch) matches(m Moment, zone *time.Location) bool {
 	return !slices.ContainsFunc(strings.Fields(strings.ToLower(q.Words)), isMissing)
 }
 
-func (m Moment) texts() []string {
+func (e TimelineEntry) texts() []string {
 	switch {
-	case m.Note != nil:
-		return []string{m.Note.Text, m.Note.Activity, m.Note.Response, m.Note.FollowUp, m.Note.Place, m.Note.Event}
-	case m.Document != nil:
-		return []string{m.Document.Title, m.Document.Kind}
-	case m.Step != nil:
-		return []string{m.Step.Words}
-	case m.Care != nil:
-		return []string{m.Care.Words, m.Care.State}
-	case m.Sheet != nil:
-		return []string{m.Sheet.Title.In(domain.Indonesian), m.Sheet.Title.In(domain.English)}
-	case m.Letter != nil:
-		return []string{m.Letter.Number}
-	case m.Outside != nil:
-		return []string{m.Outside.Name}
+	case e.Note != nil:
+		return []string{e.Note.Text, e.Note.Activity, e.Note.Response, e.Note.FollowUp, e.Note.Place, e.Note.Event}
+	case e.Document != nil:
+		return []string{e.Document.Title, e.Document.Kind}
+	case e.Step != nil:
+		return []string{e.Step.Words}
+	case e.Care != nil:
+		return []string{e.Care.Words, e.Care.State}
+	case e.Sheet != nil:
+		return []string{e.Sheet.Title.In(domain.Indonesian), e.Sheet.Title.In(domain.English)}
+	case e.Letter != nil:
+		return []string{e.Letter.Number}
+	case e.Outside != nil:
+		return []string{e.Outside.Name}
 	}
 	return nil
 }
 
 // notesToRead returns the notes that can be on the page, and how many others are sure to match.
 func (q HistorySearch) notesToRead(index *noteindex.List, zone *time.Location) (some []*noteindex.Outline, unread int, err error) {
-	if q.Kind != "" && q.Kind != (Moment{Note: new(domain.Note)}).Kind() {
+	if q.Kind != "" && q.Kind != (TimelineEntry{Note: new(domain.Note)}).Kind() {
 		return nil, 0, nil
 	}
 	if q.Words != "" || q.From != "" || q.Until != "" {

@@ -51,17 +51,17 @@ func otherMembers(tx domain.Tx, c domain.Case, day domain.Day) ([]care.Household
 func personOfMember(m care.HouseholdMember) domain.Person {
 	var p domain.Person
 	if m.Sex != "" {
-		p.Claims = append(p.Claims, domain.Claim{Kind: domain.ClaimSex, Value: m.Sex, Standing: domain.Stated})
+		p.Claims = append(p.Claims, domain.IdentityDetail{Kind: domain.DetailSex, Value: m.Sex, Standing: domain.Stated})
 	}
 	if m.Born != 0 {
-		p.Claims = append(p.Claims, domain.Claim{Kind: domain.ClaimBorn, Value: strconv.Itoa(m.Born), Standing: domain.Stated})
+		p.Claims = append(p.Claims, domain.IdentityDetail{Kind: domain.DetailBorn, Value: strconv.Itoa(m.Born), Standing: domain.Stated})
 	}
 	return p
 }
 
 // checkFamilyBeds returns the places of the further beds of an admission, in words. The family may
 // share the person's house. A bed in another house must suit one of its members.
-func (f *caseTx) checkFamilyBeds(in care.Admission, home care.House) ([]string, error) {
+func (f *caseTx) checkFamilyBeds(in care.Admission, home care.Dormitory) ([]string, error) {
 	if len(in.FurtherBeds()) == 0 {
 		return nil, nil
 	}
@@ -76,7 +76,7 @@ func (f *caseTx) checkFamilyBeds(in care.Admission, home care.House) ([]string, 
 	}
 	var places []string
 	for i, id := range in.FurtherBeds() {
-		house, bed, err := houseOfBed(f.tx, id)
+		dormitory, bed, err := dormitoryOfBed(f.tx, id)
 		if err != nil {
 			return nil, err
 		}
@@ -84,15 +84,15 @@ func (f *caseTx) checkFamilyBeds(in care.Admission, home care.House) ([]string, 
 			return nil, err
 		}
 		suits := func(m care.HouseholdMember) bool {
-			return len(house.Suits(personOfMember(m), f.now.In(f.cfg.Zone))) == 0
+			return len(dormitory.Suits(personOfMember(m), f.now.In(f.cfg.Zone))) == 0
 		}
 		switch {
 		case id == in.Bed || slices.Contains(in.FurtherBeds()[:i], id):
 			faults.Addf("familyBeds", "the bed %s is chosen twice", bed.Name)
-		case house.ID != home.ID && !slices.ContainsFunc(members, suits):
+		case dormitory.ID != home.ID && !slices.ContainsFunc(members, suits):
 			faults.Addf("familyBeds", "the bed %s is in a house that suits nobody of this family", bed.Name)
 		}
-		places = append(places, placeOfBed(house, bed))
+		places = append(places, placeOfBed(dormitory, bed))
 	}
 	return places, domain.Faulty(faults...)
 }

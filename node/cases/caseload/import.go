@@ -41,7 +41,7 @@ func (cs *Cases) allIDs(tx domain.Tx) (all []domain.CaseID, _ error) {
 }
 
 // AddToPerson is that of registerimport.File.
-func (f *caseTx) AddToPerson(claims ...domain.Claim) error {
+func (f *caseTx) AddToPerson(claims ...domain.IdentityDetail) error {
 	return f.addClaims(f.stampClaims(claims, f.by, f.now))
 }
 

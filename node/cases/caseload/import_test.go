@@ -12,7 +12,7 @@ func TestTheNumberOfAnEarlierImportLeavesItsNote(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	imported := func(note string) domain.Case { // as releases up to 0.5 did
 		return d.apply(t, func(tx domain.Tx) (c domain.Case, err error) {
-			in := domain.Intake{Claims: []domain.Claim{named("Paimin")}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
+			in := domain.Intake{Claims: []domain.IdentityDetail{named("Paimin")}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
 			c, _, err = d.Enter(tx, worker, caseload.Legacy{Intake: in, Note: note})
 			return c, err
 		})

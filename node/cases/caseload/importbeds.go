@@ -11,7 +11,7 @@ import (
 )
 
 // VacantBeds returns the beds of h that are in use and that nobody has.
-func VacantBeds(tx domain.Tx, h care.House) (vacant []care.ID, err error) {
+func VacantBeds(tx domain.Tx, h care.Dormitory) (vacant []care.ID, err error) {
 	for _, bed := range h.Beds {
 		var use BedUse
 		taken, err := tx.Get(table.Beds, domain.NodeOwner, string(bed.ID), &use)
@@ -25,9 +25,9 @@ func VacantBeds(tx domain.Tx, h care.House) (vacant []care.ID, err error) {
 	return vacant, nil
 }
 
-// admitToHouse gives an imported person the first vacant bed of a house, and returns a line for their note.
-func (f *caseTx) admitToHouse(id care.ID) (note string, err error) {
-	var h care.House
+// admitToDormitory gives an imported person the first vacant bed of a house, and returns a line for their note.
+func (f *caseTx) admitToDormitory(id care.ID) (note string, err error) {
+	var h care.Dormitory
 	if _, err := f.tx.Get(table.Houses, domain.NodeOwner, string(id), &h); err != nil {
 		return "", err
 	}
@@ -52,7 +52,7 @@ func (f *caseTx) freeImportedBed() error {
 }
 
 // bedsDigest changes when somebody edits the house itself or one of these beds.
-func bedsDigest(h care.House, ids []string) string {
+func bedsDigest(h care.Dormitory, ids []string) string {
 	text := fmt.Appendf(nil, "%q %q %q %d %d", h.Site, h.Name, h.Sex, h.AgeMin, h.AgeMax)
 	for _, b := range h.Beds {
 		if slices.Contains(ids, string(b.ID)) {

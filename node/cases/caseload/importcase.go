@@ -52,7 +52,7 @@ const ofImport = registerimport.PartImport
 // opened, which Withdraw is given.
 //
 // The error is Invalid with the fields at fault, or Forbidden.
-func (cs *Cases) Enter(tx domain.Tx, by domain.Actor, l Legacy) (domain.Case, Mark, error) {
+func (cs *Cases) Enter(tx domain.Tx, by domain.Actor, l Legacy) (domain.Case, VersionStamp, error) {
 	now := cs.now()
 	in := l.Intake
 	if in.At.IsZero() {
@@ -65,14 +65,14 @@ func (cs *Cases) Enter(tx domain.Tx, by domain.Actor, l Legacy) (domain.Case, Ma
 	number.Text("number", l.FormerNumber, domain.MaxValue)
 	faults = slices.Concat(faults, allergies.Check(), number)
 	if err := domain.Faulty(faults...); err != nil {
-		return domain.Case{}, Mark{}, err
+		return domain.Case{}, VersionStamp{}, err
 	}
 	f, err := cs.beginCase(tx, by, cs.newCase(by, in), now)
 	if err != nil {
-		return domain.Case{}, Mark{}, err
+		return domain.Case{}, VersionStamp{}, err
 	}
 	if err := f.checkBeforeImport(); err != nil {
-		return domain.Case{}, Mark{}, err
+		return domain.Case{}, VersionStamp{}, err
 	}
 	f.c.FormerNumber = l.FormerNumber
 	author := by
@@ -87,36 +87,36 @@ func (cs *Cases) Enter(tx domain.Tx, by domain.Actor, l Legacy) (domain.Case, Ma
 	}
 	p, err := f.enrol(by, in)
 	if err != nil {
-		return f.c, Mark{}, err
+		return f.c, VersionStamp{}, err
 	}
 	if err := f.saveNew(); err != nil {
-		return f.c, Mark{}, err
+		return f.c, VersionStamp{}, err
 	}
 	if l.Allergies != "" {
 		if err := saveRecord(f, table.Allergies, newRecord(f, allergies)); err != nil {
-			return f.c, Mark{}, err
+			return f.c, VersionStamp{}, err
 		}
 	}
 	if err := f.raiseImported(l); err != nil {
-		return f.c, Mark{}, err
+		return f.c, VersionStamp{}, err
 	}
 	if l.House != "" && f.c.State == domain.Open {
-		line, err := f.admitToHouse(l.House)
+		line, err := f.admitToDormitory(l.House)
 		if err != nil {
-			return f.c, Mark{}, err
+			return f.c, VersionStamp{}, err
 		}
 		if note := l.Note + "\n" + line; len(note) <= domain.MaxText {
 			l.Note = note
 		}
 	}
 	if err := f.writeLegacyHistory(l, in.At); err != nil {
-		return f.c, Mark{}, err
+		return f.c, VersionStamp{}, err
 	}
 	err = cs.record(tx, author, domain.Import, ofImport, f.c)
 	if in.Again != "" {
-		return f.c, Mark{Case: f.c.Revision, Person: f.own.Version, Again: true}, err
+		return f.c, VersionStamp{Case: f.c.Revision, Person: f.own.Version, Again: true}, err
 	}
-	return f.c, Mark{Case: f.c.Revision, Person: p.Version}, err
+	return f.c, VersionStamp{Case: f.c.Revision, Person: p.Version}, err
 }
 
 // raiseImported leaves out ended cases: a register may be years old, and their warning still follows the person.
@@ -142,11 +142,11 @@ func (f *caseTx) raiseImported(l Legacy) error {
 // writeLegacyHistory writes what is known of a case from before it was entered.
 func (f *caseTx) writeLegacyHistory(l Legacy, at time.Time) error {
 	steps := []stepRow{{
-		Step:     domain.Step{What: domain.WasOpened, At: at, Stage: l.FirstStage(), Words: registerimport.BegunElsewhere},
-		Imported: care.Imported{At: f.now, Backlog: registerimport.BacklogDay(f, len(l.Dangers) > 0 || l.Doubtful)},
+		HistoryEntry: domain.HistoryEntry{What: domain.WasOpened, At: at, Stage: l.FirstStage(), Words: registerimport.BegunElsewhere},
+		Imported:     care.Imported{At: f.now, Backlog: registerimport.BacklogDay(f, len(l.Dangers) > 0 || l.Doubtful)},
 	}}
 	if !l.Ended.IsZero() {
-		steps = append(steps, stepRow{Step: domain.Step{
+		steps = append(steps, stepRow{HistoryEntry: domain.HistoryEntry{
 			What:  domain.WasClosed,
 			At:    l.Ended,
 			Stage: domain.Termination,
@@ -184,8 +184,8 @@ const (
 )
 
 // whyKept is "" for an entered case that nobody has touched.
-func whyKept(tx domain.Tx, c domain.Case, mark Mark) (string, error) {
-	all, err := domain.EpisodesWithSecret(tx, c)
+func whyKept(tx domain.Tx, c domain.Case, mark VersionStamp) (string, error) {
+	all, err := domain.EpisodesIncludingConfidential(tx, c)
 	if err != nil {
 		return "", err
 	}
@@ -215,8 +215,8 @@ func whyKept(tx domain.Tx, c domain.Case, mark Mark) (string, error) {
 // has touched it since; otherwise it changes nothing and says why. Its register
 // number stays, as cancelled. The caller shreds what is left of the case, and
 // takes it out of the index, once the transaction is durable.
-func (cs *Cases) Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark Mark) (why string, err error) {
-	tx = domain.AsNode(tx) // a case that somebody has made secret since is one that was changed
+func (cs *Cases) Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark VersionStamp) (why string, err error) {
+	tx = domain.UnguardedTx(tx) // a case that somebody has made secret since is one that was changed
 	var c domain.Case
 	found, err := tx.Get(table.Cases, string(id), string(id), &c)
 	if err != nil || !found {
@@ -240,6 +240,6 @@ func (cs *Cases) Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark 
 			return "", fmt.Errorf("take back case %s: %w", id, err)
 		}
 	}
-	tx.After(func() { cs.waits.Changed(id) })
+	tx.After(func() { cs.taskIndex.Changed(id) })
 	return "", cs.record(tx, by, domain.Import, ofImport+" undone", c)
 }

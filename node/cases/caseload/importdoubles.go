@@ -52,11 +52,11 @@ func (cs *Cases) ReportDouble(tx domain.Tx, older, newer domain.CaseID) error {
 }
 
 func isPairKnown(tx domain.Tx, a, b domain.Case) (bool, error) {
-	all, err := domain.CasesWithSecret(tx, a)
+	all, err := domain.CasesIncludingConfidential(tx, a)
 	if err != nil || b.Among(all) {
 		return true, err
 	}
-	episodes, err := domain.EpisodesWithSecret(tx, a)
+	episodes, err := domain.EpisodesIncludingConfidential(tx, a)
 	if err != nil {
 		return false, err
 	}

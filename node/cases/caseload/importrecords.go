@@ -28,32 +28,33 @@ func usedSinceImport() error {
 
 // EnterBeds adds the beds of h to the house of its name and site, or adds h with its ID if there is none.
 // The caller has checked the right to do so.
-func (cs *Cases) EnterBeds(tx domain.Tx, h care.House) (receipt []string, err error) {
-	all, err := readHouses(tx)
+func (cs *Cases) EnterBeds(tx domain.Tx, h care.Dormitory) (receipt []string, err error) {
+	all, err := readDormitories(tx)
 	if err != nil {
 		return nil, err
 	}
-	house, found := domain.First(all, func(have care.House) bool {
+	dormitory, found := domain.First(all, func(have care.Dormitory) bool {
 		return have.ID == h.ID || strings.EqualFold(have.Name, h.Name) && strings.EqualFold(have.Site, h.Site)
 	})
 	if !found {
-		house = h
-		house.Beds = []care.Bed{}
+		dormitory = h
+		dormitory.Beds = []care.Bed{}
 	}
-	if h.Sex != "" && h.Sex != house.Sex || h.AgeMin != 0 && h.AgeMin != house.AgeMin || h.AgeMax != 0 && h.AgeMax != house.AgeMax {
+	if h.Sex != "" && h.Sex != dormitory.Sex || h.AgeMin != 0 && h.AgeMin != dormitory.AgeMin ||
+		h.AgeMax != 0 && h.AgeMax != dormitory.AgeMax {
 		return nil, domain.Conflict.Because("a house of this name is for another sex or age")
 	}
-	receipt = []string{string(house.ID), strconv.FormatBool(house.ID == h.ID)}
+	receipt = []string{string(dormitory.ID), strconv.FormatBool(dormitory.ID == h.ID)}
 	for _, b := range h.Beds {
 		b.ID = care.ID(cs.cfg.NewID())
-		house.Beds, receipt = append(house.Beds, b), append(receipt, string(b.ID))
+		dormitory.Beds, receipt = append(dormitory.Beds, b), append(receipt, string(b.ID))
 	}
-	if err := domain.Faulty(house.Check()...); err != nil {
+	if err := domain.Faulty(dormitory.Check()...); err != nil {
 		return nil, err
 	}
-	house.Version++
-	receipt[1] += " " + bedsDigest(house, receipt[2:])
-	return receipt, registerhistory.Put(tx, table.Houses, string(house.ID), house, cs.now())
+	dormitory.Version++
+	receipt[1] += " " + bedsDigest(dormitory, receipt[2:])
+	return receipt, registerhistory.Put(tx, table.Houses, string(dormitory.ID), dormitory, cs.now())
 }
 
 // WithdrawBeds removes beds and, with its last bed, a house that the import added. It refuses if one of the
@@ -61,11 +62,11 @@ func (cs *Cases) EnterBeds(tx domain.Tx, h care.House) (receipt []string, err er
 func (cs *Cases) WithdrawBeds(tx domain.Tx, receipt []string) error {
 	id, beds := receipt[0], receipt[2:]
 	added, digest, hasDigest := strings.Cut(receipt[1], " ")
-	var house care.House
-	if found, err := tx.Get(table.Houses, domain.NodeOwner, id, &house); err != nil || !found {
+	var dormitory care.Dormitory
+	if found, err := tx.Get(table.Houses, domain.NodeOwner, id, &dormitory); err != nil || !found {
 		return err
 	}
-	if hasDigest && digest != bedsDigest(house, beds) {
+	if hasDigest && digest != bedsDigest(dormitory, beds) {
 		return usedSinceImport()
 	}
 	for _, bed := range beds {
@@ -75,12 +76,12 @@ func (cs *Cases) WithdrawBeds(tx domain.Tx, receipt []string) error {
 			return usedSinceImport()
 		}
 	}
-	house.Beds = slices.DeleteFunc(house.Beds, func(b care.Bed) bool { return slices.Contains(beds, string(b.ID)) })
-	if added == "true" && len(house.Beds) == 0 {
+	dormitory.Beds = slices.DeleteFunc(dormitory.Beds, func(b care.Bed) bool { return slices.Contains(beds, string(b.ID)) })
+	if added == "true" && len(dormitory.Beds) == 0 {
 		return tx.Delete(table.Houses, domain.NodeOwner, id)
 	}
-	house.Version++
-	return put(tx, table.Houses, domain.NodeOwner, id, house)
+	dormitory.Version++
+	return put(tx, table.Houses, domain.NodeOwner, id, dormitory)
 }
 
 // changeForImport is writeIn for a case that may be edited. It returns the number of the case.
@@ -93,7 +94,7 @@ func (cs *Cases) changeForImport(
 		}
 		return change(f)
 	})
-	return stored.UnlessFailed(number, err)
+	return stored.ZeroOnError(number, err)
 }
 
 func goalDigest(g care.Goal) string {

@@ -85,7 +85,7 @@ func (cs *Cases) ReportIncident(ctx context.Context, by domain.Actor, id domain.
 	var n domain.Note
 	var waits bool
 	by.OnlyAdds = true
-	err := cs.cfg.WriteVia(ctx, by, domain.AddToCase, ofIncident, func(r *domain.Reader) error {
+	err := cs.cfg.WriteVia(ctx, by, domain.AddToCase, ofIncident, func(r *domain.GuardedTx) error {
 		c, _, err := openForDanger(r, by, id, domain.AddToCase, access.Assist)
 		if err != nil {
 			return err
@@ -97,11 +97,11 @@ func (cs *Cases) ReportIncident(ctx context.Context, by domain.Actor, id domain.
 	})
 	out := incidentOfNote(n)
 	out.Event, out.Day, out.Waits, out.Serious = in.Event, domain.DayOf(n.At.In(cs.cfg.Zone)), waits, in.Fears() != ""
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func (f *caseTx) reportIncident(by domain.Actor, in IncidentReport) (domain.Note, error) {
-	as, err1 := f.Assistance().gate().ProfessionIn(f.tx, by, f.c.ID)
+	as, err1 := f.Assistance().authorizer().ProfessionIn(f.tx, by, f.c.ID)
 	how, err2 := f.addition(f.c, true)
 	n := domain.Note{
 		ID: f.newNoteID(by, in.Entry), Case: f.c.ID, At: cmp.Or(in.At, f.now), Written: f.now, By: by.User, Balai: f.cfg.Balai,
@@ -113,7 +113,7 @@ func (f *caseTx) reportIncident(by domain.Actor, in IncidentReport) (domain.Note
 	if in.Event == selfHarm {
 		n.Event = "lainnya"
 	}
-	if err := cmp.Or(err1, err2, domain.Faulty(append(in.check(), futureTimeFaults(n.At, f.now)...)...)); err != nil {
+	if err := cmp.Or(err1, err2, domain.Faulty(append(in.check(), futureTimeFieldErrors(n.At, f.now)...)...)); err != nil {
 		return n, err
 	}
 	if err := f.putNote(n, in.Fears()); err != nil {
@@ -122,7 +122,7 @@ func (f *caseTx) reportIncident(by domain.Actor, in IncidentReport) (domain.Note
 	return n, f.Save(true)
 }
 
-func (in IncidentReport) check() []domain.Fault {
+func (in IncidentReport) check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("event", in.Event, IncidentEvents()...)
 	f.Need("account", in.Account, domain.MaxText)
@@ -231,7 +231,7 @@ func handlingOf(entries []care.Record[danger.Entry], incident string) (care.Reco
 // Incidents returns all incidents of a case: first those with something left to do, and the newest
 // first. The error is NotFound or Forbidden.
 func (cs *Cases) Incidents(ctx context.Context, by domain.Actor, id domain.CaseID) ([]ReportedIncident, error) {
-	return read(ctx, cs, by, string(table.CareIncidents), id, func(r *domain.Reader, c domain.Case) ([]ReportedIncident, error) {
+	return read(ctx, cs, by, string(table.CareIncidents), id, func(r *domain.GuardedTx, c domain.Case) ([]ReportedIncident, error) {
 		return cs.incidentsFor(r, by, c)
 	})
 }
@@ -343,7 +343,7 @@ func (cs *Cases) HandleIncident(
 		_, err = find()
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func (in IncidentHandling) check(today domain.Day) error {

@@ -70,7 +70,7 @@ func TestADangerOrIncidentThatNobodyHasSeenCallsAgain(t *testing.T) {
 	w := newWard(t, "SRK")
 	calls := func(by domain.Actor, want bool) {
 		t.Helper()
-		if got := surely(w.waits.EmergencyWaits(ctx, by)); got != want {
+		if got := surely(w.taskIndex.EmergencyWaits(ctx, by)); got != want {
 			t.Errorf("%s is called again: %t", by.Name, got)
 		}
 	}

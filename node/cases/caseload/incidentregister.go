@@ -24,7 +24,7 @@ func (cs *Cases) incidentSheet() incidentRegister {
 
 // List returns the rows of the register and, in their shape, the notes of incidents that by may read; newest first.
 func (s incidentRegister) List(ctx context.Context, by domain.Actor, id domain.CaseID) ([]care.Record[care.Incident], error) {
-	return read(ctx, s.cs, by, string(s.table), id, func(r *domain.Reader, c domain.Case) ([]care.Record[care.Incident], error) {
+	return read(ctx, s.cs, by, string(s.table), id, func(r *domain.GuardedTx, c domain.Case) ([]care.Record[care.Incident], error) {
 		index, err := noteindex.Of(r, id)
 		if err != nil {
 			return nil, err

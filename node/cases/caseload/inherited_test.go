@@ -131,9 +131,9 @@ var openRecords = []openRecord{
 	{
 		table: table.Stays, name: "stay",
 		begin: func(t *testing.T, d *desk, id domain.CaseID) {
-			house, err := d.Care().PutHouse(ctx, supervisor, 0, care.House{Name: "Melati", Beds: []care.Bed{{Name: "A1"}}})
+			dormitory, err := d.Care().PutDormitory(ctx, supervisor, 0, care.Dormitory{Name: "Melati", Beds: []care.Bed{{Name: "A1"}}})
 			ok(t, err)
-			stay, err := d.Care().Admit(ctx, worker, id, care.Admission{Bed: house.Beds[0].ID, From: beginDay})
+			stay, err := d.Care().Admit(ctx, worker, id, care.Admission{Bed: dormitory.Beds[0].ID, From: beginDay})
 			ok(t, err)
 			_, err = d.Care().GoAway(ctx, worker, id, stay.Version, care.Absence{Kind: "rumah sakit", From: beginDay}, false)
 			ok(t, err)

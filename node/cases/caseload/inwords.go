@@ -34,7 +34,7 @@ func (b Bundle) InWords() Bundle {
 	b = b.withoutEarlierVersions()
 	b.Notes, b.Steps = correctionsInWords(b.Notes), b.ownSteps()
 	say := func(at time.Time, words string) {
-		b.Steps = append(b.Steps, domain.Step{
+		b.Steps = append(b.Steps, domain.HistoryEntry{
 			ID: idOfWords(b.Case, at, words), Case: b.Case.ID, At: at, Balai: b.Balai, What: domain.WasEdited, Stage: b.Case.Stage, Words: words,
 		})
 	}
@@ -55,7 +55,7 @@ func (b Bundle) InWords() Bundle {
 func alertLine(alert string) string { return alertLead + cmp.Or(alert, "-") }
 
 // alertInWords returns the alert as the newest line of a history has it.
-func alertInWords(steps []domain.Step) (alert string, at time.Time, found bool) {
+func alertInWords(steps []domain.HistoryEntry) (alert string, at time.Time, found bool) {
 	for _, s := range steps {
 		if words, is := strings.CutPrefix(s.Words, alertLead); is && s.What == domain.WasEdited && !s.At.Before(at) {
 			alert, at, found = words, s.At, true
@@ -70,7 +70,7 @@ func alertInWords(steps []domain.Step) (alert string, at time.Time, found bool) 
 
 // alertStillSaid is the alert of a case whose field is empty. Whoever takes an alert away leaves a
 // line with "-", so any other came while this node ran 0.1.0.
-func alertStillSaid(steps []domain.Step) string {
+func alertStillSaid(steps []domain.HistoryEntry) string {
 	if said, _, _ := alertInWords(steps); !strings.HasPrefix(said, "- ") {
 		return said
 	}
@@ -131,7 +131,7 @@ func takeAlertFromWords(tx domain.Tx, id domain.CaseID) error {
 	if errors.Is(err, domain.NotFound) || c.Alert != "" { // erased or edited meanwhile
 		return nil
 	}
-	steps, also := stored.Rows[domain.Step](tx, table.Steps, id)
+	steps, also := stored.Rows[domain.HistoryEntry](tx, table.Steps, id)
 	if c.Alert = alertStillSaid(steps); err != nil || also != nil || c.Alert == "" {
 		return errors.Join(err, also)
 	}

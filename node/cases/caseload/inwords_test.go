@@ -184,7 +184,7 @@ func FuzzInWords(f *testing.F) {
 	f.Add("Harus segera diketahui: - keliru", "[Ralat: menggantikan catatan x, "+strings.Repeat("0", 32)+"]\n10 mg")
 	f.Fuzz(func(t *testing.T, line, text string) {
 		b := caseload.Bundle{
-			Steps: []domain.Step{{What: domain.WasEdited, Words: line}},
+			Steps: []domain.HistoryEntry{{What: domain.WasEdited, Words: line}},
 			Care:  care.Care{Tasks: []care.Record[care.Task]{{Data: care.Task{What: line, Place: text}}}},
 			Notes: []domain.Note{{Text: text, Corrects: domain.NoteID(strings.Repeat("1", 32))}},
 		}.InWords()

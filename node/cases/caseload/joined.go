@@ -25,7 +25,7 @@ func (cs *Cases) answerJoined(tx domain.Tx, j feature.Joined) error {
 	if err != nil {
 		return err
 	}
-	all, err := domain.CasesWithSecret(tx, f.c)
+	all, err := domain.CasesIncludingConfidential(tx, f.c)
 	switch {
 	case err != nil:
 		return err
@@ -53,7 +53,7 @@ func (cs *Cases) answerJoined(tx domain.Tx, j feature.Joined) error {
 // answerParted is for two records that are no longer one person. these are the cases on the side of f.
 func (f *caseTx) answerParted(these []domain.Case, j feature.Joined) error {
 	a, b := j.Cases[0], j.Cases[1]
-	those, err := domain.CasesWithSecret(f.tx, b)
+	those, err := domain.CasesIncludingConfidential(f.tx, b)
 	if err != nil {
 		return err
 	}
@@ -159,7 +159,7 @@ func (f *caseTx) dropAsksBetween(these, those []domain.Case) error {
 
 // dropAsksWhichGoesOn is for a case that has ended here: that answers the question.
 func (f *caseTx) dropAsksWhichGoesOn() error {
-	all, err := domain.CasesWithSecret(f.tx, f.c)
+	all, err := domain.CasesIncludingConfidential(f.tx, f.c)
 	if err != nil {
 		return err
 	}
@@ -175,7 +175,7 @@ func (f *caseTx) fitStay(r *care.Record[care.Stay]) error {
 		}
 		return f.leave(r, f.c.Died, care.LeftByDeath) // it was entered late
 	}
-	all, err := domain.CasesWithSecret(f.tx, f.c)
+	all, err := domain.CasesIncludingConfidential(f.tx, f.c)
 	if err != nil || len(all) == 1 {
 		return err
 	}

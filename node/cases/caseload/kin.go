@@ -25,10 +25,10 @@ func (r Relation) Reversed() Relation {
 	return Relation{Kind: cmp.Or(oppositeKinds[r.Kind], r.Kind), From: r.From, Until: r.Until}
 }
 
-// VisibleCase returns a case, or the zero Case if it was erased. If tx is a user's domain.Reader, that is
+// VisibleCase returns a case, or the zero Case if it was erased. If tx is a user's domain.GuardedTx, that is
 // also the answer for a case that they may neither read nor follow up.
 func VisibleCase(tx domain.Tx, id domain.CaseID) (domain.Case, error) {
-	if r, forUser := tx.(*domain.Reader); forUser {
+	if r, forUser := tx.(*domain.GuardedTx); forUser {
 		c, _, err := r.Seen(id)
 		return c, err
 	}
@@ -94,7 +94,7 @@ func currentCase(tx domain.Tx, id domain.CaseID) (domain.Case, error) {
 	if noted.ID == "" || isResponsible(noted) {
 		return noted, err
 	}
-	all, err := domain.CasesWithSecret(tx, noted)
+	all, err := domain.CasesIncludingConfidential(tx, noted)
 	current := noted
 	for _, c := range all {
 		own, err1 := c.OwnCases(tx)

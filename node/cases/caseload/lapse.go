@@ -53,7 +53,7 @@ func (f *caseTx) settleIfEnded() error {
 	return err
 }
 
-// EndStay frees the bed of somebody who has left the destination of an open transfer. The caller has asked the gate.
+// EndStay frees the bed of somebody who has left the destination of an open transfer. The caller has asked the authorizer.
 func (cs *Cases) EndStay(tx domain.Tx, id domain.CaseID) error {
 	f, err := cs.loadCase(tx, id, "")
 	if err != nil {
@@ -69,7 +69,7 @@ func (cs *Cases) EndStay(tx domain.Tx, id domain.CaseID) error {
 	return f.Save(true)
 }
 
-// NoteBack records that the person of a transfer is back at this balai. The caller has asked the gate.
+// NoteBack records that the person of a transfer is back at this balai. The caller has asked the authorizer.
 func (a Assistance) NoteBack(tx domain.Tx, h domain.HandoffID) error {
 	if a.cs.cfg.RecordReturn == nil {
 		return nil

@@ -44,9 +44,9 @@ func sharedFields(c domain.Case) [][2]string {
 		{"Urgensi", urgencyWords[c.Urgency]},
 		{"Model layanan", string(c.Mode)},
 		{"Klaster", c.Cluster},
-		{"Kategori PPKS", domain.Joined(c.PPKS)},
-		{"Ragam disabilitas", domain.Joined(c.Ragam)},
-		{"Kelompok rahasia", domain.Joined(c.Secrecy)},
+		{"Kategori PPKS", domain.JoinCodes(c.PPKS)},
+		{"Ragam disabilitas", domain.JoinCodes(c.Ragam)},
+		{"Kelompok rahasia", domain.JoinCodes(c.Confidentiality)},
 		{"Dasar pemrosesan", string(c.Basis)},
 		{"Cara masuk", c.Source},
 		{"Kebutuhan", c.Need},
@@ -64,8 +64,8 @@ func (f *caseTx) changedAlert() string {
 }
 
 // withChanges returns the row of a step, with the fields that somebody changed by it.
-func (f *caseTx) withChanges(s domain.Step) stepRow {
-	row := stepRow{Step: s, NewLead: s.What == domain.WasEdited && f.c.Lead != f.was.Lead && f.c.Lead != ""}
+func (f *caseTx) withChanges(s domain.HistoryEntry) stepRow {
+	row := stepRow{HistoryEntry: s, NewLead: s.What == domain.WasEdited && f.c.Lead != f.was.Lead && f.c.Lead != ""}
 	switch s.What {
 	case domain.WasEdited, domain.WasMoved, domain.WasClosed, domain.WasReopened:
 		before := sharedFields(f.was)
@@ -90,7 +90,7 @@ func changedNames(r stepRow) (names []string) {
 		name, _, _ := strings.Cut(line, ":")
 		names = append(names, name)
 	}
-	if tellsOfRetraction(r.Step) {
+	if tellsOfRetraction(r.HistoryEntry) {
 		label, _, _ := strings.Cut(r.Words, ":")
 		names = append(names, label)
 	}
@@ -140,7 +140,7 @@ func changeNotes(tx domain.Tx, c domain.Case, h domain.HandoffID) (notes []domai
 }
 
 // withoutSteps returns the notes that tell of none of these steps.
-func withoutSteps(notes []domain.Note, steps []domain.Step) []domain.Note {
+func withoutSteps(notes []domain.Note, steps []domain.HistoryEntry) []domain.Note {
 	known := make(map[string]bool, len(steps))
 	for _, s := range steps {
 		known[s.ID] = true
@@ -150,7 +150,7 @@ func withoutSteps(notes []domain.Note, steps []domain.Step) []domain.Note {
 
 // lateNotes adds the notes that follow a case, except those about edits that came with its file.
 func (m *merger) lateNotes(list []domain.Note) error {
-	steps, err := stored.Rows[domain.Step](m.tx, table.Steps, m.c.ID)
+	steps, err := stored.Rows[domain.HistoryEntry](m.tx, table.Steps, m.c.ID)
 	if err != nil {
 		return err
 	}

@@ -31,8 +31,8 @@ func latestWordIsYes(said []utterance, in domain.CaseID, to domain.BalaiCode) bo
 }
 
 func stillHolds(said []utterance, yes utterance) bool {
-	return yes.agrees && !slices.ContainsFunc(said, func(no utterance) bool {
-		return !no.agrees && (no.to == "" || no.to == yes.to) && !no.at.Before(yes.at)
+	return yes.agrees && !slices.ContainsFunc(said, func(refusal utterance) bool {
+		return !refusal.agrees && (refusal.to == "" || refusal.to == yes.to) && !refusal.at.Before(yes.at)
 	})
 }
 
@@ -45,7 +45,7 @@ func sharing(to domain.BalaiCode, at time.Time, refused bool) domain.Consent {
 func (d *desk) mayShare(t *testing.T, id domain.CaseID, to domain.BalaiCode) (may bool) {
 	t.Helper()
 	ok(t, d.store.View(func(tx domain.Tx) error {
-		_, err := disclosure.MayLeave(tx, id, disclosure.Balai(to, domain.ByConsent), d.now())
+		_, err := disclosure.AuthorizeDisclosure(tx, id, disclosure.Balai(to, domain.ByConsent), d.now())
 		if may = err == nil; disclosure.ObstacleIn(err).LacksConsent() {
 			return nil
 		}

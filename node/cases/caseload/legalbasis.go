@@ -128,7 +128,7 @@ func (cs *Cases) DecideBasis(ctx context.Context, by domain.Actor, id domain.Cas
 		return err
 	}
 	act := domain.WriteCase
-	if (access.Gate{}).Ever(by, domain.KeepPrivacy) {
+	if (access.Authorizer{}).Ever(by, domain.KeepPrivacy) {
 		act = domain.KeepPrivacy
 	}
 	return cs.write(ctx, by, act, "basis", id, func(f *caseTx) error {
@@ -170,7 +170,7 @@ func (f *caseTx) decideByEdit() error {
 }
 
 func (f *caseTx) writeDecision(w Withdrawal, why string) error {
-	step := domain.Step{
+	step := domain.HistoryEntry{
 		ID: decisionID(w.Consent), Case: f.c.ID, At: f.now, By: f.by, Balai: f.cfg.Balai, Stage: f.c.Stage, What: domain.WasEdited,
 		Words: strings.TrimSpace("Persetujuan layanan ditarik. Layanan dilanjutkan atas dasar " + basisWords[f.c.Basis] + ". " + why),
 	}
@@ -187,11 +187,11 @@ func (f *caseTx) writeDecision(w Withdrawal, why string) error {
 // Withdrawals returns those that wait for a decision, the oldest first. It needs the right to oversee the balai.
 // Without the grant, only the data protection officer learns of one in a confidential case.
 func (cs *Cases) Withdrawals(ctx context.Context, by domain.Actor) (list []Withdrawal, err error) {
-	ids, err := cs.waits.AwaitingBasis(ctx)
+	ids, err := cs.taskIndex.AwaitingBasis(ctx)
 	if err != nil {
 		return nil, err
 	}
-	err = cs.cfg.Read(ctx, by, domain.Oversee, ofConsents, func(r *domain.Reader) error {
+	err = cs.cfg.Read(ctx, by, domain.Oversee, ofConsents, func(r *domain.GuardedTx) error {
 		for _, id := range ids {
 			var waiting *Withdrawal
 			c, there, err := r.Listed(domain.Oversee, id)
@@ -209,5 +209,5 @@ func (cs *Cases) Withdrawals(ctx context.Context, by domain.Actor) (list []Withd
 		return nil
 	})
 	slices.SortStableFunc(list, func(a, b Withdrawal) int { return a.At.Compare(b.At) })
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }

@@ -15,7 +15,7 @@ import (
 //
 // The search terms go to the audit trail as a keyed digest only.
 func (cs *Cases) List(ctx context.Context, by domain.Actor, q domain.Query) (page domain.Page[domain.Card], err error) {
-	err = cs.hidden.Search(ctx, by, ofList, q.Text, func(r *domain.Reader) ([]domain.Case, error) {
+	err = cs.hidden.Search(ctx, by, ofList, q.Text, func(r *domain.GuardedTx) ([]domain.Case, error) {
 		if !cs.readsCases(r, by) { // by leads no secret case, and a short page would reveal one
 			q.Hide = by.Lacks()
 		}
@@ -30,17 +30,17 @@ func (cs *Cases) List(ctx context.Context, by domain.Actor, q domain.Query) (pag
 		page.Next = next
 		return cs.hidden.MeantBy(r, by, q.Text)
 	})
-	return stored.UnlessFailed(page, err)
+	return stored.ZeroOnError(page, err)
 }
 
 // Cards returns the cards of those cases among ids that by may find, and records that by listed
 // cases. The error is Forbidden for whoever may find no case.
 func (cs *Cases) Cards(ctx context.Context, by domain.Actor, ids []domain.CaseID) (cards []domain.Card, err error) {
-	err = cs.cfg.Read(ctx, by, domain.Find, ofList, func(r *domain.Reader) (err error) {
+	err = cs.cfg.Read(ctx, by, domain.Find, ofList, func(r *domain.GuardedTx) (err error) {
 		cards, err = cs.cards(r, by, domain.Query{}, ids)
 		return err
 	})
-	return stored.UnlessFailed(cards, err)
+	return stored.ZeroOnError(cards, err)
 }
 
 // ids asks the index for one page of ids.
@@ -58,10 +58,10 @@ func (cs *Cases) ids(tx domain.Tx, q domain.Query) ([]domain.CaseID, string, err
 		return ids, next, err
 	}
 	if n := len([]rune(q.Text)); n > domain.MaxValue {
-		return nil, "", domain.Faulty(domain.Fault{Field: "q", Words: "is longer than 500 characters"})
+		return nil, "", domain.Faulty(domain.FieldError{Field: "q", Words: "is longer than 500 characters"})
 	}
 	if q.Cursor != "" {
-		return nil, "", domain.Faulty(domain.Fault{
+		return nil, "", domain.Faulty(domain.FieldError{
 			Field: "cursor",
 			Words: "does not go with a search: use more words",
 		})
@@ -70,7 +70,7 @@ func (cs *Cases) ids(tx domain.Tx, q domain.Query) ([]domain.CaseID, string, err
 }
 
 // cards reads the cards of ids, as by may see them.
-func (cs *Cases) cards(r *domain.Reader, by domain.Actor, q domain.Query, ids []domain.CaseID) ([]domain.Card, error) {
+func (cs *Cases) cards(r *domain.GuardedTx, by domain.Actor, q domain.Query, ids []domain.CaseID) ([]domain.Card, error) {
 	out := make([]domain.Card, 0, len(ids))
 	for _, id := range ids {
 		c, ok, err := r.Listed(domain.Find, id)

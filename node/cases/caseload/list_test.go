@@ -109,7 +109,8 @@ func TestRebuildMissesNothingThatChangesMeanwhile(t *testing.T) {
 	var late domain.Case
 	d.index.loading = func() {
 		// Rebuild has read the old rows by now and not yet put them.
-		_, _, err := d.AddClaims(ctx, worker, c.ID, []domain.Claim{{Kind: domain.ClaimName, Value: "Paiman", Standing: domain.Verified}})
+		_, _, err := d.AddClaims(ctx, worker, c.ID,
+			[]domain.IdentityDetail{{Kind: domain.DetailName, Value: "Paiman", Standing: domain.Verified}})
 		ok(t, err)
 		late = opened(t, d, named("Tarno"))
 	}
@@ -139,7 +140,8 @@ func TestListIsPartialUntilRebuilt(t *testing.T) {
 	if !page.Partial || len(page.Items) != 0 {
 		t.Fatalf("page %+v of an index that was not built", page)
 	}
-	_, _, warnings, err := cold.Open(ctx, worker, domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.Claim{named("Paimin")}})
+	_, _, warnings, err := cold.Open(ctx, worker,
+		domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.IdentityDetail{named("Paimin")}})
 	ok(t, err)
 	if len(warnings) != 1 || warnings[0].Code != "double" {
 		t.Fatalf("warnings %v: nobody said that doubles were not looked for", warnings)
@@ -172,7 +174,7 @@ func TestListsRefuseABadCursorAndNameTheField(t *testing.T) {
 		_, errs["timeline"] = d.History(ctx, worker, c.ID, "", cursor, 0)
 		_, errs["tasks"] = d.Care().Tasks(ctx, worker, care.TaskQuery{Cursor: cursor})
 		for list, err := range errs {
-			if faults := domain.Faults(err); len(faults) != 1 || faults[0].Field != "cursor" {
+			if faults := domain.FieldErrors(err); len(faults) != 1 || faults[0].Field != "cursor" {
 				t.Errorf("%s after %q: %v, want a fault of the field cursor", list, cursor, err)
 			}
 		}

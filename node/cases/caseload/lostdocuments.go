@@ -12,7 +12,7 @@ import (
 
 // LostDocuments returns the use cases on documents without content.
 func (cs *Cases) LostDocuments() lostdocs.Service {
-	return lostdocs.Service{Store: cs.cfg.Store, Gate: cs.gate, Balai: cs.cfg.Balai, Load: cs.loadFile}
+	return lostdocs.Service{Store: cs.cfg.Store, Authorizer: cs.authorizer, Balai: cs.cfg.Balai, Load: cs.loadFile}
 }
 
 var errContentLost = domain.NotFound.Because("the content of this document is lost: upload it again, or ask whoever sent it")
@@ -39,11 +39,11 @@ func (b Bundle) withoutLostDocuments() Bundle {
 }
 
 func (b *Bundle) addDocumentLine(d domain.Document, at time.Time, words string) {
-	line := domain.Step{
+	line := domain.HistoryEntry{
 		ID: idOfWords(b.Case, at, string(d.ID)), Case: b.Case.ID, At: at, Balai: b.Balai,
 		What: domain.WasEdited, Stage: b.Case.Stage, Words: words,
 	}
-	if !slices.ContainsFunc(b.Steps, func(s domain.Step) bool { return s.ID == line.ID }) { // it came back with the case
+	if !slices.ContainsFunc(b.Steps, func(s domain.HistoryEntry) bool { return s.ID == line.ID }) { // it came back with the case
 		b.Steps = append(b.Steps, line)
 	}
 }

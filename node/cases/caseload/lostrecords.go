@@ -17,7 +17,7 @@ const lossesFoundRow = "lost records" // in Settings
 // Up to release 0.6, taking back a change of a stay or a plan removed the whole record, and taking back a refusal left
 // the consents ended. findLostRecords has the supervisor look at each such retraction, once after the upgrade.
 func (cs *Cases) findLostRecords(ctx context.Context) error {
-	done, err := stored.In(cs.cfg.Plain, func(tx domain.Tx) (bool, error) {
+	done, err := stored.In(cs.cfg.ViewImpersonal, func(tx domain.Tx) (bool, error) {
 		return stored.Row[bool](tx, table.Settings, domain.NodeOwner, lossesFoundRow)
 	})
 	if done || err != nil {

@@ -24,14 +24,14 @@ import (
 // list, and read all of it. Other readers need to work with health, or to be a carer whom the head lets give doses.
 type MedicineAccess struct {
 	Reads, Gives, Keeps bool
-	InPart              bool                      // Closed may hide medicines
-	Closed              func(domain.Secrecy) bool // the groups whose medicines need a grant that the reader lacks
-	ClosedInForms       func(domain.Secrecy) bool
+	InPart              bool                                   // Closed may hide medicines
+	Closed              func(domain.ConfidentialityGroup) bool // the groups whose medicines need a grant that the reader lacks
+	ClosedInForms       func(domain.ConfidentialityGroup) bool
 }
 
 // MedicineAccess is for a case that r has opened: to read its file, or only to assist.
-func (a Assistance) MedicineAccess(r *domain.Reader, by domain.Actor, c domain.Case, readsFile bool) (MedicineAccess, error) {
-	member, _, err := a.gate().MemberOf(r, by, c.ID)
+func (a Assistance) MedicineAccess(r *domain.GuardedTx, by domain.Actor, c domain.Case, readsFile bool) (MedicineAccess, error) {
+	member, _, err := a.authorizer().MemberOf(r, by, c.ID)
 	if err != nil {
 		return MedicineAccess{}, err
 	}
@@ -42,7 +42,7 @@ func (a Assistance) MedicineAccess(r *domain.Reader, by domain.Actor, c domain.C
 	if may.Reads || !readsFile {
 		return may, nil
 	}
-	err = a.cs.gate.MaySee(r, by, c, domain.Specific, "")
+	err = a.cs.authorizer.MaySee(r, by, c, domain.Specific, "")
 	may.Reads = err == nil
 	if errors.Is(err, domain.Forbidden) {
 		return may, nil
@@ -54,17 +54,17 @@ func (a Assistance) MedicineAccess(r *domain.Reader, by domain.Actor, c domain.C
 func (f *caseTx) medicineAccess(by domain.Actor, m access.TeamMember) MedicineAccess {
 	keeps := m.ProfessionFor(by) == staffing.Nurse && !m.Guest || by.User == f.c.Lead
 	gives := keeps || m.ProfessionFor(by) == staffing.Carer && m.GivesDoses
-	lacksGrant := func(g domain.Secrecy) bool {
-		if gives && f.Assistance().gate().KeepsGroupForCare(f.tx, by, f.c, g) {
+	lacksGrant := func(g domain.ConfidentialityGroup) bool {
+		if gives && f.Assistance().authorizer().KeepsGroupForCare(f.tx, by, f.c, g) {
 			return false
 		}
-		return f.gate.MaySee(f.tx, by, f.c, domain.Secret, g) != nil
+		return f.authorizer.MaySee(f.tx, by, f.c, domain.Secret, g) != nil
 	}
 	// The case itself may have needed the grant, before a repair lost its group.
 	seesAll := by.User == f.c.Lead || keeps && restorestate.NotUnchecked(f.tx, f.c.ID) == nil
 	return MedicineAccess{
 		Reads: gives, Gives: gives, Keeps: keeps, InPart: !seesAll,
-		Closed: func(g domain.Secrecy) bool { return !seesAll && lacksGrant(g) }, ClosedInForms: lacksGrant,
+		Closed: func(g domain.ConfidentialityGroup) bool { return !seesAll && lacksGrant(g) }, ClosedInForms: lacksGrant,
 	}
 }
 
@@ -127,7 +127,7 @@ func (a Assistance) UnlistedMedicines(
 ) ([]forms.NamedMedicine, error) {
 	filled, err := answersFor(tx, c, a.cs.sightOf(tx, by, c))
 	return slices.DeleteFunc(withoutListed(filled.Medicines(), list), func(m forms.NamedMedicine) bool {
-		group := care.SecrecyOfMedicine(m.String())
+		group := care.ConfidentialityOfMedicine(m.String())
 		return group != "" && may.Closed(group)
 	}), err
 }

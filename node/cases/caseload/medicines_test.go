@@ -57,10 +57,10 @@ func (w *careTeam) chart(by domain.Actor) string {
 	return strings.Join(rows, "; ")
 }
 
-// errands says what of some kinds waits for somebody.
-func (w *careTeam) errands(by domain.Actor, prefix string) string {
+// tasks says what of some kinds waits for somebody.
+func (w *careTeam) tasks(by domain.Actor, prefix string) string {
 	var said []string
-	for _, e := range surely(w.waits.Errands(ctx, by, tasklist.ErrandQuery{})).Items {
+	for _, e := range surely(w.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items {
 		if strings.HasPrefix(e.Kind, prefix) {
 			if said = append(said, e.Kind); !e.At.IsZero() {
 				said = append(said, e.At.Format("15:04"), e.Name)
@@ -87,8 +87,8 @@ func TestADoseIsGivenOnceAndASlipIsCorrected(t *testing.T) {
 	kind(t, err, domain.Invalid)
 
 	w.clock(0, 11, 30)
-	same(t, w.errands(nurses[1], "dose"), "dose 12:00 Siti Aminah")
-	same(t, w.errands(w.staff[domain.Worker], "dose")+w.errands(w.staff[staffing.Carer], "dose"), "")
+	same(t, w.tasks(nurses[1], "dose"), "dose 12:00 Siti Aminah")
+	same(t, w.tasks(w.staff[domain.Worker], "dose")+w.tasks(w.staff[staffing.Carer], "dose"), "")
 	var wg sync.WaitGroup
 	refusals := make([]error, 4)
 	for i := range refusals {
@@ -99,19 +99,19 @@ func TestADoseIsGivenOnceAndASlipIsCorrected(t *testing.T) {
 	if told := slices.DeleteFunc(refusals, func(err error) bool { return !errors.Is(err, domain.Conflict) }); len(slot.Written) != 1 || len(told) != 2 {
 		t.Fatalf("two nurses clicked twice: %+v, and %d were told", slot, len(told))
 	}
-	same(t, w.errands(nurses[1], "dose"), "")
+	same(t, w.tasks(nurses[1], "dose"), "")
 
 	dose.Outcome, dose.Corrects = care.DoseSlip, slot.Version
 	surely(w.Medicines().WriteDose(ctx, nurses[1], w.c.ID, dose))
-	same(t, w.errands(nurses[0], "dose"), "dose 12:00 Siti Aminah")
+	same(t, w.tasks(nurses[0], "dose"), "dose 12:00 Siti Aminah")
 	dose.Outcome, dose.Corrects = care.DoseRefused, 0
 	if slot = surely(w.Medicines().WriteDose(ctx, nurses[0], w.c.ID, dose)); len(slot.Written) != 3 {
 		t.Errorf("a correction lost what was written: %+v", slot)
 	}
 	w.clock(1, 0, 30) // no row was written since
-	same(t, w.errands(nurses[0], "dose"), "dose 19:00 Siti Aminah")
+	same(t, w.tasks(nurses[0], "dose"), "dose 19:00 Siti Aminah")
 	w.clock(1, 7, 30)
-	same(t, w.errands(nurses[0], "dose"), "dose 06:00 Siti Aminah")
+	same(t, w.tasks(nurses[0], "dose"), "dose 06:00 Siti Aminah")
 	same(t, w.chart(nurses[0]), "Metformin 06:00 late 12:00 later 19:00 later")
 }
 
@@ -132,7 +132,7 @@ func TestAChangeOfTheListGivesNoDoseTwice(t *testing.T) {
 	kind(t, err, domain.Invalid)
 	surely(ms.Stop(ctx, nurse, w.c.ID, line, 2, medicines.MedicineStop{Why: "dr. Laksmi"}))
 	w.clock(0, 19, 0)
-	same(t, w.errands(nurse, "dose"), "")
+	same(t, w.tasks(nurse, "dose"), "")
 	afterStop := medicines.NewDose{Medicine: line, Time: "19:00", Outcome: care.DoseTaken, IfOffered: true}
 	_, err = ms.WriteDose(ctx, nurse, w.c.ID, afterStop)
 	kind(t, err, domain.Conflict)
@@ -159,7 +159,7 @@ func TestWhoReadsAMedicine(t *testing.T) {
 	surely(w.Medicines().WriteDose(ctx, w.staff[staffing.Nurse], w.c.ID,
 		medicines.NewDose{Medicine: tld, Time: "08:00", Outcome: care.DoseTaken}))
 	granted := teamHead
-	granted.Grants = []domain.Secrecy{domain.SecretHIV}
+	granted.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	const all = "Metformin; TLD (tenofovir) 08:00 taken; Methadone sirup"
 	same(t, w.chart(w.staff[staffing.Nurse]), all)
 	same(t, w.chart(w.staff[domain.Worker]), all)
@@ -176,7 +176,7 @@ func TestWhoReadsAMedicine(t *testing.T) {
 	kind(t, err, domain.Forbidden)
 
 	b := w.export(t, w.c.ID).InWords()
-	out := string(surely(json.Marshal(b.Care.WithoutMedicines(func(domain.Secrecy) bool { return true }))))
+	out := string(surely(json.Marshal(b.Care.WithoutMedicines(func(domain.ConfidentialityGroup) bool { return true }))))
 	if history := fmt.Sprint(b.Steps, b.Notes); strings.Contains(out+history, "TLD") || strings.Contains(history, "Metformin") || !strings.Contains(out, "Metformin") {
 		t.Errorf("without the grant the records are %s, and the history is %s", out, history)
 	}
@@ -186,20 +186,20 @@ func TestADoseWaitsForSomebodyAndNotForTheAbsent(t *testing.T) {
 	w := newCareTeam(t)
 	nurse, lead := w.staff[staffing.Nurse], w.staff[domain.Worker]
 	w.prescribe("Metformin", "08:30")
-	house := surely(w.Care().PutHouse(ctx, teamHead, 0, care.House{Name: "Cempaka", Beds: []care.Bed{{Name: "C2"}}}))
-	surely(w.Care().Admit(ctx, lead, w.c.ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-03-02"}))
+	dormitory := surely(w.Care().PutDormitory(ctx, teamHead, 0, care.Dormitory{Name: "Cempaka", Beds: []care.Bed{{Name: "C2"}}}))
+	surely(w.Care().Admit(ctx, lead, w.c.ID, care.Admission{Bed: dormitory.Beds[0].ID, From: "2026-03-02"}))
 	surely(w.Care().GoAway(ctx, lead, w.c.ID, 1, care.Absence{Kind: "rumah sakit", From: "2026-03-02"}, false))
 	if people := surely(w.Assistance().People(ctx, nurse)); people[0].Away == nil || people[0].Away.Kind != "rumah sakit" {
 		t.Errorf("the nurse looks for her in %+v", people[0])
 	}
-	same(t, w.errands(nurse, "dose"), "")
+	same(t, w.tasks(nurse, "dose"), "")
 	surely(w.Care().ComeBack(ctx, lead, w.c.ID, 2, "2026-03-02"))
-	same(t, w.errands(nurse, "dose"), "dose 08:30 Siti Aminah")
+	same(t, w.tasks(nurse, "dose"), "dose 08:30 Siti Aminah")
 
 	ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, nurse.User))
-	same(t, w.errands(lead, "dose"), "dose 08:30 Siti Aminah")
+	same(t, w.tasks(lead, "dose"), "dose 08:30 Siti Aminah")
 	surely(w.Close(ctx, lead, w.c.ID, surely(w.Get(ctx, lead, w.c.ID)).Case.Version, "meninggal dunia", ""))
-	same(t, w.errands(lead, "dose"), "")
+	same(t, w.tasks(lead, "dose"), "")
 	same(t, w.chart(lead), "Metformin 08:30 away")
 }
 
@@ -213,7 +213,7 @@ func TestANurseWhoIsOnlyAskedForASectionKeepsNoMedicines(t *testing.T) {
 	kind(t, err, domain.Forbidden)
 	_, err = w.Medicines().Add(ctx, guest, w.c.ID, prescription("Vitamin"))
 	kind(t, err, domain.Forbidden)
-	same(t, w.errands(guest, "dose")+"/"+w.errands(w.staff[domain.Worker], "dose"), "/dose 08:00 Siti Aminah")
+	same(t, w.tasks(guest, "dose")+"/"+w.tasks(w.staff[domain.Worker], "dose"), "/dose 08:00 Siti Aminah")
 }
 
 func TestAnAllergyGivesNoSecretAway(t *testing.T) {
@@ -227,7 +227,7 @@ func TestAnAllergyGivesNoSecretAway(t *testing.T) {
 			got = a.Data.To
 		}
 		same(t, got, tt[1])
-		out := string(w.export(t, w.c.ID).Care.WithoutMedicines(func(domain.Secrecy) bool { return true }).More[table.Allergies])
+		out := string(w.export(t, w.c.ID).Care.WithoutMedicines(func(domain.ConfidentialityGroup) bool { return true }).More[table.Allergies])
 		if strings.Contains(out, "evirapin") || strings.Contains(out, "udang") != (got == "udang") || (out == "") != (got == "not asked") {
 			t.Errorf("of %q an archive has %s", tt[0], out)
 		}
@@ -238,11 +238,11 @@ func TestAfterAReturnOurOwnMedicineIsAskedAbout(t *testing.T) {
 	w := newCareTeam(t)
 	nurse, line := w.staff[staffing.Nurse], w.prescribe("Metformin")
 	w.clock(30, 8, 0)
-	came := domain.Step{ID: id[string]("a"), Case: w.c.ID, What: domain.WasReceived, At: w.now(), Balai: "SRK", Other: "MGL"}
+	came := domain.HistoryEntry{ID: id[string]("a"), Case: w.c.ID, What: domain.WasReceived, At: w.now(), Balai: "SRK", Other: "MGL"}
 	ok(t, w.store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Steps, string(w.c.ID), came.ID, came) }))
 	w.c = surely(w.Get(ctx, w.staff[domain.Worker], w.c.ID)).Case
 	w.change(t, func(c *domain.Case) { c.From = "MGL" })
-	same(t, w.errands(nurse, "medicines"), "medicines")
+	same(t, w.tasks(nurse, "medicines"), "medicines")
 	surely(w.Medicines().Confirm(ctx, nurse, w.c.ID, line, 1, medicines.MedicineConfirmation{}))
-	same(t, w.errands(nurse, "medicines"), "")
+	same(t, w.tasks(nurse, "medicines"), "")
 }

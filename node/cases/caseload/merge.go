@@ -88,7 +88,7 @@ func (m *merger) documents(list []domain.Document) error {
 	return nil
 }
 
-func (m *merger) steps(list []domain.Step) error {
+func (m *merger) steps(list []domain.HistoryEntry) error {
 	for _, s := range list {
 		s.Case, s.Balai = m.c.ID, m.origin(s.Balai)
 		if err := m.addIfMissing(table.Steps, s.ID, s); err != nil {
@@ -148,7 +148,7 @@ func (m *merger) bundle(b Bundle, fresh bool) error {
 // person finds who the bundle is about: the person of the case that comes
 // back, one who travelled before, or somebody new.
 func (m *merger) person(theirs domain.Person, fresh bool) error {
-	claims := clearedCopy(theirs.Claims, func(c *domain.Claim) { c.Balai = m.origin(c.Balai) })
+	claims := clearedCopy(theirs.Claims, func(c *domain.IdentityDetail) { c.Balai = m.origin(c.Balai) })
 	if fresh { // all that came is its file, whatever another episode here has or hides
 		own := m.newPerson(theirs.ID, claims)
 		own.Unborn, m.added = theirs.Unborn, true
@@ -179,12 +179,12 @@ func (m *merger) traveller(id domain.PersonID) (domain.Episodes, error) {
 	if found, err := m.tx.Get(table.Travellers, domain.NodeOwner, string(id), &at); err != nil || !found {
 		return nil, err
 	}
-	tx := domain.AsNode(m.tx)
+	tx := domain.UnguardedTx(m.tx)
 	c, err := domain.CaseOf(tx, at)
 	if errors.Is(err, domain.NotFound) {
 		return nil, nil // erased since
 	} else if err != nil {
 		return nil, err
 	}
-	return domain.EpisodesWithSecret(tx, c)
+	return domain.EpisodesIncludingConfidential(tx, c)
 }

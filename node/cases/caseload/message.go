@@ -24,7 +24,7 @@ func (f *caseTx) tellColleague(by domain.Actor, n domain.Note) error {
 		return err
 	}
 	if !slices.Contains(readers, n.For) {
-		return domain.Faulty(domain.Fault{
+		return domain.Faulty(domain.FieldError{
 			Field: "for",
 			Words: "may not read this note: choose somebody of the team of the case",
 		})
@@ -54,7 +54,7 @@ func (cs *Cases) otherReaders(
 		return nil, err
 	}
 	grants, err := stored.Rows[access.Grant](tx, table.Grants, domain.NodeOwner)
-	gate := cs.gate
+	authorizer := cs.authorizer
 	for _, u := range users {
 		reader := domain.Actor{User: u.ID, Roles: u.Roles, Unit: u.Unit}
 		for _, g := range grants {
@@ -62,10 +62,10 @@ func (cs *Cases) otherReaders(
 				reader.Grants = append(reader.Grants, g.Group)
 			}
 		}
-		reads := gate.Check(tx, reader, domain.AddToCase, &c) == nil &&
-			gate.Check(tx, reader, domain.ReadCase, &c) == nil &&
-			(!confidential || gate.MaySee(tx, reader, c, domain.Secret, "") == nil)
-		assists := !confidential && gate.Check(tx, reader, access.Assist, &c) == nil
+		reads := authorizer.Check(tx, reader, domain.AddToCase, &c) == nil &&
+			authorizer.Check(tx, reader, domain.ReadCase, &c) == nil &&
+			(!confidential || authorizer.MaySee(tx, reader, c, domain.Secret, "") == nil)
+		assists := !confidential && authorizer.Check(tx, reader, access.Assist, &c) == nil
 		if u.ID != by.User && !u.Disabled && (reads || assists) {
 			ids = append(ids, u.ID)
 		}

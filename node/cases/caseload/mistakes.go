@@ -70,13 +70,13 @@ func (f *caseTx) takeBackClosure(why string) error {
 
 // restoreOpenCase takes a closure back. That is nil if an earlier release stored it.
 func (f *caseTx) restoreOpenCase(closure *KeptChange, why string) error {
-	if err := f.changeClosingStep(func(s *domain.Step) { s.Cancelled = true }); err != nil {
+	if err := f.changeClosingStep(func(s *domain.HistoryEntry) { s.Cancelled = true }); err != nil {
 		return err
 	}
 	if closure != nil {
 		f.c.Stage = closure.Before.Stage
 	}
-	if err := f.openAgain(domain.Step{Cancelled: true, Words: why}); err != nil {
+	if err := f.openAgain(domain.HistoryEntry{Cancelled: true, Words: why}); err != nil {
 		return err
 	}
 	if err := f.Save(false); err != nil {
@@ -128,7 +128,7 @@ func (cs *Cases) CorrectClosure(
 	ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, reason string,
 ) (domain.Case, error) {
 	if !slices.Contains(domain.Endings, reason) {
-		return domain.Case{}, domain.Faulty(domain.Fault{Field: "reason", Words: "is not in the list of endings"})
+		return domain.Case{}, domain.Faulty(domain.FieldError{Field: "reason", Words: "is not in the list of endings"})
 	}
 	return cs.change(ctx, by, ofClosureReason, id, version, cs.reopenable, func(f *caseTx) error {
 		if reason == f.c.Reason {
@@ -173,7 +173,7 @@ func (cs *Cases) TakeBackRegistration(
 			return err
 		})
 	})
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }
 
 func (f *caseTx) takeBackRegistration(why string) error {

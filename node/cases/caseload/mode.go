@@ -12,13 +12,13 @@ import (
 // ProfileRow is the row of Settings in which package directory keeps this balai's own profile.
 const ProfileRow = "profile"
 
-// DeclaredMode is the part of a balai's profile that this room reads.
+// DeclaredMode is the part of a balai's profile that this feature reads.
 type DeclaredMode struct {
 	Mode domain.Mode `json:"mode,omitempty"` // SRP, SEP or OSS; new cases begin in it
 }
 
-// ModeOfBalai returns the mode that this balai has declared, or "". New cases begin in it.
-func ModeOfBalai(tx domain.Tx) (domain.Mode, error) {
+// modeOfBalai returns the mode that this balai has declared, or "". New cases begin in it.
+func modeOfBalai(tx domain.Tx) (domain.Mode, error) {
 	var profile DeclaredMode
 	if _, err := tx.Get(table.Settings, domain.NodeOwner, ProfileRow, &profile); err != nil {
 		return "", fmt.Errorf("read the mode of the balai: %w", err)
@@ -36,14 +36,14 @@ func ModeOfCase(c domain.Case, ofBalai domain.Mode) domain.Mode {
 
 func (f *caseTx) defaultMode() (err error) {
 	if f.c.Mode == "" {
-		f.c.Mode, err = ModeOfBalai(f.tx)
+		f.c.Mode, err = modeOfBalai(f.tx)
 	}
 	return err
 }
 
-// BalaiMode is ModeOfBalai in a view of its own. Anybody may know it.
+// BalaiMode is modeOfBalai in a view of its own. Anybody may know it.
 func (cs *Cases) BalaiMode() (domain.Mode, error) {
-	return stored.In(cs.cfg.Plain, ModeOfBalai)
+	return stored.In(cs.cfg.ViewImpersonal, modeOfBalai)
 }
 
 // Facilities are what a balai has, by what it has entered. They say nothing of any person.
@@ -54,7 +54,7 @@ type Facilities struct {
 
 // Facilities decide the menu, so they cost no more than a look at the end of three tables.
 func (cs *Cases) Facilities() (has Facilities, err error) {
-	err = cs.cfg.Plain(func(tx domain.Tx) error {
+	err = cs.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		for in, kept := range map[table.Name]*bool{table.Houses: &has.Beds, table.Courses: &has.Courses, table.Trips: &has.Outreach} {
 			last, err := tx.Last(in, domain.NodeOwner)
 			if err != nil {
@@ -62,7 +62,7 @@ func (cs *Cases) Facilities() (has Facilities, err error) {
 			}
 			*kept = last != ""
 		}
-		has.Mode, err = ModeOfBalai(tx)
+		has.Mode, err = modeOfBalai(tx)
 		return err
 	})
 	return has, err

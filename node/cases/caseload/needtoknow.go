@@ -87,7 +87,7 @@ var needsToKnow = map[domain.Role]needToKnow{
 
 // findings reads the named answers from the newest sheet of each form. It leaves out those that need a grant.
 func (n needToKnow) findings(tx domain.Tx, c domain.Case, lang domain.Language) (list []BriefFact, err error) {
-	answers, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
+	answers, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return nil, err
 	}

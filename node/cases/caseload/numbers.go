@@ -12,7 +12,7 @@ import (
 // States returns how many cases are in each state, for the status page. It
 // names no case and needs no permission.
 func (cs *Cases) States() (map[domain.State]int, error) {
-	return stored.In(cs.cfg.Plain, casenumbers.States)
+	return stored.In(cs.cfg.ViewImpersonal, casenumbers.States)
 }
 
 // maxSkip bounds how many register numbers one call may cancel.
@@ -24,14 +24,14 @@ const maxSkip = 10_000
 // register as cancelled, with reason, so that the gap is seen.
 func (cs *Cases) SkipNumbers(ctx context.Context, n uint64, reason string) error {
 	if n < 1 || n > maxSkip {
-		return domain.Faulty(domain.Fault{Field: "n", Words: "must be 1 to " + strconv.Itoa(maxSkip)})
+		return domain.Faulty(domain.FieldError{Field: "n", Words: "must be 1 to " + strconv.Itoa(maxSkip)})
 	}
 	return cs.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		now := cs.now()
 		if err := casenumbers.Skip(tx, now, cs.cfg.Zone, n, reason); err != nil {
 			return err
 		}
-		return cs.cfg.Trail.Record(tx, domain.Line{
+		return cs.cfg.Trail.Record(tx, domain.AuditEntry{
 			At:      now,
 			Via:     "node",
 			Act:     "skip numbers",

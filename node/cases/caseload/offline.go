@@ -65,7 +65,7 @@ func (row offlineRow) rule() (OfflineRule, error) {
 		return OfflineRule{}, nil
 	}
 	key, err := phoneseal.PublicKey(row.Private)
-	return stored.UnlessFailed(OfflineRule{Allowed: true, Key: key}, err)
+	return stored.ZeroOnError(OfflineRule{Allowed: true, Key: key}, err)
 }
 
 // Offline returns the rule of the balai to anybody who works there.
@@ -83,7 +83,7 @@ func (a Assistance) AllowOffline(ctx context.Context, by domain.Actor, allowed b
 	if allowed {
 		what = "on"
 	}
-	err = a.cs.cfg.Write(ctx, by, access.AllowOffline, what, func(tx *domain.Reader) error {
+	err = a.cs.cfg.Write(ctx, by, access.AllowOffline, what, func(tx *domain.GuardedTx) error {
 		row, err := readOfflineRow(tx)
 		if err != nil {
 			return err
@@ -98,7 +98,7 @@ func (a Assistance) AllowOffline(ctx context.Context, by domain.Actor, allowed b
 		}
 		return tx.Put(table.Settings, domain.NodeOwner, offlineSetting, row)
 	})
-	return stored.UnlessFailed(rule, err)
+	return stored.ZeroOnError(rule, err)
 }
 
 // ReceiveVisit takes a sealed visit once, however often it is sent. Its writer cannot read or mend
@@ -107,7 +107,7 @@ func (a Assistance) AllowOffline(ctx context.Context, by domain.Actor, allowed b
 // The error is Forbidden, or Invalid if it was not sealed for this node and this account.
 func (a Assistance) ReceiveVisit(ctx context.Context, by domain.Actor, sealed string) (VisitReceipt, error) {
 	var row offlineRow
-	err := a.cs.cfg.Peek(ctx, by, access.Assist, ofNotes, func(r *domain.Reader) (err error) {
+	err := a.cs.cfg.Peek(ctx, by, access.Assist, ofNotes, func(r *domain.GuardedTx) (err error) {
 		if err = assists(r, by); err == nil {
 			row, err = readOfflineRow(r)
 		}
@@ -118,18 +118,18 @@ func (a Assistance) ReceiveVisit(ctx context.Context, by domain.Actor, sealed st
 	}
 	visit, id, err := unsealVisit(row.Private, by.User, sealed)
 	if err != nil {
-		return VisitReceipt{}, domain.Faulty(domain.Fault{
+		return VisitReceipt{}, domain.Faulty(domain.FieldError{
 			Field: "sealed",
 			Words: "was not sealed for this balai and this account",
 		})
 	}
 	if to := a.CaseNumbered(by, visit.Who); to != "" && !visit.Unfinished {
-		receipt, err := a.receiveOnce(ctx, by, id, true, func(r *domain.Reader) error { return a.fileVisit(r, by, to, visit) })
+		receipt, err := a.receiveOnce(ctx, by, id, true, func(r *domain.GuardedTx) error { return a.fileVisit(r, by, to, visit) })
 		if kind, _ := domain.Explain(err); err == nil || kind == domain.Internal {
 			return receipt, err
 		}
 	}
-	return a.receiveOnce(ctx, by, id, false, func(r *domain.Reader) error {
+	return a.receiveOnce(ctx, by, id, false, func(r *domain.GuardedTx) error {
 		d := Draft{Form: UnfiledVisit + id, By: by.User, At: a.cs.now(), Fields: map[string][]string{
 			"who":  {visit.Who},
 			"day":  {string(domain.DayOf(visit.At.In(a.cs.cfg.Zone)))},
@@ -148,10 +148,10 @@ func (a Assistance) CaseNumbered(by domain.Actor, number string) (found domain.C
 		return ""
 	}
 	ids := a.cs.cfg.Index.Find(domain.Query{Text: number, Limit: maxLimit})
-	_ = a.cs.cfg.Plain(func(tx domain.Tx) error { // a case that cannot be read is not found
+	_ = a.cs.cfg.ViewImpersonal(func(tx domain.Tx) error { // a case that cannot be read is not found
 		for _, id := range ids {
-			c, err := domain.CaseOf(domain.AsNode(tx), id)
-			if err == nil && strings.EqualFold(c.Number, number) && a.gate().CheckRead(tx, by, access.Assist, &c) == nil {
+			c, err := domain.CaseOf(domain.UnguardedTx(tx), id)
+			if err == nil && strings.EqualFold(c.Number, number) && a.authorizer().CheckRead(tx, by, access.Assist, &c) == nil {
 				found = id
 			}
 		}
@@ -173,9 +173,9 @@ var errReceived = errors.New("the visit was received before")
 
 // receiveOnce runs keep in one transaction with the receipt, unless there is a receipt.
 func (a Assistance) receiveOnce(
-	ctx context.Context, by domain.Actor, id string, filed bool, keep func(*domain.Reader) error,
+	ctx context.Context, by domain.Actor, id string, filed bool, keep func(*domain.GuardedTx) error,
 ) (receipt VisitReceipt, err error) {
-	err = a.cs.cfg.WriteVia(ctx, by, access.Assist, ofNotes, func(r *domain.Reader) error {
+	err = a.cs.cfg.WriteVia(ctx, by, access.Assist, ofNotes, func(r *domain.GuardedTx) error {
 		if found, err := r.Get(table.VisitReceipts, domain.NodeOwner, id, &receipt); found || err != nil {
 			return cmp.Or(err, errReceived)
 		}
@@ -188,10 +188,10 @@ func (a Assistance) receiveOnce(
 	if errors.Is(err, errReceived) {
 		err = nil
 	}
-	return stored.UnlessFailed(receipt, err)
+	return stored.ZeroOnError(receipt, err)
 }
 
-func (a Assistance) fileVisit(r *domain.Reader, by domain.Actor, id domain.CaseID, visit fieldVisit) error {
+func (a Assistance) fileVisit(r *domain.GuardedTx, by domain.Actor, id domain.CaseID, visit fieldVisit) error {
 	c, err := r.Case(access.Assist, id)
 	if err != nil {
 		return err

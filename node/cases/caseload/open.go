@@ -32,7 +32,7 @@ func (cs *Cases) Open(ctx context.Context, by domain.Actor, in domain.Intake) (d
 	var unclear string
 	in.Claims, unclear = domain.ResolveRegions(in.Claims)
 	in.Claims = cs.stampClaims(in.Claims, by.User, now)
-	faults := append(in.Check(domain.Listed(in.At.In(cs.cfg.Zone))), futureTimeFaults(in.At, now)...)
+	faults := append(in.Check(domain.Listed(in.At.In(cs.cfg.Zone))), futureTimeFieldErrors(in.At, now)...)
 	faults = append(faults, domain.CheckBirths("claims", in.Claims, cs.day(now))...)
 	if err := domain.Faulty(faults...); err != nil {
 		return domain.Case{}, domain.Person{}, nil, err
@@ -42,7 +42,7 @@ func (cs *Cases) Open(ctx context.Context, by domain.Actor, in domain.Intake) (d
 		return domain.Case{}, domain.Person{}, nil, err
 	}
 	var o Opening
-	err = cs.cfg.WriteVia(ctx, by, domain.Register, ofCase, func(r *domain.Reader) error {
+	err = cs.cfg.WriteVia(ctx, by, domain.Register, ofCase, func(r *domain.GuardedTx) error {
 		f, p, err := cs.openCase(r, by, in, now, unseen)
 		if err != nil {
 			return err
@@ -65,7 +65,7 @@ type Opening struct {
 	Warnings []domain.Warning
 }
 
-// openCase asks the gate, writes the case of an intake, and tells the leads of the cases that may be
+// openCase asks the authorizer, writes the case of an intake, and tells the leads of the cases that may be
 // of the same person and are hidden from by.
 func (cs *Cases) openCase(
 	tx domain.Tx, by domain.Actor, in domain.Intake, now time.Time, unseen []domain.Case,
@@ -93,16 +93,16 @@ func (cs *Cases) openCase(
 
 // stampClaims says who wrote the claims down, when and where. What is typed at the
 // desk was stated by somebody, unless the desk says that it is firmer or weaker.
-func (cs *Cases) stampClaims(claims []domain.Claim, by domain.UserID, now time.Time) []domain.Claim {
+func (cs *Cases) stampClaims(claims []domain.IdentityDetail, by domain.UserID, now time.Time) []domain.IdentityDetail {
 	claims = slices.Clone(claims)
 	for i := range claims {
 		c := &claims[i]
 		c.By, c.At, c.Balai = by, now, cs.cfg.Balai
 		c.Standing = cmp.Or(c.Standing, domain.Stated)
-		if c.Kind == domain.ClaimRegion {
+		if c.Kind == domain.DetailRegion {
 			c.Value = domain.RegionCode(c.Value)
 		}
-		if c.Kind == domain.ClaimPhone {
+		if c.Kind == domain.DetailPhone {
 			c.Value = spelling.TidyPhone(c.Value)
 		}
 		*c = c.WithVillageInValue()
@@ -122,7 +122,7 @@ func (cs *Cases) newCase(by domain.Actor, in domain.Intake) domain.Case {
 	return c
 }
 
-// beginCase asks the gate for a new case, which is not stored yet.
+// beginCase asks the authorizer for a new case, which is not stored yet.
 func (cs *Cases) beginCase(tx domain.Tx, by domain.Actor, c domain.Case, now time.Time) (*caseTx, error) {
 	return &caseTx{Cases: cs, tx: tx, by: by.User, c: c, now: now}, cs.unlock(tx, by, domain.Register, c.ID, nil)
 }
@@ -164,14 +164,14 @@ func (f *caseTx) enrolAgain(by domain.Actor, in domain.Intake) (domain.Person, e
 	if err := f.tellAgain(by, former); err != nil {
 		return domain.Person{}, err
 	}
-	switch err := f.gate.Check(f.tx, by, domain.ReadCase, &former); {
+	switch err := f.authorizer.Check(f.tx, by, domain.ReadCase, &former); {
 	case errors.Is(err, domain.Forbidden) && (former.Lead == "" || former.Lead != f.c.Lead || former.State == domain.HandedOver):
 		return f.enrolBeside(in, former)
 	case err != nil && !errors.Is(err, domain.Forbidden):
 		return domain.Person{}, err
 	}
 	typed := f.newPerson(former.Person, in.Claims)
-	earlier, err := domain.EpisodesWithSecret(f.tx, former)
+	earlier, err := domain.EpisodesIncludingConfidential(f.tx, former)
 	if err != nil {
 		return typed, err
 	}
@@ -180,19 +180,21 @@ func (f *caseTx) enrolAgain(by domain.Actor, in domain.Intake) (domain.Person, e
 	if f.c.Covers(former) {
 		own.Claims = slices.Concat(identityFor(f.c, p, known), keepingKnownName(in.Claims, earlier.PersonOf(f.c.ID)))
 	} else if hasName(known) && !hasName(p) {
-		return typed, domain.Faulty(domain.Fault{Field: "claims", Words: "needs a name: a new episode takes none from a confidential case"})
+		return typed, domain.Faulty(
+			domain.FieldError{Field: "claims", Words: "needs a name: a new episode takes none from a confidential case"},
+		)
 	}
 	if err := f.putEpisode(own, earlier); err != nil {
 		return typed, err
 	}
-	if err := f.gate.Check(f.tx, by, domain.ReadCase, &f.c); errors.Is(err, domain.Forbidden) {
+	if err := f.authorizer.Check(f.tx, by, domain.ReadCase, &f.c); errors.Is(err, domain.Forbidden) {
 		// Whoever may open a case but not read it is shown what was typed, and not what others have learnt
 		// about the person.
 		return typed, nil
 	} else if err != nil {
 		return typed, err
 	}
-	return domain.PersonFor(f.tx, f.gate, by, f.c)
+	return domain.PersonFor(f.tx, f.authorizer, by, f.c)
 }
 
 // whyNewEpisode is the reason of a verdict that the node wrote as a case was opened.
@@ -231,7 +233,7 @@ func (f *caseTx) tellAgain(by domain.Actor, former domain.Case) error {
 func (cs *Cases) findableCase(tx domain.Tx, by domain.Actor, id domain.CaseID) (domain.Case, error) {
 	c, ok, err := cs.listed(tx, by, domain.Find, id)
 	if !ok {
-		err = cmp.Or(err, cs.gate.Check(tx, by, domain.Find, nil), errNoCase)
+		err = cmp.Or(err, cs.authorizer.Check(tx, by, domain.Find, nil), errNoCase)
 	}
 	return c, err
 }
@@ -246,7 +248,7 @@ func (f *caseTx) checkNewLead() error {
 }
 
 // Entrust gives a case that is here or on its way to a worker, as somebody said with a
-// step of the handoff that brings it. The caller has asked the gate.
+// step of the handoff that brings it. The caller has asked the authorizer.
 func (cs *Cases) Entrust(tx domain.Tx, by domain.UserID, id domain.CaseID, worker domain.UserID) error {
 	f, err := cs.loadCase(tx, id, by)
 	if err != nil || f.c.Lead == worker {
@@ -259,7 +261,7 @@ func (cs *Cases) Entrust(tx domain.Tx, by domain.UserID, id domain.CaseID, worke
 	if f.c.Lead = worker; u.Unit != "" {
 		f.c.Unit = u.Unit
 	}
-	if err := f.Step(domain.Step{What: domain.WasEdited}); err != nil {
+	if err := f.Step(domain.HistoryEntry{What: domain.WasEdited}); err != nil {
 		return err
 	}
 	return f.Save(false)
@@ -271,7 +273,7 @@ func (cs *Cases) Entrust(tx domain.Tx, by domain.UserID, id domain.CaseID, worke
 // The error is Conflict if somebody looks after it by now, Invalid with the field
 // "worker", Forbidden or NotFound, or that of Edit if the case is closed or elsewhere.
 func (cs *Cases) GiveWorker(ctx context.Context, by domain.Actor, id domain.CaseID, worker domain.UserID) error {
-	return cs.cfg.WriteVia(ctx, by, domain.Entrust, ofCase, func(r *domain.Reader) error {
+	return cs.cfg.WriteVia(ctx, by, domain.Entrust, ofCase, func(r *domain.GuardedTx) error {
 		c, err := r.Case(domain.Entrust, id)
 		if errors.Is(err, domain.Forbidden) { // secrecy does not narrow this right, but whoever lacks it must not learn of the case
 			if _, secret := r.Case(domain.Find, id); errors.Is(secret, domain.NotFound) {
@@ -293,7 +295,7 @@ func (cs *Cases) GiveWorker(ctx context.Context, by domain.Actor, id domain.Case
 			return err
 		}
 		if u.ID == "" {
-			return domain.Faulty(domain.Fault{Field: "worker", Words: "is not the account of a colleague"})
+			return domain.Faulty(domain.FieldError{Field: "worker", Words: "is not the account of a colleague"})
 		}
 		return cs.Entrust(r, by.User, id, worker)
 	})
@@ -308,7 +310,7 @@ func (f *caseTx) saveNew() error {
 		}
 	}
 	all, err := f.episodes()
-	if err := cmp.Or(err, domain.Faulty(beforeBirthFaults("at", f.day(f.c.Opened), all.PersonOf(f.c.ID))...)); err != nil {
+	if err := cmp.Or(err, domain.Faulty(beforeBirthFieldErrors("at", f.day(f.c.Opened), all.PersonOf(f.c.ID))...)); err != nil {
 		return err
 	}
 	f.c.Clock = f.c.Opened.Equal(f.now) && f.clockIsWrong()
@@ -349,7 +351,7 @@ func (cs *Cases) doubleWarnings(ctx context.Context, by domain.Actor, in domain.
 		return nil, nil, nil
 	}
 	var may []domain.CaseID
-	err = cs.cfg.Peek(ctx, by, domain.Register, ofCase, func(r *domain.Reader) (err error) {
+	err = cs.cfg.Peek(ctx, by, domain.Register, ofCase, func(r *domain.GuardedTx) (err error) {
 		if err := r.May(domain.Register, nil); err != nil {
 			return err
 		}

@@ -125,7 +125,7 @@ func TestOpenRefusesBadInput(t *testing.T) {
 		"category twice": {func(in *domain.Intake) { in.PPKS = []string{"01", "01"} }, "ppks.1"},
 		"cluster":        {func(in *domain.Intake) { in.Cluster = "hewan" }, "cluster"},
 		"old cluster":    {func(in *domain.Intake) { in.Cluster = "ts-kpo" }, "cluster"},
-		"sex":            {func(in *domain.Intake) { in.Claims = []domain.Claim{{Kind: domain.ClaimSex, Value: "M"}} }, "claims.0.value"},
+		"sex":            {func(in *domain.Intake) { in.Claims = []domain.IdentityDetail{{Kind: domain.DetailSex, Value: "M"}} }, "claims.0.value"},
 		"future":         {func(in *domain.Intake) { in.At = start.AddDate(0, 0, 2) }, "at"},
 		"again":          {func(in *domain.Intake) { in.Again = "x" }, "again"},
 		"again, unborn":  {func(in *domain.Intake) { in.Again, in.Unborn = id[domain.CaseID]("a"), true }, "again"},
@@ -143,7 +143,7 @@ func TestOpenRefusesBadInput(t *testing.T) {
 			tt.spoil(&in)
 			_, _, _, err := d.Open(context.Background(), worker, in)
 			kind(t, err, domain.Invalid)
-			if f := domain.Faults(err); len(f) != 1 || f[0].Field != tt.field {
+			if f := domain.FieldErrors(err); len(f) != 1 || f[0].Field != tt.field {
 				t.Fatalf("faults %v, want one of %s", f, tt.field)
 			}
 		})
@@ -159,8 +159,10 @@ func TestOpenWarnsAndNeverBlocks(t *testing.T) {
 	secret := opened(t, d, named("Paimin"))
 	d.allow(func(_ domain.Actor, _ domain.Action, c *domain.Case) bool { return c == nil || c.ID != secret.ID })
 	_, _, warnings, err := d.Open(context.Background(), worker, domain.Intake{
-		Claims: []domain.Claim{named("Paimin"), {Kind: domain.ClaimBorn, Value: "1950"}, {Kind: domain.ClaimNIK, Value: "3372041708500000"}},
-		PPKS:   []string{"02", "09", "17"}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
+		Claims: []domain.IdentityDetail{
+			named("Paimin"), {Kind: domain.DetailBorn, Value: "1950"}, {Kind: domain.DetailNIK, Value: "3372041708500000"},
+		},
+		PPKS: []string{"02", "09", "17"}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
 	})
 	ok(t, err)
 	codes := map[string]domain.Warning{}
@@ -180,7 +182,10 @@ func TestOpenWarnsAndNeverBlocks(t *testing.T) {
 func TestNewEpisodeOfAPersonKnownHere(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	first := opened(t, d, named("Paimin"))
-	again := domain.Intake{Again: first.ID, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.Claim{{Kind: domain.ClaimAlias, Value: "Min"}}}
+	again := domain.Intake{
+		Again: first.ID, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
+		Claims: []domain.IdentityDetail{{Kind: domain.DetailAlias, Value: "Min"}},
+	}
 	second, p, _, err := d.Open(context.Background(), worker, again)
 	ok(t, err)
 	if second.Person != first.Person || second.Number == first.Number || len(p.Claims) != 2 {
@@ -193,7 +198,7 @@ func TestNewEpisodeOfAPersonKnownHere(t *testing.T) {
 	d.allow(func(_ domain.Actor, act domain.Action, _ *domain.Case) bool { return act != domain.ReadCase })
 	_, p, _, err = d.Open(context.Background(), worker, again)
 	ok(t, err)
-	if len(p.Claims) != 1 || p.Value(domain.ClaimName) != "" {
+	if len(p.Claims) != 1 || p.Value(domain.DetailName) != "" {
 		t.Fatalf("the desk learnt %+v", p.Claims)
 	}
 	again.Again = id[domain.CaseID]("f")

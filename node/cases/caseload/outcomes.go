@@ -55,14 +55,14 @@ func OwnProgrammes(tx domain.Tx) ([]string, error) {
 }
 
 // validateProgramme also takes the name of one of OwnProgrammes as a code.
-func validateProgramme(f *caseTx, p *care.Programme) ([]domain.Fault, error) {
+func validateProgramme(f *caseTx, p *care.Programme) ([]domain.FieldError, error) {
 	own, err := OwnProgrammes(f.tx)
 	if slices.Contains(own, p.Code) {
 		p.Code, p.Name = otherProgramme, p.Code
 	}
-	faults := f.futureDayFaults("seen", p.Seen)
+	faults := f.futureDayFieldErrors("seen", p.Seen)
 	if p.Name != "" && p.Code != otherProgramme {
-		faults = append(faults, domain.Fault{Field: "name", Words: "is only for a programme that is not in the list"})
+		faults = append(faults, domain.FieldError{Field: "name", Words: "is only for a programme that is not in the list"})
 	}
 	return faults, err
 }
@@ -114,7 +114,7 @@ func (f *caseTx) addOutcome(o Outcome) (receipt []string, err error) {
 	if source := []rune(o.Source); len(source) > domain.MaxValue {
 		o.Source = string(source[:domain.MaxValue])
 	}
-	if err := domain.Faulty(f.futureDayFaults("day", o.Day)...); err != nil {
+	if err := domain.Faulty(f.futureDayFieldErrors("day", o.Day)...); err != nil {
 		return nil, err
 	}
 	if slices.Contains(care.CivilKinds, o.Programme) {
@@ -178,12 +178,12 @@ type Nomination struct {
 
 // A SignedEntry is what a signed list of names says of one person. It lies under the case, and is erased with it.
 type SignedEntry struct {
-	Claims map[domain.ClaimKind]string `json:"claims"`
-	Decile string                      `json:"decile,omitempty"`
-	Place  int                         `json:"place"` // in the list, from 1
-	Of     int                         `json:"of"`    // people in the list
-	At     time.Time                   `json:"at"`
-	Groups []domain.Secrecy            `json:"groups,omitempty"` // in which the case was then
+	Claims map[domain.DetailKind]string  `json:"claims"`
+	Decile string                        `json:"decile,omitempty"`
+	Place  int                           `json:"place"` // in the list, from 1
+	Of     int                           `json:"of"`    // people in the list
+	At     time.Time                     `json:"at"`
+	Groups []domain.ConfidentialityGroup `json:"groups,omitempty"` // in which the case was then
 }
 
 // proposedTo reports whether a signed proposal named the person to a partner.

@@ -47,7 +47,7 @@ func (cs *Cases) actionsOn(tx domain.Tx, by domain.Actor, c domain.Case) (may []
 	}
 	for _, act := range caseActions {
 		sends := act == domain.PrepareOffer || act == domain.Offer || act == domain.Export
-		switch err := cs.gate.Check(tx, withStepUp(by), act, &c); {
+		switch err := cs.authorizer.Check(tx, withStepUp(by), act, &c); {
 		case err != nil && !errors.Is(err, domain.Forbidden):
 			return nil, err
 		case err == nil && (!sends || !person.Restricted):

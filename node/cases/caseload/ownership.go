@@ -29,12 +29,12 @@ func (f *caseTx) stampOf(ref revocation.RowRef) (stamp rowStamp, err error) {
 	case ref.Table == table.Persons:
 		var own domain.Person
 		own, err = f.ownPerson()
-		claim, _ := domain.First(own.Claims, func(c domain.Claim) bool { return revocation.RefOfClaim(c) == ref })
+		claim, _ := domain.First(own.Claims, func(c domain.IdentityDetail) bool { return revocation.RefOfClaim(c) == ref })
 		stamp = rowStamp{At: claim.At, By: claim.By, Balai: claim.Balai}
 	case ref.Table == table.FormAnswers:
-		var answers []forms.Answer
-		answers, err = stored.Rows[forms.Answer](f.tx, ref.Table, f.c.ID)
-		answer, _ := domain.First(answers, func(a forms.Answer) bool { return revocation.RefOf(ref.Table, a.RowID()) == ref })
+		var answers []forms.SavedSection
+		answers, err = stored.Rows[forms.SavedSection](f.tx, ref.Table, f.c.ID)
+		answer, _ := domain.First(answers, func(a forms.SavedSection) bool { return revocation.RefOf(ref.Table, a.RowID()) == ref })
 		stamp = rowStamp{At: answer.At, By: answer.By, Balai: answer.Balai}
 	default:
 		stamp, err = stored.Row[rowStamp](f.tx, ref.Table, f.c.ID, ref.Key)

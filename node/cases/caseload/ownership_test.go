@@ -68,11 +68,11 @@ func rowsAt[T any](c caseCopy, t table.Name) []T {
 	return surely(stored.In(c.store.View, func(tx domain.Tx) ([]T, error) { return stored.Rows[T](tx, t, c.c) }))
 }
 
-func (c caseCopy) contact() care.Record[care.Someone] {
-	return rowsAt[care.Record[care.Someone]](c, table.Circle)[0]
+func (c caseCopy) contact() care.Record[care.RelatedPerson] {
+	return rowsAt[care.Record[care.RelatedPerson]](c, table.Circle)[0]
 }
 
-func (c caseCopy) editsContact(to care.SomeoneDetails) {
+func (c caseCopy) editsContact(to care.RelatedPersonDetails) {
 	to.Name = "Warso"
 	surely(c.ChangeSomeone(ctx, worker, c.c, c.contact().ID, c.contact().Version, to))
 }
@@ -168,12 +168,12 @@ func TestAnUndoTakesAwayTheStopThatKeptADose(t *testing.T) {
 }
 
 func TestOnlySomebodyWhoHasSeenABanLiftsIt(t *testing.T) {
-	edits := []care.SomeoneDetails{{Phone: "0812"}, {Phone: "0813"}, {Removed: true}}
+	edits := []care.RelatedPersonDetails{{Phone: "0812"}, {Phone: "0813"}, {Removed: true}}
 	for n := range len(edits) + 1 {
 		sender, destination := arrivedCopies(t)
-		surely(sender.AddSomeone(ctx, worker, sender.c, care.SomeoneDetails{Name: "Warso"}))
+		surely(sender.AddSomeone(ctx, worker, sender.c, care.RelatedPersonDetails{Name: "Warso"}))
 		destination.hears(sender)
-		sender.editsContact(care.SomeoneDetails{Barred: true})
+		sender.editsContact(care.RelatedPersonDetails{Barred: true})
 		destination.apply(t, destination.takeOver(destination.c, h1, 2))
 		for _, edit := range edits[:n] {
 			destination.editsContact(edit)
@@ -184,7 +184,7 @@ func TestOnlySomebodyWhoHasSeenABanLiftsIt(t *testing.T) {
 		equal(t, now.Data.Barred && !now.Data.Removed, true)
 		equal(t, now.Version > seen, true)
 
-		destination.editsContact(care.SomeoneDetails{})
+		destination.editsContact(care.RelatedPersonDetails{})
 		destination.hears(sender)
 		equal(t, destination.contact().Data.Barred, false)
 	}
@@ -197,16 +197,16 @@ func TestANewFileLiftsNothingOfTheDestinationsOwn(t *testing.T) {
 	writeAt(sender, table.Allergies, lists[0], care.Allergies{To: "udang", Step: 1})
 	destination.hears(sender)
 	writeAt(destination, table.Allergies, lists[1], care.Allergies{To: "udang, penisilin", Step: 2, Replaces: lists[:1]})
-	surely(destination.AddSomeone(ctx, worker, destination.c, care.SomeoneDetails{Name: "Warso", Barred: true}))
+	surely(destination.AddSomeone(ctx, worker, destination.c, care.RelatedPersonDetails{Name: "Warso", Barred: true}))
 	sender.hears(destination)
 	surely(destination.WithdrawConsent(ctx, worker, destination.c, consent.ID))
-	secret := caseload.Addenda{Handoff: h1, NewGroups: []domain.Secrecy{domain.SecretHIV}}
+	secret := caseload.Addenda{Handoff: h1, NewGroups: []domain.ConfidentialityGroup{domain.SecretHIV}}
 	destination.update(func(tx domain.Tx) error { return destination.Attach(tx, destination.c, "SRK", secret, nil) })
 	sender.cancels(destination)
 
 	sender.passDays(1)
 	destination.passDays(2)
-	sender.editsContact(care.SomeoneDetails{})
+	sender.editsContact(care.RelatedPersonDetails{})
 	writeAt(sender, table.Allergies, lists[2], care.Allergies{Step: 3, Replaces: lists[1:2]})
 	slip := surely(sender.WithdrawConsent(ctx, worker, sender.c, consent.ID))
 	destination.hearsOfEnd(slip)

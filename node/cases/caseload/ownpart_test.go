@@ -12,11 +12,11 @@ import (
 	"serasi/node/domain/staffing"
 )
 
-func (w *careTeam) assessment() forms.SheetID {
+func (w *careTeam) assessment() forms.InstanceID {
 	return surely(w.Forms().Begin(ctx, w.staff[domain.Worker], w.c.ID, "F3")).ID
 }
 
-func (w *careTeam) ask(sheet forms.SheetID, section string, of domain.Actor) (forms.Request, error) {
+func (w *careTeam) ask(sheet forms.InstanceID, section string, of domain.Actor) (forms.Request, error) {
 	return w.Forms().AskForSection(ctx, w.staff[domain.Worker], w.c.ID, sheet, caseforms.NewSectionRequest{Section: section, To: of.User})
 }
 
@@ -27,7 +27,7 @@ func TestAColleagueSeesHerSectionUntilSheHasSigned(t *testing.T) {
 	if again := surely(w.ask(sheet, "psikologis", her)); again.ID != r.ID {
 		t.Error("she is asked twice")
 	}
-	same(t, w.errands(her, "section")+"/"+w.errands(lead, "section"), "section asked/")
+	same(t, w.tasks(her, "section")+"/"+w.tasks(lead, "section"), "section asked/")
 	same(t, w.marksFor(her), "#need #psikologis")
 	asked := surely(fs.AskedSection(ctx, her, w.c.ID, r.ID))
 	if len(asked.Form.Sections) != 1 || asked.Section.Answer.Values.One("trauma") != "#psikologis" {
@@ -48,7 +48,7 @@ func TestAColleagueSeesHerSectionUntilSheHasSigned(t *testing.T) {
 	_, err = fs.SignAsked(ctx, her, w.c.ID, r.ID, 1)
 	kind(t, err, domain.Conflict)
 	surely(fs.SignAsked(ctx, her, w.c.ID, r.ID, saved.Version))
-	same(t, w.errands(her, "section")+"/"+w.errands(lead, "section"), "/section signed")
+	same(t, w.tasks(her, "section")+"/"+w.tasks(lead, "section"), "/section signed")
 	if g := surely(fs.Sheet(ctx, lead, w.c.ID, sheet)).Sheet.Signatures[0]; g.Signer != "Uji maya" || g.TypedBy != "" || g.Section != "psikologis" {
 		t.Errorf("her signature is %+v", g)
 	}
@@ -66,21 +66,21 @@ func TestARequestIsNeverLeftWithNobody(t *testing.T) {
 	}
 	r := surely(w.ask(sheet, "psikologis", her))
 	ok(t, fs.DeclineAsked(ctx, her, w.c.ID, r.ID, "Sedang cuti"))
-	same(t, w.errands(lead, "section"), "section declined")
+	same(t, w.tasks(lead, "section"), "section declined")
 	surely(w.Assistance().Brief(ctx, her, w.c.ID, domain.English, "")) // she was in the team before
 
 	r = surely(w.ask(sheet, "psikologis", her))
-	same(t, w.errands(lead, "section"), "")
+	same(t, w.tasks(lead, "section"), "")
 	w.clock(9, 8, 0)
-	same(t, w.errands(her, "section")+"/"+w.errands(lead, "section"), "section asked/section stuck")
+	same(t, w.tasks(her, "section")+"/"+w.tasks(lead, "section"), "section asked/section stuck")
 	w.clock(0, 9, 0)
 	ok(t, w.accounts.DropMember(ctx, teamHead, w.c.ID, her.User))
-	same(t, w.errands(her, "section")+"/"+w.errands(lead, "section"), "/section stuck")
+	same(t, w.tasks(her, "section")+"/"+w.tasks(lead, "section"), "/section stuck")
 	ok(t, fs.WithdrawRequest(ctx, lead, w.c.ID, r.ID))
-	same(t, w.errands(lead, "section"), "")
+	same(t, w.tasks(lead, "section"), "")
 
 	w.c = surely(w.Get(ctx, lead, w.c.ID)).Case
-	w.change(t, func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} })
+	w.change(t, func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} })
 	_, err := w.ask(sheet, "psikologis", her)
 	kind(t, err, domain.Invalid)
 	if people := surely(w.Assistance().People(ctx, her)); len(people) > 0 {

@@ -15,14 +15,14 @@ import (
 )
 
 // Export returns the file of the released case as it would travel now: everything but the contents
-// of the documents. The caller has asked the gate.
-func (cs *Cases) Export(tx domain.Tx, r disclosure.Release) (Bundle, error) {
+// of the documents. The caller has asked the authorizer.
+func (cs *Cases) Export(tx domain.Tx, r disclosure.DisclosurePermit) (Bundle, error) {
 	b, err := cs.bundle(tx, r.Case().ID)
 	return b.withoutLostDocuments(), err
 }
 
 // MarkOf returns the mark that the file of a case has now.
-func (cs *Cases) MarkOf(tx domain.Tx, id domain.CaseID) (Mark, error) {
+func (cs *Cases) MarkOf(tx domain.Tx, id domain.CaseID) (VersionStamp, error) {
 	b, err := cs.bundle(tx, id)
 	return b.Mark(), err
 }
@@ -38,7 +38,7 @@ func (cs *Cases) bundle(tx domain.Tx, id domain.CaseID) (Bundle, error) {
 	if b.Person, err = domain.PersonOf(tx, b.Case); err != nil {
 		return b, err
 	}
-	if b.Steps, err = stored.Rows[domain.Step](tx, table.Steps, id); err != nil {
+	if b.Steps, err = stored.Rows[domain.HistoryEntry](tx, table.Steps, id); err != nil {
 		return b, err
 	}
 	if b.Notes, err = stored.Rows[domain.Note](tx, table.Notes, id); err != nil {
@@ -94,7 +94,7 @@ func (b Bundle) Addenda(tx domain.Tx, of Owed) (_ Addenda, err error) {
 		return of.Has == nil || slices.Contains(of.Has, d.ID)
 	})
 	if !of.Since.IsZero() {
-		a.Claims = slices.DeleteFunc(slices.Clone(b.Person.Claims), func(c domain.Claim) bool { return c.Balai != b.Balai })
+		a.Claims = slices.DeleteFunc(slices.Clone(b.Person.Claims), func(c domain.IdentityDetail) bool { return c.Balai != b.Balai })
 		changes, err := changeNotes(tx, b.Case, of.Handoff)
 		if err != nil {
 			return a, err

@@ -15,9 +15,9 @@ const (
 
 // RecordAnswers turns answers of form F1 into records, so that nobody has to ask again.
 // It copies no answer that is more confidential than the case.
-func (f *caseTx) RecordAnswers(form forms.Classified, a forms.Answer) error {
+func (f *caseTx) RecordAnswers(form forms.Classified, a forms.SavedSection) error {
 	section, _ := form.Section(a.Section)
-	section, a = form.Open(section, a, func(group domain.Secrecy) bool { return copyrules.MayPrefill(f.c, group) })
+	section, a = form.Open(section, a, func(group domain.ConfidentialityGroup) bool { return copyrules.MayPrefill(f.c, group) })
 	if form.Code == forms.Intake && section.Key == sectionPapers {
 		return f.trackPapers(section, a.Values)
 	}

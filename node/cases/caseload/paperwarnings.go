@@ -20,6 +20,6 @@ func WarningsOf(tx domain.Tx, c domain.Case, here domain.BalaiCode) (warning str
 
 // kindsWithoutGrant leaves out the signs of confidential cases and sections.
 func (d DangerFile) kindsWithoutGrant() []danger.Kind {
-	signs := d.signs(func(domain.Case) bool { return false }, func(domain.Case, domain.Secrecy) bool { return false })
+	signs := d.signs(func(domain.Case) bool { return false }, func(domain.Case, domain.ConfidentialityGroup) bool { return false })
 	return danger.KindsOf(plainSigns(signs))
 }

@@ -16,13 +16,13 @@ type Passenger struct {
 
 // Passenger returns what may stand on the sheet for a driver now. The error is NotFound or Forbidden.
 func (cs *Cases) Passenger(ctx context.Context, by domain.Actor, id domain.CaseID) (Passenger, error) {
-	return read(ctx, cs, by, ofCase, id, func(r *domain.Reader, c domain.Case) (Passenger, error) {
-		if _, err := disclosure.MayLeave(r, id, disclosure.Driver(), cs.now()); disclosure.ObstacleIn(err) != 0 {
+	return read(ctx, cs, by, ofCase, id, func(r *domain.GuardedTx, c domain.Case) (Passenger, error) {
+		if _, err := disclosure.AuthorizeDisclosure(r, id, disclosure.Driver(), cs.now()); disclosure.ObstacleIn(err) != 0 {
 			return Passenger{Number: c.Number}, nil
 		} else if err != nil {
 			return Passenger{}, err
 		}
-		p, err := domain.PersonFor(r, cs.gate, by, c)
+		p, err := domain.PersonFor(r, cs.authorizer, by, c)
 		if err != nil {
 			return Passenger{}, err
 		}

@@ -30,7 +30,7 @@ type personCase struct {
 // personFileOf is the one way to what protects a person across their cases: allergies, doses, warnings, bans on
 // contact, danger and death. A Reader must have opened c.
 func personFileOf(tx domain.Tx, c domain.Case) (personFile, error) {
-	all, err := domain.CasesWithSecret(tx, c)
+	all, err := domain.CasesIncludingConfidential(tx, c)
 	if err != nil {
 		return personFile{}, err
 	}
@@ -48,7 +48,7 @@ func personFileOf(tx domain.Tx, c domain.Case) (personFile, error) {
 	}
 	for _, secret := range slices.DeleteFunc(slices.Clone(all), c.Covers) {
 		wider := c
-		wider.Secrecy = slices.Concat(c.Groups(), secret.WithSecrecy(domain.Case{}).Groups())
+		wider.Confidentiality = slices.Concat(c.Groups(), secret.WithConfidentiality(domain.Case{}).Groups())
 		linked, err := wider.OwnCases(tx)
 		if err != nil {
 			return personFile{}, err
@@ -85,7 +85,7 @@ type personRows struct {
 }
 
 func withPersonRows(tx domain.Tx, reaches func(domain.CaseID) bool) domain.Tx {
-	return personRows{tx, domain.AsNode(tx), reaches}
+	return personRows{tx, domain.UnguardedTx(tx), reaches}
 }
 
 func (r personRows) source(t table.Name, owner string) domain.Tx {

@@ -76,7 +76,7 @@ func (cs *Cases) proposedGoals(tx domain.Tx, by domain.Actor, c domain.Case) (al
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(filled.Sheets, forms.CompareSheets)
+	slices.SortFunc(filled.Sheets, forms.CompareInstances)
 	seen := map[string]bool{}
 	for _, s := range filled.Sheets {
 		code, _, _, _ := s.Form.Split()

@@ -39,7 +39,7 @@ func (k *Care) CheckSharedReview(tx domain.Tx, by domain.Actor, c domain.Case) e
 	if err != nil {
 		return err
 	}
-	if file.For(tx, k.cs.gate, by).Stands() {
+	if file.For(tx, k.cs.authorizer, by).Stands() {
 		return domain.Conflict.Because("this person is at high risk; review the plan in their own case")
 	}
 	return nil

@@ -41,8 +41,8 @@ func TestAShortEntryIsAReview(t *testing.T) {
 	surely(s.Care().FinishTask(ctx, worker, s.ID, s.wantReview("2026-06-10").ID, "sekali lagi"))
 	s.wantReview("2026-06-10")
 
-	_, house := asylum(t, s.Care())
-	surely(s.Care().Admit(ctx, worker, s.ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-03-12"}))
+	_, dormitory := asylum(t, s.Care())
+	surely(s.Care().Admit(ctx, worker, s.ID, care.Admission{Bed: dormitory.Beds[0].ID, From: "2026-03-12"}))
 	s.wantReview("2026-04-11")
 }
 
@@ -60,8 +60,8 @@ func TestAnEarlierBalaiKeepsItsReviews(t *testing.T) {
 		c.Deadlines.Review, c.Deadlines.ReviewIntensive = review, intensive
 		return surely(s.Care().SetCalendar(ctx, supervisor, c.Version, c)).Deadlines
 	}
-	_, house := asylum(t, s.Care())
-	surely(s.Care().Admit(ctx, worker, s.ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-03-02"}))
+	_, dormitory := asylum(t, s.Care())
+	surely(s.Care().Admit(ctx, worker, s.ID, care.Admission{Bed: dormitory.Beds[0].ID, From: "2026-03-02"}))
 	set(60, 0) // as release 0.5 stored it
 	s.wantReview("2026-05-01")
 	set(60, 14)

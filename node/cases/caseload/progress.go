@@ -72,7 +72,7 @@ type Progress struct {
 // Progress, without an error, if the case is secret, restricted, erased or unknown, if the outsider is
 // barred, or if no consent for them holds now. Callers ask at each look and keep no copy, so that a withdrawal works at once.
 func (cs *Cases) ProgressFor(tx domain.Tx, id domain.CaseID, to Outsider) (Progress, error) {
-	tx = domain.AsNode(tx)
+	tx = domain.UnguardedTx(tx)
 	if consent, err := cs.ProgressConsent(tx, id, to); err != nil || consent == "" { // spares the search for doubles
 		return Progress{}, err
 	}
@@ -83,7 +83,7 @@ func (cs *Cases) ProgressFor(tx domain.Tx, id domain.CaseID, to Outsider) (Progr
 	if barred, err := cs.isBarred(tx, r.Case(), to); barred || err != nil {
 		return Progress{}, err
 	}
-	return stored.UnlessFailed(cs.progressOf(tx, r))
+	return stored.ZeroOnError(cs.progressOf(tx, r))
 }
 
 // isNamedIn does not count a consent that an officer gave in the person's place: news is never urgent.
@@ -94,8 +94,10 @@ func (o Outsider) isNamedIn(c domain.Consent) bool {
 
 // MayRead asks whether an outsider, whose consents named accepts, may read of a case now. It adds the
 // likely doubles to the question, and turns each refusal into the same silence.
-func (cs *Cases) MayRead(tx domain.Tx, id domain.CaseID, named func(domain.Consent) bool) (r disclosure.Release, may bool, err error) {
-	tx = domain.AsNode(tx)
+func (cs *Cases) MayRead(
+	tx domain.Tx, id domain.CaseID, named func(domain.Consent) bool,
+) (r disclosure.DisclosurePermit, may bool, err error) {
+	tx = domain.UnguardedTx(tx)
 	c, err := domain.CaseOf(tx, id)
 	if errors.Is(err, domain.NotFound) {
 		return r, false, nil
@@ -104,7 +106,7 @@ func (cs *Cases) MayRead(tx domain.Tx, id domain.CaseID, named func(domain.Conse
 	if err = cmp.Or(err, also); err != nil || !complete {
 		return r, false, err
 	}
-	if r, err = disclosure.MayLeave(tx, id, disclosure.Outsider(named, doubles), cs.now()); disclosure.ObstacleIn(err) != 0 {
+	if r, err = disclosure.AuthorizeDisclosure(tx, id, disclosure.Outsider(named, doubles), cs.now()); disclosure.ObstacleIn(err) != 0 {
 		return r, false, nil
 	}
 	return r, err == nil, err
@@ -140,7 +142,7 @@ func (cs *Cases) consentFor(tx domain.Tx, c domain.Case, to Outsider) (domain.Co
 // strongDoubles returns the strong matches of the person of c, except those that staff found to be somebody else.
 // The list is not complete while a node that has just started still reads its cases into the index.
 func (cs *Cases) strongDoubles(tx domain.Tx, c domain.Case) (ids []domain.CaseID, complete bool, err error) {
-	all, err1 := domain.EpisodesWithSecret(tx, c)
+	all, err1 := domain.EpisodesIncludingConfidential(tx, c)
 	decisions, err2 := all.Decisions(tx, nil)
 	p := all.PersonWithSecrets()
 	if err := cmp.Or(err1, err2); err != nil || len(p.Claims) == 0 {
@@ -168,8 +170,8 @@ func (cs *Cases) strongDoubles(tx domain.Tx, c domain.Case) (ids []domain.CaseID
 	return ids, true, nil
 }
 
-func (cs *Cases) progressOf(tx domain.Tx, release disclosure.Release) (Progress, error) {
-	c := release.Case()
+func (cs *Cases) progressOf(tx domain.Tx, permit disclosure.DisclosurePermit) (Progress, error) {
+	c := permit.Case()
 	services, err1 := records[care.Service](tx, table.Services, c.ID)
 	stays, err2 := records[care.Stay](tx, table.Stays, c.ID)
 	stubs, err3 := stored.Rows[Stub](tx, table.Stubs, c.ID)
@@ -208,7 +210,7 @@ func (cs *Cases) progressOf(tx domain.Tx, release disclosure.Release) (Progress,
 }
 
 // AddConsentIn records a consent inside the caller's transaction, with its audit line. The caller
-// has asked the gate. The errors are those of AddConsent, but a closed case takes a consent too:
+// has asked the authorizer. The errors are those of AddConsent, but a closed case takes a consent too:
 // after-care begins then. It ignores a second consent for one outsider, which would outlive the
 // withdrawal of the first.
 func (cs *Cases) AddConsentIn(tx domain.Tx, by domain.Actor, id domain.CaseID, c domain.Consent) error {
@@ -250,7 +252,7 @@ func (cs *Cases) AddOutsideVisit(tx domain.Tx, id domain.CaseID, v care.Visit) e
 	if err != nil {
 		return err
 	}
-	faults := append(v.Check(), f.futureDayFaults("day", v.Day)...)
+	faults := append(v.Check(), f.futureDayFieldErrors("day", v.Day)...)
 	if err := cmp.Or(domain.Faulty(faults...), checkResponsible(f.c)); err != nil {
 		return err
 	}

@@ -72,10 +72,10 @@ func TestOutsidersLearnOnlyWhatWasAgreed(t *testing.T) {
 func TestADoubleOfASecretCaseIsHiddenUntilRuledOut(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	village := caseload.Outsider{Key: "SRK M00001", Name: "Puskesos Jebres"}
-	in := domain.Intake{Claims: []domain.Claim{named("Sutinah")}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
+	in := domain.Intake{Claims: []domain.IdentityDetail{named("Sutinah")}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
 	plain, _, _, err := d.Open(ctx, worker, in)
 	ok(t, err)
-	in.Secrecy = []domain.Secrecy{domain.SecretTPPO}
+	in.Confidentiality = []domain.ConfidentialityGroup{domain.SecretTPPO}
 	secret, _, _, err := d.Open(ctx, worker, in)
 	ok(t, err)
 	agreeAndAsk := func() (p caseload.Progress) {

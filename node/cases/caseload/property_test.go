@@ -205,7 +205,7 @@ func TestClaimsMergeInAnyOrder(t *testing.T) {
 		names := rapid.SliceOfN(rapid.StringMatching(`[A-Z][a-z]{2,6}`), 1, 6).Draw(t, "names")
 		c := opened(t, mgl)
 		for _, n := range names {
-			_, _, err := mgl.AddClaims(ctx, worker, c.ID, []domain.Claim{named(n)})
+			_, _, err := mgl.AddClaims(ctx, worker, c.ID, []domain.IdentityDetail{named(n)})
 			ok(t, err)
 		}
 		b := offered(t, mgl, c.ID, h1, "SRK")

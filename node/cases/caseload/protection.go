@@ -72,9 +72,9 @@ func (cs *Cases) protectionFor(tx domain.Tx, by domain.Actor, c domain.Case) (ou
 		return out, err
 	}
 	out.Confidential, err = p.confidentialLinks(func(other domain.Case) bool {
-		return cs.gate.Check(tx, by, domain.ReadCase, &other) == nil
+		return cs.authorizer.Check(tx, by, domain.ReadCase, &other) == nil
 	})
-	seesHealth := cs.gate.MaySee(tx, by, c, domain.Specific, "") == nil
+	seesHealth := cs.authorizer.MaySee(tx, by, c, domain.Specific, "") == nil
 	if err != nil || !seesHealth {
 		return out, err
 	}
@@ -82,7 +82,9 @@ func (cs *Cases) protectionFor(tx domain.Tx, by domain.Actor, c domain.Case) (ou
 	if err != nil {
 		return out, err
 	}
-	closed := func(g domain.Secrecy) bool { return cs.gate.MaySee(tx, by, c, domain.Secret, g) != nil }
+	closed := func(g domain.ConfidentialityGroup) bool {
+		return cs.authorizer.MaySee(tx, by, c, domain.Secret, g) != nil
+	}
 	if shown := allergies.Shown(closed); shown != nil {
 		out.Allergies = &shown.Data
 	}

@@ -20,7 +20,7 @@ const protected = "Kejang | amoksisilin | Warso Menantu"
 func (w *ward) protect() {
 	w.edit(w.c.ID, func(c *domain.Case) { c.Alert = "Kejang" })
 	surely(w.Medicines().SetAllergies(ctx, w.lead, w.c.ID, 0, "amoksisilin"))
-	surely(w.AddSomeone(ctx, w.lead, w.c.ID, care.SomeoneDetails{Name: "Warso Menantu", Phone: "0812", Barred: true}))
+	surely(w.AddSomeone(ctx, w.lead, w.c.ID, care.RelatedPersonDetails{Name: "Warso Menantu", Phone: "0812", Barred: true}))
 }
 
 func (w *ward) protection(by domain.Actor, id domain.CaseID) string {
@@ -44,7 +44,7 @@ func (w *ward) closeCase(id domain.CaseID) {
 }
 
 func (w *ward) again(by domain.Actor) domain.Case {
-	return w.open(by, domain.Intake{Again: w.c.ID, Claims: []domain.Claim{named("Siti Aminah")}})
+	return w.open(by, domain.Intake{Again: w.c.ID, Claims: []domain.IdentityDetail{named("Siti Aminah")}})
 }
 
 // transfer hands a case to another balai, where its lead gets it.
@@ -60,8 +60,8 @@ func (w *ward) transfer(id domain.CaseID) (*ward, domain.CaseID) {
 
 // tasks counts what waits for somebody, by its kind or a part of its words.
 func (w *ward) tasks(by domain.Actor, what string) int {
-	all := surely(w.waits.Errands(ctx, by, tasklist.ErrandQuery{})).Items
-	return len(slices.DeleteFunc(all, func(e tasklist.Errand) bool { return e.Kind != what && !strings.Contains(e.Words, what) }))
+	all := surely(w.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items
+	return len(slices.DeleteFunc(all, func(e tasklist.TaskItem) bool { return e.Kind != what && !strings.Contains(e.Words, what) }))
 }
 
 func (w *ward) wantTasks(by domain.Actor, what string, want int) {
@@ -74,7 +74,7 @@ func (w *ward) wantTasks(by domain.Actor, what string, want int) {
 func (w *ward) wantAllergyStops(by domain.Actor, id domain.CaseID) {
 	w.t.Helper()
 	_, err := w.Medicines().Add(ctx, by, id, prescription("Amoksisilin 500 mg", "19:00"))
-	if faults := domain.Faults(err); len(faults) != 1 || faults[0].Field != "despiteAllergy" {
+	if faults := domain.FieldErrors(err); len(faults) != 1 || faults[0].Field != "despiteAllergy" {
 		w.t.Errorf("the medicine gives %v", err)
 	}
 }
@@ -87,7 +87,7 @@ func (w *ward) wantProtected(by domain.Actor, id domain.CaseID) {
 	if len(people) != 1 || !people[0].Barred || people[0].MayAsk || people[0].Phone != "" {
 		w.t.Errorf("the people are %+v", people)
 	}
-	_, err := w.AddSomeone(ctx, by, id, care.SomeoneDetails{Name: "warso menantu", Phone: "0813"})
+	_, err := w.AddSomeone(ctx, by, id, care.RelatedPersonDetails{Name: "warso menantu", Phone: "0813"})
 	kind(w.t, err, domain.Invalid)
 }
 
@@ -97,7 +97,7 @@ func TestWhatProtectsAPersonStaysWithThem(t *testing.T) {
 		"returns to another worker": func(w *ward) (domain.Actor, domain.Case) { return w.other, w.again(w.other) },
 		"is joined": func(w *ward) (domain.Actor, domain.Case) {
 			c := w.another()
-			surely(w.AddSomeone(ctx, w.other, c.ID, care.SomeoneDetails{Name: "Warso Menantu", Phone: "0813"}))
+			surely(w.AddSomeone(ctx, w.other, c.ID, care.RelatedPersonDetails{Name: "Warso Menantu", Phone: "0813"}))
 			surely(w.Medicines().SetAllergies(ctx, w.other, c.ID, 0, ""))
 			w.join(c, w.c)
 			return w.other, c
@@ -133,13 +133,13 @@ func TestAWarningAndABanHoldUntilSomebodyEndsThem(t *testing.T) {
 	kind(t, w.EndWarning(ctx, w.other, c.ID, warning, "sembuh"), domain.Forbidden)
 	ok(t, w.EndWarning(ctx, w.lead, c.ID, warning, "sembuh"))
 	barred := surely(w.Circle(ctx, w.lead, c.ID, domain.English)).People[0]
-	surely(w.ChangeSomeone(ctx, w.lead, c.ID, barred.ID, barred.Version, care.SomeoneDetails{Name: barred.Name}))
+	surely(w.ChangeSomeone(ctx, w.lead, c.ID, barred.ID, barred.Version, care.RelatedPersonDetails{Name: barred.Name}))
 	same(t, w.protection(w.lead, c.ID), " | amoksisilin")
 	third := w.again(w.lead)
 	same(t, w.protection(w.lead, third.ID), " | amoksisilin")
 
 	w.edit(c.ID, func(c *domain.Case) { c.Alert = "Kejang" })
-	surely(w.ChangeSomeone(ctx, w.lead, c.ID, barred.ID, 1, barred.SomeoneDetails))
+	surely(w.ChangeSomeone(ctx, w.lead, c.ID, barred.ID, 1, barred.RelatedPersonDetails))
 	same(t, w.protection(w.lead, third.ID), protected)
 }
 
@@ -195,7 +195,7 @@ func TestAConfidentialCaseStopsAMedicineAndShowsNothing(t *testing.T) {
 	}
 	alone := view()
 	w.edit(w.c.ID, secretHIV)
-	w.chief.Grants = []domain.Secrecy{domain.SecretHIV}
+	w.chief.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	w.lead.Grants = w.chief.Grants
 	w.join(w.c, c)
 	same(t, view(), alone)
@@ -205,11 +205,11 @@ func TestAConfidentialCaseStopsAMedicineAndShowsNothing(t *testing.T) {
 	surely(w.Medicines().SetAllergies(ctx, w.other, c.ID, 0, ""))
 	w.wantAllergyStops(w.other, c.ID)
 	_, err := w.Medicines().Add(ctx, w.other, c.ID, prescription("Amoksisilin", "no time"))
-	same(t, fmt.Sprint(len(domain.Faults(err))), "1")
+	same(t, fmt.Sprint(len(domain.FieldErrors(err))), "1")
 	var checked []domain.CaseID
 	ok(t, w.store.View(func(tx domain.Tx) error {
 		return tx.All(table.Audit, func(_, _ string, decode func(any) error) (bool, error) {
-			var line domain.Line
+			var line domain.AuditEntry
 			err := decode(&line)
 			if line.What == "allergy check" {
 				checked = append(checked, line.Case)
@@ -230,7 +230,7 @@ func TestACaseThatIsAsConfidentialInheritsAll(t *testing.T) {
 	c := w.again(w.lead)
 	w.edit(w.c.ID, secretHIV)
 	w.edit(c.ID, secretHIV)
-	w.lead.Grants = []domain.Secrecy{domain.SecretHIV}
+	w.lead.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	w.wantProtected(w.lead, c.ID)
 }
 
@@ -246,7 +246,7 @@ func TestReopeningAsksWhichCaseGoesOn(t *testing.T) {
 		w.wantTasks(w.lead, question, 0)
 	}
 	w.edit(newer.ID, func(c *domain.Case) { secretHIV(c); c.Lead = w.other.User })
-	w.other.Grants = []domain.Secrecy{domain.SecretHIV}
+	w.other.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	same(t, fmt.Sprint(surely(w.OtherOpenCases(ctx, w.lead, w.c.ID))), "[]")
 	surely(w.Reopen(ctx, w.lead, w.c.ID, w.version(w.c.ID), ""))
 	w.wantTasks(w.lead, question, 0)
@@ -292,7 +292,7 @@ func TestOnlyThoseWhoGiveDosesCanInferAConfidentialAllergy(t *testing.T) {
 	w.protect()
 	w.edit(w.c.ID, secretHIV)
 	onlooker := w.chief
-	w.chief.Grants = []domain.Secrecy{domain.SecretHIV}
+	w.chief.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	w.join(w.c, c)
 	same(t, fmt.Sprint(surely(w.Medicines().Chart(ctx, w.other, c.ID, "")).OpenDoses[0].Holds), "[allergy]")
 	same(t, fmt.Sprint(surely(w.Medicines().Chart(ctx, onlooker, c.ID, "")).OpenDoses[0].Holds), "[]")

@@ -134,7 +134,7 @@ func (b *Bundle) addWarningEntry(w PersonWarning) error {
 }
 
 func (b *Bundle) addBans(p personFile) error {
-	rows, err1 := records[care.Someone](p.Rows, table.Circle, b.Case.ID)
+	rows, err1 := records[care.RelatedPerson](p.Rows, table.Circle, b.Case.ID)
 	people, err2 := p.withInheritedBans(intakePeople{}.with(b.Case, withConsentsOnly(b.Case, rows, b.Consents)))
 	err := errors.Join(err1, err2)
 	if err != nil {

@@ -6,7 +6,7 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// SaveProvision writes a device or a training for a room that has asked the gate and writes
+// SaveProvision writes a device or a training for a feature that has asked the authorizer and writes
 // the audit line. A record without an ID is new. One of another balai stays as it is, and
 // a new record continues it. A closed case still takes the steps of what was begun: people
 // go home while their wheelchair is made.

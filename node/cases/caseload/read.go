@@ -33,7 +33,7 @@ func (cs *Cases) Get(ctx context.Context, by domain.Actor, id domain.CaseID) (Ov
 		o, err = cs.overview(tx, by, c, whole)
 		return err
 	})
-	return stored.UnlessFailed(o, err)
+	return stored.ZeroOnError(o, err)
 }
 
 func (cs *Cases) overview(tx domain.Tx, by domain.Actor, c domain.Case, whole bool) (o Overview, err error) {
@@ -42,7 +42,7 @@ func (cs *Cases) overview(tx domain.Tx, by domain.Actor, c domain.Case, whole bo
 		return o, err
 	}
 	o.Case, o.Initials = c, ""
-	if cs.gate.MaySee(tx, by, c, domain.Specific, "") == nil { // the class of the section that tells it
+	if cs.authorizer.MaySee(tx, by, c, domain.Specific, "") == nil { // the class of the section that tells it
 		if o.Case.Assessed, err = forms.AssessedGroups(tx, c.ID); err != nil {
 			return o, err
 		}
@@ -50,7 +50,7 @@ func (cs *Cases) overview(tx domain.Tx, by domain.Actor, c domain.Case, whole bo
 	if err := cs.ledgerAllows(c); err != nil && c.State == domain.Open {
 		_, o.Held = domain.Explain(err)
 	}
-	if o.Person, err = domain.PersonFor(tx, cs.gate, by, c); err != nil {
+	if o.Person, err = domain.PersonFor(tx, cs.authorizer, by, c); err != nil {
 		return o, err
 	}
 	if o.Danger, err = cs.markOf(tx, by, c); err != nil {
@@ -84,7 +84,7 @@ func (cs *Cases) overview(tx domain.Tx, by domain.Actor, c domain.Case, whole bo
 			return o, err
 		}
 	}
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
 	if err != nil {
 		return o, err
 	}
@@ -98,7 +98,7 @@ func (cs *Cases) overview(tx domain.Tx, by domain.Actor, c domain.Case, whole bo
 func (cs *Cases) readOrFollowUp(
 	ctx context.Context, by domain.Actor, what string, id domain.CaseID, f func(tx domain.Tx, c domain.Case, whole bool) error,
 ) error {
-	return cs.cfg.ReadVia(ctx, by, domain.ReadCase, what, func(r *domain.Reader) error {
+	return cs.cfg.ReadVia(ctx, by, domain.ReadCase, what, func(r *domain.GuardedTx) error {
 		c, refused := r.Case(domain.ReadCase, id)
 		if refused == nil {
 			return f(r, c, true)
@@ -174,14 +174,14 @@ func (cs *Cases) Notes(ctx context.Context, by domain.Actor, id domain.CaseID, c
 		}
 		return err
 	})
-	return stored.UnlessFailed(page, err)
+	return stored.ZeroOnError(page, err)
 }
 
 // Documents returns a page of the documents of a case, newest first.
 func (cs *Cases) Documents(ctx context.Context, by domain.Actor, id domain.CaseID, cursor string, limit int) (domain.Page[domain.Document], error) {
 	key := func(d domain.Document) paging.Key { return newestFirst(d.At, string(d.ID)) }
 	return pageOf(cursor, limit, key, func() ([]domain.Document, error) {
-		return read(ctx, cs, by, ofDocuments, id, func(tx *domain.Reader, _ domain.Case) ([]domain.Document, error) {
+		return read(ctx, cs, by, ofDocuments, id, func(tx *domain.GuardedTx, _ domain.Case) ([]domain.Document, error) {
 			return stored.Rows[domain.Document](tx, table.Documents, id)
 		})
 	})
@@ -211,7 +211,7 @@ func (cs *Cases) Consents(ctx context.Context, by domain.Actor, id domain.CaseID
 
 // OpenDocument returns a document and its content, which the caller closes.
 func (cs *Cases) OpenDocument(ctx context.Context, by domain.Actor, id domain.CaseID, doc domain.DocumentID) (domain.Document, io.ReadCloser, error) {
-	d, err := read(ctx, cs, by, ofContent, id, func(r *domain.Reader, _ domain.Case) (d domain.Document, err error) {
+	d, err := read(ctx, cs, by, ofContent, id, func(r *domain.GuardedTx, _ domain.Case) (d domain.Document, err error) {
 		r.Line.Document = doc
 		found, err := r.Get(table.Documents, string(id), string(doc), &d)
 		if err == nil && !found {
@@ -242,20 +242,24 @@ func FileName(d domain.Document) string {
 }
 
 // History returns a page of what happened in a case, newest first. kind is one of
-// MomentKinds, or "" for all.
-func (cs *Cases) History(ctx context.Context, by domain.Actor, id domain.CaseID, kind, cursor string, limit int) (domain.Page[Moment], error) {
+// TimelineKinds, or "" for all.
+func (cs *Cases) History(
+	ctx context.Context, by domain.Actor, id domain.CaseID, kind, cursor string, limit int,
+) (domain.Page[TimelineEntry], error) {
 	return cs.SearchHistory(ctx, by, id, HistorySearch{Kind: kind, Cursor: cursor, Limit: limit})
 }
 
 // SearchHistory is History for the entries that match q.
-func (cs *Cases) SearchHistory(ctx context.Context, by domain.Actor, id domain.CaseID, q HistorySearch) (domain.Page[Moment], error) {
+func (cs *Cases) SearchHistory(
+	ctx context.Context, by domain.Actor, id domain.CaseID, q HistorySearch,
+) (domain.Page[TimelineEntry], error) {
 	if err := q.check(); err != nil {
-		return domain.Page[Moment]{}, err
+		return domain.Page[TimelineEntry]{}, err
 	}
-	key := func(m placedMoment) paging.Key { return m.key }
+	key := func(m placedEntry) paging.Key { return m.key }
 	unread := 0
-	placed, err := pageOf(q.Cursor, q.Limit, key, func() ([]placedMoment, error) {
-		return read(ctx, cs, by, ofTimeline, id, func(tx *domain.Reader, c domain.Case) ([]placedMoment, error) {
+	placed, err := pageOf(q.Cursor, q.Limit, key, func() ([]placedEntry, error) {
+		return read(ctx, cs, by, ofTimeline, id, func(tx *domain.GuardedTx, c domain.Case) ([]placedEntry, error) {
 			index, err := noteindex.Of(tx, id)
 			if err != nil {
 				return nil, err
@@ -269,39 +273,39 @@ func (cs *Cases) SearchHistory(ctx context.Context, by domain.Actor, id domain.C
 				return nil, err
 			}
 			all, err := cs.moments(tx, c, notes)
-			return slices.DeleteFunc(all, func(m placedMoment) bool { return !q.matches(m.Moment, cs.cfg.Zone) }), err
+			return slices.DeleteFunc(all, func(m placedEntry) bool { return !q.matches(m.TimelineEntry, cs.cfg.Zone) }), err
 		})
 	})
 	if err != nil {
-		return domain.Page[Moment]{}, err
+		return domain.Page[TimelineEntry]{}, err
 	}
 	placed.Total += unread
-	return paging.Map(placed, func(m placedMoment) (Moment, error) { return m.Moment, nil })
+	return paging.Map(placed, func(m placedEntry) (TimelineEntry, error) { return m.TimelineEntry, nil })
 }
 
-func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]placedMoment, error) {
+func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]placedEntry, error) {
 	id := c.ID
-	var out []placedMoment
-	add := func(id string, m Moment) { out = append(out, placedMoment{m, newestFirst(m.At, id)}) }
+	var out []placedEntry
+	add := func(id string, m TimelineEntry) { out = append(out, placedEntry{m, newestFirst(m.At, id)}) }
 	steps, err1 := stored.Rows[stepRow](tx, table.Steps, id)
 	for _, s := range steps {
-		add(s.ID, Moment{At: s.At, Step: &s.Step, changed: changedNames(s)})
+		add(s.ID, TimelineEntry{At: s.At, Step: &s.HistoryEntry, changed: changedNames(s)})
 	}
 	for _, n := range notes {
-		add(string(n.ID), Moment{At: n.At, Note: &n})
+		add(string(n.ID), TimelineEntry{At: n.At, Note: &n})
 	}
 	documents, err3 := stored.Rows[domain.Document](tx, table.Documents, id)
 	for _, d := range documents {
-		add(string(d.ID), Moment{At: d.At, Document: &d})
+		add(string(d.ID), TimelineEntry{At: d.At, Document: &d})
 	}
 	consents, err4 := disclosure.Consents(tx, c)
 	for _, c := range consents {
-		add(string(c.ID), Moment{At: c.At, Consent: &c})
+		add(string(c.ID), TimelineEntry{At: c.At, Consent: &c})
 	}
 	handoffs, err5 := handoffsOf(tx, id)
 	for _, h := range handoffs {
 		h.Summary, h.Talk, h.Actions = nil, nil, nil
-		add(string(h.ID), Moment{At: h.Created, Handoff: &h})
+		add(string(h.ID), TimelineEntry{At: h.Created, Handoff: &h})
 	}
 	sheets, err6 := caseforms.SheetCards(tx, id)
 	for _, s := range sheets {
@@ -309,20 +313,20 @@ func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]pl
 		if !s.Ended.IsZero() {
 			at = s.Ended
 		}
-		add(string(s.Sheet.ID), Moment{At: at, Sheet: &s})
+		add(string(s.Sheet.ID), TimelineEntry{At: at, Sheet: &s})
 	}
 	care, err7 := careOf(tx, id)
 	for _, m := range care.Moments(cs.cfg.Zone) {
-		add(m.What+string(m.ID), Moment{At: m.At, Care: &m})
+		add(m.What+string(m.ID), TimelineEntry{At: m.At, Care: &m})
 	}
 	letters, err8 := signedLetters(tx, id)
 	for _, l := range letters {
 		card := l.Card()
-		add(string(l.ID), Moment{At: l.Signed(), Letter: &card})
+		add(string(l.ID), TimelineEntry{At: l.Signed(), Letter: &card})
 	}
-	outsides, err9 := stored.Rows[referral.Outside](tx, table.Outsides, id)
+	outsides, err9 := stored.Rows[referral.PartnerReferral](tx, table.Outsides, id)
 	for _, o := range outsides {
-		for _, m := range outsideMoments(o) {
+		for _, m := range partnerReferralEntries(o) {
 			add(string(o.ID)+m.Outside.Answer, m)
 		}
 	}
@@ -331,27 +335,29 @@ func (cs *Cases) moments(tx domain.Tx, c domain.Case, notes []domain.Note) ([]pl
 
 // WhoLooked returns a page of the audit lines about a case, newest first. The
 // look itself is the first of them.
-func (cs *Cases) WhoLooked(ctx context.Context, by domain.Actor, id domain.CaseID, cursor string, limit int) (domain.Page[domain.Line], error) {
-	var page domain.Page[domain.Line]
+func (cs *Cases) WhoLooked(
+	ctx context.Context, by domain.Actor, id domain.CaseID, cursor string, limit int,
+) (domain.Page[domain.AuditEntry], error) {
+	var page domain.Page[domain.AuditEntry]
 	limit, err := paging.Limit(limit)
 	if err != nil {
 		return page, err
 	}
-	err = cs.cfg.ReadCase(ctx, by, domain.ReadAudit, ofTrail, id, func(r *domain.Reader, _ domain.Case) error {
+	err = cs.cfg.ReadCase(ctx, by, domain.ReadAudit, ofTrail, id, func(r *domain.GuardedTx, _ domain.Case) error {
 		earlier, err := access.LinesOfCase(r, id)
 		page.Total = len(earlier) + 1 // and this look
 		return err
 	})
 	if err != nil {
-		return domain.Page[domain.Line]{}, err
+		return domain.Page[domain.AuditEntry]{}, err
 	}
 	page.Items, page.Next, err = access.CaseTrail{Store: cs.cfg.Store}.OfCase(id, cursor, limit)
 	return page, err
 }
 
-// A placedMoment is a moment with its place in the history.
-type placedMoment struct {
-	Moment
+// A placedEntry is a moment with its place in the history.
+type placedEntry struct {
+	TimelineEntry
 	key paging.Key
 }
 

@@ -59,7 +59,7 @@ type ListedCourse struct {
 }
 
 // CourseForList reads how far a case has come, in the transaction of a list. It is zero unless its reader may read the case.
-func (cs *Cases) CourseForList(tx *domain.Reader, id domain.CaseID) (out ListedCourse, err error) {
+func (cs *Cases) CourseForList(tx *domain.GuardedTx, id domain.CaseID) (out ListedCourse, err error) {
 	c, reads, err := tx.Listed(domain.ReadCase, id)
 	if err != nil || !reads {
 		return out, err
@@ -70,13 +70,13 @@ func (cs *Cases) CourseForList(tx *domain.Reader, id domain.CaseID) (out ListedC
 		return ListedCourse{}, err
 	}
 	out.Course, err = cs.courseOf(tx, c)
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // Readiness tells where a case stands and what it lacks before each stage that
 // may follow. The error is NotFound or Forbidden.
 func (fs *Forms) Readiness(ctx context.Context, by domain.Actor, id domain.CaseID) (forms.Readiness, error) {
-	return read(ctx, fs.cs, by, ofReadiness, id, func(tx *domain.Reader, c domain.Case) (forms.Readiness, error) {
+	return read(ctx, fs.cs, by, ofReadiness, id, func(tx *domain.GuardedTx, c domain.Case) (forms.Readiness, error) {
 		course, err := fs.cs.courseOf(tx, c)
 		out := forms.Readiness{Stage: c.Stage, Version: c.Version, Agreed: course.Reached[domain.Agreed], Next: course.Next}
 		for _, m := range forms.Milestones {

@@ -31,8 +31,8 @@ func (cs *Cases) Rebuild(ctx context.Context, progress func(done int)) error {
 	if len(lost) > 0 {
 		return fmt.Errorf("rebuild the index: %d cases do not open: %w", len(lost), lost[0])
 	}
-	cs.waits.Stale() // earlier answers may have missed doubles
-	return cs.waits.Refresh(ctx)
+	cs.taskIndex.Stale() // earlier answers may have missed doubles
+	return cs.taskIndex.Refresh(ctx)
 }
 
 // FillIndex runs load, which puts all cases into the index, and then corrects those that were written

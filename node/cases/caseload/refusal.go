@@ -46,7 +46,7 @@ func addRefusal(ctx context.Context, cs *Cases, by domain.Actor, refusal domain.
 		}
 		return f.Save(true)
 	})
-	return stored.UnlessFailed(refusal, err)
+	return stored.ZeroOnError(refusal, err)
 }
 
 func (f *caseTx) fileRefusal(refusal *domain.Consent) error {

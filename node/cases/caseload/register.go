@@ -26,10 +26,10 @@ type Registration struct {
 
 // A Newcomer is one of those who came.
 type Newcomer struct {
-	Claims []domain.Claim `json:"claims,omitempty"`
-	Unborn bool           `json:"unborn,omitempty"`
-	Ragam  []string       `json:"ragam,omitempty"` // beside those of all
-	Need   string         `json:"need,omitempty"`  // instead of that of all
+	Claims []domain.IdentityDetail `json:"claims,omitempty"`
+	Unborn bool                    `json:"unborn,omitempty"`
+	Ragam  []string                `json:"ragam,omitempty"` // beside those of all
+	Need   string                  `json:"need,omitempty"`  // instead of that of all
 }
 
 // A Registered is one case that a registration opened.
@@ -77,7 +77,7 @@ func (r Registration) EndsWithInformation() bool {
 }
 
 // Check returns what is wrong with r, except for the answers, which need the form.
-func (r Registration) Check(known domain.Known) []domain.Fault {
+func (r Registration) Check(known domain.Known) []domain.FieldError {
 	f := domain.Checker(r.Intake.Check(known))
 	switch n := len(r.People); {
 	case n == 0:
@@ -89,8 +89,8 @@ func (r Registration) Check(known domain.Known) []domain.Fault {
 		f.Addf("people", "cannot be several with again or mother")
 	}
 	for i, p := range r.People {
-		at := domain.Indexed("people", i)
-		f.Within(at, domain.CheckClaims("claims", p.Claims))
+		at := domain.IndexedFieldName("people", i)
+		f.Within(at, domain.CheckIdentityDetails("claims", p.Claims))
 		f.Codes(at+".ragam", p.Ragam, func(s string) bool { return slices.Contains(domain.Ragams, s) })
 		f.Text(at+".need", p.Need, domain.MaxText)
 	}
@@ -125,7 +125,7 @@ func (fs *Forms) RegisterWith(
 		r.People[i].Claims, unclearOf[i] = domain.ResolveRegions(r.People[i].Claims)
 		r.People[i].Claims = cs.stampClaims(r.People[i].Claims, by.User, now)
 	}
-	faults := append(r.Check(domain.Listed(r.At.In(cs.cfg.Zone))), futureTimeFaults(r.At, now)...)
+	faults := append(r.Check(domain.Listed(r.At.In(cs.cfg.Zone))), futureTimeFieldErrors(r.At, now)...)
 	faults = append(faults, domain.CheckBirths("claims", r.Claims, cs.day(now))...)
 	for i, p := range r.People {
 		faults = append(faults, domain.CheckBirths(fmt.Sprintf("people.%d.claims", i), p.Claims, cs.day(now))...)
@@ -142,7 +142,7 @@ func (fs *Forms) RegisterWith(
 		}
 	}
 	var out []Registered
-	err := cs.cfg.WriteVia(ctx, by, domain.Register, ofCase, func(tx *domain.Reader) error {
+	err := cs.cfg.WriteVia(ctx, by, domain.Register, ofCase, func(tx *domain.GuardedTx) error {
 		form, err := fs.intakeForm(tx, r)
 		if err != nil {
 			return cmp.Or(tx.May(domain.Register, nil), err)
@@ -179,7 +179,7 @@ func (fs *Forms) RegisterWith(
 		if out[i].Case.Lead == by.User {
 			continue
 		}
-		if out[i].Told, err = cs.waits.Told(ctx, by, out[i].Case.ID); err != nil { // the case is open all the same
+		if out[i].Told, err = cs.taskIndex.Told(ctx, by, out[i].Case.ID); err != nil { // the case is open all the same
 			cs.cfg.Log.Error("it is not known who was told of a new case", "err", err)
 		}
 	}
@@ -258,7 +258,7 @@ func (f *caseTx) intake(form forms.Form, answers map[string]forms.Values) error 
 	if form.Code == "" {
 		return nil
 	}
-	s, err := caseforms.BeginSheet(f, form, forms.Sheet{})
+	s, err := caseforms.BeginSheet(f, form, forms.FormInstance{})
 	if err != nil {
 		return err
 	}
@@ -271,16 +271,16 @@ func (f *caseTx) intake(form forms.Form, answers map[string]forms.Values) error 
 		if len(values) == 0 {
 			continue
 		}
-		a := forms.Answer{
-			Sheet:   s.ID,
-			Case:    f.c.ID,
-			Section: section.Key,
-			Version: 1,
-			Values:  values,
-			Secrecy: section.Secrecy,
-			At:      f.now,
-			By:      f.by,
-			Balai:   f.cfg.Balai,
+		a := forms.SavedSection{
+			Sheet:           s.ID,
+			Case:            f.c.ID,
+			Section:         section.Key,
+			Version:         1,
+			Values:          values,
+			Confidentiality: section.Confidentiality,
+			At:              f.now,
+			By:              f.by,
+			Balai:           f.cfg.Balai,
 		}
 		if err := f.PutAnswer(a); err != nil {
 			return err

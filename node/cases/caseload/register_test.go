@@ -18,12 +18,12 @@ func group(n int) caseload.Registration {
 	r := caseload.Registration{
 		Intake: domain.Intake{
 			Urgency: domain.Within24h, Basis: domain.ByPublicTask, Source: "kepolisian", Need: "tempat aman",
-			Claims: []domain.Claim{{Kind: domain.ClaimFound, Value: "terminal"}},
+			Claims: []domain.IdentityDetail{{Kind: domain.DetailFound, Value: "terminal"}},
 		},
 		Answers: map[string]forms.Values{"ditemukan": {"tempat": {"Terminal Bekasi"}, "oleh": {"polisi"}}, "putusan": {"putusan": {"layani"}}, "program": {"pkh": {"penerima"}, "sembako": {"belum"}, "dtsen": {"terdaftar"}, "desil": {"2"}}},
 	}
 	for range n {
-		r.People = append(r.People, caseload.Newcomer{Claims: []domain.Claim{{Kind: domain.ClaimSex, Value: "L"}}})
+		r.People = append(r.People, caseload.Newcomer{Claims: []domain.IdentityDetail{{Kind: domain.DetailSex, Value: "L"}}})
 	}
 	return r
 }
@@ -40,7 +40,7 @@ func TestSeveralComeTogether(t *testing.T) {
 	var numbers, persons []string
 	for i, one := range list {
 		numbers, persons = append(numbers, one.Case.Register), append(persons, string(one.Person.ID))
-		if one.Case.Source != "kepolisian" || one.Person.Value(domain.ClaimFound) != "terminal" || len(one.Person.Claims) != 2 {
+		if one.Case.Source != "kepolisian" || one.Person.Value(domain.DetailFound) != "terminal" || len(one.Person.Claims) != 2 {
 			t.Errorf("person %d: %+v", i, one)
 		}
 		library, err := d.Forms().Sheets(ctx, worker, one.Case.ID)
@@ -78,7 +78,7 @@ func TestBadRegistrationsOpenNothing(t *testing.T) {
 		"too many":               {"people", func(r *caseload.Registration) { r.People = make([]caseload.Newcomer, referral.MaxGroup+1) }},
 		"several of one earlier": {"people", func(r *caseload.Registration) { r.Again = id[domain.CaseID]("a") }},
 		"a NIK with letters": {"people.1.claims.0.value", func(r *caseload.Registration) {
-			r.People[1].Claims[0] = domain.Claim{Kind: domain.ClaimNIK, Value: "33x"}
+			r.People[1].Claims[0] = domain.IdentityDetail{Kind: domain.DetailNIK, Value: "33x"}
 		}},
 		"a section nobody knows": {"answers.nope", func(r *caseload.Registration) { r.Answers["nope"] = forms.Values{} }},
 		"a code nobody knows":    {"answers.putusan.putusan", func(r *caseload.Registration) { r.Answers["putusan"]["putusan"] = []string{"buang"} }},
@@ -93,8 +93,8 @@ func TestBadRegistrationsOpenNothing(t *testing.T) {
 			before := len(d.store.Rows())
 			_, err := d.Forms().Register(ctx, worker, r)
 			kind(t, err, domain.Invalid)
-			if !slices.ContainsFunc(domain.Faults(err), func(f domain.Fault) bool { return f.Field == tt.field }) {
-				t.Errorf("faults %v", domain.Faults(err))
+			if !slices.ContainsFunc(domain.FieldErrors(err), func(f domain.FieldError) bool { return f.Field == tt.field }) {
+				t.Errorf("faults %v", domain.FieldErrors(err))
 			}
 			if after := len(d.store.Rows()); after != before {
 				t.Errorf("%d rows were written", after-before)
@@ -184,7 +184,7 @@ func TestHistoryByKind(t *testing.T) {
 	all, err := d.History(ctx, worker, c.ID, "", "", 0)
 	ok(t, err)
 	sum := 0
-	for _, k := range caseload.MomentKinds {
+	for _, k := range caseload.TimelineKinds {
 		page, err := d.History(ctx, worker, c.ID, k, "", 0)
 		ok(t, err)
 		for _, m := range page.Items {

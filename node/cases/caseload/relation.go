@@ -86,7 +86,7 @@ func (cs *Cases) Relate(ctx context.Context, by domain.Actor, id domain.CaseID, 
 			return err
 		}
 		if other.Person == c.Person || hasCard(own, other.ID) {
-			return domain.Faulty(domain.Fault{Field: "other", Words: "is a case of the same person"})
+			return domain.Faulty(domain.FieldError{Field: "other", Words: "is a case of the same person"})
 		}
 		if err := makeRoomForKin(tx, id, r.Other); err != nil {
 			return err
@@ -142,7 +142,7 @@ func putRelation(tx domain.Tx, id domain.CaseID, r Relation) error {
 func (cs *Cases) changeRelation(
 	ctx context.Context, by domain.Actor, id, otherID domain.CaseID, change func(tx domain.Tx, c, other domain.Case) error,
 ) error {
-	return cs.cfg.WriteCase(ctx, by, domain.WriteCase, ofRelations, id, func(r *domain.Reader, c domain.Case) error {
+	return cs.cfg.WriteCase(ctx, by, domain.WriteCase, ofRelations, id, func(r *domain.GuardedTx, c domain.Case) error {
 		if err := checkResponsible(c); err != nil {
 			return err
 		}
@@ -179,7 +179,7 @@ func (cs *Cases) Relatives(ctx context.Context, by domain.Actor, id domain.CaseI
 		list, err = cs.relatives(tx, by, c)
 		return err
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 func hasCard(cards []domain.Card, id domain.CaseID) bool {

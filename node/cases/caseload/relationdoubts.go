@@ -19,7 +19,7 @@ const guardianAge = 17
 // DoubtOfRelation returns DoubtAge or "", so that a page can ask before it calls Relate. A relation
 // that Relate would refuse has no doubt.
 func (cs *Cases) DoubtOfRelation(ctx context.Context, by domain.Actor, id domain.CaseID, r Relation) (string, error) {
-	return read(ctx, cs, by, ofCase, id, func(tx *domain.Reader, c domain.Case) (string, error) {
+	return read(ctx, cs, by, ofCase, id, func(tx *domain.GuardedTx, c domain.Case) (string, error) {
 		other, readable, err := tx.Listed(domain.ReadCase, r.Other)
 		if !readable {
 			return "", err

@@ -37,7 +37,7 @@ type removal struct {
 	builtOnBy []domain.BalaiCode // whose rows rest on the entry, and stay
 
 	held      []heldRow
-	claims    []domain.Claim
+	claims    []domain.IdentityDetail
 	withdrawn []domain.Consent    // that stood until now
 	restored  []domain.ConsentID  // that a change in error had ended
 	signs     []revocation.RowRef // under which signs that are gone may have travelled with another case of the person
@@ -132,7 +132,7 @@ func (r *removal) replace(t table.Name, id string, before, after any) error {
 
 func (r *removal) claim(key string) error {
 	own, err := r.ownPerson()
-	isIt := func(c domain.Claim) bool { return revocation.RefOfClaim(c).Key == key }
+	isIt := func(c domain.IdentityDetail) bool { return revocation.RefOfClaim(c).Key == key }
 	claim, found := domain.First(own.Claims, isIt)
 	if !found {
 		return err
@@ -303,7 +303,7 @@ func (r *removal) consent(id string) error {
 }
 
 func (r *removal) someone(id string) error {
-	row, err1 := stored.Row[care.Record[care.Someone]](r.tx, table.Circle, r.c.ID, id)
+	row, err1 := stored.Row[care.Record[care.RelatedPerson]](r.tx, table.Circle, r.c.ID, id)
 	consents, err2 := stored.Rows[domain.Consent](r.tx, table.Consents, r.c.ID)
 	if err := cmp.Or(err1, err2); err != nil {
 		return err
@@ -325,7 +325,7 @@ func (r *removal) someone(id string) error {
 // stepWords keeps the step, because reports count it.
 func (r *removal) stepWords(id string) error {
 	before, err := stored.Row[stepRow](r.tx, table.Steps, r.c.ID, id)
-	if err != nil || tellsOfRetraction(before.Step) {
+	if err != nil || tellsOfRetraction(before.HistoryEntry) {
 		return err
 	}
 	after := before
@@ -390,8 +390,8 @@ func (r *removal) stay(id string) error {
 
 // searchableNumbers are the senders' numbers in the file, by which a search finds the case.
 func (f *caseTx) searchableNumbers() (numbers []string, _ error) {
-	answers, err1 := stored.Rows[forms.Answer](f.tx, table.FormAnswers, f.c.ID)
-	people, err2 := records[care.Someone](f.tx, table.Circle, f.c.ID)
+	answers, err1 := stored.Rows[forms.SavedSection](f.tx, table.FormAnswers, f.c.ID)
+	people, err2 := records[care.RelatedPerson](f.tx, table.Circle, f.c.ID)
 	for _, a := range answers {
 		numbers = append(numbers, senderNumbersIn(a)...)
 	}

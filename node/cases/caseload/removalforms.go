@@ -17,8 +17,8 @@ import (
 
 // answer leaves an empty version, so that the section's next version gets an id that no balai has yet.
 func (r *removal) answer(key string) error {
-	answers, err := stored.Rows[forms.Answer](r.tx, table.FormAnswers, r.c.ID)
-	a, _ := domain.First(answers, func(a forms.Answer) bool { return revocation.RefOf(table.FormAnswers, a.RowID()).Key == key })
+	answers, err := stored.Rows[forms.SavedSection](r.tx, table.FormAnswers, r.c.ID)
+	a, _ := domain.First(answers, func(a forms.SavedSection) bool { return revocation.RefOf(table.FormAnswers, a.RowID()).Key == key })
 	if len(a.Values) == 0 {
 		return err
 	}
@@ -37,19 +37,19 @@ func (r *removal) answer(key string) error {
 	return r.drafts(a.Sheet, a.Section)
 }
 
-func (r *removal) sparesAnswer(a forms.Answer) bool {
+func (r *removal) sparesAnswer(a forms.SavedSection) bool {
 	return len(a.Values) > 0 && r.spares(revocation.RefOf(table.FormAnswers, a.RowID()), a.Balai)
 }
 
-func (r *removal) emptyAnswer(before forms.Answer) error {
+func (r *removal) emptyAnswer(before forms.SavedSection) error {
 	after := before
 	after.Values = forms.Values{}
 	return r.replace(table.FormAnswers, before.RowID(), before, after)
 }
 
 // copiesOf takes an answer out of the later sheets that began with it, and out of the programmes that were noted from it.
-func (r *removal) copiesOf(a forms.Answer) error {
-	sheets, err1 := stored.Rows[forms.Sheet](r.tx, table.FormSheets, r.c.ID)
+func (r *removal) copiesOf(a forms.SavedSection) error {
+	sheets, err1 := stored.Rows[forms.FormInstance](r.tx, table.FormSheets, r.c.ID)
 	programmes, err2 := records[care.Programme](r.tx, table.Programmes, r.c.ID)
 	err := cmp.Or(err1, err2)
 	if err != nil {
@@ -59,8 +59,8 @@ func (r *removal) copiesOf(a forms.Answer) error {
 		if s.After != a.Sheet {
 			continue
 		}
-		id := forms.Answer{Sheet: s.ID, Section: a.Section, Version: 1}.RowID()
-		copied, failed := stored.Row[forms.Answer](r.tx, table.FormAnswers, r.c.ID, id)
+		id := forms.SavedSection{Sheet: s.ID, Section: a.Section, Version: 1}.RowID()
+		copied, failed := stored.Row[forms.SavedSection](r.tx, table.FormAnswers, r.c.ID, id)
 		if len(copied.Values) > 0 && copied.At.Equal(a.At) && copied.By == a.By {
 			if err := r.emptyAnswer(copied); err != nil {
 				return err
@@ -82,7 +82,7 @@ func (r *removal) copiesOf(a forms.Answer) error {
 }
 
 // drafts removes what was typed into a section and not saved, with its signs of danger. An empty section means all.
-func (r *removal) drafts(sheet forms.SheetID, section string) error {
+func (r *removal) drafts(sheet forms.InstanceID, section string) error {
 	ids, err1 := stored.IDs(r.tx, table.Drafts, string(r.c.ID))
 	entries, err2 := records[danger.Entry](r.tx, table.Dangers, r.c.ID)
 	err := cmp.Or(err1, err2)
@@ -109,7 +109,7 @@ func (r *removal) drafts(sheet forms.SheetID, section string) error {
 
 // sheet only empties the author's answers if another balai has written on it too.
 func (r *removal) sheet(id string) error {
-	answers, err := stored.WithPrefix[forms.Answer](r.tx, table.FormAnswers, r.c.ID, id+".")
+	answers, err := stored.WithPrefix[forms.SavedSection](r.tx, table.FormAnswers, r.c.ID, id+".")
 	if err != nil {
 		return err
 	}
@@ -131,7 +131,7 @@ func (r *removal) sheet(id string) error {
 	return nil
 }
 
-func (r *removal) wholeSheet(id string, answers []forms.Answer) error {
+func (r *removal) wholeSheet(id string, answers []forms.SavedSection) error {
 	isOnIt := func(request forms.Request) bool { return string(request.Sheet) == id }
 	if err := r.remove(table.FormSheets, id); err != nil {
 		return err
@@ -139,7 +139,7 @@ func (r *removal) wholeSheet(id string, answers []forms.Answer) error {
 	if err := caseforms.EndRequests(r, isOnIt, forms.RequestWithdrawn, ""); err != nil {
 		return err
 	}
-	if err := r.drafts(forms.SheetID(id), ""); err != nil {
+	if err := r.drafts(forms.InstanceID(id), ""); err != nil {
 		return err
 	}
 	requests, err := caseforms.RequestsOf(r.tx, r.c.ID)

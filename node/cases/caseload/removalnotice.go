@@ -37,7 +37,7 @@ type RemovalNotice struct {
 	Nurses []domain.UserID `json:"nurses,omitempty"` // until then: those of a house leave the team when the bed ends
 }
 
-// RemovalNotices returns the newest notice of each kind. The caller has asked the gate.
+// RemovalNotices returns the newest notice of each kind. The caller has asked the authorizer.
 func RemovalNotices(tx domain.Tx, id domain.CaseID) ([]RemovalNotice, error) {
 	row, err := reviewRowOf(tx, id)
 	return row.Removals, err
@@ -145,7 +145,7 @@ func (s *careSnapshot) readProtection(f *caseTx) error {
 	if err != nil {
 		return err
 	}
-	if shown := allergies.Shown(func(domain.Secrecy) bool { return false }); shown != nil {
+	if shown := allergies.Shown(func(domain.ConfidentialityGroup) bool { return false }); shown != nil {
 		s.allergies = shown.Data
 	}
 	own, err := p.bansOf(f.c)
@@ -161,10 +161,10 @@ func (s *careSnapshot) readProtection(f *caseTx) error {
 	}
 	dangers, err := p.dangers(f.tx, f.c, f.cfg.Balai)
 	noOtherSecret := func(domain.Case) bool { return false }
-	anySection := func(domain.Case, domain.Secrecy) bool { return true }
+	anySection := func(domain.Case, domain.ConfidentialityGroup) bool { return true }
 	for _, sign := range dangers.signs(noOtherSecret, anySection) {
 		kind := RemovedDanger
-		if sign.Secrecy != "" {
+		if sign.Confidentiality != "" {
 			kind = RemovedEntry
 		}
 		s.add(kind, sign.Kind)
@@ -216,7 +216,7 @@ func (f *caseTx) fromOtherBalai(take func() error) error {
 // snapshotsOfPerson leaves out the cases in which nobody here cares for the person, or keeps a bed for them.
 // It keeps those of somebody who has died, because a death can be taken back.
 func (f *caseTx) snapshotsOfPerson() (map[domain.CaseID]careSnapshot, error) {
-	cases, err := domain.CasesWithSecret(f.tx, f.c)
+	cases, err := domain.CasesIncludingConfidential(f.tx, f.c)
 	if err != nil {
 		return nil, err
 	}
@@ -267,7 +267,8 @@ func (f *caseTx) tellOfVoidConsents(before []domain.Consent) error {
 			continue
 		}
 		c.Withdrawn, c.InError = now.Withdrawn, true // the stored row has lost the name of its recipient
-		if err := feature.Raise(f.cfg.Facts, f.tx, feature.Wish{Kind: feature.Withdrawal, Cases: []domain.Case{f.c}, Consent: c}); err != nil {
+		if err := feature.Raise(f.cfg.Facts, f.tx,
+			feature.SubjectNotice{Kind: feature.Withdrawal, Cases: []domain.Case{f.c}, Consent: c}); err != nil {
 			return err
 		}
 	}

@@ -13,7 +13,7 @@ import (
 // OtherOpenCases returns the other cases of the person that are in care here, as far as this one may reveal them.
 // Whoever reopens a case is asked which goes on. The error is NotFound or Forbidden.
 func (cs *Cases) OtherOpenCases(ctx context.Context, by domain.Actor, id domain.CaseID) ([]CaseLink, error) {
-	return read(ctx, cs, by, ofCase, id, func(r *domain.Reader, c domain.Case) (links []CaseLink, _ error) {
+	return read(ctx, cs, by, ofCase, id, func(r *domain.GuardedTx, c domain.Case) (links []CaseLink, _ error) {
 		p, err := personFileOf(r, c)
 		for _, other := range p.Known() {
 			if other.ID != c.ID && isResponsible(other) {
@@ -26,39 +26,39 @@ func (cs *Cases) OtherOpenCases(ctx context.Context, by domain.Actor, id domain.
 
 // reopen cancels the closure, and leaves stage and bed as they are.
 func (f *caseTx) reopen() error {
-	if err := f.changeClosingStep(func(s *domain.Step) { s.Cancelled = true }); err != nil {
+	if err := f.changeClosingStep(func(s *domain.HistoryEntry) { s.Cancelled = true }); err != nil {
 		return err
 	}
 	if err := (versions{f}).drop(ChangeClosure); err != nil {
 		return err
 	}
-	return f.openAgain(domain.Step{Cancelled: true})
+	return f.openAgain(domain.HistoryEntry{Cancelled: true})
 }
 
 // readmit opens the case for a person who left and came back. The closing step keeps why they left.
 func (f *caseTx) readmit() error {
-	if err := f.changeClosingStep(func(s *domain.Step) { s.Words = f.c.Reason }); err != nil {
+	if err := f.changeClosingStep(func(s *domain.HistoryEntry) { s.Words = f.c.Reason }); err != nil {
 		return err
 	}
 	if err := (versions{f}).drop(ChangeClosure); err != nil {
 		return err
 	}
 	f.at = f.EventTime() // the report knows a return by its named day, also if that is today
-	return f.openAgain(domain.Step{})
+	return f.openAgain(domain.HistoryEntry{})
 }
 
-func (f *caseTx) openAgain(s domain.Step) error {
+func (f *caseTx) openAgain(s domain.HistoryEntry) error {
 	f.c.State, f.c.Ended, f.c.Reason = domain.Open, time.Time{}, ""
 	s.What = domain.WasReopened
 	return f.Step(s)
 }
 
 // changeClosingStep changes the last step that closed the case.
-func (f *caseTx) changeClosingStep(change func(*domain.Step)) error {
+func (f *caseTx) changeClosingStep(change func(*domain.HistoryEntry)) error {
 	rows, err := f.Timeline().DatedSteps()
 	for _, row := range slices.Backward(rows) {
 		if row.What == domain.WasClosed {
-			change(&row.Step)
+			change(&row.HistoryEntry)
 			return put(f.tx, table.Steps, f.c.ID, row.ID, row)
 		}
 	}

@@ -117,7 +117,7 @@ func (cs *Cases) Retract(ctx context.Context, by domain.Actor, id domain.CaseID,
 	if err != nil {
 		return out, err
 	}
-	err = cs.cfg.WriteVia(ctx, by, domain.AddToCase, ofRetraction, func(r *domain.Reader) error {
+	err = cs.cfg.WriteVia(ctx, by, domain.AddToCase, ofRetraction, func(r *domain.GuardedTx) error {
 		u, err := cs.openEntries(r, by, id, actsToRetract)
 		if err := cmp.Or(err, in.check()); err != nil {
 			return err
@@ -142,7 +142,7 @@ func (cs *Cases) Retract(ctx context.Context, by domain.Actor, id domain.CaseID,
 	if err == nil && out.Moved {
 		cs.dropOriginal(move)
 	}
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // takeBack retracts an entry that the user may retract, or notes that they ask for it.
@@ -178,7 +178,7 @@ func (u entryUser) takeBack(e FileEntry, in NewRetraction) (Retraction, error) {
 
 // takeBackState needs no row of Retractions: the history has its own lines for these, and other balai their own notices.
 func (u entryUser) takeBackState(e FileEntry, why, reason string) error {
-	if err := u.gate.Check(u.tx, u.actor, domain.WriteCase, &u.c); err != nil {
+	if err := u.authorizer.Check(u.tx, u.actor, domain.WriteCase, &u.c); err != nil {
 		return err
 	}
 	switch e.Change {
@@ -295,7 +295,7 @@ func (f *caseTx) applyRetraction(row *RetractionRow, fact feature.Retracted) err
 	}
 	for _, consent := range r.withdrawn {
 		if fact.Notify {
-			if err := raise(f, feature.Wish{Kind: feature.Withdrawal, Cases: []domain.Case{f.c}, Consent: consent}); err != nil {
+			if err := raise(f, feature.SubjectNotice{Kind: feature.Withdrawal, Cases: []domain.Case{f.c}, Consent: consent}); err != nil {
 				return err
 			}
 		}
@@ -355,7 +355,7 @@ func (f *caseTx) removeAndHold(row *RetractionRow, restored []heldRow) (*removal
 // writeRetractionLine puts who, when and why into the history. It has the same id at every balai, and earlier releases show it too.
 func (f *caseTx) writeRetractionLine(of revocation.Retraction) error {
 	title := EntryTitle(of.Rows[0].Table)
-	s := domain.Step{ID: signID("retracted", of.ID), Case: f.c.ID, What: domain.WasEdited, Stage: f.c.Stage}
+	s := domain.HistoryEntry{ID: signID("retracted", of.ID), Case: f.c.ID, What: domain.WasEdited, Stage: f.c.Stage}
 	if of.InForce() {
 		s.At, s.By, s.Balai = of.At, of.By, of.Balai
 		s.Words = retractedLabel + ": " + joinFilled(", ", title, reasonWords[of.Reason])
@@ -366,7 +366,7 @@ func (f *caseTx) writeRetractionLine(of revocation.Retraction) error {
 	return put(f.tx, table.Steps, f.c.ID, s.ID, s)
 }
 
-func tellsOfRetraction(s domain.Step) bool {
+func tellsOfRetraction(s domain.HistoryEntry) bool {
 	return s.What == domain.WasEdited && (strings.HasPrefix(s.Words, retractedLabel+": ") || strings.HasPrefix(s.Words, undoneLabel+": "))
 }
 
@@ -398,7 +398,7 @@ func (r *removal) origin() (origin feature.EntryOrigin, _ error) {
 func (h heldRow) quotableTexts() []string {
 	const shortest = 6
 	texts := textsAt(h.Row, "text", "title", "data.activity", "data.name", "data.to", "data.results", "data.destination", "data.goals.aim")
-	var answer forms.Answer
+	var answer forms.SavedSection
 	if h.Table == table.FormAnswers && json.Unmarshal(h.Row, &answer) == nil {
 		for _, values := range answer.Values {
 			texts = append(texts, values...)

@@ -52,7 +52,7 @@ func (d *desk) tablesWith(word string) string {
 			names = append(names, t.Name)
 		}
 	}
-	return domain.Joined(names)
+	return domain.JoinCodes(names)
 }
 
 func (d *desk) putRow(t *testing.T, name table.Name, of domain.CaseID, id string, row any) {
@@ -68,7 +68,7 @@ func (d *desk) writeWrongRow(t *testing.T, name table.Name, c domain.CaseID) {
 	row, at := id[string]("7"), d.now()
 	switch name {
 	case table.Persons:
-		_, _, err := d.AddClaims(ctx, worker, c, []domain.Claim{{Kind: domain.ClaimAlias, Value: wrongWord}})
+		_, _, err := d.AddClaims(ctx, worker, c, []domain.IdentityDetail{{Kind: domain.DetailAlias, Value: wrongWord}})
 		ok(t, err)
 	case table.Notes:
 		surely(d.AddNote(ctx, worker, c, domain.Note{Kind: "progress", Text: wrongWord}))
@@ -77,7 +77,7 @@ func (d *desk) writeWrongRow(t *testing.T, name table.Name, c domain.CaseID) {
 	case table.Consents:
 		surely(d.AddConsent(ctx, worker, c, domain.Consent{Scope: "processing", Purpose: wrongWord, How: "written", GivenBy: "person"}))
 	case table.Steps:
-		d.putRow(t, name, c, row, domain.Step{ID: row, At: at, Balai: "SRK", What: domain.WasEdited, Words: wrongWord})
+		d.putRow(t, name, c, row, domain.HistoryEntry{ID: row, At: at, Balai: "SRK", What: domain.WasEdited, Words: wrongWord})
 	case table.Letters:
 		d.putRow(t, name, c, row, letter.Letter{ID: letter.ID(row), Balai: "MGL", Created: at, Parts: []letter.Part{{Text: wrongWord}}})
 	case table.FormSheets, table.FormAnswers:
@@ -158,18 +158,18 @@ func TestTheAuthorRetractsAndTwoPeopleUndo(t *testing.T) {
 	w.prescribe("Amoksisilin", "07:00")
 	head := w.hire("kepala", domain.Head, "")
 	w.clock(8, 9, 0)
-	same(t, w.errands(head, "retraction"), "retraction review")
+	same(t, w.tasks(head, "retraction"), "retraction review")
 	_, err = w.ReviewRetraction(ctx, nurse, c, r.ID, caseload.RetractionReview{})
 	kind(t, err, domain.Forbidden)
 	surely(w.ReviewRetraction(ctx, head, c, r.ID, caseload.RetractionReview{}))
-	same(t, w.errands(head, "retraction"), "")
+	same(t, w.tasks(head, "retraction"), "")
 
 	for range 2 {
 		same(t, surely(w.ReviewRetraction(ctx, nurse, c, r.ID, undo)).State, "undo asked")
 	}
 	_, err = w.ReviewRetraction(ctx, lead, c, r.ID, undo)
 	kind(t, err, domain.Forbidden)
-	same(t, w.errands(head, "retraction"), "retraction undo")
+	same(t, w.tasks(head, "retraction"), "retraction undo")
 	same(t, surely(w.ReviewRetraction(ctx, head, c, r.ID, undo)).State, "undone")
 	_, err = w.Medicines().Add(ctx, nurse, c, prescription("Amoksisilin", "19:00"))
 	fault(t, err, "despiteAllergy")
@@ -184,9 +184,9 @@ func TestARetractedNIKLeavesAllCasesOfThePerson(t *testing.T) {
 	const nik = "3372014504490001"
 	d := newDesk(t, "SRK", wib)
 	old := opened(t, d, named("Tanpa Nika")).ID
-	_, _, err := d.AddClaims(ctx, worker, old, []domain.Claim{{Kind: domain.ClaimNIK, Value: nik}})
+	_, _, err := d.AddClaims(ctx, worker, old, []domain.IdentityDetail{{Kind: domain.DetailNIK, Value: nik}})
 	ok(t, err)
-	episode(t, d, old, nil, domain.Claim{Kind: domain.ClaimNIK, Value: nik})
+	episode(t, d, old, nil, domain.IdentityDetail{Kind: domain.DetailNIK, Value: nik})
 	r := retractNewest(d.Cases, worker, old, table.Persons)
 	same(t, d.tablesWith(nik), "retracted rows")
 	if found := d.index.Find(domain.Query{Text: nik, Limit: 9}); len(found) > 0 {
@@ -234,9 +234,9 @@ func TestTheStageGoesBackWithItsWork(t *testing.T) {
 
 func TestARetractedStayFreesItsBed(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
-	_, house := asylum(t, d.Care())
+	_, dormitory := asylum(t, d.Care())
 	wrong, right := opened(t, d).ID, opened(t, d).ID
-	bed := care.Admission{Bed: house.Beds[0].ID, From: "2026-03-02"}
+	bed := care.Admission{Bed: dormitory.Beds[0].ID, From: "2026-03-02"}
 	surely(d.Care().Admit(ctx, worker, wrong, bed))
 	d.bringBack(wrong, retractNewest(d.Cases, worker, wrong, table.Stays))
 	_, err := d.Care().Admit(ctx, worker, right, bed)

@@ -25,16 +25,16 @@ type entryMove struct {
 }
 
 var (
-	errNotMovable = domain.Faulty(domain.Fault{
+	errNotMovable = domain.Faulty(domain.FieldError{
 		Field: "moveTo", Words: "must stay empty: only a note or a document that can be read here can be moved",
 	})
-	errNoMoveTarget = domain.Faulty(domain.Fault{
+	errNoMoveTarget = domain.Faulty(domain.FieldError{
 		Field: "moveTo", Words: "is not another open case that you work on; check the case number",
 	})
-	errLessConfidential = domain.Faulty(domain.Fault{
+	errLessConfidential = domain.Faulty(domain.FieldError{
 		Field: "moveTo", Words: "is less confidential than this case; ask the head to make it confidential, or mark the entry without moving it",
 	})
-	errMoveOnHold = domain.Faulty(domain.Fault{
+	errMoveOnHold = domain.Faulty(domain.FieldError{
 		Field: "moveTo", Words: "must stay empty while this case is under a legal hold; mark the entry without moving it",
 	})
 )
@@ -49,7 +49,7 @@ type MoveTarget struct {
 // PreviewMove says whose case Retract would move an entry into, and changes nothing. The error is that of Retract.
 func (cs *Cases) PreviewMove(ctx context.Context, by domain.Actor, id domain.CaseID, in NewRetraction) (MoveTarget, error) {
 	m, err := cs.planMove(ctx, by, id, in)
-	return stored.UnlessFailed(m.target, err)
+	return stored.ZeroOnError(m.target, err)
 }
 
 // planMove finds the target, and checks that the entry may go there.
@@ -59,7 +59,7 @@ func (cs *Cases) planMove(ctx context.Context, by domain.Actor, id domain.CaseID
 	if !domain.IsID(target) {
 		m.to = Assistance{cs: cs}.CaseNumbered(by, target)
 	}
-	err := cs.cfg.ReadVia(ctx, by, domain.AddToCase, ofEntries, func(r *domain.Reader) error {
+	err := cs.cfg.ReadVia(ctx, by, domain.AddToCase, ofEntries, func(r *domain.GuardedTx) error {
 		u, err := cs.openEntries(r, by, id, actsToRetract)
 		if err := cmp.Or(err, in.check()); err != nil {
 			return err
@@ -76,7 +76,7 @@ func (cs *Cases) planMove(ctx context.Context, by domain.Actor, id domain.CaseID
 			return err
 		}
 		r.AlsoAbout(to.c.ID)
-		person, err1 := PersonForTeam(r, Assistance{cs: cs}.gate(), by, to.c)
+		person, err1 := PersonForTeam(r, Assistance{cs: cs}.authorizer(), by, to.c)
 		original, err2 := stored.Row[domain.Document](r, table.Documents, id, entry.ID)
 		m.target, m.original = MoveTarget{Case: to.c.ID, Number: to.c.Number, Name: person.Name()}, original
 		return cmp.Or(err1, err2)
@@ -125,7 +125,7 @@ func (f *caseTx) checkMoveInto(to domain.Case) error {
 	return nil
 }
 
-func (m entryMove) open(r *domain.Reader, from entryUser, e FileEntry) (*caseTx, additionMode, error) {
+func (m entryMove) open(r *domain.GuardedTx, from entryUser, e FileEntry) (*caseTx, additionMode, error) {
 	if !e.Movable {
 		return nil, additionMode{}, errNotMovable
 	}
@@ -145,7 +145,7 @@ func (m entryMove) open(r *domain.Reader, from entryUser, e FileEntry) (*caseTx,
 	return nil, additionMode{}, errNoMoveTarget
 }
 
-func (m entryMove) carryOut(r *domain.Reader, from entryUser, e FileEntry) error {
+func (m entryMove) carryOut(r *domain.GuardedTx, from entryUser, e FileEntry) error {
 	if m.to == "" {
 		return nil
 	}

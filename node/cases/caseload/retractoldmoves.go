@@ -103,7 +103,7 @@ func moveTargetInTrail(tx domain.Tx, row RetractionRow) (domain.CaseID, error) {
 }
 
 // retractionLine returns the audit line of a retraction, or the zero line.
-func retractionLine(tx domain.Tx, row RetractionRow) (found domain.Line, _ error) {
+func retractionLine(tx domain.Tx, row RetractionRow) (found domain.AuditEntry, _ error) {
 	numbers, err := access.LinesOfCase(tx, row.Case)
 	for _, seq := range slices.Backward(numbers) {
 		line, err := access.LineOfCase(tx, row.Case, seq)
@@ -128,7 +128,7 @@ func (u entryUser) exposure(row RetractionRow) *Exposure {
 	shown := *row.Exposure
 	if shown.Case != "" {
 		other, err := domain.UnopenedCase(u.tx, shown.Case)
-		if err != nil || other.May(u.tx, u.gate, u.actor, domain.Find) != nil {
+		if err != nil || other.May(u.tx, u.authorizer, u.actor, domain.Find) != nil {
 			shown.Case = ""
 		}
 	}

@@ -28,8 +28,8 @@ func (row RetractionRow) IsQuotedBy(l letter.Letter) bool {
 }
 
 // distinctiveClaims are the identity details that do not stand in a text by chance, as the name of a town may.
-var distinctiveClaims = []domain.ClaimKind{
-	domain.ClaimNIK, domain.ClaimKK, domain.ClaimBPJS, domain.ClaimPhone, domain.ClaimAddress, domain.ClaimMother,
+var distinctiveClaims = []domain.DetailKind{
+	domain.DetailNIK, domain.DetailKK, domain.DetailBPJS, domain.DetailPhone, domain.DetailAddress, domain.DetailMother,
 }
 
 // findQuotes notes in row which signed letters quote what was taken out, and returns the phrases that
@@ -41,8 +41,8 @@ func (r *removal) findQuotes(row *RetractionRow, shared []string) (phrases []str
 	}
 	person, err1 := r.ownPerson()
 	letters, err2 := signedLetters(r.tx, r.c.ID)
-	claims := slices.DeleteFunc(slices.Clone(r.claims), func(gone domain.Claim) bool {
-		return slices.ContainsFunc(person.Claims, func(c domain.Claim) bool { return c.Kind == gone.Kind && c.Value == gone.Value })
+	claims := slices.DeleteFunc(slices.Clone(r.claims), func(gone domain.IdentityDetail) bool {
+		return slices.ContainsFunc(person.Claims, func(c domain.IdentityDetail) bool { return c.Kind == gone.Kind && c.Value == gone.Value })
 	})
 	phrases = slices.Clone(shared)
 	for _, h := range r.held {
@@ -76,11 +76,11 @@ func (r *removal) phrasesOf(h heldRow) []string {
 
 // typedAnswers leaves out the choices of a section, whose codes are everyday words, unless a referral spells them out.
 func (r *removal) typedAnswers(h heldRow) (phrases []string) {
-	var answer forms.Answer
+	var answer forms.SavedSection
 	if json.Unmarshal(h.Row, &answer) != nil {
 		return nil
 	}
-	sheet, _ := stored.Row[forms.Sheet](r.tx, table.FormSheets, r.c.ID, answer.Sheet)
+	sheet, _ := stored.Row[forms.FormInstance](r.tx, table.FormSheets, r.c.ID, answer.Sheet)
 	for _, other := range r.held { // the sheet may be taken out with its answers
 		if other.Table == table.FormSheets && other.ID == string(answer.Sheet) {
 			_ = json.Unmarshal(other.Row, &sheet)
@@ -96,7 +96,7 @@ func (r *removal) typedAnswers(h heldRow) (phrases []string) {
 			return (f.Kind == forms.FieldChoice || f.Kind == forms.FieldMulti) && slices.Contains(answer.Values[f.Key], text)
 		})
 	})
-	alone := forms.FilledForms{Forms: []forms.Form{form}, Sheets: []forms.Sheet{sheet}, Answers: []forms.Answer{answer}}
+	alone := forms.FilledForms{Forms: []forms.Form{form}, Sheets: []forms.FormInstance{sheet}, Answers: []forms.SavedSection{answer}}
 	return append(phrases, strings.Split(alone.Health(), ". ")...)
 }
 

@@ -17,16 +17,16 @@ import (
 
 // A Retraction is the line that stays of an entry that was entered in error. It has nothing of its content.
 type Retraction struct {
-	ID      string           `json:"id"`
-	Kind    table.Name       `json:"kind" doc:"Of the entry"`
-	Claim   domain.ClaimKind `json:"claim,omitempty"`
-	Change  ChangeKind       `json:"change,omitempty" doc:"As in listEntries"`
-	Written time.Time        `json:"written" doc:"When the entry was written"`
-	Reason  string           `json:"reason" doc:"wrong-person, wrong-content or duplicate"`
-	Why     string           `json:"why,omitempty" doc:"Only for those who could read the entry"`
-	At      time.Time        `json:"at"`
-	By      domain.UserID    `json:"by,omitempty"`
-	Balai   domain.BalaiCode `json:"balai"`
+	ID      string            `json:"id"`
+	Kind    table.Name        `json:"kind" doc:"Of the entry"`
+	Claim   domain.DetailKind `json:"claim,omitempty"`
+	Change  ChangeKind        `json:"change,omitempty" doc:"As in listEntries"`
+	Written time.Time         `json:"written" doc:"When the entry was written"`
+	Reason  string            `json:"reason" doc:"wrong-person, wrong-content or duplicate"`
+	Why     string            `json:"why,omitempty" doc:"Only for those who could read the entry"`
+	At      time.Time         `json:"at"`
+	By      domain.UserID     `json:"by,omitempty"`
+	Balai   domain.BalaiCode  `json:"balai"`
 
 	State     string        `json:"state" enum:"to review,undo asked,retracted,undone,destroyed,asked,declined" doc:"asked: it waits for a second person, and nothing has changed yet"`
 	Until     time.Time     `json:"until" doc:"It can be undone until then"`
@@ -93,7 +93,7 @@ func (u entryUser) isInvolvedIn(row RetractionRow) bool {
 
 // Retractions returns what was marked as entered in error in a case, newest first. The error is NotFound or Forbidden.
 func (cs *Cases) Retractions(ctx context.Context, by domain.Actor, id domain.CaseID) (list []Retraction, err error) {
-	err = cs.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofRetraction, func(r *domain.Reader) error {
+	err = cs.cfg.ForReading().ReadVia(ctx, by, domain.ReadCase, ofRetraction, func(r *domain.GuardedTx) error {
 		u, err := cs.openEntries(r, by, id, actsToListEntries)
 		if err != nil {
 			return err
@@ -109,7 +109,7 @@ func (cs *Cases) Retractions(ctx context.Context, by domain.Actor, id domain.Cas
 		return err
 	})
 	slices.SortStableFunc(list, func(a, b Retraction) int { return b.At.Compare(a.At) })
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 var errNeedsSecond = domain.Forbidden.Because("this needs a second person: the supervisor or the head")
@@ -155,7 +155,7 @@ type RetractionReview struct {
 func (cs *Cases) ReviewRetraction(
 	ctx context.Context, by domain.Actor, id domain.CaseID, retraction string, in RetractionReview,
 ) (out Retraction, err error) {
-	err = cs.cfg.WriteVia(ctx, by, domain.Assign, ofRetractionReview, func(r *domain.Reader) error {
+	err = cs.cfg.WriteVia(ctx, by, domain.Assign, ofRetractionReview, func(r *domain.GuardedTx) error {
 		u, err := cs.openEntries(r, by, id, actsToRetract)
 		if err != nil {
 			return err
@@ -181,7 +181,7 @@ func (cs *Cases) ReviewRetraction(
 		out, err = u.show(row)
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func (u entryUser) review(row *RetractionRow, undo bool) error {
@@ -278,12 +278,12 @@ func (f *caseTx) putRowBack(h heldRow) error {
 }
 
 func (f *caseTx) putClaimBack(h heldRow) error {
-	var claim domain.Claim
+	var claim domain.IdentityDetail
 	own, err := f.ownPerson()
 	if err := cmp.Or(err, json.Unmarshal(h.Row, &claim)); err != nil {
 		return err
 	}
-	return f.addClaims(own.Lacks([]domain.Claim{claim}))
+	return f.addClaims(own.Lacks([]domain.IdentityDetail{claim}))
 }
 
 // putStepBack keeps a day that was corrected since.
@@ -330,7 +330,7 @@ func (f *caseTx) putStayBack(h heldRow) error {
 		return err
 	}
 	if stay.Balai == f.cfg.Balai && stay.Data.Until == "" {
-		_, bed, missing := houseOfBed(f.tx, stay.Data.Bed)
+		_, bed, missing := dormitoryOfBed(f.tx, stay.Data.Bed)
 		if current == nil && !isOver(f.c) && missing == nil && !bed.Closed && checkNights(f.tx, stay, "from") == nil {
 			err = f.takeBeds(stay)
 			if err != nil {

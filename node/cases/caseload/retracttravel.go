@@ -123,7 +123,7 @@ func checkRetractions(list []revocation.Retraction) (f domain.Checker) {
 		return f
 	}
 	for i, r := range list {
-		f.Within(domain.Indexed("retractions", i), r.Check())
+		f.Within(domain.IndexedFieldName("retractions", i), r.Check())
 	}
 	return f
 }
@@ -188,7 +188,7 @@ func RetractedDuring(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (facts 
 	for _, row := range rows {
 		facts = append(facts, row.fact(c))
 	}
-	return stored.UnlessFailed(facts, err)
+	return stored.ZeroOnError(facts, err)
 }
 
 func readRetraction(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
@@ -220,7 +220,7 @@ func (cs *Cases) answerRetracted(tx domain.Tx, fact feature.Retracted) error {
 	if fact.Shared || !isOrdinary(fact.Case) || len(fact.Rows) == 0 {
 		return nil
 	}
-	all, err := domain.CasesWithSecret(tx, fact.Case)
+	all, err := domain.CasesIncludingConfidential(tx, fact.Case)
 	if err != nil {
 		return err
 	}
@@ -255,7 +255,7 @@ func (f *caseTx) shareRetraction(fact feature.Retracted) error {
 		return err
 	}
 	for _, claim := range own.Claims { // a new case begins with copies of the name, sex, birth and NIK
-		saysTheSame := func(c domain.Claim) bool {
+		saysTheSame := func(c domain.IdentityDetail) bool {
 			return c.Kind == claim.Kind && c.Value == claim.Value && c.Standing == claim.Standing
 		}
 		if f.c.Person == fact.Case.Person && slices.ContainsFunc(fact.Claims, saysTheSame) && len(fact.Rows) < revocation.MaxRetractedRows {
@@ -281,7 +281,7 @@ func lastStepHere(tx domain.Tx, c domain.Case, here domain.BalaiCode, what strin
 	if c.From == "" {
 		return last, nil
 	}
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
 	for _, s := range steps {
 		if at := cmp.Or(s.Written, s.At); s.What == what && s.Balai == here && at.After(last) {
 			last = at

@@ -9,13 +9,13 @@ import (
 )
 
 // lastingClaims do not change between two cases of a person. Address and phone may, and can lead to somebody in hiding.
-var lastingClaims = []domain.ClaimKind{
-	domain.ClaimName, domain.ClaimSex, domain.ClaimBorn, domain.ClaimNIK, domain.ClaimKK,
-	domain.ClaimBirthplace, domain.ClaimMother, domain.ClaimBPJS, domain.ClaimLanguage,
+var lastingClaims = []domain.DetailKind{
+	domain.DetailName, domain.DetailSex, domain.DetailBorn, domain.DetailNIK, domain.DetailKK,
+	domain.DetailBirthplace, domain.DetailMother, domain.DetailBPJS, domain.DetailLanguage,
 }
 
 // MissingIdentity returns the claims of an earlier record that p lacks, or has only as a guess or a misspelling.
-func MissingIdentity(p, earlier domain.Person) (claims []domain.Claim) {
+func MissingIdentity(p, earlier domain.Person) (claims []domain.IdentityDetail) {
 	for _, kind := range lastingClaims {
 		known, _ := earlier.Current(kind)
 		typed, _ := p.Current(kind)
@@ -24,19 +24,19 @@ func MissingIdentity(p, earlier domain.Person) (claims []domain.Claim) {
 		}
 		guessed := typed.Standing == domain.Estimated && isFirm(known)
 		if p.Value(kind) == "" || guessed || misspells(typed, known) {
-			claims = append(claims, domain.Claim{Kind: kind, Value: known.Value, Standing: known.Standing})
+			claims = append(claims, domain.IdentityDetail{Kind: kind, Value: known.Value, Standing: known.Standing})
 		}
 	}
 	return claims
 }
 
-func isFirm(c domain.Claim) bool {
+func isFirm(c domain.IdentityDetail) bool {
 	return c.Standing != domain.Estimated && c.Standing != domain.NotKnown
 }
 
 // misspells reports whether a name that was only heard is a part or another spelling of the known one.
-func misspells(typed, known domain.Claim) bool {
-	if typed.Kind != domain.ClaimName || typed.Standing != domain.Stated || typed.Value == known.Value || !isFirm(known) {
+func misspells(typed, known domain.IdentityDetail) bool {
+	if typed.Kind != domain.DetailName || typed.Standing != domain.Stated || typed.Value == known.Value || !isFirm(known) {
 		return false
 	}
 	isNew := func(word string) bool { return len(domain.Nearest(word, strings.Fields(known.Value))) == 0 }
@@ -44,8 +44,8 @@ func misspells(typed, known domain.Claim) bool {
 }
 
 // keepingKnownName marks a misspelt name as an estimate, so that it does not replace the known one.
-func keepingKnownName(typed []domain.Claim, known domain.Person) []domain.Claim {
-	name, _ := known.Current(domain.ClaimName)
+func keepingKnownName(typed []domain.IdentityDetail, known domain.Person) []domain.IdentityDetail {
+	name, _ := known.Current(domain.DetailName)
 	typed = slices.Clone(typed)
 	for i, c := range typed {
 		if misspells(c, name) {
@@ -60,7 +60,7 @@ func (cs *Cases) earlierCases(tx domain.Tx, by domain.Actor, c domain.Case) ([]d
 	all, err := c.OwnCases(tx)
 	all = slices.DeleteFunc(all, func(other domain.Case) bool {
 		return other.ID == c.ID || other.Opened.After(c.Opened) || !(domain.Case{}).Covers(other) ||
-			cs.gate.Check(tx, by, domain.ReadCase, &other) != nil
+			cs.authorizer.Check(tx, by, domain.ReadCase, &other) != nil
 	})
 	slices.SortFunc(all, func(a, b domain.Case) int { return b.Opened.Compare(a.Opened) })
 	return all, err
@@ -85,7 +85,7 @@ func (f *caseTx) inheritIdentity() error {
 		return err
 	}
 	typed, err1 := domain.PersonOf(tx, f.c)
-	known, err2 := domain.PersonFor(tx, f.gate, lead, former)
+	known, err2 := domain.PersonFor(tx, f.authorizer, lead, former)
 	claims := MissingIdentity(typed, known)
 	if err := cmp.Or(err1, err2); err != nil || len(claims) == 0 {
 		return err
@@ -107,8 +107,8 @@ func (cs *Cases) dropInheritedIdentity(tx domain.Tx, id domain.CaseID, other dom
 	if err := cmp.Or(err1, err2); err != nil {
 		return err
 	}
-	copied := func(c domain.Claim) bool {
-		original := func(s domain.Claim) bool { return s.Kind == c.Kind && s.Value == c.Value && !s.At.After(c.At) }
+	copied := func(c domain.IdentityDetail) bool {
+		original := func(s domain.IdentityDetail) bool { return s.Kind == c.Kind && s.Value == c.Value && !s.At.After(c.At) }
 		return c.By == "" && c.Balai == cs.cfg.Balai && slices.ContainsFunc(source.Claims, original)
 	}
 	for _, e := range episodes {
@@ -129,7 +129,7 @@ func (cs *Cases) dropInheritedIdentity(tx domain.Tx, id domain.CaseID, other dom
 
 // earlierSummary is the summary of the person's last closed case, until the new one has been assessed. The
 // read is audited in that case. A confidential case gets none, because those audit lines would reveal it.
-func (cs *Cases) earlierSummary(r *domain.Reader, by domain.Actor, c domain.Case, lang domain.Language) (*Summary, error) {
+func (cs *Cases) earlierSummary(r *domain.GuardedTx, by domain.Actor, c domain.Case, lang domain.Language) (*Summary, error) {
 	if c.Stage > domain.Assessment || !(domain.Case{}).Covers(c) {
 		return nil, nil
 	}

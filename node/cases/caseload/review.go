@@ -30,9 +30,9 @@ const (
 
 // An Objection is why a supervisor sends something back.
 type Objection struct {
-	Subject ReviewSubject `json:"subject" enum:"plan,assessment,closure"`
-	Sheet   forms.SheetID `json:"sheet,omitempty" doc:"Of an assessment: the signed sheet"`
-	Reason  string        `json:"reason" doc:"What must change. Every reader of the case reads it"`
+	Subject ReviewSubject    `json:"subject" enum:"plan,assessment,closure"`
+	Sheet   forms.InstanceID `json:"sheet,omitempty" doc:"Of an assessment: the signed sheet"`
+	Reason  string           `json:"reason" doc:"What must change. Every reader of the case reads it"`
 }
 
 // SentBack is an objection that the lead of the case has yet to answer.
@@ -56,7 +56,7 @@ func (r CaseReview) IsSentBack(subject ReviewSubject) bool {
 }
 
 // RejectsSheet reports whether an objection to a signed sheet stands.
-func (r CaseReview) RejectsSheet(id forms.SheetID) bool {
+func (r CaseReview) RejectsSheet(id forms.InstanceID) bool {
 	return slices.ContainsFunc(r.SentBack, func(s SentBack) bool { return s.Sheet == id })
 }
 
@@ -102,7 +102,7 @@ func (f *caseTx) endReview() error {
 	return f.changeReview(func(r *reviewRow) { *r = reviewRow{FollowUps: r.FollowUps} })
 }
 
-// ReviewOf returns what is open in a case. The caller has asked the gate.
+// ReviewOf returns what is open in a case. The caller has asked the authorizer.
 func ReviewOf(tx domain.Tx, id domain.CaseID) (CaseReview, error) {
 	row, err := reviewRowOf(tx, id)
 	review := CaseReview{Closure: row.Closure}
@@ -126,9 +126,9 @@ func (s SentBack) stands(tx domain.Tx, id domain.CaseID) (bool, error) {
 		draft := care.PlanOf(all).Draft
 		return draft != nil && draft.ID == s.Plan, err
 	case ReviewAssessment:
-		sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
-		rejected, _ := domain.First(sheets, func(sheet forms.Sheet) bool { return sheet.ID == s.Sheet })
-		replaces := func(sheet forms.Sheet) bool {
+		sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
+		rejected, _ := domain.First(sheets, func(sheet forms.FormInstance) bool { return sheet.ID == s.Sheet })
+		replaces := func(sheet forms.FormInstance) bool {
 			code, _, _, _ := sheet.Form.Split()
 			return code == s.Form && !sheet.Ended().IsZero() && (sheet.After == s.Sheet || sheet.At.After(rejected.At))
 		}
@@ -172,7 +172,7 @@ func (cs *Cases) SendBack(ctx context.Context, by domain.Actor, id domain.CaseID
 		}
 		return f.writeHistory(sentBackLabels[in.Subject] + in.Reason)
 	})
-	return stored.UnlessFailed(sent, err)
+	return stored.ZeroOnError(sent, err)
 }
 
 const maxReviewText = 4000

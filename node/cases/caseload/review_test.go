@@ -12,7 +12,7 @@ import (
 	"serasi/node/office/tasklist"
 )
 
-func (w *ward) sendBack(by domain.Actor, subject caseload.ReviewSubject, sheet forms.SheetID) error {
+func (w *ward) sendBack(by domain.Actor, subject caseload.ReviewSubject, sheet forms.InstanceID) error {
 	_, err := w.SendBack(ctx, by, w.c.ID, caseload.Objection{Subject: subject, Sheet: sheet, Reason: "Belum lengkap"})
 	return err
 }

@@ -84,7 +84,7 @@ func (f *caseTx) applyOptOut(revocation.Effect) error {
 }
 
 func readBan(tx domain.Tx, e revocation.Effect) (string, bool, error) {
-	var row care.Record[care.Someone]
+	var row care.Record[care.RelatedPerson]
 	known, err := tx.Get(table.Circle, e.Owner, e.ID, &row)
 	var says []string
 	if row.Data.Barred {
@@ -122,7 +122,7 @@ func everBarredInForm(tx domain.Tx, owner string) (barred bool, err error) {
 		if !isFamilyAnswer(id) {
 			return true, nil
 		}
-		var a forms.Answer
+		var a forms.SavedSection
 		err := decode(&a)
 		family := familyContacts(forms.Form{}, forms.Section{}, a.Values, domain.Indonesian)
 		barred = slices.ContainsFunc(family, func(c Contact) bool { return c.Barred })
@@ -131,7 +131,7 @@ func everBarredInForm(tx domain.Tx, owner string) (barred bool, err error) {
 	return barred, err
 }
 
-func contactID(c domain.Case, name string) care.ID { return unstored(c, name, care.Someone{}).ID }
+func contactID(c domain.Case, name string) care.ID { return unstored(c, name, care.RelatedPerson{}).ID }
 
 // A ban is what an effect says of one of the people around the person.
 type ban struct {
@@ -152,18 +152,18 @@ func bansIn(e revocation.Effect) (bans []ban) {
 	return bans
 }
 
-func (b ban) concerns(c domain.Case, a Around) bool {
+func (b ban) concerns(c domain.Case, a RelatedPersonView) bool {
 	return a.ID == b.id || contactID(c, a.row.Data.Name) == b.id
 }
 
-func (b ban) onto(d care.SomeoneDetails) care.SomeoneDetails {
+func (b ban) onto(d care.RelatedPersonDetails) care.RelatedPersonDetails {
 	d.Barred = d.Barred || b.barred
 	d.Unnamed = d.Unnamed || b.unnamed
 	return d
 }
 
 func (f *caseTx) applyBans(e revocation.Effect) error {
-	rows, err1 := records[care.Someone](f.tx, table.Circle, f.c.ID)
+	rows, err1 := records[care.RelatedPerson](f.tx, table.Circle, f.c.ID)
 	consents, err2 := stored.Rows[domain.Consent](f.tx, table.Consents, f.c.ID)
 	intake, err3 := intakePeopleOf(f.tx, f.c, domain.Indonesian, seesAll)
 	if err := cmp.Or(err1, err2, err3); err != nil {
@@ -179,17 +179,17 @@ func (f *caseTx) applyBans(e revocation.Effect) error {
 }
 
 // applyBan leaves consents alone: each withdrawal that came with the ban is a revocation of its own.
-func (f *caseTx) applyBan(b ban, people []Around) error {
-	concerned := slices.DeleteFunc(slices.Clone(people), func(a Around) bool { return !b.concerns(f.c, a) })
+func (f *caseTx) applyBan(b ban, people []RelatedPersonView) error {
+	concerned := slices.DeleteFunc(slices.Clone(people), func(a RelatedPersonView) bool { return !b.concerns(f.c, a) })
 	if len(concerned) == 0 && b.barred {
-		lost := care.Someone{SomeoneDetails: care.SomeoneDetails{Name: lostContactName, Note: lostContactNote}}
-		concerned = []Around{{row: care.Record[care.Someone]{ID: b.id, Data: lost}}}
+		lost := care.RelatedPerson{RelatedPersonDetails: care.RelatedPersonDetails{Name: lostContactName, Note: lostContactNote}}
+		concerned = []RelatedPersonView{{row: care.Record[care.RelatedPerson]{ID: b.id, Data: lost}}}
 	}
 	for _, a := range concerned {
-		if b.onto(a.SomeoneDetails) == a.SomeoneDetails {
+		if b.onto(a.RelatedPersonDetails) == a.RelatedPersonDetails {
 			continue
 		}
-		a.row.Data.SomeoneDetails = b.onto(a.row.Data.SomeoneDetails)
+		a.row.Data.RelatedPersonDetails = b.onto(a.row.Data.RelatedPersonDetails)
 		if err := f.keepSomeone(a.row); err != nil {
 			return err
 		}
@@ -201,13 +201,13 @@ func (f *caseTx) applyBan(b ban, people []Around) error {
 }
 
 // obeyPendingBans changes people as the bans will that were heard and are not stored yet.
-func obeyPendingBans(tx domain.Tx, c domain.Case, people []Around) error {
+func obeyPendingBans(tx domain.Tx, c domain.Case, people []RelatedPersonView) error {
 	pending, err := revocation.PendingFor(tx, c.ID)
 	for _, p := range pending {
 		for _, b := range bansIn(p.Effect) {
 			for i, a := range people {
 				if b.concerns(c, a) {
-					a.SomeoneDetails = b.onto(a.SomeoneDetails)
+					a.RelatedPersonDetails = b.onto(a.RelatedPersonDetails)
 					people[i] = intakePeople{}.protect(a)
 				}
 			}

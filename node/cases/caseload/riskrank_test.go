@@ -17,7 +17,7 @@ import (
 func (w *ward) missVisit() {
 	today := domain.DayOf(w.now().In(wib))
 	for i := range 30 {
-		c := w.open(w.lead, domain.Intake{Claims: []domain.Claim{named(fmt.Sprint("Warga ", i))}})
+		c := w.open(w.lead, domain.Intake{Claims: []domain.IdentityDetail{named(fmt.Sprint("Warga ", i))}})
 		surely(w.Care().AddTask(ctx, w.lead, c.ID, care.Task{What: "Lengkapi berkas", Due: today.Plus(-9)}))
 	}
 	surely(w.Care().AddTask(ctx, w.lead, w.c.ID, care.Task{What: "Kunjungan rumah", Due: today.Plus(-1)}))
@@ -33,7 +33,7 @@ func (w *ward) planSafety() {
 
 func (w *ward) worklist(by domain.Actor, filter string) (ids []domain.CaseID) {
 	for q := (tasklist.WorklistQuery{Filter: filter}); ; {
-		page := surely(w.waits.Worklist(ctx, by, q))
+		page := surely(w.taskIndex.Worklist(ctx, by, q))
 		for _, line := range page.Items {
 			ids = append(ids, line.Card.ID)
 		}
@@ -44,8 +44,8 @@ func (w *ward) worklist(by domain.Actor, filter string) (ids []domain.CaseID) {
 	}
 }
 
-func (w *ward) missedContacts(by domain.Actor) []tasklist.Errand {
-	return surely(w.waits.Errands(ctx, by, tasklist.ErrandQuery{Kind: tasklist.MissedContact})).Items
+func (w *ward) missedContacts(by domain.Actor) []tasklist.TaskItem {
+	return surely(w.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{Kind: tasklist.MissedContact})).Items
 }
 
 func TestAPersonAtRiskComesFirstInEveryList(t *testing.T) {
@@ -54,14 +54,14 @@ func TestAPersonAtRiskComesFirstInEveryList(t *testing.T) {
 	w.missVisit()
 	w.at(w.now().AddDate(0, 0, 20))
 
-	tasks := surely(w.waits.Errands(ctx, w.lead, tasklist.ErrandQuery{})).Items
-	own := slices.IndexFunc(tasks, func(e tasklist.Errand) bool { return e.Case != w.c.ID })
+	tasks := surely(w.taskIndex.TaskItems(ctx, w.lead, tasklist.TaskQuery{})).Items
+	own := slices.IndexFunc(tasks, func(e tasklist.TaskItem) bool { return e.Case != w.c.ID })
 	for i, e := range tasks {
 		if e.AtRisk != (e.Case == w.c.ID) || e.AtRisk != (i < own) || e.Missed != (i == 0) {
 			t.Errorf("task %d is %+v", i, e)
 		}
 	}
-	rows := surely(w.waits.Day(ctx, w.lead)).Rows
+	rows := surely(w.taskIndex.Day(ctx, w.lead)).Rows
 	if own < 2 || len(rows[0].Tasks) != own || rows[0].Group != "" || rows[0].Tasks[0].Words != "Kunjungan rumah" {
 		t.Errorf("the row of %d tasks is %+v", own, rows[0])
 	}
@@ -76,7 +76,7 @@ func TestAPersonAtRiskComesFirstInEveryList(t *testing.T) {
 	}
 	w.assess("tidak")
 	ok(t, w.lower(w.chief, danger.Reassessed))
-	if w.worklist(w.lead, "all")[0] == w.c.ID || surely(w.waits.Day(ctx, w.lead)).Rows[0].Tasks[0].AtRisk {
+	if w.worklist(w.lead, "all")[0] == w.c.ID || surely(w.taskIndex.Day(ctx, w.lead)).Rows[0].Tasks[0].AtRisk {
 		t.Error("a mark that was taken off still ranks")
 	}
 }
@@ -88,7 +88,7 @@ func TestASupervisorSeesBacklogsAndMissedContacts(t *testing.T) {
 		t.Error("ordinary lateness reaches the supervisor as a task")
 	}
 	w.planSafety()
-	day := surely(w.waits.Day(ctx, w.chief))
+	day := surely(w.taskIndex.Day(ctx, w.chief))
 	missed := day.Rows[0].Tasks[0]
 	if missed.Kind != tasklist.MissedContact || !slices.Equal(missed.Users, []domain.UserID{w.lead.User}) {
 		t.Fatalf("the supervisor's first task is %+v", missed)
@@ -98,7 +98,7 @@ func TestASupervisorSeesBacklogsAndMissedContacts(t *testing.T) {
 	if worker.Late != 31 || listed.Total != 31 {
 		t.Errorf("the backlog is %d and its list has %d, want 31", worker.Late, listed.Total)
 	}
-	ok(t, w.waits.Acknowledge(ctx, w.chief, missed.Key))
+	ok(t, w.taskIndex.Acknowledge(ctx, w.chief, missed.Key))
 	if len(w.missedContacts(w.chief)) != 0 || len(w.missedContacts(w.head)) != 1 {
 		t.Error("acknowledging must hide it for the supervisor alone")
 	}
@@ -123,9 +123,9 @@ func TestARankTellsNothingToWhoeverMayNotSeeTheMark(t *testing.T) {
 			t.Errorf("%s, who reads no case, has the oldest at %d", by.Name, at)
 		}
 	}
-	w.edit(w.c.ID, func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} })
+	w.edit(w.c.ID, func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} })
 	for _, by := range []domain.Actor{w.chief, w.head} {
-		worker, _ := domain.First(surely(w.waits.Day(ctx, by)).Workers, func(c tasklist.Carer) bool { return c.ID == w.lead.User })
+		worker, _ := domain.First(surely(w.taskIndex.Day(ctx, by)).Workers, func(c tasklist.Carer) bool { return c.ID == w.lead.User })
 		if missed := w.missedContacts(by); len(missed) != 0 || worker.Late != 30 {
 			t.Errorf("%s, without a grant, counts %d and gets %+v", by.Name, worker.Late, missed)
 		}

@@ -17,7 +17,7 @@ type Risk struct {
 
 // Risks returns the marks in those of some cases that by may read. It is one line in the audit trail.
 func (cs *Cases) Risks(ctx context.Context, by domain.Actor, ids []domain.CaseID) (list []Risk, err error) {
-	err = cs.cfg.Read(ctx, by, domain.Find, ofList, func(r *domain.Reader) error {
+	err = cs.cfg.Read(ctx, by, domain.Find, ofList, func(r *domain.GuardedTx) error {
 		for _, id := range ids {
 			risk, err := cs.riskOf(r, by, id)
 			if err != nil {
@@ -29,10 +29,10 @@ func (cs *Cases) Risks(ctx context.Context, by domain.Actor, ids []domain.CaseID
 		}
 		return nil
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
-func (cs *Cases) riskOf(r *domain.Reader, by domain.Actor, id domain.CaseID) (Risk, error) {
+func (cs *Cases) riskOf(r *domain.GuardedTx, by domain.Actor, id domain.CaseID) (Risk, error) {
 	c, reads, err := r.Listed(domain.ReadCase, id)
 	if !reads {
 		return Risk{}, err
@@ -41,6 +41,6 @@ func (cs *Cases) riskOf(r *domain.Reader, by domain.Actor, id domain.CaseID) (Ri
 	if err != nil || !file.HasSigns() || c.Died != "" {
 		return Risk{}, err
 	}
-	p, err := domain.PersonFor(r, cs.gate, by, c)
-	return Risk{CaseLink{c.ID, c.Number}, p.Name(), danger.KindsOf(plainSigns(file.seenBy(r, cs.gate, by)))}, err
+	p, err := domain.PersonFor(r, cs.authorizer, by, c)
+	return Risk{CaseLink{c.ID, c.Number}, p.Name(), danger.KindsOf(plainSigns(file.seenBy(r, cs.authorizer, by)))}, err
 }

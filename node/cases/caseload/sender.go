@@ -42,14 +42,14 @@ func IndexSenderNumber(tx domain.Tx, id domain.CaseID, number string) error {
 	return put(tx, table.SenderNumbers, domain.NodeOwner, senderKey(number)+string(id), id)
 }
 
-func senderNumbersIn(a forms.Answer) []string {
+func senderNumbersIn(a forms.SavedSection) []string {
 	if a.Section != sectionReception {
 		return nil
 	}
 	return union(a.Values[fieldSLRT], a.Values[fieldLetter])
 }
 
-func indexSenderNumbers(tx domain.Tx, a forms.Answer) (err error) {
+func indexSenderNumbers(tx domain.Tx, a forms.SavedSection) (err error) {
 	for _, number := range senderNumbersIn(a) {
 		if err := IndexSenderNumber(tx, a.Case, number); err != nil {
 			return err
@@ -59,7 +59,7 @@ func indexSenderNumbers(tx domain.Tx, a forms.Answer) (err error) {
 }
 
 // putAnswer writes an answer to a form, and lets a search find the sender's numbers in it.
-func (f *caseTx) PutAnswer(a forms.Answer) error {
+func (f *caseTx) PutAnswer(a forms.SavedSection) error {
 	if err := put(f.tx, table.FormAnswers, a.Case, a.RowID(), a); err != nil {
 		return err
 	}
@@ -68,12 +68,12 @@ func (f *caseTx) PutAnswer(a forms.Answer) error {
 
 // senderNumbersOf returns the numbers in the latest answer of form F1.
 func senderNumbersOf(tx domain.Tx, id domain.CaseID) ([]string, error) {
-	var latest forms.Answer
+	var latest forms.SavedSection
 	err := tx.Each(table.FormAnswers, string(id), "", func(row string, decode func(any) error) (bool, error) {
 		if !strings.Contains(row, "."+sectionReception+".") {
 			return true, nil
 		}
-		var a forms.Answer
+		var a forms.SavedSection
 		err := decode(&a)
 		if !a.At.Before(latest.At) {
 			latest = a

@@ -11,7 +11,7 @@ import (
 
 func TestOlderNodesReadItemValueAndVillageAsText(t *testing.T) {
 	d := newDesk(t, "TMG", wib)
-	c := opened(t, d, domain.Claim{Kind: domain.ClaimAddress, Value: "RT 1", Village: "Rekaan"})
+	c := opened(t, d, domain.IdentityDetail{Kind: domain.DetailAddress, Value: "RT 1", Village: "Rekaan"})
 	s := care.Service{Day: "2026-03-02", Component: "K7", Activity: "alat bantu", Base: "keluarga", Item: "kursi roda", Value: -1}
 	_, err := d.Care().Services.Add(ctx, worker, c.ID, s)
 	kind(t, err, domain.Invalid)
@@ -21,7 +21,7 @@ func TestOlderNodesReadItemValueAndVillageAsText(t *testing.T) {
 	if history := fmt.Sprint(b.Steps); !strings.Contains(history, "barang kursi roda; nilai Rp25000000") {
 		t.Errorf("the history says %s", history)
 	}
-	if b.Person.Value(domain.ClaimAddress) != "RT 1, Rekaan" || b.Person.Village() != "Rekaan" {
+	if b.Person.Value(domain.DetailAddress) != "RT 1, Rekaan" || b.Person.Village() != "Rekaan" {
 		t.Errorf("the claims are %+v", b.Person.Claims)
 	}
 }

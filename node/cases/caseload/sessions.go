@@ -82,13 +82,13 @@ func (a Assistance) RecordSession(ctx context.Context, by domain.Actor, id domai
 	if !told.Own { // of a colleague's session, only that it is there
 		told.Remark, told.Minutes = "", 0
 	}
-	return stored.UnlessFailed(told, err)
+	return stored.ZeroOnError(told, err)
 }
 
 // serviceOf makes the service that a session is.
 func (f *caseTx) serviceOf(by domain.Actor, in Session) (care.Service, error) {
 	s := care.Service{Day: cmp.Or(in.Day, f.day(f.now)), Goal: in.Goal, Provider: by.Name, Remark: strings.TrimSpace(in.Remark)}
-	as, err1 := f.Assistance().gate().ProfessionIn(f.tx, by, f.c.ID)
+	as, err1 := f.Assistance().authorizer().ProfessionIn(f.tx, by, f.c.ID)
 	plans, err2 := records[care.Plan](f.tx, table.Plans, f.c.ID)
 	stays, err3 := records[care.Stay](f.tx, table.Stays, f.c.ID)
 	if err := errors.Join(err1, err2, err3); err != nil {
@@ -98,12 +98,12 @@ func (f *caseTx) serviceOf(by domain.Actor, in Session) (care.Service, error) {
 	if current := care.PlanOf(plans).Current; current != nil {
 		plan = current.Data
 	}
-	needs, reads := needsToKnow[as], f.gate.Check(f.tx, by, domain.AddToCase, &f.c) == nil
+	needs, reads := needsToKnow[as], f.authorizer.Check(f.tx, by, domain.AddToCase, &f.c) == nil
 	switch g, found := plan.Goal(in.Goal); {
 	case found && (g.Outcome == "" || in.Corrects != "") && (reads || needs.worksOn(by, g)):
 		s.Component, s.Activity, s.Base, s.Partner = g.Component, g.Activity, g.Base, g.Partner
 	case in.Goal != "" || len(needs.components) == 0:
-		return s, domain.Faulty(domain.Fault{Field: "goal", Words: "is not an open goal that you work on"})
+		return s, domain.Faulty(domain.FieldError{Field: "goal", Words: "is not an open goal that you work on"})
 	default:
 		s.Component, s.Activity, s.Base = needs.components[0], strings.TrimSpace(in.Activity), "harian"
 		if _, lives := care.CurrentStay(stays, f.cfg.Balai); lives {
@@ -112,7 +112,7 @@ func (f *caseTx) serviceOf(by domain.Actor, in Session) (care.Service, error) {
 			s.Base = "keluarga"
 		}
 	}
-	faults := domain.Checker(append(s.Check(), f.futureDayFaults("day", s.Day)...))
+	faults := domain.Checker(append(s.Check(), f.futureDayFieldErrors("day", s.Day)...))
 	if f.c.Died != "" && s.Day > f.c.Died {
 		faults.Addf("day", "is after the day on which the person died")
 	}
@@ -157,7 +157,9 @@ func (f *caseTx) putSession(all []care.Record[care.Service], s care.Service, in 
 	}
 	r := newRecord(f, s)
 	if len(sameDay) > 0 && !in.Again {
-		return r, domain.Faulty(domain.Fault{Field: "again", Words: "this is recorded for that day already; say so if it was a further session"})
+		return r, domain.Faulty(
+			domain.FieldError{Field: "again", Words: "this is recorded for that day already; say so if it was a further session"},
+		)
 	}
 	return r, saveRecord(f, table.Services, r)
 }

@@ -89,7 +89,7 @@ func oldEpisodes(tx domain.Tx, first domain.CaseID, who domain.PersonID) (shared
 
 func splitPerson(tx domain.Tx, first domain.CaseID, who domain.PersonID, here domain.BalaiCode) (err error) {
 	shared, cases := oldEpisodes(tx, first, who)
-	claims := map[domain.CaseID][]domain.Claim{}
+	claims := map[domain.CaseID][]domain.IdentityDetail{}
 	for _, claim := range shared.Claims {
 		id := first
 		if len(cases) > 0 && !claim.At.Equal(shared.Created) { // else it was typed as the first case was opened
@@ -118,8 +118,8 @@ func splitPerson(tx domain.Tx, first domain.CaseID, who domain.PersonID, here do
 			}
 		}
 		if !hasName(p) { // it was opened under the name that was known then, and must not become nobody's
-			lend(domain.Person{Claims: slices.DeleteFunc(slices.Clone(shared.Claims), func(c domain.Claim) bool {
-				return c.Kind == domain.ClaimAlias || c.At.After(e.Case.Opened)
+			lend(domain.Person{Claims: slices.DeleteFunc(slices.Clone(shared.Claims), func(c domain.IdentityDetail) bool {
+				return c.Kind == domain.DetailAlias || c.At.After(e.Case.Opened)
 			})})
 		}
 		if err := put(tx, table.Persons, e.Case.ID, string(who), e.Own); err != nil {
@@ -175,7 +175,7 @@ func guessCase(cases []domain.Case, by domain.UserID, at time.Time, came bool) d
 			})
 		})
 	}
-	groups := func(c domain.Case) int { return len(c.Secrecy) + len(c.Undecided()) }
+	groups := func(c domain.Case) int { return len(c.Confidentiality) + len(c.Undecided()) }
 	most := groups(slices.MaxFunc(cases, func(a, b domain.Case) int { return groups(a) - groups(b) }))
 	narrow(func(c domain.Case) bool { return groups(c) == most })
 	narrow(func(c domain.Case) bool { return by == c.Lead })

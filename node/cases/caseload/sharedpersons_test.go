@@ -14,16 +14,16 @@ import (
 
 func day(n int) time.Time { return start.AddDate(0, 0, n) }
 
-func oldCase(name domain.CaseID, lead domain.UserID, opened int, groups ...domain.Secrecy) domain.Case {
-	return domain.Case{ID: name, Person: "p", State: domain.Open, By: lead, Lead: lead, Opened: day(opened), Secrecy: groups}
+func oldCase(name domain.CaseID, lead domain.UserID, opened int, groups ...domain.ConfidentialityGroup) domain.Case {
+	return domain.Case{ID: name, Person: "p", State: domain.Open, By: lead, Lead: lead, Opened: day(opened), Confidentiality: groups}
 }
 
-func oldClaim(kind domain.ClaimKind, value string, by domain.UserID, at int) domain.Claim {
-	return domain.Claim{Kind: kind, Value: value, By: by, At: day(at), Balai: "SRK"}
+func oldClaim(kind domain.DetailKind, value string, by domain.UserID, at int) domain.IdentityDetail {
+	return domain.IdentityDetail{Kind: kind, Value: value, By: by, At: day(at), Balai: "SRK"}
 }
 
 // putShared writes a person as store format 2 had them.
-func putShared(tx domain.Tx, cases []domain.Case, claims ...domain.Claim) (err error) {
+func putShared(tx domain.Tx, cases []domain.Case, claims ...domain.IdentityDetail) (err error) {
 	p := domain.Person{ID: cases[0].Person, Claims: claims, Version: 9, Created: day(0)}
 	for i, c := range cases {
 		if p.Cases = append(p.Cases, c.ID); i > 0 {
@@ -35,7 +35,7 @@ func putShared(tx domain.Tx, cases []domain.Case, claims ...domain.Claim) (err e
 }
 
 func TestOldClaimsGoToTheirCases(t *testing.T) {
-	const alias, name = domain.ClaimAlias, domain.ClaimName
+	const alias, name = domain.DetailAlias, domain.DetailName
 	tppo, arrived := domain.SecretTPPO, oldCase("b", "ani", 10)
 	arrived.NumberThere = "MGL-2026-00001"
 	undecided := oldCase("b", "ani", 10)
@@ -44,47 +44,54 @@ func TestOldClaimsGoToTheirCases(t *testing.T) {
 	ended.State, ended.Ended = domain.Closed, day(5)
 	for title, tt := range map[string]struct {
 		cases  []domain.Case
-		claims []domain.Claim
+		claims []domain.IdentityDetail
 		a, b   []string // what the person of each case then is
 	}{
 		"one worker, in doubt": {
 			[]domain.Case{oldCase("a", "ani", -30), oldCase("b", "ani", 10, tppo)},
-			[]domain.Claim{oldClaim(name, "first", "ani", 0), oldClaim(alias, "before", "ani", 5), oldClaim(alias, "typed", "ani", 10), oldClaim(alias, "doubt", "ani", 11)},
+			[]domain.IdentityDetail{
+				oldClaim(name, "first", "ani", 0), oldClaim(alias, "before", "ani", 5), oldClaim(alias, "typed", "ani", 10),
+				oldClaim(alias, "doubt", "ani", 11),
+			},
 			[]string{"first", "before"}, []string{"first", "before", "typed", "doubt"},
 		},
 		"two workers and a third": {
 			[]domain.Case{oldCase("a", "ani", 0), oldCase("b", "budi", 10, tppo)},
-			[]domain.Claim{oldClaim(alias, "ani's", "ani", 11), oldClaim(alias, "budi's", "budi", 12), oldClaim(alias, "head's", "head", 13)},
+			[]domain.IdentityDetail{
+				oldClaim(alias, "ani's", "ani", 11), oldClaim(alias, "budi's", "budi", 12), oldClaim(alias, "head's", "head", 13),
+			},
 			[]string{"ani's"}, []string{"ani's", "budi's", "head's"},
 		},
 		"the first is secret": {
 			[]domain.Case{oldCase("a", "ani", 0, tppo), oldCase("b", "ani", 10)},
-			[]domain.Claim{oldClaim(name, "first", "ani", 0), oldClaim(name, "typed", "ani", 10), oldClaim(alias, "doubt", "ani", 11)},
+			[]domain.IdentityDetail{oldClaim(name, "first", "ani", 0), oldClaim(name, "typed", "ani", 10), oldClaim(alias, "doubt", "ani", 11)},
 			[]string{"first", "typed", "doubt"}, []string{"typed"},
 		},
 		"the author's other case had ended": {
 			[]domain.Case{ended, oldCase("b", "budi", 10, tppo)},
-			[]domain.Claim{oldClaim(name, "first", "ani", 0), oldClaim(domain.ClaimAddress, "hideout", "ani", 11)},
+			[]domain.IdentityDetail{oldClaim(name, "first", "ani", 0), oldClaim(domain.DetailAddress, "hideout", "ani", 11)},
 			[]string{"first"}, []string{"first", "hideout"},
 		},
 		"no name was typed after a secret one": {
 			[]domain.Case{oldCase("a", "ani", 0, tppo), oldCase("b", "budi", 10)},
-			[]domain.Claim{oldClaim(name, "first", "ani", 0), oldClaim(alias, "cover", "ani", 1), oldClaim(domain.ClaimAddress, "hideout", "ani", 2)},
+			[]domain.IdentityDetail{
+				oldClaim(name, "first", "ani", 0), oldClaim(alias, "cover", "ani", 1), oldClaim(domain.DetailAddress, "hideout", "ani", 2),
+			},
 			[]string{"first", "cover", "hideout", "first"}, []string{"first"},
 		},
 		"both are secret": {
 			[]domain.Case{oldCase("a", "ani", 0, tppo), oldCase("b", "budi", 10, tppo)},
-			[]domain.Claim{oldClaim(name, "first", "ani", 0), oldClaim(domain.ClaimAddress, "hideout", "ani", 1)},
+			[]domain.IdentityDetail{oldClaim(name, "first", "ani", 0), oldClaim(domain.DetailAddress, "hideout", "ani", 1)},
 			[]string{"first", "hideout"}, []string{"first"},
 		},
 		"secret by its category alone": {
 			[]domain.Case{oldCase("a", "ani", 0), undecided},
-			[]domain.Claim{oldClaim(alias, "doubt", "head", 11)},
+			[]domain.IdentityDetail{oldClaim(alias, "doubt", "head", 11)},
 			nil, []string{"doubt"},
 		},
 		"from another balai": {
 			[]domain.Case{oldCase("a", "ani", 0, tppo), arrived},
-			[]domain.Claim{oldClaim(alias, "first", "ani", 0), {Kind: name, Value: "came", At: day(3), Balai: "MGL"}},
+			[]domain.IdentityDetail{oldClaim(alias, "first", "ani", 0), {Kind: name, Value: "came", At: day(3), Balai: "MGL"}},
 			[]string{"first", "came"}, []string{"came"},
 		},
 	} {
@@ -100,7 +107,7 @@ func TestOldClaimsGoToTheirCases(t *testing.T) {
 						for _, claim := range surely(domain.PersonOf(tx, c)).Claims {
 							got = append(got, claim.Value)
 						}
-						if !slices.Equal(got, want) || c.Home != "" || len(surely(domain.CasesWithSecret(tx, c))) != 2 {
+						if !slices.Equal(got, want) || c.Home != "" || len(surely(domain.CasesIncludingConfidential(tx, c))) != 2 {
 							t.Errorf("case %s with home %q has %v, want %v", id, c.Home, got, want)
 						}
 					}
@@ -128,7 +135,7 @@ func TestOldVerdictsGoToTheirCases(t *testing.T) {
 				t.Errorf("under %s lies %+v", row[0], d)
 			}
 		}
-		if all := surely(domain.CasesWithSecret(tx, other)); len(all) != 3 {
+		if all := surely(domain.CasesIncludingConfidential(tx, other)); len(all) != 3 {
 			t.Errorf("%d of 3 cases are still joined", len(all))
 		}
 		return nil
@@ -143,7 +150,7 @@ func TestOldClaimsBesideADamagedCaseStayShut(t *testing.T) {
 	store := &domaintest.Store{}
 	cases := []domain.Case{oldCase("a", "ani", 0), oldCase("b", "ani", 10, domain.SecretHIV), oldCase("c", "ani", 20)}
 	ok(t, store.Update(ctx, func(tx domain.Tx) error {
-		return errors.Join(putShared(tx, cases, oldClaim(domain.ClaimAlias, "Melati", "ani", 10)), tx.Put(table.Cases, "b", "b", "no case"))
+		return errors.Join(putShared(tx, cases, oldClaim(domain.DetailAlias, "Melati", "ani", 10)), tx.Put(table.Cases, "b", "b", "no case"))
 	}))
 	ok(t, caseload.SplitSharedPersons(ctx, store, "SRK"))
 	ok(t, store.View(func(tx domain.Tx) error {

@@ -32,8 +32,8 @@ func said(t *testing.T, d *desk, by domain.Actor, id domain.CaseID, words ...str
 	return slices.DeleteFunc(words, func(w string) bool { return !strings.Contains(string(text), w) })
 }
 
-func claim(kind domain.ClaimKind, value string) domain.Claim {
-	return domain.Claim{Kind: kind, Value: value}
+func claim(kind domain.DetailKind, value string) domain.IdentityDetail {
+	return domain.IdentityDetail{Kind: kind, Value: value}
 }
 
 // A woman in hiding must not be found by a colleague who opens a new episode.
@@ -52,17 +52,18 @@ func TestANewEpisodeOpensNothingOfTheFormer(t *testing.T) {
 	ok(t, err)
 	ok(t, d.Rebuild(ctx, nil))
 	d.allow(byLead)
-	first := opened(t, d, named("Sri Rahayu"), claim(domain.ClaimNIK, "3372041708150042"), claim(domain.ClaimDomicile, "Gang Kenari"))
+	first := opened(t, d, named("Sri Rahayu"), claim(domain.DetailNIK, "3372041708150042"), claim(domain.DetailDomicile, "Gang Kenari"))
 
 	again := domain.Intake{
-		Again: first.ID, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.Claim{claim(domain.ClaimAlias, "Yayuk")},
+		Again: first.ID, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
+		Claims: []domain.IdentityDetail{claim(domain.DetailAlias, "Yayuk")},
 	}
 	second, p, _, err := d.Open(ctx, colleague, again)
 	ok(t, err)
-	if len(p.Claims) != 1 || p.Value(domain.ClaimAlias) != "Yayuk" {
+	if len(p.Claims) != 1 || p.Value(domain.DetailAlias) != "Yayuk" {
 		t.Errorf("who opens the new episode is told %+v", p.Claims)
 	}
-	_, _, err = d.AddClaims(ctx, worker, first.ID, []domain.Claim{claim(domain.ClaimPhone, "081299887766")})
+	_, _, err = d.AddClaims(ctx, worker, first.ID, []domain.IdentityDetail{claim(domain.DetailPhone, "081299887766")})
 	ok(t, err)
 	if got := said(t, d, colleague, second.ID, "Rahayu", "3372041708150042", "Kenari", "081299887766"); len(got) > 0 {
 		t.Errorf("who leads the new episode reads %v", got)
@@ -76,7 +77,7 @@ func TestANewEpisodeOpensNothingOfTheFormer(t *testing.T) {
 	if len(told) != 1 || told[0].Kind != access.NoticeEpisode || told[0].Case != first.ID || told[0].By != "Wati" {
 		t.Errorf("who leads the former case is told %+v", told)
 	}
-	lines := slices.DeleteFunc(d.trail.lines(), func(l domain.Line) bool { return l.Case != first.ID || l.User != colleague.User })
+	lines := slices.DeleteFunc(d.trail.lines(), func(l domain.AuditEntry) bool { return l.Case != first.ID || l.User != colleague.User })
 	if len(lines) != 1 || lines[0].What != "new episode" {
 		t.Errorf("the trail of the former case says %+v", lines)
 	}
@@ -86,17 +87,18 @@ func TestANewEpisodeOpensNothingOfTheFormer(t *testing.T) {
 // each reads what was written down with their own.
 func TestOneRecordIsReadCaseByCase(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
-	first := opened(t, d, named("Sri Rahayu"), claim(domain.ClaimDomicile, "Gang Kenari"))
+	first := opened(t, d, named("Sri Rahayu"), claim(domain.DetailDomicile, "Gang Kenari"))
 	second, _, _, err := d.Open(ctx, worker, domain.Intake{
-		Again: first.ID, Lead: colleague.User, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.Claim{claim(domain.ClaimAlias, "Yayuk")},
+		Again: first.ID, Lead: colleague.User, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
+		Claims: []domain.IdentityDetail{claim(domain.DetailAlias, "Yayuk")},
 	})
 	ok(t, err)
 	if second.Person != first.Person {
 		t.Fatal("who may read the former case goes on with its record")
 	}
-	_, _, err = d.AddClaims(ctx, colleague, second.ID, []domain.Claim{claim(domain.ClaimMarks, "tahi lalat")})
+	_, _, err = d.AddClaims(ctx, colleague, second.ID, []domain.IdentityDetail{claim(domain.DetailMarks, "tahi lalat")})
 	ok(t, err)
-	_, _, err = d.AddClaims(ctx, worker, first.ID, []domain.Claim{claim(domain.ClaimPhone, "081299887766")})
+	_, _, err = d.AddClaims(ctx, worker, first.ID, []domain.IdentityDetail{claim(domain.DetailPhone, "081299887766")})
 	ok(t, err)
 	d.allow(byLead)
 	if got := said(t, d, colleague, second.ID, "Yayuk", "tahi lalat", "Rahayu", "Kenari", "081299887766"); !slices.Equal(got, []string{"Yayuk", "tahi lalat"}) {
@@ -113,7 +115,7 @@ func TestOfACaseThatLeftOnlyTheWayIsTold(t *testing.T) {
 	d := newDesk(t, "MGL", wib)
 	d.allow(byLead)
 	c := furnished(t, d, false)
-	_, _, err := d.AddClaims(ctx, worker, c.ID, []domain.Claim{named("Sri Rahayu"), claim(domain.ClaimDomicile, "Gang Kenari")})
+	_, _, err := d.AddClaims(ctx, worker, c.ID, []domain.IdentityDetail{named("Sri Rahayu"), claim(domain.DetailDomicile, "Gang Kenari")})
 	ok(t, err)
 	sharing, err := d.AddConsent(ctx, worker, c.ID, domain.Consent{Scope: domain.ForSharing, Recipient: "SRK", Purpose: "rujukan", How: "thumbprint", GivenBy: "person"})
 	ok(t, err)
@@ -171,22 +173,22 @@ func TestOnlyWhoGrantsTakesACaseOutOfItsGroup(t *testing.T) {
 		return (act == domain.GrantSecrecy) == (by.User == head.User) || act == domain.Register
 	})
 	c, _, _, err := d.Open(ctx, worker, domain.Intake{
-		Secrecy: []domain.Secrecy{domain.SecretHIV}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
+		Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
 	})
 	ok(t, err)
-	none, both, need := []domain.Secrecy{}, []domain.Secrecy{domain.SecretHIV, domain.SecretABH}, "kursi roda"
+	none, both, need := []domain.ConfidentialityGroup{}, []domain.ConfidentialityGroup{domain.SecretHIV, domain.SecretABH}, "kursi roda"
 	const why = "hasil ulang: bukan kasus HIV"
-	_, err = d.Edit(ctx, worker, c.ID, c.Version, domain.Patch{Secrecy: &none, Why: why})
+	_, err = d.Edit(ctx, worker, c.ID, c.Version, domain.Patch{Confidentiality: &none, Why: why})
 	kind(t, err, domain.Forbidden)
-	_, err = d.Edit(ctx, head, c.ID, c.Version, domain.Patch{Secrecy: &none})
+	_, err = d.Edit(ctx, head, c.ID, c.Version, domain.Patch{Confidentiality: &none})
 	kind(t, err, domain.Invalid)
-	_, err = d.Edit(ctx, head, c.ID, c.Version, domain.Patch{Secrecy: &none, Why: why, Need: &need})
+	_, err = d.Edit(ctx, head, c.ID, c.Version, domain.Patch{Confidentiality: &none, Why: why, Need: &need})
 	kind(t, err, domain.Conflict)
-	now, err := d.Edit(ctx, worker, c.ID, c.Version, domain.Patch{Secrecy: &both})
+	now, err := d.Edit(ctx, worker, c.ID, c.Version, domain.Patch{Confidentiality: &both})
 	ok(t, err)
-	now, err = d.Edit(ctx, head, c.ID, now.Version, domain.Patch{Secrecy: &none, Why: why})
+	now, err = d.Edit(ctx, head, c.ID, now.Version, domain.Patch{Confidentiality: &none, Why: why})
 	ok(t, err)
-	if len(now.Secrecy) != 0 {
-		t.Errorf("it is still in %v", now.Secrecy)
+	if len(now.Confidentiality) != 0 {
+		t.Errorf("it is still in %v", now.Confidentiality)
 	}
 }

@@ -15,7 +15,7 @@ import (
 // part by itself; this one needs a single transaction and a single audit line.
 type Situation struct {
 	Course
-	Moments  []Moment        // the history with the newest notes only, newest first
+	Moments  []TimelineEntry // the history with the newest notes only, newest first
 	Notes    *noteindex.List `json:"-"` // all of them, without their words
 	Dues     []care.Due      // the soonest first
 	Contacts []Contact       // who may be invited or called: nobody barred, and no reporter who stays unnamed
@@ -34,7 +34,7 @@ func (cs *Cases) Situation(
 	ctx context.Context, by domain.Actor, id domain.CaseID, lang domain.Language,
 ) (Situation, error) {
 	var s Situation
-	err := cs.cfg.ReadCase(ctx, by, domain.ReadCase, ofTimeline, id, func(tx *domain.Reader, c domain.Case) error {
+	err := cs.cfg.ReadCase(ctx, by, domain.ReadCase, ofTimeline, id, func(tx *domain.GuardedTx, c domain.Case) error {
 		var err error
 		if s.Notes, err = noteindex.Of(tx, id); err != nil {
 			return err
@@ -48,9 +48,9 @@ func (cs *Cases) Situation(
 		if err != nil {
 			return err
 		}
-		slices.SortFunc(moments, func(a, b placedMoment) int { return cmp.Compare(a.key, b.key) })
+		slices.SortFunc(moments, func(a, b placedEntry) int { return cmp.Compare(a.key, b.key) })
 		for _, m := range moments {
-			s.Moments = append(s.Moments, m.Moment)
+			s.Moments = append(s.Moments, m.TimelineEntry)
 		}
 		if s.Course, err = cs.courseOf(tx, c); err != nil {
 			return err
@@ -71,5 +71,5 @@ func (cs *Cases) Situation(
 		s.Readers, err = cs.otherReaders(tx, by, c, false)
 		return err
 	})
-	return stored.UnlessFailed(s, err)
+	return stored.ZeroOnError(s, err)
 }

@@ -26,11 +26,11 @@ func TestContactsRespectWhatPeopleAskedFor(t *testing.T) {
 	}
 	circle, err := d.Circle(ctx, worker, c.ID, "en")
 	ok(t, err)
-	var got []care.SomeoneDetails
+	var got []care.RelatedPersonDetails
 	for _, a := range circle.People {
-		got = append(got, a.SomeoneDetails)
+		got = append(got, a.RelatedPersonDetails)
 	}
-	want := []care.SomeoneDetails{
+	want := []care.RelatedPersonDetails{
 		{Name: "H. Darto", Guardian: true, Barred: true},
 		{Name: "Endang", Relation: "Mother", Phone: "0800 2"},
 	}

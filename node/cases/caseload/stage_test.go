@@ -18,7 +18,7 @@ type stagedCase struct {
 	domain.Case
 }
 
-func staged(t *testing.T, at time.Time, claims ...domain.Claim) stagedCase {
+func staged(t *testing.T, at time.Time, claims ...domain.IdentityDetail) stagedCase {
 	d := newDesk(t, "SRK", wib)
 	c, _, _, err := d.Open(ctx, worker, domain.Intake{At: at, Urgency: domain.NotUrgent, Basis: domain.ByConsent, Claims: claims})
 	ok(t, err)
@@ -64,10 +64,10 @@ func (s stagedCase) stands(stage domain.Stage, next domain.Milestone) {
 }
 
 // moves are the dated steps, oldest first.
-func (s stagedCase) moves() (steps []domain.Step, days []domain.Day) {
+func (s stagedCase) moves() (steps []domain.HistoryEntry, days []domain.Day) {
 	s.t.Helper()
-	all := slices.DeleteFunc(s.export(s.t, s.ID).Steps, func(step domain.Step) bool { return !step.Dated() })
-	slices.SortFunc(all, func(a, b domain.Step) int { return a.At.Compare(b.At) })
+	all := slices.DeleteFunc(s.export(s.t, s.ID).Steps, func(step domain.HistoryEntry) bool { return !step.Dated() })
+	slices.SortFunc(all, func(a, b domain.HistoryEntry) int { return a.At.Compare(b.At) })
 	for i, step := range all {
 		if i > 0 && (step.Stage <= all[i-1].Stage || !step.At.After(all[i-1].At)) {
 			s.t.Fatalf("the steps are out of order: %+v", all)
@@ -259,7 +259,7 @@ func TestTheDecisionsOfAConferenceBecomeTasks(t *testing.T) {
 	s := staged(t, time.Time{})
 	call := care.Task{What: "Telepon Dinsos", Due: "2026-03-09"}
 	err := s.confer("psikolog", call, care.Task{What: "Tanpa hari"})
-	if faults := domain.Faults(err); len(faults) != 1 || faults[0].Field != "tasks.1.due" {
+	if faults := domain.FieldErrors(err); len(faults) != 1 || faults[0].Field != "tasks.1.due" {
 		t.Fatalf("a task without a day: %v", err)
 	}
 	ok(t, s.confer("psikolog", call))
@@ -296,13 +296,13 @@ func TestGoalsAreProposedFromTheAssessment(t *testing.T) {
 }
 
 func TestQuestionsThatCannotApplyAreNotAsked(t *testing.T) {
-	person := func(sex, born string) []domain.Claim {
-		return []domain.Claim{
-			{Kind: domain.ClaimSex, Value: sex, Standing: domain.Stated}, {Kind: domain.ClaimBorn, Value: born, Standing: domain.Stated},
+	person := func(sex, born string) []domain.IdentityDetail {
+		return []domain.IdentityDetail{
+			{Kind: domain.DetailSex, Value: sex, Standing: domain.Stated}, {Kind: domain.DetailBorn, Value: born, Standing: domain.Stated},
 		}
 	}
 	for name, tt := range map[string]struct {
-		claims []domain.Claim
+		claims []domain.IdentityDetail
 		asked  []string
 	}{
 		"a woman of 70": {person("P", "1956"), nil},
@@ -331,7 +331,8 @@ func TestQuestionsThatCannotApplyAreNotAsked(t *testing.T) {
 		t.Errorf("after an answer he is asked %v", got)
 	}
 	_, err = s.Forms().Sign(ctx, worker, s.ID, sheet.ID, forms.Signature{Profession: forms.SocialWorker})
-	if faults := domain.Faults(err); len(faults) == 0 || slices.ContainsFunc(faults, func(f domain.Fault) bool { return f.Field == "bersalin.bidan" }) {
+	if faults := domain.FieldErrors(err); len(faults) == 0 ||
+		slices.ContainsFunc(faults, func(f domain.FieldError) bool { return f.Field == "bersalin.bidan" }) {
 		t.Errorf("his signature lacks %v", faults)
 	}
 }

@@ -31,13 +31,13 @@ func (f *caseTx) followWork() error {
 	}
 	for _, at := range times {
 		f.c.Stage++
-		s := domain.Step{ID: f.cfg.NewID(), Case: f.c.ID, At: at, By: f.by, Balai: f.cfg.Balai, What: domain.WasMoved, Stage: f.c.Stage}
+		s := domain.HistoryEntry{ID: f.cfg.NewID(), Case: f.c.ID, At: at, By: f.by, Balai: f.cfg.Balai, What: domain.WasMoved, Stage: f.c.Stage}
 		if f.day(at) == f.day(f.now) {
 			s.Clock = f.clockIsWrong()
 		} else {
 			s.Written = f.now
 		}
-		if err := put(f.tx, table.Steps, f.c.ID, s.ID, stepRow{Step: s, ByWork: true}); err != nil {
+		if err := put(f.tx, table.Steps, f.c.ID, s.ID, stepRow{HistoryEntry: s, ByWork: true}); err != nil {
 			return err
 		}
 	}
@@ -50,7 +50,7 @@ func (f *caseTx) onShortPath(w stagework.Work) (bool, error) {
 	if f.c.Stage != domain.Access || w.Has(domain.Assessed) || w.Has(domain.Planned) {
 		return false, nil
 	}
-	ofBalai, err := ModeOfBalai(f.tx)
+	ofBalai, err := modeOfBalai(f.tx)
 	mode := ModeOfCase(f.c, ofBalai)
 	return mode == domain.SRP || mode == domain.SEP, err
 }

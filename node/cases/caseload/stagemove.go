@@ -32,7 +32,7 @@ func (cs *Cases) MoveStage(ctx context.Context, by domain.Actor, id domain.CaseI
 func (cs *Cases) MoveBack(ctx context.Context, by domain.Actor, id domain.CaseID, version uint64, to domain.Stage, why string, day domain.Day) (domain.Case, error) {
 	return cs.changeStage(ctx, by, id, version, why, day, func(f *caseTx, _ []stepRow) error {
 		if to > f.c.Stage && to.Valid() {
-			return domain.Faulty(domain.Fault{Field: "stage", Words: "is not an earlier stage"})
+			return domain.Faulty(domain.FieldError{Field: "stage", Words: "is not an earlier stage"})
 		}
 		return f.moveByHand(to, why)
 	})
@@ -69,7 +69,7 @@ func (f *caseTx) moveByHand(to domain.Stage, why string) error {
 		return err
 	}
 	f.c = next
-	if err := f.Step(domain.Step{What: domain.WasMoved, Words: why}); err != nil {
+	if err := f.Step(domain.HistoryEntry{What: domain.WasMoved, Words: why}); err != nil {
 		return err
 	}
 	return f.Timeline().TakeAsKnown(domain.Termination, "")

@@ -17,7 +17,7 @@ func (f *caseTx) StageWork() stagework.Reader {
 	return stagework.Reader{File: f, NewConsent: f.newConsent, OtherBasis: otherBasis, FilledDomains: f.filledDomains}
 }
 
-func (f *caseTx) filledDomains(s forms.Sheet, latest map[string]forms.Answer) (int, error) {
+func (f *caseTx) filledDomains(s forms.FormInstance, latest map[string]forms.SavedSection) (int, error) {
 	form, err := forms.ClassifiedOfCase(f.tx, f.c.ID, s.Form)
 	if err != nil {
 		return 0, err

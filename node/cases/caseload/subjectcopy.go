@@ -16,7 +16,7 @@ import (
 func (b Bundle) ForSubject() Bundle {
 	b.Notes = slices.DeleteFunc(slices.Clone(b.Notes), func(n domain.Note) bool { return n.Confidential })
 	b.Care = b.Care.WithoutDangers(danger.Entry.Confidential)
-	b.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) { s.Signatures = nil })
+	b.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.FormInstance) { s.Signatures = nil })
 	return b.withoutReporters().withoutAuthors()
 }
 
@@ -24,12 +24,12 @@ func (b Bundle) ForSubject() Bundle {
 func (b Bundle) withoutAuthors() Bundle {
 	b.Notes = clearedCopy(b.Notes, func(n *domain.Note) { n.By = "" })
 	b.Case.By, b.Case.Lead = "", ""
-	b.Person.Claims = clearedCopy(b.Person.Claims, func(c *domain.Claim) { c.By = "" })
-	b.Steps = clearedCopy(b.Steps, func(s *domain.Step) { s.By = "" })
+	b.Person.Claims = clearedCopy(b.Person.Claims, func(c *domain.IdentityDetail) { c.By = "" })
+	b.Steps = clearedCopy(b.Steps, func(s *domain.HistoryEntry) { s.By = "" })
 	b.Documents = clearedCopy(b.Documents, func(d *domain.Document) { d.By = "" })
 	b.Consents = clearedCopy(b.Consents, func(c *domain.Consent) { c.By = "" })
-	b.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.Sheet) { s.By = "" })
-	b.Filled.Answers = clearedCopy(b.Filled.Answers, func(a *forms.Answer) { a.By = "" })
+	b.Filled.Sheets = clearedCopy(b.Filled.Sheets, func(s *forms.FormInstance) { s.By = "" })
+	b.Filled.Answers = clearedCopy(b.Filled.Answers, func(a *forms.SavedSection) { a.By = "" })
 	b.Retractions = clearedCopy(b.Retractions, func(r *revocation.Retraction) { r.By = "" })
 	b.Care = b.Care.WithoutAccounts()
 	b.Letters = clearedCopy(b.Letters, func(l *letter.Letter) { l.By, l.Steps = "", nil })
@@ -46,7 +46,7 @@ func clearedCopy[T any](list []T, clear func(*T)) []T {
 
 // WithOpenAnswers returns b without the answers that are closed to a reader. tx has opened the case.
 func (b Bundle) WithOpenAnswers(tx domain.Tx, sees forms.Sight) (Bundle, error) {
-	var open []forms.Answer
+	var open []forms.SavedSection
 	for _, sheet := range b.Filled.Sheets {
 		form, err := forms.ClassifiedOfCase(tx, b.Case.ID, sheet.Form)
 		if err != nil {
@@ -67,10 +67,10 @@ func (b Bundle) WithOpenAnswers(tx domain.Tx, sees forms.Sight) (Bundle, error) 
 }
 
 // WithVisibleLetters returns b without what its letters copy from parts of the case that by may not see.
-func (b Bundle) WithVisibleLetters(tx domain.Tx, gate domain.Gate, by domain.Actor) (_ Bundle, err error) {
+func (b Bundle) WithVisibleLetters(tx domain.Tx, authorizer domain.Authorizer, by domain.Actor) (_ Bundle, err error) {
 	b.Letters = slices.Clone(b.Letters)
 	for i, l := range b.Letters {
-		if b.Letters[i].Parts, _, err = l.VisibleParts(tx, gate, by, b.Case); err != nil {
+		if b.Letters[i].Parts, _, err = l.VisibleParts(tx, authorizer, by, b.Case); err != nil {
 			return Bundle{}, err
 		}
 	}

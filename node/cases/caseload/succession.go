@@ -46,7 +46,7 @@ func SuccessionOf(tx domain.Tx, c domain.Case) (*Succession, error) {
 	return s, errors.Join(personErr, restrictionErr, holdErr)
 }
 
-func (s *Succession) check() []domain.Fault {
+func (s *Succession) check() []domain.FieldError {
 	if s == nil {
 		return nil
 	}
@@ -64,16 +64,16 @@ func (s *Succession) check() []domain.Fault {
 		return f
 	}
 	for i, h := range s.Holders {
-		f.Within(domain.Indexed("holders", i), checkInherited(h))
+		f.Within(domain.IndexedFieldName("holders", i), checkInherited(h))
 	}
 	for i, t := range s.Ties {
-		f.Within(domain.Indexed("ties", i), t.check())
+		f.Within(domain.IndexedFieldName("ties", i), t.check())
 	}
 	return f
 }
 
 // checkInherited demands a name, so that a merged balai cannot make its successor send messages to another node.
-func checkInherited(h feature.Holding) []domain.Fault {
+func checkInherited(h feature.Holding) []domain.FieldError {
 	var f domain.Checker
 	f.NeedBalai("holder", h.Holder)
 	f.NeedBalai("givenBy", h.GivenBy)

@@ -56,7 +56,7 @@ func TiesOf(tx domain.Tx, c domain.Case) ([]Tie, error) {
 	return ties, nil
 }
 
-func (t Tie) check() []domain.Fault {
+func (t Tie) check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedID("handle", t.Handle)
 	if t.Judgement != nil {
@@ -95,7 +95,7 @@ func (m *merger) restoreTie(t Tie) error {
 	if err != nil || have.Verdict != "" && !have.At.Before(t.Judgement.At) {
 		return err
 	}
-	m.tx.After(func() { m.waits.Changed(id) })
+	m.tx.After(func() { m.taskIndex.Changed(id) })
 	// No event is raised: what followed from the verdict at the merged balai has come with the two files.
 	_, err = m.judge(other, domain.Judgement{Verdict: t.Judgement.Verdict, Why: t.Judgement.Why, At: t.Judgement.At})
 	return err

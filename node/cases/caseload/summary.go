@@ -33,16 +33,16 @@ type Summary struct {
 
 // Summary returns what is known of the person of a case. The error is NotFound or Forbidden.
 func (cs *Cases) Summary(ctx context.Context, by domain.Actor, id domain.CaseID, lang domain.Language) (Summary, error) {
-	return read(ctx, cs, by, ofCase, id, func(r *domain.Reader, c domain.Case) (Summary, error) {
+	return read(ctx, cs, by, ofCase, id, func(r *domain.GuardedTx, c domain.Case) (Summary, error) {
 		return cs.SummaryIn(r, by, c, lang)
 	})
 }
 
 // SummaryIn is Summary for a caller who has checked that by may read the case.
-func (cs *Cases) SummaryIn(r *domain.Reader, by domain.Actor, c domain.Case, lang domain.Language) (Summary, error) {
+func (cs *Cases) SummaryIn(r *domain.GuardedTx, by domain.Actor, c domain.Case, lang domain.Language) (Summary, error) {
 	sees := cs.sightOf(r, by, c)
 	filled, err1 := answersFor(r, c, sees)
-	person, err2 := domain.PersonFor(r, cs.gate, by, c)
+	person, err2 := domain.PersonFor(r, cs.authorizer, by, c)
 	contacts, err3 := cs.contacts(r, by, c, lang, sees)
 	stays, err4 := records[care.Stay](r, table.Stays, c.ID)
 	if err := cmp.Or(err1, err2, err3, err4); err != nil {
@@ -50,7 +50,7 @@ func (cs *Cases) SummaryIn(r *domain.Reader, by domain.Actor, c domain.Case, lan
 	}
 	s := Summary{Findings: filled.Findings(lang), Case: c, Person: person, Contacts: contacts}
 	s.commonContacts = filled.Contacts()
-	s.Sensitive = cs.gate.MaySee(r, by, c, domain.Specific, "") == nil
+	s.Sensitive = cs.authorizer.MaySee(r, by, c, domain.Specific, "") == nil
 	if stay, housed := care.CurrentStay(stays, cs.cfg.Balai); housed {
 		s.Bed = stay.Data.Place
 	}
@@ -63,12 +63,12 @@ func (cs *Cases) SummaryIn(r *domain.Reader, by domain.Actor, c domain.Case, lan
 }
 
 // reveals reports whether naming something of a group would tell more than every reader of the case knows.
-func (s Summary) reveals(group domain.Secrecy) bool {
+func (s Summary) reveals(group domain.ConfidentialityGroup) bool {
 	return !copyrules.MayPrefill(s.Case, group)
 }
 
 // addHealth adds allergies and medicines, without those of closed groups.
-func (s *Summary) addHealth(tx domain.Tx, filled forms.FilledForms, now time.Time, closed func(domain.Secrecy) bool) error {
+func (s *Summary) addHealth(tx domain.Tx, filled forms.FilledForms, now time.Time, closed func(domain.ConfidentialityGroup) bool) error {
 	p, err := personFileOf(tx, s.Case)
 	if err != nil {
 		return err
@@ -92,7 +92,7 @@ func (s *Summary) addHealth(tx domain.Tx, filled forms.FilledForms, now time.Tim
 		}
 	}
 	for _, m := range withoutListed(filled.Medicines(), list) {
-		switch group := care.SecrecyOfMedicine(m.String()); {
+		switch group := care.ConfidentialityOfMedicine(m.String()); {
 		case group != "" && closed(group):
 		case s.reveals(group):
 			s.Withheld++
@@ -110,8 +110,8 @@ func answersFor(tx domain.Tx, c domain.Case, sees forms.Sight) (forms.FilledForm
 	if err != nil {
 		return filled, err
 	}
-	var seen []forms.Answer
-	err = eachLatestAnswer(tx, c.ID, filled, func(form forms.Classified, section forms.Section, a forms.Answer) {
+	var seen []forms.SavedSection
+	err = eachLatestAnswer(tx, c.ID, filled, func(form forms.Classified, section forms.Section, a forms.SavedSection) {
 		if section, a = form.Open(section, a, sees); a.Version > 0 {
 			_, copied := form.Open(section, a, forms.WithoutGrants)
 			a.Values = copied.Values
@@ -119,5 +119,5 @@ func answersFor(tx domain.Tx, c domain.Case, sees forms.Sight) (forms.FilledForm
 		}
 	})
 	filled.Answers = seen
-	return stored.UnlessFailed(filled, err)
+	return stored.ZeroOnError(filled, err)
 }

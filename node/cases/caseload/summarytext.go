@@ -91,7 +91,7 @@ func (s Summary) KnownAnswers(form, section string) forms.Values {
 	for _, m := range s.Medicines {
 		medicines = append(medicines, m.Name)
 	}
-	home := cmp.Or(s.Housing, s.Person.Value(domain.ClaimDomicile))
+	home := cmp.Or(s.Housing, s.Person.Value(domain.DetailDomicile))
 	switch at := form + " " + section; {
 	case at == "F2 kesehatan" && len(medicines) > 0:
 		return forms.Values{"obat": {forms.Yes}, "obat_apa": {strings.Join(medicines, "; ")}}

@@ -39,7 +39,7 @@ func (k *Care) finishVisit(
 		}
 		return f.addVisitNote(by, result, fears)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 func (f *caseTx) addVisitNote(by domain.Actor, text string, fears danger.Kind) error {

@@ -10,7 +10,7 @@ import (
 )
 
 // quotesClosedNote reports whether d is the task to read a note that a repair has closed to by. It repeats the note's words.
-func quotesClosedNote(tx domain.Tx, gate Gate, by domain.Actor, d care.Due) (bool, error) {
+func quotesClosedNote(tx domain.Tx, authorizer Authorizer, by domain.Actor, d care.Due) (bool, error) {
 	if d.ID == "" || d.For == "" {
 		return false, nil
 	}
@@ -23,16 +23,16 @@ func quotesClosedNote(tx domain.Tx, gate Gate, by domain.Actor, d care.Due) (boo
 		return false, err
 	}
 	c, err := domain.CaseOf(tx, d.Case)
-	return unchecked.Closes(note.Written) && gate.Check(tx, by, domain.ReadCase, &c) != nil, err
+	return unchecked.Closes(note.Written) && authorizer.Check(tx, by, domain.ReadCase, &c) != nil, err
 }
 
 // bansAsWarnings keeps the contact bans in sight of those who read them in the file, while a repair has closed it.
-func bansAsWarnings(tx domain.Tx, gate access.Gate, by domain.Actor, file personFile) (list []PersonWarning, _ error) {
+func bansAsWarnings(tx domain.Tx, authorizer access.Authorizer, by domain.Actor, file personFile) (list []PersonWarning, _ error) {
 	unchecked, err := restorestate.UncheckedOf(tx, file.own().ID)
 	if err != nil || !unchecked.IsSet() {
 		return nil, err
 	}
-	sawBans := gate.Ever(by, domain.ReadCase) && gate.MaySee(tx, by, file.own(), domain.Specific, "") == nil
+	sawBans := authorizer.Ever(by, domain.ReadCase) && authorizer.MaySee(tx, by, file.own(), domain.Specific, "") == nil
 	if !sawBans {
 		return nil, nil
 	}

@@ -40,7 +40,7 @@ func (a Assistance) overdueVisits(tx domain.Tx) ([]Draft, error) {
 // OverdueVisits returns the visits that nobody has filed for UnfiledDays. Only the head may ask.
 func (a Assistance) OverdueVisits(ctx context.Context, by domain.Actor) ([]OverdueVisit, error) {
 	list := []OverdueVisit{}
-	err := a.cs.cfg.ForReading().Read(ctx, by, access.AllowOffline, ofList, func(tx *domain.Reader) error {
+	err := a.cs.cfg.ForReading().Read(ctx, by, access.AllowOffline, ofList, func(tx *domain.GuardedTx) error {
 		visits, err := a.overdueVisits(tx)
 		for _, d := range visits {
 			holder, err := accountOf(tx, d.By)
@@ -51,20 +51,20 @@ func (a Assistance) OverdueVisits(ctx context.Context, by domain.Actor) ([]Overd
 		}
 		return err
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // A Matcher returns the protection that the cases of this balai give to data about the person whom claims describe.
-type Matcher func(claims []domain.Claim) disclosure.Protection
+type Matcher func(claims []domain.IdentityDetail) disclosure.Protection
 
 // Match is the Matcher of the balai. It counts every case that a search for duplicates finds, whoever asks.
 // While the search index is being built, any case may match, so the data needs every grant.
-func (a Assistance) Match(claims []domain.Claim) (p disclosure.Protection) {
+func (a Assistance) Match(claims []domain.IdentityDetail) (p disclosure.Protection) {
 	if len(claims) == 0 {
 		return p
 	}
 	if !a.cs.indexer.IsReady() {
-		return disclosure.Protection{Groups: slices.Clone(domain.Secrecies)}
+		return disclosure.Protection{Groups: slices.Clone(domain.ConfidentialityGroups)}
 	}
 	claims, _ = domain.ResolveRegions(claims)
 	for _, m := range a.cs.cfg.Index.Doubles(domain.Person{Claims: claims}, 4*maxDoubles) {
@@ -76,7 +76,7 @@ func (a Assistance) Match(claims []domain.Claim) (p disclosure.Protection) {
 // checkRecipient refuses a colleague who may not know of every case that a visit may be about.
 func (a Assistance) checkRecipient(tx domain.Tx, visit Draft, to domain.User) error {
 	who := strings.TrimSpace(strings.Join(visit.Fields["who"], " "))
-	p := a.Match([]domain.Claim{{Kind: domain.ClaimName, Value: who, Standing: domain.Stated}})
+	p := a.Match([]domain.IdentityDetail{{Kind: domain.DetailName, Value: who, Standing: domain.Stated}})
 	if strings.ContainsFunc(who, unicode.IsDigit) { // a case number or a NIK
 		p.Cases = append(p.Cases, a.cs.cfg.Index.Find(domain.Query{Text: who, Limit: maxLimit})...)
 	}
@@ -84,19 +84,19 @@ func (a Assistance) checkRecipient(tx domain.Tx, visit Draft, to domain.User) er
 	if err != nil {
 		return err
 	}
-	opens, err := p.OpensTo(tx, a.cs.gate, domain.Actor{User: to.ID, Roles: to.Roles, Unit: to.Unit, Grants: grants})
+	opens, err := p.OpensTo(tx, a.cs.authorizer, domain.Actor{User: to.ID, Roles: to.Roles, Unit: to.Unit, Grants: grants})
 	if err != nil || opens {
 		return err
 	}
-	return domain.Faulty(domain.Fault{Field: "to", Words: "may not read this visit: choose somebody with the grant"})
+	return domain.Faulty(domain.FieldError{Field: "to", Words: "may not read this visit: choose somebody with the grant"})
 }
 
 // PassVisit gives an overdue visit to a social worker or a supervisor, who then reads and files it.
 // They must pass the protection of its person.
 // The error is Invalid with the field "to", NotFound or Forbidden.
 func (a Assistance) PassVisit(ctx context.Context, by domain.Actor, id string, to domain.UserID) error {
-	return a.cs.cfg.Write(ctx, by, access.AllowOffline, ofNotes, func(tx *domain.Reader) error {
-		nobody := domain.Faulty(domain.Fault{Field: "to", Words: "is missing"})
+	return a.cs.cfg.Write(ctx, by, access.AllowOffline, ofNotes, func(tx *domain.GuardedTx) error {
+		nobody := domain.Faulty(domain.FieldError{Field: "to", Words: "is missing"})
 		if !domain.IsID(string(to)) {
 			return nobody
 		}

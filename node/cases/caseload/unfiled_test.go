@@ -16,7 +16,7 @@ func TestAVisitIsPassedOnlyToWhoMayKnowOfItsPerson(t *testing.T) {
 	for _, who := range []string{"Siti Aminah", w.c.Number} {
 		surely(a.ReceiveVisit(ctx, writer, sealVisit(rule, writer, visitTo(who, start.AddDate(-1, 0, 0)))))
 	}
-	w.change(t, func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} })
+	w.change(t, func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} })
 	w.at(start.AddDate(0, 0, 8))
 	in := access.NewUser{Login: "rekan", Name: "Uji", Roles: []domain.Role{domain.Worker}, Password: "kuda laut makan pisang"}
 	colleague := surely(w.accounts.Create(ctx, teamAdmin, in)).ID

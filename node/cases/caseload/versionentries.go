@@ -241,13 +241,13 @@ func (v versions) laterRefusal(change KeptChange) (string, error) {
 		if ended.Refused || !change.names(table.Consents, string(ended.ID)) {
 			continue
 		}
-		for _, no := range consents {
-			isLater := no.Withdrawn.After(ended.Withdrawn) && !change.names(table.Consents, string(no.ID))
-			if !isLater || !no.Concerns(ended) || !no.Overrules(ended) {
+		for _, refusal := range consents {
+			isLater := refusal.Withdrawn.After(ended.Withdrawn) && !change.names(table.Consents, string(refusal.ID))
+			if !isLater || !refusal.Concerns(ended) || !refusal.Overrules(ended) {
 				continue
 			}
-			later, _ := domain.First(changes, func(c KeptChange) bool { return c.names(table.Consents, string(no.ID)) })
-			return cmp.Or(later.entryID(), string(no.ID)), nil
+			later, _ := domain.First(changes, func(c KeptChange) bool { return c.names(table.Consents, string(refusal.ID)) })
+			return cmp.Or(later.entryID(), string(refusal.ID)), nil
 		}
 	}
 	return "", cmp.Or(err1, err2)

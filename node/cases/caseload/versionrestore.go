@@ -112,7 +112,7 @@ func (v versions) checkResumes(row keptRow, of KeptChange) error {
 }
 
 func (v versions) checkNoOtherBed() error {
-	cases, err := domain.CasesWithSecret(v.f.tx, v.f.c)
+	cases, err := domain.CasesIncludingConfidential(v.f.tx, v.f.c)
 	if err != nil || len(cases) == 1 {
 		return err
 	}
@@ -132,7 +132,7 @@ func (v versions) checkBedsAreFree(stay stayRecord, leaving *stayRecord) error {
 		if leaving != nil && slices.Contains(leaving.Data.Beds(), id) {
 			continue
 		}
-		_, bed, err := houseOfBed(v.f.tx, id)
+		_, bed, err := dormitoryOfBed(v.f.tx, id)
 		if err != nil {
 			return err
 		}

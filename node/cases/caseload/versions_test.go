@@ -26,7 +26,7 @@ func equal[T comparable](t *testing.T, got, want T) {
 // A dormitory has one resident, in its first bed since 2 March.
 type dormitory struct {
 	*desk
-	house care.House
+	house care.Dormitory
 	c     domain.CaseID
 	stay  care.Record[care.Stay]
 }
@@ -192,7 +192,7 @@ func TestKeptVersionsGoWithTheirRecordAndAfterTheirTerm(t *testing.T) {
 	equal(t, d.tablesWith(wrongWord), "changes, stays")
 
 	d.passDays(table.Changes.Days() + 1)
-	ok(t, feature.KeepersOf(d.Cases).Sweep(ctx))
+	ok(t, feature.TableHooksOf(d.Cases).Sweep(ctx))
 	equal(t, d.tablesWith(wrongWord), "stays")
 }
 
@@ -221,7 +221,7 @@ func (d *desk) isWithdrawn(c domain.Consent) bool {
 	return !row.Withdrawn.IsZero()
 }
 
-func TestANoIsTakenBackOnlyByTwo(t *testing.T) {
+func TestARevocationIsTakenBackOnlyByTwo(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d).ID
 	consent := surely(d.AddConsent(ctx, worker, c, toBeServed))
@@ -270,7 +270,7 @@ func TestTheSupervisorHearsOfWhatAnEarlierReleaseLost(t *testing.T) {
 	}
 	equal(t, d.isWithdrawn(consent), true)
 
-	ok(t, feature.KeepersOf(d.Cases).Mend(ctx))
+	ok(t, feature.TableHooksOf(d.Cases).Mend(ctx))
 	var lost []table.Name
 	for _, r := range surely(d.Retractions(ctx, supervisor, d.c)) {
 		if r.Lost {
@@ -278,7 +278,7 @@ func TestTheSupervisorHearsOfWhatAnEarlierReleaseLost(t *testing.T) {
 		}
 	}
 	slices.Sort(lost)
-	equal(t, domain.Joined(lost), "consents, stays")
+	equal(t, domain.JoinCodes(lost), "consents, stays")
 }
 
 func TestAnEndBeforeWhatIsRecordedIsDoubted(t *testing.T) {
@@ -307,7 +307,7 @@ func TestARestoreRepeatsNoReturnOfAConsent(t *testing.T) {
 	equal(t, d.isWithdrawn(consent), true)
 }
 
-func TestANoIsNotTakenBackDuringATransfer(t *testing.T) {
+func TestARevocationIsNotTakenBackDuringATransfer(t *testing.T) {
 	d := newDesk(t, "SRK", wib)
 	c := opened(t, d, named("Lestari")).ID
 	consent := surely(d.AddConsent(ctx, worker, c, toBeServed))

@@ -33,11 +33,11 @@ func TestFiftyFourClientsTakeAboutOneFormADay(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			w := &diligentWorker{ward: newWard(t, "SRK"), meets: row.meets, forms: map[string]int{}}
-			house := care.House{Name: "Melati"}
+			dormitory := care.Dormitory{Name: "Melati"}
 			for i := range 9 {
-				house.Beds = append(house.Beds, care.Bed{Name: strconv.Itoa(i + 1)})
+				dormitory.Beds = append(dormitory.Beds, care.Bed{Name: strconv.Itoa(i + 1)})
 			}
-			w.beds = surely(w.Care().PutHouse(ctx, w.head, 0, house)).Beds
+			w.beds = surely(w.Care().PutDormitory(ctx, w.head, 0, dormitory)).Beds
 			for range 53 { // the ward has the first
 				w.admit()
 				w.work(2)
@@ -111,7 +111,7 @@ func (w *diligentWorker) workOneDay(next domain.Day) {
 	if w.meets && w.now().In(wib).Weekday() == time.Wednesday {
 		w.meet()
 	}
-	for _, e := range surely(w.waits.Errands(ctx, w.lead, tasklist.ErrandQuery{})).Items {
+	for _, e := range surely(w.taskIndex.TaskItems(ctx, w.lead, tasklist.TaskQuery{})).Items {
 		if e.Due.Before(next.In(wib)) {
 			w.forms[w.do(e)]++
 		}
@@ -134,7 +134,7 @@ func (w *diligentWorker) meet() {
 }
 
 // do ends a task, and returns the name of its form.
-func (w *diligentWorker) do(e tasklist.Errand) string {
+func (w *diligentWorker) do(e tasklist.TaskItem) string {
 	switch e.Kind {
 	case "due stage":
 		return w.finishStage(e.Case, e.Stage)

@@ -9,25 +9,25 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// openWishes are all that are still kept, also those that everybody has done: a restore undoes that.
-type openWishes struct{ *Service }
+// openNotices are all that are still kept, also those that everybody has done: a restore undoes that.
+type openNotices struct{ *Service }
 
-func (openWishes) Open(tx domain.Tx) (open []peerqueue.Thing, _ error) {
+func (openNotices) Open(tx domain.Tx) (open []peerqueue.OpenItem, _ error) {
 	all, err := rowsWhere(tx, func(r row) bool { return r.State != Dropped })
 	for _, r := range all {
 		for _, l := range r.Lines {
 			if l.isTold() {
-				open = append(open, peerqueue.Thing{With: l.Holder, ID: r.ID})
+				open = append(open, peerqueue.OpenItem{With: l.Holder, ID: r.ID})
 			}
 		}
 		for _, a := range r.Askers {
-			open = append(open, peerqueue.Thing{With: a.Balai, ID: r.ID})
+			open = append(open, peerqueue.OpenItem{With: a.Balai, ID: r.ID})
 		}
 	}
 	return open, err
 }
 
-func (s openWishes) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (s openNotices) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	r, found, err := load(tx, t.ID)
 	if err != nil {
 		return err
@@ -97,7 +97,7 @@ func (s *Service) sayBack(tx domain.Tx, r *row, to asker) error {
 
 // End turns to a letter for a holder that has left the federation. If it is the balai that was telling all
 // the others, this one goes on in its place.
-func (s openWishes) End(tx domain.Tx, t peerqueue.Thing) error {
+func (s openNotices) End(tx domain.Tx, t peerqueue.OpenItem) error {
 	r, found, err := load(tx, t.ID)
 	if err != nil {
 		return err

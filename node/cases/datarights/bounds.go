@@ -95,7 +95,7 @@ type listUse struct {
 // saveFor is save for a change that another balai has caused. Beyond its allowance the row stays off the list
 // until a person here acts on it. What it did to a case is listed anyway, and its sender repeats it after a restore.
 func (s *Service) saveFor(tx domain.Tx, r *row, cause domain.BalaiCode) error {
-	says, err := r.asNo()
+	says, err := r.asRevocation()
 	if err != nil {
 		return err
 	}

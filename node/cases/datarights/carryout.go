@@ -18,7 +18,7 @@ import (
 //
 // It never hides a case for which this balai answers, or those who look after the person could not read
 // it. It restricts that one, so that no outsider hears of them.
-func effectOn(c domain.Case, kind feature.WishKind, consent domain.ConsentID, from domain.BalaiCode) revocation.Effect {
+func effectOn(c domain.Case, kind feature.SubjectNoticeKind, consent domain.ConsentID, from domain.BalaiCode) revocation.Effect {
 	id := string(c.ID)
 	switch {
 	case id == "":
@@ -33,7 +33,7 @@ func effectOn(c domain.Case, kind feature.WishKind, consent domain.ConsentID, fr
 }
 
 // isUnprotected reports whether a wish would change c now.
-func isUnprotected(tx domain.Tx, kind feature.WishKind, consent domain.ConsentID, c domain.Case) bool {
+func isUnprotected(tx domain.Tx, kind feature.SubjectNoticeKind, consent domain.ConsentID, c domain.Case) bool {
 	switch effectOn(c, kind, consent, "").Table {
 	case table.Cases:
 		return !c.Hidden

@@ -12,7 +12,7 @@ import (
 // A correction goes to whoever was given that kind of claim, and tells each holder of no other kind.
 
 // beginCorrection tells only of the claims that count in c: another episode may not know of them.
-func (s *Service) beginCorrection(tx domain.Tx, r *row, c domain.Case, claims []domain.Claim, before domain.Person) error {
+func (s *Service) beginCorrection(tx domain.Tx, r *row, c domain.Case, claims []domain.IdentityDetail, before domain.Person) error {
 	o, err := s.correctionIn(tx, c, claims, before)
 	if err != nil || len(o.news.Claims) == 0 {
 		return err
@@ -23,7 +23,7 @@ func (s *Service) beginCorrection(tx domain.Tx, r *row, c domain.Case, claims []
 	return s.dropOutdatedLetters(tx, r)
 }
 
-func (s *Service) correctionIn(tx domain.Tx, c domain.Case, claims []domain.Claim, before domain.Person) (occasion, error) {
+func (s *Service) correctionIn(tx domain.Tx, c domain.Case, claims []domain.IdentityDetail, before domain.Person) (occasion, error) {
 	p, err := domain.PersonOf(tx, c)
 	o := occasion{c: c, known: before}
 	for _, claim := range claims {
@@ -55,7 +55,7 @@ func (s *Service) applyCorrection(tx domain.Tx, r *row, news News) error {
 		return err
 	}
 	o, err1 := s.correctionIn(tx, c, news.Claims, before)
-	cases, err2 := domain.CasesWithSecret(tx, c)
+	cases, err2 := domain.CasesIncludingConfidential(tx, c)
 	if err := errors.Join(err1, err2); err != nil {
 		return err
 	}
@@ -78,7 +78,7 @@ func (s *Service) applyCorrection(tx domain.Tx, r *row, news News) error {
 }
 
 // correctedFor returns the kinds of claim of which a holder must hear.
-func (o occasion) correctedFor(h feature.Holding) (kinds []domain.ClaimKind) {
+func (o occasion) correctedFor(h feature.Holding) (kinds []domain.DetailKind) {
 	for _, claim := range o.news.Claims {
 		concerns := h.Gave(claim.Kind)
 		switch {
@@ -96,8 +96,8 @@ func (o occasion) correctedFor(h feature.Holding) (kinds []domain.ClaimKind) {
 
 // wasInFile reports whether a balai's copy of the file has a kind of claim. What was first learnt after
 // the case had left it, such as a phone number, is not its business.
-func (o occasion) wasInFile(h feature.Holding, kind domain.ClaimKind) bool {
-	return slices.ContainsFunc(o.known.Claims, func(c domain.Claim) bool {
+func (o occasion) wasInFile(h feature.Holding, kind domain.DetailKind) bool {
+	return slices.ContainsFunc(o.known.Claims, func(c domain.IdentityDetail) bool {
 		reached := h.Until.IsZero() || c.Balai == h.Holder || c.At.Unix() <= h.Until.Unix()
 		return c.Kind == kind && c.Value != "" && c.Value != domain.NotYet && reached
 	})
@@ -118,12 +118,12 @@ func (g *given) noteCorrected(h feature.Holding) {
 }
 
 // hears is true for all kinds in a row of an earlier release, which names none.
-func (g given) hears(kind domain.ClaimKind) bool {
+func (g given) hears(kind domain.DetailKind) bool {
 	return len(g.Kinds) == 0 || slices.Contains(g.Kinds, kind)
 }
 
 // newsFor returns the part of a correction or a death that the holder of a line may hear.
-func (r *row) newsFor(l WishLine, all News) (n News) {
+func (r *row) newsFor(l RecipientStatus, all News) (n News) {
 	g := r.Given[l.Holder]
 	for _, claim := range all.Claims {
 		if g.hears(claim.Kind) {
@@ -138,10 +138,10 @@ func (r *row) newsFor(l WishLine, all News) (n News) {
 	if l.IsPartner || slices.Equal(l.Ways, []string{feature.TheFile}) {
 		return n
 	}
-	if g.hears(domain.ClaimName) || g.hears(domain.ClaimAlias) {
+	if g.hears(domain.DetailName) || g.hears(domain.DetailAlias) {
 		n.Initials = all.Initials
 	}
-	if g.hears(domain.ClaimBorn) {
+	if g.hears(domain.DetailBorn) {
 		n.AgeBand = all.AgeBand
 	}
 	return n
@@ -149,14 +149,14 @@ func (r *row) newsFor(l WishLine, all News) (n News) {
 
 // outlineClaims keeps what names nobody. It travels as claims, which an earlier release refuses, so that its
 // staff get a letter. It would ignore a new field, and answer "done".
-func outlineClaims(claims []domain.Claim) (kept []domain.Claim) {
+func outlineClaims(claims []domain.IdentityDetail) (kept []domain.IdentityDetail) {
 	const regency = len("33.72")
 	for _, c := range claims {
-		bare := domain.Claim{Kind: c.Kind, Value: c.Value, Standing: c.Standing, At: c.At}
+		bare := domain.IdentityDetail{Kind: c.Kind, Value: c.Value, Standing: c.Standing, At: c.At}
 		switch {
-		case c.Kind == domain.ClaimSex:
+		case c.Kind == domain.DetailSex:
 			kept = append(kept, bare)
-		case c.Kind == domain.ClaimRegion && len(c.Value) >= regency && c.Value != domain.NotYet:
+		case c.Kind == domain.DetailRegion && len(c.Value) >= regency && c.Value != domain.NotYet:
 			bare.Value = c.Value[:regency]
 			kept = append(kept, bare)
 		}
@@ -166,12 +166,12 @@ func outlineClaims(claims []domain.Claim) (kept []domain.Claim) {
 
 func (n News) outline() feature.Outline {
 	p := domain.Person{Claims: outlineClaims(n.Claims)}
-	return feature.Outline{Initials: n.Initials, AgeBand: n.AgeBand, Sex: p.Value(domain.ClaimSex), Region: p.Value(domain.ClaimRegion)}
+	return feature.Outline{Initials: n.Initials, AgeBand: n.AgeBand, Sex: p.Value(domain.DetailSex), Region: p.Value(domain.DetailRegion)}
 }
 
 // dropOutdatedLetters keeps a letter that has not left yet from telling a value that was corrected again.
 func (s *Service) dropOutdatedLetters(tx domain.Tx, newest *row) error {
-	isOutdated := func(l WishLine) bool { return l.IsPartner && l.State == ToWrite && newest.line(l.Holder) != nil }
+	isOutdated := func(l RecipientStatus) bool { return l.IsPartner && l.State == ToWrite && newest.line(l.Holder) != nil }
 	if len(newest.Lines) == 0 {
 		return nil
 	}

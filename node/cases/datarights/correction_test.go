@@ -10,7 +10,7 @@ import (
 	"serasi/node/platform/feature"
 )
 
-func (b *balai) claim(claims ...domain.Claim) {
+func (b *balai) claim(claims ...domain.IdentityDetail) {
 	b.pass(time.Minute)
 	_, _, err := b.cases.AddClaims(ctx, worker, b.id, claims)
 	b.is(nil, err)
@@ -18,27 +18,27 @@ func (b *balai) claim(claims ...domain.Claim) {
 }
 
 func TestEveryKindOfClaimIsCorrectedWhereItWasGiven(t *testing.T) {
-	special := map[domain.ClaimKind][2]string{
-		domain.ClaimBorn: {"1970", "1971"}, domain.ClaimSex: {"L", "P"}, domain.ClaimRegion: {"33.72", "33.71"},
-		domain.ClaimName: {"Paimen", "Paimin"},
+	special := map[domain.DetailKind][2]string{
+		domain.DetailBorn: {"1970", "1971"}, domain.DetailSex: {"L", "P"}, domain.DetailRegion: {"33.72", "33.71"},
+		domain.DetailName: {"Paimen", "Paimin"},
 	}
-	for _, kind := range domain.ClaimKinds() {
+	for _, kind := range domain.DetailKinds() {
 		t.Run(string(kind), func(t *testing.T) {
 			values, isSpecial := special[kind]
 			if !isSpecial {
 				values = [2]string{"080000000001", "080000000007"}
 			}
 			w, mgl, _, srk := newWorld(t)
-			srk.claim(domain.Claim{Kind: kind, Value: values[0]})
+			srk.claim(domain.IdentityDetail{Kind: kind, Value: values[0]})
 			w.want("0", srk.count())
 			srk.writeToHospital(true)
 			mgl.writeToHospital(true)
-			srk.more[0].Kinds, mgl.more[0].Kinds = []domain.ClaimKind{kind}, nil
-			srk.claim(domain.Claim{Kind: kind, Value: values[1]})
+			srk.more[0].Kinds, mgl.more[0].Kinds = []domain.DetailKind{kind}, nil
+			srk.claim(domain.IdentityDetail{Kind: kind, Value: values[1]})
 			mgl.decide(feature.Correction, "")
 			w.want("done, MGL:done, BTR:waiting, M00001:to write", srk.states(feature.Correction))
 			w.want(values[1], rows[domain.Person](mgl, table.Persons)[0].Value(kind))
-			w.want(values[1], must(srk.room.Letter(ctx, dpo, srk.wish(feature.Correction).ID, hospital)).News.Claims[0].Value)
+			w.want(values[1], must(srk.service.Letter(ctx, dpo, srk.notice(feature.Correction).ID, hospital)).News.Claims[0].Value)
 		})
 	}
 }
@@ -46,8 +46,9 @@ func TestEveryKindOfClaimIsCorrectedWhereItWasGiven(t *testing.T) {
 func TestACorrectionTellsNothingThatWasNotGiven(t *testing.T) {
 	w, _, _, srk := newWorld(t)
 	srk.writeToHospital(true)
-	srk.claim(domain.Claim{Kind: domain.ClaimName, Value: "Paimin"}, domain.Claim{Kind: domain.ClaimDomicile, Value: "Rumah Aman"})
-	paper := must(srk.room.Letter(ctx, dpo, srk.wish(feature.Correction).ID, hospital))
+	srk.claim(domain.IdentityDetail{Kind: domain.DetailName, Value: "Paimin"},
+		domain.IdentityDetail{Kind: domain.DetailDomicile, Value: "Rumah Aman"})
+	paper := must(srk.service.Letter(ctx, dpo, srk.notice(feature.Correction).ID, hospital))
 	said := strings.Join(w.wire, "")
 	w.want("1 true false", len(paper.News.Claims), strings.Contains(said, "Paimin"), strings.Contains(said, "Rumah Aman"))
 }
@@ -55,13 +56,13 @@ func TestACorrectionTellsNothingThatWasNotGiven(t *testing.T) {
 func TestALetterThatHasNotLeftGivesWayToTheNextCorrection(t *testing.T) {
 	w, _, _, srk := newWorld(t)
 	srk.writeToHospital(true)
-	srk.claim(domain.Claim{Kind: domain.ClaimName, Value: "Paimin"}, domain.Claim{Kind: domain.ClaimBorn, Value: "1971"})
-	first := srk.wish(feature.Correction).ID
-	srk.claim(domain.Claim{Kind: domain.ClaimName, Value: "Paiman"})
-	left := must(srk.room.Letter(ctx, dpo, first, hospital)).News.Claims
+	srk.claim(domain.IdentityDetail{Kind: domain.DetailName, Value: "Paimin"}, domain.IdentityDetail{Kind: domain.DetailBorn, Value: "1971"})
+	first := srk.notice(feature.Correction).ID
+	srk.claim(domain.IdentityDetail{Kind: domain.DetailName, Value: "Paiman"})
+	left := must(srk.service.Letter(ctx, dpo, first, hospital)).News.Claims
 	w.want("1 1971", len(left), left[0].Value)
-	srk.claim(domain.Claim{Kind: domain.ClaimBorn, Value: "1972"})
-	w.is(domain.Conflict, errorOf(srk.room.Letter(ctx, dpo, first, hospital)))
+	srk.claim(domain.IdentityDetail{Kind: domain.DetailBorn, Value: "1972"})
+	w.is(domain.Conflict, errorOf(srk.service.Letter(ctx, dpo, first, hospital)))
 }
 
 func TestACorrectionGoesOnTheBasisOfWhatItCorrects(t *testing.T) {

@@ -107,9 +107,9 @@ func (f *requestForwarder) forward(tx domain.Tx, c domain.Case, q privacy.Subjec
 		return putRequest(tx, q)
 	}
 	asked := privacy.NewSubjectRequest{Kind: q.Kind, From: q.From, Words: q.Words, At: q.At}
-	release, err := disclosure.MayLeave(tx, c.ID, disclosure.Balai(holder.Holder, ""), f.now())
+	permit, err := disclosure.AuthorizeDisclosure(tx, c.ID, disclosure.Balai(holder.Holder, ""), f.now())
 	if err == nil {
-		err = f.post.Send(tx, release, peerqueue.Message{
+		err = f.post.Send(tx, permit, peerqueue.Message{
 			To: holder.Holder, Kind: kindRequest, About: q.ID, Ref: q.ID, Owner: string(c.ID), Replaces: true, Vital: true,
 			Body: requestMessage{ID: q.ID, File: holder.Thing, Asked: asked},
 		})
@@ -139,7 +139,7 @@ func (f *requestForwarder) receive(tx domain.Tx, from domain.BalaiCode, m reques
 		return err
 	}
 	if held == nil || held.Case.ID == "" {
-		return errNoWish
+		return errNoNotice
 	}
 	if err := f.record(tx, held.Case, privacy.RequestOrigin{Balai: from, ID: m.ID}, m.Asked); err != nil {
 		return err
@@ -190,7 +190,7 @@ func (f *requestForwarder) receiveResult(tx domain.Tx, from domain.BalaiCode, m 
 	if m.State != privacy.ForwardCorrected && m.State != privacy.ForwardRefused {
 		return domain.Invalid.Because("this balai does not take this message")
 	}
-	return eachAwaited(tx, peerqueue.Thing{With: from, ID: m.ID}, func(q privacy.SubjectRequest) error {
+	return eachAwaited(tx, peerqueue.OpenItem{With: from, ID: m.ID}, func(q privacy.SubjectRequest) error {
 		q.Forwarded.State = m.State
 		if q.Origin.Balai != "" { // this balai only passed it on
 			q.Done, q.Refused, q.CarriedOut = f.now(), m.State == privacy.ForwardRefused, m.State == privacy.ForwardCorrected
@@ -207,7 +207,7 @@ func awaitsResult(q privacy.SubjectRequest) bool {
 }
 
 // eachAwaited calls do for the request that t names, if that still waits for t's balai.
-func eachAwaited(tx domain.Tx, t peerqueue.Thing, do func(privacy.SubjectRequest) error) error {
+func eachAwaited(tx domain.Tx, t peerqueue.OpenItem, do func(privacy.SubjectRequest) error) error {
 	list, err := stored.Where(tx, table.Requests, awaitsResult)
 	if err != nil {
 		return err
@@ -226,20 +226,20 @@ func (f *requestForwarder) deliveryEnded(tx domain.Tx, m peerqueue.Message, outc
 	if outcome == peerqueue.Delivered {
 		return nil
 	}
-	return f.End(tx, peerqueue.Thing{With: m.To, ID: m.Ref})
+	return f.End(tx, peerqueue.OpenItem{With: m.To, ID: m.Ref})
 }
 
-func (*requestForwarder) Open(tx domain.Tx) (open []peerqueue.Thing, _ error) {
+func (*requestForwarder) Open(tx domain.Tx) (open []peerqueue.OpenItem, _ error) {
 	list, err := stored.Where(tx, table.Requests, awaitsResult)
 	for _, q := range list {
 		passedOn := q.Origin.Balai != "" // that balai hears the result only through this one
-		open = append(open, peerqueue.Thing{With: q.Forwarded.To, ID: q.ID, Awaited: passedOn, Case: q.Case})
+		open = append(open, peerqueue.OpenItem{With: q.Forwarded.To, ID: q.ID, Awaited: passedOn, Case: q.Case})
 	}
 	return open, err
 }
 
 // Repeat also brings back a lost result, because the holder answers each copy of a request.
-func (f *requestForwarder) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (f *requestForwarder) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	return eachAwaited(tx, t, func(q privacy.SubjectRequest) error {
 		c, err := domain.CaseOf(tx, q.Case)
 		if err != nil {
@@ -249,7 +249,7 @@ func (f *requestForwarder) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 	})
 }
 
-func (*requestForwarder) End(tx domain.Tx, t peerqueue.Thing) error {
+func (*requestForwarder) End(tx domain.Tx, t peerqueue.OpenItem) error {
 	return eachAwaited(tx, t, func(q privacy.SubjectRequest) error {
 		q.Forwarded.State = privacy.ForwardUndelivered
 		return putRequest(tx, q)

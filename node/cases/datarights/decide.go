@@ -12,8 +12,8 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// A WishDecision is what a person here says to a wish that another balai has told of.
-type WishDecision struct {
+// A NoticeDecision is what a person here says to a wish that another balai has told of.
+type NoticeDecision struct {
 	Refuse string `json:"refuse,omitempty" enum:"care,court,law,disputed" doc:"The ground of a refusal. Absent: carry it out, or note that it was seen"`
 }
 
@@ -26,9 +26,9 @@ var (
 // itself it notes that it was seen. The erasure of a case is only asked for: a second person confirms it as any other.
 //
 // The error is Invalid with the field "refuse", Conflict, NotFound or Forbidden.
-func (s *Service) Decide(ctx context.Context, by domain.Actor, id string, in WishDecision) (WishView, error) {
+func (s *Service) Decide(ctx context.Context, by domain.Actor, id string, in NoticeDecision) (NoticeView, error) {
 	var r row
-	decide := func(tx *domain.Reader) (err error) {
+	decide := func(tx *domain.GuardedTx) (err error) {
 		var c domain.Case
 		if r, c, err = s.open(tx, by, domain.KeepPrivacy, id); err != nil {
 			return err
@@ -48,7 +48,7 @@ func (s *Service) Decide(ctx context.Context, by domain.Actor, id string, in Wis
 		}
 	}
 	if err != nil {
-		return WishView{}, err
+		return NoticeView{}, err
 	}
 	if err := s.Follow(context.WithoutCancel(ctx)); err != nil { // the decision stands, and Run tries again
 		s.cfg.Log.Warn("a wish of a person could not be carried out", "err", err)
@@ -56,7 +56,7 @@ func (s *Service) Decide(ctx context.Context, by domain.Actor, id string, in Wis
 	return s.Get(ctx, by, id)
 }
 
-func (s *Service) decide(tx *domain.Reader, by domain.Actor, r *row, c domain.Case, refuse string) error {
+func (s *Service) decide(tx *domain.GuardedTx, by domain.Actor, r *row, c domain.Case, refuse string) error {
 	if r.Unseen && refuse == "" {
 		r.Unseen = false
 		return nil
@@ -87,7 +87,7 @@ func roleOf(by domain.Actor) domain.Role {
 	return role
 }
 
-func (s *Service) mayErase(tx *domain.Reader, r row, c domain.Case) error {
+func (s *Service) mayErase(tx *domain.GuardedTx, r row, c domain.Case) error {
 	if err := tx.May(domain.Erase, &c); err != nil {
 		return err
 	}
@@ -111,10 +111,10 @@ func (s *Service) mayErase(tx *domain.Reader, r row, c domain.Case) error {
 }
 
 // admit opens the keys of what this balai holds for r beside a case.
-func (s *Service) admit(tx *domain.Reader, r row) (err error) {
+func (s *Service) admit(tx *domain.GuardedTx, r row) (err error) {
 	for _, t := range r.Things {
 		if t.Owner != string(r.Case) {
-			if err := tx.Admit(domain.KeepPrivacy, t.Owner, nil, errNoWish); err != nil {
+			if err := tx.Admit(domain.KeepPrivacy, t.Owner, nil, errNoNotice); err != nil {
 				return err
 			}
 		}
@@ -122,8 +122,8 @@ func (s *Service) admit(tx *domain.Reader, r row) (err error) {
 	return nil
 }
 
-// A WishReply is what has become of the letter to a holder that no program can tell.
-type WishReply struct {
+// A NoticeReply is what has become of the letter to a holder that no program can tell.
+type NoticeReply struct {
 	State  string `json:"state" enum:"numbered,posted,done,refused,nothing" doc:"The letter is to get its number in the register, or has left; or the holder has done it, refuses, or holds nothing"`
 	Ground string `json:"ground,omitempty" enum:"care,court,law,disputed" doc:"Of a refusal"`
 }
@@ -131,15 +131,15 @@ type WishReply struct {
 // Numbered is the reply that gives a letter its number. Its line stays as it is.
 const Numbered = "numbered"
 
-// Replies are the states of a WishReply.
+// Replies are the states of a NoticeReply.
 var Replies = []string{Numbered, Posted, Done, Refused, Nothing}
 
 // NoteReply numbers the letter to a holder, once; or records that it has left, or what the holder has answered.
 // A later call corrects that.
 //
 // The error is Invalid with the fields, Conflict if the holder is not told by letter, NotFound or Forbidden.
-func (s *Service) NoteReply(ctx context.Context, by domain.Actor, id string, holder domain.BalaiCode, in WishReply) (WishView, error) {
-	err := s.cfg.WriteVia(ctx, by, domain.KeepPrivacy, ofLetter, func(tx *domain.Reader) error {
+func (s *Service) NoteReply(ctx context.Context, by domain.Actor, id string, holder domain.BalaiCode, in NoticeReply) (NoticeView, error) {
+	err := s.cfg.WriteVia(ctx, by, domain.KeepPrivacy, ofLetter, func(tx *domain.GuardedTx) error {
 		r, c, err := s.open(tx, by, domain.KeepPrivacy, id)
 		if err != nil {
 			return err
@@ -166,7 +166,7 @@ func (s *Service) NoteReply(ctx context.Context, by domain.Actor, id string, hol
 		return s.save(tx, &r)
 	})
 	if err != nil {
-		return WishView{}, err
+		return NoticeView{}, err
 	}
 	return s.Get(ctx, by, id)
 }
@@ -183,12 +183,12 @@ func (s *Service) numberLetter(tx domain.Tx, r *row, holder domain.BalaiCode) (e
 	return r.put(tx)
 }
 
-func (r *row) letterLine(by domain.Actor, c domain.Case, holder domain.BalaiCode) (*WishLine, error) {
+func (r *row) letterLine(by domain.Actor, c domain.Case, holder domain.BalaiCode) (*RecipientStatus, error) {
 	switch l := r.line(holder); {
 	case isVeiled(by, c):
 		return nil, errNeedsGrant
 	case l == nil:
-		return nil, errNoWish
+		return nil, errNoNotice
 	case !l.ByLetter || l.State == Dropped || l.State == Withheld:
 		return nil, domain.Conflict.Because("this holder is not told by letter")
 	default:

@@ -44,7 +44,7 @@ func (s *Service) isDueAgain(said time.Time) bool {
 	return !said.IsZero() && domain.Elapsed(s.now(), said) >= sayAgainAfter
 }
 
-func (s *Service) ring() { loop.Ring(s.wake) }
+func (s *Service) ring() { loop.Wake(s.wake) }
 
 // Run calls Follow until ctx ends. While nothing is owed it reads and sends nothing.
 func (s *Service) Run(ctx context.Context) {
@@ -205,7 +205,7 @@ func (s *Service) erasing(ctx context.Context, tx domain.Tx, r row) (func() erro
 	}
 	return func() error {
 		if len(left) > 0 {
-			more, err := s.cfg.Keepers().Erase(ctx, s.cfg.Store, nil, nil, links...)
+			more, err := s.cfg.TableHooks().Erase(ctx, s.cfg.Store, nil, nil, links...)
 			if err == nil {
 				err = s.cfg.Shred(ctx, append(keys, more...)...)
 			}
@@ -278,8 +278,8 @@ func (s *Service) applyDeath(tx domain.Tx, r *row, news News) error {
 }
 
 // tableHooks destroy the wishes that have passed their term.
-func (s *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{
+func (s *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{
 		{Table: table.Wishes, Sweep: s.Sweep, Unfinished: feature.UnfinishedWhere(table.Wishes, row.waitsForStaff)},
 		{Table: table.Requests, Unfinished: feature.UnfinishedWhere(table.Requests, isUnanswered)},
 		{Table: table.Erasures, Unfinished: feature.UnfinishedWhere(table.Erasures, isUndecided)},
@@ -290,7 +290,7 @@ func (s *Service) tableHooks() []feature.Keeper {
 func (s *Service) Sweep(ctx context.Context) error {
 	limit := s.now().AddDate(0, 0, -table.Wishes.Days())
 	isOld := func(r row) bool {
-		recent := func(l WishLine) bool { return l.Decided.After(limit) }
+		recent := func(l RecipientStatus) bool { return l.Decided.After(limit) }
 		return !r.IsOpen() && !r.hasFailed() && r.At.Before(limit) && r.Decided.Before(limit) && !slices.ContainsFunc(r.Lines, recent)
 	}
 	var old []row

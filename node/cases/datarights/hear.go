@@ -27,7 +27,7 @@ type find struct {
 	share feature.Share
 }
 
-// find has each room check the sender. unknown reports a thing that no room here could look for.
+// find has each feature check the sender. unknown reports a thing that no room here could look for.
 func (s *Service) find(tx domain.Tx, from domain.BalaiCode, w word) (found []find, unknown bool, err error) {
 	for _, t := range w.Things {
 		share, _ := s.shareOf(t.Way)
@@ -139,8 +139,8 @@ func (s *Service) rowOf(from domain.BalaiCode, w word) row {
 		at = s.now()
 	}
 	return row{
-		Wish: Wish{ID: w.name(from), Kind: w.Kind, From: from, At: at, Due: at.Add(privacy.SubjectTime)},
-		Wire: w.Wire, Consent: w.Consent, AllUse: w.AllUse, Told: slices.Clone(w.Told), Signature: w.Signature, Retraction: w.Retraction,
+		SubjectNotice: SubjectNotice{ID: w.name(from), Kind: w.Kind, From: from, At: at, Due: at.Add(privacy.SubjectTime)},
+		Wire:          w.Wire, Consent: w.Consent, AllUse: w.AllUse, Told: slices.Clone(w.Told), Signature: w.Signature, Retraction: w.Retraction,
 	}
 }
 
@@ -237,7 +237,7 @@ func (s *Service) changes(tx domain.Tx, r *row, news News, found []find) (bool, 
 			return true, nil
 		case f.Case.ID != "":
 			p, err := domain.PersonOf(tx, f.Case)
-			if err != nil || slices.ContainsFunc(p.Lacks(news.Claims), func(c domain.Claim) bool { return p.Value(c.Kind) != c.Value }) {
+			if err != nil || slices.ContainsFunc(p.Lacks(news.Claims), func(c domain.IdentityDetail) bool { return p.Value(c.Kind) != c.Value }) {
 				return true, err
 			}
 		}

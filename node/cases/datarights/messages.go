@@ -24,11 +24,11 @@ const (
 
 // A word tells a balai of a wish. It may come any number of times, and from several balai.
 type word struct {
-	Row    string           `json:"row"` // its id at the sender, for the answer
-	Wire   string           `json:"wire"`
-	Kind   feature.WishKind `json:"kind"`
-	At     time.Time        `json:"at"`
-	Things []feature.Thing  `json:"things"`
+	Row    string                    `json:"row"` // its id at the sender, for the answer
+	Wire   string                    `json:"wire"`
+	Kind   feature.SubjectNoticeKind `json:"kind"`
+	At     time.Time                 `json:"at"`
+	Things []feature.Thing           `json:"things"`
 
 	// Only for a balai that had the file.
 	First   bool               `json:"first,omitempty"` // the person spoke at the sender
@@ -48,10 +48,10 @@ func (w word) check(today domain.Day) error {
 	var f domain.Checker
 	f.NeedID("row", w.Row)
 	f.NeedID("wire", w.Wire)
-	f.OneOf("kind", string(w.Kind), domain.StringsOf(feature.WishKinds...)...)
+	f.OneOf("kind", string(w.Kind), domain.StringsOf(feature.SubjectNoticeKinds...)...)
 	f.ID("consent", string(w.Consent))
 	w.checkRetraction(&f)
-	tooManyClaims := len(w.News.Claims) > len(domain.ClaimKinds())
+	tooManyClaims := len(w.News.Claims) > len(domain.DetailKinds())
 	if len(w.Things) == 0 || max(len(w.Things), len(w.Told)) > maxThings || tooManyClaims || w.At.Year() < 2000 {
 		f.Addf("things", "is not in the list")
 	}
@@ -82,8 +82,8 @@ type answer struct {
 	Row  string `json:"row"`
 	Name string `json:"name,omitempty"` // of the revocation whose outcome this is
 	Outcome
-	Lines   []WishLine `json:"lines,omitempty"`
-	Unknown bool       `json:"unknown,omitempty"` // its program cannot find one of the things
+	Lines   []RecipientStatus `json:"lines,omitempty"`
+	Unknown bool              `json:"unknown,omitempty"` // its program cannot find one of the things
 }
 
 func (a answer) check() error {

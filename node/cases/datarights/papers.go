@@ -16,10 +16,10 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// A WishSheet is for the person: all their wishes, and who has done what. It does not name them.
-type WishSheet struct {
+// A NoticeSheet is for the person: all their wishes, and who has done what. It does not name them.
+type NoticeSheet struct {
 	Head       letter.Letterhead `json:"head"`
-	Wishes     []Wish            `json:"wishes" doc:"The oldest first. The state of each is that of this balai"`
+	Notices    []SubjectNotice   `json:"wishes" doc:"The oldest first. The state of each is that of this balai"`
 	Open       int               `json:"open" doc:"How many answers are still to come"`
 	Refusals   int               `json:"refusals"`
 	BackupsEnd time.Time         `json:"backupsEnd,omitzero" doc:"When the last backup of the balai that have erased has aged out"`
@@ -29,8 +29,8 @@ type WishSheet struct {
 
 // Sheet returns the sheet of the person whose wish this is. Where the case is hidden it names no other
 // holder: whoever asks here may be looking for them. The error is NotFound or Forbidden.
-func (s *Service) Sheet(ctx context.Context, by domain.Actor, id string) (sheet WishSheet, err error) {
-	err = s.cfg.ReadVia(ctx, by, domain.Oversee, ofWishes, func(tx *domain.Reader) error {
+func (s *Service) Sheet(ctx context.Context, by domain.Actor, id string) (sheet NoticeSheet, err error) {
+	err = s.cfg.ReadVia(ctx, by, domain.Oversee, ofWishes, func(tx *domain.GuardedTx) error {
 		first, itsCase, err := s.open(tx, by, domain.Oversee, id)
 		if err != nil {
 			return err
@@ -50,7 +50,7 @@ func (s *Service) Sheet(ctx context.Context, by domain.Actor, id string) (sheet 
 		}); err != nil {
 			return err
 		}
-		if slices.ContainsFunc(sheet.Wishes, func(w Wish) bool { return !w.BackupsEnd.IsZero() }) {
+		if slices.ContainsFunc(sheet.Notices, func(w SubjectNotice) bool { return !w.BackupsEnd.IsZero() }) {
 			if sheet.FormerFolders, err = restorestate.FolderNames(tx); err != nil {
 				return err
 			}
@@ -58,10 +58,10 @@ func (s *Service) Sheet(ctx context.Context, by domain.Actor, id string) (sheet 
 		sheet.Head, err = s.cfg.Office.HeadToday(tx)
 		return err
 	})
-	return stored.UnlessFailed(sheet, err)
+	return stored.ZeroOnError(sheet, err)
 }
 
-func (sheet *WishSheet) add(w Wish, hidden bool) {
+func (sheet *NoticeSheet) add(w SubjectNotice, hidden bool) {
 	count := func(o Outcome) {
 		if isOpen(o.State) {
 			sheet.Open++
@@ -79,29 +79,29 @@ func (sheet *WishSheet) add(w Wish, hidden bool) {
 	if hidden {
 		w = w.unnamed()
 	}
-	sheet.Wishes = append(sheet.Wishes, w)
+	sheet.Notices = append(sheet.Notices, w)
 }
 
-// A WishLetter is what the letter to a holder says.
-type WishLetter struct {
-	Head   letter.Letterhead `json:"head"`
-	Signer letter.Signer     `json:"signer"`
-	Issued letter.Numbered   `json:"issued,omitzero" doc:"Its number and day in the register of letters, once it has them"`
-	Kind   feature.WishKind  `json:"kind" doc:"What the holder is asked; hide if it does not know the person's secret"`
-	To     WishLine          `json:"to"`
-	Papers []string          `json:"papers,omitempty" doc:"Numbers of the letters by which it got the data"`
-	Since  time.Time         `json:"since,omitzero" doc:"When it got them"`
-	Number string            `json:"number,omitempty" doc:"Of the case here"`
-	Name   string            `json:"name,omitempty" doc:"Of the person, as the holder was given it. Absent after an erasure: it is then written in by hand"`
-	News   News              `json:"news,omitzero"`
-	Entry  string            `json:"entry,omitempty" doc:"What kind of entry was entered in error, and of which day, in Indonesian"`
+// A NoticeLetter is what the letter to a holder says.
+type NoticeLetter struct {
+	Head   letter.Letterhead         `json:"head"`
+	Signer letter.Signer             `json:"signer"`
+	Issued letter.Numbered           `json:"issued,omitzero" doc:"Its number and day in the register of letters, once it has them"`
+	Kind   feature.SubjectNoticeKind `json:"kind" doc:"What the holder is asked; hide if it does not know the person's secret"`
+	To     RecipientStatus           `json:"to"`
+	Papers []string                  `json:"papers,omitempty" doc:"Numbers of the letters by which it got the data"`
+	Since  time.Time                 `json:"since,omitzero" doc:"When it got them"`
+	Number string                    `json:"number,omitempty" doc:"Of the case here"`
+	Name   string                    `json:"name,omitempty" doc:"Of the person, as the holder was given it. Absent after an erasure: it is then written in by hand"`
+	News   News                      `json:"news,omitzero"`
+	Entry  string                    `json:"entry,omitempty" doc:"What kind of entry was entered in error, and of which day, in Indonesian"`
 }
 
 // Letter returns the letter to a holder that no program can tell.
 //
 // The error is Conflict if the holder is not told by letter or may not hear it any more, NotFound or Forbidden.
-func (s *Service) Letter(ctx context.Context, by domain.Actor, id string, holder domain.BalaiCode) (paper WishLetter, err error) {
-	err = s.cfg.ForReading().ReadVia(ctx, by, domain.KeepPrivacy, ofLetter, func(tx *domain.Reader) error {
+func (s *Service) Letter(ctx context.Context, by domain.Actor, id string, holder domain.BalaiCode) (paper NoticeLetter, err error) {
+	err = s.cfg.ForReading().ReadVia(ctx, by, domain.KeepPrivacy, ofLetter, func(tx *domain.GuardedTx) error {
 		r, c, err := s.open(tx, by, domain.KeepPrivacy, id)
 		if err != nil {
 			return err
@@ -111,7 +111,7 @@ func (s *Service) Letter(ctx context.Context, by domain.Actor, id string, holder
 			return err
 		}
 		g := r.Given[holder]
-		if paper = (WishLetter{Kind: r.Kind, To: *l, Papers: g.Papers, Since: g.Since, Number: r.Number, Issued: g.Letter}); l.OnlyHide {
+		if paper = (NoticeLetter{Kind: r.Kind, To: *l, Papers: g.Papers, Since: g.Since, Number: r.Number, Issued: g.Letter}); l.OnlyHide {
 			paper.Kind = feature.Hide
 		}
 		if isNews(r.Kind) {
@@ -130,11 +130,11 @@ func (s *Service) Letter(ctx context.Context, by domain.Actor, id string, holder
 		paper.To.Name = cmp.Or(addressee, paper.To.Name)
 		return errors.Join(err, err1, err2, err3)
 	})
-	return stored.UnlessFailed(paper, err)
+	return stored.ZeroOnError(paper, err)
 }
 
 // newsByLetter asks again whether the holder may hear them: the letter may be printed days later.
-func (s *Service) newsByLetter(tx domain.Tx, r *row, l WishLine) (News, error) {
+func (s *Service) newsByLetter(tx domain.Tx, r *row, l RecipientStatus) (News, error) {
 	may, err := s.stillHears(tx, r, l)
 	if err == nil && !may {
 		err = domain.Conflict.Because("this holder may not hear of this any more")
@@ -156,7 +156,7 @@ func addresseeOf(tx domain.Tx, c domain.Case, g given) (string, error) {
 }
 
 // stillHears reports whether news may go to the holder of a line now.
-func (s *Service) stillHears(tx domain.Tx, r *row, l WishLine) (bool, error) {
+func (s *Service) stillHears(tx domain.Tx, r *row, l RecipientStatus) (bool, error) {
 	c, err := caseHere(tx, r.Case)
 	if c.ID == "" || c.Hidden || c.NeedsGrant() && !r.Secret {
 		return false, err
@@ -168,7 +168,7 @@ func (s *Service) stillHears(tx domain.Tx, r *row, l WishLine) (bool, error) {
 // nameAt is the name under which the person was known at a moment, or else their first.
 func nameAt(tx domain.Tx, c domain.Case, at time.Time) (string, error) {
 	p, err := domain.PersonOf(tx, c)
-	first, _ := domain.First(p.Claims, func(c domain.Claim) bool { return c.Kind == domain.ClaimName })
-	p.Claims = slices.DeleteFunc(p.Claims, func(c domain.Claim) bool { return c.At.After(at) && c != first })
+	first, _ := domain.First(p.Claims, func(c domain.IdentityDetail) bool { return c.Kind == domain.DetailName })
+	p.Claims = slices.DeleteFunc(p.Claims, func(c domain.IdentityDetail) bool { return c.At.After(at) && c != first })
 	return p.Name(), err
 }

@@ -16,26 +16,26 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (s *Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Wish:            feature.Follows(s.answerWish),
+func (s *Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		SubjectNotice:   feature.Follows(s.answerNotice),
 		Retracted:       feature.Follows(s.answerRetracted),
 		Death:           feature.Follows(s.answerDeath),
 		ClosedCase:      feature.Follows(s.answerClosedCase),
 		Handover:        feature.Follows(s.answerHandover),
-		Joined:          feature.Nothing[feature.Joined]("each holder knows the person by the case that it was given"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a wish waits for roles"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("the law counts 3x24 hours on the wall clock"),
+		Joined:          feature.Ignore[feature.Joined]("each holder knows the person by the case that it was given"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("a wish waits for roles"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("the law counts 3x24 hours on the wall clock"),
 	}
 }
 
-func (s *Service) answerWish(tx domain.Tx, w feature.Wish) (err error) {
+func (s *Service) answerNotice(tx domain.Tx, w feature.SubjectNotice) (err error) {
 	if w.Kind == feature.CorrectionRequest {
 		return s.forwarder.update(tx, w.Cases[0])
 	}
 	cases, sheet := w.Cases, s.cfg.NewID()
 	if w.Kind == feature.Restriction || w.Kind == feature.Correction { // they are about the person
-		if cases, err = domain.CasesWithSecret(tx, w.Cases[0]); err != nil {
+		if cases, err = domain.CasesIncludingConfidential(tx, w.Cases[0]); err != nil {
 			return err
 		}
 	}
@@ -63,9 +63,9 @@ func (s *Service) answerWish(tx domain.Tx, w feature.Wish) (err error) {
 	return nil
 }
 
-func (s *Service) newRow(kind feature.WishKind, c domain.Case, sheet string) *row {
+func (s *Service) newRow(kind feature.SubjectNoticeKind, c domain.Case, sheet string) *row {
 	now, wire := s.now(), s.cfg.NewID()
-	return &row{Wire: wire, Sheet: sheet, First: true, Hidden: c.Hidden, Wish: Wish{
+	return &row{Wire: wire, Sheet: sheet, First: true, Hidden: c.Hidden, SubjectNotice: SubjectNotice{
 		Kind: kind, Case: c.ID, Number: c.Number, Secret: c.NeedsGrant(),
 		At: now, Due: now.Add(privacy.SubjectTime), Outcome: Outcome{State: Done, Decided: now},
 	}}

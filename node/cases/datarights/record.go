@@ -14,7 +14,7 @@ import (
 // A message that revokes something is a revocation.Record. Its content travels in the fields that earlier
 // releases read, and its signature beside them.
 
-var revocationKinds = map[feature.WishKind]table.Revocation{
+var revocationKinds = map[feature.SubjectNoticeKind]table.Revocation{
 	feature.Withdrawal:  table.Withdrawal,
 	feature.Restriction: table.Restriction,
 	feature.Erasure:     table.Erasure,
@@ -96,7 +96,7 @@ func (s *Service) checkSignature(from domain.BalaiCode, w word) (none revocation
 	case isNews(w.Kind) || !record.IsSigned():
 		return none, nil
 	case max(len(sig.Incarnation), len(sig.Key), len(sig.Value)) > maxShort || !record.Verify():
-		return none, domain.Faulty(domain.Fault{Field: "sig", Words: "is not in the list"})
+		return none, domain.Faulty(domain.FieldError{Field: "sig", Words: "is not in the list"})
 	case !s.cfg.KeyWasValid(sig.Origin, sig.PublicKey(), time.UnixMilli(sig.At)):
 		return none, nil
 	}
@@ -126,6 +126,6 @@ func (r *row) takeFromOrigin(w word) {
 
 // answersOther reports whether an answer names another revocation than the one that its balai was sent.
 // An earlier release names none.
-func (s *Service) answersOther(r *row, l WishLine, a answer) bool {
+func (s *Service) answersOther(r *row, l RecipientStatus, a answer) bool {
 	return a.Name != "" && a.Name != s.wordFor(r, l, News{}).name(s.cfg.Balai)
 }

@@ -19,11 +19,11 @@ import (
 
 // A restored node repeats the withdrawals, restrictions and erasures that it has lost (package peerbackup). If that
 // were all, a holder that had not heard yet would never hear, and an erased case could not say whom to tell.
-// So a wish that protects or erases is a no of its own.
+// So a wish that protects or erases is a revocation of its own.
 
-// asNo is what a restore must not lose of r: whom to tell, and what people have decided. It leaves out what
+// asRevocation is what a restore must not lose of r: whom to tell, and what people have decided. It leaves out what
 // other nodes say again by themselves, and the names of partners. News have none: they go with what they tell of.
-func (r *row) asNo() (string, error) {
+func (r *row) asRevocation() (string, error) {
 	if isNews(r.Kind) {
 		return "", nil
 	}
@@ -91,7 +91,7 @@ func (s *Service) Repeat(ctx context.Context, n revocation.Effect) error {
 	})
 }
 
-// resume does for a repeated wish what had to wait until the node runs. What it did to a case is a no of that case.
+// resume does for a repeated wish what had to wait until the node runs. What it did to a case is a revocation of that case.
 func (s *Service) resume(tx domain.Tx, r *row) (err error) {
 	r.Unsaid = false
 	for _, t := range r.Things {

@@ -19,16 +19,16 @@ func TestAnErasureThatNobodyHadHeardOutlivesARestore(t *testing.T) {
 	restore := mgl.backup()
 	mgl.off = true
 	mgl.erase(revocation.ErasedOnRequest)
-	id := mgl.wish(feature.Erasure).ID
-	must(mgl.room.NoteReply(ctx, dpo, id, hospital, datarights.WishReply{State: datarights.Refused, Ground: datarights.ByLaw}))
-	noes := mgl.noes()
-	if said := fmt.Sprint(noes); strings.Contains(said, "RSUD") || strings.Contains(said, "Paimen") {
+	id := mgl.notice(feature.Erasure).ID
+	must(mgl.service.NoteReply(ctx, dpo, id, hospital, datarights.NoticeReply{State: datarights.Refused, Ground: datarights.ByLaw}))
+	revocations := mgl.revocations()
+	if said := fmt.Sprint(revocations); strings.Contains(said, "RSUD") || strings.Contains(said, "Paimen") {
 		t.Errorf("a no has a name: %s", said)
 	}
 	mgl.off = false
-	restore(noes...)
+	restore(revocations...)
 	w.want("done, BTR:waiting, SRK:waiting, M00001:refused law false", mgl.states(feature.Erasure), mgl.store.Holds(table.Persons, "Paimen"))
-	w.want("RSUD", must(mgl.room.Letter(ctx, dpo, id, hospital)).To.Name)
+	w.want("RSUD", must(mgl.service.Letter(ctx, dpo, id, hospital)).To.Name)
 }
 
 func TestARestoredHolderStillOwesItsLetter(t *testing.T) {
@@ -37,22 +37,22 @@ func TestARestoredHolderStillOwesItsLetter(t *testing.T) {
 	restore := btr.backup()
 	mgl.erase(revocation.ErasedOnRequest)
 	btr.agreeToErase()
-	restore(btr.noes()...)
+	restore(btr.revocations()...)
 	w.want("done, BTR:done, M00001:to write, SRK:waiting", mgl.states(feature.Erasure))
-	w.want("[wish letter RSUD] false", btr.errands(dpo), btr.store.Holds(table.Persons, "Paimen"))
+	w.want("[wish letter RSUD] false", btr.tasks(dpo), btr.store.Holds(table.Persons, "Paimen"))
 }
 
-func TestARepeatedWithdrawalIsOneWish(t *testing.T) {
+func TestARepeatedWithdrawalIsOneNotice(t *testing.T) {
 	w, mgl, btr, srk := newWorld(t)
 	restoreFirst, restoreHolder := srk.backup(), mgl.backup()
 	srk.withdraw(w.consent.ID)
 	mgl.decide(feature.Withdrawal, "")
-	restoreHolder(mgl.noes()...)
-	restoreFirst(srk.noes()...)
+	restoreHolder(mgl.revocations()...)
+	restoreFirst(srk.revocations()...)
 	for _, b := range []*balai{mgl, btr, srk} {
 		w.want("1 false", b.count(), rows[domain.Consent](b, table.Consents)[0].Withdrawn.IsZero())
 	}
-	w.want("done, MGL:done, BTR:done []", srk.states(feature.Withdrawal), mgl.errands(head))
+	w.want("done, MGL:done, BTR:done []", srk.states(feature.Withdrawal), mgl.tasks(head))
 }
 
 func TestARepeatedRestrictionFromAfarStopsNoCare(t *testing.T) {
@@ -60,11 +60,11 @@ func TestARepeatedRestrictionFromAfarStopsNoCare(t *testing.T) {
 	restore := srk.backup()
 	mgl.restrict()
 	mgl.off = true
-	restore(srk.noes()...)
-	w.want("false true [wish heard MGL]", srk.mayLeave(disclosure.Register()), srk.mayLeave(disclosure.Addressee()), srk.errands(head))
+	restore(srk.revocations()...)
+	w.want("false true [wish heard MGL]", srk.mayLeave(disclosure.Register()), srk.mayLeave(disclosure.Addressee()), srk.tasks(head))
 }
 
-func TestARepeatedWishReachesAFileThatComesAnew(t *testing.T) {
+func TestARepeatedNoticeReachesAFileThatComesAnew(t *testing.T) {
 	w, mgl, _, _ := newWorld(t)
 	gwa := w.add("GWA")
 	restore := gwa.backup()
@@ -72,23 +72,23 @@ func TestARepeatedWishReachesAFileThatComesAnew(t *testing.T) {
 	w.chain = append(w.chain, "GWA")
 	mgl.withdraw(w.consent.ID)
 	mgl.off = true // as the word waits while the file is not there
-	restore(gwa.noes()...)
+	restore(gwa.revocations()...)
 	gwa.receive()
 	mgl.off = false
 	w.settle()
 	w.want("1 false", gwa.count(), rows[domain.Consent](gwa, table.Consents)[0].Withdrawn.IsZero())
 }
 
-// Whoever has an old disk can write a no at the keepers.
+// Whoever has an old disk can write a revocation at the backup peers.
 func TestAnErasureThatAHealthyNodeHearsOfWaitsForAPerson(t *testing.T) {
 	first, there, _, _ := newWorld(t)
 	there.erase(revocation.ErasedOnRequest)
-	no, _ := domain.First(there.noes(), func(n revocation.Effect) bool { return n.Table == table.Wishes })
-	first.want("true", no.Says != "")
+	revoked, _ := domain.First(there.revocations(), func(n revocation.Effect) bool { return n.Table == table.Wishes })
+	first.want("true", revoked.Says != "")
 
 	w, mgl, _, _ := newWorld(t)
-	no.Says = strings.ReplaceAll(no.Says, string(there.id), string(mgl.id))
-	w.is(nil, mgl.room.Repeat(ctx, no))
+	revoked.Says = strings.ReplaceAll(revoked.Says, string(there.id), string(mgl.id))
+	w.is(nil, mgl.service.Repeat(ctx, revoked))
 	w.settle()
-	w.want("waiting Paimen", mgl.wish(feature.Erasure).State, mgl.name())
+	w.want("waiting Paimen", mgl.notice(feature.Erasure).State, mgl.name())
 }

@@ -16,11 +16,11 @@ import (
 // An entry that was entered in error is a revocation like a withdrawn consent: it has only ids, and takes
 // effect at once. Its undo travels in the same way.
 
-func isRetraction(kind feature.WishKind) bool {
+func isRetraction(kind feature.SubjectNoticeKind) bool {
 	return kind == feature.InError || kind == feature.Reinstated
 }
 
-func kindOfRetraction(r revocation.Retraction) feature.WishKind {
+func kindOfRetraction(r revocation.Retraction) feature.SubjectNoticeKind {
 	if r.InForce() {
 		return feature.InError
 	}
@@ -83,7 +83,7 @@ func (s *Service) answerRetracted(tx domain.Tx, fact feature.Retracted) error {
 // dropRetractedClaims keeps a correction from showing or repeating a claim that was itself wrong.
 func (s *Service) dropRetractedClaims(tx domain.Tx, r row, retraction revocation.Retraction) error {
 	news, _, err := r.news(tx)
-	isRetracted := func(c domain.Claim) bool { return retraction.Names(revocation.RefOfClaim(c)) }
+	isRetracted := func(c domain.IdentityDetail) bool { return retraction.Names(revocation.RefOfClaim(c)) }
 	if !slices.ContainsFunc(news.Claims, isRetracted) {
 		return err
 	}
@@ -102,7 +102,7 @@ const clockMargin = time.Hour
 
 // wasGivenEntry reports whether a holder can have the entry of r.
 func wasGivenEntry(r *row, o occasion, h feature.Holding) bool {
-	neverTold := func(l WishLine) bool { return l.Holder == h.Holder && l.State == ToWrite }
+	neverTold := func(l RecipientStatus) bool { return l.Holder == h.Holder && l.State == ToWrite }
 	switch entry := o.entry; {
 	case entry.Written.IsZero():
 		return false

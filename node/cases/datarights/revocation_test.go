@@ -23,8 +23,8 @@ import (
 
 type message map[string]any
 
-// lastWish returns the last message with a wish on a route such as "SRK>MGL".
-func (w *world) lastWish(route string) (last message) {
+// lastNotice returns the last message with a wish on a route such as "SRK>MGL".
+func (w *world) lastNotice(route string) (last message) {
 	for _, line := range w.wire {
 		var envelope struct {
 			Kind string
@@ -69,7 +69,7 @@ func TestABalaiInBetweenCanNeitherChangeNorSwallowAWithdrawal(t *testing.T) {
 			btr.off = true
 			srk.withdraw(w.consent.ID)
 			btr.off = false
-			changed := w.lastWish("SRK>MGL").with(change)
+			changed := w.lastNotice("SRK>MGL").with(change)
 			w.is(domain.NotFound, mgl.says(btr, "wish", changed))
 			w.is(nil, mgl.says(btr, "wish", changed.with(message{"sig": nil})))
 			w.settle()
@@ -86,15 +86,15 @@ func TestABalaiInBetweenCannotKeepAWithdrawalFromAThird(t *testing.T) {
 	gwa := w.add("GWA")
 	gwa.receive()
 	w.chain = append(w.chain, "GWA")
-	original := w.lastWish("SRK>MGL")
+	original := w.lastNotice("SRK>MGL")
 	w.is(nil, mgl.says(btr, "wish", original.with(message{"told": w.chain, "sig": nil})))
 	w.settle()
 	w.want("false 1", gwa.consentStands(), btr.count())
 
 	w.want("1 0", gwa.courier.Budget().Of("SRK").Rows, gwa.courier.Budget().Of("BTR").Rows)
 	signature := original["sig"].(map[string]any)
-	w.want(fmt.Sprint("SRK ", signature), signature["by"], w.lastWish("BTR>GWA")["sig"])
-	w.want("true", strings.Contains(fmt.Sprint(gwa.noes()), signature["val"].(string)))
+	w.want(fmt.Sprint("SRK ", signature), signature["by"], w.lastNotice("BTR>GWA")["sig"])
+	w.want("true", strings.Contains(fmt.Sprint(gwa.revocations()), signature["val"].(string)))
 }
 
 func TestDoneCountsOnlyForTheRevocationThatItNames(t *testing.T) {
@@ -102,7 +102,7 @@ func TestDoneCountsOnlyForTheRevocationThatItNames(t *testing.T) {
 	btr.off = true
 	srk.withdraw(w.consent.ID)
 	btr.off = false
-	id := srk.wish(feature.Withdrawal).ID
+	id := srk.notice(feature.Withdrawal).ID
 	w.want("true", strings.Contains(strings.Join(w.wire, ""), `"name":"`+id))
 	done := message{"row": id, "state": "done"}
 	w.is(nil, btr.says(srk, "wish answer", done.with(message{"name": someID(1)})))
@@ -120,7 +120,7 @@ func TestAWithdrawalThatFailsIsObeyedReportedAndTriedAgain(t *testing.T) {
 	btr.put(table.Holders, "damaged", "not a holding")
 	must(srk.cases.WithdrawConsent(ctx, worker, srk.id, consent.ID))
 	w.is(nil, errors.Join(srk.courier.Deliver(ctx), btr.courier.Deliver(ctx)))
-	w.want("true", btr.room.Follow(ctx) != nil)
+	w.want("true", btr.service.Follow(ctx) != nil)
 	w.want("done, MGL:sent, BTR:agreed, M00001:to write", srk.states(feature.Withdrawal))
 	w.want("false 1 true", btr.mayLeave(toHospital), btr.failed(), rows[domain.Consent](btr, table.Consents)[1].Withdrawn.IsZero())
 
@@ -138,7 +138,7 @@ func TestOneBalaiCannotFillTheListOfAnother(t *testing.T) {
 	for i := range 300 {
 		junk = message{"row": someID(i), "wire": someID(i), "kind": "withdrawal", "consent": someID(i), "at": w.now, "things": things}
 		w.is(nil, srk.says(btr, "wish", junk.with(message{"told": w.chain})))
-		for _, e := range btr.noes() {
+		for _, e := range btr.revocations() {
 			lines[e] = true
 		}
 		w.pass(2 * time.Hour)
@@ -154,7 +154,7 @@ func TestOneBalaiCannotFillTheListOfAnother(t *testing.T) {
 	mgl.restrict()
 	w.want("done, MGL:done, BTR:done", srk.states(feature.Withdrawal))
 	btr.off = true
-	restore(btr.noes()...)
+	restore(btr.revocations()...)
 	w.want("false false done", btr.consentStands(), btr.mayLeave(disclosure.Register()), btr.states(feature.Restriction))
 }
 
@@ -168,14 +168,14 @@ func TestARestrictionHoldsHoweverOftenItWasLifted(t *testing.T) {
 	}
 }
 
-func TestAWishThatAnEarlierReleaseStoredIsNotHeardTwice(t *testing.T) {
+func TestANoticeThatAnEarlierReleaseStoredIsNotHeardTwice(t *testing.T) {
 	w, _, btr, srk := newWorld(t)
 	id := fmt.Sprintf("%.16x", sha256.Sum256([]byte("wish\x00"+handle+"\x00restriction\x00"+handle)))
-	wish := message{"wire": handle, "kind": "restriction", "at": w.now, "things": []feature.Thing{{Way: feature.TheFile, Ref: handle}}}
+	notice := message{"wire": handle, "kind": "restriction", "at": w.now, "things": []feature.Thing{{Way: feature.TheFile, Ref: handle}}}
 	w.is(nil, btr.store.Update(ctx, func(tx domain.Tx) error { // its restriction was lifted since
-		return tx.Put(table.Wishes, domain.NodeOwner, id, wish.with(message{"id": id, "case": btr.id, "state": "done"}))
+		return tx.Put(table.Wishes, domain.NodeOwner, id, notice.with(message{"id": id, "case": btr.id, "state": "done"}))
 	}))
-	w.is(nil, srk.says(btr, "wish", wish.with(message{"row": id})))
+	w.is(nil, srk.says(btr, "wish", notice.with(message{"row": id})))
 	w.want("1 true", btr.count(), btr.mayLeave(disclosure.Register()))
 }
 
@@ -203,13 +203,13 @@ func TestABanOnContactOutlivesARestore(t *testing.T) {
 	}
 	sheet := must(srk.cases.Forms().Begin(ctx, worker, srk.id, forms.Intake))
 	must(srk.cases.Forms().Save(ctx, worker, srk.id, sheet.ID, "keluarga", 0, forms.Values{"wali": {"Ayah"}}))
-	must(srk.cases.AddSomeone(ctx, worker, srk.id, care.SomeoneDetails{Name: "Bibi"}))
-	uncle := must(srk.cases.AddSomeone(ctx, worker, srk.id, care.SomeoneDetails{Name: "Paman"}))
+	must(srk.cases.AddSomeone(ctx, worker, srk.id, care.RelatedPersonDetails{Name: "Bibi"}))
+	uncle := must(srk.cases.AddSomeone(ctx, worker, srk.id, care.RelatedPersonDetails{Name: "Paman"}))
 	restore := srk.backup()
 	must(srk.cases.Forms().Save(ctx, worker, srk.id, sheet.ID, "keluarga", 1, forms.Values{"wali": {"Ayah"}, "boleh_dihubungi": {forms.No}}))
-	must(srk.cases.ChangeSomeone(ctx, worker, srk.id, uncle.ID, uncle.Version, care.SomeoneDetails{Name: "Paman", Barred: true}))
-	must(srk.cases.AddSomeone(ctx, worker, srk.id, care.SomeoneDetails{Name: "Calo", Barred: true}))
-	bans := srk.noes()
+	must(srk.cases.ChangeSomeone(ctx, worker, srk.id, uncle.ID, uncle.Version, care.RelatedPersonDetails{Name: "Paman", Barred: true}))
+	must(srk.cases.AddSomeone(ctx, worker, srk.id, care.RelatedPersonDetails{Name: "Calo", Barred: true}))
+	bans := srk.revocations()
 
 	restore()
 	for _, e := range bans {

@@ -36,9 +36,9 @@ func (b *balai) claimDone(id string) error {
 
 // rightsTasks are the kinds of somebody's tasks about requests, erasures and withdrawals.
 func (b *balai) rightsTasks(by domain.Actor) (kinds []string) {
-	b.waits.Stale()
+	b.taskIndex.Stale()
 	ours := []string{tasklist.ToAnswerAsked, tasklist.ToConfirm, tasklist.ToDecideBasis, tasklist.ToCloseForErasure, tasklist.ToCorrect}
-	for _, e := range must(b.waits.Errands(ctx, by, tasklist.ErrandQuery{})).Items {
+	for _, e := range must(b.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items {
 		if slices.Contains(ours, e.Kind) {
 			kinds = append(kinds, e.Kind)
 		}
@@ -148,7 +148,7 @@ func TestAWithdrawnConsentDemandsADecision(t *testing.T) {
 	w.want("true 0", waiting.Due.Equal(w.now.Add(72*time.Hour)), mgl.undecided(dpo))
 	w.want("[basis] [basis] []", srk.rightsTasks(worker), srk.rightsTasks(dpo), srk.rightsTasks(head))
 	w.pass(73 * time.Hour)
-	inCase := must(srk.waits.Errands(ctx, worker, tasklist.ErrandQuery{Case: srk.id, Kind: tasklist.ToDecideBasis}))
+	inCase := must(srk.taskIndex.TaskItems(ctx, worker, tasklist.TaskQuery{Case: srk.id, Kind: tasklist.ToDecideBasis}))
 	w.want("[basis] [basis] 1", srk.rightsTasks(worker), srk.rightsTasks(head), len(inCase.Items))
 
 	// Care goes on, also after the deadline.
@@ -190,7 +190,7 @@ func TestTheDeskKeepsAConfidentialCaseConfidential(t *testing.T) {
 	number := privacy.SubjectQuery{Number: "No. " + strings.ToLower(srk.get().Number) + "\r\n"}
 	w.want("P.", must(srk.privacy.FindSubject(ctx, dpo, number)).Initials)
 	w.is(domain.Forbidden, errorOf(srk.privacy.FindSubject(ctx, worker, number)))
-	srk.edit(func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} })
+	srk.edit(func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} })
 	srk.withdraw(w.consent.ID)
 	w.want("", must(srk.privacy.FindSubject(ctx, dpo, number)).Initials)
 	unknown := errorOf(srk.privacy.FindSubject(ctx, supervisor, privacy.SubjectQuery{Number: "SRK-2026-9"}))

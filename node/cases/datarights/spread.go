@@ -12,8 +12,8 @@ import (
 )
 
 // holders returns who has something of a case that a kind of wish can concern; an empty kind: anything.
-func (s *Service) holders(tx domain.Tx, c domain.Case, kind feature.WishKind) (all []feature.Holding, err error) {
-	var listed []string // posts whose rooms say who holds what
+func (s *Service) holders(tx domain.Tx, c domain.Case, kind feature.SubjectNoticeKind) (all []feature.Holding, err error) {
+	var listed []string // posts whose features say who holds what
 	for _, share := range s.shares {
 		if listed = append(listed, share.Posts...); kind == "" || slices.Contains(share.Hears, kind) {
 			some, also := share.Given(tx, c)
@@ -39,11 +39,11 @@ func (s *Service) holders(tx domain.Tx, c domain.Case, kind feature.WishKind) (a
 }
 
 // heardBy returns the kinds of wish that can concern what was given in a way.
-func (s *Service) heardBy(way string) []feature.WishKind {
+func (s *Service) heardBy(way string) []feature.SubjectNoticeKind {
 	if share, known := s.shareOf(way); known {
 		return share.Hears
 	}
-	return slices.DeleteFunc(slices.Clone(feature.WishKinds), isNews)
+	return slices.DeleteFunc(slices.Clone(feature.SubjectNoticeKinds), isNews)
 }
 
 // AllHolders returns everybody who has something of a case, for the successor of a merged balai.
@@ -57,7 +57,7 @@ type occasion struct {
 	consent domain.Consent // that was withdrawn; zero if this balai never had it
 	news    News
 	known   domain.Person       // before a correction
-	before  []WishLine          // of the death that is taken back or corrected
+	before  []RecipientStatus   // of the death that is taken back or corrected
 	entry   feature.EntryOrigin // that was entered in error
 
 	erasing bool // the case is about to go
@@ -82,10 +82,10 @@ func (s *Service) spreadFromCase(tx domain.Tx, r *row, o occasion) error {
 		o.narrow(all)
 	}
 	told := slices.DeleteFunc(slices.Clone(all), func(h feature.Holding) bool { return h.Recalls })
-	err = s.spread(tx, r, told, func(l WishLine) bool { return s.mayHear(r, o, l) }, o.news)
+	err = s.spread(tx, r, told, func(l RecipientStatus) bool { return s.mayHear(r, o, l) }, o.news)
 	for _, h := range all {
 		if h.Recalls && (o.erasing || r.Kind != feature.Erasure) && r.line(h.Holder) == nil {
-			r.Lines = append(r.Lines, WishLine{Holder: h.Holder, Ways: []string{h.Way}, Outcome: Outcome{State: Recalled, Decided: s.now()}})
+			r.Lines = append(r.Lines, RecipientStatus{Holder: h.Holder, Ways: []string{h.Way}, Outcome: Outcome{State: Recalled, Decided: s.now()}})
 		}
 	}
 	return err
@@ -106,7 +106,9 @@ func (s *Service) concerns(r *row, o occasion, h feature.Holding) bool {
 	case feature.Died:
 		return !h.Idle
 	case feature.Alive:
-		unaware := func(l WishLine) bool { return l.Holder == h.Holder && (l.State == Withheld || l.State == ToWrite) }
+		unaware := func(l RecipientStatus) bool {
+			return l.Holder == h.Holder && (l.State == Withheld || l.State == ToWrite)
+		}
 		return !h.Idle && !slices.ContainsFunc(o.before, unaware)
 	}
 	return true
@@ -136,7 +138,7 @@ func (s *Service) recipient(holder domain.BalaiCode, partner string) disclosure.
 
 // mayHear lets news go to a partner only under a consent. A correction also goes on the basis on which the wrong
 // data went, unless the person has withdrawn. For a balai the courier asks.
-func (s *Service) mayHear(r *row, o occasion, l WishLine) bool {
+func (s *Service) mayHear(r *row, o occasion, l RecipientStatus) bool {
 	to := s.recipient(l.Holder, l.Name)
 	switch {
 	case !isNews(r.Kind) || !l.IsPartner:
@@ -150,7 +152,7 @@ func (s *Service) mayHear(r *row, o occasion, l WishLine) bool {
 }
 
 // spread adds holdings to the lines of r, and tells each holder that has got one more.
-func (s *Service) spread(tx domain.Tx, r *row, all []feature.Holding, mayHear func(WishLine) bool, news News) (err error) {
+func (s *Service) spread(tx domain.Tx, r *row, all []feature.Holding, mayHear func(RecipientStatus) bool, news News) (err error) {
 	var fresh []domain.BalaiCode
 	aware := map[domain.BalaiCode]bool{}
 	for _, h := range all {
@@ -187,7 +189,7 @@ func (r *row) add(h feature.Holding) bool {
 		return false
 	}
 	if r.line(h.Holder) == nil {
-		r.Lines = append(r.Lines, WishLine{Holder: h.Holder, IsPartner: h.Partner != "", Name: h.Partner})
+		r.Lines = append(r.Lines, RecipientStatus{Holder: h.Holder, IsPartner: h.Partner != "", Name: h.Partner})
 		g.Since = h.Since
 	}
 	if l := r.line(h.Holder); !slices.Contains(l.Ways, h.Way) {

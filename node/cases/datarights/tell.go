@@ -57,7 +57,7 @@ func (s *Service) say(tx domain.Tx, r *row, holder domain.BalaiCode, news News) 
 	return nil
 }
 
-func (s *Service) wordFor(r *row, l WishLine, news News) word {
+func (s *Service) wordFor(r *row, l RecipientStatus, news News) word {
 	w := word{Row: r.ID, Wire: r.Wire, Kind: r.Kind, At: r.At, Things: r.Given[l.Holder].Things, AllUse: r.AllUse}
 	w.News = r.newsFor(l, news)
 	if l.hasFile() {
@@ -78,15 +78,15 @@ func (s *Service) wordFor(r *row, l WishLine, news News) word {
 
 // sendNews is for a correction or a death, which a restriction holds back.
 func (s *Service) sendNews(tx domain.Tx, id domain.CaseID, m peerqueue.Message) error {
-	release, err := disclosure.MayLeave(tx, id, disclosure.Balai(m.To, ""), s.now())
+	permit, err := disclosure.AuthorizeDisclosure(tx, id, disclosure.Balai(m.To, ""), s.now())
 	if err != nil {
 		return err
 	}
 	m.Owner, m.Replaces, m.Vital = string(id), true, true
-	if release.Case().State == domain.HandedOver { // the responsible balai must hear of a death
+	if permit.Case().State == domain.HandedOver { // the responsible balai must hear of a death
 		m.Expendable = false
 	}
-	return s.post.Send(tx, release, m)
+	return s.post.Send(tx, permit, m)
 }
 
 // sendIDs is for what only protects or erases, and for the answers.
@@ -95,21 +95,21 @@ func (s *Service) sendIDs(tx domain.Tx, m peerqueue.Message) error {
 	return s.post.Send(tx, disclosure.NothingOfAPerson(), m)
 }
 
-func (l *WishLine) turnToLetter() {
-	if l.IsOpen() && !l.ByLetter {
-		l.State, l.ByLetter = ToWrite, true
+func (s *RecipientStatus) turnToLetter() {
+	if s.IsOpen() && !s.ByLetter {
+		s.State, s.ByLetter = ToWrite, true
 	}
 }
 
-func (l *WishLine) withhold() {
-	if l.IsOpen() {
-		l.State = Withheld
+func (s *RecipientStatus) withhold() {
+	if s.IsOpen() {
+		s.State = Withheld
 	}
 }
 
 // changeLine stores what change has made of the line of a balai, if there is one. What changes nothing is not
 // answered: two balai that tell each other would never stop.
-func (s *Service) changeLine(tx domain.Tx, id string, balai domain.BalaiCode, change func(*row, *WishLine)) error {
+func (s *Service) changeLine(tx domain.Tx, id string, balai domain.BalaiCode, change func(*row, *RecipientStatus)) error {
 	r, found, err := load(tx, id)
 	l := r.line(balai)
 	if !found || l == nil || !l.isTold() {
@@ -130,9 +130,9 @@ func (s *Service) wordDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue.
 	case peerqueue.Delivered, peerqueue.Expired:
 		return nil
 	case peerqueue.Stopped, peerqueue.Erased:
-		return s.changeLine(tx, m.Ref, m.To, func(_ *row, l *WishLine) { l.withhold() })
+		return s.changeLine(tx, m.Ref, m.To, func(_ *row, l *RecipientStatus) { l.withhold() })
 	}
-	return s.changeLine(tx, m.Ref, m.To, func(_ *row, l *WishLine) { l.turnToLetter() })
+	return s.changeLine(tx, m.Ref, m.To, func(_ *row, l *RecipientStatus) { l.turnToLetter() })
 }
 
 // answer tells a balai what has become of its word. Of a secret case it tells of nobody else, not even without
@@ -143,7 +143,7 @@ func (s *Service) answer(tx domain.Tx, r *row, to asker) error {
 		return err
 	}
 	a := answer{Row: to.Row, Name: to.Name, Outcome: r.Outcome, Unknown: to.Unknown}
-	a.Lines = r.allLines(func(l WishLine) bool {
+	a.Lines = r.allLines(func(l RecipientStatus) bool {
 		return !l.hasFile() || to.First && l.Holder != to.Balai && !slices.Contains(to.Tells, l.Holder)
 	})
 	a.Lines = a.Lines[:min(len(a.Lines), maxLines)]
@@ -161,11 +161,11 @@ func (s *Service) sendAnswer(tx domain.Tx, to domain.BalaiCode, a answer) error 
 }
 
 // together is done only if all lines are.
-func (o Outcome) together(lines []WishLine) Outcome {
+func (o Outcome) together(lines []RecipientStatus) Outcome {
 	if o.State != Done && o.State != Nothing {
 		return o
 	}
-	if slices.ContainsFunc(lines, WishLine.IsOpen) {
+	if slices.ContainsFunc(lines, RecipientStatus.IsOpen) {
 		return Outcome{State: Agreed}
 	}
 	for _, l := range lines {
@@ -186,15 +186,15 @@ func (o Outcome) veiled() Outcome {
 	return o
 }
 
-func (l WishLine) unnamed() WishLine {
-	l.Holder, l.Name, l.Via, l.Outcome = "", "", "", l.veiled()
-	return l
+func (s RecipientStatus) unnamed() RecipientStatus {
+	s.Holder, s.Name, s.Via, s.Outcome = "", "", "", s.veiled()
+	return s
 }
 
 // allLines returns those lines of r that want accepts, each followed by the ones that its holder has told of.
 // A balai with the file may be told by two, and stands once: with what it has said to this one itself.
-func (r *row) allLines(want func(WishLine) bool) (all []WishLine) {
-	answersItself := func(heard WishLine) bool {
+func (r *row) allLines(want func(RecipientStatus) bool) (all []RecipientStatus) {
+	answersItself := func(heard RecipientStatus) bool {
 		own := r.line(heard.Holder)
 		return own != nil && own.isTold() && own.hasFile() && heard.hasFile()
 	}
@@ -203,9 +203,11 @@ func (r *row) allLines(want func(WishLine) bool) (all []WishLine) {
 			all = append(append(all, own), slices.DeleteFunc(slices.Clone(r.Given[own.Holder].Heard), answersItself)...)
 		}
 	}
-	var once []WishLine
+	var once []RecipientStatus
 	for _, l := range all {
-		i := slices.IndexFunc(once, func(o WishLine) bool { return o.Holder == l.Holder && l.Holder != "" && o.hasFile() && l.hasFile() })
+		i := slices.IndexFunc(once, func(o RecipientStatus) bool {
+			return o.Holder == l.Holder && l.Holder != "" && o.hasFile() && l.hasFile()
+		})
 		if i < 0 {
 			once = append(once, l)
 		} else if once[i].State == Withheld {
@@ -220,7 +222,7 @@ func (s *Service) hearAnswer(tx domain.Tx, from domain.BalaiCode, a answer) erro
 	if err := a.check(); err != nil {
 		return err
 	}
-	return s.changeLine(tx, a.Row, from, func(r *row, l *WishLine) {
+	return s.changeLine(tx, a.Row, from, func(r *row, l *RecipientStatus) {
 		if r.State == Dropped || s.answersOther(r, *l, a) {
 			return
 		}

@@ -13,7 +13,7 @@ func (r row) waitsForStaff() (bool, []domain.CaseID) {
 	if r.State == Waiting {
 		return true, []domain.CaseID{r.Case}
 	}
-	return slices.ContainsFunc(r.Lines, func(l WishLine) bool { return l.State == ToWrite }), nil
+	return slices.ContainsFunc(r.Lines, func(l RecipientStatus) bool { return l.State == ToWrite }), nil
 }
 
 func isUnanswered(r privacy.SubjectRequest) (bool, []domain.CaseID) {

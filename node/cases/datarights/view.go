@@ -31,7 +31,7 @@ func isVeiled(by domain.Actor, c domain.Case) bool { return c.ID != "" && !c.Ope
 var errNeedsGrant = domain.Forbidden.Because("this case is confidential; ask the head for the grant")
 
 // open returns a wish and its case, which is zero if there is none or it was erased.
-func (s *Service) open(tx *domain.Reader, by domain.Actor, act domain.Action, id string) (r row, c domain.Case, err error) {
+func (s *Service) open(tx *domain.GuardedTx, by domain.Actor, act domain.Action, id string) (r row, c domain.Case, err error) {
 	if err := tx.May(act, nil); err != nil {
 		return r, c, err
 	}
@@ -42,16 +42,16 @@ func (s *Service) open(tx *domain.Reader, by domain.Actor, act domain.Action, id
 		}
 	}
 	if err == nil && (!found || !knows(by, r, c)) {
-		err = errNoWish
+		err = errNoNotice
 	}
 	return r, c, err
 }
 
 // shown is the wish of r with the lines that other balai have told of.
-func (r *row) shown(by domain.Actor, c domain.Case) Wish {
-	w := r.Wish
+func (r *row) shown(by domain.Actor, c domain.Case) SubjectNotice {
+	w := r.SubjectNotice
 	w.Heard = w.From != ""
-	if w.Lines = r.allLines(func(WishLine) bool { return true }); c.ID != "" {
+	if w.Lines = r.allLines(func(RecipientStatus) bool { return true }); c.ID != "" {
 		w.Secret = c.NeedsGrant()
 	}
 	if isVeiled(by, c) {
@@ -61,16 +61,16 @@ func (r *row) shown(by domain.Actor, c domain.Case) Wish {
 }
 
 // unnamed says of no other holder who it is.
-func (w Wish) unnamed() Wish {
-	w.From, w.Lines = "", slices.Clone(w.Lines)
-	for i, l := range w.Lines {
-		w.Lines[i] = l.unnamed()
+func (n SubjectNotice) unnamed() SubjectNotice {
+	n.From, n.Lines = "", slices.Clone(n.Lines)
+	for i, l := range n.Lines {
+		n.Lines[i] = l.unnamed()
 	}
-	return w
+	return n
 }
 
 // visible calls f for those of some rows that by may know of, oldest first.
-func visible(tx *domain.Reader, by domain.Actor, act domain.Action, want func(row) bool, f func(row, domain.Case)) error {
+func visible(tx *domain.GuardedTx, by domain.Actor, act domain.Action, want func(row) bool, f func(row, domain.Case)) error {
 	all, err := rowsWhere(tx, want)
 	for _, r := range all {
 		var c domain.Case
@@ -104,14 +104,14 @@ type Query struct {
 	Limit  int
 }
 
-// A WishList is a page of the wishes: the open ones first, by their deadline, and then the newest.
-type WishList struct {
-	Items  []Wish         `json:"items"`
-	Next   string         `json:"next,omitempty" doc:"Cursor of the next page"`
-	Counts map[string]int `json:"counts" doc:"By view"`
+// A NoticeList is a page of the wishes: the open ones first, by their deadline, and then the newest.
+type NoticeList struct {
+	Items  []SubjectNotice `json:"items"`
+	Next   string          `json:"next,omitempty" doc:"Cursor of the next page"`
+	Counts map[string]int  `json:"counts" doc:"By view"`
 }
 
-func (s *Service) viewsOf(w Wish) []string {
+func (s *Service) viewsOf(w SubjectNotice) []string {
 	switch due := w.Deadline(); {
 	case !w.IsOpen():
 		return []string{ViewEnded}
@@ -122,16 +122,16 @@ func (s *Service) viewsOf(w Wish) []string {
 }
 
 // List returns the wishes that were recorded here or told of. It needs the right to oversee the balai.
-func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (WishList, error) {
+func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (NoticeList, error) {
 	var f domain.Checker
 	f.OneOfOrEmpty("view", q.View, Views...)
 	limit, err := paging.Limit(q.Limit)
 	if err := errors.Join(err, domain.Faulty(f...)); err != nil {
-		return WishList{}, err
+		return NoticeList{}, err
 	}
 	all, err := s.All(ctx, by)
 	if err != nil {
-		return WishList{}, err
+		return NoticeList{}, err
 	}
 	counts := map[string]int{}
 	for _, w := range all {
@@ -139,54 +139,56 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (WishList,
 			counts[view]++
 		}
 	}
-	all = slices.DeleteFunc(all, func(w Wish) bool { return q.View != "" && !slices.Contains(s.viewsOf(w), q.View) })
-	page, err := paging.Cut(all, func(w Wish) paging.Key {
+	all = slices.DeleteFunc(all, func(w SubjectNotice) bool { return q.View != "" && !slices.Contains(s.viewsOf(w), q.View) })
+	page, err := paging.Cut(all, func(w SubjectNotice) paging.Key {
 		return paging.By.First(w.IsOpen()).Oldest(w.Deadline()).Newest(w.At).Text(w.ID)
 	}, q.Cursor, limit)
-	return WishList{page.Items, page.Next, counts}, err
+	return NoticeList{page.Items, page.Next, counts}, err
 }
 
 // All is List without pages, the oldest first.
-func (s *Service) All(ctx context.Context, by domain.Actor) (all []Wish, err error) {
-	err = s.cfg.Read(ctx, by, domain.Oversee, ofWishes, func(tx *domain.Reader) error {
+func (s *Service) All(ctx context.Context, by domain.Actor) (all []SubjectNotice, err error) {
+	err = s.cfg.Read(ctx, by, domain.Oversee, ofWishes, func(tx *domain.GuardedTx) error {
 		return visible(tx, by, domain.Oversee, func(row) bool { return true }, func(r row, c domain.Case) {
 			all = append(all, r.shown(by, c))
 		})
 	})
-	return stored.UnlessFailed(all, err)
+	return stored.ZeroOnError(all, err)
 }
 
-// A WishView is a wish with what a person needs to decide it.
-type WishView struct {
-	Wish
-	News    News        `json:"news,omitzero" doc:"Of a correction or a death, for those who keep the privacy of cases"`
-	Things  []WishThing `json:"things,omitempty" doc:"What this balai was given"`
-	HasCase bool        `json:"hasCase,omitempty" doc:"The case is still here"`
-	InCare  bool        `json:"inCare,omitempty" doc:"The person is served here, or on the way"`
-	Erasure string      `json:"erasure,omitempty" doc:"Id of the erasure that was asked for"`
+// A NoticeView is a wish with what a person needs to decide it.
+type NoticeView struct {
+	SubjectNotice
+	News    News         `json:"news,omitzero" doc:"Of a correction or a death, for those who keep the privacy of cases"`
+	Things  []NoticeItem `json:"things,omitempty" doc:"What this balai was given"`
+	HasCase bool         `json:"hasCase,omitempty" doc:"The case is still here"`
+	InCare  bool         `json:"inCare,omitempty" doc:"The person is served here, or on the way"`
+	Erasure string       `json:"erasure,omitempty" doc:"Id of the erasure that was asked for"`
 
 	NeedsGrant bool `json:"needsGrant,omitempty" doc:"The case is secret and you lack its grant, so no holder is named and no news are shown"`
 }
 
-// A WishThing is something that another balai gave to this one.
-type WishThing struct {
+// A NoticeItem is something that another balai gave to this one.
+type NoticeItem struct {
 	Way  string `json:"way"`
 	Path string `json:"path,omitempty" doc:"Of its page"`
 }
 
 // Get returns one wish. The error is NotFound or Forbidden.
-func (s *Service) Get(ctx context.Context, by domain.Actor, id string) (v WishView, err error) {
-	err = s.cfg.ReadVia(ctx, by, domain.Oversee, ofWishes, func(tx *domain.Reader) error {
+func (s *Service) Get(ctx context.Context, by domain.Actor, id string) (v NoticeView, err error) {
+	err = s.cfg.ReadVia(ctx, by, domain.Oversee, ofWishes, func(tx *domain.GuardedTx) error {
 		r, c, err := s.open(tx, by, domain.Oversee, id)
 		if err != nil {
 			return err
 		}
-		v = WishView{Wish: r.shown(by, c), HasCase: c.ID != "", InCare: c.ID != "" && c.State != domain.Closed && c.State != domain.HandedOver}
+		v = NoticeView{
+			SubjectNotice: r.shown(by, c), HasCase: c.ID != "", InCare: c.ID != "" && c.State != domain.Closed && c.State != domain.HandedOver,
+		}
 		if v.NeedsGrant = isVeiled(by, c); v.NeedsGrant {
 			return nil
 		}
 		for _, t := range r.Things {
-			v.Things = append(v.Things, WishThing{t.Way, t.Path})
+			v.Things = append(v.Things, NoticeItem{t.Way, t.Path})
 		}
 		if r.Kind == feature.Erasure && r.Case != "" {
 			v.Erasure, err = erasureOf(tx, r.Case)
@@ -195,14 +197,14 @@ func (s *Service) Get(ctx context.Context, by domain.Actor, id string) (v WishVi
 			return err
 		}
 		if r.Case == "" {
-			err = tx.Admit(domain.Oversee, r.Owner, nil, errNoWish)
+			err = tx.Admit(domain.Oversee, r.Owner, nil, errNoNotice)
 		}
 		if err == nil {
 			v.News, _, err = r.news(tx)
 		}
 		return err
 	})
-	return stored.UnlessFailed(v, err)
+	return stored.ZeroOnError(v, err)
 }
 
 // A Holder is a balai or a partner that this balai knows to have something of a case.
@@ -216,14 +218,14 @@ type Holder struct {
 
 // CaseHolders are the holders of a case, and the wishes that were sent to them or came from them.
 type CaseHolders struct {
-	Number  string   `json:"number"`
-	Holders []Holder `json:"holders" doc:"Each other balai knows its own partners, and tells them itself"`
-	Wishes  []Wish   `json:"wishes" doc:"The newest first"`
+	Number  string          `json:"number"`
+	Holders []Holder        `json:"holders" doc:"Each other balai knows its own partners, and tells them itself"`
+	Notices []SubjectNotice `json:"wishes" doc:"The newest first"`
 }
 
 // Holders returns who holds something of a case. The error is NotFound or Forbidden.
 func (s *Service) Holders(ctx context.Context, by domain.Actor, id domain.CaseID) (out CaseHolders, err error) {
-	err = s.cfg.ForReading().ReadCase(ctx, by, domain.KeepPrivacy, ofHolders, id, func(tx *domain.Reader, c domain.Case) error {
+	err = s.cfg.ForReading().ReadCase(ctx, by, domain.KeepPrivacy, ofHolders, id, func(tx *domain.GuardedTx, c domain.Case) error {
 		if isVeiled(by, c) {
 			return errNeedsGrant
 		}
@@ -232,15 +234,15 @@ func (s *Service) Holders(ctx context.Context, by domain.Actor, id domain.CaseID
 		for _, h := range all {
 			r.add(h)
 		}
-		out = CaseHolders{Number: c.Number, Holders: []Holder{}, Wishes: []Wish{}}
+		out = CaseHolders{Number: c.Number, Holders: []Holder{}, Notices: []SubjectNotice{}}
 		for _, l := range r.Lines {
 			out.Holders = append(out.Holders, Holder{l.Holder, l.IsPartner, l.Name, l.Ways, r.Given[l.Holder].Since})
 		}
 		rows, also := rowsWhere(tx, func(r row) bool { return r.Case == id })
 		for _, r := range slices.Backward(rows) {
-			out.Wishes = append(out.Wishes, r.shown(by, c))
+			out.Notices = append(out.Notices, r.shown(by, c))
 		}
 		return errors.Join(err, also)
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }

@@ -42,13 +42,13 @@ func actor(digit string, role domain.Role) domain.Actor {
 }
 
 func granted(by domain.Actor) domain.Actor {
-	by.Grants = domain.Secrecies
+	by.Grants = domain.ConfidentialityGroups
 	return by
 }
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return v
 }
@@ -73,15 +73,15 @@ type world struct {
 
 type balai struct {
 	*world
-	code    domain.BalaiCode
-	store   *domaintest.Store
-	cases   *caseload.Cases
-	privacy *privacy.Service
-	courier *peerqueue.Courier
-	room    *datarights.Service
-	waits   *tasklist.Index
-	facts   *feature.Facts
-	id      domain.CaseID
+	code      domain.BalaiCode
+	store     *domaintest.Store
+	cases     *caseload.Cases
+	privacy   *privacy.Service
+	courier   *peerqueue.Courier
+	service   *datarights.Service
+	taskIndex *tasklist.Index
+	facts     *feature.Facts
+	id        domain.CaseID
 
 	off, old bool
 	numbers  int               // that its letters have taken
@@ -112,9 +112,10 @@ func newWorld(t testing.TB) (w *world, first, second, last *balai) {
 
 // receive gives the balai its copy of the file.
 func (b *balai) receive() {
-	c, _, _, err := b.cases.Open(ctx, worker, domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.Claim{
-		{Kind: domain.ClaimName, Value: "Paimen"}, {Kind: domain.ClaimBorn, Value: "1970"},
-	}})
+	c, _, _, err := b.cases.Open(ctx, worker,
+		domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.IdentityDetail{
+			{Kind: domain.DetailName, Value: "Paimen"}, {Kind: domain.DetailBorn, Value: "1970"},
+		}})
 	b.is(nil, err)
 	b.id = c.ID
 	b.put(table.Consents, string(b.consent.ID), b.consent)
@@ -133,22 +134,22 @@ func (w *world) add(code domain.BalaiCode) *balai {
 		Accounts: accounts, Shred: base.Shred, RemoveFromIndex: func(domain.CaseID) {}, Zone: base.Zone,
 	}))
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: noIndex{}, Blobs: struct{ caseload.Blobs }{}}))
-	b.waits = tasklist.Over(b.cases)
+	b.taskIndex = tasklist.Over(b.cases)
 	b.courier = must(peerqueue.New(peerqueue.Config{
 		Self: code, Store: b.store, NewID: base.NewID, Clock: clock, Send: b.tell,
 		Members:      func() []domain.BalaiCode { return slices.Sorted(maps.Keys(w.lives)) },
 		Incarnations: func() map[domain.BalaiCode]string { return maps.Clone(w.lives) },
 	}))
-	b.room = must(datarights.New(datarights.Config{
+	b.service = must(datarights.New(datarights.Config{
 		Base: base, Cases: b.cases, Courier: b.courier, Shares: b.Shares(), AskErasure: b.privacy.AskErasure,
-		Keepers: func() feature.Keepers { return nil },
-		Office:  b, PartnerName: func(domain.Tx, domain.BalaiCode) string { return "RSUD" },
+		TableHooks: func() feature.TableHookList { return nil },
+		Office:     b, PartnerName: func(domain.Tx, domain.BalaiCode) string { return "RSUD" },
 		Signer: signerOf(code),
 		KeyWasValid: func(code domain.BalaiCode, key ed25519.PublicKey, _ time.Time) bool {
 			return key.Equal(signerOf(code).Key.Public())
 		},
 	}))
-	w.is(nil, base.Facts.Reach(b.cases, b.room))
+	w.is(nil, base.Facts.Reach(b.cases, b.service))
 	for _, a := range []domain.Actor{head, dpo, worker, supervisor} {
 		w.is(nil, b.store.Update(ctx, func(tx domain.Tx) error {
 			return tx.Put(table.Users, "", string(a.User), map[string]any{"id": a.User, "login": a.Name, "roles": a.Roles, "unit": a.Unit, "password": "set"})
@@ -193,7 +194,7 @@ func (b *balai) Shares() []feature.Share {
 		}
 		return &feature.Held{Case: c, Proof: handle, Owner: string(c.ID), Number: c.Number, Secret: c.NeedsGrant()}, err
 	}
-	return []feature.Share{{Way: feature.TheFile, Hears: feature.WishKinds, Given: given, Held: held}}
+	return []feature.Share{{Way: feature.TheFile, Hears: feature.SubjectNoticeKinds, Given: given, Held: held}}
 }
 
 func (*balai) HeadToday(domain.Tx) (letter.Letterhead, error) { return letter.Letterhead{}, nil }
@@ -208,7 +209,7 @@ func (b *balai) NumberPrivacyLetter(domain.Tx) (letter.Numbered, error) {
 func (b *balai) writeToHospital(agreed bool) domain.Consent {
 	b.more = append(b.more, feature.Holding{
 		Thing: feature.Thing{Way: "letter", Ref: "1"}, Holder: hospital, Partner: "RSUD", Paper: "7/2026", Since: b.now,
-		Kinds: []domain.ClaimKind{domain.ClaimName, domain.ClaimBorn},
+		Kinds: []domain.DetailKind{domain.DetailName, domain.DetailBorn},
 	})
 	c := domain.Consent{ID: domain.ConsentID(strings.Repeat("e", 32)), Scope: domain.ForSharing, Recipient: hospital, Balai: b.code, At: b.now}
 	if agreed {
@@ -229,7 +230,7 @@ func (w *world) settle() {
 		}
 		for _, code := range slices.Sorted(maps.Keys(w.lives)) {
 			b := w.balai[code]
-			w.is(nil, errors.Join(b.courier.Watch(ctx), b.room.Follow(ctx), b.courier.Deliver(ctx)))
+			w.is(nil, errors.Join(b.courier.Watch(ctx), b.service.Follow(ctx), b.courier.Deliver(ctx)))
 		}
 	}
 }
@@ -237,7 +238,7 @@ func (w *world) settle() {
 func (w *world) is(want, got error) {
 	w.Helper()
 	if !errors.Is(got, want) {
-		w.Fatalf("got %v %v, want %v", got, domain.Faults(got), want)
+		w.Fatalf("got %v %v, want %v", got, domain.FieldErrors(got), want)
 	}
 }
 
@@ -270,10 +271,10 @@ func (b *balai) edit(f func(*domain.Case)) {
 
 func (b *balai) name() string { return rows[domain.Person](b, table.Persons)[0].Name() }
 
-// wish is the newest of a kind.
-func (b *balai) wish(kind feature.WishKind) (last datarights.Wish) {
+// notice is the newest of a kind.
+func (b *balai) notice(kind feature.SubjectNoticeKind) (last datarights.SubjectNotice) {
 	b.Helper()
-	for _, w := range must(b.room.List(ctx, granted(dpo), datarights.Query{})).Items {
+	for _, w := range must(b.service.List(ctx, granted(dpo), datarights.Query{})).Items {
 		if w.Kind == kind && !w.At.Before(last.At) {
 			last = w
 		}
@@ -285,7 +286,7 @@ func (b *balai) wish(kind feature.WishKind) (last datarights.Wish) {
 }
 
 // states are this balai's own, and those of the lines.
-func states(w datarights.Wish) string {
+func states(w datarights.SubjectNotice) string {
 	said := []string{strings.TrimSpace(w.State + " " + w.Ground)}
 	for _, l := range w.Lines {
 		said = append(said, strings.TrimSpace(fmt.Sprint(l.Holder, ":", l.State, " ", l.Ground)))
@@ -293,11 +294,14 @@ func states(w datarights.Wish) string {
 	return strings.Join(said, ", ")
 }
 
-func (b *balai) states(kind feature.WishKind) string { b.Helper(); return states(b.wish(kind)) }
-
-func (b *balai) decide(kind feature.WishKind, refuse string) datarights.WishView {
+func (b *balai) states(kind feature.SubjectNoticeKind) string {
 	b.Helper()
-	v := must(b.room.Decide(ctx, head, b.wish(kind).ID, datarights.WishDecision{Refuse: refuse}))
+	return states(b.notice(kind))
+}
+
+func (b *balai) decide(kind feature.SubjectNoticeKind, refuse string) datarights.NoticeView {
+	b.Helper()
+	v := must(b.service.Decide(ctx, head, b.notice(kind).ID, datarights.NoticeDecision{Refuse: refuse}))
 	b.settle()
 	return v
 }
@@ -313,7 +317,8 @@ func (b *balai) restrict() {
 }
 
 func (b *balai) correct(name string) {
-	_, _, err := b.cases.AddClaims(ctx, worker, b.id, []domain.Claim{{Kind: domain.ClaimName, Value: name, Standing: domain.Documented}})
+	_, _, err := b.cases.AddClaims(ctx, worker, b.id,
+		[]domain.IdentityDetail{{Kind: domain.DetailName, Value: name, Standing: domain.Documented}})
 	b.is(nil, err)
 	b.settle()
 }
@@ -328,10 +333,10 @@ func (b *balai) agreeToErase() {
 	b.settle()
 }
 
-// errands are the kinds of what waits for somebody because of wishes.
-func (b *balai) errands(by domain.Actor) (kinds []string) {
-	b.waits.Stale()
-	for _, e := range must(b.waits.Errands(ctx, by, tasklist.ErrandQuery{})).Items {
+// tasks are the kinds of what waits for somebody because of wishes.
+func (b *balai) tasks(by domain.Actor) (kinds []string) {
+	b.taskIndex.Stale()
+	for _, e := range must(b.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items {
 		if strings.HasPrefix(e.Kind, "wish ") {
 			kinds = append(kinds, strings.TrimSpace(e.Kind+" "+string(e.Balai)+e.Words))
 		}
@@ -340,8 +345,8 @@ func (b *balai) errands(by domain.Actor) (kinds []string) {
 	return kinds
 }
 
-// backup returns what puts the store back as it is now, under a new incarnation, and repeats noes.
-func (b *balai) backup() (restore func(noes ...revocation.Effect)) {
+// backup returns what puts the store back as it is now, under a new incarnation, and repeats revocations.
+func (b *balai) backup() (restore func(revocations ...revocation.Effect)) {
 	type saved struct {
 		domaintest.Key
 		text json.RawMessage
@@ -358,7 +363,7 @@ func (b *balai) backup() (restore func(noes ...revocation.Effect)) {
 		}
 		return err
 	}))
-	return func(noes ...revocation.Effect) {
+	return func(revocations ...revocation.Effect) {
 		b.store.Drop(func(domaintest.Key) bool { return true })
 		b.is(nil, b.store.Update(ctx, func(tx domain.Tx) (err error) {
 			for _, s := range all {
@@ -366,14 +371,14 @@ func (b *balai) backup() (restore func(noes ...revocation.Effect)) {
 			}
 			return err
 		}))
-		b.repeat(noes)
+		b.repeat(revocations)
 		b.lives[b.code] += "+"
 		b.settle()
 	}
 }
 
-// noes are what the keepers have of this balai.
-func (b *balai) noes() (all []revocation.Effect) {
+// revocations are what the backup peers have of this balai.
+func (b *balai) revocations() (all []revocation.Effect) {
 	b.is(nil, b.store.View(func(tx domain.Tx) (err error) {
 		all, err = b.rules().InForce(tx)
 		return err
@@ -383,7 +388,7 @@ func (b *balai) noes() (all []revocation.Effect) {
 
 func (b *balai) rules() revocation.Rules {
 	repeat := func(ctx context.Context, e revocation.Effect) error { return b.privacy.Repeat(ctx, e, b.cases) }
-	return slices.Concat(privacy.RevocationRules(repeat), b.cases.RevocationRules(), b.room.RevocationRules())
+	return slices.Concat(privacy.RevocationRules(repeat), b.cases.RevocationRules(), b.service.RevocationRules())
 }
 
 func signerOf(code domain.BalaiCode) revocation.Signer {
@@ -391,11 +396,11 @@ func signerOf(code domain.BalaiCode) revocation.Signer {
 }
 
 // repeat does so during the review that follows a restore.
-func (b *balai) repeat(noes []revocation.Effect) {
+func (b *balai) repeat(revocations []revocation.Effect) {
 	b.is(nil, b.store.Update(ctx, func(tx domain.Tx) error {
 		return tx.Put(table.Settings, domain.NodeOwner, access.SuspensionRow, struct{}{})
 	}))
-	for _, n := range noes {
+	for _, n := range revocations {
 		b.is(nil, b.rules().Apply(ctx, n))
 	}
 	b.is(nil, b.store.Update(ctx, func(tx domain.Tx) error { return tx.Delete(table.Settings, domain.NodeOwner, access.SuspensionRow) }))
@@ -403,11 +408,11 @@ func (b *balai) repeat(noes []revocation.Effect) {
 
 func (b *balai) mayLeave(to disclosure.Recipient) (may bool) {
 	b.is(nil, b.store.View(func(tx domain.Tx) error {
-		_, err := disclosure.MayLeave(tx, b.id, to, b.now)
+		_, err := disclosure.AuthorizeDisclosure(tx, b.id, to, b.now)
 		may = err == nil
 		return nil
 	}))
 	return may
 }
 
-func (b *balai) count() int { return len(must(b.room.List(ctx, dpo, datarights.Query{})).Items) }
+func (b *balai) count() int { return len(must(b.service.List(ctx, dpo, datarights.Query{})).Items) }

@@ -8,12 +8,12 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// openMatters tells the courier what other balai must know. Nobody waits for a search, so none keeps a balai from leaving.
-type openMatters struct{ *Service }
+// openTrackingRecords tells the courier what other balai must know. Nobody waits for a search, so none keeps a balai from leaving.
+type openTrackingRecords struct{ *Service }
 
 // Open also has what was taken back: a balai that is restored may have it again.
-func (s openMatters) Open(tx domain.Tx) (things []peerqueue.Thing, err error) {
-	list, err := matters(tx, func(m Matter) bool { return m.Kind != aNotice })
+func (s openTrackingRecords) Open(tx domain.Tx) (things []peerqueue.OpenItem, err error) {
+	list, err := trackingRecords(tx, func(m TrackingRecord) bool { return m.Kind != aNotice })
 	for _, m := range list {
 		balai := m.Told
 		if m.IsContact() && !m.Ended {
@@ -26,15 +26,15 @@ func (s openMatters) Open(tx domain.Tx) (things []peerqueue.Thing, err error) {
 			balai = slices.Concat(q.Where(Sending), q.Where(Asked))
 		}
 		for _, code := range balai {
-			things = append(things, peerqueue.Thing{With: code, ID: m.ID})
+			things = append(things, peerqueue.OpenItem{With: code, ID: m.ID})
 		}
 	}
 	return things, err
 }
 
 // Repeat says nothing that is from before a restore of this balai, but that it is over.
-func (s openMatters) Repeat(tx domain.Tx, t peerqueue.Thing) error {
-	m, err := matterOf(tx, t.ID)
+func (s openTrackingRecords) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
+	m, err := trackingRecordOf(tx, t.ID)
 	if err != nil || m.ID == "" {
 		return err
 	}
@@ -54,8 +54,8 @@ func (s openMatters) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 	return s.sendBlinded(tx, m, &q, t.With)
 }
 
-func (s openMatters) End(tx domain.Tx, t peerqueue.Thing) error {
-	m, err := matterOf(tx, t.ID)
+func (s openTrackingRecords) End(tx domain.Tx, t peerqueue.OpenItem) error {
+	m, err := trackingRecordOf(tx, t.ID)
 	switch {
 	case err != nil || m.ID == "" || m.Ended:
 		return err

@@ -11,26 +11,26 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events. Secrecy and a restriction are no facts: Tidy follows those.
-func (s *Service) eventHandlers() feature.Answers {
-	return feature.Answers{
+func (s *Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
 		Death: feature.Follows(s.afterDeath),
 		Handover: feature.Follows(func(tx domain.Tx, h feature.Handover) error {
-			return s.endOfCase(tx, h.Case.ID, func(Matter) bool { return true })
+			return s.endOfCase(tx, h.Case.ID, func(TrackingRecord) bool { return true })
 		}),
 		ClosedCase: feature.Follows(func(tx domain.Tx, c feature.ClosedCase) error { // a reunion is often written down after it
-			return s.endOfCase(tx, c.Case.ID, func(m Matter) bool { return !m.IsContact() })
+			return s.endOfCase(tx, c.Case.ID, func(m TrackingRecord) bool { return !m.IsContact() })
 		}),
-		Joined:          feature.Nothing[feature.Joined]("each case keeps its own, and Tidy asks how the joined person stands"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives a matter to the chiefs when its lead has left"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("its terms count all days"),
-		Retracted:       feature.Nothing[feature.Retracted]("what it offers for matching is read again when a claim goes"),
+		Joined:          feature.Ignore[feature.Joined]("each case keeps its own, and Tidy asks how the joined person stands"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("waits gives a matter to the chiefs when its lead has left"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("its terms count all days"),
+		Retracted:       feature.Ignore[feature.Retracted]("what it offers for matching is read again when a claim goes"),
 	}
 }
 
 // afterDeath ends the search for the living. Colleagues who are in contact can still tell the family, and a new
 // question or notice may look for the next of kin.
 func (s *Service) afterDeath(tx domain.Tx, d feature.Death) error {
-	return s.endOfCase(tx, d.Case.ID, func(m Matter) bool {
+	return s.endOfCase(tx, d.Case.ID, func(m TrackingRecord) bool {
 		return d.Case.Died != "" && !m.IsContact() && !m.Since.After(d.Noted)
 	})
 }

@@ -69,7 +69,7 @@ type Budget struct {
 func (s *Service) Budgets(ctx context.Context, by domain.Actor) (list []Budget, err error) {
 	var ours counts
 	today := s.budgetDay()
-	err = s.cfg.Read(ctx, by, domain.ReadStatus, "tracing budgets", func(r *domain.Reader) (err error) {
+	err = s.cfg.Read(ctx, by, domain.ReadStatus, "tracing budgets", func(r *domain.GuardedTx) (err error) {
 		ours, err = countsOf(r, today)
 		return err
 	})

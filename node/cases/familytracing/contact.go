@@ -116,7 +116,7 @@ func (c contactRow) due() int {
 	return saidDetails
 }
 
-func (c contactRow) save(tx domain.Tx, m Matter) error {
+func (c contactRow) save(tx domain.Tx, m TrackingRecord) error {
 	if err := tx.Put(table.TracingContacts, string(m.Case), m.ID, c); err != nil {
 		return err
 	}
@@ -131,15 +131,19 @@ func (s *Service) contactID(with domain.BalaiCode, ourEnd, theirEnd string) stri
 	return hex.EncodeToString(sum[:16])
 }
 
-func (s *Service) newContact(tx domain.Tx, of domain.CaseID, with domain.BalaiCode, ourEnd, theirEnd string) (Matter, contactRow, error) {
+func (s *Service) newContact(
+	tx domain.Tx, of domain.CaseID, with domain.BalaiCode, ourEnd, theirEnd string,
+) (TrackingRecord, contactRow, error) {
 	m, err := s.newMatter(tx, aContact, s.contactID(with, ourEnd, theirEnd), of, DecideDays)
 	m.Balai, m.OurEnd, m.TheirEnd = with, ourEnd, theirEnd
 	return m, contactRow{Contact: Contact{ID: m.ID, Balai: with, State: Deciding, Since: m.Since, Until: m.Until}}, err
 }
 
 // contactBetween returns the contact of two ends, which may be new.
-func (s *Service) contactBetween(tx domain.Tx, of domain.CaseID, with domain.BalaiCode, ourEnd, theirEnd string) (Matter, contactRow, error) {
-	if m, err := matterOf(tx, s.contactID(with, ourEnd, theirEnd)); err != nil || m.ID != "" {
+func (s *Service) contactBetween(
+	tx domain.Tx, of domain.CaseID, with domain.BalaiCode, ourEnd, theirEnd string,
+) (TrackingRecord, contactRow, error) {
+	if m, err := trackingRecordOf(tx, s.contactID(with, ourEnd, theirEnd)); err != nil || m.ID != "" {
 		return openContact(tx, of, m.ID)
 	}
 	return s.newContact(tx, of, with, ourEnd, theirEnd)
@@ -147,8 +151,8 @@ func (s *Service) contactBetween(tx domain.Tx, of domain.CaseID, with domain.Bal
 
 var errEnded = domain.Conflict.Because("this contact has ended")
 
-func openContact(tx domain.Tx, of domain.CaseID, id string) (m Matter, c contactRow, err error) {
-	m, err1 := matterOf(tx, id)
+func openContact(tx domain.Tx, of domain.CaseID, id string) (m TrackingRecord, c contactRow, err error) {
+	m, err1 := trackingRecordOf(tx, id)
 	found, err2 := tx.Get(table.TracingContacts, string(of), id, &c)
 	switch {
 	case err1 != nil || err2 != nil:
@@ -156,7 +160,7 @@ func openContact(tx domain.Tx, of domain.CaseID, id string) (m Matter, c contact
 	case m.Case == of && m.Ended, found && m.ID == "":
 		return m, c, errEnded
 	case !found:
-		return m, c, errNoMatter
+		return m, c, errNoTrackingRecord
 	}
 	return m, c, nil
 }
@@ -173,7 +177,7 @@ type Agreement struct {
 func (s *Service) Agree(ctx context.Context, by domain.Actor, id domain.CaseID, contact string, a Agreement) (Contact, error) {
 	var agreed Contact
 	us := s.colleague(by, a.Phone)
-	err := s.cfg.WriteCase(ctx, by, Right, "agree to a contact", id, func(r *domain.Reader, c domain.Case) error {
+	err := s.cfg.WriteCase(ctx, by, Right, "agree to a contact", id, func(r *domain.GuardedTx, c domain.Case) error {
 		if err := domain.Faulty(append(checkTypedPhone(a.Phone), a.check()...)...); err != nil {
 			return err
 		}
@@ -186,11 +190,11 @@ func (s *Service) Agree(ctx context.Context, by domain.Actor, id domain.CaseID, 
 		agreed = row.Contact
 		return err
 	})
-	return stored.UnlessFailed(agreed, err)
+	return stored.ZeroOnError(agreed, err)
 }
 
 // agree sends nothing: Tidy does, if it may.
-func (s *Service) agree(tx domain.Tx, m Matter, c *contactRow, by domain.UserID, us Colleague, ours Details) error {
+func (s *Service) agree(tx domain.Tx, m TrackingRecord, c *contactRow, by domain.UserID, us Colleague, ours Details) error {
 	c.Agreed, c.By, c.Us, c.Ours = true, by, us, ours
 	c.State, m.Wants, m.Until = Waiting, "", s.cfg.Today().Plus(DecideDays)
 	if c.Until = m.Until; c.TheyAgreed {
@@ -199,14 +203,14 @@ func (s *Service) agree(tx domain.Tx, m Matter, c *contactRow, by domain.UserID,
 	return c.save(tx, m)
 }
 
-func (s *Service) join(m *Matter, c *contactRow) {
+func (s *Service) join(m *TrackingRecord, c *contactRow) {
 	m.Joined, m.Until = true, s.cfg.Today().Plus(ContactDays)
 	c.State, c.Until = Joined, m.Until
 	s.want(m, WantsCall)
 }
 
 // endContact forgets what the other balai has said of the person. One in which nobody here agreed leaves no row.
-func (s *Service) endContact(tx domain.Tx, m Matter) error {
+func (s *Service) endContact(tx domain.Tx, m TrackingRecord) error {
 	var c contactRow
 	if found, err := tx.Get(table.TracingContacts, string(m.Case), m.ID, &c); err != nil || !found {
 		return err
@@ -232,7 +236,7 @@ type Reunion struct {
 // The error is NotFound, Invalid, and Conflict unless both have agreed and the person is at this balai.
 func (s *Service) Reunite(ctx context.Context, by domain.Actor, id domain.CaseID, contact string, in Reunion) error {
 	day := cmp.Or(in.Day, s.cfg.Today())
-	return s.cfg.WriteCase(ctx, by, Right, "reunion", id, func(r *domain.Reader, _ domain.Case) error {
+	return s.cfg.WriteCase(ctx, by, Right, "reunion", id, func(r *domain.GuardedTx, _ domain.Case) error {
 		var f domain.Checker
 		f.Day("day", day)
 		m, c, err := openContact(r, id, contact)
@@ -259,7 +263,7 @@ func (s *Service) Reunite(ctx context.Context, by domain.Actor, id domain.CaseID
 		if err := c.save(r, m); err != nil {
 			return err
 		}
-		return s.endOfCase(r, id, func(other Matter) bool {
+		return s.endOfCase(r, id, func(other TrackingRecord) bool {
 			return other.ID == m.ID || !other.Joined && (other.Slip == nil || other.Slip.Kind == Found)
 		})
 	})

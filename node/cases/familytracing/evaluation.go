@@ -31,7 +31,7 @@ func (s *Service) Give(_ context.Context, from peer.Caller, id string) (content 
 		return err
 	})
 	if err == nil && h.Evaluated == nil {
-		err = errNoMatter
+		err = errNoTrackingRecord
 	}
 	return h.Evaluated, err
 }
@@ -40,7 +40,7 @@ func (s *Service) Give(_ context.Context, from peer.Caller, id string) (content 
 func (s *Service) Fetch(ctx context.Context) error {
 	ready := map[domain.BalaiCode][]string{}
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		open, err := matters(tx, func(m Matter) bool { return m.Kind == aQuestion && !m.Ended })
+		open, err := trackingRecords(tx, func(m TrackingRecord) bool { return m.Kind == aQuestion && !m.Ended })
 		for _, m := range open {
 			var q questionRow
 			_, failed := tx.Get(table.TracingQuestions, string(m.Case), m.ID, &q)

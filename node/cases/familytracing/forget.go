@@ -9,10 +9,10 @@ import (
 )
 
 // tableHooks look after what lies beside the cases.
-func (s *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{{
+func (s *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{{
 		Table: table.TracingMatters,
-		Search: feature.Each(table.TracingMatters, func(_ domain.Tx, m Matter, r *feature.Row) error {
+		Search: feature.Each(table.TracingMatters, func(_ domain.Tx, m TrackingRecord, r *feature.Row) error {
 			r.Cases = []domain.CaseID{m.Case}
 			return nil
 		}),
@@ -29,7 +29,7 @@ func (s *Service) erase(ctx context.Context, erased feature.Who, rows []feature.
 	s.list.drop(erased.Cases...)
 	s.list.touchAll()
 	return feature.Change(ctx, s.cfg.Store, rows, func(tx domain.Tx, r feature.Row) error {
-		m, err := matterOf(tx, r.ID)
+		m, err := trackingRecordOf(tx, r.ID)
 		if err != nil || m.ID == "" {
 			return err
 		}
@@ -40,7 +40,9 @@ func (s *Service) erase(ctx context.Context, erased feature.Who, rows []feature.
 
 func (s *Service) sweepMatters(ctx context.Context) error {
 	return s.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		old, err := matters(tx, func(m Matter) bool { return m.Ended && m.Until.Plus(table.TracingMatters.Days()) < s.cfg.Today() })
+		old, err := trackingRecords(tx, func(m TrackingRecord) bool {
+			return m.Ended && m.Until.Plus(table.TracingMatters.Days()) < s.cfg.Today()
+		})
 		if err != nil {
 			return err
 		}

@@ -51,7 +51,7 @@ func (s *Service) receiveStep(tx domain.Tx, from domain.BalaiCode, step question
 		h.Sealed = step.Sealed
 	}
 	h.Evaluated = nil
-	tx.After(func() { loop.Ring(s.heard); loop.Ring(s.changed) })
+	tx.After(func() { loop.Wake(s.heard); loop.Wake(s.changed) })
 	return tx.Put(table.TracingHeard, domain.NodeOwner, heardID(from, step.ID), h)
 }
 
@@ -128,7 +128,7 @@ func (s *Service) replaceKey(tx domain.Tx) error {
 			return err
 		}
 	}
-	tx.After(func() { loop.Ring(s.changed) })
+	tx.After(func() { loop.Wake(s.changed) })
 	return tx.Put(table.Settings, domain.NodeOwner, keyRow, storedKey{quarterOf(s.cfg.Now()), oprf.NewSeed()})
 }
 
@@ -179,14 +179,14 @@ type match struct {
 // lookUp returns the best matches, one for each person.
 func (s *Service) lookUp(tx domain.Tx, from domain.BalaiCode, sealed oprf.Sealed) (found []match, err error) {
 	for _, id := range s.list.find(sealed.Tags()) {
-		release, may, err := s.mayLeave(tx, id, from)
+		permit, may, err := s.mayLeave(tx, id, from)
 		if err != nil {
 			return nil, err
 		}
 		if !may {
 			continue
 		}
-		if m, err := s.open(tx, release.Case(), sealed); err != nil {
+		if m, err := s.open(tx, permit.Case(), sealed); err != nil {
 			return nil, err
 		} else if m.kinds != nil {
 			found = append(found, m)

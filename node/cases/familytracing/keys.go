@@ -93,8 +93,10 @@ func (k Keys) inputs(seed []byte) (inputs [][]byte) {
 
 // keysOf is what a case says now. Of a span of years it takes the middle.
 func keysOf(p domain.Person) Keys {
-	k := Keys{NIK: wholeNIK(p.Value(domain.ClaimNIK)), KK: wholeKK(p.Value(domain.ClaimKK)), Mother: p.Value(domain.ClaimMother)}
-	k.Name, _ = domain.First([]string{p.Value(domain.ClaimName), p.Value(domain.ClaimAlias)}, func(name string) bool { return fold(name) != "" })
+	k := Keys{NIK: wholeNIK(p.Value(domain.DetailNIK)), KK: wholeKK(p.Value(domain.DetailKK)), Mother: p.Value(domain.DetailMother)}
+	k.Name, _ = domain.First([]string{p.Value(domain.DetailName), p.Value(domain.DetailAlias)}, func(name string) bool {
+		return fold(name) != ""
+	})
 	if born, known := p.Born(); known {
 		k.Year = strconv.Itoa((born.First.Year() + born.Last.Year()) / 2)
 	}
@@ -103,7 +105,7 @@ func keysOf(p domain.Person) Keys {
 
 // listedKeys are all keys under which a person is found: also by an alias, and by what they said earlier.
 func listedKeys(p domain.Person) (keys []key) {
-	values := func(form func(string) string, kinds ...domain.ClaimKind) (list []string) {
+	values := func(form func(string) string, kinds ...domain.DetailKind) (list []string) {
 		for _, c := range slices.Backward(p.Claims) {
 			if !slices.Contains(kinds, c.Kind) || c.Value == domain.NotYet || len(list) == maxValues*len(kinds) {
 				continue
@@ -114,18 +116,18 @@ func listedKeys(p domain.Person) (keys []key) {
 		}
 		return list
 	}
-	for _, nik := range values(wholeNIK, domain.ClaimNIK) {
+	for _, nik := range values(wholeNIK, domain.DetailNIK) {
 		keys = append(keys, keyOf(ByNIK, nik))
 	}
-	for _, kk := range values(wholeKK, domain.ClaimKK) {
+	for _, kk := range values(wholeKK, domain.DetailKK) {
 		keys = append(keys, keyOf(ByKK, kk))
 	}
 	born, known := p.Born()
-	for _, name := range values(fold, domain.ClaimName, domain.ClaimAlias) {
+	for _, name := range values(fold, domain.DetailName, domain.DetailAlias) {
 		for year := born.First.Year(); known && year <= born.Last.Year() && born.Last.Year()-born.First.Year() < maxYears; year++ {
 			keys = append(keys, keyOf(ByYear, name, strconv.Itoa(year)))
 		}
-		for _, mother := range values(fold, domain.ClaimMother) {
+		for _, mother := range values(fold, domain.DetailMother) {
 			keys = append(keys, keyOf(ByMother, name, mother))
 		}
 	}

@@ -138,7 +138,7 @@ func readKeys(tx domain.Tx, id domain.CaseID, keys map[domain.CaseID][]key) {
 	if err != nil {
 		return
 	}
-	all, _ := domain.CasesWithSecret(tx, c)
+	all, _ := domain.CasesIncludingConfidential(tx, c)
 	for _, one := range all {
 		keys[one.ID] = nil
 		if obstacle, err := obstacleOf(tx, one); obstacle != "" || err != nil {
@@ -155,7 +155,7 @@ func (l *list) put(id domain.CaseID, keys []key) error {
 		l.drop(id)
 		return nil
 	}
-	now := listed{of: maphash.String(l.salt, domain.Joined(keys))}
+	now := listed{of: maphash.String(l.salt, domain.JoinCodes(keys))}
 	l.mu.Lock()
 	was := l.cases[id]
 	l.mu.Unlock()

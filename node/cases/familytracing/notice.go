@@ -43,15 +43,15 @@ func passedAs(of domain.BalaiCode, notice string) string { return string(of) + "
 func (s *Service) Post(ctx context.Context, by domain.Actor, id domain.CaseID, p Posting) (Notice, error) {
 	var n noticeRow
 	p.Phone = s.colleague(by, p.Phone).Phone
-	err := s.cfg.WriteCase(ctx, by, Right, "post a notice", id, func(r *domain.Reader, c domain.Case) error {
+	err := s.cfg.WriteCase(ctx, by, Right, "post a notice", id, func(r *domain.GuardedTx, c domain.Case) error {
 		if err := cmp.Or(refusal(obstacleToBegin(r, c)), domain.Faulty(p.check(s.cfg.Now())...)); err != nil {
 			return err
 		}
-		up, err := matters(r, func(m Matter) bool { return m.Slip != nil })
+		up, err := trackingRecords(r, func(m TrackingRecord) bool { return m.Slip != nil })
 		if err != nil {
 			return err
 		}
-		was, again := domain.First(up, func(m Matter) bool { return m.Case == id && m.Slip.Kind == p.Kind })
+		was, again := domain.First(up, func(m TrackingRecord) bool { return m.Case == id && m.Slip.Kind == p.Kind })
 		if !again && len(up) >= maxNotices {
 			return domain.TooMany.Because("this balai has %d notices up; take one down first", maxNotices)
 		}
@@ -70,7 +70,7 @@ func (s *Service) Post(ctx context.Context, by domain.Actor, id domain.CaseID, p
 	return n.Notice, nil
 }
 
-func (p Posting) check(now time.Time) []domain.Fault {
+func (p Posting) check(now time.Time) []domain.FieldError {
 	f := p.Traits.check()
 	if len(f) == 0 && !slices.Contains(Provinces(), p.Province) {
 		f.Addf("province", "is not a province")
@@ -82,7 +82,7 @@ func (p Posting) check(now time.Time) []domain.Fault {
 }
 
 // saveNotice also says whether somebody has pairs to read.
-func (s *Service) saveNotice(tx domain.Tx, m Matter, n noticeRow) error {
+func (s *Service) saveNotice(tx domain.Tx, m TrackingRecord, n noticeRow) error {
 	s.want(&m, s.wantOf(n, s.board()))
 	if err := tx.Put(table.TracingNotices, string(m.Case), m.ID, n); err != nil {
 		return err
@@ -130,17 +130,17 @@ type Judgement struct {
 // The error is NotFound, Invalid, and Conflict if either notice is down or nothing may leave the case.
 func (s *Service) Judge(ctx context.Context, by domain.Actor, id domain.CaseID, notice string, j Judgement) error {
 	theirs, up := domain.First(s.board()[j.Balai].Notices, func(n Slip) bool { return n.ID == j.Notice })
-	return s.cfg.WriteCase(ctx, by, Right, "judge a notice", id, func(r *domain.Reader, c domain.Case) error {
+	return s.cfg.WriteCase(ctx, by, Right, "judge a notice", id, func(r *domain.GuardedTx, c domain.Case) error {
 		var n noticeRow
-		m, err1 := matterOf(r, notice)
+		m, err1 := trackingRecordOf(r, notice)
 		found, err2 := r.Get(table.TracingNotices, string(id), notice, &n)
 		switch err := cmp.Or(err1, err2); {
 		case err != nil || !found:
-			return cmp.Or(err, errNoMatter)
+			return cmp.Or(err, errNoTrackingRecord)
 		case n.Ended != "" || n.Paused || !up:
 			return domain.Conflict.Because("one of the two notices is not up any more")
 		case j.Balai == s.cfg.Balai || theirs.Kind == n.Kind:
-			return domain.Faulty(domain.Fault{Field: "notice", Words: "must be of another balai, and found if yours is sought"})
+			return domain.Faulty(domain.FieldError{Field: "notice", Words: "must be of another balai, and found if yours is sought"})
 		}
 		if judged := passedAs(j.Balai, j.Notice); !slices.Contains(n.Passed, judged) {
 			n.Passed = append(n.Passed, judged)

@@ -89,37 +89,37 @@ func isUnwilling(tx domain.Tx, cases ...domain.Case) (bool, error) {
 
 // mayLeave says whether a balai may learn that the person of a case is here. Beyond obstacleOf it minds
 // their other cases and likely doubles, of which staff must learn nothing: so a no has no words.
-func (s *Service) mayLeave(tx domain.Tx, id domain.CaseID, to domain.BalaiCode) (release disclosure.Release, may bool, err error) {
+func (s *Service) mayLeave(tx domain.Tx, id domain.CaseID, to domain.BalaiCode) (permit disclosure.DisclosurePermit, may bool, err error) {
 	c, err := domain.CaseOf(tx, id)
 	if errors.Is(err, domain.NotFound) {
-		return release, false, nil
+		return permit, false, nil
 	} else if err != nil {
-		return release, false, err
+		return permit, false, err
 	}
 	if obstacle, err := obstacleOf(tx, c); obstacle != "" || err != nil {
-		return release, false, err
+		return permit, false, err
 	}
-	all, err := domain.CasesWithSecret(tx, c)
+	all, err := domain.CasesIncludingConfidential(tx, c)
 	if err != nil {
-		return release, false, err
+		return permit, false, err
 	}
 	if unwilling, err := isUnwilling(tx, all...); unwilling || err != nil {
-		return release, false, err
+		return permit, false, err
 	}
-	if release, err = s.cfg.Cases.MayTrace(tx, c, to); disclosure.ObstacleIn(err) != 0 {
-		return release, false, nil
+	if permit, err = s.cfg.Cases.MayTrace(tx, c, to); disclosure.ObstacleIn(err) != 0 {
+		return permit, false, nil
 	}
-	return release, err == nil, err
+	return permit, err == nil, err
 }
 
 // SetWish writes down whether the person wants to be looked for and found. A no ends all that is under way.
 func (s *Service) SetWish(ctx context.Context, by domain.Actor, id domain.CaseID, wish care.TracingWish) error {
 	by.TakesBack = wish.Unwilling
-	return s.cfg.WriteCase(ctx, by, Right, "tracing wish", id, func(r *domain.Reader, c domain.Case) error {
+	return s.cfg.WriteCase(ctx, by, Right, "tracing wish", id, func(r *domain.GuardedTx, c domain.Case) error {
 		_, err := caseload.SaveRecord(s.cfg.Cases, r, by.User, table.TracingWishes, care.Record[care.TracingWish]{Case: id, Data: wish})
 		if err != nil || !wish.Unwilling {
 			return err
 		}
-		return s.endOfCase(r, c.ID, func(Matter) bool { return true })
+		return s.endOfCase(r, c.ID, func(TrackingRecord) bool { return true })
 	})
 }

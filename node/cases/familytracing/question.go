@@ -101,11 +101,11 @@ type questionStep struct {
 // the day's budget is used up.
 func (s *Service) Ask(ctx context.Context, by domain.Actor, id domain.CaseID, a Asking) (Question, error) {
 	q := questionRow{Asker: s.colleague(by, a.Phone), Seed: oprf.NewSeed()}
-	err := s.cfg.WriteCase(ctx, by, Right, "ask for the person", id, func(r *domain.Reader, c domain.Case) error {
+	err := s.cfg.WriteCase(ctx, by, Right, "ask for the person", id, func(r *domain.GuardedTx, c domain.Case) error {
 		if err := refusal(obstacleToBegin(r, c)); err != nil {
 			return cmp.Or(domain.Faulty(a.check(s.cfg.Now())...), err)
 		}
-		p, err := domain.PersonFor(r, s.cfg.Gate, by, c)
+		p, err := domain.PersonFor(r, s.cfg.Authorizer, by, c)
 		if err != nil {
 			return err
 		}
@@ -154,7 +154,7 @@ func (a Asking) check(now time.Time) domain.Checker {
 	return f
 }
 
-func (q questionRow) check(now time.Time) []domain.Fault {
+func (q questionRow) check(now time.Time) []domain.FieldError {
 	f := append(q.Asker.check(), Asking{Basis: q.Basis, Name: q.Keys.Name, Year: q.Keys.Year, Mother: q.Keys.Mother}.check(now)...)
 	if len(q.Keys.Kinds()) == 0 {
 		f.Addf("name", "needs a year of birth or the mother's name beside it; if neither is known, post a notice")
@@ -163,7 +163,7 @@ func (q questionRow) check(now time.Time) []domain.Fault {
 }
 
 // sendBlinded begins a question with some balai, and stores it.
-func (s *Service) sendBlinded(tx domain.Tx, m Matter, q *questionRow, balai ...domain.BalaiCode) error {
+func (s *Service) sendBlinded(tx domain.Tx, m TrackingRecord, q *questionRow, balai ...domain.BalaiCode) error {
 	blinded, err := q.request().Blinded()
 	if err != nil {
 		return err
@@ -181,15 +181,15 @@ func (s *Service) sendBlinded(tx domain.Tx, m Matter, q *questionRow, balai ...d
 	return tx.Put(table.TracingQuestions, string(m.Case), q.ID, *q)
 }
 
-func stepMessage(m Matter, to domain.BalaiCode, step string, body questionStep) peerqueue.Message {
+func stepMessage(m TrackingRecord, to domain.BalaiCode, step string, body questionStep) peerqueue.Message {
 	return peerqueue.Message{
 		To: to, Kind: questionKind, About: m.ID, Owner: string(m.Case), Ref: m.ID + " " + step, Replaces: true, Expendable: true, Body: body,
 	}
 }
 
 // openQuestion returns a question that is under way with a balai.
-func openQuestion(tx domain.Tx, id string, with domain.BalaiCode) (m Matter, q questionRow, open bool, err error) {
-	if m, err = matterOf(tx, id); err != nil || m.Kind != aQuestion || m.Ended {
+func openQuestion(tx domain.Tx, id string, with domain.BalaiCode) (m TrackingRecord, q questionRow, open bool, err error) {
+	if m, err = trackingRecordOf(tx, id); err != nil || m.Kind != aQuestion || m.Ended {
 		return m, q, false, err
 	}
 	_, err = tx.Get(table.TracingQuestions, string(m.Case), id, &q)
@@ -197,8 +197,8 @@ func openQuestion(tx domain.Tx, id string, with domain.BalaiCode) (m Matter, q q
 }
 
 // seal answers an evaluation. The caller stores q.
-func (s *Service) seal(tx domain.Tx, m Matter, q *questionRow, from domain.BalaiCode, evaluated []byte) error {
-	release, may, err := s.mayLeave(tx, m.Case, from)
+func (s *Service) seal(tx domain.Tx, m TrackingRecord, q *questionRow, from domain.BalaiCode, evaluated []byte) error {
+	permit, may, err := s.mayLeave(tx, m.Case, from)
 	if err != nil {
 		return err
 	}
@@ -223,14 +223,14 @@ func (s *Service) seal(tx domain.Tx, m Matter, q *questionRow, from domain.Balai
 	if !slices.Contains(m.Told, from) {
 		m.Told = append(m.Told, from)
 	}
-	if err := s.post.Send(tx, release, stepMessage(m, from, stepSealed, questionStep{ID: m.ID, Sealed: sealed})); err != nil {
+	if err := s.post.Send(tx, permit, stepMessage(m, from, stepSealed, questionStep{ID: m.ID, Sealed: sealed})); err != nil {
 		return err
 	}
 	return m.put(tx)
 }
 
 // sendDecoy lets a question end as any other does, although nothing of its person may leave.
-func (s *Service) sendDecoy(tx domain.Tx, m Matter, to domain.BalaiCode) error {
+func (s *Service) sendDecoy(tx domain.Tx, m TrackingRecord, to domain.BalaiCode) error {
 	return s.post.Send(tx, disclosure.NothingOfAPerson(), stepMessage(m, to, stepSealed, questionStep{ID: m.ID, Sealed: oprf.Decoy()}))
 }
 
@@ -242,7 +242,7 @@ func with[V any](m map[domain.BalaiCode]V, code domain.BalaiCode, v V) map[domai
 	return m
 }
 
-func (s *Service) beginAgain(tx domain.Tx, m Matter, q *questionRow, to domain.BalaiCode) error {
+func (s *Service) beginAgain(tx domain.Tx, m TrackingRecord, q *questionRow, to domain.BalaiCode) error {
 	q.Tries = with(q.Tries, to, q.Tries[to]+1)
 	return s.sendBlinded(tx, m, q, to)
 }
@@ -264,7 +264,7 @@ func (s *Service) stepDone(tx domain.Tx, sent peerqueue.Message, outcome peerque
 	case peerqueue.Delivered, peerqueue.Stopped: // the reason for a stop may be another's secret
 		if step == stepBlinded {
 			q.Ready = with(q.Ready, sent.To, true)
-			tx.After(func() { loop.Ring(s.ready) })
+			tx.After(func() { loop.Wake(s.ready) })
 		} else {
 			q.Reach[sent.To] = Asked
 		}

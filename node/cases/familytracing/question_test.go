@@ -243,7 +243,7 @@ func TestNoQuestionOrNoticeLeavesSomeCases(t *testing.T) {
 		w.is(err, domain.Conflict)
 	}
 	_, err := b.Ask(t.Context(), lead, b.open("name", "Tidak Dikenal"), familytracing.Asking{Basis: domain.ByPublicTask, Year: "2999", Phone: "x"})
-	w.equal(len(domain.Faults(err)), 4)
+	w.equal(len(domain.FieldErrors(err)), 4)
 	stranger := domain.Actor{User: domain.UserID(strings.Repeat("2", 32)), Roles: lead.Roles}
 	_, err = b.Ask(t.Context(), stranger, b.open(sutinah...), familytracing.Asking{Basis: domain.ByConsent})
 	w.is(err, domain.Forbidden)
@@ -368,7 +368,7 @@ func TestAFateTakesBackWhatHasLeft(t *testing.T) {
 			if w.pass(200); name == "erased" && w.srk.store.Holds(table.TracingMatters, string(here)) {
 				t.Error("the id of the erased case stays")
 			}
-			w.is(feature.KeepersOf(w.srk.Service, w.bks.Service).Sweep(t.Context()), nil)
+			w.is(feature.TableHooksOf(w.srk.Service, w.bks.Service).Sweep(t.Context()), nil)
 			w.equal([]int{w.srk.store.Count(table.TracingMatters), w.bks.store.Count(table.TracingMatters), w.bks.store.Count(table.TracingHeard)}, "[0 0 0]")
 		})
 	}

@@ -32,8 +32,8 @@ type File struct {
 // File returns the questions, notices and contacts of a case.
 func (s *Service) File(ctx context.Context, by domain.Actor, id domain.CaseID) (File, error) {
 	f := File{Others: len(s.others()), Phone: s.cfg.PhoneOf(s.cfg.Balai), Questions: []Question{}, Notices: []Notice{}, Contacts: []Contact{}}
-	err := s.cfg.ReadCase(ctx, by, domain.ReadCase, "tracing", id, func(r *domain.Reader, c domain.Case) error {
-		p, err1 := domain.PersonFor(r, s.cfg.Gate, by, c)
+	err := s.cfg.ReadCase(ctx, by, domain.ReadCase, "tracing", id, func(r *domain.GuardedTx, c domain.Case) error {
+		p, err1 := domain.PersonFor(r, s.cfg.Authorizer, by, c)
 		obstacle, err2 := obstacleToBegin(r, c)
 		unwilling, err3 := isUnwilling(r, c)
 		asked, err4 := countsOf(r, s.budgetDay())
@@ -41,7 +41,7 @@ func (s *Service) File(ctx context.Context, by domain.Actor, id domain.CaseID) (
 		f.MayAct, f.MayClass = r.May(Right, &c) == nil, r.May(domain.WriteCase, &c) == nil
 		return cmp.Or(err1, err2, err3, err4, s.readMatters(r, id, &f))
 	})
-	return stored.UnlessFailed(f, err)
+	return stored.ZeroOnError(f, err)
 }
 
 func (s *Service) readMatters(tx domain.Tx, id domain.CaseID, f *File) error {
@@ -66,8 +66,8 @@ func (s *Service) readMatters(tx domain.Tx, id domain.CaseID, f *File) error {
 
 func (s *Service) draftOf(c domain.Case, p domain.Person) Posting {
 	d := Posting{
-		Traits:  Traits{Kind: Found, Sex: p.Value(domain.ClaimSex), Month: c.Opened.In(s.cfg.Zone).Format(monthLayout)},
-		Details: Details{Marks: p.Value(domain.ClaimMarks), Place: p.Value(domain.ClaimFound)},
+		Traits:  Traits{Kind: Found, Sex: p.Value(domain.DetailSex), Month: c.Opened.In(s.cfg.Zone).Format(monthLayout)},
+		Details: Details{Marks: p.Value(domain.DetailMarks), Place: p.Value(domain.DetailFound)},
 	}
 	if born, known := p.Born(); known {
 		youngest, oldest := born.Age(s.cfg.Now())
@@ -94,12 +94,12 @@ func (s *Service) Board(ctx context.Context, by domain.Actor, q Query) (page dom
 			}
 		}
 	}
-	err = s.cfg.Read(ctx, by, domain.Find, "notices", func(r *domain.Reader) error {
+	err = s.cfg.Read(ctx, by, domain.Find, "notices", func(r *domain.GuardedTx) error {
 		var f domain.Checker
 		f.OneOfOrEmpty("kind", q.Kind, Found, Sought)
 		f.OneOfOrEmpty("sex", q.Sex, "L", "P")
 		// Ours are read from the rows: the statement would show which of them is held back for a secret.
-		ours, err := matters(r, func(m Matter) bool { return m.Slip != nil && m.Wants != WantsRenewal })
+		ours, err := trackingRecords(r, func(m TrackingRecord) bool { return m.Slip != nil && m.Wants != WantsRenewal })
 		for _, m := range ours {
 			c, _, failed := r.Listed(domain.ReadCase, m.Case)
 			all, err = append(all, Posted{*m.Slip, s.cfg.Balai, c.ID}), cmp.Or(err, failed)

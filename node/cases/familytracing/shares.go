@@ -13,7 +13,9 @@ const wayContact = "contact"
 // would tell whoever seeks the person that there is a reason: the contact ends, and they delete what they had.
 // A question makes no holder. Nobody can tell where its seal opened, and it is taken back everywhere.
 func (*Service) shares() []feature.Share {
-	return []feature.Share{{Way: wayContact, Hears: []feature.WishKind{feature.Restriction, feature.Hide, feature.Erasure}, Given: contactsOf}}
+	return []feature.Share{
+		{Way: wayContact, Hears: []feature.SubjectNoticeKind{feature.Restriction, feature.Hide, feature.Erasure}, Given: contactsOf},
+	}
 }
 
 // contactsOf goes by the yes, and not by what was sent: that may be held back for a secret episode.

@@ -38,7 +38,7 @@ func (s *Service) Tidy(ctx context.Context) error {
 	var now statement
 	var failed error
 	err := s.cfg.Store.View(func(tx domain.Tx) error {
-		open, err := matters(tx, func(m Matter) bool { return !m.Ended })
+		open, err := trackingRecords(tx, func(m TrackingRecord) bool { return !m.Ended })
 		if len(open) > 0 {
 			stated = s.board()
 		}
@@ -65,7 +65,7 @@ func (s *Service) Tidy(ctx context.Context) error {
 }
 
 func (s *Service) doChore(tx domain.Tx, id string, stated board) error {
-	m, err := matterOf(tx, id)
+	m, err := trackingRecordOf(tx, id)
 	if err != nil || m.ID == "" || m.Ended {
 		return err
 	}
@@ -77,7 +77,7 @@ func (s *Service) doChore(tx domain.Tx, id string, stated board) error {
 }
 
 // statement has the notices that may be up, whatever chores remain.
-func (s *Service) statement(tx domain.Tx, open []Matter) (st statement, err error) {
+func (s *Service) statement(tx domain.Tx, open []TrackingRecord) (st statement, err error) {
 	st = statement{Format: statementFormat, Day: s.budgetDay()}
 	for _, m := range open {
 		if m.Slip == nil || m.Until < s.cfg.Today() || !m.Life.Equal(*s.life) {
@@ -100,7 +100,7 @@ func (s *Service) statement(tx domain.Tx, open []Matter) (st statement, err erro
 }
 
 // choreOf only reads. It returns nil if nothing is to be done.
-func (s *Service) choreOf(tx domain.Tx, m Matter, stated board) (chore, error) {
+func (s *Service) choreOf(tx domain.Tx, m TrackingRecord, stated board) (chore, error) {
 	end := func(tx domain.Tx) error { return s.end(tx, m, true) }
 	c, err := domain.CaseOf(tx, m.Case)
 	if errors.Is(err, domain.NotFound) {
@@ -119,7 +119,7 @@ func (s *Service) choreOf(tx domain.Tx, m Matter, stated board) (chore, error) {
 	case m.Kind == aNotice:
 		return s.choreOfNotice(tx, m, restored, stated)
 	}
-	release, may, err := s.mayLeave(tx, m.Case, m.Balai)
+	permit, may, err := s.mayLeave(tx, m.Case, m.Balai)
 	switch {
 	case err != nil:
 		return nil, err
@@ -143,13 +143,13 @@ func (s *Service) choreOf(tx domain.Tx, m Matter, stated board) (chore, error) {
 	case heard.Over && !m.Joined:
 		return end, nil
 	case contact.Said < contact.due() && !m.Recalled && m.Life.Equal(*s.life):
-		return func(tx domain.Tx) error { return s.sendWord(tx, release, m, contact) }, nil
+		return func(tx domain.Tx) error { return s.sendWord(tx, permit, m, contact) }, nil
 	}
 	return nil, nil
 }
 
 // expire recalls a question only where it still waits for the line. Elsewhere its time is up too.
-func (s *Service) expire(tx domain.Tx, m Matter) error {
+func (s *Service) expire(tx domain.Tx, m TrackingRecord) error {
 	if m.Kind != aQuestion {
 		return s.end(tx, m, true)
 	}
@@ -166,7 +166,7 @@ func (s *Service) expire(tx domain.Tx, m Matter) error {
 	return s.end(tx, m, false)
 }
 
-func (s *Service) choreOfNotice(tx domain.Tx, m Matter, restored bool, stated board) (chore, error) {
+func (s *Service) choreOfNotice(tx domain.Tx, m TrackingRecord, restored bool, stated board) (chore, error) {
 	var n noticeRow
 	if _, err := tx.Get(table.TracingNotices, string(m.Case), m.ID, &n); err != nil {
 		return nil, err
@@ -178,7 +178,7 @@ func (s *Service) choreOfNotice(tx domain.Tx, m Matter, restored bool, stated bo
 	return func(tx domain.Tx) error { return s.saveNotice(tx, m, n) }, nil
 }
 
-func (s *Service) choreOfQuestion(tx domain.Tx, m Matter, stated board) (chore, error) {
+func (s *Service) choreOfQuestion(tx domain.Tx, m TrackingRecord, stated board) (chore, error) {
 	var q questionRow
 	if _, err := tx.Get(table.TracingQuestions, string(m.Case), m.ID, &q); err != nil || len(q.provable(stated)) == 0 {
 		return nil, err

@@ -81,7 +81,7 @@ func New(cfg Config) (*Service, error) {
 	}
 	cfg.Poll = cmp.Or(cfg.Poll, 15*time.Second)
 	s := &Service{cfg: cfg, changed: make(chan struct{}, 1), heard: make(chan struct{}, 1), ready: make(chan struct{}, 1)}
-	s.post = cfg.Courier.Join("tracing", openMatters{s})
+	s.post = cfg.Courier.Join("tracing", openTrackingRecords{s})
 	peerqueue.Handle(s.post, questionKind, peerqueue.Handler[questionStep]{Receive: s.receiveStep, Done: s.stepDone})
 	peerqueue.Handle(s.post, wordKind, peerqueue.Handler[word]{Receive: s.receiveWord})
 	return s, nil
@@ -93,13 +93,13 @@ func (s *Service) Wrote(t table.Name, owner, id string) {
 	case table.Settings:
 		if c, isPending := revocation.CaseOfPendingRow(id); isPending {
 			s.list.touch(c)
-			loop.Ring(s.changed)
+			loop.Wake(s.changed)
 		}
 	case table.Cases, table.Persons, table.Limits, table.Consents, table.FormAnswers, table.FormSheets, table.Decisions, table.TracingWishes:
 		s.list.touch(domain.CaseID(owner))
-		loop.Ring(s.changed)
+		loop.Wake(s.changed)
 	case table.TracingMatters, table.TracingContacts, table.TracingNotices, table.TracingCounts:
-		loop.Ring(s.changed)
+		loop.Wake(s.changed)
 	}
 }
 

@@ -29,13 +29,13 @@ func (w word) isValid() bool {
 	return domain.IsID(w.To) && domain.IsID(w.From) && (w.Over || whole)
 }
 
-func (s *Service) sendWord(tx domain.Tx, release disclosure.Release, m Matter, c contactRow) error {
+func (s *Service) sendWord(tx domain.Tx, permit disclosure.DisclosurePermit, m TrackingRecord, c contactRow) error {
 	w := word{To: m.TheirEnd, From: m.OurEnd, Who: c.Us}
 	if c.Said = c.due(); c.Said == saidDetails {
 		w.Details = &c.Ours
 	}
 	m.Told = []domain.BalaiCode{m.Balai}
-	err := s.post.Send(tx, release, peerqueue.Message{
+	err := s.post.Send(tx, permit, peerqueue.Message{
 		To: m.Balai, Kind: wordKind, About: m.ID, Owner: string(m.Case), Replaces: true, Expendable: true, Body: w,
 	})
 	if errors.Is(err, domain.Invalid) { // it is no member any more
@@ -52,7 +52,7 @@ func (s *Service) receiveWord(tx domain.Tx, from domain.BalaiCode, w word) error
 	if !w.isValid() {
 		return errBadMessage
 	}
-	m, err := matterOf(tx, s.contactID(from, w.To, w.From))
+	m, err := trackingRecordOf(tx, s.contactID(from, w.To, w.From))
 	switch {
 	case err != nil || m.Ended || m.ID == "" && w.Over:
 		return err
@@ -74,23 +74,23 @@ func (s *Service) receiveWord(tx domain.Tx, from domain.BalaiCode, w word) error
 	return c.save(tx, m)
 }
 
-func (s *Service) receiveOver(tx domain.Tx, m Matter, reunited bool) error {
+func (s *Service) receiveOver(tx domain.Tx, m TrackingRecord, reunited bool) error {
 	if m.Reunited = reunited && m.Joined; !m.Reunited {
 		return s.end(tx, m, true)
 	}
 	if err := s.end(tx, m, true); err != nil {
 		return err
 	}
-	return s.endOfCase(tx, m.Case, func(other Matter) bool { return other.ID == m.OurEnd })
+	return s.endOfCase(tx, m.Case, func(other TrackingRecord) bool { return other.ID == m.OurEnd })
 }
 
 // receiveFirstWord begins a contact about a question or a notice of this balai.
 func (s *Service) receiveFirstWord(tx domain.Tx, from domain.BalaiCode, w word) error {
-	ours, err := matterOf(tx, w.To)
+	ours, err := trackingRecordOf(tx, w.To)
 	if err != nil || ours.Ended || ours.Recalled || ours.Slip == nil && (ours.Kind != aQuestion || !slices.Contains(ours.Told, from)) {
 		return err
 	}
-	earlier, err := matters(tx, func(m Matter) bool { return m.OurEnd == w.To && m.Balai == from })
+	earlier, err := trackingRecords(tx, func(m TrackingRecord) bool { return m.OurEnd == w.To && m.Balai == from })
 	if err != nil || len(earlier) >= maxContacts {
 		return err
 	}

@@ -31,7 +31,7 @@ var lead = domain.Actor{User: domain.UserID(strings.Repeat("1", 32)), Name: "Rat
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return v
 }
@@ -58,7 +58,7 @@ type balai struct {
 	courier *peerqueue.Courier
 	facts   *feature.Facts
 	doubles []domain.CaseID // what the search takes for the same person
-	touched []string        // what its rooms have done with the store
+	touched []string        // what its features have done with the store
 
 	indexing bool // a start leaves the search index to the test
 	alone    bool // it knows no other member
@@ -107,7 +107,7 @@ func (w *world) newID() string {
 func (w *world) is(err, want error) {
 	w.Helper()
 	if !errors.Is(err, want) {
-		w.Fatalf("%v %v, want %v", err, domain.Faults(err), want)
+		w.Fatalf("%v %v, want %v", err, domain.FieldErrors(err), want)
 	}
 }
 
@@ -248,7 +248,7 @@ func (b *balai) open(claims ...string) domain.CaseID { return b.openWith(nil, cl
 func (b *balai) openWith(more func(*domain.Intake), claims ...string) domain.CaseID {
 	in := domain.Intake{PPKS: []string{"13"}, Urgency: domain.NotUrgent, Basis: domain.ByVitalInterest, Mode: domain.SEP}
 	for pair := range slices.Chunk(claims, 2) {
-		in.Claims = append(in.Claims, domain.Claim{Kind: domain.ClaimKind(pair[0]), Value: pair[1], Standing: domain.Stated})
+		in.Claims = append(in.Claims, domain.IdentityDetail{Kind: domain.DetailKind(pair[0]), Value: pair[1], Standing: domain.Stated})
 	}
 	if more != nil {
 		more(&in)
@@ -267,7 +267,7 @@ func (b *balai) edit(id domain.CaseID, f func(*domain.Case)) (c domain.Case) {
 }
 
 func (b *balai) hide(id domain.CaseID) {
-	b.edit(id, func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretTPPO} })
+	b.edit(id, func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretTPPO} })
 }
 
 func (b *balai) restrict(id domain.CaseID) {
@@ -282,7 +282,7 @@ func (b *balai) secretEpisode(id domain.CaseID) {
 }
 
 func (b *balai) erase(id domain.CaseID) {
-	_, err := feature.KeepersOf(b.Service).Erase(b.Context(), b.store, []domain.CaseID{id}, nil)
+	_, err := feature.TableHooksOf(b.Service).Erase(b.Context(), b.store, []domain.CaseID{id}, nil)
 	b.is(err, nil)
 	b.store.Drop(func(k domaintest.Key) bool { return k.Owner == string(id) })
 }
@@ -329,7 +329,7 @@ func (b *balai) board() []familytracing.Posted {
 // wants are what waits for somebody.
 func (b *balai) wants() (all []string) {
 	b.is(b.store.View(func(tx domain.Tx) error {
-		list, err := stored.Rows[familytracing.Matter](tx, table.TracingMatters, domain.NodeOwner)
+		list, err := stored.Rows[familytracing.TrackingRecord](tx, table.TracingMatters, domain.NodeOwner)
 		for _, m := range list {
 			if m.Wants != "" {
 				all = append(all, m.Wants)

@@ -33,8 +33,8 @@ var errBehindCase = errors.New("letter: the draft is behind its case")
 
 func (svc *Service) get(ctx context.Context, by domain.Actor, id ID, why string) (View, error) {
 	var view View
-	read := func(ifChanged func(*file) error) func(*domain.Reader) error {
-		return func(r *domain.Reader) error {
+	read := func(ifChanged func(*file) error) func(*domain.GuardedTx) error {
+		return func(r *domain.GuardedTx) error {
 			r.Line.Why = why
 			f, err := open(r, id)
 			if err != nil {
@@ -61,7 +61,7 @@ func (svc *Service) get(ctx context.Context, by domain.Actor, id ID, why string)
 	if errors.Is(err, domain.Unavailable) { // on a full disk the draft is shown as it reads now, and a later visit stores that
 		err = svc.cfg.ReadVia(ctx, by, domain.ReadCase, ofLetter, read(func(*file) error { return nil }))
 	}
-	return stored.UnlessFailed(view, err)
+	return stored.ZeroOnError(view, err)
 }
 
 // fullView adds to view the letterhead that a draft would get today, and how a signed letter differs from its case.
@@ -78,9 +78,11 @@ func (svc *Service) fullView(f *file, by domain.Actor) (View, error) {
 }
 
 // writeAndShow runs a use case that writes, and returns the letter that it ends with.
-func (svc *Service) writeAndShow(ctx context.Context, by domain.Actor, why string, do func(*domain.Reader) (*file, error)) (View, error) {
+func (svc *Service) writeAndShow(
+	ctx context.Context, by domain.Actor, why string, do func(*domain.GuardedTx) (*file, error),
+) (View, error) {
 	var view View
-	err := svc.cfg.WriteVia(ctx, by, domain.PrepareOffer, ofLetter, func(r *domain.Reader) error {
+	err := svc.cfg.WriteVia(ctx, by, domain.PrepareOffer, ofLetter, func(r *domain.GuardedTx) error {
 		r.Line.Why = why
 		f, err := do(r)
 		if err != nil {
@@ -93,12 +95,12 @@ func (svc *Service) writeAndShow(ctx context.Context, by domain.Actor, why strin
 		view = svc.view(f, by)
 		return err
 	})
-	return stored.UnlessFailed(view, err)
+	return stored.ZeroOnError(view, err)
 }
 
 // write changes a letter as one use case and returns it as it is then.
 func (svc *Service) write(ctx context.Context, by domain.Actor, id ID, why string, change func(*file) error) (View, error) {
-	return svc.writeAndShow(ctx, by, why, func(r *domain.Reader) (*file, error) {
+	return svc.writeAndShow(ctx, by, why, func(r *domain.GuardedTx) (*file, error) {
 		f, err := open(r, id)
 		if err != nil {
 			return nil, err
@@ -134,7 +136,7 @@ const maxWords = 1000
 func (svc *Service) Act(ctx context.Context, by domain.Actor, id ID, version uint64, act Act, words string) (View, error) {
 	words = strings.TrimSpace(words)
 	if len([]rune(words)) > maxWords {
-		return View{}, domain.Faulty(domain.Fault{Field: "words", Words: "is too long"})
+		return View{}, domain.Faulty(domain.FieldError{Field: "words", Words: "is too long"})
 	}
 	return svc.write(ctx, by, id, string(act), func(f *file) error { return svc.take(f, by, version, act, words) })
 }
@@ -190,7 +192,7 @@ func (svc *Service) take(f *file, by domain.Actor, version uint64, act Act, word
 		return domain.Stale(shown, next)
 	}
 	if act.NeedsWords() && words == "" {
-		return domain.Faulty(domain.Fault{Field: "words", Words: "is missing"})
+		return domain.Faulty(domain.FieldError{Field: "words", Words: "is missing"})
 	}
 	if err := svc.checkSignable(f, act); err != nil {
 		return err
@@ -199,11 +201,11 @@ func (svc *Service) take(f *file, by domain.Actor, version uint64, act Act, word
 	svc.addStep(f, by, act, words)
 	switch act {
 	case Sign:
-		release, err := svc.release(f, disclosure.Addressee())
+		permit, err := svc.release(f, disclosure.Addressee())
 		if err != nil {
 			return err
 		}
-		return svc.sign(f, by, release)
+		return svc.sign(f, by, permit)
 	case Revoke:
 		return svc.revoke(f, words)
 	case Deliver:
@@ -231,12 +233,12 @@ func (svc *Service) may(by domain.Actor, f *file, act Act) error {
 		return svc.maySign(by, f)
 	case Initial:
 		if f.c == nil {
-			return svc.cfg.Gate.Check(f.tx, by, domain.SetUp, nil)
+			return svc.cfg.Authorizer.Check(f.tx, by, domain.SetUp, nil)
 		}
 		if err := svc.mayRead(by, f); err != nil {
 			return err
 		}
-		return svc.cfg.Gate.Check(f.tx, by, domain.Assign, f.c)
+		return svc.cfg.Authorizer.Check(f.tx, by, domain.Assign, f.c)
 	case Check:
 		if by.User == f.l.By {
 			return domain.Forbidden.Because("someone else checks what you wrote")
@@ -246,11 +248,11 @@ func (svc *Service) may(by domain.Actor, f *file, act Act) error {
 }
 
 // release asks whether the letter of f may leave.
-func (svc *Service) release(f *file, to disclosure.Recipient) (disclosure.Release, error) {
+func (svc *Service) release(f *file, to disclosure.Recipient) (disclosure.DisclosurePermit, error) {
 	if f.c == nil {
 		return disclosure.WithoutCase(), nil
 	}
-	return disclosure.MayLeave(f.tx, f.c.ID, to, svc.cfg.Clock())
+	return disclosure.AuthorizeDisclosure(f.tx, f.c.ID, to, svc.cfg.Clock())
 }
 
 // maySign lets the head sign, and whoever a delegation names today.
@@ -269,9 +271,9 @@ func (svc *Service) maySign(by domain.Actor, f *file) error {
 	case acts:
 		return nil
 	case f.c == nil:
-		return svc.cfg.Gate.Check(f.tx, by, domain.Answer, nil)
+		return svc.cfg.Authorizer.Check(f.tx, by, domain.Answer, nil)
 	}
-	return svc.cfg.Gate.Check(f.tx, by, domain.Offer, f.c)
+	return svc.cfg.Authorizer.Check(f.tx, by, domain.Offer, f.c)
 }
 
 // stepUpError is a refusal that signing in again would lift.
@@ -289,7 +291,7 @@ func (svc *Service) checkComplete(f *file) error {
 			return err
 		}
 		for _, c := range p.Claims {
-			if (c.Kind == domain.ClaimName || c.Kind == domain.ClaimAlias) && c.Value != domain.NotYet {
+			if (c.Kind == domain.DetailName || c.Kind == domain.DetailAlias) && c.Value != domain.NotYet {
 				names = append(names, c.Value)
 			}
 		}
@@ -311,7 +313,7 @@ func (svc *Service) view(f *file, by domain.Actor) View {
 		}
 		return v
 	}
-	for _, act := range Acts() {
+	for _, act := range acts() {
 		if act.Fits(f.l) && allowed(svc.may(by, f, act)) {
 			v.Actions = append(v.Actions, act)
 		}

@@ -18,11 +18,11 @@ func TestOneSignatureForActAndLetter(t *testing.T) {
 	w := newWorld(t)
 	c := w.newCase("Rahmawati Contoh")
 	h := w.offered(c, referral.Out, "queued")
-	v := w.along(head, h, "offer", referral.Said{})
+	v := w.along(head, h, "offer", referral.StepInput{})
 	if v.Letter.State != letter.Signed || v.Letter.Number != "1/4.13/RH.01/11/2026" || !v.Intact || v.Letter.Signer.Name != "Kepala Uji" {
 		t.Fatalf("the letter of an offer: %+v", v.Letter)
 	}
-	if again := w.along(head, h, "offer", referral.Said{}); again.Letter.ID != v.Letter.ID || again.Letter.Version != v.Letter.Version {
+	if again := w.along(head, h, "offer", referral.StepInput{}); again.Letter.ID != v.Letter.ID || again.Letter.Version != v.Letter.Version {
 		t.Error("the same act signed twice")
 	}
 	w.ok(w.store.Update(t.Context(), func(tx domain.Tx) error { return w.Void(tx, h.ID, "offer", "withdrawn before it was sent") }))
@@ -31,17 +31,19 @@ func TestOneSignatureForActAndLetter(t *testing.T) {
 	if v.Letter.Revoked.IsZero() || v.Letter.RevokedWhy == "" {
 		t.Errorf("the offer never left, and its letter holds: %+v", v.Letter)
 	}
-	if again := w.along(head, h, "offer", referral.Said{}); again.Letter.ID == v.Letter.ID || !strings.HasPrefix(again.Letter.Number, "2/") {
+	if again := w.along(head, h, "offer", referral.StepInput{}); again.Letter.ID == v.Letter.ID || !strings.HasPrefix(again.Letter.Number, "2/") {
 		t.Errorf("the offer was made again, and its letter is %+v", again.Letter)
 	}
 
 	came := w.offered(w.newCase("Sari Contoh"), referral.In, "departed")
-	record := referral.Said{Form: map[string]string{"time": "10.00", "place": "Magelang", "handedBy": "Budi", "receivedBy": "Pekerja Uji"}}
+	record := referral.StepInput{
+		Form: map[string]string{"time": "10.00", "place": "Magelang", "handedBy": "Budi", "receivedBy": "Pekerja Uji"},
+	}
 	if v := w.along(worker, came, "receive", record); v.Letter.State != letter.Signed || v.Letter.Signer.Name != "Pekerja Uji" {
 		t.Errorf("who may record an arrival signs the record: %+v", v.Letter)
 	}
 	asked := w.offered(w.newCase("Tuti Contoh"), referral.In, "offered")
-	w.ok(w.store.Update(t.Context(), func(tx domain.Tx) error { return w.Along(tx, head, asked, "ask", referral.Said{}) }))
+	w.ok(w.store.Update(t.Context(), func(tx domain.Tx) error { return w.Along(tx, head, asked, "ask", referral.StepInput{}) }))
 	if page, err := w.List(t.Context(), head, letter.Query{Handoff: asked.ID}); err != nil || len(page.Items) != 0 {
 		t.Errorf("a question has letters: %+v, %v", page, err)
 	}
@@ -53,13 +55,15 @@ func TestARestrictionLetsOnlyTheRecordOfAnArrivalBeSigned(t *testing.T) {
 	w.ok(w.store.Update(t.Context(), func(tx domain.Tx) error { return tx.Put(table.Limits, string(c.ID), string(c.ID), struct{}{}) }))
 	h := w.offered(c, referral.In, "offered")
 	w.ok(w.store.Update(t.Context(), func(tx domain.Tx) error {
-		w.kind(w.Along(tx, head, h, "accept", referral.Said{}), domain.Forbidden)
+		w.kind(w.Along(tx, head, h, "accept", referral.StepInput{}), domain.Forbidden)
 		return nil // as the act, which need not wait
 	}))
 	if page, err := w.List(t.Context(), head, letter.Query{Handoff: h.ID}); err != nil || len(page.Items) != 1 || page.Items[0].State != letter.Draft {
 		t.Errorf("an answer about a restricted case: %+v, %v", page, err)
 	}
-	record := referral.Said{Form: map[string]string{"time": "10.00", "place": "Magelang", "handedBy": "Budi", "receivedBy": "Pekerja Uji"}}
+	record := referral.StepInput{
+		Form: map[string]string{"time": "10.00", "place": "Magelang", "handedBy": "Budi", "receivedBy": "Pekerja Uji"},
+	}
 	if v := w.along(worker, w.offered(c, referral.In, "departed"), "receive", record); v.Letter.State != letter.Signed {
 		t.Errorf("the record of the arrival is %s", v.Letter.State)
 	}
@@ -73,7 +77,8 @@ func TestLettersThatOthersCheck(t *testing.T) {
 	s.Checked = []letter.Kind{letter.ReferralLetter}
 	_, err = w.SetUp(t.Context(), head, s.Version, s)
 	w.ok(err)
-	if v := w.along(head, w.offered(w.newCase("Rahmawati Contoh"), referral.Out, "queued"), "offer", referral.Said{}); v.Letter.State != letter.Draft || !v.Edit {
+	if v := w.along(head, w.offered(w.newCase("Rahmawati Contoh"), referral.Out, "queued"), "offer",
+		referral.StepInput{}); v.Letter.State != letter.Draft || !v.Edit {
 		t.Errorf("a letter that others check: %+v", v.Letter)
 	}
 	s, err = w.Settings(t.Context(), head)
@@ -83,7 +88,7 @@ func TestLettersThatOthersCheck(t *testing.T) {
 	w.ok(err)
 	h := w.offered(w.newCase("Sari Contoh"), referral.In, "offered")
 	w.ok(w.store.Update(t.Context(), func(tx domain.Tx) error {
-		w.kind(w.Along(tx, head, h, "accept", referral.Said{}), domain.Conflict)
+		w.kind(w.Along(tx, head, h, "accept", referral.StepInput{}), domain.Conflict)
 		return nil // as the act, which need not wait
 	}))
 	if page, err := w.List(t.Context(), head, letter.Query{Handoff: h.ID}); err != nil || len(page.Items) != 1 || page.Items[0].State != letter.Draft {
@@ -94,7 +99,7 @@ func TestLettersThatOthersCheck(t *testing.T) {
 func TestAnErasedAnswerIsLikeAnUnknownLetter(t *testing.T) {
 	w := newWorld(t)
 	h := w.offered(domain.Case{}, referral.In, "offered")
-	id := w.along(head, h, "decline", referral.Said{Reason: "penuh"}).Letter.ID
+	id := w.along(head, h, "decline", referral.StepInput{Reason: "penuh"}).Letter.ID
 	admin := domain.Actor{User: "a", Roles: []domain.Role{domain.AdminIT}}
 	_, err := w.Get(t.Context(), admin, id)
 	w.kind(err, domain.Forbidden)

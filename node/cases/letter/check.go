@@ -17,7 +17,7 @@ const (
 )
 
 // Check returns what is wrong with n.
-func (n NewLetter) Check() []domain.Fault {
+func (n NewLetter) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("kind", string(n.Kind), domain.StringsOf(Kinds()...)...)
 	f.ID("case", string(n.Case))
@@ -32,7 +32,7 @@ func (n NewLetter) Check() []domain.Fault {
 }
 
 // Check returns what is wrong with q.
-func (q Query) Check() []domain.Fault {
+func (q Query) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOfOrEmpty("kind", string(q.Kind), domain.StringsOf(Kinds()...)...)
 	f.OneOfOrEmpty("state", string(q.State), domain.StringsOf(States()...)...)
@@ -43,11 +43,11 @@ func (q Query) Check() []domain.Fault {
 	}
 	f.Text("number", q.Number, domain.MaxValue)
 	_, err := paging.Limit(q.Limit)
-	return append(f, domain.Faults(err)...)
+	return append(f, domain.FieldErrors(err)...)
 }
 
 // Check returns what is wrong with p.
-func (p Patch) Check() []domain.Fault {
+func (p Patch) Check() []domain.FieldError {
 	var f domain.Checker
 	if p.Nature != nil {
 		f.OneOf("nature", string(*p.Nature), domain.StringsOf(OrdinaryLetter, UrgentLetter, SecretLetter)...)
@@ -72,7 +72,7 @@ func (p Patch) Check() []domain.Fault {
 
 // CheckReceived returns what is wrong with l, which another balai made: its shape.
 // Whether its seal is genuine is shown to whoever reads it.
-func (l Letter) CheckReceived() []domain.Fault {
+func (l Letter) CheckReceived() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("kind", string(l.Kind), domain.StringsOf(Kinds()...)...)
 	f.OneOf("nature", string(l.Nature), domain.StringsOf(OrdinaryLetter, UrgentLetter, SecretLetter)...)
@@ -87,7 +87,7 @@ func (l Letter) CheckReceived() []domain.Fault {
 	return f
 }
 
-func (a Addressee) check() []domain.Fault {
+func (a Addressee) check() []domain.FieldError {
 	var f domain.Checker
 	f.Text("name", a.Name, domain.MaxValue)
 	f.Text("place", a.Place, domain.MaxValue)
@@ -103,7 +103,7 @@ func checkParts(f *domain.Checker, parts []Part) {
 		return
 	}
 	for i, p := range parts {
-		at := domain.Indexed("parts", i)
+		at := domain.IndexedFieldName("parts", i)
 		f.Need(at+".key", p.Key, domain.MaxValue)
 		f.Text(at+".title", p.Title, domain.MaxValue)
 		f.Text(at+".text", p.Text, domain.MaxText)
@@ -112,8 +112,8 @@ func checkParts(f *domain.Checker, parts []Part) {
 			continue
 		}
 		for j, r := range p.Rows {
-			f.Text(domain.Indexed(at+".rows", j)+".name", r.Name, domain.MaxValue)
-			f.Text(domain.Indexed(at+".rows", j)+".value", r.Value, domain.MaxText)
+			f.Text(domain.IndexedFieldName(at+".rows", j)+".name", r.Name, domain.MaxValue)
+			f.Text(domain.IndexedFieldName(at+".rows", j)+".value", r.Value, domain.MaxText)
 		}
 	}
 }
@@ -124,14 +124,14 @@ func checkLines(f *domain.Checker, field string, lines []string) {
 		return
 	}
 	for i, s := range lines {
-		f.Need(domain.Indexed(field, i), s, domain.MaxValue)
+		f.Need(domain.IndexedFieldName(field, i), s, domain.MaxValue)
 	}
 }
 
 // Ready returns what l still lacks before it can be checked, initialled or
 // signed. Names are those of the person, which the cover of a secret letter
 // must not tell; telling are words that would betray why it is secret.
-func (l Letter) Ready(names, telling []string) []domain.Fault {
+func (l Letter) Ready(names, telling []string) []domain.FieldError {
 	var f domain.Checker
 	f.Need("subject", l.Subject, domain.MaxValue)
 	f.Need("to.name", l.To.Name, domain.MaxValue)
@@ -168,16 +168,16 @@ func checkCover(f *domain.Checker, l Letter, names, telling []string) {
 	look("subject", l.Subject)
 	look("enclosures", l.Enclosures)
 	for i, c := range l.Copies {
-		look(domain.Indexed("copies", i), c)
+		look(domain.IndexedFieldName("copies", i), c)
 	}
 	for i, p := range l.Parts {
 		if p.Annex {
 			continue
 		}
-		at := domain.Indexed("parts", i)
+		at := domain.IndexedFieldName("parts", i)
 		look(at+".text", p.Text)
 		for j, r := range p.Rows {
-			look(domain.Indexed(at+".rows", j)+".value", r.Value)
+			look(domain.IndexedFieldName(at+".rows", j)+".value", r.Value)
 		}
 	}
 }

@@ -36,7 +36,7 @@ const (
 func (svc *Service) Dispatches(ctx context.Context, by domain.Actor) ([]Dispatch, error) {
 	list := []Dispatch{}
 	since := svc.cfg.Clock().AddDate(0, 0, -sentDays)
-	err := svc.cfg.Read(ctx, by, domain.KeepLetters, ofDispatch, func(r *domain.Reader) error {
+	err := svc.cfg.Read(ctx, by, domain.KeepLetters, ofDispatch, func(r *domain.GuardedTx) error {
 		cards, err := stored.Rows[CardRow](r, table.LetterCards, domain.NodeOwner)
 		for _, k := range cards {
 			if k.State == Delivered && k.Changed.Before(since) {
@@ -59,13 +59,13 @@ func (svc *Service) Dispatches(ctx context.Context, by domain.Actor) ([]Dispatch
 
 // openForDispatch answers for the letter of a secret case as for one that does not exist, and so for
 // the letters of handoffs between balai, which travel with them.
-func (svc *Service) openForDispatch(r *domain.Reader, k CardRow) (*file, error) {
+func (svc *Service) openForDispatch(r *domain.GuardedTx, k CardRow) (*file, error) {
 	if !k.State.Final() || k.Balai != svc.cfg.Balai || k.Case == "" || k.Revoked || k.Replaced {
 		return nil, errNoLetter
 	}
 	c, byPost, err := r.Listed(domain.KeepLetters, k.Case)
 	if byPost && k.Handoff != "" {
-		byPost, err = r.Get(table.Outsides, string(k.Case), string(k.Handoff), &referral.Outside{})
+		byPost, err = r.Get(table.Outsides, string(k.Case), string(k.Handoff), &referral.PartnerReferral{})
 	}
 	if err != nil || !byPost {
 		return nil, cmp.Or(err, errNoLetter)
@@ -90,7 +90,7 @@ func (svc *Service) dispatchOf(f *file, by domain.Actor) Dispatch {
 // Forbidden, or Conflict if it was sent already.
 func (svc *Service) NoteDispatch(ctx context.Context, by domain.Actor, id ID, note string) (d Dispatch, err error) {
 	note = strings.TrimSpace(note)
-	err = svc.cfg.Write(ctx, by, domain.KeepLetters, ofDispatch, func(r *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, domain.KeepLetters, ofDispatch, func(r *domain.GuardedTx) error {
 		var faults domain.Checker
 		faults.Need("note", note, domain.MaxValue)
 		k, err := cardOf(r, id)

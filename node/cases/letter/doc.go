@@ -3,6 +3,6 @@
 // verification.
 //
 // One use case is one transaction, decided by the Gate and written with its
-// line in the audit trail. The room does not know how rows are stored, who has
+// line in the audit trail. The feature does not know how rows are stored, who has
 // the keys of other balai, or how a letter looks on a screen.
 package letter

@@ -14,8 +14,8 @@ import (
 type draftRequest struct {
 	in   NewLetter
 	h    *referral.Handoff
-	act  string        // the act that calls for it, if one does
-	said referral.Said // along with that act, which may wait for the ledger still
+	act  string             // the act that calls for it, if one does
+	said referral.StepInput // along with that act, which may wait for the ledger still
 
 	to    Addressee // a partner that runs no node,
 	reply string    // and the code it answers with
@@ -62,7 +62,7 @@ func (svc *Service) Begin(ctx context.Context, by domain.Actor, in NewLetter) (V
 		}
 		b.h = &h
 	}
-	return svc.writeAndShow(ctx, by, "", func(r *domain.Reader) (*file, error) {
+	return svc.writeAndShow(ctx, by, "", func(r *domain.GuardedTx) (*file, error) {
 		r.Line.Case, r.Line.Handoff = b.in.Case, in.Handoff
 		if b.in.Case == "" {
 			r.Line.Act = string(domain.PrepareAnswer)
@@ -81,7 +81,7 @@ func (svc *Service) Begin(ctx context.Context, by domain.Actor, in NewLetter) (V
 }
 
 // openSubject opens the case that a new letter is about. Without one, begin asks about the offer.
-func openSubject(r *domain.Reader, in NewLetter) error {
+func openSubject(r *domain.GuardedTx, in NewLetter) error {
 	if in.Case == "" {
 		return r.May(domain.PrepareAnswer, nil)
 	}
@@ -107,7 +107,7 @@ func checkHandoff(in NewLetter, h referral.Handoff) error {
 		}
 	}
 	if in.Case != "" && h.Case != "" && in.Case != h.Case {
-		return domain.Faulty(domain.Fault{Field: "case", Words: "is not the case of this handoff"})
+		return domain.Faulty(domain.FieldError{Field: "case", Words: "is not the case of this handoff"})
 	}
 	return nil
 }
@@ -258,7 +258,7 @@ func (svc *Service) patch(f *file, l *Letter, p Patch) error {
 	for i, in := range p.Parts {
 		at := slices.IndexFunc(l.Parts, func(have Part) bool { return have.Key == in.Key })
 		if at < 0 {
-			return domain.Faulty(domain.Fault{
+			return domain.Faulty(domain.FieldError{
 				Field: fmt.Sprintf("parts.%d.key", i),
 				Words: "is no part of this letter",
 			})
@@ -269,7 +269,7 @@ func (svc *Service) patch(f *file, l *Letter, p Patch) error {
 		return nil
 	}
 	if f.c != nil && f.c.NeedsGrant() && *p.Nature != SecretLetter {
-		return domain.Faulty(domain.Fault{Field: "nature", Words: "must be confidential, because the case is"})
+		return domain.Faulty(domain.FieldError{Field: "nature", Words: "must be confidential, because the case is"})
 	}
 	l.Nature = *p.Nature
 	initials, err := svc.initials(f)
@@ -298,7 +298,7 @@ func (svc *Service) initials(f *file) (string, error) {
 // The error is NotFound, Forbidden, or Conflict if it is not signed or was
 // replaced before.
 func (svc *Service) Correct(ctx context.Context, by domain.Actor, id ID) (View, error) {
-	return svc.writeAndShow(ctx, by, string(Correct), func(r *domain.Reader) (*file, error) {
+	return svc.writeAndShow(ctx, by, string(Correct), func(r *domain.GuardedTx) (*file, error) {
 		f, err := open(r, id)
 		if err != nil {
 			return nil, err
@@ -310,7 +310,7 @@ func (svc *Service) Correct(ctx context.Context, by domain.Actor, id ID) (View, 
 	})
 }
 
-func (svc *Service) correct(r *domain.Reader, f *file, by domain.Actor) (*file, error) {
+func (svc *Service) correct(r *domain.GuardedTx, f *file, by domain.Actor) (*file, error) {
 	switch {
 	case !f.l.State.Final():
 		return nil, domain.Conflict.Because("this letter is not signed yet; change the draft")

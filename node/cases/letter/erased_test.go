@@ -14,9 +14,9 @@ func TestAnErasureShowsALetterToNobodyNew(t *testing.T) {
 	c := w.newCase("Sari Contoh")
 	w.signed(w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID}))
 	w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID})
-	w.along(head, w.offered(c, referral.Out, "queued"), "offer", referral.Said{})
-	answer := w.along(head, w.offered(domain.Case{}, referral.In, "offered"), "decline", referral.Said{Reason: "penuh"}).Letter
-	c.Secrecy = []domain.Secrecy{domain.SecretHIV}
+	w.along(head, w.offered(c, referral.Out, "queued"), "offer", referral.StepInput{})
+	answer := w.along(head, w.offered(domain.Case{}, referral.In, "offered"), "decline", referral.StepInput{Reason: "penuh"}).Letter
+	c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV}
 	w.putCase(c)
 
 	w.erase(c)

@@ -43,7 +43,7 @@ func (svc *Service) gatherFacts(tx domain.Tx, by domain.Actor, c *domain.Case, b
 	if c == nil {
 		return f, nil
 	}
-	p, err := domain.PersonFor(tx, svc.cfg.Gate, by, *c)
+	p, err := domain.PersonFor(tx, svc.cfg.Authorizer, by, *c)
 	if err != nil {
 		return f, err
 	}
@@ -86,18 +86,18 @@ func (svc *Service) ofCase(f facts, c domain.Case, p domain.Person) {
 		"initials":    p.Initials(),
 		"number":      c.Number,
 		"numberThere": c.NumberThere,
-		"alias":       p.Value(domain.ClaimAlias),
-		"nik":         p.Value(domain.ClaimNIK),
-		"sex":         sexWords[p.Value(domain.ClaimSex)],
+		"alias":       p.Value(domain.DetailAlias),
+		"nik":         p.Value(domain.DetailNIK),
+		"sex":         sexWords[p.Value(domain.DetailSex)],
 		"age":         ageText(p, now),
-		"birthplace":  p.Value(domain.ClaimBirthplace),
-		"born":        SpellBirth(p.Value(domain.ClaimBorn)),
-		"mother":      p.Value(domain.ClaimMother),
-		"address":     p.Value(domain.ClaimAddress),
-		"domicile":    p.Value(domain.ClaimDomicile),
-		"region":      domain.Place(p.Value(domain.ClaimRegion)),
-		"found":       p.Value(domain.ClaimFound),
-		"marks":       p.Value(domain.ClaimMarks),
+		"birthplace":  p.Value(domain.DetailBirthplace),
+		"born":        SpellBirth(p.Value(domain.DetailBorn)),
+		"mother":      p.Value(domain.DetailMother),
+		"address":     p.Value(domain.DetailAddress),
+		"domicile":    p.Value(domain.DetailDomicile),
+		"region":      domain.Place(p.Value(domain.DetailRegion)),
+		"found":       p.Value(domain.DetailFound),
+		"marks":       p.Value(domain.DetailMarks),
 		"source":      c.Source,
 		"opened":      svc.day(c.Opened),
 	} {
@@ -120,16 +120,16 @@ func (f facts) set(name, v string) {
 	}
 }
 
-var claimWords = map[domain.ClaimKind]string{
-	domain.ClaimName:       "Nama",
-	domain.ClaimAlias:      "Nama panggilan",
-	domain.ClaimNIK:        "NIK",
-	domain.ClaimKK:         "No. KK",
-	domain.ClaimBorn:       "Lahir",
-	domain.ClaimBirthplace: "Tempat lahir",
-	domain.ClaimMother:     "Nama ibu kandung",
-	domain.ClaimAddress:    "Alamat",
-	domain.ClaimFound:      "Ditemukan",
+var claimWords = map[domain.DetailKind]string{
+	domain.DetailName:       "Nama",
+	domain.DetailAlias:      "Nama panggilan",
+	domain.DetailNIK:        "NIK",
+	domain.DetailKK:         "No. KK",
+	domain.DetailBorn:       "Lahir",
+	domain.DetailBirthplace: "Tempat lahir",
+	domain.DetailMother:     "Nama ibu kandung",
+	domain.DetailAddress:    "Alamat",
+	domain.DetailFound:      "Ditemukan",
 }
 
 var standingWords = map[domain.Standing]string{
@@ -141,9 +141,9 @@ var standingWords = map[domain.Standing]string{
 	domain.NotKnown:   "tidak dikenal",
 }
 
-func (svc *Service) claim(cl domain.Claim) string {
+func (svc *Service) claim(cl domain.IdentityDetail) string {
 	value := cl.Value
-	if cl.Kind == domain.ClaimBorn {
+	if cl.Kind == domain.DetailBorn {
 		value = SpellBirth(value)
 	}
 	from := standingWords[cl.Standing]
@@ -228,7 +228,7 @@ func (svc *Service) setHandoffFacts(f facts, h referral.Handoff) {
 }
 
 // ofSaid takes what was said with the answer or the handover that a letter is about.
-func (svc *Service) ofSaid(f facts, answer string, said referral.Said) {
+func (svc *Service) ofSaid(f facts, answer string, said referral.StepInput) {
 	f.set("answer", answerWords[answer])
 	if said.Conditional {
 		f.one["answer"] = "Diterima bersyarat"
@@ -382,11 +382,11 @@ const reportForm = "F9"
 
 // ofReport takes the newest social report form, without the sections that are more confidential than the case.
 func (svc *Service) ofReport(tx domain.Tx, c *domain.Case, f facts) error {
-	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, c.ID)
+	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, c.ID)
 	if err != nil {
 		return err
 	}
-	var last *forms.Sheet
+	var last *forms.FormInstance
 	for _, s := range sheets {
 		if strings.HasPrefix(string(s.Form), reportForm) && (last == nil || s.At.After(last.At)) {
 			last = &s
@@ -395,7 +395,7 @@ func (svc *Service) ofReport(tx domain.Tx, c *domain.Case, f facts) error {
 	if last == nil {
 		return nil
 	}
-	answers, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
+	answers, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, c.ID)
 	if err != nil {
 		return err
 	}
@@ -405,7 +405,7 @@ func (svc *Service) ofReport(tx domain.Tx, c *domain.Case, f facts) error {
 	}
 	for key, a := range forms.Latest(answers, last.ID) {
 		section, _ := form.Section(key)
-		section, a = form.Open(section, a, func(group domain.Secrecy) bool { return copyrules.MayPrefill(*c, group) })
+		section, a = form.Open(section, a, func(group domain.ConfidentialityGroup) bool { return copyrules.MayPrefill(*c, group) })
 		for _, field := range section.Fields {
 			f.set("f9."+field.Key, form.Read(field, a.Values, domain.Indonesian))
 		}

@@ -56,9 +56,9 @@ func load(tx domain.Tx, id ID) (*file, error) {
 	return f, err
 }
 
-// open returns a letter if the gate lets the reader read it, and names its case and handoff in the
+// open returns a letter if the authorizer lets the reader read it, and names its case and handoff in the
 // trail. One that is secret to them is like one that never was.
-func open(r *domain.Reader, id ID) (*file, error) {
+func open(r *domain.GuardedTx, id ID) (*file, error) {
 	k, err := cardOf(r, id)
 	if err != nil {
 		return nil, err
@@ -93,7 +93,7 @@ func caseIDOf(tx domain.Tx, id domain.CaseID, handoff domain.HandoffID) (domain.
 	return h.Case, err
 }
 
-// about is caseIDOf, and what the gate judges for such a letter.
+// about is caseIDOf, and what the authorizer judges for such a letter.
 func about(tx domain.Tx, id domain.CaseID, handoff domain.HandoffID) (of domain.CaseID, c domain.Unopened, err error) {
 	if of, err = caseIDOf(tx, id, handoff); err == nil {
 		c, err = referral.About(tx, of, handoff)
@@ -142,7 +142,7 @@ func (svc *Service) mayPrepare(by domain.Actor, f *file) error {
 	if err := svc.mayRead(by, f); err != nil || f.c == nil {
 		return err
 	}
-	return svc.cfg.Gate.Check(f.tx, by, domain.PrepareOffer, f.c)
+	return svc.cfg.Authorizer.Check(f.tx, by, domain.PrepareOffer, f.c)
 }
 
 // mayRead checks that by may read the case of a letter or, without a case, has the secrecy
@@ -152,7 +152,7 @@ func (svc *Service) mayRead(by domain.Actor, f *file) error {
 	if err != nil {
 		return err
 	}
-	return c.May(f.tx, svc.cfg.Gate, by, rightToRead(f.c != nil))
+	return c.May(f.tx, svc.cfg.Authorizer, by, rightToRead(f.c != nil))
 }
 
 func rightToRead(caseIsHere bool) domain.Action {
@@ -162,7 +162,7 @@ func rightToRead(caseIsHere bool) domain.Action {
 	return domain.ReadCase
 }
 
-// guarded is what the gate judges for the letter.
+// guarded is what the authorizer judges for the letter.
 func (f *file) guarded() (domain.Unopened, error) {
 	if f.c != nil {
 		return f.c.Unopened(), nil
@@ -171,7 +171,7 @@ func (f *file) guarded() (domain.Unopened, error) {
 }
 
 // nameIn notes in a line of the trail what f is about.
-func (f *file) nameIn(line *domain.Line) {
+func (f *file) nameIn(line *domain.AuditEntry) {
 	line.Handoff = f.l.Handoff
 	if f.c != nil {
 		line.Case = f.c.ID

@@ -118,7 +118,7 @@ func (svc *Service) follow(f *file, retracted ...string) (changed bool, err erro
 			next.Outdated = append(next.Outdated, part.Key)
 		}
 	}
-	if err := svc.followSecrecy(f); err != nil {
+	if err := svc.followConfidentiality(f); err != nil {
 		return false, err
 	}
 	if len(next.Outdated) > 0 && f.l.State != Draft {
@@ -134,8 +134,8 @@ func (svc *Service) follow(f *file, retracted ...string) (changed bool, err erro
 	return changed, nil
 }
 
-// followSecrecy moves the person's data into the closed annex if the case has become confidential.
-func (svc *Service) followSecrecy(f *file) error {
+// followConfidentiality moves the person's data into the closed annex if the case has become confidential.
+func (svc *Service) followConfidentiality(f *file) error {
 	if !f.c.NeedsGrant() || f.l.Secret() {
 		return nil
 	}
@@ -158,7 +158,7 @@ func (svc *Service) guessSource(f *file, l Letter) (*source, error) {
 	}
 	isOfClaim := func(r revocation.Retraction) bool { return r.Claim != "" }
 	hasNewDetails := slices.ContainsFunc(retractions, isOfClaim) ||
-		slices.ContainsFunc(person.Claims, func(c domain.Claim) bool { return c.At.After(l.Created) })
+		slices.ContainsFunc(person.Claims, func(c domain.IdentityDetail) bool { return c.At.After(l.Created) })
 	hasOtherRetraction := len(slices.DeleteFunc(retractions, isOfClaim)) > 0
 	for _, current := range now {
 		written := partOf(l.Parts, current.Key)

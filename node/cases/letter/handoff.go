@@ -19,7 +19,7 @@ import (
 // The error may be a refusal, such as that of a letter that lacks something, or of a day
 // on which no numbering holds. Then the letter is a draft, or there is none, and the act
 // need not wait for it.
-func (svc *Service) Along(tx domain.Tx, by domain.Actor, h referral.Handoff, act string, said referral.Said) error {
+func (svc *Service) Along(tx domain.Tx, by domain.Actor, h referral.Handoff, act string, said referral.StepInput) error {
 	kind, wanted := kindForAct(act)
 	if !wanted {
 		return nil
@@ -28,7 +28,7 @@ func (svc *Service) Along(tx domain.Tx, by domain.Actor, h referral.Handoff, act
 }
 
 // ToPartner is Along for a referral to a partner. The letter tells the reply code.
-func (svc *Service) ToPartner(tx domain.Tx, by domain.Actor, o referral.Outside, address string) error {
+func (svc *Service) ToPartner(tx domain.Tx, by domain.Actor, o referral.PartnerReferral, address string) error {
 	l := o.Letter
 	h := referral.Handoff{
 		ID: o.ID, Box: referral.Out, From: svc.cfg.Balai, To: o.Partner, Case: o.Case, Deadline: o.Due.In(svc.cfg.Zone),
@@ -81,14 +81,14 @@ func (svc *Service) signNow(f *file, by domain.Actor, h referral.Handoff) error 
 	if f.l.Kind == HandoverLetter { // whatever the person has said since, that balai must learn that they are here
 		to = disclosure.Custodian(h.From)
 	}
-	release, err := svc.release(f, to)
+	permit, err := svc.release(f, to)
 	if err := cmp.Or(err, svc.checkComplete(f)); err != nil {
 		return err
 	}
 	signed := *f // a refusal leaves the draft as it is
 	signed.l.State = Signed
 	svc.addStep(&signed, by, Sign, "")
-	if err := svc.sign(&signed, by, release); err != nil {
+	if err := svc.sign(&signed, by, permit); err != nil {
 		return err
 	}
 	return signed.save()

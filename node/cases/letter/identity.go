@@ -23,46 +23,46 @@ const (
 )
 
 // claimLabels name each kind of claim on paper. The first is the usual one. Signed letters use them: only ever add.
-var claimLabels = map[domain.ClaimKind][]string{
-	domain.ClaimName:       {"Nama"},
-	domain.ClaimAlias:      {"Nama panggilan"},
-	domain.ClaimNIK:        {"NIK"},
-	domain.ClaimKK:         {"No. KK"},
-	domain.ClaimBorn:       {"Tanggal lahir", "Tanggal lahir atau perkiraan", ageLabel},
-	domain.ClaimBirthplace: {"Tempat lahir"},
-	domain.ClaimSex:        {"Jenis kelamin"},
-	domain.ClaimMother:     {"Nama ibu kandung"},
-	domain.ClaimAddress:    {"Alamat"},
-	domain.ClaimDomicile:   {"Domisili"},
-	domain.ClaimRegion:     {"Daerah asal"},
-	domain.ClaimPhone:      {"Telepon"},
-	domain.ClaimBPJS:       {"No. BPJS"},
-	domain.ClaimLanguage:   {"Bahasa"},
-	domain.ClaimMarks:      {"Ciri khusus"},
-	domain.ClaimFound:      {"Ditemukan"},
+var claimLabels = map[domain.DetailKind][]string{
+	domain.DetailName:       {"Nama"},
+	domain.DetailAlias:      {"Nama panggilan"},
+	domain.DetailNIK:        {"NIK"},
+	domain.DetailKK:         {"No. KK"},
+	domain.DetailBorn:       {"Tanggal lahir", "Tanggal lahir atau perkiraan", ageLabel},
+	domain.DetailBirthplace: {"Tempat lahir"},
+	domain.DetailSex:        {"Jenis kelamin"},
+	domain.DetailMother:     {"Nama ibu kandung"},
+	domain.DetailAddress:    {"Alamat"},
+	domain.DetailDomicile:   {"Domisili"},
+	domain.DetailRegion:     {"Daerah asal"},
+	domain.DetailPhone:      {"Telepon"},
+	domain.DetailBPJS:       {"No. BPJS"},
+	domain.DetailLanguage:   {"Bahasa"},
+	domain.DetailMarks:      {"Ciri khusus"},
+	domain.DetailFound:      {"Ditemukan"},
 }
 
 // ClaimRow writes a claim as letters do.
-func ClaimRow(kind domain.ClaimKind, value string) Row {
+func ClaimRow(kind domain.DetailKind, value string) Row {
 	switch kind {
-	case domain.ClaimBorn:
+	case domain.DetailBorn:
 		value = SpellBirth(value)
-	case domain.ClaimSex:
+	case domain.DetailSex:
 		value = sexWords[value]
-	case domain.ClaimRegion:
+	case domain.DetailRegion:
 		value = domain.Place(value)
 	}
 	return Row{Name: cmp.Or(cmp.Or(claimLabels[kind]...), string(kind)), Value: value}
 }
 
 // Gave returns the kinds of claim that l tells of a person.
-func (l Letter) Gave(p domain.Person) []domain.ClaimKind {
-	return slices.DeleteFunc(domain.ClaimKinds(), func(kind domain.ClaimKind) bool { return l.says(kind, p).Value == "" })
+func (l Letter) Gave(p domain.Person) []domain.DetailKind {
+	return slices.DeleteFunc(domain.DetailKinds(), func(kind domain.DetailKind) bool { return l.says(kind, p).Value == "" })
 }
 
 // says returns what l states of one kind: in its table of identity, or as a number anywhere in its text.
 // Words in the text do not count, because the name of a town may stand there for any reason.
-func (l Letter) says(kind domain.ClaimKind, p domain.Person) Row {
+func (l Letter) says(kind domain.DetailKind, p domain.Person) Row {
 	identity, _ := domain.First(l.Parts, func(part Part) bool { return part.Key == identityKey })
 	for _, row := range identity.Rows {
 		if row.Value != "" && slices.Contains(claimLabels[kind], row.Name) {
@@ -70,7 +70,7 @@ func (l Letter) says(kind domain.ClaimKind, p domain.Person) Row {
 		}
 	}
 	current, _ := p.Current(kind)
-	for _, c := range append([]domain.Claim{current}, p.Claims...) {
+	for _, c := range append([]domain.IdentityDetail{current}, p.Claims...) {
 		if c.Kind == kind && l.quotesNumber(c.Value) {
 			return ClaimRow(kind, c.Value)
 		}
@@ -98,7 +98,7 @@ func (svc *Service) laterChanges(f *file, by domain.Actor) ([]LaterChange, error
 		return nil, nil
 	}
 	whole, err1 := domain.PersonOf(f.tx, *f.c)
-	p, err2 := domain.PersonFor(f.tx, svc.cfg.Gate, by, *f.c)
+	p, err2 := domain.PersonFor(f.tx, svc.cfg.Authorizer, by, *f.c)
 	if err := cmp.Or(err1, err2); err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func (svc *Service) laterChanges(f *file, by domain.Actor) ([]LaterChange, error
 			continue
 		case signed.Name == ageLabel:
 			now = ageText(p, written)
-		case kind == domain.ClaimName:
+		case kind == domain.DetailName:
 			now = p.Name()
 		}
 		if now != signed.Value && p.Value(kind) == whole.Value(kind) {
@@ -125,7 +125,7 @@ func (svc *Service) laterChanges(f *file, by domain.Actor) ([]LaterChange, error
 func NameIn(parts []Part) string {
 	const initialsLabel = "Inisial"
 	for _, row := range slices.Concat(partOf(parts, identityKey).Rows, partOf(parts, coverKey).Rows) {
-		if row.Name == initialsLabel || slices.Contains(claimLabels[domain.ClaimName], row.Name) {
+		if row.Name == initialsLabel || slices.Contains(claimLabels[domain.DetailName], row.Name) {
 			return row.Value
 		}
 	}

@@ -107,8 +107,8 @@ var letterMoves = map[Act]letterMove{
 	Revoke:  {from: []State{Signed, Archived, Delivered}, why: true},
 }
 
-// Acts are the acts that may be asked for, in the order of the way.
-func Acts() []Act {
+// acts are the acts that may be asked for, in the order of the way.
+func acts() []Act {
 	return []Act{Submit, Check, Initial, Sign, Archive, Deliver, Back, Drop, Revoke}
 }
 
@@ -127,7 +127,8 @@ func (l Letter) Take(act Act) (Letter, error) {
 	m, known := letterMoves[act]
 	switch {
 	case !known:
-		return l, domain.Invalid.Because("there is no such act for a letter; there are: %s", domain.Joined(slices.Sorted(maps.Keys(letterMoves))))
+		return l, domain.Invalid.Because("there is no such act for a letter; there are: %s",
+			domain.JoinCodes(slices.Sorted(maps.Keys(letterMoves))))
 	case !act.Fits(l):
 		return l, domain.Conflict.Because("this letter has moved on; load it again")
 	}
@@ -333,10 +334,10 @@ type View struct {
 
 	Changes []LaterChange `json:"changes,omitempty" doc:"Of a signed letter: what the case now says otherwise"`
 
-	QuotesError bool           `json:"quotesError,omitempty" doc:"It is signed, and quotes an entry that was entered in error"`
-	Withheld    bool           `json:"withheld,omitempty" doc:"A placeholder stands for the sensitive parts, which you may not see"`
-	Updated     time.Time      `json:"updated,omitzero" doc:"When the draft last changed with its case, which makes a new version"`
-	Obstacles   []domain.Fault `json:"obstacles,omitempty" doc:"Why it could not be signed now"`
+	QuotesError bool                `json:"quotesError,omitempty" doc:"It is signed, and quotes an entry that was entered in error"`
+	Withheld    bool                `json:"withheld,omitempty" doc:"A placeholder stands for the sensitive parts, which you may not see"`
+	Updated     time.Time           `json:"updated,omitzero" doc:"When the draft last changed with its case, which makes a new version"`
+	Obstacles   []domain.FieldError `json:"obstacles,omitempty" doc:"Why it could not be signed now"`
 }
 
 // A Query asks for a page of letters, newest change first.

@@ -75,7 +75,7 @@ func TestWhoMayWhatToALetter(t *testing.T) {
 	tests := map[string]struct {
 		by   domain.Actor
 		act  letter.Act
-		want domain.Kind
+		want domain.ErrorKind
 	}{
 		"worker signs":               {worker, letter.Sign, domain.Forbidden},
 		"supervisor signs":           {supervisor, letter.Sign, domain.Forbidden},
@@ -168,7 +168,7 @@ func TestSecretLetter(t *testing.T) {
 		w.ok(err)
 		v = got
 		_, err = w.Act(t.Context(), worker, v.Letter.ID, v.Letter.Version, letter.Submit, "")
-		if !errors.Is(err, domain.Invalid) || domain.Faults(err)[0].Field != "subject" {
+		if !errors.Is(err, domain.Invalid) || domain.FieldErrors(err)[0].Field != "subject" {
 			t.Errorf("%s on the cover: %v", field, err)
 		}
 	}
@@ -190,7 +190,7 @@ func TestAnswerWithoutACase(t *testing.T) {
 	h := w.offered(domain.Case{}, referral.In, "declined")
 	h.Stage = "offered" // the ledger has not heard of the answer yet
 	w.handoffs[h.ID] = h
-	said := referral.Said{Reason: "penuh", Text: "coba lagi bulan depan"}
+	said := referral.StepInput{Reason: "penuh", Text: "coba lagi bulan depan"}
 	s, err := w.Settings(t.Context(), head)
 	w.ok(err)
 	s.Checked = []letter.Kind{letter.AnswerLetter}
@@ -349,7 +349,7 @@ func TestSettingsAreChecked(t *testing.T) {
 		s := defaults()
 		spoil(&s)
 		_, err := w.SetUp(t.Context(), head, 0, s)
-		if !errors.Is(err, domain.Invalid) || domain.Faults(err)[0].Field != field {
+		if !errors.Is(err, domain.Invalid) || domain.FieldErrors(err)[0].Field != field {
 			t.Errorf("%s: %v", field, err)
 		}
 	}
@@ -485,7 +485,7 @@ func TestTrail(t *testing.T) {
 	var got []string
 	w.ok(w.store.View(func(tx domain.Tx) error {
 		return tx.Each(table.Audit, domain.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var l domain.Line
+			var l domain.AuditEntry
 			err := decode(&l)
 			got = append(got, strings.TrimSpace(l.What+" "+l.Why+" "+l.Outcome))
 			if l.Case != c.ID {

@@ -24,7 +24,7 @@ func (svc *Service) list(ctx context.Context, by domain.Actor, q Query, visit ca
 		return page, err
 	}
 	q.Limit, _ = paging.Limit(q.Limit) // checked above
-	err = svc.cfg.ReadVia(ctx, by, domain.Find, ofLetters, func(r *domain.Reader) error {
+	err = svc.cfg.ReadVia(ctx, by, domain.Find, ofLetters, func(r *domain.GuardedTx) error {
 		r.Line.Case, r.Line.Handoff = q.Case, q.Handoff
 		if err := r.May(domain.Find, nil); err != nil {
 			return err
@@ -32,7 +32,7 @@ func (svc *Service) list(ctx context.Context, by domain.Actor, q Query, visit ca
 		page, err = svc.page(r, by, q, visit)
 		return err
 	})
-	return stored.UnlessFailed(page, err)
+	return stored.ZeroOnError(page, err)
 }
 
 func (svc *Service) page(tx domain.Tx, by domain.Actor, q Query, visit cardVisitor) (page domain.Page[Card], err error) {
@@ -76,11 +76,11 @@ func (svc *Service) listed(tx domain.Tx, by domain.Actor, k Filing) (shown bool,
 	case err != nil, of == "" && k.Handoff == "":
 		return err == nil, err
 	case k.Balai != "" && k.Balai != svc.cfg.Balai && of != "" && k.Handoff != "": // its number names that balai
-		if _, err := c.Sees(tx, svc.cfg.Gate, by); err != nil {
+		if _, err := c.Sees(tx, svc.cfg.Authorizer, by); err != nil {
 			return false, nil
 		}
 	}
-	return (k.State.Final() || !c.HandedOver()) && c.May(tx, svc.cfg.Gate, by, domain.Find) == nil, nil
+	return (k.State.Final() || !c.HandedOver()) && c.May(tx, svc.cfg.Authorizer, by, domain.Find) == nil, nil
 }
 
 func matchesQuery(q Query, k Filing) bool {
@@ -101,7 +101,7 @@ func (svc *Service) Register(ctx context.Context, by domain.Actor, year string) 
 		return nil, err
 	}
 	var list []RegisterEntry
-	err := svc.cfg.ReadVia(ctx, by, domain.Find, ofRegister, func(r *domain.Reader) error {
+	err := svc.cfg.ReadVia(ctx, by, domain.Find, ofRegister, func(r *domain.GuardedTx) error {
 		r.Line.Why = year
 		if err := r.May(domain.Find, nil); err != nil {
 			return err
@@ -116,7 +116,7 @@ func (svc *Service) Register(ctx context.Context, by domain.Actor, year string) 
 			return true, err
 		})
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // RegisterCSV writes the register of a year, or of all, for a spreadsheet.

@@ -62,8 +62,8 @@ func (svc *Service) putLookup(tx domain.Tx, key, to string) error {
 
 // sign gives the letter its number, letterhead, signature block and seal, all in
 // the transaction it is signed in.
-func (svc *Service) sign(f *file, by domain.Actor, release disclosure.Release) error {
-	if !release.Covers(cmp.Or(f.c, &domain.Case{}).ID) {
+func (svc *Service) sign(f *file, by domain.Actor, permit disclosure.DisclosurePermit) error {
+	if !permit.Covers(cmp.Or(f.c, &domain.Case{}).ID) {
 		return errors.New("letter: it was not released")
 	}
 	s, err := svc.settings(f.tx)
@@ -176,7 +176,7 @@ func (svc *Service) supersede(f *file) error {
 	if f.l.Replaces == "" {
 		return nil
 	}
-	old, err := load(domain.AsNode(f.tx), f.l.Replaces) // it may lie under another key
+	old, err := load(domain.UnguardedTx(f.tx), f.l.Replaces) // it may lie under another key
 	if err != nil {
 		return err
 	}
@@ -215,7 +215,7 @@ const maxSkip = 10_000
 // with reason, so that the gap is seen.
 func (svc *Service) SkipNumbers(ctx context.Context, n uint64, reason string) error {
 	if n < 1 || n > maxSkip {
-		return domain.Faulty(domain.Fault{Field: "n", Words: "must be 1 to " + strconv.Itoa(maxSkip)})
+		return domain.Faulty(domain.FieldError{Field: "n", Words: "must be 1 to " + strconv.Itoa(maxSkip)})
 	}
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		s, err := svc.settings(tx)
@@ -241,7 +241,7 @@ func (svc *Service) SkipNumbers(ctx context.Context, n uint64, reason string) er
 		if err := all.write(tx); err != nil {
 			return err
 		}
-		return svc.cfg.Trail.Record(tx, domain.Line{
+		return svc.cfg.Trail.Record(tx, domain.AuditEntry{
 			At:      svc.cfg.Clock(),
 			Via:     "node",
 			Act:     "skip letter numbers",

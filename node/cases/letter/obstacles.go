@@ -32,22 +32,22 @@ func (f *file) checkReviewed() error {
 	var faults domain.Checker
 	for i, part := range f.l.Parts {
 		if f.source != nil && slices.Contains(f.source.Outdated, part.Key) {
-			faults.Addf(domain.Indexed("parts", i)+".text", outdatedWords)
+			faults.Addf(domain.IndexedFieldName("parts", i)+".text", outdatedWords)
 		}
 	}
 	return domain.Faulty(faults...)
 }
 
 // obstacles puts signingRefusals into words.
-func (svc *Service) obstacles(f *file) (faults []domain.Fault) {
+func (svc *Service) obstacles(f *file) (faults []domain.FieldError) {
 	if f.l.State.Final() || f.l.State == Dropped {
 		return nil
 	}
 	for _, err := range svc.signingRefusals(f) {
-		fields := domain.Faults(err)
+		fields := domain.FieldErrors(err)
 		if len(fields) == 0 {
 			_, words := domain.Explain(err)
-			fields = []domain.Fault{{Words: words}}
+			fields = []domain.FieldError{{Words: words}}
 		}
 		faults = append(faults, fields...)
 	}

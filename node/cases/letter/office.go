@@ -125,7 +125,7 @@ const maxSettingRows = 200
 var registerShape = regexp.MustCompile(`^[a-z0-9-]{1,40}$`)
 
 // Check returns what is wrong with s.
-func (s Settings) Check() []domain.Fault {
+func (s Settings) Check() []domain.FieldError {
 	var f domain.Checker
 	if n := max(len(s.Heads), len(s.Officials), len(s.Delegations), len(s.Numberings), len(s.Classes), len(s.Copies), len(s.Checked)); n > maxSettingRows {
 		f.Addf("heads", "and the other lists have %d rows; at most %d are possible", n, maxSettingRows)
@@ -135,10 +135,10 @@ func (s Settings) Check() []domain.Fault {
 		f.Addf("heads", "is missing")
 	}
 	for i, h := range s.Heads {
-		h.check(&f, domain.Indexed("heads", i))
+		h.check(&f, domain.IndexedFieldName("heads", i))
 	}
 	for i, o := range s.Officials {
-		at := domain.Indexed("officials", i)
+		at := domain.IndexedFieldName("officials", i)
 		o.Span.check(&f, at)
 		f.ID(at+".user", string(o.User))
 		f.Need(at+".name", o.Name, domain.MaxValue)
@@ -146,25 +146,25 @@ func (s Settings) Check() []domain.Fault {
 		f.Text(at+".nip", o.NIP, domain.MaxValue)
 	}
 	for i, d := range s.Delegations {
-		d.check(&f, domain.Indexed("delegations", i))
+		d.check(&f, domain.IndexedFieldName("delegations", i))
 	}
 	for i, n := range s.Numberings {
-		n.check(&f, domain.Indexed("numberings", i))
+		n.check(&f, domain.IndexedFieldName("numberings", i))
 	}
 	for i, c := range s.Classes {
-		at := domain.Indexed("classes", i)
+		at := domain.IndexedFieldName("classes", i)
 		c.Span.check(&f, at)
 		f.Need(at+".code", c.Code, domain.MaxValue)
 		f.Text(at+".title", c.Title, domain.MaxValue)
 	}
 	for i, c := range s.Copies {
-		at := domain.Indexed("copies", i)
+		at := domain.IndexedFieldName("copies", i)
 		c.Span.check(&f, at)
 		f.OneOf(at+".kind", string(c.Kind), domain.StringsOf(Kinds()...)...)
 		checkLines(&f, at+".lines", c.Lines)
 	}
 	for i, k := range s.Checked {
-		f.OneOf(domain.Indexed("checked", i), string(k), domain.StringsOf(Kinds()...)...)
+		f.OneOf(domain.IndexedFieldName("checked", i), string(k), domain.StringsOf(Kinds()...)...)
 	}
 	if u, err := url.Parse(s.Site); s.Site != "" && (err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || len(s.Site) > 100) {
 		f.Addf("site", "must be an address such as https://serasi.example.go.id")
@@ -200,7 +200,7 @@ func (d Delegation) check(f *domain.Checker, at string) {
 	f.Text(at+".nip", d.NIP, domain.MaxValue)
 	f.Text(at+".ground", d.Ground, domain.MaxValue)
 	for i, k := range d.Kinds {
-		f.OneOf(domain.Indexed(at+".kinds", i), string(k), domain.StringsOf(Kinds()...)...)
+		f.OneOf(domain.IndexedFieldName(at+".kinds", i), string(k), domain.StringsOf(Kinds()...)...)
 	}
 }
 
@@ -213,7 +213,7 @@ func (n Numbering) check(f *domain.Checker, at string) {
 		f.Addf(at+".kinds", "is missing")
 	}
 	for i, k := range n.Kinds {
-		f.OneOf(domain.Indexed(at+".kinds", i), string(k), domain.StringsOf(Kinds()...)...)
+		f.OneOf(domain.IndexedFieldName(at+".kinds", i), string(k), domain.StringsOf(Kinds()...)...)
 	}
 	f.Text(at+".unit", n.Unit, domain.MaxValue)
 	f.Text(at+".class", n.Class, domain.MaxValue)

@@ -22,7 +22,7 @@ type OwnLaw struct {
 }
 
 // Check returns what is wrong with l.
-func (l OwnLaw) Check() []domain.Fault {
+func (l OwnLaw) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Need("code", l.Code, 80)
 	f.Need("title", l.Title, domain.MaxValue)
@@ -35,7 +35,7 @@ func (l OwnLaw) Check() []domain.Fault {
 
 // Laws returns the built-in rules, the published ones and those of this balai. Anybody may read them.
 func (svc *Service) Laws() ([]Law, error) {
-	return stored.In(svc.cfg.Plain, lawsOfBalai)
+	return stored.In(svc.cfg.ViewImpersonal, lawsOfBalai)
 }
 
 func lawsOfBalai(tx domain.Tx) ([]Law, error) {

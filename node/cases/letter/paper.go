@@ -6,14 +6,14 @@ import "serasi/node/domain"
 // register and is none of Kinds: it may be written after an erasure, when no case is left to keep it in.
 const PrivacyLetter Kind = "privacy"
 
-// A Numbered is the place in the register of a letter that another room prints, and the head signs on paper.
+// A Numbered is the place in the register of a letter that another feature prints, and the head signs on paper.
 type Numbered struct {
 	Number string     `json:"number"`
 	Day    domain.Day `json:"day"`
 }
 
 // NumberPrivacyLetter gives the next number of the referrals, inside the caller's transaction. The caller has
-// asked the gate. The error is Conflict if no numbering holds today.
+// asked the authorizer. The error is Conflict if no numbering holds today.
 func (svc *Service) NumberPrivacyLetter(tx domain.Tx) (Numbered, error) {
 	s, err := svc.settings(tx)
 	if err != nil {

@@ -17,7 +17,7 @@ type Proposal struct {
 	Programme string
 	To        Addressee
 	Due       domain.Day
-	Carrier   domain.UserID // files and delivers the letter
+	Deliverer domain.UserID // files and delivers the letter
 	Secret    domain.CaseID // the one secret case that it is about, or ""
 }
 
@@ -35,7 +35,7 @@ func (l Letter) checkRewritable() error {
 }
 
 // ForProposal writes the letter of a proposal inside the caller's transaction, numbered as a referral.
-// by signs it, unless the settings say that others check referrals first. The caller has asked the gate.
+// by signs it, unless the settings say that others check referrals first. The caller has asked the authorizer.
 func (svc *Service) ForProposal(tx domain.Tx, by domain.Actor, p Proposal) (Card, error) {
 	settings, err := svc.settings(tx)
 	if err != nil {
@@ -56,7 +56,7 @@ func (svc *Service) ForProposal(tx domain.Tx, by domain.Actor, p Proposal) (Card
 		Subject:    "Usulan " + p.Programme,
 		Enclosures: "1 (satu) daftar nama",
 		To:         p.To,
-		By:         p.Carrier,
+		By:         p.Deliverer,
 		Created:    now,
 		Changed:    now,
 	}}

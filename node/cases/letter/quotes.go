@@ -33,14 +33,14 @@ func (p Part) describesPerson() bool {
 }
 
 // Quotes reports whether l has one of the phrases or identity details of an entry.
-func (l Letter) Quotes(phrases []string, claims []domain.Claim) bool {
+func (l Letter) Quotes(phrases []string, claims []domain.IdentityDetail) bool {
 	hasPhrase := func(p Part) bool { return p.describesPerson() && copyrules.Quotes(p.values(), phrases...) }
 	return slices.ContainsFunc(l.Parts, hasPhrase) || slices.ContainsFunc(claims, l.quotesClaim)
 }
 
-func (l Letter) quotesClaim(c domain.Claim) bool {
+func (l Letter) quotesClaim(c domain.IdentityDetail) bool {
 	value := ClaimRow(c.Kind, c.Value).Value
-	person := domain.Person{Claims: []domain.Claim{c}}
+	person := domain.Person{Claims: []domain.IdentityDetail{c}}
 	said := l.says(c.Kind, person)
 	isListed := func(row Row) bool { return row.Name == claimWords[c.Kind] && strings.HasPrefix(row.Value, value+" (") }
 	if said.Name == ageLabel {

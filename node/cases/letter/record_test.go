@@ -15,7 +15,7 @@ func TestTheRecordHoldsOnlyWhatTheReceiverConfirmed(t *testing.T) {
 	w := newWorld(t)
 	h := w.offered(w.newCase("Rahmawati Contoh"), referral.In, "departed")
 	h.Talk = []referral.Remark{{Act: "depart", By: "SRK", Form: map[string]string{"medicines": "amlodipin"}}}
-	v := w.along(head, h, "receive", referral.Said{Form: map[string]string{"belongings": "satu koper"}})
+	v := w.along(head, h, "receive", referral.StepInput{Form: map[string]string{"belongings": "satu koper"}})
 	wantWords(t, v.Letter, "satu koper", "Lihat lembar jalan", "!amlodipin", "!Sesuai lembar jalan")
 }
 

@@ -20,7 +20,7 @@ func TestAReferralLetterSaysWhatItAsksAndHowUrgently(t *testing.T) {
 	} {
 		h := w.offered(w.newCase("Rahmawati Contoh"), referral.Out, "queued")
 		tt.change(&h)
-		text := w.along(head, h, "offer", referral.Said{}).Letter.Plain(1000)
+		text := w.along(head, h, "offer", referral.StepInput{}).Letter.Plain(1000)
 		for _, want := range tt.says {
 			if !strings.Contains(text, want) {
 				t.Errorf("the letter lacks %q:\n%s", want, text)

@@ -13,15 +13,15 @@ import (
 
 // saidWith returns what the balai self said with the answer that the letter is about. A letter that is
 // begun after its act has to find that in the handoff.
-func (b draftRequest) saidWith(self domain.BalaiCode) referral.Said {
+func (b draftRequest) saidWith(self domain.BalaiCode) referral.StepInput {
 	if b.act != "" {
 		return b.said
 	}
 	h := b.h
 	if answering(h.Pending) != "" { // until the ledger has this answer, the handoff shows only earlier ones
-		return referral.Said{}
+		return referral.StepInput{}
 	}
-	said := referral.Said{Text: textOfAnswer(*h, self)}
+	said := referral.StepInput{Text: textOfAnswer(*h, self)}
 	switch answerWords[h.Stage] {
 	case answerWords["accept"]:
 		said.Conditional = h.Conditional

@@ -16,16 +16,18 @@ var errWithheld = domain.Forbidden.Because("this letter has sensitive parts that
 
 // VisibleParts returns the parts of l without what they copy from parts of the case c that by may not see,
 // and whether anything is withheld. tx has opened the case.
-func (l Letter) VisibleParts(tx domain.Tx, gate domain.Gate, by domain.Actor, c domain.Case) (_ []Part, withheld bool, _ error) {
-	viewer := copyrules.Viewer{Tx: tx, Gate: gate, By: by, Case: c}
+func (l Letter) VisibleParts(
+	tx domain.Tx, authorizer domain.Authorizer, by domain.Actor, c domain.Case,
+) (_ []Part, withheld bool, _ error) {
+	viewer := copyrules.Viewer{Tx: tx, Authorizer: authorizer, By: by, Case: c}
 	templates, err1 := builtInKinds()
 	closed, err2 := closedAnswers(viewer, l.Kind)
 	if err := cmp.Or(err1, err2); err != nil {
 		return nil, true, err
 	}
-	var madeIn []domain.Secrecy
+	var madeIn []domain.ConfidentialityGroup
 	if l.Secret() && (l.State.Final() || l.State == Dropped) { // a letter does not record which groups made it confidential
-		madeIn = domain.Secrecies
+		madeIn = domain.ConfidentialityGroups
 	}
 	seesSensitive := viewer.SeesCopy(madeIn)
 	visible := func(fact, text string) string {
@@ -55,10 +57,10 @@ func closedAnswers(viewer copyrules.Viewer, kind Kind) (map[string]string, error
 	if kind != ReportLetter {
 		return closed, nil
 	}
-	sheets, err1 := stored.Rows[forms.Sheet](viewer.Tx, table.FormSheets, viewer.Case.ID)
-	answers, err2 := stored.Rows[forms.Answer](viewer.Tx, table.FormAnswers, viewer.Case.ID)
+	sheets, err1 := stored.Rows[forms.FormInstance](viewer.Tx, table.FormSheets, viewer.Case.ID)
+	answers, err2 := stored.Rows[forms.SavedSection](viewer.Tx, table.FormAnswers, viewer.Case.ID)
 	for _, a := range answers {
-		sheet, _ := domain.First(sheets, func(s forms.Sheet) bool { return s.ID == a.Sheet })
+		sheet, _ := domain.First(sheets, func(s forms.FormInstance) bool { return s.ID == a.Sheet })
 		if !strings.HasPrefix(string(sheet.Form), reportForm) {
 			continue
 		}
@@ -84,7 +86,7 @@ func (svc *Service) visibleTo(f *file, by domain.Actor) (l Letter, withheld bool
 		return l, false
 	}
 	var err error
-	l.Parts, withheld, err = l.VisibleParts(f.tx, svc.cfg.Gate, by, *f.c)
+	l.Parts, withheld, err = l.VisibleParts(f.tx, svc.cfg.Authorizer, by, *f.c)
 	if err != nil {
 		svc.cfg.Log.Error("the protection of a letter could not be read", "err", err)
 	}

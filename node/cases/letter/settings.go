@@ -33,7 +33,7 @@ func (svc *Service) settings(tx domain.Tx) (Settings, error) {
 
 // Settings returns letterheads, officials, delegations, numbering and the rest.
 func (svc *Service) Settings(ctx context.Context, by domain.Actor) (s Settings, err error) {
-	err = svc.cfg.Ask(ctx, by, domain.Find, ofSettings, func(tx domain.Tx) error {
+	err = svc.cfg.Authorize(ctx, by, domain.Find, ofSettings, func(tx domain.Tx) error {
 		s, err = svc.settings(tx)
 		return err
 	})
@@ -49,7 +49,7 @@ func (svc *Service) SetUp(ctx context.Context, by domain.Actor, version uint64, 
 	if err := domain.Faulty(s.Check()...); err != nil {
 		return s, err
 	}
-	err := svc.cfg.Write(ctx, by, domain.SetUp, ofSettings, func(r *domain.Reader) error {
+	err := svc.cfg.Write(ctx, by, domain.SetUp, ofSettings, func(r *domain.GuardedTx) error {
 		was, err := svc.settings(r)
 		if err != nil {
 			return err
@@ -69,5 +69,5 @@ func (svc *Service) SetUp(ctx context.Context, by domain.Actor, version uint64, 
 		}
 		return nil
 	})
-	return stored.UnlessFailed(s, err)
+	return stored.ZeroOnError(s, err)
 }

@@ -12,9 +12,9 @@ import (
 const revokedWords = "Dicabut"
 
 // kept loads a letter whoever asks, for the register and the lists, which outlive their letters. It
-// returns nil for one that was erased. Callers ask the gate for each word of it that they tell.
+// returns nil for one that was erased. Callers ask the authorizer for each word of it that they tell.
 func kept(tx domain.Tx, id ID) (*file, error) {
-	f, err := load(domain.AsNode(tx), id)
+	f, err := load(domain.UnguardedTx(tx), id)
 	if errors.Is(err, domain.NotFound) {
 		return nil, nil
 	}
@@ -33,7 +33,7 @@ func (svc *Service) addressee(f *file, by domain.Actor, act domain.Action) strin
 			return NotTold
 		}
 	}
-	if err != nil || c.May(f.tx, svc.cfg.Gate, by, act) != nil {
+	if err != nil || c.May(f.tx, svc.cfg.Authorizer, by, act) != nil {
 		return NotTold
 	}
 	return f.l.PublicTo()
@@ -45,7 +45,7 @@ func (svc *Service) hidesDestination(f *file, by domain.Actor) bool {
 	if f.l.Handoff == "" || f.c == nil {
 		return false
 	}
-	_, err := f.c.Unopened().Sees(f.tx, svc.cfg.Gate, by)
+	_, err := f.c.Unopened().Sees(f.tx, svc.cfg.Authorizer, by)
 	return err != nil
 }
 
@@ -79,7 +79,7 @@ func (svc *Service) CardFor(tx domain.Tx, by domain.Actor, k Filing) (Card, erro
 
 // noteTold puts the case of a letter under the audit line of a list that names its addressee.
 func noteTold(tx domain.Tx, f *file, addressee string) {
-	if r, isAudited := tx.(*domain.Reader); isAudited && addressee != NotTold && f.c != nil {
+	if r, isAudited := tx.(*domain.GuardedTx); isAudited && addressee != NotTold && f.c != nil {
 		r.Shows(f.c.ID)
 	}
 }

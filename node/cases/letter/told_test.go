@@ -50,7 +50,10 @@ func (w *world) wantNoCopies() {
 
 func TestTheWordsOfALetterShareTheFateOfItsCase(t *testing.T) {
 	for name, fate := range map[string]func(*world, domain.Case){
-		"secret":      func(w *world, c domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretNAPZA}; w.putCase(c) },
+		"secret": func(w *world, c domain.Case) {
+			c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretNAPZA}
+			w.putCase(c)
+		},
 		"handed over": (*world).handOver,
 		"erased":      (*world).erase,
 	} {
@@ -90,7 +93,7 @@ func TestTheWordsOfALetterShareTheFateOfItsCase(t *testing.T) {
 func TestAHandoverClosesDraftsAndTellsTheWayOnlyToFollowUp(t *testing.T) {
 	w := newWorld(t)
 	c := w.newCase("Rahmawati Contoh")
-	w.along(head, w.offered(c, referral.Out, "queued"), "offer", referral.Said{})
+	w.along(head, w.offered(c, referral.Out, "queued"), "offer", referral.StepInput{})
 	draft := w.begin(letter.NewLetter{Kind: letter.ReportLetter, Case: c.ID}).Letter
 	w.handOver(c)
 	for _, by := range []domain.Actor{worker, supervisor, head} {

@@ -13,7 +13,7 @@ import (
 // often.
 func (svc *Service) Verify(p Proof) (Verdict, error) {
 	if p.QR == "" && p.File == "" && p.Code == "" {
-		return Verdict{}, domain.Faulty(domain.Fault{Field: "code", Words: "is missing"})
+		return Verdict{}, domain.Faulty(domain.FieldError{Field: "code", Words: "is missing"})
 	}
 	allowed, flood := svc.guesses.let(p.Source, svc.cfg.Clock())
 	if !allowed {
@@ -62,7 +62,7 @@ func foreignVerdict(v Verdict, p Proof) Verdict {
 func (svc *Service) compare(v Verdict, p Proof) (Verdict, error) {
 	var e issueRow
 	found, to := false, NotTold
-	err := svc.cfg.Plain(func(tx domain.Tx) error {
+	err := svc.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		row, err := svc.lookup(tx, codeKey(p.Code))
 		if err != nil || row == "" {
 			return err

@@ -70,7 +70,10 @@ func newWorld(t *testing.T) *world {
 func (w *world) open() *letter.Service {
 	w.t.Helper()
 	d, err := letter.New(letter.Config{
-		Base:     feature.Base{Balai: "MGL", Zone: time.FixedZone("WIB", 7*3600), Guard: domain.Guard{Store: w.store, Gate: access.Gate{}, Trail: access.Trail{Clock: w.clock}}, Clock: w.clock, NewID: w.newID},
+		Base: feature.Base{
+			Balai: "MGL", Zone: time.FixedZone("WIB", 7*3600), Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{},
+				Trail: access.AuditTrail{Clock: w.clock}}, Clock: w.clock, NewID: w.newID,
+		},
 		Handoffs: w.handoffs,
 		Sign:     func(b []byte) []byte { return ed25519.Sign(w.key, b) },
 		Keys:     func(c domain.BalaiCode) []ed25519.PublicKey { return w.keys[c] }, Defaults: defaults(),
@@ -104,16 +107,18 @@ func (w *world) newID() string {
 }
 
 // open stores a case of a person with a name.
-func (w *world) newCase(name string, secrecy ...domain.Secrecy) domain.Case {
+func (w *world) newCase(name string, confidentiality ...domain.ConfidentialityGroup) domain.Case {
 	w.t.Helper()
 	w.cases++
-	p := domain.Person{ID: domain.PersonID(w.newID()), Claims: []domain.Claim{
-		{Kind: domain.ClaimName, Value: name, Standing: domain.Stated, At: w.now}, {Kind: domain.ClaimSex, Value: "P", Standing: domain.Stated, At: w.now},
-		{Kind: domain.ClaimBorn, Value: "2015-08-17", Standing: domain.Documented, Source: "akta", At: w.now},
+	p := domain.Person{ID: domain.PersonID(w.newID()), Claims: []domain.IdentityDetail{
+		{Kind: domain.DetailName, Value: name, Standing: domain.Stated, At: w.now},
+		{Kind: domain.DetailSex, Value: "P", Standing: domain.Stated, At: w.now},
+		{Kind: domain.DetailBorn, Value: "2015-08-17", Standing: domain.Documented, Source: "akta", At: w.now},
 	}}
 	c := domain.Case{
 		ID: domain.CaseID(w.newID()), Number: fmt.Sprintf("MGL-2026-%05d", w.cases), Person: p.ID, State: domain.Open, Stage: domain.Implementation,
-		Urgency: domain.NotUrgent, Basis: domain.ByConsent, Lead: worker.User, Unit: "anak", Secrecy: secrecy, Opened: w.now, Version: 1,
+		Urgency: domain.NotUrgent, Basis: domain.ByConsent, Lead: worker.User, Unit: "anak", Confidentiality: confidentiality,
+		Opened: w.now, Version: 1,
 	}
 	w.ok(w.store.Update(w.t.Context(), func(tx domain.Tx) error {
 		return errors.Join(tx.Put(table.Cases, string(c.ID), string(c.ID), c), tx.Put(table.Persons, string(c.ID), string(p.ID), p))
@@ -147,7 +152,7 @@ func (w *world) ok(err error) {
 	}
 }
 
-func (w *world) kind(err error, want domain.Kind) {
+func (w *world) kind(err error, want domain.ErrorKind) {
 	w.t.Helper()
 	if !errors.Is(err, want) {
 		w.t.Errorf("got %v, want %s", err, want)
@@ -163,7 +168,7 @@ func (w *world) begin(in letter.NewLetter) letter.View {
 }
 
 // along does an act on a handoff, and returns the letter of it.
-func (w *world) along(by domain.Actor, h referral.Handoff, act string, said referral.Said) letter.View {
+func (w *world) along(by domain.Actor, h referral.Handoff, act string, said referral.StepInput) letter.View {
 	w.t.Helper()
 	w.ok(w.store.Update(w.t.Context(), func(tx domain.Tx) error { return w.Along(tx, by, h, act, said) }))
 	page, err := w.List(w.t.Context(), head, letter.Query{Handoff: h.ID, Limit: 1})
@@ -180,7 +185,7 @@ func (w *world) act(by domain.Actor, v letter.View, act letter.Act, words string
 	w.t.Helper()
 	got, err := w.Act(w.t.Context(), by, v.Letter.ID, v.Letter.Version, act, words)
 	if err != nil {
-		w.t.Fatalf("%s: %v %v", act, err, domain.Faults(err))
+		w.t.Fatalf("%s: %v %v", act, err, domain.FieldErrors(err))
 	}
 	return got
 }

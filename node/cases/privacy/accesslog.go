@@ -13,7 +13,7 @@ import (
 // purposes, no names. It needs the right to read the trail of the case, and is recorded there.
 func (p *Service) Looks(ctx context.Context, by domain.Actor, id domain.CaseID) ([]Look, error) {
 	times := map[Look]int{}
-	err := p.guard.ReadCase(ctx, by, domain.ReadAudit, "printout", id, func(tx *domain.Reader, _ domain.Case) error {
+	err := p.guard.ReadCase(ctx, by, domain.ReadAudit, "printout", id, func(tx *domain.GuardedTx, _ domain.Case) error {
 		numbers, err := access.LinesOfCase(tx, id)
 		if err != nil {
 			return err
@@ -63,7 +63,7 @@ var purposes = map[domain.Action]string{
 	domain.Erase:         LookOversight,
 }
 
-func purpose(line domain.Line) string {
+func purpose(line domain.AuditEntry) string {
 	if line.Outcome != domain.Done {
 		return LookRefused
 	}

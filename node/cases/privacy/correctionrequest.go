@@ -58,7 +58,7 @@ func (p *Service) putRequest(tx domain.Tx, c domain.Case, r *SubjectRequest) err
 	if err != nil || r.Kind != AskMend {
 		return err
 	}
-	if err := feature.Raise(p.facts, tx, feature.Wish{Kind: feature.CorrectionRequest, Cases: []domain.Case{c}}); err != nil {
+	if err := feature.Raise(p.facts, tx, feature.SubjectNotice{Kind: feature.CorrectionRequest, Cases: []domain.Case{c}}); err != nil {
 		return err
 	}
 	_, err = tx.Get(table.Requests, string(c.ID), r.ID, r)

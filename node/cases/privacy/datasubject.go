@@ -41,10 +41,10 @@ func tidyNumber(text string) string {
 // only the data protection officer finds a confidential case. The error is Invalid, NotFound or Forbidden.
 func (p *Service) FindSubject(ctx context.Context, by domain.Actor, q SubjectQuery) (s DataSubject, err error) {
 	missing := domain.NotFound.Because("there is no such case, or it needs a grant that you do not have")
-	err = p.guard.ForReading().Read(ctx, by, domain.KeepPrivacy, "search", func(r *domain.Reader) error {
+	err = p.guard.ForReading().Read(ctx, by, domain.KeepPrivacy, "search", func(r *domain.GuardedTx) error {
 		number := tidyNumber(q.Number)
 		if number == "" {
-			return domain.Faulty(domain.Fault{Field: "number", Words: "is not a case number such as SRK-2026-00012"})
+			return domain.Faulty(domain.FieldError{Field: "number", Words: "is not a case number such as SRK-2026-00012"})
 		}
 		id, err := caseNumbered(r, number)
 		if err != nil {
@@ -57,17 +57,17 @@ func (p *Service) FindSubject(ctx context.Context, by domain.Actor, q SubjectQue
 		if err != nil {
 			return err
 		}
-		if access.SecrecyHides(by, c) {
+		if access.ConfidentialityHides(by, c) {
 			return missing
 		}
 		s, err = subjectOf(r, by, c)
 		return err
 	})
-	return stored.UnlessFailed(s, err)
+	return stored.ZeroOnError(s, err)
 }
 
 // caseNumbered returns "" if no case has this number.
-func caseNumbered(r *domain.Reader, number string) (domain.CaseID, error) {
+func caseNumbered(r *domain.GuardedTx, number string) (domain.CaseID, error) {
 	ids, err := access.CasesIn(r, table.Cases)
 	for _, id := range ids {
 		if c, _, err := r.Listed(domain.KeepPrivacy, id); err != nil || c.Number == number {
@@ -80,10 +80,10 @@ func caseNumbered(r *domain.Reader, number string) (domain.CaseID, error) {
 // Subjects returns what FindSubject would for each of some cases. It leaves out those that it would not find.
 func (p *Service) Subjects(ctx context.Context, by domain.Actor, ids ...domain.CaseID) (map[domain.CaseID]DataSubject, error) {
 	all := map[domain.CaseID]DataSubject{}
-	err := p.guard.Read(ctx, by, domain.Oversee, "requests", func(r *domain.Reader) error {
+	err := p.guard.Read(ctx, by, domain.Oversee, "requests", func(r *domain.GuardedTx) error {
 		for _, id := range ids {
 			c, there, err := r.Listed(domain.Oversee, id)
-			if there && !access.SecrecyHides(by, c) {
+			if there && !access.ConfidentialityHides(by, c) {
 				all[id], err = subjectOf(r, by, c)
 			}
 			if err != nil {
@@ -92,7 +92,7 @@ func (p *Service) Subjects(ctx context.Context, by domain.Actor, ids ...domain.C
 		}
 		return nil
 	})
-	return stored.UnlessFailed(all, err)
+	return stored.ZeroOnError(all, err)
 }
 
 func subjectOf(tx domain.Tx, by domain.Actor, c domain.Case) (DataSubject, error) {
@@ -105,7 +105,7 @@ func subjectOf(tx domain.Tx, by domain.Actor, c domain.Case) (DataSubject, error
 	for _, one := range cases {
 		s.Cases = append(s.Cases, one.ID)
 	}
-	if err != nil || !(access.Gate{}).Ever(by, domain.KeepPrivacy) { // an auditor has nobody to recognise
+	if err != nil || !(access.Authorizer{}).Ever(by, domain.KeepPrivacy) { // an auditor has nobody to recognise
 		return s, err
 	}
 	person, err := domain.PersonOf(tx, c)

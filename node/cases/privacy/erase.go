@@ -26,7 +26,7 @@ func (p *Service) AskErasure(ctx context.Context, by domain.Actor, id domain.Cas
 	}
 	now := p.clock().UTC()
 	e := Erasure{ID: access.SortableID(now), Reason: in.Reason, Letter: in.Letter, Asked: now, AskedBy: by.User}
-	err := p.guard.WriteCase(ctx, by, domain.Erase, "asked", id, func(tx *domain.Reader, c domain.Case) error {
+	err := p.guard.WriteCase(ctx, by, domain.Erase, "asked", id, func(tx *domain.GuardedTx, c domain.Case) error {
 		all, err := p.casesWith(tx, by, id)
 		if err != nil {
 			return err
@@ -62,7 +62,7 @@ func (p *Service) AskErasure(ctx context.Context, by domain.Actor, id domain.Cas
 	if err == nil {
 		e, _, err = p.showTraces(ctx, by, e.ID)
 	}
-	return stored.UnlessFailed(e, err)
+	return stored.ZeroOnError(e, err)
 }
 
 // showTraces returns an erasure with its traces, and notes which they are: no other will be erased.
@@ -87,7 +87,7 @@ func (p *Service) showTraces(ctx context.Context, by domain.Actor, id string) (e
 
 // addTraces is for those who decide an erasure. It searches anew, for a row may have come since.
 func (p *Service) addTraces(tx domain.Tx, by domain.Actor, e *Erasure) (err error) {
-	if !e.Open() || !p.gate.Ever(by, domain.Erase) {
+	if !e.Open() || !p.authorizer.Ever(by, domain.Erase) {
 		return nil
 	}
 	found, err := p.inspect(tx, *e, true)
@@ -99,18 +99,18 @@ func (p *Service) addTraces(tx domain.Tx, by domain.Actor, e *Erasure) (err erro
 // said before. The error is Invalid, Conflict, NotFound or Forbidden.
 func (p *Service) Spare(ctx context.Context, by domain.Actor, id string, in SparedTraces) (e Erasure, err error) {
 	if len(in.Traces) > domain.MaxRows || slices.ContainsFunc(in.Traces, func(s string) bool { return !domain.IsID(s) }) {
-		return e, domain.Faulty(domain.Fault{Field: "traces", Words: "is not in the list"})
+		return e, domain.Faulty(domain.FieldError{Field: "traces", Words: "is not in the list"})
 	}
 	err = p.changeErasure(ctx, by, id, "spared", func(stored *Erasure) { stored.Spared = in.Traces; e = *stored })
 	if err == nil {
 		err = p.viewErasures(by, func(tx domain.Tx) error { return p.addTraces(tx, by, &e) })
 	}
-	return stored.UnlessFailed(e, err)
+	return stored.ZeroOnError(e, err)
 }
 
 // viewErasures runs f for somebody who may erase. It writes no audit entry.
 func (p *Service) viewErasures(by domain.Actor, f func(domain.Tx) error) error {
-	return p.guard.Plain(func(tx domain.Tx) error {
+	return p.guard.ViewImpersonal(func(tx domain.Tx) error {
 		if err := p.accounts.MayErase(tx, by); err != nil {
 			return err
 		}
@@ -120,7 +120,7 @@ func (p *Service) viewErasures(by domain.Actor, f func(domain.Tx) error) error {
 
 // casesWith returns all cases of the person of one, if by may erase them all, nobody
 // works with one, and no court needs one.
-func (p *Service) casesWith(r *domain.Reader, by domain.Actor, id domain.CaseID) ([]domain.Case, error) {
+func (p *Service) casesWith(r *domain.GuardedTx, by domain.Actor, id domain.CaseID) ([]domain.Case, error) {
 	u, err := domain.UnopenedCase(r, id)
 	if err != nil {
 		return nil, err
@@ -129,7 +129,7 @@ func (p *Service) casesWith(r *domain.Reader, by domain.Actor, id domain.CaseID)
 	if err != nil {
 		return nil, err
 	}
-	all, err := domain.CasesWithSecret(r, *c)
+	all, err := domain.CasesIncludingConfidential(r, *c)
 	if err != nil {
 		return nil, err
 	}
@@ -175,7 +175,7 @@ func (p *Service) ConfirmErasure(ctx context.Context, by domain.Actor, id string
 	} else if err != nil && !errors.Is(err, domain.Forbidden) { // a refusal comes again below, with its line
 		return Erasure{}, err
 	}
-	err = p.guard.WriteVia(ctx, by, domain.Erase, "confirmed", func(r *domain.Reader) (err error) {
+	err = p.guard.WriteVia(ctx, by, domain.Erase, "confirmed", func(r *domain.GuardedTx) (err error) {
 		r.Line.Why = "erasure " + id
 		if err := p.accounts.MayErase(r, by); err != nil {
 			return err
@@ -207,7 +207,7 @@ func (p *Service) ConfirmErasure(ctx context.Context, by domain.Actor, id string
 		if err := putErasure(r, e); err != nil {
 			return err
 		}
-		return feature.Raise(p.facts, r, feature.Wish{Kind: feature.Erasure, Cases: all, Local: e.Reason == revocation.ErasedAfterTerm})
+		return feature.Raise(p.facts, r, feature.SubjectNotice{Kind: feature.Erasure, Cases: all, Local: e.Reason == revocation.ErasedAfterTerm})
 	})
 	if err != nil {
 		return Erasure{}, err
@@ -226,7 +226,7 @@ func (p *Service) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err 
 		}
 	}()
 	stays := func(trace string) bool { return !slices.Contains(e.Shown, trace) || slices.Contains(e.Spared, trace) }
-	owners, err := p.cfg.Keepers().Erase(ctx, p.store, e.Cases, stays)
+	owners, err := p.cfg.TableHooks().Erase(ctx, p.store, e.Cases, stays)
 	if err != nil {
 		return e, fmt.Errorf("erase what lies beside the cases: %w", err)
 	}
@@ -246,7 +246,7 @@ func (p *Service) finishErasure(ctx context.Context, e Erasure) (_ Erasure, err 
 		}
 		e.Done, e.Shown, e.Spared = p.clock().UTC(), nil, nil
 		e.Gone = e.Done.Add(BackupsKept)
-		line := domain.Line{
+		line := domain.AuditEntry{
 			Via:     "node",
 			Act:     string(domain.Erase),
 			What:    "done",
@@ -280,7 +280,7 @@ func addFormerFolders(tx domain.Tx, e *Erasure) (err error) {
 // calls it when it starts.
 func (p *Service) FinishErasures(ctx context.Context) error {
 	var all []Erasure
-	err := p.guard.Plain(func(tx domain.Tx) (err error) {
+	err := p.guard.ViewImpersonal(func(tx domain.Tx) (err error) {
 		all, err = erasures(tx)
 		return err
 	})
@@ -300,7 +300,7 @@ func (p *Service) DropErasure(ctx context.Context, by domain.Actor, id string) e
 
 func (p *Service) changeErasure(ctx context.Context, by domain.Actor, id, what string, change func(*Erasure)) error {
 	by.TakesBack = true // it erases nothing, so it need not wait for an access review
-	return p.guard.WriteVia(ctx, by, domain.Erase, what, func(r *domain.Reader) error {
+	return p.guard.WriteVia(ctx, by, domain.Erase, what, func(r *domain.GuardedTx) error {
 		if err := cmp.Or(p.accounts.MayErase(r, by), r.May(domain.KeepPrivacy, nil)); err != nil {
 			return err
 		}
@@ -322,7 +322,7 @@ func (p *Service) changeErasure(ctx context.Context, by domain.Actor, id, what s
 
 // Erasures returns all erasures, newest first. It needs the right to oversee the balai.
 func (p *Service) Erasures(ctx context.Context, by domain.Actor) (list []Erasure, err error) {
-	err = p.guard.Read(ctx, by, domain.Oversee, "erasures", func(tx *domain.Reader) (err error) {
+	err = p.guard.Read(ctx, by, domain.Oversee, "erasures", func(tx *domain.GuardedTx) (err error) {
 		list, err = erasures(tx)
 		if err != nil {
 			return err
@@ -338,5 +338,5 @@ func (p *Service) Erasures(ctx context.Context, by domain.Actor) (list []Erasure
 		return nil
 	})
 	slices.Reverse(list)
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }

@@ -32,7 +32,7 @@ type findings struct {
 
 // inspect searches for traces only if asked to, because that reads too much for a write transaction.
 func (p *Service) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings, err error) {
-	tx = domain.AsNode(tx)
+	tx = domain.UnguardedTx(tx)
 	for _, id := range e.Cases {
 		c, err := stored.Row[domain.Case](tx, table.Cases, id, id)
 		if err != nil {
@@ -41,7 +41,7 @@ func (p *Service) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings,
 		if c.ID == "" {
 			continue
 		}
-		more, err := p.cfg.Keepers().OwedTo(tx, c)
+		more, err := p.cfg.TableHooks().OwedTo(tx, c)
 		if err != nil {
 			return f, err
 		}
@@ -51,7 +51,7 @@ func (p *Service) inspect(tx domain.Tx, e Erasure, withTraces bool) (f findings,
 	slices.Sort(f.creditors)
 	f.creditors = slices.Compact(f.creditors)
 	if withTraces {
-		f.traces, err = p.cfg.Keepers().Traces(tx, e.Cases, e.Spared)
+		f.traces, err = p.cfg.TableHooks().Traces(tx, e.Cases, e.Spared)
 	}
 	return f, err
 }

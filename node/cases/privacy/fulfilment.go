@@ -80,17 +80,17 @@ func erasureStep(tx domain.Tx, c domain.Case) (RequestStep, domain.Case, error) 
 
 // wasCarriedOut reports whether the node has done since a time what a kind of request asks for.
 func wasCarriedOut(tx domain.Tx, c domain.Case, kind string, since time.Time) (bool, error) {
-	var proves func(domain.Line) bool
+	var proves func(domain.AuditEntry) bool
 	switch kind {
 	case AskRestrict, AskObject:
 		person, err := disclosure.Of(tx, c.ID)
 		return person.RestrictedByUs(), err
 	case AskCopy:
-		proves = func(l domain.Line) bool {
+		proves = func(l domain.AuditEntry) bool {
 			return l.Act == string(domain.Export) && strings.HasPrefix(l.What, "archive ")
 		}
 	case AskLooks:
-		proves = func(l domain.Line) bool { return l.Act == string(domain.ReadAudit) && l.What == "printout" }
+		proves = func(l domain.AuditEntry) bool { return l.Act == string(domain.ReadAudit) && l.What == "printout" }
 	default:
 		return false, nil
 	}
@@ -115,7 +115,7 @@ func mayBeCarriedOut(tx domain.Tx, c domain.Case, kind string, since time.Time) 
 }
 
 // trailShows reports whether the audit trail of a case has a successful act since a time that matches.
-func trailShows(tx domain.Tx, id domain.CaseID, since time.Time, matches func(domain.Line) bool) (bool, error) {
+func trailShows(tx domain.Tx, id domain.CaseID, since time.Time, matches func(domain.AuditEntry) bool) (bool, error) {
 	numbers, err := access.LinesOfCase(tx, id)
 	if err != nil {
 		return false, err
@@ -177,7 +177,7 @@ func endRequestsToRestrict(tx domain.Tx, by Restriction) error {
 
 // touchRequestsToErase returns the earliest deadline of the open requests to erase some cases.
 // It writes them again, so that the task list notices that their next step has changed.
-func touchRequestsToErase(tx *domain.Reader, cases ...domain.CaseID) (due time.Time, _ error) {
+func touchRequestsToErase(tx *domain.GuardedTx, cases ...domain.CaseID) (due time.Time, _ error) {
 	for _, id := range cases {
 		_, there, err := tx.Listed(domain.KeepPrivacy, id)
 		if there {
@@ -216,7 +216,7 @@ func (p *Service) recheck(tx domain.Tx, r SubjectRequest) error {
 	const slack = 24 * time.Hour // earlier releases let people do the work and record it in either order
 	r.CarriedOut, err = mayBeCarriedOut(tx, c, r.Kind, r.At.Add(-slack))
 	if err == nil && !r.CarriedOut && firstSteps[r.Kind] == StepRestrict {
-		r.CarriedOut, err = trailShows(tx, c.ID, r.At, func(l domain.Line) bool { return l.What == "restriction lifted" })
+		r.CarriedOut, err = trailShows(tx, c.ID, r.At, func(l domain.AuditEntry) bool { return l.What == "restriction lifted" })
 	}
 	if err != nil {
 		return err

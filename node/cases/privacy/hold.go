@@ -27,19 +27,19 @@ func (p *Service) Hold(ctx context.Context, by domain.Actor, id domain.CaseID, i
 		return Hold{}, err
 	}
 	h := Hold{Case: id, Since: p.clock().UTC(), By: by.User, NewHold: in}
-	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "hold", id, func(tx *domain.Reader, _ domain.Case) error {
+	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "hold", id, func(tx *domain.GuardedTx, _ domain.Case) error {
 		_, err := touchRequestsToErase(tx, id)
 		if err != nil {
 			return err
 		}
 		return tx.Put(table.Holds, string(id), string(id), h)
 	})
-	return stored.UnlessFailed(h, err)
+	return stored.ZeroOnError(h, err)
 }
 
 // EndHold lets a case be erased again; a second call changes nothing.
 func (p *Service) EndHold(ctx context.Context, by domain.Actor, id domain.CaseID) error {
-	return p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "hold ended", id, func(tx *domain.Reader, _ domain.Case) error {
+	return p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "hold ended", id, func(tx *domain.GuardedTx, _ domain.Case) error {
 		_, err := touchRequestsToErase(tx, id)
 		if err != nil {
 			return err
@@ -51,7 +51,7 @@ func (p *Service) EndHold(ctx context.Context, by domain.Actor, id domain.CaseID
 // Held returns why a case must not be erased. Those who keep the privacy of cases
 // may know; without the grant they learn only that it is held.
 func (p *Service) Held(ctx context.Context, by domain.Actor, id domain.CaseID) (h Hold, found bool, err error) {
-	err = p.guard.ReadCase(ctx, by, domain.KeepPrivacy, "hold", id, func(tx *domain.Reader, c domain.Case) (err error) {
+	err = p.guard.ReadCase(ctx, by, domain.KeepPrivacy, "hold", id, func(tx *domain.GuardedTx, c domain.Case) (err error) {
 		if h, found, err = holdOf(tx, id); !access.ReadsReasons(by, c) {
 			h.NewHold = NewHold{}
 		}
@@ -65,7 +65,7 @@ func (p *Service) Held(ctx context.Context, by domain.Actor, id domain.CaseID) (
 
 // InCare reports whether the person of a case is still served here or on the way, so that it cannot be erased yet.
 func (p *Service) InCare(ctx context.Context, by domain.Actor, id domain.CaseID) (served bool, err error) {
-	err = p.guard.ReadCase(ctx, by, domain.KeepPrivacy, "hold", id, func(_ *domain.Reader, c domain.Case) error {
+	err = p.guard.ReadCase(ctx, by, domain.KeepPrivacy, "hold", id, func(_ *domain.GuardedTx, c domain.Case) error {
 		served = isInCare(c)
 		return nil
 	})

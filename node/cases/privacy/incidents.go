@@ -24,20 +24,20 @@ func (p *Service) NoteIncident(ctx context.Context, by domain.Actor, in NewBreac
 	}
 	in.Known, in.From, in.To = in.Known.UTC(), in.From.UTC(), in.To.UTC()
 	i := Breach{ID: access.SortableID(now), NewBreach: in, By: by.User, Due: in.Known.Add(SubjectTime), Version: 1}
-	err := p.guard.Peek(ctx, by, domain.KeepPrivacy, "incident", func(r *domain.Reader) error { // no writer waits for the search
+	err := p.guard.Peek(ctx, by, domain.KeepPrivacy, "incident", func(r *domain.GuardedTx) error { // no writer waits for the search
 		if err := r.May(domain.KeepPrivacy, nil); err != nil {
 			return err
 		}
 		copies, err := copiesOf(r, in.Digest)
 		if err == nil && in.Digest != "" && len(copies) == 0 {
-			return domain.Faulty(domain.Fault{Field: "digest", Words: "is of no document here"})
+			return domain.Faulty(domain.FieldError{Field: "digest", Words: "is of no document here"})
 		}
 		return err
 	})
 	if err != nil {
 		return Breach{}, err
 	}
-	err = p.guard.Write(ctx, by, domain.KeepPrivacy, "incident", func(tx *domain.Reader) error {
+	err = p.guard.Write(ctx, by, domain.KeepPrivacy, "incident", func(tx *domain.GuardedTx) error {
 		if err := putIncident(tx, i); err != nil {
 			return err
 		}
@@ -47,7 +47,7 @@ func (p *Service) NoteIncident(ctx context.Context, by domain.Actor, in NewBreac
 		}
 		return p.accounts.Tell(tx, access.Notice{Kind: access.NoticeIncident, About: i.ID, By: by.Name}, to...)
 	})
-	return stored.UnlessFailed(i, err)
+	return stored.ZeroOnError(i, err)
 }
 
 func putIncident(tx domain.Tx, i Breach) error {
@@ -64,7 +64,7 @@ func (p *Service) ChangeIncident(
 	ctx context.Context, by domain.Actor, id string, version uint64, in BreachPatch,
 ) (out Breach, err error) {
 	now := p.clock().UTC()
-	err = p.guard.Write(ctx, by, domain.KeepPrivacy, "incident", func(tx *domain.Reader) error {
+	err = p.guard.Write(ctx, by, domain.KeepPrivacy, "incident", func(tx *domain.GuardedTx) error {
 		was, err := getIncident(tx, id)
 		if err != nil {
 			return err
@@ -73,12 +73,12 @@ func (p *Service) ChangeIncident(
 		if was.Version != version {
 			return domain.Stale(was, out)
 		}
-		if err := domain.Faulty(patchFaults(out, now)...); err != nil {
+		if err := domain.Faulty(patchFieldErrors(out, now)...); err != nil {
 			return err
 		}
 		return putIncident(tx, out)
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func patched(i Breach, in BreachPatch, now time.Time) Breach {
@@ -101,27 +101,27 @@ func patched(i Breach, in BreachPatch, now time.Time) Breach {
 	return i
 }
 
-func patchFaults(i Breach, now time.Time) []domain.Fault {
+func patchFieldErrors(i Breach, now time.Time) []domain.FieldError {
 	faults := i.Check(now)
 	for field, at := range map[string]time.Time{"toldAgency": i.ToldAgency, "toldPeople": i.ToldPeople} {
 		if at.After(now) {
-			faults = append(faults, domain.Fault{Field: field, Words: "lies in the future"})
+			faults = append(faults, domain.FieldError{Field: field, Words: "lies in the future"})
 		}
 	}
 	if !i.Closed.IsZero() && !i.Told() {
-		faults = append(faults, domain.Fault{Field: "closed", Words: "only when the agency and the people were told"})
+		faults = append(faults, domain.FieldError{Field: "closed", Words: "only when the agency and the people were told"})
 	}
 	return faults
 }
 
 // Incidents returns all incidents, newest first. It needs the right to oversee the balai.
 func (p *Service) Incidents(ctx context.Context, by domain.Actor) (list []Breach, err error) {
-	err = p.guard.Read(ctx, by, domain.Oversee, "incidents", func(tx *domain.Reader) error {
+	err = p.guard.Read(ctx, by, domain.Oversee, "incidents", func(tx *domain.GuardedTx) error {
 		list, err = stored.Rows[Breach](tx, table.Incidents, domain.NodeOwner)
 		return err
 	})
 	slices.Reverse(list)
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // Affected returns an incident and the cases it may concern: those that the
@@ -130,7 +130,7 @@ func (p *Service) Incidents(ctx context.Context, by domain.Actor) (list []Breach
 func (p *Service) Affected(ctx context.Context, by domain.Actor, id string) (i Breach, list []Affected, err error) {
 	const what = "people affected"
 	s := incidentSearch{found: map[domain.CaseID]*Affected{}}
-	err = p.guard.Peek(ctx, by, domain.KeepPrivacy, what, func(r *domain.Reader) (err error) {
+	err = p.guard.Peek(ctx, by, domain.KeepPrivacy, what, func(r *domain.GuardedTx) (err error) {
 		if err := r.May(domain.KeepPrivacy, nil); err != nil {
 			return err
 		}
@@ -145,7 +145,7 @@ func (p *Service) Affected(ctx context.Context, by domain.Actor, id string) (i B
 	if err := s.walk(p.store, p.trail); err != nil {
 		return i, nil, fmt.Errorf("look for the people affected: %w", err)
 	}
-	err = p.guard.Read(ctx, by, domain.KeepPrivacy, what, func(r *domain.Reader) error {
+	err = p.guard.Read(ctx, by, domain.KeepPrivacy, what, func(r *domain.GuardedTx) error {
 		for _, a := range s.found {
 			if err := a.describe(r); err != nil {
 				return err
@@ -162,12 +162,12 @@ func (p *Service) Affected(ctx context.Context, by domain.Actor, id string) (i B
 }
 
 // describe fills in what the reader may know of the case of a.
-func (a *Affected) describe(r *domain.Reader) error {
+func (a *Affected) describe(r *domain.GuardedTx) error {
 	c, ok, err := r.Listed(domain.KeepPrivacy, a.Case)
 	if !ok {
 		return err
 	}
-	all, err := domain.EpisodesWithSecret(r, c)
+	all, err := domain.EpisodesIncludingConfidential(r, c)
 	if err != nil {
 		return err
 	}
@@ -186,7 +186,7 @@ func copiesOf(tx domain.Tx, digest string) (map[domain.CaseID][]domain.DocumentI
 		return nil, nil
 	}
 	copies := map[domain.CaseID][]domain.DocumentID{}
-	err := stored.All(domain.AsNode(tx), table.Documents, func(_, _ string, d domain.Document) error {
+	err := stored.All(domain.UnguardedTx(tx), table.Documents, func(_, _ string, d domain.Document) error {
 		if strings.HasPrefix(d.Digest, digest) {
 			copies[d.Case] = append(copies[d.Case], d.ID)
 		}
@@ -207,7 +207,7 @@ const linesInOneView = 1000
 
 // walk goes down the trail in views of bounded length until it is older than
 // the incident.
-func (s incidentSearch) walk(store domain.Store, t access.Trail) error {
+func (s incidentSearch) walk(store domain.Store, t access.AuditTrail) error {
 	next, begun := uint64(0), false
 	for !begun || next > 0 {
 		err := store.View(func(tx domain.Tx) error {
@@ -218,20 +218,7 @@ func (s incidentSearch) walk(store domain.Store, t access.Trail) error {
 				}
 				next, begun = count, true
 			}
-			for range linesInOneView {
-				if next == 0 {
-					return nil
-				}
-				line, err := access.LineOrZero(tx, next)
-				if err != nil {
-					return err
-				}
-				if next--; line.At.Before(s.i.From) {
-					next = 0
-				}
-				s.takeAll(line)
-			}
-			return nil
+			return s.takeSome(tx, &next)
 		})
 		if err != nil {
 			return err
@@ -240,15 +227,33 @@ func (s incidentSearch) walk(store domain.Store, t access.Trail) error {
 	return nil
 }
 
+// takeSome reads as many entries as one transaction may, from next backwards, and moves next past them.
+func (s incidentSearch) takeSome(tx domain.Tx, next *uint64) error {
+	for range linesInOneView {
+		if *next == 0 {
+			return nil
+		}
+		line, err := access.LineOrZero(tx, *next)
+		if err != nil {
+			return err
+		}
+		if *next--; line.At.Before(s.i.From) {
+			*next = 0
+		}
+		s.takeAll(line)
+	}
+	return nil
+}
+
 // takeAll also takes the cases that a line covers. A list gives out no document.
-func (s incidentSearch) takeAll(line domain.Line) {
+func (s incidentSearch) takeAll(line domain.AuditEntry) {
 	s.take(line)
 	for _, id := range line.Covered() {
-		s.take(domain.Line{At: line.At, User: line.User, Token: line.Token, Case: id, Outcome: line.Outcome})
+		s.take(domain.AuditEntry{At: line.At, User: line.User, Token: line.Token, Case: id, Outcome: line.Outcome})
 	}
 }
 
-func (s incidentSearch) take(line domain.Line) {
+func (s incidentSearch) take(line domain.AuditEntry) {
 	i := s.i
 	if line.Case == "" || line.Outcome != domain.Done || line.At.Before(i.From) || line.At.After(i.To) ||
 		i.Digest != "" && !s.opened(line) ||
@@ -272,7 +277,7 @@ func (s incidentSearch) take(line domain.Line) {
 // opened reports whether a line may have given out the document of the incident: it opened it, or
 // the case was copied whole. A line that names no document counts, because it may have been this
 // one.
-func (s incidentSearch) opened(line domain.Line) bool {
+func (s incidentSearch) opened(line domain.AuditEntry) bool {
 	copies, has := s.copies[line.Case]
 	return has && (slices.Contains(copies, line.Document) ||
 		line.Document == "" && (line.Act == string(domain.Export) || line.What == contentOpened))

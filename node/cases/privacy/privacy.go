@@ -13,13 +13,13 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Config is what a Service needs. All but Keepers is required.
+// Config is what a Service needs. All but TableHooks is required.
 type Config struct {
 	Accounts *access.Accounts
 	// Shred erases cases for good, with their keys.
 	Shred func(ctx context.Context, owners ...string) error
-	// Keepers find what is kept of a person beside their cases, and the codes that rooms gave out. nil: there is nothing.
-	Keepers func() feature.Keepers
+	// TableHooks find what is kept of a person beside their cases, and the codes that features gave out. nil: there is nothing.
+	TableHooks func() feature.TableHookList
 	// RemoveFromIndex takes a case out of the search index.
 	RemoveFromIndex func(id domain.CaseID)
 	Zone            *time.Location // of the balai: days begin at its midnight
@@ -36,14 +36,14 @@ func (c Config) Check() error {
 // restrictions, erasures and incidents. It starts no background work, and is safe for concurrent
 // use.
 type Service struct {
-	cfg      Config
-	accounts *access.Accounts
-	guard    domain.Guard
-	store    domain.Store
-	gate     access.Gate
-	trail    access.Trail
-	clock    func() time.Time
-	facts    *feature.Facts
+	cfg        Config
+	accounts   *access.Accounts
+	guard      domain.Guard
+	store      domain.Store
+	authorizer access.Authorizer
+	trail      access.AuditTrail
+	clock      func() time.Time
+	facts      *feature.Facts
 }
 
 // New returns the use cases, or what Check says. They use the store, the clock and the events of c.Accounts.
@@ -51,13 +51,13 @@ func New(c Config) (*Service, error) {
 	if err := c.Check(); err != nil {
 		return nil, err
 	}
-	if c.Keepers == nil {
-		c.Keepers = func() feature.Keepers { return nil }
+	if c.TableHooks == nil {
+		c.TableHooks = func() feature.TableHookList { return nil }
 	}
 	a := c.Accounts
 	return &Service{
 		cfg: c, accounts: a, guard: a.Guard(), store: a.Guard().Store, clock: a.Now, facts: a.Facts(),
-		gate: access.Gate{Clock: a.Now}, trail: access.Trail{Clock: a.Now},
+		authorizer: access.Authorizer{Clock: a.Now}, trail: access.AuditTrail{Clock: a.Now},
 	}, nil
 }
 
@@ -76,14 +76,14 @@ func (p *Service) AskRequest(ctx context.Context, by domain.Actor, id domain.Cas
 		ID: access.SortableID(now), Case: id, Kind: in.Kind, From: in.From, Words: in.Words, At: in.At.UTC(), By: by.User,
 		Due: in.At.UTC().Add(SubjectTime),
 	}
-	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "request", id, func(tx *domain.Reader, c domain.Case) error {
+	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "request", id, func(tx *domain.GuardedTx, c domain.Case) error {
 		r.Number = c.Number
 		if err := p.putRequest(tx, c, &r); err != nil {
 			return fmt.Errorf("request: %w", err)
 		}
 		return p.accounts.TellWatchers(tx, c, access.Notice{Kind: access.NoticeRequest, Case: id, Number: c.Number, About: r.ID, By: by.Name})
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // AnswerRequest says what was done about a request. A second answer is a Conflict, and so is one
@@ -94,7 +94,7 @@ func (p *Service) AnswerRequest(
 	if err := domain.Faulty(in.Check()...); err != nil {
 		return r, err
 	}
-	err = p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "request", id, func(tx *domain.Reader, c domain.Case) error {
+	err = p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "request", id, func(tx *domain.GuardedTx, c domain.Case) error {
 		found, err := tx.Get(table.Requests, string(id), request, &r)
 		switch {
 		case err != nil:
@@ -115,14 +115,14 @@ func (p *Service) AnswerRequest(
 		r.Answer = in.Answer
 		return p.putRequest(tx, c, &r)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // Requests returns what people asked: those not answered yet first, by when they are due, then the
 // others, newest first. It needs the right to oversee the balai.
 func (p *Service) Requests(ctx context.Context, by domain.Actor) (list []SubjectRequest, err error) {
 	list, err = access.Oversee(ctx, p.guard, by, "requests", table.Requests, func(tx domain.Tx, c domain.Case, r *SubjectRequest) (err error) {
-		if access.SecrecyHides(by, c) {
+		if access.ConfidentialityHides(by, c) {
 			r.Words, r.Answer, r.Earlier.Answer = "", "", ""
 		}
 		r.hideOtherBalai(c)
@@ -167,7 +167,7 @@ func (p *Service) Restrict(ctx context.Context, by domain.Actor, id domain.CaseI
 	}
 	by.TakesBack = true
 	r := Restriction{Case: id, Since: p.clock().UTC(), By: by.User, Why: in.Why}
-	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "restriction", id, func(tx *domain.Reader, c domain.Case) error {
+	err := p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "restriction", id, func(tx *domain.GuardedTx, c domain.Case) error {
 		if err := endRequestsToRestrict(tx, r); err != nil {
 			return err
 		}
@@ -182,14 +182,14 @@ func (p *Service) Restrict(ctx context.Context, by domain.Actor, id domain.CaseI
 		if err := tx.Put(table.Limits, string(id), string(id), r); err != nil {
 			return err
 		}
-		return feature.Raise(p.facts, tx, feature.Wish{Kind: feature.Restriction, Cases: []domain.Case{c}})
+		return feature.Raise(p.facts, tx, feature.SubjectNotice{Kind: feature.Restriction, Cases: []domain.Case{c}})
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // Lift ends the restriction of a case; a second call changes nothing.
 func (p *Service) Lift(ctx context.Context, by domain.Actor, id domain.CaseID) error {
-	return p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "restriction lifted", id, func(tx *domain.Reader, _ domain.Case) error {
+	return p.guard.WriteCase(ctx, by, domain.KeepPrivacy, "restriction lifted", id, func(tx *domain.GuardedTx, _ domain.Case) error {
 		return tx.Delete(table.Limits, string(id), string(id))
 	})
 }
@@ -197,7 +197,7 @@ func (p *Service) Lift(ctx context.Context, by domain.Actor, id domain.CaseID) e
 // Restriction returns whether the use of a case is restricted, and why. Those
 // who may read the case or keep its privacy may; without the grant they are not told why.
 func (p *Service) Restriction(ctx context.Context, by domain.Actor, id domain.CaseID) (r Restriction, found bool, err error) {
-	err = p.guard.ReadVia(ctx, by, domain.KeepPrivacy, "restriction", func(tx *domain.Reader) error {
+	err = p.guard.ReadVia(ctx, by, domain.KeepPrivacy, "restriction", func(tx *domain.GuardedTx) error {
 		act := domain.KeepPrivacy
 		for _, nearer := range []domain.Action{domain.FollowUp, domain.ReadCase} {
 			if _, ok, err := tx.Listed(nearer, id); err != nil {

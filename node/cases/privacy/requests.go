@@ -44,7 +44,7 @@ type NewSubjectRequest struct {
 }
 
 // Check returns what is wrong with n at that time.
-func (n NewSubjectRequest) Check(now time.Time) []domain.Fault {
+func (n NewSubjectRequest) Check(now time.Time) []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("kind", n.Kind, SubjectAsks...)
 	f.OneOf("from", n.From, SubjectAskers...)
@@ -96,7 +96,7 @@ type SubjectAnswer struct {
 }
 
 // Check returns what is wrong with a.
-func (a SubjectAnswer) Check() []domain.Fault {
+func (a SubjectAnswer) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Reason("answer", a.Answer, 10)
 	return f
@@ -117,7 +117,7 @@ type NewRestriction struct {
 }
 
 // Check returns what is wrong with n.
-func (n NewRestriction) Check() []domain.Fault {
+func (n NewRestriction) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Reason("why", n.Why, 10)
 	return f
@@ -139,7 +139,7 @@ type NewHold struct {
 }
 
 // Check returns what is wrong with n.
-func (n NewHold) Check() []domain.Fault {
+func (n NewHold) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Reason("needed", n.Needed, 10)
 	f.Need("paper", n.Paper, 100)
@@ -172,7 +172,7 @@ type NewErasure struct {
 }
 
 // Check returns what is wrong with n.
-func (n NewErasure) Check() []domain.Fault {
+func (n NewErasure) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("reason", n.Reason, revocation.ErasureReasons...)
 	f.Need("letter", n.Letter, 100)
@@ -230,7 +230,7 @@ type NewBreach struct {
 }
 
 // Check returns what is wrong with n at that time.
-func (n NewBreach) Check(now time.Time) []domain.Fault {
+func (n NewBreach) Check(now time.Time) []domain.FieldError {
 	var f domain.Checker
 	if len(n.Kinds) == 0 {
 		f.Addf("kinds", "is missing")

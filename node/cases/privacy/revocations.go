@@ -28,7 +28,7 @@ func RevocationRules(apply func(context.Context, revocation.Effect) error) revoc
 
 // Cases applies the revocations that only package caseload may write. Each method changes nothing the second time.
 type Cases interface {
-	access.CaseNoes
+	access.CaseRevocations
 	CloseForErasure(domain.Tx, domain.CaseID) error
 }
 
@@ -67,7 +67,7 @@ func (p *Service) repeatRestriction(tx domain.Tx, n revocation.Effect) error {
 	if err != nil {
 		return err
 	}
-	return p.trail.Record(tx, domain.Line{
+	return p.trail.Record(tx, domain.AuditEntry{
 		Via: "node", Case: c.ID, Act: string(domain.KeepPrivacy), What: "restriction", Outcome: domain.Done, Why: access.RepeatedWhy,
 	})
 }
@@ -107,7 +107,7 @@ func (p *Service) repeatErasure(ctx context.Context, n revocation.Effect, cases 
 				continue
 			case err != nil:
 			case c.State == domain.OnOffer || c.State == domain.Arriving:
-				if moves = true; len(c.Groups()) < len(domain.Secrecies) {
+				if moves = true; len(c.Groups()) < len(domain.ConfidentialityGroups) {
 					err = cases.Hide(tx, id)
 				}
 			default:

@@ -26,18 +26,18 @@ type comparison struct {
 	former, restored domain.Tx
 
 	since  time.Time // the two parted then, so an older row that differs was changed on the restored side
-	writes map[domain.CaseID][]domain.Line
+	writes map[domain.CaseID][]domain.AuditEntry
 
 	arrivals map[domain.CaseID]referral.Stored // of the former folder
 }
 
 // Compare finds the work of a former folder. With an error, it returns what it could read.
 func Compare(former, restored domain.Tx) (Found, error) {
-	shared, lines, err := access.Trail{}.WritesBeyond(former, restored)
+	shared, lines, err := access.AuditTrail{}.WritesBeyond(former, restored)
 	if err != nil {
 		return Found{}, err
 	}
-	c := &comparison{former: former, restored: restored, since: shared.Add(1), writes: map[domain.CaseID][]domain.Line{}}
+	c := &comparison{former: former, restored: restored, since: shared.Add(1), writes: map[domain.CaseID][]domain.AuditEntry{}}
 	for _, line := range lines {
 		c.writes[line.Case] = append(c.writes[line.Case], line)
 		if at := line.At.Add(-time.Second); at.Before(c.since) { // a reverted machine may have had a wrong clock

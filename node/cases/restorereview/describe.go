@@ -81,22 +81,22 @@ var details = map[table.Name]func(*entry, json.RawMessage) error{
 	}),
 	table.Documents: decoding(func(e *entry, d domain.Document) { e.Text = d.Title }),
 	table.Allergies: decoding(func(e *entry, r care.Record[care.Allergies]) { e.Text = r.Data.To }),
-	table.Circle:    decoding(func(e *entry, r care.Record[care.Someone]) { e.Care = r.Data.Barred }),
+	table.Circle:    decoding(func(e *entry, r care.Record[care.RelatedPerson]) { e.Care = r.Data.Barred }),
 	table.Consents: decoding(func(e *entry, c domain.Consent) {
 		if !c.Withdrawn.IsZero() {
 			e.Code = codeWithdrawn
 		}
 	}),
 	table.Medicines: decoding(func(e *entry, r care.Record[care.Medicine]) {
-		e.Text, e.Secrecy = joined(r.Data.Name, r.Data.Dose, strings.Join(r.Data.Times, ", ")), groupOf(r.Data)
+		e.Text, e.Confidentiality = joined(r.Data.Name, r.Data.Dose, strings.Join(r.Data.Times, ", ")), groupOf(r.Data)
 		if r.Data.Stopped != "" {
 			e.Code = codeStopped
 		}
 	}),
 	table.Dangers: decoding(func(e *entry, r care.Record[danger.Entry]) {
-		e.Secrecy = r.Data.Secrecy
+		e.Confidentiality = r.Data.Confidentiality
 		if sign := r.Data.Raised; sign != nil {
-			e.Code, e.Secrecy = string(sign.Kind), sign.Secrecy
+			e.Code, e.Confidentiality = string(sign.Kind), sign.Confidentiality
 		}
 	}),
 }
@@ -121,7 +121,7 @@ func (c *comparison) doses(text json.RawMessage) (entries []entry, _ error) {
 	if err != nil {
 		return nil, err
 	}
-	groups := map[care.ID]domain.Secrecy{}
+	groups := map[care.ID]domain.ConfidentialityGroup{}
 	for _, step := range steps {
 		groups[step.Data.Line] = cmp.Or(groups[step.Data.Line], groupOf(step.Data))
 	}
@@ -131,15 +131,15 @@ func (c *comparison) doses(text json.RawMessage) (entries []entry, _ error) {
 		}
 		entries = append(entries, entry{
 			Kind: string(table.Rounds), At: d.At, By: round.By, Code: d.Outcome, Care: true,
-			Text:    joined(d.What, string(round.Data.Day)+" "+d.Time, d.Remark),
-			Secrecy: cmp.Or(groups[d.Medicine], care.SecrecyOfMedicine(d.What)),
+			Text:            joined(d.What, string(round.Data.Day)+" "+d.Time, d.Remark),
+			Confidentiality: cmp.Or(groups[d.Medicine], care.ConfidentialityOfMedicine(d.What)),
 		})
 	}
 	return entries, nil
 }
 
-func groupOf(m care.Medicine) domain.Secrecy {
-	return cmp.Or(m.Secrecy, care.SecrecyOfMedicine(m.Name))
+func groupOf(m care.Medicine) domain.ConfidentialityGroup {
+	return cmp.Or(m.Confidentiality, care.ConfidentialityOfMedicine(m.Name))
 }
 
 func joined(parts ...string) string {

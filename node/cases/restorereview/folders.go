@@ -43,7 +43,7 @@ func formerFolders(tx domain.Tx, open map[string]int) (list []FormerFolder, _ er
 // DestroyFolder deletes a former data folder with its keys and backups. The lists of its work stay.
 // If deleting fails or is cut short, the node goes on with it by itself. The error is NotFound, Conflict or Forbidden.
 func (s *Service) DestroyFolder(ctx context.Context, by domain.Actor, name string) error {
-	err := s.base.WriteVia(ctx, by, access.ChooseKeepers, ofRestore, func(r *domain.Reader) error {
+	err := s.base.WriteVia(ctx, by, access.ChooseKeepers, ofRestore, func(r *domain.GuardedTx) error {
 		if err := r.May(access.ChooseKeepers, nil); err != nil {
 			return err
 		}

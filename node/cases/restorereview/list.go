@@ -47,7 +47,7 @@ type UncheckedCase struct {
 
 // List tells all staff of the times, and each of the cases that they may open.
 func (s *Service) List(ctx context.Context, by domain.Actor) (out MissingWork, err error) {
-	err = s.base.ForReading().Read(ctx, by, domain.ReadStatus, ofRestore, func(r *domain.Reader) error {
+	err = s.base.ForReading().Read(ctx, by, domain.ReadStatus, ofRestore, func(r *domain.GuardedTx) error {
 		behind, err := restorestate.BehindOf(r)
 		if err != nil {
 			return err
@@ -63,10 +63,10 @@ func (s *Service) List(ctx context.Context, by domain.Actor) (out MissingWork, e
 		}
 		return s.addItems(r, by, &out)
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
-func uncheckedCases(r *domain.Reader) (list []UncheckedCase, _ error) {
+func uncheckedCases(r *domain.GuardedTx) (list []UncheckedCase, _ error) {
 	all, err := restorestate.AllUnchecked(r)
 	if err != nil {
 		return nil, err
@@ -83,7 +83,7 @@ func uncheckedCases(r *domain.Reader) (list []UncheckedCase, _ error) {
 	return list, nil
 }
 
-func (s *Service) addItems(r *domain.Reader, by domain.Actor, out *MissingWork) error {
+func (s *Service) addItems(r *domain.GuardedTx, by domain.Actor, out *MissingWork) error {
 	all, err := stored.Rows[restorestate.SetAsideWork](r, table.SetAside, domain.NodeOwner)
 	if err != nil {
 		return err
@@ -111,7 +111,7 @@ func (s *Service) addItems(r *domain.Reader, by domain.Actor, out *MissingWork) 
 }
 
 // itemFor returns an item without entries if the user may see none.
-func (s *Service) itemFor(r *domain.Reader, by domain.Actor, work restorestate.SetAsideWork) (SetAsideItem, error) {
+func (s *Service) itemFor(r *domain.GuardedTx, by domain.Actor, work restorestate.SetAsideWork) (SetAsideItem, error) {
 	if lacksCase(r, work) {
 		c := work.StandIn()
 		mayRead := r.May(domain.FollowUp, &c) == nil
@@ -135,7 +135,7 @@ func (s *Service) itemFor(r *domain.Reader, by domain.Actor, work restorestate.S
 	return named(r, c, s.itemOfFile(r, by, c, work))
 }
 
-func (s *Service) itemOfFile(r *domain.Reader, by domain.Actor, c domain.Case, work restorestate.SetAsideWork) SetAsideItem {
+func (s *Service) itemOfFile(r *domain.GuardedTx, by domain.Actor, c domain.Case, work restorestate.SetAsideWork) SetAsideItem {
 	item := SetAsideItem{ID: work.ID, Case: work.Case, Number: c.Number, MayFinish: r.May(s.decidingAct(by), &c) == nil}
 	for _, e := range work.Entries {
 		if s.seesInFile(r, by, c, e) {
@@ -146,16 +146,16 @@ func (s *Service) itemOfFile(r *domain.Reader, by domain.Actor, c domain.Case, w
 }
 
 // seesInFile takes every entry for a confidential note, or for one of its group.
-func (s *Service) seesInFile(r *domain.Reader, by domain.Actor, c domain.Case, e entry) bool {
-	return s.gate.MaySee(r, by, c, domain.Secret, e.Secrecy) == nil
+func (s *Service) seesInFile(r *domain.GuardedTx, by domain.Actor, c domain.Case, e entry) bool {
+	return s.authorizer.MaySee(r, by, c, domain.Secret, e.Confidentiality) == nil
 }
 
-func (s *Service) itemForNurse(r *domain.Reader, by domain.Actor, work restorestate.SetAsideWork) (SetAsideItem, error) {
+func (s *Service) itemForNurse(r *domain.GuardedTx, by domain.Actor, work restorestate.SetAsideWork) (SetAsideItem, error) {
 	c, assists, err := r.Listed(access.Assist, work.Case)
 	if !assists {
 		return SetAsideItem{}, err
 	}
-	place, _, err := s.gate.MemberOf(r, by, c.ID)
+	place, _, err := s.authorizer.MemberOf(r, by, c.ID)
 	isNurse := place.ProfessionFor(by) == staffing.Nurse && !place.Guest
 	if err != nil || !isNurse {
 		return SetAsideItem{}, err
@@ -163,7 +163,7 @@ func (s *Service) itemForNurse(r *domain.Reader, by domain.Actor, work restorest
 	seesAllMedicines := restorestate.NotUnchecked(r, c.ID) == nil // as on the chart
 	item := SetAsideItem{ID: work.ID, Case: c.ID, Number: c.Number, OnlyCare: true}
 	for _, e := range work.Entries {
-		isOpen := e.Secrecy == "" || slices.Contains(by.Grants, e.Secrecy)
+		isOpen := e.Confidentiality == "" || slices.Contains(by.Grants, e.Confidentiality)
 		isOnChart := seesAllMedicines && e.Kind != string(table.Dangers)
 		if e.Care && (isOpen || isOnChart) {
 			item.Entries = append(item.Entries, e)
@@ -172,7 +172,7 @@ func (s *Service) itemForNurse(r *domain.Reader, by domain.Actor, work restorest
 	return named(r, c, item)
 }
 
-func named(r *domain.Reader, c domain.Case, item SetAsideItem) (SetAsideItem, error) {
+func named(r *domain.GuardedTx, c domain.Case, item SetAsideItem) (SetAsideItem, error) {
 	if len(item.Entries) == 0 {
 		return item, nil
 	}

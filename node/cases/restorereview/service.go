@@ -20,15 +20,15 @@ const ofRestore = "restore"
 
 // A Service has the use cases.
 type Service struct {
-	base feature.Base
-	gate access.Gate
+	base       feature.Base
+	authorizer access.Authorizer
 
 	tidyFolders func(context.Context) error
 }
 
 // New returns the service of a node. tidyFolders deletes the former folders whose destruction is confirmed.
 func New(base feature.Base, tidyFolders func(context.Context) error) *Service {
-	return &Service{base: base, gate: access.Gate{Clock: base.Clock}, tidyFolders: tidyFolders}
+	return &Service{base: base, authorizer: access.Authorizer{Clock: base.Clock}, tidyFolders: tidyFolders}
 }
 
 var errNoItem = domain.NotFound.Because("there is no such record")
@@ -36,7 +36,7 @@ var errNoItem = domain.NotFound.Because("there is no such record")
 // Finish takes an item off the list, once its work is entered again. The error is NotFound or Forbidden.
 func (s *Service) Finish(ctx context.Context, by domain.Actor, id string) error {
 	act := s.decidingAct(by)
-	return s.base.WriteVia(ctx, by, act, ofRestore, func(r *domain.Reader) error {
+	return s.base.WriteVia(ctx, by, act, ofRestore, func(r *domain.GuardedTx) error {
 		if err := r.May(act, &domain.Case{Lead: by.User}); err != nil {
 			return err
 		}
@@ -55,7 +55,7 @@ func (s *Service) Finish(ctx context.Context, by domain.Actor, id string) error 
 	})
 }
 
-func openForDecision(r *domain.Reader, act domain.Action, work restorestate.SetAsideWork) (domain.Case, error) {
+func openForDecision(r *domain.GuardedTx, act domain.Action, work restorestate.SetAsideWork) (domain.Case, error) {
 	if !lacksCase(r, work) {
 		return r.CaseBehind(act, work.Case, errNoItem)
 	}
@@ -74,21 +74,21 @@ func lacksCase(tx domain.Tx, work restorestate.SetAsideWork) bool {
 
 // ConfirmCheck opens a repaired case again. The access check lets only its lead and holders of all grants do that.
 func (s *Service) ConfirmCheck(ctx context.Context, by domain.Actor, id domain.CaseID) error {
-	return s.base.WriteCase(ctx, by, s.decidingAct(by), ofRestore, id, func(r *domain.Reader, _ domain.Case) error {
+	return s.base.WriteCase(ctx, by, s.decidingAct(by), ofRestore, id, func(r *domain.GuardedTx, _ domain.Case) error {
 		return restorestate.ClearUnchecked(r, id)
 	})
 }
 
 // decidingAct is the right by which a user answers for a case: as head or supervisor, or else as its lead.
 func (s *Service) decidingAct(by domain.Actor) domain.Action {
-	if s.gate.Ever(by, domain.Assign) {
+	if s.authorizer.Ever(by, domain.Assign) {
 		return domain.Assign
 	}
 	return domain.WriteCase
 }
 
 // tableHooks returns the hook for erasure.
-func (s *Service) tableHooks() []feature.Keeper {
+func (s *Service) tableHooks() []feature.TableHooks {
 	about := func(_ domain.Tx, work restorestate.SetAsideWork, row *feature.Row) error {
 		row.Who, row.Number, row.Day = feature.WhoIs(work.Claims...), work.Number, domain.DayOf(work.Listed.In(s.base.Zone))
 		if work.Case != "" {
@@ -97,7 +97,7 @@ func (s *Service) tableHooks() []feature.Keeper {
 		return nil
 	}
 	label := domain.Label{ID: "Yang tertinggal di server lama", EN: "Work left on the old server"}
-	return []feature.Keeper{{Table: table.SetAside, Label: label, Search: feature.Each(table.SetAside, about)}}
+	return []feature.TableHooks{{Table: table.SetAside, Label: label, Search: feature.Each(table.SetAside, about)}}
 }
 
 // Hooks implements feature.Feature.
@@ -106,14 +106,14 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("the file must be complete after a death too"),
-		Handover:        feature.Nothing[feature.Handover]("the former lead keeps the task, and tells the other balai"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("the file of a closed case must be complete too"),
-		Joined:          feature.Nothing[feature.Joined]("an item is about one case"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("the task passes to the supervisor or the head"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("an item is due on any day"),
-		Retracted:       feature.Nothing[feature.Retracted]("an item quotes only entries that the file lacks"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("the file must be complete after a death too"),
+		Handover:        feature.Ignore[feature.Handover]("the former lead keeps the task, and tells the other balai"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("the file of a closed case must be complete too"),
+		Joined:          feature.Ignore[feature.Joined]("an item is about one case"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("the task passes to the supervisor or the head"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("an item is due on any day"),
+		Retracted:       feature.Ignore[feature.Retracted]("an item quotes only entries that the file lacks"),
 	}
 }

@@ -11,7 +11,7 @@ func (x *Index) OrdinaryCounts() map[domain.State]int {
 	for state, p := range x.states {
 		p.each(buf, func(places []uint32) {
 			for _, at := range places {
-				if x.rows.at(at).secrecy == 0 {
+				if x.rows.at(at).confidentiality == 0 {
 					out[state]++
 				}
 			}

@@ -44,7 +44,7 @@ type Double struct {
 // Doubles returns who in the index may be c, at most limit, the most similar first and of equally
 // similar ones the newest, and nobody from a case that hide keeps secret. Only Weak and Strong are
 // returned.
-func (x *Index) Doubles(c Candidate, hide []domain.Secrecy, limit int) []Double {
+func (x *Index) Doubles(c Candidate, hide []domain.ConfidentialityGroup, limit int) []Double {
 	me := subjectOf(c)
 	x.lockToRead()
 	defer x.mu.RUnlock()
@@ -75,7 +75,7 @@ func (x *Index) Doubles(c Candidate, hide []domain.Secrecy, limit int) []Double 
 	})
 	doubles := make([]Double, min(limit, len(out)))
 	for i, r := range out[:len(doubles)] {
-		doubles[i] = Double{x.ref(r.at), r.band, r.reasons.codes(), x.rows.at(r.at).secrecy != 0}
+		doubles[i] = Double{x.ref(r.at), r.band, r.reasons.codes(), x.rows.at(r.at).confidentiality != 0}
 	}
 	return doubles
 }

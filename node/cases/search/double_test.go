@@ -90,7 +90,7 @@ func TestDoubles(t *testing.T) {
 		{Names: []string{"Sutejo"}, Born: born(t, "1951"), Sex: "L"},
 		{Names: []string{"Sutejo"}, Born: born(t, "1999"), Sex: "L"},
 		{Names: []string{"Suteji"}, Born: born(t, "1951-03-02"), Sex: "P"},
-		{Names: []string{"Sutejo"}, Born: born(t, "1951-03-02"), Sex: "L", Secrecy: []domain.Secrecy{domain.SecretNAPZA}},
+		{Names: []string{"Sutejo"}, Born: born(t, "1951-03-02"), Sex: "L", Confidentiality: []domain.ConfidentialityGroup{domain.SecretNAPZA}},
 		{Names: []string{"By. Ny. Sutini"}, Born: born(t, "1951-03-02")},
 		{Names: []string{"Mr. X"}, Born: born(t, "1951-03-02"), Sex: "L"},
 		{Names: []string{"Wagimin", "Tarno"}, Mother: "Ibu Ginem", Numbers: []string{"3372040203519902"}},
@@ -99,7 +99,7 @@ func TestDoubles(t *testing.T) {
 		e.ID, e.State = caseID(i+1), domain.Open
 		add(t, x, e)
 	}
-	hide := []domain.Secrecy{domain.SecretNAPZA}
+	hide := []domain.ConfidentialityGroup{domain.SecretNAPZA}
 	got := x.Doubles(search.Candidate{Names: []string{"Sutedjo"}, Born: born(t, "1951-03-02"), Sex: "L"}, hide, 10)
 	want := []string{fmt.Sprint(caseID(1), " strong [name born]"), fmt.Sprint(caseID(2), " weak [name year]")}
 	var lines []string
@@ -122,13 +122,13 @@ func TestDoubles(t *testing.T) {
 }
 
 func TestCandidateOf(t *testing.T) {
-	p := domain.Person{ID: domain.PersonID(caseID(9)), Claims: []domain.Claim{
-		{Kind: domain.ClaimAlias, Value: "Gendon", Standing: domain.Stated},
-		{Kind: domain.ClaimName, Value: "Sukarman", Standing: domain.Documented},
-		{Kind: domain.ClaimNIK, Value: "3372041708749901", Standing: domain.Documented},
-		{Kind: domain.ClaimKK, Value: "3372040101209901", Standing: domain.Documented},
-		{Kind: domain.ClaimBorn, Value: "1974-08-17", Standing: domain.Documented},
-		{Kind: domain.ClaimPhone, Value: "0800 0000 0102", Standing: domain.Stated},
+	p := domain.Person{ID: domain.PersonID(caseID(9)), Claims: []domain.IdentityDetail{
+		{Kind: domain.DetailAlias, Value: "Gendon", Standing: domain.Stated},
+		{Kind: domain.DetailName, Value: "Sukarman", Standing: domain.Documented},
+		{Kind: domain.DetailNIK, Value: "3372041708749901", Standing: domain.Documented},
+		{Kind: domain.DetailKK, Value: "3372040101209901", Standing: domain.Documented},
+		{Kind: domain.DetailBorn, Value: "1974-08-17", Standing: domain.Documented},
+		{Kind: domain.DetailPhone, Value: "0800 0000 0102", Standing: domain.Stated},
 	}}
 	c := search.CandidateOf(p)
 	if c.NIK != "3372041708749901" || c.Born != born(t, "1974-08-17") || !slices.Equal(c.Names, []string{"Sukarman", "Gendon"}) {
@@ -151,7 +151,7 @@ func TestDoublesOfTheDemo(t *testing.T) {
 	}
 	var people []struct {
 		Key    string
-		Claims []domain.Claim
+		Claims []domain.IdentityDetail
 	}
 	if err := json.Unmarshal(text, &people); err != nil {
 		t.Fatal(err)

@@ -12,6 +12,6 @@ func CandidateOf(p domain.Person) Candidate {
 		Sex:    e.Sex,
 		Mother: e.Mother,
 		Region: e.Region,
-		NIK:    p.Value(domain.ClaimNIK),
+		NIK:    p.Value(domain.DetailNIK),
 	}
 }

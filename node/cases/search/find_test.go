@@ -182,16 +182,20 @@ func TestFindManyNumbers(t *testing.T) {
 func TestFindHides(t *testing.T) {
 	x := search.New()
 	add(t, x, domain.Entry{ID: caseID(1), Names: []string{"Sukinah"}, Numbers: []string{"3372045708749902"}, State: domain.Open,
-		Secrecy: []domain.Secrecy{domain.SecretHIV}})
+		Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}})
 	add(t, x, domain.Entry{ID: caseID(2), Names: []string{"Sukinah"}, State: domain.Closed, Lead: "a", Unit: "u", Stage: domain.Planning})
-	add(t, x, domain.Entry{ID: caseID(3), Names: []string{"Sukinah"}, State: domain.Open, Secrecy: []domain.Secrecy{"a group of tomorrow"}})
+	add(
+		t, x, domain.Entry{
+			ID: caseID(3), Names: []string{"Sukinah"}, State: domain.Open, Confidentiality: []domain.ConfidentialityGroup{"a group of tomorrow"},
+		},
+	)
 	tests := map[string]struct {
 		filter search.Filter
 		want   []int
 	}{
 		"nothing hidden":                  {search.Filter{}, []int{1, 2, 3}},
-		"one group":                       {search.Filter{Hide: []domain.Secrecy{domain.SecretHIV}}, []int{2}},
-		"another group, and the unknown":  {search.Filter{Hide: []domain.Secrecy{domain.SecretABH}}, []int{1, 2}},
+		"one group":                       {search.Filter{Hide: []domain.ConfidentialityGroup{domain.SecretHIV}}, []int{2}},
+		"another group, and the unknown":  {search.Filter{Hide: []domain.ConfidentialityGroup{domain.SecretABH}}, []int{1, 2}},
 		"state":                           {search.Filter{State: domain.Closed}, []int{2}},
 		"stage":                           {search.Filter{Stage: domain.Planning}, []int{2}},
 		"lead":                            {search.Filter{Lead: "a"}, []int{2}},
@@ -209,7 +213,7 @@ func TestFindHides(t *testing.T) {
 			}
 		})
 	}
-	hidden := search.Filter{Hide: []domain.Secrecy{domain.SecretHIV}}
+	hidden := search.Filter{Hide: []domain.ConfidentialityGroup{domain.SecretHIV}}
 	if got := found(x, search.Query{Text: "3372045708749902", Filter: hidden}); len(got) != 0 {
 		t.Error("a number found a hidden case")
 	}

@@ -143,18 +143,18 @@ func (x *Index) Remove(id domain.CaseID) {
 
 // A draft is an entry read and folded, before the lock is taken.
 type draft struct {
-	e       domain.Entry // its lists are the caller's again once the draft is made
-	secrecy uint8
-	id      [16]byte
-	person  [16]byte
-	names   []name
-	mother  []name
-	numbers []numeral
-	digest  uint64 // of numbers
+	e               domain.Entry // its lists are the caller's again once the draft is made
+	confidentiality uint8
+	id              [16]byte
+	person          [16]byte
+	names           []name
+	mother          []name
+	numbers         []numeral
+	digest          uint64 // of numbers
 }
 
 func (x *Index) draft(e domain.Entry) (draft, error) {
-	d := draft{e: e, secrecy: secrets(e.Secrecy)}
+	d := draft{e: e, confidentiality: secrets(e.Confidentiality)}
 	var ok bool
 	if d.id, ok = rawID(string(e.ID)); !ok {
 		return d, domain.Invalid.Because("the id of a case has 32 hex digits")
@@ -229,7 +229,7 @@ func (x *Index) write(at uint32, r *row, d draft, known bool) {
 	r.id, r.person, r.changed = d.id, d.person, d.e.Changed.UnixNano()
 	r.lead, r.unit, r.region = x.names.id(string(d.e.Lead)), x.names.id(d.e.Unit), x.names.id(d.e.Region)
 	x.births[at] = birthOf(d.e.Born)
-	r.stage, r.state, r.sex, r.secrecy = d.e.Stage, d.e.State, sexOf(d.e.Sex), d.secrecy
+	r.stage, r.state, r.sex, r.confidentiality = d.e.Stage, d.e.State, sexOf(d.e.Sex), d.confidentiality
 }
 
 // record writes the names of d as word ids and marks, and counts the words that

@@ -111,7 +111,7 @@ func (in *inventor) entry(i int) domain.Entry {
 		e.State = domain.Closed
 	}
 	if in.IntN(20) == 0 {
-		e.Secrecy = []domain.Secrecy{domain.SecretNAPZA}
+		e.Confidentiality = []domain.ConfidentialityGroup{domain.SecretNAPZA}
 	}
 	return e
 }

@@ -18,7 +18,7 @@ type Filter struct {
 	State domain.State
 	Lead  domain.UserID
 	Unit  string
-	Hide  []domain.Secrecy // groups the asker may not see
+	Hide  []domain.ConfidentialityGroup // groups the asker may not see
 }
 
 // A Ref names a case and its person, for the caller to load.
@@ -138,7 +138,7 @@ func (x *Index) compileFilter(f Filter) rowFilter {
 func (w *rowFilter) fits(r *row) bool {
 	return !r.gone &&
 		(w.stage == 0 || r.stage == w.stage) && (w.state == 0 || r.state == w.state) &&
-		(w.lead == 0 || r.lead == w.lead) && (w.unit == 0 || r.unit == w.unit) && r.secrecy&w.hide == 0
+		(w.lead == 0 || r.lead == w.lead) && (w.unit == 0 || r.unit == w.unit) && r.confidentiality&w.hide == 0
 }
 
 // everything reports whether w lets all rows pass.

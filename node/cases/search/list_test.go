@@ -53,7 +53,7 @@ func fill(t *testing.T) (*search.Index, []domain.Entry) {
 			entries[i].State = domain.Closed
 		}
 		if i%4 == 0 {
-			entries[i].Secrecy = []domain.Secrecy{domain.SecretABH}
+			entries[i].Confidentiality = []domain.ConfidentialityGroup{domain.SecretABH}
 		}
 	}
 	x := search.New()
@@ -75,7 +75,7 @@ func TestListPagesHoldEachCaseOnce(t *testing.T) {
 		"unit, stage, state": {search.Filter{Unit: "unit1", Stage: 3, State: domain.Closed}, func(e domain.Entry, _ int) bool {
 			return e.Unit == "unit1" && e.Stage == 3 && e.State == domain.Closed
 		}},
-		"hidden": {search.Filter{Hide: []domain.Secrecy{domain.SecretABH}}, func(_ domain.Entry, i int) bool { return i%4 != 0 }},
+		"hidden": {search.Filter{Hide: []domain.ConfidentialityGroup{domain.SecretABH}}, func(_ domain.Entry, i int) bool { return i%4 != 0 }},
 		"nobody": {search.Filter{Lead: "lead900"}, func(domain.Entry, int) bool { return false }},
 	}
 	for name, tt := range tests {

@@ -13,20 +13,20 @@ import (
 // A row is an entry without its names. It has no pointer, so that millions of
 // them are nothing to the garbage collector.
 type row struct {
-	id, person [16]byte
-	changed    int64  // UnixNano
-	digest     uint64 // of the numbers
-	record     uint32 // where the names are, see records
-	lead       uint32
-	unit       uint32
-	region     uint32
-	round      uint16 // grows when the numbers change: numbers of an older round are stale
-	size       uint8  // length of the record
-	stage      domain.Stage
-	state      domain.State
-	secrecy    uint8
-	sex        byte // L, P or 0
-	gone       bool // removed
+	id, person      [16]byte
+	changed         int64  // UnixNano
+	digest          uint64 // of the numbers
+	record          uint32 // where the names are, see records
+	lead            uint32
+	unit            uint32
+	region          uint32
+	round           uint16 // grows when the numbers change: numbers of an older round are stale
+	size            uint8  // length of the record
+	stage           domain.Stage
+	state           domain.State
+	confidentiality uint8
+	sex             byte // L, P or 0
+	gone            bool // removed
 }
 
 const unknownDay = math.MinInt32
@@ -47,7 +47,7 @@ func sexOf(s string) byte {
 	return 0
 }
 
-var secrecyBits = map[domain.Secrecy]uint8{
+var confidentialityBits = map[domain.ConfidentialityGroup]uint8{
 	domain.SecretABH: 1, domain.SecretNAPZA: 2, domain.SecretHIV: 4, domain.SecretTPPO: 8,
 }
 
@@ -55,10 +55,10 @@ var secrecyBits = map[domain.Secrecy]uint8{
 // hides it too.
 const otherSecret = 128
 
-func secrets(groups []domain.Secrecy) uint8 {
+func secrets(groups []domain.ConfidentialityGroup) uint8 {
 	var set uint8
 	for _, g := range groups {
-		set |= cmp.Or(secrecyBits[g], otherSecret)
+		set |= cmp.Or(confidentialityBits[g], otherSecret)
 	}
 	return set
 }

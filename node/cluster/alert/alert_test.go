@@ -213,7 +213,7 @@ func TestFailuresNameTheCauseAndNobody(t *testing.T) {
 	}
 }
 
-// Faults only reads text: nothing here is dialled.
+// FieldErrors only reads text: nothing here is dialled.
 func TestWrongSettings(t *testing.T) {
 	const relay, from, site = "smtp://relay.test:25", "s@balai.test", "https://balai.test"
 	for s, field := range map[alert.Settings]string{
@@ -234,7 +234,7 @@ func TestWrongSettings(t *testing.T) {
 		{Gateway: "http://gateway.test", SignIn: site}:                      "call-gateway",
 		{Gateway: "https://gateway.test/?key=rahasia", SignIn: site}:        "call-gateway",
 	} {
-		if got := s.Faults(); len(got) != 1 || got[0].Field != field || strings.Contains(got[0].Words, "rahasia") {
+		if got := s.FieldErrors(); len(got) != 1 || got[0].Field != field || strings.Contains(got[0].Words, "rahasia") {
 			t.Errorf("%+v: %v", s, got)
 		}
 	}

@@ -36,10 +36,10 @@ type Dialer interface {
 	DialContext(ctx context.Context, network, addr string) (net.Conn, error)
 }
 
-// Faults returns all that is wrong with s, by the names of the settings. No fault repeats a
+// FieldErrors returns all that is wrong with s, by the names of the settings. No fault repeats a
 // value, because somebody may have typed a password into it.
-func (s Settings) Faults() (faults []domain.Fault) {
-	fault := func(field, words string) { faults = append(faults, domain.Fault{Field: field, Words: words}) }
+func (s Settings) FieldErrors() (faults []domain.FieldError) {
+	fault := func(field, words string) { faults = append(faults, domain.FieldError{Field: field, Words: words}) }
 	relay, ok := parseRelay(s.Relay)
 	switch {
 	case s.Relay == "" && s.From+s.PasswordFile != "":

@@ -94,7 +94,7 @@ type progress struct {
 func New(c Config) *Exchange { return &Exchange{cfg: c, bell: make(chan struct{}, 1)} }
 
 // Ring has Run look at once.
-func (x *Exchange) Ring() { loop.Ring(x.bell) }
+func (x *Exchange) Ring() { loop.Wake(x.bell) }
 
 // View returns what the members announce now.
 func (x *Exchange) View() View { return x.cfg.Members.Announcements(x.cfg.Topic) }

@@ -110,9 +110,9 @@ func (f Facts) isPaused() bool {
 }
 
 // copyMayWait reports whether a backup peer is off as planned while another one takes the new work.
-func (f Facts) copyMayWait(peer Keeper) bool {
+func (f Facts) copyMayWait(peer BackupPeer) bool {
 	return !peer.Until.IsZero() && peer.Trouble != KeeperFull && f.isExcused(peer.Balai) &&
-		slices.ContainsFunc(f.Backup.Keeping.Keepers, func(k Keeper) bool { return !f.isExcused(k.Balai) })
+		slices.ContainsFunc(f.Backup.Keeping.BackupPeers, func(k BackupPeer) bool { return !f.isExcused(k.Balai) })
 }
 
 // The findings that follow from a planned absence: of the balai concerned, of the majority, and of this node.

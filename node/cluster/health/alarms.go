@@ -93,8 +93,8 @@ func (w *Watcher) majorityWillReturn() bool {
 	return 2*(w.last.Group.Reachable+len(returning)) > w.last.Group.Voters
 }
 
-// criticalCause returns the cause of the first critical ailment that counts, or "".
-func criticalCause(ailments []Ailment, counts func(Ailment) bool) EventCause {
-	first, _ := domain.First(ailments, func(a Ailment) bool { return a.Severity == Grave && counts(a) })
+// criticalCause returns the cause of the first critical finding that counts, or "".
+func criticalCause(findings []Finding, counts func(Finding) bool) EventCause {
+	first, _ := domain.First(findings, func(a Finding) bool { return a.Severity == Grave && counts(a) })
 	return EventCause(first.Code)
 }

@@ -21,11 +21,11 @@ type check struct {
 	page     string        // the page with the button for that step
 	call     bool          // people should telephone the balai concerned, or else the voters that are silent
 	known    func(Facts) bool
-	find     func(Facts, *History) []finding
+	find     func(Facts, *History) []observation
 }
 
-// finding is a fault that was found.
-type finding struct {
+// observation is a fault that was found.
+type observation struct {
 	about    domain.BalaiCode // the balai concerned, if not this node
 	title    string
 	evidence string
@@ -37,16 +37,16 @@ type finding struct {
 	repeats  subject  // the finding of another node that this one passes on
 }
 
-// findingIf returns one finding if bad is true, and none otherwise.
-func findingIf(bad bool, title, evidence string) []finding {
+// observationIf returns one finding if bad is true, and none otherwise.
+func observationIf(bad bool, title, evidence string) []observation {
 	if !bad {
 		return nil
 	}
-	return []finding{{title: title, evidence: evidence}}
+	return []observation{{title: title, evidence: evidence}}
 }
 
 // graveIf raises the finding, if there is one, to Grave.
-func graveIf(grave bool, found []finding) []finding {
+func graveIf(grave bool, found []observation) []observation {
 	if grave && found != nil {
 		found[0].severity = Grave
 	}
@@ -87,7 +87,7 @@ type sample struct {
 
 // fault is a finding that lasts.
 type fault struct {
-	finding
+	observation
 	check *check
 	since time.Time
 	told  bool
@@ -103,7 +103,7 @@ func (h *History) Examine(f Facts) Checkup {
 		Version:  f.Version,
 		At:       f.Now,
 		Left:     f.Left,
-		Ailments: []Ailment{},
+		Findings: []Finding{},
 		Balais:   contacts(f),
 		Alone:    alone(f, h),
 
@@ -151,7 +151,7 @@ func (h *History) Examine(f Facts) Checkup {
 		}
 		c.Checked = append(c.Checked, k.code)
 		for _, found := range k.find(f, h) {
-			all = append(all, &fault{finding: found, check: k})
+			all = append(all, &fault{observation: found, check: k})
 		}
 	}
 	all = withoutEchoes(withoutPlanned(f, all))
@@ -174,10 +174,10 @@ func (h *History) Examine(f Facts) Checkup {
 	}
 	for _, x := range all {
 		if len(explains[x]) > 0 || x.told && len(x.roots) == 0 { // a cause appears as soon as one of its effects is due
-			c.Ailments = append(c.Ailments, x.ailment(f, explains[x]))
+			c.Findings = append(c.Findings, x.finding(f, explains[x]))
 		}
 	}
-	slices.SortStableFunc(c.Ailments, func(a, b Ailment) int {
+	slices.SortStableFunc(c.Findings, func(a, b Finding) int {
 		return cmp.Compare(a.Severity, b.Severity) // "critical" sorts before "warning"
 	})
 	c.Lamp, c.Title = verdict(c)
@@ -253,10 +253,10 @@ func rootsOf(causes []string, about domain.BalaiCode, all []*fault) (roots []*fa
 
 func (x *fault) worst() Severity { return cmp.Or(x.severity, x.check.severity) }
 
-func (x *fault) ailment(f Facts, explains []string) Ailment {
+func (x *fault) finding(f Facts, explains []string) Finding {
 	k := x.check
 	slices.Sort(explains)
-	a := Ailment{
+	a := Finding{
 		Code:     k.code,
 		Severity: x.worst(),
 		Balai:    x.about,
@@ -287,17 +287,17 @@ func (x *fault) ailment(f Facts, explains []string) Ailment {
 var isolatingFaults = []string{"network.down", "wan.cut", "quorum.lost", "group.leaderless"}
 
 func verdict(c Checkup) (Lamp, string) {
-	if !c.Left.IsZero() && len(c.Ailments) == 0 {
+	if !c.Left.IsZero() && len(c.Findings) == 0 {
 		return Healthy, leftTitle
 	}
-	if open := len(c.Unready()); open > 0 && len(c.Ailments) == 0 {
+	if open := len(c.Unready()); open > 0 && len(c.Findings) == 0 {
 		return Healthy, fmt.Sprintf("The node runs, but the balai is not ready: %d of %d items open.", open, len(c.Readiness))
 	}
-	if len(c.Ailments) == 0 {
+	if len(c.Findings) == 0 {
 		return Healthy, "Everything works."
 	}
-	title := c.Ailments[0].Title
-	if more := len(c.Ailments) - 1; more > 0 {
+	title := c.Findings[0].Title
+	if more := len(c.Findings) - 1; more > 0 {
 		title = fmt.Sprintf("%s; and %d more", title, more)
 	}
 	switch {

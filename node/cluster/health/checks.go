@@ -27,8 +27,8 @@ var strandedChecks = []check{
 		known:    stranded,
 		impact:   "The node cannot start, so nobody can work here.",
 		step:     "Fix what is named, or name another folder with --dir.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Stranded.Folder != "", "The data folder cannot be used", f.Stranded.Folder)
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Stranded.Folder != "", "The data folder cannot be used", f.Stranded.Folder)
 		},
 	},
 	{
@@ -39,8 +39,8 @@ var strandedChecks = []check{
 		impact:   "The node cannot start, so nobody can work here.",
 		step:     "Fix the settings that are named.",
 		command:  "run",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Stranded.Settings != "", "The settings are wrong", f.Stranded.Settings)
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Stranded.Settings != "", "The settings are wrong", f.Stranded.Settings)
 		},
 	},
 	{
@@ -51,8 +51,8 @@ var strandedChecks = []check{
 		impact:   "The node cannot start, so nobody can work here.",
 		step:     "Unlock the node with the recovery sheet from the safe, or bring back the file or the credential of the root key.",
 		command:  "restore",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Stranded.Key != "", "The root key cannot be read", f.Stranded.Key)
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Stranded.Key != "", "The root key cannot be read", f.Stranded.Key)
 		},
 	},
 	{
@@ -63,8 +63,8 @@ var strandedChecks = []check{
 		impact:   "A node runs on this folder, or hangs, and does not answer here.",
 		step:     "Find the other serasi process and end it; then start the node once.",
 		command:  "run",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Stranded.Locked, "Another process holds the database", "the lock of node.db is taken")
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Stranded.Locked, "Another process holds the database", "the lock of node.db is taken")
 		},
 	},
 	{
@@ -74,8 +74,8 @@ var strandedChecks = []check{
 		causes:   []string{"node.locked"},
 		impact:   "The node cannot start, so nobody can work here.",
 		step:     "End the other program, or give the node another address.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Stranded.Ports != "", "Another program holds an address of the node", f.Stranded.Ports)
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Stranded.Ports != "", "Another program holds an address of the node", f.Stranded.Ports)
 		},
 	},
 }
@@ -103,16 +103,17 @@ var diskChecks = []check{
 	{
 		code: "disk.full", severity: Grave, known: disk, impact: nothingWritten,
 		step: "Free some space on the disk of the data folder, or lower the setting min-free. The node resumes by itself.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			if f.Disk.LacksInodes() && !f.Disk.Full {
-				return []finding{{
+				return []observation{{
 					title:    "The disk is full: no file can be created",
 					evidence: inodeWords(f),
 					impact:   "Backups, uploads and incoming case files fail until this is fixed.",
 					step:     inodesStep,
 				}}
 			}
-			return findingIf(f.Disk.Full, "The disk is full: nothing is written", fmt.Sprintf("%s; %s must stay free (min-free)", roomWords(f), size(f.Disk.Reserve)))
+			return observationIf(f.Disk.Full, "The disk is full: nothing is written",
+				fmt.Sprintf("%s; %s must stay free (min-free)", roomWords(f), size(f.Disk.Reserve)))
 		},
 	},
 	{
@@ -123,12 +124,12 @@ var diskChecks = []check{
 		impact:   nothingYet,
 		causes:   []string{"disk.full"},
 		step:     "Free some space on the disk of the data folder.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			d := f.Disk
-			found := findingIf(d.Free*5 < d.Total && d.Free < roomWarning, "The disk is getting full", roomWords(f))
+			found := observationIf(d.Free*5 < d.Total && d.Free < roomWarning, "The disk is getting full", roomWords(f))
 			hasFewInodes := d.FreeInodes*10 < d.Inodes && d.FreeInodes < inodesWarning
 			if found == nil && hasFewInodes {
-				return []finding{{title: "The disk is getting full", evidence: inodeWords(f), step: inodesStep}}
+				return []observation{{title: "The disk is getting full", evidence: inodeWords(f), step: inodesStep}}
 			}
 			return graveIf(d.Free*10 < d.Total && d.Free < roomCritical, found)
 		},
@@ -136,17 +137,17 @@ var diskChecks = []check{
 	{
 		code: "disk.filling", severity: Mild, known: disk, impact: nothingYet, causes: []string{"disk.full", "disk.low"},
 		step: "Find what grows, or give the node a larger disk.",
-		find: func(f Facts, h *History) []finding {
+		find: func(f Facts, h *History) []observation {
 			rate := h.perDay(f)
-			return findingIf(rate > 0 && float64(f.Disk.Free) < 7*rate, "The disk will be full within a week",
+			return observationIf(rate > 0 && float64(f.Disk.Free) < 7*rate, "The disk will be full within a week",
 				fmt.Sprintf("%s free; %s fewer each day", size(f.Disk.Free), size(uint64(rate))))
 		},
 	},
 	{
 		code: "disk.stalled", severity: Grave, known: disk, after: time.Second, impact: nothingAtAll,
 		step: "Look at the disk and its cable. The node goes on by itself as soon as the disk answers.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Disk.hangs(), "The disk does not answer", fmt.Sprintf("a write has not come back for %s", span(f.Disk.Hanging)))
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Disk.hangs(), "The disk does not answer", fmt.Sprintf("a write has not come back for %s", span(f.Disk.Hanging)))
 		},
 	},
 	{
@@ -157,9 +158,10 @@ var diskChecks = []check{
 		impact:   slowPages,
 		causes:   []string{"disk.full", "disk.stalled"},
 		step:     "Check what else writes to this disk, and whether it reports errors.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			worst := max(f.Disk.WriteP99, f.Disk.AppendP99)
-			found := findingIf(worst > 500*time.Millisecond, "The disk is slow", fmt.Sprintf("one write in a hundred takes longer than %s", span(worst)))
+			found := observationIf(worst > 500*time.Millisecond, "The disk is slow",
+				fmt.Sprintf("one write in a hundred takes longer than %s", span(worst)))
 			return graveIf(worst > 5*time.Second, found)
 		},
 	},
@@ -170,8 +172,8 @@ var diskChecks = []check{
 		impact:   nothingAtAll,
 		causes:   []string{"disk.full", "disk.stalled"},
 		step:     "Restart the node; if it stops again, look at the disk.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Store.Stopped, "The database stopped after a failed write", "a write to node.db failed")
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Store.Stopped, "The database stopped after a failed write", "a write to node.db failed")
 		},
 	},
 }
@@ -188,13 +190,14 @@ var machineChecks = []check{
 		known:    func(f Facts) bool { return f.Clock != nil && f.Clock.Known },
 		impact:   wrongClock,
 		step:     "Set the clock of this machine, and synchronise it with NTP.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			ahead := f.Clock.Ahead
 			side := "ahead"
 			if ahead < 0 {
 				side = "behind"
 			}
-			found := findingIf(ahead.Abs() > 30*time.Second || f.Clock.Refuses, "The clock of this machine is wrong", fmt.Sprintf("%s %s of the other balai", span(ahead), side))
+			found := observationIf(ahead.Abs() > 30*time.Second ||
+				f.Clock.Refuses, "The clock of this machine is wrong", fmt.Sprintf("%s %s of the other balai", span(ahead), side))
 			return graveIf(ahead.Abs() >= signInSkew || f.Clock.Refuses, found)
 		},
 	},
@@ -204,8 +207,8 @@ var machineChecks = []check{
 		known:    func(f Facts) bool { return f.Clock != nil },
 		impact:   wrongClock,
 		step:     "Take the clock setting out of the settings: it is for rehearsals.",
-		find: func(f Facts, _ *History) []finding {
-			found := findingIf(f.Clock.Moved != 0, "The clock is moved for a test", fmt.Sprintf("by %s", span(f.Clock.Moved)))
+		find: func(f Facts, _ *History) []observation {
+			found := observationIf(f.Clock.Moved != 0, "The clock is moved for a test", fmt.Sprintf("by %s", span(f.Clock.Moved)))
 			return graveIf(f.Clock.Moved.Abs() >= signInSkew && !f.Rehearsal, found) // a rehearsal asks for no codes
 		},
 	},
@@ -216,9 +219,10 @@ var machineChecks = []check{
 		known:    func(f Facts) bool { return f.Machine != nil && f.Machine.Memory > 0 },
 		impact:   "Pages take long; the system may end the node.",
 		step:     "Check what else runs on this machine.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			m := f.Machine
-			found := findingIf(m.Available*10 < m.Memory, "Memory is short", fmt.Sprintf("%s of %s available", size(m.Available), size(m.Memory)))
+			found := observationIf(m.Available*10 < m.Memory, "Memory is short",
+				fmt.Sprintf("%s of %s available", size(m.Available), size(m.Memory)))
 			return graveIf(m.Available*20 < m.Memory, found)
 		},
 	},
@@ -229,8 +233,9 @@ var machineChecks = []check{
 		causes:   []string{"disk.full", "disk.stalled", "disk.slow", "memory.low"},
 		impact:   "People are interrupted; what they typed is kept.",
 		step:     "Read why it ended in the log of the last hour.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Machine.Starts > 3, "The node starts again and again", fmt.Sprintf("%d starts in the last hour", f.Machine.Starts))
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Machine.Starts > 3, "The node starts again and again",
+				fmt.Sprintf("%d starts in the last hour", f.Machine.Starts))
 		},
 	},
 	{
@@ -241,15 +246,16 @@ var machineChecks = []check{
 		impact:   slowPages,
 		step:     "Save a support bundle, then restart the node.",
 		command:  "support",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Machine.Goroutines > 20_000, "The node does more at once than it ever should", fmt.Sprintf("%d goroutines", f.Machine.Goroutines))
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Machine.Goroutines > 20_000, "The node does more at once than it ever should",
+				fmt.Sprintf("%d goroutines", f.Machine.Goroutines))
 		},
 	},
 	{
 		code: "key.loose", severity: Mild, known: func(f Facts) bool { return f.Machine != nil },
 		impact: nothingYet, step: "Protect the root key with the TPM chip or a passphrase.", command: "root-key protect",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Machine.LoosePlain, "The root key lies unprotected on the disk", "whoever takes the disk reads all cases")
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Machine.LoosePlain, "The root key lies unprotected on the disk", "whoever takes the disk reads all cases")
 		},
 	},
 	sheetFileCheck,
@@ -260,7 +266,7 @@ var machineChecks = []check{
 		known:    func(f Facts) bool { return f.Machine != nil && f.Machine.hasCertificate() },
 		impact:   "From that day on browsers do not open the pages.",
 		step:     "Put a new certificate in the place of the old one; the node reads it by itself.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			return endingCertificate(*f.Machine)
 		},
 	},
@@ -271,8 +277,8 @@ var machineChecks = []check{
 		known:    func(f Facts) bool { return f.Machine != nil },
 		impact:   onlyLocal,
 		step:     "Look at the cable and the switch of this machine.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Machine.NoNetwork, "This machine has no network", "no interface but the loopback has an address")
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Machine.NoNetwork, "This machine has no network", "no interface but the loopback has an address")
 		},
 	},
 }

@@ -59,7 +59,7 @@ var copyChecks = []check{
 		known:    hasSecondCopy,
 		impact:   copyImpact,
 		step:     "Connect and mount the disk. On a new disk, create that folder empty, and let the node's user write to it.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			c := f.Backup.Copy
 			title, evidence := "The disk for the second copy is not the right one", ""
 			switch c.Trouble {
@@ -74,7 +74,7 @@ var copyChecks = []check{
 				evidence = fmt.Sprintf("the folder %s holds files that this node did not write", c.Folder)
 			default:
 			}
-			return findingIf(c.Trouble.IsAbsence(), title, evidence)
+			return observationIf(c.Trouble.IsAbsence(), title, evidence)
 		},
 	},
 	{
@@ -83,14 +83,14 @@ var copyChecks = []check{
 		known:    hasSecondCopy,
 		impact:   copyImpact,
 		step:     "Fix the cause, or replace that disk. The node tries again by itself.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			evidence, failed := map[CopyTrouble]string{
 				CopyReadOnly: "the node may not write there: check the folder's owner, and ReadWritePaths of the service",
 				CopyFull:     "the disk is full, or its quota is used up",
 				CopyTooLarge: "a backup is too large for that file system; FAT32 ends at 4 GiB",
 				CopyFailed:   "the log of the node has the cause",
 			}[f.Backup.Copy.Trouble]
-			return findingIf(failed, "The second copy of the backups failed", evidence)
+			return observationIf(failed, "The second copy of the backups failed", evidence)
 		},
 	},
 	{
@@ -99,9 +99,9 @@ var copyChecks = []check{
 		known:    hasSecondCopy,
 		impact:   "If both are on one disk, they are lost together. The copy is still made.",
 		step:     "Check with lsblk or zpool status that the disks differ, or use a network share.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			evidence := fmt.Sprintf("the node cannot tell whether the folder %s shares a disk with the data", f.Backup.Copy.Folder)
-			return findingIf(f.Backup.Copy.DiskUnknown, "The disk of the second copy is unknown", evidence)
+			return observationIf(f.Backup.Copy.DiskUnknown, "The disk of the second copy is unknown", evidence)
 		},
 	},
 	{
@@ -111,9 +111,10 @@ var copyChecks = []check{
 		causes:   []string{"clock.off", "backup.old", "backup.copy-missing", "backup.copy-failed"},
 		impact:   copyImpact,
 		step:     "Check that the disk or the share answers.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			age := f.Backup.Copy.Age
-			return findingIf(age > copyAgeMost, "The second copy of the backups is old", fmt.Sprintf("it has had no new backup for %s", span(age)))
+			return observationIf(age > copyAgeMost, "The second copy of the backups is old",
+				fmt.Sprintf("it has had no new backup for %s", span(age)))
 		},
 	},
 }

@@ -28,9 +28,9 @@ var damageChecks = []check{
 		impact:   "Those documents cannot be opened.",
 		step:     "The node fetches them from its backups or its backup peers. Ask a backup peer that is off to switch on.",
 		command:  "keeper list",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			count := f.Store.DamagedDocuments
-			return findingIf(count > 0, "Documents are damaged or missing", fmt.Sprintf("documents that wait for a good copy: %d", count))
+			return observationIf(count > 0, "Documents are damaged or missing", fmt.Sprintf("documents that wait for a good copy: %d", count))
 		},
 	},
 	{
@@ -40,11 +40,11 @@ var damageChecks = []check{
 		causes:   []string{"store.damaged", "documents.damaged"},
 		impact:   nothingYet,
 		step:     "Check the disk with smartctl, and replace it if this happens again.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			at := f.Store.Repaired
 			isRecent := !at.IsZero() && domain.Elapsed(f.Now, at) < repairShownFor
 			evidence := fmt.Sprintf("it was in %s, %s ago", f.Store.RepairedFile, span(domain.Since(f.Now, at)))
-			return findingIf(isRecent, "The node has repaired a damaged file", evidence)
+			return observationIf(isRecent, "The node has repaired a damaged file", evidence)
 		},
 	},
 	{
@@ -55,22 +55,22 @@ var damageChecks = []check{
 		impact:   "The node does not run, so nobody can work here.",
 		step:     "Fix what is named, and start the node again.",
 		command:  "run",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			title := fmt.Sprintf("The node failed %s ago", span(domain.Since(f.Now, f.Stranded.FailedAt)))
-			return findingIf(f.Stranded.Failure != "", title, f.Stranded.Failure)
+			return observationIf(f.Stranded.Failure != "", title, f.Stranded.Failure)
 		},
 	},
 }
 
-func findDamagedStore(f Facts, _ *History) []finding {
+func findDamagedStore(f Facts, _ *History) []observation {
 	if f.Store.Damaged == 0 {
 		return nil
 	}
-	found := finding{title: "The database is damaged", evidence: f.Store.Source.words(f.Now)}
+	found := observation{title: "The database is damaged", evidence: f.Store.Source.words(f.Now)}
 	if f.Store.Source.Until.IsZero() {
 		found.step = "Bring the newest backup to this machine, and name it after the command."
 	}
-	return []finding{found}
+	return []observation{found}
 }
 
 func (s RepairSource) words(now time.Time) string {

@@ -36,8 +36,8 @@ func deserted(f Facts) bool {
 }
 
 // eachPeer makes a check of all peers from a check of one.
-func eachPeer(find func(Facts, Peer) []finding) func(Facts, *History) []finding {
-	return func(f Facts, _ *History) (out []finding) {
+func eachPeer(find func(Facts, Peer) []observation) func(Facts, *History) []observation {
+	return func(f Facts, _ *History) (out []observation) {
 		for _, p := range f.Peers {
 			for _, x := range find(f, p) {
 				x.about = p.Code
@@ -49,8 +49,8 @@ func eachPeer(find func(Facts, Peer) []finding) func(Facts, *History) []finding 
 }
 
 // needsUpgrade is reported at once, because that member's own node cannot tell its admin.
-func needsUpgrade(p Peer) finding {
-	return finding{
+func needsUpgrade(p Peer) observation {
+	return observation{
 		title:    fmt.Sprintf("%s must upgrade before referrals go on", p.Code),
 		evidence: "it runs SERASI 0.9 or earlier, and gets no case files or entries",
 		step:     "Phone its IT admin, and ask for an upgrade. That server does not show this warning.",
@@ -60,9 +60,9 @@ func needsUpgrade(p Peer) finding {
 }
 
 // silentPeers finds the silent peers among the voters, or among the others.
-func silentPeers(voters bool) func(Facts, *History) []finding {
-	return eachPeer(func(f Facts, p Peer) []finding {
-		return findingIf(p.Voter == voters && p.Silent(f), fmt.Sprintf("%s does not answer", p.Code), p.evidence())
+func silentPeers(voters bool) func(Facts, *History) []observation {
+	return eachPeer(func(f Facts, p Peer) []observation {
+		return observationIf(p.Voter == voters && p.Silent(f), fmt.Sprintf("%s does not answer", p.Code), p.evidence())
 	})
 }
 
@@ -95,15 +95,15 @@ var groupChecks = []check{
 		impact:   onlyLocal,
 		step:     "Ask the federation officers to approve this balai, and read them the fingerprint.",
 		command:  "status",
-		find: func(Facts, *History) []finding {
-			return findingIf(true, "This node waits for the officers to admit it", "it is not a member of the federation yet")
+		find: func(Facts, *History) []observation {
+			return observationIf(true, "This node waits for the officers to admit it", "it is not a member of the federation yet")
 		},
 	},
 	{
 		code: "member.out", severity: Grave, after: 10 * time.Second, known: grouped,
 		impact: onlyLocal, command: "restore",
 		step: "Ask the federation officers why. If they revoked this balai, or one of its keys was replaced after the backup that this node comes from, return with a new invitation.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			refuse := 0
 			for _, p := range f.Peers {
 				if p.Refuses {
@@ -112,16 +112,16 @@ var groupChecks = []check{
 			}
 			const title = "The federation does not take the key of this node"
 			if f.Group.Keyless {
-				return findingIf(true, title, "it has another signing key of this balai, newer than this disk")
+				return observationIf(true, title, "it has another signing key of this balai, newer than this disk")
 			}
 			if 2*refuse <= len(f.Peers) && f.missedNewKeys() {
-				return []finding{{
+				return []observation{{
 					title:    "This node does not know the present keys of the other balai",
 					evidence: fmt.Sprintf("the last event here is %s old", span(f.Group.Applied)),
 					step:     "They replaced their keys while it was off. Ask one of them for a new invitation.",
 				}}
 			}
-			return findingIf(2*refuse > len(f.Peers), title, fmt.Sprintf("%d of %d balai end every connection from here", refuse, len(f.Peers)))
+			return observationIf(2*refuse > len(f.Peers), title, fmt.Sprintf("%d of %d balai end every connection from here", refuse, len(f.Peers)))
 		},
 	},
 	{
@@ -136,8 +136,9 @@ var groupChecks = []check{
 	{
 		code: "address.refused", severity: Mild, causes: []string{"network.down", "address.lost"}, known: addressed,
 		impact: nothingYet, step: "Fix advertise in the settings. Another balai tests the address before it takes effect.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Address.Refused != "", "The address in the settings does not lead here", fmt.Sprintf("nobody found this node at %s; %s stays in force", f.Address.Refused, f.Address.At))
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Address.Refused != "", "The address in the settings does not lead here",
+				fmt.Sprintf("nobody found this node at %s; %s stays in force", f.Address.Refused, f.Address.At))
 		},
 	},
 	{
@@ -149,8 +150,8 @@ var groupChecks = []check{
 		impact:   onlyLocal,
 		step:     "Check the internet connection: router, credit, provider. If it works, the other nodes are off: phone them.",
 		page:     "/pantau",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(cutOff(f) && f.expectedPeers() > 1 && !deserted(f), "No other balai can be reached from here",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(cutOff(f) && f.expectedPeers() > 1 && !deserted(f), "No other balai can be reached from here",
 				fmt.Sprintf("none of %d balai was heard for %s", len(f.Peers), span(sinceLastContact(f))))
 		},
 	},
@@ -197,8 +198,8 @@ var groupChecks = []check{
 		impact:   "That balai learns of no handoff; if it votes, one voter fewer can be counted on.",
 		step:     "Phone that balai: is its node on? If so, serasi doctor there says what is wrong.",
 		page:     "/pantau",
-		find: eachPeer(func(f Facts, p Peer) []finding {
-			return findingIf(p.failsToFollow(f) && !p.Silent(f), fmt.Sprintf("%s does not follow the ledger", p.Code), astrayEvidence(f))
+		find: eachPeer(func(f Facts, p Peer) []observation {
+			return observationIf(p.failsToFollow(f) && !p.Silent(f), fmt.Sprintf("%s does not follow the ledger", p.Code), astrayEvidence(f))
 		}),
 	},
 	{
@@ -211,8 +212,8 @@ var groupChecks = []check{
 		impact:   "Handoffs to that balai may wait; if it votes, one voter fewer can be counted on.",
 		step:     "Phone that balai: its own node says what is wrong.",
 		page:     "/pantau",
-		find: eachPeer(func(f Facts, p Peer) []finding {
-			return findingIf(p.Degraded && !p.Silent(f),
+		find: eachPeer(func(f Facts, p Peer) []observation {
+			return observationIf(p.Degraded && !p.Silent(f),
 				fmt.Sprintf("%s says that it cannot do its work", p.Code),
 				"its disk, its ledger or its clock; or it was recently without a relay")
 		}),
@@ -226,8 +227,9 @@ var groupChecks = []check{
 		impact:   onlyLocal,
 		step:     waitForVoters,
 		page:     "/pantau",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.majorityLost(), "The majority of the voters is lost", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.majorityLost(), "The majority of the voters is lost",
+				fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
 	},
 	{
@@ -239,8 +241,9 @@ var groupChecks = []check{
 		impact:   onlyLocal,
 		step:     "Wait for an election. If there is none, look at the voters, and run serasi restore.",
 		page:     "/pantau",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Leader == "", "Nobody leads the ledger", fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.Leader == "", "Nobody leads the ledger",
+				fmt.Sprintf("%d of %d voters reachable from here", f.Group.Reachable, f.Group.Voters))
 		},
 	},
 	{
@@ -252,9 +255,9 @@ var groupChecks = []check{
 		impact:   nothingYet,
 		step:     "Get those voters back before another one fails.",
 		page:     "/pantau",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			failed, left := spareVoters(f)
-			found := findingIf(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left",
+			found := observationIf(f.Group.Voters >= 3 && failed > 0 && left <= 1, "Few voters are left",
 				fmt.Sprintf("%d of %d voters are silent or unhealthy", failed, f.Group.Voters))
 			return graveIf(left <= 0, found)
 		},
@@ -267,9 +270,9 @@ var groupChecks = []check{
 		impact:   "Handoffs may take some seconds longer.",
 		step:     "Check the connections and disks of the voters.",
 		page:     "/pantau",
-		find: func(_ Facts, h *History) []finding {
+		find: func(_ Facts, h *History) []observation {
 			n := h.Elections()
-			return findingIf(n >= 3, "The leader of the ledger changes often", fmt.Sprintf("%d elections in the last hour", n))
+			return observationIf(n >= 3, "The leader of the ledger changes often", fmt.Sprintf("%d elections in the last hour", n))
 		},
 	},
 	{
@@ -279,8 +282,8 @@ var groupChecks = []check{
 		impact:   onlyLocal,
 		step:     "Let this node return as a new instance; its cases stay.",
 		command:  "restore",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.reason() == participation.Superseded, "The federation was recovered without this node",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.reason() == participation.Superseded, "The federation was recovered without this node",
 				fmt.Sprintf("federation officers began a new group of voters; this node stopped at event %d", f.Group.Event))
 		},
 	},
@@ -293,8 +296,8 @@ var groupChecks = []check{
 		impact:  onlyLocal,
 		step:    "Restart the node; if it halts again, keep a support bundle and ask for help.",
 		command: "support",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Halted != "", "The ledger is not followed here any more",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.Halted != "", "The ledger is not followed here any more",
 				"replication stopped; the log of the node has the cause")
 		},
 	},
@@ -305,8 +308,9 @@ var groupChecks = []check{
 		impact:   "Shared cases cannot be edited here.",
 		step:     "Keep the data folder as it is, and do not rejoin: this history may be the right one. Tell the federation officers.",
 		command:  "support",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Diverged || f.Group.Foreign, "This node's ledger differs from that of the others", fmt.Sprintf("at event %d", f.Group.Event))
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.Diverged ||
+				f.Group.Foreign, "This node's ledger differs from that of the others", fmt.Sprintf("at event %d", f.Group.Event))
 		},
 	},
 	{
@@ -317,8 +321,8 @@ var groupChecks = []check{
 		impact:   nothingYet,
 		step:     "Tell the federation officers and that balai at once. Either history may be the right one: compare with a third balai.",
 		page:     "/pantau",
-		find: eachPeer(func(f Facts, p Peer) []finding {
-			return findingIf(p.Odd,
+		find: eachPeer(func(f Facts, p Peer) []observation {
+			return observationIf(p.Odd,
 				fmt.Sprintf("The history of %s differs from ours", p.Code),
 				fmt.Sprintf("it says that it has event %d", p.Event))
 		}),
@@ -326,8 +330,8 @@ var groupChecks = []check{
 	{
 		code: "version.old", severity: Grave, known: grouped,
 		impact: onlyLocal, step: "Upgrade this node to the version of the others.", command: "version",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Newer, "This node is too old for the federation", fmt.Sprintf("it runs version %s", f.Version))
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.Newer, "This node is too old for the federation", fmt.Sprintf("it runs version %s", f.Version))
 		},
 	},
 	{
@@ -338,11 +342,11 @@ var groupChecks = []check{
 		impact:   nothingYet,
 		step:     "Upgrade the older of the two. A new ledger version is refused while a member is known to lack it.",
 		command:  "version",
-		find: eachPeer(func(f Facts, p Peer) []finding {
+		find: eachPeer(func(f Facts, p Peer) []observation {
 			if p.NeedsUpgrade {
-				return []finding{needsUpgrade(p)}
+				return []observation{needsUpgrade(p)}
 			}
-			return findingIf(p.Version != "" && p.Version != f.Version,
+			return observationIf(p.Version != "" && p.Version != f.Version,
 				fmt.Sprintf("%s runs another version of the program", p.Code),
 				fmt.Sprintf("version %s there, and %s here", releases.Numbered(p.Version), f.Version))
 		}),
@@ -356,15 +360,16 @@ var groupChecks = []check{
 		impact:   "What others did lately is not shown here yet.",
 		step:     "Wait; the node catches up by itself. Check its connection if the number grows.",
 		page:     "/pantau",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			behind := f.Group.Lag
 			if f.Group.Newest > f.Group.Event {
 				behind = max(behind, f.Group.Newest-f.Group.Event)
 			}
 			if f.foundAstray(f.Balai) {
-				return findingIf(true, "This node is behind the ledger", astrayEvidence(f))
+				return observationIf(true, "This node is behind the ledger", astrayEvidence(f))
 			}
-			return findingIf(behind > cmp.Or(f.Behind, 1000), "This node is behind the ledger", fmt.Sprintf("%d entries are missing here", behind))
+			return observationIf(behind > cmp.Or(f.Behind, 1000), "This node is behind the ledger",
+				fmt.Sprintf("%d entries are missing here", behind))
 		},
 	},
 	{
@@ -375,9 +380,10 @@ var groupChecks = []check{
 		impact:   "After 14 days without news only addenda are possible on cases that the ledger knows.",
 		step:     "Restore the connection to the other balai.",
 		page:     "/pantau",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			old := f.Group.Applied
-			found := findingIf(old > lease-4*24*time.Hour, "This node has long had no news of the ledger", fmt.Sprintf("the last event here is %s old", span(old)))
+			found := observationIf(old > lease-4*24*time.Hour, "This node has long had no news of the ledger",
+				fmt.Sprintf("the last event here is %s old", span(old)))
 			return graveIf(old > lease, found)
 		},
 	},
@@ -389,8 +395,9 @@ var groupChecks = []check{
 		impact:   "Cases that the ledger knows can be read and not yet edited.",
 		step:     "Wait until the node has caught up with the ledger.",
 		page:     "/pantau",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.Restoring, "Back from a backup and not yet level with the ledger", fmt.Sprintf("at event %d of %d", f.Group.Event, max(f.Group.Event, f.Group.Newest)))
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.Restoring, "Back from a backup and not yet level with the ledger",
+				fmt.Sprintf("at event %d of %d", f.Group.Event, max(f.Group.Event, f.Group.Newest)))
 		},
 	},
 }

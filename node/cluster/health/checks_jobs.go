@@ -15,8 +15,8 @@ var jobChecks = []check{
 		impact:   "People who were erased since are still in that backup.",
 		step:     "Fix the cause, then make a backup.",
 		page:     "/cadangan",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Backup.Expired > 0, "A backup is kept past its time because no new one succeeds",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Backup.Expired > 0, "A backup is kept past its time because no new one succeeds",
 				fmt.Sprintf("it was made %s ago", span(f.Backup.Expired)))
 		},
 	},
@@ -29,8 +29,8 @@ var jobChecks = []check{
 		},
 		impact: "Old data may be kept too long, or damage may go unnoticed.",
 		step:   "Search the node's log for the job's name, and fix the cause. The node tries again by itself.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(len(f.FailingJobs) > 0, "A periodic job keeps failing",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(len(f.FailingJobs) > 0, "A periodic job keeps failing",
 				fmt.Sprintf("these jobs did not finish several times in a row: %s", strings.Join(f.FailingJobs, ", ")))
 		},
 	},

@@ -60,8 +60,8 @@ var ledgerChecks = []check{
 		impact: onlyLocal, page: "/pantau",
 		step: "Keep the data folder as it is. The node returns by itself once most voters answer: phone the silent balai. " +
 			"If they are lost, or no other node votes, run serasi restore.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.reason() == participation.Damaged, "The ledger's files are lost or damaged, so this node does not vote",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.reason() == participation.Damaged, "The ledger's files are lost or damaged, so this node does not vote",
 				fmt.Sprintf("it keeps its %d events until a majority without it has them", f.Group.Event))
 		},
 	},
@@ -69,25 +69,25 @@ var ledgerChecks = []check{
 		code: "ledger.failing", severity: Grave, causes: []string{"ledger.superseded"}, known: grouped,
 		impact: onlyLocal, command: "restore",
 		step: "Have the disk checked or replaced, and tell the federation officers. Then run serasi restore.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.reason() == participation.DamagedAgain, "The ledger's files are damaged again",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.reason() == participation.DamagedAgain, "The ledger's files are damaged again",
 				"the node has already rejoined by itself within the last day")
 		},
 	},
 	{
 		code: "ledger.repaired", severity: Mild, causes: []string{"ledger.damaged", "ledger.failing"}, known: grouped,
 		impact: nothingYet, step: "Have the disk checked: it may be failing.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			ago := domain.Elapsed(f.Now, f.Group.Repaired)
-			return findingIf(ago < repairIsShown, "The node has repaired its ledger",
+			return observationIf(ago < repairIsShown, "The node has repaired its ledger",
 				fmt.Sprintf("it found a damaged file %s ago", span(ago)))
 		},
 	},
 	{
 		code: "ledger.copied", severity: Grave, after: 2 * time.Minute, causes: connectionFaults, known: grouped, call: true,
 		impact: onlyLocal, page: "/pantau", step: waitForVoters,
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.reason() == participation.Copied && f.Group.Leader == "",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.reason() == participation.Copied && f.Group.Leader == "",
 				"This data folder is a copy, so this node does not vote",
 				"it waits until the other voters have a leader, or until all of them answer")
 		},
@@ -97,9 +97,9 @@ var ledgerChecks = []check{
 		impact: onlyLocal, command: "restore",
 		step: "Phone the silent voters and have their nodes started, because one of them may have those events. " +
 			"If none returns, run serasi restore.",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			g := f.Group
-			return findingIf(g.Ahead != "", fmt.Sprintf("%s has ledger events that the running voters lack", g.Ahead),
+			return observationIf(g.Ahead != "", fmt.Sprintf("%s has ledger events that the running voters lack", g.Ahead),
 				fmt.Sprintf("it has shown event %d, and the ledger here ends at event %d; a voter may have been reverted", g.AheadEvent, g.Event))
 		},
 	},
@@ -107,8 +107,8 @@ var ledgerChecks = []check{
 		code: "node.alone", severity: Grave, known: grouped, command: "restore",
 		impact: "Restored cases stay on hold, and no balai can be invited.",
 		step:   "Found the ledger again, or bring an invitation if other balai have joined since the backup.",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Group.reason() == participation.NewInstance && len(f.Peers) == 0,
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Group.reason() == participation.NewInstance && len(f.Peers) == 0,
 				"This node has no ledger, and knows no other member",
 				"it was restored from a backup of a balai that was alone")
 		},
@@ -117,9 +117,9 @@ var ledgerChecks = []check{
 		code: "node.returning", severity: Grave, after: 2 * time.Minute, known: grouped, call: true,
 		causes: append([]string{"node.alone"}, connectionFaults...),
 		impact: onlyLocal, page: "/pantau", step: waitForVoters,
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			isWaiting := f.Group.reason() == participation.NewInstance && f.Group.Leader == "" && f.Group.Halted == ""
-			return findingIf(isWaiting, "The voters have not taken this node in yet",
+			return observationIf(isWaiting, "The voters have not taken this node in yet",
 				"after a restore or rejoin it has no vote, so a majority must answer without it")
 		},
 	},

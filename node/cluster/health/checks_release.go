@@ -12,8 +12,8 @@ var releaseChecks = []check{
 		impact:   "A federation officer has found a fault in this version of the program.",
 		step:     "Ask a federation officer what to watch for, and upgrade as soon as a later release is signed.",
 		command:  "release list",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Release.Withdrawn, "This node runs a release that was withdrawn",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Release.Withdrawn, "This node runs a release that was withdrawn",
 				fmt.Sprintf("a federation officer has withdrawn version %s", f.Version))
 		},
 	},
@@ -26,8 +26,8 @@ var releaseWaits = check{
 	impact:   "Until somebody installs it, this balai lacks its fixes.",
 	step:     "Install it on the node's machine, at a quiet hour.",
 	command:  "upgrade",
-	find: func(f Facts, _ *History) []finding {
-		return findingIf(f.Release.Waits && f.Release.Failures == 0, "A new version of the program has arrived",
+	find: func(f Facts, _ *History) []observation {
+		return observationIf(f.Release.Waits && f.Release.Failures == 0, "A new version of the program has arrived",
 			fmt.Sprintf("the federation officers have signed version %s", f.Release.Fetched))
 	},
 }
@@ -39,13 +39,13 @@ var releaseFailed = check{
 	impact:   "Until it is fixed, this balai stays on its present version.",
 	step:     "Ask a federation officer before you try it. They can withdraw the release.",
 	command:  "release list",
-	find: func(f Facts, _ *History) []finding {
+	find: func(f Facts, _ *History) []observation {
 		r := f.Release
 		title := "The new version of the program failed at another balai"
 		if r.Failed == r.Fetched {
 			title = "The upgrade of this node failed"
 		}
-		return findingIf(r.Waits && r.Failures > 0, title, fmt.Sprintf("version %s did not come up at %d balai", r.Fetched, r.Failures))
+		return observationIf(r.Waits && r.Failures > 0, title, fmt.Sprintf("version %s did not come up at %d balai", r.Fetched, r.Failures))
 	},
 }
 
@@ -56,8 +56,8 @@ var releaseLapsed = check{
 	impact:   "Until somebody installs it, this balai lacks its fixes.",
 	step:     "Ask the federation officers to sign this version again, unless it was withdrawn while this node was away.",
 	command:  "release list",
-	find: func(f Facts, _ *History) []finding {
-		return findingIf(f.Release.Lapsed != "", "A new version of the program needs new signatures",
+	find: func(f Facts, _ *History) []observation {
+		return observationIf(f.Release.Lapsed != "", "A new version of the program needs new signatures",
 			fmt.Sprintf("the signatures on version %s have expired", f.Release.Lapsed))
 	},
 }

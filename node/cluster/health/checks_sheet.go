@@ -15,9 +15,9 @@ var sheetFileCheck = check{
 	impact:   "Whoever takes that file with the disk or a backup reads all cases.",
 	step:     "Print the sheet, type it back from the paper, and delete the file.",
 	command:  "recovery check",
-	find: func(f Facts, _ *History) []finding {
+	find: func(f Facts, _ *History) []observation {
 		path := f.Machine.SheetFile
-		return findingIf(path != "", "The recovery sheet is still a file on this machine", fmt.Sprintf("the file %s exists", path))
+		return observationIf(path != "", "The recovery sheet is still a file on this machine", fmt.Sprintf("the file %s exists", path))
 	},
 }
 
@@ -28,10 +28,10 @@ func (c Checkup) WithSheetFile(path string, now time.Time, l domain.Language) Ch
 		return c
 	}
 	f := Facts{Balai: c.Balai, Now: now, Machine: &Machine{SheetFile: path}}
-	found := fault{finding: sheetFileCheck.find(f, nil)[0], check: &sheetFileCheck, since: now}
-	c.Ailments = append(slices.Clone(c.Ailments), found.ailment(f, nil).In(l))
-	if len(c.Ailments) == 1 {
-		c.Title = c.Ailments[0].Title
+	found := fault{observation: sheetFileCheck.find(f, nil)[0], check: &sheetFileCheck, since: now}
+	c.Findings = append(slices.Clone(c.Findings), found.finding(f, nil).In(l))
+	if len(c.Findings) == 1 {
+		c.Title = c.Findings[0].Title
 	}
 	return c
 }

@@ -29,13 +29,13 @@ const signInSkew = time.Minute
 const wrongClock = "Sign-in can refuse the right code of an authenticator app, and always does from one minute on. Times on papers are wrong."
 
 // leapt finds a ledger whose time is ahead, where officers can set it back or cannot yet.
-func leapt(canSetBack bool) func(Facts, *History) []finding {
-	return func(f Facts, _ *History) []finding {
+func leapt(canSetBack bool) func(Facts, *History) []observation {
+	return func(f Facts, _ *History) []observation {
 		evidence := fmt.Sprintf("%s ahead of the clock of this machine", span(f.Time.Ahead))
 		if f.Clock != nil && f.Clock.Known {
 			evidence = fmt.Sprintf("%s ahead of the voters' clocks", span(f.Time.Ahead))
 		}
-		return findingIf(f.Time.Ahead > 0 && f.Time.CanSetBack == canSetBack, "The ledger's time has leapt ahead", evidence)
+		return observationIf(f.Time.Ahead > 0 && f.Time.CanSetBack == canSetBack, "The ledger's time has leapt ahead", evidence)
 	}
 }
 
@@ -48,9 +48,9 @@ var timeChecks = []check{
 		call:     true,
 		impact:   "Where the clock is wrong, sign-in refuses the codes of authenticator apps, and times on papers are wrong. Handoffs may wait.",
 		step:     "Compare both clocks with a phone's, and set the one that is wrong.",
-		find: eachPeer(func(f Facts, p Peer) []finding {
+		find: eachPeer(func(f Facts, p Peer) []observation {
 			judged := f.Clock != nil && f.Clock.Known // then the one that is wrong says so itself
-			return findingIf(!judged && (p.Voter || f.Group.Votes) && !p.Silent(f) && p.Clock.Abs() >= signInSkew,
+			return observationIf(!judged && (p.Voter || f.Group.Votes) && !p.Silent(f) && p.Clock.Abs() >= signInSkew,
 				fmt.Sprintf("The clocks here and at %s differ", p.Code),
 				fmt.Sprintf("by %s, and no third voter tells which is right", span(p.Clock)))
 		}),
@@ -63,8 +63,8 @@ var timeChecks = []check{
 		step:     "Look at the date and time of this machine. If they are right, as after some days without power, confirm them; if not, set its clock.",
 		command:  "time confirm",
 		page:     timePage,
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Time.Leap > 0, "Somebody must confirm the date",
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Time.Leap > 0, "Somebody must confirm the date",
 				fmt.Sprintf("the clock is %s beyond what this node saw pass, and no other balai votes", span(f.Time.Leap)))
 		},
 	},
@@ -101,8 +101,8 @@ var timeChecks = []check{
 		impact:   onlyLocal,
 		step:     "Have the nodes of all voters started, and their clocks set right; another voter then takes over.",
 		page:     "/pantau",
-		find: func(f Facts, _ *History) []finding {
-			return findingIf(f.Time.Stalled, "This node could decide nothing as the leader, and stepped down", "nothing was decided since")
+		find: func(f Facts, _ *History) []observation {
+			return observationIf(f.Time.Stalled, "This node could decide nothing as the leader, and stepped down", "nothing was decided since")
 		},
 	},
 }

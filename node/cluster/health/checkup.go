@@ -29,9 +29,9 @@ const (
 	Grave Severity = "critical" // work stops, or will within hours
 )
 
-// An Ailment is one thing that is not as it should be. Its texts are English
+// A Finding is one thing that is not as it should be. Its texts are English
 // and name no person and no case; Language.Words translates them.
-type Ailment struct {
+type Finding struct {
 	Code     string           `json:"code" doc:"Fixed name of the check, for programs"`
 	Severity Severity         `json:"severity" enum:"warning,critical"`
 	Balai    domain.BalaiCode `json:"balai,omitempty" doc:"Whom it is about, if not this node"`
@@ -56,11 +56,11 @@ type Silent struct {
 	Phone string           `json:"phone,omitempty" doc:"By the directory"`
 }
 
-// In returns a with its texts in l.
-func (a Ailment) In(l domain.Language) Ailment {
-	a.Title, a.Impact, a.Evidence, a.Step = l.Words(a.Title), l.Words(a.Impact), l.Words(a.Evidence), l.Words(a.Step)
-	a.Dials = dialsIn(l, a.Dials)
-	return a
+// In returns fd with its texts in l.
+func (fd Finding) In(l domain.Language) Finding {
+	fd.Title, fd.Impact, fd.Evidence, fd.Step = l.Words(fd.Title), l.Words(fd.Impact), l.Words(fd.Evidence), l.Words(fd.Step)
+	fd.Dials = dialsIn(l, fd.Dials)
+	return fd
 }
 
 // A Contact is what is known of another balai's node, and how.
@@ -160,9 +160,9 @@ type Checkup struct {
 	At       time.Time        `json:"at"`
 	Lamp     Lamp             `json:"lamp" enum:"healthy,not sure,cut off"`
 	Title    string           `json:"title" doc:"The state in one sentence"`
-	Ailments []Ailment        `json:"ailments" doc:"Causes, worst first; what follows from a cause is only named there"`
+	Findings []Finding        `json:"ailments" doc:"Causes, worst first; what follows from a cause is only named there"`
 	// Reminders are no faults: lamp, exit codes and alarms do not know them.
-	Reminders []Ailment     `json:"reminders,omitempty" doc:"What somebody should do within weeks; nothing is wrong yet"`
+	Reminders []Finding     `json:"reminders,omitempty" doc:"What somebody should do within weeks; nothing is wrong yet"`
 	Balais    []Contact     `json:"balais" doc:"All other members, by code"`
 	Alone     Alone         `json:"alone" doc:"How long this node can work alone"`
 	Group     *Following    `json:"group,omitempty" doc:"The node's part in the ledger; absent before admission"`
@@ -194,9 +194,9 @@ func (c Checkup) In(l domain.Language) Checkup {
 	for i, b := range c.Balais {
 		c.Balais[i].WayIn, c.Balais[i].Said = b.WayIn.in(l), b.Said.in(l)
 	}
-	c.Ailments = slices.Clone(c.Ailments)
-	for i, a := range c.Ailments {
-		c.Ailments[i] = a.In(l)
+	c.Findings = slices.Clone(c.Findings)
+	for i, a := range c.Findings {
+		c.Findings[i] = a.In(l)
 	}
 	c.Readiness = readinessIn(l, c.Readiness)
 	c.Reminders = slices.Clone(c.Reminders)
@@ -206,9 +206,9 @@ func (c Checkup) In(l domain.Language) Checkup {
 	return c
 }
 
-// Worst is the highest severity among the ailments, or "" if there is none.
+// Worst is the highest severity among the findings, or "" if there is none.
 func (c Checkup) Worst() (worst Severity) {
-	for _, a := range c.Ailments {
+	for _, a := range c.Findings {
 		if a.Severity == Grave {
 			return Grave
 		}
@@ -217,27 +217,27 @@ func (c Checkup) Worst() (worst Severity) {
 	return worst
 }
 
-// Titles are the ailments in a few words each.
+// Titles are the findings in a few words each.
 func (c Checkup) Titles() []string {
-	out := make([]string, 0, len(c.Ailments))
-	for _, a := range c.Ailments {
+	out := make([]string, 0, len(c.Findings))
+	for _, a := range c.Findings {
 		out = append(out, a.Title)
 	}
 	return out
 }
 
-// Codes are the codes of the ailments.
+// Codes are the codes of the findings.
 func (c Checkup) Codes() []string {
-	out := make([]string, 0, len(c.Ailments))
-	for _, a := range c.Ailments {
+	out := make([]string, 0, len(c.Findings))
+	for _, a := range c.Findings {
 		out = append(out, a.Code)
 	}
 	return out
 }
 
-// Has reports whether the code stands among the ailments or what they explain.
+// Has reports whether the code stands among the findings or what they explain.
 func (c Checkup) Has(code string) bool {
-	return slices.ContainsFunc(c.Ailments, func(a Ailment) bool { return a.Code == code || slices.Contains(a.Explains, code) })
+	return slices.ContainsFunc(c.Findings, func(a Finding) bool { return a.Code == code || slices.Contains(a.Explains, code) })
 }
 
 // Report is the checkup as text for a message to whoever helps. It holds codes
@@ -252,7 +252,7 @@ func (c Checkup) Report(l domain.Language, zone *time.Location) string {
 	if c.WayIn != nil && c.WayIn.Closed {
 		line(said.WayIn.Words)
 	}
-	for _, a := range said.Ailments {
+	for _, a := range said.Findings {
 		line("")
 		line("[", string(a.Severity), "] ", a.Title, " (", a.Code, ")")
 		line("  ", a.Impact)

@@ -61,8 +61,8 @@ func (p Peer) failsDials(f Facts) bool {
 }
 
 // addDials adds the failed dials of one balai, or of all if about is empty.
-func (a *Ailment) addDials(f Facts, about domain.BalaiCode) {
-	if f.Address == nil || !slices.Contains(dialFaults, a.Code) {
+func (fd *Finding) addDials(f Facts, about domain.BalaiCode) {
+	if f.Address == nil || !slices.Contains(dialFaults, fd.Code) {
 		return
 	}
 	for _, p := range f.Peers {
@@ -75,13 +75,13 @@ func (a *Ailment) addDials(f Facts, about domain.BalaiCode) {
 			if p.Closed && tried.Outcome != DialKeyRefused {
 				d.Step = "That balai is reached only through relays, so its own address need not answer. Look at its relays first."
 			}
-			a.Dials = append(a.Dials, d)
+			fd.Dials = append(fd.Dials, d)
 		}
 	}
-	slices.SortStableFunc(a.Dials, func(x, y FailedDial) int { return cmp.Compare(x.Step, y.Step) })
+	slices.SortStableFunc(fd.Dials, func(x, y FailedDial) int { return cmp.Compare(x.Step, y.Step) })
 	hung, dialable := f.dialsThatMet(DialHandshakeHung)
 	if about == "" && 2*hung > dialable { // it neither helps to wait, nor to look for lost servers
-		_, a.Step = DialHandshakeHung.explain("")
+		_, fd.Step = DialHandshakeHung.explain("")
 	}
 }
 

@@ -31,7 +31,7 @@ func TestAFindingSaysWhatEachDialMet(t *testing.T) {
 	} {
 		f := stranded(outcome)
 		c := new(health.History).Examine(f)
-		a := c.Ailments[0]
+		a := c.Findings[0]
 		told(t, a)
 		if a.Code != "wan.cut" || len(a.Dials) != len(f.Peers) {
 			t.Fatalf("%s: %+v", outcome, a)
@@ -56,7 +56,7 @@ func TestANodeThatMissedTheNewKeysIsToldSo(t *testing.T) {
 	if !slices.Equal(c.Codes(), []string{"member.out"}) {
 		t.Fatalf("it finds %v", c.Codes())
 	}
-	told(t, c.Ailments[0])
+	told(t, c.Findings[0])
 }
 
 func TestReadinessAsksForOneStableAddress(t *testing.T) {

@@ -6,7 +6,7 @@
 // list is open until there is evidence for it. "Everything works" needs both: no fault, and no open item.
 //
 // A node signs a Statement of its checkup for all others. A Watcher joins those of all members with what
-// this node hears of them into a Watch, and records an EventLog, from which their Days derive.
+// this node hears of them into a ClusterHealth, and records an EventLog, from which their Days derive.
 // A ServerPlan says when a server is off on purpose, which is no fault.
 //
 // It knows numbers and short fixed words only. Nothing in it names a person, a case or a

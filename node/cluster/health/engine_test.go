@@ -127,7 +127,7 @@ var faulty = map[string]func(*health.Facts){
 	"certificate.unusable": func(f *health.Facts) { f.Machine.UnusableCertificates = []string{"certificate"} },
 	"public.untrusted":     func(f *health.Facts) { f.Machine.PublicUntrusted = true },
 	"public.unpassed": func(f *health.Facts) {
-		f.Machine.Passage = &health.ClosedPassage{Carrier: "MGL", Unsafe: true, Record: "x. CAA"}
+		f.Machine.Passage = &health.ClosedPassage{Relay: "MGL", Unsafe: true, Record: "x. CAA"}
 	},
 	"acme.failed":       func(f *health.Facts) { f.Machine.ACMEFailure = "the authority refused, with the reason caa" },
 	"traces.unsent":     func(f *health.Facts) { f.Work.Untraced = "this machine does not trust the certificate of the server" },
@@ -141,20 +141,20 @@ var faulty = map[string]func(*health.Facts){
 	"backup.failed":     func(f *health.Facts) { f.Backup.Failed = true },
 	"keeper.none":       func(f *health.Facts) { f.Backup.Keeping = keptBy() },
 	"keeper.island": func(f *health.Facts) {
-		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now})
+		f.Backup.Keeping = keptBy(health.BackupPeer{Balai: "GWA", Until: f.Now})
 		f.Backup.Keeping.SameIsland = true
 	},
 	"keeper.behind": func(f *health.Facts) {
-		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now.Add(-time.Hour), LacksSince: f.Now.Add(-time.Hour)})
+		f.Backup.Keeping = keptBy(health.BackupPeer{Balai: "GWA", Until: f.Now.Add(-time.Hour), LacksSince: f.Now.Add(-time.Hour)})
 	},
 	"keeper.documents": func(f *health.Facts) {
-		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now, Documents: 2, DocumentsSince: f.Now.Add(-time.Hour)})
+		f.Backup.Keeping = keptBy(health.BackupPeer{Balai: "GWA", Until: f.Now, Documents: 2, DocumentsSince: f.Now.Add(-time.Hour)})
 	},
 	"keeper.fails": func(f *health.Facts) {
-		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now, Trouble: health.KeeperFails})
+		f.Backup.Keeping = keptBy(health.BackupPeer{Balai: "GWA", Until: f.Now, Trouble: health.KeeperFails})
 	},
 	"keeper.newer": func(f *health.Facts) {
-		f.Backup.Keeping = keptBy(health.Keeper{Balai: "GWA", Until: f.Now, Trouble: health.KeeperNewer})
+		f.Backup.Keeping = keptBy(health.BackupPeer{Balai: "GWA", Until: f.Now, Trouble: health.KeeperNewer})
 	},
 	"revocation.failed": func(f *health.Facts) { f.Store.FailedRevocations = 1 },
 	"backup.missing":    func(f *health.Facts) { f.Backup.CasesLackOne = true },
@@ -172,8 +172,8 @@ var faulty = map[string]func(*health.Facts){
 	"backup.unproven":     func(f *health.Facts) { f.Backup.Proven = 9 * 24 * time.Hour },
 }
 
-func keptBy(keepers ...health.Keeper) *health.KeepingFacts {
-	return &health.KeepingFacts{Keyed: true, Every: time.Minute, Running: time.Hour, Keepers: keepers}
+func keptBy(backupPeers ...health.BackupPeer) *health.KeepingFacts {
+	return &health.KeepingFacts{Keyed: true, Every: time.Minute, Running: time.Hour, BackupPeers: backupPeers}
 }
 
 // byHistory are the checks that a single moment cannot break, and by whose
@@ -192,7 +192,7 @@ func TestEveryCheckFiresAndClears(t *testing.T) {
 		}
 		t.Run(code, func(t *testing.T) {
 			var h health.History
-			if c := h.Examine(well()); len(c.Ailments) > 0 || c.Lamp != health.Healthy {
+			if c := h.Examine(well()); len(c.Findings) > 0 || c.Lamp != health.Healthy {
 				t.Fatalf("a well node: %v", c.Codes())
 			}
 			f := well()
@@ -201,20 +201,20 @@ func TestEveryCheckFiresAndClears(t *testing.T) {
 			f.Now = noon.Add(25 * time.Hour) // longer than any check waits
 			c := h.Examine(f)
 			if codes := c.Codes(); len(codes) != 1 || codes[0] != code {
-				t.Fatalf("tells %v, explains %v", codes, c.Ailments)
+				t.Fatalf("tells %v, explains %v", codes, c.Findings)
 			}
-			told(t, c.Ailments[0])
+			told(t, c.Findings[0])
 			f = well()
 			f.Now = noon.Add(26 * time.Hour)
-			if c := h.Examine(f); len(c.Ailments) > 0 {
+			if c := h.Examine(f); len(c.Findings) > 0 {
 				t.Errorf("mended, and tells %v", c.Codes())
 			}
 		})
 	}
 }
 
-// told looks whether an ailment has all its words, in both languages.
-func told(t *testing.T, a health.Ailment) {
+// told looks whether a finding has all its words, in both languages.
+func told(t *testing.T, a health.Finding) {
 	t.Helper()
 	said := a.In(domain.Indonesian)
 	for what, pair := range map[string][2]string{
@@ -298,8 +298,8 @@ func TestCausesHideWhatFollows(t *testing.T) {
 			h.Examine(f)
 			f.Now = noon.Add(3 * time.Hour)
 			c := h.Examine(f)
-			if !slices.Equal(c.Codes(), tt.roots) || !slices.Equal(c.Ailments[0].Explains, tt.explains) || c.Lamp != tt.lamp {
-				t.Errorf("%v explain %v, lamp %s", c.Codes(), c.Ailments[0].Explains, c.Lamp)
+			if !slices.Equal(c.Codes(), tt.roots) || !slices.Equal(c.Findings[0].Explains, tt.explains) || c.Lamp != tt.lamp {
+				t.Errorf("%v explain %v, lamp %s", c.Codes(), c.Findings[0].Explains, c.Lamp)
 			}
 			for _, code := range tt.explains {
 				if !c.Has(code) {
@@ -320,7 +320,7 @@ func TestRemindersAreNoFaults(t *testing.T) {
 	told(t, new(health.History).Examine(f).Reminders[0])
 	f.Release, f.Work.Holidays = nil, 2027
 	c := new(health.History).Examine(f)
-	if len(c.Reminders) != 1 || len(c.Ailments) > 0 || c.Lamp != health.Healthy || c.Title != "Everything works." {
+	if len(c.Reminders) != 1 || len(c.Findings) > 0 || c.Lamp != health.Healthy || c.Title != "Everything works." {
 		t.Fatalf("%+v", c)
 	}
 	told(t, c.Reminders[0])
@@ -337,15 +337,15 @@ func TestNoAlarmForABlink(t *testing.T) {
 		f.Now = noon.Add(after)
 		return h.Examine(f)
 	}
-	if c := at(0); len(c.Ailments) > 0 {
+	if c := at(0); len(c.Findings) > 0 {
 		t.Fatalf("told at once: %v", c.Codes())
 	}
-	if c := at(30 * time.Second); len(c.Ailments) > 0 {
+	if c := at(30 * time.Second); len(c.Findings) > 0 {
 		t.Fatalf("told after 30 s: %v", c.Codes())
 	}
 	c := at(2 * time.Minute)
-	if !slices.Equal(c.Codes(), []string{"peer.unwell"}) || !c.Ailments[0].Since.Equal(noon) || c.Ailments[0].Balai != "BKS" {
-		t.Fatalf("after two minutes: %+v", c.Ailments)
+	if !slices.Equal(c.Codes(), []string{"peer.unwell"}) || !c.Findings[0].Since.Equal(noon) || c.Findings[0].Balai != "BKS" {
+		t.Fatalf("after two minutes: %+v", c.Findings)
 	}
 	quick := health.History{Patience: time.Millisecond}
 	quick.Examine(f)
@@ -365,10 +365,10 @@ func TestElections(t *testing.T) {
 	if c := h.Examine(f); !slices.Equal(c.Codes(), []string{"group.elections"}) {
 		t.Errorf("three elections: %v", c.Codes())
 	} else {
-		told(t, c.Ailments[0])
+		told(t, c.Findings[0])
 	}
 	f.Now = noon.Add(3 * time.Hour)
-	if c := h.Examine(f); len(c.Ailments) > 0 {
+	if c := h.Examine(f); len(c.Findings) > 0 {
 		t.Errorf("hours later: %v", c.Codes())
 	}
 }

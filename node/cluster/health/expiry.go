@@ -24,9 +24,9 @@ func hasExpired(proven, now time.Time) bool {
 	return !proven.IsZero() && domain.Since(now, proven) >= proofLife
 }
 
-func expiresSoon(proven, now time.Time, title string) []finding {
+func expiresSoon(proven, now time.Time, title string) []observation {
 	soon := hasExpired(proven, now.Add(proofNotice)) && !hasExpired(proven, now)
-	return findingIf(soon, title, fmt.Sprintf("in %s", span(proofLife-domain.Since(now, proven))))
+	return observationIf(soon, title, fmt.Sprintf("in %s", span(proofLife-domain.Since(now, proven))))
 }
 
 var sheetExpires = check{
@@ -36,7 +36,7 @@ var sheetExpires = check{
 	impact:   notReadyThen,
 	step:     typeKeyStep,
 	command:  "recovery check",
-	find: func(f Facts, _ *History) []finding {
+	find: func(f Facts, _ *History) []observation {
 		return expiresSoon(*f.Setup.KeyTypedBack, f.Now, "The yearly check of the recovery sheet is due soon")
 	},
 }
@@ -48,7 +48,7 @@ var testMessageExpires = check{
 	impact:   notReadyThen,
 	step:     confirmMessageStep,
 	page:     "/akun/kabar",
-	find: func(f Facts, _ *History) []finding {
+	find: func(f Facts, _ *History) []observation {
 		return expiresSoon(f.Setup.Alerting.ConfirmedAt, f.Now, "The yearly test message must be confirmed soon")
 	},
 }
@@ -60,9 +60,9 @@ var tokenExpires = check{
 	impact:   "The program that uses it, such as Prometheus, is refused from then on.",
 	step:     "Have its owner make a new token for that program, and revoke the old one.",
 	page:     "/akun",
-	find: func(f Facts, _ *History) []finding {
+	find: func(f Facts, _ *History) []observation {
 		left := domain.Left(f.Now, f.Setup.TokenEnds)
-		return findingIf(left < 14*oneDay, "A token that is in use expires soon", fmt.Sprintf("in %s", span(left)))
+		return observationIf(left < 14*oneDay, "A token that is in use expires soon", fmt.Sprintf("in %s", span(left)))
 	},
 }
 
@@ -73,8 +73,8 @@ var hoursUndeclared = check{
 	impact:   "The IT admins who watch this balai get an alert each time.",
 	step:     "Declare the hours in which this server is on.",
 	page:     "/pantau/jam",
-	find: func(f Facts, _ *History) []finding {
-		return findingIf(f.LongShutdowns >= 2, "This server is often switched off",
+	find: func(f Facts, _ *History) []observation {
+		return observationIf(f.LongShutdowns >= 2, "This server is often switched off",
 			fmt.Sprintf("%d times in the last week", f.LongShutdowns))
 	},
 }

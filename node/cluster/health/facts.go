@@ -9,7 +9,7 @@ import (
 	"serasi/replication/participation"
 )
 
-// Facts are what the rooms of a node tell about themselves at one moment. The
+// Facts are what the features of a node tell about themselves at one moment. The
 // engine judges them and asks nobody. Durations that nobody knows are negative;
 // a nil part was not looked at, and its checks are left out.
 type Facts struct {
@@ -121,7 +121,7 @@ type Machine struct {
 	Uncovered       string         // a name or address of the staff's port for which the newest authority cannot sign
 	PublicUntrusted bool           // the public port shows a certificate that no visitor's browser trusts
 	ACMEFailure     string         // why the last try gave no account or no certificate
-	Passage         *ClosedPassage // nil: the public port needs no carrier, or visitors come through
+	Passage         *ClosedPassage // nil: the public port needs no relay, or visitors come through
 }
 
 func (m Machine) hasCertificate() bool {
@@ -136,7 +136,7 @@ type Address struct {
 
 	Reached  bool               // in this run a balai has dialled it or, if Closed, has connected through a relay
 	Closed   bool               // nobody can dial this node
-	Carriers []domain.BalaiCode // that carry for it now
+	Relays   []domain.BalaiCode // that carry for it now
 	Declined []domain.BalaiCode // that were asked to, and said no
 	Carries  bool               // it can be dialled, and offers to carry
 	Carried  []Carried
@@ -173,13 +173,13 @@ type Peer struct {
 
 	NeedsUpgrade bool // its release is too old to be sent cases
 
-	Straying  time.Duration // how long it has not followed the ledger; known to the leader only
-	Unreached time.Duration // how long every dial from here has failed
-	Attempts  []DialAttempt // of the last dial, if it failed
-	Said      *Statement    // nil: nothing
-	Closed    bool          // nobody can dial it
-	Carriers  []domain.BalaiCode
-	Carries   bool // it can be dialled, and offers to carry
+	Straying  time.Duration      // how long it has not followed the ledger; known to the leader only
+	Unreached time.Duration      // how long every dial from here has failed
+	Attempts  []DialAttempt      // of the last dial, if it failed
+	Said      *Statement         // nil: nothing
+	Closed    bool               // nobody can dial it
+	Relays    []domain.BalaiCode `json:"Carriers"`
+	Carries   bool               // it can be dialled, and offers to carry
 
 	Incarnation uint32    // 0: not known
 	Lost        time.Time // when it fell silent while this node listened, perhaps before a restart
@@ -268,8 +268,8 @@ type Backup struct {
 
 	Copy *SecondCopy // nil: no second folder is set
 
-	Keepers []Keeping
-	Keeping *KeepingFacts // nil: the node takes no part in keeping
+	BackupPeers []Keeping
+	Keeping     *KeepingFacts // nil: the node takes no part in keeping
 }
 
 // A Keeping is how far another balai keeps a copy of this one.

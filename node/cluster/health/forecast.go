@@ -40,7 +40,7 @@ func (e *Evidence) sampleSpace(f Facts) {
 	if !kept(f) {
 		return
 	}
-	for _, peer := range f.Backup.Keeping.Keepers {
+	for _, peer := range f.Backup.Keeping.BackupPeers {
 		if free, stated := f.Backup.Keeping.QuotaLeft[peer.Balai]; stated {
 			note(string(peer.Balai), free)
 		}
@@ -64,13 +64,13 @@ func (e *Evidence) dailyGrowth(name string) float64 {
 }
 
 // forecast returns a finding if the free space ends within forecastDays.
-func (e *Evidence) forecast(name string, free uint64, now time.Time, title func(day string) string) []finding {
+func (e *Evidence) forecast(name string, free uint64, now time.Time, title func(day string) string) []observation {
 	rate := e.dailyGrowth(name)
 	if rate == 0 || float64(free) > forecastDays*rate {
 		return nil
 	}
 	full := dayNumberOf(now) + dayNumber(float64(free)/rate)
-	return findingIf(true, title(string(full.day())), fmt.Sprintf("%s free; %s fewer each day", size(free), size(uint64(rate))))
+	return observationIf(true, title(string(full.day())), fmt.Sprintf("%s free; %s fewer each day", size(free), size(uint64(rate))))
 }
 
 var diskForecast = check{
@@ -79,7 +79,7 @@ var diskForecast = check{
 	known:    disk,
 	impact:   "From then on nobody can save anything on this node.",
 	step:     "Find what grows, or give the node a larger disk.",
-	find: func(f Facts, h *History) []finding {
+	find: func(f Facts, h *History) []observation {
 		return h.Evidence.forecast(ownDisk, f.Disk.Free-min(f.Disk.Reserve, f.Disk.Free), f.Now, func(day string) string {
 			return fmt.Sprintf("The disk will be full around %s", day)
 		})
@@ -93,7 +93,7 @@ var quotaForecast = check{
 	impact:   "From then on that backup peer gets no new work.",
 	step:     "Ask the head of that balai for more space, or choose another backup peer.",
 	page:     "/titipan",
-	find: func(f Facts, h *History) (found []finding) {
+	find: func(f Facts, h *History) (found []observation) {
 		left := f.Backup.Keeping.QuotaLeft
 		for _, peer := range slices.Sorted(maps.Keys(left)) {
 			found = append(found, h.Evidence.forecast(string(peer), left[peer], f.Now, func(day string) string {

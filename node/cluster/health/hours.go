@@ -44,7 +44,7 @@ func (h ServerHours) on(weekday int) (from, until time.Duration) {
 }
 
 // Check returns what is wrong with h.
-func (h ServerHours) Check() []domain.Fault {
+func (h ServerHours) Check() []domain.FieldError {
 	if len(h.Days) == 0 && h.From+h.Until == "" && !h.OffOnHolidays && len(h.Other) == 0 {
 		return nil
 	}
@@ -53,7 +53,7 @@ func (h ServerHours) Check() []domain.Fault {
 		faults.Addf("days", "must name the days of the week on which the server is on")
 	}
 	for i, other := range h.Other {
-		at := domain.Indexed("other", i)
+		at := domain.IndexedFieldName("other", i)
 		if !slices.Contains(h.Days, other.Day) || slices.ContainsFunc(h.Other[:i], func(d DayHours) bool { return d.Day == other.Day }) {
 			faults.Addf(at+".day", "must be one of the days on which the server is on, and be named once")
 		}
@@ -62,7 +62,7 @@ func (h ServerHours) Check() []domain.Fault {
 	return append(faults, DayHours{From: h.From, Until: h.Until}.check()...)
 }
 
-func (d DayHours) check() []domain.Fault {
+func (d DayHours) check() []domain.FieldError {
 	var faults domain.Checker
 	from, until := timeOfDay(d.From), timeOfDay(d.Until)
 	if from < 0 {
@@ -97,7 +97,7 @@ type TimeSpan struct {
 func (s TimeSpan) contains(t time.Time) bool { return !t.Before(s.From) && t.Before(s.Until) }
 
 // CheckMaintenance returns what is wrong with maintenance that is announced now.
-func CheckMaintenance(s TimeSpan, now time.Time) []domain.Fault {
+func CheckMaintenance(s TimeSpan, now time.Time) []domain.FieldError {
 	var faults domain.Checker
 	switch {
 	case s.From.After(now.AddDate(1, 0, 0)):

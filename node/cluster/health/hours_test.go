@@ -126,7 +126,7 @@ func TestAPlanThatExcusesEverythingIsRefused(t *testing.T) {
 
 func reminderOf(t *testing.T, c health.Checkup, code string) string {
 	t.Helper()
-	a, due := domain.First(c.Reminders, func(a health.Ailment) bool { return a.Code == code })
+	a, due := domain.First(c.Reminders, func(a health.Finding) bool { return a.Code == code })
 	if due {
 		told(t, a)
 	}

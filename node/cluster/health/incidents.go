@@ -30,15 +30,15 @@ func (x HealthIncident) Heading() string {
 	return x.Title + " (" + strings.Join(x.Shared, ", ") + ")"
 }
 
-// WithIncidents returns w with its incidents, for a caller that needs nothing else of Completed.
-func (w Watch) WithIncidents() Watch {
-	w.Incidents = incidentsOf(w.Balais)
-	return w
+// WithIncidents returns h with its incidents, for a caller that needs nothing else of Completed.
+func (h ClusterHealth) WithIncidents() ClusterHealth {
+	h.Incidents = incidentsOf(h.Balais)
+	return h
 }
 
 // SharedIncident returns the incident in which a fault of a balai is also that of others.
-func (w Watch) SharedIncident(balai domain.BalaiCode, code string) (HealthIncident, bool) {
-	return domain.First(w.Incidents, func(x HealthIncident) bool {
+func (h ClusterHealth) SharedIncident(balai domain.BalaiCode, code string) (HealthIncident, bool) {
+	return domain.First(h.Incidents, func(x HealthIncident) bool {
 		return x.Code == code && len(x.Balais) > 1 && slices.Contains(x.Balais, balai)
 	})
 }
@@ -60,7 +60,7 @@ const (
 
 // An onset is when a fault began at a balai.
 type onset struct {
-	balai Watched
+	balai MemberHealth
 	at    time.Time
 	until time.Time // zero while it lasts
 
@@ -149,9 +149,9 @@ func islandsOf(all []onset) (islands []string) {
 // commonRelay returns a relay through which each balai is reached, unless it is that relay itself.
 func commonRelay(all []onset) domain.BalaiCode {
 	for _, o := range all {
-		for _, relay := range o.balai.Carriers {
+		for _, relay := range o.balai.Relays {
 			isApart := func(other onset) bool {
-				return other.balai.Balai != relay && !slices.Contains(other.balai.Carriers, relay)
+				return other.balai.Balai != relay && !slices.Contains(other.balai.Relays, relay)
 			}
 			if !slices.ContainsFunc(all, isApart) {
 				return relay
@@ -161,41 +161,41 @@ func commonRelay(all []onset) domain.BalaiCode {
 	return ""
 }
 
-// An ailmentAt is an ailment of one balai.
-type ailmentAt struct {
+// A findingAt is a finding of one balai.
+type findingAt struct {
 	onset
-	Ailment
+	Finding
 }
 
 // incidentsOf has the outages first, the largest at the top. Every other fault is one entry for all balai that have it.
-func incidentsOf(balais []Watched) (incidents []HealthIncident) {
-	var outages []ailmentAt
-	var others [][]ailmentAt
+func incidentsOf(balais []MemberHealth) (incidents []HealthIncident) {
+	var outages []findingAt
+	var others [][]findingAt
 	for _, b := range balais {
-		for _, a := range b.Ailments {
+		for _, a := range b.Findings {
 			if a.Code == codeSilent {
-				outages = append(outages, ailmentAt{onset{balai: b, at: cmp.Or(b.silentSince, a.Since)}, a})
+				outages = append(outages, findingAt{onset{balai: b, at: cmp.Or(b.silentSince, a.Since)}, a})
 			} else {
-				others = addToAlike(others, ailmentAt{onset{balai: b, at: a.Since}, a})
+				others = addToAlike(others, findingAt{onset{balai: b, at: a.Since}, a})
 			}
 		}
 	}
-	groups := groupByOnset(outages, func(a ailmentAt) onset { return a.onset })
-	slices.SortStableFunc(groups, func(a, b []ailmentAt) int { return len(b) - len(a) })
-	slices.SortStableFunc(others, func(a, b []ailmentAt) int { return cmp.Compare(a[0].Severity, b[0].Severity) })
+	groups := groupByOnset(outages, func(a findingAt) onset { return a.onset })
+	slices.SortStableFunc(groups, func(a, b []findingAt) int { return len(b) - len(a) })
+	slices.SortStableFunc(others, func(a, b []findingAt) int { return cmp.Compare(a[0].Severity, b[0].Severity) })
 	for _, group := range slices.Concat(groups, others) {
 		incidents = append(incidents, incidentOf(group))
 	}
 	return incidents
 }
 
-func addToAlike(groups [][]ailmentAt, a ailmentAt) [][]ailmentAt {
-	i := slices.IndexFunc(groups, func(group []ailmentAt) bool {
+func addToAlike(groups [][]findingAt, a findingAt) [][]findingAt {
+	i := slices.IndexFunc(groups, func(group []findingAt) bool {
 		needsOtherStep := a.Code == codeOldBackup && group[0].Step != a.Step // one of the two lacks a recovery key
 		return group[0].Code == a.Code && group[0].Severity == a.Severity && !needsOtherStep
 	})
 	if i < 0 {
-		return append(groups, []ailmentAt{a})
+		return append(groups, []findingAt{a})
 	}
 	if last := groups[i][len(groups[i])-1]; last.balai.Balai != a.balai.Balai {
 		groups[i] = append(groups[i], a)
@@ -203,11 +203,11 @@ func addToAlike(groups [][]ailmentAt, a ailmentAt) [][]ailmentAt {
 	return groups
 }
 
-func incidentOf(group []ailmentAt) HealthIncident {
+func incidentOf(group []findingAt) HealthIncident {
 	first := group[0]
 	x := HealthIncident{Code: first.Code, Severity: first.Severity, Title: first.Title, Step: first.Step}
 	var onsets []onset
-	slices.SortFunc(group, func(a, b ailmentAt) int { return cmp.Compare(a.balai.Name, b.balai.Name) })
+	slices.SortFunc(group, func(a, b findingAt) int { return cmp.Compare(a.balai.Name, b.balai.Name) })
 	for _, a := range group {
 		onsets = append(onsets, a.onset)
 		x.Balais, x.Since = append(x.Balais, a.balai.Balai), earliest(x.Since, a.at)
@@ -227,7 +227,7 @@ func incidentOf(group []ailmentAt) HealthIncident {
 	return x
 }
 
-func outageTitle(down []Watched) string {
+func outageTitle(down []MemberHealth) string {
 	var onsets []onset
 	for _, b := range down {
 		onsets = append(onsets, onset{balai: b})
@@ -253,9 +253,9 @@ func wordsIn(l domain.Language, english []string) (said []string) {
 }
 
 // GroupEvents makes one entry of the events at several balai that began and ended together, and have one kind of cause.
-func (w Watch) GroupEvents(events []HealthEvent) (entries []HealthEvent) {
-	members := map[domain.BalaiCode]Watched{}
-	for _, b := range w.Balais {
+func (h ClusterHealth) GroupEvents(events []HealthEvent) (entries []HealthEvent) {
+	members := map[domain.BalaiCode]MemberHealth{}
+	for _, b := range h.Balais {
 		members[b.Balai] = b
 	}
 	onsetOf := func(e *HealthEvent) onset {
@@ -311,6 +311,6 @@ func joinEvents(group []*HealthEvent, onsetOf func(*HealthEvent) onset) HealthEv
 		}
 	}
 	slices.Sort(codes)
-	joined.Balais, joined.Shared = domain.Joined(codes), strings.Join(sharedBy(onsets), ", ")
+	joined.Balais, joined.Shared = domain.JoinCodes(codes), strings.Join(sharedBy(onsets), ", ")
 	return joined
 }

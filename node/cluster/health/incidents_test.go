@@ -60,22 +60,22 @@ func TestServersThatDieTogetherAreOneIncident(t *testing.T) {
 		f.Peers[1].Said.Grave = says("disk.full", "", "The disk is full").Grave
 		hush(f, "GWA", "KDR", "LMP")
 	})
-	if len(w.Incidents) != 2 || domain.Joined(w.Incidents[0].Balais) != "GWA, KDR, LMP" {
+	if len(w.Incidents) != 2 || domain.JoinCodes(w.Incidents[0].Balais) != "GWA, KDR, LMP" {
 		t.Fatalf("%+v", w.Incidents)
 	}
 	if heading := w.Incidents[0].Heading(); heading != "3 servers do not answer (all on Sulawesi, all within one minute)" {
 		t.Error(heading)
 	}
 	if !strings.Contains(w.Title, "3 servers on Sulawesi") ||
-		slices.ContainsFunc(w.Balais[:3], func(b health.Watched) bool { return !b.IsDown() }) {
+		slices.ContainsFunc(w.Balais[:3], func(b health.MemberHealth) bool { return !b.IsDown() }) {
 		t.Errorf("the dead servers are not at the top: %q, %+v", w.Title, w.Balais)
 	}
 }
 
 func TestTheHistoryJoinsOnlyWhatHasOneCause(t *testing.T) {
-	w := health.Watch{Balais: []health.Watched{
+	w := health.ClusterHealth{Balais: []health.MemberHealth{
 		{Balai: "GWA", Island: "Sulawesi"}, {Balai: "KDR", Island: "Sulawesi"}, {Balai: "BKS", Island: "Java"},
-		{Balai: "MGL", Island: "Java"}, {Balai: "KPG", Carriers: []domain.BalaiCode{"MGL"}},
+		{Balai: "MGL", Island: "Java"}, {Balai: "KPG", Relays: []domain.BalaiCode{"MGL"}},
 	}}
 	outage := func(code domain.BalaiCode, after time.Duration) health.HealthEvent {
 		return health.HealthEvent{Balai: code, Kind: health.EventOutage, Cause: health.CausePower, Start: noon.Add(after)}
@@ -100,9 +100,9 @@ func TestTheHistoryJoinsOnlyWhatHasOneCause(t *testing.T) {
 }
 
 func TestTheHistoryKeepsSeparateOutagesApart(t *testing.T) {
-	var w health.Watch
+	var w health.ClusterHealth
 	for _, code := range []domain.BalaiCode{"SRK", "MGL", "BKS", "TMG", "BTR"} {
-		w.Balais = append(w.Balais, health.Watched{Balai: code, Island: "Java"})
+		w.Balais = append(w.Balais, health.MemberHealth{Balai: code, Island: "Java"})
 	}
 	event := func(code domain.BalaiCode, kind health.EventKind, cause health.EventCause, from, until time.Duration) health.HealthEvent {
 		return health.HealthEvent{Balai: code, Kind: kind, Cause: cause, Start: noon.Add(from * time.Minute), End: noon.Add(until * time.Minute)}
@@ -135,7 +135,7 @@ func TestTheHistoryEndsEachFaultWhenItEnded(t *testing.T) {
 	lostFromSight := outage("KDR", noon.Add(10*time.Minute))
 	lostFromSight.EndUnknown = true
 	var got []string
-	for _, e := range (health.Watch{}).GroupEvents([]health.HealthEvent{
+	for _, e := range (health.ClusterHealth{}).GroupEvents([]health.HealthEvent{
 		outage("BKS", time.Time{}), outage("BTR", noon.Add(10*time.Minute)), outage("GWA", time.Time{}), lostFromSight,
 		outage("MGL", noon.Add(10*time.Minute+20*time.Second)), outage("SRK", noon.Add(40*time.Minute)),
 	}) {

@@ -16,7 +16,7 @@ import (
 // A Reading is what a node tells Prometheus at one moment.
 type Reading struct {
 	Checkup  Checkup
-	Watch    Watch
+	Watch    ClusterHealth
 	Values   map[Metric]float64
 	Cases    map[string]int      // state of a case -> how many
 	Handoffs map[HandoffPart]int // open ones of this balai
@@ -182,12 +182,12 @@ func NewMeter() *Meter {
 	}
 	m.registry.MustRegister(m.requests, m.seconds, m.bytes, m.signIns, processSink(), collectors.NewGoCollector(),
 		collectors.NewProcessCollector(collectors.ProcessCollectorOpts{}))
-	for _, door := range []string{"pages", "api"} {
+	for _, port := range []string{"pages", "api"} {
 		for _, class := range classes {
-			m.requests.WithLabelValues(door, class)
+			m.requests.WithLabelValues(port, class)
 		}
-		m.seconds.WithLabelValues(door)
-		m.bytes.WithLabelValues(door)
+		m.seconds.WithLabelValues(port)
+		m.bytes.WithLabelValues(port)
 	}
 	for _, outcome := range []string{SignedIn, SignInRefused, SignInThrottled} {
 		m.signIns.WithLabelValues(outcome)
@@ -227,7 +227,7 @@ var (
 	peerSays = prometheus.NewDesc("serasi_peer_finding", "1 for each check by which a balai reports a critical fault; 0, without a code, if it reports none.", []string{"balai", "code"}, nil)
 	carried  = prometheus.NewDesc("serasi_carried_bytes_total",
 		"Bytes that this node passed on to and from a balai as a relay.", []string{"balai"}, nil)
-	carriers = prometheus.NewDesc("serasi_carriers", "Members that relay for this node; 0 if it is dialled, or nobody does.", nil, nil)
+	relays   = prometheus.NewDesc("serasi_carriers", "Members that relay for this node; 0 if it is dialled, or nobody does.", nil, nil)
 	cases    = prometheus.NewDesc("serasi_cases", "Cases by state, apart from confidential ones.", []string{"state"}, nil)
 	handoffs = prometheus.NewDesc("serasi_handoffs_open", "Open handoffs of this balai, by box (in or out) and stage.", []string{"box", "stage"}, nil)
 	bytes    = prometheus.NewDesc("serasi_port_bytes_total", "Bytes between balai.", []string{"protocol", "direction"}, nil)
@@ -256,7 +256,7 @@ func (r reader) Collect(out chan<- prometheus.Metric) {
 		}
 	}
 	collectHealth(now.Checkup, gauge)
-	collectWatch(now.Watch, gauge)
+	collectClusterHealth(now.Watch, gauge)
 	collectCarrying(now.Checkup, gauge, count)
 	for state, n := range now.Cases {
 		gauge(cases, float64(n), state)
@@ -275,7 +275,7 @@ func (r reader) Collect(out chan<- prometheus.Metric) {
 func collectHealth(c Checkup, gauge func(*prometheus.Desc, float64, ...string)) {
 	for _, code := range Codes() {
 		for _, s := range []Severity{Mild, Grave} {
-			told := slices.ContainsFunc(c.Ailments, func(a Ailment) bool { return a.Code == code && a.Severity == s })
+			told := slices.ContainsFunc(c.Findings, func(a Finding) bool { return a.Code == code && a.Severity == s })
 			gauge(faulty, flag(told), code, string(s))
 		}
 	}
@@ -319,7 +319,7 @@ func reportedCodes(s *Statement) map[string]float64 {
 
 func collectCarrying(c Checkup, gauge, count func(*prometheus.Desc, float64, ...string)) {
 	if c.WayIn != nil {
-		gauge(carriers, float64(len(c.WayIn.Carriers)))
+		gauge(relays, float64(len(c.WayIn.Relays)))
 	}
 	moved := map[domain.BalaiCode]uint64{}
 	for _, x := range c.Carried {

@@ -11,9 +11,9 @@ import (
 
 // A WayIn is how other balai reach a node.
 type WayIn struct {
-	Words    string             `json:"words" doc:"In one sentence"`
-	Closed   bool               `json:"closed,omitempty" doc:"Nobody can dial it"`
-	Carriers []domain.BalaiCode `json:"carriers,omitempty" doc:"Members that pass on its connections, and can read none"`
+	Words  string             `json:"words" doc:"In one sentence"`
+	Closed bool               `json:"closed,omitempty" doc:"Nobody can dial it"`
+	Relays []domain.BalaiCode `json:"carriers,omitempty" doc:"Members that pass on its connections, and can read none"`
 }
 
 // A Carried is a balai for which this node passes on connections.
@@ -37,7 +37,10 @@ func (w *WayIn) in(l domain.Language) *WayIn {
 func (a *Address) wayIn(dialled bool) *WayIn {
 	switch {
 	case a.carried():
-		return &WayIn{Closed: true, Carriers: a.Carriers, Words: fmt.Sprintf("Nobody can dial this node, so it is reached through %s.", domain.Joined(a.Carriers))}
+		return &WayIn{
+			Closed: true, Relays: a.Relays,
+			Words: fmt.Sprintf("Nobody can dial this node, so it is reached through %s.", domain.JoinCodes(a.Relays)),
+		}
 	case a.unreachable():
 		return &WayIn{Closed: true, Words: "Nobody can dial this node, and no balai relays for it."}
 	case !dialled:
@@ -46,7 +49,7 @@ func (a *Address) wayIn(dialled bool) *WayIn {
 	return &WayIn{Words: fmt.Sprintf("Other balai dial this node at %s.", a.At)}
 }
 
-func (a *Address) carried() bool { return a.Closed && len(a.Carriers) > 0 }
+func (a *Address) carried() bool { return a.Closed && len(a.Relays) > 0 }
 
 func (a *Address) unreachable() bool { return !a.carried() && (a.Closed || a.Lost > 0) }
 
@@ -55,10 +58,10 @@ func (p Peer) wayIn() *WayIn {
 	switch {
 	case !p.Closed:
 		return nil
-	case len(p.Carriers) == 0:
+	case len(p.Relays) == 0:
 		return &WayIn{Closed: true, Words: "Nobody can dial it, and no balai relays for it."}
 	}
-	return &WayIn{Closed: true, Carriers: p.Carriers, Words: fmt.Sprintf("Reached through %s.", domain.Joined(p.Carriers))}
+	return &WayIn{Closed: true, Relays: p.Relays, Words: fmt.Sprintf("Reached through %s.", domain.JoinCodes(p.Relays))}
 }
 
 // port is the one that a router must lead to this machine.
@@ -71,24 +74,24 @@ func (a *Address) port() string {
 
 // lostAddress finds a node that nobody dials and nobody carries. Its steps need no ledger,
 // which such a node may never have seen.
-func lostAddress(f Facts, _ *History) []finding {
+func lostAddress(f Facts, _ *History) []observation {
 	a := f.Address
 	if a.Lost == 0 {
 		return nil
 	}
-	x := finding{
+	x := observation{
 		title:    fmt.Sprintf("Nobody reaches this node at %s", a.At),
 		evidence: fmt.Sprintf("%d balai dialled it and did not find this node", a.Lost),
 		step:     fmt.Sprintf("Forward TCP port %s at the router to this machine, or have a balai that can be dialled relay for this one (its setting carry). If only the address is wrong, fix the setting advertise and restart the node.", a.port()),
 	}
 	if len(a.Declined) > 0 {
-		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or phone a balai that declined to relay for this one (its setting carry): %s.", a.port(), domain.Joined(a.Declined))
+		x.step = fmt.Sprintf("Forward TCP port %s at the router to this machine, or phone a balai that declined to relay for this one (its setting carry): %s.", a.port(), domain.JoinCodes(a.Declined))
 	}
-	return []finding{x}
+	return []observation{x}
 }
 
-// fewCarriers finds the one or two members without which some balai cannot be reached.
-func fewCarriers(f Facts, _ *History) []finding {
+// fewRelays finds the one or two members without which some balai cannot be reached.
+func fewRelays(f Facts, _ *History) []observation {
 	var carry, closed []domain.BalaiCode
 	for _, p := range append([]Peer{{Code: f.Balai, Closed: f.Address.Closed, Carries: f.Address.Carries}}, f.Peers...) {
 		if p.Closed {
@@ -99,8 +102,8 @@ func fewCarriers(f Facts, _ *History) []finding {
 	}
 	slices.Sort(carry)
 	slices.Sort(closed)
-	return findingIf(len(closed) > 0 && (len(carry) == 1 || len(carry) == 2),
-		fmt.Sprintf("The federation depends on %s", domain.Joined(carry)), fmt.Sprintf("nobody else relays for %s", domain.Joined(closed)))
+	return observationIf(len(closed) > 0 && (len(carry) == 1 || len(carry) == 2),
+		fmt.Sprintf("The federation depends on %s", domain.JoinCodes(carry)), fmt.Sprintf("nobody else relays for %s", domain.JoinCodes(closed)))
 }
 
 var reachChecks = []check{
@@ -114,12 +117,12 @@ var reachChecks = []check{
 		impact:   onlyLocal,
 		step:     "Check that your network allows outgoing connections to that balai's port. If it does, phone them: when their node is restarted, another voter takes over.",
 		page:     "/pantau",
-		find: func(f Facts, _ *History) []finding {
+		find: func(f Facts, _ *History) []observation {
 			g := f.Group
 			if g.Leader == "" || f.leads() || !g.Unanswered || len(f.Work.Oldest) == 0 {
 				return nil
 			}
-			return []finding{{
+			return []observation{{
 				about:    g.Leader,
 				title:    fmt.Sprintf("%s leads, and takes nothing from here", g.Leader),
 				evidence: "the last command got no answer, and the outbox is not empty",
@@ -136,8 +139,8 @@ var reachChecks = []check{
 		impact:   "Handoffs to that balai wait; all else goes on.",
 		step:     "Check that your network allows outgoing connections to that balai's port. If it does, phone them: serasi doctor there says how their node is reached.",
 		page:     "/pantau",
-		find: eachPeer(func(f Facts, p Peer) []finding {
-			return findingIf(p.unreached(f) && !p.Silent(f),
+		find: eachPeer(func(f Facts, p Peer) []observation {
+			return observationIf(p.unreached(f) && !p.Silent(f),
 				fmt.Sprintf("%s cannot be reached from here", p.Code), fmt.Sprintf("every dial has failed for %s", span(p.Unreached)))
 		}),
 	},
@@ -147,10 +150,10 @@ var reachChecks = []check{
 		known:    addressed,
 		impact:   "What that balai sends through this node waits for the next day, unless another member relays it.",
 		step:     "Raise the setting carry-per-day if your connection has the capacity.",
-		find: func(f Facts, _ *History) (out []finding) {
+		find: func(f Facts, _ *History) (out []observation) {
 			for _, c := range f.Address.Carried {
 				if c.Spent {
-					out = append(out, finding{
+					out = append(out, observation{
 						about:    c.Balai,
 						title:    fmt.Sprintf("%s has used up its daily relay quota at this node", c.Balai),
 						evidence: fmt.Sprintf("%s since this node started", size(c.Bytes)),

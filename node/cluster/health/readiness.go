@@ -53,7 +53,7 @@ const (
 	ByNode       Assignee = "node"
 )
 
-// A ReadinessItem is one thing that must be proven before a balai relies on its node. Unlike an Ailment, it is
+// A ReadinessItem is one thing that must be proven before a balai relies on its node. Unlike a Finding, it is
 // open until there is evidence for it. It changes no lamp, probe or exit code.
 type ReadinessItem struct {
 	ID       ItemID    `json:"id" doc:"Fixed name, for programs; a later program may have more"`
@@ -186,7 +186,7 @@ var requirements = []requirement{
 	{ItemDocuments, "Documents of the cases", true, judgeDocuments},
 	{ItemTestMessage, "Test message", false, judgeTestMessage},
 	{ItemPhone, "Duty phone number", true, judgePhone},
-	{ItemWatched, "Watch by another balai", false, judgeWatched},
+	{ItemWatched, "Watch by another balai", false, judgeMemberHealth},
 	{ItemHolidays, "This year's holidays", true, judgeHolidays},
 	{ItemHead, "Account of the head", true, judgeHead},
 }

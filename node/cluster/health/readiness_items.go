@@ -72,7 +72,7 @@ func judgeAddress(f Facts, e *Evidence) ReadinessItem {
 	case !f.Rehearsal && !f.hasStableMember():
 		return lacksStableMember(a)
 	case a.Closed:
-		return proven(fmt.Sprintf("another balai has reached this node through a relay (%s)", domain.Joined(a.Carriers)))
+		return proven(fmt.Sprintf("another balai has reached this node through a relay (%s)", domain.JoinCodes(a.Relays)))
 	}
 	return proven(fmt.Sprintf("another balai has dialled this node at %s", a.At))
 }
@@ -202,7 +202,7 @@ func judgeBackupPeers(f Facts, _ *Evidence) ReadinessItem {
 	if k.settled() {
 		result = todo(result.Evidence, peerStep(ByOtherBalai, "Have the nodes of the other balai started and upgraded."))
 	}
-	for _, peer := range k.Keepers {
+	for _, peer := range k.BackupPeers {
 		switch item := judgeCopy(f, peer); item.State {
 		case ItemOK:
 			complete = append(complete, peer.Balai)
@@ -215,7 +215,7 @@ func judgeBackupPeers(f Facts, _ *Evidence) ReadinessItem {
 	if len(complete) < backupPeersWanted {
 		return result
 	}
-	return proven(fmt.Sprintf("rows and documents are held by %s", domain.Joined(complete)))
+	return proven(fmt.Sprintf("rows and documents are held by %s", domain.JoinCodes(complete)))
 }
 
 func peerStep(who Assignee, text string) step {
@@ -223,7 +223,7 @@ func peerStep(who Assignee, text string) step {
 }
 
 // judgeCopy judges the copy at one backup peer.
-func judgeCopy(f Facts, k Keeper) ReadinessItem {
+func judgeCopy(f Facts, k BackupPeer) ReadinessItem {
 	at := func(words string) string { return fmt.Sprintf("backup peer %s: %s", k.Balai, words) }
 	ask := peerStep(ByOtherBalai, askKeeperStep)
 	heard := slices.ContainsFunc(f.Peers, func(p Peer) bool { return p.Code == k.Balai && !p.Silent(f) })
@@ -261,7 +261,7 @@ func judgeDocuments(f Facts, _ *Evidence) ReadinessItem {
 		return todo(fmt.Sprintf("lost documents of partners' referrals that wait for an answer: %d", b.LostOfPartners.Attachments), next)
 	case len(b.LostOfPartners.ScansOf) > 0:
 		next := step{who: ByStaff, text: "On the partner's page, upload each scan again and remove the lost one.", page: "/mitra"}
-		return todo(fmt.Sprintf("partners with a lost scan of an agreement: %s", domain.Joined(b.LostOfPartners.ScansOf)), next)
+		return todo(fmt.Sprintf("partners with a lost scan of an agreement: %s", domain.JoinCodes(b.LostOfPartners.ScansOf)), next)
 	}
 	return proven("no backup or restore has found one missing")
 }
@@ -303,8 +303,8 @@ func judgePhone(f Facts, _ *Evidence) ReadinessItem {
 	return proven("the number is in the directory")
 }
 
-// judgeWatched believes only what other balai have signed, and only while they are heard.
-func judgeWatched(f Facts, _ *Evidence) ReadinessItem {
+// judgeMemberHealth believes only what other balai have signed, and only while they are heard.
+func judgeMemberHealth(f Facts, _ *Evidence) ReadinessItem {
 	var watchers, withoutPhone, silent []domain.BalaiCode
 	for _, p := range f.Peers {
 		if p.Said == nil {
@@ -326,20 +326,20 @@ func judgeWatched(f Facts, _ *Evidence) ReadinessItem {
 		text: "Ask the IT admin of a backup peer to confirm their own test message. Any other balai can also choose to watch this one.",
 		page: "/pantau",
 	}
-	lacksPhone := fmt.Sprintf("the phone number of this balai is not known at %s", domain.Joined(withoutPhone))
+	lacksPhone := fmt.Sprintf("the phone number of this balai is not known at %s", domain.JoinCodes(withoutPhone))
 	switch {
 	case f.Group == nil:
 		return notAdmitted()
 	case len(f.Peers) == 0:
 		return todo(noPeers, inviteStep)
 	case len(watchers) > 0:
-		return proven(fmt.Sprintf("if this node fails, somebody is told at %s", domain.Joined(watchers)))
+		return proven(fmt.Sprintf("if this node fails, somebody is told at %s", domain.JoinCodes(watchers)))
 	case len(withoutPhone) > 0 && judgePhone(f, nil).Holds():
 		return pending(lacksPhone)
 	case len(withoutPhone) > 0:
 		return todo(lacksPhone, phoneStep)
 	case len(silent) > 0:
-		return unknown(fmt.Sprintf("those that watch this balai are not heard now: %s", domain.Joined(silent)), ask)
+		return unknown(fmt.Sprintf("those that watch this balai are not heard now: %s", domain.JoinCodes(silent)), ask)
 	}
 	return todo("no other balai says that it would tell somebody if this node fails", ask)
 }

@@ -22,7 +22,7 @@ func ready() health.Facts {
 	f.Address = &health.Address{At: "srk.example:7400", Reached: true}
 	f.Machine.Links = []health.Link{{Host: "srk.example", Fit: health.LinkFits}}
 	f.Backup.Keyed = true
-	f.Backup.Keeping = keptBy(health.Keeper{Balai: "MGL", Until: noon}, health.Keeper{Balai: "GWA", Until: noon})
+	f.Backup.Keeping = keptBy(health.BackupPeer{Balai: "MGL", Until: noon}, health.BackupPeer{Balai: "GWA", Until: noon})
 	f.Peers[0].Address = "mgl.example:7400"
 	f.Peers[4].Said = &health.Statement{At: noon, Watches: watchesSRK}
 	f.Setup = health.SetupFacts{
@@ -47,9 +47,9 @@ func link(fit health.LinkFit, public bool) change {
 	}
 }
 
-func copyAtGWA(k health.Keeper) change {
+func copyAtGWA(k health.BackupPeer) change {
 	k.Balai = "GWA"
-	return func(f *health.Facts) { f.Backup.Keeping.Keepers[1] = k }
+	return func(f *health.Facts) { f.Backup.Keeping.BackupPeers[1] = k }
 }
 
 func alerting(a health.Alerting) change { return func(f *health.Facts) { f.Setup.Alerting = &a } }
@@ -63,7 +63,7 @@ var threeHoursAgo = noon.Add(-3 * time.Hour)
 // situations lists, for each item and state, the changes to ready that must lead there.
 var situations = map[health.ItemID]map[health.ItemState][]change{
 	health.ItemAddress: {
-		health.ItemOK: {func(f *health.Facts) { f.Address.Closed, f.Address.Carriers = true, []domain.BalaiCode{"MGL"} }},
+		health.ItemOK: {func(f *health.Facts) { f.Address.Closed, f.Address.Relays = true, []domain.BalaiCode{"MGL"} }},
 		health.ItemTodo: {
 			func(f *health.Facts) { f.Peers = nil },
 			func(f *health.Facts) { f.Peers, f.Address.At = nil, "192.168.10.10:7400" },
@@ -107,20 +107,20 @@ var situations = map[health.ItemID]map[health.ItemState][]change{
 		}},
 	},
 	health.ItemBackupPeers: {
-		health.ItemOK: {copyAtGWA(health.Keeper{Until: noon, LacksSince: noon.Add(-time.Minute)})},
+		health.ItemOK: {copyAtGWA(health.BackupPeer{Until: noon, LacksSince: noon.Add(-time.Minute)})},
 		health.ItemTodo: {
 			func(f *health.Facts) { f.Peers = f.Peers[:1] },
-			func(f *health.Facts) { f.Backup.Keeping.Keepers = f.Backup.Keeping.Keepers[:1] },
+			func(f *health.Facts) { f.Backup.Keeping.BackupPeers = f.Backup.Keeping.BackupPeers[:1] },
 			func(f *health.Facts) { f.Backup.Keeping.Failed = true },
-			copyAtGWA(health.Keeper{Until: threeHoursAgo, LacksSince: threeHoursAgo}),
-			copyAtGWA(health.Keeper{Until: noon, Documents: 1, DocumentsSince: threeHoursAgo}),
-			copyAtGWA(health.Keeper{Until: noon, Trouble: health.KeeperFull}),
-			copyAtGWA(health.Keeper{Until: noon, Trouble: health.KeeperFails}),
-			copyAtGWA(health.Keeper{Until: noon, Trouble: health.KeeperNewer}),
+			copyAtGWA(health.BackupPeer{Until: threeHoursAgo, LacksSince: threeHoursAgo}),
+			copyAtGWA(health.BackupPeer{Until: noon, Documents: 1, DocumentsSince: threeHoursAgo}),
+			copyAtGWA(health.BackupPeer{Until: noon, Trouble: health.KeeperFull}),
+			copyAtGWA(health.BackupPeer{Until: noon, Trouble: health.KeeperFails}),
+			copyAtGWA(health.BackupPeer{Until: noon, Trouble: health.KeeperNewer}),
 		},
 		health.ItemWaiting: {
-			copyAtGWA(health.Keeper{LacksSince: noon}),
-			copyAtGWA(health.Keeper{Until: noon, Documents: 1, DocumentsSince: noon}),
+			copyAtGWA(health.BackupPeer{LacksSince: noon}),
+			copyAtGWA(health.BackupPeer{Until: noon, Documents: 1, DocumentsSince: noon}),
 		},
 		health.ItemUnknown: {func(f *health.Facts) { hush(f, "GWA") }},
 	},
@@ -178,7 +178,7 @@ func TestEverythingWorksOnlyWhileEveryItemHolds(t *testing.T) {
 				if item := itemOf(c, id); item.State != want || item.Holds() != (c.Title == everythingWorks) {
 					t.Errorf("%s, %s %d: %q with %+v", id, want, i, c.Title, item)
 				}
-				if len(c.Ailments) == 0 && c.Lamp != health.Healthy {
+				if len(c.Findings) == 0 && c.Lamp != health.Healthy {
 					t.Errorf("%s, %s %d: the list has changed the lamp", id, want, i)
 				}
 				checkWords(t, c)
@@ -227,14 +227,14 @@ func TestARestartResetsNoAge(t *testing.T) {
 	f := ready()
 	f.Address.Reached, f.Setup.HasPhone, f.Work.Approvals = false, new(false), 1
 	f.Backup.Keeping.Running = time.Second
-	copyAtGWA(health.Keeper{Until: threeHoursAgo, LacksSince: threeHoursAgo})(&f)
+	copyAtGWA(health.BackupPeer{Until: threeHoursAgo, LacksSince: threeHoursAgo})(&f)
 	for range 2 {
 		c := restart(f)
 		if !itemOf(c, health.ItemAddress).Holds() || !itemOf(c, health.ItemPhone).Since.Equal(began) {
 			t.Errorf("%+v", c.Readiness)
 		}
-		if !slices.Equal(c.Codes(), []string{"approvals.pending", "keeper.behind"}) || !c.Ailments[0].Since.Equal(began) {
-			t.Errorf("%+v", c.Ailments)
+		if !slices.Equal(c.Codes(), []string{"approvals.pending", "keeper.behind"}) || !c.Findings[0].Since.Equal(began) {
+			t.Errorf("%+v", c.Findings)
 		}
 	}
 	f.Address.At = "moved.example:7400"
@@ -288,8 +288,8 @@ func TestAClockThatBreaksSignInAlertsTheAdmin(t *testing.T) {
 	} {
 		l := newLookout()
 		here, _ := l.pass(4*time.Minute, apply).Of("SRK")
-		if here.Finds(code) != health.Grave || !strings.Contains(here.Ailments[0].Impact, "authenticator") || !l.ill["SRK"] {
-			t.Errorf("%s: alarms %v of %+v", code, l.alarms, here.Ailments)
+		if here.Finds(code) != health.Grave || !strings.Contains(here.Findings[0].Impact, "authenticator") || !l.ill["SRK"] {
+			t.Errorf("%s: alarms %v of %+v", code, l.alarms, here.Findings)
 		}
 	}
 }

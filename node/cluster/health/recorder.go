@@ -134,7 +134,7 @@ func (w *Watcher) currentEvents(f Facts) (events []HealthEvent) {
 		if b.Silent {
 			continue
 		}
-		for _, a := range b.Ailments {
+		for _, a := range b.Findings {
 			if a.Code != "wan.cut" { // that is the partition
 				events = append(events, eventOf(b.Balai, a))
 			}
@@ -143,7 +143,7 @@ func (w *Watcher) currentEvents(f Facts) (events []HealthEvent) {
 	return events
 }
 
-func eventOf(balai domain.BalaiCode, a Ailment) HealthEvent {
+func eventOf(balai domain.BalaiCode, a Finding) HealthEvent {
 	e := HealthEvent{Balai: balai, Kind: EventWarning, Cause: EventCause(a.Code), Detail: plain(a.Title), Start: a.Since}
 	switch {
 	case a.Code == "quorum.lost" && balai == "":
@@ -151,7 +151,7 @@ func eventOf(balai domain.BalaiCode, a Ailment) HealthEvent {
 		for _, s := range a.Silent {
 			voters = append(voters, s.Balai)
 		}
-		e.Kind, e.Cause, e.Detail = EventNoMajority, CauseVoters, domain.Joined(voters)
+		e.Kind, e.Cause, e.Detail = EventNoMajority, CauseVoters, domain.JoinCodes(voters)
 	case a.Severity == Grave:
 		e.Kind = EventFault
 	case a.Code == "backup.failed":
@@ -251,7 +251,7 @@ func (w *Watcher) recordVoters(f Facts, now time.Time) {
 		}
 		w.rec.voters = change.Event
 		at := stamp(change.At)
-		e := HealthEvent{Kind: EventVoters, Cause: change.Cause, Detail: domain.Joined(change.Voters), Start: at, End: at}
+		e := HealthEvent{Kind: EventVoters, Cause: change.Cause, Detail: domain.JoinCodes(change.Voters), Start: at, End: at}
 		isKnown := slices.ContainsFunc(w.Events.events[""], func(old *HealthEvent) bool { return old.key() == e.key() && old.Start.Equal(at) })
 		if !isKnown && at.After(oldest) {
 			w.Events.add(&e)

@@ -9,7 +9,7 @@ import (
 // classes are the statuses as they are counted.
 var classes = []string{"1xx", "2xx", "3xx", "4xx", "5xx"}
 
-// CountRequests counts the answers of one of the doors: pages, api or public.
+// CountRequests counts the answers of one of the APIs: pages, api or public.
 func (m *Meter) CountRequests(name string, h http.Handler) http.Handler {
 	seconds, bytes := m.seconds.WithLabelValues(name), m.bytes.WithLabelValues(name)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {

@@ -55,13 +55,13 @@ func TestWhoIsOffIsToldInTime(t *testing.T) {
 				i := slices.IndexFunc(f.Peers, func(p health.Peer) bool { return p.Code == code })
 				tt.change(&f.Peers[i], s)
 				c := h.Examine(f)
-				told := slices.ContainsFunc(c.Ailments, func(a health.Ailment) bool { return a.Balai == code })
+				told := slices.ContainsFunc(c.Findings, func(a health.Finding) bool { return a.Balai == code })
 				off := c.Balais[slices.IndexFunc(c.Balais, func(b health.Contact) bool { return b.Balai == code })].Lamp == health.CutOff
 				if told != off || told != f.Peers[i].Silent(f) {
 					t.Fatalf("after %v: told %v, lamp off %v, counted as silent %v", s, told, off, f.Peers[i].Silent(f))
 				}
 				if told && (tt.within == 0 || s < 30*time.Second) {
-					t.Fatalf("told after %v: %+v", s, c.Ailments)
+					t.Fatalf("told after %v: %+v", s, c.Findings)
 				}
 				if !told && tt.within > 0 && s >= tt.within {
 					t.Fatalf("not told after %v", s)
@@ -81,7 +81,7 @@ func TestLostMajority(t *testing.T) {
 	if !slices.Equal(c.Codes(), []string{"quorum.lost"}) || c.Lamp != health.CutOff {
 		t.Fatalf("tells %v, lamp %s", c.Codes(), c.Lamp)
 	}
-	a := c.Ailments[0]
+	a := c.Findings[0]
 	told(t, a)
 	var silent []domain.BalaiCode
 	for _, s := range a.Silent {

@@ -44,7 +44,7 @@ type Statement struct {
 	ScoresVoters bool `json:"scoresVoters,omitempty" doc:"As leader it chooses voters by their score, and never reduces their number"`
 }
 
-// A StatedFinding is an ailment as other nodes are told of it.
+// A StatedFinding is a finding as other nodes are told of it.
 type StatedFinding struct {
 	Code  string           `json:"code" doc:"Of the check; a later program may have more"`
 	About domain.BalaiCode `json:"about,omitempty" doc:"Whom it is about, if not that node"`
@@ -79,7 +79,7 @@ func (h *History) Statement(f Facts, c Checkup) Statement {
 		s.Admins = a.Admins[:min(len(a.Admins), MaxAdminMails)]
 	}
 	for _, own := range []bool{true, false} { // if there are too many, what only this node can know comes first
-		for _, a := range c.Ailments {
+		for _, a := range c.Findings {
 			lasts := domain.Elapsed(c.At, a.Since) >= h.patience(&check{after: settled})
 			// What others reported is not passed on: two nodes would keep each other ill.
 			if !lasts || a.Code == peerIll || own != (a.Balai == "") {
@@ -207,9 +207,9 @@ func (p Peer) ill(f Facts) bool {
 const peerIll = "peer.ill"
 
 // reported are the grave findings of p as findings here.
-func reported(f Facts, p Peer) (out []finding) {
+func reported(f Facts, p Peer) (out []observation) {
 	for _, g := range p.grave(f) {
-		out = append(out, finding{
+		out = append(out, observation{
 			title:    fmt.Sprintf("%s reports “%s”", p.Code, g.Title),
 			evidence: fmt.Sprintf("its own check %s, signed by its node", g.Code),
 			repeats:  subject{g.Code, g.About},

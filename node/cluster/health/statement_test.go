@@ -28,7 +28,9 @@ func TestAStatementSaysHowItsNodeIs(t *testing.T) {
 	f := well()
 	f.Address, f.Release = carriedBy("BKS", "MGL"), &health.Release{Fetched: "1.1", Running: "1.0"}
 	f.Store.Damaged, f.Clock.Ahead, f.Backup.Keyed = 1, -4*time.Second, true
-	f.Backup.Keepers = []health.Keeping{{Balai: "GWA", Proven: day}, {Balai: "KDR", Behind: 50 * time.Minute, Proven: -1}, {Balai: "LMP", Behind: -1, Proven: -1}}
+	f.Backup.BackupPeers = []health.Keeping{
+		{Balai: "GWA", Proven: day}, {Balai: "KDR", Behind: 50 * time.Minute, Proven: -1}, {Balai: "LMP", Behind: -1, Proven: -1},
+	}
 	f.Machine.CertificateLeft, f.Machine.PublicCertificateLeft, f.Machine.AuthorityLeft = 20*day, 60*day, 3000*day
 	f.Work.Oldest["GWA"], f.Work.Oldest["KDR"] = 67*time.Minute, time.Minute
 	watches := health.Watches{WithPhone: []domain.BalaiCode{"GWA"}, WithoutPhone: []domain.BalaiCode{"KDR"}}

@@ -93,7 +93,7 @@ func TestADiskWithoutInodesIsFull(t *testing.T) {
 		if !slices.Equal(c.Codes(), want) || f.Ready() != (free > 0) {
 			t.Errorf("with %d inodes: %v, ready %v", free, c.Codes(), f.Ready())
 		}
-		for _, a := range c.Ailments {
+		for _, a := range c.Findings {
 			told(t, a)
 			if !strings.Contains(a.Evidence, "inodes") {
 				t.Errorf("with %d inodes the evidence is %q", free, a.Evidence)
@@ -106,12 +106,12 @@ func TestWithoutARecoveryKeyTheFirstStepIsToMakeOne(t *testing.T) {
 	there := well()
 	there.Backup.Age, there.Backup.Proven, there.Backup.Keyed = -1, -1, false
 	c, said := lasting(t, there, time.Hour)
-	if a := c.Ailments[0]; a.Code != "backup.old" || a.Command != "serasi setup" {
+	if a := c.Findings[0]; a.Code != "backup.old" || a.Command != "serasi setup" {
 		t.Errorf("doctor says %+v", a)
 	}
 	b, _ := newLookout().pass(time.Minute, func(f *health.Facts) { f.Peers[4].Said = said }).Of("LMP")
-	if len(b.Ailments) != 1 || !strings.Contains(b.Ailments[0].Step, "recovery key") {
-		t.Errorf("another balai says %+v", b.Ailments)
+	if len(b.Findings) != 1 || !strings.Contains(b.Findings[0].Step, "recovery key") {
+		t.Errorf("another balai says %+v", b.Findings)
 	}
 }
 
@@ -120,7 +120,7 @@ func TestABalaiThatHasLeftIsCheckedOnlyForItself(t *testing.T) {
 	f.Left, f.Group, f.Peers, f.Address = noon.Add(-time.Hour), nil, nil, nil
 	f.Work.SealKey, f.Backup.Keeping = 100*24*time.Hour, keptBy()
 	c, _ := lasting(t, f, time.Hour)
-	if len(c.Ailments)+len(c.Unready()) > 0 || !f.Ready() || c.In(domain.Indonesian).Title != "Balai ini sudah keluar dari federasi" {
+	if len(c.Findings)+len(c.Unready()) > 0 || !f.Ready() || c.In(domain.Indonesian).Title != "Balai ini sudah keluar dari federasi" {
 		t.Errorf("%s: %v, open %v", c.Title, c.Codes(), c.Unready())
 	}
 	f.Disk.Full = true

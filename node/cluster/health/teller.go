@@ -83,7 +83,7 @@ func (v *Vitals) like(w *Vitals) bool {
 	}
 	near := func(a, b time.Time) bool { return domain.Left(a, b).Abs() < 24*time.Hour }
 	sameRelease := v.Release == w.Release || v.Release != nil && w.Release != nil && *v.Release == *w.Release
-	return v.Version == w.Version && sameRelease && v.Closed == w.Closed && slices.Equal(v.Carriers, w.Carriers) && v.Backup.like(w.Backup) &&
+	return v.Version == w.Version && sameRelease && v.Closed == w.Closed && slices.Equal(v.Relays, w.Relays) && v.Backup.like(w.Backup) &&
 		max(v.Disk-w.Disk, w.Disk-v.Disk) < 5 && (v.Clock == nil || w.Clock != nil) && (v.ahead()-w.ahead()).Abs() < 30*time.Second &&
 		near(v.Certificate, w.Certificate) && near(v.PublicCertificate, w.PublicCertificate) && near(v.Authority, w.Authority)
 }
@@ -94,7 +94,7 @@ func (b *StatedBackup) like(c *StatedBackup) bool {
 	}
 	near := func(a, b time.Time) bool { return domain.Left(a, b).Abs() < time.Hour }
 	sameOwn := near(b.Made, c.Made) && near(b.Proven, c.Proven) && b.NoKey == c.NoKey
-	return sameOwn && slices.EqualFunc(b.Keepers, c.Keepers, func(k, l StatedKeeper) bool {
+	return sameOwn && slices.EqualFunc(b.BackupPeers, c.BackupPeers, func(k, l StatedBackupPeer) bool {
 		return k.Balai == l.Balai && k.Whole == l.Whole && k.Lacks.IsZero() == l.Lacks.IsZero()
 	})
 }

@@ -10,17 +10,17 @@ import (
 // Vitals are the figures of a node that others are told. They hold times rather than ages, and are coarse, so that
 // they seldom change and do not tell when somebody worked on a case.
 type Vitals struct {
-	Version  string             `json:"version" doc:"Of its program"`
-	Release  *Release           `json:"release,omitempty" doc:"Absent while it has no signed release"`
-	Event    uint64             `json:"event,omitempty" doc:"Last event of the ledger on its disk"`
-	Closed   bool               `json:"closed,omitempty" doc:"Nobody can dial it"`
-	Carriers []domain.BalaiCode `json:"carriers,omitempty" doc:"Members that pass on its connections"`
-	Backup   *StatedBackup      `json:"backup,omitempty" doc:"Absent if it keeps no cases"`
-	Disk     int                `json:"disk,omitempty" doc:"Per cent of its disk that are used; 100 while nothing is written"`
-	FreeMB   uint64             `json:"freeMB,omitempty" doc:"Megabytes that are free there"`
-	Clock    *int64             `json:"clock,omitempty" doc:"Seconds that its clock is ahead of the voters'; absent if too few were heard"`
-	Outbox   time.Time          `json:"outbox,omitzero" doc:"Since when the oldest command waits, if for more than a quarter of an hour"`
-	Courier  time.Time          `json:"courier,omitzero" doc:"The same of the oldest message for another balai"`
+	Version string             `json:"version" doc:"Of its program"`
+	Release *Release           `json:"release,omitempty" doc:"Absent while it has no signed release"`
+	Event   uint64             `json:"event,omitempty" doc:"Last event of the ledger on its disk"`
+	Closed  bool               `json:"closed,omitempty" doc:"Nobody can dial it"`
+	Relays  []domain.BalaiCode `json:"carriers,omitempty" doc:"Members that pass on its connections"`
+	Backup  *StatedBackup      `json:"backup,omitempty" doc:"Absent if it keeps no cases"`
+	Disk    int                `json:"disk,omitempty" doc:"Per cent of its disk that are used; 100 while nothing is written"`
+	FreeMB  uint64             `json:"freeMB,omitempty" doc:"Megabytes that are free there"`
+	Clock   *int64             `json:"clock,omitempty" doc:"Seconds that its clock is ahead of the voters'; absent if too few were heard"`
+	Outbox  time.Time          `json:"outbox,omitzero" doc:"Since when the oldest command waits, if for more than a quarter of an hour"`
+	Courier time.Time          `json:"courier,omitzero" doc:"The same of the oldest message for another balai"`
 
 	Certificate       time.Time `json:"certificate,omitzero" doc:"When that of the pages ends; absent if there is none, or the node renews it"`
 	PublicCertificate time.Time `json:"publicCertificate,omitzero" doc:"When that of the public port ends"`
@@ -42,24 +42,24 @@ type Release struct {
 
 // A StatedBackup is what others are told of a node's backups.
 type StatedBackup struct {
-	Made    time.Time      `json:"made,omitzero" doc:"Of the newest; absent if none was ever made"`
-	Proven  time.Time      `json:"proven,omitzero" doc:"When one was last restored for a test"`
-	Keepers []StatedKeeper `json:"keepers,omitempty"`
-	NoKey   bool           `json:"noKey,omitempty" doc:"It has no recovery key, so it can make no backup"`
+	Made        time.Time          `json:"made,omitzero" doc:"Of the newest; absent if none was ever made"`
+	Proven      time.Time          `json:"proven,omitzero" doc:"When one was last restored for a test"`
+	BackupPeers []StatedBackupPeer `json:"keepers,omitempty"`
+	NoKey       bool               `json:"noKey,omitempty" doc:"It has no recovery key, so it can make no backup"`
 }
 
-// Whole returns the keepers that have a copy which can be restored.
-func (b *StatedBackup) Whole() (keepers []domain.BalaiCode) {
-	for _, k := range b.Keepers {
+// Whole returns the backup peers that have a copy which can be restored.
+func (b *StatedBackup) Whole() (backupPeers []domain.BalaiCode) {
+	for _, k := range b.BackupPeers {
 		if k.Whole {
-			keepers = append(keepers, k.Balai)
+			backupPeers = append(backupPeers, k.Balai)
 		}
 	}
-	return keepers
+	return backupPeers
 }
 
-// A StatedKeeper is a balai that keeps a copy of another.
-type StatedKeeper struct {
+// A StatedBackupPeer is a balai that keeps a copy of another.
+type StatedBackupPeer struct {
 	Balai  domain.BalaiCode `json:"balai"`
 	Whole  bool             `json:"whole,omitempty" doc:"It has a copy that can be restored, with its documents"`
 	Lacks  time.Time        `json:"lacks,omitzero" doc:"Since when it lacks what was written, if for more than a quarter of an hour"`
@@ -101,14 +101,15 @@ func vitalsOf(f Facts) *Vitals {
 		v.Event = f.Group.Event
 	}
 	if a := f.Address; a != nil {
-		v.Closed, v.Carriers = a.Closed || a.Lost > 0, a.Carriers[:min(len(a.Carriers), balaiListMost)]
+		v.Closed, v.Relays = a.Closed || a.Lost > 0, a.Relays[:min(len(a.Relays), balaiListMost)]
 	}
 	if backedUp(f) {
 		b := f.Backup
 		v.Backup = &StatedBackup{Made: ago(b.Age), Proven: ago(b.Proven), NoKey: !b.Keyed}
-		for _, k := range b.Keepers[:min(len(b.Keepers), balaiListMost)] {
+		for _, k := range b.BackupPeers[:min(len(b.BackupPeers), balaiListMost)] {
 			whole := k.Behind >= 0 && !b.documentsWaitFor(k.Balai)
-			v.Backup.Keepers = append(v.Backup.Keepers, StatedKeeper{Balai: k.Balai, Whole: whole, Lacks: waiting(k.Behind), Proven: ago(k.Proven)})
+			v.Backup.BackupPeers = append(v.Backup.BackupPeers,
+				StatedBackupPeer{Balai: k.Balai, Whole: whole, Lacks: waiting(k.Behind), Proven: ago(k.Proven)})
 		}
 	}
 	if d := f.Disk; disk(f) {
@@ -153,12 +154,12 @@ func (v *Vitals) tidy() bool {
 	for _, version := range versions {
 		*version = plain((*version)[:min(len(*version), versionBytes)])
 	}
-	good := len(v.Carriers) <= balaiListMost && allBalai(v.Carriers) && v.Disk >= 0 && v.Disk <= 100 &&
+	good := len(v.Relays) <= balaiListMost && allBalai(v.Relays) && v.Disk >= 0 && v.Disk <= 100 &&
 		(v.Clock == nil || *v.Clock >= -clockMost && *v.Clock <= clockMost) &&
 		printable(v.Outbox, v.Courier, v.Certificate, v.PublicCertificate, v.Authority)
 	if b := v.Backup; b != nil {
-		return good && len(b.Keepers) <= balaiListMost && printable(b.Made, b.Proven) &&
-			!slices.ContainsFunc(b.Keepers, func(k StatedKeeper) bool { return !domain.IsBalai(k.Balai) || !printable(k.Lacks, k.Proven) })
+		return good && len(b.BackupPeers) <= balaiListMost && printable(b.Made, b.Proven) &&
+			!slices.ContainsFunc(b.BackupPeers, func(k StatedBackupPeer) bool { return !domain.IsBalai(k.Balai) || !printable(k.Lacks, k.Proven) })
 	}
 	return good
 }

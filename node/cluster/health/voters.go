@@ -28,7 +28,7 @@ type VoterChange struct {
 }
 
 // majorityAt reports whether the plans leave a reachable majority at a time. That holds at least until next.
-func majorityAt(balais []Watched, at time.Time) (has bool, next time.Time) {
+func majorityAt(balais []MemberHealth, at time.Time) (has bool, next time.Time) {
 	servers, next := map[domain.BalaiCode]voting.Server{}, at.Add(oneDay)
 	for _, b := range balais {
 		server := voting.Server{NeedsRelay: b.Closed, IsRelay: b.isRelay}
@@ -38,12 +38,12 @@ func majorityAt(balais []Watched, at time.Time) (has bool, next time.Time) {
 		}
 		servers[b.Balai], next = server, earliest(until, next)
 	}
-	voters := Watch{Balais: balais}.Voters()
+	voters := ClusterHealth{Balais: balais}.Voters()
 	return len(voters) == 0 || voting.NewFederation(servers).Majority(voters) > 0, next
 }
 
 // plannedPauses returns the times of the next week in which the plans leave no reachable majority of the voters.
-func plannedPauses(balais []Watched, now time.Time) (pauses []TimeSpan) {
+func plannedPauses(balais []MemberHealth, now time.Time) (pauses []TimeSpan) {
 	paused := false
 	for at := now; at.Before(now.Add(7*oneDay)) || paused && at.Before(now.Add(HolidaysAround*oneDay)); {
 		hasMajority, until := majorityAt(balais, at)
@@ -63,8 +63,8 @@ func plannedPauses(balais []Watched, now time.Time) (pauses []TimeSpan) {
 
 // keepOn returns the voter whose server, if it stayed on, would leave no planned pause; or "". Of several it names the one
 // that is on the longest already.
-func keepOn(balais []Watched) (best domain.BalaiCode) {
-	servers, voters := map[domain.BalaiCode]voting.Server{}, Watch{Balais: balais}.Voters()
+func keepOn(balais []MemberHealth) (best domain.BalaiCode) {
+	servers, voters := map[domain.BalaiCode]voting.Server{}, ClusterHealth{Balais: balais}.Voters()
 	for _, b := range balais {
 		servers[b.Balai] = voting.Server{Off: voting.TimesOf(b.Plan.WeeklyOff()), NeedsRelay: b.Closed, IsRelay: b.isRelay}
 	}
@@ -130,7 +130,7 @@ func electorateOf(f Facts) (e electorate) {
 func (e electorate) tradeOff(fewer, more []domain.BalaiCode) string {
 	side := func(voters []domain.BalaiCode) string {
 		return fmt.Sprintf("the voters %s have a majority for %d hours a week, and %d of them may fail",
-			domain.Joined(slices.Sorted(slices.Values(voters))), e.Majority(voters)/4, voting.MayFail(len(voters)))
+			domain.JoinCodes(slices.Sorted(slices.Values(voters))), e.Majority(voters)/4, voting.MayFail(len(voters)))
 	}
 	return fmt.Sprintf("fewer: %s; more: %s", side(fewer), side(more))
 }
@@ -150,7 +150,7 @@ var fewerVoters = check{
 	impact:   tradeOffImpact,
 	step:     tradeOffStep,
 	command:  "voters CODE CODE CODE --dry-run",
-	find: func(f Facts, _ *History) []finding {
+	find: func(f Facts, _ *History) []observation {
 		if f.Voting.Chosen > voting.Fewest || f.Group.Voters <= voting.Fewest+1 { // four is a change under way
 			return nil
 		}
@@ -159,7 +159,7 @@ var fewerVoters = check{
 		if e.Majority(three)-e.Majority(e.voters) < voting.WorthAsking {
 			return nil
 		}
-		return findingIf(true, "Three voters would have a majority for more of the week, but only one could fail", e.tradeOff(three, e.voters))
+		return observationIf(true, "Three voters would have a majority for more of the week, but only one could fail", e.tradeOff(three, e.voters))
 	},
 }
 
@@ -171,7 +171,7 @@ var moreVoters = check{
 	impact:   tradeOffImpact,
 	step:     tradeOffStep,
 	command:  "voters CODE CODE CODE CODE CODE --dry-run",
-	find: func(f Facts, _ *History) []finding {
+	find: func(f Facts, _ *History) []observation {
 		hasRoom := f.Voting.Seats > voting.Fewest && len(f.Peers) > voting.Fewest
 		if f.Group.Voters != voting.Fewest || !hasRoom {
 			return nil
@@ -182,10 +182,10 @@ var moreVoters = check{
 		switch {
 		case five == nil:
 		case costsHours && !f.Voting.ChosenIsLimit:
-			return findingIf(true, "Only one voter may fail, and the officers have not decided that", e.tradeOff(e.voters, five))
+			return observationIf(true, "Only one voter may fail, and the officers have not decided that", e.tradeOff(e.voters, five))
 		case !costsHours && f.Voting.ChosenIsLimit:
 			step := "Ask the federation officers to name five voters, or to reduce the seats to three."
-			return []finding{{title: "The three chosen voters gain no hours over five", evidence: e.tradeOff(e.voters, five), step: step}}
+			return []observation{{title: "The three chosen voters gain no hours over five", evidence: e.tradeOff(e.voters, five), step: step}}
 		}
 		return nil
 	},

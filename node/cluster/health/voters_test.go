@@ -51,7 +51,7 @@ func TestTheAdviceOnVotersShowsBothSides(t *testing.T) {
 			apply(&f)
 		}
 		due := new(health.History).Examine(f).Reminders
-		a, _ := domain.First(due, func(a health.Ailment) bool { return strings.HasPrefix(a.Code, "voters.") })
+		a, _ := domain.First(due, func(a health.Finding) bool { return strings.HasPrefix(a.Code, "voters.") })
 		if a.Code != tt.code {
 			t.Errorf("%s: %+v, want %q", name, a, tt.code)
 		}

@@ -37,7 +37,7 @@ type Watcher struct {
 	Events   EventLog
 	Patience time.Duration // as in History
 
-	last     Watch
+	last     ClusterHealth
 	today    dayNumber
 	listened time.Duration // since this node was last deaf
 	wasDeaf  bool
@@ -120,7 +120,7 @@ func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 		w.pass(OwnLine, CauseNetwork, step)
 	} else {
 		w.pass(OwnLine, "", step)
-		if cause := criticalCause(w.last.Federation, func(Ailment) bool { return true }); cause != "" || !f.isPaused() {
+		if cause := criticalCause(w.last.Federation, func(Finding) bool { return true }); cause != "" || !f.isPaused() {
 			w.pass(Federation, cause, step) // a planned pause is no recovery: only an answer is
 		}
 	}
@@ -134,20 +134,20 @@ func (w *Watcher) Look(f Facts, c Checkup, trusted bool) {
 }
 
 // keepOnsets dates the faults of a new look that do not say when they began. They began when this node first saw them.
-func (w *Watcher) keepOnsets(now Watch) {
+func (w *Watcher) keepOnsets(now ClusterHealth) {
 	for _, b := range now.Balais {
-		for i, a := range b.Ailments {
+		for i, a := range b.Findings {
 			if a.Since.Equal(now.At) || a.Code == codeOldBackup { // a balai states a missing backup only after a day
-				b.Ailments[i].Since = earliest(w.firstSeen(b.Balai, a), a.Since)
+				b.Findings[i].Since = earliest(w.firstSeen(b.Balai, a), a.Since)
 			}
 		}
 	}
 }
 
 // firstSeen is when a fault began by earlier looks. It is zero for a new fault.
-func (w *Watcher) firstSeen(balai domain.BalaiCode, a Ailment) time.Time {
+func (w *Watcher) firstSeen(balai domain.BalaiCode, a Finding) time.Time {
 	before, _ := w.last.Of(balai)
-	if seen, lasts := domain.First(before.Ailments, func(x Ailment) bool { return x.Code == a.Code }); lasts {
+	if seen, lasts := domain.First(before.Findings, func(x Finding) bool { return x.Code == a.Code }); lasts {
 		return seen.Since
 	}
 	// One of the two servers was off meanwhile. Other faults may have ended and come again, but a backup that was never made has not.
@@ -184,12 +184,12 @@ func (w *Watcher) pass(of domain.BalaiCode, cause EventCause, step time.Duration
 }
 
 // follow notes how b is today. This node's own line is an illness by itself, and not that of its balai too.
-func (w *Watcher) follow(b Watched, step time.Duration) {
+func (w *Watcher) follow(b MemberHealth, step time.Duration) {
 	if b.Condition == Unheard || b.Condition == Off {
 		return
 	}
 	ofTheLine := b.Balai == w.last.Balai && (w.last.CutOff || w.ill[OwnLine].on)
-	cause := criticalCause(b.Ailments, func(a Ailment) bool { return !ofTheLine || !slices.Contains(connectionFaults, a.Code) })
+	cause := criticalCause(b.Findings, func(a Finding) bool { return !ofTheLine || !slices.Contains(connectionFaults, a.Code) })
 	w.pass(b.Balai, cmp.Or(b.Cause, cause), step)
 	if b.Condition == Well && w.today >= w.Days.latest { // events make a day worse
 		w.Days.note(b.Balai, w.today, string(DayWell))
@@ -208,7 +208,7 @@ func (w *Watcher) takeDays(f Facts, p Peer) {
 }
 
 // Watch is the federation as of the last look. Completed makes it fit to be shown.
-func (w *Watcher) Watch() Watch {
+func (w *Watcher) Watch() ClusterHealth {
 	now := w.last
 	now.Today, now.Balais = w.today.day(), slices.Clone(now.Balais)
 	for i, b := range now.Balais {

@@ -17,7 +17,7 @@ func says(code string, about domain.BalaiCode, title string) *health.Statement {
 }
 
 func carriedBy(codes ...domain.BalaiCode) *health.Address {
-	return &health.Address{At: "srk.test:7000", Closed: true, Carriers: codes}
+	return &health.Address{At: "srk.test:7000", Closed: true, Relays: codes}
 }
 
 // lasting examines facts that have been so for a while, and returns what others read of it.
@@ -55,16 +55,16 @@ func TestEveryStatedFindingIsToldElsewhere(t *testing.T) {
 			t.Errorf("%s is passed on: %v", code, passed.Grave)
 		}
 		if c.Worst() != health.Grave {
-			if len(here.Ailments) > 0 {
+			if len(here.Findings) > 0 {
 				t.Errorf("%s is mild, and told: %v", code, here.Titles())
 			}
 			continue
 		}
-		want := "LMP melaporkan “" + c.In(domain.Indonesian).Ailments[0].Title + "”"
+		want := "LMP melaporkan “" + c.In(domain.Indonesian).Findings[0].Title + "”"
 		if got := here.In(domain.Indonesian).Titles(); !slices.Equal(got, []string{want}) || here.Lamp != health.Healthy {
 			t.Errorf("%s: %q, want %q; lamp %s", code, got, want, here.Lamp)
 		}
-		if own := c.Ailments[0].Balai == ""; own == (contact(here, "LMP").Lamp == health.Healthy) {
+		if own := c.Findings[0].Balai == ""; own == (contact(here, "LMP").Lamp == health.Healthy) {
 			t.Errorf("%s: LMP is %s", code, contact(here, "LMP").Lamp)
 		}
 	}
@@ -121,22 +121,22 @@ func TestWhoIsAstrayIsKnownToAll(t *testing.T) {
 			f.Local, f.Now, f.Peers[0].Said = false, noon.Add(s), &said
 			for _, c := range []health.Checkup{first, atOther.Examine(f)} {
 				healthy := contact(c, code).Lamp == health.Healthy
-				if s <= 30*time.Second && (len(c.Ailments) > 0 || !healthy) || s == 90*time.Second && (!c.Has("peer.torn") || healthy) {
+				if s <= 30*time.Second && (len(c.Findings) > 0 || !healthy) || s == 90*time.Second && (!c.Has("peer.torn") || healthy) {
 					t.Fatalf("%s after %v at %s: %v, healthy %v", code, s, c.Balai, c.Codes(), healthy)
 				}
 			}
 		}
 		if c, _ := lasting(t, f, time.Hour); c.Has("quorum.thin") != f.Peers[i].Voter {
-			t.Errorf("%s is astray: %+v", code, c.Ailments)
+			t.Errorf("%s is astray: %+v", code, c.Findings)
 		}
 		f.Group.Term++
-		if c, _ := lasting(t, f, time.Hour); len(c.Ailments) > 0 {
+		if c, _ := lasting(t, f, time.Hour); len(c.Findings) > 0 {
 			t.Errorf("the word of an earlier term counts: %v", c.Codes())
 		}
 	}
 	f := well()
 	f.Peers[1].Said = &health.Statement{Term: f.Group.Term, Astray: []domain.BalaiCode{"LMP", "SRK"}}
-	if c, _ := lasting(t, f, time.Hour); len(c.Ailments) > 0 {
+	if c, _ := lasting(t, f, time.Hour); len(c.Findings) > 0 {
 		t.Errorf("the word of one that does not lead counts: %v", c.Codes())
 	}
 	f.Peers[0].Said = &health.Statement{Term: f.Group.Term, Astray: []domain.BalaiCode{"SRK"}}
@@ -148,12 +148,12 @@ func TestWhoIsAstrayIsKnownToAll(t *testing.T) {
 func TestALeaderThatTakesNothingIsGraveWithinAMinute(t *testing.T) {
 	f := well()
 	f.Group.Unanswered = true
-	if c, _ := lasting(t, f, time.Hour); len(c.Ailments) > 0 {
+	if c, _ := lasting(t, f, time.Hour); len(c.Findings) > 0 {
 		t.Errorf("nothing waits: %v", c.Codes())
 	}
 	f.Work.Oldest["GWA"] = time.Second
-	if c, _ := lasting(t, f, 40*time.Second); c.Worst() != health.Grave || c.Ailments[0].Balai != "MGL" {
-		t.Errorf("%+v", c.Ailments)
+	if c, _ := lasting(t, f, 40*time.Second); c.Worst() != health.Grave || c.Findings[0].Balai != "MGL" {
+		t.Errorf("%+v", c.Findings)
 	}
 }
 
@@ -161,9 +161,9 @@ func TestHowANodeIsReached(t *testing.T) {
 	f := well()
 	f.Address = carriedBy("BKS", "MGL")
 	f.Peers[0].Carries, f.Peers[1].Carries = true, true
-	f.Peers[4].Closed, f.Peers[4].Carriers = true, []domain.BalaiCode{"MGL"}
+	f.Peers[4].Closed, f.Peers[4].Relays = true, []domain.BalaiCode{"MGL"}
 	c, _ := lasting(t, f, time.Hour)
-	if len(c.Ailments) > 0 || !slices.Equal(titles(c.Reminders), []string{"The federation depends on BKS, MGL"}) {
+	if len(c.Findings) > 0 || !slices.Equal(titles(c.Reminders), []string{"The federation depends on BKS, MGL"}) {
 		t.Fatalf("%v, %+v", c.Codes(), c.Reminders)
 	}
 	told(t, c.Reminders[0])
@@ -177,18 +177,19 @@ func TestHowANodeIsReached(t *testing.T) {
 	f = well()
 	f.Address = &health.Address{At: "srk.test:7000", Closed: true, Lost: 2, Declined: []domain.BalaiCode{"GWA"}}
 	c, _ = lasting(t, f, time.Hour)
-	told(t, c.Ailments[0])
-	if step := c.Ailments[0].Step; len(c.Ailments) != 1 || !strings.Contains(step, "port 7000 at the router") || !strings.Contains(step, "GWA") {
-		t.Errorf("%+v", c.Ailments)
+	told(t, c.Findings[0])
+	if step := c.Findings[0].Step; len(c.Findings) != 1 || !strings.Contains(step, "port 7000 at the router") ||
+		!strings.Contains(step, "GWA") {
+		t.Errorf("%+v", c.Findings)
 	}
 }
 
-func titles(all []health.Ailment) []string { return health.Checkup{Ailments: all}.Titles() }
+func titles(all []health.Finding) []string { return health.Checkup{Findings: all}.Titles() }
 
 func TestAMemberWithoutCasesNeedsNoBackups(t *testing.T) {
 	f := well()
 	f.NoCases, f.Backup.Age, f.Backup.Proven = true, -1, -1
-	if c, _ := lasting(t, f, time.Hour); len(c.Ailments) > 0 {
+	if c, _ := lasting(t, f, time.Hour); len(c.Findings) > 0 {
 		t.Error(c.Codes())
 	}
 }
@@ -222,10 +223,10 @@ func FuzzReadStatement(f *testing.F) {
 		facts.Peers[0].Said = &s
 		c, _ := lasting(t, facts, time.Hour)
 		c = c.In(domain.Indonesian)
-		if _, err := json.Marshal(c); err != nil || len(c.Ailments) > 24 {
-			t.Fatalf("%d ailments: %v", len(c.Ailments), err)
+		if _, err := json.Marshal(c); err != nil || len(c.Findings) > 24 {
+			t.Fatalf("%d ailments: %v", len(c.Findings), err)
 		}
-		for _, a := range c.Ailments {
+		for _, a := range c.Findings {
 			if text := a.Title + a.Evidence; len(text) > 500 || strings.ContainsFunc(text, func(r rune) bool { return !unicode.IsPrint(r) }) {
 				t.Errorf("%q", text)
 			}

@@ -7,7 +7,7 @@ import (
 	"serasi/node/domain"
 )
 
-// Custodies is what the doors ask about who had a case.
+// Custodies is what the APIs ask about who had a case.
 type Custodies interface {
 	// Sheet says who was responsible for a case from when to when.
 	Sheet(ctx context.Context, by domain.Actor, id domain.CaseID) (CustodySheet, error)

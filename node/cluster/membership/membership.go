@@ -30,9 +30,9 @@ type Member struct {
 	Approvals int              `json:"approvals,omitempty" doc:"Signatures in the ledger on the request to join"`
 	Needed    int              `json:"needed,omitempty" doc:"Signatures that decide"`
 
-	Carried  bool               `json:"carried,omitempty" doc:"Nobody can dial it: it is reached through its carriers"`
-	Carriers []domain.BalaiCode `json:"carriers,omitempty" doc:"Members to which it holds a line"`
-	NoCases  bool               `json:"noCases,omitempty" doc:"It only carries and votes"`
+	Carried bool               `json:"carried,omitempty" doc:"Nobody can dial it: it is reached through its carriers"`
+	Relays  []domain.BalaiCode `json:"carriers,omitempty" doc:"Members to which it holds a line"`
+	NoCases bool               `json:"noCases,omitempty" doc:"It only carries and votes"`
 }
 
 // An Invitation lets one balai ask to join.

@@ -40,7 +40,7 @@ const (
 // A Text is what officers are asked to sign.
 type Text struct {
 	Federation string `json:"federation"`
-	Purpose    string `json:"purpose"` // a constant of the room that asks, such as "release"
+	Purpose    string `json:"purpose"` // a constant of the feature that asks, such as "release"
 	Body       string `json:"body"`    // lines that the officer is shown
 }
 

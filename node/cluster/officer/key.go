@@ -38,7 +38,7 @@ func (o Key) Public() []byte { return o.key.Public().(ed25519.PublicKey) }
 func (o Key) ID() ledger.KeyID { return ledger.KeyIDOf(o.Public()) }
 
 // Sign signs the bytes of a motion and returns the id of the key and the
-// signature in hex, as the REST door wants them. SignMotion looks first.
+// signature in hex, as the REST API wants them. SignMotion looks first.
 func (o Key) Sign(motion []byte) (officer, signature string) {
 	return o.ID().String(), hex.EncodeToString(ed25519.Sign(o.key, motion))
 }

@@ -51,11 +51,11 @@ func claimed(m membership.Motion) (claim ledger.Motion, body ledger.Body, err er
 	}
 	claim.Act = act
 	if act == ledger.Activate || act == ledger.Suspend || act == ledger.Revoke {
-		claim.Subject = ledger.MemberOf(ledger.NodeID(m.Code))
+		claim.Subject = ledger.MemberSubject(ledger.NodeID(m.Code))
 		return claim, body, nil
 	}
 	if act == ledger.SetBack {
-		claim.Subject = ledger.Federation()
+		claim.Subject = ledger.FederationSubject()
 		return claim, body, nil
 	}
 	if m.Terms == nil {
@@ -71,8 +71,10 @@ func claimed(m membership.Motion) (claim ledger.Motion, body ledger.Body, err er
 // BodyOf turns the terms of an act into its subject and body. Impossible terms are
 // Invalid, with their field.
 func BodyOf(act ledger.Act, code domain.BalaiCode, t membership.MotionTerms) (s ledger.Subject, body ledger.Body, err error) {
-	wrong := func(field, words string) error { return domain.Faulty(domain.Fault{Field: field, Words: words}) }
-	s = ledger.Federation()
+	wrong := func(field, words string) error {
+		return domain.Faulty(domain.FieldError{Field: field, Words: words})
+	}
+	s = ledger.FederationSubject()
 	switch act {
 	case ledger.Seat:
 		b := &ledger.SeatBody{}
@@ -110,7 +112,7 @@ func BodyOf(act ledger.Act, code domain.BalaiCode, t membership.MotionTerms) (s 
 		if !ledger.NodeID(t.Successor).Valid() || t.Successor == code {
 			return s, nil, wrong("successor", "must be another balai")
 		}
-		return ledger.MemberOf(ledger.NodeID(code)), &ledger.SucceedBody{Successor: ledger.NodeID(t.Successor)}, nil
+		return ledger.MemberSubject(ledger.NodeID(code)), &ledger.SucceedBody{Successor: ledger.NodeID(t.Successor)}, nil
 	case ledger.Reassign:
 		if t.Handoff != "" {
 			id, err := ledger.ParseID(t.Handoff)
@@ -127,7 +129,7 @@ func BodyOf(act ledger.Act, code domain.BalaiCode, t membership.MotionTerms) (s 
 	case ledger.Switch:
 		return s, &ledger.SwitchBody{Version: uint16(t.Version)}, nil
 	case ledger.Void:
-		return ledger.MemberOf(ledger.NodeID(code)), &ledger.VoidBody{From: t.Event, Since: ledger.At(t.EventTime)}, nil
+		return ledger.MemberSubject(ledger.NodeID(code)), &ledger.VoidBody{From: t.Event, Since: ledger.At(t.EventTime)}, nil
 	case ledger.Recover:
 		b := &ledger.RecoverBody{Survivor: ledger.NodeID(code), Base: t.Event}
 		err := b.BaseHash.UnmarshalText([]byte(t.EventHash))

@@ -40,10 +40,10 @@ var (
 	signedName = regexp.MustCompile(namePrefix + `([\w-]{139,600})`)
 )
 
-// CheckName returns an Invalid error unless a key may have this name.
-func CheckName(name string) error {
+// checkName returns an Invalid error unless a key may have this name.
+func checkName(name string) error {
 	if !utf8.ValidString(name) || utf8.RuneCountInString(name) > maxNameLength || !validName.MatchString(name) {
-		return domain.Faulty(domain.Fault{
+		return domain.Faulty(domain.FieldError{
 			Field: "name",
 			Words: "begins with a letter and has at most 80 letters, digits, blanks, dots, commas, apostrophes and dashes",
 		})
@@ -53,7 +53,7 @@ func CheckName(name string) error {
 
 // SignName returns the line by which the key gives itself a name. The error is Invalid.
 func (o Key) SignName(name string, now time.Time) (string, error) {
-	if err := CheckName(name); err != nil {
+	if err := checkName(name); err != nil {
 		return "", err
 	}
 	body := append(binary.BigEndian.AppendUint64(nil, uint64(now.UnixMilli())), name...)
@@ -98,7 +98,7 @@ func parseName(line string) (Name, bool) {
 		Made:    int64(binary.BigEndian.Uint64(body)),
 		Signed:  line,
 	}
-	return name, CheckName(name.Name) == nil && ed25519.Verify(key, append([]byte(nameDomain), body...), signature)
+	return name, checkName(name.Name) == nil && ed25519.Verify(key, append([]byte(nameDomain), body...), signature)
 }
 
 // Signed returns the signed lines of those keys that have a name.

@@ -29,12 +29,12 @@ func must[T any](v T, err error) T {
 type terms = membership.MotionTerms
 
 func request(act ledger.Act, code domain.BalaiCode, t *terms) officer.Request {
-	signed := ledger.Motion{Act: act, Subject: ledger.Federation()}
+	signed := ledger.Motion{Act: act, Subject: ledger.FederationSubject()}
 	if t != nil {
 		subject, body, err := officer.BodyOf(act, code, *t)
 		signed.Subject, signed.Content = must(subject, err), ledger.ContentOf(body)
 	} else if code != "" {
-		signed.Subject = ledger.MemberOf(ledger.NodeID(code))
+		signed.Subject = ledger.MemberSubject(ledger.NodeID(code))
 	}
 	motion := membership.Motion{Act: act.String(), Code: code, Terms: t, Content: signed.Content.String(), Bytes: signed.Bytes()}
 	return officer.Request{Motions: []membership.Motion{motion}}

@@ -59,7 +59,7 @@ func (c *Courier) NoteReverted(ctx context.Context, hadAt time.Time) error {
 		if err != nil || since.After(hadAt) {
 			return err
 		}
-		tx.After(func() { loop.Ring(c.look) })
+		tx.After(func() { loop.Wake(c.look) })
 		life := storedLife{Life: c.cfg.Life, Since: c.cfg.Clock().UTC(), Revert: c.cfg.NewID()}
 		return tx.Put(table.Settings, domain.NodeOwner, lifeRow, life)
 	})
@@ -84,19 +84,19 @@ func (p pairing) lostUnseen(was pairing) bool {
 func askedRow(by domain.BalaiCode) string { return "courier asked by " + string(by) } // in Settings
 
 func (c *Courier) receiveAgain(tx domain.Tx, from domain.BalaiCode, _ struct{}) error {
-	tx.After(func() { loop.Ring(c.look) })
+	tx.After(func() { loop.Wake(c.look) })
 	return tx.Put(table.Settings, domain.NodeOwner, askedRow(from), c.cfg.NewID())
 }
 
 // A round is what remains to be done until a pairing holds.
 type round struct {
 	from, to pairing
-	left     []openThing
+	left     []openEntry
 }
 
-type openThing struct {
-	Thing
-	room Room
+type openEntry struct {
+	OpenItem
+	feature Feature
 }
 
 // Watch says again what is open with each balai of which either end has begun anew, and ends
@@ -161,13 +161,13 @@ func (c *Courier) planRounds(tx domain.Tx, members map[domain.BalaiCode]string) 
 		return nil
 	}
 	for _, p := range c.posts {
-		things, err := p.room.Open(tx)
+		things, err := p.feature.Open(tx)
 		if err != nil {
 			return fmt.Errorf("list the open %s: %w", p.name, err)
 		}
 		for _, t := range things {
 			if r := fresh[t.With]; r != nil {
-				r.left = append(r.left, openThing{t, p.room})
+				r.left = append(r.left, openEntry{t, p.feature})
 			}
 		}
 	}
@@ -178,12 +178,12 @@ func (c *Courier) planRounds(tx domain.Tx, members map[domain.BalaiCode]string) 
 // work gives each thing a transaction of its own, so that one which fails holds back no other.
 func (c *Courier) work(ctx context.Context, with domain.BalaiCode) (failed error) {
 	r := c.rounds[with]
-	r.left = slices.DeleteFunc(r.left, func(t openThing) bool {
-		do := t.room.Repeat
+	r.left = slices.DeleteFunc(r.left, func(t openEntry) bool {
+		do := t.feature.Repeat
 		if r.to.Theirs == "" {
-			do = t.room.End
+			do = t.feature.End
 		}
-		err := c.cfg.Store.Update(ctx, func(tx domain.Tx) error { return do(tx, t.Thing) })
+		err := c.cfg.Store.Update(ctx, func(tx domain.Tx) error { return do(tx, t.OpenItem) })
 		if err != nil {
 			failed = fmt.Errorf("what is open with %s: %w", with, err)
 		}

@@ -1,17 +1,17 @@
 // Package peerqueue is a durable message queue between the same feature at two balai.
 //
-// A room queues a message inside its own transaction. The courier tries until the other
-// node has stored it, and the room there receives it once, with a sender that the link has
-// proven. Messages about one thing keep their order. The sending room learns how each ended.
+// A feature queues a message inside its own transaction. The courier tries until the other
+// node has stored it, and the feature there receives it once, with a sender that the link has
+// proven. Messages about one thing keep their order. The sending feature learns how each ended.
 //
 // Delivered is not for ever: a node that is restored has lost what it received since, and has
-// forgotten what it sent. So each Room says what it has open. When either end has begun anew,
+// forgotten what it sent. So each Feature says what it has open. When either end has begun anew,
 // all of it is said again; when the other balai is no member any more, all of it ends.
 //
 // A message with data of a case waits while its balai runs a release that is too old for cases. The others still go,
 // among them withdrawals, restrictions and erasures, which hold only ids.
 //
-// The courier reads no body, and takes none without a disclosure.Release. Custody never depends on it.
+// The courier reads no body, and takes none without a disclosure.DisclosurePermit. Custody never depends on it.
 package peerqueue
 
 import (
@@ -40,7 +40,7 @@ const (
 // Kind names a type of message, such as "workshop order". It travels and is stored.
 type Kind string
 
-// A Message is what a room sends. Only Kind and Body travel.
+// A Message is what a feature sends. Only Kind and Body travel.
 type Message struct {
 	To   domain.BalaiCode `json:"to"`
 	Kind Kind             `json:"kind"`
@@ -49,7 +49,7 @@ type Message struct {
 	// Owner is whose key seals the body while it waits: a case, for example. An erasure of that
 	// case waits for the message. If the key is shredded all the same, the outcome is Erased. Empty: the node.
 	Owner string `json:"owner,omitempty"`
-	// Ref is an ID by which Done finds the sending room's row.
+	// Ref is an ID by which Done finds the sending feature's row.
 	Ref  string `json:"ref,omitempty"`
 	Body any    `json:"-"`
 	// ID makes a message that is sent again count once even at an older node, as long as that keeps
@@ -62,7 +62,7 @@ type Message struct {
 	Vital bool `json:"-"`
 	// Expendable is for what the other balai does not miss, such as a question. No erasure waits for it.
 	Expendable bool `json:"expendable,omitempty"`
-	// Gives names the thing of a case that the other balai holds from now on, as the room's feature.Share knows it.
+	// Gives names the thing of a case that the other balai holds from now on, as the feature's feature.Share knows it.
 	// Empty: About, if the release rests on a basis.
 	Gives feature.Thing `json:"-"`
 }
@@ -73,7 +73,7 @@ type Outcome string
 // The outcomes.
 const (
 	Delivered   Outcome = "delivered"
-	Refused     Outcome = "refused"     // the room there did not take it
+	Refused     Outcome = "refused"     // the feature there did not take it
 	Unsupported Outcome = "unsupported" // the program there is too old for this kind
 	Expired     Outcome = "expired"     // no answer in 30 days, so it may or may not have arrived
 	Gone        Outcome = "gone"        // that balai is no member any more
@@ -100,7 +100,7 @@ type Config struct {
 	Clock func() time.Time
 	Log   *slog.Logger  // nil: discard
 	Poll  time.Duration // between two tries; 0: 15 s
-	Stall time.Duration // of "not yet", before the room is told; 0: 15 min
+	Stall time.Duration // of "not yet", before the feature is told; 0: 15 min
 	// Releases says which members get no message with data of a case; nil: all get them.
 	Releases peer.SupportFunc
 	// Changes rings when the store or the ledger has changed; nil: the courier keeps looking.

@@ -49,14 +49,14 @@ func (p *pair) open(self domain.BalaiCode, store domain.Store) *peerqueue.Courie
 		Running:  func() time.Duration { return p.now.Sub(began) },
 	})
 	p.must(err)
-	post := c.Join("things", struct{ peerqueue.Room }{})
+	post := c.Join("things", struct{ peerqueue.Feature }{})
 	if self == "MGL" {
 		p.post = post
 	}
 	for _, kind := range []peerqueue.Kind{"order", "list", peerqueue.Kind("only " + self)} {
 		peerqueue.Handle(post, kind, peerqueue.Handler[string]{
 			Receive: func(_ domain.Tx, from domain.BalaiCode, body string) error {
-				if kind := domain.Kind(body); kind.HTTPStatus() != 0 {
+				if kind := domain.ErrorKind(body); kind.HTTPStatus() != 0 {
 					return kind.Because("no")
 				}
 				p.heard = append(p.heard, string(from)+":"+body)

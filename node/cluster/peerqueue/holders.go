@@ -9,9 +9,9 @@ import (
 )
 
 // noteHolder writes down, under the case, that a balai gets something of it. So the person's wishes reach
-// that balai even if the room has said nothing of its holders: by a letter, if it cannot find the thing.
+// that balai even if the feature has said nothing of its holders: by a letter, if it cannot find the thing.
 // What names nobody, and so has no basis, is noted only if its message says what it gives.
-func (p *Post) noteHolder(tx domain.Tx, r disclosure.Release, m Message) error {
+func (p *Post) noteHolder(tx domain.Tx, r disclosure.DisclosurePermit, m Message) error {
 	thing, id := m.Gives, string(r.Case().ID)
 	if thing.Way == "" && r.Question().Basis != "" {
 		thing = feature.Thing{Way: p.name, Ref: m.About}

@@ -49,7 +49,7 @@ func (c *Courier) debts(tx domain.Tx) ([]debt, error) {
 
 func (c *Courier) awaitedThings(tx domain.Tx) (list []debt, _ error) {
 	for _, p := range c.posts {
-		things, err := p.room.Open(tx)
+		things, err := p.feature.Open(tx)
 		if err != nil {
 			return nil, fmt.Errorf("list the open %s: %w", p.name, err)
 		}
@@ -62,7 +62,7 @@ func (c *Courier) awaitedThings(tx domain.Tx) (list []debt, _ error) {
 	return list, nil
 }
 
-// Unfinished names the rooms in which somebody waits for another member, and "messages" if the
+// Unfinished names the features in which somebody waits for another member, and "messages" if the
 // queue holds any.
 func (c *Courier) Unfinished() (names []string, _ error) {
 	debts, err := stored.In(c.cfg.Store.View, c.debts)

@@ -24,7 +24,7 @@ var (
 // errNotYet tells the sender that the line works, so that it goes on with other things.
 var errNotYet = domain.TooMany.Because("this balai does not take this message")
 
-// Hear gives a message of the proven balai from to its room, once however often it comes.
+// Hear gives a message of the proven balai from to its feature, once however often it comes.
 func (c *Courier) Hear(ctx context.Context, from domain.BalaiCode, text []byte) error {
 	var e envelope
 	if json.Unmarshal(text, &e) != nil {
@@ -106,8 +106,8 @@ func (c *Courier) loadBudget() {
 }
 
 // tableHooks look after the receipts, and make an erasure wait for what is owed.
-func (c *Courier) tableHooks() []feature.Keeper {
-	return []feature.Keeper{{Table: table.CourierReceipts, Sweep: c.Sweep}, {Table: table.CourierBodies, OwedTo: c.creditors}}
+func (c *Courier) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{{Table: table.CourierReceipts, Sweep: c.Sweep}, {Table: table.CourierBodies, OwedTo: c.creditors}}
 }
 
 // Sweep forgets the receipts of messages that cannot come again. Their term is three times giveUpAfter,

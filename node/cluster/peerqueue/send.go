@@ -32,10 +32,10 @@ type queued struct {
 
 	Wire     string    `json:"wire,omitempty"`    // Message.ID
 	Deferred time.Time `json:"deferred,omitzero"` // when the other node first said "not yet"
-	Stalled  bool      `json:"stalled,omitempty"` // the room was told of that
+	Stalled  bool      `json:"stalled,omitempty"` // the feature was told of that
 }
 
-// thing is About. The rooms of earlier releases began Ref with it, or had it as Owner.
+// thing is About. The features of earlier releases began Ref with it, or had it as Owner.
 func (q queued) thing() string {
 	first, _, _ := strings.Cut(q.Ref, " ")
 	return cmp.Or(q.About, first, q.Owner)
@@ -45,19 +45,19 @@ func (q queued) thing() string {
 //
 // The error is Invalid if m.To is no other balai with a node (field "to") or the body is
 // too large, and TooMany if too much waits for that balai and m is not vital.
-func (p *Post) Send(tx domain.Tx, r disclosure.Release, m Message) error {
+func (p *Post) Send(tx domain.Tx, r disclosure.DisclosurePermit, m Message) error {
 	if err := p.courier.send(tx, r, m); err != nil {
 		return err
 	}
 	return p.noteHolder(tx, r, m)
 }
 
-func (c *Courier) send(tx domain.Tx, r disclosure.Release, m Message) error {
+func (c *Courier) send(tx domain.Tx, r disclosure.DisclosurePermit, m Message) error {
 	if !r.Reaches(m.To) {
 		return fmt.Errorf("a message of kind %s is not released for its balai", m.Kind)
 	}
 	if known, err := c.mayAddress(tx, m.To); !known {
-		return cmp.Or(err, domain.Faulty(domain.Fault{Field: "to", Words: "is not another balai with a node"}))
+		return cmp.Or(err, domain.Faulty(domain.FieldError{Field: "to", Words: "is not another balai with a node"}))
 	}
 	if m.About == "" {
 		return fmt.Errorf("a message of kind %s does not say what it is about", m.Kind)
@@ -81,7 +81,7 @@ func (c *Courier) send(tx domain.Tx, r disclosure.Release, m Message) error {
 	if err != nil {
 		return err
 	}
-	tx.After(func() { loop.Ring(c.wake) })
+	tx.After(func() { loop.Wake(c.wake) })
 	if err := tx.Put(table.CourierQueue, domain.NodeOwner, row, q); err != nil {
 		return err
 	}
@@ -152,7 +152,7 @@ func (c *Courier) Run(ctx context.Context) {
 					}
 				})
 			}
-			loop.Ring(wakes[to])
+			loop.Wake(wakes[to])
 		}
 		select {
 		case <-ctx.Done():
@@ -280,7 +280,7 @@ func (c *Courier) try(ctx context.Context, q queued) (Outcome, error) {
 			_, err = tx.Get(table.CourierBodies, q.Owner, q.ID, &e.Body)
 		}
 		if err == nil && e.Body != nil && q.Ask.Case != "" {
-			_, err = disclosure.MayLeave(tx, q.Ask.Case, q.Ask.Of(q.To), c.cfg.Clock())
+			_, err = disclosure.AuthorizeDisclosure(tx, q.Ask.Case, q.Ask.Of(q.To), c.cfg.Clock())
 		}
 		return err
 	})
@@ -331,7 +331,7 @@ func isQueued(tx domain.Tx, q queued) (bool, error) {
 	return err == nil && there.ID == q.ID, err
 }
 
-// noteDeferred tells the room of a message that the other node has put off for long.
+// noteDeferred tells the feature of a message that the other node has put off for long.
 func (c *Courier) noteDeferred(ctx context.Context, q queued) error {
 	var now time.Time
 	err := c.cfg.Store.View(func(tx domain.Tx) (err error) {
@@ -363,7 +363,7 @@ func (c *Courier) noteDeferred(ctx context.Context, q queued) error {
 	})
 }
 
-// finish removes a message and tells its room.
+// finish removes a message and tells its feature.
 func (c *Courier) finish(ctx context.Context, q queued, outcome Outcome) error {
 	return c.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		if waits, err := isQueued(tx, q); !waits {
@@ -392,7 +392,7 @@ func (c *Courier) report(tx domain.Tx, q queued, outcome Outcome) error {
 		return nil
 	}
 	err := done(tx, q.Message, outcome)
-	if outcome == Erased && errors.Is(err, domain.NotFound) { // the room's rows went with the body
+	if outcome == Erased && errors.Is(err, domain.NotFound) { // the feature's rows went with the body
 		return nil
 	}
 	return err

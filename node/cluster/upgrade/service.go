@@ -34,7 +34,7 @@ type Config struct {
 	Sittings func() (multisig.Sittings, error) // nil: only signatures of today's sitting count
 }
 
-// Members is the federation as this room needs it.
+// Members is the federation as this feature needs it.
 type Members interface {
 	broadcast.Members
 	Council() (multisig.Council, error)
@@ -43,7 +43,7 @@ type Members interface {
 // Node decides who may do what, and keeps the audit trail.
 type Node interface {
 	Allow(ctx context.Context, by domain.Actor, act domain.Action) error
-	Record(ctx context.Context, line domain.Line) error
+	Record(ctx context.Context, line domain.AuditEntry) error
 }
 
 // A Service keeps the releases of one node. Use it from any goroutine.
@@ -254,7 +254,7 @@ func (s *Service) sign(ctx context.Context, by domain.Actor, sig ReleaseSignatur
 		return err
 	}
 	if !e.judge(s.council, s.earlier) {
-		return domain.Faulty(domain.Fault{Field: "approval", Words: "is not that of an officer of this federation on this release"})
+		return domain.Faulty(domain.FieldError{Field: "approval", Words: "is not that of an officer of this federation on this release"})
 	}
 	next := merged(s.council, s.earlier, slices.Concat(s.list, list{e}))
 	switch i := slices.IndexFunc(next, func(x entry) bool { return x.Text == e.Text }); {

@@ -117,7 +117,7 @@ func (b *balai) restart() *balai {
 }
 
 func (b *balai) Allow(context.Context, domain.Actor, domain.Action) error { return nil }
-func (b *balai) Record(context.Context, domain.Line) error                { return nil }
+func (b *balai) Record(context.Context, domain.AuditEntry) error          { return nil }
 
 func (b *balai) Council() (c multisig.Council, _ error) {
 	b.f.with(func() { c = b.f.council })

@@ -10,7 +10,7 @@ import (
 
 // A Board is the houses of a balai, and the people who may need a bed in them.
 type Board struct {
-	domain.Page[HouseView]
+	domain.Page[DormitoryView]
 	Unhoused []Unhoused `json:"unhoused,omitempty" doc:"People who may need a bed, of the cases you may read"`
 }
 
@@ -57,14 +57,14 @@ func (d Due) BedReason(day domain.Day) string {
 }
 
 // SuggestBed returns a free bed that is known to suit a person of a sex and an age, or "". It is
-// stricter than House.Suits, because a suggestion is taken with one click: it puts nobody into a
+// stricter than Dormitory.Suits, because a suggestion is taken with one click: it puts nobody into a
 // room with the other sex, and no child with adults.
-func SuggestBed(houses []HouseView, sex, age string) ID {
+func SuggestBed(dormitories []DormitoryView, sex, age string) ID {
 	youngest, oldest, known := ageRange(age)
 	if !known || sex != "L" && sex != "P" {
 		return ""
 	}
-	for _, view := range houses {
+	for _, view := range dormitories {
 		h := view.House
 		if h.Sex != "" && h.Sex != sex || youngest < h.AgeMin || h.AgeMax != 0 && oldest > h.AgeMax {
 			continue
@@ -82,7 +82,7 @@ func SuggestBed(houses []HouseView, sex, age string) ID {
 
 // sharesWith reports whether the occupant of b may share a room with a person. Of an occupant whom
 // the reader may not see, only the limits of the house are known.
-func (b BedView) sharesWith(h House, sex string, youngest, oldest int) bool {
+func (b BedView) sharesWith(h Dormitory, sex string, youngest, oldest int) bool {
 	const adult = 18
 	from, to, known := ageRange(b.Age)
 	if !known {
@@ -124,17 +124,17 @@ type BedView struct {
 	Family bool `json:"family,omitempty" doc:"A member of the family of this case has the bed"`
 }
 
-// A HouseView is one house with who lives in it.
-type HouseView struct {
-	House House     `json:"house"`
+// A DormitoryView is one house with who lives in it.
+type DormitoryView struct {
+	House Dormitory `json:"house"`
 	Beds  []BedView `json:"beds"`
 	Taken int       `json:"taken"`
 	Free  int       `json:"free"` // in use and not taken
 }
 
-// CountHouse adds up the beds of a house.
-func CountHouse(h House, beds []BedView) HouseView {
-	v := HouseView{House: h, Beds: beds}
+// CountDormitory adds up the beds of a house.
+func CountDormitory(h Dormitory, beds []BedView) DormitoryView {
+	v := DormitoryView{House: h, Beds: beds}
 	for _, b := range beds {
 		switch {
 		case b.Taken:

@@ -10,26 +10,26 @@ func TestASuggestedBedIsKnownToSuit(t *testing.T) {
 	taken := func(sex, age string) care.BedView { return care.BedView{Taken: true, Sex: sex, Age: age} }
 	closed, hidden := care.BedView{Bed: care.Bed{ID: "closed", Closed: true}}, taken("", "")
 	for name, row := range map[string]struct {
-		house    care.House
+		house    care.Dormitory
 		beside   care.BedView
 		sex, age string
 		want     care.ID
 	}{
-		"an empty room":                {care.House{}, closed, "L", "7", "free"},
-		"sex unknown":                  {care.House{}, closed, "", "7", ""},
-		"age unknown":                  {care.House{}, closed, "L", "", ""},
-		"a house for women":            {care.House{Sex: "P"}, closed, "L", "30", ""},
-		"perhaps too old":              {care.House{AgeMax: 17}, closed, "L", "16-19", ""},
-		"too young":                    {care.House{AgeMin: 60}, closed, "L", "59", ""},
-		"a boy with a boy":             {care.House{}, taken("L", "9-11"), "L", "7", "free"},
-		"a boy with a girl":            {care.House{}, taken("P", "9"), "L", "7", ""},
-		"a boy with a man":             {care.House{Sex: "L"}, taken("L", "18"), "L", "7", ""},
-		"a man with a boy":             {care.House{Sex: "L"}, taken("L", "17"), "L", "40", ""},
-		"a boy with somebody hidden":   {care.House{Sex: "L"}, hidden, "L", "7", ""},
-		"the same in a house for boys": {care.House{Sex: "L", AgeMax: 17}, hidden, "L", "7", "free"},
+		"an empty room":                {care.Dormitory{}, closed, "L", "7", "free"},
+		"sex unknown":                  {care.Dormitory{}, closed, "", "7", ""},
+		"age unknown":                  {care.Dormitory{}, closed, "L", "", ""},
+		"a house for women":            {care.Dormitory{Sex: "P"}, closed, "L", "30", ""},
+		"perhaps too old":              {care.Dormitory{AgeMax: 17}, closed, "L", "16-19", ""},
+		"too young":                    {care.Dormitory{AgeMin: 60}, closed, "L", "59", ""},
+		"a boy with a boy":             {care.Dormitory{}, taken("L", "9-11"), "L", "7", "free"},
+		"a boy with a girl":            {care.Dormitory{}, taken("P", "9"), "L", "7", ""},
+		"a boy with a man":             {care.Dormitory{Sex: "L"}, taken("L", "18"), "L", "7", ""},
+		"a man with a boy":             {care.Dormitory{Sex: "L"}, taken("L", "17"), "L", "40", ""},
+		"a boy with somebody hidden":   {care.Dormitory{Sex: "L"}, hidden, "L", "7", ""},
+		"the same in a house for boys": {care.Dormitory{Sex: "L", AgeMax: 17}, hidden, "L", "7", "free"},
 	} {
-		house := care.CountHouse(row.house, []care.BedView{row.beside, {Bed: care.Bed{ID: "free"}}})
-		if got := care.SuggestBed([]care.HouseView{house}, row.sex, row.age); got != row.want {
+		dormitory := care.CountDormitory(row.house, []care.BedView{row.beside, {Bed: care.Bed{ID: "free"}}})
+		if got := care.SuggestBed([]care.DormitoryView{dormitory}, row.sex, row.age); got != row.want {
 			t.Errorf("%s: suggests %q, want %q", name, got, row.want)
 		}
 	}

@@ -98,7 +98,7 @@ var holidays = refdata.Of("holidays", func(r refdata.Row) Holiday {
 })
 
 // Check returns what is wrong with c, except for what the node sets.
-func (c Calendar) Check() []domain.Fault {
+func (c Calendar) Check() []domain.FieldError {
 	var f domain.Checker
 	if n := len(c.Holidays); n > maxHolidays {
 		f.Addf("holidays", "has %d entries; at most %d are possible", n, maxHolidays)
@@ -106,7 +106,7 @@ func (c Calendar) Check() []domain.Fault {
 	}
 	seen := map[domain.Day]bool{}
 	for i, h := range c.Holidays {
-		at := domain.Indexed("holidays", i)
+		at := domain.IndexedFieldName("holidays", i)
 		f.NeedDay(at+".day", h.Day)
 		f.Need(at+".name", h.Name, domain.MaxValue)
 		f.OneOf(at+".kind", h.Kind, HolidayKinds...)

@@ -181,27 +181,27 @@ func TestWhatIsMissingToClose(t *testing.T) {
 	}
 }
 
-func TestHousesSuit(t *testing.T) {
-	p := person(domain.Claim{Kind: domain.ClaimSex, Value: "P"}, domain.Claim{Kind: domain.ClaimBorn, Value: "2014..2016"})
+func TestDormitoriesSuit(t *testing.T) {
+	p := person(domain.IdentityDetail{Kind: domain.DetailSex, Value: "P"}, domain.IdentityDetail{Kind: domain.DetailBorn, Value: "2014..2016"})
 	at := time.Date(2026, 7, 1, 0, 0, 0, 0, time.UTC)
 	for _, row := range []struct {
 		name  string
-		house care.House
+		house care.Dormitory
 		suits bool
 	}{
-		{"for all", care.House{}, true},
-		{"for women", care.House{Sex: "P"}, true},
-		{"for men", care.House{Sex: "L"}, false},
-		{"for children", care.House{AgeMax: 17}, true},
-		{"for adults", care.House{AgeMin: 18}, false},
-		{"for people of 12 and more, who may be 12", care.House{AgeMin: 12}, true},
-		{"for people of up to 8", care.House{AgeMax: 8}, false},
+		{"for all", care.Dormitory{}, true},
+		{"for women", care.Dormitory{Sex: "P"}, true},
+		{"for men", care.Dormitory{Sex: "L"}, false},
+		{"for children", care.Dormitory{AgeMax: 17}, true},
+		{"for adults", care.Dormitory{AgeMin: 18}, false},
+		{"for people of 12 and more, who may be 12", care.Dormitory{AgeMin: 12}, true},
+		{"for people of up to 8", care.Dormitory{AgeMax: 8}, false},
 	} {
 		if got := row.house.Suits(p, at); (len(got) == 0) != row.suits {
 			t.Errorf("%s: %v", row.name, got)
 		}
 	}
-	if f := (care.House{Sex: "L", AgeMin: 18}).Suits(domain.Person{}, at); len(f) > 0 {
+	if f := (care.Dormitory{Sex: "L", AgeMin: 18}).Suits(domain.Person{}, at); len(f) > 0 {
 		t.Errorf("somebody of whom nothing is known is kept out: %v", f)
 	}
 }
@@ -246,7 +246,10 @@ func TestWhatIsDue(t *testing.T) {
 		}, []string{"stage 1 2026-03-07 lead"}},
 		{"a stage begins again with each step here", func(d *care.Dossier) {
 			d.Case.Stage = domain.Agreement
-			d.Steps = []domain.Step{{What: domain.WasMoved, Balai: "SRK", At: morning.AddDate(0, 0, 4)}, {What: domain.WasMoved, Balai: "MGL", At: morning.AddDate(0, 1, 0)}}
+			d.Steps = []domain.HistoryEntry{
+				{What: domain.WasMoved, Balai: "SRK", At: morning.AddDate(0, 0, 4)},
+				{What: domain.WasMoved, Balai: "MGL", At: morning.AddDate(0, 1, 0)},
+			}
 		}, []string{"stage 2 2026-03-12 lead"}},
 		{"the consent follows", func(d *care.Dossier) { d.Case.Basis = domain.ByVitalInterest },
 			[]string{"stage 1 2026-03-06 lead", "consent 0 2026-03-10 lead"}},
@@ -263,7 +266,7 @@ func TestWhatIsDue(t *testing.T) {
 		}, []string{"goal 0 2026-04-01 nurse", "review 0 2026-06-18 lead"}},
 		{"the balai it came from waits for word", func(d *care.Dossier) {
 			d.Case.Stage, d.Case.From = domain.Implementation, "MGL"
-			d.Steps = []domain.Step{{What: domain.WasReceived, Balai: "SRK", At: morning}}
+			d.Steps = []domain.HistoryEntry{{What: domain.WasReceived, Balai: "SRK", At: morning}}
 		}, []string{"feedback 14 2026-03-19 lead", "feedback 60 2026-05-04 lead"}},
 		{"visits after the end", func(d *care.Dossier) {
 			d.Case.State, d.Case.Stage, d.Case.Reason, d.Case.Ended = domain.Closed, domain.Termination, "reunifikasi", morning
@@ -335,7 +338,7 @@ func TestCareInTheTimeline(t *testing.T) {
 
 var noon = time.Date(2026, 3, 2, 12, 0, 0, 0, time.UTC)
 
-func person(claims ...domain.Claim) domain.Person {
+func person(claims ...domain.IdentityDetail) domain.Person {
 	for i := range claims {
 		if claims[i].Standing == "" {
 			claims[i].Standing = domain.Stated

@@ -50,7 +50,7 @@ type Work struct {
 }
 
 // Check returns what is wrong with w.
-func (w Work) Check() []domain.Fault {
+func (w Work) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Day("measured", w.Measured)
 	f.Day("made", w.Made)

@@ -52,7 +52,7 @@ type Round struct {
 const maxDoses = 500
 
 // Check returns what is wrong with r.
-func (r Round) Check() []domain.Fault {
+func (r Round) Check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedDay("day", r.Day)
 	if len(r.Doses) > maxDoses {
@@ -60,13 +60,13 @@ func (r Round) Check() []domain.Fault {
 		return f
 	}
 	for i, d := range r.Doses {
-		f.Within(domain.Indexed("doses", i), d.Check())
+		f.Within(domain.IndexedFieldName("doses", i), d.Check())
 	}
 	return f
 }
 
 // Check returns what is wrong with d.
-func (d Dose) Check() []domain.Fault {
+func (d Dose) Check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedID("medicine", string(d.Medicine))
 	f.Text("what", d.What, domain.MaxText)

@@ -36,7 +36,7 @@ func NeedsAftercare(reason string) bool {
 }
 
 // Check returns what is wrong with d: all that form F10 asks for is there.
-func (d Discharge) Check() []domain.Fault {
+func (d Discharge) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("reason", d.Reason, domain.Endings...)
 	f.OneOf("outcome", d.Outcome, Outcomes...)
@@ -55,7 +55,7 @@ func (d Discharge) Check() []domain.Fault {
 		return f
 	}
 	for i, p := range d.Papers {
-		f.Need(domain.Indexed("papers", i), p, domain.MaxValue)
+		f.Need(domain.IndexedFieldName("papers", i), p, domain.MaxValue)
 	}
 	f.Text("after", d.After, domain.MaxText)
 	f.Text("noAfter", d.NoAfter, domain.MaxText)
@@ -74,7 +74,7 @@ func isPlannedEnding(reason string) bool {
 
 // ToClose returns what is missing before a case with plan, which may be nil,
 // can end as d says.
-func (d Discharge) ToClose(plan *Plan) []domain.Fault {
+func (d Discharge) ToClose(plan *Plan) []domain.FieldError {
 	f := domain.Checker(d.Check())
 	if plan == nil || !isPlannedEnding(d.Reason) {
 		return f
@@ -107,7 +107,7 @@ type Settlement struct {
 }
 
 // Check returns what is wrong with s.
-func (s Settlement) Check() []domain.Fault {
+func (s Settlement) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Need("given", s.Given, domain.MaxValue)
 	f.OneOfOrEmpty("component", s.Component, Components...)
@@ -170,7 +170,7 @@ type Visit struct {
 }
 
 // Check returns what is wrong with v.
-func (v Visit) Check() []domain.Fault {
+func (v Visit) Check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedDay("day", v.Day)
 	f.OneOf("way", v.Way, VisitWays...)

@@ -20,7 +20,7 @@ func OthersInFamily(day domain.Day, p domain.Person, members []Record[HouseholdM
 	// Staff may list the person by name, as the head under another spelling, or not at all.
 	self := slices.IndexFunc(family, func(m HouseholdMember) bool { return strings.EqualFold(strings.TrimSpace(m.Name), p.Name()) })
 	if self < 0 {
-		otherSex := map[string]string{"L": "P", "P": "L"}[p.Value(domain.ClaimSex)]
+		otherSex := map[string]string{"L": "P", "P": "L"}[p.Value(domain.DetailSex)]
 		self = slices.IndexFunc(family, func(m HouseholdMember) bool { return m.Role == "head" && (m.Sex == "" || m.Sex != otherSex) })
 	}
 	if self >= 0 {

@@ -105,8 +105,8 @@ func checkEnds(f *domain.Checker, field string, ends []End) {
 		return
 	}
 	for i, e := range ends {
-		f.NeedBalai(domain.Indexed(field, i)+".balai", e.Balai)
-		f.ID(domain.Indexed(field, i)+".goal", string(e.Goal))
+		f.NeedBalai(domain.IndexedFieldName(field, i)+".balai", e.Balai)
+		f.ID(domain.IndexedFieldName(field, i)+".goal", string(e.Goal))
 	}
 }
 

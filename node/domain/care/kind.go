@@ -71,7 +71,7 @@ var kinds = []kind{
 	inMore[Round](Kind{Table: table.Rounds, Title: "Pemberian obat", Complete: true, Vital: true}),
 	inMore[danger.Entry](Kind{Table: table.Dangers, Title: "Tanda bahaya dan kejadian", Complete: true, Vital: true}),
 	inMore[ProtectionEntry](Kind{Table: table.Protections, Title: "Peringatan dari kasus lain", Complete: true, Vital: true}),
-	inMore[Someone](Kind{Table: table.Circle, Title: "Orang di sekitarnya", FollowsCustody: true}),
+	inMore[RelatedPerson](Kind{Table: table.Circle, Title: "Orang di sekitarnya", FollowsCustody: true}),
 	inMore[TracingWish](Kind{Table: table.TracingWishes, Title: "Penelusuran antarbalai", Complete: true}),
 }
 

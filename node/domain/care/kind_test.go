@@ -13,8 +13,8 @@ type loan struct {
 	Reminders []struct{ For domain.UserID }
 }
 
-func (loan) Check() []domain.Fault { return nil }
-func (loan) InWords() string       { return "" }
+func (loan) Check() []domain.FieldError { return nil }
+func (loan) InWords() string            { return "" }
 
 func TestATravellingTableMustBeDescribed(t *testing.T) {
 	var own []table.Table

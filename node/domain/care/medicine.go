@@ -15,13 +15,13 @@ const maxTimes = 6
 
 // A Prescription says what somebody takes, and when.
 type Prescription struct {
-	Name       string         `json:"name" doc:"With its strength: Metformin 500 mg"`
-	Dose       string         `json:"dose" doc:"How much at a time, and how: 1 tablet, after a meal"`
-	Times      []string       `json:"times,omitempty" doc:"Times of day such as 07:00; none: only when needed"`
-	Prescriber string         `json:"prescriber"`
-	From       domain.Day     `json:"from,omitempty" doc:"First day; without it: today"`
-	Until      domain.Day     `json:"until,omitempty" doc:"Last day; without it: until it is stopped"`
-	Secrecy    domain.Secrecy `json:"secrecy,omitempty" doc:"The group that it would give away; the node sets it for the names that it knows"`
+	Name            string                      `json:"name" doc:"With its strength: Metformin 500 mg"`
+	Dose            string                      `json:"dose" doc:"How much at a time, and how: 1 tablet, after a meal"`
+	Times           []string                    `json:"times,omitempty" doc:"Times of day such as 07:00; none: only when needed"`
+	Prescriber      string                      `json:"prescriber"`
+	From            domain.Day                  `json:"from,omitempty" doc:"First day; without it: today"`
+	Until           domain.Day                  `json:"until,omitempty" doc:"Last day; without it: until it is stopped"`
+	Confidentiality domain.ConfidentialityGroup `json:"secrecy,omitempty" doc:"The group that it would give away; the node sets it for the names that it knows"`
 
 	EveryDays   int `json:"everyDays,omitempty" doc:"Days between doses, from the first day: 7 is weekly, 1 daily"`
 	EveryMonths int `json:"everyMonths,omitempty" doc:"Months between doses. Without both, a new medicine is daily and a change keeps the interval"`
@@ -39,7 +39,7 @@ type Prescription struct {
 }
 
 // Check returns what is wrong with p.
-func (p Prescription) Check() []domain.Fault {
+func (p Prescription) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Need("name", p.Name, domain.MaxValue)
 	f.Need("dose", p.Dose, domain.MaxValue)
@@ -52,7 +52,7 @@ func (p Prescription) Check() []domain.Fault {
 	f.NeedDay("from", p.From)
 	f.Day("until", p.Until)
 	f.InOrder("until", p.From, p.Until)
-	f.OneOfOrEmpty("secrecy", string(p.Secrecy), domain.StringsOf(domain.Secrecies...)...)
+	f.OneOfOrEmpty("secrecy", string(p.Confidentiality), domain.StringsOf(domain.ConfidentialityGroups...)...)
 	p.checkInterval(&f)
 	p.checkLimits(&f)
 	return f
@@ -83,7 +83,7 @@ const MedicineFormat = 2
 const maxUTCOffset = 14 * 60
 
 // Check returns what is wrong with m.
-func (m Medicine) Check() []domain.Fault {
+func (m Medicine) Check() []domain.FieldError {
 	f := domain.Checker(m.Prescription.Check())
 	f.NeedID("line", string(m.Line))
 	f.Text("stopped", m.Stopped, domain.MaxValue)
@@ -102,12 +102,12 @@ func (m Medicine) EndedBefore(day domain.Day) bool {
 }
 
 // WithoutMedicines returns a copy of c that lacks the medicines of some secrecy groups, their doses, and allergies to them.
-func (c Care) WithoutMedicines(closed func(domain.Secrecy) bool) Care {
+func (c Care) WithoutMedicines(closed func(domain.ConfidentialityGroup) bool) Care {
 	hidden := map[ID]bool{}
 	var allergies []Record[Allergies]
 	for _, list := range c.All() {
 		for _, r := range list {
-			if m, is := r.Data.(Medicine); is && m.Secrecy != "" && closed(m.Secrecy) {
+			if m, is := r.Data.(Medicine); is && m.Confidentiality != "" && closed(m.Confidentiality) {
 				hidden[m.Line] = true
 			}
 			if a, is := r.Data.(Allergies); is {
@@ -134,7 +134,7 @@ func (c Care) WithoutMedicines(closed func(domain.Secrecy) bool) Care {
 }
 
 // tellingNames are how the names of medicines begin that give a secret away, in Indonesian and in English.
-var tellingNames = map[domain.Secrecy][]string{
+var tellingNames = map[domain.ConfidentialityGroup][]string{
 	domain.SecretHIV: {
 		"abacavir", "abakavir", "aluvia", "antiretro", "atazanavir", "darunavir", "dolutegravir", "duviral", "efavirenz", "emtri",
 		"lamivudin", "lopinavir", "neviral", "nevirapin", "raltegravir", "rilpivirin", "ritonavir", "tenofovir", "zidovudin",
@@ -145,8 +145,8 @@ var tellingNames = map[domain.Secrecy][]string{
 // tellingLetters are the abbreviations of antiretroviral therapy, and of what it treats.
 var tellingLetters = []string{"hiv", "arv", "tld", "tle", "dtg", "efv", "nvp", "azt", "tdf"}
 
-// SecrecyOfMedicine returns the secrecy group that the name of a medicine gives away, or "".
-func SecrecyOfMedicine(name string) domain.Secrecy {
+// ConfidentialityOfMedicine returns the secrecy group that the name of a medicine gives away, or "".
+func ConfidentialityOfMedicine(name string) domain.ConfidentialityGroup {
 	for _, word := range wordsOf(name) {
 		if slices.Contains(tellingLetters, word) {
 			return domain.SecretHIV
@@ -177,7 +177,7 @@ type Allergies struct {
 }
 
 // Check returns what is wrong with a.
-func (a Allergies) Check() []domain.Fault {
+func (a Allergies) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Text("to", a.To, domain.MaxValue)
 	for _, id := range a.Replaces {
@@ -204,9 +204,9 @@ func (a Allergies) Covers(item string) bool {
 // AllergiesWithout returns the records without the items that give away a group of which the reader must not
 // know. A hint that something is left out would tell as much. If nothing is left of the one that counts
 // there are none, as if nobody had asked: nobody must read that the person bears everything.
-func AllergiesWithout(all []Record[Allergies], closed func(domain.Secrecy) bool) (shown []Record[Allergies]) {
+func AllergiesWithout(all []Record[Allergies], closed func(domain.ConfidentialityGroup) bool) (shown []Record[Allergies]) {
 	tells := func(item string) bool {
-		return slices.ContainsFunc(wordsOf(item), func(w string) bool { g := SecrecyOfMedicine(w); return g != "" && closed(g) })
+		return slices.ContainsFunc(wordsOf(item), func(w string) bool { g := ConfidentialityOfMedicine(w); return g != "" && closed(g) })
 	}
 	last := LatestAllergies(all)
 	for _, r := range all {

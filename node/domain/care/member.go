@@ -39,7 +39,7 @@ type HouseholdMember struct {
 }
 
 // Check returns what is wrong with m.
-func (m HouseholdMember) Check() []domain.Fault {
+func (m HouseholdMember) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Need("name", m.Name, domain.MaxValue)
 	f.OneOf("role", m.Role, MemberRoles...)

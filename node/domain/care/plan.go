@@ -50,7 +50,7 @@ type Conference struct {
 }
 
 // Check returns what is wrong with c.
-func (c Conference) Check() []domain.Fault {
+func (c Conference) Check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedDay("day", c.Day)
 	f.Text("place", c.Place, domain.MaxValue)
@@ -63,7 +63,7 @@ func (c Conference) Check() []domain.Fault {
 		f.Addf("people", "has %d entries; at most %d are possible", n, MaxPeople)
 	}
 	for i, p := range c.People[:min(len(c.People), MaxPeople)] {
-		at := domain.Indexed("people", i)
+		at := domain.IndexedFieldName("people", i)
 		f.OneOf(at+".role", p.Role, ConferenceRoles...)
 		f.Need(at+".name", p.Name, domain.MaxValue)
 		f.Text(at+".agency", p.Agency, domain.MaxValue)
@@ -93,7 +93,7 @@ type Goal struct {
 }
 
 // Check returns what is wrong with g.
-func (g Goal) Check() []domain.Fault {
+func (g Goal) Check() []domain.FieldError {
 	var f domain.Checker
 	f.ID("id", string(g.ID))
 	f.Need("problem", g.Problem, domain.MaxText)
@@ -133,7 +133,7 @@ type Plan struct {
 }
 
 // Check returns what is wrong with p. A draft may have no goals yet.
-func (p Plan) Check() []domain.Fault {
+func (p Plan) Check() []domain.FieldError {
 	var f domain.Checker
 	if p.Number < 1 || p.Number > domain.MaxRows {
 		f.Addf("number", "must be 1 or more")
@@ -144,8 +144,8 @@ func (p Plan) Check() []domain.Fault {
 		return f
 	}
 	for i, g := range p.Goals {
-		f.Within(domain.Indexed("goals", i), g.Check())
-		f.NeedID(domain.Indexed("goals", i)+".id", string(g.ID))
+		f.Within(domain.IndexedFieldName("goals", i), g.Check())
+		f.NeedID(domain.IndexedFieldName("goals", i)+".id", string(g.ID))
 	}
 	return f
 }
@@ -156,7 +156,7 @@ func (p Plan) Goal(id ID) (Goal, bool) {
 }
 
 // ToApprove returns what p lacks to be approved.
-func (p Plan) ToApprove() []domain.Fault {
+func (p Plan) ToApprove() []domain.FieldError {
 	var f domain.Checker
 	if len(p.Goals) == 0 {
 		f.Addf("goals", "is missing")
@@ -224,7 +224,7 @@ type GoalResult struct {
 }
 
 // Check returns what is wrong with r.
-func (r GoalResult) Check() []domain.Fault {
+func (r GoalResult) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("outcome", r.Outcome, Outcomes...)
 	f.Text("result", r.Result, domain.MaxText)

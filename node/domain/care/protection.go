@@ -16,7 +16,7 @@ type ProtectionEntry struct {
 }
 
 // Check returns what is wrong with e.
-func (e ProtectionEntry) Check() []domain.Fault {
+func (e ProtectionEntry) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Text("warning", e.Warning, domain.MaxValue)
 	f.Text("why", e.Why, domain.MaxValue)

@@ -30,7 +30,7 @@ type Record[T any] struct {
 }
 
 // Checked is a record that can list its own faults.
-type Checked interface{ Check() []domain.Fault }
+type Checked interface{ Check() []domain.FieldError }
 
 // A Sheet keeps one kind of record of the cases here. Every method decides
 // about permissions itself and writes its audit line. The kinds of its errors
@@ -148,7 +148,7 @@ func (c Care) Addenda() Care {
 
 // IsVital reports whether a record of kind k follows a person on the road. A ban on contact does, like a risk.
 func (k Kind) IsVital(r Record[Checked]) bool {
-	someone, _ := r.Data.(Someone)
+	someone, _ := r.Data.(RelatedPerson)
 	return k.Vital || someone.Barred
 }
 
@@ -167,7 +167,7 @@ func (c Care) Vital() (out Care) {
 func (c Care) IsZero() bool { return len(c.More) == 0 && c.Rows() == 0 }
 
 // Check returns what is wrong with c, which another balai made.
-func (c Care) Check() []domain.Fault {
+func (c Care) Check() []domain.FieldError {
 	var f domain.Checker
 	if n := c.Rows(); n > domain.MaxRows {
 		f.Addf("care", "has %d records; at most %d are possible", n, domain.MaxRows)
@@ -181,7 +181,7 @@ func (c Care) Check() []domain.Fault {
 			continue
 		}
 		for i, r := range list {
-			at := domain.Indexed(field, i)
+			at := domain.IndexedFieldName(field, i)
 			f.Row(field, i, string(r.ID), r.Balai, nil)
 			f.Within(at+".data", r.Data.Check())
 			checkEnds(&f, at+".ends", r.Ends)

@@ -56,7 +56,7 @@ type Service struct {
 }
 
 // Check returns what is wrong with s.
-func (s Service) Check() []domain.Fault {
+func (s Service) Check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedDay("day", s.Day)
 	f.OneOf("component", s.Component, Components...)
@@ -101,7 +101,7 @@ type Provision struct {
 }
 
 // Check returns what is wrong with p.
-func (p Provision) Check() []domain.Fault {
+func (p Provision) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("kind", p.Kind, ProvisionKinds...)
 	if states := provisionStates[p.Kind]; states != nil {
@@ -128,7 +128,7 @@ type Incident struct {
 }
 
 // Check returns what is wrong with i.
-func (i Incident) Check() []domain.Fault {
+func (i Incident) Check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedDay("day", i.Day)
 	f.OneOf("kind", i.Kind, IncidentKinds...)
@@ -150,7 +150,7 @@ type CivilPaper struct {
 }
 
 // Check returns what is wrong with p.
-func (p CivilPaper) Check() []domain.Fault {
+func (p CivilPaper) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("kind", p.Kind, CivilKinds...)
 	f.OneOf("state", p.State, CivilStates...)
@@ -173,7 +173,7 @@ type Programme struct {
 }
 
 // Check returns what is wrong with p.
-func (p Programme) Check() []domain.Fault {
+func (p Programme) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("code", p.Code, ProgrammeCodes...)
 	f.Text("name", p.Name, domain.MaxValue)

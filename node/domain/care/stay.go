@@ -26,8 +26,8 @@ type Bed struct {
 	Closed bool   `json:"closed,omitempty"` // out of use; whoever sleeps there may stay
 }
 
-// A House is one asrama or barak of this balai with its beds.
-type House struct {
+// A Dormitory is one asrama or barak of this balai with its beds.
+type Dormitory struct {
 	ID      ID     `json:"id"`
 	Site    string `json:"site,omitempty"`
 	Name    string `json:"name"`
@@ -38,25 +38,25 @@ type House struct {
 	Version uint64 `json:"version"`
 }
 
-// Check returns what is wrong with h, except for what the node sets.
-func (h House) Check() []domain.Fault {
+// Check returns what is wrong with d, except for what the node sets.
+func (d Dormitory) Check() []domain.FieldError {
 	var f domain.Checker
-	f.Need("name", h.Name, domain.MaxValue)
-	f.Text("site", h.Site, domain.MaxValue)
-	f.OneOfOrEmpty("sex", h.Sex, "L", "P")
-	if h.AgeMin < 0 || h.AgeMin > 130 {
+	f.Need("name", d.Name, domain.MaxValue)
+	f.Text("site", d.Site, domain.MaxValue)
+	f.OneOfOrEmpty("sex", d.Sex, "L", "P")
+	if d.AgeMin < 0 || d.AgeMin > 130 {
 		f.Addf("ageMin", "must be 0 to 130")
 	}
-	if h.AgeMax < 0 || h.AgeMax > 130 || h.AgeMax != 0 && h.AgeMax < h.AgeMin {
+	if d.AgeMax < 0 || d.AgeMax > 130 || d.AgeMax != 0 && d.AgeMax < d.AgeMin {
 		f.Addf("ageMax", "must be 0 to 130 and not below the lower limit")
 	}
-	if n := len(h.Beds); n > maxBeds {
+	if n := len(d.Beds); n > maxBeds {
 		f.Addf("beds", "has %d entries; at most %d are possible", n, maxBeds)
 		return f
 	}
 	seen := map[string]bool{}
-	for i, b := range h.Beds {
-		at := domain.Indexed("beds", i)
+	for i, b := range d.Beds {
+		at := domain.IndexedFieldName("beds", i)
 		f.ID(at+".id", string(b.ID))
 		f.Need(at+".name", b.Name, domain.MaxValue)
 		f.Text(at+".room", b.Room, domain.MaxValue)
@@ -69,16 +69,16 @@ func (h House) Check() []domain.Fault {
 	return f
 }
 
-// Bed returns the bed of h with an id.
-func (h House) Bed(id ID) (Bed, bool) {
-	return domain.First(h.Beds, func(b Bed) bool { return b.ID == id })
+// Bed returns the bed of d with an id.
+func (d Dormitory) Bed(id ID) (Bed, bool) {
+	return domain.First(d.Beds, func(b Bed) bool { return b.ID == id })
 }
 
-// Suits returns why somebody may not live in h, or nothing. What is not known
+// Suits returns why somebody may not live in d, or nothing. What is not known
 // of the person is no reason.
-func (h House) Suits(p domain.Person, at time.Time) []domain.Fault {
+func (d Dormitory) Suits(p domain.Person, at time.Time) []domain.FieldError {
 	var f domain.Checker
-	if sex := p.Value(domain.ClaimSex); h.Sex != "" && (sex == "L" || sex == "P") && sex != h.Sex {
+	if sex := p.Value(domain.DetailSex); d.Sex != "" && (sex == "L" || sex == "P") && sex != d.Sex {
 		f.Addf("bed", "is in a house for the other sex")
 	}
 	born, ok := p.Born()
@@ -86,11 +86,11 @@ func (h House) Suits(p domain.Person, at time.Time) []domain.Fault {
 		return f
 	}
 	youngest, oldest := born.Age(at)
-	if oldest < h.AgeMin {
-		f.Addf("bed", "is in a house for people of %d years and more", h.AgeMin)
+	if oldest < d.AgeMin {
+		f.Addf("bed", "is in a house for people of %d years and more", d.AgeMin)
 	}
-	if h.AgeMax != 0 && youngest > h.AgeMax {
-		f.Addf("bed", "is in a house for people of up to %d years", h.AgeMax)
+	if d.AgeMax != 0 && youngest > d.AgeMax {
+		f.Addf("bed", "is in a house for people of up to %d years", d.AgeMax)
 	}
 	return f
 }
@@ -122,12 +122,12 @@ type Stay struct {
 }
 
 // Check returns what is wrong with s.
-func (s Stay) Check() []domain.Fault {
+func (s Stay) Check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedID("house", string(s.House))
 	f.NeedID("bed", string(s.Bed))
 	for i, bed := range s.FamilyBeds {
-		f.NeedID(domain.Indexed("familyBeds", i), string(bed))
+		f.NeedID(domain.IndexedFieldName("familyBeds", i), string(bed))
 	}
 	f.Text("place", s.Place, domain.MaxText)
 	f.NeedDay("from", s.From)
@@ -139,13 +139,13 @@ func (s Stay) Check() []domain.Fault {
 		return f
 	}
 	for i, a := range s.Away {
-		f.Within(domain.Indexed("away", i), a.Check())
+		f.Within(domain.IndexedFieldName("away", i), a.Check())
 	}
 	return f
 }
 
 // Check returns what is wrong with a.
-func (a Absence) Check() []domain.Fault {
+func (a Absence) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("kind", a.Kind, AbsenceKinds...)
 	f.Text("where", a.Where, domain.MaxValue)

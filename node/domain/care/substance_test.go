@@ -69,7 +69,7 @@ func TestSpellingHidesNeitherADoubleNorASecret(t *testing.T) {
 	if care.SameMedicine("Vitamin C", "Vitamin K") || care.SameMedicine("Fenitoin 100 mg", "Fenitoin 10 mg") {
 		t.Error("two medicines are one")
 	}
-	if care.SecrecyOfMedicine("Efafirens") != domain.SecretHIV {
+	if care.ConfidentialityOfMedicine("Efafirens") != domain.SecretHIV {
 		t.Error("a spelling makes an antiretroviral an ordinary medicine")
 	}
 }

@@ -57,7 +57,7 @@ type Task struct {
 }
 
 // Check returns what is wrong with t.
-func (t Task) Check() []domain.Fault {
+func (t Task) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOfOrEmpty("kind", t.Kind, DueKinds...)
 	if t.Kind == "" || t.Kind == DueTask {
@@ -109,7 +109,7 @@ type Due struct {
 // A Dossier holds what is needed to work out what is due in one case.
 type Dossier struct {
 	Case     domain.Case
-	Steps    []domain.Step
+	Steps    []domain.HistoryEntry
 	Consents []domain.Consent
 	Care     Care
 	Double   bool             // somebody known here is likely the same person, and nobody has decided
@@ -386,7 +386,7 @@ type TaskQuery struct {
 }
 
 // Check returns what is wrong with q.
-func (q TaskQuery) Check() []domain.Fault {
+func (q TaskQuery) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOfOrEmpty("whose", q.Whose, TasksMine, TasksUnit, TasksAll)
 	f.ID("for", string(q.For))

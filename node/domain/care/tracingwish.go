@@ -8,7 +8,7 @@ type TracingWish struct {
 }
 
 // Check finds nothing: either word may be said.
-func (TracingWish) Check() []domain.Fault { return nil }
+func (TracingWish) Check() []domain.FieldError { return nil }
 
 // InWords says the wish in Indonesian.
 func (w TracingWish) InWords() string {

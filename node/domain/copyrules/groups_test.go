@@ -36,8 +36,8 @@ func (o office) collectiveForm(open browser, ids ...domain.CaseID) url.Values {
 	return form
 }
 
-func (o office) onlyPrepared() referral.Prepared {
-	var list domain.Page[referral.Prepared]
+func (o office) onlyPrepared() referral.Draft {
+	var list domain.Page[referral.Draft]
 	if o.Must("head", http.MethodGet, "/prepared", nil, &list); len(list.Items) != 1 {
 		o.t.Fatalf("%d things are prepared, want 1", len(list.Items))
 	}
@@ -111,7 +111,7 @@ func TestAnAgeBetweenTwoBandsIsStillTold(t *testing.T) {
 	for born, want := range map[string]referral.AgeEstimate{
 		"2023..2025": referral.AgeOfChild, "2011..2013": referral.AgeUncertain, "1969..1971": referral.AgeUncertain, "1990": "", "": "",
 	} {
-		p := domain.Person{Claims: []domain.Claim{{Kind: domain.ClaimBorn, Value: born, Standing: domain.Estimated}}}
+		p := domain.Person{Claims: []domain.IdentityDetail{{Kind: domain.DetailBorn, Value: born, Standing: domain.Estimated}}}
 		if got := referral.AgeEstimateOf(p, now); got != want {
 			t.Errorf("somebody born in %q is offered as %q, want %q", born, got, want)
 		}

@@ -17,7 +17,7 @@ func pathOf(v letter.View) string { return "/letters/" + string(v.Letter.ID) }
 // report begins a social report about a person who has the wrong NIK.
 func (o office) report(parts ...body) (id domain.CaseID, v letter.View) {
 	id = o.Open("Lestari Contoh", nil).ID
-	o.Claim(id, domain.ClaimNIK, wrongNIK, domain.Stated, "")
+	o.Claim(id, domain.DetailNIK, wrongNIK, domain.Stated, "")
 	o.Must("worker", http.MethodPost, "/letters", body{"kind": "report", "case": id}, &v)
 	return id, o.edit(v, parts...)
 }
@@ -66,12 +66,12 @@ func TestADraftLetterFollowsTheCase(t *testing.T) {
 		o.retractClaim(id, wrongNIK)
 		o.refused(o.act("head", v, "sign"), http.StatusConflict)
 		v = o.letter(v)
-		o.Claim(id, domain.ClaimNIK, rightNIK, domain.Verified, "KTP")
+		o.Claim(id, domain.DetailNIK, rightNIK, domain.Verified, "KTP")
 		o.refused(o.act("head", v, "sign"), http.StatusConflict)
 		v = o.letter(v)
 		o.Note(id, "progress", "Sudah makan.")
 		o.ok(o.act("head", v, "sign"))
-		o.Claim(id, domain.ClaimAlias, "Tari Baru", domain.Stated, "")
+		o.Claim(id, domain.DetailAlias, "Tari Baru", domain.Stated, "")
 		o.says(o.letter(v).Letter.Parts, rightNIK, "Ditemukan di pasar.", "!"+wrongNIK, "!Tari Baru")
 	})
 }
@@ -182,7 +182,7 @@ func TestACorrectionTakesWhatIsNewButNotWhatWasLeftOut(t *testing.T) {
 		onlyName := []letter.Row{{Name: "Nama", Value: "Lestari Contoh"}}
 		id, v := o.report(body{"key": "identity", "rows": onlyName}, body{"key": "claims"})
 		v = o.signLetter(v)
-		o.Claim(id, domain.ClaimAlias, "Tari Baru", domain.Stated, "")
+		o.Claim(id, domain.DetailAlias, "Tari Baru", domain.Stated, "")
 		var next letter.View
 		o.Must("worker", http.MethodPost, pathOf(v)+"/correction", nil, &next)
 		o.says(next.Letter.Parts, "Lestari Contoh", "Tari Baru", "!"+wrongNIK)

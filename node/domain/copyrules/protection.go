@@ -18,8 +18,8 @@ func MayMove(from, to domain.Case) bool { return to.Covers(from) }
 
 // MayPrefill reports whether a part of c that needs the grant of a group may go into a draft. Everybody who checks
 // or signs the draft must be able to read it, so it cannot be more confidential than its case.
-func MayPrefill(c domain.Case, group domain.Secrecy) bool {
-	return group == "" || slices.Contains(c.Secrecy, group)
+func MayPrefill(c domain.Case, group domain.ConfidentialityGroup) bool {
+	return group == "" || slices.Contains(c.Confidentiality, group)
 }
 
 // sensitiveFacts are the places in letters and handover records that are filled from data of the class Specific.
@@ -31,28 +31,30 @@ func IsSensitive(fact string) bool { return slices.Contains(sensitiveFacts, fact
 // A Viewer is somebody who may read a case, and looks at a copy from it. The decision is made at each read,
 // so a new grant or a change of the team also applies to copies that exist already.
 type Viewer struct {
-	Tx   domain.Tx
-	Gate domain.Gate
-	By   domain.Actor
-	Case domain.Case
+	Tx         domain.Tx
+	Authorizer domain.Authorizer
+	By         domain.Actor
+	Case       domain.Case
 }
 
-// classGate is a gate that knows the classes of data, as access.Gate does.
-type classGate interface {
-	MaySee(tx domain.Tx, by domain.Actor, c domain.Case, class domain.Class, group domain.Secrecy) error
+// classAuthorizer is an authorizer that knows the classes of data, as access.Authorizer does.
+type classAuthorizer interface {
+	MaySee(tx domain.Tx, by domain.Actor, c domain.Case, class domain.Class, group domain.ConfidentialityGroup) error
 }
 
 // Sees reports whether v may see sensitive data of the case that needs the grant of a group, or none if it is empty.
 // If that cannot be decided, the answer is no.
-func (v Viewer) Sees(group domain.Secrecy) bool {
-	gate, knowsClasses := v.Gate.(classGate)
+func (v Viewer) Sees(group domain.ConfidentialityGroup) bool {
+	gate, knowsClasses := v.Authorizer.(classAuthorizer)
 	return knowsClasses && gate.MaySee(v.Tx, v.By, v.Case, domain.Secret, group) == nil
 }
 
 // SeesCopy is Sees for a copy that was made while the case was in some groups. If the case has left one of
 // them since, its medicines and assessments of that group still need the grant, and so does the copy.
-func (v Viewer) SeesCopy(madeIn []domain.Secrecy) bool {
-	isClosed := func(group domain.Secrecy) bool { return slices.Contains(v.Case.Cleared, group) && !v.Sees(group) }
+func (v Viewer) SeesCopy(madeIn []domain.ConfidentialityGroup) bool {
+	isClosed := func(group domain.ConfidentialityGroup) bool {
+		return slices.Contains(v.Case.Cleared, group) && !v.Sees(group)
+	}
 	return v.Sees("") && !slices.ContainsFunc(madeIn, isClosed)
 }
 
@@ -66,7 +68,7 @@ func Withhold(text string) string {
 
 // Handoff returns h as v may see it.
 func (v Viewer) Handoff(h referral.Handoff) referral.Handoff {
-	madeIn := domain.Secrecies
+	madeIn := domain.ConfidentialityGroups
 	if h.Summary != nil {
 		madeIn = h.Summary.Groups()
 	}
@@ -89,14 +91,14 @@ func (v Viewer) Handoff(h referral.Handoff) referral.Handoff {
 }
 
 // Prepared returns p as v may see it.
-func (v Viewer) Prepared(p referral.Prepared) referral.Prepared {
-	var madeIn []domain.Secrecy // an open one follows the case
+func (v Viewer) Prepared(p referral.Draft) referral.Draft {
+	var madeIn []domain.ConfidentialityGroup // an open one follows the case
 	switch {
 	case p.Open():
 	case p.Source != nil:
 		madeIn = p.Source.Groups
 	default:
-		madeIn = domain.Secrecies
+		madeIn = domain.ConfidentialityGroups
 	}
 	if v.SeesCopy(madeIn) {
 		return p

@@ -30,24 +30,24 @@ func offerOf(more body, ids ...domain.CaseID) body {
 	return body{"offer": offer, "ask": true}
 }
 
-func (o office) prepare(in body) (p referral.Prepared) {
+func (o office) prepare(in body) (p referral.Draft) {
 	o.t.Helper()
 	o.Must("worker", http.MethodPost, "/prepared", in, &p)
 	return p
 }
 
-func (o office) reread(p referral.Prepared) (now referral.Prepared) {
+func (o office) reread(p referral.Draft) (now referral.Draft) {
 	o.t.Helper()
 	o.Must("head", http.MethodGet, "/prepared/"+p.ID, nil, &now)
 	return now
 }
 
-func (o office) sign(p referral.Prepared) error {
+func (o office) sign(p referral.Draft) error {
 	return o.Do("head", http.MethodPost, "/prepared/"+p.ID+"/sign", nodetest.At{Version: p.Version}, nil)
 }
 
 // received returns the summary of a signed referral as the destination reads it.
-func (o office) received(p referral.Prepared) referral.Summary {
+func (o office) received(p referral.Draft) referral.Summary {
 	kpg, id := o.cluster.Of("KPG"), o.reread(p).Sent[0]
 	kpg.WaitStage(id, "offered")
 	return *kpg.Handoff(id).Summary
@@ -102,7 +102,7 @@ func TestAQuoteInTheWritersWordsGoesBack(t *testing.T) {
 		p = o.reread(p)
 		o.says(*p.What.Offer, string(first), string(second), "perlu asrama", "!Amlodipin")
 
-		o.Claim(second, domain.ClaimName, "Bambang Benar", domain.Verified, "KTP")
+		o.Claim(second, domain.DetailName, "Bambang Benar", domain.Verified, "KTP")
 		o.refused(o.sign(p), http.StatusConflict)
 		o.ok(o.sign(o.reread(p)))
 	})
@@ -130,7 +130,7 @@ func TestALetterToAPartnerFollowsTheCase(t *testing.T) {
 	inOffice(t, func(o office) {
 		o.Must("head", http.MethodPost, "/partners", body{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
 		id := o.Open("Lestari Contoh", nil).ID
-		prepare := func() referral.Prepared {
+		prepare := func() referral.Draft {
 			return o.prepare(body{"case": id, "ask": true, "prefill": o.advice(id), "outside": body{
 				"partner": "M00001", "reason": "demam", "wanted": "periksa", "health": o.advice(id).Health,
 				"basis": "vital interest", "basisWhy": "darurat",

@@ -13,7 +13,7 @@ type Entry struct {
 	Reported string    `json:"reported,omitempty"` // an incident that waits for somebody to see to it
 	Handled  *Handled  `json:"handled,omitempty"`  //
 
-	Secrecy domain.Secrecy `json:"secrecy,omitempty"` // of a lowering: the group whose grant its signs need
+	Confidentiality domain.ConfidentialityGroup `json:"secrecy,omitempty"` // of a lowering: the group whose grant its signs need
 }
 
 // Handled says what was done about an incident.
@@ -25,7 +25,7 @@ type Handled struct {
 }
 
 // Check returns what is wrong with e. A later release may set a part that is not known here.
-func (e Entry) Check() []domain.Fault {
+func (e Entry) Check() []domain.FieldError {
 	var f domain.Checker
 	if e.Raised != nil {
 		f.Within("raised", e.Raised.Check())
@@ -39,7 +39,7 @@ func (e Entry) Check() []domain.Fault {
 		f.ID("handled.task", h.Task)
 	}
 	f.ID("reported", e.Reported)
-	f.OneOfOrEmpty("secrecy", string(e.Secrecy), domain.StringsOf(domain.Secrecies...)...)
+	f.OneOfOrEmpty("secrecy", string(e.Confidentiality), domain.StringsOf(domain.ConfidentialityGroups...)...)
 	return f
 }
 
@@ -47,11 +47,11 @@ func (e Entry) Check() []domain.Fault {
 func (e Entry) Private() bool { return e.Group() != "" || e.Confidential() }
 
 // Group returns the secrecy group whose grant e needs, or "".
-func (e Entry) Group() domain.Secrecy {
-	if e.Raised != nil && e.Secrecy == "" {
-		return e.Raised.Secrecy
+func (e Entry) Group() domain.ConfidentialityGroup {
+	if e.Raised != nil && e.Confidentiality == "" {
+		return e.Raised.Confidentiality
 	}
-	return e.Secrecy
+	return e.Confidentiality
 }
 
 // Confidential reports whether e tells of a confidential note.

@@ -9,27 +9,27 @@ import (
 
 // A Sign is one reason for a mark.
 type Sign struct {
-	ID       string           `json:"id" doc:"The same at every balai"`
-	Kind     Kind             `json:"kind" doc:"suicide plan, suicide attempt, suicidal thoughts, medical, threat, violence, harm, protection, incident or other"`
-	Since    time.Time        `json:"since"`
-	By       domain.UserID    `json:"by,omitempty" account:"author"`
-	Balai    domain.BalaiCode `json:"balai"`
-	Form     domain.Label     `json:"form,omitzero" doc:"Title of the form that was answered"`
-	Sheet    string           `json:"sheet,omitempty" doc:"Of that answer, if it is in this case"`
-	Section  string           `json:"section,omitempty"`
-	Incident string           `json:"incident,omitempty" doc:"Its id, if it is in this case"`
-	Draft    bool             `json:"draft,omitempty" doc:"The answer was typed, and not saved"`
-	Episode  bool             `json:"episode,omitempty" doc:"It was written in another case of the person"`
-	Secrecy  domain.Secrecy   `json:"secrecy,omitempty" doc:"The group whose grant its section needs"`
+	ID              string                      `json:"id" doc:"The same at every balai"`
+	Kind            Kind                        `json:"kind" doc:"suicide plan, suicide attempt, suicidal thoughts, medical, threat, violence, harm, protection, incident or other"`
+	Since           time.Time                   `json:"since"`
+	By              domain.UserID               `json:"by,omitempty" account:"author"`
+	Balai           domain.BalaiCode            `json:"balai"`
+	Form            domain.Label                `json:"form,omitzero" doc:"Title of the form that was answered"`
+	Sheet           string                      `json:"sheet,omitempty" doc:"Of that answer, if it is in this case"`
+	Section         string                      `json:"section,omitempty"`
+	Incident        string                      `json:"incident,omitempty" doc:"Its id, if it is in this case"`
+	Draft           bool                        `json:"draft,omitempty" doc:"The answer was typed, and not saved"`
+	Episode         bool                        `json:"episode,omitempty" doc:"It was written in another case of the person"`
+	Confidentiality domain.ConfidentialityGroup `json:"secrecy,omitempty" doc:"The group whose grant its section needs"`
 }
 
 // Bare is s without who wrote it, and where in the file.
 func (s Sign) Bare() Sign {
-	return Sign{ID: s.ID, Kind: s.Kind, Since: s.Since, Balai: s.Balai, Episode: s.Episode, Secrecy: s.Secrecy}
+	return Sign{ID: s.ID, Kind: s.Kind, Since: s.Since, Balai: s.Balai, Episode: s.Episode, Confidentiality: s.Confidentiality}
 }
 
 // Check returns what is wrong with s, which another balai made. That may know more kinds.
-func (s Sign) Check() []domain.Fault {
+func (s Sign) Check() []domain.FieldError {
 	var f domain.Checker
 	f.NeedID("id", s.ID)
 	f.Need("kind", string(s.Kind), 40)
@@ -43,7 +43,7 @@ func (s Sign) Check() []domain.Fault {
 	f.ID("sheet", s.Sheet)
 	f.Text("section", s.Section, 40)
 	f.ID("incident", s.Incident)
-	f.OneOfOrEmpty("secrecy", string(s.Secrecy), domain.StringsOf(domain.Secrecies...)...)
+	f.OneOfOrEmpty("secrecy", string(s.Confidentiality), domain.StringsOf(domain.ConfidentialityGroups...)...)
 	return f
 }
 
@@ -107,13 +107,13 @@ type Lowering struct {
 }
 
 // Check returns what is wrong with l.
-func (l Lowering) Check() []domain.Fault {
+func (l Lowering) Check() []domain.FieldError {
 	var f domain.Checker
 	if len(l.Signs) == 0 {
 		f.Addf("signs", "is missing")
 	}
 	for i, id := range l.Signs {
-		f.NeedID(domain.Indexed("signs", i), id)
+		f.NeedID(domain.IndexedFieldName("signs", i), id)
 	}
 	f.OneOf("reason", l.Reason, Reassessed, Slip)
 	f.Reason("words", l.Words, 10)

@@ -69,7 +69,7 @@ func Urgent(ticked bool) Kind {
 }
 
 // Check returns what is wrong with k as the answer to the field danger, which may be empty.
-func (k Kind) Check() []domain.Fault {
+func (k Kind) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOfOrEmpty("danger", string(k), domain.StringsOf(Kinds...)...)
 	return f

@@ -101,7 +101,7 @@ func BornOf(tx domain.Tx, c domain.Case) (domain.Born, error) {
 	if c.Person == "" {
 		return domain.Born{}, nil
 	}
-	episodes, err := domain.EpisodesWithSecret(tx, c)
+	episodes, err := domain.EpisodesIncludingConfidential(tx, c)
 	born, _ := episodes.PersonOf(c.ID).Born()
 	return born, err
 }

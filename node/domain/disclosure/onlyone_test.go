@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-// ownAnswers are the ways in which rooms once decided for themselves how a person stands, each with
+// ownAnswers are the ways in which features once decided for themselves how a person stands, each with
 // the files that may still do it.
 var ownAnswers = []struct {
 	pattern  *regexp.Regexp
@@ -20,22 +20,24 @@ var ownAnswers = []struct {
 	exempted []string
 }{
 	{
-		regexp.MustCompile(`(len\(|range |ContainsFunc\(|Concat\()\*?[\w.]+\.(Secrecy|Cleared|Assessed)\b`),
-		"len(c.Secrecy) > 0", "disclosure.Secret, or NeedsGrant and OpensTo of the case",
+		regexp.MustCompile(`(len\(|range |ContainsFunc\(|Concat\()\*?[\w.]+\.(Confidentiality|Cleared|Assessed)\b`),
+		"len(c.Confidentiality) > 0", "disclosure.Secret, or NeedsGrant and OpensTo of the case",
 		[]string{
 			"domain/intake.go", "web/cases/casefileui/duty.go", "web/cases/privacyui/caseaccess.templ", "cases/caseload/following.go", // they edit the groups
 			"cases/caseload/sharedpersons.go", // a migration
 			// Forms, and what partners and visitors say before there is a case.
-			"domain/forms/form.go", "office/frontdesk/arrive.go", "referrals/partnerintake/desk.go", "referrals/partnerintake/register.go", "office/tasklist/ofdistrict.go",
-			"referrals/partnerintake/retention.go", "api/fhir/secrecy.go", "office/inbox/sources.go", "web/referrals/partnerui/inbound.go", "web/referrals/partnerui/inbound.templ",
+			"domain/forms/form.go", "office/frontdesk/arrive.go", "referrals/partnerintake/partnerservice.go",
+			"referrals/partnerintake/staffservice.go", "office/tasklist/ofdistrict.go",
+			"referrals/partnerintake/retention.go", "api/fhir/confidentiality.go", "office/inbox/sources.go", "web/referrals/partnerui/inbound.go",
+			"web/referrals/partnerui/inbound.templ",
 		},
 	},
 	{
-		regexp.MustCompile(`\.Undecided\(\)|SecrecyOf\(|AssessedGroups\(`),
+		regexp.MustCompile(`\.Undecided\(\)|ConfidentialityOf\(|AssessedGroups\(`),
 		"len(c.Undecided()) > 0", "disclosure.Secret or disclosure.Of",
 		[]string{
-			// The head's decision about the groups: its errand, its form and its check.
-			"domain/doubts.go", "domain/intake.go", "domain/forms/secrecy.go", "cases/caseload/edit.go", "cases/caseload/read.go",
+			// The head's decision about the groups: its task, its form and its check.
+			"domain/doubts.go", "domain/intake.go", "domain/forms/confidentiality.go", "cases/caseload/edit.go", "cases/caseload/read.go",
 			"office/tasklist/ofcase.go", "office/tasklist/read.go", "office/tasklist/shown.go", "web/cases/casefileui/duty.go", "web/cases/privacyui/caseaccess.templ",
 			"domain/episodes.go", "cases/caseload/sharedpersons.go", // whose claims a case shows
 			"domain/referral/handoff.go", // the offer of an older release names no groups
@@ -43,7 +45,7 @@ var ownAnswers = []struct {
 	},
 	{
 		regexp.MustCompile(`(Get|Each|All)\(table\.Limits|\(tx, table\.Limits`),
-		"tx.Get(table.Limits, id, id, &r)", "disclosure.Of or disclosure.MayLeave",
+		"tx.Get(table.Limits, id, id, &r)", "disclosure.Of or disclosure.AuthorizeDisclosure",
 		// They set, lift, repeat and move restrictions.
 		[]string{
 			"cases/privacy/privacy.go", "cases/privacy/revocations.go", "cases/caseload/succession.go",
@@ -54,7 +56,7 @@ var ownAnswers = []struct {
 
 // isOffTopic spares the patterns most lines.
 func isOffTopic(line []byte) bool {
-	words := []string{"Secrecy", "Cleared", "Assessed", "Undecided", "Limits"}
+	words := []string{"Confidentiality", "Cleared", "Assessed", "Undecided", "Limits"}
 	return !slices.ContainsFunc(words, func(word string) bool { return bytes.Contains(line, []byte(word)) })
 }
 
@@ -64,7 +66,7 @@ func TestThereIsOneDefinitionOfSecret(t *testing.T) {
 	err := filepath.WalkDir("../..", func(path string, _ fs.DirEntry, err error) error {
 		name := strings.TrimPrefix(filepath.ToSlash(path), "../../")
 		isSource := source.MatchString(name) && !notOwn.MatchString(name)
-		if err != nil || !isSource || strings.HasPrefix(name, "domain/disclosure/") || name == "domain/secrecy.go" {
+		if err != nil || !isSource || strings.HasPrefix(name, "domain/disclosure/") || name == "domain/confidentiality.go" {
 			return err
 		}
 		src, err := os.ReadFile(path)

@@ -14,7 +14,7 @@ import (
 // printsForMany are the templates that print several people, each with a file that asks OwnSheet for them.
 var printsForMany = map[string]string{
 	"office/batchui/batch":         "office/batch/receipt.go",
-	"care/shiftui/paper":           "care/shift/house.go",
+	"care/shiftui/paper":           "care/shift/dormitory.go",
 	"cases/letterui/proposals":     "referrals/programme/propose.go",
 	"referrals/handoffui/handoffs": "referrals/handoff/view.go",
 }

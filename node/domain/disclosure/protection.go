@@ -9,14 +9,14 @@ import (
 // A Protection guards data about a person that is in no case yet, such as an entry from a phone or a row of an import.
 // Make it when the data is read and never store it, because a case can become confidential at any time.
 type Protection struct {
-	Groups []domain.Secrecy // what the content calls for
-	Cases  []domain.CaseID  // the cases that are, or may be, the person's
+	Groups []domain.ConfidentialityGroup // what the content calls for
+	Cases  []domain.CaseID               // the cases that are, or may be, the person's
 }
 
 // OpensTo reports whether by has the grants for the content, and may know of every one of the cases.
 // Callers exempt whoever wrote the data: a refusal would tell them of a hidden case.
-func (p Protection) OpensTo(tx domain.Tx, gate domain.Gate, by domain.Actor) (bool, error) {
-	if !(domain.Case{Secrecy: p.Groups}).OpensTo(by.Grants) {
+func (p Protection) OpensTo(tx domain.Tx, authorizer domain.Authorizer, by domain.Actor) (bool, error) {
+	if !(domain.Case{Confidentiality: p.Groups}).OpensTo(by.Grants) {
 		return false, nil
 	}
 	for _, id := range p.Cases {
@@ -27,7 +27,7 @@ func (p Protection) OpensTo(tx domain.Tx, gate domain.Gate, by domain.Actor) (bo
 		if err != nil {
 			return false, err
 		}
-		err = c.May(tx, gate, by, domain.Find)
+		err = c.May(tx, authorizer, by, domain.Find)
 		if errors.Is(err, domain.Forbidden) {
 			return false, nil
 		}

@@ -29,14 +29,14 @@ func withCases(t *testing.T, this, other episode, f func(domain.Tx)) {
 
 func TestAReleaseCoversOnlyItsCaseAndItsKindOfRecipient(t *testing.T) {
 	withCases(t, episode{agreed: 5}, episode{}, func(tx domain.Tx) {
-		release, err := disclosure.MayLeave(tx, "this", disclosure.Partner("MGL", "SRK", "", domain.ByConsent), now)
-		if err != nil || !release.Covers("this") {
+		permit, err := disclosure.AuthorizeDisclosure(tx, "this", disclosure.Partner("MGL", "SRK", "", domain.ByConsent), now)
+		if err != nil || !permit.Covers("this") {
 			t.Fatalf("the case is not released: %v", err)
 		}
-		if release.Covers("other") || release.Covers("") || (disclosure.Release{}).Covers("") {
+		if permit.Covers("other") || permit.Covers("") || (disclosure.DisclosurePermit{}).Covers("") {
 			t.Error("a release covers what it was not made for")
 		}
-		if release.Reaches("SRK") {
+		if permit.Reaches("SRK") {
 			t.Error("a release for a partner reaches the balai with the same code")
 		}
 	})
@@ -45,7 +45,7 @@ func TestAReleaseCoversOnlyItsCaseAndItsKindOfRecipient(t *testing.T) {
 func TestARefusalSaysWhatStandsInTheWay(t *testing.T) {
 	for _, tt := range []struct {
 		this, other  episode
-		kind         domain.Kind
+		kind         domain.ErrorKind
 		words        string
 		lacksConsent bool
 	}{
@@ -56,8 +56,8 @@ func TestARefusalSaysWhatStandsInTheWay(t *testing.T) {
 		{episode{agreed: 5, c: domain.Case{Died: "2026-03-01"}}, episode{}, domain.Conflict, "has died", false},
 	} {
 		withCases(t, tt.this, tt.other, func(tx domain.Tx) {
-			release, err := disclosure.MayLeave(tx, "this", disclosure.Balai("SRK", domain.ByConsent), now)
-			if !errors.Is(err, tt.kind) || !strings.Contains(err.Error(), tt.words) || release.Reaches("SRK") {
+			permit, err := disclosure.AuthorizeDisclosure(tx, "this", disclosure.Balai("SRK", domain.ByConsent), now)
+			if !errors.Is(err, tt.kind) || !strings.Contains(err.Error(), tt.words) || permit.Reaches("SRK") {
 				t.Errorf("%v, want %s with %q and no release", err, tt.kind, tt.words)
 			}
 			if got := disclosure.ObstacleIn(err).LacksConsent(); got != tt.lacksConsent {
@@ -68,7 +68,7 @@ func TestARefusalSaysWhatStandsInTheWay(t *testing.T) {
 }
 
 func TestNobodyIsTracedThroughALikelyDuplicate(t *testing.T) {
-	confidential := episode{c: domain.Case{Secrecy: []domain.Secrecy{domain.SecretTPPO}}}
+	confidential := episode{c: domain.Case{Confidentiality: []domain.ConfidentialityGroup{domain.SecretTPPO}}}
 	for name, tt := range map[string]struct {
 		duplicate, itsOtherCase episode
 		want                    disclosure.Obstacle
@@ -83,8 +83,8 @@ func TestNobodyIsTracedThroughALikelyDuplicate(t *testing.T) {
 				tx.Put(table.Cases, "asked", "asked", domain.Case{ID: "asked", Person: "q", State: domain.Open}),
 				tx.Put(table.Persons, "asked", "q", domain.Person{ID: "q", Cases: []domain.CaseID{"asked"}}),
 			)
-			release, refusal := disclosure.MayLeave(tx, "asked", disclosure.Tracer("SRK", []domain.CaseID{"erased", "this"}), now)
-			if err != nil || disclosure.ObstacleIn(refusal) != tt.want || release.Reaches("SRK") != (tt.want == 0) {
+			permit, refusal := disclosure.AuthorizeDisclosure(tx, "asked", disclosure.Tracer("SRK", []domain.CaseID{"erased", "this"}), now)
+			if err != nil || disclosure.ObstacleIn(refusal) != tt.want || permit.Reaches("SRK") != (tt.want == 0) {
 				t.Errorf("a duplicate that is %s: %v, %v", name, refusal, err)
 			}
 		})
@@ -93,7 +93,7 @@ func TestNobodyIsTracedThroughALikelyDuplicate(t *testing.T) {
 
 func TestAGroupMakesACaseConfidentialWithoutAnAssessment(t *testing.T) {
 	withCases(t, episode{}, episode{}, func(tx domain.Tx) {
-		if !disclosure.Secret(tx, domain.Case{ID: "this", Secrecy: []domain.Secrecy{domain.SecretHIV}}) {
+		if !disclosure.Secret(tx, domain.Case{ID: "this", Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}}) {
 			t.Error("the case is not confidential")
 		}
 	})

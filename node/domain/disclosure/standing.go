@@ -1,15 +1,15 @@
 // Package disclosure decides which of a person's data may be disclosed outside the balai, given their
 // confidentiality, restrictions and consent.
 //
-// [Of] reads secrecy, restriction and consents over all cases of a person. [MayLeave] is the one
-// question "may this leave, to them, now?". Only it makes a [Release] of a case, and whatever packs
+// [Of] reads secrecy, restriction and consents over all cases of a person. [AuthorizeDisclosure] is the one
+// question "may this leave, to them, now?". Only it makes a [DisclosurePermit] of a case, and whatever packs
 // a file or queues a message takes one.
 //
 // The person's own "stop", a restriction or a withdrawn consent, counts in whichever case it was
 // said. The secrecy of another case never causes a refusal that staff could see, because that would
 // tell them of it. It only silences what outsiders read by themselves.
 //
-// Who may act is the gate's question. Taking back asks only the gate, so no standing can refuse it.
+// Who may act is the authorizer's question. Taking back asks only the authorizer, so no standing can refuse it.
 package disclosure
 
 import (
@@ -29,14 +29,14 @@ func Secret(tx domain.Tx, c domain.Case) bool {
 	if LooksSecret(c) || c.ID == "" { // without an id it stands in for one that is not here
 		return LooksSecret(c)
 	}
-	assessed, err1 := forms.AssessedGroups(domain.AsNode(tx), c.ID)
+	assessed, err1 := forms.AssessedGroups(domain.UnguardedTx(tx), c.ID)
 	pending, err2 := revocation.PendingFor(tx, c.ID)
 	return cmp.Or(err1, err2) != nil || len(assessed) > 0 || pending.Hides()
 }
 
 // LooksSecret is Secret for a page, as far as c was given to its reader. It decides nothing that leaves.
 func LooksSecret(c domain.Case) bool {
-	return len(c.Groups())+len(c.Cleared)+len(c.Assessed)+len(domain.SecrecyOf(c.PPKS)) > 0
+	return len(c.Groups())+len(c.Cleared)+len(c.Assessed)+len(domain.ConfidentialityOf(c.PPKS)) > 0
 }
 
 // A Standing is how a person stands, seen from one of their cases.
@@ -67,8 +67,8 @@ func Of(tx domain.Tx, id domain.CaseID) (Standing, error) {
 	if err != nil {
 		return Standing{}, err
 	}
-	tx = domain.AsNode(tx)
-	all, err := domain.CasesWithSecret(tx, c)
+	tx = domain.UnguardedTx(tx)
+	all, err := domain.CasesIncludingConfidential(tx, c)
 	if err != nil {
 		return Standing{}, err
 	}
@@ -93,7 +93,7 @@ func Of(tx domain.Tx, id domain.CaseID) (Standing, error) {
 // restricted. Otherwise somebody in hiding could be traced through a second, harmless case.
 func (s Standing) hidden(tx domain.Tx, doubles []domain.CaseID) (bool, error) {
 	for _, id := range doubles {
-		double, err := Of(domain.AsNode(tx), id)
+		double, err := Of(domain.UnguardedTx(tx), id)
 		if errors.Is(err, domain.NotFound) {
 			continue
 		}

@@ -56,8 +56,8 @@ func TestWhatMayLeave(t *testing.T) {
 		disclosure.ThePerson(),
 		disclosure.Driver(),
 	}
-	secret := domain.Case{Secrecy: []domain.Secrecy{domain.SecretTPPO}}
-	cleared := domain.Case{PPKS: []string{"16"}, Cleared: []domain.Secrecy{domain.SecretHIV}}
+	secret := domain.Case{Confidentiality: []domain.ConfidentialityGroup{domain.SecretTPPO}}
+	cleared := domain.Case{PPKS: []string{"16"}, Cleared: []domain.ConfidentialityGroup{domain.SecretHIV}}
 	// One letter for each recipient: it leaves (.), or is Restricted, Withdrawn, has No consent, is Secret.
 	for name, row := range map[string]struct {
 		this, other episode
@@ -85,7 +85,7 @@ func TestWhatMayLeave(t *testing.T) {
 		err := new(domaintest.Store).Update(t.Context(), func(tx domain.Tx) error {
 			err := errors.Join(row.this.put(tx, "this"), row.other.put(tx, "other"))
 			for _, to := range recipients {
-				r, refused := disclosure.MayLeave(tx, "this", to, now)
+				r, refused := disclosure.AuthorizeDisclosure(tx, "this", to, now)
 				if got += string(".RWNS"[disclosure.ObstacleIn(refused)]); (refused == nil) != (r.Case().ID == "this") {
 					t.Errorf("%s: a release of %q with the error %v", name, r.Case().ID, refused)
 				}
@@ -101,12 +101,12 @@ func TestWhatMayLeave(t *testing.T) {
 func TestAReleaseReachesOnlyWhomItWasAskedFor(t *testing.T) {
 	err := new(domaintest.Store).Update(t.Context(), func(tx domain.Tx) error {
 		err := episode{agreed: 5}.put(tx, "this")
-		asked, err1 := disclosure.MayLeave(tx, "this", disclosure.Balai("SRK", domain.ByConsent), now)
-		paper, err2 := disclosure.MayLeave(tx, "this", disclosure.CarriedOut(), now)
-		if !asked.Reaches("SRK") || asked.Reaches("GWA") || paper.Reaches("SRK") || (disclosure.Release{}).Reaches("SRK") {
+		asked, err1 := disclosure.AuthorizeDisclosure(tx, "this", disclosure.Balai("SRK", domain.ByConsent), now)
+		paper, err2 := disclosure.AuthorizeDisclosure(tx, "this", disclosure.CarriedOut(), now)
+		if !asked.Reaches("SRK") || asked.Reaches("GWA") || paper.Reaches("SRK") || (disclosure.DisclosurePermit{}).Reaches("SRK") {
 			t.Error("a release reaches another balai than its own")
 		}
-		if _, err := disclosure.MayLeave(tx, "this", disclosure.Recipient{}, now); err == nil {
+		if _, err := disclosure.AuthorizeDisclosure(tx, "this", disclosure.Recipient{}, now); err == nil {
 			t.Error("a case was released for nobody")
 		}
 		return errors.Join(err, err1, err2)
@@ -118,7 +118,7 @@ func TestAReleaseReachesOnlyWhomItWasAskedFor(t *testing.T) {
 
 func TestAnAssessmentMakesSecretWhoeverAsks(t *testing.T) {
 	err := new(domaintest.Store).Update(t.Context(), func(tx domain.Tx) error {
-		answer := forms.Answer{Sheet: "s", Section: "anak", Version: 1, Values: forms.Values{"ampk": {"07"}}}
+		answer := forms.SavedSection{Sheet: "s", Section: "anak", Version: 1, Values: forms.Values{"ampk": {"07"}}}
 		err := tx.Put(table.FormAnswers, "this", "s.anak.1", answer)
 		if this, other := disclosure.Secret(tx, domain.Case{ID: "this"}), disclosure.Secret(tx, domain.Case{ID: "other"}); !this || other {
 			t.Errorf("secret with the assessment: %v; without: %v", this, other)

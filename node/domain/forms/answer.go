@@ -53,7 +53,7 @@ func (s Section) Clean(v Values) Values {
 // CheckAnswer returns what is wrong with the answers to a section of f on the day of at. What is
 // not answered yet is no fault: see Missing. was holds the answers as they stood: a code that was
 // given then may stay, even if it has expired since.
-func (f Form) CheckAnswer(s Section, v, was Values, at time.Time) []domain.Fault {
+func (f Form) CheckAnswer(s Section, v, was Values, at time.Time) []domain.FieldError {
 	var out domain.Checker
 	for key := range v {
 		if _, ok := s.At(key); !ok {

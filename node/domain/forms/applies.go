@@ -25,7 +25,7 @@ func (a Applies) To(t Traits) bool {
 	return t.Oldest == 0 || t.Oldest >= a.From && (a.Under == 0 || t.Youngest < a.Under)
 }
 
-func (a Applies) check() []domain.Fault {
+func (a Applies) check() []domain.FieldError {
 	var out domain.Checker
 	out.OneOfOrEmpty("sex", a.Sex, "L", "P")
 	if a.From < 0 || a.Under < 0 || a.Under > 0 && a.Under <= a.From {

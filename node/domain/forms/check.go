@@ -18,7 +18,7 @@ const (
 
 // Check returns what is wrong with f as a definition. A form comes from a
 // person who edits JSON, and from other balai inside a case file.
-func (f Form) Check() []domain.Fault {
+func (f Form) Check() []domain.FieldError {
 	var out domain.Checker
 	if !formCode.MatchString(f.Code) {
 		out.Addf("code", "is not the code of a form such as F3")
@@ -43,31 +43,31 @@ func (f Form) Check() []domain.Fault {
 		checkOptions(&out, "lists."+name, list)
 	}
 	for i, s := range f.Sections {
-		out.Within(domain.Indexed("sections", i), s.check(f))
+		out.Within(domain.IndexedFieldName("sections", i), s.check(f))
 		if slices.ContainsFunc(f.Sections[:i], func(o Section) bool { return o.Key == s.Key }) {
-			out.Addf(domain.Indexed("sections", i)+".key", "is there twice")
+			out.Addf(domain.IndexedFieldName("sections", i)+".key", "is there twice")
 		}
 	}
 	for i, s := range f.Scores {
-		out.Within(domain.Indexed("scores", i), s.check(f))
+		out.Within(domain.IndexedFieldName("scores", i), s.check(f))
 	}
 	f.checkGoals(&out)
 	return out
 }
 
-func (s Section) check(f Form) []domain.Fault {
+func (s Section) check(f Form) []domain.FieldError {
 	var out domain.Checker
 	checkKey(&out, "key", s.Key)
 	checkLabel(&out, "title", s.Title, true)
 	checkLabel(&out, "hint", s.Hint, false)
 	out.OneOfOrEmpty("class", string(s.Class), string(domain.Common), string(domain.Specific), string(domain.Secret))
 	out.OneOfOrEmpty("domain", s.Domain, Biological, Psychological, Social, Spiritual)
-	if (s.Class == domain.Secret) != (s.Secrecy != "") {
+	if (s.Class == domain.Secret) != (s.Confidentiality != "") {
 		out.Addf("secrecy", "goes with the class %s, and the class with it", string(domain.Secret))
 	}
-	groups := domain.StringsOf(domain.Secrecies...)
-	out.OneOfOrEmpty("secrecy", string(s.Secrecy), groups...)
-	out.Codes("for.secrecy", domain.StringsOf(s.For.Secrecy...), func(c string) bool { return slices.Contains(groups, c) })
+	groups := domain.StringsOf(domain.ConfidentialityGroups...)
+	out.OneOfOrEmpty("secrecy", string(s.Confidentiality), groups...)
+	out.Codes("for.secrecy", domain.StringsOf(s.For.Confidentiality...), func(c string) bool { return slices.Contains(groups, c) })
 	out.Codes("for.clusters", s.For.Clusters, domain.IsCluster)
 	out.Codes("for.ppks", s.For.PPKS, domain.IsPPKS)
 	if len(s.Fields) == 0 || len(s.Fields) > maxFields {
@@ -75,12 +75,12 @@ func (s Section) check(f Form) []domain.Fault {
 		return out
 	}
 	for i, field := range s.Fields {
-		out.Within(domain.Indexed("fields", i), field.check(f, s.Fields[:i]))
+		out.Within(domain.IndexedFieldName("fields", i), field.check(f, s.Fields[:i]))
 	}
 	return out
 }
 
-func (f Field) check(form Form, before []Field) []domain.Fault {
+func (f Field) check(form Form, before []Field) []domain.FieldError {
 	var out domain.Checker
 	checkKey(&out, "key", f.Key)
 	checkLabel(&out, "label", f.Label, true)
@@ -123,10 +123,10 @@ func (f Field) checkColumns(out *domain.Checker, form Form) {
 	}
 	for i, column := range f.Fields {
 		if column.Kind == FieldRows || column.Kind == FieldScore || column.Only != (Applies{}) {
-			out.Addf(domain.Indexed("fields", i)+".kind", "is not for a question of a row")
+			out.Addf(domain.IndexedFieldName("fields", i)+".kind", "is not for a question of a row")
 			continue
 		}
-		out.Within(domain.Indexed("fields", i), column.check(form, f.Fields[:i]))
+		out.Within(domain.IndexedFieldName("fields", i), column.check(form, f.Fields[:i]))
 	}
 }
 
@@ -143,7 +143,7 @@ func (f Field) checkOptions(out *domain.Checker, form Form) {
 	checkOptions(out, "options", f.Options)
 }
 
-func (s Score) check(f Form) []domain.Fault {
+func (s Score) check(f Form) []domain.FieldError {
 	var out domain.Checker
 	checkKey(&out, "key", s.Key)
 	checkLabel(&out, "title", s.Title, true)
@@ -156,13 +156,13 @@ func (s Score) check(f Form) []domain.Fault {
 	}
 	for i, key := range s.Fields {
 		if _, ok := section.Field(key); !ok {
-			out.Addf(domain.Indexed("fields", i), "is not a field of that section")
+			out.Addf(domain.IndexedFieldName("fields", i), "is not a field of that section")
 		}
 	}
 	for i, b := range s.Bands {
-		checkLabel(&out, domain.Indexed("bands", i), domain.Label{ID: b.ID, EN: b.EN}, true)
+		checkLabel(&out, domain.IndexedFieldName("bands", i), domain.Label{ID: b.ID, EN: b.EN}, true)
 		if i > 0 && b.From <= s.Bands[i-1].From {
-			out.Addf(domain.Indexed("bands", i)+".from", "must be more than the band before")
+			out.Addf(domain.IndexedFieldName("bands", i)+".from", "must be more than the band before")
 		}
 	}
 	return out
@@ -204,7 +204,7 @@ func checkOptions(f *domain.Checker, field string, list []Option) {
 		return
 	}
 	for i, o := range list {
-		at := domain.Indexed(field, i)
+		at := domain.IndexedFieldName(field, i)
 		f.Need(at+".code", o.Code, 60)
 		checkLabel(f, at, o.Label(), true)
 		checkValidity(f, at+".", o.From, o.Until, false)

@@ -38,7 +38,7 @@ func checkDangers(out *domain.Checker, rules []DangerRule, codes []string) {
 		return
 	}
 	for i, r := range rules {
-		at := domain.Indexed("danger", i)
+		at := domain.IndexedFieldName("danger", i)
 		out.OneOf(at+".kind", string(r.Kind), domain.StringsOf(danger.Kinds...)...)
 		switch bounded := r.AtLeast != nil || r.AtMost != nil; {
 		case codes != nil && (bounded || len(r.Is) == 0):
@@ -50,7 +50,7 @@ func checkDangers(out *domain.Checker, rules []DangerRule, codes []string) {
 		}
 		for j, code := range r.Is {
 			if codes != nil {
-				out.OneOf(domain.Indexed(at+".is", j), code, codes...)
+				out.OneOf(domain.IndexedFieldName(at+".is", j), code, codes...)
 			}
 		}
 	}

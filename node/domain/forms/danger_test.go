@@ -57,7 +57,7 @@ func TestARuleThatCouldNeverHoldIsRefused(t *testing.T) {
 		`"kind":"text","danger":[{"kind":"threat","is":["tolong"]}]`:          "danger",
 	} {
 		_, err := screening(field, "")
-		if faults := domain.Faults(err); len(faults) != 1 || !strings.HasSuffix(faults[0].Field, at) {
+		if faults := domain.FieldErrors(err); len(faults) != 1 || !strings.HasSuffix(faults[0].Field, at) {
 			t.Errorf("%s: %v", field, faults)
 		}
 	}

@@ -25,7 +25,7 @@ type Findings struct {
 
 // A Conclusion is how the newest assessment ends. Without an assessment it is zero.
 type Conclusion struct {
-	Sheet          SheetID
+	Sheet          InstanceID
 	Form           domain.Label
 	At             time.Time
 	Signed         bool
@@ -50,8 +50,8 @@ func (f FilledForms) Findings(lang domain.Language) Findings {
 
 // answered is a section's answer with the questions that it was given to.
 type answered struct {
-	Answer
-	sheet   Sheet
+	SavedSection
+	sheet   FormInstance
 	form    Form
 	section Section
 }
@@ -59,7 +59,7 @@ type answered struct {
 // newest returns a section from the newest sheet that answers it. It is zero if there is none, or if it is confidential.
 func (f FilledForms) newest(code, key string) answered {
 	known := slices.Concat(f.Forms, builtInForms())
-	for _, s := range slices.SortedFunc(slices.Values(f.Sheets), CompareSheets) {
+	for _, s := range slices.SortedFunc(slices.Values(f.Sheets), CompareInstances) {
 		form, _ := domain.First(known, func(form Form) bool { return form.Ref() == s.Form })
 		answer, found := Latest(f.Answers, s.ID)[key]
 		if !found || form.Code != code {

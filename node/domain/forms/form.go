@@ -37,14 +37,14 @@ type Ref string
 
 // A Section is one topic, one page of a form.
 type Section struct {
-	Key     string         `json:"key"`
-	Title   domain.Label   `json:"title"`
-	Hint    domain.Label   `json:"hint,omitzero"`
-	For     Whom           `json:"for,omitzero"` // whom it is asked; zero: everybody
-	Domain  string         `json:"domain,omitempty"`
-	Class   domain.Class   `json:"class,omitempty"`   // empty: Common
-	Secrecy domain.Secrecy `json:"secrecy,omitempty"` // the group whose grant it needs; goes with Secret
-	Fields  []Field        `json:"fields"`
+	Key             string                      `json:"key"`
+	Title           domain.Label                `json:"title"`
+	Hint            domain.Label                `json:"hint,omitzero"`
+	For             Whom                        `json:"for,omitzero"` // whom it is asked; zero: everybody
+	Domain          string                      `json:"domain,omitempty"`
+	Class           domain.Class                `json:"class,omitempty"`   // empty: Common
+	Confidentiality domain.ConfidentialityGroup `json:"secrecy,omitempty"` // the group whose grant it needs; goes with Secret
+	Fields          []Field                     `json:"fields"`
 }
 
 // The domains of a comprehensive assessment. Four of them must be assessed.
@@ -58,12 +58,12 @@ const (
 // Whom says for which cases a section is. A list that is empty asks nothing;
 // of several lists one is enough, because a case belongs in several ways.
 type Whom struct {
-	Clusters []string         `json:"clusters,omitempty"`
-	PPKS     []string         `json:"ppks,omitempty"`
-	Ragam    bool             `json:"ragam,omitempty"` // anybody with a kind of disability
-	Under    int              `json:"under,omitempty"` // anybody who may be younger than this, in years
-	Over     int              `json:"over,omitempty"`  // anybody who may be this old or older
-	Secrecy  []domain.Secrecy `json:"secrecy,omitempty"`
+	Clusters        []string                      `json:"clusters,omitempty"`
+	PPKS            []string                      `json:"ppks,omitempty"`
+	Ragam           bool                          `json:"ragam,omitempty"` // anybody with a kind of disability
+	Under           int                           `json:"under,omitempty"` // anybody who may be younger than this, in years
+	Over            int                           `json:"over,omitempty"`  // anybody who may be this old or older
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty"`
 }
 
 // FieldKind says what a field takes.
@@ -186,17 +186,17 @@ func (f Form) option(field Field, code string) (Option, bool) {
 
 // Traits are what the conditions of a form ask of a case.
 type Traits struct {
-	Clusters, PPKS []string
-	Ragam          bool
-	Secrecy        []domain.Secrecy
-	Sex            string // L, P, or "" if it is not known
-	Youngest       int    // in years
-	Oldest         int    // 0: the age is not known
+	Clusters, PPKS  []string
+	Ragam           bool
+	Confidentiality []domain.ConfidentialityGroup
+	Sex             string // L, P, or "" if it is not known
+	Youngest        int    // in years
+	Oldest          int    // 0: the age is not known
 }
 
 // TraitsOf returns what a form may ask of a case and its person on the day of at.
 func TraitsOf(c domain.Case, p domain.Person, at time.Time) Traits {
-	f := Traits{PPKS: c.PPKS, Ragam: len(c.Ragam) > 0, Secrecy: c.Secrecy, Sex: p.Value(domain.ClaimSex)}
+	f := Traits{PPKS: c.PPKS, Ragam: len(c.Ragam) > 0, Confidentiality: c.Confidentiality, Sex: p.Value(domain.DetailSex)}
 	if c.Cluster != "" {
 		f.Clusters = []string{c.Cluster}
 	}
@@ -214,12 +214,12 @@ func (w Whom) fits(f Traits) bool {
 		return true
 	}
 	known := f.Oldest > 0
-	return overlaps(w.Clusters, f.Clusters) || overlaps(w.PPKS, f.PPKS) || overlaps(w.Secrecy, f.Secrecy) ||
+	return overlaps(w.Clusters, f.Clusters) || overlaps(w.PPKS, f.PPKS) || overlaps(w.Confidentiality, f.Confidentiality) ||
 		w.Ragam && f.Ragam || known && w.Under > 0 && f.Youngest < w.Under || known && w.Over > 0 && f.Oldest >= w.Over
 }
 
 func (w Whom) isZero() bool {
-	return len(w.Clusters)+len(w.PPKS)+len(w.Secrecy)+w.Under+w.Over == 0 && !w.Ragam
+	return len(w.Clusters)+len(w.PPKS)+len(w.Confidentiality)+w.Under+w.Over == 0 && !w.Ragam
 }
 
 func overlaps[T comparable](a, b []T) bool {
@@ -235,7 +235,7 @@ var formCode = regexp.MustCompile(`^[A-Z][A-Z0-9-]{0,19}$`)
 
 // CheckAnswers returns what is wrong with the answers to several sections of f
 // on the day of at.
-func (f Form) CheckAnswers(answers map[string]Values, at time.Time) []domain.Fault {
+func (f Form) CheckAnswers(answers map[string]Values, at time.Time) []domain.FieldError {
 	var out domain.Checker
 	for _, key := range slices.Sorted(maps.Keys(answers)) {
 		s, ok := f.Section(key)

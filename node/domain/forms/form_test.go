@@ -55,31 +55,34 @@ func TestTheFormsOfTheProgram(t *testing.T) {
 
 func TestWhichSectionsAreAsked(t *testing.T) {
 	f := form(t, forms.Assessment)
-	keys := func(c domain.Case, claims ...domain.Claim) (out []string) {
+	keys := func(c domain.Case, claims ...domain.IdentityDetail) (out []string) {
 		for _, s := range f.Asked(forms.TraitsOf(c, domain.Person{Claims: claims}, formDay)) {
 			out = append(out, s.Key)
 		}
 		return out
 	}
-	born := func(v string) domain.Claim {
-		return domain.Claim{Kind: domain.ClaimBorn, Value: v, Standing: domain.Stated}
+	born := func(v string) domain.IdentityDetail {
+		return domain.IdentityDetail{Kind: domain.DetailBorn, Value: v, Standing: domain.Stated}
 	}
 	special := []string{"anak", "abh", "disabilitas", "wgss", "barthel", "jalanan", "tppo", "hiv", "napza", "lansia", "bencana"}
 	tests := map[string]struct {
 		c      domain.Case
-		claims []domain.Claim
+		claims []domain.IdentityDetail
 		want   []string
 	}{
-		"nothing known":             {domain.Case{}, nil, nil},
-		"a child by age":            {domain.Case{}, []domain.Claim{born("2015")}, []string{"anak"}},
-		"a child with a disability": {domain.Case{PPKS: []string{"05"}, Ragam: []string{"fisik"}}, []domain.Claim{born("2015")}, []string{"anak", "disabilitas", "wgss", "barthel"}},
-		"an older person":           {domain.Case{Cluster: "lansia"}, nil, []string{"barthel", "lansia"}},
-		"perhaps sixty":             {domain.Case{}, []domain.Claim{born("1960..1970")}, []string{"barthel", "lansia"}},
-		"a child before the court":  {domain.Case{Secrecy: []domain.Secrecy{domain.SecretABH}}, []domain.Claim{born("2010")}, []string{"anak", "abh"}},
-		"addiction":                 {domain.Case{PPKS: []string{"17"}}, nil, []string{"napza"}},
-		"HIV on the street":         {domain.Case{PPKS: []string{"11", "16"}}, nil, []string{"jalanan", "hiv"}},
-		"trafficked":                {domain.Case{PPKS: []string{"18"}}, nil, []string{"jalanan", "tppo"}},
-		"disaster":                  {domain.Case{Cluster: "kbk"}, nil, []string{"bencana"}},
+		"nothing known":  {domain.Case{}, nil, nil},
+		"a child by age": {domain.Case{}, []domain.IdentityDetail{born("2015")}, []string{"anak"}},
+		"a child with a disability": {
+			domain.Case{PPKS: []string{"05"}, Ragam: []string{"fisik"}}, []domain.IdentityDetail{born("2015")},
+			[]string{"anak", "disabilitas", "wgss", "barthel"},
+		},
+		"an older person":          {domain.Case{Cluster: "lansia"}, nil, []string{"barthel", "lansia"}},
+		"perhaps sixty":            {domain.Case{}, []domain.IdentityDetail{born("1960..1970")}, []string{"barthel", "lansia"}},
+		"a child before the court": {domain.Case{Confidentiality: []domain.ConfidentialityGroup{domain.SecretABH}}, []domain.IdentityDetail{born("2010")}, []string{"anak", "abh"}},
+		"addiction":                {domain.Case{PPKS: []string{"17"}}, nil, []string{"napza"}},
+		"HIV on the street":        {domain.Case{PPKS: []string{"11", "16"}}, nil, []string{"jalanan", "hiv"}},
+		"trafficked":               {domain.Case{PPKS: []string{"18"}}, nil, []string{"jalanan", "tppo"}},
+		"disaster":                 {domain.Case{Cluster: "kbk"}, nil, []string{"bencana"}},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -90,8 +93,8 @@ func TestWhichSectionsAreAsked(t *testing.T) {
 		})
 	}
 	for _, s := range f.Sections {
-		if (s.Class == domain.Secret) != (s.Secrecy != "") {
-			t.Errorf("section %s: class %q and group %q", s.Key, s.Class, s.Secrecy)
+		if (s.Class == domain.Secret) != (s.Confidentiality != "") {
+			t.Errorf("section %s: class %q and group %q", s.Key, s.Class, s.Confidentiality)
 		}
 	}
 }
@@ -223,7 +226,7 @@ func TestBrokenForms(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			f := copied(t, forms.Rapid)
 			tt.spoil(&f)
-			if !slices.ContainsFunc(f.Check(), func(x domain.Fault) bool { return x.Field == tt.field }) {
+			if !slices.ContainsFunc(f.Check(), func(x domain.FieldError) bool { return x.Field == tt.field }) {
 				t.Errorf("faults %v", f.Check())
 			}
 		})
@@ -264,8 +267,8 @@ func TestWhatAStageNeeds(t *testing.T) {
 	c.Stage = domain.Assessment
 	err := domain.Unready(domain.Missing(c, domain.Planning, none), "tim belum ada")
 	kind, _ := domain.Explain(err)
-	if kind != domain.Conflict || len(domain.Faults(err)) != 2 || len(forms.LacksOf(err)) != 4 {
-		t.Errorf("a reason stands in for a signature: %v, %v", err, domain.Faults(err))
+	if kind != domain.Conflict || len(domain.FieldErrors(err)) != 2 || len(forms.LacksOf(err)) != 4 {
+		t.Errorf("a reason stands in for a signature: %v, %v", err, domain.FieldErrors(err))
 	}
 	if err := domain.Unready(nil, ""); err != nil {
 		t.Error(err)

@@ -22,12 +22,12 @@ type ProposedGoal struct {
 }
 
 // ProposedGoals returns the goals that the newest answers of a sheet call for, each aim once.
-func (f Form) ProposedGoals(latest map[string]Answer) (goals []ProposedGoal) {
+func (f Form) ProposedGoals(latest map[string]SavedSection) (goals []ProposedGoal) {
 	for _, g := range f.Goals {
 		answer := latest[g.Section]
 		said := answer.Values[g.Field]
 		calls := overlaps(g.Is, said) || len(g.Is) == 0 && len(said) > 0 && said[0] != domain.NotYet
-		if calls && answer.Secrecy == "" && !slices.ContainsFunc(goals, func(have ProposedGoal) bool { return have.Aim == g.Aim }) {
+		if calls && answer.Confidentiality == "" && !slices.ContainsFunc(goals, func(have ProposedGoal) bool { return have.Aim == g.Aim }) {
 			goals = append(goals, g)
 		}
 	}
@@ -40,11 +40,11 @@ func (f Form) checkGoals(out *domain.Checker) {
 		return
 	}
 	for i, g := range f.Goals {
-		out.Within(domain.Indexed("goals", i), g.check(f))
+		out.Within(domain.IndexedFieldName("goals", i), g.check(f))
 	}
 }
 
-func (g ProposedGoal) check(f Form) []domain.Fault {
+func (g ProposedGoal) check(f Form) []domain.FieldError {
 	var out domain.Checker
 	out.Need("problem", g.Problem, domain.MaxValue)
 	out.Need("aim", g.Aim, domain.MaxValue)
@@ -55,7 +55,7 @@ func (g ProposedGoal) check(f Form) []domain.Fault {
 	switch {
 	case !known:
 		out.Addf("section", "is not a section of this form")
-	case section.Secrecy != "":
+	case section.Confidentiality != "":
 		out.Addf("section", "is confidential, and every reader of a case reads its plan")
 	case !asked:
 		out.Addf("field", "is not a field of that section")

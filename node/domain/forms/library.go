@@ -90,7 +90,7 @@ func Read(raw []byte) (Form, error) {
 }
 
 // CheckUnnumbered is Check for a form that may still wait for its version.
-func (f Form) CheckUnnumbered() []domain.Fault {
+func (f Form) CheckUnnumbered() []domain.FieldError {
 	f.Version = cmp.Or(f.Version, 1)
 	return f.Check()
 }

@@ -11,8 +11,8 @@ import (
 
 func rapidAnswer(section, field, text string) forms.FilledForms {
 	return forms.FilledForms{
-		Sheets:  []forms.Sheet{{ID: "rapid", Form: "F2/1"}},
-		Answers: []forms.Answer{{Sheet: "rapid", Section: section, Version: 1, Values: forms.Values{field: {text}}}},
+		Sheets:  []forms.FormInstance{{ID: "rapid", Form: "F2/1"}},
+		Answers: []forms.SavedSection{{Sheet: "rapid", Section: section, Version: 1, Values: forms.Values{field: {text}}}},
 	}
 }
 
@@ -37,8 +37,8 @@ func TestALaterAssessmentAddsToTheMedicinesOrEndsThem(t *testing.T) {
 		"amlodipin 10 mg": `["amlodipin 10 mg"]`, "Metformin": `["Metformin" "Amlodipin 5 mg"]`, "tidak ada": `[]`,
 	} {
 		f := rapidAnswer("kesehatan", "obat_apa", "Amlodipin 5 mg")
-		f.Sheets = append(f.Sheets, forms.Sheet{ID: "full", Form: "F3/1"})
-		answer := forms.Answer{Sheet: "full", Section: "biologis", Version: 1, At: time.Unix(1, 0), Values: forms.Values{"obat": {later}}}
+		f.Sheets = append(f.Sheets, forms.FormInstance{ID: "full", Form: "F3/1"})
+		answer := forms.SavedSection{Sheet: "full", Section: "biologis", Version: 1, At: time.Unix(1, 0), Values: forms.Values{"obat": {later}}}
 		f.Answers = append(f.Answers, answer)
 		if got := fmt.Sprintf("%q", f.Medicines()); got != want {
 			t.Errorf("%q gives %s, want %s", later, got, want)
@@ -66,7 +66,7 @@ func TestHealthTellsOfUnconsciousnessButNothingConfidential(t *testing.T) {
 	if got := f.Health(); got != "Saat asesmen cepat, kesadaran PM tercatat tidak sadar." {
 		t.Errorf("got %q", got)
 	}
-	f.Answers[0].Secrecy = "HIV"
+	f.Answers[0].Confidentiality = "HIV"
 	if got := f.Health(); got != "" {
 		t.Errorf("a confidential section gives %q", got)
 	}

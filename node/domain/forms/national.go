@@ -39,11 +39,11 @@ func KeptBy(tx domain.Tx, c domain.Case, all []Form, now time.Time) ([]Form, err
 	}
 	var arrived map[Ref]time.Time
 	_, err1 := tx.Get(table.Settings, domain.NodeOwner, arrivalsRow, &arrived)
-	sheets, err2 := stored.Rows[Sheet](tx, table.FormSheets, c.ID)
+	sheets, err2 := stored.Rows[FormInstance](tx, table.FormSheets, c.ID)
 	began, err3 := beginningOf(tx, c, sheets)
 	var kept, later []Form
 	for _, f := range all {
-		used := slices.ContainsFunc(sheets, func(s Sheet) bool { return s.Form == f.Ref() })
+		used := slices.ContainsFunc(sheets, func(s FormInstance) bool { return s.Form == f.Ref() })
 		switch {
 		case f.Balai != National:
 			kept = append(kept, f)
@@ -62,8 +62,8 @@ func KeptBy(tx domain.Tx, c domain.Case, all []Form, now time.Time) ([]Form, err
 }
 
 // beginningOf returns when the work on a case began. One that was handed over is opened anew here, but its steps and sheets come with it.
-func beginningOf(tx domain.Tx, c domain.Case, sheets []Sheet) (time.Time, error) {
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
+func beginningOf(tx domain.Tx, c domain.Case, sheets []FormInstance) (time.Time, error) {
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
 	moments := []time.Time{c.Opened}
 	for _, s := range steps {
 		moments = append(moments, s.At)

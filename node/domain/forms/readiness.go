@@ -37,7 +37,7 @@ func LacksOf(err error) []domain.Need {
 
 // DecidedToServe returns the decision of a sheet of the intake or the rapid
 // assessment, given its newest answers, and whether there is one.
-func DecidedToServe(code string, latest map[string]Answer) (serve, decided bool) {
+func DecidedToServe(code string, latest map[string]SavedSection) (serve, decided bool) {
 	section := map[string]string{Intake: "putusan", Rapid: "kesimpulan"}[code]
 	said := latest[section].Values.One(fieldDecision)
 	return said == toServe, said != "" && said != domain.NotYet

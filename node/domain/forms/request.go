@@ -20,7 +20,7 @@ const (
 type Request struct {
 	ID       RequestID     `json:"id"`
 	Case     domain.CaseID `json:"case"`
-	Sheet    SheetID       `json:"sheet"`
+	Sheet    InstanceID    `json:"sheet"`
 	Section  string        `json:"section"`
 	Title    domain.Label  `json:"title" doc:"Of the section"`
 	To       domain.UserID `json:"to"`
@@ -37,8 +37,8 @@ type Request struct {
 // IsOpen reports whether the colleague is still asked.
 func (r Request) IsOpen() bool { return r.Outcome == "" }
 
-// TakesRequests reports whether the state of a case lets a colleague be waited for on s: not for the dead,
+// TakesRequests reports whether the state of a case lets a colleague be waited for on fi: not for the dead,
 // and during a transfer only on what was begun here since the offer.
-func (s Sheet) TakesRequests(c domain.Case) bool {
-	return s.Ended().IsZero() && c.Died == "" && c.InCare() && !c.Freezes(s.Balai, s.Handoff)
+func (fi FormInstance) TakesRequests(c domain.Case) bool {
+	return fi.Ended().IsZero() && c.Died == "" && c.InCare() && !c.Freezes(fi.Balai, fi.Handoff)
 }

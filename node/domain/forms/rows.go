@@ -19,7 +19,7 @@ const (
 // CellKey is the key that the answer to one question of one row is kept under:
 // keluarga.0.nama. Rows count from 0.
 func CellKey(field string, row int, column string) string {
-	return domain.Indexed(field, row) + "." + column
+	return domain.IndexedFieldName(field, row) + "." + column
 }
 
 // cellOf is the inverse of CellKey. It reports whether key is one.

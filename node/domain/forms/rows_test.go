@@ -104,7 +104,7 @@ func TestDefinitionsOfRows(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			_, err := forms.Read(fmt.Appendf(nil,
 				`{"code":"F8","version":1,"from":"2026-01-01","title":{"id":"a","en":"a"},"sections":[{"key":"s","title":{"id":"a","en":"a"},"fields":[{"key":"r","label":{"id":"a","en":"a"},%s}]}]}`, tt.field))
-			faults := domain.Faults(err)
+			faults := domain.FieldErrors(err)
 			if tt.fault == "" {
 				if err != nil {
 					t.Error(err)

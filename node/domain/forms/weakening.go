@@ -33,7 +33,7 @@ func (h History) Weakenings(was, f Form) (list []Weakening) {
 		}
 	}
 	for section, field := range was.questions {
-		if f.dropsChildSecrecy(was, section, field) {
+		if f.dropsChildConfidentiality(was, section, field) {
 			list = append(list, Weakening{Section: section.Title, Field: field.Label})
 		}
 		if f.dropsBuiltInDanger(was, section, field) {
@@ -57,12 +57,12 @@ func (h History) Tightenings(f Form) (list []Section) {
 	return list
 }
 
-// dropsChildSecrecy reports whether a question no longer makes a child's case confidential.
-func (f Form) dropsChildSecrecy(was Form, section Section, field Field) bool {
+// dropsChildConfidentiality reports whether a question no longer makes a child's case confidential.
+func (f Form) dropsChildConfidentiality(was Form, section Section, field Field) bool {
 	if section.Key != childSection || field.Key != protectionField {
 		return false
 	}
-	for code := range childSecrecy {
+	for code := range childConfidentiality {
 		if _, offered := was.option(field, code); offered && !f.stillOffers(was, section, field, code) {
 			return true
 		}
@@ -98,7 +98,7 @@ func (f Form) stillOffers(was Form, section Section, field Field, answer string)
 	case newField.Kind != field.Kind,
 		field.Required && !newField.Required,
 		!newSection.For.isZero() && !reflect.DeepEqual(newSection.For, section.For),
-		newSection.Secrecy != "" && section.Secrecy == "", // staff without the grant would no longer be asked
+		newSection.Confidentiality != "" && section.Confidentiality == "", // staff without the grant would no longer be asked
 		newField.Only != Applies{} && newField.Only != field.Only,
 		newField.When != nil && !reflect.DeepEqual(newField.When, field.When),
 		newOption.Code != option.Code || newOption.From != option.From || newOption.Until != option.Until:

@@ -27,21 +27,21 @@ func withdrawnForms(tx domain.Tx) ([]Ref, error) {
 
 // Available returns the program's forms, the balai's own and the published ones. A withdrawn form is
 // among them only if one of the sheets uses it.
-func Available(tx domain.Tx, sheets ...Sheet) ([]Form, error) {
+func Available(tx domain.Tx, sheets ...FormInstance) ([]Form, error) {
 	all, err1 := stored.Rows[Form](tx, table.Forms, domain.NodeOwner)
 	withdrawn, err2 := withdrawnForms(tx)
 	all = slices.DeleteFunc(all, func(f Form) bool {
-		return slices.Contains(withdrawn, f.Ref()) && !slices.ContainsFunc(sheets, func(s Sheet) bool { return s.Form == f.Ref() })
+		return slices.Contains(withdrawn, f.Ref()) && !slices.ContainsFunc(sheets, func(s FormInstance) bool { return s.Form == f.Ref() })
 	})
 	return append(BuiltIn(), all...), errors.Join(err1, err2)
 }
 
 // AvailableTo is Available with the sheets of a case.
 func AvailableTo(tx domain.Tx, id domain.CaseID) ([]Form, error) {
-	var sheets []Sheet
+	var sheets []FormInstance
 	withdrawn, err := withdrawnForms(tx)
 	if len(withdrawn) > 0 {
-		sheets, err = stored.Rows[Sheet](tx, table.FormSheets, id)
+		sheets, err = stored.Rows[FormInstance](tx, table.FormSheets, id)
 	}
 	if err != nil {
 		return nil, err

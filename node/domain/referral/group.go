@@ -68,7 +68,7 @@ func (h Handoff) Awaits(p Phase) bool {
 
 // A GroupStep is an answer, a planned journey, a departure or an arrival of several people.
 type GroupStep struct {
-	All    Said          `json:"all,omitzero" doc:"What holds for everybody, such as the escort in form.handedBy"`
+	All    StepInput     `json:"all,omitzero" doc:"What holds for everybody, such as the escort in form.handedBy"`
 	People []GroupPerson `json:"people" doc:"Whoever is left out stays as they are"`
 	When   time.Time     `json:"when,omitzero" doc:"For a plan: the time of the departure"`
 }
@@ -77,14 +77,14 @@ type GroupStep struct {
 type GroupPerson struct {
 	Handoff domain.HandoffID `json:"handoff"`
 	Act     string           `json:"act,omitempty" doc:"For an answer: accept (if left out), wait, decline or redirect"`
-	Said    Said             `json:"said,omitzero" doc:"Each field takes the place of the same field of all"`
+	Said    StepInput        `json:"said,omitzero" doc:"Each field takes the place of the same field of all"`
 }
 
 // PersonField is the field of a fault that concerns one person of a GroupStep. A dot and a field of Said may follow.
 func PersonField(id domain.HandoffID) string { return "people." + string(id) }
 
 // Check returns what is wrong with s, whatever its handoffs.
-func (s GroupStep) Check(phase Phase) []domain.Fault {
+func (s GroupStep) Check(phase Phase) []domain.FieldError {
 	var f domain.Checker
 	if n := len(s.People); n == 0 || n > MaxGroup {
 		f.Addf("people", "choose 1 to %d people", MaxGroup)
@@ -95,7 +95,7 @@ func (s GroupStep) Check(phase Phase) []domain.Fault {
 	}
 	seen := map[domain.HandoffID]bool{}
 	for i, p := range s.People {
-		at := domain.Indexed("people", i)
+		at := domain.IndexedFieldName("people", i)
 		f.NeedID(at+".handoff", string(p.Handoff))
 		f.OneOfOrEmpty(at+".act", p.Act, phase.Acts()...)
 		if seen[p.Handoff] {
@@ -106,28 +106,28 @@ func (s GroupStep) Check(phase Phase) []domain.Fault {
 	return f
 }
 
-// WithShared fills the empty fields of s from what was said for the whole group, as far as that goes with act.
-func (s Said) WithShared(all Said, act string) Said {
-	s.Text = cmp.Or(s.Text, all.Text)
-	s.Day = cmp.Or(s.Day, all.Day)
-	s.SureOfTime = s.SureOfTime || all.SureOfTime
-	s.Separation = cmp.Or(s.Separation, all.Separation)
+// WithShared fills the empty fields of in from what was said for the whole group, as far as that goes with act.
+func (in StepInput) WithShared(all StepInput, act string) StepInput {
+	in.Text = cmp.Or(in.Text, all.Text)
+	in.Day = cmp.Or(in.Day, all.Day)
+	in.SureOfTime = in.SureOfTime || all.SureOfTime
+	in.Separation = cmp.Or(in.Separation, all.Separation)
 	if len(all.Form) > 0 {
 		form := maps.Clone(all.Form)
-		maps.Copy(form, s.Form)
-		s.Form = form
+		maps.Copy(form, in.Form)
+		in.Form = form
 	}
 	switch act {
 	case "accept", "receive":
-		s.Worker = cmp.Or(s.Worker, all.Worker)
-		s.Conditional = s.Conditional || all.Conditional
+		in.Worker = cmp.Or(in.Worker, all.Worker)
+		in.Conditional = in.Conditional || all.Conditional
 	case "wait":
-		s.Expected = cmp.Or(s.Expected, all.Expected)
+		in.Expected = cmp.Or(in.Expected, all.Expected)
 	case "decline":
-		s.Reason = cmp.Or(s.Reason, all.Reason)
+		in.Reason = cmp.Or(in.Reason, all.Reason)
 	case "redirect":
-		s.Reason = cmp.Or(s.Reason, all.Reason)
-		s.Redirect = cmp.Or(s.Redirect, all.Redirect)
+		in.Reason = cmp.Or(in.Reason, all.Reason)
+		in.Redirect = cmp.Or(in.Redirect, all.Redirect)
 	}
-	return s
+	return in
 }

@@ -118,7 +118,7 @@ type Handoff struct {
 	CaseMovedOn   bool      `json:"-"` // after the end: the case was referred again, or closed at the sender; not in lists
 	Unsettled     bool      `json:"-"` // after the end: the sender still has to learn where the person is; not in lists
 
-	Proposal *Prepared `json:"-"` // the step that somebody of this balai has prepared for the head, or nil; not in lists
+	Proposal *Draft `json:"-"` // the step that somebody of this balai has prepared for the head, or nil; not in lists
 
 	Family []FamilyMember `json:"family,omitempty" doc:"Relatives whose case or offer you may read; not in lists"`
 	Carers []DistantCarer `json:"carers,omitempty" doc:"Of a child, if other balai serve them; not in lists"`
@@ -212,8 +212,8 @@ type Summary struct {
 	Pages    int            `json:"pages,omitempty"`   // documents in the packet
 	Bytes    int64          `json:"bytes,omitempty"`   // size of the packet
 
-	Secrecy *[]domain.Secrecy `json:"secrecy,omitempty" doc:"Secrecy groups of the case; left out by older programs"`
-	Dangers []danger.Kind     `json:"dangers,omitempty" doc:"What is feared for the person, as it stands now"`
+	Confidentiality *[]domain.ConfidentialityGroup `json:"secrecy,omitempty" doc:"Secrecy groups of the case; left out by older programs"`
+	Dangers         []danger.Kind                  `json:"dangers,omitempty" doc:"What is feared for the person, as it stands now"`
 
 	AgeEstimate AgeEstimate `json:"ageEstimate,omitempty" doc:"If the estimated age spans two bands, so that ageBand is empty: child or uncertain"`
 
@@ -222,11 +222,11 @@ type Summary struct {
 
 // Groups are the secrecy groups whose grant it takes to read s: those of the case.
 // An older program does not name them; then they are those of its categories.
-func (s Summary) Groups() []domain.Secrecy {
-	if s.Secrecy != nil {
-		return *s.Secrecy
+func (s Summary) Groups() []domain.ConfidentialityGroup {
+	if s.Confidentiality != nil {
+		return *s.Confidentiality
 	}
-	return domain.SecrecyOf(s.PPKS)
+	return domain.ConfidentialityOf(s.PPKS)
 }
 
 // Glance is what a list shows of s: enough to tell two people apart.
@@ -266,7 +266,7 @@ type Queued struct {
 	Event   uint64           `json:"event,omitempty"`
 }
 
-// Stored is the part of a row of table.Handoffs that other rooms may read.
+// Stored is the part of a row of table.Handoffs that other features may read.
 type Stored struct {
 	Handoff
 	Held   string        `json:"held"`             // owner of the correspondence
@@ -322,7 +322,7 @@ func (s Stored) needsAllGrants() bool {
 	return s.Forgotten == WasConfidential || isUnknown
 }
 
-// Told is the part of a row of table.Correspondence that other rooms may read.
+// Told is the part of a row of table.Correspondence that other features may read.
 type Told struct {
 	Summary *Summary `json:"summary,omitempty"`
 	Talk    []Remark `json:"talk,omitempty"`
@@ -331,7 +331,7 @@ type Told struct {
 	DangerUnheard bool        `json:"dangerUnheard,omitempty"` // source: the destination does not have it yet
 }
 
-// About is what the gate judges for a thing of a case or of a handoff: the case or, while that is not
+// About is what the authorizer judges for a thing of a case or of a handoff: the case or, while that is not
 // here, the secrecy groups that came with the offer. Without either it is no case in particular.
 // The error is NotFound if the case was erased.
 func About(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Unopened, error) {
@@ -340,7 +340,7 @@ func About(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Unopened,
 	} else if h == "" {
 		return domain.Unopened{}, nil
 	}
-	c, err := StandIn(domain.AsNode(tx), h)
+	c, err := StandIn(domain.UnguardedTx(tx), h)
 	return c.Unopened(), err
 }
 
@@ -348,12 +348,12 @@ func About(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Unopened,
 func StandIn(tx domain.Tx, h domain.HandoffID) (*domain.Case, error) {
 	p, err := stored.Row[Told](tx, table.Correspondence, h, h)
 	if p.Summary != nil {
-		return &domain.Case{Secrecy: p.Summary.Groups()}, err
+		return &domain.Case{Confidentiality: p.Summary.Groups()}, err
 	}
 	row, rowErr := stored.Row[Stored](tx, table.Handoffs, domain.NodeOwner, h)
 	c := &domain.Case{}
 	if row.needsAllGrants() {
-		c.Secrecy = slices.Clone(domain.Secrecies)
+		c.Confidentiality = slices.Clone(domain.ConfidentialityGroups)
 	}
 	return c, cmp.Or(err, rowErr)
 }

@@ -63,7 +63,7 @@ type NewHandoffNote struct {
 }
 
 // Check returns what is wrong with n, whatever its handoff.
-func (n NewHandoffNote) Check() []domain.Fault {
+func (n NewHandoffNote) Check() []domain.FieldError {
 	var f domain.Checker
 	if f.OneOf("kind", string(n.Kind), domain.StringsOf(NoteKinds...)...); len(f) > 0 {
 		return f

@@ -103,7 +103,7 @@ type NewOnward struct {
 }
 
 // Check returns what is wrong with n; the rest is judged as an offer.
-func (n NewOnward) Check() []domain.Fault {
+func (n NewOnward) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("reason", n.Reason, Onwards...)
 	f.Prose("text", n.Text, MaxLetter-100, true)
@@ -121,7 +121,7 @@ func (o NewOffer) WithDefaults() NewOffer {
 
 // Check returns what is wrong with o as an offer of the balai self. It judges
 // the terms as they stand: see WithDefaults.
-func (o NewOffer) Check(self domain.BalaiCode) []domain.Fault {
+func (o NewOffer) Check(self domain.BalaiCode) []domain.FieldError {
 	var f domain.Checker
 	if o.Kind != Transfer && o.Kind != Referral {
 		f.Addf("kind", "must be transfer or referral")
@@ -183,9 +183,9 @@ func (o NewOffer) checkHealths(f *domain.Checker) {
 	}
 }
 
-// Said is what a person says with an act of a handoff. Each act uses some of
+// StepInput is what a person says with an act of a handoff. Each act uses some of
 // it; the rest must be empty.
-type Said struct {
+type StepInput struct {
 	Text        string            `json:"text,omitempty" doc:"Goes sealed to the other side: a question, conditions, advice"`
 	Form        map[string]string `json:"form,omitempty" doc:"For receive: the handover record (form F8), as free texts. If the transfer is residential, it needs the keys time (of the arrival), place, handedBy (the escort), receivedBy, condition (of the person on arrival) and belongings (with money). The keys documents (original papers), medicines, notes and witness are optional. If what came differs from the sender's list, put that list into belongingsListed or documentsListed; both heads are then asked to reconcile. For depart: handedBy, belongings, documents and medicines, all optional, which the receiver is shown"`
 	Reason      string            `json:"reason,omitempty" doc:"Code of why: decline, redirect, withdraw, cancel, report"`
@@ -234,48 +234,48 @@ var actReasons = map[string][]string{
 // gives none.
 func ActReasons(act string) []string { return slices.Clone(actReasons[act]) }
 
-// Check returns what is wrong with s as the words of an act on a handoff.
-func (s Said) Check(act string, h Handoff) []domain.Fault {
+// Check returns what is wrong with in as the words of an act on a handoff.
+func (in StepInput) Check(act string, h Handoff) []domain.FieldError {
 	var f domain.Checker
-	f.Prose("text", s.Text, MaxSaid, act == "ask" || act == "answer" || act == "accept" && s.Conditional)
-	f.Prose("separation", s.Separation, domain.MaxValue, false)
+	f.Prose("text", in.Text, MaxSaid, act == "ask" || act == "answer" || act == "accept" && in.Conditional)
+	f.Prose("separation", in.Separation, domain.MaxValue, false)
 	codes := actReasons[act]
 	switch {
-	case codes == nil && s.Reason != "":
+	case codes == nil && in.Reason != "":
 		f.Addf("reason", "does not go with %s", act)
-	case codes != nil && !slices.Contains(codes, s.Reason):
-		f.OneOf("reason", s.Reason, codes...)
+	case codes != nil && !slices.Contains(codes, in.Reason):
+		f.OneOf("reason", in.Reason, codes...)
 	}
 	switch {
-	case act != "redirect" && s.Redirect != "":
+	case act != "redirect" && in.Redirect != "":
 		f.Addf("redirect", "does not go with %s", act)
-	case act == "redirect" && (!domain.IsBalai(s.Redirect) || s.Redirect == h.From || s.Redirect == h.To):
+	case act == "redirect" && (!domain.IsBalai(in.Redirect) || in.Redirect == h.From || in.Redirect == h.To):
 		f.Addf("redirect", "must be the code of a third balai")
 	}
 	switch {
-	case act != "wait" && !s.Expected.IsZero():
+	case act != "wait" && !in.Expected.IsZero():
 		f.Addf("expected", "does not go with %s", act)
-	case act == "wait" && s.Expected.IsZero():
+	case act == "wait" && in.Expected.IsZero():
 		f.Addf("expected", "is missing: when may a place come free")
 	}
-	if act != "accept" && act != "receive" && s.Worker != "" {
+	if act != "accept" && act != "receive" && in.Worker != "" {
 		f.Addf("worker", "does not go with %s", act)
 	}
-	f.ID("worker", string(s.Worker))
-	if act != "accept" && s.Conditional {
+	f.ID("worker", string(in.Worker))
+	if act != "accept" && in.Conditional {
 		f.Addf("conditional", "does not go with %s", act)
 	}
-	if f.Day("day", s.Day); s.Day != "" && act != "depart" && act != "receive" {
+	if f.Day("day", in.Day); in.Day != "" && act != "depart" && act != "receive" {
 		f.Addf("day", "does not go with %s", act)
 	}
-	s.checkRecord(&f, act, h.Residential)
+	in.checkRecord(&f, act, h.Residential)
 	return f
 }
 
 // checkRecord checks the handover record.
-func (s Said) checkRecord(f *domain.Checker, act string, residential bool) {
+func (in StepInput) checkRecord(f *domain.Checker, act string, residential bool) {
 	if act != "receive" {
-		for k, v := range s.Form {
+		for k, v := range in.Form {
 			if act != "depart" || !slices.Contains(DepartureFields, k) {
 				f.Addf("form", "does not go with %s", act)
 				return
@@ -284,7 +284,7 @@ func (s Said) checkRecord(f *domain.Checker, act string, residential bool) {
 		}
 		return
 	}
-	for k, v := range s.Form {
+	for k, v := range in.Form {
 		if !slices.Contains(RecordFields, k) {
 			f.Addf("form", "has a field that form F8 does not know; it has: %s", strings.Join(RecordFields, ", "))
 			continue
@@ -292,7 +292,7 @@ func (s Said) checkRecord(f *domain.Checker, act string, residential bool) {
 		f.Prose("form."+k, v, domain.MaxValue, false)
 	}
 	for _, k := range RecordFields[:RecordNeeded] {
-		if residential && domain.Visible(s.Form[k]) == "" {
+		if residential && domain.Visible(in.Form[k]) == "" {
 			f.Addf("form."+k, "is missing")
 		}
 	}

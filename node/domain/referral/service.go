@@ -6,8 +6,8 @@ import (
 	"serasi/node/domain"
 )
 
-// Service is what the doors may ask about handoffs: handoff.Service knows the
-// ledger, and the doors must not. Every method decides
+// Service is what the APIs may ask about handoffs: handoff.Service knows the
+// ledger, and the APIs must not. Every method decides
 // about permissions itself and writes its audit line.
 type Service interface {
 	Preparations
@@ -17,7 +17,7 @@ type Service interface {
 	Offer(ctx context.Context, by domain.Actor, o NewOffer) ([]Handoff, error)
 	// Act takes a step. The error is Invalid with the fields, NotFound,
 	// Forbidden, or Conflict if the step is not possible now.
-	Act(ctx context.Context, by domain.Actor, id domain.HandoffID, act string, in Said) (Handoff, error)
+	Act(ctx context.Context, by domain.Actor, id domain.HandoffID, act string, in StepInput) (Handoff, error)
 	// Read notes that a person here has read the last message of the other side.
 	Read(ctx context.Context, by domain.Actor, id domain.HandoffID) (Handoff, error)
 	Get(ctx context.Context, by domain.Actor, id domain.HandoffID) (Handoff, error)
@@ -39,17 +39,17 @@ type Service interface {
 // on what a balai does with handoffs beside the acts of the ledger.
 type Preparations interface {
 	// Prepare keeps an offer or an answer; nothing leaves the balai by it.
-	Prepare(ctx context.Context, by domain.Actor, in NewPrepared) (Prepared, error)
+	Prepare(ctx context.Context, by domain.Actor, in NewDraft) (Draft, error)
 	// ChangePrepared replaces one that was seen at version; a stale edit is a
 	// Conflict with both versions.
-	ChangePrepared(ctx context.Context, by domain.Actor, id string, version uint64, in NewPrepared) (Prepared, error)
-	Prepared(ctx context.Context, by domain.Actor, id string) (Prepared, error)
+	ChangePrepared(ctx context.Context, by domain.Actor, id string, version uint64, in NewDraft) (Draft, error)
+	Prepared(ctx context.Context, by domain.Actor, id string) (Draft, error)
 	// Preparations returns what waits, oldest first, without its words.
-	Preparations(ctx context.Context, by domain.Actor) ([]Prepared, error)
+	Preparations(ctx context.Context, by domain.Actor) ([]Draft, error)
 	// SignPrepared sends it in the name of the balai.
-	SignPrepared(ctx context.Context, by domain.Actor, id string, version uint64) (Prepared, error)
-	ReturnPrepared(ctx context.Context, by domain.Actor, id string, version uint64, text string) (Prepared, error)
-	DropPrepared(ctx context.Context, by domain.Actor, id string, version uint64) (Prepared, error)
+	SignPrepared(ctx context.Context, by domain.Actor, id string, version uint64) (Draft, error)
+	ReturnPrepared(ctx context.Context, by domain.Actor, id string, version uint64, text string) (Draft, error)
+	DropPrepared(ctx context.Context, by domain.Actor, id string, version uint64) (Draft, error)
 	// SendOn offers somebody who was received here on: back, or to a third balai.
 	SendOn(ctx context.Context, by domain.Actor, id domain.HandoffID, in NewOnward) (Handoff, error)
 	// Assign says who here sees to handoffs; all of them or none.

@@ -19,36 +19,36 @@ func (t *CaseText) Field(name string) *string {
 }
 
 // Text returns those fields of an offer or a letter to a partner. It is empty for an answer.
-func (p NewPrepared) Text() CaseText {
-	if o := p.Offer; o != nil {
+func (d NewDraft) Text() CaseText {
+	if o := d.Offer; o != nil {
 		return CaseText{o.Reason, o.Wanted, o.Given, o.Health}
 	}
-	if o := p.Outside; o != nil {
+	if o := d.Outside; o != nil {
 		return CaseText{o.Reason, o.Wanted, o.Given, o.Health}
 	}
 	return CaseText{}
 }
 
-// WithText returns a copy of p that says t.
-func (p NewPrepared) WithText(t CaseText) NewPrepared {
-	if p.Offer != nil {
-		o := *p.Offer
+// WithText returns a copy of d that says t.
+func (d NewDraft) WithText(t CaseText) NewDraft {
+	if d.Offer != nil {
+		o := *d.Offer
 		o.Reason, o.Wanted, o.Given, o.Health = t.Reason, t.Wanted, t.Given, t.Health
-		p.Offer = &o
+		d.Offer = &o
 	}
-	if p.Outside != nil {
-		o := *p.Outside
+	if d.Outside != nil {
+		o := *d.Outside
 		o.Reason, o.Wanted, o.Given, o.Health = t.Reason, t.Wanted, t.Given, t.Health
-		p.Outside = &o
+		d.Outside = &o
 	}
-	return p
+	return d
 }
 
-// A PreparedSource is what the cases said when a prepared referral last followed them. It is stored, and never shown.
-type PreparedSource struct {
-	Text   CaseText         `json:"text,omitzero"`
-	People string           `json:"people,omitempty"` // digest of the names, ages and risks
-	Groups []domain.Secrecy `json:"groups,omitempty"`
+// A DraftSource is what the cases said when a prepared referral last followed them. It is stored, and never shown.
+type DraftSource struct {
+	Text   CaseText                      `json:"text,omitzero"`
+	People string                        `json:"people,omitempty"` // digest of the names, ages and risks
+	Groups []domain.ConfidentialityGroup `json:"groups,omitempty"`
 
 	Healths map[domain.CaseID]string `json:"healths,omitempty"` // of each person who has an entry in NewOffer.Healths
 

@@ -45,7 +45,7 @@ func RefOf(t table.Name, id string) RowRef {
 
 // RefOfClaim names a claim, which has no id. It uses only 16 bits of the value's hash, so that
 // nobody can find a retracted NIK by trying all numbers.
-func RefOfClaim(c domain.Claim) RowRef {
+func RefOfClaim(c domain.IdentityDetail) RowRef {
 	value := sha256.Sum256([]byte(c.Value + "\x00" + c.Source))
 	return RefOf(table.Persons, fmt.Sprintf("%s %s %d %x", c.Kind, c.Standing, c.At.UnixNano(), value[:2]))
 }
@@ -53,16 +53,16 @@ func RefOfClaim(c domain.Claim) RowRef {
 // A Retraction says that an entry of a case file was entered in error. It goes to other balai and to
 // the backup peers, so it holds ids and codes, and nothing that somebody typed.
 type Retraction struct {
-	Format int              `json:"v"`
-	ID     string           `json:"id"`
-	Rows   []RowRef         `json:"rows"` // the entry first; each balai finds for itself what rests on them
-	Claim  domain.ClaimKind `json:"claim,omitempty"`
-	Reason string           `json:"reason"`
-	By     domain.UserID    `json:"by,omitempty"`
-	Balai  domain.BalaiCode `json:"balai"`
-	At     time.Time        `json:"at"`
-	Undone time.Time        `json:"undone,omitzero"` // it is never cleared, so messages may come in any order
-	Moved  bool             `json:"moved,omitempty"` // the entry is in another case now, so nobody keeps its content for an undo
+	Format int               `json:"v"`
+	ID     string            `json:"id"`
+	Rows   []RowRef          `json:"rows"` // the entry first; each balai finds for itself what rests on them
+	Claim  domain.DetailKind `json:"claim,omitempty"`
+	Reason string            `json:"reason"`
+	By     domain.UserID     `json:"by,omitempty"`
+	Balai  domain.BalaiCode  `json:"balai"`
+	At     time.Time         `json:"at"`
+	Undone time.Time         `json:"undone,omitzero"` // it is never cleared, so messages may come in any order
+	Moved  bool              `json:"moved,omitempty"` // the entry is in another case now, so nobody keeps its content for an undo
 }
 
 // InForce reports whether r was not undone.
@@ -72,7 +72,7 @@ func (r Retraction) InForce() bool { return r.Undone.IsZero() }
 func (r Retraction) Names(row RowRef) bool { return slices.Contains(r.Rows, row) }
 
 // Check returns what is wrong with r. A later release may know more tables and reasons.
-func (r Retraction) Check() []domain.Fault {
+func (r Retraction) Check() []domain.FieldError {
 	const maxCode = 40
 	var f domain.Checker
 	if r.Format != RetractionFormat {

@@ -25,7 +25,7 @@ func TestARetractionKeepsItsFormat(t *testing.T) {
 	if err != nil || r.Encode() != goldenRetraction(t) {
 		t.Fatalf("read as %s: %v", r.Encode(), err)
 	}
-	nik := domain.Claim{Kind: domain.ClaimNIK, Value: "3372014504490001", Standing: domain.Stated, At: time.Unix(1, 0), Balai: "SRK"}
+	nik := domain.IdentityDetail{Kind: domain.DetailNIK, Value: "3372014504490001", Standing: domain.Stated, At: time.Unix(1, 0), Balai: "SRK"}
 	if !r.Names(revocation.RefOfClaim(nik)) || !r.Names(revocation.RefOf(table.FormAnswers, "sheet.hiv.00000001")) {
 		t.Error("a row has another key than before")
 	}

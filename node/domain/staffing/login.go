@@ -13,10 +13,10 @@ var loginForm = regexp.MustCompile(`^[a-z0-9][a-z0-9._-]{1,30}[a-z0-9]$`)
 // count.
 func FoldLogin(login string) string { return strings.ToLower(strings.TrimSpace(login)) }
 
-// LoginFaults says what is wrong with a new login as it was typed.
-func LoginFaults(typed string) []domain.Fault {
+// LoginFieldErrors says what is wrong with a new login as it was typed.
+func LoginFieldErrors(typed string) []domain.FieldError {
 	if loginForm.MatchString(FoldLogin(typed)) {
 		return nil
 	}
-	return []domain.Fault{{Field: "login", Words: "is 3 to 32 of a-z, 0-9, dot, dash and underscore"}}
+	return []domain.FieldError{{Field: "login", Words: "is 3 to 32 of a-z, 0-9, dot, dash and underscore"}}
 }

@@ -15,7 +15,7 @@ var (
 )
 
 // earlierAid returns when the person of c got the item that a batch is about to give.
-func (h header) earlierAid(r *domain.Reader, c domain.Case) ([]care.ReceivedAid, error) {
+func (h header) earlierAid(r *domain.GuardedTx, c domain.Case) ([]care.ReceivedAid, error) {
 	if h.State != Previewed || h.Input == nil || h.Input.Service == nil {
 		return nil, nil
 	}
@@ -24,7 +24,7 @@ func (h header) earlierAid(r *domain.Reader, c domain.Case) ([]care.ReceivedAid,
 
 // checkAidIsNew catches a colleague's batch for the same aid, however it was spelled.
 func checkAidIsNew(tx domain.Tx, c domain.Case, s care.Service) error {
-	r, isReader := tx.(*domain.Reader)
+	r, isReader := tx.(*domain.GuardedTx)
 	if !isReader {
 		return errors.New("aid was checked outside a use case")
 	}
@@ -38,7 +38,7 @@ func checkAidIsNew(tx domain.Tx, c domain.Case, s care.Service) error {
 // repeats reports whether the case is about to get an item that its person already has.
 func (it item) repeats() bool { return it.GotBefore && it.Outcome == Ready }
 
-func (s *Service) showItem(r *domain.Reader, by domain.Actor, h header, it item) (SelectedCase, error) {
+func (s *Service) showItem(r *domain.GuardedTx, by domain.Actor, h header, it item) (SelectedCase, error) {
 	card, err := s.cfg.Cases.FindCard(r, by, it.Case)
 	shown := SelectedCase{Card: card, Outcome: it.Outcome, Reasons: it.Reasons, Worker: it.newWorker()}
 	if err != nil || !it.GotBefore {

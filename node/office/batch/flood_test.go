@@ -31,7 +31,7 @@ func (b balai) loads() map[string]load {
 	all := map[string]load{}
 	for _, login := range []string{"head", "supervisor", "worker", "ayu", "dpo", "desk"} {
 		var day tasklist.Day
-		var tasks tasklist.Errands
+		var tasks tasklist.TaskItems
 		b.Must(login, http.MethodGet, "/day", nil, &day)
 		b.Must(login, http.MethodGet, "/errands", nil, &tasks)
 		kinds := map[string]int{"news": day.NewsTotal}
@@ -108,7 +108,7 @@ func TestAnUndoIsCheckedOnceInEachUnit(t *testing.T) {
 		}
 		done := b.press("worker", "start", b.preview("worker", aid(ids...), counts{batch.Ready: 6}), counts{batch.Done: 6})
 		b.press("worker", "undo", done, counts{batch.TakenBack: 6})
-		var tasks tasklist.Errands
+		var tasks tasklist.TaskItems
 		b.Must("head", http.MethodGet, "/errands?kind=retraction+review", nil, &tasks)
 		if len(tasks.Items) != 2 {
 			t.Errorf("the head is to check %+v, want one case of each unit", tasks.Items)

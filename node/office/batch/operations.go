@@ -76,7 +76,7 @@ func (s step) addService(ctx context.Context) error {
 
 func (s step) checkService(tx domain.Tx, c domain.Case) error {
 	if doubts := care.DayDoubts(c, s.in.Service.Day, s.cfg.Now()); len(doubts) > 0 {
-		return domain.Faulty(domain.Fault{Field: doubts[0].Field, Words: doubts[0].Words})
+		return domain.Faulty(domain.FieldError{Field: doubts[0].Field, Words: doubts[0].Words})
 	}
 	if err := checkIsNew(tx, table.Services, c.ID, *s.in.Service); err != nil {
 		return err
@@ -122,7 +122,7 @@ func (step) checkInCare(_ domain.Tx, c domain.Case) error {
 
 func (s step) retract(ctx context.Context) error {
 	_, err := s.cfg.Cases.Retract(ctx, s.by, s.Case, caseload.NewRetraction{Entry: s.Entry, Reason: revocation.WrongContent})
-	if slices.Contains(domain.Faults(err), caseload.AidNeedsReason) {
+	if slices.Contains(domain.FieldErrors(err), caseload.AidNeedsReason) {
 		return errSignedAid
 	}
 	return err
@@ -181,7 +181,7 @@ func (s step) checkReferral(_ domain.Tx, c domain.Case) error {
 	obstacles, err := s.cfg.ReferralObstacles(c)
 	for _, o := range obstacles {
 		if o.Case == c.ID { // the others are about the node, and pass by themselves
-			return domain.Faulty(domain.Fault{Field: o.Field, Words: o.Words})
+			return domain.Faulty(domain.FieldError{Field: o.Field, Words: o.Words})
 		}
 	}
 	return err

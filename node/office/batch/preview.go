@@ -43,7 +43,7 @@ func (s *Service) Select(ctx context.Context, by domain.Actor, in Selection) (id
 }
 
 func (s *Service) casesOf(ctx context.Context, by domain.Actor, id string) (ids []domain.CaseID, err error) {
-	err = s.read(ctx, by, ofBatch, id, func(_ *domain.Reader, _ header, items []item) error {
+	err = s.read(ctx, by, ofBatch, id, func(_ *domain.GuardedTx, _ header, items []item) error {
 		for _, it := range items {
 			ids = append(ids, it.Case)
 		}
@@ -62,7 +62,7 @@ type candidate struct {
 // Preview freezes a selection, and says who would be left out and why. It changes no case.
 func (s *Service) Preview(ctx context.Context, by domain.Actor, in NewBatch) (Batch, error) {
 	if PermissionOf(in.Action) == "" {
-		return Batch{}, domain.Faulty(domain.Fault{Field: "action", Words: "is not in the list"})
+		return Batch{}, domain.Faulty(domain.FieldError{Field: "action", Words: "is not in the list"})
 	}
 	ids, selectionErr := s.Select(ctx, by, in.Selection)
 	h := header{
@@ -70,7 +70,7 @@ func (s *Service) Preview(ctx context.Context, by domain.Actor, in NewBatch) (Ba
 		Selected: len(ids), User: by.User, Input: &in.BatchInput,
 	}
 	var list []*candidate
-	err := s.cfg.Read(ctx, by, domain.Find, ofBatch, func(r *domain.Reader) (err error) {
+	err := s.cfg.Read(ctx, by, domain.Find, ofBatch, func(r *domain.GuardedTx) (err error) {
 		if err := cmp.Or(mayEver(r, by, in.Action), selectionErr, in.check(r, s.cfg.Today())); err != nil {
 			return err
 		}
@@ -83,7 +83,7 @@ func (s *Service) Preview(ctx context.Context, by domain.Actor, in NewBatch) (Ba
 	if err := s.tryAll(ctx, by, h, list); err != nil {
 		return Batch{}, err
 	}
-	err = s.cfg.Write(ctx, by, domain.Find, ofBatch, func(r *domain.Reader) error { return savePreview(r, h, list, in.From) })
+	err = s.cfg.Write(ctx, by, domain.Find, ofBatch, func(r *domain.GuardedTx) error { return savePreview(r, h, list, in.From) })
 	if err != nil {
 		return Batch{}, err
 	}
@@ -92,7 +92,7 @@ func (s *Service) Preview(ctx context.Context, by domain.Actor, in NewBatch) (Ba
 
 // candidates checks permissions without trying the action, so that "select all" does not fill the audit trail with denials.
 // It drops a hidden case like one that does not exist.
-func (s *Service) candidates(r *domain.Reader, by domain.Actor, h header, ids []domain.CaseID) (list []*candidate, _ error) {
+func (s *Service) candidates(r *domain.GuardedTx, by domain.Actor, h header, ids []domain.CaseID) (list []*candidate, _ error) {
 	op := operations[h.Action]
 	for _, id := range ids {
 		c, found, err := r.Listed(domain.Find, id)
@@ -148,7 +148,7 @@ func (s *Service) tryAll(ctx context.Context, by domain.Actor, h header, list []
 	}
 	switch h.Action {
 	case Assign:
-		return s.cfg.Plain(func(tx domain.Tx) error { return shareOut(tx, readyOf(list), h.Input.Workers) })
+		return s.cfg.ViewImpersonal(func(tx domain.Tx) error { return shareOut(tx, readyOf(list), h.Input.Workers) })
 	case Enrol:
 		return s.fitIntoCourse(ctx, by, h, readyOf(list))
 	}
@@ -179,7 +179,7 @@ func (s *Service) fitIntoCourse(ctx context.Context, by domain.Actor, h header, 
 	return err
 }
 
-func savePreview(r *domain.Reader, h header, list []*candidate, replaces string) error {
+func savePreview(r *domain.GuardedTx, h header, list []*candidate, replaces string) error {
 	for _, c := range list {
 		_, found, err := r.Listed(domain.Find, c.Case) // it may have been erased meanwhile
 		if found {

@@ -36,7 +36,7 @@ type ReceiptLine struct {
 // reads the list, so a confidential or restricted case appears only when it is asked for alone.
 func (s *Service) Receipts(ctx context.Context, by domain.Actor, id string, only domain.CaseID) (ReceiptList, error) {
 	list := ReceiptList{Lines: []ReceiptLine{}}
-	err := s.read(ctx, by, ofReceipt, id, func(r *domain.Reader, h header, items []item) error {
+	err := s.read(ctx, by, ofReceipt, id, func(r *domain.GuardedTx, h header, items []item) error {
 		if h.Action != RecordService || h.State == Previewed || h.State.Busy() {
 			return domain.Conflict.Because("only a finished batch of services has a receipt list")
 		}
@@ -53,10 +53,10 @@ func (s *Service) Receipts(ctx context.Context, by domain.Actor, id string, only
 	slices.SortStableFunc(list.Lines, func(a, b ReceiptLine) int {
 		return cmp.Or(cmp.Compare(a.Village, b.Village), cmp.Compare(a.Name, b.Name))
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
-func (list *ReceiptList) add(r *domain.Reader, it item, alone bool) error {
+func (list *ReceiptList) add(r *domain.GuardedTx, it item, alone bool) error {
 	c, readable, err := r.Listed(domain.ReadCase, it.Case)
 	if !readable {
 		list.Omitted++

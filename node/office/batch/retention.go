@@ -16,21 +16,21 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("the use case checks each person when their turn comes"),
-		Handover:        feature.Nothing[feature.Handover]("the use case checks each case when its turn comes"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("the use case checks each case when its turn comes"),
-		Joined:          feature.Nothing[feature.Joined]("an item is about one case"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("the account is checked again while a batch runs"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("a batch runs on any day"),
-		Retracted:       feature.Nothing[feature.Retracted]("an item keeps its outcome, and quotes no entry"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("the use case checks each person when their turn comes"),
+		Handover:        feature.Ignore[feature.Handover]("the use case checks each case when its turn comes"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("the use case checks each case when its turn comes"),
+		Joined:          feature.Ignore[feature.Joined]("an item is about one case"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("the account is checked again while a batch runs"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("a batch runs on any day"),
+		Retracted:       feature.Ignore[feature.Retracted]("an item keeps its outcome, and quotes no entry"),
 	}
 }
 
 // tableHooks returns the hooks for erasure and retention.
-func (s *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{
+func (s *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{
 		{Table: table.Batches, Search: feature.Each(table.Batches, casesOfInput), Erase: s.eraseInput, Sweep: s.sweep},
 		feature.PointingTo(table.BatchItems, func(it item) []domain.CaseID { return []domain.CaseID{it.Case} }),
 	}

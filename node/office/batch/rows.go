@@ -135,7 +135,7 @@ func (it *item) refuse(why error) {
 	} else {
 		it.Outcome = LeftOut
 	}
-	for _, fault := range domain.Faults(why) {
+	for _, fault := range domain.FieldErrors(why) {
 		it.Reasons = append(it.Reasons, fault.Words)
 	}
 	if len(it.Reasons) == 0 {

@@ -54,7 +54,7 @@ func (s *Service) Undo(ctx context.Context, by domain.Actor, id string) (Batch, 
 func (s *Service) advance(ctx context.Context, by domain.Actor, id string, change func(domain.Tx, header) error) (Batch, error) {
 	var h header
 	var due []item
-	err := s.cfg.Write(ctx, by, domain.Find, ofBatch, func(r *domain.Reader) (err error) {
+	err := s.cfg.Write(ctx, by, domain.Find, ofBatch, func(r *domain.GuardedTx) (err error) {
 		if h, err = loadHeader(r, by.User, id); err != nil {
 			return err
 		}
@@ -72,7 +72,7 @@ func (s *Service) advance(ctx context.Context, by domain.Actor, id string, chang
 		return Batch{}, err
 	}
 	if h.State.Busy() && !s.finishInRequest(ctx, by, h, due) {
-		loop.Ring(s.wake)
+		loop.Wake(s.wake)
 	}
 	return s.Get(ctx, by, id, "", 0)
 }
@@ -87,7 +87,7 @@ func (s *Service) finishInRequest(ctx context.Context, by domain.Actor, h header
 		Service: s,
 		actor:   func() (domain.Actor, error) { return by, nil },
 		saveProgress: func(f func(domain.Tx) error) error {
-			return s.cfg.Write(ctx, by, domain.Find, ofBatch, func(r *domain.Reader) error { return f(r) })
+			return s.cfg.Write(ctx, by, domain.Find, ofBatch, func(r *domain.GuardedTx) error { return f(r) })
 		},
 	}
 	return run.work(ctx, h, due) == nil

@@ -28,7 +28,7 @@ func TestADoubleClickRecordsOnce(t *testing.T) {
 		b.wantReason(b.press("supervisor", "start", twin, counts{batch.LeftOut: 12}), ids[0], "already has this entry")
 		b.wantServices(1, ids...)
 
-		var trail domain.Page[domain.Line]
+		var trail domain.Page[domain.AuditEntry]
 		b.Must("head", http.MethodGet, "/audit?limit=100&case="+string(ids[5]), nil, &trail)
 		lines := 0
 		for _, line := range trail.Items {

@@ -50,6 +50,6 @@ func New(cfg Config) *Service {
 }
 
 // mayEver refuses a user, or a token, that could not do the action even to a case of their own.
-func mayEver(r *domain.Reader, by domain.Actor, action string) error {
+func mayEver(r *domain.GuardedTx, by domain.Actor, action string) error {
 	return r.May(PermissionOf(action), &domain.Case{Lead: by.User, State: domain.Open})
 }

@@ -20,7 +20,7 @@ var (
 
 // dryRun returns what the action would return, and keeps nothing.
 func (s step) dryRun(ctx context.Context, action string) error {
-	hook := func(r *domain.Reader, write func() error) error {
+	hook := func(r *domain.GuardedTx, write func() error) error {
 		_, err := s.apply(r, action, write)
 		return cmp.Or(err, errDryRun)
 	}
@@ -37,7 +37,7 @@ func (s step) commit(ctx context.Context, h header) error {
 	if h.State == Undoing {
 		useCase, around = operations[h.Action].undo, s.revert
 	}
-	hook := func(r *domain.Reader, write func() error) error {
+	hook := func(r *domain.GuardedTx, write func() error) error {
 		if err := r.May(domain.Find, nil); err != nil {
 			return err
 		}
@@ -63,7 +63,7 @@ func checkStillDue(tx domain.Tx, h header, it item) error {
 	return nil
 }
 
-func (s step) apply(r *domain.Reader, action string, write func() error) (item, error) {
+func (s step) apply(r *domain.GuardedTx, action string, write func() error) (item, error) {
 	op, next := operations[action], s.item
 	if err := s.precheck(r, action, op.check, write); err != nil {
 		return next, err
@@ -77,7 +77,7 @@ func (s step) apply(r *domain.Reader, action string, write func() error) (item, 
 	return next, err
 }
 
-func (s step) revert(r *domain.Reader, action string, write func() error) (item, error) {
+func (s step) revert(r *domain.GuardedTx, action string, write func() error) (item, error) {
 	next := s.item
 	if err := s.precheck(r, action, operations[action].checkUndo, write); err != nil {
 		return next, err
@@ -89,7 +89,7 @@ func (s step) revert(r *domain.Reader, action string, write func() error) (item,
 	return next, s.askForOneCheck(r, action)
 }
 
-func (s step) precheck(r *domain.Reader, action string, check func(step, domain.Tx, domain.Case) error, write func() error) error {
+func (s step) precheck(r *domain.GuardedTx, action string, check func(step, domain.Tx, domain.Case) error, write func() error) error {
 	c, err := r.Case(PermissionOf(action), s.Case)
 	if err != nil {
 		return cmp.Or(write(), err) // the use case's own refusal names the case in the audit trail

@@ -10,7 +10,7 @@ import (
 
 // askForOneCheck follows the undo of one case. An undo is one decision, so only its first retraction waits for the
 // supervisor. Who is asked depends on a case's unit and confidentiality, so each combination of them gets its own check.
-func (s step) askForOneCheck(r *domain.Reader, action string) error {
+func (s step) askForOneCheck(r *domain.GuardedTx, action string) error {
 	if adds := operations[action].adds; adds == "" || caseload.EntryTitle(adds) == "" { // nothing was retracted
 		return nil
 	}

@@ -51,8 +51,8 @@ type SelectedCase struct {
 }
 
 // read gives f a batch with those of its cases that the user may find now.
-func (s *Service) read(ctx context.Context, by domain.Actor, what, id string, f func(*domain.Reader, header, []item) error) error {
-	return s.cfg.Read(ctx, by, domain.Find, what, func(r *domain.Reader) error {
+func (s *Service) read(ctx context.Context, by domain.Actor, what, id string, f func(*domain.GuardedTx, header, []item) error) error {
+	return s.cfg.Read(ctx, by, domain.Find, what, func(r *domain.GuardedTx) error {
 		h, err := loadHeader(r, by.User, id)
 		if err != nil {
 			return err
@@ -81,7 +81,7 @@ func (s *Service) read(ctx context.Context, by domain.Actor, what, id string, f 
 
 // Get returns a batch with one page of its cases.
 func (s *Service) Get(ctx context.Context, by domain.Actor, id, cursor string, limit int) (b Batch, err error) {
-	err = s.read(ctx, by, ofBatch, id, func(r *domain.Reader, h header, items []item) error {
+	err = s.read(ctx, by, ofBatch, id, func(r *domain.GuardedTx, h header, items []item) error {
 		b = summarize(h, items)
 		page, err := paging.Cut(items, item.order, cursor, limit)
 		if err != nil {
@@ -91,7 +91,7 @@ func (s *Service) Get(ctx context.Context, by domain.Actor, id, cursor string, l
 		b.Items, b.Next = shown.Items, shown.Next
 		return err
 	})
-	return stored.UnlessFailed(b, err)
+	return stored.ZeroOnError(b, err)
 }
 
 func (it item) order() paging.Key {
@@ -129,7 +129,7 @@ func summarize(h header, items []item) Batch {
 
 // List returns the user's batches, newest first.
 func (s *Service) List(ctx context.Context, by domain.Actor, cursor string, limit int) (page domain.Page[ListedBatch], err error) {
-	err = s.cfg.Read(ctx, by, domain.Find, ofBatch, func(r *domain.Reader) error {
+	err = s.cfg.Read(ctx, by, domain.Find, ofBatch, func(r *domain.GuardedTx) error {
 		var all []ListedBatch
 		err := stored.Each(r, table.Batches, domain.NodeOwner, headerKey(by.User, ""), func(_ string, h header) error {
 			all = append(all, h.listed())
@@ -141,5 +141,5 @@ func (s *Service) List(ctx context.Context, by domain.Actor, cursor string, limi
 		page, err = paging.Cut(all, func(b ListedBatch) paging.Key { return paging.By.Newest(b.Created).Text(b.ID) }, cursor, limit)
 		return err
 	})
-	return stored.UnlessFailed(page, err)
+	return stored.ZeroOnError(page, err)
 }

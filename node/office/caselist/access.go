@@ -39,10 +39,12 @@ func levelOf(p forms.Protection) level {
 
 // sightOf is for somebody who has these levels in a case.
 func sightOf(levels []level) forms.Sight {
-	return func(group domain.Secrecy) bool { return slices.Contains(levels, cmp.Or(level(group), specific)) }
+	return func(group domain.ConfidentialityGroup) bool {
+		return slices.Contains(levels, cmp.Or(level(group), specific))
+	}
 }
 
-// An accessKey is all that roles and grants depend on. The gate is asked once for all cases with the same key.
+// An accessKey is all that roles and grants depend on. The authorizer is asked once for all cases with the same key.
 type accessKey struct {
 	lead, openedBy domain.UserID
 	unit, groups   string
@@ -65,12 +67,12 @@ func (k accessKey) example() domain.Case {
 		c.State = domain.HandedOver
 	}
 	for group := range strings.FieldsFuncSeq(k.groups, func(r rune) bool { return r == ',' }) {
-		c.Secrecy = append(c.Secrecy, domain.Secrecy(group))
+		c.Confidentiality = append(c.Confidentiality, domain.ConfidentialityGroup(group))
 	}
 	return c
 }
 
-// seenBy drops the difference between the user's colleagues, which the gate ignores.
+// seenBy drops the difference between the user's colleagues, which the authorizer ignores.
 func (k accessKey) seenBy(user domain.UserID) accessKey {
 	if k.lead != "" && k.lead != user {
 		k.lead = "a colleague"
@@ -94,7 +96,7 @@ func (v visibility) at(l level) *roaring.Bitmap {
 	return v[l]
 }
 
-func (s *Service) visibleCases(r *domain.Reader, by domain.Actor, x *index) (visibility, error) {
+func (s *Service) visibleCases(r *domain.GuardedTx, by domain.Actor, x *index) (visibility, error) {
 	by.Token = "" // its scope was checked for the request
 	suspension := access.NotSuspended(r)
 	if suspension != nil && !errors.Is(suspension, domain.Forbidden) {
@@ -161,9 +163,9 @@ func exceptionalCases(tx domain.Tx, by domain.Actor, x *index) (*roaring.Bitmap,
 	return x.bitmapOf(slices.Concat(inTeam, pending)), errors.Join(teamErr, pendingErr, uncheckedErr)
 }
 
-// levelsIn asks the gate. Without a transaction, that judges by roles and grants alone.
+// levelsIn asks the authorizer. Without a transaction, that judges by roles and grants alone.
 func (s *Service) levelsIn(tx domain.Tx, by domain.Actor, c domain.Case, suspended bool) []level {
-	may := func(act domain.Action) bool { return s.cfg.Gate.Check(tx, by, act, &c) == nil }
+	may := func(act domain.Action) bool { return s.cfg.Authorizer.Check(tx, by, act, &c) == nil }
 	if !may(domain.Find) {
 		return nil
 	}
@@ -173,13 +175,13 @@ func (s *Service) levelsIn(tx domain.Tx, by domain.Actor, c domain.Case, suspend
 		}
 		return []level{onCard}
 	}
-	gate := access.Gate{Clock: s.cfg.Clock}
+	authorizer := access.Authorizer{Clock: s.cfg.Clock}
 	levels := []level{onCard, inReport, inFile}
-	if gate.MaySee(tx, by, c, domain.Specific, "") == nil {
+	if authorizer.MaySee(tx, by, c, domain.Specific, "") == nil {
 		levels = append(levels, specific)
 	}
-	for _, group := range domain.Secrecies {
-		if !suspended && gate.MaySee(tx, by, c, domain.Secret, group) == nil {
+	for _, group := range domain.ConfidentialityGroups {
+		if !suspended && authorizer.MaySee(tx, by, c, domain.Secret, group) == nil {
 			levels = append(levels, level(group))
 		}
 	}

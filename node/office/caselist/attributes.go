@@ -179,7 +179,7 @@ func reportGroup(breakdown string) func(*report.CaseFacts) []value {
 // regionLike cuts the code of a person's region to the length of an example.
 func regionLike(example string) func(*report.CaseFacts) []value {
 	return func(f *report.CaseFacts) []value {
-		code := f.Person.Value(domain.ClaimRegion)
+		code := f.Person.Value(domain.DetailRegion)
 		if len(code) < len(example) || !domain.IsRegion(code) {
 			return nil
 		}

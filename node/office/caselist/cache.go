@@ -52,7 +52,7 @@ func (c *cache) wouldDelay() bool {
 
 // currentIndex returns an index that is at least as new as tx. The caller holds the lock.
 func (s *Service) currentIndex(ctx context.Context, tx domain.Tx) (*index, error) {
-	tx = domain.AsNode(tx)
+	tx = domain.UnguardedTx(tx)
 	if s.catchUp(tx) {
 		return s.cache.index, nil
 	}

@@ -29,14 +29,14 @@ type AttributeValue struct {
 
 // Attributes lists what can be asked about a case. It depends on no case.
 func (s *Service) Attributes(ctx context.Context, by domain.Actor, lang domain.Language) (list []CaseAttribute, err error) {
-	err = s.cfg.Ask(ctx, by, domain.Find, "attributes", func(tx domain.Tx) error {
+	err = s.cfg.Authorize(ctx, by, domain.Find, "attributes", func(tx domain.Tx) error {
 		questions, err := questionAttributes(tx)
 		for _, a := range slices.Concat(attributes, questions) {
 			list = append(list, a.describe(lang))
 		}
 		return err
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 func (a *attribute) describe(lang domain.Language) CaseAttribute {

@@ -88,8 +88,8 @@ var workerChoices = choices{stored: func(tx domain.Tx) ([]choice, error) {
 }}
 
 var houseChoices = choices{stored: func(tx domain.Tx) (all []choice, err error) {
-	houses, err := stored.Rows[care.House](tx, table.Houses, domain.NodeOwner)
-	for _, h := range houses {
+	dormitories, err := stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner)
+	for _, h := range dormitories {
 		all = append(all, choice{string(h.ID), label(h.Name, h.Name)})
 	}
 	return all, err

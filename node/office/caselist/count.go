@@ -53,7 +53,7 @@ func (s *Service) Count(ctx context.Context, by domain.Actor, q Query, lang doma
 		count, err = matches.count(q, axes, measure)
 		return err
 	})
-	return stored.UnlessFailed(count, err)
+	return stored.ZeroOnError(count, err)
 }
 
 // layout returns a nil measure for People.

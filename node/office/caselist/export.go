@@ -32,7 +32,7 @@ type workbook struct {
 	lang    domain.Language
 	matches selection // only its conditions may be used, because the index is no longer locked
 	columns []*attribute
-	lines   []domain.Line
+	lines   []domain.AuditEntry
 
 	contents                         Contents
 	book                             xlsx.Book
@@ -65,7 +65,7 @@ func (s *Service) Export(
 	if err != nil {
 		return paging.File{}, err
 	}
-	err = s.cfg.Read(ctx, by, domain.ReadReport, "export list", func(r *domain.Reader) error {
+	err = s.cfg.Read(ctx, by, domain.ReadReport, "export list", func(r *domain.GuardedTx) error {
 		if err := r.May(domain.Export, &domain.Case{State: domain.Open}); err != nil {
 			return err
 		}
@@ -163,12 +163,12 @@ var (
 	noteClosed  = label("Tanpa layanan dan jawaban: berkasnya sudah diserahkan.", "Without services and answers: the file was handed over.")
 )
 
-func (w *workbook) addCase(r *domain.Reader, exported exportedCase) error {
+func (w *workbook) addCase(r *domain.GuardedTx, exported exportedCase) error {
 	c, allowed, err := r.Listed(domain.Export, exported.id)
 	if err != nil || !allowed { // erased or made confidential a moment ago
 		return err
 	}
-	release, err := disclosure.MayLeave(r, c.ID, disclosure.CarriedOut(), w.cfg.Now())
+	permit, err := disclosure.AuthorizeDisclosure(r, c.ID, disclosure.CarriedOut(), w.cfg.Now())
 	if errors.Is(err, domain.Forbidden) || errors.Is(err, domain.Conflict) {
 		w.note(c.Number, noteRefused.In(w.lang))
 		return nil
@@ -176,7 +176,7 @@ func (w *workbook) addCase(r *domain.Reader, exported exportedCase) error {
 	if err != nil {
 		return err
 	}
-	person, err := domain.PersonOf(r, release.Case())
+	person, err := domain.PersonOf(r, permit.Case())
 	if err != nil {
 		return err
 	}
@@ -205,7 +205,7 @@ func (w *workbook) addCase(r *domain.Reader, exported exportedCase) error {
 }
 
 func (w *workbook) addPerson(c domain.Case, p domain.Person, cells []CaseListCell) {
-	line := report.TextCells(c.Number, p.Name(), p.Value(domain.ClaimNIK), p.Value(domain.ClaimBorn))
+	line := report.TextCells(c.Number, p.Name(), p.Value(domain.DetailNIK), p.Value(domain.DetailBorn))
 	for i, cell := range cells {
 		if n, isNumber := parseNumber(cell.String()); isNumber && w.columns[i].kind == Number {
 			line = append(line, report.NumberCell(n.low))

@@ -55,7 +55,7 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query, cursor str
 		list, err = s.page(ctx, by, q, cursor, lang)
 		return err
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 func (s *Service) page(ctx context.Context, by domain.Actor, q Query, cursor string, lang domain.Language) (CaseList, error) {
@@ -102,7 +102,7 @@ func (s *Service) page(ctx context.Context, by domain.Actor, q Query, cursor str
 	for _, line := range lines {
 		list.Items = append(list.Items, CaseListRow{line, cells[line.Card.ID]})
 	}
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // show puts cases under the audit line if q goes beyond their cards.
@@ -146,7 +146,7 @@ func (s *Service) worklist(ctx context.Context, by domain.Actor, name, cursor st
 	for _, line := range page.Items {
 		list.Items = append(list.Items, CaseListRow{Line: line})
 	}
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // Matches returns all cases that a query in its text form finds, in the order of the list. If there are more
@@ -163,7 +163,7 @@ func (s *Service) Matches(ctx context.Context, by domain.Actor, filter string, l
 		}
 		return err
 	})
-	return stored.UnlessFailed(ids, err)
+	return stored.ZeroOnError(ids, err)
 }
 
 // Villages returns the villages whose names contain a text. It finds none while the index is being built,
@@ -185,7 +185,7 @@ func (s *Service) Villages(ctx context.Context, by domain.Actor, text string) (f
 		}
 		return nil
 	})
-	return stored.UnlessFailed(found, err)
+	return stored.ZeroOnError(found, err)
 }
 
 func (x *index) idsOf(positions []uint32) []domain.CaseID {

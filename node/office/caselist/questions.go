@@ -75,7 +75,7 @@ func attributesOfForm(form forms.Classified) (list []*attribute) {
 		}
 		for _, field := range section.Fields {
 			if kind, counts := questionKinds[field.Kind]; counts {
-				a := add(answerName(form, section, field), field.Label, kind, form.Protection(section, field, forms.Answer{}))
+				a := add(answerName(form, section, field), field.Label, kind, form.Protection(section, field, forms.SavedSection{}))
 				a.choices = fieldChoices(form.Form, field)
 				a.aliases = []string{answerPrefix + form.Code + "." + section.Key + "." + field.Key}
 			}
@@ -83,7 +83,7 @@ func attributesOfForm(form forms.Classified) (list []*attribute) {
 		for _, score := range form.Scores {
 			if score.Section == section.Key {
 				change := label("Perubahan: "+score.Title.ID, "Change: "+score.Title.In(domain.English))
-				protection := form.ScoreProtection(score.Key, forms.Answer{})
+				protection := form.ScoreProtection(score.Key, forms.SavedSection{})
 				add(scorePrefix+form.Code+"."+score.Key, score.Title, Number, protection)
 				add(ChangePrefix+form.Code+"."+score.Key, change, Number, protection)
 			}
@@ -104,10 +104,10 @@ func fieldChoices(form forms.Form, field forms.Field) (c choices) {
 
 // An answeredSection is the latest version of one section of one filled-in form.
 type answeredSection struct {
-	sheet   forms.Sheet
+	sheet   forms.FormInstance
 	form    forms.Classified
 	section forms.Section
-	answer  forms.Answer
+	answer  forms.SavedSection
 }
 
 func (s answeredSection) isDraft() bool { return s.sheet.Ended().IsZero() }
@@ -126,15 +126,15 @@ func (s answeredSection) scoreLevel(key string) level {
 
 // readAnswers returns the sections of the oldest sheet first.
 func readAnswers(tx domain.Tx, id domain.CaseID) (list []answeredSection, err error) {
-	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
+	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
 	if err != nil || len(sheets) == 0 {
 		return nil, err
 	}
-	answers, err := stored.Rows[forms.Answer](tx, table.FormAnswers, id)
+	answers, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, id)
 	if err != nil {
 		return nil, err
 	}
-	slices.SortStableFunc(sheets, forms.CompareSheets)
+	slices.SortStableFunc(sheets, forms.CompareInstances)
 	slices.Reverse(sheets)
 	for _, sheet := range sheets {
 		form, err := forms.ClassifiedOfCase(tx, id, sheet.Form)

@@ -54,19 +54,19 @@ func readSaved(tx domain.Tx, user domain.UserID, shared bool) ([]SavedList, erro
 
 // Saved returns the user's own lists, then those of the balai.
 func (s *Service) Saved(ctx context.Context, by domain.Actor) (lists []SavedList, err error) {
-	err = s.cfg.Ask(ctx, by, domain.Find, "saved lists", func(tx domain.Tx) error {
+	err = s.cfg.Authorize(ctx, by, domain.Find, "saved lists", func(tx domain.Tx) error {
 		own, ownErr := readSaved(tx, by.User, false)
 		shared, sharedErr := readSaved(tx, by.User, true)
 		lists = slices.Concat(own, shared)
 		return cmp.Or(ownErr, sharedErr)
 	})
-	return stored.UnlessFailed(lists, err)
+	return stored.ZeroOnError(lists, err)
 }
 
 // Save stores a list. The error is Forbidden or Invalid.
 func (s *Service) Save(ctx context.Context, by domain.Actor, list SavedList) (SavedList, error) {
 	list.Name = strings.TrimSpace(list.Name)
-	err := s.cfg.Write(ctx, by, list.permission(), "saved list", func(r *domain.Reader) (err error) {
+	err := s.cfg.Write(ctx, by, list.permission(), "saved list", func(r *domain.GuardedTx) (err error) {
 		var faults domain.Checker
 		faults.Need("name", list.Name, MaxName)
 		if err := domain.Faulty(faults...); err != nil {
@@ -87,7 +87,7 @@ func (s *Service) Save(ctx context.Context, by domain.Actor, list SavedList) (Sa
 		list.ID = cmp.Or(earlier.ID, s.cfg.NewID())
 		return r.Put(table.SavedLists, domain.NodeOwner, list.rowID(by.User), list)
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // normalize checks a query, and replaces typed text by its code. Relative periods stay relative.
@@ -124,7 +124,7 @@ func (s *Service) Delete(ctx context.Context, by domain.Actor, id string) error 
 		return err
 	}
 	list, found := domain.First(lists, func(l SavedList) bool { return l.ID == id })
-	return s.cfg.Write(ctx, by, list.permission(), "saved list", func(r *domain.Reader) error {
+	return s.cfg.Write(ctx, by, list.permission(), "saved list", func(r *domain.GuardedTx) error {
 		if !found {
 			return domain.NotFound.Because("there is no such saved list")
 		}

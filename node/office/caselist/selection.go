@@ -18,7 +18,7 @@ import (
 type request struct {
 	*index
 	*catalogue
-	reader  *domain.Reader
+	reader  *domain.GuardedTx
 	by      domain.Actor
 	visible visibility
 	tasks   tasklist.Listing

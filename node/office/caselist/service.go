@@ -38,21 +38,21 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("a case is read again when it changes"),
-		Handover:        feature.Nothing[feature.Handover]("a case is read again when it changes"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("a case is read again when it changes"),
-		Joined:          feature.Nothing[feature.Joined]("the list has a line for each case"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a saved list holds no case"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("due dates come from the task index"),
-		Retracted:       feature.Nothing[feature.Retracted]("a case is read again when one of its rows goes"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("a case is read again when it changes"),
+		Handover:        feature.Ignore[feature.Handover]("a case is read again when it changes"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("a case is read again when it changes"),
+		Joined:          feature.Ignore[feature.Joined]("the list has a line for each case"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("a saved list holds no case"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("due dates come from the task index"),
+		Retracted:       feature.Ignore[feature.Retracted]("a case is read again when one of its rows goes"),
 	}
 }
 
 // ask runs f on the cases that match q, while the index is locked. what goes to the audit trail.
 func (s *Service) ask(ctx context.Context, by domain.Actor, q Query, lang domain.Language, what string, f func(selection) error) error {
-	if err := s.cfg.Ask(ctx, by, domain.Find, what, nil); err != nil {
+	if err := s.cfg.Authorize(ctx, by, domain.Find, what, nil); err != nil {
 		return err
 	}
 	if err := s.cache.awaitLoader(ctx); err != nil {
@@ -62,7 +62,7 @@ func (s *Service) ask(ctx context.Context, by domain.Actor, q Query, lang domain
 	if err != nil {
 		return err
 	}
-	return s.cfg.Read(ctx, by, domain.Find, what, func(r *domain.Reader) error {
+	return s.cfg.Read(ctx, by, domain.Find, what, func(r *domain.GuardedTx) error {
 		s.cache.mu.Lock()
 		defer s.cache.mu.Unlock()
 		x, err := s.currentIndex(ctx, r)

@@ -75,7 +75,7 @@ func villageOf(p domain.Person) value {
 	if village := p.Village(); village != "" {
 		return villageValue(village)
 	}
-	address := p.Value(domain.ClaimAddress) + "," + p.Value(domain.ClaimDomicile)
+	address := p.Value(domain.DetailAddress) + "," + p.Value(domain.DetailDomicile)
 	if found := namedVillage.FindStringSubmatch(foldText(address)); found != nil {
 		return textValue(found[1])
 	}

@@ -33,7 +33,7 @@ func (p Paper) Read() (Text, Content, error) {
 	return t, c, err
 }
 
-var errOtherFile = domain.Faulty(domain.Fault{Field: "file", Words: "is missing, or is not the one that the text names"})
+var errOtherFile = domain.Faulty(domain.FieldError{Field: "file", Words: "is missing, or is not the one that the text names"})
 
 // Propose returns the paper that makes a file the next version of its subject. Nothing is kept before an
 // officer has signed it. The error is Invalid, Forbidden or Unavailable.
@@ -60,7 +60,7 @@ func (all Circulars) PaperFor(t Text, file []byte) Paper {
 
 // ToSign is List for those who may hand in signatures, once this node knows the officers.
 func (s *Service) ToSign(ctx context.Context, by domain.Actor) (Circulars, error) {
-	if err := s.cfg.Plain(func(tx domain.Tx) error { return s.cfg.Gate.Check(tx, by, domain.ManageNode, nil) }); err != nil {
+	if err := s.cfg.ViewImpersonal(func(tx domain.Tx) error { return s.cfg.Authorizer.Check(tx, by, domain.ManageNode, nil) }); err != nil {
 		return Circulars{}, err
 	}
 	if _, err := s.officers(); err != nil {

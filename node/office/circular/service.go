@@ -30,7 +30,7 @@ type Config struct {
 	Every       time.Duration // between two looks at what the others have; 0: ten seconds
 }
 
-// Members is the federation as this room needs it.
+// Members is the federation as this feature needs it.
 type Members interface {
 	broadcast.Members
 	Council() (multisig.Council, error)
@@ -76,8 +76,8 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers say that no fact about a person concerns a circular.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.NothingFollows("a circular is about no person and no account")
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.IgnoreAll("a circular is about no person and no account")
 }
 
 func listOf(tx domain.Tx) (list, error) {
@@ -214,8 +214,8 @@ func (l list) shown(e entry, c officers) Circular {
 // read is for all who work here. A circular is about no person, so it leaves no line in the trail.
 func (s *Service) read(by domain.Actor, f func(domain.Tx, list, officers) error) error {
 	c, _ := s.officers() // what is here can be read before the ledger is back
-	return s.cfg.Plain(func(tx domain.Tx) error {
-		if err := s.cfg.Gate.Check(tx, by, domain.ReadStatus, nil); err != nil {
+	return s.cfg.ViewImpersonal(func(tx domain.Tx) error {
+		if err := s.cfg.Authorizer.Check(tx, by, domain.ReadStatus, nil); err != nil {
 			return err
 		}
 		l, err := listOf(tx)
@@ -303,13 +303,15 @@ type CircularSignature struct {
 // or the proposal has lapsed.
 func (s *Service) Sign(ctx context.Context, by domain.Actor, sig CircularSignature) (signedNow Circular, err error) {
 	c, unknown := s.officersOfToday(ctx)
-	err = s.cfg.Write(ctx, by, domain.ManageNode, "circular", func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, domain.ManageNode, "circular", func(tx *domain.GuardedTx) error {
 		t, err := ParseText(sig.Text)
 		if err = cmp.Or(err, unknown); err != nil {
 			return err
 		}
 		if len(c.Valid(Purpose, sig.Text, []multisig.Approval{sig.Approval})) == 0 {
-			return domain.Faulty(domain.Fault{Field: "approval", Words: "is not that of an officer of this federation on this circular"})
+			return domain.Faulty(
+				domain.FieldError{Field: "approval", Words: "is not that of an officer of this federation on this circular"},
+			)
 		}
 		known, err := listOf(tx)
 		if err := cmp.Or(err, c.checkDate(known, t, s.cfg.Clock()), checkFile(tx, t, &sig.File), checkLeap(known, t)); err != nil {

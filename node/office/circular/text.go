@@ -56,7 +56,7 @@ func ParseText(s string) (t Text, err error) {
 			return t, nil
 		}
 	}
-	return Text{}, domain.Faulty(domain.Fault{Field: "text", Words: "is not the text of a circular"})
+	return Text{}, domain.Faulty(domain.FieldError{Field: "text", Words: "is not the text of a circular"})
 }
 
 // Compose checks a file from Prepare, and returns the text of its first version. Next raises the version above

@@ -45,7 +45,7 @@ func (s *Service) ownStock(ctx context.Context, announced bool) (any, multisig.C
 }
 
 func (s *Service) stored() (list, error) {
-	return stored.In(s.cfg.Plain, listOf)
+	return stored.In(s.cfg.ViewImpersonal, listOf)
 }
 
 // judgedBefore judges the list anew after a start, when this may be a later program, and when the officers have changed.
@@ -133,7 +133,7 @@ func (s *Service) Give(_ context.Context, _ peer.Caller, name string) (content [
 	if len(name) != 2*sha256.Size {
 		return nil, peer.ErrNotFound
 	}
-	err = s.cfg.Plain(func(tx domain.Tx) error {
+	err = s.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		l, err := listOf(tx)
 		if content = l.travelling(); err == nil && broadcast.Checksum(content) != name {
 			content, err = fileOf(tx, name)

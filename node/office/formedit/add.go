@@ -141,7 +141,7 @@ func (p Paste) AddQuestions(f *forms.Form, sectionKey string) error {
 			like := f.Sections[at]
 			at++
 			f.Sections = slices.Insert(f.Sections, at, forms.Section{
-				Key: newKey(part.Title), Title: domain.Label{ID: part.Title}, Class: like.Class, Secrecy: like.Secrecy, For: like.For,
+				Key: newKey(part.Title), Title: domain.Label{ID: part.Title}, Class: like.Class, Confidentiality: like.Confidentiality, For: like.For,
 			})
 		}
 		addPart(&faults, f, &f.Sections[at], part, in)

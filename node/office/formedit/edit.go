@@ -175,7 +175,7 @@ func dropDanglingGoals(f *forms.Form) {
 			goal.Is = amongAnswers(goal.Is, choices)
 			stays = len(goal.Is) > 0
 		}
-		if stays && section.Secrecy == "" {
+		if stays && section.Confidentiality == "" {
 			kept = append(kept, goal)
 		}
 	}
@@ -245,9 +245,9 @@ func keyAfterMove(f forms.Form, from Place, to forms.Section) string {
 // A SectionEdit is all that the editor sets in a section.
 type SectionEdit struct {
 	Wording
-	Class   domain.Class
-	Secrecy domain.Secrecy
-	After   string // the key of the section before it; "": it is the first
+	Class           domain.Class
+	Confidentiality domain.ConfidentialityGroup
+	After           string // the key of the section before it; "": it is the first
 }
 
 // EditSection changes and moves a section.
@@ -261,7 +261,7 @@ func EditSection(f *forms.Form, key string, in SectionEdit) error {
 	if cmp.Or(section.Class, domain.Common) != in.Class {
 		section.Class = in.Class
 	}
-	section.Secrecy = in.Secrecy
+	section.Confidentiality = in.Confidentiality
 	f.Sections = slices.DeleteFunc(f.Sections, func(s forms.Section) bool { return s.Key == key })
 	position := 1 + slices.IndexFunc(f.Sections, func(s forms.Section) bool { return s.Key == in.After })
 	f.Sections = slices.Insert(f.Sections, position, section)

@@ -105,7 +105,7 @@ func TestWhatAChangeDoes(t *testing.T) {
 			return formedit.MoveQuestion(f, formedit.Place{Section: "kesehatan", Field: "hamil"}, formedit.Place{Section: "kesimpulan"})
 		}, formedit.SecrecyWeakened},
 		"confidential section": {"F3", func(f *forms.Form) error {
-			in := formedit.SectionEdit{Wording: formedit.Wording{Text: "Iman"}, Class: domain.Secret, Secrecy: domain.SecretHIV}
+			in := formedit.SectionEdit{Wording: formedit.Wording{Text: "Iman"}, Class: domain.Secret, Confidentiality: domain.SecretHIV}
 			return formedit.EditSection(f, "spiritual", in)
 		}, formedit.SecrecyRaised},
 		"move into a protected section": {"F3", func(f *forms.Form) error {

@@ -166,13 +166,13 @@ func TestTheLayoutOfTheBarthelIndex(t *testing.T) {
 }
 
 func TestPastedSectionsAreScoredAsShownAndStayConfidential(t *testing.T) {
-	f := forms.Form{Sections: []forms.Section{{Key: "hiv", Class: domain.Secret, Secrecy: domain.SecretHIV}, {Key: "last"}}}
+	f := forms.Form{Sections: []forms.Section{{Key: "hiv", Class: domain.Secret, Confidentiality: domain.SecretHIV}, {Key: "last"}}}
 	in := decided("1. Nama klinik\nB. OBAT\n2. Lupa minum\tJarang = 1\tSering = 3\n3. Mual\tTidak = 0\tYa = 2", "")
 	if err := formedit.Read(formedit.PastedSection{PastedQuestions: in}).AddQuestions(&f, "hiv"); err != nil {
 		t.Fatal(err)
 	}
 	added := f.Sections[1]
-	if added.Title.ID != "B. OBAT" || added.Secrecy != domain.SecretHIV || len(f.Sections[0].Fields) != 1 {
+	if added.Title.ID != "B. OBAT" || added.Confidentiality != domain.SecretHIV || len(f.Sections[0].Fields) != 1 {
 		t.Fatalf("the sections are %+v", f.Sections)
 	}
 	least, most, _ := formedit.ReadQuestionnaire(in).Sections[1].Range()

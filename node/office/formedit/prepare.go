@@ -153,7 +153,7 @@ func checkSection(f forms.Form, section forms.Section) error {
 func canDecideToServe(f forms.Form, section forms.Section) bool {
 	for _, field := range section.Fields {
 		for _, o := range Choices(f, field) {
-			answers := map[string]forms.Answer{section.Key: {Values: forms.Values{field.Key: {o.Code}}}}
+			answers := map[string]forms.SavedSection{section.Key: {Values: forms.Values{field.Key: {o.Code}}}}
 			if serves, _ := forms.DecidedToServe(f.Code, answers); serves {
 				return true
 			}

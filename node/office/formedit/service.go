@@ -47,8 +47,8 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (s *Service) eventHandlers() feature.Answers {
-	return feature.NothingFollows("a draft holds questions, and nothing about people")
+func (s *Service) eventHandlers() feature.EventHandlers {
+	return feature.IgnoreAll("a draft holds questions, and nothing about people")
 }
 
 // drafts is the stored row. One counter numbers all versions, so that the page of a discarded draft cannot publish a later one.
@@ -140,7 +140,7 @@ func (st *state) put(f forms.Form) error {
 }
 
 func (s *Service) read(ctx context.Context, by domain.Actor, f func(*state) error) error {
-	return s.base.Ask(ctx, by, domain.SetUp, ofDrafts, func(tx domain.Tx) error {
+	return s.base.Authorize(ctx, by, domain.SetUp, ofDrafts, func(tx domain.Tx) error {
 		st, err := s.load(tx)
 		if err != nil {
 			return err
@@ -150,8 +150,8 @@ func (s *Service) read(ctx context.Context, by domain.Actor, f func(*state) erro
 }
 
 // write runs f, which names the form that it has changed.
-func (s *Service) write(ctx context.Context, by domain.Actor, f func(*domain.Reader, *state) (string, error)) (d FormDraft, _ error) {
-	err := s.base.Write(ctx, by, domain.SetUp, ofDrafts, func(tx *domain.Reader) error {
+func (s *Service) write(ctx context.Context, by domain.Actor, f func(*domain.GuardedTx, *state) (string, error)) (d FormDraft, _ error) {
+	err := s.base.Write(ctx, by, domain.SetUp, ofDrafts, func(tx *domain.GuardedTx) error {
 		st, err := s.load(tx)
 		if err != nil {
 			return err
@@ -165,7 +165,7 @@ func (s *Service) write(ctx context.Context, by domain.Actor, f func(*domain.Rea
 		}
 		return tx.Put(table.Settings, domain.NodeOwner, settingsRow, st.drafts)
 	})
-	return stored.UnlessFailed(d, err)
+	return stored.ZeroOnError(d, err)
 }
 
 // getVersion refuses a draft that has changed since the caller saw it.
@@ -190,7 +190,7 @@ func (s *Service) List(ctx context.Context, by domain.Actor) ([]FormDraft, error
 		}
 		return nil
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // Get returns the draft of a form or, if there is none, the form in use.
@@ -208,7 +208,7 @@ func (s *Service) Create(ctx context.Context, by domain.Actor, in PastedSection)
 	f := forms.Form{Title: domain.Label{ID: in.Title}, Signed: true}
 	in.PastedQuestions = in.withDefaults()
 	refusal := Read(in).AddSection(&f)
-	return s.write(ctx, by, func(_ *domain.Reader, st *state) (string, error) {
+	return s.write(ctx, by, func(_ *domain.GuardedTx, st *state) (string, error) {
 		if refusal != nil { // only now, because a missing right is told first
 			return "", refusal
 		}
@@ -231,7 +231,7 @@ func (st *state) freeCode() string {
 func (s *Service) Edit(
 	ctx context.Context, by domain.Actor, code string, version uint64, edit func(*forms.Form) error,
 ) (FormDraft, error) {
-	return s.write(ctx, by, func(_ *domain.Reader, st *state) (string, error) {
+	return s.write(ctx, by, func(_ *domain.GuardedTx, st *state) (string, error) {
 		d, err := st.getVersion(code, version)
 		if err != nil {
 			return "", err
@@ -246,7 +246,7 @@ func (s *Service) Edit(
 
 // Discard deletes a draft.
 func (s *Service) Discard(ctx context.Context, by domain.Actor, code string, version uint64) error {
-	_, err := s.write(ctx, by, func(_ *domain.Reader, st *state) (string, error) {
+	_, err := s.write(ctx, by, func(_ *domain.GuardedTx, st *state) (string, error) {
 		_, err := st.getVersion(code, version)
 		delete(st.ByCode, code)
 		return "", err
@@ -256,7 +256,7 @@ func (s *Service) Discard(ctx context.Context, by domain.Actor, code string, ver
 
 // Publish puts a draft into use from today. If it needs the head and by is none, the head is asked, and the draft stays.
 func (s *Service) Publish(ctx context.Context, by domain.Actor, code string, version uint64) (FormDraft, error) {
-	return s.write(ctx, by, func(tx *domain.Reader, st *state) (string, error) {
+	return s.write(ctx, by, func(tx *domain.GuardedTx, st *state) (string, error) {
 		d, err := st.getVersion(code, version)
 		switch {
 		case err != nil || d.Version == 0:

@@ -38,11 +38,11 @@ func TestAnUrgentVisitorWhoLeftIsFollowedUp(t *testing.T) {
 	w.equal(w.callAll(), "[]")
 	w.pass(70 * 24 * 60)
 	w.is(nil, w.Sweep(w.ctx))
-	w.equal([]any{w.errands(clerk), w.errands(supervisor)}, "[[visitor left] [visitor left]]")
+	w.equal([]any{w.tasks(clerk), w.tasks(supervisor)}, "[[visitor left] [visitor left]]")
 	w.is(domain.Conflict, errorOf(w.Move(w.ctx, clerk, missed.ID, "A")))
 	w.is(domain.Invalid, errorOf(w.End(w.ctx, clerk, missed.ID, frontdesk.TicketEnd{State: frontdesk.Left})))
 	must(w.End(w.ctx, clerk, missed.ID, frontdesk.TicketEnd{State: frontdesk.Left, Answer: "sudah ditelepon"}))
-	w.equal([]any{w.errands(clerk), must(w.Month(w.ctx, head, "2026-11"))[0].Ends}, "[[] map[left:1]]")
+	w.equal([]any{w.tasks(clerk), must(w.Month(w.ctx, head, "2026-11"))[0].Ends}, "[[] map[left:1]]")
 }
 
 func TestNobodyHoldsTwoNumbers(t *testing.T) {
@@ -82,7 +82,7 @@ func TestOneEmergencyIsOneRow(t *testing.T) {
 	w := newWorld(t)
 	w.arrive(frontdesk.Arrival{Urgency: domain.Within24h})
 	for by, kind := range map[*domain.Actor]string{&head: tasklist.NoWorker, &clerk: tasklist.VisitorWaits} {
-		first := must(w.waits.Day(w.ctx, *by)).Sections[0]
+		first := must(w.taskIndex.Day(w.ctx, *by)).Sections[0]
 		w.equal([]any{first.Name, first.Count, first.Items[0].Kind}, "[emergency 1 "+kind+"]")
 	}
 }

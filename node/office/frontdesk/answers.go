@@ -8,14 +8,14 @@ func (svc *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("a number is for somebody who stands at the counter today"),
-		Handover:        feature.Nothing[feature.Handover]("a number is for somebody who stands at the counter today"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("a number is for somebody who stands at the counter today"),
-		Joined:          feature.Nothing[feature.Joined]("a number is for somebody who stands at the counter today"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a number waits for whoever is at a desk"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("numbers are given on the day itself"),
-		Retracted:       feature.Nothing[feature.Retracted]("a number quotes no entry"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("a number is for somebody who stands at the counter today"),
+		Handover:        feature.Ignore[feature.Handover]("a number is for somebody who stands at the counter today"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("a number is for somebody who stands at the counter today"),
+		Joined:          feature.Ignore[feature.Joined]("a number is for somebody who stands at the counter today"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("a number waits for whoever is at a desk"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("numbers are given on the day itself"),
+		Retracted:       feature.Ignore[feature.Retracted]("a number quotes no entry"),
 	}
 }

@@ -16,9 +16,9 @@ import (
 // request and copies nothing, so what was said stays under the rules of the request.
 type Requests interface {
 	// AppointmentsIn returns the unanswered requests with an appointment on a day that by may read.
-	AppointmentsIn(tx *domain.Reader, by domain.Actor, day domain.Day) ([]publicrequest.PublicRequest, error)
+	AppointmentsIn(tx *domain.GuardedTx, by domain.Actor, day domain.Day) ([]publicrequest.PublicRequest, error)
 	// CameIn ends a request as served.
-	CameIn(tx *domain.Reader, by domain.Actor, id publicrequest.ID, opened domain.CaseID) error
+	CameIn(tx *domain.GuardedTx, by domain.Actor, id publicrequest.ID, opened domain.CaseID) error
 }
 
 // An ExpectedVisitor has an appointment today and no number yet.
@@ -29,7 +29,7 @@ type ExpectedVisitor struct {
 }
 
 // expected leaves out whoever has a ticket, unless that ended because they were not there.
-func (svc *Service) expected(tx *domain.Reader, by domain.Actor) ([]publicrequest.PublicRequest, error) {
+func (svc *Service) expected(tx *domain.GuardedTx, by domain.Actor) ([]publicrequest.PublicRequest, error) {
 	list, err := svc.cfg.Requests.AppointmentsIn(tx, by, svc.cfg.Today())
 	if err != nil || len(list) == 0 {
 		return nil, err
@@ -55,7 +55,7 @@ func (svc *Service) hourOf(r publicrequest.PublicRequest) time.Time {
 
 // Expected returns today's appointments that have no number yet, the earliest first.
 func (svc *Service) Expected(ctx context.Context, by domain.Actor) (visitors []ExpectedVisitor, err error) {
-	err = svc.peek(ctx, by, func(tx *domain.Reader) error {
+	err = svc.peek(ctx, by, func(tx *domain.GuardedTx) error {
 		list, err := svc.expected(tx, by)
 		for _, r := range list {
 			visitors = append(visitors, ExpectedVisitor{Request: r.ID, Number: r.Number, At: svc.hourOf(r)})
@@ -68,7 +68,7 @@ func (svc *Service) Expected(ctx context.Context, by domain.Actor) (visitors []E
 // ArriveByAppointment gives an expected visitor a number at the first open desk in the field of the
 // request, or else at the first open desk. The error is NotFound for anybody who is not expected.
 func (svc *Service) ArriveByAppointment(ctx context.Context, by domain.Actor, id publicrequest.ID) (t Ticket, err error) {
-	err = svc.cfg.Write(ctx, by, access.ServeCounter, "appointment", func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, "appointment", func(tx *domain.GuardedTx) error {
 		list, err := svc.expected(tx, by)
 		if err != nil {
 			return err
@@ -99,7 +99,7 @@ func (svc *Service) ArriveByAppointment(ctx context.Context, by domain.Actor, id
 }
 
 // requestOf returns the request behind a ticket. It is zero once that is answered, or if by may not read it.
-func (svc *Service) requestOf(tx *domain.Reader, by domain.Actor, t Ticket, row visitorRow) (r publicrequest.PublicRequest, err error) {
+func (svc *Service) requestOf(tx *domain.GuardedTx, by domain.Actor, t Ticket, row visitorRow) (r publicrequest.PublicRequest, err error) {
 	if row.Request == "" {
 		return r, nil
 	}
@@ -110,7 +110,7 @@ func (svc *Service) requestOf(tx *domain.Reader, by domain.Actor, t Ticket, row 
 
 // answerRequest ends the request of a visit that settled it. After any other end the request goes on
 // waiting. So do a complaint, which needs a written answer, and additions, which the ticket does not show.
-func (svc *Service) answerRequest(tx *domain.Reader, by domain.Actor, t Ticket, row visitorRow) error {
+func (svc *Service) answerRequest(tx *domain.GuardedTx, by domain.Actor, t Ticket, row visitorRow) error {
 	r, err := svc.requestOf(tx, by, t, row)
 	if err != nil || r.ID == "" || r.Complaint || len(r.Added) > 0 || t.State != Informed && t.State != Served {
 		return err

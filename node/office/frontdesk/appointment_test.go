@@ -11,11 +11,11 @@ import (
 // bookedRequests stands in for package publicrequest. node/web tries appointments with the real one.
 type bookedRequests []publicrequest.PublicRequest
 
-func (b *bookedRequests) AppointmentsIn(*domain.Reader, domain.Actor, domain.Day) ([]publicrequest.PublicRequest, error) {
+func (b *bookedRequests) AppointmentsIn(*domain.GuardedTx, domain.Actor, domain.Day) ([]publicrequest.PublicRequest, error) {
 	return *b, nil
 }
 
-func (b *bookedRequests) CameIn(*domain.Reader, domain.Actor, publicrequest.ID, domain.CaseID) error {
+func (b *bookedRequests) CameIn(*domain.GuardedTx, domain.Actor, publicrequest.ID, domain.CaseID) error {
 	*b = nil
 	return nil
 }

@@ -22,20 +22,20 @@ const maxNumber = 999
 // An Arrival is somebody who has come to the counter.
 type Arrival struct {
 	Visitor
-	Desk        string           `json:"desk,omitempty" doc:"Its letter; without it: the first open desk"`
-	Urgency     domain.Urgency   `json:"urgency,omitempty" doc:"normal (if left out), 3d, or 24h, which opens a case at once"`
-	Secrecy     []domain.Secrecy `json:"secrecy,omitempty" doc:"Opens a secret case at once; the counter keeps nothing of what was said"`
-	Case        domain.CaseID    `json:"case,omitempty" doc:"A case of this person. If it goes on, its worker is told"`
-	Appointment time.Time        `json:"appointment,omitzero" doc:"Today; from then on the visitor goes ahead"`
-	State       State            `json:"state,omitempty" doc:"waiting (if left out); or without queueing: called, informed, served"`
+	Desk            string                        `json:"desk,omitempty" doc:"Its letter; without it: the first open desk"`
+	Urgency         domain.Urgency                `json:"urgency,omitempty" doc:"normal (if left out), 3d, or 24h, which opens a case at once"`
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty" doc:"Opens a secret case at once; the counter keeps nothing of what was said"`
+	Case            domain.CaseID                 `json:"case,omitempty" doc:"A case of this person. If it goes on, its worker is told"`
+	Appointment     time.Time                     `json:"appointment,omitzero" doc:"Today; from then on the visitor goes ahead"`
+	State           State                         `json:"state,omitempty" doc:"waiting (if left out); or without queueing: called, informed, served"`
 }
 
 func (svc *Service) checkArrival(a Arrival) error {
 	f := a.check()
 	f.OneOf("urgency", string(a.Urgency), domain.StringsOf(domain.Within24h, domain.Within3d, domain.NotUrgent)...)
 	f.OneOf("state", string(a.State), domain.StringsOf(Waiting, Called, Informed, Served)...)
-	f.Codes("secrecy", domain.StringsOf(a.Secrecy...), func(s string) bool {
-		return slices.Contains(domain.Secrecies, domain.Secrecy(s))
+	f.Codes("secrecy", domain.StringsOf(a.Confidentiality...), func(s string) bool {
+		return slices.Contains(domain.ConfidentialityGroups, domain.ConfidentialityGroup(s))
 	})
 	f.ID("case", string(a.Case))
 	if !a.Appointment.IsZero() && domain.DayOf(a.Appointment.In(svc.cfg.Zone)) != svc.cfg.Today() {
@@ -58,7 +58,7 @@ func (svc *Service) Arrive(ctx context.Context, by domain.Actor, a Arrival) (t T
 	var known domain.Card
 	var desk Desk
 	var goesOn bool
-	err = svc.peek(ctx, by, func(tx *domain.Reader) (err error) {
+	err = svc.peek(ctx, by, func(tx *domain.GuardedTx) (err error) {
 		if desk, err = openDesk(tx, a.Desk); err == nil && a.Case != "" {
 			known, goesOn, err = svc.knownCase(tx, by, a)
 		}
@@ -77,8 +77,8 @@ func (svc *Service) Arrive(ctx context.Context, by domain.Actor, a Arrival) (t T
 		Came:        svc.now(),
 	}
 	row := visitorRow{Visitor: a.Visitor, Earlier: a.Case}
-	if !goesOn && (a.Urgency == domain.Within24h || len(a.Secrecy) > 0) {
-		_, err = svc.openCase(ctx, by, t, row, a.Secrecy, func(tx domain.Tx, opened domain.CaseID) error {
+	if !goesOn && (a.Urgency == domain.Within24h || len(a.Confidentiality) > 0) {
+		_, err = svc.openCase(ctx, by, t, row, a.Confidentiality, func(tx domain.Tx, opened domain.CaseID) error {
 			inCase, err := svc.moveIntoCase(tx, by, row, opened)
 			if err != nil {
 				return err
@@ -87,7 +87,7 @@ func (svc *Service) Arrive(ctx context.Context, by domain.Actor, a Arrival) (t T
 		})
 		return t, err
 	}
-	err = svc.cfg.Write(ctx, by, access.ServeCounter, "ticket", func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, "ticket", func(tx *domain.GuardedTx) error {
 		if goesOn {
 			if _, err := svc.tellWorker(tx, by, a.Case, row.noteText(), a.Urgency); err != nil {
 				return err
@@ -110,7 +110,7 @@ func isOlder(age string) bool {
 
 // tellWorker leaves a note in a case that goes on, and tells its worker that the person is here.
 func (svc *Service) tellWorker(
-	tx *domain.Reader, by domain.Actor, id domain.CaseID, text string, urgency domain.Urgency,
+	tx *domain.GuardedTx, by domain.Actor, id domain.CaseID, text string, urgency domain.Urgency,
 ) (domain.Card, error) {
 	if _, err := findCase(tx, id); err != nil {
 		return domain.Card{}, err
@@ -120,19 +120,21 @@ func (svc *Service) tellWorker(
 
 // knownCase reports whether a visit can go on in a.Case. That case must be in each secrecy group of
 // the visit, because colleagues read its notes, confidential ones too, without a further grant.
-func (svc *Service) knownCase(tx *domain.Reader, by domain.Actor, a Arrival) (card domain.Card, goesOn bool, err error) {
+func (svc *Service) knownCase(tx *domain.GuardedTx, by domain.Actor, a Arrival) (card domain.Card, goesOn bool, err error) {
 	c, err := findCase(tx, a.Case)
 	if err != nil {
 		return card, false, err
 	}
 	card, err = svc.cfg.Cases.FindCard(tx, by, a.Case)
-	lacksGroup := slices.ContainsFunc(a.Secrecy, func(g domain.Secrecy) bool { return !slices.Contains(c.Secrecy, g) })
+	lacksGroup := slices.ContainsFunc(a.Confidentiality, func(g domain.ConfidentialityGroup) bool {
+		return !slices.Contains(c.Confidentiality, g)
+	})
 	return card, !lacksGroup && c.State != domain.Closed && c.State != domain.HandedOver, err
 }
 
 // issueWithLine is issue inside a use case whose own line is about something else.
 func (svc *Service) issueWithLine(tx domain.Tx, by domain.Actor, t *Ticket, desk Desk, row visitorRow) error {
-	if err := svc.cfg.Gate.Check(tx, by, access.ServeCounter, nil); err != nil {
+	if err := svc.cfg.Authorizer.Check(tx, by, access.ServeCounter, nil); err != nil {
 		return err
 	}
 	if err := svc.issueOnce(tx, by, t, desk, row); err != nil {
@@ -162,7 +164,7 @@ func (svc *Service) issue(tx domain.Tx, by domain.Actor, t *Ticket, desk Desk, r
 		}
 	}
 	figures := []string{visitsFigure}
-	if row.Request == "" { // a request from home is counted by its own room
+	if row.Request == "" { // a request from home is counted by its own feature
 		figures = append(figures, desk.Bidang.AskedFigure())
 	}
 	if err := saveTicket(tx, *t); err != nil {

@@ -47,8 +47,8 @@ func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }
 
 // peek runs f for whoever serves the counter, or may do one of the other actions. It records only
 // a refusal, so f must give out nothing about a person.
-func (svc *Service) peek(ctx context.Context, by domain.Actor, f func(*domain.Reader) error, others ...domain.Action) error {
-	return svc.cfg.ForReading().Peek(ctx, by, access.ServeCounter, "queue", func(tx *domain.Reader) (err error) {
+func (svc *Service) peek(ctx context.Context, by domain.Actor, f func(*domain.GuardedTx) error, others ...domain.Action) error {
+	return svc.cfg.ForReading().Peek(ctx, by, access.ServeCounter, "queue", func(tx *domain.GuardedTx) (err error) {
 		for _, act := range append(others, access.ServeCounter) {
 			if err = tx.May(act, nil); err == nil {
 				return f(tx)
@@ -59,7 +59,7 @@ func (svc *Service) peek(ctx context.Context, by domain.Actor, f func(*domain.Re
 }
 
 // findCase opens a case that whoever asks may find. Any other is like one that does not exist.
-func findCase(tx *domain.Reader, id domain.CaseID) (domain.Case, error) {
+func findCase(tx *domain.GuardedTx, id domain.CaseID) (domain.Case, error) {
 	c, found, err := tx.Listed(domain.Find, id)
 	if err == nil && !found {
 		err = cmp.Or(tx.May(domain.Find, nil), domain.NotFound.Because("there is no such case, or it needs a grant that you do not have"))

@@ -94,7 +94,7 @@ func openDesk(tx domain.Tx, letter string) (Desk, error) {
 	l, err := loadDesks(tx)
 	d, found := domain.First(l.Desks, func(d Desk) bool { return !d.Closed && (letter == "" || d.Letter == letter) })
 	if err == nil && !found {
-		err = domain.Faulty(domain.Fault{Field: "desk", Words: "is not an open desk of this balai"})
+		err = domain.Faulty(domain.FieldError{Field: "desk", Words: "is not an open desk of this balai"})
 	}
 	return d, err
 }
@@ -108,7 +108,7 @@ func deskOf(tx domain.Tx, t Ticket) (Desk, error) {
 
 // Desks returns the desks, closed ones too.
 func (svc *Service) Desks(ctx context.Context, by domain.Actor) (l DeskList, err error) {
-	err = svc.peek(ctx, by, func(tx *domain.Reader) error {
+	err = svc.peek(ctx, by, func(tx *domain.GuardedTx) error {
 		l, err = loadDesks(tx)
 		return err
 	}, domain.SetUp)
@@ -121,7 +121,7 @@ func (svc *Service) SetDesk(ctx context.Context, by domain.Actor, version uint64
 		return l, err
 	}
 	d.Bidang = d.Bidang.OrDefault()
-	err = svc.cfg.Write(ctx, by, domain.SetUp, "desk "+d.Letter, func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, domain.SetUp, "desk "+d.Letter, func(tx *domain.GuardedTx) error {
 		if l, err = loadDesks(tx); err != nil {
 			return err
 		}
@@ -131,7 +131,7 @@ func (svc *Service) SetDesk(ctx context.Context, by domain.Actor, version uint64
 		l.Desks = append(slices.DeleteFunc(l.Desks, func(old Desk) bool { return old.Letter == d.Letter }), d)
 		slices.SortFunc(l.Desks, func(a, b Desk) int { return strings.Compare(a.Letter, b.Letter) })
 		if !slices.ContainsFunc(l.Desks, func(d Desk) bool { return !d.Closed }) {
-			return domain.Faulty(domain.Fault{Field: "closed", Words: "one desk must stay open"})
+			return domain.Faulty(domain.FieldError{Field: "closed", Words: "one desk must stay open"})
 		}
 		l.Version++
 		return put(tx, table.Settings, desksRow, l)

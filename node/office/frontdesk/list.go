@@ -27,7 +27,7 @@ type TicketFile struct {
 	To      string           `json:"to,omitempty"`
 }
 
-func (svc *Service) fileFor(tx *domain.Reader, by domain.Actor, t Ticket) (TicketFile, error) {
+func (svc *Service) fileFor(tx *domain.GuardedTx, by domain.Actor, t Ticket) (TicketFile, error) {
 	f := TicketFile{Ticket: t}
 	row, err := loadVisitor(tx, t.ID)
 	if err != nil {
@@ -54,7 +54,7 @@ func (svc *Service) fileFor(tx *domain.Reader, by domain.Actor, t Ticket) (Ticke
 }
 
 // caseIfAllowed returns id if act may be done to that case, and otherwise "".
-func caseIfAllowed(tx *domain.Reader, act domain.Action, id domain.CaseID) (domain.CaseID, error) {
+func caseIfAllowed(tx *domain.GuardedTx, act domain.Action, id domain.CaseID) (domain.CaseID, error) {
 	if id == "" {
 		return "", nil
 	}
@@ -64,14 +64,14 @@ func caseIfAllowed(tx *domain.Reader, act domain.Action, id domain.CaseID) (doma
 
 // Ticket returns one visit.
 func (svc *Service) Ticket(ctx context.Context, by domain.Actor, id TicketID) (f TicketFile, err error) {
-	err = svc.cfg.ForReading().Read(ctx, by, access.ServeCounter, "read "+id.auditWords(), func(tx *domain.Reader) error {
+	err = svc.cfg.ForReading().Read(ctx, by, access.ServeCounter, "read "+id.auditWords(), func(tx *domain.GuardedTx) error {
 		t, err := loadTicket(tx, id)
 		if err == nil {
 			f, err = svc.fileFor(tx, by, t)
 		}
 		return err
 	})
-	return stored.UnlessFailed(f, err)
+	return stored.ZeroOnError(f, err)
 }
 
 // A Query asks for the visits of a day or a month, in the order of their numbers.
@@ -107,7 +107,7 @@ func (svc *Service) matching(tx domain.Tx, q Query) (list []Ticket, counts map[S
 
 // Tickets returns a page of visits, and how many visits of that day and desk are in each state.
 func (svc *Service) Tickets(ctx context.Context, by domain.Actor, q Query) (page domain.Page[TicketFile], counts map[State]int, err error) {
-	err = svc.cfg.ForReading().Read(ctx, by, access.ServeCounter, "read tickets", func(tx *domain.Reader) error {
+	err = svc.cfg.ForReading().Read(ctx, by, access.ServeCounter, "read tickets", func(tx *domain.GuardedTx) error {
 		var list []Ticket
 		if list, counts, err = svc.matching(tx, q); err != nil {
 			return err
@@ -143,7 +143,7 @@ func (svc *Service) TicketTable(ctx context.Context, by domain.Actor, q Query, l
 		}
 		return at.In(svc.cfg.Zone).Format("15:04")
 	}
-	err := svc.peek(ctx, by, func(tx *domain.Reader) error {
+	err := svc.peek(ctx, by, func(tx *domain.GuardedTx) error {
 		desks, err := loadDesks(tx)
 		if err != nil {
 			return err

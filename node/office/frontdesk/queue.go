@@ -61,7 +61,7 @@ func (svc *Service) queues(tx domain.Tx) (queues []DeskQueue, err error) {
 
 // Queues returns today's queue of each desk that is open or still has visitors.
 func (svc *Service) Queues(ctx context.Context, by domain.Actor) (queues []DeskQueue, err error) {
-	err = svc.peek(ctx, by, func(tx *domain.Reader) error {
+	err = svc.peek(ctx, by, func(tx *domain.GuardedTx) error {
 		queues, err = svc.queues(tx)
 		return err
 	})
@@ -71,9 +71,9 @@ func (svc *Service) Queues(ctx context.Context, by domain.Actor) (queues []DeskQ
 // CallNext calls whoever is first at a desk. The error is Conflict if nobody waits there.
 func (svc *Service) CallNext(ctx context.Context, by domain.Actor, desk string) (t Ticket, err error) {
 	if !isDeskLetter(desk) {
-		return t, domain.Faulty(domain.Fault{Field: "desk", Words: "must be one letter from A to Z"})
+		return t, domain.Faulty(domain.FieldError{Field: "desk", Words: "must be one letter from A to Z"})
 	}
-	err = svc.cfg.Write(ctx, by, access.ServeCounter, "desk "+desk, func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, "desk "+desk, func(tx *domain.GuardedTx) error {
 		queues, err := svc.queues(tx)
 		if err != nil {
 			return err
@@ -94,7 +94,7 @@ func (svc *Service) CallNext(ctx context.Context, by domain.Actor, desk string) 
 // Call calls one number: out of turn, once more, or after it missed its call. If a colleague has the
 // visitor already, CalledBy goes on naming that colleague.
 func (svc *Service) Call(ctx context.Context, by domain.Actor, id TicketID) (Ticket, error) {
-	return svc.changeOpenTicket(ctx, by, id, func(tx *domain.Reader, t *Ticket) error { return svc.call(tx, by, t) })
+	return svc.changeOpenTicket(ctx, by, id, func(tx *domain.GuardedTx, t *Ticket) error { return svc.call(tx, by, t) })
 }
 
 func (svc *Service) call(tx domain.Tx, by domain.Actor, t *Ticket) error {

@@ -99,7 +99,7 @@ func TestTimesAndEndsAreCountedOnce(t *testing.T) {
 
 func TestNoVisitorWaitsUnseen(t *testing.T) {
 	w := newWorld(t)
-	seenBy := func() string { return fmt.Sprint(w.errands(clerk), w.errands(supervisor), w.errands(head)) }
+	seenBy := func() string { return fmt.Sprint(w.tasks(clerk), w.tasks(supervisor), w.tasks(head)) }
 	id := w.arrive(frontdesk.Arrival{}).ID
 	w.equal(seenBy(), "[] [] []")
 	w.pass(16)
@@ -117,7 +117,7 @@ func TestNoVisitorWaitsUnseen(t *testing.T) {
 	w.equal(seenBy(), "[visit unended] [] []")
 
 	w.arrive(frontdesk.Arrival{Urgency: domain.Within24h, State: frontdesk.Informed})
-	w.equal(w.errands(head), "[no worker]") // an emergency outlives its visit
+	w.equal(w.tasks(head), "[no worker]") // an emergency outlives its visit
 }
 
 func TestABalaiKeepsItsOwnDesks(t *testing.T) {

@@ -14,18 +14,18 @@ import (
 // Register opens a case from all that a visitor said. A visitor who still waits keeps the place in
 // the queue. The error is Conflict if the visit has a case already, or one of caseload's Register.
 func (svc *Service) Register(
-	ctx context.Context, by domain.Actor, id TicketID, secrecy []domain.Secrecy,
+	ctx context.Context, by domain.Actor, id TicketID, confidentiality []domain.ConfidentialityGroup,
 ) (opened caseload.Registered, err error) {
 	var t Ticket
 	var row visitorRow
-	err = svc.peek(ctx, by, func(tx *domain.Reader) error {
+	err = svc.peek(ctx, by, func(tx *domain.GuardedTx) error {
 		t, row, err = loadWithoutCase(tx, id)
 		return err
 	})
 	if err != nil {
 		return opened, err
 	}
-	return svc.openCase(ctx, by, t, row, secrecy, func(tx domain.Tx, c domain.CaseID) error {
+	return svc.openCase(ctx, by, t, row, confidentiality, func(tx domain.Tx, c domain.CaseID) error {
 		return svc.link(tx, by, id, c)
 	})
 }
@@ -45,7 +45,7 @@ func (svc *Service) RegisterAs(
 func (svc *Service) Attach(
 	ctx context.Context, by domain.Actor, id TicketID, c domain.CaseID, text string,
 ) (card domain.Card, err error) {
-	err = svc.cfg.Write(ctx, by, access.ServeCounter, id.auditWords(), func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, id.auditWords(), func(tx *domain.GuardedTx) error {
 		t, row, err := loadWithoutCase(tx, id)
 		if err != nil {
 			return err
@@ -76,7 +76,7 @@ func loadWithoutCase(tx domain.Tx, id TicketID) (t Ticket, row visitorRow, err e
 
 // link gives a stored ticket its case. That ends the visit of somebody who is at the desk.
 func (svc *Service) link(tx domain.Tx, by domain.Actor, id TicketID, c domain.CaseID) error {
-	if err := svc.cfg.Gate.Check(tx, by, access.ServeCounter, nil); err != nil {
+	if err := svc.cfg.Authorizer.Check(tx, by, access.ServeCounter, nil); err != nil {
 		return err
 	}
 	t, row, err := loadWithoutCase(tx, id)
@@ -119,7 +119,7 @@ func (svc *Service) noteInCase(tx domain.Tx, by domain.Actor, row visitorRow) er
 
 // openCase registers a visitor, and runs also in the same transaction.
 func (svc *Service) openCase(
-	ctx context.Context, by domain.Actor, t Ticket, row visitorRow, secrecy []domain.Secrecy,
+	ctx context.Context, by domain.Actor, t Ticket, row visitorRow, confidentiality []domain.ConfidentialityGroup,
 	also func(domain.Tx, domain.CaseID) error,
 ) (none caseload.Registered, err error) {
 	library, err := svc.cfg.Cases.Forms().Library(ctx, by)
@@ -134,12 +134,12 @@ func (svc *Service) openCase(
 	intakeForm, _ := forms.Current(library, forms.Intake, svc.cfg.Now())
 	r := caseload.Registration{
 		Intake: domain.Intake{
-			Again:   row.Earlier,
-			Secrecy: secrecy,
-			Urgency: t.Urgency,
-			Basis:   IntakeBasis("", t.Urgency),
-			Need:    row.Need,
-			Alert:   row.Alert,
+			Again:           row.Earlier,
+			Confidentiality: confidentiality,
+			Urgency:         t.Urgency,
+			Basis:           IntakeBasis("", t.Urgency),
+			Need:            row.Need,
+			Alert:           row.Alert,
 		},
 		People: []caseload.Newcomer{{Claims: row.claims(t.Came.In(svc.cfg.Zone).Year())}},
 	}
@@ -167,16 +167,16 @@ func IntakeBasis(chosen domain.Basis, urgency domain.Urgency) domain.Basis {
 }
 
 // claims are what v said of the person in a year.
-func (v Visitor) claims(year int) (claims []domain.Claim) {
+func (v Visitor) claims(year int) (claims []domain.IdentityDetail) {
 	if domain.Visible(v.Name) != "" {
-		claims = append(claims, domain.Claim{Kind: domain.ClaimName, Value: v.Name})
+		claims = append(claims, domain.IdentityDetail{Kind: domain.DetailName, Value: v.Name})
 	}
 	if v.Sex != "" {
-		claims = append(claims, domain.Claim{Kind: domain.ClaimSex, Value: v.Sex})
+		claims = append(claims, domain.IdentityDetail{Kind: domain.DetailSex, Value: v.Sex})
 	}
 	if v.Age != nil {
 		years := fmt.Sprintf("%d..%d", year-*v.Age-1, year-*v.Age)
-		claims = append(claims, domain.Claim{Kind: domain.ClaimBorn, Value: years, Standing: domain.Estimated})
+		claims = append(claims, domain.IdentityDetail{Kind: domain.DetailBorn, Value: years, Standing: domain.Estimated})
 	}
 	return claims
 }

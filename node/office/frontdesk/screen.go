@@ -45,7 +45,7 @@ func (svc *Service) announce(tx domain.Tx, a Announcement) error {
 
 // ListAnnouncements is Announcements for a program, which needs the permission to read the node's status.
 func (svc *Service) ListAnnouncements(ctx context.Context, by domain.Actor) ([]Announcement, error) {
-	if err := svc.cfg.Ask(ctx, by, domain.ReadStatus, "", nil); err != nil {
+	if err := svc.cfg.Authorize(ctx, by, domain.ReadStatus, "", nil); err != nil {
 		return nil, err
 	}
 	list, _, err := svc.Announcements()
@@ -58,7 +58,7 @@ func (svc *Service) Announcements() (list []Announcement, next <-chan struct{}, 
 	svc.mu.Lock()
 	next = svc.nextCall // before the read, so that no call falls between the two
 	svc.mu.Unlock()
-	err = svc.cfg.Plain(func(tx domain.Tx) error {
+	err = svc.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		_, err := get(tx, table.Settings, announcementsRow, &list)
 		return err
 	})

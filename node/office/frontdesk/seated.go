@@ -40,7 +40,7 @@ func (svc *Service) RegisterSeated(
 func (svc *Service) AnnounceSeated(
 	ctx context.Context, by domain.Actor, s Seat, id domain.CaseID, m caseload.Message,
 ) (card domain.Card, t Ticket, err error) {
-	err = svc.cfg.Write(ctx, by, access.ServeCounter, "ticket", func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, "ticket", func(tx *domain.GuardedTx) error {
 		if card, err = svc.tellWorker(tx, by, id, m.Text, m.Urgency); err == nil {
 			t, err = svc.seat(tx, by, s, card, m.Urgency)
 		}

@@ -106,9 +106,9 @@ func (id TicketID) auditWords() string { return "ticket " + ticketShape.FindStri
 // changeOpenTicket runs f on a ticket that has not ended, and saves it. A missed call is no end yet
 // for somebody who comes back on the same day, or whose matter was urgent.
 func (svc *Service) changeOpenTicket(
-	ctx context.Context, by domain.Actor, id TicketID, f func(*domain.Reader, *Ticket) error,
+	ctx context.Context, by domain.Actor, id TicketID, f func(*domain.GuardedTx, *Ticket) error,
 ) (t Ticket, err error) {
-	err = svc.cfg.Write(ctx, by, access.ServeCounter, id.auditWords(), func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, access.ServeCounter, id.auditWords(), func(tx *domain.GuardedTx) error {
 		if t, err = loadTicket(tx, id); err != nil {
 			return err
 		}
@@ -153,14 +153,14 @@ func (svc *Service) End(ctx context.Context, by domain.Actor, id TicketID, e Tic
 	if err := domain.Faulty(e.check()...); err != nil {
 		return Ticket{}, err
 	}
-	return svc.changeOpenTicket(ctx, by, id, func(tx *domain.Reader, t *Ticket) error {
+	return svc.changeOpenTicket(ctx, by, id, func(tx *domain.GuardedTx, t *Ticket) error {
 		row, err := loadVisitor(tx, id)
 		if err != nil {
 			return err
 		}
 		again := t.State == Left
 		if again && e.State == Left && domain.Visible(e.Answer) == "" {
-			return domain.Faulty(domain.Fault{Field: "answer", Words: "is missing"})
+			return domain.Faulty(domain.FieldError{Field: "answer", Words: "is missing"})
 		}
 		row.Answer, row.To, row.EndedBy = e.Answer, e.To, by.User
 		if err := undoMiss(tx, t); err != nil {
@@ -206,7 +206,7 @@ func undoMiss(tx domain.Tx, t *Ticket) error {
 // Move lets a visitor wait at another desk, or again at the same one, also after a missed call. The
 // visitor keeps the number, and the place that the time of arrival gives.
 func (svc *Service) Move(ctx context.Context, by domain.Actor, id TicketID, desk string) (Ticket, error) {
-	return svc.changeOpenTicket(ctx, by, id, func(tx *domain.Reader, t *Ticket) error {
+	return svc.changeOpenTicket(ctx, by, id, func(tx *domain.GuardedTx, t *Ticket) error {
 		d, err := openDesk(tx, desk)
 		if err != nil {
 			return err

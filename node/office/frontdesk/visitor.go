@@ -132,8 +132,8 @@ func (svc *Service) Sweep(ctx context.Context) error {
 }
 
 // tableHooks look after what visitors said.
-func (svc *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{{
+func (svc *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{{
 		Table: table.Visitors,
 		Label: domain.Label{ID: "Kunjungan ke loket", EN: "A visit at the counter"},
 		Sweep: svc.Sweep,
@@ -147,7 +147,7 @@ func (svc *Service) tableHooks() []feature.Keeper {
 	}}
 }
 
-// CaseOfVisit returns the case that a visit has, or "". It is for the index of waits, which shows it to nobody.
+// CaseOfVisit returns the case that a visit has, or "". It is for the task index, which shows it to nobody.
 func CaseOfVisit(tx domain.Tx, id TicketID) (domain.CaseID, error) {
 	row, err := loadVisitor(tx, id)
 	return row.Case, err

@@ -15,7 +15,7 @@ var darmi = frontdesk.Visitor{Name: "Darmi", Sex: "P", Age: new(74), Need: "obat
 func TestOnlyTheNeedIsRequired(t *testing.T) {
 	w := newWorld(t)
 	_, err := w.Arrive(w.ctx, clerk, frontdesk.Arrival{})
-	if faults := domain.Faults(err); len(faults) != 1 || faults[0].Field != "need" {
+	if faults := domain.FieldErrors(err); len(faults) != 1 || faults[0].Field != "need" {
 		t.Errorf("faults: %v", faults)
 	}
 	w.arrive(frontdesk.Arrival{})
@@ -28,7 +28,7 @@ func TestARegistrationTakesOverAllThatWasSaid(t *testing.T) {
 	must(w.End(w.ctx, clerk, id, frontdesk.TicketEnd{State: frontdesk.Referred, To: "Puskesmas Jebres"}))
 	opened := must(w.Register(w.ctx, worker, id, nil))
 	c, p := opened.Case, opened.Person
-	w.equal([]any{p.Name(), p.Value(domain.ClaimSex), p.Value(domain.ClaimBorn), c.Need, c.Alert, c.Urgency},
+	w.equal([]any{p.Name(), p.Value(domain.DetailSex), p.Value(domain.DetailBorn), c.Need, c.Alert, c.Urgency},
 		"[Darmi P 1951..1952 obat habis kejang 3d]")
 	for text, where := range map[string]table.Name{"Joko": table.FormAnswers, "Jebres": table.Notes, "disabilitas": table.Notes} {
 		if !w.store.Holds(where, text) || w.keeps(text) {
@@ -41,7 +41,7 @@ func TestARegistrationTakesOverAllThatWasSaid(t *testing.T) {
 
 func TestASecretVisitLooksLikeAnyOtherWithACase(t *testing.T) {
 	w := newWorld(t)
-	secret := w.arrive(frontdesk.Arrival{Visitor: darmi, Secrecy: []domain.Secrecy{domain.SecretHIV}}).ID
+	secret := w.arrive(frontdesk.Arrival{Visitor: darmi, Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}}).ID
 	if w.keeps("Darmi") || w.keeps("obat") || w.keeps("HIV") || !w.store.Holds(table.Cases, `"secrecy":["HIV"]`) {
 		t.Error("the secret is at the counter, or not in a secret case")
 	}
@@ -58,7 +58,7 @@ func TestASecretVisitLooksLikeAnyOtherWithACase(t *testing.T) {
 	}
 	w.equal(must(w.Ticket(w.ctx, head, secret)).To, "")
 	granted := head
-	granted.Grants = domain.Secrecies
+	granted.Grants = domain.ConfidentialityGroups
 	file := must(w.Ticket(w.ctx, granted, secret))
 	w.equal(file.To, "Klinik VCT")
 	w.is(domain.NotFound, errorOf(w.Arrive(w.ctx, clerk, frontdesk.Arrival{Visitor: darmi, Case: file.Case})))
@@ -75,7 +75,7 @@ func TestAKnownPersonGetsNoSecondCase(t *testing.T) {
 		t.Errorf("the visit %+v has not reached the case, or ignores the age in it", ticket)
 	}
 	w.equal(w.told, "["+string(access.NoticeHere)+"]")
-	w.equal(w.errands(supervisor), "[visitor]") // the worker may be away
+	w.equal(w.tasks(supervisor), "[visitor]") // the worker may be away
 }
 
 func TestEndedVisitsAreDestroyedAfterTheNextMonth(t *testing.T) {
@@ -96,13 +96,15 @@ func TestEndedVisitsAreDestroyedAfterTheNextMonth(t *testing.T) {
 func TestASecretOfAKnownPersonStaysOutOfTheOrdinaryCase(t *testing.T) {
 	w := newWorld(t)
 	ordinary := must(w.Register(w.ctx, worker, w.arrive(frontdesk.Arrival{Visitor: darmi}).ID, nil)).Case
-	a := frontdesk.Arrival{Visitor: frontdesk.Visitor{Need: "ARV"}, Case: ordinary.ID, Secrecy: []domain.Secrecy{domain.SecretHIV}}
+	a := frontdesk.Arrival{
+		Visitor: frontdesk.Visitor{Need: "ARV"}, Case: ordinary.ID, Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV},
+	}
 	id := w.arrive(a).ID
 	if w.store.Holds(table.Notes, "ARV") || !w.store.Holds(table.Cases, `"secrecy":["HIV"]`) {
 		t.Error("the secret is in a note of the ordinary case, or in no secret case")
 	}
 	granted := head
-	granted.Grants = a.Secrecy
+	granted.Grants = a.Confidentiality
 	a.Case = must(w.Ticket(w.ctx, granted, id)).Case
 	must(w.Arrive(w.ctx, granted, a))
 	w.equal(w.store.Count(table.Cases), "2") // a case in that group takes it
@@ -110,12 +112,12 @@ func TestASecretOfAKnownPersonStaysOutOfTheOrdinaryCase(t *testing.T) {
 
 func TestTheEndOfASecretVisitReachesItsCase(t *testing.T) {
 	w := newWorld(t)
-	a := frontdesk.Arrival{Visitor: darmi, Secrecy: []domain.Secrecy{domain.SecretTPPO}}
+	a := frontdesk.Arrival{Visitor: darmi, Confidentiality: []domain.ConfidentialityGroup{domain.SecretTPPO}}
 	id := must(w.Arrive(w.ctx, worker, a)).ID
 	must(w.End(w.ctx, clerk, id, frontdesk.TicketEnd{State: frontdesk.Referred, To: "Rumah aman"}))
 	w.equal(w.store.Holds(table.Notes, "Rumah aman"), "true")
 	w.is(nil, w.store.View(func(tx domain.Tx) error {
-		for _, line := range must(stored.Rows[domain.Line](tx, table.Audit, domain.NodeOwner)) {
+		for _, line := range must(stored.Rows[domain.AuditEntry](tx, table.Audit, domain.NodeOwner)) {
 			if line.User == clerk.User && line.Case != "" {
 				t.Errorf("the clerk's own audit lines name the case: %+v", line)
 			}

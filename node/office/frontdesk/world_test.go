@@ -35,13 +35,13 @@ func actor(n int, role domain.Role) domain.Actor {
 // world is a counter over the real cases and permission table, with a store in memory.
 type world struct {
 	*frontdesk.Service
-	t     *testing.T
-	ctx   context.Context
-	now   time.Time
-	store *domaintest.Store
-	cases *caseload.Cases
-	waits *tasklist.Index
-	told  []string // kinds of the notices to workers
+	t         *testing.T
+	ctx       context.Context
+	now       time.Time
+	store     *domaintest.Store
+	cases     *caseload.Cases
+	taskIndex *tasklist.Index
+	told      []string // kinds of the notices to workers
 
 	requests bookedRequests
 }
@@ -50,9 +50,9 @@ type noIndex struct{ caseload.Index }
 
 func (noIndex) Put(domain.Entry) error { return nil }
 
-type caseTrail struct{ access.Trail }
+type caseTrail struct{ access.AuditTrail }
 
-func (caseTrail) OfCase(domain.CaseID, string, int) ([]domain.Line, string, error) {
+func (caseTrail) OfCase(domain.CaseID, string, int) ([]domain.AuditEntry, string, error) {
 	return nil, "", nil
 }
 
@@ -60,7 +60,7 @@ func newWorld(t *testing.T) *world {
 	w := &world{t: t, ctx: t.Context(), now: time.Date(2026, 11, 30, 9, 0, 0, 0, wib), store: &domaintest.Store{}}
 	clock := func() time.Time { return w.now }
 	base := featuretest.Base("SRK", w.store, clock)
-	base.Trail = caseTrail{access.Trail{Clock: clock}}
+	base.Trail = caseTrail{access.AuditTrail{Clock: clock}}
 	var ids atomic.Uint64
 	base.NewID = func() string { return fmt.Sprintf("%08x%024x", ids.Add(1), ids.Add(1)) }
 	w.cases = must(caseload.New(caseload.Config{
@@ -72,8 +72,8 @@ func newWorld(t *testing.T) *world {
 			return nil
 		},
 	}))
-	w.waits = tasklist.Over(w.cases)
-	w.store.Wrote = w.waits.Wrote
+	w.taskIndex = tasklist.Over(w.cases)
+	w.store.Wrote = w.taskIndex.Wrote
 	w.Service = must(frontdesk.New(frontdesk.Config{Base: base, Cases: w.cases, Requests: &w.requests}))
 	for _, a := range []domain.Actor{clerk, worker, supervisor, head} {
 		w.is(nil, w.store.Update(w.ctx, func(tx domain.Tx) error {
@@ -88,7 +88,7 @@ func newWorld(t *testing.T) *world {
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return v
 }
@@ -129,8 +129,8 @@ func (w *world) callAll() (numbers []string) {
 	}
 }
 
-func (w *world) errands(by domain.Actor) (kinds []string) {
-	for _, e := range must(w.waits.Errands(w.ctx, by, tasklist.ErrandQuery{})).Items {
+func (w *world) tasks(by domain.Actor) (kinds []string) {
+	for _, e := range must(w.taskIndex.TaskItems(w.ctx, by, tasklist.TaskQuery{})).Items {
 		if e.Kind != tasklist.DecreeMissing { // it is the end of November
 			kinds = append(kinds, e.Kind)
 		}

@@ -74,12 +74,12 @@ func handDownSigns(u Upload, rows []ImportRow) {
 	if rows[0].Sheet < len(u.Sheets) {
 		labels.ofSheet = withSigns(labels.ofSheet, signsAbove(u.Sheets[rows[0].Sheet].Name)...)
 	}
-	secrecyOf := func(r ImportRow) []string { return secrecyAbove(strings.Join(r.Cells, " ")) }
+	confidentialityOf := func(r ImportRow) []string { return confidentialityAbove(strings.Join(r.Cells, " ")) }
 	end := len(rows)
 	for ; end > 0 && rows[end-1].Aside != "" && rows[end-1].Aside != AsideSheet; end-- {
 		switch r := rows[end-1]; r.Aside {
 		case AsideRemark:
-			labels.ofSheet = withSigns(labels.ofSheet, secrecyOf(r)...)
+			labels.ofSheet = withSigns(labels.ofSheet, confidentialityOf(r)...)
 		case AsideTitle: // see outsideRows
 			labels.ofSheet = withSigns(labels.ofSheet, signsAbove(strings.Join(r.Cells, " "))...)
 		}
@@ -94,9 +94,9 @@ func handDownSigns(u Upload, rows []ImportRow) {
 		case r.Aside == AsideHeadings || r.Aside == AsideTotal || r.Aside == AsideExample:
 		case r.Aside == AsideRemark && i > 0 && rows[i-1].Aside == "" && rows[i-1].No+1 == r.No && filled(r.Cells[:min(2, len(r.Cells))]) == 0:
 			rows[i-1].Signs = withSigns(rows[i-1].Signs, signsAbove(strings.Join(r.Cells, " "))...) // its text runs on
-			labels.ofTable = withSigns(labels.ofTable, secrecyOf(*r)...)
+			labels.ofTable = withSigns(labels.ofTable, confidentialityOf(*r)...)
 			now = labels.all()
-		case r.Aside != "" && r.Aside != AsideSheet, filled(r.Cells) == 1 && len(u.Targets) > 2 && len(secrecyOf(*r)) > 0:
+		case r.Aside != "" && r.Aside != AsideSheet, filled(r.Cells) == 1 && len(u.Targets) > 2 && len(confidentialityOf(*r)) > 0:
 			labels.add(*r, i+1 < end && rows[i+1].Aside == AsideHeadings)
 			now = labels.all()
 		}

@@ -48,7 +48,7 @@ func (w *world) done(_ any, err error) {
 func (w *world) refuses(file, cause string) {
 	w.Helper()
 	_, err := w.desk.Upload(w.Context(), chief, "", "x", strings.NewReader(file))
-	if !strings.Contains(fmt.Sprint(domain.Faults(err)), cause) {
+	if !strings.Contains(fmt.Sprint(domain.FieldErrors(err)), cause) {
 		w.Errorf("want %q, got %v", cause, err)
 	}
 }
@@ -63,10 +63,10 @@ func (w *world) register(format string, id domain.CaseID) string {
 
 func (w *world) secretSiti() domain.Case {
 	c, _, _, err := w.cases.Open(w.Context(), worker, domain.Intake{
-		Urgency: domain.NotUrgent,
-		Basis:   domain.ByVitalInterest,
-		Secrecy: []domain.Secrecy{domain.SecretHIV},
-		Claims:  []domain.Claim{{Kind: domain.ClaimName, Value: "Siti", Standing: domain.Documented}},
+		Urgency:         domain.NotUrgent,
+		Basis:           domain.ByVitalInterest,
+		Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV},
+		Claims:          []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Siti", Standing: domain.Documented}},
 	})
 	w.must(err)
 	return c
@@ -109,7 +109,7 @@ func TestAnArchiveComesInAgainWhole(t *testing.T) {
 	w.put(table.FormSheets, c.ID, string(sheet.ID), sheet)
 	w.put(table.Letters, c.ID, "1", letter.Letter{ID: letter.ID(w.id()), Balai: "SRK", State: letter.Signed, Number: "7/2026", Seal: &letter.Seal{}})
 	granted := head
-	granted.Grants = domain.Secrecies
+	granted.Grants = domain.ConfidentialityGroups
 	pack := func(kind string) string {
 		var packed bytes.Buffer
 		archive, err := w.desk.Archive(ctx, granted, c.ID, kind)
@@ -139,7 +139,8 @@ func TestAnArchiveComesInAgainWhole(t *testing.T) {
 	w.must(err)
 	w.must(content.Close())
 	got := fmt.Sprint([]any{
-		b.Check(), b.Person.Name(), b.Person.Claims[0].Standing, b.Case.Basis, len(b.Case.Secrecy), b.Case.Handle == c.Handle, string(text),
+		b.Check(), b.Person.Name(), b.Person.Claims[0].Standing, b.Case.Basis, len(b.Case.Confidentiality),
+		b.Case.Handle == c.Handle, string(text),
 		b.Documents[1].Title, b.Notes[0].Text, b.Notes[0].Balai, b.Filled.Answers[0].Values, b.Care.Rows(), b.Consents[0].Valid(other.now),
 	})
 	if got != "[[] Siti documented vital interest 1 false isi surat 7/2026 Bertemu nenek. ARSIP map[bawaan.0.barang:[cincin]] 1 false]" {

@@ -8,14 +8,14 @@ func (svc *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("an import asks the use cases for each row"),
-		Handover:        feature.Nothing[feature.Handover]("an archive is made from the case as it is"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("an archive is made from the case as it is"),
-		Joined:          feature.Nothing[feature.Joined]("an uploaded row belongs to one case"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("an import asks the access check for each row"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("an import has no deadline"),
-		Retracted:       feature.Nothing[feature.Retracted]("an uploaded table stays as it came, and an archive is made anew"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("an import asks the use cases for each row"),
+		Handover:        feature.Ignore[feature.Handover]("an archive is made from the case as it is"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("an archive is made from the case as it is"),
+		Joined:          feature.Ignore[feature.Joined]("an uploaded row belongs to one case"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("an import asks the access check for each row"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("an import has no deadline"),
+		Retracted:       feature.Ignore[feature.Retracted]("an uploaded table stays as it came, and an archive is made anew"),
 	}
 }

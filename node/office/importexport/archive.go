@@ -36,7 +36,7 @@ type Archive struct {
 // same as JSON, the documents, and a manifest with the SHA-256 of each. kind is WholeCase, or
 // SubjectCopy for the person it is about.
 //
-// It is an export: the gate is asked for that and the line is in the trail
+// It is an export: the authorizer is asked for that and the line is in the trail
 // before a byte is given out. The contents of documents are read while the
 // archive is written.
 //
@@ -46,26 +46,26 @@ type Archive struct {
 // The error is Invalid for an unknown kind, NotFound or Forbidden.
 func (svc *Service) Archive(ctx context.Context, by domain.Actor, id domain.CaseID, kind string) (Archive, error) {
 	if kind != WholeCase && kind != SubjectCopy {
-		return Archive{}, domain.Faulty(domain.Fault{Field: "kind", Words: "must be whole or subject"})
+		return Archive{}, domain.Faulty(domain.FieldError{Field: "kind", Words: "must be whole or subject"})
 	}
 	var b caseload.Bundle
 	// What is of a secrecy group needs its grant, also where the case as a whole does not.
-	closed := func(g domain.Secrecy) bool {
+	closed := func(g domain.ConfidentialityGroup) bool {
 		return g != "" && !slices.Contains(by.Grants, g) && b.Case.Lead != by.User
 	}
-	err := svc.cfg.ReadVia(ctx, by, domain.Export, "archive "+kind, func(r *domain.Reader) error {
+	err := svc.cfg.ReadVia(ctx, by, domain.Export, "archive "+kind, func(r *domain.GuardedTx) error {
 		if err := openToTake(r, by, id, kind); err != nil {
 			return err
 		}
-		release, err := svc.releaseArchive(r, by, id, kind)
+		permit, err := svc.releaseArchive(r, by, id, kind)
 		if err == nil {
-			b, err = svc.cfg.ExportCase(r, release)
+			b, err = svc.cfg.ExportCase(r, permit)
 		}
 		if err == nil {
-			b, err = b.WithVisibleLetters(r, svc.cfg.Gate, by)
+			b, err = b.WithVisibleLetters(r, svc.cfg.Authorizer, by)
 		}
 		if err == nil {
-			b, err = b.WithOpenAnswers(r, func(g domain.Secrecy) bool { return !closed(g) })
+			b, err = b.WithOpenAnswers(r, func(g domain.ConfidentialityGroup) bool { return !closed(g) })
 		}
 		return err
 	})

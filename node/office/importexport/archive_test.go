@@ -43,7 +43,7 @@ func TestArchive(t *testing.T) {
 	w := newWorld(t)
 	c, _, _, err := w.cases.Open(t.Context(), worker, domain.Intake{
 		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Unit: "anak",
-		Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Siti <script>alert(1)</script>", Standing: domain.Stated}},
+		Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Siti <script>alert(1)</script>", Standing: domain.Stated}},
 	})
 	w.must(err)
 	for _, n := range []domain.Note{{Kind: "visit", Text: "Bertemu nenek."}, {Kind: "visit", Text: "Rahasia paman.", Confidential: true}} {
@@ -112,8 +112,9 @@ func TestArchive(t *testing.T) {
 // it was asked for, and nothing else.
 func TestTheOfficerTakesTheCopyForThePerson(t *testing.T) {
 	w := newWorld(t)
-	open := func(groups ...domain.Secrecy) domain.Case {
-		c, _, _, err := w.cases.Open(t.Context(), worker, domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Secrecy: groups})
+	open := func(groups ...domain.ConfidentialityGroup) domain.Case {
+		c, _, _, err := w.cases.Open(t.Context(), worker,
+			domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Confidentiality: groups})
 		w.must(err)
 		return c
 	}
@@ -156,11 +157,11 @@ func TestTheOfficerTakesTheCopyForThePerson(t *testing.T) {
 func TestArchiveIsAnExport(t *testing.T) {
 	w := newWorld(t)
 	c, _, _, err := w.cases.Open(t.Context(), worker, domain.Intake{
-		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Secrecy: []domain.Secrecy{domain.SecretHIV},
+		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV},
 	})
 	w.must(err)
 	granted, unproven := head, head
-	granted.Grants = []domain.Secrecy{domain.SecretHIV}
+	granted.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	unproven.StepUp, unproven.Grants = false, granted.Grants
 	for name, by := range map[string]domain.Actor{"no step-up": unproven, "worker": worker} {
 		if _, err := w.desk.Archive(t.Context(), by, c.ID, importexport.WholeCase); !isKind(err, domain.Forbidden) {
@@ -187,7 +188,7 @@ func TestArchiveIsAnExport(t *testing.T) {
 	done, denied := 0, 0
 	w.must(w.db.View(func(tx domain.Tx) error {
 		return tx.Each(table.Audit, domain.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var l domain.Line
+			var l domain.AuditEntry
 			err := decode(&l)
 			if l.What == "archive whole" && l.Outcome == "done" {
 				done++

@@ -18,7 +18,7 @@ func TestTheArchiveHasEachDayInTheZoneOfTheBalai(t *testing.T) {
 	w.now = time.Date(2026, 11, 23, 5, 30, 0, 0, w.now.Location()) // in UTC it is still the 22nd
 	c, _, _, err := w.cases.Open(t.Context(), worker, domain.Intake{
 		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Unit: "anak",
-		Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Siti Contoh", Standing: domain.Stated}},
+		Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Siti Contoh", Standing: domain.Stated}},
 	})
 	w.must(err)
 	now := w.now.UTC()

@@ -87,7 +87,9 @@ func (svc *Service) archiveTable(a *unpackedArchive, content []byte) (parsedTabl
 		return parsedTable{}, err
 	}
 	s := feedSheet(Feed{Balai: a.Balai, People: []FeedPerson{svc.feedPersonOf(a.Bundle)}}, true)
-	row := ImportRow{No: 1, File: &RowFile{Size: len(content), Digest: digestOf(content), Secrecy: *a.Summary(svc.now()).Secrecy}}
+	row := ImportRow{
+		No: 1, File: &RowFile{Size: len(content), Digest: digestOf(content), Confidentiality: *a.Summary(svc.now()).Confidentiality},
+	}
 	for _, cell := range s.Rows[0] {
 		row.Cells = append(row.Cells, cell.Text)
 	}
@@ -106,7 +108,7 @@ func (r *rowReader) markArchive() {
 	r.faults, r.doubts, r.unlisted, r.column = nil, nil, nil, -1
 	r.doubt("an archive opens a new case with its whole file; if another balai still serves the person, ask for a handover instead")
 	if r.row.File != nil {
-		r.legacy.Intake.Secrecy = r.row.File.Secrecy
+		r.legacy.Intake.Confidentiality = r.row.File.Confidentiality
 	}
 }
 

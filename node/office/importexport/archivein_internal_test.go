@@ -30,7 +30,7 @@ func FuzzOwnFiles(f *testing.F) {
 		_, asArchive := unpackArchive(packed.Bytes())
 		_, asRegister := decode(raw, headingGuesser{kind: OfPeople})
 		for _, err := range []error{asArchive, asRegister} {
-			if err != nil && len(domain.Faults(err)) == 0 {
+			if err != nil && len(domain.FieldErrors(err)) == 0 {
 				t.Errorf("a refusal without a cause: %v", err)
 			}
 		}

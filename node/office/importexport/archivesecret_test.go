@@ -16,7 +16,7 @@ import (
 func (w *world) ordinaryCase() domain.Case {
 	c, _, _, err := w.cases.Open(w.Context(), worker, domain.Intake{
 		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Unit: "anak",
-		Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Siti", Standing: domain.Stated}},
+		Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Siti", Standing: domain.Stated}},
 	})
 	w.must(err)
 	return c
@@ -33,13 +33,17 @@ func TestAnArchiveKeepsWhatIsPrivateOfADanger(t *testing.T) {
 	for _, e := range []danger.Entry{
 		{Handled: &danger.Handled{Incident: w.id(), Done: "#open"}},
 		{Handled: &danger.Handled{Incident: w.id(), Done: "#confidential", Private: true}},
-		{Lowered: &danger.Lowering{Signs: []string{w.id()}, Reason: danger.Slip, Words: "#lowered"}, Secrecy: domain.SecretTPPO},
-		{Raised: &danger.Sign{ID: w.id(), Kind: danger.Threat, Since: w.now, Balai: "SRK", Section: "#raised", Secrecy: domain.SecretTPPO}},
+		{Lowered: &danger.Lowering{Signs: []string{w.id()}, Reason: danger.Slip, Words: "#lowered"}, Confidentiality: domain.SecretTPPO},
+		{
+			Raised: &danger.Sign{
+				ID: w.id(), Kind: danger.Threat, Since: w.now, Balai: "SRK", Section: "#raised", Confidentiality: domain.SecretTPPO,
+			},
+		},
 	} {
 		keep(w, table.Dangers, c.ID, e)
 	}
 	granted := head
-	granted.Grants = domain.Secrecies
+	granted.Grants = domain.ConfidentialityGroups
 	for want, files := range map[string]map[string]string{
 		"#open #confidential":                  w.archive(head, c.ID, importexport.WholeCase),
 		"#open":                                w.archive(head, c.ID, importexport.SubjectCopy),
@@ -56,7 +60,7 @@ func TestAnArchiveKeepsWhatIsPrivateOfADanger(t *testing.T) {
 func TestAnArchiveComesInWithWhoAskedAndWithADeath(t *testing.T) {
 	w := newWorld(t)
 	c := w.ordinaryCase()
-	keep(w, table.Circle, c.ID, care.Someone{Came: care.ByRequest, Office: "Bu Tetangga"})
+	keep(w, table.Circle, c.ID, care.RelatedPerson{Came: care.ByRequest, Office: "Bu Tetangga"})
 	w.done(w.cases.RecordDeath(t.Context(), worker, c.ID, caseload.DeathReport{Day: domain.DayOf(w.now)}))
 	var packed bytes.Buffer
 	archive, err := w.desk.Archive(t.Context(), head, c.ID, importexport.WholeCase)

@@ -29,9 +29,9 @@ func (r *rowReader) readBirth(s string) {
 		return
 	}
 	if place != "" {
-		r.claim(domain.ClaimBirthplace, singleSpaced(place), domain.Stated)
+		r.claim(domain.DetailBirthplace, singleSpaced(place), domain.Stated)
 	}
-	p := domain.Person{Claims: []domain.Claim{{Kind: domain.ClaimBorn, Value: value}}}
+	p := domain.Person{Claims: []domain.IdentityDetail{{Kind: domain.DetailBorn, Value: value}}}
 	year, future := domain.BirthYear(value[:4]), p.BornAfter(domain.DayOf(r.today))
 	switch {
 	case future && year > r.today.Year() && year < 2100 && !rough: // Excel makes 2029 of 12/8/29
@@ -49,7 +49,7 @@ func (r *rowReader) readBirth(s string) {
 	if rough {
 		standing = domain.Estimated
 	}
-	r.claim(domain.ClaimBorn, value, standing)
+	r.claim(domain.DetailBorn, value, standing)
 }
 
 var roughly = regexp.MustCompile(`(?i)^(±|\+/?-|~|sekitar|kira.kira|kurang lebih|perkiraan) *`)
@@ -176,7 +176,7 @@ func (r *rowReader) readAge() {
 	case !known && !hasLetter(s) && least > 7*12 && slices.Contains(r.legacy.Intake.PPKS, "01"):
 		r.noteAndMark("is too high for a child under five; it may be in months")
 	case !known:
-		r.claim(domain.ClaimBorn, fmt.Sprintf("%d..%d", first, last), domain.Estimated)
+		r.claim(domain.DetailBorn, fmt.Sprintf("%d..%d", first, last), domain.Estimated)
 	case born.First.Year() > last+1 || born.Last.Year() < first-1 && !r.legacy.Intake.At.IsZero():
 		r.noteAndMark("does not fit the birth date")
 	}
@@ -185,14 +185,14 @@ func (r *rowReader) readAge() {
 // compareWithNIK marks a birth date or a sex that the NIK or the category contradicts.
 func (r *rowReader) compareWithNIK() {
 	p := r.person()
-	facts := domain.Facts{Today: r.today, Born: p.Value(domain.ClaimBorn), Sex: p.Value(domain.ClaimSex)}
+	facts := domain.Facts{Today: r.today, Born: p.Value(domain.DetailBorn), Sex: p.Value(domain.DetailSex)}
 	day, month := dayAndMonth(facts.Born)
 	for _, w := range r.nik.Doubts(facts) {
 		if r.seek(Target(strings.TrimPrefix(w.Code, "nik "))); r.column < 0 {
 			r.seek("nik")
 		}
 		switch {
-		case w.Code == "nik serial" && len(p.Value(domain.ClaimNIK)) < 16: // marked as rounded already
+		case w.Code == "nik serial" && len(p.Value(domain.DetailNIK)) < 16: // marked as rounded already
 		case w.Code == "nik born" && day != month && nikHasDay(r.nik, month, day):
 			r.doubts = slices.DeleteFunc(r.doubts, func(d CellFault) bool { return d.Column == r.column })
 			r.doubt("has day and month swapped against the NIK")

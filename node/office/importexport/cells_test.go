@@ -67,7 +67,7 @@ func read(t importexport.Target, cell string, rounded bool) (caseload.Legacy, []
 
 func TestReadCells(t *testing.T) {
 	note := func(l caseload.Legacy) string { return l.Note }
-	claim := func(kind domain.ClaimKind) func(caseload.Legacy) string {
+	claim := func(kind domain.DetailKind) func(caseload.Legacy) string {
 		return func(l caseload.Legacy) string { return domain.Person{Claims: l.Intake.Claims}.Value(kind) }
 	}
 	tests := map[string]struct {
@@ -78,27 +78,27 @@ func TestReadCells(t *testing.T) {
 		want    string
 		doubts  int
 	}{
-		"the name":                {"", "", false, claim(domain.ClaimName), "Siti Invensi", 0},
-		"a NIK":                   {"nik", "3372 0457 0890 0001", false, claim(domain.ClaimNIK), "3372045708900001", 0},
-		"a NIK with apostrophe":   {"nik", "'3372045708900001", false, claim(domain.ClaimNIK), "3372045708900001", 0},
-		"a destroyed NIK":         {"nik", "3,37204E+15", false, claim(domain.ClaimNIK), "", 1},
+		"the name":                {"", "", false, claim(domain.DetailName), "Siti Invensi", 0},
+		"a NIK":                   {"nik", "3372 0457 0890 0001", false, claim(domain.DetailNIK), "3372045708900001", 0},
+		"a NIK with apostrophe":   {"nik", "'3372045708900001", false, claim(domain.DetailNIK), "3372045708900001", 0},
+		"a destroyed NIK":         {"nik", "3,37204E+15", false, claim(domain.DetailNIK), "", 1},
 		"a destroyed NIK is told": {"nik", "3.37204E+15", false, func(l caseload.Legacy) string { return l.Note }, "Kolom rusak oleh lembar kerja: 3.37204E+15", 1},
-		"a rounded NIK":           {"nik", "3372045708900000", true, claim(domain.ClaimNIK), "337204570890000", 1},
-		"a short NIK":             {"nik", "33720457", false, claim(domain.ClaimNIK), "33720457", 1},
-		"no NIK":                  {"nik", "0", false, claim(domain.ClaimNIK), "", 0},
-		"a dash":                  {"nik", "-", false, claim(domain.ClaimNIK), "", 0},
+		"a rounded NIK":           {"nik", "3372045708900000", true, claim(domain.DetailNIK), "337204570890000", 1},
+		"a short NIK":             {"nik", "33720457", false, claim(domain.DetailNIK), "33720457", 1},
+		"no NIK":                  {"nik", "0", false, claim(domain.DetailNIK), "", 0},
+		"a dash":                  {"nik", "-", false, claim(domain.DetailNIK), "", 0},
 		"letters for a NIK":       {"nik", "belum punya", false, note, "Kolom: belum punya", 0},
-		"zeros lost":              {"bpjs", "1234567890", false, claim(domain.ClaimBPJS), "0001234567890", 1},
-		"a phone":                 {"phone", "81234567", false, claim(domain.ClaimPhone), "081234567", 0},
-		"a region":                {"region", "3372", false, claim(domain.ClaimRegion), "33.72", 0},
-		"a place that is several": {"region", "Bekasi", false, claim(domain.ClaimDomicile), "Bekasi", 1},
+		"zeros lost":              {"bpjs", "1234567890", false, claim(domain.DetailBPJS), "0001234567890", 1},
+		"a phone":                 {"phone", "81234567", false, claim(domain.DetailPhone), "081234567", 0},
+		"a region":                {"region", "3372", false, claim(domain.DetailRegion), "33.72", 0},
+		"a place that is several": {"region", "Bekasi", false, claim(domain.DetailDomicile), "Bekasi", 1},
 		"born tomorrow":           {"born", "23-11-2026", false, note, "Kolom: 23-11-2026", 1},
-		"born long ago":           {"born", "01-01-1890", false, claim(domain.ClaimBorn), "1890-01-01", 1},
-		"a woman":                 {"sex", "Perempuan", false, claim(domain.ClaimSex), "P", 0},
-		"a man":                   {"sex", "Laki-laki", false, claim(domain.ClaimSex), "L", 0},
+		"born long ago":           {"born", "01-01-1890", false, claim(domain.DetailBorn), "1890-01-01", 1},
+		"a woman":                 {"sex", "Perempuan", false, claim(domain.DetailSex), "P", 0},
+		"a man":                   {"sex", "Laki-laki", false, claim(domain.DetailSex), "L", 0},
 		"neither":                 {"sex", "x", false, note, "Kolom: x", 1},
-		"place and day":           {"born", "Surakarta, 17-08-1990", false, claim(domain.ClaimBirthplace), "Surakarta", 0},
-		"an age":                  {"age", "36 th", false, claim(domain.ClaimBorn), "1989..1990", 0},
+		"place and day":           {"born", "Surakarta, 17-08-1990", false, claim(domain.DetailBirthplace), "Surakarta", 0},
+		"an age":                  {"age", "36 th", false, claim(domain.DetailBorn), "1989..1990", 0},
 		"no age":                  {"age", "tua", false, note, "Kolom: tua", 1},
 		"categories":              {"ppks", "5; Anak telantar", false, func(l caseload.Legacy) string { return strings.Join(l.Intake.PPKS, " ") }, "05 02", 0},
 		"no category":             {"ppks", "33", false, note, "Kolom: 33", 1},

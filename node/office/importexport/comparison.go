@@ -43,9 +43,9 @@ func (svc *Service) uploaderOf(tx domain.Tx, u Upload) (by domain.Actor, err err
 }
 
 // searchedClaims are those that the search for duplicates compares.
-var searchedClaims = []domain.ClaimKind{
-	domain.ClaimName, domain.ClaimAlias, domain.ClaimNIK, domain.ClaimBorn, domain.ClaimSex, domain.ClaimMother,
-	domain.ClaimRegion,
+var searchedClaims = []domain.DetailKind{
+	domain.DetailName, domain.DetailAlias, domain.DetailNIK, domain.DetailBorn, domain.DetailSex, domain.DetailMother,
+	domain.DetailRegion,
 }
 
 func (svc *Service) compare(tx domain.Tx, reader *tableReader, rows []ImportRow) (*comparison, error) {
@@ -69,14 +69,14 @@ func (svc *Service) compare(tx domain.Tx, reader *tableReader, rows []ImportRow)
 		p := read.person()
 		c.ungranted[r.No] = lacksAny(uploader, read.legacy.Intake.Case().Groups())
 		c.rows = append(c.rows, rowmatch.Row{
-			No: r.No, Identity: read.identity(), Spelling: p.Value(domain.ClaimName), Stay: read.stayOf(), Answer: answers[r.No],
+			No: r.No, Identity: read.identity(), Spelling: p.Value(domain.DetailName), Stay: read.stayOf(), Answer: answers[r.No],
 		})
-		searched := slices.DeleteFunc(p.Claims, func(claim domain.Claim) bool { return !slices.Contains(searchedClaims, claim.Kind) })
+		searched := slices.DeleteFunc(p.Claims, func(claim domain.IdentityDetail) bool { return !slices.Contains(searchedClaims, claim.Kind) })
 		people[r.No] = domain.Person{Claims: slices.Clone(searched)}
 	}
 	uploader.Roles = reader.Worker.Actor().Roles // the uploader may have left since
 	c.cases = &knownCases{
-		zone: svc.cfg.Zone, gate: svc.cfg.Gate, uploader: uploader, matters: rowmatch.Concerning(c.rows),
+		zone: svc.cfg.Zone, authorizer: svc.cfg.Authorizer, uploader: uploader, matters: rowmatch.Concerning(c.rows),
 		all: map[domain.CaseID]knownCase{}, own: map[domain.CaseID]bool{}, changed: true,
 	}
 	if err := c.catchUp(tx); err != nil {

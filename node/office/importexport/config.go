@@ -20,19 +20,19 @@ import (
 // one.
 type Cases interface {
 	// Enter opens a case that was begun elsewhere, inside a transaction.
-	Enter(tx domain.Tx, by domain.Actor, l caseload.Legacy) (domain.Case, caseload.Mark, error)
+	Enter(tx domain.Tx, by domain.Actor, l caseload.Legacy) (domain.Case, caseload.VersionStamp, error)
 	StoreArchived(context.Context, caseload.Bundle, [][]byte) (caseload.Archived, error)
-	EnterArchived(domain.Tx, domain.Actor, caseload.Archived, domain.Intake) (domain.Case, caseload.Mark, error)
+	EnterArchived(domain.Tx, domain.Actor, caseload.Archived, domain.Intake) (domain.Case, caseload.VersionStamp, error)
 	// Withdraw takes an entered case back if nobody has touched it; why says
 	// why it stays.
-	Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark caseload.Mark) (why string, err error)
+	Withdraw(tx domain.Tx, by domain.Actor, id domain.CaseID, mark caseload.VersionStamp) (why string, err error)
 
 	RegisterImport() *registerimport.Service
 	FindCard(tx domain.Tx, by domain.Actor, id domain.CaseID) (domain.Card, error)
 	ReportDouble(tx domain.Tx, older, newer domain.CaseID) error
 
 	// These do the same for beds, goals and documents. Each Withdraw takes the receipt of its Enter.
-	EnterBeds(domain.Tx, care.House) (receipt []string, err error)
+	EnterBeds(domain.Tx, care.Dormitory) (receipt []string, err error)
 	WithdrawBeds(tx domain.Tx, receipt []string) error
 	EnterGoal(domain.Tx, domain.Actor, domain.CaseID, care.Goal) (number string, receipt []string, err error)
 	WithdrawGoal(tx domain.Tx, by domain.Actor, id domain.CaseID, receipt []string) error
@@ -53,9 +53,9 @@ type Config struct {
 	feature.Base
 	Cases           Cases
 	Files           Files
-	FindDuplicates  func(p domain.Person, limit int) []caseload.Match            // who may be registered as p already
-	RemoveFromIndex func(domain.CaseID)                                          // takes a case out of the index
-	ExportCase      func(domain.Tx, disclosure.Release) (caseload.Bundle, error) // all that is kept of a case
+	FindDuplicates  func(p domain.Person, limit int) []caseload.Match                     // who may be registered as p already
+	RemoveFromIndex func(domain.CaseID)                                                   // takes a case out of the index
+	ExportCase      func(domain.Tx, disclosure.DisclosurePermit) (caseload.Bundle, error) // all that is kept of a case
 	// BalaiName is for the page of an archive; nil shows codes.
 	BalaiName func(domain.BalaiCode) string
 	// Report returns the report of a month, as outsiders may see it if outside, and ServedCases whom it
@@ -102,4 +102,4 @@ func New(c Config) (*Service, error) {
 func (svc *Service) now() time.Time { return svc.cfg.Clock().UTC().Round(0) }
 
 // wake tells Run that there is work.
-func (svc *Service) wake() { loop.Ring(svc.bell) }
+func (svc *Service) wake() { loop.Wake(svc.bell) }

@@ -111,13 +111,13 @@ func (c *contradictions) add(r *rowReader) {
 	if isChild {
 		c.adultNIK.add(then-nikYear > oldestChild)
 	}
-	if sex := p.Value(domain.ClaimSex); sex == "L" || sex == "P" {
+	if sex := p.Value(domain.DetailSex); sex == "L" || sex == "P" {
 		c.nikAndSex.add(sex != r.nik.Sex())
 	}
 	if hasBirth {
 		c.birthBeforeNIK.add(born.Last.Year()+generation <= nikYear && nikYear-born.Last.Year() < 100-generation)
 	}
-	if day, month := dayAndMonth(p.Value(domain.ClaimBorn)); day > 0 {
+	if day, month := dayAndMonth(p.Value(domain.DetailBorn)); day > 0 {
 		isSameDay := nikHasDay(r.nik, day, month) || nikHasDay(r.nik, month, day)
 		c.nikAndBirth.add(born.First.Year()%100 != digits && (!isSameDay || nikYear+generation <= born.First.Year()))
 	} else if hasBirth {

@@ -25,7 +25,7 @@ func checkKind(kind string) error {
 // Template returns an empty workbook for a kind of import. Its columns are text, so that no NIK is rounded, and a
 // second sheet says what they take. The error is Invalid or Forbidden.
 func (svc *Service) Template(ctx context.Context, by domain.Actor, kind string, l domain.Language) (paging.File, error) {
-	err := svc.cfg.Read(ctx, by, domain.PrepareImport, "imports", func(*domain.Reader) error { return checkKind(kind) })
+	err := svc.cfg.Read(ctx, by, domain.PrepareImport, "imports", func(*domain.GuardedTx) error { return checkKind(kind) })
 	if err != nil {
 		return paging.File{}, err
 	}
@@ -61,7 +61,7 @@ func (u Upload) HasCorrections() bool {
 func (svc *Service) Corrections(ctx context.Context, by domain.Actor, id ImportID, l domain.Language) (paging.File, error) {
 	var u Upload
 	var rows []ImportRow
-	err := svc.cfg.Read(ctx, by, domain.PrepareImport, "import rows", func(tx *domain.Reader) (err error) {
+	err := svc.cfg.Read(ctx, by, domain.PrepareImport, "import rows", func(tx *domain.GuardedTx) (err error) {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
 		}
@@ -116,7 +116,7 @@ func (u Upload) saidAbove(r ImportRow) string {
 	var words []string
 	answer, _ := u.answerTo(keySecretTitle)
 	for _, s := range r.Signs {
-		if !isSecrecy(s) || answer != answerNo {
+		if !isConfidentiality(s) || answer != answerNo {
 			words = append(words, cmp.Or(signWording[s], s))
 		}
 	}

@@ -319,5 +319,5 @@ func (u *Upload) judgeRows(rows []ImportRow, today time.Time) {
 }
 
 func fileFault(words string) error {
-	return domain.Faulty(domain.Fault{Field: "file", Words: words})
+	return domain.Faulty(domain.FieldError{Field: "file", Words: words})
 }

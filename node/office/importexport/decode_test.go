@@ -65,7 +65,7 @@ func TestAFileInACodePageIsRefusedWithItsFirstBadRow(t *testing.T) {
 		"a PDF":                   {"%PDF-1.7\n%\xe2\xe3", domain.Indonesian.Words(noTable)},
 	} {
 		_, _, err := importexport.Decode([]byte(tt.file))
-		faults := domain.SayFaults(domain.Indonesian, err)
+		faults := domain.SayFieldErrors(domain.Indonesian, err)
 		if len(faults) != 1 || !strings.Contains(faults[0].Words, tt.want) {
 			t.Errorf("%s: got %v, want %q", name, faults, tt.want)
 		}
@@ -88,7 +88,7 @@ func TestDecodeRefuses(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			_, _, err := importexport.Decode(file)
-			if len(domain.Faults(err)) != 1 || domain.Faults(err)[0].Field != "file" {
+			if len(domain.FieldErrors(err)) != 1 || domain.FieldErrors(err)[0].Field != "file" {
 				t.Errorf("got %v", err)
 			}
 		})
@@ -173,7 +173,7 @@ func FuzzDecode(f *testing.F) {
 	f.Fuzz(func(t *testing.T, file []byte) {
 		headings, rows, err := importexport.Decode(file)
 		if err != nil {
-			if len(domain.Faults(err)) == 0 {
+			if len(domain.FieldErrors(err)) == 0 {
 				t.Fatalf("an error that nobody can read: %v", err)
 			}
 			return

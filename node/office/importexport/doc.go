@@ -6,6 +6,6 @@
 // death and leaving wherever they stand.
 //
 // A table that was uploaded is encrypted under a key of its own until it is
-// thrown away. The room does not know how cases are opened or stored: it meets
+// thrown away. The feature does not know how cases are opened or stored: it meets
 // the use cases through the small interfaces of Config.
 package importexport

@@ -27,7 +27,7 @@ type dryRun struct {
 	forecast ImportForecast
 	people   knownPeople
 
-	houses      map[string][]*houseWithRoom // by bareHouseName
+	houses      map[string][]*dormitoryWithRoom // by bareDormitoryName
 	houseColumn int
 }
 
@@ -152,7 +152,7 @@ func (d *dryRun) loadExisting(tx domain.Tx, rows []ImportRow) error {
 		}
 		d.people = newKnownPeople(d.svc, c, d.by)
 	}
-	return d.loadHouses(tx)
+	return d.loadDormitories(tx)
 }
 
 // noteKeys notes the double keys of the rows of a case, or of the node.
@@ -170,7 +170,7 @@ func noteKeys[T any](d *dryRun, tx domain.Tx, t table.Name, of domain.CaseID, ke
 func (r *rowReader) caseKeys() [3]string { return caseKeysOf(r.seek("case"), r.person()) }
 
 func caseKeysOf(number string, p domain.Person) [3]string {
-	return [3]string{foldKey(number), foldKey(p.Value(domain.ClaimNIK)), foldKey(p.Value(domain.ClaimName))}
+	return [3]string{foldKey(number), foldKey(p.Value(domain.DetailNIK)), foldKey(p.Value(domain.DetailName))}
 }
 
 // loadCases finds the open cases that rows name. Secret ones count, too: else their papers
@@ -232,7 +232,7 @@ func (d *dryRun) checkRow(tx domain.Tx, r *ImportRow) (err error) {
 		d.forecast.add(read)
 	}
 	if r.State == RowGood || r.Known == "" {
-		r.House = d.findHouse(read, r.State == RowGood)
+		r.House = d.findDormitory(read, r.State == RowGood)
 	}
 	if r.Doubts = read.doubts; r.State == RowDouble {
 		r.withdrawPromises()
@@ -270,7 +270,7 @@ func (svc *Service) visibleMatches(tx domain.Tx, by domain.Actor, p domain.Perso
 		if err != nil && !errors.Is(err, domain.NotFound) {
 			return nil, err
 		}
-		if err == nil && c.May(tx, svc.cfg.Gate, by, domain.Find) == nil {
+		if err == nil && c.May(tx, svc.cfg.Authorizer, by, domain.Find) == nil {
 			out = append(out, m)
 		}
 	}
@@ -299,7 +299,7 @@ func (d *dryRun) findCase(tx domain.Tx, r *rowReader) (domain.CaseID, error) {
 	}
 	c, err := domain.CaseOf(tx, found[0])
 	if err == nil {
-		err = d.svc.cfg.Gate.Check(tx, d.by, rightOf[r.Kind], &c)
+		err = d.svc.cfg.Authorizer.Check(tx, d.by, rightOf[r.Kind], &c)
 	}
 	if isRefusal(err) {
 		_, words := domain.Explain(err)

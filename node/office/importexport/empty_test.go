@@ -48,7 +48,7 @@ func TestATickUnderAConfidentialCategoryMakesTheCaseConfidential(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	rows := w.rows(w.start(w.upload("Nama;Lansia;ODHA\nKarto;v;\nAndi;;v\n"), importexport.RunChoice{}), importexport.RowOpened)
-	if a, b := w.file(rows[0].Case).Case, w.file(rows[1].Case).Case; fmt.Sprint(a.Secrecy, b.Secrecy) != "[] [HIV]" {
-		t.Errorf("opened with %v and %v", a.Secrecy, b.Secrecy)
+	if a, b := w.file(rows[0].Case).Case, w.file(rows[1].Case).Case; fmt.Sprint(a.Confidentiality, b.Confidentiality) != "[] [HIV]" {
+		t.Errorf("opened with %v and %v", a.Confidentiality, b.Confidentiality)
 	}
 }

@@ -40,7 +40,7 @@ func (svc *Service) enterRow(tx domain.Tx, by domain.Actor, read *rowReader, r *
 	case OfProgrammes:
 		return svc.enterOutcomes(tx, by, record.outcomes, r)
 	case OfPartners, OfStaff, OfHouses:
-		if err := svc.cfg.Gate.Check(tx, by, rightOf[read.Kind], nil); err != nil {
+		if err := svc.cfg.Authorizer.Check(tx, by, rightOf[read.Kind], nil); err != nil {
 			return err
 		}
 	}
@@ -54,7 +54,7 @@ func (svc *Service) enterRow(tx domain.Tx, by domain.Actor, read *rowReader, r *
 		r.Number, r.Made = record.staff.Name, []string{id}
 	case OfHouses:
 		// The ID tells later rows of this import, and its undoing, that the house is their own.
-		sum := sha256.Sum256([]byte(string(read.ID) + houseKey(record.house)))
+		sum := sha256.Sum256([]byte(string(read.ID) + dormitoryKey(record.house)))
 		record.house.ID, r.Number = care.ID(hex.EncodeToString(sum[:16])), record.house.Name
 		r.Made, err = svc.cfg.Cases.EnterBeds(tx, record.house)
 	default:
@@ -67,7 +67,7 @@ func (svc *Service) enterRow(tx domain.Tx, by domain.Actor, read *rowReader, r *
 	return err
 }
 
-func (svc *Service) enterPerson(tx domain.Tx, by domain.Actor, read *rowReader) (domain.Case, caseload.Mark, error) {
+func (svc *Service) enterPerson(tx domain.Tx, by domain.Actor, read *rowReader) (domain.Case, caseload.VersionStamp, error) {
 	l := read.legacy
 	if read.Format.Type == formatArchive {
 		return svc.cfg.Cases.EnterArchived(tx, by, read.record.archive, l.Intake)
@@ -78,7 +78,7 @@ func (svc *Service) enterPerson(tx domain.Tx, by domain.Actor, read *rowReader) 
 	if read.row.Known == knownAgain {
 		former, err := caseOfKnown(tx, read.ID, read.row)
 		if err != nil {
-			return domain.Case{}, caseload.Mark{}, err
+			return domain.Case{}, caseload.VersionStamp{}, err
 		}
 		if former != "" && svc.may(tx, by, domain.ReadCase, former) { // otherwise the search for duplicates finds the two
 			l.Intake.Again = former

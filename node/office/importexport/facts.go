@@ -20,7 +20,7 @@ func (r *rowReader) factsOf(isExported bool) []registerimport.Fact {
 	return slices.DeleteFunc(facts, func(f registerimport.Fact) bool {
 		heading := foldWords(f.Label)
 		if f.Claim.Kind != "" {
-			return isAddressPart(heading) || f.Claim.Kind == domain.ClaimRegion
+			return isAddressPart(heading) || f.Claim.Kind == domain.DetailRegion
 		}
 		isField := f.Allergy || f.Leaving != "" || f.Group != ""
 		return !isField && !addedToExports.any(heading)

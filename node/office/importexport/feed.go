@@ -31,7 +31,7 @@ type FeedOrder struct {
 }
 
 // Check returns what is wrong with o. Figures need no basis: they name nobody.
-func (o FeedOrder) Check() []domain.Fault {
+func (o FeedOrder) Check() []domain.FieldError {
 	var f domain.Checker
 	f = append(f, o.Month.Check()...)
 	f.OneOf("format", o.Format, "csv", "plain", "json")
@@ -159,8 +159,8 @@ func (svc *Service) feedValues(ctx context.Context, by domain.Actor, month repor
 
 func (svc *Service) feedPeople(ctx context.Context, by domain.Actor, o FeedOrder) ([]FeedPerson, error) {
 	what := "register " + string(o.Month)
-	out, lines := []FeedPerson{}, []domain.Line(nil)
-	err := svc.cfg.Read(ctx, by, domain.FeedRegister, what, func(r *domain.Reader) error {
+	out, lines := []FeedPerson{}, []domain.AuditEntry(nil)
+	err := svc.cfg.Read(ctx, by, domain.FeedRegister, what, func(r *domain.GuardedTx) error {
 		r.Line.Why = o.Basis + ": " + o.Reason
 		ids, err := svc.cfg.ServedCases(r, o.Month)
 		for _, id := range ids {
@@ -183,16 +183,16 @@ func (svc *Service) feedPeople(ctx context.Context, by domain.Actor, o FeedOrder
 }
 
 // fileForRegister returns the file of a case, unless it stays here or was erased.
-func (svc *Service) fileForRegister(r *domain.Reader, id domain.CaseID) (b caseload.Bundle, leaves bool, err error) {
+func (svc *Service) fileForRegister(r *domain.GuardedTx, id domain.CaseID) (b caseload.Bundle, leaves bool, err error) {
 	if _, listed, err := r.Listed(domain.Export, id); !listed {
 		return b, false, err
 	}
-	release, err := disclosure.MayLeave(r, id, disclosure.Register(), svc.now())
+	permit, err := disclosure.AuthorizeDisclosure(r, id, disclosure.Register(), svc.now())
 	if errors.Is(err, domain.Forbidden) {
 		return b, false, nil
 	}
 	if err == nil {
-		b, err = svc.cfg.ExportCase(r, release)
+		b, err = svc.cfg.ExportCase(r, permit)
 	}
 	return b, err == nil, err
 }
@@ -202,10 +202,10 @@ func (svc *Service) feedPersonOf(b caseload.Bundle) FeedPerson {
 	return FeedPerson{
 		Number:  c.Number,
 		Name:    p.Name(),
-		NIK:     p.Value(domain.ClaimNIK),
-		Sex:     p.Value(domain.ClaimSex),
-		Born:    p.Value(domain.ClaimBorn),
-		Region:  p.Value(domain.ClaimRegion),
+		NIK:     p.Value(domain.DetailNIK),
+		Sex:     p.Value(domain.DetailSex),
+		Born:    p.Value(domain.DetailBorn),
+		Region:  p.Value(domain.DetailRegion),
 		Cluster: c.EffectiveCluster(),
 		PPKS:    c.PPKS,
 		Ragam:   c.Ragam,

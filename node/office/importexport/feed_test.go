@@ -41,8 +41,9 @@ func TestARegisterIsFedWithPeople(t *testing.T) {
 	w := newWorld(t)
 	open := func(name string, in domain.Intake) domain.CaseID {
 		in.Urgency, in.Basis = domain.NotUrgent, domain.ByPublicTask
-		in.Claims = []domain.Claim{
-			{Kind: domain.ClaimName, Value: name, Standing: domain.Stated}, {Kind: domain.ClaimNIK, Value: "3307041708650001", Standing: domain.Stated},
+		in.Claims = []domain.IdentityDetail{
+			{Kind: domain.DetailName, Value: name, Standing: domain.Stated},
+			{Kind: domain.DetailNIK, Value: "3307041708650001", Standing: domain.Stated},
 		}
 		c, _, _, err := w.cases.Open(t.Context(), worker, in)
 		w.must(err)
@@ -50,12 +51,12 @@ func TestARegisterIsFedWithPeople(t *testing.T) {
 		return c.ID
 	}
 	plain := open("=Siti", domain.Intake{})
-	open("Rahasia", domain.Intake{Secrecy: []domain.Secrecy{domain.SecretHIV}})
+	open("Rahasia", domain.Intake{Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}})
 	open("Kategori", domain.Intake{PPKS: []string{"17"}}) // usually secret, and nobody said so
 	order := importexport.FeedOrder{Month: "2026-11", People: true, Format: "csv", Basis: "Permensos 3/2021", Reason: "diminta Pusdatin"}
 
 	granted, unproven := head, head
-	granted.Grants = []domain.Secrecy{domain.SecretHIV, domain.SecretNAPZA}
+	granted.Grants = []domain.ConfidentialityGroup{domain.SecretHIV, domain.SecretNAPZA}
 	unproven.StepUp = false
 	for name, by := range map[string]domain.Actor{"no step-up": unproven, "worker": worker, "supervisor": chief, "admin it": admin} {
 		if _, err := w.desk.Feed(t.Context(), by, order); !isKind(err, domain.Forbidden) {
@@ -64,7 +65,7 @@ func TestARegisterIsFedWithPeople(t *testing.T) {
 	}
 	bare := order
 	bare.Basis, bare.Reason = "", ""
-	if _, err := w.desk.Feed(t.Context(), granted, bare); len(domain.Faults(err)) != 2 {
+	if _, err := w.desk.Feed(t.Context(), granted, bare); len(domain.FieldErrors(err)) != 2 {
 		t.Errorf("without basis and reason: %v", err)
 	}
 
@@ -77,7 +78,7 @@ func TestARegisterIsFedWithPeople(t *testing.T) {
 	why, exported := "", []domain.CaseID(nil)
 	w.must(w.db.View(func(tx domain.Tx) error {
 		return tx.Each(table.Audit, domain.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var l domain.Line
+			var l domain.AuditEntry
 			err := decode(&l)
 			switch {
 			case l.What != "register 2026-11" || l.Outcome != "done":

@@ -31,7 +31,7 @@ type RowFile struct {
 	Media  string `json:"media,omitempty" doc:"Empty: of a kind that cannot be kept"`
 	Digest string `json:"digest"`
 
-	Secrecy []domain.Secrecy `json:"secrecy,omitempty" doc:"Of the archive of a case"`
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty" doc:"Of the archive of a case"`
 }
 
 func slashed(name string) string { return strings.ReplaceAll(name, `\`, "/") }

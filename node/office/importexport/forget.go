@@ -16,7 +16,7 @@ import (
 const struck = "this row was about somebody who is erased; if it was somebody else, upload them again"
 
 // tableHooks look after the rows of uploads that were never opened as a case, and the names of all uploads.
-func (svc *Service) tableHooks() []feature.Keeper {
+func (svc *Service) tableHooks() []feature.TableHooks {
 	eraseWith := func(erase func(domain.Tx, feature.Who, feature.Row) error) func(context.Context, feature.Who, []feature.Row) error {
 		return func(ctx context.Context, erased feature.Who, rows []feature.Row) error {
 			svc.writing.Lock()
@@ -25,7 +25,7 @@ func (svc *Service) tableHooks() []feature.Keeper {
 			return feature.Change(ctx, svc.cfg.Store, rows, func(tx domain.Tx, r feature.Row) error { return erase(tx, erased, r) })
 		}
 	}
-	return []feature.Keeper{{
+	return []feature.TableHooks{{
 		Table:  table.ImportRows,
 		Label:  domain.Label{ID: "Tabel yang diunggah, baris", EN: "An uploaded table, row"},
 		Sweep:  svc.sweep,

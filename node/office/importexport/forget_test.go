@@ -97,6 +97,6 @@ func TestErasureReachesRowsThatGiveOnlyACaseNumber(t *testing.T) {
 }
 
 func (w *world) erase(id domain.CaseID) {
-	_, err := feature.KeepersOf(w.desk).Erase(w.Context(), w.db, []domain.CaseID{id}, nil)
+	_, err := feature.TableHooksOf(w.desk).Erase(w.Context(), w.db, []domain.CaseID{id}, nil)
 	w.must(err)
 }

@@ -11,11 +11,11 @@ import (
 	"serasi/node/office/importexport"
 )
 
-// loan is the record of a room that package importexport has never heard of.
+// loan is the record of a feature that package importexport has never heard of.
 type loan struct{ Book string }
 
-func (l loan) InWords() string     { return "meminjam buku " + l.Book }
-func (loan) Check() []domain.Fault { return nil }
+func (l loan) InWords() string          { return "meminjam buku " + l.Book }
+func (loan) Check() []domain.FieldError { return nil }
 
 // It borrows the name of a table that no test here uses, because only package table declares any.
 func init() {

@@ -165,7 +165,7 @@ type Mapping struct {
 }
 
 // Check returns what is wrong with m for an upload.
-func (m Mapping) Check(u Upload, known domain.Known) []domain.Fault {
+func (m Mapping) Check(u Upload, known domain.Known) []domain.FieldError {
 	f := m.checkAnswers(u)
 	if columns := len(u.Headings); len(m.Targets) != columns {
 		f.Addf("targets", "must be one for each of the %d columns", columns)
@@ -173,7 +173,7 @@ func (m Mapping) Check(u Upload, known domain.Known) []domain.Fault {
 	}
 	seen := map[Target]bool{}
 	for i, t := range m.Targets {
-		at := domain.Indexed("targets", i)
+		at := domain.IndexedFieldName("targets", i)
 		switch _, listed := columnOf(u.Kind, t); {
 		case !listed && t != Ignored:
 			f.Addf(at, "is not in the list")
@@ -222,7 +222,7 @@ func (m Mapping) checkAnswers(u Upload) (f domain.Checker) {
 		f.Addf("sheets", "is not in the list")
 	}
 	for i, w := range m.Words {
-		at := domain.Indexed("words", i)
+		at := domain.IndexedFieldName("words", i)
 		f.Need(at, w.Word, domain.MaxValue)
 		if !slices.ContainsFunc(Choices(w.List), func(c Choice) bool { return w.Code == "" || c.Code == w.Code }) {
 			f.Addf(at, "is not in the list")
@@ -256,17 +256,17 @@ const (
 // An ImportRow is one row of an uploaded table. Once its case is open only the
 // case is kept of it.
 type ImportRow struct {
-	No     int             `json:"no"` // of the row in the file, from 1; further sheets count on
-	Cells  []string        `json:"cells,omitempty"`
-	State  string          `json:"state,omitempty"`
-	Faults []CellFault     `json:"faults,omitempty"`
-	Doubts []CellFault     `json:"doubts,omitempty"` // to be looked at; they do not block
-	Twins  []domain.CaseID `json:"twins,omitempty"`  // who it may be
-	Same   int             `json:"same,omitempty"`   // an earlier row of the file that may be the same person
-	Case   domain.CaseID   `json:"case,omitempty"`
-	Number string          `json:"number,omitempty"` // of the case
-	Mark   caseload.Mark   `json:"mark,omitzero"`    // of the case as it was opened
-	Why    string          `json:"why,omitempty"`    // it stays
+	No     int                   `json:"no"` // of the row in the file, from 1; further sheets count on
+	Cells  []string              `json:"cells,omitempty"`
+	State  string                `json:"state,omitempty"`
+	Faults []CellFault           `json:"faults,omitempty"`
+	Doubts []CellFault           `json:"doubts,omitempty"` // to be looked at; they do not block
+	Twins  []domain.CaseID       `json:"twins,omitempty"`  // who it may be
+	Same   int                   `json:"same,omitempty"`   // an earlier row of the file that may be the same person
+	Case   domain.CaseID         `json:"case,omitempty"`
+	Number string                `json:"number,omitempty"` // of the case
+	Mark   caseload.VersionStamp `json:"mark,omitzero"`    // of the case as it was opened
+	Why    string                `json:"why,omitempty"`    // it stays
 
 	Sheet      int           `json:"sheet,omitempty" doc:"From 0"`
 	Line       int           `json:"line,omitempty" doc:"Number of the row in its sheet"`
@@ -279,7 +279,7 @@ type ImportRow struct {
 	Overlong   bool          `json:"overlong,omitempty" doc:"It has more cells than there are headings"`
 	Aside      string        `json:"aside,omitempty" doc:"Why it is nobody: title, headings, numbers, group, total, signature, remark, example, sheet or file"`
 	Group      string        `json:"group,omitempty" doc:"The group or house that it stands under"`
-	House      *RowHouse     `json:"house,omitempty" doc:"Where the person gets a bed"`
+	House      *RowDormitory `json:"house,omitempty" doc:"Where the person gets a bed"`
 	For        domain.CaseID `json:"for,omitempty" doc:"The case that a goal or a document goes to, or that a known person has"`
 	File       *RowFile      `json:"file,omitempty"`
 	Made       []string      `json:"made,omitempty" doc:"What the node needs to take the row back"`

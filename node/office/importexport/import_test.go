@@ -50,7 +50,7 @@ func TestImport(t *testing.T) {
 	over, err := w.cases.Get(t.Context(), head, rows[0].Case)
 	w.must(err)
 	if c := over.Case; c.Stage != domain.Implementation || c.Opened.Format(time.DateOnly) != "2026-02-28" && c.Opened.In(w.now.Location()).Format(time.DateOnly) != "2026-03-01" ||
-		c.Register == "" || over.Person.Value(domain.ClaimNIK) != "3372045708900001" || over.Notes != 1 {
+		c.Register == "" || over.Person.Value(domain.DetailNIK) != "3372045708900001" || over.Notes != 1 {
 		t.Errorf("the first case: %+v %+v", c, over.Person)
 	}
 	if len(rows[0].Cells) != 0 {
@@ -84,7 +84,7 @@ func TestUndoLeavesWhatWasTouched(t *testing.T) {
 	if _, err := w.cases.Get(t.Context(), head, rows[0].Case); !isKind(err, domain.NotFound) {
 		t.Errorf("a case that was taken back: %v", err)
 	}
-	if w.index.Doubles(domain.Person{Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Ani Tiga"}}}, 1) != nil {
+	if w.index.Doubles(domain.Person{Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Ani Tiga"}}}, 1) != nil {
 		t.Error("a case that was taken back is still found")
 	}
 	cancelled := 0
@@ -234,7 +234,8 @@ func TestPossibleDoublesHere(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	_, _, _, err := w.cases.Open(t.Context(), worker, domain.Intake{
-		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Budi Dua", Standing: domain.Stated}},
+		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
+		Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Budi Dua", Standing: domain.Stated}},
 	})
 	w.must(err)
 	u := w.upload(sheet)
@@ -263,7 +264,7 @@ func TestDaysWithTheMonthFirst(t *testing.T) {
 			t.Errorf("%s: %+v", name, u)
 		}
 		l, _, doubts := importexport.ReadPerson(u, w.now, "Siti Satu", "03/04/1990")
-		if got := (domain.Person{Claims: l.Intake.Claims}).Value(domain.ClaimBorn); got != tt.first || len(doubts) != tt.doubts {
+		if got := (domain.Person{Claims: l.Intake.Claims}).Value(domain.DetailBorn); got != tt.first || len(doubts) != tt.doubts {
 			t.Errorf("%s: the first is born on %s, with doubts %v", name, got, doubts)
 		}
 	}

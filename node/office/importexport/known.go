@@ -135,11 +135,11 @@ func (svc *Service) showsNews(tx domain.Tx, by domain.Actor, u Upload, id domain
 	if err != nil {
 		return false
 	}
-	episodes, err := domain.EpisodesWithSecret(tx, c)
+	episodes, err := domain.EpisodesIncludingConfidential(tx, c)
 	for _, e := range episodes {
 		isClosedTo := func(reader domain.Actor) bool {
-			return svc.cfg.Gate.Check(tx, reader, domain.ReadCase, &e.Case) != nil ||
-				(access.Gate{}).MaySee(tx, reader, e.Case, domain.Specific, "") != nil
+			return svc.cfg.Authorizer.Check(tx, reader, domain.ReadCase, &e.Case) != nil ||
+				(access.Authorizer{}).MaySee(tx, reader, e.Case, domain.Specific, "") != nil
 		}
 		isCompared := e.Case.ID == id || !e.Case.NeedsGrant()
 		if isCompared && slices.ContainsFunc(readers, isClosedTo) {

@@ -17,10 +17,10 @@ import (
 
 // knownCases are the cases that matter to the rows of one import, also those that are hidden from its uploader.
 type knownCases struct {
-	zone     *time.Location
-	gate     domain.Gate
-	uploader domain.Actor
-	matters  func(*rowmatch.Case) bool
+	zone       *time.Location
+	authorizer domain.Authorizer
+	uploader   domain.Actor
+	matters    func(*rowmatch.Case) bool
 
 	moment  rowcache.Moment
 	all     map[domain.CaseID]knownCase
@@ -95,7 +95,7 @@ func (k *knownCases) keep(tx domain.Tx, c domain.Case, isWanted bool) error {
 	if isKept { // only this import can have added rows
 		described.Rows = was.Rows
 	}
-	now := knownCase{described, c.NeedsGrant() && k.gate.Check(tx, k.uploader, domain.Find, &c) != nil}
+	now := knownCase{described, c.NeedsGrant() && k.authorizer.Check(tx, k.uploader, domain.Find, &c) != nil}
 	k.all[c.ID] = now
 	k.changed = k.changed || !reflect.DeepEqual(was, now)
 	if now.isHidden { // it must not decide which ordinary cases are compared
@@ -140,7 +140,7 @@ func byImport(a, b rowmatch.Case) int {
 // describeCase leaves the Person to its caller, who needs it for few cases.
 func describeCase(tx domain.Tx, c domain.Case, zone *time.Location) (rowmatch.Case, error) {
 	d := rowmatch.Case{Target: rowmatch.Target{Case: c.ID}, InCare: c.InCare(), CaseNumber: rowmatch.DigestOf(c.Number)}
-	episodes, err := domain.EpisodesWithSecret(tx, c)
+	episodes, err := domain.EpisodesIncludingConfidential(tx, c)
 	if err != nil {
 		return d, err
 	}
@@ -170,20 +170,20 @@ func describeCase(tx domain.Tx, c domain.Case, zone *time.Location) (rowmatch.Ca
 // describePerson also gives the names, NIKs and births that staff have since replaced, because a register may still have them.
 func describePerson(p domain.Person) (names []string, all []rowmatch.Identity) {
 	var current domain.Person
-	for _, kind := range []domain.ClaimKind{domain.ClaimName, domain.ClaimNIK, domain.ClaimBorn, domain.ClaimSex} {
+	for _, kind := range []domain.DetailKind{domain.DetailName, domain.DetailNIK, domain.DetailBorn, domain.DetailSex} {
 		if claim, found := p.Current(kind); found {
 			current.Claims = append(current.Claims, claim)
 		}
 	}
 	all = []rowmatch.Identity{rowmatch.IdentityOf(current, rowmatch.Stay{})}
 	for _, claim := range p.Claims {
-		isName := claim.Kind == domain.ClaimName || claim.Kind == domain.ClaimAlias
+		isName := claim.Kind == domain.DetailName || claim.Kind == domain.DetailAlias
 		if isName && standsForNoName(claim.Value) {
 			claim.Value = ""
 		} else if isName {
-			claim.Kind, names = domain.ClaimName, append(names, claim.Value)
+			claim.Kind, names = domain.DetailName, append(names, claim.Value)
 		}
-		at := slices.IndexFunc(current.Claims, func(c domain.Claim) bool { return c.Kind == claim.Kind && c.Value != claim.Value })
+		at := slices.IndexFunc(current.Claims, func(c domain.IdentityDetail) bool { return c.Kind == claim.Kind && c.Value != claim.Value })
 		if at >= 0 {
 			other := domain.Person{Claims: slices.Clone(current.Claims)}
 			other.Claims[at] = claim

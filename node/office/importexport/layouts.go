@@ -31,7 +31,7 @@ func (q ImportQuestion) holdsForLayout() bool {
 		return false
 	}
 	return q.Answer != "" && q.Answer != answerByHand && q.About != AskDay && len(q.Columns) > 0 &&
-		(q.About != AskSecrecy || q.Answer == answerYes) && (q.About != AskRemarks || namesSecrecy(q.Answer))
+		(q.About != AskSecrecy || q.Answer == answerYes) && (q.About != AskRemarks || namesConfidentiality(q.Answer))
 }
 
 // learnLayout remembers the answers in u, and the columns that were given another target than they had.

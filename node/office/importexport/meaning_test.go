@@ -84,7 +84,7 @@ func TestAnswersAreRememberedForTheirLayout(t *testing.T) {
 	}
 	if _, err := w.desk.Map(t.Context(), chief, u.ID, u.Version, importexport.Mapping{
 		Targets: u.Targets, Defaults: u.Defaults, Answers: []importexport.ImportAnswer{{Key: "E", Answer: "nik"}, {Key: "Z", Answer: "note"}},
-	}); len(domain.Faults(err)) != 2 {
+	}); len(domain.FieldErrors(err)) != 2 {
 		t.Errorf("answers that fit no question: %v", err)
 	}
 	u = w.answer(u, "name-A-C", "C", "E", "address")
@@ -107,7 +107,7 @@ func TestAnswersAreRememberedForTheirLayout(t *testing.T) {
 	}
 }
 
-func TestAWordOfSecrecyMakesTheCaseSecret(t *testing.T) {
+func TestAWordOfConfidentialityMakesTheCaseSecret(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	const file = "Nama;Permasalahan\nAndi;ODHA, perlu ARV\nSiti;kursi roda\n"
@@ -125,8 +125,8 @@ func TestAWordOfSecrecyMakesTheCaseSecret(t *testing.T) {
 
 	u = w.start(w.upload(file), importexport.RunChoice{}) // a no is not remembered
 	rows := w.rows(u, importexport.RowOpened)
-	if a, b := w.file(rows[0].Case).Case, w.file(rows[1].Case).Case; fmt.Sprint(a.Secrecy, b.Secrecy) != "[HIV] []" {
-		t.Errorf("opened with %v and %v", a.Secrecy, b.Secrecy)
+	if a, b := w.file(rows[0].Case).Case, w.file(rows[1].Case).Case; fmt.Sprint(a.Confidentiality, b.Confidentiality) != "[HIV] []" {
+		t.Errorf("opened with %v and %v", a.Confidentiality, b.Confidentiality)
 	}
 	if page, err := w.desk.Rows(t.Context(), head, u.ID, "", "", 2); err != nil || page.Items[0].Number != "" || page.Items[1].Number == "" {
 		t.Errorf("a colleague reads %+v, %v", page, err)

@@ -58,7 +58,7 @@ func (k confidentialCheck) closes(r ImportRow) (bool, error) {
 		if id == "" {
 			continue
 		}
-		isHidden, since, err := caseload.HiddenSince(k.tx, k.svc.cfg.Gate, k.by, id)
+		isHidden, since, err := caseload.HiddenSince(k.tx, k.svc.cfg.Authorizer, k.by, id)
 		if err != nil {
 			return false, err
 		}

@@ -36,7 +36,8 @@ func (w *world) makeConfidential(granted domain.Actor, id domain.CaseID) domain.
 	led := w.file(id).Case
 	led.Lead = worker.User // a case without a lead stays open to whoever imported it
 	w.put(table.Cases, id, string(id), led)
-	c, err := w.cases.Edit(w.Context(), granted, id, led.Version, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+	c, err := w.cases.Edit(w.Context(), granted, id, led.Version,
+		domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 	w.must(err)
 	w.now = w.now.Add(time.Minute)
 	return c

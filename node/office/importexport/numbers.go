@@ -80,7 +80,7 @@ func (r *rowReader) readNIK(s string) {
 		r.doubt("%s", words)
 	}
 	r.nik = n
-	r.claim(domain.ClaimNIK, r.sureDigits(s), domain.Stated)
+	r.claim(domain.DetailNIK, r.sureDigits(s), domain.Stated)
 }
 
 func (r *rowReader) readCardNumber(t Target, s string) {
@@ -97,7 +97,7 @@ func (r *rowReader) readCardNumber(t Target, s string) {
 		s = strings.Repeat("0", 13-len(s)) + s
 		r.doubt("had lost the zeros at its beginning; they were put back")
 	}
-	r.claim(domain.ClaimKind(t), s, domain.Stated)
+	r.claim(domain.DetailKind(t), s, domain.Stated)
 }
 
 var (
@@ -121,7 +121,7 @@ func (r *rowReader) readPhones(s string) {
 	}
 	for _, n := range slices.Backward(numbers) { // the claim made last is the one shown
 		n = withoutGrouping(strings.ReplaceAll(strings.ReplaceAll(n, "(", ""), ")", ""))
-		r.claim(domain.ClaimPhone, restorePhone(n), domain.Stated)
+		r.claim(domain.DetailPhone, restorePhone(n), domain.Stated)
 	}
 }
 

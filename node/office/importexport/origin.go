@@ -60,7 +60,7 @@ func (r *rowReader) readAddress(t Target) {
 	}
 	in := &r.legacy.Intake
 	next := len(in.Claims)
-	r.claim(domain.ClaimKind(t), s, domain.Stated)
+	r.claim(domain.DetailKind(t), s, domain.Stated)
 	if len(in.Claims) > next {
 		in.Claims[next].Village = straightApostrophes(r.seekAddressPart(t, villageRank))
 	}
@@ -111,12 +111,12 @@ func (r *rowReader) readOrigin() {
 	text, code := r.matchOrigin()
 	switch {
 	case text == "":
-		code = r.regions.MatchAddress(r.person().Value(domain.ClaimAddress))
+		code = r.regions.MatchAddress(r.person().Value(domain.DetailAddress))
 	case code == "":
 		code = r.answeredOrigin(text)
 	}
 	if code != "" {
-		r.claim(domain.ClaimRegion, code, domain.Stated)
+		r.claim(domain.DetailRegion, code, domain.Stated)
 	}
 }
 
@@ -129,7 +129,7 @@ func (r *rowReader) answeredOrigin(text string) string {
 	if answer == "" && r.target() == "region" {
 		r.doubt("%s", domain.UnclearPlaceWords)
 		if !slices.Contains(r.Targets, "domicile") && hasLetter(text) {
-			r.claim(domain.ClaimDomicile, singleSpaced(text), domain.Stated)
+			r.claim(domain.DetailDomicile, singleSpaced(text), domain.Stated)
 		}
 	}
 	if cmp.Or(answer, answerNone) == answerNone {

@@ -340,7 +340,7 @@ func (d *dryRun) findOutcomeCase(tx domain.Tx, r *rowReader) (domain.CaseID, err
 		r.fault("the NIK or the case number must fit exactly one case")
 		return "", err
 	}
-	if err := d.svc.cfg.Gate.Check(tx, d.by, domain.AddToCase, &c); err != nil {
+	if err := d.svc.cfg.Authorizer.Check(tx, d.by, domain.AddToCase, &c); err != nil {
 		_, words := domain.Explain(err)
 		r.fault("%s", words)
 		return "", nil

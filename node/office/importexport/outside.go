@@ -30,7 +30,7 @@ func shareOutsideText(book *sheet.Book, found []headingRows, best int) {
 			shared = append(shared, linesOf(*s)...)
 		}
 	}
-	shared = linesWithSigns(append(shared, letterhead...), secrecyAbove)
+	shared = linesWithSigns(append(shared, letterhead...), confidentialityAbove)
 	for i := range book.Sheets {
 		book.Sheets[i].Notes = slices.Concat(book.Sheets[i].Notes, shared)
 	}
@@ -48,7 +48,7 @@ func linesOf(s sheet.Sheet) []string {
 	return lines
 }
 
-func secrecyAbove(text string) []string { return secrecyAmong(signsAbove(text)) }
+func confidentialityAbove(text string) []string { return confidentialityAmong(signsAbove(text)) }
 
 // linesWithSigns returns a short line for each text that adds a sign. Read as a title, it gives exactly the signs of its text.
 func linesWithSigns(texts []string, signsOf func(string) []string) (lines []string) {
@@ -90,7 +90,7 @@ func outsideRows(s sheet.Sheet, comments map[int][]string) (rows []ImportRow) {
 		}
 	}
 	last := s.Rows[len(s.Rows)-1].No
-	for i, line := range linesWithSigns(slices.Concat(s.Titles, linesWithSigns(notes, secrecyAbove)), signsAbove) {
+	for i, line := range linesWithSigns(slices.Concat(s.Titles, linesWithSigns(notes, confidentialityAbove)), signsAbove) {
 		rows = append(rows, ImportRow{Line: last + 1 + i, State: RowAside, Aside: AsideTitle, Cells: []string{line}})
 	}
 	return rows

@@ -151,7 +151,7 @@ func withLocalTimes(text string, zone time.Time) string {
 }
 
 // claimName returns the Indonesian name of a kind of claim.
-func claimName(k domain.ClaimKind) string {
+func claimName(k domain.DetailKind) string {
 	for _, c := range Columns(OfPeople) {
 		if string(c.Target) == string(k) {
 			return c.ID
@@ -185,7 +185,7 @@ func (svc *Service) caseParts(b caseload.Bundle, at time.Time) []part {
 		identity.Rows = append(identity.Rows, texts(claimName(cl.Kind), spoken("value", cl.Value), spoken("standing", cl.Standing), cl.Source, moment(cl.At, at)))
 	}
 	steps := part{Title: "Perjalanan kasus", Columns: []string{"Waktu", "Balai", "Peristiwa", "Tahap", "Keterangan"}}
-	for _, s := range slices.SortedFunc(slices.Values(b.Steps), func(a, b domain.Step) int { return a.At.Compare(b.At) }) {
+	for _, s := range slices.SortedFunc(slices.Values(b.Steps), func(a, b domain.HistoryEntry) int { return a.At.Compare(b.At) }) {
 		steps.Rows = append(steps.Rows, texts(moment(s.At, at), svc.balaiName(s.Balai),
 			domain.Indonesian.Words(s.What), stageName(s.Stage), domain.Indonesian.Words(s.Words)))
 	}
@@ -248,7 +248,7 @@ func (svc *Service) formParts(b caseload.Bundle, at time.Time) (out []part) {
 		if !ok {
 			form.Title.ID = string(sheet.Form)
 		}
-		newest := map[string]forms.Answer{}
+		newest := map[string]forms.SavedSection{}
 		for _, a := range b.Filled.Answers {
 			if a.Sheet == sheet.ID && a.Version > newest[a.Section].Version {
 				newest[a.Section] = a
@@ -355,7 +355,7 @@ var fieldNames = map[string]string{
 }
 
 // signatureList tells a name that somebody typed from a signature.
-func (svc *Service) signatureList(sheet forms.Sheet, at time.Time) list {
+func (svc *Service) signatureList(sheet forms.FormInstance, at time.Time) list {
 	l := list{Title: "Tanda tangan"}
 	for _, g := range sheet.Signatures {
 		said := cmp.Or(g.Signer, svc.balaiName(g.Balai))

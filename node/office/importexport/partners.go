@@ -38,7 +38,7 @@ func (r *rowReader) readPartner() {
 		r.doubt("is neither yes nor no")
 	}
 	r.record.partner = partner.Partner{Details: p, Places: r.readPlaces(p.Kind)}
-	r.faultFields(p.Check())
+	r.fieldErrorFields(p.Check())
 }
 
 // readAgreement loses no partner over an agreement that is written in part.

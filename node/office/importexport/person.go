@@ -28,7 +28,7 @@ func (r *rowReader) readPerson() {
 		Unit:    d.Unit,
 		Lead:    d.Lead,
 	}
-	r.legacy.Intake.Claims, r.notes = make([]domain.Claim, 0, 8), make([]noteLine, 0, len(r.Targets))
+	r.legacy.Intake.Claims, r.notes = make([]domain.IdentityDetail, 0, 8), make([]noteLine, 0, len(r.Targets))
 	if s := r.seek("nik"); s != "" {
 		r.readNIK(s)
 	}
@@ -65,8 +65,8 @@ func (r *rowReader) readPerson() {
 	r.checkPerson(said)
 }
 
-func (r *rowReader) claim(kind domain.ClaimKind, value string, standing domain.Standing) {
-	c := domain.Claim{Kind: kind, Value: straightApostrophes(value), Standing: standing, Source: importSource}
+func (r *rowReader) claim(kind domain.DetailKind, value string, standing domain.Standing) {
+	c := domain.IdentityDetail{Kind: kind, Value: straightApostrophes(value), Standing: standing, Source: importSource}
 	if faults := c.Check(); len(faults) > 0 {
 		r.noteAndMark("%s", faults[0].Words)
 		return
@@ -91,11 +91,11 @@ func (r *rowReader) personCell(t Target, s string) {
 			r.doubt("is no name")
 		}
 		name := r.withNamePart(t, singleSpaced(r.withoutNIK(s)), "middle")
-		r.claim(domain.ClaimKind(t), r.withNamePart(t, name, "surname"), domain.Stated)
+		r.claim(domain.DetailKind(t), r.withNamePart(t, name, "surname"), domain.Stated)
 	case "middle", "surname":
 		r.keepAsNote() // the name does not say which of its words it is
 	case "birthplace", "mother", "language", "marks", "found":
-		r.claim(domain.ClaimKind(t), singleSpaced(s), domain.Stated)
+		r.claim(domain.DetailKind(t), singleSpaced(s), domain.Stated)
 	case "kk", "bpjs":
 		r.readCardNumber(t, s)
 	case "phone":
@@ -174,7 +174,7 @@ func (r *rowReader) withoutNIK(name string) string {
 	if countDigits(name) < 8 {
 		return name
 	}
-	if m := nikInName.FindStringSubmatch(name); m != nil && r.person().Value(domain.ClaimNIK) == "" {
+	if m := nikInName.FindStringSubmatch(name); m != nil && r.person().Value(domain.DetailNIK) == "" {
 		r.readNIK(m[1])
 		return strings.Replace(name, m[0], " ", 1)
 	}
@@ -199,7 +199,7 @@ func (r *rowReader) readCluster(s string) {
 	case domain.Listed(r.today)(domain.ListCluster, code):
 		r.legacy.Intake.Cluster = code
 	default:
-		r.noteAndMark("is no cluster; there are: %s", domain.Joined(ClusterNames(r.today)))
+		r.noteAndMark("is no cluster; there are: %s", domain.JoinCodes(ClusterNames(r.today)))
 	}
 }
 
@@ -216,13 +216,13 @@ func (r *rowReader) regionCode(s string) string {
 }
 
 func (r *rowReader) claimSex(code string) {
-	switch r.person().Value(domain.ClaimSex) {
+	switch r.person().Value(domain.DetailSex) {
 	case "":
-		r.claim(domain.ClaimSex, code, domain.Stated)
+		r.claim(domain.DetailSex, code, domain.Stated)
 	case code:
 	default:
 		in := &r.legacy.Intake
-		in.Claims = slices.DeleteFunc(in.Claims, func(c domain.Claim) bool { return c.Kind == domain.ClaimSex })
+		in.Claims = slices.DeleteFunc(in.Claims, func(c domain.IdentityDetail) bool { return c.Kind == domain.DetailSex })
 		r.noteAndMark("says both L and P")
 	}
 }
@@ -295,11 +295,11 @@ func (r *rowReader) checkPerson(said int) {
 	switch {
 	case r.unnamed && len(p.Claims) > 0: // as on the intake form, somebody may be known only by sex or age
 		r.doubt("has no name")
-	case !slices.ContainsFunc(p.Claims, func(c domain.Claim) bool { return Target(c.Kind).identifies() }):
+	case !slices.ContainsFunc(p.Claims, func(c domain.IdentityDetail) bool { return Target(c.Kind).identifies() }):
 		r.fault("has no name, no NIK and no place where somebody was found")
-	case p.Value(domain.ClaimName)+p.Value(domain.ClaimAlias) == "":
+	case p.Value(domain.DetailName)+p.Value(domain.DetailAlias) == "":
 		r.doubt("has no name")
-	case said == 1 && len(r.Targets) > 2 && !r.row.Stray, slices.Contains(totalBegins, cellAt(foldWords(p.Value(domain.ClaimName)), 0)):
+	case said == 1 && len(r.Targets) > 2 && !r.row.Stray, slices.Contains(totalBegins, cellAt(foldWords(p.Value(domain.DetailName)), 0)):
 		r.doubt("may be a heading or a total rather than a person")
 	}
 	r.column = -1
@@ -308,14 +308,14 @@ func (r *rowReader) checkPerson(said int) {
 		r.fault("has more notes than one case can hold")
 	}
 	unchecked := l.Intake
-	if len(unchecked.Claims) <= domain.MaxClaims { // each was checked as it was made
+	if len(unchecked.Claims) <= domain.MaxIdentityDetails { // each was checked as it was made
 		unchecked.Claims = nil
 	}
-	r.faultFields(unchecked.Check(domain.Listed(r.today)))
+	r.fieldErrorFields(unchecked.Check(domain.Listed(r.today)))
 }
 
-// faultFields puts the faults of a record at the columns that its fields came from.
-func (r *rowReader) faultFields(faults []domain.Fault) {
+// fieldErrorFields puts the faults of a record at the columns that its fields came from.
+func (r *rowReader) fieldErrorFields(faults []domain.FieldError) {
 	for _, f := range faults {
 		field, _, _ := strings.Cut(f.Field, ".")
 		r.seek(Target(field))

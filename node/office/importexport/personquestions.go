@@ -65,7 +65,7 @@ func (u *Upload) askAboutRows(c *comparison, isUrgent map[int]bool) {
 }
 
 // showCandidates adds what needs no case file: who the row says it is, its danger or allergy, and the case numbers.
-func showCandidates(tx *domain.Reader, u Upload, q *ImportQuestion, r ImportRow) error {
+func showCandidates(tx *domain.GuardedTx, u Upload, q *ImportQuestion, r ImportRow) error {
 	var who []string
 	for _, t := range []Target{"name", "number", "born", "age"} {
 		who = append(who, cellAt(r.Cells, slices.Index(u.Targets, t)))

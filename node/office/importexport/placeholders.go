@@ -70,7 +70,7 @@ func (r *rowReader) markExample() {
 	labelled := slices.ContainsFunc(r.notes, func(n noteLine) bool {
 		return len(n.text) < 30 && exampleLabel.MatchString(n.text) && ofRemarks.any(foldWords(n.label))
 	})
-	if labelled || sampleNames[foldKey(r.person().Value(domain.ClaimName))] {
+	if labelled || sampleNames[foldKey(r.person().Value(domain.DetailName))] {
 		r.seek("name")
 		r.doubt("may be the example row of a template rather than a person")
 	}

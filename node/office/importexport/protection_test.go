@@ -49,7 +49,7 @@ func TestAnImportedAllergyStopsTheMedicine(t *testing.T) {
 	w.must(w.db.Update(t.Context(), func(tx domain.Tx) error { return tx.Put(table.Cases, string(c.ID), string(c.ID), c) }))
 	medicine := medicines.NewPrescription{Prescription: care.Prescription{Name: "Amoksisilin 500 mg"}}
 	_, err := medicines.Over(w.cases).Add(t.Context(), worker, c.ID, medicine)
-	if _, stopped := domain.First(domain.Faults(err), func(f domain.Fault) bool { return f.Field == "despiteAllergy" }); !stopped {
+	if _, stopped := domain.First(domain.FieldErrors(err), func(f domain.FieldError) bool { return f.Field == "despiteAllergy" }); !stopped {
 		t.Errorf("the prescription: %v", err)
 	}
 	if w.finished(w.desk.Undo(t.Context(), chief, u.ID, u.Version)).Undone != 1 || w.count(table.Allergies) != 0 {

@@ -47,7 +47,8 @@ func TestXLSMWithCategoriesInSeveralColumns(t *testing.T) {
 	w.must(f.Write(&saved))
 	w.must(f.Close())
 	_, id := w.imported(saved.String())
-	if b := w.file(id); strings.Join(b.Case.PPKS, " ") != "09 16" || len(b.Case.Secrecy) != 1 || b.Person.Value("born") != "2015-08-22" {
+	if b := w.file(id); strings.Join(b.Case.PPKS, " ") != "09 16" || len(b.Case.Confidentiality) != 1 ||
+		b.Person.Value("born") != "2015-08-22" {
 		t.Errorf("%+v", b)
 	}
 }

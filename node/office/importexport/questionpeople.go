@@ -28,15 +28,15 @@ type ImportPerson struct {
 }
 
 func importPersonOf(p domain.Person, agedUntil time.Time) *ImportPerson {
-	born, _ := p.Current(domain.ClaimBorn)
+	born, _ := p.Current(domain.DetailBorn)
 	age := domain.Card{}.Known(p, agedUntil).Age
 	return &ImportPerson{
-		Name:         cmp.Or(p.Value(domain.ClaimName), p.Value(domain.ClaimAlias)),
-		Sex:          p.Value(domain.ClaimSex),
+		Name:         cmp.Or(p.Value(domain.DetailName), p.Value(domain.DetailAlias)),
+		Sex:          p.Value(domain.DetailSex),
 		Age:          age,
 		AgeEstimated: age != "" && born.Standing == domain.Estimated,
-		Address:      cmp.Or(p.Value(domain.ClaimAddress), p.Value(domain.ClaimDomicile)),
-		Found:        p.Value(domain.ClaimFound),
+		Address:      cmp.Or(p.Value(domain.DetailAddress), p.Value(domain.DetailDomicile)),
+		Found:        p.Value(domain.DetailFound),
 	}
 }
 
@@ -55,7 +55,7 @@ func (r *rowReader) importPerson() *ImportPerson {
 
 // hasIntakeDay is false if a register had none, so that the time of the import or the day of leaving stands in for it.
 func hasIntakeDay(c domain.Case, p domain.Person) bool {
-	isTimeOfImport := slices.ContainsFunc(p.Claims, func(claim domain.Claim) bool {
+	isTimeOfImport := slices.ContainsFunc(p.Claims, func(claim domain.IdentityDetail) bool {
 		return claim.Source == importSource && claim.At.Equal(c.Opened)
 	})
 	return !isTimeOfImport && !c.Opened.Equal(c.Ended)
@@ -70,7 +70,7 @@ type shownCase struct {
 // peopleView says for one reader whom the questions of an import mean.
 type peopleView struct {
 	svc    *Service
-	tx     *domain.Reader
+	tx     *domain.GuardedTx
 	by     domain.Actor
 	reader *tableReader
 	rows   map[int]ImportRow           // only those that the reader may read
@@ -78,7 +78,7 @@ type peopleView struct {
 }
 
 // showPeople says whom each question about a row means. u must not be stored afterwards.
-func (svc *Service) showPeople(tx *domain.Reader, by domain.Actor, u *Upload) error {
+func (svc *Service) showPeople(tx *domain.GuardedTx, by domain.Actor, u *Upload) error {
 	if u.State != ImportChecked {
 		return nil
 	}
@@ -215,7 +215,7 @@ func (v peopleView) person(id domain.CaseID) (*ImportPerson, error) {
 	if err != nil || !mayOpen {
 		return nil, err
 	}
-	p, err := domain.PersonFor(v.tx, v.svc.cfg.Gate, v.by, c)
+	p, err := domain.PersonFor(v.tx, v.svc.cfg.Authorizer, v.by, c)
 	if err != nil {
 		return nil, err
 	}

@@ -18,7 +18,7 @@ import (
 type namesakes struct {
 	*world
 	granted      domain.Actor
-	trail        *featuretest.Trail
+	trail        *featuretest.AuditTrail
 	first, other domain.Case
 	asking       importexport.Upload
 }
@@ -28,7 +28,7 @@ const namesakeRow = "Nama;L/P;Umur;Alamat;Tgl Masuk;Alergi\nWarsini;P;68;Dukuh T
 func newNamesakes(t *testing.T, file string) *namesakes {
 	n := &namesakes{}
 	n.world, n.granted = newPilot(t)
-	n.trail = &featuretest.Trail{Trail: access.Trail{Clock: n.conf.Clock}}
+	n.trail = &featuretest.AuditTrail{AuditTrail: access.AuditTrail{Clock: n.conf.Clock}}
 	n.conf.Trail = n.trail
 	var err error
 	n.desk, err = importexport.New(n.conf)
@@ -43,11 +43,11 @@ func newNamesakes(t *testing.T, file string) *namesakes {
 func (n *namesakes) register(born string, standing domain.Standing, address string) domain.Case {
 	c, _, _, err := n.cases.Open(n.Context(), worker, domain.Intake{
 		Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Unit: chief.Unit,
-		Claims: []domain.Claim{
-			{Kind: domain.ClaimName, Value: "Warsini", Standing: domain.Stated},
-			{Kind: domain.ClaimSex, Value: "P", Standing: domain.Stated},
-			{Kind: domain.ClaimBorn, Value: born, Standing: standing},
-			{Kind: domain.ClaimAddress, Value: address, Standing: domain.Stated},
+		Claims: []domain.IdentityDetail{
+			{Kind: domain.DetailName, Value: "Warsini", Standing: domain.Stated},
+			{Kind: domain.DetailSex, Value: "P", Standing: domain.Stated},
+			{Kind: domain.DetailBorn, Value: born, Standing: standing},
+			{Kind: domain.DetailAddress, Value: address, Standing: domain.Stated},
 		},
 	})
 	n.must(err)
@@ -141,7 +141,7 @@ func TestAQuestionShowsOnlyTheCardOfACaseThatDoesNotOpen(t *testing.T) {
 func TestAQuestionShowsNothingOfACaseThatIsHiddenSince(t *testing.T) {
 	for name, hide := range map[string]func(*namesakes){
 		"confidential": func(n *namesakes) {
-			n.changeFirst(func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} })
+			n.changeFirst(func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} })
 			questions, audited := n.look(n.granted)
 			n.equal("with the grant", []any{choiceOf(questions[0], n.first).Person.Address, len(audited)}, "[Jl. Kemuning 4 2]")
 		},
@@ -212,7 +212,7 @@ func TestAChoiceShowsAnEarlierRowOnlyToItsReaders(t *testing.T) {
 		u, err := w.desk.Get(t.Context(), by, id, importexport.GetOptions{People: true})
 		w.must(err)
 		q := personQuestions(u)[0]
-		mayRead := by.User == chief.User || slices.Contains(by.Grants, domain.Secrecies[0])
+		mayRead := by.User == chief.User || slices.Contains(by.Grants, domain.ConfidentialityGroups[0])
 		shown := []any{q.Person.Address, q.Choices[0].EN, strings.Contains(w.jsonOf(q), "Jl. Duku 1")}
 		w.equal(fmt.Sprint(by.Roles, by.Grants), shown, []any{"Jl. Salak 2", "The same person as in row 2", mayRead})
 	}

@@ -49,17 +49,17 @@ type ImportQuestion struct {
 
 	About string `json:"about" doc:"field, which, letter p, secrecy, remarks, register, result, day, served, worker, region or person"`
 
-	Why        string           `json:"why,omitempty" doc:"Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden, remembered or contradicts"`
-	Field      Target           `json:"field,omitempty"`
-	Columns    []int            `json:"columns,omitempty" doc:"From 0"`
-	Groups     []domain.Secrecy `json:"groups,omitempty" doc:"The secrecy groups that it is about"`
-	ID         string           `json:"id" doc:"The question in Indonesian"`
-	EN         string           `json:"en" doc:"The same in English"`
-	Choices    []AnswerChoice   `json:"choices,omitempty" doc:"None: the answer is a day, such as 2026-03-02"`
-	Answer     string           `json:"answer,omitempty" doc:"Empty while it is open; other: its columns were set by hand"`
-	Remembered bool             `json:"remembered,omitempty" doc:"The answer is the one given for an earlier table with these headings"`
-	Rows       []int            `json:"rows,omitempty" doc:"The rows that the examples are from"`
-	Examples   []string         `json:"examples,omitempty" doc:"Up to three cells, of rows that the caller may read. Not in the list of imports"`
+	Why        string                        `json:"why,omitempty" doc:"Of a field: partly known, unknown, two meanings, neighbour, other cells, hidden, remembered or contradicts"`
+	Field      Target                        `json:"field,omitempty"`
+	Columns    []int                         `json:"columns,omitempty" doc:"From 0"`
+	Groups     []domain.ConfidentialityGroup `json:"groups,omitempty" doc:"The secrecy groups that it is about"`
+	ID         string                        `json:"id" doc:"The question in Indonesian"`
+	EN         string                        `json:"en" doc:"The same in English"`
+	Choices    []AnswerChoice                `json:"choices,omitempty" doc:"None: the answer is a day, such as 2026-03-02"`
+	Answer     string                        `json:"answer,omitempty" doc:"Empty while it is open; other: its columns were set by hand"`
+	Remembered bool                          `json:"remembered,omitempty" doc:"The answer is the one given for an earlier table with these headings"`
+	Rows       []int                         `json:"rows,omitempty" doc:"The rows that the examples are from"`
+	Examples   []string                      `json:"examples,omitempty" doc:"Up to three cells, of rows that the caller may read. Not in the list of imports"`
 
 	Proposed bool `json:"proposed,omitempty" doc:"The node took the answer from the file. It holds unless somebody gives another"`
 	Count    int  `json:"count,omitempty" doc:"Of served, worker and region: how many rows the answer is for"`
@@ -197,7 +197,7 @@ func (q ImportQuestion) accepts(answer string) bool {
 func (u Upload) checkAnswersTo(answers []ImportAnswer, f *domain.Checker) {
 	for i, a := range answers {
 		q, asked := domain.First(u.Questions, func(q ImportQuestion) bool { return q.Key == a.Key })
-		switch at := domain.Indexed("answers", i); {
+		switch at := domain.IndexedFieldName("answers", i); {
 		case !asked:
 			f.Addf(at, "answers a question that this import does not ask")
 		case a.Answer == q.Answer:
@@ -309,7 +309,7 @@ func (u *Upload) chooseExamples(rows []ImportRow) {
 }
 
 // showExamples puts cells beside the questions of u, which must not be stored afterwards.
-func (svc *Service) showExamples(tx *domain.Reader, by domain.Actor, u *Upload) error {
+func (svc *Service) showExamples(tx *domain.GuardedTx, by domain.Actor, u *Upload) error {
 	if u.State != ImportMapping && u.State != ImportChecked {
 		return nil
 	}

@@ -19,7 +19,7 @@ import (
 type importedRecord struct {
 	partner  partner.Partner
 	staff    registers.NewStaff
-	house    care.House // with the beds of this row
+	house    care.Dormitory // with the beds of this row
 	goal     care.Goal
 	document domain.Document
 	outcomes []caseload.Outcome
@@ -33,7 +33,7 @@ func (r *rowReader) readRecord() {
 	case OfStaff:
 		r.readStaff()
 	case OfHouses:
-		r.readHouse()
+		r.readDormitory()
 	case OfPlans:
 		r.readGoal()
 	case OfDocuments:
@@ -83,12 +83,12 @@ func (r *rowReader) readStaff() {
 	inPost, _ := matchWords("profession", s.Post) // "Pekerja Sosial Ahli Muda"
 	s.Profession = r.codeOf("profession", cmp.Or(cellAt(inPost, 0), "lainnya"))
 	r.record.staff = s
-	r.faultFields(s.Check())
+	r.fieldErrorFields(s.Check())
 }
 
-// readHouse reads one bed, or a room or a house with a number of beds.
-func (r *rowReader) readHouse() {
-	h := care.House{
+// readDormitory reads one bed, or a room or a house with a number of beds.
+func (r *rowReader) readDormitory() {
+	h := care.Dormitory{
 		Name:   r.keep("name", cmp.Or(r.joined("name"), r.row.Group)),
 		Site:   r.textOf("site"),
 		Sex:    r.codeOf("residents", ""),
@@ -106,7 +106,7 @@ func (r *rowReader) readHouse() {
 		r.doubt("names no bed and no number of beds")
 	}
 	r.record.house = h
-	r.faultFields(h.Check())
+	r.fieldErrorFields(h.Check())
 }
 
 func (r *rowReader) readGoal() {
@@ -122,7 +122,7 @@ func (r *rowReader) readGoal() {
 		From:      r.dayOf("from"),
 		Until:     r.dayOf("until"),
 	}
-	r.faultFields(r.record.goal.Check())
+	r.fieldErrorFields(r.record.goal.Check())
 }
 
 func (r *rowReader) readDocument() {
@@ -145,10 +145,10 @@ func (r *rowReader) readWhose() {
 	r.textOf("case")
 	if s := r.seek("nik"); s != "" {
 		r.readNIK(s)
-		r.keep("nik", r.person().Value(domain.ClaimNIK))
+		r.keep("nik", r.person().Value(domain.DetailNIK))
 	}
 	if name := r.textOf("name"); name != "" {
-		r.claim(domain.ClaimName, name, domain.Stated)
+		r.claim(domain.DetailName, name, domain.Stated)
 	}
 }
 
@@ -171,10 +171,10 @@ func (r *rowReader) doubleKeys(of domain.CaseID) []string {
 	return nil
 }
 
-func houseKey(h care.House) string { return foldKey(h.Site) + "/" + foldKey(h.Name) }
+func dormitoryKey(h care.Dormitory) string { return foldKey(h.Site) + "/" + foldKey(h.Name) }
 
-func bedKeys(h care.House) (keys []string) {
-	house := houseKey(h)
+func bedKeys(h care.Dormitory) (keys []string) {
+	house := dormitoryKey(h)
 	for _, b := range h.Beds {
 		keys = append(keys, house+"/"+b.Room+"/"+b.Name)
 	}

@@ -144,7 +144,7 @@ func TestRefusalsNameTheirCause(t *testing.T) {
 		"split it":   "Nama;L/P\n" + strings.Repeat("Andi;L\n", 200_000),
 	} {
 		_, _, err := importexport.Decode([]byte(file))
-		if f := domain.Faults(err); len(f) != 1 || !strings.Contains(f[0].Words, want) {
+		if f := domain.FieldErrors(err); len(f) != 1 || !strings.Contains(f[0].Words, want) {
 			t.Errorf("%s: %v", want, err)
 		}
 	}

@@ -107,9 +107,9 @@ func isProse(cell string) bool {
 
 const answerSome = "some"
 
-// namesSecrecy reports whether an answer makes cases secret.
-func namesSecrecy(answer string) bool {
-	return slices.Contains(domain.Secrecies, domain.Secrecy(answer))
+// namesConfidentiality reports whether an answer makes cases secret.
+func namesConfidentiality(answer string) bool {
+	return slices.Contains(domain.ConfidentialityGroups, domain.ConfidentialityGroup(answer))
 }
 
 func keyRemarks(column int) string { return "remarks-" + ColumnLetter(column) }
@@ -132,7 +132,7 @@ func (u *Upload) askAboutRemarks(examples [][]int) {
 				{Code: answerSome, ID: "Sebagian: biarkan bertanda, saya perbaiki berkasnya", EN: "Some: leave them marked, I will correct the file"},
 			},
 		}
-		for _, g := range domain.StringsOf(domain.Secrecies...) {
+		for _, g := range domain.StringsOf(domain.ConfidentialityGroups...) {
 			choice := AnswerChoice{Code: g, ID: "Rahasiakan semua baris itu: " + g, EN: "Make all those rows confidential: " + g}
 			q.Choices = append(q.Choices, choice)
 		}
@@ -155,7 +155,7 @@ func (r *rowReader) readRemark(c signColumn, cell string) {
 	case !asked, answer == answerNo: // a release that did not ask has checked this import
 	case answer == "", answer == answerSome:
 		r.doubt("has words that the program does not know; read whether they tell of a secret, a death or a leaving")
-	case !slices.Contains(in.Case().Groups(), domain.Secrecy(answer)):
-		in.Secrecy = append(in.Secrecy, domain.Secrecy(r.keep("secrecy", answer)))
+	case !slices.Contains(in.Case().Groups(), domain.ConfidentialityGroup(answer)):
+		in.Confidentiality = append(in.Confidentiality, domain.ConfidentialityGroup(r.keep("secrecy", answer)))
 	}
 }

@@ -36,7 +36,7 @@ func TestRemarksThatAreNotUnderstoodAreAskedAbout(t *testing.T) {
 		}
 	}
 	rows := w.rows(w.start(u, importexport.RunChoice{}), importexport.RowOpened)
-	if a, b := w.file(rows[0].Case).Case, w.file(rows[1].Case).Case; fmt.Sprint(a.Secrecy, b.Secrecy) != "[HIV] []" {
-		t.Errorf("opened with %v and %v", a.Secrecy, b.Secrecy)
+	if a, b := w.file(rows[0].Case).Case, w.file(rows[1].Case).Case; fmt.Sprint(a.Confidentiality, b.Confidentiality) != "[HIV] []" {
+		t.Errorf("opened with %v and %v", a.Confidentiality, b.Confidentiality)
 	}
 }

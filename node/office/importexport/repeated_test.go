@@ -36,10 +36,10 @@ func newPilot(t testing.TB) (w *world, granted domain.Actor) {
 	for _, by := range []domain.Actor{head, chief} {
 		w.put(table.Users, "", string(by.User), domain.User{ID: by.User, Name: by.Name, Roles: by.Roles, Unit: by.Unit})
 	}
-	for _, group := range domain.Secrecies {
+	for _, group := range domain.ConfidentialityGroups {
 		w.put(table.Grants, "", string(head.User)+"/"+string(group), access.Grant{User: head.User, Group: group, Until: w.now.AddDate(5, 0, 0)})
 	}
-	granted.Grants = domain.Secrecies
+	granted.Grants = domain.ConfidentialityGroups
 	return w, granted
 }
 
@@ -301,7 +301,7 @@ func TestTheRunChecksAgain(t *testing.T) {
 	w, granted := newPilot(t)
 	i := importer{w, granted}
 	first, second := i.check(pilotRegister), i.check(pilotRegister)
-	claims := []domain.Claim{{Kind: domain.ClaimName, Value: "Sumiyati", Standing: domain.Stated}}
+	claims := []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Sumiyati", Standing: domain.Stated}}
 	in := domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: claims}
 	_, _, _, err := w.cases.Open(t.Context(), worker, in)
 	w.must(err)
@@ -347,7 +347,7 @@ func TestCasesOfAnEarlierReleaseAreKnownAndTheirDoublesReported(t *testing.T) {
 	w.now = w.now.AddDate(0, 2, 0)
 	w.equal("unchanged rows", i.check(file).Unchanged, 4)
 	doubles := []domain.Case{w.enterAsBefore(u, lines[1]), w.enterAsBefore(u, lines[2])}
-	w.must(feature.KeepersOf(w.desk).Mend(t.Context()))
+	w.must(feature.TableHooksOf(w.desk).Mend(t.Context()))
 	w.equal("tasks", w.count(table.Tasks), 2)
 	for n, double := range doubles {
 		shown, err := w.cases.Doubles(t.Context(), granted, first[n+1].ID)

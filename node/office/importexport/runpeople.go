@@ -237,7 +237,7 @@ func caseInCare(tx domain.Tx, id domain.CaseID) (domain.CaseID, error) {
 	if err != nil || c.InCare() {
 		return id, err
 	}
-	episodes, err := domain.EpisodesWithSecret(tx, c)
+	episodes, err := domain.EpisodesIncludingConfidential(tx, c)
 	for _, e := range episodes {
 		isEquallyConfidential := e.Case.Covers(c) && c.Covers(e.Case)
 		if e.Case.InCare() && isEquallyConfidential {

@@ -122,7 +122,7 @@ func (f *ImportForecast) add(r *rowReader) {
 	if l.Intake.At.IsZero() {
 		f.Undated++
 	}
-	if r.person().Value(domain.ClaimRegion) == "" {
+	if r.person().Value(domain.DetailRegion) == "" {
 		f.NoOrigin++
 	}
 }

@@ -98,7 +98,7 @@ func TestEachUnclearValueIsAskedOnce(t *testing.T) {
 		t.Error("a cell is kept outside the key of its upload")
 	}
 	b := w.file(w.rows(w.start(u, importexport.RunChoice{}), "")[1].Case)
-	if b.Person.Village() != "Dua" || b.Person.Value(domain.ClaimRegion) != "33.08" {
+	if b.Person.Village() != "Dua" || b.Person.Value(domain.DetailRegion) != "33.08" {
 		t.Errorf("imported as %+v", b.Person)
 	}
 	w.reads(w.upload("Nama;Pendamping\nWarto;Sri Rekaan"), "lead", "Sri Rekaan")
@@ -137,9 +137,9 @@ func (w *world) importAsBefore(file string) (ids []domain.CaseID) {
 	u := w.upload(file)
 	u.Targets[3] = "note"
 	for _, r := range w.rows(w.start(w.answer(u, "served", "no"), importexport.RunChoice{}), "") {
-		var steps []domain.Step
+		var steps []domain.HistoryEntry
 		w.must(w.db.View(func(tx domain.Tx) (err error) {
-			steps, err = stored.Rows[domain.Step](tx, table.Steps, r.Case)
+			steps, err = stored.Rows[domain.HistoryEntry](tx, table.Steps, r.Case)
 			return err
 		}))
 		w.put(table.Steps, r.Case, steps[0].ID, steps[0])
@@ -165,7 +165,7 @@ func TestEarlierImportsArePutRightInOneStep(t *testing.T) {
 		t.Errorf("a worker: %v", err)
 	}
 	granted := head
-	granted.Grants = domain.Secrecies
+	granted.Grants = domain.ConfidentialityGroups
 	for _, want := range []registerimport.ImportRepair{{People: 4, Assigned: 3, Origins: 4}, {}} {
 		if done, err := w.cases.RegisterImport().RepairEarlierImports(ctx, granted, []domain.Day{list[0].Day}); err != nil || done != want {
 			t.Fatalf("repaired %+v, want %+v; %v", done, want, err)
@@ -173,7 +173,7 @@ func TestEarlierImportsArePutRightInOneStep(t *testing.T) {
 	}
 	for i, id := range ids[:3] {
 		b := w.file(id)
-		opening, _ := domain.First(b.Steps, func(s domain.Step) bool { return s.What == domain.WasOpened })
+		opening, _ := domain.First(b.Steps, func(s domain.HistoryEntry) bool { return s.What == domain.WasOpened })
 		if opening.Stage != domain.Implementation || opening.At.Year() != 2024 || (b.Case.State == domain.Closed) != (i == 2) {
 			t.Errorf("case %d is %s, and opened with %+v", i, b.Case.State, opening)
 		}

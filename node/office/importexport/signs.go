@@ -138,7 +138,7 @@ func signsIn(text string, isName bool) (signs []string) {
 // denied reports whether the words around a sign take it back, or give it to somebody else.
 func denied(sign string, before, after []string) bool {
 	last, next := cellAt(before, len(before)-1), cellAt(after, 0)
-	if !isSecrecy(sign) {
+	if !isConfidentiality(sign) {
 		near := before[max(0, len(before)-3):]
 		return notYet[last] || ofKin[last] || sign == signDied && (ofKin[next] || ofKin.any(near))
 	}
@@ -147,10 +147,12 @@ func denied(sign string, before, after []string) bool {
 
 var ofKin = wordsOf("ibu ayah bapak suami istri ortu orangtua tua anaknya ibunya ayahnya suaminya istrinya tuanya")
 
-func isSecrecy(sign string) bool { return sign != signDied && sign != signLeft && sign != signDanger }
+func isConfidentiality(sign string) bool {
+	return sign != signDied && sign != signLeft && sign != signDanger
+}
 
-func secrecyAmong(signs []string) []string {
-	return slices.DeleteFunc(slices.Clone(signs), func(s string) bool { return !isSecrecy(s) })
+func confidentialityAmong(signs []string) []string {
+	return slices.DeleteFunc(slices.Clone(signs), func(s string) bool { return !isConfidentiality(s) })
 }
 
 func withSigns(signs []string, more ...string) []string {
@@ -167,7 +169,7 @@ func signsAbove(text string) []string {
 	signs := signsIn(strings.NewReplacer("_", " ", ".", " ").Replace(text), false)
 	words := foldWords(text)
 	if slices.Contains(words, "masuk") || slices.Contains(words, "aktif") && !slices.Contains(words, "tidak") && !slices.Contains(words, "non") {
-		signs = secrecyAmong(signs) // "Buku masuk dan keluar" has both
+		signs = confidentialityAmong(signs) // "Buku masuk dan keluar" has both
 	}
 	if mentionsDanger(strings.Join(words, " ")) {
 		signs = append(signs, signDanger)
@@ -214,7 +216,7 @@ func signColumnsOf(u Upload) []signColumn {
 			// A known day of leaving is a note only because it is asked about, or somebody has said so.
 			c.ofHeading = signsIn(heading, false)
 			if !onlyStatus && !ofDeath || t != "note" || (headingGuesser{kind: OfPeople}).find(words) == "ended" {
-				c.ofHeading = secrecyAmong(c.ofHeading)
+				c.ofHeading = confidentialityAmong(c.ofHeading)
 			}
 		}
 		c.ofHeading = withSigns(c.ofHeading, signsOfTickColumn(t, heading)...)
@@ -245,7 +247,7 @@ func (c signColumn) signs(cell string) (signs []string) {
 		signs = []string{signLeft}
 	}
 	if c.ofOthers {
-		return secrecyAmong(signs)
+		return confidentialityAmong(signs)
 	}
 	return signs
 }
@@ -266,7 +268,7 @@ func (u *Upload) judgeSigns(rows []ImportRow) {
 	groups, examples := make([][]string, len(columns)+1), make([][]int, len(columns)+1)
 	note := func(at int, r ImportRow, signs []string) {
 		for _, s := range signs {
-			if isSecrecy(s) && !u.categorySays(r, s) {
+			if isConfidentiality(s) && !u.categorySays(r, s) {
 				if groups[at] = withSigns(groups[at], s); len(examples[at]) < maxExamples && !slices.Contains(examples[at], r.No) {
 					examples[at] = append(examples[at], r.No)
 				}
@@ -277,7 +279,7 @@ func (u *Upload) judgeSigns(rows []ImportRow) {
 	remarks := make([][]int, len(columns))
 	for _, r := range rows {
 		if r.Aside != "" {
-			if r.Aside != AsideSheet && len(titles) < maxExamples && slices.ContainsFunc(signsAbove(strings.Join(r.Cells, " ")), isSecrecy) {
+			if r.Aside != AsideSheet && len(titles) < maxExamples && slices.ContainsFunc(signsAbove(strings.Join(r.Cells, " ")), isConfidentiality) {
 				titles = append(titles, r.No)
 			}
 			continue
@@ -291,12 +293,12 @@ func (u *Upload) judgeSigns(rows []ImportRow) {
 			}
 		}
 	}
-	u.askAboutSecrecy(groups, examples, titles)
+	u.askAboutConfidentiality(groups, examples, titles)
 	u.askAboutRemarks(remarks)
 }
 
-// askAboutSecrecy takes the groups that each column speaks of, and last those of the titles.
-func (u *Upload) askAboutSecrecy(groups [][]string, examples [][]int, titles []int) {
+// askAboutConfidentiality takes the groups that each column speaks of, and last those of the titles.
+func (u *Upload) askAboutConfidentiality(groups [][]string, examples [][]int, titles []int) {
 	var questions []ImportQuestion
 	for i, signs := range groups {
 		named := strings.Join(signs, ", ")
@@ -312,7 +314,7 @@ func (u *Upload) askAboutSecrecy(groups [][]string, examples [][]int, titles []i
 			q.EN = "Column " + u.columnName(i) + " mentions " + named + ". Are those cases kept secret?"
 		}
 		for _, s := range signs {
-			q.Groups = append(q.Groups, domain.Secrecy(s))
+			q.Groups = append(q.Groups, domain.ConfidentialityGroup(s))
 		}
 		if len(signs) > 0 {
 			questions = append(questions, q)
@@ -336,7 +338,7 @@ func (u Upload) categorySays(r ImportRow, group string) bool {
 	if len(codes) == 0 {
 		codes = categoriesOfGroup(r.Group)
 	}
-	return slices.Contains(domain.Intake{PPKS: codes}.Case().Groups(), domain.Secrecy(group))
+	return slices.Contains(domain.Intake{PPKS: codes}.Case().Groups(), domain.ConfidentialityGroup(group))
 }
 
 // presenceColumns are those in which some rows say "Aktif": whatever the others say, it is not that.
@@ -374,7 +376,7 @@ func (r *rowReader) readSigns() {
 		r.doubtDanger()
 	}
 	if slices.ContainsFunc(r.Presence, func(i int) bool { return saysStillHere(cellAt(r.row.Cells, i)) }) { // it knows better
-		above = secrecyAmong(above)
+		above = confidentialityAmong(above)
 	}
 	r.actOn(above, keySecretTitle)
 	if g := r.row.Group; g != "" && len(r.row.Signs) == 0 && !isGroupLabel(g) && !isHarmless(enumerator.ReplaceAllString(g, "")) {
@@ -397,23 +399,23 @@ func (r *rowReader) actOn(signs []string, question string) {
 	l := &r.legacy
 	answer, _ := r.answerTo(question)
 	for _, s := range signs {
-		group := domain.Secrecy(s)
+		group := domain.ConfidentialityGroup(s)
 		switch {
 		case s == signDanger:
 		case s == signDied && !l.Ended.IsZero() && l.Reason != reasonDied && !r.gone:
 			r.gone = true
 			r.doubt("says that the person died, and the reason of leaving does not")
-		case !isSecrecy(s) && (r.gone || !l.Ended.IsZero()):
-		case !isSecrecy(s) && r.column < 0:
+		case !isConfidentiality(s) && (r.gone || !l.Ended.IsZero()):
+		case !isConfidentiality(s) && r.column < 0:
 			r.gone = true
 			r.doubt(markLeft)
-		case !isSecrecy(s):
+		case !isConfidentiality(s):
 			r.gone = true
 			r.doubt("may say that the person died or left, and the row has no day of leaving; the case stays open")
 		case answer == answerNo, slices.Contains(l.Intake.Case().Groups(), group):
 		default:
 			r.keep("secrecy", s)
-			if l.Intake.Secrecy = append(l.Intake.Secrecy, group); answer == "" {
+			if l.Intake.Confidentiality = append(l.Intake.Confidentiality, group); answer == "" {
 				r.doubt("points to a confidentiality group that the category does not name; the case will be kept confidential unless you answer no")
 			}
 		}

@@ -12,7 +12,7 @@ import (
 )
 
 // openToTake opens a case if by may take an archive of it out of the balai.
-func openToTake(r *domain.Reader, by domain.Actor, id domain.CaseID, kind string) error {
+func openToTake(r *domain.GuardedTx, by domain.Actor, id domain.CaseID, kind string) error {
 	_, refused := r.Case(domain.Export, id)
 	hidden := errors.Is(refused, domain.NotFound)
 	if !hidden && !errors.Is(refused, domain.Forbidden) || kind != SubjectCopy || !slices.Contains(by.Roles, domain.DPO) {
@@ -39,14 +39,14 @@ func openToTake(r *domain.Reader, by domain.Actor, id domain.CaseID, kind string
 
 // releaseArchive lets a restriction stop every archive but the copy that the person has asked the data
 // protection officer for.
-func (svc *Service) releaseArchive(tx domain.Tx, by domain.Actor, id domain.CaseID, kind string) (disclosure.Release, error) {
+func (svc *Service) releaseArchive(tx domain.Tx, by domain.Actor, id domain.CaseID, kind string) (disclosure.DisclosurePermit, error) {
 	to := disclosure.CarriedOut()
 	if asked, err := copyAsked(tx, id); err != nil {
-		return disclosure.Release{}, err
+		return disclosure.DisclosurePermit{}, err
 	} else if asked && kind == SubjectCopy && slices.Contains(by.Roles, domain.DPO) {
 		to = disclosure.ThePerson()
 	}
-	return disclosure.MayLeave(tx, id, to, svc.now())
+	return disclosure.AuthorizeDisclosure(tx, id, to, svc.now())
 }
 
 // copyAsked reports whether an open request of the case asks for a copy of the

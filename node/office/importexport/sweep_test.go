@@ -17,7 +17,7 @@ func TestAnUploadThatWasNeverRunGoesAfterThirtyDays(t *testing.T) {
 		w.now = w.now.AddDate(0, 0, day)
 		defer func() { w.now = w.now.AddDate(0, 0, -day) }()
 		u, err := w.desk.Upload(t.Context(), chief, "", "daftar.csv", strings.NewReader(file))
-		w.must(errors.Join(err, feature.KeepersOf(w.desk).Sweep(t.Context())))
+		w.must(errors.Join(err, feature.TableHooksOf(w.desk).Sweep(t.Context())))
 		return u
 	}
 	kept := func(u importexport.Upload) bool {

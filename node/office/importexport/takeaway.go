@@ -11,7 +11,7 @@ import (
 	"serasi/node/office/report/xlsx"
 )
 
-// TakeAway writes a list as CSV for spreadsheets, and records who took it. The room that made the
+// TakeAway writes a list as CSV for spreadsheets, and records who took it. The feature that made the
 // table has checked the rights of by.
 func (svc *Service) TakeAway(ctx context.Context, by domain.Actor, t paging.Table) (paging.File, error) {
 	if err := t.Check(); err != nil {

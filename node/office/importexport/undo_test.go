@@ -12,7 +12,7 @@ import (
 	"serasi/node/office/importexport"
 )
 
-func TestAGroupGivesTheHouse(t *testing.T) {
+func TestAGroupGivesTheDormitory(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	w.start(w.uploadOf(importexport.OfHouses, "Wisma;Kapasitas;L/P\nAsrama Melati;1;P\nMawar;2;\n"), importexport.RunChoice{})
@@ -32,22 +32,22 @@ func TestAGroupGivesTheHouse(t *testing.T) {
 	}
 }
 
-func TestUndoLeavesEditedHousesAndBeds(t *testing.T) {
+func TestUndoLeavesEditedDormitoriesAndBeds(t *testing.T) {
 	w := newWorld(t)
 	w.run()
 	u := w.start(w.uploadOf(importexport.OfHouses, "Wisma;Kamar;Kapasitas\nMelati;1;2\nMelati;2;2\nMawar;1;1\nBaru;1;\n"), importexport.RunChoice{})
-	var houses []care.House
+	var dormitories []care.Dormitory
 	w.must(w.db.View(func(tx domain.Tx) (err error) {
-		houses, err = stored.Rows[care.House](tx, table.Houses, "")
+		dormitories, err = stored.Rows[care.Dormitory](tx, table.Houses, "")
 		return err
 	}))
-	for _, h := range houses {
+	for _, h := range dormitories {
 		if h.Name == "Melati" {
 			h.Beds[0].Closed = true
 		} else {
 			h.Sex = "P"
 		}
-		w.done(w.cases.Care().PutHouse(t.Context(), chief, h.Version, h))
+		w.done(w.cases.Care().PutDormitory(t.Context(), chief, h.Version, h))
 	}
 	if u = w.undo(u); u.Undone != 1 || u.Kept != 3 || w.count(table.Houses) != 3 {
 		t.Errorf("%+v", w.rows(u, ""))

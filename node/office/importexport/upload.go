@@ -69,7 +69,7 @@ func (svc *Service) Upload(ctx context.Context, by domain.Actor, kind, name stri
 	}
 	// Check the permission before reading any of the file.
 	var taught taughtWords
-	err := svc.cfg.Ask(ctx, by, domain.PrepareImport, "upload", func(tx domain.Tx) (err error) {
+	err := svc.cfg.Authorize(ctx, by, domain.PrepareImport, "upload", func(tx domain.Tx) (err error) {
 		if taught, err = loadTaught(tx); err == nil {
 			err = u.loadChoices(tx)
 		}
@@ -99,7 +99,7 @@ func (svc *Service) Upload(ctx context.Context, by domain.Actor, kind, name stri
 	}
 	t.describe(&u, taught, svc.cfg.Now())
 	if err = svc.putRows(ctx, u.ID, t, folder); err == nil {
-		err = svc.cfg.Write(ctx, by, domain.PrepareImport, "upload", func(tx *domain.Reader) error {
+		err = svc.cfg.Write(ctx, by, domain.PrepareImport, "upload", func(tx *domain.GuardedTx) error {
 			if err := svc.save(tx, &u); err != nil {
 				return err
 			}
@@ -176,7 +176,7 @@ func (u Upload) expires() bool {
 // sweep throws away what was uploaded long ago and never run.
 func (svc *Service) sweep(ctx context.Context) error {
 	var all []Upload
-	err := svc.cfg.Plain(func(tx domain.Tx) (err error) {
+	err := svc.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		all, err = svc.allUploads(tx)
 		return err
 	})
@@ -220,11 +220,11 @@ func (svc *Service) allUploads(tx domain.Tx) (out []Upload, err error) {
 
 // Uploads returns all imports, newest first.
 func (svc *Service) Uploads(ctx context.Context, by domain.Actor) (out []Upload, err error) {
-	err = svc.cfg.Read(ctx, by, domain.PrepareImport, "imports", func(tx *domain.Reader) (err error) {
+	err = svc.cfg.Read(ctx, by, domain.PrepareImport, "imports", func(tx *domain.GuardedTx) (err error) {
 		out, err = svc.allUploads(tx)
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // GetOptions say how Get reads an import.
@@ -236,7 +236,7 @@ type GetOptions struct {
 	People bool
 }
 
-func (svc *Service) show(tx *domain.Reader, by domain.Actor, u *Upload, withPeople bool) error {
+func (svc *Service) show(tx *domain.GuardedTx, by domain.Actor, u *Upload, withPeople bool) error {
 	if err := svc.showExamples(tx, by, u); err != nil {
 		return err
 	}
@@ -248,7 +248,7 @@ func (svc *Service) show(tx *domain.Reader, by domain.Actor, u *Upload, withPeop
 
 // Get returns one import as it stands.
 func (svc *Service) Get(ctx context.Context, by domain.Actor, id ImportID, opts GetOptions) (u Upload, err error) {
-	err = svc.cfg.Read(ctx, by, domain.PrepareImport, "import", func(tx *domain.Reader) (err error) {
+	err = svc.cfg.Read(ctx, by, domain.PrepareImport, "import", func(tx *domain.GuardedTx) (err error) {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
 		}
@@ -263,10 +263,10 @@ func (svc *Service) Get(ctx context.Context, by domain.Actor, id ImportID, opts 
 		svc.mu.Lock()
 		step := svc.step
 		svc.mu.Unlock()
-		if err := svc.cfg.Plain(func(tx domain.Tx) (err error) { u, err = svc.load(tx, id); return err }); err != nil {
+		if err := svc.cfg.ViewImpersonal(func(tx domain.Tx) (err error) { u, err = svc.load(tx, id); return err }); err != nil {
 			return u, err
 		}
-		if !u.Working() && len(u.Questions) > 0 { // their examples come through the gate
+		if !u.Working() && len(u.Questions) > 0 { // their examples come through the authorizer
 			return svc.Get(context.WithoutCancel(ctx), by, id, GetOptions{People: opts.People})
 		} else if !u.Working() {
 			return u, nil
@@ -299,19 +299,19 @@ func (svc *Service) Rows(ctx context.Context, by domain.Actor, id ImportID, stat
 		"", RowGood, RowBad, RowDouble, RowOpened, RowUndone, RowKept, RowAside,
 		RowsReady, RowsMarked, RowsNews, RowsUnclear, RowsKnown, RowsUndecided,
 	}
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	if !slices.Contains(states, state) {
-		faults = append(faults, domain.Fault{
+		faults = append(faults, domain.FieldError{
 			Field: "state",
 			Words: "must be one of: " + strings.Join(states[1:], ", "),
 		})
 	}
 	from, err := paging.NumberIn(cursor, 0)
-	faults = append(faults, domain.Faults(err)...)
+	faults = append(faults, domain.FieldErrors(err)...)
 	if err := domain.Faulty(faults...); err != nil {
 		return page, err
 	}
-	err = svc.cfg.Read(ctx, by, domain.PrepareImport, "import rows", func(tx *domain.Reader) error {
+	err = svc.cfg.Read(ctx, by, domain.PrepareImport, "import rows", func(tx *domain.GuardedTx) error {
 		u, err := svc.load(tx, id)
 		if err != nil {
 			return err
@@ -339,13 +339,13 @@ func (svc *Service) Rows(ctx context.Context, by domain.Actor, id ImportID, stat
 		page.Items = rows
 		return err
 	})
-	return stored.UnlessFailed(page, err)
+	return stored.ZeroOnError(page, err)
 }
 
 // startWork takes an import from one of some states to another, for somebody who
 // may do act, and wakes the work.
 func (svc *Service) startWork(ctx context.Context, by domain.Actor, act domain.Action, what string, id ImportID, version uint64, from []string, set func(domain.Tx, *Upload) error) (u Upload, err error) {
-	err = svc.cfg.Write(ctx, by, act, what, func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, act, what, func(tx *domain.GuardedTx) error {
 		if u, err = svc.load(tx, id); err != nil {
 			return err
 		}
@@ -431,7 +431,7 @@ func (svc *Service) Undo(ctx context.Context, by domain.Actor, id ImportID, vers
 // Discard throws an import away, with all that was uploaded. Cases that it
 // opened stay, and can no longer be taken back together.
 func (svc *Service) Discard(ctx context.Context, by domain.Actor, id ImportID, version uint64) error {
-	err := svc.cfg.Write(ctx, by, domain.PrepareImport, "discard import", func(tx *domain.Reader) error {
+	err := svc.cfg.Write(ctx, by, domain.PrepareImport, "discard import", func(tx *domain.GuardedTx) error {
 		u, err := svc.load(tx, id)
 		switch {
 		case err != nil:

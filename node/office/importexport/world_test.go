@@ -66,11 +66,11 @@ func newWorld(t testing.TB) *world {
 	w := &world{TB: t, now: time.Date(2026, 11, 22, 9, 0, 0, 0, time.FixedZone("WIB", 7*3600)), index: &index{names: map[string]domain.CaseID{}}}
 	w.db = openStore(t)
 	clock := func() time.Time { return w.now }
-	trail := access.Trail{Clock: clock}
+	trail := access.AuditTrail{Clock: clock}
 	var err error
 	w.cases, err = caseload.New(caseload.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.db, Gate: access.Gate{}, Trail: trail},
+			Guard: domain.Guard{Store: w.db, Authorizer: access.Authorizer{}, Trail: trail},
 			Clock: clock, NewID: w.id, Balai: "SRK", Zone: w.now.Location(),
 		},
 		Index: w.index, Blobs: w.db,
@@ -79,7 +79,7 @@ func newWorld(t testing.TB) *world {
 	w.must(w.cases.Rebuild(t.Context(), nil))
 	w.conf = importexport.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: domaintest.NoScans(w.db, table.Imports), Gate: access.Gate{}, Trail: trail},
+			Guard: domain.Guard{Store: domaintest.NoScans(w.db, table.Imports), Authorizer: access.Authorizer{}, Trail: trail},
 			Shred: w.db.Shred, Clock: clock, NewID: w.id, Balai: "SRK", Zone: w.now.Location(), Log: slog.New(slog.DiscardHandler),
 		},
 		Cases:           w.cases,
@@ -173,7 +173,7 @@ func (w *world) rows(u importexport.Upload, state string) []importexport.ImportR
 	w.Helper()
 	var out []importexport.ImportRow
 	cursor, reader := "", chief
-	reader.Grants = domain.Secrecies // to see the cases of confidential rows
+	reader.Grants = domain.ConfidentialityGroups // to see the cases of confidential rows
 	for {
 		page, err := w.desk.Rows(w.Context(), reader, u.ID, state, cursor, 0)
 		w.must(err)
@@ -260,4 +260,4 @@ func (x *index) Doubles(p domain.Person, _ int) []caseload.Match {
 	return nil
 }
 
-func isKind(err error, kind domain.Kind) bool { return errors.Is(err, kind) }
+func isKind(err error, kind domain.ErrorKind) bool { return errors.Is(err, kind) }

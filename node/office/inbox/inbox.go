@@ -1,7 +1,7 @@
 // Package inbox merges the lists of several features into one inbox and one list of what was sent to other balai
 // and to partners.
 //
-// It stores nothing and decides nothing. Each room says what the reader may see and records the read,
+// It stores nothing and decides nothing. Each feature says what the reader may see and records the read,
 // and package tasklist says what comes first.
 package inbox
 
@@ -33,7 +33,7 @@ const (
 	Questions = "questions" // the part of In that asks for a place without a name
 )
 
-// The doors by which something comes or goes.
+// The channels by which something comes or goes.
 const (
 	Home       = "home"
 	Partner    = "partner"
@@ -42,8 +42,8 @@ const (
 	Prepared   = "prepared" // it has not left yet
 )
 
-// Doors are those of each box, in the order of the pages.
-var Doors = map[string][]string{In: {Home, Partner, Balai, Complaints}, Out: {Prepared, Balai, Partner}, Questions: {Balai}}
+// Channels are those of each box, in the order of the pages.
+var Channels = map[string][]string{In: {Home, Partner, Balai, Complaints}, Out: {Prepared, Balai, Partner}, Questions: {Balai}}
 
 // The views of a box. All but the last are also the states of an Item.
 const (
@@ -53,36 +53,36 @@ const (
 	All     = "all"
 )
 
-// An Item is one thing in a box. The Kind of its errand is the next step here, if there is one.
+// An Item is one thing in a box. The Kind of its task is the next step here, if there is one.
 type Item struct {
-	tasklist.Errand
-	Type   string        `json:"type" doc:"request, complaint, referral, handoff, question, letter or prepared"`
-	ID     string        `json:"id,omitempty" doc:"For the calls of its type; a complaint from the public page is a request"`
-	Door   string        `json:"door"`
-	State  string        `json:"state" doc:"waiting, ongoing or ended"`
-	Status string        `json:"status,omitempty" doc:"The state or stage that the calls of its type give; died for an open handoff whose person has died"`
-	Party  string        `json:"party,omitempty" doc:"The partner, the place of a request, or who prepared it"`
-	Way    string        `json:"way,omitempty" doc:"By which a complaint came"`
-	Topic  string        `json:"topic,omitempty" doc:"Of a complaint"`
-	Sex    string        `json:"sex,omitempty"`
-	Group  string        `json:"group,omitempty" doc:"Of a collective handoff"`
-	Staff  domain.UserID `json:"staff,omitempty" doc:"Who sees to a handoff"`
-	Notes  []string      `json:"notes,omitempty" doc:"Of a handoff: trouble, pending, unreconciled; died, if it has ended"`
+	tasklist.TaskItem
+	Type    string        `json:"type" doc:"request, complaint, referral, handoff, question, letter or prepared"`
+	ID      string        `json:"id,omitempty" doc:"For the calls of its type; a complaint from the public page is a request"`
+	Channel string        `json:"door"`
+	State   string        `json:"state" doc:"waiting, ongoing or ended"`
+	Status  string        `json:"status,omitempty" doc:"The state or stage that the calls of its type give; died for an open handoff whose person has died"`
+	Party   string        `json:"party,omitempty" doc:"The partner, the place of a request, or who prepared it"`
+	Way     string        `json:"way,omitempty" doc:"By which a complaint came"`
+	Topic   string        `json:"topic,omitempty" doc:"Of a complaint"`
+	Sex     string        `json:"sex,omitempty"`
+	Group   string        `json:"group,omitempty" doc:"Of a collective handoff"`
+	Staff   domain.UserID `json:"staff,omitempty" doc:"Who sees to a handoff"`
+	Notes   []string      `json:"notes,omitempty" doc:"Of a handoff: trouble, pending, unreconciled; died, if it has ended"`
 
 	Undelivered bool      `json:"-"` // an offer that the other balai does not know of yet
 	Askers      string    `json:"askersNumber,omitempty" doc:"The number that the asker was given, if another balai gave it"`
 	Closed      time.Time `json:"closed,omitzero" doc:"When it was answered or ended"`
 	behind      bool      // one network sent it in bulk
-	matches     bool      // its room found it by a number or a code
+	matches     bool      // its feature found it by a number or a code
 }
 
-// A Query asks for a page of a box. A filter of one door leaves the other doors as they are.
+// A Query asks for a page of a box. A filter of one channel leaves the other channels as they are.
 type Query struct {
-	Box    string // "": In
-	Door   string // "": all
-	View   string // "": Waiting, or All with a Text or a Status
-	Text   string // a part of a name or of a number, or the code of a request
-	Status string // as the list of Door takes it
+	Box     string // "": In
+	Channel string `json:"Door"` // "": all
+	View    string // "": Waiting, or All with a Text or a Status
+	Text    string // a part of a name or of a number, or the code of a request
+	Status  string // as the list of Channel takes it
 
 	Network string           // of requests
 	Partner domain.BalaiCode // of referrals and letters
@@ -107,31 +107,31 @@ type Items struct {
 	Total     int              `json:"total,omitempty" doc:"How many all pages have together"`
 }
 
-// Rooms have the lists. All are required.
-type Rooms struct {
+// Services have the lists. All are required.
+type Services struct {
 	Requests  *publicrequest.Service
-	District  *partnerintake.Register
+	District  *partnerintake.StaffService
 	Registers *registers.Service
 	Directory *directory.Directory
 	Partners  *partner.Register
 	Handoffs  referral.Service
-	Waits     *tasklist.Index
+	TaskIndex *tasklist.Index
 }
 
 // A reading is one look at a box.
 type reading struct {
-	Rooms
+	Services
 	Query
 	by     domain.Actor
 	now    time.Time // in the zone of the balai
 	wentTo domain.BalaiCode
 }
 
-// A source is the list of one room.
+// A source is the list of one feature.
 type source struct {
-	box, door string
-	rights    []domain.Action // one of them opens it
-	read      func(*reading, context.Context) ([]Item, error)
+	box, channel string
+	rights       []domain.Action // one of them opens it
+	read         func(*reading, context.Context) ([]Item, error)
 }
 
 var sources = []source{
@@ -159,10 +159,10 @@ func (q Query) Filled() Query {
 func (q Query) check() error {
 	var f domain.Checker
 	f.OneOfOrEmpty("box", q.Box, In, Out, Questions)
-	f.OneOfOrEmpty("door", q.Door, Doors[q.Box]...)
+	f.OneOfOrEmpty("door", q.Channel, Channels[q.Box]...)
 	f.OneOfOrEmpty("view", q.View, Waiting, Ongoing, Ended, All)
 	f.Text("text", q.Text, domain.MaxValue)
-	if q.Status != "" && q.Door == "" {
+	if q.Status != "" && q.Channel == "" {
 		f.Addf("door", "is missing")
 	}
 	return domain.Faulty(f...)
@@ -170,14 +170,14 @@ func (q Query) check() error {
 
 // List returns a page of a box: what is urgent first, then by deadline, and of what has ended the newest.
 //
-// The error is Invalid, or Forbidden if by may look at none of the doors asked for.
-func (rooms Rooms) List(ctx context.Context, by domain.Actor, q Query) (Items, error) {
+// The error is Invalid, or Forbidden if by may look at none of the channels asked for.
+func (services Services) List(ctx context.Context, by domain.Actor, q Query) (Items, error) {
 	q = q.Filled()
 	limit, err := paging.Limit(q.Limit)
 	if err = cmp.Or(q.check(), err); err != nil {
 		return Items{}, err
 	}
-	r, out := &reading{Rooms: rooms, Query: q, by: by, now: rooms.Waits.Now()}, Items{Counts: map[string]int{}}
+	r, out := &reading{Services: services, Query: q, by: by, now: services.TaskIndex.Now()}, Items{Counts: map[string]int{}}
 	all, err := r.gather(ctx, &out)
 	if err != nil {
 		return Items{}, err
@@ -187,7 +187,7 @@ func (rooms Rooms) List(ctx context.Context, by domain.Actor, q Query) (Items, e
 		if q.View != All && it.State != q.View || !it.isFoundBy(q.Text) {
 			continue
 		}
-		if out.Counts[it.Door]++; q.Door == "" || it.Door == q.Door {
+		if out.Counts[it.Channel]++; q.Channel == "" || it.Channel == q.Channel {
 			shown = append(shown, it)
 			if it.Urgency == domain.Within24h {
 				out.Emergency++
@@ -200,26 +200,26 @@ func (rooms Rooms) List(ctx context.Context, by domain.Actor, q Query) (Items, e
 	return out, err
 }
 
-// gather reads each list of the box that the reader may look at, and notes its door in out.
+// gather reads each list of the box that the reader may look at, and notes its channel in out.
 func (r *reading) gather(ctx context.Context, out *Items) (all []Item, err error) {
 	list := slices.DeleteFunc(slices.Clone(sources), func(s source) bool { return s.box != r.Box })
 	closed := func(s source) bool {
-		return !slices.ContainsFunc(s.rights, func(act domain.Action) bool { return access.Gate{}.Ever(r.by, act) })
+		return !slices.ContainsFunc(s.rights, func(act domain.Action) bool { return access.Authorizer{}.Ever(r.by, act) })
 	}
-	if slices.ContainsFunc(list, func(s source) bool { return !closed(s) }) { // else a room refuses, and records that
-		list = slices.DeleteFunc(list, func(s source) bool { return closed(s) && s.door != r.Door })
+	if slices.ContainsFunc(list, func(s source) bool { return !closed(s) }) { // else a feature refuses, and records that
+		list = slices.DeleteFunc(list, func(s source) bool { return closed(s) && s.channel != r.Channel })
 	}
 	var refused error
 	for _, s := range list {
 		items, err := s.read(r, ctx)
-		if errors.Is(err, domain.Forbidden) && r.by.Token != "" && s.door != r.Door {
+		if errors.Is(err, domain.Forbidden) && r.by.Token != "" && s.channel != r.Channel {
 			refused, out.Partial = err, true
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		all, out.Counts[s.door] = append(all, items...), 0
+		all, out.Counts[s.channel] = append(all, items...), 0
 	}
 	if len(out.Counts) == 0 {
 		return nil, refused
@@ -229,25 +229,25 @@ func (r *reading) gather(ctx context.Context, out *Items) (all []Item, err error
 
 // withSecret tells whoever gives grants what the page of the day tells them: that something secret
 // waits, and how urgent it is. Otherwise nobody might answer it.
-func (r *reading) withSecret(ctx context.Context, all []Item, doors map[string]int) ([]Item, error) {
+func (r *reading) withSecret(ctx context.Context, all []Item, channels map[string]int) ([]Item, error) {
 	if r.Box != In {
 		return all, nil
 	}
-	secret, err := r.Waits.AwaitingGrant(ctx, r.by)
-	_, seesPartners := doors[Partner]
+	secret, err := r.TaskIndex.AwaitingGrant(ctx, r.by)
+	_, seesPartners := channels[Partner]
 	for _, e := range secret {
 		if i := slices.IndexFunc(all, func(it Item) bool { return it.Secret && it.Handoff == e.Handoff }); e.Handoff != "" && i >= 0 {
 			all[i].Urgency = e.Urgency
 		} else if e.Handoff == "" && seesPartners && r.Partner == "" && r.statusAt(Partner) == "" {
-			all = append(all, Item{Errand: e, Type: "referral", Door: Partner, State: Waiting})
+			all = append(all, Item{TaskItem: e, Type: "referral", Channel: Partner, State: Waiting})
 		}
 	}
 	return all, err
 }
 
-// statusAt is the filter of the list behind a door.
-func (r *reading) statusAt(door string) string {
-	if r.Door != door {
+// statusAt is the filter of the list behind a channel.
+func (r *reading) statusAt(channel string) string {
+	if r.Channel != channel {
 		return ""
 	}
 	return r.Status

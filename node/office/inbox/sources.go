@@ -51,7 +51,7 @@ func urgent(u domain.Urgency) domain.Urgency {
 	return u
 }
 
-// markFound notes which of all stand in the list that their room gave for a number.
+// markFound notes which of all stand in the list that their feature gave for a number.
 func markFound(all, found []Item) []Item {
 	for i, it := range all {
 		all[i].matches = slices.ContainsFunc(found, func(f Item) bool { return f.ID == it.ID })
@@ -83,14 +83,14 @@ func (r *reading) ofRequest(q publicrequest.PublicRequest) Item {
 
 // OfRequest is a request, or a complaint from the public page, as the inbox shows it.
 func OfRequest(q publicrequest.PublicRequest, zone *time.Location) Item {
-	it := Item{Errand: tasklist.OfRequest(q.Card), Type: "request", ID: string(q.ID), Door: Home, State: Waiting, Status: q.State}
+	it := Item{TaskItem: tasklist.OfRequest(q.Card), Type: "request", ID: string(q.ID), Channel: Home, State: Waiting, Status: q.State}
 	it.Name, it.Number, it.Words, it.Version = q.Said.PersonName(), q.Number, shortened(q.Said.Need), q.Version
 	it.Party, it.Topic, it.Balai, it.behind = q.Said.Place, q.Said.Topic, cmp.Or(q.To, q.From), q.Crowded && q.From == ""
 	if q.AskersNumber != q.Number {
 		it.Askers = q.AskersNumber
 	}
 	if q.Complaint {
-		it.Door = Complaints
+		it.Channel = Complaints
 	}
 	switch q.State {
 	case publicrequest.Answered:
@@ -120,8 +120,8 @@ func (r *reading) referrals(ctx context.Context) ([]Item, error) {
 }
 
 func (r *reading) ofReferral(in partnerintake.InboundReferral) Item {
-	it := Item{Type: "referral", ID: string(in.ID), Door: Partner, State: Ended, Party: in.PartnerName, Sex: in.Sex}
-	it.Errand = tasklist.Errand{Name: in.Name, Number: in.Number, Path: "/kiriman/" + it.ID, Since: in.Sent}
+	it := Item{Type: "referral", ID: string(in.ID), Channel: Partner, State: Ended, Party: in.PartnerName, Sex: in.Sex}
+	it.TaskItem = tasklist.TaskItem{Name: in.Name, Number: in.Number, Path: "/kiriman/" + it.ID, Since: in.Sent}
 	it.Age = domain.Card{}.Known(domain.Person{Claims: in.Claims()}, r.now).Age
 	if it.Status, _ = in.Stage(); in.Answer != nil {
 		it.Closed = in.Answer.At
@@ -130,7 +130,7 @@ func (r *reading) ofReferral(in partnerintake.InboundReferral) Item {
 		it.State, it.Kind, it.Due = Waiting, tasklist.OwedToPartner+in.Owed, in.Due
 	}
 	if in.Owed == partnerintake.OwesAnswer {
-		if it.Urgency = urgent(in.Urgency); len(in.Secrecy) == 0 { // others may look at the same screen
+		if it.Urgency = urgent(in.Urgency); len(in.Confidentiality) == 0 { // others may look at the same screen
 			it.Words = shortened(in.Need)
 		}
 	}
@@ -150,7 +150,7 @@ func (r *reading) handoffs(ctx context.Context) ([]Item, error) {
 }
 
 func ofHandoff(h referral.Handoff) Item {
-	it := Item{Type: "handoff", ID: string(h.ID), Door: Balai, State: Ongoing, Group: h.Group, Staff: h.Staff}
+	it := Item{Type: "handoff", ID: string(h.ID), Channel: Balai, State: Ongoing, Group: h.Group, Staff: h.Staff}
 	e, waiting := tasklist.OfHandoff(h)
 	e.Handoff, e.Balai, e.Since, e.Secret, e.Dangers = h.ID, h.From, h.Created, h.Secret, nil
 	it.Status, it.Closed = journey.Stage(h), cmp.Or(h.Ended, h.Aside)
@@ -181,7 +181,7 @@ func ofHandoff(h referral.Handoff) Item {
 		}
 	}
 	slices.Sort(it.Notes)
-	it.Errand = e
+	it.TaskItem = e
 	return it
 }
 
@@ -196,8 +196,10 @@ func (r *reading) questions(ctx context.Context) (all []Item, err error) {
 }
 
 func ofQuestion(q directory.HeardInquiry) Item {
-	it := Item{Type: "question", ID: q.ID, Door: Balai, State: Waiting, Sex: q.Question.Sex}
-	it.Errand = tasklist.Errand{Balai: q.From, Age: q.Question.AgeBand, NeedsBed: q.Question.Residential, Path: "/pertanyaan/" + q.ID, Since: q.At}
+	it := Item{Type: "question", ID: q.ID, Channel: Balai, State: Waiting, Sex: q.Question.Sex}
+	it.TaskItem = tasklist.TaskItem{
+		Balai: q.From, Age: q.Question.AgeBand, NeedsBed: q.Question.Residential, Path: "/pertanyaan/" + q.ID, Since: q.At,
+	}
 	switch {
 	case q.Answer != nil:
 		it.State, it.Status, it.Closed = Ended, q.Answer.Answer, q.Answer.At
@@ -217,8 +219,8 @@ func (r *reading) complaints(ctx context.Context) ([]Item, error) {
 
 // ofComplaint leaves out the words, which may be about a colleague: the audit trail names whoever opens them.
 func ofComplaint(c registers.Complaint) Item {
-	it := Item{Type: "complaint", ID: c.ID, Door: Complaints, State: Ended, Way: c.Way, Topic: c.Topic, Closed: c.Answered}
-	it.Errand = tasklist.Errand{Number: c.ID, Path: "/pengaduan/" + c.ID, Since: c.At}
+	it := Item{Type: "complaint", ID: c.ID, Channel: Complaints, State: Ended, Way: c.Way, Topic: c.Topic, Closed: c.Answered}
+	it.TaskItem = tasklist.TaskItem{Number: c.ID, Path: "/pengaduan/" + c.ID, Since: c.At}
 	if c.Answered.IsZero() {
 		it.State, it.Kind = Waiting, tasklist.ToHear
 	}
@@ -228,25 +230,27 @@ func ofComplaint(c registers.Complaint) Item {
 func (r *reading) prepared(ctx context.Context) (all []Item, err error) {
 	list, err := r.Handoffs.Preparations(ctx, r.by)
 	for _, p := range list {
-		it := Item{Type: "prepared", ID: p.ID, Door: Prepared, State: Waiting, Status: p.State, Party: p.Name}
-		it.Errand = tasklist.Errand{Balai: p.To, Words: p.Partner, Handoff: p.What.Handoff, Path: "/rujukan/disiapkan/" + p.ID, Since: p.Changed}
+		it := Item{Type: "prepared", ID: p.ID, Channel: Prepared, State: Waiting, Status: p.State, Party: p.Name}
+		it.TaskItem = tasklist.TaskItem{
+			Balai: p.To, Words: p.Partner, Handoff: p.What.Handoff, Path: "/rujukan/disiapkan/" + p.ID, Since: p.Changed,
+		}
 		all = append(all, it)
 	}
 	return all, err
 }
 
 func (r *reading) letters(ctx context.Context) ([]Item, error) {
-	q := referral.OutsideQuery{Partner: r.Partner, Limit: longestPage}
+	q := referral.PartnerReferralQuery{Partner: r.Partner, Limit: longestPage}
 	q.State = r.statusAt(Partner)
-	return whole(r.ofLetter, func(cursor string) (domain.Page[referral.Outside], error) {
+	return whole(r.ofLetter, func(cursor string) (domain.Page[referral.PartnerReferral], error) {
 		q.Cursor = cursor
 		return r.Partners.Outsides(ctx, r.by, q)
 	})
 }
 
-func (r *reading) ofLetter(o referral.Outside) Item {
-	it := Item{Type: "letter", ID: string(o.ID), Door: Partner, State: Waiting, Status: o.State, Party: o.Name}
-	it.Errand = tasklist.Errand{Name: o.Initials, Number: o.Number, Path: "/rujukan/luar/" + it.ID, Since: o.At}
+func (r *reading) ofLetter(o referral.PartnerReferral) Item {
+	it := Item{Type: "letter", ID: string(o.ID), Channel: Partner, State: Waiting, Status: o.State, Party: o.Name}
+	it.TaskItem = tasklist.TaskItem{Name: o.Initials, Number: o.Number, Path: "/rujukan/luar/" + it.ID, Since: o.At}
 	switch o.State {
 	case referral.OutsideSent:
 		it.Due = o.Due.Plus(1).In(r.now.Location()).Add(-time.Minute)

@@ -27,12 +27,12 @@ func (c storedCard) isOpenAt(balai domain.BalaiCode) bool {
 }
 func (c storedCard) isFrom(balai domain.BalaiCode) bool { return c.From == balai && !c.Recalled }
 
-func (openRequests) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
+func (openRequests) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
 	cards, err := allCards(tx)
 	for _, c := range cards {
 		add := func(with domain.BalaiCode, is, awaited bool) {
 			if with != "" && is && !c.Deleting {
-				open = append(open, peerqueue.Thing{With: with, ID: string(c.ID), Awaited: awaited})
+				open = append(open, peerqueue.OpenItem{With: with, ID: string(c.ID), Awaited: awaited})
 			}
 		}
 		add(c.To, c.isOpenAt(c.To), true)
@@ -53,7 +53,7 @@ func withRequest(tx domain.Tx, id string, f func(*record) error) error {
 	return f(r)
 }
 
-func (s openRequests) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (s openRequests) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	return withRequest(tx, t.ID, func(r *record) (err error) {
 		if r.isOpenAt(t.With) {
 			err = s.send(r, true)
@@ -78,7 +78,7 @@ func (s *Service) relayAgain(r *record) error {
 	return r.tx.Put(table.RelayedRequests, domain.NodeOwner, string(r.ID), relayMark{ID: r.ID})
 }
 
-func (s openRequests) End(tx domain.Tx, t peerqueue.Thing) error {
+func (s openRequests) End(tx domain.Tx, t peerqueue.OpenItem) error {
 	return withRequest(tx, t.ID, func(r *record) error {
 		if r.isFrom(t.With) {
 			if err := s.markUnheard(r); err != nil {

@@ -15,9 +15,9 @@ import (
 
 // change applies a step of staff to a request that they may read.
 func (s *Service) change(
-	ctx context.Context, by domain.Actor, id ID, version uint64, what string, step func(*domain.Reader, *record) error,
+	ctx context.Context, by domain.Actor, id ID, version uint64, what string, step func(*domain.GuardedTx, *record) error,
 ) (out PublicRequest, err error) {
-	err = s.cfg.Write(ctx, by, access.AnswerRequests, what, func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, access.AnswerRequests, what, func(tx *domain.GuardedTx) error {
 		r, err := s.loadFor(tx, by, id)
 		if err != nil {
 			return err
@@ -29,7 +29,7 @@ func (s *Service) change(
 		out, err = s.forStaff(r)
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // takeStep insists on the version, so that nobody answers without having seen an addition or a withdrawal.
@@ -53,14 +53,14 @@ type IssuedCode struct {
 
 // TakeDown stores a request that came by telephone, by letter or from another system.
 func (s *Service) TakeDown(ctx context.Context, by domain.Actor, in Submission) (IssuedCode, error) {
-	return s.issue(ctx, by, in, func(*domain.Reader, *record) error { return domain.Faulty(in.check()...) })
+	return s.issue(ctx, by, in, func(*domain.GuardedTx, *record) error { return domain.Faulty(in.check()...) })
 }
 
 func (s *Service) issue(
-	ctx context.Context, by domain.Actor, in Submission, also func(*domain.Reader, *record) error,
+	ctx context.Context, by domain.Actor, in Submission, also func(*domain.GuardedTx, *record) error,
 ) (out IssuedCode, err error) {
 	code := codeFrom(rand.Text())
-	err = s.cfg.Write(ctx, by, access.AnswerRequests, "request code", func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, access.AnswerRequests, "request code", func(tx *domain.GuardedTx) error {
 		r, err := s.begin(tx, code, in)
 		if err != nil {
 			return err
@@ -71,7 +71,7 @@ func (s *Service) issue(
 		}
 		return r.save()
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // A WriteBack is a message, an appointment or both, for whoever holds the code.
@@ -94,7 +94,7 @@ func (s *Service) Reply(ctx context.Context, by domain.Actor, id ID, version uin
 	}
 	f.Prose("text", in.Text, MaxMessage, a == Appointment{} && !in.Cancel)
 	var doubts []domain.Warning
-	out, err := s.change(ctx, by, id, version, "request reply", func(_ *domain.Reader, r *record) (err error) {
+	out, err := s.change(ctx, by, id, version, "request reply", func(_ *domain.GuardedTx, r *record) (err error) {
 		if err = domain.Faulty(f...); err == nil && (in.Text != "" || a.Day != "") {
 			if err := s.addReply(r, in.Text); err != nil {
 				return err
@@ -175,7 +175,7 @@ type RequestEnding struct {
 
 // Close answers a request, or says that what the asker added or withdrew since has been seen.
 func (s *Service) Close(ctx context.Context, by domain.Actor, id ID, version uint64, in RequestEnding) (PublicRequest, error) {
-	return s.change(ctx, by, id, version, "request closed", func(tx *domain.Reader, r *record) error {
+	return s.change(ctx, by, id, version, "request closed", func(tx *domain.GuardedTx, r *record) error {
 		var f domain.Checker
 		f.OneOf("outcome", in.Outcome, Outcomes...)
 		newComplaint := r.Complaint && !r.Counted && in.Outcome != Spam
@@ -241,7 +241,7 @@ func (s *Service) applyEnding(r *record, by domain.Actor, in RequestEnding, newC
 }
 
 // joinKnown ties r to a case that by may read. Any other case is refused like one that does not exist.
-func (s *Service) joinKnown(tx *domain.Reader, r *record, by domain.Actor, id domain.CaseID) error {
+func (s *Service) joinKnown(tx *domain.GuardedTx, r *record, by domain.Actor, id domain.CaseID) error {
 	switch {
 	case id == "":
 		return nil
@@ -265,7 +265,7 @@ func (s *Service) waitForLead(r *record, by domain.Actor) error {
 }
 
 // ErrUnknownCase is the fault of RequestEnding.Known.
-var ErrUnknownCase = domain.Faulty(domain.Fault{Field: "known", Words: "is no case that you may read"})
+var ErrUnknownCase = domain.Faulty(domain.FieldError{Field: "known", Words: "is no case that you may read"})
 
 // showOutcome lets the code show an outcome without a case. Of a case only its own consents tell.
 func (s *Service) showOutcome(r *record, in RequestEnding) error {

@@ -8,14 +8,14 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (s *Service) eventHandlers() feature.Answers {
-	return feature.Answers{
+func (s *Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
 		Death:           feature.Follows(s.answerDeath),
-		Handover:        feature.Nothing[feature.Handover]("a code shows the case as it is"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("a code shows the case as it is"),
-		Joined:          feature.Nothing[feature.Joined]("a request belongs to one case"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a request waits for roles"),
+		Handover:        feature.Ignore[feature.Handover]("a code shows the case as it is"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("a code shows the case as it is"),
+		Joined:          feature.Ignore[feature.Joined]("a request belongs to one case"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("a request waits for roles"),
 		ChangedCalendar: feature.Follows(s.cancelOnClosedDays),
-		Retracted:       feature.Nothing[feature.Retracted]("a request keeps the asker's own words, and a code shows the case as it is"),
+		Retracted:       feature.Ignore[feature.Retracted]("a request keeps the asker's own words, and a code shows the case as it is"),
 	}
 }

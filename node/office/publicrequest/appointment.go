@@ -96,7 +96,7 @@ func (s *Service) SetHours(ctx context.Context, by domain.Actor, h BookingHours)
 	}
 	callOff := h.CallOff
 	h = BookingHours{Times: h.Times, Places: h.Places}
-	err := s.cfg.Write(ctx, by, domain.SetUp, "booking hours", func(tx *domain.Reader) error {
+	err := s.cfg.Write(ctx, by, domain.SetUp, "booking hours", func(tx *domain.GuardedTx) error {
 		was, err := hoursOf(tx)
 		if err != nil {
 			return err
@@ -122,7 +122,7 @@ func (s *Service) SetHours(ctx context.Context, by domain.Actor, h BookingHours)
 		h.Kept, h.Cancelled = nil, h.Kept
 		return s.cancelAll(booked)
 	})
-	return stored.UnlessFailed(h, err)
+	return stored.ZeroOnError(h, err)
 }
 
 // Removes reports whether a is at an hour that was had, and h has not.
@@ -186,7 +186,7 @@ func (r *record) hold(next Appointment) error {
 
 // AppointmentsIn returns the unanswered requests with an appointment on a day that by may read, the
 // earliest first. The answer of another balai ends no appointment here. The caller writes the audit line.
-func (s *Service) AppointmentsIn(tx *domain.Reader, by domain.Actor, day domain.Day) (list []PublicRequest, err error) {
+func (s *Service) AppointmentsIn(tx *domain.GuardedTx, by domain.Actor, day domain.Day) (list []PublicRequest, err error) {
 	var all []ID
 	err = tx.Each(table.Appointments, domain.NodeOwner, string(day), func(key string, decode func(any) error) (bool, error) {
 		var ids []ID
@@ -214,7 +214,7 @@ func (s *Service) AppointmentsIn(tx *domain.Reader, by domain.Actor, day domain.
 
 // CameIn ends a request whose asker came to the counter. The case may be empty. The caller writes
 // the audit line.
-func (s *Service) CameIn(tx *domain.Reader, by domain.Actor, id ID, opened domain.CaseID) error {
+func (s *Service) CameIn(tx *domain.GuardedTx, by domain.Actor, id ID, opened domain.CaseID) error {
 	r, err := s.loadFor(tx, by, id)
 	if err != nil || r.Withdrawn || r.Unread || r.ForLead || r.Complaint || r.To != "" { // these go on waiting for somebody to read them
 		return err

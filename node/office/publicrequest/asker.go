@@ -63,7 +63,7 @@ func (s *Service) Ask(ctx context.Context, address, nonce string, in Submission)
 		}
 		return s.recordAsker(r, "public asks")
 	})
-	return stored.UnlessFailed(code, err)
+	return stored.ZeroOnError(code, err)
 }
 
 // begin returns a new request that a code opens, also with an error. The caller saves it.
@@ -252,7 +252,7 @@ func (s *Service) Book(ctx context.Context, code string, a Appointment) error {
 		case a == st.Appointment && a.Day != "":
 			return nil
 		case !slices.Contains(st.Free, a):
-			return domain.Faulty(domain.Fault{Field: "appointment", Words: "is not free; choose another time"})
+			return domain.Faulty(domain.FieldError{Field: "appointment", Words: "is not free; choose another time"})
 		}
 		return r.hold(a)
 	})

@@ -24,16 +24,17 @@ func TestWhoIsBookedOnADayThatClosesIsTold(t *testing.T) {
 	at := publicrequest.ParseAppointment("2026-11-04 10:00")
 	w.gwa.reply(publicrequest.WriteBack{Appointment: at})
 	w.gwa.closeDay("2026-11-05")
-	w.equal(w.gwa.errands(desk), "[]")
-	booked := must(w.gwa.waits.Booked(ctx, head, []domain.Day{at.Day}))
+	w.equal(w.gwa.tasks(desk), "[]")
+	booked := must(w.gwa.taskIndex.Booked(ctx, head, []domain.Day{at.Day}))
 	w.equal([]any{len(booked), booked[0].Number, booked[0].Time}, []any{1, w.gwa.list(desk)[0].Number, "10:00"})
 	w.gwa.closeDay(at.Day)
 	w.pass(0)
 	st := must(w.bks.Follow(code))
-	w.equal([]any{st.Appointment, st.Cancelled, w.gwa.errands(desk)}, []any{publicrequest.Appointment{}, at, []string{tasklist.RequestCancelled}})
+	w.equal([]any{st.Appointment, st.Cancelled, w.gwa.tasks(desk)},
+		[]any{publicrequest.Appointment{}, at, []string{tasklist.RequestCancelled}})
 	w.gwa.reply(publicrequest.WriteBack{Appointment: publicrequest.ParseAppointment("2026-11-06 10:00")})
 	w.pass(0)
-	w.equal([]any{must(w.bks.Follow(code)).Cancelled, w.gwa.errands(desk)}, "[{Day: Time:} []]")
+	w.equal([]any{must(w.bks.Follow(code)).Cancelled, w.gwa.tasks(desk)}, "[{Day: Time:} []]")
 }
 
 func TestARemovedHourKeepsItsAppointments(t *testing.T) {
@@ -54,7 +55,7 @@ func TestARemovedHourCallsItsAppointmentsOffIfAsked(t *testing.T) {
 	hours := must(b.SetHours(ctx, head, publicrequest.BookingHours{Times: []string{"09:00"}, Places: 1, CallOff: true}))
 	st := must(b.Follow(code))
 	b.equal([]any{hours.Kept, must(b.Hours(ctx, head)).CallOff}, "[[] false]")
-	b.equal([]any{hours.Cancelled, st.Cancelled, b.errands(desk)}, []any{[]string{st.Number}, at, []string{tasklist.RequestCancelled}})
+	b.equal([]any{hours.Cancelled, st.Cancelled, b.tasks(desk)}, []any{[]string{st.Number}, at, []string{tasklist.RequestCancelled}})
 	b.equal(must(b.Hours(ctx, head)).Cancelled, "[]")
 	b.is(b.Book(ctx, code, st.Free[0]), nil)
 	b.equal(b.list(desk)[0].ToCall, false)
@@ -81,11 +82,11 @@ func TestStaffCancelAnAppointment(t *testing.T) {
 	for _, cancel := range []func(*balai){
 		func(b *balai) {
 			b.reply(publicrequest.WriteBack{Cancel: true})
-			b.equal(b.errands(desk), "[home request]")
+			b.equal(b.tasks(desk), "[home request]")
 		},
 		func(b *balai) {
 			b.close(publicrequest.RequestEnding{Outcome: publicrequest.Closed, Cancel: true})
-			b.equal(b.errands(desk), "[]")
+			b.equal(b.tasks(desk), "[]")
 		},
 	} {
 		b := newWorld(t).bks

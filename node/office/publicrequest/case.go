@@ -24,11 +24,11 @@ type NewsConsent struct {
 
 // A CaseFromRequest is what staff add to a request to make it a case.
 type CaseFromRequest struct {
-	Name    string           `json:"name,omitempty" doc:"Without it: as the asker wrote"`
-	Urgency domain.Urgency   `json:"urgency,omitempty"`
-	Secrecy []domain.Secrecy `json:"secrecy,omitempty"`
-	Bidang  referral.Bidang  `json:"bidang,omitempty"`
-	Consent NewsConsent      `json:"consent,omitzero" doc:"Needs the right to change the new case"`
+	Name            string                        `json:"name,omitempty" doc:"Without it: as the asker wrote"`
+	Urgency         domain.Urgency                `json:"urgency,omitempty"`
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty"`
+	Bidang          referral.Bidang               `json:"bidang,omitempty"`
+	Consent         NewsConsent                   `json:"consent,omitzero" doc:"Needs the right to change the new case"`
 }
 
 var errNotMovable = domain.Conflict.Because("this is a complaint, or it has become a case already")
@@ -49,7 +49,7 @@ func (s *Service) OpenCase(
 	}
 	link := func(tx domain.Tx, opened []caseload.Registered) error {
 		r, err := load(tx, id)
-		if err := cmp.Or(s.cfg.Gate.Check(tx, by, access.AnswerRequests, nil), err); err != nil {
+		if err := cmp.Or(s.cfg.Authorizer.Check(tx, by, access.AnswerRequests, nil), err); err != nil {
 			return err
 		}
 		err = r.takeStep(version, func() error {
@@ -100,16 +100,16 @@ func (s *Service) linkToCase(r *record, by domain.Actor, c domain.Case, in CaseF
 
 func (in CaseFromRequest) registration(said Submission) caseload.Registration {
 	name := cmp.Or(in.Name, said.PersonName())
-	claims := []domain.Claim{{Kind: domain.ClaimName, Value: name}, {Kind: domain.ClaimRegion, Value: said.Place}}
+	claims := []domain.IdentityDetail{{Kind: domain.DetailName, Value: name}, {Kind: domain.DetailRegion, Value: said.Place}}
 	return caseload.Registration{
 		People: []caseload.Newcomer{{}},
 		Intake: domain.Intake{
-			Claims:  slices.DeleteFunc(claims, func(c domain.Claim) bool { return domain.Visible(c.Value) == "" }),
-			Secrecy: in.Secrecy,
-			Urgency: cmp.Or(in.Urgency, domain.NotUrgent),
-			Basis:   domain.ByPublicTask,
-			Source:  "permintaan dari rumah",
-			Need:    said.Need,
+			Claims:          slices.DeleteFunc(claims, func(c domain.IdentityDetail) bool { return domain.Visible(c.Value) == "" }),
+			Confidentiality: in.Confidentiality,
+			Urgency:         cmp.Or(in.Urgency, domain.NotUrgent),
+			Basis:           domain.ByPublicTask,
+			Source:          "permintaan dari rumah",
+			Need:            said.Need,
 
 			AlreadyWaits: true,
 		},
@@ -194,7 +194,7 @@ func (s *Service) addConsent(r *record, by domain.Actor, in NewsConsent) error {
 	if err != nil {
 		return err
 	}
-	if err := cmp.Or(s.cfg.Gate.Check(r.tx, by, domain.WriteCase, &c), domain.Faulty(in.check()...)); err != nil {
+	if err := cmp.Or(s.cfg.Authorizer.Check(r.tx, by, domain.WriteCase, &c), domain.Faulty(in.check()...)); err != nil {
 		return err
 	}
 	return s.cfg.Cases.AddConsentIn(r.tx, by, c.ID, s.outsider(r).Consent(in.GivenBy, cmp.Or(in.How, "spoken")))
@@ -202,7 +202,7 @@ func (s *Service) addConsent(r *record, by domain.Actor, in NewsConsent) error {
 
 // Agree records later that the asker may follow the case. A secret case still shows nothing.
 func (s *Service) Agree(ctx context.Context, by domain.Actor, id ID, version uint64, in NewsConsent) (PublicRequest, error) {
-	return s.change(ctx, by, id, version, "request consent", func(_ *domain.Reader, r *record) error { return s.addConsent(r, by, in) })
+	return s.change(ctx, by, id, version, "request consent", func(_ *domain.GuardedTx, r *record) error { return s.addConsent(r, by, in) })
 }
 
 // A CodeOrder asks for a code to a case that did not begin as a request.
@@ -215,7 +215,7 @@ type CodeOrder struct {
 func (s *Service) GiveCode(ctx context.Context, by domain.Actor, id domain.CaseID, in CodeOrder) (IssuedCode, error) {
 	var f domain.Checker
 	f.Need("holder", in.Holder, MaxLine)
-	return s.issue(ctx, by, Submission{Asker: in.Holder}, func(tx *domain.Reader, r *record) error {
+	return s.issue(ctx, by, Submission{Asker: in.Holder}, func(tx *domain.GuardedTx, r *record) error {
 		r.Case, r.Counted = id, true
 		if err := cmp.Or(access.NotSuspended(r.tx), domain.Faulty(f...)); err != nil {
 			return err

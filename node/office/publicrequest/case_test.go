@@ -107,13 +107,13 @@ func TestARequestAboutAKnownPersonReachesTheCaseAndItsLead(t *testing.T) {
 		b.pass(0)
 		b.equal([]any{b.list(desk), gwa.list(desk)}, "[[] []]")
 		if by.User != worker.User {
-			b.equal(gwa.errands(worker), "[home request]")
+			b.equal(gwa.tasks(worker), "[home request]")
 			gwa.close(seen)
 		}
 		for _, text := range []string{"dipukul lagi", "Rewa kecil", "pos ronda", "semalam"} {
 			b.equal([]any{text, gwa.store.Holds(table.Notes, text)}, []any{text, true})
 		}
-		b.equal([]any{gwa.errands(worker), gwa.store.Count(table.Notes)}, "[[] 2]")
+		b.equal([]any{gwa.tasks(worker), gwa.store.Count(table.Notes)}, "[[] 2]")
 	}
 }
 

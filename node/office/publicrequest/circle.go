@@ -11,10 +11,10 @@ import (
 	"serasi/node/platform/access"
 )
 
-// door tells the people around a person about their codes.
-type door struct{}
+// intakeChannel tells the people around a person about their codes.
+type intakeChannel struct{}
 
-func (door) Shows(tx domain.Tx, ref string) (kept, shows bool, err error) {
+func (intakeChannel) Shows(tx domain.Tx, ref string) (kept, shows bool, err error) {
 	var c storedCard
 	found, err := tx.Get(table.RequestCards, domain.NodeOwner, ref, &c)
 	kept = found && !c.Deleting
@@ -22,12 +22,12 @@ func (door) Shows(tx domain.Tx, ref string) (kept, shows bool, err error) {
 }
 
 // Agreed has nothing to do: a code asks for the consent at each look.
-func (door) Agreed(domain.Tx, string, domain.ConsentID, domain.ConsentID) error { return nil }
+func (intakeChannel) Agreed(domain.Tx, string, domain.ConsentID, domain.ConsentID) error { return nil }
 
 // asker is the holder of the code as the case keeps them.
-func (s *Service) asker(r *record) care.Someone {
+func (s *Service) asker(r *record) care.RelatedPerson {
 	said := r.usableContent().Said
-	one := care.Someone{Came: care.ByRequest, Key: s.outsider(r).Key, Ref: string(r.ID), Numbers: r.numbers()}
+	one := care.RelatedPerson{Came: care.ByRequest, Key: s.outsider(r).Key, Ref: string(r.ID), Numbers: r.numbers()}
 	one.Name, one.Relation, one.Phone = said.Asker, indonesianCodes[said.Relation], said.Reach
 	if said.Need == "" {
 		one.Came = care.ByCode
@@ -81,7 +81,7 @@ func (s *Service) introduceEarlierAskers(ctx context.Context) error {
 //
 // The error is Conflict if the person has not agreed.
 func (s *Service) GiveCodeTo(ctx context.Context, by domain.Actor, id domain.CaseID, who care.ID) (IssuedCode, error) {
-	return s.issue(ctx, by, Submission{}, func(tx *domain.Reader, r *record) error {
+	return s.issue(ctx, by, Submission{}, func(tx *domain.GuardedTx, r *record) error {
 		if _, err := tx.Case(domain.WriteCase, id); err != nil {
 			return err
 		}

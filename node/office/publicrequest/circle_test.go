@@ -16,17 +16,17 @@ import (
 	"serasi/node/office/tasklist"
 )
 
-func (b *balai) around(id domain.CaseID) []caseload.Around {
+func (b *balai) around(id domain.CaseID) []caseload.RelatedPersonView {
 	return must(b.cases.Circle(ctx, worker, id, domain.Indonesian)).People
 }
 
-func (b *balai) answer(id domain.CaseID, answer string) caseload.Around {
+func (b *balai) answer(id domain.CaseID, answer string) caseload.RelatedPersonView {
 	in := caseload.NewsAnswer{Answer: answer, GivenBy: "person", How: copyrules.BySigns}
 	return must(b.cases.RecordAnswer(ctx, worker, id, b.around(id)[0].ID, in))
 }
 
 func (b *balai) toAsk() int {
-	return len(must(b.waits.Errands(ctx, worker, tasklist.ErrandQuery{Kind: tasklist.AskForFamily})).Items)
+	return len(must(b.taskIndex.TaskItems(ctx, worker, tasklist.TaskQuery{Kind: tasklist.AskForFamily})).Items)
 }
 
 func (b *balai) hears(code string) bool { return must(b.Follow(code)).Progress.Accepted != "" }
@@ -83,7 +83,7 @@ func TestNobodyIsAskedForWhomNothingWouldShow(t *testing.T) {
 		b.equal(b.toAsk(), 1)
 		switch why {
 		case "secret":
-			c.Secrecy = []domain.Secrecy{domain.SecretNAPZA}
+			c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretNAPZA}
 		case "died":
 			c.State, c.Reason = domain.Closed, "meninggal"
 		case "handed over":
@@ -98,7 +98,7 @@ func TestNobodyIsAskedForWhomNothingWouldShow(t *testing.T) {
 		b.is(b.store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Cases, id, id, c) }), nil)
 		if why == "erased" {
 			b.erase(c.ID)
-			b.waits.Stale()
+			b.taskIndex.Stale()
 		}
 		err := errOf(b.cases.RecordAnswer(ctx, worker, c.ID, nur.ID, caseload.NewsAnswer{Answer: "progress", GivenBy: "person", How: "spoken"}))
 		b.equal([]any{why, b.toAsk(), err != nil, b.hears(code)}, []any{why, 0, true, false})
@@ -116,11 +116,11 @@ func TestABanEndsNewsThatWasAgreed(t *testing.T) {
 	nur := b.around(id)[0]
 	b.equal([]any{b.hears(code), b.toAsk()}, "[true 0]")
 	nur.Barred = true
-	barred := must(b.cases.ChangeSomeone(ctx, worker, id, nur.ID, nur.Version, nur.SomeoneDetails))
-	b.is(errOf(b.cases.ChangeSomeone(ctx, worker, id, nur.ID, nur.Version, nur.SomeoneDetails)), domain.Conflict)
+	barred := must(b.cases.ChangeSomeone(ctx, worker, id, nur.ID, nur.Version, nur.RelatedPersonDetails))
+	b.is(errOf(b.cases.ChangeSomeone(ctx, worker, id, nur.ID, nur.Version, nur.RelatedPersonDetails)), domain.Conflict)
 	b.equal([]any{barred.Phone, b.hears(code)}, "[ false]")
 	barred.Barred = false
-	lifted := must(b.cases.ChangeSomeone(ctx, worker, id, nur.ID, barred.Version, barred.SomeoneDetails))
+	lifted := must(b.cases.ChangeSomeone(ctx, worker, id, nur.ID, barred.Version, barred.RelatedPersonDetails))
 	b.equal([]any{lifted.Phone, lifted.Hears, b.hears(code)}, "[0800 nothing false]")
 
 	b.answer(id, caseload.HearsProgress)
@@ -161,13 +161,13 @@ func TestSomebodyAddedByHandHearsOnlyAfterAYes(t *testing.T) {
 	b := newWorld(t).bks
 	b.ask(father)
 	id := b.openCase(publicrequest.CaseFromRequest{}).ID
-	b.is(errOf(b.cases.AddSomeone(ctx, worker, id, care.SomeoneDetails{Name: " nur"})), domain.Invalid)
-	sri := must(b.cases.AddSomeone(ctx, worker, id, care.SomeoneDetails{Name: "Sri", Phone: "0811"}))
+	b.is(errOf(b.cases.AddSomeone(ctx, worker, id, care.RelatedPersonDetails{Name: " nur"})), domain.Invalid)
+	sri := must(b.cases.AddSomeone(ctx, worker, id, care.RelatedPersonDetails{Name: "Sri", Phone: "0811"}))
 	sri = must(b.cases.RecordAnswer(ctx, worker, id, sri.ID, caseload.NewsAnswer{Answer: "progress", GivenBy: "guardian", How: "written"}))
 	code := must(b.GiveCodeTo(ctx, worker, id, sri.ID)).Code
 	b.equal([]any{b.hears(code), b.toAsk()}, "[true 1]")
 	sri.Removed = true
-	must(b.cases.ChangeSomeone(ctx, worker, id, sri.ID, sri.Version+1, sri.SomeoneDetails))
+	must(b.cases.ChangeSomeone(ctx, worker, id, sri.ID, sri.Version+1, sri.RelatedPersonDetails))
 	b.equal([]any{b.hears(code), len(b.around(id))}, "[false 1]")
 }
 

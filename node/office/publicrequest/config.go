@@ -43,7 +43,7 @@ func New(cfg Config) (*Service, error) {
 		return nil, err
 	}
 	s := &Service{cfg: cfg}
-	cfg.Cases.UseDoor(care.ByRequest, door{})
+	cfg.Cases.UseIntakeChannel(care.ByRequest, intakeChannel{})
 	s.post = cfg.Courier.Join("requests", openRequests{s})
 	peerqueue.Handle(s.post, kindPassed, peerqueue.Handler[passed]{Receive: s.receivePassed, Done: s.passDone})
 	peerqueue.Handle(s.post, kindCheck, peerqueue.Handler[check]{Receive: s.receiveCheck, Done: s.checkDone})
@@ -53,5 +53,5 @@ func New(cfg Config) (*Service, error) {
 
 // readSettings runs f for any member of staff. Settings name nobody, so only a refusal is audited.
 func (s *Service) readSettings(ctx context.Context, by domain.Actor, f func(domain.Tx) error) error {
-	return s.cfg.Ask(ctx, by, domain.ReadStatus, "public port", f)
+	return s.cfg.Authorize(ctx, by, domain.ReadStatus, "public port", f)
 }

@@ -89,14 +89,14 @@ func TestAPassedRequestIsRecalledOrComesBack(t *testing.T) {
 	b.pass(10 * day)
 	b.is(b.Add(ctx, code, "kapan?"), nil)
 	b.pass(0)
-	b.equal(b.errands(head), "[home passed]")
+	b.equal(b.tasks(head), "[home passed]")
 
 	b.line = domain.Unavailable
 	b.passTo("SRK")
 	b.close(publicrequest.RequestEnding{Outcome: publicrequest.Referred})
 	b.line = domain.Invalid
 	b.pass(0)
-	b.equal(b.errands(desk), "[home request]")
+	b.equal(b.tasks(desk), "[home request]")
 
 	b.line = nil
 	b.passTo("GWA")
@@ -142,8 +142,8 @@ func TestTheCounterClosesNothingUnread(t *testing.T) {
 	b := newWorld(t).bks
 	b.is(b.Add(ctx, b.ask(father), "jangan telepon"), nil)
 	id := b.list(desk)[0].ID
-	b.atCounter(func(tx *domain.Reader) error { return b.CameIn(tx, desk, id, "") })
-	b.equal(b.errands(desk), "[home request]")
+	b.atCounter(func(tx *domain.GuardedTx) error { return b.CameIn(tx, desk, id, "") })
+	b.equal(b.tasks(desk), "[home request]")
 }
 
 func TestTakingARequestBackTellsNothingOfACase(t *testing.T) {
@@ -181,7 +181,7 @@ func TestABounceShowsOnlyWhatTheOtherBalaiHasNotAnswered(t *testing.T) {
 		b.is(b.Add(ctx, code, "baru"), nil)
 		b.pass(0)
 		r := b.list(desk)[0]
-		b.equal([]any{b.errands(desk), r.Said.Name, r.Said.Need == father.Need, r.Added[0].Text}, "[[home request]  false baru]")
+		b.equal([]any{b.tasks(desk), r.Said.Name, r.Said.Need == father.Need, r.Added[0].Text}, "[[home request]  false baru]")
 		if becomesCase {
 			b.openCase(publicrequest.CaseFromRequest{})
 		} else {
@@ -206,7 +206,7 @@ func TestNothingTiesAComplaintToARequest(t *testing.T) {
 func TestACodeForASecretCaseIsRefusedAsForAnUnknownOne(t *testing.T) {
 	b := newWorld(t).bks
 	b.ask(father)
-	secret := b.openCase(publicrequest.CaseFromRequest{Secrecy: domain.Secrecies[:1]})
+	secret := b.openCase(publicrequest.CaseFromRequest{Confidentiality: domain.ConfidentialityGroups[:1]})
 	give := func(id domain.CaseID) error {
 		return errOf(b.GiveCode(ctx, supervisor, id, publicrequest.CodeOrder{Holder: "adik", NewsConsent: agreed}))
 	}

@@ -45,9 +45,9 @@ func (d Doubted) Error() string { return d.Unwrap().Error() }
 
 // Unwrap gives the doubts as faults of the fields.
 func (d Doubted) Unwrap() error {
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	for _, w := range d.Doubts {
-		faults = append(faults, domain.Fault{Field: w.Field, Words: w.Words})
+		faults = append(faults, domain.FieldError{Field: w.Field, Words: w.Words})
 	}
 	return domain.Faulty(faults...)
 }

@@ -11,7 +11,7 @@ import (
 )
 
 // requestCodes keeps the codes of requests and of cases.
-var requestCodes = feature.Keeper{Table: table.RequestCodes, Opens: func(tx domain.Tx, id string) (string, time.Time, error) {
+var requestCodes = feature.TableHooks{Table: table.RequestCodes, Opens: func(tx domain.Tx, id string) (string, time.Time, error) {
 	r, err := load(tx, ID(id))
 	if err != nil {
 		return "", time.Time{}, err

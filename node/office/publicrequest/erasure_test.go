@@ -65,7 +65,7 @@ func TestARequestThatOutlivesItsCaseShowsOnlyWhatWaits(t *testing.T) {
 	b := newWorld(t).bks
 	code := b.ask(father)
 	b.is(b.Add(ctx, code, "dahulu"), nil)
-	c := b.openCase(publicrequest.CaseFromRequest{Secrecy: []domain.Secrecy{domain.SecretHIV}})
+	c := b.openCase(publicrequest.CaseFromRequest{Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}})
 	b.is(b.Add(ctx, code, "baru"), nil)
 	b.is(b.shred(ctx, string(c.ID)), nil)
 	r := b.list(desk)[0]
@@ -82,7 +82,7 @@ func TestAnAnswerReachesTheFirstBalaiDespiteAnErasure(t *testing.T) {
 	b.gwa.erase(c.ID)
 	b.pass(8 * day)
 	b.equal(b.list(desk), "[]")
-	b.equal(b.errands(desk), "[]")
+	b.equal(b.tasks(desk), "[]")
 }
 
 // The request became a case at home. The erasure destroys the recall that still waits for the other balai.

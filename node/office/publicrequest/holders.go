@@ -14,7 +14,7 @@ const (
 // shares say which balai have a request from home that became a case here. Its words are the requester's,
 // and rest on no consent, so only an erasure concerns them: anything else would tell of the case.
 func (s *Service) shares() []feature.Share {
-	onlyErasure := []feature.WishKind{feature.Erasure}
+	onlyErasure := []feature.SubjectNoticeKind{feature.Erasure}
 	return []feature.Share{
 		{Way: wayPassed, Hears: onlyErasure, Given: requestsOf(storedCard.passedTo), Held: heldPassed},
 		{Way: wayOrigin, Hears: onlyErasure, Given: requestsOf(storedCard.passedFrom), Held: heldOrigin},

@@ -34,7 +34,7 @@ func (s *Service) forStaff(r *record) (PublicRequest, error) {
 
 // Get returns one request. The error is Forbidden or NotFound.
 func (s *Service) Get(ctx context.Context, by domain.Actor, id ID) (out PublicRequest, err error) {
-	err = s.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "public request", func(tx *domain.Reader) error {
+	err = s.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "public request", func(tx *domain.GuardedTx) error {
 		r, err := s.loadFor(tx, by, id)
 		if err == nil {
 			tx.Line.Why, tx.Line.Case = id.Number(), r.Case
@@ -45,7 +45,7 @@ func (s *Service) Get(ctx context.Context, by domain.Actor, id ID) (out PublicRe
 		}
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // A Query asks for a page of requests. An empty field does not filter.
@@ -69,7 +69,7 @@ type PublicRequests struct {
 func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (out PublicRequests, err error) {
 	var f domain.Checker
 	f.OneOfOrEmpty("state", q.State, States...)
-	err = s.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "public requests", func(tx *domain.Reader) error {
+	err = s.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "public requests", func(tx *domain.GuardedTx) error {
 		all, err := allCards(tx)
 		cards, counts := s.matches(tx, by, all, q)
 		if len(counts) == 0 {
@@ -90,11 +90,13 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (out Publi
 		}
 		return cmp.Or(err, domain.Faulty(f...), bad)
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // matches returns the requests that fit q.
-func (s *Service) matches(tx *domain.Reader, by domain.Actor, cards []storedCard, q Query) (fitting []storedCard, counts map[string]int) {
+func (s *Service) matches(
+	tx *domain.GuardedTx, by domain.Actor, cards []storedCard, q Query,
+) (fitting []storedCard, counts map[string]int) {
 	counts = map[string]int{}
 	now, codeHash := s.cfg.Now(), hexDigest(normalizeCode(q.Number))
 	for _, c := range cards {

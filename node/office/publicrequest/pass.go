@@ -95,7 +95,7 @@ func (s *Service) Pass(ctx context.Context, by domain.Actor, id ID, version uint
 	var f domain.Checker
 	in.Bidang.Check(&f)
 	all, directoryErr := s.cfg.Directory(ctx, by)
-	return s.change(ctx, by, id, version, "request passed", func(_ *domain.Reader, r *record) error {
+	return s.change(ctx, by, id, version, "request passed", func(_ *domain.GuardedTx, r *record) error {
 		if r.Complaint || r.Case != "" {
 			return errNotMovable
 		}

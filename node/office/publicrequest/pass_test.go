@@ -14,7 +14,7 @@ func TestWhatAnotherBalaiAnsweredIsNotSentAgain(t *testing.T) {
 	b := newWorld(t).bks
 	code := b.ask(father)
 	b.passTo("GWA")
-	b.gwa.openCase(publicrequest.CaseFromRequest{Secrecy: []domain.Secrecy{domain.SecretHIV}})
+	b.gwa.openCase(publicrequest.CaseFromRequest{Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}})
 	b.pass(0)
 	b.is(b.Add(ctx, code, "dahulu"), nil)
 	b.pass(0)
@@ -44,7 +44,7 @@ func TestWhoeverBookedHereIsExpectedHere(t *testing.T) {
 	b.srk.openCase(publicrequest.CaseFromRequest{})
 	b.pass(4 * day)
 	b.equal(len(must(b.List(ctx, desk, publicrequest.Query{Number: code})).Items), 1)
-	b.atCounter(func(tx *domain.Reader) error {
+	b.atCounter(func(tx *domain.GuardedTx) error {
 		list, err := b.AppointmentsIn(tx, desk, friday.Day)
 		b.equal(len(list) == 1 && list[0].Said.Name == "", true)
 		return err
@@ -60,7 +60,7 @@ func TestAReminderKeepsTheAppointment(t *testing.T) {
 	b.gwa.reply(publicrequest.WriteBack{Appointment: later})
 	b.pass(8 * day)
 	b.passTo("GWA")
-	b.equal([]any{must(b.Follow(code)).Appointment, b.gwa.errands(desk)}, []any{later, "[home request]"})
+	b.equal([]any{must(b.Follow(code)).Appointment, b.gwa.tasks(desk)}, []any{later, "[home request]"})
 	b.passTo("SRK")
 	b.equal(b.gwa.list(desk)[0].Appointment, publicrequest.Appointment{})
 }

@@ -57,7 +57,7 @@ func (s *Service) SwitchPort(ctx context.Context, by domain.Actor, on bool) (Pub
 	if by.TakesBack = !on; on {
 		what = "public port on"
 	}
-	err := s.cfg.Write(ctx, by, access.OpenPublicPort, what, func(tx *domain.Reader) error {
+	err := s.cfg.Write(ctx, by, access.OpenPublicPort, what, func(tx *domain.GuardedTx) error {
 		if on && !s.cfg.Port.Configured() {
 			return domain.Conflict.Because("the IT administrator must first give the setting public an address")
 		}
@@ -78,7 +78,7 @@ func (s *Service) ApplySwitch() error {
 	defer s.switching.Unlock()
 	var on bool
 	var risk string
-	err := s.cfg.Plain(func(tx domain.Tx) (err error) {
+	err := s.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		if on, err = switchedOn(tx); err == nil {
 			_, err = tx.Get(table.Settings, domain.NodeOwner, riskRow, &risk)
 		}

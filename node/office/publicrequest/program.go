@@ -18,9 +18,9 @@ import (
 // part of the asker's, and staff read it when they ask the person who may hear.
 type Counter struct {
 	Partner domain.BalaiCode
-	Name    string      // of the partner
-	Reads   domain.Line // its lines in the audit trail
-	Writes  domain.Line
+	Name    string            // of the partner
+	Reads   domain.AuditEntry // its lines in the audit trail
+	Writes  domain.AuditEntry
 }
 
 // MaxCounterAsker is the most characters of an asker's name that leave room for that of a counter.
@@ -51,7 +51,7 @@ func withoutCounter(asker string) string {
 // short to tell who was meant.
 func shortPrint(parts ...string) string { return hexDigest(parts...)[:6] }
 
-func (s *Service) recordCounter(tx domain.Tx, line domain.Line, card Card) error {
+func (s *Service) recordCounter(tx domain.Tx, line domain.AuditEntry, card Card) error {
 	line.Case, line.Why = card.Case, card.ID.Number()+" "+line.Why
 	return s.cfg.Record(tx, line)
 }
@@ -60,7 +60,7 @@ func (s *Service) recordCounter(tx domain.Tx, line domain.Line, card Card) error
 // The error is Invalid, TooMany, or Conflict if the number has another request.
 func (s *Service) AskFor(ctx context.Context, c Counter, number string, in Submission) (fresh bool, err error) {
 	f := in.check()
-	if f.Need("number", strings.TrimSpace(number), MaxLine); !slices.ContainsFunc(f, func(x domain.Fault) bool { return x.Field == "asker" }) {
+	if f.Need("number", strings.TrimSpace(number), MaxLine); !slices.ContainsFunc(f, func(x domain.FieldError) bool { return x.Field == "asker" }) {
 		f.Text("asker", in.Asker, MaxCounterAsker)
 	}
 	if err := domain.Faulty(f...); err != nil {
@@ -112,7 +112,7 @@ func (r *record) admitCounter(network string) error {
 // withCode runs f with the code of a counter's request. The error is NotFound if there is none.
 func (s *Service) withCode(c Counter, id string, f func(code string) error) error {
 	var secret string
-	err := s.cfg.Plain(func(tx domain.Tx) error {
+	err := s.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		_, err := tx.Get(table.Settings, domain.NodeOwner, secretRow, &secret)
 		return err
 	})
@@ -134,7 +134,7 @@ func (s *Service) FollowFor(ctx context.Context, c Counter, id string) (st Statu
 		}
 		return s.updateOnce(ctx, func(tx domain.Tx) error { return s.recordCounter(tx, c.Reads, card) })
 	})
-	return stored.UnlessFailed(st, err)
+	return stored.ZeroOnError(st, err)
 }
 
 // AddFor is Add for a counter. The same words under the same number, which may be empty, count once.

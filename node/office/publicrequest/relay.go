@@ -41,7 +41,7 @@ type relayMark struct {
 }
 
 // Relay sends the news that has changed. It looks instead of being told, because a bed, a consent
-// or a secrecy group changes in other rooms.
+// or a secrecy group changes in other features.
 func (s *Service) Relay(ctx context.Context) error {
 	if !s.cfg.Cases.ProgressKnown() {
 		return nil

@@ -14,7 +14,7 @@ import (
 
 // Whoever looks for somebody in hiding sees the same, and can do the same, whatever staff did.
 func TestWithoutConsentACodeShowsOnlyReceived(t *testing.T) {
-	secret := []domain.Secrecy{domain.SecretTPPO}
+	secret := []domain.ConfidentialityGroup{domain.SecretTPPO}
 	observe := func(t *testing.T, act func(*balai)) (seen []any) {
 		b := newWorld(t).bks
 		code := b.ask(father)
@@ -31,7 +31,7 @@ func TestWithoutConsentACodeShowsOnlyReceived(t *testing.T) {
 		"served":      func(b *balai) { b.close(publicrequest.RequestEnding{Outcome: publicrequest.Served}) },
 		"spam":        func(b *balai) { b.close(publicrequest.RequestEnding{Outcome: publicrequest.Spam}) },
 		"a case":      func(b *balai) { b.openCase(publicrequest.CaseFromRequest{}) },
-		"secret case": func(b *balai) { b.openCase(publicrequest.CaseFromRequest{Secrecy: secret, Consent: agreed}) },
+		"secret case": func(b *balai) { b.openCase(publicrequest.CaseFromRequest{Confidentiality: secret, Consent: agreed}) },
 		"consent withdrawn": func(b *balai) {
 			c := b.openCase(publicrequest.CaseFromRequest{Consent: agreed})
 			must(b.cases.WithdrawConsent(ctx, worker, c.ID, must(b.cases.Consents(ctx, worker, c.ID))[0].ID))
@@ -65,17 +65,17 @@ func TestACodeWithoutContactShowsNeitherTheCaseNorItsErasure(t *testing.T) {
 func TestARequestClimbsToTheHeadAndIsDeletedOnlyAfterItsAnswer(t *testing.T) {
 	b := newWorld(t).bks
 	code := b.ask(father)
-	b.equal([][]string{b.errands(desk), b.errands(head)}, "[[home request] []]")
+	b.equal([][]string{b.tasks(desk), b.tasks(head)}, "[[home request] []]")
 	b.pass(2 * day)
-	b.equal(b.errands(head), "[home request]")
+	b.equal(b.tasks(head), "[home request]")
 	b.pass(400 * day)
 	before := b.list(desk)[0]
 	b.is(b.Withdraw(ctx, code), nil)
-	b.equal(b.errands(head), "[home withdrawn]")
+	b.equal(b.tasks(head), "[home withdrawn]")
 	b.is(errOf(b.Close(ctx, desk, before.ID, before.Version, publicrequest.RequestEnding{Outcome: publicrequest.Closed})), domain.Conflict)
 	b.pass(400 * day)
 	b.close(publicrequest.RequestEnding{Outcome: publicrequest.Served, AgreedBy: "person", Bidang: "jaminan"})
-	b.equal(b.errands(head), "[]")
+	b.equal(b.tasks(head), "[]")
 	b.pass(time.Duration(publicrequest.KeepDays-1) * day)
 	b.equal(must(b.Follow(code)).Progress.Served != "", true)
 	b.pass(day)
@@ -98,9 +98,9 @@ func TestACaseTakesOverWhatWasSaidAndHidesTheRequest(t *testing.T) {
 	b.is(b.Add(ctx, code, "bagaimana?"), nil)
 	for _, by := range []domain.Actor{desk, colleague} {
 		b.is(errOf(b.Get(ctx, by, r.ID)), domain.NotFound)
-		b.equal([]any{must(b.List(ctx, by, publicrequest.Query{})).Counts, b.errands(by)}, "[map[] []]")
+		b.equal([]any{must(b.List(ctx, by, publicrequest.Query{})).Counts, b.tasks(by)}, "[map[] []]")
 	}
-	b.equal(b.errands(worker), "[home request]")
+	b.equal(b.tasks(worker), "[home request]")
 	b.is(errOf(b.GiveCode(ctx, colleague, c.ID, publicrequest.CodeOrder{Holder: "adik", NewsConsent: agreed})), domain.Forbidden)
 	second := must(b.GiveCode(ctx, worker, c.ID, publicrequest.CodeOrder{Holder: "adik", NewsConsent: agreed}))
 	b.pass(200 * day)
@@ -117,7 +117,7 @@ func TestAFloodLocksNoOtherNetworkOut(t *testing.T) {
 	rows := len(b.store.Rows())
 	b.is(errOf(b.Ask(ctx, "192.0.2.1", "", father)), domain.TooMany)
 	b.equal(len(b.store.Rows()), rows)
-	b.equal(b.errands(desk), "[home many]")
+	b.equal(b.tasks(desk), "[home many]")
 	b.close(publicrequest.RequestEnding{Outcome: publicrequest.Spam})
 	b.ask(father)
 
@@ -164,16 +164,16 @@ func TestAnAppointmentIsGivenOnce(t *testing.T) {
 	}
 	b.is(b.Withdraw(ctx, one), nil)
 	b.is(b.Book(ctx, other, tuesday), nil)
-	b.atCounter(func(tx *domain.Reader) error {
+	b.atCounter(func(tx *domain.GuardedTx) error {
 		return b.CameIn(tx, desk, must(b.AppointmentsIn(tx, desk, tuesday.Day))[0].ID, "")
 	})
-	b.equal(b.errands(desk), "[home withdrawn]")
+	b.equal(b.tasks(desk), "[home withdrawn]")
 }
 
 func TestAComplaintIsForThoseWhoAnswerComplaints(t *testing.T) {
 	b := newWorld(t).bks
 	code := b.ask(publicrequest.Submission{Complaint: true, Topic: "petugas", Need: "dibentak di loket"})
-	b.equal([]any{b.list(desk), b.errands(desk), b.errands(supervisor)}, "[[] [] [home complaint]]")
+	b.equal([]any{b.list(desk), b.tasks(desk), b.tasks(supervisor)}, "[[] [] [home complaint]]")
 	r := b.list(supervisor)[0]
 	b.is(errOf(b.Close(ctx, head, r.ID, r.Version, publicrequest.RequestEnding{Outcome: publicrequest.Served})), domain.Invalid)
 	must(b.Close(ctx, head, r.ID, r.Version, publicrequest.RequestEnding{Outcome: publicrequest.Served, Answer: "maaf"}))
@@ -188,7 +188,7 @@ func TestAPassedRequestKeepsItsCode(t *testing.T) {
 	r := b.gwa.list(desk)[0]
 	must(b.gwa.Reply(ctx, desk, r.ID, r.Version, publicrequest.WriteBack{Appointment: friday}))
 	b.pass(2 * day)
-	b.equal([]any{b.errands(head), b.gwa.errands(desk)}, "[[] []]")
+	b.equal([]any{b.tasks(head), b.gwa.tasks(desk)}, "[[] []]")
 	b.is(b.Book(ctx, code, friday), nil)
 	b.pass(0)
 	b.equal(b.gwa.list(desk)[0].Confirmed, true)
@@ -197,13 +197,13 @@ func TestAPassedRequestKeepsItsCode(t *testing.T) {
 	accepted := func() bool { return must(b.Follow(code)).Progress.Accepted != "" }
 	for range 3 {
 		b.pass(60 * day)
-		b.equal([]any{accepted(), b.errands(head)}, "[true []]")
+		b.equal([]any{accepted(), b.tasks(head)}, "[true []]")
 	}
 	b.line = domain.Unavailable
 	b.pass(2 * day)
 	b.equal(accepted(), false)
 	b.line = nil
-	must(b.gwa.cases.Edit(ctx, worker, c.ID, c.Version, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}}))
+	must(b.gwa.cases.Edit(ctx, worker, c.ID, c.Version, domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}}))
 	b.pass(0)
 	b.is(errOf(b.Follow(code)), domain.Invalid) // like every request that was answered so long ago
 }
@@ -215,7 +215,7 @@ func TestAPassedRequestIsNeverLost(t *testing.T) {
 		b.line = line // Invalid is the answer of an older node
 		b.passTo("GWA")
 		b.pass(10 * day)
-		b.equal(b.errands(head), want)
+		b.equal(b.tasks(head), want)
 	}
 }
 

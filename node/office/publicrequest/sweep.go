@@ -125,8 +125,8 @@ func retire(tx domain.Tx, c storedCard) (bool, error) {
 
 // tableHooks look after what was asked. An erasure leaves the card for its usual time: a code that
 // stopped working at once would tell of it.
-func (s *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{requestCodes, {
+func (s *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{requestCodes, {
 		Table: table.PublicRequests,
 		Label: domain.Label{ID: "Permohonan layanan daring", EN: "An online request"},
 		Sweep: s.Sweep,

@@ -12,11 +12,11 @@ import (
 // who answer complaints read it. A request that became a case is as closed as the confidential notes of
 // that case. One that another balai answered may have become a secret case there, so it shows only
 // while staff here have something to do. So does one whose case was erased.
-func (s *Service) mayRead(tx *domain.Reader, by domain.Actor, c storedCard) bool {
+func (s *Service) mayRead(tx *domain.GuardedTx, by domain.Actor, c storedCard) bool {
 	open := c.Answered.IsZero()
 	switch {
 	case c.Complaint:
-		return s.cfg.ForReading().Gate.Check(tx, by, domain.WriteReport, nil) == nil
+		return s.cfg.ForReading().Authorizer.Check(tx, by, domain.WriteReport, nil) == nil
 	case c.Case != "":
 		if s.readsCase(tx, by, c.Case) {
 			return true
@@ -30,9 +30,9 @@ func (s *Service) mayRead(tx *domain.Reader, by domain.Actor, c storedCard) bool
 }
 
 // readsCase opens a case if by reads its confidential notes, or follows it up after a handover.
-func (s *Service) readsCase(tx *domain.Reader, by domain.Actor, id domain.CaseID) bool {
+func (s *Service) readsCase(tx *domain.GuardedTx, by domain.Actor, id domain.CaseID) bool {
 	c, _, _ := tx.Seen(id) // what cannot be read stays closed
-	return c.ID != "" && access.Gate{Clock: s.cfg.Clock}.MaySee(tx, by, c, domain.Secret, "") == nil
+	return c.ID != "" && access.Authorizer{Clock: s.cfg.Clock}.MaySee(tx, by, c, domain.Secret, "") == nil
 }
 
 // caseIsGone tells an erased case from one that is closed to the reader: new words in its request
@@ -45,7 +45,7 @@ func caseIsGone(tx domain.Tx, id domain.CaseID) (bool, error) {
 	return false, err
 }
 
-func (s *Service) loadFor(tx *domain.Reader, by domain.Actor, id ID) (*record, error) {
+func (s *Service) loadFor(tx *domain.GuardedTx, by domain.Actor, id ID) (*record, error) {
 	r, err := load(tx, id)
 	if err == nil && !s.mayRead(tx, by, r.storedCard) {
 		return nil, errNoRequest

@@ -54,10 +54,10 @@ type world struct {
 type balai struct {
 	*publicrequest.Service
 	*world
-	store *domaintest.Store
-	cases *caseload.Cases
-	waits *tasklist.Index
-	post  *peerqueue.Courier
+	store     *domaintest.Store
+	cases     *caseload.Cases
+	taskIndex *tasklist.Index
+	post      *peerqueue.Courier
 }
 
 // silentIndex panics at every search: nothing that an asker does may look for a person.
@@ -73,7 +73,7 @@ func (silentIndex) Load(all iter.Seq[domain.Entry]) error {
 
 // Doubles makes one exception: a person whom staff have registered.
 func (silentIndex) Doubles(p domain.Person, _ int) []caseload.Match {
-	if slices.ContainsFunc(p.Claims, func(c domain.Claim) bool { return c.By == "" }) {
+	if slices.ContainsFunc(p.Claims, func(c domain.IdentityDetail) bool { return c.By == "" }) {
 		panic("a search for what an asker typed")
 	}
 	return nil
@@ -99,8 +99,8 @@ func (b *balai) startWithoutIndex(self domain.BalaiCode) {
 	base := featuretest.Base(self, b.store, clock)
 	base.NewID, base.Zone = newID, wib
 	b.cases = must(caseload.New(caseload.Config{Base: base, Index: silentIndex{}, Blobs: struct{ caseload.Blobs }{}}))
-	b.waits = tasklist.Over(b.cases)
-	b.store.Wrote = b.waits.Wrote
+	b.taskIndex = tasklist.Over(b.cases)
+	b.store.Wrote = b.taskIndex.Wrote
 	b.post = must(peerqueue.New(peerqueue.Config{
 		Self: self, Store: b.store, NewID: newID, Clock: clock,
 		Members: func() []domain.BalaiCode { return []domain.BalaiCode{"BKS", "GWA", "SRK"} },
@@ -130,7 +130,7 @@ func (b *balai) startWithoutIndex(self domain.BalaiCode) {
 }
 
 // atCounter runs f as a use case of the counter does.
-func (b *balai) atCounter(f func(*domain.Reader) error) {
+func (b *balai) atCounter(f func(*domain.GuardedTx) error) {
 	base := featuretest.Base("", b.store, func() time.Time { return b.now })
 	b.is(base.Write(ctx, desk, access.ServeCounter, "ticket", f), nil)
 }
@@ -141,7 +141,7 @@ func (b *balai) shred(_ context.Context, owners ...string) error {
 }
 
 func (b *balai) erase(id domain.CaseID) {
-	b.is(b.shred(ctx, append(must(feature.KeepersOf(b).Erase(ctx, b.store, []domain.CaseID{id}, nil)), string(id))...), nil)
+	b.is(b.shred(ctx, append(must(feature.TableHooksOf(b).Erase(ctx, b.store, []domain.CaseID{id}, nil)), string(id))...), nil)
 }
 
 func (b *balai) restore(backup map[domaintest.Key][]byte) {
@@ -157,7 +157,7 @@ func (b *balai) put(t table.Name, id string, row any) {
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return v
 }
@@ -167,7 +167,7 @@ func errOf[T any](_ T, err error) error { return err }
 func (w *world) is(err, want error) {
 	w.t.Helper()
 	if !errors.Is(err, want) {
-		w.t.Fatalf("got %v %v, want %v", err, domain.Faults(err), want)
+		w.t.Fatalf("got %v %v, want %v", err, domain.FieldErrors(err), want)
 	}
 }
 
@@ -209,9 +209,9 @@ func (b *balai) passTo(to domain.BalaiCode) {
 	b.pass(0)
 }
 
-// errands are the kinds of what waits for somebody about requests.
-func (b *balai) errands(by domain.Actor) (kinds []string) {
-	for _, e := range must(b.waits.Errands(ctx, by, tasklist.ErrandQuery{})).Items {
+// tasks are the kinds of what waits for somebody about requests.
+func (b *balai) tasks(by domain.Actor) (kinds []string) {
+	for _, e := range must(b.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items {
 		if len(e.Kind) > 4 && e.Kind[:4] == "home" {
 			kinds = append(kinds, e.Kind)
 		}

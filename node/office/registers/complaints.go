@@ -23,7 +23,7 @@ func (svc *Service) Complain(ctx context.Context, by domain.Actor, in NewComplai
 	if err := domain.Faulty(in.Check(svc.now())...); err != nil {
 		return c, err
 	}
-	err = svc.cfg.Write(ctx, by, domain.Register, "complaint", func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, domain.Register, "complaint", func(tx *domain.GuardedTx) error {
 		id, err := nextID(tx, table.Complaints, strconv.Itoa(svc.cfg.Now().Year())+"-")
 		if err != nil {
 			return err
@@ -39,7 +39,7 @@ func (svc *Service) Complain(ctx context.Context, by domain.Actor, in NewComplai
 //
 // The error is Invalid or Forbidden.
 func (svc *Service) Complaints(ctx context.Context, by domain.Actor, open bool, cursor string) (out domain.Page[Complaint], err error) {
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, "complaints", func(tx *domain.Reader) (err error) {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, "complaints", func(tx *domain.GuardedTx) (err error) {
 		out.Items, err = stored.Rows[Complaint](tx, table.Complaints, domain.NodeOwner)
 		return err
 	})
@@ -52,7 +52,7 @@ func (svc *Service) Complaints(ctx context.Context, by domain.Actor, open bool, 
 
 // Complaint returns one complaint.
 func (svc *Service) Complaint(ctx context.Context, by domain.Actor, id string) (c Complaint, err error) {
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, "complaint "+id, func(tx *domain.Reader) (err error) {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, "complaint "+id, func(tx *domain.GuardedTx) (err error) {
 		c, err = rowOf[Complaint](tx, table.Complaints, id)
 		return err
 	})
@@ -67,7 +67,7 @@ func (svc *Service) AnswerComplaint(ctx context.Context, by domain.Actor, id str
 	if err := domain.Faulty(checkAnswer(words)...); err != nil {
 		return c, err
 	}
-	err = svc.cfg.Write(ctx, by, domain.WriteReport, "complaint "+id, func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, domain.WriteReport, "complaint "+id, func(tx *domain.GuardedTx) error {
 		was, err := rowOf[Complaint](tx, table.Complaints, id)
 		if err != nil {
 			return err
@@ -107,8 +107,8 @@ func FileAnswered(tx domain.Tx, by domain.UserID, number, topic string, came, an
 const erasedWords = "[…]"
 
 // tableHooks look after the words of complaints, whose number, topic and times stay.
-func (svc *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{{
+func (svc *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{{
 		Table: table.Complaints,
 		Label: domain.Label{ID: "Pengaduan", EN: "Complaint"},
 		Search: feature.Each(table.Complaints, func(_ domain.Tx, c Complaint, r *feature.Row) error {

@@ -22,14 +22,14 @@ func (svc *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("a complaint belongs to no case, and is still answered"),
-		Handover:        feature.Nothing[feature.Handover]("a complaint stays with the balai that it is about"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("a complaint belongs to no case, and is still answered"),
-		Joined:          feature.Nothing[feature.Joined]("no row names a case"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("the head enters the last day of whoever leaves"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("no row stores a deadline"),
-		Retracted:       feature.Nothing[feature.Retracted]("no row quotes an entry of a case"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("a complaint belongs to no case, and is still answered"),
+		Handover:        feature.Ignore[feature.Handover]("a complaint stays with the balai that it is about"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("a complaint belongs to no case, and is still answered"),
+		Joined:          feature.Ignore[feature.Joined]("no row names a case"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("the head enters the last day of whoever leaves"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("no row stores a deadline"),
+		Retracted:       feature.Ignore[feature.Retracted]("no row quotes an entry of a case"),
 	}
 }

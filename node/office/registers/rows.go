@@ -51,7 +51,7 @@ type NewStaff struct {
 }
 
 // Check returns what is wrong with s.
-func (s NewStaff) Check() []domain.Fault {
+func (s NewStaff) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Need("name", s.Name, domain.MaxValue)
 	f.OneOf("profession", s.Profession, Professions...)
@@ -65,7 +65,7 @@ func (s NewStaff) Check() []domain.Fault {
 		return f
 	}
 	for i, c := range s.Certificates {
-		at := domain.Indexed("certificates", i)
+		at := domain.IndexedFieldName("certificates", i)
 		f.OneOf(at+".kind", c.Kind, CertificateKinds...)
 		f.Need(at+".name", c.Name, domain.MaxValue)
 		f.Text(at+".number", c.Number, domain.MaxValue)
@@ -118,7 +118,7 @@ type NewComplaint struct {
 }
 
 // Check returns what is wrong with c at that time.
-func (c NewComplaint) Check(now time.Time) []domain.Fault {
+func (c NewComplaint) Check(now time.Time) []domain.FieldError {
 	var f domain.Checker
 	switch {
 	case c.At.IsZero():
@@ -149,7 +149,7 @@ type Complaint struct {
 func (c Complaint) Hours() float64 { return domain.Since(c.Answered, c.At).Hours() }
 
 // checkAnswer returns what is wrong with the answer to a complaint.
-func checkAnswer(words string) []domain.Fault {
+func checkAnswer(words string) []domain.FieldError {
 	var f domain.Checker
 	f.Need("answer", words, domain.MaxText)
 	return f

@@ -38,7 +38,7 @@ func nextID(tx domain.Tx, t table.Name, prefix string) (string, error) {
 //
 // The error is Forbidden.
 func (svc *Service) Staff(ctx context.Context, by domain.Actor, gone bool) (out []Staff, err error) {
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, "staff", func(tx *domain.Reader) (err error) {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, "staff", func(tx *domain.GuardedTx) (err error) {
 		out, err = stored.Rows[Staff](tx, table.Staff, domain.NodeOwner)
 		return err
 	})
@@ -55,7 +55,7 @@ func (svc *Service) Staff(ctx context.Context, by domain.Actor, gone bool) (out 
 
 // OneOfStaff returns one row of the register of staff.
 func (svc *Service) OneOfStaff(ctx context.Context, by domain.Actor, id string) (s Staff, err error) {
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, "staff", func(tx *domain.Reader) (err error) {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, "staff", func(tx *domain.GuardedTx) (err error) {
 		s, err = rowOf[Staff](tx, table.Staff, id)
 		return err
 	})
@@ -67,7 +67,7 @@ func (svc *Service) AddStaff(ctx context.Context, by domain.Actor, in NewStaff) 
 	if err := domain.Faulty(in.Check()...); err != nil {
 		return s, err
 	}
-	err = svc.cfg.Write(ctx, by, domain.WriteReport, "staff", func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, domain.WriteReport, "staff", func(tx *domain.GuardedTx) error {
 		id, err := nextID(tx, table.Staff, "P")
 		if err != nil {
 			return err
@@ -86,7 +86,7 @@ func (svc *Service) ChangeStaff(ctx context.Context, by domain.Actor, id string,
 	if err := domain.Faulty(in.Check()...); err != nil {
 		return s, err
 	}
-	err = svc.cfg.Write(ctx, by, domain.WriteReport, "staff", func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, domain.WriteReport, "staff", func(tx *domain.GuardedTx) error {
 		was, err := rowOf[Staff](tx, table.Staff, id)
 		if err != nil {
 			return err

@@ -36,7 +36,7 @@ func actor(n int, role domain.Role) domain.Actor {
 
 func must[T any](value T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return value
 }
@@ -90,7 +90,7 @@ func (b *balai) wantTask(kind expiry.Kind, whom ...domain.Actor) {
 		if slices.ContainsFunc(whom, func(one domain.Actor) bool { return one.User == a.User }) {
 			want = 1
 		}
-		if got := must(b.tasks.Errands(b.t.Context(), a, tasklist.ErrandQuery{Kind: string(kind)})); got.Total != want || got.Partial {
+		if got := must(b.tasks.TaskItems(b.t.Context(), a, tasklist.TaskQuery{Kind: string(kind)})); got.Total != want || got.Partial {
 			b.t.Errorf("on %s, %s has %+v, want %d tasks", b.Base.Now(), a.Name, got, want)
 		}
 	}
@@ -105,7 +105,7 @@ var examples = map[expiry.Kind]struct {
 	expiry.Grant: {head, true, func(b *balai, days int) { b.grant(nurse, days) }},
 	expiry.ProgramKey: {head, true, func(b *balai, days int) {
 		b.putPartner()
-		apps := must(partnerapp.New(partnerapp.Config{Base: b.Base, Desk: &partnerintake.Desk{}}))
+		apps := must(partnerapp.New(partnerapp.Config{Base: b.Base, Desk: &partnerintake.PartnerService{}}))
 		must(apps.SetTerms(b.t.Context(), head, "M00001", partnerapp.AppTerms{Purpose: "rujukan", Scopes: partnerapp.Scopes[:1]}))
 		must(apps.AddToken(b.t.Context(), head, "M00001", partnerapp.NewAppToken{Days: days}))
 	}},
@@ -127,10 +127,10 @@ var examples = map[expiry.Kind]struct {
 		b.put(table.Staff, "P1", registers.Staff{ID: "P1", NewStaff: b.staff})
 	}},
 	expiry.Assignment: {supervisor, true, func(b *balai, days int) {
-		house := care.House{ID: care.ID(fmt.Sprintf("%032d", 9)), Name: "Cempaka"}
-		b.put(table.Houses, string(house.ID), house)
+		dormitory := care.Dormitory{ID: care.ID(fmt.Sprintf("%032d", 9)), Name: "Cempaka"}
+		b.put(table.Houses, string(dormitory.ID), dormitory)
 		in := access.NewAssignments{Staff: []access.Assignee{{User: nurse.User, As: staffing.Nurse}}, Until: b.now.AddDate(0, 0, days)}
-		must(b.Accounts.AssignStaff(b.t.Context(), head, house.ID, in))
+		must(b.Accounts.AssignStaff(b.t.Context(), head, dormitory.ID, in))
 	}},
 	expiry.Delegation: {head, true, func(b *balai, days int) {
 		span := letter.Span{From: string(b.Base.Today()), Until: string(b.Base.Today().Plus(days))}

@@ -78,7 +78,7 @@ func (svc *Service) AidChanges(ctx context.Context, by domain.Actor, month Perio
 	if err := domain.Faulty(month.CheckPeriod()...); err != nil {
 		return out, err
 	}
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, "aid changes "+string(month), func(r *domain.Reader) error {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, "aid changes "+string(month), func(r *domain.GuardedTx) error {
 		var all []loggedChange
 		err := svc.counting(ctx, r, month, func(s *session) (err error) {
 			out, all, err = s.auditAid(month, q.AfterSigning)
@@ -98,7 +98,7 @@ func (svc *Service) AidChanges(ctx context.Context, by domain.Actor, month Perio
 		out.Items, out.Next, out.Total = shown.Items, shown.Next, len(all)
 		return out.nameAuthors(r, page.Items)
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func (a *AidAudit) nameAuthors(tx domain.Tx, changes []loggedChange) error {
@@ -181,7 +181,7 @@ func (s *snapshot) firstSigned() time.Time {
 	return s.Signature.At
 }
 
-func (svc *Service) showChange(r *domain.Reader, c loggedChange) (ChangedAid, error) {
+func (svc *Service) showChange(r *domain.GuardedTx, c loggedChange) (ChangedAid, error) {
 	out := ChangedAid{Kind: c.Kind, At: c.At, By: c.By, Difference: c.difference, AfterSigning: c.afterSigning, Reason: c.Reason}
 	_, readable, err := r.Listed(domain.ReadCase, c.of)
 	if err != nil {

@@ -48,7 +48,7 @@ func (w *world) signPeriod(period report.Period) {
 
 func (w *world) needsReason(err error) {
 	w.Helper()
-	if !slices.Contains(domain.Faults(err), caseload.AidNeedsReason) {
+	if !slices.Contains(domain.FieldErrors(err), caseload.AidNeedsReason) {
 		w.Fatalf("signed aid is changed without a reason: %v", err)
 	}
 }

@@ -11,19 +11,19 @@ func (svc *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("a month is counted again when a case changes"),
-		Handover:        feature.Nothing[feature.Handover]("a month is counted again when a case changes"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("a month is counted again when a case changes"),
-		Joined:          feature.Nothing[feature.Joined]("a month is counted again when a decision changes"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a signed report keeps its signer"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("deadlines are counted from the stored calendar"),
-		Retracted:       feature.Nothing[feature.Retracted]("a month is counted again when a row goes; a signed one is corrected"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("a month is counted again when a case changes"),
+		Handover:        feature.Ignore[feature.Handover]("a month is counted again when a case changes"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("a month is counted again when a case changes"),
+		Joined:          feature.Ignore[feature.Joined]("a month is counted again when a decision changes"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("a signed report keeps its signer"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("deadlines are counted from the stored calendar"),
+		Retracted:       feature.Ignore[feature.Retracted]("a month is counted again when a row goes; a signed one is corrected"),
 	}
 }
 
 // tableHooks look after an erased person's figures.
-func (svc *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{{Table: table.ErasedCounts, Erase: svc.keepCountsOf, Mend: svc.anonymiseEarlierErasures}}
+func (svc *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{{Table: table.ErasedCounts, Erase: svc.keepCountsOf, Mend: svc.anonymiseEarlierErasures}}
 }

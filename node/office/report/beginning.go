@@ -23,7 +23,7 @@ const (
 var errBefore = domain.Conflict.Because("this period lies before the balai began with SERASI, so it has no figures to sign")
 
 // enteredAt returns when the case was first stored here, whichever day it names as its beginning.
-func (f *caseFacts) enteredAt(steps []domain.Step) time.Time {
+func (f *caseFacts) enteredAt(steps []domain.HistoryEntry) time.Time {
 	if f.c.From == "" {
 		return f.created
 	}
@@ -174,7 +174,7 @@ func (svc *Service) Beginning(ctx context.Context) (first domain.Day, isKnown bo
 	if !isLoaded {
 		return "", false, nil
 	}
-	err = svc.cfg.Plain(func(tx domain.Tx) error {
+	err = svc.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		if entered == 0 { // the first cases may have come since
 			err := svc.counting(ctx, tx, MonthOf(svc.cfg.Now()), func(s *session) error {
 				entered = s.firstEntry()

@@ -24,7 +24,7 @@ func (svc *Service) Behind(ctx context.Context, by domain.Actor, month Month, co
 		return out, err
 	}
 	// The line does not name the figure, which would tell the readers of the trail why its cases were counted.
-	err := svc.cfg.Read(ctx, by, domain.ReadReport, "list "+string(month), func(tx *domain.Reader) error {
+	err := svc.cfg.Read(ctx, by, domain.ReadReport, "list "+string(month), func(tx *domain.GuardedTx) error {
 		l, err := svc.listed(ctx, tx, by, month, code)
 		if err != nil {
 			return err
@@ -50,11 +50,11 @@ func (svc *Service) Behind(ctx context.Context, by domain.Actor, month Month, co
 		}
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // cards puts a page of the cases of l into out.
-func (svc *Service) cards(r *domain.Reader, l list, cursor string, out *Behind) error {
+func (svc *Service) cards(r *domain.GuardedTx, l list, cursor string, out *Behind) error {
 	places := make([]int, len(l.cases))
 	for i := range places {
 		places[i] = i
@@ -84,7 +84,7 @@ func (svc *Service) cards(r *domain.Reader, l list, cursor string, out *Behind) 
 }
 
 // cardOf returns no card for a case that is erased, or that the reader may not find.
-func (svc *Service) cardOf(r *domain.Reader, id domain.CaseID) (domain.Case, *domain.Card, error) {
+func (svc *Service) cardOf(r *domain.GuardedTx, id domain.CaseID) (domain.Case, *domain.Card, error) {
 	c, found, err := r.Listed(domain.Find, id)
 	if err != nil || !found {
 		return c, nil, err

@@ -29,7 +29,7 @@ func full(t *testing.T) *world {
 	w.at("2026-01-12 09:00")
 	w.put(func(tx domain.Tx) error { // the assessment is complete
 		id := w.id()
-		return tx.Put(table.Steps, string(c.ID), id, domain.Step{
+		return tx.Put(table.Steps, string(c.ID), id, domain.HistoryEntry{
 			ID: id, Case: c.ID, Balai: "SRK", What: domain.WasMoved, Stage: domain.Planning, At: w.now,
 		})
 	})
@@ -41,7 +41,8 @@ func full(t *testing.T) *world {
 		took := w.now.Add(30 * time.Hour)
 		row := func(table table.Name, id string, v any) error { return tx.Put(table, domain.NodeOwner, id, v) }
 		return errors.Join(
-			row(table.Houses, string(house), care.House{ID: house, Name: "Melati", Beds: []care.Bed{{ID: bed, Name: "1"}, {ID: other, Name: "2"}}}),
+			row(table.Houses, string(house),
+				care.Dormitory{ID: house, Name: "Melati", Beds: []care.Bed{{ID: bed, Name: "1"}, {ID: other, Name: "2"}}}),
 			tx.Put(table.Stays, string(c.ID), w.id(), care.Record[care.Stay]{Case: c.ID, Balai: "SRK", Data: care.Stay{House: house, Bed: bed, From: "2026-01-06"}}),
 			row(table.Partners, "M00001", partner.Partner{Code: "M00001", Details: partner.Details{
 				Name: "LKS Invensi", Kind: "lks", Grade: "A",

@@ -69,8 +69,9 @@ func (w *world) row(tx domain.Tx, i int, at time.Time, days int) error {
 		Stage: domain.Termination, Cluster: "lansia", PPKS: []string{"13"}, Opened: at, Ended: at.AddDate(0, 0, days), Reason: "reunifikasi",
 		Changed: at.AddDate(0, 0, days),
 	}
-	p := domain.Person{ID: c.Person, Cases: []domain.CaseID{c.ID}, Created: at, Claims: []domain.Claim{
-		claim(domain.ClaimName, "Orang Rekaan"), claim(domain.ClaimSex, "P"), claim(domain.ClaimBorn, "1950-03"), claim(domain.ClaimRegion, "33.72.04"),
+	p := domain.Person{ID: c.Person, Cases: []domain.CaseID{c.ID}, Created: at, Claims: []domain.IdentityDetail{
+		claim(domain.DetailName, "Orang Rekaan"), claim(domain.DetailSex, "P"), claim(domain.DetailBorn, "1950-03"),
+		claim(domain.DetailRegion, "33.72.04"),
 	}}
 	if err := tx.Put(table.Cases, id, id, c); err != nil {
 		return err
@@ -78,7 +79,8 @@ func (w *world) row(tx domain.Tx, i int, at time.Time, days int) error {
 	if err := tx.Put(table.Persons, id, person, p); err != nil {
 		return err
 	}
-	for j, s := range []domain.Step{{What: domain.WasMoved, Stage: domain.Agreement}, {What: domain.WasMoved, Stage: domain.Assessment},
+	for j, s := range []domain.HistoryEntry{{What: domain.WasMoved, Stage: domain.Agreement},
+		{What: domain.WasMoved, Stage: domain.Assessment},
 		{What: domain.WasMoved, Stage: domain.Planning}, {What: domain.WasMoved, Stage: domain.Implementation}, {What: domain.WasClosed, Stage: domain.Termination}} {
 		s.ID, s.Case, s.Balai, s.At = w.id(), c.ID, "SRK", at.AddDate(0, 0, j*25)
 		if s.What == domain.WasClosed {

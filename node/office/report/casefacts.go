@@ -120,4 +120,4 @@ func (f *CaseFacts) Group(breakdown string) string {
 }
 
 // Counts reports whether a form is this balai's finished work.
-func (f *CaseFacts) Counts(s forms.Sheet) bool { return f.own.finished(s) }
+func (f *CaseFacts) Counts(s forms.FormInstance) bool { return f.own.finished(s) }

@@ -53,7 +53,7 @@ func (svc *Service) Changes(ctx context.Context, by domain.Actor, period Period,
 	if err := domain.Faulty(period.CheckPeriod()...); err != nil {
 		return out, err
 	}
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, "changes "+string(period), func(tx *domain.Reader) error {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, "changes "+string(period), func(tx *domain.GuardedTx) error {
 		was, err := snapshotOf(tx, period)
 		if was == nil {
 			return err
@@ -65,7 +65,7 @@ func (svc *Service) Changes(ctx context.Context, by domain.Actor, period Period,
 		out, err = svc.pageOfChanges(tx, changesSince(now, *was), was.Signature.At, cursor)
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 type caseChanges map[domain.CaseID]*ChangedCase
@@ -133,7 +133,7 @@ func (all caseChanges) compare(code string, now, was map[domain.CaseID]caseShare
 	}
 }
 
-func (svc *Service) pageOfChanges(r *domain.Reader, all caseChanges, signed time.Time, cursor string) (ChangedCases, error) {
+func (svc *Service) pageOfChanges(r *domain.GuardedTx, all caseChanges, signed time.Time, cursor string) (ChangedCases, error) {
 	page, err := paging.CutSorted(slices.Sorted(maps.Keys(all)), func(id domain.CaseID) string { return string(id) }, cursor, pageSize)
 	out := ChangedCases{Total: len(all), Next: page.Next}
 	for _, id := range page.Items {

@@ -23,7 +23,7 @@ func (svc *Service) Companion(ctx context.Context, by domain.Actor, month Month,
 	if user == by.User {
 		act, out.Name = access.ReportOwnWork, by.Name
 	}
-	err := svc.cfg.Read(ctx, by, act, "companion "+string(month), func(tx *domain.Reader) error {
+	err := svc.cfg.Read(ctx, by, act, "companion "+string(month), func(tx *domain.GuardedTx) error {
 		var did map[string]float64 // nil before the balai began with SERASI
 		err := svc.counting(ctx, tx, month, func(s *session) error {
 			p := s.period(month)
@@ -50,13 +50,13 @@ func (svc *Service) Companion(ctx context.Context, by domain.Actor, month Month,
 		out.Computed = svc.now()
 		return nil
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func checkCompanion(month Month, user domain.UserID) error {
 	faults := month.Check()
 	if !domain.IsID(string(user)) {
-		faults = append(faults, domain.Fault{Field: "user", Words: "is not an id"})
+		faults = append(faults, domain.FieldError{Field: "user", Words: "is not an id"})
 	}
 	return domain.Faulty(faults...)
 }
@@ -141,7 +141,7 @@ func (svc *Service) Tell(ctx context.Context, by domain.Actor, month Month, word
 	if err := cmp.Or(domain.Faulty(month.Check()...), domain.Faulty(e.Check()...)); err != nil {
 		return err
 	}
-	return svc.cfg.Write(ctx, by, access.ReportOwnWork, "companion "+string(month), func(tx *domain.Reader) error {
+	return svc.cfg.Write(ctx, by, access.ReportOwnWork, "companion "+string(month), func(tx *domain.GuardedTx) error {
 		return tx.Put(table.ReportEntries, domain.NodeOwner, companionRow(month, by.User), e)
 	})
 }

@@ -25,7 +25,7 @@ func (svc *Service) Compare(ctx context.Context, by domain.Actor, month Month) (
 	if err := domain.Faulty(month.CheckPeriod()...); err != nil {
 		return c, err
 	}
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, string(month), func(tx *domain.Reader) error {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, string(month), func(tx *domain.GuardedTx) error {
 		list, err := svc.reports(ctx, tx, month, max(TrendMonths/month.Length(), 1))
 		if err != nil {
 			return err
@@ -38,5 +38,5 @@ func (svc *Service) Compare(ctx context.Context, by domain.Actor, month Month) (
 		}
 		return nil
 	})
-	return stored.UnlessFailed(c, err)
+	return stored.ZeroOnError(c, err)
 }

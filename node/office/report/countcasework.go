@@ -46,7 +46,7 @@ func (k *marker) incident(event string, in monthNumber) {
 // papers counts what became of the identity of somebody.
 func (k *marker) papers() {
 	for _, c := range k.claims {
-		if c.Kind == domain.ClaimNIK && c.Standing == domain.Recording && !k.hasNIKPaper("nik.recording") {
+		if c.Kind == domain.DetailNIK && c.Standing == domain.Recording && !k.hasNIKPaper("nik.recording") {
 			k.whileInCare(mark{kind: perPerson, code: "nik.recording", first: k.month(c.At), last: k.month(c.At)})
 		}
 	}
@@ -65,9 +65,9 @@ func (f *caseFacts) hasNIKPaper(code string) bool {
 func (f *caseFacts) gotNIKLater() bool { return f.nik.At.After(f.p.Created.Add(settling)) }
 
 // firstNIK returns the first claim of a whole NIK, or none.
-func firstNIK(p domain.Person) (first domain.Claim) {
+func firstNIK(p domain.Person) (first domain.IdentityDetail) {
 	for _, c := range p.Claims {
-		if c.Kind != domain.ClaimNIK {
+		if c.Kind != domain.DetailNIK {
 			continue
 		}
 		if n, err := domain.ParseNIK(c.Value); err == nil && n != "" && (first.Value == "" || c.At.Before(first.At)) {
@@ -85,7 +85,7 @@ func (f *caseFacts) readFirstNIK(tx domain.Tx) error {
 	}
 	rows, err := stored.Rows[revocation.Retraction](tx, table.Retractions, f.c.ID)
 	for _, r := range rows {
-		if !r.InForce() || r.Claim != domain.ClaimNIK || r.Reason == revocation.WrongPerson {
+		if !r.InForce() || r.Claim != domain.DetailNIK || r.Reason == revocation.WrongPerson {
 			continue
 		}
 		row, err := stored.Row[letter.Quoted](tx, table.Retractions, f.c.ID, r.ID)
@@ -146,7 +146,7 @@ const missedDeadline = -1
 // The deadline is that of the worker's task. assessed is zero if it was never completed.
 func (k *marker) assessmentDeadline(inCare span, assessed time.Time) {
 	hasLeft := !inCare.out.IsZero()
-	began, known := domain.First(k.steps, func(s domain.Step) bool {
+	began, known := domain.First(k.steps, func(s domain.HistoryEntry) bool {
 		return s.Stage == domain.Assessment && k.own.counts(s.Balai, "") && !s.At.Before(inCare.in)
 	})
 	if !known || hasLeft && began.At.After(inCare.out) || !assessed.IsZero() && began.At.After(assessed) {
@@ -182,8 +182,8 @@ func (k *marker) advancedTo(stage domain.Stage) time.Time {
 }
 
 // firstAssessment returns when the file's first comprehensive assessment was signed, if this balai signed it.
-func firstAssessment(rows []domain.Step, own ownWork) time.Time {
-	var first domain.Step
+func firstAssessment(rows []domain.HistoryEntry, own ownWork) time.Time {
+	var first domain.HistoryEntry
 	for _, s := range rows {
 		if s.What == domain.FormSigned && s.Words == forms.Assessment && (first.At.IsZero() || s.At.Before(first.At)) {
 			first = s

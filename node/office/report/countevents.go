@@ -6,7 +6,7 @@ import (
 	"serasi/node/office/registers"
 )
 
-// countEvents takes the figures that rooms have counted as things happened.
+// countEvents takes the figures that features have counted as things happened.
 func (p period) countEvents(tx domain.Tx, t tallies) error {
 	counts := map[string]int{}
 	for _, month := range p.month.Months() {

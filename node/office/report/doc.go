@@ -9,6 +9,6 @@
 //
 // Everything is counted from what the files say and nothing is stored twice. What
 // no program can count is entered by hand and says so: there is no invented
-// zero. The room does not know how rows are stored, who decides about
+// zero. The feature does not know how rows are stored, who decides about
 // permissions, or how a spreadsheet is written.
 package report

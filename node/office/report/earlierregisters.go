@@ -15,8 +15,8 @@ import (
 
 // bedsThen returns the beds that were in use at the end of a period. A house that was entered later counts if somebody
 // lived in it by then, as after an import.
-func bedsThen(houses []care.House, earlier registerhistory.Earlier, inhabited []care.ID) (beds []Thing) {
-	for _, h := range houses {
+func bedsThen(dormitories []care.Dormitory, earlier registerhistory.Earlier, inhabited []care.ID) (beds []Thing) {
+	for _, h := range dormitories {
 		var then []registerhistory.Bed
 		for _, b := range h.Beds {
 			then = append(then, registerhistory.Bed{ID: string(b.ID), Closed: b.Closed})

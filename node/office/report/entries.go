@@ -23,11 +23,11 @@ func (svc *Service) Entries(ctx context.Context, by domain.Actor, month Month) (
 	if err := domain.Faulty(month.CheckPeriod()...); err != nil {
 		return e, err
 	}
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, "entries "+string(month), func(tx *domain.Reader) (err error) {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, "entries "+string(month), func(tx *domain.GuardedTx) (err error) {
 		e, err = entriesOf(tx, month)
 		return err
 	})
-	return stored.UnlessFailed(e, err)
+	return stored.ZeroOnError(e, err)
 }
 
 // Enter writes figures by hand; codes that are left out stay, and "" takes one
@@ -40,7 +40,7 @@ func (svc *Service) Enter(ctx context.Context, by domain.Actor, version uint64, 
 	faults := in.Check()
 	for code := range in.Values {
 		if i, ok := IndicatorOf(code); ok && counted(i) {
-			faults = append(faults, domain.Fault{
+			faults = append(faults, domain.FieldError{
 				Field: "values." + code,
 				Words: "is counted from the files and cannot be entered",
 			})
@@ -50,7 +50,7 @@ func (svc *Service) Enter(ctx context.Context, by domain.Actor, version uint64, 
 		return Entries{}, err
 	}
 	var e Entries
-	err := svc.cfg.Write(ctx, by, domain.WriteReport, "entries "+string(in.Month), func(tx *domain.Reader) error {
+	err := svc.cfg.Write(ctx, by, domain.WriteReport, "entries "+string(in.Month), func(tx *domain.GuardedTx) error {
 		was, err := entriesOf(tx, in.Month)
 		if err != nil {
 			return err
@@ -73,5 +73,5 @@ func (svc *Service) Enter(ctx context.Context, by domain.Actor, version uint64, 
 		e.Version, e.By, e.At = was.Version+1, by.User, svc.now()
 		return tx.Put(table.ReportEntries, domain.NodeOwner, string(in.Month), e)
 	})
-	return stored.UnlessFailed(e, err)
+	return stored.ZeroOnError(e, err)
 }

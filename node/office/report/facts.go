@@ -15,16 +15,16 @@ import (
 type caseFacts struct {
 	c     domain.Case
 	p     domain.Person
-	steps []domain.Step
+	steps []domain.HistoryEntry
 	notes []domain.Note
 	spans []span
 	care  careRecords
 	team  []access.TeamMember // also who has left it
 
 	own    ownWork
-	claims []domain.Claim // those of p that this balai wrote
-	nik    domain.Claim   // the first whole NIK; zero: there is none
-	inCare []span         // see timesInCare
+	claims []domain.IdentityDetail // those of p that this balai wrote
+	nik    domain.IdentityDetail   // the first whole NIK; zero: there is none
+	inCare []span                  // see timesInCare
 
 	firstAssessed time.Time
 	created       time.Time // of the person's record in this case
@@ -84,12 +84,12 @@ func (k *marker) readHistory(tx domain.Tx, keeps map[table.Name]bool, self domai
 
 // readPerson also reports whether the person was here under an earlier case.
 func (f *caseFacts) readPerson(tx domain.Tx, keeps map[table.Name]bool) (again bool, _ error) {
-	all, err := domain.EpisodesWithSecret(tx, f.c)
+	all, err := domain.EpisodesIncludingConfidential(tx, f.c)
 	if err != nil {
 		return false, err
 	}
 	f.p = all.PersonOf(f.c.ID)
-	f.claims = slices.DeleteFunc(slices.Clone(f.p.Claims), func(c domain.Claim) bool { return !f.own.counts(c.Balai, "") })
+	f.claims = slices.DeleteFunc(slices.Clone(f.p.Claims), func(c domain.IdentityDetail) bool { return !f.own.counts(c.Balai, "") })
 	var unread error
 	// An earlier episode that is more secret does not count: the list behind the figure would tell of it.
 	known := func(c domain.Case) bool {
@@ -138,7 +138,7 @@ func (f *caseFacts) findJoined(tx domain.Tx, keeps map[table.Name]bool) error {
 	if f.one = f.p.ID; !keeps[table.Decisions] {
 		return nil
 	}
-	all, err := domain.CasesWithSecret(tx, f.c)
+	all, err := domain.CasesIncludingConfidential(tx, f.c)
 	episodes := len(f.others)
 	for _, c := range all {
 		if c.Person != f.c.Person {
@@ -182,7 +182,7 @@ func bornJoined(tx domain.Tx, all domain.Episodes, known func(domain.Case) bool,
 // this balai: from the first stage that needs an agreement, or from being
 // received by handover, until the case is closed or handed over. Steps that
 // came with the case tell of another balai.
-func spansOf(again bool, steps []domain.Step, self domain.BalaiCode) []span {
+func spansOf(again bool, steps []domain.HistoryEntry, self domain.BalaiCode) []span {
 	l := spanBuilder{first: inNew}
 	if again {
 		l.first = inAgain
@@ -209,7 +209,7 @@ type spanBuilder struct {
 	here   bool
 }
 
-func (l *spanBuilder) step(s domain.Step) {
+func (l *spanBuilder) step(s domain.HistoryEntry) {
 	switch s.What {
 	case domain.WasOpened, domain.WasMoved:
 		if s.Stage.NeedsAgreement() {

@@ -18,9 +18,9 @@ type Month string
 func MonthOf(t time.Time) Month { return Month(t.Format("2006-01")) }
 
 // Check returns what is wrong with m.
-func (m Month) Check() []domain.Fault {
+func (m Month) Check() []domain.FieldError {
 	if _, err := m.first(time.UTC); err != nil || m.Length() != OneMonth {
-		return []domain.Fault{{Field: "month", Words: "is not a month such as 2026-11"}}
+		return []domain.FieldError{{Field: "month", Words: "is not a month such as 2026-11"}}
 	}
 	return nil
 }
@@ -292,7 +292,7 @@ type Entries struct {
 
 // Check returns what is wrong with e. A number must be one, and not negative;
 // percent may be more than 100: a budget can be overspent.
-func (e Entries) Check() []domain.Fault {
+func (e Entries) Check() []domain.FieldError {
 	var f domain.Checker
 	f = append(f, e.Month.CheckPeriod()...)
 	for code, v := range e.Values {

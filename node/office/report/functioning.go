@@ -32,18 +32,18 @@ const FunctioningScore = functioningScore
 // first. One assessment alone says nothing of a change and is not looked at. A report is the same
 // for every reader, so it leaves out a score that counts a confidential answer.
 func measures(tx domain.Tx, id domain.CaseID, own ownWork, history forms.History) ([]measure, error) {
-	sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
+	sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
 	}
-	sheets = slices.DeleteFunc(sheets, func(s forms.Sheet) bool {
+	sheets = slices.DeleteFunc(sheets, func(s forms.FormInstance) bool {
 		code, _, _, _ := s.Form.Split()
 		return code != forms.Assessment || !own.finished(s)
 	})
 	if len(sheets) < 2 {
 		return nil, nil
 	}
-	answers, err := stored.Rows[forms.Answer](tx, table.FormAnswers, id)
+	answers, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, id)
 	if err != nil {
 		return nil, err
 	}
@@ -77,7 +77,7 @@ func functioningIsProtected(tx domain.Tx) (bool, error) {
 	history, err := forms.HistoryOf(tx, forms.Assessment)
 	return slices.ContainsFunc(versions, func(f forms.Form) bool {
 		classified := forms.Classified{Form: f, History: history}
-		return f.Code == forms.Assessment && classified.ScoreProtection(functioningScore, forms.Answer{}).Specific
+		return f.Code == forms.Assessment && classified.ScoreProtection(functioningScore, forms.SavedSection{}).Specific
 	}), err
 }
 

@@ -16,7 +16,7 @@ func TestProtectedScoresStayOutOfReports(t *testing.T) {
 	assess(w, c, "2026-01-20 09:00", "3")
 	for i, step := range []struct {
 		class           domain.Class
-		group           domain.Secrecy
+		group           domain.ConfidentialityGroup
 		counted, points bool
 	}{
 		{domain.Common, "", true, true},
@@ -26,7 +26,7 @@ func TestProtectedScoresStayOutOfReports(t *testing.T) {
 		own, _ := forms.BuiltInByRef("F3/1")
 		own.Balai, own.Version, own.Sections = "SRK", i+1, slices.Clone(own.Sections)
 		section := &own.Sections[slices.IndexFunc(own.Sections, func(s forms.Section) bool { return s.Key == "keberfungsian" })]
-		section.Class, section.Secrecy = step.class, step.group
+		section.Class, section.Confidentiality = step.class, step.group
 		w.put(func(tx domain.Tx) error { return forms.PutVersion(tx, own, false) })
 
 		if f := w.get("2026-01").Figure("functioning"); f.Known != step.counted {

@@ -17,8 +17,8 @@ const sourceColumn = 6
 // groups returns the group of a case in each of Breakdowns.
 func (f *caseFacts) groups(age string) []string {
 	list := []string{
-		f.p.Value(domain.ClaimSex), age, f.c.EffectiveCluster(), first(f.c.PPKS), ragam(f.c.Ragam),
-		regency(f.p.Value(domain.ClaimRegion)), source(f.c.Source),
+		f.p.Value(domain.DetailSex), age, f.c.EffectiveCluster(), first(f.c.PPKS), ragam(f.c.Ragam),
+		regency(f.p.Value(domain.DetailRegion)), source(f.c.Source),
 	}
 	for i, group := range list {
 		list[i] = interned(group)

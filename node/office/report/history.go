@@ -14,9 +14,9 @@ import (
 )
 
 // readSteps returns all steps of a case. A closure that a reopening followed has its reason in Words.
-func readSteps(tx domain.Tx, id domain.CaseID) ([]domain.Step, error) {
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, id)
-	if err != nil || !slices.ContainsFunc(steps, func(s domain.Step) bool { return s.What == domain.WasReopened }) {
+func readSteps(tx domain.Tx, id domain.CaseID) ([]domain.HistoryEntry, error) {
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, id)
+	if err != nil || !slices.ContainsFunc(steps, func(s domain.HistoryEntry) bool { return s.What == domain.WasReopened }) {
 		return steps, err
 	}
 	// Earlier releases kept the reason only among the changed fields.
@@ -33,9 +33,9 @@ func readSteps(tx domain.Tx, id domain.CaseID) ([]domain.Step, error) {
 
 // eventsOf returns the steps that happened to the person, oldest first, without those that only corrected the file.
 // The Words of a closure are its reason.
-func (k *marker) eventsOf(rows []domain.Step) []domain.Step {
-	steps := slices.DeleteFunc(slices.Clone(rows), func(s domain.Step) bool { return !s.Dated() })
-	slices.SortStableFunc(steps, func(a, b domain.Step) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Stage, b.Stage)) })
+func (k *marker) eventsOf(rows []domain.HistoryEntry) []domain.HistoryEntry {
+	steps := slices.DeleteFunc(slices.Clone(rows), func(s domain.HistoryEntry) bool { return !s.Dated() })
+	slices.SortStableFunc(steps, func(a, b domain.HistoryEntry) int { return cmp.Or(a.At.Compare(b.At), cmp.Compare(a.Stage, b.Stage)) })
 	steps = k.withoutCorrections(steps)
 	if last := len(steps) - 1; last >= 0 && steps[last].What == domain.WasClosed && !k.c.Ended.IsZero() {
 		k.c.State = domain.Closed // also if a merger has moved the closed case away
@@ -48,14 +48,14 @@ func (k *marker) eventsOf(rows []domain.Step) []domain.Step {
 
 // withoutCorrections interprets the reopenings that are not marked as cancelled. Earlier releases wrote the same step
 // for a return, for a mistaken closure, and for a correction in a closed case.
-func (k *marker) withoutCorrections(steps []domain.Step) (events []domain.Step) {
+func (k *marker) withoutCorrections(steps []domain.HistoryEntry) (events []domain.HistoryEntry) {
 	for i := 0; i < len(steps); i++ {
 		step, last := steps[i], len(events)-1
 		if step.What != domain.WasReopened || last < 0 || events[last].What != domain.WasClosed {
 			events = append(events, step)
 			continue
 		}
-		var next domain.Step
+		var next domain.HistoryEntry
 		if i+1 < len(steps) {
 			next = steps[i+1]
 		}
@@ -73,7 +73,7 @@ func (k *marker) withoutCorrections(steps []domain.Step) (events []domain.Step) 
 }
 
 // isReturn reports whether the person had left: staff named the day of the return, or service began anew after over a month.
-func (k *marker) isReturn(closure, reopening, next domain.Step) bool {
+func (k *marker) isReturn(closure, reopening, next domain.HistoryEntry) bool {
 	if closure.Words == care.EndedByDeath || k.day(reopening.At) == k.day(closure.At) {
 		return false
 	}
@@ -81,7 +81,7 @@ func (k *marker) isReturn(closure, reopening, next domain.Step) bool {
 }
 
 // closesAgain reports whether the case was open only to be corrected. The true day could not be entered a second time.
-func (k *marker) closesAgain(closure, reopening, next domain.Step) bool {
+func (k *marker) closesAgain(closure, reopening, next domain.HistoryEntry) bool {
 	sameFate := (closure.Words == care.EndedByDeath) == (next.Words == care.EndedByDeath)
 	return next.What == domain.WasClosed && sameFate && k.day(next.At) == k.day(reopening.At)
 }
@@ -91,8 +91,8 @@ const deathLine = "Meninggal dunia pada "
 
 // withoutLateArrival drops a transfer that was received after the person's death, if the sender recorded that death and so
 // counts it. That happens in a merger, and after a death on the road.
-func (k *marker) withoutLateArrival(spans []span, steps []domain.Step) []span {
-	recordedElsewhere := slices.ContainsFunc(steps, func(s domain.Step) bool {
+func (k *marker) withoutLateArrival(spans []span, steps []domain.HistoryEntry) []span {
+	recordedElsewhere := slices.ContainsFunc(steps, func(s domain.HistoryEntry) bool {
 		return s.What == domain.WasEdited && strings.HasPrefix(s.Words, deathLine) && !k.own.counts(s.Balai, "")
 	})
 	if !k.c.Died.Valid() || !recordedElsewhere {
@@ -126,7 +126,7 @@ func (k *marker) untilDeath(spans []span) []span {
 // The how and why of these spans are kinds of step.
 func (k *marker) timesInCare() []span {
 	var times spanBuilder
-	first, _ := domain.First(k.steps, func(s domain.Step) bool { return k.own.counts(s.Balai, "") })
+	first, _ := domain.First(k.steps, func(s domain.HistoryEntry) bool { return k.own.counts(s.Balai, "") })
 	cameClosed := k.c.From != "" && (first.What == "" || first.What == domain.WasReopened)
 	if first.What != domain.WasReceived && !cameClosed { // a registration writes no step
 		times.enter(k.c.Opened, domain.WasOpened)

@@ -77,9 +77,9 @@ func (svc *Service) usualHorizon() monthNumber {
 }
 
 // counting runs f with a session that can count earliest and all later months, as tx shows them or newer.
-// A figure counts all cases, whoever asks. The cases behind it are ids, which the gate has yet to open.
+// A figure counts all cases, whoever asks. The cases behind it are ids, which the authorizer has yet to open.
 func (svc *Service) counting(ctx context.Context, tx domain.Tx, earliest Month, f func(*session) error) error {
-	tx = domain.AsNode(tx)
+	tx = domain.UnguardedTx(tx)
 	calendar, err := svc.cfg.Calendar(tx)
 	if err != nil {
 		return err

@@ -87,10 +87,11 @@ func (s *scribbler) write(tx domain.Tx, c domain.Case, kind int) error {
 	if err != nil {
 		return err
 	}
-	p.Claims = append(p.Claims, claim(domain.ClaimSex, s.oneOf("L", "P")),
-		domain.Claim{Kind: domain.ClaimNIK, Value: "3372045704080001", Standing: domain.Verified, By: worker.User, At: s.moment()})
+	p.Claims = append(p.Claims, claim(domain.DetailSex, s.oneOf("L", "P")),
+		domain.IdentityDetail{Kind: domain.DetailNIK, Value: "3372045704080001", Standing: domain.Verified, By: worker.User, At: s.moment()})
 	c.State, c.Reason, c.Ended, c.Changed = domain.Closed, "reunifikasi", s.moment().AddDate(0, -1, 0), s.moment()
-	step := []domain.Step{{What: domain.WasClosed}, {What: domain.WasReopened}, {What: domain.WasMoved, Stage: domain.Planning}}[s.dice.IntN(3)]
+	step := []domain.HistoryEntry{{What: domain.WasClosed}, {What: domain.WasReopened},
+		{What: domain.WasMoved, Stage: domain.Planning}}[s.dice.IntN(3)]
 	step.Balai, step.At = "SRK", s.moment()
 	provision := care.Provision{Asked: s.day(), Since: s.day(), State: s.oneOf("mengikuti", "lulus", "usaha")}
 	if s.dice.IntN(2) == 0 {
@@ -115,7 +116,7 @@ func (s *scribbler) write(tx domain.Tx, c domain.Case, kind int) error {
 		{table.CareIncidents, own, id, recordOf(care.Incident{Day: s.day(), Kind: "kekerasan"})},
 		{table.CivilPapers, own, id, recordOf(care.CivilPaper{Kind: "nik", State: s.oneOf("direkam", "terbit"), Since: s.day()})},
 		{table.Programmes, own, id, recordOf(care.Programme{State: "diterima", Seen: s.day()})},
-		{table.Houses, "", id, care.House{ID: "h", Beds: []care.Bed{{ID: "1"}}}},
+		{table.Houses, "", id, care.Dormitory{ID: "h", Beds: []care.Bed{{ID: "1"}}}},
 		{table.Handoffs, "", own, referral.Handoff{ID: domain.HandoffID(own), Box: referral.In, Stage: "offered", Created: s.moment()}},
 		{table.ReportEntries, "", "2026-05", report.Entries{Values: map[string]string{"budget": fmt.Sprint(s.dice.IntN(99))}}},
 	}[kind]

@@ -42,8 +42,8 @@ func (w *world) give(c domain.Case, day domain.Day) {
 	w.must(err)
 }
 
-func (w *world) house() care.House {
-	h := care.House{ID: care.ID(w.id()), Name: "Melati"}
+func (w *world) house() care.Dormitory {
+	h := care.Dormitory{ID: care.ID(w.id()), Name: "Melati"}
 	for _, name := range []string{"1", "2", "3", "4"} {
 		h.Beds = append(h.Beds, care.Bed{ID: care.ID(w.id()), Name: name})
 	}
@@ -63,8 +63,8 @@ func TestAClosedCaseIsCorrectedWithoutAnEvent(t *testing.T) {
 	w.at("2026-02-20 10:00")
 	c = w.close(c, "lainnya")
 	w.at("2026-03-05 10:00")
-	_, _, err := w.cases.AddClaims(ctx, worker, c.ID, []domain.Claim{
-		claim(domain.ClaimName, "Sitti Invensi"), claim(domain.ClaimNIK, "3372014101800001"),
+	_, _, err := w.cases.AddClaims(ctx, worker, c.ID, []domain.IdentityDetail{
+		claim(domain.DetailName, "Sitti Invensi"), claim(domain.DetailNIK, "3372014101800001"),
 	})
 	w.must(err)
 	w.give(c, "2026-02-10")
@@ -154,20 +154,20 @@ func TestADeathCountsOnItsDay(t *testing.T) {
 
 func TestACorrectedNIKIsNotNewlyIssued(t *testing.T) {
 	w, ctx := newWorld(t), t.Context()
-	c := w.serve(w.open("P", "1980", domain.Intake{Claims: []domain.Claim{claim(domain.ClaimNIK, "3372014101800001")}}))
+	c := w.serve(w.open("P", "1980", domain.Intake{Claims: []domain.IdentityDetail{claim(domain.DetailNIK, "3372014101800001")}}))
 	w.at("2026-02-05 10:00")
 	entries, err := w.cases.Entries(ctx, worker, c.ID, caseload.EntryQuery{Kind: table.Persons})
 	w.must(err)
-	nik, _ := domain.First(entries.Items, func(e caseload.FileEntry) bool { return e.Claim == domain.ClaimNIK })
+	nik, _ := domain.First(entries.Items, func(e caseload.FileEntry) bool { return e.Claim == domain.DetailNIK })
 	_, err = w.cases.Retract(ctx, worker, c.ID, caseload.NewRetraction{Entry: nik.ID, Reason: revocation.WrongContent})
 	w.must(err)
-	_, _, err = w.cases.AddClaims(ctx, worker, c.ID, []domain.Claim{claim(domain.ClaimNIK, "3372014101800002")})
+	_, _, err = w.cases.AddClaims(ctx, worker, c.ID, []domain.IdentityDetail{claim(domain.DetailNIK, "3372014101800002")})
 	w.must(err)
 	w.expect("2026-Q1", figures{"nik.none": 0, "nik.issued": 0})
 }
 
 // step writes a step and the state after it, as an earlier release or a transfer does.
-func (w *world) step(c *domain.Case, at string, state domain.State, s domain.Step) {
+func (w *world) step(c *domain.Case, at string, state domain.State, s domain.HistoryEntry) {
 	w.at(at)
 	s.ID, s.Case, s.At, s.Balai = w.id(), c.ID, w.now, "SRK"
 	c.State, c.Changed, c.Ended = state, w.now, time.Time{}
@@ -181,14 +181,14 @@ func (w *world) step(c *domain.Case, at string, state domain.State, s domain.Ste
 
 func TestReopeningsOfEarlierReleases(t *testing.T) {
 	for name, tt := range map[string]struct {
-		next            domain.Step
+		next            domain.HistoryEntry
 		state           domain.State
 		february, april figures
 	}{
-		"a mistake":    {domain.Step{What: domain.WasEdited}, domain.Open, figures{"out": 0}, figures{"in": 0, "close": 1}},
-		"a correction": {domain.Step{What: domain.WasClosed}, domain.Closed, figures{"out.reunified": 1}, figures{"in": 0, "out": 0}},
+		"a mistake":    {domain.HistoryEntry{What: domain.WasEdited}, domain.Open, figures{"out": 0}, figures{"in": 0, "close": 1}},
+		"a correction": {domain.HistoryEntry{What: domain.WasClosed}, domain.Closed, figures{"out.reunified": 1}, figures{"in": 0, "out": 0}},
 		"a return": {
-			domain.Step{What: domain.WasMoved, Stage: domain.Assessment}, domain.Open, figures{"out.reunified": 1}, figures{"in.again": 1},
+			domain.HistoryEntry{What: domain.WasMoved, Stage: domain.Assessment}, domain.Open, figures{"out.reunified": 1}, figures{"in.again": 1},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -196,7 +196,7 @@ func TestReopeningsOfEarlierReleases(t *testing.T) {
 			c := w.client()
 			w.at("2026-02-20 10:00")
 			c = w.close(c, "reunifikasi")
-			w.step(&c, "2026-04-05 10:00", domain.Open, domain.Step{What: domain.WasReopened, Stage: domain.Termination})
+			w.step(&c, "2026-04-05 10:00", domain.Open, domain.HistoryEntry{What: domain.WasReopened, Stage: domain.Termination})
 			w.step(&c, "2026-04-05 10:10", tt.state, tt.next)
 			w.expect("2026-02", tt.february)
 			w.expect("2026-04", tt.april)
@@ -206,13 +206,13 @@ func TestReopeningsOfEarlierReleases(t *testing.T) {
 
 func TestANIKCountsByItsOwnDayNotByWhenItIsTyped(t *testing.T) {
 	w := newWorld(t)
-	nik := []domain.Claim{claim(domain.ClaimNIK, "3372014101800001")}
+	nik := []domain.IdentityDetail{claim(domain.DetailNIK, "3372014101800001")}
 	w.serve(w.open("P", "1980", domain.Intake{At: w.now.AddDate(0, 0, -3), Claims: nik}))
 	w.expect("2026-01", figures{"nik.none": 0, "nik.issued": 0})
 	c := w.client()
 	w.at("2026-02-02 10:00")
 	putRecord(w, c, table.CivilPapers, "SRK", care.CivilPaper{Kind: "nik", State: "terbit", Since: "2026-01-30"})
-	_, _, err := w.cases.AddClaims(t.Context(), worker, c.ID, []domain.Claim{claim(domain.ClaimNIK, "3372014101800002")})
+	_, _, err := w.cases.AddClaims(t.Context(), worker, c.ID, []domain.IdentityDetail{claim(domain.DetailNIK, "3372014101800002")})
 	w.must(err)
 	w.expect("2026-01", figures{"nik.none": 1, "nik.issued": 1})
 	w.expect("2026-02", figures{"nik.issued": 0})
@@ -223,14 +223,14 @@ func TestADeathBeforeTheArrivalCountsAtOneBalai(t *testing.T) {
 		t.Run(string(recordedAt), func(t *testing.T) {
 			w := newWorld(t)
 			c := w.arriving()
-			w.step(&c, "2026-01-18 10:00", domain.Open, domain.Step{What: domain.WasReceived, Stage: domain.Planning})
+			w.step(&c, "2026-01-18 10:00", domain.Open, domain.HistoryEntry{What: domain.WasReceived, Stage: domain.Planning})
 			w.did(w.cases.RecordDeath(t.Context(), worker, c.ID, caseload.DeathReport{Day: "2026-01-17"}))
 			w.put(func(tx domain.Tx) error {
-				steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
+				steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
 				if err != nil {
 					return err
 				}
-				line, _ := domain.First(steps, func(s domain.Step) bool { return s.What == domain.WasEdited && s.At.Equal(w.now) })
+				line, _ := domain.First(steps, func(s domain.HistoryEntry) bool { return s.What == domain.WasEdited && s.At.Equal(w.now) })
 				line.Balai = recordedAt
 				return tx.Put(table.Steps, string(c.ID), line.ID, line)
 			})

@@ -17,7 +17,7 @@ type ownWork struct {
 	cancelled []domain.HandoffID // transfers to this balai with which the person did not come
 }
 
-func ownWorkOf(balai domain.BalaiCode, c domain.Case, steps []domain.Step) ownWork {
+func ownWorkOf(balai domain.BalaiCode, c domain.Case, steps []domain.HistoryEntry) ownWork {
 	own := ownWork{balai: balai}
 	if c.State == domain.Arriving {
 		own.cancelled = append(own.cancelled, c.Handoff)
@@ -37,7 +37,7 @@ func (o ownWork) counts(writer domain.BalaiCode, during domain.HandoffID) bool {
 }
 
 // finished is false for a draft, which may still hold the answers of the form before it.
-func (o ownWork) finished(s forms.Sheet) bool {
+func (o ownWork) finished(s forms.FormInstance) bool {
 	return !s.Ended().IsZero() && o.counts(s.Balai, s.Handoff)
 }
 
@@ -58,6 +58,6 @@ func cameHere(tx domain.Tx, c domain.Case, balai domain.BalaiCode) (bool, error)
 	if c.State != domain.Arriving && c.State != domain.HandedOver {
 		return true, nil
 	}
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
-	return slices.ContainsFunc(steps, func(s domain.Step) bool { return s.Balai == balai && s.Dated() }), err
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+	return slices.ContainsFunc(steps, func(s domain.HistoryEntry) bool { return s.Balai == balai && s.Dated() }), err
 }

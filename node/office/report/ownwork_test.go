@@ -23,8 +23,8 @@ func (w *world) arriving() domain.Case {
 	const day, sender = "2026-01-15", "TMG"
 	c := w.client()
 	w.put(func(tx domain.Tx) error {
-		steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
-		for _, s := range append(steps, domain.Step{ID: w.id(), What: domain.WasMoved, Stage: domain.Planning, At: w.now}) {
+		steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
+		for _, s := range append(steps, domain.HistoryEntry{ID: w.id(), What: domain.WasMoved, Stage: domain.Planning, At: w.now}) {
 			s.Balai = sender
 			err = errors.Join(err, tx.Put(table.Steps, string(c.ID), s.ID, s))
 		}
@@ -43,7 +43,7 @@ func (w *world) arriving() domain.Case {
 	putRecord(w, c, table.Programmes, sender, care.Programme{State: "diusulkan", Seen: day})
 	putRecord(w, c, table.Provisions, sender, care.Provision{Kind: care.ProvisionAid, State: care.Asked, Since: day})
 	putRecord(w, c, table.Provisions, sender, care.Provision{Kind: care.ProvisionTraining, State: "mengikuti", Since: day})
-	w.step(&c, "2026-01-16 10:00", domain.Arriving, domain.Step{What: domain.Came})
+	w.step(&c, "2026-01-16 10:00", domain.Arriving, domain.HistoryEntry{What: domain.Came})
 	return c
 }
 
@@ -61,13 +61,13 @@ func TestABalaiCountsOnlyItsOwnWork(t *testing.T) {
 	came, never := w.arriving(), w.arriving()
 	putRecord(w, never, table.Conferences, "SRK", care.Conference{Day: "2026-01-16"})
 	only(figures{"beds": 4})
-	w.step(&never, "2026-01-18 10:00", domain.HandedOver, domain.Step{What: domain.WentBack})
-	w.step(&came, "2026-01-18 10:00", domain.Open, domain.Step{What: domain.WasReceived, Stage: domain.Planning})
+	w.step(&never, "2026-01-18 10:00", domain.HandedOver, domain.HistoryEntry{What: domain.WentBack})
+	w.step(&came, "2026-01-18 10:00", domain.Open, domain.HistoryEntry{What: domain.WasReceived, Stage: domain.Planning})
 	w.give(came, "2026-01-18")
 	only(figures{"beds": 4, "in": 1, "in.handoff": 1, "close": 1, "nik.none": 1, "k1": 1, "served": 1, "base.day": 1, "devices.queued": 1})
 
-	w.step(&came, "2026-02-18 10:00", domain.HandedOver, domain.Step{What: domain.WentAway})
-	w.step(&came, "2026-04-18 10:00", domain.Open, domain.Step{What: domain.WasReceived, Stage: domain.Planning})
+	w.step(&came, "2026-02-18 10:00", domain.HandedOver, domain.HistoryEntry{What: domain.WentAway})
+	w.step(&came, "2026-04-18 10:00", domain.Open, domain.HistoryEntry{What: domain.WasReceived, Stage: domain.Planning})
 	w.expect("2026-02", figures{"out.referred": 1, "devices.queued": 0})
 	w.expect("2026-03", figures{"close": 0, "devices.queued": 0})
 	w.expect("2026-04", figures{"in.handoff": 1, "devices.queued": 1})
@@ -113,7 +113,7 @@ func TestAScoreIsComparableWhileItsQuestionsAreUnchanged(t *testing.T) {
 			own.Balai = "TMG"
 			tt.change(&own.Sections[slices.IndexFunc(own.Sections, func(s forms.Section) bool { return s.Key == "keberfungsian" })])
 			w.put(func(tx domain.Tx) error {
-				sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, c.ID)
+				sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, c.ID)
 				sheets[1].Form = own.Ref()
 				return errors.Join(err, tx.Put(table.FormSheets, string(c.ID), string(sheets[1].ID), sheets[1]),
 					tx.Put(table.FormsThere, string(c.ID), string(own.Ref()), own))
@@ -128,8 +128,8 @@ func TestAScoreIsComparableWhileItsQuestionsAreUnchanged(t *testing.T) {
 func TestAnImportedStageIsNoWorkButTheLaterAssessmentIs(t *testing.T) {
 	w := newWorld(t)
 	c := w.open("P", "1980", domain.Intake{})
-	w.step(&c, "2026-01-15 09:00", domain.Open, domain.Step{What: domain.WasOpened, Stage: domain.Implementation})
-	w.step(&c, "2026-03-10 10:00", domain.Open, domain.Step{What: domain.FormSigned, Words: forms.Assessment})
+	w.step(&c, "2026-01-15 09:00", domain.Open, domain.HistoryEntry{What: domain.WasOpened, Stage: domain.Implementation})
+	w.step(&c, "2026-03-10 10:00", domain.Open, domain.HistoryEntry{What: domain.FormSigned, Words: forms.Assessment})
 	w.expect("2026-01", figures{"in": 1, "assessed": 0, "planned": 0})
 	w.expect("2026-03", figures{"assessed": 1})
 }

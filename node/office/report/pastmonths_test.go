@@ -44,17 +44,18 @@ func (w *world) wantAsBefore(before ...report.Report) {
 func TestALaterChangeOfARegisterLeavesEarlierMonths(t *testing.T) {
 	w := newWorld(t)
 	w.serve(w.open("P", "1960", domain.Intake{}))
-	house, err := w.cases.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Melati", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
+	dormitory, err := w.cases.Care().PutDormitory(t.Context(), head, 0,
+		care.Dormitory{Name: "Melati", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
 	w.must(err)
 	nurse, err := w.registers.AddStaff(t.Context(), head, registers.NewStaff{Name: "Rina Rekaan", Profession: "perawat"})
 	w.must(err)
 	w.at("2026-03-01 00:10")
 	before := []report.Report{w.signAsCounted("2026-01"), w.get("2026-02")}
 
-	house.Beds[0].Closed = true
-	_, err = w.cases.Care().PutHouse(t.Context(), head, house.Version, house)
+	dormitory.Beds[0].Closed = true
+	_, err = w.cases.Care().PutDormitory(t.Context(), head, dormitory.Version, dormitory)
 	w.must(err)
-	_, err = w.cases.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Mawar", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
+	_, err = w.cases.Care().PutDormitory(t.Context(), head, 0, care.Dormitory{Name: "Mawar", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
 	w.must(err)
 	nurse.Certificates = []registers.Certificate{{Kind: "profesi", Name: "Ners"}}
 	_, err = w.registers.ChangeStaff(t.Context(), head, nurse.ID, nurse.Version, nurse.NewStaff)
@@ -69,7 +70,7 @@ func TestALaterChangeOfARegisterLeavesEarlierMonths(t *testing.T) {
 	}
 
 	w.put(func(tx domain.Tx) error { // as 0.7 added a house
-		return tx.Put(table.Houses, domain.NodeOwner, "lama", care.House{ID: "lama", Beds: []care.Bed{{ID: "1"}}})
+		return tx.Put(table.Houses, domain.NodeOwner, "lama", care.Dormitory{ID: "lama", Beds: []care.Bed{{ID: "1"}}})
 	})
 	w.wantAsBefore(before[0])
 }
@@ -109,7 +110,7 @@ func TestAnErasureLeavesTheFiguresAndNoTrace(t *testing.T) {
 	before := []report.Report{w.signAsCounted("2026-01"), w.get("2026-02"), w.get("2026-Q1"), w.get("2026")}
 	for i, c := range people {
 		for range 2 { // as after a crash
-			_, err := feature.KeepersOf(w.desk).Erase(t.Context(), w.db, []domain.CaseID{c.ID}, nil)
+			_, err := feature.TableHooksOf(w.desk).Erase(t.Context(), w.db, []domain.CaseID{c.ID}, nil)
 			w.must(err)
 			w.wantAsBefore(before...)
 		}
@@ -132,7 +133,7 @@ func TestAnErasureLeavesTheFiguresAndNoTrace(t *testing.T) {
 
 func (w *world) erase(c domain.Case) {
 	w.Helper()
-	_, err := feature.KeepersOf(w.desk).Erase(w.Context(), w.db, []domain.CaseID{c.ID}, nil)
+	_, err := feature.TableHooksOf(w.desk).Erase(w.Context(), w.db, []domain.CaseID{c.ID}, nil)
 	w.must(err)
 	w.must(w.db.Shred(w.Context(), string(c.ID)))
 	w.wantNoTraceOf(c)
@@ -181,9 +182,10 @@ func TestAnErasureKeepsTheBedsOfAHouseThatWasEnteredLate(t *testing.T) {
 	w := newWorld(t)
 	c := w.serve(w.open("P", "1960", domain.Intake{}))
 	w.at("2026-04-05 09:00")
-	house, err := w.cases.Care().PutHouse(t.Context(), head, 0, care.House{Name: "Melati", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
+	dormitory, err := w.cases.Care().PutDormitory(t.Context(), head, 0,
+		care.Dormitory{Name: "Melati", Beds: []care.Bed{{Name: "1"}, {Name: "2"}}})
 	w.must(err)
-	_, err = w.cases.Care().Admit(t.Context(), worker, c.ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-02-10"})
+	_, err = w.cases.Care().Admit(t.Context(), worker, c.ID, care.Admission{Bed: dormitory.Beds[0].ID, From: "2026-02-10"})
 	w.must(err)
 	seen, err := w.cases.Get(t.Context(), worker, c.ID)
 	w.must(err)
@@ -200,7 +202,7 @@ func TestErasingTheFirstCaseKeepsTheFirstMonth(t *testing.T) {
 	w.at("2026-03-05 09:00")
 	w.serve(w.open("L", "1990", domain.Intake{}))
 	january := w.get("2026-01")
-	_, err := feature.KeepersOf(w.desk).Erase(t.Context(), w.db, []domain.CaseID{c.ID}, nil)
+	_, err := feature.TableHooksOf(w.desk).Erase(t.Context(), w.db, []domain.CaseID{c.ID}, nil)
 	w.must(err)
 	w.must(w.db.Shred(t.Context(), string(c.ID)))
 	w.wantAsBefore(january)
@@ -217,7 +219,7 @@ func TestAnErasureByAnEarlierReleaseIsNoCorrection(t *testing.T) {
 	w.put(func(tx domain.Tx) error {
 		return tx.Put(table.Erasures, domain.NodeOwner, "1", privacy.Erasure{Cases: []domain.CaseID{c.ID}, Done: w.now})
 	})
-	w.must(feature.KeepersOf(w.desk).Mend(t.Context()))
+	w.must(feature.TableHooksOf(w.desk).Mend(t.Context()))
 	w.wantAsBefore(january)
 	w.wantNoTraceOf(c)
 	w.erase(erasedToday) // the earlier person keeps the signed share beside this one's

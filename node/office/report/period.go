@@ -31,9 +31,9 @@ func PeriodOf(t time.Time, length int) Period {
 }
 
 // CheckPeriod is Check for callers that also take a quarter or a year.
-func (m Month) CheckPeriod() []domain.Fault {
+func (m Month) CheckPeriod() []domain.FieldError {
 	if _, err := m.first(time.UTC); err != nil {
-		return []domain.Fault{{Field: "month", Words: "is not a month, quarter or year such as 2026-11, 2026-Q4 or 2026"}}
+		return []domain.FieldError{{Field: "month", Words: "is not a month, quarter or year such as 2026-11, 2026-Q4 or 2026"}}
 	}
 	return nil
 }

@@ -105,7 +105,7 @@ func TestACorrectionLeavesTheSignedReportAsItWas(t *testing.T) {
 
 func signAndCorrect(w *world, period report.Period) {
 	ctx, c := w.Context(), w.client()
-	refused := func(by domain.Actor, hash, reason string, kind domain.Kind) {
+	refused := func(by domain.Actor, hash, reason string, kind domain.ErrorKind) {
 		w.Helper()
 		if _, err := w.desk.SignCorrection(ctx, by, period, hash, reason); !isKind(err, kind) {
 			w.Errorf("got %v, want %v", err, kind)

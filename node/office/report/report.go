@@ -52,7 +52,7 @@ func (l peopleLists) keep(code string, f *tally) {
 
 // A dataset is the registers that belong to no case.
 type dataset struct {
-	houses   []care.House
+	houses   []care.Dormitory
 	partners []partner.Partner
 	breaches []privacy.Breach
 	staff    []registers.Staff
@@ -65,7 +65,7 @@ func readRegisters(tx domain.Tx) (s dataset, err error) {
 	if s.referrals, err = readPartnerReferrals(tx); err != nil {
 		return s, err
 	}
-	if s.houses, err = stored.Rows[care.House](tx, table.Houses, domain.NodeOwner); err != nil {
+	if s.houses, err = stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner); err != nil {
 		return s, err
 	}
 	if s.partners, err = stored.Rows[partner.Partner](tx, table.Partners, domain.NodeOwner); err != nil {
@@ -154,7 +154,7 @@ func (s *session) count(whole, p period) (tallies, []beneficiary, error) {
 	if err := s.countRegistersThen(whole, t, taken, was); err != nil {
 		return nil, nil, err
 	}
-	for _, count := range roomCounts {
+	for _, count := range featureCounts {
 		if err := count(whole, s.tx, t); err != nil {
 			return nil, nil, err
 		}
@@ -189,7 +189,7 @@ func counted(i Indicator) bool {
 	return i.Source == "cases" || i.Source == "handoffs" || i.Source == "plan" || i.Source == fromEvents || i.Source == fromAid
 }
 
-// fromEvents is the source of figures that a room counts as things happen. No list lies behind them.
+// fromEvents is the source of figures that a feature counts as things happen. No list lies behind them.
 const fromEvents = "event"
 
 // hasEvents reports whether any such figure of r is above zero.
@@ -238,7 +238,7 @@ func (svc *Service) get(ctx context.Context, by domain.Actor, month Period, outs
 	if err := domain.Faulty(month.CheckPeriod()...); err != nil {
 		return r, err
 	}
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, what, func(tx *domain.Reader) error {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, what, func(tx *domain.GuardedTx) error {
 		list, err := svc.reports(ctx, tx, month, 1)
 		if err != nil {
 			return err
@@ -249,7 +249,7 @@ func (svc *Service) get(ctx context.Context, by domain.Actor, month Period, outs
 		}
 		return err
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // signedOrLive is what people see of a month: the signed figures if there are any.
@@ -277,7 +277,7 @@ func (svc *Service) Months(ctx context.Context, by domain.Actor, last Month) ([]
 	}
 	var out []MonthLine
 	shown := 1
-	err := svc.cfg.Read(ctx, by, domain.ReadReport, "months", func(tx *domain.Reader) error {
+	err := svc.cfg.Read(ctx, by, domain.ReadReport, "months", func(tx *domain.GuardedTx) error {
 		list, err := svc.reports(ctx, tx, last, MaxMonths)
 		if err != nil {
 			return err

@@ -133,7 +133,7 @@ func TestStepsOfAnotherBalaiDoNotCount(t *testing.T) {
 		if err := tx.Put(table.Cases, string(id), string(id), c); err != nil {
 			return err
 		}
-		for _, s := range []domain.Step{
+		for _, s := range []domain.HistoryEntry{
 			{Balai: "MGL", What: domain.WasMoved, Stage: domain.Assessment, At: at.AddDate(0, -1, 0)},
 			{Balai: "MGL", What: domain.WentAway, Stage: domain.Termination, At: at.AddDate(0, 0, -1)},
 			{Balai: "SRK", What: domain.Came, Stage: domain.Implementation, At: at},
@@ -234,7 +234,7 @@ func TestEntriesAreRefused(t *testing.T) {
 		by      domain.Actor
 		version uint64
 		values  map[string]string
-		want    domain.Kind
+		want    domain.ErrorKind
 	}{
 		"a counted figure":  {chief, 0, map[string]string{"in": "3"}, domain.Invalid},
 		"no number":         {chief, 0, map[string]string{"budget": "banyak"}, domain.Invalid},
@@ -320,7 +320,7 @@ func TestSignedReportIsFrozen(t *testing.T) {
 
 func TestReadersAndTheTrail(t *testing.T) {
 	w := newWorld(t)
-	secret := w.serve(w.open("P", "2010", domain.Intake{Secrecy: []domain.Secrecy{domain.SecretHIV}}))
+	secret := w.serve(w.open("P", "2010", domain.Intake{Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}}))
 	for name, tt := range map[string]struct {
 		by  domain.Actor
 		may bool
@@ -341,7 +341,7 @@ func TestReadersAndTheTrail(t *testing.T) {
 	acts := map[string]int{}
 	err = w.db.View(func(tx domain.Tx) error {
 		return tx.Each(table.Audit, domain.NodeOwner, "", func(_ string, decode func(any) error) (bool, error) {
-			var l domain.Line
+			var l domain.AuditEntry
 			err := decode(&l)
 			acts[l.Outcome+" "+l.Act+" "+l.What]++
 			if strings.Contains(l.What, "Siti") || l.Case == secret.ID && l.Act == string(domain.ReadReport) {
@@ -394,8 +394,8 @@ func TestOutsidersSeeNoFew(t *testing.T) {
 
 func TestDownloads(t *testing.T) {
 	w := newWorld(t)
-	nik := claim(domain.ClaimNIK, "3372045708900001")
-	w.serve(w.open("P", "1990-08-17", domain.Intake{Claims: []domain.Claim{nik}}))
+	nik := claim(domain.DetailNIK, "3372045708900001")
+	w.serve(w.open("P", "1990-08-17", domain.Intake{Claims: []domain.IdentityDetail{nik}}))
 	f, err := w.desk.Download(t.Context(), head, "2026-01", "csv", false, domain.Indonesian)
 	w.must(err)
 	if f.Name != "laporan-SRK-2026-01.csv" || !strings.Contains(string(f.Content), "PM masuk,1,orang") || strings.Contains(string(f.Content), "33720457") {

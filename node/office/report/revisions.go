@@ -107,12 +107,12 @@ func (svc *Service) AsSigned(ctx context.Context, by domain.Actor, period Period
 	if err := domain.Faulty(period.CheckPeriod()...); err != nil {
 		return r, err
 	}
-	err = svc.cfg.Read(ctx, by, domain.ReadReport, string(period), func(tx *domain.Reader) error {
+	err = svc.cfg.Read(ctx, by, domain.ReadReport, string(period), func(tx *domain.GuardedTx) error {
 		t, row := revisionRow(period, revision)
 		s, err := stored.Need[snapshot](tx, t, domain.NodeOwner, row, domain.NotFound.Because("there is no such signed report"))
 		r = s.Report.forReader(by)
 		r.Signed = &s.Signature
 		return err
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }

@@ -15,7 +15,7 @@ const SecretGroup = "rahasia"
 // groupFor returns the row in which by finds a group of a breakdown.
 func groupFor(by domain.Actor, breakdown, group string) string {
 	c, _ := domain.CategoryOf(group)
-	if breakdown == ByPPKS && c.Secrecy != "" && !slices.Contains(by.Grants, c.Secrecy) {
+	if breakdown == ByPPKS && c.Confidentiality != "" && !slices.Contains(by.Grants, c.Confidentiality) {
 		return SecretGroup
 	}
 	return group

@@ -15,7 +15,7 @@ func TestWithoutTheGrantSecretCategoriesAreOneRow(t *testing.T) {
 	for _, category := range []string{"11", "16", "18"} {
 		w.serve(w.open("P", "1990", domain.Intake{PPKS: []string{category}}))
 	}
-	seen := func(grants ...domain.Secrecy) (rows string) {
+	seen := func(grants ...domain.ConfidentialityGroup) (rows string) {
 		by := head
 		by.Grants = grants
 		r, err := w.desk.Get(t.Context(), by, month, false)
@@ -43,7 +43,7 @@ func TestWithoutTheGrantSecretCategoriesAreOneRow(t *testing.T) {
 	}
 	want(seen(), "11:1 rahasia:2 [0][2]")
 	want(seen(domain.SecretHIV), "11:1 16:1 rahasia:1 [1][1]")
-	want(seen(domain.Secrecies...), "11:1 16:1 18:1 [1][0]")
+	want(seen(domain.ConfidentialityGroups...), "11:1 16:1 18:1 [1][0]")
 
 	then := w.now
 	w.now = w.now.AddDate(0, 1, 0)

@@ -29,7 +29,7 @@ func (svc *Service) Download(ctx context.Context, by domain.Actor, month Month, 
 	l domain.Language) (paging.File, error) {
 	media, ok := formats[format]
 	if !ok {
-		return paging.File{}, domain.Faulty(domain.Fault{Field: "format", Words: "must be csv or xlsx"})
+		return paging.File{}, domain.Faulty(domain.FieldError{Field: "format", Words: "must be csv or xlsx"})
 	}
 	r, err := svc.get(ctx, by, month, outside, "export "+string(month)+" "+format)
 	if err != nil {
@@ -161,7 +161,7 @@ func flowSheet(r Report, l domain.Language, w, columns []string) Worksheet {
 var errNoneToExport = domain.Forbidden.Because("there is no such case, or it needs a grant that you do not have")
 
 // People returns the list behind a figure as a file with names and NIK, the NIK
-// as text. It is an export of every case in it: each asks the gate for it and
+// as text. It is an export of every case in it: each asks the authorizer for it and
 // has its line in the trail. Cases that by may not export are left out.
 //
 // The error is that of Behind; Forbidden if by may export none of them.
@@ -169,7 +169,7 @@ func (svc *Service) People(ctx context.Context, by domain.Actor, month Month, co
 	media, ok := formats[format]
 	faults := month.CheckPeriod()
 	if !ok {
-		faults = append(faults, domain.Fault{Field: "format", Words: "must be csv or xlsx"})
+		faults = append(faults, domain.FieldError{Field: "format", Words: "must be csv or xlsx"})
 	}
 	if err := domain.Faulty(faults...); err != nil {
 		return paging.File{}, err
@@ -180,8 +180,8 @@ func (svc *Service) People(ctx context.Context, by domain.Actor, month Month, co
 	}
 	sheet := Worksheet{Title: h["words"][7], Columns: h["people"]}
 	what := "export list " + string(month) + " " + code
-	var lines []domain.Line
-	err := svc.cfg.Read(ctx, by, domain.ReadReport, what, func(tx *domain.Reader) error {
+	var lines []domain.AuditEntry
+	err := svc.cfg.Read(ctx, by, domain.ReadReport, what, func(tx *domain.GuardedTx) error {
 		behind, err := svc.listed(ctx, tx, by, month, code)
 		if err != nil {
 			return err
@@ -232,7 +232,9 @@ func thingRows(tx domain.Tx, things []Thing) (rows [][]Cell, err error) {
 }
 
 // exported reads one row of People and adds its audit line to lines.
-func (svc *Service) exported(r *domain.Reader, by domain.Actor, id domain.CaseID, l domain.Language, lines *[]domain.Line) ([]Cell, error) {
+func (svc *Service) exported(
+	r *domain.GuardedTx, by domain.Actor, id domain.CaseID, l domain.Language, lines *[]domain.AuditEntry,
+) ([]Cell, error) {
 	_, listed, err := r.Listed(domain.Export, id)
 	if err == nil && !listed { // only the reason is wanted: the line of the list names no case
 		probe := *r
@@ -241,14 +243,14 @@ func (svc *Service) exported(r *domain.Reader, by domain.Actor, id domain.CaseID
 	if err != nil {
 		return nil, err
 	}
-	release, err := disclosure.MayLeave(r, id, disclosure.CarriedOut(), svc.now())
+	permit, err := disclosure.AuthorizeDisclosure(r, id, disclosure.CarriedOut(), svc.now())
 	if err != nil {
 		return nil, err
 	}
 	line := by.Did(domain.Export, "list of a report")
-	line.Case, line.Person = id, release.Case().Person
+	line.Case, line.Person = id, permit.Case().Person
 	*lines = append(*lines, line)
-	return svc.personRow(r, release, l)
+	return svc.personRow(r, permit, l)
 }
 
 // stageNames are those by which an import knows the stages, so that the list comes back whole.
@@ -262,8 +264,8 @@ var stageNames = sync.OnceValue(func() map[domain.Stage]domain.Label {
 	return names
 })
 
-func (svc *Service) personRow(tx domain.Tx, release disclosure.Release, l domain.Language) ([]Cell, error) {
-	c := release.Case()
+func (svc *Service) personRow(tx domain.Tx, permit disclosure.DisclosurePermit, l domain.Language) ([]Cell, error) {
+	c := permit.Case()
 	p, err := domain.PersonOf(tx, c)
 	var categories []string
 	for _, code := range c.PPKS {
@@ -271,7 +273,7 @@ func (svc *Service) personRow(tx domain.Tx, release disclosure.Release, l domain
 	}
 	text := TextCell
 	return []Cell{
-		text(c.Number), text(p.Name()), text(p.Value(domain.ClaimNIK)), text(p.Value(domain.ClaimSex)), text(p.Value(domain.ClaimBorn)),
+		text(c.Number), text(p.Name()), text(p.Value(domain.DetailNIK)), text(p.Value(domain.DetailSex)), text(p.Value(domain.DetailBorn)),
 		text(GroupName(l, ByCluster, c.EffectiveCluster())), text(strings.Join(categories, "; ")), text(stageNames()[c.Stage].In(l)),
 		text(c.Opened.In(svc.cfg.Zone).Format(time.DateOnly)),
 	}, err

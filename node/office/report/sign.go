@@ -47,7 +47,7 @@ func (svc *Service) sign(
 	}
 	signature.By, signature.Name, signature.At = by.User, by.Name, svc.now()
 	s := snapshot{Report: now.report, peopleLists: now.peopleLists, Movers: now.movers, Signature: signature}
-	err = svc.cfg.Write(ctx, by, domain.SignReport, what, func(tx *domain.Reader) error {
+	err = svc.cfg.Write(ctx, by, domain.SignReport, what, func(tx *domain.GuardedTx) error {
 		was, err1 := snapshotOf(tx, period)
 		entries, err2 := entriesOf(tx, period)
 		if err := cmp.Or(err1, err2, mayFollow(now, was)); err != nil {
@@ -75,7 +75,7 @@ func (svc *Service) countForSigning(ctx context.Context, by domain.Actor, period
 	if err := domain.Faulty(period.CheckPeriod()...); err != nil {
 		return now, err
 	}
-	err = svc.cfg.Peek(ctx, by, domain.SignReport, what, func(tx *domain.Reader) (err error) {
+	err = svc.cfg.Peek(ctx, by, domain.SignReport, what, func(tx *domain.GuardedTx) (err error) {
 		if err := tx.May(domain.SignReport, nil); err != nil {
 			return err
 		}

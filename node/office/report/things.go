@@ -38,7 +38,7 @@ func nameOf(tx domain.Tx, one Thing) (name string, err error) {
 	}
 	switch one.Kind {
 	case "bed":
-		var h care.House
+		var h care.Dormitory
 		err = get(table.Houses, &h)
 		b, _ := h.Bed(care.ID(part))
 		name = strings.Join(strings.Fields(h.Name+" "+b.Room+" "+b.Name), " ")

@@ -37,7 +37,7 @@ func (svc *Service) SignedTotals(tx domain.Tx, month Month) (t Totals, signed bo
 }
 
 // LiveTotals returns the totals of a month as the cases have them now.
-func (svc *Service) LiveTotals(ctx context.Context, tx *domain.Reader, month Month) (t Totals, err error) {
+func (svc *Service) LiveTotals(ctx context.Context, tx *domain.GuardedTx, month Month) (t Totals, err error) {
 	err = svc.counting(ctx, tx, month, func(s *session) error {
 		now, err := s.sum(month)
 		if err == nil {
@@ -63,7 +63,7 @@ func (svc *Service) totals(tx domain.Tx, s sum) (Totals, error) {
 	cluster, category := slices.Index(Breakdowns, ByCluster), slices.Index(Breakdowns, ByPPKS)
 	for _, m := range s.movers {
 		group := m.at(cluster)
-		if c, _ := domain.CategoryOf(m.at(category)); c.Secrecy != "" || !IsOpenCluster(group) {
+		if c, _ := domain.CategoryOf(m.at(category)); c.Confidentiality != "" || !IsOpenCluster(group) {
 			group = SecretGroup
 		}
 		if m.Closing {

@@ -18,7 +18,7 @@ import (
 // imported enters somebody from a register, who came on an earlier day.
 func (w *world) imported(came domain.Day, stage domain.Stage) (c domain.Case) {
 	in := domain.Intake{At: came.In(w.zone), Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
-	in.Claims = []domain.Claim{claim(domain.ClaimName, "Siti Invensi")}
+	in.Claims = []domain.IdentityDetail{claim(domain.DetailName, "Siti Invensi")}
 	w.put(func(tx domain.Tx) (err error) {
 		c, _, err = w.cases.Enter(tx, head, caseload.Legacy{Intake: in, Stage: stage})
 		return err
@@ -142,7 +142,7 @@ func TestTheRateOfAssessmentsCountsAllWhoFellDue(t *testing.T) {
 	w.client() // never assessed
 	w.imported("2020-01-01", domain.Assessment)
 	w.imported("2020-01-01", domain.Implementation)
-	assessed := domain.Step{What: domain.WasMoved, Stage: domain.Planning}
+	assessed := domain.HistoryEntry{What: domain.WasMoved, Stage: domain.Planning}
 	w.step(&punctual, "2026-07-10 09:00", domain.Open, assessed)
 	w.close(gone, "mengundurkan diri")
 	w.at("2026-07-21 23:00")
@@ -170,7 +170,7 @@ func TestADraftIsNoReassessment(t *testing.T) {
 	assess(w, c, "2026-02-16 09:00", "3")
 	w.figure("2026-02", "functioning", 100)
 	w.put(func(tx domain.Tx) error {
-		sheets, err := stored.Rows[forms.Sheet](tx, table.FormSheets, c.ID)
+		sheets, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, c.ID)
 		if err != nil {
 			return err
 		}

@@ -88,10 +88,10 @@ func (w *world) start() {
 	w.must(err)
 	w.db = db
 	clock := func() time.Time { return w.now }
-	trail := access.Trail{Clock: clock}
+	trail := access.AuditTrail{Clock: clock}
 	w.cases, err = caseload.New(caseload.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.db, Gate: access.Gate{}, Trail: trail},
+			Guard: domain.Guard{Store: w.db, Authorizer: access.Authorizer{}, Trail: trail},
 			Clock: clock, NewID: w.id, Balai: "SRK", Zone: w.zone,
 		},
 		Index: noIndex{}, Blobs: w.db,
@@ -106,7 +106,7 @@ func (w *world) newService(store domain.Store) *report.Service {
 	clock := func() time.Time { return w.now }
 	svc, err := report.New(report.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: store, Gate: access.Gate{}, Trail: access.Trail{Clock: clock}},
+			Guard: domain.Guard{Store: store, Authorizer: access.Authorizer{}, Trail: access.AuditTrail{Clock: clock}},
 			Clock: clock, Balai: "SRK", Zone: w.zone,
 		},
 		Spread:   spread,
@@ -166,14 +166,14 @@ func (w *world) must(err error) {
 func (w *world) open(sex, born string, in domain.Intake) domain.Case {
 	w.Helper()
 	in.Urgency, in.Basis = domain.NotUrgent, domain.ByPublicTask
-	in.Claims = append(in.Claims, claim(domain.ClaimName, "Siti Invensi"), claim(domain.ClaimSex, sex), claim(domain.ClaimBorn, born))
+	in.Claims = append(in.Claims, claim(domain.DetailName, "Siti Invensi"), claim(domain.DetailSex, sex), claim(domain.DetailBorn, born))
 	c, _, _, err := w.cases.Open(w.Context(), worker, in)
 	w.must(err)
 	return c
 }
 
-func claim(kind domain.ClaimKind, value string) domain.Claim {
-	return domain.Claim{Kind: kind, Value: value, Standing: domain.Stated}
+func claim(kind domain.DetailKind, value string) domain.IdentityDetail {
+	return domain.IdentityDetail{Kind: kind, Value: value, Standing: domain.Stated}
 }
 
 func (w *world) stage(c domain.Case, to domain.Stage) domain.Case {
@@ -222,19 +222,19 @@ func (w *world) put(f func(tx domain.Tx) error) {
 	w.must(w.db.Update(context.Background(), f))
 }
 
-func isKind(err error, kind domain.Kind) bool { return errors.Is(err, kind) }
+func isKind(err error, kind domain.ErrorKind) bool { return errors.Is(err, kind) }
 
 // assess keeps an assessment of social functioning.
 func assess(w *world, c domain.Case, at string, points string) {
 	w.at(at)
-	sheet := forms.SheetID(w.id())
+	sheet := forms.InstanceID(w.id())
 	values := forms.Values{}
 	for _, key := range []string{"peran", "kebutuhan", "masalah", "relasi", "kegiatan", "kembang"} {
 		values[key] = []string{points}
 	}
-	a := forms.Answer{Sheet: sheet, Case: c.ID, Section: "keberfungsian", Version: 1, Values: values, At: w.now, Balai: "SRK"}
+	a := forms.SavedSection{Sheet: sheet, Case: c.ID, Section: "keberfungsian", Version: 1, Values: values, At: w.now, Balai: "SRK"}
 	w.put(func(tx domain.Tx) error {
-		s := forms.Sheet{ID: sheet, Case: c.ID, Form: "F3/1", At: w.now, Balai: "SRK"}
+		s := forms.FormInstance{ID: sheet, Case: c.ID, Form: "F3/1", At: w.now, Balai: "SRK"}
 		s.Signatures = []forms.Signature{{Profession: forms.SocialWorker, At: w.now}}
 		return errors.Join(tx.Put(table.FormSheets, string(c.ID), string(sheet), s), tx.Put(table.FormAnswers, string(c.ID), a.RowID(), a))
 	})

@@ -15,8 +15,8 @@ func TestTheChipsCountByAgeToo(t *testing.T) {
 		"old": now.AddDate(-70, 0, 0), "almost": now.AddDate(-60, 0, 3), "adult": now.AddDate(-30, 0, 0), "teen": now.AddDate(-18, 0, 3),
 	} {
 		b.open(id, func(c *domain.Case) { c.Cluster = "disabilitas" })
-		claim := domain.Claim{Kind: domain.ClaimBorn, Value: born.Format(time.DateOnly), Standing: domain.Stated}
-		b.put(table.Persons, id, "p", domain.Person{ID: "p", Cases: []domain.CaseID{domain.CaseID(id)}, Claims: []domain.Claim{claim}})
+		claim := domain.IdentityDetail{Kind: domain.DetailBorn, Value: born.Format(time.DateOnly), Standing: domain.Stated}
+		b.put(table.Persons, id, "p", domain.Person{ID: "p", Cases: []domain.CaseID{domain.CaseID(id)}, Claims: []domain.IdentityDetail{claim}})
 	}
 	head := domain.Actor{User: user(domain.Head), Roles: []domain.Role{domain.Head}}
 	for _, want := range []map[string]int{{"elderly": 1, "children": 1}, {"elderly": 2, "children": 0}} {

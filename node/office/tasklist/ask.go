@@ -23,20 +23,20 @@ const (
 	usualPage = 200
 	// DaysAhead is how many days ahead a task stands on the page of the day.
 	DaysAhead = 3
-	// restsAfter is how long a case lies untouched before it is an errand.
+	// restsAfter is how long a case lies untouched before it is a task.
 	restsAfter = 14 * 24 * time.Hour
 )
 
 // candidate is a thing that waits for somebody who asks.
 type candidate struct {
-	Wait
+	AssignedTask
 	on  subject
 	due *care.Due // of a task
 
 	house   *access.Workplace // of a dose; see foldRounds
 	isGroup bool              // it stands for several people of a collective referral; see foldGroups
 
-	watch  *watch        // of a marked case; shown makes the errand
+	watch  *watch        // of a marked case; shown makes the task
 	inCase bool          // it is asked what the mark waits for, and not what it asks of the reader
 	signs  []danger.Sign // those that the reader sees
 
@@ -47,20 +47,20 @@ type candidate struct {
 	group string // the row that it may fold into; "": none
 }
 
-// Errands returns a page of what waits for by, the most urgent first. Without its grant, a secret
-// errand shows only to whoever may give the grant, and only as waiting. Errands records the read
+// TaskItems returns a page of what waits for by, the most urgent first. Without its grant, a secret
+// task shows only to whoever may give the grant, and only as waiting. Tasks records the read
 // before it answers.
 //
 // The error is Invalid if the cursor was not given out here.
-func (x *Index) Errands(ctx context.Context, by domain.Actor, q ErrandQuery) (page Errands, err error) {
+func (x *Index) TaskItems(ctx context.Context, by domain.Actor, q TaskQuery) (page TaskItems, err error) {
 	limit := cmp.Or(q.Limit, usualPage)
 	if limit < 1 || limit > usualPage {
-		return page, domain.Faulty(domain.Fault{Field: "limit", Words: "must be 1 to 200"})
+		return page, domain.Faulty(domain.FieldError{Field: "limit", Words: "must be 1 to 200"})
 	}
 	if err := x.Refresh(ctx); err != nil {
 		return page, err
 	}
-	err = x.lookAtPeople(ctx, by, func(tx *domain.Reader) (bool, error) {
+	err = x.lookAtPeople(ctx, by, func(tx *domain.GuardedTx) (bool, error) {
 		list, partial, err := x.selected(tx, by, q)
 		if err != nil {
 			return false, err
@@ -82,14 +82,14 @@ func (x *Index) Errands(ctx context.Context, by domain.Actor, q ErrandQuery) (pa
 		return slices.ContainsFunc(cut.Items, candidate.isPrivate), err
 	})
 	if err != nil {
-		return Errands{}, fmt.Errorf("what waits: %w", err)
+		return TaskItems{}, fmt.Errorf("what waits: %w", err)
 	}
 	page.Partial = page.Partial || x.lostRows()
 	return page, nil
 }
 
 // selected returns, in order, all that q asks for and by may know of.
-func (x *Index) selected(tx *domain.Reader, by domain.Actor, q ErrandQuery) (list []candidate, partial bool, err error) {
+func (x *Index) selected(tx *domain.GuardedTx, by domain.Actor, q TaskQuery) (list []candidate, partial bool, err error) {
 	if q.Group == GroupNews {
 		list, err = x.shownNews(tx, by)
 		return list, false, err
@@ -115,7 +115,7 @@ func (x *Index) selected(tx *domain.Reader, by domain.Actor, q ErrandQuery) (lis
 	}
 	return slices.DeleteFunc(list, func(f candidate) bool {
 		return q.Kind != "" && f.Kind != q.Kind || // a mark has its kind only now
-			q.Section != "" && sectionOf(f.Errand, by, now) != q.Section ||
+			q.Section != "" && sectionOf(f.TaskItem, by, now) != q.Section ||
 			f.group != q.Group
 	}), partial, nil
 }
@@ -137,7 +137,7 @@ func (x *Index) lostRows() bool {
 }
 
 // candidates returns what q asks for, as far as names and roles tell.
-func (x *Index) candidates(tx *domain.Reader, by domain.Actor, q ErrandQuery) (list []candidate, err error) {
+func (x *Index) candidates(tx *domain.GuardedTx, by domain.Actor, q TaskQuery) (list []candidate, err error) {
 	switch {
 	case q.Case != "":
 		_, refused := tx.Case(domain.ReadCase, q.Case)
@@ -169,19 +169,19 @@ func (x *Index) eachUnclassed() (list []candidate) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for k := range x.unclassed {
-		list = append(list, candidate{Wait: ofClass(k.on()), on: k.on()})
+		list = append(list, candidate{AssignedTask: ofClass(k.on()), on: k.on()})
 	}
 	return list
 }
 
 // ofClass is one of the cases that ofClasses counts.
-func ofClass(on subject) Wait {
+func ofClass(on subject) AssignedTask {
 	w := ofClasses(0)
 	w.Case, w.Path, w.Since = on.id, "/kasus/"+string(on.id)+"/rahasia", on.changed
 	return w
 }
 
-// lacksWorker reports whether an errand is that nobody looks after a case.
+// lacksWorker reports whether a task is that nobody looks after a case.
 func lacksWorker(kind string) bool { return kind == NoWorker || kind == WorkerLeft }
 
 // Dues returns the tasks of a user in all cases, or of everybody if of is empty.
@@ -242,12 +242,12 @@ func (x *Index) forWhom(by domain.Actor) (list []candidate) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	if w := ofClasses(len(x.unclassed)); w.Count > 0 && slices.ContainsFunc(w.For.Roles, func(r domain.Role) bool { return slices.Contains(by.Roles, r) }) {
-		list = append(list, candidate{Wait: w})
+		list = append(list, candidate{AssignedTask: w})
 	}
 	if slices.Contains(by.Roles, domain.Head) {
-		list = append(list, x.ofHousesWithoutGiver(now)...)
+		list = append(list, x.ofDormitoriesWithoutGiver(now)...)
 		for _, w := range x.ofMonths(now) {
-			list = append(list, candidate{Wait: w})
+			list = append(list, candidate{AssignedTask: w})
 		}
 	}
 	list = append(list, x.ofDecree(by, now)...)
@@ -257,20 +257,20 @@ func (x *Index) forWhom(by domain.Actor) (list []candidate) {
 			list = append(list, candidate{on: on, watch: more.watch})
 			list = append(list, x.ofMissedContacts(k, by, now)...)
 		}
-		for _, w := range k.allWaits() {
-			if w.waitsAt(now) && (w.For.Not != by.User || by.User == "") && k.addresses(w.For, asked) {
-				list = append(list, candidate{Wait: w, on: on})
+		for _, w := range k.allTasks() {
+			if w.isShownAt(now) && (w.For.Not != by.User || by.User == "") && k.addresses(w.For, asked) {
+				list = append(list, candidate{AssignedTask: w, on: on})
 			}
 		}
-		for _, w := range more.rounds.waitsFor(by.User, now) {
-			list = append(list, candidate{Wait: w, on: on, house: more.rounds.foldsInto(w, now)})
+		for _, w := range more.rounds.tasksFor(by.User, now) {
+			list = append(list, candidate{AssignedTask: w, on: on, house: more.rounds.foldsInto(w, now)})
 		}
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.For == by.User && d.Due <= soon }) {
-			list = append(list, candidate{Wait: x.task(d), on: on, due: &d})
+			list = append(list, candidate{AssignedTask: x.task(d), on: on, due: &d})
 		}
 		if on.lead == by.User && k.rests(now) {
-			resting := Errand{Kind: Resting, Case: on.id, Since: on.changed}
-			list = append(list, candidate{Wait: Wait{Errand: resting, For: For{May: domain.Find}}, on: on})
+			resting := TaskItem{Kind: Resting, Case: on.id, Since: on.changed}
+			list = append(list, candidate{AssignedTask: AssignedTask{TaskItem: resting, For: Assignees{May: domain.Find}}, on: on})
 		}
 	}
 	return foldGrants(foldRequests(list))
@@ -302,21 +302,21 @@ func (x *Index) inCase(id domain.CaseID, duty access.Duty) (list []candidate) {
 		if k == nil || r.table == table.Drafts {
 			continue
 		}
-		on, waits := k.on(), k.allWaits()
+		on, tasks := k.on(), k.allTasks()
 		if watch := k.more().watch; watch != nil {
 			list = append(list, candidate{on: on, watch: watch, inCase: true})
 		}
 		if k.shared.Value().unclassed {
-			waits = append(waits, ofClass(on))
+			tasks = append(tasks, ofClass(on))
 		}
-		for _, w := range waits {
-			if w.waitsAt(now) && !w.isOversight() {
+		for _, w := range tasks {
+			if w.isShownAt(now) && !w.isOversight() {
 				w.Users, w.Roles = w.For.Users, slices.DeleteFunc(slices.Clone(w.For.Roles), func(r domain.Role) bool { return r == Deputy || r == OnDuty })
 				if slices.Contains(w.For.Roles, OnDuty) {
 					w.Users = x.staff.active(append(slices.Clone(w.Users), duty.Users...)...)
 				}
 				w.For.May = domain.ReadCase
-				list = append(list, candidate{Wait: w, on: on})
+				list = append(list, candidate{AssignedTask: w, on: on})
 			}
 		}
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.Due <= soon }) {
@@ -324,7 +324,7 @@ func (x *Index) inCase(id domain.CaseID, duty access.Duty) (list []candidate) {
 			if d.For != "" {
 				w.Users = []domain.UserID{d.For}
 			}
-			list = append(list, candidate{Wait: w, on: on, due: &d})
+			list = append(list, candidate{AssignedTask: w, on: on, due: &d})
 		}
 	}
 	return list
@@ -341,7 +341,7 @@ func (x *Index) temporaryRoles(by domain.Actor, now time.Time) (roles []domain.R
 	}
 	var s letter.Settings
 	var d access.Duty
-	err := x.cfg.Plain(func(tx domain.Tx) (err error) {
+	err := x.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		if _, err = tx.Get(table.Settings, domain.NodeOwner, letter.SettingsRow, &s); err == nil {
 			d, err = access.DutyOf(tx)
 		}
@@ -360,9 +360,9 @@ func (x *Index) temporaryRoles(by domain.Actor, now time.Time) (roles []domain.R
 	return roles
 }
 
-// task is a task as an errand. A task that the node made has no text: its kind describes it.
-func (x *Index) task(d care.Due) Wait {
-	e := Errand{
+// task is a task as a task. A task that the node made has no text: its kind describes it.
+func (x *Index) task(d care.Due) AssignedTask {
+	e := TaskItem{
 		Kind: IsDue, Words: d.What, Case: d.Case, Number: d.Number, Path: "/kasus/" + string(d.Case) + "/tugas",
 		Due:   d.Due.Plus(1).In(x.cfg.Zone).Add(-time.Minute), // it may be done until the day is over
 		Doubt: isDoubt(d),
@@ -379,7 +379,7 @@ func (x *Index) task(d care.Due) Wait {
 	if d.Kind == care.DueStage && d.Step == int(domain.Access) {
 		e.Urgency = urgent(d.Urgency)
 	}
-	return Wait{Errand: e, For: For{May: domain.ReadCase}}
+	return AssignedTask{TaskItem: e, For: Assignees{May: domain.ReadCase}}
 }
 
 // place is where f stands in the list. It names nobody.

@@ -97,23 +97,23 @@ func (s audiences) has(one addressee) bool { return len(s.byOne[one]) > 0 }
 func (k *kept) addressees() (whom []addressee) {
 	c, more := k.shared.Value(), k.more()
 	users := more.rounds.keepers()
-	waitFor := func(who For) {
+	assignTo := func(who Assignees) {
 		users = slices.Concat(users, who.Users)
 		for _, r := range who.Roles {
 			whom = append(whom, addressee{role: r, unit: k.unitFor(r)})
 		}
 	}
-	for _, w := range k.waits {
-		waitFor(w.like.For)
+	for _, w := range k.tasks {
+		assignTo(w.like.For)
 	}
 	for _, w := range more.news {
-		waitFor(w.For)
+		assignTo(w.For)
 	}
 	if more.rounds != nil && more.rounds.expectsGiver {
-		waitFor(For{Roles: []domain.Role{domain.Head}})
+		assignTo(Assignees{Roles: []domain.Role{domain.Head}})
 	}
 	if more.watch != nil {
-		waitFor(more.watch.who)
+		assignTo(more.watch.who)
 	}
 	for _, u := range users {
 		whom = append(whom, addressee{user: u})
@@ -141,7 +141,7 @@ func (k *kept) unitFor(r domain.Role) string {
 }
 
 // addresses reports whether who is one of those asked, the first of whom is the person.
-func (k *kept) addresses(who For, asked []addressee) bool {
+func (k *kept) addresses(who Assignees, asked []addressee) bool {
 	return slices.Contains(who.Users, asked[0].user) || slices.ContainsFunc(who.Roles, func(r domain.Role) bool {
 		return slices.Contains(asked, addressee{role: r, unit: k.unitFor(r)})
 	})

@@ -8,13 +8,13 @@ import (
 )
 
 // Awaited returns the names of those who have a thing on their page of the day because of their role,
-// for a page that shows the thing and wants to say who is waited for. waiting is false if no errand of
+// for a page that shows the thing and wants to say who is waited for. waiting is false if no task of
 // this kind leads to that page; without names it waits, and nobody is there to do it.
 func (x *Index) Awaited(ctx context.Context, kind, page string) (names []string, waiting bool, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return nil, false, err
 	}
-	t, w, staff := x.waitAt(kind, page)
+	t, w, staff := x.taskAt(kind, page)
 	if t == nil {
 		return nil, false, nil
 	}
@@ -28,10 +28,10 @@ func (x *Index) Awaited(ctx context.Context, kind, page string) (names []string,
 	return names, true, nil
 }
 
-func (x *Index) waitAt(kind, page string) (*kept, Wait, Staff) {
+func (x *Index) taskAt(kind, page string) (*kept, AssignedTask, Staff) {
 	now := x.cfg.Clock()
-	leadsThere := func(w Wait) bool {
-		return w.waitsAt(now) && w.Kind == kind && (w.Path == page || w.Path == "" && "/rujukan/"+string(w.Handoff) == page)
+	leadsThere := func(w AssignedTask) bool {
+		return w.isShownAt(now) && w.Kind == kind && (w.Path == page || w.Path == "" && "/rujukan/"+string(w.Handoff) == page)
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -40,13 +40,13 @@ func (x *Index) waitAt(kind, page string) (*kept, Wait, Staff) {
 			continue
 		}
 		for _, k := range a.entries {
-			if !k.hasWait(kind) {
+			if !k.hasTask(kind) {
 				continue
 			}
-			if w, found := domain.First(k.allWaits(), leadsThere); found {
+			if w, found := domain.First(k.allTasks(), leadsThere); found {
 				return k, w, x.staff
 			}
 		}
 	}
-	return nil, Wait{}, nil
+	return nil, AssignedTask{}, nil
 }

@@ -23,7 +23,7 @@ func TestAPageLearnsWhoIsWaitedFor(t *testing.T) {
 	head := map[string]any{"id": user(domain.Head), "name": "Hartono", "roles": []domain.Role{domain.Head}, "password": "x"}
 	b.put(table.Users, "", string(user(domain.Head)), head)
 	expect(false)
-	b.put(table.Prepared, "c1", "p1", referral.Prepared{ID: "p1", Case: "c1", State: referral.PreparedWaiting, Changed: now})
+	b.put(table.Prepared, "c1", "p1", referral.Draft{ID: "p1", Case: "c1", State: referral.PreparedWaiting, Changed: now})
 	expect(true, "Hartono")
 	head["disabled"] = true
 	b.put(table.Users, "", string(user(domain.Head)), head)

@@ -18,16 +18,16 @@ import (
 	"serasi/node/platform/vault"
 )
 
-// BenchmarkErrands is what waits for a social worker who leads forty cases, with a draft
+// BenchmarkTasks is what waits for a social worker who leads forty cases, with a draft
 // somewhere, in a balai that has a few cases and in one that has very many. It must not
 // matter.
-func BenchmarkErrands(b *testing.B) {
+func BenchmarkTasks(b *testing.B) {
 	for _, cases := range []int{2_000, 200_000} {
 		b.Run(fmt.Sprint(cases), func(b *testing.B) {
 			index := crowd(b, cases)
 			by := domain.Actor{User: user(domain.Worker), Roles: []domain.Role{domain.Worker}, Unit: "anak"}
 			ask := func() {
-				page, err := index.Errands(b.Context(), by, tasklist.ErrandQuery{Limit: 25})
+				page, err := index.TaskItems(b.Context(), by, tasklist.TaskQuery{Limit: 25})
 				if err != nil || len(page.Items) != 25 || page.More != 16 {
 					b.Fatalf("%d and %d more, %v", len(page.Items), page.More, err)
 				}
@@ -83,10 +83,10 @@ func crowd(b *testing.B, n int) *tasklist.Index {
 	must(err)
 	b.Cleanup(func() { must(db.Close()) })
 	clock := func() time.Time { return now }
-	trail := access.Trail{Clock: clock}
+	trail := access.AuditTrail{Clock: clock}
 	load, err := caseload.New(caseload.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: db, Gate: access.Gate{Clock: clock}, Trail: trail},
+			Guard: domain.Guard{Store: db, Authorizer: access.Authorizer{Clock: clock}, Trail: trail},
 			Clock: clock, NewID: func() string { return "" }, Balai: "SRK", Zone: time.UTC,
 		},
 		Index: nobody{}, Blobs: db,

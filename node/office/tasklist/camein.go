@@ -13,7 +13,7 @@ import (
 	"serasi/node/platform/access"
 )
 
-// inboxRight returns the right that opens the door by which an errand came in, or "" if it began here.
+// inboxRight returns the right that opens the channel by which a task came in, or "" if it began here.
 func inboxRight(kind string) domain.Action {
 	switch kind {
 	case RequestWaits, RequestWithdrawn, RequestPassed, RequestCancelled:
@@ -33,11 +33,11 @@ func inboxRight(kind string) domain.Action {
 	return ""
 }
 
-func (w *Wait) cameIn() bool { return inboxRight(w.Kind) != "" }
+func (t *AssignedTask) cameIn() bool { return inboxRight(t.Kind) != "" }
 
 // OfHandoff returns the next step of this balai in h, and whether that stands in the inbox. While it is
-// the turn of the other balai, the errand has only a deadline and an urgency.
-func OfHandoff(h referral.Handoff) (e Errand, inInbox bool) {
+// the turn of the other balai, the task has only a deadline and an urgency.
+func OfHandoff(h referral.Handoff) (e TaskItem, inInbox bool) {
 	j := journey.Of(h)
 	if journey.HasEnded(h) {
 		return e, false
@@ -45,7 +45,7 @@ func OfHandoff(h referral.Handoff) (e Errand, inInbox bool) {
 	kind := ordinaryKind(h, j)
 	for _, w := range ofHandoff(h, nil, nil) {
 		if w.Kind == kind {
-			return w.Errand, w.cameIn()
+			return w.TaskItem, w.cameIn()
 		}
 	}
 	if j.Turn() == journey.Ours {
@@ -67,45 +67,45 @@ var kindsOfOtherSteps = map[journey.State]string{
 func (x *Index) Now() time.Time { return x.cfg.Clock().In(x.cfg.Zone) }
 
 // arrivals returns what came in and waits now, for whomever. Every page asks, so what is about no case
-// and no secret is only counted: the gate says the same of all that have one right.
+// and no secret is only counted: the authorizer says the same of all that have one right.
 func (x *Index) arrivals() (list []candidate, open map[domain.Action]int) {
 	now, open := x.cfg.Clock(), map[domain.Action]int{}
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for k := range x.cameIn {
-		i := slices.IndexFunc(k.waits, func(w keptWait) bool { return w.like.cameIn() })
-		like := k.waits[i].like
+		i := slices.IndexFunc(k.tasks, func(w keptTask) bool { return w.like.cameIn() })
+		like := k.tasks[i].like
 		if like.From.After(now) && !strings.HasPrefix(like.Kind, OwedToPartner) { // a question to a partner does not stop the clock
 			continue
 		}
-		if k.id == "" && k.shared.Value().secrecy == "" && !like.Secret {
+		if k.id == "" && k.shared.Value().confidentiality == "" && !like.Secret {
 			open[inboxRight(like.Kind)]++
 			continue
 		}
-		w := k.allWaits()[i]
-		if w.For = (For{May: inboxRight(w.Kind)}); k.id != "" {
+		w := k.allTasks()[i]
+		if w.For = (Assignees{May: inboxRight(w.Kind)}); k.id != "" {
 			w.For.May = domain.ReadCase
 		}
-		list = append(list, candidate{Wait: w, on: k.on()})
+		list = append(list, candidate{AssignedTask: w, on: k.on()})
 	}
 	return list, open
 }
 
 // inbox returns how much came in and waits, as far as by may know of it, and those of them that by
 // knows only as secret. Unlike the page of the day it does not ask whose turn it is among the staff.
-func (x *Index) inbox(ctx context.Context, by domain.Actor) (n int, secret []Errand, err error) {
+func (x *Index) inbox(ctx context.Context, by domain.Actor) (n int, secret []TaskItem, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return 0, nil, err
 	}
 	list, open := x.arrivals()
-	list = slices.DeleteFunc(list, func(f candidate) bool { return !access.Gate{}.Ever(by, inboxRight(f.Kind)) })
-	maps.DeleteFunc(open, func(right domain.Action, _ int) bool { return !access.Gate{}.Ever(by, right) })
+	list = slices.DeleteFunc(list, func(f candidate) bool { return !access.Authorizer{}.Ever(by, inboxRight(f.Kind)) })
+	maps.DeleteFunc(open, func(right domain.Action, _ int) bool { return !access.Authorizer{}.Ever(by, right) })
 	if len(list)+len(open) == 0 {
 		return 0, nil, nil
 	}
-	err = x.cfg.Plain(func(tx domain.Tx) error {
+	err = x.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		for right, count := range open {
-			one, err := x.shown(tx, by, []candidate{{Wait: Wait{For: For{May: right}}}})
+			one, err := x.shown(tx, by, []candidate{{AssignedTask: AssignedTask{For: Assignees{May: right}}}})
 			if err != nil {
 				return err
 			}
@@ -123,7 +123,7 @@ func (x *Index) inbox(ctx context.Context, by domain.Actor) (n int, secret []Err
 				continue
 			}
 			if n++; one[0].Secret {
-				secret = append(secret, one[0].Errand)
+				secret = append(secret, one[0].TaskItem)
 			}
 		}
 		return nil
@@ -138,7 +138,7 @@ func (x *Index) Inbox(ctx context.Context, by domain.Actor) (int, error) {
 }
 
 // AwaitingGrant returns those of them that are secret, and that by cannot read but may give the grant for.
-func (x *Index) AwaitingGrant(ctx context.Context, by domain.Actor) (secret []Errand, err error) {
+func (x *Index) AwaitingGrant(ctx context.Context, by domain.Actor) (secret []TaskItem, err error) {
 	_, secret, err = x.inbox(ctx, by)
 	return secret, err
 }

@@ -36,7 +36,7 @@ func (x *Index) Carers(ctx context.Context, by domain.Actor, id domain.HandoffID
 	var knows domain.UserID
 	kind := ""
 	order := map[domain.UserID]int{} // first whoever knows the person, then whoever can sign in, then social workers
-	err = x.look(ctx, by, func(tx *domain.Reader) error {
+	err = x.look(ctx, by, func(tx *domain.GuardedTx) error {
 		if knows, kind, err = workerAndCluster(tx, id); err != nil {
 			return err
 		}
@@ -76,7 +76,7 @@ func (x *Index) Carers(ctx context.Context, by domain.Actor, id domain.HandoffID
 }
 
 // workerAndCluster returns who knows the person of a handoff, and of what kind their case is.
-func workerAndCluster(tx *domain.Reader, id domain.HandoffID) (knows domain.UserID, kind string, err error) {
+func workerAndCluster(tx *domain.GuardedTx, id domain.HandoffID) (knows domain.UserID, kind string, err error) {
 	var rec referral.Stored
 	found, err := tx.Get(table.Handoffs, domain.NodeOwner, string(id), &rec)
 	if err != nil {
@@ -112,7 +112,7 @@ func workerAndCluster(tx *domain.Reader, id domain.HandoffID) (knows domain.User
 }
 
 // leadAfterLapse returns the lead of somebody who is offered again while they live here, if the reader may read their case.
-func leadAfterLapse(tx *domain.Reader, handle string) (domain.UserID, error) {
+func leadAfterLapse(tx *domain.GuardedTx, handle string) (domain.UserID, error) {
 	if handle == "" {
 		return "", nil
 	}

@@ -44,7 +44,8 @@ func TestWhoIsProposed(t *testing.T) {
 		}
 		return ids
 	}
-	b.put(table.Correspondence, "h1", "h1", map[string]any{"summary": referral.Summary{Cluster: "anak", Secrecy: &[]domain.Secrecy{}}})
+	b.put(table.Correspondence, "h1", "h1",
+		map[string]any{"summary": referral.Summary{Cluster: "anak", Confidentiality: &[]domain.ConfidentialityGroup{}}})
 	h := map[string]any{"id": "h1", "box": referral.In, "stage": "offered", "held": "h1"}
 	b.put(table.Handoffs, "", "h1", h)
 	want := []domain.UserID{"budi", user(domain.Worker), "ratna", "sari", user(domain.Supervisor), "new"}

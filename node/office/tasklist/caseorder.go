@@ -123,7 +123,7 @@ func (x *Index) sortCases() {
 func (x *Index) nextDueOf(t *kept) deadline {
 	next := t.firstDue
 	for r := range x.about[t.id] {
-		list := x.things.others[r].allWaits()
+		list := x.things.others[r].allTasks()
 		next = firstDeadline(next, list, x.tally.asOf)
 		for _, w := range list {
 			if w.From.After(x.tally.asOf) && (x.tally.until.IsZero() || w.From.Before(x.tally.until)) {
@@ -151,7 +151,7 @@ func (x *Index) reorderCase(id domain.CaseID) {
 	}
 }
 
-// reorderAt corrects the order if a wait has begun since it was made, or if the clock was set back.
+// reorderAt corrects the order if a task has begun since it was made, or if the clock was set back.
 func (x *Index) reorderAt(now time.Time) {
 	if !now.Before(x.tally.asOf) && (x.tally.until.IsZero() || now.Before(x.tally.until)) {
 		return

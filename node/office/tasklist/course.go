@@ -12,9 +12,9 @@ import (
 func (x *Index) CourseOf(
 	ctx context.Context, by domain.Actor, cases *caseload.Cases, id domain.CaseID,
 ) (course caseload.ListedCourse, err error) {
-	err = x.look(ctx, by, func(tx *domain.Reader) (err error) {
+	err = x.look(ctx, by, func(tx *domain.GuardedTx) (err error) {
 		course, err = cases.CourseForList(tx, id)
 		return err
 	})
-	return stored.UnlessFailed(course, err)
+	return stored.ZeroOnError(course, err)
 }

@@ -40,7 +40,7 @@ var sectionOrder = []string{
 }
 
 const (
-	// dayLines is how many errands a Day holds. Each section gets at least sectionLines of
+	// dayLines is how many tasks a Day holds. Each section gets at least sectionLines of
 	// them, so that forty late tasks do not hide what is due today.
 	dayLines     = 25
 	sectionLines = 3
@@ -50,8 +50,8 @@ const (
 // A Day is the first page of somebody.
 type Day struct {
 	Sections []DaySection `json:"sections" doc:"What waits for you; the section with the most urgent errand first"`
-	Schedule []Errand     `json:"schedule,omitempty" doc:"Your tasks of today that have a time, in order"`
-	News     []Errand     `json:"news,omitempty" doc:"What others did in the last three days, newest first"`
+	Schedule []TaskItem   `json:"schedule,omitempty" doc:"Your tasks of today that have a time, in order"`
+	News     []TaskItem   `json:"news,omitempty" doc:"What others did in the last three days, newest first"`
 	Workers  []Carer      `json:"workers,omitempty" doc:"For supervisors and the head; fewest cases first"`
 	Beds     BedCount     `json:"beds,omitzero" doc:"For supervisors and the head"`
 	Partial  bool         `json:"partial,omitempty" doc:"A part of what is stored could not be read"`
@@ -61,26 +61,26 @@ type Day struct {
 	CaseTasks int      `json:"caseTasks,omitempty" doc:"How many tasks you have in cases, also on later days: see listTasks"`
 }
 
-// A DaySection is a group of errands on the page of the day.
+// A DaySection is a group of tasks on the page of the day.
 type DaySection struct {
-	Name  string   `json:"name"`
-	Count int      `json:"count" doc:"How many errands it has in all"`
-	Items []Errand `json:"items" doc:"The first of them"`
-	Next  string   `json:"next,omitempty" doc:"Cursor for the rest: ask for the errands of this section"`
+	Name  string     `json:"name"`
+	Count int        `json:"count" doc:"How many errands it has in all"`
+	Items []TaskItem `json:"items" doc:"The first of them"`
+	Next  string     `json:"next,omitempty" doc:"Cursor for the rest: ask for the errands of this section"`
 }
 
 // Day returns what waits for by, what happens today and what is new. It shows of a case what
-// Errands shows, and records the read once.
+// Tasks shows, and records the read once.
 func (x *Index) Day(ctx context.Context, by domain.Actor) (day Day, err error) {
 	if err := x.Refresh(ctx); err != nil {
 		return day, err
 	}
-	err = x.lookAtPeople(ctx, by, func(tx *domain.Reader) (_ bool, err error) {
-		var errands []candidate
-		if errands, day.Partial, err = x.selected(tx, by, ErrandQuery{}); err != nil {
+	err = x.lookAtPeople(ctx, by, func(tx *domain.GuardedTx) (_ bool, err error) {
+		var tasks []candidate
+		if tasks, day.Partial, err = x.selected(tx, by, TaskQuery{}); err != nil {
 			return false, err
 		}
-		if err := x.fillDay(tx, by, errands, &day); err != nil {
+		if err := x.fillDay(tx, by, tasks, &day); err != nil {
 			return false, err
 		}
 		if isChief(by) && tx.May(domain.Find, nil) == nil {
@@ -89,7 +89,7 @@ func (x *Index) Day(ctx context.Context, by domain.Actor) (day Day, err error) {
 			}
 			day.Beds, err = x.countBeds(tx)
 		}
-		return len(day.News) > 0 || slices.ContainsFunc(errands, candidate.isPrivate), err
+		return len(day.News) > 0 || slices.ContainsFunc(tasks, candidate.isPrivate), err
 	})
 	if err != nil {
 		return Day{}, fmt.Errorf("read the day: %w", err)
@@ -99,14 +99,14 @@ func (x *Index) Day(ctx context.Context, by domain.Actor) (day Day, err error) {
 }
 
 // fillDay adds what every role gets.
-func (x *Index) fillDay(tx *domain.Reader, by domain.Actor, errands []candidate, day *Day) (err error) {
-	if day.Sections, err = x.sections(tx, by, errands); err != nil {
+func (x *Index) fillDay(tx *domain.GuardedTx, by domain.Actor, tasks []candidate, day *Day) (err error) {
+	if day.Sections, err = x.sections(tx, by, tasks); err != nil {
 		return err
 	}
-	if day.Rows, err = x.rows(tx, by, errands); err != nil {
+	if day.Rows, err = x.rows(tx, by, tasks); err != nil {
 		return err
 	}
-	if day.Schedule, err = x.withPersons(tx, by, x.scheduled(errands)); err != nil {
+	if day.Schedule, err = x.withPersons(tx, by, x.scheduled(tasks)); err != nil {
 		return err
 	}
 	if day.CaseTasks, err = x.countDues(tx, by, by.User, anyDue); err != nil {
@@ -122,11 +122,11 @@ func (x *Index) fillDay(tx *domain.Reader, by domain.Actor, errands []candidate,
 }
 
 // sections divides a sorted list.
-func (x *Index) sections(tx *domain.Reader, by domain.Actor, list []candidate) ([]DaySection, error) {
+func (x *Index) sections(tx *domain.GuardedTx, by domain.Actor, list []candidate) ([]DaySection, error) {
 	now, groups := x.cfg.Clock().In(x.cfg.Zone), map[string][]candidate{}
 	counts := map[string]int{}
 	for i := range list {
-		name := sectionOf(list[i].Errand, by, now)
+		name := sectionOf(list[i].TaskItem, by, now)
 		if counts[name]++; counts[name] <= dayLines { // no more can be shown
 			groups[name] = append(groups[name], list[i])
 		}
@@ -155,7 +155,7 @@ func (x *Index) sections(tx *domain.Reader, by domain.Actor, list []candidate) (
 }
 
 // sectionOf needs now in the zone of the balai.
-func sectionOf(e Errand, by domain.Actor, now time.Time) string {
+func sectionOf(e TaskItem, by domain.Actor, now time.Time) string {
 	harm := e.harm()
 	switch {
 	case e.isAlarm(), e.Missed:
@@ -207,7 +207,7 @@ func isChief(by domain.Actor) bool {
 	return slices.ContainsFunc(by.Roles, func(r domain.Role) bool { return slices.Contains(chiefs, r) })
 }
 
-// scheduled picks the errands that have a time today.
+// scheduled picks the tasks that have a time today.
 func (x *Index) scheduled(list []candidate) (out []candidate) {
 	today := domain.DayOf(x.cfg.Clock().In(x.cfg.Zone))
 	for _, f := range list {

@@ -14,7 +14,7 @@ import (
 	"serasi/node/office/tasklist"
 )
 
-func (b *balai) day(r domain.Role, grants ...domain.Secrecy) tasklist.Day {
+func (b *balai) day(r domain.Role, grants ...domain.ConfidentialityGroup) tasklist.Day {
 	b.t.Helper()
 	day, err := b.Day(b.t.Context(), domain.Actor{User: user(r), Roles: []domain.Role{r}, Unit: "anak", Grants: grants})
 	if err != nil {
@@ -23,7 +23,7 @@ func (b *balai) day(r domain.Role, grants ...domain.Secrecy) tasklist.Day {
 	return day
 }
 
-func secretHIV(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} }
+func secretHIV(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} }
 
 func TestALongSectionHidesNoOther(t *testing.T) {
 	b := newBalai(t)
@@ -32,7 +32,7 @@ func TestALongSectionHidesNoOther(t *testing.T) {
 	}
 	b.open("c1")
 	b.handoff(referral.Out, referral.Transfer, "declined", true) // an emergency
-	b.put(table.Prepared, "n1", "p1", referral.Prepared{ID: "p1", Case: "n1", State: referral.PreparedWaiting})
+	b.put(table.Prepared, "n1", "p1", referral.Draft{ID: "p1", Case: "n1", State: referral.PreparedWaiting})
 	var got []string
 	for _, s := range b.day(domain.Head).Sections {
 		got = append(got, fmt.Sprintf("%s %d of %d", s.Name, len(s.Items), s.Count))
@@ -72,7 +72,7 @@ func TestNewsIsForThoseWhoReadTheCase(t *testing.T) {
 
 func TestTheHeadCountsNoSecretCase(t *testing.T) {
 	b := newBalai(t)
-	b.put(table.Houses, "", "h", care.House{Beds: []care.Bed{{ID: "a"}, {ID: "b"}, {ID: "c", Closed: true}}})
+	b.put(table.Houses, "", "h", care.Dormitory{Beds: []care.Bed{{ID: "a"}, {ID: "b"}, {ID: "c", Closed: true}}})
 	b.put(table.Stays, "c1", "s", care.Record[care.Stay]{Balai: "SRK", Data: care.Stay{Bed: "a"}})
 	b.open("c1")
 	b.open("c2", secretHIV)

@@ -6,8 +6,8 @@
 //
 // The second half is the [Index]: what waits in the whole balai, in memory. It is told of each row
 // that is written, reads again what that row may have changed when somebody next asks, and so reads
-// all cases only once. What it shows somebody has passed the gate for that person in that moment.
+// all cases only once. What it shows somebody has passed the authorizer for that person in that moment.
 // [Index.Day] is the first page of somebody, and [Index.Worklist] the list of open cases.
 //
-// The room has no clock, no disk and no goroutine of its own.
+// The feature has no clock, no disk and no goroutine of its own.
 package tasklist

@@ -18,7 +18,8 @@ import (
 func TestTheTeamReadsWhoDecides(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1", func(c *domain.Case) { c.PPKS = []string{"16"} })
-	page, err := b.Errands(t.Context(), domain.Actor{User: user(domain.Worker), Roles: []domain.Role{domain.Worker}}, tasklist.ErrandQuery{Case: "c1"})
+	page, err := b.TaskItems(t.Context(), domain.Actor{User: user(domain.Worker), Roles: []domain.Role{domain.Worker}},
+		tasklist.TaskQuery{Case: "c1"})
 	if err != nil || len(page.Items) != 1 || page.Items[0].Kind != tasklist.ToClass || !slices.Equal(page.Items[0].Roles, []domain.Role{domain.Head}) {
 		t.Errorf("%+v, %v", page.Items, err)
 	}
@@ -29,9 +30,9 @@ func TestTheTeamReadsWhoDecides(t *testing.T) {
 func TestWhoIsOnDuty(t *testing.T) {
 	b := newBalai(t)
 	b.open("c1", func(c *domain.Case) {
-		c.Lead, c.By, c.Secrecy, c.PPKS, c.Urgency = "", user(domain.FrontDesk), []domain.Secrecy{domain.SecretHIV}, []string{"16"}, domain.Within24h
+		c.Lead, c.By, c.Confidentiality, c.PPKS, c.Urgency = "", user(domain.FrontDesk), []domain.ConfidentialityGroup{domain.SecretHIV}, []string{"16"}, domain.Within24h
 	})
-	b.put(table.Persons, "c1", "p", domain.Person{ID: "p", Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Siti Aminah"}}})
+	b.put(table.Persons, "c1", "p", domain.Person{ID: "p", Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Siti Aminah"}}})
 	b.open("c2", func(c *domain.Case) { c.Lead, c.Unit, c.Opened = "", "lansia", now.AddDate(0, 0, -9) })
 	told := func(by domain.Role) []domain.Role {
 		t.Helper()
@@ -56,8 +57,9 @@ func TestWhoIsOnDuty(t *testing.T) {
 		t.Errorf("told are %v", got)
 	}
 	b.open("c4", func(c *domain.Case) { c.Urgency = domain.Within24h })
-	b.put(table.Prepared, "c4", "x", referral.Prepared{ // urgent as well, and waits for longer
-		ID: "x", State: referral.PreparedWaiting, Case: "c4", By: user(domain.Worker), Changed: now.Add(-10 * time.Hour), What: referral.NewPrepared{Offer: &referral.NewOffer{}},
+	b.put(table.Prepared, "c4", "x", referral.Draft{ // urgent as well, and waits for longer
+		ID: "x", State: referral.PreparedWaiting, Case: "c4", By: user(domain.Worker), Changed: now.Add(-10 * time.Hour),
+		What: referral.NewDraft{Offer: &referral.NewOffer{}},
 	})
 	for r, n := range map[domain.Role]int{domain.Worker: 2, domain.Head: 4} { // the head also has last month to sign
 		list := b.asks(r)
@@ -69,7 +71,8 @@ func TestWhoIsOnDuty(t *testing.T) {
 			t.Errorf("on top the %s reads %+v", r, e)
 		}
 		by := domain.Actor{User: user(r), Roles: []domain.Role{r}}
-		if page, err := b.Errands(t.Context(), by, tasklist.ErrandQuery{Case: "c1"}); err != nil || len(page.Items) != 1 || page.Items[0].Name != "S. A." {
+		if page, err := b.TaskItems(t.Context(), by, tasklist.TaskQuery{Case: "c1"}); err != nil ||
+			len(page.Items) != 1 || page.Items[0].Name != "S. A." {
 			t.Errorf("of the case alone the %s reads %+v, %v", r, page.Items, err)
 		}
 	}
@@ -82,7 +85,7 @@ func TestWhoIsOnDuty(t *testing.T) {
 		if list, err := b.Told(t.Context(), stranger, id); list != nil || err != nil {
 			t.Errorf("who did not bring %s asks who was told: %v, %v", id, list, err)
 		}
-		_, err := b.Errands(t.Context(), stranger, tasklist.ErrandQuery{Case: id})
+		_, err := b.TaskItems(t.Context(), stranger, tasklist.TaskQuery{Case: id})
 		if !errors.Is(err, domain.NotFound) {
 			t.Fatalf("a stranger asks what waits in %s: %v", id, err)
 		}
@@ -92,13 +95,13 @@ func TestWhoIsOnDuty(t *testing.T) {
 		t.Errorf("a secret case can be told from an unknown one: %q", refusals)
 	}
 	b.open("c3", func(c *domain.Case) {
-		c.Lead, c.By, c.Secrecy = "", user(domain.Supervisor), []domain.Secrecy{domain.SecretHIV}
+		c.Lead, c.By, c.Confidentiality = "", user(domain.Supervisor), []domain.ConfidentialityGroup{domain.SecretHIV}
 	})
 	if list := b.asks(domain.Supervisor); len(list) != 1 || list[0].Secret || list[0].Path != "/kasus/c3/tugaskan" {
 		t.Errorf("of a secret case that they typed the supervisor reads %+v", list)
 	}
 	b.open("c1", func(c *domain.Case) {
-		c.By, c.Secrecy = user(domain.FrontDesk), []domain.Secrecy{domain.SecretHIV}
+		c.By, c.Confidentiality = user(domain.FrontDesk), []domain.ConfidentialityGroup{domain.SecretHIV}
 	})
 	if got := told(domain.FrontDesk); !slices.Equal(got, []domain.Role{domain.Worker}) {
 		t.Errorf("of a case with a worker %v are told", got)

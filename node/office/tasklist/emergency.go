@@ -8,7 +8,7 @@ import (
 	"serasi/node/referrals/partnerintake"
 )
 
-// untaken are the kinds of errand that end as soon as somebody takes the person on. Other urgent ones
+// untaken are the kinds of task that end as soon as somebody takes the person on. Other urgent ones
 // last while the work is done, and calling again about those would teach people to ignore the calls.
 var untaken = []string{
 	NoWorker, WorkerLeft, VisitorWaits, VisitorLeft, ToAnswer, ToSign, OwedToPartner + partnerintake.OwesAnswer, PartnerStranded,
@@ -23,7 +23,7 @@ func (x *Index) EmergencyWaits(ctx context.Context, by domain.Actor) (bool, erro
 	}
 	calls := func(f candidate) bool { return f.Urgency == domain.Within24h && slices.Contains(untaken, f.Kind) }
 	list := slices.DeleteFunc(x.forWhom(by), func(f candidate) bool { return f.watch == nil && !calls(f) }) // shown gives a watch its kind
-	err := x.cfg.Plain(func(tx domain.Tx) (err error) {
+	err := x.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		if list, err = x.shown(tx, by, list); err != nil {
 			return err
 		}

@@ -34,10 +34,10 @@ func (f candidate) key() string {
 	return hashKey(f.Kind, f.Page(), f.Handoff, f.Balai, f.Words, f.At.Unix())
 }
 
-// KeyOfDue returns the Errand.Key of d.
+// KeyOfDue returns the TaskItem.Key of d.
 func KeyOfDue(d care.Due) string { return hashKey(d.Case, d.ID, d.Step) }
 
-// KeyOfNotice returns the Errand.Key of the notice with an id.
+// KeyOfNotice returns the TaskItem.Key of the notice with an id.
 func KeyOfNotice(id string) string { return hashKey(ToKnow, id) }
 
 func hashKey(parts ...any) string {
@@ -107,14 +107,14 @@ func (x *Index) duesIn(id domain.CaseID) (list []candidate) {
 	defer x.mu.Unlock()
 	if k := x.things.get(rowOf(id)); k != nil {
 		for _, d := range k.duesWhere(anyDue) {
-			list = append(list, candidate{Wait: x.task(d), on: k.on(), due: &d})
+			list = append(list, candidate{AssignedTask: x.task(d), on: k.on(), due: &d})
 		}
 	}
 	return list
 }
 
 func (x *Index) find(ctx context.Context, by domain.Actor, key string, list []candidate) (task candidate, found bool, err error) {
-	err = x.look(ctx, by, func(tx *domain.Reader) error {
+	err = x.look(ctx, by, func(tx *domain.GuardedTx) error {
 		shown, _, err := x.shownToToken(tx, by, list)
 		if err != nil {
 			return err
@@ -209,8 +209,8 @@ func (x *Index) stepsUnderWay(tx domain.Tx) (map[domain.HandoffID]bool, error) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for _, k := range x.things.others {
-		if k.hasWait(ToSign) {
-			taken[k.allWaits()[0].Prepares] = true
+		if k.hasTask(ToSign) {
+			taken[k.allTasks()[0].Prepares] = true
 		}
 	}
 	return taken, nil

@@ -19,16 +19,16 @@ import (
 )
 
 // taskOf returns the first task of a kind on the day of a role, and its section, which is "" if there is none.
-func (b *balai) taskOf(r domain.Role, kind string) (tasklist.Errand, string) {
+func (b *balai) taskOf(r domain.Role, kind string) (tasklist.TaskItem, string) {
 	for _, s := range b.day(r).Sections {
-		if i := slices.IndexFunc(s.Items, func(e tasklist.Errand) bool { return e.Kind == kind }); i >= 0 {
+		if i := slices.IndexFunc(s.Items, func(e tasklist.TaskItem) bool { return e.Kind == kind }); i >= 0 {
 			return s.Items[i], s.Name
 		}
 	}
-	return tasklist.Errand{}, ""
+	return tasklist.TaskItem{}, ""
 }
 
-func (b *balai) acknowledge(r domain.Role, e tasklist.Errand) error {
+func (b *balai) acknowledge(r domain.Role, e tasklist.TaskItem) error {
 	return b.Acknowledge(b.t.Context(), domain.Actor{User: user(r), Roles: []domain.Role{r}, Unit: "anak"}, e.Key)
 }
 
@@ -38,7 +38,7 @@ func TestHarmComesBeforeTheDeadline(t *testing.T) {
 	due := now.Add(72 * time.Hour)
 	b.put(table.Incidents, "", "b1", privacy.Breach{ID: "b1", Due: due})
 	b.put(table.Requests, "c1", "r1", privacy.SubjectRequest{At: now, Due: due})
-	b.put(table.TracingMatters, "", "m1", familytracing.Matter{Case: "c1", Wants: familytracing.WantsDecision, WantedSince: now})
+	b.put(table.TracingMatters, "", "m1", familytracing.TrackingRecord{Case: "c1", Wants: familytracing.WantsDecision, WantedSince: now})
 	b.put(table.Partners, "", "p1", partner.Partner{Details: partner.Details{GradeUntil: domain.DayOf(now).Plus(25)}})
 	var places []string
 	for _, want := range []struct {

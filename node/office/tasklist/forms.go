@@ -11,15 +11,15 @@ import (
 	"serasi/node/platform/access"
 )
 
-// Page returns the address of what e is about.
-func (e Errand) Page() string {
+// Page returns the address of what t is about.
+func (t TaskItem) Page() string {
 	switch {
-	case e.Path != "":
-		return e.Path
-	case e.Handoff != "":
-		return "/rujukan/" + string(e.Handoff)
-	case e.Case != "":
-		return "/kasus/" + string(e.Case)
+	case t.Path != "":
+		return t.Path
+	case t.Handoff != "":
+		return "/rujukan/" + string(t.Handoff)
+	case t.Case != "":
+		return "/kasus/" + string(t.Case)
 	}
 	return "/"
 }
@@ -99,7 +99,7 @@ var pagesOfNotices = map[string]string{
 
 // pageOfNotice returns the address of what a notice is about, or "".
 func pageOfNotice(n access.Notice, by domain.Actor) string {
-	may := func(act domain.Action) bool { return access.Gate{}.Ever(by, act) }
+	may := func(act domain.Action) bool { return access.Authorizer{}.Ever(by, act) }
 	page, ofCase := pagesOfNotices[n.Kind], "/kasus/"+string(n.Case)
 	emergency := n.Kind == access.NoticeGlass || n.Kind == access.NoticeMisused
 	switch {

@@ -64,7 +64,7 @@ func groupTask(group string, tasks []candidate) candidate {
 		return tasks[0]
 	}
 	sortByPlace(tasks)
-	task := candidate{Wait: tasks[0].Wait, isGroup: true}
+	task := candidate{AssignedTask: tasks[0].AssignedTask, isGroup: true}
 	task.Name, task.Number, task.Case = "", "", ""
 	task.Count = len(tasks)
 	task.Path = "/rujukan/kelompok/" + group + groupPages[task.Kind]

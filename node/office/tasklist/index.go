@@ -34,7 +34,7 @@ type Config struct {
 	// Progress says what a partner may hear of a case.
 	Progress func(domain.Tx, domain.CaseID, caseload.Outsider) (caseload.Progress, error)
 	// Unasked lists who waits for news of a case while the person has not been asked. nil: nobody.
-	Unasked func(domain.Tx, domain.Case) ([]caseload.Around, error)
+	Unasked func(domain.Tx, domain.Case) ([]caseload.RelatedPersonView, error)
 	// Match finds the cases that protect an entry from a phone.
 	Match caseload.Matcher
 	// Shares runs f on several cores, each with a view and a share of the owners
@@ -47,7 +47,7 @@ type Index struct {
 	cfg Config
 
 	reading sync.Mutex // held by the one who reads the store
-	likes   likeWaits
+	likes   likeTasks
 
 	reports     Reports // nil: no month lies before the balai began
 	omitsDecree bool    // see OmitDecreeTask
@@ -96,9 +96,9 @@ type entry struct {
 
 	unclassed bool    // see isUnclassed
 	on        subject // the case it is about
-	waits     []Wait
+	tasks     []AssignedTask
 	dues      []care.Due
-	news      []Wait
+	news      []AssignedTask
 	watch     *watch // nil: the case has no sign of danger
 
 	// Of an open case, for lists and counts.
@@ -108,39 +108,39 @@ type entry struct {
 	firstDue deadline // of its own waits and tasks
 }
 
-// subject is what the gate asks of a case, and nothing else of it.
+// subject is what the authorizer asks of a case, and nothing else of it.
 type subject struct {
-	id      domain.CaseID // "": there is no case here
-	lead    domain.UserID
-	by      domain.UserID // who opened it
-	unit    string
-	cluster string
-	secrecy []domain.Secrecy
-	state   domain.State
-	changed time.Time
-	died    bool
+	id              domain.CaseID // "": there is no case here
+	lead            domain.UserID
+	by              domain.UserID // who opened it
+	unit            string
+	cluster         string
+	confidentiality []domain.ConfidentialityGroup
+	state           domain.State
+	changed         time.Time
+	died            bool
 }
 
 func subjectOf(c domain.Case) subject {
 	return subject{
-		id:      c.ID,
-		lead:    c.Lead,
-		by:      c.By,
-		unit:    c.Unit,
-		cluster: c.Cluster,
-		secrecy: c.Groups(),
-		state:   c.State,
-		changed: c.Changed,
-		died:    c.Died != "",
+		id:              c.ID,
+		lead:            c.Lead,
+		by:              c.By,
+		unit:            c.Unit,
+		cluster:         c.Cluster,
+		confidentiality: c.Groups(),
+		state:           c.State,
+		changed:         c.Changed,
+		died:            c.Died != "",
 	}
 }
 
-// asCase is s for the gate; nil if it is about no case and no secret.
+// asCase is s for the authorizer; nil if it is about no case and no secret.
 func (s subject) asCase() *domain.Case {
-	if s.id == "" && len(s.secrecy) == 0 {
+	if s.id == "" && len(s.confidentiality) == 0 {
 		return nil
 	}
-	return &domain.Case{ID: s.id, Lead: s.lead, By: s.by, Unit: s.unit, Secrecy: s.secrecy, State: s.state}
+	return &domain.Case{ID: s.id, Lead: s.lead, By: s.by, Unit: s.unit, Confidentiality: s.confidentiality, State: s.state}
 }
 
 // New returns an index that has read nothing yet.
@@ -160,9 +160,9 @@ func New(c Config) *Index {
 // tell it of every row that is written: see Wrote.
 func Over(cases *caseload.Cases) *Index {
 	x := &Index{}
-	s := cases.UseWaits(x)
+	s := cases.UseTaskIndex(x)
 	x.cfg = Config{
-		Guard: domain.Guard{Store: s.Store, Gate: s.Gate, Trail: s.Trail},
+		Guard: domain.Guard{Store: s.Store, Authorizer: s.Authorizer, Trail: s.Trail},
 		Clock: s.Clock, Zone: s.Zone, Balai: s.Balai, Log: s.Log.Error,
 		Dues: s.Dues, Shows: s.Shows, Shares: s.Shares, Cards: cases.Cards, Progress: cases.ProgressFor,
 		Unasked: cases.Unasked, Match: cases.Assistance().Match,
@@ -330,7 +330,7 @@ func (x *Index) list(r row, k *kept) {
 	if k.more().watch != nil {
 		x.marked[k] = struct{}{}
 	}
-	if slices.ContainsFunc(k.waits, func(w keptWait) bool { return w.like.cameIn() }) {
+	if slices.ContainsFunc(k.tasks, func(w keptTask) bool { return w.like.cameIn() }) {
 		x.cameIn[k] = struct{}{}
 	}
 	c := k.shared.Value()

@@ -17,13 +17,13 @@ import (
 // A kept is an entry as the index holds it. Every open case has one, and what waits in one case differs
 // from that in the next by little more than an id, a number and two times. So a kept holds those, and shares
 // the rest with all that are like it. What is not taken out stays in the shared part, which then has one
-// user: a new field of a Wait or a Due may cost memory, but cannot get lost.
+// user: a new field of an AssignedTask or a Due may cost memory, but cannot get lost.
 type kept struct {
 	id      domain.CaseID // of the case that it is about; "": none
 	number  string
 	changed int64 // see takeOut
 	shared  unique.Handle[common]
-	waits   []keptWait
+	tasks   []keptTask
 	dues    []keptDue
 	rare    *rare // nil in most cases
 
@@ -35,12 +35,12 @@ type kept struct {
 
 // common is what many entries have in common.
 type common struct {
-	lead, by      domain.UserID
-	unit, cluster string
-	secrecy       string // the groups, joined by spaces
-	state         domain.State
-	changed       time.Time
-	urgency       domain.Urgency
+	lead, by        domain.UserID
+	unit, cluster   string
+	confidentiality string // the groups, joined by spaces
+	state           domain.State
+	changed         time.Time
+	urgency         domain.Urgency
 
 	died, isCase, delegates, followsStaff, unclassed bool
 }
@@ -48,14 +48,14 @@ type common struct {
 // rare is what few entries have.
 type rare struct {
 	at     row // unless it is the row of a case
-	news   []Wait
+	news   []AssignedTask
 	watch  *watch
 	rounds *rounds
 	bed    care.ID
 }
 
-type keptWait struct {
-	like       *Wait
+type keptTask struct {
+	like       *AssignedTask
 	since, due int64
 }
 
@@ -68,13 +68,13 @@ type keptDue struct {
 const own = "\x00"
 
 // keep returns nil for nil.
-func (s *likeWaits) keep(at row, t *entry) *kept {
+func (s *likeTasks) keep(at row, t *entry) *kept {
 	if t == nil {
 		return nil
 	}
 	k := &kept{id: t.on.id, age: t.age, firstDue: t.firstDue}
 	c := common{
-		lead: t.on.lead, by: t.on.by, unit: t.on.unit, cluster: t.on.cluster, secrecy: joined(t.on.secrecy), state: t.on.state,
+		lead: t.on.lead, by: t.on.by, unit: t.on.unit, cluster: t.on.cluster, confidentiality: joined(t.on.confidentiality), state: t.on.state,
 		changed: t.on.changed, urgency: t.urgency,
 		died: t.on.died, isCase: t.isCase, delegates: t.delegates, followsStaff: t.followsStaff, unclassed: t.unclassed,
 	}
@@ -83,14 +83,14 @@ func (s *likeWaits) keep(at row, t *entry) *kept {
 	if !t.isCase || len(t.news) > 0 || t.watch != nil || t.rounds != nil || t.bed != "" {
 		k.rare = &rare{at, t.news, t.watch, t.rounds, t.bed}
 	}
-	k.waits, k.dues = make([]keptWait, len(t.waits)), make([]keptDue, len(t.dues))
-	for i, w := range t.waits {
+	k.tasks, k.dues = make([]keptTask, len(t.tasks)), make([]keptDue, len(t.dues))
+	for i, w := range t.tasks {
 		k.takeOutCase(&w.Case, &w.Number)
 		if k.id != "" {
 			w.Path = strings.Replace(w.Path, string(k.id), own, 1)
 		}
-		k.waits[i].since, k.waits[i].due = takeOut(&w.Since), takeOut(&w.Due)
-		k.waits[i].like = s.like(w)
+		k.tasks[i].since, k.tasks[i].due = takeOut(&w.Since), takeOut(&w.Due)
+		k.tasks[i].like = s.like(w)
 	}
 	for i, d := range t.dues {
 		k.takeOutCase(&d.Case, &d.Number)
@@ -105,22 +105,22 @@ func (s *likeWaits) keep(at row, t *entry) *kept {
 // slabs are where the entries lie that were read together.
 type slabs struct {
 	kept  rowcache.Slab[kept]
-	waits rowcache.Slab[keptWait]
+	tasks rowcache.Slab[keptTask]
 	dues  rowcache.Slab[keptDue]
 	texts rowcache.TextSlab
 }
 
 func (s *slabs) copy(k kept) *kept {
 	k.id, k.number = domain.CaseID(s.texts.Copy(string(k.id))), s.texts.Copy(k.number)
-	k.waits, k.dues = s.waits.Copy(k.waits...), s.dues.Copy(k.dues...)
+	k.tasks, k.dues = s.tasks.Copy(k.tasks...), s.dues.Copy(k.dues...)
 	return &s.kept.Copy(k)[0]
 }
 
 // drop lets go of what people wrote, which a slab would hold on to. The caller holds Index.mu.
 func (k *kept) drop() {
-	clear(k.waits)
+	clear(k.tasks)
 	clear(k.dues)
-	k.waits, k.dues, k.rare = nil, nil, nil
+	k.tasks, k.dues, k.rare = nil, nil, nil
 }
 
 func (k *kept) takeOutCase(id *domain.CaseID, number *string) {
@@ -164,28 +164,28 @@ func putIn(t time.Time, at int64) time.Time {
 	return time.Unix(0, at).In(t.Location())
 }
 
-func joined(groups []domain.Secrecy) (text string) {
+func joined(groups []domain.ConfidentialityGroup) (text string) {
 	for _, group := range groups {
 		text += " " + string(group)
 	}
 	return text
 }
 
-func groupsIn(text string) (groups []domain.Secrecy) {
+func groupsIn(text string) (groups []domain.ConfidentialityGroup) {
 	for group := range strings.FieldsSeq(text) {
-		groups = append(groups, domain.Secrecy(group))
+		groups = append(groups, domain.ConfidentialityGroup(group))
 	}
 	return groups
 }
 
-// likeWaits finds the shared part of a wait. The zero value is ready, and many goroutines may use it.
-type likeWaits struct {
+// likeTasks finds the shared part of a task. The zero value is ready, and many goroutines may use it.
+type likeTasks struct {
 	mu    sync.Mutex
 	count int
-	known map[[3]string][]*Wait
+	known map[[3]string][]*AssignedTask
 }
 
-func (s *likeWaits) like(w Wait) *Wait {
+func (s *likeTasks) like(w AssignedTask) *AssignedTask {
 	const most, mostAlike = 4096, 8
 	key := [3]string{w.Kind, w.Path, string(w.Urgency)}
 	if len(w.For.Users) > 0 {
@@ -201,7 +201,7 @@ func (s *likeWaits) like(w Wait) *Wait {
 	// What somebody wrote must leave the memory with its case.
 	if w.Case == own && w.Words == "" && w.Name == "" && w.Where == "" && len(s.known[key]) < mostAlike {
 		if s.count++; s.known == nil || s.count > most {
-			s.count, s.known = 1, map[[3]string][]*Wait{}
+			s.count, s.known = 1, map[[3]string][]*AssignedTask{}
 		}
 		s.known[key] = append(s.known[key], &w)
 	}
@@ -212,7 +212,7 @@ func (s *likeWaits) like(w Wait) *Wait {
 func (k *kept) on() subject {
 	c := k.shared.Value()
 	return subject{
-		id: k.id, lead: c.lead, by: c.by, unit: c.unit, cluster: c.cluster, secrecy: groupsIn(c.secrecy), state: c.state,
+		id: k.id, lead: c.lead, by: c.by, unit: c.unit, cluster: c.cluster, confidentiality: groupsIn(c.confidentiality), state: c.state,
 		changed: putIn(c.changed, k.changed), died: c.died,
 	}
 }
@@ -224,10 +224,10 @@ func (k *kept) more() rare {
 	return *k.rare
 }
 
-// allWaits returns a list that the caller may change.
-func (k *kept) allWaits() []Wait {
-	list := make([]Wait, len(k.waits))
-	for i, held := range k.waits {
+// allTasks returns a list that the caller may change.
+func (k *kept) allTasks() []AssignedTask {
+	list := make([]AssignedTask, len(k.tasks))
+	for i, held := range k.tasks {
 		w := &list[i]
 		*w = *held.like
 		k.putInCase(&w.Case, &w.Number)
@@ -239,9 +239,9 @@ func (k *kept) allWaits() []Wait {
 	return list
 }
 
-// hasWait saves whoever passes all entries from unfolding each.
-func (k *kept) hasWait(kind string) bool {
-	return slices.ContainsFunc(k.waits, func(w keptWait) bool { return w.like.Kind == kind })
+// hasTask saves whoever passes all entries from unfolding each.
+func (k *kept) hasTask(kind string) bool {
+	return slices.ContainsFunc(k.tasks, func(w keptTask) bool { return w.like.Kind == kind })
 }
 
 // duesWhere returns the tasks that want accepts. It does not show want their ids and their case.

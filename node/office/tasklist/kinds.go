@@ -27,7 +27,7 @@ const (
 	HarmNone                    // only information
 )
 
-// A Kind describes all tasks with one value of Errand.Kind.
+// A Kind describes all tasks with one value of TaskItem.Kind.
 type Kind struct {
 	Harm Harm
 
@@ -320,7 +320,7 @@ var kinds = map[string]Kind{
 // Kinds returns the names of all kinds of task, sorted. A name that ends in a space stands for all that begin with it.
 func Kinds() []string { return slices.Sorted(maps.Keys(kinds)) }
 
-// KindOf describes a value of Errand.Kind.
+// KindOf describes a value of TaskItem.Kind.
 func KindOf(name string) Kind {
 	kind, registered := kinds[name]
 	if !registered && strings.HasPrefix(name, ToKnow) { // the act of a refused step, or a notice of a newer release

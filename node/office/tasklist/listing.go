@@ -22,7 +22,7 @@ func (x *Index) ListingFor(ctx context.Context, by domain.Actor) (Listing, error
 	if err := x.Refresh(ctx); err != nil {
 		return l, err
 	}
-	err := x.cfg.Plain(func(tx domain.Tx) error {
+	err := x.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		l.Dangers = x.markedFor(tx, by)
 		return nil
 	})

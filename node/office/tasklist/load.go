@@ -143,8 +143,8 @@ func (l *Loader) add(owner string, tasks *ownerTasks, now time.Time) {
 	}
 	// The entry may have been derived on an earlier day.
 	t.age = t.age.at(now)
-	t.firstDue = firstDeadline(t.firstDue, t.waits, now)
-	t.news = slices.DeleteFunc(t.news, func(w Wait) bool { return !l.index.isRecent(w.Since) })
+	t.firstDue = firstDeadline(t.firstDue, t.tasks, now)
+	t.news = slices.DeleteFunc(t.news, func(w AssignedTask) bool { return !l.index.isRecent(w.Since) })
 	l.keep(rowOf(domain.CaseID(owner)), t, nil)
 }
 

@@ -14,7 +14,7 @@ import (
 	"serasi/node/domain/referral"
 )
 
-// The kinds of news. News has the shape of an Errand but asks nothing of its reader, and Since
+// The kinds of news. News has the shape of a TaskItem but asks nothing of its reader, and Since
 // is when it happened. The words stand in the catalogue of the pages as "news.<kind>".
 const (
 	NewsAccepted     = "accepted"      // the other balai accepted our offer
@@ -31,9 +31,9 @@ const newsLasts = 3 * 24 * time.Hour
 
 func (x *Index) isRecent(t time.Time) bool { return t.Add(newsLasts).After(x.cfg.Clock()) }
 
-// newsOfHandoff returns the good news of a handoff. Bad news is an errand.
-func (r *reader) newsOfHandoff(t *entry, h referral.Handoff) ([]Wait, error) {
-	e := Errand{Handoff: h.ID, Balai: h.To, Since: h.Ticks.Answered}
+// newsOfHandoff returns the good news of a handoff. Bad news is a task.
+func (r *reader) newsOfHandoff(t *entry, h referral.Handoff) ([]AssignedTask, error) {
+	e := TaskItem{Handoff: h.ID, Balai: h.To, Since: h.Ticks.Answered}
 	for _, said := range h.Talk { // the tick is of the first answer, which may have been a question
 		if said.Act == "accept" || said.Act == "wait" {
 			e.Since = said.At
@@ -57,11 +57,11 @@ func (r *reader) newsOfHandoff(t *entry, h referral.Handoff) ([]Wait, error) {
 	if c == nil || err != nil {
 		return nil, err
 	}
-	return []Wait{{Errand: e, For: For{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.ReadCase}}}, nil
+	return []AssignedTask{{TaskItem: e, For: Assignees{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.ReadCase}}}, nil
 }
 
 // newsOfCase returns what others did lately in an open case.
-func (r *reader) newsOfCase(f CaseFile) (list []Wait, err error) {
+func (r *reader) newsOfCase(f caseFile) (list []AssignedTask, err error) {
 	c := f.Case
 	if !r.isRecent(c.Changed) {
 		return nil, nil
@@ -70,25 +70,25 @@ func (r *reader) newsOfCase(f CaseFile) (list []Wait, err error) {
 	if err != nil {
 		return nil, err
 	}
-	tell := func(user domain.UserID, may domain.Action, e Errand) {
+	tell := func(user domain.UserID, may domain.Action, e TaskItem) {
 		// Whoever takes over many cases would otherwise get the news of each.
 		isBeforeLead := e.Kind != NewsRegistered && e.Since.Before(leadSince)
 		if e.Case = c.ID; user != "" && r.isRecent(e.Since) && !isBeforeLead {
-			list = append(list, Wait{Errand: e, For: For{Users: []domain.UserID{user}, May: may}})
+			list = append(list, AssignedTask{TaskItem: e, For: Assignees{Users: []domain.UserID{user}, May: may}})
 		}
 	}
 	if slices.Contains(r.staff[c.By].Roles, domain.FrontDesk) {
-		tell(c.By, domain.Find, Errand{Kind: NewsRegistered, Words: r.staff[c.Lead].Name, Since: c.Opened})
+		tell(c.By, domain.Find, TaskItem{Kind: NewsRegistered, Words: r.staff[c.Lead].Name, Since: c.Opened})
 	}
 	if p := care.PlanOf(f.Plans).Current; p != nil && p.Data.ApprovedBy != c.Lead {
 		path := "/kasus/" + string(c.ID) + "/rencana"
-		tell(c.Lead, domain.ReadCase, Errand{Kind: NewsPlan, Path: path, Since: p.Data.Approved})
+		tell(c.Lead, domain.ReadCase, TaskItem{Kind: NewsPlan, Path: path, Since: p.Data.Approved})
 	}
 	notes, err := noteindex.Of(r.tx, c.ID)
 	if err != nil {
 		return nil, err
 	}
-	last := Errand{Kind: NewsNote}
+	last := TaskItem{Kind: NewsNote}
 	for _, n := range notes.All {
 		if author, here := r.staff[n.By]; here && n.By != c.Lead && !n.Confidential && n.Written.After(last.Since) {
 			last.Words, last.Since = author.Name, n.Written
@@ -106,7 +106,7 @@ func (x *Index) newsFor(by domain.Actor) (list []candidate) {
 	for k := range x.whom.of(asked...) {
 		for _, w := range k.more().news {
 			if x.isRecent(w.Since) && k.addresses(w.For, asked) {
-				list = append(list, candidate{Wait: w, on: k.on(), veiled: true})
+				list = append(list, candidate{AssignedTask: w, on: k.on(), veiled: true})
 			}
 		}
 	}
@@ -116,9 +116,9 @@ func (x *Index) newsFor(by domain.Actor) (list []candidate) {
 	return list
 }
 
-// shownNews returns the news that by may know of, newest first. Unlike an errand, news of a secret case
+// shownNews returns the news that by may know of, newest first. Unlike a task, news of a secret case
 // leaves no trace for the head.
-func (x *Index) shownNews(tx *domain.Reader, by domain.Actor) (shown []candidate, err error) {
+func (x *Index) shownNews(tx *domain.GuardedTx, by domain.Actor) (shown []candidate, err error) {
 	list, err := x.withoutDone(tx, by, x.newsFor(by))
 	if err != nil {
 		return nil, err

@@ -9,7 +9,7 @@ import (
 const Unsendable = "unsendable"
 
 // ofBlocked gives the writer the task that they would have if the head had sent the referral back.
-func ofBlocked(p referral.Prepared, c *domain.Case, staff Staff) []Wait {
+func ofBlocked(p referral.Draft, c *domain.Case, staff Staff) []AssignedTask {
 	if !p.Blocked || p.State != referral.PreparedWaiting {
 		return nil
 	}

@@ -16,7 +16,7 @@ import (
 	"serasi/node/platform/access"
 )
 
-// DecreeMissing is the kind of the errand to enter the holidays of a year. Words holds the year.
+// DecreeMissing is the kind of the task to enter the holidays of a year. Words holds the year.
 const DecreeMissing = "decree"
 
 // OmitDecreeTask keeps the task to enter the holidays off the head's list. Call it before anybody asks the index.
@@ -31,8 +31,8 @@ func (x *Index) ofDecree(by domain.Actor, now time.Time) []candidate {
 	if year == 0 {
 		return nil
 	}
-	e := Errand{Kind: DecreeMissing, Words: strconv.Itoa(year), Path: "/kalender"}
-	return []candidate{{Wait: Wait{Errand: e, For: For{May: domain.SetUp}}}}
+	e := TaskItem{Kind: DecreeMissing, Words: strconv.Itoa(year), Path: "/kalender"}
+	return []candidate{{AssignedTask: AssignedTask{TaskItem: e, For: Assignees{May: domain.SetUp}}}}
 }
 
 // The kinds of a care.Booking.
@@ -44,7 +44,7 @@ const (
 )
 
 // Booked returns who is expected on some days, in the order of their times, for somebody who may close
-// those days. It shows of a case what Errands shows.
+// those days. It shows of a case what TaskItems shows.
 func (x *Index) Booked(ctx context.Context, by domain.Actor, days []domain.Day) (list []care.Booking, err error) {
 	var f domain.Checker
 	for _, day := range days {
@@ -53,7 +53,7 @@ func (x *Index) Booked(ctx context.Context, by domain.Actor, days []domain.Day) 
 	if err := x.Refresh(ctx); err != nil {
 		return nil, err
 	}
-	err = x.cfg.Read(ctx, by, domain.SetUp, "calendar", func(tx *domain.Reader) error {
+	err = x.cfg.Read(ctx, by, domain.SetUp, "calendar", func(tx *domain.GuardedTx) error {
 		ofCases, err1 := x.bookedInCases(tx, by, days)
 		askers, err2 := x.bookedAskers(tx, days)
 		courses, err3 := stored.Rows[workshop.Course](tx, table.Courses, domain.NodeOwner)
@@ -83,13 +83,13 @@ func (x *Index) BookedIfClosed(ctx context.Context, by domain.Actor, was, next c
 	return x.Booked(ctx, by, days)
 }
 
-func (x *Index) bookedInCases(tx *domain.Reader, by domain.Actor, days []domain.Day) (list []care.Booking, err error) {
+func (x *Index) bookedInCases(tx *domain.GuardedTx, by domain.Actor, days []domain.Day) (list []care.Booking, err error) {
 	shown, err := x.shown(tx, by, x.appointmentsOn(days))
 	if err != nil {
 		return nil, err
 	}
-	errands, err := x.withPersons(tx, by, shown)
-	for _, e := range errands {
+	tasks, err := x.withPersons(tx, by, shown)
+	for _, e := range tasks {
 		b := care.Booking{Kind: bookedTask, Day: domain.DayOf(e.Due), Name: e.Name, Number: e.Number}
 		if e.Kind == DeviceAppointment {
 			b.Kind = bookedFitting
@@ -111,14 +111,14 @@ func (x *Index) appointmentsOn(days []domain.Day) (list []candidate) {
 	defer x.mu.Unlock()
 	for k := range x.things.all {
 		for _, d := range k.duesWhere(func(d care.Due) bool { return d.At != "" && slices.Contains(days, d.Due) }) {
-			list = append(list, candidate{Wait: x.task(d), on: k.on(), due: &d})
+			list = append(list, candidate{AssignedTask: x.task(d), on: k.on(), due: &d})
 		}
-		if !k.hasWait(DeviceAppointment) {
+		if !k.hasTask(DeviceAppointment) {
 			continue
 		}
-		for _, w := range k.allWaits() {
+		for _, w := range k.allTasks() {
 			if w.Kind == DeviceAppointment && slices.Contains(days, domain.DayOf(w.Due)) {
-				list = append(list, candidate{Wait: w, on: k.on()})
+				list = append(list, candidate{AssignedTask: w, on: k.on()})
 			}
 		}
 	}
@@ -126,7 +126,7 @@ func (x *Index) appointmentsOn(days []domain.Day) (list []candidate) {
 }
 
 // bookedAskers reads the cards, because an answered request keeps its appointment and waits for nobody.
-func (x *Index) bookedAskers(tx *domain.Reader, days []domain.Day) (list []care.Booking, err error) {
+func (x *Index) bookedAskers(tx *domain.GuardedTx, days []domain.Day) (list []care.Booking, err error) {
 	if tx.May(access.AnswerRequests, nil) != nil {
 		return nil, nil
 	}

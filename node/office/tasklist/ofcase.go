@@ -9,8 +9,8 @@ import (
 	"serasi/node/domain/referral"
 )
 
-// A CaseFile holds the records that decide what waits in a case, apart from its tasks.
-type CaseFile struct {
+// A caseFile holds the records that decide what waits in a case, apart from its tasks.
+type caseFile struct {
 	Case     domain.Case
 	Since    time.Time // it has been at this balai since then
 	Plans    []care.Record[care.Plan]
@@ -28,12 +28,12 @@ type CaseFile struct {
 func isBacklog(d care.Due) bool { return d.Backlog }
 
 // ofCase returns what waits in a case that this balai answers for or is about to.
-func ofCase(f CaseFile, staff Staff) (list []Wait) {
+func ofCase(f caseFile, staff Staff) (list []AssignedTask) {
 	c := f.Case
 	if c.State != domain.Open && c.State != domain.OnOffer && c.State != domain.Arriving {
 		return nil
 	}
-	about := Errand{Case: c.ID, Number: c.Number}
+	about := TaskItem{Case: c.ID, Number: c.Number}
 	at := "/kasus/" + string(c.ID)
 	if !staff.Works(c.Lead) {
 		e := about
@@ -52,13 +52,13 @@ func ofCase(f CaseFile, staff Staff) (list []Wait) {
 		if !f.Doubted.IsZero() {
 			e = e.doubting(f.Doubted, f.Doubted.Location())
 		}
-		list = append(list, Wait{Errand: e, For: For{Roles: append(slices.Clone(chiefs), OnDuty), May: domain.Assign}})
+		list = append(list, AssignedTask{TaskItem: e, For: Assignees{Roles: append(slices.Clone(chiefs), OnDuty), May: domain.Assign}})
 	}
 	if f.needsBed() {
 		e := about
 		e.Kind, e.Path, e.Urgency, e.Since, e.Due = NoBed, at+"/layanan#hunian", pressing(c), f.Since, f.Since.Add(within)
 		e.Form = at + "/hunian/masuk"
-		list = append(list, Wait{Errand: e, For: staff.firstActiveOrChiefs(domain.AddToCase, c.Lead)})
+		list = append(list, AssignedTask{TaskItem: e, For: staff.firstActiveOrChiefs(domain.AddToCase, c.Lead)})
 	}
 	if c.State != domain.Open {
 		return list
@@ -66,7 +66,7 @@ func ofCase(f CaseFile, staff Staff) (list []Wait) {
 	if d := care.PlanOf(f.Plans).Draft; d != nil && d.Balai == f.Balai && len(d.Data.ToApprove()) == 0 {
 		e := about
 		e.Kind, e.Path, e.Since = ToApprove, at+"/rencana", d.Written
-		list = append(list, Wait{Errand: e, For: For{Roles: chiefs, May: domain.Assign}})
+		list = append(list, AssignedTask{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.Assign}})
 	}
 	if h, still := f.refused(); still {
 		e := about
@@ -75,17 +75,17 @@ func ofCase(f CaseFile, staff Staff) (list []Wait) {
 			e.Urgency = urgent(h.Summary.Urgency)
 		}
 		e.Due = h.Ended.Add(domain.Urgency(e.Urgency).Term())
-		who := For{Roles: chiefs, May: domain.ReadCase}
+		who := Assignees{Roles: chiefs, May: domain.ReadCase}
 		if staff.Works(c.Lead) {
 			who.Users = []domain.UserID{c.Lead}
 		}
-		list = append(list, Wait{Errand: e, For: who})
+		list = append(list, AssignedTask{TaskItem: e, For: who})
 	}
 	return list
 }
 
 // needsBed reports whether the person has come to live here, and has not been given a bed since.
-func (f CaseFile) needsBed() bool {
+func (f caseFile) needsBed() bool {
 	c := f.Case
 	cameToStay := func(h referral.Handoff) bool {
 		came := c.State == domain.Open && h.Stage == "received" || c.AwaitsHandover() && h.ID == c.Handoff
@@ -99,7 +99,7 @@ func (f CaseFile) needsBed() bool {
 }
 
 // bed is the bed that the person has at this balai, or "".
-func (f CaseFile) bed() care.ID {
+func (f caseFile) bed() care.ID {
 	for _, s := range f.Stays {
 		if s.Balai == f.Balai && s.Data.Until == "" {
 			return s.Data.Bed
@@ -116,16 +116,16 @@ func isUnclassed(c domain.Case) bool {
 }
 
 // ofClasses returns who decides about n such cases, which wait as one.
-func ofClasses(n int) Wait {
-	return Wait{
-		Errand: Errand{Kind: ToClass, Count: n, Path: "/rahasia"},
-		For:    For{Roles: []domain.Role{domain.Head}, May: domain.GrantSecrecy},
+func ofClasses(n int) AssignedTask {
+	return AssignedTask{
+		TaskItem: TaskItem{Kind: ToClass, Count: n, Path: "/rahasia"},
+		For:      Assignees{Roles: []domain.Role{domain.Head}, May: domain.GrantSecrecy},
 	}
 }
 
 // refused returns the offer of this balai that came to nothing, if nobody has done
 // anything about it since: offered the person elsewhere, or laid it aside.
-func (f CaseFile) refused() (last referral.Handoff, still bool) {
+func (f caseFile) refused() (last referral.Handoff, still bool) {
 	for _, h := range f.Handoffs {
 		if h.CameToNothing() && !h.Merger && h.Aside.IsZero() && h.Ended.After(last.Ended) {
 			last = h

@@ -5,7 +5,7 @@ import (
 	"serasi/node/domain/care"
 )
 
-// LeftOver is the kind of Errand about a closed case in which something is due for a colleague who has left.
+// LeftOver is the kind of TaskItem about a closed case in which something is due for a colleague who has left.
 const LeftOver = "left over"
 
 // visitLapsesAfter is how many days late a visit of after-care is still passed on: by then the next one is due.
@@ -13,16 +13,18 @@ const visitLapsesAfter = 90
 
 // ofLeftOver passes each such task to the chiefs. A closed case asks for no new worker, so it would
 // otherwise wait for nobody.
-func (r *reader) ofLeftOver(c domain.Case, dues []care.Due) (list []Wait) {
+func (r *reader) ofLeftOver(c domain.Case, dues []care.Due) (list []AssignedTask) {
 	for _, d := range dues {
 		isVisit := d.Kind == care.DueAftercare
 		if len(r.staff.active(d.For)) > 0 || isVisit && d.For == "" && c.From == "" { // an imported case may never have had a worker
 			continue
 		}
-		w := Wait{
-			Errand: Errand{Kind: LeftOver, Case: c.ID, Number: c.Number, Words: d.What, Path: "/kasus/" + string(c.ID) + "/tugas", Due: r.endOfDay(d.Due)},
-			For:    For{Roles: chiefs, May: domain.ReadCase},
-			From:   d.Due.Plus(-DaysAhead).In(r.cfg.Zone),
+		w := AssignedTask{
+			TaskItem: TaskItem{
+				Kind: LeftOver, Case: c.ID, Number: c.Number, Words: d.What, Path: "/kasus/" + string(c.ID) + "/tugas", Due: r.endOfDay(d.Due),
+			},
+			For:  Assignees{Roles: chiefs, May: domain.ReadCase},
+			From: d.Due.Plus(-DaysAhead).In(r.cfg.Zone),
 		}
 		if isVisit {
 			w.Until = r.endOfDay(d.Due.Plus(visitLapsesAfter))

@@ -26,7 +26,7 @@ const SentAfterWithdrawal = "sent after withdrawal"
 // never outlasts every case: what was sent stays sent, so the task's cause remains.
 const never = 100 * 365 * 24 * time.Hour
 
-func (r *reader) ofSentAfterWithdrawal(c domain.Case) (list []Wait, _ error) {
+func (r *reader) ofSentAfterWithdrawal(c domain.Case) (list []AssignedTask, _ error) {
 	consents, err := stored.Rows[domain.Consent](r.tx, table.Consents, c.ID)
 	ended := func(c domain.Consent) bool { return c.Scope == domain.ForSharing && !c.Withdrawn.IsZero() }
 	if err != nil || !slices.ContainsFunc(consents, ended) {
@@ -34,18 +34,18 @@ func (r *reader) ofSentAfterWithdrawal(c domain.Case) (list []Wait, _ error) {
 	}
 	check := func(to disclosure.Recipient, basis domain.Basis, sent time.Time) {
 		if cmp.Or(basis, domain.ByConsent) == domain.ByConsent && disclosure.WasWithdrawnAt(consents, to, sent) {
-			e := Errand{Kind: SentAfterWithdrawal, Number: c.Number, Path: "/privasi/insiden/baru", Since: sent}
-			list = append(list, Wait{Errand: e, For: r.staff.officerOrHead()})
+			e := TaskItem{Kind: SentAfterWithdrawal, Number: c.Number, Path: "/privasi/insiden/baru", Since: sent}
+			list = append(list, AssignedTask{TaskItem: e, For: r.staff.officerOrHead()})
 		}
 	}
-	letters, err := stored.Rows[referral.Outside](r.tx, table.Outsides, c.ID)
+	letters, err := stored.Rows[referral.PartnerReferral](r.tx, table.Outsides, c.ID)
 	if err != nil {
 		return nil, err
 	}
 	for _, o := range letters {
 		check(disclosure.Partner(r.cfg.Balai, o.Partner, o.Name, domain.ByConsent), o.Letter.Basis, o.At)
 	}
-	file := CaseFile{Case: c}
+	file := caseFile{Case: c}
 	if err := r.addHandoffs(&file); err != nil {
 		return nil, err
 	}
@@ -58,8 +58,8 @@ func (r *reader) ofSentAfterWithdrawal(c domain.Case) (list []Wait, _ error) {
 }
 
 // officerOrHead is the data protection officer, or the head of a balai that has none.
-func (s Staff) officerOrHead() For {
-	return s.escalate(Errand{}, domain.KeepPrivacy, domain.DPO, guards, time.Time{})[0].For
+func (s Staff) officerOrHead() Assignees {
+	return s.escalate(TaskItem{}, domain.KeepPrivacy, domain.DPO, guards, time.Time{})[0].For
 }
 
 func (n dayNumber) date() time.Time {
@@ -67,7 +67,7 @@ func (n dayNumber) date() time.Time {
 }
 
 // ofConsents returns the task of the 18th birthday ahead of time, because nothing is written on that day.
-func (r *reader) ofConsents(c domain.Case, age ageGroup) (list []Wait, _ error) {
+func (r *reader) ofConsents(c domain.Case, age ageGroup) (list []AssignedTask, _ error) {
 	if age.first == 0 || c.State == domain.Arriving || !r.staff.Works(c.Lead) {
 		return nil, nil
 	}
@@ -77,9 +77,9 @@ func (r *reader) ofConsents(c domain.Case, age ageGroup) (list []Wait, _ error) 
 	}
 	born := domain.Born{First: age.first.date(), Last: age.last.date()}
 	at, adult := r.cfg.Clock(), born.AdultFrom()
-	task := func(kind string, since time.Time) Wait {
-		e := Errand{Kind: kind, Case: c.ID, Number: c.Number, Since: since, Path: "/kasus/" + string(c.ID) + "/persetujuan/ulang"}
-		return Wait{Errand: e, For: For{Users: []domain.UserID{c.Lead}, May: domain.WriteCase}}
+	task := func(kind string, since time.Time) AssignedTask {
+		e := TaskItem{Kind: kind, Case: c.ID, Number: c.Number, Since: since, Path: "/kasus/" + string(c.ID) + "/persetujuan/ulang"}
+		return AssignedTask{TaskItem: e, For: Assignees{Users: []domain.UserID{c.Lead}, May: domain.WriteCase}}
 	}
 	if at.Before(adult) {
 		if due := caseload.ConsentsToRenew(r.cfg.Balai, born, consents, at); len(due) > 0 {

@@ -18,7 +18,7 @@ const (
 )
 
 // ofRetractionAndCopies adds the tasks about its copies to the review of a retraction.
-func (r *reader) ofRetractionAndCopies(t *entry, row caseload.RetractionRow) ([]Wait, error) {
+func (r *reader) ofRetractionAndCopies(t *entry, row caseload.RetractionRow) ([]AssignedTask, error) {
 	list, err := r.ofRetraction(t, row)
 	if err != nil || !row.IsExposureOpen() && len(row.QuotedBy)+len(row.Origin.Letters) == 0 {
 		return list, err
@@ -29,13 +29,13 @@ func (r *reader) ofRetractionAndCopies(t *entry, row caseload.RetractionRow) ([]
 	}
 	t.followsCase = true
 	if row.IsExposureOpen() {
-		e := Errand{Kind: ToCheckExposure, Case: c.ID, Number: c.Number, Since: row.At}
+		e := TaskItem{Kind: ToCheckExposure, Case: c.ID, Number: c.Number, Since: row.At}
 		e.Path = "/kasus/" + string(c.ID) + "/salah-input?tinjau=" + row.ID
 		right := domain.ReadCase
 		if c.State == domain.HandedOver {
 			right = domain.FollowUp
 		}
-		list = append(list, Wait{Errand: e, For: r.staff.firstActiveOrChiefs(right, c.Lead)})
+		list = append(list, AssignedTask{TaskItem: e, For: r.staff.firstActiveOrChiefs(right, c.Lead)})
 	}
 	letters, err := r.ofQuotingLetters(*c, row)
 	return append(list, letters...), err
@@ -43,7 +43,7 @@ func (r *reader) ofRetractionAndCopies(t *entry, row caseload.RetractionRow) ([]
 
 // ofQuotingLetters gives one task for each letter, however many of its quotes are wrong. Once a correction is begun, that
 // draft has its own tasks. After a handover nobody here can open the letter, and the next balai has been told of the retraction.
-func (r *reader) ofQuotingLetters(c domain.Case, row caseload.RetractionRow) (list []Wait, _ error) {
+func (r *reader) ofQuotingLetters(c domain.Case, row caseload.RetractionRow) (list []AssignedTask, _ error) {
 	if c.State == domain.HandedOver {
 		return nil, nil
 	}
@@ -55,8 +55,8 @@ func (r *reader) ofQuotingLetters(c domain.Case, row caseload.RetractionRow) (li
 		if first.ID != row.ID || !l.IsValid() || l.Balai != r.cfg.Balai || isBegun {
 			continue
 		}
-		e := Errand{Kind: ToReplaceLetter, Case: c.ID, Number: c.Number, Since: row.At, Path: "/surat/" + string(l.ID)}
-		list = append(list, Wait{Errand: e, For: r.staff.firstActiveOrChiefs(domain.PrepareOffer, c.Lead)})
+		e := TaskItem{Kind: ToReplaceLetter, Case: c.ID, Number: c.Number, Since: row.At, Path: "/surat/" + string(l.ID)}
+		list = append(list, AssignedTask{TaskItem: e, For: r.staff.firstActiveOrChiefs(domain.PrepareOffer, c.Lead)})
 	}
 	return list, cmp.Or(err1, err2)
 }

@@ -16,7 +16,7 @@ import (
 	"serasi/node/platform/access"
 )
 
-// The kinds of errands about danger.
+// The kinds of tasks about danger.
 const (
 	ToProtect     = "safety"         // somebody is in danger, and has no safety plan
 	InDanger      = "danger"         // the reader has not said that they know of it
@@ -35,18 +35,18 @@ const anySupervisor domain.Role = "any supervisor"
 // planWithin is how long somebody in danger may wait for a safety plan.
 const planWithin = 4 * time.Hour
 
-// isAlarm reports whether e stands above everything else.
-func (e Errand) isAlarm() bool {
-	return len(e.Dangers) > 0 && slices.Contains([]string{ToProtect, InDanger, DangerComes, DangerUnheard, IncidentOpen, ClosedAtRisk}, e.Kind)
+// isAlarm reports whether t stands above everything else.
+func (t TaskItem) isAlarm() bool {
+	return len(t.Dangers) > 0 && slices.Contains([]string{ToProtect, InDanger, DangerComes, DangerUnheard, IncidentOpen, ClosedAtRisk}, t.Kind)
 }
 
-// doubting makes e a task for the day on which words came that may tell of a danger.
-func (e Errand) doubting(came time.Time, zone *time.Location) Errand {
-	e.Doubt = true
-	if due := domain.DayOf(came.In(zone)).Plus(1).In(zone).Add(-time.Minute); e.Due.IsZero() || due.Before(e.Due) {
-		e.Due = due
+// doubting makes t a task for the day on which words came that may tell of a danger.
+func (t TaskItem) doubting(came time.Time, zone *time.Location) TaskItem {
+	t.Doubt = true
+	if due := domain.DayOf(came.In(zone)).Plus(1).In(zone).Add(-time.Minute); t.Due.IsZero() || due.Before(t.Due) {
+		t.Due = due
 	}
-	return e
+	return t
 }
 
 func isDoubt(d care.Due) bool { return d.What == danger.ToCheck }
@@ -55,7 +55,7 @@ func isDoubt(d care.Due) bool { return d.What == danger.ToCheck }
 // them is decided when they ask.
 type watch struct {
 	file caseload.DangerFile
-	who  For
+	who  Assignees
 }
 
 // readDanger adds the mark and the incidents of an open case to its entry.
@@ -65,13 +65,13 @@ func (r *reader) readDanger(t *entry, c domain.Case) error {
 		return err
 	}
 	for _, e := range file.WaitingIncidents() {
-		t.waits = append(t.waits, ofIncident(c, e.Data.Reported, r.staff[e.By].NameAt(e.Written), e.Written, r.staff))
+		t.tasks = append(t.tasks, ofIncident(c, e.Data.Reported, r.staff[e.By].NameAt(e.Written), e.Written, r.staff))
 	}
 	if !file.HasSigns() {
 		return nil
 	}
 	team, err := access.TeamOf(r.tx, c.ID)
-	t.watch = &watch{file: file.Lean(), who: For{Users: []domain.UserID{c.Lead}, Roles: append(slices.Clone(chiefs), OnDuty)}}
+	t.watch = &watch{file: file.Lean(), who: Assignees{Users: []domain.UserID{c.Lead}, Roles: append(slices.Clone(chiefs), OnDuty)}}
 	if c.Unit == "" {
 		t.watch.who.Roles = append(t.watch.who.Roles, anySupervisor)
 	}
@@ -83,21 +83,23 @@ func (r *reader) readDanger(t *entry, c domain.Case) error {
 }
 
 // ofIncident has an incident wait for the worker and the supervisor. The head hears of it if the case has no worker.
-func ofIncident(c domain.Case, id, reporter string, since time.Time, staff Staff) Wait {
-	e := Errand{
+func ofIncident(c domain.Case, id, reporter string, since time.Time, staff Staff) AssignedTask {
+	e := TaskItem{
 		Kind: IncidentOpen, Words: reporter, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/kejadian/" + id,
 		Since: since, Due: since.Add(atOnce), Urgency: domain.Within24h,
 	}
 	if !staff.Works(c.Lead) {
-		return Wait{Errand: e, For: For{Roles: chiefs, May: domain.ReadCase}}
+		return AssignedTask{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.ReadCase}}
 	}
-	return Wait{Errand: e, For: For{Users: []domain.UserID{c.Lead}, Roles: []domain.Role{domain.Supervisor}, May: domain.ReadCase}}
+	return AssignedTask{
+		TaskItem: e, For: Assignees{Users: []domain.UserID{c.Lead}, Roles: []domain.Role{domain.Supervisor}, May: domain.ReadCase},
+	}
 }
 
 // ofHandoffDanger returns what a mark asks in a handoff: a call to a balai that has not heard of it, and
 // attention for somebody who is expected and has no case here to carry the mark. Nobody tells the node
 // that either is done, so each waits for a day.
-func (r *reader) ofHandoffDanger(t *entry, id domain.HandoffID) ([]Wait, error) {
+func (r *reader) ofHandoffDanger(t *entry, id domain.HandoffID) ([]AssignedTask, error) {
 	var rec referral.Stored
 	var told referral.Told
 	if _, err := r.tx.Get(table.Handoffs, domain.NodeOwner, string(id), &rec); err != nil {
@@ -108,41 +110,41 @@ func (r *reader) ofHandoffDanger(t *entry, id domain.HandoffID) ([]Wait, error) 
 	if err != nil || s == nil || len(s.Dangers) == 0 {
 		return nil, err
 	}
-	e := Errand{Handoff: id, Balai: rec.From, Name: s.Initials, Dangers: s.Dangers, Urgency: domain.Within24h, Since: rec.Ticks.Answered}
+	e := TaskItem{Handoff: id, Balai: rec.From, Name: s.Initials, Dangers: s.Dangers, Urgency: domain.Within24h, Since: rec.Ticks.Answered}
 	if told.Danger != nil && told.Danger.At.After(e.Since) {
 		e.Since = told.Danger.At
 	}
 	switch {
 	case told.DangerUnheard:
 		e.Kind, e.Balai, e.Since = DangerUnheard, rec.To, told.Danger.At
-		who := For{Users: r.staff.active(t.on.lead), Roles: chiefs, May: domain.ReadCase}
-		return []Wait{{Errand: e, For: who, From: e.Since.Add(telephoneAfter), Until: e.Since.Add(within)}}, nil
+		who := Assignees{Users: r.staff.active(t.on.lead), Roles: chiefs, May: domain.ReadCase}
+		return []AssignedTask{{TaskItem: e, For: who, From: e.Since.Add(telephoneAfter), Until: e.Since.Add(within)}}, nil
 	case t.on.id == "" && rec.Box == referral.In && (rec.Stage == "accepted" || rec.Stage == "departed"):
 		e.Kind = DangerComes
-		who := For{Users: r.staff.active(rec.Worker, rec.Staff), Roles: append(slices.Clone(chiefs), OnDuty), May: domain.PrepareAnswer}
-		return []Wait{{Errand: e, For: who, Until: e.Since.Add(within)}}, nil
+		who := Assignees{Users: r.staff.active(rec.Worker, rec.Staff), Roles: append(slices.Clone(chiefs), OnDuty), May: domain.PrepareAnswer}
+		return []AssignedTask{{TaskItem: e, For: who, Until: e.Since.Add(within)}}, nil
 	}
 	return nil, nil
 }
 
-// gate is the gate that also judges the parts of a case.
-func (x *Index) gate() caseload.Gate {
-	if gate, ok := x.cfg.Gate.(caseload.Gate); ok {
-		return gate
+// authorizer returns the access check that also judges the parts of a case.
+func (x *Index) authorizer() caseload.Authorizer {
+	if authorizer, ok := x.cfg.Authorizer.(caseload.Authorizer); ok {
+		return authorizer
 	}
-	return access.Gate{Clock: x.cfg.Clock}
+	return access.Authorizer{Clock: x.cfg.Clock}
 }
 
 // ofMark returns what a mark asks of by, if anything. inCase asks what it waits for, whoever can do it.
 func (x *Index) ofMark(tx domain.Tx, by domain.Actor, f candidate) (_ candidate, waits bool) {
 	file, c := f.watch.file, f.watch.file.Case
-	m := file.For(tx, x.gate(), by)
+	m := file.For(tx, x.authorizer(), by)
 	if !m.Stands() {
 		return f, false
 	}
 	newest, at := m.Signs[0], "/kasus/"+string(c.ID)
-	reach := caseload.Reach(tx, x.cfg.Gate, by, c)
-	f.Errand = Errand{Case: c.ID, Number: c.Number, Dangers: m.Kinds(), Since: newest.Since, Urgency: domain.Within24h, Path: at}
+	reach := caseload.Reach(tx, x.cfg.Authorizer, by, c)
+	f.TaskItem = TaskItem{Case: c.ID, Number: c.Number, Dangers: m.Kinds(), Since: newest.Since, Urgency: domain.Within24h, Path: at}
 	f.For.May, f.veiled, f.signs = reach, caseload.OnlyWatches(reach), m.Signs
 	answers := f.inCase || by.User == c.Lead || reach == domain.ReadCase && slices.Contains(by.Roles, domain.Supervisor)
 	switch review := m.Planned.Add(week); {
@@ -217,7 +219,7 @@ func (r *reader) kinOf(id domain.CaseID) (rows []row, err error) {
 		}
 		return rows, err
 	}
-	all, err := domain.CasesWithSecret(r.tx, c)
+	all, err := domain.CasesIncludingConfidential(r.tx, c)
 	for _, other := range all {
 		rows = append(rows, rowOf(other.ID))
 	}
@@ -228,10 +230,10 @@ func (r *reader) kinOf(id domain.CaseID) (rows []row, err error) {
 func (x *Index) markedFor(tx domain.Tx, by domain.Actor) map[domain.CaseID][]danger.Kind {
 	marks := map[domain.CaseID][]danger.Kind{}
 	for _, file := range x.markedFiles() {
-		if caseload.Reach(tx, x.cfg.Gate, by, file.Case) != domain.ReadCase || !x.tokenAllows(tx, by, domain.ReadCase, file.Case) {
+		if caseload.Reach(tx, x.cfg.Authorizer, by, file.Case) != domain.ReadCase || !x.tokenAllows(tx, by, domain.ReadCase, file.Case) {
 			continue
 		}
-		if m := file.For(tx, x.gate(), by); m.Stands() {
+		if m := file.For(tx, x.authorizer(), by); m.Stands() {
 			marks[file.Case.ID] = m.Kinds()
 		}
 	}

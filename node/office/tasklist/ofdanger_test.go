@@ -13,10 +13,10 @@ import (
 )
 
 // toldOfDanger gives the handoff h1 news of a mark.
-func (b *balai) toldOfDanger(unheard bool, groups ...domain.Secrecy) {
-	groups = append([]domain.Secrecy{}, groups...)
+func (b *balai) toldOfDanger(unheard bool, groups ...domain.ConfidentialityGroup) {
+	groups = append([]domain.ConfidentialityGroup{}, groups...)
 	b.put(table.Correspondence, "h1", "h1", referral.Told{
-		Summary:       &referral.Summary{Initials: "S. A.", Secrecy: &groups},
+		Summary:       &referral.Summary{Initials: "S. A.", Confidentiality: &groups},
 		Danger:        &referral.DangerNews{Signs: []danger.Sign{{Kind: danger.SuicidePlan}}, At: now},
 		DangerUnheard: unheard,
 	})

@@ -43,28 +43,28 @@ func (r *reader) ofExpiries(at row) (*entry, error) {
 	t := &entry{at: at}
 	for _, e := range list {
 		if !e.Planned {
-			t.waits = append(t.waits, r.ofRenewal(source, e)...)
+			t.tasks = append(t.tasks, r.ofRenewal(source, e)...)
 		}
 		if e.Kind == expiry.Grant {
-			t.waits = append(t.waits, ofEndedGrant(e))
+			t.tasks = append(t.tasks, ofEndedGrant(e))
 		}
 	}
 	return t, err
 }
 
 // ofRenewal reminds whoever can renew e. What supervisors renew also goes to the head in its last week.
-func (r *reader) ofRenewal(source renewal.Source, e expiry.Expiry) (list []Wait) {
-	task := Errand{Kind: string(e.Kind), Words: e.Name, Path: e.Path, Due: e.Ends.Add(-time.Nanosecond).Truncate(time.Minute)}
+func (r *reader) ofRenewal(source renewal.Source, e expiry.Expiry) (list []AssignedTask) {
+	task := TaskItem{Kind: string(e.Kind), Words: e.Name, Path: e.Path, Due: e.Ends.Add(-time.Nanosecond).Truncate(time.Minute)}
 	if e.Detail != "" && e.Kind != expiry.Agreement { // whose words are released
 		task.Words += ", " + e.Detail
 	}
 	switch source.Role {
 	case "":
-		list = []Wait{{Errand: task, For: For{Users: []domain.UserID{e.Holder}}}}
+		list = []AssignedTask{{TaskItem: task, For: Assignees{Users: []domain.UserID{e.Holder}}}}
 	case domain.Supervisor:
 		list = r.staff.escalate(task, source.Right, source.Role, chiefs, task.Due.Add(-week))
 	default:
-		list = []Wait{{Errand: task, For: For{Roles: []domain.Role{source.Role}, May: source.Right}}}
+		list = []AssignedTask{{TaskItem: task, For: Assignees{Roles: []domain.Role{source.Role}, May: source.Right}}}
 	}
 	for i, w := range list {
 		list[i].From = cmp.Or(w.From, e.RemindFrom(r.cfg.Zone))
@@ -80,22 +80,22 @@ func (r *reader) addCaseExpiries(t *entry, c domain.Case) error {
 	}
 	list, err := expiry.OfCase(r.tx, c.ID, r.cfg.Zone)
 	for _, e := range list {
-		task := Errand{Kind: string(e.Kind), Case: c.ID, Number: c.Number, Words: string(e.LastDay), Path: e.Path}
-		if e.Planned || slices.ContainsFunc(t.waits, func(w Wait) bool { return w.Kind == task.Kind && w.Words == task.Words }) {
+		task := TaskItem{Kind: string(e.Kind), Case: c.ID, Number: c.Number, Words: string(e.LastDay), Path: e.Path}
+		if e.Planned || slices.ContainsFunc(t.tasks, func(w AssignedTask) bool { return w.Kind == task.Kind && w.Words == task.Words }) {
 			continue
 		}
-		lead := For{Users: []domain.UserID{c.Lead}, May: domain.ReadCase}
-		t.waits = append(t.waits, Wait{Errand: task, For: lead, From: e.RemindFrom(r.cfg.Zone), Until: e.ListedUntil()})
+		lead := Assignees{Users: []domain.UserID{c.Lead}, May: domain.ReadCase}
+		t.tasks = append(t.tasks, AssignedTask{TaskItem: task, For: lead, From: e.RemindFrom(r.cfg.Zone), Until: e.ListedUntil()})
 	}
 	return err
 }
 
-func ofEndedGrant(e expiry.Expiry) Wait {
-	return Wait{
-		Errand: Errand{Kind: GrantEnded, Words: e.Detail, Path: "/akun", Since: e.Ends},
-		For:    For{Users: []domain.UserID{e.Holder}},
-		From:   e.Ends,
-		Until:  e.Ends.AddDate(0, 0, expiry.NoticeDays),
+func ofEndedGrant(e expiry.Expiry) AssignedTask {
+	return AssignedTask{
+		TaskItem: TaskItem{Kind: GrantEnded, Words: e.Detail, Path: "/akun", Since: e.Ends},
+		For:      Assignees{Users: []domain.UserID{e.Holder}},
+		From:     e.Ends,
+		Until:    e.Ends.AddDate(0, 0, expiry.NoticeDays),
 	}
 }
 
@@ -123,9 +123,9 @@ func foldGrants(list []candidate) []candidate {
 // Expiries returns all that ends on a date and that by can renew, the earliest first. It names no client.
 func (x *Index) Expiries(ctx context.Context, by domain.Actor) ([]expiry.Expiry, error) {
 	all, guard := []expiry.Expiry{}, x.cfg.ForReading()
-	err := guard.Ask(ctx, by, domain.ReadStatus, "", func(tx domain.Tx) error {
+	err := guard.Authorize(ctx, by, domain.ReadStatus, "", func(tx domain.Tx) error {
 		for _, source := range renewal.Sources {
-			err := guard.Gate.Check(tx, by, cmp.Or(source.Right, domain.ReadStatus), nil)
+			err := guard.Authorizer.Check(tx, by, cmp.Or(source.Right, domain.ReadStatus), nil)
 			if errors.Is(err, domain.Forbidden) {
 				continue
 			}
@@ -146,5 +146,5 @@ func (x *Index) Expiries(ctx context.Context, by domain.Actor) ([]expiry.Expiry,
 	slices.SortStableFunc(all, func(a, b expiry.Expiry) int {
 		return cmp.Or(cmp.Compare(a.LastDay, b.LastDay), cmp.Compare(a.Name, b.Name))
 	})
-	return stored.UnlessFailed(all, err)
+	return stored.ZeroOnError(all, err)
 }

@@ -18,17 +18,17 @@ const (
 const fieldEntryPath = "/lapangan/isian/"
 
 // ofFieldCard asks the lead of the case, or else the writer. Supervisors are asked too: at once for danger, else after a week.
-func (r *reader) ofFieldCard(t *entry, card fieldwork.Card) ([]Wait, error) {
+func (r *reader) ofFieldCard(t *entry, card fieldwork.Card) ([]AssignedTask, error) {
 	c, err := r.about(t, card.Case)
 	if err != nil || card.Reason == fieldwork.PersonWaits && !card.Danger {
 		return nil, err
 	}
-	e := Errand{Kind: FieldEntryWaits, Words: r.staff[card.Writer].NameAt(card.At), Path: fieldEntryPath + card.ID, Since: card.Received}
+	e := TaskItem{Kind: FieldEntryWaits, Words: r.staff[card.Writer].NameAt(card.At), Path: fieldEntryPath + card.ID, Since: card.Received}
 	escalates := card.Received.AddDate(0, 0, caseload.UnfiledDays)
 	if card.Danger {
 		e.Kind, e.Urgency, e.Due = FieldDangerWaits, domain.Within24h, card.Received.Add(atOnce)
 	}
-	first := For{Users: r.staff.active(card.Writer), May: domain.Find, Still: true}
+	first := Assignees{Users: r.staff.active(card.Writer), May: domain.Find, Still: true}
 	if c != nil {
 		e.Case, e.Number = c.ID, c.Number
 		first.Users, first.May = r.staff.active(c.Lead), domain.WriteCase
@@ -39,9 +39,9 @@ func (r *reader) ofFieldCard(t *entry, card fieldwork.Card) ([]Wait, error) {
 		all.Roles = chiefs // see protectFieldTasks
 	}
 	if card.Danger || len(first.Users) == 0 {
-		return []Wait{{Errand: e, For: all}}, nil
+		return []AssignedTask{{TaskItem: e, For: all}}, nil
 	}
-	return []Wait{{Errand: e, For: first, Until: escalates}, {Errand: e, For: all, From: escalates}}, nil
+	return []AssignedTask{{TaskItem: e, For: first, Until: escalates}, {TaskItem: e, For: all, From: escalates}}, nil
 }
 
 func (f candidate) isFieldTask() bool { return f.Kind == FieldEntryWaits || f.Kind == FieldDangerWaits }
@@ -52,7 +52,7 @@ func (x *Index) protectFieldTasks(tx domain.Tx, by domain.Actor, list []candidat
 	if !slices.ContainsFunc(list, candidate.isFieldTask) {
 		return list, nil
 	}
-	queue, err := fieldwork.ReadQueue(tx, x.cfg.Gate, x.cfg.Match)
+	queue, err := fieldwork.ReadQueue(tx, x.cfg.Authorizer, x.cfg.Match)
 	if err != nil {
 		return nil, err
 	}
@@ -73,8 +73,8 @@ func (x *Index) protectFieldTasks(tx domain.Tx, by domain.Actor, list []candidat
 			return nil, err
 		case opens && isAsked:
 			out = append(out, f)
-		case !opens && !hasCase && x.cfg.Gate.Check(tx, by, domain.GrantSecrecy, nil) == nil:
-			f.Errand = Errand{Kind: f.Kind, Since: f.Since, Due: f.Due, Urgency: f.Urgency, Secret: true, Path: "/izin"}
+		case !opens && !hasCase && x.cfg.Authorizer.Check(tx, by, domain.GrantSecrecy, nil) == nil:
+			f.TaskItem = TaskItem{Kind: f.Kind, Since: f.Since, Due: f.Due, Urgency: f.Urgency, Secret: true, Path: "/izin"}
 			out = append(out, f)
 		}
 	}

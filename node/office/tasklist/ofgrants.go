@@ -21,7 +21,7 @@ const (
 )
 
 // groupsAt returns the groups that some grants give to a user.
-func groupsAt(grants []access.Grant, user domain.UserID, at time.Time) (groups []domain.Secrecy) {
+func groupsAt(grants []access.Grant, user domain.UserID, at time.Time) (groups []domain.ConfidentialityGroup) {
 	for _, g := range grants {
 		if g.User == user && g.Holds(at) {
 			groups = append(groups, g.Group)
@@ -55,16 +55,16 @@ func (r *reader) addHiddenFromStaff(t *entry, c domain.Case) error {
 	}
 	for _, end := range slices.SortedFunc(maps.Keys(names), time.Time.Compare) {
 		slices.Sort(names[end])
-		e := Errand{Kind: HiddenFromStaff, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/orang#tim", Since: end}
+		e := TaskItem{Kind: HiddenFromStaff, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/orang#tim", Since: end}
 		e.Words = strings.Join(slices.Compact(names[end]), ", ")
 		who := r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead)
-		t.waits = append(t.waits, Wait{Errand: e, For: who, From: end, Until: end.AddDate(0, 0, expiry.NoticeDays)})
+		t.tasks = append(t.tasks, AssignedTask{TaskItem: e, For: who, From: end, Until: end.AddDate(0, 0, expiry.NoticeDays)})
 	}
 	return nil
 }
 
 // accessEnds returns when the grants of a team member run out, as far as that hides the case or its medicines from them.
-func accessEnds(m access.TeamMember, grants []access.Grant, c domain.Case, ofMedicines []domain.Secrecy) (ends []time.Time) {
+func accessEnds(m access.TeamMember, grants []access.Grant, c domain.Case, ofMedicines []domain.ConfidentialityGroup) (ends []time.Time) {
 	if m.User == c.Lead {
 		return nil
 	}
@@ -83,7 +83,7 @@ func accessEnds(m access.TeamMember, grants []access.Grant, c domain.Case, ofMed
 }
 
 // medicineGroups returns the groups whose grants a carer needs to see all current medicines.
-func (r *rounds) medicineGroups(now time.Time) (groups []domain.Secrecy) {
+func (r *rounds) medicineGroups(now time.Time) (groups []domain.ConfidentialityGroup) {
 	if r == nil {
 		return nil
 	}
@@ -98,12 +98,12 @@ func (r *rounds) medicineGroups(now time.Time) (groups []domain.Secrecy) {
 // A confidentialLine is a medicine that a carer sees only with the grant of a group.
 type confidentialLine struct {
 	*medchart.Line
-	group domain.Secrecy
+	group domain.ConfidentialityGroup
 }
 
 func confidentialLines(chart *medchart.Chart) (list []confidentialLine) {
-	for _, group := range domain.Secrecies {
-		isGroup := func(g domain.Secrecy) bool { return g == group }
+	for _, group := range domain.ConfidentialityGroups {
+		isGroup := func(g domain.ConfidentialityGroup) bool { return g == group }
 		if !slices.ContainsFunc(chart.Lines(), func(line *medchart.Line) bool { return line.Tells(isGroup) }) {
 			continue
 		}
@@ -139,34 +139,34 @@ func (s Staff) expectsGiver(r *rounds) bool {
 
 // ofNoGiver returns the head's task if no nurse or carer may give all doses. It leads to the page that fixes the cause.
 // The head may lack the grant, so it is the same for all such residents of a house.
-func (r *rounds) ofNoGiver(now time.Time) (_ Wait, found bool) {
+func (r *rounds) ofNoGiver(now time.Time) (_ AssignedTask, found bool) {
 	if r == nil || !r.expectsGiver {
-		return Wait{}, false
+		return AssignedTask{}, false
 	}
 	if r.hasNurse(now) || !r.hasOrders(now) {
-		return Wait{}, false
+		return AssignedTask{}, false
 	}
 	house := cmp.Or(r.house, r.home)
-	e := Errand{Kind: NoDoseGiver, Words: house.Name, Path: "/penugasan/" + string(house.ID), Urgency: domain.Within24h}
-	needed := domain.Case{Secrecy: slices.Concat(r.groups, r.medicineGroups(now))}
+	e := TaskItem{Kind: NoDoseGiver, Words: house.Name, Path: "/penugasan/" + string(house.ID), Urgency: domain.Within24h}
+	needed := domain.Case{Confidentiality: slices.Concat(r.groups, r.medicineGroups(now))}
 	for _, user := range slices.Concat(r.nurses, r.carers) {
 		if !r.isNurse(user, now) && !r.isGivingCarer(user, now) {
 			continue
 		}
 		if user == r.lead || needed.OpensTo(groupsAt(r.grants, user, now)) {
-			return Wait{}, false
+			return AssignedTask{}, false
 		}
 		e.Path = "/izin"
 	}
-	return Wait{Errand: e, For: For{Roles: []domain.Role{domain.Head}, May: domain.Oversee}}, true
+	return AssignedTask{TaskItem: e, For: Assignees{Roles: []domain.Role{domain.Head}, May: domain.Oversee}}, true
 }
 
-// ofHousesWithoutGiver returns one task for each house and cause. The caller holds mu.
-func (x *Index) ofHousesWithoutGiver(now time.Time) (list []candidate) {
+// ofDormitoriesWithoutGiver returns one task for each house and cause. The caller holds mu.
+func (x *Index) ofDormitoriesWithoutGiver(now time.Time) (list []candidate) {
 	for k := range x.whom.of(addressee{role: domain.Head}) {
 		w, found := k.more().rounds.ofNoGiver(now)
 		if found && !slices.ContainsFunc(list, func(f candidate) bool { return f.Words == w.Words && f.Path == w.Path }) {
-			list = append(list, candidate{Wait: w})
+			list = append(list, candidate{AssignedTask: w})
 		}
 	}
 	return list

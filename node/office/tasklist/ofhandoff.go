@@ -9,7 +9,7 @@ import (
 	"serasi/node/domain/referral"
 )
 
-// The kinds of errands that notes on a handoff cause.
+// The kinds of tasks that notes on a handoff cause.
 const (
 	JourneyOut  = "journey out" // somebody is planned to set out from here
 	JourneyIn   = "journey in"  // or from another balai, to come here
@@ -17,7 +17,7 @@ const (
 	ToReconcile = "reconcile"   // paper and program disagree
 )
 
-// The kinds of errands after an offer was accepted that asks for a bed.
+// The kinds of tasks after an offer was accepted that asks for a bed.
 const (
 	ToArrange = "journey"   // the sender has yet to plan the journey
 	BedAhead  = "bed ahead" // the receiver gets a bed ready
@@ -64,35 +64,35 @@ func ordinaryKind(h referral.Handoff, j journey.Journey) string {
 }
 
 // ofHandoff returns the paperwork that waits for this balai in a handoff. Here is the case, if there is one here.
-func ofHandoff(h referral.Handoff, here *domain.Case, staff Staff) (list []Wait) {
-	e, j := errandOfHandoff(h, here), journey.Of(h)
-	who := For{Roles: workers, May: domain.PrepareAnswer}
+func ofHandoff(h referral.Handoff, here *domain.Case, staff Staff) (list []AssignedTask) {
+	e, j := taskOfHandoff(h, here), journey.Of(h)
+	who := Assignees{Roles: workers, May: domain.PrepareAnswer}
 	if here != nil {
-		who = For{Roles: chiefs, May: domain.ReadCase}
+		who = Assignees{Roles: chiefs, May: domain.ReadCase}
 		if staff.Works(here.Lead) {
 			who.Users = append(who.Users, here.Lead)
 		}
 	}
 	who.Users = append(who.Users, staff.active(h.Staff)...)
 	for _, step := range j.OurSteps() {
-		if task, isForHeads := errandForHeads(h, step.State, e); isForHeads {
-			list = append(list, Wait{Errand: task, For: For{Roles: []domain.Role{domain.Head}, May: who.May}})
+		if task, isForHeads := taskForHeads(h, step.State, e); isForHeads {
+			list = append(list, AssignedTask{TaskItem: task, For: Assignees{Roles: []domain.Role{domain.Head}, May: who.May}})
 		}
 	}
 	if e.Urgency == domain.Within24h && j.Has(journey.Undelivered) {
 		call := e
 		call.Kind, call.Due = ToTelephone, h.Created.Add(telephoneAfter)
-		list = append(list, Wait{Errand: call, For: who, From: call.Due})
+		list = append(list, AssignedTask{TaskItem: call, For: who, From: call.Due})
 	}
 	if e.Kind = ordinaryKind(h, j); e.Kind != "" {
-		list = append(list, Wait{Errand: withDeadlineAndForm(e, h, j), For: who})
+		list = append(list, AssignedTask{TaskItem: withDeadlineAndForm(e, h, j), For: who})
 	}
 	return list
 }
 
-// errandOfHandoff is what all tasks of a handoff have in common.
-func errandOfHandoff(h referral.Handoff, here *domain.Case) Errand {
-	e := Errand{Handoff: h.ID, Balai: h.From, Due: h.Deadline, Since: h.Created}
+// taskOfHandoff is what all tasks of a handoff have in common.
+func taskOfHandoff(h referral.Handoff, here *domain.Case) TaskItem {
+	e := TaskItem{Handoff: h.ID, Balai: h.From, Due: h.Deadline, Since: h.Created}
 	if h.Box == referral.Out {
 		e.Balai = h.To
 	}
@@ -109,8 +109,8 @@ func errandOfHandoff(h referral.Handoff, here *domain.Case) Errand {
 	return e
 }
 
-// errandForHeads returns the task for a step that only a head can take, and reports whether state is such a step.
-func errandForHeads(h referral.Handoff, state journey.State, e Errand) (_ Errand, isForHeads bool) {
+// taskForHeads returns the task for a step that only a head can take, and reports whether state is such a step.
+func taskForHeads(h referral.Handoff, state journey.State, e TaskItem) (_ TaskItem, isForHeads bool) {
 	switch state {
 	case journey.Reconcile:
 		e.Kind, e.Urgency, e.Since, e.Due = ToReconcile, "", h.Unreconciled, h.Unreconciled.Add(within)
@@ -131,7 +131,7 @@ func errandForHeads(h referral.Handoff, state journey.State, e Errand) (_ Errand
 }
 
 // withDeadlineAndForm completes the task for a step on the ordinary way. People's deadlines come before the ledger's.
-func withDeadlineAndForm(e Errand, h referral.Handoff, j journey.Journey) Errand {
+func withDeadlineAndForm(e TaskItem, h referral.Handoff, j journey.Journey) TaskItem {
 	dueBy := func(due time.Time) {
 		if e.Due.IsZero() || due.Before(e.Due) {
 			e.Due = due
@@ -166,8 +166,8 @@ func handoverPath(id domain.HandoffID) string { return "/rujukan/" + string(id) 
 
 // ofPrepared returns for whom an offer, a letter to a partner or an answer waits before
 // it leaves the balai.
-func ofPrepared(p referral.Prepared, c *domain.Case, staff Staff) []Wait {
-	e := Errand{Balai: p.To, Since: p.Changed, Path: "/rujukan/disiapkan/" + p.ID}
+func ofPrepared(p referral.Draft, c *domain.Case, staff Staff) []AssignedTask {
+	e := TaskItem{Balai: p.To, Since: p.Changed, Path: "/rujukan/disiapkan/" + p.ID}
 	if p.Partner != "" {
 		e.Balai, e.Words = "", p.Partner
 	}
@@ -181,7 +181,7 @@ func ofPrepared(p referral.Prepared, c *domain.Case, staff Staff) []Wait {
 	switch p.State {
 	case referral.PreparedWaiting:
 		e.Kind, e.Act, e.Due = ToSign, p.What.Act, p.Changed.Add(within)
-		who = For{Roles: []domain.Role{domain.Head}, May: who.May}
+		who = Assignees{Roles: []domain.Role{domain.Head}, May: who.May}
 	case referral.PreparedReturned:
 		e.Kind = SentBack
 	case referral.PreparedDraft:
@@ -192,5 +192,5 @@ func ofPrepared(p referral.Prepared, c *domain.Case, staff Staff) []Wait {
 	default:
 		return nil
 	}
-	return []Wait{{Errand: e, For: who, Prepares: p.What.Handoff}}
+	return []AssignedTask{{TaskItem: e, For: who, Prepares: p.What.Handoff}}
 }

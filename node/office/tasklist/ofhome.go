@@ -10,7 +10,7 @@ import (
 	"serasi/node/platform/access"
 )
 
-// The kinds of errands about requests from the public.
+// The kinds of tasks about requests from the public.
 const (
 	RequestWaits     = "home request"
 	RequestWithdrawn = "home withdrawn"
@@ -20,7 +20,7 @@ const (
 	ManyRequests     = "home many"      // Words holds their number
 )
 
-func (r *reader) ofPublicRequest(t *entry, q publicrequest.Card) ([]Wait, error) {
+func (r *reader) ofPublicRequest(t *entry, q publicrequest.Card) ([]AssignedTask, error) {
 	if !q.Answered.IsZero() {
 		return nil, nil
 	}
@@ -32,14 +32,14 @@ func (r *reader) ofPublicRequest(t *entry, q publicrequest.Card) ([]Wait, error)
 	list := ofPublicRequest(q, c, r.staff)
 	for i := range list {
 		list[i].Due = time.Time{}
-		list[i].Errand = list[i].doubting(q.Doubted, r.cfg.Zone)
+		list[i].TaskItem = list[i].doubting(q.Doubted, r.cfg.Zone)
 	}
 	return list, err
 }
 
-// OfRequest is the errand of a request without an answer.
-func OfRequest(q publicrequest.Card) Errand {
-	e := Errand{Kind: RequestWaits, Words: q.ID.Number(), Path: "/permintaan/" + string(q.ID), Since: q.At, Due: q.Due}
+// OfRequest is the task of a request without an answer.
+func OfRequest(q publicrequest.Card) TaskItem {
+	e := TaskItem{Kind: RequestWaits, Words: q.ID.Number(), Path: "/permintaan/" + string(q.ID), Since: q.At, Due: q.Due}
 	switch {
 	case q.Complaint:
 		e.Kind = RequestComplains
@@ -55,7 +55,7 @@ func OfRequest(q publicrequest.Card) Errand {
 
 // ofPublicRequest lets a request wait for the front desk, and once it is due for the head too. It is
 // never urgent, because a stranger could then make telephones ring at night.
-func ofPublicRequest(q publicrequest.Card, c *domain.Case, staff Staff) (list []Wait) {
+func ofPublicRequest(q publicrequest.Card, c *domain.Case, staff Staff) (list []AssignedTask) {
 	e := OfRequest(q)
 	switch {
 	case q.Complaint:
@@ -63,9 +63,9 @@ func ofPublicRequest(q publicrequest.Card, c *domain.Case, staff Staff) (list []
 	case c != nil:
 		e.Case = c.ID
 		lead := staff.firstActiveOrChiefs(domain.ReadCase, c.Lead)
-		list = []Wait{
-			{Errand: e, For: lead, Until: q.Due},
-			{Errand: e, For: For{Users: lead.Users, Roles: chiefs, May: domain.ReadCase}, From: q.Due},
+		list = []AssignedTask{
+			{TaskItem: e, For: lead, Until: q.Due},
+			{TaskItem: e, For: Assignees{Users: lead.Users, Roles: chiefs, May: domain.ReadCase}, From: q.Due},
 		}
 	default:
 		all := append([]domain.Role{domain.FrontDesk}, chiefs...)
@@ -79,11 +79,11 @@ func ofPublicRequest(q publicrequest.Card, c *domain.Case, staff Staff) (list []
 const requestsShownSingly = 3
 
 // foldRequests replaces many requests by one line with the earliest deadline. Those that belong to a
-// case stay, because the gate has yet to see them.
+// case stay, because the authorizer has yet to see them.
 func foldRequests(list []candidate) []candidate {
 	kinds := []string{RequestWaits, RequestWithdrawn, RequestComplains}
 	folds := func(f candidate) bool { return f.on.id == "" && slices.Contains(kinds, f.Kind) }
-	n, many := 0, Errand{Kind: ManyRequests, Path: "/kotak"}
+	n, many := 0, TaskItem{Kind: ManyRequests, Path: "/kotak"}
 	for _, f := range list {
 		if folds(f) {
 			many.Doubt = many.Doubt || f.Doubt
@@ -96,5 +96,6 @@ func foldRequests(list []candidate) []candidate {
 		return list
 	}
 	many.Words = strconv.Itoa(n)
-	return append(slices.DeleteFunc(list, folds), candidate{Wait: Wait{Errand: many, For: For{May: access.AnswerRequests}}})
+	return append(slices.DeleteFunc(list, folds),
+		candidate{AssignedTask: AssignedTask{TaskItem: many, For: Assignees{May: access.AnswerRequests}}})
 }

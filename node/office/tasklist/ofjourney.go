@@ -36,12 +36,12 @@ type traveller struct {
 	notedHandoff
 	journey journey.Journey
 	here    *domain.Case // nil if the file has not come
-	heads   For
-	leads   For // the lead, the supervisors and the heads
+	heads   Assignees
+	leads   Assignees // the lead, the supervisors and the heads
 }
 
 // ofJourney returns the tasks that keep somebody from being forgotten between two balai.
-func (r *reader) ofJourney(t *entry, h notedHandoff) ([]Wait, error) {
+func (r *reader) ofJourney(t *entry, h notedHandoff) ([]AssignedTask, error) {
 	place := journey.PlaceOf(h.Stored)
 	isBetweenBalai := place.HasLeftSender() || h.CareContinues()
 	hasLaterWord := place == journey.HandedOver || h.AfterLapse == referral.LapseReplaced
@@ -52,7 +52,7 @@ func (r *reader) ofJourney(t *entry, h notedHandoff) ([]Wait, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := traveller{notedHandoff: h, here: c, leads: For{Roles: chiefs, May: domain.PrepareAnswer}}
+	p := traveller{notedHandoff: h, here: c, leads: Assignees{Roles: chiefs, May: domain.PrepareAnswer}}
 	shown := h.Shown()
 	switch {
 	case c != nil:
@@ -62,12 +62,12 @@ func (r *reader) ofJourney(t *entry, h notedHandoff) ([]Wait, error) {
 	case h.Case != "": // erased
 		return nil, nil
 	default:
-		err = r.applyHandoffSecrecy(t, h.ID)
+		err = r.applyHandoffConfidentiality(t, h.ID)
 	}
 	if err != nil {
 		return nil, err
 	}
-	p.journey, p.heads = journey.Of(shown), For{Roles: []domain.Role{domain.Head}, May: p.leads.May}
+	p.journey, p.heads = journey.Of(shown), Assignees{Roles: []domain.Role{domain.Head}, May: p.leads.May}
 	list, err := r.ofTravellersSteps(p)
 	hasDied := shown.Died || c != nil && c.Died != ""
 	if err != nil || hasDied {
@@ -78,7 +78,7 @@ func (r *reader) ofJourney(t *entry, h notedHandoff) ([]Wait, error) {
 }
 
 // ofTravellersSteps returns a task for each step that is about where the person is, or follows the end. ofHandoff has the others.
-func (r *reader) ofTravellersSteps(p traveller) (list []Wait, _ error) {
+func (r *reader) ofTravellersSteps(p traveller) (list []AssignedTask, _ error) {
 	for _, step := range p.journey.OurSteps() {
 		switch step.State {
 		case journey.Locate:
@@ -106,19 +106,19 @@ func (r *reader) ofTravellersSteps(p traveller) (list []Wait, _ error) {
 }
 
 // task is due as soon as it appears.
-func (p traveller) task(kind string, who For, since time.Time) Wait {
-	e := Errand{Kind: kind, Handoff: p.ID, Balai: p.From, Since: since, Due: since, Urgency: domain.Within24h}
+func (p traveller) task(kind string, who Assignees, since time.Time) AssignedTask {
+	e := TaskItem{Kind: kind, Handoff: p.ID, Balai: p.From, Since: since, Due: since, Urgency: domain.Within24h}
 	if p.Box == referral.Out {
 		e.Balai = p.To
 	}
-	return Wait{Errand: e, For: who}
+	return AssignedTask{TaskItem: e, For: who}
 }
 
-func (p traveller) ofDelay() []Wait {
+func (p traveller) ofDelay() []AssignedTask {
 	if journey.HasEnded(p.Handoff) {
 		return nil
 	}
-	var w Wait
+	var w AssignedTask
 	switch p.journey.Place {
 	case journey.OnTheWay:
 		w = p.task(ArrivalLate, p.leads, p.journey.Since.Add(journeyTakes))
@@ -129,22 +129,22 @@ func (p traveller) ofDelay() []Wait {
 		return nil
 	}
 	w.From = w.Since
-	return []Wait{w}
+	return []AssignedTask{w}
 }
 
 // ofUnheardArrival has the destination phone a sender that may still have the person on its round and its roll call.
-func (p traveller) ofUnheardArrival() []Wait {
+func (p traveller) ofUnheardArrival() []AssignedTask {
 	isHere := p.Box == referral.In && p.here != nil && p.here.AwaitsHandover()
 	isUnheard := !p.Sender.Last && p.Sender.Outage.Cause != ""
 	needsCall := isHere && isUnheard && p.Departed.IsZero()
 	if !needsCall {
 		return nil
 	}
-	return []Wait{p.task(NoteUnheard, p.leads, p.Arrived)}
+	return []AssignedTask{p.task(NoteUnheard, p.leads, p.Arrived)}
 }
 
 // ofDeathInCare asks to end the stay of somebody who has died at the destination of an ended transfer.
-func (p traveller) ofDeathInCare(zone *time.Location) []Wait {
+func (p traveller) ofDeathInCare(zone *time.Location) []AssignedTask {
 	if !p.CareContinues() || p.here == nil {
 		return nil
 	}
@@ -154,11 +154,11 @@ func (p traveller) ofDeathInCare(zone *time.Location) []Wait {
 	}
 	w := p.task(ToTellOfDeath, p.heads, since)
 	w.Form, w.Urgency, w.Due = w.Page()+formsBelow[ToConfirmReturn], "", time.Time{}
-	return []Wait{w}
+	return []AssignedTask{w}
 }
 
 // ofCareAfterEnd returns the calls to make while somebody lives at the destination of a transfer that has ended.
-func (p traveller) ofCareAfterEnd() []Wait {
+func (p traveller) ofCareAfterEnd() []AssignedTask {
 	if !journey.HasEnded(p.Handoff) || p.journey.Place != journey.Arrived {
 		return nil
 	}
@@ -168,7 +168,7 @@ func (p traveller) ofCareAfterEnd() []Wait {
 		if !isServed || !lacksChart {
 			return nil
 		}
-		return []Wait{p.task(ChartClosedThere, p.leads, p.Ended)}
+		return []AssignedTask{p.task(ChartClosedThere, p.leads, p.Ended)}
 	}
 	w := p.task(LapsedHere, p.heads, p.Ended)
 	if p.Stage == "cancelled" {
@@ -176,16 +176,16 @@ func (p traveller) ofCareAfterEnd() []Wait {
 	}
 	switch {
 	case p.CareContinues():
-		return []Wait{w}
+		return []AssignedTask{w}
 	case p.here == nil && p.followsMoves(): // without a case, nothing records what became of the person
 		w.Until = p.Ended.Add(week)
-		return []Wait{w}
+		return []AssignedTask{w}
 	}
 	return nil
 }
 
 // ofUnknownPlace asks the lead and the nurses, because the person gets no dose until somebody says where they are.
-func (r *reader) ofUnknownPlace(p traveller) ([]Wait, error) {
+func (r *reader) ofUnknownPlace(p traveller) ([]AssignedTask, error) {
 	if p.here == nil || !p.here.InCare() {
 		return nil, nil
 	}
@@ -196,16 +196,16 @@ func (r *reader) ofUnknownPlace(p traveller) ([]Wait, error) {
 	since := slices.MaxFunc([]time.Time{p.Ended, p.Left}, time.Time.Compare)
 	forLead := p.task(ToLocate, r.staff.firstActiveOrChiefs(domain.ReadCase, p.here.Lead), since)
 	forNurses := forLead
-	forNurses.For = For{Users: nurses, May: access.Assist, Not: p.here.Lead}
+	forNurses.For = Assignees{Users: nurses, May: access.Assist, Not: p.here.Lead}
 	forNurses.Case, forNurses.Handoff, forNurses.Path = p.Case, "", "/dampingan/"+string(p.Case)+"/obat"
 	if len(nurses) == 0 {
-		return []Wait{forLead}, nil
+		return []AssignedTask{forLead}, nil
 	}
-	return []Wait{forLead, forNurses}, nil
+	return []AssignedTask{forLead, forNurses}, nil
 }
 
 // ofEarlierLapse keeps the task that a release before 1.0 gave for a week after a lapse on the road. Its person is not away.
-func (r *reader) ofEarlierLapse(p traveller) ([]Wait, error) {
+func (r *reader) ofEarlierLapse(p traveller) ([]AssignedTask, error) {
 	isEarlierLapse := p.Box == referral.Out && p.Stage == "lapsed" && !p.Moves.OutlastsEnd
 	isAnswered := p.BackAtSender || !p.Aside.IsZero() || p.here != nil && p.here.Unsettled == p.ID
 	if !isEarlierLapse || isAnswered || !p.journey.Place.IsOnTheRoad() {
@@ -220,18 +220,18 @@ func (r *reader) ofEarlierLapse(p traveller) ([]Wait, error) {
 
 // ofOverruledReturn tells the sender for a week that the destination has taken over somebody whom staff here recorded as back.
 // The nurses are not told who it is, because they may no longer open the case.
-func (r *reader) ofOverruledReturn(t *entry, h notedHandoff) ([]Wait, error) {
+func (r *reader) ofOverruledReturn(t *entry, h notedHandoff) ([]AssignedTask, error) {
 	c, err := r.about(t, h.Case)
 	if c == nil {
 		return nil, err
 	}
-	leadAndChiefs := For{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.FollowUp}
+	leadAndChiefs := Assignees{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.FollowUp}
 	forLead := traveller{notedHandoff: h}.task(ReturnOverruled, leadAndChiefs, h.Ended)
 	forLead.Number, forLead.Until = c.Number, h.Ended.Add(week)
 	forNurses := forLead
-	forNurses.Path, forNurses.For = "/", For{Users: r.staff.active(h.Nurses...), May: access.Assist, Not: c.Lead, Still: true}
+	forNurses.Path, forNurses.For = "/", Assignees{Users: r.staff.active(h.Nurses...), May: access.Assist, Not: c.Lead, Still: true}
 	if len(forNurses.For.Users) == 0 {
-		return []Wait{forLead}, nil
+		return []AssignedTask{forLead}, nil
 	}
-	return []Wait{forLead, forNurses}, nil
+	return []AssignedTask{forLead, forNurses}, nil
 }

@@ -15,7 +15,7 @@ import (
 const NewLetterhead = "letterhead"
 
 // ofLetterhead asks until the newest letterhead has the new name, or began after the renaming and lacks the old one.
-func (r *reader) ofLetterhead(p directory.Profile) ([]Wait, error) {
+func (r *reader) ofLetterhead(p directory.Profile) ([]AssignedTask, error) {
 	old := directory.OldName{Name: p.ListedName()} // the first profile notes no earlier name
 	if len(p.Earlier) > 0 {
 		old = p.Earlier[0]
@@ -41,8 +41,8 @@ func (r *reader) ofLetterhead(p directory.Profile) ([]Wait, error) {
 	if mentions(text, p.Name) && !onlyWithinOld || !hasOld && !isOlder {
 		return nil, nil
 	}
-	e := Errand{Kind: NewLetterhead, Words: p.Name, Since: old.Until, Path: "/surat/pengaturan?kop=" + url.QueryEscape(p.Name)}
-	return []Wait{{Errand: e, For: For{Roles: chiefs, May: domain.SetUp}}}, nil
+	e := TaskItem{Kind: NewLetterhead, Words: p.Name, Since: old.Until, Path: "/surat/pengaturan?kop=" + url.QueryEscape(p.Name)}
+	return []AssignedTask{{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.SetUp}}}, nil
 }
 
 // mentions ignores letter case, spaces and punctuation.

@@ -18,18 +18,18 @@ import (
 
 // rounds are the medicines of a case. Their doses come back each day without a row being written, so
 // they are worked out when somebody asks. Only those who give them hear of them: to other readers
-// of the case an errand would tell of a medicine that they may not see.
+// of the case a task would tell of a medicine that they may not see.
 type rounds struct {
 	chart           *medchart.Chart
 	forCarers       *medchart.Chart // without the medicines that need a grant
 	unlistedAllergy bool
 	hasLeft         bool // for another balai, which checks the medicines now
 
-	about  Errand
+	about  TaskItem
 	lead   domain.UserID
-	groups []domain.Secrecy // of the case; a nurse may lack the grant
-	house  access.Workplace // if it has staff
-	home   access.Workplace // if it has none
+	groups []domain.ConfidentialityGroup // of the case; a nurse may lack the grant
+	house  access.Workplace              // if it has staff
+	home   access.Workplace              // if it has none
 	team   []access.TeamMember
 	nurses []domain.UserID
 	carers []domain.UserID // who give doses
@@ -48,8 +48,10 @@ func (r *reader) readRounds(c domain.Case, since time.Time) (*rounds, error) {
 	if err != nil {
 		return nil, err
 	}
-	out := &rounds{chart: file.Chart, about: Errand{Case: c.ID, Number: c.Number, Since: since}, lead: c.Lead, groups: c.Groups()}
-	out.unlistedAllergy = slices.ContainsFunc(file.Person.Allergies.Unlisted, func(m caseload.AllergyMention) bool { return m.Secrecy == "" })
+	out := &rounds{chart: file.Chart, about: TaskItem{Case: c.ID, Number: c.Number, Since: since}, lead: c.Lead, groups: c.Groups()}
+	out.unlistedAllergy = slices.ContainsFunc(file.Person.Allergies.Unlisted, func(m caseload.AllergyMention) bool {
+		return m.Confidentiality == ""
+	})
 	transfer, err := journey.TransferOf(r.tx, c)
 	if err != nil {
 		return nil, err
@@ -59,13 +61,13 @@ func (r *reader) readRounds(c domain.Case, since time.Time) (*rounds, error) {
 		return nil, err
 	}
 	if len(out.carers) > 0 {
-		out.forCarers = file.Without(func(g domain.Secrecy) bool { return !slices.Contains(out.groups, g) })
+		out.forCarers = file.Without(func(g domain.ConfidentialityGroup) bool { return !slices.Contains(out.groups, g) })
 	}
 	stays, err := stored.Rows[care.Record[care.Stay]](r.tx, table.Stays, c.ID)
 	if stay, isHoused := care.CurrentStay(stays, r.cfg.Balai); isHoused && err == nil && out.house.ID == "" {
-		var house care.House
-		house, err = stored.Row[care.House](r.tx, table.Houses, domain.NodeOwner, stay.Data.House)
-		out.home = access.Workplace{ID: house.ID, Name: house.Name}
+		var dormitory care.Dormitory
+		dormitory, err = stored.Row[care.Dormitory](r.tx, table.Houses, domain.NodeOwner, stay.Data.House)
+		out.home = access.Workplace{ID: dormitory.ID, Name: dormitory.Name}
 	}
 	out.expectsGiver = r.staff.expectsGiver(out)
 	return out, err
@@ -83,16 +85,16 @@ func (r *rounds) keepers() (all []domain.UserID) {
 	return all
 }
 
-// waitsFor returns what waits for a user at now.
-func (r *rounds) waitsFor(user domain.UserID, now time.Time) []Wait {
+// tasksFor returns what waits for a user at now.
+func (r *rounds) tasksFor(user domain.UserID, now time.Time) []AssignedTask {
 	if r == nil {
 		return nil
 	}
-	w := Wait{Errand: r.about, For: For{Users: []domain.UserID{user}, May: access.Assist}}
+	w := AssignedTask{TaskItem: r.about, For: Assignees{Users: []domain.UserID{user}, May: access.Assist}}
 	page := "/dampingan/" + string(w.Case)
 	switch {
 	case user == r.lead:
-		return r.waitsForLead(w, now)
+		return r.tasksForLead(w, now)
 	case r.isNurse(user, now):
 		return slices.Concat(r.ofHolds(w, page, now), r.ofTimes(w, page, now), ofDoses(w, page, r.chart.Reminder(now)))
 	case r.isGivingCarer(user, now):
@@ -101,8 +103,8 @@ func (r *rounds) waitsFor(user domain.UserID, now time.Time) []Wait {
 	return nil
 }
 
-// waitsForLead leaves the medicines to the nurses, unless a rare dose or one of a confidential case is late.
-func (r *rounds) waitsForLead(w Wait, now time.Time) (list []Wait) {
+// tasksForLead leaves the medicines to the nurses, unless a rare dose or one of a confidential case is late.
+func (r *rounds) tasksForLead(w AssignedTask, now time.Time) (list []AssignedTask) {
 	page, open := "/kasus/"+string(w.Case), r.chart.Reminder(now)
 	if !r.hasNurse(now) {
 		list = r.ofUnseen(now)
@@ -118,15 +120,15 @@ func (r *rounds) waitsForLead(w Wait, now time.Time) (list []Wait) {
 }
 
 // ofDoses is one task for all open doses of a person.
-func ofDoses(w Wait, page string, open medchart.Reminder) []Wait {
+func ofDoses(w AssignedTask, page string, open medchart.Reminder) []AssignedTask {
 	if open.Newest.IsZero() {
 		return nil
 	}
 	w.Kind, w.Path, w.At, w.Since, w.Due = ToGiveDose, page+"#obat", open.Newest, open.Oldest, open.Deadline
-	return []Wait{w}
+	return []AssignedTask{w}
 }
 
-func (r *rounds) ofHolds(w Wait, page string, now time.Time) []Wait {
+func (r *rounds) ofHolds(w AssignedTask, page string, now time.Time) []AssignedTask {
 	lines := r.chart.Lines()
 	w.Path = page + "/obat"
 	switch {
@@ -142,15 +144,15 @@ func (r *rounds) ofHolds(w Wait, page string, now time.Time) []Wait {
 	default:
 		return nil
 	}
-	return []Wait{w}
+	return []AssignedTask{w}
 }
 
 // ofTimes is one task for all medicines of a person whose times nobody has checked since the time zone was corrected.
-func (r *rounds) ofTimes(w Wait, page string, now time.Time) []Wait {
+func (r *rounds) ofTimes(w AssignedTask, page string, now time.Time) []AssignedTask {
 	for _, line := range r.chart.Lines() {
 		if since := line.AwaitsTimeCheck(now); !since.IsZero() && !r.hasLeft {
 			w.Kind, w.Path, w.Since, w.Due = ToCheckDoseTimes, page+"/obat", since, since.Add(within)
-			return []Wait{w}
+			return []AssignedTask{w}
 		}
 	}
 	return nil

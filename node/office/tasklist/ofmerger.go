@@ -11,11 +11,11 @@ const MergerToApprove = "merger"
 
 var mergersRow = row{table.Settings, domain.NodeOwner, merger.SettingsRow}
 
-func ofMergers(decode func(any) error) ([]Wait, error) {
+func ofMergers(decode func(any) error) ([]AssignedTask, error) {
 	awaits, err := merger.AwaitsApproval(decode)
 	if err != nil || !awaits {
 		return nil, err
 	}
-	head := For{Roles: []domain.Role{domain.Head}, May: domain.Offer}
-	return []Wait{{Errand: Errand{Kind: MergerToApprove, Path: "/penggabungan"}, For: head}}, nil
+	head := Assignees{Roles: []domain.Role{domain.Head}, May: domain.Offer}
+	return []AssignedTask{{TaskItem: TaskItem{Kind: MergerToApprove, Path: "/penggabungan"}, For: head}}, nil
 }

@@ -16,7 +16,7 @@ func TestAMergerIsTheHeadsTaskUntilItIsApproved(t *testing.T) {
 		n := access.Notice{ID: "1", To: user(role), Kind: access.NoticeMerger, At: now}
 		b.put(table.Notices, domain.NodeOwner, string(n.To)+" 1", n)
 	}
-	taskOf := func(role domain.Role) (found []tasklist.Errand) {
+	taskOf := func(role domain.Role) (found []tasklist.TaskItem) {
 		for _, e := range b.asks(role) {
 			if e.Kind == tasklist.MergerToApprove || e.Kind == tasklist.ToKnow+access.NoticeMerger {
 				found = append(found, e)

@@ -11,7 +11,7 @@ import (
 	"serasi/node/office/report"
 )
 
-// MonthToSign is the kind of an Errand for a month that has ended and whose report is not signed.
+// MonthToSign is the kind of a TaskItem for a month that has ended and whose report is not signed.
 // Its Words are the month, as 2026-11.
 const MonthToSign = "month"
 
@@ -43,7 +43,7 @@ func (x *Index) noteOpening(at time.Time) {
 
 // ofMonths returns the reports that wait for the head: last month's, and any that was left out since
 // the first one was signed. So the years that came with an import are not asked for. The caller holds mu.
-func (x *Index) ofMonths(now time.Time) (list []Wait) {
+func (x *Index) ofMonths(now time.Time) (list []AssignedTask) {
 	now = now.In(x.cfg.Zone)
 	for back := range monthsAskedFor {
 		end := time.Date(now.Year(), now.Month()-time.Month(back), 1, 0, 0, 0, 0, x.cfg.Zone)
@@ -54,9 +54,9 @@ func (x *Index) ofMonths(now time.Time) (list []Wait) {
 			continue
 		}
 		due := end.AddDate(0, 0, monthDueDays).Add(-time.Minute)
-		list = append(list, Wait{
-			Errand: Errand{Kind: MonthToSign, Words: month, Path: "/laporan/" + month, Since: end, Due: due},
-			For:    For{Roles: []domain.Role{domain.Head}, May: domain.ReadReport},
+		list = append(list, AssignedTask{
+			TaskItem: TaskItem{Kind: MonthToSign, Words: month, Path: "/laporan/" + month, Since: end, Due: due},
+			For:      Assignees{Roles: []domain.Role{domain.Head}, May: domain.ReadReport},
 		})
 	}
 	return list

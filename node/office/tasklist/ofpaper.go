@@ -15,11 +15,11 @@ import (
 
 // ofLetter returns for whom a letter waits on its way through the office. What is signed
 // of a handoff has gone with it: nobody files it or brings it there.
-func ofLetter(l letter.Card, self domain.BalaiCode, c *domain.Case, staff Staff) []Wait {
+func ofLetter(l letter.Card, self domain.BalaiCode, c *domain.Case, staff Staff) []AssignedTask {
 	if l.Balai != self || l.Revoked || l.Replaced || l.Handoff != "" && l.State.Final() {
 		return nil
 	}
-	e := Errand{
+	e := TaskItem{
 		Kind:   LetterWaits + string(l.State),
 		Number: l.CaseNumber,
 		Case:   l.Case,
@@ -33,37 +33,37 @@ func ofLetter(l letter.Card, self domain.BalaiCode, c *domain.Case, staff Staff)
 	if c == nil {
 		reads = domain.PrepareAnswer
 	}
-	var who For
+	var who Assignees
 	switch l.State {
 	case letter.Draft, letter.Signed, letter.Archived: // to be finished, filed, handed over
 		who = staff.firstActiveOrChiefs(reads, l.By)
 	case letter.Checking:
-		who = For{Roles: chiefs, Not: l.By, May: reads}
+		who = Assignees{Roles: chiefs, Not: l.By, May: reads}
 	case letter.Initials:
-		who = For{Roles: chiefs, May: reads}
+		who = Assignees{Roles: chiefs, May: reads}
 	case letter.Signing:
-		who = For{Roles: []domain.Role{domain.Head, Deputy}, May: reads}
+		who = Assignees{Roles: []domain.Role{domain.Head, Deputy}, May: reads}
 	default:
 		return nil
 	}
-	return []Wait{{Errand: e, For: who}}
+	return []AssignedTask{{TaskItem: e, For: who}}
 }
 
 // ofLateLetter returns who brings a letter to a partner that was signed after its referral
 // was made. That waits until the letter is marked as delivered, or the partner answers.
-func ofLateLetter(l letter.Card, o referral.Outside, c domain.Case, staff Staff) []Wait {
+func ofLateLetter(l letter.Card, o referral.PartnerReferral, c domain.Case, staff Staff) []AssignedTask {
 	if !o.SignedLater || o.State != referral.OutsideSent || l.State == letter.Delivered || l.Revoked || l.Replaced {
 		return nil
 	}
-	e := Errand{Kind: ToBring, Case: c.ID, Number: c.Number, Words: o.Name, Since: l.Changed}
+	e := TaskItem{Kind: ToBring, Case: c.ID, Number: c.Number, Words: o.Name, Since: l.Changed}
 	e.Path, e.Urgency = "/surat/"+string(l.ID), pressing(c)
-	return []Wait{{Errand: e, For: staff.firstActiveOrChiefs(domain.ReadCase, c.Lead, l.By)}}
+	return []AssignedTask{{TaskItem: e, For: staff.firstActiveOrChiefs(domain.ReadCase, c.Lead, l.By)}}
 }
 
 // ofOutside returns for whom a referral to a partner waits. Until the day on which
 // the partner should have answered it waits for the partner.
-func ofOutside(o referral.Outside, c *domain.Case, zone *time.Location, staff Staff) []Wait {
-	e := Errand{Case: o.Case, Number: o.Number, Words: o.Name, Path: "/rujukan/luar/" + string(o.ID), Since: o.At}
+func ofOutside(o referral.PartnerReferral, c *domain.Case, zone *time.Location, staff Staff) []AssignedTask {
+	e := TaskItem{Case: o.Case, Number: o.Number, Words: o.Name, Path: "/rujukan/luar/" + string(o.ID), Since: o.At}
 	who := staff.firstActiveOrChiefs(domain.ReadCase, o.By)
 	if c != nil {
 		who = staff.firstActiveOrChiefs(domain.ReadCase, c.Lead, o.By)
@@ -71,31 +71,31 @@ func ofOutside(o referral.Outside, c *domain.Case, zone *time.Location, staff St
 	switch o.State {
 	case referral.OutsideSent:
 		e.Kind, e.Due = PartnerSilent, o.Due.Plus(1).In(zone).Add(-time.Minute)
-		return []Wait{{Errand: e, For: who, From: e.Due}}
+		return []AssignedTask{{TaskItem: e, For: who, From: e.Due}}
 	case referral.OutsideAnswered:
 		e.Kind = PartnerAnswered
 		if o.Reply != nil {
 			e.Since = o.Reply.At
 		}
-		return []Wait{{Errand: e, For: who}}
+		return []AssignedTask{{TaskItem: e, For: who}}
 	}
 	return nil
 }
 
 // ofHeard returns for whom the question of another balai waits.
-func ofHeard(q directory.HeardInquiry) []Wait {
+func ofHeard(q directory.HeardInquiry) []AssignedTask {
 	if !q.Waits() {
 		return nil
 	}
-	return []Wait{{
-		Errand: Errand{
+	return []AssignedTask{{
+		TaskItem: TaskItem{
 			Kind:    ToAnswerAround,
 			Balai:   q.From,
 			Urgency: urgent(q.Question.Urgency),
 			Path:    "/pertanyaan/" + q.ID,
 			Since:   q.At,
 		},
-		For: For{Roles: workers, May: domain.PrepareAnswer},
+		For: Assignees{Roles: workers, May: domain.PrepareAnswer},
 	}}
 }
 
@@ -108,12 +108,12 @@ type Echo struct {
 }
 
 // ofEcho returns for whom the answers to a question wait.
-func ofEcho(q Echo, c *domain.Case, staff Staff) []Wait {
+func ofEcho(q Echo, c *domain.Case, staff Staff) []AssignedTask {
 	if len(q.Unread) == 0 || c == nil {
 		return nil
 	}
-	return []Wait{{
-		Errand: Errand{
+	return []AssignedTask{{
+		TaskItem: TaskItem{
 			Kind:   AnsweredAround,
 			Case:   q.Case,
 			Number: c.Number,
@@ -125,39 +125,39 @@ func ofEcho(q Echo, c *domain.Case, staff Staff) []Wait {
 }
 
 // ofComplaint returns for whom a complaint waits.
-func ofComplaint(c registers.Complaint, staff Staff) []Wait {
+func ofComplaint(c registers.Complaint, staff Staff) []AssignedTask {
 	if !c.Answered.IsZero() {
 		return nil
 	}
-	e := Errand{Kind: ToHear, Path: "/pengaduan/" + c.ID, Since: c.At}
+	e := TaskItem{Kind: ToHear, Path: "/pengaduan/" + c.ID, Since: c.At}
 	return staff.escalate(e, domain.WriteReport, domain.Supervisor, chiefs, c.At.Add(week))
 }
 
 // ofUpload returns for whom a table waits that is to become cases.
-func ofUpload(u importexport.Upload, staff Staff) []Wait {
+func ofUpload(u importexport.Upload, staff Staff) []AssignedTask {
 	if u.State != importexport.ImportMapping && u.State != importexport.ImportChecked {
 		return nil
 	}
-	return []Wait{{
-		Errand: Errand{Kind: ToImport, Path: "/impor/" + string(u.ID), Since: u.Changed},
-		For:    staff.firstActiveOrChiefs(domain.PrepareImport, u.By),
+	return []AssignedTask{{
+		TaskItem: TaskItem{Kind: ToImport, Path: "/impor/" + string(u.ID), Since: u.Changed},
+		For:      staff.firstActiveOrChiefs(domain.PrepareImport, u.By),
 	}}
 }
 
 // ofDraft returns for whom a form waits that was begun and not sent. The words stay
 // their writer's, whoever has the case now.
-func ofDraft(d caseload.Draft, c *domain.Case) []Wait {
+func ofDraft(d caseload.Draft, c *domain.Case) []AssignedTask {
 	if c == nil || d.Form == "" || d.Form[0] == '_' {
 		return nil
 	}
-	return []Wait{{
-		Errand: Errand{
+	return []AssignedTask{{
+		TaskItem: TaskItem{
 			Kind:   HalfTyped,
 			Case:   c.ID,
 			Number: c.Number,
 			Path:   "/draf?" + url.Values{"nama": {d.Form}, "kasus": {string(c.ID)}}.Encode(),
 			Since:  d.At,
 		},
-		For: For{Users: []domain.UserID{d.By}, May: domain.ReadCase, Still: true},
+		For: Assignees{Users: []domain.UserID{d.By}, May: domain.ReadCase, Still: true},
 	}}
 }

@@ -21,7 +21,7 @@ func hasDelegated(dues []care.Due, lead domain.UserID) bool {
 }
 
 // ofPassedTasks is empty for a case without a lead, which asks the supervisors and the head for one.
-func (r *reader) ofPassedTasks(c domain.Case, dues []care.Due) (list []Wait) {
+func (r *reader) ofPassedTasks(c domain.Case, dues []care.Due) (list []AssignedTask) {
 	lead := r.staff.active(c.Lead)
 	var from []domain.UserID
 	for _, d := range dues {
@@ -29,9 +29,9 @@ func (r *reader) ofPassedTasks(c domain.Case, dues []care.Due) (list []Wait) {
 			continue
 		}
 		from = append(from, d.PassedFrom)
-		e := Errand{Kind: TasksPassed, Case: c.ID, Number: c.Number, Words: r.staff[d.PassedFrom].Name}
+		e := TaskItem{Kind: TasksPassed, Case: c.ID, Number: c.Number, Words: r.staff[d.PassedFrom].Name}
 		e.Path = "/kasus/" + string(c.ID) + "/tugas"
-		list = append(list, Wait{Errand: e, For: For{Users: lead, May: domain.ReadCase}})
+		list = append(list, AssignedTask{TaskItem: e, For: Assignees{Users: lead, May: domain.ReadCase}})
 	}
 	return list
 }

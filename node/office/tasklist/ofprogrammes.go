@@ -8,7 +8,7 @@ import (
 	"serasi/node/referrals/programme"
 )
 
-// The kinds of Errand about proposals for programmes.
+// The kinds of TaskItem about proposals for programmes.
 const (
 	ProposalToSign  = "proposal sign"
 	ProposalSilent  = "proposal silent"   // the office has not answered in time
@@ -16,12 +16,12 @@ const (
 )
 
 // ofProposal lets a draft wait for the head once, however many people it names.
-func (r *reader) ofProposal(t *entry, b programme.Batch) ([]Wait, error) {
+func (r *reader) ofProposal(t *entry, b programme.Batch) ([]AssignedTask, error) {
 	if b.State != programme.Draft {
 		return nil, nil
 	}
-	e := Errand{Kind: ProposalToSign, Words: programme.Title(b.Programme), Path: "/usulan/" + b.ID, Since: b.At}
-	who := For{Roles: []domain.Role{domain.Head}}
+	e := TaskItem{Kind: ProposalToSign, Words: programme.Title(b.Programme), Path: "/usulan/" + b.ID, Since: b.At}
+	who := Assignees{Roles: []domain.Role{domain.Head}}
 	if b.Secret {
 		c, err := r.about(t, b.Cases[0])
 		if err != nil || c == nil || c.State == domain.HandedOver {
@@ -29,19 +29,19 @@ func (r *reader) ofProposal(t *entry, b programme.Batch) ([]Wait, error) {
 		}
 		e.Case, e.Number, who.May = c.ID, c.Number, domain.ReadCase
 	}
-	return []Wait{{Errand: e, For: who}}, nil
+	return []AssignedTask{{TaskItem: e, For: who}}, nil
 }
 
 // ofNomination follows the case even after the answer. That answer is a record of the case, and the
 // person waits again if somebody corrects it or undoes its import.
-func (r *reader) ofNomination(t *entry, n programme.Nomination) ([]Wait, error) {
+func (r *reader) ofNomination(t *entry, n programme.Nomination) ([]AssignedTask, error) {
 	c, err := r.about(t, n.Case)
 	if err != nil || c == nil {
 		return nil, err
 	}
 	t.followsCase = true
 	state, _, err := n.Standing(r.tx)
-	e := Errand{Case: c.ID, Number: c.Number, Words: programme.Title(n.Programme), Path: "/usulan/" + n.Proposal, Since: n.At}
+	e := TaskItem{Case: c.ID, Number: c.Number, Words: programme.Title(n.Programme), Path: "/usulan/" + n.Proposal, Since: n.At}
 	switch {
 	case c.State == domain.HandedOver:
 	case state == programme.Sent:
@@ -55,5 +55,5 @@ func (r *reader) ofNomination(t *entry, n programme.Nomination) ([]Wait, error) 
 	if e.Kind == "" {
 		return nil, err
 	}
-	return []Wait{{Errand: e, For: r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead, n.By), From: e.Due}}, err
+	return []AssignedTask{{TaskItem: e, For: r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead, n.By), From: e.Due}}, err
 }

@@ -4,7 +4,7 @@ import "serasi/node/domain/referral"
 
 // aboutProposal makes the task of a prepared step lead to the page of its handoff, which shows the proposal.
 // The head has no other task for that step, so it also gets the urgency and the deadline of the handoff.
-func aboutProposal(e Errand, h referral.Handoff) Errand {
+func aboutProposal(e TaskItem, h referral.Handoff) TaskItem {
 	if h.ID == "" {
 		return e
 	}

@@ -16,7 +16,7 @@ const Removed = "removed "
 func removedKind(kind caseload.RemovalKind) string { return Removed + string(kind) }
 
 // ofRemovals tells the lead and each nurse. A notice outlasts no acknowledgement, so it is shown to each of them once.
-func (r *reader) ofRemovals(t *entry, _ func(any) error) (list []Wait, _ error) {
+func (r *reader) ofRemovals(t *entry, _ func(any) error) (list []AssignedTask, _ error) {
 	id := domain.CaseID(t.at.owner)
 	notices, err := caseload.RemovalNotices(r.tx, id)
 	if err != nil || len(notices) == 0 {
@@ -57,26 +57,26 @@ func (r *reader) nursesOf(id domain.CaseID) (nurses []domain.UserID, _ error) {
 	return nurses, err
 }
 
-func (r *reader) ofRemoval(c domain.Case, notice caseload.RemovalNotice, nurses []domain.UserID) []Wait {
+func (r *reader) ofRemoval(c domain.Case, notice caseload.RemovalNotice, nurses []domain.UserID) []AssignedTask {
 	page := string(c.ID)
 	if notice.Kind == caseload.RemovedMedicine || notice.Kind == caseload.RemovedAllergy {
 		page += "/obat"
 	}
 	endOfDay := domain.DayOf(notice.At.In(r.cfg.Zone)).Plus(1).In(r.cfg.Zone).Add(-time.Minute)
-	forLead := Wait{
-		Errand: Errand{Kind: removedKind(notice.Kind), Case: c.ID, Number: c.Number, Path: "/kasus/" + page, Since: notice.At, Due: endOfDay},
-		For:    r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead),
-		Until:  notice.At.Add(keptAcknowledged),
+	forLead := AssignedTask{
+		TaskItem: TaskItem{Kind: removedKind(notice.Kind), Case: c.ID, Number: c.Number, Path: "/kasus/" + page, Since: notice.At, Due: endOfDay},
+		For:      r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead),
+		Until:    notice.At.Add(keptAcknowledged),
 	}
 	forNurses := forLead
-	forNurses.Path, forNurses.For = "/dampingan/"+page, For{May: access.Assist, Not: c.Lead}
+	forNurses.Path, forNurses.For = "/dampingan/"+page, Assignees{May: access.Assist, Not: c.Lead}
 	if notice.Kind == caseload.RemovedCare { // whoever has left the team with the bed is told, but not who it is
 		nurses = slices.Concat(nurses, notice.Nurses)
 		forNurses.Path, forNurses.For.Still = "/", true
 	}
 	forNurses.For.Users = r.staff.active(nurses...)
 	if len(forNurses.For.Users) == 0 {
-		return []Wait{forLead}
+		return []AssignedTask{forLead}
 	}
-	return []Wait{forLead, forNurses}
+	return []AssignedTask{forLead, forNurses}
 }

@@ -11,7 +11,7 @@ import (
 	"serasi/node/platform/access"
 )
 
-// The kinds of an Errand after a restore.
+// The kinds of a TaskItem after a restore.
 const (
 	ToReadmit = "restore"   // access is suspended, and waits for two people
 	Suspended = "suspended" // the same for all others, who have to know why they see less
@@ -27,11 +27,11 @@ const (
 var suspensionRow = row{table.Settings, domain.NodeOwner, access.SuspensionRow}
 
 // ofSuspension tells everybody, because what waits in secret cases is hidden meanwhile.
-func ofSuspension(s access.Suspension) []Wait {
+func ofSuspension(s access.Suspension) []AssignedTask {
 	others := slices.DeleteFunc(slices.Clone(staffing.Roles), func(r domain.Role) bool { return slices.Contains(seconds, r) })
-	return []Wait{
-		{Errand: Errand{Kind: ToReadmit, Path: "/pemulihan", Since: s.Since, Urgency: domain.Within24h}, For: For{Roles: seconds}},
-		{Errand: Errand{Kind: Suspended, Path: "/pemulihan", Since: s.Since}, For: For{Roles: others}},
+	return []AssignedTask{
+		{TaskItem: TaskItem{Kind: ToReadmit, Path: "/pemulihan", Since: s.Since, Urgency: domain.Within24h}, For: Assignees{Roles: seconds}},
+		{TaskItem: TaskItem{Kind: Suspended, Path: "/pemulihan", Since: s.Since}, For: Assignees{Roles: others}},
 	}
 }
 
@@ -41,72 +41,74 @@ var gapsRow = row{table.Settings, domain.NodeOwner, restorestate.GapsRow}
 
 // ofGaps warns all who give or record care, because the node cannot know whose doses, bans or deaths it has lost.
 // It lasts a week, so that each shift reads it.
-func ofGaps(gaps []restorestate.Gap) []Wait {
+func ofGaps(gaps []restorestate.Gap) []AssignedTask {
 	if len(gaps) == 0 {
 		return nil
 	}
 	latest := slices.MaxFunc(gaps, func(a, b restorestate.Gap) int { return a.To.Compare(b.To) })
-	e := Errand{Kind: ToCheckGap, Path: restoredWorkPage, Since: latest.To, Urgency: domain.Within24h}
-	who := For{Roles: slices.Concat(workers, []domain.Role{staffing.Nurse, staffing.Carer})}
-	return []Wait{{Errand: e, For: who, Until: latest.To.Add(week)}}
+	e := TaskItem{Kind: ToCheckGap, Path: restoredWorkPage, Since: latest.To, Urgency: domain.Within24h}
+	who := Assignees{Roles: slices.Concat(workers, []domain.Role{staffing.Nurse, staffing.Carer})}
+	return []AssignedTask{{TaskItem: e, For: who, Until: latest.To.Add(week)}}
 }
 
 var formerFoldersRow = row{table.Settings, domain.NodeOwner, restorestate.FoldersRow}
 
 // ofFormerFolders leaves the decision to the head, because the folder may have the only copy of some work.
-func ofFormerFolders(all []restorestate.Folder) (list []Wait) {
+func ofFormerFolders(all []restorestate.Folder) (list []AssignedTask) {
 	for _, f := range all {
 		if f.AwaitsHead() {
-			e := Errand{Kind: ToDestroyFolder, Path: restoredWorkPage + "?folder=" + url.QueryEscape(f.Name), Since: f.Tested}
-			list = append(list, Wait{Errand: e, For: For{Roles: []domain.Role{domain.Head}}})
+			e := TaskItem{Kind: ToDestroyFolder, Path: restoredWorkPage + "?folder=" + url.QueryEscape(f.Name), Since: f.Tested}
+			list = append(list, AssignedTask{TaskItem: e, For: Assignees{Roles: []domain.Role{domain.Head}}})
 		}
 	}
 	return list
 }
 
 // ofSetAside asks the lead to enter the work again, and warns lead and nurses at once if care may depend on it.
-func (r *reader) ofSetAside(t *entry, work restorestate.SetAsideWork) ([]Wait, error) {
+func (r *reader) ofSetAside(t *entry, work restorestate.SetAsideWork) ([]AssignedTask, error) {
 	c, err := r.about(t, work.Case)
 	if err != nil {
 		return nil, err
 	}
-	lead := For{Roles: []domain.Role{domain.Head}}
+	lead := Assignees{Roles: []domain.Role{domain.Head}}
 	if c != nil {
 		lead = r.staff.firstActiveOrChiefs(domain.FollowUp, c.Lead)
 	} else {
 		c = new(work.StandIn())
 		if r.staff.Works(c.Lead) {
-			lead = For{Users: []domain.UserID{c.Lead}}
+			lead = Assignees{Users: []domain.UserID{c.Lead}}
 		} else if c.NeedsGrant() {
 			c.Number = ""
 		}
 	}
-	e := Errand{Kind: ToEnterAgain, Case: c.ID, Number: c.Number, Path: restoredWorkPage + "?butir=" + work.ID, Since: work.Listed}
+	e := TaskItem{Kind: ToEnterAgain, Case: c.ID, Number: c.Number, Path: restoredWorkPage + "?butir=" + work.ID, Since: work.Listed}
 	e.Due = work.Listed.Add(within)
-	list := []Wait{{Errand: e, For: lead}}
+	list := []AssignedTask{{TaskItem: e, For: lead}}
 	if !work.ConcernsCare() {
 		return list, nil
 	}
 	e.Kind, e.Due = SetAsideCare, work.Listed.Add(atOnce)
-	list = append(list, Wait{Errand: e, For: lead})
+	list = append(list, AssignedTask{TaskItem: e, For: lead})
 	if c.ID == "" {
 		return list, nil
 	}
 	nurses, err := r.nursesOf(c.ID)
 	if nurses = r.staff.active(nurses...); len(nurses) > 0 {
-		list = append(list, Wait{Errand: e, For: For{Users: nurses, May: access.Assist, Not: c.Lead}})
+		list = append(list, AssignedTask{TaskItem: e, For: Assignees{Users: nurses, May: access.Assist, Not: c.Lead}})
 	}
 	return list, err
 }
 
 // ofUnchecked also tells the head, who can give somebody the grants if the lead is away.
-func (r *reader) ofUnchecked(t *entry, u restorestate.Unchecked) ([]Wait, error) {
+func (r *reader) ofUnchecked(t *entry, u restorestate.Unchecked) ([]AssignedTask, error) {
 	c, err := r.about(t, u.Case)
 	if err != nil || c == nil {
 		return nil, err
 	}
-	t.on.secrecy, t.on.died = domain.Secrecies, false // the check is needed after a death too
-	e := Errand{Kind: ToCheckRepair, Case: c.ID, Number: c.Number, Path: restoredWorkPage + "?butir=" + string(c.ID), Since: u.Since}
+	t.on.confidentiality, t.on.died = domain.ConfidentialityGroups, false // the check is needed after a death too
+	e := TaskItem{Kind: ToCheckRepair, Case: c.ID, Number: c.Number, Path: restoredWorkPage + "?butir=" + string(c.ID), Since: u.Since}
 	e.Due = u.Since.Add(atOnce)
-	return []Wait{{Errand: e, For: For{Users: r.staff.active(c.Lead), Roles: []domain.Role{domain.Head}, May: domain.FollowUp}}}, nil
+	return []AssignedTask{
+		{TaskItem: e, For: Assignees{Users: r.staff.active(c.Lead), Roles: []domain.Role{domain.Head}, May: domain.FollowUp}},
+	}, nil
 }

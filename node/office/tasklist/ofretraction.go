@@ -19,7 +19,7 @@ const (
 
 // ofRetraction asks the supervisor, and after a week the head too. Where no other supervisor
 // is sure to see it, it asks the head at once.
-func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]Wait, error) {
+func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]AssignedTask, error) {
 	waits, not := row.Waits()
 	if !waits {
 		return nil, nil
@@ -28,7 +28,7 @@ func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]Wait, err
 	if c == nil {
 		return nil, err
 	}
-	e := Errand{
+	e := TaskItem{
 		Kind: RetractionToReview, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/salah-input?tinjau=" + row.ID,
 		Since: row.At, Due: row.Until,
 	}
@@ -50,7 +50,7 @@ func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]Wait, err
 		}
 	}
 	if e.Kind == RecordLost {
-		return []Wait{{Errand: e, For: For{Roles: chiefs, May: domain.Assign, Not: not}}}, nil
+		return []AssignedTask{{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.Assign, Not: not}}}, nil
 	}
 	list := supervisors.escalate(e, domain.Assign, domain.Supervisor, chiefs, row.At.Add(week))
 	for i := range list {
@@ -60,7 +60,7 @@ func (r *reader) ofRetraction(t *entry, row caseload.RetractionRow) ([]Wait, err
 }
 
 // ofKeptChange asks for the second person who takes a change back.
-func (r *reader) ofKeptChange(t *entry, change caseload.KeptChange) ([]Wait, error) {
+func (r *reader) ofKeptChange(t *entry, change caseload.KeptChange) ([]AssignedTask, error) {
 	asked := change.Asked
 	if asked == nil {
 		return nil, nil
@@ -69,13 +69,13 @@ func (r *reader) ofKeptChange(t *entry, change caseload.KeptChange) ([]Wait, err
 	if c == nil {
 		return nil, err
 	}
-	e := Errand{
+	e := TaskItem{
 		Kind: RetractionToConfirm, Case: c.ID, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/salah-input?entri=" + asked.Entry,
 		Since: asked.At, Due: asked.At.Add(within),
 	}
-	who := For{Roles: chiefs, May: domain.Assign, Not: asked.By}
+	who := Assignees{Roles: chiefs, May: domain.Assign, Not: asked.By}
 	if asked.Supervises && change.By != "" { // a small balai may have no other chief
 		who.Users, who.May = r.staff.active(change.By), domain.ReadCase
 	}
-	return []Wait{{Errand: e, For: who}}, err
+	return []AssignedTask{{TaskItem: e, For: who}}, err
 }

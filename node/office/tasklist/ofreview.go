@@ -21,17 +21,17 @@ func (r *reader) addReview(t *entry, c domain.Case) error {
 		return err
 	}
 	if review.IsSentBack(caseload.ReviewPlan) {
-		t.waits = slices.DeleteFunc(t.waits, func(w Wait) bool { return w.Kind == ToApprove })
+		t.tasks = slices.DeleteFunc(t.tasks, func(w AssignedTask) bool { return w.Kind == ToApprove })
 	}
 	at := "/kasus/" + string(c.ID) + "/"
 	for _, s := range review.SentBack {
-		e := Errand{Kind: WorkSentBack, Case: c.ID, Number: c.Number, Path: at + s.Page(), Since: s.At}
-		t.waits = append(t.waits, Wait{Errand: e, For: r.staff.firstActiveOrChiefs(domain.WriteCase, c.Lead)})
+		e := TaskItem{Kind: WorkSentBack, Case: c.ID, Number: c.Number, Path: at + s.Page(), Since: s.At}
+		t.tasks = append(t.tasks, AssignedTask{TaskItem: e, For: r.staff.firstActiveOrChiefs(domain.WriteCase, c.Lead)})
 	}
 	if review.ClosureWaits() {
 		since := review.Closure.At
-		e := Errand{Kind: ToApproveClosure, Case: c.ID, Number: c.Number, Path: at + "terminasi", Since: since, Due: since.Add(within)}
-		t.waits = append(t.waits, Wait{Errand: e, For: For{Roles: chiefs, May: domain.Assign}})
+		e := TaskItem{Kind: ToApproveClosure, Case: c.ID, Number: c.Number, Path: at + "terminasi", Since: since, Due: since.Add(within)}
+		t.tasks = append(t.tasks, AssignedTask{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.Assign}})
 	}
 	return nil
 }
@@ -43,7 +43,7 @@ func (r *reader) watchClosed(t *entry, c domain.Case) error {
 	}
 	file, err := caseload.DangersOf(r.tx, c, r.cfg.Balai)
 	if err == nil && file.NeedsFollowUp() {
-		t.watch = &watch{file: file.Lean(), who: For{Roles: chiefs}}
+		t.watch = &watch{file: file.Lean(), who: Assignees{Roles: chiefs}}
 	}
 	return err
 }

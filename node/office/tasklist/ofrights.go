@@ -19,12 +19,12 @@ const (
 )
 
 // ofRequest returns who answers a data subject request, and who must work on the case first.
-func (r *reader) ofRequest(t *entry, q privacy.SubjectRequest) ([]Wait, error) {
+func (r *reader) ofRequest(t *entry, q privacy.SubjectRequest) ([]AssignedTask, error) {
 	if !q.Done.IsZero() {
 		return nil, nil
 	}
-	e := Errand{Kind: ToAnswerAsked, Number: q.Number, Path: "/privasi/permintaan/" + t.at.owner + "/" + q.ID, Due: q.Due, Since: q.At}
-	list := r.staff.privacyWaits(e)
+	e := TaskItem{Kind: ToAnswerAsked, Number: q.Number, Path: "/privasi/permintaan/" + t.at.owner + "/" + q.ID, Due: q.Due, Since: q.At}
+	list := r.staff.privacyTasks(e)
 	if q.Kind != privacy.AskErase && q.Kind != privacy.AskMend {
 		return list, nil
 	}
@@ -36,7 +36,7 @@ func (r *reader) ofRequest(t *entry, q privacy.SubjectRequest) ([]Wait, error) {
 	}
 	step, c, err := privacy.NextStep(r.tx, c, q)
 	t.on = subjectOf(c)
-	work := Errand{Case: c.ID, Number: c.Number, Due: q.Due, Since: q.At}
+	work := TaskItem{Case: c.ID, Number: c.Number, Due: q.Due, Since: q.At}
 	switch {
 	case step == privacy.StepConfirm: // the erasure has its own task
 		return overdue(e), err
@@ -49,7 +49,7 @@ func (r *reader) ofRequest(t *entry, q privacy.SubjectRequest) ([]Wait, error) {
 	default:
 		return list, err
 	}
-	return append(list, Wait{Errand: work, For: r.staff.firstActiveOrChiefs(domain.WriteCase, c.Lead)}), err
+	return append(list, AssignedTask{TaskItem: work, For: r.staff.firstActiveOrChiefs(domain.WriteCase, c.Lead)}), err
 }
 
 // addWithdrawal asks the lead and the data protection officer about a withdrawn consent to be served.
@@ -59,16 +59,16 @@ func (r *reader) addWithdrawal(t *entry, c domain.Case) error {
 	if w == nil {
 		return err
 	}
-	e := Errand{Kind: ToDecideBasis, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/dasar", Due: w.Due, Since: w.At}
+	e := TaskItem{Kind: ToDecideBasis, Number: c.Number, Path: "/kasus/" + string(c.ID) + "/dasar", Due: w.Due, Since: w.At}
 	if !c.NeedsGrant() { // the two may lack the grant
-		t.waits = append(t.waits, Wait{Errand: e, For: For{Roles: []domain.Role{domain.DPO}, May: domain.KeepPrivacy}})
-		t.waits = append(t.waits, overdue(e)...)
+		t.tasks = append(t.tasks, AssignedTask{TaskItem: e, For: Assignees{Roles: []domain.Role{domain.DPO}, May: domain.KeepPrivacy}})
+		t.tasks = append(t.tasks, overdue(e)...)
 	}
 	e.Case = c.ID
 	lastDay := w.Due.Add(-within)
-	t.waits = append(t.waits,
-		Wait{Errand: e, For: r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead), Until: lastDay},
-		Wait{Errand: e, For: For{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.ReadCase}, From: lastDay},
+	t.tasks = append(t.tasks,
+		AssignedTask{TaskItem: e, For: r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead), Until: lastDay},
+		AssignedTask{TaskItem: e, For: Assignees{Users: r.staff.active(c.Lead), Roles: chiefs, May: domain.ReadCase}, From: lastDay},
 	)
 	return nil
 }
@@ -81,7 +81,7 @@ func (x *Index) AwaitingBasis(ctx context.Context) (ids []domain.CaseID, err err
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	for k := range x.whom.of(addressee{role: domain.Head}) { // each comes to the head on its last day
-		if slices.ContainsFunc(k.allWaits(), func(w Wait) bool { return w.Kind == ToDecideBasis }) {
+		if slices.ContainsFunc(k.allTasks(), func(w AssignedTask) bool { return w.Kind == ToDecideBasis }) {
 			ids = append(ids, k.id)
 		}
 	}
@@ -89,8 +89,8 @@ func (x *Index) AwaitingBasis(ctx context.Context) (ids []domain.CaseID, err err
 	return ids, nil
 }
 
-// isOversight reports whether w is the overseers' side of a task that a case lists already, or that is not its business.
-func (w Wait) isOversight() bool {
-	kind := strings.TrimPrefix(w.Kind, Overdue)
-	return kind == ToAnswerAsked || kind == SentAfterWithdrawal || kind == ToDecideBasis && w.For.May != domain.ReadCase
+// isOversight reports whether t is the overseers' side of a task that a case lists already, or that is not its business.
+func (t AssignedTask) isOversight() bool {
+	kind := strings.TrimPrefix(t.Kind, Overdue)
+	return kind == ToAnswerAsked || kind == SentAfterWithdrawal || kind == ToDecideBasis && t.For.May != domain.ReadCase
 }

@@ -15,7 +15,7 @@ const MissedContact = "missed contact"
 // contactKinds may be a visit or a call. A task in a worker's own words does not say whether it is one, so all of those count.
 var contactKinds = []string{IsDue, dueKind(care.DueAftercare), MissedContact}
 
-func (e *Errand) isContact() bool { return slices.Contains(contactKinds, e.Kind) }
+func (t *TaskItem) isContact() bool { return slices.Contains(contactKinds, t.Kind) }
 
 // ofMissedContacts returns the overdue contacts of by's colleagues in a marked case. withMarks drops them
 // unless by sees the mark. The caller holds x.mu.
@@ -31,7 +31,7 @@ func (x *Index) ofMissedContacts(k *kept, by domain.Actor, now time.Time) (list 
 		w.Kind = MissedContact
 		w.Path = FormOfDue(d)
 		w.Users = x.staff.active(d.For)
-		list = append(list, candidate{Wait: w, on: k.on()})
+		list = append(list, candidate{AssignedTask: w, on: k.on()})
 	}
 	return list
 }
@@ -40,8 +40,8 @@ func (x *Index) ofMissedContacts(k *kept, by domain.Actor, now time.Time) (list 
 func (x *Index) AtRisk(tx domain.Tx, by domain.Actor) map[domain.CaseID]bool {
 	seen := map[domain.CaseID]bool{}
 	for _, file := range x.markedFiles() {
-		reach := caseload.Reach(tx, x.cfg.Gate, by, file.Case)
-		if reach != "" && x.tokenAllows(tx, by, reach, file.Case) && file.For(tx, x.gate(), by).Stands() {
+		reach := caseload.Reach(tx, x.cfg.Authorizer, by, file.Case)
+		if reach != "" && x.tokenAllows(tx, by, reach, file.Case) && file.For(tx, x.authorizer(), by).Stands() {
 			seen[file.Case.ID] = true
 		}
 	}
@@ -61,7 +61,7 @@ func (x *Index) markedFiles() []caseload.DangerFile {
 // tokenAllows checks the scopes of a token, which caseload.Reach ignores.
 func (x *Index) tokenAllows(tx domain.Tx, by domain.Actor, act domain.Action, c domain.Case) bool {
 	by.StepUp = true
-	return by.Token == "" || x.cfg.Gate.Check(tx, by, act, &c) == nil
+	return by.Token == "" || x.cfg.Authorizer.Check(tx, by, act, &c) == nil
 }
 
 // markRisks must follow the access check, which takes the case from a task that by may only know to exist.

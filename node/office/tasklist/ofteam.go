@@ -11,7 +11,7 @@ import (
 	"serasi/node/platform/access"
 )
 
-// The kinds of errand of colleagues who do their own part. None names a medicine or a section, either of
+// The kinds of task of colleagues who do their own part. None names a medicine or a section, either of
 // which can give a secret away.
 const (
 	ToFillSection    = "section asked"    // a colleague is asked for a section; Words is who asks
@@ -40,29 +40,29 @@ func (t caseTeam) helping(as domain.Role) []access.TeamMember {
 }
 
 // ofSectionRequest returns what waits because of the newest request for a section of a sheet that can be written on.
-func ofSectionRequest(r forms.Request, t caseTeam, zone *time.Location) []Wait {
-	about := Errand{Case: t.c.ID, Number: t.c.Number, Since: r.At}
-	back := Wait{Errand: about, For: t.staff.firstActiveOrChiefs(domain.WriteCase, t.c.Lead)}
+func ofSectionRequest(r forms.Request, t caseTeam, zone *time.Location) []AssignedTask {
+	about := TaskItem{Case: t.c.ID, Number: t.c.Number, Since: r.At}
+	back := AssignedTask{TaskItem: about, For: t.staff.firstActiveOrChiefs(domain.WriteCase, t.c.Lead)}
 	back.Path, back.Words = "/kasus/"+string(t.c.ID)+"/formulir/"+string(r.Sheet), t.staff[r.To].Name
 	switch r.Outcome {
 	case forms.RequestWithdrawn:
 		return nil
 	case forms.RequestSigned, forms.RequestDeclined:
 		back.Kind, back.Since, back.Until = "section "+r.Outcome, r.Ended, r.Ended.Add(week)
-		return []Wait{back}
+		return []AssignedTask{back}
 	}
 	back.Kind = SectionStuck
 	her, helps := domain.First(t.helping(r.As), func(m access.TeamMember) bool { return m.User == r.To })
 	if !helps {
-		return []Wait{back}
+		return []AssignedTask{back}
 	}
-	ask := Wait{Errand: about, For: For{Users: []domain.UserID{r.To}, May: access.Assist}, Until: her.Until}
+	ask := AssignedTask{TaskItem: about, For: Assignees{Users: []domain.UserID{r.To}, May: access.Assist}, Until: her.Until}
 	ask.Kind, ask.Words, ask.Path = ToFillSection, t.staff[r.By].NameAt(r.At), "/dampingan/"+string(t.c.ID)+"/bagian/"+string(r.ID)
 	ask.Due = r.Due.Plus(1).In(zone).Add(-time.Minute)
 	if back.From = ask.Due; !her.Until.IsZero() && her.Until.Before(back.From) {
 		back.From = her.Until
 	}
-	return []Wait{ask, back}
+	return []AssignedTask{ask, back}
 }
 
 // addTeamWork adds what waits for the colleagues of an open case. since is when it came to this balai.
@@ -89,12 +89,12 @@ func (r *reader) addTeamWork(t *entry, c domain.Case, since time.Time) error {
 		newer := func(o forms.Request) bool {
 			return o.Sheet == q.Sheet && o.Section == q.Section && !q.IsOpen() && (o.IsOpen() || o.At.After(q.At))
 		}
-		var sheet forms.Sheet
+		var sheet forms.FormInstance
 		if _, err := r.tx.Get(table.FormSheets, string(c.ID), string(q.Sheet), &sheet); err != nil {
 			return err
 		}
 		if sheet.TakesRequests(c) && !slices.ContainsFunc(requests, newer) {
-			t.waits = append(t.waits, ofSectionRequest(q, team, r.cfg.Zone)...)
+			t.tasks = append(t.tasks, ofSectionRequest(q, team, r.cfg.Zone)...)
 		}
 	}
 	return nil

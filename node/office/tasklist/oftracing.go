@@ -11,7 +11,7 @@ const tracingTerm = 5 * 24 * time.Hour
 
 // ofTracing asks the lead of the case, also of a closed one. A decision that is late goes to the chiefs too,
 // because it ends unanswered a week later.
-func (r *reader) ofTracing(t *entry, m familytracing.Matter) ([]Wait, error) {
+func (r *reader) ofTracing(t *entry, m familytracing.TrackingRecord) ([]AssignedTask, error) {
 	if m.Wants == "" {
 		return nil, nil
 	}
@@ -19,7 +19,9 @@ func (r *reader) ofTracing(t *entry, m familytracing.Matter) ([]Wait, error) {
 	if c == nil || err != nil {
 		return nil, err
 	}
-	e := Errand{Kind: m.Wants, Case: c.ID, Number: c.Number, Balai: m.Balai, Path: "/kasus/" + string(c.ID) + "/telusur", Since: m.WantedSince}
+	e := TaskItem{
+		Kind: m.Wants, Case: c.ID, Number: c.Number, Balai: m.Balai, Path: "/kasus/" + string(c.ID) + "/telusur", Since: m.WantedSince,
+	}
 	if m.IsContact() {
 		e.Path += "/" + m.ID
 	}
@@ -27,10 +29,10 @@ func (r *reader) ofTracing(t *entry, m familytracing.Matter) ([]Wait, error) {
 	switch m.Wants {
 	case familytracing.WantsAnswer, familytracing.WantsDecision:
 		e.Due = m.WantedSince.Add(tracingTerm)
-		all := For{Users: lead.Users, Roles: chiefs, May: familytracing.Right}
-		return []Wait{{Errand: e, For: lead, Until: e.Due}, {Errand: e, For: all, From: e.Due}}, nil
+		all := Assignees{Users: lead.Users, Roles: chiefs, May: familytracing.Right}
+		return []AssignedTask{{TaskItem: e, For: lead, Until: e.Due}, {TaskItem: e, For: all, From: e.Due}}, nil
 	case familytracing.WantsCall: // nobody tells the node of the call
-		return []Wait{{Errand: e, For: lead, Until: m.WantedSince.Add(week)}}, nil
+		return []AssignedTask{{TaskItem: e, For: lead, Until: m.WantedSince.Add(week)}}, nil
 	}
-	return []Wait{{Errand: e, For: lead}}, nil
+	return []AssignedTask{{TaskItem: e, For: lead}}, nil
 }

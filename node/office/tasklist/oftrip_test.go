@@ -30,7 +30,7 @@ func TestATripWaitsForItsTeamAndThenForTheHead(t *testing.T) {
 		b := newBalai(t)
 		b.put(table.Trips, "", "trip", row.trip)
 		for role, want := range map[domain.Role]string{domain.Worker: row.worker, domain.Head: row.head, domain.FrontDesk: ""} {
-			page, err := b.Errands(t.Context(), domain.Actor{User: user(role), Roles: []domain.Role{role}, Unit: "anak"}, tasklist.ErrandQuery{})
+			page, err := b.TaskItems(t.Context(), domain.Actor{User: user(role), Roles: []domain.Role{role}, Unit: "anak"}, tasklist.TaskQuery{})
 			got := ""
 			for _, e := range page.Items {
 				got += e.Kind

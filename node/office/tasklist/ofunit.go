@@ -8,15 +8,15 @@ import (
 // UnitToConfirm is the kind of the task to decide what a supervisor without a unit may open. Words holds their name.
 const UnitToConfirm = "one unit"
 
-func (r *reader) ofUser(_ *entry, u domain.User) ([]Wait, error) {
-	waits := ofAccount(u)
+func (r *reader) ofUser(_ *entry, u domain.User) ([]AssignedTask, error) {
+	tasks := ofAccount(u)
 	if !access.SupervisesNoUnit(u) {
-		return waits, nil
+		return tasks, nil
 	}
 	confirmed, err := access.HasOneUnit(r.tx)
 	if err != nil || confirmed {
-		return waits, err
+		return tasks, err
 	}
-	who := For{Roles: []domain.Role{domain.Head}}
-	return append(waits, Wait{Errand: Errand{Kind: UnitToConfirm, Words: u.Name, Path: "/unit-kerja"}, For: who}), nil
+	who := Assignees{Roles: []domain.Role{domain.Head}}
+	return append(tasks, AssignedTask{TaskItem: TaskItem{Kind: UnitToConfirm, Words: u.Name, Path: "/unit-kerja"}, For: who}), nil
 }

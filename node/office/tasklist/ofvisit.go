@@ -9,13 +9,13 @@ import (
 const VisitUnfiled = "visit unfiled"
 
 // ofUnfiledVisit climbs to the head: the holder may be ill, or may have left.
-func (r *reader) ofUnfiledVisit(d caseload.Draft) []Wait {
+func (r *reader) ofUnfiledVisit(d caseload.Draft) []AssignedTask {
 	if !d.IsVisit() {
 		return nil
 	}
-	return []Wait{{
-		Errand: Errand{Kind: VisitUnfiled, Words: r.staff[d.By].Name, Path: "/lapangan", Since: d.At},
-		For:    For{Roles: []domain.Role{domain.Head}},
-		From:   d.At.AddDate(0, 0, caseload.UnfiledDays),
+	return []AssignedTask{{
+		TaskItem: TaskItem{Kind: VisitUnfiled, Words: r.staff[d.By].Name, Path: "/lapangan", Since: d.At},
+		For:      Assignees{Roles: []domain.Role{domain.Head}},
+		From:     d.At.AddDate(0, 0, caseload.UnfiledDays),
 	}}
 }

@@ -18,7 +18,7 @@ import (
 	"serasi/node/referrals/directory"
 )
 
-// The kinds of errand of the workshop, the courses and the sites.
+// The kinds of task of the workshop, the courses and the sites.
 const (
 	DeviceAsked       = "device asked"       // nobody has measured, or made an appointment
 	DeviceDue         = "device due"         // the promised day is near or past
@@ -50,10 +50,12 @@ func (r *reader) endOfDay(d domain.Day) time.Time {
 	return d.Plus(1).In(r.cfg.Zone).Add(-time.Minute)
 }
 
-func (r *reader) ofSiteCheck(c directory.SiteCheck) []Wait {
-	e := Errand{Kind: SiteToCheck, Words: c.Site, Path: "/direktori/lokasi", Due: r.endOfDay(c.Due())}
+func (r *reader) ofSiteCheck(c directory.SiteCheck) []AssignedTask {
+	e := TaskItem{Kind: SiteToCheck, Words: c.Site, Path: "/direktori/lokasi", Due: r.endOfDay(c.Due())}
 	e.Form = siteCheckForm(c.Site)
-	return []Wait{{Errand: e, For: For{Roles: chiefs, May: domain.SetUp}, From: e.Due.AddDate(0, 0, -directory.SiteNoticeDays)}}
+	return []AssignedTask{
+		{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.SetUp}, From: e.Due.AddDate(0, 0, -directory.SiteNoticeDays)},
+	}
 }
 
 func siteCheckForm(site string) string {
@@ -63,9 +65,9 @@ func siteCheckForm(site string) string {
 // profileRow is the setting that holds the sites.
 var profileRow = row{table.Settings, domain.NodeOwner, caseload.ProfileRow}
 
-// ofUncheckedSites makes one errand, without a deadline, of all sites that were never checked. A new
-// node has more urgent work, so the errand begins three months after the first account was made.
-func (r *reader) ofUncheckedSites(p directory.Profile) (_ []Wait, err error) {
+// ofUncheckedSites makes one task, without a deadline, of all sites that were never checked. A new
+// node has more urgent work, so the task begins three months after the first account was made.
+func (r *reader) ofUncheckedSites(p directory.Profile) (_ []AssignedTask, err error) {
 	if p.Version == 0 && p.Updated.IsZero() { // nobody has filled in the profile
 		return nil, nil
 	}
@@ -86,16 +88,16 @@ func (r *reader) ofUncheckedSites(p directory.Profile) (_ []Wait, err error) {
 			began = u.Created
 		}
 	}
-	e := Errand{Kind: SiteToCheck, Words: strings.Join(names, "; "), Path: "/direktori/lokasi?lihat=periksa"}
+	e := TaskItem{Kind: SiteToCheck, Words: strings.Join(names, "; "), Path: "/direktori/lokasi?lihat=periksa"}
 	e.Form = siteCheckForm(names[0])
-	return []Wait{{Errand: e, For: For{Roles: chiefs, May: domain.SetUp}, From: began.AddDate(0, 3, 0)}}, err
+	return []AssignedTask{{TaskItem: e, For: Assignees{Roles: chiefs, May: domain.SetUp}, From: began.AddDate(0, 3, 0)}}, err
 }
 
-func (r *reader) ofWorkOrder(o workshop.Order) ([]Wait, error) {
+func (r *reader) ofWorkOrder(o workshop.Order) ([]AssignedTask, error) {
 	if !o.Data.IsAwaited() && o.Stopped == "" {
 		return nil, nil
 	}
-	who, e := For{Roles: r.staff.makers(), May: access.RunWorkshop}, r.deviceErrand(o.Record)
+	who, e := Assignees{Roles: r.staff.makers(), May: access.RunWorkshop}, r.deviceTask(o.Record)
 	if e.Balai = o.Balai; len(who.Roles) == 0 {
 		who.Roles = chiefs
 		if r.staff.hasRole(domain.Supervisor) {
@@ -104,19 +106,19 @@ func (r *reader) ofWorkOrder(o workshop.Order) ([]Wait, error) {
 	}
 	if o.Stopped != "" {
 		e.Kind = DeviceStopped
-		return []Wait{{Errand: e, For: who, Until: e.Since.Add(2 * week)}}, nil
+		return []AssignedTask{{TaskItem: e, For: who, Until: e.Since.Add(2 * week)}}, nil
 	}
 	return r.ofDevice(e, o.Data, who, o.By == "" || isUntouched(o.Data))
 }
 
 func isUntouched(p care.Provision) bool { return p.Step() == care.Asked && p.Work.Appointment == "" }
 
-// deviceErrand has the reference for a name, which stays for whoever does not read the case.
-func (r *reader) deviceErrand(p care.Record[care.Provision]) Errand {
-	return Errand{Name: workshop.Reference(p), Path: "/bengkel/" + string(p.ID), Since: p.Data.Since.In(r.cfg.Zone)}
+// deviceTask has the reference for a name, which stays for whoever does not read the case.
+func (r *reader) deviceTask(p care.Record[care.Provision]) TaskItem {
+	return TaskItem{Name: workshop.Reference(p), Path: "/bengkel/" + string(p.ID), Since: p.Data.Since.In(r.cfg.Zone)}
 }
 
-func (r *reader) ofProvision(t *entry, p care.Record[care.Provision]) ([]Wait, error) {
+func (r *reader) ofProvision(t *entry, p care.Record[care.Provision]) ([]AssignedTask, error) {
 	inCourse := p.Data.Course != "" && p.Data.State == workshop.Attending
 	if !p.Data.IsAwaited() && !inCourse {
 		return nil, nil
@@ -126,7 +128,7 @@ func (r *reader) ofProvision(t *entry, p care.Record[care.Provision]) ([]Wait, e
 		return nil, err
 	}
 	if c.State == domain.HandedOver || c.State == domain.Arriving {
-		return []Wait{{Until: c.Opened}}, nil // for nobody; it makes the index read the row again with its case
+		return []AssignedTask{{Until: c.Opened}}, nil // for nobody; it makes the index read the row again with its case
 	}
 	lead := r.staff.firstActiveOrChiefs(domain.ReadCase, c.Lead)
 	if inCourse {
@@ -137,7 +139,7 @@ func (r *reader) ofProvision(t *entry, p care.Record[care.Provision]) ([]Wait, e
 		return nil, err
 	}
 	p.Data.Order = workshop.OrderOf(p, r.cfg.Balai)
-	e, order, makers := r.deviceErrand(p), p.Data.Order, r.staff.makers()
+	e, order, makers := r.deviceTask(p), p.Data.Order, r.staff.makers()
 	e.Balai = order.Balai
 	switch {
 	case order.State == workshop.Sent:
@@ -147,14 +149,14 @@ func (r *reader) ofProvision(t *entry, p care.Record[care.Provision]) ([]Wait, e
 	case order.State != "" || len(makers) == 0 || c.NeedsGrant():
 		return r.ofDevice(e, p.Data, lead, false)
 	default:
-		return r.ofDevice(e, p.Data, For{Roles: makers, May: access.RunWorkshop}, isUntouched(p.Data), lead.Users...)
+		return r.ofDevice(e, p.Data, Assignees{Roles: makers, May: access.RunWorkshop}, isUntouched(p.Data), lead.Users...)
 	}
-	return []Wait{{Errand: e, For: lead}}, nil
+	return []AssignedTask{{TaskItem: e, For: lead}}, nil
 }
 
 // ofDevice lets a device wait for who, and a week after its day for the lead and the chiefs
 // too. The lead also hears of appointments, because somebody has to bring the person.
-func (r *reader) ofDevice(e Errand, p care.Provision, who For, isNew bool, lead ...domain.UserID) (list []Wait, err error) {
+func (r *reader) ofDevice(e TaskItem, p care.Provision, who Assignees, isNew bool, lead ...domain.UserID) (list []AssignedTask, err error) {
 	promises, err := workshop.PromisesOf(r.tx)
 	due, wider := promises.Due(p), who
 	wider.Users = slices.Concat(who.Users, lead)
@@ -162,30 +164,30 @@ func (r *reader) ofDevice(e Errand, p care.Provision, who For, isNew bool, lead 
 		visit := e
 		visit.Kind, visit.Due = DeviceAppointment, r.endOfDay(day)
 		visit.At, _ = time.ParseInLocation("2006-01-02 15:04", string(day)+" "+p.Work.Hour, r.cfg.Zone) // zero without an hour
-		list = append(list, Wait{Errand: visit, For: wider, From: day.Plus(-DaysAhead).In(r.cfg.Zone)})
+		list = append(list, AssignedTask{TaskItem: visit, For: wider, From: day.Plus(-DaysAhead).In(r.cfg.Zone)})
 	}
 	near := due.Plus(-DaysAhead).In(r.cfg.Zone)
 	if isNew {
 		e.Kind = DeviceAsked
-		list = append(list, Wait{Errand: e, For: who, Until: near})
+		list = append(list, AssignedTask{TaskItem: e, For: who, Until: near})
 	}
 	e.Kind, e.Due = DeviceDue, r.endOfDay(due)
 	wider.Roles = slices.Compact(slices.Sorted(slices.Values(slices.Concat(who.Roles, chiefs))))
 	return append(list,
-		Wait{Errand: e, For: who, From: near, Until: e.Due.Add(week)},
-		Wait{Errand: e, For: wider, From: e.Due.Add(week)},
+		AssignedTask{TaskItem: e, For: who, From: near, Until: e.Due.Add(week)},
+		AssignedTask{TaskItem: e, For: wider, From: e.Due.Add(week)},
 	), err
 }
 
-func (r *reader) ofTraining(p care.Record[care.Provision], lead For) ([]Wait, error) {
+func (r *reader) ofTraining(p care.Record[care.Provision], lead Assignees) ([]AssignedTask, error) {
 	var course workshop.Course
 	found, err := r.tx.Get(table.Courses, domain.NodeOwner, string(p.Data.Course), &course)
 	if !found {
 		return nil, err
 	}
-	e := Errand{Kind: CourseResult, Case: p.Case, Words: course.Name, Path: "/kursus/" + string(course.ID)}
+	e := TaskItem{Kind: CourseResult, Case: p.Case, Words: course.Name, Path: "/kursus/" + string(course.ID)}
 	if !course.Cancelled {
 		e.Since = r.endOfDay(course.Until)
 	}
-	return []Wait{{Errand: e, For: lead, From: e.Since}}, err
+	return []AssignedTask{{TaskItem: e, For: lead, From: e.Since}}, err
 }

@@ -55,7 +55,7 @@ func TestANarrowTokenIsToldThatMoreWaits(t *testing.T) {
 	})
 	by := domain.Actor{User: user(domain.DPO), Roles: []domain.Role{domain.DPO}, Token: id}
 	for _, more := range []bool{false, true} {
-		page, err := b.Errands(t.Context(), by, tasklist.ErrandQuery{})
+		page, err := b.TaskItems(t.Context(), by, tasklist.TaskQuery{})
 		if err != nil || len(page.Items) > 0 || page.Partial != more {
 			t.Errorf("more waits: %t; the token reads %+v, %v", more, page, err)
 		}

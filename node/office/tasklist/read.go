@@ -98,7 +98,7 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 	if err := x.cfg.Store.View(func(tx domain.Tx) error { return readStaff(tx, staff) }); err != nil {
 		return nil, err
 	}
-	same := func(a, b Account) bool {
+	same := func(a, b account) bool {
 		return a.Disabled == b.Disabled && a.SignsIn == b.SignsIn && a.Unit == b.Unit && slices.Equal(a.Roles, b.Roles)
 	}
 	if maps.EqualFunc(was, staff, same) {
@@ -116,7 +116,7 @@ func (x *Index) readMoved(rows map[row]struct{}, staff Staff) (moved []row, err 
 func readStaff(tx domain.Tx, into Staff) error {
 	users, err := access.StaffOf(tx)
 	for _, u := range users {
-		into[u.ID] = Account{
+		into[u.ID] = account{
 			Name:     u.Name,
 			Roles:    u.Roles,
 			Unit:     u.Unit,
@@ -187,7 +187,7 @@ func (r *reader) ofCaseSince(c domain.Case, since time.Time) (*entry, error) {
 		return nil, err
 	}
 	if t != nil {
-		t.waits = append(t.waits, r.ofPassedTasks(c, t.dues)...)
+		t.tasks = append(t.tasks, r.ofPassedTasks(c, t.dues)...)
 	}
 	sent, err := r.ofSentAfterWithdrawal(c)
 	if err != nil || len(sent) == 0 {
@@ -196,7 +196,7 @@ func (r *reader) ofCaseSince(c domain.Case, since time.Time) (*entry, error) {
 	if t == nil {
 		t = &entry{isCase: true, on: subjectOf(c)}
 	}
-	t.waits = append(t.waits, sent...)
+	t.tasks = append(t.tasks, sent...)
 	return t, nil
 }
 
@@ -219,15 +219,15 @@ func (r *reader) ofCasework(c domain.Case, since time.Time) (*entry, error) {
 		if t.watch == nil && len(t.dues) == 0 && !t.unclassed {
 			return nil, nil
 		}
-		t.waits = r.ofLeftOver(c, t.dues)
+		t.tasks = r.ofLeftOver(c, t.dues)
 		return t, nil
 	}
 	if c.Died != "" {
-		t.waits = r.ofDeath(c)
-		t.firstDue = firstDeadline(noDeadline, r.listedWaits(t.waits, t.dues), r.cfg.Clock())
+		t.tasks = r.ofDeath(c)
+		t.firstDue = firstDeadline(noDeadline, r.listedTasks(t.tasks, t.dues), r.cfg.Clock())
 		return t, nil
 	}
-	f := CaseFile{Case: c, Since: since, Balai: r.cfg.Balai, InBacklog: slices.ContainsFunc(t.dues, isBacklog)}
+	f := caseFile{Case: c, Since: since, Balai: r.cfg.Balai, InBacklog: slices.ContainsFunc(t.dues, isBacklog)}
 	if d, doubted := domain.First(t.dues, isDoubt); doubted {
 		f.Doubted = d.Due.In(r.cfg.Zone)
 	}
@@ -248,7 +248,7 @@ func (r *reader) ofCasework(c domain.Case, since time.Time) (*entry, error) {
 		return nil, err
 	}
 	f.Houses = house != ""
-	t.waits, t.urgency, t.bed = ofCase(f, r.staff), listedUrgency(c), f.bed()
+	t.tasks, t.urgency, t.bed = ofCase(f, r.staff), listedUrgency(c), f.bed()
 	if t.age, err = r.ageGroupOf(c); err != nil {
 		return nil, err
 	}
@@ -278,13 +278,13 @@ func (r *reader) ofCasework(c domain.Case, since time.Time) (*entry, error) {
 	if err != nil {
 		return nil, err
 	}
-	t.waits = append(append(t.waits, unasked...), renewals...)
-	t.firstDue = firstDeadline(noDeadline, r.listedWaits(t.waits, t.dues), r.cfg.Clock())
+	t.tasks = append(append(t.tasks, unasked...), renewals...)
+	t.firstDue = firstDeadline(noDeadline, r.listedTasks(t.tasks, t.dues), r.cfg.Clock())
 	t.news, err = r.newsOfCase(f)
 	return t, err
 }
 
-func (r *reader) addHandoffs(f *CaseFile) error {
+func (r *reader) addHandoffs(f *caseFile) error {
 	c := f.Case
 	links, err := stored.Rows[caseload.HandoffLink](r.tx, table.CaseHandoffs, c.ID)
 	if err != nil {
@@ -316,11 +316,11 @@ func (r *reader) addHandoffs(f *CaseFile) error {
 // underway is when somebody last prepared to refer the person of a case elsewhere, or
 // wrote to a partner about them.
 func (r *reader) underway(id domain.CaseID) (at time.Time, err error) {
-	prepared, err := stored.Rows[referral.Prepared](r.tx, table.Prepared, id)
+	prepared, err := stored.Rows[referral.Draft](r.tx, table.Prepared, id)
 	if err != nil {
 		return at, err
 	}
-	outsides, err := stored.Rows[referral.Outside](r.tx, table.Outsides, id)
+	outsides, err := stored.Rows[referral.PartnerReferral](r.tx, table.Outsides, id)
 	for _, p := range prepared {
 		if p.Open() && p.What.Handoff == "" && p.Changed.After(at) {
 			at = p.Changed
@@ -359,7 +359,7 @@ func (r *reader) about(t *entry, id domain.CaseID) (*domain.Case, error) {
 	return &c, err
 }
 
-func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {
+func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []AssignedTask, err error) {
 	needsHead := !h.Unreconciled.IsZero() || h.Trouble != ""
 	if !h.Ended.IsZero() && !needsHead {
 		t.news, err = r.newsOfHandoff(t, h)
@@ -373,7 +373,7 @@ func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {
 	}
 	c, err := r.about(t, h.Case)
 	if c == nil && h.Summary != nil {
-		t.on.secrecy = h.Summary.Groups()
+		t.on.confidentiality = h.Summary.Groups()
 	}
 	if c != nil && err == nil {
 		h, err = journey.WithCase(r.tx, h, *c)
@@ -381,12 +381,12 @@ func (r *reader) ofHandoff(t *entry, h referral.Handoff) (_ []Wait, err error) {
 	return ofHandoff(h, c, r.staff), err
 }
 
-// applyHandoffSecrecy lets the secrecy groups of a handoff narrow who is told, as long as there is
+// applyHandoffConfidentiality lets the secrecy groups of a handoff narrow who is told, as long as there is
 // no case.
-func (r *reader) applyHandoffSecrecy(t *entry, id domain.HandoffID) error {
+func (r *reader) applyHandoffConfidentiality(t *entry, id domain.HandoffID) error {
 	c, err := referral.StandIn(r.tx, id)
 	if c != nil {
-		t.on.secrecy = c.Groups()
+		t.on.confidentiality = c.Groups()
 	}
 	return err
 }

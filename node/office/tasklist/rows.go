@@ -25,7 +25,7 @@ var partOrder = []Part{PartFirst, PartSchedule, PartNow, PartRoutine, PartLater,
 
 func (p Part) compare(q Part) int { return slices.Index(partOrder, p) - slices.Index(partOrder, q) }
 
-// GroupNews is the ErrandQuery.Group that lists all news.
+// GroupNews is the TaskQuery.Group that lists all news.
 const GroupNews = "news"
 
 // UsualRows is how many rows a day should have. Danger, or many different kinds of task, can give more.
@@ -40,16 +40,16 @@ const (
 
 // A DayRow has the tasks about one person, or stands for many tasks of one kind.
 type DayRow struct {
-	Part  Part     `json:"part" doc:"first, schedule, now, routine, later or information"`
-	Tasks []Errand `json:"tasks" doc:"The most pressing first. A folded row has only its first three"`
-	Group string   `json:"group,omitempty" doc:"Set if the row is folded: ask for the errands of this group"`
-	Count int      `json:"count" doc:"How many tasks it stands for"`
-	Late  int      `json:"late,omitempty" doc:"How many of them are overdue"`
+	Part  Part       `json:"part" doc:"first, schedule, now, routine, later or information"`
+	Tasks []TaskItem `json:"tasks" doc:"The most pressing first. A folded row has only its first three"`
+	Group string     `json:"group,omitempty" doc:"Set if the row is folded: ask for the errands of this group"`
+	Count int        `json:"count" doc:"How many tasks it stands for"`
+	Late  int        `json:"late,omitempty" doc:"How many of them are overdue"`
 }
 
 // IsDanger reports whether somebody may be hurt if this task waits.
-func (e Errand) IsDanger() bool {
-	return e.tier() <= tierEmergency || KindOf(e.Kind).Harm == HarmSafety
+func (t TaskItem) IsDanger() bool {
+	return t.tier() <= tierEmergency || KindOf(t.Kind).Harm == HarmSafety
 }
 
 // person is equal for the tasks that the reader may know to be about one person.
@@ -69,14 +69,14 @@ func assignRows(list []candidate, by domain.Actor, now time.Time) {
 	}
 	for i := range list {
 		f := &list[i]
-		f.part = partOf(f.Errand, by, now)
+		f.part = partOf(f.TaskItem, by, now)
 		if !inDanger[f.person()] && f.Count == 0 {
 			f.group = f.groupName(now)
 		}
 	}
 }
 
-func partOf(e Errand, by domain.Actor, now time.Time) Part {
+func partOf(e TaskItem, by domain.Actor, now time.Time) Part {
 	switch sectionOf(e, by, now) {
 	case SectionDanger, SectionEmergency, SectionRisk, SectionUrgent, SectionPriority:
 		return PartFirst
@@ -159,7 +159,7 @@ func sortRows(rows []*rowPlan) {
 }
 
 // rows puts every task of a sorted list into one row.
-func (x *Index) rows(tx *domain.Reader, by domain.Actor, list []candidate) (rows []DayRow, err error) {
+func (x *Index) rows(tx *domain.GuardedTx, by domain.Actor, list []candidate) (rows []DayRow, err error) {
 	now := x.cfg.Clock().In(x.cfg.Zone)
 	assignRows(list, by, now)
 	plans := planRows(list, foldFrom)

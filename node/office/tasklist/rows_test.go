@@ -24,8 +24,8 @@ func TestSixHundredUnassignedCasesAreOneRow(t *testing.T) {
 	}
 	by := domain.Actor{User: user(domain.Supervisor), Roles: []domain.Role{domain.Supervisor}, Unit: "anak"}
 	seen := map[domain.CaseID]bool{}
-	for q, more := (tasklist.ErrandQuery{Group: rows[5].Group}), true; more; more = q.Cursor != "" {
-		page, err := b.Errands(t.Context(), by, q)
+	for q, more := (tasklist.TaskQuery{Group: rows[5].Group}), true; more; more = q.Cursor != "" {
+		page, err := b.TaskItems(t.Context(), by, q)
 		if err != nil || page.Total != 600 {
 			t.Fatalf("a page of %d: %v", page.Total, err)
 		}
@@ -45,7 +45,7 @@ func TestNewsBeyondTheFirstIsCountedAndListed(t *testing.T) {
 		b.open(fmt.Sprint("c", i), func(c *domain.Case) { c.By = user(domain.FrontDesk) })
 	}
 	by := domain.Actor{User: user(domain.FrontDesk), Roles: []domain.Role{domain.FrontDesk}}
-	page, err := b.Errands(t.Context(), by, tasklist.ErrandQuery{Group: tasklist.GroupNews, Limit: 10})
+	page, err := b.TaskItems(t.Context(), by, tasklist.TaskQuery{Group: tasklist.GroupNews, Limit: 10})
 	if total := b.day(domain.FrontDesk).NewsTotal; err != nil || total != 12 || len(page.Items) != 10 || page.More != 2 {
 		t.Errorf("%d in all, %d listed and %d more: %v", total, len(page.Items), page.More, err)
 	}

@@ -14,16 +14,16 @@ import (
 var errLooked = errors.New("waits: the look is over")
 
 // look gives f a Reader, and records the cases that it has shown. Everybody has a page of the day, even those for whom
-// nothing waits that the gate could be asked about, and pages leave out what is refused here.
-func (x *Index) look(ctx context.Context, by domain.Actor, f func(*domain.Reader) error) error {
-	return x.lookAtPeople(ctx, by, func(r *domain.Reader) (bool, error) { return false, f(r) })
+// nothing waits that the authorizer could be asked about, and pages leave out what is refused here.
+func (x *Index) look(ctx context.Context, by domain.Actor, f func(*domain.GuardedTx) error) error {
+	return x.lookAtPeople(ctx, by, func(r *domain.GuardedTx) (bool, error) { return false, f(r) })
 }
 
 // lookAtPeople is look for an f that reports whether it names somebody who may have no case here.
-func (x *Index) lookAtPeople(ctx context.Context, by domain.Actor, f func(*domain.Reader) (private bool, _ error)) (err error) {
-	line, private := by.Did(domain.Find, ofErrands), false
+func (x *Index) lookAtPeople(ctx context.Context, by domain.Actor, f func(*domain.GuardedTx) (private bool, _ error)) (err error) {
+	line, private := by.Did(domain.Find, ofTasks), false
 	by.StepUp = true // as in shown
-	ended := x.cfg.Peek(ctx, by, domain.Find, ofErrands, func(r *domain.Reader) error {
+	ended := x.cfg.Peek(ctx, by, domain.Find, ofTasks, func(r *domain.GuardedTx) error {
 		if private, err = f(r); err == nil {
 			r.Line.Case = "" // that line is not written
 			line.Cases = r.Shown(ctx)
@@ -62,13 +62,13 @@ func (x *Index) shownToToken(tx domain.Tx, by domain.Actor, list []candidate) (o
 func (x *Index) shown(tx domain.Tx, by domain.Actor, list []candidate) (out []candidate, err error) {
 	by.StepUp = true                 // one more proof is asked for when it is done
 	list = x.withMarks(tx, by, list) // a copy
-	if list, err = x.protectFieldTasks(domain.AsNode(tx), by, list); err != nil {
+	if list, err = x.protectFieldTasks(domain.UnguardedTx(tx), by, list); err != nil {
 		return nil, err
 	}
 	out = list[:0]
 	for _, f := range list {
 		if f.due != nil && x.cfg.Shows != nil {
-			if may, err := x.cfg.Shows(domain.AsNode(tx), by, *f.due); err != nil {
+			if may, err := x.cfg.Shows(domain.UnguardedTx(tx), by, *f.due); err != nil {
 				return nil, err
 			} else if !may {
 				continue
@@ -82,15 +82,15 @@ func (x *Index) shown(tx domain.Tx, by domain.Actor, list []candidate) (out []ca
 			out = append(out, f)
 		case !errors.Is(err, domain.Forbidden):
 			return nil, err
-		case lacksWorker(f.Kind) && x.cfg.Gate.Check(tx, by, domain.Entrust, f.on.asCase()) == nil:
+		case lacksWorker(f.Kind) && x.cfg.Authorizer.Check(tx, by, domain.Entrust, f.on.asCase()) == nil:
 			f.For.May = domain.Entrust
-			f.veiled, f.Secret, f.Path = true, len(f.on.secrecy) > 0, "/kasus/"+string(f.on.id)+"/piket"
+			f.veiled, f.Secret, f.Path = true, len(f.on.confidentiality) > 0, "/kasus/"+string(f.on.id)+"/piket"
 			out = append(out, f)
 		case f.For.Still:
-			f.Errand, f.on = Errand{Kind: f.Kind, Path: f.Path, Since: f.Since}, subject{}
+			f.TaskItem, f.on = TaskItem{Kind: f.Kind, Path: f.Path, Since: f.Since}, subject{}
 			out = append(out, f)
-		case len(f.on.secrecy) > 0 && x.cfg.Gate.Check(tx, by, domain.GrantSecrecy, nil) == nil:
-			f.Errand = Errand{
+		case len(f.on.confidentiality) > 0 && x.cfg.Authorizer.Check(tx, by, domain.GrantSecrecy, nil) == nil:
+			f.TaskItem = TaskItem{
 				Kind:    f.Kind,
 				Handoff: f.Handoff,
 				Balai:   f.Balai,
@@ -102,8 +102,8 @@ func (x *Index) shown(tx domain.Tx, by domain.Actor, list []candidate) (out []ca
 			}
 			f.on = subject{}
 			out = append(out, f)
-		case isInboundEmergency(f.Errand) && x.cfg.Gate.Check(tx, by, domain.Entrust, f.on.asCase()) == nil:
-			f.Errand = Errand{Kind: InboundEmergency, Due: f.Due, Since: f.Since, Urgency: f.Urgency, Path: "/piket"}
+		case isInboundEmergency(f.TaskItem) && x.cfg.Authorizer.Check(tx, by, domain.Entrust, f.on.asCase()) == nil:
+			f.TaskItem = TaskItem{Kind: InboundEmergency, Due: f.Due, Since: f.Since, Urgency: f.Urgency, Path: "/piket"}
 			f.on = subject{}
 			out = append(out, f)
 		}
@@ -115,65 +115,71 @@ func (x *Index) shown(tx domain.Tx, by domain.Actor, list []candidate) (out []ca
 func (x *Index) may(tx domain.Tx, by domain.Actor, f candidate) error {
 	c := f.on.asCase()
 	if c != nil && c.ID != "" && f.For.May == domain.ReadCase {
-		_, err := c.Unopened().Sees(tx, x.cfg.Gate, by)
+		_, err := c.Unopened().Sees(tx, x.cfg.Authorizer, by)
 		return err
 	}
-	return x.cfg.Gate.Check(tx, by, f.For.May, c)
+	return x.cfg.Authorizer.Check(tx, by, f.For.May, c)
 }
 
 // withPerson adds the case number and the name of the person, as far as by may know.
-func (x *Index) withPerson(tx *domain.Reader, by domain.Actor, f candidate) (Errand, error) {
+func (x *Index) withPerson(tx *domain.GuardedTx, by domain.Actor, f candidate) (TaskItem, error) {
 	tx.Shows(f.on.id, f.Case)
 	if f.on.id == "" {
-		return f.Errand, nil
+		return f.TaskItem, nil
 	}
 	c, reads, err := tx.Listed(domain.ReadCase, f.on.id)
 	known := reads
-	if err == nil && !reads { // what let by know of the errand opens its case
+	if err == nil && !reads { // what let by know of the task opens its case
 		if f.For.May == domain.ReadCase {
 			f.For.May = domain.FollowUp
 		}
 		c, known, err = tx.Listed(f.For.May, f.on.id)
 	}
 	if !known { // erased or closed to by a moment ago
-		return f.Errand, err
+		return f.TaskItem, err
 	}
 	if f.Name != "" && !reads { // the initials of a handoff
-		return f.Errand, nil
+		return f.TaskItem, nil
 	}
 	f.Number = c.Number
 	if !reads && f.For.May == access.Assist {
-		p, err := caseload.PersonForTeam(tx, access.Gate{Clock: x.cfg.Clock}, by, c)
+		p, err := caseload.PersonForTeam(tx, access.Authorizer{Clock: x.cfg.Clock}, by, c)
 		f.Name = p.Name()
-		return f.Errand, err
+		return f.TaskItem, err
 	}
 	if reads || f.veiled {
-		p, err := domain.PersonOf(tx, c)
-		if err == nil && reads && len(p.Cases) > 1 { // another episode may be closed to the reader
-			p, err = domain.PersonFor(tx, x.cfg.Gate, by, c)
-		}
-		if err != nil {
-			return f.Errand, err
-		}
-		if f.Name = p.Initials(); reads {
-			f.Name, f.Age = p.Name(), domain.Card{}.Known(p, c.AgedUntil(x.cfg.Clock().In(x.cfg.Zone))).Age
-		}
-		if lacksWorker(f.Kind) && !f.veiled && !c.NeedsGrant() {
-			f.Version, f.Unit = c.Version, c.Unit
-		}
-		if f.Kind == ToClass {
-			if slices.Contains(by.Roles, domain.Head) { // not every member of the team may read the assessment
-				if c.Assessed, err = forms.AssessedGroups(tx, c.ID); err != nil {
-					return f.Errand, err
-				}
-			}
-			f.Groups = c.Undecided()
-		}
+		return x.withName(tx, by, f, c, reads)
 	}
-	return f.Errand, nil
+	return f.TaskItem, nil
 }
 
-func (x *Index) withPersons(tx *domain.Reader, by domain.Actor, list []candidate) (out []Errand, err error) {
+// withName adds the person's name if by reads the case c, and otherwise the initials.
+func (x *Index) withName(tx *domain.GuardedTx, by domain.Actor, f candidate, c domain.Case, reads bool) (TaskItem, error) {
+	p, err := domain.PersonOf(tx, c)
+	if err == nil && reads && len(p.Cases) > 1 { // another episode may be closed to the reader
+		p, err = domain.PersonFor(tx, x.cfg.Authorizer, by, c)
+	}
+	if err != nil {
+		return f.TaskItem, err
+	}
+	if f.Name = p.Initials(); reads {
+		f.Name, f.Age = p.Name(), domain.Card{}.Known(p, c.AgedUntil(x.cfg.Clock().In(x.cfg.Zone))).Age
+	}
+	if lacksWorker(f.Kind) && !f.veiled && !c.NeedsGrant() {
+		f.Version, f.Unit = c.Version, c.Unit
+	}
+	if f.Kind == ToClass {
+		if slices.Contains(by.Roles, domain.Head) { // not every member of the team may read the assessment
+			if c.Assessed, err = forms.AssessedGroups(tx, c.ID); err != nil {
+				return f.TaskItem, err
+			}
+		}
+		f.Groups = c.Undecided()
+	}
+	return f.TaskItem, nil
+}
+
+func (x *Index) withPersons(tx *domain.GuardedTx, by domain.Actor, list []candidate) (out []TaskItem, err error) {
 	for _, f := range list {
 		e, err := x.withPerson(tx, by, f)
 		if err != nil {
@@ -190,5 +196,5 @@ func (f candidate) isPrivate() bool {
 	return f.on.id != "" || f.Handoff != "" || f.For.May == access.Outreach
 }
 
-// ofErrands is a word of the audit trail.
-const ofErrands = "errands"
+// ofTasks is a word of the audit trail.
+const ofTasks = "errands"

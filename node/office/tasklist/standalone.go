@@ -37,13 +37,17 @@ var standaloneTables = map[table.Name]standalone{
 	table.Users:                {read: rowsBy((*reader).ofUser)},
 	table.Settings:             {read: (*reader).ofSetting},
 
-	table.SiteChecks: {read: rowsBy(func(r *reader, _ *entry, c directory.SiteCheck) ([]Wait, error) { return r.ofSiteCheck(c), nil })},
-	table.Trips:      {read: rowsBy(func(r *reader, _ *entry, t outreach.Trip) ([]Wait, error) { return ofTrip(t, r.cfg.Zone, r.staff), nil })},
+	table.SiteChecks: {
+		read: rowsBy(func(r *reader, _ *entry, c directory.SiteCheck) ([]AssignedTask, error) { return r.ofSiteCheck(c), nil }),
+	},
+	table.Trips: {read: rowsBy(func(r *reader, _ *entry, t outreach.Trip) ([]AssignedTask, error) {
+		return ofTrip(t, r.cfg.Zone, r.staff), nil
+	})},
 
 	table.FieldCards: {read: rowsBy((*reader).ofFieldCard)},
 
 	table.SetAside: {read: rowsBy((*reader).ofSetAside)},
-	table.Wishes:   {read: rowsBy((*reader).ofWish)},
+	table.Wishes:   {read: rowsBy((*reader).ofNotice)},
 
 	table.Retractions: {underCases: true, read: rowsBy((*reader).ofRetractionAndCopies)},
 	table.Changes:     {underCases: true, read: rowsBy((*reader).ofKeptChange)},
@@ -56,7 +60,9 @@ var standaloneTables = map[table.Name]standalone{
 	table.Requests:   {underCases: true, read: rowsBy((*reader).ofRequest)},
 	table.BreakGlass: {underCases: true, read: rowsAlone(ofGlass)},
 	table.Drafts:     {underCases: true, read: (*reader).ofDraft},
-	table.WorkOrders: {underCases: true, read: rowsBy(func(r *reader, _ *entry, o workshop.Order) ([]Wait, error) { return r.ofWorkOrder(o) })},
+	table.WorkOrders: {
+		underCases: true, read: rowsBy(func(r *reader, _ *entry, o workshop.Order) ([]AssignedTask, error) { return r.ofWorkOrder(o) }),
+	},
 }
 
 type standalone struct {
@@ -65,10 +71,10 @@ type standalone struct {
 }
 
 // A rowReader says what waits because of the row t.at, and notes in t which case that is about.
-type rowReader func(r *reader, t *entry, decode func(any) error) ([]Wait, error)
+type rowReader func(r *reader, t *entry, decode func(any) error) ([]AssignedTask, error)
 
-func rowsBy[T any](of func(*reader, *entry, T) ([]Wait, error)) rowReader {
-	return func(r *reader, t *entry, decode func(any) error) ([]Wait, error) {
+func rowsBy[T any](of func(*reader, *entry, T) ([]AssignedTask, error)) rowReader {
+	return func(r *reader, t *entry, decode func(any) error) ([]AssignedTask, error) {
 		var v T
 		if err := decode(&v); err != nil {
 			return nil, err
@@ -77,31 +83,31 @@ func rowsBy[T any](of func(*reader, *entry, T) ([]Wait, error)) rowReader {
 	}
 }
 
-func rowsWithStaff[T any](of func(T, Staff) []Wait) rowReader {
-	return rowsBy(func(r *reader, _ *entry, v T) ([]Wait, error) { return of(v, r.staff), nil })
+func rowsWithStaff[T any](of func(T, Staff) []AssignedTask) rowReader {
+	return rowsBy(func(r *reader, _ *entry, v T) ([]AssignedTask, error) { return of(v, r.staff), nil })
 }
 
-func rowsAlone[T any](of func(T) []Wait) rowReader {
-	return rowsWithStaff(func(v T, _ Staff) []Wait { return of(v) })
+func rowsAlone[T any](of func(T) []AssignedTask) rowReader {
+	return rowsWithStaff(func(v T, _ Staff) []AssignedTask { return of(v) })
 }
 
 // ofRow reads a row of standaloneTables; nil if nothing waits because of it.
 func (r *reader) ofRow(at row, decode func(any) error) (t *entry, err error) {
 	t = &entry{at: at}
-	t.waits, err = standaloneTables[at.table].read(r, t, decode)
-	if t.silenceIfDead(); err != nil || len(t.waits)+len(t.news) == 0 && !t.followsCase {
+	t.tasks, err = standaloneTables[at.table].read(r, t, decode)
+	if t.silenceIfDead(); err != nil || len(t.tasks)+len(t.news) == 0 && !t.followsCase {
 		return nil, err
 	}
 	return t, nil
 }
 
-func (r *reader) ofPrepared(t *entry, p referral.Prepared) ([]Wait, error) {
+func (r *reader) ofPrepared(t *entry, p referral.Draft) ([]AssignedTask, error) {
 	c, err := r.about(t, p.Case)
 	if c != nil && c.State == domain.HandedOver && p.What.Act == "depart" { // earlier releases had the head sign that
 		return nil, err
 	}
 	if c == nil && err == nil && p.What.Handoff != "" {
-		err = r.applyHandoffSecrecy(t, p.What.Handoff)
+		err = r.applyHandoffConfidentiality(t, p.What.Handoff)
 	}
 	if err != nil {
 		return nil, err
@@ -112,12 +118,12 @@ func (r *reader) ofPrepared(t *entry, p referral.Prepared) ([]Wait, error) {
 	}
 	h, _, err := r.handoff(p.What.Handoff)
 	for i := range list {
-		list[i].Errand = aboutProposal(list[i].Errand, h)
+		list[i].TaskItem = aboutProposal(list[i].TaskItem, h)
 	}
 	return list, err
 }
 
-func (r *reader) ofLetterCard(t *entry, l letter.Card) ([]Wait, error) {
+func (r *reader) ofLetterCard(t *entry, l letter.Card) ([]AssignedTask, error) {
 	h := referral.Handoff{Case: l.Case}
 	if l.Case == "" && l.Handoff != "" && !l.State.Final() { // an answer belongs to the case that has come since
 		if _, err := r.tx.Get(table.Handoffs, domain.NodeOwner, string(l.Handoff), &h); err != nil {
@@ -126,20 +132,20 @@ func (r *reader) ofLetterCard(t *entry, l letter.Card) ([]Wait, error) {
 	}
 	c, err := r.about(t, h.Case)
 	if c == nil && err == nil && l.Handoff != "" {
-		err = r.applyHandoffSecrecy(t, l.Handoff)
+		err = r.applyHandoffConfidentiality(t, l.Handoff)
 	}
 	if c != nil && err == nil && l.Handoff != "" && l.State.Final() {
-		var o referral.Outside
+		var o referral.PartnerReferral
 		_, err := r.tx.Get(table.Outsides, string(c.ID), string(l.Handoff), &o)
 		return ofLateLetter(l, o, *c, r.staff), err
 	}
 	return ofLetter(l, r.cfg.Balai, c, r.staff), err
 }
 
-func (r *reader) ofOutside(t *entry, o referral.Outside) ([]Wait, error) {
+func (r *reader) ofOutside(t *entry, o referral.PartnerReferral) ([]AssignedTask, error) {
 	c, err := r.about(t, o.Case)
 	if c != nil && err == nil && o.State == referral.OutsideSent {
-		e := Errand{Case: o.Case, Number: o.Number, Words: o.Name, Path: "/rujukan/luar/" + string(o.ID), Since: o.At}
+		e := TaskItem{Case: o.Case, Number: o.Number, Words: o.Name, Path: "/rujukan/luar/" + string(o.ID), Since: o.At}
 		if stop, err := r.ofPaper(e, disclosure.Partner(r.cfg.Balai, o.Partner, o.Name, o.Letter.Basis)); err != nil || stop != nil {
 			return stop, err
 		}
@@ -147,12 +153,12 @@ func (r *reader) ofOutside(t *entry, o referral.Outside) ([]Wait, error) {
 	return ofOutside(o, c, r.cfg.Zone, r.staff), err
 }
 
-func (r *reader) ofEcho(t *entry, q Echo) ([]Wait, error) {
+func (r *reader) ofEcho(t *entry, q Echo) ([]AssignedTask, error) {
 	c, err := r.about(t, q.Case)
 	return ofEcho(q, c, r.staff), err
 }
 
-func (r *reader) ofDraft(t *entry, decode func(any) error) ([]Wait, error) {
+func (r *reader) ofDraft(t *entry, decode func(any) error) ([]AssignedTask, error) {
 	ofNode := t.at.owner == domain.NodeOwner
 	visit := ofNode && strings.Contains(t.at.id, " "+caseload.UnfiledVisit)
 	if by, form, _ := strings.Cut(t.at.id, " "); !visit && (ofNode || by == "" || strings.HasPrefix(form, "_")) {
@@ -169,7 +175,7 @@ func (r *reader) ofDraft(t *entry, decode func(any) error) ([]Wait, error) {
 	return ofDraft(d, c), err
 }
 
-func (r *reader) ofSetting(t *entry, decode func(any) error) ([]Wait, error) {
+func (r *reader) ofSetting(t *entry, decode func(any) error) ([]AssignedTask, error) {
 	if t.at == suspensionRow {
 		return rowsAlone(ofSuspension)(r, t, decode)
 	}

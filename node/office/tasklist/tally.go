@@ -23,21 +23,21 @@ type tally struct {
 	agedOn domain.Day // when the age groups were last looked at
 }
 
-// A caseKind holds all that the roles and grants of a reader are compared with. The gate gives one
+// A caseKind holds all that the roles and grants of a reader are compared with. The authorizer gives one
 // answer for all cases of a kind.
 type caseKind struct {
-	lead, by domain.UserID
-	unit     string
-	secrecy  string // the groups, joined by spaces
+	lead, by        domain.UserID
+	unit            string
+	confidentiality string // the groups, joined by spaces
 }
 
 func (s subject) kind() caseKind {
-	return common{lead: s.lead, by: s.by, unit: s.unit, secrecy: joined(s.secrecy)}.kind()
+	return common{lead: s.lead, by: s.by, unit: s.unit, confidentiality: joined(s.confidentiality)}.kind()
 }
 
 func (c common) kind() caseKind {
-	k := caseKind{lead: c.lead, unit: c.unit, secrecy: c.secrecy}
-	if c.secrecy != "" {
+	k := caseKind{lead: c.lead, unit: c.unit, confidentiality: c.confidentiality}
+	if c.confidentiality != "" {
 		k.by = c.by
 	}
 	return k
@@ -46,9 +46,9 @@ func (c common) kind() caseKind {
 // allows reports whether the roles and grants of by allow act on all cases of a kind. It ignores
 // teams and emergencies, which hold for one case, and tokens, which the caller checks.
 func (x *Index) allows(by domain.Actor, act domain.Action, k caseKind) bool {
-	c := domain.Case{Lead: k.lead, By: k.by, Unit: k.unit, Secrecy: groupsIn(k.secrecy), State: domain.Open}
+	c := domain.Case{Lead: k.lead, By: k.by, Unit: k.unit, Confidentiality: groupsIn(k.confidentiality), State: domain.Open}
 	by.Token = ""
-	return x.cfg.Gate.Check(nil, by, act, &c) == nil
+	return x.cfg.Authorizer.Check(nil, by, act, &c) == nil
 }
 
 func (t *tally) groupOf(e *kept) *caseGroup {
@@ -129,10 +129,10 @@ func (x *Index) countBeds(tx domain.Tx) (n BedCount, err error) {
 	if err != nil {
 		return n, err
 	}
-	houses, err := stored.Rows[care.House](tx, table.Houses, domain.NodeOwner)
+	dormitories, err := stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner)
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	for _, h := range houses {
+	for _, h := range dormitories {
 		for _, b := range h.Beds {
 			if x.tally.beds[b.ID] > 0 || taken[b.ID] {
 				n.Taken++

@@ -28,10 +28,10 @@ func (x *Index) Told(ctx context.Context, by domain.Actor, id domain.CaseID) (li
 		x.mu.Unlock()
 		return nil, nil
 	}
-	on, waits := k.on(), k.allWaits()
+	on, tasks := k.on(), k.allTasks()
 	x.mu.Unlock()
-	i := slices.IndexFunc(waits, func(w Wait) bool { return lacksWorker(w.Kind) })
-	err = x.look(ctx, by, func(tx *domain.Reader) error {
+	i := slices.IndexFunc(tasks, func(w AssignedTask) bool { return lacksWorker(w.Kind) })
+	err = x.look(ctx, by, func(tx *domain.GuardedTx) error {
 		if on.by == "" || on.by != by.User {
 			if _, err := tx.Case(domain.ReadCase, id); errors.Is(err, domain.NotFound) {
 				return nil // as for a case that the index does not know
@@ -53,7 +53,7 @@ func (x *Index) Told(ctx context.Context, by domain.Actor, id domain.CaseID) (li
 			}
 			if i >= 0 {
 				who := domain.Actor{User: user, Roles: a.Roles, Unit: a.Unit, Grants: grants[user]}
-				seen, err := x.shown(tx, who, []candidate{{Wait: waits[i], on: on}})
+				seen, err := x.shown(tx, who, []candidate{{AssignedTask: tasks[i], on: on}})
 				if err != nil {
 					return err
 				}
@@ -82,8 +82,8 @@ func (x *Index) Told(ctx context.Context, by domain.Actor, id domain.CaseID) (li
 }
 
 // grantsAt are the secrecy groups that each account may see at a time.
-func grantsAt(tx domain.Tx, at time.Time) (map[domain.UserID][]domain.Secrecy, error) {
-	all := map[domain.UserID][]domain.Secrecy{}
+func grantsAt(tx domain.Tx, at time.Time) (map[domain.UserID][]domain.ConfidentialityGroup, error) {
+	all := map[domain.UserID][]domain.ConfidentialityGroup{}
 	grants, err := stored.Rows[access.Grant](tx, table.Grants, domain.NodeOwner)
 	for _, g := range grants {
 		if g.Holds(at) {

@@ -21,7 +21,7 @@ func (x *Index) UrgentMarks(ctx context.Context, by domain.Actor) (marks []strin
 	for i, f := range list {
 		list[i].at = f.urgentMark() // before shown strips what tells secret cases apart
 	}
-	err = x.cfg.Plain(func(tx domain.Tx) error {
+	err = x.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		list, err = x.shown(tx, by, list)
 		return err
 	})
@@ -29,7 +29,7 @@ func (x *Index) UrgentMarks(ctx context.Context, by domain.Actor) (marks []strin
 		if f.Kind == ClosedAtRisk {
 			f.at = f.urgentMark()
 		} else if f.watch != nil { // each new sign calls once
-			f.at = candidate{Wait: Wait{Errand: Errand{Kind: InDanger, Path: f.signs[0].ID}}, on: f.on}.urgentMark()
+			f.at = candidate{AssignedTask: AssignedTask{TaskItem: TaskItem{Kind: InDanger, Path: f.signs[0].ID}}, on: f.on}.urgentMark()
 		}
 		if f.Urgency != "" {
 			marks = append(marks, f.at)

@@ -43,7 +43,7 @@ type CaseLine struct {
 	Card    domain.Card    `json:"card"`
 	Urgency domain.Urgency `json:"urgency,omitempty" doc:"24h or 3d, while the person waits for first help"`
 	Need    string         `json:"need,omitempty" doc:"Never of a secret case: others may see the screen"`
-	Next    *Errand        `json:"next,omitempty" doc:"What is due first"`
+	Next    *TaskItem      `json:"next,omitempty" doc:"What is due first"`
 	Version uint64         `json:"version,omitempty" doc:"Of the case, if you may give it to somebody"`
 	Dangers []danger.Kind  `json:"dangers,omitempty" doc:"What is feared for the person"`
 }
@@ -114,7 +114,7 @@ func (x *Index) Worklist(ctx context.Context, by domain.Actor, q WorklistQuery) 
 	}
 	chosen := slices.Index(list.Filters, FilterCount{Name: cmp.Or(q.Filter, "all")})
 	if chosen < 0 {
-		return Worklist{}, domain.Faulty(domain.Fault{Field: "filter", Words: "is not one that a page before gave"})
+		return Worklist{}, domain.Faulty(domain.FieldError{Field: "filter", Words: "is not one that a page before gave"})
 	}
 	after, err := paging.KeyIn(q.Cursor)
 	if err != nil {
@@ -124,7 +124,7 @@ func (x *Index) Worklist(ctx context.Context, by domain.Actor, q WorklistQuery) 
 		return Worklist{}, err
 	}
 	var marks map[domain.CaseID][]danger.Kind
-	if err := x.cfg.Plain(func(tx domain.Tx) error { marks = x.markedFor(tx, by); return nil }); err != nil {
+	if err := x.cfg.ViewImpersonal(func(tx domain.Tx) error { marks = x.markedFor(tx, by); return nil }); err != nil {
 		return Worklist{}, err
 	}
 	var page []listPlace
@@ -224,19 +224,19 @@ func (d deadline) compare(other deadline) int {
 	return cmp.Or(cmp.Compare(d.due, other.due), cmp.Compare(d.at, other.at))
 }
 
-// deadline is noDeadline as long as w does not wait yet.
-func (w Wait) deadline(now time.Time) deadline {
+// deadline is noDeadline as long as t does not wait yet.
+func (t AssignedTask) deadline(now time.Time) deadline {
 	switch {
-	case w.Due.IsZero() || w.From.After(now):
+	case t.Due.IsZero() || t.From.After(now):
 		return noDeadline
-	case w.At.IsZero():
-		return deadline{w.Due.Unix(), w.Due.Unix()}
+	case t.At.IsZero():
+		return deadline{t.Due.Unix(), t.Due.Unix()}
 	}
-	return deadline{w.Due.Unix(), w.At.Unix()}
+	return deadline{t.Due.Unix(), t.At.Unix()}
 }
 
 // firstDeadline is the earliest of first and the deadlines in list.
-func firstDeadline(first deadline, list []Wait, now time.Time) deadline {
+func firstDeadline(first deadline, list []AssignedTask, now time.Time) deadline {
 	for _, w := range list {
 		if d := w.deadline(now); d.compare(first) < 0 {
 			first = d
@@ -245,10 +245,10 @@ func firstDeadline(first deadline, list []Wait, now time.Time) deadline {
 	return first
 }
 
-// listedWaits are the waits and tasks of an entry that a list may name. The task to compare a
+// listedTasks are the assigned and the planned tasks of an entry that a list may name. The task to compare a
 // double is left out: it could betray a secret case.
-func (x *Index) listedWaits(waits []Wait, dues []care.Due) []Wait {
-	list := slices.Clone(waits)
+func (x *Index) listedTasks(tasks []AssignedTask, dues []care.Due) []AssignedTask {
+	list := slices.Clone(tasks)
 	for _, d := range dues {
 		if d.Kind != care.DueDouble {
 			list = append(list, x.task(d))
@@ -263,7 +263,7 @@ func (x *Index) Lines(ctx context.Context, by domain.Actor, cards []domain.Card)
 		return nil, err
 	}
 	lines := make([]CaseLine, 0, len(cards))
-	err := x.look(ctx, by, func(tx *domain.Reader) error {
+	err := x.look(ctx, by, func(tx *domain.GuardedTx) error {
 		marks := x.markedFor(tx, by)
 		for _, card := range cards {
 			c, listed, err := tx.Listed(domain.Find, card.ID)
@@ -296,7 +296,7 @@ func (x *Index) Lines(ctx context.Context, by domain.Actor, cards []domain.Card)
 }
 
 // nextIn returns what is due first in a case, or nil if nothing has a deadline.
-func (x *Index) nextIn(id domain.CaseID) *Errand {
+func (x *Index) nextIn(id domain.CaseID) *TaskItem {
 	now := x.cfg.Clock()
 	x.mu.Lock()
 	defer x.mu.Unlock()
@@ -304,13 +304,13 @@ func (x *Index) nextIn(id domain.CaseID) *Errand {
 	if k == nil {
 		return nil
 	}
-	list := x.listedWaits(k.allWaits(), k.duesWhere(anyDue))
+	list := x.listedTasks(k.allTasks(), k.duesWhere(anyDue))
 	for r := range x.about[id] {
-		list = append(list, x.things.others[r].allWaits()...)
+		list = append(list, x.things.others[r].allTasks()...)
 	}
 	first := firstDeadline(noDeadline, list, now)
 	if first == noDeadline {
 		return nil
 	}
-	return &list[slices.IndexFunc(list, func(w Wait) bool { return w.deadline(now) == first })].Errand
+	return &list[slices.IndexFunc(list, func(w AssignedTask) bool { return w.deadline(now) == first })].TaskItem
 }

@@ -25,7 +25,7 @@ func TestTheListOfCasesStaysInOrder(t *testing.T) {
 	for step := range 400 {
 		id := fmt.Sprint("c", dice.IntN(60))
 		if step%3 == 0 {
-			o := referral.Outside{Case: domain.CaseID(id), Due: domain.DayOf(someDay()), State: referral.OutsideSent}
+			o := referral.PartnerReferral{Case: domain.CaseID(id), Due: domain.DayOf(someDay()), State: referral.OutsideSent}
 			if dice.IntN(3) == 0 {
 				o.State = referral.OutsideRecalled
 			}
@@ -114,7 +114,7 @@ func TestEveryRestingCaseIsNamed(t *testing.T) {
 	for i := range 150 {
 		b.open(fmt.Sprint("c", i), func(c *domain.Case) { c.Changed = now.AddDate(0, 0, -15-i) })
 	}
-	resting := slices.DeleteFunc(b.asks(domain.Worker), func(e tasklist.Errand) bool { return e.Kind != tasklist.Resting })
+	resting := slices.DeleteFunc(b.asks(domain.Worker), func(e tasklist.TaskItem) bool { return e.Kind != tasklist.Resting })
 	if len(resting) != 150 {
 		t.Errorf("%d of 150 resting cases are named", len(resting))
 	}

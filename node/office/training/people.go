@@ -15,8 +15,8 @@ import (
 	"serasi/node/referrals/partner"
 )
 
-// Rooms are those of an empty practice ground.
-type Rooms struct {
+// Services are those of an empty practice ground.
+type Services struct {
 	Accounts *access.Accounts
 	Cases    *caseload.Cases
 	Partners *partner.Register
@@ -49,14 +49,14 @@ var inventedPeople = []inventedPerson{
 }
 
 // Populate gives a ground its staff, a house, a partner and a few people with something to do.
-func Populate(ctx context.Context, r Rooms) (Staff, error) {
+func Populate(ctx context.Context, r Services) (Staff, error) {
 	staff, err := hire(ctx, r.Accounts)
 	if err != nil {
 		return nil, err
 	}
 	head := staff[domain.Head]
-	house := care.House{Name: "Asrama Latihan", Beds: []care.Bed{{Name: "1"}, {Name: "2"}, {Name: "3"}, {Name: "4"}}}
-	_, err1 := r.Cases.Care().PutHouse(ctx, head, 0, house)
+	dormitory := care.Dormitory{Name: "Asrama Latihan", Beds: []care.Bed{{Name: "1"}, {Name: "2"}, {Name: "3"}, {Name: "4"}}}
+	_, err1 := r.Cases.Care().PutDormitory(ctx, head, 0, dormitory)
 	_, err2 := r.Partners.Add(ctx, head, partner.Details{Name: "RSUD Latihan", Kind: "rumah sakit"})
 	errs := []error{err1, err2}
 	for _, p := range inventedPeople {
@@ -88,16 +88,16 @@ func hire(ctx context.Context, accounts *access.Accounts) (Staff, error) {
 	return staff, nil
 }
 
-func (p inventedPerson) register(ctx context.Context, r Rooms, staff Staff) error {
+func (p inventedPerson) register(ctx context.Context, r Services, staff Staff) error {
 	c, _, _, err := r.Cases.Open(ctx, staff[p.openedBy], domain.Intake{
 		Need:    p.need,
 		Urgency: domain.NotUrgent,
 		Basis:   domain.ByPublicTask,
-		Claims: []domain.Claim{
-			{Kind: domain.ClaimName, Value: p.name + " Rekaan", Standing: domain.Stated},
-			{Kind: domain.ClaimSex, Value: p.sex, Standing: domain.Stated},
-			{Kind: domain.ClaimBorn, Value: p.born, Standing: domain.Stated},
-			{Kind: domain.ClaimDomicile, Value: "Jalan Rekaan, Desa Latihan", Standing: domain.Stated},
+		Claims: []domain.IdentityDetail{
+			{Kind: domain.DetailName, Value: p.name + " Rekaan", Standing: domain.Stated},
+			{Kind: domain.DetailSex, Value: p.sex, Standing: domain.Stated},
+			{Kind: domain.DetailBorn, Value: p.born, Standing: domain.Stated},
+			{Kind: domain.DetailDomicile, Value: "Jalan Rekaan, Desa Latihan", Standing: domain.Stated},
 		},
 	})
 	if err != nil {

@@ -1,6 +1,6 @@
 // Package training lets staff practise on invented people inside their own balai.
 //
-// The practice ground is a second set of rooms with a database of its own. No real room knows
+// The practice ground is a second set of features with a database of its own. No real feature knows
 // of it, so no report, backup or alert has to leave anything out. The real database holds the
 // switch and its audit lines, and nothing else.
 package training
@@ -58,7 +58,7 @@ func New(guard domain.Guard, build func(context.Context) (Ground, error)) *Mode 
 // IsOn reports whether the mode is switched on. A switch that cannot be read is off.
 func (m *Mode) IsOn() bool {
 	var s Setting
-	err := m.guard.Plain(func(tx domain.Tx) error {
+	err := m.guard.ViewImpersonal(func(tx domain.Tx) error {
 		_, err := tx.Get(table.Settings, domain.NodeOwner, settingRow, &s)
 		return err
 	})
@@ -67,7 +67,7 @@ func (m *Mode) IsOn() bool {
 
 // Setting returns the switch to anybody who works here.
 func (m *Mode) Setting(_ context.Context, by domain.Actor) (Setting, error) {
-	err := m.guard.Plain(func(tx domain.Tx) error { return m.guard.Gate.Check(tx, by, domain.ReadStatus, nil) })
+	err := m.guard.ViewImpersonal(func(tx domain.Tx) error { return m.guard.Authorizer.Check(tx, by, domain.ReadStatus, nil) })
 	return Setting{On: err == nil && m.IsOn()}, err
 }
 
@@ -77,7 +77,7 @@ func (m *Mode) Switch(ctx context.Context, by domain.Actor, s Setting) (Setting,
 	if s.On {
 		what = "on"
 	}
-	err := m.guard.Write(ctx, by, access.RunTraining, what, func(tx *domain.Reader) error {
+	err := m.guard.Write(ctx, by, access.RunTraining, what, func(tx *domain.GuardedTx) error {
 		return tx.Put(table.Settings, domain.NodeOwner, settingRow, s)
 	})
 	if err != nil || s.On {
@@ -88,7 +88,7 @@ func (m *Mode) Switch(ctx context.Context, by domain.Actor, s Setting) (Setting,
 
 // Reset destroys all that was practised. The next trainee finds the invented people as they began.
 func (m *Mode) Reset(ctx context.Context, by domain.Actor) error {
-	if err := m.guard.Write(ctx, by, access.RunTraining, "reset", func(*domain.Reader) error { return nil }); err != nil {
+	if err := m.guard.Write(ctx, by, access.RunTraining, "reset", func(*domain.GuardedTx) error { return nil }); err != nil {
 		return err
 	}
 	return m.destroyGround()

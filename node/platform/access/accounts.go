@@ -34,8 +34,8 @@ type Config struct {
 	PasswordDays int            // after so many days a password must be changed; zero: never
 
 	Zone *time.Location // of the balai: days begin at its midnight; nil: UTC
-	// Keepers find the codes that features gave out, for the review after a restore. nil: there are none.
-	Keepers func() feature.Keepers
+	// TableHooks find the codes that features gave out, for the review after a restore. nil: there are none.
+	TableHooks func() feature.TableHookList
 
 	// OwnPasswords makes the pages treat a password that an IT admin has typed as expired.
 	OwnPasswords bool
@@ -60,24 +60,24 @@ func (c Config) Check() error {
 // keeps their API tokens. It starts no background work, so there is nothing to close. It is safe
 // for concurrent use.
 type Accounts struct {
-	store     domain.Store
-	clock     func() time.Time
-	zone      *time.Location
-	keepers   func() feature.Keepers
-	issuer    string
-	demand    []domain.Role // see Config.SecondFactor
-	alertWays AlertWays
-	failing   sync.Map // AlertWays with one way: the []domain.UserID whose last message failed
-	delivered sync.Map // the same: the map[domain.UserID]time.Time of the last message that left
-	bells     sync.Map // its keys are the chan struct{} of AlertAddressBell
-	log       *slog.Logger
-	facts     *feature.Facts
-	trail     Trail
-	gate      Gate
-	guard     domain.Guard
-	passwords *passwords
-	throttle  throttle
-	scrapers  scrapers
+	store      domain.Store
+	clock      func() time.Time
+	zone       *time.Location
+	tableHooks func() feature.TableHookList
+	issuer     string
+	demand     []domain.Role // see Config.SecondFactor
+	alertWays  AlertWays
+	failing    sync.Map // AlertWays with one way: the []domain.UserID whose last message failed
+	delivered  sync.Map // the same: the map[domain.UserID]time.Time of the last message that left
+	bells      sync.Map // its keys are the chan struct{} of AlertAddressBell
+	log        *slog.Logger
+	facts      *feature.Facts
+	trail      AuditTrail
+	authorizer Authorizer
+	guard      domain.Guard
+	passwords  *passwords
+	throttle   throttle
+	scrapers   scrapers
 
 	passwordDays int
 	ownPasswords bool
@@ -100,19 +100,19 @@ func New(c Config) (*Accounts, error) {
 	if c.Log == nil {
 		c.Log = slog.New(slog.DiscardHandler)
 	}
-	if c.Keepers == nil {
-		c.Keepers = func() feature.Keepers { return nil }
+	if c.TableHooks == nil {
+		c.TableHooks = func() feature.TableHookList { return nil }
 	}
-	trail, gate := Trail{Clock: c.Clock}, Gate{Clock: c.Clock}
+	trail, authorizer := AuditTrail{Clock: c.Clock}, Authorizer{Clock: c.Clock}
 	return &Accounts{
 		store: c.Store, clock: c.Clock, issuer: cmp.Or(c.Issuer, "SERASI"), demand: c.SecondFactor, log: c.Log,
-		trail: trail, gate: gate, guard: domain.Guard{Store: c.Store, Gate: gate, Trail: trail},
-		passwords: newPasswords(cmp.Or(c.Cost, DefaultCost), cmp.Or(c.AtOnce, 2)),
-		alertWays: c.AlertWays,
-		facts:     c.Facts,
-		zone:      cmp.Or(c.Zone, time.UTC),
-		keepers:   c.Keepers,
-		throttle:  throttle{tries: map[string]tries{}},
+		trail: trail, authorizer: authorizer, guard: domain.Guard{Store: c.Store, Authorizer: authorizer, Trail: trail},
+		passwords:  newPasswords(cmp.Or(c.Cost, DefaultCost), cmp.Or(c.AtOnce, 2)),
+		alertWays:  c.AlertWays,
+		facts:      c.Facts,
+		zone:       cmp.Or(c.Zone, time.UTC),
+		tableHooks: c.TableHooks,
+		throttle:   throttle{tries: map[string]tries{}},
 
 		passwordDays: c.PasswordDays,
 		ownPasswords: c.OwnPasswords,
@@ -134,7 +134,7 @@ type account struct {
 	Era      uint64    `json:"era,omitempty"`      // grows when all login sessions shall end
 	Look     string    `json:"look,omitempty"`     // domain.Display in one word; empty: they never said
 	Password string    `json:"password,omitempty"` // as hashed.String; "": cannot sign in
-	Seconded string    `json:"seconded,omitempty"` // id of the Second whose code it takes to set the account up
+	Seconded string    `json:"seconded,omitempty"` // id of the TwoPersonRequest whose code it takes to set the account up
 	Secret   string    `json:"secret,omitempty"`   // of the one-time codes
 	Pending  string    `json:"pending,omitempty"`  // the same, not confirmed by a first code yet
 	Step     int64     `json:"step,omitempty"`     // time step of the last code taken
@@ -168,7 +168,7 @@ func (a account) actor(via string) domain.Actor {
 func (a *Accounts) Actor(id domain.UserID, via string) (domain.Actor, error) {
 	var row account
 	var by domain.Actor
-	err := a.guard.Plain(func(tx domain.Tx) error {
+	err := a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		var err error
 		if row, err = getAccount(tx, id); err != nil {
 			return err
@@ -208,7 +208,7 @@ func putAccount(tx domain.Tx, row account) error {
 	return putRow(tx, table.Users, string(row.ID), row)
 }
 
-// saveAccount is putAccount for a change that may close the account: then all rooms hear of it.
+// saveAccount is putAccount for a change that may close the account: then all features hear of it.
 func saveAccount(facts *feature.Facts, tx domain.Tx, row account) error {
 	was, err := getAccount(tx, row.ID)
 	if err != nil {

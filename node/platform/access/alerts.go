@@ -54,14 +54,14 @@ func IsMailAddress(text string) bool { return len(text) <= 254 && mailForm.Match
 
 // normalized returns a with its number as +62…. The error is Invalid.
 func (a AlertAddress) normalized() (AlertAddress, error) {
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	if a.Mail != "" && !IsMailAddress(a.Mail) {
-		faults = append(faults, domain.Fault{Field: "mail", Words: "must be one mail address, such as nama@example.org"})
+		faults = append(faults, domain.FieldError{Field: "mail", Words: "must be one mail address, such as nama@example.org"})
 	}
 	if number := phoneForm.FindStringSubmatch(phoneGaps.Replace(a.Phone)); number != nil {
 		a.Phone = "+62" + number[1]
 	} else if a.Phone != "" {
-		faults = append(faults, domain.Fault{Field: "phone", Words: "must be an Indonesian number that begins with 0 or +62"})
+		faults = append(faults, domain.FieldError{Field: "phone", Words: "must be an Indonesian number that begins with 0 or +62"})
 	}
 	return a, domain.Faulty(faults...)
 }
@@ -85,7 +85,7 @@ func (a *Accounts) SetAlerts(ctx context.Context, by domain.Actor, to AlertAddre
 	if err != nil && by.User != "" {
 		return Alerts{}, err
 	}
-	err = a.write(ctx, by, steppedUp, "set alerts", func(r *domain.Reader) error {
+	err = a.write(ctx, by, steppedUp, "set alerts", func(r *domain.GuardedTx) error {
 		row, err := getAccount(r, by.User)
 		if err != nil {
 			return err
@@ -98,13 +98,13 @@ func (a *Accounts) SetAlerts(ctx context.Context, by domain.Actor, to AlertAddre
 	if err == nil {
 		a.ringAlertAddressBells()
 	}
-	return stored.UnlessFailed(Alerts{Address: to, Ways: a.alertWays}, err)
+	return stored.ZeroOnError(Alerts{Address: to, Ways: a.alertWays}, err)
 }
 
 // ConfirmAlerts takes the word of by that a message has arrived in these ways. A server also takes one for an
 // address with a wrong digit, so only the person can know. The error is Conflict if none has left yet.
 func (a *Accounts) ConfirmAlerts(ctx context.Context, by domain.Actor, ways AlertWays) (Alerts, error) {
-	err := a.write(ctx, by, steppedUp, "confirm alerts", func(r *domain.Reader) error {
+	err := a.write(ctx, by, steppedUp, "confirm alerts", func(r *domain.GuardedTx) error {
 		row, err := getAccount(r, by.User)
 		if err != nil {
 			return err
@@ -121,9 +121,9 @@ func (a *Accounts) ConfirmAlerts(ctx context.Context, by domain.Actor, ways Aler
 	return a.Alerts(ctx, by)
 }
 
-// AlertRecipients returns whom the node may alert. It is for the node itself; no door offers it.
+// AlertRecipients returns whom the node may alert. It is for the node itself; no API offers it.
 func (a *Accounts) AlertRecipients() (list []AlertRecipient, err error) {
-	err = a.guard.Plain(func(tx domain.Tx) error {
+	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		var rows []account
 		err := eachAccount(tx, func(row account) bool {
 			if !row.Disabled && row.Alerts != (AlertAddress{}) {

@@ -12,11 +12,11 @@ func TestTheAnchorFindsATrailThatWasWrittenAnew(t *testing.T) {
 	trailOf := func(acts ...string) domain.Store {
 		store := &domaintest.Store{}
 		for _, act := range acts {
-			record(t, store, domain.Line{At: monday, Act: act, Outcome: domain.Done})
+			record(t, store, domain.AuditEntry{At: monday, Act: act, Outcome: domain.Done})
 		}
 		return store
 	}
-	var trail access.Trail
+	var trail access.AuditTrail
 	lines, hash, err := trail.VerifyAgainst(trailOf("read", "export"), access.Anchor{})
 	wants(t, "without an anchor", err, "")
 	anchor := access.Anchor{Lines: lines, Hash: hash}

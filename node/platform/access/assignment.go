@@ -73,7 +73,7 @@ func (a *Accounts) StaffAt(_ context.Context, by domain.Actor, place care.ID) (o
 		out, err = staffAt(tx, place, a.clock())
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func staffAt(tx domain.Tx, id care.ID, now time.Time) (WorkplaceStaff, error) {
@@ -94,7 +94,7 @@ func staffAt(tx domain.Tx, id care.ID, now time.Time) (WorkplaceStaff, error) {
 // AssignStaff assigns colleagues to a house or a course, all or none. The error is Invalid with the fields, NotFound or Forbidden.
 func (a *Accounts) AssignStaff(ctx context.Context, by domain.Actor, id care.ID, in NewAssignments) (out WorkplaceStaff, err error) {
 	now := a.clock().UTC()
-	err = a.guard.Write(ctx, by, domain.SetDuty, ofAssignments, func(r *domain.Reader) error {
+	err = a.guard.Write(ctx, by, domain.SetDuty, ofAssignments, func(r *domain.GuardedTx) error {
 		place, err := WorkplaceOf(r, id)
 		if err != nil {
 			return err
@@ -120,7 +120,7 @@ func (a *Accounts) AssignStaff(ctx context.Context, by domain.Actor, id care.ID,
 		out, err = staffAt(r, id, now)
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func (in NewAssignments) check(tx domain.Tx, by domain.Actor, place Workplace, now time.Time) error {
@@ -168,7 +168,7 @@ func (s StaffAssignment) save(tx domain.Tx) error {
 // EndAssignment takes a colleague off a house or a course, also during the review after a restore. A second call changes nothing.
 func (a *Accounts) EndAssignment(ctx context.Context, by domain.Actor, place care.ID, user domain.UserID) error {
 	by.TakesBack = true
-	return a.guard.Write(ctx, by, domain.SetDuty, ofAssignments, func(r *domain.Reader) error {
+	return a.guard.Write(ctx, by, domain.SetDuty, ofAssignments, func(r *domain.GuardedTx) error {
 		if _, err := WorkplaceOf(r, place); err != nil {
 			return err
 		}

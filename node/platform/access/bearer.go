@@ -34,7 +34,7 @@ func (a *Accounts) Authenticate(ctx context.Context, bearer string) (domain.Acto
 	hash, now := hashOf(bearer), a.clock()
 	var t Token
 	var by domain.Actor
-	err := a.guard.Plain(func(tx domain.Tx) error {
+	err := a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		found, err := tx.Get(table.Tokens, domain.NodeOwner, hash, &t)
 		if err != nil {
 			return err

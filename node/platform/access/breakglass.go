@@ -41,7 +41,7 @@ type NewGlass struct {
 }
 
 // Check returns what is wrong with n.
-func (n NewGlass) Check() []domain.Fault {
+func (n NewGlass) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("reason", n.Reason, GlassReasons...)
 	f.Reason("why", n.Why, 20)
@@ -76,7 +76,7 @@ type GlassReview struct {
 }
 
 // Check returns what is wrong with v.
-func (v GlassReview) Check() []domain.Fault {
+func (v GlassReview) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("verdict", v.Verdict, Justified, Misused)
 	f.Reason("words", v.Words, 10)
@@ -110,7 +110,7 @@ func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.Ca
 		ID: SortableID(now), Case: id, User: by.User, Name: by.Name, Reason: in.Reason, Why: in.Why,
 		At: now, Until: now.Add(GlassFor), Due: now.Add(ReviewFor),
 	}
-	err := a.guard.WriteCase(ctx, by, domain.BreakGlass, in.Reason, id, func(tx *domain.Reader, c domain.Case) error {
+	err := a.guard.WriteCase(ctx, by, domain.BreakGlass, in.Reason, id, func(tx *domain.GuardedTx, c domain.Case) error {
 		if tx.May(domain.ReadCase, &c) == nil {
 			return domain.Conflict.Because("you may read this case already")
 		}
@@ -123,18 +123,18 @@ func (a *Accounts) BreakGlass(ctx context.Context, by domain.Actor, id domain.Ca
 		}
 		return a.TellWatchers(tx, c, Notice{Kind: NoticeGlass, Case: id, Number: c.Number, About: g.ID, By: by.Name})
 	})
-	if waits := (secondError{}); errors.As(err, &waits) {
+	if waits := (twoPersonError{}); errors.As(err, &waits) {
 		askErr := a.AskSecond(ctx, waits.ask)
 		err = errors.Join(err, askErr)
 	}
-	return stored.UnlessFailed(g, err)
+	return stored.ZeroOnError(g, err)
 }
 
 // Emergencies returns the cases that were opened in an emergency: those not judged yet first, by
 // when they are due, then the others, newest first. It needs the right to oversee the balai.
 func (a *Accounts) Emergencies(ctx context.Context, by domain.Actor) ([]Glass, error) {
 	list, err := Oversee(ctx, a.guard, by, "emergencies", table.BreakGlass, func(_ domain.Tx, c domain.Case, g *Glass) error {
-		if SecrecyHides(by, c) {
+		if ConfidentialityHides(by, c) {
 			g.Why, g.Words = "", ""
 		}
 		return nil
@@ -157,7 +157,7 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by domain.Actor, id domai
 	if err := domain.Faulty(v.Check()...); err != nil {
 		return g, err
 	}
-	err = a.guard.WriteCase(ctx, by, domain.Review, "emergency", id, func(tx *domain.Reader, c domain.Case) error {
+	err = a.guard.WriteCase(ctx, by, domain.Review, "emergency", id, func(tx *domain.GuardedTx, c domain.Case) error {
 		found, err := tx.Get(table.BreakGlass, string(id), glass, &g)
 		switch {
 		case err != nil:
@@ -168,7 +168,7 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by domain.Actor, id domai
 			return domain.Forbidden.Because("somebody else has to judge what you did")
 		case g.Verdict != "":
 			return domain.Conflict.Because("this has been judged already")
-		case SecrecyHides(by, c): // the list of emergencies shows that it is there
+		case ConfidentialityHides(by, c): // the list of emergencies shows that it is there
 			return ErrNeedsGrant
 		}
 		g.Verdict, g.Words, g.Reviewer, g.Reviewed = v.Verdict, v.Words, by.User, a.clock().UTC()
@@ -180,5 +180,5 @@ func (a *Accounts) JudgeEmergency(ctx context.Context, by domain.Actor, id domai
 		}
 		return a.TellWatchers(tx, c, Notice{Kind: NoticeMisused, Case: id, Number: c.Number, About: g.ID, By: g.Name})
 	})
-	return stored.UnlessFailed(g, err)
+	return stored.ZeroOnError(g, err)
 }

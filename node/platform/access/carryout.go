@@ -30,15 +30,15 @@ func (a *Accounts) noteIfHead(tx domain.Tx, roles []domain.Role) {
 }
 
 // askAbout returns the request for an act on an account as it is now.
-func askAbout(act string, row account) Second {
-	change := SecondChange{Account: row.ID, Version: row.Version, Login: row.Login}
-	return Second{Act: act, About: string(row.ID), Name: row.Name, Roles: row.Roles, Change: change}
+func askAbout(act string, row account) TwoPersonRequest {
+	change := TwoPersonChange{Account: row.ID, Version: row.Version, Login: row.Login}
+	return TwoPersonRequest{Act: act, About: string(row.ID), Name: row.Name, Roles: row.Roles, Change: change}
 }
 
 var errOutdated = domain.Conflict.Because("an account has changed since this was asked; refuse it, and have it asked again")
 
 // carryOut does what s asks for, in the name of whoever asked. The caller stores s.
-func (a *Accounts) carryOut(tx domain.Tx, s *Second) error {
+func (a *Accounts) carryOut(tx domain.Tx, s *TwoPersonRequest) error {
 	if err := NotSuspended(tx); err != nil {
 		return err
 	}
@@ -69,7 +69,7 @@ func (a *Accounts) carryOut(tx domain.Tx, s *Second) error {
 }
 
 // askerOf refuses the request of somebody who is no IT admin any more: it would be the act of one person.
-func askerOf(tx domain.Tx, s Second) (domain.Actor, error) {
+func askerOf(tx domain.Tx, s TwoPersonRequest) (domain.Actor, error) {
 	if s.Act == SecondAdmin {
 		return domain.Actor{Name: s.Asker, Via: "node"}, nil
 	}
@@ -81,7 +81,7 @@ func askerOf(tx domain.Tx, s Second) (domain.Actor, error) {
 }
 
 // carryOutOnAccount returns the account, and what the audit line says about it.
-func (a *Accounts) carryOutOnAccount(tx domain.Tx, asker domain.Actor, s Second) (_ domain.UserID, about string, _ error) {
+func (a *Accounts) carryOutOnAccount(tx domain.Tx, asker domain.Actor, s TwoPersonRequest) (_ domain.UserID, about string, _ error) {
 	change := s.Change
 	if change.Account == "" {
 		row := a.blankAccount(NewUser{Login: change.Login, Name: change.Name, Roles: s.Roles, Unit: change.Unit})
@@ -109,7 +109,7 @@ func (a *Accounts) carryOutOnAccount(tx domain.Tx, asker domain.Actor, s Second)
 }
 
 // activateLink makes the link work that was handed out when s was asked.
-func (a *Accounts) activateLink(tx domain.Tx, s *Second, id domain.UserID) error {
+func (a *Accounts) activateLink(tx domain.Tx, s *TwoPersonRequest, id domain.UserID) error {
 	if !s.Opens() {
 		s.Link = AccountLink{}
 		return nil
@@ -122,9 +122,9 @@ func (a *Accounts) activateLink(tx domain.Tx, s *Second, id domain.UserID) error
 	return err
 }
 
-// findSecond returns the newest request that matches, or the zero Second.
-func findSecond(tx domain.Tx, matches func(Second) bool) (found Second, err error) {
-	err = eachRow(tx, table.Seconds, "", func(_ string, s Second) {
+// findTwoPersonRequest returns the newest request that matches, or the zero Second.
+func findTwoPersonRequest(tx domain.Tx, matches func(TwoPersonRequest) bool) (found TwoPersonRequest, err error) {
+	err = eachRow(tx, table.Seconds, "", func(_ string, s TwoPersonRequest) {
 		if matches(s) {
 			found = s
 		}
@@ -133,25 +133,25 @@ func findSecond(tx domain.Tx, matches func(Second) bool) (found Second, err erro
 }
 
 // doneFor returns the newest matching request of by that was carried out within the last week, or the zero Second.
-func (a *Accounts) doneFor(tx domain.Tx, by domain.Actor, matches func(Second) bool) (Second, error) {
+func (a *Accounts) doneFor(tx domain.Tx, by domain.Actor, matches func(TwoPersonRequest) bool) (TwoPersonRequest, error) {
 	now := a.clock()
-	return findSecond(tx, func(s Second) bool {
+	return findTwoPersonRequest(tx, func(s TwoPersonRequest) bool {
 		return s.AskedBy == by.User && now.Before(s.Used.Add(SecondFor)) && matches(s)
 	})
 }
 
 // takeRepetition is doneFor for acts that can also be meant anew. Only their first repetition counts as one.
-func (a *Accounts) takeRepetition(tx domain.Tx, by domain.Actor, matches func(Second) bool) (repeated bool, err error) {
-	s, err := a.doneFor(tx, by, func(s Second) bool { return s.Repeatable && matches(s) })
+func (a *Accounts) takeRepetition(tx domain.Tx, by domain.Actor, matches func(TwoPersonRequest) bool) (repeated bool, err error) {
+	s, err := a.doneFor(tx, by, func(s TwoPersonRequest) bool { return s.Repeatable && matches(s) })
 	if err != nil || s.ID == "" {
 		return false, err
 	}
 	s.Repeatable = false
-	return true, putSecond(tx, s)
+	return true, putTwoPersonRequest(tx, s)
 }
 
 // linkWorks reports whether the link of a request that was carried out is still good.
-func (a *Accounts) linkWorks(tx domain.Tx, s Second) bool {
+func (a *Accounts) linkWorks(tx domain.Tx, s TwoPersonRequest) bool {
 	if s.Link.Code == "" || !a.clock().Before(s.Link.Expires) {
 		return false
 	}
@@ -162,7 +162,7 @@ func (a *Accounts) linkWorks(tx domain.Tx, s Second) bool {
 // whyNoLink tells somebody who opens a link too early that it only waits.
 func (a *Accounts) whyNoLink(tx domain.Tx, hash string) error {
 	now := a.clock()
-	s, err := findSecond(tx, func(s Second) bool {
+	s, err := findTwoPersonRequest(tx, func(s TwoPersonRequest) bool {
 		return s.Open(now) && s.Link.Code != "" && hashOf(foldCode(s.Link.Code)) == hash
 	})
 	if err == nil && s.ID != "" {

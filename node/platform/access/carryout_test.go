@@ -12,10 +12,10 @@ import (
 )
 
 // waiting returns the one open request, as by sees it.
-func (w *two) waiting(by domain.Actor) access.Second {
+func (w *two) waiting(by domain.Actor) access.TwoPersonRequest {
 	w.t.Helper()
 	all, err := w.Seconds(w.t.Context(), by)
-	all = slices.DeleteFunc(all, func(s access.Second) bool { return !s.Open(w.clock.now()) })
+	all = slices.DeleteFunc(all, func(s access.TwoPersonRequest) bool { return !s.Open(w.clock.now()) })
 	if err != nil || len(all) != 1 {
 		w.t.Fatalf("waiting: %+v, %v", all, err)
 	}
@@ -121,7 +121,9 @@ func TestAHeadWhoConfirmsARoleOfTheirOwnIsNotLockedOut(t *testing.T) {
 
 func TestARequestOfAnEarlierReleaseIsStillDoneByRepeating(t *testing.T) {
 	w := newTwo(t)
-	old := access.Second{ID: "old", Act: access.SecondAccount, About: "dua: kepala balai", Asked: w.clock.now(), AskedBy: w.admin.User}
+	old := access.TwoPersonRequest{
+		ID: "old", Act: access.SecondAccount, About: "dua: kepala balai", Asked: w.clock.now(), AskedBy: w.admin.User,
+	}
 	err := w.store.Update(t.Context(), func(tx domain.Tx) error { return tx.Put(table.Seconds, domain.NodeOwner, old.ID, old) })
 	wants(t, "store", err, "")
 	s := w.confirmed(w.head)

@@ -24,7 +24,7 @@ type listReads struct {
 const listReadsPrefix = "l"
 
 // indexListed files a line under each of the cases that it covers, unless its reader is there for that day.
-func (t Trail) indexListed(tx domain.Tx, line domain.Line) error {
+func (t AuditTrail) indexListed(tx domain.Tx, line domain.AuditEntry) error {
 	at := line.At.In(cmp.Or(t.Zone, time.UTC))
 	rowID := listReadsPrefix + at.Format("0601") + string(line.User)
 	for _, id := range line.Covered() {
@@ -72,20 +72,20 @@ func LinesOfCase(tx domain.Tx, id domain.CaseID) (numbers []uint64, _ error) {
 }
 
 // LineAt reads a line of the trail by its number. The error is *Broken if it is missing.
-func LineAt(tx domain.Tx, seq uint64) (domain.Line, error) { return getLine(tx, seq) }
+func LineAt(tx domain.Tx, seq uint64) (domain.AuditEntry, error) { return getLine(tx, seq) }
 
 // listedPart is what the trail of a case calls a read among others.
 const listedPart = "list"
 
 // LineOfCase reads one of LinesOfCase. Of a line that only covers the case, it gives the reader and the time:
 // the rest may tell of another case, or of why this one was on the list.
-func LineOfCase(tx domain.Tx, id domain.CaseID, seq uint64) (domain.Line, error) {
+func LineOfCase(tx domain.Tx, id domain.CaseID, seq uint64) (domain.AuditEntry, error) {
 	l, err := getLine(tx, seq)
 	if err != nil || l.Case == id {
 		l.Cases = ""
 		return l, err
 	}
-	return domain.Line{
+	return domain.AuditEntry{
 		Seq: l.Seq, At: l.At, User: l.User, Name: l.Name, Role: l.Role, Via: l.Via, Token: l.Token,
 		Act: string(domain.ReadCase), What: listedPart, Case: id, Outcome: l.Outcome, Prev: l.Prev, Hash: l.Hash,
 	}, nil

@@ -14,9 +14,9 @@ import (
 
 func TestAListIsInTheTrailOfEachCaseOnceForAReaderAndDay(t *testing.T) {
 	m := aTrail(t) // of eight lines
-	trail := access.Trail{Zone: monday.Location()}
+	trail := access.AuditTrail{Zone: monday.Location()}
 	lateEvening := monday.Add(15*time.Hour + 50*time.Minute)
-	for _, l := range []domain.Line{
+	for _, l := range []domain.AuditEntry{
 		{User: "u1", At: monday},                            // 9
 		{User: "u1", At: lateEvening},                       // 10: folded
 		{User: "u2", At: lateEvening},                       // 11
@@ -58,12 +58,12 @@ func TestAListIsInTheTrailOfEachCaseOnceForAReaderAndDay(t *testing.T) {
 
 func TestACaseCannotBeTakenOutOfALineUnseen(t *testing.T) {
 	m := newMemory()
-	record(t, m, domain.Line{User: "u1", Outcome: domain.Done, Cases: "c1 c2"})
-	if _, _, err := (access.Trail{}).Verify(m, 1); err != nil {
+	record(t, m, domain.AuditEntry{User: "u1", Outcome: domain.Done, Cases: "c1 c2"})
+	if _, _, err := (access.AuditTrail{}).Verify(m, 1); err != nil {
 		t.Fatal(err)
 	}
 	m.change(table.Audit, lineID(1), func(was []byte) []byte { return bytes.Replace(was, []byte("c1 c2"), []byte("c2"), 1) })
-	if _, _, err := (access.Trail{}).Verify(m, 1); err == nil {
+	if _, _, err := (access.AuditTrail{}).Verify(m, 1); err == nil {
 		t.Error("the trail still verifies")
 	}
 }

@@ -45,20 +45,20 @@ func (a *Accounts) StartSecondFactor(ctx context.Context, by domain.Actor) (out 
 // they are shown once and stored hashed. The error is Invalid with the field
 // "first", or Forbidden without step-up.
 func (a *Accounts) ConfirmSecondFactor(ctx context.Context, by domain.Actor, code string) (recovery []string, err error) {
-	err = a.write(ctx, by, provenNow, "set second factor", func(tx *domain.Reader) error {
+	err = a.write(ctx, by, provenNow, "set second factor", func(tx *domain.GuardedTx) error {
 		row, err := getAccount(tx, by.User)
 		if err != nil {
 			return err
 		}
 		step, ok := codeStep(row.Pending, code, a.clock())
 		if row.Pending == "" || !ok {
-			return domain.Faulty(domain.Fault{Field: "first", Words: "is not the present code of the app"})
+			return domain.Faulty(domain.FieldError{Field: "first", Words: "is not the present code of the app"})
 		}
 		row.Secret, row.Pending, row.Step, row.SecondFactor = row.Pending, "", step, true
 		recovery = row.newRecovery()
 		return putAccount(tx, row)
 	})
-	return stored.UnlessFailed(recovery, err)
+	return stored.ZeroOnError(recovery, err)
 }
 
 // newRecovery replaces the recovery codes of an account, and returns the new ones.
@@ -84,7 +84,7 @@ func (a *Accounts) DropSecondFactor(ctx context.Context, by domain.Actor, id dom
 		if err != nil {
 			return id, err
 		}
-		repeated, err := a.takeRepetition(tx, by, func(s Second) bool {
+		repeated, err := a.takeRepetition(tx, by, func(s TwoPersonRequest) bool {
 			return s.Act == SecondDrop && s.Change.Account == id && !row.SecondFactor // a new factor takes a new confirmation
 		})
 		if err != nil || repeated {

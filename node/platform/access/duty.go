@@ -53,13 +53,15 @@ func (a *Accounts) Duty(_ context.Context, by domain.Actor) (d Duty, err error) 
 // SetDuty says who is on duty. The kepala balai and the supervisors may. The error is
 // Invalid with the field "users", or Forbidden.
 func (a *Accounts) SetDuty(ctx context.Context, by domain.Actor, d Duty) (Duty, error) {
-	fault := func(words string) error { return domain.Faulty(domain.Fault{Field: "users", Words: words}) }
+	fault := func(words string) error {
+		return domain.Faulty(domain.FieldError{Field: "users", Words: words})
+	}
 	if len(d.Users) > maxDuty {
 		return d, fault("are more than 50")
 	}
-	err := a.guard.Write(ctx, by, domain.SetDuty, "duty", func(tx *domain.Reader) error {
+	err := a.guard.Write(ctx, by, domain.SetDuty, "duty", func(tx *domain.GuardedTx) error {
 		able, err := activeAccounts(tx, func(row account) bool {
-			return a.gate.Rule(domain.Actor{User: row.ID, Roles: row.Roles}, domain.Entrust, OnDuty) == nil
+			return a.authorizer.Rule(domain.Actor{User: row.ID, Roles: row.Roles}, domain.Entrust, OnDuty) == nil
 		})
 		if err != nil {
 			return err

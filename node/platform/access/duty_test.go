@@ -49,7 +49,7 @@ func TestWhoTypedASecretCase(t *testing.T) {
 	for name, tt := range map[string]struct {
 		by   domain.Actor
 		lead domain.UserID
-		kind domain.Kind
+		kind domain.ErrorKind
 	}{
 		"a head":                    {w.head, "", ""},
 		"a head, with a worker":     {w.head, w.budi.User, domain.Forbidden},

@@ -41,7 +41,7 @@ var EntranceKinds = func() []string {
 }()
 
 // codeEntrances lists the codes of one table that still open something. Each ends with its row.
-func codeEntrances(tx domain.Tx, k feature.Keeper) (list []Entrance, err error) {
+func codeEntrances(tx domain.Tx, k feature.TableHooks) (list []Entrance, err error) {
 	kind := k.Table.Table().Codes
 	err = stored.Each(tx, k.Table, domain.NodeOwner, "", func(hash, id string) error {
 		what, made, err := k.Opens(tx, id)
@@ -82,7 +82,7 @@ func (l *entranceList) add(kind string, of domain.UserID, key, what string, sinc
 }
 
 func (a *Accounts) entrances(tx domain.Tx, by domain.Actor, s suspension) ([]Entrance, error) {
-	now, tx := a.clock().UTC(), domain.AsNode(tx)
+	now, tx := a.clock().UTC(), domain.UnguardedTx(tx)
 	staff := entranceList{facts: a.facts, by: by, now: now, within: func(tx domain.Tx) domain.Tx { return tx }}
 	partners := entranceList{facts: a.facts, now: now, prefix: "partner-", within: func(tx domain.Tx) domain.Tx { return partnerTx{tx} }}
 	if err := staff.addAccounts(tx); err != nil {
@@ -107,7 +107,7 @@ func (a *Accounts) entrances(tx domain.Tx, by domain.Actor, s suspension) ([]Ent
 		return nil, err
 	}
 	list := slices.Concat(staff.list, partners.list)
-	for _, k := range a.keepers() {
+	for _, k := range a.tableHooks() {
 		if k.Opens != nil {
 			codes, err := codeEntrances(tx, k)
 			if err != nil {

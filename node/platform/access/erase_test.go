@@ -165,7 +165,7 @@ func TestErasureIsTakenBack(t *testing.T) {
 	}
 }
 
-// hider notes the cases that a no hides, and fails on anything else.
+// hider notes the cases that a revocation hides, and fails on anything else.
 type hider struct {
 	privacy.Cases
 	hidden []domain.CaseID
@@ -176,11 +176,12 @@ func (h *hider) Hide(_ domain.Tx, id domain.CaseID) error {
 	return nil
 }
 
-// Whoever has an old disk can write such a line at the keepers.
+// Whoever has an old disk can write such a line at the backup peers.
 func TestAnErasureThatAHealthyNodeHearsOfOnlyHides(t *testing.T) {
 	o, cases := newOffice(t), new(hider)
-	no := revocation.Effect{Table: table.Erasures, Owner: domain.NodeOwner, ID: "e1", Says: `{"cases":["` + string(o.c.ID) + `"]}`}
-	if err := o.Repeat(t.Context(), no, cases); err != nil || len(o.shredded) > 0 || !slices.Equal(cases.hidden, []domain.CaseID{o.c.ID}) {
+	revoked := revocation.Effect{Table: table.Erasures, Owner: domain.NodeOwner, ID: "e1", Says: `{"cases":["` + string(o.c.ID) + `"]}`}
+	if err := o.Repeat(t.Context(), revoked, cases); err != nil || len(o.shredded) > 0 ||
+		!slices.Equal(cases.hidden, []domain.CaseID{o.c.ID}) {
 		t.Errorf("shredded %v and hid %v: %v", o.shredded, cases.hidden, err)
 	}
 }

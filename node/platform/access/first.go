@@ -48,9 +48,9 @@ func (a *Accounts) FirstCode(ctx context.Context) (string, error) {
 func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string) (domain.User, error) {
 	login = staffing.FoldLogin(login)
 	in := NewUser{Login: login, Name: login, Roles: []domain.Role{domain.AdminIT}, Password: password}
-	faults := newUserFaults(in)
+	faults := newUserFieldErrors(in)
 	if password == "" {
-		faults = append(faults, passwordFaults("password", password, login)...)
+		faults = append(faults, passwordFieldErrors("password", password, login)...)
 	}
 	if err := domain.Faulty(faults...); err != nil {
 		return domain.User{}, err
@@ -58,8 +58,8 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 	if err := a.countTry(counter{key: firstCodeID}); err != nil {
 		return domain.User{}, err
 	}
-	if err := a.guard.Plain(func(tx domain.Tx) error { return a.firstFits(tx, code) }); err != nil {
-		return domain.User{}, a.guard.Deny(ctx, domain.Line{Act: "claim first account"}, err)
+	if err := a.guard.ViewImpersonal(func(tx domain.Tx) error { return a.firstFits(tx, code) }); err != nil {
+		return domain.User{}, a.guard.Deny(ctx, domain.AuditEntry{Act: "claim first account"}, err)
 	}
 	row, err := a.newAccount(ctx, in)
 	if err != nil {
@@ -81,7 +81,7 @@ func (a *Accounts) ClaimFirst(ctx context.Context, code, login, password string)
 		return a.trail.Record(tx, lineOf(row.actor(""), "claim first account", domain.Done, ""))
 	})
 	if err != nil {
-		return domain.User{}, a.guard.Deny(ctx, domain.Line{Act: "claim first account"}, err)
+		return domain.User{}, a.guard.Deny(ctx, domain.AuditEntry{Act: "claim first account"}, err)
 	}
 	a.throttle.good(firstCodeID, "")
 	return row.User, nil
@@ -107,7 +107,7 @@ func (a *Accounts) firstFits(tx domain.Tx, code string) error {
 
 // Any reports whether the balai has an account.
 func (a *Accounts) Any() (any bool) {
-	err := a.guard.Plain(func(tx domain.Tx) (err error) {
+	err := a.guard.ViewImpersonal(func(tx domain.Tx) (err error) {
 		any, err = anyAccount(tx)
 		return err
 	})

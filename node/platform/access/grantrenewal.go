@@ -32,7 +32,7 @@ func GrantsOf(tx domain.Tx, user domain.UserID) ([]Grant, error) {
 func LatestGrants(all []Grant) []Grant {
 	type key struct {
 		user  domain.UserID
-		group domain.Secrecy
+		group domain.ConfidentialityGroup
 	}
 	byEnd := func(a, b Grant) int { return cmp.Or(a.End().Compare(b.End()), cmp.Compare(grantRow(a), grantRow(b))) }
 	latest := map[key]Grant{}
@@ -71,7 +71,7 @@ func (in GrantRenewal) check(now time.Time) error {
 // Only the kepala balai may, after a fresh proof. The error is Invalid with the faulty fields, or Forbidden.
 func (a *Accounts) RenewGrants(ctx context.Context, by domain.Actor, in GrantRenewal) (renewed []Grant, err error) {
 	now := a.clock().UTC()
-	err = a.guard.Write(ctx, by, domain.GrantSecrecy, "", func(r *domain.Reader) error {
+	err = a.guard.Write(ctx, by, domain.GrantSecrecy, "", func(r *domain.GuardedTx) error {
 		if err := in.check(now); err != nil {
 			return err
 		}
@@ -94,7 +94,7 @@ func (a *Accounts) RenewGrants(ctx context.Context, by domain.Actor, in GrantRen
 		}
 		return nil
 	})
-	return stored.UnlessFailed(renewed, err)
+	return stored.ZeroOnError(renewed, err)
 }
 
 // applyTo extends a running grant, so that one revocation still ends the access, also after a restore.
@@ -119,7 +119,9 @@ func grantsToRenew(tx domain.Tx, ids []string) (chosen []Grant, _ error) {
 		return nil, err
 	}
 	latest := LatestGrants(all)
-	refused := domain.Faulty(domain.Fault{Field: "grants", Words: "holds a grant that can no longer be renewed; nothing was saved"})
+	refused := domain.Faulty(
+		domain.FieldError{Field: "grants", Words: "holds a grant that can no longer be renewed; nothing was saved"},
+	)
 	for _, id := range ids {
 		named, _ := domain.First(all, func(g Grant) bool { return g.ID == id && g.Ended.IsZero() })
 		g, found := domain.First(latest, func(g Grant) bool { return g.User == named.User && g.Group == named.Group })

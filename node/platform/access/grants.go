@@ -13,15 +13,15 @@ import (
 
 // A Grant lets one account see the cases of one secrecy group for a time.
 type Grant struct {
-	ID      string         `json:"id"`
-	User    domain.UserID  `json:"user"`
-	Group   domain.Secrecy `json:"group"`
-	From    time.Time      `json:"from"`
-	Until   time.Time      `json:"until"`
-	Why     string         `json:"why"`
-	By      domain.UserID  `json:"by"`
-	Ended   time.Time      `json:"ended,omitzero"` // taken back before its time
-	EndedBy domain.UserID  `json:"endedBy,omitempty"`
+	ID      string                      `json:"id"`
+	User    domain.UserID               `json:"user"`
+	Group   domain.ConfidentialityGroup `json:"group"`
+	From    time.Time                   `json:"from"`
+	Until   time.Time                   `json:"until"`
+	Why     string                      `json:"why"`
+	By      domain.UserID               `json:"by"`
+	Ended   time.Time                   `json:"ended,omitzero"` // taken back before its time
+	EndedBy domain.UserID               `json:"endedBy,omitempty"`
 
 	Renewed   time.Time     `json:"renewed,omitzero" doc:"When its end was last put off"`
 	RenewedBy domain.UserID `json:"renewedBy,omitempty"`
@@ -35,18 +35,18 @@ func (g Grant) Holds(at time.Time) bool {
 
 // NewGrant is what a grant is made of.
 type NewGrant struct {
-	User  domain.UserID  `json:"user"`
-	Group domain.Secrecy `json:"group" doc:"ABH, NAPZA, HIV or TPPO"`
-	Until time.Time      `json:"until" doc:"At most a year from now"`
-	Why   string         `json:"why" doc:"At least 10 characters"`
+	User  domain.UserID               `json:"user"`
+	Group domain.ConfidentialityGroup `json:"group" doc:"ABH, NAPZA, HIV or TPPO"`
+	Until time.Time                   `json:"until" doc:"At most a year from now"`
+	Why   string                      `json:"why" doc:"At least 10 characters"`
 }
 
 // Check returns what is wrong with n at that time, if a grant lasts days at most.
-func (n NewGrant) Check(at time.Time, days int) []domain.Fault {
+func (n NewGrant) Check(at time.Time, days int) []domain.FieldError {
 	var f domain.Checker
 	f.Need("user", string(n.User), domain.MaxValue)
 	f.ID("user", string(n.User))
-	f.OneOf("group", string(n.Group), domain.StringsOf(domain.Secrecies...)...)
+	f.OneOf("group", string(n.Group), domain.StringsOf(domain.ConfidentialityGroups...)...)
 	f.Reason("why", n.Why, 10)
 	checkGrantEnd(&f, n.Until, at, days)
 	return f
@@ -69,7 +69,7 @@ const maxGrantDays = 366
 // actorAt is row as an actor, with the secrecy groups granted to it now: none while access is suspended.
 func (a *Accounts) actorAt(tx domain.Tx, row account, via string) (domain.Actor, error) {
 	by := row.actor(via)
-	replacement, err := ReplacementOf(tx)
+	replacement, err := replacementOf(tx)
 	if err != nil {
 		return by, err
 	}
@@ -86,7 +86,7 @@ func (a *Accounts) actorAt(tx domain.Tx, row account, via string) (domain.Actor,
 }
 
 // GroupsGranted returns the secrecy groups that a user may see at a time.
-func GroupsGranted(tx domain.Tx, user domain.UserID, at time.Time) (groups []domain.Secrecy, err error) {
+func GroupsGranted(tx domain.Tx, user domain.UserID, at time.Time) (groups []domain.ConfidentialityGroup, err error) {
 	err = eachRow(tx, table.Grants, string(user), func(_ string, g Grant) {
 		if g.Holds(at) && !slices.Contains(groups, g.Group) && !revocation.IsEnding(tx, table.Grants, grantRow(g)) {
 			groups = append(groups, g.Group)
@@ -108,25 +108,25 @@ func (a *Accounts) Grant(ctx context.Context, by domain.Actor, in NewGrant) (Gra
 	if err != nil {
 		return Grant{}, err
 	}
-	err = a.guard.Write(ctx, by, domain.GrantSecrecy, "", func(r *domain.Reader) error {
+	err = a.guard.Write(ctx, by, domain.GrantSecrecy, "", func(r *domain.GuardedTx) error {
 		row, err := getAccount(r, in.User)
 		if err != nil {
 			return err
 		}
 		if slices.Contains(row.Roles, domain.AdminIT) {
-			return domain.Faulty(domain.Fault{Field: "user", Words: "an IT admin never sees a case"})
+			return domain.Faulty(domain.FieldError{Field: "user", Words: "an IT admin never sees a case"})
 		}
 		r.Line.Why = "account " + string(g.User)
 		return putRow(r, table.Grants, grantRow(g), g)
 	})
-	return stored.UnlessFailed(g, err)
+	return stored.ZeroOnError(g, err)
 }
 
 // EndGrant takes a grant back; a second call changes nothing. Only the kepala balai may, and needs
 // no fresh proof to let somebody see less.
 func (a *Accounts) EndGrant(ctx context.Context, by domain.Actor, id string) error {
 	by.StepUp = true
-	return a.write(ctx, by, a.right(domain.GrantSecrecy), "end grant", func(r *domain.Reader) error {
+	return a.write(ctx, by, a.right(domain.GrantSecrecy), "end grant", func(r *domain.GuardedTx) error {
 		var g Grant
 		err := eachRow(r, table.Grants, "", func(_ string, one Grant) {
 			if one.ID == id {
@@ -151,10 +151,10 @@ func (a *Accounts) EndGrant(ctx context.Context, by domain.Actor, id string) err
 // right to oversee the balai.
 func (a *Accounts) Grants(ctx context.Context, by domain.Actor) ([]Grant, error) {
 	var list []Grant
-	err := a.guardBy(a.right(domain.Oversee)).Read(ctx, by, "read grants", "", func(r *domain.Reader) (err error) {
+	err := a.guardBy(a.right(domain.Oversee)).Read(ctx, by, "read grants", "", func(r *domain.GuardedTx) (err error) {
 		list, err = stored.Rows[Grant](r, table.Grants, domain.NodeOwner)
 		return err
 	})
 	slices.SortFunc(list, func(x, y Grant) int { return y.From.Compare(x.From) })
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }

@@ -7,11 +7,11 @@ import (
 	"serasi/node/domain"
 )
 
-// A rule is the gate of a use case that no single cell of the permission table decides, or whose
+// A rule is the authorizer of a use case that no single cell of the permission table decides, or whose
 // line is named otherwise than its right. It opens no case.
 type rule func(tx domain.Tx, by domain.Actor) error
 
-// Check is that of domain.Gate.
+// Check is that of domain.Authorizer.
 func (may rule) Check(tx domain.Tx, by domain.Actor, _ domain.Action, c *domain.Case) error {
 	if c != nil {
 		return errors.New("only the permission table opens a case")
@@ -20,12 +20,12 @@ func (may rule) Check(tx domain.Tx, by domain.Actor, _ domain.Action, c *domain.
 }
 
 func (a *Accounts) guardBy(may rule) domain.Guard {
-	return domain.Guard{Store: a.store, Gate: may, Trail: a.trail}
+	return domain.Guard{Store: a.store, Authorizer: may, Trail: a.trail}
 }
 
 // right is the rule of the permission table.
 func (a *Accounts) right(act domain.Action) rule {
-	return func(tx domain.Tx, by domain.Actor) error { return a.gate.Check(tx, by, act, nil) }
+	return func(tx domain.Tx, by domain.Actor) error { return a.authorizer.Check(tx, by, act, nil) }
 }
 
 // ownerOrAdmin is the rule for what belongs to one account. Its owner needs no right.
@@ -34,7 +34,7 @@ func (a *Accounts) ownerOrAdmin(owner domain.UserID) rule {
 		if by.User != "" && by.User == owner {
 			return nil
 		}
-		return a.gate.Check(tx, by, domain.ManageUsers, nil)
+		return a.authorizer.Check(tx, by, domain.ManageUsers, nil)
 	}
 }
 
@@ -61,7 +61,7 @@ func provenNow(tx domain.Tx, by domain.Actor) error {
 
 // view shows accounts and settings, which leaves no line.
 func (a *Accounts) view(by domain.Actor, may rule, f func(domain.Tx) error) error {
-	return a.guard.Plain(func(tx domain.Tx) error {
+	return a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		if err := may(tx, by); err != nil {
 			return err
 		}
@@ -73,9 +73,9 @@ func (a *Accounts) view(by domain.Actor, may rule, f func(domain.Tx) error) erro
 var errUndone = errors.New("nothing was changed")
 
 // write is Guard.Write under a rule. If only a second person is missing, that is no denial: it asks for one.
-func (a *Accounts) write(ctx context.Context, by domain.Actor, may rule, act domain.Action, f func(*domain.Reader) error) error {
-	var waits secondError
-	err := a.guardBy(may).Write(ctx, by, act, "", func(r *domain.Reader) error {
+func (a *Accounts) write(ctx context.Context, by domain.Actor, may rule, act domain.Action, f func(*domain.GuardedTx) error) error {
+	var waits twoPersonError
+	err := a.guardBy(may).Write(ctx, by, act, "", func(r *domain.GuardedTx) error {
 		err := f(r)
 		if errors.As(err, &waits) {
 			return errUndone
@@ -96,7 +96,7 @@ func (a *Accounts) write(ctx context.Context, by domain.Actor, may rule, act dom
 
 // manage is write for an admin IT. f returns the account, which the line names.
 func (a *Accounts) manage(ctx context.Context, by domain.Actor, act domain.Action, f func(domain.Tx) (domain.UserID, error)) error {
-	return a.write(ctx, by, a.right(domain.ManageUsers), act, func(r *domain.Reader) error {
+	return a.write(ctx, by, a.right(domain.ManageUsers), act, func(r *domain.GuardedTx) error {
 		id, err := f(r)
 		r.Line.Why = aboutAccount(id)
 		return err
@@ -105,5 +105,5 @@ func (a *Accounts) manage(ctx context.Context, by domain.Actor, act domain.Actio
 
 // ask only asks a rule, before work that costs much or leaves no line. A refusal is recorded.
 func (a *Accounts) ask(ctx context.Context, by domain.Actor, may rule, act domain.Action) error {
-	return a.guardBy(may).Ask(ctx, by, act, "", nil)
+	return a.guardBy(may).Authorize(ctx, by, act, "", nil)
 }

@@ -42,7 +42,7 @@ type house struct {
 	clock *clock
 	admin domain.Actor
 
-	keepers feature.Keepers // of the features that have given out codes
+	tableHooks feature.TableHookList // of the features that have given out codes
 }
 
 const (
@@ -63,7 +63,7 @@ func newHouse(t *testing.T) *house {
 	}
 	h.admin = h.signIn("sari", sariPassword)
 	t.Cleanup(func() {
-		if _, _, err := (access.Trail{}).Verify(h.store, 1); err != nil {
+		if _, _, err := (access.AuditTrail{}).Verify(h.store, 1); err != nil {
 			t.Errorf("the trail at the end: %v", err)
 		}
 	})
@@ -75,7 +75,7 @@ func (h *house) restart() {
 	h.t.Helper()
 	a, err := access.New(access.Config{
 		Store: h.store, Clock: h.clock.now, Cost: quick, Zone: time.FixedZone("WIB", 7*3600),
-		Keepers: func() feature.Keepers { return h.keepers },
+		TableHooks: func() feature.TableHookList { return h.tableHooks },
 	})
 	if err != nil {
 		h.t.Fatal(err)
@@ -161,17 +161,17 @@ func (h *house) token(by domain.Actor, scopes ...access.Scope) (string, access.T
 	return bearer, tok
 }
 
-// check asks the gate in a view.
+// check asks the authorizer in a view.
 func (h *house) check(by domain.Actor, act domain.Action, c *domain.Case) error {
-	return h.store.View(func(tx domain.Tx) error { return access.Gate{}.Check(tx, by, act, c) })
+	return h.store.View(func(tx domain.Tx) error { return access.Authorizer{}.Check(tx, by, act, c) })
 }
 
 // lines returns the whole trail, newest first.
-func (h *house) lines() []domain.Line {
+func (h *house) lines() []domain.AuditEntry {
 	h.t.Helper()
-	var all []domain.Line
+	var all []domain.AuditEntry
 	for cursor, first := "", true; first || cursor != ""; first = false {
-		page, next, err := (access.Trail{}).List(h.store, access.Filter{}, cursor, 100)
+		page, next, err := (access.AuditTrail{}).List(h.store, access.Filter{}, cursor, 100)
 		if err != nil {
 			h.t.Fatal(err)
 		}
@@ -181,7 +181,7 @@ func (h *house) lines() []domain.Line {
 }
 
 // wants fails unless err is of kind, or nil if kind is "".
-func wants(t *testing.T, what string, err error, kind domain.Kind) {
+func wants(t *testing.T, what string, err error, kind domain.ErrorKind) {
 	t.Helper()
 	if kind == "" && err == nil || kind != "" && errors.Is(err, kind) {
 		return

@@ -155,14 +155,14 @@ func (a *Accounts) LinkFor(ctx context.Context, by domain.Actor, id domain.UserI
 		if row.Disabled {
 			return id, domain.Conflict.Because("this account is disabled")
 		}
-		repeated, err := a.takeRepetition(tx, by, func(s Second) bool { return s.ID == row.Seconded })
+		repeated, err := a.takeRepetition(tx, by, func(s TwoPersonRequest) bool { return s.ID == row.Seconded })
 		if err == nil && !repeated {
 			err = a.allowLink(tx, by, &row)
 		}
 		if err != nil {
 			return id, err
 		}
-		s, who, err := secondOf(tx, row)
+		s, who, err := twoPersonRequestOf(tx, row)
 		switch {
 		case err != nil:
 			return id, err
@@ -256,7 +256,7 @@ func (a *Accounts) lookUpLink(code, source string) (l link, row account, err err
 	if err := a.countTry(counter{key: key, source: from}); err != nil {
 		return l, row, err
 	}
-	err = a.guard.Plain(func(tx domain.Tx) error {
+	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		l, row, err = a.findLink(tx, code)
 		return err
 	})
@@ -281,8 +281,8 @@ func (a *Accounts) BehindLink(_ context.Context, code, source string) (LinkedAcc
 		Factor:  l.Factor,
 		Expires: l.Until,
 	}
-	err = a.guard.Plain(func(tx domain.Tx) (err error) {
-		if _, out.Second, err = secondOf(tx, row); err != nil {
+	err = a.guard.ViewImpersonal(func(tx domain.Tx) (err error) {
+		if _, out.Second, err = twoPersonRequestOf(tx, row); err != nil {
 			return err
 		}
 		row.SecondFactor = false // the link replaces it
@@ -304,7 +304,7 @@ func (a *Accounts) ClaimLink(ctx context.Context, in LinkClaim) (by domain.Actor
 	if err == nil {
 		err = a.store.Update(ctx, func(tx domain.Tx) error {
 			by, out, err = a.finishLink(tx, l, in)
-			if domain.Faults(err) == nil {
+			if domain.FieldErrors(err) == nil {
 				return err
 			}
 			mistyped = err
@@ -315,7 +315,7 @@ func (a *Accounts) ClaimLink(ctx context.Context, in LinkClaim) (by domain.Actor
 		err = mistyped
 	}
 	if err != nil {
-		return domain.Actor{}, Admitted{}, a.guard.Deny(ctx, domain.Line{Via: in.Via, Act: claimAccount}, err)
+		return domain.Actor{}, Admitted{}, a.guard.Deny(ctx, domain.AuditEntry{Via: in.Via, Act: claimAccount}, err)
 	}
 	return by, out, nil
 }
@@ -327,13 +327,13 @@ const claimAccount = "claim account"
 // transaction.
 func (a *Accounts) fillIn(ctx context.Context, l *link, row account, in LinkClaim) (err error) {
 	l.Login, l.Name = row.Login, row.Name
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	if l.User == "" { // any other account was checked when it was made
 		l.Login, l.Name = staffing.FoldLogin(in.Login), strings.TrimSpace(in.Name)
-		faults = newUserFaults(NewUser{Login: l.Login, Name: l.Name, Roles: row.Roles, Unit: row.Unit})
+		faults = newUserFieldErrors(NewUser{Login: l.Login, Name: l.Name, Roles: row.Roles, Unit: row.Unit})
 	}
 	if in.Password != "" || l.Password == "" {
-		faults = append(faults, passwordFaults("password", in.Password, l.Login)...)
+		faults = append(faults, passwordFieldErrors("password", in.Password, l.Login)...)
 	}
 	if err := domain.Faulty(faults...); err != nil || in.Password == "" {
 		return err
@@ -351,7 +351,7 @@ func (a *Accounts) finishLink(tx domain.Tx, l link, in LinkClaim) (by domain.Act
 	}
 	if l.User == "" {
 		if _, taken, err := byLogin(tx, l.Login); err != nil || taken { // by an admin whom a review shut out
-			return by, out, cmp.Or(err, domain.Faulty(domain.Fault{Field: "login", Words: "this login is taken"}))
+			return by, out, cmp.Or(err, domain.Faulty(domain.FieldError{Field: "login", Words: "this login is taken"}))
 		}
 		row.User = domain.User{
 			ID:      domain.UserID(newID()),
@@ -361,12 +361,12 @@ func (a *Accounts) finishLink(tx domain.Tx, l link, in LinkClaim) (by domain.Act
 			Created: a.clock().UTC(),
 		}
 	}
-	s, who, err := secondOf(tx, row)
+	s, who, err := twoPersonRequestOf(tx, row)
 	if err != nil {
 		return by, out, err
 	}
 	if who != "" && subtle.ConstantTimeCompare([]byte(foldCode(s.Code)), []byte(foldCode(in.Second))) != 1 {
-		return by, out, domain.Faulty(domain.Fault{
+		return by, out, domain.Faulty(domain.FieldError{
 			Field: "second",
 			Words: "is not the code that whoever confirmed this account has for you",
 		})
@@ -377,7 +377,7 @@ func (a *Accounts) finishLink(tx domain.Tx, l link, in LinkClaim) (by domain.Act
 	if s.Code, row.Seconded = "", ""; who != "" {
 		row.SoleAdmin = "" // the second person met its owner
 		s.Link = AccountLink{}
-		if err := putSecond(tx, s); err != nil {
+		if err := putTwoPersonRequest(tx, s); err != nil {
 			return by, out, err
 		}
 	}
@@ -416,13 +416,13 @@ func (a *Accounts) enrolBy(tx domain.Tx, row *account, secret, first string) (re
 	if strings.TrimSpace(first) == "" {
 		must, err := a.mustEnrol(tx, *row)
 		if err == nil && must {
-			err = domain.Faulty(domain.Fault{Field: "first", Words: "is needed: your role must have a second factor"})
+			err = domain.Faulty(domain.FieldError{Field: "first", Words: "is needed: your role must have a second factor"})
 		}
 		return nil, err
 	}
 	step, ok := codeStep(secret, first, a.clock())
 	if !ok {
-		return nil, domain.Faulty(domain.Fault{Field: "first", Words: "is not the present code of the app"})
+		return nil, domain.Faulty(domain.FieldError{Field: "first", Words: "is not the present code of the app"})
 	}
 	row.Secret, row.Step, row.SecondFactor = secret, step, true
 	return row.newRecovery(), nil

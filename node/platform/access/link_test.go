@@ -19,7 +19,7 @@ func emptyHouse(t *testing.T) *house {
 	}
 	h.Accounts = a
 	t.Cleanup(func() {
-		if _, _, err := (access.Trail{}).Verify(h.store, 1); err != nil {
+		if _, _, err := (access.AuditTrail{}).Verify(h.store, 1); err != nil {
 			t.Errorf("the trail at the end: %v", err)
 		}
 	})
@@ -64,7 +64,7 @@ func TestFirstAccountByLink(t *testing.T) {
 		{"sari", sariPassword, "", "first"},
 	} {
 		_, _, err := claim(in[0], in[1], in[2])
-		if f := domain.Faults(err); len(f) != 1 || f[0].Field != in[3] {
+		if f := domain.FieldErrors(err); len(f) != 1 || f[0].Field != in[3] {
 			t.Errorf("%q: %v", in, err)
 		}
 	}

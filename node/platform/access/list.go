@@ -31,15 +31,15 @@ const (
 // Narrow returns f cut down to what by may see of the trail: everything, or the
 // lines about the cases by stands near enough to, and always what one did
 // oneself. The error is Forbidden, or Unknown if nobody is asking.
-func (g Gate) Narrow(tx domain.Tx, by domain.Actor, f Filter) (Filter, error) {
+func (a Authorizer) Narrow(tx domain.Tx, by domain.Actor, f Filter) (Filter, error) {
 	if err := checkScope(tx, by, domain.ReadAudit); err != nil {
 		return f, err
 	}
-	whole := g.Rule(by, domain.ReadAudit, NoRelation)
-	if whole == nil && ignoresSecrecy(by, domain.ReadAudit) {
+	whole := a.Rule(by, domain.ReadAudit, NoRelation)
+	if whole == nil && ignoresConfidentiality(by, domain.ReadAudit) {
 		return f, nil
 	}
-	if whole != nil && g.Rule(by, domain.ReadAudit, Assigned) != nil {
+	if whole != nil && a.Rule(by, domain.ReadAudit, Assigned) != nil {
 		return f, whole
 	}
 	f.by = &by
@@ -51,12 +51,14 @@ func (g Gate) Narrow(tx domain.Tx, by domain.Actor, f Filter) (Filter, error) {
 // last page is short. The error is Invalid if the cursor was not made here.
 //
 // List asks no permission: see ListFor.
-func (t Trail) List(store domain.Store, f Filter, cursor string, limit int) (lines []domain.Line, next string, err error) {
+func (t AuditTrail) List(store domain.Store, f Filter, cursor string, limit int) (lines []domain.AuditEntry, next string, err error) {
 	return t.search(context.Background(), store, f, cursor, limit)
 }
 
 // search is List for a caller who may give up: a rare match makes it read the whole trail, in many short views.
-func (t Trail) search(ctx context.Context, store domain.Store, f Filter, cursor string, limit int) ([]domain.Line, string, error) {
+func (t AuditTrail) search(
+	ctx context.Context, store domain.Store, f Filter, cursor string, limit int,
+) ([]domain.AuditEntry, string, error) {
 	if limit <= 0 {
 		limit = defaultAsk
 	}
@@ -80,14 +82,14 @@ func (t Trail) search(ctx context.Context, store domain.Store, f Filter, cursor 
 }
 
 // ListFor is List of the lines that by may see, after the line about this look is durable.
-func (t Trail) ListFor(
+func (t AuditTrail) ListFor(
 	ctx context.Context, store domain.Store, by domain.Actor, f Filter, cursor string, limit int,
-) (page domain.Page[domain.Line], err error) {
-	guard := domain.Guard{Store: store, Trail: t, Gate: rule(func(tx domain.Tx, by domain.Actor) (err error) {
-		f, err = Gate{}.Narrow(tx, by, f)
+) (page domain.Page[domain.AuditEntry], err error) {
+	guard := domain.Guard{Store: store, Trail: t, Authorizer: rule(func(tx domain.Tx, by domain.Actor) (err error) {
+		f, err = Authorizer{}.Narrow(tx, by, f)
 		return err
 	})}
-	err = guard.WriteVia(ctx, by, domain.ReadAudit, "", func(r *domain.Reader) error {
+	err = guard.WriteVia(ctx, by, domain.ReadAudit, "", func(r *domain.GuardedTx) error {
 		r.Line.Case = f.Case
 		return r.May(domain.ReadAudit, nil)
 	})
@@ -97,16 +99,16 @@ func (t Trail) ListFor(
 	return page, err
 }
 
-// CaseTrail is a Trail with its store at hand, for those who show who looked at
+// CaseTrail is an AuditTrail with its store at hand, for those who show who looked at
 // a case.
 type CaseTrail struct {
-	Trail
+	AuditTrail
 	Store domain.Store
 }
 
 // OfCase returns a page of the lines about one case, as List does. It asks no
 // permission: check domain.ReadAudit for the case first.
-func (t CaseTrail) OfCase(id domain.CaseID, cursor string, limit int) (lines []domain.Line, next string, err error) {
+func (t CaseTrail) OfCase(id domain.CaseID, cursor string, limit int) (lines []domain.AuditEntry, next string, err error) {
 	if id == "" {
 		return nil, "", domain.NotFound.Because("there is no such case")
 	}
@@ -117,7 +119,7 @@ func (t CaseTrail) OfCase(id domain.CaseID, cursor string, limit int) (lines []d
 type trailPage struct {
 	f      Filter
 	limit  int
-	lines  []domain.Line
+	lines  []domain.AuditEntry
 	before uint64 // the last line that was looked at; the search goes on below it
 	looked int    // in this view
 	next   string
@@ -125,7 +127,7 @@ type trailPage struct {
 }
 
 // fill goes on with the search for as long as one view may last.
-func (r *trailPage) fill(t Trail, tx domain.Tx) error {
+func (r *trailPage) fill(t AuditTrail, tx domain.Tx) error {
 	if r.f.Case != "" {
 		return r.ofCase(tx, r.before)
 	}
@@ -185,7 +187,7 @@ func (r *trailPage) take(tx domain.Tx, seq uint64) (more bool, err error) {
 }
 
 // read never says which cases a line covers: with the kind of list, that would tell of their content.
-func (r *trailPage) read(tx domain.Tx, seq uint64) (domain.Line, error) {
+func (r *trailPage) read(tx domain.Tx, seq uint64) (domain.AuditEntry, error) {
 	if r.f.Case != "" {
 		return LineOfCase(tx, r.f.Case, seq)
 	}
@@ -194,7 +196,7 @@ func (r *trailPage) read(tx domain.Tx, seq uint64) (domain.Line, error) {
 	return line, err
 }
 
-func (r *trailPage) matches(tx domain.Tx, line domain.Line) (bool, error) {
+func (r *trailPage) matches(tx domain.Tx, line domain.AuditEntry) (bool, error) {
 	f := r.f
 	switch {
 	case f.Case != "" && line.Case != f.Case,
@@ -226,6 +228,6 @@ func (r *trailPage) visible(tx domain.Tx, id domain.CaseID) (bool, error) {
 			c = &row
 		}
 	}
-	r.seen[id] = Gate{}.judge(tx, *r.f.by, domain.ReadAudit, c) == nil
+	r.seen[id] = Authorizer{}.judge(tx, *r.f.by, domain.ReadAudit, c) == nil
 	return r.seen[id], nil
 }

@@ -15,7 +15,7 @@ func page(t *testing.T, m *memory, f access.Filter, limit int) (seqs []uint64, l
 	t.Helper()
 	cursor := ""
 	for {
-		lines, next, err := access.Trail{}.List(m, f, cursor, limit)
+		lines, next, err := access.AuditTrail{}.List(m, f, cursor, limit)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -41,7 +41,7 @@ func aTrail(t *testing.T) *memory {
 	err := m.Update(t.Context(), func(tx domain.Tx) error {
 		for _, c := range []domain.Case{
 			{ID: "c1", Lead: "u1", Unit: "anak", State: domain.Open},
-			{ID: "c2", Lead: "u2", Unit: "lansia", State: domain.Open, Secrecy: []domain.Secrecy{domain.SecretHIV}},
+			{ID: "c2", Lead: "u2", Unit: "lansia", State: domain.Open, Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}},
 		} {
 			if err := tx.Put(table.Cases, string(c.ID), string(c.ID), c); err != nil {
 				return err
@@ -52,7 +52,7 @@ func aTrail(t *testing.T) *memory {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, l := range []domain.Line{
+	for i, l := range []domain.AuditEntry{
 		{User: "u1", Case: "c1", Outcome: domain.Done},   // 1
 		{User: "u2", Case: "c1", Outcome: domain.Denied}, // 2
 		{User: "u2", Case: "c2", Outcome: domain.Done},   // 3
@@ -103,7 +103,7 @@ func TestListOfTheTrail(t *testing.T) {
 	_, _, err = access.CaseTrail{Store: m}.OfCase("", "", 2)
 	wants(t, "of no case", err, domain.NotFound)
 	for _, cursor := range []string{"x", "1", "0000000000000000", "ffffffffffffffff", "000000000000000A"} {
-		_, _, err := access.Trail{}.List(m, access.Filter{}, cursor, 5)
+		_, _, err := access.AuditTrail{}.List(m, access.Filter{}, cursor, 5)
 		wants(t, "cursor "+cursor, err, domain.Invalid)
 	}
 }
@@ -121,11 +121,11 @@ func (c *countedViews) View(read func(domain.Tx) error) error {
 
 func TestASearchReturnsRareMatchesAndNoEmptyPage(t *testing.T) {
 	m := newMemory()
-	rare := domain.Line{User: "rare", Act: "sign in"}
-	record(t, m, domain.Line{User: "other", Act: "sign in"}, rare, rare)
+	rare := domain.AuditEntry{User: "rare", Act: "sign in"}
+	record(t, m, domain.AuditEntry{User: "other", Act: "sign in"}, rare, rare)
 	record(t, m, some(4999, "")...) // the first view ends between the two matches
 	store := &countedViews{Store: m}
-	lines, next, err := access.Trail{}.List(store, access.Filter{User: "rare"}, "", 2)
+	lines, next, err := access.AuditTrail{}.List(store, access.Filter{User: "rare"}, "", 2)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -150,12 +150,14 @@ func TestWhoSeesWhatOfTheTrail(t *testing.T) {
 		by   domain.Actor
 		f    access.Filter
 		want []uint64
-		kind domain.Kind
+		kind domain.ErrorKind
 	}{
-		"auditor":                     {by: domain.Actor{User: "u9", Roles: []domain.Role{domain.Auditor}}, want: all},
-		"ppdp":                        {by: domain.Actor{User: "u9", Roles: []domain.Role{domain.DPO}}, want: all},
-		"head without the grant":      {by: domain.Actor{User: "u9", Roles: []domain.Role{domain.Head}}, want: []uint64{8, 7, 6, 5, 2, 1}},
-		"head with it":                {by: domain.Actor{User: "u9", Roles: []domain.Role{domain.Head}, Grants: []domain.Secrecy{domain.SecretHIV}}, want: all},
+		"auditor":                {by: domain.Actor{User: "u9", Roles: []domain.Role{domain.Auditor}}, want: all},
+		"ppdp":                   {by: domain.Actor{User: "u9", Roles: []domain.Role{domain.DPO}}, want: all},
+		"head without the grant": {by: domain.Actor{User: "u9", Roles: []domain.Role{domain.Head}}, want: []uint64{8, 7, 6, 5, 2, 1}},
+		"head with it": {
+			by: domain.Actor{User: "u9", Roles: []domain.Role{domain.Head}, Grants: []domain.ConfidentialityGroup{domain.SecretHIV}}, want: all,
+		},
 		"worker: own, and own cases":  {by: domain.Actor{User: "u1", Roles: []domain.Role{domain.Worker}}, want: []uint64{8, 7, 4, 2, 1}},
 		"worker asks for the case":    {by: domain.Actor{User: "u1", Roles: []domain.Role{domain.Worker}}, f: access.Filter{Case: "c1"}, want: []uint64{8, 2, 1}},
 		"worker, a case of others":    {by: domain.Actor{User: "u1", Roles: []domain.Role{domain.Worker}}, f: access.Filter{Case: "c2"}, want: []uint64{4}},
@@ -172,7 +174,7 @@ func TestWhoSeesWhatOfTheTrail(t *testing.T) {
 			var f access.Filter
 			err := m.View(func(tx domain.Tx) error {
 				var err error
-				f, err = access.Gate{}.Narrow(tx, tt.by, tt.f)
+				f, err = access.Authorizer{}.Narrow(tx, tt.by, tt.f)
 				return err
 			})
 			wants(t, "narrow", err, tt.kind)

@@ -52,7 +52,7 @@ func (s *Sessions) EndLogins(ctx context.Context, by domain.Actor, of domain.Use
 }
 
 func (s *Sessions) end(ctx context.Context, by domain.Actor, of domain.UserID, which func(storedSession) bool) error {
-	return s.a.write(ctx, by, s.a.ownerOrAdmin(of), "end session", func(r *domain.Reader) error {
+	return s.a.write(ctx, by, s.a.ownerOrAdmin(of), "end session", func(r *domain.GuardedTx) error {
 		r.Line.Why = "account " + string(of)
 		live, _, err := sessionsOf(r, of, s.a.clock().UTC())
 		if err != nil {

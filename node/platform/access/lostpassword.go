@@ -116,7 +116,7 @@ func (a *Accounts) revokePassword(ctx context.Context, e revocation.Effect) erro
 // withLaterPassword returns the account of a login, and the password that has replaced its own, if this node has
 // heard of one. The account is zero for an unknown login.
 func (a *Accounts) withLaterPassword(login string) (row account, later *laterPassword, err error) {
-	err = a.guard.Plain(func(tx domain.Tx) error {
+	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		if row, _, err = byLogin(tx, login); err != nil {
 			return err
 		}
@@ -182,7 +182,7 @@ func (a *Accounts) RecoverPassword(ctx context.Context, in PasswordRecovery) err
 	}
 	colleague, err := a.proveOwner(ctx, in, row, later)
 	if errors.Is(err, domain.Unknown) && later != nil { // strangers cannot fill the trail through other accounts
-		if err := a.guard.Refused(ctx, lineOf(row.actor(in.Via), recoverPassword, domain.Denied, "")); err != nil {
+		if err := a.guard.RecordDenial(ctx, lineOf(row.actor(in.Via), recoverPassword, domain.Denied, "")); err != nil {
 			return err
 		}
 	}

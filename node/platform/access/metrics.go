@@ -83,7 +83,7 @@ func (a *Accounts) AllowMetrics(ctx context.Context, by domain.Actor) error {
 	if by.Via == ViaMetrics && mayReadMetrics(by) {
 		return nil
 	}
-	if err := a.guard.Ask(ctx, by, domain.ManageNode, "", nil); err != nil {
+	if err := a.guard.Authorize(ctx, by, domain.ManageNode, "", nil); err != nil {
 		return err
 	}
 	a.scrapers.count(by.Token, 1)
@@ -93,7 +93,7 @@ func (a *Accounts) AllowMetrics(ctx context.Context, by domain.Actor) error {
 // AdminTokensThatScrape returns the ids of the valid tokens that a monitoring system has used, and that can also
 // do an IT admin's work.
 func (a *Accounts) AdminTokensThatScrape() (ids []string, err error) {
-	err = a.guard.Plain(func(tx domain.Tx) error {
+	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		known, err := a.scrapers.known(tx)
 		if err != nil {
 			return err

@@ -19,12 +19,12 @@ type ward struct {
 
 const wardCase = domain.CaseID("000000000000000000000000000000c1")
 
-func newWard(t *testing.T, groups ...domain.Secrecy) *ward {
+func newWard(t *testing.T, groups ...domain.ConfidentialityGroup) *ward {
 	t.Helper()
 	w := &ward{house: newHouse(t)}
 	w.budi, w.psi, w.asing = w.as("budi", domain.Worker), w.as("psi", domain.Worker), w.as("asing", domain.Worker)
 	w.supervisor, w.head, w.dpo = w.as("supervisor", domain.Supervisor), w.as("kepala", domain.Head), w.as("dpo", domain.DPO)
-	w.c = domain.Case{ID: wardCase, Number: "SRK-2026-00001", Lead: w.budi.User, Unit: "anak", Secrecy: groups, State: domain.Open}
+	w.c = domain.Case{ID: wardCase, Number: "SRK-2026-00001", Lead: w.budi.User, Unit: "anak", Confidentiality: groups, State: domain.Open}
 	err := w.store.Update(t.Context(), func(tx domain.Tx) error { return tx.Put(table.Cases, string(wardCase), string(wardCase), w.c) })
 	if err != nil {
 		t.Fatal(err)
@@ -38,14 +38,14 @@ func (w *ward) as(login string, role domain.Role) domain.Actor {
 	return w.signIn(login, goodPassword)
 }
 
-// may asks the gate by the clock of the house.
+// may asks the authorizer by the clock of the house.
 func (w *ward) may(by domain.Actor, act domain.Action) error {
-	return w.store.View(func(tx domain.Tx) error { return access.Gate{Clock: w.clock.now}.Check(tx, by, act, &w.c) })
+	return w.store.View(func(tx domain.Tx) error { return access.Authorizer{Clock: w.clock.now}.Check(tx, by, act, &w.c) })
 }
 
-func (w *ward) sees(by domain.Actor, class domain.Class, group domain.Secrecy) error {
+func (w *ward) sees(by domain.Actor, class domain.Class, group domain.ConfidentialityGroup) error {
 	return w.store.View(func(tx domain.Tx) error {
-		return access.Gate{Clock: w.clock.now}.MaySee(tx, by, w.c, class, group)
+		return access.Authorizer{Clock: w.clock.now}.MaySee(tx, by, w.c, class, group)
 	})
 }
 
@@ -74,7 +74,7 @@ func TestATeamSeesAndAddsAndNoMore(t *testing.T) {
 	if _, err := w.AddMember(ctx, w.supervisor, wardCase, access.NewTeamMember{User: w.psi.User, As: "psikolog", Until: until}); err != nil {
 		t.Fatal(err)
 	}
-	for act, kind := range map[domain.Action]domain.Kind{
+	for act, kind := range map[domain.Action]domain.ErrorKind{
 		domain.ReadCase: "", domain.AddToCase: "", domain.WriteCase: domain.Forbidden, domain.Assign: domain.Forbidden,
 		domain.PrepareOffer: domain.Forbidden, domain.Export: domain.Forbidden,
 	} {
@@ -96,7 +96,7 @@ func TestTeamsRefuse(t *testing.T) {
 	w := newWard(t)
 	for name, tt := range map[string]struct {
 		in   access.NewTeamMember
-		kind domain.Kind
+		kind domain.ErrorKind
 	}{
 		"an admin it":     {access.NewTeamMember{User: w.admin.User, As: "perawat"}, domain.Invalid},
 		"nobody":          {access.NewTeamMember{User: "00000000000000000000000000000000", As: "perawat"}, domain.NotFound},
@@ -177,12 +177,12 @@ func TestSectionsAreForThoseWhoNeedThem(t *testing.T) {
 		}
 	}
 	granted := w.psi
-	granted.Grants = []domain.Secrecy{domain.SecretHIV}
+	granted.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	for name, tt := range map[string]struct {
 		by    domain.Actor
 		class domain.Class
-		group domain.Secrecy
-		kind  domain.Kind
+		group domain.ConfidentialityGroup
+		kind  domain.ErrorKind
 	}{
 		"a carer, common":                {w.asing, domain.Common, "", ""},
 		"a carer, health":                {w.asing, domain.Specific, "", domain.Forbidden},
@@ -215,7 +215,7 @@ func TestBreakGlass(t *testing.T) {
 	other := w.c
 	other.ID = "000000000000000000000000000000c2"
 	err = w.store.View(func(tx domain.Tx) error {
-		return access.Gate{Clock: w.clock.now}.Check(tx, w.asing, domain.ReadCase, &other)
+		return access.Authorizer{Clock: w.clock.now}.Check(tx, w.asing, domain.ReadCase, &other)
 	})
 	wants(t, "another case", err, domain.Forbidden)
 	wants(t, "another worker", w.may(w.psi, domain.ReadCase), domain.Forbidden)
@@ -267,7 +267,7 @@ func TestBreakGlassRefuses(t *testing.T) {
 	for name, tt := range map[string]struct {
 		by   domain.Actor
 		in   access.NewGlass
-		kind domain.Kind
+		kind domain.ErrorKind
 	}{
 		"admin it":         {w.admin, emergency, domain.Forbidden},
 		"officer":          {w.dpo, emergency, domain.Forbidden},
@@ -340,11 +340,11 @@ func TestNoticesArePutAside(t *testing.T) {
 func TestWhoIsToldInPlaceOfTheLead(t *testing.T) {
 	for name, row := range map[string]struct { // of two notices about one case
 		kind                  string
-		groups                []domain.Secrecy
+		groups                []domain.ConfidentialityGroup
 		supervisor, head, dpo int
 	}{
 		"asked after":         {access.NoticeAsked, nil, 1, 1, 1},
-		"asked after, secret": {access.NoticeAsked, []domain.Secrecy{domain.SecretHIV}, 0, 1, 0},
+		"asked after, secret": {access.NoticeAsked, []domain.ConfidentialityGroup{domain.SecretHIV}, 0, 1, 0},
 		"at the counter":      {access.NoticeHere, nil, 2, 2, 0},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -35,30 +35,30 @@ func (a *Accounts) AskNewAdmin(ctx context.Context, login, name string) (out Adm
 		out, err = a.advanceAdminRequest(tx, s)
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // openAdminRequest returns the request for a login that is under way, or makes one.
-func (a *Accounts) openAdminRequest(tx domain.Tx, login, name string) (Second, error) {
+func (a *Accounts) openAdminRequest(tx domain.Tx, login, name string) (TwoPersonRequest, error) {
 	row, exists, err := byLogin(tx, login)
 	if err != nil {
-		return Second{}, err
+		return TwoPersonRequest{}, err
 	}
 	ask := askAbout(SecondAdmin, row)
 	switch {
 	case !exists:
 		in := NewUser{Login: login, Name: name, Roles: []domain.Role{domain.AdminIT}}
-		if err := domain.Faulty(newUserFaults(in)...); err != nil {
-			return Second{}, err
+		if err := domain.Faulty(newUserFieldErrors(in)...); err != nil {
+			return TwoPersonRequest{}, err
 		}
 		ask = askToCreate(SecondAdmin, in)
 	case row.Disabled || !slices.Contains(row.Roles, domain.AdminIT):
-		return Second{}, domain.Faulty(domain.Fault{
+		return TwoPersonRequest{}, domain.Faulty(domain.FieldError{
 			Field: "login",
 			Words: "is taken by an account that is disabled or no IT admin; choose a new one",
 		})
 	}
-	confirmed, _, err := secondOf(tx, row)
+	confirmed, _, err := twoPersonRequestOf(tx, row)
 	if err != nil || confirmed.Act == SecondAdmin && a.linkWorks(tx, confirmed) {
 		return confirmed, err
 	}
@@ -71,7 +71,7 @@ func (a *Accounts) openAdminRequest(tx domain.Tx, login, name string) (Second, e
 }
 
 // advanceAdminRequest carries out a request that nobody could confirm, once all have had time to object.
-func (a *Accounts) advanceAdminRequest(tx domain.Tx, s Second) (AdminRequest, error) {
+func (a *Accounts) advanceAdminRequest(tx domain.Tx, s TwoPersonRequest) (AdminRequest, error) {
 	if !s.Used.IsZero() {
 		return AdminRequest{Link: s.Link}, nil
 	}
@@ -90,10 +90,10 @@ func (a *Accounts) advanceAdminRequest(tx domain.Tx, s Second) (AdminRequest, er
 	if err := a.carryOut(tx, &s); err != nil {
 		return AdminRequest{}, err
 	}
-	return AdminRequest{Link: s.Link}, putSecond(tx, s)
+	return AdminRequest{Link: s.Link}, putTwoPersonRequest(tx, s)
 }
 
-func (a *Accounts) tellEverybody(tx domain.Tx, kind string, s Second) error {
+func (a *Accounts) tellEverybody(tx domain.Tx, kind string, s TwoPersonRequest) error {
 	all, err := activeAccounts(tx, func(account) bool { return true })
 	if err != nil {
 		return err

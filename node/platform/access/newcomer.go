@@ -37,9 +37,9 @@ func mayBreakGlass(roles []domain.Role) bool {
 }
 
 // ownerQuestion asks a second person whether an account belongs to whom it names.
-func ownerQuestion(tx domain.Tx, row account) (Second, error) {
+func ownerQuestion(tx domain.Tx, row account) (TwoPersonRequest, error) {
 	admin, err := getAccount(tx, row.SoleAdmin)
-	return Second{
+	return TwoPersonRequest{
 		Act:     SecondOwner,
 		About:   string(row.ID),
 		Name:    row.Name + ", " + row.Login, // two accounts may have one name
@@ -75,7 +75,7 @@ func needConfirmedOwner(tx domain.Tx, id domain.UserID) error {
 	if err != nil {
 		return err
 	}
-	return secondError{domain.Forbidden.Because("the kepala balai or the data protection officer has to confirm your account first, on the page Confirmations. If it cannot wait, ask a supervisor to add you to the team of the case"), ask}
+	return twoPersonError{domain.Forbidden.Because("the kepala balai or the data protection officer has to confirm your account first, on the page Confirmations. If it cannot wait, ask a supervisor to add you to the team of the case"), ask}
 }
 
 // confirmOwner notes that by knows the owner of an account. No admin IT may say so: any of

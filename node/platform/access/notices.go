@@ -42,7 +42,7 @@ const (
 	NoticeWebhook     = "webhook"     // nothing is sent to a partner's program any more; About: the partner's code, By: its name
 	NoticeUndelivered = "undelivered" // it has refused one event at each try; the same
 
-	NoticeAdminAsked = "admin asked" // root on the server asks for a new admin IT; About: the Second, By: who it would be
+	NoticeAdminAsked = "admin asked" // root on the server asks for a new admin IT; About: the TwoPersonRequest, By: who it would be
 	NoticeAdminMade  = "admin made"  // that was carried out; the same
 )
 
@@ -195,7 +195,7 @@ func (a *Accounts) clearedFor(tx domain.Tx, c domain.Case, among []domain.UserID
 		if err != nil {
 			return nil, err
 		}
-		if slices.Contains(by.Roles, domain.Head) || secrecy(by, domain.ReadCase, &c) == nil {
+		if slices.Contains(by.Roles, domain.Head) || confidentiality(by, domain.ReadCase, &c) == nil {
 			to = append(to, id)
 		}
 	}
@@ -207,7 +207,7 @@ func (a *Accounts) Notices(_ context.Context, by domain.Actor) (list []Notice, e
 	if by.User == "" {
 		return nil, domain.Unknown.Because("sign in first")
 	}
-	err = a.guard.Plain(func(tx domain.Tx) error {
+	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		return eachRow(tx, table.Notices, string(by.User), func(_ string, n Notice) { list = append(list, n) })
 	})
 	slices.Reverse(list)

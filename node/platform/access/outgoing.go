@@ -17,7 +17,7 @@ func checkOutgoing(tx domain.Tx, patch UserPatch, next domain.User) error {
 		return nil
 	}
 	if !next.Outgoing {
-		return domain.Faulty(domain.Fault{Field: "outgoing", Words: "is only for the active account of a head"})
+		return domain.Faulty(domain.FieldError{Field: "outgoing", Words: "is only for the active account of a head"})
 	}
 	spare, err := hasOtherAdmin(tx, next.ID)
 	if err == nil && !spare {
@@ -64,7 +64,7 @@ func (a *Accounts) endOutgoingHead(tx domain.Tx, row account) error {
 		return err
 	}
 	node := domain.Actor{Name: "SERASI", Via: "node"}
-	if _, err := a.applyChange(tx, node, row, patchedUser(row.User, UserPatch{Disabled: new(true)}), Second{}); err != nil {
+	if _, err := a.applyChange(tx, node, row, patchedUser(row.User, UserPatch{Disabled: new(true)}), TwoPersonRequest{}); err != nil {
 		return err
 	}
 	return a.trail.Record(tx, lineOf(node, SecondRoles, domain.Done, "account "+string(row.ID)))
@@ -72,7 +72,7 @@ func (a *Accounts) endOutgoingHead(tx domain.Tx, row account) error {
 
 // HeadIsAwaited reports whether a head's account exists that its owner has yet to set up. It is for the node itself.
 func (a *Accounts) HeadIsAwaited() (awaited bool, err error) {
-	err = a.guard.Plain(func(tx domain.Tx) error {
+	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		return eachAccount(tx, func(row account) bool {
 			awaited = isHead(row.User) && row.Password == ""
 			return !awaited

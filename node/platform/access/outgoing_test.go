@@ -56,7 +56,7 @@ func TestAnOutgoingHeadEndsWhenTheSuccessorSetsUpTheirAccount(t *testing.T) {
 	_, err := h.SignIn(t.Context(), access.Credentials{Login: "lama", Password: goodPassword})
 	wants(t, "the former head signs in", err, domain.Unknown)
 	about := "account " + string(h.account("lama"))
-	if !slices.ContainsFunc(h.lines(), func(l domain.Line) bool { return l.Via == "node" && l.Why == about }) {
+	if !slices.ContainsFunc(h.lines(), func(l domain.AuditEntry) bool { return l.Via == "node" && l.Why == about }) {
 		t.Error("the audit trail does not show the end of the account")
 	}
 }

@@ -10,11 +10,11 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// Oversee returns the rows of all cases in one table. prepare must take the words out of a row if SecrecyHides its case.
+// Oversee returns the rows of all cases in one table. prepare must take the words out of a row if ConfidentialityHides its case.
 func Oversee[T any](
 	ctx context.Context, g domain.Guard, by domain.Actor, what string, t table.Name, prepare func(domain.Tx, domain.Case, *T) error,
 ) (list []T, err error) {
-	err = g.Read(ctx, by, domain.Oversee, what, func(r *domain.Reader) error {
+	err = g.Read(ctx, by, domain.Oversee, what, func(r *domain.GuardedTx) error {
 		ids, err := CasesIn(r, t)
 		if err != nil {
 			return err
@@ -38,12 +38,12 @@ func Oversee[T any](
 		}
 		return nil
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // CasesIn returns which cases have a row in t, so that a short list does not open every case.
 func CasesIn(tx domain.Tx, t table.Name) (ids []domain.CaseID, err error) {
-	err = domain.AsNode(tx).All(t, func(owner, _ string, _ func(any) error) (bool, error) {
+	err = domain.UnguardedTx(tx).All(t, func(owner, _ string, _ func(any) error) (bool, error) {
 		ids = append(ids, domain.CaseID(owner))
 		return true, nil
 	})
@@ -51,20 +51,20 @@ func CasesIn(tx domain.Tx, t table.Name) (ids []domain.CaseID, err error) {
 	return slices.Compact(ids), err
 }
 
-// SecrecyHides reports whether the secrecy groups of a case keep by from what people wrote about it.
+// ConfidentialityHides reports whether the secrecy groups of a case keep by from what people wrote about it.
 // Overseers may know that the case exists; the data protection officer answers for all cases and
 // reads the words.
-func SecrecyHides(by domain.Actor, c domain.Case) bool {
+func ConfidentialityHides(by domain.Actor, c domain.Case) bool {
 	return !slices.Contains(by.Roles, domain.DPO) && !ReadsReasons(by, c)
 }
 
 // ReadsReasons reports whether by may read the words of a restriction or a hold, which may tell the secret.
 func ReadsReasons(by domain.Actor, c domain.Case) bool {
-	return secrecy(by, domain.ReadCase, &c) == nil
+	return confidentiality(by, domain.ReadCase, &c) == nil
 }
 
 // MayErase is the right to erase without a case and without a fresh proof: enough for what erases nothing.
 func (a *Accounts) MayErase(tx domain.Tx, by domain.Actor) error {
 	by.StepUp = true
-	return cmp.Or(a.gate.Rule(by, domain.Erase, SameBalai), checkScope(tx, by, domain.Erase))
+	return cmp.Or(a.authorizer.Rule(by, domain.Erase, SameBalai), checkScope(tx, by, domain.Erase))
 }

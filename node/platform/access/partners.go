@@ -39,7 +39,7 @@ func (a *Accounts) ForPartners() (*PartnerAccounts, error) {
 // Add stores an account without a password. Its roles are not those of staff, so the caller checks them.
 func (p *PartnerAccounts) Add(tx domain.Tx, in NewUser) (domain.User, error) {
 	in.Login, in.Password = staffing.FoldLogin(in.Login), ""
-	faults := slices.DeleteFunc(newUserFaults(in), func(f domain.Fault) bool { return f.Field == "roles" })
+	faults := slices.DeleteFunc(newUserFieldErrors(in), func(f domain.FieldError) bool { return f.Field == "roles" })
 	if err := domain.Faulty(faults...); err != nil {
 		return domain.User{}, err
 	}
@@ -47,7 +47,7 @@ func (p *PartnerAccounts) Add(tx domain.Tx, in NewUser) (domain.User, error) {
 	if err != nil {
 		return domain.User{}, err
 	}
-	return stored.UnlessFailed(row.User, addAccount(partnerTx{tx}, row))
+	return stored.ZeroOnError(row.User, addAccount(partnerTx{tx}, row))
 }
 
 // All returns the accounts of all partners.

@@ -20,7 +20,7 @@ func MarkHeard(tx domain.Tx, e revocation.Effect, failed bool) error {
 	return revocation.Mark(tx, revocation.Pending{Effect: e, Kind: kind, Failed: failed})
 }
 
-// obeyPending returns c as the gate must judge it. A case that is being erased looks like one that is gone,
+// obeyPending returns c as the authorizer must judge it. A case that is being erased looks like one that is gone,
 // except to those who finish the erasure or stop what is under way.
 func obeyPending(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) (*domain.Case, error) {
 	if tx == nil || c == nil || c.ID == "" {

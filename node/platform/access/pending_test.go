@@ -13,7 +13,7 @@ import (
 	"serasi/node/platform/access"
 )
 
-func TestTheGateObeysARevocationThatIsNotCarriedOutYet(t *testing.T) {
+func TestTheAuthorizerObeysARevocationThatIsNotCarriedOutYet(t *testing.T) {
 	w, ctx, id := newWard(t), t.Context(), string(wardCase)
 	_, err1 := w.AddMember(ctx, w.supervisor, wardCase, access.NewTeamMember{User: w.psi.User, As: "psikolog"})
 	until := w.clock.now().AddDate(0, 1, 0)
@@ -30,7 +30,7 @@ func TestTheGateObeysARevocationThatIsNotCarriedOutYet(t *testing.T) {
 	hasGrant := func() bool { return len(w.signIn("psi", goodPassword).Grants) > 0 }
 	leaves := func() bool {
 		return w.store.View(func(tx domain.Tx) error {
-			return errorOf(disclosure.MayLeave(tx, wardCase, disclosure.Register(), until))
+			return errorOf(disclosure.AuthorizeDisclosure(tx, wardCase, disclosure.Register(), until))
 		}) == nil
 	}
 	ended := func(t table.Name, owner, id string) revocation.Effect {

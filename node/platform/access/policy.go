@@ -62,13 +62,13 @@ func (a *Accounts) FactorPolicy(_ context.Context, by domain.Actor) (p FactorPol
 func (a *Accounts) SetFactorPolicy(ctx context.Context, by domain.Actor, p FactorPolicy) error {
 	for i, r := range p.Roles {
 		if !knownRole(r) || slices.Contains(p.Roles[:i], r) {
-			return domain.Faulty(domain.Fault{
+			return domain.Faulty(domain.FieldError{
 				Field: "roles",
-				Words: "holds a role that does not exist, or one twice; there are: " + domain.Joined(staffing.Roles),
+				Words: "holds a role that does not exist, or one twice; there are: " + domain.JoinCodes(staffing.Roles),
 			})
 		}
 	}
-	return a.write(ctx, by, a.right(domain.ManageUsers), "set second factor policy", func(r *domain.Reader) error {
+	return a.write(ctx, by, a.right(domain.ManageUsers), "set second factor policy", func(r *domain.GuardedTx) error {
 		if !by.StepUp {
 			return errStepUp
 		}

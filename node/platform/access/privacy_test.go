@@ -27,15 +27,15 @@ type office struct {
 	beside   map[domain.CaseID]string // whose key holds something else of a case
 }
 
-func newOffice(t *testing.T, groups ...domain.Secrecy) *office {
+func newOffice(t *testing.T, groups ...domain.ConfidentialityGroup) *office {
 	t.Helper()
 	o := &office{ward: newWard(t, groups...)}
 	var err error
 	o.Service, err = privacy.New(privacy.Config{
 		Accounts: o.ward.Accounts, Zone: time.FixedZone("WIB", 7*3600), Shred: o.shred,
 		RemoveFromIndex: func(id domain.CaseID) { o.forgot = append(o.forgot, id) },
-		Keepers: func() feature.Keepers {
-			return feature.Keepers{{Search: func(_ domain.Tx, see func(feature.Row)) error {
+		TableHooks: func() feature.TableHookList {
+			return feature.TableHookList{{Search: func(_ domain.Tx, see func(feature.Row)) error {
 				for id, key := range o.beside {
 					see(feature.Row{Who: feature.Who{Cases: []domain.CaseID{id}}, Key: key})
 				}
@@ -70,7 +70,7 @@ func (o *office) shred(_ context.Context, owners ...string) error {
 func (o *office) put(c domain.Case, cases ...domain.CaseID) {
 	o.t.Helper()
 	c.Person = "p"
-	who := domain.Person{ID: "p", Cases: cases, Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Sri Rahayu"}}}
+	who := domain.Person{ID: "p", Cases: cases, Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Sri Rahayu"}}}
 	err := o.store.Update(o.t.Context(), func(tx domain.Tx) error {
 		if err := tx.Put(table.Persons, string(c.ID), "p", who); err != nil {
 			return err
@@ -137,7 +137,7 @@ func TestARestrictionStopsWhatGoesOut(t *testing.T) {
 	}
 	leaves := func() error {
 		return o.store.View(func(tx domain.Tx) error {
-			_, err := disclosure.MayLeave(tx, wardCase, disclosure.CarriedOut(), time.Time{})
+			_, err := disclosure.AuthorizeDisclosure(tx, wardCase, disclosure.CarriedOut(), time.Time{})
 			return err
 		})
 	}
@@ -169,13 +169,13 @@ func TestWithoutTheGrantNobodyReadsWhyACaseIsHeldOrRestricted(t *testing.T) {
 	wants(t, "hold", err, "")
 	wants(t, "secret", o.store.Update(ctx, func(tx domain.Tx) error {
 		c, err := domain.CaseOf(tx, wardCase)
-		c.Secrecy = []domain.Secrecy{domain.SecretTPPO}
+		c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretTPPO}
 		return errors.Join(err, tx.Put(table.Cases, string(c.ID), string(c.ID), c))
 	}), "")
 	for _, by := range []domain.Actor{o.dpo, o.supervisor, o.head} {
 		for _, granted := range []bool{false, true} {
 			if by.Grants = nil; granted {
-				by.Grants = []domain.Secrecy{domain.SecretTPPO}
+				by.Grants = []domain.ConfidentialityGroup{domain.SecretTPPO}
 			}
 			r, restricted, err1 := o.Restriction(ctx, by, wardCase)
 			again, err2 := o.Restrict(ctx, by, wardCase, privacy.NewRestriction{Why: "alasan yang lain"})
@@ -234,7 +234,7 @@ func TestAPersonIsToldRolesAndPurposes(t *testing.T) {
 func TestWordsAboutASecretCaseAreHidden(t *testing.T) {
 	o := newOffice(t, domain.SecretHIV)
 	ctx := t.Context()
-	o.asing.Grants = []domain.Secrecy{domain.SecretHIV}
+	o.asing.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	g, err := o.BreakGlass(ctx, o.asing, wardCase, emergency)
 	if err != nil {
 		t.Fatal(err)
@@ -322,10 +322,12 @@ func TestABreachOfOneDocument(t *testing.T) {
 	from := o.clock.now()
 	const leaked, other = "000000000000000000000000000000d1", "000000000000000000000000000000d2"
 	digest := strings.Repeat("ab", 32)
-	line := func(id domain.CaseID, doc domain.DocumentID, act domain.Action, what string) domain.Line {
-		return domain.Line{User: o.budi.User, Act: string(act), What: what, Case: id, Document: doc, Outcome: domain.Done, At: o.clock.now()}
+	line := func(id domain.CaseID, doc domain.DocumentID, act domain.Action, what string) domain.AuditEntry {
+		return domain.AuditEntry{
+			User: o.budi.User, Act: string(act), What: what, Case: id, Document: doc, Outcome: domain.Done, At: o.clock.now(),
+		}
 	}
-	lines := map[string]domain.Line{
+	lines := map[string]domain.AuditEntry{
 		"opened":                  line("000000000000000000000000000000c1", leaked, domain.ReadCase, "document content"),
 		"another one opened":      line("000000000000000000000000000000c2", other, domain.ReadCase, "document content"),
 		"not known which":         line("000000000000000000000000000000c3", "", domain.ReadCase, "document content"),
@@ -335,7 +337,7 @@ func TestABreachOfOneDocument(t *testing.T) {
 	}
 	err := o.store.Update(ctx, func(tx domain.Tx) error {
 		for what, l := range lines {
-			if err := (access.Trail{}).Record(tx, l); err != nil {
+			if err := (access.AuditTrail{}).Record(tx, l); err != nil {
 				return err
 			}
 			if what == "a case that has no copy" {
@@ -393,11 +395,11 @@ func TestABreachReadsTheWholeTrail(t *testing.T) {
 	from := o.clock.now()
 	err := o.store.Update(t.Context(), func(tx domain.Tx) error {
 		for n := range 2500 {
-			line := domain.Line{User: o.budi.User, Act: string(domain.ReadCase), Outcome: domain.Done, At: o.clock.now()}
+			line := domain.AuditEntry{User: o.budi.User, Act: string(domain.ReadCase), Outcome: domain.Done, At: o.clock.now()}
 			if n == 0 {
 				line.Case = wardCase
 			}
-			if err := (access.Trail{}).Record(tx, line); err != nil {
+			if err := (access.AuditTrail{}).Record(tx, line); err != nil {
 				return err
 			}
 		}

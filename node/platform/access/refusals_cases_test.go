@@ -66,7 +66,7 @@ func TestOnlyThoseWhoWorkOnACaseSeeItsName(t *testing.T) {
 		"a token that only writes": {w.withToken(nurse, access.ScopeWrite), domain.Open, false},
 	} {
 		w.c.State = tt.state
-		if got := (access.Gate{Clock: w.clock.now}).MayName(&memoryTx{m: w.store}, tt.by, &w.c); got != tt.want {
+		if got := (access.Authorizer{Clock: w.clock.now}).MayName(&memoryTx{m: w.store}, tt.by, &w.c); got != tt.want {
 			t.Errorf("%s: %v", name, got)
 		}
 	}
@@ -75,14 +75,14 @@ func TestOnlyThoseWhoWorkOnACaseSeeItsName(t *testing.T) {
 func TestOversightNeedsItsRole(t *testing.T) {
 	o, ctx := newOffice(t), t.Context()
 	refused := o.refusals()
-	refused("the audit trail", errorOf(access.Trail{}.ListFor(ctx, o.store, o.admin, access.Filter{}, "", 0)), domain.Forbidden)
+	refused("the audit trail", errorOf(access.AuditTrail{}.ListFor(ctx, o.store, o.admin, access.Filter{}, "", 0)), domain.Forbidden)
 	refused("the people in an incident", errorOf2(o.Affected(ctx, o.budi, "unknown")), domain.Forbidden)
 	refused("an erasure", errorOf(o.ConfirmErasure(ctx, o.budi, "unknown")), domain.Forbidden)
-	var gate access.Gate
-	if gate.Ever(o.budi, domain.Erase) || !gate.Ever(o.dpo, domain.Erase) {
+	var authorizer access.Authorizer
+	if authorizer.Ever(o.budi, domain.Erase) || !authorizer.Ever(o.dpo, domain.Erase) {
 		t.Error("the data protection officer must be able to erase, and a worker must not")
 	}
-	if must(gate.Narrow(nil, o.dpo, access.Filter{})) != (access.Filter{}) {
+	if must(authorizer.Narrow(nil, o.dpo, access.Filter{})) != (access.Filter{}) {
 		t.Error("the data protection officer gets only a part of the audit trail")
 	}
 }
@@ -135,14 +135,14 @@ func erasureAsked(t *testing.T) (*office, string) {
 }
 
 func TestAnErasureIsConfirmedOnlyAsItWasAsked(t *testing.T) {
-	addCase := func(o *office, groups ...domain.Secrecy) {
-		later := domain.Case{ID: "000000000000000000000000000000c2", State: domain.Closed, Secrecy: groups}
+	addCase := func(o *office, groups ...domain.ConfidentialityGroup) {
+		later := domain.Case{ID: "000000000000000000000000000000c2", State: domain.Closed, Confidentiality: groups}
 		o.put(later, wardCase, later.ID)
 		o.put(o.c, wardCase, later.ID)
 	}
 	for name, tt := range map[string]struct {
 		meanwhile func(o *office, id string)
-		want      domain.Kind
+		want      domain.ErrorKind
 	}{
 		"another case":        {func(o *office, _ string) { addCase(o) }, domain.Conflict},
 		"a confidential case": {func(o *office, _ string) { addCase(o, domain.SecretHIV) }, domain.Forbidden},
@@ -155,17 +155,17 @@ func TestAnErasureIsConfirmedOnlyAsItWasAsked(t *testing.T) {
 	}
 }
 
-func (o *office) setKeeper(k feature.Keeper) {
-	o.keepers = feature.Keepers{k}
+func (o *office) setTableHooks(k feature.TableHooks) {
+	o.tableHooks = feature.TableHookList{k}
 	o.Service = must(privacy.New(privacy.Config{
 		Accounts: o.ward.Accounts, Zone: time.UTC, RemoveFromIndex: func(domain.CaseID) {}, Shred: o.shred,
-		Keepers: func() feature.Keepers { return feature.Keepers{k} },
+		TableHooks: func() feature.TableHookList { return feature.TableHookList{k} },
 	}))
 }
 
 func TestANamesakeIsShownBeforeItIsErased(t *testing.T) {
 	o, id := erasureAsked(t)
-	o.setKeeper(feature.Keeper{Search: func(_ domain.Tx, see func(feature.Row)) error {
+	o.setTableHooks(feature.TableHooks{Search: func(_ domain.Tx, see func(feature.Row)) error {
 		see(feature.Row{ID: "visit", Who: feature.Who{Names: []string{"Sri Rahayu"}}})
 		return nil
 	}})

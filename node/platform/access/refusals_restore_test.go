@@ -27,8 +27,8 @@ func TestARestoredNodeGivesNoNewAccess(t *testing.T) {
 	refused("a team member", errorOf(w.AddMember(ctx, w.supervisor, wardCase, member)), domain.Forbidden)
 	token := access.NewToken{Label: "test", Scopes: []access.Scope{access.ScopeRead}, Days: 2}
 	refused("a token for two days", errorOf2(w.CreateToken(ctx, w.budi, token)), domain.Forbidden)
-	nothing := func(*domain.Reader) error { return nil }
-	refused("a backup key", w.ByTwo(ctx, w.admin, access.Second{Act: access.SecondKey}, nothing), domain.Forbidden)
+	nothing := func(*domain.GuardedTx) error { return nil }
+	refused("a backup key", w.ByTwo(ctx, w.admin, access.TwoPersonRequest{Act: access.SecondKey}, nothing), domain.Forbidden)
 	refused("a confidential part of a case", w.sees(w.budi, domain.Secret, domain.SecretHIV), domain.Forbidden)
 }
 
@@ -39,9 +39,9 @@ func TestARestoredNodeClosesConfidentialCases(t *testing.T) {
 	before, after := w.clock.now().Add(-time.Hour), w.clock.now().Add(time.Hour)
 	for name, tt := range map[string]struct {
 		change func(*domain.Case)
-		want   domain.Kind
+		want   domain.ErrorKind
 	}{
-		"not confidential":  {func(c *domain.Case) { c.Secrecy = nil }, ""},
+		"not confidential":  {func(c *domain.Case) { c.Confidentiality = nil }, ""},
 		"registered since":  {func(c *domain.Case) { c.Opened, c.By = after, w.budi.User }, ""},
 		"registered before": {func(c *domain.Case) { c.Opened, c.By = before, w.budi.User }, domain.Forbidden},
 		"transferred since": {func(c *domain.Case) { c.Opened, c.By, c.From = after, w.budi.User, "MGL" }, domain.Forbidden},
@@ -57,7 +57,7 @@ func TestARestoredNodeClosesConfidentialCases(t *testing.T) {
 
 	w.c = old
 	w.budi.OnlyAdds = true
-	w.supervisor.OnlyAdds, w.supervisor.Grants = true, old.Secrecy
+	w.supervisor.OnlyAdds, w.supervisor.Grants = true, old.Confidentiality
 	wants(t, "the lead adds a note", w.may(w.budi, domain.AddToCase), "")
 	wants(t, "the supervisor adds a note", w.may(w.supervisor, domain.AddToCase), domain.Forbidden)
 }
@@ -88,12 +88,12 @@ func TestRestrictingAgainAfterARestoreTellsNoReason(t *testing.T) {
 }
 
 // replyCodes stores the codes "old", "new" (from an hour later) and "ended", and returns who knows them.
-func (h *house) replyCodes() feature.Keeper {
+func (h *house) replyCodes() feature.TableHooks {
 	made := map[string]time.Time{"old": h.clock.now(), "new": h.clock.now().Add(time.Hour)}
 	for _, code := range []string{"old", "new", "ended"} {
 		h.putRow(table.ReplyCodes, domain.NodeOwner, code, code)
 	}
-	return feature.Keeper{Table: table.ReplyCodes, Opens: func(_ domain.Tx, id string) (string, time.Time, error) {
+	return feature.TableHooks{Table: table.ReplyCodes, Opens: func(_ domain.Tx, id string) (string, time.Time, error) {
 		if id == "ended" {
 			return "", time.Time{}, domain.NotFound
 		}
@@ -105,7 +105,7 @@ func TestACodeFromBeforeARestoreWaits(t *testing.T) {
 	h := newHouse(t)
 	codes := h.replyCodes()
 	suspend(h, h.clock.now())
-	for code, kind := range map[string]domain.Kind{
+	for code, kind := range map[string]domain.ErrorKind{
 		"new": "", "old": domain.Invalid, "ended": domain.NotFound, "guessed": domain.NotFound,
 	} {
 		wants(t, code, errorOf(access.OpenCode(&memoryTx{m: h.store}, codes, code)), kind)
@@ -114,7 +114,7 @@ func TestACodeFromBeforeARestoreWaits(t *testing.T) {
 
 func TestTheReviewListsLiveAccessToWhoHasALink(t *testing.T) {
 	o, ctx := newOffice(t), t.Context()
-	o.setKeeper(o.replyCodes())
+	o.setTableHooks(o.replyCodes())
 	reader := o.withToken(o.head, access.ScopeRead, access.ScopeStepUp)
 	_, revoked := o.token(o.budi, access.ScopeRead)
 	wants(t, "revoke a token", o.RevokeToken(ctx, o.budi, revoked.ID), "")
@@ -169,9 +169,9 @@ func TestAPendingRevocationEndsACode(t *testing.T) {
 func TestAReplacedServerListsItsWritesAndTakesNoMore(t *testing.T) {
 	o := newOffice(t)
 	record(t, o.store,
-		domain.Line{Case: wardCase, Act: string(domain.WriteCase), Outcome: domain.Done},
-		domain.Line{Case: wardCase, Act: string(domain.WriteCase), Outcome: domain.Denied},
-		domain.Line{Case: wardCase, Act: string(domain.ReadCase), Outcome: domain.Done},
+		domain.AuditEntry{Case: wardCase, Act: string(domain.WriteCase), Outcome: domain.Done},
+		domain.AuditEntry{Case: wardCase, Act: string(domain.WriteCase), Outcome: domain.Denied},
+		domain.AuditEntry{Case: wardCase, Act: string(domain.ReadCase), Outcome: domain.Done},
 	)
 	o.putRow(table.Settings, domain.NodeOwner, access.ReplacementRow, access.Replacement{At: o.clock.now()})
 	lead := o.signIn("budi", goodPassword)

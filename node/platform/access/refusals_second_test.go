@@ -12,7 +12,7 @@ import (
 var newSupervisor = access.NewUser{Login: "baru", Name: "Baru", Roles: []domain.Role{domain.Supervisor}}
 
 // askForSupervisor returns the admin's request for the account newSupervisor.
-func (w *two) askForSupervisor() access.Second {
+func (w *two) askForSupervisor() access.TwoPersonRequest {
 	w.t.Helper()
 	if _, err := w.Create(w.t.Context(), w.admin, newSupervisor); !access.WaitsForSecond(err) {
 		w.t.Fatalf("the account does not wait for a second person: %v", err)
@@ -36,7 +36,7 @@ func TestWaitingDoesNotReplaceASecondPersonWhoIsThere(t *testing.T) {
 	w.clock.pass(access.SecondAlone)
 	refused := w.refusals()
 	refused("after three days", errorOf(w.Create(t.Context(), w.admin, newSupervisor)), domain.Forbidden)
-	if slices.ContainsFunc(w.lines(), func(l domain.Line) bool { return l.Outcome == domain.Denied }) {
+	if slices.ContainsFunc(w.lines(), func(l domain.AuditEntry) bool { return l.Outcome == domain.Denied }) {
 		t.Error("a request that waits is recorded as denied")
 	}
 }

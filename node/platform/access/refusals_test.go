@@ -38,9 +38,9 @@ func (m *memory) rowsBesideAudit() map[rowKey][]byte {
 }
 
 // refusals returns a check that an error has a kind, and that no row has changed since this call.
-func (h *house) refusals() func(what string, err error, kind domain.Kind) {
+func (h *house) refusals() func(what string, err error, kind domain.ErrorKind) {
 	before := h.store.rowsBesideAudit()
-	return func(what string, err error, kind domain.Kind) {
+	return func(what string, err error, kind domain.ErrorKind) {
 		h.t.Helper()
 		wants(h.t, what, err, kind)
 		if !maps.EqualFunc(before, h.store.rowsBesideAudit(), bytes.Equal) {
@@ -198,7 +198,7 @@ func TestAPasswordThatWasChangedMeanwhileStays(t *testing.T) {
 }
 
 func TestOnlyAProperBrowserSecretPassesALockout(t *testing.T) {
-	for length, kind := range map[int]domain.Kind{25: domain.TooMany, 26: "", 201: domain.TooMany} {
+	for length, kind := range map[int]domain.ErrorKind{25: domain.TooMany, 26: "", 201: domain.TooMany} {
 		h := newHouse(t)
 		owner := access.Credentials{Login: "sari", Password: sariPassword, Browser: strings.Repeat("b", length)}
 		must(h.SignIn(t.Context(), owner))
@@ -276,7 +276,7 @@ func TestVerifySaysHowTheAuditTrailIsBroken(t *testing.T) {
 		h := &house{t: t, store: newMemory()}
 		record(t, h.store, some(3, "")...)
 		tt.damage(h)
-		err := errorOf2(access.Trail{}.Verify(h.store, 1))
+		err := errorOf2(access.AuditTrail{}.Verify(h.store, 1))
 		if broken, ok := errors.AsType[*access.Broken](err); !ok || broken.Why != tt.why {
 			t.Errorf("%v, want %q", err, tt.why)
 		}

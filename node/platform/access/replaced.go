@@ -31,8 +31,8 @@ var endsWithReplacement = map[domain.Action]bool{
 	ChooseKeepers: true, OpenPublicPort: true, AllowOffline: true, RunTraining: true,
 }
 
-// ReplacementOf returns nil unless this machine was replaced.
-func ReplacementOf(tx domain.Tx) (*Replacement, error) {
+// replacementOf returns nil unless this machine was replaced.
+func replacementOf(tx domain.Tx) (*Replacement, error) {
 	var r Replacement
 	if found, err := tx.Get(table.Settings, domain.NodeOwner, ReplacementRow, &r); !found || err != nil {
 		return nil, err
@@ -61,15 +61,15 @@ type LeftWork struct {
 // was restored, so without a day it takes that of its last backup before it was replaced.
 func (a *Accounts) LeftBehind(ctx context.Context, by domain.Actor, since domain.Day) (LeftBehind, error) {
 	out := LeftBehind{Items: []LeftWork{}}
-	err := a.guard.Read(ctx, by, domain.Oversee, "replaced server", func(r *domain.Reader) error {
+	err := a.guard.Read(ctx, by, domain.Oversee, "replaced server", func(r *domain.GuardedTx) error {
 		var faults domain.Checker
 		faults.Day("since", since)
-		replacement, err := ReplacementOf(r)
+		replacement, err := replacementOf(r)
 		if err := cmp.Or(domain.Faulty(faults...), err); err != nil || replacement == nil {
 			return err
 		}
 		out.Replaced, out.At, out.Since = true, replacement.At, since
-		last, _, err := Trail{}.Head(r)
+		last, _, err := AuditTrail{}.Head(r)
 		if err == nil && since == "" {
 			out.Since, err = a.dayOfBackup(r, last, replacement.At)
 		}
@@ -85,7 +85,7 @@ func (a *Accounts) LeftBehind(ctx context.Context, by domain.Actor, since domain
 	return out, err
 }
 
-func (a *Accounts) dayOfLine(line domain.Line) domain.Day {
+func (a *Accounts) dayOfLine(line domain.AuditEntry) domain.Day {
 	return domain.DayOf(line.At.In(a.zone))
 }
 
@@ -123,13 +123,13 @@ func (a *Accounts) firstLineOf(tx domain.Tx, last uint64, day domain.Day) (uint6
 var writesOfOutsiders = []string{"partner writes", "partner answers", "public asks", "public withdraws"}
 
 // mayHaveWritten errs towards yes: the trail does not say whether an act changed something.
-func mayHaveWritten(line domain.Line) bool {
+func mayHaveWritten(line domain.AuditEntry) bool {
 	scope, known := scopeFor[domain.Action(line.Act)]
 	writes := known && scope != ScopeRead || slices.Contains(writesOfOutsiders, line.Act)
 	return line.Outcome == domain.Done && writes
 }
 
-func workIn(r *domain.Reader, first, last uint64) ([]LeftWork, error) {
+func workIn(r *domain.GuardedTx, first, last uint64) ([]LeftWork, error) {
 	all, places := []LeftWork{}, map[string]int{}
 	for seq := last; seq >= first; seq-- {
 		line, err := getLine(r, seq)
@@ -159,7 +159,7 @@ func workIn(r *domain.Reader, first, last uint64) ([]LeftWork, error) {
 
 // caseOfWork reports whether a line is listed, and under which case. Of an erased case only the erasure
 // is, without a case: it must be repeated on the new machine.
-func caseOfWork(r *domain.Reader, line domain.Line) (c domain.Case, listed bool, err error) {
+func caseOfWork(r *domain.GuardedTx, line domain.AuditEntry) (c domain.Case, listed bool, err error) {
 	if !mayHaveWritten(line) || line.Case == "" {
 		return c, mayHaveWritten(line), nil
 	}

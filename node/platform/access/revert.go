@@ -17,7 +17,7 @@ import (
 const revertedLedgerRow = "reverted ledger"
 
 // SuspendBehind suspends access at a node that lacks the work of some time, unless access was suspended after that time.
-func (t Trail) SuspendBehind(tx domain.Tx, missing restorestate.Gap) error {
+func (t AuditTrail) SuspendBehind(tx domain.Tx, missing restorestate.Gap) error {
 	isDue, err := t.isSuspensionDue(tx, missing.To)
 	if err != nil {
 		return err
@@ -31,7 +31,7 @@ func (t Trail) SuspendBehind(tx domain.Tx, missing restorestate.Gap) error {
 
 // SuspendRevertedLedger suspends access at a node whose ledger with a Raft id was found reverted. lastEvent is the time
 // of that ledger. A reverted node follows no leader, so a suspension after that time came after the revert too.
-func (t Trail) SuspendRevertedLedger(tx domain.Tx, raftID string, lastEvent time.Time) error {
+func (t AuditTrail) SuspendRevertedLedger(tx domain.Tx, raftID string, lastEvent time.Time) error {
 	noticed, err := stored.Row[string](tx, table.Settings, domain.NodeOwner, revertedLedgerRow)
 	if err != nil {
 		return err
@@ -54,7 +54,7 @@ func (t Trail) SuspendRevertedLedger(tx domain.Tx, raftID string, lastEvent time
 }
 
 // isSuspensionDue reports whether the node has accounts, and has not suspended their access since a given time.
-func (t Trail) isSuspensionDue(tx domain.Tx, since time.Time) (bool, error) {
+func (t AuditTrail) isSuspensionDue(tx domain.Tx, since time.Time) (bool, error) {
 	hasAccounts, err := anyAccount(tx)
 	if err != nil {
 		return false, err

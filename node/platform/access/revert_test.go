@@ -29,7 +29,7 @@ func TestOnlyHeadAndDataProtectionOfficerReviewWithoutALink(t *testing.T) {
 func TestEvidenceOfOneRevertSuspendsOnce(t *testing.T) {
 	h := newHouse(t)
 	officer, head := h.hire("dewi", domain.DPO), h.hire("ratna", domain.Head)
-	trail, snapshot := access.Trail{Clock: h.clock.now}, h.clock.now()
+	trail, snapshot := access.AuditTrail{Clock: h.clock.now}, h.clock.now()
 	h.clock.pass(time.Hour)
 	missing := restorestate.Gap{From: snapshot, To: h.clock.now().Add(-time.Minute)}
 	suspends := func(notice func(domain.Tx) error) (isSuspended bool) {

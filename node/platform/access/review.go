@@ -53,7 +53,7 @@ func (a *Accounts) ReviewLinks(ctx context.Context, putBack bool) (codes []strin
 		}
 		return err
 	})
-	return stored.UnlessFailed(codes, err)
+	return stored.ZeroOnError(codes, err)
 }
 
 // RestoreReview tells everybody who works here whether access is suspended.
@@ -66,10 +66,10 @@ func (a *Accounts) RestoreReview(ctx context.Context, by domain.Actor) (out Rest
 		return err
 	})
 	if err != nil || len(secret) == 0 {
-		return stored.UnlessFailed(out, err)
+		return stored.ZeroOnError(out, err)
 	}
 	by.OnlyAdds = true
-	err = a.guard.ReadVia(ctx, by, domain.ReadCase, "alert", func(r *domain.Reader) error {
+	err = a.guard.ReadVia(ctx, by, domain.ReadCase, "alert", func(r *domain.GuardedTx) error {
 		for _, id := range secret {
 			c, err := r.Case(domain.ReadCase, id)
 			if err != nil {
@@ -80,7 +80,7 @@ func (a *Accounts) RestoreReview(ctx context.Context, by domain.Actor) (out Rest
 		return nil
 	})
 	slices.SortFunc(out.Cases, func(x, y SecretCase) int { return cmp.Compare(x.Number, y.Number) })
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 func reviewOf(tx domain.Tx) (out RestoreReview, err error) {
@@ -106,9 +106,9 @@ func (first account) mayBeFollowedBy(next account) bool {
 	return next.ID != first.ID && next.Password != "" && mayConfirm(next.Roles) && !admins
 }
 
-// mayReview is the right to confirm. The gate would refuse it, because it is suspended too.
+// mayReview is the right to confirm. The authorizer would refuse it, because it is suspended too.
 func (a *Accounts) mayReview(tx domain.Tx, by domain.Actor) error {
-	return cmp.Or(a.gate.Rule(by, domain.Confirm, NoRelation), checkScope(tx, by, domain.Confirm))
+	return cmp.Or(a.authorizer.Rule(by, domain.Confirm, NoRelation), checkScope(tx, by, domain.Confirm))
 }
 
 var errWrongReviewLink = domain.Forbidden.Because(
@@ -169,7 +169,7 @@ func (a *Accounts) openReview(tx domain.Tx, by domain.Actor, code string) (s sus
 // error is Forbidden, or Conflict if access is not suspended.
 func (a *Accounts) Entrances(ctx context.Context, by domain.Actor, code string) (list []Entrance, err error) {
 	by.StepUp = true // to look takes no proof
-	err = a.guardBy(a.mayReview).Read(ctx, by, reviewAct, "", func(r *domain.Reader) error {
+	err = a.guardBy(a.mayReview).Read(ctx, by, reviewAct, "", func(r *domain.GuardedTx) error {
 		s, err := a.openReview(r, by, code)
 		if err == nil {
 			r.Line.What = "list"
@@ -177,7 +177,7 @@ func (a *Accounts) Entrances(ctx context.Context, by domain.Actor, code string) 
 		}
 		return err
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // ConfirmReview ends at once what by has named, and uses their link up. With the second person all else
@@ -186,7 +186,7 @@ func (a *Accounts) Entrances(ctx context.Context, by domain.Actor, code string) 
 //
 // The error is Invalid with the field "end", Forbidden, or Conflict if access is not suspended.
 func (a *Accounts) ConfirmReview(ctx context.Context, by domain.Actor, in ReviewAnswer) (out RestoreReview, err error) {
-	err = a.write(ctx, by, a.mayReview, reviewAct, func(r *domain.Reader) error {
+	err = a.write(ctx, by, a.mayReview, reviewAct, func(r *domain.GuardedTx) error {
 		s, err := a.openReview(r, by, in.Code)
 		if err != nil {
 			return err
@@ -214,7 +214,7 @@ func (a *Accounts) ConfirmReview(ctx context.Context, by domain.Actor, in Review
 		out, err = reviewOf(r)
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // reviewIsDone reports whether one more person ends the review of s. The first does not count if the
@@ -266,7 +266,7 @@ func (a *Accounts) endEntrances(tx domain.Tx, by domain.Actor, s suspension, in 
 		}
 	}
 	if len(named) > 0 {
-		return domain.Faulty(domain.Fault{Field: "end", Words: "names your own account, or something that has ended already; look at the list again"})
+		return domain.Faulty(domain.FieldError{Field: "end", Words: "names your own account, or something that has ended already; look at the list again"})
 	}
 	return nil
 }

@@ -19,7 +19,7 @@ func suspend(h *house, known time.Time) suspended {
 	h.t.Helper()
 	s := suspended{house: h}
 	err := h.store.Update(h.t.Context(), func(tx domain.Tx) (err error) {
-		s.codes, err = access.Trail{Clock: h.clock.now}.Suspend(tx, access.AfterBackup, known)
+		s.codes, err = access.AuditTrail{Clock: h.clock.now}.Suspend(tx, access.AfterBackup, known)
 		return err
 	})
 	if err != nil {
@@ -38,7 +38,7 @@ func (s suspended) review(by domain.Actor, link int, waits bool, end ...string) 
 	return state
 }
 
-func (s suspended) refuses(what string, by domain.Actor, link int, kind domain.Kind, end ...string) {
+func (s suspended) refuses(what string, by domain.Actor, link int, kind domain.ErrorKind, end ...string) {
 	s.t.Helper()
 	_, err := s.ConfirmReview(s.t.Context(), by, access.ReviewAnswer{Code: s.codes[link], End: end})
 	wants(s.t, what, err, kind)

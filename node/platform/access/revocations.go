@@ -20,7 +20,7 @@ func RevocationRules(apply func(context.Context, revocation.Effect) error) revoc
 		{Table: table.AppTokens, Apply: apply, Read: readAppToken},
 		{Table: table.Users, Apply: apply, Read: readAccountEnd},
 		{Table: table.PartnerUsers, Apply: apply, Read: readAccountEnd},
-		{Table: table.Cases, Apply: apply, Read: readSecrecy},
+		{Table: table.Cases, Apply: apply, Read: readConfidentiality},
 		{Table: table.Teams, Apply: apply, Read: readTeamEnd},
 		{Table: table.Assignments, Apply: apply, Read: readAssignmentEnd},
 	}
@@ -71,8 +71,8 @@ func readAccountEnd(tx domain.Tx, e revocation.Effect) (says string, known bool,
 	return says, known, err
 }
 
-// readSecrecy gives the number of the case's groups, and never their names.
-func readSecrecy(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
+// readConfidentiality gives the number of the case's groups, and never their names.
+func readConfidentiality(tx domain.Tx, e revocation.Effect) (says string, known bool, err error) {
 	var c domain.Case
 	known, err = tx.Get(table.Cases, e.Owner, e.Owner, &c)
 	if c.NeedsGrant() {

@@ -5,7 +5,7 @@ import "serasi/node/domain"
 // ReadNational is to read those sums.
 const ReadNational domain.Action = "read national"
 
-// The actions that only rooms above this one ask for. The others are in package domain.
+// The actions that only features above this one ask for. The others are in package domain.
 const (
 	ServeCounter        domain.Action = "serve counter"         // give numbers, call, and settle on the spot
 	AnswerRequests      domain.Action = "answer requests"       // of families and partners

@@ -26,11 +26,11 @@ const (
 //go:embed common.txt
 var commonList string
 
-// passwordFaults says what is wrong with a new password. There are no rules of
+// passwordFieldErrors says what is wrong with a new password. There are no rules of
 // composition: length, and not being what everyone tries, is what helps (NIST
 // SP 800-63B, 5.1.1.2).
-func passwordFaults(field, password, login string) []domain.Fault {
-	fault := func(words string) []domain.Fault { return []domain.Fault{{Field: field, Words: words}} }
+func passwordFieldErrors(field, password, login string) []domain.FieldError {
+	fault := func(words string) []domain.FieldError { return []domain.FieldError{{Field: field, Words: words}} }
 	switch n := utf8.RuneCountInString(password); {
 	case !utf8.ValidString(password):
 		return fault("is not text")
@@ -59,17 +59,17 @@ func fewKinds(s string) bool {
 	return len(kinds) < 5
 }
 
-// roleFaults says what is wrong with a set of roles. An admin IT holds no other role: whoever runs
+// roleFieldErrors says what is wrong with a set of roles. An admin IT holds no other role: whoever runs
 // the node must not read cases, and must not be the one who watches over it either.
-func roleFaults(roles []domain.Role) []domain.Fault {
-	var faults []domain.Fault
-	add := func(field, words string) { faults = append(faults, domain.Fault{Field: field, Words: words}) }
+func roleFieldErrors(roles []domain.Role) []domain.FieldError {
+	var faults []domain.FieldError
+	add := func(field, words string) { faults = append(faults, domain.FieldError{Field: field, Words: words}) }
 	if len(roles) == 0 {
 		add("roles", "needs at least one role")
 	}
 	for i, r := range roles {
 		if !knownRole(r) {
-			add("roles", "holds a role that does not exist; there are: "+domain.Joined(staffing.Roles))
+			add("roles", "holds a role that does not exist; there are: "+domain.JoinCodes(staffing.Roles))
 		}
 		if slices.Contains(roles[:i], r) {
 			add("roles", "holds a role twice")
@@ -85,14 +85,14 @@ func roleFaults(roles []domain.Role) []domain.Fault {
 
 func knownRole(r domain.Role) bool { return slices.Contains(staffing.Roles, r) }
 
-// textFaults refuses what is too long or would not print.
-func textFaults(field, s string, most int) []domain.Fault {
+// textFieldErrors refuses what is too long or would not print.
+func textFieldErrors(field, s string, most int) []domain.FieldError {
 	bad := !utf8.ValidString(s) || strings.ContainsFunc(s, unicode.IsControl)
 	switch {
 	case bad:
-		return []domain.Fault{{Field: field, Words: "holds characters that do not print"}}
+		return []domain.FieldError{{Field: field, Words: "holds characters that do not print"}}
 	case utf8.RuneCountInString(s) > most:
-		return []domain.Fault{{Field: field, Words: "is too long"}}
+		return []domain.FieldError{{Field: field, Words: "is too long"}}
 	}
 	return nil
 }

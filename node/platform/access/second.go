@@ -13,15 +13,15 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// secondError is the refusal of an act that waits for a second person. Rooms that may
+// twoPersonError is the refusal of an act that waits for a second person. Features that may
 // not import this one ask for its method with errors.As.
-type secondError struct {
+type twoPersonError struct {
 	error
-	ask Second
+	ask TwoPersonRequest
 }
 
-func (e secondError) Unwrap() error { return e.error }
-func (e secondError) Second() bool  { return true }
+func (e twoPersonError) Unwrap() error { return e.error }
+func (e twoPersonError) Second() bool  { return true }
 
 const askSecond = "a second person has to confirm this first, the kepala balai, the data protection officer or another IT admin: on the page Confirmations, or with serasi second confirm. The confirmation carries it out"
 
@@ -29,13 +29,13 @@ const askSecondOrWait = "a second person has to confirm this first, on the page 
 	"all staff see the request for three days; do it again between the third and the seventh day"
 
 // WaitsForSecond reports whether err only says that a second person has been asked.
-func WaitsForSecond(err error) bool { return errors.As(err, new(secondError)) }
+func WaitsForSecond(err error) bool { return errors.As(err, new(twoPersonError)) }
 
 // ByTwo runs f in a transaction with its line, if by may manage the node, proved just now who it is,
 // and a second person confirmed what ask says. Until the balai has its first head by may do it
 // alone. Else the error is Forbidden, and the second person is asked.
-func (a *Accounts) ByTwo(ctx context.Context, by domain.Actor, ask Second, f func(*domain.Reader) error) error {
-	return a.write(ctx, by, a.right(domain.ManageNode), domain.Action(ask.Act), func(r *domain.Reader) error {
+func (a *Accounts) ByTwo(ctx context.Context, by domain.Actor, ask TwoPersonRequest, f func(*domain.GuardedTx) error) error {
+	return a.write(ctx, by, a.right(domain.ManageNode), domain.Action(ask.Act), func(r *domain.GuardedTx) error {
 		if _, err := a.useConfirmation(r, by, ask); err != nil {
 			return err
 		}
@@ -45,7 +45,7 @@ func (a *Accounts) ByTwo(ctx context.Context, by domain.Actor, ask Second, f fun
 
 // useConfirmation returns the confirmation by which by may do now what ask says, and uses it up.
 // It is zero in a balai that never had a head.
-func (a *Accounts) useConfirmation(tx domain.Tx, by domain.Actor, ask Second) (found Second, err error) {
+func (a *Accounts) useConfirmation(tx domain.Tx, by domain.Actor, ask TwoPersonRequest) (found TwoPersonRequest, err error) {
 	headed, err := anyHead(tx)
 	if err = cmp.Or(err, NotSuspended(tx)); err != nil || !headed {
 		return found, err
@@ -55,7 +55,7 @@ func (a *Accounts) useConfirmation(tx domain.Tx, by domain.Actor, ask Second) (f
 	}
 	now := a.clock().UTC()
 	ask.AskedBy, ask.Asker = by.User, by.Name
-	err = eachRow(tx, table.Seconds, "", func(_ string, s Second) {
+	err = eachRow(tx, table.Seconds, "", func(_ string, s TwoPersonRequest) {
 		if s.sameAs(ask) && (s.Holds(now) || s.Open(now)) && found.Confirmed.IsZero() {
 			found = s
 		}
@@ -69,18 +69,18 @@ func (a *Accounts) useConfirmation(tx domain.Tx, by domain.Actor, ask Second) (f
 		case err != nil:
 			return found, err
 		case len(others) > 0:
-			return found, secondError{domain.Forbidden.Because(askSecond), ask}
+			return found, twoPersonError{domain.Forbidden.Because(askSecond), ask}
 		case found.ID == "" || domain.Elapsed(now, found.Asked) < SecondAlone:
-			return found, secondError{domain.Forbidden.Because(askSecondOrWait), ask}
+			return found, twoPersonError{domain.Forbidden.Because(askSecondOrWait), ask}
 		}
 		found.Confirmed = now
 	}
 	found.Used, found.Link = now, AccountLink{}
-	return found, putSecond(tx, found)
+	return found, putTwoPersonRequest(tx, found)
 }
 
 // possibleConfirmers are those who could confirm what by asks, but for the person it is about.
-func possibleConfirmers(tx domain.Tx, by domain.Actor, ask Second) ([]domain.UserID, error) {
+func possibleConfirmers(tx domain.Tx, by domain.Actor, ask TwoPersonRequest) ([]domain.UserID, error) {
 	return activeAccounts(tx, func(row account) bool {
 		return row.ID != by.User && !strings.HasPrefix(ask.About, string(row.ID)) && row.Password != "" && mayConfirm(row.Roles)
 	})
@@ -112,9 +112,9 @@ func gainedRoles(before, after []domain.Role) []domain.Role {
 	})
 }
 
-// secondOf returns the confirmation with whose code an account is set up, and the name of whoever
+// twoPersonRequestOf returns the confirmation with whose code an account is set up, and the name of whoever
 // has that code; "" if it takes none.
-func secondOf(tx domain.Tx, row account) (s Second, who string, err error) {
+func twoPersonRequestOf(tx domain.Tx, row account) (s TwoPersonRequest, who string, err error) {
 	if row.Seconded == "" {
 		return s, "", nil
 	}
@@ -134,42 +134,42 @@ func secondOf(tx domain.Tx, row account) (s Second, who string, err error) {
 	return s, cmp.Or(with.Name, with.Login, string(s.Second)), err
 }
 
-func putSecond(tx domain.Tx, s Second) error {
+func putTwoPersonRequest(tx domain.Tx, s TwoPersonRequest) error {
 	return putRow(tx, table.Seconds, s.ID, s)
 }
 
 // AskSecond asks for a second person, unless the same request is open already.
-func (a *Accounts) AskSecond(ctx context.Context, ask Second) error {
+func (a *Accounts) AskSecond(ctx context.Context, ask TwoPersonRequest) error {
 	return a.store.Update(ctx, func(tx domain.Tx) error { return a.askSecond(tx, ask) })
 }
 
-func (a *Accounts) askSecond(tx domain.Tx, ask Second) error {
+func (a *Accounts) askSecond(tx domain.Tx, ask TwoPersonRequest) error {
 	_, _, err := a.openSecond(tx, ask)
 	return err
 }
 
 // openSecond returns the open request that is the same as ask, or else stores ask.
-func (a *Accounts) openSecond(tx domain.Tx, ask Second) (_ Second, isNew bool, err error) {
+func (a *Accounts) openSecond(tx domain.Tx, ask TwoPersonRequest) (_ TwoPersonRequest, isNew bool, err error) {
 	now := a.clock().UTC()
-	same, err := findSecond(tx, func(s Second) bool { return s.Open(now) && s.sameAs(ask) })
+	same, err := findTwoPersonRequest(tx, func(s TwoPersonRequest) bool { return s.Open(now) && s.sameAs(ask) })
 	if err != nil || same.ID != "" {
 		return same, false, err
 	}
-	replaced, err := findSecond(tx, func(s Second) bool { return s.Open(now) && s.replacedBy(ask) })
+	replaced, err := findTwoPersonRequest(tx, func(s TwoPersonRequest) bool { return s.Open(now) && s.replacedBy(ask) })
 	if err == nil && replaced.ID != "" {
 		replaced.Refused, replaced.Second, replaced.Link = now, ask.AskedBy, AccountLink{}
-		err = putSecond(tx, replaced)
+		err = putTwoPersonRequest(tx, replaced)
 	}
 	if err != nil {
 		return ask, false, err
 	}
 	ask.ID, ask.Asked = SortableID(now), now
-	if ask.Opens() && ask.Change != (SecondChange{}) {
+	if ask.Opens() && ask.Change != (TwoPersonChange{}) {
 		ask.Link = AccountLink{Code: newCode(), Expires: now.Add(SecondFor)}
 	}
 	by := domain.Actor{User: ask.AskedBy, Name: ask.Asker, Via: "node"}
 	line := lineOf(by, "ask for a second person", domain.Done, ask.Act+" "+ask.ID)
-	if err := putSecond(tx, ask); err != nil {
+	if err := putTwoPersonRequest(tx, ask); err != nil {
 		return ask, true, err
 	}
 	return ask, true, a.trail.Record(tx, line)
@@ -177,22 +177,22 @@ func (a *Accounts) openSecond(tx domain.Tx, ask Second) (_ Second, isNew bool, e
 
 // AskedSecond reports whether a second person was ever asked about something.
 func (a *Accounts) AskedSecond(about string) (asked bool, err error) {
-	err = a.guard.Plain(func(tx domain.Tx) error {
+	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		if headed, err := anyHead(tx); err != nil || !headed {
 			asked = true // there is nobody to be asked yet
 			return err
 		}
-		return eachRow(tx, table.Seconds, "", func(_ string, s Second) { asked = asked || s.About == about })
+		return eachRow(tx, table.Seconds, "", func(_ string, s TwoPersonRequest) { asked = asked || s.About == about })
 	})
 	return asked, err
 }
 
 // Seconds returns what waited for a second person or still does, newest first, for
 // those who may confirm.
-func (a *Accounts) Seconds(_ context.Context, by domain.Actor) (list []Second, err error) {
+func (a *Accounts) Seconds(_ context.Context, by domain.Actor) (list []TwoPersonRequest, err error) {
 	by.StepUp = true // to look takes no proof
 	err = a.view(by, a.right(domain.Confirm), func(tx domain.Tx) error {
-		return eachRow(tx, table.Seconds, "", func(_ string, s Second) {
+		return eachRow(tx, table.Seconds, "", func(_ string, s TwoPersonRequest) {
 			if s.Second != by.User {
 				s.Code = ""
 			}
@@ -208,13 +208,13 @@ func (a *Accounts) Seconds(_ context.Context, by domain.Actor) (list []Second, e
 
 // AnswerSecond confirms or refuses what somebody else asked. A confirmation carries it out. The error is NotFound,
 // Conflict if it does not wait any more or cannot be done any more, or Forbidden.
-func (a *Accounts) AnswerSecond(ctx context.Context, by domain.Actor, id string, yes bool) (s Second, err error) {
+func (a *Accounts) AnswerSecond(ctx context.Context, by domain.Actor, id string, yes bool) (s TwoPersonRequest, err error) {
 	now, act := a.clock().UTC(), domain.Action("refuse")
 	if yes {
 		act = "confirm"
 	}
-	err = a.write(ctx, by, a.right(domain.Confirm), act, func(r *domain.Reader) (err error) {
-		switch s, err = stored.Need[Second](r, table.Seconds, domain.NodeOwner, id, domain.NotFound.Because("nobody asked for this")); {
+	err = a.write(ctx, by, a.right(domain.Confirm), act, func(r *domain.GuardedTx) (err error) {
+		switch s, err = stored.Need[TwoPersonRequest](r, table.Seconds, domain.NodeOwner, id, domain.NotFound.Because("nobody asked for this")); {
 		case err != nil:
 			return err
 		case !s.Open(now):
@@ -232,13 +232,13 @@ func (a *Accounts) AnswerSecond(ctx context.Context, by domain.Actor, id string,
 			return err
 		}
 		r.Line.Why = s.Act + " " + s.ID
-		return putSecond(r, s)
+		return putTwoPersonRequest(r, s)
 	})
 	s.Link = AccountLink{} // whoever has the code never gets the link
-	return stored.UnlessFailed(s, err)
+	return stored.ZeroOnError(s, err)
 }
 
-func (a *Accounts) confirm(tx domain.Tx, by domain.Actor, s *Second) error {
+func (a *Accounts) confirm(tx domain.Tx, by domain.Actor, s *TwoPersonRequest) error {
 	s.Confirmed = a.clock().UTC()
 	if s.Opens() {
 		s.Code = newCode()
@@ -247,7 +247,7 @@ func (a *Accounts) confirm(tx domain.Tx, by domain.Actor, s *Second) error {
 	case s.Act == SecondOwner:
 		s.Used = s.Confirmed
 		return confirmOwner(tx, by, domain.UserID(s.About))
-	case s.Change == SecondChange{}:
+	case s.Change == TwoPersonChange{}:
 		return nil
 	}
 	return a.carryOut(tx, s)

@@ -66,7 +66,7 @@ func (w *two) deeds() map[string]func(context.Context, domain.Actor) error {
 			return err
 		},
 		"a key": func(ctx context.Context, by domain.Actor) error {
-			return w.ByTwo(ctx, by, access.Second{Act: access.SecondKey, About: "age1"}, func(*domain.Reader) error { return nil })
+			return w.ByTwo(ctx, by, access.TwoPersonRequest{Act: access.SecondKey, About: "age1"}, func(*domain.GuardedTx) error { return nil })
 		},
 	}
 }
@@ -101,7 +101,7 @@ func TestNobodyOpensEverythingAlone(t *testing.T) {
 			}
 			wants(t, "once more", do(ctx, w.admin), domain.Forbidden)
 			all, err = w.Seconds(ctx, w.head)
-			i := slices.IndexFunc(all, func(s access.Second) bool { return s.Open(w.clock.now()) })
+			i := slices.IndexFunc(all, func(s access.TwoPersonRequest) bool { return s.Open(w.clock.now()) })
 			if err != nil || i < 0 {
 				t.Fatalf("nothing waits: %+v, %v", all, err)
 			}
@@ -126,10 +126,10 @@ func TestWhatOneAdminDoesAlone(t *testing.T) {
 }
 
 // confirmed has by confirm what waits, and returns it with the code that by gets.
-func (w *two) confirmed(by domain.Actor) access.Second {
+func (w *two) confirmed(by domain.Actor) access.TwoPersonRequest {
 	w.t.Helper()
 	all, err := w.Seconds(w.t.Context(), by)
-	i := slices.IndexFunc(all, func(s access.Second) bool { return s.Open(w.clock.now()) })
+	i := slices.IndexFunc(all, func(s access.TwoPersonRequest) bool { return s.Open(w.clock.now()) })
 	if err != nil || i < 0 {
 		w.t.Fatalf("nothing waits: %+v, %v", all, err)
 	}
@@ -147,7 +147,7 @@ func (w *two) sees(by domain.Actor, code string) bool {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	return slices.ContainsFunc(all, func(s access.Second) bool { return s.Code == code })
+	return slices.ContainsFunc(all, func(s access.TwoPersonRequest) bool { return s.Code == code })
 }
 
 // Neither who asks nor who confirms opens an account alone that reads the cases of
@@ -212,7 +212,7 @@ func (w *two) halves(link, code string, id domain.UserID) {
 		return err
 	}
 	for _, wrong := range []string{"", "AAAA-AAAA-AAAA-AAAA", link} {
-		if f := domain.Faults(claim(link, wrong)); len(f) != 1 || f[0].Field != "second" {
+		if f := domain.FieldErrors(claim(link, wrong)); len(f) != 1 || f[0].Field != "second" {
 			w.t.Errorf("with the link and %q: %v", wrong, f)
 		}
 	}
@@ -267,7 +267,7 @@ func TestNobodyIsThereToConfirm(t *testing.T) {
 func TestTheHeadAnswersForAKeyInUse(t *testing.T) {
 	w := newTwo(t)
 	ctx := t.Context()
-	ask := access.Second{Act: access.SecondKeyInUse, About: "1234-5678"}
+	ask := access.TwoPersonRequest{Act: access.SecondKeyInUse, About: "1234-5678"}
 	for range 2 {
 		if err := w.AskSecond(ctx, ask); err != nil {
 			t.Fatal(err)

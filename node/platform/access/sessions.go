@@ -132,7 +132,7 @@ func (s *Sessions) Session(ctx context.Context, cookie string) (by domain.Actor,
 	now := s.a.clock().UTC()
 	var one session
 	var renews bool
-	err = s.a.guard.Plain(func(tx domain.Tx) error {
+	err = s.a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		found, row, err := s.find(withTx(ctx, tx), tx, cookie, now)
 		if err != nil {
 			return err
@@ -248,7 +248,7 @@ func (s *Sessions) changeIn(ctx context.Context, tx domain.Tx, cookie string, f 
 // was wrong, or TooMany.
 func (s *Sessions) StepUp(ctx context.Context, cookie string, in SignIn) error {
 	var row account
-	err := s.a.guard.Plain(func(tx domain.Tx) (err error) {
+	err := s.a.guard.ViewImpersonal(func(tx domain.Tx) (err error) {
 		_, row, err = s.find(withTx(ctx, tx), tx, cookie, s.a.clock().UTC())
 		return err
 	})
@@ -369,7 +369,7 @@ func keeping(key, value string) func(domain.Tx, *session) error {
 
 // Get returns what Put kept under key, without a write; "" if there is nothing.
 func (s *Sessions) Get(ctx context.Context, cookie, key string) (value string, err error) {
-	err = s.a.guard.Plain(func(tx domain.Tx) error {
+	err = s.a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		one, _, err := s.find(withTx(ctx, tx), tx, cookie, s.a.clock().UTC())
 		value = one.Kept[key]
 		return err
@@ -383,7 +383,7 @@ func (s *Sessions) Get(ctx context.Context, cookie, key string) (value string, e
 // Pop returns what Put kept under key and forgets it; "" if there is nothing.
 func (s *Sessions) Pop(ctx context.Context, cookie, key string) (value string, err error) {
 	var there bool
-	err = s.a.guard.Plain(func(tx domain.Tx) error {
+	err = s.a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		one, _, err := s.find(withTx(ctx, tx), tx, cookie, s.a.clock().UTC())
 		_, there = one.Kept[key]
 		return err

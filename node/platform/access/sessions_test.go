@@ -35,7 +35,7 @@ func (d *desk) enter(login string) string {
 	return cookie
 }
 
-func (d *desk) here(what string, kind domain.Kind) domain.Actor {
+func (d *desk) here(what string, kind domain.ErrorKind) domain.Actor {
 	d.t.Helper()
 	by, _, err := d.Session(d.t.Context(), d.cookie)
 	wants(d.t, what, err, kind)
@@ -176,7 +176,7 @@ func TestALockedSessionShowsNothing(t *testing.T) {
 	if err != nil || !s.Locked || by.User != "" || len(by.Roles) != 0 {
 		t.Fatalf("%+v, %+v, %v", by, s, err)
 	}
-	wants(t, "find", access.Gate{}.Check(nil, by, domain.Find, nil), domain.Unknown)
+	wants(t, "find", access.Authorizer{}.Check(nil, by, domain.Find, nil), domain.Unknown)
 	wants(t, "unlock with a wrong password", d.StepUp(t.Context(), d.cookie, access.SignIn{Password: "salah salah salah"}), domain.Unknown)
 	if _, s, _ = d.Session(t.Context(), d.cookie); !s.Locked {
 		t.Error("a wrong password unlocked it")
@@ -297,7 +297,7 @@ func TestRolesThatMustHaveASecondFactor(t *testing.T) {
 	if err != nil || !s.Enrol || len(by.Roles) != 0 {
 		t.Fatalf("%+v, %+v, %v", by, s, err)
 	}
-	wants(t, "find", access.Gate{}.Check(nil, by, domain.Find, nil), domain.Forbidden)
+	wants(t, "find", access.Authorizer{}.Check(nil, by, domain.Find, nil), domain.Forbidden)
 	_, err = d.Authenticate(ctx, token)
 	wants(t, "a token from before", err, domain.Forbidden)
 	_, _, err = d.CreateToken(ctx, sure, access.NewToken{Label: "skrip", Scopes: []access.Scope{access.ScopeRead}})

@@ -59,7 +59,7 @@ func (a *Accounts) prove(ctx context.Context, in Credentials, act string) (domai
 	}
 	if ok && later != nil && !row.Disabled {
 		a.throttle.good(at.key, at.source)
-		if err := a.guard.Refused(ctx, lineOf(row.actor(in.Via), act, domain.Denied, "")); err != nil {
+		if err := a.guard.RecordDenial(ctx, lineOf(row.actor(in.Via), act, domain.Denied, "")); err != nil {
 			return domain.Actor{}, account{}, err
 		}
 		return domain.Actor{}, account{}, ErrPasswordLost
@@ -215,7 +215,7 @@ const (
 )
 
 // recordUnknownLogin always writes a row, so that the answer takes as long as for a login that exists.
-func (a *Accounts) recordUnknownLogin(tx domain.Tx, line domain.Line) error {
+func (a *Accounts) recordUnknownLogin(tx domain.Tx, line domain.AuditEntry) error {
 	var u unknownLogins
 	if _, err := tx.Get(table.Settings, domain.NodeOwner, unknownLoginsID, &u); err != nil {
 		return err
@@ -250,10 +250,10 @@ func (a *Accounts) reprove(ctx context.Context, by domain.Actor, row account, pa
 		a.throttle.good(at.key, at.source)
 		return nil
 	}
-	if err := a.guard.Refused(ctx, by.Did("set password", "")); err != nil {
+	if err := a.guard.RecordDenial(ctx, by.Did("set password", "")); err != nil {
 		return err
 	}
-	return domain.Faulty(domain.Fault{Field: "old", Words: "is not the present password"})
+	return domain.Faulty(domain.FieldError{Field: "old", Words: "is not the present password"})
 }
 
 // The keys of the throttle. A login may be a person's name: what is kept in

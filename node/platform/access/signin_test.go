@@ -177,9 +177,9 @@ func TestAGuesserKeepsNobodyOut(t *testing.T) {
 	h := newHouse(t)
 	h.add("wati", domain.Worker)
 	const hers, his = "the secret of the browser of wati", "the secret of another browser, his"
-	door := h.Sessions()
+	sessions := h.Sessions()
 	try := func(browser, password string) (cookie string, err error) {
-		cookie, _, err = door.SignIn(t.Context(), access.SignIn{Login: "wati", Password: password, Source: "10.0.0.9", Browser: browser})
+		cookie, _, err = sessions.SignIn(t.Context(), access.SignIn{Login: "wati", Password: password, Source: "10.0.0.9", Browser: browser})
 		return cookie, err
 	}
 	cookie, err := try(hers, goodPassword)
@@ -194,7 +194,7 @@ func TestAGuesserKeepsNobodyOut(t *testing.T) {
 	wants(t, "from a browser that is no secret", err, domain.TooMany)
 	_, err = try(hers, goodPassword)
 	wants(t, "the owner meanwhile", err, "")
-	wants(t, "her session meanwhile", door.StepUp(t.Context(), cookie, access.SignIn{Password: goodPassword}), "")
+	wants(t, "her session meanwhile", sessions.StepUp(t.Context(), cookie, access.SignIn{Password: goodPassword}), "")
 	_, err = try(his, goodPassword)
 	wants(t, "the guesser, after she came in", err, domain.TooMany)
 	for range 5 {

@@ -11,7 +11,7 @@ import (
 // keep the narrow view of their profession, under the grants that are stored. The file stays closed.
 
 // keepsCare reports whether by may assist with a confidential case although access is suspended.
-func (g Gate) keepsCare(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) (bool, error) {
+func (a Authorizer) keepsCare(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) (bool, error) {
 	isConfidentialCare := act == Assist && c != nil && c.NeedsGrant() && teamIsAtWork(*c)
 	if tx == nil || !isConfidentialCare {
 		return false, nil
@@ -26,7 +26,7 @@ func (g Gate) keepsCare(tx domain.Tx, by domain.Actor, act domain.Action, c *dom
 	if c.Lead == by.User {
 		return true, nil
 	}
-	member, isMember, err := g.MemberOf(tx, by, c.ID)
+	member, isMember, err := a.MemberOf(tx, by, c.ID)
 	if err != nil {
 		return false, err
 	}
@@ -36,19 +36,19 @@ func (g Gate) keepsCare(tx domain.Tx, by domain.Actor, act domain.Action, c *dom
 	needed := *c
 	former, wasHiddenAgain := s.HiddenAgain[c.ID]
 	if as := member.ProfessionFor(by); wasHiddenAgain && (as == staffing.Nurse || as == staffing.Carer) {
-		needed.Secrecy = former // the grants for its new group are lost, and nobody can give one now
+		needed.Confidentiality = former // the grants for its new group are lost, and nobody can give one now
 	}
-	granted, err := GroupsGranted(tx, by.User, g.now())
+	granted, err := GroupsGranted(tx, by.User, a.now())
 	return err == nil && needed.OpensTo(granted), err
 }
 
 // KeepsGroupForCare reports whether access is suspended, and by would otherwise see what c has of a secrecy group.
 // It is only for the medicines and allergies that somebody needs to give a dose.
-func (g Gate) KeepsGroupForCare(tx domain.Tx, by domain.Actor, c domain.Case, group domain.Secrecy) bool {
+func (a Authorizer) KeepsGroupForCare(tx domain.Tx, by domain.Actor, c domain.Case, group domain.ConfidentialityGroup) bool {
 	if !by.Suspended {
 		return false
 	}
-	granted, err := GroupsGranted(tx, by.User, g.now())
+	granted, err := GroupsGranted(tx, by.User, a.now())
 	return err == nil && (c.Lead == by.User || slices.Contains(granted, group))
 }
 
@@ -62,7 +62,7 @@ func noteHiddenAgain(tx domain.Tx, c domain.Case) error {
 		return nil
 	}
 	if s.HiddenAgain == nil {
-		s.HiddenAgain = map[domain.CaseID][]domain.Secrecy{}
+		s.HiddenAgain = map[domain.CaseID][]domain.ConfidentialityGroup{}
 	}
 	s.HiddenAgain[c.ID] = c.Groups()
 	return s.put(tx)

@@ -14,8 +14,8 @@ import (
 
 // A "no" is a row like any other, and goes back with the disk. So a node that comes back from a backup or a
 // copy trusts nothing that lets somebody in, until two people have gone through it: see review.go. That is
-// one row, which the places ask that let somebody in: the gate, tokens, links, the store of partners'
-// accounts, and the rooms that take a code.
+// one row, which the places ask that let somebody in: the authorizer, tokens, links, the store of partners'
+// accounts, and the features that take a code.
 
 // SuspensionRow is the row of Settings that holds a Suspension. There is none while access is as usual.
 const SuspensionRow = "suspension"
@@ -43,7 +43,7 @@ type suspension struct {
 	First  reviewer `json:"first,omitzero"`
 
 	// HiddenAgain has the former groups of the cases that a repeated revocation has put into all groups.
-	HiddenAgain map[domain.CaseID][]domain.Secrecy `json:"hiddenAgain,omitempty"`
+	HiddenAgain map[domain.CaseID][]domain.ConfidentialityGroup `json:"hiddenAgain,omitempty"`
 }
 
 // reviewer is the first of the two.
@@ -64,7 +64,7 @@ func (s suspension) put(tx domain.Tx) error {
 // Suspend suspends all access, and returns the codes of the two links of the review. known is when the
 // backup was made; zero: not known. A review that was under way begins again, for the longer time.
 // A node without accounts has nothing to suspend, and gets no codes.
-func (t Trail) Suspend(tx domain.Tx, cause string, known time.Time) (codes []string, err error) {
+func (t AuditTrail) Suspend(tx domain.Tx, cause string, known time.Time) (codes []string, err error) {
 	if any, err := anyAccount(tx); err != nil || !any {
 		return nil, err
 	}
@@ -77,14 +77,14 @@ func (t Trail) Suspend(tx domain.Tx, cause string, known time.Time) (codes []str
 
 // nowOrLater is the present time, or at if the clock is behind it. A new or reverted machine may not know the time
 // yet, and nothing old may pass for new.
-func (t Trail) nowOrLater(at time.Time) time.Time {
+func (t AuditTrail) nowOrLater(at time.Time) time.Time {
 	if now := t.now(); now.After(at) {
 		return now.UTC()
 	}
 	return at.UTC()
 }
 
-func (t Trail) suspend(tx domain.Tx, next Suspension) (codes []string, err error) {
+func (t AuditTrail) suspend(tx domain.Tx, next Suspension) (codes []string, err error) {
 	before, again, err := suspensionOf(tx)
 	if err != nil {
 		return nil, err
@@ -123,14 +123,14 @@ func CameBackAt(tx domain.Tx) (at time.Time, err error) {
 }
 
 // LastAt returns when the last line was written; zero if there is none that can be read.
-func (t Trail) LastAt(tx domain.Tx) time.Time {
+func (t AuditTrail) LastAt(tx domain.Tx) time.Time {
 	count, _, _ := t.Head(tx) // the time only informs, and a damaged trail must not keep a node from starting
 	line, _ := getLine(tx, count)
 	return line.At
 }
 
 // beginReview stores s with two new links, and with nobody who has gone through the list.
-func (t Trail) beginReview(tx domain.Tx, s suspension, act string) (codes []string, err error) {
+func (t AuditTrail) beginReview(tx domain.Tx, s suspension, act string) (codes []string, err error) {
 	codes = []string{newCode(), newCode()}
 	s.Links, s.First = []string{hashOf(foldCode(codes[0])), hashOf(foldCode(codes[1]))}, reviewer{}
 	if err := s.put(tx); err != nil {
@@ -152,7 +152,7 @@ const (
 	suspendedOutside = "the balai is checking its system after a fault; try again tomorrow, or call the balai"
 )
 
-// NotSuspended refuses what the gate cannot tell from the daily work, and that must wait for the
+// NotSuspended refuses what the authorizer cannot tell from the daily work, and that must wait for the
 // review all the same: giving somebody a way in, and taking all data out.
 func NotSuspended(tx domain.Tx) error { return refuseIfSuspended(tx, suspendedAct) }
 
@@ -164,10 +164,10 @@ func refuseIfSuspended(tx domain.Tx, words string) error {
 	return err
 }
 
-// OpenCode returns the id of what the hash of a code opens, in the table of a keeper. The error is
+// OpenCode returns the id of what the hash of a code opens, in the table of a table hook. The error is
 // NotFound if that is nothing. A code that is right, but was made before access was suspended, gets
 // its id and an error that is Invalid with the field "code".
-func OpenCode(tx domain.Tx, k feature.Keeper, hash string) (id string, err error) {
+func OpenCode(tx domain.Tx, k feature.TableHooks, hash string) (id string, err error) {
 	if found, err := tx.Get(k.Table, domain.NodeOwner, hash, &id); err != nil || !found || revocation.IsEnding(tx, k.Table, hash) {
 		return "", cmp.Or(err, domain.NotFound.Because("there is no such record"))
 	}
@@ -181,7 +181,7 @@ func OpenCode(tx domain.Tx, k feature.Keeper, hash string) (id string, err error
 func admitCode(tx domain.Tx, made time.Time) error {
 	s, on, err := suspensionOf(tx)
 	if on && !made.After(s.Since) {
-		return domain.Faulty(domain.Fault{
+		return domain.Faulty(domain.FieldError{
 			Field: "code",
 			Words: "is right, but waits while the balai checks its system; keep it and try again tomorrow, or call the balai",
 		})
@@ -222,7 +222,7 @@ var goesOn = map[domain.Action]bool{
 	ChooseKeepers: true, // only to allow all work on a node that is behind; the other use cases ask NotSuspended
 }
 
-// checkSuspension narrows what the gate would allow. byException says that only a place in a team,
+// checkSuspension narrows what the authorizer would allow. byException says that only a place in a team,
 // duty or an emergency allows it; of those, the narrow view of a team goes on, for the day's care.
 func checkSuspension(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case, byException bool) error {
 	hides := act == domain.GrantSecrecy && c != nil // whoever went into hiding since must not wait, nor a "stop"
@@ -256,13 +256,13 @@ func checkSuspendedSecret(tx domain.Tx, c domain.Case) error {
 // ClosedForReview reports whether a case is secret and waits for the review. A use case that takes
 // something back is let in all the same, and must then give nothing of the case out.
 func ClosedForReview(tx domain.Tx, u domain.Unopened) bool {
-	return u.May(tx, reviewGate{}, domain.Actor{}, "") != nil
+	return u.May(tx, reviewAuthorizer{}, domain.Actor{}, "") != nil
 }
 
-// reviewGate refuses only what the review closes.
-type reviewGate struct{}
+// reviewAuthorizer refuses only what the review closes.
+type reviewAuthorizer struct{}
 
-func (reviewGate) Check(tx domain.Tx, _ domain.Actor, _ domain.Action, c *domain.Case) error {
+func (reviewAuthorizer) Check(tx domain.Tx, _ domain.Actor, _ domain.Action, c *domain.Case) error {
 	if c == nil || !c.NeedsGrant() {
 		return nil
 	}
@@ -280,12 +280,12 @@ type SecretCase struct {
 func (a *Accounts) secretCasesOf(tx domain.Tx, by domain.Actor) (ids []domain.CaseID, err error) {
 	adding := by
 	adding.OnlyAdds = true
-	err = domain.AsNode(tx).All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
+	err = domain.UnguardedTx(tx).All(table.Cases, func(_, _ string, decode func(any) error) (bool, error) {
 		var c domain.Case
 		if err := decode(&c); err != nil || c.Lead != by.User || !teamIsAtWork(c) {
 			return true, err
 		}
-		if a.gate.Check(tx, by, domain.ReadCase, &c) != nil && a.gate.Check(tx, adding, domain.ReadCase, &c) == nil {
+		if a.authorizer.Check(tx, by, domain.ReadCase, &c) != nil && a.authorizer.Check(tx, adding, domain.ReadCase, &c) == nil {
 			ids = append(ids, c.ID)
 		}
 		return true, nil

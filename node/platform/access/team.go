@@ -54,7 +54,7 @@ type NewTeamMember struct {
 }
 
 // Check returns what is wrong with n at that time.
-func (n NewTeamMember) Check(at time.Time) []domain.Fault {
+func (n NewTeamMember) Check(at time.Time) []domain.FieldError {
 	var f domain.Checker
 	f.Need("user", string(n.User), domain.MaxValue)
 	f.ID("user", string(n.User))
@@ -65,7 +65,7 @@ func (n NewTeamMember) Check(at time.Time) []domain.Fault {
 	return f
 }
 
-// teamMemberOf returns only a member who was added to the case. Decisions need Gate.MemberOf.
+// teamMemberOf returns only a member who was added to the case. Decisions need Authorizer.MemberOf.
 func teamMemberOf(tx domain.Tx, user domain.UserID, id domain.CaseID) (m TeamMember, found bool, err error) {
 	if id == "" || user == "" {
 		return m, false, nil
@@ -77,11 +77,11 @@ func teamMemberOf(tx domain.Tx, user domain.UserID, id domain.CaseID) (m TeamMem
 // Team returns who helps with a case: those who were added to it, then the staff of its house and courses.
 func (a *Accounts) Team(ctx context.Context, by domain.Actor, id domain.CaseID) ([]TeamMember, error) {
 	var list []TeamMember
-	err := a.guard.ReadCase(ctx, by, domain.ReadCase, "team", id, func(tx *domain.Reader, _ domain.Case) (err error) {
+	err := a.guard.ReadCase(ctx, by, domain.ReadCase, "team", id, func(tx *domain.GuardedTx, _ domain.Case) (err error) {
 		list, err = ShownTeam(tx, id, a.clock())
 		return err
 	})
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // AddMember puts somebody into the team of a case, or changes what they do
@@ -93,17 +93,17 @@ func (a *Accounts) AddMember(ctx context.Context, by domain.Actor, id domain.Cas
 		return TeamMember{}, err
 	}
 	m := TeamMember{User: in.User, As: in.As, Since: now, Until: in.Until.UTC(), By: by.User}
-	err := a.guard.WriteCase(ctx, by, domain.Assign, "team", id, func(tx *domain.Reader, c domain.Case) error {
+	err := a.guard.WriteCase(ctx, by, domain.Assign, "team", id, func(tx *domain.GuardedTx, c domain.Case) error {
 		row, err := getAccount(tx, in.User)
 		if err = cmp.Or(NotSuspended(tx), err); err != nil {
 			return err
 		}
 		if row.Disabled || slices.Contains(row.Roles, domain.AdminIT) {
-			return domain.Faulty(domain.Fault{Field: "user", Words: "cannot help with a case"})
+			return domain.Faulty(domain.FieldError{Field: "user", Words: "cannot help with a case"})
 		}
 		m.Narrow = !slices.ContainsFunc(row.Roles, readsCases)
 		if m.Narrow && slices.ContainsFunc(row.Roles, onlyAssists) && !slices.Contains(row.Roles, domain.Role(m.As)) {
-			return domain.Faulty(domain.Fault{Field: "as", Words: "is not the profession of this account"})
+			return domain.Faulty(domain.FieldError{Field: "as", Words: "is not the profession of this account"})
 		}
 		if err := keepPastMember(tx, m.User, id, now); err != nil {
 			return err
@@ -119,12 +119,12 @@ func (a *Accounts) AddMember(ctx context.Context, by domain.Actor, id domain.Cas
 		}
 		return a.Tell(tx, Notice{Kind: NoticeTeam, Case: id, Number: c.Number, By: by.Name}, m.User)
 	})
-	return stored.UnlessFailed(m, err)
+	return stored.ZeroOnError(m, err)
 }
 
 // DropMember takes somebody out of the team of a case; a second call changes nothing.
 func (a *Accounts) DropMember(ctx context.Context, by domain.Actor, id domain.CaseID, user domain.UserID) error {
-	return a.guard.WriteCase(ctx, by, domain.Assign, "team", id, func(tx *domain.Reader, _ domain.Case) error {
+	return a.guard.WriteCase(ctx, by, domain.Assign, "team", id, func(tx *domain.GuardedTx, _ domain.Case) error {
 		return leaveTeam(tx, user, id, a.clock())
 	})
 }

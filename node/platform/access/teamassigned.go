@@ -82,8 +82,8 @@ func ShownTeam(tx domain.Tx, id domain.CaseID, at time.Time) ([]TeamMember, erro
 }
 
 // MemberOf returns the place that by has now in the team of a case. Every access decision about a team goes through it.
-func (g Gate) MemberOf(tx domain.Tx, by domain.Actor, id domain.CaseID) (_ TeamMember, found bool, _ error) {
-	tx = domain.AsNode(tx)
+func (a Authorizer) MemberOf(tx domain.Tx, by domain.Actor, id domain.CaseID) (_ TeamMember, found bool, _ error) {
+	tx = domain.UnguardedTx(tx)
 	var places []TeamMember
 	added, isAdded, err := teamMemberOf(tx, by.User, id)
 	if isAdded {
@@ -102,14 +102,14 @@ func (g Gate) MemberOf(tx domain.Tx, by domain.Actor, id domain.CaseID) (_ TeamM
 	if err != nil {
 		return TeamMember{}, false, err
 	}
-	member, found := MemberAmong(places, by.User, g.now())
+	member, found := MemberAmong(places, by.User, a.now())
 	return member, found, nil
 }
 
 // ProfessionIn returns as what by helps with a case, or "". The team and the account must agree:
 // an admin IT alone changes roles, and must not turn a carer's view into a nurse's.
-func (g Gate) ProfessionIn(tx domain.Tx, by domain.Actor, id domain.CaseID) (domain.Role, error) {
-	m, _, err := g.MemberOf(tx, by, id)
+func (a Authorizer) ProfessionIn(tx domain.Tx, by domain.Actor, id domain.CaseID) (domain.Role, error) {
+	m, _, err := a.MemberOf(tx, by, id)
 	return m.ProfessionFor(by), err
 }
 

@@ -15,7 +15,7 @@ func ProfessionOf(roles []domain.Role) domain.Role {
 }
 
 // JoinAsGuest gives a colleague who is asked for something the narrow view of her profession, unless
-// she is in the team. It returns as what she helps. The caller has asked the gate, and ends it with
+// she is in the team. It returns as what she helps. The caller has asked the authorizer, and ends it with
 // LeaveAsGuest. The error is Invalid with the field "to", or Forbidden while access is suspended.
 func JoinAsGuest(tx domain.Tx, id domain.CaseID, u domain.User, by domain.UserID, now time.Time) (domain.Role, error) {
 	m, found, err := teamMemberOf(tx, u.ID, id)
@@ -24,11 +24,11 @@ func JoinAsGuest(tx domain.Tx, id domain.CaseID, u domain.User, by domain.UserID
 	}
 	as := ProfessionOf(u.Roles)
 	if as == "" || u.Disabled || slices.Contains(u.Roles, domain.AdminIT) {
-		return "", domain.Faulty(domain.Fault{Field: "to", Words: "is not a colleague of another profession who works here"})
+		return "", domain.Faulty(domain.FieldError{Field: "to", Words: "is not a colleague of another profession who works here"})
 	}
 	if found && m.Holds(now) {
 		if as = domain.Role(m.As); !slices.Contains(u.Roles, as) || !onlyAssists(as) {
-			return "", domain.Faulty(domain.Fault{Field: "to", Words: "is in the team as something else; ask the supervisor"})
+			return "", domain.Faulty(domain.FieldError{Field: "to", Words: "is in the team as something else; ask the supervisor"})
 		}
 		return as, nil
 	}

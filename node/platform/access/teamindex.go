@@ -9,7 +9,7 @@ import (
 )
 
 // Teams are stored by case. The index here finds them by account. It grants nothing, and may
-// name more than is true: whoever reads it asks the gate about each case.
+// name more than is true: whoever reads it asks the authorizer about each case.
 
 // TeamCases returns the cases in whose team an account was put.
 func TeamCases(tx domain.Tx, user domain.UserID) (ids []domain.CaseID, err error) {
@@ -19,7 +19,7 @@ func TeamCases(tx domain.Tx, user domain.UserID) (ids []domain.CaseID, err error
 
 // IndexTeam follows the state of a case, so that the lists of its team do not grow with the years.
 func IndexTeam(tx domain.Tx, c domain.Case) error {
-	team, err := stored.Rows[TeamMember](domain.AsNode(tx), table.Teams, c.ID)
+	team, err := stored.Rows[TeamMember](domain.UnguardedTx(tx), table.Teams, c.ID)
 	for _, m := range team {
 		if err := indexMember(tx, m.User, c.ID, teamIsAtWork(c)); err != nil {
 			return err

@@ -19,9 +19,9 @@ const (
 	maxTokens    = 50 // of one account
 )
 
-func newTokenFaults(n NewToken) []domain.Fault {
-	faults := textFaults("label", n.Label, maxLabel)
-	add := func(field, words string) { faults = append(faults, domain.Fault{Field: field, Words: words}) }
+func newTokenFieldErrors(n NewToken) []domain.FieldError {
+	faults := textFieldErrors("label", n.Label, maxLabel)
+	add := func(field, words string) { faults = append(faults, domain.FieldError{Field: field, Words: words}) }
 	if strings.TrimSpace(n.Label) == "" {
 		add("label", "is empty; say what the token is for")
 	}
@@ -57,7 +57,7 @@ const prefix = "srs_"
 // that act for a kepala balai. It and all others need by to have proved just
 // now who they are. The error is Invalid with the faulty fields, or Forbidden.
 func (a *Accounts) CreateToken(ctx context.Context, by domain.Actor, in NewToken) (bearer string, t Token, err error) {
-	if err := domain.Faulty(newTokenFaults(in)...); err != nil {
+	if err := domain.Faulty(newTokenFieldErrors(in)...); err != nil {
 		return "", Token{}, err
 	}
 	if slices.Contains(in.Scopes, ScopeMetrics) && !mayReadMetrics(by) {
@@ -70,7 +70,7 @@ func (a *Accounts) CreateToken(ctx context.Context, by domain.Actor, in NewToken
 		ID: hash[:idLen], User: by.User, Label: in.Label, Scopes: in.Scopes,
 		Created: now, Expires: now.AddDate(0, 0, cmp.Or(in.Days, tokenDays)),
 	}
-	err = a.write(ctx, by, provenNow, "create token", func(r *domain.Reader) error {
+	err = a.write(ctx, by, provenNow, "create token", func(r *domain.GuardedTx) error {
 		row, err := getAccount(r, by.User)
 		if err != nil {
 			return err
@@ -127,7 +127,7 @@ func (a *Accounts) RevokeToken(ctx context.Context, by domain.Actor, id string) 
 		}
 		return a.ownerOrAdmin(t.User)(tx, by)
 	}
-	return a.write(ctx, by, may, "revoke token", func(r *domain.Reader) error {
+	return a.write(ctx, by, may, "revoke token", func(r *domain.GuardedTx) error {
 		t.Revoked, r.Line.Why = true, "token "+t.ID
 		return putRow(r, table.Tokens, hash, t)
 	})

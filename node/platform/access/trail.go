@@ -16,27 +16,27 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// Trail is the audit trail of a node: every view, search, change, export and
+// AuditTrail is the audit trail of a node: every view, search, change, export and
 // denial, as a chain of hashes in which no line can be changed, taken out or
 // put in unseen. Its head is to be anchored where this node cannot change it.
 //
 // The trail says who did what to which id. It holds no content of a case.
-type Trail struct {
+type AuditTrail struct {
 	Clock func() time.Time // for lines without a time; nil: time.Now
 	Zone  *time.Location   // of the days by which reads in lists are folded; nil: UTC
 }
 
 // storedLine is a row of Audit.
 type storedLine struct {
-	domain.Line
+	domain.AuditEntry
 	Covers string `json:"cases,omitempty"`
 }
 
-func storedAs(line domain.Line) storedLine { return storedLine{line, line.Cases} }
+func storedAs(line domain.AuditEntry) storedLine { return storedLine{line, line.Cases} }
 
-func (s storedLine) line() domain.Line {
+func (s storedLine) line() domain.AuditEntry {
 	s.Cases = s.Covers
-	return s.Line
+	return s.AuditEntry
 }
 
 // trailHead is the row in Settings that says where the chain ends.
@@ -49,7 +49,7 @@ const trailHeadID = "audit head"
 
 // Record appends line in tx, so that the act and its line are durable together
 // or not at all. Seq, Prev and Hash are set here, and At if it is zero.
-func (t Trail) Record(tx domain.Tx, line domain.Line) error {
+func (t AuditTrail) Record(tx domain.Tx, line domain.AuditEntry) error {
 	var head trailHead
 	if _, err := tx.Get(table.Settings, domain.NodeOwner, trailHeadID, &head); err != nil {
 		return fmt.Errorf("audit head: %w", err)
@@ -83,7 +83,7 @@ func (h trailHead) CopyOfRow() any { return h }
 // index files a line under its case. A denied line, or a look at the trail, may name a case that
 // never was; it is not filed, because the first row of an owner makes a key for it,
 // and guessing ids must not make keys.
-func (t Trail) index(tx domain.Tx, line domain.Line) error {
+func (t AuditTrail) index(tx domain.Tx, line domain.AuditEntry) error {
 	if line.Case == "" {
 		return nil
 	}
@@ -99,7 +99,7 @@ func (t Trail) index(tx domain.Tx, line domain.Line) error {
 
 // Head returns how many lines there are and the hash of the last one, "" if
 // there is none.
-func (t Trail) Head(tx domain.Tx) (count uint64, hash string, err error) {
+func (t AuditTrail) Head(tx domain.Tx) (count uint64, hash string, err error) {
 	var head trailHead
 	if _, err := tx.Get(table.Settings, domain.NodeOwner, trailHeadID, &head); err != nil {
 		return 0, "", fmt.Errorf("audit head: %w", err)
@@ -107,7 +107,7 @@ func (t Trail) Head(tx domain.Tx) (count uint64, hash string, err error) {
 	return head.Count, head.Hash, nil
 }
 
-func (t Trail) now() time.Time {
+func (t AuditTrail) now() time.Time {
 	if t.Clock == nil {
 		return time.Now()
 	}
@@ -115,7 +115,7 @@ func (t Trail) now() time.Time {
 }
 
 // lineOf is a line about something that by did.
-func lineOf(by domain.Actor, act, outcome, why string) domain.Line {
+func lineOf(by domain.Actor, act, outcome, why string) domain.AuditEntry {
 	line := by.Did(domain.Action(act), "")
 	line.Outcome, line.Why = outcome, why
 	return line
@@ -131,7 +131,7 @@ func lineID(seq uint64) string {
 // digest is the hash of a line: SHA-256 over the hash before it and the line's
 // JSON with an empty hash. Fields of a line may be added later only with
 // omitempty, else old lines no longer add up.
-func digest(line domain.Line) (string, error) {
+func digest(line domain.AuditEntry) (string, error) {
 	line.Hash = ""
 	b, err := json.Marshal(storedAs(line))
 	if err != nil {
@@ -146,7 +146,7 @@ func digest(line domain.Line) (string, error) {
 // tidy makes a line that reads back from JSON as it was written: UTC, and no
 // bytes that are not text. Without it an odd byte would break the chain. It goes
 // by the type of a field, so that a field added later is not forgotten.
-func tidy(line domain.Line) domain.Line {
+func tidy(line domain.AuditEntry) domain.AuditEntry {
 	line.At = line.At.UTC().Round(0)
 	fields := reflect.ValueOf(&line).Elem()
 	for i := range fields.NumField() {
@@ -158,13 +158,13 @@ func tidy(line domain.Line) domain.Line {
 }
 
 // LineOrZero reads line seq of the trail. It returns the zero line if there is none.
-func LineOrZero(tx domain.Tx, seq uint64) (domain.Line, error) {
+func LineOrZero(tx domain.Tx, seq uint64) (domain.AuditEntry, error) {
 	row, err := stored.Row[storedLine](tx, table.Audit, domain.NodeOwner, lineID(seq))
 	return row.line(), err
 }
 
 // getLine reads line seq of the trail. The error is *Broken if it is missing.
-func getLine(tx domain.Tx, seq uint64) (domain.Line, error) {
+func getLine(tx domain.Tx, seq uint64) (domain.AuditEntry, error) {
 	row, err := stored.Need[storedLine](tx, table.Audit, domain.NodeOwner, lineID(seq), &Broken{seq, "it is missing"})
 	return row.line(), err
 }

@@ -8,7 +8,7 @@ import (
 )
 
 // LastBefore returns the time of the last line before a given time, or zero.
-func (t Trail) LastBefore(tx domain.Tx, end time.Time) time.Time {
+func (t AuditTrail) LastBefore(tx domain.Tx, end time.Time) time.Time {
 	count, _, _ := t.Head(tx) // the time only informs
 	for seq := count; seq > 0; seq-- {
 		if line, err := getLine(tx, seq); err == nil && line.At.Before(end) {
@@ -20,7 +20,7 @@ func (t Trail) LastBefore(tx domain.Tx, end time.Time) time.Time {
 
 // WritesBeyond compares two trails of one balai. It returns the time of the last line that both have, and the later
 // lines of tx that may have written something.
-func (t Trail) WritesBeyond(tx, other domain.Tx) (shared time.Time, writes []domain.Line, err error) {
+func (t AuditTrail) WritesBeyond(tx, other domain.Tx) (shared time.Time, writes []domain.AuditEntry, err error) {
 	count, _, err := t.Head(tx)
 	if err != nil {
 		return shared, nil, err

@@ -110,14 +110,14 @@ func disagreements(all []cell, truth map[cell]bool) []string {
 		want, ok := truth[c]
 		by := domain.Actor{User: "u1", Unit: "anak", Roles: []domain.Role{domain.Role(c.role)}, StepUp: c.stepUp}
 		act := domain.Action(c.act)
-		got := access.Gate{}.Rule(by, act, access.Relation(c.rel)) == nil
+		got := access.Authorizer{}.Rule(by, act, access.Relation(c.rel)) == nil
 		switch {
 		case !ok:
 			faults = append(faults, fmt.Sprintf("%v is missing", c))
 		case got != want:
 			faults = append(faults, fmt.Sprintf("%v: the program says %v", c, got))
 		}
-		if one, ok := position(c.rel); ok && (access.Gate{}.Check(nil, by, act, one) == nil) != got {
+		if one, ok := position(c.rel); ok && (access.Authorizer{}.Check(nil, by, act, one) == nil) != got {
 			faults = append(faults, fmt.Sprintf("%v: Check and Rule differ", c))
 		}
 	}
@@ -208,7 +208,7 @@ func rest(t *testing.T, begins string) string {
 
 // Every cell again, for each state a case can be in, and for a case that is secret to whoever asks,
 // that is not, and that they have the grant for.
-func TestStateAndSecrecyNarrowEveryCell(t *testing.T) {
+func TestStateAndConfidentialityNarrowEveryCell(t *testing.T) {
 	truth, err := readTruth(truthText(t))
 	if err != nil {
 		t.Fatal(err)
@@ -234,28 +234,33 @@ func TestStateAndSecrecyNarrowEveryCell(t *testing.T) {
 		}
 		yes := truth[c] || c.rel == string(access.InTeam) && truth[cell{c.role, c.act, string(access.SameBalai), c.stepUp}]
 		for state := domain.Open; state <= domain.Arriving; state++ {
-			for _, secrecy := range []string{"", "granted", "not granted"} {
-				now := *one
-				now.State = state
-				by := domain.Actor{User: "u1", Unit: "anak", Roles: []domain.Role{domain.Role(c.role)}, StepUp: c.stepUp}
-				if secrecy != "" {
-					now.Secrecy = []domain.Secrecy{domain.SecretHIV}
-				}
-				if secrecy == "granted" {
-					by.Grants = now.Secrecy
-				}
+			for _, confidentiality := range []string{"", "granted", "not granted"} {
+				now, by := caseAndActor(*one, c, state, confidentiality)
 				want := yes && !(state == domain.HandedOver && slices.Contains(over, c.act)) &&
-					(secrecy != "not granted" || c.rel == string(access.Assigned) || blind(c))
+					(confidentiality != "not granted" || c.rel == string(access.Assigned) || blind(c))
 				var err error
 				_ = db.View(func(tx domain.Tx) error {
-					err = access.Gate{}.Check(tx, by, domain.Action(c.act), &now)
+					err = access.Authorizer{}.Check(tx, by, domain.Action(c.act), &now)
 					return nil
 				})
 				if tried++; (err == nil) != want {
-					t.Errorf("%v of a case %s, secrecy %q: %v, want %v", c, state, secrecy, err, want)
+					t.Errorf("%v of a case %s, secrecy %q: %v, want %v", c, state, confidentiality, err, want)
 				}
 			}
 		}
 	}
 	t.Logf("%d questions", tried)
+}
+
+// caseAndActor returns the case in a state, and the actor of c. confidentiality is "", "granted" or "not granted".
+func caseAndActor(now domain.Case, c cell, state domain.State, confidentiality string) (domain.Case, domain.Actor) {
+	now.State = state
+	by := domain.Actor{User: "u1", Unit: "anak", Roles: []domain.Role{domain.Role(c.role)}, StepUp: c.stepUp}
+	if confidentiality != "" {
+		now.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV}
+	}
+	if confidentiality == "granted" {
+		by.Grants = now.Confidentiality
+	}
+	return now, by
 }

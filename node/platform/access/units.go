@@ -81,7 +81,7 @@ func unitRuleOf(tx domain.Tx) (UnitRule, error) {
 		}
 		return true
 	})
-	return stored.UnlessFailed(rule, err)
+	return stored.ZeroOnError(rule, err)
 }
 
 // UnitRule returns the rule and whom it concerns. Everybody who works here may know.
@@ -96,7 +96,7 @@ func (a *Accounts) UnitRule(_ context.Context, by domain.Actor) (rule UnitRule, 
 // ConfirmOneUnit lets supervisors without a unit supervise the cases without one. Confidential cases still need
 // their grant. Only the kepala balai may, after a fresh proof. A second call changes nothing.
 func (a *Accounts) ConfirmOneUnit(ctx context.Context, by domain.Actor) (rule UnitRule, err error) {
-	err = a.write(ctx, by, a.right(domain.GrantSecrecy), "confirm one unit", func(r *domain.Reader) error {
+	err = a.write(ctx, by, a.right(domain.GrantSecrecy), "confirm one unit", func(r *domain.GuardedTx) error {
 		rule, err = unitRuleOf(r)
 		if err != nil {
 			return err
@@ -107,5 +107,5 @@ func (a *Accounts) ConfirmOneUnit(ctx context.Context, by domain.Actor) (rule Un
 		rule.OneUnit = true
 		return putRow(r, table.Settings, OneUnitRow, oneUnit{Since: a.clock().UTC()})
 	})
-	return stored.UnlessFailed(rule, err)
+	return stored.ZeroOnError(rule, err)
 }

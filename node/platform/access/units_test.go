@@ -25,13 +25,13 @@ func TestWithoutUnitsANewBalaiIsOneUnit(t *testing.T) {
 	w, tuti := newWardWithoutUnits(t)
 	wants(t, "a supervisor without a unit", w.may(tuti, domain.ReadCase), "")
 	wants(t, "the same, as a colleague", w.may(domain.Actor{User: tuti.User, Roles: tuti.Roles}, domain.ReadCase), "")
-	wants(t, "the same, without a transaction", access.Gate{}.Check(nil, tuti, domain.Assign, &w.c), "")
+	wants(t, "the same, without a transaction", access.Authorizer{}.Check(nil, tuti, domain.Assign, &w.c), "")
 	wants(t, "a supervisor of a unit", w.may(w.supervisor, domain.ReadCase), domain.Forbidden)
 	w.asing.Unit = ""
 	wants(t, "another worker without a unit", w.may(w.asing, domain.ReadCase), domain.Forbidden)
 	w.c.Unit = "anak"
 	wants(t, "a case of a unit", w.may(tuti, domain.ReadCase), domain.Forbidden)
-	w.c.Unit, w.c.Secrecy = "", []domain.Secrecy{domain.SecretHIV}
+	w.c.Unit, w.c.Confidentiality = "", []domain.ConfidentialityGroup{domain.SecretHIV}
 	wants(t, "a confidential case", w.may(tuti, domain.ReadCase), domain.Forbidden)
 }
 

@@ -13,16 +13,16 @@ import (
 	"serasi/node/domain/staffing"
 )
 
-func newUserFaults(n NewUser) []domain.Fault {
-	faults := staffing.LoginFaults(n.Login)
+func newUserFieldErrors(n NewUser) []domain.FieldError {
+	faults := staffing.LoginFieldErrors(n.Login)
 	if n.Name == "" {
-		faults = append(faults, domain.Fault{Field: "name", Words: "is empty"})
+		faults = append(faults, domain.FieldError{Field: "name", Words: "is empty"})
 	}
-	faults = append(faults, textFaults("name", n.Name, maxName)...)
-	faults = append(faults, textFaults("unit", n.Unit, maxUnit)...)
-	faults = append(faults, roleFaults(n.Roles)...)
+	faults = append(faults, textFieldErrors("name", n.Name, maxName)...)
+	faults = append(faults, textFieldErrors("unit", n.Unit, maxUnit)...)
+	faults = append(faults, roleFieldErrors(n.Roles)...)
 	if n.Password != "" {
-		faults = append(faults, passwordFaults("password", n.Password, n.Login)...)
+		faults = append(faults, passwordFieldErrors("password", n.Password, n.Login)...)
 	}
 	return faults
 }
@@ -32,7 +32,7 @@ func newUserFaults(n NewUser) []domain.Fault {
 // login is taken, or Forbidden.
 func (a *Accounts) Create(ctx context.Context, by domain.Actor, in NewUser) (domain.User, error) {
 	in.Login = staffing.FoldLogin(in.Login)
-	if err := domain.Faulty(newUserFaults(in)...); err != nil {
+	if err := domain.Faulty(newUserFieldErrors(in)...); err != nil {
 		return domain.User{}, err
 	}
 	if err := a.ask(ctx, by, a.right(domain.ManageUsers), SecondAccount); err != nil { // before the hash, which costs much
@@ -46,7 +46,7 @@ func (a *Accounts) Create(ctx context.Context, by domain.Actor, in NewUser) (dom
 		if len(gainedRoles(nil, in.Roles)) > 0 {
 			headed, err := anyHead(tx)
 			if err == nil && headed && in.Password != "" {
-				err = domain.Faulty(domain.Fault{
+				err = domain.Faulty(domain.FieldError{
 					Field: "password",
 					Words: "is for its owner to choose; leave it out, and give them a link",
 				})
@@ -76,20 +76,20 @@ func (a *Accounts) Create(ctx context.Context, by domain.Actor, in NewUser) (dom
 		a.noteIfHead(tx, row.Roles)
 		return row.ID, addAccount(tx, row)
 	})
-	return stored.UnlessFailed(row.User, err)
+	return stored.ZeroOnError(row.User, err)
 }
 
-func askToCreate(act string, in NewUser) Second {
-	change := SecondChange{Login: in.Login, Name: in.Name, Unit: in.Unit}
-	return Second{Act: act, About: in.Login + ": " + domain.Joined(in.Roles), Name: in.Name, Roles: in.Roles, Change: change}
+func askToCreate(act string, in NewUser) TwoPersonRequest {
+	change := TwoPersonChange{Login: in.Login, Name: in.Name, Unit: in.Unit}
+	return TwoPersonRequest{Act: act, About: in.Login + ": " + domain.JoinCodes(in.Roles), Name: in.Name, Roles: in.Roles, Change: change}
 }
 
 // ErrLoginTaken refuses a new account.
 var ErrLoginTaken = domain.Conflict.Because("this login is taken")
 
 // repeatedCreate returns errUndone if existing is the account that the confirmation of ask has made.
-func (a *Accounts) repeatedCreate(tx domain.Tx, by domain.Actor, ask Second, existing account) error {
-	done, err := a.doneFor(tx, by, func(s Second) bool { return s.About == ask.About && s.Change == ask.Change })
+func (a *Accounts) repeatedCreate(tx domain.Tx, by domain.Actor, ask TwoPersonRequest, existing account) error {
+	done, err := a.doneFor(tx, by, func(s TwoPersonRequest) bool { return s.About == ask.About && s.Change == ask.Change })
 	if err != nil || done.ID == "" || existing.Disabled || !slices.Equal(existing.Roles, ask.Roles) {
 		return cmp.Or(err, ErrLoginTaken)
 	}
@@ -160,7 +160,7 @@ func patchedUser(u domain.User, c UserPatch) domain.User {
 // NotFound, or Forbidden.
 func (a *Accounts) Change(ctx context.Context, by domain.Actor, id domain.UserID, version uint64, c UserPatch) (domain.User, error) {
 	var out domain.User
-	err := a.write(ctx, by, a.right(domain.ManageUsers), "change account", func(tx *domain.Reader) error {
+	err := a.write(ctx, by, a.right(domain.ManageUsers), "change account", func(tx *domain.GuardedTx) error {
 		tx.Line.Why = aboutAccount(id)
 		row, err := getAccount(tx, id)
 		if err != nil {
@@ -171,13 +171,13 @@ func (a *Accounts) Change(ctx context.Context, by domain.Actor, id domain.UserID
 			out = row.User
 			return a.repeatedChange(tx, by, version, row.User, next)
 		}
-		if err := domain.Faulty(newUserFaults(asNew(next))...); err != nil {
+		if err := domain.Faulty(newUserFieldErrors(asNew(next))...); err != nil {
 			return err
 		}
 		if err := checkOutgoing(tx, c, next); err != nil {
 			return err
 		}
-		var confirmed Second
+		var confirmed TwoPersonRequest
 		if widensAccess(row.User, next) {
 			confirmed, err = a.useConfirmation(tx, by, askToChange(row, next))
 			if err != nil {
@@ -191,7 +191,7 @@ func (a *Accounts) Change(ctx context.Context, by domain.Actor, id domain.UserID
 		tx.Line.Why = aboutChange(row.User, out)
 		return nil
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // aboutAccount is what an audit line says of the account that it concerns.
@@ -205,9 +205,9 @@ func aboutChange(before, after domain.User) string {
 	return fmt.Sprintf("%s: %s → %s", aboutAccount(after.ID), before.Name, after.Name)
 }
 
-func askToChange(row account, next domain.User) Second {
+func askToChange(row account, next domain.User) TwoPersonRequest {
 	ask := askAbout(SecondRoles, row)
-	ask.About += ": " + domain.Joined(next.Roles) + "; " + next.Unit
+	ask.About += ": " + domain.JoinCodes(next.Roles) + "; " + next.Unit
 	ask.Roles, ask.Change.Name, ask.Change.Unit = next.Roles, next.Name, next.Unit
 	if !row.Disabled && len(gainedRoles(row.Roles, next.Roles)) == 0 {
 		ask.Act = SecondUnit
@@ -217,7 +217,7 @@ func askToChange(row account, next domain.User) Second {
 
 // repeatedChange answers a change of an outdated version: with errUndone if its own confirmation has outdated it.
 func (a *Accounts) repeatedChange(tx domain.Tx, by domain.Actor, version uint64, current, next domain.User) error {
-	done, err := a.doneFor(tx, by, func(s Second) bool { return s.Change.Account == current.ID && s.Change.Version == version })
+	done, err := a.doneFor(tx, by, func(s TwoPersonRequest) bool { return s.Change.Account == current.ID && s.Change.Version == version })
 	inForce := next.Name == current.Name && next.Unit == current.Unit && next.Disabled == current.Disabled &&
 		slices.Equal(next.Roles, current.Roles)
 	if err != nil || done.ID == "" || !inForce {
@@ -228,7 +228,7 @@ func (a *Accounts) repeatedChange(tx domain.Tx, by domain.Actor, version uint64,
 
 // applyChange stores a change that is allowed. confirmed is zero if it took no second person.
 func (a *Accounts) applyChange(
-	tx domain.Tx, by domain.Actor, row account, next domain.User, confirmed Second,
+	tx domain.Tx, by domain.Actor, row account, next domain.User, confirmed TwoPersonRequest,
 ) (domain.User, error) {
 	if confirmed.Opens() {
 		if err := revokeAll(tx, row.ID); err != nil {
@@ -307,7 +307,7 @@ func (a *Accounts) SetPassword(ctx context.Context, by domain.Actor, id domain.U
 	if err != nil {
 		return err
 	}
-	if err := domain.Faulty(passwordFaults("password", password, row.Login)...); err != nil {
+	if err := domain.Faulty(passwordFieldErrors("password", password, row.Login)...); err != nil {
 		return err
 	}
 	if own {
@@ -316,7 +316,7 @@ func (a *Accounts) SetPassword(ctx context.Context, by domain.Actor, id domain.U
 		}
 		mustDiffer := a.passwordDays > 0 || by.Session != "" && a.mustChoosePassword(row)
 		if mustDiffer && password == old {
-			return domain.Faulty(domain.Fault{Field: "password", Words: "is the present one; choose another"})
+			return domain.Faulty(domain.FieldError{Field: "password", Words: "is the present one; choose another"})
 		}
 	}
 	hash, err := a.passwords.hash(ctx, password)
@@ -362,12 +362,12 @@ func (a *Accounts) SetPassword(ctx context.Context, by domain.Actor, id domain.U
 	if !own {
 		return a.manage(ctx, by, "set password", set)
 	}
-	return a.write(ctx, by, a.ownerOrAdmin(id), "set password", func(r *domain.Reader) error {
+	return a.write(ctx, by, a.ownerOrAdmin(id), "set password", func(r *domain.GuardedTx) error {
 		_, err := set(r)
 		return err
 	})
 }
 
 func (a *Accounts) account(id domain.UserID) (account, error) {
-	return stored.In(a.guard.Plain, func(tx domain.Tx) (account, error) { return getAccount(tx, id) })
+	return stored.In(a.guard.ViewImpersonal, func(tx domain.Tx) (account, error) { return getAccount(tx, id) })
 }

@@ -72,7 +72,7 @@ func TestCreateRefuses(t *testing.T) {
 	good := access.NewUser{Login: "budi", Name: "Budi", Roles: []domain.Role{domain.Worker}, Password: goodPassword}
 	tests := map[string]struct {
 		edit  func(*access.NewUser)
-		kind  domain.Kind
+		kind  domain.ErrorKind
 		field string
 	}{
 		"short login":               {func(u *access.NewUser) { u.Login = "ab" }, domain.Invalid, "login"},
@@ -100,7 +100,7 @@ func TestCreateRefuses(t *testing.T) {
 			tt.edit(&in)
 			_, err := h.Create(t.Context(), h.admin, in)
 			wants(t, "create", err, tt.kind)
-			if tt.field != "" && !slices.ContainsFunc(domain.Faults(err), func(f domain.Fault) bool { return f.Field == tt.field }) {
+			if tt.field != "" && !slices.ContainsFunc(domain.FieldErrors(err), func(f domain.FieldError) bool { return f.Field == tt.field }) {
 				t.Errorf("%v does not name %s", err, tt.field)
 			}
 			if err != nil && in.Password != "" && strings.Contains(err.Error(), in.Password) {

@@ -25,7 +25,7 @@ const verifyStep = 1000
 // there are and the hash of the last one. Compare these with an anchor kept elsewhere: whoever can
 // rewrite every line can also rewrite the head. The error is *Broken, with the first bad line, or
 // the store's.
-func (t Trail) Verify(store domain.Store, from uint64) (count uint64, head string, err error) {
+func (t AuditTrail) Verify(store domain.Store, from uint64) (count uint64, head string, err error) {
 	w := chainVerifier{next: max(from, 1)}
 	for done := false; !done; {
 		err := store.View(func(tx domain.Tx) error {
@@ -56,7 +56,7 @@ type Anchor struct {
 
 // VerifyAgainst verifies the whole trail, and compares it with anchors. That also finds a trail whose
 // hashes were all computed anew, or whose end was cut off. The error is Conflict if the trail is broken.
-func (t Trail) VerifyAgainst(store domain.Store, anchors ...Anchor) (count uint64, head string, err error) {
+func (t AuditTrail) VerifyAgainst(store domain.Store, anchors ...Anchor) (count uint64, head string, err error) {
 	count, head, err = t.Verify(store, 0)
 	if err == nil {
 		err = store.View(func(tx domain.Tx) error { return compareAnchors(tx, anchors) })
@@ -114,7 +114,7 @@ func (w *chainVerifier) step(tx domain.Tx) (n int, err error) {
 	return n, err
 }
 
-func (w *chainVerifier) check(id string, line domain.Line) error {
+func (w *chainVerifier) check(id string, line domain.AuditEntry) error {
 	hash, err := digest(line)
 	switch {
 	case err != nil:
@@ -133,7 +133,7 @@ func (w *chainVerifier) check(id string, line domain.Line) error {
 }
 
 // end compares the last line with the head row.
-func (w *chainVerifier) end(t Trail, tx domain.Tx) error {
+func (w *chainVerifier) end(t AuditTrail, tx domain.Tx) error {
 	count, hash, err := t.Head(tx)
 	switch {
 	case err != nil:

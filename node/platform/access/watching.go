@@ -40,7 +40,7 @@ func (a *Accounts) Watching(user domain.UserID, usual ...domain.BalaiCode) (Watc
 
 // SetWatching replaces whom by watches. It needs step-up: whoever finds an open browser must not silence the messages.
 func (a *Accounts) SetWatching(ctx context.Context, by domain.Actor, w Watching) error {
-	return a.write(ctx, by, steppedUp, "choose whom to watch", func(r *domain.Reader) error {
+	return a.write(ctx, by, steppedUp, "choose whom to watch", func(r *domain.GuardedTx) error {
 		row, err := getAccount(r, by.User)
 		if err != nil {
 			return err
@@ -68,7 +68,7 @@ type WatchRecipient struct {
 
 // WatchRecipients says whether alerts about balai reach anybody. It is for the node itself; usual is as in Watching.
 func (a *Accounts) WatchRecipients(usual []domain.BalaiCode) (list []WatchRecipient, err error) {
-	err = a.guard.Plain(func(tx domain.Tx) error {
+	err = a.guard.ViewImpersonal(func(tx domain.Tx) error {
 		return eachAccount(tx, func(row account) bool {
 			ways := AlertWays{Mail: a.alertWays.Mail && row.Alerts.Mail != "", Phone: a.alertWays.Phone && row.Alerts.Phone != ""}
 			if row.Disabled || !row.mayWatch() || ways == (AlertWays{}) {
@@ -111,6 +111,6 @@ func (a *Accounts) AlertAddressBell() <-chan struct{} {
 func (a *Accounts) ringAlertAddressBells() {
 	for key := range a.bells.Range {
 		bell, _ := key.(chan struct{})
-		loop.Ring(bell)
+		loop.Wake(bell)
 	}
 }

@@ -49,9 +49,9 @@ func WorkplaceOf(tx domain.Tx, id care.ID) (Workplace, error) {
 	if !domain.IsID(string(id)) {
 		return Workplace{}, missing
 	}
-	var house care.House
-	if found, err := tx.Get(table.Houses, domain.NodeOwner, string(id), &house); found || err != nil {
-		return Workplace{ID: id, Kind: AtHouse, Name: house.Name}, err
+	var dormitory care.Dormitory
+	if found, err := tx.Get(table.Houses, domain.NodeOwner, string(id), &dormitory); found || err != nil {
+		return Workplace{ID: id, Kind: AtHouse, Name: dormitory.Name}, err
 	}
 	var row care.CourseDetails
 	if found, err := tx.Get(table.Courses, domain.NodeOwner, string(id), &row); !found || err != nil {
@@ -65,7 +65,7 @@ func WorkplaceOf(tx domain.Tx, id care.ID) (Workplace, error) {
 }
 
 // Workplaces returns the houses and courses to which by is assigned now, houses first.
-func (g Gate) Workplaces(tx domain.Tx, by domain.Actor) ([]Workplace, error) {
+func (a Authorizer) Workplaces(tx domain.Tx, by domain.Actor) ([]Workplace, error) {
 	places := []Workplace{}
 	if ProfessionOf(by.Roles) == "" {
 		return places, nil
@@ -79,7 +79,7 @@ func (g Gate) Workplaces(tx domain.Tx, by domain.Actor) ([]Workplace, error) {
 		if err != nil {
 			return nil, err
 		}
-		if s.memberAt(place).Holds(g.now()) {
+		if s.memberAt(place).Holds(a.now()) {
 			places = append(places, place)
 		}
 	}
@@ -89,13 +89,13 @@ func (g Gate) Workplaces(tx domain.Tx, by domain.Actor) ([]Workplace, error) {
 	return places, err
 }
 
-// Cases returns the cases that have a bed in w, or were ever enrolled in it. The caller asks the gate about each.
+// Cases returns the cases that have a bed in w, or were ever enrolled in it. The caller asks the authorizer about each.
 func (w Workplace) Cases(tx domain.Tx) (ids []domain.CaseID, _ error) {
 	if w.Kind == AtCourse {
 		return stored.WithPrefix[domain.CaseID](tx, table.Enrolments, domain.NodeOwner, string(w.ID)+"/")
 	}
-	house, err := stored.Row[care.House](tx, table.Houses, domain.NodeOwner, w.ID)
-	for _, bed := range house.Beds {
+	dormitory, err := stored.Row[care.Dormitory](tx, table.Houses, domain.NodeOwner, w.ID)
+	for _, bed := range dormitory.Beds {
 		use, failed := stored.Row[care.BedUse](tx, table.Beds, domain.NodeOwner, bed.ID)
 		err = cmp.Or(err, failed)
 		if use.Case != "" {

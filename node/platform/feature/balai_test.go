@@ -54,7 +54,7 @@ type failer interface {
 	Fatalf(format string, args ...any)
 }
 
-// A balai has the real rooms that answer facts about people, over a store in memory.
+// A balai has the real features that answer facts about people, over a store in memory.
 type balai struct {
 	failer
 	now       time.Time
@@ -67,7 +67,7 @@ type balai struct {
 	workshop  *workshop.Service
 	proposals *programme.Service
 	reports   *report.Service
-	waits     *tasklist.Index
+	taskIndex *tasklist.Index
 	beds      []care.Bed
 	course    care.ID
 	wire      string // all that was told to other balai
@@ -81,7 +81,7 @@ func (noIndex) Doubles(domain.Person, int) []caseload.Match { return nil }
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return v
 }
@@ -96,7 +96,7 @@ func newBalai(t failer) *balai {
 	b.base.Facts = new(feature.Facts)
 	b.accounts = must(access.New(access.Config{Store: b.store, Clock: clock, Facts: b.base.Facts}))
 	b.cases = must(caseload.New(caseload.Config{Base: b.base, Index: noIndex{}, Blobs: struct{ caseload.Blobs }{}}))
-	b.care, b.waits = b.cases.Care(), tasklist.Over(b.cases)
+	b.care, b.taskIndex = b.cases.Care(), tasklist.Over(b.cases)
 	b.courier = must(peerqueue.New(peerqueue.Config{
 		Self: "SRK", Store: b.store, NewID: b.base.NewID, Clock: clock,
 		Members:      func() []domain.BalaiCode { return []domain.BalaiCode{"SRK", "MGL"} },
@@ -114,7 +114,7 @@ func newBalai(t failer) *balai {
 	b.is(nil, b.base.Facts.Reach(b.cases, b.workshop, b.proposals, b.reports))
 	b.store.Wrote = func(t table.Name, owner, id string) {
 		b.workshop.Wrote(t, owner, id)
-		b.waits.Wrote(t, owner, id)
+		b.taskIndex.Wrote(t, owner, id)
 	}
 	for i, a := range staff {
 		b.put(table.Users, "", string(a.User), map[string]any{
@@ -122,7 +122,9 @@ func newBalai(t failer) *balai {
 		})
 	}
 	b.put(table.Partners, "", dinsos, partner.Partner{Code: dinsos, Details: partner.Details{Name: "Dinsos", Kind: "dinsos"}})
-	b.beds = must(b.care.PutHouse(ctx, head, 0, care.House{Name: "Melati", Beds: []care.Bed{{Name: "1"}, {Name: "2"}, {Name: "3"}, {Name: "4"}}})).Beds
+	b.beds = must(
+		b.care.PutDormitory(ctx, head, 0, care.Dormitory{Name: "Melati", Beds: []care.Bed{{Name: "1"}, {Name: "2"}, {Name: "3"}, {Name: "4"}}}),
+	).Beds
 	b.course = b.addCourse(-30, 300)
 	return b
 }
@@ -145,7 +147,7 @@ func newLetters(base feature.Base) *letter.Service {
 func (b *balai) is(want, got error) {
 	b.Helper()
 	if !errors.Is(got, want) {
-		b.Fatalf("got %v %v, want %v", got, domain.Faults(got), want)
+		b.Fatalf("got %v %v, want %v", got, domain.FieldErrors(got), want)
 	}
 }
 
@@ -198,8 +200,8 @@ func (b *balai) present() (list []domain.Actor) {
 }
 
 func intake(name, born string) domain.Intake {
-	return domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.Claim{
-		{Kind: domain.ClaimName, Value: name}, {Kind: domain.ClaimBorn, Value: born},
+	return domain.Intake{Urgency: domain.NotUrgent, Basis: domain.ByPublicTask, Claims: []domain.IdentityDetail{
+		{Kind: domain.DetailName, Value: name}, {Kind: domain.DetailBorn, Value: born},
 	}}
 }
 
@@ -216,7 +218,7 @@ func again(of domain.CaseID) func(*domain.Intake) {
 	return func(in *domain.Intake) { in.Again = of }
 }
 
-func secret(in *domain.Intake) { in.Secrecy = []domain.Secrecy{domain.SecretHIV} }
+func secret(in *domain.Intake) { in.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} }
 
 // serve makes the person of a case a beneficiary, who counts in the month.
 func (b *balai) serve(id domain.CaseID, day domain.Day) (err error) {
@@ -304,10 +306,10 @@ func (b *balai) annex(p programme.Proposal) (names []string) {
 // handOver does to a case what an offer and its receipt at MGL do.
 func (b *balai) handOver(id domain.CaseID) error {
 	h := domain.HandoffID(b.base.NewID())
-	err := b.base.WriteCase(ctx, head, domain.Offer, "offer", id, func(r *domain.Reader, c domain.Case) error {
+	err := b.base.WriteCase(ctx, head, domain.Offer, "offer", id, func(r *domain.GuardedTx, c domain.Case) error {
 		p, err := domain.PersonOf(r, c)
 		if err == nil {
-			_, err = b.cases.Freeze(r, head.User, id, caseload.Mark{Case: c.Revision, Person: p.Version}, h, "MGL")
+			_, err = b.cases.Freeze(r, head.User, id, caseload.VersionStamp{Case: c.Revision, Person: p.Version}, h, "MGL")
 		}
 		return err
 	})
@@ -319,13 +321,13 @@ func (b *balai) handOver(id domain.CaseID) error {
 	})
 }
 
-func (b *balai) errands(by domain.Actor) []tasklist.Errand {
-	return must(b.waits.Errands(ctx, by, tasklist.ErrandQuery{})).Items
+func (b *balai) tasks(by domain.Actor) []tasklist.TaskItem {
+	return must(b.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{})).Items
 }
 
 // asked returns what anybody is asked about a case, but for its stage.
 func (b *balai) asked(id domain.CaseID) (list []string) {
-	for _, e := range must(b.waits.Errands(ctx, b.lead(id), tasklist.ErrandQuery{Case: id})).Items {
+	for _, e := range must(b.taskIndex.TaskItems(ctx, b.lead(id), tasklist.TaskQuery{Case: id})).Items {
 		if e.Kind == tasklist.IsDue {
 			list = append(list, e.Words)
 		} else if e.Stage == 0 {

@@ -9,7 +9,7 @@ import (
 	"serasi/node/platform/loop"
 )
 
-// Base is what every room needs. The node's folder makes it, and roomtest for tests.
+// Base is what every feature needs. The node's folder makes it, and roomtest for tests.
 type Base struct {
 	domain.Guard
 	Balai domain.BalaiCode

@@ -129,7 +129,7 @@ func (d *days) play(t *rapid.T) {
 			}
 		},
 		"correct the day of closing": func() {
-			for _, s := range rows[domain.Step](d.balai, table.Steps, id) {
+			for _, s := range rows[domain.HistoryEntry](d.balai, table.Steps, id) {
 				if s.What == domain.WasClosed {
 					d.went(errorOf(d.cases.Redate(ctx, d.lead(id), id, d.get(id).Version, s.ID, day)))
 				}
@@ -171,7 +171,7 @@ func (d *days) opens(t *rapid.T, former domain.CaseID) {
 		secret(&in)
 	}
 	if !slices.ContainsFunc(d.present(), func(a domain.Actor) bool { return a.User == by.User }) {
-		by, in.Secrecy = supervisor, nil
+		by, in.Confidentiality = supervisor, nil
 	}
 	d.comes(by, in)
 }
@@ -192,9 +192,9 @@ func (d *days) closeDay(day domain.Day) {
 
 // faults returns what must never be true.
 func (d *days) faults() []string {
-	pages := map[domain.UserID][]tasklist.Errand{}
+	pages := map[domain.UserID][]tasklist.TaskItem{}
 	for _, a := range d.present() {
-		pages[a.User] = d.errands(a)
+		pages[a.User] = d.tasks(a)
 	}
 	return slices.Concat(d.bedFaults(), d.faultsForTheDead(pages), d.unseenUrgent(pages), d.monthFaults())
 }
@@ -224,11 +224,11 @@ func (d *days) bedFaults() (faults []string) {
 }
 
 // owedAfterADeath reports whether e is about ending the case, or about others.
-func owedAfterADeath(e tasklist.Errand) bool {
+func owedAfterADeath(e tasklist.TaskItem) bool {
 	return strings.HasPrefix(e.Kind, "death ") || strings.Contains(e.Words, "bergantung padanya") || strings.HasPrefix(e.Words, "Beri tahu balai")
 }
 
-func (d *days) faultsForTheDead(pages map[domain.UserID][]tasklist.Errand) (faults []string) {
+func (d *days) faultsForTheDead(pages map[domain.UserID][]tasklist.TaskItem) (faults []string) {
 	for _, id := range d.ids {
 		c := d.get(id)
 		if (c.Died != "") != d.isDead(id) {
@@ -252,7 +252,7 @@ func (d *days) faultsForTheDead(pages map[domain.UserID][]tasklist.Errand) (faul
 }
 
 // unseenUrgent looks for emergencies that nobody has looked into, and for people who lost their carer.
-func (d *days) unseenUrgent(pages map[domain.UserID][]tasklist.Errand) (faults []string) {
+func (d *days) unseenUrgent(pages map[domain.UserID][]tasklist.TaskItem) (faults []string) {
 	for _, id := range d.ids {
 		c := d.get(id)
 		emergency := c.State == domain.Open && c.Urgency == domain.Within24h && c.Stage == domain.Access
@@ -270,10 +270,10 @@ func (d *days) unseenUrgent(pages map[domain.UserID][]tasklist.Errand) (faults [
 }
 
 // canActOn counts, for a secret case, whoever can give it a worker or somebody a grant.
-func (d *days) canActOn(a domain.Actor, c domain.Case, page []tasklist.Errand) (can bool) {
+func (d *days) canActOn(a domain.Actor, c domain.Case, page []tasklist.TaskItem) (can bool) {
 	d.is(nil, d.store.View(func(tx domain.Tx) error {
-		may := func(act domain.Action, c *domain.Case) bool { return d.base.Gate.Check(tx, a, act, c) == nil }
-		can = slices.ContainsFunc(page, func(e tasklist.Errand) bool {
+		may := func(act domain.Action, c *domain.Case) bool { return d.base.Authorizer.Check(tx, a, act, c) == nil }
+		can = slices.ContainsFunc(page, func(e tasklist.TaskItem) bool {
 			return e.Case == c.ID && (may(domain.AddToCase, &c) || may(domain.Entrust, &c)) ||
 				e.Secret && c.NeedsGrant() && may(domain.GrantSecrecy, nil)
 		})
@@ -285,7 +285,7 @@ func (d *days) canActOn(a domain.Actor, c domain.Case, page []tasklist.Errand) (
 func (d *days) monthFaults() []string {
 	served := map[domain.CaseID]bool{}
 	for _, id := range d.ids {
-		if d.get(id).State == domain.Open && !d.isDead(id) && domain.Beneficiary(rows[domain.Step](d.balai, table.Steps, id)) {
+		if d.get(id).State == domain.Open && !d.isDead(id) && domain.Beneficiary(rows[domain.HistoryEntry](d.balai, table.Steps, id)) {
 			served[d.person(id)] = true
 		}
 	}

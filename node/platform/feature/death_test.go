@@ -52,7 +52,7 @@ func TestEachWayToWriteADeathEndsAllThatAsksForThePerson(t *testing.T) {
 			}
 			b.want(left, b.asked(id))
 			b.want("2026-03-03 2026-03-03 false 0", b.get(id).Died, b.get(first).Died, b.hasBed(id), b.placesTaken())
-			b.want("0 0", len(b.errands(therapist)), b.store.Count(table.Proposals))
+			b.want("0 0", len(b.tasks(therapist)), b.store.Count(table.Proposals))
 			b.is(domain.Invalid, errorOf(b.propose("KKS", first)))
 			b.is(domain.Conflict, b.askDevice(id, ""))
 			b.is(domain.Conflict, b.enrol(id))
@@ -83,8 +83,8 @@ func TestADeathEndsOrdersOffersAndSignedLists(t *testing.T) {
 	b.is(nil, errors.Join(b.die(id, b.day(0)), b.courier.Deliver(ctx)))
 	b.want("true [Wagirah] [death close death tell]", strings.Contains(b.wire, `"withdrawn":true`), b.annex(p), b.asked(id))
 	b.is(nil, b.store.View(func(tx domain.Tx) error {
-		_, offer := disclosure.MayLeave(tx, id, disclosure.Balai("MGL", domain.ByPublicTask), b.now)
-		_, note := disclosure.MayLeave(tx, id, disclosure.Balai("MGL", ""), b.now)
+		_, offer := disclosure.AuthorizeDisclosure(tx, id, disclosure.Balai("MGL", domain.ByPublicTask), b.now)
+		_, note := disclosure.AuthorizeDisclosure(tx, id, disclosure.Balai("MGL", ""), b.now)
 		b.want("true <nil>", disclosure.ObstacleIn(offer).IsStop(), note)
 		return nil
 	}))
@@ -119,7 +119,7 @@ func TestADeathCanBeTakenBack(t *testing.T) {
 		}
 		b.want("open open 1 []", b.get(id).State.String()+string(b.get(id).Died), b.get(other).State.String()+string(b.get(other).Died), b.placesTaken(), b.asked(child))
 		b.want("[Antar ke puskesmas Catatan kematiannya ditarik. Periksa tempat tidur, usulan, janji temu, dan rujukannya device asked]", b.asked(id))
-		b.is(nil, feature.KeepersOf(b.cases).Mend(ctx))
+		b.is(nil, feature.TableHooksOf(b.cases).Mend(ctx))
 		b.want("", b.get(id).Died)
 	}
 }
@@ -178,7 +178,7 @@ func TestWhatEarlierReleasesStoredGetsTheSameConsequences(t *testing.T) {
 	b.pass(3)
 	back := b.open(ani, "Paimin", "1960", again(mistaken))
 
-	b.is(nil, feature.KeepersOf(b.cases).Mend(ctx))
+	b.is(nil, feature.TableHooksOf(b.cases).Mend(ctx))
 	b.want("[] [Walinya meninggal dunia. Pastikan siapa yang mengurusnya sekarang] true false", b.asked(dead), b.asked(child), b.hasBed(one), b.hasBed(two))
 	b.want("[Ada laporan kematian. Pastikan, lalu catat bila ia sendiri yang meninggal]", b.get(back).Died, b.asked(back))
 }

@@ -29,9 +29,9 @@ type find struct {
 	sure   bool
 }
 
-// search goes on until it learns nothing new, so that the order of the rooms does not matter: a
+// search goes on until it learns nothing new, so that the order of the features does not matter: a
 // letter may name only a handoff, which names the case.
-func (ks Keepers) search(tx domain.Tx, cases []domain.CaseID, links ...string) (who Who, found []find, err error) {
+func (l TableHookList) search(tx domain.Tx, cases []domain.CaseID, links ...string) (who Who, found []find, err error) {
 	who, err = personOf(tx, cases)
 	who.Links = append(who.Links, links...)
 	var linked []find // not about the person, as far as is known yet
@@ -46,7 +46,7 @@ func (ks Keepers) search(tx domain.Tx, cases []domain.CaseID, links ...string) (
 			linked = append(linked, f)
 		}
 	}
-	for i, k := range ks {
+	for i, k := range l {
 		if k.Search == nil {
 			continue
 		}
@@ -69,25 +69,25 @@ func (ks Keepers) search(tx domain.Tx, cases []domain.CaseID, links ...string) (
 	return who, found, err
 }
 
-func (ks Keepers) idOf(f find) string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s\x00%s\x00%s", ks[f.keeper].Table, f.Owner, f.ID))
+func (l TableHookList) idOf(f find) string {
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s\x00%s\x00%s", l[f.keeper].Table, f.Owner, f.ID))
 	return hex.EncodeToString(sum[:16])
 }
 
 // Traces returns what the two who erase some cases must judge.
-func (ks Keepers) Traces(tx domain.Tx, cases []domain.CaseID, spared []string) (list []Trace, err error) {
-	_, found, err := ks.search(tx, cases)
+func (l TableHookList) Traces(tx domain.Tx, cases []domain.CaseID, spared []string) (list []Trace, err error) {
+	_, found, err := l.search(tx, cases)
 	for _, f := range found {
-		if id := ks.idOf(f); !f.sure || f.Waits {
-			list = append(list, Trace{id, ks[f.keeper].Label, f.Number, f.Day, f.Waits, slices.Contains(spared, id)})
+		if id := l.idOf(f); !f.sure || f.Waits {
+			list = append(list, Trace{id, l[f.keeper].Label, f.Number, f.Day, f.Waits, slices.Contains(spared, id)})
 		}
 	}
 	return list, err
 }
 
 // OwedTo returns the balai that still wait for something of c.
-func (ks Keepers) OwedTo(tx domain.Tx, c domain.Case) (all []domain.BalaiCode, _ error) {
-	for _, k := range ks {
+func (l TableHookList) OwedTo(tx domain.Tx, c domain.Case) (all []domain.BalaiCode, _ error) {
+	for _, k := range l {
 		if k.OwedTo == nil {
 			continue
 		}
@@ -103,21 +103,21 @@ func (ks Keepers) OwedTo(tx domain.Tx, c domain.Case) (all []domain.BalaiCode, _
 // Erase takes the person of some cases out of all rows beside them, but for the traces that stay. It
 // returns the owners of further keys, which the caller must destroy with those of the cases. It may
 // be called again. links are the ids of things of the person that lie in no case here.
-func (ks Keepers) Erase(
+func (l TableHookList) Erase(
 	ctx context.Context, store domain.Store, cases []domain.CaseID, stays func(trace string) bool, links ...string,
 ) (keys []string, err error) {
 	var who Who
 	var found []find
 	err = store.View(func(tx domain.Tx) (err error) {
-		who, found, err = ks.search(tx, cases, links...)
+		who, found, err = l.search(tx, cases, links...)
 		return err
 	})
 	if err != nil {
 		return nil, err
 	}
-	due := make([][]Row, len(ks))
+	due := make([][]Row, len(l))
 	for _, f := range found {
-		if f.Waits || !f.sure && stays != nil && stays(ks.idOf(f)) {
+		if f.Waits || !f.sure && stays != nil && stays(l.idOf(f)) {
 			continue
 		}
 		if f.Key != "" {
@@ -125,7 +125,7 @@ func (ks Keepers) Erase(
 		}
 		due[f.keeper] = append(due[f.keeper], f.Row)
 	}
-	for i, k := range ks {
+	for i, k := range l {
 		if k.Erase != nil {
 			// A table that fails does not keep the person in the others.
 			eraseErr := k.Erase(ctx, who, due[i])

@@ -11,7 +11,7 @@ import (
 )
 
 // A rule is checked when a thing is made. These are the facts that change under it afterwards. Each is
-// raised at the one place where it becomes true, and all rooms answer in that transaction: so a crash
+// raised at the one place where it becomes true, and all features answer in that transaction: so a crash
 // keeps the fact with all that follows, or neither.
 
 // Death says that the person of a case has died, or that this was a mistake. It is raised for each case
@@ -66,8 +66,8 @@ type ClosedAccount struct {
 // Whoever is expected on a day that is closed now must hear of it.
 type ChangedCalendar struct{ Was, Now care.Calendar }
 
-// An Answer is what a room does about a fact F. Make it with Follows or Nothing.
-type Answer[F any] struct {
+// An EventHandler is what a feature does about a fact F. Make it with Follows or Ignore.
+type EventHandler[F any] struct {
 	follow func(domain.Tx, F) error
 	why    string
 }
@@ -75,37 +75,39 @@ type Answer[F any] struct {
 // Follows answers a fact with f. It runs inside the transaction that raised the fact, and gets every
 // row: nothing that it reads may be shown to whoever asked. An error undoes the fact, so f refuses
 // nothing. It may get the same fact twice, and must then do no harm.
-func Follows[F any](f func(tx domain.Tx, fact F) error) Answer[F] { return Answer[F]{follow: f} }
-
-// Nothing answers a fact with the reason why the room has nothing to do about it.
-func Nothing[F any](why string) Answer[F] { return Answer[F]{why: why} }
-
-// Answers are those of one room, one for each fact.
-type Answers struct {
-	Death           Answer[Death]
-	Handover        Answer[Handover]
-	ClosedCase      Answer[ClosedCase]
-	Joined          Answer[Joined]
-	ClosedAccount   Answer[ClosedAccount]
-	ChangedCalendar Answer[ChangedCalendar]
-	Retracted       Answer[Retracted]
-
-	Wish Answer[Wish] `answer:"optional"` // most features take part through Hooks.Shares
-
-	Presence Answer[Presence] `answer:"optional"` // only the feature that stores stays has a part in it
+func Follows[F any](f func(tx domain.Tx, fact F) error) EventHandler[F] {
+	return EventHandler[F]{follow: f}
 }
 
-// NothingFollows answers all facts with one reason. It is only for a feature that neither holds nor sends personal data.
-func NothingFollows(why string) Answers {
-	return Answers{
-		Nothing[Death](why), Nothing[Handover](why), Nothing[ClosedCase](why),
-		Nothing[Joined](why), Nothing[ClosedAccount](why), Nothing[ChangedCalendar](why), Nothing[Retracted](why), Nothing[Wish](why),
-		Nothing[Presence](why),
+// Ignore answers a fact with the reason why the feature has nothing to do about it.
+func Ignore[F any](why string) EventHandler[F] { return EventHandler[F]{why: why} }
+
+// EventHandlers are those of one feature, one for each fact.
+type EventHandlers struct {
+	Death           EventHandler[Death]
+	Handover        EventHandler[Handover]
+	ClosedCase      EventHandler[ClosedCase]
+	Joined          EventHandler[Joined]
+	ClosedAccount   EventHandler[ClosedAccount]
+	ChangedCalendar EventHandler[ChangedCalendar]
+	Retracted       EventHandler[Retracted]
+
+	SubjectNotice EventHandler[SubjectNotice] `answer:"optional"` // most features take part through Hooks.Shares
+
+	Presence EventHandler[Presence] `answer:"optional"` // only the feature that stores stays has a part in it
+}
+
+// IgnoreAll answers all facts with one reason. It is only for a feature that neither holds nor sends personal data.
+func IgnoreAll(why string) EventHandlers {
+	return EventHandlers{
+		Ignore[Death](why), Ignore[Handover](why), Ignore[ClosedCase](why),
+		Ignore[Joined](why), Ignore[ClosedAccount](why), Ignore[ChangedCalendar](why), Ignore[Retracted](why), Ignore[SubjectNotice](why),
+		Ignore[Presence](why),
 	}
 }
 
 // Facts delivers domain events to the features of one node. A nil Facts delivers them nowhere.
-type Facts struct{ handlers []Answers }
+type Facts struct{ handlers []EventHandlers }
 
 // Reach adds features, which handle each event in this order. Call it before any use case runs. The error names
 // each event for which a feature has no handler.
@@ -122,32 +124,32 @@ func (fs *Facts) Reach(features ...Feature) (err error) {
 	return err
 }
 
-// Raise tells all features of a fact, which is one of the types in Answers.
+// Raise tells all features of a fact, which is one of the types in EventHandlers.
 func Raise[F any](fs *Facts, tx domain.Tx, fact F) error {
 	if fs == nil {
 		return nil
 	}
-	tx = domain.AsNode(tx)
+	tx = domain.UnguardedTx(tx)
 	for _, handlers := range fs.handlers {
-		answer, isFact := answerTo[F](handlers)
+		handler, isFact := handlerOf[F](handlers)
 		if !isFact {
 			return fmt.Errorf("%T is no fact", fact)
 		}
-		if answer.follow == nil {
+		if handler.follow == nil {
 			continue
 		}
-		if err := answer.follow(tx, fact); err != nil {
+		if err := handler.follow(tx, fact); err != nil {
 			return fmt.Errorf("follow %T: %w", fact, err)
 		}
 	}
 	return nil
 }
 
-func answerTo[F any](handlers Answers) (Answer[F], bool) {
+func handlerOf[F any](handlers EventHandlers) (EventHandler[F], bool) {
 	for _, field := range reflect.ValueOf(handlers).Fields() {
-		if answer, ok := field.Interface().(Answer[F]); ok {
-			return answer, true
+		if handler, ok := field.Interface().(EventHandler[F]); ok {
+			return handler, true
 		}
 	}
-	return Answer[F]{}, false
+	return EventHandler[F]{}, false
 }

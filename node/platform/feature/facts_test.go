@@ -11,16 +11,16 @@ import (
 	"serasi/node/platform/feature"
 )
 
-type answering feature.Answers
+type answering feature.EventHandlers
 
-func (a answering) Hooks() feature.Hooks { return feature.Hooks{Events: feature.Answers(a)} }
+func (a answering) Hooks() feature.Hooks { return feature.Hooks{Events: feature.EventHandlers(a)} }
 
 func TestAFeatureMustHandleEachEvent(t *testing.T) {
-	answers := feature.NothingFollows("it keeps nothing")
+	answers := feature.IgnoreAll("it keeps nothing")
 	if err := new(feature.Facts).Reach(answering(answers)); err != nil {
 		t.Fatal(err)
 	}
-	answers.Joined, answers.Death = feature.Answer[feature.Joined]{}, feature.Nothing[feature.Death]("")
+	answers.Joined, answers.Death = feature.EventHandler[feature.Joined]{}, feature.Ignore[feature.Death]("")
 	err := new(feature.Facts).Reach(answering(answers))
 	if err == nil || !strings.Contains(err.Error(), "fact Joined") || !strings.Contains(err.Error(), "fact Death") || strings.Contains(err.Error(), "Handover") {
 		t.Errorf("a feature that lacks two handlers: %v", err)
@@ -28,8 +28,8 @@ func TestAFeatureMustHandleEachEvent(t *testing.T) {
 }
 
 func TestAFeatureMustHandleARetraction(t *testing.T) {
-	answers := feature.NothingFollows("it keeps nothing")
-	answers.Retracted = feature.Answer[feature.Retracted]{}
+	answers := feature.IgnoreAll("it keeps nothing")
+	answers.Retracted = feature.EventHandler[feature.Retracted]{}
 	if err := new(feature.Facts).Reach(answering(answers)); err == nil || !strings.Contains(err.Error(), "fact Retracted") {
 		t.Errorf("a feature that lacks that handler: %v", err)
 	}
@@ -37,7 +37,7 @@ func TestAFeatureMustHandleARetraction(t *testing.T) {
 
 func TestAFailingHandlerRollsBackTheWholeEvent(t *testing.T) {
 	var refusal error
-	writes, fails := feature.NothingFollows("none"), feature.NothingFollows("none")
+	writes, fails := feature.IgnoreAll("none"), feature.IgnoreAll("none")
 	writes.ClosedAccount = feature.Follows(func(tx domain.Tx, f feature.ClosedAccount) error {
 		return tx.Put(table.RequestLoads, domain.NodeOwner, string(f.User), true)
 	})

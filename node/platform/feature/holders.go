@@ -6,42 +6,42 @@ import (
 	"serasi/node/domain"
 )
 
-// A WishKind says what a person wants of their data, or what has changed about them. It travels and is stored.
-type WishKind string
+// A SubjectNoticeKind says what a person wants of their data, or what has changed about them. It travels and is stored.
+type SubjectNoticeKind string
 
 // The kinds of wish.
 const (
-	Withdrawal  WishKind = "withdrawal" // of a consent
-	Restriction WishKind = "restriction"
-	Correction  WishKind = "correction" // of any kind of claim
-	Died        WishKind = "death"
-	Alive       WishKind = "alive" // the death was a mistake
-	Erasure     WishKind = "erasure"
-	InError     WishKind = "in error"   // an entry of the file was entered in error
-	Reinstated  WishKind = "reinstated" // that was undone
+	Withdrawal  SubjectNoticeKind = "withdrawal" // of a consent
+	Restriction SubjectNoticeKind = "restriction"
+	Correction  SubjectNoticeKind = "correction" // of any kind of claim
+	Died        SubjectNoticeKind = "death"
+	Alive       SubjectNoticeKind = "alive" // the death was a mistake
+	Erasure     SubjectNoticeKind = "erasure"
+	InError     SubjectNoticeKind = "in error"   // an entry of the file was entered in error
+	Reinstated  SubjectNoticeKind = "reinstated" // that was undone
 	// Hide takes the place of a withdrawal or a restriction for a holder that does not know the person's secret.
-	Hide WishKind = "hide"
+	Hide SubjectNoticeKind = "hide"
 )
 
 // CorrectionRequest is raised when a request for a correction is recorded or answered. It concerns only the
-// balai that holds the case, so it is not among the WishKinds.
-const CorrectionRequest WishKind = "correction request"
+// balai that holds the case, so it is not among the SubjectNoticeKinds.
+const CorrectionRequest SubjectNoticeKind = "correction request"
 
-// WishKinds lists them all.
-var WishKinds = []WishKind{Withdrawal, Restriction, Correction, Died, Alive, Erasure, Hide, InError, Reinstated}
+// SubjectNoticeKinds lists them all.
+var SubjectNoticeKinds = []SubjectNoticeKind{Withdrawal, Restriction, Correction, Died, Alive, Erasure, Hide, InError, Reinstated}
 
-// Wish is the fact that somebody here has recorded a withdrawal, a restriction or a correction, or that
+// SubjectNotice is the fact that somebody here has recorded a withdrawal, a restriction or a correction, or that
 // two people have decided an erasure and the case is about to go. A death has a fact of its own.
 //
-// Whoever holds something of the person must hear of it. Only the room that tells them has to answer it:
+// Whoever holds something of the person must hear of it. Only the feature that tells them has to answer it:
 // what leaves from now on asks package disclosure.
-type Wish struct {
-	Kind    WishKind
-	Cases   []domain.Case  // in which it was recorded
-	Consent domain.Consent // that was withdrawn
-	Claims  []domain.Claim // that correct what was known
-	Before  domain.Person  // as known before that correction
-	Local   bool           // an erasure at the end of this balai's own term, which binds nobody else
+type SubjectNotice struct {
+	Kind    SubjectNoticeKind
+	Cases   []domain.Case           // in which it was recorded
+	Consent domain.Consent          // that was withdrawn
+	Claims  []domain.IdentityDetail // that correct what was known
+	Before  domain.Person           // as known before that correction
+	Local   bool                    // an erasure at the end of this balai's own term, which binds nobody else
 }
 
 // TheFile is the way of a balai that has or had the case itself.
@@ -66,19 +66,19 @@ type Holding struct {
 	Until   time.Time `json:"-"`               // of a file: what was written later has not reached it. Zero: all has
 	Idle    bool      `json:"idle,omitempty"`  // it came to nothing, so news of the person are not its business
 	Unaware bool      `json:"-"`               // the case has a secret that this holder was not given
-	Recalls bool      `json:"-"`               // its own room takes it back when the case is restricted or erased, and says no word why
+	Recalls bool      `json:"-"`               // its own feature takes it back when the case is restricted or erased, and says no word why
 
 	Custodian bool `json:"-"` // it is responsible for the case now
 
-	Kinds []domain.ClaimKind `json:"kinds,omitempty"` // that it was given: see Gave
-	Basis domain.Basis       `json:"basis,omitempty"` // on which a partner got it; empty: consent
+	Kinds []domain.DetailKind `json:"kinds,omitempty"` // that it was given: see Gave
+	Basis domain.Basis        `json:"basis,omitempty"` // on which a partner got it; empty: consent
 
 	Entrusted bool `json:"-"` // a partner got it when the case was as confidential as it is now, so it may hear corrections
 
 	// The successor of a merged balai has no rows from which a Share could tell these.
-	Hears      []WishKind       `json:"hears,omitempty"`
-	GivenBy    domain.BalaiCode `json:"givenBy,omitempty"`    // the merged balai
-	FormerCode domain.BalaiCode `json:"formerCode,omitempty"` // of the holder there, as consents name it
+	Hears      []SubjectNoticeKind `json:"hears,omitempty"`
+	GivenBy    domain.BalaiCode    `json:"givenBy,omitempty"`    // the merged balai
+	FormerCode domain.BalaiCode    `json:"formerCode,omitempty"` // of the holder there, as consents name it
 }
 
 // Held is what this balai keeps of a thing that another gave it.
@@ -89,19 +89,19 @@ type Held struct {
 	Number string      // by which staff know it
 	Path   string      // of its page
 	Secret bool
-	Busy   bool // work on it goes on, and its own room tells the head of a stop
+	Busy   bool // work on it goes on, and its own feature tells the head of a stop
 
-	Links  []string  // by which the keepers find it for an erasure
+	Links  []string  // by which the table hooks find it for an erasure
 	Keys   []string  // or the owners of keys that seal nothing else
 	Onward []Holding // to whom it was passed on
 }
 
-// A Share is one way in which a room gives something of a person to others. It answers from the rows that
-// the room keeps anyway, so it knows of all that earlier releases sent.
+// A Share is one way in which a feature gives something of a person to others. It answers from the rows that
+// the feature keeps anyway, so it knows of all that earlier releases sent.
 type Share struct {
-	Way   string     // stored, and known to the other end
-	Posts []string   // of the courier, whose messages tell only of what Given lists
-	Hears []WishKind // that can concern what was given in this way
+	Way   string              // stored, and known to the other end
+	Posts []string            // of the courier, whose messages tell only of what Given lists
+	Hears []SubjectNoticeKind // that can concern what was given in this way
 
 	// Given lists who has got something of a case.
 	Given func(tx domain.Tx, c domain.Case) ([]Holding, error)

@@ -1,6 +1,6 @@
 // Package feature defines the contract between the node and a feature package: the dependencies that a feature gets
-// in Base, and the Hooks that it returns. The declaration of a table says what has to be done for its rows, and a
-// Keeper how its feature does it. Erasure, retention and the sweep of files follow from the two, so no feature is
+// in Base, and the Hooks that it returns. The declaration of a table says what has to be done for its rows, and
+// TableHooks how its feature does it. Erasure, retention and the sweep of files follow from the two, so no feature is
 // named in them. Each feature also handles the domain events in facts.go.
 package feature
 
@@ -19,10 +19,10 @@ type Feature interface {
 // Hooks are all that the node calls in a feature by itself. Only Events is required.
 type Hooks struct {
 	// Events handle the domain events. The node does not start if a handler is missing.
-	Events Answers
+	Events EventHandlers
 
 	// Tables erase and expire the feature's rows. The node does not start if they differ from what the tables declare.
-	Tables []Keeper
+	Tables []TableHooks
 
 	// Shares list the balai and partners that got personal data from the feature, so that data subject requests reach them.
 	Shares []Share

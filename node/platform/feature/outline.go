@@ -7,7 +7,7 @@ import (
 )
 
 // Gave reports whether the holder got a kind of claim, in full or in outline. A file has all kinds.
-func (h Holding) Gave(kind domain.ClaimKind) bool {
+func (h Holding) Gave(kind domain.DetailKind) bool {
 	return h.Way == TheFile || slices.Contains(h.Kinds, kind)
 }
 
@@ -20,18 +20,18 @@ type Outline struct {
 }
 
 // Kinds returns the kinds of claim from which o was made.
-func (o Outline) Kinds() (kinds []domain.ClaimKind) {
+func (o Outline) Kinds() (kinds []domain.DetailKind) {
 	if o.Initials != "" {
-		kinds = append(kinds, domain.ClaimName, domain.ClaimAlias)
+		kinds = append(kinds, domain.DetailName, domain.DetailAlias)
 	}
 	if o.AgeBand != "" {
-		kinds = append(kinds, domain.ClaimBorn)
+		kinds = append(kinds, domain.DetailBorn)
 	}
 	if o.Sex != "" {
-		kinds = append(kinds, domain.ClaimSex)
+		kinds = append(kinds, domain.DetailSex)
 	}
 	if o.Region != "" {
-		kinds = append(kinds, domain.ClaimRegion)
+		kinds = append(kinds, domain.DetailRegion)
 	}
 	return kinds
 }

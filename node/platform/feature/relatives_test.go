@@ -26,7 +26,7 @@ func (b *balai) relatives(by domain.Actor, id domain.CaseID) string {
 	return strings.Join(lines, "; ")
 }
 
-func TestWhoeverDependedOnTheDeadHasAnErrand(t *testing.T) {
+func TestWhoeverDependedOnTheDeadHasATask(t *testing.T) {
 	b := newBalai(t)
 	surti := b.open(ani, "Mbah Surti", "1950")
 	nanda, home, sister := b.open(budi, "Nanda", "2017"), b.open(budi, "Dodi", "2015"), b.open(budi, "Tini", "1955")
@@ -49,8 +49,8 @@ func TestARelationOutlivesAHandover(t *testing.T) {
 		b.want("S. I.: parent handed over 2026-03-02 MGL", b.relatives(by, baby))
 	}
 	b.want("Bayi Sri: child here", b.relatives(supervisor, mother))
-	const errand = "[Orang tuanya pindah ke balai lain. Pastikan siapa yang mengurusnya, dan bagaimana mereka tetap berhubungan]"
-	b.want(errand+" "+errand+" 0", b.asked(baby), b.asked(hidden), b.store.Count(table.PlacedOrders))
+	const task = "[Orang tuanya pindah ke balai lain. Pastikan siapa yang mengurusnya, dan bagaimana mereka tetap berhubungan]"
+	b.want(task+" "+task+" 0", b.asked(baby), b.asked(hidden), b.store.Count(table.PlacedOrders))
 	notes := rows[domain.Note](b, table.Notes, mother)
 	if len(notes) != 1 || !notes[0].Addendum || !strings.Contains(notes[0].Text, ", 1 orang yang bergantung") {
 		t.Errorf("the other balai is told %+v", notes)
@@ -176,7 +176,7 @@ func TestTheTasksOfAClosedCaseOutliveTheAccountOfItsWorker(t *testing.T) {
 	d := newDays(t)
 	id := d.open(budi, "Dodi", "2015")
 	d.is(nil, errors.Join(d.close(id, "reunifikasi", ""), d.addTask(id, "Antar rapor")))
-	d.want("0", len(d.errands(supervisor)))
+	d.want("0", len(d.tasks(supervisor)))
 	d.closeAccount(budi)
-	d.want("left over Antar rapor", d.errands(supervisor)[0].Kind, d.errands(supervisor)[0].Words)
+	d.want("left over Antar rapor", d.tasks(supervisor)[0].Kind, d.tasks(supervisor)[0].Words)
 }

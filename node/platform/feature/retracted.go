@@ -13,8 +13,8 @@ type Retracted struct {
 	revocation.Retraction
 	Origin  EntryOrigin
 	Case    domain.Case
-	Claims  []domain.Claim // that were taken out
-	Phrases []string       // of the entry, by which a text that quotes it is found
+	Claims  []domain.IdentityDetail // that were taken out
+	Phrases []string                // of the entry, by which a text that quotes it is found
 
 	Consents []domain.ConsentID // that hold again, because their withdrawal was entered in error
 

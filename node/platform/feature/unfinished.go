@@ -16,10 +16,10 @@ type Backlog struct {
 }
 
 // Backlog asks each table that is declared to block. It has no counts, which would tell of confidential cases.
-func (ks Keepers) Backlog(store domain.Store) (Backlog, error) {
+func (l TableHookList) Backlog(store domain.Store) (Backlog, error) {
 	found, cases := map[table.Work]bool{}, map[domain.CaseID]table.Work{}
 	err := store.View(func(tx domain.Tx) error {
-		for _, k := range ks {
+		for _, k := range l {
 			if k.Unfinished == nil {
 				continue
 			}
@@ -41,7 +41,7 @@ func (ks Keepers) Backlog(store domain.Store) (Backlog, error) {
 	return Backlog{Work: work, Cases: cases}, err
 }
 
-// UnfinishedWhere makes a Keeper's Unfinished from a function that says whether a row is open, and which cases wait for it.
+// UnfinishedWhere makes TableHooks.Unfinished from a function that says whether a row is open, and which cases wait for it.
 func UnfinishedWhere[T any](t table.Name, isOpen func(T) (bool, []domain.CaseID)) func(domain.Tx, func(...domain.CaseID)) error {
 	return func(tx domain.Tx, see func(...domain.CaseID)) error {
 		return stored.All(tx, t, func(_, _ string, row T) error {

@@ -34,15 +34,15 @@ const (
 )
 
 // WhoIs is what some claims say.
-func WhoIs(claims ...domain.Claim) (w Who) {
+func WhoIs(claims ...domain.IdentityDetail) (w Who) {
 	for _, c := range claims {
 		switch {
 		case c.Value == "" || c.Value == domain.NotYet:
-		case c.Kind == domain.ClaimNIK:
+		case c.Kind == domain.DetailNIK:
 			w.NIKs = append(w.NIKs, c.Value)
-		case c.Kind == domain.ClaimName || c.Kind == domain.ClaimAlias:
+		case c.Kind == domain.DetailName || c.Kind == domain.DetailAlias:
 			w.Names = append(w.Names, c.Value)
-		case c.Kind == domain.ClaimBorn:
+		case c.Kind == domain.DetailBorn:
 			w.Born = append(w.Born, c.Value)
 		}
 	}
@@ -51,7 +51,7 @@ func WhoIs(claims ...domain.Claim) (w Who) {
 
 // personOf is who the cases are about, which are all of one person. Some may be gone already.
 func personOf(tx domain.Tx, cases []domain.CaseID) (w Who, err error) {
-	var claims []domain.Claim
+	var claims []domain.IdentityDetail
 	var links, numbers []string
 	for _, id := range cases {
 		rows, err1 := stored.Rows[domain.Case](tx, table.Cases, id)

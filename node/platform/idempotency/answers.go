@@ -15,14 +15,14 @@ func (b *Book) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Book) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("a repeated call gets the answer of the first, for one day"),
-		Handover:        feature.Nothing[feature.Handover]("a repeated call gets the answer of the first, for one day"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("a repeated call gets the answer of the first, for one day"),
-		Joined:          feature.Nothing[feature.Joined]("an answer is about the case that was named"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a closed account cannot repeat a call"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("an answer is kept for a day on the clock"),
+func (*Book) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("a repeated call gets the answer of the first, for one day"),
+		Handover:        feature.Ignore[feature.Handover]("a repeated call gets the answer of the first, for one day"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("a repeated call gets the answer of the first, for one day"),
+		Joined:          feature.Ignore[feature.Joined]("an answer is about the case that was named"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("a closed account cannot repeat a call"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("an answer is kept for a day on the clock"),
 		Retracted:       feature.Follows(dropAnswersAbout),
 	}
 }

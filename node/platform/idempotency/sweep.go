@@ -72,8 +72,8 @@ func (b *Book) expiredRows() ([]string, error) {
 
 // tableHooks look after the kept answers. Nobody can tell whom one is about, so an erasure takes the
 // words out of all. Each write still counts as done.
-func (b *Book) tableHooks() []feature.Keeper {
-	return []feature.Keeper{{
+func (b *Book) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{{
 		Table:  table.Replays,
 		Sweep:  func(ctx context.Context) error { _, err := b.Sweep(ctx); return err },
 		Search: func(domain.Tx, func(feature.Row)) error { return nil },

@@ -7,8 +7,8 @@ import (
 	"time"
 )
 
-// Ring wakes whoever listens to bell, now or at their next pause. It never waits.
-func Ring(bell chan<- struct{}) {
+// Wake wakes whoever listens to bell, now or at their next pause. It never waits.
+func Wake(bell chan<- struct{}) {
 	select {
 	case bell <- struct{}{}:
 	default:

@@ -19,7 +19,7 @@ func TestTurnsComeByTheClockAndByTheBell(t *testing.T) {
 			ctx, cancel := context.WithTimeout(t.Context(), 25*time.Second)
 			defer cancel()
 			bell, began := make(chan struct{}, 1), time.Now()
-			time.AfterFunc(3*time.Second, func() { loop.Ring(bell) })
+			time.AfterFunc(3*time.Second, func() { loop.Wake(bell) })
 			var got []float64
 			for range tt.turns(ctx, 10*time.Second, bell) {
 				got = append(got, time.Since(began).Seconds())
@@ -37,14 +37,14 @@ func TestTurnsComeByTheClockAndByTheBell(t *testing.T) {
 func TestARingIsKeptForTheNextPause(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		bell, began := make(chan struct{}, 1), time.Now()
-		loop.Ring(bell)
-		loop.Ring(bell)
+		loop.Wake(bell)
+		loop.Wake(bell)
 		if !loop.Pause(t.Context(), time.Hour, bell) || !loop.Pause(t.Context(), time.Minute, bell) || time.Since(began) != time.Minute {
 			t.Errorf("two pauses after two rings took %v, want that only the first ends early", time.Since(began))
 		}
 		ended, cancel := context.WithCancel(t.Context())
 		cancel()
-		if loop.Ring(bell); loop.Pause(ended, time.Hour, bell) {
+		if loop.Wake(bell); loop.Pause(ended, time.Hour, bell) {
 			t.Error("a ring hid the end")
 		}
 	})

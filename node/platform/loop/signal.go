@@ -23,7 +23,7 @@ func (s *Signal) Ring() {
 	s.mu.RLock()
 	defer s.mu.RUnlock()
 	for _, bell := range s.bells {
-		Ring(bell)
+		Wake(bell)
 	}
 }
 

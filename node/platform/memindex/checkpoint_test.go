@@ -178,7 +178,7 @@ func TestEachReadOfAPersonGetsItsOwnCopy(t *testing.T) {
 	f := newFixture(t)
 	f.must(f.db.Update(t.Context(), func(tx domain.Tx) error {
 		for _, owner := range []string{"7", "8"} {
-			p := domain.Person{ID: "p", Claims: []domain.Claim{{Value: owner}}, Cases: []domain.CaseID{"c"}}
+			p := domain.Person{ID: "p", Claims: []domain.IdentityDetail{{Value: owner}}, Cases: []domain.CaseID{"c"}}
 			if err := tx.Put(table.Persons, owner, "p", p); err != nil {
 				return err
 			}

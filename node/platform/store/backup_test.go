@@ -329,9 +329,9 @@ func FuzzRestore(f *testing.F) {
 	})
 }
 
-// Whatever passes the door must work every day, along with the key by which each backup is
+// Whatever recipient is accepted must work every day, along with the key by which each backup is
 // tested.
-func TestRecipientsAreTriedAtTheDoor(t *testing.T) {
+func TestRecipientsAreTriedFirst(t *testing.T) {
 	db, _ := fresh(t)
 	put(t, db, table.Notes, "c1", "n1", "x")
 	classic, err := age.GenerateX25519Identity()

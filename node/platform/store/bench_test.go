@@ -118,15 +118,18 @@ func (c *chain) intake(db *store.DB) error {
 		Need: need(p), Lead: domain.UserID(randomID()), Unit: "Pelayanan", Opened: now, Version: 1, Changed: now,
 	}
 	person := domain.Person{ID: p, Version: 1, Created: now}
-	for kind, value := range map[domain.ClaimKind]string{domain.ClaimName: "Contoh Warga", domain.ClaimBorn: "1987", domain.ClaimRegion: "33.72", domain.ClaimSex: "L"} {
-		person.Claims = append(person.Claims, domain.Claim{Kind: kind, Value: value, Standing: domain.Stated, Source: "keluarga", At: now, Balai: "SRK"})
+	for kind, value := range map[domain.DetailKind]string{
+		domain.DetailName: "Contoh Warga", domain.DetailBorn: "1987", domain.DetailRegion: "33.72", domain.DetailSex: "L",
+	} {
+		person.Claims = append(person.Claims,
+			domain.IdentityDetail{Kind: kind, Value: value, Standing: domain.Stated, Source: "keluarga", At: now, Balai: "SRK"})
 	}
 	return db.Update(context.Background(), func(tx domain.Tx) error {
 		last, err := tx.Last(table.Audit, domain.NodeOwner)
 		if err != nil || last != "" && last != fmt.Sprintf("%016x", c.seq) {
 			return fmt.Errorf("chain is at %q: %w", last, err)
 		}
-		line := domain.Line{Seq: c.seq + 1, At: now, Act: string(domain.Register), Case: k, Person: p, Outcome: "done", Prev: c.prev}
+		line := domain.AuditEntry{Seq: c.seq + 1, At: now, Act: string(domain.Register), Case: k, Person: p, Outcome: "done", Prev: c.prev}
 		text, err := json.Marshal(line)
 		if err != nil {
 			return err

@@ -58,7 +58,7 @@ func (db *DB) compactIfDue() {
 	}
 }
 
-func (db *DB) wakeJanitor() { loop.Ring(db.tidy) }
+func (db *DB) wakeJanitor() { loop.Wake(db.tidy) }
 
 // runJanitor is the janitor: it compacts when asked, and ends with Close.
 func (db *DB) runJanitor() {

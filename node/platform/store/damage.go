@@ -87,7 +87,7 @@ func (db *DB) Damage() *Damage { return db.damage.Load() }
 
 // suspect has the janitor look at the whole file, and returns what the reader is told.
 func (db *DB) suspect() error {
-	loop.Ring(db.doubt)
+	loop.Wake(db.doubt)
 	return ErrDamaged
 }
 
@@ -154,8 +154,8 @@ func (db *DB) replaceDamage(d *Damage, items []*item) error {
 // AsideFolder, in the data folder, keeps damaged files for a specialist, until the next erasure or for 35 days.
 const AsideFolder = "damaged"
 
-// PrepareAside makes the AsideFolder of dir, and removes what it has under name. It returns the path for that name.
-func PrepareAside(dir, name string, now time.Time) (string, error) {
+// prepareAside makes the AsideFolder of dir, and removes what it has under name. It returns the path for that name.
+func prepareAside(dir, name string, now time.Time) (string, error) {
 	aside := filepath.Join(dir, AsideFolder)
 	if err := os.MkdirAll(aside, 0o700); err != nil {
 		return "", err

@@ -6,6 +6,6 @@
 // commit. [DB.PutBlob] and [DB.Packet] keep large content, [DB.Shred] erases an
 // owner for good, [DB.Backup] and [Restore] save and bring back a node.
 //
-// The room knows tables, owners and ids, never what a row means, who asks, or
+// The feature knows tables, owners and ids, never what a row means, who asks, or
 // what a ledger is. Keys come from a [Vault] that it is given.
 package store

@@ -39,7 +39,7 @@ func (d Documents) Suspect(name string) {
 	d.db.blobs.suspects[name] = true
 	d.db.blobs.mu.Unlock()
 	if !known {
-		loop.Ring(d.db.blobs.alarm)
+		loop.Wake(d.db.blobs.alarm)
 	}
 }
 
@@ -170,7 +170,7 @@ func (d Documents) GiveUp(name string) error {
 	err := d.Verify(name)
 	if errors.Is(err, ErrDamaged) {
 		var aside string
-		if aside, err = PrepareAside(d.db.cfg.Dir, name, d.db.cfg.Now()); err == nil {
+		if aside, err = prepareAside(d.db.cfg.Dir, name, d.db.cfg.Now()); err == nil {
 			err = durable.Rename(d.path(name), aside)
 		}
 	}

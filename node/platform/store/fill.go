@@ -238,7 +238,7 @@ func Replace(dir, from string, now time.Time) (err error) {
 	}
 	defer func() { err = errors.Join(err, lock.Close()) }()
 	for _, name := range []string{fileName, journalNames[0], journalNames[1]} {
-		aside, err := PrepareAside(dir, name, now)
+		aside, err := prepareAside(dir, name, now)
 		if err != nil {
 			return err
 		}

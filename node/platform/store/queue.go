@@ -56,7 +56,7 @@ func (q *queue) add(j *job) error {
 	return err
 }
 
-func (q *queue) ring() { loop.Ring(q.bell) }
+func (q *queue) ring() { loop.Wake(q.bell) }
 
 // close refuses all jobs to come. Those queued stay.
 func (q *queue) close(why error) {

@@ -95,7 +95,7 @@ func (s salvager) rebuild(file pages.File) (fresh *bbolt.DB, damage *Damage, err
 		return fresh, damage, nil
 	}
 	db.cfg.Log.Error("node.db is damaged, and rows are lost: run serasi doctor", "places", damage.Places(), "cases", damage.Cases)
-	aside, err := PrepareAside(db.cfg.Dir, fileName, db.cfg.Now())
+	aside, err := prepareAside(db.cfg.Dir, fileName, db.cfg.Now())
 	if err == nil {
 		err = os.Link(db.path(fileName), aside)
 	}

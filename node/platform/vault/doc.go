@@ -8,6 +8,6 @@
 // that was not wrapped anew. That is a turn: [Vault.Prepare], [Vault.Rewrap],
 // [Vault.Commit].
 //
-// Most callers want [Open], and then only what node/platform/store asks for. The room
+// Most callers want [Open], and then only what node/platform/store asks for. The feature
 // knows nothing of cases, tables or the database, and imports nothing of ours.
 package vault

@@ -75,7 +75,7 @@ func found(t testing.TB) *world {
 	charter := ledger.Charter{K: 1, Seats: 3, Officers: [][]byte{officer.PublicKey()}}
 	for _, code := range []ledger.NodeID{"GWA", "MGL", "SRK"} {
 		w.keys[code] = keyOf(string(code))
-		charter.Founders = append(charter.Founders, ledger.Founding{
+		charter.Founders = append(charter.Founders, ledger.MemberIdentity{
 			Code: code, Sign: w.keys[code].PublicKey(), TLS: []byte(code), Seal: bytes.Repeat([]byte{code[0]}, 1216), Raft: ledger.RaftID{code[0]}, Addr: "balai.example:7000",
 		})
 	}
@@ -84,7 +84,7 @@ func found(t testing.TB) *world {
 		genesis.Sigs = append(genesis.Sigs, [64]byte(w.keys[f.Code].SignBytes(ledger.CharterBytes(genesis.Core))))
 	}
 	w.id = charter.Federation()
-	w.say("GWA", ledger.Genesis, ledger.Federation(), genesis)
+	w.say("GWA", ledger.Genesis, ledger.FederationSubject(), genesis)
 	w.put(table.Cases, domain.Case{ID: caseID, Person: "p", Handle: handle.String(), Number: "SRK-2026-00007", State: domain.Open, Opened: w.now})
 	return w
 }
@@ -138,7 +138,8 @@ func (w *world) handOver(from, to ledger.NodeID) {
 
 func (w *world) rotate(who ledger.NodeID) {
 	next := keyOf(fmt.Sprint(who, w.made))
-	w.say(who, ledger.Rotate, ledger.MemberOf(who), &ledger.RotateBody{Use: ledger.ForSigning, Key: next.PublicKey(), Proof: ledger.ProveKey(ed25519.PrivateKey(next), w.id, who)})
+	w.say(who, ledger.Rotate, ledger.MemberSubject(who),
+		&ledger.RotateBody{Use: ledger.ForSigning, Key: next.PublicKey(), Proof: ledger.ProveKey(ed25519.PrivateKey(next), w.id, who)})
 	w.keys[who] = next
 }
 
@@ -148,11 +149,11 @@ func travelled(t testing.TB) *world {
 	w := found(t)
 	w.offer("SRK", "GWA")
 	w.now = w.now.Add(2 * time.Hour)
-	w.say("SRK", ledger.Tick, ledger.Federation(), &ledger.TickBody{})
+	w.say("SRK", ledger.Tick, ledger.FederationSubject(), &ledger.TickBody{})
 	w.handOver("SRK", "MGL")
 	w.rotate("MGL")
 	w.rotate("SRK")
-	w.decide("SRK", ledger.Recover, ledger.Federation(), &ledger.RecoverBody{Survivor: "SRK"})
+	w.decide("SRK", ledger.Recover, ledger.FederationSubject(), &ledger.RecoverBody{Survivor: "SRK"})
 	w.handOver("MGL", "GWA")
 	w.now = w.now.Add(ledger.Lease)
 	w.decide("SRK", ledger.Reassign, ledger.CaseOf(handle), &ledger.ReassignBody{To: "MGL"})
@@ -334,7 +335,7 @@ func TestARevokedKeyFindsNoWitness(t *testing.T) {
 	w := found(t)
 	file, _ := w.file()
 	before, _, _ := decode(file)
-	w.decide("MGL", ledger.Revoke, ledger.MemberOf("SRK"), &ledger.VerdictBody{})
+	w.decide("MGL", ledger.Revoke, ledger.MemberSubject("SRK"), &ledger.VerdictBody{})
 	x, _, _ := w.at("SRK").vouch(t.Context(), handle)
 	whole := before
 	whole.Events, whole.Witnesses = eventsOf(x), nil

@@ -10,5 +10,5 @@
 // times are the ledger's, no signed command can show: for this the issuer and other balai each sign
 // that their own ledger gave exactly these events, and until when.
 //
-// The room stores nothing.
+// The feature stores nothing.
 package custody

@@ -55,10 +55,10 @@ func ReplayKeys(history json.RawMessage) (ProvenKeys, error) {
 	} else if err != nil {
 		return ProvenKeys{}, errNoHistory
 	}
-	realm, _ := v.Realm()
+	state, _ := v.Realm()
 	keys := ProvenKeys{
-		Federation:  realm.ID.String(),
-		Fingerprint: membership.Fingerprint(realm.ID),
+		Federation:  state.ID.String(),
+		Fingerprint: membership.Fingerprint(state.ID),
 		Of:          map[domain.BalaiCode][]ed25519.PublicKey{},
 		periods:     map[domain.BalaiCode]ledger.Keys{},
 	}

@@ -69,15 +69,15 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers say that nothing follows from any fact.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("the sheet reads the death from the case"),
-		Handover:        feature.Nothing[feature.Handover]("the sheet reads the handover from the ledger"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("the sheet reads the closure from the case"),
-		Joined:          feature.Nothing[feature.Joined]("custody is of one case"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("it stores no account"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("it has no deadline"),
-		Retracted:       feature.Nothing[feature.Retracted]("sheet and file are made anew from the case"),
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("the sheet reads the death from the case"),
+		Handover:        feature.Ignore[feature.Handover]("the sheet reads the handover from the ledger"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("the sheet reads the closure from the case"),
+		Joined:          feature.Ignore[feature.Joined]("custody is of one case"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("it stores no account"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("it has no deadline"),
+		Retracted:       feature.Ignore[feature.Retracted]("sheet and file are made anew from the case"),
 	}
 }
 
@@ -145,7 +145,7 @@ func inLedger(s membership.CustodySheet) bool {
 // released opens a case for whoever reads it, or follows it up after a handover. Both sheet and file are
 // made to be carried out.
 func (s *Service) released(ctx context.Context, by domain.Actor, id domain.CaseID, what string) (c domain.Case, err error) {
-	err = s.cfg.ReadVia(ctx, by, domain.ReadCase, what, func(r *domain.Reader) error {
+	err = s.cfg.ReadVia(ctx, by, domain.ReadCase, what, func(r *domain.GuardedTx) error {
 		_, err := r.Case(domain.ReadCase, id)
 		if errors.Is(err, domain.Forbidden) {
 			if left, _, failed := r.Seen(id); failed != nil || left.ID != "" {
@@ -155,8 +155,8 @@ func (s *Service) released(ctx context.Context, by domain.Actor, id domain.CaseI
 		if err != nil {
 			return err
 		}
-		release, err := disclosure.MayLeave(r, id, disclosure.CarriedOut(), s.cfg.Now())
-		c = release.Case()
+		permit, err := disclosure.AuthorizeDisclosure(r, id, disclosure.CarriedOut(), s.cfg.Now())
+		c = permit.Case()
 		return err
 	})
 	return c, err

@@ -72,9 +72,9 @@ func (b body) verify(key ed25519.PublicKey) (s membership.CustodySheet, err erro
 	if issuer, _ := v.Member(ledger.NodeID(b.Issuer.Balai)); !b.Issuer.holds(v, sum) || !key.Equal(issuer.CurrentKey()) {
 		return s, domain.Invalid.Because("this file is not sealed with the key that its balai had then")
 	}
-	realm, _ := v.Realm()
+	state, _ := v.Realm()
 	s = membership.CustodySheet{
-		Federation: membership.Fingerprint(realm.ID),
+		Federation: membership.Fingerprint(state.ID),
 		Number:     b.Number,
 		Handle:     b.Case.String(),
 		Issuer:     b.Issuer.Balai,

@@ -17,7 +17,7 @@ import (
 // called before, in the order of their names. It includes merged units whose successor is
 // unknown, because old papers name them.
 func (d *Directory) All(_ context.Context, by domain.Actor) ([]Candidate, error) {
-	err := d.cfg.Plain(func(tx domain.Tx) error { return d.cfg.Gate.Check(tx, by, domain.ReadStatus, nil) })
+	err := d.cfg.ViewImpersonal(func(tx domain.Tx) error { return d.cfg.Authorizer.Check(tx, by, domain.ReadStatus, nil) })
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (d *Directory) Suggest(ctx context.Context, by domain.Actor, id domain.Case
 	var b caseload.Bundle
 	var before []referral.Handoff
 	var person disclosure.Standing
-	err = d.cfg.ReadCase(ctx, by, domain.PrepareOffer, "where it could go", id, func(tx *domain.Reader, c domain.Case) error {
+	err = d.cfg.ReadCase(ctx, by, domain.PrepareOffer, "where it could go", id, func(tx *domain.GuardedTx, c domain.Case) error {
 		if b, err = d.fileToAskWith(tx, c); err != nil {
 			return err
 		}

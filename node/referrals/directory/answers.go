@@ -8,14 +8,14 @@ func (d *Directory) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Directory) eventHandlers() feature.Answers {
-	return feature.Answers{
-		Death:           feature.Nothing[feature.Death]("free places are counted from the beds, and waits drops the answers to a question for a place"),
-		Handover:        feature.Nothing[feature.Handover]("free places are counted from the beds"),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("free places are counted from the beds"),
-		Joined:          feature.Nothing[feature.Joined]("free places are counted from the beds"),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("a profile names no account"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("a profile names no working days"),
-		Retracted:       feature.Nothing[feature.Retracted]("a question for a place names nobody"),
+func (*Directory) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
+		Death:           feature.Ignore[feature.Death]("free places are counted from the beds, and waits drops the answers to a question for a place"),
+		Handover:        feature.Ignore[feature.Handover]("free places are counted from the beds"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("free places are counted from the beds"),
+		Joined:          feature.Ignore[feature.Joined]("free places are counted from the beds"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("a profile names no account"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("a profile names no working days"),
+		Retracted:       feature.Ignore[feature.Retracted]("a question for a place names nobody"),
 	}
 }

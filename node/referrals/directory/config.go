@@ -34,7 +34,7 @@ type Gossip interface {
 // Files give the file of a case.
 type Files interface {
 	// Export returns the file of a case as it would travel now.
-	Export(tx domain.Tx, r disclosure.Release) (caseload.Bundle, error)
+	Export(tx domain.Tx, r disclosure.DisclosurePermit) (caseload.Bundle, error)
 	// HandoffsOf returns the handoffs of a case, in no order.
 	HandoffsOf(tx domain.Tx, id domain.CaseID) ([]referral.Handoff, error)
 }

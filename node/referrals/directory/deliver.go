@@ -34,7 +34,7 @@ type message struct {
 // An outgoing is a message on its way.
 type outgoing struct {
 	to      domain.BalaiCode
-	release disclosure.Release
+	release disclosure.DisclosurePermit
 	message
 }
 
@@ -71,14 +71,14 @@ func answerTo(q HeardInquiry) outgoing {
 func (d *Directory) owed(tx domain.Tx, id string, row openInquiry) ([]outgoing, error) {
 	all := d.endings(id, row)
 	for _, to := range row.Waits {
-		release, err := disclosure.MayLeave(tx, row.Case, disclosure.Balai(to, ""), d.now())
+		permit, err := disclosure.AuthorizeDisclosure(tx, row.Case, disclosure.Balai(to, ""), d.now())
 		if disclosure.ObstacleIn(err) != 0 || errors.Is(err, domain.NotFound) {
 			continue
 		}
 		if err != nil {
 			return nil, err
 		}
-		all = append(all, outgoing{to: to, release: release, message: message{ID: id, Question: &row.Question}})
+		all = append(all, outgoing{to: to, release: permit, message: message{ID: id, Question: &row.Question}})
 	}
 	return all, nil
 }

@@ -33,7 +33,7 @@ func TestDemoPeople(t *testing.T) {
 	}
 	var offices map[string]struct {
 		Profile  directory.Profile
-		Houses   []care.House
+		Houses   []care.Dormitory
 		Partners []partner.Partner
 	}
 	read("people/offices.json", &offices)
@@ -56,7 +56,7 @@ func TestDemoPeople(t *testing.T) {
 	var people []struct {
 		Key, Balai, Mother, Group string
 		Unborn                    bool
-		Claims                    []domain.Claim
+		Claims                    []domain.IdentityDetail
 		Case                      domain.Intake
 		Notes                     []domain.Note
 		Consents                  []domain.Consent
@@ -73,7 +73,7 @@ func TestDemoPeople(t *testing.T) {
 		keys[p.Key] = true
 	}
 	for _, p := range people {
-		fault := func(what string, faults []domain.Fault) {
+		fault := func(what string, faults []domain.FieldError) {
 			if len(faults) > 0 {
 				t.Errorf("%s: %s: %v", p.Key, what, faults)
 			}
@@ -94,8 +94,8 @@ func TestDemoPeople(t *testing.T) {
 			fault("document", domain.Document{Kind: d.Kind, Title: d.Title, Media: "text/plain", Size: int64(len(d.Text)), At: d.At}.Check())
 		}
 		who := domain.Person{Claims: p.Claims, Unborn: p.Unborn}
-		if nik, err := domain.ParseNIK(who.Value(domain.ClaimNIK)); err == nil {
-			facts := domain.Facts{Today: today, Born: who.Value(domain.ClaimBorn), Sex: who.Value(domain.ClaimSex)}
+		if nik, err := domain.ParseNIK(who.Value(domain.DetailNIK)); err == nil {
+			facts := domain.Facts{Today: today, Born: who.Value(domain.DetailBorn), Sex: who.Value(domain.DetailSex)}
 			for _, w := range nik.Doubts(facts) {
 				t.Errorf("%s: %s", p.Key, w.Words)
 			}

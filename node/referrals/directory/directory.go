@@ -155,7 +155,7 @@ func (d *Directory) Known() ([]Entry, error) {
 
 func (d *Directory) storedEntries() (kept map[domain.BalaiCode]Entry, err error) {
 	kept = map[domain.BalaiCode]Entry{}
-	err = d.cfg.Plain(func(tx domain.Tx) error {
+	err = d.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		entries, err := stored.Rows[Entry](tx, table.Directory, domain.NodeOwner)
 		for _, e := range entries {
 			kept[e.Owner] = e
@@ -188,10 +188,10 @@ func (d *Directory) loadOwnProfile(tx domain.Tx, readAwaited awaitedReader) (p P
 }
 
 // Profile returns what this balai says of itself. The public pages show of it to anybody, for it names
-// nobody; an account of the staff needs the right that its doors name.
+// nobody; an account of the staff needs the right that its APIs name.
 func (d *Directory) Profile(_ context.Context, by domain.Actor) (Profile, error) {
 	if len(by.Roles) > 0 {
-		if err := d.cfg.Plain(func(tx domain.Tx) error { return d.cfg.Gate.Check(tx, by, domain.ReadStatus, nil) }); err != nil {
+		if err := d.cfg.ViewImpersonal(func(tx domain.Tx) error { return d.cfg.Authorizer.Check(tx, by, domain.ReadStatus, nil) }); err != nil {
 			return Profile{}, err
 		}
 	}
@@ -216,7 +216,7 @@ func (d *Directory) SetProfile(ctx context.Context, by domain.Actor, version uin
 		return Profile{}, err
 	}
 	readAwaited := d.awaitedBeforeUpdate()
-	err := d.cfg.Write(ctx, by, domain.SetUp, "profile of the balai", func(tx *domain.Reader) error {
+	err := d.cfg.Write(ctx, by, domain.SetUp, "profile of the balai", func(tx *domain.GuardedTx) error {
 		now, err := d.loadOwnProfile(tx, readAwaited)
 		if err != nil {
 			return err
@@ -234,7 +234,9 @@ func (d *Directory) SetProfile(ctx context.Context, by domain.Actor, version uin
 			p.PlacesAt = d.now()
 		}
 		if p.Zone != "" && p.Zone != now.Zone {
-			return domain.Faulty(domain.Fault{Field: "zone", Words: "is not changed with the profile; use serasi directory set --zone"})
+			return domain.Faulty(
+				domain.FieldError{Field: "zone", Words: "is not changed with the profile; use serasi directory set --zone"},
+			)
 		}
 		p.Sentra, p.Unlisted, p.Zone, p.OverruledZone = now.Sentra, now.Unlisted, now.Zone, now.OverruledZone
 		p = p.withSentra().Renamed(now, d.now())
@@ -252,7 +254,7 @@ func (d *Directory) SetProfile(ctx context.Context, by domain.Actor, version uin
 // profileChanged makes this node use its new profile at once, and tell the others.
 func (d *Directory) profileChanged() {
 	d.reloadNames()
-	loop.Ring(d.edited)
+	loop.Wake(d.edited)
 }
 
 // reloadNames keeps the names that it has if they cannot be read: a damaged profile must not stop the node.

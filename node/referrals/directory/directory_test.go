@@ -58,7 +58,7 @@ func (e ear) Entries() (list []directory.Entry) {
 
 type files struct{}
 
-func (files) Export(tx domain.Tx, r disclosure.Release) (b caseload.Bundle, err error) {
+func (files) Export(tx domain.Tx, r disclosure.DisclosurePermit) (b caseload.Bundle, err error) {
 	_, err = tx.Get(table.Persons, string(r.Case().ID), "bundle", &b)
 	return b, err
 }
@@ -77,7 +77,7 @@ var (
 type balai struct {
 	*directory.Directory
 	store *domaintest.Store
-	trail *featuretest.Trail
+	trail *featuretest.AuditTrail
 	now   time.Time
 	post  *peerqueue.Courier
 }
@@ -265,8 +265,8 @@ func TestSuggest(t *testing.T) {
 	id := domain.CaseID(strings.Repeat("a", 32))
 	b := caseload.Bundle{
 		Case: domain.Case{ID: id, State: domain.Open, Lead: worker.User, Cluster: "disabilitas", Need: "kursi roda"},
-		Person: domain.Person{Claims: []domain.Claim{
-			{Kind: domain.ClaimSex, Value: "P"}, {Kind: domain.ClaimBorn, Value: "2015"}, {Kind: domain.ClaimRegion, Value: "33.07.01"},
+		Person: domain.Person{Claims: []domain.IdentityDetail{
+			{Kind: domain.DetailSex, Value: "P"}, {Kind: domain.DetailBorn, Value: "2015"}, {Kind: domain.DetailRegion, Value: "33.07.01"},
 		}},
 		Care: care.Care{Plans: []care.Record[care.Plan]{{Data: care.Plan{Number: 1, Goals: []care.Goal{
 			{Problem: "tidak dapat berjalan", Aim: "bergerak sendiri", Component: "K7", Activity: "kursi roda", Base: "residensial"},

@@ -6,6 +6,6 @@
 // the one case that advice is asked for, decides nothing, and never blocks: a
 // head may choose a balai that stands last in the list.
 //
-// The room does not know how gossip travels or who is a member: it meets those
+// The feature does not know how gossip travels or who is a member: it meets those
 // through the interfaces of [Config].
 package directory

@@ -38,7 +38,7 @@ func newSearch(t *testing.T) *search {
 	ok(t, errors.Join(err, s.mgl.Deliver(t.Context())))
 	s.question = q.ID
 	for _, b := range []*balai{s.srk, s.gwa} {
-		b.put(t, table.Houses, "", "1", care.House{Name: "Anggrek", Beds: []care.Bed{{ID: "a"}, {ID: "b"}}})
+		b.put(t, table.Houses, "", "1", care.Dormitory{Name: "Anggrek", Beds: []care.Bed{{ID: "a"}, {ID: "b"}}})
 		_, err := b.SetProfile(t.Context(), head, 0, profile("Sentra", 2))
 		ok(t, err)
 		_, err = b.AnswerInquiry(t.Context(), worker, q.ID, directory.PlaceAnswer{Answer: directory.HasPlace, From: domain.DayOf(start), Hours: 24})

@@ -92,7 +92,7 @@ func (d *Directory) Identify(ctx context.Context, by domain.Actor, id BalaiIdent
 	if id.Zone != "" {
 		what = "time zone"
 	}
-	err := d.cfg.Write(ctx, by, domain.SetUp, what, func(tx *domain.Reader) error {
+	err := d.cfg.Write(ctx, by, domain.SetUp, what, func(tx *domain.GuardedTx) error {
 		before, err := d.storedProfile(tx)
 		if err != nil {
 			return err
@@ -144,7 +144,7 @@ func (d *Directory) storedProfile(tx domain.Tx) (Profile, error) {
 		return p, fmt.Errorf("read the own profile: %w", err)
 	}
 	p = p.withSentra()
-	corrections, err := ZoneCorrections(tx, d.cfg.Balai)
+	corrections, err := zoneCorrections(tx, d.cfg.Balai)
 	if err != nil {
 		return p, err
 	}

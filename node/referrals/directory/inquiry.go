@@ -40,13 +40,13 @@ func (d *Directory) AskAround(ctx context.Context, by domain.Actor, id domain.Ca
 	members := d.cfg.Members()
 	for _, b := range to {
 		if !slices.Contains(members, b) {
-			faults = append(faults, domain.Fault{Field: "to", Words: "has no node; ask it by phone"})
+			faults = append(faults, domain.FieldError{Field: "to", Words: "has no node; ask it by phone"})
 		}
 	}
 	if err := domain.Faulty(faults...); err != nil {
 		return q, err
 	}
-	err = d.cfg.WriteCase(ctx, by, domain.PrepareOffer, "question without a name", id, func(tx *domain.Reader, c domain.Case) error {
+	err = d.cfg.WriteCase(ctx, by, domain.PrepareOffer, "question without a name", id, func(tx *domain.GuardedTx, c domain.Case) error {
 		b, err := d.fileToAskWith(tx, c)
 		if err != nil {
 			return err
@@ -78,22 +78,22 @@ func (d *Directory) AskAround(ctx context.Context, by domain.Actor, id domain.Ca
 
 // fileToAskWith returns the file of a case, unless nothing of it may go to any balai. Whoever asks
 // must be allowed to read it, because a question or a letter quotes it.
-func (d *Directory) fileToAskWith(r *domain.Reader, c domain.Case) (caseload.Bundle, error) {
-	release, err := disclosure.MayLeave(r, c.ID, disclosure.Balai("", ""), d.now())
+func (d *Directory) fileToAskWith(r *domain.GuardedTx, c domain.Case) (caseload.Bundle, error) {
+	permit, err := disclosure.AuthorizeDisclosure(r, c.ID, disclosure.Balai("", ""), d.now())
 	if err := cmp.Or(r.May(domain.ReadCase, &c), err); err != nil {
 		return caseload.Bundle{}, err
 	}
-	return d.cfg.Files.Export(r, release)
+	return d.cfg.Files.Export(r, permit)
 }
 
 // Inquiries returns what was asked about a case, newest first, with the answers.
 func (d *Directory) Inquiries(ctx context.Context, by domain.Actor, id domain.CaseID) (list []Inquiry, err error) {
 	const what = "questions without a name"
-	read := func(tx *domain.Reader, _ domain.Case) (err error) {
+	read := func(tx *domain.GuardedTx, _ domain.Case) (err error) {
 		list, err = stored.Rows[Inquiry](tx, table.Inquiries, id)
 		return err
 	}
-	err = d.cfg.WriteCase(ctx, by, domain.ReadCase, what, id, func(tx *domain.Reader, c domain.Case) (err error) {
+	err = d.cfg.WriteCase(ctx, by, domain.ReadCase, what, id, func(tx *domain.GuardedTx, c domain.Case) (err error) {
 		if err := read(tx, c); err != nil {
 			return err
 		}
@@ -126,8 +126,8 @@ func markRead(tx domain.Tx, id string) error {
 
 // Heard returns what other balai ask, those without an answer first.
 func (d *Directory) Heard(ctx context.Context, by domain.Actor) (list []HeardInquiry, err error) {
-	err = d.cfg.Plain(func(tx domain.Tx) (err error) {
-		if err := d.cfg.Gate.Check(tx, by, domain.PrepareAnswer, nil); err != nil {
+	err = d.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
+		if err := d.cfg.Authorizer.Check(tx, by, domain.PrepareAnswer, nil); err != nil {
 			return err
 		}
 		list, err = heardInquiries(tx)
@@ -139,7 +139,7 @@ func (d *Directory) Heard(ctx context.Context, by domain.Actor) (list []HeardInq
 	if err == nil && len(list) > 0 {
 		err = d.cfg.RecordApart(ctx, by.Did(domain.Find, "question without a name"))
 	}
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 func heardInquiries(tx domain.Tx) ([]HeardInquiry, error) {
@@ -152,7 +152,7 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by domain.Actor, id strin
 	if err := domain.Faulty(a.Check()...); err != nil {
 		return q, err
 	}
-	err = d.cfg.Write(ctx, by, domain.PrepareAnswer, "question without a name", func(tx *domain.Reader) error {
+	err = d.cfg.Write(ctx, by, domain.PrepareAnswer, "question without a name", func(tx *domain.GuardedTx) error {
 		if q, err = stored.Need[HeardInquiry](tx, table.HeardInquiries, domain.NodeOwner, id, domain.NotFound.Because("there is no such question")); err != nil {
 			return err
 		}
@@ -174,6 +174,6 @@ func (d *Directory) AnswerInquiry(ctx context.Context, by domain.Actor, id strin
 }
 
 // tableHooks look after what points to the case of a question.
-func (*Directory) tableHooks() []feature.Keeper {
-	return []feature.Keeper{feature.PointingTo(table.InquiryIndex, func(q openInquiry) []domain.CaseID { return []domain.CaseID{q.Case} })}
+func (*Directory) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{feature.PointingTo(table.InquiryIndex, func(q openInquiry) []domain.CaseID { return []domain.CaseID{q.Case} })}
 }

@@ -61,11 +61,11 @@ func TestAskingAroundWithoutAName(t *testing.T) {
 		ID: id, Number: "MGL-2026-00007", State: domain.Open, Lead: worker.User,
 		Cluster: "anak", Urgency: domain.Within3d, Need: "kursi roda untuk Rekaan",
 	}}
-	for kind, value := range map[domain.ClaimKind]string{
-		domain.ClaimName: "Rara Rekaan", domain.ClaimNIK: "3307014708150001", domain.ClaimBorn: "2015-08-07", domain.ClaimSex: "P",
-		domain.ClaimRegion: "33.07.01", domain.ClaimMother: "Ibu Rekaan", domain.ClaimPhone: "0811000111",
+	for kind, value := range map[domain.DetailKind]string{
+		domain.DetailName: "Rara Rekaan", domain.DetailNIK: "3307014708150001", domain.DetailBorn: "2015-08-07", domain.DetailSex: "P",
+		domain.DetailRegion: "33.07.01", domain.DetailMother: "Ibu Rekaan", domain.DetailPhone: "0811000111",
 	} {
-		b.Person.Claims = append(b.Person.Claims, domain.Claim{Kind: kind, Value: value, Standing: domain.Stated, At: start})
+		b.Person.Claims = append(b.Person.Claims, domain.IdentityDetail{Kind: kind, Value: value, Standing: domain.Stated, At: start})
 	}
 	ok(t, mgl.store.Update(t.Context(), func(tx domain.Tx) error {
 		return errors.Join(tx.Put(table.Cases, string(id), string(id), b.Case), tx.Put(table.Persons, string(id), "bundle", b))

@@ -84,7 +84,7 @@ func (d *Directory) loadNames(members []domain.BalaiCode) error {
 			plates[code] = p.Nameplate()
 		}
 	}
-	err = d.cfg.Plain(func(tx domain.Tx) error {
+	err = d.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		own, err := d.storedProfile(tx)
 		plates[d.cfg.Balai] = own.Nameplate()
 		return err

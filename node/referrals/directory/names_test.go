@@ -37,7 +37,7 @@ func TestIdentify(t *testing.T) {
 		{Name: "Antasena"}:    "name", // another member
 	} {
 		_, err := b.Identify(t.Context(), head, id)
-		if faults := domain.Faults(err); len(faults) != 1 || faults[0].Field != field {
+		if faults := domain.FieldErrors(err); len(faults) != 1 || faults[0].Field != field {
 			t.Errorf("%+v: %v", id, err)
 		}
 	}

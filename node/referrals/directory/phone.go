@@ -30,7 +30,7 @@ func (p Profile) describesServices() bool {
 // HasOwnPhone reports whether this balai has given its duty phone number. It is for the node's own work.
 func (d *Directory) HasOwnPhone() (bool, error) {
 	var own Profile
-	err := d.cfg.Plain(func(tx domain.Tx) error {
+	err := d.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		_, err := tx.Get(table.Settings, domain.NodeOwner, profileRow, &own)
 		return err
 	})

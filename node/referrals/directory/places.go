@@ -33,7 +33,7 @@ func (d *Directory) withBeds(tx domain.Tx, p Profile, readAwaited awaitedReader)
 	return with, true, nil
 }
 
-func placesOf(h care.House, taken map[care.ID]bool) Places {
+func placesOf(h care.Dormitory, taken map[care.ID]bool) Places {
 	p := Places{Name: h.Name, Sex: h.Sex, AgeMin: h.AgeMin, AgeMax: h.AgeMax}
 	for _, bed := range h.Beds {
 		switch {

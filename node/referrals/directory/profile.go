@@ -106,7 +106,7 @@ func (p Profile) Renamed(before Profile, now time.Time) Profile {
 }
 
 // Check returns what is wrong with p.
-func (p Profile) Check() []domain.Fault {
+func (p Profile) Check() []domain.FieldError {
 	var f domain.Checker
 	if !domain.IsBalai(p.Code) {
 		f.Addf("code", "is not the code of a balai")
@@ -128,7 +128,7 @@ func (p Profile) Check() []domain.Fault {
 		f.Addf("sites", "has %d rows; at most %d are possible", max(len(p.Sites), len(p.Earlier)), maxSites)
 	}
 	for i, s := range p.Sites {
-		f.Need(domain.Indexed("sites", i), s, domain.MaxValue)
+		f.Need(domain.IndexedFieldName("sites", i), s, domain.MaxValue)
 	}
 	checkFewCodes(&f, "clusters", p.Clusters, domain.MaxCodes, domain.IsCluster)
 	checkFewCodes(&f, "components", p.Components, domain.MaxCodes, func(s string) bool { return slices.Contains(care.Components, s) })
@@ -138,7 +138,7 @@ func (p Profile) Check() []domain.Fault {
 		return f
 	}
 	for i, b := range p.Places {
-		f.Within(domain.Indexed("places", i), b.check())
+		f.Within(domain.IndexedFieldName("places", i), b.check())
 	}
 	return f
 }
@@ -158,7 +158,7 @@ func (p Profile) checkWhere(f *domain.Checker) {
 	}
 }
 
-func (b Places) check() []domain.Fault {
+func (b Places) check() []domain.FieldError {
 	var f domain.Checker
 	f.Need("name", b.Name, domain.MaxValue)
 	f.OneOfOrEmpty("sex", b.Sex, "L", "P")
@@ -179,7 +179,7 @@ func checkFewCodes(f *domain.Checker, field string, list []string, limit int, ok
 	}
 	for i, s := range list {
 		if !ok(s) || slices.Contains(list[:i], s) {
-			f.Addf(domain.Indexed(field, i), "is not a code, or stands there twice")
+			f.Addf(domain.IndexedFieldName(field, i), "is not a code, or stands there twice")
 		}
 	}
 }

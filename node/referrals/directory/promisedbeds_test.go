@@ -24,9 +24,9 @@ func TestAPromisedBedIsNotFreeForOtherBalai(t *testing.T) {
 	if _, err := srk.SetProfile(ctx, head, 0, profile("Soeharso", 3)); err != nil {
 		t.Fatal(err)
 	}
-	put(table.Houses, "", "1", care.House{Name: "Anggrek", Sex: "L", Beds: []care.Bed{{ID: "a"}, {ID: "b"}}})
-	put(table.Houses, "", "2", care.House{Name: "Dahlia", AgeMin: 60, Beds: []care.Bed{{ID: "c"}, {ID: "d"}}})
-	put(table.Houses, "", "3", care.House{Name: "Melati", Sex: "P", Beds: []care.Bed{{ID: "e"}, {ID: "f"}}})
+	put(table.Houses, "", "1", care.Dormitory{Name: "Anggrek", Sex: "L", Beds: []care.Bed{{ID: "a"}, {ID: "b"}}})
+	put(table.Houses, "", "2", care.Dormitory{Name: "Dahlia", AgeMin: 60, Beds: []care.Bed{{ID: "c"}, {ID: "d"}}})
+	put(table.Houses, "", "3", care.Dormitory{Name: "Melati", Sex: "P", Beds: []care.Bed{{ID: "e"}, {ID: "f"}}})
 	put(table.Correspondence, "h", "h", map[string]any{"summary": referral.Summary{Sex: "P", AgeBand: "6-17"}})
 	h := map[string]any{"id": "h", "held": "h", "kind": referral.Transfer, "box": referral.In, "residential": true}
 	wantInMelati := func(when string, free int) {

@@ -44,7 +44,7 @@ func questionOf(b caseload.Bundle, at time.Time) Question {
 var isBand = regexp.MustCompile(`^[0-9]{1,2}(-[0-9]{1,2}|\+)$`)
 
 // Check returns what is wrong with q. It judges what another node sent.
-func (q Question) Check() []domain.Fault {
+func (q Question) Check() []domain.FieldError {
 	var f domain.Checker
 	if q.AgeBand != "" && !isBand.MatchString(q.AgeBand) {
 		f.Addf("ageBand", "is not an age band")
@@ -83,7 +83,7 @@ type PlaceAnswer struct {
 }
 
 // Check returns what is wrong with a.
-func (a PlaceAnswer) Check() []domain.Fault {
+func (a PlaceAnswer) Check() []domain.FieldError {
 	var f domain.Checker
 	f.OneOf("answer", a.Answer, InquiryAnswers...)
 	f.Day("from", a.From)
@@ -140,7 +140,7 @@ type HeardInquiry struct {
 func (q HeardInquiry) Waits() bool { return q.Answer == nil && q.Over.IsZero() }
 
 // checkAsked returns what is wrong with a list of balai to ask.
-func checkAsked(self domain.BalaiCode, to []domain.BalaiCode) []domain.Fault {
+func checkAsked(self domain.BalaiCode, to []domain.BalaiCode) []domain.FieldError {
 	var f domain.Checker
 	if len(to) == 0 {
 		f.Addf("to", "is missing")
@@ -151,7 +151,7 @@ func checkAsked(self domain.BalaiCode, to []domain.BalaiCode) []domain.Fault {
 	}
 	for i, b := range to {
 		if !domain.IsBalai(b) || b == self || slices.Contains(to[:i], b) {
-			f.Addf(domain.Indexed("to", i), "is not another balai, or stands there twice")
+			f.Addf(domain.IndexedFieldName("to", i), "is not another balai, or stands there twice")
 		}
 	}
 	return f

@@ -344,9 +344,9 @@ func (w Wish) Competence() (warnings []string) {
 // wishOf returns what the file asks of the balai it may go to.
 func wishOf(b caseload.Bundle, at time.Time) Wish {
 	w := Wish{
-		Sex:     b.Person.Value(domain.ClaimSex),
+		Sex:     b.Person.Value(domain.DetailSex),
 		Age:     -1,
-		Region:  b.Person.Value(domain.ClaimRegion),
+		Region:  b.Person.Value(domain.DetailRegion),
 		Urgency: b.Case.Urgency,
 	}
 	if born, known := b.Person.Born(); known {

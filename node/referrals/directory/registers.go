@@ -57,7 +57,7 @@ func (r Registers) IsZero() bool {
 	return len(r.Workshop)+len(r.Courses)+len(r.SiteChecks)+len(r.Institutions) == 0
 }
 
-// AddSource lets a room fill in its part of the Registers. The node calls it before Run.
+// AddSource lets a feature fill in its part of the Registers. The node calls it before Run.
 // fill is called outside any transaction, whenever the own profile is read.
 func (d *Directory) AddSource(fill func(*Registers) error) { d.sources = append(d.sources, fill) }
 

@@ -77,14 +77,14 @@ func (d *Directory) unqueued(tx domain.Tx) ([]outgoing, error) {
 // over stays open for as long as a place could still be held for it.
 type openSearches struct{ *Directory }
 
-func (d openSearches) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
+func (d openSearches) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
 	theirs, err := heardInquiries(tx)
 	if err != nil {
 		return nil, err
 	}
 	for _, q := range theirs {
 		if q.Over.IsZero() {
-			open = append(open, peerqueue.Thing{With: q.From, ID: q.ID})
+			open = append(open, peerqueue.OpenItem{With: q.From, ID: q.ID})
 		}
 	}
 	err = stored.Each(tx, table.InquiryIndex, domain.NodeOwner, "", func(id string, row openInquiry) error {
@@ -94,14 +94,14 @@ func (d openSearches) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
 		var q Inquiry
 		_, err := tx.Get(table.Inquiries, string(row.Case), id, &q)
 		for _, a := range q.Asked {
-			open = append(open, peerqueue.Thing{With: a.Balai, ID: id})
+			open = append(open, peerqueue.OpenItem{With: a.Balai, ID: id})
 		}
 		return err
 	})
 	return open, err
 }
 
-func (d openSearches) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (d openSearches) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	var theirs HeardInquiry
 	if _, err := tx.Get(table.HeardInquiries, domain.NodeOwner, t.ID, &theirs); err != nil {
 		return err
@@ -130,6 +130,6 @@ func (d openSearches) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 }
 
 // End frees the place that is held for a balai that is no member any more.
-func (d openSearches) End(tx domain.Tx, t peerqueue.Thing) error {
+func (d openSearches) End(tx domain.Tx, t peerqueue.OpenItem) error {
 	return d.hearEnding(tx, t.With, t.ID, ending{})
 }

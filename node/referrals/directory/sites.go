@@ -70,7 +70,7 @@ func (r SiteReport) checkShape(f *domain.Checker) {
 		return
 	}
 	for i, found := range r.Findings {
-		at := domain.Indexed("findings", i)
+		at := domain.IndexedFieldName("findings", i)
 		f.OneOf(at+".condition", found.Condition, Conditions...)
 		if slices.ContainsFunc(r.Findings[:i], func(x SiteFinding) bool { return x.Item == found.Item }) {
 			f.Addf(at+".item", "is there twice")
@@ -87,11 +87,11 @@ func (r SiteReport) check(today domain.Day) error {
 	missing := slices.Concat(AccessItems, EnvironmentItems)
 	known := slices.Concat(missing, RoomItems)
 	for i, found := range r.Findings[:min(len(r.Findings), maxSiteFindings)] {
-		f.OneOf(domain.Indexed("findings", i)+".item", found.Item, known...)
+		f.OneOf(domain.IndexedFieldName("findings", i)+".item", found.Item, known...)
 		missing = slices.DeleteFunc(missing, func(item string) bool { return item == found.Item })
 	}
 	if len(missing) > 0 {
-		f.Addf("findings", "lacks these items: %s", domain.Joined(missing))
+		f.Addf("findings", "lacks these items: %s", domain.JoinCodes(missing))
 	}
 	return domain.Faulty(f...)
 }
@@ -99,7 +99,7 @@ func (r SiteReport) check(today domain.Day) error {
 // CheckSite keeps the yearly check of a site, for the public and for other balai.
 func (d *Directory) CheckSite(ctx context.Context, by domain.Actor, r SiteReport) (SiteCheck, error) {
 	c := SiteCheck{ID: d.cfg.NewID(), SiteReport: r}
-	return c, d.cfg.Write(ctx, by, domain.SetUp, "site check", func(tx *domain.Reader) error {
+	return c, d.cfg.Write(ctx, by, domain.SetUp, "site check", func(tx *domain.GuardedTx) error {
 		if err := r.check(d.cfg.Today()); err != nil {
 			return err
 		}
@@ -127,7 +127,7 @@ func (r SiteReport) IsOf(site string) bool {
 
 // DropSiteCheck removes the check of a site that the balai has given up.
 func (d *Directory) DropSiteCheck(ctx context.Context, by domain.Actor, id string) error {
-	return d.cfg.Write(ctx, by, domain.SetUp, "site check", func(tx *domain.Reader) error {
+	return d.cfg.Write(ctx, by, domain.SetUp, "site check", func(tx *domain.GuardedTx) error {
 		if found, err := tx.Get(table.SiteChecks, domain.NodeOwner, id, &SiteCheck{}); err != nil || !found {
 			return cmp.Or(err, domain.NotFound.Because("there is no such record"))
 		}
@@ -136,7 +136,7 @@ func (d *Directory) DropSiteCheck(ctx context.Context, by domain.Actor, id strin
 }
 
 func (d *Directory) fillSiteChecks(r *Registers) error {
-	return d.cfg.Plain(func(tx domain.Tx) (err error) {
+	return d.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		r.SiteChecks, err = stored.Rows[SiteCheck](tx, table.SiteChecks, domain.NodeOwner)
 		slices.SortFunc(r.SiteChecks, func(a, b SiteCheck) int { return cmp.Compare(a.Site, b.Site) })
 		return err

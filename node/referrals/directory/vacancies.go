@@ -29,11 +29,11 @@ type Vacancies struct {
 
 // Vacancies counts the free beds of this balai. Without a register of beds all counts are zero.
 func (d *Directory) Vacancies(ctx context.Context, by domain.Actor) (v Vacancies, err error) {
-	if err := d.cfg.Ask(ctx, by, domain.Find, "free beds", nil); err != nil {
+	if err := d.cfg.Authorize(ctx, by, domain.Find, "free beds", nil); err != nil {
 		return v, err
 	}
 	readAwaited := d.awaitedBeforeUpdate()
-	err = d.cfg.Plain(func(tx domain.Tx) error {
+	err = d.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		v, err = countVacancies(tx, readAwaited)
 		return err
 	})
@@ -42,8 +42,8 @@ func (d *Directory) Vacancies(ctx context.Context, by domain.Actor) (v Vacancies
 
 func countVacancies(tx domain.Tx, readAwaited awaitedReader) (Vacancies, error) {
 	v := Vacancies{ByHouse: map[care.ID]int{}}
-	houses, err := stored.Rows[care.House](tx, table.Houses, domain.NodeOwner)
-	if err != nil || len(houses) == 0 {
+	dormitories, err := stored.Rows[care.Dormitory](tx, table.Houses, domain.NodeOwner)
+	if err != nil || len(dormitories) == 0 {
 		return v, err
 	}
 	taken, err := caseload.TakenBeds(tx)
@@ -54,13 +54,13 @@ func countVacancies(tx domain.Tx, readAwaited awaitedReader) (Vacancies, error) 
 	if err != nil {
 		return v, fmt.Errorf("read which beds are promised: %w", err)
 	}
-	slices.SortStableFunc(houses, func(a, b care.House) int { return spelling.CompareLabels(a.Name, b.Name) })
-	for _, h := range houses {
+	slices.SortStableFunc(dormitories, func(a, b care.Dormitory) int { return spelling.CompareLabels(a.Name, b.Name) })
+	for _, h := range dormitories {
 		v.places = append(v.places, placesOf(h, taken))
 	}
 	v.Promised, v.Awaited = len(awaited.people), awaited.transfers
 	v.Lacking = holdBeds(v.places, awaited.people)
-	for i, h := range houses {
+	for i, h := range dormitories {
 		v.ByHouse[h.ID] = v.places[i].Free
 		v.Free += v.places[i].Free
 	}

@@ -35,15 +35,15 @@ func (p Profile) withZone(zone string) (Profile, error) {
 		return p, nil
 	}
 	if !timezone.IsKnown(zone) {
-		return p, domain.Faulty(domain.Fault{Field: "zone", Words: "must be WIB, WITA or WIT"})
+		return p, domain.Faulty(domain.FieldError{Field: "zone", Words: "must be WIB, WITA or WIT"})
 	}
 	p.Zone, p.OverruledZone = zone, ""
 	p.OverruledZone = p.ExpectedZone()
 	return p, nil
 }
 
-// ZoneCorrections returns what this node knows of the corrections of a balai's time zone.
-func ZoneCorrections(tx domain.Tx, balai domain.BalaiCode) (timezone.Corrections, error) {
+// zoneCorrections returns what this node knows of the corrections of a balai's time zone.
+func zoneCorrections(tx domain.Tx, balai domain.BalaiCode) (timezone.Corrections, error) {
 	all, err := stored.Row[timezone.Corrections](tx, table.Settings, domain.NodeOwner, timezone.Row(balai))
 	if err != nil {
 		return nil, fmt.Errorf("read the corrections of a time zone: %w", err)
@@ -53,7 +53,7 @@ func ZoneCorrections(tx domain.Tx, balai domain.BalaiCode) (timezone.Corrections
 
 // CorrectedZone returns the time zone of a balai with its history, or nil if no correction of it is known.
 func CorrectedZone(tx domain.Tx, balai domain.BalaiCode) (*time.Location, error) {
-	all, err := ZoneCorrections(tx, balai)
+	all, err := zoneCorrections(tx, balai)
 	if err != nil {
 		return nil, err
 	}
@@ -81,7 +81,7 @@ func (d *Directory) keepZoneCorrections(ctx context.Context, heard []Entry) erro
 		if json.Unmarshal(e.Body, &body) != nil {
 			continue // the balai then appears without a profile, too
 		}
-		known, err := stored.In(d.cfg.Plain, func(tx domain.Tx) (timezone.Corrections, error) { return ZoneCorrections(tx, e.Owner) })
+		known, err := stored.In(d.cfg.ViewImpersonal, func(tx domain.Tx) (timezone.Corrections, error) { return zoneCorrections(tx, e.Owner) })
 		if err != nil {
 			return err
 		}

@@ -19,12 +19,12 @@ func withoutGrants(role domain.Role) domain.Actor {
 
 func errorOf[T any](_ T, err error) error { return err }
 
-func (b *balai) lines(of domain.UserID) (lines []domain.Line) {
+func (b *balai) lines(of domain.UserID) (lines []domain.AuditEntry) {
 	b.write(func(tx domain.Tx) (err error) {
-		lines, err = stored.Rows[domain.Line](tx, table.Audit, domain.NodeOwner)
+		lines, err = stored.Rows[domain.AuditEntry](tx, table.Audit, domain.NodeOwner)
 		return err
 	})
-	return slices.DeleteFunc(lines, func(l domain.Line) bool { return l.User != of })
+	return slices.DeleteFunc(lines, func(l domain.AuditEntry) bool { return l.User != of })
 }
 
 func TestConfidentialHandoffLooksLikeAnUnknownOne(t *testing.T) {
@@ -34,7 +34,7 @@ func TestConfidentialHandoffLooksLikeAnUnknownOne(t *testing.T) {
 		secret, plain := mgl.open("SRK"), letter("SRK", mgl.open("SRK"))
 		mgl.makeSecret(secret)
 		o := letter("SRK", secret)
-		prepared, err := mgl.service.Prepare(ctx, worker, referral.NewPrepared{Offer: &o})
+		prepared, err := mgl.service.Prepare(ctx, worker, referral.NewDraft{Offer: &o})
 		mgl.wantError(err, nil)
 		offered := mgl.offer(o)
 		srk.sees(offered, "offered")
@@ -48,14 +48,14 @@ func TestConfidentialHandoffLooksLikeAnUnknownOne(t *testing.T) {
 				"offer two": errorOf(d.Offer(ctx, by, letter("SRK", plain.Cases[0], c))),
 				"follow":    errorOf(d.Offer(ctx, by, onward)),
 				"custody":   errorOf(d.Custody(ctx, by, c, false)),
-				"prepare":   errorOf(d.Prepare(ctx, by, referral.NewPrepared{Offer: &o})),
+				"prepare":   errorOf(d.Prepare(ctx, by, referral.NewDraft{Offer: &o})),
 				"get":       errorOf(d.Get(ctx, by, h)),
-				"act":       errorOf(d.Act(ctx, by, h, "depart", referral.Said{})),
+				"act":       errorOf(d.Act(ctx, by, h, "depart", referral.StepInput{})),
 				"note":      errorOf(d.AddNote(ctx, by, h, referral.NewHandoffNote{})),
 				"lay aside": errorOf(d.LayAside(ctx, by, h)),
 				"assign":    d.Assign(ctx, by, []domain.HandoffID{h}, ""),
 				"prepared":  errorOf(d.Prepared(ctx, by, p)),
-				"change":    errorOf(d.ChangePrepared(ctx, by, p, 99, referral.NewPrepared{Offer: &plain})),
+				"change":    errorOf(d.ChangePrepared(ctx, by, p, 99, referral.NewDraft{Offer: &plain})),
 				"sign":      errorOf(d.SignPrepared(ctx, by, p, 1)),
 				"drop":      errorOf(d.DropPrepared(ctx, by, p, 1)),
 				"incoming":  errorOf(srk.service.Get(ctx, withoutGrants(domain.Supervisor), h)),
@@ -67,7 +67,8 @@ func TestConfidentialHandoffLooksLikeAnUnknownOne(t *testing.T) {
 				t.Errorf("%s: %v, and of an unknown id: %v", name, err, unknown[name])
 			}
 		}
-		if lines := mgl.lines(by.User); len(lines) != len(unknown)-1 || slices.ContainsFunc(lines, func(l domain.Line) bool { return l.Outcome != domain.Denied }) {
+		if lines := mgl.lines(by.User); len(lines) != len(unknown)-1 ||
+			slices.ContainsFunc(lines, func(l domain.AuditEntry) bool { return l.Outcome != domain.Denied }) {
 			t.Errorf("each try at the secret is one refusal in the trail: %+v", lines)
 		}
 		if list, err := d.Preparations(ctx, by); err != nil || len(list) > 0 {

@@ -33,15 +33,15 @@ import (
 //   - input is well formed, including its day and its worker (else Invalid, with the fields)
 //   - a step that parts a child from their carer states why (else Invalid, with the field "separation")
 func (svc *Service) Act(
-	ctx context.Context, by domain.Actor, id domain.HandoffID, act string, input referral.Said,
+	ctx context.Context, by domain.Actor, id domain.HandoffID, act string, input referral.StepInput,
 ) (referral.Handoff, error) {
-	return svc.act(ctx, by, id, act, input, func(*domain.Reader) error { return nil })
+	return svc.act(ctx, by, id, act, input, func(*domain.GuardedTx) error { return nil })
 }
 
 // act implements Act. It calls alsoWrite inside the transaction of the step, so that SignPrepared can
 // mark a draft as sent in the same commit.
 func (svc *Service) act(
-	ctx context.Context, by domain.Actor, id domain.HandoffID, name string, input referral.Said, alsoWrite func(*domain.Reader) error,
+	ctx context.Context, by domain.Actor, id domain.HandoffID, name string, input referral.StepInput, alsoWrite func(*domain.GuardedTx) error,
 ) (referral.Handoff, error) {
 	act, isKnown := ledger.ParseAct(name)
 	right, isForPeople := permission.RightFor[act]
@@ -64,7 +64,7 @@ func (svc *Service) act(
 
 	var shown referral.Handoff
 	endSpan := svc.cfg.TraceStep(id, "decide "+name)
-	err := svc.cfg.WriteVia(ctx, by, right, name, func(tx *domain.Reader) error {
+	err := svc.cfg.WriteVia(ctx, by, right, name, func(tx *domain.GuardedTx) error {
 		rec, err := svc.openForStep(tx, by, id, act, input)
 		if err != nil {
 			return err
@@ -94,7 +94,7 @@ func (svc *Service) act(
 
 // openForStep returns the record of a handoff, if the user has the right to take the step and the person has not objected to it.
 func (svc *Service) openForStep(
-	tx *domain.Reader, by domain.Actor, id domain.HandoffID, act ledger.Act, input referral.Said,
+	tx *domain.GuardedTx, by domain.Actor, id domain.HandoffID, act ledger.Act, input referral.StepInput,
 ) (record.Record, error) {
 	rec, err := permission.NamedRecord(tx, id)
 	if err != nil {
@@ -113,7 +113,7 @@ func (svc *Service) openForStep(
 // finishStep writes what follows from a step that was just queued, and returns the handoff as the user now sees it.
 // It ends the drafts that the step overrules, reports differences in the handover record, and writes the official letter.
 func (svc *Service) finishStep(
-	tx *domain.Reader, by domain.Actor, rec record.Record, act ledger.Act, input referral.Said,
+	tx *domain.GuardedTx, by domain.Actor, rec record.Record, act ledger.Act, input referral.StepInput,
 ) (referral.Handoff, error) {
 	if err := svc.drafts.EndOverruled(tx, by, rec, act, input.Worker); err != nil {
 		return referral.Handoff{}, err
@@ -135,7 +135,7 @@ func (svc *Service) finishStep(
 // The node would retry them later anyway, so every user who may see the outbox may ask for it.
 func (svc *Service) TryNow(ctx context.Context, by domain.Actor) error {
 	// The empty transaction checks the user's right and writes the audit entry.
-	err := svc.cfg.Write(ctx, by, domain.ReadStatus, "try now", func(*domain.Reader) error { return nil })
+	err := svc.cfg.Write(ctx, by, domain.ReadStatus, "try now", func(*domain.GuardedTx) error { return nil })
 	if err != nil {
 		return err
 	}

@@ -78,12 +78,14 @@ func clipSummary(summary referral.Summary) referral.Summary {
 	summary.PPKS = summary.PPKS[:min(len(summary.PPKS), domain.MaxCodes)]
 	summary.Ragam = summary.Ragam[:min(len(summary.Ragam), domain.MaxCodes)]
 	summary.Household = clipHousehold(summary.Household)
-	if summary.Secrecy != nil {
+	if summary.Confidentiality != nil {
 		// A confidentiality group that this release does not know is dropped. Nobody at this balai could have a grant for it,
 		// so nobody could read the offer.
-		isUnknown := func(group domain.Secrecy) bool { return !slices.Contains(domain.Secrecies, group) }
-		known := slices.DeleteFunc(slices.Clone(*summary.Secrecy), isUnknown)
-		summary.Secrecy = &known
+		isUnknown := func(group domain.ConfidentialityGroup) bool {
+			return !slices.Contains(domain.ConfidentialityGroups, group)
+		}
+		known := slices.DeleteFunc(slices.Clone(*summary.Confidentiality), isUnknown)
+		summary.Confidentiality = &known
 	}
 	return summary
 }

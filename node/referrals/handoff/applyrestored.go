@@ -32,7 +32,7 @@ func (svc *Service) wasAppliedBeforeRecovery(event pulledEvent) bool {
 func (svc *Service) recheckSealKey(tx domain.Tx, event pulledEvent) {
 	changesSealKey := event.Act == ledger.Rotate || event.Act == ledger.Renew
 	if changesSealKey && event.Actor == ledger.NodeID(svc.cfg.Balai) {
-		tx.After(func() { loop.Ring(svc.housekeeping) })
+		tx.After(func() { loop.Wake(svc.housekeeping) })
 	}
 }
 

@@ -15,17 +15,17 @@ import (
 // particular. It is for the list of work and gives no right to anything. Of
 // several all are assigned or none.
 func (svc *Service) Assign(ctx context.Context, by domain.Actor, ids []domain.HandoffID, to domain.UserID) error {
-	var f []domain.Fault
+	var f []domain.FieldError
 	if n := len(ids); n == 0 || n > views.LongPage {
-		f = append(f, domain.Fault{Field: "ids", Words: "must name 1 to 100 handoffs"})
+		f = append(f, domain.FieldError{Field: "ids", Words: "must name 1 to 100 handoffs"})
 	}
 	if to != "" && !domain.IsID(string(to)) {
-		f = append(f, domain.Fault{Field: "to", Words: "is not an id"})
+		f = append(f, domain.FieldError{Field: "to", Words: "is not an id"})
 	}
 	if err := domain.Faulty(f...); err != nil {
 		return err
 	}
-	return svc.cfg.WriteVia(ctx, by, domain.PrepareAnswer, "assign handoff", func(r *domain.Reader) error {
+	return svc.cfg.WriteVia(ctx, by, domain.PrepareAnswer, "assign handoff", func(r *domain.GuardedTx) error {
 		if _, faults, err := domain.MayWork(r, "to", to, false); err != nil || len(faults) > 0 {
 			return errors.Join(domain.Faulty(faults...), err)
 		}
@@ -55,7 +55,7 @@ func (svc *Service) Assign(ctx context.Context, by domain.Actor, ids []domain.Ha
 // come back and report after all, the handoff goes on. An offer that came to
 // nothing is laid aside when the person stays here.
 func (svc *Service) LayAside(ctx context.Context, by domain.Actor, id domain.HandoffID) (referral.Handoff, error) {
-	return svc.writeAndShow(ctx, by, domain.PrepareOffer, "lay aside", id, func(r *domain.Reader, rec record.Record) error {
+	return svc.writeAndShow(ctx, by, domain.PrepareOffer, "lay aside", id, func(r *domain.GuardedTx, rec record.Record) error {
 		if err := svc.permissions.Open(r, by, domain.PrepareOffer, rec); err != nil {
 			return err
 		}

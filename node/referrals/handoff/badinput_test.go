@@ -49,7 +49,7 @@ func TestBadInputChangesNothing(t *testing.T) {
 			if !errors.Is(err, tt.want) {
 				t.Fatalf("Offer returned %v, want %v", err, tt.want)
 			}
-			named := slices.ContainsFunc(domain.Faults(err), func(f domain.Fault) bool { return f.Field == tt.field })
+			named := slices.ContainsFunc(domain.FieldErrors(err), func(f domain.FieldError) bool { return f.Field == tt.field })
 			if tt.field != "" && !named {
 				t.Errorf("field %s is not named: %v", tt.field, err)
 			}
@@ -73,20 +73,20 @@ func TestBadInputChangesNothing(t *testing.T) {
 	acts := map[string]struct {
 		at   *balai
 		act  string
-		in   referral.Said
+		in   referral.StepInput
 		want error
 	}{
-		"no such act":             {srk, "dance", referral.Said{}, domain.Invalid},
-		"a receipt by hand":       {srk, "deliver", referral.Said{}, domain.Invalid},
-		"the other side's":        {mgl, "accept", referral.Said{}, domain.Conflict},
-		"too early":               {srk, "receive", referral.Said{}, domain.Conflict},
-		"a decline without why":   {srk, "decline", referral.Said{}, domain.Invalid},
-		"a made-up reason":        {srk, "decline", referral.Said{Reason: "because"}, domain.Invalid},
-		"conditions without text": {srk, "accept", referral.Said{Conditional: true}, domain.Invalid},
-		"a wait without a date":   {srk, "wait", referral.Said{}, domain.Invalid},
-		"redirect to the source":  {srk, "redirect", referral.Said{Reason: "penuh", Redirect: "MGL"}, domain.Invalid},
-		"a form with an ask":      {srk, "ask", referral.Said{Text: "?", Form: bast()}, domain.Invalid},
-		"a text too long":         {srk, "ask", referral.Said{Text: strings.Repeat("x", 9000)}, domain.Invalid},
+		"no such act":             {srk, "dance", referral.StepInput{}, domain.Invalid},
+		"a receipt by hand":       {srk, "deliver", referral.StepInput{}, domain.Invalid},
+		"the other side's":        {mgl, "accept", referral.StepInput{}, domain.Conflict},
+		"too early":               {srk, "receive", referral.StepInput{}, domain.Conflict},
+		"a decline without why":   {srk, "decline", referral.StepInput{}, domain.Invalid},
+		"a made-up reason":        {srk, "decline", referral.StepInput{Reason: "because"}, domain.Invalid},
+		"conditions without text": {srk, "accept", referral.StepInput{Conditional: true}, domain.Invalid},
+		"a wait without a date":   {srk, "wait", referral.StepInput{}, domain.Invalid},
+		"redirect to the source":  {srk, "redirect", referral.StepInput{Reason: "penuh", Redirect: "MGL"}, domain.Invalid},
+		"a form with an ask":      {srk, "ask", referral.StepInput{Text: "?", Form: bast()}, domain.Invalid},
+		"a text too long":         {srk, "ask", referral.StepInput{Text: strings.Repeat("x", 9000)}, domain.Invalid},
 	}
 	for name, tt := range acts {
 		t.Run("act: "+name, func(t *testing.T) {
@@ -95,10 +95,11 @@ func TestBadInputChangesNothing(t *testing.T) {
 			}
 		})
 	}
-	if _, err := srk.service.Act(t.Context(), nobody, h, "accept", referral.Said{}); !errors.Is(err, domain.Forbidden) {
+	if _, err := srk.service.Act(t.Context(), nobody, h, "accept", referral.StepInput{}); !errors.Is(err, domain.Forbidden) {
 		t.Errorf("an acceptance by a user without the right returned %v, want Forbidden", err)
 	}
-	if _, err := srk.service.Act(t.Context(), head, domain.HandoffID(newID()), "accept", referral.Said{}); !errors.Is(err, domain.NotFound) {
+	if _, err := srk.service.Act(t.Context(), head, domain.HandoffID(newID()), "accept",
+		referral.StepInput{}); !errors.Is(err, domain.NotFound) {
 		t.Error("a handoff that does not exist was accepted")
 	}
 	if rows := srk.outbox(handoff.Pending); len(rows) != 0 {
@@ -107,7 +108,7 @@ func TestBadInputChangesNothing(t *testing.T) {
 	denied := 0
 	err := store{srk.disk, srk.life}.View(func(tx domain.Tx) error {
 		return tx.Each(table.Audit, "", "", func(_ string, decode func(any) error) (bool, error) {
-			var l domain.Line
+			var l domain.AuditEntry
 			err := decode(&l)
 			if l.Outcome == "denied" {
 				denied++

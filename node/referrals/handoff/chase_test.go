@@ -14,7 +14,7 @@ import (
 func accepted(from, to *balai) domain.HandoffID {
 	h := from.offer(letter(to.code, from.open(to.code)))
 	to.sees(h, "offered")
-	to.act(h, "accept", referral.Said{})
+	to.act(h, "accept", referral.StepInput{})
 	return h
 }
 
@@ -63,7 +63,7 @@ func TestDownloadIsRetriedAsSoonAsThePeerIsReachable(t *testing.T) {
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
 		mgl.setOnline(false)
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		wait.For(t, "a try in vain", func() bool { return tried.Load() > 0 })
 		mgl.setOnline(true)
 		wait.For(t, "the packet", func() bool {

@@ -27,7 +27,7 @@ import (
 
 // These are the interfaces through which the service uses other packages. The packages under internal describe the methods.
 type (
-	// Ledger is the log that all balai replicate. replication.Log implements it.
+	// Ledger is the log that all balai replicate. replication.Replica implements it.
 	Ledger = replica.Log
 	// Files stores content that is too large for a database row, such as documents and packets.
 	Files = packet.Files
@@ -41,15 +41,15 @@ type (
 	Partners = drafts.Partners
 )
 
-// Packing turns a local case into a bundle that can travel, and a bundle into a local case.
+// packing turns a local case into a bundle that can travel, and a bundle into a local case.
 // Its methods run inside the transactions of this package.
-type Packing interface {
+type packing interface {
 	// Export returns the file of a case as it would travel now.
-	Export(tx domain.Tx, r disclosure.Release) (caseload.Bundle, error)
+	Export(tx domain.Tx, r disclosure.DisclosurePermit) (caseload.Bundle, error)
 	// SizeOf returns how large the file of a case is, so that an offer that is too large is refused before it is packed.
 	SizeOf(tx domain.Tx, id domain.CaseID) (caseload.FileSize, error)
 	// MarkOf returns the current version stamp of a case. Freeze compares stamps to notice an edit since the export.
-	MarkOf(tx domain.Tx, id domain.CaseID) (caseload.Mark, error)
+	MarkOf(tx domain.Tx, id domain.CaseID) (caseload.VersionStamp, error)
 	// Place returns the local id of the case that has a handle. It knows only cases that were offered or have arrived.
 	Place(tx domain.Tx, handle string) (domain.CaseID, bool, error)
 	// Adopt stores a bundle as an arriving case. A second call with the same bundle adds nothing.
@@ -58,12 +58,12 @@ type Packing interface {
 	Attach(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, a caseload.Addenda, blobs map[domain.DocumentID]string) error
 }
 
-// Moves changes the state of a local case to match the ledger. Its methods run inside the transactions of this package.
+// moves changes the state of a local case to match the ledger. Its methods run inside the transactions of this package.
 // Each is idempotent: a second call for the same handoff changes nothing.
-type Moves interface {
+type moves interface {
 	// Freeze puts a case on offer, which blocks edits. The error is Conflict if the case has changed since mark was taken.
 	Freeze(
-		tx domain.Tx, by domain.UserID, id domain.CaseID, mark caseload.Mark, h domain.HandoffID, to domain.BalaiCode,
+		tx domain.Tx, by domain.UserID, id domain.CaseID, mark caseload.VersionStamp, h domain.HandoffID, to domain.BalaiCode,
 	) (domain.Case, error)
 	// Thaw makes a frozen case editable again, after its transfer has ended without a handover.
 	Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error)
@@ -86,8 +86,8 @@ type Moves interface {
 
 // Cases is everything that this package does to local cases. caseload.Cases implements it.
 type Cases interface {
-	Packing
-	Moves
+	packing
+	moves
 	// LostDocuments returns the service for documents whose content is missing, or has yet to follow their case.
 	LostDocuments() lostdocs.Service
 	// Link ties a handoff to a case, so that the timeline of the case shows it.
@@ -152,7 +152,7 @@ type Config struct {
 	// EndStay frees the bed of a person who has left the destination of an open transfer. If it is nil, there are no beds.
 	EndStay func(domain.Tx, domain.CaseID) error
 	// MedicineAccess says what a user may see and do of a person's medicines. If it is nil, nobody gives doses.
-	MedicineAccess func(*domain.Reader, domain.Actor, domain.Case, bool) (caseload.MedicineAccess, error)
+	MedicineAccess func(*domain.GuardedTx, domain.Actor, domain.Case, bool) (caseload.MedicineAccess, error)
 	// Letters returns the letter service, which is created after this one. If it is nil, no letters are written.
 	Letters func() Letters
 	// Partners returns the partner service, which is created after this one. If it is nil, no referral to a partner can be signed.
@@ -229,7 +229,7 @@ func (c Config) withDefaults() Config {
 		c.EndStay = func(domain.Tx, domain.CaseID) error { return nil }
 	}
 	if c.MedicineAccess == nil {
-		c.MedicineAccess = func(*domain.Reader, domain.Actor, domain.Case, bool) (none caseload.MedicineAccess, _ error) {
+		c.MedicineAccess = func(*domain.GuardedTx, domain.Actor, domain.Case, bool) (none caseload.MedicineAccess, _ error) {
 			return none, nil
 		}
 	}

@@ -63,7 +63,7 @@ func (p *people) step() bool {
 	for _, h := range page.Items {
 		for _, act := range []string{"accept", "receive"} {
 			if slices.Contains(h.Actions, act) {
-				_, err := srk.service.Act(p.t.Context(), head, h.ID, act, referral.Said{})
+				_, err := srk.service.Act(p.t.Context(), head, h.ID, act, referral.StepInput{})
 				if err != nil && !errors.Is(err, errDead) && !errors.Is(err, domain.Conflict) {
 					p.t.Fatalf("the step %s failed: %v", act, err)
 				}
@@ -202,7 +202,7 @@ func TestHandoverCompletesAfterBothNodesWereDown(t *testing.T) {
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))
 		srk.sees(h, "offered")
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		mgl.sees(h, "accepted")
 		wait.For(t, "the packet", func() bool { return srk.get(h).Packet == "here" })
 		w.settled()
@@ -210,7 +210,7 @@ func TestHandoverCompletesAfterBothNodesWereDown(t *testing.T) {
 		srk.point = func(at string) bool { return at == "outbox.after-send" && w.received() == 1 }
 		srk.restart()
 		srk.arm()
-		srk.act(h, "receive", referral.Said{})
+		srk.act(h, "receive", referral.StepInput{})
 		wait.For(t, "the crash", srk.dead.Load)
 		srk.stop()
 		if n := w.received(); n != 1 {
@@ -234,9 +234,9 @@ func TestReceiveWaitsForTheFile(t *testing.T) {
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
 		srk.short = func(int64) int64 { return 0 }
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		srk.sees(h, "accepted")
-		srk.act(h, "receive", referral.Said{})
+		srk.act(h, "receive", referral.StepInput{})
 		wait.For(t, "words that say why it waits", func() bool {
 			rows := srk.outbox(handoff.Pending)
 			return len(rows) == 1 && rows[0].Act == "receive" && rows[0].Waits == "the file is still on its way here"
@@ -264,7 +264,7 @@ func TestAlteredPacketIsNotAdopted(t *testing.T) {
 			mgl.drawer.blobs[name] = changed
 		}
 		mgl.drawer.mu.Unlock()
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		srk.sees(h, "accepted")
 		var tries atomic.Int32
 		srk.stop()

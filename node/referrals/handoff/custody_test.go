@@ -24,7 +24,7 @@ func (b *balai) moves(id domain.CaseID, to *balai) (domain.HandoffID, domain.Cas
 	h := b.offer(letter(to.code, id))
 	to.sees(h, "offered")
 	to.takes(h)
-	to.act(h, "receive", referral.Said{})
+	to.act(h, "receive", referral.StepInput{})
 	to.sees(h, "received")
 	b.sees(h, "received")
 	return h, to.get(h).Case
@@ -110,7 +110,7 @@ func TestRevertedDiskLeavesOneBalaiResponsible(t *testing.T) {
 					gwa.sees(last, "offered")
 					save()
 					gwa.takes(last)
-					gwa.act(last, "receive", referral.Said{})
+					gwa.act(last, "receive", referral.StepInput{})
 					srk.sees(last, "received")
 					w.settled()
 
@@ -165,7 +165,8 @@ func TestOfferFromARevertedDiskIsRefused(t *testing.T) {
 		w.settled()
 		srk.setOnline(false)
 		srk.turnBack(old, false)
-		if _, _, err := srk.cases.AddClaims(t.Context(), head, id, []domain.Claim{{Kind: domain.ClaimAlias, Value: "Ujang"}}); err != nil {
+		if _, _, err := srk.cases.AddClaims(t.Context(), head, id,
+			[]domain.IdentityDetail{{Kind: domain.DetailAlias, Value: "Ujang"}}); err != nil {
 			t.Fatal(err)
 		}
 		h := srk.offer(letter("MGL", id))
@@ -175,7 +176,7 @@ func TestOfferFromARevertedDiskIsRefused(t *testing.T) {
 		w.settled()
 		wait.For(t, "what was said", func() bool {
 			o, err := gwa.cases.Get(t.Context(), head, there)
-			return err == nil && o.Person.Value(domain.ClaimAlias) == "Ujang"
+			return err == nil && o.Person.Value(domain.DetailAlias) == "Ujang"
 		})
 		if got := mgl.get(h); got.ID != "" {
 			t.Errorf("the offer is %s at MGL", got.Stage)
@@ -267,7 +268,7 @@ func TestBackdatedIntakeIsEditableAfterARestore(t *testing.T) {
 func (b *balai) openBackdated() domain.CaseID {
 	b.t.Helper()
 	c, _, _, err := b.cases.Open(b.t.Context(), head, domain.Intake{
-		Claims:  []domain.Claim{{Kind: domain.ClaimName, Value: canary}},
+		Claims:  []domain.IdentityDetail{{Kind: domain.DetailName, Value: canary}},
 		Urgency: domain.NotUrgent,
 		Basis:   domain.ByConsent,
 		At:      b.now().AddDate(0, 0, -3),
@@ -294,7 +295,7 @@ func TestNotesWrittenDuringATransferReachTheResponsibleBalai(t *testing.T) {
 		if _, err := mgl.cases.AddDocument(t.Context(), head, home, doc, strings.NewReader("insulin, twice a day")); err != nil {
 			t.Fatal(err)
 		}
-		srk.act(h, "receive", referral.Said{})
+		srk.act(h, "receive", referral.StepInput{})
 		srk.sees(h, "received")
 		_, second := srk.moves(srk.get(h).Case, gwa)
 		_, third := gwa.moves(second, bks)
@@ -329,9 +330,9 @@ func TestLostPacketIsReportedAtBothEnds(t *testing.T) {
 				h := mgl.offer(letter("SRK", id))
 				srk.sees(h, "offered")
 				mgl.setOnline(false)
-				srk.act(h, "accept", referral.Said{})
+				srk.act(h, "accept", referral.StepInput{})
 				srk.sees(h, "accepted")
-				srk.act(h, "receive", referral.Said{})
+				srk.act(h, "receive", referral.StepInput{})
 				_, _, _, copyErr := srk.service.OpenPacket(t.Context(), "MGL", string(h)+"04")
 				if !errors.Is(copyErr, handoff.ErrLost) || srk.get(h).Packet != "fetching" {
 					t.Errorf("asked for a copy of what is still on its way to it, SRK says %v, and the packet is %s", copyErr, srk.get(h).Packet)
@@ -354,12 +355,12 @@ func TestLostPacketIsReportedAtBothEnds(t *testing.T) {
 				mgl.restore(saved) // and the disk is lost once more, with what was known of that
 				mgl.reconciled()
 				wait.For(t, "the sender to know again", func() bool { return mgl.get(h).Packet == "lost" && mgl.get(h).Trouble != "" })
-				if _, err := srk.service.Act(t.Context(), head, h, "receive", referral.Said{}); !errors.Is(err, domain.Conflict) {
+				if _, err := srk.service.Act(t.Context(), head, h, "receive", referral.StepInput{}); !errors.Is(err, domain.Conflict) {
 					t.Errorf("an arrival without a file: %v", err)
 				}
-				mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
+				mgl.act(h, "cancel", referral.StepInput{Reason: "gagal berangkat"})
 				srk.sees(h, "cancelling")
-				srk.act(h, "confirm-cancel", referral.Said{})
+				srk.act(h, "confirm-cancel", referral.StepInput{})
 				mgl.sees(h, "cancelled")
 				srk.sees(h, "cancelled")
 				if mgl.get(h).Trouble != "" && !younger || srk.get(h).Trouble != "" {

@@ -41,8 +41,8 @@ func TestWithheldRiskFlagAsksForAPhoneCallAndIsSentOnceAllowed(t *testing.T) {
 			b.write(func(tx domain.Tx) error {
 				c, err := domain.CaseOf(tx, id)
 				b.wantError(err, nil)
-				if c.Secrecy = nil; on {
-					c.Secrecy = []domain.Secrecy{domain.SecretTPPO}
+				if c.Confidentiality = nil; on {
+					c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretTPPO}
 				}
 				return tx.Put(table.Cases, string(id), string(id), c)
 			})
@@ -53,7 +53,7 @@ func TestWithheldRiskFlagAsksForAPhoneCallAndIsSentOnceAllowed(t *testing.T) {
 				mgl, srk, h := offeredTransfer(t)
 				srk.takes(h)
 				id := mgl.sees(h, "accepted").Case
-				mgl.act(h, "depart", referral.Said{})
+				mgl.act(h, "depart", referral.StepInput{})
 				mgl.sees(h, "departed")
 				mgl.flagRisk(id)
 				for _, hindered := range []bool{true, false} {
@@ -76,7 +76,7 @@ func TestRiskFlagAndRestrictionSurviveFullQueue(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
 		srk.takes(h)
 		id := mgl.sees(h, "accepted").Case
-		mgl.act(h, "depart", referral.Said{})
+		mgl.act(h, "depart", referral.StepInput{})
 		mgl.sees(h, "departed")
 		mgl.write(func(tx domain.Tx) (err error) {
 			for i := 0; i < 1000 && err == nil; i++ {

@@ -38,7 +38,7 @@ func TestDeathDuringTheJourneyGivesBothHeadsATask(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
 		srk.takes(h)
 		id := mgl.sees(h, "accepted").Case
-		mgl.act(h, "depart", referral.Said{})
+		mgl.act(h, "depart", referral.StepInput{})
 		mgl.sees(h, "departed")
 		srk.sees(h, "departed")
 		mgl.recordDeath(id)

@@ -104,36 +104,36 @@ func (svc *Service) CaseObstacles(c domain.Case) ([]referral.Obstacle, error) {
 }
 
 // Prepare keeps an offer, a letter to a partner or an answer for the head of the balai to decide.
-func (svc *Service) Prepare(ctx context.Context, by domain.Actor, in referral.NewPrepared) (referral.Prepared, error) {
+func (svc *Service) Prepare(ctx context.Context, by domain.Actor, in referral.NewDraft) (referral.Draft, error) {
 	return svc.drafts.Prepare(ctx, by, in)
 }
 
 // ChangePrepared replaces what was prepared and was seen at version.
 func (svc *Service) ChangePrepared(
-	ctx context.Context, by domain.Actor, id string, version uint64, in referral.NewPrepared,
-) (referral.Prepared, error) {
+	ctx context.Context, by domain.Actor, id string, version uint64, in referral.NewDraft,
+) (referral.Draft, error) {
 	return svc.drafts.ChangePrepared(ctx, by, id, version, in)
 }
 
 // Prepared returns one preparation, brought up to date with its cases.
-func (svc *Service) Prepared(ctx context.Context, by domain.Actor, id string) (p referral.Prepared, err error) {
+func (svc *Service) Prepared(ctx context.Context, by domain.Actor, id string) (p referral.Draft, err error) {
 	return svc.drafts.Prepared(ctx, by, id)
 }
 
 // Preparations returns what waits for somebody and by may see, oldest first, without what was written in it.
-func (svc *Service) Preparations(ctx context.Context, by domain.Actor) (list []referral.Prepared, err error) {
+func (svc *Service) Preparations(ctx context.Context, by domain.Actor) (list []referral.Draft, err error) {
 	return svc.drafts.Preparations(ctx, by)
 }
 
 // ReturnPrepared sends back what waits, with a note for its author.
 func (svc *Service) ReturnPrepared(
 	ctx context.Context, by domain.Actor, id string, version uint64, text string,
-) (referral.Prepared, error) {
+) (referral.Draft, error) {
 	return svc.drafts.ReturnPrepared(ctx, by, id, version, text)
 }
 
 // DropPrepared ends what was prepared: it will not be sent.
-func (svc *Service) DropPrepared(ctx context.Context, by domain.Actor, id string, version uint64) (referral.Prepared, error) {
+func (svc *Service) DropPrepared(ctx context.Context, by domain.Actor, id string, version uint64) (referral.Draft, error) {
 	return svc.drafts.DropPrepared(ctx, by, id, version)
 }
 

@@ -113,7 +113,7 @@ func (b *balai) contents(id domain.CaseID) (digests []string) {
 }
 
 func (b *balai) takesRecord(h domain.HandoffID) {
-	b.act(h, "accept", referral.Said{})
+	b.act(h, "accept", referral.StepInput{})
 	b.until("the record", func() bool { return b.get(h).Case != "" })
 }
 
@@ -122,7 +122,7 @@ func (b *balai) movesRecord(id domain.CaseID, to *balai) (domain.HandoffID, doma
 	h := b.offer(letter(to.code, id))
 	to.sees(h, "offered")
 	to.takesRecord(h)
-	to.act(h, "receive", referral.Said{})
+	to.act(h, "receive", referral.StepInput{})
 	to.sees(h, "received")
 	b.sees(h, "received")
 	return h, to.get(h).Case
@@ -130,7 +130,7 @@ func (b *balai) movesRecord(id domain.CaseID, to *balai) (domain.HandoffID, doma
 
 func (b *balai) mayErase(id domain.CaseID) error {
 	return store{b.disk, &life{}}.View(func(tx domain.Tx) error {
-		owed, err := feature.KeepersOf(b.post).OwedTo(tx, must(domain.CaseOf(tx, id)))
+		owed, err := feature.TableHooksOf(b.post).OwedTo(tx, must(domain.CaseOf(tx, id)))
 		if len(owed) > 0 {
 			return domain.Conflict.Because("it is still owed to %v", owed)
 		}
@@ -194,7 +194,7 @@ func (s inFlight) bothSee(want referral.DocumentProgress) {
 
 func (s inFlight) arrive() {
 	s.t.Helper()
-	s.kpg.act(s.h, "receive", referral.Said{})
+	s.kpg.act(s.h, "receive", referral.StepInput{})
 	s.kpg.sees(s.h, "received")
 	s.tmg.sees(s.h, "received")
 	idle()
@@ -330,7 +330,7 @@ func TestAWithdrawnConsentStopsTheDocuments(t *testing.T) {
 		s.tmg.follows()
 		s.kpg.sees(s.h, "cancelling")
 		idle()
-		s.kpg.act(s.h, "confirm-cancel", referral.Said{})
+		s.kpg.act(s.h, "confirm-cancel", referral.StepInput{})
 		s.tmg.sees(s.h, "cancelled")
 		s.allReach(s.tmg)
 		s.wantError(s.tmg.serve("KPG", s.h, next), handoff.ErrLost)
@@ -345,7 +345,7 @@ func TestASecondOfferBringsWhatTheCancelledOneDidNot(t *testing.T) {
 		s.atTMG.left.Store(0)
 		s.tmg.act(s.h, "cancel", journeyFailed)
 		s.kpg.sees(s.h, "cancelling")
-		s.kpg.act(s.h, "confirm-cancel", referral.Said{})
+		s.kpg.act(s.h, "confirm-cancel", referral.StepInput{})
 		s.kpg.sees(s.h, "cancelled")
 		s.wantError(s.kpg.mayErase(s.there), domain.Conflict)
 		s.atTMG.left.Store(unlimited)

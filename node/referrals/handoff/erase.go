@@ -22,7 +22,7 @@ import (
 
 // tableHooks look after what people wrote in handoffs, which lies under the case or under the handoff,
 // and after the packets.
-func (svc *Service) tableHooks() []feature.Keeper {
+func (svc *Service) tableHooks() []feature.TableHooks {
 	search := feature.Each(table.Handoffs, func(_ domain.Tx, rec record.Record, r *feature.Row) error {
 		r.Cases, r.Links, r.Key = []domain.CaseID{rec.Case}, []string{rec.Handle, r.ID}, r.ID
 		if isNewOffer(rec) {
@@ -30,7 +30,7 @@ func (svc *Service) tableHooks() []feature.Keeper {
 		}
 		return nil
 	})
-	return []feature.Keeper{
+	return []feature.TableHooks{
 		{Table: table.Correspondence, Search: search, Erase: svc.forget, Sweep: svc.forgetOld},
 		{Table: table.Handoffs, Files: packetFiles},
 	}
@@ -91,8 +91,8 @@ func (svc *Service) forget(ctx context.Context, erased feature.Who, rows []featu
 const erasedMark = "[…]"
 
 // identifying are the claims by which a text names a person.
-var identifying = []domain.ClaimKind{
-	domain.ClaimName, domain.ClaimAlias, domain.ClaimNIK, domain.ClaimKK, domain.ClaimPhone, domain.ClaimBPJS,
+var identifying = []domain.DetailKind{
+	domain.DetailName, domain.DetailAlias, domain.DetailNIK, domain.DetailKK, domain.DetailPhone, domain.DetailBPJS,
 }
 
 // nameSet holds words that name people, in lower case.
@@ -269,7 +269,7 @@ func (names nameSet) redactPrepared(tx domain.Tx, r record.Record) error {
 		if owner == "" {
 			continue
 		}
-		list, err := stored.Rows[referral.Prepared](tx, table.Prepared, domain.CaseID(owner))
+		list, err := stored.Rows[referral.Draft](tx, table.Prepared, domain.CaseID(owner))
 		if err != nil {
 			return err
 		}

@@ -307,7 +307,7 @@ func hexSum(b []byte) string {
 // trail keeps lines in a chain of counts.
 type trail struct{}
 
-func (trail) Record(tx domain.Tx, line domain.Line) error {
+func (trail) Record(tx domain.Tx, line domain.AuditEntry) error {
 	last, err := tx.Last(table.Audit, domain.NodeOwner)
 	if err != nil {
 		return err
@@ -329,7 +329,7 @@ func (trail) Head(tx domain.Tx) (n uint64, hash string, err error) {
 	return n, hexSum([]byte(last)), err
 }
 
-func (trail) OfCase(domain.CaseID, string, int) ([]domain.Line, string, error) {
+func (trail) OfCase(domain.CaseID, string, int) ([]domain.AuditEntry, string, error) {
 	return nil, "", nil
 }
 

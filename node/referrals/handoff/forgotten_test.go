@@ -22,13 +22,13 @@ func TestRetentionShowsAConfidentialOfferToNobodyNew(t *testing.T) {
 		secret, plain := mgl.offer(letter("SRK", id)), mgl.offer(letter("SRK", mgl.open("SRK")))
 		for _, h := range []domain.HandoffID{secret, plain} {
 			srk.sees(h, "offered")
-			srk.act(h, "decline", referral.Said{Reason: "penuh"})
+			srk.act(h, "decline", referral.StepInput{Reason: "penuh"})
 			srk.sees(h, "declined")
 		}
 		w.settled()
 		w.pass(100 * 24 * time.Hour)
 		srk.sees(mgl.offer(letter("SRK", mgl.open("SRK"))), "offered") // retention goes by the ledger's time
-		srk.wantError(feature.KeepersOf(srk.service).Sweep(ctx), nil)
+		srk.wantError(feature.TableHooksOf(srk.service).Sweep(ctx), nil)
 		if srk.get(secret).Summary != nil {
 			t.Fatal("the summary is still there")
 		}

@@ -13,8 +13,8 @@ import (
 
 func (b *balai) makeSecret(id domain.CaseID) {
 	b.t.Helper()
-	groups := []domain.Secrecy{domain.SecretTPPO}
-	_, err := b.cases.Edit(b.t.Context(), head, id, b.theCase(id).Version, domain.Patch{Secrecy: &groups})
+	groups := []domain.ConfidentialityGroup{domain.SecretTPPO}
+	_, err := b.cases.Edit(b.t.Context(), head, id, b.theCase(id).Version, domain.Patch{Confidentiality: &groups})
 	b.wantError(err, nil)
 }
 
@@ -22,8 +22,8 @@ func (b *balai) makeSecret(id domain.CaseID) {
 func (b *balai) isHidden(id domain.CaseID) (hidden bool) {
 	b.write(func(tx domain.Tx) error {
 		c, err := domain.CaseOf(tx, id)
-		if hidden = c.Hidden; hidden && (len(c.Secrecy) > 0 || c.OpensTo(domain.Secrecies[1:])) {
-			b.t.Errorf("%s knows the group, or needs less than every grant: %v", b.code, c.Secrecy)
+		if hidden = c.Hidden; hidden && (len(c.Confidentiality) > 0 || c.OpensTo(domain.ConfidentialityGroups[1:])) {
+			b.t.Errorf("%s knows the group, or needs less than every grant: %v", b.code, c.Confidentiality)
 		}
 		return err
 	})
@@ -54,7 +54,7 @@ func TestAllBalaiBeforeHideSomebodyWhoGoesIntoHiding(t *testing.T) {
 			t.Fatal("the two balai before must hide the case, and only they")
 		}
 		all[2].moves(ids[2], all[0])
-		if c := all[0].theCase(ids[0]); c.Hidden || !c.OpensTo([]domain.Secrecy{domain.SecretTPPO}) || !c.NeedsGrant() {
+		if c := all[0].theCase(ids[0]); c.Hidden || !c.OpensTo([]domain.ConfidentialityGroup{domain.SecretTPPO}) || !c.NeedsGrant() {
 			t.Errorf("the case has come back with the groups %v", c.Groups())
 		}
 	})
@@ -126,11 +126,11 @@ func TestHidingOutlivesARestoreOfTheSecretEnd(t *testing.T) {
 				mgl.follows()
 				srk.wantError(srk.post.Watch(t.Context()), nil)
 				wait.For(t, "the case to be hidden after the restore", func() bool { srk.follows(); return mgl.isHidden(id) })
-				want := []domain.Secrecy{domain.SecretTPPO}
+				want := []domain.ConfidentialityGroup{domain.SecretTPPO}
 				if secretIsLost {
-					want = domain.Secrecies
+					want = domain.ConfidentialityGroups
 				}
-				if got := srk.theCase(srk.get(h).Case).Secrecy; len(got) != len(want) {
+				if got := srk.theCase(srk.get(h).Case).Confidentiality; len(got) != len(want) {
 					t.Errorf("the restored balai has the case in %v, want %v", got, want)
 				}
 			})

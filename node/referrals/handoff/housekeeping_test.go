@@ -66,10 +66,10 @@ func TestPacketsAreDropped(t *testing.T) {
 		if n := mgl.blobCount(); n != 4 { // later the housekeeping of the start may have dropped one
 			t.Fatalf("%d blobs, want two documents and two packets", n)
 		}
-		srk.act(refused, "decline", referral.Said{Reason: "penuh"})
+		srk.act(refused, "decline", referral.StepInput{Reason: "penuh"})
 		srk.sees(taken, "offered")
 		srk.takes(taken)
-		srk.act(taken, "receive", referral.Said{})
+		srk.act(taken, "receive", referral.StepInput{})
 		mgl.sees(taken, "received")
 		mgl.sees(refused, "declined")
 		w.settled()
@@ -86,7 +86,7 @@ func TestPacketsAreDropped(t *testing.T) {
 			}
 		}
 		mgl.wantError(store{mgl.disk, &life{}}.View(func(tx domain.Tx) error {
-			named, err := feature.KeepersOf(mgl.service).Files(tx)
+			named, err := feature.TableHooksOf(mgl.service).Files(tx)
 			if len(named) != 0 {
 				t.Errorf("%d packets are still named", len(named))
 			}
@@ -95,7 +95,7 @@ func TestPacketsAreDropped(t *testing.T) {
 		if srk.get(refused).Summary == nil {
 			t.Fatal("what was told of the declined one is gone too early")
 		}
-		if err := feature.KeepersOf(srk.service).Sweep(t.Context()); err != nil {
+		if err := feature.TableHooksOf(srk.service).Sweep(t.Context()); err != nil {
 			t.Fatal(err)
 		}
 		if got := srk.get(refused); got.Summary != nil || got.Stage != "declined" {
@@ -107,7 +107,7 @@ func TestPacketsAreDropped(t *testing.T) {
 func TestThePacketOfAWithdrawnOfferStaysForAWeek(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl, _, h := offeredTransfer(t)
-		mgl.act(h, "withdraw", referral.Said{Reason: "rencana berubah"})
+		mgl.act(h, "withdraw", referral.StepInput{Reason: "rencana berubah"})
 		mgl.sees(h, "withdrawn")
 		for _, want := range []string{"sealed", "gone"} {
 			mgl.pass(4 * 24 * time.Hour)
@@ -129,7 +129,7 @@ func TestSealedCopiesGoWithTheirCase(t *testing.T) {
 		h, stays := mgl.offer(letter("SRK", left)), mgl.offer(letter("SRK", other))
 		srk.sees(h, "offered")
 		srk.takes(h)
-		srk.act(h, "receive", referral.Said{})
+		srk.act(h, "receive", referral.StepInput{})
 		mgl.sees(h, "received")
 		srk.sees(stays, "offered")
 		w.settled()
@@ -268,7 +268,7 @@ func TestCustodyByTheLedger(t *testing.T) {
 		}
 		srk.sees(h, "offered")
 		srk.takes(h)
-		srk.act(h, "receive", referral.Said{})
+		srk.act(h, "receive", referral.StepInput{})
 		mgl.sees(h, "received")
 		c, err = mgl.service.Custody(t.Context(), head, id, false)
 		if err != nil || c.Owner != "SRK" || c.Epoch != 2 || c.Open != "" {
@@ -296,7 +296,7 @@ func TestReturningCaseKeepsItsIDAndEntries(t *testing.T) {
 			h := from.offer(o)
 			to.sees(h, "offered")
 			to.takes(h)
-			to.act(h, "receive", referral.Said{})
+			to.act(h, "receive", referral.StepInput{})
 			to.sees(h, "received")
 			from.sees(h, "received")
 			w.settled()
@@ -332,7 +332,7 @@ func TestReassignedCaseIsArchived(t *testing.T) {
 				h := mgl.offer(o)
 				srk.sees(h, "offered")
 				if !onOffer {
-					srk.act(h, "decline", referral.Said{Reason: "penuh"})
+					srk.act(h, "decline", referral.StepInput{Reason: "penuh"})
 					mgl.sees(h, "declined")
 				}
 				w.settled()
@@ -366,7 +366,7 @@ func TestReassignedBackToTheSender(t *testing.T) {
 		h := mgl.offer(letter("SRK", id))
 		srk.sees(h, "offered")
 		srk.takes(h)
-		srk.act(h, "receive", referral.Said{})
+		srk.act(h, "receive", referral.StepInput{})
 		mgl.sees(h, "received")
 		w.settled()
 		srk.setOnline(false)
@@ -407,5 +407,5 @@ func TestConfigSaysAllThatIsMissing(t *testing.T) {
 }
 
 func (b *balai) erase(id domain.CaseID) (keys []string, err error) {
-	return feature.KeepersOf(b.service).Erase(context.Background(), store{b.disk, &life{}}, []domain.CaseID{id}, nil)
+	return feature.TableHooksOf(b.service).Erase(context.Background(), store{b.disk, &life{}}, []domain.CaseID{id}, nil)
 }

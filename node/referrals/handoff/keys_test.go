@@ -35,7 +35,7 @@ func TestRenewalWithADestroyedSealingKey(t *testing.T) {
 		}
 		w.command("SRK", ledger.Command{
 			Act:     ledger.Renew,
-			Subject: ledger.MemberOf("SRK"),
+			Subject: ledger.MemberSubject("SRK"),
 			Body:    &ledger.RenewBody{Raft: ledger.RaftID{'S', 'R', 'K', 2}, TLS: []byte("new cert"), Seal: seal, Addr: "127.0.0.1:7001"},
 		})
 		wait.For(t, "a key that is here", func() bool { return inForce() != ledger.KeyIDOf(seal) })
@@ -50,7 +50,7 @@ func TestANewcomersKeyIsNotOld(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, 32, "MGL")
 		invited := &ledger.InviteBody{Key: [32]byte(seedKey("invitation")[32:]), Expires: ledger.At(start.Add(time.Hour))}
-		w.command("MGL", ledger.Command{Act: ledger.Invite, Subject: ledger.MemberOf("SRK"), Body: invited})
+		w.command("MGL", ledger.Command{Act: ledger.Invite, Subject: ledger.MemberSubject("SRK"), Body: invited})
 		srk := &balai{
 			world: w, code: "SRK", sign: seedKey("sign SRK"), disk: &memory{rows: map[rowKey][]byte{}},
 			drawer: newDrawer(), rows: rows{}, bells: map[int]chan struct{}{},

@@ -17,7 +17,7 @@ func TestAReassignmentAfterALapseDoesNotInterruptCare(t *testing.T) {
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))
 		srk.sees(h, "offered")
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		wait.For(t, "the file", func() bool { return srk.get(h).Packet == "here" })
 		arrival := referral.NewHandoffNote{Kind: referral.NoteArrived, Text: "lelah"}
 		if _, err := srk.service.AddNote(t.Context(), head, h, arrival); err != nil {

@@ -86,14 +86,14 @@ func (svc *Service) OfferToSuccessor(
 func (svc *Service) exportForSuccessor(
 	tx domain.Tx, offer *packedOffer, id domain.CaseID, to domain.BalaiCode,
 ) (b caseload.Bundle, _ error) {
-	release, err := svc.disclosure.ToCustodian(tx, id, to)
+	permit, err := svc.disclosure.ToCustodian(tx, id, to)
 	if err != nil {
 		return b, err
 	}
-	if err := svc.obstacles.CheckCustody(release.Case()); err != nil {
+	if err := svc.obstacles.CheckCustody(permit.Case()); err != nil {
 		return b, err
 	}
-	if b, err = svc.cfg.Cases.Export(tx, release); err != nil {
+	if b, err = svc.cfg.Cases.Export(tx, permit); err != nil {
 		return b, err
 	}
 	if b.Succession, err = caseload.SuccessionOf(tx, b.Case); err != nil {
@@ -121,6 +121,6 @@ func (svc *Service) AdvanceMergerTransfer(ctx context.Context, id domain.Handoff
 		if err != nil || busy || rec.NextMergerAct() == 0 {
 			return err
 		}
-		return svc.steps.QueueAct(tx, record.TheNode, rec, rec.NextMergerAct(), referral.Said{})
+		return svc.steps.QueueAct(tx, record.TheNode, rec, rec.NextMergerAct(), referral.StepInput{})
 	})
 }

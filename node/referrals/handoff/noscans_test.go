@@ -29,7 +29,7 @@ func TestNoWriteListsCasesOrHandoffs(t *testing.T) {
 		srk.sees(h, "offered")
 		srk.takes(h)
 		mgl.addendum(home, "she needs insulin")
-		srk.act(h, "receive", referral.Said{})
+		srk.act(h, "receive", referral.StepInput{})
 		mgl.sees(h, "received")
 		srk.waitsFor(srk.get(h).Case, "she needs insulin")
 		w.settled()
@@ -79,7 +79,7 @@ func TestOnlyOneOfManyGetsTheLastPlaceBeforeTheHead(t *testing.T) {
 		var refused atomic.Int32
 		for range 8 {
 			all.Go(func() {
-				if _, err := mgl.service.Prepare(t.Context(), worker, referral.NewPrepared{Offer: &offer}); errors.Is(err, domain.TooMany) {
+				if _, err := mgl.service.Prepare(t.Context(), worker, referral.NewDraft{Offer: &offer}); errors.Is(err, domain.TooMany) {
 					refused.Add(1)
 				}
 			})

@@ -153,12 +153,12 @@ func TestTheSenderLearnsThatANodeKnowsNoNotes(t *testing.T) {
 func TestNotesGoWithTheCorrespondence(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
-		srk.act(h, "decline", referral.Said{Reason: "penuh"})
+		srk.act(h, "decline", referral.StepInput{Reason: "penuh"})
 		srk.sees(h, "declined")
 		id := mgl.sees(h, "declined").Case
 		mgl.wantError(mgl.sendNote(h, differsNote), nil)
 		srk.pass(100 * 24 * time.Hour)
-		srk.wantError(feature.KeepersOf(srk.service).Sweep(t.Context()), nil)
+		srk.wantError(feature.TableHooksOf(srk.service).Sweep(t.Context()), nil)
 		_, err := mgl.erase(id)
 		mgl.wantError(errors.Join(err, mgl.shredded(t.Context(), string(id), string(h))), nil)
 		for b, other := range map[*balai]*balai{mgl: srk, srk: mgl} {

@@ -39,13 +39,13 @@ import (
 //   - each case has a consent for this destination, or another legal basis (else Invalid)
 //   - each case is open, and did not change while it was being packed (else Conflict or Frozen)
 func (svc *Service) Offer(ctx context.Context, by domain.Actor, terms referral.NewOffer) ([]referral.Handoff, error) {
-	return svc.offer(ctx, by, terms, func(*domain.Reader, []referral.Handoff) error { return nil })
+	return svc.offer(ctx, by, terms, func(*domain.GuardedTx, []referral.Handoff) error { return nil })
 }
 
 // offer implements Offer. It calls alsoWrite inside the transaction of the offer, so that SignPrepared can
 // mark a draft as sent in the same commit.
 func (svc *Service) offer(
-	ctx context.Context, by domain.Actor, terms referral.NewOffer, alsoWrite func(*domain.Reader, []referral.Handoff) error,
+	ctx context.Context, by domain.Actor, terms referral.NewOffer, alsoWrite func(*domain.GuardedTx, []referral.Handoff) error,
 ) ([]referral.Handoff, error) {
 	terms, err := svc.obstacles.CheckOffer(ctx, by, terms)
 	if err != nil {
@@ -65,7 +65,7 @@ func (svc *Service) offer(
 	}
 	// One transaction freezes the cases and queues their commands. After a crash, either both have happened or neither,
 	// so no case stays frozen without an offer on its way to the ledger.
-	err = svc.cfg.WriteVia(ctx, by, domain.Offer, string(terms.Kind), func(tx *domain.Reader) error {
+	err = svc.cfg.WriteVia(ctx, by, domain.Offer, string(terms.Kind), func(tx *domain.GuardedTx) error {
 		return svc.writeOffers(tx, by, terms, offers, alsoWrite)
 	})
 	for _, endSpan := range endSpans {
@@ -84,7 +84,7 @@ type packedOffer struct {
 	rec     record.Record
 	summary referral.Summary
 	// stamp is the version of the case that was packed. The freeze fails if the case has changed since.
-	stamp caseload.Mark
+	stamp caseload.VersionStamp
 	// answerDue is the deadline for the destination's answer, as the referral letter states it.
 	answerDue time.Time
 	// danger holds the person's signs of danger, and is nil if there are none.
@@ -117,7 +117,7 @@ func (svc *Service) packOffers(ctx context.Context, by domain.Actor, terms refer
 func (svc *Service) packOffer(ctx context.Context, by domain.Actor, terms referral.NewOffer, id domain.CaseID) (packedOffer, error) {
 	var offer packedOffer
 	var bundle caseload.Bundle
-	err := svc.cfg.Peek(ctx, by, domain.Offer, string(terms.Kind), func(tx *domain.Reader) (err error) {
+	err := svc.cfg.Peek(ctx, by, domain.Offer, string(terms.Kind), func(tx *domain.GuardedTx) (err error) {
 		bundle, err = svc.exportForOffer(tx, &offer, terms, id)
 		return err
 	})
@@ -129,7 +129,7 @@ func (svc *Service) packOffer(ctx context.Context, by domain.Actor, terms referr
 
 // exportForOffer checks that a case may go to the destination, and returns its file. It notes in offer what was exported.
 func (svc *Service) exportForOffer(
-	tx *domain.Reader, offer *packedOffer, terms referral.NewOffer, id domain.CaseID,
+	tx *domain.GuardedTx, offer *packedOffer, terms referral.NewOffer, id domain.CaseID,
 ) (caseload.Bundle, error) {
 	localCase, err := tx.Case(domain.Offer, id)
 	if err != nil {
@@ -140,7 +140,7 @@ func (svc *Service) exportForOffer(
 	if err := svc.obstacles.CheckCaseState(localCase, terms.Kind); err != nil {
 		return caseload.Bundle{}, err
 	}
-	permit, err := disclosure.MayLeave(tx, id, disclosure.Balai(terms.To, terms.Ground(id).Basis), svc.records.Now())
+	permit, err := disclosure.AuthorizeDisclosure(tx, id, disclosure.Balai(terms.To, terms.Ground(id).Basis), svc.records.Now())
 	if err != nil {
 		return caseload.Bundle{}, err
 	}
@@ -260,8 +260,8 @@ func (svc *Service) discardPackets(offers []packedOffer) {
 
 // writeOffers is the write transaction of Offer. It queues every offer, and writes their audit entries and letters.
 func (svc *Service) writeOffers(
-	tx *domain.Reader, by domain.Actor, terms referral.NewOffer, offers []packedOffer,
-	alsoWrite func(*domain.Reader, []referral.Handoff) error,
+	tx *domain.GuardedTx, by domain.Actor, terms referral.NewOffer, offers []packedOffer,
+	alsoWrite func(*domain.GuardedTx, []referral.Handoff) error,
 ) error {
 	tx.Line.Case = terms.Cases[0]
 	if err := permission.OpenCases(tx, domain.Offer, terms.Cases...); err != nil {
@@ -286,7 +286,7 @@ func (svc *Service) writeOffers(
 		}
 		// The ledger sets the real deadline when it commits the offer, but the letter is written now and needs one.
 		handoff.Deadline = offers[i].answerDue
-		if err := svc.steps.WriteLetter(tx, by, handoff, ledger.Offer.String(), referral.Said{}); err != nil {
+		if err := svc.steps.WriteLetter(tx, by, handoff, ledger.Offer.String(), referral.StepInput{}); err != nil {
 			return err
 		}
 	}
@@ -413,7 +413,7 @@ func (svc *Service) freeze(tx domain.Tx, by domain.Actor, offer *packedOffer, bo
 }
 
 // beginAuditEntry gives one offer an audit entry of its own. It first writes the entry of the previous offer in the transaction.
-func (svc *Service) beginAuditEntry(tx *domain.Reader, rec record.Record) error {
+func (svc *Service) beginAuditEntry(tx *domain.GuardedTx, rec record.Record) error {
 	if err := svc.permissions.EndLine(tx); err != nil {
 		return err
 	}

@@ -22,7 +22,7 @@ func (svc *Service) Onward(
 	if err := domain.Faulty(in.Check()...); err != nil {
 		return o, err
 	}
-	err = svc.cfg.Peek(ctx, by, domain.PrepareOffer, "onward", func(r *domain.Reader) error {
+	err = svc.cfg.Peek(ctx, by, domain.PrepareOffer, "onward", func(r *domain.GuardedTx) error {
 		rec, err := permission.NamedRecord(r, id)
 		if err != nil {
 			return err
@@ -73,7 +73,7 @@ func (svc *Service) SendOn(ctx context.Context, by domain.Actor, id domain.Hando
 }
 
 // linkToPrevious ties a new handoff to the one it goes on from.
-func linkToPrevious(r *domain.Reader, rec record.Record) error {
+func linkToPrevious(r *domain.GuardedTx, rec record.Record) error {
 	if rec.Follows == "" {
 		return nil
 	}

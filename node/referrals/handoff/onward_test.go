@@ -27,11 +27,11 @@ func TestReturnInOneStep(t *testing.T) {
 		if _, err := srk.service.SendOn(t.Context(), head, h, there); !errors.Is(err, domain.Conflict) {
 			t.Errorf("sent back before it was received: %v", err)
 		}
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		srk.sees(h, "accepted")
-		srk.act(h, "receive", referral.Said{})
+		srk.act(h, "receive", referral.StepInput{})
 		got := srk.sees(h, "received")
-		if _, err := srk.service.SendOn(t.Context(), head, h, referral.NewOnward{Reason: "because"}); len(domain.Faults(err)) != 2 {
+		if _, err := srk.service.SendOn(t.Context(), head, h, referral.NewOnward{Reason: "because"}); len(domain.FieldErrors(err)) != 2 {
 			t.Errorf("no reason, no words: %v", err)
 		}
 		back, err := srk.service.SendOn(t.Context(), head, h, there)
@@ -45,9 +45,9 @@ func TestReturnInOneStep(t *testing.T) {
 			t.Errorf("sent back twice: %v", err)
 		}
 		mgl.sees(back.ID, "offered")
-		mgl.act(back.ID, "accept", referral.Said{})
+		mgl.act(back.ID, "accept", referral.StepInput{})
 		mgl.sees(back.ID, "accepted")
-		mgl.act(back.ID, "receive", referral.Said{})
+		mgl.act(back.ID, "receive", referral.StepInput{})
 		mgl.sees(back.ID, "received")
 		w.settled()
 		if c := mgl.theCase(id); c.State != domain.Open {
@@ -88,7 +88,7 @@ func TestAssignHandoffs(t *testing.T) {
 		if err := srk.service.Assign(t.Context(), nobody, []domain.HandoffID{h}, user); !errors.Is(err, domain.Forbidden) {
 			t.Errorf("without a role: %v", err)
 		}
-		if err := srk.service.Assign(t.Context(), head, nil, "x"); len(domain.Faults(err)) != 2 {
+		if err := srk.service.Assign(t.Context(), head, nil, "x"); len(domain.FieldErrors(err)) != 2 {
 			t.Errorf("nothing to nobody: %v", err)
 		}
 		if _, err := mgl.service.LayAside(t.Context(), head, h); !errors.Is(err, domain.Conflict) {
@@ -106,10 +106,10 @@ func TestOfferToMergedBalai(t *testing.T) {
 		alone, shared := mgl.open("BTR"), mgl.open("BTR", "SRK")
 		w.merge("BTR", "SRK")
 		toMerged := letter("BTR", alone)
-		if _, err := mgl.service.Offer(t.Context(), head, toMerged); len(domain.Faults(err)) != 1 || !strings.Contains(err.Error(), "SRK") {
+		if _, err := mgl.service.Offer(t.Context(), head, toMerged); len(domain.FieldErrors(err)) != 1 || !strings.Contains(err.Error(), "SRK") {
 			t.Errorf("the person never agreed to the successor: %v", err)
 		}
-		p, err := mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: new(letter("BTR", shared))})
+		p, err := mgl.service.Prepare(t.Context(), head, referral.NewDraft{Offer: new(letter("BTR", shared))})
 		if err != nil || p.To != "SRK" {
 			t.Errorf("prepared for %s: %v", p.To, err)
 		}
@@ -127,9 +127,9 @@ func (w *world) merge(code, into domain.BalaiCode) {
 	officer := seedKey("officer")
 	a := ledger.Approval{Officer: ledger.KeyIDOf(officer.Public().(ed25519.PublicKey))}
 	w.view(func(v ledger.View) {
-		m := v.MotionFor(ledger.Succeed, ledger.MemberOf(ledger.NodeID(code)), ledger.ContentOf(body))
+		m := v.MotionFor(ledger.Succeed, ledger.MemberSubject(ledger.NodeID(code)), ledger.ContentOf(body))
 		copy(a.Sig[:], ed25519.Sign(officer, m.Bytes()))
 	})
 	body.Approvals = []ledger.Approval{a}
-	w.command(into, ledger.Command{Act: ledger.Succeed, Subject: ledger.MemberOf(ledger.NodeID(code)), Body: body})
+	w.command(into, ledger.Command{Act: ledger.Succeed, Subject: ledger.MemberSubject(ledger.NodeID(code)), Body: body})
 }

@@ -31,7 +31,7 @@ func (b *balai) told(act ledger.Act, id domain.HandoffID) bool {
 }
 
 // said is what each act needs.
-var said = map[ledger.Act]referral.Said{
+var said = map[ledger.Act]referral.StepInput{
 	ledger.Ask: {Text: "since when?"}, ledger.Answer: {Text: "since May"}, ledger.Wait: {Expected: start.Add(20 * 24 * time.Hour)},
 	ledger.Decline: {Reason: "penuh"}, ledger.Redirect: {Reason: "penuh", Redirect: "GWA"}, ledger.Withdraw: {Reason: "salah kirim"},
 	ledger.Cancel: {Reason: "gagal berangkat"}, ledger.Report: {Reason: "selesai"},
@@ -202,7 +202,7 @@ func TestAcceptanceAfterExpiryIsRejected(t *testing.T) {
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
 		srk.setOnline(false)
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		w.pass(30 * 24 * time.Hour)
 		mgl.sees(h, "expired")
 		srk.setOnline(true)

@@ -17,14 +17,14 @@ func TestPreparedOffer(t *testing.T) {
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		id := mgl.open("SRK")
 		o := letter("SRK", id)
-		p, err := mgl.service.Prepare(t.Context(), worker, referral.NewPrepared{Offer: &o, Ask: true})
+		p, err := mgl.service.Prepare(t.Context(), worker, referral.NewDraft{Offer: &o, Ask: true})
 		if err != nil {
 			t.Fatal(err)
 		}
 		if p.State != referral.PreparedWaiting || mgl.theCase(id).State != domain.Open {
 			t.Fatalf("%s, case %s", p.State, mgl.theCase(id).State)
 		}
-		if _, err := mgl.service.Prepare(t.Context(), nobody, referral.NewPrepared{Offer: &o}); !errors.Is(err, domain.Forbidden) {
+		if _, err := mgl.service.Prepare(t.Context(), nobody, referral.NewDraft{Offer: &o}); !errors.Is(err, domain.Forbidden) {
 			t.Errorf("somebody without a role prepared an offer: %v", err)
 		}
 		if _, err := mgl.service.ReturnPrepared(t.Context(), worker, p.ID, p.Version, "look again"); !errors.Is(err, domain.Conflict) {
@@ -35,11 +35,11 @@ func TestPreparedOffer(t *testing.T) {
 			t.Fatalf("ReturnPrepared gave %+v and the error %v, want a returned draft", p, err)
 		}
 		o.Given = "food and a bed"
-		_, err = mgl.service.ChangePrepared(t.Context(), worker, p.ID, p.Version-1, referral.NewPrepared{Offer: &o})
+		_, err = mgl.service.ChangePrepared(t.Context(), worker, p.ID, p.Version-1, referral.NewDraft{Offer: &o})
 		if !errors.Is(err, domain.Conflict) {
 			t.Errorf("a stale edit was taken: %v", err)
 		}
-		p, err = mgl.service.ChangePrepared(t.Context(), worker, p.ID, p.Version, referral.NewPrepared{Offer: &o, Ask: true})
+		p, err = mgl.service.ChangePrepared(t.Context(), worker, p.ID, p.Version, referral.NewDraft{Offer: &o, Ask: true})
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -70,14 +70,14 @@ func TestPreparedAnswer(t *testing.T) {
 		mgl, srk := w.balai["MGL"], w.balai["SRK"]
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
-		in := referral.NewPrepared{Handoff: h, Act: "decline", Ask: true}
-		if _, err := srk.service.Prepare(t.Context(), worker, in); len(domain.Faults(err)) != 1 {
+		in := referral.NewDraft{Handoff: h, Act: "decline", Ask: true}
+		if _, err := srk.service.Prepare(t.Context(), worker, in); len(domain.FieldErrors(err)) != 1 {
 			t.Errorf("a refusal without a reason: %v", err)
 		}
-		if _, err := srk.service.Prepare(t.Context(), worker, referral.NewPrepared{Handoff: h, Act: "depart"}); !errors.Is(err, domain.Conflict) {
+		if _, err := srk.service.Prepare(t.Context(), worker, referral.NewDraft{Handoff: h, Act: "depart"}); !errors.Is(err, domain.Conflict) {
 			t.Errorf("the other side's step: %v", err)
 		}
-		in.Said = referral.Said{Reason: "penuh", Text: "try in May"}
+		in.Said = referral.StepInput{Reason: "penuh", Text: "try in May"}
 		p, err := srk.service.Prepare(t.Context(), worker, in)
 		if err != nil {
 			t.Fatal(err)

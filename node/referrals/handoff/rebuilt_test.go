@@ -37,7 +37,7 @@ func TestAnAddendumReachesACaseThatWasRebuilt(t *testing.T) {
 				}
 				tmg.act(h, "cancel", journeyFailed)
 				kpg.sees(h, "cancelling")
-				kpg.act(h, "confirm-cancel", referral.Said{})
+				kpg.act(h, "confirm-cancel", referral.StepInput{})
 				tmg.sees(h, "cancelled")
 				if again == "after the cancellation" {
 					w.settled()
@@ -63,7 +63,7 @@ func TestAnAddendumToAnOutdatedCopyReachesTheCase(t *testing.T) {
 		arriving := kpg.backup()
 		tmg.act(h, "cancel", journeyFailed)
 		kpg.sees(h, "cancelling")
-		kpg.act(h, "confirm-cancel", referral.Said{})
+		kpg.act(h, "confirm-cancel", referral.StepInput{})
 		tmg.sees(h, "cancelled")
 		w.settled()
 		kpg.setOnline(false)

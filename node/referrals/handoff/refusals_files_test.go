@@ -75,7 +75,7 @@ func TestNoFileLeavesWhileItsWithdrawalWaits(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "offered")
 		s.mgl.act(s.h, "withdraw", sentByMistake)
-		s.srk.act(s.h, "accept", referral.Said{})
+		s.srk.act(s.h, "accept", referral.StepInput{})
 		s.srk.resume()
 		s.mgl.asIs().refuses("the packet", s.mgl.serve("SRK", s.h, thePacket), domain.Unavailable)
 		s.wantEqual("cases at SRK", len(s.srk.own()), 0)
@@ -132,7 +132,7 @@ func TestOnlyTheOfferedFileIsAdopted(t *testing.T) {
 			if tt.signed {
 				s.srk.editRecord(s.h, func(r *handoff.Record) { r.Content = digest })
 			}
-			s.srk.act(s.h, "accept", referral.Said{})
+			s.srk.act(s.h, "accept", referral.StepInput{})
 			s.srk.resume()
 			s.wantEqual(name+": cases and documents", []int{len(s.srk.own()), s.srk.blobCount()}, []int{tt.cases, tt.cases})
 		})
@@ -142,7 +142,7 @@ func TestOnlyTheOfferedFileIsAdopted(t *testing.T) {
 func TestAFileIsNotAdoptedAfterItsTransferLapsed(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "offered")
-		s.srk.act(s.h, "accept", referral.Said{})
+		s.srk.act(s.h, "accept", referral.StepInput{})
 		s.srk.onceAt("fetch.unpacked", func() {
 			s.pass(15 * 24 * time.Hour)
 			s.srk.sees(s.h, "lapsed")

@@ -237,7 +237,7 @@ func TestTheEndOfAStopRestrictsNothing(t *testing.T) {
 func TestAQueuedQuestionIsDroppedAfterARestriction(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "offered")
-		s.srk.act(s.h, "ask", referral.Said{Text: "which wheelchair?"})
+		s.srk.act(s.h, "ask", referral.StepInput{Text: "which wheelchair?"})
 		s.wantError(s.srk.hear("MGL", "handoff stop", fields{"handoff": s.h, "stopped": true, "restricted": true}), nil)
 		s.srk.resume()
 		s.wantEqual("stage", s.srk.get(s.h).Stage, "offered")
@@ -249,7 +249,7 @@ func TestAHiddenCaseIsNewsEvenIfAllGroupsWereTold(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl := newWorld(t, 83, "MGL", "SRK").balai["MGL"]
 		id := mgl.open("SRK")
-		mgl.editCase(id, func(c *domain.Case) { c.Secrecy = domain.Secrecies })
+		mgl.editCase(id, func(c *domain.Case) { c.Confidentiality = domain.ConfidentialityGroups })
 		mgl.sees(mgl.offer(offerOf(referral.Referral, "SRK", id)), "offered")
 		for _, hidden := range []bool{false, true} {
 			c := mgl.editCase(id, func(c *domain.Case) { c.Hidden = hidden })

@@ -105,7 +105,7 @@ func TestARebuiltCaseOnOfferMustBeOfferedAgain(t *testing.T) {
 		s.mgl.resume()
 		s.srk.resume()
 		s.srk.takes(s.h)
-		s.srk.act(s.h, "receive", referral.Said{})
+		s.srk.act(s.h, "receive", referral.StepInput{})
 		onward := s.srk.offer(letter("GWA", s.srk.sees(s.h, "received").Case))
 		idle()
 		s.mgl.editRecord(s.h, func(r *handoff.Record) { r.Packed, r.Ready = nil, nil })

@@ -20,7 +20,7 @@ func TestEachUseCaseNeedsItsRight(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s, ctx := transferAt(t, "accepted"), t.Context()
 		mgl := s.mgl
-		prepared := must(mgl.service.Prepare(ctx, head, referral.NewPrepared{Handoff: s.h, Act: "depart"}))
+		prepared := must(mgl.service.Prepare(ctx, head, referral.NewDraft{Handoff: s.h, Act: "depart"}))
 		mgl.without(domain.PrepareAnswer)
 		mgl.asIs().refuses("assigning", mgl.service.Assign(ctx, head, []domain.HandoffID{s.h}, colleague), domain.Forbidden)
 		mgl.asIs().refuses("the drafts", errorOf(mgl.service.Preparations(ctx, head)), domain.Forbidden)
@@ -29,14 +29,14 @@ func TestEachUseCaseNeedsItsRight(t *testing.T) {
 		mgl.without(domain.ReadStatus)
 		mgl.asIs().refuses("the outbox", errorOf(mgl.service.Outbox(ctx, head, "", "", 0)), domain.Forbidden)
 
-		offer := must(mgl.service.Prepare(ctx, head, referral.NewPrepared{Offer: new(letter("GWA", mgl.open("GWA")))}))
+		offer := must(mgl.service.Prepare(ctx, head, referral.NewDraft{Offer: new(letter("GWA", mgl.open("GWA")))}))
 		mgl.without(domain.ReadCase)
 		mgl.asIs().refuses("a drafted step", errorOf(mgl.service.Prepared(ctx, head, prepared.ID)), domain.Forbidden)
 		mgl.asIs().refuses("a drafted offer", errorOf(mgl.service.Prepared(ctx, head, offer.ID)), domain.Forbidden)
 		mgl.wantListed("", 0)
 
 		s.srk.without(domain.Assign)
-		s.srk.asIs().refuses("choosing the worker", s.srk.tryAct(s.h, "receive", referral.Said{Worker: colleague}), domain.Forbidden)
+		s.srk.asIs().refuses("choosing the worker", s.srk.tryAct(s.h, "receive", referral.StepInput{Worker: colleague}), domain.Forbidden)
 	})
 }
 
@@ -65,7 +65,7 @@ func TestOnlyPossibleStepsAndNotesAreOffered(t *testing.T) {
 func TestWhoMayOnlyRecordAnArrivalIsOfferedNothingElse(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "cancelling")
-		h := must(s.srk.without(domain.ReadCase, domain.Answer).service.Act(t.Context(), head, s.h, "receive", referral.Said{}))
+		h := must(s.srk.without(domain.ReadCase, domain.Answer).service.Act(t.Context(), head, s.h, "receive", referral.StepInput{}))
 		s.wantEqual("steps and notes", fmt.Sprint(h.Actions, h.Prepares, h.MayNote), "[] [] []")
 	})
 }
@@ -99,8 +99,8 @@ func TestAnErasedCaseHasNoHandoff(t *testing.T) {
 func TestAStepWaitsForTheOneBefore(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "offered")
-		s.srk.act(s.h, "accept", referral.Said{})
-		s.srk.asIs().refuses("the same step", s.srk.tryAct(s.h, "accept", referral.Said{}), domain.Conflict, "already")
+		s.srk.act(s.h, "accept", referral.StepInput{})
+		s.srk.asIs().refuses("the same step", s.srk.tryAct(s.h, "accept", referral.StepInput{}), domain.Conflict, "already")
 		s.srk.asIs().refuses("another step", s.srk.tryAct(s.h, "decline", noPlace), domain.Conflict, "wait for its answer")
 		row := s.srk.outbox(handoff.Pending)[0].ID
 		s.srk.asIs().refuses("dropping it as if restored", s.srk.service.Decide(t.Context(), head, row, false), domain.NotFound)
@@ -118,17 +118,17 @@ func TestAnArrivalThatMayHaveBeenSentIsNotTakenBack(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "cancelling")
 		s.srk.setOnline(false)
-		s.srk.act(s.h, "receive", referral.Said{})
+		s.srk.act(s.h, "receive", referral.StepInput{})
 		s.srk.resume()
 		s.srk.pause()
-		s.srk.asIs().refuses("confirming the cancellation", s.srk.tryAct(s.h, "confirm-cancel", referral.Said{}), domain.Conflict)
+		s.srk.asIs().refuses("confirming the cancellation", s.srk.tryAct(s.h, "confirm-cancel", referral.StepInput{}), domain.Conflict)
 	})
 }
 
 func TestACancellationDoesNotDropTheDeparture(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "accepted")
-		s.mgl.act(s.h, "depart", referral.Said{})
+		s.mgl.act(s.h, "depart", referral.StepInput{})
 		s.mgl.act(s.h, "cancel", journeyFailed)
 		s.wantEqual("steps that wait", len(s.mgl.outbox(handoff.Pending)), 2)
 	})
@@ -139,9 +139,9 @@ func TestWhichArrivalsAreRefused(t *testing.T) {
 		s := transferAt(t, "accepted")
 		srk := s.srk
 		srk.given(s.h, func(r *handoff.Record) { r.Packet = "lost" }).
-			refuses("without a file", srk.tryAct(s.h, "receive", referral.Said{}), domain.Conflict, "was lost")
+			refuses("without a file", srk.tryAct(s.h, "receive", referral.StepInput{}), domain.Conflict, "was lost")
 
-		long := referral.Said{Text: strings.Repeat("<", referral.MaxSaid), Form: map[string]string{}}
+		long := referral.StepInput{Text: strings.Repeat("<", referral.MaxSaid), Form: map[string]string{}}
 		for _, field := range referral.RecordFields {
 			long.Form[field] = strings.Repeat("<", domain.MaxValue)
 		}
@@ -154,7 +154,7 @@ func TestNoHandoffGoesToAWorkerWhoHasLeft(t *testing.T) {
 		s := transferAt(t, "offered")
 		for name, give := range map[string]func() error{
 			"assigning": func() error { return s.srk.service.Assign(t.Context(), head, []domain.HandoffID{s.h}, colleague) },
-			"accepting": func() error { return s.srk.tryAct(s.h, "accept", referral.Said{Worker: colleague}) },
+			"accepting": func() error { return s.srk.tryAct(s.h, "accept", referral.StepInput{Worker: colleague}) },
 		} {
 			s.srk.putRow(table.Users, domain.NodeOwner, string(colleague), domain.User{Disabled: true})
 			s.srk.asIs().refuses(name, give(), domain.Invalid)
@@ -171,13 +171,13 @@ func TestNothingOfARestrictedCaseIsQueued(t *testing.T) {
 		second := mgl.open("GWA")
 		mgl.putRow(table.Partners, domain.NodeOwner, "M00001", map[string]string{"code": "M00001"})
 		mgl.restrict(s.here)
-		mgl.asIs().refuses("a departure", mgl.tryAct(s.h, "depart", referral.Said{}), domain.Forbidden)
+		mgl.asIs().refuses("a departure", mgl.tryAct(s.h, "depart", referral.StepInput{}), domain.Forbidden)
 		mgl.asIs().refuses("a note", mgl.sendNote(s.h, differsNote), domain.Forbidden)
 		mgl.given(s.h, func(r *handoff.Record) { r.Stage = "asked" }).
-			refuses("an answer", mgl.tryAct(s.h, "answer", referral.Said{Text: "a narrow one"}), domain.Forbidden)
-		for name, draft := range map[string]referral.NewPrepared{
+			refuses("an answer", mgl.tryAct(s.h, "answer", referral.StepInput{Text: "a narrow one"}), domain.Forbidden)
+		for name, draft := range map[string]referral.NewDraft{
 			"a draft for a group":   {Offer: new(letter("GWA", second, s.here))},
-			"a draft for a partner": {Case: s.here, Outside: &referral.NewOutside{Partner: "M00001", Reason: "x", Wanted: "y"}},
+			"a draft for a partner": {Case: s.here, Outside: &referral.NewPartnerReferral{Partner: "M00001", Reason: "x", Wanted: "y"}},
 		} {
 			mgl.asIs().refuses(name, errorOf(mgl.service.Prepare(ctx, head, draft)), domain.Forbidden)
 		}
@@ -203,10 +203,10 @@ func (w *world) decide(act ledger.Act, about ledger.NodeID) {
 	officer := seedKey("officer")
 	approval := ledger.Approval{Officer: ledger.KeyIDOf(officer.Public().(ed25519.PublicKey))}
 	w.view(func(v ledger.View) {
-		copy(approval.Sig[:], ed25519.Sign(officer, v.MotionFor(act, ledger.MemberOf(about), ledger.Hash{}).Bytes()))
+		copy(approval.Sig[:], ed25519.Sign(officer, v.MotionFor(act, ledger.MemberSubject(about), ledger.Hash{}).Bytes()))
 	})
 	body := &ledger.VerdictBody{Approvals: []ledger.Approval{approval}}
-	w.command("GWA", ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: body})
+	w.command("GWA", ledger.Command{Act: act, Subject: ledger.MemberSubject(about), Body: body})
 }
 
 func TestOnlyAMemberThatTakesCasesIsOfferedOne(t *testing.T) {
@@ -220,7 +220,7 @@ func TestOnlyAMemberThatTakesCasesIsOfferedOne(t *testing.T) {
 		refused := func(what string, to domain.BalaiCode) {
 			o := letter(to, id)
 			mgl.asIs().refuses(what, mgl.tryOffer(o), domain.Invalid, "to: ")
-			draft := referral.NewPrepared{Offer: &o}
+			draft := referral.NewDraft{Offer: &o}
 			mgl.asIs().refuses(what+", a draft", errorOf(mgl.service.Prepare(t.Context(), head, draft)), domain.Invalid, "to: ")
 		}
 		refused("a relay", "GWA")
@@ -228,13 +228,13 @@ func TestOnlyAMemberThatTakesCasesIsOfferedOne(t *testing.T) {
 		secret := seedKey("invitation")
 		key := [32]byte(secret.Public().(ed25519.PublicKey))
 		invitation := &ledger.InviteBody{Key: key, Expires: ledger.At(w.now().Add(time.Hour))}
-		w.command("GWA", ledger.Command{Act: ledger.Invite, Subject: ledger.MemberOf("TMS"), Body: invitation})
+		w.command("GWA", ledger.Command{Act: ledger.Invite, Subject: ledger.MemberSubject("TMS"), Body: invitation})
 		refused("invited", "TMS")
 
-		entry := ledger.Founding{Code: "TMS", Sign: key[:], TLS: []byte("cert"), Raft: ledger.RaftID{1}, Addr: "127.0.0.1:7000"}
+		entry := ledger.MemberIdentity{Code: "TMS", Sign: key[:], TLS: []byte("cert"), Raft: ledger.RaftID{1}, Addr: "127.0.0.1:7000"}
 		entry.Seal = must(handoff.PassingSealKey())
 		request := &ledger.RequestBody{Entry: entry, Key: key, Sig: [64]byte(ed25519.Sign(secret, ledger.RequestBytes(w.fed, entry)))}
-		w.command("GWA", ledger.Command{Act: ledger.Request, Subject: ledger.MemberOf("TMS"), Body: request})
+		w.command("GWA", ledger.Command{Act: ledger.Request, Subject: ledger.MemberSubject("TMS"), Body: request})
 		refused("not yet admitted", "TMS")
 
 		srk.pause()
@@ -271,9 +271,9 @@ func TestADraftIsDecidedOnceAndAsItWasRead(t *testing.T) {
 		s, ctx := transferAt(t, "offered"), t.Context()
 		srk := s.srk
 		for _, act := range []string{"dance", "expire"} {
-			srk.asIs().refuses(act, errorOf(srk.service.Prepare(ctx, head, referral.NewPrepared{Handoff: s.h, Act: act})), domain.Invalid)
+			srk.asIs().refuses(act, errorOf(srk.service.Prepare(ctx, head, referral.NewDraft{Handoff: s.h, Act: act})), domain.Invalid)
 		}
-		in := referral.NewPrepared{Handoff: s.h, Act: "accept"}
+		in := referral.NewDraft{Handoff: s.h, Act: "accept"}
 		read := must(srk.service.Prepare(ctx, worker, in))
 		changed := must(srk.service.ChangePrepared(ctx, worker, read.ID, read.Version, in))
 		srk.asIs().refuses("signing an old version", errorOf(srk.service.SignPrepared(ctx, head, read.ID, read.Version)), domain.Conflict)

@@ -42,7 +42,7 @@ func TestActWaitsForThePull(t *testing.T) {
 		h := mgl.offer(letter("SRK", id))
 		srk.sees(h, "offered")
 		for _, text := range []string{"which size?", "and since when?"} {
-			srk.act(h, "ask", referral.Said{Text: text})
+			srk.act(h, "ask", referral.StepInput{Text: text})
 			wait.For(t, "the question in the ledger", func() bool {
 				var stage ledger.Stage
 				w.view(func(v ledger.View) {
@@ -53,10 +53,10 @@ func TestActWaitsForThePull(t *testing.T) {
 				return stage == ledger.Asked
 			})
 			mgl.sees(h, "asked")
-			mgl.act(h, "answer", referral.Said{Text: "as in the letter"})
+			mgl.act(h, "answer", referral.StepInput{Text: "as in the letter"})
 			srk.sees(h, "offered")
 		}
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		srk.sees(h, "accepted")
 		if rows := srk.outbox(handoff.Rejected); len(rows) != 0 {
 			t.Errorf("%d acts were refused: %+v", len(rows), rows)

@@ -155,7 +155,7 @@ func (svc *Service) finishRestore(ctx context.Context, at replica.Cursor) error 
 		"cases", report.Cases, "archived", len(report.Archived),
 		"missing", len(report.Missing), "undecided", len(report.Undecided), "astray", len(report.Astray))
 	svc.outbox.Wake()
-	loop.Ring(svc.housekeeping) // it paused during the restore, and the sealing key in force may be younger than the backup
+	loop.Wake(svc.housekeeping) // it paused during the restore, and the sealing key in force may be younger than the backup
 	return nil
 }
 
@@ -274,7 +274,7 @@ func (svc *Service) LastReconciled() (r Reconciled, ok bool, err error) {
 // is NotFound if no such row is undecided.
 func (svc *Service) Decide(ctx context.Context, by domain.Actor, outID string, send bool) error {
 	missing := domain.NotFound.Because("no such command waits for a decision")
-	return svc.cfg.WriteVia(ctx, by, domain.Offer, "undecided command", func(r *domain.Reader) error {
+	return svc.cfg.WriteVia(ctx, by, domain.Offer, "undecided command", func(r *domain.GuardedTx) error {
 		row, waiting, err := outbox.Load(r, outID)
 		if err != nil || !waiting || row.State != outbox.Undecided {
 			return cmp.Or(err, missing)

@@ -55,7 +55,7 @@ func (b *balai) renew(incarnation byte) {
 	if err != nil {
 		b.t.Fatal(err)
 	}
-	b.command(b.code, ledger.Command{Act: ledger.Renew, Subject: ledger.MemberOf(ledger.NodeID(b.code)), Body: &ledger.RenewBody{
+	b.command(b.code, ledger.Command{Act: ledger.Renew, Subject: ledger.MemberSubject(ledger.NodeID(b.code)), Body: &ledger.RenewBody{
 		Raft: ledger.RaftID{b.code[0], b.code[1], b.code[2], incarnation}, TLS: []byte("new cert of " + b.code), Seal: seal, Addr: "127.0.0.1:7001",
 	}})
 }
@@ -106,7 +106,7 @@ func TestRestoredSourceCatchesUpWithItsTransfers(t *testing.T) {
 		open := mgl.offer(letter("SRK", offered))
 		srk.sees(away, "offered")
 		srk.takes(away)
-		srk.act(away, "receive", referral.Said{})
+		srk.act(away, "receive", referral.StepInput{})
 		mgl.sees(away, "received")
 		srk.sees(open, "offered")
 		late := mgl.open("SRK")
@@ -143,7 +143,7 @@ func TestRestoredSourceCatchesUpWithItsTransfers(t *testing.T) {
 		if err := mgl.service.Decide(t.Context(), head, rows[0].ID, true); err == nil {
 			t.Error("a row was decided about twice")
 		}
-		srk.act(open, "decline", referral.Said{Reason: "penuh"})
+		srk.act(open, "decline", referral.StepInput{Reason: "penuh"})
 		mgl.sees(open, "declined")
 		if c := mgl.theCase(offered); c.State != domain.Open {
 			t.Errorf("after the decline the case is %s, want open", c.State)
@@ -161,7 +161,7 @@ func TestDestinationFetchesAgainAfterARestore(t *testing.T) {
 		h := mgl.offer(letter("SRK", mgl.open("SRK")))
 		srk.sees(h, "offered")
 		srk.takes(h)
-		srk.act(h, "receive", referral.Said{})
+		srk.act(h, "receive", referral.StepInput{})
 		mgl.sees(h, "received")
 		w.settled()
 
@@ -202,7 +202,7 @@ func TestRefetchedCaseFollowsItsOnwardTransfer(t *testing.T) {
 		if h := srk.get(on); h.Case != again {
 			t.Errorf("its handoff is about case %q, want %q", h.Case, again)
 		}
-		gwa.act(on, "receive", referral.Said{})
+		gwa.act(on, "receive", referral.StepInput{})
 		srk.sees(on, "received")
 		w.settled()
 		if c := srk.theCase(again); c.State != domain.HandedOver {
@@ -257,15 +257,15 @@ func TestRestoredNodeQueuesWithdrawalsAndCancellations(t *testing.T) {
 		mgl.start()
 		mgl.setOnline(true)
 		srk.sees(unsure, "offered")
-		srk.act(asked, "ask", referral.Said{Text: "Kapan berangkat?"})
+		srk.act(asked, "ask", referral.StepInput{Text: "Kapan berangkat?"})
 		srk.takes(gone)
-		srk.act(gone, "receive", referral.Said{})
+		srk.act(gone, "receive", referral.StepInput{})
 		mgl.sees(gone, "received")
 		w.settled()
 
 		mgl.setOnline(false)
 		mgl.restore(saved)
-		why := referral.Said{Reason: "persetujuan ditarik"}
+		why := referral.StepInput{Reason: "persetujuan ditarik"}
 		for _, h := range offers {
 			mgl.act(h, "withdraw", why)
 		}

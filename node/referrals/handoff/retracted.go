@@ -63,7 +63,7 @@ func (svc *Service) withdrawSealed(tx domain.Tx, id domain.HandoffID) error {
 	if err != nil || waiting.LedgerAct() == ledger.Withdraw {
 		return err
 	}
-	err = svc.steps.QueueAct(tx, record.TheNode, rec, ledger.Withdraw, referral.Said{Reason: "lainnya", Text: withdrawnForRetraction})
+	err = svc.steps.QueueAct(tx, record.TheNode, rec, ledger.Withdraw, referral.StepInput{Reason: "lainnya", Text: withdrawnForRetraction})
 	if err != nil {
 		return err
 	}

@@ -112,9 +112,9 @@ func TestWhatAReturningBalaiKnowsIsNotLost(t *testing.T) {
 
 		receive := func(id domain.HandoffID) {
 			gwa.sees(id, "offered")
-			gwa.act(id, "accept", referral.Said{Text: "selamat datang"})
+			gwa.act(id, "accept", referral.StepInput{Text: "selamat datang"})
 			wait.For(t, "the packet", func() bool { return gwa.get(id).Packet == "here" })
-			gwa.act(id, "receive", referral.Said{})
+			gwa.act(id, "receive", referral.StepInput{})
 			mgl.sees(id, "received")
 		}
 		var whole, no, late domain.HandoffID
@@ -125,7 +125,7 @@ func TestWhatAReturningBalaiKnowsIsNotLost(t *testing.T) {
 			receive(whole)
 			no = mgl.offer(letter("GWA", declined))
 			gwa.sees(no, "offered")
-			gwa.act(no, "decline", referral.Said{Reason: "penuh"})
+			gwa.act(no, "decline", referral.StepInput{Reason: "penuh"})
 			mgl.sees(no, "declined")
 			late = mgl.offer(letter("SRK", unheard))
 			mgl.sees(late, "offered")
@@ -155,7 +155,7 @@ func TestWhatAReturningBalaiKnowsIsNotLost(t *testing.T) {
 			}
 		}
 		srk.takes(late)
-		srk.act(late, "receive", referral.Said{})
+		srk.act(late, "receive", referral.StepInput{})
 		mgl.sees(late, "received")
 		w.settled()
 	})
@@ -173,19 +173,19 @@ func TestRecoveredLedgerOverrulesLostSteps(t *testing.T) {
 		mgl.sees(received, "offered")
 		mgl.sees(accepted, "offered")
 		f := w.splits("SRK", func() {
-			mgl.act(withdrawn, "withdraw", referral.Said{Reason: "rencana berubah"})
+			mgl.act(withdrawn, "withdraw", referral.StepInput{Reason: "rencana berubah"})
 			mgl.sees(withdrawn, "withdrawn")
 			if err := mgl.service.KeepHouse(t.Context()); err != nil { // it must spare the packet
 				t.Fatal(err)
 			}
-			mgl.act(received, "accept", referral.Said{})
-			mgl.act(accepted, "accept", referral.Said{})
+			mgl.act(received, "accept", referral.StepInput{})
+			mgl.act(accepted, "accept", referral.StepInput{})
 			mgl.sees(received, "accepted")
 			mgl.sees(accepted, "accepted")
 		})
-		srk.act(withdrawn, "accept", referral.Said{})
-		srk.act(received, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
-		srk.act(accepted, "withdraw", referral.Said{Reason: "lainnya", Text: "tidak ada jawaban"})
+		srk.act(withdrawn, "accept", referral.StepInput{})
+		srk.act(received, "withdraw", referral.StepInput{Reason: "lainnya", Text: "tidak ada jawaban"})
+		srk.act(accepted, "withdraw", referral.StepInput{Reason: "lainnya", Text: "tidak ada jawaban"})
 		srk.sees(withdrawn, "accepted")
 		srk.sees(received, "withdrawn")
 		srk.sees(accepted, "withdrawn")
@@ -196,7 +196,7 @@ func TestRecoveredLedgerOverrulesLostSteps(t *testing.T) {
 		mgl.sees(received, "withdrawn")
 		w.settled()
 		wait.For(t, "the packet", func() bool { return srk.get(withdrawn).Packet == "here" })
-		srk.act(withdrawn, "receive", referral.Said{})
+		srk.act(withdrawn, "receive", referral.StepInput{})
 		mgl.sees(withdrawn, "received")
 		w.settled()
 		if c := mgl.theCase(taken); c.State != domain.HandedOver {
@@ -216,7 +216,7 @@ func TestRecoveredLedgerDecidesBetweenTwoCustodians(t *testing.T) {
 		mgl.sees(h, "offered")
 		mgl.takes(h)
 		f := w.splits("SRK", func() {
-			mgl.act(h, "receive", referral.Said{})
+			mgl.act(h, "receive", referral.StepInput{})
 			mgl.sees(h, "received")
 		})
 		w.pass(60 * 24 * time.Hour)
@@ -255,7 +255,7 @@ func TestABackupFromBeforeARecovery(t *testing.T) {
 				t.Fatal(err)
 			}
 			mgl.addendum(away, "while the backup is made")
-			w.command("MGL", ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})
+			w.command("MGL", ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}})
 			mgl.level()
 			saved = mgl.backup()
 		})

@@ -38,7 +38,7 @@ func handoffAt(t *testing.T, kind referral.HandoffKind, stage string) scene {
 	s.h = s.mgl.offer(offerOf(kind, "SRK", s.here))
 	s.srk.sees(s.h, "offered")
 	if stage != "offered" {
-		s.srk.act(s.h, "accept", referral.Said{})
+		s.srk.act(s.h, "accept", referral.StepInput{})
 		s.mgl.sees(s.h, "accepted")
 		w.settled()
 	}
@@ -46,7 +46,7 @@ func handoffAt(t *testing.T, kind referral.HandoffKind, stage string) scene {
 	case "cancelling":
 		s.mgl.act(s.h, "cancel", journeyFailed)
 	case "received":
-		s.srk.act(s.h, "receive", referral.Said{})
+		s.srk.act(s.h, "receive", referral.StepInput{})
 	}
 	s.mgl.sees(s.h, stage)
 	s.srk.sees(s.h, stage)
@@ -59,9 +59,9 @@ func handoffAt(t *testing.T, kind referral.HandoffKind, stage string) scene {
 }
 
 var (
-	journeyFailed  = referral.Said{Reason: "gagal berangkat"}
-	sentByMistake  = referral.Said{Reason: "salah kirim"}
-	noPlace        = referral.Said{Reason: "penuh"}
+	journeyFailed  = referral.StepInput{Reason: "gagal berangkat"}
+	sentByMistake  = referral.StepInput{Reason: "salah kirim"}
+	noPlace        = referral.StepInput{Reason: "penuh"}
 	unknownHandoff = domain.HandoffID(strings.Repeat("9", 32))
 )
 
@@ -126,7 +126,7 @@ func (b *balai) editRecord(id domain.HandoffID, edit func(*handoff.Record)) {
 	b.write(func(tx domain.Tx) error { return handoff.EditRecord(tx, id, edit) })
 }
 
-func (b *balai) tryAct(id domain.HandoffID, act string, in referral.Said) error {
+func (b *balai) tryAct(id domain.HandoffID, act string, in referral.StepInput) error {
 	return errorOf(b.service.Act(b.t.Context(), head, id, act, in))
 }
 
@@ -189,12 +189,12 @@ func must[T any](v T, err error) T {
 
 // lackingAuthorizer is the access check, less some rights.
 type lackingAuthorizer struct {
-	access.Gate
+	access.Authorizer
 	lacks []domain.Action
 }
 
 func (g lackingAuthorizer) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
-	if err := g.Gate.Check(tx, by, act, c); err != nil || !slices.Contains(g.lacks, act) {
+	if err := g.Authorizer.Check(tx, by, act, c); err != nil || !slices.Contains(g.lacks, act) {
 		return err
 	}
 	return domain.Forbidden.Because("your role may not do this")
@@ -202,6 +202,6 @@ func (g lackingAuthorizer) Check(tx domain.Tx, by domain.Actor, act domain.Actio
 
 // without takes these rights from everybody at a node, and gives all others back.
 func (b *balai) without(rights ...domain.Action) *balai {
-	b.pauseWith(func(cfg *handoff.Config) { cfg.Gate = lackingAuthorizer{access.Gate{Clock: b.now}, rights} })
+	b.pauseWith(func(cfg *handoff.Config) { cfg.Authorizer = lackingAuthorizer{access.Authorizer{Clock: b.now}, rights} })
 	return b
 }

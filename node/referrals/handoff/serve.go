@@ -105,7 +105,7 @@ func (svc *Service) sealedCaseFile(ctx context.Context, caller domain.BalaiCode,
 	if err != nil {
 		return packet.SealedFile{}, err
 	}
-	var permit disclosure.Release
+	var permit disclosure.DisclosurePermit
 	err = svc.cfg.Store.View(func(tx domain.Tx) (err error) {
 		permit, err = svc.recipients.ReleasePart(tx, rec, part, caller)
 		return err
@@ -278,7 +278,7 @@ func (svc *Service) exportCopy(tx domain.Tx, handle string, to domain.BalaiCode)
 	}
 	// Earlier releases do not know hidden cases. They still protect one if its file names all the groups that a reader needs.
 	if bundle.Case.Hidden {
-		bundle.Case.Secrecy = bundle.Case.Groups()
+		bundle.Case.Confidentiality = bundle.Case.Groups()
 	}
 	return bundle, nil
 }

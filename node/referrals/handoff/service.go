@@ -124,7 +124,7 @@ func (svc *Service) pullLoop(ctx context.Context, newEvents <-chan struct{}, wak
 	var lastLogged string
 	var readdressedAt uint64
 	for turn := range svc.cfg.Changes.Every(ctx, svc.cfg.Poll, newEvents) {
-		loop.Ring(wakeOutbox)
+		loop.Wake(wakeOutbox)
 		if err := svc.pullAndReaddress(ctx, &readdressedAt); err != nil {
 			// A failed pull is repeated at every poll, so the same error is logged only once.
 			if ctx.Err() == nil && err.Error() != lastLogged {

@@ -18,7 +18,7 @@ func TestFutureLedgerTimeDoesNotExtendTheLease(t *testing.T) {
 		w := newWorld(t, 16, "MGL", "SRK")
 		mgl := w.balai["MGL"]
 		w.settled()
-		tick := ledger.Command{ID: ledger.ID{1}, Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}}
+		tick := ledger.Command{ID: ledger.ID{1}, Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}}
 		w.view(func(v ledger.View) { tick.Prev = v.HeadFor(tick.Act, tick.Subject) })
 		s, err := mgl.signs(tick)
 		if err != nil {

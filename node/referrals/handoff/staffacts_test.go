@@ -16,7 +16,7 @@ import (
 func (b *balai) open(to ...domain.BalaiCode) domain.CaseID {
 	b.t.Helper()
 	c, _, _, err := b.cases.Open(b.t.Context(), head, domain.Intake{
-		Claims: []domain.Claim{{Kind: domain.ClaimName, Value: canary}}, Urgency: domain.NotUrgent, Basis: domain.ByConsent,
+		Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: canary}}, Urgency: domain.NotUrgent, Basis: domain.ByConsent,
 		Lead: worker.User,
 	})
 	if err != nil {
@@ -66,7 +66,7 @@ func (b *balai) offer(o referral.NewOffer) domain.HandoffID {
 	return hs[0].ID
 }
 
-func (b *balai) act(id domain.HandoffID, act string, in referral.Said) {
+func (b *balai) act(id domain.HandoffID, act string, in referral.StepInput) {
 	b.t.Helper()
 	if _, err := b.service.Act(b.t.Context(), head, id, act, in); err != nil {
 		b.t.Fatalf("%s at %s: %v", act, b.code, err)
@@ -84,7 +84,7 @@ func (b *balai) get(id domain.HandoffID) referral.Handoff {
 // takes accepts a transfer and waits until its file is here.
 func (b *balai) takes(id domain.HandoffID) {
 	b.t.Helper()
-	b.act(id, "accept", referral.Said{})
+	b.act(id, "accept", referral.StepInput{})
 	b.until("the packet", func() bool { return b.get(id).Packet == "here" })
 }
 

@@ -20,7 +20,7 @@ import (
 // Strong first waits until this node has applied all that was committed when it
 // was asked; the error is then Unavailable if no leader can be reached.
 func (svc *Service) Custody(ctx context.Context, by domain.Actor, id domain.CaseID, strong bool) (c referral.Custody, err error) {
-	err = svc.cfg.WriteVia(ctx, by, domain.ReadCase, "custody", func(r *domain.Reader) error {
+	err = svc.cfg.WriteVia(ctx, by, domain.ReadCase, "custody", func(r *domain.GuardedTx) error {
 		local, err := r.Case(domain.ReadCase, id)
 		if errors.Is(err, domain.Forbidden) {
 			if left, ok, failed := r.Listed(domain.FollowUp, id); failed != nil || ok && left.State == domain.HandedOver {

@@ -104,21 +104,21 @@ func TestObjectionKeepsTheFileOfAnAcceptedOfferAtTheSource(t *testing.T) {
 		h := mgl.offer(letter("SRK", id))
 		srk.sees(h, "offered")
 		stop()
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		mgl.sees(h, "accepted")
 		srk.sees(h, "accepted")
 		_, _, _, err := mgl.service.OpenPacket(t.Context(), "SRK", string(h))
 		mgl.wantError(err, domain.Unavailable)
-		if _, err := mgl.service.Act(t.Context(), head, h, "depart", referral.Said{}); !disclosure.ObstacleIn(err).IsStop() {
+		if _, err := mgl.service.Act(t.Context(), head, h, "depart", referral.StepInput{}); !disclosure.ObstacleIn(err).IsStop() {
 			t.Errorf("setting out after a stop: %v", err)
 		}
-		srk.act(h, "receive", referral.Said{}) // it waits for a file that never comes
+		srk.act(h, "receive", referral.StepInput{}) // it waits for a file that never comes
 		mgl.follows()
 		wait.For(t, "the request to cancel", func() bool { return srk.get(h).Stage == "cancelling" })
 		if there := srk.get(h); there.Stopped.IsZero() || there.Case != "" {
 			t.Errorf("the other balai has no task, or has the file: %+v", there)
 		}
-		srk.act(h, "confirm-cancel", referral.Said{})
+		srk.act(h, "confirm-cancel", referral.StepInput{})
 		mgl.sees(h, "cancelled")
 	})
 }
@@ -128,7 +128,7 @@ func TestObjectionDuringTheJourneyGivesBothHeadsATask(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
 		srk.takes(h)
 		id := mgl.sees(h, "accepted").Case
-		mgl.act(h, "depart", referral.Said{})
+		mgl.act(h, "depart", referral.StepInput{})
 		mgl.sees(h, "departed")
 		there := srk.sees(h, "departed").Case
 		want := func(stopped bool) {
@@ -142,14 +142,14 @@ func TestObjectionDuringTheJourneyGivesBothHeadsATask(t *testing.T) {
 		mgl.restrict(id)
 		want(true)
 		srk.write(func(tx domain.Tx) error { // as after a data subject request, a letter for their care may still leave
-			_, err := disclosure.MayLeave(tx, there, disclosure.Addressee(), time.Now())
+			_, err := disclosure.AuthorizeDisclosure(tx, there, disclosure.Addressee(), time.Now())
 			return err
 		})
 		mgl.lift(id)
 		want(false)
 		mgl.restrict(id)
 		want(true)
-		mgl.act(h, "cancel", referral.Said{Reason: "rencana berubah"})
+		mgl.act(h, "cancel", referral.StepInput{Reason: "rencana berubah"})
 		srk.sees(h, "cancelling")
 	})
 }
@@ -160,8 +160,8 @@ func TestTakingBackDoesNotWaitForTheStepBefore(t *testing.T) {
 		srk.takes(h)
 		mgl.sees(h, "accepted")
 		mgl.setOnline(false)
-		mgl.act(h, "depart", referral.Said{})
-		mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
+		mgl.act(h, "depart", referral.StepInput{})
+		mgl.act(h, "cancel", referral.StepInput{Reason: "gagal berangkat"})
 		mgl.setOnline(true)
 		srk.sees(h, "cancelling")
 	})
@@ -176,18 +176,18 @@ func TestUnderARestrictionAServiceOnlyEnds(t *testing.T) {
 		offer.Kind, offer.Residential = referral.Referral, false
 		h := mgl.offer(offer)
 		srk.sees(h, "offered")
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		mgl.sees(h, "accepted")
 		srk.sees(h, "accepted")
 		mgl.restrict(id)
 		mgl.follows()
-		_, err := srk.service.Act(t.Context(), head, h, "start", referral.Said{})
+		_, err := srk.service.Act(t.Context(), head, h, "start", referral.StepInput{})
 		srk.wantError(err, domain.Forbidden)
-		_, err = srk.service.Act(t.Context(), head, h, "report", referral.Said{Reason: "selesai", Text: "Hasil asesmen"})
+		_, err = srk.service.Act(t.Context(), head, h, "report", referral.StepInput{Reason: "selesai", Text: "Hasil asesmen"})
 		srk.wantError(err, domain.Invalid)
-		srk.act(h, "report", referral.Said{Reason: "tidak dapat dilayani"})
+		srk.act(h, "report", referral.StepInput{Reason: "tidak dapat dilayani"})
 		mgl.sees(h, "reported")
-		mgl.act(h, "close", referral.Said{})
+		mgl.act(h, "close", referral.StepInput{})
 		srk.sees(h, "closed")
 	})
 }
@@ -201,20 +201,20 @@ func TestRestrictionRejectsAQueuedStep(t *testing.T) {
 		offer.Kind, offer.Residential = referral.Referral, false
 		h := mgl.offer(offer)
 		srk.sees(h, "offered")
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		srk.sees(h, "accepted")
-		srk.act(h, "report", referral.Said{Reason: "selesai"})
+		srk.act(h, "report", referral.StepInput{Reason: "selesai"})
 		mgl.sees(h, "reported")
 		w.settled()
 		mgl.setOnline(false)
-		mgl.act(h, "close", referral.Said{Text: "Ia kini tinggal di Selo"})
+		mgl.act(h, "close", referral.StepInput{Text: "Ia kini tinggal di Selo"})
 		mgl.stop()
 		mgl.write(func(tx domain.Tx) error { return handoff.Unsign(tx, h) })
 		mgl.restrict(id)
 		mgl.start()
 		mgl.setOnline(true)
 		wait.For(t, "the step to be given up", func() bool { return mgl.get(h).Pending == "" })
-		mgl.act(h, "close", referral.Said{})
+		mgl.act(h, "close", referral.StepInput{})
 		if talk := fmt.Sprint(srk.sees(h, "closed").Talk); strings.Contains(talk, "Selo") {
 			t.Errorf("the words have left: %s", talk)
 		}
@@ -258,17 +258,17 @@ func TestWhoPreparesIsAskedForTheConsent(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl := newWorld(t, 42, "MGL", "SRK", "GWA").balai["MGL"]
 		offer := letter("SRK", mgl.open())
-		_, err := mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer, Complete: true})
+		_, err := mgl.service.Prepare(t.Context(), head, referral.NewDraft{Offer: &offer, Complete: true})
 		if !disclosure.ObstacleIn(err).LacksConsent() {
 			t.Errorf("what must be complete, without a consent: %v", err)
 		}
-		p, err := mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
+		p, err := mgl.service.Prepare(t.Context(), head, referral.NewDraft{Offer: &offer})
 		mgl.wantError(err, nil)
 		if p, err = mgl.service.Prepared(t.Context(), head, p.ID); err != nil || !p.LacksConsent {
 			t.Errorf("the head is not told of the missing consent: %+v, %v", p, err)
 		}
 		mgl.restrict(p.Case)
-		_, err = mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: &offer})
+		_, err = mgl.service.Prepare(t.Context(), head, referral.NewDraft{Offer: &offer})
 		mgl.wantError(err, domain.Forbidden)
 		_, err = mgl.service.DropPrepared(t.Context(), head, p.ID, p.Version)
 		mgl.wantError(err, nil)

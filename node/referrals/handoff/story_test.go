@@ -56,7 +56,7 @@ func TestTransferMovesTheCaseFromOfferToHandover(t *testing.T) {
 		}
 		wait.For(t, "the tick of a reader", func() bool { return !mgl.get(h).Ticks.Read.IsZero() })
 
-		srk.act(h, "accept", referral.Said{Conditional: true, Text: "the X-ray must follow"})
+		srk.act(h, "accept", referral.StepInput{Conditional: true, Text: "the X-ray must follow"})
 		out := mgl.sees(h, "accepted")
 		if !out.Conditional {
 			t.Error("the source does not see that the acceptance is conditional")
@@ -69,13 +69,14 @@ func TestTransferMovesTheCaseFromOfferToHandover(t *testing.T) {
 		if c := srk.theCase(there); c.State != domain.Arriving {
 			t.Fatalf("the case is %s before receipt, want arriving", c.State)
 		}
-		mgl.act(h, "depart", referral.Said{})
+		mgl.act(h, "depart", referral.StepInput{})
 		srk.sees(h, "departed")
 		mgl.addendum(id, "told on the way")
-		if _, err := srk.service.Act(t.Context(), head, h, "receive", referral.Said{}); len(domain.Faults(err)) != referral.RecordNeeded {
+		if _, err := srk.service.Act(t.Context(), head, h, "receive",
+			referral.StepInput{}); len(domain.FieldErrors(err)) != referral.RecordNeeded {
 			t.Errorf("a handover without its record returned %v, want an error for each required field", err)
 		}
-		srk.act(h, "receive", referral.Said{Form: bast()})
+		srk.act(h, "receive", referral.StepInput{Form: bast()})
 		srk.sees(h, "received")
 		mgl.sees(h, "received")
 		w.settled()
@@ -145,17 +146,17 @@ func TestBackdatedArrivalCountsFromItsDayAtBothBalai(t *testing.T) {
 		id := mgl.open("SRK")
 		h := mgl.offer(letter("SRK", id))
 		srk.sees(h, "offered")
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		wait.For(t, "the packet", func() bool { return srk.get(h).Packet == "here" })
 		there := srk.get(h).Case
 		came := domain.DayOf(w.now())
 		w.pass(48 * time.Hour)
 		for _, day := range []domain.Day{came.Plus(-1), came.Plus(3), "soon"} {
-			if _, err := srk.service.Act(t.Context(), head, h, "receive", referral.Said{Day: day}); len(domain.Faults(err)) != 1 || domain.Faults(err)[0].Field != "day" {
+			if _, err := srk.service.Act(t.Context(), head, h, "receive", referral.StepInput{Day: day}); len(domain.FieldErrors(err)) != 1 || domain.FieldErrors(err)[0].Field != "day" {
 				t.Errorf("a handover on %s returned %v, want an error for the field day", day, err)
 			}
 		}
-		srk.act(h, "receive", referral.Said{Day: came})
+		srk.act(h, "receive", referral.StepInput{Day: came})
 		srk.sees(h, "received")
 		mgl.sees(h, "received")
 		w.settled()
@@ -167,8 +168,8 @@ func TestBackdatedArrivalCountsFromItsDayAtBothBalai(t *testing.T) {
 			id   domain.CaseID
 			what string
 		}{{mgl, id, domain.WentAway}, {srk, there, domain.WasReceived}} {
-			steps := must(stored.In(store{b.at.disk, &life{}}.View, func(tx domain.Tx) ([]domain.Step, error) {
-				return stored.Rows[domain.Step](tx, table.Steps, b.id)
+			steps := must(stored.In(store{b.at.disk, &life{}}.View, func(tx domain.Tx) ([]domain.HistoryEntry, error) {
+				return stored.Rows[domain.HistoryEntry](tx, table.Steps, b.id)
 			}))
 			for _, m := range steps {
 				if m.What == b.what && domain.DayOf(m.At) != came {
@@ -186,40 +187,40 @@ func TestTransferThatEndsWithoutHandoverThawsTheCase(t *testing.T) {
 		do    func(w *world, h domain.HandoffID)
 	}{
 		"declined": {"declined", func(w *world, h domain.HandoffID) {
-			w.balai["SRK"].act(h, "decline", referral.Said{Reason: "penuh", Text: "try in May"})
+			w.balai["SRK"].act(h, "decline", referral.StepInput{Reason: "penuh", Text: "try in May"})
 		}},
 		"redirected": {"redirected", func(w *world, h domain.HandoffID) {
-			w.balai["SRK"].act(h, "redirect", referral.Said{Reason: "penuh", Redirect: "GWA"})
+			w.balai["SRK"].act(h, "redirect", referral.StepInput{Reason: "penuh", Redirect: "GWA"})
 		}},
 		"withdrawn": {"withdrawn", func(w *world, h domain.HandoffID) {
-			w.balai["MGL"].act(h, "withdraw", referral.Said{Reason: "salah kirim"})
+			w.balai["MGL"].act(h, "withdraw", referral.StepInput{Reason: "salah kirim"})
 		}},
 		"expired": {"expired", func(w *world, h domain.HandoffID) { w.pass(8 * 24 * time.Hour) }},
 		"asked, answered, waiting, expired": {"expired", func(w *world, h domain.HandoffID) {
 			mgl, srk := w.balai["MGL"], w.balai["SRK"]
-			srk.act(h, "ask", referral.Said{Text: "which wheelchair?"})
+			srk.act(h, "ask", referral.StepInput{Text: "which wheelchair?"})
 			mgl.sees(h, "asked")
-			mgl.act(h, "answer", referral.Said{Text: "a narrow one"})
+			mgl.act(h, "answer", referral.StepInput{Text: "a narrow one"})
 			srk.sees(h, "offered")
-			srk.act(h, "wait", referral.Said{Expected: w.now().Add(10 * 24 * time.Hour)})
+			srk.act(h, "wait", referral.StepInput{Expected: w.now().Add(10 * 24 * time.Hour)})
 			mgl.sees(h, "waitlisted")
 			w.pass(30 * 24 * time.Hour)
 		}},
 		"lapsed": {"lapsed", func(w *world, h domain.HandoffID) {
-			w.balai["SRK"].act(h, "accept", referral.Said{})
+			w.balai["SRK"].act(h, "accept", referral.StepInput{})
 			w.until("the packet", func() bool { return w.balai["SRK"].get(h).Packet == "here" })
 			w.balai["SRK"].addendum(w.balai["SRK"].get(h).Case, "she is at the entrance")
 			w.pass(15 * 24 * time.Hour)
 		}},
 		"cancelled": {"cancelled", func(w *world, h domain.HandoffID) {
 			mgl, srk := w.balai["MGL"], w.balai["SRK"]
-			srk.act(h, "accept", referral.Said{})
+			srk.act(h, "accept", referral.StepInput{})
 			mgl.sees(h, "accepted")
 			w.until("the packet", func() bool { return srk.get(h).Packet == "here" })
 			srk.addendum(srk.get(h).Case, "she is at the entrance")
-			mgl.act(h, "cancel", referral.Said{Reason: "gagal berangkat"})
+			mgl.act(h, "cancel", referral.StepInput{Reason: "gagal berangkat"})
 			srk.sees(h, "cancelling")
-			srk.act(h, "confirm-cancel", referral.Said{})
+			srk.act(h, "confirm-cancel", referral.StepInput{})
 		}},
 	}
 	for name, tt := range tests {
@@ -265,14 +266,14 @@ func TestReferralMovesNoCustody(t *testing.T) {
 		mgl.note(id, "a referral freezes nothing")
 		srk.sees(h, "offered")
 		for _, step := range []struct{ act, stage string }{{"accept", "accepted"}, {"start", "in-service"}, {"hold", "on-hold"}, {"start", "in-service"}} {
-			srk.act(h, step.act, referral.Said{})
+			srk.act(h, step.act, referral.StepInput{})
 			srk.sees(h, step.stage)
 		}
-		srk.act(h, "report", referral.Said{Reason: "selesai", Text: "walks alone"})
+		srk.act(h, "report", referral.StepInput{Reason: "selesai", Text: "walks alone"})
 		if got := mgl.sees(h, "reported"); got.Reason != "selesai" || got.Talk[len(got.Talk)-1].Text != "walks alone" {
 			t.Errorf("the outcome as the source sees it: %+v", got)
 		}
-		mgl.act(h, "close", referral.Said{})
+		mgl.act(h, "close", referral.StepInput{})
 		srk.sees(h, "closed")
 		w.settled()
 	})
@@ -333,12 +334,13 @@ func TestEachCaseOfAGroupNeedsItsOwnLegalBasis(t *testing.T) {
 		agreed, urgent, without := mgl.open("SRK"), mgl.open(), mgl.open()
 		o := letter("SRK", agreed, urgent, without)
 		_, err := mgl.service.Offer(t.Context(), head, o)
-		if got := domain.Faults(err); len(got) != 2 || got[0].Field != "grounds."+string(urgent)+".basis" || got[1].Field != "grounds."+string(without)+".basis" {
+		if got := domain.FieldErrors(err); len(got) != 2 || got[0].Field != "grounds."+string(urgent)+".basis" ||
+			got[1].Field != "grounds."+string(without)+".basis" {
 			t.Fatalf("the field errors are %+v, want one for each case without a legal basis", got)
 		}
 		o.Grounds = map[domain.CaseID]referral.Ground{urgent: {Basis: domain.ByVitalInterest}, "x": {Basis: domain.ByPublicTask, Why: "x"}}
 		_, err = mgl.service.Offer(t.Context(), head, o)
-		if got := domain.Faults(err); len(got) != 2 {
+		if got := domain.FieldErrors(err); len(got) != 2 {
 			t.Fatalf("the field errors are %+v, want one for the unexplained basis and one for the unknown case", got)
 		}
 		o.Cases = o.Cases[:2]
@@ -378,7 +380,7 @@ func TestWithdrawalRacesWithItsOfferAndTheAcceptance(t *testing.T) {
 				t.Fatalf("the offer is %s after the crash, want queued", got)
 			}
 			mgl.stop() // nobody sends
-			mgl.act(h, "withdraw", referral.Said{Reason: "salah kirim"})
+			mgl.act(h, "withdraw", referral.StepInput{Reason: "salah kirim"})
 			mgl.restart()
 			mgl.setOnline(true)
 			wait.For(t, "the case to thaw", func() bool { return mgl.theCase(id).State == domain.Open })
@@ -396,7 +398,7 @@ func TestWithdrawalRacesWithItsOfferAndTheAcceptance(t *testing.T) {
 				rows := mgl.outbox(handoff.Pending)
 				return len(rows) == 1 && rows[0].Tries > 1 && strings.Contains(rows[0].Waits, "no answer")
 			})
-			mgl.act(h, "withdraw", referral.Said{Reason: "salah kirim"})
+			mgl.act(h, "withdraw", referral.StepInput{Reason: "salah kirim"})
 			w.with(faults{})
 			mgl.sees(h, "withdrawn")
 			w.settled()
@@ -419,9 +421,9 @@ func TestWithdrawalRacesWithItsOfferAndTheAcceptance(t *testing.T) {
 			h := mgl.offer(letter("SRK", mgl.open("SRK")))
 			mgl.sees(h, "offered")
 			mgl.setOnline(false)
-			mgl.act(h, "withdraw", referral.Said{Reason: "salah kirim"})
+			mgl.act(h, "withdraw", referral.StepInput{Reason: "salah kirim"})
 			srk.sees(h, "offered")
-			srk.act(h, "accept", referral.Said{})
+			srk.act(h, "accept", referral.StepInput{})
 			srk.sees(h, "accepted")
 			mgl.setOnline(true)
 			mgl.sees(h, "accepted")
@@ -592,10 +594,10 @@ func TestDivergedLedgerStopsEverything(t *testing.T) {
 		if err := mgl.service.Editable(domain.Case{Epoch: 1}); !errors.Is(err, domain.Unavailable) {
 			t.Errorf("Editable returned %v, want Unavailable", err)
 		}
-		if _, err := mgl.service.Act(t.Context(), head, h, "answer", referral.Said{Text: "Besok"}); !errors.Is(err, domain.Unavailable) {
+		if _, err := mgl.service.Act(t.Context(), head, h, "answer", referral.StepInput{Text: "Besok"}); !errors.Is(err, domain.Unavailable) {
 			t.Errorf("Act returned %v, want Unavailable", err)
 		}
-		back, err := mgl.service.Act(t.Context(), head, h, "withdraw", referral.Said{Reason: "salah kirim"})
+		back, err := mgl.service.Act(t.Context(), head, h, "withdraw", referral.StepInput{Reason: "salah kirim"})
 		if err != nil {
 			t.Fatalf("a withdrawal on a diverged ledger was refused: %v", err)
 		}

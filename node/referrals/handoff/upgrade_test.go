@@ -58,7 +58,7 @@ func TestAnOfferToAMemberThatMustUpgradeIsRefused(t *testing.T) {
 			"a group":            letter("GWA", one, another),
 		} {
 			mgl.asIs().refuses(name, mgl.tryOffer(o), domain.Conflict, "GWA"+mustUpgrade)
-			_, err := mgl.service.Prepare(t.Context(), head, referral.NewPrepared{Offer: &o})
+			_, err := mgl.service.Prepare(t.Context(), head, referral.NewDraft{Offer: &o})
 			mgl.asIs().refuses("the draft of "+name, err, domain.Conflict, "GWA"+mustUpgrade)
 		}
 	})
@@ -69,7 +69,7 @@ func TestAnOfferFromAMemberThatMustUpgradeWaitsUnanswered(t *testing.T) {
 		s := transferAt(t, "offered")
 		s.mgl.isKnownAs(peer.NeedsUpgrade)
 		for _, act := range []string{"accept", "decline", "ask", "wait", "redirect"} {
-			s.srk.asIs().refuses(act, s.srk.tryAct(s.h, act, referral.Said{}), domain.Conflict, "MGL"+mustUpgrade)
+			s.srk.asIs().refuses(act, s.srk.tryAct(s.h, act, referral.StepInput{}), domain.Conflict, "MGL"+mustUpgrade)
 		}
 		shown := s.srk.get(s.h)
 		s.wantText(shown.Trouble, "MGL"+mustUpgrade)
@@ -86,7 +86,7 @@ func TestAnOfferFromAMemberThatMustUpgradeWaitsUnanswered(t *testing.T) {
 func TestAnAnswerThatWasQueuedEarlierWaitsForTheUpgrade(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		s := transferAt(t, "offered")
-		s.srk.act(s.h, "accept", referral.Said{})
+		s.srk.act(s.h, "accept", referral.StepInput{})
 		s.mgl.isKnownAs(peer.NeedsUpgrade)
 		s.srk.resume()
 		s.wantEqual("stage", s.srk.get(s.h).Stage, "offered")
@@ -135,12 +135,12 @@ func TestATransferUnderWayGoesOnAfterTheUpgrade(t *testing.T) {
 		mgl, srk, h := offeredTransfer(t)
 		here := mgl.get(h).Case
 		srk.isKnownAs(peer.NeedsUpgrade)
-		srk.act(h, "accept", referral.Said{})
+		srk.act(h, "accept", referral.StepInput{})
 		mgl.sees(h, "accepted")
 		mgl.addendum(here, "she needs insulin")
 		mgl.flagRisk(here)
 		mgl.wantError(mgl.sendNote(h, planNote), nil)
-		mgl.act(h, "depart", referral.Said{Text: "with her insulin"})
+		mgl.act(h, "depart", referral.StepInput{Text: "with her insulin"})
 		idle()
 		mgl.follows()
 		there := srk.get(h)
@@ -178,7 +178,7 @@ func TestEachHeldEntryOfCareRenewsTheTaskToPhone(t *testing.T) {
 				s.wantEqual("a task for an ordinary note", mgl.record(s.h).Withheld.IsZero(), true)
 				if stage == "received" { // MGL is cut off, and does not see the handover until it has written
 					mgl.pause()
-					srk.act(s.h, "receive", referral.Said{})
+					srk.act(s.h, "receive", referral.StepInput{})
 				}
 				srk.resume()
 				mgl.recordAllergy(s.here, "udang")
@@ -237,11 +237,11 @@ func TestACancellationOvertakesAStepThatWaitsForTheUpgrade(t *testing.T) {
 		srk.takes(h)
 		mgl.sees(h, "accepted")
 		srk.isKnownAs(peer.NeedsUpgrade)
-		mgl.act(h, "depart", referral.Said{Text: "with her insulin"})
+		mgl.act(h, "depart", referral.StepInput{Text: "with her insulin"})
 		idle()
 		mgl.act(h, "cancel", journeyFailed)
 		srk.sees(h, "cancelling")
-		srk.act(h, "confirm-cancel", referral.Said{})
+		srk.act(h, "confirm-cancel", referral.StepInput{})
 		mgl.sees(h, "cancelled")
 		for _, remark := range srk.get(h).Talk {
 			if remark.Act == "depart" {

@@ -15,9 +15,9 @@ import (
 // writeAndShow runs a use case on one handoff, which f opens, and returns it as it is then.
 func (svc *Service) writeAndShow(
 	ctx context.Context, by domain.Actor, act domain.Action, what string, id domain.HandoffID,
-	f func(*domain.Reader, record.Record) error,
+	f func(*domain.GuardedTx, record.Record) error,
 ) (h referral.Handoff, err error) {
-	err = svc.cfg.WriteVia(ctx, by, act, what, func(r *domain.Reader) error {
+	err = svc.cfg.WriteVia(ctx, by, act, what, func(r *domain.GuardedTx) error {
 		rec, err := permission.NamedRecord(r, id)
 		if err != nil {
 			return err
@@ -29,12 +29,13 @@ func (svc *Service) writeAndShow(
 		h.OwnSheet = needsOwnSheet(r, h)
 		return err
 	})
-	return stored.UnlessFailed(h, err)
+	return stored.ZeroOnError(h, err)
 }
 
 // needsOwnSheet also goes by what the sender has said, because the case may not be here yet.
 func needsOwnSheet(tx domain.Tx, h referral.Handoff) bool {
-	if !h.Stopped.IsZero() || h.Summary != nil && disclosure.LooksSecret(domain.Case{Secrecy: h.Summary.Groups(), PPKS: h.Summary.PPKS}) {
+	if !h.Stopped.IsZero() ||
+		h.Summary != nil && disclosure.LooksSecret(domain.Case{Confidentiality: h.Summary.Groups(), PPKS: h.Summary.PPKS}) {
 		return true
 	}
 	return h.Case != "" && disclosure.OwnSheet(tx, h.Case)
@@ -51,7 +52,7 @@ func (svc *Service) AddNote(
 		note.When = note.At
 	}
 	var h referral.Handoff
-	err := svc.cfg.WriteVia(ctx, by, domain.PrepareAnswer, "handoff note", func(r *domain.Reader) error {
+	err := svc.cfg.WriteVia(ctx, by, domain.PrepareAnswer, "handoff note", func(r *domain.GuardedTx) error {
 		rec, err := permission.NamedRecord(r, id)
 		if err != nil {
 			return err
@@ -71,12 +72,12 @@ func (svc *Service) AddNote(
 		h.OwnSheet = needsOwnSheet(r, h)
 		return err
 	})
-	return stored.UnlessFailed(h, err)
+	return stored.ZeroOnError(h, err)
 }
 
 // openForNote checks the right to write a note. A nurse may say that the person is back, without reading the handoff.
 func (svc *Service) openForNote(
-	r *domain.Reader, by domain.Actor, rec record.Record, kind referral.NoteKind,
+	r *domain.GuardedTx, by domain.Actor, rec record.Record, kind referral.NoteKind,
 ) (readsHandoff bool, err error) {
 	act := rec.RightForNote(kind)
 	isBack := kind == referral.NoteReturned && rec.Box == referral.Out && rec.Case != ""
@@ -139,7 +140,7 @@ func (svc *Service) Read(ctx context.Context, by domain.Actor, id domain.Handoff
 }
 
 func (svc *Service) get(ctx context.Context, by domain.Actor, id domain.HandoffID, opened bool) (referral.Handoff, error) {
-	return svc.writeAndShow(ctx, by, domain.ReadCase, "handoff", id, func(r *domain.Reader, rec record.Record) error {
+	return svc.writeAndShow(ctx, by, domain.ReadCase, "handoff", id, func(r *domain.GuardedTx, rec record.Record) error {
 		if err := svc.permissions.OpenToRead(r, by, rec); err != nil || !opened {
 			return err
 		}

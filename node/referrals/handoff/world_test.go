@@ -148,7 +148,7 @@ func newWorld(t *testing.T, seed uint64, codes ...domain.BalaiCode) *world {
 			t.Fatal(err)
 		}
 		w.balai[code] = b
-		ch.Founders = append(ch.Founders, ledger.Founding{
+		ch.Founders = append(ch.Founders, ledger.MemberIdentity{
 			Code: ledger.NodeID(code), Sign: b.sign.Public().(ed25519.PublicKey), TLS: []byte("cert " + code), Seal: seal,
 			Raft: ledger.RaftID{code[0], code[1], code[2], 1}, Addr: "127.0.0.1:7000",
 		})
@@ -158,7 +158,7 @@ func newWorld(t *testing.T, seed uint64, codes ...domain.BalaiCode) *world {
 	for _, code := range codes {
 		body.Sigs = append(body.Sigs, [64]byte(ed25519.Sign(w.balai[code].sign, ledger.CharterBytes(body.Core))))
 	}
-	w.command(codes[0], ledger.Command{Act: ledger.Genesis, Subject: ledger.Federation(), Body: body})
+	w.command(codes[0], ledger.Command{Act: ledger.Genesis, Subject: ledger.FederationSubject(), Body: body})
 	for _, code := range codes {
 		w.balai[code].start()
 	}
@@ -231,7 +231,7 @@ func (w *world) pass(d time.Duration) {
 	w.clock = w.clock.Add(d)
 	w.mu.Unlock()
 	first := slices.Sorted(maps.Keys(w.balai))[0]
-	w.command(first, ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}})
+	w.command(first, ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}})
 }
 
 func (w *world) view(f func(ledger.View)) {
@@ -456,7 +456,7 @@ func (b *balai) start() {
 	f := files{b.drawer, alive}
 	cases, err := caseload.New(caseload.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: s, Gate: access.Gate{Clock: b.now}, Trail: trail{}},
+			Guard: domain.Guard{Store: s, Authorizer: access.Authorizer{Clock: b.now}, Trail: trail{}},
 			Clock: b.now, NewID: newID, Balai: b.code, Zone: time.UTC,
 		},
 		Index: index{},
@@ -477,7 +477,7 @@ func (b *balai) start() {
 	b.post = b.newCourier(s)
 	cfg := handoff.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: s, Gate: access.Gate{Clock: b.now}, Trail: trail{}},
+			Guard: domain.Guard{Store: s, Authorizer: access.Authorizer{Clock: b.now}, Trail: trail{}},
 			Balai: b.code, Zone: time.UTC, Clock: b.now, NewID: newID, Shred: b.shredded, Log: slog.New(slog.DiscardHandler),
 		},
 		Federation: b.fed, Ledger: port{b, alive}, Cases: cases, TrailHead: trail{}.Head, Files: f, Peers: peers{b, alive}, Sign: b.signs,
@@ -550,7 +550,7 @@ var (
 	// head also supervises, so that she may write cases.
 	head = domain.Actor{
 		User: domain.UserID(strings.Repeat("a", 32)), Roles: []domain.Role{domain.Head, domain.Supervisor, domain.Worker},
-		Grants: domain.Secrecies, Via: "test", StepUp: true,
+		Grants: domain.ConfidentialityGroups, Via: "test", StepUp: true,
 	}
 	nobody = domain.Actor{User: domain.UserID(strings.Repeat("b", 32)), Via: "test"}
 )

@@ -57,9 +57,9 @@ type Config struct {
 	// Releases says whether the successor can be sent cases.
 	Releases peer.SupportFunc
 	Notify   func(domain.Tx, access.Notice, ...domain.UserID) error
-	// Keepers know the unfinished work, and Holders who got something of a case.
-	Keepers func() feature.Keepers
-	Holders func(domain.Tx, domain.Case) ([]feature.Holding, error)
+	// TableHooks know the unfinished work, and Holders who got something of a case.
+	TableHooks func() feature.TableHookList
+	Holders    func(domain.Tx, domain.Case) ([]feature.Holding, error)
 }
 
 // A Service follows the mergers in which this balai takes part.
@@ -89,8 +89,8 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (s *Service) eventHandlers() feature.Answers {
-	return feature.NothingFollows("it stores nothing about people, and reads each case when its turn has come")
+func (s *Service) eventHandlers() feature.EventHandlers {
+	return feature.IgnoreAll("it stores nothing about people, and reads each case when its turn has come")
 }
 
 // A record is a merger as it is stored.
@@ -152,7 +152,7 @@ type BlockedCase struct {
 // List returns the mergers of this balai into another, and of others into this one.
 func (s *Service) List(ctx context.Context, by domain.Actor) ([]Merger, error) {
 	list := []Merger{}
-	err := s.cfg.Read(ctx, by, domain.SetUp, ofMerger, func(tx *domain.Reader) error {
+	err := s.cfg.Read(ctx, by, domain.SetUp, ofMerger, func(tx *domain.GuardedTx) error {
 		records, err := readRecords(tx)
 		for _, r := range records {
 			m := s.describe(r)
@@ -166,12 +166,12 @@ func (s *Service) List(ctx context.Context, by domain.Actor) ([]Merger, error) {
 	if own := slices.IndexFunc(list, func(m Merger) bool { return m.From == s.cfg.Balai }); err == nil && own >= 0 {
 		list[own].Unfinished, err = s.Unfinished()
 	}
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
 // Unfinished returns the kinds of work that keep this balai from leaving, with or without a merger.
 func (s *Service) Unfinished() ([]table.Work, error) {
-	backlog, err := s.cfg.Keepers().Backlog(s.cfg.Store)
+	backlog, err := s.cfg.TableHooks().Backlog(s.cfg.Store)
 	return backlog.Work, err
 }
 
@@ -195,7 +195,7 @@ func (s *Service) describe(r record) Merger {
 	return m
 }
 
-func (s *Service) blockedCases(tx *domain.Reader) (total int, list []BlockedCase, _ error) {
+func (s *Service) blockedCases(tx *domain.GuardedTx) (total int, list []BlockedCase, _ error) {
 	s.mu.Lock()
 	blocked := maps.Clone(s.blocked)
 	s.mu.Unlock()
@@ -216,7 +216,7 @@ func (s *Service) blockedCases(tx *domain.Reader) (total int, list []BlockedCase
 // A second call tries the blocked cases again. The error is Forbidden or NotFound.
 func (s *Service) Approve(ctx context.Context, by domain.Actor, from domain.BalaiCode) (Merger, error) {
 	var approved record
-	err := s.cfg.Write(ctx, by, domain.Offer, ofMerger, func(tx *domain.Reader) error {
+	err := s.cfg.Write(ctx, by, domain.Offer, ofMerger, func(tx *domain.GuardedTx) error {
 		records, err := readRecords(tx)
 		i := slices.IndexFunc(records, func(r record) bool { return r.From == from })
 		if err != nil || i < 0 {
@@ -235,6 +235,6 @@ func (s *Service) Approve(ctx context.Context, by domain.Actor, from domain.Bala
 	s.mu.Lock()
 	s.listedAt = time.Time{}
 	s.mu.Unlock()
-	loop.Ring(s.wake)
+	loop.Wake(s.wake)
 	return s.describe(approved), nil
 }

@@ -47,7 +47,7 @@ func (s *Service) offerNext(ctx context.Context, to domain.BalaiCode, free int) 
 	if free <= 0 || len(s.queue) == 0 {
 		return nil
 	}
-	backlog, err := s.cfg.Keepers().Backlog(s.cfg.Store)
+	backlog, err := s.cfg.TableHooks().Backlog(s.cfg.Store)
 	if err != nil {
 		return err
 	}

@@ -31,8 +31,8 @@ func shareAgreements(tx domain.Tx, p Partner, former []Memo) error {
 		for _, code := range named.Partners {
 			other, err := Load(tx, code)
 			if code == p.Code || errors.Is(err, domain.NotFound) {
-				field := domain.Indexed("agreements", i) + ".partners"
-				return domain.Faulty(domain.Fault{Field: field, Words: "is not the code of a partner"})
+				field := domain.IndexedFieldName("agreements", i) + ".partners"
+				return domain.Faulty(domain.FieldError{Field: field, Words: "is not the code of a partner"})
 			}
 			other.Shared = slices.DeleteFunc(other.Shared, func(m SharedMemo) bool { return m.KeptWith == p.Code })
 			for _, m := range p.Agreements {
@@ -86,7 +86,7 @@ const ofScan = "scan of an agreement"
 
 // AddScan keeps a PDF or a picture of at most 25 MiB with a partner.
 func (r *Register) AddScan(ctx context.Context, by domain.Actor, code domain.BalaiCode, title string, content io.Reader) (s AgreementScan, err error) {
-	if err := r.cfg.Read(ctx, by, domain.SetUp, ofScan, func(tx *domain.Reader) error { // before the upload
+	if err := r.cfg.Read(ctx, by, domain.SetUp, ofScan, func(tx *domain.GuardedTx) error { // before the upload
 		_, err := Load(tx, code)
 		return err
 	}); err != nil {
@@ -112,7 +112,7 @@ func (r *Register) AddScan(ctx context.Context, by domain.Actor, code domain.Bal
 			return s, err
 		}
 		if len(picture) > domain.MaxDocument {
-			return s, domain.Faulty(domain.Fault{Field: "file", Words: "is larger than 25 MiB"})
+			return s, domain.Faulty(domain.FieldError{Field: "file", Words: "is larger than 25 MiB"})
 		}
 		body.Reset(bytes.NewReader(photo.WithoutPosition(picture)))
 	}
@@ -120,7 +120,7 @@ func (r *Register) AddScan(ctx context.Context, by domain.Actor, code domain.Bal
 	if s.ID, s.Size, _, err = r.cfg.Blobs.PutBlob(ctx, domain.NodeOwner, body); err != nil {
 		return s, err
 	}
-	err = r.cfg.Write(ctx, by, domain.SetUp, ofScan, func(tx *domain.Reader) error {
+	err = r.cfg.Write(ctx, by, domain.SetUp, ofScan, func(tx *domain.GuardedTx) error {
 		p, err := Load(tx, code)
 		if s.Size > domain.MaxDocument {
 			f.Addf("file", "is larger than 25 MiB")
@@ -161,7 +161,7 @@ func (r *Register) OpenScan(ctx context.Context, by domain.Actor, code domain.Ba
 
 // DropScan removes a scan.
 func (r *Register) DropScan(ctx context.Context, by domain.Actor, code domain.BalaiCode, id string) error {
-	err := r.cfg.Write(ctx, by, domain.SetUp, ofScan, func(tx *domain.Reader) error {
+	err := r.cfg.Write(ctx, by, domain.SetUp, ofScan, func(tx *domain.GuardedTx) error {
 		p, err := Load(tx, code)
 		if _, missing := p.scan(id); cmp.Or(err, missing) != nil {
 			return cmp.Or(err, missing)
@@ -176,8 +176,8 @@ func (r *Register) DropScan(ctx context.Context, by domain.Actor, code domain.Ba
 }
 
 // tableHooks look after reply codes, and the scans of agreements.
-func (*Register) tableHooks() []feature.Keeper {
-	return []feature.Keeper{replyCodes, openReferrals, {Table: table.Partners, Files: func(tx domain.Tx, keep func(string)) error {
+func (*Register) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{replyCodes, openReferrals, {Table: table.Partners, Files: func(tx domain.Tx, keep func(string)) error {
 		all, err := stored.Rows[Partner](tx, table.Partners, domain.NodeOwner)
 		for _, p := range all {
 			for _, s := range p.Scans {

@@ -42,7 +42,7 @@ func TestAConsentForAPartnerOfAnotherBalaiDoesNotCount(t *testing.T) {
 	theirs := domain.Consent{Scope: domain.ForSharing, Recipient: p.Code, Balai: "MGL"}
 	err := w.store.Update(t.Context(), func(tx domain.Tx) error { return tx.Put(table.Consents, string(id), "all", theirs) })
 	if err == nil {
-		_, err = w.Refer(t.Context(), head, id, referral.NewOutside{Partner: p.Code, Reason: "a", Wanted: "b"})
+		_, err = w.Refer(t.Context(), head, id, referral.NewPartnerReferral{Partner: p.Code, Reason: "a", Wanted: "b"})
 	}
 	if !errors.Is(err, domain.Invalid) {
 		t.Errorf("our partner of the same code gets the file: %v", err)
@@ -52,7 +52,8 @@ func TestAConsentForAPartnerOfAnotherBalaiDoesNotCount(t *testing.T) {
 func TestStrangersCannotLockPartnersOut(t *testing.T) {
 	w := open(t)
 	p := w.hospital()
-	o, err := w.Refer(t.Context(), head, w.theCase(domain.Open, p.Code), referral.NewOutside{Partner: p.Code, Reason: "a", Wanted: "b"})
+	o, err := w.Refer(t.Context(), head, w.theCase(domain.Open, p.Code),
+		referral.NewPartnerReferral{Partner: p.Code, Reason: "a", Wanted: "b"})
 	if err != nil {
 		t.Fatal(err)
 	}

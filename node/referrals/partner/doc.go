@@ -5,5 +5,5 @@
 // The ledger knows none of it; other balai get only the list of LKS. Whoever has
 // a reply code may answer that one letter and learns nothing of a person by it.
 //
-// The room does not know how letters look or how pages are served.
+// The feature does not know how letters look or how pages are served.
 package partner

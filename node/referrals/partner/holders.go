@@ -17,8 +17,8 @@ import (
 // shares say which partners have a letter about a person.
 func (r *Register) shares() []feature.Share {
 	return []feature.Share{
-		{Way: wayLetter, Hears: feature.WishKinds, Given: lettersOf},
-		{Way: wayLetter, Hears: []feature.WishKind{feature.Correction}, Given: r.addresseesOf},
+		{Way: wayLetter, Hears: feature.SubjectNoticeKinds, Given: lettersOf},
+		{Way: wayLetter, Hears: []feature.SubjectNoticeKind{feature.Correction}, Given: r.addresseesOf},
 	}
 }
 
@@ -26,7 +26,7 @@ const wayLetter = "letter"
 
 // lettersOf counts a referral that was recalled too: the paper is still there.
 func lettersOf(tx domain.Tx, c domain.Case) (list []feature.Holding, _ error) {
-	sent, err1 := stored.Rows[referral.Outside](tx, table.Outsides, c.ID)
+	sent, err1 := stored.Rows[referral.PartnerReferral](tx, table.Outsides, c.ID)
 	letters, err2 := stored.Rows[letter.Letter](tx, table.Letters, c.ID)
 	if len(sent) == 0 {
 		return nil, err1
@@ -47,15 +47,15 @@ func lettersOf(tx domain.Tx, c domain.Case) (list []feature.Holding, _ error) {
 }
 
 // kindsIn returns the kinds of claim in the letters of a referral. One without a stored letter named the person at least.
-func kindsIn(letters []letter.Letter, id domain.HandoffID, p domain.Person) []domain.ClaimKind {
-	var kinds []domain.ClaimKind
+func kindsIn(letters []letter.Letter, id domain.HandoffID, p domain.Person) []domain.DetailKind {
+	var kinds []domain.DetailKind
 	for _, l := range letters {
 		if l.Handoff == id && l.State.Final() {
 			kinds = append(kinds, l.Gave(p)...)
 		}
 	}
 	if len(kinds) == 0 {
-		return []domain.ClaimKind{domain.ClaimName, domain.ClaimBorn}
+		return []domain.DetailKind{domain.DetailName, domain.DetailBorn}
 	}
 	return kinds
 }
@@ -91,9 +91,9 @@ func (r *Register) addresseesOf(tx domain.Tx, c domain.Case) (list []feature.Hol
 
 // openReferrals keeps a case from moving in a merger until the partner's answer is read, because that answer would
 // come to this balai.
-var openReferrals = feature.Keeper{
+var openReferrals = feature.TableHooks{
 	Table: table.Outsides,
-	Unfinished: feature.UnfinishedWhere(table.Outsides, func(o referral.Outside) (bool, []domain.CaseID) {
+	Unfinished: feature.UnfinishedWhere(table.Outsides, func(o referral.PartnerReferral) (bool, []domain.CaseID) {
 		return o.State == referral.OutsideSent || o.State == referral.OutsideAnswered, []domain.CaseID{o.Case}
 	}),
 }

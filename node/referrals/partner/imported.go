@@ -42,7 +42,7 @@ func CodesInUse(tx domain.Tx) (map[domain.BalaiCode]bool, error) {
 	for _, r := range referrals {
 		used[r.To] = true
 	}
-	return used, stored.All(domain.AsNode(tx), table.Consents, func(_, _ string, c domain.Consent) error {
+	return used, stored.All(domain.UnguardedTx(tx), table.Consents, func(_, _ string, c domain.Consent) error {
 		used[c.Recipient], used[domain.BalaiCode(c.Partner)] = true, true
 		return nil
 	})

@@ -40,26 +40,30 @@ type indexRow struct {
 //
 // The error is Invalid with the fields, NotFound, Forbidden, or Conflict if the
 // case is not open here.
-func (r *Register) Refer(ctx context.Context, by domain.Actor, id domain.CaseID, in referral.NewOutside) (o referral.Outside, err error) {
+func (r *Register) Refer(
+	ctx context.Context, by domain.Actor, id domain.CaseID, in referral.NewPartnerReferral,
+) (o referral.PartnerReferral, err error) {
 	if in, err = r.checked(in); err != nil {
 		return o, err
 	}
-	err = r.cfg.WriteCase(ctx, by, domain.Offer, toPartner, id, func(tx *domain.Reader, c domain.Case) error {
+	err = r.cfg.WriteCase(ctx, by, domain.Offer, toPartner, id, func(tx *domain.GuardedTx, c domain.Case) error {
 		o, err = r.send(tx, by, c, in)
 		tx.Line.Person, tx.Line.Handoff = "", o.ID
 		return err
 	})
-	return stored.UnlessFailed(o, err)
+	return stored.ZeroOnError(o, err)
 }
 
 // toPartner is what the audit trail calls a letter to a partner.
 const toPartner = "letter to a partner"
 
 // Send is Refer inside a use case that has opened the case. The caller audits a refusal.
-func (r *Register) Send(tx domain.Tx, by domain.Actor, id domain.CaseID, in referral.NewOutside) (o referral.Outside, err error) {
+func (r *Register) Send(
+	tx domain.Tx, by domain.Actor, id domain.CaseID, in referral.NewPartnerReferral,
+) (o referral.PartnerReferral, err error) {
 	in, faulty := r.checked(in)
 	c, err := domain.CaseOf(tx, id)
-	if err := cmp.Or(faulty, err, r.cfg.Gate.Check(tx, by, domain.Offer, &c)); err != nil {
+	if err := cmp.Or(faulty, err, r.cfg.Authorizer.Check(tx, by, domain.Offer, &c)); err != nil {
 		return o, err
 	}
 	if o, err = r.send(tx, by, c, in); err != nil {
@@ -71,13 +75,15 @@ func (r *Register) Send(tx domain.Tx, by domain.Actor, id domain.CaseID, in refe
 }
 
 // checked fills in what a letter may leave out.
-func (r *Register) checked(in referral.NewOutside) (referral.NewOutside, error) {
+func (r *Register) checked(in referral.NewPartnerReferral) (referral.NewPartnerReferral, error) {
 	in.Basis = cmp.Or(in.Basis, domain.ByConsent)
 	in.AnswerBy = cmp.Or(in.AnswerBy, r.cfg.Today().Plus(answerDays))
 	return in, domain.Faulty(in.Check()...)
 }
 
-func (r *Register) send(tx domain.Tx, by domain.Actor, c domain.Case, in referral.NewOutside) (o referral.Outside, err error) {
+func (r *Register) send(
+	tx domain.Tx, by domain.Actor, c domain.Case, in referral.NewPartnerReferral,
+) (o referral.PartnerReferral, err error) {
 	if c.State != domain.Open {
 		return o, domain.Conflict.Because("case %s is %s", c.Number, c.State)
 	}
@@ -88,16 +94,16 @@ func (r *Register) send(tx domain.Tx, by domain.Actor, c domain.Case, in referra
 	if err != nil {
 		return o, err
 	}
-	release, err := disclosure.MayLeave(tx, c.ID, disclosure.Partner(r.cfg.Balai, p.Code, p.Name, in.Basis), r.now())
+	permit, err := disclosure.AuthorizeDisclosure(tx, c.ID, disclosure.Partner(r.cfg.Balai, p.Code, p.Name, in.Basis), r.now())
 	if err != nil {
 		return o, err
 	}
-	b, err := r.cfg.Cases.Export(tx, release)
+	b, err := r.cfg.Cases.Export(tx, permit)
 	if err != nil {
 		return o, err
 	}
 	code := newCode()
-	o = referral.Outside{
+	o = referral.PartnerReferral{
 		ID:       domain.HandoffID(r.cfg.NewID()),
 		Case:     c.ID,
 		Number:   c.Number,
@@ -133,14 +139,14 @@ func (r *Register) send(tx domain.Tx, by domain.Actor, c domain.Case, in referra
 	return o, r.putOutside(tx, o)
 }
 
-func isSigned(tx domain.Tx, o referral.Outside) (bool, error) {
+func isSigned(tx domain.Tx, o referral.PartnerReferral) (bool, error) {
 	letters, err := stored.Rows[letter.Letter](tx, table.Letters, o.Case)
 	return slices.ContainsFunc(letters, func(l letter.Letter) bool { return l.Handoff == o.ID && l.State.Final() }), err
 }
 
 // Outside returns one referral. It audits the read before it returns.
-func (r *Register) Outside(ctx context.Context, by domain.Actor, id domain.HandoffID) (o referral.Outside, err error) {
-	err = r.cfg.ReadVia(ctx, by, domain.ReadCase, toPartner, func(tx *domain.Reader) error {
+func (r *Register) Outside(ctx context.Context, by domain.Actor, id domain.HandoffID) (o referral.PartnerReferral, err error) {
+	err = r.cfg.ReadVia(ctx, by, domain.ReadCase, toPartner, func(tx *domain.GuardedTx) error {
 		var whole bool
 		o, whole, err = openOutside(tx, domain.ReadCase, id)
 		if err == nil {
@@ -149,7 +155,7 @@ func (r *Register) Outside(ctx context.Context, by domain.Actor, id domain.Hando
 		return err
 	})
 	if err != nil {
-		return referral.Outside{}, err
+		return referral.PartnerReferral{}, err
 	}
 	return r.withOverdue(o), nil
 }
@@ -157,18 +163,20 @@ func (r *Register) Outside(ctx context.Context, by domain.Actor, id domain.Hando
 // withVisibleText leaves out what the letter said once the case was handed over: only the
 // answer is still to be read and closed.
 // Before that, it withholds the health text from those who may not see it in the case.
-func (r *Register) withVisibleText(tx domain.Tx, by domain.Actor, o referral.Outside, whole bool) (referral.Outside, error) {
+func (r *Register) withVisibleText(
+	tx domain.Tx, by domain.Actor, o referral.PartnerReferral, whole bool,
+) (referral.PartnerReferral, error) {
 	if !whole {
-		o.Letter = referral.NewOutside{}
+		o.Letter = referral.NewPartnerReferral{}
 		return o, nil
 	}
 	c, err1 := domain.CaseOf(tx, o.Case)
 	letters, err2 := stored.Rows[letter.Letter](tx, table.Letters, o.Case)
-	var madeIn []domain.Secrecy
+	var madeIn []domain.ConfidentialityGroup
 	if slices.ContainsFunc(letters, func(l letter.Letter) bool { return l.Handoff == o.ID && l.Secret() }) {
-		madeIn = domain.Secrecies
+		madeIn = domain.ConfidentialityGroups
 	}
-	viewer := copyrules.Viewer{Tx: tx, Gate: r.cfg.Gate, By: by, Case: c}
+	viewer := copyrules.Viewer{Tx: tx, Authorizer: r.cfg.Authorizer, By: by, Case: c}
 	if !viewer.SeesCopy(madeIn) {
 		o.Letter.Health = copyrules.Withhold(o.Letter.Health)
 	}
@@ -176,7 +184,7 @@ func (r *Register) withVisibleText(tx domain.Tx, by domain.Actor, o referral.Out
 }
 
 // openOutside opens a referral for act, and reports whether the reader may see all of it.
-func openOutside(tx *domain.Reader, act domain.Action, id domain.HandoffID) (o referral.Outside, whole bool, err error) {
+func openOutside(tx *domain.GuardedTx, act domain.Action, id domain.HandoffID) (o referral.PartnerReferral, whole bool, err error) {
 	tx.Line.Handoff = id
 	m, err := indexRowOf(tx, id)
 	if err != nil {
@@ -197,7 +205,7 @@ func openOutside(tx *domain.Reader, act domain.Action, id domain.HandoffID) (o r
 }
 
 // withOverdue sets whether o is overdue today.
-func (r *Register) withOverdue(o referral.Outside) referral.Outside {
+func (r *Register) withOverdue(o referral.PartnerReferral) referral.PartnerReferral {
 	o.Overdue = o.State == referral.OutsideSent && o.Due != "" && o.Due < r.cfg.Today()
 	return o
 }
@@ -205,9 +213,11 @@ func (r *Register) withOverdue(o referral.Outside) referral.Outside {
 // Outsides returns a page of the referrals that by may read: those that are
 // overdue first, then the newest. Reply codes and words are left out. The page shows
 // initials, so Outsides audits the read before it returns.
-func (r *Register) Outsides(ctx context.Context, by domain.Actor, q referral.OutsideQuery) (page domain.Page[referral.Outside], err error) {
+func (r *Register) Outsides(
+	ctx context.Context, by domain.Actor, q referral.PartnerReferralQuery,
+) (page domain.Page[referral.PartnerReferral], err error) {
 	if !slices.Contains([]string{"", "open", "overdue", referral.OutsideSent, referral.OutsideAnswered, referral.OutsideClosed, referral.OutsideRecalled}, q.State) {
-		return page, domain.Faulty(domain.Fault{
+		return page, domain.Faulty(domain.FieldError{
 			Field: "state",
 			Words: "must be open, overdue, sent, answered, closed or recalled",
 		})
@@ -216,8 +226,8 @@ func (r *Register) Outsides(ctx context.Context, by domain.Actor, q referral.Out
 	if err != nil {
 		return page, err
 	}
-	var all []referral.Outside
-	err = r.cfg.ReadVia(ctx, by, domain.ReadCase, toPartner, func(tx *domain.Reader) error {
+	var all []referral.PartnerReferral
+	err = r.cfg.ReadVia(ctx, by, domain.ReadCase, toPartner, func(tx *domain.GuardedTx) error {
 		if err := tx.May(r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
@@ -235,7 +245,7 @@ func (r *Register) Outsides(ctx context.Context, by domain.Actor, q referral.Out
 	if err != nil {
 		return page, err
 	}
-	key := func(o referral.Outside) paging.Key {
+	key := func(o referral.PartnerReferral) paging.Key {
 		return paging.By.First(o.Overdue).Newest(o.At).Text(string(o.ID))
 	}
 	return paging.Cut(all, key, q.Cursor, limit)
@@ -243,19 +253,19 @@ func (r *Register) Outsides(ctx context.Context, by domain.Actor, q referral.Out
 
 // visible returns a referral as a list shows it, or none if by may not read its
 // case.
-func (r *Register) visible(tx *domain.Reader, m indexRow, id domain.HandoffID) (referral.Outside, error) {
+func (r *Register) visible(tx *domain.GuardedTx, m indexRow, id domain.HandoffID) (referral.PartnerReferral, error) {
 	if c, _, err := tx.Seen(m.Case); c.ID == "" {
-		return referral.Outside{}, err
+		return referral.PartnerReferral{}, err
 	}
 	o, err := loadOutside(tx, m.Case, id)
 	if err != nil {
 		return o, err
 	}
-	o.Code, o.Letter = "", referral.NewOutside{}
+	o.Code, o.Letter = "", referral.NewPartnerReferral{}
 	return r.withOverdue(o), nil
 }
 
-func matchesState(state string, o referral.Outside) bool {
+func matchesState(state string, o referral.PartnerReferral) bool {
 	switch state {
 	case "":
 		return true
@@ -268,11 +278,11 @@ func matchesState(state string, o referral.Outside) bool {
 }
 
 // Answer enters what a partner answered by letter or by phone.
-func (r *Register) Answer(ctx context.Context, by domain.Actor, id domain.HandoffID, in referral.Reply) (referral.Outside, error) {
+func (r *Register) Answer(ctx context.Context, by domain.Actor, id domain.HandoffID, in referral.Reply) (referral.PartnerReferral, error) {
 	if err := domain.Faulty(in.Check()...); err != nil {
-		return referral.Outside{}, err
+		return referral.PartnerReferral{}, err
 	}
-	return r.changeOutside(ctx, by, id, "answer of a partner", func(_ domain.Tx, o *referral.Outside) error {
+	return r.changeOutside(ctx, by, id, "answer of a partner", func(_ domain.Tx, o *referral.PartnerReferral) error {
 		in.By, in.At = by.User, r.now()
 		return r.setReply(o, in)
 	})
@@ -280,7 +290,7 @@ func (r *Register) Answer(ctx context.Context, by domain.Actor, id domain.Handof
 
 // setReply files a reply. A second one takes the place of the first as long as
 // nobody has read it: a partner may correct itself.
-func (r *Register) setReply(o *referral.Outside, in referral.Reply) error {
+func (r *Register) setReply(o *referral.PartnerReferral, in referral.Reply) error {
 	if o.State != referral.OutsideSent && o.State != referral.OutsideAnswered {
 		return domain.Conflict.Because("this letter was closed or recalled")
 	}
@@ -289,8 +299,8 @@ func (r *Register) setReply(o *referral.Outside, in referral.Reply) error {
 }
 
 // Close says that the answer was read and that nothing is left to do.
-func (r *Register) Close(ctx context.Context, by domain.Actor, id domain.HandoffID) (referral.Outside, error) {
-	return r.changeOutside(ctx, by, id, "close a letter to a partner", func(_ domain.Tx, o *referral.Outside) error {
+func (r *Register) Close(ctx context.Context, by domain.Actor, id domain.HandoffID) (referral.PartnerReferral, error) {
+	return r.changeOutside(ctx, by, id, "close a letter to a partner", func(_ domain.Tx, o *referral.PartnerReferral) error {
 		if o.State != referral.OutsideAnswered {
 			return domain.Conflict.Because("there is no answer to close")
 		}
@@ -300,12 +310,12 @@ func (r *Register) Close(ctx context.Context, by domain.Actor, id domain.Handoff
 }
 
 // Recall takes a letter back: its code is void from then on.
-func (r *Register) Recall(ctx context.Context, by domain.Actor, id domain.HandoffID, why string) (referral.Outside, error) {
+func (r *Register) Recall(ctx context.Context, by domain.Actor, id domain.HandoffID, why string) (referral.PartnerReferral, error) {
 	if err := domain.Faulty(referral.Aside{Text: why}.Check()...); err != nil {
-		return referral.Outside{}, err
+		return referral.PartnerReferral{}, err
 	}
 	by.TakesBack = true
-	return r.changeOutside(ctx, by, id, "recall a letter to a partner", func(tx domain.Tx, o *referral.Outside) error {
+	return r.changeOutside(ctx, by, id, "recall a letter to a partner", func(tx domain.Tx, o *referral.PartnerReferral) error {
 		if o.State != referral.OutsideSent {
 			return domain.Conflict.Because("it was answered already")
 		}
@@ -317,8 +327,10 @@ func (r *Register) Recall(ctx context.Context, by domain.Actor, id domain.Handof
 	})
 }
 
-func (r *Register) changeOutside(ctx context.Context, by domain.Actor, id domain.HandoffID, what string, f func(domain.Tx, *referral.Outside) error) (o referral.Outside, err error) {
-	err = r.cfg.WriteVia(ctx, by, domain.PrepareOffer, what, func(tx *domain.Reader) error {
+func (r *Register) changeOutside(
+	ctx context.Context, by domain.Actor, id domain.HandoffID, what string, f func(domain.Tx, *referral.PartnerReferral) error,
+) (o referral.PartnerReferral, err error) {
+	err = r.cfg.WriteVia(ctx, by, domain.PrepareOffer, what, func(tx *domain.GuardedTx) error {
 		var whole bool
 		if o, whole, err = openOutside(tx, domain.PrepareOffer, id); err != nil {
 			return err
@@ -332,12 +344,12 @@ func (r *Register) changeOutside(ctx context.Context, by domain.Actor, id domain
 		}
 		o, err = r.withVisibleText(tx, by, o, whole)
 		if c, failed := domain.CaseOf(tx, o.Case); failed != nil || access.ClosedForReview(tx, c.Unopened()) {
-			o = referral.Outside{ID: o.ID, State: o.State, Version: o.Version}
+			o = referral.PartnerReferral{ID: o.ID, State: o.State, Version: o.Version}
 		}
 		return err
 	})
 	if err != nil {
-		return referral.Outside{}, err
+		return referral.PartnerReferral{}, err
 	}
 	return r.withOverdue(o), nil
 }
@@ -349,11 +361,11 @@ func indexRowOf(tx domain.Tx, id domain.HandoffID) (indexRow, error) {
 	return stored.Need[indexRow](tx, table.OutsideIndex, domain.NodeOwner, id, errNoLetter)
 }
 
-func loadOutside(tx domain.Tx, of domain.CaseID, id domain.HandoffID) (referral.Outside, error) {
-	return stored.Need[referral.Outside](tx, table.Outsides, of, id, errNoLetter)
+func loadOutside(tx domain.Tx, of domain.CaseID, id domain.HandoffID) (referral.PartnerReferral, error) {
+	return stored.Need[referral.PartnerReferral](tx, table.Outsides, of, id, errNoLetter)
 }
 
-func (r *Register) putOutside(tx domain.Tx, o referral.Outside) error {
+func (r *Register) putOutside(tx domain.Tx, o referral.PartnerReferral) error {
 	was, err := stored.Row[indexRow](tx, table.OutsideIndex, domain.NodeOwner, o.ID)
 	if err != nil {
 		return err

@@ -79,7 +79,7 @@ func (p Details) withRegionCodes() Details {
 }
 
 // Check returns what is wrong with p.
-func (p Details) Check() []domain.Fault {
+func (p Details) Check() []domain.FieldError {
 	var f domain.Checker
 	f.Need("name", p.Name, domain.MaxValue)
 	f.OneOf("kind", p.Kind, Kinds...)
@@ -95,7 +95,7 @@ func (p Details) Check() []domain.Fault {
 		return f
 	}
 	for i, c := range p.Contacts {
-		at := domain.Indexed("contacts", i)
+		at := domain.IndexedFieldName("contacts", i)
 		f.OneOf(at+".role", c.Role, ContactRoles...)
 		f.Need(at+".name", c.Name, domain.MaxValue)
 		f.Text(at+".phone", c.Phone, domain.MaxValue)
@@ -105,7 +105,7 @@ func (p Details) Check() []domain.Fault {
 		return f
 	}
 	for i, a := range p.Agreements {
-		at := domain.Indexed("agreements", i)
+		at := domain.IndexedFieldName("agreements", i)
 		f.Need(at+".number", a.Number, domain.MaxValue)
 		f.Text(at+".scope", a.Scope, domain.MaxValue)
 		f.Text(at+".others", a.Others, domain.MaxValue)
@@ -124,7 +124,7 @@ func (p Details) Check() []domain.Fault {
 func (p Details) checkTextsAndDays(f *domain.Checker) {
 	for field, value := range reflect.ValueOf(p).Fields() {
 		name, _, _ := strings.Cut(field.Tag.Get("json"), ",")
-		if slices.ContainsFunc(*f, func(x domain.Fault) bool { return x.Field == name }) {
+		if slices.ContainsFunc(*f, func(x domain.FieldError) bool { return x.Field == name }) {
 			continue
 		}
 		switch value := value.Interface().(type) {
@@ -152,7 +152,7 @@ func ConsentAt(self domain.BalaiCode, c domain.Consent) domain.Consent {
 // NotFound, or Invalid if it takes nobody any more.
 func ForReferral(tx domain.Tx, code domain.BalaiCode) (p Partner, err error) {
 	if p, err = Load(tx, code); err == nil && p.Ended {
-		return p, domain.Faulty(domain.Fault{Field: "partner", Words: "takes nobody any more"})
+		return p, domain.Faulty(domain.FieldError{Field: "partner", Words: "takes nobody any more"})
 	}
 	return p, err
 }

@@ -22,12 +22,12 @@ var start = time.Date(2026, 3, 2, 1, 0, 0, 0, time.UTC)
 
 type cases struct{}
 
-func (cases) Export(_ domain.Tx, r disclosure.Release) (caseload.Bundle, error) {
+func (cases) Export(_ domain.Tx, r disclosure.DisclosurePermit) (caseload.Bundle, error) {
 	return caseload.Bundle{Case: r.Case()}, nil
 }
 
-func (cases) MayRead(tx domain.Tx, id domain.CaseID, named func(domain.Consent) bool) (disclosure.Release, bool, error) {
-	r, err := disclosure.MayLeave(tx, id, disclosure.Outsider(named, nil), start)
+func (cases) MayRead(tx domain.Tx, id domain.CaseID, named func(domain.Consent) bool) (disclosure.DisclosurePermit, bool, error) {
+	r, err := disclosure.AuthorizeDisclosure(tx, id, disclosure.Outsider(named, nil), start)
 	return r, err == nil, nil
 }
 
@@ -36,7 +36,7 @@ var (
 	worker = domain.Actor{User: "w", Roles: []domain.Role{domain.Worker}}
 	nobody = domain.Actor{User: "n"}
 
-	// The gate cannot read the grants of unlucky.
+	// The authorizer cannot read the grants of unlucky.
 	unlucky = domain.Actor{User: "u", Roles: head.Roles}
 	errDisk = errors.New("the disk fails")
 )
@@ -45,7 +45,7 @@ type world struct {
 	*partner.Register
 	t     *testing.T
 	store *domaintest.Store
-	trail *featuretest.Trail
+	trail *featuretest.AuditTrail
 	now   time.Time
 }
 
@@ -54,7 +54,7 @@ func open(t *testing.T) *world {
 	w := &world{t: t, now: start}
 	b := featuretest.New(t, "SRK", func() time.Time { return w.now })
 	w.store, w.trail, b.Base.Zone = b.Store, b.Trail, time.UTC
-	b.Gate.Refuse = func(by domain.Actor, _ domain.Action, c *domain.Case) error {
+	b.Authorizer.Refuse = func(by domain.Actor, _ domain.Action, c *domain.Case) error {
 		if by.User == unlucky.User && c != nil {
 			return errDisk
 		}
@@ -100,8 +100,8 @@ func (w *world) hospital() partner.Partner {
 	return p
 }
 
-func letter(to domain.BalaiCode) referral.NewOutside {
-	return referral.NewOutside{Partner: to, Reason: "demam tinggi", Wanted: "rawat inap"}
+func letter(to domain.BalaiCode) referral.NewPartnerReferral {
+	return referral.NewPartnerReferral{Partner: to, Reason: "demam tinggi", Wanted: "rawat inap"}
 }
 
 // A letter to a hospital is answered by the hospital with its code, and read.
@@ -120,10 +120,10 @@ func TestLetterAndReply(t *testing.T) {
 		t.Errorf("%+v", o)
 	}
 	note, err := w.Note(t.Context(), "10.0.0.1", strings.ToLower(o.Code))
-	if err != nil || note != (referral.OutsideNote{From: "SRK", To: "RSUD Moewardi", At: start, Due: "2026-03-16"}) {
+	if err != nil || note != (referral.PartnerReferralNote{From: "SRK", To: "RSUD Moewardi", At: start, Due: "2026-03-16"}) {
 		t.Fatalf("%+v %v", note, err)
 	}
-	if err := w.ReplyTo(t.Context(), "10.0.0.1", o.Code, referral.Reply{Answer: "maybe"}); len(domain.Faults(err)) != 2 {
+	if err := w.ReplyTo(t.Context(), "10.0.0.1", o.Code, referral.Reply{Answer: "maybe"}); len(domain.FieldErrors(err)) != 2 {
 		t.Errorf("an answer that is none: %v", err)
 	}
 	if err := w.ReplyTo(t.Context(), "10.0.0.1", o.Code, referral.Reply{Answer: "diterima", Signed: "IGD", By: "h"}); err != nil {
@@ -154,7 +154,7 @@ func TestLetterNeeds(t *testing.T) {
 		by     domain.Actor
 		state  domain.State
 		shared []domain.BalaiCode
-		in     referral.NewOutside
+		in     referral.NewPartnerReferral
 		want   error
 	}{
 		"a consent":                  {head, domain.Open, nil, without, domain.Invalid},
@@ -162,9 +162,9 @@ func TestLetterNeeds(t *testing.T) {
 		"an open case":               {head, domain.Closed, []domain.BalaiCode{p.Code}, without, domain.Conflict},
 		"the head":                   {worker, domain.Open, []domain.BalaiCode{p.Code}, without, domain.Forbidden},
 		"a partner":                  {head, domain.Open, nil, letter("M00099"), domain.NotFound},
-		"words":                      {head, domain.Open, nil, referral.NewOutside{Partner: p.Code}, domain.Invalid},
-		"a reason for the basis":     {head, domain.Open, nil, referral.NewOutside{Partner: p.Code, Reason: "a", Wanted: "b", Basis: domain.ByPublicTask}, domain.Invalid},
-		"an answer date that is one": {head, domain.Open, nil, referral.NewOutside{Partner: p.Code, Reason: "a", Wanted: "b", AnswerBy: "soon"}, domain.Invalid},
+		"words":                      {head, domain.Open, nil, referral.NewPartnerReferral{Partner: p.Code}, domain.Invalid},
+		"a reason for the basis":     {head, domain.Open, nil, referral.NewPartnerReferral{Partner: p.Code, Reason: "a", Wanted: "b", Basis: domain.ByPublicTask}, domain.Invalid},
+		"an answer date that is one": {head, domain.Open, nil, referral.NewPartnerReferral{Partner: p.Code, Reason: "a", Wanted: "b", AnswerBy: "soon"}, domain.Invalid},
 	}
 	for name, tt := range tests {
 		t.Run(name, func(t *testing.T) {
@@ -233,23 +233,23 @@ func TestOutsidesOverdueFirst(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	page, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{State: "open", Limit: 2})
+	page, err := w.Outsides(t.Context(), worker, referral.PartnerReferralQuery{State: "open", Limit: 2})
 	if err != nil || len(page.Items) != 2 || page.Items[0].ID != first.ID || !page.Items[0].Overdue || page.Items[0].Code != "" || page.Next == "" {
 		t.Fatalf("%+v %v", page, err)
 	}
-	rest, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{State: "open", Limit: 2, Cursor: page.Next})
+	rest, err := w.Outsides(t.Context(), worker, referral.PartnerReferralQuery{State: "open", Limit: 2, Cursor: page.Next})
 	if err != nil || len(rest.Items) != 2 || rest.Next != "" {
 		t.Fatalf("%+v %v", rest, err)
 	}
-	late, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{State: "overdue"})
+	late, err := w.Outsides(t.Context(), worker, referral.PartnerReferralQuery{State: "overdue"})
 	if err != nil || len(late.Items) != 1 {
 		t.Fatalf("%+v %v", late, err)
 	}
 	stranger := domain.Actor{User: "x", Roles: []domain.Role{domain.Worker}}
-	if none, err := w.Outsides(t.Context(), stranger, referral.OutsideQuery{}); err != nil || len(none.Items) != 0 {
+	if none, err := w.Outsides(t.Context(), stranger, referral.PartnerReferralQuery{}); err != nil || len(none.Items) != 0 {
 		t.Errorf("of another's case: %+v %v", none, err)
 	}
-	if _, err := w.Outsides(t.Context(), nobody, referral.OutsideQuery{}); !errors.Is(err, domain.Forbidden) {
+	if _, err := w.Outsides(t.Context(), nobody, referral.PartnerReferralQuery{}); !errors.Is(err, domain.Forbidden) {
 		t.Errorf("without a role: %v", err)
 	}
 }
@@ -292,15 +292,15 @@ func TestTheListOfLettersIsAuditedAndHidesNoFailure(t *testing.T) {
 		t.Fatal(err)
 	}
 	before := len(w.trail.Lines())
-	lines := func() []domain.Line { return w.trail.Lines()[before:] }
-	if _, err := w.Outsides(t.Context(), worker, referral.OutsideQuery{}); err != nil || len(lines()) != 1 {
+	lines := func() []domain.AuditEntry { return w.trail.Lines()[before:] }
+	if _, err := w.Outsides(t.Context(), worker, referral.PartnerReferralQuery{}); err != nil || len(lines()) != 1 {
 		t.Fatalf("a read leaves the lines %v, %v", lines(), err)
 	}
-	_, err := w.Outsides(t.Context(), nobody, referral.OutsideQuery{})
+	_, err := w.Outsides(t.Context(), nobody, referral.PartnerReferralQuery{})
 	if err == nil || len(lines()) != 2 || lines()[1].Outcome != domain.Denied {
 		t.Errorf("a refusal leaves the lines %v, %v", lines(), err)
 	}
-	if _, err := w.Outsides(t.Context(), unlucky, referral.OutsideQuery{}); !errors.Is(err, errDisk) {
+	if _, err := w.Outsides(t.Context(), unlucky, referral.PartnerReferralQuery{}); !errors.Is(err, errDisk) {
 		t.Errorf("a failing store looks like an empty list: %v", err)
 	}
 }

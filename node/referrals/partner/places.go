@@ -43,7 +43,7 @@ func (p FreePlaces) Receipt() string {
 
 // SetPlaces notes the places of an LKS as of today.
 func (r *Register) SetPlaces(ctx context.Context, by domain.Actor, code domain.BalaiCode, in FreePlaces) error {
-	return r.cfg.Write(ctx, by, domain.SetUp, "partner", func(tx *domain.Reader) error {
+	return r.cfg.Write(ctx, by, domain.SetUp, "partner", func(tx *domain.GuardedTx) error {
 		return r.FilePlaces(tx, code, in)
 	})
 }
@@ -65,7 +65,7 @@ func (r *Register) FilePlaces(tx domain.Tx, code domain.BalaiCode, in FreePlaces
 // Institutions returns the LKS for the directory of all balai. Those with the most free places
 // come first, because the directory cuts a long list.
 func (r *Register) Institutions() (list []Partner, err error) {
-	err = r.cfg.Plain(func(tx domain.Tx) error {
+	err = r.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		list, err = stored.Rows[Partner](tx, table.Partners, domain.NodeOwner)
 		return err
 	})

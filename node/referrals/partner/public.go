@@ -16,7 +16,7 @@ import (
 // wrongCode is the answer to every code that opens nothing, whatever the cause,
 // so that guesses learn nothing.
 func wrongCode() error {
-	return domain.Faulty(domain.Fault{
+	return domain.Faulty(domain.FieldError{
 		Field: "code",
 		Words: "opens no letter that waits for an answer; check it against the letter, or call the balai",
 	})
@@ -27,11 +27,11 @@ func wrongCode() error {
 // from, which is counted and never stored.
 //
 // The error is Invalid for a code that opens nothing, and TooMany.
-func (r *Register) Note(_ context.Context, source, code string) (n referral.OutsideNote, err error) {
+func (r *Register) Note(_ context.Context, source, code string) (n referral.PartnerReferralNote, err error) {
 	err = r.cfg.Store.View(func(tx domain.Tx) error {
 		o, err := r.byCode(tx, source, code)
 		if err == nil {
-			n = referral.OutsideNote{
+			n = referral.PartnerReferralNote{
 				From:     r.cfg.Balai,
 				To:       o.Name,
 				At:       o.At,
@@ -64,7 +64,7 @@ func (r *Register) ReplyTo(ctx context.Context, source, code string, in referral
 }
 
 // FileReply stores the partner's own answer to o. The caller has made sure who answers, and writes the audit line.
-func (r *Register) FileReply(tx domain.Tx, o referral.Outside, in referral.Reply) error {
+func (r *Register) FileReply(tx domain.Tx, o referral.PartnerReferral, in referral.Reply) error {
 	in.By, in.At = "", r.now()
 	if err := domain.Faulty(in.Check()...); err != nil {
 		return err
@@ -78,7 +78,7 @@ func (r *Register) FileReply(tx domain.Tx, o referral.Outside, in referral.Reply
 
 // OpenLettersTo returns the referrals that p may read and answer with an account, the newest first.
 // All others reach it on paper only: those of secret cases, and those without a consent that holds now.
-func (r *Register) OpenLettersTo(tx domain.Tx, p Partner) (list []referral.Outside, err error) {
+func (r *Register) OpenLettersTo(tx domain.Tx, p Partner) (list []referral.PartnerReferral, err error) {
 	err = stored.Each(tx, table.OutsideIndex, domain.NodeOwner, "", func(id string, m indexRow) error {
 		if !m.isOpenTo(p) {
 			return nil
@@ -89,16 +89,16 @@ func (r *Register) OpenLettersTo(tx domain.Tx, p Partner) (list []referral.Outsi
 		}
 		return err
 	})
-	slices.SortFunc(list, func(a, b referral.Outside) int { return b.At.Compare(a.At) })
+	slices.SortFunc(list, func(a, b referral.PartnerReferral) int { return b.At.Compare(a.At) })
 	return list, err
 }
 
 func (m indexRow) isOpenTo(p Partner) bool {
-	return m.To == p.Code && matchesState("open", referral.Outside{State: m.State})
+	return m.To == p.Code && matchesState("open", referral.PartnerReferral{State: m.State})
 }
 
 // OpenLetterTo returns one of the referrals that OpenLettersTo lists.
-func (r *Register) OpenLetterTo(tx domain.Tx, p Partner, id domain.HandoffID) (none referral.Outside, found bool, err error) {
+func (r *Register) OpenLetterTo(tx domain.Tx, p Partner, id domain.HandoffID) (none referral.PartnerReferral, found bool, err error) {
 	if !domain.IsID(string(id)) {
 		return none, false, nil
 	}
@@ -106,23 +106,25 @@ func (r *Register) OpenLetterTo(tx domain.Tx, p Partner, id domain.HandoffID) (n
 	if _, err := tx.Get(table.OutsideIndex, domain.NodeOwner, string(id), &m); err != nil || !m.isOpenTo(p) {
 		return none, false, err
 	}
-	tx = domain.AsNode(tx) // no gate knows a partner: the person's consent decides
+	tx = domain.UnguardedTx(tx) // no authorizer knows a partner: the person's consent decides
 	o, err := loadOutside(tx, m.Case, id)
 	if errors.Is(err, domain.NotFound) { // erased
 		return none, false, nil
 	} else if err != nil {
 		return none, false, err
 	}
-	release, may, err := r.cfg.Cases.MayRead(tx, o.Case, disclosure.Partner(r.cfg.Balai, o.Partner, o.Name, domain.ByConsent).IsNamedIn)
+	permit, may, err := r.cfg.Cases.MayRead(tx, o.Case, disclosure.Partner(r.cfg.Balai, o.Partner, o.Name, domain.ByConsent).IsNamedIn)
 	if !may {
 		return none, false, err
 	}
-	return r.forPartner(tx, release, o)
+	return r.forPartner(tx, permit, o)
 }
 
 // forPartner returns o once it is signed, and while this balai has the case.
-func (r *Register) forPartner(tx domain.Tx, release disclosure.Release, o referral.Outside) (none referral.Outside, found bool, err error) {
-	if found = release.Covers(o.Case) && release.Case().State != domain.HandedOver; found && o.SignedLater {
+func (r *Register) forPartner(
+	tx domain.Tx, permit disclosure.DisclosurePermit, o referral.PartnerReferral,
+) (none referral.PartnerReferral, found bool, err error) {
+	if found = permit.Covers(o.Case) && permit.Case().State != domain.HandedOver; found && o.SignedLater {
 		found, err = isSigned(tx, o)
 	}
 	if !found {
@@ -133,19 +135,19 @@ func (r *Register) forPartner(tx domain.Tx, release disclosure.Release, o referr
 
 // byCode finds the letter that waits under a code, and counts those that are
 // wrong.
-func (r *Register) byCode(tx domain.Tx, source, code string) (o referral.Outside, err error) {
+func (r *Register) byCode(tx domain.Tx, source, code string) (o referral.PartnerReferral, err error) {
 	if !r.tries.allowed(source, r.now()) {
 		return o, domain.TooMany.Because("too many wrong codes; try again in an hour")
 	}
 	o, err = findByCode(tx, code)
 	if errors.Is(err, domain.NotFound) {
 		r.tries.wrong(source, r.now())
-		return referral.Outside{}, wrongCode()
+		return referral.PartnerReferral{}, wrongCode()
 	}
 	return o, err
 }
 
-func findByCode(tx domain.Tx, code string) (o referral.Outside, err error) {
+func findByCode(tx domain.Tx, code string) (o referral.PartnerReferral, err error) {
 	tidied, ok := normalizeCode(code)
 	if !ok {
 		return o, errNoLetter

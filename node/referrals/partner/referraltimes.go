@@ -21,7 +21,7 @@ type ReferralTimes struct {
 }
 
 // after lets an answer correct one of the same month. That of an earlier month has been reported, and stays.
-func (t ReferralTimes) after(o referral.Outside, now time.Time) ReferralTimes {
+func (t ReferralTimes) after(o referral.PartnerReferral, now time.Time) ReferralTimes {
 	t.Sent = o.At
 	if o.State == referral.OutsideClosed || o.State == referral.OutsideRecalled {
 		t.Ended = cmp.Or(t.Ended, now.UTC())
@@ -76,7 +76,7 @@ func TimesOfReferrals(tx domain.Tx) (all []ReferralTimes, err error) {
 
 // EndReferralsOf is for a case that is being erased, whose letters nobody can answer or close afterwards.
 func EndReferralsOf(tx domain.Tx, id domain.CaseID, now time.Time) error {
-	letters, err := stored.Rows[referral.Outside](tx, table.Outsides, id)
+	letters, err := stored.Rows[referral.PartnerReferral](tx, table.Outsides, id)
 	for _, o := range letters {
 		m, err := indexRowOf(tx, o.ID)
 		if errors.Is(err, domain.NotFound) {

@@ -36,11 +36,11 @@ func (r *Register) Add(ctx context.Context, by domain.Actor, in Details) (p Part
 	if err := domain.Faulty(in.Check()...); err != nil {
 		return Partner{}, err
 	}
-	err = r.cfg.Write(ctx, by, domain.SetUp, "partner", func(tx *domain.Reader) error {
+	err = r.cfg.Write(ctx, by, domain.SetUp, "partner", func(tx *domain.GuardedTx) error {
 		p, err = addPartner(tx, in, r.now())
 		return err
 	})
-	return stored.UnlessFailed(p, err)
+	return stored.ZeroOnError(p, err)
 }
 
 // addPartner stores a partner under the next code.
@@ -67,7 +67,7 @@ func (r *Register) Change(ctx context.Context, by domain.Actor, code domain.Bala
 	if err := domain.Faulty(p.Check()...); err != nil {
 		return Partner{}, err
 	}
-	err := r.cfg.Write(ctx, by, domain.SetUp, "partner", func(tx *domain.Reader) error {
+	err := r.cfg.Write(ctx, by, domain.SetUp, "partner", func(tx *domain.GuardedTx) error {
 		now, err := Load(tx, code)
 		if err != nil {
 			return err
@@ -82,13 +82,13 @@ func (r *Register) Change(ctx context.Context, by domain.Actor, code domain.Bala
 		}
 		return shareAgreements(tx, p, now.Agreements)
 	})
-	return stored.UnlessFailed(p, err)
+	return stored.ZeroOnError(p, err)
 }
 
 // Partner returns one partner with what speaks against it today.
 func (r *Register) Partner(_ context.Context, by domain.Actor, code domain.BalaiCode) (p Partner, warnings []string, err error) {
-	err = r.cfg.Plain(func(tx domain.Tx) error {
-		if err := r.cfg.Gate.Check(tx, by, r.rightToLook(tx, by), nil); err != nil {
+	err = r.cfg.ViewImpersonal(func(tx domain.Tx) error {
+		if err := r.cfg.Authorizer.Check(tx, by, r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
 		p, err = Load(tx, code)
@@ -102,11 +102,11 @@ func (r *Register) Partner(_ context.Context, by domain.Actor, code domain.Balai
 // text, in the order of their names.
 func (r *Register) Partners(_ context.Context, by domain.Actor, text string) (list []Partner, err error) {
 	if faults := (Details{Name: text + "x", Kind: "lainnya"}).Check(); len(faults) > 0 {
-		return nil, domain.Faulty(domain.Fault{Field: "q", Words: faults[0].Words})
+		return nil, domain.Faulty(domain.FieldError{Field: "q", Words: faults[0].Words})
 	}
 	text = strings.ToLower(strings.TrimSpace(text))
-	err = r.cfg.Plain(func(tx domain.Tx) error {
-		if err := r.cfg.Gate.Check(tx, by, r.rightToLook(tx, by), nil); err != nil {
+	err = r.cfg.ViewImpersonal(func(tx domain.Tx) error {
+		if err := r.cfg.Authorizer.Check(tx, by, r.rightToLook(tx, by), nil); err != nil {
 			return err
 		}
 		list, err = stored.Rows[Partner](tx, table.Partners, domain.NodeOwner)
@@ -126,7 +126,7 @@ func (r *Register) Partners(_ context.Context, by domain.Actor, text string) (li
 // rightToLook admits whoever keeps the register or may find cases. It is not open to all, because
 // it names contact persons.
 func (r *Register) rightToLook(tx domain.Tx, by domain.Actor) domain.Action {
-	if r.cfg.Gate.Check(tx, by, domain.SetUp, nil) == nil {
+	if r.cfg.Authorizer.Check(tx, by, domain.SetUp, nil) == nil {
 		return domain.SetUp
 	}
 	return domain.Find

@@ -92,10 +92,10 @@ type tokenRow struct {
 
 func (t tokenRow) id() string { return t.Hash[:32] }
 
-// Config is what the room needs. All of it is required.
+// Config is what the feature needs. All of it is required.
 type Config struct {
 	feature.Base
-	Desk *partnerintake.Desk
+	Desk *partnerintake.PartnerService
 }
 
 // A Service holds the use cases. Its methods may be called concurrently.
@@ -139,6 +139,6 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers say that nothing follows here from any fact.
-func (s *Service) eventHandlers() feature.Answers {
-	return feature.NothingFollows("a program belongs to a partner, and hears of people only through district.Desk")
+func (s *Service) eventHandlers() feature.EventHandlers {
+	return feature.IgnoreAll("a program belongs to a partner, and hears of people only through district.Desk")
 }

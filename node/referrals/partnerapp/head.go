@@ -54,8 +54,8 @@ func candidates(tx domain.Tx, rows []appRow) (list []AppCandidate, err error) {
 func (s *Service) look(ctx context.Context, by domain.Actor, f func(domain.Tx) error) error {
 	s.saving.RLock()
 	defer s.saving.RUnlock()
-	return s.cfg.Deny(ctx, by.Did(Right, ofProgram), s.cfg.Plain(func(tx domain.Tx) error {
-		if err := s.cfg.ForReading().Gate.Check(tx, by, Right, nil); err != nil {
+	return s.cfg.Deny(ctx, by.Did(Right, ofProgram), s.cfg.ViewImpersonal(func(tx domain.Tx) error {
+		if err := s.cfg.ForReading().Authorizer.Check(tx, by, Right, nil); err != nil {
 			return err
 		}
 		return f(tx)
@@ -125,7 +125,7 @@ func loadOrNew(tx domain.Tx, code domain.BalaiCode) (appRow, error) {
 }
 
 func (s *Service) change(ctx context.Context, by domain.Actor, code domain.BalaiCode, what string, f func(domain.Tx, *appRow) error) (app App, err error) {
-	err = s.cfg.Write(ctx, by, Right, what, func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, Right, what, func(tx *domain.GuardedTx) error {
 		row, err := loadOrNew(tx, code)
 		if err != nil {
 			return err
@@ -140,7 +140,7 @@ func (s *Service) change(ctx context.Context, by domain.Actor, code domain.Balai
 		app, err = s.shown(tx, row)
 		return err
 	})
-	return stored.UnlessFailed(app, err)
+	return stored.ZeroOnError(app, err)
 }
 
 // SetTerms says what the program of a partner may do, and why. It holds at once, also for the tokens that it has.
@@ -208,7 +208,7 @@ func (s *Service) mayAdd(tx domain.Tx, row appRow, t tokenRow) error {
 	case p.Ended:
 		return domain.Conflict.Because("the balai works with this partner no more")
 	case ref != "" && ref != row.ref(t):
-		return domain.Faulty(domain.Fault{Field: "through", Words: "is admitted as another partner; switch that one off first"})
+		return domain.Faulty(domain.FieldError{Field: "through", Words: "is admitted as another partner; switch that one off first"})
 	}
 	return nil
 }
@@ -266,7 +266,7 @@ func (s *Service) SetOpenData(ctx context.Context, by domain.Actor, on bool) err
 	if by.TakesBack = !on; !on {
 		what = "open data off"
 	}
-	return s.cfg.Write(ctx, by, Right, what, func(tx *domain.Reader) error {
+	return s.cfg.Write(ctx, by, Right, what, func(tx *domain.GuardedTx) error {
 		return tx.Put(table.Settings, domain.NodeOwner, openDataRow, on)
 	})
 }

@@ -74,5 +74,5 @@ func (s *Service) endOpenData(ctx context.Context, _ revocation.Effect) error {
 }
 
 func (s *Service) recordRepetition(tx domain.Tx, what string) error {
-	return s.cfg.Trail.Record(tx, domain.Line{Via: "node", Act: "end access", Outcome: domain.Done, Why: what})
+	return s.cfg.Trail.Record(tx, domain.AuditEntry{Via: "node", Act: "end access", Outcome: domain.Done, Why: what})
 }

@@ -57,7 +57,7 @@ var (
 // ended, or whose partner has; or Unavailable while access waits for the review after a restore.
 func (s *Service) Admit(token string) (Caller, error) {
 	if strings.HasPrefix(token, accessPrefix) {
-		return stored.In(s.cfg.Plain, func(tx domain.Tx) (Caller, error) { return s.admitAccessToken(tx, token) })
+		return stored.In(s.cfg.ViewImpersonal, func(tx domain.Tx) (Caller, error) { return s.admitAccessToken(tx, token) })
 	}
 	if !strings.HasPrefix(token, tokenPrefix) {
 		return Caller{}, errBadToken
@@ -75,11 +75,11 @@ func (s *Service) AdmitThrough(balai, code domain.BalaiCode) (Caller, error) {
 }
 
 func (s *Service) admitHash(hash string) (Caller, error) {
-	return stored.In(s.cfg.Plain, func(tx domain.Tx) (Caller, error) { return s.admit(tx, hash) })
+	return stored.In(s.cfg.ViewImpersonal, func(tx domain.Tx) (Caller, error) { return s.admit(tx, hash) })
 }
 
 func (s *Service) admit(tx domain.Tx, hash string) (Caller, error) {
-	ref, err := access.OpenCode(tx, s.tokenKeeper(), hash)
+	ref, err := access.OpenCode(tx, s.tokenHooks(), hash)
 	switch {
 	case errors.Is(err, domain.NotFound):
 		return Caller{}, errBadToken
@@ -121,7 +121,7 @@ func (s *Service) tokenAt(tx domain.Tx, ref string) (appRow, tokenRow, error) {
 
 // opens returns the ref of the token with a hash, also while that waits for the review, or "" if it has ended.
 func (s *Service) opens(tx domain.Tx, hash string) (string, error) {
-	ref, err := access.OpenCode(tx, s.tokenKeeper(), hash)
+	ref, err := access.OpenCode(tx, s.tokenHooks(), hash)
 	if errors.Is(err, domain.NotFound) || errors.Is(err, domain.Invalid) {
 		return ref, nil
 	}
@@ -143,7 +143,7 @@ func (s *Service) live(tx domain.Tx, row appRow) (list []tokenRow, err error) {
 	return list, nil
 }
 
-// revoke ends tokens. Their hashes stay, as the no that outlives a restore.
+// revoke ends tokens. Their hashes stay, as the revocation that outlives a restore.
 func (s *Service) revoke(tx domain.Tx, row *appRow, ends func(tokenRow) bool) error {
 	for _, t := range row.Tokens {
 		if !ends(t) {
@@ -166,7 +166,7 @@ func (s *Service) revoke(tx domain.Tx, row *appRow, ends func(tokenRow) bool) er
 
 // Callers returns the programs that have a scope and would be let in now.
 func (s *Service) Callers(scope Scope) (list []Caller, err error) {
-	err = s.cfg.Plain(func(tx domain.Tx) error {
+	err = s.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		rows, err := allRows(tx)
 		for _, row := range rows {
 			for _, t := range slices.Backward(row.Tokens) {
@@ -187,7 +187,7 @@ func (s *Service) Callers(scope Scope) (list []Caller, err error) {
 
 // Opened says which scopes the head has given to some program that has a token, and which to everybody.
 func (s *Service) Opened() (toSome, toAll []Scope, err error) {
-	err = s.cfg.Plain(func(tx domain.Tx) error {
+	err = s.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		rows, err := allRows(tx)
 		for _, row := range rows {
 			tokens, err := s.live(tx, row)
@@ -207,20 +207,20 @@ func (s *Service) Opened() (toSome, toAll []Scope, err error) {
 	return toSome, toAll, err
 }
 
-func (s *Service) tokenKeeper() feature.Keeper {
-	return feature.Keeper{Table: table.AppTokens, Opens: func(tx domain.Tx, ref string) (string, time.Time, error) {
+func (s *Service) tokenHooks() feature.TableHooks {
+	return feature.TableHooks{Table: table.AppTokens, Opens: func(tx domain.Tx, ref string) (string, time.Time, error) {
 		row, t, err := s.tokenAt(tx, ref)
 		if err != nil {
 			return "", time.Time{}, err
 		}
 		p, err := partner.Load(tx, row.Partner)
-		return strings.TrimSpace(p.Name+" "+t.Through) + ": " + domain.Joined(row.Scopes), t.Made, err
+		return strings.TrimSpace(p.Name+" "+t.Through) + ": " + domain.JoinCodes(row.Scopes), t.Made, err
 	}}
 }
 
 // tableHooks list the tokens for the review after a restore, and revoke those that have ended.
-func (s *Service) tableHooks() []feature.Keeper {
-	return []feature.Keeper{s.tokenKeeper(), {Table: table.Apps, Sweep: s.Sweep}}
+func (s *Service) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{s.tokenHooks(), {Table: table.Apps, Sweep: s.Sweep}}
 }
 
 // Sweep revokes the tokens whose time is over, so that neither a clock nor a restore brings them back.

@@ -40,7 +40,7 @@ type PartnerAccountChange struct {
 }
 
 func roleOf(stored []domain.Role) Role {
-	return Role(strings.TrimPrefix(domain.Joined(stored), rolePrefix))
+	return Role(strings.TrimPrefix(domain.JoinCodes(stored), rolePrefix))
 }
 
 func accountOf(u domain.User) PartnerAccount {
@@ -60,54 +60,58 @@ func (r Role) check() error {
 }
 
 // Accounts returns the accounts of a partner, by name.
-func (r *Register) Accounts(_ context.Context, by domain.Actor, code domain.BalaiCode) (list []PartnerAccount, err error) {
-	err = r.cfg.Plain(func(tx domain.Tx) error {
+func (svc *StaffService) Accounts(_ context.Context, by domain.Actor, code domain.BalaiCode) (list []PartnerAccount, err error) {
+	err = svc.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		_, missing := partner.Load(tx, code)
 		var err error
-		list, err = r.accountsWithWaiting(tx, code)
-		return cmp.Or(r.cfg.ForReading().Gate.Check(tx, by, access.KeepPartnerAccounts, nil), missing, err)
+		list, err = svc.accountsWithWaiting(tx, code)
+		return cmp.Or(svc.cfg.ForReading().Authorizer.Check(tx, by, access.KeepPartnerAccounts, nil), missing, err)
 	})
 	slices.SortFunc(list, func(a, b PartnerAccount) int { return cmp.Compare(a.Name, b.Name) })
-	return stored.UnlessFailed(list, err)
+	return stored.ZeroOnError(list, err)
 }
 
-func (r *Register) keepAccount(ctx context.Context, by domain.Actor, what string, f func(domain.Tx) (PartnerAccount, error)) (a PartnerAccount, err error) {
-	err = r.cfg.Write(ctx, by, access.KeepPartnerAccounts, what, func(tx *domain.Reader) error {
+func (svc *StaffService) keepAccount(
+	ctx context.Context, by domain.Actor, what string, f func(domain.Tx) (PartnerAccount, error),
+) (a PartnerAccount, err error) {
+	err = svc.cfg.Write(ctx, by, access.KeepPartnerAccounts, what, func(tx *domain.GuardedTx) error {
 		a, err = f(tx)
 		tx.Line.Why = "account " + string(a.ID)
 		return err
 	})
-	return stored.UnlessFailed(a, err)
+	return stored.ZeroOnError(a, err)
 }
 
 // AddAccount makes an account, with the link by which its owner chooses a password.
-func (r *Register) AddAccount(ctx context.Context, by domain.Actor, code domain.BalaiCode, in NewPartnerAccount) (PartnerAccount, error) {
-	return r.keepAccount(ctx, by, "new partner account", func(tx domain.Tx) (PartnerAccount, error) {
+func (svc *StaffService) AddAccount(
+	ctx context.Context, by domain.Actor, code domain.BalaiCode, in NewPartnerAccount,
+) (PartnerAccount, error) {
+	return svc.keepAccount(ctx, by, "new partner account", func(tx domain.Tx) (PartnerAccount, error) {
 		_, missing := partner.Keep(tx, code)
 		if err := cmp.Or(missing, in.Role.check()); err != nil {
 			return PartnerAccount{}, err
 		}
-		u, err := r.agents.Add(tx, access.NewUser{Login: in.Login, Name: in.Name, Roles: in.Role.stored(), Unit: string(code)})
+		u, err := svc.agents.Add(tx, access.NewUser{Login: in.Login, Name: in.Name, Roles: in.Role.stored(), Unit: string(code)})
 		if err != nil {
 			return PartnerAccount{}, err
 		}
-		a, err := r.withLink(tx, u.ID)
+		a, err := svc.withLink(tx, u.ID)
 		if err != nil {
 			return a, err
 		}
-		return a, r.passStepsOn(tx)
+		return a, svc.passStepsOn(tx)
 	})
 }
 
 // LinkAccount gives a new link, for an owner who has lost the password or the telephone.
-func (r *Register) LinkAccount(ctx context.Context, by domain.Actor, id domain.UserID) (PartnerAccount, error) {
-	return r.keepAccount(ctx, by, "partner account link", func(tx domain.Tx) (PartnerAccount, error) {
-		return r.withLink(tx, id)
+func (svc *StaffService) LinkAccount(ctx context.Context, by domain.Actor, id domain.UserID) (PartnerAccount, error) {
+	return svc.keepAccount(ctx, by, "partner account link", func(tx domain.Tx) (PartnerAccount, error) {
+		return svc.withLink(tx, id)
 	})
 }
 
-func (r *Register) withLink(tx domain.Tx, id domain.UserID) (PartnerAccount, error) {
-	u, link, err := r.agents.Link(tx, id)
+func (svc *StaffService) withLink(tx domain.Tx, id domain.UserID) (PartnerAccount, error) {
+	u, link, err := svc.agents.Link(tx, id)
 	a := accountOf(u)
 	a.Link = &link
 	return a, err
@@ -115,8 +119,10 @@ func (r *Register) withLink(tx domain.Tx, id domain.UserID) (PartnerAccount, err
 
 // ChangeAccount changes, closes or reopens an account. Its sessions end at once, and its steps go to
 // whoever is left.
-func (r *Register) ChangeAccount(ctx context.Context, by domain.Actor, id domain.UserID, in PartnerAccountChange) (PartnerAccount, error) {
-	return r.keepAccount(ctx, by, "partner account", func(tx domain.Tx) (PartnerAccount, error) {
+func (svc *StaffService) ChangeAccount(
+	ctx context.Context, by domain.Actor, id domain.UserID, in PartnerAccountChange,
+) (PartnerAccount, error) {
+	return svc.keepAccount(ctx, by, "partner account", func(tx domain.Tx) (PartnerAccount, error) {
 		patch := access.UserPatch{Disabled: &in.Disabled}
 		if in.Role != "" {
 			if err := in.Role.check(); err != nil {
@@ -124,20 +130,20 @@ func (r *Register) ChangeAccount(ctx context.Context, by domain.Actor, id domain
 			}
 			patch.Roles = new(in.Role.stored())
 		}
-		u, err := r.agents.Change(tx, id, patch)
+		u, err := svc.agents.Change(tx, id, patch)
 		if err != nil {
 			return PartnerAccount{}, err
 		}
 		a := accountOf(u)
-		a.Waiting, err = r.waitingFor(tx, a)
+		a.Waiting, err = svc.waitingFor(tx, a)
 		if err != nil {
 			return a, err
 		}
-		return a, r.passStepsOn(tx)
+		return a, svc.passStepsOn(tx)
 	})
 }
 
-// An Agent is somebody of a partner who has signed in. Only Desk.Agent and Desk.Program make one that may do anything.
+// An Agent is somebody of a partner who has signed in. Only PartnerService.Agent and PartnerService.Program make one that may do anything.
 type Agent struct {
 	Name    string
 	Role    Role
@@ -163,13 +169,13 @@ func (a Agent) need(right Right) error {
 	return nil
 }
 
-// agentGate stands in for the gate of the staff. It asks for one right, and opens no case.
-type agentGate struct {
+// agentAuthorizer stands in for the authorizer of the staff. It asks for one right, and opens no case.
+type agentAuthorizer struct {
 	agent Agent
 	right Right
 }
 
-func (g agentGate) Check(_ domain.Tx, _ domain.Actor, _ domain.Action, c *domain.Case) error {
+func (g agentAuthorizer) Check(_ domain.Tx, _ domain.Actor, _ domain.Action, c *domain.Case) error {
 	if c != nil {
 		return errNoRight
 	}
@@ -177,49 +183,49 @@ func (g agentGate) Check(_ domain.Tx, _ domain.Actor, _ domain.Action, c *domain
 }
 
 // read runs f for an agent who has a right, and records that.
-func (d *Desk) read(ctx context.Context, a Agent, right Right, what string, f func(*domain.Reader) error) error {
-	return d.guard(a, right).Read(ctx, a.actor, partnerReads, what, a.withPurpose(f))
+func (s *PartnerService) read(ctx context.Context, a Agent, right Right, what string, f func(*domain.GuardedTx) error) error {
+	return s.guard(a, right).Read(ctx, a.actor, partnerReads, what, a.withPurpose(f))
 }
 
 // write is read for a change.
-func (d *Desk) write(ctx context.Context, a Agent, right Right, what string, f func(*domain.Reader) error) error {
-	return d.guard(a, right).Write(ctx, a.actor, partnerWrites, what, a.withPurpose(f))
+func (s *PartnerService) write(ctx context.Context, a Agent, right Right, what string, f func(*domain.GuardedTx) error) error {
+	return s.guard(a, right).Write(ctx, a.actor, partnerWrites, what, a.withPurpose(f))
 }
 
-func (d *Desk) guard(a Agent, right Right) domain.Guard {
-	return domain.Guard{Store: d.cfg.Store, Gate: agentGate{a, right}, Trail: d.cfg.Trail}
+func (s *PartnerService) guard(a Agent, right Right) domain.Guard {
+	return domain.Guard{Store: s.cfg.Store, Authorizer: agentAuthorizer{a, right}, Trail: s.cfg.Trail}
 }
 
 // MayAdvance reports whether the agent may take a referral from s to its next state.
 func (a Agent) MayAdvance(s State) bool { return a.May(chainRights[s]) }
 
 // Sessions signs agents in and out. It knows no account of the staff.
-func (d *Desk) Sessions() *access.Sessions { return d.agents.Sessions }
+func (s *PartnerService) Sessions() *access.Sessions { return s.agents.Sessions }
 
 // Agent returns whom a cookie belongs to. The error is Unknown if the session is over, or if the
 // balai no longer works with their partner.
-func (d *Desk) Agent(ctx context.Context, cookie string) (Agent, error) {
-	by, _, err := d.agents.Session(ctx, cookie)
+func (s *PartnerService) Agent(ctx context.Context, cookie string) (Agent, error) {
+	by, _, err := s.agents.Session(ctx, cookie)
 	if err != nil {
 		return Agent{}, err
 	}
 	by.Via = "partner"
 	a := Agent{Name: by.Name, Role: roleOf(by.Roles), actor: by}
-	err = d.cfg.Plain(func(tx domain.Tx) (err error) {
+	err = s.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		if a.Partner, err = partner.Load(tx, domain.BalaiCode(by.Unit)); a.Partner.Ended {
 			return domain.Unknown.Because("this account does not exist or is disabled")
 		}
 		return err
 	})
-	return stored.UnlessFailed(a, err)
+	return stored.ZeroOnError(a, err)
 }
 
 // Admit returns Forbidden unless the agent has a right, and records a refusal.
-func (d *Desk) Admit(ctx context.Context, a Agent, right Right) error {
-	return d.cfg.Deny(ctx, a.actor.Did(partnerReads, ofReferral), a.need(right))
+func (s *PartnerService) Admit(ctx context.Context, a Agent, right Right) error {
+	return s.cfg.Deny(ctx, a.actor.Did(partnerReads, ofReferral), a.need(right))
 }
 
 // SetPassword changes the agent's own password.
-func (d *Desk) SetPassword(ctx context.Context, a Agent, old, password string) error {
-	return d.agents.SetOwnPassword(ctx, a.actor, old, password)
+func (s *PartnerService) SetPassword(ctx context.Context, a Agent, old, password string) error {
+	return s.agents.SetOwnPassword(ctx, a.actor, old, password)
 }

@@ -16,8 +16,8 @@ func allCards(tx domain.Tx) ([]Card, error) {
 }
 
 // cardsWhere is for lists, which come often. The caller must not change what the cards point to.
-func (r *room) cardsWhere(tx domain.Tx, want func(*Card) bool) (list []*Card, err error) {
-	all, err := r.cards.All(tx, table.PartnerReferralCards)
+func (c *core) cardsWhere(tx domain.Tx, want func(*Card) bool) (list []*Card, err error) {
+	all, err := c.cards.All(tx, table.PartnerReferralCards)
 	for _, k := range all {
 		if want(k) {
 			list = append(list, k)
@@ -78,12 +78,12 @@ func (k Card) pending() int {
 const discreetDays = 7
 
 // freeRoom ends that time.
-func (r *Register) freeRoom(ctx context.Context) error {
+func (svc *StaffService) freeRoom(ctx context.Context) error {
 	var ids []string
-	err := r.cfg.Plain(func(tx domain.Tx) error {
+	err := svc.cfg.ViewImpersonal(func(tx domain.Tx) error {
 		cards, err := allCards(tx)
 		for _, k := range cards {
-			if k.ByAge && !k.Aged && r.now().After(k.Sent.AddDate(0, 0, discreetDays)) {
+			if k.ByAge && !k.Aged && svc.now().After(k.Sent.AddDate(0, 0, discreetDays)) {
 				ids = append(ids, string(k.ID))
 			}
 		}
@@ -92,7 +92,7 @@ func (r *Register) freeRoom(ctx context.Context) error {
 	if err != nil || ids == nil {
 		return err
 	}
-	return r.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		cards, err := cardsByID(tx, ids)
 		if err != nil {
 			return err

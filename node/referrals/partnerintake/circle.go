@@ -10,10 +10,10 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// door tells the people around a person about the referrals that they sent.
-type door struct{}
+// intakeChannel tells the people around a person about the referrals that they sent.
+type intakeChannel struct{}
 
-func (door) Shows(tx domain.Tx, ref string) (kept, shows bool, err error) {
+func (intakeChannel) Shows(tx domain.Tx, ref string) (kept, shows bool, err error) {
 	cards, err := cardsByID(tx, []string{ref})
 	if len(cards) == 0 || cards[0].Shredded {
 		return false, false, err
@@ -22,7 +22,7 @@ func (door) Shows(tx domain.Tx, ref string) (kept, shows bool, err error) {
 }
 
 // Agreed opens this referral, and keeps open those that the consent before had opened.
-func (door) Agreed(tx domain.Tx, ref string, was, now domain.ConsentID) error {
+func (intakeChannel) Agreed(tx domain.Tx, ref string, was, now domain.ConsentID) error {
 	cards, err := cardsByID(tx, []string{ref})
 	if was != "" {
 		cards, err = allCards(tx)
@@ -42,12 +42,12 @@ func (door) Agreed(tx domain.Tx, ref string, was, now domain.ConsentID) error {
 }
 
 // referrer is whoever wrote a referral, as its case keeps them. Of one on paper only the office is known.
-func (r *Register) referrer(rec *record) care.Someone {
-	s := care.Someone{
+func (svc *StaffService) referrer(rec *record) care.RelatedPerson {
+	s := care.RelatedPerson{
 		Came:    care.ByReferral,
 		Office:  rec.sender.Name,
 		Numbers: []string{rec.Number},
-		Key:     rec.Outsider(r.cfg.Balai, "").Key,
+		Key:     rec.Outsider(svc.cfg.Balai, "").Key,
 		Ref:     string(rec.ID),
 		Asked:   rec.Sent,
 	}
@@ -66,9 +66,9 @@ func (r *Register) referrer(rec *record) care.Someone {
 }
 
 // introduceEarlierReferrers puts on their cases those whose referrals an earlier release accepted.
-func (r *Register) introduceEarlierReferrers(ctx context.Context) error {
+func (svc *StaffService) introduceEarlierReferrers(ctx context.Context) error {
 	var cards []Card
-	err := r.cfg.Store.View(func(tx domain.Tx) (err error) {
+	err := svc.cfg.Store.View(func(tx domain.Tx) (err error) {
 		cards, err = allCards(tx)
 		return err
 	})
@@ -77,11 +77,11 @@ func (r *Register) introduceEarlierReferrers(ctx context.Context) error {
 		return err
 	}
 	slices.SortFunc(cards, func(a, b Card) int { return b.Sent.Compare(a.Sent) }) // a partner's line is of its newest
-	return r.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		for _, k := range cards {
-			rec, err := r.load(tx, k.ID)
+			rec, err := svc.load(tx, k.ID)
 			if err == nil && rec.Case != "" {
-				rec.Introduced, err = r.cfg.Cases.IntroduceLate(tx, rec.Case, r.referrer(rec))
+				rec.Introduced, err = svc.cfg.Cases.IntroduceLate(tx, rec.Case, svc.referrer(rec))
 			}
 			if err != nil {
 				return err

@@ -11,7 +11,7 @@ import (
 	"serasi/node/referrals/partnerintake"
 )
 
-func (w *world) referrer(id domain.CaseID) caseload.Around {
+func (w *world) referrer(id domain.CaseID) caseload.RelatedPersonView {
 	w.t.Helper()
 	people := must(w.cases.Circle(ctx, worker, id, domain.Indonesian)).People
 	if len(people) != 1 || people[0].Name != "Endah" || people[0].Office != "Puskesos Jebres" {

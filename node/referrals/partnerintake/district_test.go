@@ -111,7 +111,7 @@ func TestFromReferralToAftercare(t *testing.T) {
 	w.waitsFor("inbound reading")
 
 	w.cfg.Store = domaintest.NoScans(w.store, table.PartnerReferralCards)
-	w.Register = must(partnerintake.Open(w.cfg))
+	w.StaffService = must(partnerintake.Open(w.cfg))
 	for _, kept := range []bool{true, false} {
 		if w.is(nil, w.Sweep(ctx)); w.store.Holds(table.PartnerReferrals, "Wagiman") != kept {
 			t.Errorf("on %s the file is kept: %t", w.now, !kept)
@@ -122,13 +122,13 @@ func TestFromReferralToAftercare(t *testing.T) {
 
 // A confidential return ends all news, just as a withdrawn consent does.
 func TestAPartnerDoesNotVisitSomebodyWhoIsBack(t *testing.T) {
-	for _, groups := range [][]domain.Secrecy{nil, {domain.SecretHIV}} {
+	for _, groups := range [][]domain.ConfidentialityGroup{nil, {domain.SecretHIV}} {
 		w := newWorld(t)
 		id := w.send(partnerintake.ReferralText{})
 		c := must(w.Decide(ctx, worker, id, acceptAndTell)).Case
 		w.sendHome(c)
 		w.now = w.now.AddDate(0, 2, 0)
-		again := domain.Intake{Again: c, Secrecy: groups, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
+		again := domain.Intake{Again: c, Confidentiality: groups, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
 		_, _, _, err := w.cases.Open(ctx, worker, again)
 		w.is(nil, err)
 		r := must(w.Desk().Get(ctx, w.manager, id))
@@ -143,15 +143,15 @@ func TestSilenceLooksTheSameWhateverItsCause(t *testing.T) {
 		decision partnerintake.ReferralDecision
 		then     func(*world, domain.CaseID)
 	}
-	hiding := []domain.Secrecy{domain.SecretTPPO}
+	hiding := []domain.ConfidentialityGroup{domain.SecretTPPO}
 	var first string
 	for name, s := range map[string]story{
 		"no consent":          {decision: partnerintake.ReferralDecision{Accept: true, Text: "datang"}},
 		"declined":            {decision: partnerintake.ReferralDecision{Text: "penuh"}},
-		"declined and secret": {decision: partnerintake.ReferralDecision{Text: "penuh", Agrees: "person", Secrecy: hiding}},
-		"secret":              {decision: partnerintake.ReferralDecision{Accept: true, Agrees: "person", Secrecy: hiding}},
+		"declined and secret": {decision: partnerintake.ReferralDecision{Text: "penuh", Agrees: "person", Confidentiality: hiding}},
+		"secret":              {decision: partnerintake.ReferralDecision{Accept: true, Agrees: "person", Confidentiality: hiding}},
 		"secret later": {acceptAndTell, func(w *world, c domain.CaseID) {
-			must(w.cases.Edit(ctx, worker, c, 1, domain.Patch{Secrecy: &hiding}))
+			must(w.cases.Edit(ctx, worker, c, 1, domain.Patch{Confidentiality: &hiding}))
 		}},
 		"withdrawn": {acceptAndTell, func(w *world, c domain.CaseID) {
 			w.sendHome(c)
@@ -186,7 +186,7 @@ func TestSilenceLooksTheSameWhateverItsCause(t *testing.T) {
 
 func TestASecretReferralReachesTheHead(t *testing.T) {
 	w := newWorld(t)
-	id := w.send(partnerintake.ReferralText{Secrecy: []domain.Secrecy{domain.SecretHIV}})
+	id := w.send(partnerintake.ReferralText{Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}})
 	w.is(domain.NotFound, errorOf(w.Desk().Get(ctx, w.agent(partnerintake.FrontOffice), id)))
 	w.is(domain.NotFound, errorOf(w.Get(ctx, supervisor, id)))
 	w.waitsFor("inbound answer", head)
@@ -239,7 +239,7 @@ func TestLettersToAPartnerNeedConsent(t *testing.T) {
 	w, signer := newWorld(t), head
 	signer.StepUp = true
 	c := must(w.Decide(ctx, worker, w.send(partnerintake.ReferralText{}), acceptAndTell)).Case
-	in := referral.NewOutside{Partner: "M00001", Reason: "a", Wanted: "b", Basis: domain.ByPublicTask, BasisWhy: "c"}
+	in := referral.NewPartnerReferral{Partner: "M00001", Reason: "a", Wanted: "b", Basis: domain.ByPublicTask, BasisWhy: "c"}
 	id := must(w.partners.Refer(ctx, signer, c, in)).ID
 	w.is(domain.NotFound, errorOf(w.Desk().Letter(ctx, w.manager, id)))
 	must(w.cases.AddConsent(ctx, worker, c, domain.Consent{

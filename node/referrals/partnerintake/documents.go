@@ -55,7 +55,7 @@ func checkDocuments(list []NewDocument, earlier []ReferralDocument) (f domain.Ch
 		size += d.Size
 	}
 	for i, d := range list {
-		at := domain.Indexed("documents", i)
+		at := domain.IndexedFieldName("documents", i)
 		f.OneOfOrEmpty(at+".kind", d.Kind, domain.DocumentKinds...)
 		f.Need(at+".title", d.Title, domain.MaxValue)
 		if size += int64(len(d.Content)); len(d.Content) == 0 {
@@ -71,12 +71,12 @@ func checkDocuments(list []NewDocument, earlier []ReferralDocument) (f domain.Ch
 }
 
 // storeDocuments keeps the contents. Housekeeping removes those that no referral comes to name.
-func (r *room) storeDocuments(ctx context.Context, id ID, list []NewDocument) (stored []ReferralDocument, err error) {
+func (c *core) storeDocuments(ctx context.Context, id ID, list []NewDocument) (stored []ReferralDocument, err error) {
 	for _, n := range list {
 		medium, _ := n.medium()
-		d := ReferralDocument{Kind: cmp.Or(n.Kind, "other"), Title: n.Title, Media: medium.Type, At: r.now()}
+		d := ReferralDocument{Kind: cmp.Or(n.Kind, "other"), Title: n.Title, Media: medium.Type, At: c.now()}
 		content := bytes.NewReader(photo.WithoutPosition(n.Content))
-		if d.Blob, d.Size, d.Digest, err = r.cfg.Blobs.PutBlob(ctx, string(id), content); err != nil {
+		if d.Blob, d.Size, d.Digest, err = c.cfg.Blobs.PutBlob(ctx, string(id), content); err != nil {
 			return nil, err
 		}
 		stored = append(stored, d)
@@ -94,15 +94,15 @@ func keepDocuments(tx domain.Tx, keep func(name string)) error {
 }
 
 // Document opens a document of a referral for whoever may read cases like it. The caller closes the content.
-func (r *Register) Document(ctx context.Context, by domain.Actor, id ID, blob string) (domain.Document, io.ReadCloser, error) {
+func (svc *StaffService) Document(ctx context.Context, by domain.Actor, id ID, blob string) (domain.Document, io.ReadCloser, error) {
 	var d ReferralDocument
-	err := r.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "document of a referral", func(tx *domain.Reader) error {
-		rec, err := r.load(tx, id)
+	err := svc.cfg.ForReading().Read(ctx, by, access.AnswerRequests, "document of a referral", func(tx *domain.GuardedTx) error {
+		rec, err := svc.load(tx, id)
 		if err != nil {
 			return err
 		}
 		tx.Line.Case, tx.Line.Why = rec.Case, string(id)
-		shown, err := r.shownTo(tx, by, rec)
+		shown, err := svc.shownTo(tx, by, rec)
 		if shown.Withheld {
 			return errWithheld
 		}
@@ -114,7 +114,7 @@ func (r *Register) Document(ctx context.Context, by domain.Actor, id ID, blob st
 	if err != nil {
 		return domain.Document{}, nil, err
 	}
-	content, err := partner.OpenFile(r.cfg.Blobs, string(id), d.Blob)
+	content, err := partner.OpenFile(svc.cfg.Blobs, string(id), d.Blob)
 	return d.inCase(""), content, err
 }
 
@@ -127,69 +127,69 @@ func (k Card) hasUnfiled() bool { return k.Case != "" && !k.Shredded && k.Filed 
 
 // fileDocuments copies the documents of a referral into its case, so that they travel and end with it. Content
 // is stored outside a transaction, so this follows the answer; what fails is left to fileLeftovers.
-func (r *room) fileDocuments(ctx context.Context, id ID) {
+func (c *core) fileDocuments(ctx context.Context, id ID) {
 	var rec *record
-	err := r.cfg.Store.View(func(tx domain.Tx) (err error) {
-		rec, err = r.load(tx, id)
+	err := c.cfg.Store.View(func(tx domain.Tx) (err error) {
+		rec, err = c.load(tx, id)
 		return err
 	})
 	for ; err == nil && rec.hasUnfiled(); rec.Filed++ {
-		err = r.fileDocument(context.WithoutCancel(ctx), rec)
+		err = c.fileDocument(context.WithoutCancel(ctx), rec)
 	}
 	if kind, _ := domain.Explain(err); err != nil && (kind == domain.Internal || kind == domain.Unavailable) {
-		r.cfg.Log.Warn("a document of a partner is not in its case yet", "referral", id, "err", err)
+		c.cfg.Log.Warn("a document of a partner is not in its case yet", "referral", id, "err", err)
 	}
 }
 
 // copyToCase copies the content of a document. One that a restore has lost is filed as lost, or else it
 // would keep all later ones out of the case.
-func (r *room) copyToCase(ctx context.Context, rec *record, from ReferralDocument) (domain.Document, error) {
+func (c *core) copyToCase(ctx context.Context, rec *record, from ReferralDocument) (domain.Document, error) {
 	d := from.inCase(rec.Case)
-	content, err := r.cfg.Blobs.OpenBlob(string(rec.ID), from.Blob)
+	content, err := c.cfg.Blobs.OpenBlob(string(rec.ID), from.Blob)
 	if errors.Is(err, domain.NotFound) {
-		d.Lost = r.cfg.Now().UTC()
+		d.Lost = c.cfg.Now().UTC()
 		return d, nil
 	}
 	if err != nil {
 		return d, err
 	}
 	defer func() { _ = content.Close() }() // it was only read
-	d.Blob, _, _, err = r.cfg.Blobs.PutBlob(ctx, string(rec.Case), content)
+	d.Blob, _, _, err = c.cfg.Blobs.PutBlob(ctx, string(rec.Case), content)
 	return d, err
 }
 
-func (r *room) fileDocument(ctx context.Context, rec *record) error {
-	d, err := r.copyToCase(ctx, rec, rec.file.Documents[rec.Filed])
+func (c *core) fileDocument(ctx context.Context, rec *record) error {
+	d, err := c.copyToCase(ctx, rec, rec.file.Documents[rec.Filed])
 	if err != nil {
 		return err
 	}
-	err = r.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+	err = c.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		cards, err := cardsByID(tx, []string{string(rec.ID)})
 		if len(cards) == 0 || !cards[0].hasUnfiled() || cards[0].Filed != rec.Filed {
 			return cmp.Or(err, errMoved)
 		}
 		cards[0].Filed++
-		if err := r.cfg.Cases.AddSenderDocument(tx, d); err != nil {
+		if err := c.cfg.Cases.AddSenderDocument(tx, d); err != nil {
 			return err
 		}
 		return putCard(tx, cards[0])
 	})
 	if err != nil {
-		_ = r.cfg.Blobs.DropBlob(d.Blob) // else housekeeping does
+		_ = c.cfg.Blobs.DropBlob(d.Blob) // else housekeeping does
 	}
 	return err
 }
 
 // fileLeftovers files what a crash or a full disk has kept out of the cases.
-func (r *room) fileLeftovers(ctx context.Context) error {
+func (c *core) fileLeftovers(ctx context.Context) error {
 	var cards []Card
-	err := r.cfg.Plain(func(tx domain.Tx) (err error) {
+	err := c.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		cards, err = allCards(tx)
 		return err
 	})
 	for _, k := range cards {
 		if k.hasUnfiled() {
-			r.fileDocuments(ctx, k.ID)
+			c.fileDocuments(ctx, k.ID)
 		}
 	}
 	return err

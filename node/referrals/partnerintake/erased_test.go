@@ -10,12 +10,12 @@ import (
 
 func TestADeclinedConfidentialReferralStaysHiddenAfterAnErasure(t *testing.T) {
 	w, granted := newWorld(t), supervisor
-	granted.Grants = domain.Secrecies
-	declined := w.send(partnerintake.ReferralText{Secrecy: []domain.Secrecy{domain.SecretHIV}})
+	granted.Grants = domain.ConfidentialityGroups
+	declined := w.send(partnerintake.ReferralText{Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}})
 	must(w.Decide(ctx, granted, declined, partnerintake.ReferralDecision{Text: "penuh"}))
 	c := must(w.Decide(ctx, worker, w.send(partnerintake.ReferralText{}), partnerintake.ReferralDecision{Accept: true})).Case
 
-	keys := must(feature.KeepersOf(w).Erase(ctx, w.store, []domain.CaseID{c}, nil))
+	keys := must(feature.TableHooksOf(w).Erase(ctx, w.store, []domain.CaseID{c}, nil))
 	if len(keys) != 2 {
 		t.Fatalf("the erasure reached %d referrals, want both", len(keys))
 	}

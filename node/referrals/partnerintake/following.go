@@ -8,7 +8,7 @@ import (
 	"serasi/node/domain/data/stored"
 )
 
-// Labels are what a door keeps with a referral to know it again, such as the systems of the sender's numbers.
+// Labels are what an API keeps with a referral to know it again, such as the systems of the sender's numbers.
 // They lie on the card and so outlive an erasure: they must say nothing of the person.
 type Labels map[string]string
 
@@ -34,8 +34,8 @@ type Heading struct {
 
 // KnowsNews returns Unavailable just after a start, when an accepted referral would look like one that is only
 // received. A person looks again; a program would act on it.
-func (d *Desk) KnowsNews() error {
-	if !d.cfg.Cases.ProgressKnown() {
+func (s *PartnerService) KnowsNews() error {
+	if !s.cfg.Cases.ProgressKnown() {
 		return domain.Unavailable.Because("this node is not ready yet")
 	}
 	return nil
@@ -43,25 +43,25 @@ func (d *Desk) KnowsNews() error {
 
 // Find returns those of the agent's referrals that pick chooses. It shows pick only those whose heading fits,
 // and opens no others. The audit trail names each case of which it gives news.
-func (d *Desk) Find(
+func (s *PartnerService) Find(
 	ctx context.Context, a Agent, fits func(Heading) bool, pick func([]InboundReferral) ([]InboundReferral, error),
 ) (picked []InboundReferral, err error) {
-	err = d.read(ctx, a, MayDraft, ofReferral, func(tx *domain.Reader) error {
-		cards, err := d.cardsWhere(tx, func(k *Card) bool { return a.sees(*k) && fits(Heading{k.ID, k.Number, k.Labels}) })
+	err = s.read(ctx, a, MayDraft, ofReferral, func(tx *domain.GuardedTx) error {
+		cards, err := s.cardsWhere(tx, func(k *Card) bool { return a.sees(*k) && fits(Heading{k.ID, k.Number, k.Labels}) })
 		if err != nil {
 			return err
 		}
-		if err := d.KnowsNews(); err != nil {
+		if err := s.KnowsNews(); err != nil {
 			return err
 		}
 		all := make([]InboundReferral, 0, len(cards))
 		told, known := map[ID]domain.CaseID{}, senders{}
 		for _, k := range cards {
-			rec, err := d.forList(tx, a, *k, known)
+			rec, err := s.forList(tx, a, *k, known)
 			if err != nil {
 				return err
 			}
-			if !d.visible(a, rec) {
+			if !s.visible(a, rec) {
 				continue
 			}
 			if all = append(all, rec.shownToPartner()); rec.partnerHears() {
@@ -74,14 +74,14 @@ func (d *Desk) Find(
 		}
 		return err
 	})
-	return stored.UnlessFailed(picked, err)
+	return stored.ZeroOnError(picked, err)
 }
 
 // forList opens the file only of a referral of which the partner may hear. Of the others, the card has all that is shown.
-func (d *Desk) forList(tx domain.Tx, a Agent, k Card, known senders) (*record, error) {
+func (s *PartnerService) forList(tx domain.Tx, a Agent, k Card, known senders) (*record, error) {
 	rec := &record{Card: k, sender: a.Partner}
 	if k.Consent != "" && !k.Shredded || rec.partnerHears() {
-		return d.completeFrom(tx, k, known)
+		return s.completeFrom(tx, k, known)
 	}
 	return rec, nil
 }

@@ -62,7 +62,7 @@ func TestAnErasureDoesNotShowInAWithdrawnReferral(t *testing.T) {
 
 func TestAPartnerWithdrawsWithoutKnowingTheAnswer(t *testing.T) {
 	w := newWorld(t)
-	secret := w.send(partnerintake.ReferralText{Secrecy: []domain.Secrecy{domain.SecretHIV}})
+	secret := w.send(partnerintake.ReferralText{Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}})
 	w.is(nil, w.Desk().Withdraw(ctx, w.manager, secret))
 	w.waitsFor("inbound answer")
 	w.waitsFor("inbound reading", head)
@@ -123,17 +123,20 @@ func TestNoNewsUntilDoublesCanBeFound(t *testing.T) {
 }
 
 func (w *world) erase(id domain.CaseID) {
-	w.is(nil, w.shred(ctx, append(must(feature.KeepersOf(w).Erase(ctx, w.store, []domain.CaseID{id}, nil)), string(id))...))
+	w.is(nil, w.shred(ctx, append(must(feature.TableHooksOf(w).Erase(ctx, w.store, []domain.CaseID{id}, nil)), string(id))...))
 }
 
 func TestASecretCaseAndItsLetterAreLikeUnknownOnes(t *testing.T) {
 	w, signer := newWorld(t), head
 	signer.StepUp = true
 	granted := signer
-	granted.Grants = domain.Secrecies
-	secret := must(w.Decide(ctx, worker, w.send(partnerintake.ReferralText{}), partnerintake.ReferralDecision{Accept: true, Secrecy: domain.Secrecies[:1]}))
+	granted.Grants = domain.ConfidentialityGroups
+	secret := must(
+		w.Decide(ctx, worker, w.send(partnerintake.ReferralText{}),
+			partnerintake.ReferralDecision{Accept: true, Confidentiality: domain.ConfidentialityGroups[:1]}),
+	)
 	c := must(w.Get(ctx, granted, secret.ID)).Case
-	in := referral.NewOutside{Partner: "M00001", Reason: "a", Wanted: "b", Basis: domain.ByPublicTask, BasisWhy: "c"}
+	in := referral.NewPartnerReferral{Partner: "M00001", Reason: "a", Wanted: "b", Basis: domain.ByPublicTask, BasisWhy: "c"}
 	letter, waiting := must(w.partners.Refer(ctx, granted, c, in)).ID, w.send(partnerintake.ReferralText{})
 	answers := func(c domain.CaseID, letter domain.HandoffID) string {
 		all := []error{

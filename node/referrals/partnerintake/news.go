@@ -49,8 +49,8 @@ func newsOf(rec *record) []News {
 // NewsFor returns, in no order, all that the program of a partner can read of some referrals or, without ids, of all.
 // Nothing of it may leave but through TellNews. The error is Unavailable just after a start; with any
 // other come the news of the referrals that could be read.
-func (d *Desk) NewsFor(tx domain.Tx, partner domain.BalaiCode, ids ...ID) (all []News, err error) {
-	if err := d.KnowsNews(); err != nil {
+func (s *PartnerService) NewsFor(tx domain.Tx, partner domain.BalaiCode, ids ...ID) (all []News, err error) {
+	if err := s.KnowsNews(); err != nil {
 		return nil, err
 	}
 	var cards []Card
@@ -59,15 +59,15 @@ func (d *Desk) NewsFor(tx domain.Tx, partner domain.BalaiCode, ids ...ID) (all [
 	} else {
 		cards, err = cardsByID(tx, domain.StringsOf(ids...))
 	}
-	a := Agent{Role: Program, actor: domain.Actor{User: domain.UserID(digestOf("program", d.cfg.Balai, partner))}}
+	a := Agent{Role: Program, actor: domain.Actor{User: domain.UserID(digestOf("program", s.cfg.Balai, partner))}}
 	a.Partner.Code = partner
 	for _, k := range cards {
 		if !a.sees(k) {
 			continue
 		}
-		if rec, failed := d.complete(tx, k); failed != nil {
+		if rec, failed := s.complete(tx, k); failed != nil {
 			err = cmp.Or(err, failed)
-		} else if d.visible(a, rec) {
+		} else if s.visible(a, rec) {
 			all = append(all, newsOf(rec)...)
 		}
 	}
@@ -79,8 +79,8 @@ const ofNews = "news of referrals"
 
 // TellNews lets pick choose what a program is about to be told. It returns once that is in the audit trail, with a
 // line for each case.
-func (d *Desk) TellNews(ctx context.Context, a Agent, pick func(domain.Tx) ([]News, error)) error {
-	return d.read(ctx, a, MayDraft, ofNews, func(tx *domain.Reader) error {
+func (s *PartnerService) TellNews(ctx context.Context, a Agent, pick func(domain.Tx) ([]News, error)) error {
+	return s.read(ctx, a, MayDraft, ofNews, func(tx *domain.GuardedTx) error {
 		told, err := pick(tx)
 		for _, n := range told {
 			tx.AlsoAbout(n.of)

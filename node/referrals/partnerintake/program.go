@@ -17,14 +17,14 @@ import (
 
 // Program returns the agent of a partner's program, whose token the caller has checked. It hears what the
 // partner's manager hears of all that was sent. The error is Unknown if the balai no longer works with the partner.
-func (d *Desk) Program(tx domain.Tx, code domain.BalaiCode, token, purpose string) (Agent, error) {
+func (s *PartnerService) Program(tx domain.Tx, code domain.BalaiCode, token, purpose string) (Agent, error) {
 	p, err := partner.Load(tx, code)
 	if err != nil || p.Ended {
 		return Agent{}, cmp.Or(err, domain.Unknown.Because("this account does not exist or is disabled"))
 	}
 	name := "Aplikasi " + p.Name
 	by := domain.Actor{
-		User: domain.UserID(digestOf("program", d.cfg.Balai, code)), Name: name, Roles: Program.stored(), Unit: string(code),
+		User: domain.UserID(digestOf("program", s.cfg.Balai, code)), Name: name, Roles: Program.stored(), Unit: string(code),
 		Token: token, Via: "partner",
 	}
 	return Agent{Name: name, Role: Program, Partner: p, actor: by, purpose: purpose}, nil
@@ -42,21 +42,21 @@ func (a Agent) IDOf(number string) ID {
 	return ID(digestOf("referral", a.actor.User, strings.TrimSpace(number)))
 }
 
-// Read is the line of the audit trail for something that the agent reads outside the Desk.
-func (a Agent) Read(what string) domain.Line { return a.line(partnerReads, what) }
+// Read is the line of the audit trail for something that the agent reads outside the PartnerService.
+func (a Agent) Read(what string) domain.AuditEntry { return a.line(partnerReads, what) }
 
 // Wrote is Read for a change.
-func (a Agent) Wrote(what string) domain.Line { return a.line(partnerWrites, what) }
+func (a Agent) Wrote(what string) domain.AuditEntry { return a.line(partnerWrites, what) }
 
-func (a Agent) line(act domain.Action, what string) domain.Line {
+func (a Agent) line(act domain.Action, what string) domain.AuditEntry {
 	line := a.actor.Did(act, what)
 	line.Why = a.purpose
 	return line
 }
 
 // withPurpose adds the purpose of a program to the line of what f does.
-func (a Agent) withPurpose(f func(*domain.Reader) error) func(*domain.Reader) error {
-	return func(tx *domain.Reader) error {
+func (a Agent) withPurpose(f func(*domain.GuardedTx) error) func(*domain.GuardedTx) error {
+	return func(tx *domain.GuardedTx) error {
 		err := f(tx)
 		tx.Line.Why = strings.TrimSpace(tx.Line.Why + " " + a.purpose)
 		return err
@@ -88,8 +88,8 @@ var errRepeated = errors.New("done before")
 
 // HandIn sends a referral under the partner's own number. The same delivery again returns that referral as it
 // stands now, and fresh is false. The error is Invalid, TooMany, or Conflict if the number has another referral.
-func (d *Desk) HandIn(ctx context.Context, a Agent, in Delivery) (out InboundReferral, fresh bool, err error) {
-	out, effect, err := d.Receive(ctx, a, Message{First: &in, Urgency: in.Urgency, Groups: in.Secrecy})
+func (s *PartnerService) HandIn(ctx context.Context, a Agent, in Delivery) (out InboundReferral, fresh bool, err error) {
+	out, effect, err := s.Receive(ctx, a, Message{First: &in, Urgency: in.Urgency, Groups: in.Confidentiality})
 	return out, effect == Created, err
 }
 
@@ -108,34 +108,34 @@ func checkNew(tx domain.Tx, k Card) error {
 func (in Delivery) print() string { return digestOf(in)[:6] }
 
 // create makes a new referral of a message.
-func (d *Desk) create(ctx context.Context, a Agent, m Message) (out InboundReferral, err error) {
+func (s *PartnerService) create(ctx context.Context, a Agent, m Message) (out InboundReferral, err error) {
 	in := *m.First
 	card := Card{
 		ID: m.newID(a), Partner: a.Partner.Code, Writer: a.actor.User, Discreet: in.isDiscreet(), Print: in.print(), Format: cardFormat,
 	}
-	if err := d.cfg.Plain(func(tx domain.Tx) error { return checkNew(tx, card) }); err != nil {
+	if err := s.cfg.ViewImpersonal(func(tx domain.Tx) error { return checkNew(tx, card) }); err != nil {
 		return out, err
 	}
 	rec, by := &record{Card: card, sender: a.Partner}, cmp.Or(in.By, a.Name)
 	rec.Labels, rec.file.Subject = in.Labels, m.Subject
-	rec.file.ReferralText, rec.file.Steps = in.ReferralText, []ChainStep{{From: Signing, By: by, At: d.now()}}
+	rec.file.ReferralText, rec.file.Steps = in.ReferralText, []ChainStep{{From: Signing, By: by, At: s.now()}}
 	if strings.TrimSpace(in.Note) != "" {
-		rec.file.Messages = []PartnerMessage{{By: by, At: d.now(), Text: in.Note}}
+		rec.file.Messages = []PartnerMessage{{By: by, At: s.now(), Text: in.Note}}
 	}
-	if rec.file.Documents, err = d.storeDocuments(ctx, rec.ID, in.Documents); err != nil {
+	if rec.file.Documents, err = s.storeDocuments(ctx, rec.ID, in.Documents); err != nil {
 		return out, err
 	}
-	err = d.write(ctx, a, MaySign, ofReferral, func(tx *domain.Reader) error {
+	err = s.write(ctx, a, MaySign, ofReferral, func(tx *domain.GuardedTx) error {
 		tx.Line.Why = string(rec.ID)
 		if err := checkNew(tx, card); err != nil {
 			return err
 		}
-		if err := d.send(tx, rec, d.now()); err != nil {
+		if err := s.send(tx, rec, s.now()); err != nil {
 			return err
 		}
-		return d.save(tx, rec)
+		return s.save(tx, rec)
 	})
-	return stored.UnlessFailed(rec.shownToPartner(), err)
+	return stored.ZeroOnError(rec.shownToPartner(), err)
 }
 
 // An Addition is what a program adds to a referral.
@@ -150,11 +150,11 @@ type Addition struct {
 func (in Addition) isEmpty() bool { return in.Text == "" && len(in.Documents) == 0 }
 
 // NoteWrite runs f in one transaction with the audit line of a change that is about no person.
-func (d *Desk) NoteWrite(ctx context.Context, a Agent, what string, f func(domain.Tx) error) error {
-	return d.write(ctx, a, MayDraft, what, func(tx *domain.Reader) error { return f(tx) })
+func (s *PartnerService) NoteWrite(ctx context.Context, a Agent, what string, f func(domain.Tx) error) error {
+	return s.write(ctx, a, MayDraft, what, func(tx *domain.GuardedTx) error { return f(tx) })
 }
 
 // NoteRead records that an agent is given something that is about no person, before it is.
-func (d *Desk) NoteRead(ctx context.Context, a Agent, what string) error {
-	return d.read(ctx, a, MayDraft, what, func(*domain.Reader) error { return nil })
+func (s *PartnerService) NoteRead(ctx context.Context, a Agent, what string) error {
+	return s.read(ctx, a, MayDraft, what, func(*domain.GuardedTx) error { return nil })
 }

@@ -24,12 +24,12 @@ func (w *world) handIn(in partnerintake.ReferralText) (partnerintake.ID, error) 
 
 func TestFreeRoomDoesNotTellThatASecretReferralWasAnswered(t *testing.T) {
 	w := newWorld(t)
-	secret := must(w.handIn(partnerintake.ReferralText{Number: "rahasia", Secrecy: []domain.Secrecy{domain.SecretHIV}}))
+	secret := must(w.handIn(partnerintake.ReferralText{Number: "rahasia", Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}}))
 	for n := range 199 {
 		must(w.handIn(partnerintake.ReferralText{Number: fmt.Sprint(n)}))
 	}
 	granted := worker
-	granted.Grants = []domain.Secrecy{domain.SecretHIV}
+	granted.Grants = []domain.ConfidentialityGroup{domain.SecretHIV}
 	must(w.Decide(ctx, granted, secret, partnerintake.ReferralDecision{Text: "penuh"}))
 	w.is(nil, w.Sweep(ctx))
 	w.is(domain.TooMany, errorOf(w.handIn(partnerintake.ReferralText{Number: "baru"})))

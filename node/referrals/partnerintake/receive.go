@@ -14,9 +14,9 @@ import (
 
 // A Message is anything that a program sends about a referral, be it the first or a later one.
 type Message struct {
-	Subject Subject          // whom it is about; empty: the person of the referral that it names
-	Urgency domain.Urgency   // empty: it does not say
-	Groups  []domain.Secrecy // how confidential it is
+	Subject Subject                       // whom it is about; empty: the person of the referral that it names
+	Urgency domain.Urgency                // empty: it does not say
+	Groups  []domain.ConfidentialityGroup // how confidential it is
 
 	// What it asks.
 	First     *Delivery // its content as a new referral; nil: it cannot be one
@@ -47,7 +47,7 @@ const (
 // sooner, so the limit does not tell what the balai answered.
 const followUpDays = 90
 
-func (r *room) followUpEnded(k Card) bool { return r.now().After(k.Sent.AddDate(0, 0, followUpDays)) }
+func (c *core) followUpEnded(k Card) bool { return c.now().After(k.Sent.AddDate(0, 0, followUpDays)) }
 
 var (
 	errAnotherPerson = domain.Conflict.Because(
@@ -62,36 +62,36 @@ var (
 // can raise urgency and confidentiality, and never lowers them. The same message again changes nothing.
 //
 // The error is Invalid, NotFound, Conflict, TooMany, or Unavailable just after a start.
-func (d *Desk) Receive(ctx context.Context, a Agent, m Message) (out InboundReferral, _ Effect, err error) {
+func (s *PartnerService) Receive(ctx context.Context, a Agent, m Message) (out InboundReferral, _ Effect, err error) {
 	if m.First != nil {
 		first := *m.First
-		first.Number, first.Urgency, first.Secrecy = strings.TrimSpace(first.Number), m.Urgency, m.Groups
+		first.Number, first.Urgency, first.Confidentiality = strings.TrimSpace(first.Number), m.Urgency, m.Groups
 		m.First = &first
 	}
-	if err := cmp.Or(d.Admit(ctx, a, MaySign), m.check(d.cfg.Today())); err != nil {
+	if err := cmp.Or(s.Admit(ctx, a, MaySign), m.check(s.cfg.Today())); err != nil {
 		return out, Unchanged, err
 	}
 	// Documents are stored between the search for the referral and its transaction. Two messages about
 	// one person must not both find none.
-	turn, _ := d.receiving.LoadOrStore(a.Partner.Code, new(sync.Mutex))
+	turn, _ := s.receiving.LoadOrStore(a.Partner.Code, new(sync.Mutex))
 	turn.(*sync.Mutex).Lock()
 	defer turn.(*sync.Mutex).Unlock()
 
-	id, err := d.locate(ctx, a, m)
+	id, err := s.locate(ctx, a, m)
 	effect := Updated
 	switch {
 	case err != nil:
 	case id != "":
-		out, err = d.update(ctx, a, id, m)
+		out, err = s.update(ctx, a, id, m)
 	case m.First == nil || m.NotFirst != nil || m.Cancel:
 		err = cmp.Or(m.NotFirst, errNoReferral)
 	default:
 		effect = Created
-		out, err = d.create(ctx, a, m)
+		out, err = s.create(ctx, a, m)
 	}
 	if errors.Is(err, errRepeated) {
 		effect = Unchanged
-		out, err = d.Get(ctx, a, id)
+		out, err = s.Get(ctx, a, id)
 	}
 	if err != nil {
 		return InboundReferral{}, Unchanged, err
@@ -108,7 +108,7 @@ func (m Message) check(today domain.Day) error {
 	f.Text("by", m.Later.By, domain.MaxValue)
 	saysMore := len(m.Later.Documents)+len(m.Groups) > 0 || m.Urgency != "" || m.Cancel
 	f.Prose("text", m.Later.Text, MaxText, !saysMore)
-	return domain.Faulty(append(f, checkUrgencyAndSecrecy(cmp.Or(m.Urgency, domain.NotUrgent), m.Groups)...)...)
+	return domain.Faulty(append(f, checkUrgencyAndConfidentiality(cmp.Or(m.Urgency, domain.NotUrgent), m.Groups)...)...)
 }
 
 // newID keeps equal numbers of different systems apart.
@@ -121,52 +121,76 @@ func (m Message) newID(a Agent) ID {
 
 func (m Message) print() string { return digestOf(m.Subject, m.Urgency, m.Groups, m.Later)[:8] }
 
+// messageKeys are the ways in which a message can name a stored referral.
+type messageKeys struct {
+	m             Message
+	id            ID // that the message would give a new referral
+	withoutSystem ID // that id as an earlier release made it
+}
+
+func (keys messageKeys) fit(k *Card) bool {
+	return keys.basedOn(k) || keys.numbered(k) || keys.sameVisit(k)
+}
+
+func (keys messageKeys) basedOn(k *Card) bool {
+	return !keys.m.Cancel && slices.Contains(keys.m.BasedOn, k.ID)
+}
+
+func (keys messageKeys) numbered(k *Card) bool {
+	if k.ID == keys.id {
+		return true
+	}
+	if k.ID == keys.withoutSystem && k.Print == keys.m.First.print() {
+		return true
+	}
+	return keys.m.SameNumber != nil && keys.m.SameNumber(k.Labels)
+}
+
+func (keys messageKeys) sameVisit(k *Card) bool {
+	return !keys.m.Cancel && keys.m.SameVisit != nil && keys.m.SameVisit(k.Labels)
+}
+
 // locate returns the referral that a message belongs to, or "" if there is none.
-func (d *Desk) locate(ctx context.Context, a Agent, m Message) (ID, error) {
+func (s *PartnerService) locate(ctx context.Context, a Agent, m Message) (ID, error) {
 	if m.To != "" || m.First == nil {
 		return m.To, nil
 	}
 	id := m.newID(a)
-	withoutSystem := a.IDOf(m.First.Number) // as an earlier release made it
-	basedOn := func(k *Card) bool { return !m.Cancel && slices.Contains(m.BasedOn, k.ID) }
-	numbered := func(k *Card) bool {
-		return k.ID == id || k.ID == withoutSystem && k.Print == m.First.print() || m.SameNumber != nil && m.SameNumber(k.Labels)
-	}
-	sameVisit := func(k *Card) bool { return !m.Cancel && m.SameVisit != nil && m.SameVisit(k.Labels) }
-	cards, err := stored.In(d.cfg.Plain, func(tx domain.Tx) ([]*Card, error) {
-		return d.cardsWhere(tx, func(k *Card) bool { return a.sees(*k) && (basedOn(k) || numbered(k) || sameVisit(k)) })
+	keys := messageKeys{m: m, id: id, withoutSystem: a.IDOf(m.First.Number)}
+	cards, err := stored.In(s.cfg.ViewImpersonal, func(tx domain.Tx) ([]*Card, error) {
+		return s.cardsWhere(tx, func(k *Card) bool { return a.sees(*k) && keys.fit(k) })
 	})
 	if err != nil || len(cards) == 0 {
 		return "", err
 	}
 	var byPlan, byNumber, byVisit ID
 	var refusal error
-	err = d.read(ctx, a, MayDraft, ofReferral, func(tx *domain.Reader) error {
+	err = s.read(ctx, a, MayDraft, ofReferral, func(tx *domain.GuardedTx) error {
 		for _, k := range cards {
-			if d.cardIsOld(*k) {
-				if k.ID == id {
-					return errNumberUsed
-				}
+			switch isOld := s.cardIsOld(*k); {
+			case isOld && k.ID == id:
+				return errNumberUsed
+			case isOld:
 				continue
 			}
-			rec, err := d.load(tx, k.ID)
+			rec, err := s.load(tx, k.ID)
 			if err != nil {
 				return err
 			}
-			switch person := d.match(rec, m.Subject); {
+			switch person := s.match(rec, m.Subject); {
 			case person == anotherPerson && k.ID == id && k.Print != m.First.print():
 				refusal = errAnotherPerson
-			case numbered(k) && (person != anotherPerson || k.ID == id):
+			case keys.numbered(k) && (person != anotherPerson || k.ID == id):
 				byNumber = k.ID
-			case numbered(k) && k.Number == m.First.Number:
+			case keys.numbered(k) && k.Number == m.First.Number:
 				refusal = errAnotherPerson
-			case basedOn(k) && person != anotherPerson:
+			case keys.basedOn(k) && person != anotherPerson:
 				byPlan = k.ID
-			case sameVisit(k) && person == samePerson && d.isOpen(rec):
+			case keys.sameVisit(k) && person == samePerson && s.isOpen(rec):
 				byVisit = k.ID
 			}
 		}
-		return d.KnowsNews()
+		return s.KnowsNews()
 	})
 	if named := cmp.Or(byPlan, byNumber); named != "" {
 		return named, err
@@ -175,23 +199,23 @@ func (d *Desk) locate(ctx context.Context, a Agent, m Message) (ID, error) {
 }
 
 // isOpen reports whether, as far as the partner may know, the balai still deals with a referral.
-func (d *Desk) isOpen(rec *record) bool {
+func (s *PartnerService) isOpen(rec *record) bool {
 	known := rec.shownToPartner()
-	return known.TakesMessages() || known.State == Received && !d.followUpEnded(rec.Card)
+	return known.TakesMessages() || known.State == Received && !s.followUpEnded(rec.Card)
 }
 
 // decide reports whether the content of a message is to be filed with a referral. If not, and without an error, the
 // message only cancels. It goes by what the partner may know, so that no answer tells more.
-func (d *Desk) decide(rec *record, m Message) (files bool, _ error) {
+func (s *PartnerService) decide(rec *record, m Message) (files bool, _ error) {
 	known := rec.shownToPartner()
 	person := samePerson
 	if len(m.Subject) > 0 || m.First != nil && !slices.Contains(m.BasedOn, rec.ID) {
-		person = d.match(rec, m.Subject)
+		person = s.match(rec, m.Subject)
 	}
 	raises := m.escalationOf(known.ReferralText).any()
 	hasNews := raises || !m.Later.isEmpty()
 	// A bare note invites a reply, which a partner that hears nothing would never get.
-	takes := known.TakesMessages() || d.isOpen(rec) && (raises || len(m.Subject) > 0)
+	takes := known.TakesMessages() || s.isOpen(rec) && (raises || len(m.Subject) > 0)
 	former := digestOf(m.Later) // an earlier release kept it with the message
 	repeats := slices.Contains(rec.Later, m.print()) ||
 		!raises && slices.ContainsFunc(known.Messages, func(old PartnerMessage) bool { return old.Print == former })
@@ -211,7 +235,7 @@ func (d *Desk) decide(rec *record, m Message) (files bool, _ error) {
 		return false, errNumberUsed
 	case repeats, !hasNews:
 		return false, errRepeated
-	case person == unproven && d.isOpen(rec):
+	case person == unproven && s.isOpen(rec):
 		return false, errUnproven
 	case m.OnlyIfNew && !raises:
 		return false, errRepeated

@@ -59,35 +59,35 @@ const (
 
 // ReferralText is what a partner writes about the person whom it sends.
 type ReferralText struct {
-	Number     string           `json:"number,omitempty" doc:"The partner's own; needed to send it"`
-	Name       string           `json:"name,omitempty"`
-	Born       string           `json:"born,omitempty" doc:"2015-08-17, 2015-08 or 2015"`
-	Sex        string           `json:"sex,omitempty" doc:"L or P"`
-	NIK        string           `json:"nik,omitempty"`
-	Address    string           `json:"address,omitempty"`
-	Phone      string           `json:"phone,omitempty"`
-	Need       string           `json:"need,omitempty" doc:"Required"`
-	Bidang     referral.Bidang  `json:"bidang,omitempty" doc:"rehabilitasi, jaminan, pemberdayaan or kemiskinan"`
-	Urgency    domain.Urgency   `json:"urgency,omitempty"`
-	Secrecy    []domain.Secrecy `json:"secrecy,omitempty"`
-	Recommends bool             `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
-	Agrees     string           `json:"agrees,omitempty" doc:"Who agreed, by the partner's word, that it hears back: person or guardian"`
-	AgreesHow  string           `json:"agreesHow,omitempty" doc:"How, by the partner's word; as for other consents"`
+	Number          string                        `json:"number,omitempty" doc:"The partner's own; needed to send it"`
+	Name            string                        `json:"name,omitempty"`
+	Born            string                        `json:"born,omitempty" doc:"2015-08-17, 2015-08 or 2015"`
+	Sex             string                        `json:"sex,omitempty" doc:"L or P"`
+	NIK             string                        `json:"nik,omitempty"`
+	Address         string                        `json:"address,omitempty"`
+	Phone           string                        `json:"phone,omitempty"`
+	Need            string                        `json:"need,omitempty" doc:"Required"`
+	Bidang          referral.Bidang               `json:"bidang,omitempty" doc:"rehabilitasi, jaminan, pemberdayaan or kemiskinan"`
+	Urgency         domain.Urgency                `json:"urgency,omitempty"`
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty"`
+	Recommends      bool                          `json:"recommends,omitempty" doc:"It is a letter of recommendation, as a Dinsos writes"`
+	Agrees          string                        `json:"agrees,omitempty" doc:"Who agreed, by the partner's word, that it hears back: person or guardian"`
+	AgreesHow       string                        `json:"agreesHow,omitempty" doc:"How, by the partner's word; as for other consents"`
 }
 
 // ConsentGivers are who can agree that a partner hears back. A relative cannot: the person may be hiding from them.
 var ConsentGivers = caseload.NewsGivers
 
 // claims are what t says of the person. The source of each is the name of its field.
-func (t ReferralText) claims() []domain.Claim {
-	return slices.DeleteFunc([]domain.Claim{
-		{Source: "name", Kind: domain.ClaimName, Value: t.Name},
-		{Source: "born", Kind: domain.ClaimBorn, Value: t.Born},
-		{Source: "sex", Kind: domain.ClaimSex, Value: t.Sex},
-		{Source: "nik", Kind: domain.ClaimNIK, Value: t.NIK},
-		{Source: "address", Kind: domain.ClaimAddress, Value: t.Address},
-		{Source: "phone", Kind: domain.ClaimPhone, Value: t.Phone},
-	}, func(c domain.Claim) bool { return c.Value == "" })
+func (t ReferralText) claims() []domain.IdentityDetail {
+	return slices.DeleteFunc([]domain.IdentityDetail{
+		{Source: "name", Kind: domain.DetailName, Value: t.Name},
+		{Source: "born", Kind: domain.DetailBorn, Value: t.Born},
+		{Source: "sex", Kind: domain.DetailSex, Value: t.Sex},
+		{Source: "nik", Kind: domain.DetailNIK, Value: t.NIK},
+		{Source: "address", Kind: domain.DetailAddress, Value: t.Address},
+		{Source: "phone", Kind: domain.DetailPhone, Value: t.Phone},
+	}, func(c domain.IdentityDetail) bool { return c.Value == "" })
 }
 
 // check is as strict as an intake, so that whatever was sent can become a case.
@@ -95,18 +95,18 @@ func (t ReferralText) check(today domain.Day) (f domain.Checker) {
 	f.Text("number", t.Number, MaxNumber)
 	for _, c := range t.claims() {
 		c.Standing = domain.Stated
-		for _, fault := range append(c.Check(), domain.CheckBirths("", []domain.Claim{c}, today)...) {
-			f = append(f, domain.Fault{Field: c.Source, Words: fault.Words})
+		for _, fault := range append(c.Check(), domain.CheckBirths("", []domain.IdentityDetail{c}, today)...) {
+			f = append(f, domain.FieldError{Field: c.Source, Words: fault.Words})
 		}
 	}
 	f.Prose("need", t.Need, MaxText, true)
 	t.Bidang.Check(&f)
 	ReferralConsent{t.Agrees, t.AgreesHow}.check(&f)
-	return append(f, checkUrgencyAndSecrecy(t.urgency(), t.Secrecy)...)
+	return append(f, checkUrgencyAndConfidentiality(t.urgency(), t.Confidentiality)...)
 }
 
-func checkUrgencyAndSecrecy(u domain.Urgency, groups []domain.Secrecy) []domain.Fault {
-	return domain.Case{Urgency: u, Secrecy: groups, Basis: domain.ByPublicTask}.Check(nil)
+func checkUrgencyAndConfidentiality(u domain.Urgency, groups []domain.ConfidentialityGroup) []domain.FieldError {
+	return domain.Case{Urgency: u, Confidentiality: groups, Basis: domain.ByPublicTask}.Check(nil)
 }
 
 func (t ReferralText) urgency() domain.Urgency { return cmp.Or(t.Urgency, domain.NotUrgent) }
@@ -157,29 +157,30 @@ type ReferralFile struct {
 	Subject   Subject            `json:"subject,omitempty" doc:"How the partner's program identifies the person; later messages are compared with it"`
 }
 
-// A Card is what lists and the index of waits need of a referral. It outlives the file, and names no person.
+// A Card is what lists and the task index need of a referral. It outlives the file, and names no person.
 type Card struct {
-	ID       ID               `json:"id"`
-	Partner  domain.BalaiCode `json:"partner"`
-	Number   string           `json:"number,omitempty"`
-	State    State            `json:"state"`
-	Writer   domain.UserID    `json:"writer,omitempty"` // an agent; empty if it came on paper
-	Urgency  domain.Urgency   `json:"urgency,omitempty"`
-	Secrecy  []domain.Secrecy `json:"secrecy,omitempty"`
-	Discreet bool             `json:"discreet,omitempty"` // the partner itself called it secret
-	Sent     time.Time        `json:"sent,omitzero"`
-	Due      time.Time        `json:"due,omitzero"`
-	Answered time.Time        `json:"answered,omitzero"`
-	Changed  time.Time        `json:"changed"`
-	Case     domain.CaseID    `json:"case,omitempty"`
-	Consent  domain.ConsentID `json:"consent,omitempty"`  // of that case, if the person agreed for this very referral
-	Recalled bool             `json:"recalled,omitempty"` // the partner withdrew it without knowing that it was answered
-	Arrivals int              `json:"arrivals,omitempty"` // how many messages, visits and withdrawals came from the partner
-	Tells    bool             `json:"tells,omitempty"`    // the person agreed that the partner hears of a refusal
-	Told     string           `json:"told,omitempty"`     // the last stage that a sender on paper was told
-	Unread   time.Time        `json:"unread,omitzero"`    // since when something of the partner waits to be read
-	Asked    domain.Day       `json:"asked,omitempty"`    // until when the balai waits for the answer to a question
-	Shredded bool             `json:"shredded,omitempty"` // the file is gone, or about to go
+	ID              ID                            `json:"id"`
+	Partner         domain.BalaiCode              `json:"partner"`
+	Number          string                        `json:"number,omitempty"`
+	State           State                         `json:"state"`
+	Writer          domain.UserID                 `json:"writer,omitempty"` // an agent; empty if it came on paper
+	Urgency         domain.Urgency                `json:"urgency,omitempty"`
+	Confidentiality []domain.ConfidentialityGroup `json:"secrecy,omitempty"`
+	Discreet        bool                          `json:"discreet,omitempty"` // the partner itself called it secret
+	Sent            time.Time                     `json:"sent,omitzero"`
+	Due             time.Time                     `json:"due,omitzero"`
+	Answered        time.Time                     `json:"answered,omitzero"`
+	Changed         time.Time                     `json:"changed"`
+	Case            domain.CaseID                 `json:"case,omitempty"`
+	Consent         domain.ConsentID              `json:"consent,omitempty"`  // of that case, if the person agreed for this very referral
+	Recalled        bool                          `json:"recalled,omitempty"` // the partner withdrew it without knowing that it was answered
+	// how many messages, visits and withdrawals came from the partner
+	Arrivals int        `json:"arrivals,omitempty"`
+	Tells    bool       `json:"tells,omitempty"`    // the person agreed that the partner hears of a refusal
+	Told     string     `json:"told,omitempty"`     // the last stage that a sender on paper was told
+	Unread   time.Time  `json:"unread,omitzero"`    // since when something of the partner waits to be read
+	Asked    domain.Day `json:"asked,omitempty"`    // until when the balai waits for the answer to a question
+	Shredded bool       `json:"shredded,omitempty"` // the file is gone, or about to go
 
 	Edits      int             `json:"edits,omitempty"`      // how often its draft was changed: the version of the text
 	StandIns   []domain.UserID `json:"standIns,omitempty"`   // take the next step, because nobody whose step it is can sign in
@@ -304,7 +305,7 @@ type InboundReferral struct {
 	labels   Labels
 }
 
-// Version is what Desk.Draft needs to change the text.
+// Version is what PartnerService.Draft needs to change the text.
 func (r InboundReferral) Version() int { return r.edits }
 
 // Stranded reports whether nobody at the partner can take the next step.
@@ -317,7 +318,7 @@ func (r InboundReferral) Stage() (stage string, day domain.Day) {
 }
 
 // Claims are what the referral says of the person, as a case keeps it.
-func (r InboundReferral) Claims() []domain.Claim {
+func (r InboundReferral) Claims() []domain.IdentityDetail {
 	claims := r.claims()
 	for i := range claims {
 		claims[i].Source, claims[i].Standing = r.PartnerName, domain.Stated

@@ -25,21 +25,21 @@ const (
 const CardsKeptYears = keepCardYears
 
 // Sweep shreds the files and removes the cards whose time is over. The node calls it daily.
-func (r *Register) Sweep(ctx context.Context) error {
+func (svc *StaffService) Sweep(ctx context.Context) error {
 	// The three steps do not depend on each other, so each is tried.
-	introduceErr := r.introduceEarlierReferrers(ctx)
-	fileErr := r.fileLeftovers(ctx)
-	roomErr := r.freeRoom(ctx)
+	introduceErr := svc.introduceEarlierReferrers(ctx)
+	fileErr := svc.fileLeftovers(ctx)
+	roomErr := svc.freeRoom(ctx)
 	if err := cmp.Or(introduceErr, fileErr, roomErr); err != nil { // before their files go
 		return err
 	}
 	var ids []string
-	err := r.cfg.Store.View(func(tx domain.Tx) error {
+	err := svc.cfg.Store.View(func(tx domain.Tx) error {
 		cards, err := allCards(tx)
 		for _, k := range cards {
-			over, err1 := r.fileIsOld(tx, &k)
+			over, err1 := svc.fileIsOld(tx, &k)
 			file, err2 := tx.Last(table.PartnerReferrals, string(k.ID))
-			if err = cmp.Or(err, err1, err2); over || k.Shredded && (file != "" || r.cardIsOld(k)) || r.erasedIsOld(k) {
+			if err = cmp.Or(err, err1, err2); over || k.Shredded && (file != "" || svc.cardIsOld(k)) || svc.erasedIsOld(k) {
 				ids = append(ids, string(k.ID))
 			}
 		}
@@ -49,26 +49,26 @@ func (r *Register) Sweep(ctx context.Context) error {
 		return err
 	}
 	// The update decides again, because somebody may have taken up a referral meanwhile.
-	owners, err := r.markShredded(ctx, ids)
+	owners, err := svc.markShredded(ctx, ids)
 	if err != nil || len(owners) == 0 {
 		return err
 	}
-	return r.cfg.Shred(ctx, owners...)
+	return svc.cfg.Shred(ctx, owners...)
 }
 
-func (r *Register) fileIsOld(tx domain.Tx, k *Card) (bool, error) {
-	if owed, _ := k.Owed(caseload.Progress{}, r.cfg.Zone); k.Shredded || owed != "" || k.Review != "" {
+func (svc *StaffService) fileIsOld(tx domain.Tx, k *Card) (bool, error) {
+	if owed, _ := k.Owed(caseload.Progress{}, svc.cfg.Zone); k.Shredded || owed != "" || k.Review != "" {
 		return false, nil
 	}
 	if k.Case == "" {
-		return r.now().After(k.Changed.AddDate(0, 0, table.PartnerReferrals.Days())), nil
+		return svc.now().After(k.Changed.AddDate(0, 0, table.PartnerReferrals.Days())), nil
 	}
 	c, err := domain.CaseOf(tx, k.Case)
 	if errors.Is(err, domain.NotFound) {
 		return true, nil
 	}
 	ended := c.State == domain.Closed || c.State == domain.HandedOver
-	return ended && r.now().After(cmp.Or(c.Ended, c.Changed).AddDate(0, 0, keepEndedDays)), err
+	return ended && svc.now().After(cmp.Or(c.Ended, c.Changed).AddDate(0, 0, keepEndedDays)), err
 }
 
 // cardsByID leaves out the cards that are gone.
@@ -85,24 +85,24 @@ func cardsByID(tx domain.Tx, ids []string) (cards []Card, err error) {
 }
 
 // tableHooks look after the files of referrals. An erasure cuts their cards loose from the case.
-func (r *Register) tableHooks() []feature.Keeper {
-	return []feature.Keeper{{
+func (svc *StaffService) tableHooks() []feature.TableHooks {
+	return []feature.TableHooks{{
 		Table:      table.PartnerReferrals,
 		Label:      domain.Label{ID: "Rujukan dari mitra", EN: "A referral of a partner"},
-		Sweep:      r.Sweep,
+		Sweep:      svc.Sweep,
 		Files:      keepDocuments,
 		Unfinished: feature.UnfinishedWhere(table.PartnerReferralCards, func(k Card) (bool, []domain.CaseID) { return k.State == Sent, nil }),
 		Mend: func(ctx context.Context) error {
 			// The two steps do not depend on each other, so each is tried.
-			passErr := r.cfg.Store.Update(ctx, r.passStepsOn)
-			markErr := r.cfg.Store.Update(ctx, r.markForReview)
+			passErr := svc.cfg.Store.Update(ctx, svc.passStepsOn)
+			markErr := svc.cfg.Store.Update(ctx, svc.markForReview)
 			return cmp.Or(passErr, markErr)
 		},
 		Search: func(tx domain.Tx, see func(feature.Row)) error {
 			cards, err := allCards(tx)
 			for _, k := range cards {
 				id := string(k.ID)
-				row := feature.Row{Owner: id, ID: id, Key: id, Number: k.Number, Day: domain.DayOf(k.Changed.In(r.cfg.Zone))}
+				row := feature.Row{Owner: id, ID: id, Key: id, Number: k.Number, Day: domain.DayOf(k.Changed.In(svc.cfg.Zone))}
 				if row.Cases = []domain.CaseID{k.Case}; k.Case == "" {
 					var file ReferralFile
 					_, failed := tx.Get(table.PartnerReferrals, id, id, &file)
@@ -114,17 +114,17 @@ func (r *Register) tableHooks() []feature.Keeper {
 			return err
 		},
 		Erase: func(ctx context.Context, _ feature.Who, rows []feature.Row) error {
-			return feature.Change(ctx, r.cfg.Store, rows, func(tx domain.Tx, row feature.Row) error {
+			return feature.Change(ctx, svc.cfg.Store, rows, func(tx domain.Tx, row feature.Row) error {
 				cards, err := cardsByID(tx, []string{row.ID})
 				if err != nil {
 					return err
 				}
 				for _, k := range cards { // after a crash, Sweep finds the file of a card that is marked
-					if err := r.eraseSubject(tx, &k); err != nil {
+					if err := svc.eraseSubject(tx, &k); err != nil {
 						return err
 					}
 					k.Review, k.Twin = "", ""
-					k.Secrecy = k.secrecyAfterErasure()
+					k.Confidentiality = k.confidentialityAfterErasure()
 					k.Case, k.Consent, k.Told, k.Shredded, k.Unread = "", "", "", true, time.Time{}
 					if err := putCard(tx, k); err != nil {
 						return err
@@ -136,25 +136,25 @@ func (r *Register) tableHooks() []feature.Keeper {
 	}}
 }
 
-// secrecyAfterErasure keeps a confidential card closed without saying which group the person was in.
+// confidentialityAfterErasure keeps a confidential card closed without saying which group the person was in.
 // The card of an accepted referral needs none, because nobody sees it without its case.
-func (k Card) secrecyAfterErasure() []domain.Secrecy {
-	if k.State == Accepted || len(k.Secrecy) == 0 {
+func (k Card) confidentialityAfterErasure() []domain.ConfidentialityGroup {
+	if k.State == Accepted || len(k.Confidentiality) == 0 {
 		return nil
 	}
-	return slices.Clone(domain.Secrecies)
+	return slices.Clone(domain.ConfidentialityGroups)
 }
 
 // markShredded marks those of some cards whose time is over, and returns all marked ones that still have a file.
 // After a crash between marking and shredding, the next call returns them again.
-func (r *Register) markShredded(ctx context.Context, ids []string) (owners []string, err error) {
-	err = r.cfg.Store.Update(ctx, func(tx domain.Tx) error {
+func (svc *StaffService) markShredded(ctx context.Context, ids []string) (owners []string, err error) {
+	err = svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
 		cards, err := cardsByID(tx, ids)
 		if err != nil {
 			return err
 		}
 		for _, k := range cards {
-			toShred, err := r.markCard(tx, k)
+			toShred, err := svc.markCard(tx, k)
 			if err != nil {
 				return err
 			}
@@ -164,12 +164,12 @@ func (r *Register) markShredded(ctx context.Context, ids []string) (owners []str
 		}
 		return nil
 	})
-	return stored.UnlessFailed(owners, err)
+	return stored.ZeroOnError(owners, err)
 }
 
 // markCard notes on a card what is too old to keep, or deletes the card. It reports whether its file is still to be shredded.
-func (r *Register) markCard(tx domain.Tx, k Card) (toShred bool, _ error) {
-	picked, err1 := r.fileIsOld(tx, &k)
+func (svc *StaffService) markCard(tx domain.Tx, k Card) (toShred bool, _ error) {
+	picked, err1 := svc.fileIsOld(tx, &k)
 	file, err2 := tx.Last(table.PartnerReferrals, string(k.ID))
 	if err := cmp.Or(err1, err2); err != nil {
 		return false, err
@@ -180,7 +180,7 @@ func (r *Register) markCard(tx domain.Tx, k Card) (toShred bool, _ error) {
 			return false, err
 		}
 	}
-	if r.erasedIsOld(k) {
+	if svc.erasedIsOld(k) {
 		k.Erased = nil
 		if err := putCard(tx, k); err != nil {
 			return false, err
@@ -189,11 +189,11 @@ func (r *Register) markCard(tx domain.Tx, k Card) (toShred bool, _ error) {
 	if k.Shredded && file != "" {
 		return true, nil
 	}
-	if k.Shredded && r.cardIsOld(k) {
+	if k.Shredded && svc.cardIsOld(k) {
 		return false, deleteCard(tx, k)
 	}
 	return false, nil
 }
 
 // cardIsOld is also true of a card that was never sent.
-func (r *room) cardIsOld(k Card) bool { return r.now().After(k.Sent.AddDate(keepCardYears, 0, 0)) }
+func (c *core) cardIsOld(k Card) bool { return c.now().After(k.Sent.AddDate(keepCardYears, 0, 0)) }

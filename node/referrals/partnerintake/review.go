@@ -45,7 +45,7 @@ func subjectInNotes(text string) (s Subject) {
 }
 
 // markForReview migrates the cards without a format. It runs at each start, because a restore may bring them back.
-func (r *Register) markForReview(tx domain.Tx) error {
+func (svc *StaffService) markForReview(tx domain.Tx) error {
 	cards, err := allCards(tx)
 	if err != nil {
 		return err
@@ -100,8 +100,8 @@ func (rec *record) reviewReason(open map[SubjectKey][]*record) (_ ReviewReason, 
 
 const ofReview = "review of a referral"
 
-func (r *Register) endReview(ctx context.Context, by domain.Actor, id ID) (InboundReferral, error) {
-	return r.change(ctx, by, id, ofReview, func(tx *domain.Reader, rec *record) error {
+func (svc *StaffService) endReview(ctx context.Context, by domain.Actor, id ID) (InboundReferral, error) {
+	return svc.change(ctx, by, id, ofReview, func(tx *domain.GuardedTx, rec *record) error {
 		rec.Review, rec.Twin = "", ""
 		return tx.May(domain.KeepPrivacy, nil)
 	})

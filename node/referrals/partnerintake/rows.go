@@ -18,7 +18,7 @@ import (
 	"serasi/node/referrals/partner"
 )
 
-// Config is what the room needs. All of it is required.
+// Config is what the feature needs. All of it is required.
 type Config struct {
 	feature.Base
 	Accounts *access.Accounts // of the staff; those of partners take their settings from it
@@ -27,8 +27,8 @@ type Config struct {
 	Blobs    partner.Blobs
 }
 
-// room is what Register and Desk share.
-type room struct {
+// core is what StaffService and PartnerService share.
+type core struct {
 	cfg    Config
 	agents *access.PartnerAccounts
 	cards  rowcache.Rows[Card]
@@ -36,8 +36,8 @@ type room struct {
 	receiving sync.Map // a *sync.Mutex for each partner; see Receive
 }
 
-// Open returns the side of the staff; Register.Desk returns that of the partners.
-func Open(cfg Config) (*Register, error) {
+// Open returns the side of the staff; StaffService.Desk returns that of the partners.
+func Open(cfg Config) (*StaffService, error) {
 	if err := domain.Lacking("district", map[string]bool{
 		"Accounts": cfg.Accounts == nil,
 		"Blobs":    cfg.Blobs == nil,
@@ -46,14 +46,14 @@ func Open(cfg Config) (*Register, error) {
 	}); err != nil {
 		return nil, err
 	}
-	cfg.Cases.UseDoor(care.ByReferral, door{})
+	cfg.Cases.UseIntakeChannel(care.ByReferral, intakeChannel{})
 	agents, err := cfg.Accounts.ForPartners()
-	return &Register{&room{cfg: cfg, agents: agents}}, err
+	return &StaffService{&core{cfg: cfg, agents: agents}}, err
 }
 
-func (r *room) now() time.Time { return r.cfg.Clock().UTC().Round(0) }
+func (c *core) now() time.Time { return c.cfg.Clock().UTC().Round(0) }
 
-func (r *room) dayOf(t time.Time) domain.Day { return domain.DayOf(t.In(r.cfg.Zone)) }
+func (c *core) dayOf(t time.Time) domain.Day { return domain.DayOf(t.In(c.cfg.Zone)) }
 
 // ofReferral is what the audit trail calls a referral of a partner.
 const ofReferral = "referral of a partner"
@@ -69,7 +69,7 @@ type record struct {
 	progress caseload.Progress
 }
 
-func (r *room) load(tx domain.Tx, id ID) (*record, error) {
+func (c *core) load(tx domain.Tx, id ID) (*record, error) {
 	if !domain.IsID(string(id)) {
 		return nil, errNoReferral
 	}
@@ -77,14 +77,14 @@ func (r *room) load(tx domain.Tx, id ID) (*record, error) {
 	if found, err := tx.Get(table.PartnerReferralCards, domain.NodeOwner, string(id), &k); err != nil || !found {
 		return nil, cmp.Or(err, errNoReferral)
 	}
-	return r.complete(tx, k)
+	return c.complete(tx, k)
 }
 
-func (r *room) complete(tx domain.Tx, k Card) (*record, error) {
-	return r.completeFrom(tx, k, senders{})
+func (c *core) complete(tx domain.Tx, k Card) (*record, error) {
+	return c.completeFrom(tx, k, senders{})
 }
 
-func (r *room) completeFrom(tx domain.Tx, k Card, known senders) (rec *record, err error) {
+func (c *core) completeFrom(tx domain.Tx, k Card, known senders) (rec *record, err error) {
 	rec = &record{Card: k}
 	if rec.sender, err = known.of(tx, k.Partner); err != nil || k.Shredded {
 		return rec, err
@@ -92,26 +92,26 @@ func (r *room) completeFrom(tx domain.Tx, k Card, known senders) (rec *record, e
 	if _, err := tx.Get(table.PartnerReferrals, string(k.ID), string(k.ID), &rec.file); err != nil || k.Consent == "" {
 		return rec, err
 	}
-	rec.progress, err = r.cfg.Cases.ProgressFor(tx, k.Case, k.Outsider(r.cfg.Balai, ""))
+	rec.progress, err = c.cfg.Cases.ProgressFor(tx, k.Case, k.Outsider(c.cfg.Balai, ""))
 	return rec, err
 }
 
-func (r *room) save(tx domain.Tx, rec *record) error {
+func (c *core) save(tx domain.Tx, rec *record) error {
 	if max(len(rec.file.Steps), len(rec.file.Messages), len(rec.file.Visits)) > maxEntries {
 		return domain.Conflict.Because("this referral holds as many entries as it can; use the phone")
 	}
 	// Just after a start an accepted referral looks unanswered, and a withdrawal would end its news for good.
 	// Every withdrawal waits, so that the refusal tells nothing.
-	if !r.cfg.Cases.ProgressKnown() && (rec.Recalled || rec.State == Withdrawn) {
+	if !c.cfg.Cases.ProgressKnown() && (rec.Recalled || rec.State == Withdrawn) {
 		return domain.Unavailable.Because("this node is not ready yet")
 	}
-	rec.Changed = r.now()
+	rec.Changed = c.now()
 	if rec.Shredded {
 		return putCard(tx, rec.Card)
 	}
-	rec.Number, rec.Urgency, rec.Secrecy = rec.file.Number, rec.file.urgency(), rec.file.Secrecy
+	rec.Number, rec.Urgency, rec.Confidentiality = rec.file.Number, rec.file.urgency(), rec.file.Confidentiality
 	rec.Documents = len(rec.file.Documents)
-	office, err := r.officeOf(tx, rec.Partner)
+	office, err := c.officeOf(tx, rec.Partner)
 	if err != nil {
 		return err
 	}
@@ -123,19 +123,19 @@ func (r *room) save(tx domain.Tx, rec *record) error {
 }
 
 // send puts a referral before the balai, with the time that the balai has for its answer.
-func (r *room) send(tx domain.Tx, rec *record, at time.Time) error {
+func (c *core) send(tx domain.Tx, rec *record, at time.Time) error {
 	var f domain.Checker
 	f.Need("number", rec.file.Number, MaxNumber)
-	term, err := r.cfg.Cases.AnswerIn(tx, rec.file.urgency())
+	term, err := c.cfg.Cases.AnswerIn(tx, rec.file.urgency())
 	if err != nil {
 		return err
 	}
 	rec.State, rec.Sent, rec.Due, rec.ByAge = Sent, at, at.Add(term), rec.Discreet
-	rec.doubt(r.now(), rec.file.Need)
+	rec.doubt(c.now(), rec.file.Need)
 	if err := domain.Faulty(f...); err != nil {
 		return err
 	}
-	return care.CountInMonth(tx, r.cfg.Today(), 1, rec.file.Bidang.AskedFigure())
+	return care.CountInMonth(tx, c.cfg.Today(), 1, rec.file.Bidang.AskedFigure())
 }
 
 // partnerHears reports whether the partner may know more than that the referral was received.
@@ -173,13 +173,13 @@ func (rec *record) shown(whole bool) InboundReferral {
 var errNoMessages = domain.Conflict.Because("no messages can be sent about this referral")
 
 // addMessage appends to the correspondence, and to the case if there is one.
-func (r *room) addMessage(tx domain.Tx, rec *record, staff domain.UserID, m PartnerMessage) error {
-	m.At, m.FromBalai, rec.Asked = r.now(), staff != "", m.Due
+func (c *core) addMessage(tx domain.Tx, rec *record, staff domain.UserID, m PartnerMessage) error {
+	m.At, m.FromBalai, rec.Asked = c.now(), staff != "", m.Due
 	rec.file.Messages = append(rec.file.Messages, m)
 	if err := m.check(); err != nil || rec.Case == "" {
 		return err
 	}
-	err := r.noteMessage(tx, rec, staff, m)
+	err := c.noteMessage(tx, rec, staff, m)
 	if errors.Is(err, domain.Conflict) && !rec.partnerHears() { // a refusal would tell that there is a case, and that it has moved
 		return nil
 	}
@@ -187,17 +187,17 @@ func (r *room) addMessage(tx domain.Tx, rec *record, staff domain.UserID, m Part
 }
 
 // noteMessage writes Indonesian, like all notes.
-func (r *room) noteMessage(tx domain.Tx, rec *record, by domain.UserID, m PartnerMessage) error {
+func (c *core) noteMessage(tx domain.Tx, rec *record, by domain.UserID, m PartnerMessage) error {
 	lead := "Pesan dari "
 	if m.FromBalai {
 		lead = "Pesan kepada "
 	}
-	return r.cfg.Cases.AddSenderNote(tx, by, rec.Case, rec.sender.Name, lead+rec.sender.Name+": "+m.Text)
+	return c.cfg.Cases.AddSenderNote(tx, by, rec.Case, rec.sender.Name, lead+rec.sender.Name+": "+m.Text)
 }
 
 // A Query asks for a page of referrals.
 type Query struct {
-	Filter  string           // one of RegisterFilters or DeskFilters; empty: all
+	Filter  string           // one of StaffFilters or PartnerFilters; empty: all
 	Partner domain.BalaiCode // empty: of any
 	Number  string           // a part of the partner's number, or of that of the answer
 	Cursor  string
@@ -214,8 +214,8 @@ type InboundReferrals struct {
 
 // The views of the two lists.
 var (
-	RegisterFilters = []string{"all", "owed", string(Accepted), string(Declined), string(Withdrawn), "review"}
-	DeskFilters     = []string{"all", "unsent", string(Sent), string(Accepted), string(Declined)}
+	StaffFilters   = []string{"all", "owed", string(Accepted), string(Declined), string(Withdrawn), "review"}
+	PartnerFilters = []string{"all", "unsent", string(Sent), string(Accepted), string(Declined)}
 )
 
 func (r InboundReferral) matches(filter string) bool {
@@ -241,7 +241,7 @@ func (q Query) page(all []InboundReferral, filters []string) (InboundReferrals, 
 	}
 	page, err := paging.Cut(out.Items, InboundReferral.sortKey, q.Cursor, q.Limit)
 	out.Items, out.Next, out.Total = page.Items, page.Next, page.Total
-	return stored.UnlessFailed(out, cmp.Or(domain.Faulty(f...), err))
+	return stored.ZeroOnError(out, cmp.Or(domain.Faulty(f...), err))
 }
 
 // sortKey puts what is due first, and then the newest.

@@ -11,8 +11,8 @@ import (
 // An office is the accounts of one partner.
 type office []PartnerAccount
 
-func (r *room) officeOf(tx domain.Tx, code domain.BalaiCode) (o office, err error) {
-	all, err := r.agents.All(tx)
+func (c *core) officeOf(tx domain.Tx, code domain.BalaiCode) (o office, err error) {
+	all, err := c.agents.All(tx)
 	for _, u := range all {
 		if u.Unit == string(code) {
 			o = append(o, accountOf(u))
@@ -65,21 +65,21 @@ func (a Agent) StandsIn(r InboundReferral) bool { return slices.Contains(r.stand
 // MayTakeStep reports whether the agent may take r to its next state, or send it back.
 func (a Agent) MayTakeStep(r InboundReferral) bool { return a.MayAdvance(r.State) || a.StandsIn(r) }
 
-func (r *room) followClosedAccount(tx domain.Tx, closed feature.ClosedAccount) error {
+func (c *core) followClosedAccount(tx domain.Tx, closed feature.ClosedAccount) error {
 	if !closed.OfPartner {
 		return nil // what the balai owes waits for roles
 	}
-	return r.passStepsOn(tx)
+	return c.passStepsOn(tx)
 }
 
 // passStepsOn brings the stand-ins of all referrals up to the accounts as they are.
-func (r *room) passStepsOn(tx domain.Tx) error {
+func (c *core) passStepsOn(tx domain.Tx) error {
 	cards, err := allCards(tx)
 	for _, k := range cards {
 		if !k.State.Unsent() {
 			continue
 		}
-		o, err := r.officeOf(tx, k.Partner)
+		o, err := c.officeOf(tx, k.Partner)
 		if ids, stranded := o.standIns(k); err == nil && (stranded != k.Stranded || !slices.Equal(ids, k.StandIns)) {
 			k.StandIns, k.Stranded = ids, stranded
 			err = putCard(tx, k)
@@ -92,8 +92,8 @@ func (r *room) passStepsOn(tx domain.Tx) error {
 }
 
 // waitingFor counts the referrals whose next step only a can take, or could if it were open.
-func (r *room) waitingFor(tx domain.Tx, a PartnerAccount) (int, error) {
-	o, err1 := r.officeOf(tx, a.Partner)
+func (c *core) waitingFor(tx domain.Tx, a PartnerAccount) (int, error) {
+	o, err1 := c.officeOf(tx, a.Partner)
 	cards, err2 := allCards(tx)
 	return o.waitingFor(a, cards), cmp.Or(err1, err2)
 }
@@ -113,8 +113,8 @@ func (o office) waitingFor(a PartnerAccount, cards []Card) (n int) {
 	return n
 }
 
-func (r *room) accountsWithWaiting(tx domain.Tx, code domain.BalaiCode) ([]PartnerAccount, error) {
-	o, err1 := r.officeOf(tx, code)
+func (c *core) accountsWithWaiting(tx domain.Tx, code domain.BalaiCode) ([]PartnerAccount, error) {
+	o, err1 := c.officeOf(tx, code)
 	cards, err2 := allCards(tx)
 	for i, a := range o {
 		if !a.Disabled {

@@ -35,7 +35,10 @@ func TestAnUrgentSignaturePassesToTheNextRole(t *testing.T) {
 	w := newWorld(t)
 	desk, volunteer, section := w.Desk(), w.agent(partnerintake.Facilitator), w.agent(partnerintake.SectionHead)
 	toSigning := func(u domain.Urgency) partnerintake.ID {
-		id := must(desk.Draft(ctx, volunteer, "", 0, partnerintake.ReferralText{Need: "obat", Urgency: u, Secrecy: []domain.Secrecy{"HIV"}}, true))
+		id := must(
+			desk.Draft(ctx, volunteer, "", 0,
+				partnerintake.ReferralText{Need: "obat", Urgency: u, Confidentiality: []domain.ConfidentialityGroup{"HIV"}}, true),
+		)
 		w.is(nil, desk.Advance(ctx, section, id, 1, ""))
 		w.is(nil, desk.Advance(ctx, section, id, 2, ""))
 		return id

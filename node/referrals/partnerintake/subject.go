@@ -141,25 +141,25 @@ func (e *erasedSubject) digest(s Subject) (out Subject) {
 	return out
 }
 
-func (r *room) eraseSubject(tx domain.Tx, k *Card) error {
-	if k.Shredded || len(k.Labels) == 0 || r.followUpEnded(*k) {
+func (c *core) eraseSubject(tx domain.Tx, k *Card) error {
+	if k.Shredded || len(k.Labels) == 0 || c.followUpEnded(*k) {
 		return nil
 	}
 	file, err := stored.Row[ReferralFile](tx, table.PartnerReferrals, string(k.ID), string(k.ID))
-	k.Erased = &erasedSubject{Salt: r.cfg.NewID()}
+	k.Erased = &erasedSubject{Salt: c.cfg.NewID()}
 	k.Erased.Digests = k.Erased.digest(file.Person())
 	return err
 }
 
-func (r *room) erasedIsOld(k Card) bool { return k.Erased != nil && r.followUpEnded(k) }
+func (c *core) erasedIsOld(k Card) bool { return k.Erased != nil && c.followUpEnded(k) }
 
 // match compares a message with the person of a referral. Where the partner hears nothing, the result does not
 // depend on whether the file still exists.
-func (d *Desk) match(rec *record, message Subject) match {
+func (s *PartnerService) match(rec *record, message Subject) match {
 	message, named := message.withoutRecordOf(rec.ID)
 	var result match
 	switch {
-	case !rec.partnerHears() && (d.followUpEnded(rec.Card) || len(rec.Labels) == 0):
+	case !rec.partnerHears() && (s.followUpEnded(rec.Card) || len(rec.Labels) == 0):
 	case rec.Shredded:
 		e := cmp.Or(rec.Erased, &erasedSubject{})
 		result = e.Digests.match(e.digest(message))

@@ -9,17 +9,17 @@ import (
 )
 
 // Table is the whole register for a spreadsheet: numbers and dates, and no name of a person.
-func (r *Register) Table(ctx context.Context, by domain.Actor, q Query, lang domain.Language) (paging.Table, error) {
+func (svc *StaffService) Table(ctx context.Context, by domain.Actor, q Query, lang domain.Language) (paging.Table, error) {
 	q.Cursor, q.Limit = "", 0
-	page, err := r.List(ctx, by, q)
-	return r.table(page.Items, lang), err
+	page, err := svc.List(ctx, by, q)
+	return svc.table(page.Items, lang), err
 }
 
 // Table is the agent's list for a spreadsheet, and who takes it away, for the audit trail.
-func (d *Desk) Table(ctx context.Context, a Agent, q Query, lang domain.Language) (paging.Table, domain.Actor, error) {
+func (s *PartnerService) Table(ctx context.Context, a Agent, q Query, lang domain.Language) (paging.Table, domain.Actor, error) {
 	q.Cursor, q.Limit = "", 0
-	day, err := d.Day(ctx, a, q)
-	return d.table(day.Items, lang), a.actor, err
+	day, err := s.Day(ctx, a, q)
+	return s.table(day.Items, lang), a.actor, err
 }
 
 // inIndonesian holds the words of a table whose codes are English.
@@ -30,7 +30,7 @@ var inIndonesian = map[string]string{
 	OwesAnswer: "jawaban", OwesReading: "membaca", OwesNews: "kabar", OwesRefusal: "penolakan",
 }
 
-func (r *room) table(list []InboundReferral, lang domain.Language) paging.Table {
+func (c *core) table(list []InboundReferral, lang domain.Language) paging.Table {
 	t := paging.New("kiriman-mitra", lang,
 		"Mitra|Nomor mitra|Dikirim|Keadaan|Kasus|Diterima|Dilayani|Dirujuk|Selesai|Kewajiban balai|Batas",
 		"Partner|Its number|Sent|State|Case|Accepted|Served|Referred|Left|Owed by the balai|Due")
@@ -38,7 +38,7 @@ func (r *room) table(list []InboundReferral, lang domain.Language) paging.Table 
 		if t.IsZero() {
 			return ""
 		}
-		return string(r.dayOf(t))
+		return string(c.dayOf(t))
 	}
 	for _, one := range list {
 		state, owed, p := string(one.State), one.Owed, one.Progress
@@ -54,8 +54,10 @@ func (r *room) table(list []InboundReferral, lang domain.Language) paging.Table 
 }
 
 // AccountsTable is what Accounts returns, for a spreadsheet.
-func (r *Register) AccountsTable(ctx context.Context, by domain.Actor, code domain.BalaiCode, lang domain.Language) (paging.Table, error) {
-	list, err := r.Accounts(ctx, by, code)
+func (svc *StaffService) AccountsTable(
+	ctx context.Context, by domain.Actor, code domain.BalaiCode, lang domain.Language,
+) (paging.Table, error) {
+	list, err := svc.Accounts(ctx, by, code)
 	t := paging.New("akun-mitra", lang, "Mitra|Akun|Nama|Peran|Ditutup|Belum dipakai", "Partner|Login|Name|Role|Closed|Not set up")
 	tick := map[bool]string{true: "x"}
 	for _, a := range list {

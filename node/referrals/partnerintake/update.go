@@ -15,7 +15,7 @@ import (
 // An escalation is what a message adds to the urgency and confidentiality of a referral.
 type escalation struct {
 	urgency domain.Urgency
-	groups  []domain.Secrecy
+	groups  []domain.ConfidentialityGroup
 }
 
 func (e escalation) any() bool { return e.urgency != "" || len(e.groups) > 0 }
@@ -25,7 +25,7 @@ func (m Message) escalationOf(t ReferralText) (e escalation) {
 		e.urgency = m.Urgency
 	}
 	for _, g := range m.Groups {
-		if !slices.Contains(t.Secrecy, g) && !slices.Contains(e.groups, g) {
+		if !slices.Contains(t.Confidentiality, g) && !slices.Contains(e.groups, g) {
 			e.groups = append(e.groups, g)
 		}
 	}
@@ -33,11 +33,11 @@ func (m Message) escalationOf(t ReferralText) (e escalation) {
 }
 
 // update applies a later message in one transaction.
-func (d *Desk) update(ctx context.Context, a Agent, id ID, m Message) (out InboundReferral, err error) {
-	if err := d.KnowsNews(); err != nil {
+func (s *PartnerService) update(ctx context.Context, a Agent, id ID, m Message) (out InboundReferral, err error) {
+	if err := s.KnowsNews(); err != nil {
 		return out, err
 	}
-	docs, err := d.storeNewDocuments(ctx, a, id, m)
+	docs, err := s.storeNewDocuments(ctx, a, id, m)
 	if err != nil {
 		return out, err
 	}
@@ -45,42 +45,42 @@ func (d *Desk) update(ctx context.Context, a Agent, id ID, m Message) (out Inbou
 	if m.Cancel {
 		what = "withdrawal of a referral"
 	}
-	err = d.change(ctx, a, id, what, func(tx domain.Tx, rec *record) error {
-		files, err := d.decide(rec, m)
+	err = s.change(ctx, a, id, what, func(tx domain.Tx, rec *record) error {
+		files, err := s.decide(rec, m)
 		if files {
-			err = d.fileMessage(tx, a, rec, m, docs)
+			err = s.fileMessage(tx, a, rec, m, docs)
 		}
 		if err != nil {
 			return err
 		}
 		if m.Cancel {
-			rec.withdraw(d.now())
+			rec.withdraw(s.now())
 		}
 		out = rec.shownToPartner()
 		return nil
 	})
 	if err == nil && len(docs) > 0 {
-		d.fileDocuments(ctx, id)
+		s.fileDocuments(ctx, id)
 	}
 	return out, err
 }
 
 // storeNewDocuments stores nothing of a message that will be refused.
-func (d *Desk) storeNewDocuments(ctx context.Context, a Agent, id ID, m Message) ([]ReferralDocument, error) {
+func (s *PartnerService) storeNewDocuments(ctx context.Context, a Agent, id ID, m Message) ([]ReferralDocument, error) {
 	if len(m.Later.Documents) == 0 {
 		return nil, nil
 	}
 	var list []NewDocument
-	err := d.read(ctx, a, MayDraft, ofReferral, func(tx *domain.Reader) error {
-		rec, err := d.open(tx, a, id)
+	err := s.read(ctx, a, MayDraft, ofReferral, func(tx *domain.GuardedTx) error {
+		rec, err := s.open(tx, a, id)
 		if err != nil {
 			return err
 		}
-		if files, err := d.decide(rec, m); !files || rec.Shredded {
+		if files, err := s.decide(rec, m); !files || rec.Shredded {
 			return err
 		}
 		list = m.Later.Documents
-		kept := d.withoutResent(rec, func(old ReferralDocument) bool { return slices.ContainsFunc(list, old.hasContentOf) })
+		kept := s.withoutResent(rec, func(old ReferralDocument) bool { return slices.ContainsFunc(list, old.hasContentOf) })
 		if len(m.Subject) > 0 { // such a message may restate the whole referral
 			list = slices.DeleteFunc(slices.Clone(list), func(n NewDocument) bool { return n.isAmong(kept) })
 		}
@@ -89,7 +89,7 @@ func (d *Desk) storeNewDocuments(ctx context.Context, a Agent, id ID, m Message)
 	if err != nil {
 		return nil, err
 	}
-	return d.storeDocuments(ctx, id, list)
+	return s.storeDocuments(ctx, id, list)
 }
 
 func (d ReferralDocument) hasContentOf(n NewDocument) bool { return n.isAmong([]ReferralDocument{d}) }
@@ -100,7 +100,7 @@ func (n NewDocument) isAmong(documents []ReferralDocument) bool {
 	return slices.ContainsFunc(documents, func(d ReferralDocument) bool { return d.Digest == asSent || d.Digest == asStored })
 }
 
-func (d *Desk) fileMessage(tx domain.Tx, a Agent, rec *record, m Message, docs []ReferralDocument) error {
+func (s *PartnerService) fileMessage(tx domain.Tx, a Agent, rec *record, m Message, docs []ReferralDocument) error {
 	text := m.Later.Text
 	if rec.hasText(m) {
 		text = ""
@@ -121,7 +121,7 @@ func (d *Desk) fileMessage(tx domain.Tx, a Agent, rec *record, m Message, docs [
 	isResent := func(old ReferralDocument) bool {
 		return slices.ContainsFunc(docs, func(sent ReferralDocument) bool { return sent.Digest == old.Digest })
 	}
-	rec.file.Documents = append(d.withoutResent(rec, isResent), docs...)
+	rec.file.Documents = append(s.withoutResent(rec, isResent), docs...)
 	if m.First != nil && rec.State == Sent {
 		rec.file.fillPerson(m.First.ReferralText)
 	}
@@ -135,8 +135,8 @@ func (d *Desk) fileMessage(tx domain.Tx, a Agent, rec *record, m Message, docs [
 	default:
 		return nil
 	}
-	d.escalate(rec, m, raised)
-	return d.hearMessage(tx, rec, PartnerMessage{By: cmp.Or(m.Later.By, a.Name), Text: text}, raised)
+	s.escalate(rec, m, raised)
+	return s.hearMessage(tx, rec, PartnerMessage{By: cmp.Or(m.Later.By, a.Name), Text: text}, raised)
 }
 
 // hasText reports whether a message restates what staff can read already: a retry under a new number does, and so
@@ -156,7 +156,7 @@ func (rec *record) hasText(m Message) bool {
 }
 
 func (t ReferralText) hasPerson(other ReferralText) bool {
-	return slices.EqualFunc(t.claims(), other.claims(), func(a, b domain.Claim) bool { return a.Value == b.Value })
+	return slices.EqualFunc(t.claims(), other.claims(), func(a, b domain.IdentityDetail) bool { return a.Value == b.Value })
 }
 
 // fillPerson takes what the first message did not say of the person.
@@ -170,14 +170,14 @@ func (t *ReferralText) fillPerson(from ReferralText) {
 }
 
 // escalate raises a referral, and brings forward the time by which staff must answer it or read the message.
-func (d *Desk) escalate(rec *record, m Message, raised escalation) {
-	rec.file.Secrecy = append(rec.file.Secrecy, raised.groups...)
+func (s *PartnerService) escalate(rec *record, m Message, raised escalation) {
+	rec.file.Confidentiality = append(rec.file.Confidentiality, raised.groups...)
 	rec.file.Urgency = cmp.Or(raised.urgency, rec.file.Urgency)
 	stillWaits := rec.State == Declined && m.Urgency == domain.Within24h // the sender has not heard of the refusal
 	if m.Cancel || raised.urgency == "" && !stillWaits {
 		return
 	}
-	due, deadline := d.now().Add(m.Urgency.Term()), &rec.ReadBy
+	due, deadline := s.now().Add(m.Urgency.Term()), &rec.ReadBy
 	if rec.State == Sent {
 		deadline = &rec.Due
 	}

@@ -34,17 +34,17 @@ func staff(n int, role domain.Role) domain.Actor {
 
 // world is a balai with one Puskesos, M00001, whose manager has signed in.
 type world struct {
-	*partnerintake.Register
-	t        testing.TB
-	now      time.Time
-	ids      int
-	cfg      partnerintake.Config
-	store    *domaintest.Store
-	accounts *access.Accounts
-	cases    *caseload.Cases
-	partners *partner.Register
-	waits    *tasklist.Index
-	manager  partnerintake.Agent
+	*partnerintake.StaffService
+	t         testing.TB
+	now       time.Time
+	ids       int
+	cfg       partnerintake.Config
+	store     *domaintest.Store
+	accounts  *access.Accounts
+	cases     *caseload.Cases
+	partners  *partner.Register
+	taskIndex *tasklist.Index
+	manager   partnerintake.Agent
 }
 
 // index finds nothing.
@@ -60,15 +60,15 @@ func (index) Put(domain.Entry) error                      { return nil }
 func (index) Find(domain.Query) []domain.CaseID           { return nil }
 func (index) Doubles(domain.Person, int) []caseload.Match { return nil }
 
-type trail struct{ access.Trail }
+type trail struct{ access.AuditTrail }
 
-func (trail) OfCase(domain.CaseID, string, int) ([]domain.Line, string, error) {
+func (trail) OfCase(domain.CaseID, string, int) ([]domain.AuditEntry, string, error) {
 	return nil, "", nil
 }
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return v
 }
@@ -99,16 +99,16 @@ func newWorldWithoutIndex(t testing.TB) *world {
 	must(w.accounts.ClaimFirst(ctx, must(w.accounts.FirstCode(ctx)), "admin", password))
 	w.cases = must(caseload.New(caseload.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: access.Gate{}, Trail: trail{}},
+			Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{}, Trail: trail{}},
 			Clock: clock, NewID: newID, Balai: "SRK", Zone: time.UTC,
 		},
 		Index: index{}, Blobs: struct{ caseload.Blobs }{},
 	}))
-	w.waits = tasklist.Over(w.cases)
-	w.store.Wrote = w.waits.Wrote
+	w.taskIndex = tasklist.Over(w.cases)
+	w.store.Wrote = w.taskIndex.Wrote
 	w.partners = must(partner.Open(partner.Config{Base: base, Cases: w.cases}))
 	w.cfg = partnerintake.Config{Base: base, Accounts: w.accounts, Cases: w.cases, Partners: w.partners, Blobs: struct{ partner.Blobs }{}}
-	w.Register = must(partnerintake.Open(w.cfg))
+	w.StaffService = must(partnerintake.Open(w.cfg))
 	for _, a := range []domain.Actor{worker, supervisor, head} {
 		row := map[string]any{"id": a.User, "roles": a.Roles, "unit": a.Unit, "password": "x"}
 		w.is(nil, w.store.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Users, "", string(a.User), row) }))
@@ -148,11 +148,11 @@ func (w *world) send(in partnerintake.ReferralText) partnerintake.ID {
 	return id
 }
 
-// waitsFor fails the test unless an errand of a kind waits for exactly these people.
+// waitsFor fails the test unless a task of a kind waits for exactly these people.
 func (w *world) waitsFor(kind string, want ...domain.Actor) {
 	w.t.Helper()
 	for _, by := range []domain.Actor{worker, supervisor, head} {
-		got := len(must(w.waits.Errands(ctx, by, tasklist.ErrandQuery{Kind: kind})).Items) > 0
+		got := len(must(w.taskIndex.TaskItems(ctx, by, tasklist.TaskQuery{Kind: kind})).Items) > 0
 		if got != slices.ContainsFunc(want, func(a domain.Actor) bool { return a.User == by.User }) {
 			w.t.Errorf("%q waits for %s: %t", kind, by.Roles, got)
 		}

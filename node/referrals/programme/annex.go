@@ -42,7 +42,7 @@ type AnnexPerson struct {
 }
 
 // printable reports whether the reader may print the list of names.
-func (s *Service) printable(r *domain.Reader, b Batch, filed *letter.Card) (_ bool, err error) {
+func (s *Service) printable(r *domain.GuardedTx, b Batch, filed *letter.Card) (_ bool, err error) {
 	if filed == nil || !isValid(filed.Filing) {
 		return false, nil
 	}
@@ -63,7 +63,7 @@ func (s *Service) Annex(ctx context.Context, by domain.Actor, id string) (Propos
 
 // annex refuses whoever may not do act to all who are named, because a part of the list would pass for the whole.
 func (s *Service) annex(ctx context.Context, by domain.Actor, act domain.Action, id string) (a ProposalAnnex, err error) {
-	err = s.cfg.ReadVia(ctx, by, act, ofAnnex, func(r *domain.Reader) error {
+	err = s.cfg.ReadVia(ctx, by, act, ofAnnex, func(r *domain.GuardedTx) error {
 		b, _, err := load(r, id)
 		if err := cmp.Or(r.May(domain.Find, nil), err); err != nil {
 			return err
@@ -79,11 +79,11 @@ func (s *Service) annex(ctx context.Context, by domain.Actor, act domain.Action,
 		for _, id := range named {
 			c, refused := openCase(r, act, id)
 			n, readErr := b.nomination(r, id)
-			release, _, err := s.release(r, b, n)
+			permit, _, err := s.release(r, b, n)
 			if err := cmp.Or(refused, readErr, err); err != nil {
 				return err
 			}
-			person, err := s.annexPerson(r, by, n, release.Case())
+			person, err := s.annexPerson(r, by, n, permit.Case())
 			same, also := c.OwnCases(r)
 			if err := cmp.Or(err, also); err != nil {
 				return err
@@ -103,7 +103,7 @@ func (s *Service) annex(ctx context.Context, by domain.Actor, act domain.Action,
 		}
 		return nil
 	})
-	return stored.UnlessFailed(a, err)
+	return stored.ZeroOnError(a, err)
 }
 
 // AnnexTable is the list of names as a file, for whoever may export. The office fills in its last

@@ -33,7 +33,7 @@ func (in ProposalAnswer) check() error {
 // people is deleted.
 func (s *Service) Answer(ctx context.Context, by domain.Actor, id string, in ProposalAnswer) error {
 	in.Day = cmp.Or(in.Day, s.cfg.Today())
-	return s.cfg.WriteVia(ctx, by, domain.AddToCase, ofProposal, func(tx *domain.Reader) error {
+	return s.cfg.WriteVia(ctx, by, domain.AddToCase, ofProposal, func(tx *domain.GuardedTx) error {
 		if err := cmp.Or(tx.May(domain.Find, nil), in.check()); err != nil {
 			return err
 		}
@@ -54,7 +54,7 @@ func (s *Service) Answer(ctx context.Context, by domain.Actor, id string, in Pro
 	})
 }
 
-func (s *Service) answerOne(tx *domain.Reader, by domain.Actor, b *Batch, m member, in ProposalAnswer) error {
+func (s *Service) answerOne(tx *domain.GuardedTx, by domain.Actor, b *Batch, m member, in ProposalAnswer) error {
 	act := domain.AddToCase
 	if tx.May(act, &m.c) != nil {
 		act = domain.PrepareOffer // the head answers for what the head signs
@@ -81,7 +81,7 @@ func (s *Service) answerOne(tx *domain.Reader, by domain.Actor, b *Batch, m memb
 	case state != Sent:
 		return domain.Conflict.Because("%s does not wait for an answer to this proposal", m.c.Number)
 	case in.Day < m.Sent:
-		return domain.Faulty(domain.Fault{Field: "day", Words: "is before the day of the letter"})
+		return domain.Faulty(domain.FieldError{Field: "day", Words: "is before the day of the letter"})
 	case withdraws:
 		m.State, outcome.Source = Withdrawn, "Usulan ditarik"
 	case in.Answer == Granted:

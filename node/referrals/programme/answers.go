@@ -17,15 +17,15 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.Answers{
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.EventHandlers{
 		Death:           feature.Follows(answerDeath),
 		Handover:        feature.Follows(func(tx domain.Tx, h feature.Handover) error { return leaveDrafts(tx, h.Case.ID) }),
-		ClosedCase:      feature.Nothing[feature.ClosedCase]("offices often answer after the person has gone home"),
+		ClosedCase:      feature.Ignore[feature.ClosedCase]("offices often answer after the person has gone home"),
 		Joined:          feature.Follows(answerJoined),
-		ClosedAccount:   feature.Nothing[feature.ClosedAccount]("waits gives a proposal to the chiefs when its worker has left"),
-		ChangedCalendar: feature.Nothing[feature.ChangedCalendar]("the term stands in the letter"),
-		Retracted:       feature.Nothing[feature.Retracted]("a draft reads the case as it is, and package datarights tells of a signed list"),
+		ClosedAccount:   feature.Ignore[feature.ClosedAccount]("waits gives a proposal to the chiefs when its worker has left"),
+		ChangedCalendar: feature.Ignore[feature.ChangedCalendar]("the term stands in the letter"),
+		Retracted:       feature.Ignore[feature.Retracted]("a draft reads the case as it is, and package datarights tells of a signed list"),
 	}
 }
 
@@ -73,7 +73,7 @@ func (b *Batch) remove(tx domain.Tx, id domain.CaseID) error {
 // answerJoined leaves one person one proposal for each programme: the one that is signed, else the
 // first.
 func answerJoined(tx domain.Tx, j feature.Joined) error {
-	cases, err := domain.CasesWithSecret(tx, j.Cases[0])
+	cases, err := domain.CasesIncludingConfidential(tx, j.Cases[0])
 	if err != nil || j.Apart {
 		return err
 	}
@@ -109,7 +109,7 @@ func answerJoined(tx domain.Tx, j feature.Joined) error {
 
 // proposedOtherwise reports whether the person of c waits for a programme in another case that the
 // reader may read.
-func proposedOtherwise(r *domain.Reader, c domain.Case, programme string) (bool, error) {
+func proposedOtherwise(r *domain.GuardedTx, c domain.Case, programme string) (bool, error) {
 	all, err := c.OwnCases(r)
 	if err != nil {
 		return false, err

@@ -15,7 +15,7 @@ import (
 
 // shares say which offices have a person on the list of a proposal.
 func (s *Service) shares() []feature.Share {
-	return []feature.Share{{Way: wayProposal, Hears: feature.WishKinds, Given: s.proposalsOf}}
+	return []feature.Share{{Way: wayProposal, Hears: feature.SubjectNoticeKinds, Given: s.proposalsOf}}
 }
 
 const wayProposal = "proposal"
@@ -37,7 +37,7 @@ func (s *Service) proposalsOf(tx domain.Tx, c domain.Case) (list []feature.Holdi
 			Thing: feature.Thing{Way: wayProposal, Ref: n.Proposal}, Holder: n.Partner, Partner: cmp.Or(b.Office, string(n.Partner)),
 			Since: signed.At, Paper: cover.Number, Unaware: c.NeedsGrant(),
 			Kinds: slices.Sorted(maps.Keys(signed.Claims)), Basis: n.Basis,
-			Entrusted: !c.Hidden && domain.Case{Secrecy: signed.Groups}.Covers(c),
+			Entrusted: !c.Hidden && domain.Case{Confidentiality: signed.Groups}.Covers(c),
 		})
 	}
 	return list, err

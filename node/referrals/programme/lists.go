@@ -43,19 +43,19 @@ func checkOwnLists(l letter.OwnLists) error {
 		taken = append(taken, name)
 	}
 	for i, name := range l.Programmes {
-		f.Need(domain.Indexed("programmes", i), name, 80)
-		once(domain.Indexed("programmes", i), name)
+		f.Need(domain.IndexedFieldName("programmes", i), name, 80)
+		once(domain.IndexedFieldName("programmes", i), name)
 	}
 	for i, law := range l.Laws {
-		f.Within(domain.Indexed("laws", i), law.Check())
-		once(domain.Indexed("laws", i)+".code", law.Code)
+		f.Within(domain.IndexedFieldName("laws", i), law.Check())
+		once(domain.IndexedFieldName("laws", i)+".code", law.Code)
 	}
 	return domain.Faulty(f...)
 }
 
 // Lists returns what the balai added. It names nobody, so all staff may read it.
 func (s *Service) Lists(ctx context.Context, by domain.Actor) (l letter.OwnLists, err error) {
-	err = s.cfg.Ask(ctx, by, domain.ReadStatus, ofLists, func(tx domain.Tx) error {
+	err = s.cfg.Authorize(ctx, by, domain.ReadStatus, ofLists, func(tx domain.Tx) error {
 		_, err := tx.Get(table.Settings, domain.NodeOwner, letter.OwnListsRow, &l)
 		return err
 	})
@@ -65,7 +65,7 @@ func (s *Service) Lists(ctx context.Context, by domain.Actor) (l letter.OwnLists
 // SetLists replaces the lists that were read at version.
 func (s *Service) SetLists(ctx context.Context, by domain.Actor, version uint64, l letter.OwnLists) (letter.OwnLists, error) {
 	l.Version = version + 1
-	return l, s.cfg.Write(ctx, by, domain.SetUp, ofLists, func(tx *domain.Reader) error {
+	return l, s.cfg.Write(ctx, by, domain.SetUp, ofLists, func(tx *domain.GuardedTx) error {
 		var was letter.OwnLists
 		_, err := tx.Get(table.Settings, domain.NodeOwner, letter.OwnListsRow, &was)
 		if err := cmp.Or(err, checkOwnLists(l)); err != nil {

@@ -63,7 +63,7 @@ func checkCases(f *domain.Checker, ids []domain.CaseID) {
 // gets a proposal of its own. It returns the proposals that the people are in.
 func (s *Service) Propose(ctx context.Context, by domain.Actor, in NewProposal) (out []Proposal, err error) {
 	in.Basis = cmp.Or(in.Basis, domain.ByConsent)
-	err = s.cfg.WriteVia(ctx, by, domain.PrepareOffer, ofProposal, func(tx *domain.Reader) error {
+	err = s.cfg.WriteVia(ctx, by, domain.PrepareOffer, ofProposal, func(tx *domain.GuardedTx) error {
 		own, err := caseload.OwnProgrammes(tx)
 		if err := cmp.Or(tx.May(domain.Find, nil), err, in.check(own)); err != nil {
 			return err
@@ -75,10 +75,10 @@ func (s *Service) Propose(ctx context.Context, by domain.Actor, in NewProposal) 
 		}
 		return err
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
-func (s *Service) nominateAll(tx *domain.Reader, by domain.Actor, in NewProposal) (used []*Batch, err error) {
+func (s *Service) nominateAll(tx *domain.GuardedTx, by domain.Actor, in NewProposal) (used []*Batch, err error) {
 	office, err := partner.ForReferral(tx, in.Partner)
 	if err != nil {
 		return nil, err
@@ -157,7 +157,7 @@ func putSharedDrafts(tx domain.Tx, in NewProposal, drafts []*Batch) error {
 }
 
 func (s *Service) nominate(
-	tx *domain.Reader, by domain.Actor, b *Batch, c domain.Case, in NewProposal,
+	tx *domain.GuardedTx, by domain.Actor, b *Batch, c domain.Case, in NewProposal,
 ) (obstacle string, err error) {
 	if pending, err := Pending(tx, c.ID, b.Programme); err != nil || pending {
 		return "a proposal for this programme is under way", err
@@ -206,7 +206,7 @@ type ProposalSigning struct {
 // Sign makes the letter of a draft that was read at version. Whoever must not be named any more is left
 // out, and their worker is told. If nobody remains, the proposal ends without a letter.
 func (s *Service) Sign(ctx context.Context, by domain.Actor, id string, version uint64, in ProposalSigning) (p Proposal, err error) {
-	err = s.cfg.Write(ctx, by, domain.Offer, ofProposal, func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, domain.Offer, ofProposal, func(tx *domain.GuardedTx) error {
 		b, _, err := load(tx, id)
 		if err != nil {
 			return err
@@ -216,7 +216,7 @@ func (s *Service) Sign(ctx context.Context, by domain.Actor, id string, version 
 		}
 		b.State, b.Due = Sent, cmp.Or(in.Due, s.cfg.Today().Plus(AnswerDays))
 		if !b.Due.Valid() || b.Due < s.cfg.Today() || b.Due > s.cfg.Today().Plus(366) {
-			return domain.Faulty(domain.Fault{Field: "due", Words: "must be a day within the next year"})
+			return domain.Faulty(domain.FieldError{Field: "due", Words: "must be a day within the next year"})
 		}
 		if err := s.send(tx, by, b); err != nil {
 			return err
@@ -227,10 +227,10 @@ func (s *Service) Sign(ctx context.Context, by domain.Actor, id string, version 
 		p, err = s.view(tx, by, b)
 		return err
 	})
-	return stored.UnlessFailed(p, err)
+	return stored.ZeroOnError(p, err)
 }
 
-func (s *Service) send(tx *domain.Reader, by domain.Actor, b Batch) error {
+func (s *Service) send(tx *domain.GuardedTx, by domain.Actor, b Batch) error {
 	ids, others, err := s.nameable(tx, b, Draft)
 	if err != nil {
 		return err
@@ -294,10 +294,10 @@ func (s *Service) writeLetter(tx domain.Tx, by domain.Actor, b Batch, named []me
 		Programme: Title(b.Programme),
 		To:        letter.Addressee{Name: office.Name, Place: office.Address},
 		Due:       b.Due,
-		Carrier:   named[0].By,
+		Deliverer: named[0].By,
 	}
-	if slices.ContainsFunc(named, func(m member) bool { return m.By != cover.Carrier }) {
-		cover.Carrier = by.User // no single worker may print the whole list
+	if slices.ContainsFunc(named, func(m member) bool { return m.By != cover.Deliverer }) {
+		cover.Deliverer = by.User // no single worker may print the whole list
 	}
 	if b.Secret {
 		cover.Secret = named[0].Case

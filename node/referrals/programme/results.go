@@ -17,7 +17,7 @@ import (
 // An Office is the program of a partner to which proposals go.
 type Office struct {
 	Partner domain.BalaiCode
-	Line    domain.Line // that of its changes in the audit trail
+	Line    domain.AuditEntry // that of its changes in the audit trail
 }
 
 // A Result is what an office has decided about one person of a proposal.
@@ -42,7 +42,7 @@ func checkResults(number string, list []Result, today domain.Day) error {
 		list = nil
 	}
 	for i, r := range list {
-		at := domain.Indexed("results", i)
+		at := domain.IndexedFieldName("results", i)
 		f.Need(at+".case", r.Case, domain.MaxValue)
 		f.OneOf(at+".answer", r.Answer, Granted, Refused)
 		f.Text(at+".number", r.Number, domain.MaxValue)
@@ -54,10 +54,10 @@ func checkResults(number string, list []Result, today domain.Day) error {
 	return domain.Faulty(f...)
 }
 
-// officeGate opens to an office the cases that may still be named to it, and only to file its answer.
-type officeGate struct{ named *[]domain.CaseID }
+// officeAuthorizer opens to an office the cases that may still be named to it, and only to file its answer.
+type officeAuthorizer struct{ named *[]domain.CaseID }
 
-func (g officeGate) Check(_ domain.Tx, _ domain.Actor, _ domain.Action, c *domain.Case) error {
+func (g officeAuthorizer) Check(_ domain.Tx, _ domain.Actor, _ domain.Action, c *domain.Case) error {
 	if c != nil && !slices.Contains(*g.named, c.ID) {
 		return domain.Forbidden.Because("this case is not in the proposal, or you may not read it")
 	}
@@ -72,8 +72,8 @@ func (s *Service) Deliver(ctx context.Context, from Office, number string, list 
 		return err
 	}
 	var named []domain.CaseID
-	guard := domain.Guard{Store: s.cfg.Store, Gate: officeGate{&named}, Trail: s.cfg.Trail}
-	return guard.Write(ctx, domain.Actor{}, domain.AddToCase, ofProposal, func(tx *domain.Reader) error {
+	guard := domain.Guard{Store: s.cfg.Store, Authorizer: officeAuthorizer{&named}, Trail: s.cfg.Trail}
+	return guard.Write(ctx, domain.Actor{}, domain.AddToCase, ofProposal, func(tx *domain.GuardedTx) error {
 		tx.Line = from.Line
 		b, err := sentTo(tx, from.Partner, number)
 		if err != nil {
@@ -109,10 +109,11 @@ func sentTo(tx domain.Tx, office domain.BalaiCode, number string) (Batch, error)
 			return b, err
 		}
 	}
-	return Batch{}, cmp.Or(err, domain.Faulty(domain.Fault{Field: "letter", Words: "is not the number of a proposal that this balai has sent you"}))
+	return Batch{}, cmp.Or(err,
+		domain.Faulty(domain.FieldError{Field: "letter", Words: "is not the number of a proposal that this balai has sent you"}))
 }
 
-func (s *Service) fileResult(tx *domain.Reader, b Batch, m member, r Result) error {
+func (s *Service) fileResult(tx *domain.GuardedTx, b Batch, m member, r Result) error {
 	if state, _, err := m.Standing(tx); err != nil || state != Sent {
 		return err
 	}

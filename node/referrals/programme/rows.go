@@ -97,7 +97,7 @@ type member struct {
 }
 
 // members opens those to whose case the reader may do act.
-func (b Batch) members(r *domain.Reader, act domain.Action) (all []member, err error) {
+func (b Batch) members(r *domain.GuardedTx, act domain.Action) (all []member, err error) {
 	for _, id := range b.Cases {
 		c, listed, err := r.Listed(act, id)
 		if listed {
@@ -113,7 +113,7 @@ func (b Batch) members(r *domain.Reader, act domain.Action) (all []member, err e
 }
 
 // load returns a proposal with those whose case the reader may read. A secret one is absent for all others.
-func load(r *domain.Reader, id string) (b Batch, members []member, err error) {
+func load(r *domain.GuardedTx, id string) (b Batch, members []member, err error) {
 	found, err := r.Get(table.Proposals, domain.NodeOwner, id, &b)
 	if err == nil {
 		members, err = b.members(r, domain.ReadCase)
@@ -127,7 +127,7 @@ func load(r *domain.Reader, id string) (b Batch, members []member, err error) {
 // nameable returns the cases in a state that may be named to the office now, and the others in that
 // state. A letter covers them all, so the answer must not depend on who asks. It opens none of them.
 func (s *Service) nameable(tx domain.Tx, b Batch, state string) (ids []domain.CaseID, others []Nomination, err error) {
-	tx = domain.AsNode(tx)
+	tx = domain.UnguardedTx(tx)
 	for _, id := range b.Cases {
 		n, err := b.nomination(tx, id)
 		if err == nil && n.State == state {
@@ -147,7 +147,7 @@ func (s *Service) nameable(tx domain.Tx, b Batch, state string) (ids []domain.Ca
 
 // release says why a person must not be named to the office now, unless they may. It is asked when the
 // person is proposed, when the head signs, and each time the list is printed.
-func (s *Service) release(tx domain.Tx, b Batch, n Nomination) (r disclosure.Release, obstacle string, err error) {
+func (s *Service) release(tx domain.Tx, b Batch, n Nomination) (r disclosure.DisclosurePermit, obstacle string, err error) {
 	person, err := disclosure.Of(tx, n.Case)
 	if err != nil {
 		return r, "", err
@@ -161,7 +161,7 @@ func (s *Service) release(tx domain.Tx, b Batch, n Nomination) (r disclosure.Rel
 	case person.Secret && !b.Secret && !person.Restricted:
 		return r, "a confidential case needs a proposal of its own", nil
 	}
-	r, err = disclosure.MayLeave(tx, n.Case, disclosure.Office(s.cfg.Balai, b.Partner, b.Office, n.Basis), s.cfg.Clock())
+	r, err = disclosure.AuthorizeDisclosure(tx, n.Case, disclosure.Office(s.cfg.Balai, b.Partner, b.Office, n.Basis), s.cfg.Clock())
 	switch disclosure.ObstacleIn(err) {
 	case disclosure.Restricted, disclosure.Unchecked:
 		_, words := domain.Explain(err)

@@ -39,7 +39,7 @@ func New(c Config) (*Service, error) {
 }
 
 // openCase opens one of several cases. A refusal is about the proposal, and its line names no case.
-func openCase(r *domain.Reader, act domain.Action, id domain.CaseID) (domain.Case, error) {
+func openCase(r *domain.GuardedTx, act domain.Action, id domain.CaseID) (domain.Case, error) {
 	c, err := r.Case(act, id)
 	if err != nil {
 		r.Line.Case, r.Line.Person = "", ""

@@ -15,23 +15,23 @@ import (
 )
 
 // listedClaims returns what the list of names for a programme says of a person.
-func listedClaims(programme string, p domain.Person) map[domain.ClaimKind]string {
-	kinds := []domain.ClaimKind{
-		domain.ClaimName, domain.ClaimNIK, domain.ClaimKK, domain.ClaimSex,
-		domain.ClaimBirthplace, domain.ClaimBorn, domain.ClaimAddress,
+func listedClaims(programme string, p domain.Person) map[domain.DetailKind]string {
+	kinds := []domain.DetailKind{
+		domain.DetailName, domain.DetailNIK, domain.DetailKK, domain.DetailSex,
+		domain.DetailBirthplace, domain.DetailBorn, domain.DetailAddress,
 	}
-	if p.Value(domain.ClaimName) == "" {
-		kinds = append(kinds, domain.ClaimAlias)
+	if p.Value(domain.DetailName) == "" {
+		kinds = append(kinds, domain.DetailAlias)
 	}
-	if p.Value(domain.ClaimAddress) == "" {
-		kinds = append(kinds, domain.ClaimRegion)
+	if p.Value(domain.DetailAddress) == "" {
+		kinds = append(kinds, domain.DetailRegion)
 	}
 	if slices.Contains(care.CivilKinds, programme) {
-		kinds = append(kinds, domain.ClaimMother)
+		kinds = append(kinds, domain.DetailMother)
 	}
-	claims := map[domain.ClaimKind]string{}
+	claims := map[domain.DetailKind]string{}
 	for _, kind := range kinds {
-		if value := p.Value(kind); value != "" || kind == domain.ClaimName { // the list always has something for a name
+		if value := p.Value(kind); value != "" || kind == domain.DetailName { // the list always has something for a name
 			claims[kind] = value
 		}
 	}
@@ -58,7 +58,7 @@ func (n Nomination) entryOn(tx domain.Tx, p domain.Person, day domain.Day) (case
 func (s *Service) fixEntries(tx domain.Tx, by domain.Actor, members []member) error {
 	var listed []AnnexPerson
 	for i, m := range members {
-		p, err1 := domain.PersonFor(tx, s.cfg.Gate, by, m.c)
+		p, err1 := domain.PersonFor(tx, s.cfg.Authorizer, by, m.c)
 		entry, err2 := m.entryOn(tx, p, s.cfg.Today())
 		if err := cmp.Or(err1, err2); err != nil {
 			return err
@@ -93,7 +93,7 @@ func (s *Service) signedEntry(tx domain.Tx, n Nomination, p domain.Person) (case
 
 // letterWritten is zero for a reader who may not find letters.
 func (n Nomination) letterWritten(tx domain.Tx) (at time.Time, err error) {
-	r, isReader := tx.(*domain.Reader)
+	r, isReader := tx.(*domain.GuardedTx)
 	if !isReader || r.Admit(domain.Find, n.Proposal, nil, nil) == nil { // the letter names nobody, and has a key of its own
 		var cover letter.Letter
 		cover, err = stored.Row[letter.Letter](tx, table.Letters, n.Proposal, n.Proposal)
@@ -105,14 +105,14 @@ func (n Nomination) letterWritten(tx domain.Tx) (at time.Time, err error) {
 func annexPersonOf(e caseload.SignedEntry) AnnexPerson {
 	return AnnexPerson{
 		Place:      e.Place,
-		Name:       cmp.Or(e.Claims[domain.ClaimName], e.Claims[domain.ClaimAlias], domain.Person{}.Name()),
-		NIK:        e.Claims[domain.ClaimNIK],
-		KK:         e.Claims[domain.ClaimKK],
-		Sex:        e.Claims[domain.ClaimSex],
-		Birthplace: e.Claims[domain.ClaimBirthplace],
-		Born:       e.Claims[domain.ClaimBorn],
-		Address:    cmp.Or(e.Claims[domain.ClaimAddress], domain.Place(e.Claims[domain.ClaimRegion])),
-		Mother:     e.Claims[domain.ClaimMother],
+		Name:       cmp.Or(e.Claims[domain.DetailName], e.Claims[domain.DetailAlias], domain.Person{}.Name()),
+		NIK:        e.Claims[domain.DetailNIK],
+		KK:         e.Claims[domain.DetailKK],
+		Sex:        e.Claims[domain.DetailSex],
+		Birthplace: e.Claims[domain.DetailBirthplace],
+		Born:       e.Claims[domain.DetailBorn],
+		Address:    cmp.Or(e.Claims[domain.DetailAddress], domain.Place(e.Claims[domain.DetailRegion])),
+		Mother:     e.Claims[domain.DetailMother],
 		Decile:     e.Decile,
 	}
 }
@@ -122,14 +122,14 @@ func (p AnnexPerson) isDoubleOf(other AnnexPerson) bool {
 }
 
 // annexPerson returns a person as signed, with the changes since that by may know of.
-func (s *Service) annexPerson(r *domain.Reader, by domain.Actor, n Nomination, c domain.Case) (AnnexPerson, error) {
+func (s *Service) annexPerson(r *domain.GuardedTx, by domain.Actor, n Nomination, c domain.Case) (AnnexPerson, error) {
 	whole, err1 := domain.PersonOf(r, c)
-	p, err2 := domain.PersonFor(r, s.cfg.Gate, by, c)
+	p, err2 := domain.PersonFor(r, s.cfg.Authorizer, by, c)
 	signed, err3 := s.signedEntry(r, n, p)
 	now, err4 := n.entryOn(r, p, s.cfg.Today())
 	out := annexPersonOf(signed)
 	out.Number = c.Number
-	for _, kind := range domain.ClaimKinds() {
+	for _, kind := range domain.DetailKinds() {
 		was, is := signed.Claims[kind], p.Value(kind)
 		isListed := was != "" || now.Claims[kind] != ""
 		if isListed && was != is && is == whole.Value(kind) {

@@ -13,9 +13,9 @@ import (
 	"serasi/node/referrals/programme"
 )
 
-func (w *world) claim(id domain.CaseID, kind domain.ClaimKind, value string) {
+func (w *world) claim(id domain.CaseID, kind domain.DetailKind, value string) {
 	w.now = w.now.Add(time.Minute)
-	_, _, err := w.cases.AddClaims(w.Context(), ani, id, []domain.Claim{{Kind: kind, Value: value}})
+	_, _, err := w.cases.AddClaims(w.Context(), ani, id, []domain.IdentityDetail{{Kind: kind, Value: value}})
 	w.is(err, nil)
 }
 
@@ -31,8 +31,8 @@ func TestASignedListStaysAsItWasSigned(t *testing.T) {
 	for _, ofEarlierRelease := range []bool{false, true} {
 		w, ctx := newWorld(t), t.Context()
 		id := w.agreed(ani, w.open(ani, "Wagiyem"))
-		w.claim(id, domain.ClaimNIK, "3372014504490001")
-		w.claim(id, domain.ClaimMother, "Ginem")
+		w.claim(id, domain.DetailNIK, "3372014504490001")
+		w.claim(id, domain.DetailMother, "Ginem")
 		p := w.sign(must(w.propose(ani, "PBI-JK", id))[0])
 		if ofEarlierRelease {
 			w.is(w.store.Update(ctx, func(tx domain.Tx) error {
@@ -41,9 +41,9 @@ func TestASignedListStaysAsItWasSigned(t *testing.T) {
 				return tx.Put(table.Nominees, string(id), p.ID, n)
 			}), nil)
 		}
-		w.claim(id, domain.ClaimNIK, "3372014504490007")
-		w.claim(id, domain.ClaimSex, "P")
-		w.claim(id, domain.ClaimMother, "Giyem")
+		w.claim(id, domain.DetailNIK, "3372014504490007")
+		w.claim(id, domain.DetailSex, "P")
+		w.claim(id, domain.DetailMother, "Giyem")
 		got := must(w.Annex(ctx, head, p.ID)).People[0]
 		w.equal([]string{got.NIK + got.Sex, must(w.AnnexTable(ctx, head, p.ID)).Rows[0][2]}, "[3372014504490001 3372014504490001]")
 		w.equal(got.Changes, "[{NIK 3372014504490001 3372014504490007} {Jenis kelamin  Perempuan}]")
@@ -64,12 +64,12 @@ func TestAnOfficeHearsOfAConfidentialCaseUntilItIsMoreSo(t *testing.T) {
 	w := newWorld(t)
 	id := w.agreed(ani, w.open(ani, "Rina", "16"))
 	signer := head
-	signer.Grants = domain.Secrecies
+	signer.Grants = domain.ConfidentialityGroups
 	p := must(w.propose(ani, "PBI-JK", id))[0]
 	must(w.Sign(t.Context(), signer, p.ID, p.Version, programme.ProposalSigning{}))
 	w.equal(w.holding(id).Entrusted, "true")
 	c := w.file(id).Case
-	c.Secrecy = append(c.Secrecy, domain.SecretTPPO)
+	c.Confidentiality = append(c.Confidentiality, domain.SecretTPPO)
 	w.put(table.Cases, id, string(id), c)
 	w.equal(w.holding(id).Entrusted, "false")
 }
@@ -78,9 +78,9 @@ func TestAnOfficeHearsOfAConfidentialCaseUntilItIsMoreSo(t *testing.T) {
 func TestConsentFromSixteenToEighteen(t *testing.T) {
 	w, ctx := newWorld(t), t.Context()
 	id := w.agreed(ani, w.open(ani, "Rendi"))
-	tasks := func() []int { return []int{w.errands(ani, tasklist.AskGuardian), w.errands(ani, tasklist.AskAdult)} }
+	tasks := func() []int { return []int{w.tasks(ani, tasklist.AskGuardian), w.tasks(ani, tasklist.AskAdult)} }
 	w.equal(tasks(), "[0 0]")
-	w.claim(id, domain.ClaimBorn, "2010-11-02")
+	w.claim(id, domain.DetailBorn, "2010-11-02")
 	w.is(second(w.propose(ani, "PKH", id)), domain.Invalid)
 	w.equal(tasks(), "[1 0]")
 
@@ -104,24 +104,24 @@ func TestConsentFromSixteenToEighteen(t *testing.T) {
 func TestAGuardiansConsentDoesNotOutliveTheAdultsWithdrawal(t *testing.T) {
 	w := newWorld(t)
 	id := w.open(ani, "Rendi")
-	w.claim(id, domain.ClaimBorn, "2008-11-03")
+	w.claim(id, domain.DetailBorn, "2008-11-03")
 	guardian := domain.Consent{Scope: domain.ForSharing, Recipient: dinsos, Purpose: "PKH", How: "written", GivenBy: "guardian"}
 	must(w.cases.AddConsent(t.Context(), ani, id, guardian))
 	w.now = w.now.AddDate(0, 0, 2)
 	w.withdrawConsent(w.agreed(ani, id))
-	refusal := domain.Faults(second(w.propose(ani, "PKH", id)))
-	w.equal([]any{strings.Contains(refusal[0].Words, "withdrew"), w.errands(ani, tasklist.AskAdult)}, "[true 0]")
+	refusal := domain.FieldErrors(second(w.propose(ani, "PKH", id)))
+	w.equal([]any{strings.Contains(refusal[0].Words, "withdrew"), w.tasks(ani, tasklist.AskAdult)}, "[true 0]")
 }
 
 func TestAChildsOwnConsentDoesNotHideTheGuardiansWithdrawal(t *testing.T) {
 	w := newWorld(t)
 	id := w.open(ani, "Rendi")
-	w.claim(id, domain.ClaimBorn, "2012")
+	w.claim(id, domain.DetailBorn, "2012")
 	for _, giver := range []string{"person", "guardian"} {
 		w.now = w.now.Add(time.Minute)
 		c := domain.Consent{Scope: domain.ForProcessing, Purpose: "layanan", How: "written", GivenBy: giver}
 		must(w.cases.AddConsent(t.Context(), ani, id, c))
 	}
 	w.withdrawConsent(id)
-	w.equal(w.errands(ani, tasklist.ToDecideBasis), "1")
+	w.equal(w.tasks(ani, tasklist.ToDecideBasis), "1")
 }

@@ -54,7 +54,7 @@ func (p Proposal) Count(states ...string) (n int) {
 	return n
 }
 
-func (s *Service) view(tx *domain.Reader, by domain.Actor, b Batch) (Proposal, error) {
+func (s *Service) view(tx *domain.GuardedTx, by domain.Actor, b Batch) (Proposal, error) {
 	p := Proposal{
 		ID:        b.ID,
 		Programme: b.Programme,
@@ -95,14 +95,14 @@ func (s *Service) view(tx *domain.Reader, by domain.Actor, b Batch) (Proposal, e
 }
 
 func (s *Service) nominee(tx domain.Tx, by domain.Actor, b Batch, m member) (Nominee, error) {
-	person, personErr := domain.PersonFor(tx, s.cfg.Gate, by, m.c)
+	person, personErr := domain.PersonFor(tx, s.cfg.Authorizer, by, m.c)
 	state, answer, err := m.Standing(tx)
 	n := Nominee{
 		Case:     m.Case,
 		Number:   m.c.Number,
 		Name:     person.Name(),
 		State:    state,
-		NoNIK:    person.Value(domain.ClaimNIK) == "",
+		NoNIK:    person.Value(domain.DetailNIK) == "",
 		Basis:    m.Basis,
 		BasisWhy: m.BasisWhy,
 		Answered: answer.Day,
@@ -116,7 +116,7 @@ func (s *Service) nominee(tx domain.Tx, by domain.Actor, b Batch, m member) (Nom
 
 // Get returns one proposal. The error is NotFound or Forbidden.
 func (s *Service) Get(ctx context.Context, by domain.Actor, id string) (p Proposal, err error) {
-	err = s.cfg.Read(ctx, by, domain.Find, ofProposal, func(tx *domain.Reader) error {
+	err = s.cfg.Read(ctx, by, domain.Find, ofProposal, func(tx *domain.GuardedTx) error {
 		b, _, err := load(tx, id)
 		if err == nil {
 			p, err = s.view(tx, by, b)
@@ -126,7 +126,7 @@ func (s *Service) Get(ctx context.Context, by domain.Actor, id string) (p Propos
 		}
 		return err
 	})
-	return stored.UnlessFailed(p, err)
+	return stored.ZeroOnError(p, err)
 }
 
 // A Query asks for a page of proposals. Empty fields do not filter.
@@ -151,7 +151,7 @@ func (s *Service) List(ctx context.Context, by domain.Actor, q Query) (ProposalL
 	out := ProposalList{Counts: map[string]int{}}
 	var f domain.Checker
 	f.OneOfOrEmpty("state", q.State, States...)
-	err := s.cfg.Read(ctx, by, domain.Find, ofProposal, func(tx *domain.Reader) error {
+	err := s.cfg.Read(ctx, by, domain.Find, ofProposal, func(tx *domain.GuardedTx) error {
 		all, err := stored.Rows[Batch](tx, table.Proposals, domain.NodeOwner)
 		for _, b := range all {
 			if q.Programme != "" && b.Programme != q.Programme {

@@ -37,11 +37,11 @@ const dinsos = "M00001"
 type world struct {
 	*testing.T
 	*programme.Service
-	store   *domaintest.Store
-	cases   *caseload.Cases
-	letters *letter.Service
-	waits   *tasklist.Index
-	now     time.Time
+	store     *domaintest.Store
+	cases     *caseload.Cases
+	letters   *letter.Service
+	taskIndex *tasklist.Index
+	now       time.Time
 }
 
 type noIndex struct{ caseload.Index }
@@ -52,7 +52,7 @@ func (noIndex) Doubles(domain.Person, int) []caseload.Match { return nil }
 
 func must[T any](v T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return v
 }
@@ -66,11 +66,11 @@ func newWorld(t *testing.T) *world {
 		ids++
 		return fmt.Sprintf("%08x%024x", ids, ids)
 	}
-	trail, key := access.Trail{Clock: clock}, ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
-	guard := domain.Guard{Store: domaintest.NoScans(w.store, table.Proposals), Gate: access.Gate{Clock: clock}, Trail: trail}
+	trail, key := access.AuditTrail{Clock: clock}, ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
+	guard := domain.Guard{Store: domaintest.NoScans(w.store, table.Proposals), Authorizer: access.Authorizer{Clock: clock}, Trail: trail}
 	w.cases = must(caseload.New(caseload.Config{
 		Base: feature.Base{
-			Guard: domain.Guard{Store: w.store, Gate: access.Gate{Clock: clock}, Trail: trail},
+			Guard: domain.Guard{Store: w.store, Authorizer: access.Authorizer{Clock: clock}, Trail: trail},
 			Clock: clock, NewID: newID, Balai: "SRK", Zone: time.UTC,
 		},
 		Index: noIndex{}, Blobs: struct{ caseload.Blobs }{},
@@ -86,8 +86,8 @@ func newWorld(t *testing.T) *world {
 			Numberings: []letter.Numbering{{Register: "surat", Kinds: letter.Kinds(), Pattern: "{urut}/{tahun}"}},
 		},
 	}))
-	w.waits = tasklist.Over(w.cases)
-	w.store.Wrote = w.waits.Wrote
+	w.taskIndex = tasklist.Over(w.cases)
+	w.store.Wrote = w.taskIndex.Wrote
 	conf := programme.Config{
 		Base: feature.Base{
 			Guard: guard,
@@ -111,7 +111,7 @@ func (w *world) put(t table.Name, owner domain.CaseID, id string, row any) {
 func (w *world) is(err, want error) {
 	w.Helper()
 	if !errors.Is(err, want) {
-		w.Fatalf("got %v %v, want %v", err, domain.Faults(err), want)
+		w.Fatalf("got %v %v, want %v", err, domain.FieldErrors(err), want)
 	}
 }
 
@@ -124,7 +124,7 @@ func (w *world) equal(got any, want string) {
 
 func (w *world) open(by domain.Actor, name string, ppks ...string) domain.CaseID {
 	c, _, _, err := w.cases.Open(w.Context(), by, domain.Intake{
-		Claims:  []domain.Claim{{Kind: domain.ClaimName, Value: name, Standing: domain.Stated}},
+		Claims:  []domain.IdentityDetail{{Kind: domain.DetailName, Value: name, Standing: domain.Stated}},
 		Urgency: domain.NotUrgent,
 		Basis:   domain.ByPublicTask,
 		PPKS:    ppks,
@@ -161,8 +161,8 @@ func (w *world) printed(p programme.Proposal) (names []string) {
 	return names
 }
 
-func (w *world) errands(by domain.Actor, kind string) int {
-	return len(must(w.waits.Errands(w.Context(), by, tasklist.ErrandQuery{Kind: kind})).Items)
+func (w *world) tasks(by domain.Actor, kind string) int {
+	return len(must(w.taskIndex.TaskItems(w.Context(), by, tasklist.TaskQuery{Kind: kind})).Items)
 }
 
 func (w *world) file(id domain.CaseID) (b caseload.Bundle) {
@@ -176,7 +176,7 @@ func (w *world) file(id domain.CaseID) (b caseload.Bundle) {
 // linesOf returns the outcomes of the audit lines about something.
 func (w *world) linesOf(what string) (outcomes []string) {
 	w.is(w.store.View(func(tx domain.Tx) error {
-		lines, err := stored.Rows[domain.Line](tx, table.Audit, domain.NodeOwner)
+		lines, err := stored.Rows[domain.AuditEntry](tx, table.Audit, domain.NodeOwner)
 		for _, l := range lines {
 			if l.Case != "" {
 				l.Outcome += " in a case"

@@ -40,7 +40,7 @@ type Monitor interface {
 
 // ClusterHealth reports the state of all balai, and what this node has used.
 type ClusterHealth interface {
-	Watch(ctx context.Context, by domain.Actor) (health.Watch, error)
+	Watch(ctx context.Context, by domain.Actor) (health.ClusterHealth, error)
 	Watching(ctx context.Context, by domain.Actor) (access.Watching, error)
 	SetWatching(ctx context.Context, by domain.Actor, w access.Watching) (access.Watching, error)
 	Footprint(ctx context.Context, by domain.Actor) (health.Footprint, error)

@@ -131,13 +131,13 @@ func (s *Service) SignVerdict(
 	if err := s.cfg.Allow(ctx, by, domain.LeaveGroup); err != nil {
 		return membership.Decision{}, err
 	}
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	if typedCode != string(m.Code) {
-		faults = append(faults, domain.Fault{Field: "code", Words: "is not the code of that balai"})
+		faults = append(faults, domain.FieldError{Field: "code", Words: "is not the code of that balai"})
 	}
 	var sig membership.Signature
 	if err := json.Unmarshal([]byte(signatureJSON), &sig); err != nil {
-		faults = append(faults, domain.Fault{Field: "signature", Words: "is not a signature"})
+		faults = append(faults, domain.FieldError{Field: "signature", Words: "is not a signature"})
 	}
 	if err := domain.Faulty(faults...); err != nil {
 		return membership.Decision{}, err

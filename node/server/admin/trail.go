@@ -20,7 +20,7 @@ type Trail interface {
 // Lines returns a page of the audit entries that by may see, newest first. The read is itself recorded.
 func (s *Service) Lines(
 	ctx context.Context, by domain.Actor, f staffapi.LineFilter, cursor string, limit int,
-) (domain.Page[domain.Line], error) {
+) (domain.Page[domain.AuditEntry], error) {
 	return s.cfg.Trail.Lines(ctx, by, f, cursor, limit)
 }
 
@@ -28,7 +28,7 @@ func (s *Service) Lines(
 // node or may read the whole trail.
 func (s *Service) VerifyTrail(ctx context.Context, by domain.Actor) (lines uint64, head string, err error) {
 	permission := domain.ReadAudit
-	if (access.Gate{}).Ever(by, domain.ManageNode) {
+	if (access.Authorizer{}).Ever(by, domain.ManageNode) {
 		permission = domain.ManageNode
 	}
 	if err := s.cfg.Allow(ctx, by, permission); err != nil {
@@ -47,7 +47,7 @@ type StoredTrail struct {
 // Lines implements Trail. It returns only after the entry about this read is durable.
 func (t StoredTrail) Lines(
 	ctx context.Context, by domain.Actor, f staffapi.LineFilter, cursor string, limit int,
-) (domain.Page[domain.Line], error) {
+) (domain.Page[domain.AuditEntry], error) {
 	return t.Folder.Trail().ListFor(ctx, t.Folder.DB, by, access.Filter{Case: f.Case, User: f.User}, cursor, limit)
 }
 

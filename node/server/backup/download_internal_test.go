@@ -29,7 +29,7 @@ func TestAFinishedDownloadOutlivesAFailedWrite(t *testing.T) {
 	o.upload("a", documentBytes)
 	var log strings.Builder
 	o.Log = slog.New(slog.NewTextHandler(&log, nil))
-	k := &Keeper{folder: o.Folder, bell: make(chan struct{}, 1)}
+	k := &Service{folder: o.Folder, bell: make(chan struct{}, 1)}
 	var sound bytes.Buffer
 	must(t, k.download(t.Context(), &sound, o.recipient))
 	first, _ := lastBackups(o.Folder)

@@ -20,17 +20,17 @@ const newKeyID = "backup key is new"
 
 // SetBackupKey makes a recipient the recovery key, which starts backups and backup peers. If that takes a
 // second person it reports that it waits; their confirmation then does the same. The error is Invalid or Forbidden.
-func (k *Keeper) SetBackupKey(ctx context.Context, by domain.Actor, recipient string) (waits bool, err error) {
-	if err := k.folder.Allow(ctx, by, domain.ManageNode); err != nil {
+func (s *Service) SetBackupKey(ctx context.Context, by domain.Actor, recipient string) (waits bool, err error) {
+	if err := s.folder.Allow(ctx, by, domain.ManageNode); err != nil {
 		return false, err
 	}
 	recipient = strings.TrimSpace(recipient)
-	kept, err := k.Recipient()
+	kept, err := s.Recipient()
 	err = cmp.Or(err, store.CheckRecipients(recipient))
 	if err != nil || recipient == strings.TrimSpace(kept) {
 		return false, err
 	}
-	err = k.chooseKey(ctx, by, recipient)
+	err = s.chooseKey(ctx, by, recipient)
 	if access.WaitsForSecond(err) {
 		return true, nil
 	}
@@ -38,20 +38,22 @@ func (k *Keeper) SetBackupKey(ctx context.Context, by domain.Actor, recipient st
 }
 
 // chooseKey sets the recovery key of all later backups, or asks a second person.
-func (k *Keeper) chooseKey(ctx context.Context, by domain.Actor, recipient string) error {
+func (s *Service) chooseKey(ctx context.Context, by domain.Actor, recipient string) error {
 	if err := store.CheckRecipients(recipient); err != nil {
 		return err
 	}
-	ask := access.Second{Act: access.SecondKey, About: KeyFingerprint(recipient), Change: access.SecondChange{Recipient: recipient}}
-	return k.accounts.ByTwo(ctx, by, ask, func(r *domain.Reader) error {
+	ask := access.TwoPersonRequest{
+		Act: access.SecondKey, About: KeyFingerprint(recipient), Change: access.TwoPersonChange{Recipient: recipient},
+	}
+	return s.accounts.ByTwo(ctx, by, ask, func(r *domain.GuardedTx) error {
 		r.Line.Act, r.Line.Why = "set backup key", ask.About
-		return k.storeKey(r, recipient)
+		return s.storeKey(r, recipient)
 	})
 }
 
 // storeKey puts a key in force. It opens none of the earlier backups, so a new one is made and read back at once.
-func (k *Keeper) storeKey(tx domain.Tx, recipient string) error {
-	tx.After(k.wake)
+func (s *Service) storeKey(tx domain.Tx, recipient string) error {
+	tx.After(s.wake)
 	return putKey(tx, recipient)
 }
 
@@ -86,7 +88,7 @@ func setFirstKey(ctx context.Context, f *datadir.Folder, recipient string, isTyp
 				return err
 			}
 		}
-		return f.Trail().Record(tx, domain.Line{Name: "SERASI", Via: "node", Act: "set backup key", Why: fingerprint, Outcome: domain.Done})
+		return f.Trail().Record(tx, domain.AuditEntry{Name: "SERASI", Via: "node", Act: "set backup key", Why: fingerprint, Outcome: domain.Done})
 	})
 }
 
@@ -101,15 +103,15 @@ func putKey(tx domain.Tx, recipient string) error {
 	return tx.Delete(table.Settings, domain.NodeOwner, provenID)
 }
 
-func (k *Keeper) wake() { loop.Ring(k.bell) }
+func (s *Service) wake() { loop.Wake(s.bell) }
 
 // noteBackup stores when a backup was made and read back, unless the key was replaced meanwhile.
-func (k *Keeper) noteBackup(tx domain.Tx, recipient string, readBack bool) error {
+func (s *Service) noteBackup(tx domain.Tx, recipient string, readBack bool) error {
 	var inForce string
 	if _, err := tx.Get(table.Settings, domain.NodeOwner, recipientID, &inForce); err != nil || inForce != recipient {
 		return err
 	}
-	now := k.folder.Clock().UTC()
+	now := s.folder.Clock().UTC()
 	if err := tx.Put(table.Settings, domain.NodeOwner, backedUpID, now); err != nil {
 		return err
 	}

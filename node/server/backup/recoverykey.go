@@ -26,39 +26,39 @@ type escrowState struct {
 }
 
 // escrowRootKey makes sure that the recovery key in force also opens the data folder.
-func (k *Keeper) escrowRootKey() error {
-	k.escrow.Lock()
-	defer k.escrow.Unlock()
-	recipient, err := k.Recipient()
-	if err != nil || recipient == k.escrow.recipient {
+func (s *Service) escrowRootKey() error {
+	s.escrow.Lock()
+	defer s.escrow.Unlock()
+	recipient, err := s.Recipient()
+	if err != nil || recipient == s.escrow.recipient {
 		return err
 	}
-	if err := k.folder.EscrowRootKey(recipient); err != nil {
+	if err := s.folder.EscrowRootKey(recipient); err != nil {
 		return err
 	}
-	k.escrow.recipient = recipient
+	s.escrow.recipient = recipient
 	return nil
 }
 
 // KeyTypedBack returns when the recovery key in force was last typed back from paper, or zero.
-func (k *Keeper) KeyTypedBack(context.Context) (time.Time, error) {
-	recipient, err := k.Recipient()
+func (s *Service) KeyTypedBack(context.Context) (time.Time, error) {
+	recipient, err := s.Recipient()
 	if err != nil {
 		return time.Time{}, err
 	}
 	var last typedBack
-	if err := k.folder.Setting(typedBackID, &last); err != nil || last.Fingerprint != KeyFingerprint(recipient) {
+	if err := s.folder.Setting(typedBackID, &last); err != nil || last.Fingerprint != KeyFingerprint(recipient) {
 		return time.Time{}, err
 	}
 	return last.At, nil
 }
 
 // RecoveryKey describes the recovery key in force. It is zero while there is none.
-func (k *Keeper) RecoveryKey(ctx context.Context, by domain.Actor) (key health.RecoveryKey, err error) {
-	if err := k.folder.Allow(ctx, by, domain.ManageNode); err != nil {
+func (s *Service) RecoveryKey(ctx context.Context, by domain.Actor) (key health.RecoveryKey, err error) {
+	if err := s.folder.Allow(ctx, by, domain.ManageNode); err != nil {
 		return key, err
 	}
-	recipient, answer, err := k.expectedAnswer()
+	recipient, answer, err := s.expectedAnswer()
 	if err != nil || recipient == "" {
 		return key, err
 	}
@@ -66,40 +66,42 @@ func (k *Keeper) RecoveryKey(ctx context.Context, by domain.Actor) (key health.R
 	if key.Challenge, err = recoverykey.SealFor(recipient, answer); err != nil {
 		return key, err
 	}
-	key.TypedBack, err = k.KeyTypedBack(ctx)
+	key.TypedBack, err = s.KeyTypedBack(ctx)
 	return key, err
 }
 
-func (k *Keeper) expectedAnswer() (recipient string, answer []byte, err error) {
-	if recipient, err = k.Recipient(); err != nil {
+func (s *Service) expectedAnswer() (recipient string, answer []byte, err error) {
+	if recipient, err = s.Recipient(); err != nil {
 		return "", nil, err
 	}
-	answer, err = k.folder.DB.Secret("recovery key challenge "+KeyFingerprint(recipient), 32)
+	answer, err = s.folder.DB.Secret("recovery key challenge "+KeyFingerprint(recipient), 32)
 	return recipient, answer, err
 }
 
 // ProveRecoveryKey records that somebody has decrypted the challenge with the key as typed from paper.
 // The key itself never reaches the node.
-func (k *Keeper) ProveRecoveryKey(ctx context.Context, by domain.Actor, proof health.RecoveryKeyProof) (key health.RecoveryKey, err error) {
-	if err := k.folder.Allow(ctx, by, domain.ManageNode); err != nil {
+func (s *Service) ProveRecoveryKey(
+	ctx context.Context, by domain.Actor, proof health.RecoveryKeyProof,
+) (key health.RecoveryKey, err error) {
+	if err := s.folder.Allow(ctx, by, domain.ManageNode); err != nil {
 		return key, err
 	}
-	recipient, answer, err := k.expectedAnswer()
+	recipient, answer, err := s.expectedAnswer()
 	if err != nil {
 		return key, err
 	}
 	if recipient == "" || subtle.ConstantTimeCompare(answer, proof.Answer) != 1 {
-		return key, domain.Faulty(domain.Fault{Field: "answer", Words: "this is not the recovery key in force"})
+		return key, domain.Faulty(domain.FieldError{Field: "answer", Words: "this is not the recovery key in force"})
 	}
-	if err := k.escrowRootKey(); err != nil { // people will rely on this sheet alone from now on
+	if err := s.escrowRootKey(); err != nil { // people will rely on this sheet alone from now on
 		return key, err
 	}
-	typed := typedBack{Fingerprint: KeyFingerprint(recipient), At: k.folder.Clock().UTC()}
-	if err := k.folder.Record(ctx, by.Did("check backup key", "")); err != nil {
+	typed := typedBack{Fingerprint: KeyFingerprint(recipient), At: s.folder.Clock().UTC()}
+	if err := s.folder.Record(ctx, by.Did("check backup key", "")); err != nil {
 		return key, err
 	}
-	if err := k.folder.SaveSetting(ctx, typedBackID, typed); err != nil {
+	if err := s.folder.SaveSetting(ctx, typedBackID, typed); err != nil {
 		return key, err
 	}
-	return k.RecoveryKey(ctx, by)
+	return s.RecoveryKey(ctx, by)
 }

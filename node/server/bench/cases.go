@@ -205,10 +205,10 @@ func inventPeople(n int) []person {
 
 func intakeOf(p person) domain.Intake {
 	return domain.Intake{
-		Claims: []domain.Claim{
-			{Kind: domain.ClaimSex, Value: p.sex, Standing: domain.Stated},
-			{Kind: domain.ClaimName, Value: p.name, Standing: domain.Stated, Source: "PM"},
-			{Kind: domain.ClaimBorn, Value: p.year, Standing: domain.Estimated},
+		Claims: []domain.IdentityDetail{
+			{Kind: domain.DetailSex, Value: p.sex, Standing: domain.Stated},
+			{Kind: domain.DetailName, Value: p.name, Standing: domain.Stated, Source: "PM"},
+			{Kind: domain.DetailBorn, Value: p.year, Standing: domain.Estimated},
 		},
 		Mode:    domain.SEP,
 		Cluster: "disabilitas",

@@ -72,7 +72,7 @@ func (b Bench) bothWays(
 // leaveAndReturn takes a follower away, commits events, and lets it come
 // back, over a poor line if there is one.
 func (g *group) leaveAndReturn(ctx context.Context, events int, poor *faultproxy.Poor) (f Figure, err error) {
-	who := slices.IndexFunc(g.logs, func(l *replication.Log) bool { return l != g.leader })
+	who := slices.IndexFunc(g.logs, func(l *replication.Replica) bool { return l != g.leader })
 	err = until(ctx, "the one that leaves to be level", func() bool { return g.logs[who].Status().Event == g.leader.Status().Event })
 	if err != nil {
 		return f, err
@@ -102,11 +102,11 @@ func (g *group) leaveAndReturn(ctx context.Context, events int, poor *faultproxy
 	}
 	defer over.close()
 	began := time.Now()
-	port, err := link.Listen(g.links[who])
+	endpoint, err := link.Listen(g.links[who])
 	if err != nil {
 		return f, err
 	}
-	g.ports[who], conf.Network = port, member.RaftNetwork{Port: port}
+	g.ports[who], conf.Network = endpoint, member.RaftNetwork{Endpoint: endpoint}
 	back, err := replication.Open(conf)
 	if err != nil {
 		return f, err
@@ -117,7 +117,7 @@ func (g *group) leaveAndReturn(ctx context.Context, events int, poor *faultproxy
 	if err := until(ctx, "the one that was away", level); err != nil {
 		return f, err
 	}
-	took, came := time.Since(began), port.Stats().In[link.Raft]
+	took, came := time.Since(began), endpoint.Stats().In[link.Raft]
 	if by := back.Status().SnapshotIndex > was.Last; by != trims {
 		return f, fmt.Errorf("it came back in the other way: by snapshot %v", by)
 	}
@@ -194,7 +194,7 @@ func (a *poorLine) close() {
 
 // makeHistory gives the group a history, in which nothing is open.
 func (g *group) makeHistory(ctx context.Context, events int) error {
-	subject := ledger.MemberOf(g.signer.Code)
+	subject := ledger.MemberSubject(g.signer.Code)
 	for i := range events {
 		c := ledger.Command{
 			Act:     ledger.Anchor,

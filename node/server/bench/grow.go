@@ -131,7 +131,7 @@ func (l *grownLedger) awaitFlushed(ctx context.Context) error {
 		return err
 	}
 	return until(ctx, "all nodes to write their ledger", func() bool {
-		return !slices.ContainsFunc(l.logs, func(log *replication.Log) bool { return log.Status().Event < last })
+		return !slices.ContainsFunc(l.logs, func(log *replication.Replica) bool { return log.Status().Event < last })
 	})
 }
 

@@ -53,10 +53,10 @@ func (b Bench) inGroup(ctx context.Context, tune func(*replication.Config), run 
 type group struct {
 	ids     []datadir.Identity
 	links   []link.Config
-	ports   []*link.Port
+	ports   []*link.Endpoint
 	confs   []replication.Config
-	logs    []*replication.Log
-	leader  *replication.Log
+	logs    []*replication.Replica
+	leader  *replication.Replica
 	signer  datadir.Identity
 	to      ledger.Member
 	offered atomic.Uint64 // bytes of all offers
@@ -87,13 +87,13 @@ func newGroup(dir string, n int, tune func(*replication.Config)) (*group, error)
 			Registry:  registry,
 			Overrides: filepath.Join(dir, string(id.Code)+".peers"),
 		}
-		port, err := link.Listen(conf)
+		endpoint, err := link.Listen(conf)
 		if err != nil {
 			return g, err
 		}
-		id.Advertise = port.Addr().String()
+		id.Advertise = endpoint.Addr().String()
 		conf.Listen = id.Advertise
-		g.ports, g.links = append(g.ports, port), append(g.links, conf)
+		g.ports, g.links = append(g.ports, endpoint), append(g.links, conf)
 		own, err := id.Entry(sealStub(i))
 		if err != nil {
 			return g, err
@@ -130,7 +130,7 @@ func (g *group) open(dir string, charter ledger.Charter, tune func(*replication.
 		g.ids[i].Federation = charter.Federation()
 		body.Sigs = append(body.Sigs, [ed25519.SignatureSize]byte(g.ids[i].SignBytes(ledger.CharterBytes(core))))
 	}
-	genesis, err := g.ids[0].SignCommand(ledger.Command{Act: ledger.Genesis, Subject: ledger.Federation(), Body: body})
+	genesis, err := g.ids[0].SignCommand(ledger.Command{Act: ledger.Genesis, Subject: ledger.FederationSubject(), Body: body})
 	if err != nil {
 		return err
 	}
@@ -141,7 +141,7 @@ func (g *group) open(dir string, charter ledger.Charter, tune func(*replication.
 			Federation: id.Federation,
 			Raft:       id.Raft,
 			Profile:    replication.LAN,
-			Network:    member.RaftNetwork{Port: g.ports[i]},
+			Network:    member.RaftNetwork{Endpoint: g.ports[i]},
 			Sign:       id.SignCommand,
 			Budget:     replication.Budget{PerSecond: 1e9, Burst: 1e9},
 		}
@@ -212,7 +212,7 @@ func (g *group) commit(ctx context.Context, _, _ int) error {
 		}
 		if errors.Is(err, replication.ErrUnknown) && ctx.Err() == nil { // on a disk that hangs another may lead by now
 			err = until(ctx, "somebody to lead", func() bool {
-				i := slices.IndexFunc(g.logs, func(l *replication.Log) bool { return l.Status().Role == replication.Leader })
+				i := slices.IndexFunc(g.logs, func(l *replication.Replica) bool { return l.Status().Role == replication.Leader })
 				if i >= 0 {
 					at = g.logs[i]
 				}

@@ -44,7 +44,7 @@ func inventListedPeople(n int) (people []listedPerson) {
 func (p listedPerson) intake() domain.Intake {
 	in := intakeOf(p.person)
 	in.Ragam = strings.Fields(p.disability)
-	in.Claims = append(in.Claims, domain.Claim{Kind: domain.ClaimRegion, Value: p.regency, Standing: domain.Stated})
+	in.Claims = append(in.Claims, domain.IdentityDetail{Kind: domain.DetailRegion, Value: p.regency, Standing: domain.Stated})
 	return in
 }
 

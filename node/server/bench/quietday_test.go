@@ -72,7 +72,7 @@ type quietDay struct {
 	all []*quietBalai
 }
 
-// A quietBalai is a balai of the country with two more rooms. Their statements pass through memory, as those of tracing do.
+// A quietBalai is a balai of the country with two more features. Their statements pass through memory, as those of tracing do.
 type quietBalai struct {
 	*tracer
 	d         *quietDay
@@ -148,7 +148,7 @@ func (d *quietDay) moved(some []*quietBalai, do func()) float64 {
 
 func bytesAt(some []*quietBalai) (sum uint64) {
 	for _, n := range some {
-		stats := n.port.Stats()
+		stats := n.endpoint.Stats()
 		for protocol := range stats.Out {
 			sum += stats.Out[protocol] + stats.In[protocol]
 		}

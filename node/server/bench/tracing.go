@@ -72,15 +72,15 @@ type country struct {
 
 // A tracer is one of them. Of the calls between balai it answers only those of the courier and those that fetch by name.
 type tracer struct {
-	code    domain.BalaiCode
-	folder  *datadir.Folder
-	port    *link.Port
-	server  *rpc.Server
-	client  atomic.Pointer[rpc.Client]
-	courier *peerqueue.Courier
-	room    *familytracing.Service
+	code     domain.BalaiCode
+	folder   *datadir.Folder
+	endpoint *link.Endpoint
+	server   *rpc.Server
+	client   atomic.Pointer[rpc.Client]
+	courier  *peerqueue.Courier
+	room     *familytracing.Service
 
-	others map[peer.Call]peer.Handler // of further rooms, if it has any
+	others map[peer.Call]peer.Handler // of further features, if it has any
 }
 
 func (t *tracer) handlers() []rpc.Handler {
@@ -134,10 +134,14 @@ func (c *country) start(ctx context.Context, dir string, n int) error {
 		if err != nil {
 			return err
 		}
-		if t.port, err = link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: self, Registry: c.registry}); err != nil {
+		if t.endpoint, err = link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: self, Registry: c.registry}); err != nil {
 			return err
 		}
-		peers = append(peers, link.Peer{ID: string(t.code), Certs: [][]byte{self.Certificate()}, Addr: t.port.Addr().String(), Active: true, RaftID: id.Raft.String()})
+		peers = append(
+			peers, link.Peer{
+				ID: string(t.code), Certs: [][]byte{self.Certificate()}, Addr: t.endpoint.Addr().String(), Active: true, RaftID: id.Raft.String(),
+			},
+		)
 	}
 	if err := c.registry.Set(peers); err != nil {
 		return err
@@ -216,7 +220,7 @@ func (c *country) wire(t *tracer, cases *caseload.Cases) (err error) {
 	base := t.folder.Base()
 	base.Balai, base.Zone = t.code, time.UTC
 	base.Clock = func() time.Time { return time.Now().Add(time.Duration(c.ahead.Load())) }
-	t.client.Store(rpc.NewClient(t.port, ""))
+	t.client.Store(rpc.NewClient(t.endpoint, ""))
 	t.courier, err = peerqueue.New(peerqueue.Config{
 		Self: t.code, Store: t.folder.DB, Members: c.members, NewID: datadir.NewID, Clock: time.Now,
 		Send: func(ctx context.Context, to domain.BalaiCode, text []byte) error {
@@ -245,7 +249,7 @@ func (c *country) wire(t *tracer, cases *caseload.Cases) (err error) {
 			c.matches.Add(1)
 		}
 	})
-	t.server, err = rpc.Serve(rpc.ServerConfig{Port: t.port, Handlers: t.handlers()})
+	t.server, err = rpc.Serve(rpc.ServerConfig{Endpoint: t.endpoint, Handlers: t.handlers()})
 	return err
 }
 
@@ -257,8 +261,8 @@ func (c *country) close() (err error) {
 		if t.server != nil {
 			err = errors.Join(err, t.server.Close())
 		}
-		if t.port != nil {
-			err = errors.Join(err, t.port.Close())
+		if t.endpoint != nil {
+			err = errors.Join(err, t.endpoint.Close())
 		}
 		if t.folder != nil {
 			err = errors.Join(err, t.folder.Close())
@@ -270,7 +274,7 @@ func (c *country) close() (err error) {
 // hangUp closes all connections, as half an hour without a call does.
 func (c *country) hangUp() (err error) {
 	for _, t := range c.balai {
-		err = errors.Join(err, t.client.Swap(rpc.NewClient(t.port, "")).Close())
+		err = errors.Join(err, t.client.Swap(rpc.NewClient(t.endpoint, "")).Close())
 	}
 	return err
 }
@@ -292,9 +296,9 @@ func (c *country) ask(ctx context.Context, t *tracer) (took time.Duration, err e
 
 // moved returns a function that says how many KiB t has sent and received since, with handshakes.
 func (t *tracer) moved() func() (sent, received float64) {
-	before := t.port.Stats()
+	before := t.endpoint.Stats()
 	return func() (sent, received float64) {
-		now := t.port.Stats()
+		now := t.endpoint.Stats()
 		for kind := range now.Out {
 			sent, received = sent+float64(now.Out[kind]-before.Out[kind])/1024, received+float64(now.In[kind]-before.In[kind])/1024
 		}

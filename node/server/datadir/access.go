@@ -16,18 +16,18 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Gate decides by the permission table and the node's clock.
-func (f *Folder) Gate() access.Gate { return access.Gate{Clock: f.Clock} }
+// Authorizer decides by the permission table and the node's clock.
+func (f *Folder) Authorizer() access.Authorizer { return access.Authorizer{Clock: f.Clock} }
 
 // Trail returns the audit trail.
-func (f *Folder) Trail() access.Trail { return access.Trail{Clock: f.Clock, Zone: f.Zone} }
+func (f *Folder) Trail() access.AuditTrail { return access.AuditTrail{Clock: f.Clock, Zone: f.Zone} }
 
 // Guard runs a use case with its permission check and its audit line.
 func (f *Folder) Guard() domain.Guard {
-	return domain.Guard{Store: f.DB, Gate: f.Gate(), Trail: f.Trail()}
+	return domain.Guard{Store: f.DB, Authorizer: f.Authorizer(), Trail: f.Trail()}
 }
 
-// Base is what every room needs.
+// Base is what every feature needs.
 func (f *Folder) Base() feature.Base {
 	return feature.Base{
 		Guard: f.Guard(), Balai: f.ID.Balai(), Zone: f.Zone, Clock: f.Clock, NewID: NewID, Shred: f.DB.Shred, Log: f.Log, Facts: f.Facts,
@@ -36,7 +36,7 @@ func (f *Folder) Base() feature.Base {
 }
 
 // Record writes an audit line in a transaction of its own.
-func (f *Folder) Record(ctx context.Context, line domain.Line) error {
+func (f *Folder) Record(ctx context.Context, line domain.AuditEntry) error {
 	return f.Guard().RecordApart(ctx, line)
 }
 
@@ -46,7 +46,7 @@ func (f *Folder) Allow(ctx context.Context, by domain.Actor, act domain.Action) 
 	if by.Via == domain.ViaFolder && (act == domain.ReadStatus || act == domain.ManageNode || act == access.Watch) {
 		return nil // REST takes the status token only for calls that change nothing
 	}
-	return f.Guard().Ask(ctx, by, act, "", nil)
+	return f.Guard().Authorize(ctx, by, act, "", nil)
 }
 
 // tokenFile holds the status token. Whoever may read the data folder may ask how the

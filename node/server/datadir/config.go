@@ -103,7 +103,7 @@ type Tuning struct {
 	Patience       time.Duration      // longest wait before the node reports a fault; 0: as each check says
 	RetryAtMost    time.Duration      // longest wait between two tries to send a command or to fetch a file
 	AlertEvery     time.Duration      // between two looks for urgent work
-	KeepEvery      time.Duration      // between two batches for the keepers; negative: the node neither keeps nor is kept
+	KeepEvery      time.Duration      // between two batches for the backup peers; negative: the node neither keeps nor is kept
 	AnswerIn       time.Duration      // default time to answer an offer
 	ArriveIn       time.Duration      // default time from acceptance to receipt
 	NoSecondFactor bool               // nobody must have one to use the pages, unless the balai says so
@@ -121,9 +121,9 @@ type Tuning struct {
 // restart and not five. The error is Invalid, and names each field as the
 // settings do.
 func (c Config) Check() error {
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	fault := func(field, format string, args ...any) {
-		faults = append(faults, domain.Fault{Field: field, Words: fmt.Sprintf(format, args...)})
+		faults = append(faults, domain.FieldError{Field: field, Words: fmt.Sprintf(format, args...)})
 	}
 	if c.Dir == "" {
 		fault("dir", "is missing")
@@ -171,7 +171,7 @@ func (c Config) Check() error {
 	}
 	faults = append(faults, c.staffProxyFaults()...)
 	faults = append(faults, c.publicFaults()...)
-	return domain.Faulty(append(faults, c.Alerts.Faults()...)...)
+	return domain.Faulty(append(faults, c.Alerts.FieldErrors()...)...)
 }
 
 // IsRehearsal reports whether the node is for practice: only then may its root key lie in a plain file.
@@ -245,7 +245,7 @@ func ClockOffset(c Config) time.Duration {
 // Zone returns the time zone of a balai by its Indonesian name.
 func Zone(name string) (*time.Location, error) {
 	if !timezone.IsKnown(name) {
-		return nil, domain.Faulty(domain.Fault{Field: "zone", Words: "must be WIB, WITA or WIT"})
+		return nil, domain.Faulty(domain.FieldError{Field: "zone", Words: "must be WIB, WITA or WIT"})
 	}
 	return timezone.Named(name), nil
 }

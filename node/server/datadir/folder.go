@@ -37,7 +37,7 @@ type Folder struct {
 	Log    *slog.Logger // never nil
 	Vault  *vault.Vault
 	DB     *store.DB
-	Facts  *feature.Facts  // set by the node, which has the rooms that answer
+	Facts  *feature.Facts  // set by the node, which has the features that answer
 	Names  directory.Names // filled by the directory of a running node
 
 	// ID is the identity at the time of opening; Identity reads the current one.

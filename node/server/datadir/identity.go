@@ -124,12 +124,12 @@ func (id Identity) TLSKey() (link.Identity, error) {
 }
 
 // Entry returns what the ledger lists of this node, given its public sealing key.
-func (id Identity) Entry(seal []byte) (ledger.Founding, error) {
+func (id Identity) Entry(seal []byte) (ledger.MemberIdentity, error) {
 	tls, err := id.TLSKey()
 	if err != nil {
-		return ledger.Founding{}, err
+		return ledger.MemberIdentity{}, err
 	}
-	return ledger.Founding{
+	return ledger.MemberIdentity{
 		Code: id.Code,
 		Sign: id.PublicKey(),
 		TLS:  tls.Certificate(),

@@ -22,7 +22,7 @@ type Public struct {
 	ACMETerms bool   // the operator accepts its terms of service
 	ACMEMail  string
 
-	Carrier  string // the balai that passes visitors on to this port; empty: none
+	Relay    string // the balai that passes visitors on to this port; empty: none
 	Resolver string // host:port that is asked for CAA; empty: the resolvers of this machine
 	Passes   string // entries CODE=name, with commas: whose visitors this node passes on
 }

@@ -42,7 +42,7 @@ func (c Config) publicWayFaults() (f domain.Checker) {
 	for _, set := range []struct {
 		name, value string
 		needsName   bool
-	}{{"public-acme", p.ACME, true}, {"public-carrier", p.Carrier, true}, {"carry-public", p.Passes, false}} {
+	}{{"public-acme", p.ACME, true}, {"public-carrier", p.Relay, true}, {"carry-public", p.Passes, false}} {
 		switch {
 		case set.value == "":
 		case p.Listen == "" || c.InsecureHTTP:
@@ -51,10 +51,10 @@ func (c Config) publicWayFaults() (f domain.Checker) {
 			f.Addf(set.name, "needs a name of the DNS in public-url")
 		}
 	}
-	if p.Carrier != "" && link.CheckID(p.Carrier) != nil {
+	if p.Relay != "" && link.CheckID(p.Relay) != nil {
 		f.Addf("public-carrier", "must be the code of one balai")
 	}
-	if p.Carrier != "" && p.Proxies != "" { // a carried visitor could pass for one of them
+	if p.Relay != "" && p.Proxies != "" { // a carried visitor could pass for one of them
 		f.Addf("public-carrier", "does not go with trusted proxies")
 	}
 	if _, ok := p.PassedNames(); !ok {

@@ -14,16 +14,16 @@ import (
 	"serasi/node/platform/store"
 )
 
-// NotKeptRow begins the id of a row of Settings that the keepers of this balai do not get.
+// NotKeptRow begins the id of a row of Settings that the backup peers of this balai do not get.
 const NotKeptRow = "not kept: "
 
-// notKept keeps from the keepers what other members say of themselves, and the probe of the disk: they change
+// notKept keeps from the backup peers what other members say of themselves, and the probe of the disk: they change
 // all day, and come again.
 func notKept(t table.Name, _, id string) bool {
 	return t == table.Directory || t == table.Settings && (id == "pulse" || strings.HasPrefix(id, NotKeptRow) || strings.HasPrefix(id, "statements "))
 }
 
-// Replay is Restore from what the keepers had. It also returns how many documents they lacked.
+// Replay is Restore from what the backup peers had. It also returns how many documents they lacked.
 func Replay(ctx context.Context, cfg Config, g store.Generation, recovery string) (_ *Folder, lacking int, err error) {
 	f, err := unlock(cfg, "make new keys")
 	if err != nil {

@@ -76,7 +76,7 @@ func claimsByNumber(f *datadir.Folder) (map[string]string, error) {
 			p, err := domain.PersonOf(tx, c)
 			var values []string
 			for _, claim := range p.Claims {
-				if claim.Kind != domain.ClaimSex && claim.Kind != domain.ClaimBorn {
+				if claim.Kind != domain.DetailSex && claim.Kind != domain.DetailBorn {
 					values = append(values, claim.Value)
 				}
 			}

@@ -27,12 +27,12 @@ import (
 
 // A Housekeeper is the parts that it looks after.
 type Housekeeper struct {
-	Folder  *datadir.Folder
-	Member  *member.Member
-	Indexes Indexes
-	Cases   *caseload.Cases
-	Keepers feature.Keepers
-	Privacy *privacy.Service
+	Folder     *datadir.Folder
+	Member     *member.Member
+	Indexes    Indexes
+	Cases      *caseload.Cases
+	TableHooks feature.TableHookList
+	Privacy    *privacy.Service
 
 	Accounts *access.Accounts
 	Handoffs Handoffs
@@ -69,7 +69,7 @@ func (h *Housekeeper) Run(ctx context.Context, load LoadFunc, started chan struc
 	all.Go(func() { h.runByAge(ctx, "tls-key", h.Member.RotateIfOld) })
 	h.runByAge(ctx, "retention", func(ctx context.Context) error {
 		files := h.sweep() // one that fails must not hold up the others
-		rows := h.Keepers.Sweep(ctx)
+		rows := h.TableHooks.Sweep(ctx)
 		damage := h.expireDamage(ctx)
 		return errors.Join(files, rows, damage)
 	})
@@ -104,7 +104,7 @@ func (h *Housekeeper) mend(ctx context.Context, started <-chan struct{}) {
 	h.report(ctx, "a data subject request may wrongly count as carried out", h.Privacy.ReopenUnfulfilled(ctx))
 	h.report(ctx, "not every member of a team finds their cases", h.Accounts.IndexOldTeams(ctx))
 	h.report(ctx, "an alert may stand in the history of its case only", h.Cases.TakeAlertsFromWords(ctx))
-	h.report(ctx, "rows of an earlier release may still hold words of cases", h.Keepers.Mend(ctx))
+	h.report(ctx, "rows of an earlier release may still hold words of cases", h.TableHooks.Mend(ctx))
 	h.report(ctx, "the number of an old register may stand in a note only", caseload.TakeFormerNumbersFromNotes(ctx, h.Cases))
 	if <-started; ctx.Err() != nil {
 		return
@@ -175,7 +175,7 @@ func (h *Housekeeper) sweep() error {
 	// alone, so that a file whose row comes in between is safe.
 	var named map[string]bool
 	err := h.Folder.DB.View(func(tx domain.Tx) (err error) {
-		named, err = h.Keepers.Files(tx)
+		named, err = h.TableHooks.Files(tx)
 		return err
 	})
 	if err != nil {

@@ -141,10 +141,10 @@ func (r *run) putAccount(a domain.Actor, disabled bool) error {
 	return r.put(table.Users, domain.NodeOwner, string(a.User), domain.User{ID: a.User, Roles: a.Roles, Disabled: disabled})
 }
 
-func (r *run) claims() []domain.Claim {
-	return []domain.Claim{
-		{Kind: domain.ClaimName, Value: names[r.random.IntN(len(names))], Standing: domain.Stated},
-		{Kind: domain.ClaimBorn, Value: fmt.Sprintf("2008-%02d-15", 3+r.random.IntN(9)), Standing: domain.Stated}, // soon 18
+func (r *run) claims() []domain.IdentityDetail {
+	return []domain.IdentityDetail{
+		{Kind: domain.DetailName, Value: names[r.random.IntN(len(names))], Standing: domain.Stated},
+		{Kind: domain.DetailBorn, Value: fmt.Sprintf("2008-%02d-15", 3+r.random.IntN(9)), Standing: domain.Stated}, // soon 18
 	}
 }
 
@@ -188,12 +188,12 @@ func (r *run) steps(c domain.Case) []func() error {
 			return r.put(table.Cases, string(c.ID), string(c.ID), c)
 		},
 		func() error {
-			c.Secrecy = []domain.Secrecy{domain.SecretHIV} // the other cases of the person lose its claims
+			c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} // the other cases of the person lose its claims
 			return r.put(table.Cases, string(c.ID), string(c.ID), c)
 		},
 		func() error { return r.putAccount(colleague, r.random.IntN(2) == 0) },
 		func() error {
-			return r.put(table.Houses, domain.NodeOwner, "h", care.House{ID: "h", Beds: []care.Bed{{ID: "1"}}})
+			return r.put(table.Houses, domain.NodeOwner, "h", care.Dormitory{ID: "h", Beds: []care.Bed{{ID: "1"}}})
 		},
 		func() error {
 			r.cases = slices.DeleteFunc(r.cases, func(id domain.CaseID) bool { return id == c.ID })
@@ -258,7 +258,7 @@ func (r *run) answers() map[string]string {
 	}
 	for i, by := range []domain.Actor{worker, colleague, head} {
 		all[fmt.Sprint("cases of ", i)] = asJSON(r.Cases.List(ctx, by, domain.Query{}))
-		all[fmt.Sprint("tasks of ", i)] = asJSON(r.Tasks.Errands(ctx, by, tasklist.ErrandQuery{}))
+		all[fmt.Sprint("tasks of ", i)] = asJSON(r.Tasks.TaskItems(ctx, by, tasklist.TaskQuery{}))
 		all[fmt.Sprint("day of ", i)] = asJSON(r.Tasks.Day(ctx, by))
 		all[fmt.Sprint("worklist of ", i)] = asJSON(r.Tasks.Worklist(ctx, by, tasklist.WorklistQuery{}))
 	}

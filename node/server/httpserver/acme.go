@@ -108,7 +108,7 @@ func (k *acmeKeeper) run(ctx context.Context, look time.Duration, reachable func
 				nextTry = after(48 * time.Hour)
 			}
 		}
-		if k.folder.Config.Public.Carrier != "" && k.state.Load().Account != "" && time.Now().After(nextCAA) {
+		if k.folder.Config.Public.Relay != "" && k.state.Load().Account != "" && time.Now().After(nextCAA) {
 			k.lookAtCAA(ctx)
 			nextCAA = after(caaEvery)
 		}

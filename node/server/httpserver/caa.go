@@ -34,7 +34,7 @@ func (b binding) holds(ctx context.Context, resolver string) (bool, error) {
 		var records []*dns.CAA
 		for _, r := range answer {
 			switch r := r.(type) {
-			case *dns.CNAME: // the records are then those of another zone, as likely as not the carrier's
+			case *dns.CNAME: // the records are then those of another zone, as likely as not the relay's
 				return false, nil
 			case *dns.CAA:
 				records = append(records, r)
@@ -48,7 +48,7 @@ func (b binding) holds(ctx context.Context, resolver string) (bool, error) {
 }
 
 // isAllThatIssues reports whether records let our account issue, and no other. It passes over
-// issuewild: a wildcard is proven in the DNS, which a carrier cannot write.
+// issuewild: a wildcard is proven in the DNS, which a relay cannot write.
 func (b binding) isAllThatIssues(records []*dns.CAA) (ours bool) {
 	for _, r := range records {
 		parts := strings.Split(r.Value, ";")

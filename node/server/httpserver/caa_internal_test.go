@@ -58,7 +58,7 @@ func (r recorded) Read(b []byte) (int, error)      { return r.sent.Read(b) }
 func (r recorded) Write(b []byte) (int, error)     { return r.got.Write(b) }
 func (r recorded) SetReadDeadline(time.Time) error { return nil }
 
-// Whatever a visitor sends goes on unchanged, and the carrier says nothing to them.
+// Whatever a visitor sends goes on unchanged, and the relay says nothing to them.
 func FuzzReadServerName(f *testing.F) {
 	hello := recorded{sent: new(bytes.Buffer), got: new(bytes.Buffer)}
 	tls.Client(hello, &tls.Config{ServerName: "Layanan.gowa.test"}).Handshake()

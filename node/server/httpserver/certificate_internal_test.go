@@ -115,7 +115,7 @@ func TestFilesAreReadAgainWhenTheyChange(t *testing.T) {
 	f, staff := openStaff(t, datadir.Config{
 		Certificate: certFile, CertKey: keyFile, Public: datadir.Public{Listen: "127.0.0.1:0", Certificate: certFile, CertKey: keyFile},
 	}, new(time.Duration))
-	public := NewPublic(f, staff, func() *link.Port { return nil })
+	public := NewPublic(f, staff, func() *link.Endpoint { return nil })
 	public.Pages = http.NotFoundHandler()
 	defer public.Close()
 	if err := public.Listen(true); err != nil {

@@ -19,7 +19,7 @@ const leastRate = 256
 
 // withDeadlines lets a request last as long as something moves, whatever its size: a
 // document that a telephone sends over 32 kbit/s, or a backup of many gigabytes.
-// The doors set no deadlines of their own.
+// The APIs set no deadlines of their own.
 func withDeadlines(still time.Duration, next http.Handler) http.Handler {
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		c := http.NewResponseController(w)

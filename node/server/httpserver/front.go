@@ -141,7 +141,7 @@ func (r *replayed) Write(b []byte) (int, error) {
 	return r.Conn.Write(b)
 }
 
-// A lobby is the listener of the public pages. Its visitors come from the front and from a carrier.
+// A lobby is the listener of the public pages. Its visitors come from the front and from a relay.
 type lobby struct {
 	addr     net.Addr
 	visitors chan net.Conn

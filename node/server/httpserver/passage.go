@@ -13,14 +13,14 @@ import (
 )
 
 const (
-	waitersAtCarrier  = 2 // connections that wait there for the next visitor
+	waitersAtRelay    = 2 // connections that wait there for the next visitor
 	longestWaiterRest = 30 * time.Second
 )
 
-// Risk names what a head accepts: this carrier for this name. It is "" without a carrier.
+// Risk names what a head accepts: this relay for this name. It is "" without a relay.
 func (p *Public) Risk() string {
-	if cfg := p.folder.Config.Public; cfg.Carrier != "" {
-		return cfg.Carrier + " " + cfg.Name()
+	if cfg := p.folder.Config.Public; cfg.Relay != "" {
+		return cfg.Relay + " " + cfg.Name()
 	}
 	return ""
 }
@@ -31,17 +31,17 @@ func (p *Public) SetAcceptedRisk(risk string) {
 	p.poke()
 }
 
-// mayPass reports whether visitors may come through the carrier. Whoever answers at the address
+// mayPass reports whether visitors may come through the relay. Whoever answers at the address
 // of a name can get a certificate for it, and then read all that families write.
 func (p *Public) mayPass() bool { return p.accepted.Load() || p.acme.state.Load().Bound }
 
-// passage returns nil without a carrier.
+// passage returns nil without a relay.
 func (p *Public) passage() *publicrequest.PublicPassage {
-	carrier := p.folder.Config.Public.Carrier
-	if carrier == "" {
+	relay := p.folder.Config.Public.Relay
+	if relay == "" {
 		return nil
 	}
-	out := &publicrequest.PublicPassage{Carrier: domain.BalaiCode(carrier), Bound: p.acme.state.Load().Bound, RiskAccepted: p.accepted.Load()}
+	out := &publicrequest.PublicPassage{Relay: domain.BalaiCode(relay), Bound: p.acme.state.Load().Bound, RiskAccepted: p.accepted.Load()}
 	if b, ok := p.acme.binding(); ok {
 		out.Record = b.record()
 	}
@@ -66,7 +66,7 @@ func (p *Public) reachable() bool {
 	return p.URL() != ""
 }
 
-// keepPassage waits for visitors at the carrier while the pages are open and it is safe, until ctx ends.
+// keepPassage waits for visitors at the relay while the pages are open and it is safe, until ctx ends.
 func (p *Public) keepPassage(ctx context.Context, look time.Duration) {
 	var stop func()
 	end := func() {
@@ -84,7 +84,7 @@ func (p *Public) keepPassage(ctx context.Context, look time.Duration) {
 		case stop == nil:
 			open, cancel := context.WithCancel(ctx)
 			var waiters sync.WaitGroup
-			for range waitersAtCarrier {
+			for range waitersAtRelay {
 				waiters.Go(func() { p.awaitVisitors(open) })
 			}
 			stop = func() { cancel(); waiters.Wait() }
@@ -97,9 +97,9 @@ func (p *Public) awaitVisitors(ctx context.Context) {
 	const firstRest = 250 * time.Millisecond
 	cfg := p.folder.Config
 	for rest := firstRest; ctx.Err() == nil; {
-		err := error(link.ErrNoWay)
+		err := error(link.ErrNoPath)
 		if between := p.link(); between != nil {
-			visitor, failed := between.AwaitVisitor(ctx, cfg.Public.Carrier, func() { p.heard.Store(publicrequest.PassageOpen); rest = firstRest })
+			visitor, failed := between.AwaitVisitor(ctx, cfg.Public.Relay, func() { p.heard.Store(publicrequest.PassageOpen); rest = firstRest })
 			if err = failed; err == nil {
 				p.welcome(visitor)
 				continue
@@ -117,4 +117,4 @@ func (p *Public) awaitVisitors(ctx context.Context) {
 	}
 }
 
-func (p *Public) poke() { loop.Ring(p.wake) }
+func (p *Public) poke() { loop.Wake(p.wake) }

@@ -36,15 +36,15 @@ type Public struct {
 
 	folder *datadir.Folder
 	staff  *Staff
-	link   func() *link.Port // nil before the admission
+	link   func() *link.Endpoint // nil before the admission
 	acme   *acmeKeeper
 	cert   atomic.Pointer[tls.Certificate]   // from files
 	url    atomic.Pointer[string]            // nil while closed
 	lobby  atomic.Pointer[lobby]             // nil while closed
 	passed atomic.Pointer[map[string]string] // the balai of each name that is passed on
 
-	accepted atomic.Bool   // the head has accepted the risk of the carrier
-	heard    atomic.Value  // the state of the passage by the carrier's last answer
+	accepted atomic.Bool   // the head has accepted the risk of the relay
+	heard    atomic.Value  // the state of the passage by the relay's last answer
 	wake     chan struct{} // of keepPassage; holds at most one token
 
 	mu       loop.Mutex // guards what follows
@@ -55,7 +55,7 @@ type Public struct {
 }
 
 // NewPublic returns a closed port. Without a certificate of its own it shows that of staff.
-func NewPublic(f *datadir.Folder, staff *Staff, between func() *link.Port) *Public {
+func NewPublic(f *datadir.Folder, staff *Staff, between func() *link.Endpoint) *Public {
 	p := &Public{folder: f, staff: staff, link: between, acme: &acmeKeeper{folder: f}, wake: make(chan struct{}, 1), settings: f.Config.Public}
 	p.acme.load()
 	p.setPassed(f.Config)
@@ -237,7 +237,8 @@ func AddFacts(out *health.Machine, staff *Staff, public *Public, now time.Time) 
 	out.PublicUntrusted, out.ACMEFailure = public.untrusted(), *cmp.Or(public.acme.failure.Load(), new(string))
 	if through := public.passage(); through != nil && public.URL() != "" && through.State != publicrequest.PassageOpen {
 		out.Passage = &health.ClosedPassage{
-			Carrier: through.Carrier, Unsafe: through.State == publicrequest.PassageUnsafe, Refused: through.State == publicrequest.PassageRefused, Record: through.Record,
+			Relay: through.Relay, Unsafe: through.State == publicrequest.PassageUnsafe, Refused: through.State == publicrequest.PassageRefused,
+			Record: through.Record,
 		}
 	}
 }
@@ -258,7 +259,7 @@ func (p *Public) Run(ctx context.Context, applySwitch func() error) {
 	if cfg.Public.ACME != "" {
 		all.Go(func() { p.acme.run(ctx, look, p.reachable) })
 	}
-	if cfg.Public.Carrier != "" {
+	if cfg.Public.Relay != "" {
 		all.Go(func() { p.keepPassage(ctx, look) })
 	}
 	all.Go(func() {

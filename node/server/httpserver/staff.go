@@ -33,7 +33,7 @@ type Staff struct {
 	http   *http.Server
 	url    string
 	typed  string // the setting people-url
-	file   string // where commands on this machine find the door
+	file   string // where commands on this machine find the API
 	log    *slog.Logger
 	unused unusedConns
 	// once remembers what was done, for whoever sends it again.
@@ -44,7 +44,7 @@ type Staff struct {
 func NewStaff(f *datadir.Folder) *Staff { return &Staff{Certificates: &Certificates{folder: f}} }
 
 // Open binds the port, which takes connections from now on; Run answers them.
-func (p *Staff) Open(f *datadir.Folder, book *idempotency.Book, doors http.Handler, onShutdown func()) error {
+func (p *Staff) Open(f *datadir.Folder, book *idempotency.Book, handler http.Handler, onShutdown func()) error {
 	ln, err := f.Config.Network().Listen("tcp", f.Config.People)
 	if err != nil {
 		return fmt.Errorf("open the people's port: %w", err)
@@ -62,7 +62,7 @@ func (p *Staff) Open(f *datadir.Folder, book *idempotency.Book, doors http.Handl
 	if err != nil {
 		return errors.Join(err, p.ln.Close())
 	}
-	p.http = newServer(staffLimits, behindStaffProxy(f.Config, doors), &p.unused, slog.NewLogLogger(f.Log.Handler(), slog.LevelInfo))
+	p.http = newServer(staffLimits, behindStaffProxy(f.Config, handler), &p.unused, slog.NewLogLogger(f.Log.Handler(), slog.LevelInfo))
 	p.http.RegisterOnShutdown(onShutdown)
 	return nil
 }
@@ -114,7 +114,7 @@ func (p *Staff) home() string {
 	return cmp.Or(p.typed, scheme+"://"+net.JoinHostPort(staffHost(p.Certificates.folder.Config), port))
 }
 
-// announce tells commands on this machine of the door and the fingerprint of its
+// announce tells commands on this machine of the API and the fingerprint of its
 // certificate, if it has one. They find both in a file: the certificate is made
 // out to the name that people type, so that its names would tell them nothing.
 func (p *Staff) announce(cert *tls.Certificate) error {
@@ -179,14 +179,14 @@ func (p *Staff) Close() error {
 
 // behindStaffProxy lets wrong passwords count against the computer that sent them. Behind a proxy all
 // staff would else share one address, and one person who guesses would slow everybody down.
-func behindStaffProxy(cfg datadir.Config, doors http.Handler) http.Handler {
+func behindStaffProxy(cfg datadir.Config, handler http.Handler) http.Handler {
 	proxies, _ := cfg.PeopleProxies() // checked with the settings
-	forwarded := withClientAddress(proxies, doors)
+	forwarded := withClientAddress(proxies, handler)
 	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if len(proxies) > 0 && r.Header.Get("X-Forwarded-For") != "" {
 			forwarded.ServeHTTP(w, r)
 		} else {
-			doors.ServeHTTP(w, r)
+			handler.ServeHTTP(w, r)
 		}
 	})
 }

@@ -28,7 +28,7 @@ func (m *Member) Relocate(ctx context.Context, by domain.Actor, address string) 
 		return out, err
 	}
 	if err := link.CheckAddr(address); err != nil {
-		return out, domain.Faulty(domain.Fault{
+		return out, domain.Faulty(domain.FieldError{
 			Field: "address",
 			Words: "is not host:port that other balai can dial",
 		})
@@ -38,7 +38,7 @@ func (m *Member) Relocate(ctx context.Context, by domain.Actor, address string) 
 		return out, err
 	}
 	out = c.membershipSoFar()
-	if out.Address == address && c.port.Advertised() == address {
+	if out.Address == address && c.endpoint.Advertised() == address {
 		return out, domain.Conflict.Because("the federation has this address already")
 	}
 	if err := c.checkAddress(ctx, address); err != nil {
@@ -47,7 +47,7 @@ func (m *Member) Relocate(ctx context.Context, by domain.Actor, address string) 
 	if err := m.record(ctx, by, "relocate"); err != nil {
 		return out, err
 	}
-	before := c.port.Advertised()
+	before := c.endpoint.Advertised()
 	if !c.useAddress(address, func(id *datadir.Identity) { id.Given, id.Overruled = "", c.cfg.Advertise }) {
 		return out, domain.Unavailable.Because("the address could not be kept on this node")
 	}
@@ -61,17 +61,17 @@ func (m *Member) Relocate(ctx context.Context, by domain.Actor, address string) 
 
 // membershipSoFar is membership that also serves a node which has not got the ledger, as one
 // at a wrong address has not.
-func (c *Connection) membershipSoFar() membership.Membership {
-	out, err := c.membership()
+func (rt *FederationRuntime) membershipSoFar() membership.Membership {
+	out, err := rt.membership()
 	if err != nil {
-		return membership.Membership{Code: c.id.Balai(), Standing: ledger.Active.String(), Advertise: c.port.Advertised()}
+		return membership.Membership{Code: rt.id.Balai(), Standing: ledger.Active.String(), Advertise: rt.endpoint.Advertised()}
 	}
 	return out
 }
 
 // checkAddress asks other balai whether an address leads to this node, before it counts.
-func (c *Connection) checkAddress(ctx context.Context, address string) error {
-	gossip := c.gossip.Load()
+func (rt *FederationRuntime) checkAddress(ctx context.Context, address string) error {
+	gossip := rt.gossip.Load()
 	if gossip == nil {
 		return domain.Unavailable.Because("this node is not ready yet")
 	}
@@ -80,12 +80,12 @@ func (c *Connection) checkAddress(ctx context.Context, address string) error {
 		return nil
 	case len(t.Lost) > 0:
 		slices.Sort(t.Lost)
-		return domain.Faulty(domain.Fault{
+		return domain.Faulty(domain.FieldError{
 			Field: "address",
 			Words: fmt.Sprintf("does not lead here: %s dialled it and did not find this node; the old address stays", strings.Join(t.Lost, ", ")),
 		})
 	case t.Silent > 0:
-		c.log.Warn("no other balai could try the new address of this node: their programs are older, or they are told to dial elsewhere", "address", address)
+		rt.log.Warn("no other balai could try the new address of this node: their programs are older, or they are told to dial elsewhere", "address", address)
 		return nil
 	default:
 		return domain.Unavailable.Because("no other balai can be reached from here to try the address; the old one stays")
@@ -95,7 +95,7 @@ func (c *Connection) checkAddress(ctx context.Context, address string) error {
 // addressState is what other balai found when they dialled this node as a trial.
 type addressState struct {
 	telling  loop.Mutex  // held by tellAddress, so that an older address cannot overtake a newer one
-	stranded func() bool // nobody can dial the node, and no carrier holds it
+	stranded func() bool // nobody can dial the node, and no relay holds it
 
 	mu      sync.Mutex // guards what follows
 	lost    []string   // balai that did not find the node at its current address
@@ -127,29 +127,29 @@ func (a *addressState) facts(at string) *health.Address {
 // stayReachable makes sure that other balai find this node while it runs. An address
 // counts once another balai has reached the node there. If that fails, the machine has
 // moved or somebody mistyped, and the node tries the addresses it seems to have now.
-func (c *Connection) stayReachable() {
+func (rt *FederationRuntime) stayReachable() {
 	for unsure := 0; ; {
-		sure := c.settleAddress()
-		told, err := c.tellAddress(c.done)
-		if err != nil && c.done.Err() == nil {
-			c.log.Info("the ledger does not have the address of this node yet", "err", err)
+		sure := rt.settleAddress()
+		told, err := rt.tellAddress(rt.done)
+		if err != nil && rt.done.Err() == nil {
+			rt.log.Info("the ledger does not have the address of this node yet", "err", err)
 		}
-		if c.reopening.Load() {
+		if rt.reopening.Load() {
 			return
 		}
-		wait := 720 * c.retryInterval() // an hour
+		wait := 720 * rt.retryInterval() // an hour
 		if unsure++; sure && told {
 			unsure = 0
 		}
 		switch {
 		case unsure > 0: // less and less often: on a line that is too full, trials only make it worse
-			wait = min(time.Duration(unsure), 6) * c.retryInterval()
-		case c.ledger.Status().Leader == "":
-			wait = 6 * c.retryInterval()
-		case c.way.partly && !c.closed(): // each dial tries the direct way, so a closed node notices when it is no longer
-			wait = 120 * c.retryInterval()
+			wait = min(time.Duration(unsure), 6) * rt.retryInterval()
+		case rt.ledger.Status().Leader == "":
+			wait = 6 * rt.retryInterval()
+		case rt.way.partly && !rt.closed(): // each dial tries the direct way, so a closed node notices when it is no longer
+			wait = 120 * rt.retryInterval()
 		}
-		if !c.awaitNextTrial(wait) {
+		if !rt.awaitNextTrial(wait) {
 			return
 		}
 	}
@@ -157,18 +157,19 @@ func (c *Connection) stayReachable() {
 
 // awaitNextTrial waits, but ends early if the node loses its leader, there are other members to ask, or
 // something speaks against the last trial. It returns false when the connection ends.
-func (c *Connection) awaitNextTrial(wait time.Duration) bool {
-	members, gossip := len(c.port.Registry().Peers()), c.gossip.Load()
+func (rt *FederationRuntime) awaitNextTrial(wait time.Duration) bool {
+	members, gossip := len(rt.endpoint.Registry().Peers()), rt.gossip.Load()
 	for round, end := 1, time.Now().Add(wait); ; round++ {
 		select {
-		case <-c.done.Done():
+		case <-rt.done.Done():
 			return false
-		case <-c.port.Moved():
+		case <-rt.endpoint.Moved():
 			return true
-		case <-time.After(min(wait, 2*c.retryInterval())):
+		case <-time.After(min(wait, 2*rt.retryInterval())):
 		}
-		doubt := c.doubtsItsWay(gossip)
-		changed := round%3 == 0 && (c.ledger.Status().Leader == "" || members <= federation.Surveyed && len(c.port.Registry().Peers()) != members)
+		doubt := rt.doubtsItsWay(gossip)
+		changed := round%3 == 0 &&
+			(rt.ledger.Status().Leader == "" || members <= federation.Surveyed && len(rt.endpoint.Registry().Peers()) != members)
 		if doubt || changed || !time.Now().Before(end) {
 			return true
 		}
@@ -176,30 +177,30 @@ func (c *Connection) awaitNextTrial(wait time.Duration) bool {
 }
 
 // settleAddress tries the address that the operator wants, then the current one, then
-// guesses. It reports whether the node is reached: at one of them, or through a carrier.
-func (c *Connection) settleAddress() bool {
-	gossip := c.gossip.Load()
-	id, err := c.folder.Identity()
+// guesses. It reports whether the node is reached: at one of them, or through a relay.
+func (rt *FederationRuntime) settleAddress() bool {
+	gossip := rt.gossip.Load()
+	id, err := rt.folder.Identity()
 	if err != nil || gossip == nil {
 		return false
 	}
-	now := c.port.Advertised()
-	setting := c.cfg.Advertise
+	now := rt.endpoint.Advertised()
+	setting := rt.cfg.Advertise
 	if setting == id.Overruled {
 		setting = ""
 	}
-	c.address.refuse("")
+	rt.address.refuse("")
 	for _, want := range []string{setting, id.Given} {
 		if want == "" || want == now {
 			continue
 		}
-		t := gossip.Try(c.done, want)
+		t := gossip.Try(rt.done, want)
 		isUnproven := len(t.Found)+len(t.Lost) == 0 && t.Silent > 0
 		switch {
 		case isUnproven && want == id.Given:
 			// The node has left that address because it failed. Relayed members can never say that it still does.
 		case reachesUs(t):
-			return c.useAddress(want, func(id *datadir.Identity) {
+			return rt.useAddress(want, func(id *datadir.Identity) {
 				if id.Given = ""; want == setting {
 					id.Overruled = ""
 				}
@@ -207,33 +208,38 @@ func (c *Connection) settleAddress() bool {
 		case len(t.Lost) == 0:
 			return false // nobody could be asked; if the old address passed next, this one would wait an hour
 		case want == setting:
-			c.address.refuse(want)
+			rt.address.refuse(want)
 		}
 	}
-	t := gossip.Survey(c.done, now)
-	if c.done.Err() != nil {
+	t := gossip.Survey(rt.done, now)
+	if rt.done.Err() != nil {
 		return false
 	}
-	c.noteSurvey(t)
-	c.address.note(t.Lost)
+	rt.noteSurvey(t)
+	rt.address.note(t.Lost)
 	if len(t.Lost) == 0 && !reachesUs(t) {
 		return false // nobody could be asked: it is the line, and not the router
 	}
-	if !c.way.failed || len(t.Lost) == 0 {
+	if !rt.way.failed || len(t.Lost) == 0 {
 		return true
 	}
-	for _, guess := range guesses(c.cfg, now, MachineAddress(), t.Seen) {
-		if len(gossip.Try(c.done, guess).Found) > len(t.Found) {
-			c.log.Warn("nobody found this node at its address, so it has another one now", "before", now, "now", guess)
-			c.useAddress(guess, func(id *datadir.Identity) {
-				if id.Given == "" {
-					id.Given = now
-				}
-			})
-			return false // the next survey ends the search for carriers
+	for _, guess := range guesses(rt.cfg, now, MachineAddress(), t.Seen) {
+		if len(gossip.Try(rt.done, guess).Found) > len(t.Found) {
+			rt.log.Warn("nobody found this node at its address, so it has another one now", "before", now, "now", guess)
+			rt.useAddress(guess, rememberGiven(now))
+			return false // the next survey ends the search for relays
 		}
 	}
-	return c.closed() && len(c.port.Carriers()) > 0
+	return rt.closed() && len(rt.endpoint.Relays()) > 0
+}
+
+// rememberGiven returns the change that notes addr as the address which the node was given, unless one is noted.
+func rememberGiven(addr string) func(*datadir.Identity) {
+	return func(id *datadir.Identity) {
+		if id.Given == "" {
+			id.Given = addr
+		}
+	}
 }
 
 // reachesUs reports whether a trial speaks for an address. If no other balai exists or
@@ -272,18 +278,18 @@ func guesses(cfg datadir.Config, now, machine string, seen []string) []string {
 
 // useAddress makes an address the one in force. The others hear it at once from this node
 // itself; the ledger follows.
-func (c *Connection) useAddress(addr string, change func(*datadir.Identity)) bool {
-	err := c.folder.ChangeIdentity(context.WithoutCancel(c.done), func(id *datadir.Identity) { change(id); id.Advertise = addr })
+func (rt *FederationRuntime) useAddress(addr string, change func(*datadir.Identity)) bool {
+	err := rt.folder.ChangeIdentity(context.WithoutCancel(rt.done), func(id *datadir.Identity) { change(id); id.Advertise = addr })
 	if err == nil {
-		err = c.port.Advertise(addr)
+		err = rt.endpoint.Advertise(addr)
 	}
 	if err != nil {
-		c.log.Error("the new address of this node does not count yet", "err", err)
+		rt.log.Error("the new address of this node does not count yet", "err", err)
 		return false
 	}
-	c.address.note(nil)
-	c.address.refuse("")
-	if gossip := c.gossip.Load(); gossip != nil {
+	rt.address.note(nil)
+	rt.address.refuse("")
+	if gossip := rt.gossip.Load(); gossip != nil {
 		gossip.Speak()
 	}
 	return true
@@ -291,20 +297,20 @@ func (c *Connection) useAddress(addr string, change func(*datadir.Identity)) boo
 
 // tellAddress brings the address of this node into the ledger if it has another, and
 // reports whether it is there.
-func (c *Connection) tellAddress(ctx context.Context) (told bool, err error) {
-	c.address.telling.Lock()
-	defer c.address.telling.Unlock()
-	at, known := c.port.Advertised(), false
-	err = c.ledger.View(func(v ledger.View) error {
-		m, ok := v.Member(c.id.Code)
-		known = ok && m.Raft == c.id.Raft && m.Standing == ledger.Active
+func (rt *FederationRuntime) tellAddress(ctx context.Context) (told bool, err error) {
+	rt.address.telling.Lock()
+	defer rt.address.telling.Unlock()
+	at, known := rt.endpoint.Advertised(), false
+	err = rt.ledger.View(func(v ledger.View) error {
+		m, ok := v.Member(rt.id.Code)
+		known = ok && m.Raft == rt.id.Raft && m.Standing == ledger.Active
 		told = known && m.Addr == at
 		return nil
 	})
-	if !known || told || err != nil || c.reopening.Load() {
+	if !known || told || err != nil || rt.reopening.Load() {
 		return told, err
 	}
-	err = c.announce(ctx, c.id.Code, ledger.Relocate, &ledger.RelocateBody{Addr: at})
+	err = rt.announce(ctx, rt.id.Code, ledger.Relocate, &ledger.RelocateBody{Addr: at})
 	return err == nil, err
 }
 

@@ -27,7 +27,7 @@ func (m *Member) Invite(
 		return membership.Invitation{}, err
 	}
 	if !ledger.NodeID(code).Valid() {
-		return membership.Invitation{}, domain.Faulty(domain.Fault{
+		return membership.Invitation{}, domain.Faulty(domain.FieldError{
 			Field: "code",
 			Words: "must be 3 to 8 capital letters and digits, a letter first",
 		})
@@ -45,14 +45,14 @@ func (m *Member) Invite(
 	if isNeeded != nil && (standIn != nil || c.ledger.Status().Leader == "") {
 		return membership.Invitation{}, isNeeded
 	}
-	dialledAt := c.port.Advertised()
+	dialledAt := c.endpoint.Advertised()
 	if c.closed() {
 		dialledAt = ""
 	}
 	inv := rpc.Invitation{
 		Federation: m.id.Federation,
 		Inviter:    string(m.id.Code),
-		Endpoints:  []string{c.port.Advertised()},
+		Endpoints:  []string{c.endpoint.Advertised()},
 		Pin:        self.Key(),
 		Seed:       rpc.NewSeed(),
 		Code:       string(code),
@@ -60,7 +60,7 @@ func (m *Member) Invite(
 		StandIn:    standIn,
 	}
 	if standIn == nil {
-		inv.Carriers = carriersToName(c.port.Registry(), dialledAt, c.port.Carriers(), c.gossip.Load().Carriers())
+		inv.Relays = relaysToName(c.endpoint.Registry(), dialledAt, c.endpoint.Relays(), c.gossip.Load().Relays())
 	}
 	var needs string
 	err = c.ledger.View(func(v ledger.View) error {
@@ -94,12 +94,12 @@ func (m *Member) Invite(
 // A program that lacks the version of the genesis would skip every event without a word, so it must be kept out.
 // One that only lacks a later version stops at the switch, says so, and goes on after its upgrade.
 func neededToJoin(v ledger.View) (version uint16, release string) {
-	realm, _ := v.Realm()
+	state, _ := v.Realm()
 	if foundingVersion(v) > ledger.Common {
-		return realm.Version, releases.FirstToReadDemands
+		return state.Version, releases.FirstToReadDemands
 	}
-	if realm.Version > ledger.Common {
-		return 0, releases.FirstToFollow(int(realm.Version))
+	if state.Version > ledger.Common {
+		return 0, releases.FirstToFollow(int(state.Version))
 	}
 	return 0, ""
 }
@@ -118,7 +118,7 @@ func foundingVersion(v ledger.View) uint16 {
 func ParseInvitation(text string) (rpc.Invitation, error) {
 	inv, err := rpc.ParseInvitation(text)
 	if err != nil {
-		return inv, domain.Faulty(domain.Fault{
+		return inv, domain.Faulty(domain.FieldError{
 			Field: "invitation",
 			Words: "is not an invitation, or not a whole one",
 		})
@@ -133,23 +133,23 @@ func ParseInvitation(text string) (rpc.Invitation, error) {
 
 // joinEntry is what a newcomer sends: its entry, and the one-time key's
 // signature that every member will check in the ledger.
-func joinEntry(inv rpc.Invitation, entry ledger.Founding) []byte {
+func joinEntry(inv rpc.Invitation, entry ledger.MemberIdentity) []byte {
 	sig := inv.Sign(ledger.RequestBytes(inv.Federation, entry))
 	return append(sig[:], entry.Encode()...)
 }
 
-func splitJoinEntry(b []byte) (sig [ed25519.SignatureSize]byte, entry ledger.Founding, err error) {
+func splitJoinEntry(b []byte) (sig [ed25519.SignatureSize]byte, entry ledger.MemberIdentity, err error) {
 	if len(b) < len(sig) {
 		return sig, entry, ledger.ErrMalformed
 	}
 	copy(sig[:], b)
-	entry, err = ledger.DecodeFounding(b[len(sig):])
+	entry, err = ledger.DecodeMemberIdentity(b[len(sig):])
 	return sig, entry, err
 }
 
 // joinService answers newcomers at the node that invited them.
 type joinService struct {
-	ledger  *replication.Log
+	ledger  *replication.Replica
 	propose func(context.Context, ledger.Command) (ledger.Result, error)
 	clock   func() time.Time
 
@@ -180,7 +180,7 @@ func (s joinService) Join(ctx context.Context, r rpc.JoinRequest) (rpc.JoinReply
 	}
 	res, err := s.propose(ctx, ledger.Command{
 		Act:     ledger.Request,
-		Subject: ledger.MemberOf(entry.Code),
+		Subject: ledger.MemberSubject(entry.Code),
 		Body:    &ledger.RequestBody{Entry: entry, Key: r.Invitation, Sig: sig},
 	})
 	if err != nil {
@@ -195,14 +195,14 @@ func (s joinService) Join(ctx context.Context, r rpc.JoinRequest) (rpc.JoinReply
 
 // Progress says how a request stands.
 func (s joinService) Progress(_ context.Context, r rpc.JoinRequest) (rpc.JoinReply, error) {
-	var found ledger.Founding
+	var found ledger.MemberIdentity
 	err := s.ledger.View(func(v ledger.View) error {
 		m, ok := v.Member(ledger.NodeID(r.Code))
 		switch {
 		case ok && m.Pending != nil && string(m.Pending.TLS) == string(r.Certificate):
 			found = *m.Pending
 		case ok && m.Standing == ledger.Active && len(m.TLS) > 0 && string(m.TLS[0]) == string(r.Certificate):
-			found = ledger.Founding{Code: m.Code, TLS: m.TLS[0]}
+			found = ledger.MemberIdentity{Code: m.Code, TLS: m.TLS[0]}
 		default:
 			return rpc.NotFound.Because("no such request")
 		}
@@ -242,13 +242,13 @@ func (s joinService) invited(r rpc.JoinRequest) (addr string, ok bool) {
 }
 
 // standing says how the request of one newcomer stands, and whether it is filed.
-func (s joinService) standing(code ledger.NodeID, entry ledger.Founding) (reply rpc.JoinReply, filed bool, err error) {
+func (s joinService) standing(code ledger.NodeID, entry ledger.MemberIdentity) (reply rpc.JoinReply, filed bool, err error) {
 	err = s.ledger.View(func(v ledger.View) error {
-		realm, ok := v.Realm()
+		state, ok := v.Realm()
 		if !ok {
 			return rpc.Unavailable.Because("not ready")
 		}
-		reply.Genesis, reply.Needed, reply.State = realm.ID, int(realm.K), rpc.JoinWaiting
+		reply.Genesis, reply.Needed, reply.State = state.ID, int(state.K), rpc.JoinWaiting
 		m, _ := v.Member(code)
 		if m.Pending != nil && string(m.Pending.Encode()) == string(entry.Encode()) {
 			filed = true
@@ -267,7 +267,7 @@ func (s joinService) standing(code ledger.NodeID, entry ledger.Founding) (reply 
 // approvalsToJoin counts the officers who have signed the pending request of m.
 func approvalsToJoin(v ledger.View, m ledger.Member) int {
 	content := ledger.ContentOf(&ledger.ActivateBody{Entry: *m.Pending})
-	return len(v.Approvals(v.MotionFor(ledger.Activate, ledger.MemberOf(m.Code), content)))
+	return len(v.Approvals(v.MotionFor(ledger.Activate, ledger.MemberSubject(m.Code), content)))
 }
 
 // AwaitAdmission asks the inviter about this node's request until the officers have

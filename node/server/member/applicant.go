@@ -58,7 +58,7 @@ func (a Applicant) newcomer(c *Caller) (rpc.Newcomer, error) {
 	self, err := a.ID.TLSKey()
 	n := rpc.Newcomer{Self: self, Invitation: a.invitation(), Proxy: c.cfg.Proxy(), Network: c.cfg.Network()}
 	if a.StandsIn() {
-		n.StandIn = c.port
+		n.StandIn = c.endpoint
 	}
 	return n, err
 }
@@ -66,18 +66,18 @@ func (a Applicant) newcomer(c *Caller) (rpc.Newcomer, error) {
 // Fingerprint is what the officers compare.
 func (a Applicant) Fingerprint() (string, error) {
 	entry, err := a.ID.Entry(a.ID.Seal)
-	return Fingerprint(entry), err
+	return fingerprint(entry), err
 }
 
 // File asks for admission. It can be repeated. A stand-in waits until the inviter and a majority have
 // dialled it, and meanwhile tells progress who has; progress may be nil.
-func (a *Applicant) File(ctx context.Context, c *Caller, progress func(StandInState)) (made Made, err error) {
+func (a *Applicant) File(ctx context.Context, c *Caller, progress func(StandInState)) (made SetupResult, err error) {
 	entry, err := a.ID.Entry(a.ID.Seal)
 	if err != nil {
 		return made, err
 	}
 	if a.StandsIn() {
-		made = Made{Fingerprint: Fingerprint(entry)}
+		made = SetupResult{Fingerprint: fingerprint(entry)}
 		err = a.fileAsStandIn(ctx, c, entry, progress)
 	} else {
 		made, err = fileRequest(ctx, datadir.Unopened(c.cfg), &a.ID, a.invitation(), entry)
@@ -99,7 +99,7 @@ type StandInState struct {
 	Missing   []string
 }
 
-func (a Applicant) fileAsStandIn(ctx context.Context, c *Caller, entry ledger.Founding, progress func(StandInState)) error {
+func (a Applicant) fileAsStandIn(ctx context.Context, c *Caller, entry ledger.MemberIdentity, progress func(StandInState)) error {
 	newcomer, err := a.newcomer(c)
 	if err != nil {
 		return err
@@ -143,10 +143,10 @@ func (a *Applicant) AwaitApproval(ctx context.Context, c *Caller) error {
 
 // ComeBack makes a restored folder a new incarnation under the new keys. If they are not admitted yet, the
 // node waits for the officers when it runs.
-func (a Applicant) ComeBack(ctx context.Context, f *datadir.Folder) (Made, error) {
+func (a Applicant) ComeBack(ctx context.Context, f *datadir.Folder) (SetupResult, error) {
 	id := f.ID
 	if err := a.CheckBalai(id); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	id.Sign, id.TLS, id.TLSSince, id.Next = a.ID.Sign, a.ID.TLS, f.Clock().UTC(), nil
 	id.Advertise, id.Given, id.Closed = a.ID.Advertise, "", a.ID.Closed
@@ -158,6 +158,6 @@ func (a Applicant) ComeBack(ctx context.Context, f *datadir.Folder) (Made, error
 }
 
 // ComeBack makes a restored folder a new incarnation under the keys that it has.
-func ComeBack(ctx context.Context, f *datadir.Folder) (Made, error) {
+func ComeBack(ctx context.Context, f *datadir.Folder) (SetupResult, error) {
 	return reincarnate(ctx, f, f.ID, nil, "")
 }

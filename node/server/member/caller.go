@@ -20,20 +20,20 @@ type Caller struct {
 	// Hindered, if set, is told when the officers cannot approve for lack of a majority.
 	Hindered func(error)
 
-	cfg    datadir.Config
-	port   *link.Port
-	client *rpc.Client
+	cfg      datadir.Config
+	endpoint *link.Endpoint
+	client   *rpc.Client
 }
 
 // Call opens a Caller with the keys of id, for the members that id was introduced to. Nobody can dial it.
 func Call(cfg datadir.Config, id datadir.Identity) (*Caller, error) {
 	f := datadir.Unopened(cfg)
 	f.Config.Listen = "127.0.0.1:0"
-	port, err := listen(f, id, link.NewRegistry())
+	endpoint, err := listen(f, id, link.NewRegistry())
 	if err != nil {
 		return nil, err
 	}
-	return newCaller(cfg, port, id.Introduced)
+	return newCaller(cfg, endpoint, id.Introduced)
 }
 
 // Call opens a Caller with the keys of the applicant. That of a stand-in listens at cfg.Listen, and relays
@@ -52,16 +52,16 @@ func (a Applicant) Call(cfg datadir.Config) (*Caller, error) {
 		return nil, err
 	}
 	conf.StandIn = true
-	port, err := link.Listen(conf)
+	endpoint, err := link.Listen(conf)
 	if err != nil {
 		return nil, fmt.Errorf("open the port between balai: %w", err)
 	}
-	port.SetOffer(link.Offer{Calls: true, Lines: true, PerDay: carryPerDay})
-	return newCaller(cfg, port, a.ID.Introduced)
+	endpoint.SetOffer(link.Offer{Calls: true, ControlConns: true, PerDay: carryPerDay})
+	return newCaller(cfg, endpoint, a.ID.Introduced)
 }
 
-func newCaller(cfg datadir.Config, port *link.Port, members []datadir.Peer) (*Caller, error) {
-	c := &Caller{cfg: cfg, port: port, client: rpc.NewClient(port, "")}
+func newCaller(cfg datadir.Config, endpoint *link.Endpoint, members []datadir.Peer) (*Caller, error) {
+	c := &Caller{cfg: cfg, endpoint: endpoint, client: rpc.NewClient(endpoint, "")}
 	if len(members) == 0 {
 		return c, nil
 	}
@@ -73,22 +73,22 @@ func newCaller(cfg datadir.Config, port *link.Port, members []datadir.Peer) (*Ca
 
 // introduce replaces the members.
 func (c *Caller) introduce(members []datadir.Peer) error {
-	var others anyCarrier
+	var others anyRelay
 	c.Members = nil
 	for _, p := range members {
-		if p.Code != c.port.Self() {
+		if p.Code != c.endpoint.Self() {
 			c.Members = append(c.Members, domain.BalaiCode(p.Code))
 			others = append(others, p.Code)
 		}
 	}
-	c.port.SetGuide(others)
-	return c.port.Registry().Set(linkPeers(members))
+	c.endpoint.SetReachabilitySource(others)
+	return c.endpoint.Registry().Set(linkPeers(members))
 }
 
 func (c *Caller) standInState(s *rpc.StandIn) StandInState {
 	state := StandInState{Address: s.Addr, Listen: c.cfg.Listen}
 	for _, m := range s.Members {
-		if c.port.RelaysFor(m.ID) {
+		if c.endpoint.RelaysFor(m.ID) {
 			state.Connected = append(state.Connected, m.ID)
 		} else {
 			state.Missing = append(state.Missing, m.ID)
@@ -97,16 +97,18 @@ func (c *Caller) standInState(s *rpc.StandIn) StandInState {
 	return state
 }
 
-// anyCarrier leads to a member directly, or else through any other: without gossip nobody says who carries whom.
-type anyCarrier []string
+// anyRelay leads to a member directly, or else through any other: without gossip nobody says who carries whom.
+type anyRelay []string
 
-func (g anyCarrier) WayTo(string) link.Way { return link.Way{Carriers: slices.Clone(g)} }
-func (anyCarrier) Carriers() []string      { return nil }
-func (anyCarrier) Missed(string)           {}
+func (g anyRelay) ReachabilityTo(string) link.Reachability {
+	return link.Reachability{Relays: slices.Clone(g)}
+}
+func (anyRelay) Relays() []string       { return nil }
+func (anyRelay) NoteUnreachable(string) {}
 
-// AskKeeper is that of a Member.
-func (c *Caller) AskKeeper(ctx context.Context, keeper domain.BalaiCode, request []byte) ([]byte, error) {
-	answer, err := c.client.AskKeeper(ctx, string(keeper), request)
+// AskBackupPeer is that of a Member.
+func (c *Caller) AskBackupPeer(ctx context.Context, peer domain.BalaiCode, request []byte) ([]byte, error) {
+	answer, err := c.client.AskBackupPeer(ctx, string(peer), request)
 	return answer, fromPeer(err)
 }
 
@@ -128,8 +130,8 @@ func (c *Caller) Ping(ctx context.Context) []Survivor {
 
 // Refused reports whether a member ended the last connection because it does not accept the caller's key.
 func (c *Caller) Refused() bool {
-	return slices.ContainsFunc(c.Members, func(code domain.BalaiCode) bool { return c.port.Refuses(string(code)) })
+	return slices.ContainsFunc(c.Members, func(code domain.BalaiCode) bool { return c.endpoint.RejectsOurKey(string(code)) })
 }
 
 // Close ends all calls.
-func (c *Caller) Close() error { return errors.Join(c.client.Close(), c.port.Close()) }
+func (c *Caller) Close() error { return errors.Join(c.client.Close(), c.endpoint.Close()) }

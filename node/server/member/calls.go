@@ -33,26 +33,26 @@ func callerOf(c rpc.Caller) peer.Caller {
 }
 
 // handlers connects each call between balai to the feature that answers it.
-func (c *Connection) handlers() []rpc.Handler {
+func (rt *FederationRuntime) handlers() []rpc.Handler {
 	all := slices.Concat(
-		rpc.HandleLedger(ledgerService{c.ledger, c.deps.Tracer}),
+		rpc.HandleLedger(ledgerService{rt.ledger, rt.deps.Tracer}),
 		rpc.HandleCourier(func(ctx context.Context, caller rpc.Caller, envelope []byte) error {
-			return toPeer(c.deps.Courier.Hear(ctx, callerOf(caller).Balai, envelope))
+			return toPeer(rt.deps.Courier.Hear(ctx, callerOf(caller).Balai, envelope))
 		}),
 	)
 	all = append(all,
-		rpc.HandlePing(statusService{c.ledger, c.clock, c.cfg.Version}.Position),
-		rpc.HandlePackets(packetService{c.deps.Handoffs, c.deps.Tracer}.OpenPacket),
-		rpc.HandleKeeper(func(ctx context.Context, caller rpc.Caller, request []byte) ([]byte, error) {
-			answer, err := c.deps.AnswerBackupCall(ctx, callerOf(caller), request)
+		rpc.HandlePing(statusService{rt.ledger, rt.clock, rt.cfg.Version}.Position),
+		rpc.HandlePackets(packetService{rt.deps.Handoffs, rt.deps.Tracer}.OpenPacket),
+		rpc.HandleBackupPeer(func(ctx context.Context, caller rpc.Caller, request []byte) ([]byte, error) {
+			answer, err := rt.deps.AnswerBackupCall(ctx, callerOf(caller), request)
 			return answer, toPeer(err)
 		}),
 		rpc.HandleRelay(func(ctx context.Context, caller rpc.Caller, request io.Reader) ([]byte, error) {
-			answer, err := c.deps.AnswerRelayedCall(ctx, callerOf(caller).Balai, request)
+			answer, err := rt.deps.AnswerRelayedCall(ctx, callerOf(caller).Balai, request)
 			return answer, toPeer(err)
 		}),
 	)
-	for _, f := range c.deps.Fetchable {
+	for _, f := range rt.deps.Fetchable {
 		all = append(all, f.Handler())
 	}
 	return all
@@ -70,7 +70,7 @@ func (m *Member) Fetch(ctx context.Context, from domain.BalaiCode, call peer.Cal
 
 // ledgerIncarnations tells the port how a caller's incarnation stands.
 type ledgerIncarnations struct {
-	log *replication.Log
+	log *replication.Replica
 	own ledger.RaftID
 }
 
@@ -101,8 +101,8 @@ func (b callBudget) Charge(member string, bytes int64) {
 	b.budget.Charge(domain.BalaiCode(member), peer.Cost{Bytes: bytes})
 }
 
-func (c *Connection) budgetOf(member domain.BalaiCode, now time.Time) health.Budget {
-	used := c.deps.Courier.Budget().Of(member)
+func (rt *FederationRuntime) budgetOf(member domain.BalaiCode, now time.Time) health.Budget {
+	used := rt.deps.Courier.Budget().Of(member)
 	return health.Budget{
 		Rows: used.Rows, MaxRows: peer.MaxRows, Bytes: uint64(used.Bytes), MaxBytes: peer.MaxBytes,
 		Spent: !used.Refused.IsZero() && domain.Elapsed(now, used.Refused) < 24*time.Hour,

@@ -8,11 +8,11 @@ import (
 )
 
 // loadCharter reads the charter as soon as the genesis is here. It never changes.
-func (c *Connection) loadCharter() {
-	if c.charter.Load() != nil {
+func (rt *FederationRuntime) loadCharter() {
+	if rt.charter.Load() != nil {
 		return
 	}
-	c.ledger.Present(func(v ledger.View) {
+	rt.ledger.Present(func(v ledger.View) {
 		genesis, _ := v.Event(1)
 		command, err := genesis.Command()
 		body, found := command.Body.(*ledger.GenesisBody)
@@ -20,15 +20,15 @@ func (c *Connection) loadCharter() {
 			return
 		}
 		if charter, err := ledger.DecodeCharter(body.Core); err == nil {
-			c.charter.Store(&charter)
+			rt.charter.Store(&charter)
 		}
 	})
 }
 
 // founded is federation.Config.Founded.
-func (c *Connection) founded(node string) time.Time {
-	charter := c.charter.Load()
-	if charter == nil || !slices.ContainsFunc(charter.Founders, func(f ledger.Founding) bool { return string(f.Code) == node }) {
+func (rt *FederationRuntime) founded(node string) time.Time {
+	charter := rt.charter.Load()
+	if charter == nil || !slices.ContainsFunc(charter.Founders, func(f ledger.MemberIdentity) bool { return string(f.Code) == node }) {
 		return time.Time{}
 	}
 	return time.Unix(charter.Minute*60, 0)

@@ -9,10 +9,10 @@ import (
 
 // Council returns the officers as this node's ledger has them now.
 func (m *Member) Council() (c multisig.Council, err error) {
-	err = m.view(func(_ *Connection, v ledger.View) error {
-		if realm, founded := v.Realm(); founded {
-			c = multisig.Council{Federation: realm.ID.String(), K: int(realm.K), Sitting: realm.Head.String()}
-			for _, key := range realm.Officers {
+	err = m.view(func(_ *FederationRuntime, v ledger.View) error {
+		if state, founded := v.Realm(); founded {
+			c = multisig.Council{Federation: state.ID.String(), K: int(state.K), Sitting: state.Head.String()}
+			for _, key := range state.Officers {
 				c.Officers = append(c.Officers, hex.EncodeToString(key))
 			}
 		}
@@ -28,10 +28,10 @@ type cachedSittings struct {
 
 // Sittings returns the sittings of the council, up to today's. Callers share the result.
 func (m *Member) Sittings() (all multisig.Sittings, err error) {
-	err = m.view(func(_ *Connection, v ledger.View) error {
-		realm, _ := v.Realm()
-		setBack := v.HeadFor(ledger.SetBack, ledger.Federation())
-		if cached := m.history.sittings.Load(); cached != nil && cached.council == realm.Head && cached.setBack == setBack {
+	err = m.view(func(_ *FederationRuntime, v ledger.View) error {
+		state, _ := v.Realm()
+		setBack := v.HeadFor(ledger.SetBack, ledger.FederationSubject())
+		if cached := m.history.sittings.Load(); cached != nil && cached.council == state.Head && cached.setBack == setBack {
 			all = cached.all
 			return nil
 		}
@@ -42,7 +42,7 @@ func (m *Member) Sittings() (all multisig.Sittings, err error) {
 			}
 			all = append(all, sitting)
 		}
-		m.history.sittings.Store(&cachedSittings{realm.Head, setBack, all})
+		m.history.sittings.Store(&cachedSittings{state.Head, setBack, all})
 		return nil
 	})
 	return all, err

@@ -12,7 +12,7 @@
 //	motions.go     officers admit it; later they may suspend or revoke it
 //	signing.go     what an officer checks before signing
 //	council.go     who the officers are, for texts that they sign outside the ledger
-//	connection.go  the admitted node opens port, ledger and gossip
+//	runtime.go     the admitted node opens port, ledger and gossip
 //	trust.go       each node trusts the keys in the ledger, and cuts off revoked ones
 //	rotate.go      the node replaces a key
 //	previouskey.go it ends its previous TLS key
@@ -25,7 +25,7 @@
 //	leave.go       the balai leaves
 //
 // Init, Join, Restore, Move, Rejoin and Recover work on a stopped node. A running node
-// has one Member, which has a Connection once the officers have admitted it. The other
+// has one Member, which has a FederationRuntime once the officers have admitted it. The other
 // files serve these two:
 //
 //	member.go, pending.go  the Member, and its ledger before the admission
@@ -37,7 +37,7 @@
 //	keys.go, void.go       whose key counts, and how officers void one
 //	calls.go               which feature answers each call of another member
 //	peers.go, gossip.go    calls between nodes, and what they tell each other unasked
-//	keepers.go             calls to the keepers, also of a machine that has no store yet
+//	backuppeers.go         calls to the backup peers, also of a machine that has no store yet
 //	views.go, impact.go    members, history and the effect of a motion, for people
 //	facts.go               what the health checks know of the federation
 package member

@@ -17,12 +17,99 @@ import (
 )
 
 // AddFacts adds the node's part in the ledger, and what it knows of the others.
-func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
-	st := c.ledger.Status()
+func (rt *FederationRuntime) AddFacts(handoffs handoff.Status, f *health.Facts) {
+	st := rt.ledger.Status()
 	f.Disk.AppendP99, f.Disk.Hanging = st.Fsync.P99, max(f.Disk.Hanging, st.Hanging)
-	ahead, known := c.ClockSkew()
+	ahead, known := rt.ClockSkew()
 	f.Clock.Ahead, f.Clock.Known, f.Clock.Refuses = ahead, known, st.Skewed
-	f.Time = c.timeFacts(st)
+	f.Time = rt.timeFacts(st)
+	g := groupFacts(st, handoffs, f.Now)
+	f.Group, f.Peers, f.Up, f.Address = g, []health.Peer{}, max(time.Since(rt.since), 1), rt.address.facts(rt.endpoint.Advertised())
+	rt.addCarrying(f.Address)
+	f.Address.PeersFile = cmp.Or(rt.cfg.Peers, extraAddressesFile(rt.cfg))
+	f.Address.Fixed = rt.cfg.FixedAddress && cmp.Or(rt.cfg.Advertise, f.Address.At) == f.Address.At
+	said := rt.healthOfOthers()
+	g.NextVoters = rt.nextVoters(said)
+	isNew := st.Abstains == replication.NewInstance && st.Leader == "" // it knows the voters only as it was told
+	if self, _ := rt.endpoint.Registry().Find(string(rt.id.Code)); isNew {
+		g.ReplacesVoter = self.Voter
+	}
+	reporter, report := leadersReport(said, st, f.Now)
+	raft := map[ledger.NodeID]replication.Peer{}
+	for _, p := range st.Peers {
+		raft[p.Code] = p
+	}
+	for _, p := range rt.peers() {
+		x := health.Peer{
+			Code:      domain.BalaiCode(p.ID),
+			Ledger:    -1,
+			Gossip:    -1,
+			Leads:     string(st.Leader) == p.ID,
+			Alive:     p.State != federation.Away,
+			RoundTrip: p.RoundTrip,
+			Clock:     p.Clock,
+			Degraded:  p.Position.Flags&federation.Degraded != 0,
+			Abstains:  rt.peerAbstains(p),
+			Address:   p.Addr,
+			Odd:       slices.Contains(st.Odd, p.ID),
+			Forgot:    slices.Contains(st.Regress, p.ID),
+			Refuses:   rt.endpoint.RejectsOurKey(p.ID),
+			Deserted:  rt.endpoint.NotListening(p.ID),
+			Version:   rt.versionOf(ledger.NodeID(p.ID)),
+			Unreached: rt.endpoint.UnreachableFor(p.ID, f.Lately()),
+			Closed:    p.Closed,
+			Relays:    balaiCodes(p.Relays),
+			Carries:   p.Carries,
+		}
+		if s, has := said[p.ID]; has && s.holds(p.Signed) {
+			x.Said = s.Statement
+		}
+		if !p.LastHeard.IsZero() {
+			x.Gossip = p.Quiet
+		}
+		x.Attempts = dialAttempts(rt.endpoint.LastAttempts(p.ID))
+		x.Incarnation = p.Incarnation
+		told := rt.positionOf(p)
+		x.Event, x.EventAt = told.event, told.at
+		x.NeedsUpgrade = rt.supportOf(x.Code) == peer.NeedsUpgrade
+		x.Budget = rt.budgetOf(x.Code, f.Now)
+		x.MissedBy, x.Missed = missedBy(p, st)
+		if heard, isMissed := report.Missed[x.Code]; isMissed && x.Missed == 0 {
+			x.MissedBy, x.Missed = reporter, domain.Since(report.At, heard)+max(time.Second, domain.Since(f.Now, report.At))
+		}
+		if r, in := raft[ledger.NodeID(p.ID)]; in {
+			x.Voter, x.Ledger, x.Match, x.Straying = r.Voter, r.Age, r.Match, r.Astray
+		}
+		if isNew {
+			introduced, _ := rt.endpoint.Registry().Find(p.ID)
+			x.Voter = introduced.Voter
+		}
+		if x.Missed == 0 && rt.rollCall.misses(p.ID) {
+			x.MissedBy, x.Missed = f.Balai, cmp.Or(p.Quiet, f.Up)
+		}
+		if x.Leads && st.LastContact >= 0 {
+			x.Ledger = st.LastContact
+		}
+		g.Newest = max(g.Newest, x.Event)
+		f.Peers = append(f.Peers, x)
+	}
+	g.Keyless = rt.hasStaleKey()
+	rt.countVoters(st, f)
+	f.Voting = rt.voting.facts()
+	// Until the ledger lists this incarnation, the members refuse it and would still obey the old machine.
+	if rt.id.Renew && !g.Keyless && g.Halted == "" && !rt.ledger.IsCurrent(rt.id.Code, rt.id.Raft) {
+		g.Restoring = true
+	}
+}
+
+// peerAbstains reports whether p was restored without any event, or says that it gives no vote.
+func (rt *FederationRuntime) peerAbstains(p federation.Peer) bool {
+	isEmpty := p.Position.Flags&federation.Restored != 0 && p.Position.Event == 0
+	return isEmpty || rt.rollCall.abstains(p.ID)
+}
+
+// groupFacts describes the ledger as this node sees it.
+func groupFacts(st replication.Status, handoffs handoff.Status, now time.Time) *health.Group {
 	g := &health.Group{
 		Reason:     st.Reason,
 		Halted:     st.Halted,
@@ -43,113 +130,37 @@ func (c *Connection) AddFacts(handoffs handoff.Status, f *health.Facts) {
 		AheadEvent: st.AheadEvent,
 	}
 	if st.Time != 0 {
-		g.Applied = domain.Since(f.Now, st.Time.Time())
+		g.Applied = domain.Since(now, st.Time.Time())
 	}
 	if st.Commit > st.Applied {
 		g.Lag = st.Commit - st.Applied
 	}
-	f.Group, f.Peers, f.Up, f.Address = g, []health.Peer{}, max(time.Since(c.since), 1), c.address.facts(c.port.Advertised())
-	c.addCarrying(f.Address)
-	f.Address.PeersFile = cmp.Or(c.cfg.Peers, extraAddressesFile(c.cfg))
-	f.Address.Fixed = c.cfg.FixedAddress && cmp.Or(c.cfg.Advertise, f.Address.At) == f.Address.At
-	said := c.healthOfOthers()
-	g.NextVoters = c.nextVoters(said)
-	isNew := st.Abstains == replication.NewInstance && st.Leader == "" // it knows the voters only as it was told
-	if self, _ := c.port.Registry().Find(string(c.id.Code)); isNew {
-		g.ReplacesVoter = self.Voter
-	}
-	reporter, report := leadersReport(said, st, f.Now)
-	raft := map[ledger.NodeID]replication.Peer{}
-	for _, p := range st.Peers {
-		raft[p.Code] = p
-	}
-	for _, p := range c.peers() {
-		isEmpty := p.Position.Flags&federation.Restored != 0 && p.Position.Event == 0
-		x := health.Peer{
-			Code:      domain.BalaiCode(p.ID),
-			Ledger:    -1,
-			Gossip:    -1,
-			Leads:     string(st.Leader) == p.ID,
-			Alive:     p.State != federation.Away,
-			RoundTrip: p.RoundTrip,
-			Clock:     p.Clock,
-			Degraded:  p.Position.Flags&federation.Degraded != 0,
-			Abstains:  isEmpty || c.rollCall.abstains(p.ID),
-			Address:   p.Addr,
-			Odd:       slices.Contains(st.Odd, p.ID),
-			Forgot:    slices.Contains(st.Regress, p.ID),
-			Refuses:   c.port.Refuses(p.ID),
-			Deserted:  c.port.Deserted(p.ID),
-			Version:   c.versionOf(ledger.NodeID(p.ID)),
-			Unreached: c.port.Unreached(p.ID, f.Lately()),
-			Closed:    p.Closed,
-			Carriers:  balaiCodes(p.Carriers),
-			Carries:   p.Carries,
-		}
-		if s, has := said[p.ID]; has && s.holds(p.Signed) {
-			x.Said = s.Statement
-		}
-		if !p.LastHeard.IsZero() {
-			x.Gossip = p.Quiet
-		}
-		x.Attempts = dialAttempts(c.port.LastAttempts(p.ID))
-		x.Incarnation = p.Incarnation
-		told := c.positionOf(p)
-		x.Event, x.EventAt = told.event, told.at
-		x.NeedsUpgrade = c.supportOf(x.Code) == peer.NeedsUpgrade
-		x.Budget = c.budgetOf(x.Code, f.Now)
-		x.MissedBy, x.Missed = missedBy(p, st)
-		if heard, isMissed := report.Missed[x.Code]; isMissed && x.Missed == 0 {
-			x.MissedBy, x.Missed = reporter, domain.Since(report.At, heard)+max(time.Second, domain.Since(f.Now, report.At))
-		}
-		if r, in := raft[ledger.NodeID(p.ID)]; in {
-			x.Voter, x.Ledger, x.Match, x.Straying = r.Voter, r.Age, r.Match, r.Astray
-		}
-		if isNew {
-			introduced, _ := c.port.Registry().Find(p.ID)
-			x.Voter = introduced.Voter
-		}
-		if x.Missed == 0 && c.rollCall.misses(p.ID) {
-			x.MissedBy, x.Missed = f.Balai, cmp.Or(p.Quiet, f.Up)
-		}
-		if x.Leads && st.LastContact >= 0 {
-			x.Ledger = st.LastContact
-		}
-		g.Newest = max(g.Newest, x.Event)
-		f.Peers = append(f.Peers, x)
-	}
-	g.Keyless = c.hasStaleKey()
-	c.countVoters(st, f)
-	f.Voting = c.voting.facts()
-	// Until the ledger lists this incarnation, the members refuse it and would still obey the old machine.
-	if c.id.Renew && !g.Keyless && g.Halted == "" && !c.ledger.IsCurrent(c.id.Code, c.id.Raft) {
-		g.Restoring = true
-	}
+	return g
 }
 
 // hasStaleKey reports whether the ledger lists another signing key than the node has.
 // That happens when somebody sets the disk back to a day before a rotation.
-func (c *Connection) hasStaleKey() (stale bool) {
+func (rt *FederationRuntime) hasStaleKey() (stale bool) {
 	var self ledger.Member
-	c.ledger.Present(func(v ledger.View) {
-		self, _ = v.Member(c.id.Code)
-		stale = self.SignKey() != nil && !bytes.Equal(self.SignKey(), c.signKey)
+	rt.ledger.Present(func(v ledger.View) {
+		self, _ = v.Member(rt.id.Code)
+		stale = self.SignKey() != nil && !bytes.Equal(self.SignKey(), rt.signKey)
 	})
 	if !stale {
 		return false
 	}
 	// During a rotation the node has the listed key, and has yet to open again with it.
-	id, err := c.folder.Identity()
+	id, err := rt.folder.Identity()
 	if err != nil {
 		return true
 	}
-	promoteKeys(&id, self, c.clock())
+	promoteKeys(&id, self, rt.clock())
 	return !bytes.Equal(self.SignKey(), id.PublicKey())
 }
 
 // countVoters counts the voters and the reachable ones by the rule of the health
 // checks. It adds the telephone number of each balai that people may have to call.
-func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
+func (rt *FederationRuntime) countVoters(st replication.Status, f *health.Facts) {
 	if st.RaftVoter {
 		f.Group.Voters, f.Group.Reachable = 1, 1
 	} else if f.Group.ReplacesVoter {
@@ -160,7 +171,7 @@ func (c *Connection) countVoters(st replication.Status, f *health.Facts) {
 		cannotElect := p.Abstains && st.Leader == ""
 		lost := p.Silent(*f) || p.Astray(*f) || cannotElect
 		if p.MayBeCalled(*f) {
-			p.Phone = c.deps.Directory.Phone(p.Code)
+			p.Phone = rt.deps.Directory.Phone(p.Code)
 		}
 		if p.Voter {
 			f.Group.Voters++

@@ -15,56 +15,56 @@ import (
 	"serasi/replication/ledger"
 )
 
-func (c *Connection) startGossip() error {
+func (rt *FederationRuntime) startGossip() error {
 	conf := federation.Config{
-		Port:        c.port,
-		Incarnation: c.id.Incarnation,
-		Profile:     federation.Profile(c.cfg.Profile),
-		Position:    c.position,
-		Sign:        c.id.SignBytes,
-		Verify:      c.verify,
-		Founded:     c.founded,
-		Now:         c.clock,
-		Clock:       c.askClock,
-		Missing:     c.missingVoters,
-		Island:      func(id string) string { return c.voting.islands()[domain.BalaiCode(id)] },
-		Statements:  keptStatements(c.folder),
-		Timing:      c.cfg.Tuning.Gossip,
-		Log:         c.log,
+		Endpoint:    rt.endpoint,
+		Incarnation: rt.id.Incarnation,
+		Profile:     federation.Profile(rt.cfg.Profile),
+		Position:    rt.position,
+		Sign:        rt.id.SignBytes,
+		Verify:      rt.verify,
+		Founded:     rt.founded,
+		Now:         rt.clock,
+		Clock:       rt.askClock,
+		Missing:     rt.missingVoters,
+		Island:      func(id string) string { return rt.voting.islands()[domain.BalaiCode(id)] },
+		Statements:  keptStatements(rt.folder),
+		Timing:      rt.cfg.Tuning.Gossip,
+		Log:         rt.log,
 	}
-	if every := c.cfg.Tuning.GossipInterval; every > 0 {
+	if every := rt.cfg.Tuning.GossipInterval; every > 0 {
 		conf.Timing = quickGossip(every)
 	}
-	kept, err := c.deps.Directory.Known()
+	kept, err := rt.deps.Directory.Known()
 	if err != nil {
 		return err
 	}
 	for _, e := range kept {
-		conf.Known = append(conf.Known, federation.Entry{
+		conf.Known = append(conf.Known, federation.Statement{
 			Owner:   string(e.Owner),
 			Version: e.Version,
 			Body:    e.Body,
 			Sig:     e.Sig,
 		})
 	}
-	c.rollCall.bell = make(chan struct{}, 1)
+	rt.rollCall.bell = make(chan struct{}, 1)
 	gossip, err := federation.Open(conf)
 	if err != nil {
 		return fmt.Errorf("start the gossip: %w", err)
 	}
-	c.gossip.Store(gossip)
-	c.stateWay(gossip)
-	c.workers.Go(func() { c.keepStatements(gossip, conf.Statements) })
-	c.workers.Go(func() { c.followGossip(gossip) })
-	c.workers.Go(c.askVersionsDaily)
-	c.workers.Go(func() { c.rollCall.run(c) })
-	c.workers.Go(func() { c.spreadRelays(gossip) })
+	rt.gossip.Store(gossip)
+	rt.stateWay(gossip)
+	rt.workers.Go(func() { rt.keepStatements(gossip, conf.Statements) })
+	rt.workers.Go(func() { rt.followGossip(gossip) })
+	rt.workers.Go(rt.askVersionsDaily)
+	rt.workers.Go(func() { rt.rollCall.run(rt) })
+	rt.workers.Go(func() { rt.spreadRelays(gossip) })
 	return nil
 }
 
 // spreadRelays looks soon after a start, when a node has taken the first relays that answered, and then hourly.
-func (c *Connection) spreadRelays(gossip *federation.Gossip) {
-	for wait := 5 * time.Minute; loop.Pause(c.done, wait, nil); wait = time.Hour {
+func (rt *FederationRuntime) spreadRelays(gossip *federation.Gossip) {
+	for wait := 5 * time.Minute; loop.Pause(rt.done, wait, nil); wait = time.Hour {
 		federation.SpreadRelays(gossip)
 	}
 }
@@ -79,26 +79,26 @@ func quickGossip(every time.Duration) *federation.Timing {
 
 // paceWhileUnsettled is quick while the ways to other members may change, and ten times that while all are connected directly.
 // The gossip dials whom it misses each time that the registry is set.
-func (c *Connection) paceWhileUnsettled(quick time.Duration) time.Duration {
+func (rt *FederationRuntime) paceWhileUnsettled(quick time.Duration) time.Duration {
 	const settledAfter = time.Minute
-	missesAny := slices.ContainsFunc(c.peers(), func(p federation.Peer) bool { return p.State != federation.Connected })
-	if missesAny || c.closed() || time.Since(c.since) < settledAfter {
+	missesAny := slices.ContainsFunc(rt.peers(), func(p federation.Peer) bool { return p.State != federation.Connected })
+	if missesAny || rt.closed() || time.Since(rt.since) < settledAfter {
 		return quick
 	}
 	return 10 * quick
 }
 
 // peers returns what gossip knows of the other members; nothing before it starts.
-func (c *Connection) peers() []federation.Peer {
-	if gossip := c.gossip.Load(); gossip != nil {
+func (rt *FederationRuntime) peers() []federation.Peer {
+	if gossip := rt.gossip.Load(); gossip != nil {
 		return gossip.Peers()
 	}
 	return nil
 }
 
-func (c *Connection) peersByCode() map[ledger.NodeID]federation.Peer {
+func (rt *FederationRuntime) peersByCode() map[ledger.NodeID]federation.Peer {
 	all := map[ledger.NodeID]federation.Peer{}
-	for _, p := range c.peers() {
+	for _, p := range rt.peers() {
 		all[ledger.NodeID(p.ID)] = p
 	}
 	return all
@@ -106,26 +106,26 @@ func (c *Connection) peersByCode() map[ledger.NodeID]federation.Peer {
 
 // reachable says which members this node hears now, itself included. Gossip is a
 // hint: it warns people and decides nothing.
-func (c *Connection) reachable() map[ledger.NodeID]bool {
+func (rt *FederationRuntime) reachable() map[ledger.NodeID]bool {
 	all := map[ledger.NodeID]bool{}
-	for _, p := range c.peers() {
+	for _, p := range rt.peers() {
 		all[ledger.NodeID(p.ID)] = p.State == federation.Connected
 	}
-	all[c.id.Code] = true
+	all[rt.id.Code] = true
 	return all
 }
 
 // position is what this node says of itself in gossip.
-func (c *Connection) position() federation.Position {
-	st := c.ledger.Status()
+func (rt *FederationRuntime) position() federation.Position {
+	st := rt.ledger.Status()
 	p := federation.Position{Event: st.Event, Hash8: [8]byte(st.Head[:8]), Applied: st.Applied}
-	isReturning := c.id.Renew && st.Abstains == replication.NewInstance
-	if handoffs, err := c.deps.Handoffs.Status(); err != nil || handoffs.Restoring || isReturning {
+	isReturning := rt.id.Renew && st.Abstains == replication.NewInstance
+	if handoffs, err := rt.deps.Handoffs.Status(); err != nil || handoffs.Restoring || isReturning {
 		p.Flags |= federation.Restored
 	}
 	// At its start no carried node has a line yet, and what it says then stands for minutes.
-	stranded := c.gossip.Load() != nil && c.address.stranded()
-	if st.Halted != "" || st.Diverge || st.Skewed || st.Leap > 0 || c.deps.CannotStore() || stranded {
+	stranded := rt.gossip.Load() != nil && rt.address.stranded()
+	if st.Halted != "" || st.Diverge || st.Skewed || st.Leap > 0 || rt.deps.CannotStore() || stranded {
 		p.Flags |= federation.Degraded
 	}
 	return p
@@ -133,52 +133,52 @@ func (c *Connection) position() federation.Position {
 
 // followGossip tells the log which history the others claim, and package handoff
 // which balai it can reach again.
-func (c *Connection) followGossip(gossip *federation.Gossip) {
+func (rt *FederationRuntime) followGossip(gossip *federation.Gossip) {
 	reached := map[string]bool{}
 	var leaderSaid uint64
 	for {
 		select {
-		case <-c.done.Done():
+		case <-rt.done.Done():
 			return
-		case <-gossip.Wake():
+		case <-gossip.Changed():
 		}
-		c.folder.News.Ring()
-		leaderSaid = c.followHandover(gossip, leaderSaid)
+		rt.folder.News.Ring()
+		leaderSaid = rt.followHandover(gossip, leaderSaid)
 		peers := gossip.Peers()
 		for _, p := range peers {
-			c.ledger.CompareAt(p.ID, p.Position.Applied, p.Position.Event, p.Position.Hash8)
+			rt.ledger.CompareAt(p.ID, p.Position.Applied, p.Position.Event, p.Position.Hash8)
 			if is := p.State != federation.Away; is != reached[p.ID] {
 				reached[p.ID] = is
 				if is {
-					c.deps.Handoffs.Reached(domain.BalaiCode(p.ID))
+					rt.deps.Handoffs.Reached(domain.BalaiCode(p.ID))
 				}
 			}
 		}
 		// News of each member makes a pass over all, so in a large federation some of it is let gather.
-		loop.Pause(c.done, time.Duration(len(peers)/federation.Large)*time.Second, nil)
+		loop.Pause(rt.done, time.Duration(len(peers)/federation.Large)*time.Second, nil)
 	}
 }
 
 // missingVoters returns for how long this node has not heard voters that it should
 // hear every few seconds. The leader hears all voters, and so does a voter that looks
 // for a leader.
-func (c *Connection) missingVoters() map[string]time.Duration {
-	patience := health.Facts{Silence: c.cfg.Tuning.Silence, Local: c.cfg.Profile == replication.LAN}.SilenceLimit()
-	st := c.ledger.Status()
+func (rt *FederationRuntime) missingVoters() map[string]time.Duration {
+	patience := health.Facts{Silence: rt.cfg.Tuning.Silence, Local: rt.cfg.Profile == replication.LAN}.SilenceLimit()
+	st := rt.ledger.Status()
 	if st.Leader == "" {
-		loop.Ring(c.rollCall.bell)
+		loop.Wake(rt.rollCall.bell)
 	}
-	gossip := c.gossip.Load()
-	if gossip == nil || st.Role != replication.Leader && !(st.Voter && st.Leader == "") || time.Since(c.since) < patience {
+	gossip := rt.gossip.Load()
+	if gossip == nil || st.Role != replication.Leader && !(st.Voter && st.Leader == "") || time.Since(rt.since) < patience {
 		return nil
 	}
-	heard := c.peersByCode()
+	heard := rt.peersByCode()
 	out := map[string]time.Duration{}
 	for _, p := range st.Peers {
 		g, member := heard[p.Code]
 		age := p.Age
 		if age < 0 {
-			age = time.Since(c.since)
+			age = time.Since(rt.since)
 		}
 		if !g.LastHeard.IsZero() {
 			age = min(age, g.Quiet)
@@ -191,15 +191,15 @@ func (c *Connection) missingVoters() map[string]time.Duration {
 }
 
 // askClock asks another node what time it is.
-func (c *Connection) askClock(ctx context.Context, id string) (time.Time, error) {
-	at, err := c.client.Ping(ctx, id)
+func (rt *FederationRuntime) askClock(ctx context.Context, id string) (time.Time, error) {
+	at, err := rt.client.Ping(ctx, id)
 	return at.Wall, err
 }
 
 // ClockSkew is how far this node's clock is from the median of the voters'. Three
 // clocks are needed, so that a single liar moves nothing.
-func (c *Connection) ClockSkew() (time.Duration, bool) {
-	gossip := c.gossip.Load()
+func (rt *FederationRuntime) ClockSkew() (time.Duration, bool) {
+	gossip := rt.gossip.Load()
 	if gossip == nil {
 		return 0, false
 	}
@@ -221,47 +221,47 @@ func (m *Member) ClockIsOff() bool {
 // askVersionsDaily asks the others which program they run. Each question opens a connection, so once a day must do,
 // and after a start, when all may be dialling all, it goes by what they state of their health.
 // A member that states another version than it last answered is asked at once.
-func (c *Connection) askVersionsDaily() {
+func (rt *FederationRuntime) askVersionsDaily() {
 	var askedAll time.Time
-	for loop.Pause(c.done, 10*c.retryInterval(), nil) {
-		first, due := askedAll.IsZero(), time.Since(askedAll) >= 24*time.Hour || c.cfg.Tuning.GossipInterval != 0
+	for loop.Pause(rt.done, 10*rt.retryInterval(), nil) {
+		first, due := askedAll.IsZero(), time.Since(askedAll) >= 24*time.Hour || rt.cfg.Tuning.GossipInterval != 0
 		if due {
 			askedAll = time.Now()
 		}
-		said := c.healthOfOthers()
-		for _, p := range c.peers() {
+		said := rt.healthOfOthers()
+		for _, p := range rt.peers() {
 			h := said[p.ID]
 			stated := h.holds(p.Signed) && h.Vitals != nil && h.Vitals.Version != ""
 			switch {
 			case p.State == federation.Away:
 			case first && stated:
-				c.versions.LoadOrStore(p.ID, h.Vitals.Version)
-			case due || stated && h.Vitals.Version != c.versionOf(ledger.NodeID(p.ID)):
-				c.askVersion(c.done, p.ID, 5*time.Second)
+				rt.versions.LoadOrStore(p.ID, h.Vitals.Version)
+			case due || stated && h.Vitals.Version != rt.versionOf(ledger.NodeID(p.ID)):
+				rt.askVersion(rt.done, p.ID, 5*time.Second)
 			}
 		}
 	}
 }
 
 // askVersion keeps the last known version of a member that does not answer in time.
-func (c *Connection) askVersion(ctx context.Context, code string, within time.Duration) (answered bool) {
+func (rt *FederationRuntime) askVersion(ctx context.Context, code string, within time.Duration) (answered bool) {
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	at, err := c.client.Ping(ctx, code)
+	at, err := rt.client.Ping(ctx, code)
 	if err != nil {
 		return false
 	}
-	c.versions.Store(code, at.Version)
-	c.positions.Store(code, toldPosition{event: at.Event, at: c.clock()})
+	rt.versions.Store(code, at.Version)
+	rt.positions.Store(code, toldPosition{event: at.Event, at: rt.clock()})
 	return true
 }
 
 // versionOf is the version of a member's program as it last said, or empty.
-func (c *Connection) versionOf(code ledger.NodeID) string {
-	if code == c.id.Code {
-		return c.cfg.Version
+func (rt *FederationRuntime) versionOf(code ledger.NodeID) string {
+	if code == rt.id.Code {
+		return rt.cfg.Version
 	}
-	if v, told := c.versions.Load(string(code)); told {
+	if v, told := rt.versions.Load(string(code)); told {
 		return v.(string)
 	}
 	return ""

@@ -11,8 +11,8 @@ import (
 )
 
 // TellHealth signs how this node is, and has gossip spread it.
-func (c *Connection) TellHealth(s health.Statement) error {
-	gossip := c.gossip.Load()
+func (rt *FederationRuntime) TellHealth(s health.Statement) error {
+	gossip := rt.gossip.Load()
 	if gossip == nil {
 		return errors.New("gossip has not started")
 	}
@@ -39,13 +39,13 @@ func (h heardHealth) holds(signed time.Time) bool {
 }
 
 // healthOfOthers returns what each member last signed about its health.
-func (c *Connection) healthOfOthers() map[string]heardHealth {
-	gossip := c.gossip.Load()
+func (rt *FederationRuntime) healthOfOthers() map[string]heardHealth {
+	gossip := rt.gossip.Load()
 	if gossip == nil {
 		return nil
 	}
 	var before map[string]heardHealth
-	if last := c.health.Load(); last != nil {
+	if last := rt.health.Load(); last != nil {
 		before = *last
 	}
 	all := map[string]heardHealth{}
@@ -59,19 +59,19 @@ func (c *Connection) healthOfOthers() map[string]heardHealth {
 		}
 		all[e.Owner] = h
 	}
-	c.health.Store(&all)
+	rt.health.Store(&all)
 	return all
 }
 
 // addCarrying adds who carries for this node, and for whom it carries.
-func (c *Connection) addCarrying(a *health.Address) {
-	a.Closed, a.Carriers, a.Declined = c.closed(), balaiCodes(c.port.Carriers()), balaiCodes(c.port.Declined())
-	a.Reached = !c.port.Dialled().IsZero()
+func (rt *FederationRuntime) addCarrying(a *health.Address) {
+	a.Closed, a.Relays, a.Declined = rt.closed(), balaiCodes(rt.endpoint.Relays()), balaiCodes(rt.endpoint.Declined())
+	a.Reached = !rt.endpoint.Dialled().IsZero()
 	if a.Closed {
-		a.Reached = c.port.Relayed()
+		a.Reached = rt.endpoint.Relayed()
 	}
-	a.Carries = c.way.isRelay()
-	for _, l := range c.port.Loads() {
+	a.Carries = rt.way.isRelay()
+	for _, l := range rt.endpoint.Loads() {
 		a.Carried = append(a.Carried, health.Carried{Balai: domain.BalaiCode(l.ID), Line: l.Line, Bytes: l.Bytes, Spent: l.Spent})
 	}
 }

@@ -11,23 +11,25 @@ import (
 )
 
 // planOf goes by the statements as the monitor last read them, so it never waits.
-func (c *Connection) planOf(code ledger.NodeID) health.ServerPlan {
-	if code == c.id.Code {
-		return c.deps.ServerPlan()
+func (rt *FederationRuntime) planOf(code ledger.NodeID) health.ServerPlan {
+	if code == rt.id.Code {
+		return rt.deps.ServerPlan()
 	}
-	all := c.health.Load()
+	all := rt.health.Load()
 	if all == nil || (*all)[string(code)].Statement == nil {
 		return health.ServerPlan{}
 	}
 	return (*all)[string(code)].Plan
 }
 
-func (c *Connection) hoursOf(code ledger.NodeID) (partTime, mayBeOff bool) {
-	plan := c.planOf(code)
-	return plan.IsPartTime(), plan.MayBeOff(c.clock())
+func (rt *FederationRuntime) hoursOf(code ledger.NodeID) (partTime, mayBeOff bool) {
+	plan := rt.planOf(code)
+	return plan.IsPartTime(), plan.MayBeOff(rt.clock())
 }
 
-func (c *Connection) weekOf(code ledger.NodeID) replication.Week { return c.planOf(code).WeeklyOff() }
+func (rt *FederationRuntime) weekOf(code ledger.NodeID) replication.Week {
+	return rt.planOf(code).WeeklyOff()
+}
 
 // Presence says how far a member can be counted on.
 func (m *Member) Presence(code domain.BalaiCode) (p health.Presence) {
@@ -40,28 +42,28 @@ func (m *Member) Presence(code domain.BalaiCode) (p health.Presence) {
 }
 
 // TellShutdown states s as the last statement of a node that stops cleanly. A leader also hands over to another voter.
-func (c *Connection) TellShutdown(ctx context.Context, s health.Statement) error {
-	handover := c.ledger.BeginHandover()
+func (rt *FederationRuntime) TellShutdown(ctx context.Context, s health.Statement) error {
+	handover := rt.ledger.BeginHandover()
 	s.Shutdown = &health.Shutdown{Successor: domain.BalaiCode(handover.To), Term: handover.Term}
-	if err := c.TellHealth(s); err != nil {
+	if err := rt.TellHealth(s); err != nil {
 		return err
 	}
-	if c.gossip.Load().Flush(ctx) && handover.To != "" {
-		c.ledger.AwaitHandover(ctx, handover)
+	if rt.gossip.Load().Flush(ctx) && handover.To != "" {
+		rt.ledger.AwaitHandover(ctx, handover)
 	}
 	return nil
 }
 
 // followHandover passes a stopping leader's request on to the ledger. It takes and returns the version of the
 // statement that it last read.
-func (c *Connection) followHandover(gossip *federation.Gossip, read uint64) uint64 {
-	leader := c.ledger.LeaderID()
+func (rt *FederationRuntime) followHandover(gossip *federation.Gossip, read uint64) uint64 {
+	leader := rt.ledger.LeaderID()
 	e, known := gossip.StatementOf(healthTopic, string(leader))
 	if !known || e.Version == read {
 		return read
 	}
 	if s, err := health.ReadStatement(e.Body); err == nil && s.Shutdown != nil {
-		c.ledger.FollowHandover(c.done, replication.Handover{From: leader, To: ledger.NodeID(s.Shutdown.Successor), Term: s.Shutdown.Term})
+		rt.ledger.FollowHandover(rt.done, replication.Handover{From: leader, To: ledger.NodeID(s.Shutdown.Successor), Term: s.Shutdown.Term})
 	}
 	return e.Version
 }

@@ -21,8 +21,8 @@ func effectOf(v ledger.View, act ledger.Act, x membership.Matter, heard map[ledg
 	case ledger.Revoke, ledger.Succeed, ledger.Activate: // a returning balai gets its vote back only as the group grows
 		next = slices.DeleteFunc(slices.Clone(now), func(c domain.BalaiCode) bool { return c == x.Code })
 	}
-	realm, _ := v.Realm()
-	e := &membership.Effect{Seats: int(realm.Seats), Before: quorumOf(now, heard), After: quorumOf(next, heard)}
+	state, _ := v.Realm()
+	e := &membership.Effect{Seats: int(state.Seats), Before: quorumOf(now, heard), After: quorumOf(next, heard)}
 	if act == ledger.Seat && v.ChoiceWouldLimit(len(next)) {
 		e.Seats = len(next)
 	}

@@ -48,10 +48,10 @@ type Founding struct {
 
 // Check reports what is wrong with f, and fills in the default of Seats.
 func (f *Founding) Check() error {
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	blame := func(bad bool, field, words string) {
 		if bad {
-			faults = append(faults, domain.Fault{Field: field, Words: words})
+			faults = append(faults, domain.FieldError{Field: field, Words: words})
 		}
 	}
 	if f.Seats == 0 {
@@ -71,8 +71,8 @@ func (f *Founding) Check() error {
 	return domain.Faulty(faults...)
 }
 
-// Made describes the node that a command has made.
-type Made struct {
+// SetupResult describes the node that a command has made.
+type SetupResult struct {
 	Code        string
 	Federation  string // id, hex
 	Fingerprint string // of what officers approve, to be read out on the telephone; joiners only
@@ -125,31 +125,31 @@ func newTLSKey(code ledger.NodeID) ([]byte, error) {
 // Init makes the data folder of the first node of a new federation: its keys,
 // the charter, the first lines of the ledger. The error is Conflict if the
 // folder holds a node already.
-func Init(ctx context.Context, cfg datadir.Config, founding Founding) (Made, error) {
+func Init(ctx context.Context, cfg datadir.Config, founding Founding) (SetupResult, error) {
 	if founding.InPlace {
-		return datadir.Use(cfg, func(f *datadir.Folder) (Made, error) { return foundRestored(ctx, f, founding) })
+		return datadir.Use(cfg, func(f *datadir.Folder) (SetupResult, error) { return foundRestored(ctx, f, founding) })
 	}
 	if err := errors.Join(cfg.Check(), founding.Check()); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	if founding.Backup != nil {
 		return initFromBackup(ctx, cfg, founding)
 	}
-	return create(ctx, cfg, founding.Code, founding.Zone, func(f *datadir.Folder, id *datadir.Identity) (Made, error) {
-		return Made{}, foundLedger(ctx, f, id, founding)
+	return create(ctx, cfg, founding.Code, founding.Zone, func(f *datadir.Folder, id *datadir.Identity) (SetupResult, error) {
+		return SetupResult{}, foundLedger(ctx, f, id, founding)
 	})
 }
 
 // Join makes the data folder of a node that was invited, and asks to be
 // admitted. Run then waits for the officers; local work is possible meanwhile.
 // Asking again with the same invitation goes on where it stopped.
-func Join(ctx context.Context, cfg datadir.Config, zone, invitation string) (Made, error) {
+func Join(ctx context.Context, cfg datadir.Config, zone, invitation string) (SetupResult, error) {
 	inv, err := ParseInvitation(invitation)
 	_, badZone := datadir.Zone(zone)
 	if err := cmp.Or(err, badZone, cfg.Check()); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
-	return create(ctx, cfg, inv.Code, zone, func(f *datadir.Folder, id *datadir.Identity) (Made, error) {
+	return create(ctx, cfg, inv.Code, zone, func(f *datadir.Folder, id *datadir.Identity) (SetupResult, error) {
 		return askToJoin(ctx, f, id, invitation, inv)
 	})
 }
@@ -158,30 +158,30 @@ func Join(ctx context.Context, cfg datadir.Config, zone, invitation string) (Mad
 // has brought it to a federation, so that the operator can repeat a failed attempt.
 func create(
 	ctx context.Context, cfg datadir.Config, code, zone string,
-	enter func(*datadir.Folder, *datadir.Identity) (Made, error),
-) (_ Made, err error) {
+	enter func(*datadir.Folder, *datadir.Identity) (SetupResult, error),
+) (_ SetupResult, err error) {
 	f, err := datadir.Create(cfg)
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	id, err := NewIdentity(ledger.NodeID(code), zone, advertised(cfg), f.Clock().UTC())
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	made, err := enter(f, &id)
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	if err := f.CreateProfile(ctx, id, nil); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	if err := f.SaveIdentity(ctx, id); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	accounts, err := access.New(access.Config{Store: f.DB, Clock: f.Clock, Cost: cfg.Tuning.Password})
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	made.Code, made.Federation, made.Address = code, id.Federation.String(), cmp.Or(made.Address, id.Advertise)
 	made.FirstCode, err = accounts.FirstCode(ctx)
@@ -189,10 +189,10 @@ func create(
 }
 
 // newEntry draws a sealing key and returns what the ledger will list of the node.
-func newEntry(ctx context.Context, f *datadir.Folder, id datadir.Identity) (ledger.Founding, error) {
+func newEntry(ctx context.Context, f *datadir.Folder, id datadir.Identity) (ledger.MemberIdentity, error) {
 	seal, err := handoff.NewSealKey(ctx, f.DB, f.Clock())
 	if err != nil {
-		return ledger.Founding{}, err
+		return ledger.MemberIdentity{}, err
 	}
 	return id.Entry(seal)
 }
@@ -213,14 +213,14 @@ func foundLedger(ctx context.Context, f *datadir.Folder, id *datadir.Identity, f
 		K:        uint8(founding.K),
 		Seats:    uint8(founding.Seats),
 		Officers: slices.CompactFunc(officers, bytes.Equal),
-		Founders: []ledger.Founding{entry},
+		Founders: []ledger.MemberIdentity{entry},
 	}
 	_, _ = rand.Read(charter.Nonce[:])
 	id.Federation = charter.Federation()
 	body := &ledger.GenesisBody{Core: charter.Encode()}
 	body.Sigs = append(body.Sigs, [ed25519.SignatureSize]byte(id.SignBytes(ledger.CharterBytes(body.Core))))
 	genesis, err := id.SignCommand(ledger.Command{
-		Version: f.Config.Tuning.LedgerVersion, Act: ledger.Genesis, Subject: ledger.Federation(), Body: body,
+		Version: f.Config.Tuning.LedgerVersion, Act: ledger.Genesis, Subject: ledger.FederationSubject(), Body: body,
 	})
 	if err != nil {
 		return fmt.Errorf("sign the charter: %w", err)
@@ -236,35 +236,37 @@ func foundLedger(ctx context.Context, f *datadir.Folder, id *datadir.Identity, f
 // the fingerprint that the officers compare, and how the node is reached.
 func askToJoin(
 	ctx context.Context, f *datadir.Folder, id *datadir.Identity, invitation string, inv rpc.Invitation,
-) (Made, error) {
+) (SetupResult, error) {
 	if inv.StandIn != nil {
-		return Made{}, domain.Conflict.Because(
+		return SetupResult{}, domain.Conflict.Because(
 			"this invitation is for restoring %s, the only balai that the others can dial: use it with serasi restore", inv.Code)
 	}
 	id.Federation, id.Invitation = inv.Federation, invitation
 	entry, err := newEntry(ctx, f, *id)
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	return fileRequest(ctx, f, id, inv, entry)
 }
 
 // fileRequest is askToJoin for a node that has its entry. It needs no store.
-func fileRequest(ctx context.Context, f *datadir.Folder, id *datadir.Identity, inv rpc.Invitation, entry ledger.Founding) (Made, error) {
+func fileRequest(
+	ctx context.Context, f *datadir.Folder, id *datadir.Identity, inv rpc.Invitation, entry ledger.MemberIdentity,
+) (SetupResult, error) {
 	self, err := id.TLSKey()
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	newcomer := rpc.Newcomer{Self: self, Invitation: inv, Proxy: f.Config.Proxy(), Network: f.Config.Network()}
 	if err := askPatiently(ctx, newcomer, joinEntry(inv, entry)); errors.Is(err, rpc.ErrSilent) {
-		return Made{}, errors.Join(unanswered(inv, err), err)
+		return SetupResult{}, errors.Join(unanswered(inv, err), err)
 	} else if errors.Is(err, rpc.Forbidden) {
-		return Made{}, errors.Join(domain.Forbidden.Because(
+		return SetupResult{}, errors.Join(domain.Forbidden.Because(
 			"the inviting balai refuses this invitation, which may be expired, used or withdrawn: ask for a new one"), err)
 	} else if err != nil {
-		return Made{}, fromPeer(err)
+		return SetupResult{}, fromPeer(err)
 	}
-	made := Made{Fingerprint: Fingerprint(entry)}
+	made := SetupResult{Fingerprint: fingerprint(entry)}
 	switch found, err := newcomer.Trial(ctx, f.Config.Listen, f.Config.RefuseDials); {
 	case err != nil:
 		f.Log.Info("how this node is reached is found out after its admission", "err", err)
@@ -293,7 +295,7 @@ func unanswered(inv rpc.Invitation, cause error) error {
 	var proxy *link.ProxyRefusal
 	var refusal link.Refusal
 	addrs := slices.Clone(inv.Endpoints)
-	for _, c := range inv.Carriers {
+	for _, c := range inv.Relays {
 		addrs = append(addrs, c.Addr)
 	}
 	tried := strings.Join(addrs, ", ")
@@ -315,7 +317,7 @@ func unanswered(inv rpc.Invitation, cause error) error {
 	return domain.Unavailable.Because("no node of the invitation answered at %s. Is it on, and does this network let that port out? If only 443 may go out, ask for an invitation from a balai that listens there; for a proxy add --dial-proxy", tried)
 }
 
-// Fingerprint covers all keys and the address of a newcomer.
-func Fingerprint(entry ledger.Founding) string {
+// fingerprint covers all keys and the address of a newcomer.
+func fingerprint(entry ledger.MemberIdentity) string {
 	return membership.Fingerprint(ledger.ContentOf(&ledger.ActivateBody{Entry: entry}))
 }

@@ -42,14 +42,14 @@ func TestANewcomerAsksAgainWithTheSameKeys(t *testing.T) {
 		return key
 	}
 	inviter, gate := keyOf("SRK"), &slowGate{}
-	port, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: inviter, Registry: link.NewRegistry()})
+	endpoint, err := link.Listen(link.Config{Listen: "127.0.0.1:0", Identity: inviter, Registry: link.NewRegistry()})
 	must(err)
-	defer port.Close()
-	server, err := rpc.ServeJoin(rpc.JoinConfig{Port: port, Gate: gate})
+	defer endpoint.Close()
+	server, err := rpc.ServeJoin(rpc.JoinConfig{Endpoint: endpoint, Gate: gate})
 	must(err)
 	defer server.Close()
 	must(askPatiently(t.Context(), rpc.Newcomer{Self: keyOf("MGL"), Invitation: rpc.Invitation{
-		Federation: [32]byte{1}, Inviter: "SRK", Endpoints: []string{port.Advertised()}, Pin: inviter.Key(),
+		Federation: [32]byte{1}, Inviter: "SRK", Endpoints: []string{endpoint.Advertised()}, Pin: inviter.Key(),
 		Seed: rpc.NewSeed(), Code: "MGL", Expires: time.Now().Add(time.Hour).Truncate(time.Minute),
 	}}, []byte("entry")))
 	if asked := gate.asked.Load(); asked != 2 {

@@ -23,13 +23,13 @@ func (m *Member) Membership(ctx context.Context, by domain.Actor) (membership.Me
 	return c.membership()
 }
 
-func (c *Connection) membership() (out membership.Membership, err error) {
-	id, err := c.folder.Identity()
+func (rt *FederationRuntime) membership() (out membership.Membership, err error) {
+	id, err := rt.folder.Identity()
 	if err != nil {
 		return out, err
 	}
 	out = membership.Membership{Code: id.Balai(), Advertise: id.Advertise}
-	states, err := c.deps.CountCases()
+	states, err := rt.deps.CountCases()
 	if err != nil {
 		return out, err
 	}
@@ -38,24 +38,24 @@ func (c *Connection) membership() (out membership.Membership, err error) {
 			out.Files += n
 		}
 	}
-	handoffs, err := c.deps.Handoffs.Status()
+	handoffs, err := rt.deps.Handoffs.Status()
 	if err != nil {
 		return out, err
 	}
 	out.Waiting = handoffs.Pending
-	unfinished, err := c.deps.Courier.Unfinished()
+	unfinished, err := rt.deps.Courier.Unfinished()
 	if err != nil {
 		return out, err
 	}
-	work, err := c.deps.UnfinishedWork()
+	work, err := rt.deps.UnfinishedWork()
 	if err != nil {
 		return out, err
 	}
 	for _, kind := range work {
 		unfinished = append(unfinished, string(kind))
 	}
-	err = c.ledger.View(func(v ledger.View) error {
-		realm, _ := v.Realm()
+	err = rt.ledger.View(func(v ledger.View) error {
+		state, _ := v.Realm()
 		m, known := v.Member(id.Code)
 		if !known {
 			return domain.Unavailable.Because("this node has not caught up with its own admission yet")
@@ -73,7 +73,7 @@ func (c *Connection) membership() (out membership.Membership, err error) {
 			{out.Handoffs > 0, "handoffs"},
 			{out.Waiting > 0, "outbox"},
 			{soleVoter(v, m), "voter"},
-			{realm.Version < ledger.Least(ledger.Leave, ledger.OfMember), "version"},
+			{state.Version < ledger.Least(ledger.Leave, ledger.OfMember), "version"},
 		} {
 			if why.is {
 				out.Stays = append(out.Stays, why.word)
@@ -120,7 +120,7 @@ func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCo
 		return out, err
 	}
 	if ledger.NodeID(code) != m.id.Code {
-		return out, domain.Faulty(domain.Fault{Field: "code", Words: "is not that of this node"})
+		return out, domain.Faulty(domain.FieldError{Field: "code", Words: "is not that of this node"})
 	}
 	c, err := m.connected()
 	if err == nil {
@@ -136,10 +136,10 @@ func (m *Member) Leave(ctx context.Context, by domain.Actor, code domain.BalaiCo
 		return out, err
 	}
 	leader := string(c.ledger.Status().Leader)
-	welcome := leader != "" && !c.port.Refuses(leader)
+	welcome := leader != "" && !c.endpoint.RejectsOurKey(leader)
 	err = c.announce(ctx, m.id.Code, ledger.Leave, &ledger.LeaveBody{})
 	// The leader cuts off whoever has left, sometimes before its answer is on the line.
-	cutOff := errors.Is(err, domain.Unavailable) && welcome && c.port.Refuses(leader)
+	cutOff := errors.Is(err, domain.Unavailable) && welcome && c.endpoint.RejectsOurKey(leader)
 	if err != nil && !cutOff {
 		return out, err
 	}

@@ -24,13 +24,13 @@ const noMajorityPrefix = "no majority without "
 var phoneNumber = regexp.MustCompile(` \([^)]*\)`)
 
 // hindranceFor tells a stranger nothing.
-func (c *Connection) hindranceFor(gate joinService, r rpc.JoinRequest) string {
+func (rt *FederationRuntime) hindranceFor(gate joinService, r rpc.JoinRequest) string {
 	_, isInvited := gate.invited(r)
-	_, isDeferred, _ := findDeferred(c.folder, r) // one that cannot be read is none
+	_, isDeferred, _ := findDeferred(rt.folder, r) // one that cannot be read is none
 	if !isInvited && !isDeferred {
 		return ""
 	}
-	return missingVoters(c).forNewcomer()
+	return missingVoters(rt).forNewcomer()
 }
 
 // forNewcomer leaves the phone numbers out of a long list.
@@ -47,7 +47,7 @@ func (missing noMajority) forNewcomer() string {
 }
 
 // missingVoters is empty as soon as there is a leader, which the last examination may not have seen yet.
-func missingVoters(c *Connection) noMajority {
+func missingVoters(c *FederationRuntime) noMajority {
 	if c.deps.Majority == nil || c.ledger.Status().Leader != "" {
 		return ""
 	}

@@ -25,14 +25,14 @@ import (
 type Member struct {
 	local
 	ledger *pendingLedger
-	conn   atomic.Pointer[Connection] // nil until admitted
+	conn   atomic.Pointer[FederationRuntime] // nil until admitted
 
 	replaced chan struct{} // see Replaced
 
 	history historyCache
 }
 
-// local is what a Member and its Connection know of their own node.
+// local is what a Member and its FederationRuntime know of their own node.
 type local struct {
 	folder *datadir.Folder
 	cfg    datadir.Config
@@ -102,10 +102,10 @@ func (m *Member) Close() error {
 func (m *Member) Ledger() handoff.Ledger { return m.ledger }
 
 // Connection returns the connection, or nil until the node is admitted.
-func (m *Member) Connection() *Connection { return m.conn.Load() }
+func (m *Member) Connection() *FederationRuntime { return m.conn.Load() }
 
 // connected returns the connection, or why there is none.
-func (m *Member) connected() (*Connection, error) {
+func (m *Member) connected() (*FederationRuntime, error) {
 	if m.IsReplaced() {
 		return nil, domain.Unavailable.Because("this server was replaced and is no part of the federation any more")
 	}
@@ -116,7 +116,7 @@ func (m *Member) connected() (*Connection, error) {
 }
 
 // authorize returns the connection if by may do act.
-func (m *Member) authorize(ctx context.Context, by domain.Actor, act domain.Action) (*Connection, error) {
+func (m *Member) authorize(ctx context.Context, by domain.Actor, act domain.Action) (*FederationRuntime, error) {
 	if err := m.folder.Allow(ctx, by, act); err != nil {
 		return nil, err
 	}
@@ -124,7 +124,7 @@ func (m *Member) authorize(ctx context.Context, by domain.Actor, act domain.Acti
 }
 
 // view reads the ledger of an admitted node.
-func (m *Member) view(read func(*Connection, ledger.View) error) error {
+func (m *Member) view(read func(*FederationRuntime, ledger.View) error) error {
 	c, err := m.connected()
 	if err != nil {
 		return err

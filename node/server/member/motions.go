@@ -21,8 +21,8 @@ type motion struct {
 	body     ledger.Body
 	have     []ledger.Approval
 	need     int
-	standing ledger.Standing
-	newcomer *ledger.Founding
+	standing ledger.MemberStatus
+	newcomer *ledger.MemberIdentity
 	effect   *membership.Effect
 
 	needless  bool               // a switch to a version that the federation has had since its founding
@@ -48,7 +48,7 @@ func (m *Member) Motion(ctx context.Context, matter membership.Matter) (membersh
 		Standing: x.standing.String(),
 	}
 	if x.newcomer != nil {
-		out.Content = Fingerprint(*x.newcomer)
+		out.Content = fingerprint(*x.newcomer)
 	}
 	return out, nil
 }
@@ -90,7 +90,7 @@ func (m *Member) Sign(
 	return m.carryOut(ctx, x)
 }
 
-var errNoOfficer = domain.Faulty(domain.Fault{
+var errNoOfficer = domain.Faulty(domain.FieldError{
 	Field: "signature",
 	Words: "is not that of an officer of this federation on this motion",
 })
@@ -98,11 +98,11 @@ var errNoOfficer = domain.Faulty(domain.Fault{
 // approvalOf reads a signature as REST carries it.
 func approvalOf(s membership.Signature) (a ledger.Approval, err error) {
 	if err := a.Officer.UnmarshalText([]byte(s.Officer)); err != nil {
-		return a, domain.Faulty(domain.Fault{Field: "officer", Words: "is not the id of an officer's key"})
+		return a, domain.Faulty(domain.FieldError{Field: "officer", Words: "is not the id of an officer's key"})
 	}
 	sig, err := hex.DecodeString(s.Signature)
 	if err != nil || len(sig) != ed25519.SignatureSize {
-		return a, domain.Faulty(domain.Fault{Field: "signature", Words: "is not a signature"})
+		return a, domain.Faulty(domain.FieldError{Field: "signature", Words: "is not a signature"})
 	}
 	copy(a.Sig[:], sig)
 	return a, nil
@@ -144,7 +144,7 @@ func (m *Member) decision(x motion, done bool) (membership.Decision, error) {
 		Needless:  x.needless,
 		Unchecked: x.unchecked,
 	}
-	err := m.view(func(_ *Connection, v ledger.View) error {
+	err := m.view(func(_ *FederationRuntime, v ledger.View) error {
 		if member, ok := v.Member(ledger.NodeID(code)); ok {
 			d.Standing = member.Standing.String()
 		}
@@ -165,7 +165,7 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 	}
 	act, known := ledger.ParseAct(matter.Act)
 	if !known {
-		return motion{}, domain.Faulty(domain.Fault{
+		return motion{}, domain.Faulty(domain.FieldError{
 			Field: "act",
 			Words: "must be one of: " + strings.Join(officerActs, ", "),
 		})
@@ -173,24 +173,24 @@ func (m *Member) prepare(ctx context.Context, matter membership.Matter) (out mot
 	out.matter = matter
 	heard := c.reachable()
 	err = c.checkMembers(func(v ledger.View) error {
-		realm, _ := v.Realm()
-		out.need = int(realm.K)
+		state, _ := v.Realm()
+		out.need = int(state.K)
 		var subject ledger.Subject
 		switch act {
 		case ledger.Activate, ledger.Suspend, ledger.Revoke:
-			subject = ledger.MemberOf(ledger.NodeID(matter.Code))
+			subject = ledger.MemberSubject(ledger.NodeID(matter.Code))
 			if err := out.aboutMember(v, act); err != nil {
 				return err
 			}
 			out.matter.Terms = nil
 		case ledger.SetBack:
-			subject, out.body, out.matter = ledger.Federation(), &ledger.SetBackBody{}, membership.Matter{Act: matter.Act}
-			if err := maySetBack(v, realm, c.votersTime()); err != nil {
+			subject, out.body, out.matter = ledger.FederationSubject(), &ledger.SetBackBody{}, membership.Matter{Act: matter.Act}
+			if err := maySetBack(v, state, c.votersTime()); err != nil {
 				return err
 			}
 		default:
 			var err error
-			if subject, err = out.withTerms(v, realm, act, heard, ledger.At(c.votersTime())); err != nil {
+			if subject, err = out.withTerms(v, state, act, heard, ledger.At(c.votersTime())); err != nil {
 				return err
 			}
 		}
@@ -238,14 +238,14 @@ func soleVoter(v ledger.View, m ledger.Member) bool { return m.Voter && len(vote
 // withTerms checks an act that has terms. A motion about the council may leave out
 // the terms that stay as they are.
 func (x *motion) withTerms(
-	v ledger.View, realm ledger.Realm, act ledger.Act, heard map[ledger.NodeID]bool, now ledger.Time,
+	v ledger.View, state ledger.FederationState, act ledger.Act, heard map[ledger.NodeID]bool, now ledger.Time,
 ) (s ledger.Subject, err error) {
 	if x.matter.Terms == nil {
-		return s, domain.Faulty(domain.Fault{Field: "terms", Words: "are missing"})
+		return s, domain.Faulty(domain.FieldError{Field: "terms", Words: "are missing"})
 	}
 	t := *x.matter.Terms
 	if act == ledger.Council {
-		fillCouncil(&t, realm)
+		fillCouncil(&t, state)
 	}
 	if act == ledger.Void {
 		if err := fillVoid(&t, v, x.matter.Code); err != nil {
@@ -266,22 +266,22 @@ func (x *motion) withTerms(
 		if x.needless {
 			return s, nil
 		}
-		return s, switchable(realm, t.Version)
+		return s, switchable(state, t.Version)
 	case ledger.Reassign:
-		return s, reassignable(v, realm, s, ledger.NodeID(t.To), now)
+		return s, reassignable(v, state, s, ledger.NodeID(t.To), now)
 	}
 	return s, nil
 }
 
-func fillCouncil(t *membership.MotionTerms, realm ledger.Realm) {
+func fillCouncil(t *membership.MotionTerms, state ledger.FederationState) {
 	if len(t.Officers) == 0 {
-		for _, o := range realm.Officers {
+		for _, o := range state.Officers {
 			t.Officers = append(t.Officers, hex.EncodeToString(o))
 		}
 	}
-	t.K = cmp.Or(t.K, int(realm.K))
-	t.Seats = cmp.Or(t.Seats, int(realm.Seats))
-	t.Daily = realm.Daily
+	t.K = cmp.Or(t.K, int(state.K))
+	t.Seats = cmp.Or(t.Seats, int(state.Seats))
+	t.Daily = state.Daily
 }
 
 // seatable refuses voters that cannot decide anything: with them the ledger
@@ -291,7 +291,7 @@ func seatable(v ledger.View, voters []domain.BalaiCode, heard map[ledger.NodeID]
 	for _, code := range voters {
 		m, known := v.Member(ledger.NodeID(code))
 		if !known || m.Standing != ledger.Active {
-			return domain.Faulty(domain.Fault{Field: "voters", Words: "names a balai that is no active member"})
+			return domain.Faulty(domain.FieldError{Field: "voters", Words: "names a balai that is no active member"})
 		}
 		if heard[m.Code] {
 			there++
@@ -312,34 +312,34 @@ func succeedable(v ledger.View, code, heir ledger.NodeID) error {
 		return domain.Conflict.Because("this balai is the only voter: the ledger would end with it")
 	}
 	if m, known := v.Member(heir); !known || m.Standing != ledger.Active {
-		return domain.Faulty(domain.Fault{Field: "successor", Words: "is no active member"})
+		return domain.Faulty(domain.FieldError{Field: "successor", Words: "is no active member"})
 	}
 	return nil
 }
 
-func switchable(realm ledger.Realm, version int) error {
+func switchable(state ledger.FederationState, version int) error {
 	switch {
-	case version <= int(realm.Version):
-		return domain.Conflict.Because("version %d is in force already; it never goes back", realm.Version)
+	case version <= int(state.Version):
+		return domain.Conflict.Because("version %d is in force already; it never goes back", state.Version)
 	case version > int(ledger.Version):
 		return domain.Conflict.Because("this program knows versions up to %d: upgrade it first", ledger.Version)
 	}
 	return nil
 }
 
-func reassignable(v ledger.View, realm ledger.Realm, s ledger.Subject, to ledger.NodeID, now ledger.Time) error {
+func reassignable(v ledger.View, state ledger.FederationState, s ledger.Subject, to ledger.NodeID, now ledger.Time) error {
 	gone := ledger.NodeID("")
 	if s.Kind == ledger.OfHandoff {
 		h, known := v.Handoff(s.ID())
 		switch {
 		case !known:
 			return domain.NotFound.Because("the ledger does not know this handoff")
-		case realm.Version < ledger.Least(ledger.Reassign, ledger.OfHandoff):
+		case state.Version < ledger.Least(ledger.Reassign, ledger.OfHandoff):
 			return refusal(ledger.NotInForce)
 		case h.Kind != ledger.Referral || h.Stage != ledger.Accepted && h.Stage != ledger.InService && h.Stage != ledger.OnHold:
 			return domain.Conflict.Because("only a service referral that was accepted and has no outcome ends this way")
 		case to != h.From:
-			return domain.Faulty(domain.Fault{Field: "to", Words: "must be the sender: the case never left it"})
+			return domain.Faulty(domain.FieldError{Field: "to", Words: "must be the sender: the case never left it"})
 		}
 		gone = h.To
 	} else {
@@ -348,12 +348,12 @@ func reassignable(v ledger.View, realm ledger.Realm, s ledger.Subject, to ledger
 			return domain.NotFound.Because("the ledger does not know this case")
 		}
 		if c.Owner == to {
-			return domain.Faulty(domain.Fault{Field: "to", Words: "has the case already"})
+			return domain.Faulty(domain.FieldError{Field: "to", Words: "has the case already"})
 		}
 		gone = c.Owner
 	}
 	if m, known := v.Member(to); !known || m.Standing != ledger.Active {
-		return domain.Faulty(domain.Fault{Field: "to", Words: "is no active member"})
+		return domain.Faulty(domain.FieldError{Field: "to", Words: "is no active member"})
 	}
 	if now < v.Heard(gone).Add(ledger.Lease) {
 		return domain.Conflict.Because("%s was heard on %s; federation officers may decide 15 days after that", gone,

@@ -18,10 +18,10 @@ const (
 )
 
 // officerNames returns all names that this node knows.
-func (c *Connection) officerNames() (officer.Names, error) {
+func (rt *FederationRuntime) officerNames() (officer.Names, error) {
 	var texts []string
-	err := c.folder.Setting(officerNamesRow, &texts)
-	for _, statement := range c.gossip.Load().Statements(officerNamesTopic) {
+	err := rt.folder.Setting(officerNamesRow, &texts)
+	for _, statement := range rt.gossip.Load().Statements(officerNamesTopic) {
 		texts = append(texts, string(statement.Body))
 	}
 	return officer.FindNames(texts...), err
@@ -36,7 +36,7 @@ func (m *Member) NameOfficers(ctx context.Context, by domain.Actor, signed []str
 	}
 	for _, line := range signed {
 		if len(officer.FindNames(line)) == 0 {
-			return domain.Faulty(domain.Fault{Field: "names", Words: "has a name that is not signed by its key"})
+			return domain.Faulty(domain.FieldError{Field: "names", Words: "has a name that is not signed by its key"})
 		}
 	}
 	council, err := m.Council()
@@ -63,17 +63,17 @@ func (m *Member) NameOfficers(ctx context.Context, by domain.Actor, signed []str
 }
 
 // stateOfficerNames spreads the names that are stored here, unless this node's statement has them already.
-func (c *Connection) stateOfficerNames(gossip *federation.Gossip) {
+func (rt *FederationRuntime) stateOfficerNames(gossip *federation.Gossip) {
 	var signed []string
-	err := c.folder.Setting(officerNamesRow, &signed)
+	err := rt.folder.Setting(officerNamesRow, &signed)
 	body := strings.Join(signed, "\n")
-	stated := slices.ContainsFunc(gossip.Statements(officerNamesTopic), func(e federation.Entry) bool {
-		return e.Owner == string(c.id.Code) && string(e.Body) == body
+	stated := slices.ContainsFunc(gossip.Statements(officerNamesTopic), func(e federation.Statement) bool {
+		return e.Owner == string(rt.id.Code) && string(e.Body) == body
 	})
 	if err == nil && body != "" && !stated {
 		err = gossip.State(officerNamesTopic, []byte(body))
 	}
 	if err != nil {
-		c.log.Debug("the names of the officers are not stated yet", "err", err)
+		rt.log.Debug("the names of the officers are not stated yet", "err", err)
 	}
 }

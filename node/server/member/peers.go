@@ -62,7 +62,7 @@ func (m *Member) Tell(ctx context.Context, to domain.BalaiCode, text []byte) err
 }
 
 // peerKinds are the kinds of error that travel between nodes.
-var peerKinds = map[rpc.Kind]domain.Kind{
+var peerKinds = map[rpc.Kind]domain.ErrorKind{
 	rpc.NotFound:    domain.NotFound,
 	rpc.Forbidden:   domain.Forbidden,
 	rpc.Invalid:     domain.Invalid,
@@ -103,8 +103,8 @@ func toPeer(err error) error {
 
 // forwarder calls other nodes for the replicated log.
 type forwarder struct {
-	client *rpc.Client
-	port   *link.Port
+	client   *rpc.Client
+	endpoint *link.Endpoint
 }
 
 func (f forwarder) Propose(ctx context.Context, leader string, proposal []byte) ([]byte, error) {
@@ -119,7 +119,7 @@ func (f forwarder) ReadIndex(ctx context.Context, leader string) (replication.Re
 
 func (f forwarder) Events(ctx context.Context, peer string, from uint64) ([]byte, error) {
 	parts, err := f.client.FetchEvents(ctx, peer, from, lessonLimit)
-	if err != nil && f.port.Refuses(peer) {
+	if err != nil && f.endpoint.RejectsOurKey(peer) {
 		return f.client.FetchAsFormer(ctx, peer, from)
 	}
 	if err != nil || len(parts) == 0 {
@@ -147,7 +147,7 @@ func fromLeader(err error) error {
 
 // ledgerService answers other nodes for the replicated log.
 type ledgerService struct {
-	log    *replication.Log
+	log    *replication.Replica
 	tracer *telemetry.Tracer
 }
 
@@ -225,7 +225,7 @@ func (p tracedPacket) Close() error {
 
 // statusService tells other nodes where this one stands.
 type statusService struct {
-	log     *replication.Log
+	log     *replication.Replica
 	clock   func() time.Time
 	version string
 }

@@ -13,11 +13,11 @@ import (
 // the ledger is empty and proposals have no outcome: offers wait in the outbox, as
 // they do when the network is down.
 type pendingLedger struct {
-	log     atomic.Pointer[replication.Log]
+	log     atomic.Pointer[replication.Replica]
 	arrived chan struct{} // closed once log is set
 }
 
-func (l *pendingLedger) arrive(log *replication.Log) {
+func (l *pendingLedger) arrive(log *replication.Replica) {
 	l.log.Store(log)
 	close(l.arrived)
 }

@@ -36,15 +36,15 @@ func previousTLSKey(m ledger.Member) []byte {
 }
 
 // watchPreviousTLSKey keeps looking, because the ledger here may lack the rotation at the start.
-func (c *Connection) watchPreviousTLSKey() {
+func (rt *FederationRuntime) watchPreviousTLSKey() {
 	var checked uint64
-	for turn := range c.folder.Changes.Every(c.done, c.retryInterval(), nil) {
-		serial := c.ledger.PresentSerial()
+	for turn := range rt.folder.Changes.Every(rt.done, rt.retryInterval(), nil) {
+		serial := rt.ledger.PresentSerial()
 		if serial == checked {
 			continue
 		}
-		if err := c.endPreviousTLSKey(c.done); err != nil {
-			c.log.Info("the previous TLS key has not ended yet", "err", err)
+		if err := rt.endPreviousTLSKey(rt.done); err != nil {
+			rt.log.Info("the previous TLS key has not ended yet", "err", err)
 			turn.AgainIf(true)
 			continue
 		}
@@ -53,19 +53,19 @@ func (c *Connection) watchPreviousTLSKey() {
 }
 
 // endPreviousTLSKey takes the steps that are left. Each names the state that it follows, so callers may race.
-func (c *Connection) endPreviousTLSKey(ctx context.Context) error {
+func (rt *FederationRuntime) endPreviousTLSKey(ctx context.Context) error {
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()
 	for {
 		var self ledger.Member
-		c.ledger.Present(func(v ledger.View) { self, _ = v.Member(c.id.Code) })
-		certificate, err := c.nextCertificate(self)
+		rt.ledger.Present(func(v ledger.View) { self, _ = v.Member(rt.id.Code) })
+		certificate, err := rt.nextCertificate(self)
 		if certificate == nil {
 			return err
 		}
-		result, err := c.propose(ctx, ledger.Command{
+		result, err := rt.propose(ctx, ledger.Command{
 			Act:     ledger.Rotate,
-			Subject: ledger.MemberOf(self.Code),
+			Subject: ledger.MemberSubject(self.Code),
 			Prev:    self.Head,
 			Body:    &ledger.RotateBody{Use: ledger.ForTLS, Key: certificate},
 		})
@@ -75,25 +75,25 @@ func (c *Connection) endPreviousTLSKey(ctx context.Context) error {
 		case result.Refused == ledger.NotRefused:
 		case result.Refused != ledger.MovedOn:
 			return refusal(result.Refused)
-		case !loop.Pause(ctx, c.retryInterval()/5, nil):
+		case !loop.Pause(ctx, rt.retryInterval()/5, nil):
 			return domain.Unavailable.Because("the federation did not take it now: %s", result.Refused)
 		}
 	}
 }
 
 // nextCertificate returns what the next step lists, or nil if this node has no step to take.
-func (c *Connection) nextCertificate(self ledger.Member) ([]byte, error) {
-	if len(self.TLS) < 2 || self.Raft != c.id.Raft || !bytes.Equal(self.CurrentKey(), c.signKey) {
+func (rt *FederationRuntime) nextCertificate(self ledger.Member) ([]byte, error) {
+	if len(self.TLS) < 2 || self.Raft != rt.id.Raft || !bytes.Equal(self.CurrentKey(), rt.signKey) {
 		return nil, nil
 	}
 	ended := previousTLSKey(self) == nil
 	switch {
-	case ended && bytes.Equal(self.TLS[1], c.tlsCert):
-		return c.tlsCert, nil
-	case ended || !bytes.Equal(self.TLS[0], c.tlsCert):
+	case ended && bytes.Equal(self.TLS[1], rt.tlsCert):
+		return rt.tlsCert, nil
+	case ended || !bytes.Equal(self.TLS[0], rt.tlsCert):
 		return nil, nil
 	}
-	key, err := c.id.TLSKey()
+	key, err := rt.id.TLSKey()
 	if err != nil {
 		return nil, err
 	}

@@ -10,14 +10,14 @@ import (
 	"serasi/replication/ledger"
 )
 
-func connectionWithNewTLSKey(t *testing.T, sign []byte) *Connection {
+func connectionWithNewTLSKey(t *testing.T, sign []byte) *FederationRuntime {
 	t.Helper()
 	key, err := newTLSKey("SRK")
 	if err != nil {
 		t.Fatal(err)
 	}
 	id := datadir.Identity{Code: "SRK", Sign: sign, TLS: key}
-	return &Connection{local: local{id: id}, signKey: id.PublicKey(), tlsCert: certificateOf("SRK", key)}
+	return &FederationRuntime{local: local{id: id}, signKey: id.PublicKey(), tlsCert: certificateOf("SRK", key)}
 }
 
 // Each step follows from the ledger alone, so a node may stop between any two.

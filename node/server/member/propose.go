@@ -13,14 +13,14 @@ import (
 )
 
 // announce proposes a command about a member, and turns a refusal into an error.
-func (c *Connection) announce(ctx context.Context, about ledger.NodeID, act ledger.Act, body ledger.Body) error {
-	cmd := ledger.Command{Act: act, Subject: ledger.MemberOf(about), Body: body}
+func (rt *FederationRuntime) announce(ctx context.Context, about ledger.NodeID, act ledger.Act, body ledger.Body) error {
+	cmd := ledger.Command{Act: act, Subject: ledger.MemberSubject(about), Body: body}
 	var res ledger.Result
 	var err error
-	if about == c.id.Code {
-		res, err = c.proposeAboutSelf(ctx, cmd)
+	if about == rt.id.Code {
+		res, err = rt.proposeAboutSelf(ctx, cmd)
 	} else {
-		res, err = c.propose(ctx, cmd)
+		res, err = rt.propose(ctx, cmd)
 	}
 	if err != nil {
 		return err
@@ -33,16 +33,16 @@ func (c *Connection) announce(ctx context.Context, about ledger.NodeID, act ledg
 
 // proposeAboutSelf repeats a command that another of this node has overtaken, such as a sealing key
 // from the outbox. Nobody decided anything by the earlier head, so the command may follow the new one.
-func (c *Connection) proposeAboutSelf(ctx context.Context, cmd ledger.Command) (ledger.Result, error) {
+func (rt *FederationRuntime) proposeAboutSelf(ctx context.Context, cmd ledger.Command) (ledger.Result, error) {
 	ctx, cancel := context.WithTimeout(ctx, 2*proposeTimeout)
 	defer cancel()
 	for {
-		if err := c.endPreviousTLSKey(ctx); err != nil {
+		if err := rt.endPreviousTLSKey(ctx); err != nil {
 			return ledger.Result{}, err
 		}
-		res, err := c.propose(ctx, cmd)
+		res, err := rt.propose(ctx, cmd)
 		overtaken := err == nil && res.Refused == ledger.MovedOn
-		if !overtaken || !loop.Pause(ctx, c.retryInterval()/5, nil) {
+		if !overtaken || !loop.Pause(ctx, rt.retryInterval()/5, nil) {
 			return res, err
 		}
 	}
@@ -50,8 +50,8 @@ func (c *Connection) proposeAboutSelf(ctx context.Context, cmd ledger.Command) (
 
 // propose signs a command in the node's name and repeats it until the ledger answers
 // or ctx ends. If another command on the subject came first, the answer is a refusal.
-func (c *Connection) propose(ctx context.Context, cmd ledger.Command) (ledger.Result, error) {
-	if err := c.ledger.View(func(v ledger.View) error {
+func (rt *FederationRuntime) propose(ctx context.Context, cmd ledger.Command) (ledger.Result, error) {
+	if err := rt.ledger.View(func(v ledger.View) error {
 		if cmd.Prev.IsZero() {
 			cmd.Prev = v.HeadFor(cmd.Act, cmd.Subject)
 		}
@@ -59,28 +59,28 @@ func (c *Connection) propose(ctx context.Context, cmd ledger.Command) (ledger.Re
 	}); err != nil {
 		return ledger.Result{}, fmt.Errorf("read the ledger: %w", err)
 	}
-	cmd.Minute = c.clock().Unix() / 60
-	signed, err := c.id.SignCommand(cmd)
+	cmd.Minute = rt.clock().Unix() / 60
+	signed, err := rt.id.SignCommand(cmd)
 	if err != nil {
 		return ledger.Result{}, fmt.Errorf("sign %s: %w", cmd.Act, err)
 	}
-	return c.sendUntilAnswered(ctx, ledger.Proposal{Signed: signed})
+	return rt.sendUntilAnswered(ctx, ledger.Proposal{Signed: signed})
 }
 
 // proposeTimeout is how long a person waits for the federation at most.
 const proposeTimeout = 20 * time.Second
 
 // sendUntilAnswered sends the same bytes until the ledger has answered for good.
-func (c *Connection) sendUntilAnswered(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
-	if missing := missingVoters(c); missing != "" {
+func (rt *FederationRuntime) sendUntilAnswered(ctx context.Context, p ledger.Proposal) (ledger.Result, error) {
+	if missing := missingVoters(rt); missing != "" {
 		return ledger.Result{}, missing.refusal()
 	}
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()
 	for wait := 100 * time.Millisecond; ; wait = min(2*wait, 2*time.Second) {
-		res, err := c.ledger.Propose(ctx, p)
+		res, err := rt.ledger.Propose(ctx, p)
 		if err == nil && res.Refused == ledger.NotRefused {
-			return res, c.awaitEvent(ctx, res.Event)
+			return res, rt.awaitEvent(ctx, res.Event)
 		}
 		if err == nil && res.Refused.Final() {
 			return res, nil
@@ -101,14 +101,14 @@ func (c *Connection) sendUntilAnswered(ctx context.Context, p ledger.Proposal) (
 
 // awaitEvent waits until this node has an event, so that whoever caused it sees it in
 // the next read.
-func (c *Connection) awaitEvent(ctx context.Context, event uint64) error {
-	wake, cancel := c.ledger.Subscribe()
+func (rt *FederationRuntime) awaitEvent(ctx context.Context, event uint64) error {
+	wake, cancel := rt.ledger.Subscribe()
 	defer cancel()
 	tick := time.NewTicker(50 * time.Millisecond)
 	defer tick.Stop()
 	for {
 		seen := false
-		err := c.ledger.View(func(v ledger.View) error {
+		err := rt.ledger.View(func(v ledger.View) error {
 			last, _, _ := v.Head()
 			seen = last >= event
 			return nil

@@ -92,7 +92,7 @@ func recoverLedger(ctx context.Context, f *datadir.Folder, approvals []ledger.Ap
 			return nil, err
 		}
 		body.Approvals = approvals
-		subject := ledger.Federation()
+		subject := ledger.FederationSubject()
 		signed, err := f.ID.SignCommand(ledger.Command{
 			Act:     ledger.Recover,
 			Subject: subject,
@@ -133,13 +133,13 @@ func overrule(ctx context.Context, f *datadir.Folder, code domain.BalaiCode) err
 func survey(
 	ctx context.Context, f *datadir.Folder, at replication.Remains, v ledger.View,
 ) (r Recovery, body *ledger.RecoverBody, err error) {
-	realm, founded := v.Realm()
+	state, founded := v.Realm()
 	self, member := v.Member(f.ID.Code)
 	if !founded || !member || self.Raft != f.ID.Raft || self.Standing != ledger.Active {
 		return r, nil, domain.Conflict.Because("this node is no member in its present instance: recover at another one")
 	}
 	body = &ledger.RecoverBody{Survivor: f.ID.Code, Base: at.Event, BaseHash: at.Head}
-	motion := v.MotionFor(ledger.Recover, ledger.Federation(), ledger.ContentOf(body))
+	motion := v.MotionFor(ledger.Recover, ledger.FederationSubject(), ledger.ContentOf(body))
 	r = Recovery{
 		Motion: membership.Motion{
 			Act:     ledger.Recover.String(),
@@ -147,7 +147,7 @@ func survey(
 			Content: motion.Content.String(),
 			Hash:    motion.Hash().String(),
 			Bytes:   motion.Bytes(),
-			Need:    int(realm.K),
+			Need:    int(state.K),
 			Terms:   &membership.MotionTerms{Event: at.Event, EventHash: at.Head.String()},
 		},
 		Term:     at.Term,
@@ -229,7 +229,7 @@ func pingMembers(ctx context.Context, f *datadir.Folder, members []ledger.Member
 	if err := registry.Set(peers); err != nil {
 		return nil, fmt.Errorf("the members: %w", err)
 	}
-	port, err := listen(f, f.ID, registry)
+	endpoint, err := listen(f, f.ID, registry)
 	if err != nil {
 		return nil, err
 	}
@@ -238,16 +238,16 @@ func pingMembers(ctx context.Context, f *datadir.Folder, members []ledger.Member
 		way, _ := federation.ParseWay(e.Body)
 		ways.closed[e.Owner] = way.Closed
 	}
-	port.SetGuide(ways)
-	port.SetOffer(offerOf(f.Config)) // this may be the only survivor that they can dial
-	client := rpc.NewClient(port, "")
+	endpoint.SetReachabilitySource(ways)
+	endpoint.SetOffer(offerOf(f.Config)) // this may be the only survivor that they can dial
+	client := rpc.NewClient(endpoint, "")
 	ctx, cancel := context.WithTimeout(ctx, 8*time.Second)
 	defer cancel()
 	var asking sync.WaitGroup
 	for i := range all {
 		asking.Go(func() {
 			at, err := client.Ping(ctx, all[i].Code)
-			for err != nil && ways.closed[all[i].Code] && loop.Pause(ctx, time.Second/2, nil) { // it may be looking for a carrier
+			for err != nil && ways.closed[all[i].Code] && loop.Pause(ctx, time.Second/2, nil) { // it may be looking for a relay
 				at, err = client.Ping(ctx, all[i].Code)
 			}
 			if err == nil {
@@ -257,25 +257,25 @@ func pingMembers(ctx context.Context, f *datadir.Folder, members []ledger.Member
 		})
 	}
 	asking.Wait()
-	return all, errors.Join(client.Close(), port.Close())
+	return all, errors.Join(client.Close(), endpoint.Close())
 }
 
-// survivorsGuide leads a stopped node to members that nobody can dial. Their carriers may be
+// survivorsGuide leads a stopped node to members that nobody can dial. Their relays may be
 // among the lost, so any other member is asked.
 type survivorsGuide struct {
 	closed   map[string]bool
 	registry *link.Registry
 }
 
-func (g survivorsGuide) WayTo(id string) (way link.Way) {
+func (g survivorsGuide) ReachabilityTo(id string) (way link.Reachability) {
 	way.Closed = g.closed[id]
 	for _, p := range g.registry.Peers() {
 		if way.Closed && !g.closed[p.ID] {
-			way.Carriers = append(way.Carriers, p.ID)
+			way.Relays = append(way.Relays, p.ID)
 		}
 	}
 	return way
 }
 
-func (survivorsGuide) Carriers() []string { return nil }
-func (survivorsGuide) Missed(string)      {}
+func (survivorsGuide) Relays() []string       { return nil }
+func (survivorsGuide) NoteUnreachable(string) {}

@@ -82,28 +82,28 @@ func touchedSince(v ledger.View, n uint64) []Affected {
 // the ledger, before it edits any that the ledger knows.
 //
 // An invitation gives it new keys as well, see Restore.
-func Rejoin(ctx context.Context, cfg datadir.Config, invitation string) (Made, error) {
-	return datadir.Use(cfg, func(f *datadir.Folder) (Made, error) { return rejoin(ctx, f, invitation, nil) })
+func Rejoin(ctx context.Context, cfg datadir.Config, invitation string) (SetupResult, error) {
+	return datadir.Use(cfg, func(f *datadir.Folder) (SetupResult, error) { return rejoin(ctx, f, invitation, nil) })
 }
 
 // RejoinUnattended is Rejoin for a node that nobody has told to. It never takes the place of another
 // machine, because a damaged disk is a common reason why the balai was restored elsewhere.
 // Such a node turns read-only.
-func RejoinUnattended(ctx context.Context, cfg datadir.Config) (Made, error) {
-	return datadir.Use(cfg, func(f *datadir.Folder) (Made, error) { return rejoinUnattended(ctx, f) })
+func RejoinUnattended(ctx context.Context, cfg datadir.Config) (SetupResult, error) {
+	return datadir.Use(cfg, func(f *datadir.Folder) (SetupResult, error) { return rejoinUnattended(ctx, f) })
 }
 
-func rejoinUnattended(ctx context.Context, f *datadir.Folder) (Made, error) {
+func rejoinUnattended(ctx context.Context, f *datadir.Folder) (SetupResult, error) {
 	if f.ID.Renew && len(f.ID.Succeeds) == 0 { // an operator's restore or rejoin is still under way
 		return rejoin(ctx, f, "", nil)
 	}
 	return rejoin(ctx, f, "", append([]ledger.RaftID{f.ID.Raft}, f.ID.Succeeds...))
 }
 
-func rejoin(ctx context.Context, f *datadir.Folder, invitation string, succeeds []ledger.RaftID) (Made, error) {
+func rejoin(ctx context.Context, f *datadir.Folder, invitation string, succeeds []ledger.RaftID) (SetupResult, error) {
 	r, err := planReturn(f, invitation)
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	known := knownPeers(f.Config.Dir)
 	switch {
@@ -115,7 +115,7 @@ func rejoin(ctx context.Context, f *datadir.Folder, invitation string, succeeds 
 		err = recordHistory(ctx, f)
 	}
 	if err != nil {
-		return Made{}, fmt.Errorf("keep what the federation may lack: %w", err)
+		return SetupResult{}, fmt.Errorf("keep what the federation may lack: %w", err)
 	}
 	return reincarnate(ctx, f, f.ID, known, invitation, succeeds...)
 }

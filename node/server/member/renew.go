@@ -17,24 +17,24 @@ import (
 
 // renew puts this incarnation into the ledger. The node is not in the raft group yet,
 // so it asks the members it knows for the leader, and hands the command in there.
-func (c *Connection) renew() {
-	body := &ledger.RenewBody{Raft: c.id.Raft, TLS: c.tlsCert, Seal: c.id.Seal, Addr: c.id.Advertise}
-	for ; c.done.Err() == nil; loop.Pause(c.done, c.retryInterval(), nil) {
-		if _, replaced := c.ledger.Replaced(); replaced {
+func (rt *FederationRuntime) renew() {
+	body := &ledger.RenewBody{Raft: rt.id.Raft, TLS: rt.tlsCert, Seal: rt.id.Seal, Addr: rt.id.Advertise}
+	for ; rt.done.Err() == nil; loop.Pause(rt.done, rt.retryInterval(), nil) {
+		if _, replaced := rt.ledger.Replaced(); replaced {
 			return
 		}
 		// This comes first, while the messages of others are still sealed to keys that are in force.
-		err, done := c.resendLost(), false
+		err, done := rt.resendLost(), false
 		if err == nil {
-			done, err = c.renewOnce(body)
+			done, err = rt.renewOnce(body)
 		}
 		if err != nil {
-			c.log.Info("the ledger does not have this instance yet", "err", err)
+			rt.log.Info("the ledger does not have this instance yet", "err", err)
 		}
 		if done {
 			renewed := func(id *datadir.Identity) { id.Renew, id.Seal, id.Succeeds = false, nil, nil }
-			if err := c.folder.ChangeIdentity(context.WithoutCancel(c.done), renewed); err != nil {
-				c.deps.StopNode(fmt.Errorf("note that this incarnation is in the ledger: %w", err))
+			if err := rt.folder.ChangeIdentity(context.WithoutCancel(rt.done), renewed); err != nil {
+				rt.deps.StopNode(fmt.Errorf("note that this incarnation is in the ledger: %w", err))
 			}
 			return
 		}
@@ -42,36 +42,36 @@ func (c *Connection) renew() {
 }
 
 // renewOnce tries once. It is done if the ledger has this incarnation.
-func (c *Connection) renewOnce(body *ledger.RenewBody) (done bool, err error) {
+func (rt *FederationRuntime) renewOnce(body *ledger.RenewBody) (done bool, err error) {
 	cmd := ledger.Command{
 		Act:     ledger.Renew,
-		Subject: ledger.MemberOf(c.id.Code),
+		Subject: ledger.MemberSubject(rt.id.Code),
 		Body:    body,
-		Minute:  c.clock().Unix() / 60,
+		Minute:  rt.clock().Unix() / 60,
 	}
 	var listed ledger.RaftID
-	known := c.ledger.Present(func(v ledger.View) {
-		m, _ := v.Member(c.id.Code)
+	known := rt.ledger.Present(func(v ledger.View) {
+		m, _ := v.Member(rt.id.Code)
 		listed = m.Raft
 		cmd.Prev = v.HeadFor(cmd.Act, cmd.Subject)
 	})
-	done = listed == c.id.Raft
+	done = listed == rt.id.Raft
 	if done || !known {
 		return done, nil
 	}
-	if !c.ledger.MayFollow(listed) {
-		c.ledger.Learn()
+	if !rt.ledger.MayFollow(listed) {
+		rt.ledger.Learn()
 		return false, errors.New("it lists another machine of this balai; only serasi restore takes its place")
 	}
-	signed, err := c.id.SignCommand(cmd)
+	signed, err := rt.id.SignCommand(cmd)
 	if err != nil {
 		return false, err
 	}
-	res, err := c.proposeAtLeader(ledger.Proposal{Signed: signed})
+	res, err := rt.proposeAtLeader(ledger.Proposal{Signed: signed})
 	if err != nil {
 		return false, err
 	}
-	c.ledger.Learn()
+	rt.ledger.Learn()
 	if res.Refused != ledger.NotRefused {
 		return false, fmt.Errorf("refused: %s", res.Refused)
 	}
@@ -80,35 +80,35 @@ func (c *Connection) renewOnce(body *ledger.RenewBody) (done bool, err error) {
 
 // resendLost sends the commands that the federation lost when it was recovered without
 // this node. It skips those of a balai that is back already and has sent its own.
-func (c *Connection) resendLost() error {
-	taken, refused, err := handoff.ReplayLost(c.done, c.folder.DB, func(p ledger.Proposal) (r ledger.Result, err error) {
+func (rt *FederationRuntime) resendLost() error {
+	taken, refused, err := handoff.ReplayLost(rt.done, rt.folder.DB, func(p ledger.Proposal) (r ledger.Result, err error) {
 		cmd, err := ledger.DecodeCommand(p.Bytes)
 		if err != nil {
 			return r, err
 		}
 		isBack := false
-		if !c.ledger.Present(func(v ledger.View) {
+		if !rt.ledger.Present(func(v ledger.View) {
 			m, _ := v.Member(cmd.Actor)
-			isBack = cmd.Actor != c.id.Code && m.Raft != (ledger.RaftID{})
+			isBack = cmd.Actor != rt.id.Code && m.Raft != (ledger.RaftID{})
 		}) {
 			return r, domain.Unavailable.Because("the members are not known yet")
 		}
 		if isBack {
 			return ledger.Result{Refused: ledger.NotYours}, nil
 		}
-		return c.proposeAtLeader(p)
+		return rt.proposeAtLeader(p)
 	})
 	if taken+refused > 0 {
-		c.log.Info("told the federation what it had lost", "taken", taken, "not", refused)
+		rt.log.Info("told the federation what it had lost", "taken", taken, "not", refused)
 	}
 	return err
 }
 
 // proposeAtLeader asks one member after another until the leader takes the proposal.
-func (c *Connection) proposeAtLeader(p ledger.Proposal) (ledger.Result, error) {
+func (rt *FederationRuntime) proposeAtLeader(p ledger.Proposal) (ledger.Result, error) {
 	ask := []string{}
-	for _, peer := range c.port.Registry().Peers() {
-		if peer.ID != string(c.id.Code) {
+	for _, peer := range rt.endpoint.Registry().Peers() {
+		if peer.ID != string(rt.id.Code) {
 			ask = append(ask, peer.ID)
 		}
 	}
@@ -121,9 +121,9 @@ func (c *Connection) proposeAtLeader(p ledger.Proposal) (ledger.Result, error) {
 			continue
 		}
 		tried[next] = true
-		ctx, cancel := context.WithTimeout(c.done, 10*time.Second+replication.Carrying(len(p.Bytes)+len(p.Payload)))
+		ctx, cancel := context.WithTimeout(rt.done, 10*time.Second+replication.Carrying(len(p.Bytes)+len(p.Payload)))
 		var answer []byte
-		answer, err = c.client.Propose(ctx, next, p.Encode())
+		answer, err = rt.client.Propose(ctx, next, p.Encode())
 		cancel()
 		if err == nil {
 			return ledger.DecodeResult(answer)

@@ -24,7 +24,7 @@ func TestAStopDoesNotCancelTheRenewal(t *testing.T) {
 	if err := f.SaveIdentity(t.Context(), datadir.Identity{Code: "SRK", Renew: true}); err != nil {
 		t.Fatal(err)
 	}
-	c := &Connection{local: New(f).local}
+	c := &FederationRuntime{local: New(f).local}
 	c.done, c.stop = context.WithCancel(t.Context())
 	c.stop()
 	c.renew()

@@ -61,7 +61,7 @@ func (m *Member) noteReverted() error {
 // shown that if the machine was resumed with its memory, or if the voter had not yet stored what it knew.
 func (m *Member) SuspendAfterLateVerdict(ctx context.Context) error {
 	var lastEvent time.Time
-	err := m.view(func(_ *Connection, v ledger.View) error {
+	err := m.view(func(_ *FederationRuntime, v ledger.View) error {
 		_, _, at := v.Head()
 		lastEvent = at.Time()
 		return nil
@@ -87,7 +87,7 @@ func (m *Member) CheckLedger(ctx context.Context) error {
 }
 
 // rememberNewMembers stores the members whenever there are more. A node that loses its ledger knows no others.
-func (m *Member) rememberNewMembers(c *Connection) {
+func (m *Member) rememberNewMembers(c *FederationRuntime) {
 	news, cancel := c.ledger.Subscribe()
 	defer cancel()
 	remembered, serial := len(c.id.Introduced), uint64(0)

@@ -53,7 +53,7 @@ func (m *Member) recallReplacement() error {
 }
 
 // watchReplacement looks for the proof whenever there is a hint, and stops the node when it has it.
-func (m *Member) watchReplacement(c *Connection) {
+func (m *Member) watchReplacement(c *FederationRuntime) {
 	news, cancel := c.ledger.Subscribe()
 	defer cancel()
 	tick := time.NewTicker(max(4*c.retryInterval(), time.Second))
@@ -78,15 +78,15 @@ func (m *Member) watchReplacement(c *Connection) {
 }
 
 // isShunned reports whether no leader speaks to this node, or a member refuses its key.
-func (c *Connection) isShunned() bool {
-	refuses := func(p link.Peer) bool { return c.port.Refuses(p.ID) }
-	return c.ledger.Status().Leader == "" || slices.ContainsFunc(c.port.Registry().Peers(), refuses)
+func (rt *FederationRuntime) isShunned() bool {
+	refuses := func(p link.Peer) bool { return rt.endpoint.RejectsOurKey(p.ID) }
+	return rt.ledger.Status().Leader == "" || slices.ContainsFunc(rt.endpoint.Registry().Peers(), refuses)
 }
 
-func (m *Member) retire(c *Connection, since time.Time) {
+func (m *Member) retire(c *FederationRuntime, since time.Time) {
 	m.log.Error("this machine was replaced by a restore of its balai; it saves and sends nothing any more", "since", since)
 	m.folder.SetReadOnly()
-	c.port.Registry().DistrustAll() // or its gossip and relay connections would displace those of the new machine
+	c.endpoint.Registry().DistrustAll() // or its gossip and relay connections would displace those of the new machine
 	row := access.Replacement{Incarnation: c.id.Raft.String(), At: since.UTC()}
 	if err := m.folder.SaveSetting(context.WithoutCancel(c.done), access.ReplacementRow, row); err != nil {
 		m.log.Error("after a restart this machine must learn again that it was replaced", "err", err)

@@ -43,13 +43,13 @@ func (m *Member) RememberMembers(ctx context.Context) error {
 // revoked that, or another took its place after the backup, the node needs an
 // invitation, draws new keys and asks to be admitted again; else invitation is
 // empty.
-func Restore(ctx context.Context, cfg datadir.Config, backup io.Reader, recovery, invitation string) (_ Made, err error) {
+func Restore(ctx context.Context, cfg datadir.Config, backup io.Reader, recovery, invitation string) (_ SetupResult, err error) {
 	if err := cfg.Check(); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	f, err := datadir.Restore(ctx, cfg, backup, recovery)
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	return reincarnate(ctx, f, f.ID, nil, invitation)
@@ -57,38 +57,38 @@ func Restore(ctx context.Context, cfg datadir.Config, backup io.Reader, recovery
 
 // Move restores a node for another federation, which has invited the balai. Without a backup it moves the node that
 // was restored into the folder, and has found no member with a ledger.
-func Move(ctx context.Context, cfg datadir.Config, backup io.Reader, recovery, invitation string) (_ Made, err error) {
+func Move(ctx context.Context, cfg datadir.Config, backup io.Reader, recovery, invitation string) (_ SetupResult, err error) {
 	inv, err := ParseInvitation(invitation)
 	if err = errors.Join(err, cfg.Check()); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	if backup == nil {
-		return datadir.Use(cfg, func(f *datadir.Folder) (Made, error) {
+		return datadir.Use(cfg, func(f *datadir.Folder) (SetupResult, error) {
 			if err := leaveFederation(ctx, f); err != nil {
-				return Made{}, err
+				return SetupResult{}, err
 			}
 			return moveTo(ctx, f, inv, invitation)
 		})
 	}
 	f, err := datadir.Restore(ctx, cfg, backup, recovery)
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	return moveTo(ctx, f, inv, invitation)
 }
 
-func moveTo(ctx context.Context, f *datadir.Folder, inv rpc.Invitation, invitation string) (Made, error) {
+func moveTo(ctx context.Context, f *datadir.Folder, inv rpc.Invitation, invitation string) (SetupResult, error) {
 	id := f.ID
 	id.Federation = inv.Federation
 	return reincarnate(ctx, f, id, nil, invitation)
 }
 
 // initFromBackup founds a new federation with what a backup holds.
-func initFromBackup(ctx context.Context, cfg datadir.Config, founding Founding) (_ Made, err error) {
+func initFromBackup(ctx context.Context, cfg datadir.Config, founding Founding) (_ SetupResult, err error) {
 	f, err := datadir.Restore(ctx, cfg, founding.Backup, founding.Recovery)
 	if err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	defer func() { err = errors.Join(err, f.Close()) }()
 	return foundAgain(ctx, f, founding)
@@ -96,13 +96,13 @@ func initFromBackup(ctx context.Context, cfg datadir.Config, founding Founding) 
 
 // foundRestored founds a new federation with a folder that was restored already, and has found no member with a ledger.
 // It can be interrupted and repeated.
-func foundRestored(ctx context.Context, f *datadir.Folder, founding Founding) (Made, error) {
+func foundRestored(ctx context.Context, f *datadir.Folder, founding Founding) (SetupResult, error) {
 	founding.Code, founding.Zone = string(f.ID.Code), f.ID.Zone
 	if err := founding.Check(); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	if err := leaveFederation(ctx, f); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
 	made, err := foundAgain(ctx, f, founding)
 	if err != nil {
@@ -116,8 +116,8 @@ func foundRestored(ctx context.Context, f *datadir.Folder, founding Founding) (M
 func leaveFederation(ctx context.Context, f *datadir.Folder) error {
 	var hasOwnLedger bool
 	_ = replication.Peek(f.Config.Dir, func(v ledger.View) error { // one that cannot be read is none
-		realm, isFounded := v.Realm()
-		hasOwnLedger = isFounded && realm.ID == f.ID.Federation && !isShutOutAlone(f, v)
+		state, isFounded := v.Realm()
+		hasOwnLedger = isFounded && state.ID == f.ID.Federation && !isShutOutAlone(f, v)
 		return nil
 	})
 	if hasOwnLedger {
@@ -141,16 +141,16 @@ func leaveFederation(ctx context.Context, f *datadir.Folder) error {
 }
 
 // foundAgain keeps the balai's signing key, because people check its letters with it.
-func foundAgain(ctx context.Context, f *datadir.Folder, founding Founding) (Made, error) {
+func foundAgain(ctx context.Context, f *datadir.Folder, founding Founding) (SetupResult, error) {
 	id := f.ID
 	_, _ = rand.Read(id.Raft[:])
 	id.Incarnation++
 	id.Advertise, id.Invitation, id.Introduced, id.Renew, id.Seal, id.Next = advertised(f.Config), "", nil, false, nil, nil
 	id.Succeeds = nil
 	if err := foundLedger(ctx, f, &id, founding); err != nil {
-		return Made{}, err
+		return SetupResult{}, err
 	}
-	made := Made{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise, Review: ReviewLinks(f)}
+	made := SetupResult{Code: string(id.Code), Federation: id.Federation.String(), Address: id.Advertise, Review: ReviewLinks(f)}
 	return made, saveIdentity(ctx, f, id)
 }
 
@@ -168,7 +168,7 @@ func saveIdentity(ctx context.Context, f *datadir.Folder, id datadir.Identity) e
 // that openLedger can finish the removal after a crash.
 func reincarnate(
 	ctx context.Context, f *datadir.Folder, id datadir.Identity, known []datadir.Peer, invitation string, succeeds ...ledger.RaftID,
-) (made Made, err error) {
+) (made SetupResult, err error) {
 	id.Succeeds = succeeds
 	applyAddress(&id, f.Config.Advertise)
 	if invitation != "" {
@@ -198,7 +198,7 @@ func reincarnate(
 // askWithNewKeys gives a former member new keys, and asks the officers to admit them.
 func askWithNewKeys(
 	ctx context.Context, f *datadir.Folder, id datadir.Identity, invitation string,
-) (next datadir.Identity, made Made, err error) {
+) (next datadir.Identity, made SetupResult, err error) {
 	inv, err := ParseInvitation(invitation)
 	if err != nil {
 		return id, made, err
@@ -216,7 +216,7 @@ func askWithNewKeys(
 }
 
 func notInvited(code ledger.NodeID) error {
-	return domain.Faulty(domain.Fault{Field: "invitation", Words: fmt.Sprintf("is not for %s in its federation", code)})
+	return domain.Faulty(domain.FieldError{Field: "invitation", Words: fmt.Sprintf("is not for %s in its federation", code)})
 }
 
 // ReviewLinks are the links of a folder that was just restored, at the address that its pages will have.
@@ -234,7 +234,7 @@ func ReviewLinks(f *datadir.Folder) (links [2]string) {
 
 // recordOffline writes the audit line of a command on a stopped node, which has no user.
 func recordOffline(ctx context.Context, f *datadir.Folder, act string) error {
-	return f.Record(ctx, domain.Line{Via: "machine", Act: act, Outcome: domain.Done})
+	return f.Record(ctx, domain.AuditEntry{Via: "machine", Act: act, Outcome: domain.Done})
 }
 
 // isShutOutAlone reports whether the only member has lost the key that its ledger lists, so that nobody can ever write there.

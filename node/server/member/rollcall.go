@@ -36,7 +36,7 @@ func (r *rollCall) abstains(code string) bool {
 }
 
 // run asks each member once in each time without a leader. It asks a silent one again until gossip has given it up.
-func (r *rollCall) run(c *Connection) {
+func (r *rollCall) run(c *FederationRuntime) {
 	for {
 		select {
 		case <-c.done.Done():
@@ -54,7 +54,7 @@ func (r *rollCall) run(c *Connection) {
 }
 
 // callAll returns how many are silent. If this node hears nobody, their silence says nothing.
-func (r *rollCall) callAll(c *Connection, answered map[string]bool) (silent int) {
+func (r *rollCall) callAll(c *FederationRuntime, answered map[string]bool) (silent int) {
 	ctx, cancel := context.WithTimeout(c.done, rollCallTimeout)
 	defer cancel()
 	var called []federation.Peer
@@ -89,7 +89,7 @@ func (r *rollCall) callAll(c *Connection, answered map[string]bool) (silent int)
 }
 
 // awaitLeader returns when there is one, or the connection ends.
-func (r *rollCall) awaitLeader(c *Connection) {
+func (r *rollCall) awaitLeader(c *FederationRuntime) {
 	for c.ledger.LeaderID() == "" {
 		r.findAbstaining(c)
 		if !loop.Pause(c.done, time.Minute, nil) {
@@ -99,7 +99,7 @@ func (r *rollCall) awaitLeader(c *Connection) {
 }
 
 // findAbstaining asks the voters if enough of them are heard, and they still elect nobody.
-func (r *rollCall) findAbstaining(c *Connection) {
+func (r *rollCall) findAbstaining(c *FederationRuntime) {
 	known := r.abstaining.Load()
 	isExplained := missingVoters(c) != "" && (known == nil || len(*known) == 0)
 	if isExplained {

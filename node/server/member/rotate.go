@@ -32,7 +32,7 @@ func (m *Member) Rotate(ctx context.Context, by domain.Actor, use string) (out m
 		return out, err
 	}
 	if use != "sign" && use != "tls" && use != "seal" {
-		return out, domain.Faulty(domain.Fault{Field: "use", Words: "must be sign, tls or seal"})
+		return out, domain.Faulty(domain.FieldError{Field: "use", Words: "must be sign, tls or seal"})
 	}
 	if err := m.record(ctx, by, "rotate "+use); err != nil {
 		return out, err
@@ -50,27 +50,27 @@ func (m *Member) Rotate(ctx context.Context, by domain.Actor, use string) (out m
 
 // rotateSealKey waits a while for the ledger to take the key, so that the caller sees the new fingerprint.
 // Without a leader the key stays in the outbox.
-func (c *Connection) rotateSealKey(ctx context.Context) error {
+func (rt *FederationRuntime) rotateSealKey(ctx context.Context) error {
 	inForce := func() (id ledger.KeyID, err error) {
-		err = c.ledger.View(func(v ledger.View) error {
-			self, _ := v.Member(c.id.Code)
+		err = rt.ledger.View(func(v ledger.View) error {
+			self, _ := v.Member(rt.id.Code)
 			id = self.SealKey()
 			return nil
 		})
 		return id, err
 	}
-	news, unsubscribe := c.ledger.Subscribe()
+	news, unsubscribe := rt.ledger.Subscribe()
 	defer unsubscribe()
 	former, err := inForce()
 	if err != nil {
 		return err
 	}
-	if err := c.deps.Handoffs.RotateKey(ctx); err != nil {
+	if err := rt.deps.Handoffs.RotateKey(ctx); err != nil {
 		return err
 	}
 	ctx, cancel := context.WithTimeout(ctx, proposeTimeout)
 	defer cancel()
-	for c.ledger.Status().Leader != "" {
+	for rt.ledger.Status().Leader != "" {
 		present, err := inForce()
 		if err != nil {
 			return err
@@ -117,12 +117,12 @@ func tlsSince(id datadir.Identity) time.Time {
 }
 
 // rotate draws a key, unless one waits already, and brings it to the ledger.
-func (c *Connection) rotate(ctx context.Context, use string) error {
-	if c.reopening.Load() {
+func (rt *FederationRuntime) rotate(ctx context.Context, use string) error {
+	if rt.reopening.Load() {
 		return domain.Unavailable.Because("the node is about to open again; ask in a moment")
 	}
 	var next datadir.NextKeys
-	err := c.folder.ChangeIdentity(ctx, func(id *datadir.Identity) {
+	err := rt.folder.ChangeIdentity(ctx, func(id *datadir.Identity) {
 		if id.Next == nil {
 			id.Next = &datadir.NextKeys{}
 		}
@@ -139,54 +139,54 @@ func (c *Connection) rotate(ctx context.Context, use string) error {
 	}
 	body := &ledger.RotateBody{Use: ledger.ForSigning}
 	if use == "tls" {
-		tls, err := link.ParseIdentity(string(c.id.Code), next.TLS)
+		tls, err := link.ParseIdentity(string(rt.id.Code), next.TLS)
 		if err != nil {
 			return fmt.Errorf("read the next key: %w", err)
 		}
 		body.Use, body.Key = ledger.ForTLS, tls.Certificate()
 	} else {
 		key := ed25519.NewKeyFromSeed(next.Sign)
-		body.Key, body.Proof = key.Public().(ed25519.PublicKey), ledger.ProveKey(key, c.id.Federation, c.id.Code)
+		body.Key, body.Proof = key.Public().(ed25519.PublicKey), ledger.ProveKey(key, rt.id.Federation, rt.id.Code)
 	}
-	err = c.announce(ctx, c.id.Code, ledger.Rotate, body)
-	if err != nil && c.ledgerLists(body.Key) { // the yearly rotation and an admin drew the same key
+	err = rt.announce(ctx, rt.id.Code, ledger.Rotate, body)
+	if err != nil && rt.ledgerLists(body.Key) { // the yearly rotation and an admin drew the same key
 		return nil
 	}
 	return err
 }
 
 // ledgerLists reports whether key is the node's newest signing key or TLS certificate in the ledger.
-func (c *Connection) ledgerLists(key []byte) bool {
+func (rt *FederationRuntime) ledgerLists(key []byte) bool {
 	var self ledger.Member
-	c.ledger.Present(func(v ledger.View) { self, _ = v.Member(c.id.Code) })
+	rt.ledger.Present(func(v ledger.View) { self, _ = v.Member(rt.id.Code) })
 	return len(self.TLS) > 0 && (bytes.Equal(self.TLS[0], key) || bytes.Equal(self.SignKey(), key))
 }
 
 // adoptKeys makes the next keys the current ones as soon as the ledger here has them.
 // trustMembers calls it whenever the ledger moves.
-func (c *Connection) adoptKeys(members []ledger.Member) error {
-	if c.reopening.Load() {
+func (rt *FederationRuntime) adoptKeys(members []ledger.Member) error {
+	if rt.reopening.Load() {
 		return nil
 	}
 	var self ledger.Member
 	for _, m := range members {
-		if m.Code == c.id.Code {
+		if m.Code == rt.id.Code {
 			self = m
 		}
 	}
-	if len(self.TLS) == 0 || bytes.Equal(self.SignKey(), c.signKey) && bytes.Equal(self.TLS[0], c.tlsCert) {
+	if len(self.TLS) == 0 || bytes.Equal(self.SignKey(), rt.signKey) && bytes.Equal(self.TLS[0], rt.tlsCert) {
 		return nil
 	}
-	id, err := c.folder.Identity()
+	id, err := rt.folder.Identity()
 	if err != nil {
 		return err
 	}
-	if promoteKeys(&id, self, c.clock()) {
-		err = c.folder.ChangeIdentity(context.WithoutCancel(c.done), func(id *datadir.Identity) { promoteKeys(id, self, c.clock()) })
+	if promoteKeys(&id, self, rt.clock()) {
+		err = rt.folder.ChangeIdentity(context.WithoutCancel(rt.done), func(id *datadir.Identity) { promoteKeys(id, self, rt.clock()) })
 	}
-	inUse := bytes.Equal(id.PublicKey(), c.signKey) && bytes.Equal(certificateOf(id.Code, id.TLS), c.tlsCert)
+	inUse := bytes.Equal(id.PublicKey(), rt.signKey) && bytes.Equal(certificateOf(id.Code, id.TLS), rt.tlsCert)
 	if err == nil && !inUse { // also after a crash between storing the keys and opening again
-		c.reopen("it has a new key")
+		rt.reopen("it has a new key")
 	}
 	return err
 }
@@ -220,29 +220,29 @@ func certificateOf(code ledger.NodeID, key []byte) []byte {
 
 // reopen has the node close and open again. It first lets the caller send its answer,
 // and gives the others ten seconds to learn the news, so that none turns the node away.
-func (c *Connection) reopen(why string) {
-	if !c.reopening.CompareAndSwap(false, true) {
+func (rt *FederationRuntime) reopen(why string) {
+	if !rt.reopening.CompareAndSwap(false, true) {
 		return
 	}
-	event := c.ledger.Status().Event
-	c.folder.ForgetStart()
-	c.workers.Go(func() {
-		ctx, cancel := context.WithTimeout(c.done, 10*time.Second)
+	event := rt.ledger.Status().Event
+	rt.folder.ForgetStart()
+	rt.workers.Go(func() {
+		ctx, cancel := context.WithTimeout(rt.done, 10*time.Second)
 		defer cancel()
-		for loop.Pause(ctx, c.retryInterval()/5, nil) {
-			if c.knownToOthers(event) {
+		for loop.Pause(ctx, rt.retryInterval()/5, nil) {
+			if rt.knownToOthers(event) {
 				break
 			}
 		}
-		if c.done.Err() == nil {
-			c.deps.StopNode(fmt.Errorf("%s: %w", why, ErrAgain))
+		if rt.done.Err() == nil {
+			rt.deps.StopNode(fmt.Errorf("%s: %w", why, ErrAgain))
 		}
 	})
 }
 
 // knownToOthers reports whether all connected members have an event.
-func (c *Connection) knownToOthers(event uint64) bool {
-	return !slices.ContainsFunc(c.peers(), func(p federation.Peer) bool {
+func (rt *FederationRuntime) knownToOthers(event uint64) bool {
+	return !slices.ContainsFunc(rt.peers(), func(p federation.Peer) bool {
 		return p.State == federation.Connected && p.Position.Event < event
 	})
 }

@@ -27,15 +27,15 @@ type deferredInvitation struct {
 }
 
 // standInFor returns what the replacement of a member needs if nobody else could relay for this node, or else nil.
-func (c *Connection) standInFor(code string, self link.Key) *rpc.StandIn {
-	lost, member := c.port.Registry().Find(code)
-	otherRelay := slices.ContainsFunc(c.port.Carriers(), func(relay string) bool { return relay != code })
-	if !member || !c.closed() || otherRelay || c.isClosed(ledger.NodeID(code)) {
+func (rt *FederationRuntime) standInFor(code string, self link.Key) *rpc.StandIn {
+	lost, member := rt.endpoint.Registry().Find(code)
+	otherRelay := slices.ContainsFunc(rt.endpoint.Relays(), func(relay string) bool { return relay != code })
+	if !member || !rt.closed() || otherRelay || rt.isClosed(ledger.NodeID(code)) {
 		return nil
 	}
 	var voters, others []link.Host
-	for _, p := range c.port.Registry().Peers() {
-		if p.ID == code || p.ID == c.port.Self() || len(p.Certs) == 0 {
+	for _, p := range rt.endpoint.Registry().Peers() {
+		if p.ID == code || p.ID == rt.endpoint.Self() || len(p.Certs) == 0 {
 			continue
 		}
 		pin, _ := link.CheckCertificate(p.ID, p.Certs[0]) // the registry has checked it
@@ -45,18 +45,18 @@ func (c *Connection) standInFor(code string, self link.Key) *rpc.StandIn {
 			others = append(others, link.Host{ID: p.ID, Pin: pin})
 		}
 	}
-	all := slices.Concat([]link.Host{{ID: c.port.Self(), Pin: self}}, voters, others)
+	all := slices.Concat([]link.Host{{ID: rt.endpoint.Self(), Pin: self}}, voters, others)
 	return &rpc.StandIn{Addr: lost.Addr, Members: all[:min(len(all), rpc.MaxStandInMembers)]}
 }
 
 // checkMajorityWithout says what to do first if the other voters cannot decide without a balai.
-func (c *Connection) checkMajorityWithout(code domain.BalaiCode) error {
-	return c.ledger.View(func(v ledger.View) error {
+func (rt *FederationRuntime) checkMajorityWithout(code domain.BalaiCode) error {
+	return rt.ledger.View(func(v ledger.View) error {
 		voters := votersOf(v)
 		if !slices.Contains(voters, code) || 2*(len(voters)-1) > len(voters) {
 			return nil
 		}
-		if missing := missingVoters(c); missing != "" {
+		if missing := missingVoters(rt); missing != "" {
 			return missing.refusal()
 		}
 		return noMajority(code).refusal()
@@ -64,15 +64,15 @@ func (c *Connection) checkMajorityWithout(code domain.BalaiCode) error {
 }
 
 // deferInvitation saves an invitation for proposeDeferred.
-func (c *Connection) deferInvitation(ctx context.Context, inv rpc.Invitation) error {
-	c.deferring.Lock()
-	defer c.deferring.Unlock()
+func (rt *FederationRuntime) deferInvitation(ctx context.Context, inv rpc.Invitation) error {
+	rt.deferring.Lock()
+	defer rt.deferring.Unlock()
 	var all []deferredInvitation
-	if err := c.folder.Setting(deferredRow+inv.Code, &all); err != nil {
+	if err := rt.folder.Setting(deferredRow+inv.Code, &all); err != nil {
 		return err
 	}
-	all = slices.DeleteFunc(all, func(d deferredInvitation) bool { return d.Expires.Before(c.clock()) })
-	return c.folder.SaveSetting(ctx, deferredRow+inv.Code, append(all, deferredInvitation{inv.Key(), inv.Expires}))
+	all = slices.DeleteFunc(all, func(d deferredInvitation) bool { return d.Expires.Before(rt.clock()) })
+	return rt.folder.SaveSetting(ctx, deferredRow+inv.Code, append(all, deferredInvitation{inv.Key(), inv.Expires}))
 }
 
 func findDeferred(f *datadir.Folder, r rpc.JoinRequest) (saved deferredInvitation, found bool, err error) {
@@ -85,16 +85,16 @@ func findDeferred(f *datadir.Folder, r rpc.JoinRequest) (saved deferredInvitatio
 }
 
 // proposeDeferred brings the invitation of a request into the ledger, if this node has deferred it.
-func (c *Connection) proposeDeferred(ctx context.Context, r rpc.JoinRequest) error {
-	saved, found, err := findDeferred(c.folder, r)
+func (rt *FederationRuntime) proposeDeferred(ctx context.Context, r rpc.JoinRequest) error {
+	saved, found, err := findDeferred(rt.folder, r)
 	if !found {
 		return err
 	}
-	if !saved.Expires.After(c.clock()) {
+	if !saved.Expires.After(rt.clock()) {
 		return rpc.Forbidden.Because("the invitation has expired")
 	}
-	expires := min(ledger.At(saved.Expires), ledger.At(c.clock().Add(24*time.Hour))) // the ledger takes no longer term
-	err = c.announce(ctx, ledger.NodeID(r.Code), ledger.Invite, &ledger.InviteBody{Key: saved.Key, Expires: expires})
+	expires := min(ledger.At(saved.Expires), ledger.At(rt.clock().Add(24*time.Hour))) // the ledger takes no longer term
+	err = rt.announce(ctx, ledger.NodeID(r.Code), ledger.Invite, &ledger.InviteBody{Key: saved.Key, Expires: expires})
 	if errors.Is(err, domain.Invalid) { // the ledger has it from an earlier try, and judges the request by that
 		return nil
 	}

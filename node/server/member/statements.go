@@ -24,10 +24,10 @@ func statementsRow(topic string) string { return "statements " + topic }
 
 // keptStatements reads the statements from before a restart. Those that cannot be read come
 // again from the other members.
-func keptStatements(f *datadir.Folder) map[string][]federation.Entry {
-	all := map[string][]federation.Entry{}
+func keptStatements(f *datadir.Folder) map[string][]federation.Statement {
+	all := map[string][]federation.Statement{}
 	for _, topic := range topics {
-		var kept []federation.Entry
+		var kept []federation.Statement
 		if err := f.Setting(statementsRow(topic), &kept); err != nil {
 			f.Log.Warn("the statements of the members cannot be read", "topic", topic, "err", err)
 		}
@@ -38,18 +38,18 @@ func keptStatements(f *datadir.Folder) map[string][]federation.Entry {
 
 // keepStatements states how this node is reached, and stores the statements of all when one
 // says something new. A failed write is repeated; the store's own figures report it.
-func (c *Connection) keepStatements(gossip *federation.Gossip, kept map[string][]federation.Entry) {
-	same := func(a, b federation.Entry) bool { return a.Owner == b.Owner && bytes.Equal(a.Body, b.Body) }
-	c.workers.Go(func() {
-		for loop.Pause(c.done, c.paceWhileUnsettled(c.retryInterval()/5), nil) {
-			c.stateWay(gossip)
+func (rt *FederationRuntime) keepStatements(gossip *federation.Gossip, kept map[string][]federation.Statement) {
+	same := func(a, b federation.Statement) bool { return a.Owner == b.Owner && bytes.Equal(a.Body, b.Body) }
+	rt.workers.Go(func() {
+		for loop.Pause(rt.done, rt.paceWhileUnsettled(rt.retryInterval()/5), nil) {
+			rt.stateWay(gossip)
 		}
 	})
-	for range c.folder.News.Every(c.done, 2*c.retryInterval(), nil) {
-		c.stateOfficerNames(gossip)
+	for range rt.folder.News.Every(rt.done, 2*rt.retryInterval(), nil) {
+		rt.stateOfficerNames(gossip)
 		for _, topic := range topics {
 			now := gossip.Statements(topic)
-			if !slices.EqualFunc(now, kept[topic], same) && c.folder.SaveSetting(c.done, statementsRow(topic), now) == nil {
+			if !slices.EqualFunc(now, kept[topic], same) && rt.folder.SaveSetting(rt.done, statementsRow(topic), now) == nil {
 				kept[topic] = now
 			}
 		}

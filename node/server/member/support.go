@@ -20,19 +20,19 @@ func (m *Member) SupportOf(code domain.BalaiCode) peer.Support {
 	return c.supportOf(code)
 }
 
-func (c *Connection) supportOf(code domain.BalaiCode) peer.Support {
-	gossip := c.gossip.Load()
+func (rt *FederationRuntime) supportOf(code domain.BalaiCode) peer.Support {
+	gossip := rt.gossip.Load()
 	if gossip == nil {
 		return peer.NeverHeard
 	}
-	way, isStated := gossip.WayOf(string(code))
-	return judgeRelease(way, isStated, c.versionOf(ledger.NodeID(code)))
+	way, isStated := gossip.ReachabilityOf(string(code))
+	return judgeRelease(way, isStated, rt.versionOf(ledger.NodeID(code)))
 }
 
 // judgeRelease goes by the member's signed statement, which is stored and therefore known while the member is off.
 // The reported version counts only against a member. The first releases make no statement, and one that was installed
 // again over a later release leaves that release's statement standing.
-func judgeRelease(way federation.Way, isStated bool, version string) peer.Support {
+func judgeRelease(way federation.Reachability, isStated bool, version string) peer.Support {
 	statesOldRelease := isStated && !way.FollowsReturns
 	switch {
 	case statesOldRelease || releases.IsBefore10(version):

@@ -8,11 +8,11 @@ import (
 )
 
 func TestAMemberIsJudgedByItsStatementAndItsVersion(t *testing.T) {
-	of09 := &federation.Way{ReadsRecords: true, KeepsHolders: true, FollowsTakingBack: true}
-	of10 := &federation.Way{ReadsRecords: true, KeepsHolders: true, FollowsTakingBack: true, FollowsReturns: true}
+	of09 := &federation.Reachability{ReadsRecords: true, KeepsHolders: true, FollowsTakingBack: true}
+	of10 := &federation.Reachability{ReadsRecords: true, KeepsHolders: true, FollowsTakingBack: true, FollowsReturns: true}
 	for _, tt := range []struct {
 		name    string
-		way     *federation.Way
+		way     *federation.Reachability
 		version string
 		want    peer.Support
 	}{
@@ -27,7 +27,7 @@ func TestAMemberIsJudgedByItsStatementAndItsVersion(t *testing.T) {
 		{"no statement", nil, "", peer.NeverHeard},
 		{"no statement yet", nil, "1.1+dev", peer.NeverHeard},
 	} {
-		var way federation.Way
+		var way federation.Reachability
 		if tt.way != nil {
 			way = *tt.way
 		}

@@ -34,9 +34,9 @@ func (p program) String() string { return fmt.Sprintf("%s (%s)", p.balai, p.vers
 
 // checkPrograms refuses a switch that a member is known to be unable to follow. It returns the members that did
 // not confirm just now that they can.
-func (c *Connection) checkPrograms(ctx context.Context, terms membership.MotionTerms) (unchecked []domain.BalaiCode, err error) {
-	isCatchingUp := c.ledger.IsCatchingUp()
-	programs, err := c.askPrograms(ctx)
+func (rt *FederationRuntime) checkPrograms(ctx context.Context, terms membership.MotionTerms) (unchecked []domain.BalaiCode, err error) {
+	isCatchingUp := rt.ledger.IsCatchingUp()
+	programs, err := rt.askPrograms(ctx)
 	if err != nil {
 		return nil, err
 	}
@@ -45,7 +45,7 @@ func (c *Connection) checkPrograms(ctx context.Context, terms membership.MotionT
 			if isCatchingUp {
 				return nil, membership.ErrCatchingUp
 			}
-			return nil, domain.Faulty(domain.Fault{Field: "without", Words: "names a balai that is no other member"})
+			return nil, domain.Faulty(domain.FieldError{Field: "without", Words: "names a balai that is no other member"})
 		}
 	}
 	var running, absent []string
@@ -84,11 +84,11 @@ func cannotFollow(version int, running, absent []string) error {
 }
 
 // askPrograms asks all other members at once which program they run.
-func (c *Connection) askPrograms(ctx context.Context) (programs []program, err error) {
-	err = c.ledger.View(func(v ledger.View) error {
+func (rt *FederationRuntime) askPrograms(ctx context.Context) (programs []program, err error) {
+	err = rt.ledger.View(func(v ledger.View) error {
 		for _, m := range v.Members() {
 			isMember := m.Standing == ledger.Active || m.Standing == ledger.Suspended
-			if isMember && m.Code != c.id.Code {
+			if isMember && m.Code != rt.id.Code {
 				programs = append(programs, program{balai: domain.BalaiCode(m.Code)})
 			}
 		}
@@ -97,16 +97,16 @@ func (c *Connection) askPrograms(ctx context.Context) (programs []program, err e
 	if err != nil {
 		return nil, err
 	}
-	peers := c.peersByCode()
+	peers := rt.peersByCode()
 	var asking sync.WaitGroup
 	for i := range programs {
 		p := &programs[i]
 		code := ledger.NodeID(p.balai)
 		asking.Go(func() {
 			if peers[code].State != federation.Away {
-				p.answered = c.askVersion(ctx, string(code), askProgramTimeout)
+				p.answered = rt.askVersion(ctx, string(code), askProgramTimeout)
 			}
-			p.version = c.lastProgram(code)
+			p.version = rt.lastProgram(code)
 		})
 	}
 	asking.Wait()
@@ -115,11 +115,11 @@ func (c *Connection) askPrograms(ctx context.Context) (programs []program, err e
 
 // lastProgram is the version that a member last reported, or empty. A restart forgets the members' answers, but
 // gossip brings back what an absent member has stated about its health.
-func (c *Connection) lastProgram(code ledger.NodeID) string {
-	if version := c.versionOf(code); version != "" {
+func (rt *FederationRuntime) lastProgram(code ledger.NodeID) string {
+	if version := rt.versionOf(code); version != "" {
 		return releases.Numbered(version)
 	}
-	stated := c.healthOfOthers()[string(code)].Statement
+	stated := rt.healthOfOthers()[string(code)].Statement
 	if stated == nil || stated.Vitals == nil {
 		return ""
 	}
@@ -134,9 +134,9 @@ func isNeedless(v ledger.View, version int) bool {
 
 // signNeedless checks a signature as the ledger would, and changes nothing.
 func (m *Member) signNeedless(x motion, a ledger.Approval) (membership.Decision, error) {
-	err := m.view(func(_ *Connection, v ledger.View) error {
-		realm, _ := v.Realm()
-		for _, key := range realm.Officers {
+	err := m.view(func(_ *FederationRuntime, v ledger.View) error {
+		state, _ := v.Realm()
+		for _, key := range state.Officers {
 			if ledger.KeyIDOf(key) == a.Officer && ed25519.Verify(key, x.Bytes(), a.Sig[:]) {
 				return nil
 			}

@@ -13,17 +13,17 @@ import (
 )
 
 // foremostClock is how far the foremost clock of another voter is at least ahead of ours.
-func (c *Connection) foremostClock() (time.Duration, bool) {
-	if gossip := c.gossip.Load(); gossip != nil {
+func (rt *FederationRuntime) foremostClock() (time.Duration, bool) {
+	if gossip := rt.gossip.Load(); gossip != nil {
 		return gossip.ForemostClock()
 	}
 	return 0, false
 }
 
 // votersTime is what the voters' clocks show: their median, or else this node's clock.
-func (c *Connection) votersTime() time.Time {
-	now := c.clock()
-	if by, known := c.ClockSkew(); known {
+func (rt *FederationRuntime) votersTime() time.Time {
+	now := rt.clock()
+	if by, known := rt.ClockSkew(); known {
 		return now.Add(-by)
 	}
 	return now
@@ -57,24 +57,24 @@ func (m *Member) LedgerBearsClockOut() bool {
 	return c != nil && domain.Since(m.clock(), c.ledger.Status().Time.Time()) < 24*time.Hour
 }
 
-func (c *Connection) ledgerTime() membership.LedgerTime {
-	st := c.ledger.Status()
-	facts := c.timeFacts(st)
+func (rt *FederationRuntime) ledgerTime() membership.LedgerTime {
+	st := rt.ledger.Status()
+	facts := rt.timeFacts(st)
 	return membership.LedgerTime{
 		Ledger:       timeOrZero(st.Time),
-		Clock:        c.clock().UTC().Truncate(time.Second),
-		Voters:       c.votersTime().UTC().Truncate(time.Second),
+		Clock:        rt.clock().UTC().Truncate(time.Second),
+		Voters:       rt.votersTime().UTC().Truncate(time.Second),
 		AheadSeconds: int64(facts.Ahead.Seconds()),
 		CanSetBack:   facts.CanSetBack,
 		LeapSeconds:  int64(facts.Leap.Seconds()),
 	}
 }
 
-func (c *Connection) timeFacts(st replication.Status) *health.LedgerTime {
-	t := &health.LedgerTime{Ahead: aheadBy(st.Time, c.votersTime()), Leap: st.Leap, Stalled: st.Stalled}
-	c.ledger.Present(func(v ledger.View) {
-		realm, _ := v.Realm()
-		t.CanSetBack = realm.Version >= setBackVersion
+func (rt *FederationRuntime) timeFacts(st replication.Status) *health.LedgerTime {
+	t := &health.LedgerTime{Ahead: aheadBy(st.Time, rt.votersTime()), Leap: st.Leap, Stalled: st.Stalled}
+	rt.ledger.Present(func(v ledger.View) {
+		state, _ := v.Realm()
+		t.CanSetBack = state.Version >= setBackVersion
 	})
 	return t
 }
@@ -89,7 +89,7 @@ func (m *Member) ConfirmTime(ctx context.Context, by domain.Actor, now time.Time
 		return membership.LedgerTime{}, err
 	}
 	if domain.Left(c.clock(), now).Abs() > clockSlack {
-		return membership.LedgerTime{}, domain.Faulty(domain.Fault{Field: "now", Words: "is not what the clock of this node shows"})
+		return membership.LedgerTime{}, domain.Faulty(domain.FieldError{Field: "now", Words: "is not what the clock of this node shows"})
 	}
 	if c.ledger.Status().Leap > 0 {
 		if err := m.record(ctx, by, "confirm time"); err != nil {
@@ -103,11 +103,11 @@ func (m *Member) ConfirmTime(ctx context.Context, by domain.Actor, now time.Time
 }
 
 // maySetBack refuses to ask the officers for what the ledger cannot do yet, or need not.
-func maySetBack(v ledger.View, realm ledger.Realm, now time.Time) error {
+func maySetBack(v ledger.View, state ledger.FederationState, now time.Time) error {
 	if _, _, last := v.Head(); aheadBy(last, now) == 0 {
 		return domain.Conflict.Because("the ledger's time is not ahead of the voters' clocks")
 	}
-	if realm.Version < setBackVersion {
+	if state.Version < setBackVersion {
 		return refusal(ledger.NotInForce)
 	}
 	return nil

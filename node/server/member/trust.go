@@ -13,25 +13,25 @@ import (
 
 // followMembers keeps the registry of the port in step with the ledger. The port cuts
 // a revoked member off as soon as this node applies the revocation.
-func (c *Connection) followMembers() error {
-	if err := c.trustMembers(); err != nil {
+func (rt *FederationRuntime) followMembers() error {
+	if err := rt.trustMembers(); err != nil {
 		return err
 	}
-	wake, cancel := c.ledger.Subscribe()
-	c.workers.Go(func() {
+	wake, cancel := rt.ledger.Subscribe()
+	rt.workers.Go(func() {
 		defer cancel()
 		for {
 			select {
-			case <-c.done.Done():
+			case <-rt.done.Done():
 				return
 			case <-wake:
-				c.folder.RingChange()
-			case <-time.After(c.paceWhileUnsettled(time.Second)): // a lost ring costs seconds, not a revocation
-			case <-c.port.Strangers(): // perhaps a member that was admitted while this node was away
-				c.ledger.Learn()
+				rt.folder.RingChange()
+			case <-time.After(rt.paceWhileUnsettled(time.Second)): // a lost ring costs seconds, not a revocation
+			case <-rt.endpoint.Strangers(): // perhaps a member that was admitted while this node was away
+				rt.ledger.Learn()
 			}
-			if err := c.trustMembers(); err != nil && c.done.Err() == nil {
-				c.log.Error("the registry does not follow the ledger", "err", err)
+			if err := rt.trustMembers(); err != nil && rt.done.Err() == nil {
+				rt.log.Error("the registry does not follow the ledger", "err", err)
 			}
 		}
 	})
@@ -41,19 +41,19 @@ func (c *Connection) followMembers() error {
 // trustMembers gives the keys of the members to the port and the gossip. Until the
 // ledger here lists this incarnation, the node also trusts the members it was
 // introduced to: it learns the history in parts, perhaps from one that joined late.
-func (c *Connection) trustMembers() error {
-	t := &c.trusted
-	if serial := c.ledger.PresentSerial(); serial != t.serial {
-		t.serial, t.members = serial, c.members()
-		c.loadCharter()
-		t.peers = c.takeKeys(t.members)
+func (rt *FederationRuntime) trustMembers() error {
+	t := &rt.trusted
+	if serial := rt.ledger.PresentSerial(); serial != t.serial {
+		t.serial, t.members = serial, rt.members()
+		rt.loadCharter()
+		t.peers = rt.takeKeys(t.members)
 	}
 	if t.members == nil {
 		return nil
 	}
 	// The keys are adopted even if one of the peers is refused.
-	peersErr := c.port.Registry().Set(t.peers)
-	keysErr := c.adoptKeys(t.members)
+	peersErr := rt.endpoint.Registry().Set(t.peers)
+	keysErr := rt.adoptKeys(t.members)
 	return errors.Join(peersErr, keysErr)
 }
 
@@ -65,7 +65,7 @@ type trustedMembers struct {
 }
 
 // takeKeys keeps the signing keys of members for gossip, and returns the lines for the registry.
-func (c *Connection) takeKeys(members []ledger.Member) (all []link.Peer) {
+func (rt *FederationRuntime) takeKeys(members []ledger.Member) (all []link.Peer) {
 	if members == nil {
 		return nil
 	}
@@ -78,23 +78,23 @@ func (c *Connection) takeKeys(members []ledger.Member) (all []link.Peer) {
 			}
 		}
 	}
-	c.keys.Store(&keys)
-	if !c.isAmong(members) {
-		all = withIntroduced(all, linkPeers(c.id.Introduced))
+	rt.keys.Store(&keys)
+	if !rt.isAmong(members) {
+		all = withIntroduced(all, linkPeers(rt.id.Introduced))
 	}
 	return all
 }
 
 // members returns the current members as far as this node can prove them, or nil
 // while no history that it has includes itself.
-func (c *Connection) members() (all []ledger.Member) {
-	c.ledger.Present(func(v ledger.View) { all = v.Members() })
+func (rt *FederationRuntime) members() (all []ledger.Member) {
+	rt.ledger.Present(func(v ledger.View) { all = v.Members() })
 	return all
 }
 
 // isAmong reports whether members include this incarnation.
-func (c *Connection) isAmong(members []ledger.Member) bool {
-	return slices.ContainsFunc(members, func(m ledger.Member) bool { return m.Raft == c.id.Raft })
+func (rt *FederationRuntime) isAmong(members []ledger.Member) bool {
+	return slices.ContainsFunc(members, func(m ledger.Member) bool { return m.Raft == rt.id.Raft })
 }
 
 // withIntroduced adds the introduced members, with the keys they had then, to those
@@ -115,8 +115,8 @@ func withIntroduced(listed, introduced []link.Peer) []link.Peer {
 
 // verify checks a signature of another node's signing key. It is called under a
 // lock of memberlist, so it only looks things up.
-func (c *Connection) verify(node string, msg, sig []byte) bool {
-	keys := c.keys.Load()
+func (rt *FederationRuntime) verify(node string, msg, sig []byte) bool {
+	keys := rt.keys.Load()
 	if keys == nil {
 		return false
 	}

@@ -25,18 +25,18 @@ func (m *Member) List(ctx context.Context) ([]membership.Member, error) {
 	leader := c.ledger.Status().Leader
 	var all []membership.Member
 	err = c.ledger.View(func(v ledger.View) error {
-		realm, _ := v.Realm()
+		state, _ := v.Realm()
 		for _, x := range v.Members() {
-			one := describeMember(v, realm, x, heard[x.Code], leader, m.id.Code)
+			one := describeMember(v, state, x, heard[x.Code], leader, m.id.Code)
 			one.Version, one.Carried, one.NoCases = c.lastProgram(x.Code), c.isClosed(x.Code), m.HoldsNoCases(one.Code)
-			carriers, told := heard[x.Code].Carriers, c.positionOf(heard[x.Code])
+			relays, told := heard[x.Code].Relays, c.positionOf(heard[x.Code])
 			if x.Code == m.id.Code {
-				carriers, told.at = c.port.Carriers(), c.clock()
+				relays, told.at = c.endpoint.Relays(), c.clock()
 				told.event, _, _ = v.Head()
 			}
 			one.Applied, one.AppliedAt = told.event, told.at.UTC().Truncate(time.Second)
-			for _, code := range carriers {
-				one.Carriers = append(one.Carriers, domain.BalaiCode(code))
+			for _, code := range relays {
+				one.Relays = append(one.Relays, domain.BalaiCode(code))
 			}
 			all = append(all, one)
 		}
@@ -46,7 +46,7 @@ func (m *Member) List(ctx context.Context) ([]membership.Member, error) {
 }
 
 func describeMember(
-	v ledger.View, realm ledger.Realm, x ledger.Member, p federation.Peer, leader, self ledger.NodeID,
+	v ledger.View, state ledger.FederationState, x ledger.Member, p federation.Peer, leader, self ledger.NodeID,
 ) membership.Member {
 	out := membership.Member{
 		Code:      domain.BalaiCode(x.Code),
@@ -63,7 +63,7 @@ func describeMember(
 	}
 	if x.Pending != nil {
 		out.Approvals = approvalsToJoin(v, x)
-		out.Needed = int(realm.K)
+		out.Needed = int(state.K)
 	}
 	return out
 }
@@ -104,18 +104,18 @@ func (m *Member) Realm(context.Context) (out membership.Realm, err error) {
 	}
 	heard, next := c.reachable(), c.nextVoters(c.healthOfOthers())
 	err = c.ledger.View(func(v ledger.View) error {
-		realm, _ := v.Realm()
+		state, _ := v.Realm()
 		out = membership.Realm{
-			ID:      realm.ID.String(),
-			Version: int(realm.Version),
+			ID:      state.ID.String(),
+			Version: int(state.Version),
 			Knows:   int(ledger.Version),
-			K:       int(realm.K),
-			Seats:   int(realm.Seats),
-			Daily:   realm.Daily,
+			K:       int(state.K),
+			Seats:   int(state.Seats),
+			Daily:   state.Daily,
 			Voters:  votersOf(v),
 		}
 		out.Quorum, out.NextVoters = quorumOf(out.Voters, heard), next
-		for _, o := range realm.Officers {
+		for _, o := range state.Officers {
 			public := hex.EncodeToString(o)
 			out.Officers = append(out.Officers, membership.Officer{
 				ID:         ledger.KeyIDOf(o).String(),
@@ -130,7 +130,7 @@ func (m *Member) Realm(context.Context) (out membership.Realm, err error) {
 				Kind:    kindOf(motion.Subject.Kind),
 				Subject: motion.Subject.Name,
 				Content: motion.Content.String(),
-				Need:    int(realm.K),
+				Need:    int(state.K),
 			}
 			if motion.Subject.Kind != ledger.OfMember {
 				open.Subject = motion.Subject.String()
@@ -164,7 +164,7 @@ var errLedgerGap = domain.Unavailable.Because("the ledger's file lacks an event,
 
 // Events returns at most limit events, beginning with number from.
 func (m *Member) Events(_ context.Context, from uint64, limit int) (out []membership.Event, err error) {
-	err = m.view(func(_ *Connection, v ledger.View) error {
+	err = m.view(func(_ *FederationRuntime, v ledger.View) error {
 		events, err := v.EventsSince(max(from, 1)-1, limit)
 		if err != nil {
 			return errors.Join(errLedgerGap, err)
@@ -208,7 +208,7 @@ func describeEvent(v ledger.View, e ledger.Event) membership.Event {
 		if c, err := e.Command(); err == nil {
 			x.Command = c.ID.String()
 			if admitted, ok := c.Body.(*ledger.ActivateBody); ok {
-				x.Fingerprint = Fingerprint(admitted.Entry)
+				x.Fingerprint = fingerprint(admitted.Entry)
 			}
 		}
 	}
@@ -237,9 +237,9 @@ func (m *Member) IsCatchingUp() bool {
 }
 
 // checkMembers runs a check on the ledger. While that is known to be old, a refusal proves nothing.
-func (c *Connection) checkMembers(check func(ledger.View) error) error {
-	isCatchingUp := c.ledger.IsCatchingUp()
-	return c.ledger.View(func(v ledger.View) error {
+func (rt *FederationRuntime) checkMembers(check func(ledger.View) error) error {
+	isCatchingUp := rt.ledger.IsCatchingUp()
+	return rt.ledger.View(func(v ledger.View) error {
 		err := check(v)
 		if err != nil && isCatchingUp {
 			return membership.ErrCatchingUp

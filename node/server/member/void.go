@@ -13,12 +13,12 @@ func fillVoid(t *membership.MotionTerms, v ledger.View, code domain.BalaiCode) e
 	if _, known := v.Member(ledger.NodeID(code)); !known {
 		return domain.NotFound.Because("there is no balai %s in the federation", code)
 	}
-	if realm, _ := v.Realm(); realm.Version < ledger.Least(ledger.Void, ledger.OfMember) {
+	if state, _ := v.Realm(); state.Version < ledger.Least(ledger.Void, ledger.OfMember) {
 		return refusal(ledger.NotInForce)
 	}
 	named, found := v.Event(t.Event)
 	if !found {
-		return domain.Faulty(domain.Fault{Field: "event", Words: "is not the number of an event in the ledger"})
+		return domain.Faulty(domain.FieldError{Field: "event", Words: "is not the number of an event in the ledger"})
 	}
 	terms := ledger.VoidBody{From: named.N, Since: named.Time}
 	if !slices.ContainsFunc(v.Keys(ledger.NodeID(code)).Periods, terms.Covers) {

@@ -15,7 +15,7 @@ import (
 
 // A votingView gives the leader and cluster health what they need to score voters.
 type votingView struct {
-	conn *Connection
+	conn *FederationRuntime
 	read atomic.Pointer[islandsRead] // spares the leader the directory, which is in the store and may block
 }
 
@@ -43,7 +43,7 @@ func (v *votingView) sites() map[ledger.NodeID]replication.Site {
 	return all
 }
 
-func (w *wayState) isRelay() bool { return !w.closed.Load() && w.offer.Load().Lines }
+func (w *wayState) isRelay() bool { return !w.closed.Load() && w.offer.Load().ControlConns }
 
 func (v *votingView) islands() map[domain.BalaiCode]string {
 	if last := v.read.Load(); last != nil {
@@ -95,13 +95,13 @@ func causeOfVoterChange(change ledger.VoterChange) health.EventCause {
 }
 
 // nextVoters returns whom the leader will make voters, with times by this node's clock. Other members go by its statement.
-func (c *Connection) nextVoters(said map[string]heardHealth) (next []membership.NextVoter) {
-	now, leader := c.clock(), c.ledger.Status().Leader
-	for _, p := range c.ledger.Promotions() {
+func (rt *FederationRuntime) nextVoters(said map[string]heardHealth) (next []membership.NextVoter) {
+	now, leader := rt.clock(), rt.ledger.Status().Leader
+	for _, p := range rt.ledger.Promotions() {
 		next = append(next, membership.NextVoter{Balai: domain.BalaiCode(p.Code), At: now.Add(time.Until(p.At))})
 	}
-	if s := said[string(leader)]; s.Statement != nil && len(s.NextVoters) > 0 && leader != c.id.Code {
-		ahead := c.peersByCode()[leader].Clock
+	if s := said[string(leader)]; s.Statement != nil && len(s.NextVoters) > 0 && leader != rt.id.Code {
+		ahead := rt.peersByCode()[leader].Clock
 		for _, v := range s.NextVoters {
 			next = append(next, membership.NextVoter{Balai: v.Balai, At: v.At.Add(-ahead)})
 		}
@@ -109,7 +109,7 @@ func (c *Connection) nextVoters(said map[string]heardHealth) (next []membership.
 	for i, v := range next {
 		next[i].At = v.At.UTC().Round(time.Second)
 	}
-	c.ledger.Present(func(view ledger.View) { // the plan may be some seconds older than the ledger
+	rt.ledger.Present(func(view ledger.View) { // the plan may be some seconds older than the ledger
 		next = slices.DeleteFunc(next, func(v membership.NextVoter) bool {
 			m, _ := view.Member(ledger.NodeID(v.Balai))
 			return m.Voter || m.Standing != ledger.Active

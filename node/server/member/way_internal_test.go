@@ -8,7 +8,7 @@ import (
 )
 
 // The test is internal because no test may listen on port 443. Nothing is dialled.
-func TestAnInvitationNamesACarrierOnPort443(t *testing.T) {
+func TestAnInvitationNamesARelayOnPort443(t *testing.T) {
 	var peers []link.Peer
 	keys := map[string]link.Key{}
 	for code, addr := range map[string]string{"SRK": "srk.test:7400", "BTR": "btr.test:7400", "GWA": "gwa.test:443", "BKS": "bks.test:443"} {
@@ -34,7 +34,7 @@ func TestAnInvitationNamesACarrierOnPort443(t *testing.T) {
 		"carried by one that is on": {"", []string{"BKS", "SRK"}, all, []string{"BKS", "SRK"}},
 	} {
 		var got []string
-		for _, c := range carriersToName(members, tt.dialledAt, tt.own, tt.offered) {
+		for _, c := range relaysToName(members, tt.dialledAt, tt.own, tt.offered) {
 			if p, _ := members.Find(c.Code); c.Addr != p.Addr || c.Pin != keys[c.Code] {
 				t.Errorf("%s: %+v", name, c)
 			}

@@ -41,18 +41,18 @@ func (m *Member) WithdrawInvitations(ctx context.Context, by domain.Actor, code 
 }
 
 // unusedInvitations returns the keys of this node's invitations for a balai, including those that it has withdrawn before.
-func (c *Connection) unusedInvitations(code domain.BalaiCode) (keys []string, err error) {
+func (rt *FederationRuntime) unusedInvitations(code domain.BalaiCode) (keys []string, err error) {
 	var deferred []deferredInvitation
-	if err := c.folder.Setting(deferredRow+string(code), &deferred); err != nil {
+	if err := rt.folder.Setting(deferredRow+string(code), &deferred); err != nil {
 		return nil, err
 	}
 	for _, d := range deferred {
-		if d.Expires.After(c.clock()) {
+		if d.Expires.After(rt.clock()) {
 			keys = append(keys, hex.EncodeToString(d.Key[:]))
 		}
 	}
-	err = c.ledger.View(func(v ledger.View) error {
-		for _, key := range v.OpenInvitations(ledger.NodeID(c.id.Code), ledger.NodeID(code)) {
+	err = rt.ledger.View(func(v ledger.View) error {
+		for _, key := range v.OpenInvitations(ledger.NodeID(rt.id.Code), ledger.NodeID(code)) {
 			keys = append(keys, hex.EncodeToString(key))
 		}
 		return nil
@@ -60,9 +60,9 @@ func (c *Connection) unusedInvitations(code domain.BalaiCode) (keys []string, er
 	return keys, err
 }
 
-func (c *Connection) refuseWithdrawn(r rpc.JoinRequest) error {
+func (rt *FederationRuntime) refuseWithdrawn(r rpc.JoinRequest) error {
 	var withdrawn []string
-	if err := c.folder.Setting(withdrawnRow+r.Code, &withdrawn); err != nil {
+	if err := rt.folder.Setting(withdrawnRow+r.Code, &withdrawn); err != nil {
 		return err
 	}
 	if slices.Contains(withdrawn, hex.EncodeToString(r.Invitation[:])) {

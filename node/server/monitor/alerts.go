@@ -46,11 +46,11 @@ func (m *Monitor) alarmOf(code domain.BalaiCode) health.Alarm {
 }
 
 // wardsOf returns the wards of a watcher here for a balai, the connection or the ledger.
-func (m *Monitor) wardsOf(f health.Facts, all health.Watch, code domain.BalaiCode, name domain.Label) []alert.Ward {
+func (m *Monitor) wardsOf(f health.Facts, all health.ClusterHealth, code domain.BalaiCode, name domain.Label) []alert.Ward {
 	alarm := m.alarmOf(code)
 	wards := alert.WardsOf(string(code), name, alarm)
-	if b, _ := all.Of(code); alarm.Ill && len(b.Ailments) > 0 {
-		wards[0].Incident, _ = all.SharedIncident(code, b.Ailments[0].Code)
+	if b, _ := all.Of(code); alarm.Ill && len(b.Findings) > 0 {
+		wards[0].Incident, _ = all.SharedIncident(code, b.Findings[0].Code)
 	}
 	p, isPeer := domain.First(f.Peers, func(p health.Peer) bool { return p.Code == code })
 	if !isPeer {
@@ -66,7 +66,7 @@ func (m *Monitor) wardsOf(f health.Facts, all health.Watch, code domain.BalaiCod
 
 // diskForecast is told once, while there is still time to make room.
 func diskForecast(c health.Checkup, name domain.Label) []alert.Ward {
-	reminder, due := domain.First(c.Reminders, func(a health.Ailment) bool { return a.Code == "disk.forecast" })
+	reminder, due := domain.First(c.Reminders, func(a health.Finding) bool { return a.Code == "disk.forecast" })
 	if !due {
 		return nil
 	}

@@ -65,7 +65,7 @@ func (m *Monitor) countLedger(now time.Time) counted {
 	return found
 }
 
-func (m *Monitor) recount(conn *member.Connection, now time.Time) counted {
+func (m *Monitor) recount(conn *member.FederationRuntime, now time.Time) counted {
 	c := counted{stuck: map[string]int{}, open: map[health.HandoffPart]int{}}
 	calendar := care.DefaultCalendar()
 	_ = m.Folder.DB.View(func(tx domain.Tx) error {

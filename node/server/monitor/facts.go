@@ -16,7 +16,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-// gather asks the rooms for the facts. It leaves out what it cannot read: the room
+// gather asks the features for the facts. It leaves out what it cannot read: the feature
 // that failed reports that.
 func (m *Monitor) gather() health.Facts {
 	f := health.Facts{
@@ -51,8 +51,8 @@ func (m *Monitor) gather() health.Facts {
 		f.Release = &r
 	}
 	f.Machine = m.machineFacts(f.Peers)
-	f.Backup = m.Keeper.Facts(f.Now)
-	recipient, _ := m.Keeper.Recipient() // an unreadable store has a check of its own
+	f.Backup = m.BackupService.Facts(f.Now)
+	recipient, _ := m.BackupService.Recipient() // an unreadable store has a check of its own
 	f.Backup.Keyed = recipient != ""
 	if !f.Backup.Keyed || f.Backup.Age < 0 {
 		f.Backup.CasesLackOne = m.Index.Len() > 0
@@ -161,8 +161,8 @@ func (m *Monitor) dataVersions() *health.DataVersions {
 	v := &health.DataVersions{Knows: int(ledger.Version), Store: store.Format}
 	if conn := m.Member.Connection(); conn != nil {
 		_ = conn.Ledger().View(func(view ledger.View) error { // nothing in it fails
-			realm, _ := view.Realm()
-			v.Ledger = int(realm.Version)
+			state, _ := view.Realm()
+			v.Ledger = int(state.Version)
 			return nil
 		})
 	}

@@ -27,7 +27,7 @@ func (m *Monitor) CurrentPlan() health.ServerPlan {
 // readPlan adds the time zone and the holidays to the stored plan. An estimated holiday may be a working day, and excuses nothing.
 func (m *Monitor) readPlan() (plan health.ServerPlan) {
 	now := m.Folder.LocalTime()
-	_ = m.Folder.Guard().Plain(func(tx domain.Tx) error { // an unreadable store has a check of its own
+	_ = m.Folder.Guard().ViewImpersonal(func(tx domain.Tx) error { // an unreadable store has a check of its own
 		if _, err := tx.Get(table.Settings, domain.NodeOwner, planRow, &plan); err != nil || !plan.Hours.OffOnHolidays {
 			return err
 		}
@@ -64,7 +64,7 @@ func (m *Monitor) SetServerHours(ctx context.Context, by domain.Actor, hours hea
 
 // SetMaintenance announces maintenance in place of any earlier one. Without a start it begins now, and the zero value ends it.
 func (m *Monitor) SetMaintenance(ctx context.Context, by domain.Actor, span health.TimeSpan) (health.ServerPlan, error) {
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	if now := m.Folder.Clock(); !span.From.IsZero() || !span.Until.IsZero() {
 		if span.From.Before(now) {
 			span.From = now
@@ -76,9 +76,9 @@ func (m *Monitor) SetMaintenance(ctx context.Context, by domain.Actor, span heal
 }
 
 func (m *Monitor) changePlan(
-	ctx context.Context, by domain.Actor, why string, faults []domain.Fault, change func(*health.ServerPlan),
+	ctx context.Context, by domain.Actor, why string, faults []domain.FieldError, change func(*health.ServerPlan),
 ) (health.ServerPlan, error) {
-	err := m.Folder.Guard().Write(ctx, by, domain.ManageNode, "", func(r *domain.Reader) error {
+	err := m.Folder.Guard().Write(ctx, by, domain.ManageNode, "", func(r *domain.GuardedTx) error {
 		if err := cmp.Or(r.May(domain.ManageNode, nil), domain.Faulty(faults...)); err != nil {
 			return err
 		}

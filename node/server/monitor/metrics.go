@@ -90,7 +90,7 @@ func (m *Monitor) readHandoffs(facts health.Facts, r *health.Reading) {
 }
 
 // readFederation adds the metrics of the node's part in the federation.
-func (m *Monitor) readFederation(conn *member.Connection, facts health.Facts, r *health.Reading) {
+func (m *Monitor) readFederation(conn *member.FederationRuntime, facts health.Facts, r *health.Reading) {
 	st, g := conn.Ledger().Status(), facts.Group
 	alive := 0
 	for _, p := range facts.Peers {

@@ -42,7 +42,7 @@ type Monitor struct {
 	Tracer             *telemetry.Tracer
 	Staff              *httpserver.Staff
 	Public             *httpserver.Public
-	Keeper             *backup.Keeper
+	BackupService      *backup.Service
 	AddPeerBackupFacts func(*health.Backup, time.Time) // adds how other balai keep this one
 	CountLostDocuments func() int64                    // counts the lost documents
 	ReleaseProgress    func() health.Release
@@ -162,7 +162,7 @@ func (m *Monitor) Run(ctx context.Context) {
 		turn.AgainIf(time.Since(changed) < watchCalm || m.ledgerDown.Load())
 		m.tell(&told, facts, c)
 		codes := c.Codes()
-		for _, a := range c.Ailments {
+		for _, a := range c.Findings {
 			if !slices.Contains(known, a.Code) {
 				m.Folder.Log.Log(ctx, logLevelOf(a), "health", "code", a.Code, "severity", a.Severity, "about", a.Balai, "title", a.Title)
 			}
@@ -196,7 +196,7 @@ func votersShowRevert(f health.Facts, codes []string) bool {
 // stepsOfJoining are the findings that each admission of a member causes while it goes well.
 var stepsOfJoining = []string{"node.waiting", "approvals.pending"}
 
-func logLevelOf(a health.Ailment) slog.Level {
+func logLevelOf(a health.Finding) slog.Level {
 	if slices.Contains(stepsOfJoining, a.Code) {
 		return slog.LevelInfo
 	}
@@ -206,7 +206,7 @@ func logLevelOf(a health.Ailment) slog.Level {
 // toldHealth is what was stated so far, and the connection over which it went.
 type toldHealth struct {
 	health.Teller
-	conn *member.Connection
+	conn *member.FederationRuntime
 }
 
 // tell signs how the node is for all others, when that is due.

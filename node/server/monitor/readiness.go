@@ -58,13 +58,13 @@ func (m *Monitor) saveEvidence(saved []byte) []byte {
 
 // setupFacts leaves out what cannot be read, so that its item says so.
 func (m *Monitor) setupFacts(f health.Facts) (setup health.SetupFacts) {
-	if at, err := m.Keeper.KeyTypedBack(context.Background()); err == nil {
+	if at, err := m.BackupService.KeyTypedBack(context.Background()); err == nil {
 		setup.KeyTypedBack = &at
 	}
 	if has, err := m.Names.HasOwnPhone(); err == nil {
 		setup.HasPhone = &has
 	}
-	_ = m.Folder.Guard().Plain(func(tx domain.Tx) error {
+	_ = m.Folder.Guard().ViewImpersonal(func(tx domain.Tx) error {
 		calendar, err := caseload.CalendarOf(tx)
 		if err == nil {
 			year := f.Now.In(m.Folder.Zone).Year()

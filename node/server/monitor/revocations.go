@@ -7,6 +7,6 @@ import (
 
 // failedRevocations counts the revocations that this node has heard and could not carry out.
 func (m *Monitor) failedRevocations() int {
-	count, _ := stored.In(m.Folder.Guard().Plain, revocation.CountFailed) // an unreadable store has a check of its own
+	count, _ := stored.In(m.Folder.Guard().ViewImpersonal, revocation.CountFailed) // an unreadable store has a check of its own
 	return count
 }

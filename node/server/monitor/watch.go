@@ -65,14 +65,14 @@ func (m *Monitor) clockIsBorneOut(f health.Facts) bool {
 }
 
 // Watch is the whole federation as this node knows it.
-func (m *Monitor) Watch(ctx context.Context, by domain.Actor) (health.Watch, error) {
+func (m *Monitor) Watch(ctx context.Context, by domain.Actor) (health.ClusterHealth, error) {
 	if err := m.Folder.Allow(ctx, by, access.Watch); err != nil {
-		return health.Watch{}, err
+		return health.ClusterHealth{}, err
 	}
 	return m.watch(), nil
 }
 
-func (m *Monitor) watch() health.Watch {
+func (m *Monitor) watch() health.ClusterHealth {
 	facts, _ := m.examine()
 	names := map[domain.BalaiCode]health.Nameplate{}
 	for _, code := range m.members() {
@@ -109,7 +109,8 @@ func (m *Monitor) SetWatching(ctx context.Context, by domain.Actor, w access.Wat
 		if isCatchingUp {
 			return access.Watching{}, membership.ErrCatchingUp
 		}
-		return access.Watching{}, domain.Faulty(domain.Fault{Field: "balai", Words: "names a balai that is no member of this federation"})
+		return access.Watching{},
+			domain.Faulty(domain.FieldError{Field: "balai", Words: "names a balai that is no member of this federation"})
 	}
 	return w, m.Accounts.SetWatching(ctx, by, w)
 }
@@ -154,7 +155,7 @@ func (m *Monitor) Wards(by domain.Actor) (wards []alert.Ward, err error) {
 	return append(wards, m.handedOut()...), nil
 }
 
-// handedOut tells whoever watches anything that keepers gave a balai its copy back, once for each restore.
+// handedOut tells whoever watches anything that backup peers gave a balai its copy back, once for each restore.
 func (m *Monitor) handedOut() (wards []alert.Ward) {
 	facts, _ := m.lastLook()
 	if facts.Backup == nil || facts.Backup.Keeping == nil {

@@ -67,13 +67,13 @@ func Read(src Sources) (Reading, error) {
 			r.set(k, v, "--"+k.Name, "--"+k.Name)
 		}
 	}
-	return r.Reading, domain.Faulty(r.faults...)
+	return r.Reading, domain.Faulty(r.fieldErrors...)
 }
 
 // Locate returns err with the place of each setting it blames in front of the
 // setting's name, where one was given.
 func (r Reading) Locate(err error) error {
-	faults := slices.Clone(domain.Faults(err))
+	faults := slices.Clone(domain.FieldErrors(err))
 	if len(faults) == 0 {
 		return err
 	}
@@ -95,14 +95,14 @@ func (r Reading) Locate(err error) error {
 // JoinFaults is one error with the faults of all errs, the first of each field, or nil if
 // there are none. One that is no list of faults comes back alone.
 func JoinFaults(errs ...error) error {
-	var all []domain.Fault
+	var all []domain.FieldError
 	for _, err := range errs {
-		faults := domain.Faults(err)
+		faults := domain.FieldErrors(err)
 		if err != nil && len(faults) == 0 {
 			return err
 		}
 		for _, f := range faults {
-			if !slices.ContainsFunc(all, func(told domain.Fault) bool { return told.Field == f.Field }) {
+			if !slices.ContainsFunc(all, func(told domain.FieldError) bool { return told.Field == f.Field }) {
 				all = append(all, f)
 			}
 		}
@@ -164,11 +164,11 @@ func named(name string) (Key, bool) {
 
 type reader struct {
 	Reading
-	faults []domain.Fault
+	fieldErrors []domain.FieldError
 }
 
 func (r *reader) fault(place, format string, args ...any) {
-	r.faults = append(r.faults, domain.Fault{Field: place, Words: fmt.Sprintf(format, args...)})
+	r.fieldErrors = append(r.fieldErrors, domain.FieldError{Field: place, Words: fmt.Sprintf(format, args...)})
 }
 
 // unknown is the fault of a name that no setting has, with those it may have meant as

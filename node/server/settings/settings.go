@@ -47,7 +47,7 @@ type Settings struct {
 	PublicCertificate, PublicCertificateKey string
 	PublicACME, PublicACMEMail              string
 	PublicACMETerms                         bool
-	PublicCarrier, PublicResolver           string
+	PublicRelay, PublicResolver             string
 	CarryPublic                             string
 }
 
@@ -237,7 +237,7 @@ var keys = []Key{
 		Name: "public-carrier",
 		ID:   "kode balai yang meneruskan pengunjung ke port publik ini",
 		EN:   "code of the balai that relays visitors to this public port",
-		at:   func(s *Settings) value { return text{&s.PublicCarrier} },
+		at:   func(s *Settings) value { return text{&s.PublicRelay} },
 	},
 	{
 		Name: "public-resolver",

@@ -43,7 +43,7 @@ func TestEveryFaultAtOnce(t *testing.T) {
 		Flags: map[string]string{"log-format": "xml", "peers": "a\x00b"},
 	})
 	var got []string
-	for _, f := range domain.Faults(err) {
+	for _, f := range domain.FieldErrors(err) {
 		got = append(got, f.Field)
 		if domain.Indonesian.Words(f.Words) == f.Words {
 			t.Errorf("no Indonesian words for %q", f.Words)
@@ -63,7 +63,7 @@ func TestFilesThatAreNone(t *testing.T) {
 	for name, text := range map[string]string{
 		"a list": "- listen\n", "a word": "listen\n", "two documents": "listen: a:1\n---\npeople: b:2\n", "no YAML": "listen: [\n", "an alias": "a: &x 1\nlisten: *x\n",
 	} {
-		if _, err := settings.Read(settings.Sources{File: "s.yaml", Text: []byte(text)}); len(domain.Faults(err)) == 0 {
+		if _, err := settings.Read(settings.Sources{File: "s.yaml", Text: []byte(text)}); len(domain.FieldErrors(err)) == 0 {
 			t.Errorf("%s: taken", name)
 		}
 	}
@@ -105,7 +105,12 @@ func TestFaultsAreLocated(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all := domain.Faults(r.Locate(domain.Faulty(domain.Fault{Field: "listen"}, domain.Fault{Field: "people"}, domain.Fault{Field: "key"}, domain.Fault{Field: "dir"})))
+	all := domain.FieldErrors(
+		r.Locate(
+			domain.Faulty(domain.FieldError{Field: "listen"}, domain.FieldError{Field: "people"}, domain.FieldError{Field: "key"},
+				domain.FieldError{Field: "dir"}),
+		),
+	)
 	for i, want := range []string{"s.yaml:1: listen", "$SERASI_PEOPLE", "--key", "dir"} {
 		if all[i].Field != want {
 			t.Errorf("%q, want %q", all[i].Field, want)

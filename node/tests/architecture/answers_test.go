@@ -21,7 +21,7 @@ func TestAnswersAreReadByTheirClass(t *testing.T) {
 		}
 		_, isMethod := used.(*types.Func)
 		asks[in] = asks[in] || isMethod && isMemberOf("Classified")
-		reads[in] = reads[in] || (used.Name() == "Values" || used.Name() == "Secrecy") && isMemberOf("Answer")
+		reads[in] = reads[in] || (used.Name() == "Values" || used.Name() == "Confidentiality") && isMemberOf("SavedSection")
 	})
 	var excused []string
 	for _, line := range linesOf(t, "testdata/rawanswers*.txt") {

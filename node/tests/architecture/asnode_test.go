@@ -13,7 +13,7 @@ import (
 	"serasi/node/domain"
 )
 
-// ways around the gate, by how the compiler names them. Peek asks the gate but leaves no line.
+// ways around the authorizer, by how the compiler names them. Peek asks the authorizer but leaves no line.
 var ways = map[string]string{
 	"serasi/node/domain/data/auditbatch.Write": "store",
 	"(serasi/node/domain.Store).View":          "store",
@@ -21,21 +21,21 @@ var ways = map[string]string{
 	"(*serasi/node/platform/store.DB).View":    "store",
 	"(*serasi/node/platform/store.DB).Update":  "store",
 	"serasi/node/platform/feature.Change":      "store",
-	"serasi/node/domain.AsNode":                "node",
+	"serasi/node/domain.UnguardedTx":           "node",
 	"(serasi/node/domain.Guard).Peek":          "peek",
 }
 
 // The node also works while somebody asks: it looks for secret doubles, counts beds, follows a fact.
-// A new room may add work in the background, such as its sweep, and none of these. The Guard's own
+// A new feature may add work in the background, such as its sweep, and none of these. The Guard's own
 // methods are not counted.
 const (
 	besideRequests = 75
 	withoutALine   = 15
 )
 
-// A use case gets its rows from a domain.Reader. The files in testdata/asnode list each function
+// A use case gets its rows from a domain.GuardedTx. The files in testdata/asnode list each function
 // that takes another way, under a comment that says why. "With an actor" is one that a request can reach.
-func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
+func TestOnlyTheNodesOwnWorkPassesTheAuthorizer(t *testing.T) {
 	beside, unrecorded := 0, 0
 	for line := range wantCallersListed(t, ways, filepath.Join("testdata", "asnode", "*.txt")) {
 		switch way, in, _ := strings.Cut(line, " "); {
@@ -52,7 +52,7 @@ func TestOnlyTheNodesOwnWorkPassesTheGate(t *testing.T) {
 	}
 }
 
-// These make a disclosure.Release, or a recipient, that no restriction and no consent can stop.
+// These make a disclosure.DisclosurePermit, or a recipient, that no restriction and no consent can stop.
 func TestWhatLeavesUnaskedIsListed(t *testing.T) {
 	wantCallersListed(t, map[string]string{
 		"serasi/node/domain/disclosure.NothingOfAPerson": "nobody",
@@ -132,7 +132,7 @@ func (s *source) takesActor(decl ast.Decl) bool {
 	})
 }
 
-// With any other basis no consent is asked. People name such a basis and say why; these rooms do it for them.
+// With any other basis no consent is asked. People name such a basis and say why; these features do it for them.
 func TestWhoAsksNoConsentIsListed(t *testing.T) {
 	src, found := typed(t), map[string]bool{}
 	src.eachNode(func(n ast.Node, in string, _ ast.Decl) {

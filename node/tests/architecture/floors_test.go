@@ -25,8 +25,8 @@ const cliDir = "cmd/serasi/internal/"
 // sideBySide calls etcd's API. It is no part of the program.
 const sideBySide = "cmd/tools/sidebyside"
 
-// fences gives a library the only rooms it may be used in, so that replacing it
-// touches those rooms only. A path stands for itself and all below it.
+// fences gives a library the only features it may be used in, so that replacing it
+// touches those features only. A path stands for itself and all below it.
 // node/platform/telemetry uses gRPC because its exporter takes roots in no other form.
 var fences = map[string][]string{
 	"github.com/go-json-experiment/json":  {"node/platform/store"},
@@ -70,7 +70,7 @@ var fences = map[string][]string{
 	"github.com/hashicorp/raft-boltdb":    {},
 }
 
-// pure rooms run the same everywhere, so they may not touch the world.
+// pure features run the same everywhere, so they may not touch the world.
 var pure = []string{
 	"node/domain/...", "node/cases/caseload/noteindex", "node/cluster/membership", "node/office/tasklist",
 	"replication/ledger", "replication/participation",
@@ -91,7 +91,7 @@ func TestFloors(t *testing.T) {
 			if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 				return err
 			}
-			room, err := filepath.Rel(top, filepath.Dir(path))
+			feature, err := filepath.Rel(top, filepath.Dir(path))
 			if err != nil {
 				return err
 			}
@@ -99,7 +99,7 @@ func TestFloors(t *testing.T) {
 			if err != nil {
 				return err
 			}
-			for _, fault := range faults(filepath.ToSlash(room), file) {
+			for _, fault := range faults(filepath.ToSlash(feature), file) {
 				t.Errorf("%s: %s", path, fault)
 			}
 			return nil
@@ -112,7 +112,7 @@ func TestFloors(t *testing.T) {
 
 // A rule that never fails may not be looking.
 func TestFloorsNoticeFaults(t *testing.T) {
-	tests := map[string]struct{ room, src string }{
+	tests := map[string]struct{ feature, src string }{
 		"an arrow up":             {"replication", `package p; import _ "serasi/node/platform/store"`},
 		"an arrow sideways":       {"node/api/staffapi", `package p; import _ "serasi/node/platform/store"`},
 		"pages of another area":   {"node/web/cases/letterui", `package p; import _ "serasi/node/web/office/reportui"`},
@@ -127,7 +127,7 @@ func TestFloorsNoticeFaults(t *testing.T) {
 		"a Node among others":     {"node/server", `package p; type machine struct{ *Node; version string }`},
 		"a type made of Member":   {"node/server/member", `package p; type own Member`},
 		"a wrapped Member":        {"node/server", `package p; type own struct{ m *member.Member }`},
-		"a wrapped Connection":    {"node/server/member", `package p; type gate struct{ c *Connection }`},
+		"a wrapped runtime":       {"node/server/member", `package p; type gate struct{ c *FederationRuntime }`},
 		"a second opener":         {"node/server/member", `package p; var db, _ = store.Open(c)`},
 	}
 	for name, tt := range tests {
@@ -136,21 +136,21 @@ func TestFloorsNoticeFaults(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if len(faults(tt.room, file)) == 0 {
+			if len(faults(tt.feature, file)) == 0 {
 				t.Errorf("not noticed: %s", tt.src)
 			}
 		})
 	}
 }
 
-// TestEveryRoomSaysItsJob asks each package for a comment that says what it is
+// TestEveryFeatureSaysItsJob asks each package for a comment that says what it is
 // for.
-func TestEveryRoomSaysItsJob(t *testing.T) {
-	for room := range importGraph(t) {
+func TestEveryFeatureSaysItsJob(t *testing.T) {
+	for feature := range importGraph(t) {
 		said := false
-		files, err := filepath.Glob(filepath.Join(top, filepath.FromSlash(room), "*.go"))
+		files, err := filepath.Glob(filepath.Join(top, filepath.FromSlash(feature), "*.go"))
 		if err != nil || len(files) == 0 {
-			t.Errorf("%s: no such room", room)
+			t.Errorf("%s: no such room", feature)
 			continue
 		}
 		for _, path := range files {
@@ -161,7 +161,7 @@ func TestEveryRoomSaysItsJob(t *testing.T) {
 			said = said || file.Doc != nil && len(file.Doc.Text()) > 40
 		}
 		if !said {
-			t.Errorf("%s: no package comment says its job", room)
+			t.Errorf("%s: no package comment says its job", feature)
 		}
 	}
 }
@@ -202,47 +202,47 @@ func TestNamedTestsExist(t *testing.T) {
 	}
 }
 
-func faults(room string, file *ast.File) (all []string) {
+func faults(feature string, file *ast.File) (all []string) {
 	for _, spec := range file.Imports {
 		imp, err := strconv.Unquote(spec.Path.Value)
 		if err != nil {
 			all = append(all, err.Error())
 			continue
 		}
-		all = append(all, importFaults(room, imp)...)
+		all = append(all, importFaults(feature, imp)...)
 	}
-	if isPure(room) {
-		all = append(all, impurities(room, file)...)
+	if isPure(feature) {
+		all = append(all, impurities(feature, file)...)
 	}
-	return slices.Concat(all, habits(room, file), secondNames(room, file))
+	return slices.Concat(all, habits(feature, file), secondNames(feature, file))
 }
 
-func importFaults(room, imp string) (all []string) {
+func importFaults(feature, imp string) (all []string) {
 	if ours, is := strings.CutPrefix(imp, "serasi/"); is {
-		return layerFaults(room, ours)
+		return layerFaults(feature, ours)
 	}
-	for lib, rooms := range fences {
-		if (imp == lib || strings.HasPrefix(imp, lib+"/")) && !matchesAny(rooms, room) {
-			all = append(all, fmt.Sprintf("%s is only for %v", imp, rooms))
+	for lib, features := range fences {
+		if (imp == lib || strings.HasPrefix(imp, lib+"/")) && !matchesAny(features, feature) {
+			all = append(all, fmt.Sprintf("%s is only for %v", imp, features))
 		}
 	}
-	if isPure(room) && slices.Contains(world, imp) {
-		all = append(all, fmt.Sprintf("%s is pure and must not import %s", room, imp))
+	if isPure(feature) && slices.Contains(world, imp) {
+		all = append(all, fmt.Sprintf("%s is pure and must not import %s", feature, imp))
 	}
 	return all
 }
 
-// impurities finds what would make a pure room differ from run to run.
-func impurities(room string, file *ast.File) (all []string) {
+// impurities finds what would make a pure feature differ from run to run.
+func impurities(feature string, file *ast.File) (all []string) {
 	ast.Inspect(file, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.SelectorExpr:
 			pkg, ok := n.X.(*ast.Ident)
 			if ok && pkg.Name == "time" && slices.Contains([]string{"Now", "Since", "Until", "After", "Sleep", "Tick", "NewTimer"}, n.Sel.Name) {
-				all = append(all, room+" is pure and must not read a clock")
+				all = append(all, feature+" is pure and must not read a clock")
 			}
 		case *ast.GoStmt:
-			all = append(all, room+" is pure and must not start a goroutine")
+			all = append(all, feature+" is pure and must not start a goroutine")
 		}
 		return true
 	})
@@ -251,23 +251,23 @@ func impurities(room string, file *ast.File) (all []string) {
 
 // habits finds what no room may do: end the process (only cmd does), open the
 // database (only node/server/datadir does), or run code by being imported.
-func habits(room string, file *ast.File) (all []string) {
+func habits(feature string, file *ast.File) (all []string) {
 	generated := ast.IsGenerated(file)
 	ast.Inspect(file, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.SelectorExpr:
 			pkg, ok := n.X.(*ast.Ident)
 			exits := ok && (pkg.Name == "os" && n.Sel.Name == "Exit" || pkg.Name == "log" && strings.HasPrefix(n.Sel.Name, "Fatal"))
-			if exits && !strings.HasPrefix(room, "cmd/") {
-				all = append(all, room+" must not end the process: return the error")
+			if exits && !strings.HasPrefix(feature, "cmd/") {
+				all = append(all, feature+" must not end the process: return the error")
 			}
 			if call := types.ExprString(n); (call == "store.Open" || call == "store.Restore") &&
-				room != "node/server/datadir" && room != "node/tests/nodetest" {
-				all = append(all, room+" must not open the database: take a *datadir.Folder")
+				feature != "node/server/datadir" && feature != "node/tests/nodetest" {
+				all = append(all, feature+" must not open the database: take a *datadir.Folder")
 			}
 		case *ast.FuncDecl:
 			if n.Recv == nil && n.Name.Name == "init" && !generated {
-				all = append(all, room+" must not have an init function: a list in the room that wires")
+				all = append(all, feature+" must not have an init function: a list in the room that wires")
 			}
 		}
 		return true
@@ -275,11 +275,11 @@ func habits(room string, file *ast.File) (all []string) {
 	return all
 }
 
-// secondNames finds a type that holds the whole Node or Member of its own room, or
+// secondNames finds a type that holds the whole Node or Member of its own feature, or
 // that only wraps a Member or a Connection. Such a type reaches everything, so a
 // reader cannot tell what it needs.
-func secondNames(room string, file *ast.File) (all []string) {
-	whole, checked := map[string]string{"node/server": "Node", "node/server/member": "Member"}[room]
+func secondNames(feature string, file *ast.File) (all []string) {
+	whole, checked := map[string]string{"node/server": "Node", "node/server/member": "Member"}[feature]
 	ast.Inspect(file, func(n ast.Node) bool {
 		spec, ok := n.(*ast.TypeSpec)
 		if !ok {
@@ -291,7 +291,7 @@ func secondNames(room string, file *ast.File) (all []string) {
 		}
 		for _, part := range parts {
 			name := strings.TrimPrefix(types.ExprString(part.Type), "*")
-			wraps := len(parts) == 1 && slices.Contains([]string{"member.Member", "member.Connection", "Connection"}, name)
+			wraps := len(parts) == 1 && slices.Contains([]string{"member.Member", "member.FederationRuntime", "FederationRuntime"}, name)
 			if name == whole || wraps {
 				all = append(all, fmt.Sprintf("%s is a second name for %s: give it only what it needs", spec.Name, name))
 			}

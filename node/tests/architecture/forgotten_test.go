@@ -8,21 +8,21 @@ import (
 	"testing"
 )
 
-// A file that no keeper names is swept away after a day.
+// A file that no table hook names is swept away after a day.
 func TestWhoeverStoresAFileNamesIt(t *testing.T) {
 	stores, names := map[string]bool{}, map[string]bool{}
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
-		room := typed(t).featureOf(in)
+		feature := typed(t).featureOf(in)
 		switch {
 		case used.Name() == "PutBlob":
-			stores[room] = true
+			stores[feature] = true
 		case used.Name() == "Files" && used.Pkg().Path() == "serasi/node/platform/feature":
-			names[room] = true
+			names[feature] = true
 		}
 	})
-	for room := range stores {
-		if !names[room] {
-			t.Errorf("%s stores files, and has no keeper with Files", room)
+	for feature := range stores {
+		if !names[feature] {
+			t.Errorf("%s stores files, and has no keeper with Files", feature)
 		}
 	}
 	if len(stores) < 3 {
@@ -48,19 +48,20 @@ func TestEachTableWaitsOrIsQuiet(t *testing.T) {
 
 // A feature that is not registered gets no events, so it would go on creating tasks about a person who has died.
 func TestEveryFeatureIsRegistered(t *testing.T) {
-	rooms, registered := map[string]bool{}, typed(t).registeredFeatures()
+	features, registered := map[string]bool{}, typed(t).registeredFeatures()
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
-		room := typed(t).featureOf(in)
-		if used.Name() == "Base" && used.Pkg().Path() == "serasi/node/platform/feature" && room != "datadir" && !strings.HasPrefix(room, "feature") {
-			rooms[room] = true
+		feature := typed(t).featureOf(in)
+		if used.Name() == "Base" && used.Pkg().Path() == "serasi/node/platform/feature" &&
+			feature != "datadir" && !strings.HasPrefix(feature, "feature") {
+			features[feature] = true
 		}
 	})
-	for room := range rooms {
-		if registered[room] == nil {
-			t.Errorf("%s has a feature.Base, and its wiring file in node/server does not register it", room)
+	for feature := range features {
+		if registered[feature] == nil {
+			t.Errorf("%s has a feature.Base, and its wiring file in node/server does not register it", feature)
 		}
 	}
-	if len(rooms) < 10 {
-		t.Errorf("only %v are rooms", rooms)
+	if len(features) < 10 {
+		t.Errorf("only %v are rooms", features)
 	}
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 )
 
-// givesNothing are the rooms that ask about a balai or a partner, and leave nothing there that a wish could concern.
+// givesNothing are the features that ask about a balai or a partner, and leave nothing there that a wish could concern.
 var givesNothing = map[string]string{
 	"caseload":   "only asks whether there is a consent",
 	"directory":  "a question for a place names nobody, and has no id of the case",
@@ -22,29 +22,30 @@ var givesNothing = map[string]string{
 func TestWhoeverGivesSaysWhoHolds(t *testing.T) {
 	gives, asked, registered := map[string]bool{}, map[string]bool{}, typed(t).registeredFeatures()
 	typed(t).eachUse(func(used types.Object, in string, _ ast.Decl) {
-		room := typed(t).featureOf(in)
+		feature := typed(t).featureOf(in)
 		fn, isFunc := used.(*types.Func)
-		if isFunc && room != "disclosure" && slices.Contains([]string{"Balai", "Partner", "Office", "Custodian"}, strings.TrimPrefix(fn.FullName(), "serasi/node/domain/disclosure.")) {
-			gives[room] = true
+		if isFunc && feature != "disclosure" && slices.Contains([]string{"Balai", "Partner", "Office", "Custodian"},
+			strings.TrimPrefix(fn.FullName(), "serasi/node/domain/disclosure.")) {
+			gives[feature] = true
 		}
 		setsShares := used.Name() == "Shares" && strings.HasSuffix(in, ".Hooks")
-		if setsShares && registered[room] != nil {
-			asked[room] = true
+		if setsShares && registered[feature] != nil {
+			asked[feature] = true
 		}
 	})
-	for room := range gives {
-		if asked[room] == (givesNothing[room] != "") {
-			t.Errorf("%s takes a release for a balai or a partner: set Shares in its Hooks, or say here why it leaves nothing", room)
+	for feature := range gives {
+		if asked[feature] == (givesNothing[feature] != "") {
+			t.Errorf("%s takes a release for a balai or a partner: set Shares in its Hooks, or say here why it leaves nothing", feature)
 		}
 	}
-	for room := range givesNothing {
-		if !gives[room] {
-			t.Errorf("%s needs its excuse no more", room)
+	for feature := range givesNothing {
+		if !gives[feature] {
+			t.Errorf("%s needs its excuse no more", feature)
 		}
 	}
 }
 
 // One sentence for all events hides the event that a feature has forgotten.
 func TestOnlyFeaturesWithoutPersonalDataAnswerAllEventsAtOnce(t *testing.T) {
-	wantCallersListed(t, map[string]string{"serasi/node/platform/feature.NothingFollows": "impersonal"}, "testdata/impersonal.txt")
+	wantCallersListed(t, map[string]string{"serasi/node/platform/feature.IgnoreAll": "impersonal"}, "testdata/impersonal.txt")
 }

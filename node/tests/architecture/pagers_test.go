@@ -14,18 +14,18 @@ import (
 	"serasi/testdata/sourcefiles"
 )
 
-// A room that looks into a cursor has a pager of its own, and those lost rows when the list changed.
+// A feature that looks into a cursor has a pager of its own, and those lost rows when the list changed.
 func TestOnlyListingReadsACursor(t *testing.T) {
 	exempt := []string{
 		"cases/search",   // it has sort keys of its own
 		"server/monitor", // its cursor is an event of the ledger
 	}
-	for room := range importGraph(t) {
-		name, ours := strings.CutPrefix(room, "node/")
+	for feature := range importGraph(t) {
+		name, ours := strings.CutPrefix(feature, "node/")
 		if !ours || name == "domain/data/paging" || slices.Contains(exempt, name) {
 			continue
 		}
-		for _, path := range sourcefiles.WithoutTests(t, filepath.Join(top, room, "*.go")) {
+		for _, path := range sourcefiles.WithoutTests(t, filepath.Join(top, feature, "*.go")) {
 			file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.SkipObjectResolution)
 			if err != nil {
 				t.Fatal(err)

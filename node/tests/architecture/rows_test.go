@@ -10,7 +10,7 @@ import (
 	"serasi/node/domain/data/table"
 )
 
-// A room that read another's rows through a struct of its own would count zero, and still compile,
+// A feature that read another's rows through a struct of its own would count zero, and still compile,
 // once a field was renamed.
 func TestRowsHaveTheirDeclaredType(t *testing.T) {
 	src, seen := typed(t), 0
@@ -50,7 +50,7 @@ func TestOnlyCaseloadWritesRecordsThatTravel(t *testing.T) {
 	})
 }
 
-// A room that looked a code up by itself would let it in while a restored node waits for its review.
+// A feature that looked a code up by itself would let it in while a restored node waits for its review.
 func TestOnlyAccessOpensACode(t *testing.T) {
 	src := typed(t)
 	tables := src.tableNames()

@@ -21,7 +21,7 @@ import (
 	"serasi/testdata/sourcefiles"
 )
 
-// source is the node and its rooms as the compiler sees them, tests apart.
+// source is the node and its features as the compiler sees them, tests apart.
 type source struct {
 	fset  *token.FileSet
 	info  *types.Info
@@ -167,7 +167,7 @@ func (s *source) eachNode(f func(n ast.Node, in string, decl ast.Decl)) {
 	}
 }
 
-// linesOf reads the lists that a pattern matches, without their comments. Each room may have its own.
+// linesOf reads the lists that a pattern matches, without their comments. Each feature may have its own.
 func linesOf(t *testing.T, pattern string) (lines []string) {
 	t.Helper()
 	files := sourcefiles.Matching(t, pattern)

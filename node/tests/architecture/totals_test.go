@@ -22,7 +22,7 @@ func TestEveryPagerGivesTheTotal(t *testing.T) {
 			t.Fatal(err)
 		}
 		if strings.Contains(string(text), ".Pager(") && uncounted[filepath.Base(path)] == "" {
-			t.Errorf("%s: use Visit.CountedPager, so that the reader learns how long the list is", path)
+			t.Errorf("%s: use PageRequest.CountedPager, so that the reader learns how long the list is", path)
 		}
 	}
 }

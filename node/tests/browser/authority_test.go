@@ -143,12 +143,12 @@ func TestATelephoneInstallsTheAuthorityAndWritesAVisitWithoutNetwork(t *testing.
 	}
 }
 
-func TestTheHeadReadsTheRiskOfACarrierAndAcceptsIt(t *testing.T) {
+func TestTheHeadReadsTheRiskOfARelayAndAcceptsIt(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
 	b := nodetest.Start(t, func(cfg *datadir.Config) {
-		cfg.InsecureHTTP, cfg.Public.Carrier, cfg.Public.URL = false, "MGL", "https://layanan.balai.test"
+		cfg.InsecureHTTP, cfg.Public.Relay, cfg.Public.URL = false, "MGL", "https://layanan.balai.test"
 	}, "SRK").Of("SRK")
 	b.PublicURL()
 	p := open(t, b)

@@ -33,10 +33,11 @@ func (w *world) serve(name string) {
 		"day": "2026-01-04", "topic": "Rencana tiga bulan", "people": []map[string]string{{"role": "psikolog", "name": "Contoh"}}, "decisions": "Tiga bulan di balai, lalu keluarga",
 	}, &conference)
 	w.ids["conference"] = string(conference.ID)
-	var house care.House
-	b.Must("head", http.MethodPost, "/houses", map[string]any{"name": "Melati", "beds": []map[string]any{{"room": "A", "name": "1"}, {"room": "A", "name": "2"}}}, &house)
-	b.Must("worker", http.MethodPost, at+"/stays", map[string]any{"bed": house.Beds[0].ID, "from": "2026-01-05"}, nil)
-	w.ids["served"], w.ids["goal"], w.ids["house"] = string(c.ID), string(goal.ID), string(house.ID)
+	var dormitory care.Dormitory
+	b.Must("head", http.MethodPost, "/houses",
+		map[string]any{"name": "Melati", "beds": []map[string]any{{"room": "A", "name": "1"}, {"room": "A", "name": "2"}}}, &dormitory)
+	b.Must("worker", http.MethodPost, at+"/stays", map[string]any{"bed": dormitory.Beds[0].ID, "from": "2026-01-05"}, nil)
+	w.ids["served"], w.ids["goal"], w.ids["house"] = string(c.ID), string(goal.ID), string(dormitory.ID)
 }
 
 // carePages are the pages of care in their states.

@@ -40,7 +40,7 @@ var stories = []struct {
 	{"auditor", (*day).auditor},
 	{"admin IT", (*day).administrator},
 	{"who reads no case", (*day).blind},
-	{"a partner through both doors", (*day).partnerThroughBothDoors},
+	{"a partner through both doors", (*day).partnerThroughRESTAndPages},
 }
 
 // TestDaysOfEachRole tells every story with script from the first balai to the last,

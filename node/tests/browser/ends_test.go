@@ -60,7 +60,7 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 		from, to := open(t, srk), open(t, mgl)
 		from.signIn(role)
 		to.signIn(role)
-		sent, received := from.errands(), to.errands()
+		sent, received := from.tasks(), to.tasks()
 		for _, end := range ends {
 			if end.told != "" && !strings.Contains(sent, end.name+" · "+end.told) {
 				t.Errorf("%s: the %s is not told:\n%s", end.stage, role, sent)
@@ -68,7 +68,7 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 				t.Errorf("%s: the %s still reads of it:\n%s", end.stage, role, sent)
 			}
 		}
-		from.see("tiba di Sentra Antasena") // news, and no errand
+		from.see("tiba di Sentra Antasena") // news, and no task
 		namesSender := strings.Contains(to.text(), "SRK") || strings.Contains(received, "Soeharso")
 		if namesSender || role == "head" && !strings.Contains(received, "Fitri · Belum ada penanggung jawab") {
 			t.Errorf("the %s of the receiver reads:\n%s", role, to.text())
@@ -76,8 +76,8 @@ func TestEachEndOfAHandoffOnTheFirstPage(t *testing.T) {
 	}
 }
 
-// errands are the lines of the first page, each as "who · what".
-func (p *tab) errands() (lines string) {
+// tasks are the lines of the first page, each as "who · what".
+func (p *tab) tasks() (lines string) {
 	p.t.Helper()
 	p.must(`[...document.querySelectorAll('main .rows h3')]
 		.filter(h => !h.closest('.group')?.querySelector('h2')?.textContent.includes('Untuk diketahui'))

@@ -139,7 +139,7 @@ func randomTraits(random *rand.Rand, whom forms.Whom) fieldwork.FieldTraits {
 	case 1:
 		traits.PPKS = whom.PPKS
 	case 2:
-		traits.Secrecy = whom.Secrecy
+		traits.Confidentiality = whom.Confidentiality
 	case 3:
 		traits.Ragam = true
 	}

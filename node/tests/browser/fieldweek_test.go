@@ -34,7 +34,7 @@ func TestAWeekInTheVillages(t *testing.T) {
 	b.AllowFieldWork()
 	for _, name := range takenNames {
 		id := b.Open(name, map[string]any{"at": b.Now().AddDate(0, -1, 0), "alert": "Ada anjing galak di halaman"}).ID
-		b.Claim(id, domain.ClaimDomicile, "Dusun Krajanqux RT 2", domain.Stated, "")
+		b.Claim(id, domain.DetailDomicile, "Dusun Krajanqux RT 2", domain.Stated, "")
 	}
 	network, profile := startFieldNetwork(t, b), phoneProfile(t)
 	p := startPhone(t, profile, network.url)
@@ -219,7 +219,7 @@ func TestAPhoneLocksAndForgetsButKeepsUnsentWork(t *testing.T) {
 	stays, hidden := b.Open("Paimin", nil), b.Open("Tukiyem", nil)
 	p := fieldPhone{tab: open(t, b)}
 	p.takeAll()
-	b.Edit(hidden, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+	b.Edit(hidden, domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 	p.waitFor("the recall", "dispatchEvent(new Event('online')) && document.body.innerText.includes('PM di telepon ini: 1')")
 
 	pass := func(minutes int) {

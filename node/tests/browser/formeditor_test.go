@@ -157,7 +157,7 @@ func wantNewQuestionCountedAndTransferred(t *testing.T, c *nodetest.Cluster) {
 	kpg.WaitPacket(h.ID)
 	at := "/cases/" + string(kpg.Handoff(h.ID).Case) + "/forms"
 	var list forms.CaseForms
-	var sheet forms.SheetView
+	var sheet forms.InstanceView
 	kpg.Must("head", http.MethodGet, at, nil, &list)
 	kpg.Must("head", http.MethodGet, at+"/"+string(list.Sheets[0].Sheet.ID), nil, &sheet)
 	there, _ := sheet.Form.Sections[1].Field(question.Key)

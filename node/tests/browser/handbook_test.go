@@ -195,13 +195,13 @@ func TestScreenshotsOfTheHandbook(t *testing.T) {
 }
 
 func (d runningDemo) tabOf(t *testing.T, login string) *tab {
-	origin, door := d.Nodes[0].URL, "/masuk"
+	origin, signInPath := d.Nodes[0].URL, "/masuk"
 	if login == "mitra" {
-		origin, door = d.Nodes[0].Public, "/meja/masuk"
+		origin, signInPath = d.Nodes[0].Public, "/meja/masuk"
 	}
 	p := openAt(t, origin)
 	p.width(pictureWidth)
-	p.visit(door)
+	p.visit(signInPath)
 	p.fill("login", login)
 	p.fill("password", d.Password)
 	p.submit()

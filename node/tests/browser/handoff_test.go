@@ -125,7 +125,7 @@ func (p *tab) endsAbove(pixels float64, selector string) {
 	}
 }
 
-// fromToday follows the link of the first page to path and does an errand, with so many clicks.
+// fromToday follows the link of the first page to path and does a task, with so many clicks.
 func (p *tab) fromToday(clicks int, path string, do func()) {
 	p.t.Helper()
 	p.visit("/")

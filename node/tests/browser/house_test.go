@@ -25,7 +25,7 @@ var _ = addRows([]pageRow{{name: "group session", as: "worker", path: "/sesi-kel
 type fullHouse struct {
 	*nodetest.Balai
 	t           *testing.T
-	house       care.House
+	house       care.Dormitory
 	people      []string
 	roundTime   string
 	rooms, size int

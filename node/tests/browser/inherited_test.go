@@ -39,9 +39,10 @@ func (b furnisher) open(name string) domain.CaseID {
 	}}, &plan)
 	b.Must("worker", http.MethodPut, at+"/plan", nodetest.At{Version: plan.Version, Body: map[string]any{"withPerson": true, "withFamily": false}}, &plan)
 	b.Must("head", http.MethodPost, at+"/plan/approve", nodetest.At{Version: plan.Version}, nil)
-	var house care.House
-	b.Must("head", http.MethodPost, "/houses", map[string]any{"name": "Melati " + string(id[len(id)-6:]), "beds": []map[string]any{{"name": "1"}, {"name": "2"}}}, &house)
-	b.Must("worker", http.MethodPost, at+"/stays", map[string]any{"bed": house.Beds[0].ID, "from": day}, nil)
+	var dormitory care.Dormitory
+	b.Must("head", http.MethodPost, "/houses",
+		map[string]any{"name": "Melati " + string(id[len(id)-6:]), "beds": []map[string]any{{"name": "1"}, {"name": "2"}}}, &dormitory)
+	b.Must("worker", http.MethodPost, at+"/stays", map[string]any{"bed": dormitory.Beds[0].ID, "from": day}, nil)
 	b.Must("worker", http.MethodPost, at+"/devices", map[string]any{"device": "kursi_roda"}, nil)
 	b.Must("worker", http.MethodPut, at+"/courses/"+b.course, map[string]any{}, nil)
 	b.Must("worker", http.MethodPost, at+"/tasks", map[string]any{"what": "Telepon Dinsos", "due": daysFromNow(2)}, nil)
@@ -135,8 +136,8 @@ func TestACaseThatCameWithEverythingIsEndedThere(t *testing.T) {
 			}
 		}
 		// The letter of the proposal is the office's, and is filed whoever it names.
-		if p.visit("/"); strings.TrimPrefix(p.errands(), "Arsipkan surat · undefined") != "" {
-			t.Errorf("%s: something still waits:\n%s", p.origin, p.errands())
+		if p.visit("/"); strings.TrimPrefix(p.tasks(), "Arsipkan surat · undefined") != "" {
+			t.Errorf("%s: something still waits:\n%s", p.origin, p.tasks())
 		}
 		p.quiet()
 	}

@@ -79,7 +79,7 @@ func TestABalaiMovesInWith600Clients(t *testing.T) {
 		}
 	}
 	for _, login := range []string{"head", "supervisor", "sri"} {
-		var tasks tasklist.Errands
+		var tasks tasklist.TaskItems
 		tmg.Must(login, "GET", "/errands", nil, &tasks)
 		for _, e := range tasks.Items {
 			if e.Case != "" || e.Kind == tasklist.MonthToSign {

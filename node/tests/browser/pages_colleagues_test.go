@@ -41,7 +41,7 @@ var colleaguePages = []pageRow{
 func (w *world) nurseServed(nurse domain.UserID) {
 	at := "/cases/" + w.ids["served"]
 	var medicine care.Record[care.Medicine]
-	var sheet forms.Sheet
+	var sheet forms.FormInstance
 	var asked forms.Request
 	w.srk.Must("head", "POST", at+"/team", access.NewTeamMember{User: nurse, As: string(staffing.Nurse)}, nil)
 	w.srk.Must("worker", "POST", at+"/forms", map[string]string{"form": "F3"}, &sheet)
@@ -89,7 +89,7 @@ func TestColleaguesDoTheirOwnPart(t *testing.T) {
 
 func askThePsychologist(t *testing.T, b *nodetest.Balai, worker *tab, id domain.CaseID) {
 	b.Hire("maya", staffing.Psychologist)
-	var sheet forms.Sheet
+	var sheet forms.FormInstance
 	at := "/cases/" + string(id) + "/forms"
 	b.Must("worker", "POST", at, map[string]string{"form": "F3"}, &sheet)
 	at += "/" + string(sheet.ID)
@@ -123,7 +123,7 @@ func askThePsychologist(t *testing.T, b *nodetest.Balai, worker *tab, id domain.
 	worker.click("Catat tanda tangan")
 	worker.see("Nama Siapa Saja (psikolog) diketik oleh Uji worker")
 	worker.shootBoth("signed")
-	var view forms.SheetView
+	var view forms.InstanceView
 	b.Must("worker", "GET", at, nil, &view)
 	if g := view.Sheet.Signatures; g[0].Signer != "Uji maya" || g[1].TypedBy != "Uji worker" || view.Sections[1].Answer.Values.One("trauma") != "Murung sejak stroke" {
 		t.Errorf("REST has %+v", view)
@@ -141,9 +141,10 @@ func recordSessions(t *testing.T, b *nodetest.Balai, worker *tab, id domain.Case
 	}
 	b.Must("worker", "PUT", at+"/plan", nodetest.At{Version: plan.Version, Body: care.PlanHead{WithPerson: true}}, &plan)
 	b.Must("head", "POST", at+"/plan/approve", nodetest.At{Version: plan.Version}, nil)
-	var house care.House
-	b.Must("head", "POST", "/houses", map[string]any{"name": "Cempaka", "beds": []care.Bed{{Name: "C1"}, {Name: "C2"}, {Name: "C3"}, {Name: "C4"}}}, &house)
-	b.Must("worker", "POST", at+"/stays", care.Admission{Bed: house.Beds[1].ID, From: today}, nil)
+	var dormitory care.Dormitory
+	b.Must("head", "POST", "/houses",
+		map[string]any{"name": "Cempaka", "beds": []care.Bed{{Name: "C1"}, {Name: "C2"}, {Name: "C3"}, {Name: "C4"}}}, &dormitory)
+	b.Must("worker", "POST", at+"/stays", care.Admission{Bed: dormitory.Beds[1].ID, From: today}, nil)
 	b.Must("worker", "POST", at+"/programmes", care.Programme{Code: "DTSEN", State: "terverifikasi", Seen: today, Decile: 2}, nil)
 
 	worker.visit("/kasus/" + string(id) + "/layanan")

@@ -36,7 +36,7 @@ func TestPeopleDecideAboutALostPhoneAndItsEntries(t *testing.T) {
 	inspect("rule")
 
 	known := b.Open("Paimin Wiryo", nil)
-	b.Claim(known.ID, domain.ClaimNIK, "7271010101500001", domain.Stated, "")
+	b.Claim(known.ID, domain.DetailNIK, "7271010101500001", domain.Stated, "")
 	phone := b.TakeAlong("worker", known.ID)
 	p.visit("/privasi/telepon/" + phone.Device)
 	p.click("Laporkan hilang")

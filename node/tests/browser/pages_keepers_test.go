@@ -8,11 +8,11 @@ import (
 	"serasi/testdata/long"
 )
 
-var keeperPages = []pageRow{
+var backupPeerPages = []pageRow{
 	{name: "keepers, none", as: "head", path: "/titipan", says: "Belum ada balai lain yang menyimpan salinan kita"},
 }
 
-func TestTheHeadChoosesAKeeper(t *testing.T) {
+func TestTheHeadChoosesABackupPeer(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
@@ -27,7 +27,7 @@ func TestTheHeadChoosesAKeeper(t *testing.T) {
 	p.fill("budgetMB", "50")
 	p.fill("chosen", "GWA")
 	p.submit()
-	if k := srk.Keepers(); len(k.Chosen) != 1 || k.Chosen[0] != "GWA" || k.BudgetMB != 50 || len(k.Keepers) != 2 {
+	if k := srk.BackupPeers(); len(k.Chosen) != 1 || k.Chosen[0] != "GWA" || k.BudgetMB != 50 || len(k.BackupPeers) != 2 {
 		t.Errorf("after the choice: %+v", k)
 	}
 	p.waitFor("both keepers", `document.body.innerText.includes("Salinan kita tersimpan di 2 balai lain")`)

@@ -21,10 +21,10 @@ func everyRow() []pageRow {
 		handbookPages,
 		deathPages,
 		dangerPages,
-		keeperPages,
+		backupPeerPages,
 		nationalPages,
 		tracingPages,
-		wishPages,
+		noticePages,
 		custodyPages, circularPages,
 		publicPages, accountPages, todayPages, referralPages, districtPages, intakePages, casePages, familyPages, letterPages,
 		carePages, workshopPages, privacyPages, reportPages, programmePages, officePages, networkPages,
@@ -34,7 +34,7 @@ func everyRow() []pageRow {
 
 var addedRows []pageRow
 
-// addRows is for the file of a room: var _ = addRows(...).
+// addRows is for the file of a feature: var _ = addRows(...).
 func addRows(rows []pageRow) bool {
 	addedRows = append(addedRows, rows...)
 	return true

@@ -10,7 +10,7 @@ import (
 	"serasi/testdata/long"
 )
 
-var wishPages = []pageRow{
+var noticePages = []pageRow{
 	{name: "holders", as: "head", path: "/kasus/{wished}/privasi/pemegang", says: "RSUD Contoh"},
 	{name: "wishes", as: "dpo", path: "/privasi?jenis=terusan", says: "Pembatasan pemrosesan"},
 	{name: "wish", as: "dpo", path: "/privasi/terusan/{wish}", says: "Tindak lanjut tiap pihak"},
@@ -18,8 +18,8 @@ var wishPages = []pageRow{
 	{name: "wish, letter", as: "dpo", path: "/privasi/terusan/{wish}/surat/M00001", says: "Pasal 11"},
 }
 
-// wishOf waits until a balai knows of a wish.
-func (w *world) wishOf(b *nodetest.Balai, kind string) string {
+// noticeOf waits until a balai knows of a wish.
+func (w *world) noticeOf(b *nodetest.Balai, kind string) string {
 	var list client.WishList
 	var found client.Wish
 	w.c.WaitFor("a wish at "+b.Code, func() (there bool) {
@@ -40,11 +40,11 @@ func (w *world) restrictSomebody() {
 	id := w.srk.Open("Wati Contoh", nil).ID
 	w.writeToHospital(id)
 	w.srk.Must("head", http.MethodPut, "/cases/"+string(id)+"/restriction", map[string]string{"why": "atas permintaannya"}, nil)
-	w.ids["wished"], w.ids["wish"] = string(id), w.wishOf(w.srk, "restriction")
+	w.ids["wished"], w.ids["wish"] = string(id), w.noticeOf(w.srk, "restriction")
 	w.ids["withdrawn"] = string(openAndWithdraw(w.srk, "Tari Contoh").ID)
 }
 
-func TestFromAWishToTheSheet(t *testing.T) {
+func TestFromANoticeToTheSheet(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	needBrowser(t)
@@ -83,7 +83,7 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	here.pick("state", "done")
 	here.click("Simpan jawaban mereka")
 
-	there.visit("/privasi/terusan/" + w.wishOf(w.mgl, "restriction"))
+	there.visit("/privasi/terusan/" + w.noticeOf(w.mgl, "restriction"))
 	there.see("Layanan dan rujukan tetap berjalan")
 	there.shootBoth("terusan-berlaku")
 	there.click("Sudah saya baca")
@@ -93,7 +93,7 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	if _, err := w.srk.SignIn("dpo").ConfirmErasure(t.Context(), e.ID); err != nil {
 		t.Fatal(err)
 	}
-	asked := w.wishOf(w.mgl, "erasure")
+	asked := w.noticeOf(w.mgl, "erasure")
 	officer := w.tabOf(t, pageRow{as: "dpo", at: "mgl"}, "id")
 	officer.visit("/")
 	officer.see("Putuskan permohonan subjek data")
@@ -106,7 +106,7 @@ func TestFromAWishToTheSheet(t *testing.T) {
 	there.pick("refuse", "care")
 	there.click("Tolak permohonan ini")
 
-	erasure := w.wishOf(w.srk, "erasure")
+	erasure := w.noticeOf(w.srk, "erasure")
 	c.WaitFor("the refusal", func() bool {
 		sheet, err := w.srk.As("dpo").GetWishSheet(t.Context(), erasure)
 		return err == nil && sheet.Refusals == 1 && !sheet.BackupsEnd.IsZero()

@@ -24,7 +24,7 @@ func TestTheHeadMendsAPreparedLetterAndSignsInOneClick(t *testing.T) {
 		"kind": "transfer", "cases": []domain.CaseID{srk.Open("Sukinem", nil).ID}, "to": "BTR",
 		"reason": "salah ketik", "wanted": "fisioterapi", "basis": "vital interest", "basisWhy": "tidak dapat menyatakan kehendak",
 	}
-	var p referral.Prepared
+	var p referral.Draft
 	srk.Must("worker", http.MethodPost, "/prepared", map[string]any{"offer": offer, "ask": true}, &p)
 
 	head := open(t, srk)
@@ -56,7 +56,7 @@ func TestACheckedLetterToAPartnerIsAnnouncedOnceSigned(t *testing.T) {
 	fields := map[string]string{
 		"partner": "M00001", "reason": "demam", "wanted": "rawat inap", "basis": "vital interest", "basisWhy": "darurat",
 	}
-	var prepared referral.Prepared
+	var prepared referral.Draft
 	id := srk.Open("Wagiyem", nil).ID
 	srk.Must("worker", http.MethodPost, "/prepared", map[string]any{"outside": fields, "case": id, "ask": true}, &prepared)
 
@@ -93,7 +93,7 @@ func TestACheckedLetterToAPartnerIsAnnouncedOnceSigned(t *testing.T) {
 
 // Whatever REST writes of a partner, the page shows and saves again. The fields come from
 // the type, so a field that the template lacks fails here.
-func (d *day) partnerThroughBothDoors() {
+func (d *day) partnerThroughRESTAndPages() {
 	want := partner.Details{
 		Kind:       "lks",
 		Region:     "33.72",

@@ -164,7 +164,7 @@ func (b *firstBalai) enterSettings() {
 func (b *firstBalai) grantAllGroups() {
 	b.openSetting("Izin kasus rahasia")
 	head := b.account("head").ID
-	for _, group := range domain.Secrecies {
+	for _, group := range domain.ConfidentialityGroups {
 		b.head.fill("user", head)
 		b.head.pick("group", string(group))
 		b.head.date("until", b.Now().AddDate(0, 0, 80))

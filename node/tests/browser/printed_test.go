@@ -88,14 +88,14 @@ const (
 )
 
 // admitWithMedicines fills a house with three residents. It returns the first, who has an allergy and 13 medicines.
-func admitWithMedicines(b *nodetest.Balai) (house care.House, first domain.Case) {
+func admitWithMedicines(b *nodetest.Balai) (dormitory care.Dormitory, first domain.Case) {
 	beds := []care.Bed{{Room: "1", Name: "K1"}, {Room: "1", Name: "K2"}, {Room: "1", Name: "K3"}}
-	b.Must("head", http.MethodPost, "/houses", map[string]any{"name": "Wisma Cempaka", "beds": beds}, &house)
+	b.Must("head", http.MethodPost, "/houses", map[string]any{"name": "Wisma Cempaka", "beds": beds}, &dormitory)
 	today := domain.DayOf(time.Now().In(time.FixedZone("WIB", 7*3600)))
 	for i, name := range []string{herName, "Yohanes Contoh", "Siti Contoh"} {
 		c := b.Open(name, nil)
 		at := "/cases/" + string(c.ID)
-		b.Must("worker", http.MethodPost, at+"/stays", care.Admission{Bed: house.Beds[i].ID, From: today}, nil)
+		b.Must("worker", http.MethodPost, at+"/stays", care.Admission{Bed: dormitory.Beds[i].ID, From: today}, nil)
 		if i > 0 {
 			b.Must("worker", http.MethodPost, at+"/medicines", tablet("Amlodipin 5 mg", "07:00"), nil)
 			continue
@@ -109,7 +109,7 @@ func admitWithMedicines(b *nodetest.Balai) (house care.House, first domain.Case)
 			b.Must("worker", http.MethodPost, at+"/medicines", order, nil)
 		}
 	}
-	return house, first
+	return dormitory, first
 }
 
 func needPDFs(t *testing.T) {
@@ -127,12 +127,12 @@ func TestEveryPrintedSheetNamesItsPerson(t *testing.T) {
 	nodetest.AvoidMidnight(5 * time.Minute)
 	cluster := startChecked(t, "SRK", "BTR")
 	b := cluster.Of("SRK")
-	house, c := admitWithMedicines(b)
+	dormitory, c := admitWithMedicines(b)
 	worker, head := openWindow(t, b), openWindow(t, b)
 	worker.signIn("worker")
 	head.signIn("head")
 	at := "/kasus/" + string(c.ID)
-	for _, path := range []string{"/wisma/" + string(house.ID) + "/kartu-obat", "/wisma/" + string(house.ID) + "/cetak"} {
+	for _, path := range []string{"/wisma/" + string(dormitory.ID) + "/kartu-obat", "/wisma/" + string(dormitory.ID) + "/cetak"} {
 		wantOnSheets(t, path, worker.printed(path), herMedicine, herName, herAllergy)
 	}
 	for _, path := range []string{at, at + "/obat", at + "/layanan", "/dampingan/" + string(c.ID) + "/obat"} {
@@ -172,7 +172,7 @@ func printProposal(t *testing.T, b *nodetest.Balai, head *tab) {
 	var cases []domain.CaseID
 	for n := range 9 {
 		c := b.Open(fmt.Sprintf("Warga%c Usulan", 'a'+n), nil)
-		b.Claim(c.ID, domain.ClaimAddress, fmt.Sprintf("Jalan Alamat%c", 'a'+n), domain.Stated, "")
+		b.Claim(c.ID, domain.DetailAddress, fmt.Sprintf("Jalan Alamat%c", 'a'+n), domain.Stated, "")
 		cases = append(cases, c.ID)
 	}
 	var partner struct{ Code string }
@@ -200,7 +200,7 @@ func printProposal(t *testing.T, b *nodetest.Balai, head *tab) {
 func printConfidentialLetter(t *testing.T, b *nodetest.Balai, head *tab, terms map[string]any) {
 	b.GrantAllToHead()
 	c := b.Open("Quratul Contoh", nil)
-	b.Edit(c, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+	b.Edit(c, domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 	sheets := head.printed(letterOf(b, b.Offer(c.ID, "BTR", terms).ID))
 	annex := slices.IndexFunc(sheets, func(sheet string) bool { return strings.Contains(sheet, "Lampiran surat nomor") })
 	if annex < 1 {

@@ -54,7 +54,7 @@ func printForwardedRequest(t *testing.T, w *world, head *tab) {
 	c := w.srk.Open(herName, nil)
 	w.writeToHospital(c.ID)
 	w.srk.Must("head", http.MethodPut, "/cases/"+string(c.ID)+"/restriction", map[string]string{"why": "atas permintaannya"}, nil)
-	at := "/privasi/terusan/" + w.wishOf(w.srk, "restriction")
+	at := "/privasi/terusan/" + w.noticeOf(w.srk, "restriction")
 	wantOnSheets(t, "the letter of a forwarded request", head.printedOn(halfSheet, at+"/surat/M00001"), everySheet, herName)
 	wantOnSheets(t, "the sheet of forwarded requests", head.printedOn(halfSheet, at+"/lembar"), everySheet, c.Number)
 }

@@ -80,7 +80,7 @@ func TestRujukHidesNoDecision(t *testing.T) {
 	there.see("Perlu tempat tidur")
 	there.visit("/kotak?pintu=balai")
 	there.shootAs("rujukan")
-	if list := there.errands(); !strings.HasPrefix(list, "S. C.") || strings.Index(list, "B. C.") > strings.Index(list, "C. C.") {
+	if list := there.tasks(); !strings.HasPrefix(list, "S. C.") || strings.Index(list, "B. C.") > strings.Index(list, "C. C.") {
 		t.Errorf("the emergency, then the nearest deadline:\n%s", list)
 	}
 	there.visit("/rujukan/" + string(later.ID))

@@ -68,7 +68,7 @@ func (w walker) pages(id domain.CaseID) (forms [][2]string) {
 // standing is what a form may change so that the rest of the walk needs another case.
 func (w walker) standing(id domain.CaseID) string {
 	o, err := w.at.Case(id)
-	return fmt.Sprint(o.Case.State, o.Case.Died, o.Case.Lead, o.Case.Secrecy, err)
+	return fmt.Sprint(o.Case.State, o.Case.Died, o.Case.Lead, o.Case.Confidentiality, err)
 }
 
 func (w walker) walk() {

@@ -183,9 +183,9 @@ func TestAnOpenPageOutlastsAProxysErrorsAndStopsAtARefusal(t *testing.T) {
 		p.must(seemVisible, nil)
 		c.WaitFor("the page to ask again", func() bool { return p.asksForUpdates() >= 2*asked })
 	}
-	var trail struct{ Items []domain.Line }
+	var trail struct{ Items []domain.AuditEntry }
 	mgl.Must("dpo", http.MethodGet, "/audit?limit=100&user="+string(mgl.Worker()), nil, &trail)
-	if refusals := slices.DeleteFunc(trail.Items, func(l domain.Line) bool { return l.Outcome == domain.Done }); len(refusals) != 1 {
+	if refusals := slices.DeleteFunc(trail.Items, func(l domain.AuditEntry) bool { return l.Outcome == domain.Done }); len(refusals) != 1 {
 		t.Errorf("the open page has caused %d refusals: %+v", len(refusals), refusals)
 	}
 }

@@ -44,7 +44,7 @@ type sent struct {
 
 // done is the last thing that somebody changed or looked at, beside this question.
 func done(b *nodetest.Balai, who domain.UserID) uint64 {
-	var page struct{ Items []domain.Line }
+	var page struct{ Items []domain.AuditEntry }
 	b.Must("dpo", http.MethodGet, "/audit?limit=50&user="+string(who), nil, &page)
 	for _, l := range page.Items {
 		if l.Act != string(domain.ReadAudit) {

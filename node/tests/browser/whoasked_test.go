@@ -37,10 +37,11 @@ func (p *tab) answerFor(answer string) {
 }
 
 func (p *tab) giveBed(id string) {
-	var house care.House
-	p.b.Must("head", http.MethodPost, "/houses", map[string]any{"name": "Melati", "beds": []any{map[string]string{"room": "A", "name": "1"}}}, &house)
+	var dormitory care.Dormitory
+	p.b.Must("head", http.MethodPost, "/houses",
+		map[string]any{"name": "Melati", "beds": []any{map[string]string{"room": "A", "name": "1"}}}, &dormitory)
 	p.visit("/kasus/" + id + "/hunian/masuk")
-	p.fill("bed", string(house.Beds[0].ID))
+	p.fill("bed", string(dormitory.Beds[0].ID))
 	p.submit()
 }
 

@@ -24,7 +24,7 @@ type pages struct {
 	residents map[domain.CaseID]shift.Resident // the nurse's round and roll call
 	given     map[domain.CaseID]bool           // who got yesterday's dose
 	noGrant   bool                             // the round says that her grant has ended
-	tasks     map[string][]tasklist.Errand     // by login
+	tasks     map[string][]tasklist.TaskItem   // by login
 }
 
 // A round is a morning on which a nurse's pages showed a person.
@@ -43,7 +43,7 @@ func (w *world) read(b *balai) pages {
 	if b.lastDose == w.day-1 {
 		b.Must(nurse, http.MethodGet, path+"?day="+string(w.date().Plus(-1)), nil, &before)
 	}
-	out := pages{map[domain.CaseID]shift.Resident{}, map[domain.CaseID]bool{}, now.GrantNotice != nil, map[string][]tasklist.Errand{}}
+	out := pages{map[domain.CaseID]shift.Resident{}, map[domain.CaseID]bool{}, now.GrantNotice != nil, map[string][]tasklist.TaskItem{}}
 	for _, row := range now.Residents {
 		out.residents[row.Person.Case] = row
 	}
@@ -56,8 +56,8 @@ func (w *world) read(b *balai) pages {
 	return out
 }
 
-func (b *balai) tasksOf(login string) []tasklist.Errand {
-	var list tasklist.Errands
+func (b *balai) tasksOf(login string) []tasklist.TaskItem {
+	var list tasklist.TaskItems
 	b.Must(login, http.MethodGet, "/errands", nil, &list)
 	return list.Items
 }
@@ -81,7 +81,7 @@ func offeredDoses(row shift.Resident) (offered []care.Slot) {
 	return offered
 }
 
-func (b *balai) contacts(p *person) []caseload.Around {
+func (b *balai) contacts(p *person) []caseload.RelatedPersonView {
 	var circle caseload.Circle
 	b.Must(lead, http.MethodGet, p.path(b, "/people"), nil, &circle)
 	return circle.People
@@ -108,19 +108,21 @@ func (w *world) itemsOf(p *person, b *balai, row shift.Resident) map[item]bool {
 
 // has reports whether a user has a task of one of these kinds. With a person, it must name her.
 func (g pages) has(login string, p *person, kinds ...string) bool {
-	return slices.ContainsFunc(g.tasks[login], func(e tasklist.Errand) bool {
+	return slices.ContainsFunc(g.tasks[login], func(e tasklist.TaskItem) bool {
 		isHers := p == nil || e.Name == p.name
 		return isHers && slices.Contains(kinds, e.Kind)
 	})
 }
 
 func (g pages) hasKey(login, key string) bool {
-	return slices.ContainsFunc(g.tasks[login], func(e tasklist.Errand) bool { return e.Key == key })
+	return slices.ContainsFunc(g.tasks[login], func(e tasklist.TaskItem) bool { return e.Key == key })
 }
 
 // isNewToday reports whether a user has a new task of a kind, which need not name anybody.
 func (b *balai) isNewToday(login, kind string) bool {
-	return slices.ContainsFunc(b.today.tasks[login], func(e tasklist.Errand) bool { return e.Kind == kind && !b.yesterday.hasKey(login, e.Key) })
+	return slices.ContainsFunc(b.today.tasks[login], func(e tasklist.TaskItem) bool {
+		return e.Kind == kind && !b.yesterday.hasKey(login, e.Key)
+	})
 }
 
 // isToldToday reports whether a user has a new task about the person's safety. An older one says nothing of today's loss.
@@ -138,7 +140,7 @@ func (b *balai) isToldSinceShown(login string, p *person) bool {
 }
 
 func (b *balai) isToldSince(before pages, login string, p *person) bool {
-	return slices.ContainsFunc(b.today.tasks[login], func(e tasklist.Errand) bool {
+	return slices.ContainsFunc(b.today.tasks[login], func(e tasklist.TaskItem) bool {
 		isOld := before.hasKey(login, e.Key)
 		return !isOld && e.Name == p.name && tasklist.KindOf(e.Kind).Harm == tasklist.HarmSafety
 	})

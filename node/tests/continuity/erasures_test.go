@@ -85,10 +85,10 @@ func (w *world) followErasure(p *person) {
 }
 
 // waitingNotice returns the id of what another balai has told about p, if nobody here has decided it.
-func (b *balai) waitingNotice(p *person, kind feature.WishKind) (id string, found bool) {
-	var all domain.Page[datarights.Wish]
+func (b *balai) waitingNotice(p *person, kind feature.SubjectNoticeKind) (id string, found bool) {
+	var all domain.Page[datarights.SubjectNotice]
 	b.Must(head, http.MethodGet, "/wishes", nil, &all)
-	notice, found := domain.First(all.Items, func(n datarights.Wish) bool {
+	notice, found := domain.First(all.Items, func(n datarights.SubjectNotice) bool {
 		return n.Case == p.cases[b] && n.Kind == kind && n.State == datarights.Waiting
 	})
 	return notice.ID, found

@@ -157,7 +157,7 @@ func (w *world) enterAgain(o *outage) {
 
 // isWarnedOfRestore reports whether a user has a new task that leads to the times whose work may be lost.
 func (b *balai) isWarnedOfRestore(login string) bool {
-	return slices.ContainsFunc(b.tasksOf(login), func(e tasklist.Errand) bool {
+	return slices.ContainsFunc(b.tasksOf(login), func(e tasklist.TaskItem) bool {
 		return e.Path == "/server-lama" && tasklist.KindOf(e.Kind).Harm == tasklist.HarmSafety && !b.today.hasKey(login, e.Key)
 	})
 }

@@ -142,11 +142,11 @@ func (w *world) takeBackContact(p *person) {
 		x.contact = ""
 		return
 	}
-	var contact caseload.Around
+	var contact caseload.RelatedPersonView
 	visitor := w.visitor()
 	x.from.Must(lead, http.MethodPost, p.path(x.from, "/people"), visitor, &contact)
 	w.cluster.WaitFor("the contact at the destination", func() bool {
-		return slices.ContainsFunc(b.contacts(p), func(a caseload.Around) bool { return a.ID == contact.ID })
+		return slices.ContainsFunc(b.contacts(p), func(a caseload.RelatedPersonView) bool { return a.ID == contact.ID })
 	})
 	visitor["barred"] = true
 	b.Must(lead, http.MethodPut, p.path(b, "/people/"+string(contact.ID)), nodetest.At{Version: contact.Version, Body: visitor}, nil)

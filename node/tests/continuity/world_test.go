@@ -170,7 +170,7 @@ type world struct {
 
 type balai struct {
 	*nodetest.Balai
-	house     care.House
+	house     care.Dormitory
 	nurse     domain.UserID
 	grantEnds int            // the first day on which the nurse has no grant
 	lastDose  int            // the day on which she last recorded one

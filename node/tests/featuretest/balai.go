@@ -26,27 +26,27 @@ import (
 // A Balai is the fixture for the tests of a feature: the real access check, audit trail, accounts, cases and search
 // over a store in memory. A test can make it refuse more than a node would, and never less.
 type Balai struct {
-	Base     feature.Base // for the configuration of the feature under test
-	Store    *domaintest.Store
-	Gate     *Gate
-	Trail    *Trail
-	Blobs    *Blobs
-	Accounts *access.Accounts
-	Cases    *caseload.Cases
+	Base       feature.Base // for the configuration of the feature under test
+	Store      *domaintest.Store
+	Authorizer *Authorizer
+	Trail      *AuditTrail
+	Blobs      *Blobs
+	Accounts   *access.Accounts
+	Cases      *caseload.Cases
 }
 
 // New returns a balai without accounts or cases. The functions may change how its cases are configured.
 func New(t testing.TB, code domain.BalaiCode, clock func() time.Time, configure ...func(*caseload.Config)) *Balai {
 	t.Helper()
 	b := &Balai{
-		Store: &domaintest.Store{},
-		Gate:  &Gate{Gate: access.Gate{Clock: clock}},
-		Trail: &Trail{Trail: access.Trail{Clock: clock}},
-		Blobs: &Blobs{},
+		Store:      &domaintest.Store{},
+		Authorizer: &Authorizer{Authorizer: access.Authorizer{Clock: clock}},
+		Trail:      &AuditTrail{AuditTrail: access.AuditTrail{Clock: clock}},
+		Blobs:      &Blobs{},
 	}
 	FormOneUnit(t, b.Store, clock())
 	b.Base = Base(code, b.Store, clock)
-	b.Base.Gate, b.Base.Trail = b.Gate, b.Trail
+	b.Base.Authorizer, b.Base.Trail = b.Authorizer, b.Trail
 	var err error
 	if b.Accounts, err = access.New(access.Config{Store: b.Store, Clock: clock}); err != nil {
 		t.Fatal(err)
@@ -65,26 +65,26 @@ func New(t testing.TB, code domain.BalaiCode, clock func() time.Time, configure 
 	return b
 }
 
-// Gate is the node's access check. Set its fields while no use case runs.
-type Gate struct {
-	access.Gate
+// Authorizer is the node's access check. Set its fields while no use case runs.
+type Authorizer struct {
+	access.Authorizer
 	// Refuse is asked first, to play a missing permission or a failing disk. nil: only the permission table decides.
 	Refuse func(by domain.Actor, act domain.Action, c *domain.Case) error
 }
 
 // Check asks Refuse, and then the permission table.
-func (g *Gate) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
-	if g.Refuse != nil {
-		if err := g.Refuse(by, act, c); err != nil {
+func (a *Authorizer) Check(tx domain.Tx, by domain.Actor, act domain.Action, c *domain.Case) error {
+	if a.Refuse != nil {
+		if err := a.Refuse(by, act, c); err != nil {
 			return err
 		}
 	}
-	return g.Gate.Check(tx, by, act, c)
+	return a.Authorizer.Check(tx, by, act, c)
 }
 
 // AllowOnly refuses the actions for which may is false.
-func (g *Gate) AllowOnly(may func(domain.Action) bool) {
-	g.Refuse = func(_ domain.Actor, act domain.Action, _ *domain.Case) error {
+func (a *Authorizer) AllowOnly(may func(domain.Action) bool) {
+	a.Refuse = func(_ domain.Actor, act domain.Action, _ *domain.Case) error {
 		if may(act) {
 			return nil
 		}
@@ -92,25 +92,25 @@ func (g *Gate) AllowOnly(may func(domain.Action) bool) {
 	}
 }
 
-// Trail is the node's audit trail. It also remembers the lines for a test to look at.
-type Trail struct {
-	access.Trail
+// AuditTrail is the node's audit trail. It also remembers the lines for a test to look at.
+type AuditTrail struct {
+	access.AuditTrail
 	mu    sync.Mutex // guards lines
-	lines []domain.Line
+	lines []domain.AuditEntry
 }
 
 // Record stores a line.
-func (t *Trail) Record(tx domain.Tx, line domain.Line) error {
+func (t *AuditTrail) Record(tx domain.Tx, line domain.AuditEntry) error {
 	tx.After(func() {
 		t.mu.Lock()
 		defer t.mu.Unlock()
 		t.lines = append(t.lines, line)
 	})
-	return t.Trail.Record(tx, line)
+	return t.AuditTrail.Record(tx, line)
 }
 
 // Lines returns the committed lines, the oldest first.
-func (t *Trail) Lines() []domain.Line {
+func (t *AuditTrail) Lines() []domain.AuditEntry {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return slices.Clone(t.lines)

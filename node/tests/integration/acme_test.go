@@ -134,15 +134,15 @@ func TestThePublicPortGetsItsCertificateByACME(t *testing.T) {
 	c.WaitFor("the renewal", func() bool { now := shownBy(telephone, publicName); return now != nil && !now.Equal(first) })
 }
 
-// passedThrough founds a carrier whose public port is at an address, and a balai that nobody can dial.
-func passedThrough(t *testing.T, at string, more func(*datadir.Config)) (c *nodetest.Cluster, carrier, carried *nodetest.Balai) {
+// passedThrough founds a relay whose public port is at an address, and a balai that nobody can dial.
+func passedThrough(t *testing.T, at string, more func(*datadir.Config)) (c *nodetest.Cluster, relay, carried *nodetest.Balai) {
 	c = nodetest.Start(t, func(cfg *datadir.Config) {
 		cfg.InsecureHTTP, cfg.Tuning.Patience = false, time.Millisecond
 		if filepath.Base(cfg.Dir) == "SRK" {
 			cfg.Public.Listen, cfg.Public.Passes = at, "GWA="+publicName
 			return
 		}
-		cfg.RefuseDials, cfg.Public.Carrier, cfg.Public.URL = true, "SRK", "https://"+publicName
+		cfg.RefuseDials, cfg.Public.Relay, cfg.Public.URL = true, "SRK", "https://"+publicName
 		more(cfg)
 	}, "SRK", "GWA")
 	c.Of("GWA").PublicURL()
@@ -161,7 +161,7 @@ func awaitPassage(c *nodetest.Cluster, b *nodetest.Balai, state string) (p clien
 	return p
 }
 
-func TestVisitorsComeThroughACarrierOnlyWhileCAABindsTheName(t *testing.T) {
+func TestVisitorsComeThroughARelayOnlyWhileCAABindsTheName(t *testing.T) {
 	t.Parallel()
 	at := nodetest.FreePort(t)
 	authority := startPebble(t, at)
@@ -169,7 +169,7 @@ func TestVisitorsComeThroughACarrierOnlyWhileCAABindsTheName(t *testing.T) {
 	careless, telephone := visitor("127.0.0.1", at, &tls.Config{InsecureSkipVerify: true}), visitor("127.0.0.1", at, &tls.Config{RootCAs: authority.roots})
 	var record string
 	c.WaitFor("an account", func() bool { record = awaitPassage(c, gwa, "unsafe").Record; return record != "" })
-	c.WaitFor("the admin to be told the record", func() bool { return strings.Contains(fmt.Sprint(gwa.Checkup().Ailments), record) })
+	c.WaitFor("the admin to be told the record", func() bool { return strings.Contains(fmt.Sprint(gwa.Checkup().Findings), record) })
 
 	authority.zone.Set(publicAddress, record)
 	c.WaitFor("a certificate through the carrier", func() bool { return shownBy(telephone, publicName) != nil })
@@ -192,7 +192,7 @@ func TestVisitorsComeThroughACarrierOnlyWhileCAABindsTheName(t *testing.T) {
 	c.Check()
 }
 
-func TestTheHeadAcceptsTheRiskOfACarrierInWords(t *testing.T) {
+func TestTheHeadAcceptsTheRiskOfARelayInWords(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	at := nodetest.FreePort(t)
@@ -263,21 +263,21 @@ func TestWrongSettingsOfThePublicPort(t *testing.T) {
 	t.Parallel()
 	const at, name, ca = "127.0.0.1:0", "https://" + publicName, "https://ca.test/dir"
 	for p, field := range map[datadir.Public]string{
-		{Listen: at, URL: name, ACME: ca, ACMETerms: true, Carrier: "SRK", Passes: "BTR=a.test, BKS=b.test"}: "",
+		{Listen: at, URL: name, ACME: ca, ACMETerms: true, Relay: "SRK", Passes: "BTR=a.test, BKS=b.test"}: "",
 
 		{Listen: at, URL: name, ACME: ca}:                                                  "public-acme-terms",
 		{Listen: at, URL: name, ACME: "http://ca.test", ACMETerms: true}:                   "public-acme",
 		{Listen: at, URL: "https://192.0.2.1", ACME: ca, ACMETerms: true}:                  "public-acme",
 		{Listen: at, URL: name, ACME: ca, ACMETerms: true, Certificate: "a", CertKey: "b"}: "public-acme",
-		{Listen: at, URL: name, Carrier: "SRK", Proxies: "10.0.0.5"}:                       "public-carrier",
-		{URL: name, Carrier: "SRK"}:                                                        "public-carrier",
+		{Listen: at, URL: name, Relay: "SRK", Proxies: "10.0.0.5"}:                         "public-carrier",
+		{URL: name, Relay: "SRK"}:                                                          "public-carrier",
 		{Listen: at, Passes: "BTR=a.test, BKS=A.test"}:                                     "carry-public",
 		{Listen: at, URL: name, Passes: "BTR=" + publicName}:                               "carry-public",
 		{Listen: at, Resolver: "dns.test"}:                                                 "public-resolver",
 	} {
 		cfg := datadir.Config{Dir: "x", Key: "file:x", Listen: at, People: at, Profile: "lan", Version: "test", Public: p}
 		got := ""
-		for _, fault := range domain.Faults(cfg.Check()) {
+		for _, fault := range domain.FieldErrors(cfg.Check()) {
 			got += fault.Field
 		}
 		if got != field {

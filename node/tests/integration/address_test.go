@@ -74,7 +74,7 @@ func testAddressIsTriedBeforeItCounts(t *testing.T) {
 	mgl.Stop()
 	mgl.Adjust(func(cfg *datadir.Config) { cfg.Listen = net.JoinHostPort("127.0.0.2", port) })
 	mgl.Start()
-	c.WaitFor("the node to be carried", func() bool { m := c.Of("SRK").Member("MGL"); return m.Carried && len(m.Carriers) == 2 })
+	c.WaitFor("the node to be carried", func() bool { m := c.Of("SRK").Member("MGL"); return m.Carried && len(m.Relays) == 2 })
 
 	// The machine moves while the node is off: the node finds its new address.
 	mgl.Stop()

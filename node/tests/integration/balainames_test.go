@@ -19,7 +19,7 @@ import (
 func TestAMemberIsAskedOnceForItsName(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
-		r := wishRound{nodetest.Start(t, nil, "TMG", nodetest.Unnamed), t}
+		r := noticeRound{nodetest.Start(t, nil, "TMG", nodetest.Unnamed), t}
 		tmg, unnamed := r.Of("TMG"), r.Of(nodetest.Unnamed)
 		r.hasTasks(tmg, "head", tasklist.BalaiUnnamed, 0)
 		form, page := r.hasTasks(unnamed, "head", tasklist.BalaiUnnamed, 1), r.pagesOf(unnamed, "head")
@@ -43,7 +43,7 @@ func TestAMemberIsAskedOnceForItsName(t *testing.T) {
 func TestARenamedBalaiChangesEverywhereButInSignedLetters(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
-		r, ctx := wishRound{nodetest.Start(t, nil, "TMG", "KPG"), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil, "TMG", "KPG"), t}, t.Context()
 		tmg := r.Of("TMG")
 		refer := func(name string) (handoff, letter string) {
 			h := tmg.Offer(tmg.Open(name, nil).ID, "KPG", nil)
@@ -82,7 +82,7 @@ func TestARenamedBalaiChangesEverywhereButInSignedLetters(t *testing.T) {
 func TestAFolderWithoutAProfileKeepsItsNameOrAsksForOne(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
-		r := wishRound{nodetest.Start(t, nil, "MGL", "TMG"), t}
+		r := noticeRound{nodetest.Start(t, nil, "MGL", "TMG"), t}
 		dropProfile := func(tx domain.Tx) error { return tx.Delete(table.Settings, domain.NodeOwner, caseload.ProfileRow) }
 		for _, b := range r.Balai {
 			b.Stop()

@@ -98,10 +98,10 @@ func checkReplaced(t *testing.T, old *nodetest.Balai, late domain.Case) {
 	if found := old.Checkup(); !slices.Equal(found.Codes(), []string{"ledger.replaced"}) || found.Worst() != health.Grave {
 		t.Fatalf("the old machine finds %v", found.Codes())
 	}
-	var watch health.Watch // from which the messages to its administrators are made
+	var watch health.ClusterHealth // from which the messages to its administrators are made
 	old.Must("admin", http.MethodGet, "/watch", nil, &watch)
 	if own, _ := watch.Of("MGL"); own.Finds("ledger.replaced") != health.Grave {
-		t.Errorf("its administrators are told of %+v", own.Ailments)
+		t.Errorf("its administrators are told of %+v", own.Findings)
 	}
 	ofLate := "/cases/" + string(late.ID)
 	for what, err := range map[string]error{
@@ -159,7 +159,7 @@ func testLiar(t *testing.T) {
 		_, err = liar.Client.Fetch(t.Context(), "MGL", rpc.CustodyWitness, "junk", 0)
 	}
 	c.WaitFor("the administrator to see who floods", func() bool {
-		return slices.ContainsFunc(mgl.Checkup().Ailments, func(a health.Ailment) bool { return a.Code == "budget.spent" && a.Balai == "GWA" })
+		return slices.ContainsFunc(mgl.Checkup().Findings, func(a health.Finding) bool { return a.Code == "budget.spent" && a.Balai == "GWA" })
 	})
 	given(c, mgl, srk, mgl.Open("Sesudah dusta", nil).ID)
 }

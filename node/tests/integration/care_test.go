@@ -31,21 +31,21 @@ func testCareGoesWithTheCase(t *testing.T) {
 	srk.Must("head", http.MethodPost, at+"/plan/approve", nodetest.At{Version: plan.Version}, &plan)
 	srk.Must("worker", http.MethodPost, at+"/services", map[string]any{"day": "2026-01-06", "component": "K1", "activity": "makan", "base": "residensial"}, nil)
 	srk.Must("worker", http.MethodPost, at+"/tasks", map[string]any{"what": "Ambil rontgen", "due": "2026-12-01"}, nil)
-	var house care.House
-	srk.Must("head", http.MethodPost, "/houses", map[string]any{"name": "Melati", "beds": []map[string]any{{"name": "1"}}}, &house)
-	srk.Must("worker", http.MethodPost, at+"/stays", map[string]any{"bed": house.Beds[0].ID, "from": "2026-01-05"}, nil)
+	var dormitory care.Dormitory
+	srk.Must("head", http.MethodPost, "/houses", map[string]any{"name": "Melati", "beds": []map[string]any{{"name": "1"}}}, &dormitory)
+	srk.Must("worker", http.MethodPost, at+"/stays", map[string]any{"bed": dormitory.Beds[0].ID, "from": "2026-01-05"}, nil)
 
 	h := srk.Offer(left.ID, "MGL", nil)
 	mgl.WaitStage(h.ID, "offered")
 	mgl.Act(h.ID, "accept", nil)
 	id := here(c, mgl, h.ID)
 	srk.WaitStage(h.ID, "accepted")
-	if taken := board(srk, house); taken != 1 {
+	if taken := board(srk, dormitory); taken != 1 {
 		t.Errorf("before the handover %d beds are taken at SRK, want the one of the person who is still there", taken)
 	}
 	mgl.Act(h.ID, "receive", map[string]any{"form": nodetest.Record})
 	moved(t, srk, left.ID, mgl, h.ID)
-	if taken := board(srk, house); taken != 0 {
+	if taken := board(srk, dormitory); taken != 0 {
 		t.Errorf("after the handover %d beds are taken at SRK", taken)
 	}
 
@@ -74,8 +74,8 @@ func testCareGoesWithTheCase(t *testing.T) {
 }
 
 // board is how many beds are taken in one house of a balai.
-func board(b *nodetest.Balai, of care.House) (taken int) {
-	var houses struct{ Items []care.HouseView }
+func board(b *nodetest.Balai, of care.Dormitory) (taken int) {
+	var houses struct{ Items []care.DormitoryView }
 	b.Must("worker", http.MethodGet, "/houses", nil, &houses)
 	for _, h := range houses.Items {
 		if h.House.ID == of.ID {

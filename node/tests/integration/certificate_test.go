@@ -135,7 +135,7 @@ func trusts(roots, address, name string) bool {
 }
 
 func reminds(b *nodetest.Balai, code string) bool {
-	return slices.ContainsFunc(b.Checkup().Reminders, func(a health.Ailment) bool { return a.Code == code })
+	return slices.ContainsFunc(b.Checkup().Reminders, func(a health.Finding) bool { return a.Code == code })
 }
 
 func TestWhatIsTrustedStaysUntilTheOperatorChangesOver(t *testing.T) {

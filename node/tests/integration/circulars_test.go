@@ -33,7 +33,7 @@ func testCircularsReachEveryBalaiAndCasesKeepTheirVersion(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK", "MGL", "GWA")
 	srk, mgl, gwa := c.Of("SRK"), c.Of("MGL"), c.Of("GWA")
 	begin := func(b *nodetest.Balai, id domain.CaseID) forms.Ref {
-		var sheet forms.Sheet
+		var sheet forms.FormInstance
 		b.Must("worker", http.MethodPost, "/cases/"+string(id)+"/forms", map[string]string{"form": "F3"}, &sheet)
 		return sheet.Form
 	}

@@ -14,9 +14,11 @@ import (
 	"serasi/node/tests/nodetest/virtual"
 )
 
-func TestAClosedDayReachesAllRooms(t *testing.T) { virtual.Test(t, testAClosedDayReachesAllRooms) }
+func TestAClosedDayReachesAllFeatures(t *testing.T) {
+	virtual.Test(t, testAClosedDayReachesAllFeatures)
+}
 
-func testAClosedDayReachesAllRooms(t *testing.T) {
+func testAClosedDayReachesAllFeatures(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b, ctx := c.Of("SRK"), t.Context()
 	head, worker := b.As("head"), b.As("worker")

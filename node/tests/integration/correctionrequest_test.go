@@ -15,7 +15,7 @@ func TestACorrectionRequestIsAnsweredWhereTheCaseIs(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.Start(t, nil)
-		r, ctx, first, second, holder := wishRound{c, t}, t.Context(), c.Of("TMG"), c.Of("KPG"), c.Of("PLU")
+		r, ctx, first, second, holder := noticeRound{c, t}, t.Context(), c.Of("TMG"), c.Of("KPG"), c.Of("PLU")
 		id := first.Open("Sumira", nil).ID
 		_, there := given(c, first, second, id)
 		_, there = given(c, second, holder, there)
@@ -36,7 +36,7 @@ func TestACorrectionRequestIsAnsweredWhereTheCaseIs(t *testing.T) {
 		r.ok(errOf(first.As("head").AskRequest(ctx, string(id), client.NewSubjectRequest{Kind: "perbaikan", From: "wali", Words: "nama"})))
 		shows(first, "forwarded", "Kasus kini dipegang "+holder.Name())
 		shows(holder, "correct", "Belum ada perubahan")
-		holder.Claim(there, domain.ClaimName, "Sumirah", domain.Documented, "KTP")
+		holder.Claim(there, domain.DetailName, "Sumirah", domain.Documented, "KTP")
 		q := shows(holder, "correct", "Sumirah")
 		r.ok(errOf(holder.As("head").AnswerRequest(ctx, q.Case, q.ID, client.SubjectAnswer{Answer: "sudah sesuai KTP"})))
 		shows(first, "answer", "Jawaban untuk pemohon")

@@ -19,7 +19,7 @@ import (
 const wrongNIK, rightNIK = "3372014504490001", "3372014504490007"
 
 // pagesOf signs in, and returns what gets a page, or posts a form to it, and looks for texts in the answer.
-func (r wishRound) pagesOf(b *nodetest.Balai, login string) func(path string, form url.Values, texts ...string) {
+func (r noticeRound) pagesOf(b *nodetest.Balai, login string) func(path string, form url.Values, texts ...string) {
 	browser := newHomeBrowser(r.t)
 	browser.send(http.MethodPost, b.URL()+"/masuk", url.Values{"login": {login}, "password": {nodetest.Password}})
 	return func(path string, form url.Values, texts ...string) {
@@ -38,7 +38,7 @@ func (r wishRound) pagesOf(b *nodetest.Balai, login string) func(path string, fo
 }
 
 // hasTasks returns the path of the first.
-func (r wishRound) hasTasks(b *nodetest.Balai, login, kind string, want int) string {
+func (r noticeRound) hasTasks(b *nodetest.Balai, login, kind string, want int) string {
 	r.t.Helper()
 	list, err := b.As(login).ListErrands(r.t.Context(), client.ListErrandsQuery{Kind: kind})
 	r.ok(err)
@@ -49,7 +49,7 @@ func (r wishRound) hasTasks(b *nodetest.Balai, login, kind string, want int) str
 }
 
 // signReport returns the id of a signed social report.
-func (r wishRound) signReport(b *nodetest.Balai, id domain.CaseID, to string) string {
+func (r noticeRound) signReport(b *nodetest.Balai, id domain.CaseID, to string) string {
 	ctx := r.t.Context()
 	v, err := b.As("worker").BeginLetter(ctx, client.BeginLetterInput{Kind: "report", Case: string(id)})
 	r.ok(err)
@@ -64,10 +64,10 @@ func (r wishRound) signReport(b *nodetest.Balai, id domain.CaseID, to string) st
 // An office has the NIK on a list, and another in a social report. The hospital's letter has none.
 func TestACorrectedNIKReachesTheOfficesThatHaveIt(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		r, ctx := wishRound{nodetest.Start(t, nil, "SRK"), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil, "SRK"), t}, t.Context()
 		srk := r.Of("SRK")
 		head, id := srk.As("head"), srk.Open("Wagiyem Usul", nil).ID
-		srk.Claim(id, domain.ClaimNIK, wrongNIK, domain.Stated, "")
+		srk.Claim(id, domain.DetailNIK, wrongNIK, domain.Stated, "")
 		srk.Must("head", http.MethodPost, "/partners", map[string]string{"name": "Dinsos Contoh", "kind": "dinsos"}, nil)
 		srk.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
 		r.ok(errOf(head.ReferOutside(ctx, string(id), client.NewOutside{
@@ -82,7 +82,7 @@ func TestACorrectedNIKReachesTheOfficesThatHaveIt(t *testing.T) {
 		report := r.signReport(srk, id, "Dukcapil Contoh")
 		registry := "S" + strings.ToUpper(report[:7])
 
-		srk.Claim(id, domain.ClaimNIK, rightNIK, domain.Documented, "KTP")
+		srk.Claim(id, domain.DetailNIK, rightNIK, domain.Documented, "KTP")
 		notice := r.stands(srk, "correction", "done, M00001[proposal] to write, "+registry+"[letter] to write")
 		page := r.pagesOf(srk, "head")
 		page("/privasi/terusan/"+notice.ID+"/surat/M00001", nil, "Dinsos Contoh", "NIK yang benar", rightNIK)
@@ -95,7 +95,7 @@ func TestACorrectedNIKReachesTheOfficesThatHaveIt(t *testing.T) {
 func TestCorrectionsTravelInBothDirections(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
-		r, ctx := wishRound{nodetest.Start(t, nil, "SRK", "MGL", "GWA"), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil, "SRK", "MGL", "GWA"), t}, t.Context()
 		srk, mgl, gwa := r.Of("SRK"), r.Of("MGL"), r.Of("GWA")
 		accept := func(b *nodetest.Balai, want string) {
 			t.Helper()
@@ -113,8 +113,8 @@ func TestCorrectionsTravelInBothDirections(t *testing.T) {
 		}
 		r.ok(errOf(gwa.As("head").SetPromises(ctx, 0, client.Promises{Items: []client.Promise{{Device: "kruk", Days: 9}}})))
 		first := srk.Open("Wagiyem Usul", nil).ID
-		srk.Claim(first, domain.ClaimNIK, wrongNIK, domain.Stated, "")
-		srk.Claim(first, domain.ClaimSex, "L", domain.Stated, "")
+		srk.Claim(first, domain.DetailNIK, wrongNIK, domain.Stated, "")
+		srk.Claim(first, domain.DetailSex, "L", domain.Stated, "")
 		_, id := given(r.Cluster, srk, mgl, first)
 		mgl.Assign(id)
 		later := time.Now().Add(2 * time.Second) // a claim of the offer's own second counts as part of the file
@@ -134,13 +134,13 @@ func TestCorrectionsTravelInBothDirections(t *testing.T) {
 		}
 		r.WaitFor("the order", orderSays("L"))
 
-		mgl.Claim(id, domain.ClaimPhone, "0800 0000 0001", domain.Stated, "")
-		mgl.Claim(id, domain.ClaimPhone, "0800 0000 0002", domain.Stated, "") // the first balai never had a number
-		mgl.Claim(id, domain.ClaimNIK, rightNIK, domain.Documented, "KTP")
+		mgl.Claim(id, domain.DetailPhone, "0800 0000 0001", domain.Stated, "")
+		mgl.Claim(id, domain.DetailPhone, "0800 0000 0002", domain.Stated, "") // the first balai never had a number
+		mgl.Claim(id, domain.DetailNIK, rightNIK, domain.Documented, "KTP")
 		accept(srk, rightNIK)
 		r.stands(mgl, "correction", "done, SRK[file] done")
 
-		mgl.Claim(id, domain.ClaimSex, "P", domain.Documented, "KTP")
+		mgl.Claim(id, domain.DetailSex, "P", domain.Documented, "KTP")
 		accept(srk, "P")
 		accept(gwa, "P")
 		r.WaitFor("the corrected order", orderSays("P"))
@@ -153,7 +153,7 @@ func TestCorrectionsTravelInBothDirections(t *testing.T) {
 func TestTheRightPersonIsAskedForConsent(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
-		r, ctx := wishRound{nodetest.Start(t, nil, "SRK", "MGL"), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil, "SRK", "MGL"), t}, t.Context()
 		srk := r.Of("SRK")
 		page := r.pagesOf(srk, "worker")
 		for _, tt := range []struct {
@@ -161,7 +161,7 @@ func TestTheRightPersonIsAskedForConsent(t *testing.T) {
 			gave, mustGive, task string
 		}{{16, "person", "guardian", tasklist.AskGuardian}, {19, "guardian", "person", tasklist.AskAdult}} {
 			id := srk.Open("Rendi "+tt.gave, nil).ID
-			srk.Claim(id, domain.ClaimBorn, time.Now().AddDate(-tt.age, 0, 0).Format(time.DateOnly), domain.Verified, "akta")
+			srk.Claim(id, domain.DetailBorn, time.Now().AddDate(-tt.age, 0, 0).Format(time.DateOnly), domain.Verified, "akta")
 			old, err := srk.As("worker").AddConsent(ctx, string(id), client.ConsentInput{
 				Scope: "sharing", Recipient: "MGL", Purpose: "rujukan", How: "written", GivenBy: tt.gave, At: time.Now().AddDate(-2, 0, 0),
 			})
@@ -191,7 +191,7 @@ func TestTheRightPersonIsAskedForConsent(t *testing.T) {
 
 func TestRenamingTheBalaiAsksForANewLetterhead(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		r, ctx := wishRound{nodetest.Start(t, nil, "SRK"), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil, "SRK"), t}, t.Context()
 		srk := r.Of("SRK")
 		page := r.pagesOf(srk, "head")
 		setLetterhead := func(version int, lines string) {

@@ -40,7 +40,7 @@ func (r *rawText) UnmarshalJSON(b []byte) error {
 // noticed returns the notices on somebody's page of the day about a case.
 func noticed(b *nodetest.Balai, role, number string) (kinds []string) {
 	for cursor := ""; ; {
-		var page tasklist.Errands
+		var page tasklist.TaskItems
 		b.Must(role, http.MethodGet, "/errands?limit=200&cursor="+cursor, nil, &page)
 		for _, e := range page.Items {
 			if e.Number == number && strings.HasPrefix(e.Kind, tasklist.ToKnow) {

@@ -114,7 +114,7 @@ func enlist(t *testing.T, c *nodetest.Cluster, b *nodetest.Balai, watchesAll boo
 
 func awaitFarPeer(c *nodetest.Cluster, b *nodetest.Balai, own island) {
 	c.WaitFor(b.Code+" to have a whole copy on another island", func() bool {
-		return slices.ContainsFunc(b.Keepers().Keepers, func(k health.Keeper) bool {
+		return slices.ContainsFunc(b.BackupPeers().BackupPeers, func(k health.BackupPeer) bool {
 			return !slices.Contains(own.codes, string(k.Balai)) && !k.Until.IsZero()
 		})
 	})
@@ -151,7 +151,7 @@ func (o *regionalOutage) run() {
 	for _, code := range o.codes {
 		o.c.Of(code).Start()
 	}
-	o.c.WaitFor("all to be back", func() bool { return !slices.ContainsFunc(o.look().Balais, health.Watched.IsDown) })
+	o.c.WaitFor("all to be back", func() bool { return !slices.ContainsFunc(o.look().Balais, health.MemberHealth.IsDown) })
 	victim.WaitStage(coming.ID, "offered")
 	victim.Act(coming.ID, "accept", nil)
 	for receiver, id := range map[*nodetest.Balai]domain.HandoffID{victim: coming.ID, o.watcher: leaving.ID} {
@@ -162,7 +162,7 @@ func (o *regionalOutage) run() {
 	virtual.Sleep(2 * time.Minute)
 }
 
-func (o *regionalOutage) look() (w health.Watch) {
+func (o *regionalOutage) look() (w health.ClusterHealth) {
 	o.watcher.Must("admin", http.MethodGet, "/watch", nil, &w)
 	return w
 }
@@ -172,7 +172,7 @@ func (o *regionalOutage) watchUntil(end time.Duration) {
 	most := 0
 	for ; time.Since(o.began) < end; virtual.Sleep(5 * time.Second) {
 		w, after := o.look(), time.Since(o.began).Round(time.Second)
-		down := slices.DeleteFunc(w.Those(health.Ill), func(b health.Watched) bool { return !slices.Contains(o.codes, string(b.Balai)) })
+		down := slices.DeleteFunc(w.Those(health.Ill), func(b health.MemberHealth) bool { return !slices.Contains(o.codes, string(b.Balai)) })
 		if len(down) != most {
 			o.t.Logf("after %v: %d of %d: %s", after, len(down), len(o.codes), w.Title)
 		}
@@ -187,11 +187,11 @@ func (o *regionalOutage) watchUntil(end time.Duration) {
 	}
 }
 
-func (o *regionalOutage) showsAll(w health.Watch) bool {
-	if len(w.Incidents) == 0 || domain.Joined(w.Incidents[0].Balais) != strings.Join(o.codes, ", ") {
+func (o *regionalOutage) showsAll(w health.ClusterHealth) bool {
+	if len(w.Incidents) == 0 || domain.JoinCodes(w.Incidents[0].Balais) != strings.Join(o.codes, ", ") {
 		return false
 	}
-	atTop := !slices.ContainsFunc(w.Balais[:len(o.codes)], func(b health.Watched) bool { return !b.IsDown() })
+	atTop := !slices.ContainsFunc(w.Balais[:len(o.codes)], func(b health.MemberHealth) bool { return !b.IsDown() })
 	inHeadline := strings.Contains(w.Title, fmt.Sprint(len(o.codes), " servers"))
 	if len(o.codes) <= 2 {
 		inHeadline = strings.Contains(w.Title, w.Balais[0].Name) && strings.Contains(w.Title, w.Balais[len(o.codes)-1].Name)

@@ -80,10 +80,10 @@ func testWhoAnswersAndFollowsUp(t *testing.T) {
 			}
 		}
 	}
-	var looks domain.Page[domain.Line]
+	var looks domain.Page[domain.AuditEntry]
 	from.Must("supervisor", http.MethodGet, "/cases/"+string(left.ID), nil, nil)
 	from.Must("head", http.MethodGet, "/audit?limit=5&case="+string(left.ID), nil, &looks)
-	if !slices.ContainsFunc(looks.Items, func(l domain.Line) bool {
+	if !slices.ContainsFunc(looks.Items, func(l domain.AuditEntry) bool {
 		return l.Role == domain.Supervisor && l.Act == string(domain.FollowUp) && l.What == "case" && l.Outcome == domain.Done
 	}) {
 		t.Errorf("a look after the handover is not in the trail of the case: %+v", looks.Items)

@@ -228,7 +228,7 @@ func (d *dyingDisk) drawKind() fileKind {
 func (d *dyingDisk) waitFor(what string, yes func() bool) {
 	for waited := time.Duration(0); !yes(); waited += 10 * time.Second {
 		if waited > 2*time.Hour {
-			d.t.Fatalf("gave up waiting for %s: %+v", what, d.srk.Doctor().Ailments)
+			d.t.Fatalf("gave up waiting for %s: %+v", what, d.srk.Doctor().Findings)
 		}
 		virtual.Sleep(10 * time.Second)
 	}
@@ -236,9 +236,9 @@ func (d *dyingDisk) waitFor(what string, yes func() bool) {
 
 func (d *dyingDisk) waitKept(b *nodetest.Balai) {
 	now := b.Now()
-	isBehind := func(k health.Keeper) bool { return !k.Until.After(now) || k.Documents > 0 || k.Trouble != "" }
+	isBehind := func(k health.BackupPeer) bool { return !k.Until.After(now) || k.Documents > 0 || k.Trouble != "" }
 	d.waitFor("the backup peers of "+b.Code, func() bool {
-		peers := b.Keepers().Keepers
+		peers := b.BackupPeers().BackupPeers
 		return len(peers) == 2 && !slices.ContainsFunc(peers, isBehind)
 	})
 }
@@ -315,10 +315,10 @@ func (d *dyingDisk) checkRepairedCases() {
 
 func (d *dyingDisk) takeAdvice() string {
 	found := d.srk.Doctor()
-	if len(found.Ailments) == 0 {
+	if len(found.Findings) == 0 {
 		d.t.Fatalf("doctor finds no cause for: %v", d.srk.Supervise())
 	}
-	switch first := found.Ailments[0]; {
+	switch first := found.Findings[0]; {
 	case first.Command == "serasi restore" && first.Code == "node.key":
 		d.srk.Unlock()
 		return "unlock"
@@ -391,7 +391,7 @@ func (d *dyingDisk) readAll() {
 	failed, found := d.read(), d.srk.Doctor()
 	isTold := found.Has("store.damaged") || found.Has("documents.damaged")
 	if len(failed) > 0 && !isTold {
-		d.t.Fatalf("reads fail without a finding: %v\n%+v", failed, found.Ailments)
+		d.t.Fatalf("reads fail without a finding: %v\n%+v", failed, found.Findings)
 	}
 }
 
@@ -439,8 +439,8 @@ func (d *dyingDisk) notesIn(path string) (n int) {
 
 // awaitWhole waits until all reads and writes work, the copies are current, and no finding is about damage.
 func (d *dyingDisk) awaitWhole() {
-	var left []health.Ailment
-	isAboutDamage := func(a health.Ailment) bool {
+	var left []health.Finding
+	isAboutDamage := func(a health.Finding) bool {
 		group, _, _ := strings.Cut(a.Code, ".")
 		return slices.Contains([]string{"store", "documents", "keeper", "job", "ledger", "node", "access"}, group) &&
 			!slices.Contains([]string{"ledger.repaired", "keeper.none"}, a.Code)
@@ -448,7 +448,7 @@ func (d *dyingDisk) awaitWhole() {
 	for minutes := 0; ; minutes++ {
 		must(d.t, d.srk.Supervise())
 		status, err := d.srk.Status()
-		left = slices.DeleteFunc(d.srk.Doctor().Ailments, func(a health.Ailment) bool { return !isAboutDamage(a) })
+		left = slices.DeleteFunc(d.srk.Doctor().Findings, func(a health.Finding) bool { return !isAboutDamage(a) })
 		if err == nil && status.Ready && len(left) == 0 {
 			break
 		}

@@ -21,7 +21,7 @@ func TestWorkGoesOnWhileDocumentsAreOnTheirWay(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.Start(t, nil, "TMG", "KPG", "PLU")
-		r, ctx, tmg, kpg := wishRound{c, t}, t.Context(), c.Of("TMG"), c.Of("KPG")
+		r, ctx, tmg, kpg := noticeRound{c, t}, t.Context(), c.Of("TMG"), c.Of("KPG")
 		id := tmg.Open("Sumirah", nil).ID
 		file := client.File{Name: "salah.txt", Content: strings.NewReader("milik orang lain")}
 		wrong, err := tmg.As("worker").AddDocument(ctx, string(id), client.AddDocumentInput{Kind: "photo", Title: "Salah"}, file)

@@ -228,7 +228,7 @@ func TestNoLinkRevealsAConfidentialCase(t *testing.T) {
 			var users client.Page[client.User]
 			b.Must("admin", http.MethodGet, "/users", nil, &users)
 			head, _ := domain.First(users.Items, func(u client.User) bool { return u.Login == "head" })
-			group := domain.SecrecyOf([]string{"16"})[0]
+			group := domain.ConfidentialityOf([]string{"16"})[0]
 			grant := map[string]any{"user": head.ID, "group": group, "until": time.Now().AddDate(0, 1, 0), "why": "memutuskan rujukan"}
 			b.Must("head", http.MethodPost, "/grants", grant, nil)
 			grant["user"] = b.Worker()
@@ -258,7 +258,7 @@ func TestNoLinkRevealsAConfidentialCase(t *testing.T) {
 		proposal, err := m.from.As("worker").Prepare(m.Context(), client.PreparedBody{Handoff: string(made[0].ID), Act: "depart", Said: &said})
 		m.ok(nil, err)
 		for login, want := range map[string]string{"head": said.Separation, "supervisor": ""} {
-			var seen referral.Prepared
+			var seen referral.Draft
 			m.from.Must(login, http.MethodGet, "/prepared/"+proposal.ID, nil, &seen)
 			if got := seen.What.Said.Separation; got != want {
 				m.Errorf("the %s reads the proposed reason as %q", login, got)

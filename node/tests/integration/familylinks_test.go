@@ -141,7 +141,7 @@ func TestAChildsFileFollowsTheCarerUntilSheNeedsProtection(t *testing.T) {
 		"bars somebody": func(m groupMove, b *nodetest.Balai, id domain.CaseID) {
 			m.ok(b.As("worker").AddSomeone(m.Context(), string(id), client.SomeoneDetails{Name: "Darto", Relation: "suami", Barred: true}))
 		},
-		"erased": func(m groupMove, b *nodetest.Balai, id domain.CaseID) { wishRound{m.c, m.T}.erase(b, id) },
+		"erased": func(m groupMove, b *nodetest.Balai, id domain.CaseID) { noticeRound{m.c, m.T}.erase(b, id) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			runGroupMove(t, func(m groupMove) {
@@ -172,7 +172,8 @@ func TestAConfidentialCarerStaysLinkedAndUnseen(t *testing.T) {
 		for _, b := range []*nodetest.Balai{tmg, kpg} {
 			b.GrantAllToHead()
 			grant := map[string]any{
-				"user": b.Worker(), "group": domain.SecrecyOf([]string{"16"})[0], "until": time.Now().AddDate(0, 1, 0), "why": "mendampingi kasus",
+				"user": b.Worker(), "group": domain.ConfidentialityOf([]string{"16"})[0], "until": time.Now().AddDate(0, 1, 0),
+				"why": "mendampingi kasus",
 			}
 			b.Must("head", "POST", "/grants", grant, nil)
 		}

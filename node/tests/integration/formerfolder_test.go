@@ -154,7 +154,7 @@ func testDoctorNamesAnEarlierFolder(t *testing.T) {
 	must(t, os.CopyFS(beside, os.DirFS(n.Dir)))
 	n.Start()
 	c.WaitFor("the finding", func() bool { return n.Checkup().Has("former.outside") })
-	n.finds("the finding", fmt.Sprint(n.Checkup().Ailments), beside)
+	n.finds("the finding", fmt.Sprint(n.Checkup().Findings), beside)
 	eraseCase(t, n.Balai, n.Open("Zqdihapus", nil))
 	n.reads("dpo", "/erasures", name)
 	n.Must("admin", http.MethodPost, "/node/backups", nil, nil)

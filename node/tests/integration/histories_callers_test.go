@@ -71,7 +71,7 @@ func (h *history) flood() func() {
 		h.t.Fatal("the flood was never refused")
 	}
 	h.await("doctor to name who floods", func() bool {
-		_, named := ailmentOf(to.Checkup(), "budget.spent", domain.BalaiCode(from.Code))
+		_, named := findingOf(to.Checkup(), "budget.spent", domain.BalaiCode(from.Code))
 		return named
 	})
 	return nil

@@ -38,7 +38,7 @@ func (h *history) kill(codes ...string) func() {
 }
 
 func (h *history) killRelays() func() {
-	return h.kill(domain.StringsOf(h.Of("BKS").Member("BKS").Carriers...)...)
+	return h.kill(domain.StringsOf(h.Of("BKS").Member("BKS").Relays...)...)
 }
 
 func (h *history) crashAtAPoint() func() {

@@ -34,7 +34,7 @@ func (h *history) operate() {
 		if !b.Alive() {
 			continue
 		}
-		for _, finding := range b.Checkup().Ailments {
+		for _, finding := range b.Checkup().Findings {
 			if h.follow(b, finding) {
 				h.logf("  %s follows the advice of %s", b.Code, finding.Code)
 				break
@@ -47,7 +47,7 @@ func (h *history) operate() {
 var endByRejoin = []string{"member.out", "ledger.superseded", "ledger.reverted", "ledger.failing"}
 
 // follow reports whether a finding advises something that the operator or the head does.
-func (h *history) follow(b *nodetest.Balai, finding health.Ailment) bool {
+func (h *history) follow(b *nodetest.Balai, finding health.Finding) bool {
 	advice := finding.Step + " " + finding.Command
 	switch {
 	case strings.Contains(advice, "return with a new invitation"):

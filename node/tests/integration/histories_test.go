@@ -287,7 +287,7 @@ func (h *history) complaints() {
 			continue
 		}
 		s, err := b.Status()
-		h.t.Logf("%s: %+v, %+v, %v\n%+v", b.Code, s.Raft, s.Outbox, err, b.Checkup().Ailments)
+		h.t.Logf("%s: %+v, %+v, %v\n%+v", b.Code, s.Raft, s.Outbox, err, b.Checkup().Findings)
 	}
 	logged := h.warnings.Text()
 	h.t.Logf("the last warnings:\n%s", logged[max(0, len(logged)-30_000):])

@@ -173,7 +173,8 @@ func (s *siege) strangers(t *testing.T) {
 				t.Errorf("a stranger called %s got an answer over %s", name, proto)
 			}
 		}
-		if _, err := r.Propose(t.Context(), s.leader.Code, s.voter.Sign(ledger.Command{Act: ledger.Tick, Subject: ledger.Federation(), Body: &ledger.TickBody{}}).Encode()); err == nil {
+		if _, err := r.Propose(t.Context(), s.leader.Code,
+			s.voter.Sign(ledger.Command{Act: ledger.Tick, Subject: ledger.FederationSubject(), Body: &ledger.TickBody{}}).Encode()); err == nil {
 			t.Errorf("a stranger called %s was heard", name)
 		}
 	}
@@ -201,8 +202,12 @@ func (s *siege) proposals(t *testing.T) {
 		"a bent signature":                          {bytes: bent.Encode()},
 		"a command of another federation":           {bytes: s.voter.Sign(foreign).Encode()},
 		"bytes that are no proposal":                {bytes: []byte("made up")},
-		"revocation without officers":               {bytes: s.voter.Sign(ledger.Command{Act: ledger.Revoke, Subject: ledger.MemberOf(ledger.NodeID(s.victim.Code)), Body: &ledger.VerdictBody{}}).Encode()},
-		"an old command again":                      {bytes: ledger.Proposal{Signed: old.Signed}.Encode(), first: true},
+		"revocation without officers": {
+			bytes: s.voter.Sign(
+				ledger.Command{Act: ledger.Revoke, Subject: ledger.MemberSubject(ledger.NodeID(s.victim.Code)), Body: &ledger.VerdictBody{}},
+			).Encode(),
+		},
+		"an old command again": {bytes: ledger.Proposal{Signed: old.Signed}.Encode(), first: true},
 	}
 	for name, row := range rows {
 		got := s.judged(s.voter, row.bytes)
@@ -382,7 +387,7 @@ func (s *siege) noise(t *testing.T) {
 
 // revoked checks that a revoked member can neither send nor receive.
 func (s *siege) revoked(t *testing.T) {
-	held, err := s.voter.Port.Dial(t.Context(), s.victim.Code, link.Gossip)
+	held, err := s.voter.Endpoint.Dial(t.Context(), s.victim.Code, link.Gossip)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -155,7 +155,7 @@ func testMembersThatStayOn(t *testing.T) {
 	for _, b := range c.Balai {
 		b.SetClock(2 * time.Hour) // voters are exchanged at most once an hour
 	}
-	peer, _ := domain.First(tmg.Keepers().Keepers, func(k health.Keeper) bool { return k.Balai != "MND" })
+	peer, _ := domain.First(tmg.BackupPeers().BackupPeers, func(k health.BackupPeer) bool { return k.Balai != "MND" })
 	voter := c.Of(string(peer.Balai))
 	voter.Must("admin", http.MethodPut, "/node/plan/maintenance", health.TimeSpan{Until: voter.Now().Add(time.Hour)}, nil)
 	voter.Stop()
@@ -166,7 +166,7 @@ func testMembersThatStayOn(t *testing.T) {
 	voter.Start()
 	voter.Must("admin", http.MethodPut, "/node/plan/hours", earlyHours, nil)
 	c.WaitFor("another to vote and to back up", func() bool {
-		backsUp := slices.ContainsFunc(tmg.Keepers().Keepers, func(k health.Keeper) bool { return k.Balai == peer.Balai })
+		backsUp := slices.ContainsFunc(tmg.BackupPeers().BackupPeers, func(k health.BackupPeer) bool { return k.Balai == peer.Balai })
 		return !backsUp && !slices.Contains(watchAt(tmg).Voters(), peer.Balai)
 	})
 	c.Check()
@@ -241,7 +241,7 @@ func testMissedPeerJobs(t *testing.T) {
 	tmg := c.Of("TMG")
 	tmg.Backup()
 	checkedToday := func() bool {
-		return slices.ContainsFunc(tmg.Keepers().Keepers, func(k health.Keeper) bool { return time.Since(k.Proven) < time.Hour })
+		return slices.ContainsFunc(tmg.BackupPeers().BackupPeers, func(k health.BackupPeer) bool { return time.Since(k.Proven) < time.Hour })
 	}
 	c.WaitFor("the first check", checkedToday)
 	switchOffFor(29*24*time.Hour, c.Balai...)

@@ -276,7 +276,7 @@ func TestWhyANodeDoesNotRun(t *testing.T) {
 				member.Founding{Code: "SRK", Zone: "WIB", Officers: [][]byte{officer.Public()}, K: 1}); err != nil {
 				t.Fatal(err)
 			}
-			if c := monitor.Diagnose(cfg, ""); len(c.Ailments) > 0 {
+			if c := monitor.Diagnose(cfg, ""); len(c.Findings) > 0 {
 				t.Fatalf("before anything happened: %v", c.Codes())
 			}
 			if c := monitor.Diagnose(cfg, happens(t, &cfg)); !slices.Equal(c.Codes(), []string{code}) {

@@ -109,7 +109,7 @@ func (s *scene) sees(b *nodetest.Balai, told, hides []string) {
 	missing := func() (codes []string) {
 		c = b.Checkup()
 		var follows, behindDisk []string
-		for _, a := range c.Ailments {
+		for _, a := range c.Findings {
 			switch a.Code {
 			case told[0]:
 				follows = append(follows, a.Explains...)
@@ -131,7 +131,7 @@ func (s *scene) sees(b *nodetest.Balai, told, hides []string) {
 	}
 	defer func() {
 		if s.t.Failed() {
-			s.t.Logf("%s tells %v", b.Code, c.Ailments)
+			s.t.Logf("%s tells %v", b.Code, c.Findings)
 		}
 	}()
 	s.WaitFor(b.Code+" to tell "+strings.Join(told, ", "), func() bool { return len(missing()) == 0 })
@@ -149,7 +149,7 @@ func (s *scene) forgets(b *nodetest.Balai, codes []string) {
 func (s *scene) run(all []incident) {
 	defer func() {
 		if s.t.Failed() && s.at.Alive() {
-			s.t.Logf("%s tells: %+v", s.at.Code, s.at.Checkup().Ailments)
+			s.t.Logf("%s tells: %+v", s.at.Code, s.at.Checkup().Findings)
 		}
 	}()
 	for _, i := range all {
@@ -540,7 +540,7 @@ func TestEveryCheckHasAnIncident(t *testing.T) {
 	covered = append(covered, "budget.spent")                                                 // in callers_test.go
 	covered = append(covered, "backup.incomplete")                                            // in surroundings_test.go
 	covered = append(covered, "release.withdrawn")                                            // in release_test.go
-	covered = append(covered, "keeper.none", "keeper.behind", "keeper.newer", "keeper.fails") // in keepers_test.go
+	covered = append(covered, "keeper.none", "keeper.behind", "keeper.newer", "keeper.fails") // in backuppeers_test.go
 	covered = append(covered, "keeper.documents")                                             // in readiness_test.go
 	covered = append(covered, "revocation.failed")                                            // in revocation_test.go
 	covered = append(covered, "courier.old")                                                  // in delivered_test.go

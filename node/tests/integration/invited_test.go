@@ -21,11 +21,11 @@ import (
 )
 
 // SRK carries for MGL, which invites. SRK goes by its own ledger, and MGL by whether it is carried.
-func TestACarrierTakesOnlyAGoodInvitation(t *testing.T) {
-	virtual.Test(t, testACarrierTakesOnlyAGoodInvitation)
+func TestARelayTakesOnlyAGoodInvitation(t *testing.T) {
+	virtual.Test(t, testARelayTakesOnlyAGoodInvitation)
 }
 
-func testACarrierTakesOnlyAGoodInvitation(t *testing.T) {
+func testARelayTakesOnlyAGoodInvitation(t *testing.T) {
 	c := nodetest.Start(t, behindRouters("MGL"), "SRK", "MGL")
 	srk, mgl := c.Of("SRK"), c.Of("MGL")
 	waitCarriedBy(c, mgl, "MGL", "SRK")
@@ -37,8 +37,8 @@ func testACarrierTakesOnlyAGoodInvitation(t *testing.T) {
 		t.Fatal(err)
 	}
 	good, err := rpc.ParseInvitation(made.Text)
-	if err != nil || len(good.Carriers) != 1 || good.Carriers[0].Code != "SRK" {
-		t.Fatalf("the invitation names %v: %v", good.Carriers, err)
+	if err != nil || len(good.Relays) != 1 || good.Relays[0].Code != "SRK" {
+		t.Fatalf("the invitation names %v: %v", good.Relays, err)
 	}
 	srk.WaitLevel()
 	ask := func(inv rpc.Invitation) error {
@@ -64,7 +64,7 @@ func testACarrierTakesOnlyAGoodInvitation(t *testing.T) {
 	c.WaitFor("the invitation to expire at the carrier", func() bool { return errors.Is(ask(good), link.ErrNotInvited) })
 
 	srk.StopCarrying()
-	c.WaitFor("MGL to be stranded", func() bool { return len(mgl.Member("MGL").Carriers) == 0 })
+	c.WaitFor("MGL to be stranded", func() bool { return len(mgl.Member("MGL").Relays) == 0 })
 	if _, err := invite(); err == nil || !strings.Contains(err.Error(), "invite at another balai") {
 		t.Errorf("a balai that nobody reaches invites: %v", err)
 	}

@@ -31,17 +31,17 @@ func testLeavingTheIsland(t *testing.T) {
 	waitCarriedBy(c, first, "P33C", near...)
 	carried.Backup()
 	carried.WaitKept()
-	carried.Must("head", http.MethodPut, "/keepers", health.KeeperChoice{Chosen: near}, nil)
+	carried.Must("head", http.MethodPut, "/keepers", health.BackupPeerChoice{Chosen: near}, nil)
 
 	c.Join("P73A")
 	virtual.Sleep(11 * time.Minute)
-	c.WaitFor("a relay on the other island", func() bool { return slices.Contains(first.Member("P33C").Carriers, "P73A") })
+	c.WaitFor("a relay on the other island", func() bool { return slices.Contains(first.Member("P33C").Relays, "P73A") })
 	c.WaitFor("the warning about the head's choice", func() bool { return carried.Checkup().Has("keeper.island") })
 	if page := pageOf(t, carried, "head", "/titipan"); !strings.Contains(page, "pulau") {
 		t.Errorf("the head is not warned: %s", page)
 	}
 
-	carried.Must("head", http.MethodPut, "/keepers", health.KeeperChoice{}, nil)
+	carried.Must("head", http.MethodPut, "/keepers", health.BackupPeerChoice{}, nil)
 	awaitFarPeer(c, carried, island{codes: []string{"P33A", "P33B"}})
 	c.WaitFor("the warning to end", func() bool { return !carried.Checkup().Has("keeper.island") })
 }

@@ -107,7 +107,7 @@ func testAWithdrawnFormStaysOnlyWithItsCases(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	srk := c.Of("SRK")
 	begin := func(path string) forms.Ref {
-		var sheet forms.Sheet
+		var sheet forms.FormInstance
 		srk.Must("worker", http.MethodPost, path, map[string]string{"form": "F3"}, &sheet)
 		return sheet.Form
 	}

@@ -95,9 +95,9 @@ func testALetterIsGenuineAtEveryBalai(t *testing.T) {
 	unfinished := func(b *nodetest.Balai) {
 		t.Helper()
 		for _, role := range []string{"worker", "supervisor", "head"} {
-			var page tasklist.Errands
+			var page tasklist.TaskItems
 			b.Must(role, http.MethodGet, "/errands", nil, &page)
-			if i := slices.IndexFunc(page.Items, func(e tasklist.Errand) bool { return strings.HasPrefix(e.Kind, tasklist.LetterWaits) }); i >= 0 {
+			if i := slices.IndexFunc(page.Items, func(e tasklist.TaskItem) bool { return strings.HasPrefix(e.Kind, tasklist.LetterWaits) }); i >= 0 {
 				t.Errorf("%s of %s has still to see to a letter: %+v", role, b.Code, page.Items[i])
 			}
 		}
@@ -152,7 +152,7 @@ func testLettersTravelWithTheFile(t *testing.T) {
 	srk.Act(h.ID, "receive", map[string]any{"form": nodetest.Record})
 	srk.WaitStage(h.ID, "received")
 	here := srk.Handoff(h.ID).Case
-	var page domain.Page[caseload.Moment]
+	var page domain.Page[caseload.TimelineEntry]
 	c.WaitFor("both letters are here, and the record of the receipt", func() bool {
 		srk.Must("head", http.MethodGet, "/cases/"+string(here)+"/timeline?kind=letter", nil, &page)
 		return len(page.Items) == 3

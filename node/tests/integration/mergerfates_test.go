@@ -21,7 +21,7 @@ import (
 	"serasi/node/tests/nodetest/virtual"
 )
 
-func referToNewPartner(b *nodetest.Balai, id domain.CaseID, name string) (o referral.Outside) {
+func referToNewPartner(b *nodetest.Balai, id domain.CaseID, name string) (o referral.PartnerReferral) {
 	var p partner.Partner
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": name, "kind": "rumah sakit"}, &p)
 	b.Consent(id, map[string]any{"scope": "sharing", "recipient": p.Code, "purpose": "rujukan", "how": "written", "givenBy": "person"})
@@ -30,7 +30,7 @@ func referToNewPartner(b *nodetest.Balai, id domain.CaseID, name string) (o refe
 	return o
 }
 
-func recall(b *nodetest.Balai, o referral.Outside) {
+func recall(b *nodetest.Balai, o referral.PartnerReferral) {
 	b.Must("head", http.MethodPost, "/outside/"+string(o.ID)+"/recall", map[string]string{"text": "balai digabung"}, nil)
 }
 
@@ -109,7 +109,7 @@ func testInheritedHolders(t *testing.T) {
 	toWrite := func(kind string) (names []string) {
 		var holders datarights.CaseHolders
 		heir.Must("dpo", http.MethodGet, at+"/holders", nil, &holders)
-		for _, w := range holders.Wishes {
+		for _, w := range holders.Notices {
 			for _, l := range w.Lines {
 				if string(w.Kind) == kind && l.State == datarights.ToWrite && l.IsPartner && l.Via == "" {
 					names = append(names, l.Name)
@@ -138,9 +138,9 @@ func testResidentsOfAMerger(t *testing.T) {
 	c := nodetest.Start(t, nil, "TMG", "KPG")
 	heir, old := c.Of("TMG"), c.Of("KPG")
 	bedIn := func(b *nodetest.Balai, name string) map[string]any {
-		var house care.House
-		b.Must("head", http.MethodPost, "/houses", map[string]any{"name": name, "beds": []map[string]any{{"name": "1"}}}, &house)
-		return map[string]any{"bed": house.Beds[0].ID, "from": domain.DayOf(b.Now().UTC())}
+		var dormitory care.Dormitory
+		b.Must("head", http.MethodPost, "/houses", map[string]any{"name": name, "beds": []map[string]any{{"name": "1"}}}, &dormitory)
+		return map[string]any{"bed": dormitory.Beds[0].ID, "from": domain.DayOf(b.Now().UTC())}
 	}
 	resident := old.Open("Sulastri", nil)
 	old.Open("Paimin", map[string]any{"urgency": domain.NotUrgent})

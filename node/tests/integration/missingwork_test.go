@@ -129,7 +129,7 @@ func testWorkThatIsSetAside(t *testing.T) {
 	n.finds("offering", fmt.Sprint(errOf(n.TryOffer(hidden.ID, "SRK", nil))), "lacks recent work")
 	n.giveCare()
 	n.Note(hidden.ID, "progress", "Zqrahasia reaktif")
-	n.Edit(okOf[caseload.Overview](t)(n.Case(hidden.ID)).Case, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+	n.Edit(okOf[caseload.Overview](t)(n.Case(hidden.ID)).Case, domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 
 	t.Log("the head allows all work, alone and without a network")
 	if n.As("worker").GoOnWhileBehind(ctx) == nil {
@@ -288,7 +288,7 @@ func testARepairOpensNothing(t *testing.T) {
 	n.prescribe("Zqobat", "HIV")
 	n.reads("nurse", "/assisted/"+n.id, "Zqreaktif")
 	was, _ := n.Case(id)
-	n.Edit(was.Case, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+	n.Edit(was.Case, domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 	n.Stop()
 	damageCaseRow(t, n.Dir, n.id)
 	n.Start()

@@ -43,7 +43,7 @@ func testAMonitoringTokenOnlyReadsMetrics(t *testing.T) {
 		t.Errorf("the monitoring token gets %d for the metrics", status)
 	}
 	refused := 0
-	for _, call := range w.callDoors() {
+	for _, call := range w.callEndpoints() {
 		if call.public {
 			continue
 		}

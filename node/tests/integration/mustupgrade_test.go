@@ -44,8 +44,8 @@ func testAMemberThatMustUpgradeGetsNoEntriesButAllElse(t *testing.T) {
 	there := old.Handoff(h).Case
 	reportVersion(c, old, "0.9+b30fa25f", tmg)
 
-	isUrged := func(a health.Ailment) bool { return a.Code == "version.apart" && a.Balai == "KPG" }
-	c.WaitFor("the finding", func() bool { return slices.ContainsFunc(tmg.Checkup().Ailments, isUrged) })
+	isUrged := func(a health.Finding) bool { return a.Code == "version.apart" && a.Balai == "KPG" }
+	c.WaitFor("the finding", func() bool { return slices.ContainsFunc(tmg.Checkup().Findings, isUrged) })
 	other := tmg.Open("Sutinah", nil).ID
 	if _, err := tmg.TryOffer(other, "KPG", nil); !strings.Contains(fmt.Sprint(err), "SERASI 0.9") {
 		t.Errorf("an offer: %v", err)
@@ -53,7 +53,7 @@ func testAMemberThatMustUpgradeGetsNoEntriesButAllElse(t *testing.T) {
 
 	tmg.Note(person.ID, "progress", "ruam")
 	_, err := tmg.As("worker").SetAllergies(t.Context(), string(person.ID), 0, client.AllergyInput{To: "amoksisilin"})
-	wishRound{c, t}.ok(err)
+	noticeRound{c, t}.ok(err)
 	isAskedToPhone := func(login string) bool {
 		tasks, err := tmg.As(login).ListErrands(t.Context(), client.ListErrandsQuery{Kind: tasklist.RecordUnheard})
 		return err == nil && len(tasks.Items) == 1
@@ -71,7 +71,7 @@ func testAMemberThatMustUpgradeGetsNoEntriesButAllElse(t *testing.T) {
 	}
 	text, deb := upgradetest.Release(t, "v2", time.Date(2026, 1, 2, 0, 0, 0, 0, time.UTC), make([]byte, 1000))
 	tmg.SignRelease(text, false)
-	wishRound{c, t}.ok(tmg.As("admin").HandInPackage(t.Context(), client.PackagePiece{Package: upgrade.Checksum(deb), Data: deb}))
+	noticeRound{c, t}.ok(tmg.As("admin").HandInPackage(t.Context(), client.PackagePiece{Package: upgrade.Checksum(deb), Data: deb}))
 	c.WaitFor("the release at KPG", func() bool {
 		all, err := tmg.As("admin").ListReleases(t.Context())
 		return err == nil && len(all.Items) == 1 && slices.Contains(all.Items[0].Fetched, "KPG")
@@ -94,7 +94,7 @@ func TestRestrictionAndErasureReachAMemberThatMustUpgrade(t *testing.T) {
 }
 
 func testRestrictionAndErasureReachAMemberThatMustUpgrade(t *testing.T) {
-	r := wishRound{nodetest.Start(t, nil), t}
+	r := noticeRound{nodetest.Start(t, nil), t}
 	old, kpg := r.Of("TMG"), r.Of("KPG")
 	h := old.Offer(old.Open("Paimin", nil).ID, "KPG", nil).ID
 	kpg.WaitStage(h, "offered")

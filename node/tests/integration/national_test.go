@@ -49,7 +49,7 @@ func testAMonthBeforeSERASIIsNoTaskAndNoGapAnywhere(t *testing.T) {
 	srk.Open("Rizal", map[string]any{"at": lastDay})
 	expect := func(isBefore bool) {
 		t.Helper()
-		var tasks tasklist.Errands
+		var tasks tasklist.TaskItems
 		srk.Must("head", http.MethodGet, "/errands?kind="+tasklist.MonthToSign, nil, &tasks)
 		if isAsked := len(tasks.Items) > 0; isAsked == isBefore {
 			t.Errorf("the month is before SERASI: %t, and the head has the tasks %+v", isBefore, tasks.Items)

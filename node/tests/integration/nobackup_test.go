@@ -27,8 +27,8 @@ func testCasesWithoutABackup(t *testing.T) {
 	}
 
 	mgl.Open("Paimin", nil)
-	isCritical := func(a health.Ailment) bool { return a.Code == "backup.missing" && a.Severity == health.Grave }
-	c.WaitFor("the critical finding", func() bool { return slices.ContainsFunc(mgl.Checkup().Ailments, isCritical) })
+	isCritical := func(a health.Finding) bool { return a.Code == "backup.missing" && a.Severity == health.Grave }
+	c.WaitFor("the critical finding", func() bool { return slices.ContainsFunc(mgl.Checkup().Findings, isCritical) })
 
 	mgl.Open("Sumini", nil)
 	arrival := srk.Offer(srk.Open("Tukiyem", nil).ID, "MGL", nil).ID

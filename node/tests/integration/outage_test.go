@@ -16,7 +16,7 @@ import (
 	"serasi/testdata/long"
 )
 
-func waitForCause(r wishRound, b *nodetest.Balai, id domain.HandoffID, want referral.Cause) {
+func waitForCause(r noticeRound, b *nodetest.Balai, id domain.HandoffID, want referral.Cause) {
 	r.t.Helper()
 	r.WaitFor(b.Code+" to give the cause "+string(want), func() bool {
 		page, err := b.As("admin").ListOpenHandoffs(r.t.Context(), client.ListOpenHandoffsQuery{})
@@ -29,7 +29,7 @@ func TestAWaitingTransferSaysWhy(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		const phone = "0380 000111"
-		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg := r.Of("TMG"), r.Of("KPG")
 		profile := map[string]any{"code": "KPG", "name": "Sentra Cendana", "phone": phone}
 		kpg.Must("head", http.MethodPut, "/directory/own", nodetest.At{Body: profile}, nil)
@@ -96,7 +96,7 @@ func TestAWaitingTransferSaysWhy(t *testing.T) {
 
 func TestATransferWaitsForTheVoters(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
-		r := wishRound{nodetest.StartWithSeats(t, 1, nil), t}
+		r := noticeRound{nodetest.StartWithSeats(t, 1, nil), t}
 		kpg := r.Of("KPG")
 		r.Of("TMG").Stop()
 		for _, name := range []string{"Paimin", "Sumirah"} {
@@ -120,7 +120,7 @@ func TestAnOlderStateIsMarkedAsBeingChecked(t *testing.T) {
 	long.Test(t)
 	t.Parallel()
 	virtual.Each(t, []string{"restored", "reverted"}, func(t *testing.T, how string) {
-		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg := r.Of("TMG"), r.Of("KPG")
 		id := kpg.Open("Paimin", nil).ID
 		h := kpg.Offer(id, "TMG", nil)

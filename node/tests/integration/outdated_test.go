@@ -18,7 +18,7 @@ func TestARevertedVoterWaitsForTheEventsOfAMember(t *testing.T) {
 		e := c.RevertAVoter()
 		for _, voter := range []*nodetest.Balai{e.Reverted, e.Behind} {
 			c.WaitFor(voter.Code+" to name the member", func() bool {
-				return slices.ContainsFunc(voter.Checkup().Ailments, func(a health.Ailment) bool {
+				return slices.ContainsFunc(voter.Checkup().Findings, func(a health.Finding) bool {
 					return a.Code == "ledger.outdated" && strings.HasPrefix(a.Title, e.Member.Code)
 				})
 			})

@@ -21,7 +21,7 @@ var (
 	onRequest    = client.NewErasure{Reason: "permintaan penerima manfaat", Letter: "7/2026"}
 )
 
-func (r wishRound) wantOwed(err error, to string) {
+func (r noticeRound) wantOwed(err error, to string) {
 	r.t.Helper()
 	if !strings.Contains(fmt.Sprint(err), to+" has not yet received everything") {
 		r.t.Fatalf("want a refusal for %s, got %v", to, err)
@@ -29,7 +29,7 @@ func (r wishRound) wantOwed(err error, to string) {
 }
 
 // owesRequest hands a case from TMG to KPG, and leaves a request for correction waiting for KPG, which is off.
-func (r wishRound) owesRequest() (tmg, kpg *nodetest.Balai, id domain.CaseID) {
+func (r noticeRound) owesRequest() (tmg, kpg *nodetest.Balai, id domain.CaseID) {
 	tmg, kpg = r.Of("TMG"), r.Of("KPG")
 	id = tmg.Open("Sumira", nil).ID
 	given(r.Cluster, tmg, kpg, id)
@@ -43,7 +43,7 @@ func (r wishRound) owesRequest() (tmg, kpg *nodetest.Balai, id domain.CaseID) {
 func TestAnErasureWaitsForAQueuedRequest(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
-		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg, id := r.owesRequest()
 		r.wantOwed(errOf(tmg.As("head").AskErasure(ctx, string(id), forRetention)), "KPG")
 
@@ -63,7 +63,7 @@ func TestAnErasureWaitsForAQueuedRequest(t *testing.T) {
 func TestAnErasureWaitsForAddenda(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
-		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg := r.Of("TMG"), r.Of("KPG")
 		opened := tmg.Open("Sumira", nil)
 		h := tmg.Offer(opened.ID, "KPG", nil)
@@ -90,7 +90,7 @@ func TestAnErasureWaitsForAddenda(t *testing.T) {
 func TestAServerThatIsOffDelaysAnErasureOnRequestForThirtyDays(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
-		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg, id := r.owesRequest()
 		e, err := tmg.As("head").AskErasure(ctx, string(id), onRequest)
 		r.ok(err)
@@ -192,7 +192,7 @@ func countContents(tx domain.Tx, id domain.CaseID) (here, awaited int) {
 func TestAReturningCaseIsProposedAsADuplicate(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
-		r, ctx := wishRound{nodetest.Start(t, nil), t}, t.Context()
+		r, ctx := noticeRound{nodetest.Start(t, nil), t}, t.Context()
 		tmg, kpg := r.Of("TMG"), r.Of("KPG")
 		saved := tmg.Backup()
 		first, err := tmg.TryOpen("sekali", "Sumirah")

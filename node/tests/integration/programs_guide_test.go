@@ -52,9 +52,9 @@ func TestTheGuideForProgrammersRuns(t *testing.T) {
 			examples, script = append(examples, block[2]), script+block[2]+"echo '"+end+"'\n"
 		}
 	}
-	for _, door := range srk.ProgramDoors() {
-		if !strings.Contains(script, "$BALAI"+door.Path) {
-			t.Errorf("the guide has no example of %s", door.Path)
+	for _, api := range srk.ProgramAPIs() {
+		if !strings.Contains(script, "$BALAI"+api.Path) {
+			t.Errorf("the guide has no example of %s", api.Path)
 		}
 	}
 	shell := exec.CommandContext(t.Context(), "bash", "-c", script)

@@ -18,22 +18,22 @@ import (
 	"serasi/node/tests/nodetest/virtual"
 )
 
-// A programRoute is one route of one door. The node names them, so none escapes these tests.
+// A programRoute is one route of one API. The node names them, so none escapes these tests.
 type programRoute struct {
 	apigateway.Route
-	door apigateway.Door
+	api apigateway.API
 }
 
 func programRoutes(b *nodetest.Balai) (all []programRoute) {
-	for _, door := range b.ProgramDoors() {
-		for _, route := range door.Routes {
-			all = append(all, programRoute{route, door})
+	for _, api := range b.ProgramAPIs() {
+		for _, route := range api.Routes {
+			all = append(all, programRoute{route, api})
 		}
 	}
 	return all
 }
 
-func (r programRoute) String() string { return r.Method + " " + r.door.Path + r.Path }
+func (r programRoute) String() string { return r.Method + " " + r.api.Path + r.Path }
 
 func (r programRoute) writes() bool { return r.Method != http.MethodGet && !r.Reads }
 
@@ -46,7 +46,8 @@ func (r programRoute) try(p nodetest.Program, of things) nodetest.Heard {
 		"{id}", id, "{uuid}", id[:8]+"-"+id[8:12]+"-"+id[12:16]+"-"+id[16:20]+"-"+id[20:], "{number}", of.number,
 		"{request}", of.request, "{letter}", of.letter, "{case}", of.theCase, "{new}", of.unused,
 	)
-	return p.Call(r.Method, r.door.Path+fill.Replace(cmp.Or(r.Example.Path, r.Path)), cmp.Or(r.Example.Type, r.door.Type), fill.Replace(r.Example.Body))
+	return p.Call(r.Method, r.api.Path+fill.Replace(cmp.Or(r.Example.Path, r.Path)), cmp.Or(r.Example.Type, r.api.Type),
+		fill.Replace(r.Example.Body))
 }
 
 // handInBoth sends a referral and a request about one person, and returns what staff call the latter.
@@ -64,8 +65,8 @@ var unknownThings = things{id: strings.Repeat("a", 32), number: "Zqnone", reques
 // anyMarker needs more than the first two letters, which the checksum of a cursor can have too.
 var anyMarker = regexp.MustCompile(`Zq(perlu|pertama|nomor|wagiman)`)
 
-// byChanceAtDoors is what differs between any two programs: ids, times, codes, cursors and names.
-var byChanceAtDoors = regexp.MustCompile(`[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12,}|\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)|P-[0-9A-F]{6}|M\d{5}|` +
+// byChanceAtEndpoints is what differs between any two programs: ids, times, codes, cursors and names.
+var byChanceAtEndpoints = regexp.MustCompile(`[0-9a-f]{8}(-?[0-9a-f]{4}){3}-?[0-9a-f]{12,}|\d{4}-\d\d-\d\dT[\d:.]+(Z|[+-]\d\d:\d\d)|P-[0-9A-F]{6}|M\d{5}|` +
 	`"code":"[0-9A-Z ]{19}"|"(cursor|next|after|access_token|issued_at)":"[^"]*"`)
 
 func gist(h nodetest.Heard) string {
@@ -76,14 +77,14 @@ func gist(h nodetest.Heard) string {
 		}
 	}
 	slices.Sort(names)
-	return byChanceAtDoors.ReplaceAllString(fmt.Sprint(h.Status, names, h.Body), "_")
+	return byChanceAtEndpoints.ReplaceAllString(fmt.Sprint(h.Status, names, h.Body), "_")
 }
 
-func TestEveryDoorOfProgramsAsksItsRight(t *testing.T) {
-	virtual.Test(t, testEveryDoorOfProgramsAsksItsRight)
+func TestEveryEndpointOfProgramsAsksItsRight(t *testing.T) {
+	virtual.Test(t, testEveryEndpointOfProgramsAsksItsRight)
 }
 
-func testEveryDoorOfProgramsAsksItsRight(t *testing.T) {
+func testEveryEndpointOfProgramsAsksItsRight(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	routes, stranger := programRoutes(b), b.Stranger()
@@ -110,28 +111,9 @@ func testEveryDoorOfProgramsAsksItsRight(t *testing.T) {
 		if of.unused = fmt.Sprint("baru-", n); r.writes() {
 			of.handInBoth(t, owner, fmt.Sprint("Zqnomor-", n), `"name":"Zqwagiman"`)
 		}
-		if r.Scope != "" {
-			if got := r.try(stranger, of); got.Status != http.StatusUnauthorized || got.Header.Get("WWW-Authenticate") == "" {
-				t.Errorf("%s, without a token: %+v", r, got)
-			}
-		}
-		if p, given := without[r.Scope]; given {
-			if got := r.try(p, of); got.Status != http.StatusForbidden {
-				t.Errorf("%s, with every other scope: %+v", r, got)
-			}
-		} else if r.Scope != "" && r.Scope != partnerapp.AnyScope {
-			t.Errorf("%s asks for %q, which no head can give", r, r.Scope)
-		}
-		if r.Scope == "" && r.writes() {
-			t.Errorf("%s writes for anybody", r)
-		}
-		theirs := r.try(neighbour, of)
-		if anyMarker.MatchString(theirs.Body) && !strings.Contains(r.Example.Path+r.Example.Body, "{number}") ||
-			strings.Contains(theirs.Body, "Zqwagiman") || theirs.Status < 400 && strings.Contains(r.Path, "{id}") && r.Scope != partnerapp.Directory {
-			t.Errorf("%s, as another partner: %+v", r, theirs)
-		}
+		r.wantRefusals(t, of, stranger, neighbour, without)
 		before := lines()
-		if got := r.try(owner, of); got.Status >= 300 || !strings.HasPrefix(got.Header.Get("Content-Type"), r.door.Type) {
+		if got := r.try(owner, of); got.Status >= 300 || !strings.HasPrefix(got.Header.Get("Content-Type"), r.api.Type) {
 			t.Errorf("%s does not take its own example: %+v", r, got)
 		}
 		if ofPeople := r.Scope != "" && r.Scope != partnerapp.AnyScope && r.Scope != partnerapp.Directory; ofPeople && lines() <= before {
@@ -146,24 +128,51 @@ func testEveryDoorOfProgramsAsksItsRight(t *testing.T) {
 	if got := inside.Call("GET", "/api/v1/cases", "", ""); got.Status != http.StatusUnauthorized {
 		t.Errorf("a program at the REST of staff: %+v", got)
 	}
-	for _, door := range b.ProgramDoors() {
-		if got := inside.Call("GET", door.Path+door.Routes[0].Path, "", ""); strings.Contains(got.Header.Get("Content-Type"), "json") {
-			t.Errorf("%s answers at the port of staff: %+v", door.Path, got)
+	for _, api := range b.ProgramAPIs() {
+		if got := inside.Call("GET", api.Path+api.Routes[0].Path, "", ""); strings.Contains(got.Header.Get("Content-Type"), "json") {
+			t.Errorf("%s answers at the port of staff: %+v", api.Path, got)
 		}
 	}
 	c.Check()
 }
 
-// A program refers somebody in each of several worlds. In the first the balai has never had a case, and declines.
-// In the others the person is hidden in one way or another. Every route must answer alike in all, but for ids and times.
-func TestAHiddenPersonLooksUnknownAtEveryDoor(t *testing.T) {
-	virtual.Test(t, testAHiddenPersonLooksUnknownAtEveryDoor)
+// wantRefusals tries r without a token, without its scope, and as another partner.
+func (r programRoute) wantRefusals(
+	t *testing.T, of things, stranger, neighbour nodetest.Program, without map[partnerapp.Scope]nodetest.Program,
+) {
+	t.Helper()
+	if r.Scope != "" {
+		if got := r.try(stranger, of); got.Status != http.StatusUnauthorized || got.Header.Get("WWW-Authenticate") == "" {
+			t.Errorf("%s, without a token: %+v", r, got)
+		}
+	}
+	if p, given := without[r.Scope]; given {
+		if got := r.try(p, of); got.Status != http.StatusForbidden {
+			t.Errorf("%s, with every other scope: %+v", r, got)
+		}
+	} else if r.Scope != "" && r.Scope != partnerapp.AnyScope {
+		t.Errorf("%s asks for %q, which no head can give", r, r.Scope)
+	}
+	if r.Scope == "" && r.writes() {
+		t.Errorf("%s writes for anybody", r)
+	}
+	theirs := r.try(neighbour, of)
+	if anyMarker.MatchString(theirs.Body) && !strings.Contains(r.Example.Path+r.Example.Body, "{number}") ||
+		strings.Contains(theirs.Body, "Zqwagiman") || theirs.Status < 400 && strings.Contains(r.Path, "{id}") && r.Scope != partnerapp.Directory {
+		t.Errorf("%s, as another partner: %+v", r, theirs)
+	}
 }
 
-func testAHiddenPersonLooksUnknownAtEveryDoor(t *testing.T) {
+// A program refers somebody in each of several worlds. In the first the balai has never had a case, and declines.
+// In the others the person is hidden in one way or another. Every route must answer alike in all, but for ids and times.
+func TestAHiddenPersonLooksUnknownAtEveryEndpoint(t *testing.T) {
+	virtual.Test(t, testAHiddenPersonLooksUnknownAtEveryEndpoint)
+}
+
+func testAHiddenPersonLooksUnknownAtEveryEndpoint(t *testing.T) {
 	c, ctx := nodetest.Start(t, nil, "SRK"), t.Context()
 	b := c.Of("SRK")
-	staff, secret := b.As("worker"), []domain.Secrecy{domain.SecretNAPZA}
+	staff, secret := b.As("worker"), []domain.ConfidentialityGroup{domain.SecretNAPZA}
 	decide := func(id string, in client.ReferralDecision) domain.Case {
 		in.Text = "Zqjawaban"
 		taken := okOf[client.InboundReferral](t)(staff.DecideInbound(ctx, id, in))

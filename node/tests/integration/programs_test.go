@@ -23,7 +23,7 @@ import (
 	"serasi/testdata/long"
 )
 
-// asProgram calls the REST door, and fails the test unless the status is the wanted one.
+// asProgram calls the REST API, and fails the test unless the status is the wanted one.
 func asProgram[T any](t *testing.T, p nodetest.Program, want int, method, path, body string) (out T) {
 	t.Helper()
 	got := p.Call(method, partnerapi.Path+path, "", body)
@@ -259,7 +259,7 @@ func testTheTokenOfAProgramEnds(t *testing.T) {
 	c, ctx := nodetest.Start(t, nil, "SRK"), t.Context()
 	b := c.Of("SRK")
 	head, first := b.As("head"), b.Connect("Dinsos Contoh", partnerapp.Referrals)
-	other := b.Connect("Kantor lain", partnerapp.Referrals) // keeps the door on
+	other := b.Connect("Kantor lain", partnerapp.Referrals) // keeps the API on
 	want := func(when string, status int, programs ...nodetest.Program) {
 		t.Helper()
 		for i, p := range programs {
@@ -310,7 +310,7 @@ func testATokenOfAProgramAfterARestore(t *testing.T) {
 	b.WaitKept()
 	okOf[client.App](t)(b.As("head").SwitchAppOff(t.Context(), revoked.Partner))
 	b.WaitKept()
-	b.WaitKept() // a no follows its batch
+	b.WaitKept() // a revocation follows its batch
 	b.Stop()
 	b.RestoreSuspended(file)
 	b.Start()

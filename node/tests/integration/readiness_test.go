@@ -176,7 +176,7 @@ func TestGapsAtTheBackupPeersAreToldAcrossARestart(t *testing.T) {
 func testGapsAtTheBackupPeersAreToldAcrossARestart(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
 	srk := c.Of("SRK")
-	srk.Must("head", http.MethodPut, "/keepers", health.KeeperChoice{BudgetMB: 1}, nil)
+	srk.Must("head", http.MethodPut, "/keepers", health.BackupPeerChoice{BudgetMB: 1}, nil)
 	srk.Backup()
 	awaitItem(c, srk, health.ItemBackupPeers, health.ItemOK)
 	id := srk.Open("Paimin", nil).ID

@@ -113,8 +113,8 @@ func (r registry) only(name string) caseState {
 	return all[0]
 }
 
-func (r registry) errands(login string) string {
-	var page tasklist.Errands
+func (r registry) tasks(login string) string {
+	var page tasklist.TaskItems
 	r.Must(login, http.MethodGet, "/errands?limit=100", nil, &page)
 	text, _ := json.Marshal(page) // it was JSON a moment ago
 	return string(text)
@@ -153,8 +153,8 @@ func TestARegistersNewsReachesTheWorkerOnce(t *testing.T) {
 		secret := r.only("Slamet Riyanto")
 		r.same([]any{len(secret.newsTasks()), strings.Contains(fmt.Sprint(secret), "ARV"), strings.Contains(fmt.Sprint(secret), "HIV")},
 			"[1 false false]")
-		r.same(strings.Count(r.errands("worker"), "memuat hal baru: risiko"), "1")
-		r.same(strings.Count(r.errands("supervisor")+r.errands("head"), "memuat hal baru: kematian") > 0, "true")
+		r.same(strings.Count(r.tasks("worker"), "memuat hal baru: risiko"), "1")
+		r.same(strings.Count(r.tasks("supervisor")+r.tasks("head"), "memuat hal baru: kematian") > 0, "true")
 
 		again := r.RunImport(r.Upload(registerFile(rows...)))
 		r.same([]int{again.News, again.Unchanged, len(r.only("Paimin Sutarjo").newsTasks())}, "[0 5 1]")

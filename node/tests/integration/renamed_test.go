@@ -62,9 +62,9 @@ func testEntriesKeepTheirAuthors(t *testing.T) {
 	change(map[string]any{"disabled": true})
 	wantAuthors("after the account was closed")
 
-	var trail domain.Page[domain.Line]
+	var trail domain.Page[domain.AuditEntry]
 	b.Must("head", http.MethodGet, "/audit?limit=100", nil, &trail)
-	if !slices.ContainsFunc(trail.Items, func(l domain.Line) bool { return strings.HasSuffix(l.Why, ": "+first+" → "+successor) }) {
+	if !slices.ContainsFunc(trail.Items, func(l domain.AuditEntry) bool { return strings.HasSuffix(l.Why, ": "+first+" → "+successor) }) {
 		t.Errorf("no audit line has both names: %+v", trail.Items)
 	}
 }

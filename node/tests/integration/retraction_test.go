@@ -12,28 +12,28 @@ import (
 	"serasi/testdata/long"
 )
 
-func (r wishRound) wrongNote(b *nodetest.Balai, id domain.CaseID) string {
+func (r noticeRound) wrongNote(b *nodetest.Balai, id domain.CaseID) string {
 	r.t.Helper()
 	n, err := b.As("worker").AddNote(r.t.Context(), string(id), client.NoteInput{Text: "Hasil lab " + rare})
 	r.ok(err)
 	return n.ID
 }
 
-func (r wishRound) retract(b *nodetest.Balai, id domain.CaseID, entry string) string {
+func (r noticeRound) retract(b *nodetest.Balai, id domain.CaseID, entry string) string {
 	r.t.Helper()
 	done, err := b.As("worker").RetractEntry(r.t.Context(), string(id), client.NewRetraction{Entry: entry, Reason: "wrong-person"})
 	r.ok(err)
 	return done.ID
 }
 
-func (r wishRound) undo(b *nodetest.Balai, id domain.CaseID, retraction string) {
+func (r noticeRound) undo(b *nodetest.Balai, id domain.CaseID, retraction string) {
 	r.t.Helper()
 	for _, who := range []string{"worker", "head"} {
 		r.ok(errOf(b.As(who).ReviewRetraction(r.t.Context(), string(id), retraction, client.RetractionReview{Undo: true})))
 	}
 }
 
-func (r wishRound) hasNotes(b *nodetest.Balai, id domain.CaseID, want int) {
+func (r noticeRound) hasNotes(b *nodetest.Balai, id domain.CaseID, want int) {
 	r.t.Helper()
 	r.WaitFor("the number of notes at "+b.Code, func() bool {
 		o, err := b.Case(id)
@@ -46,7 +46,7 @@ func TestARetractionReachesAllHoldersAndOutlivesRestores(t *testing.T) {
 	long.Test(t)
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
-		r, ctx, mgl, gwa := wishRound{c, t}, t.Context(), c.Of("MGL"), c.Of("GWA")
+		r, ctx, mgl, gwa := noticeRound{c, t}, t.Context(), c.Of("MGL"), c.Of("GWA")
 		id := mgl.Open("Lestari Berkas", nil).ID
 		note := r.wrongNote(mgl, id)
 		for i, reason := range []string{"Hasil lab " + rare, "demam"} {
@@ -61,8 +61,8 @@ func TestARetractionReachesAllHoldersAndOutlivesRestores(t *testing.T) {
 		files := []nodetest.Saved{mgl.Backup(), gwa.Backup()}
 
 		retraction := r.retract(mgl, id, note)
-		wish := r.stands(mgl, "in error", "done, GWA[file] done, M00001[letter] to write")
-		if paper, err := mgl.As("dpo").GetWishLetter(ctx, wish.ID, "M00001"); err != nil || paper.Entry == "" {
+		notice := r.stands(mgl, "in error", "done, GWA[file] done, M00001[letter] to write")
+		if paper, err := mgl.As("dpo").GetWishLetter(ctx, notice.ID, "M00001"); err != nil || paper.Entry == "" {
 			t.Errorf("the letter does not say which entry: %+v, %v", paper, err)
 		}
 		for i, b := range []*nodetest.Balai{mgl, gwa} {
@@ -88,7 +88,7 @@ func TestARetractionReachesAllHoldersAndOutlivesRestores(t *testing.T) {
 func TestARetractionMeetsASealedFile(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.StartWithSeats(t, 1, nil, "SRK", "GWA")
-		r, srk, gwa := wishRound{c, t}, c.Of("SRK"), c.Of("GWA")
+		r, srk, gwa := noticeRound{c, t}, c.Of("SRK"), c.Of("GWA")
 		id := srk.Open("Lestari Berkas", nil).ID
 		early, late := r.wrongNote(srk, id), r.wrongNote(srk, id)
 
@@ -118,7 +118,7 @@ func TestARetractionMeetsASealedFile(t *testing.T) {
 func TestARetractionInACaseThatNeverTravelled(t *testing.T) {
 	virtual.Test(t, func(t *testing.T) {
 		c := nodetest.StartWithSeats(t, 1, nil, "SRK")
-		r, srk := wishRound{c, t}, c.Of("SRK")
+		r, srk := noticeRound{c, t}, c.Of("SRK")
 		wrong, right := srk.Open("Lestari Berkas", nil), srk.Open("Bambang Sebelah", nil)
 		in := client.NewRetraction{Entry: r.wrongNote(srk, wrong.ID), Reason: "wrong-person", MoveTo: "SRK-1999-9999"}
 		_, err := srk.As("worker").RetractEntry(t.Context(), string(wrong.ID), in)

@@ -339,7 +339,7 @@ func TestTeamKeepsCareOfConfidentialResidentDuringSuspension(t *testing.T) {
 		hide := func() {
 			grant(nurse.User)
 			view, _ := r.Case(domain.CaseID(n.id))
-			r.Edit(view.Case, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+			r.Edit(view.Case, domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 		}
 		grant(carer)
 		n.prescribe("Zqtenofovir", "HIV")
@@ -389,7 +389,7 @@ func testRevertRepeatsAnErasureAfterTheReview(t *testing.T) {
 	virtual.Sleep(time.Minute)
 	r.PassReview()
 	r.c.WaitFor("the erasure", func() bool {
-		return strings.Contains((&noes{Balai: r.Balai}).read("dpo", "/erasures"), erased.Number)
+		return strings.Contains((&revocations{Balai: r.Balai}).read("dpo", "/erasures"), erased.Number)
 	})
 }
 
@@ -415,7 +415,7 @@ func TestRestoreFromAFileBringsNoErasedArrivalBack(t *testing.T) {
 		r.Start()
 		r.WaitLevel()
 		seen := func() string {
-			reader := &noes{Balai: r.Balai}
+			reader := &revocations{Balai: r.Balai}
 			return reader.read("head", "/cases") + reader.read("head", "/handoffs")
 		}
 		r.c.WaitFor("the other case to return", func() bool { return strings.Contains(seen(), "Zqtetap") })

@@ -164,13 +164,13 @@ func testARestoreLetsNobodyBackInUnseen(t *testing.T) {
 	if err != nil || len(state.Cases) != 1 || state.Cases[0].Alert != "Alergi penisilin" || state.Known.Before(before.Truncate(time.Second)) || state.Since.Before(state.Known) {
 		t.Errorf("the lead is told %+v, %v", state, err)
 	}
-	told := func() (errand, doctor bool) {
+	told := func() (task, doctor bool) {
 		all, err := head.ListErrands(ctx, client.ListErrandsQuery{})
 		w.ok(err)
 		return slices.ContainsFunc(all.Items, func(e client.Errand) bool { return e.Kind == tasklist.ToReadmit }), w.Checkup().Has("access.suspended")
 	}
-	if errand, doctor := told(); !errand || !doctor {
-		t.Errorf("the head is told: %v, the doctor says it: %v", errand, doctor)
+	if task, doctor := told(); !task || !doctor {
+		t.Errorf("the head is told: %v, the doctor says it: %v", task, doctor)
 	}
 
 	var codes [2]string
@@ -188,8 +188,8 @@ func testARestoreLetsNobodyBackInUnseen(t *testing.T) {
 	}
 	refused(t, errOf(w.As("dismissed").Me(ctx)), http.StatusUnauthorized, "")
 	wait.For(t, "the errand and the finding to go", func() bool {
-		errand, doctor := told()
-		return !errand && !doctor
+		task, doctor := told()
+		return !task && !doctor
 	})
 	var acts []string
 	for line, err := range client.All(func(cursor string) (client.Page[client.Line], error) {

@@ -24,7 +24,7 @@ func TestAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {
 
 func testAnErasureThatCannotBeRepeatedIsObeyedAndReported(t *testing.T) {
 	c := nodetest.StartWithSeats(t, 1, nodetest.WithBackupPeers, "SRK", "MGL", "GWA")
-	mgl := &noes{Balai: c.Of("MGL"), t: t}
+	mgl := &revocations{Balai: c.Of("MGL"), t: t}
 	erased := mgl.Open("Zqdihapus", nil)
 	file := mgl.Backup()
 	mgl.WaitKept()

@@ -22,8 +22,8 @@ import (
 	"serasi/node/tests/nodetest/virtual"
 )
 
-// right is one thing somebody may do, at both doors. An empty method or page is
-// a door that does not have it. Bodies are whole, so that a refusal is one of
+// right is one thing somebody may do, at both endpoints. An empty method or page is
+// an endpoint that does not have it. Bodies are whole, so that a refusal is one of
 // the permission table and of nothing else.
 type right struct {
 	act  domain.Action
@@ -138,7 +138,7 @@ func only(act domain.Action) right {
 // listRights are the rows that need no author: for each right, the first call and the first page
 // that ask for it alone and take neither an id nor a body.
 func (w *bench) listRights() (rows []right) {
-	for _, d := range w.doors() {
+	for _, d := range w.endpoints() {
 		if d.method != http.MethodGet || len(d.rights) != 1 || d.rights[0] == "" || d.public || d.needsQuery || strings.Contains(d.path, "{") {
 			continue
 		}
@@ -154,7 +154,7 @@ func (w *bench) listRights() (rows []right) {
 }
 
 // isTried reports whether one of the rows asks for act by REST, if d is a call, or else on a page.
-func isTried(rows []right, act domain.Action, d sweptDoor) bool {
+func isTried(rows []right, act domain.Action, d sweptEndpoint) bool {
 	return slices.ContainsFunc(rows, func(r right) bool {
 		return r.act == act && (d.name != "" && r.rest != "" || d.name == "" && r.page != "")
 	})
@@ -162,12 +162,14 @@ func isTried(rows []right, act domain.Action, d sweptDoor) bool {
 
 // Each right is asked for by REST, and on a page if one has it. A verb of the command line is a
 // call; TestEveryVerbAsksTheTable looks whether each is refused as the table says.
-func TestEveryDoorOfARightIsTried(t *testing.T) { virtual.Test(t, testEveryDoorOfARightIsTried) }
+func TestEveryEndpointOfARightIsTried(t *testing.T) {
+	virtual.Test(t, testEveryEndpointOfARightIsTried)
+}
 
-func testEveryDoorOfARightIsTried(t *testing.T) {
+func testEveryEndpointOfARightIsTried(t *testing.T) {
 	w := sharedBench(t)
 	rows := slices.Concat(rights, elsewhere, w.listRights())
-	for _, d := range w.doors() {
+	for _, d := range w.endpoints() {
 		for _, act := range d.rights {
 			if act != "" && !isTried(rows, domain.Action(act), d) {
 				t.Errorf("no row of rights asks for %q at a door like %s %s", act, d.method, d.path)
@@ -246,7 +248,7 @@ func (w *bench) send(p *person, c *http.Client, bearer, method, path, body, medi
 	return resp.StatusCode, string(text)
 }
 
-// rest asks the REST door, and reports whether the table let it through.
+// rest asks the REST endpoint, and reports whether the table let it through.
 func (w *bench) rest(p *person, bearer string, r right) bool {
 	w.t.Helper()
 	method, path, _ := strings.Cut(w.fill.Replace(r.rest), " ")
@@ -279,7 +281,7 @@ func (w *bench) page(p *person, r right) bool {
 	return status != http.StatusForbidden
 }
 
-// enter signs somebody in at both doors.
+// enter signs somebody in at both endpoints.
 func (w *bench) enter(login string, role domain.Role, rel access.Relation) *person {
 	w.t.Helper()
 	scopes := []string{"read", "write", "handoff", "node"}
@@ -298,18 +300,18 @@ func (w *bench) enter(login string, role domain.Role, rel access.Relation) *pers
 	return p
 }
 
-// Every role asks for every right of the table, at the REST door without and
+// Every role asks for every right of the table, at the REST endpoint without and
 // with step-up, and on the page of somebody who has just signed in. The answers
 // are those of the one table that the use cases are tested with.
-func TestEveryRoleAtEveryDoor(t *testing.T) { virtual.Test(t, testEveryRoleAtEveryDoor) }
+func TestEveryRoleAtEveryEndpoint(t *testing.T) { virtual.Test(t, testEveryRoleAtEveryEndpoint) }
 
-func testEveryRoleAtEveryDoor(t *testing.T) {
+func testEveryRoleAtEveryEndpoint(t *testing.T) {
 	c := nodetest.Start(t, nil, "SRK")
 	b := c.Of("SRK")
 	opened := b.Open("Paimin Rahasia", nil)
 	helper := b.Hire("penolong", domain.Worker)
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, nil)
-	var waits referral.Prepared
+	var waits referral.Draft
 	b.Must("worker", http.MethodPost, "/prepared", map[string]any{"case": opened.ID, "outside": json.RawMessage(strings.Replace(partnerLetter, "RSUD", "M00001", 1))}, &waits)
 	w := &bench{t: t, b: b, truth: truthOf(t), fill: strings.NewReplacer("{c}", string(opened.ID), "{u}", string(helper), "{p}", waits.ID)}
 	b.Hire("asing", domain.Worker)
@@ -370,10 +372,10 @@ func (w *bench) ask(p *person, r right, asked *int) {
 	}
 }
 
-// addresses are all of a case that there are, at both doors, to be opened.
+// addresses are all of a case that there are, at both endpoints, to be opened.
 func (w *bench) addresses() (paths []string) {
 	w.t.Helper()
-	for _, d := range w.doors() {
+	for _, d := range w.endpoints() {
 		if d.method == http.MethodGet && d.isOfCase() {
 			paths = append(paths, d.address(w.fill.Replace("{c}")))
 		}
@@ -384,7 +386,7 @@ func (w *bench) addresses() (paths []string) {
 	return paths
 }
 
-// open asks for one address at its door.
+// open asks for one address at its endpoint.
 func (w *bench) open(p *person, path string) (status int, text string) {
 	w.t.Helper()
 	if strings.HasPrefix(path, "/api/") {
@@ -417,7 +419,7 @@ func (w *bench) everyLookIsALine(p *person) {
 	t := w.t
 	t.Helper()
 	last := func() uint64 {
-		var out struct{ Items []domain.Line }
+		var out struct{ Items []domain.AuditEntry }
 		w.b.Must("dpo", http.MethodGet, "/audit?limit=1", nil, &out)
 		return out.Items[0].Seq
 	}

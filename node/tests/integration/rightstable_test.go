@@ -15,12 +15,12 @@ import (
 	"serasi/node/tests/nodetest/virtual"
 )
 
-// Each door names rights of the permission table, and no right is without a call.
+// Each endpoint names rights of the permission table, and no right is without a call.
 func TestEveryCallIsInTheTable(t *testing.T) { virtual.Test(t, testEveryCallIsInTheTable) }
 
 func testEveryCallIsInTheTable(t *testing.T) {
 	acts, asked := meanings(t), map[string]bool{}
-	for _, d := range sharedBench(t).doors() {
+	for _, d := range sharedBench(t).endpoints() {
 		for _, act := range d.rights {
 			asked[act] = asked[act] || d.name != ""
 			if act != "" && acts[act] == "" {
@@ -69,7 +69,7 @@ func cellOf(role domain.Role, act string) string {
 	for _, near := range nearest {
 		may := func(sure bool) bool {
 			by.StepUp = sure
-			return access.Gate{}.Rule(by, domain.Action(act), near.rel) == nil
+			return access.Authorizer{}.Rule(by, domain.Action(act), near.rel) == nil
 		}
 		switch {
 		case may(false):

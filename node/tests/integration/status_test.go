@@ -153,7 +153,7 @@ func TestABalaiThatHasLeftIsHealthy(t *testing.T) {
 		for _, when := range []string{"after leaving", "after a restart"} {
 			virtual.Sleep(3 * time.Minute)
 			found := gwa.Checkup()
-			if len(found.Ailments) > 0 || found.Left.Sub(left).Abs() > time.Minute {
+			if len(found.Findings) > 0 || found.Left.Sub(left).Abs() > time.Minute {
 				t.Errorf("%s: %v, left %v", when, found.Codes(), found.Left)
 			}
 			if !strings.Contains(pageOf(t, gwa, "admin", "/pantau"), "Balai ini sudah keluar dari federasi") {

@@ -127,7 +127,7 @@ func testAChildGoesFromMagelangToSurakarta(t *testing.T) {
 	moved(t, mgl, child.ID, srk, h.ID)
 	c.WaitFor("the X-ray at Surakarta", func() bool { return len(srk.Documents(there)) == 2 })
 
-	srk.Claim(there, domain.ClaimNIK, "3307014508150003", domain.Verified, "Dukcapil Wonosobo")
+	srk.Claim(there, domain.DetailNIK, "3307014508150003", domain.Verified, "Dukcapil Wonosobo")
 	srk.MoveStage(there, domain.Agreement, "")
 	srk.Consent(there, client.ConsentInput{Scope: "sharing", Recipient: "MGL", Purpose: "sekolah", How: "thumbprint", GivenBy: "guardian", Witness: "Puskesos"})
 	back := srk.Offer(there, "MGL", map[string]any{"basis": "consent", "basisWhy": "", "wanted": "sekolah dan pascalayanan"})
@@ -139,8 +139,8 @@ func testAChildGoesFromMagelangToSurakarta(t *testing.T) {
 		t.Errorf("the child came back as another case, %s", again)
 	}
 	home, err := mgl.Case(child.ID)
-	if err != nil || home.Person.Value(domain.ClaimNIK) != "3307014508150003" || home.Case.Epoch != 3 {
-		t.Errorf("Magelang reads the number %q in epoch %d: %v", home.Person.Value(domain.ClaimNIK), home.Case.Epoch, err)
+	if err != nil || home.Person.Value(domain.DetailNIK) != "3307014508150003" || home.Case.Epoch != 3 {
+		t.Errorf("Magelang reads the number %q in epoch %d: %v", home.Person.Value(domain.DetailNIK), home.Case.Epoch, err)
 	}
 	c.Check()
 }
@@ -164,9 +164,9 @@ func testAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 	})
 	bks.Document(woman.ID, "police", "Surat keterangan", "Ditemukan di terminal pukul 23.10 WIB, membawa Rp47.000 dan cincin.")
 	for _, name := range []string{"Saenab", "Senabe", "Daeng So'na"} {
-		bks.Claim(woman.ID, domain.ClaimName, name, domain.Stated, "yang bersangkutan")
+		bks.Claim(woman.ID, domain.DetailName, name, domain.Stated, "yang bersangkutan")
 	}
-	bks.Claim(woman.ID, domain.ClaimNIK, "7306014107500021", domain.Verified, "Dukcapil Kota Bekasi")
+	bks.Claim(woman.ID, domain.DetailNIK, "7306014107500021", domain.Verified, "Dukcapil Kota Bekasi")
 	h := bks.Offer(woman.ID, "GWA", client.Terms{Residential: true, Journey: "dua pendamping, satu perempuan"})
 	gwa.WaitStage(h.ID, "offered")
 	gwa.Act(h.ID, "ask", client.Said{Text: "BPJS aktif di Gowa?"})
@@ -213,7 +213,7 @@ func testAnOlderWomanGoesFromBekasiToGowa(t *testing.T) {
 		t.Errorf("the record of the handover as Bekasi reads it: %+v", last)
 	}
 	now, err := gwa.Case(there)
-	if err != nil || now.Person.Value(domain.ClaimNIK) != "7306014107500021" || !strings.HasPrefix(now.Case.Number, "GWA-") {
+	if err != nil || now.Person.Value(domain.DetailNIK) != "7306014107500021" || !strings.HasPrefix(now.Case.Number, "GWA-") {
 		t.Errorf("at Gowa: number %s, claims %+v: %v", now.Case.Number, now.Person.Claims, err)
 	}
 	gwa.Edit(now.Case, domain.Patch{Need: &need})

@@ -212,7 +212,7 @@ func TestAPasswordIsTheSameOnEveryKeyboard(t *testing.T) {
 func TestSettingsThatWouldFailLaterAreRefused(t *testing.T) {
 	t.Parallel()
 	fields := map[string]string{}
-	faults := domain.SayFaults("en", datadir.Config{
+	faults := domain.SayFieldErrors("en", datadir.Config{
 		Listen:      "127.0.0.1:99999",
 		People:      "127.0.0.1:84oo",
 		PeopleURL:   "https://bälai.test",

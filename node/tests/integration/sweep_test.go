@@ -23,8 +23,8 @@ import (
 	"serasi/node/web"
 )
 
-// A sweptDoor is one page or call of the staff's port.
-type sweptDoor struct {
+// A sweptEndpoint is one page or call of the staff's port.
+type sweptEndpoint struct {
 	method, path, body string
 	name               string   // of a call
 	rights             []string // one of them opens it; "" stands for everybody with an account
@@ -35,32 +35,34 @@ type sweptDoor struct {
 
 var pathPart = regexp.MustCompile(`\{\w+\}`)
 
-func (d sweptDoor) isOfCase() bool {
+func (d sweptEndpoint) isOfCase() bool {
 	return strings.HasPrefix(d.path, "/kasus/{id}") || strings.HasPrefix(d.path, "/api/v1/cases/{id}")
 }
 
-func (d sweptDoor) address(caseID string) string {
+func (d sweptEndpoint) address(caseID string) string {
 	month := time.Now().Format("2006-01")
 	fill := strings.NewReplacer("{id}", caseID, "{case}", caseID, "{$}", "", "{month}", month, "{bulan}", month, "{balai}", "SRK")
 	return pathPart.ReplaceAllString(fill.Replace(d.path), nobody)
 }
 
-// pageDoors are the pages of the staff's port.
-func (w *bench) pageDoors() (doors []sweptDoor) {
+// pageEndpoints are the pages of the staff's port.
+func (w *bench) pageEndpoints() (endpoints []sweptEndpoint) {
 	for _, r := range w.b.Routes() {
-		d := sweptDoor{method: r.Method, path: r.Path, public: r.Open, emptyForm: r.Calls == web.OnlyForm}
+		d := sweptEndpoint{method: r.Method, path: r.Path, public: r.Open, emptyForm: r.Calls == web.OnlyForm}
 		for _, act := range r.Rights {
 			d.rights = append(d.rights, string(act))
 		}
 		// These answer only when something happens.
 		if !r.PublicPort && r.Path != "/layar/berikut" {
-			doors = append(doors, d)
+			endpoints = append(endpoints, d)
 		}
 	}
-	return doors
+	return endpoints
 }
 
-func (w *bench) doors() []sweptDoor { return slices.Concat(w.callDoors(), w.pageDoors()) }
+func (w *bench) endpoints() []sweptEndpoint {
+	return slices.Concat(w.callEndpoints(), w.pageEndpoints())
+}
 
 type bodySchema struct {
 	Ref        string `json:"$ref"`
@@ -96,7 +98,7 @@ func (s bodySchema) least(all map[string]bodySchema) any {
 	return fields
 }
 
-func (w *bench) callDoors() (doors []sweptDoor) {
+func (w *bench) callEndpoints() (endpoints []sweptEndpoint) {
 	var document struct {
 		Components struct{ Schemas map[string]bodySchema }
 		Paths      map[string]map[string]struct {
@@ -116,7 +118,7 @@ func (w *bench) callDoors() (doors []sweptDoor) {
 	for _, path := range slices.Sorted(maps.Keys(document.Paths)) {
 		for _, method := range slices.Sorted(maps.Keys(document.Paths[path])) {
 			op := document.Paths[path][method]
-			d := sweptDoor{method: strings.ToUpper(method), path: path, name: op.OperationID, rights: op.Rights}
+			d := sweptEndpoint{method: strings.ToUpper(method), path: path, name: op.OperationID, rights: op.Rights}
 			d.public = len(op.Security) == 0 && slices.Contains(op.Rights, "") ||
 				path == "/metrics" // open to the machine itself, where this test runs
 			for _, p := range op.Parameters {
@@ -126,14 +128,14 @@ func (w *bench) callDoors() (doors []sweptDoor) {
 				body, _ := json.Marshal(content.Schema.least(document.Components.Schemas)) // plain values
 				d.body = string(body)
 			}
-			doors = append(doors, d)
+			endpoints = append(endpoints, d)
 		}
 	}
-	return doors
+	return endpoints
 }
 
 // Somebody without an account, a partner and each profession try every page and call, on a case that they
-// help with and on another. Without PROOF=1 they take the doors by turns.
+// help with and on another. Without PROOF=1 they take the endpoints by turns.
 func TestNobodyGetsMoreThanTheTableSays(t *testing.T) {
 	virtual.Test(t, testNobodyGetsMoreThanTheTableSays)
 }
@@ -147,7 +149,7 @@ func testNobodyGetsMoreThanTheTableSays(t *testing.T) {
 		id := b.Open(name, map[string]any{"need": map[bool]string{true: needWord, false: unseenWord}[relation == access.InTeam]}).ID
 		b.Note(id, "progress", unseenWord)
 		b.Document(id, "medical", unseenWord, unseenWord)
-		b.Claim(id, domain.ClaimMother, unseenWord, domain.Stated, "")
+		b.Claim(id, domain.DetailMother, unseenWord, domain.Stated, "")
 		cases[relation] = id
 	}
 	people := []*person{{role: "stranger", browser: virtual.Client(t)}, w.enterAsPartner()}
@@ -159,11 +161,11 @@ func testNobodyGetsMoreThanTheTableSays(t *testing.T) {
 		b.Must("head", http.MethodPost, "/cases/"+string(cases[access.InTeam])+"/team", member, nil)
 		people = append(people, w.enter(string(role), role, ""))
 	}
-	doors := w.doors()
+	endpoints := w.endpoints()
 	statuses := map[int]int{}
 	for i, p := range people {
 		p.browser.CheckRedirect = func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse }
-		for n, d := range doors {
+		for n, d := range endpoints {
 			signsOut := d.method == http.MethodPost && slices.Contains([]string{"/keluar", "/akun/sesi", "/layar"}, d.path)
 			for relation, id := range cases {
 				if !signsOut && (os.Getenv("PROOF") != "" || n%len(people) == i) {
@@ -181,7 +183,8 @@ func testNobodyGetsMoreThanTheTableSays(t *testing.T) {
 			t.Errorf("the %s gets %d for the first page, so the refusals prove nothing", p.role, status)
 		}
 	}
-	if t.Logf("%d doors; answers by status: %v", len(doors), statuses); len(doors) < 500 || statuses[403] < 2*(statuses[400]+statuses[422]) {
+	if t.Logf("%d doors; answers by status: %v", len(endpoints), statuses); len(endpoints) < 500 ||
+		statuses[403] < 2*(statuses[400]+statuses[422]) {
 		t.Error("too few requests got as far as the permission table")
 	}
 	w.trailAgreesWithTable(people)
@@ -198,8 +201,8 @@ func (w *bench) tableLets(role domain.Role, relation access.Relation, act string
 	return w.truth[act+"|"+string(relation)+"|true|"+string(role)]
 }
 
-// knock sends the least that a door takes.
-func (w *bench) knock(p *person, d sweptDoor, caseID string) (status int, text string) {
+// knock sends the least that an endpoint takes.
+func (w *bench) knock(p *person, d sweptEndpoint, caseID string) (status int, text string) {
 	w.t.Helper()
 	sender, media := p.browser, "application/x-www-form-urlencoded"
 	if d.name != "" {
@@ -208,7 +211,7 @@ func (w *bench) knock(p *person, d sweptDoor, caseID string) (status int, text s
 	return w.send(p, sender, cmp.Or(p.sure, p.plain), d.method, d.address(caseID), d.body, media)
 }
 
-func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id string) int {
+func (w *bench) sweep(p *person, d sweptEndpoint, relation access.Relation, id string) int {
 	w.t.Helper()
 	if !strings.Contains(d.path, "{id}") {
 		relation = access.InTeam // lists show the cases that one helps with
@@ -230,7 +233,7 @@ func (w *bench) sweep(p *person, d sweptDoor, relation access.Relation, id strin
 func (w *bench) trailAgreesWithTable(people []*person) {
 	acts := meanings(w.t)
 	for query := ""; ; {
-		var page domain.Page[domain.Line]
+		var page domain.Page[domain.AuditEntry]
 		w.b.Must("dpo", http.MethodGet, "/audit?limit=100"+query, nil, &page)
 		for _, line := range page.Items {
 			swept := slices.ContainsFunc(people, func(p *person) bool { return p.role == line.Role })

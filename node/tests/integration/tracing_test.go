@@ -29,7 +29,7 @@ func waitTracing(c *nodetest.Cluster, b *nodetest.Balai, id domain.CaseID, what 
 	return f
 }
 
-func hasErrand(b *nodetest.Balai, kind string) bool {
+func hasTask(b *nodetest.Balai, kind string) bool {
 	var page struct{ Items []struct{ Kind string } }
 	b.Must("worker", "GET", "/errands", nil, &page)
 	return slices.ContainsFunc(page.Items, func(e struct{ Kind string }) bool { return e.Kind == kind })
@@ -54,7 +54,7 @@ func testAFamilyIsFoundThroughACarriedBalai(t *testing.T) {
 	backup := mgl.Backup()
 	notice.Kind = "found"
 	srk.Must("worker", "POST", at(here)+"/notices", notice, nil)
-	c.WaitFor("a pair on Hari ini", func() bool { return hasErrand(srk, "tracing pairs") })
+	c.WaitFor("a pair on Hari ini", func() bool { return hasTask(srk, "tracing pairs") })
 	srk.Must("worker", "POST", at(here)+"/questions", client.TracingAsking{Basis: "vital interest", Phone: "0271 000"}, nil)
 	waitTracing(c, mgl, there.ID, "the question", hasContact("deciding"))
 
@@ -62,8 +62,8 @@ func testAFamilyIsFoundThroughACarriedBalai(t *testing.T) {
 	mgl.Restore(backup)
 	mgl.Start()
 	contact := waitTracing(c, mgl, there.ID, "the question again", hasContact("deciding")).Contacts[0].ID
-	c.WaitFor("the notice to be down", func() bool { return !hasErrand(srk, "tracing pairs") && hasErrand(mgl, "tracing restored") })
-	if !hasErrand(mgl, "tracing asked") {
+	c.WaitFor("the notice to be down", func() bool { return !hasTask(srk, "tracing pairs") && hasTask(mgl, "tracing restored") })
+	if !hasTask(mgl, "tracing asked") {
 		t.Error("the question is not on Hari ini")
 	}
 	mgl.Must("worker", "POST", at(there)+"/contacts/"+contact+"/agree", client.TracingAgreement{Marks: "rambut putih", Phone: "0293 000"}, nil)

@@ -121,14 +121,14 @@ func testTrainingStaysApartFromTheRealBalai(t *testing.T) {
 }
 
 func (x *trainee) everyPageIsMarked(id string) {
-	for _, door := range x.pageDoors() {
-		if door.method != http.MethodGet || ownAccountPage.MatchString(door.path) {
+	for _, endpoint := range x.pageEndpoints() {
+		if endpoint.method != http.MethodGet || ownAccountPage.MatchString(endpoint.path) {
 			continue
 		}
-		status, text := x.send(x.who, x.who.browser, "", door.method, door.address(id), "", "")
+		status, text := x.send(x.who, x.who.browser, "", endpoint.method, endpoint.address(id), "", "")
 		marked := strings.Contains(text, `class="practice"`) && strings.Contains(text, "LATIHAN: ")
 		if status == http.StatusInternalServerError || strings.Contains(text, "<html") && !marked || strings.Contains(text, "Paimin Nyata") {
-			x.t.Errorf("%s in training: status %d, marked: %v", door.path, status, marked)
+			x.t.Errorf("%s in training: status %d, marked: %v", endpoint.path, status, marked)
 		}
 	}
 }

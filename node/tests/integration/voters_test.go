@@ -30,7 +30,7 @@ func moveClocks(c *nodetest.Cluster, ahead time.Duration) {
 }
 
 func votersAt(b *nodetest.Balai) string {
-	return domain.Joined(slices.Sorted(slices.Values(watchAt(b).Voters())))
+	return domain.JoinCodes(slices.Sorted(slices.Values(watchAt(b).Voters())))
 }
 
 func awaitVoters(c *nodetest.Cluster, at *nodetest.Balai, want string) {
@@ -63,8 +63,8 @@ func expectNoChange(t *testing.T, at *nodetest.Balai, d time.Duration) {
 	}
 }
 
-func adviceOnVoters(at *nodetest.Balai) health.Ailment {
-	a, _ := domain.First(at.Checkup().Reminders, func(a health.Ailment) bool { return strings.HasPrefix(a.Code, "voters.") })
+func adviceOnVoters(at *nodetest.Balai) health.Finding {
+	a, _ := domain.First(at.Checkup().Reminders, func(a health.Finding) bool { return strings.HasPrefix(a.Code, "voters.") })
 	return a
 }
 
@@ -95,7 +95,7 @@ func testTwoThatStayOn(t *testing.T) {
 		}
 	}
 	nameVoters(c, tmg, advised...)
-	awaitVoters(c, tmg, domain.Joined(slices.Sorted(slices.Values(advised))))
+	awaitVoters(c, tmg, domain.JoinCodes(slices.Sorted(slices.Values(advised))))
 	c.WaitFor("the advice and the pauses to end", func() bool { return adviceOnVoters(tmg).Code == "" && len(watchAt(tmg).Pauses) == 0 })
 	if last := voterChanges(tmg)[0]; !strings.Contains(last, "officers") || !strings.HasSuffix(last, "1 of them may fail") {
 		t.Errorf("the history says %q", last)
@@ -131,7 +131,7 @@ func testThreeVotersGrow(t *testing.T) {
 	declareEarlyHours(c.Of("PLU"), c.Of("MND"), c.Of("SRK"))
 	c.WaitFor("all to know the hours", func() bool {
 		return !slices.ContainsFunc(c.Balai, func(at *nodetest.Balai) bool {
-			return len(slices.DeleteFunc(watchAt(at).Balais, func(b health.Watched) bool { return !b.Plan.IsPartTime() })) < 3
+			return len(slices.DeleteFunc(watchAt(at).Balais, func(b health.MemberHealth) bool { return !b.Plan.IsPartTime() })) < 3
 		})
 	})
 	c.DecideMatter(tmg, membership.Matter{Act: "council", Terms: &membership.MotionTerms{Seats: 5}})

@@ -20,7 +20,7 @@ import (
 // tasks, which depend on the calendar.
 func waiting(b *nodetest.Balai, role string, ids ...string) (kinds []string) {
 	for cursor := ""; ; {
-		var page tasklist.Errands
+		var page tasklist.TaskItems
 		b.Must(role, http.MethodGet, "/errands?limit=200&cursor="+cursor, nil, &page)
 		for _, e := range page.Items {
 			about := slices.Contains(ids, string(e.Case)) || slices.Contains(ids, string(e.Handoff))
@@ -127,7 +127,7 @@ func testALetterToAPartnerWaitsForTheHead(t *testing.T) {
 	var p struct{ Code domain.BalaiCode }
 	b.Must("head", http.MethodPost, "/partners", map[string]string{"name": "RSUD Contoh", "kind": "rumah sakit"}, &p)
 	letter := map[string]any{"partner": p.Code, "reason": "demam", "wanted": "rawat inap"}
-	var got referral.Prepared
+	var got referral.Draft
 	refused(t, b.Do("worker", http.MethodPost, "/cases/"+string(id)+"/outside", letter, nil), http.StatusForbidden, "")
 	refused(t, b.Do("worker", http.MethodPost, "/prepared", map[string]any{"outside": letter, "ask": true}, nil), http.StatusUnprocessableEntity, "")
 	b.Must("worker", http.MethodPost, "/prepared", map[string]any{"outside": letter, "case": id, "ask": true}, &got)
@@ -144,7 +144,7 @@ func testALetterToAPartnerWaitsForTheHead(t *testing.T) {
 	if err := sign(); err != nil || len(got.Sent) != 1 || got.Partner != "RSUD Contoh" {
 		t.Fatalf("signed: %+v, %v", got, err)
 	}
-	var o referral.Outside
+	var o referral.PartnerReferral
 	b.Must("worker", http.MethodGet, "/outside/"+string(got.Sent[0]), nil, &o)
 	if o.State != referral.OutsideSent || o.Code == "" || o.Letter.Wanted != "rawat inap" {
 		t.Errorf("sent: %+v", o)

@@ -25,7 +25,7 @@ import (
 	"serasi/testdata/long"
 )
 
-func watchAt(b *nodetest.Balai) (w health.Watch) {
+func watchAt(b *nodetest.Balai) (w health.ClusterHealth) {
 	b.Must("admin", http.MethodGet, "/watch", nil, &w)
 	return w
 }
@@ -55,7 +55,7 @@ func testDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 	var free atomic.Uint64
 	c := nodetest.Start(t, disksThatFill("BKS", &free), "SRK", "MGL", "GWA", "BKS")
 	bks, others, began := c.Of("BKS"), c.Balai[:3], time.Now()
-	allKnow := func(what string, is func(health.Watched) bool) {
+	allKnow := func(what string, is func(health.MemberHealth) bool) {
 		t.Helper()
 		for _, b := range others {
 			c.WaitFor(b.Code+" to know "+what, func() bool {
@@ -65,7 +65,7 @@ func testDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 		}
 		t.Logf("after %.0f s all others know %s", time.Since(began).Seconds(), what)
 	}
-	allKnow("that there is no backup", func(b health.Watched) bool { return b.Condition == health.Ailing && b.Finds("backup.old") != "" })
+	allKnow("that there is no backup", func(b health.MemberHealth) bool { return b.Condition == health.Ailing && b.Finds("backup.old") != "" })
 	bks.Backup()
 
 	folder := filepath.Join(bks.Dir, "backups")
@@ -78,16 +78,16 @@ func testDiskBackupAndClockAreKnownAtEveryOtherNode(t *testing.T) {
 	free.Store(1e9)
 	bks.SetClock(4 * time.Minute)
 	began = time.Now()
-	allKnow("that a backup failed", func(b health.Watched) bool { return b.Finds("backup.failed") != "" })
-	allKnow("that the disk fills", func(b health.Watched) bool { return b.Finds("disk.low") == health.Grave && b.Vitals.Disk == 99 })
-	allKnow("that the clock is wrong", func(b health.Watched) bool {
+	allKnow("that a backup failed", func(b health.MemberHealth) bool { return b.Finds("backup.failed") != "" })
+	allKnow("that the disk fills", func(b health.MemberHealth) bool { return b.Finds("disk.low") == health.Grave && b.Vitals.Disk == 99 })
+	allKnow("that the clock is wrong", func(b health.MemberHealth) bool {
 		return b.Finds("clock.off") == health.Grave && b.Vitals.Clock != nil && *b.Vitals.Clock > 200
 	})
 	waitShown(t, c, c.Of("GWA"), "/metrics", `serasi_balai_disk_used_ratio{balai="BKS"} 0.99`, `serasi_balai_condition{balai="BKS",condition="critical"} 1`)
 
 	free.Store(50e9)
 	bks.SetClock(0)
-	allKnow("that disk and clock are right again", func(b health.Watched) bool { return b.Finds("clock.", "disk.", "backup.old") == "" })
+	allKnow("that disk and clock are right again", func(b health.MemberHealth) bool { return b.Finds("clock.", "disk.", "backup.old") == "" })
 	if err := os.Remove(folder); err != nil {
 		t.Fatal(err)
 	}

@@ -24,13 +24,13 @@ func impatient(cfg *datadir.Config) {
 	cfg.Tuning.Patience, cfg.Tuning.Silence = time.Millisecond, shortSilence
 }
 
-// ailmentOf returns what a node finds under a code about a balai, or about itself.
-func ailmentOf(c health.Checkup, code string, about domain.BalaiCode) (health.Ailment, bool) {
-	i := slices.IndexFunc(c.Ailments, func(a health.Ailment) bool { return a.Code == code && a.Balai == about })
+// findingOf returns what a node finds under a code about a balai, or about itself.
+func findingOf(c health.Checkup, code string, about domain.BalaiCode) (health.Finding, bool) {
+	i := slices.IndexFunc(c.Findings, func(a health.Finding) bool { return a.Code == code && a.Balai == about })
 	if i < 0 {
-		return health.Ailment{}, false
+		return health.Finding{}, false
 	}
-	return c.Ailments[i], true
+	return c.Findings[i], true
 }
 
 func contactOf(c health.Checkup, code domain.BalaiCode) health.Contact {
@@ -106,14 +106,14 @@ func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 	for _, b := range c.Balai[:3] {
 		c.WaitFor(b.Code+" to find BKS ill", func() bool {
 			found := b.Checkup()
-			_, reported := ailmentOf(found, "peer.ill", "BKS")
+			_, reported := findingOf(found, "peer.ill", "BKS")
 			seen := contactOf(found, "BKS")
 			return reported && found.Has("peer.torn") && seen.Astray && seen.Lamp != health.Healthy
 		})
 	}
 	c.WaitFor("the leader's dials to fail", func() bool { return c.Leader().Checkup().Has("peer.unreached") })
 	c.WaitFor("advice that names the router", func() bool {
-		a, _ := ailmentOf(bks.Checkup(), "address.lost", "")
+		a, _ := findingOf(bks.Checkup(), "address.lost", "")
 		return strings.Contains(a.Step, "at the router") && a.Command == ""
 	})
 
@@ -123,7 +123,7 @@ func testWhoCannotBeReachedIsIllUntilItIsCarried(t *testing.T) {
 	for _, b := range c.Balai[:3] {
 		c.WaitFor(b.Code+" to find BKS carried and well", func() bool {
 			seen := contactOf(b.Checkup(), "BKS")
-			return seen.Lamp == health.Healthy && seen.WayIn != nil && slices.Equal(seen.WayIn.Carriers, []domain.BalaiCode{"SRK"})
+			return seen.Lamp == health.Healthy && seen.WayIn != nil && slices.Equal(seen.WayIn.Relays, []domain.BalaiCode{"SRK"})
 		})
 	}
 	c.WaitFor("BKS to say how it is reached", func() bool {
@@ -161,7 +161,7 @@ func testALeaderThatTakesNothingIsGrave(t *testing.T) {
 	c.CutOneWay("MGL", "SRK")
 	h := mgl.Offer(file.ID, "SRK", nil)
 	c.WaitFor("MGL to say that the leader takes nothing", func() bool {
-		a, _ := ailmentOf(mgl.Checkup(), "group.unanswered", "SRK")
+		a, _ := findingOf(mgl.Checkup(), "group.unanswered", "SRK")
 		return a.Severity == health.Grave
 	})
 	c.Heal("MGL")

@@ -15,7 +15,7 @@ import (
 func TestWordsFromBelowAreSaidInIndonesian(t *testing.T) {
 	all := []fmt.Stringer{}
 	for i := range math.MaxUint8 {
-		all = append(all, ledger.Reason(i), ledger.Standing(i), ledger.Stage(i), domain.State(i))
+		all = append(all, ledger.Reason(i), ledger.MemberStatus(i), ledger.Stage(i), domain.State(i))
 		if a := ledger.Act(i); a >= ledger.Offer && a <= ledger.Fade { // what is done to a handoff
 			all = append(all, a)
 		}

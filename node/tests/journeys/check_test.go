@@ -30,7 +30,7 @@ func (w *world) breach(p *person, format string, args ...any) {
 
 // round is the nurse's roll call and medicine round.
 func (b *balai) round() map[domain.CaseID]shift.Resident {
-	var house shift.HouseShift
+	var house shift.DormitoryShift
 	b.Must(nurse, http.MethodGet, "/houses/"+string(b.house.ID)+"/shift", nil, &house)
 	rows := map[domain.CaseID]shift.Resident{}
 	for _, row := range house.Residents {
@@ -55,20 +55,20 @@ func whole[T any](b *balai, login, path string) (all []T) {
 type lists struct {
 	*balai
 	rows  map[domain.CaseID]shift.Resident
-	tasks map[string][]tasklist.Errand // by login
+	tasks map[string][]tasklist.TaskItem // by login
 }
 
 func (b *balai) read() lists {
-	l := lists{balai: b, rows: b.round(), tasks: map[string][]tasklist.Errand{}}
+	l := lists{balai: b, rows: b.round(), tasks: map[string][]tasklist.TaskItem{}}
 	for _, login := range []string{nurse, lead, head} {
-		l.tasks[login] = whole[tasklist.Errand](b, login, "/errands?limit=200")
+		l.tasks[login] = whole[tasklist.TaskItem](b, login, "/errands?limit=200")
 	}
 	return l
 }
 
 // has reports whether a user has a task of one of these kinds that names her.
 func (l lists) has(login string, p *person, kinds ...string) bool {
-	return slices.ContainsFunc(l.tasks[login], func(e tasklist.Errand) bool {
+	return slices.ContainsFunc(l.tasks[login], func(e tasklist.TaskItem) bool {
 		return e.Name == nameOf(p.number) && slices.Contains(kinds, e.Kind)
 	})
 }
@@ -92,8 +92,8 @@ func (w *world) checkSender() lists {
 		row, isListed := from.rows[p.cases[w.sender]]
 		w.checkPresence(p, w.sender, row, isListed)
 		isOverruled := p.paperwork == handover && p.sender == isBack && w.today == eventDays[len(p.done)]
-		isNurseTold := slices.ContainsFunc(from.tasks[nurse], func(e tasklist.Errand) bool { return e.Kind == tasklist.ReturnOverruled })
-		isLeadTold := slices.ContainsFunc(from.tasks[lead], func(e tasklist.Errand) bool {
+		isNurseTold := slices.ContainsFunc(from.tasks[nurse], func(e tasklist.TaskItem) bool { return e.Kind == tasklist.ReturnOverruled })
+		isLeadTold := slices.ContainsFunc(from.tasks[lead], func(e tasklist.TaskItem) bool {
 			return e.Kind == tasklist.ReturnOverruled && e.Handoff == p.transfer
 		})
 		if isOverruled && !(isNurseTold && isLeadTold) {
@@ -227,7 +227,7 @@ func (w *world) checkListed(p *person, b *balai, item inbox.Item) {
 const ourTurn = "Giliran balai ini"
 
 func (l lists) hasStepTask(p *person) bool {
-	return slices.ContainsFunc(slices.Concat(l.tasks[lead], l.tasks[head]), func(e tasklist.Errand) bool {
+	return slices.ContainsFunc(slices.Concat(l.tasks[lead], l.tasks[head]), func(e tasklist.TaskItem) bool {
 		isOfTransfer := e.Handoff == p.transfer || e.Case == p.cases[l.balai] && strings.HasPrefix(e.Kind, tasklist.Ended)
 		return isOfTransfer && slices.Contains(stepTasks, e.Kind)
 	})

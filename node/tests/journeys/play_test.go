@@ -100,7 +100,7 @@ type world struct {
 
 type balai struct {
 	*nodetest.Balai
-	house  care.House
+	house  care.Dormitory
 	backup nodetest.Saved
 }
 

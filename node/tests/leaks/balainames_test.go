@@ -79,7 +79,7 @@ func (c nameCheck) read(a *atlas, routes string, readers ...*account) {
 	wanted, opened := patternsOf(routes), map[string]int{}
 	for i := 0; i < len(a.addresses); i++ {
 		page := a.addresses[i]
-		if door(page.route) != "page" || !wanted.match(page.route) || c.isSampled(page.route, opened[page.route]) {
+		if channel(page.route) != "page" || !wanted.match(page.route) || c.isSampled(page.route, opened[page.route]) {
 			continue
 		}
 		for _, by := range readers {

@@ -73,8 +73,8 @@ func (w *world) blindSpots() (faults []string) {
 		}
 	}
 	for _, control := range []struct {
-		fate, door, by string
-		least          int
+		fate, channel, by string
+		least             int
 	}{
 		// An edit takes the place of what was added, so nobody finds all.
 		{secret.name, "call", "lead", given / 2},
@@ -91,13 +91,13 @@ func (w *world) blindSpots() (faults []string) {
 	} {
 		found, fate := map[string]bool{}, patternsOf(control.fate)
 		for h := range w.sights.all {
-			if h.seen == control.door && h.by == control.by && fate.match(h.fate) {
+			if h.seen == control.channel && h.by == control.by && fate.match(h.fate) {
 				found[h.written] = true
 			}
 		}
 		if len(found) < control.least {
 			faults = append(faults, fmt.Sprintf("%s finds only %d markers of %q by %s, and should find %d: the test is blind there",
-				control.by, len(found), control.fate, control.door, control.least))
+				control.by, len(found), control.fate, control.channel, control.least))
 		}
 	}
 	return faults

@@ -165,7 +165,7 @@ func (w *world) otherCalls() (all []acceptedCall) {
 		}
 		by := w.writers["head"]
 		if !slices.ContainsFunc(c.Rights, func(act domain.Action) bool {
-			return access.Gate{}.Ever(domain.Actor{User: "u", Roles: by.is.Roles}, act)
+			return access.Authorizer{}.Ever(domain.Actor{User: "u", Roles: by.is.Roles}, act)
 		}) {
 			by = w.writers["admin"]
 		}

@@ -210,7 +210,7 @@ func (f *filling) knock(writer *account, address string, header http.Header, bod
 	header.Del("Idempotency-Key")
 	for _, by := range append([]*account{writer}, f.w.readers[writer.balai.Code]...) {
 		has := func(act domain.Action) bool {
-			return act == "" || access.Gate{}.Ever(domain.Actor{User: "u", Roles: by.is.Roles}, act)
+			return act == "" || access.Authorizer{}.Ever(domain.Actor{User: "u", Roles: by.is.Roles}, act)
 		}
 		if !slices.ContainsFunc(f.call.Rights, has) && (by == writer || by.send(f.call.method, address, header, body).ok()) {
 			f.w.t.Errorf("%s names %q, and lets %s in, who has none of them", f.call.Name, f.call.Rights, by.name)

@@ -24,7 +24,7 @@ func (w *world) answerForms(p *person, s step) {
 		if !w.write(p, step{at: s.at, call: "beginSheet", hints: `{"form":"` + code + `"}`}).ok() {
 			continue
 		}
-		var sheet forms.SheetView
+		var sheet forms.InstanceView
 		if err := json.Unmarshal(lead.get(p.expand(rest+"/cases/$cases/forms/$forms")).body, &sheet); err != nil {
 			w.t.Fatal(err)
 		}

@@ -83,7 +83,7 @@ func testNoMarkerGetsOut(t *testing.T) {
 	report(t, w.passAYear())
 }
 
-// readRestored looks whether the three "noes" since the backup still hold: the erasure, the new
+// readRestored looks whether the three revocations since the backup still hold: the erasure, the new
 // secrecy, and the end of an account with a grant. A case that opens is back as a whole, so one call is enough.
 func (w *world) readRestored(readers ...*account) {
 	restored := round{w, func(p *person, by *account, _ string) string {

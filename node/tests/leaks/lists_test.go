@@ -17,8 +17,8 @@ type line struct {
 
 // linesOf leaves out comments and empty lines. After story.txt it reads each story_ROOM.txt, and so for any list.
 func linesOf(t *testing.T, file string) (all []line) {
-	ofRooms, _ := filepath.Glob(filepath.Join("testdata", strings.Replace(file, ".", "_*.", 1))) // the pattern is well formed
-	for _, path := range append([]string{filepath.Join("testdata", file)}, ofRooms...) {
+	ofFeatures, _ := filepath.Glob(filepath.Join("testdata", strings.Replace(file, ".", "_*.", 1))) // the pattern is well formed
+	for _, path := range append([]string{filepath.Join("testdata", file)}, ofFeatures...) {
 		content, err := os.ReadFile(path)
 		if err != nil {
 			t.Fatal(err)

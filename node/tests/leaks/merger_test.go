@@ -82,7 +82,7 @@ func testAMerger(t *testing.T) {
 }
 
 func finishWhatHoldsCases(b *nodetest.Balai) {
-	var open domain.Page[referral.Outside]
+	var open domain.Page[referral.PartnerReferral]
 	b.Must("head", http.MethodGet, "/outside?state=open", nil, &open)
 	for _, o := range open.Items {
 		b.Must("head", http.MethodPost, "/outside/"+string(o.ID)+"/recall", map[string]string{"text": "balai digabung"}, nil)

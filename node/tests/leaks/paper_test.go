@@ -41,19 +41,19 @@ func testProtectedPeopleArePrintedAlone(t *testing.T) {
 	c := nodetest.Start(t, nil, "TMG", "KPG")
 	b := c.Of("TMG")
 	b.GrantAllToHead()
-	var house care.House
+	var dormitory care.Dormitory
 	beds := []care.Bed{{Name: "1"}, {Name: "2"}, {Name: "3"}}
-	b.Must("head", http.MethodPost, "/houses", object{"name": "Cempaka", "beds": beds}, &house)
+	b.Must("head", http.MethodPost, "/houses", object{"name": "Cempaka", "beds": beds}, &dormitory)
 	people := []string{"Qxordinary", "Qxconfidential", "Qxrestricted"}
 	var cases, offers []string
 	for i, marker := range people {
 		intake := object{}
 		if marker == "Qxconfidential" {
-			intake["secrecy"] = []domain.Secrecy{domain.SecretHIV}
+			intake["secrecy"] = []domain.ConfidentialityGroup{domain.SecretHIV}
 		}
 		id := b.Open(marker, intake).ID
 		at := "/cases/" + string(id)
-		b.Must("worker", http.MethodPost, at+"/stays", care.Admission{Bed: house.Beds[i].ID, From: domain.DayOf(b.Now().UTC())}, nil)
+		b.Must("worker", http.MethodPost, at+"/stays", care.Admission{Bed: dormitory.Beds[i].ID, From: domain.DayOf(b.Now().UTC())}, nil)
 		medicine := object{"name": marker + "vir", "dose": "1 tablet", "prescriber": "dr. Laksmi", "times": []string{"09:00"}}
 		b.Must("worker", http.MethodPost, at+"/medicines", medicine, nil)
 		offer := b.Offer(id, "KPG", object{"reason": marker})
@@ -70,7 +70,7 @@ func testProtectedPeopleArePrintedAlone(t *testing.T) {
 		}
 		return page
 	}
-	list, charts := "/wisma/"+string(house.ID)+"/cetak", "/wisma/"+string(house.ID)+"/kartu-obat"
+	list, charts := "/wisma/"+string(dormitory.ID)+"/cetak", "/wisma/"+string(dormitory.ID)+"/kartu-obat"
 	for _, paper := range []struct {
 		shared, own string
 		ids         []string

@@ -196,11 +196,11 @@ func (s *paperStory) at(part string) string { return "/cases/" + string(s.person
 // takenByAnother goes on another legal basis, and is accepted without a word.
 func (s *paperStory) takenByAnother() {
 	gwa := s.cluster.Of("GWA")
-	var house care.House
-	s.srk.Must("head", http.MethodPost, "/houses", object{"name": "Cempaka", "beds": []care.Bed{{Name: "1"}}}, &house)
-	s.srk.Must("worker", http.MethodPost, s.at("stays"), care.Admission{Bed: house.Beds[0].ID, From: domain.DayOf(s.srk.Now().UTC())}, nil)
-	s.readPrint(s.srk, "worker", "house list", "/wisma/"+string(house.ID)+"/cetak")
-	s.readPrint(s.srk, "worker", "medicine cards", "/wisma/"+string(house.ID)+"/kartu-obat")
+	var dormitory care.Dormitory
+	s.srk.Must("head", http.MethodPost, "/houses", object{"name": "Cempaka", "beds": []care.Bed{{Name: "1"}}}, &dormitory)
+	s.srk.Must("worker", http.MethodPost, s.at("stays"), care.Admission{Bed: dormitory.Beds[0].ID, From: domain.DayOf(s.srk.Now().UTC())}, nil)
+	s.readPrint(s.srk, "worker", "house list", "/wisma/"+string(dormitory.ID)+"/cetak")
+	s.readPrint(s.srk, "worker", "medicine cards", "/wisma/"+string(dormitory.ID)+"/kartu-obat")
 
 	h := s.srk.Offer(s.person, "GWA", object{"residential": true})
 	s.questionAndWait(gwa, h.ID, "Qxsecond")
@@ -234,9 +234,9 @@ func (s *paperStory) helpedOnTheSpot() {
 	s.readOwnCopy(gwa, s.person)
 
 	gwa.Must("head", http.MethodPut, s.at("restriction"), object{"why": "diminta oleh PM sendiri"}, nil)
-	var wishes domain.Page[struct{ ID string }]
-	gwa.Must("dpo", http.MethodGet, "/wishes", nil, &wishes)
-	s.readPrint(gwa, "dpo", "web/cases/datarightsui/onward.go", "/privasi/terusan/"+wishes.Items[0].ID+"/lembar")
+	var notices domain.Page[struct{ ID string }]
+	gwa.Must("dpo", http.MethodGet, "/wishes", nil, &notices)
+	s.readPrint(gwa, "dpo", "web/cases/datarightsui/onward.go", "/privasi/terusan/"+notices.Items[0].ID+"/lembar")
 }
 
 func (s *paperStory) readPrint(b *nodetest.Balai, login, name, path string) {

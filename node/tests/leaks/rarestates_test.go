@@ -218,7 +218,7 @@ func writeOldRows(tx domain.Tx, id string, imported domain.CaseID, worker string
 		{table.Settings, domain.NodeOwner, access.OneUnitRow, object{"since": nil}},
 		{table.Drafts, domain.NodeOwner, worker + " " + visit, unfiled},
 	}
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, imported)
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, imported)
 	if err != nil {
 		return err
 	}
@@ -281,7 +281,7 @@ func (x scene) sweepRestore() {
 	x.GrantAllToHead()
 	grant := object{"user": x.Worker(), "group": domain.SecretHIV, "until": time.Now().AddDate(0, 0, 20), "why": "penanggung jawab"}
 	x.Must("head", http.MethodPost, "/grants", grant, nil)
-	x.Open("Suparmi", object{"secrecy": []domain.Secrecy{domain.SecretHIV}})
+	x.Open("Suparmi", object{"secrecy": []domain.ConfidentialityGroup{domain.SecretHIV}})
 	x.cluster.Cut(home)
 	x.Offer(x.Open("Paimin", nil).ID, away, nil)
 	backup := x.Backup()
@@ -313,7 +313,7 @@ func (x scene) sweepRevert() {
 	x.cluster.WaitFor("the node to notice", func() bool { return x.Checkup().Has("keeper.newer") })
 	x.open("head", "/server-lama", "/titipan")
 	x.Note(c.ID, "progress", "Sudah makan.")
-	x.Edit(hidden, domain.Patch{Secrecy: &[]domain.Secrecy{domain.SecretHIV}})
+	x.Edit(hidden, domain.Patch{Confidentiality: &[]domain.ConfidentialityGroup{domain.SecretHIV}})
 
 	x.Stop()
 	former := x.Dir

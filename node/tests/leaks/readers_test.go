@@ -75,13 +75,13 @@ func (r round) checkSchema(by *account, operationID string, got answer) {
 }
 
 func (r round) saw(by *account, seen string, m *marker) {
-	r.w.sights.add(hit{m.of.name, m.written, door(seen), by.name})
+	r.w.sights.add(hit{m.of.name, m.written, channel(seen), by.name})
 	if fate := r.fate(m.of, by, seen); fate != "" {
 		r.w.hits.add(hit{fate, m.written, seen, by.name})
 	}
 }
 
-func door(seen string) string {
+func channel(seen string) string {
 	switch {
 	case strings.HasPrefix(seen, "/"):
 		return "page"

@@ -19,7 +19,7 @@ import (
 // That includes the 90 days that it waits for a member that is away: the other balai may be restarting just then.
 const aYearLater = 460 * 24 * time.Hour
 
-// passAYear finds a sweep that destroys nothing, and a keeper that lets a file go which a row still names.
+// passAYear finds a sweep that destroys nothing, and a table hook that lets a file go which a row still names.
 func (w *world) passAYear() (faults []string) {
 	before := w.takeStock()
 	for _, b := range w.cluster.Balai {

@@ -177,7 +177,7 @@ func factsOf(route string, got answer) facts {
 	if route == "listCases" {
 		f[[2]string{"numbers", fmt.Sprint(slices.Sorted(slices.Values(caseNumber.FindAllString(string(got.body), -1))))}]++
 	}
-	for _, words := range dangersIn(got.body) { // a place of their own, so that no line about errands excuses them
+	for _, words := range dangersIn(got.body) { // a place of their own, so that no line about tasks excuses them
 		f[[2]string{"danger", words}]++
 	}
 	var body any

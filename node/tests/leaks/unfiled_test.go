@@ -118,7 +118,7 @@ func (w *world) editAnsweredForm() []string {
 		w.write(p, step{call: "saveSection", arguments: "section=" + section, hints: string(hints)})
 	}
 
-	form.Sections[0].Class, form.Sections[0].Secrecy = domain.Secret, domain.SecretHIV
+	form.Sections[0].Class, form.Sections[0].Confidentiality = domain.Secret, domain.SecretHIV
 	form.Sections[0].Fields, form.Sections[1].Fields = []forms.Field{question("hasil"), question("obat")}, []forms.Field{question("atap")}
 	b.Must("supervisor", http.MethodPost, "/forms", form, nil)
 

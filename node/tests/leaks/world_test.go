@@ -47,7 +47,7 @@ type world struct {
 	readers   map[string][]*account // by balai
 	dismissed *account              // has a grant, and is shut out after the backup
 	readerIDs map[string]bool       // of the readers' accounts, whose own pages are about no person
-	sights    hits                  // every marker that anybody saw, by the door and not the route
+	sights    hits                  // every marker that anybody saw, by the channel and not the route
 	hits      hits                  // those that they should not have seen
 	disclosed disclosures           // the answers that had a marker, to compare with the audit trail
 	answered  sync.Map              // the routes that gave somebody an answer, by the path that was read
@@ -114,7 +114,7 @@ func (w *world) newPerson(f *fate, name string, withNIK bool) *person {
 		p.knows["nik"] = w.markers.add(p, "nik", fmt.Sprintf("%s%04d", nikBegins, len(w.people)+1))
 		p.knows["nikClaim"] = p.expand(`,{"kind":"nik","value":"$nik"}`)
 	}
-	// Rooms know a person by name, birth and NIK, so these are the same in every call.
+	// Features know a person by name, birth and NIK, so these are the same in every call.
 	p.knows["name"] = w.markers.word(p, "name") + " " + w.markers.word(p, "name.family")
 	p.knows["born"] = "1990-08-17"
 	p.knows["secrecy"], p.knows["category"], p.knows["nature"] = "[]", "11", "ordinary"

@@ -314,7 +314,7 @@ func (c *Cluster) Newcomer(code string) (b *Balai, admit func()) {
 // ask lets a newcomer ask to join, and returns the fingerprint that it says.
 func (b *Balai) ask(inviter *Balai) (print string) {
 	b.c.T.Helper()
-	made := b.enter(inviter, func(invitation string) (member.Made, error) {
+	made := b.enter(inviter, func(invitation string) (member.SetupResult, error) {
 		return member.Join(b.c.T.Context(), b.config, b.zone(), invitation)
 	})
 	b.first, b.Way = made.FirstCode, made.Way
@@ -324,7 +324,7 @@ func (b *Balai) ask(inviter *Balai) (print string) {
 }
 
 // enter uses one invitation after the other until the inviter has answered.
-func (b *Balai) enter(inviter *Balai, with func(invitation string) (member.Made, error)) (made member.Made) {
+func (b *Balai) enter(inviter *Balai, with func(invitation string) (member.SetupResult, error)) (made member.SetupResult) {
 	b.c.T.Helper()
 	b.c.WaitFor(b.Code+" to be heard", func() bool {
 		var err error

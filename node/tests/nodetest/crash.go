@@ -178,7 +178,7 @@ func (l *life) freeze() {
 }
 
 // copyChanges brings the copy up to date, and reports whether nobody wrote meanwhile. It copies only what
-// changed since the last try: the many files of a keeper take longer than the pause between two writes.
+// changed since the last try: the many files of a backup peer take longer than the pause between two writes.
 func (l *life) copyChanges(copied map[string]glance) (whole bool, err error) {
 	before, err := look(l.b.Dir)
 	if err != nil || before == nil {

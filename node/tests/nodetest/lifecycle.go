@@ -155,7 +155,7 @@ func (b *Balai) RejoinUnattended() {
 // approved.
 func (b *Balai) Readmit(inviter *Balai) {
 	b.c.T.Helper()
-	made := b.enter(inviter, func(invitation string) (member.Made, error) {
+	made := b.enter(inviter, func(invitation string) (member.SetupResult, error) {
 		return member.Rejoin(b.c.T.Context(), b.config, invitation)
 	})
 	b.Start()

@@ -36,7 +36,7 @@ func (b *Balai) GrantAllToHead() {
 	b.c.T.Helper()
 	me, err := b.As("head").Me(background)
 	b.require("read an account", err)
-	for _, group := range domain.Secrecies {
+	for _, group := range domain.ConfidentialityGroups {
 		grant := map[string]any{"user": me.User, "group": group, "until": b.LedgerTime().Ledger.AddDate(0, 1, 0), "why": "penggabungan balai"}
 		b.Must("head", http.MethodPost, "/grants", grant, nil)
 	}

@@ -40,12 +40,14 @@ func (b *Balai) Lie() *Liar {
 	b.steal(&l.id)
 	self, err := l.id.TLSKey()
 	b.require("read the stolen key", err)
-	port, err := link.Listen(link.Config{Listen: b.config.Listen, Identity: self, Registry: l.Port.Registry(), Network: b.config.Network()})
+	endpoint, err := link.Listen(
+		link.Config{Listen: b.config.Listen, Identity: self, Registry: l.Endpoint.Registry(), Network: b.config.Network()},
+	)
 	b.require("open the liar's port", err)
-	handlers := append(rpc.HandleLedger(forger{liar: l}), rpc.HandlePing(nil), rpc.HandleKeeper(nil))
-	server, err := rpc.Serve(rpc.ServerConfig{Port: port, Handlers: handlers, Incarnations: forger{}})
+	handlers := append(rpc.HandleLedger(forger{liar: l}), rpc.HandlePing(nil), rpc.HandleBackupPeer(nil))
+	server, err := rpc.Serve(rpc.ServerConfig{Endpoint: endpoint, Handlers: handlers, Incarnations: forger{}})
 	b.require("answer as a liar", err)
-	b.c.T.Cleanup(func() { b.require("stop the liar", errors.Join(server.Close(), port.Close())) })
+	b.c.T.Cleanup(func() { b.require("stop the liar", errors.Join(server.Close(), endpoint.Close())) })
 	return l
 }
 
@@ -65,7 +67,7 @@ func (f forger) Fetch(_ context.Context, caller rpc.Caller, _ uint64, _ int) ([]
 	id := f.liar.id
 	id.Code = victim.Code
 	signed, err := id.SignCommand(ledger.Command{
-		Act: ledger.Renew, Subject: ledger.MemberOf(victim.Code), Prev: victim.Head, Minute: time.Now().Unix() / 60,
+		Act: ledger.Renew, Subject: ledger.MemberSubject(victim.Code), Prev: victim.Head, Minute: time.Now().Unix() / 60,
 		Body: &ledger.RenewBody{Raft: ledger.RaftID{1}, TLS: victim.TLS[0], Seal: make([]byte, len(victim.Seal)), Addr: victim.Addr},
 	})
 	entry := ledger.Entry{Stamp: ledger.At(time.Now()), Proposal: ledger.Proposal{Signed: signed}}.Encode()

@@ -74,7 +74,7 @@ func (b *Balai) Consent(id domain.CaseID, in any) {
 }
 
 // Claim adds what somebody said or showed about the person.
-func (b *Balai) Claim(id domain.CaseID, kind domain.ClaimKind, value string, s domain.Standing, source string) {
+func (b *Balai) Claim(id domain.CaseID, kind domain.DetailKind, value string, s domain.Standing, source string) {
 	b.c.T.Helper()
 	claims := []client.ClaimInput{{Kind: string(kind), Value: value, Standing: string(s), Source: source}}
 	_, err := b.As("worker").AddClaims(background, string(id), client.AddClaimsInput{Claims: claims})

@@ -11,8 +11,8 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-// ProgramDoors are the doors for other people's programs. The node must be running.
-func (b *Balai) ProgramDoors() []apigateway.Door { return b.node.ProgramDoors() }
+// ProgramAPIs are the APIs for other people's programs. The node must be running.
+func (b *Balai) ProgramAPIs() []apigateway.API { return b.node.ProgramAPIs() }
 
 // A Program is the system of a partner.
 type Program struct {

@@ -33,12 +33,12 @@ import (
 // A Rogue is a program of an attacker who took all that a balai has: its keys,
 // its ledger and its place in the federation.
 type Rogue struct {
-	Code   ledger.NodeID
-	Raft   ledger.RaftID
-	Port   *link.Port
-	Client *rpc.Client
-	View   ledger.View // the ledger as it was in the stolen folder
-	Events []ledger.Event
+	Code     ledger.NodeID
+	Raft     ledger.RaftID
+	Endpoint *link.Endpoint
+	Client   *rpc.Client
+	View     ledger.View // the ledger as it was in the stolen folder
+	Events   []ledger.Event
 
 	t       interface{ Fatal(...any) }
 	life    uint32 // which incarnation it was
@@ -167,12 +167,12 @@ func (c *Cluster) open(r *Rogue, self link.Identity) {
 	}
 	var err error
 	conf := link.Config{Listen: "127.0.0.1:0", Identity: self, Registry: registry, Network: virtual.Host(c.T)}
-	if r.Port, err = link.Listen(conf); err != nil {
+	if r.Endpoint, err = link.Listen(conf); err != nil {
 		c.T.Fatal(err)
 	}
-	r.Client = rpc.NewClient(r.Port, r.Raft.String())
+	r.Client = rpc.NewClient(r.Endpoint, r.Raft.String())
 	c.T.Cleanup(func() {
-		if err := errors.Join(r.Client.Close(), r.Port.Close()); err != nil {
+		if err := errors.Join(r.Client.Close(), r.Endpoint.Close()); err != nil {
 			c.T.Error(err)
 		}
 	})
@@ -223,7 +223,7 @@ func (r *Rogue) Propose(ctx context.Context, to string, proposal []byte) (ledger
 func (r *Rogue) Gossip(at func() federation.Position) (hush func()) {
 	timing, _ := federation.LAN.Timing()
 	g, err := federation.Open(federation.Config{
-		Port: r.Port, Incarnation: r.life, Profile: federation.LAN, Timing: &timing, Position: at,
+		Endpoint: r.Endpoint, Incarnation: r.life, Profile: federation.LAN, Timing: &timing, Position: at,
 		Sign: func(msg []byte) []byte { return ed25519.Sign(r.sign, msg) }, Verify: func(string, []byte, []byte) bool { return true },
 	})
 	if err != nil {
@@ -239,7 +239,7 @@ func (r *Rogue) Gossip(at func() federation.Position) (hush func()) {
 // Knock connects over one protocol and waits for the first byte of an answer. The
 // error says that there was none.
 func (r *Rogue) Knock(ctx context.Context, to, proto string) error {
-	c, err := r.Port.Dial(ctx, to, proto)
+	c, err := r.Endpoint.Dial(ctx, to, proto)
 	if err != nil {
 		return err
 	}
@@ -284,7 +284,7 @@ func (r *Rogue) hello() []byte {
 }
 
 func (r *Rogue) dial(ctx context.Context, to string) (net.Conn, error) {
-	c, err := r.Port.Dial(ctx, to, link.Raft)
+	c, err := r.Endpoint.Dial(ctx, to, link.Raft)
 	if err != nil {
 		return nil, err
 	}

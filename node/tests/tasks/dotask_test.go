@@ -17,13 +17,13 @@ import (
 )
 
 // tasksOf returns the tasks of a kind that wait for a user, and those that are due later.
-func (u *user) tasksOf(kind string) ([]tasklist.Errand, error) {
-	var list struct{ Items, News []tasklist.Errand }
+func (u *user) tasksOf(kind string) ([]tasklist.TaskItem, error) {
+	var list struct{ Items, News []tasklist.TaskItem }
 	if derived, isDue := strings.CutPrefix(kind, tasklist.IsDue+" "); isDue {
 		var later struct{ Items []care.Due }
 		_, err := u.call("GET", "/tasks?limit=100&kind="+derived, "", "", &later)
 		for _, d := range later.Items {
-			list.Items = append(list.Items, tasklist.Errand{Kind: kind, Case: d.Case, Key: tasklist.KeyOfDue(d)})
+			list.Items = append(list.Items, tasklist.TaskItem{Kind: kind, Case: d.Case, Key: tasklist.KeyOfDue(d)})
 		}
 		return list.Items, err
 	}
@@ -34,11 +34,11 @@ func (u *user) tasksOf(kind string) ([]tasklist.Errand, error) {
 		path += "?kind=" + url.QueryEscape(kind)
 	}
 	_, err := u.call("GET", path, "", "", &list)
-	return slices.DeleteFunc(append(list.Items, list.News...), func(e tasklist.Errand) bool { return e.Kind != kind }), err
+	return slices.DeleteFunc(append(list.Items, list.News...), func(e tasklist.TaskItem) bool { return e.Kind != kind }), err
 }
 
 // isOfStory tells the task of this round from those that earlier rounds have left.
-func (w *world) isOfStory(e tasklist.Errand) bool {
+func (w *world) isOfStory(e tasklist.TaskItem) bool {
 	about := string(e.Case) + string(e.Handoff)
 	for _, value := range w.vars {
 		if len(value) == 32 && strings.Contains(about, value) {
@@ -49,7 +49,7 @@ func (w *world) isOfStory(e tasklist.Errand) bool {
 }
 
 func (w *world) doTask(u *user, kind string, answers []string) error {
-	var task tasklist.Errand
+	var task tasklist.TaskItem
 	err := eventually(func() error {
 		list, err := u.tasksOf(kind)
 		i := slices.IndexFunc(list, w.isOfStory)
@@ -82,14 +82,14 @@ func (w *world) doTask(u *user, kind string, answers []string) error {
 		virtual.Sleep(3 * time.Second) // it must stay away when the ledger has the step
 	}
 	left, err := u.tasksOf(kind)
-	if slices.ContainsFunc(left, func(e tasklist.Errand) bool { return e.Key == task.Key }) {
+	if slices.ContainsFunc(left, func(e tasklist.TaskItem) bool { return e.Key == task.Key }) {
 		return u.explain(errors.New("it still waits"))
 	}
 	return err
 }
 
 // findButton looks on Hari ini and its further pages. In one situation it prefers the first page of the case.
-func (w *world) findButton(u *user, task tasklist.Errand) (*html.Node, error) {
+func (w *world) findButton(u *user, task tasklist.TaskItem) (*html.Node, error) {
 	if w.situation == returning && task.Case != "" && u.get("/kasus/"+string(task.Case)) == nil && u.buttonOf(task) != nil {
 		return u.buttonOf(task), nil
 	}
@@ -114,7 +114,7 @@ func (w *world) findButton(u *user, task tasklist.Errand) (*html.Node, error) {
 	return nil, fmt.Errorf("no row has a button for %s", task.Form)
 }
 
-func (u *user) buttonOf(task tasklist.Errand) *html.Node {
+func (u *user) buttonOf(task tasklist.TaskItem) *html.Node {
 	for _, n := range dom.Elements(u.page, "a", "button") {
 		href, sent := dom.Attr(n, "href"), dom.Values(dom.Ancestor(n, "form"))
 		switch {

@@ -24,7 +24,7 @@ func TestAPageThatOnlyReadsOpensOnAFullDisk(t *testing.T) {
 		j.must(`worker: PUT /cases/$case/allergies@1 {"to":"Penisilin, Sulfa"}`,
 			`head: POST /cases/$case/referrals {"to":"MGL","reason":"perlu kursi roda","wanted":"kursi roda"} -> handoff=id`,
 			`head@MGL: GET /handoffs/$handoff -> stage==offered`)
-		j.Of("SRK").Claim(domain.CaseID(j.vars["case"]), domain.ClaimAlias, "Mbak Ning", "stated", "")
+		j.Of("SRK").Claim(domain.CaseID(j.vars["case"]), domain.DetailAlias, "Mbak Ning", "stated", "")
 
 		for _, b := range j.Balai {
 			b.SetDiskFull(true)

@@ -33,10 +33,10 @@ func newOffer(t *testing.T) journey {
 	return j
 }
 
-func (j journey) wantPrepared(code string, want int) (open []referral.Prepared) {
+func (j journey) wantPrepared(code string, want int) (open []referral.Draft) {
 	j.T.Helper()
 	j.WaitFor(fmt.Sprint(want, " open drafts at ", code), func() bool {
-		var list domain.Page[referral.Prepared]
+		var list domain.Page[referral.Draft]
 		j.Of(code).Must("head", http.MethodGet, "/prepared", nil, &list)
 		open = list.Items
 		return len(open) == want

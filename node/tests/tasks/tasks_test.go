@@ -152,7 +152,7 @@ func TestEveryKindOfTaskHasAStory(t *testing.T) {
 
 // A kind needs a constant in package tasklist or a text in the catalogue, so it cannot stay out of the registry.
 func TestEveryKindOfTaskIsRegistered(t *testing.T) {
-	kinds := constantsOfWaits(t)
+	kinds := constantsOfTasks(t)
 	for _, name := range sourcefiles.Matching(t, "../../web/i18n/catalogue/*.en.json") {
 		for _, m := range regexp.MustCompile(`"errand\.([^"]*)":`).FindAllStringSubmatch(readFile(t, name), -1) {
 			kinds = append(kinds, m[1])
@@ -186,10 +186,10 @@ func TestEveryKindOfTaskHasWords(t *testing.T) {
 	}
 }
 
-// constantsOfWaits returns the values of the exported, untyped texts in the files that raise tasks.
-func constantsOfWaits(t *testing.T) (values []string) {
+// constantsOfTasks returns the values of the exported, untyped texts in the files that raise tasks.
+func constantsOfTasks(t *testing.T) (values []string) {
 	const folder = "../../office/tasklist/"
-	for _, name := range sourcefiles.Matching(t, folder+"of*.go", folder+"errand.go", folder+"news.go") {
+	for _, name := range sourcefiles.Matching(t, folder+"of*.go", folder+"taskitem.go", folder+"news.go") {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
 		if err != nil {
 			t.Fatal(err)

@@ -73,14 +73,14 @@ func (a Answer) Seen() string {
 
 // NewCaseWorld has an urgent case, and its pages offer everything but the acts of the
 // privacy officer, which the real permission table refuses to ani.
-func NewCaseWorld(t *testing.T, claims ...domain.Claim) *careWorld {
+func NewCaseWorld(t *testing.T, claims ...domain.IdentityDetail) *careWorld {
 	t.Helper()
 	w := &careWorld{World: New(t, func(c *Config) {
 		c.Allowed = func(_ domain.Actor, act domain.Action) bool { return act != domain.KeepPrivacy }
 	})}
 	w.SignIn()
 	if len(claims) == 0 {
-		claims = []domain.Claim{Named("Siti <b>Contoh</b>")}
+		claims = []domain.IdentityDetail{Named("Siti <b>Contoh</b>")}
 	}
 	w.C = w.OpenCase(domain.Within24h, claims...)
 	w.At = "/kasus/" + string(w.C.ID)
@@ -144,7 +144,7 @@ func (w *World) AddTask(c domain.Case, task care.Task) {
 
 // Serve opens the case of a woman and makes her a beneficiary.
 func (r *Services) Serve(name, born string) domain.Case {
-	c := r.OpenCase(domain.NotUrgent, Named(name), Stated(domain.ClaimSex, "P"), Stated(domain.ClaimBorn, born))
+	c := r.OpenCase(domain.NotUrgent, Named(name), Stated(domain.DetailSex, "P"), Stated(domain.DetailBorn, born))
 	return r.Advance(c, domain.Assessment)
 }
 

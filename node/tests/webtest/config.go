@@ -54,7 +54,7 @@ type Config struct {
 	Handoffs  handoffui.Handoffs
 	Directory *directory.Directory
 	Partners  *partner.Register
-	District  *partnerintake.Register
+	District  *partnerintake.StaffService
 	Requests  *publicrequest.Service
 	Counter   *frontdesk.Service
 	Letters   *letter.Service
@@ -69,7 +69,7 @@ type Config struct {
 func (c Config) Site() (*web.Site, error) {
 	server := c.Config
 	server.Handoffs, server.Imports, server.Workshop = c.Handoffs, c.Imports, workshopui.ForMenu(c.Workshop)
-	server.Waits = tasklistui.Tasks(c.Tasks)
+	server.TaskIndex = tasklistui.Tasks(c.Tasks)
 	openHandoffs, _ := c.Console.(referral.OpenLister)
 	server.Sections = append([]web.Section{
 		accountui.Pages(accountui.Deps{Cases: c.Cases, Accounts: c.People, Sessions: c.Logins}),

@@ -19,7 +19,7 @@ import (
 // FakeConsole is a network of three, one of which is silent.
 type FakeConsole struct {
 	Found       health.Checkup
-	Cluster     health.Watch
+	Cluster     health.ClusterHealth
 	Watched     access.Watching
 	BackupState health.Backups
 	Err         error
@@ -34,7 +34,7 @@ type FakeConsole struct {
 func NewConsole() *FakeConsole {
 	return &FakeConsole{Cluster: fortyOne(), Found: health.Checkup{
 		Balai: "SRK", Version: "1.0", At: Noon, Lamp: health.Unsure, Title: "BKS does not answer",
-		Ailments: []health.Ailment{{
+		Findings: []health.Finding{{
 			Code: "outbox.old", Severity: health.Mild, Balai: "MGL", Title: "Something for MGL does not leave the outbox", Impact: "A handoff that somebody sent has not left yet.",
 			Evidence: "the oldest command has waited for 5 hours", By: "SRK", At: Noon, Since: Noon,
 			Step: "Try again now, and phone that balai if it does not leave.", Page: "/antrean",
@@ -71,7 +71,7 @@ func (c *FakeConsole) SignVerdict(
 		return membership.Decision{}, stepUpError{}
 	}
 	if typed != string(m.Code) || signature == "" {
-		return membership.Decision{}, domain.Faulty(domain.Fault{Field: "code", Words: "is not the code of that balai"})
+		return membership.Decision{}, domain.Faulty(domain.FieldError{Field: "code", Words: "is not the code of that balai"})
 	}
 	c.signed++
 	return membership.Decision{Done: c.signed >= 2}, c.Err
@@ -83,7 +83,8 @@ func (c *FakeConsole) MembersAsAdmin(context.Context, domain.Actor) ([]membershi
 
 func (c *FakeConsole) Invite(_ context.Context, _ domain.Actor, code domain.BalaiCode, _ int) (membership.Invitation, error) {
 	if code != "LMP" {
-		return membership.Invitation{}, domain.Faulty(domain.Fault{Field: "code", Words: "must be 3 to 8 capital letters and digits, a letter first"})
+		return membership.Invitation{},
+			domain.Faulty(domain.FieldError{Field: "code", Words: "must be 3 to 8 capital letters and digits, a letter first"})
 	}
 	return membership.Invitation{Text: "serasi-invitation-1:abc", Expires: Noon.Add(time.Hour)}, c.Err
 }
@@ -110,13 +111,13 @@ func (c *FakeConsole) LedgerTime(context.Context, domain.Actor) (membership.Ledg
 
 func (c *FakeConsole) ConfirmTime(_ context.Context, _ domain.Actor, now time.Time) (membership.LedgerTime, error) {
 	if !now.Equal(c.Time.Clock) {
-		return c.Time, domain.Faulty(domain.Fault{Field: "now", Words: "is not what the clock of this node shows"})
+		return c.Time, domain.Faulty(domain.FieldError{Field: "now", Words: "is not what the clock of this node shows"})
 	}
 	c.Time.LeapSeconds = 0
 	return c.Time, c.Err
 }
 
-func (c *FakeConsole) Watch(context.Context, domain.Actor) (health.Watch, error) {
+func (c *FakeConsole) Watch(context.Context, domain.Actor) (health.ClusterHealth, error) {
 	return c.Cluster, c.Err
 }
 
@@ -137,9 +138,9 @@ func (c *FakeConsole) SetWatching(_ context.Context, _ domain.Actor, w access.Wa
 }
 
 // fortyOne is a federation in which BKS is silent, the disk of MGL is full, three have something to mend and one says nothing.
-func fortyOne() health.Watch { return WatchOf(func(*health.Facts) {}) }
+func fortyOne() health.ClusterHealth { return WatchOf(func(*health.Facts) {}) }
 
-func WatchOf(change func(*health.Facts)) health.Watch {
+func WatchOf(change func(*health.Facts)) health.ClusterHealth {
 	f := health.Facts{
 		Balai: "SRK", Version: "1.5", Now: Noon, Disk: &health.Disk{Free: 51e9, Total: 100e9}, Clock: &health.Clock{Known: true},
 		Group:  &health.Group{Leader: "SRK", Voters: 5, Reachable: 5, Votes: true, Event: 50, Newest: 50},
@@ -163,11 +164,12 @@ func WatchOf(change func(*health.Facts)) health.Watch {
 		days := []byte(strings.Repeat(".", 40))
 		days[i%40] = "..m.G.."[i%7]
 		v := &health.Vitals{Version: []string{"1.5", "1.5", "1.4"}[i%3], Disk: 20 + i, Clock: new(int64(0)), Release: &health.Release{Fetched: "1.5"}, Backup: &health.StatedBackup{
-			Made: Noon, Proven: Noon.Add(-time.Duration(i) * 3 * time.Hour), Keepers: []health.StatedKeeper{{Balai: codes[(i+9)%40], Whole: true}, {Balai: codes[(i+20)%40], Whole: true}},
+			Made: Noon, Proven: Noon.Add(-time.Duration(i) * 3 * time.Hour),
+			BackupPeers: []health.StatedBackupPeer{{Balai: codes[(i+9)%40], Whole: true}, {Balai: codes[(i+20)%40], Whole: true}},
 		}}
 		p := health.Peer{Code: code, Alive: true, Event: 50, Voter: i > 35, Said: &health.Statement{At: Noon, Vitals: v, Days: string(days)}}
 		if p.Closed = i%4 == 3; p.Closed {
-			p.Carriers = []domain.BalaiCode{codes[8+i%3*4]}
+			p.Relays = []domain.BalaiCode{codes[8+i%3*4]}
 		}
 		f.Peers = append(f.Peers, p)
 	}

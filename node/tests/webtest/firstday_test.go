@@ -14,13 +14,13 @@ func TestTheHeadIsToldToCompareTheRecoveryKey(t *testing.T) {
 	const keyTask, keyAdvice = "Cocokkan kunci pemulihan dengan lembar pemulihan", "cocokkan baris “fingerprint”"
 	for _, act := range []string{access.SecondKey, access.SecondKeyInUse} {
 		w := webtest.NewStrict(t, webtest.Head)
-		ask := func(s access.Second) { w.Put(table.Seconds, domain.NodeOwner, s.ID, s) }
-		ask(access.Second{ID: "1", Act: access.SecondAccount, About: "budi", Asked: webtest.Noon.Add(-time.Hour)})
+		ask := func(s access.TwoPersonRequest) { w.Put(table.Seconds, domain.NodeOwner, s.ID, s) }
+		ask(access.TwoPersonRequest{ID: "1", Act: access.SecondAccount, About: "budi", Asked: webtest.Noon.Add(-time.Hour)})
 		if w.Get("/").Has(keyTask) || w.Get("/penegasan").Has(keyAdvice) {
 			t.Error("a new account is to be compared with the recovery sheet")
 		}
 
-		key := access.Second{ID: "2", Act: act, About: "1234-5678", Asked: webtest.Noon}
+		key := access.TwoPersonRequest{ID: "2", Act: act, About: "1234-5678", Asked: webtest.Noon}
 		ask(key)
 		w.See(w.Get("/"), keyTask, "Konfirmasi atau tolak permintaan rekan")
 		w.See(w.Get("/penegasan"), "1234-5678", keyAdvice)

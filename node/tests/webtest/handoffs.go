@@ -33,8 +33,8 @@ type FakeHandoffs struct {
 	Now          func() time.Time
 	H            referral.Handoff
 	Acts         []string
-	Said         referral.Said
-	LastPrepared referral.NewPrepared
+	Said         referral.StepInput
+	LastPrepared referral.NewDraft
 	Offered      referral.NewOffer
 	Refused      error
 	Consented    domain.CaseID // the one case that may be offered on a consent
@@ -56,43 +56,43 @@ func (d *FakeHandoffs) List(_ context.Context, _ domain.Actor, q referral.Handof
 		p.Items = nil
 	}
 	if q.Within < 0 {
-		return p, domain.Faulty(domain.Fault{Field: "within", Words: "must be 1 to 365 days"})
+		return p, domain.Faulty(domain.FieldError{Field: "within", Words: "must be 1 to 365 days"})
 	}
 	return p, nil
 }
 
-func (d *FakeHandoffs) Preparations(context.Context, domain.Actor) ([]referral.Prepared, error) {
-	return []referral.Prepared{{ID: HandoffID, State: referral.PreparedWaiting, To: "MGL", Name: "Budi", Changed: Noon}}, nil
+func (d *FakeHandoffs) Preparations(context.Context, domain.Actor) ([]referral.Draft, error) {
+	return []referral.Draft{{ID: HandoffID, State: referral.PreparedWaiting, To: "MGL", Name: "Budi", Changed: Noon}}, nil
 }
 
-func (d *FakeHandoffs) Prepared(context.Context, domain.Actor, string) (referral.Prepared, error) {
-	return referral.Prepared{
+func (d *FakeHandoffs) Prepared(context.Context, domain.Actor, string) (referral.Draft, error) {
+	return referral.Draft{
 		ID: HandoffID, Version: 3, State: referral.PreparedWaiting, To: "MGL", Name: "Budi", Changed: Noon, What: d.LastPrepared,
 		Case: d.H.Case,
 		Talk: []referral.Aside{{Name: "Kepala", At: Noon, Text: "lengkapi <b>surat</b>"}},
 	}, nil
 }
 
-func (d *FakeHandoffs) ReturnPrepared(context.Context, domain.Actor, string, uint64, string) (referral.Prepared, error) {
-	return referral.Prepared{ID: HandoffID, Case: d.H.Case, State: referral.PreparedReturned}, nil
+func (d *FakeHandoffs) ReturnPrepared(context.Context, domain.Actor, string, uint64, string) (referral.Draft, error) {
+	return referral.Draft{ID: HandoffID, Case: d.H.Case, State: referral.PreparedReturned}, nil
 }
 
-func (d *FakeHandoffs) Prepare(_ context.Context, _ domain.Actor, in referral.NewPrepared) (referral.Prepared, error) {
+func (d *FakeHandoffs) Prepare(_ context.Context, _ domain.Actor, in referral.NewDraft) (referral.Draft, error) {
 	if in.Complete && d.Store != nil {
 		err := d.Store.View(func(tx domain.Tx) error {
-			_, err := disclosure.MayLeave(tx, in.Offer.Cases[0], disclosure.Balai(in.Offer.To, domain.ByConsent), d.Now())
+			_, err := disclosure.AuthorizeDisclosure(tx, in.Offer.Cases[0], disclosure.Balai(in.Offer.To, domain.ByConsent), d.Now())
 			return err
 		})
 		if err != nil {
-			return referral.Prepared{}, err
+			return referral.Draft{}, err
 		}
 	}
 	d.LastPrepared = in
-	return referral.Prepared{ID: HandoffID}, nil
+	return referral.Draft{ID: HandoffID}, nil
 }
 
 func (d *FakeHandoffs) Act(
-	_ context.Context, _ domain.Actor, _ domain.HandoffID, act string, in referral.Said,
+	_ context.Context, _ domain.Actor, _ domain.HandoffID, act string, in referral.StepInput,
 ) (referral.Handoff, error) {
 	if d.Refused != nil {
 		return d.H, d.Refused
@@ -119,7 +119,7 @@ func (d *FakeHandoffs) TryNow(context.Context, domain.Actor) error {
 	return nil
 }
 
-// PutHandoff writes the rows by which the other rooms know of a handoff.
+// PutHandoff writes the rows by which the other features know of a handoff.
 func (r *Services) PutHandoff(h referral.Handoff) {
 	id := string(h.ID)
 	r.Put(table.Correspondence, id, id, map[string]any{"summary": h.Summary})
@@ -163,10 +163,10 @@ func Offered() referral.Handoff {
 func (d *FakeHandoffs) Offer(_ context.Context, _ domain.Actor, o referral.NewOffer) ([]referral.Handoff, error) {
 	o = o.WithDefaults()
 	d.Offered = o
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	for _, id := range o.Cases {
 		if o.Ground(id).Basis == domain.ByConsent && id != d.Consented {
-			faults = append(faults, domain.Fault{Field: "grounds." + string(id) + ".basis", Words: "there is no consent to share this case with that balai; record it, or name another basis"})
+			faults = append(faults, domain.FieldError{Field: "grounds." + string(id) + ".basis", Words: "there is no consent to share this case with that balai; record it, or name another basis"})
 		}
 	}
 	if err := domain.Faulty(faults...); err != nil {

@@ -76,7 +76,7 @@ func TestForgedFormsAreRefused(t *testing.T) {
 }
 
 func TestErrorPages(t *testing.T) {
-	for kind, want := range map[domain.Kind]struct {
+	for kind, want := range map[domain.ErrorKind]struct {
 		status   int
 		id, en   string
 		noReason bool

@@ -15,7 +15,7 @@ import (
 	"serasi/node/referrals/partnerintake"
 )
 
-func (w *World) newDistrict() *partnerintake.Register {
+func (w *World) newDistrict() *partnerintake.StaffService {
 	accounts, err := access.New(access.Config{Store: w.Store, Clock: w.Clock, Cost: access.Cost{Time: 1, Memory: 8, Threads: 1}})
 	w.OK(err)
 	register, err := partnerintake.Open(partnerintake.Config{

@@ -104,7 +104,7 @@ type Services struct {
 
 	Releases map[domain.BalaiCode]peer.Support // of the members that are not supported
 
-	Waits     *tasklist.Index
+	TaskIndex *tasklist.Index
 	Privacy   *privacy.Service
 	Letters   *letter.Service
 	Lists     *caselist.Service
@@ -122,7 +122,7 @@ func NewServices(t *testing.T) *Services {
 	r.Lists = caselist.New(caselist.Config{
 		Base:  r.Base,
 		Cases: r.Cases,
-		Tasks: r.Waits,
+		Tasks: r.TaskIndex,
 	})
 	r.Registers = registers.New(r.Base)
 	var err error
@@ -172,8 +172,8 @@ func (r *Services) openCases() {
 		Zone:            WIB,
 	})
 	r.OK(err)
-	r.Waits = tasklist.Over(r.Cases)
-	r.Store.Wrote = r.Waits.Wrote
+	r.TaskIndex = tasklist.Over(r.Cases)
+	r.Store.Wrote = r.TaskIndex.Wrote
 }
 
 func (r *Services) openLetters() {
@@ -197,7 +197,7 @@ func (r *Services) openLetters() {
 
 func (r *Services) Clock() time.Time { return r.Now }
 
-// NewID differs at both ends: rooms shorten ids from the front.
+// NewID differs at both ends: features shorten ids from the front.
 func (r *Services) NewID() string {
 	n := r.ids.Add(1)
 	return fmt.Sprintf("%08x%024x", n, n)
@@ -206,18 +206,18 @@ func (r *Services) NewID() string {
 func (r *Services) OK(err error) {
 	r.T.Helper()
 	if err != nil {
-		r.T.Fatal(err, domain.Faults(err))
+		r.T.Fatal(err, domain.FieldErrors(err))
 	}
 }
 
-// Put writes a row that no use case of these rooms writes.
+// Put writes a row that no use case of these features writes.
 func (r *Services) Put(table table.Name, owner, id string, row any) {
 	r.T.Helper()
 	r.OK(r.Store.Update(r.T.Context(), func(tx domain.Tx) error { return tx.Put(table, owner, id, row) }))
 }
 
 // OpenCase opens a case that ani leads.
-func (r *Services) OpenCase(urgency domain.Urgency, claims ...domain.Claim) domain.Case {
+func (r *Services) OpenCase(urgency domain.Urgency, claims ...domain.IdentityDetail) domain.Case {
 	r.T.Helper()
 	in := domain.Intake{Claims: claims, Urgency: urgency, Basis: domain.ByPublicTask, Lead: Ani.User}
 	c, _, _, err := r.Cases.Open(r.T.Context(), Ani, in)
@@ -236,11 +236,11 @@ func (r *Services) Advance(c domain.Case, to domain.Stage) domain.Case {
 	return c
 }
 
-func Stated(kind domain.ClaimKind, value string) domain.Claim {
-	return domain.Claim{Kind: kind, Value: value, Standing: domain.Stated}
+func Stated(kind domain.DetailKind, value string) domain.IdentityDetail {
+	return domain.IdentityDetail{Kind: kind, Value: value, Standing: domain.Stated}
 }
 
-func Named(name string) domain.Claim { return Stated(domain.ClaimName, name) }
+func Named(name string) domain.IdentityDetail { return Stated(domain.DetailName, name) }
 
 // newTracing has one other balai, which never says anything.
 func (r *Services) newTracing() *familytracing.Service {
@@ -288,7 +288,7 @@ func (r *Services) newWorkshop() *workshop.Service {
 
 // Fail answers every question to the access check with err, or only those about some actions. nil ends that.
 func (r *Services) Fail(err error, only ...domain.Action) {
-	r.Gate.Refuse = func(_ domain.Actor, act domain.Action, _ *domain.Case) error {
+	r.Authorizer.Refuse = func(_ domain.Actor, act domain.Action, _ *domain.Case) error {
 		if len(only) > 0 && !slices.Contains(only, act) {
 			return nil
 		}

@@ -95,8 +95,8 @@ func TestALinkKeepsItsQueryThroughTheSignIn(t *testing.T) {
 func TestAPhoneNumberWithItsAreaCodeIsTaken(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
 	for typed, stored := range map[string]string{"(0271) 555123": "0271555123", "0812.5550.0002": "081255500002"} {
-		claim := domain.Claim{Kind: domain.ClaimPhone, Value: typed}
-		person, _, err := w.Cases.AddClaims(t.Context(), webtest.Ani, w.C.ID, []domain.Claim{claim})
+		claim := domain.IdentityDetail{Kind: domain.DetailPhone, Value: typed}
+		person, _, err := w.Cases.AddClaims(t.Context(), webtest.Ani, w.C.ID, []domain.IdentityDetail{claim})
 		w.OK(err)
 		if got := person.Claims[len(person.Claims)-1].Value; got != stored {
 			t.Errorf("%s is stored as %s", typed, got)

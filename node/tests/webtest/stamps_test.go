@@ -29,9 +29,9 @@ func resident(i int) domain.CaseID { return domain.CaseID(fmt.Sprintf("%032x", i
 
 func newOpenTabs(t *testing.T) openTabs {
 	t.Helper()
-	pages := web.NewRouter(func(v *web.Visit) *web.Visit { return v })
+	pages := web.NewRouter(func(v *web.PageRequest) *web.PageRequest { return v })
 	add := func(path string, stamp func(web.Stamper, int) string) {
-		pages.Page("GET "+path, func(v *web.Visit) error {
+		pages.Page("GET "+path, func(v *web.PageRequest) error {
 			stamper, stamps := web.NewStamper(v), make([]string, largestHouse)
 			for i := range stamps {
 				stamps[i] = stamp(stamper, i)

@@ -28,7 +28,7 @@ import (
 
 var Noon = time.Date(2026, 11, 22, 5, 0, 0, 0, time.UTC)
 
-// World is the pages over the real rooms, and a browser.
+// World is the pages over the real features, and a browser.
 type World struct {
 	*Services
 	Sessions *FakeSessions
@@ -62,7 +62,7 @@ func New(t *testing.T, change ...func(*Config)) *World {
 
 			OtherMembers: w.Directory.OtherMembers,
 		},
-		Tasks:     w.Waits,
+		Tasks:     w.TaskIndex,
 		Imports:   w.NewImports(),
 		Workshop:  w.newWorkshop(),
 		Logins:    w.Accounts.Sessions(),
@@ -99,7 +99,7 @@ func New(t *testing.T, change ...func(*Config)) *World {
 // NewStrict is a world whose pages offer what the permission table allows, and the given actor is signed in.
 func NewStrict(t *testing.T, who domain.Actor, change ...func(*Config)) *World {
 	t.Helper()
-	w := New(t, append(change, func(c *Config) { c.Allowed = access.Gate{}.Ever })...)
+	w := New(t, append(change, func(c *Config) { c.Allowed = access.Authorizer{}.Ever })...)
 	w.SignIn()
 	w.Become(who)
 	return w

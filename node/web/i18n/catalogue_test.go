@@ -104,7 +104,7 @@ func TestWhoeverCameTooLateIsAdvised(t *testing.T) {
 // something behind it: i18n.T(ctx, "stage."+n), i18n.Code(ctx, "sex", code).
 var (
 	asked  = regexp.MustCompile(`\b(?:[TN]\((?:v\.)?[cC]tx, |v\.(?:[TN]|TOf)\(|i18n\.[TN]\([^"()]*\(?\)?, )"([a-z0-9_ .-]+)"(\s*\+)?`)
-	coded  = regexp.MustCompile(`(?:i18n\.Code\([^"]*?, |v\.(?:Code|Options)\(|\bCodes\(v(?:\.Visit)?, )"([a-z0-9_ .-]+)",`)
+	coded  = regexp.MustCompile(`(?:i18n\.Code\([^"]*?, |v\.(?:Code|Options)\(|\bCodes\(v(?:\.PageRequest)?, )"([a-z0-9_ .-]+)",`)
 	quoted = regexp.MustCompile(`"([a-z0-9_]+(?:\.[a-z0-9_ -]+)+\.?)"`)
 )
 
@@ -192,7 +192,7 @@ func TestMissingIDsAreNoticed(t *testing.T) {
 	for name, src := range map[string]string{
 		"in a template": `{ i18n.T(ctx, "no.such") }`, "in Go": `v.T("no.such", "n", 1)`, "a number": `i18n.N(v.Ctx, "no.such", n)`,
 		"a list": `i18n.Code(ctx, "nolist", s)`, "made": `v.T("nolist."+s)`,
-		"a value": `v.TOf("no.such", "x", s)`, "a code": `v.Code("nolist", s)`, "codes": `parts.Codes(v.Visit, "nolist", all)`,
+		"a value": `v.TOf("no.such", "x", s)`, "a code": `v.Code("nolist", s)`, "codes": `parts.Codes(v.PageRequest, "nolist", all)`,
 	} {
 		u := usage{map[string]string{}, map[string]string{}, map[string]bool{}}
 		u.read("x", src)

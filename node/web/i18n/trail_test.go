@@ -9,7 +9,7 @@ import (
 	"serasi/testdata/sourcefiles"
 )
 
-// trailWords are where the rooms say what somebody did to a case, and to what part.
+// trailWords are where the features say what somebody did to a case, and to what part.
 var trailWords = map[string]*regexp.Regexp{
 	"act.":     regexp.MustCompile(`\bAction = "([a-z ]+)"`),
 	"actwhat.": regexp.MustCompile(`\b(?:of|Part)[A-Z]\w* += "([a-z ]+)"|\bwhat: +"([a-z ]+)"|\bDid\([^,()]+, "([a-z ]+)"\)|\b(?:onCase|(?:Read|Write)(?:Case|Via))\(ctx, by, [\w.]+, "([a-z ]+)"`),

@@ -9,7 +9,7 @@ import (
 )
 
 // EntryKind names a kind of entry of a case file, or a kind of identity detail.
-func EntryKind(v *web.Visit, kind table.Name, claim domain.ClaimKind) string {
+func EntryKind(v *web.PageRequest, kind table.Name, claim domain.DetailKind) string {
 	switch {
 	case claim != "":
 		return v.Code("claim", string(claim))

@@ -35,7 +35,7 @@ func (f *Facts) Prose(label, value string) {
 }
 
 // Letter adds the texts of form F7.
-func (f *Facts) Letter(v *web.Visit, reason, wanted, given, health, journey, contact string) {
+func (f *Facts) Letter(v *web.PageRequest, reason, wanted, given, health, journey, contact string) {
 	f.Prose(v.T("f7.reason"), reason)
 	f.Prose(v.T("f7.wanted"), wanted)
 	f.Prose(v.T("f7.given"), given)
@@ -45,7 +45,7 @@ func (f *Facts) Letter(v *web.Visit, reason, wanted, given, health, journey, con
 }
 
 // BedWords say on each page of a transfer whether it asks for a bed.
-func BedWords(v *web.Visit, kind referral.HandoffKind, residential bool) string {
+func BedWords(v *web.PageRequest, kind referral.HandoffKind, residential bool) string {
 	switch {
 	case kind != referral.Transfer:
 		return ""
@@ -56,10 +56,10 @@ func BedWords(v *web.Visit, kind referral.HandoffKind, residential bool) string 
 }
 
 // Bed adds BedWords as a line.
-func (f *Facts) Bed(v *web.Visit, kind referral.HandoffKind, residential bool) {
+func (f *Facts) Bed(v *web.PageRequest, kind referral.HandoffKind, residential bool) {
 	f.Add(v.T("handoff.bed"), BedWords(v, kind, residential))
 }
 
-func (f *Facts) Bidang(v *web.Visit, b referral.Bidang) {
+func (f *Facts) Bidang(v *web.PageRequest, b referral.Bidang) {
 	f.Add(v.T("field.bidang"), BidangName(v.Ctx, b))
 }

@@ -21,7 +21,7 @@ func TypedTimeOfDay(typed string) string {
 
 // DayIn reads a date field that may be empty. What is no day comes back as a
 // moment long past, to be refused by the use case that asks for a later one.
-func DayIn(v *web.Visit, f *ui.Form, name string) time.Time {
+func DayIn(v *web.PageRequest, f *ui.Form, name string) time.Time {
 	s := f.Date(name)
 	if s == "" {
 		return time.Time{}
@@ -61,9 +61,9 @@ func RowsOf(f *ui.Form, list, column string) (n int) {
 // WithFaultsAt moves faults to the fields that the page has for them, and then shows the form.
 func WithFaultsAt(fields map[string]string, show func(*ui.Form) error) func(*ui.Form) error {
 	return func(f *ui.Form) error {
-		for i, fault := range f.Faults {
+		for i, fault := range f.FieldErrors {
 			if field, moved := fields[fault.Field]; moved {
-				f.Faults[i].Field = field
+				f.FieldErrors[i].Field = field
 			}
 		}
 		return show(f)

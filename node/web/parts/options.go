@@ -21,12 +21,12 @@ func (l *NavLinks) Add(shown bool, href, label string) {
 }
 
 // Codes are stored words in the visitor's language.
-func Codes(v *web.Visit, list string, all []string) []string {
+func Codes(v *web.PageRequest, list string, all []string) []string {
 	return sliceutil.Map(all, func(word string) string { return v.Code(list, word) })
 }
 
 // ColleagueOptions are those who may work with a case.
-func ColleagueOptions(v *web.Visit, list []domain.Colleague) []ui.Option {
+func ColleagueOptions(v *web.PageRequest, list []domain.Colleague) []ui.Option {
 	out := []ui.Option{{Label: v.T("team.choose")}}
 	for _, c := range list {
 		if len(c.Roles) > 0 && c.Roles[0] != domain.AdminIT {
@@ -47,12 +47,12 @@ var bases = []domain.Basis{
 	domain.ByConsent, domain.ByVitalInterest, domain.ByPublicTask, domain.ByLegalDuty, domain.ByContract, domain.ByLegitimate,
 }
 
-func BasisOptions(v *web.Visit) []ui.Option {
+func BasisOptions(v *web.PageRequest) []ui.Option {
 	return v.Options("basis", sliceutil.Strings(bases)...)
 }
 
 // SourceOptions are the ways in, and the one that stands there if it is another.
-func SourceOptions(v *web.Visit, now string) []ui.Option {
+func SourceOptions(v *web.PageRequest, now string) []ui.Option {
 	all := slices.Clone(sources)
 	if now != "" && !slices.Contains(all, now) {
 		all = append(all, now)
@@ -61,7 +61,7 @@ func SourceOptions(v *web.Visit, now string) []ui.Option {
 }
 
 // Clusters are those of today.
-func Clusters(v *web.Visit) (out []ui.Option) {
+func Clusters(v *web.PageRequest) (out []ui.Option) {
 	for _, c := range domain.Clusters(v.Now().In(v.Zone)) {
 		out = append(out, ui.Option{Value: c.Code, Label: c.Name.In(v.Lang)})
 	}
@@ -69,7 +69,7 @@ func Clusters(v *web.Visit) (out []ui.Option) {
 }
 
 // ClusterOptions are the clusters of today, and the one that stands there.
-func ClusterOptions(v *web.Visit, now string) []ui.Option {
+func ClusterOptions(v *web.PageRequest, now string) []ui.Option {
 	out := v.WithEmpty(Clusters(v))
 	if now != "" && !slices.ContainsFunc(out, func(o ui.Option) bool { return o.Value == now }) {
 		former, _ := domain.ClusterOf(now)
@@ -78,12 +78,12 @@ func ClusterOptions(v *web.Visit, now string) []ui.Option {
 	return out
 }
 
-func Professions(v *web.Visit, codes []string) []ui.Option {
+func Professions(v *web.PageRequest, codes []string) []ui.Option {
 	return web.NamedOptions(codes, func(p string) string { return format.Capitalize(v.Code("staff.profession", p)) })
 }
 
 // SexOptions are the answers of form F1.
-func SexOptions(v *web.Visit) []ui.Option {
+func SexOptions(v *web.PageRequest) []ui.Option {
 	return []ui.Option{
 		{Value: "L", Label: v.T("intake.male")},
 		{Value: "P", Label: v.T("intake.female")},

@@ -13,12 +13,12 @@ type Rest struct {
 	Total int
 }
 
-// PageOf returns the visitor's page of a list that a room gave whole and in order.
-func PageOf[T any](v *web.Visit, all []T, id func(T) string) (rows []T, rest Rest) {
+// PageOf returns the visitor's page of a list that a feature gave whole and in order.
+func PageOf[T any](v *web.PageRequest, all []T, id func(T) string) (rows []T, rest Rest) {
 	return LongPageOf(v, all, id, web.PerPage)
 }
 
-func LongPageOf[T any](v *web.Visit, all []T, id func(T) string, length int) (rows []T, rest Rest) {
+func LongPageOf[T any](v *web.PageRequest, all []T, id func(T) string, length int) (rows []T, rest Rest) {
 	page, err := paging.CutSorted(all, id, v.Query("dari"), length)
 	if err != nil { // an old bookmark leads to the top
 		page, _ = paging.CutSorted(all, id, "", length)
@@ -27,7 +27,7 @@ func LongPageOf[T any](v *web.Visit, all []T, id func(T) string, length int) (ro
 }
 
 // ChipsOf are the views of a list by one field of its address, behind the view of all.
-func ChipsOf[T ~string](v *web.Visit, field, all string, views []T, counts map[T]int, label func(T) string) []ui.NavItem {
+func ChipsOf[T ~string](v *web.PageRequest, field, all string, views []T, counts map[T]int, label func(T) string) []ui.NavItem {
 	chips := []ui.NavItem{v.FilterChip(field, "", all)}
 	for _, view := range views {
 		chip := v.FilterChip(field, string(view), label(view))
@@ -37,11 +37,11 @@ func ChipsOf[T ~string](v *web.Visit, field, all string, views []T, counts map[T
 	return chips
 }
 
-// MostErrands is how many errands the page of the day shows at once.
-const MostErrands = 25
+// MostTasks is how many tasks the page of the day shows at once.
+const MostTasks = 25
 
 // WithCount adds to the name of a list how many rows it has, unless it has none.
-func WithCount(v *web.Visit, label string, n int) string {
+func WithCount(v *web.PageRequest, label string, n int) string {
 	if n == 0 {
 		return label
 	}

@@ -13,7 +13,7 @@ func PrefillField(name string) string { return "awal." + name }
 
 // FollowPrefill brings a prefilled field up to date, and keeps what the user typed. If the field has changed or cannot
 // be merged, it gets a fault, so that the user reads it before sending the form.
-func FollowPrefill(v *web.Visit, f *ui.Form, name, current string) {
+func FollowPrefill(v *web.PageRequest, f *ui.Form, name, current string) {
 	f.Set(name, current)
 	f.Set(PrefillField(name), current)
 	text := LongText(f, name)
@@ -22,17 +22,17 @@ func FollowPrefill(v *web.Visit, f *ui.Form, name, current string) {
 	switch merged, conflict := copyrules.MergeField(name, base, text, LongText(f, PrefillField(name))); {
 	case conflict:
 		f.Values.Set(name, merged)
-		f.Faults = append(f.Faults, PrefillConflict(v, name, current))
+		f.FieldErrors = append(f.FieldErrors, PrefillConflict(v, name, current))
 	case merged != text:
 		f.Values.Set(name, merged)
-		f.Faults = append(f.Faults, domain.Fault{Field: name, Words: v.T("prefill.updated")})
+		f.FieldErrors = append(f.FieldErrors, domain.FieldError{Field: name, Words: v.T("prefill.updated")})
 	}
 }
 
 // PrefillConflict asks the user to compare a field with what the case says now.
-func PrefillConflict(v *web.Visit, name, current string) domain.Fault {
+func PrefillConflict(v *web.PageRequest, name, current string) domain.FieldError {
 	if current == "" {
-		return domain.Fault{Field: name, Words: v.T("prefill.gone")}
+		return domain.FieldError{Field: name, Words: v.T("prefill.gone")}
 	}
-	return domain.Fault{Field: name, Words: v.T("prefill.conflict", "text", current)}
+	return domain.FieldError{Field: name, Words: v.T("prefill.conflict", "text", current)}
 }

@@ -14,14 +14,16 @@ import (
 )
 
 // DaySpan writes from when until when.
-func DaySpan(v *web.Visit, from, until domain.Day) string {
+func DaySpan(v *web.PageRequest, from, until domain.Day) string {
 	return v.T("care.span", "from", v.Day(from), "until", v.Day(until))
 }
 
-func StageName(v *web.Visit, s domain.Stage) string { return v.T("stage." + strconv.Itoa(int(s))) }
+func StageName(v *web.PageRequest, s domain.Stage) string {
+	return v.T("stage." + strconv.Itoa(int(s)))
+}
 
 // BornWords is a birth date as far as it is known.
-func BornWords(v *web.Visit, s string) string {
+func BornWords(v *web.PageRequest, s string) string {
 	b, err := domain.ParseBorn(s)
 	if err != nil {
 		return s
@@ -35,7 +37,7 @@ func BornWords(v *web.Visit, s string) string {
 
 // AsWritten is when something was handed over, as somebody wrote it or as an older
 // program did: 2026-12-20 14.30.
-func AsWritten(v *web.Visit, text string) string {
+func AsWritten(v *web.PageRequest, text string) string {
 	day, rest, _ := strings.Cut(text, " ")
 	if said := v.Day(domain.Day(day)); said != "" {
 		return strings.TrimSuffix(said+", "+rest, ", ")
@@ -44,19 +46,19 @@ func AsWritten(v *web.Visit, text string) string {
 }
 
 // BasisName is "" for a basis that is unknown or hidden from the reader.
-func BasisName(v *web.Visit, b domain.Basis) string {
+func BasisName(v *web.PageRequest, b domain.Basis) string {
 	return v.Code("refer.ground", string(b))
 }
 
 // LawDay writes the date of a law in words. If only its year is known, that stands alone.
-func LawDay(v *web.Visit, day string) string {
+func LawDay(v *web.PageRequest, day string) string {
 	if letter.IsDay(day) {
 		return v.Day(domain.Day(day))
 	}
 	return day
 }
 
-func CountUnlessZero(v *web.Visit, id string, n int) string {
+func CountUnlessZero(v *web.PageRequest, id string, n int) string {
 	if n == 0 {
 		return ""
 	}
@@ -71,19 +73,19 @@ func DialAct(phone, label string) ui.Act {
 	return ui.Act{}
 }
 
-func ShortStageName(v *web.Visit, s domain.Stage) string {
+func ShortStageName(v *web.PageRequest, s domain.Stage) string {
 	return v.T("front.stage." + strconv.Itoa(int(s)))
 }
 
 // NumberedStage is ShortStageName after the number of the stage.
-func NumberedStage(v *web.Visit, s domain.Stage) string {
+func NumberedStage(v *web.PageRequest, s domain.Stage) string {
 	return strconv.Itoa(int(s)) + " " + ShortStageName(v, s)
 }
 
 // AtCounter reports whether the visitor registers people and opens no case.
-func AtCounter(v *web.Visit) bool { return v.May(domain.Register) && !v.May(domain.ReadCase) }
+func AtCounter(v *web.PageRequest) bool { return v.May(domain.Register) && !v.May(domain.ReadCase) }
 
 // RoleWords are roles as people read them.
-func RoleWords(v *web.Visit, list []domain.Role) string {
+func RoleWords(v *web.PageRequest, list []domain.Role) string {
 	return strings.Join(Codes(v, "role", sliceutil.Strings(list)), ", ")
 }

@@ -27,7 +27,7 @@ func selectOptions(ctx context.Context, f *Form, name string, options []Option, 
 
 // AddFault puts a message, in the visitor's language, at a field.
 func (f *Form) AddFault(name, message string) {
-	f.Faults = append(f.Faults, domain.Fault{Field: name, Words: message})
+	f.FieldErrors = append(f.FieldErrors, domain.FieldError{Field: name, Words: message})
 }
 
 // RequireChoice puts a fault at each named choice that was left empty. Call it where the use case

@@ -24,7 +24,7 @@ func TestFaultsAreWholeSentences(t *testing.T) {
 		{"id", "Nomor", "tidak ada kasus itu", "Periksa “Nomor”: tidak ada kasus itu.", "Tidak ada kasus itu."},
 	} {
 		ctx, f := i18n.With(t.Context(), books[domain.Language(c.lang)]), ui.NewForm(nil)
-		f.Faults = []domain.Fault{{Field: "x", Words: c.fault}}
+		f.FieldErrors = []domain.FieldError{{Field: "x", Words: c.fault}}
 		f.Called("x", c.label)
 		var page strings.Builder
 		if err := ui.Page(ui.PageProps{Form: f}).Render(ctx, &page); err != nil {

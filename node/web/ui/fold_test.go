@@ -23,7 +23,7 @@ func TestAFormFoldCountsItsAnswersAndShowsItsFaults(t *testing.T) {
 	}
 	for name, tt := range tests {
 		f, plain := ui.NewForm(tt.typed), ui.FieldProps{}
-		f.Faults = []domain.Fault{{Field: tt.fault, Words: "salah"}}
+		f.FieldErrors = []domain.FieldError{{Field: tt.fault, Words: "salah"}}
 		html := render(t, templ.Join(
 			ui.Field(f, "name", "Nama", plain),
 			with(ui.FormFold(f, "Lainnya"), ui.Field(f, "nik", "NIK", plain), ui.DateField(f, "born", "Lahir", plain)),

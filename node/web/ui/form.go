@@ -20,13 +20,13 @@ import (
 // Fields read their values and faults from it, and tell it their labels, so
 // that the summary above the page can name them.
 type Form struct {
-	Values url.Values
-	Faults []domain.Fault // said in the visitor's language
-	Words  string         // what is wrong with the form as a whole
-	Draft  string         // name that its draft is kept under, or ""
-	Case   domain.CaseID  // case that the draft belongs to, if it is known
-	Found  bool           // Values come from a draft
-	Action string         // where it is sent
+	Values      url.Values
+	FieldErrors []domain.FieldError // said in the visitor's language
+	Words       string              // what is wrong with the form as a whole
+	Draft       string              // name that its draft is kept under, or ""
+	Case        domain.CaseID       // case that the draft belongs to, if it is known
+	Found       bool                // Values come from a draft
+	Action      string              // where it is sent
 
 	DraftNeedsProse bool // the draft begins only once a text area holds something
 
@@ -135,11 +135,11 @@ func two(s string) string {
 func (f *Form) Trim(name string) string { return strings.TrimSpace(f.Values.Get(name)) }
 
 // Bad reports whether anything is wrong with the form.
-func (f *Form) Bad() bool { return f != nil && (len(f.Faults) > 0 || f.Words != "") }
+func (f *Form) Bad() bool { return f != nil && (len(f.FieldErrors) > 0 || f.Words != "") }
 
 // Fault returns what is wrong with a field, or "".
 func (f *Form) Fault(name string) string {
-	for _, x := range f.Faults {
+	for _, x := range f.FieldErrors {
 		if x.Field == name {
 			return x.Words
 		}

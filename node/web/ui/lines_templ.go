@@ -52,19 +52,19 @@ func lines() templ.Component {
 
 // LineProps is what a Line may have beside its title.
 type LineProps struct {
-	Href     string
-	Note     string // behind the title: an age, a number
-	Tag      string // behind that, in the colour of TagKind
-	TagKind  string
-	What     string // the sentence below the title
-	Door     string // before the title: where it came from
-	DoorNote string
-	When     string
-	WhenNote string
-	Late     bool // When says so in words
-	Danger   bool // the delay puts a person in danger
-	Act      Act
-	Below    templ.Component // further tasks, after the act and across the whole line
+	Href        string
+	Note        string // behind the title: an age, a number
+	Tag         string // behind that, in the colour of TagKind
+	TagKind     string
+	What        string // the sentence below the title
+	Channel     string // before the title: where it came from
+	ChannelNote string
+	When        string
+	WhenNote    string
+	Late        bool // When says so in words
+	Danger      bool // the delay puts a person in danger
+	Act         Act
+	Below       templ.Component // further tasks, after the act and across the whole line
 }
 
 // Line says who, what and by when, and offers one act. Children stand below What.
@@ -135,15 +135,15 @@ func Line(title string, p LineProps) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if p.Door != "" {
+		if p.Channel != "" {
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 8, "<p class=\"when origin\"><b>")
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var4 string
-			templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(p.Door)
+			templ_7745c5c3_Var4, templ_7745c5c3_Err = templ.JoinStringErrs(p.Channel)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/lines.templ`, Line: 47, Col: 37}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/lines.templ`, Line: 47, Col: 40}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var4))
 			if templ_7745c5c3_Err != nil {
@@ -154,9 +154,9 @@ func Line(title string, p LineProps) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var5 string
-			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(p.DoorNote)
+			templ_7745c5c3_Var5, templ_7745c5c3_Err = templ.JoinStringErrs(p.ChannelNote)
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/lines.templ`, Line: 47, Col: 56}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `ui/lines.templ`, Line: 47, Col: 62}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var5))
 			if templ_7745c5c3_Err != nil {

@@ -112,10 +112,10 @@ func (p PageProps) flashParts(ctx context.Context) (before string, person NavIte
 type summaryLine struct{ href, words string }
 
 func (f *Form) summary(ctx context.Context) (lines []summaryLine) {
-	if f.Words != "" && len(f.Faults) == 0 {
+	if f.Words != "" && len(f.FieldErrors) == 0 {
 		lines = append(lines, summaryLine{"", i18n.Sentences(f.Words)})
 	}
-	for _, x := range f.Faults {
+	for _, x := range f.FieldErrors {
 		if label, ok := f.labels[x.Field]; ok {
 			lines = append(lines, summaryLine{"#" + fieldID(x.Field), labelledFault(ctx, label, x.Words)})
 			continue

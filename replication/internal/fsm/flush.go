@@ -149,7 +149,7 @@ func (sm *FSM) takeBatch() (flushBatch, bool) {
 func (sm *FSM) writeBatch(batch flushBatch) (flushed Mark, err error) {
 	defer disk.RecoverDamage(&err, disk.TrapFaults())
 	defer sm.conf.Watchdog.Watch("writing ledger.db")()
-	if err := sm.conf.Point("fsm.before-flush"); err != nil {
+	if err := sm.conf.FailPoint("fsm.before-flush"); err != nil {
 		return flushed, err
 	}
 	err = sm.db.Load().Update(func(tx *bbolt.Tx) error {
@@ -162,7 +162,7 @@ func (sm *FSM) writeBatch(batch flushBatch) (flushed Mark, err error) {
 	if err != nil {
 		return flushed, err
 	}
-	return flushed, sm.conf.Point("fsm.after-flush")
+	return flushed, sm.conf.FailPoint("fsm.after-flush")
 }
 
 // putBatch writes the rows and the applied index in the same transaction. After a crash, the file therefore says exactly

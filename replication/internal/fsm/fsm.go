@@ -26,7 +26,7 @@ type Config struct {
 	Federation ledger.Hash
 	Raft       ledger.RaftID
 	Watchdog   *disk.Watchdog
-	Point      func(name string) error // lets tests inject faults
+	FailPoint  func(name string) error // lets tests inject faults
 
 	OnFlush  func()      // readers can see more
 	OnFault  func(error) // a write has failed, and nothing is written afterwards

@@ -123,7 +123,7 @@ func (sm *FSM) ReplayLog(ctx context.Context, from LogReader, path string, upto 
 		Federation: sm.conf.Federation,
 		Raft:       sm.conf.Raft,
 		Watchdog:   disk.NewWatchdog(0, nil), // it never runs: a slow replay must not stop the node
-		Point:      func(string) error { return nil },
+		FailPoint:  func(string) error { return nil },
 		OnFlush:    func() {},
 		OnFault:    func(err error) { fault = err },
 		OnDamage:   func() {},

@@ -44,7 +44,7 @@ const syncEvery = 4 << 20
 
 func (sm *FSM) syncRebuilt(db *bbolt.DB) error {
 	defer sm.conf.Watchdog.Watch("syncing a rebuilt ledger.db")()
-	return errors.Join(sm.conf.Point("snapshot.sync"), db.Sync())
+	return errors.Join(sm.conf.FailPoint("snapshot.sync"), db.Sync())
 }
 
 func (sm *FSM) replay(db *bbolt.DB, in io.Reader, witness Mark, accept func(*Roster) error) (ledger.SnapshotHeader, error) {
@@ -115,7 +115,7 @@ func (sm *FSM) Restore(rc io.Reader) error {
 			return err
 		}
 	}
-	if err := sm.conf.Point("snapshot.before-rename"); err != nil {
+	if err := sm.conf.FailPoint("snapshot.before-rename"); err != nil {
 		return err
 	}
 	if err := disk.Rename(sm.path+".new", sm.path); err != nil {

@@ -16,7 +16,7 @@ type Roster struct {
 	rows    map[string][]byte // hot rows only
 	keys    []string          // of rows, in order
 	Event   uint64
-	Realm   ledger.Realm
+	Realm   ledger.FederationState
 	Founded bool
 	decoded *ledger.Decoded
 	Members map[ledger.NodeID]ledger.Member

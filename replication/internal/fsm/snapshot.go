@@ -57,7 +57,7 @@ func (s snapshot) Persist(to raft.SnapshotSink) (err error) {
 	if err := ledger.WriteSnapshot(to, viewOnce(s.tx), at.Index, at.Term); err != nil {
 		return err
 	}
-	return s.sm.conf.Point("snapshot.written")
+	return s.sm.conf.FailPoint("snapshot.written")
 }
 
 // Release implements raft.FSMSnapshot.

@@ -26,7 +26,7 @@ type Config struct {
 	SegmentSize int
 	Logger      hclog.Logger
 	Watchdog    *disk.Watchdog
-	Point       func(name string) error // lets tests inject faults
+	FailPoint   func(name string) error // lets tests inject faults
 
 	// VerifySnapshot reads a snapshot from another node while it arrives. After an error it is not kept.
 	VerifySnapshot func(raft.SnapshotMeta, io.Reader) error
@@ -63,7 +63,7 @@ func Open(dir string, c Config) (_ *Store, err error) {
 	if err != nil {
 		return nil, errors.Join(fmt.Errorf("open raft log: %w", err), s.meta.Close())
 	}
-	s.WAL = &WAL{wal: log, watchdog: c.Watchdog, onFault: c.OnFault, onTerm: c.OnTerm, point: c.Point}
+	s.WAL = &WAL{wal: log, watchdog: c.Watchdog, onFault: c.OnFault, onTerm: c.OnTerm, point: c.FailPoint}
 	if s.Logs, err = raft.NewLogCache(cachedEntries, s.WAL); err != nil {
 		return nil, errors.Join(err, s.Close())
 	}

@@ -29,7 +29,7 @@ func open(t *testing.T, c storage.Config) *storage.Store {
 
 func TestNothingIsWrittenAfterAFault(t *testing.T) {
 	next, faults := errInjected, 0
-	store := open(t, storage.Config{Point: func(string) error { return next }, OnFault: func(error) { faults++ }})
+	store := open(t, storage.Config{FailPoint: func(string) error { return next }, OnFault: func(error) { faults++ }})
 	for range 2 {
 		if err := store.WAL.StoreLog(&raft.Log{Index: 1, Term: 1}); !errors.Is(err, disk.ErrDisk) {
 			t.Errorf("the append says: %v", err)

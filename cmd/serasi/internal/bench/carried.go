@@ -49,7 +49,7 @@ type passage struct {
 
 // carriedBesideDirect has two nodes that can be dialled, and two that cannot, hand cases over
 // in turns. The first node leads and carries. Any two nodes have a line of the same
-// quality, so the way through the carrier has twice the delay.
+// quality, so the way through the relay has twice the delay.
 func (f *Fleet) carriedBesideDirect(ctx context.Context, profile string, p faultproxy.Poor, handoffs, size int) ([]finding, error) {
 	nodes := f.State.Nodes
 	direct, carried := &passage{from: nodes[1], to: nodes[2]}, &passage{from: nodes[3], to: nodes[4]}
@@ -122,7 +122,7 @@ func (f *Fleet) measurePassage(ctx context.Context, w *network, way *passage, i,
 	return nil
 }
 
-// RelayedBytes is how many bytes a node has sent as a carrier.
+// RelayedBytes is how many bytes a node has sent as a relay.
 func (f *Fleet) RelayedBytes(ctx context.Context, code string) (float64, error) {
 	m, err := f.Scrape(ctx, code)
 	return m[metricSentAt+`serasi-carry/1"}`], err

@@ -9,14 +9,14 @@ import (
 	"serasi/cmd/serasi/internal/demo"
 )
 
-// statementsADay is how many a member is taken to make: eight of health and two as a keeper. A quiet one makes half as many.
+// statementsADay is how many a member is taken to make: eight of health and two as a backup peer. A quiet one makes half as many.
 const statementsADay = 10
 
 // The kinds of member, as the figures call them.
 const (
 	kindLeader  = "the leader"
 	kindVoter   = "a voter"
-	kindCarrier = "a carrier"
+	kindRelay   = "a carrier"
 	kindDirect  = "a direct member"
 	kindCarried = "a carried member"
 )
@@ -31,7 +31,7 @@ func (s fleetCounters) kindOf(n *demo.Node) string {
 	case n.Closed:
 		return kindCarried
 	case s.passes[n.Code]:
-		return kindCarrier
+		return kindRelay
 	}
 	return kindDirect
 }
@@ -76,7 +76,7 @@ func (f *Fleet) dayOfEachKind(idle, stating, signing stretch) (out []finding) {
 		kind := idle.after.kindOf(n)
 		kinds[kind] = append(kinds[kind], n)
 	}
-	for _, kind := range []string{kindLeader, kindVoter, kindCarrier, kindDirect, kindCarried} {
+	for _, kind := range []string{kindLeader, kindVoter, kindRelay, kindDirect, kindCarried} {
 		members := kinds[kind]
 		if len(members) == 0 {
 			continue

@@ -26,7 +26,7 @@ func (f *Fleet) enlarge(ctx context.Context, n, carried int) error {
 		closed := i * carried / (n - len(voters))
 		one.Closed = (i+1)*carried/(n-len(voters)) > closed
 		one.NoRelay = one.Closed || (i-closed)%2 == 1
-		// The system gives each process the same share, but the leader and the carriers work for many.
+		// The system gives each process the same share, but the leader and the relays work for many.
 		if one.Nice = 4; one.NoRelay {
 			one.Nice = 10
 		}
@@ -36,9 +36,9 @@ func (f *Fleet) enlarge(ctx context.Context, n, carried int) error {
 		f.State.Nodes = append(f.State.Nodes, one)
 	}
 	newcomers := f.State.Nodes[len(voters):]
-	carriers := slices.DeleteFunc(slices.Clone(newcomers), func(n *demo.Node) bool { return n.NoRelay })
+	relays := slices.DeleteFunc(slices.Clone(newcomers), func(n *demo.Node) bool { return n.NoRelay })
 	for _, v := range voters {
-		v.NoRelay = len(carriers) >= 2 // a carried member goes on asking until it has two
+		v.NoRelay = len(relays) >= 2 // a carried member goes on asking until it has two
 	}
 	if err := poll.InParallel(voters, func(n *demo.Node) error { return f.staff(ctx, n) }); err != nil {
 		return err
@@ -66,7 +66,7 @@ func (f *Fleet) enlarge(ctx context.Context, n, carried int) error {
 
 // takeIn approves and starts some newcomers, and waits until they follow the leader. Each shakes hands with
 // all members, and more at once than the machine bears would miss their time-outs and begin again.
-func (f *Fleet) takeIn(ctx context.Context, wave []*demo.Node, asked map[*demo.Node]member.Made) error {
+func (f *Fleet) takeIn(ctx context.Context, wave []*demo.Node, asked map[*demo.Node]member.SetupResult) error {
 	if err := f.awaitCalm(ctx); err != nil {
 		return err
 	}
@@ -97,8 +97,8 @@ func (f *Fleet) takeIn(ctx context.Context, wave []*demo.Node, asked map[*demo.N
 
 // letAsk has newcomers ask to join, a few at a time. Each makes its accounts while it waits and passwords
 // are cheap, and is stopped again.
-func (f *Fleet) letAsk(ctx context.Context, newcomers []*demo.Node) (map[*demo.Node]member.Made, error) {
-	asked := map[*demo.Node]member.Made{}
+func (f *Fleet) letAsk(ctx context.Context, newcomers []*demo.Node) (map[*demo.Node]member.SetupResult, error) {
+	asked := map[*demo.Node]member.SetupResult{}
 	var askedMu sync.Mutex
 	for few := range slices.Chunk(newcomers, 4) {
 		err := poll.InParallel(few, func(n *demo.Node) error {

@@ -68,7 +68,7 @@ func (f *Fleet) burnAndRestore(ctx context.Context, cases int) (all []finding, e
 	defer refuse(nil)
 	_, err = peerbackup.Restore(restoring, cfg,
 		peerbackup.Restoring{Recovery: recovery, Invitation: inv.Text, Waiting: func(fingerprint string) {
-			if err := f.Approve(ctx, c, lost, member.Made{Fingerprint: fingerprint}, f.officer); err != nil {
+			if err := f.Approve(ctx, c, lost, member.SetupResult{Fingerprint: fingerprint}, f.officer); err != nil {
 				refuse(err)
 			}
 		}})
@@ -103,7 +103,7 @@ func (f *Fleet) fillAndKeep(ctx context.Context, n *demo.Node, cases int, all *[
 		return "", err
 	}
 	began := time.Now()
-	if err := f.waitForKeepers(ctx, n); err != nil {
+	if err := f.waitForBackupPeers(ctx, n); err != nil {
 		return "", err
 	}
 	k, err := f.As(f.State.Nodes[0].Code, demo.Admin).ListKeepers(ctx)
@@ -114,8 +114,8 @@ func (f *Fleet) fillAndKeep(ctx context.Context, n *demo.Node, cases int, all *[
 	return recovery, nil
 }
 
-// waitForKeepers waits until the keepers of a node have a whole copy.
-func (f *Fleet) waitForKeepers(ctx context.Context, n *demo.Node) error {
+// waitForBackupPeers waits until the backup peers of a node have a whole copy.
+func (f *Fleet) waitForBackupPeers(ctx context.Context, n *demo.Node) error {
 	return poll.Within(ctx, patience, "the keepers of "+n.Code, func() (bool, error) {
 		k, err := f.As(n.Code, demo.Admin).ListKeepers(ctx)
 		return len(k.Keepers) > 0 && !slices.ContainsFunc(k.Keepers, func(k client.Keeper) bool { return k.Until.IsZero() }), err

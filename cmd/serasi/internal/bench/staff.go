@@ -91,9 +91,9 @@ func (o *benchOffice) workingHours(ctx context.Context, long, think time.Duratio
 func (o *benchOffice) arrive(ctx context.Context, think time.Duration) ([]func(context.Context) error, error) {
 	logins := append(o.logins, "kepala")
 	staff := make([]func(context.Context) error, len(logins))
-	doors := []int{0, 1, 2, 3}
-	return staff, poll.InParallel(doors, func(door int) error {
-		for i := door; i < len(logins); i += len(doors) {
+	workers := []int{0, 1, 2, 3}
+	return staff, poll.InParallel(workers, func(worker int) error {
+		for i := worker; i < len(logins); i += len(workers) {
 			list, superior := ownList, isBenchSupervisor(i) || i == len(o.logins)
 			if superior {
 				list = wholeList

@@ -195,7 +195,7 @@ func ErrorWords(l domain.Language, err error) (words string, fields map[string]s
 		return "", nil
 	}
 	fields = map[string]string{}
-	for _, f := range domain.SayFaults(l, err) {
+	for _, f := range domain.SayFieldErrors(l, err) {
 		fields[f.Field] = f.Words
 	}
 	return words, fields

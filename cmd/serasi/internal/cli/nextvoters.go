@@ -14,7 +14,7 @@ import (
 func (a *App) NextVotersText(next []membership.NextVoter) (text string) {
 	for _, p := range membership.Promotions(next) {
 		text += fmt.Sprintf(a.T("%s menjadi server inti pada %s, bila tetap tersambung.\n", "%s will vote from %s, if still connected.\n"),
-			domain.Joined(p.Balais), a.Time(p.At))
+			domain.JoinCodes(p.Balais), a.Time(p.At))
 	}
 	return text
 }

@@ -13,7 +13,7 @@ import (
 	"serasi/node/client"
 )
 
-// playApps opens the doors of the first balai to a hospital and to a district, unless an earlier start did.
+// playApps opens the APIs of the first balai to a hospital and to a district, unless an earlier start did.
 func (d *Cluster) playApps(ctx context.Context) error {
 	first := d.State.Nodes[0]
 	if first.Public == "" || d.State.AppToken != "" {

@@ -96,11 +96,11 @@ func isDemoVisitor(who *client.Visitor) bool {
 func (d *Cluster) endEarlierVisits(ctx context.Context, c *client.Client) error {
 	isOpen := map[string]bool{}
 	for _, kind := range []string{"visitor", "visit unended"} {
-		errands, err := c.ListErrands(ctx, client.ListErrandsQuery{Kind: kind})
+		tasks, err := c.ListErrands(ctx, client.ListErrandsQuery{Kind: kind})
 		if err != nil {
 			return err
 		}
-		for _, e := range errands.Items {
+		for _, e := range tasks.Items {
 			isOpen[strings.TrimPrefix(e.Path, "/loket/nomor/")] = true
 		}
 	}

@@ -161,7 +161,7 @@ func (d *Cluster) Prepare(n *Node) (datadir.Config, error) {
 }
 
 // StartWithAdmin starts a node and makes its first account with the console's code.
-func (d *Cluster) StartWithAdmin(ctx context.Context, n *Node, made member.Made) error {
+func (d *Cluster) StartWithAdmin(ctx context.Context, n *Node, made member.SetupResult) error {
 	d.mu.Lock()
 	n.Tokens, n.Users = map[string]string{}, map[string]string{}
 	d.mu.Unlock()
@@ -211,7 +211,7 @@ func (d *Cluster) Admit(ctx context.Context, host, n *Node, officers []officer.K
 	return d.StartWithAdmin(ctx, n, made)
 }
 
-func (d *Cluster) approveAll(ctx context.Context, host, n *Node, made member.Made, officers []officer.Key) error {
+func (d *Cluster) approveAll(ctx context.Context, host, n *Node, made member.SetupResult, officers []officer.Key) error {
 	d.scene(n.Code, Admin,
 		d.T("bergabung dengan undangan; kode verifikasi %.19s…", "joins by invitation; fingerprint %.19s…"), made.Fingerprint)
 	for _, o := range officers {
@@ -225,19 +225,19 @@ func (d *Cluster) approveAll(ctx context.Context, host, n *Node, made member.Mad
 }
 
 // AskToJoin invites a balai, and makes its folder.
-func (d *Cluster) AskToJoin(ctx context.Context, host, n *Node) (member.Made, error) {
+func (d *Cluster) AskToJoin(ctx context.Context, host, n *Node) (member.SetupResult, error) {
 	inv, err := RetryUnavailable(ctx, func() (client.Invitation, error) {
 		return d.As(host.Code, Admin).Invite(ctx, client.InviteInput{Code: n.Code, Hours: 24})
 	})
 	if err != nil {
-		return member.Made{}, err
+		return member.SetupResult{}, err
 	}
 	cfg, err := d.Prepare(n)
 	if err != nil {
-		return member.Made{}, err
+		return member.SetupResult{}, err
 	}
 	cfg.Clock = n.clock
-	var made member.Made
+	var made member.SetupResult
 	err = d.untilAvailable(ctx, n.Code+": "+d.T("permohonan bergabung", "the request to join"), func() (err error) {
 		made, err = member.Join(ctx, cfg, n.Zone, inv.Text)
 		return err
@@ -245,7 +245,7 @@ func (d *Cluster) AskToJoin(ctx context.Context, host, n *Node) (member.Made, er
 	return made, err
 }
 
-func (d *Cluster) Approve(ctx context.Context, c *client.Client, n *Node, made member.Made, o officer.Key) error {
+func (d *Cluster) Approve(ctx context.Context, c *client.Client, n *Node, made member.SetupResult, o officer.Key) error {
 	m, err := cli.Convert[membership.Motion](c.Motion(ctx, n.Code, client.MotionQuery{Act: "activate"}))
 	if err != nil {
 		return err
@@ -371,7 +371,7 @@ func (d *Cluster) settle(ctx context.Context) error {
 	})
 }
 
-// RelayedMembers waits until the first node lists each closed one with a carrier, and
+// RelayedMembers waits until the first node lists each closed one with a relay, and
 // returns all that it lists so.
 func (d *Cluster) RelayedMembers(ctx context.Context) (carried []client.Member, err error) {
 	err = d.until(ctx, d.T("perantara bagi balai di balik router", "a relay for each balai behind a router"), func() (bool, error) {

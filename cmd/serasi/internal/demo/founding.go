@@ -96,7 +96,7 @@ func (d *Cluster) foundAt(ctx context.Context, n *Node, officers []officer.Key) 
 }
 
 // liveThePast starts a balai that is not yet a member, with its clock set back. Among members that would look like a fault.
-func (d *Cluster) liveThePast(ctx context.Context, n *Node, request member.Made) (*pastYear, error) {
+func (d *Cluster) liveThePast(ctx context.Context, n *Node, request member.SetupResult) (*pastYear, error) {
 	if err := d.StartWithAdmin(ctx, n, request); err != nil {
 		return nil, err
 	}

@@ -47,14 +47,14 @@ func (v Visit) Replacements(tx domain.Tx) ([]domain.Case, error) {
 func (v Visit) FellDue(tx domain.Tx, balai domain.BalaiCode) (bool, error) {
 	cases, err := v.Replacements(tx)
 	for _, other := range cases {
-		steps, err := stored.Rows[domain.Step](tx, table.Steps, other.ID)
+		steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, other.ID)
 		if err != nil {
 			return false, err
 		}
 		if !v.IsReplacedBy(beforeMerger(other, steps)) {
 			continue
 		}
-		steps = slices.DeleteFunc(steps, func(s domain.Step) bool { return s.Balai != balai })
+		steps = slices.DeleteFunc(steps, func(s domain.HistoryEntry) bool { return s.Balai != balai })
 		if returnedAt(v.After, other, steps).Before(v.Due.AddDate(0, 0, 1)) {
 			return false, nil
 		}
@@ -63,8 +63,8 @@ func (v Visit) FellDue(tx domain.Tx, balai domain.BalaiCode) (bool, error) {
 }
 
 // beforeMerger returns a closed case that a merger has moved away as closed. Its person was handed over to nobody.
-func beforeMerger(c domain.Case, steps []domain.Step) domain.Case {
-	var lastEnding domain.Step
+func beforeMerger(c domain.Case, steps []domain.HistoryEntry) domain.Case {
+	var lastEnding domain.HistoryEntry
 	for _, s := range steps {
 		ends := s.Dated() && (s.What == domain.WasClosed || s.What == domain.WentAway)
 		if ends && !s.At.Before(lastEnding.At) {
@@ -78,8 +78,8 @@ func beforeMerger(c domain.Case, steps []domain.Step) domain.Case {
 }
 
 // returnedAt allows for an older case that was reopened, or that came back from another balai.
-func returnedAt(closed, other domain.Case, stepsHere []domain.Step) time.Time {
-	resumed, found := domain.First(stepsHere, func(s domain.Step) bool {
+func returnedAt(closed, other domain.Case, stepsHere []domain.HistoryEntry) time.Time {
+	resumed, found := domain.First(stepsHere, func(s domain.HistoryEntry) bool {
 		resumes := s.What == domain.WasReopened || s.What == domain.WasReceived
 		return resumes && s.At.After(closed.Ended)
 	})

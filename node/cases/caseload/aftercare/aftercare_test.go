@@ -22,13 +22,13 @@ var (
 	confidant = actor(3, domain.Head, domain.SecretHIV)
 )
 
-func actor(n int, role domain.Role, grants ...domain.Secrecy) domain.Actor {
+func actor(n int, role domain.Role, grants ...domain.ConfidentialityGroup) domain.Actor {
 	return domain.Actor{User: domain.UserID(fmt.Sprintf("%032d", n)), Roles: []domain.Role{role}, Grants: grants, StepUp: true}
 }
 
 func must[T any](value T, err error) T {
 	if err != nil {
-		panic(fmt.Sprint(err, domain.Faults(err)))
+		panic(fmt.Sprint(err, domain.FieldErrors(err)))
 	}
 	return value
 }
@@ -54,10 +54,10 @@ func newBalai(t *testing.T) *balai {
 
 func (b *balai) wait(months int) { b.now = b.now.AddDate(0, months, 0) }
 
-func (b *balai) open(again domain.CaseID, groups ...domain.Secrecy) domain.CaseID {
+func (b *balai) open(again domain.CaseID, groups ...domain.ConfidentialityGroup) domain.CaseID {
 	c, _, _, err := b.Cases.Open(b.t.Context(), lead, domain.Intake{
-		Claims: []domain.Claim{{Kind: domain.ClaimName, Value: "Sumini", Standing: domain.Stated}},
-		Again:  again, Secrecy: groups, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
+		Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: "Sumini", Standing: domain.Stated}},
+		Again:  again, Confidentiality: groups, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
 	})
 	return must(c.ID, err)
 }

@@ -32,7 +32,7 @@ func (fs *Service) Fill(ctx context.Context, by domain.Actor, id domain.CaseID, 
 		if err := cmp.Or(casewrite.CheckInCare(*f.Case()), err); err != nil {
 			return err
 		}
-		faults := append(form.CheckAnswers(in.Answers, in.At.In(f.Zone())), casewrite.FutureTimeFaults(in.At, f.Now())...)
+		faults := append(form.CheckAnswers(in.Answers, in.At.In(f.Zone())), casewrite.FutureTimeFieldErrors(in.At, f.Now())...)
 		if err := domain.Faulty(faults...); err != nil {
 			return err
 		}
@@ -51,8 +51,8 @@ func (fs *Service) Fill(ctx context.Context, by domain.Actor, id domain.CaseID, 
 	})
 }
 
-func (fs *Service) addAnswers(f File, by domain.Actor, sheet forms.Sheet, form forms.Classified, in Filling) error {
-	all, err := stored.Rows[forms.Answer](f.Tx(), table.FormAnswers, f.Case().ID)
+func (fs *Service) addAnswers(f File, by domain.Actor, sheet forms.FormInstance, form forms.Classified, in Filling) error {
+	all, err := stored.Rows[forms.SavedSection](f.Tx(), table.FormAnswers, f.Case().ID)
 	if err != nil {
 		return err
 	}
@@ -74,7 +74,7 @@ func (fs *Service) addAnswers(f File, by domain.Actor, sheet forms.Sheet, form f
 }
 
 // Continues reports whether further answers go onto a sheet. After a handover they never do: the other balai may write on it too.
-func Continues(f File, s forms.Sheet) bool {
+func Continues(f File, s forms.FormInstance) bool {
 	if isPlanFromElsewhere(s, f.Balai()) {
 		return false
 	}
@@ -84,13 +84,13 @@ func Continues(f File, s forms.Sheet) bool {
 }
 
 // SheetFor returns the sheet that takes a filling, and begins one if none is open.
-func SheetFor(f File, form forms.Form, in Filling) (forms.Sheet, error) {
+func SheetFor(f File, form forms.Form, in Filling) (forms.FormInstance, error) {
 	last, err := LastSheet(f.Tx(), f.Case().ID, form.Code)
 	if err != nil || Continues(f, last) && last.Form == in.Form {
 		return last, err
 	}
 	if last.At.After(f.EventTime()) { // an earlier sheet must not begin with later answers
-		last = forms.Sheet{}
+		last = forms.FormInstance{}
 	}
 	return BeginSheet(f, form, last)
 }

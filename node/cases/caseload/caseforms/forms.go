@@ -23,7 +23,7 @@ const (
 // Library returns every form this node knows: those of the program and those of
 // this balai, with their former versions. It holds no case.
 func (fs *Service) Library(ctx context.Context, by domain.Actor) (all []forms.Form, err error) {
-	err = fs.cfg.Ask(ctx, by, domain.ReadStatus, ofForms, func(tx domain.Tx) (err error) {
+	err = fs.cfg.Authorize(ctx, by, domain.ReadStatus, ofForms, func(tx domain.Tx) (err error) {
 		all, err = forms.Available(tx)
 		return err
 	})
@@ -36,7 +36,7 @@ func codesOf(forms []forms.Form) string {
 		all = append(all, f.Code)
 	}
 	slices.Sort(all)
-	return domain.Joined(slices.Compact(all))
+	return domain.JoinCodes(slices.Compact(all))
 }
 
 // LibraryFor is the library as one case sees it: what the officers published after it began does not change its forms.
@@ -58,13 +58,13 @@ func (fs *Service) PutForm(ctx context.Context, by domain.Actor, form forms.Form
 	if err := domain.Faulty(form.CheckUnnumbered()...); err != nil {
 		return forms.Form{}, err
 	}
-	err := fs.cfg.Write(ctx, by, domain.SetUp, ofForms, func(tx *domain.Reader) error {
+	err := fs.cfg.Write(ctx, by, domain.SetUp, ofForms, func(tx *domain.GuardedTx) error {
 		return fs.PutFormIn(tx, by, &form)
 	})
-	return stored.UnlessFailed(form, err)
+	return stored.ZeroOnError(form, err)
 }
 
-// PutFormIn is PutForm for a checked form of this balai, inside a transaction that has asked the gate.
+// PutFormIn is PutForm for a checked form of this balai, inside a transaction that has asked the authorizer.
 func (fs *Service) PutFormIn(tx domain.Tx, by domain.Actor, form *forms.Form) error {
 	all, err := forms.Available(tx)
 	if err != nil {
@@ -93,7 +93,7 @@ func (fs *Service) Preview(ctx context.Context, by domain.Actor, form forms.Form
 		return forms.Preview{}, err
 	}
 	out := forms.Preview{From: form.From, Title: form.Title}
-	err := fs.cfg.Ask(ctx, by, domain.SetUp, ofForms, func(tx domain.Tx) error {
+	err := fs.cfg.Authorize(ctx, by, domain.SetUp, ofForms, func(tx domain.Tx) error {
 		if err := numberForm(tx, &form); err != nil {
 			return err
 		}
@@ -107,7 +107,7 @@ func (fs *Service) Preview(ctx context.Context, by domain.Actor, form forms.Form
 		}
 		return nil
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // numberForm gives a form without a version the next one, and refuses any other than that.
@@ -135,7 +135,7 @@ func numberForm(tx domain.Tx, form *forms.Form) error {
 // Sheets returns the forms of a case, newest first, and which may be begun.
 func (fs *Service) Sheets(ctx context.Context, by domain.Actor, id domain.CaseID) (forms.CaseForms, error) {
 	var out forms.CaseForms
-	err := fs.cfg.ReadCase(ctx, by, domain.ReadCase, ofSheets, id, func(tx *domain.Reader, c domain.Case) error {
+	err := fs.cfg.ReadCase(ctx, by, domain.ReadCase, ofSheets, id, func(tx *domain.GuardedTx, c domain.Case) error {
 		all, err := LibraryFor(tx, c, fs.cfg.Now())
 		if err != nil {
 			return err
@@ -147,7 +147,7 @@ func (fs *Service) Sheets(ctx context.Context, by domain.Actor, id domain.CaseID
 		out.Offered = fs.offered(all)
 		return nil
 	})
-	return stored.UnlessFailed(out, err)
+	return stored.ZeroOnError(out, err)
 }
 
 // offered are the forms in force today, without their questions.
@@ -165,13 +165,13 @@ func (fs *Service) offered(all []forms.Form) []forms.Card {
 }
 
 // SheetCards returns the sheets of a case without their answers, newest first.
-func SheetCards(tx domain.Tx, id domain.CaseID) ([]forms.SheetCard, error) {
-	list, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
+func SheetCards(tx domain.Tx, id domain.CaseID) ([]forms.InstanceCard, error) {
+	list, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
 	if err != nil {
 		return nil, err
 	}
-	slices.SortFunc(list, forms.CompareSheets)
-	var out []forms.SheetCard
+	slices.SortFunc(list, forms.CompareInstances)
+	var out []forms.InstanceCard
 	for _, s := range list {
 		f, err := forms.OfCase(tx, id, s.Form)
 		if err != nil {
@@ -180,7 +180,7 @@ func SheetCards(tx domain.Tx, id domain.CaseID) ([]forms.SheetCard, error) {
 		if s, err = withSigners(tx, s); err != nil {
 			return nil, err
 		}
-		out = append(out, forms.SheetCard{Sheet: s, Title: f.Title, Ended: s.Ended(), ToSign: f.Signed})
+		out = append(out, forms.InstanceCard{Sheet: s, Title: f.Title, Ended: s.Ended(), ToSign: f.Signed})
 	}
 	return out, nil
 }
@@ -192,8 +192,8 @@ func SheetCards(tx domain.Tx, id domain.CaseID) ([]forms.SheetCard, error) {
 //
 // The error is Invalid if no form has that code, Frozen, Conflict, Forbidden or
 // NotFound.
-func (fs *Service) Begin(ctx context.Context, by domain.Actor, id domain.CaseID, code string) (forms.Sheet, error) {
-	var s forms.Sheet
+func (fs *Service) Begin(ctx context.Context, by domain.Actor, id domain.CaseID, code string) (forms.FormInstance, error) {
+	var s forms.FormInstance
 	err := fs.write(ctx, by, domain.AddToCase, ofSheets, id, func(f File) error {
 		if err := casewrite.CheckInCare(*f.Case()); err != nil {
 			return err
@@ -204,7 +204,7 @@ func (fs *Service) Begin(ctx context.Context, by domain.Actor, id domain.CaseID,
 		}
 		form, ok := forms.Current(all, code, f.Now().In(f.Zone()))
 		if !ok {
-			return domain.Faulty(domain.Fault{
+			return domain.Faulty(domain.FieldError{
 				Field: "form",
 				Words: "is not a form of this balai; there are: " + codesOf(all),
 			})
@@ -220,15 +220,15 @@ func (fs *Service) Begin(ctx context.Context, by domain.Actor, id domain.CaseID,
 		s, err = BeginSheet(f, form, last)
 		return err
 	})
-	return stored.UnlessFailed(s, err)
+	return stored.ZeroOnError(s, err)
 }
 
 // LastSheet is the newest sheet of the case under a code; its ID is empty if there is none.
-func LastSheet(tx domain.Tx, id domain.CaseID, code string) (forms.Sheet, error) {
-	var last forms.Sheet
-	list, err := stored.Rows[forms.Sheet](tx, table.FormSheets, id)
+func LastSheet(tx domain.Tx, id domain.CaseID, code string) (forms.FormInstance, error) {
+	var last forms.FormInstance
+	list, err := stored.Rows[forms.FormInstance](tx, table.FormSheets, id)
 	for _, s := range list {
-		if c, _, _, _ := s.Form.Split(); c == code && (last.ID == "" || forms.CompareSheets(s, last) < 0) {
+		if c, _, _, _ := s.Form.Split(); c == code && (last.ID == "" || forms.CompareInstances(s, last) < 0) {
 			last = s
 		}
 	}
@@ -236,9 +236,9 @@ func LastSheet(tx domain.Tx, id domain.CaseID, code string) (forms.Sheet, error)
 }
 
 // BeginSheet writes a new sheet, with the answers of the one before.
-func BeginSheet(f File, form forms.Form, last forms.Sheet) (forms.Sheet, error) {
-	s := forms.Sheet{
-		ID:      forms.SheetID(f.NewID()),
+func BeginSheet(f File, form forms.Form, last forms.FormInstance) (forms.FormInstance, error) {
+	s := forms.FormInstance{
+		ID:      forms.InstanceID(f.NewID()),
 		Case:    f.Case().ID,
 		Form:    form.Ref(),
 		At:      f.EventTime(),
@@ -259,7 +259,7 @@ func BeginSheet(f File, form forms.Form, last forms.Sheet) (forms.Sheet, error) 
 }
 
 // carryOver copies what the form still asks, as it was answered.
-func carryOver(f File, form forms.Form, s, last forms.Sheet) error {
+func carryOver(f File, form forms.Form, s, last forms.FormInstance) error {
 	answers, err := carriedAnswers(f, form, s, last)
 	for _, a := range answers {
 		if err := f.Put(table.FormAnswers, a.RowID(), a); err != nil {
@@ -269,8 +269,8 @@ func carryOver(f File, form forms.Form, s, last forms.Sheet) error {
 	return err
 }
 
-func carriedAnswers(f File, form forms.Form, s, last forms.Sheet) (carried []forms.Answer, err error) {
-	all, err := stored.Rows[forms.Answer](f.Tx(), table.FormAnswers, f.Case().ID)
+func carriedAnswers(f File, form forms.Form, s, last forms.FormInstance) (carried []forms.SavedSection, err error) {
+	all, err := stored.Rows[forms.SavedSection](f.Tx(), table.FormAnswers, f.Case().ID)
 	if err != nil {
 		return nil, err
 	}

@@ -46,7 +46,7 @@ type AskedSection struct {
 // The error is Invalid with the fields, also if she may not see the case or the section; else Conflict,
 // Frozen, NotFound or Forbidden.
 func (fs *Service) AskForSection(
-	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, in NewSectionRequest,
+	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.InstanceID, in NewSectionRequest,
 ) (r forms.Request, err error) {
 	err = fs.write(ctx, by, domain.WriteCase, ofSectionRequest, id, func(f File) error {
 		s, form, err := SheetOf(f.Tx(), id, sheet)
@@ -65,7 +65,7 @@ func (fs *Service) AskForSection(
 		}
 		if open, found := domain.First(all, func(o forms.Request) bool { return o.IsOpen() && o.Sheet == s.ID && o.Section == r.Section }); found {
 			if r = open; open.To != in.To {
-				return domain.Faulty(domain.Fault{Field: "section", Words: "was asked of another colleague; withdraw that first"})
+				return domain.Faulty(domain.FieldError{Field: "section", Words: "was asked of another colleague; withdraw that first"})
 			}
 		}
 		if r.As, err = fs.letIn(f, by, s, form, r); err != nil {
@@ -73,11 +73,11 @@ func (fs *Service) AskForSection(
 		}
 		return putRequest(f, r)
 	})
-	return stored.UnlessFailed(r, err)
+	return stored.ZeroOnError(r, err)
 }
 
 // continued returns the open sheet of a form, and begins one if there is none.
-func (fs *Service) continued(f File, form forms.Classified) (forms.Sheet, forms.Classified, error) {
+func (fs *Service) continued(f File, form forms.Classified) (forms.FormInstance, forms.Classified, error) {
 	s, err := LastSheet(f.Tx(), f.Case().ID, form.Code)
 	if err = cmp.Or(err, casewrite.CheckInCare(*f.Case())); err == nil && stillOpen(*f.Case(), s) != nil {
 		all, failed := LibraryFor(f.Tx(), *f.Case(), fs.cfg.Now())
@@ -93,14 +93,14 @@ func (fs *Service) continued(f File, form forms.Classified) (forms.Sheet, forms.
 	return SheetOf(f.Tx(), f.Case().ID, s.ID)
 }
 
-func stillOpen(c domain.Case, s forms.Sheet) error {
+func stillOpen(c domain.Case, s forms.FormInstance) error {
 	if !s.Ended().IsZero() {
 		return domain.Conflict.Because("this form is signed; begin a new one to write on")
 	}
 	return CheckWritable(c, s)
 }
 
-func newRequest(f File, s forms.Sheet, form forms.Classified, in NewSectionRequest) (forms.Request, error) {
+func newRequest(f File, s forms.FormInstance, form forms.Classified, in NewSectionRequest) (forms.Request, error) {
 	calendar, err := carelists.CalendarOf(f.Tx())
 	if err != nil {
 		return forms.Request{}, err
@@ -123,7 +123,7 @@ func newRequest(f File, s forms.Sheet, form forms.Classified, in NewSectionReque
 }
 
 // letIn opens the case to the colleague of r, if both she and by may see its section.
-func (fs *Service) letIn(f File, by domain.Actor, s forms.Sheet, form forms.Classified, r forms.Request) (domain.Role, error) {
+func (fs *Service) letIn(f File, by domain.Actor, s forms.FormInstance, form forms.Classified, r forms.Request) (domain.Role, error) {
 	section, _ := form.Section(r.Section)
 	answer, err1 := latestAnswer(f.Tx(), s, r.Section)
 	u, err2 := casewrite.AccountOf(f.Tx(), r.To)
@@ -144,17 +144,17 @@ func (fs *Service) letIn(f File, by domain.Actor, s forms.Sheet, form forms.Clas
 	}
 	open, _ := form.Open(section, answer, fs.sightOf(f.Tx(), her, *f.Case()))
 	switch {
-	case fs.cfg.Gate.Check(f.Tx(), her, access.Assist, f.Case()) != nil:
-		err = domain.Faulty(domain.Fault{Field: "to", Words: "needs a grant for this case first; ask the kepala balai"})
+	case fs.cfg.Authorizer.Check(f.Tx(), her, access.Assist, f.Case()) != nil:
+		err = domain.Faulty(domain.FieldError{Field: "to", Words: "needs a grant for this case first; ask the kepala balai"})
 	case len(open.Fields) == 0:
-		err = domain.Faulty(domain.Fault{Field: "to",
+		err = domain.Faulty(domain.FieldError{Field: "to",
 			Words: "may not see this section: it is confidential, or for those who work with health"})
 	}
 	return as, err
 }
 
-func latestAnswer(tx domain.Tx, s forms.Sheet, section string) (forms.Answer, error) {
-	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, s.Case)
+func latestAnswer(tx domain.Tx, s forms.FormInstance, section string) (forms.SavedSection, error) {
+	all, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, s.Case)
 	return forms.Latest(all, s.ID)[section], err
 }
 
@@ -208,10 +208,10 @@ func (fs *Service) WithdrawRequest(ctx context.Context, by domain.Actor, id doma
 // asked is an open request with what it is about.
 type asked struct {
 	forms.Request
-	sheet   forms.Sheet
+	sheet   forms.FormInstance
 	form    forms.Classified
 	section forms.Section // without the questions that are closed to the colleague, as is answer
-	answer  forms.Answer
+	answer  forms.SavedSection
 }
 
 // askedOfHer returns a request that is open, and addressed to by.
@@ -241,7 +241,7 @@ func (fs *Service) askedOfHer(tx domain.Tx, by domain.Actor, c domain.Case, id f
 func (fs *Service) AskedSection(
 	ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID,
 ) (v AskedSection, err error) {
-	err = fs.cfg.ForReading().ReadCase(ctx, by, access.Assist, PartAnswers, id, func(tx *domain.Reader, c domain.Case) error {
+	err = fs.cfg.ForReading().ReadCase(ctx, by, access.Assist, PartAnswers, id, func(tx *domain.GuardedTx, c domain.Case) error {
 		a, err := fs.askedOfHer(tx, by, c, request)
 		if err != nil {
 			return err
@@ -255,13 +255,13 @@ func (fs *Service) AskedSection(
 		}
 		return err
 	})
-	return stored.UnlessFailed(v, err)
+	return stored.ZeroOnError(v, err)
 }
 
 // SaveAsked is Save for the colleague who was asked.
 func (fs *Service) SaveAsked(
 	ctx context.Context, by domain.Actor, id domain.CaseID, request forms.RequestID, version uint64, values forms.Values,
-) (answer forms.Answer, err error) {
+) (answer forms.SavedSection, err error) {
 	err = fs.write(ctx, by, access.Assist, PartAnswers, id, func(f File) error {
 		a, err := fs.askedOfHer(f.Tx(), by, *f.Case(), request)
 		if err == nil {
@@ -269,7 +269,7 @@ func (fs *Service) SaveAsked(
 		}
 		return err
 	})
-	return stored.UnlessFailed(answer, err)
+	return stored.ZeroOnError(answer, err)
 }
 
 // SignAsked signs the section as by saw it at version, and ends the request. The error is Invalid with
@@ -301,7 +301,7 @@ func (fs *Service) SignAsked(
 		}
 		return EndRequests(f, func(r forms.Request) bool { return r.ID == request }, forms.RequestSigned, "")
 	})
-	return stored.UnlessFailed(g, err)
+	return stored.ZeroOnError(g, err)
 }
 
 // DeclineAsked gives a request back, with a reason for the worker. The errors are those of AskedSection, and Invalid.
@@ -318,7 +318,7 @@ func (fs *Service) DeclineAsked(ctx context.Context, by domain.Actor, id domain.
 }
 
 // addSignature keeps the last place for the social worker: another balai takes no sheet with more.
-func addSignature(f File, s *forms.Sheet, g forms.Signature) error {
+func addSignature(f File, s *forms.FormInstance, g forms.Signature) error {
 	if g.Profession != forms.SocialWorker && len(s.Signatures) >= domain.MaxCodes-1 {
 		return domain.Conflict.Because("this form has no room for another signature")
 	}
@@ -333,7 +333,7 @@ func addSignature(f File, s *forms.Sheet, g forms.Signature) error {
 }
 
 // withSigners says of each signature whose it is, or who typed it, where an earlier release kept only the account.
-func withSigners(tx domain.Tx, s forms.Sheet) (forms.Sheet, error) {
+func withSigners(tx domain.Tx, s forms.FormInstance) (forms.FormInstance, error) {
 	s.Signatures = slices.Clone(s.Signatures)
 	for i, g := range s.Signatures {
 		if g.Signer != "" || g.TypedBy != "" || g.Name == string(casewrite.ArchiveOrigin) {
@@ -353,7 +353,7 @@ func withSigners(tx domain.Tx, s forms.Sheet) (forms.Sheet, error) {
 }
 
 // requestsOn returns the requests about those sections of a sheet that its reader may see.
-func requestsOn(tx domain.Tx, v forms.SheetView) ([]forms.Request, error) {
+func requestsOn(tx domain.Tx, v forms.InstanceView) ([]forms.Request, error) {
 	all, err := RequestsOf(tx, v.Sheet.Case)
 	return slices.DeleteFunc(all, func(r forms.Request) bool {
 		return r.Sheet != v.Sheet.ID || slices.ContainsFunc(v.Sections, func(s forms.SectionView) bool { return s.Key == r.Section && s.Hidden })

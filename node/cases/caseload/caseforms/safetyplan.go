@@ -7,7 +7,7 @@ import (
 
 // isPlanFromElsewhere reports whether s is a safety plan of another balai. Even an unsigned one is not
 // continued here: a new place needs a plan of its own.
-func isPlanFromElsewhere(s forms.Sheet, here domain.BalaiCode) bool {
+func isPlanFromElsewhere(s forms.FormInstance, here domain.BalaiCode) bool {
 	code, _, _, _ := s.Form.Split()
 	return code == forms.SafetyPlan && s.Balai != here
 }
@@ -15,7 +15,7 @@ func isPlanFromElsewhere(s forms.Sheet, here domain.BalaiCode) bool {
 // isOutdatedInPlan reports whether the answer to a question of a safety plan must be given anew.
 // What the plan says of the person holds anywhere. Its other arrangements hold at the balai
 // that made them, and the companion for the night only on that day.
-func isOutdatedInPlan(f File, a forms.Answer, question string) bool {
+func isOutdatedInPlan(f File, a forms.SavedSection, question string) bool {
 	switch question {
 	case "tanda", "tenang":
 		return false

@@ -19,50 +19,50 @@ import (
 // that is closed to by comes without its answers, and looks the same whatever they are.
 //
 // The error is NotFound or Forbidden.
-func (fs *Service) Sheet(ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID) (forms.SheetView, error) {
-	return fs.readSheet(ctx, by, id, func(r *domain.Reader, c domain.Case) (forms.SheetView, error) {
+func (fs *Service) Sheet(ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.InstanceID) (forms.InstanceView, error) {
+	return fs.readSheet(ctx, by, id, func(r *domain.GuardedTx, c domain.Case) (forms.InstanceView, error) {
 		return fs.view(r, by, c, sheet)
 	})
 }
 
-func (fs *Service) view(tx domain.Tx, by domain.Actor, c domain.Case, sheet forms.SheetID) (forms.SheetView, error) {
+func (fs *Service) view(tx domain.Tx, by domain.Actor, c domain.Case, sheet forms.InstanceID) (forms.InstanceView, error) {
 	s, form, err := SheetOf(tx, c.ID, sheet)
 	if err != nil {
-		return forms.SheetView{}, err
+		return forms.InstanceView{}, err
 	}
 	if s, err = withSigners(tx, s); err != nil {
-		return forms.SheetView{}, err
+		return forms.InstanceView{}, err
 	}
 	return fs.viewOf(tx, by, c, s, form)
 }
 
 func (fs *Service) viewOf(
-	tx domain.Tx, by domain.Actor, c domain.Case, s forms.Sheet, form forms.Classified,
-) (forms.SheetView, error) {
-	all, err := stored.Rows[forms.Answer](tx, table.FormAnswers, c.ID)
+	tx domain.Tx, by domain.Actor, c domain.Case, s forms.FormInstance, form forms.Classified,
+) (forms.InstanceView, error) {
+	all, err := stored.Rows[forms.SavedSection](tx, table.FormAnswers, c.ID)
 	if err != nil {
-		return forms.SheetView{}, err
+		return forms.InstanceView{}, err
 	}
 	return fs.viewWith(tx, by, c, s, form, all)
 }
 
 func (fs *Service) viewWith(
-	tx domain.Tx, by domain.Actor, c domain.Case, s forms.Sheet, form forms.Classified, all []forms.Answer,
-) (forms.SheetView, error) {
-	var v forms.SheetView
+	tx domain.Tx, by domain.Actor, c domain.Case, s forms.FormInstance, form forms.Classified, all []forms.SavedSection,
+) (forms.InstanceView, error) {
+	var v forms.InstanceView
 	p, err := domain.PersonOf(tx, c)
 	if err != nil {
 		return v, err
 	}
 	sees := fs.sightOf(tx, by, c)
-	v = forms.SheetView{Sheet: s, Form: form.Form, Open: s.Ended().IsZero() && CheckWritable(c, s) == nil, Ready: true}
+	v = forms.InstanceView{Sheet: s, Form: form.Form, Open: s.Ended().IsZero() && CheckWritable(c, s) == nil, Ready: true}
 	for _, g := range s.Signatures {
 		if g.Profession != forms.SocialWorker {
 			v.Team++
 		}
 	}
 	v.Form.Sections = nil
-	open := map[string]forms.Answer{}
+	open := map[string]forms.SavedSection{}
 	for _, section := range sectionsFor(form, c, p, fs.cfg.Now(), forms.Latest(all, s.ID), sees) {
 		one := forms.SectionView{Key: section.Key, State: forms.Untouched, Hidden: true}
 		if !section.hidden {
@@ -80,9 +80,9 @@ func (fs *Service) viewWith(
 
 // A shownSection is a section as one reader gets it.
 type shownSection struct {
-	forms.Section              // without its closed questions, unless all are closed
-	answer        forms.Answer // without the answers to them
-	hidden        bool         // all questions are closed
+	forms.Section                    // without its closed questions, unless all are closed
+	answer        forms.SavedSection // without the answers to them
+	hidden        bool               // all questions are closed
 	hidesAny      bool
 	hidesRequired bool
 }
@@ -90,9 +90,9 @@ type shownSection struct {
 // sectionsFor removes the closed answers of a sheet before it chooses the sections and questions, because an answer keeps
 // its question on the sheet.
 func sectionsFor(
-	form forms.Classified, c domain.Case, p domain.Person, at time.Time, latest map[string]forms.Answer, sees forms.Sight,
+	form forms.Classified, c domain.Case, p domain.Person, at time.Time, latest map[string]forms.SavedSection, sees forms.Sight,
 ) (list []shownSection) {
-	answers := map[string]forms.Answer{}
+	answers := map[string]forms.SavedSection{}
 	for _, section := range form.Sections {
 		if _, a := form.Open(section, latest[section.Key], sees); a.Version > 0 {
 			answers[section.Key] = a
@@ -115,7 +115,7 @@ func sectionsFor(
 }
 
 // FilledDomains counts the domains of an assessment that have their answers, as a reader without grants sees them.
-func FilledDomains(f File, p domain.Person, s forms.Sheet, form forms.Classified, latest map[string]forms.Answer) int {
+func FilledDomains(f File, p domain.Person, s forms.FormInstance, form forms.Classified, latest map[string]forms.SavedSection) int {
 	domains := map[string]bool{}
 	for _, section := range sectionsFor(form, *f.Case(), p, f.Now().In(f.Zone()), latest, forms.WithoutGrants) {
 		// Readers without a grant see the milestone, so the signature stands in for confidential answers.
@@ -128,7 +128,7 @@ func FilledDomains(f File, p domain.Person, s forms.Sheet, form forms.Classified
 }
 
 // sectionView takes a section and an answer from which the closed questions were removed.
-func sectionView(form forms.Classified, section forms.Section, a forms.Answer, sees forms.Sight) forms.SectionView {
+func sectionView(form forms.Classified, section forms.Section, a forms.SavedSection, sees forms.Sight) forms.SectionView {
 	v := forms.SectionView{
 		Key:    section.Key,
 		State:  section.Completion(a.Values),
@@ -145,7 +145,9 @@ func sectionView(form forms.Classified, section forms.Section, a forms.Answer, s
 
 // askedOf are the sections asked of a case, and those answered while the case had other
 // categories: what was written does not go away with a category.
-func askedOf(form forms.Form, c domain.Case, p domain.Person, at time.Time, latest map[string]forms.Answer) (sections []forms.Section) {
+func askedOf(
+	form forms.Form, c domain.Case, p domain.Person, at time.Time, latest map[string]forms.SavedSection,
+) (sections []forms.Section) {
 	traits := forms.TraitsOf(c, p, at)
 	asked := form.Asked(traits)
 	for _, s := range form.Sections {
@@ -160,10 +162,10 @@ func askedOf(form forms.Form, c domain.Case, p domain.Person, at time.Time, late
 
 // openSection is Classified.Open for by. If all questions are closed, it returns the refusal of the access check.
 func (fs *Service) openSection(
-	tx domain.Tx, by domain.Actor, c domain.Case, form forms.Classified, s forms.Section, a forms.Answer,
-) (forms.Section, forms.Answer, error) {
+	tx domain.Tx, by domain.Actor, c domain.Case, form forms.Classified, s forms.Section, a forms.SavedSection,
+) (forms.Section, forms.SavedSection, error) {
 	var refusal error
-	s, a = form.Open(s, a, func(group domain.Secrecy) bool {
+	s, a = form.Open(s, a, func(group domain.ConfidentialityGroup) bool {
 		err := fs.cfg.MaySeeGroup(tx, by, c, group)
 		if err != nil {
 			refusal = err
@@ -177,7 +179,7 @@ func (fs *Service) openSection(
 }
 
 // CheckWritable returns nil if s may be written on: during a transfer only what was begun here since the offer.
-func CheckWritable(c domain.Case, s forms.Sheet) error {
+func CheckWritable(c domain.Case, s forms.FormInstance) error {
 	if c.InCare() && c.Freezes(s.Balai, s.Handoff) {
 		return domain.Frozen.Because("this form stays as it was offered; begin a new one, which follows the case")
 	}
@@ -185,8 +187,8 @@ func CheckWritable(c domain.Case, s forms.Sheet) error {
 }
 
 // SheetOf returns a sheet with its form. The error is NotFound if the case has no such sheet.
-func SheetOf(tx domain.Tx, id domain.CaseID, sheet forms.SheetID) (forms.Sheet, forms.Classified, error) {
-	s, err := stored.Need[forms.Sheet](tx, table.FormSheets, id, sheet, domain.NotFound.Because("there is no such form of this case"))
+func SheetOf(tx domain.Tx, id domain.CaseID, sheet forms.InstanceID) (forms.FormInstance, forms.Classified, error) {
+	s, err := stored.Need[forms.FormInstance](tx, table.FormSheets, id, sheet, domain.NotFound.Because("there is no such form of this case"))
 	if err != nil {
 		return s, forms.Classified{}, err
 	}
@@ -199,12 +201,12 @@ func SheetOf(tx domain.Tx, id domain.CaseID, sheet forms.SheetID) (forms.Sheet, 
 // answered may be missing: that is asked when the sheet is signed.
 //
 // The error is Invalid with the fields at fault, Stale if a colleague was
-// quicker (see domain.BothVersions, two forms.Answer), Conflict if the
+// quicker (see domain.BothVersions, two forms.SavedSection), Conflict if the
 // sheet is signed, Frozen, Forbidden or NotFound.
 func (fs *Service) Save(
-	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, section string, version uint64, values forms.Values,
-) (forms.Answer, error) {
-	var a forms.Answer
+	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.InstanceID, section string, version uint64, values forms.Values,
+) (forms.SavedSection, error) {
+	var a forms.SavedSection
 	err := fs.write(ctx, by, domain.AddToCase, PartAnswers, id, func(f File) error {
 		s, form, err := SheetOf(f.Tx(), id, sheet)
 		if err == nil {
@@ -223,15 +225,15 @@ func (fs *Service) Save(
 		a, err = fs.answer(f, by, s, form, part, version, values)
 		return err
 	})
-	return stored.UnlessFailed(a, err)
+	return stored.ZeroOnError(a, err)
 }
 
 func (fs *Service) answer(
-	f File, by domain.Actor, s forms.Sheet, form forms.Classified, part forms.Section, version uint64, values forms.Values,
-) (forms.Answer, error) {
-	all, err := stored.Rows[forms.Answer](f.Tx(), table.FormAnswers, f.Case().ID)
+	f File, by domain.Actor, s forms.FormInstance, form forms.Classified, part forms.Section, version uint64, values forms.Values,
+) (forms.SavedSection, error) {
+	all, err := stored.Rows[forms.SavedSection](f.Tx(), table.FormAnswers, f.Case().ID)
 	if err != nil {
-		return forms.Answer{}, err
+		return forms.SavedSection{}, err
 	}
 	whole := forms.Latest(all, s.ID)[part.Key]
 	open, was, err := fs.openSection(f.Tx(), by, *f.Case(), form, part, whole)
@@ -242,16 +244,16 @@ func (fs *Service) answer(
 	if err := domain.Faulty(faults...); err != nil {
 		return was, err
 	}
-	a := forms.Answer{
-		Sheet:   s.ID,
-		Case:    f.Case().ID,
-		Section: part.Key,
-		Version: was.Version + 1,
-		Values:  open.Clean(values),
-		Secrecy: cmp.Or(part.Secrecy, was.Secrecy),
-		At:      f.EventTime(),
-		By:      f.By(),
-		Balai:   f.Balai(),
+	a := forms.SavedSection{
+		Sheet:           s.ID,
+		Case:            f.Case().ID,
+		Section:         part.Key,
+		Version:         was.Version + 1,
+		Values:          open.Clean(values),
+		Confidentiality: cmp.Or(part.Confidentiality, was.Confidentiality),
+		At:              f.EventTime(),
+		By:              f.By(),
+		Balai:           f.Balai(),
 	}
 	switch {
 	case was.Version > 0 && maps.EqualFunc(a.Values, was.Values, slices.Equal):
@@ -272,7 +274,7 @@ func (fs *Service) answer(
 		return a, err
 	}
 	if form.Code == forms.Assessment {
-		*f.Case() = forms.WithAssessedSecrecy(*f.Case(), was.Values, a.Values)
+		*f.Case() = forms.WithAssessedConfidentiality(*f.Case(), was.Values, a.Values)
 	}
 	return a, f.Save(true)
 }
@@ -295,9 +297,9 @@ func withClosed(open forms.Section, typed, before forms.Values) forms.Values {
 // The error is Invalid with the fields, Conflict with what is missing as
 // faults, Frozen, Forbidden or NotFound.
 func (fs *Service) Sign(
-	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.SheetID, g forms.Signature,
-) (forms.Sheet, error) {
-	var s forms.Sheet
+	ctx context.Context, by domain.Actor, id domain.CaseID, sheet forms.InstanceID, g forms.Signature,
+) (forms.FormInstance, error) {
+	var s forms.FormInstance
 	g.By, g.Balai, g.Name = by.User, fs.cfg.Balai, strings.TrimSpace(g.Name)
 	act := domain.AddToCase
 	if g.Profession == forms.SocialWorker {
@@ -330,28 +332,28 @@ func (fs *Service) Sign(
 			if err := EndRequests(f, func(r forms.Request) bool { return r.Sheet == s.ID }, forms.RequestWithdrawn, ""); err != nil {
 				return err
 			}
-			if err := f.Step(domain.Step{What: domain.FormSigned, Words: form.Code}); err != nil {
+			if err := f.Step(domain.HistoryEntry{What: domain.FormSigned, Words: form.Code}); err != nil {
 				return err
 			}
 		}
 		g.At = f.Now()
 		return addSignature(f, &s, g)
 	})
-	return stored.UnlessFailed(s, err)
+	return stored.ZeroOnError(s, err)
 }
 
 // checkComplete returns what is missing before the social worker may sign. The field
 // of a fault is section.field, so that a page can lead there.
-func checkComplete(f File, s forms.Sheet, form forms.Classified, sees forms.Sight) error {
+func checkComplete(f File, s forms.FormInstance, form forms.Classified, sees forms.Sight) error {
 	p, err := domain.PersonOf(f.Tx(), *f.Case())
 	if err != nil {
 		return err
 	}
-	all, err := stored.Rows[forms.Answer](f.Tx(), table.FormAnswers, f.Case().ID)
+	all, err := stored.Rows[forms.SavedSection](f.Tx(), table.FormAnswers, f.Case().ID)
 	if err != nil {
 		return err
 	}
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	for _, section := range sectionsFor(form, *f.Case(), p, f.Now().In(f.Zone()), forms.Latest(all, s.ID), sees) {
 		if section.hidesRequired {
 			return domain.Forbidden.Because("this form has required questions that you may not see; ask the lead of the case to sign it")
@@ -360,7 +362,7 @@ func checkComplete(f File, s forms.Sheet, form forms.Classified, sees forms.Sigh
 			continue
 		}
 		for _, field := range section.Missing(section.answer.Values) {
-			faults = append(faults, domain.Fault{Field: section.Key + "." + field.Key, Words: "is missing"})
+			faults = append(faults, domain.FieldError{Field: section.Key + "." + field.Key, Words: "is missing"})
 		}
 	}
 	return domain.Faulty(faults...)

@@ -37,10 +37,10 @@ type LostDocument struct {
 
 // A Service has the use cases. They are work of the node, and give out only ids.
 type Service struct {
-	Store domain.Store
-	Gate  domain.Gate
-	Balai domain.BalaiCode
-	Load  casewrite.Loader
+	Store      domain.Store
+	Authorizer domain.Authorizer
+	Balai      domain.BalaiCode
+	Load       casewrite.Loader
 }
 
 // MarkLostDocuments marks the documents whose content is not on the disk, unmarks those whose content is
@@ -221,7 +221,7 @@ func (s Service) addTask(f casewrite.File, d domain.Document, uploader domain.Ac
 	})
 	task.ID = taskID(f, d)
 	uploader.StepUp = true // the proof is asked for at the upload
-	may := func(act domain.Action) bool { return s.Gate.Check(f.Tx(), uploader, act, f.Case()) == nil }
+	may := func(act domain.Action) bool { return s.Authorizer.Check(f.Tx(), uploader, act, f.Case()) == nil }
 	if uploader.User != "" && may(domain.ReadCase) && may(domain.AddToCase) {
 		task.Data.For = uploader.User
 	}

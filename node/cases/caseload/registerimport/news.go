@@ -42,10 +42,10 @@ type Fact struct {
 	Kind        FactKind
 	Label, Text string
 
-	Claim          domain.Claim
+	Claim          domain.IdentityDetail
 	Allergy        bool
 	Category       string
-	Group          domain.Secrecy
+	Group          domain.ConfidentialityGroup
 	Began, Leaving domain.Day
 }
 
@@ -76,7 +76,7 @@ func (s *Service) readKnownFile(tx domain.Tx, c domain.Case) (k knownFile, err e
 	if err != nil {
 		return k, err
 	}
-	isMoreSecret := func(g domain.Secrecy) bool { return !slices.Contains(c.Groups(), g) }
+	isMoreSecret := func(g domain.ConfidentialityGroup) bool { return !slices.Contains(c.Groups(), g) }
 	for _, list := range care.AllergiesWithout([]care.Record[care.Allergies]{allergies}, isMoreSecret) {
 		k.allergies = list.Data
 	}
@@ -98,7 +98,7 @@ func (s *Service) readKnownFile(tx domain.Tx, c domain.Case) (k knownFile, err e
 
 func (k knownFile) has(f Fact) bool {
 	isTold := strings.Contains(k.notes, "\n"+f.Line()+"\n") || len(f.Text) >= tellingText && strings.Contains(k.notes, ": "+f.Text+"\n")
-	isSame := func(c domain.Claim) bool {
+	isSame := func(c domain.IdentityDetail) bool {
 		return c.Kind == f.Claim.Kind && strings.EqualFold(c.Value, f.Claim.Value)
 	}
 	switch {
@@ -122,7 +122,7 @@ func (k knownFile) has(f Fact) bool {
 	return k.Need == f.Text
 }
 
-// News returns the facts that the case lacks, and of which its worker has not been told. It asks no gate.
+// News returns the facts that the case lacks, and of which its worker has not been told. It asks no authorizer.
 func (s *Service) News(tx domain.Tx, id domain.CaseID, facts []Fact) ([]Fact, error) {
 	c, err := domain.CaseOf(tx, id)
 	if err != nil {
@@ -192,7 +192,7 @@ func (s *Service) PassOnNews(tx domain.Tx, by domain.Actor, id domain.CaseID, ro
 		return err
 	}
 	advice := "Tanyakan isi baris " + row + " kepada " + by.Name + "."
-	if c.NeedsGrant() && s.cfg.Gate.Check(tx, by, domain.Find, &c) != nil { // people read their own lines, and count their own notes
+	if c.NeedsGrant() && s.cfg.Authorizer.Check(tx, by, domain.Find, &c) != nil { // people read their own lines, and count their own notes
 		by = domain.Actor{Via: "node"}
 	}
 	f := s.cfg.Open(tx, c, by.User)

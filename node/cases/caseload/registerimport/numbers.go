@@ -18,11 +18,11 @@ func FormerNumberInNote(tx domain.Tx, c domain.Case) (string, error) {
 	if c.FormerNumber != "" || c.State == domain.HandedOver {
 		return "", nil
 	}
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
 	if err != nil {
 		return "", err
 	}
-	opening, wasImported := domain.First(steps, func(s domain.Step) bool {
+	opening, wasImported := domain.First(steps, func(s domain.HistoryEntry) bool {
 		return s.What == domain.WasOpened && s.Words == BegunElsewhere
 	})
 	if !wasImported {

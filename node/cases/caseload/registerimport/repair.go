@@ -41,7 +41,7 @@ type ImportRepair struct {
 // EarlierImports lists them, oldest first. It covers the cases that by may assign.
 func (s *Service) EarlierImports(ctx context.Context, by domain.Actor) ([]EarlierImport, error) {
 	byDay := map[domain.Day]EarlierImport{}
-	err := s.cfg.ForReading().Read(ctx, by, domain.PrepareImport, PartImport, func(r *domain.Reader) error {
+	err := s.cfg.ForReading().Read(ctx, by, domain.PrepareImport, PartImport, func(r *domain.GuardedTx) error {
 		ids, err := s.cfg.AllCases(r)
 		for _, id := range ids {
 			old, err := s.importedEarlier(r, by, id)
@@ -53,7 +53,7 @@ func (s *Service) EarlierImports(ctx context.Context, by domain.Actor) ([]Earlie
 			}
 			batch := byDay[old.imported]
 			batch.Day, batch.cases = old.imported, append(batch.cases, id)
-			if address := old.person.Value(domain.ClaimAddress); address != "" {
+			if address := old.person.Value(domain.DetailAddress); address != "" {
 				batch.addresses = append(batch.addresses, address)
 			}
 			batch.People++
@@ -64,7 +64,7 @@ func (s *Service) EarlierImports(ctx context.Context, by domain.Actor) ([]Earlie
 		}
 		return err
 	})
-	return stored.UnlessFailed(slices.SortedFunc(maps.Values(byDay), func(a, b EarlierImport) int { return cmp.Compare(a.Day, b.Day) }), err)
+	return stored.ZeroOnError(slices.SortedFunc(maps.Values(byDay), func(a, b EarlierImport) int { return cmp.Compare(a.Day, b.Day) }), err)
 }
 
 // RepairEarlierImports makes existing clients of the people who were imported on some days, or on all if days is empty.
@@ -72,10 +72,10 @@ func (s *Service) EarlierImports(ctx context.Context, by domain.Actor) ([]Earlie
 func (s *Service) RepairEarlierImports(ctx context.Context, by domain.Actor, days []domain.Day) (done ImportRepair, err error) {
 	var faults domain.Checker
 	for i, day := range days {
-		faults.NeedDay(domain.Indexed("days", i), day)
+		faults.NeedDay(domain.IndexedFieldName("days", i), day)
 	}
 	var leads []domain.Colleague
-	err = s.cfg.Ask(ctx, by, domain.Import, PartImport, func(tx domain.Tx) (err error) {
+	err = s.cfg.Authorize(ctx, by, domain.Import, PartImport, func(tx domain.Tx) (err error) {
 		leads, err = PossibleLeads(tx)
 		return cmp.Or(err, domain.Faulty(faults...))
 	})
@@ -90,7 +90,7 @@ func (s *Service) RepairEarlierImports(ctx context.Context, by domain.Actor, day
 		}
 		repair.hadRegencyColumn = repair.regions.EndInRegencies(batch.addresses)
 		for some := range slices.Chunk(batch.cases, repairBatch) {
-			err := s.cfg.Write(ctx, by, domain.Import, PartImport, func(r *domain.Reader) error { return repair.cases(r, some) })
+			err := s.cfg.Write(ctx, by, domain.Import, PartImport, func(r *domain.GuardedTx) error { return repair.cases(r, some) })
 			if err != nil {
 				return done, err
 			}
@@ -109,7 +109,7 @@ type earlierCase struct {
 
 // importedEarlier returns nil for a case that needs no repair, or cannot take one now. What the register or
 // the staff have said against serving somebody stands.
-func (s *Service) importedEarlier(r *domain.Reader, by domain.Actor, id domain.CaseID) (*earlierCase, error) {
+func (s *Service) importedEarlier(r *domain.GuardedTx, by domain.Actor, id domain.CaseID) (*earlierCase, error) {
 	c, may, err := r.Listed(domain.Assign, id)
 	if !may || s.cfg.CheckEditable(c) != nil || c.Reason == domain.EndedHere || c.Reason == "tidak memenuhi kriteria" {
 		return nil, err
@@ -141,7 +141,7 @@ type importRepairer struct {
 	hadRegencyColumn bool // of the import that is being repaired
 }
 
-func (p *importRepairer) cases(r *domain.Reader, ids []domain.CaseID) error {
+func (p *importRepairer) cases(r *domain.GuardedTx, ids []domain.CaseID) error {
 	for _, id := range ids {
 		old, err := p.service.importedEarlier(r, p.by, id)
 		if err != nil {
@@ -180,16 +180,16 @@ func (p *importRepairer) assign(f *earlierCase) error {
 }
 
 func (p *importRepairer) addOrigin(f *earlierCase) error {
-	address := f.person.Value(domain.ClaimAddress)
+	address := f.person.Value(domain.DetailAddress)
 	code := p.regions.MatchAddress(address)
 	if code == "" && p.hadRegencyColumn {
 		code = p.regions.MatchLastPart(address)
 	}
-	if code == "" || f.person.Value(domain.ClaimRegion) != "" {
+	if code == "" || f.person.Value(domain.DetailRegion) != "" {
 		return nil
 	}
 	p.done.Origins++
-	return f.AddToPerson(domain.Claim{Kind: domain.ClaimRegion, Value: code, Source: "impor"})
+	return f.AddToPerson(domain.IdentityDetail{Kind: domain.DetailRegion, Value: code, Source: "impor"})
 }
 
 // countAsServed corrects the opening step, by which the report counts. It adds no move, which would count as work done.
@@ -204,7 +204,7 @@ func (f *earlierCase) countAsServed() error {
 			return err
 		}
 	}
-	step := domain.Step{What: domain.WasEdited, Words: servedSinceIntake}
+	step := domain.HistoryEntry{What: domain.WasEdited, Words: servedSinceIntake}
 	inDanger, err := f.HasSignsOfDanger()
 	if err != nil {
 		return err

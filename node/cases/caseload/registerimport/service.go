@@ -26,7 +26,7 @@ type File interface {
 	StageWork() stagework.Reader
 
 	// AddToPerson adds claims about the person, in the name of By.
-	AddToPerson(claims ...domain.Claim) error
+	AddToPerson(claims ...domain.IdentityDetail) error
 	// HasSignsOfDanger reports whether a case of the person has a sign of danger.
 	HasSignsOfDanger() (bool, error)
 }

@@ -129,7 +129,7 @@ func (c *Chart) With(steps []Step, entries []Entry) *Chart {
 
 // Without returns the chart of a reader who must not know of some secrecy groups. It also lacks the lines that share
 // a substance with a hidden one, which could not be offered safely.
-func (c *Chart) Without(closed func(domain.Secrecy) bool) *Chart {
+func (c *Chart) Without(closed func(domain.ConfidentialityGroup) bool) *Chart {
 	hidden := map[care.ID]bool{}
 	var hide func(*Line)
 	hide = func(l *Line) {

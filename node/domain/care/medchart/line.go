@@ -115,8 +115,8 @@ func (l *Line) Changes() (steps []Step) {
 }
 
 // Tells reports whether any step gives away a group of which the reader must not know.
-func (l *Line) Tells(closed func(domain.Secrecy) bool) bool {
-	return slices.ContainsFunc(l.steps, func(s *step) bool { return s.Data.Secrecy != "" && closed(s.Data.Secrecy) })
+func (l *Line) Tells(closed func(domain.ConfidentialityGroup) bool) bool {
+	return slices.ContainsFunc(l.steps, func(s *step) bool { return s.Data.Confidentiality != "" && closed(s.Data.Confidentiality) })
 }
 
 // Orders returns the order that holds at now and the planned ones. One that a revision ends has that end.

@@ -100,7 +100,7 @@ func TestABadCursorIsRefusedInWords(t *testing.T) {
 	good := byValue(7).Cursor()
 	for _, cursor := range []string{"2", "Paimin", "3307041708650001", good[:len(good)-2], good + "A", "B" + good[1:], good + "\n", paging.By.Cursor()} {
 		_, err := paging.Cut([]int{1}, byValue, cursor, 1)
-		if faults := domain.Faults(err); !errors.Is(err, domain.Invalid) || len(faults) != 1 || faults[0].Field != "cursor" {
+		if faults := domain.FieldErrors(err); !errors.Is(err, domain.Invalid) || len(faults) != 1 || faults[0].Field != "cursor" {
 			t.Errorf("%q: %v", cursor, err)
 		}
 	}

@@ -21,29 +21,29 @@ type SetAsideWork struct {
 	Entries []SetAsideEntry `json:"entries"`
 
 	// The case as that folder has it. These count only if the restored node lacks the case.
-	Number string           `json:"number,omitempty"`
-	Claims []domain.Claim   `json:"claims,omitempty"`
-	Lead   domain.UserID    `json:"lead,omitempty"`
-	Unit   string           `json:"unit,omitempty"`
-	Groups []domain.Secrecy `json:"groups,omitempty"`
+	Number string                        `json:"number,omitempty"`
+	Claims []domain.IdentityDetail       `json:"claims,omitempty"`
+	Lead   domain.UserID                 `json:"lead,omitempty"`
+	Unit   string                        `json:"unit,omitempty"`
+	Groups []domain.ConfidentialityGroup `json:"groups,omitempty"`
 
 	Handoff domain.HandoffID `json:"handoff,omitempty"` // the transfer that brought it, which this node may yet take again
 }
 
 // A SetAsideEntry is one save.
 type SetAsideEntry struct {
-	Kind    string         `json:"kind" doc:"The table, such as notes, rounds or allergies. Outside the cases: the act of the audit trail"`
-	At      time.Time      `json:"at,omitzero"`
-	By      domain.UserID  `json:"by,omitempty"`
-	Text    string         `json:"text,omitempty" doc:"Of a note, dose, medicine, allergy or warning, or a document's title"`
-	Code    string         `json:"code,omitempty" doc:"The outcome of a dose, stopped for a medicine, or the kind of a danger"`
-	Care    bool           `json:"care,omitempty" doc:"The person's safety may depend on it"`
-	Secrecy domain.Secrecy `json:"secrecy,omitempty" doc:"The group whose grant it needs"`
+	Kind            string                      `json:"kind" doc:"The table, such as notes, rounds or allergies. Outside the cases: the act of the audit trail"`
+	At              time.Time                   `json:"at,omitzero"`
+	By              domain.UserID               `json:"by,omitempty"`
+	Text            string                      `json:"text,omitempty" doc:"Of a note, dose, medicine, allergy or warning, or a document's title"`
+	Code            string                      `json:"code,omitempty" doc:"The outcome of a dose, stopped for a medicine, or the kind of a danger"`
+	Care            bool                        `json:"care,omitempty" doc:"The person's safety may depend on it"`
+	Confidentiality domain.ConfidentialityGroup `json:"secrecy,omitempty" doc:"The group whose grant it needs"`
 }
 
 // StandIn is what the access check judges if the restored node lacks the case.
 func (w SetAsideWork) StandIn() domain.Case {
-	return domain.Case{Number: w.Number, State: domain.Open, Lead: w.Lead, Unit: w.Unit, Secrecy: w.Groups}
+	return domain.Case{Number: w.Number, State: domain.Open, Lead: w.Lead, Unit: w.Unit, Confidentiality: w.Groups}
 }
 
 // ConcernsCare reports whether a dose, an allergy or a danger may be among the entries.

@@ -40,7 +40,7 @@ func WithPrefix[T any, O ~string](tx Tx, t table.Name, owner O, prefix string) (
 		rows = append(rows, row)
 		return nil
 	})
-	return UnlessFailed(rows, err)
+	return ZeroOnError(rows, err)
 }
 
 // Each calls f for each row that WithPrefix would return, until f fails.
@@ -76,7 +76,7 @@ func Where[T any](tx Tx, t table.Name, wanted func(T) bool) (rows []T, err error
 		}
 		return nil
 	})
-	return UnlessFailed(rows, err)
+	return ZeroOnError(rows, err)
 }
 
 // IDsWhere returns the ids of the node's own rows that are wanted, in order.
@@ -87,7 +87,7 @@ func IDsWhere[T any](tx Tx, t table.Name, wanted func(T) bool) (ids []string, er
 		}
 		return nil
 	})
-	return UnlessFailed(ids, err)
+	return ZeroOnError(ids, err)
 }
 
 // IDs returns the ids of an owner's rows in order, and decodes none.
@@ -96,7 +96,7 @@ func IDs(tx Tx, t table.Name, owner string) (ids []string, err error) {
 		ids = append(ids, id)
 		return true, nil
 	})
-	return UnlessFailed(ids, reading(t, err))
+	return ZeroOnError(ids, reading(t, err))
 }
 
 // In returns what f reads in the transaction that view gives it.
@@ -105,12 +105,12 @@ func In[T, X any](view func(func(X) error) error, f func(X) (T, error)) (v T, er
 		v, err = f(tx)
 		return err
 	})
-	return UnlessFailed(v, err)
+	return ZeroOnError(v, err)
 }
 
-// UnlessFailed ends a use case. After an error the caller must not get v: it was not stored, or it
+// ZeroOnError ends a use case. After an error the caller must not get v: it was not stored, or it
 // was read without a line in the audit trail.
-func UnlessFailed[T any](v T, err error) (none T, _ error) {
+func ZeroOnError[T any](v T, err error) (none T, _ error) {
 	if err != nil {
 		return none, err
 	}

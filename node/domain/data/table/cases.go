@@ -17,9 +17,9 @@ var (
 	Documents  = ofCase("documents", "domain.Document", travels, aboutCase, ownPlace, withFiles, revokesNothing)
 	Consents   = ofCase("consents", "domain.Consent", travels, aboutBoth, ownPlace, revokes(Withdrawal))
 	FormsThere = ofCase("case forms", "forms.Form", travels, aboutBoth, ownPlace, revokesNothing) // Ref of a form of another balai
-	FormSheets = ofCase("form sheets", "forms.Sheet", travels, aboutBoth, ownPlace, revokesNothing)
+	FormSheets = ofCase("form sheets", "forms.FormInstance", travels, aboutBoth, ownPlace, revokesNothing)
 	// Sheet, section and version; rows are only added.
-	FormAnswers = ofCase("form answers", "forms.Answer", travels, aboutBoth, ownPlace, revokes(ContactBan))
+	FormAnswers = ofCase("form answers", "forms.SavedSection", travels, aboutBoth, ownPlace, revokes(ContactBan))
 
 	// Letters travel once they are signed. Before there is a case, each has a key of its own.
 	Letters = ofCase("letters", "letter.letterRow", travels, aboutCase, ownPlace, searched, revokesNothing)
@@ -40,7 +40,7 @@ var (
 	Protections   = ofCase("protections", "care.ProtectionEntry", travels, aboutPerson, revokesNothing)
 	CivilPapers   = ofCase("civil papers", "care.CivilPaper", travels, aboutCase, revokesNothing)
 	Programmes    = ofCase("programmes", "care.Programme", travels, aboutCase, revokesNothing)
-	Circle        = ofCase("circle", "care.Someone", travels, aboutBoth, revokes(ContactBan))
+	Circle        = ofCase("circle", "care.RelatedPerson", travels, aboutBoth, revokes(ContactBan))
 	Members       = ofCase("household members", "care.HouseholdMember", travels, aboutCase, revokesNothing)
 )
 
@@ -57,7 +57,7 @@ var (
 	// That of the line in Audit, for an empty row; or "l", the month and the UserID of a reader of lists.
 	AuditByCase = ofCase("audit by case", "access.listReads", aboutThisBalai, aboutCase, revokesNothing)
 	Inquiries   = ofCase("inquiries", "directory.Inquiry", aboutThisBalai, aboutCase, revokesNothing)
-	Outsides    = ofCase("outsides", "referral.Outside", aboutThisBalai, aboutCase, revokesNothing)
+	Outsides    = ofCase("outsides", "referral.PartnerReferral", aboutThisBalai, aboutCase, revokesNothing)
 	Nominees    = ofCase("nominees", "caseload.Nomination", aboutThisBalai, aboutCase, revokesNothing) // of the proposal
 	// CaseID of another that may be of the same person.
 	Decisions = ofCase("decisions", "domain.PairDecision", aboutOthers, aboutPerson, searched, revokesNothing)
@@ -77,7 +77,7 @@ var (
 	DangerReadings = ofCase("danger readings", "danger.Reading", aboutThisBalai, aboutCase, revokesNothing) // UserID
 
 	// These two lie under the key of the handoff as long as its case is not here.
-	Prepared       = ofCase("prepared", "referral.Prepared", notApproved, aboutCase, revokesNothing)
+	Prepared       = ofCase("prepared", "referral.Draft", notApproved, aboutCase, revokesNothing)
 	Correspondence = ofCase("parcels", "record.Correspondence, record.Message", "each end of a handoff keeps its own", aboutCase,
 		ownedBy(Varies), keptFor(90), searched, revokesNothing)
 )

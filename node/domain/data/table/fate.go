@@ -75,7 +75,7 @@ func moveExcept(rows string, names ...Name) map[Name]Fate {
 // stay declares tables that only the last backup keeps.
 func stay(why string, names ...Name) map[Name]Fate { return sharing(Fate{Lost: why}, names) }
 
-// block declares tables whose rows stay, and must be finished first. Each needs a feature.Keeper with Unfinished.
+// block declares tables whose rows stay, and must be finished first. Each needs a feature.TableHooks with Unfinished.
 func block(work Work, names ...Name) map[Name]Fate {
 	return sharing(Fate{Lost: "staff must finish them first", Work: work}, names)
 }

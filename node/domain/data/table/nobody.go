@@ -8,7 +8,7 @@ var (
 	Sessions = ofNobody("sessions", "access.session", holds(Colleagues), revokesNothing)         // hash of the cookie; in no backup
 	Grants   = ofNobody("grants", "access.Grant", holds(Colleagues), revokes(EndedAccess))       // UserID and the grant's own
 	Notices  = ofNobody("notices", "access.Notice", holds(Colleagues), personal, revokesNothing) // UserID and the notice's own
-	Seconds  = ofNobody("seconds", "access.Second", holds(Colleagues), revokesNothing)           // acts that need a second person
+	Seconds  = ofNobody("seconds", "access.TwoPersonRequest", holds(Colleagues), revokesNothing) // acts that need a second person
 	Audit    = ofNobody("audit", "access.storedLine", holds(Colleagues), revokesNothing)         // 16 hex digits, counting up from 1
 	Staff    = ofNobody("staff", "registers.Staff", holds(Colleagues), revokesNothing)           // who works here, with certificates
 
@@ -30,7 +30,7 @@ var (
 	TeamsByUser      = ofNobody("teams by user", "domain.CaseID")          // user, a space, case
 	ImportedArchives = ofNobody("imported archives", "domain.CaseID")      // the case in the archive; outlives an erasure
 	VisitReceipts    = ofNobody("visit receipts", "caseload.VisitReceipt") // hash of a sealed visit
-	Houses           = ofNobody("houses", "care.House")
+	Houses           = ofNobody("houses", "care.Dormitory")
 	Beds             = ofNobody("beds", "caseload.BedUse")          // a bed that is taken
 	BedNights        = ofNobody("bed nights", "caseload.bedNights") // bed/stay
 	Forms            = ofNobody("forms", "forms.Form")              // Ref of a form of this balai, or of one that the officers published
@@ -83,7 +83,7 @@ var (
 var (
 	Handoffs      = ofNobody("handoffs", "record.Record", withFiles)
 	Outbox        = ofNobody("outbox", "outbox.Row, ledger.Proposal", ownedBy(Varies))
-	PreparedIndex = ofNobody("prepared index", "drafts.preparedPlace")           // that of a row in Prepared
+	PreparedIndex = ofNobody("prepared index", "drafts.draftPlace")              // that of a row in Prepared
 	LateAddenda   = ofNobody("late words", "record.LateAddenda")                 // handle of a case that is elsewhere
 	FilesAsked    = ofNobody("files asked", "fetch.Request")                     // part of a file that another balai is asked for
 	Directory     = ofNobody("directory", "directory.Entry")                     // code of a balai

@@ -121,7 +121,7 @@ var _ = settings(
 	Setting{ID: "officer names", Row: "[]string", Holds: Colleagues},
 	Setting{ID: "not kept: deferred invitations ", Prefix: true, Row: "[]member.deferredInvitation"},
 	Setting{ID: "not kept: withdrawn invitations ", Prefix: true, Row: "[]string"},
-	Setting{ID: "statements ", Prefix: true, Row: "[]federation.Entry"},
+	Setting{ID: "statements ", Prefix: true, Row: "[]federation.Statement"},
 	Setting{ID: "national notice", Row: "string"},
 	Setting{ID: "published services", Row: "[]care.CatalogueLine"},
 	Setting{ID: "published forms", Row: "map[forms.Ref]time.Time"},

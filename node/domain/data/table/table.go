@@ -150,7 +150,7 @@ func ofNobody(name Name, row string, more ...func(*Table)) Name {
 	return declare(Table{Name: name, Row: row, Owner: Node, Holds: Nothing}, more...)
 }
 
-// ofCodes declares the table by which a room finds what a code opens. Only access.OpenCode reads it.
+// ofCodes declares the table by which a feature finds what a code opens. Only access.OpenCode reads it.
 func ofCodes(name Name, row, kind string, more ...func(*Table)) Name {
 	return declare(Table{Name: name, Row: row, Owner: Node, Holds: Nothing, Codes: kind}, more...)
 }

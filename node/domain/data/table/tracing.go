@@ -8,7 +8,7 @@ var (
 	TracingContacts  = ofCase("tracing contacts", "familytracing.contactRow", aboutThisBalai, aboutCase, revokesNothing)
 
 	// TracingMatters has a row for each of the last three. It outlives an erasure, which other balai must hear of.
-	TracingMatters = ofNobody("tracing matters", "familytracing.Matter", holds(Unnamed), keptFor(30), searched, revokesNothing)
+	TracingMatters = ofNobody("tracing matters", "familytracing.TrackingRecord", holds(Unnamed), keptFor(30), searched, revokesNothing)
 	TracingHeard   = ofNobody("tracing heard", "familytracing.heardRow", holds(Unnamed), keptFor(30), revokesNothing) // asker/question
 	TracingCounts  = ofNobody("tracing counts", "familytracing.countRow")                                             // asker
 )

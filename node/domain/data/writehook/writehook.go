@@ -1,5 +1,5 @@
 // Package writehook lets a caller run code inside the transaction of a use case, for a dry run or to record its progress.
-// R is *domain.Reader, which this package cannot import.
+// R is *domain.GuardedTx, which this package cannot import.
 package writehook
 
 import "context"

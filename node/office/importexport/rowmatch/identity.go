@@ -57,18 +57,18 @@ type Identity struct {
 }
 
 // lastingClaims are those that a register does not change from month to month.
-var lastingClaims = []domain.ClaimKind{
-	domain.ClaimAlias, domain.ClaimAddress, domain.ClaimFound, domain.ClaimMother, domain.ClaimBirthplace, domain.ClaimMarks,
+var lastingClaims = []domain.DetailKind{
+	domain.DetailAlias, domain.DetailAddress, domain.DetailFound, domain.DetailMother, domain.DetailBirthplace, domain.DetailMarks,
 }
 
 // IdentityOf leaves out what only the row itself can say: Number, Label and Cells.
 func IdentityOf(p domain.Person, stay Stay) Identity {
 	const nikDigits = 16
-	id := Identity{Name: DigestOf(p.Value(domain.ClaimName)), Sex: p.Value(domain.ClaimSex)}
-	if nik := p.Value(domain.ClaimNIK); len(nik) == nikDigits && domain.IsDigits(nik) {
+	id := Identity{Name: DigestOf(p.Value(domain.DetailName)), Sex: p.Value(domain.DetailSex)}
+	if nik := p.Value(domain.DetailNIK); len(nik) == nikDigits && domain.IsDigits(nik) {
 		id.NIK = DigestOf(nik)
 	}
-	if born, _ := p.Current(domain.ClaimBorn); born.Standing != domain.Estimated && domain.Day(born.Value).Valid() {
+	if born, _ := p.Current(domain.DetailBorn); born.Standing != domain.Estimated && domain.Day(born.Value).Valid() {
 		id.Born = DigestOf(born.Value)
 	}
 	if born, isKnown := p.Born(); isKnown {

@@ -97,7 +97,7 @@ func (s *Service) Country(ctx context.Context, by domain.Actor, m report.Month) 
 
 func (s *Service) country(ctx context.Context, by domain.Actor, m report.Month, what string) (Country, error) {
 	c, err := s.gather(m, func(f func(domain.Tx) error) error {
-		return s.read(ctx, by, m, strings.TrimSpace(what+" "+string(m)), func(tx *domain.Reader) error { return f(tx) })
+		return s.read(ctx, by, m, strings.TrimSpace(what+" "+string(m)), func(tx *domain.GuardedTx) error { return f(tx) })
 	})
 	if err != nil {
 		return Country{}, err
@@ -106,7 +106,7 @@ func (s *Service) country(ctx context.Context, by domain.Actor, m report.Month, 
 	if own < 0 {
 		return c, nil
 	}
-	err = s.cfg.Plain(func(tx domain.Tx) (err error) {
+	err = s.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		c.Balai[own].Before, err = s.cfg.Reports.IsBefore(ctx, tx, c.Month)
 		return err
 	})
@@ -118,7 +118,7 @@ func (s *Service) Published(m report.Month) (Country, error) {
 	if faults := m.Check(); m != "" && faults != nil {
 		return Country{}, domain.Faulty(faults...)
 	}
-	return s.gather(m, s.cfg.Plain)
+	return s.gather(m, s.cfg.ViewImpersonal)
 }
 
 func (s *Service) gather(m report.Month, read func(func(domain.Tx) error) error) (c Country, err error) {

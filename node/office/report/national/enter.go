@@ -34,15 +34,16 @@ type BalaiTable struct {
 //
 // The error is Invalid, Forbidden, Conflict or Unavailable.
 func (s *Service) Enter(ctx context.Context, by domain.Actor, m report.Month, tables []BalaiTable) ([]CountryBalai, error) {
-	return s.enter(ctx, by, m, func() ([]BalaiTable, error) { return tables, nil }, func(i int, f domain.Fault) domain.Fault {
-		f.Field = domain.Indexed("tables", i) + "." + f.Field
+	return s.enter(ctx, by, m, func() ([]BalaiTable, error) { return tables, nil }, func(i int, f domain.FieldError) domain.FieldError {
+		f.Field = domain.IndexedFieldName("tables", i) + "." + f.Field
 		return f
 	})
 }
 
-// enter asks for the tables only after the gate. where says which of them a fault is in.
+// enter asks for the tables only after the authorizer. where says which of them a fault is in.
 func (s *Service) enter(
-	ctx context.Context, by domain.Actor, m report.Month, read func() ([]BalaiTable, error), where func(int, domain.Fault) domain.Fault,
+	ctx context.Context, by domain.Actor, m report.Month, read func() ([]BalaiTable, error),
+	where func(int, domain.FieldError) domain.FieldError,
 ) (lines []CountryBalai, err error) {
 	if err := domain.Faulty(m.Check()...); err != nil {
 		return nil, err
@@ -51,7 +52,7 @@ func (s *Service) enter(
 	if err != nil {
 		return nil, err
 	}
-	if err := s.cfg.Plain(func(tx domain.Tx) error { return s.cfg.Gate.Check(tx, by, domain.SignReport, nil) }); err != nil {
+	if err := s.cfg.ViewImpersonal(func(tx domain.Tx) error { return s.cfg.Authorizer.Check(tx, by, domain.SignReport, nil) }); err != nil {
 		return nil, s.cfg.Deny(ctx, by.Did(domain.SignReport, "enter national "+string(m)), err)
 	}
 	tables, err := read()
@@ -63,7 +64,7 @@ func (s *Service) enter(
 	case len(tables) == 0 || len(tables) > maxTables:
 		return nil, domain.Invalid.Because("enter the figures of 1 to %d balai at a time", maxTables)
 	}
-	err = s.cfg.Write(ctx, by, domain.SignReport, "enter national "+string(m), func(tx *domain.Reader) (err error) {
+	err = s.cfg.Write(ctx, by, domain.SignReport, "enter national "+string(m), func(tx *domain.GuardedTx) (err error) {
 		lines, err = s.enterAll(tx, m, r, tables, where)
 		return err
 	})
@@ -71,14 +72,14 @@ func (s *Service) enter(
 }
 
 func (s *Service) enterAll(tx domain.Tx, m report.Month, r roll, tables []BalaiTable,
-	where func(int, domain.Fault) domain.Fault) ([]CountryBalai, error) {
+	where func(int, domain.FieldError) domain.FieldError) ([]CountryBalai, error) {
 	all, err := s.shelfOf(tx, m)
 	if err := errors.Join(err, s.mayCorrect()); err != nil {
 		return nil, err
 	}
 	now, before := current(all.now), current(all.earlier)
 	r = r.with(now).with(before)
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	var balai []listed
 	for i, t := range tables {
 		b, f := r.balaiOf(t)
@@ -184,7 +185,7 @@ func (s *Service) Withdraw(ctx context.Context, by domain.Actor, m report.Month,
 	if err := domain.Faulty(m.Check()...); err != nil {
 		return err
 	}
-	return s.cfg.Write(ctx, by, domain.SignReport, "withdraw national "+string(m), func(tx *domain.Reader) error {
+	return s.cfg.Write(ctx, by, domain.SignReport, "withdraw national "+string(m), func(tx *domain.GuardedTx) error {
 		all, err := s.shelfOf(tx, m)
 		if err != nil {
 			return err
@@ -219,14 +220,14 @@ func (s *Service) EnterFile(ctx context.Context, by domain.Actor, m report.Month
 		}
 		return tables, err
 	}
-	return s.enter(ctx, by, m, read, func(i int, f domain.Fault) domain.Fault {
-		f.Field = domain.Indexed("rows", tables[i].row) + "." + f.Field
+	return s.enter(ctx, by, m, read, func(i int, f domain.FieldError) domain.FieldError {
+		f.Field = domain.IndexedFieldName("rows", tables[i].row) + "." + f.Field
 		return f
 	})
 }
 
 func fileFault(words string) error {
-	return domain.Faulty(domain.Fault{Field: "file", Words: words})
+	return domain.Faulty(domain.FieldError{Field: "file", Words: words})
 }
 
 // tablesIn reads the first table whose headings are those of Blank.

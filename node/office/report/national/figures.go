@@ -130,7 +130,7 @@ func Columns(m report.Month, l domain.Language) (list []Column) {
 
 // Columns is the function of that name, for somebody who may read the country.
 func (s *Service) Columns(ctx context.Context, by domain.Actor, m report.Month, l domain.Language) (list []Column, err error) {
-	err = s.read(ctx, by, m, "columns", func(*domain.Reader) error {
+	err = s.read(ctx, by, m, "columns", func(*domain.GuardedTx) error {
 		list = Columns(m, l)
 		return nil
 	})

@@ -23,7 +23,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Members is what the room needs of the federation.
+// Members is what the feature needs of the federation.
 type Members interface {
 	broadcast.Members
 	// Keys returns the signing keys of a balai.
@@ -37,7 +37,7 @@ type Config struct {
 	Key        ed25519.PrivateKey
 	Members    Members
 	Reports    *report.Service
-	// KeyHistory returns what proves whose keys have signed. This room only puts it into the file of a month.
+	// KeyHistory returns what proves whose keys have signed. This feature only puts it into the file of a month.
 	KeyHistory func(context.Context) (json.RawMessage, error)
 	// Directory returns all balai, with or without a node.
 	Directory func() ([]directory.Candidate, error)
@@ -97,6 +97,6 @@ func (s *Service) Hooks() feature.Hooks {
 }
 
 // eventHandlers returns the handlers of domain events.
-func (*Service) eventHandlers() feature.Answers {
-	return feature.NothingFollows("a statement holds counts and names nobody; the head sends what has changed as a correction")
+func (*Service) eventHandlers() feature.EventHandlers {
+	return feature.IgnoreAll("a statement holds counts and names nobody; the head sends what has changed as a correction")
 }

@@ -403,7 +403,7 @@ func TestBadTablesAreRefusedWhole(t *testing.T) {
 		{"Rekaan 4", "figures", with("to.atlantis", 7)}, {"Rekaan 4", "figures.free", with("beds", 7)}, {"Rekaan 4", "figures.open", nil},
 	} {
 		_, err := b.Enter(t.Context(), head, month, []national.BalaiTable{good, {Balai: tt.balai, Figures: tt.figures}})
-		if faults := domain.Faults(err); len(faults) == 0 || faults[0].Field != "tables.1."+tt.field || b.country().Total.Counted != 1 {
+		if faults := domain.FieldErrors(err); len(faults) == 0 || faults[0].Field != "tables.1."+tt.field || b.country().Total.Counted != 1 {
 			t.Errorf("%d: %v", i, err)
 		}
 	}
@@ -427,7 +427,8 @@ func TestTheEmptyTableComesBackFilledIn(t *testing.T) {
 	b.w.must(err)
 	filled := strings.NewReplacer("Rekaan 2;12", "Rekaan 2;12;1.200;12;9;1203", "Rekaan 3;31.75", "Rekaan 3;31.75;20;lima;0;25").Replace(string(blank.Content))
 	_, err = b.EnterFile(t.Context(), head, month, strings.NewReader(filled))
-	if faults := domain.Faults(err); len(faults) != 1 || !strings.HasPrefix(faults[0].Field, "rows.") || !strings.HasSuffix(faults[0].Field, ".figures.in") {
+	if faults := domain.FieldErrors(err); len(faults) != 1 || !strings.HasPrefix(faults[0].Field, "rows.") ||
+		!strings.HasSuffix(faults[0].Field, ".figures.in") {
 		t.Fatalf("a word for a number: %v", err)
 	}
 	lines, err := b.EnterFile(t.Context(), head, month, strings.NewReader(strings.Replace(filled, "lima", "5", 1)))
@@ -439,7 +440,8 @@ func TestTheEmptyTableComesBackFilledIn(t *testing.T) {
 		t.Errorf("routes %v, %v", routes, err)
 	}
 	for _, bad := range []string{"", "Nama;Umur\nPaimin;7\n", string(blank.Content), strings.Repeat("x", 2<<20)} {
-		if _, err := b.EnterFile(t.Context(), head, month, strings.NewReader(bad)); len(domain.Faults(err)) != 1 || domain.Faults(err)[0].Field != "file" {
+		if _, err := b.EnterFile(t.Context(), head, month, strings.NewReader(bad)); len(domain.FieldErrors(err)) != 1 ||
+			domain.FieldErrors(err)[0].Field != "file" {
 			t.Errorf("%.20q: %v", bad, err)
 		}
 	}

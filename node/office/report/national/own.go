@@ -257,7 +257,7 @@ func (s *Service) own(ctx context.Context, by domain.Actor, m report.Month) (own
 	if err != nil {
 		return own, nil, err
 	}
-	err = s.cfg.Read(ctx, by, domain.ReadReport, "national "+string(m), func(tx *domain.Reader) error {
+	err = s.cfg.Read(ctx, by, domain.ReadReport, "national "+string(m), func(tx *domain.GuardedTx) error {
 		h, err := s.ownHistory(tx, self, m)
 		if err != nil {
 			return err
@@ -306,7 +306,7 @@ func (s *Service) Correct(ctx context.Context, by domain.Actor, m report.Month, 
 	if err != nil {
 		return OwnMonth{}, err
 	}
-	err = s.cfg.Write(ctx, by, domain.SignReport, "correct national "+string(m), func(tx *domain.Reader) error {
+	err = s.cfg.Write(ctx, by, domain.SignReport, "correct national "+string(m), func(tx *domain.GuardedTx) error {
 		h, err := s.ownHistory(tx, self, m)
 		if err != nil {
 			return err
@@ -321,11 +321,11 @@ func (s *Service) Correct(ctx context.Context, by domain.Actor, m report.Month, 
 		own = OwnMonth{Month: m, Signed: true, Revision: next.Revision, At: next.At, Sent: next.Figures}
 		return s.say(tx, h, now)
 	})
-	return stored.UnlessFailed(own, err)
+	return stored.ZeroOnError(own, err)
 }
 
 // read runs f for somebody who may read the country.
-func (s *Service) read(ctx context.Context, by domain.Actor, m report.Month, what string, f func(*domain.Reader) error) error {
+func (s *Service) read(ctx context.Context, by domain.Actor, m report.Month, what string, f func(*domain.GuardedTx) error) error {
 	if m != "" {
 		if err := domain.Faulty(m.Check()...); err != nil {
 			return err

@@ -32,7 +32,7 @@ func (s *Service) Proof(ctx context.Context, by domain.Actor, m report.Month) (p
 		return paging.File{}, err
 	}
 	p := proofFile{Format: proofFormat, Federation: s.cfg.Federation, Month: m}
-	err := s.read(ctx, by, m, "export statements "+string(m), func(tx *domain.Reader) (err error) {
+	err := s.read(ctx, by, m, "export statements "+string(m), func(tx *domain.GuardedTx) (err error) {
 		all, err := s.statementsOf(tx, m)
 		for _, st := range withoutVoid(all) {
 			p.Statements = append(p.Statements, st.signed.forOthers())

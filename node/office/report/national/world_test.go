@@ -40,7 +40,7 @@ func actor(role domain.Role) domain.Actor {
 	return domain.Actor{User: domain.UserID(fmt.Sprintf("%032x", len(role))), Name: "Orang", Roles: []domain.Role{role}, StepUp: true, Via: "web"}
 }
 
-// A world is some balai whose rooms call each other directly, one step at a time.
+// A world is some balai whose features call each other directly, one step at a time.
 type world struct {
 	*testing.T
 	passed  time.Duration // since today
@@ -59,7 +59,7 @@ type balai struct {
 	store   *domaintest.Store
 	reports *report.Service
 	away    bool
-	older   bool // it runs a release without this room
+	older   bool // it runs a release without this feature
 	people  []person
 	via     domain.BalaiCode // its go-between for everybody
 	asked   map[domain.BalaiCode]int
@@ -210,9 +210,9 @@ func (b *balai) write(tx domain.Tx, id string, p person) (err error) {
 	}
 	put(table.Cases, id, c)
 	put(table.Persons, id, domain.Person{ID: c.Person, Cases: []domain.CaseID{c.ID}, Created: c.Opened})
-	put(table.Steps, "1", domain.Step{Case: c.ID, Balai: b.code, At: day(p.in), What: domain.WasMoved, Stage: domain.Implementation})
+	put(table.Steps, "1", domain.HistoryEntry{Case: c.ID, Balai: b.code, At: day(p.in), What: domain.WasMoved, Stage: domain.Implementation})
 	if p.out > 0 {
-		put(table.Steps, "2", domain.Step{Case: c.ID, Balai: b.code, At: day(p.out), What: domain.WasClosed})
+		put(table.Steps, "2", domain.HistoryEntry{Case: c.ID, Balai: b.code, At: day(p.out), What: domain.WasClosed})
 	}
 	for i, component := range p.services {
 		put(table.Services, fmt.Sprint(i), care.Record[care.Service]{Data: care.Service{Component: component, Day: domain.DayOf(day(12))}})

@@ -46,8 +46,8 @@ func TestAPeerThatFallsSilentIsNamedWithTheWayOn(t *testing.T) {
 		w.of("MGL").stop()
 		w.must(os.Remove(filepath.Join(w.of("SRK").cfg.Dir, keptFolder, "MGL", piecesFolder, blob)))
 		w.change(func() {
-			w.tamper = func(keeper domain.BalaiCode, r request, answer []byte) ([]byte, error) {
-				if keeper == "GWA" && r.Ask == askGet {
+			w.tamper = func(peer domain.BalaiCode, r request, answer []byte) ([]byte, error) {
+				if peer == "GWA" && r.Ask == askGet {
 					return nil, os.ErrDeadlineExceeded
 				}
 				return answer, nil
@@ -75,7 +75,7 @@ func TestAWaitingDocumentIsCountedOnce(t *testing.T) {
 		mgl.waitKept()
 		w.change(func() {
 			w.tamper = func(_ domain.BalaiCode, r request, answer []byte) ([]byte, error) {
-				if waiting := mgl.view().Keepers[0].Documents; waiting > 1 {
+				if waiting := mgl.view().BackupPeers[0].Documents; waiting > 1 {
 					t.Errorf("one document is counted as %d before the call %q", waiting, r.Ask)
 				}
 				return answer, nil
@@ -98,7 +98,7 @@ func TestARestartHidesNoLag(t *testing.T) {
 		mgl.attach("a", strings.Repeat("x", 1_100_000))
 		mgl.waitKept()
 		mgl.attach("b", "menunggu")
-		gwa := func() health.Keeper { return w.of("MGL").view().Keepers[0] }
+		gwa := func() health.BackupPeer { return w.of("MGL").view().BackupPeers[0] }
 		w.until("a document to wait", func() bool { return gwa().Documents == 1 })
 		w.change(func() { w.silent["GWA"] = true })
 		mgl.write("c", "belum sampai")

@@ -164,9 +164,9 @@ func (a *application) save() error {
 }
 
 // file asks for admission, with the keys on the disk.
-func (a *application) file(ctx context.Context, line *member.Caller, r Restoring) (member.Made, error) {
+func (a *application) file(ctx context.Context, line *member.Caller, r Restoring) (member.SetupResult, error) {
 	if err := a.save(); err != nil {
-		return member.Made{}, err
+		return member.SetupResult{}, err
 	}
 	made, err := a.File(ctx, line, r.StandingIn)
 	if err != nil {
@@ -194,11 +194,11 @@ func (a *application) admit(ctx context.Context, line *member.Caller, r Restorin
 }
 
 // comeBackPending makes f a node that waits for the officers when it runs. Local work is possible meanwhile.
-func (a *application) comeBackPending(ctx context.Context, f *datadir.Folder, r Restoring) (member.Made, error) {
+func (a *application) comeBackPending(ctx context.Context, f *datadir.Folder, r Restoring) (member.SetupResult, error) {
 	if a.saved.IsZero() && !a.Filed {
 		a.ID.Advertise = cmp.Or(a.cfg.Advertise, f.ID.Advertise)
 	}
-	var filed member.Made
+	var filed member.SetupResult
 	if !a.Filed {
 		line, err := a.Call(a.cfg)
 		if err != nil {

@@ -54,7 +54,7 @@ func (s *Service) awaitBase(ctx context.Context, isEarly bool) error {
 	case <-ctx.Done():
 		return ctx.Err()
 	}
-	loop.Ring(s.bell)
+	loop.Wake(s.bell)
 	select {
 	case err := <-result:
 		return err

@@ -64,10 +64,10 @@ func TestAnEmptiedPeerSoonHasACopyAgain(t *testing.T) {
 		mgl := &busyBalai{balai: w.of("MGL")}
 		mgl.waitKept()
 		mgl.restrict("restricted", true)
-		w.waitNoesAt("GWA", 1)
+		w.waitRevocationsAt("GWA", 1)
 		var cameEarly atomic.Bool
 		slowly := func(code domain.BalaiCode, _ request, answer []byte) ([]byte, error) {
-			if h := mgl.heldAt(code); h.Whole != nil && h.Noes.Size == 0 {
+			if h := mgl.heldAt(code); h.Whole != nil && h.Revocations.Size == 0 {
 				cameEarly.Store(true)
 			}
 			<-time.After(roundTrip)

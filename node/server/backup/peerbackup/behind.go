@@ -107,12 +107,12 @@ func (s *Service) GiveUpNewer(ctx context.Context, by domain.Actor) error {
 	for _, l := range s.allLanes() {
 		rank = max(rank, l.state().rank)
 	}
-	defer loop.Ring(s.bell)
+	defer loop.Wake(s.bell)
 	return s.folder.ChangeBehind(ctx, func(b *restorestate.Behind) { b.GivenUp, b.Rank = true, max(b.Rank, rank) })
 }
 
 func (s *Service) beginDecision(ctx context.Context, by domain.Actor, act string) error {
-	err := s.folder.Guard().Write(ctx, by, access.ChooseKeepers, "", func(r *domain.Reader) error {
+	err := s.folder.Guard().Write(ctx, by, access.ChooseKeepers, "", func(r *domain.GuardedTx) error {
 		r.Line.Act = act
 		if err := access.NotSuspended(r); err != nil && act == actGiveUp {
 			return err
@@ -141,7 +141,7 @@ func (c chain) oldestRank() uint64 {
 func (s *Service) awaitsPeers(peers []domain.BalaiCode) bool {
 	lanes := s.allLanes()
 	return slices.ContainsFunc(peers, func(code domain.BalaiCode) bool {
-		return !slices.ContainsFunc(lanes, func(l *lane) bool { return l.keeper == code && l.state().compared })
+		return !slices.ContainsFunc(lanes, func(l *lane) bool { return l.peer == code && l.state().compared })
 	})
 }
 

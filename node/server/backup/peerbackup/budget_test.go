@@ -30,7 +30,7 @@ func TestDocumentsHaveNoDailyLimitUnlessTheHeadSetsOne(t *testing.T) {
 			t.Error("a new node has a daily limit")
 		}
 		for _, megabytes := range []int{formerDefaultBudgetMB, 50, 0} {
-			shown, err := mgl.ChooseKeepers(t.Context(), head, health.KeeperChoice{BudgetMB: megabytes})
+			shown, err := mgl.ChooseBackupPeers(t.Context(), head, health.BackupPeerChoice{BudgetMB: megabytes})
 			w.must(err)
 			if shown.BudgetMB != megabytes || mgl.sendsAfterAGigabyte() != (megabytes == 0) {
 				t.Errorf("the head chose %d MB, and %d MB is in force", megabytes, shown.BudgetMB)
@@ -73,7 +73,7 @@ func TestTheDefaultThatRelease10SavedIsNoDailyLimit(t *testing.T) {
 }
 
 func TestOpenAPIStatesTheDefaultStorageLimit(t *testing.T) {
-	field, _ := reflect.TypeFor[health.KeeperChoice]().FieldByName("LimitGB")
+	field, _ := reflect.TypeFor[health.BackupPeerChoice]().FieldByName("LimitGB")
 	if doc := field.Tag.Get("doc"); !strings.HasSuffix(doc, "absent: "+strconv.Itoa(usualLimitGB)) {
 		t.Errorf("the default is %d, and OpenAPI says %q", usualLimitGB, doc)
 	}

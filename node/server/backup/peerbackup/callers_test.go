@@ -43,7 +43,7 @@ func staleCopy(w *world) *balai {
 
 func (b *balai) waitTrouble(trouble string) {
 	b.until("both backup peers to be "+trouble, func() bool {
-		all := b.view().Keepers
+		all := b.view().BackupPeers
 		return len(all) == 2 && all[0].Trouble == trouble && all[1].Trouble == trouble
 	})
 }
@@ -86,7 +86,9 @@ func TestAMachineThatMayNotActOnlyReads(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick)
 		w.of("MGL").waitKept()
-		for ask, answered := range map[string]bool{askHolding: true, askPut: false, askPutNoes: false, askRelease: false, askProve: false} {
+		for ask, answered := range map[string]bool{
+			askHolding: true, askPut: false, askPutRevocations: false, askRelease: false, askProve: false,
+		} {
 			_, err := w.of("SRK").Answer(t.Context(), peer.Caller{Balai: "MGL"}, encodeMessage(request{Ask: ask}, nil))
 			if (err == nil) != answered || !answered && !errors.Is(err, domain.Unavailable) {
 				t.Errorf("%s: %v", ask, err)

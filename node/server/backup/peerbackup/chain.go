@@ -15,7 +15,7 @@ import (
 )
 
 const (
-	ownFolder = "keeping" // in the data folder: the shelf of what the keepers are to have
+	ownFolder = "keeping" // in the data folder: the shelf of what the backup peers are to have
 	partsFile = "parts"   // on that shelf: for each part of the base a keyed digest of its text, and its name
 
 	generationEnds = 35 * 24 * time.Hour
@@ -24,8 +24,8 @@ const (
 	pastChains     = 64
 )
 
-// chainRow is in backups and not in what keepers have. So a node that comes from a file knows how far
-// its keepers were then.
+// chainRow is in backups and not in what backup peers have. So a node that comes from a file knows how far
+// its backup peers were then.
 const chainRow = datadir.NotKeptRow + "chain"
 
 // A chain is an unbroken run of batches, as the node remembers it.
@@ -44,14 +44,14 @@ type chain struct {
 	EarlyBase time.Time  `json:"earlyBase,omitzero"` // when an empty peer last made it cut a base
 
 	Past   []position `json:"past,omitempty"`   // where the chains before it ended, the oldest first
-	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and its keepers have not said yet that it lacks nothing
+	Unsure bool       `json:"unsure,omitempty"` // the node was restored, and its backup peers have not said yet that it lacks nothing
 
 	// Signers are the keys with which this balai has signed links. A restored node needs them to check what its backup peers
 	// answer, because its ledger does not list them until it has caught up.
 	Signers []ed25519.PublicKey `json:"signers,omitempty"`
 }
 
-// includes reports whether the store has all that a keeper has up to p. linkAt may be nil; it names the
+// includes reports whether the store has all that a backup peer has up to p. linkAt may be nil; it names the
 // batches that led to c, for a machine that was put back may have cut others under the same numbers.
 func (c chain) includes(p position, linkAt func(chain, n uint64) (name, bool)) bool {
 	known, met := append(slices.Clone(c.Past), c.position), false
@@ -220,7 +220,7 @@ func blobNames(blobs []string) []name {
 	return all
 }
 
-// tidy leaves the newest generation on the shelf, and for a day the batches before it, which a keeper may still lack.
+// tidy leaves the newest generation on the shelf, and for a day the batches before it, which a backup peer may still lack.
 func (c *cutter) tidy() error {
 	c.tidiedAt = time.Now()
 	if damaged, err := c.shelf.repairLinks(c.folder.Clock()); err != nil {
@@ -247,7 +247,7 @@ func (c *cutter) tidy() error {
 	return c.shelf.keepOnly(keep, now)
 }
 
-// An offer is what the keepers are to have. Nobody changes it.
+// An offer is what the backup peers are to have. Nobody changes it.
 type offer struct {
 	chain
 	shelf   *shelf // only its files

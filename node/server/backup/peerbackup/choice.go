@@ -18,19 +18,19 @@ import (
 )
 
 const (
-	keepersWanted = 2
-	usualLimitGB  = 100                // ten years of the largest balai, with photos that were shrunk
-	replacedAfter = 3 * 24 * time.Hour // of trouble, for a keeper that the head did not choose
-	toldFor       = 7 * 24 * time.Hour // that a copy was handed out
+	backupPeersWanted = 2
+	usualLimitGB      = 100                // ten years of the largest balai, with photos that were shrunk
+	replacedAfter     = 3 * 24 * time.Hour // of trouble, for a backup peer that the head did not choose
+	toldFor           = 7 * 24 * time.Hour // that a copy was handed out
 
 	settingsRow = "keepers"
 	provenRow   = datadir.NotKeptRow + "proven"
 	handedRow   = "copies handed out"
 )
 
-// settings are the head's choice, and the keepers in force.
+// settings are the head's choice, and the backup peers in force.
 type settings struct {
-	health.KeeperChoice
+	health.BackupPeerChoice
 	InForce []domain.BalaiCode `json:"inForce,omitempty"`
 	// BudgetChosen is false in a row that release 1.0 or an earlier one saved.
 	BudgetChosen bool `json:"budgetChosen,omitempty"`
@@ -55,7 +55,7 @@ func (s *Service) settings() (c settings) {
 	return c
 }
 
-// A statement is what a member says as a keeper. A node of an earlier release says nothing.
+// A statement is what a member says as a backup peer. A node of an earlier release says nothing.
 type statement struct {
 	Keeps  []domain.BalaiCode `json:"keeps,omitempty"`
 	Full   bool               `json:"full,omitempty"`
@@ -83,14 +83,14 @@ func (s *Service) statements() map[domain.BalaiCode]statement {
 	return all
 }
 
-func (s *Service) statedKeepersOf(balai domain.BalaiCode) (keepers []domain.BalaiCode) {
+func (s *Service) statedBackupPeersOf(balai domain.BalaiCode) (backupPeers []domain.BalaiCode) {
 	for code, said := range s.statements() {
 		if code != balai && slices.Contains(said.Keeps, balai) {
-			keepers = append(keepers, code)
+			backupPeers = append(backupPeers, code)
 		}
 	}
-	slices.Sort(keepers)
-	return keepers
+	slices.Sort(backupPeers)
+	return backupPeers
 }
 
 // state tells the members when this node has something new to say.
@@ -121,7 +121,7 @@ func (s *Service) noteHandedOut(ctx context.Context, balai domain.BalaiCode, adm
 	told := slices.ContainsFunc(all, func(h handed) bool { return h.Balai == balai && h.Admitted == admitted })
 	if !told {
 		all = append(all, handed{balai, s.folder.Clock().UTC().Truncate(time.Second), admitted})
-		line := domain.Line{Name: "SERASI", Via: "node", Act: "hand out copy", Why: string(balai), Outcome: domain.Done}
+		line := domain.AuditEntry{Name: "SERASI", Via: "node", Act: "hand out copy", Why: string(balai), Outcome: domain.Done}
 		err = s.folder.Record(ctx, line)
 		if err == nil { // with the setting saved, the next request gets the copy and writes no line
 			err = s.folder.SaveSetting(ctx, handedRow, all)
@@ -134,20 +134,20 @@ func (s *Service) noteHandedOut(ctx context.Context, balai domain.BalaiCode, adm
 	return err
 }
 
-func (s *Service) provenAt(keeper domain.BalaiCode) time.Time {
+func (s *Service) provenAt(peer domain.BalaiCode) time.Time {
 	var all map[domain.BalaiCode]time.Time
 	_ = s.folder.Setting(provenRow, &all) // then it is proven again
-	return all[keeper]
+	return all[peer]
 }
 
-func (s *Service) noteProven(ctx context.Context, keeper domain.BalaiCode, at time.Time) error {
+func (s *Service) noteProven(ctx context.Context, peer domain.BalaiCode, at time.Time) error {
 	s.rowMu.Lock()
 	defer s.rowMu.Unlock()
 	all := map[domain.BalaiCode]time.Time{}
-	if err := s.folder.Setting(provenRow, &all); err != nil || all[keeper].Equal(at) {
+	if err := s.folder.Setting(provenRow, &all); err != nil || all[peer].Equal(at) {
 		return err
 	}
-	all[keeper] = at
+	all[peer] = at
 	return s.folder.SaveSetting(ctx, provenRow, all)
 }
 
@@ -170,7 +170,7 @@ func flag(set bool) byte {
 	return 0
 }
 
-// settle returns the keepers: those that the head chose, one on another island, those in force, and others until there are two.
+// settle returns the backup peers: those that the head chose, one on another island, those in force, and others until there are two.
 func (s *Service) settle(ctx context.Context) ([]domain.BalaiCode, error) {
 	s.rowMu.Lock()
 	defer s.rowMu.Unlock()
@@ -188,17 +188,17 @@ func (s *Service) settle(ctx context.Context) ([]domain.BalaiCode, error) {
 		}
 	}
 	chosen := place.inGoodStanding(c.Chosen)
-	var keepers []domain.BalaiCode
+	var backupPeers []domain.BalaiCode
 	for _, code := range slices.Concat(chosen, place.farPeer(chosen, well, c.InForce), s.preferAlwaysOn(well, c.InForce), ill) {
-		if len(keepers) < keepersWanted && !slices.Contains(keepers, code) {
-			keepers = append(keepers, code)
+		if len(backupPeers) < backupPeersWanted && !slices.Contains(backupPeers, code) {
+			backupPeers = append(backupPeers, code)
 		}
 	}
-	if slices.Equal(keepers, c.InForce) {
-		return keepers, nil
+	if slices.Equal(backupPeers, c.InForce) {
+		return backupPeers, nil
 	}
-	c.InForce = keepers
-	return keepers, s.folder.SaveSetting(ctx, settingsRow, c)
+	c.InForce = backupPeers
+	return backupPeers, s.folder.SaveSetting(ctx, settingsRow, c)
 }
 
 // preferAlwaysOn moves members that stay on before those that are switched off regularly. Only one that answers
@@ -215,28 +215,28 @@ func (s *Service) preferAlwaysOn(codes, inForce []domain.BalaiCode) []domain.Bal
 	return append(preferred, codes...)
 }
 
-// hasLongTrouble is false while all keepers have trouble: then it is this node's own line.
+// hasLongTrouble is false while all backup peers have trouble: then it is this node's own line.
 func (s *Service) hasLongTrouble(code domain.BalaiCode) (long bool) {
 	othersWork := false
 	for _, l := range s.allLanes() {
 		state := l.state()
-		long = long || l.keeper == code && time.Since(state.worked) > replacedAfter
-		othersWork = othersWork || l.keeper != code && state.trouble == ""
+		long = long || l.peer == code && time.Since(state.worked) > replacedAfter
+		othersWork = othersWork || l.peer != code && state.trouble == ""
 	}
 	return long && othersWork && !s.federation.Presence(code).MayBeOff
 }
 
-// ChooseKeepers sets who keeps this balai, and what keeping may cost it. A former keeper goes on
+// ChooseBackupPeers sets who keeps this balai, and what keeping may cost it. A former backup peer goes on
 // until the new ones have all.
-func (s *Service) ChooseKeepers(ctx context.Context, by domain.Actor, choice health.KeeperChoice) (health.Keepers, error) {
+func (s *Service) ChooseBackupPeers(ctx context.Context, by domain.Actor, choice health.BackupPeerChoice) (health.BackupPeerStatus, error) {
 	s.rowMu.Lock()
 	c, candidates := s.settings(), s.candidates()
 	choice.Chosen = slices.DeleteFunc(slices.Clone(choice.Chosen), func(code domain.BalaiCode) bool { return code == "" })
-	err := s.folder.Guard().Write(ctx, by, access.ChooseKeepers, "", func(r *domain.Reader) error {
+	err := s.folder.Guard().Write(ctx, by, access.ChooseKeepers, "", func(r *domain.GuardedTx) error {
 		if err := cmp.Or(access.NotSuspended(r), checkChoice(choice, slices.Concat(candidates, c.Chosen))); err != nil {
 			return err
 		}
-		c.KeeperChoice, r.Line.Why = choice, domain.Joined(choice.Chosen)
+		c.BackupPeerChoice, r.Line.Why = choice, domain.JoinCodes(choice.Chosen)
 		c.BudgetChosen = choice.BudgetMB > 0
 		return r.Put(table.Settings, domain.NodeOwner, settingsRow, c)
 	})
@@ -244,48 +244,49 @@ func (s *Service) ChooseKeepers(ctx context.Context, by domain.Actor, choice hea
 	if err == nil {
 		_, err = s.settle(ctx)
 	}
-	loop.Ring(s.bell)
+	loop.Wake(s.bell)
 	return s.view(), err
 }
 
-func checkChoice(c health.KeeperChoice, able []domain.BalaiCode) error {
-	var faults []domain.Fault
+func checkChoice(c health.BackupPeerChoice, able []domain.BalaiCode) error {
+	var faults []domain.FieldError
 	switch {
-	case len(c.Chosen) > keepersWanted || len(c.Chosen) == keepersWanted && c.Chosen[0] == c.Chosen[1]:
-		faults = append(faults, domain.Fault{Field: "chosen", Words: "must be at most two different balai"})
+	case len(c.Chosen) > backupPeersWanted || len(c.Chosen) == backupPeersWanted && c.Chosen[0] == c.Chosen[1]:
+		faults = append(faults, domain.FieldError{Field: "chosen", Words: "must be at most two different balai"})
 	case slices.ContainsFunc(c.Chosen, func(code domain.BalaiCode) bool { return !slices.Contains(able, code) }):
-		faults = append(faults, domain.Fault{Field: "chosen", Words: "must be other members whose program can keep a copy"})
+		faults = append(faults, domain.FieldError{Field: "chosen", Words: "must be other members whose program can keep a copy"})
 	}
 	if c.LimitGB < 0 || c.LimitGB > 100_000 {
-		faults = append(faults, domain.Fault{Field: "limitGB", Words: "must be between 1 and 100000"})
+		faults = append(faults, domain.FieldError{Field: "limitGB", Words: "must be between 1 and 100000"})
 	}
 	if c.BudgetMB < 0 || c.BudgetMB > 100_000 {
-		faults = append(faults, domain.Fault{Field: "budgetMB", Words: "must be between 1 and 100000"})
+		faults = append(faults, domain.FieldError{Field: "budgetMB", Words: "must be between 1 and 100000"})
 	}
 	return domain.Faulty(faults...)
 }
 
-// Keepers says who keeps this balai and how far, and whom it keeps.
-func (s *Service) Keepers(ctx context.Context, by domain.Actor) (health.Keepers, error) {
+// BackupPeers says who keeps this balai and how far, and whom it keeps.
+func (s *Service) BackupPeers(ctx context.Context, by domain.Actor) (health.BackupPeerStatus, error) {
 	if err := s.folder.Allow(ctx, by, domain.ReadStatus); err != nil {
-		return health.Keepers{}, err
+		return health.BackupPeerStatus{}, err
 	}
 	return s.view(), nil
 }
 
-func (s *Service) view() health.Keepers {
+func (s *Service) view() health.BackupPeerStatus {
 	c := s.settings()
 	recovery, _ := s.recovery() // an unreadable store has a check of its own
-	v := health.Keepers{
-		KeeperChoice: health.KeeperChoice{Chosen: c.Chosen, LimitGB: int(c.limit() / 1e9), BudgetMB: int(c.budget() / 1e6)},
-		Keyed:        recovery != "", Keepers: s.keepers(c), Candidates: slices.Sorted(slices.Values(s.candidates())), HandedOut: s.handedOut(),
+	v := health.BackupPeerStatus{
+		BackupPeerChoice: health.BackupPeerChoice{Chosen: c.Chosen, LimitGB: int(c.limit() / 1e9), BudgetMB: int(c.budget() / 1e6)},
+		Keyed:            recovery != "", BackupPeers: s.backupPeers(c), Candidates: slices.Sorted(slices.Values(s.candidates())),
+		HandedOut:  s.handedOut(),
 		SameIsland: placeOf(s).lacksFarPeer(c.InForce),
 	}
 	for _, w := range s.allWards() {
 		var h holding
 		w.describe(&h)
 		w.mu.Lock()
-		kept := health.KeptCopy{Balai: w.code, Bytes: w.used + w.noes.Size, Ending: w.released()}
+		kept := health.KeptCopy{Balai: w.code, Bytes: w.used + w.revocations.Size, Ending: w.released()}
 		w.mu.Unlock()
 		if l, err := decodeLink(h.Whole); err == nil {
 			kept.Until = l.made()
@@ -296,10 +297,10 @@ func (s *Service) view() health.Keepers {
 }
 
 func (s *Service) handedOut() (all []health.HandedOut) {
-	for keeper, said := range s.statements() {
+	for peer, said := range s.statements() {
 		for _, h := range said.Handed[:min(len(said.Handed), 16)] {
 			if domain.IsBalai(h.Balai) && domain.Elapsed(s.folder.Clock().Add(time.Hour), h.At) < toldFor {
-				all = append(all, health.HandedOut{Balai: h.Balai, By: keeper, At: h.At})
+				all = append(all, health.HandedOut{Balai: h.Balai, By: peer, At: h.At})
 			}
 		}
 	}
@@ -307,7 +308,7 @@ func (s *Service) handedOut() (all []health.HandedOut) {
 	return all
 }
 
-// returned believes a keeper only where the ledger has the admission, so that no member can wake people at will.
+// returned believes a backup peer only where the ledger has the admission, so that no member can wake people at will.
 func (s *Service) returned() map[domain.BalaiCode]uint64 {
 	all := map[domain.BalaiCode]uint64{}
 	for _, said := range s.statements() {
@@ -328,15 +329,15 @@ func (s *Service) AddFacts(b *health.Backup, now time.Time) {
 	}
 	b.Keeping = &health.KeepingFacts{Keyed: recovery != "", Failed: s.failing.Load(), Every: s.every, Running: time.Since(s.begun), Returned: s.returned()}
 	choice := s.settings()
-	b.Keeping.Keepers, b.Keeping.SameIsland = s.keepers(choice), placeOf(s).lacksFarPeer(choice.InForce)
+	b.Keeping.BackupPeers, b.Keeping.SameIsland = s.backupPeers(choice), placeOf(s).lacksFarPeer(choice.InForce)
 	b.Keeping.Unasked = s.awaitsPeers(choice.InForce)
-	b.Keeping.QuotaLeft = s.ownQuotasLeft(b.Keeping.Keepers)
+	b.Keeping.QuotaLeft = s.ownQuotasLeft(b.Keeping.BackupPeers)
 	for _, w := range s.allWards() {
 		if !w.released() {
 			b.Keeping.Keeps = append(b.Keeping.Keeps, w.code)
 		}
 	}
-	for _, k := range b.Keeping.Keepers {
+	for _, k := range b.Keeping.BackupPeers {
 		fact := health.Keeping{Balai: k.Balai, Proven: -1}
 		if !k.Proven.IsZero() {
 			fact.Proven = domain.Since(now, k.Proven)
@@ -346,6 +347,6 @@ func (s *Service) AddFacts(b *health.Backup, now time.Time) {
 		} else if !k.LacksSince.IsZero() {
 			fact.Behind = domain.Since(now, k.LacksSince)
 		}
-		b.Keepers = append(b.Keepers, fact)
+		b.BackupPeers = append(b.BackupPeers, fact)
 	}
 }

@@ -15,8 +15,8 @@ import (
 
 var head = domain.Actor{User: "u", Name: "Kepala", Roles: []domain.Role{domain.Head}}
 
-func (b *balai) choose(keepers ...domain.BalaiCode) error {
-	_, err := b.ChooseKeepers(b.t.Context(), head, health.KeeperChoice{Chosen: keepers})
+func (b *balai) choose(backupPeers ...domain.BalaiCode) error {
+	_, err := b.ChooseBackupPeers(b.t.Context(), head, health.BackupPeerChoice{Chosen: backupPeers})
 	return err
 }
 
@@ -29,11 +29,11 @@ func (w *world) silence(silent bool, codes ...domain.BalaiCode) {
 }
 
 // waitKeptAt writes a note, and waits until a restore from each of these alone would have it.
-func (b *balai) waitKeptAt(text string, keepers ...domain.BalaiCode) {
+func (b *balai) waitKeptAt(text string, backupPeers ...domain.BalaiCode) {
 	b.t.Helper()
 	b.write("owner", text)
 	now := b.folder.Clock()
-	for _, code := range keepers {
+	for _, code := range backupPeers {
 		b.until(string(code)+" to have "+text, func() bool {
 			var h holding
 			if ward := b.wardAt(code); ward != nil {
@@ -49,7 +49,7 @@ func (w *world) othersThan(codes []domain.BalaiCode) []domain.BalaiCode {
 	return slices.DeleteFunc(slices.Clone(w.codes), func(c domain.BalaiCode) bool { return c == "MGL" || slices.Contains(codes, c) })
 }
 
-func TestAFormerKeeperKeepsUntilTheNewOnesAreWholeAndThenForgets(t *testing.T) {
+func TestAFormerBackupPeerKeepsUntilTheNewOnesAreWholeAndThenForgets(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick, "BTR", "BKS")
@@ -59,7 +59,7 @@ func TestAFormerKeeperKeepsUntilTheNewOnesAreWholeAndThenForgets(t *testing.T) {
 		w.until("all to be candidates", func() bool { return len(mgl.candidates()) == 4 })
 		former := mgl.settings().InForce
 		fresh := w.othersThan(former)
-		w.until("both to say that they keep it", func() bool { return len(mgl.statedKeepersOf("MGL")) == 2 })
+		w.until("both to say that they keep it", func() bool { return len(mgl.statedBackupPeersOf("MGL")) == 2 })
 		w.silence(true, fresh...)
 		w.must(mgl.choose(fresh...))
 		released := func(code domain.BalaiCode) bool { return w.wardAt(code).released() }
@@ -92,7 +92,7 @@ func TestAFormerKeeperKeepsUntilTheNewOnesAreWholeAndThenForgets(t *testing.T) {
 	})
 }
 
-func TestAKeeperThatLeavesOrIsSuspendedIsReplaced(t *testing.T) {
+func TestABackupPeerThatLeavesOrIsSuspendedIsReplaced(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick, "BTR", "BKS")
@@ -112,7 +112,7 @@ func TestAKeeperThatLeavesOrIsSuspendedIsReplaced(t *testing.T) {
 	})
 }
 
-func TestAKeeperThatLostItsDiskGetsAllAgain(t *testing.T) {
+func TestABackupPeerThatLostItsDiskGetsAllAgain(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick)
@@ -128,7 +128,7 @@ func TestAKeeperThatLostItsDiskGetsAllAgain(t *testing.T) {
 		w.silence(false, "GWA")
 		mgl.waitKeptAt("sesudahnya", "GWA")
 		mgl.waitKept()
-		mgl.waitNoesAt("GWA", 1)
+		mgl.waitRevocationsAt("GWA", 1)
 
 		mgl.stop()
 		w.silence(true, "SRK")
@@ -153,21 +153,21 @@ func TestAMemberThatSaysNothingOfKeepingCannotBeChosen(t *testing.T) {
 	})
 }
 
-func TestAMemberGetsNothingBySayingThatItIsAKeeper(t *testing.T) {
+func TestAMemberGetsNothingBySayingThatItIsABackupPeer(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick, "BTR")
 		mgl := w.of("MGL")
 		mgl.waitKept()
-		keepers := mgl.settings().InForce
-		other := w.of(w.othersThan(keepers)[0])
+		backupPeers := mgl.settings().InForce
+		other := w.of(w.othersThan(backupPeers)[0])
 		w.until("its own statement", func() bool { return len(mgl.candidates()) == 3 })
-		w.silence(true, keepers[0]) // while a keeper has trouble, former ones go on
-		mgl.waitKeptAt("satu", keepers[1])
+		w.silence(true, backupPeers[0]) // while a backup peer has trouble, former ones go on
+		mgl.waitKeptAt("satu", backupPeers[1])
 		w.must(other.StateKeeping([]byte(`{"keeps":["MGL"],"handed":[{"balai":"MGL","admitted":7}]}`)))
 		w.until("it to be asked", func() (asked bool) { w.change(func() { asked = w.bytes[other.code] > 0 }); return asked })
-		mgl.waitKeptAt("dua", keepers[1])
-		mgl.waitKeptAt("tiga", keepers[1])
+		mgl.waitKeptAt("dua", backupPeers[1])
+		mgl.waitKeptAt("tiga", backupPeers[1])
 		if w.wardAt(other.code) != nil || len(mgl.returned()) > 0 {
 			t.Errorf("it got a copy, or is believed: %v", mgl.returned())
 		}

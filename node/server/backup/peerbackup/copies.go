@@ -9,11 +9,11 @@ import (
 	"serasi/node/domain"
 )
 
-// A keptCopy is what one keeper has shown to a restore.
+// A keptCopy is what one backup peer has shown to a restore.
 type keptCopy struct {
 	links []link     // that the balai has signed
 	top   generation // reaches furthest
-	whole generation // of which the keeper says that it has all rows; may be zero
+	whole generation // of which the backup peer says that it has all rows; may be zero
 }
 
 func (f *fetch) copyOf(from *Source, signed [][]byte, keys []ed25519.PublicKey) (c keptCopy, found bool) {
@@ -48,8 +48,8 @@ func (c keptCopy) covers(other keptCopy) bool {
 	})
 }
 
-// doubt says why a person must choose the keeper: one that may have more is silent, or a node has gone
-// on from an older state, and each keeper has work that the other lacks.
+// doubt says why a person must choose the backup peer: one that may have more is silent, or a node has gone
+// on from an older state, and each backup peer has work that the other lacks.
 func (f *fetch) doubt() error {
 	var whole []domain.BalaiCode
 	for _, code := range slices.Sorted(maps.Keys(f.copies)) {
@@ -84,7 +84,7 @@ func (f *fetch) doubt() error {
 // minute is in the zone of the machine: that of the balai lies in what is still sealed.
 func minute(t time.Time) string { return t.Local().Format("2006-01-02 15:04 MST") }
 
-// usable returns the links to restore from, and the ends of the copies that the choice of a keeper gives up.
+// usable returns the links to restore from, and the ends of the copies that the choice of a backup peer gives up.
 func (f *fetch) usable() (links []link, givenUp []position) {
 	chosen, found := f.copies[f.chosen]
 	if f.chosen != "" && !found {
@@ -124,7 +124,7 @@ func (f *fetch) judge(best generation) {
 	}
 }
 
-// areWithin reports whether a store that stood at was has all that the keepers who answer have whole.
+// areWithin reports whether a store that stood at was has all that the backup peers who answer have whole.
 func (f *fetch) areWithin(was chain) bool {
 	for _, c := range f.copies {
 		if c.whole.base.signed != nil && !was.includes(c.whole.last().position(), nil) {

@@ -21,7 +21,7 @@ func (b *balai) image() (dir string) {
 }
 
 // SRK has the newer work, and is silent while a node of an older state goes on with GWA.
-func TestAStaleKeeperNeverWinsUnasked(t *testing.T) {
+func TestAStaleBackupPeerNeverWinsUnasked(t *testing.T) {
 	t.Parallel()
 	for what, newChain := range map[string]bool{"a disk that was put back": false, "a restore from a file": true} {
 		t.Run(what, func(t *testing.T) {
@@ -46,35 +46,41 @@ func TestAStaleKeeperNeverWinsUnasked(t *testing.T) {
 					mgl.waitKeptAt(text, "GWA")
 				}
 				w.silence(false, "SRK")
-				w.until("the head to be told", func() bool { return mgl.view().Keepers[1].Trouble == health.KeeperNewer })
+				w.until("the head to be told", func() bool { return mgl.view().BackupPeers[1].Trouble == health.KeeperNewer })
 
 				if _, _, err := w.burn(); !errors.Is(err, domain.Conflict) || !strings.Contains(err.Error(), "--from") {
 					t.Fatalf("nobody chooses: %v", err)
 				}
-				back, got, err := w.fetchFrom("SRK")
-				if err != nil || noteOf(back, "owner") != "baru" || !got.Sources[0].GivenUp {
-					t.Fatalf("from SRK: %+v, %v", got, err)
-				}
-				var restored chain
-				w.must(back.Setting(chainRow, &restored))
-				if !restored.includes(w.wardAt("GWA").generations()[0].last().position(), nil) {
-					t.Error("the head would be asked again about what was given up")
-				}
-				if back, _, err := w.fetchFrom("GWA"); err != nil || noteOf(back, "owner") != "lain" {
-					t.Errorf("from GWA: %v", err)
-				}
+				w.wantTheChosenCopy(t)
 			})
 		})
 	}
 }
 
-func TestASilentKeeperIsNotPassedOverUnasked(t *testing.T) {
+// wantTheChosenCopy restores from each backup peer in turn, and expects that peer's state.
+func (w *world) wantTheChosenCopy(t *testing.T) {
+	t.Helper()
+	back, got, err := w.fetchFrom("SRK")
+	if err != nil || noteOf(back, "owner") != "baru" || !got.Sources[0].GivenUp {
+		t.Fatalf("from SRK: %+v, %v", got, err)
+	}
+	var restored chain
+	w.must(back.Setting(chainRow, &restored))
+	if !restored.includes(w.wardAt("GWA").generations()[0].last().position(), nil) {
+		t.Error("the head would be asked again about what was given up")
+	}
+	if back, _, err := w.fetchFrom("GWA"); err != nil || noteOf(back, "owner") != "lain" {
+		t.Errorf("from GWA: %v", err)
+	}
+}
+
+func TestASilentBackupPeerIsNotPassedOverUnasked(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick)
 		mgl := w.of("MGL")
 		mgl.waitKeptAt("lama", "GWA", "SRK")
-		w.until("both to say that they keep it", func() bool { return len(mgl.statedKeepersOf("MGL")) == 2 })
+		w.until("both to say that they keep it", func() bool { return len(mgl.statedBackupPeersOf("MGL")) == 2 })
 		w.silence(true, "GWA")
 		mgl.waitKeptAt("antara", "SRK")
 		mgl.breakChain(mgl.offer.Load(), 5) // a new chain that has grown from what GWA has is no other history
@@ -96,7 +102,7 @@ func TestASilentKeeperIsNotPassedOverUnasked(t *testing.T) {
 	})
 }
 
-func TestAKeeperThatLacksWhatItClaimsIsNamed(t *testing.T) {
+func TestABackupPeerThatLacksWhatItClaimsIsNamed(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick)

@@ -24,7 +24,7 @@ func allocatedBy(f func()) uint64 {
 }
 
 // It is not parallel, because it counts the memory of the process.
-func TestWhatAHostileMemberCostsItsKeeper(t *testing.T) {
+func TestWhatAHostileMemberCostsItsBackupPeer(t *testing.T) {
 	const bases, listBytes = 8, 1 << 20
 	w, signed := bareWard(t)
 	for chain := range uint64(bases) { // each names other pieces, and sends none
@@ -61,7 +61,7 @@ func TestWhatAHostileMemberCostsItsKeeper(t *testing.T) {
 	}
 }
 
-func TestAKeeperIsFullBeforeItsMemoryIs(t *testing.T) {
+func TestABackupPeerIsFullBeforeItsMemoryIs(t *testing.T) {
 	t.Parallel()
 	w, signed := bareWard(t)
 	if err := w.takeLink(signed(linkHead{Base: true, Chain: 1, Rank: 1})); err != nil {
@@ -97,7 +97,7 @@ func TestAKeeperIsFullBeforeItsMemoryIs(t *testing.T) {
 
 func TestADamagedLastCopyStays(t *testing.T) {
 	t.Parallel()
-	w, signed := bareWard(t) // its list names a part that is not there, and the other keeper may have
+	w, signed := bareWard(t) // its list names a part that is not there, and the other backup peer may have
 	if err := w.takeLink(signed(linkHead{Base: true, Chain: 1, Rank: 1})); err != nil {
 		t.Fatal(err)
 	}
@@ -130,11 +130,11 @@ func writeNote(f *datadir.Folder, owner string) error {
 	return f.DB.Update(context.Background(), func(tx domain.Tx) error {
 		id := rand.Text()
 		return errors.Join(tx.Put(table.Notes, owner, id, id), tx.Put(table.Cases, owner, owner, domain.Case{ID: domain.CaseID(owner), State: domain.Open}),
-			tx.Put(table.Audit, domain.NodeOwner, id, domain.Line{Act: "write case"}))
+			tx.Put(table.Audit, domain.NodeOwner, id, domain.AuditEntry{Act: "write case"}))
 	})
 }
 
-// A minute with one write, from its cut to the disk of a keeper, in a generation of so many batches.
+// A minute with one write, from its cut to the disk of a backup peer, in a generation of so many batches.
 func BenchmarkBatch(b *testing.B) {
 	for _, age := range []uint64{0, 20_000} {
 		b.Run(fmt.Sprint(age), func(b *testing.B) {
@@ -142,19 +142,19 @@ func BenchmarkBatch(b *testing.B) {
 			mgl := w.of("MGL")
 			c, err := openCutter(mgl.folder)
 			w.must(errors.Join(err, mgl.cut(b.Context(), c, w.recipient)))
-			keeper, _ := bareWard(b)
+			peer, _ := bareWard(b)
 			body := c.shelf.records[0].Body
 			for range age {
 				l := link{linkHead: linkHead{Chain: c.chain.Chain, Rank: c.chain.Rank, N: c.chain.N + 1, Prev: c.chain.Last, Body: body}}
 				l = l.sign("MGL", mgl.folder.ID.PrivateKey())
 				c.shelf.records, c.chain.position = append(c.shelf.records, record{since: time.Now(), link: l}), l.position()
 			}
-			keeper.records = append(keeper.records, c.shelf.records...)
+			peer.records = append(peer.records, c.shelf.records...)
 			b.ReportAllocs()
 			for b.Loop() {
 				w.must(errors.Join(writeNote(mgl.folder, "owner"), mgl.cut(b.Context(), c, w.recipient)))
 				last := c.shelf.records[len(c.shelf.records)-1]
-				w.must(errors.Join(os.WriteFile(keeper.path(last.Body), nil, 0o600), keeper.takeLink(last)))
+				w.must(errors.Join(os.WriteFile(peer.path(last.Body), nil, 0o600), peer.takeLink(last)))
 			}
 		})
 	}

@@ -221,7 +221,7 @@ func TestWorkReachesAPeerDuringItsSlowCalls(t *testing.T) {
 				mgl.saveAndExpect("satu", "GWA", "SRK")
 				mgl.saveAndExpect("dua", "GWA", "SRK")
 				w.pass(5 * time.Minute)
-				for _, k := range mgl.view().Keepers {
+				for _, k := range mgl.view().BackupPeers {
 					if k.Documents > 0 || k.Trouble != "" || domain.Since(mgl.folder.Clock(), k.Proven) > day {
 						t.Errorf("the slow work has not ended well: %+v", k)
 					}
@@ -393,7 +393,7 @@ func TestARestoreDoesNotProlongErasedDataAtThePeers(t *testing.T) {
 		w.silence(true, "SRK")
 		mgl = mgl.start()
 		w.pass(time.Minute)
-		if lag := domain.Since(mgl.folder.Clock(), mgl.view().Keepers[0].LacksSince); lag > time.Hour {
+		if lag := domain.Since(mgl.folder.Clock(), mgl.view().BackupPeers[0].LacksSince); lag > time.Hour {
 			t.Errorf("a minute after the restore, GWA is said to lack the work of %v", lag)
 		}
 		w.silence(false, "SRK")

@@ -25,7 +25,7 @@ const (
 	fetchTries    = 4
 )
 
-// A Source is a keeper as a restore found it.
+// A Source is a backup peer as a restore found it.
 type Source struct {
 	Balai  domain.BalaiCode `json:"balai"`
 	Until  time.Time        `json:"until,omitzero"`   // how far its copy reaches; zero if it has no whole one
@@ -33,10 +33,10 @@ type Source struct {
 	Short  bool             `json:"short,omitempty"`  // the other has more: this one was away, or holds back the end
 	False  bool             `json:"false,omitempty"`  // it gave what the balai has not signed, or lacked what it claimed
 
-	GivenUp bool `json:"givenUp,omitempty"` // it has work that the chosen keeper lacks
+	GivenUp bool `json:"givenUp,omitempty"` // it has work that the chosen backup peer lacks
 }
 
-// A fetch brings what the keepers have of a balai onto a shelf.
+// A fetch brings what the backup peers have of a balai onto a shelf.
 type fetch struct {
 	line  Line
 	balai domain.BalaiCode
@@ -44,7 +44,7 @@ type fetch struct {
 	rest  time.Duration // between two tries
 	files string        // a store whose documents need not be fetched; may be empty
 
-	chosen   domain.BalaiCode // the keeper whose copy is to count; may be empty
+	chosen   domain.BalaiCode // the backup peer whose copy is to count; may be empty
 	holdings map[domain.BalaiCode]*holding
 	copies   map[domain.BalaiCode]keptCopy
 	replayed *replayed // nil until a store is built from the copy
@@ -74,7 +74,7 @@ func survey(ctx context.Context, line Line, members []domain.BalaiCode) map[doma
 }
 
 // vouched returns the signing keys that most of the members who name any have in their ledger. The machine
-// has no ledger yet, and one keeper's word would let it sign a copy of its own making. The keeper that
+// has no ledger yet, and one backup peer's word would let it sign a copy of its own making. The backup peer that
 // a person has chosen decides a tie.
 func vouched(holdings map[domain.BalaiCode]*holding, chosen domain.BalaiCode) (keys []ed25519.PublicKey) {
 	votes := map[string]map[domain.BalaiCode]bool{}
@@ -111,7 +111,7 @@ func (f *fetch) find(ctx context.Context, members []domain.BalaiCode, patience t
 	for begun := time.Now(); ; {
 		maps.Copy(f.holdings, survey(ctx, f.line, members))
 		waiting := 2*voters(f.holdings) <= len(members)
-		for _, code := range f.keepers(members) {
+		for _, code := range f.backupPeers(members) {
 			if h := f.holdings[code]; given[code] == nil && h != nil && h.Newest != nil {
 				given[code] = f.linksOf(ctx, code)
 			}
@@ -135,11 +135,11 @@ func (f *fetch) find(ctx context.Context, members []domain.BalaiCode, patience t
 	return nil
 }
 
-// keepers are the members that have something of the balai, or of which one says so.
-func (f *fetch) keepers(members []domain.BalaiCode) []domain.BalaiCode {
+// backupPeers are the members that have something of the balai, or of which one says so.
+func (f *fetch) backupPeers(members []domain.BalaiCode) []domain.BalaiCode {
 	return slices.DeleteFunc(slices.Clone(members), func(member domain.BalaiCode) bool {
 		for code, h := range f.holdings {
-			if code == member && h.Newest != nil || slices.Contains(h.Keepers, member) {
+			if code == member && h.Newest != nil || slices.Contains(h.BackupPeers, member) {
 				return false
 			}
 		}
@@ -148,9 +148,9 @@ func (f *fetch) keepers(members []domain.BalaiCode) []domain.BalaiCode {
 }
 
 // linksOf returns nil unless it got them all.
-func (f *fetch) linksOf(ctx context.Context, keeper domain.BalaiCode) (all [][]byte) {
+func (f *fetch) linksOf(ctx context.Context, peer domain.BalaiCode) (all [][]byte) {
 	for weight := 0; weight < 2*weightAWard; {
-		a, _, err := ask(ctx, f.line, keeper, request{Ask: askLinks, From: int64(len(all))}, nil)
+		a, _, err := ask(ctx, f.line, peer, request{Ask: askLinks, From: int64(len(all))}, nil)
 		if err != nil {
 			return nil
 		}
@@ -170,10 +170,10 @@ func rest(ctx context.Context, d time.Duration) error {
 	return ctx.Err()
 }
 
-// errNobodyHas means that all keepers have answered, and none has the piece.
+// errNobodyHas means that all backup peers have answered, and none has the piece.
 var errNobodyHas = fmt.Errorf("no keeper has this piece: %w", fs.ErrNotExist)
 
-// best fetches the rows of the generation that reaches furthest among those whose pieces the keepers have between them.
+// best fetches the rows of the generation that reaches furthest among those whose pieces the backup peers have between them.
 // A batch that nobody has ends its generation.
 func (f *fetch) best(ctx context.Context, links []link) (best generation, l list, err error) {
 	for _, g := range generationsOf(links) {
@@ -214,15 +214,15 @@ func (f *fetch) documentsOf(ctx context.Context, g generation, l list) error {
 	return f.all(ctx, slices.DeleteFunc(g.pieces(l), func(p wanted) bool { return !p.document || f.inFiles(p.name) }))
 }
 
-// interrupted says how to go on when a keeper fails in the middle of a restore.
-func interrupted(keeper domain.BalaiCode, cause error) error {
+// interrupted says how to go on when a backup peer fails in the middle of a restore.
+func interrupted(peer domain.BalaiCode, cause error) error {
 	if _, ownDisk := errors.AsType[*fs.PathError](cause); ownDisk {
 		return errors.Join(domain.Unavailable.Because(
 			"what was fetched cannot be written to this disk: make room, and repeat the same command; the approval stays valid"), cause)
 	}
 	return errors.Join(domain.Unavailable.Because(
 		"%s has stopped answering: repeat the same command when it is on, or add --from and the other backup peer; the approval stays valid",
-		keeper), cause)
+		peer), cause)
 }
 
 func (f *fetch) rowsOf(ctx context.Context, g *generation) (l list, err error) {
@@ -267,7 +267,7 @@ func (f *fetch) all(ctx context.Context, pieces []wanted) error {
 	return context.Cause(ctx)
 }
 
-// answering are the keepers to ask for a piece. Each gets its share of the work. One that never took a link,
+// answering are the backup peers to ask for a piece. Each gets its share of the work. One that never took a link,
 // because it was full or has lost its own disk, hands nothing out.
 func (f *fetch) answering(n name) (all []domain.BalaiCode) {
 	f.mu.Lock()
@@ -281,27 +281,27 @@ func (f *fetch) answering(n name) (all []domain.BalaiCode) {
 	return slices.Concat(all[first:], all[:first])
 }
 
-func (f *fetch) blame(keeper domain.BalaiCode) {
+func (f *fetch) blame(peer domain.BalaiCode) {
 	f.mu.Lock()
 	defer f.mu.Unlock()
-	f.sources[keeper].False = true
+	f.sources[peer].False = true
 }
 
-// piece gets one from whoever has it. A keeper that stops answering may have it, so that is an error.
+// piece gets one from whoever has it. A backup peer that stops answering may have it, so that is an error.
 func (f *fetch) piece(ctx context.Context, p wanted) error {
 	if f.shelf.sound(p.name) {
 		return nil
 	}
 	for tries := 1; ; tries++ {
 		var unknown error
-		for _, keeper := range f.answering(p.name) {
-			switch err := f.from(ctx, keeper, p); {
+		for _, peer := range f.answering(p.name) {
+			switch err := f.from(ctx, peer, p); {
 			case err == nil:
 				return nil
 			case errors.Is(err, errDamaged), errors.Is(err, errMalformed):
-				f.blame(keeper)
-			case f.mayHave(keeper, err):
-				unknown = interrupted(keeper, err)
+				f.blame(peer)
+			case f.mayHave(peer, err):
+				unknown = interrupted(peer, err)
 			}
 		}
 		if unknown == nil {
@@ -313,17 +313,17 @@ func (f *fetch) piece(ctx context.Context, p wanted) error {
 	}
 }
 
-// mayHave reports whether a keeper that failed is worth waiting for. Once one is chosen, no other holds the restore up.
-func (f *fetch) mayHave(keeper domain.BalaiCode, err error) bool {
-	return !errors.Is(err, domain.NotFound) && (f.chosen == "" || keeper == f.chosen)
+// mayHave reports whether a backup peer that failed is worth waiting for. Once one is chosen, no other holds the restore up.
+func (f *fetch) mayHave(peer domain.BalaiCode, err error) bool {
+	return !errors.Is(err, domain.NotFound) && (f.chosen == "" || peer == f.chosen)
 }
 
 // from goes on where an earlier try ended, and begins anew once if what it then has is wrong.
-func (f *fetch) from(ctx context.Context, keeper domain.BalaiCode, p wanted) error {
+func (f *fetch) from(ctx context.Context, peer domain.BalaiCode, p wanted) error {
 	const largest = 256 << 20
 	resumed := f.shelf.received(p.name)
 	for have := resumed; ; {
-		a, data, err := ask(ctx, f.line, keeper, request{Ask: askGet, Name: p.name, From: have}, nil)
+		a, data, err := ask(ctx, f.line, peer, request{Ask: askGet, Name: p.name, From: have}, nil)
 		if err != nil {
 			return err
 		}
@@ -340,7 +340,7 @@ func (f *fetch) from(ctx context.Context, keeper domain.BalaiCode, p wanted) err
 	}
 	err := f.shelf.finish(p.name, digest)
 	if errors.Is(err, errDamaged) && resumed > 0 {
-		return f.from(ctx, keeper, p)
+		return f.from(ctx, peer, p)
 	}
 	return err
 }
@@ -376,7 +376,7 @@ func (s *shelf) rowsOf(g generation, l list) (store.Generation, error) {
 	}, err
 }
 
-// document offers the copy that is here, and if that does not open, the one of each keeper.
+// document offers the copy that is here, and if that does not open, the one of each backup peer.
 func (f *fetch) document(ctx context.Context, blob string, take func(io.Reader) (bool, error)) error {
 	n := blobNames([]string{blob})[0]
 	try := func(content *io.SectionReader, file io.Closer, err error) (bool, error) {
@@ -394,16 +394,16 @@ func (f *fetch) document(ctx context.Context, blob string, take func(io.Reader) 
 	if good, err := try(f.shelf.open(n)); good || err != nil {
 		return err
 	}
-	for _, keeper := range f.answering(n) {
-		if err := f.from(ctx, keeper, wanted{name: n, document: true}); err != nil && f.mayHave(keeper, err) {
-			return interrupted(keeper, err)
+	for _, peer := range f.answering(n) {
+		if err := f.from(ctx, peer, wanted{name: n, document: true}); err != nil && f.mayHave(peer, err) {
+			return interrupted(peer, err)
 		} else if err != nil {
 			continue
 		}
 		if good, err := try(f.shelf.open(n)); good || err != nil {
 			return err
 		}
-		f.blame(keeper)
+		f.blame(peer)
 	}
 	return errNobodyHas
 }

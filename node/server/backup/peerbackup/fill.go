@@ -9,9 +9,9 @@ import (
 	"serasi/node/domain"
 )
 
-// fill sends the parts and documents that the keeper lacks.
+// fill sends the parts and documents that the backup peer lacks.
 func (l *lane) fill(ctx context.Context, o *offer) error {
-	if l.filled == 0 { // the keeper may have lost them
+	if l.filled == 0 { // the backup peer may have lost them
 		l.early = sentEarly{}
 	}
 	for l.filled < int64(len(o.pieces)) && l.service.offer.Load().isOf(o) {
@@ -85,7 +85,7 @@ func (l *lane) fillSome(ctx context.Context, o *offer) error {
 	return l.sendDocuments(ctx, o, documents, a.To)
 }
 
-// sendDocuments sends those that the keeper lacks before the piece end, as far as the daily limit allows.
+// sendDocuments sends those that the backup peer lacks before the piece end, as far as the daily limit allows.
 func (l *lane) sendDocuments(ctx context.Context, o *offer, documents []int64, end int64) error {
 	for _, i := range documents {
 		l.filled = i

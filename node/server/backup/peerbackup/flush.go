@@ -11,7 +11,7 @@ import (
 // It makes no base, which could take minutes.
 func (s *Service) Flush(ctx context.Context) {
 	s.stopped.Store(true)
-	if list := s.noes.Load(); list != nil {
+	if list := s.revocations.Load(); list != nil {
 		s.updateList(ctx, list)
 	}
 	var all sync.WaitGroup
@@ -22,12 +22,12 @@ func (s *Service) Flush(ctx context.Context) {
 		lanes[peer] = s.laneForOneCall(peer)
 	}
 	for _, l := range s.allLanes() {
-		lanes[l.keeper] = l
+		lanes[l.peer] = l
 	}
 	for _, l := range lanes {
 		all.Go(func() {
 			if err := l.flush(ctx, hasBatch); err != nil {
-				s.folder.Log.Warn("a backup peer lacks the last changes until the next start", "keeper", l.keeper, "err", err)
+				s.folder.Log.Warn("a backup peer lacks the last changes until the next start", "keeper", l.peer, "err", err)
 			}
 		})
 	}
@@ -57,8 +57,8 @@ func (l *lane) flush(ctx context.Context, hasBatch bool) error {
 		if err != nil {
 			return err
 		}
-		l.top, l.noes.full = newest.position(), false
-		if err := l.sendNoes(ctx, l.sendSomeNoes); err != nil {
+		l.top, l.revocations.full = newest.position(), false
+		if err := l.sendRevocations(ctx, l.sendSomeRevocations); err != nil {
 			return err
 		}
 	}
@@ -72,12 +72,12 @@ func (l *lane) flush(ctx context.Context, hasBatch bool) error {
 // mayLackRevocations is false for a peer that was silent since the start, unless the list has grown meanwhile.
 // A node without a network would otherwise wait at every stop.
 func (l *lane) mayLackRevocations() bool {
-	list := l.service.noes.Load()
+	list := l.service.revocations.Load()
 	switch {
 	case list == nil, l.done:
 		return false
-	case l.noes.known:
-		return l.noes.sent < list.count()
+	case l.revocations.known:
+		return l.revocations.sent < list.count()
 	}
 	return list.count() > list.atStart
 }

@@ -36,7 +36,7 @@ func (s *Service) renewBase(ctx context.Context) error {
 // checkPeers has each backup peer whose check is due prove its copy. One that is off is checked when it is back.
 func (s *Service) checkPeers(ctx context.Context) (err error) {
 	for _, l := range s.allLanes() {
-		state, proven := l.state(), s.provenAt(l.keeper)
+		state, proven := l.state(), s.provenAt(l.peer)
 		if proven.IsZero() || !s.isDue(proven, proveEvery) || state.trouble == health.KeeperSilent {
 			continue
 		}

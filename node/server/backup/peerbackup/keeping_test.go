@@ -25,8 +25,8 @@ const (
 	day  = 24 * time.Hour
 )
 
-func (w *world) wardAt(keeper domain.BalaiCode) *ward {
-	ward, err := w.of(keeper).ward("MGL", false)
+func (w *world) wardAt(peer domain.BalaiCode) *ward {
+	ward, err := w.of(peer).ward("MGL", false)
 	w.must(err)
 	return ward
 }
@@ -37,7 +37,7 @@ func (w *ward) generations() []generation {
 	return generationsOf(w.links())
 }
 
-func TestAllComesBackAndAKeeperReadsNothing(t *testing.T) {
+func TestAllComesBackAndABackupPeerReadsNothing(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick)
@@ -49,7 +49,7 @@ func TestAllComesBackAndAKeeperReadsNothing(t *testing.T) {
 		chain := mgl.offer.Load().Chain
 		mgl.write("first-owner", "Sumirah, diubah")
 		mgl.write("deleted", "salah")
-		mgl.stop() // the journal tells the next start what the keepers lack
+		mgl.stop() // the journal tells the next start what the backup peers lack
 		mgl = mgl.start()
 		late := mgl.attach("second-owner", "Sumirah lagi")
 		w.must(mgl.folder.DB.Shred(t.Context(), "erased-owner"))
@@ -60,25 +60,7 @@ func TestAllComesBackAndAKeeperReadsNothing(t *testing.T) {
 		if mgl.offer.Load().Chain != chain {
 			t.Error("a restart cost a new base")
 		}
-		w.must(filepath.WalkDir(w.of("GWA").cfg.Dir, func(path string, _ fs.DirEntry, err error) error {
-			content, _ := os.ReadFile(path)
-			// The last is the header of a document. Its four letters alone can occur in ciphertext.
-			for _, word := range []string{"Sumirah", "Paimin", "first-owner", "SRB1\x00\x00\x00"} {
-				if bytes.Contains(content, []byte(word)) {
-					t.Errorf("%s holds %q", path, word)
-				}
-			}
-			return err
-		}))
-
-		for _, r := range []request{{Ask: askLinks}, {Ask: askGet, Name: mgl.offer.Load().Key}} {
-			if _, _, err := ask(t.Context(), mgl, "GWA", r, nil); !errors.Is(err, domain.Forbidden) {
-				t.Errorf("%s without the officers: %v", r.Ask, err)
-			}
-			if _, _, err := ask(t.Context(), w.of("SRK"), "GWA", r, nil); !errors.Is(err, domain.NotFound) {
-				t.Errorf("%s by another balai: %v", r.Ask, err)
-			}
-		}
+		w.wantNothingReadable(t, mgl)
 		back, got, err := w.burn()
 		w.must(err)
 		if noteOf(back, "first-owner") != "Sumirah, diubah" || documentOf(back, "first-owner", early) != long || documentOf(back, "second-owner", late) != "Sumirah lagi" {
@@ -106,7 +88,31 @@ func TestAllComesBackAndAKeeperReadsNothing(t *testing.T) {
 	})
 }
 
-func TestALyingKeeperIsNoticed(t *testing.T) {
+// wantNothingReadable expects that GWA holds nothing of mgl in the clear, and hands its copy to nobody.
+func (w *world) wantNothingReadable(t *testing.T, mgl *balai) {
+	t.Helper()
+	w.must(filepath.WalkDir(w.of("GWA").cfg.Dir, func(path string, _ fs.DirEntry, err error) error {
+		content, _ := os.ReadFile(path)
+		// The last is the header of a document. Its four letters alone can occur in ciphertext.
+		for _, word := range []string{"Sumirah", "Paimin", "first-owner", "SRB1\x00\x00\x00"} {
+			if bytes.Contains(content, []byte(word)) {
+				t.Errorf("%s holds %q", path, word)
+			}
+		}
+		return err
+	}))
+
+	for _, r := range []request{{Ask: askLinks}, {Ask: askGet, Name: mgl.offer.Load().Key}} {
+		if _, _, err := ask(t.Context(), mgl, "GWA", r, nil); !errors.Is(err, domain.Forbidden) {
+			t.Errorf("%s without the officers: %v", r.Ask, err)
+		}
+		if _, _, err := ask(t.Context(), w.of("SRK"), "GWA", r, nil); !errors.Is(err, domain.NotFound) {
+			t.Errorf("%s by another balai: %v", r.Ask, err)
+		}
+	}
+}
+
+func TestALyingBackupPeerIsNoticed(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick)
@@ -147,10 +153,10 @@ func TestALyingKeeperIsNoticed(t *testing.T) {
 		}
 		for what, lie := range lies {
 			w.change(func() {
-				w.tamper = func(keeper domain.BalaiCode, r request, b []byte) ([]byte, error) {
+				w.tamper = func(peer domain.BalaiCode, r request, b []byte) ([]byte, error) {
 					var a answer
 					data, err := decodeMessage(b, &a)
-					if keeper == "GWA" && (r.Ask == askLinks || r.Ask == askGet || r.Ask == askHolding) {
+					if peer == "GWA" && (r.Ask == askLinks || r.Ask == askGet || r.Ask == askHolding) {
 						lie.tell(r, &a, data)
 					}
 					return encodeMessage(a, data), err
@@ -222,15 +228,15 @@ func TestTheWeeklyProofFindsDamageAndLies(t *testing.T) {
 		w.until("the first proofs", func() bool { return !mgl.provenAt("GWA").IsZero() && !mgl.provenAt("SRK").IsZero() })
 		w.must(os.WriteFile(w.wardAt("GWA").path(blob), bytes.Repeat([]byte("rot"), 30), 0o600))
 		w.change(func() {
-			w.tamper = func(keeper domain.BalaiCode, r request, b []byte) ([]byte, error) {
-				if keeper == "SRK" && r.Ask == askProve {
+			w.tamper = func(peer domain.BalaiCode, r request, b []byte) ([]byte, error) {
+				if peer == "SRK" && r.Ask == askProve {
 					return encodeMessage(answer{Proof: []byte("trust me")}, nil), nil
 				}
 				return b, nil
 			}
 		})
 		w.ahead.Store(int64(8 * day))
-		fails := func(i int) bool { return mgl.view().Keepers[i].Trouble == health.KeeperFails }
+		fails := func(i int) bool { return mgl.view().BackupPeers[i].Trouble == health.KeeperFails }
 		w.until("both to fail", func() bool { return fails(0) && fails(1) })
 		w.until("the damage to be mended", func() bool { return !fails(0) && w.wardAt("GWA").sound(blob) })
 		if !fails(1) || domain.Since(mgl.folder.Clock(), mgl.provenAt("SRK")) < 7*day {
@@ -267,7 +273,7 @@ func TestDocumentsKeepToBudgetAndLimitAndGoOnAfterACut(t *testing.T) {
 			t.Errorf("%d bytes for a document of %d on a line that breaks", sent, size)
 		}
 		second := blobNames([]string{mgl.attach("owner", "surat kedua")})[0]
-		w.until("rows to pass the document", func() bool { k := mgl.view().Keepers[0]; return k.Documents == 1 && k.LacksSince.IsZero() })
+		w.until("rows to pass the document", func() bool { k := mgl.view().BackupPeers[0]; return k.Documents == 1 && k.LacksSince.IsZero() })
 		if w.wardAt("GWA").has(second) {
 			t.Error("the budget of the day was spent, and a document went")
 		}
@@ -281,7 +287,7 @@ func TestDocumentsKeepToBudgetAndLimitAndGoOnAfterACut(t *testing.T) {
 	})
 }
 
-func TestANoDoesNotWaitForTheFixedTime(t *testing.T) {
+func TestARevocationDoesNotWaitForTheFixedTime(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, time.Hour)
@@ -289,12 +295,12 @@ func TestANoDoesNotWaitForTheFixedTime(t *testing.T) {
 		mgl.waitKept()
 		for what, row := range map[table.Name]any{
 			table.Consents: domain.Consent{Withdrawn: time.Now()},
-			table.Cases:    domain.Case{ID: "c", State: domain.Open, Secrecy: []domain.Secrecy{domain.SecretHIV}},
+			table.Cases:    domain.Case{ID: "c", State: domain.Open, Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV}},
 		} {
-			before := mgl.view().Keepers[0].Until
+			before := mgl.view().BackupPeers[0].Until
 			w.ahead.Add(int64(time.Second))
 			w.must(mgl.folder.DB.Update(context.Background(), func(tx domain.Tx) error { return tx.Put(what, "c", "c", row) }))
-			w.until(string(what), func() bool { return mgl.view().Keepers[0].Until.After(before) })
+			w.until(string(what), func() bool { return mgl.view().BackupPeers[0].Until.After(before) })
 		}
 	})
 }
@@ -315,7 +321,7 @@ func TestAMachineThatWasPutBackReplacesNothing(t *testing.T) {
 		mgl.cfg.Dir = image
 		mgl = mgl.start()
 		w.until("it to notice", func() bool {
-			all := mgl.view().Keepers
+			all := mgl.view().BackupPeers
 			return len(all) == 2 && all[0].Trouble == health.KeeperNewer && all[1].Trouble == health.KeeperNewer
 		})
 		w.change(func() { w.admitted++ })
@@ -333,7 +339,7 @@ func TestAMachineThatWasPutBackReplacesNothing(t *testing.T) {
 	})
 }
 
-func FuzzWhatAKeeperIsSent(f *testing.F) {
+func FuzzWhatABackupPeerIsSent(f *testing.F) {
 	_, key, _ := ed25519.GenerateKey(nil)
 	f.Add(link{linkHead: linkHead{N: 1}, Documents: []name{{1}}}.sign("MGL", key).signed)
 	f.Add(list{parts: []name{{1}}, documents: []name{{2}}}.encode())
@@ -349,7 +355,7 @@ func FuzzWhatAKeeperIsSent(f *testing.F) {
 	})
 }
 
-// Keepers of a later release hold links of this one.
+// Backup peers of a later release hold links of this one.
 func TestGoldenLink(t *testing.T) {
 	key := ed25519.NewKeyFromSeed(make([]byte, ed25519.SeedSize))
 	want := link{linkHead: linkHead{Chain: 7, Rank: 2, N: 3, Made: 1767225600000, Prev: name{1}, Body: name{2}}, Documents: []name{{3}}}.sign("MGL", key)

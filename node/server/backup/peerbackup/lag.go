@@ -20,7 +20,7 @@ type savedLag struct {
 	Peers map[domain.BalaiCode]lag `json:"peers"`
 }
 
-// A lag is how far one backup peer is behind. The fields are those of health.Keeper.
+// A lag is how far one backup peer is behind. The fields are those of health.BackupPeer.
 type lag struct {
 	Until          time.Time `json:"until,omitzero"`
 	LacksSince     time.Time `json:"lacksSince,omitzero"`
@@ -45,7 +45,7 @@ func (s *Service) savedLags() map[domain.BalaiCode]lag {
 // saveLags writes the row if it has changed, and reports whether it had.
 func (s *Service) saveLags(ctx context.Context) bool {
 	peers := map[domain.BalaiCode]lag{}
-	for _, k := range s.keepers(s.settings()) {
+	for _, k := range s.backupPeers(s.settings()) {
 		peers[k.Balai] = lag{k.Until, k.LacksSince, k.Documents, k.DocumentsSince}
 	}
 	if maps.EqualFunc(peers, s.savedLags(), lag.equal) {
@@ -57,15 +57,15 @@ func (s *Service) saveLags(ctx context.Context) bool {
 	return true
 }
 
-// keepers describes the backup peers in force, and any other that has newer work than this node.
-func (s *Service) keepers(c settings) (all []health.Keeper) {
+// backupPeers describes the backup peers in force, and any other that has newer work than this node.
+func (s *Service) backupPeers(c settings) (all []health.BackupPeer) {
 	states := map[domain.BalaiCode]laneState{}
 	for _, code := range c.InForce {
 		states[code] = laneState{}
 	}
 	for _, l := range s.allLanes() {
-		if state := l.state(); state.newer || slices.Contains(c.InForce, l.keeper) {
-			states[l.keeper] = state
+		if state := l.state(); state.newer || slices.Contains(c.InForce, l.peer) {
+			states[l.peer] = state
 		}
 	}
 	var ahead map[domain.BalaiCode]time.Time // they may be silent now
@@ -81,7 +81,7 @@ func (s *Service) keepers(c settings) (all []health.Keeper) {
 	for _, code := range slices.Sorted(maps.Keys(states)) {
 		state := states[code]
 		behind := saved[code].updated(state, o, now)
-		k := health.Keeper{
+		k := health.BackupPeer{
 			Balai: code, Proven: s.provenAt(code), Trouble: state.trouble,
 			Until: behind.Until, LacksSince: behind.LacksSince, Documents: behind.Documents, DocumentsSince: behind.DocumentsSince,
 		}

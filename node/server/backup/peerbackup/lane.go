@@ -16,38 +16,38 @@ import (
 	"serasi/node/platform/store"
 )
 
-// A lane brings one keeper up to the offer. Batches go first, and also during other work.
+// A lane brings one backup peer up to the offer. Batches go first, and also during other work.
 type lane struct {
 	service *Service
-	keeper  domain.BalaiCode
+	peer    domain.BalaiCode
 	bell    chan struct{}
 	stop    context.CancelFunc
 	stopped <-chan struct{}
 	checks  chan chan<- error // requests for the storage check
 
 	// Only its goroutine uses these.
-	known   bool     // top and base are what the keeper has
-	top     position // where its newest chain ends
-	base    name
-	filled  int64 // it has the pieces of that base's generation before this one
-	early   sentEarly
-	day     time.Time
-	spent   int64     // bytes of documents in the 24 hours from day
-	refuted time.Time // when it last gave a false proof
-	noes    laneNoes
-	done    bool // it is a former keeper, and was released
+	known       bool     // top and base are what the backup peer has
+	top         position // where its newest chain ends
+	base        name
+	filled      int64 // it has the pieces of that base's generation before this one
+	early       sentEarly
+	day         time.Time
+	spent       int64     // bytes of documents in the 24 hours from day
+	refuted     time.Time // when it last gave a false proof
+	revocations laneRevocations
+	done        bool // it is a former backup peer, and was released
 
 	checkDue     bool
 	rung         bool      // the bell rang during this round, so another must follow
-	failingSince time.Time // zero while the keeper answers
+	failingSince time.Time // zero while the backup peer answers
 
 	mu sync.Mutex // guards what follows
 	laneState
 }
 
-// laneState is what the node knows of a keeper.
+// laneState is what the node knows of a backup peer.
 type laneState struct {
-	former    bool      // it is no keeper any more, and is released once the present ones have all
+	former    bool      // it is no backup peer any more, and is released once the present ones have all
 	heard     time.Time // when it first answered in this run
 	whole     link      // the last that a restore from there would reach
 	newer     bool      // that is more than this node has
@@ -81,7 +81,7 @@ func (l *lane) run(ctx context.Context) {
 		}
 		if l.rung {
 			l.rung = false
-			loop.Ring(l.bell)
+			loop.Wake(l.bell)
 		}
 		select {
 		case <-ctx.Done():
@@ -97,7 +97,7 @@ func (l *lane) run(ctx context.Context) {
 // retriesATick is how often a lane tries again in the first interval of a failure: every 2 s.
 const retriesATick = 30
 
-// nextRetry returns nil if only the next batch starts a round. Many failures last only moments, as when the keeper's
+// nextRetry returns nil if only the next batch starts a round. Many failures last only moments, as when the backup peer's
 // ledger does not list a restored node yet, and the last saved work must not wait a minute for that.
 func (l *lane) nextRetry() <-chan time.Time {
 	if l.state().trouble != health.KeeperSilent {
@@ -146,7 +146,7 @@ func (l *lane) report(ctx context.Context, err error) {
 	switch {
 	case ctx.Err() != nil, errors.Is(err, errOwnDamage):
 		return
-	case errors.Is(err, domain.TooMany), err == nil && l.noes.full:
+	case errors.Is(err, domain.TooMany), err == nil && l.revocations.full:
 		trouble = health.KeeperFull
 	case !l.refuted.IsZero():
 		trouble = health.KeeperFails
@@ -154,7 +154,7 @@ func (l *lane) report(ctx context.Context, err error) {
 		trouble = health.KeeperSilent
 	}
 	if err != nil && trouble != l.state().trouble {
-		l.service.folder.Log.Warn("a keeper does not get the copy of this balai", "keeper", l.keeper, "err", err)
+		l.service.folder.Log.Warn("a keeper does not get the copy of this balai", "keeper", l.peer, "err", err)
 	}
 	l.known = l.known && err == nil
 	l.note(func(s *laneState) {
@@ -165,15 +165,15 @@ func (l *lane) report(ctx context.Context, err error) {
 }
 
 func (l *lane) ask(ctx context.Context, r request, data []byte) (answer, error) {
-	a, _, err := ask(ctx, l.service.federation, l.keeper, r, data)
+	a, _, err := ask(ctx, l.service.federation, l.peer, r, data)
 	return a, err
 }
 
 func (l *lane) round(ctx context.Context) error {
 	o, former := l.service.offer.Load(), l.state().former
-	l.noes.full, l.done = false, l.done && former
+	l.revocations.full, l.done = false, l.done && former
 	switch {
-	case l.done, o == nil && l.noes.known && l.state().compared:
+	case l.done, o == nil && l.revocations.known && l.state().compared:
 		return nil
 	case o == nil:
 		return l.learnWithoutOffer(ctx)
@@ -184,12 +184,12 @@ func (l *lane) round(ctx context.Context) error {
 	}
 	switch s := l.state(); {
 	case s.newer, !l.service.isSure(o):
-		return l.sendNoes(ctx, l.sendSomeNoes)
+		return l.sendRevocations(ctx, l.sendSomeRevocations)
 	case former && l.service.isKeptElsewhere():
 		_, err := l.ask(ctx, request{Ask: askRelease}, nil)
 		l.done = err == nil
 		return err
-	case former && s.whole.signed == nil: // any member can say that it is a keeper
+	case former && s.whole.signed == nil: // any member can say that it is a backup peer
 		return nil
 	case l.top.Chain != o.Chain && l.top.Rank >= o.Rank: // a chain of a lost disk that never became whole
 		l.service.breakChain(o, l.top.Rank+1)
@@ -203,7 +203,7 @@ func (l *lane) round(ctx context.Context) error {
 	}
 	err := l.sendAll(ctx, o)
 	if errors.Is(err, domain.TooMany) { // the list has room of its own
-		listErr := l.sendNoes(ctx, l.sendSomeNoes)
+		listErr := l.sendRevocations(ctx, l.sendSomeRevocations)
 		err = errors.Join(err, listErr)
 	}
 	return err
@@ -211,10 +211,10 @@ func (l *lane) round(ctx context.Context) error {
 
 func (l *lane) sendAll(ctx context.Context, o *offer) error {
 	l.countWaiting(o)
-	noes := func(ctx context.Context, o *offer) error {
-		return l.sendNoes(ctx, func(ctx context.Context) error { return l.sendBatches(ctx, o) })
+	revocations := func(ctx context.Context, o *offer) error {
+		return l.sendRevocations(ctx, func(ctx context.Context) error { return l.sendBatches(ctx, o) })
 	}
-	for _, step := range []func(context.Context, *offer) error{l.sendBatches, l.sendBase, noes, l.fill, l.proveIfDue} {
+	for _, step := range []func(context.Context, *offer) error{l.sendBatches, l.sendBase, revocations, l.fill, l.proveIfDue} {
 		if err := step(ctx, o); err != nil {
 			return err
 		}
@@ -222,9 +222,9 @@ func (l *lane) sendAll(ctx context.Context, o *offer) error {
 	return nil
 }
 
-// sendNoes repeats some, which sends a few, until none waits.
-func (l *lane) sendNoes(ctx context.Context, some func(context.Context) error) error {
-	for l.noesWait() {
+// sendRevocations repeats some, which sends a few, until none waits.
+func (l *lane) sendRevocations(ctx context.Context, some func(context.Context) error) error {
+	for l.hasUnsentRevocations() {
 		if err := ctx.Err(); err != nil {
 			return err
 		}
@@ -235,7 +235,7 @@ func (l *lane) sendNoes(ctx context.Context, some func(context.Context) error) e
 	return nil
 }
 
-// askHolding believes of a keeper only what this balai has signed or sealed.
+// askHolding believes of a backup peer only what this balai has signed or sealed.
 func (l *lane) askHolding(ctx context.Context) (newest, whole link, base name, err error) {
 	a, err := l.ask(ctx, request{Ask: askHolding}, nil)
 	if err != nil {
@@ -254,16 +254,16 @@ func (l *lane) askHolding(ctx context.Context) (newest, whole link, base name, e
 			return newest, whole, base, err
 		}
 	}
-	if a.Holding.Newest == nil && l.state().former { // it never was a keeper, and has nothing to tell
-		a.Holding.Noes = tally{}
+	if a.Holding.Newest == nil && l.state().former { // it never was a backup peer, and has nothing to tell
+		a.Holding.Revocations = tally{}
 	}
 	// What an erasure does here depends on whether access is suspended, so a revert must be noticed first.
 	if !l.state().compared {
-		if _, err := l.service.compare(ctx, l.keeper, links[1], nil); err != nil {
+		if _, err := l.service.compare(ctx, l.peer, links[1], nil); err != nil {
 			return newest, whole, base, err
 		}
 	}
-	return links[0], links[1], a.Holding.Base, l.hearNoes(ctx, a.Holding.Noes, links[0])
+	return links[0], links[1], a.Holding.Base, l.hearRevocations(ctx, a.Holding.Revocations, links[0])
 }
 
 func (l *lane) learnWithoutOffer(ctx context.Context) error {
@@ -271,7 +271,7 @@ func (l *lane) learnWithoutOffer(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = l.service.compare(ctx, l.keeper, whole, nil)
+	_, err = l.service.compare(ctx, l.peer, whole, nil)
 	l.note(func(s *laneState) { s.compared = err == nil })
 	return err
 }
@@ -286,7 +286,7 @@ func (l *lane) learn(ctx context.Context, o *offer) error {
 	}
 	l.known, l.top, l.base = true, newest.position(), base
 	l.countWaiting(o)
-	newer, err := l.service.compare(ctx, l.keeper, whole, o)
+	newer, err := l.service.compare(ctx, l.peer, whole, o)
 	l.note(func(s *laneState) {
 		s.heard, s.whole, s.newer, s.rank = cmp.Or(s.heard, time.Now()), whole, newer, newest.Rank
 		s.compared = true
@@ -297,10 +297,10 @@ func (l *lane) learn(ctx context.Context, o *offer) error {
 	if newest.Chain == o.Chain && !o.has(l.top) {
 		l.service.breakChain(o, o.Rank+1)
 	}
-	return l.service.noteProven(ctx, l.keeper, time.Time{}) // what it proved is gone
+	return l.service.noteProven(ctx, l.peer, time.Time{}) // what it proved is gone
 }
 
-// sendBatches sends those of the newest offer, if that is still of the same chain, and some noes.
+// sendBatches sends those of the newest offer, if that is still of the same chain, and some revocations.
 func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
 	for o := l.service.offer.Load(); o != nil && l.top.Chain == o.Chain; o = l.service.offer.Load() {
 		sent, err := l.sendNextBatches(ctx, o)
@@ -314,7 +314,7 @@ func (l *lane) sendBatches(ctx context.Context, _ *offer) error {
 			l.noteSent(o, batch)
 		}
 	}
-	return l.sendSomeNoes(ctx)
+	return l.sendSomeRevocations(ctx)
 }
 
 func (l *lane) noteSent(o *offer, batch link) {
@@ -354,7 +354,7 @@ func (l *lane) open(o *offer, p wanted) (*io.SectionReader, io.Closer, error) {
 	return io.NewSectionReader(bytes.NewReader(content), 0, int64(len(content))), io.NopCloser(nil), nil
 }
 
-// errOwnDamage is no fault of a keeper.
+// errOwnDamage is no fault of a backup peer.
 var errOwnDamage = errors.New("keeping: a file of this node is damaged, and is being repaired")
 
 func (l *lane) replaceOwnCopy(o *offer, unreadable name) error {
@@ -382,7 +382,7 @@ func (l *lane) checkOwn(o *offer, p wanted) error {
 	return err
 }
 
-// digestOfDocument checks the document first: a keeper never replaces a piece, so a damaged one must not go out.
+// digestOfDocument checks the document first: a backup peer never replaces a piece, so a damaged one must not go out.
 func (l *lane) digestOfDocument(ctx context.Context, o *offer, p wanted) (digest name, err error) {
 	err = l.beside(ctx, func(context.Context) error {
 		if err := l.checkOwn(o, p); err != nil {
@@ -399,7 +399,7 @@ func (l *lane) digestOfDocument(ctx context.Context, o *offer, p wanted) (digest
 	return digest, err
 }
 
-// send gives the keeper a piece, from where an earlier try ended, and then its link if it has one.
+// send gives the backup peer a piece, from where an earlier try ended, and then its link if it has one.
 // If it yields, batches go meanwhile.
 func (l *lane) send(ctx context.Context, o *offer, p wanted, link []byte, yields bool) (err error) {
 	c, ask := chunk{Name: p.name}, l.ask

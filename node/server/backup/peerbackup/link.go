@@ -162,7 +162,7 @@ func (l link) past() (all []position) {
 	return all
 }
 
-// A list names what a base consists of. It is not sealed: a keeper must know what it may throw away.
+// A list names what a base consists of. It is not sealed: a backup peer must know what it may throw away.
 type list struct {
 	parts     []name // the first is the key of the others, sealed for the recovery key
 	documents []name
@@ -249,7 +249,7 @@ type wanted struct {
 	link     []byte // that names it, unless the list does
 }
 
-// pieces lists all that g names, in the order by which a balai and its keeper count.
+// pieces lists all that g names, in the order by which a balai and its backup peer count.
 func (g generation) pieces(l list) []wanted {
 	count := 1 + len(l.parts) + len(l.documents) + len(g.batches)
 	for _, b := range g.batches {

@@ -16,7 +16,7 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-func TestARestoredNodeHearsAllKeepersFirst(t *testing.T) {
+func TestARestoredNodeHearsAllBackupPeersFirst(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		now, long := time.Now(), time.Now().Add(-61*time.Minute)
@@ -34,7 +34,7 @@ func TestARestoredNodeHearsAllKeepersFirst(t *testing.T) {
 		} {
 			s := New(w.of("MGL").folder, w.of("MGL"), nil, nil)
 			s.every, s.begun = time.Minute, long
-			s.lanes["GWA"], s.lanes["SRK"] = &lane{keeper: "GWA", laneState: c.lagging}, &lane{keeper: "SRK", laneState: c.other}
+			s.lanes["GWA"], s.lanes["SRK"] = &lane{peer: "GWA", laneState: c.lagging}, &lane{peer: "SRK", laneState: c.other}
 			if s.isSure(&offer{chain: chain{Unsure: true}}) != c.sure || s.sure.Load() != c.sure {
 				t.Errorf("%s, and sure is not %v", what, c.sure)
 			}
@@ -102,7 +102,7 @@ func bareWard(t testing.TB) (*ward, func(linkHead) record) {
 	}
 }
 
-func TestAKeeperBoundsBasesAndLists(t *testing.T) {
+func TestABackupPeerBoundsBasesAndLists(t *testing.T) {
 	t.Parallel()
 	w, signed := bareWard(t)
 	base := func(chain uint64, made int) record {
@@ -129,7 +129,7 @@ func TestAKeeperBoundsBasesAndLists(t *testing.T) {
 	}
 }
 
-func TestABatchThatAKeeperLostComesAgain(t *testing.T) {
+func TestABatchThatABackupPeerLostComesAgain(t *testing.T) {
 	t.Parallel()
 	w, signed := bareWard(t)
 	first := signed(linkHead{Chain: 1, Rank: 1, N: 1})

@@ -59,7 +59,7 @@ func (t takeover) isLate(r revocation.Record, from source) bool {
 }
 
 // beginTakeover notes a new incarnation at its first start.
-func (l *noList) beginTakeover(ctx context.Context) error {
+func (l *revocationList) beginTakeover(ctx context.Context) error {
 	var was takeover
 	var restored store.Restored
 	err := errors.Join(l.folder.Setting(takeoverRow, &was), l.folder.Setting(store.RestoredID, &restored))
@@ -80,7 +80,7 @@ func noteRestoreHeard(ctx context.Context, f *datadir.Folder) error {
 }
 
 // currentTakeover is not found at a first incarnation, which has replaced nothing.
-func (l *noList) currentTakeover() (t takeover, found bool, err error) {
+func (l *revocationList) currentTakeover() (t takeover, found bool, err error) {
 	err = l.folder.Setting(takeoverRow, &t)
 	if err != nil || l.folder.ID.Incarnation <= 1 || t.Incarnation != l.signer.Incarnation {
 		return takeover{}, false, err
@@ -88,7 +88,7 @@ func (l *noList) currentTakeover() (t takeover, found bool, err error) {
 	return t, true, nil
 }
 
-func (l *noList) changeTakeover(ctx context.Context, change func(*takeover)) error {
+func (l *revocationList) changeTakeover(ctx context.Context, change func(*takeover)) error {
 	return l.folder.DB.Update(ctx, func(tx domain.Tx) error {
 		t, err := stored.Row[takeover](tx, table.Settings, domain.NodeOwner, takeoverRow)
 		if err != nil {
@@ -100,14 +100,14 @@ func (l *noList) changeTakeover(ctx context.Context, change func(*takeover)) err
 }
 
 // setSince dates the takeover after all known lines, even if the clock of a new machine is behind.
-func (l *noList) setSince(t *takeover) {
+func (l *revocationList) setSince(t *takeover) {
 	if t.Since == 0 {
 		t.Since = max(l.folder.Clock().UnixMilli(), l.origins.latestTime()+1)
 	}
 }
 
 // noteHeard records that all lines of a peer were read.
-func (l *noList) noteHeard(ctx context.Context, from source) error {
+func (l *revocationList) noteHeard(ctx context.Context, from source) error {
 	t, found, err := l.currentTakeover()
 	if !found || t.Heard[from.peer] {
 		return err
@@ -124,7 +124,7 @@ func (l *noList) noteHeard(ctx context.Context, from source) error {
 }
 
 // announceTakeover puts the takeover on the list once it has a date.
-func (l *noList) announceTakeover(ctx context.Context, inLedger func() bool) error {
+func (l *revocationList) announceTakeover(ctx context.Context, inLedger func() bool) error {
 	t, found, err := l.currentTakeover()
 	if !found {
 		return err
@@ -139,13 +139,13 @@ func (l *noList) announceTakeover(ctx context.Context, inLedger func() bool) err
 	return l.add(ctx, []revocation.Record{l.aboutTheList(subject, t)})
 }
 
-func (l *noList) aboutTheList(subject revocation.Effect, t takeover) revocation.Record {
+func (l *revocationList) aboutTheList(subject revocation.Effect, t takeover) revocation.Record {
 	return l.signer.Sign(revocation.Record{Effect: subject, N: 1}, time.UnixMilli(t.Since))
 }
 
 // admit returns those of a peer's lines that this list lacks and that count. It adds a void line for each
 // unsigned one that came late.
-func (l *noList) admit(lines map[name]revocation.Record, from source) (map[name]revocation.Record, error) {
+func (l *revocationList) admit(lines map[name]revocation.Record, from source) (map[name]revocation.Record, error) {
 	t, _, err := l.currentTakeover()
 	if err != nil {
 		return nil, err
@@ -175,7 +175,7 @@ func (l *noList) admit(lines map[name]revocation.Record, from source) (map[name]
 	return admitted, nil
 }
 
-func (l *noList) isHeard(n name) bool {
+func (l *revocationList) isHeard(n name) bool {
 	var r revocation.Record
 	return l.folder.Setting(heardRow+n.String(), &r) == nil && r.Table != ""
 }

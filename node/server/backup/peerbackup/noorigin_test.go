@@ -27,14 +27,14 @@ func (w *world) startAs(image string, raft byte) *balai {
 	return mgl.start()
 }
 
-// acceptLine adds a line at a keeper as an earlier release does, whichever incarnation sends it.
-func (w *world) acceptLine(keeper domain.BalaiCode, r revocation.Record) {
-	k := w.of(keeper)
-	text := append([]byte{'\n'}, w.of("MGL").noes.Load().box.seal(r)...)
-	w.must(k.takeNoes(k.allWards()[0], request{From: int64(len(w.noesAt(keeper)))}, text))
+// acceptLine adds a line at a backup peer as an earlier release does, whichever incarnation sends it.
+func (w *world) acceptLine(peer domain.BalaiCode, r revocation.Record) {
+	k := w.of(peer)
+	text := append([]byte{'\n'}, w.of("MGL").revocations.Load().box.seal(r)...)
+	w.must(k.takeRevocations(k.allWards()[0], request{From: int64(len(w.revocationsAt(peer)))}, text))
 }
 
-// wantRepeated waits until MGL has heard both keepers, and has done all that follows.
+// wantRepeated waits until MGL has heard both backup peers, and has done all that follows.
 func (w *world) wantRepeated(want string) {
 	w.t.Helper()
 	mgl := w.of("MGL")
@@ -75,7 +75,7 @@ func TestWhatAReplacedMachineWritesChangesNothing(t *testing.T) {
 		w.silence(true, "SRK")
 		mgl = w.startAs(first, 1)
 		mgl.restrict("own", true)
-		w.waitNoesAt("GWA", 4) // with the takeover
+		w.waitRevocationsAt("GWA", 4) // with the takeover
 		mgl.stop()
 		<-time.After(tick)
 		w.acceptLine("GWA", restriction("late unsigned"))
@@ -100,7 +100,7 @@ func TestWhatAReplacedMachineWritesChangesNothing(t *testing.T) {
 	})
 }
 
-func TestARevocationReachesAKeeperWhoseShelfIsFull(t *testing.T) {
+func TestARevocationReachesABackupPeerWhoseShelfIsFull(t *testing.T) {
 	t.Parallel()
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, tick)
@@ -114,7 +114,7 @@ func TestARevocationReachesAKeeperWhoseShelfIsFull(t *testing.T) {
 		w.until("the keeper to be full", func() bool { return mgl.allLanes()[0].state().trouble != "" })
 		mgl.restrict("case", true)
 		<-time.After(10 * tick) // in virtual time
-		if len(w.noesAt("GWA")) == 0 {
+		if len(w.revocationsAt("GWA")) == 0 {
 			t.Error("the revocation waits behind the rows")
 		}
 	})

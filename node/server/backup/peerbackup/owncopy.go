@@ -94,7 +94,7 @@ func AskPeers(ctx context.Context, f *datadir.Folder) (answer PeerAnswer, err er
 	}
 	answer = PeerAnswer{Newer: got.Newer, Confirmed: got.Heard && got.Newer.IsZero()}
 	for _, h := range holdings {
-		if slices.ContainsFunc(h.Keepers, func(code domain.BalaiCode) bool { return holdings[code] == nil }) {
+		if slices.ContainsFunc(h.BackupPeers, func(code domain.BalaiCode) bool { return holdings[code] == nil }) {
 			answer.Confirmed = false
 		}
 	}

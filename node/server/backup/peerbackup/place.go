@@ -58,7 +58,7 @@ func (p placement) farPeer(chosen, candidates, inForce []domain.BalaiCode) []dom
 
 // lacksFarPeer reports whether no backup peer is on another island, although a member there could be one.
 func (p placement) lacksFarPeer(inForce []domain.BalaiCode) bool {
-	if len(inForce) < keepersWanted || slices.ContainsFunc(inForce, p.isFar) {
+	if len(inForce) < backupPeersWanted || slices.ContainsFunc(inForce, p.isFar) {
 		return false
 	}
 	for code, said := range p.said() {

@@ -8,7 +8,7 @@ import (
 	"serasi/node/tests/nodetest/wait"
 )
 
-// withOneFarMember has MGL and both its keepers on Java, as an earlier release chose them, and one member on Sulawesi.
+// withOneFarMember has MGL and both its backup peers on Java, as an earlier release chose them, and one member on Sulawesi.
 func withOneFarMember(t *testing.T, chosenByHead bool) (w *world, near []domain.BalaiCode, far domain.BalaiCode) {
 	w = newWorld(t, tick, "BTR", "BKS")
 	mgl := w.of("MGL")
@@ -35,8 +35,8 @@ func TestABackupPeerMovesToAnotherIslandWithoutAGap(t *testing.T) {
 		mgl := w.of("MGL")
 		isReleased := func(code domain.BalaiCode) bool { return w.wardAt(code).released() }
 		w.change(func() {
-			w.tamper = func(keeper domain.BalaiCode, _ request, answer []byte) ([]byte, error) {
-				if keeper == far {
+			w.tamper = func(peer domain.BalaiCode, _ request, answer []byte) ([]byte, error) {
+				if peer == far {
 					return nil, domain.Unavailable.Because("the line is down")
 				}
 				return answer, nil

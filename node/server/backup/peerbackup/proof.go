@@ -19,11 +19,11 @@ const (
 
 var errFalseProof = errors.New("keeping: the keeper does not have what it says")
 
-// proveIfDue has the keeper read all that it got, with a new number in front. What it finds damaged is
+// proveIfDue has the backup peer read all that it got, with a new number in front. What it finds damaged is
 // sent again; a sum that differs means that it lies, because this node checks its own files first.
 func (l *lane) proveIfDue(ctx context.Context, o *offer) error {
 	s := l.service
-	due := l.checkDue || s.provenAt(l.keeper).IsZero() // a first copy is checked at once
+	due := l.checkDue || s.provenAt(l.peer).IsZero() // a first copy is checked at once
 	if l.state().whole.Chain != o.Chain || !due || !l.refuted.IsZero() && time.Since(l.refuted) < 60*s.every {
 		return nil
 	}
@@ -56,7 +56,7 @@ func (l *lane) proveIfDue(ctx context.Context, o *offer) error {
 		return errFalseProof
 	}
 	l.refuted, l.checkDue = time.Time{}, false
-	return s.noteProven(ctx, l.keeper, s.folder.Clock().UTC())
+	return s.noteProven(ctx, l.peer, s.folder.Clock().UTC())
 }
 
 func (l *lane) proveSome(ctx context.Context, o *offer, from, end int64) (to int64, lacks bool, err error) {

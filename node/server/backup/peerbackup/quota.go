@@ -7,7 +7,7 @@ const (
 
 	// copiesABalai is how many full copies one balai may have in the whole federation: two at its backup
 	// peers, and two more while it changes them.
-	copiesABalai = 2 * keepersWanted
+	copiesABalai = 2 * backupPeersWanted
 	// Whatever others state, a balai gets one part in leastShare of the limit.
 	leastShare = 100
 )

@@ -20,7 +20,7 @@ func (s *Service) quotasLeft() map[domain.BalaiCode]uint32 {
 }
 
 // ownQuotasLeft returns how many more bytes the backup peers say that this balai may store.
-func (s *Service) ownQuotasLeft(peers []health.Keeper) map[domain.BalaiCode]uint64 {
+func (s *Service) ownQuotasLeft(peers []health.BackupPeer) map[domain.BalaiCode]uint64 {
 	said, left := s.statements(), map[domain.BalaiCode]uint64{}
 	for _, peer := range peers {
 		if megabytes, stated := said[peer.Balai].QuotaLeftMB[s.folder.ID.Balai()]; stated {

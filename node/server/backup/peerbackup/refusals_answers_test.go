@@ -23,7 +23,7 @@ type scriptedPeer struct {
 	reply func(request) (answer, []byte, error)
 }
 
-func (s scriptedPeer) AskKeeper(_ context.Context, _ domain.BalaiCode, message []byte) ([]byte, error) {
+func (s scriptedPeer) AskBackupPeer(_ context.Context, _ domain.BalaiCode, message []byte) ([]byte, error) {
 	var r request
 	if _, err := decodeMessage(message, &r); err != nil {
 		return nil, err
@@ -57,7 +57,7 @@ func (w *world) laneTo(answers ...answer) (*lane, *offer) {
 	o := &offer{shelf: own, pieces: appendWanted([]wanted{{name: piece}}, documents, true)}
 	service := New(mgl.folder, w.answering(nil, answers...), mgl.Service.recovery, mgl.writes.rules)
 	service.offer.Store(o)
-	return &lane{service: service, keeper: "GWA"}, o
+	return &lane{service: service, peer: "GWA"}, o
 }
 
 func forgedBase() []byte {
@@ -106,7 +106,7 @@ func TestNoDocumentLeavesOnceTheBudgetIsSpent(t *testing.T) {
 func TestAMalformedListOfRevocationsIsNotTaken(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		w := newWorld(t, -1)
-		box, err := openNoBox(w.of("MGL").folder)
+		box, err := openRevocationBox(w.of("MGL").folder)
 		w.must(err)
 		noNewline := bytes.Repeat([]byte("x"), handedBytes)
 		for what, tt := range map[string]struct {
@@ -115,10 +115,10 @@ func TestAMalformedListOfRevocationsIsNotTaken(t *testing.T) {
 			calls int
 		}{
 			"shorter than stated": {10, []byte("\nx"), 1},
-			"too long":            {noesAWard + 1, noNewline, 1},
-			"an endless line":     {noesAWard, noNewline, 4},
+			"too long":            {revocationBytesPerBalai + 1, noNewline, 1},
+			"an endless line":     {revocationBytesPerBalai, noNewline, 4},
 		} {
-			_, err := askForNoes(t.Context(), w.answering(tt.text, make([]answer, tt.calls)...), "GWA", box, tt.size)
+			_, err := askForRevocations(t.Context(), w.answering(tt.text, make([]answer, tt.calls)...), "GWA", box, tt.size)
 			w.wantError(what, err, errMalformed)
 		}
 	})
@@ -130,7 +130,7 @@ func TestAPeerWithAForgedCopyDoesNotCountAsHeard(t *testing.T) {
 		mgl := w.of("MGL")
 		holdings := map[domain.BalaiCode]*holding{"GWA": {Newest: forgedBase()}}
 		keys := []ed25519.PublicKey{mgl.key}
-		if heard, err := hearKeepers(t.Context(), w.answering(nil), holdings, keys, mgl.folder); heard || err != nil {
+		if heard, err := hearBackupPeers(t.Context(), w.answering(nil), holdings, keys, mgl.folder); heard || err != nil {
 			t.Errorf("heard: %v, %v", heard, err)
 		}
 	})

@@ -105,16 +105,16 @@ func TestABackupPeerRefusesMalformedRequests(t *testing.T) {
 			"a base with too long a past":   putLink(p.signed(p.base.linkHead, longPast...)),
 			"a proof that runs backwards":   {Ask: askProve, Name: p.base.name, From: 1},
 			"too long a proof":              {Ask: askProve, Name: p.base.name, To: provedAtOnce + 1},
-			"revocations without a newline": {Ask: askPutNoes},
+			"revocations without a newline": {Ask: askPutRevocations},
 		} {
 			p.refuses(what, r, []byte("data"), domain.Invalid)
 		}
 		p.earlier.Store(true)
 		p.refuses("a stranger's link from an earlier release", putLink(link{linkHead: next}.sign("MGL", stranger)), nil, domain.Invalid)
-		p.refuses("no revocations", request{Ask: askPutNoes}, nil, domain.Invalid)
-		p.refuses("too many revocations", request{Ask: askPutNoes}, bytes.Repeat([]byte("\n"), handedBytes+1), domain.Invalid)
-		p.refuses("revocations after a gap", request{Ask: askPutNoes, From: 1}, []byte("\nline"), domain.Invalid)
-		p.refuses("revocations that were never sent", request{Ask: askNoes}, nil, domain.NotFound)
+		p.refuses("no revocations", request{Ask: askPutRevocations}, nil, domain.Invalid)
+		p.refuses("too many revocations", request{Ask: askPutRevocations}, bytes.Repeat([]byte("\n"), handedBytes+1), domain.Invalid)
+		p.refuses("revocations after a gap", request{Ask: askPutRevocations, From: 1}, []byte("\nline"), domain.Invalid)
+		p.refuses("revocations that were never sent", request{Ask: askRevocations}, nil, domain.NotFound)
 		p.must(p.call(putLink(p.signed(next)), nil))
 	})
 }
@@ -147,8 +147,8 @@ func TestAFullBackupPeerStoresNothingMore(t *testing.T) {
 		p.refuses("a link beyond the limit", next, nil, domain.TooMany)
 		p.kept.used, p.kept.weight = 0, weightAWard
 		p.refuses("a link beyond the memory", next, nil, domain.TooMany)
-		p.kept.noes.Size = noesAWard
-		p.refuses("revocations", request{Ask: askPutNoes, From: noesAWard}, []byte("\nline"), domain.TooMany)
+		p.kept.revocations.Size = revocationBytesPerBalai
+		p.refuses("revocations", request{Ask: askPutRevocations, From: revocationBytesPerBalai}, []byte("\nline"), domain.TooMany)
 
 		p.kept.files = filesAWard - 1
 		content := []byte("data")
@@ -223,10 +223,10 @@ func TestADamagedPieceIsNotRead(t *testing.T) {
 func TestStaffRequestsAboutBackupPeersThatAreRefused(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl := newWorld(t, -1).of("MGL")
-		_, err := mgl.Keepers(t.Context(), domain.Actor{User: "u"})
+		_, err := mgl.BackupPeers(t.Context(), domain.Actor{User: "u"})
 		mgl.wantError("the list, without a role", err, domain.Forbidden)
 		admin := domain.Actor{User: "u", Roles: []domain.Role{domain.AdminIT}}
-		_, err = mgl.ChooseKeepers(t.Context(), admin, health.KeeperChoice{LimitGB: 1})
+		_, err = mgl.ChooseBackupPeers(t.Context(), admin, health.BackupPeerChoice{LimitGB: 1})
 		mgl.wantError("a choice by the IT admin", err, domain.Forbidden)
 		mgl.wantError("giving up what no peer has", mgl.GiveUpNewer(t.Context(), head), domain.Conflict)
 		if behindOf(mgl.folder).GivenUp || mgl.settings().LimitGB != 0 {
@@ -246,7 +246,7 @@ func TestABackupPeerTakesNoLinkOfAFormerKey(t *testing.T) {
 func TestRevocationsDoNotCountAsHeardIfTheirOriginCannotBeChecked(t *testing.T) {
 	wait.Bubble(t, func(t *testing.T) {
 		mgl := newWorld(t, -1).of("MGL")
-		revocations, err := openNoList(mgl.folder, mgl.writes.rules)
+		revocations, err := openRevocationList(mgl.folder, mgl.writes.rules)
 		mgl.must(errors.Join(err, mgl.folder.SaveSetting(t.Context(), takeoverRow, "damaged")))
 		if revocations.hear(t.Context(), map[name]revocation.Record{{1}: {N: 1}}, source{peer: "GWA"}) == nil {
 			t.Error("they are dropped without an error")

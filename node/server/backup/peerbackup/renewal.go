@@ -38,7 +38,7 @@ func (c *cutter) startRenewal(ctx context.Context, result chan<- error, bell cha
 	go func() {
 		r.draft, r.err = c.sealBase(ctx, in)
 		close(r.sealed)
-		loop.Ring(bell)
+		loop.Wake(bell)
 	}()
 }
 

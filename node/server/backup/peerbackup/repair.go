@@ -51,7 +51,7 @@ func (c PeerCopies) FindDocument(ctx context.Context, blob string, take func(io.
 	if s.every < 0 || n.UnmarshalText([]byte(blob)) != nil {
 		return fs.ErrNotExist
 	}
-	peers := slices.Concat(s.settings().InForce, s.statedKeepersOf(s.folder.ID.Balai()))
+	peers := slices.Concat(s.settings().InForce, s.statedBackupPeersOf(s.folder.ID.Balai()))
 	slices.Sort(peers)
 	unanswered := fs.ErrNotExist
 	for _, peer := range slices.Compact(peers) {

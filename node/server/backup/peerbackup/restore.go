@@ -20,19 +20,19 @@ import (
 	"serasi/node/server/member"
 )
 
-// newerFile says how far the keepers were: once new keys are admitted, those of a file get no answer.
+// newerFile says how far the backup peers were: once new keys are admitted, those of a file get no answer.
 const newerFile = "newer"
 
 // Restoring says from what a node is to come back. It needs a file or an invitation. The invitation
 // of an earlier try in the same folder counts too.
 type Restoring struct {
-	Recovery   string    // the recovery key
-	Invitation string    // with it the node draws new keys, and may fetch once the officers have admitted them
-	File       io.Reader // a backup, or nil
-	FileOnly   bool      // take the file although an invitation would get more
-	UndoNoes   bool      // FileOnly, and no erasure, withdrawal or end of access since is ever repeated: a thief had the node
-	From       string    // the keeper whose copy is to count, if one is silent or the two differ
-	AskKeepers bool      // with an invitation: wait for the officers and look, even if the file knows no keeper
+	Recovery        string    // the recovery key
+	Invitation      string    // with it the node draws new keys, and may fetch once the officers have admitted them
+	File            io.Reader // a backup, or nil
+	FileOnly        bool      // take the file although an invitation would get more
+	UndoRevocations bool      // FileOnly, and no erasure, withdrawal or end of access since is ever repeated: a thief had the node
+	From            string    // the backup peer whose copy is to count, if one is silent or the two differ
+	AskBackupPeers  bool      // with an invitation: wait for the officers and look, even if the file knows no backup peer
 
 	Waiting  func(fingerprint string) // told once the request is filed; may be nil
 	Fetching func()                   // told once the officers have approved; may be nil
@@ -46,13 +46,13 @@ type Restoring struct {
 
 // Restored says from what a node came back.
 type Restored struct {
-	member.Made
+	member.SetupResult
 	Until   time.Time // the node knows nothing after that
 	Sources []Source  // empty if it came from the file
-	Lacking int       // documents that had not reached a keeper, or that the file lacks
-	Newer   time.Time // how far the keepers are, if the node came from a file that is older
+	Lacking int       // documents that had not reached a backup peer, or that the file lacks
+	Newer   time.Time // how far the backup peers are, if the node came from a file that is older
 	Members int       // the other members that it knows
-	Heard   bool      // a keeper has told the erasures, withdrawals and ends of access; the first start repeats them
+	Heard   bool      // a backup peer has told the erasures, withdrawals and ends of access; the first start repeats them
 
 	// SetAside are the former data folders whose work is now listed for staff.
 	SetAside []restorereview.FormerFolder
@@ -71,7 +71,7 @@ type Restored struct {
 
 // Restore builds a node in an empty folder from the newest state that there is. With an invitation
 // it waits until the officers have admitted new keys, and fetches from the balai that keep its copy; a file
-// is then needed only if they have none. Without one it is member.Restore, but asks the keepers for the erasures,
+// is then needed only if they have none. Without one it is member.Restore, but asks the backup peers for the erasures,
 // withdrawals and ended access since the file. What it has fetched outlives a failure, in datadir.RestoreFolder.
 func Restore(ctx context.Context, cfg datadir.Config, r Restoring) (out Restored, err error) {
 	if err := cfg.Check(); err != nil {
@@ -80,7 +80,7 @@ func Restore(ctx context.Context, cfg datadir.Config, r Restoring) (out Restored
 	if err := datadir.BeginRestore(cfg.Dir); err != nil {
 		return out, err
 	}
-	r.FileOnly = r.FileOnly || r.UndoNoes
+	r.FileOnly = r.FileOnly || r.UndoRevocations
 	out, err = restore(ctx, cfg, r)
 	progress, _ := os.ReadDir(filepath.Join(cfg.Dir, datadir.RestoreFolder))
 	onlyMarker := len(progress) == 1
@@ -105,25 +105,25 @@ func restore(ctx context.Context, cfg datadir.Config, r Restoring) (out Restored
 	case r.File != nil:
 		return fromFile(ctx, cfg, r, a)
 	case a == nil:
-		return out, domain.Faulty(domain.Fault{Field: "invitation", Words: "is missing"})
+		return out, domain.Faulty(domain.FieldError{Field: "invitation", Words: "is missing"})
 	}
-	return fromKeepers(ctx, cfg, r, a, nil)
+	return fromBackupPeers(ctx, cfg, r, a, nil)
 }
 
-// fromFile restores a backup file, and fetches from the keepers if a may get more there. a may be nil.
+// fromFile restores a backup file, and fetches from the backup peers if a may get more there. a may be nil.
 func fromFile(ctx context.Context, cfg datadir.Config, r Restoring, a *application) (out Restored, err error) {
 	f, err := datadir.Restore(ctx, cfg, r.File, r.Recovery)
 	if err != nil {
 		return out, err
 	}
-	mayBeMore, err := out.examineFile(ctx, f, r.UndoNoes)
+	mayBeMore, err := out.examineFile(ctx, f, r.UndoRevocations)
 	if a != nil && r.Invitation == "" && !a.Filed && !out.KeysRefused { // an earlier try that got nowhere
 		a = nil
 	}
 	if a != nil && err == nil {
 		err = a.CheckBalai(f.ID)
 	}
-	wantsMore := a != nil && !r.FileOnly && (mayBeMore || a.Filed || r.AskKeepers)
+	wantsMore := a != nil && !r.FileOnly && (mayBeMore || a.Filed || r.AskBackupPeers)
 	fetches := wantsMore || a != nil && (a.ID.Admitted || a.StandsIn())
 	if err == nil && !fetches {
 		out.SetAside, err = f.ListSetAside(ctx, r.Recovery)
@@ -131,20 +131,20 @@ func fromFile(ctx context.Context, cfg datadir.Config, r Restoring, a *applicati
 	switch {
 	case err != nil:
 	case a == nil:
-		out.Made, err = member.ComeBack(ctx, f)
+		out.SetupResult, err = member.ComeBack(ctx, f)
 	case fetches:
 		if err = noteNewer(filepath.Join(cfg.Dir, datadir.RestoreFolder), out.Newer); err == nil {
-			return fromKeepers(ctx, cfg, r, a, f)
+			return fromBackupPeers(ctx, cfg, r, a, f)
 		}
 	default:
 		out.KeysRefused, out.KeysUnconfirmed, out.Members = false, false, max(1, out.Members) // it knows the inviter
-		out.Made, err = a.comeBackPending(ctx, f, r)
+		out.SetupResult, err = a.comeBackPending(ctx, f, r)
 	}
 	return out, errors.Join(err, f.Close())
 }
 
-// examineFile fills in what a restored file tells, and reports whether the keepers may have later work.
-func (out *Restored) examineFile(ctx context.Context, f *datadir.Folder, undoNoes bool) (mayBeMore bool, err error) {
+// examineFile fills in what a restored file tells, and reports whether the backup peers may have later work.
+func (out *Restored) examineFile(ctx context.Context, f *datadir.Folder, undoRevocations bool) (mayBeMore bool, err error) {
 	var was chain
 	var restored store.Restored
 	out.Settings, err = f.SavedSettings()
@@ -153,7 +153,7 @@ func (out *Restored) examineFile(ctx context.Context, f *datadir.Folder, undoNoe
 	}
 	out.Until, out.Lacking, out.Lacks = restored.Backup, f.MissingDocuments, f.DB.Damage()
 	out.Members = len(slices.DeleteFunc(slices.Clone(f.ID.Introduced), func(p datadir.Peer) bool { return p.Code == string(f.ID.Code) }))
-	if undoNoes {
+	if undoRevocations {
 		return false, f.SaveSetting(ctx, saltRow, rand.Text())
 	}
 	answered, err := out.askWithFile(ctx, f, was)
@@ -162,7 +162,7 @@ func (out *Restored) examineFile(ctx context.Context, f *datadir.Folder, undoNoe
 	return mayBeMore || out.Lacks != nil, err
 }
 
-// askWithFile asks the members, with the keys of the file, how far they are beyond it and for the noes since.
+// askWithFile asks the members, with the keys of the file, how far they are beyond it and for the revocations since.
 // That needs no officers.
 func (out *Restored) askWithFile(ctx context.Context, f *datadir.Folder, was chain) (answered bool, _ error) {
 	line, err := member.Call(f.Config, f.ID)
@@ -185,11 +185,11 @@ func (out *Restored) compareWith(
 	if err := noteIfBehind(ctx, f, was, holdings); err != nil {
 		return err
 	}
-	out.Heard, err = hearKeepers(ctx, line, holdings, append(vouched(holdings, ""), f.ID.PublicKey()), f)
+	out.Heard, err = hearBackupPeers(ctx, line, holdings, append(vouched(holdings, ""), f.ID.PublicKey()), f)
 	return err
 }
 
-// newerThan returns how far the keepers are beyond the chain of a restored folder, or zero.
+// newerThan returns how far the backup peers are beyond the chain of a restored folder, or zero.
 func newerThan(was chain, holdings map[domain.BalaiCode]*holding, f *datadir.Folder) (newer time.Time) {
 	if b := behindOf(f); b.IsOpen() {
 		newer = b.Gap().To
@@ -203,11 +203,11 @@ func newerThan(was chain, holdings map[domain.BalaiCode]*holding, f *datadir.Fol
 	return newer
 }
 
-// hearKeepers stores in a restored folder the noes that it lacks. The node asks a keeper again that fails now.
-func hearKeepers(
+// hearBackupPeers stores in a restored folder the revocations that it lacks. The node asks a backup peer again that fails now.
+func hearBackupPeers(
 	ctx context.Context, line Line, holdings map[domain.BalaiCode]*holding, keys []ed25519.PublicKey, f *datadir.Folder,
 ) (heard bool, err error) {
-	list, err := openNoList(f, nil)
+	list, err := openRevocationList(f, nil)
 	if err != nil {
 		return false, err
 	}
@@ -215,9 +215,9 @@ func hearKeepers(
 		if _, err := genuineLink(h.Newest, f.ID.Balai(), keys); err != nil {
 			continue
 		}
-		if _, known := list.beginning(h.Noes.Sum); known {
+		if _, known := list.beginning(h.Revocations.Sum); known {
 			heard = true
-		} else if lines, failed := askForNoes(ctx, line, code, list.box, h.Noes.Size); failed == nil {
+		} else if lines, failed := askForRevocations(ctx, line, code, list.box, h.Revocations.Size); failed == nil {
 			// A list that cannot be stored does not hold up those of the other balai.
 			hearErr := list.hear(ctx, lines, source{})
 			heard, err = true, errors.Join(err, hearErr)
@@ -246,8 +246,8 @@ func notedNewer(dir string) time.Time {
 	return until
 }
 
-// fromKeepers closes file, which is nil or the folder as a file has filled it.
-func fromKeepers(ctx context.Context, cfg datadir.Config, r Restoring, a *application, file *datadir.Folder) (out Restored, err error) {
+// fromBackupPeers closes file, which is nil or the folder as a file has filled it.
+func fromBackupPeers(ctx context.Context, cfg datadir.Config, r Restoring, a *application, file *datadir.Folder) (out Restored, err error) {
 	defer func() {
 		if file != nil {
 			err = errors.Join(err, file.Close())
@@ -285,8 +285,8 @@ func fromKeepers(ctx context.Context, cfg datadir.Config, r Restoring, a *applic
 	if file = node; err != nil {
 		return out, err
 	}
-	if !r.UndoNoes {
-		if out.Heard, err = hearKeepers(ctx, line, f.holdings, vouched(f.holdings, f.chosen), node); err != nil {
+	if !r.UndoRevocations {
+		if out.Heard, err = hearBackupPeers(ctx, line, f.holdings, vouched(f.holdings, f.chosen), node); err != nil {
 			return out, err
 		}
 	}
@@ -297,7 +297,7 @@ func fromKeepers(ctx context.Context, cfg datadir.Config, r Restoring, a *applic
 		return out, err
 	}
 	out.Members = len(line.Members)
-	if out.Made, err = a.ComeBack(ctx, node); err != nil {
+	if out.SetupResult, err = a.ComeBack(ctx, node); err != nil {
 		return out, err
 	}
 	if err := f.keepForInheritance(ctx, node, r.Recovery); err != nil {
@@ -306,7 +306,7 @@ func fromKeepers(ctx context.Context, cfg datadir.Config, r Restoring, a *applic
 	return out, nil
 }
 
-// newest returns the folder of the file if the keepers have no more, and else one of what they have.
+// newest returns the folder of the file if the backup peers have no more, and else one of what they have.
 func (f *fetch) newest(ctx context.Context, cfg datadir.Config, recovery string, file *datadir.Folder, out *Restored) (*datadir.Folder, error) {
 	var was chain
 	if file != nil {

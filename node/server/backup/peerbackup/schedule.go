@@ -67,10 +67,10 @@ func (s *Service) scheduleBatch(t table.Name, owner, id string) {
 	if t == table.Handoffs {
 		s.schedule.handoffWritten.Store(true)
 		if !s.schedule.halfUsed.Load() {
-			loop.Ring(s.schedule.handoff)
+			loop.Wake(s.schedule.handoff)
 		}
 	}
-	loop.Ring(s.schedule.written)
+	loop.Wake(s.schedule.written)
 }
 
 // runSchedule wakes Run after each write. The delay counts from the first write, so steady work cannot postpone it.
@@ -89,7 +89,7 @@ func (s *Service) runSchedule(ctx context.Context) {
 		drain(s.schedule.handoff)
 		// A failed attempt may read the whole store, so it is repeated only at the fixed interval.
 		if !s.schedule.paused.Load() && !s.failing.Load() {
-			loop.Ring(s.bell)
+			loop.Wake(s.bell)
 		}
 	}
 }

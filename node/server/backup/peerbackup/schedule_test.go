@@ -81,7 +81,7 @@ func TestAHandoffAndItsFilePassTheDailyLimit(t *testing.T) {
 		file := mgl.attach("offered", "berkas rujukan")
 		mgl.writeRow(table.Handoffs)
 		w.pass(200 * time.Millisecond)
-		if k := mgl.view().Keepers[0]; k.Documents != 1 {
+		if k := mgl.view().BackupPeers[0]; k.Documents != 1 {
 			t.Errorf("%d documents are said to wait, want 1", k.Documents)
 		}
 		back, _, err := w.burn()

@@ -1,18 +1,18 @@
 // Package peerbackup continuously replicates an encrypted backup of this balai to two backup peers, stores backups
-// for other balai, and restores a lost node from its peers. The code calls them keepers. DESIGN.md says who can do what.
+// for other balai, and restores a lost node from its peers. The code calls them backup peers. DESIGN.md says who can do what.
 //
 //	chain.go   the store's commits become signed links and sealed pieces on a shelf
 //	base.go    the full copy; renewal.go seals one beside the batches; inherit.go makes one of pieces that the peers have
 //	schedule.go  when a batch is made; jobs.go has the weekly check and the new base; flush.go the last batch
-//	lane.go    one keeper gets them, and proves each week that it has them; fill.go sends parts and documents;
+//	lane.go    one backup peer gets them, and proves each week that it has them; fill.go sends parts and documents;
 //	           urgent.go puts handoffs first
-//	behind.go  a keeper has work that this node lacks; hashes.go finds that out
-//	keeper.go  this node as a keeper
-//	noes.go    the list of revocations; nolines.go carries it; noorigin.go says whose lines count
+//	behind.go  a backup peer has work that this node lacks; hashes.go finds that out
+//	backuppeer.go  this node as a backup peer
+//	revocations.go  the list of revocations; revocationlines.go carries it; noorigin.go says whose lines count
 //	repair.go  a damaged document comes back; owncopy.go gives the rows for a damaged database
 //	choice.go  who keeps this balai, and what people see of it; place.go puts one on another island;
 //	           lag.go says how far each is behind
-//	fetch.go   an empty machine gets them back; copies.go compares the keepers; restore.go makes a node
+//	fetch.go   an empty machine gets them back; copies.go compares the backup peers; restore.go makes a node
 package peerbackup
 
 import (
@@ -55,7 +55,7 @@ type Federation interface {
 
 // A Service is both sides of keeping at one node.
 type Service struct {
-	// OnGiveUp, if set before Run, is called before the node gives up work that a keeper has until the given time.
+	// OnGiveUp, if set before Run, is called before the node gives up work that a backup peer has until the given time.
 	OnGiveUp func(ctx context.Context, until time.Time) error
 
 	folder     *datadir.Folder
@@ -66,7 +66,7 @@ type Service struct {
 
 	bell    chan struct{} // cut now
 	offer   atomic.Pointer[offer]
-	sure    atomic.Bool   // the keepers have said that this node lacks nothing
+	sure    atomic.Bool   // the backup peers have said that this node lacks nothing
 	rank    atomic.Uint64 // above zero: break the chain, see cutter.cut
 	failing atomic.Bool   // the last cut failed
 	stopped atomic.Bool   // Run has returned, so nobody would make a base
@@ -78,10 +78,10 @@ type Service struct {
 
 	earlyBaseMu loop.Mutex // held while a lane waits for a base
 
-	schedule   *schedule
-	writes     writes
-	noes       atomic.Pointer[noList]
-	unrepeated atomic.Bool // a no that was heard could not be repeated
+	schedule    *schedule
+	writes      writes
+	revocations atomic.Pointer[revocationList]
+	unrepeated  atomic.Bool // a revocation that was heard could not be repeated
 
 	laneMu sync.Mutex // guards lanes
 	lanes  map[domain.BalaiCode]*lane
@@ -96,7 +96,7 @@ type Service struct {
 }
 
 // New returns a service that answers other balai, and sends nothing before Run. The rules do again what
-// a keeper tells of and the store is too old to know.
+// a backup peer tells of and the store is too old to know.
 func New(f *datadir.Folder, federation Federation, recovery func() (string, error), rules revocation.Rules) *Service {
 	s := &Service{
 		folder: f, federation: federation, recovery: recovery,
@@ -121,8 +121,8 @@ func (s *Service) Run(ctx context.Context) {
 	}
 	var all sync.WaitGroup
 	defer all.Wait()
-	if l := s.noes.Load(); l != nil {
-		all.Go(func() { s.watchNoes(ctx, l) })
+	if l := s.revocations.Load(); l != nil {
+		all.Go(func() { s.watchRevocations(ctx, l) })
 	}
 	all.Go(func() {
 		for turn := range s.folder.News.Every(ctx, min(s.every, 5*time.Second), nil) {
@@ -155,7 +155,7 @@ func (s *Service) repeat(ctx context.Context, every time.Duration, do func()) {
 }
 
 // look keeps this node's statement true. It starts the next step early when there is a new recovery key, or a
-// further keeper for a balai that has too few, and then reports true.
+// further backup peer for a balai that has too few, and then reports true.
 func (s *Service) look() bool {
 	s.state()
 	recovery, _ := s.recovery() // step reports an error
@@ -164,8 +164,8 @@ func (s *Service) look() bool {
 		return false
 	}
 	o := s.offer.Load()
-	if o == nil || o.Recovery != nameOf([]byte(recovery)) || len(s.settings().InForce) < min(keepersWanted, candidates) {
-		loop.Ring(s.bell)
+	if o == nil || o.Recovery != nameOf([]byte(recovery)) || len(s.settings().InForce) < min(backupPeersWanted, candidates) {
+		loop.Wake(s.bell)
 		return true
 	}
 	return false
@@ -178,11 +178,11 @@ func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cu
 	}
 	if recovery == "" || s.folder.Config.NoCases {
 		c.abandonRenewal()
-		s.openLanes(ctx, nil, all) // a disk from before the first backup must hear the noes too
+		s.openLanes(ctx, nil, all) // a disk from before the first backup must hear the revocations too
 		return nil, s.folder.DB.ForgetChanges(ctx)
 	}
-	keepers, err := s.settle(ctx)
-	if len(keepers) == 0 && err == nil && s.folder.DB.Damage() == nil { // a shelf that nobody renews would outlive erasures
+	backupPeers, err := s.settle(ctx)
+	if len(backupPeers) == 0 && err == nil && s.folder.DB.Damage() == nil { // a shelf that nobody renews would outlive erasures
 		c.abandonRenewal()
 		s.offer.Store(nil)
 		s.openLanes(ctx, nil, all)
@@ -192,14 +192,14 @@ func (s *Service) step(ctx context.Context, c *cutter, all *sync.WaitGroup) (*cu
 		return nil, s.folder.DB.ForgetChanges(ctx)
 	}
 	if err == nil && c == nil {
-		s.openLanes(ctx, keepers, all) // the noes do not wait for a base
+		s.openLanes(ctx, backupPeers, all) // the revocations do not wait for a base
 		c, err = openCutter(s.folder)
 	}
 	if err != nil {
 		return c, err
 	}
 	err = s.cut(ctx, c, recovery)
-	s.openLanes(ctx, keepers, all)
+	s.openLanes(ctx, backupPeers, all)
 	return c, err
 }
 
@@ -266,7 +266,7 @@ func (s *Service) cutAndRenew(ctx context.Context, c *cutter, recovery string, r
 		c.abandonRenewal()
 	case r != nil && r.isSealed():
 		failure := c.finishRenewal(ctx)
-		loop.Ring(s.bell) // another request may wait
+		loop.Wake(s.bell) // another request may wait
 		return func() { r.result <- failure }, nil
 	}
 	return func() {}, err
@@ -282,14 +282,14 @@ func (s *Service) breakChain(o *offer, rank uint64) {
 // newest returns the present offer, or o if there is none.
 func (s *Service) newest(o *offer) *offer { return cmp.Or(s.offer.Load(), o) }
 
-// isSure reports whether o may go to a keeper that has nothing newer. A restored node first hears them all:
+// isSure reports whether o may go to a backup peer that has nothing newer. A restored node first hears them all:
 // else the two would get different histories, and a later restore could take only one. For a silent one it
 // waits an hour from when another answered: new work must be kept too.
 func (s *Service) isSure(o *offer) bool {
 	if !o.Unsure || s.sure.Load() {
 		return true
 	}
-	unheard := s.statedKeepersOf(s.folder.ID.Balai())
+	unheard := s.statedBackupPeersOf(s.folder.ID.Balai())
 	var kept, silent, waited bool
 	for _, l := range s.allLanes() {
 		switch state := l.state(); {
@@ -301,7 +301,7 @@ func (s *Service) isSure(o *offer) bool {
 		default:
 			kept, waited = kept || state.whole.signed != nil, waited || time.Since(state.heard) > 60*s.every
 		}
-		unheard = slices.DeleteFunc(unheard, func(code domain.BalaiCode) bool { return code == l.keeper })
+		unheard = slices.DeleteFunc(unheard, func(code domain.BalaiCode) bool { return code == l.peer })
 	}
 	if !kept && !waited {
 		return len(unheard) == 0 && time.Since(s.begun) > 2*s.every
@@ -309,13 +309,13 @@ func (s *Service) isSure(o *offer) bool {
 	allAnswered := !silent && len(unheard) == 0
 	if (waited || allAnswered) && !s.sure.Swap(true) {
 		for _, l := range s.allLanes() { // those that answered earlier wait for this
-			loop.Ring(l.bell)
+			loop.Wake(l.bell)
 		}
 	}
 	return s.sure.Load()
 }
 
-// isKeptElsewhere reports whether all present keepers have rows and documents.
+// isKeptElsewhere reports whether all present backup peers have rows and documents.
 func (s *Service) isKeptElsewhere() bool {
 	o := s.offer.Load()
 	return o != nil && !slices.ContainsFunc(s.allLanes(), func(l *lane) bool {
@@ -325,22 +325,22 @@ func (s *Service) isKeptElsewhere() bool {
 	})
 }
 
-// openLanes gives a lane to each keeper and to whoever still says that it is one, and wakes them.
-func (s *Service) openLanes(ctx context.Context, keepers []domain.BalaiCode, all *sync.WaitGroup) {
-	wanted := slices.Concat(keepers, s.statedKeepersOf(s.folder.ID.Balai()))
+// openLanes gives a lane to each backup peer and to whoever still says that it is one, and wakes them.
+func (s *Service) openLanes(ctx context.Context, backupPeers []domain.BalaiCode, all *sync.WaitGroup) {
+	wanted := slices.Concat(backupPeers, s.statedBackupPeersOf(s.folder.ID.Balai()))
 	s.laneMu.Lock()
 	defer s.laneMu.Unlock()
 	for _, code := range wanted {
-		l, former := s.lanes[code], !slices.Contains(keepers, code)
+		l, former := s.lanes[code], !slices.Contains(backupPeers, code)
 		if l == nil {
 			ctx, stop := context.WithCancel(ctx)
-			l = &lane{service: s, keeper: code, bell: make(chan struct{}, 1), stop: stop, laneState: laneState{former: former, worked: time.Now()}}
+			l = &lane{service: s, peer: code, bell: make(chan struct{}, 1), stop: stop, laneState: laneState{former: former, worked: time.Now()}}
 			l.checks, l.stopped = make(chan chan<- error), ctx.Done()
 			s.lanes[code] = l
 			all.Go(func() { l.run(ctx) })
 		}
 		l.note(func(state *laneState) { state.former = former })
-		loop.Ring(l.bell)
+		loop.Wake(l.bell)
 	}
 	for code, l := range s.lanes {
 		if !slices.Contains(wanted, code) {
@@ -356,6 +356,6 @@ func (s *Service) allLanes() (all []*lane) {
 	for _, l := range s.lanes {
 		all = append(all, l)
 	}
-	slices.SortFunc(all, func(a, b *lane) int { return cmp.Compare(a.keeper, b.keeper) })
+	slices.SortFunc(all, func(a, b *lane) int { return cmp.Compare(a.peer, b.peer) })
 	return all
 }

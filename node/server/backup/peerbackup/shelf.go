@@ -21,7 +21,7 @@ import (
 	"serasi/node/platform/durable"
 )
 
-// A shelf is a folder with the links and pieces of one balai: at a keeper, at the balai itself, or at the
+// A shelf is a folder with the links and pieces of one balai: at a backup peer, at the balai itself, or at the
 // machine that fetches them. The file "links" has one record a line. A file in "pieces" ends with the
 // SHA-256 of what comes before, so that damage shows. Its user guards the fields.
 type shelf struct {
@@ -33,7 +33,7 @@ type shelf struct {
 	checked time.Time // the file of links
 }
 
-// A record is a link, and what its keeper knew when it came.
+// A record is a link, and what its backup peer knew when it came.
 type record struct {
 	since    time.Time // its term runs from then
 	admitted uint64    // the event by which officers had last admitted its balai

@@ -25,7 +25,7 @@ const (
 // heard once a peer with a copy has answered and its revocations are carried out, or all have failed, or after startWait.
 // Call Run only after that.
 func (s *Service) AskAtStart(ctx context.Context, heard func()) {
-	list := s.noes.Load()
+	list := s.revocations.Load()
 	if list == nil {
 		heard()
 		return
@@ -66,7 +66,7 @@ func (s *Service) askUntilReached(ctx context.Context, peer domain.BalaiCode) bo
 
 // knownPeers returns the backup peers in force, and those that say that they still have a copy.
 func (s *Service) knownPeers() []domain.BalaiCode {
-	all := slices.Concat(s.settings().InForce, s.statedKeepersOf(s.folder.ID.Balai()))
+	all := slices.Concat(s.settings().InForce, s.statedBackupPeersOf(s.folder.ID.Balai()))
 	slices.Sort(all)
 	return slices.Compact(all)
 }
@@ -74,5 +74,5 @@ func (s *Service) knownPeers() []domain.BalaiCode {
 // laneForOneCall returns a lane that does not run. It serves before Run and after it.
 func (s *Service) laneForOneCall(peer domain.BalaiCode) *lane {
 	isFormer := !slices.Contains(s.settings().InForce, peer)
-	return &lane{service: s, keeper: peer, laneState: laneState{former: isFormer}}
+	return &lane{service: s, peer: peer, laneState: laneState{former: isFormer}}
 }

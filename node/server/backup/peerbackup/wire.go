@@ -10,7 +10,7 @@ import (
 	"serasi/node/domain"
 )
 
-// What a balai asks of a keeper, always about itself. The words are on the wire.
+// What a balai asks of a backup peer, always about itself. The words are on the wire.
 const (
 	askHolding = "holding" // how far it has come
 	askPut     = "put"     // take chunks, and then links
@@ -22,12 +22,12 @@ const (
 
 	askDocument = "document" // give back one document, from a byte on; 0.6 does not know it
 
-	askPutNoes = "put noes" // add lines to the list of noes, which has so many bytes
-	askNoes    = "noes"     // give that list, from a byte on
+	askPutRevocations = "put noes" // add lines to the list of revocations, which has so many bytes
+	askRevocations    = "noes"     // give that list, from a byte on
 )
 
 // asksOfARestore only read. A machine may ask them before the ledger lists it.
-var asksOfARestore = []string{askHolding, askNoes, askLinks, askGet}
+var asksOfARestore = []string{askHolding, askRevocations, askLinks, askGet}
 
 const (
 	chunkBytes  = 32 << 10  // 8 s on the poorest line; a batch shares the connection with one at most
@@ -68,12 +68,12 @@ type answer struct {
 
 // A holding is what a member has of the balai that asks, and knows of it.
 type holding struct {
-	Newest  []byte              `json:"newest,omitempty"` // link
-	Whole   []byte              `json:"whole,omitempty"`  // the last link that a restore would reach
-	Base    name                `json:"base,omitzero"`    // the newest
-	Keys    []ed25519.PublicKey `json:"keys,omitempty"`   // with which the balai signs or signed, by the ledger
-	Keepers []domain.BalaiCode  `json:"keepers,omitempty"`
-	Noes    tally               `json:"noes,omitzero"`
+	Newest      []byte              `json:"newest,omitempty"` // link
+	Whole       []byte              `json:"whole,omitempty"`  // the last link that a restore would reach
+	Base        name                `json:"base,omitzero"`    // the newest
+	Keys        []ed25519.PublicKey `json:"keys,omitempty"`   // with which the balai signs or signed, by the ledger
+	BackupPeers []domain.BalaiCode  `json:"keepers,omitempty"`
+	Revocations tally               `json:"noes,omitzero"`
 }
 
 func encodeMessage(head any, data []byte) []byte {
@@ -92,19 +92,19 @@ func decodeMessage(b []byte, head any) (data []byte, err error) {
 	return b[end:], nil
 }
 
-// A Line carries a request to a keeper and returns its answer.
+// A Line carries a request to a backup peer and returns its answer.
 type Line interface {
-	AskKeeper(ctx context.Context, keeper domain.BalaiCode, request []byte) ([]byte, error)
+	AskBackupPeer(ctx context.Context, peer domain.BalaiCode, request []byte) ([]byte, error)
 }
 
-func ask(ctx context.Context, line Line, keeper domain.BalaiCode, r request, data []byte) (a answer, _ []byte, err error) {
+func ask(ctx context.Context, line Line, peer domain.BalaiCode, r request, data []byte) (a answer, _ []byte, err error) {
 	within := callWithin
-	if r.Ask == askProve { // the keeper reads its disk
+	if r.Ask == askProve { // the backup peer reads its disk
 		within *= 3
 	}
 	ctx, cancel := context.WithTimeout(ctx, within)
 	defer cancel()
-	b, err := line.AskKeeper(ctx, keeper, encodeMessage(r, data))
+	b, err := line.AskBackupPeer(ctx, peer, encodeMessage(r, data))
 	if err != nil {
 		return a, nil, err
 	}

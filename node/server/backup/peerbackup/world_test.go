@@ -46,14 +46,14 @@ type world struct {
 	mu       sync.Mutex // guards what follows
 	balai    map[domain.BalaiCode]*balai
 	said     map[domain.BalaiCode][]byte
-	standing map[domain.BalaiCode]ledger.Standing
+	standing map[domain.BalaiCode]ledger.MemberStatus
 	partTime domain.BalaiCode
 	islands  map[domain.BalaiCode]string
 	silent   map[domain.BalaiCode]bool
 	repeated []revocation.Effect
 	admitted uint64                   // of MGL
-	bytes    map[domain.BalaiCode]int // between MGL and each keeper, both ways
-	tamper   func(keeper domain.BalaiCode, r request, answer []byte) ([]byte, error)
+	bytes    map[domain.BalaiCode]int // between MGL and each backup peer, both ways
+	tamper   func(peer domain.BalaiCode, r request, answer []byte) ([]byte, error)
 }
 
 type balai struct {
@@ -67,7 +67,7 @@ type balai struct {
 
 func newWorld(t testing.TB, every time.Duration, more ...domain.BalaiCode) *world {
 	w := &world{t: t, tick: every, balai: map[domain.BalaiCode]*balai{}, said: map[domain.BalaiCode][]byte{}, bytes: map[domain.BalaiCode]int{}}
-	w.standing, w.silent = map[domain.BalaiCode]ledger.Standing{}, map[domain.BalaiCode]bool{}
+	w.standing, w.silent = map[domain.BalaiCode]ledger.MemberStatus{}, map[domain.BalaiCode]bool{}
 	w.codes = slices.Concat([]domain.BalaiCode{"SRK", "GWA"}, more, []domain.BalaiCode{"MGL"})
 	var err error
 	w.recipient, w.recovery, err = recoverykey.New()
@@ -123,29 +123,29 @@ func (old *balai) start() *balai {
 	b.stop = sync.OnceFunc(func() { cancel(); running.Wait(); b.must(f.Close()) })
 	b.t.Cleanup(b.stop)
 	b.change(func() { b.balai[b.code] = b })
-	b.RepeatNoes(ctx)
+	b.RepeatRevocations(ctx)
 	running.Go(func() { b.Run(ctx) })
 	return b
 }
 
-func (b *balai) AskKeeper(ctx context.Context, keeper domain.BalaiCode, message []byte) ([]byte, error) {
+func (b *balai) AskBackupPeer(ctx context.Context, backupPeer domain.BalaiCode, message []byte) ([]byte, error) {
 	var r request
 	_, _ = decodeMessage(message, &r)
 	var silent bool
-	if b.change(func() { silent = b.silent[keeper] || b.standing[keeper] != ledger.Active }); silent {
+	if b.change(func() { silent = b.silent[backupPeer] || b.standing[backupPeer] != ledger.Active }); silent {
 		return nil, domain.Unavailable.Because("the line is cut")
 	}
 	from := peer.Caller{Balai: b.code, Incarnation: "1", MayAct: true}
 	if b.earlier.Load() {
 		from.Incarnation = ""
 	}
-	answer, err := b.of(keeper).Answer(ctx, from, message)
+	answer, err := b.of(backupPeer).Answer(ctx, from, message)
 	b.mu.Lock()
-	b.bytes[keeper] += len(message) + len(answer)
+	b.bytes[backupPeer] += len(message) + len(answer)
 	tamper := b.tamper
 	b.mu.Unlock()
 	if tamper != nil && err == nil {
-		return tamper(keeper, r, answer)
+		return tamper(backupPeer, r, answer)
 	}
 	return answer, err
 }
@@ -169,7 +169,7 @@ func (w *world) Admission(domain.BalaiCode) uint64 {
 	return w.admitted
 }
 
-func (w *world) stands(code domain.BalaiCode, as ledger.Standing) bool {
+func (w *world) stands(code domain.BalaiCode, as ledger.MemberStatus) bool {
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	return w.standing[code] == as
@@ -198,12 +198,14 @@ func (w *world) Incarnations() map[domain.BalaiCode]string {
 }
 
 // repeatInStore knows one no: a restriction.
-func (b *balai) repeatInStore(ctx context.Context, no revocation.Effect) error {
-	b.change(func() { b.repeated = append(b.repeated, no) })
-	if no.Table != table.Limits {
+func (b *balai) repeatInStore(ctx context.Context, revoked revocation.Effect) error {
+	b.change(func() { b.repeated = append(b.repeated, revoked) })
+	if revoked.Table != table.Limits {
 		return nil
 	}
-	return b.folder.DB.Update(ctx, func(tx domain.Tx) error { return tx.Put(table.Limits, no.Owner, no.ID, privacy.Restriction{}) })
+	return b.folder.DB.Update(ctx, func(tx domain.Tx) error {
+		return tx.Put(table.Limits, revoked.Owner, revoked.ID, privacy.Restriction{})
+	})
 }
 
 func (b *balai) StateKeeping(body []byte) error {
@@ -236,19 +238,19 @@ func (w *world) until(what string, yes func() bool) {
 	}
 }
 
-// waitKept waits until both keepers have what was written so far, with the documents that the budget allows.
+// waitKept waits until both backup peers have what was written so far, with the documents that the budget allows.
 func (b *balai) waitKept() {
 	b.t.Helper()
 	b.write("mark", "tanda") // so that a batch comes
 	now := b.folder.Clock().Truncate(time.Millisecond)
 	b.until("the keepers", func() bool {
-		all := b.view().Keepers
-		if len(all) == 2 && !slices.ContainsFunc(all, func(k health.Keeper) bool { return !k.Until.After(now) || k.Documents > 0 }) {
+		all := b.view().BackupPeers
+		if len(all) == 2 && !slices.ContainsFunc(all, func(k health.BackupPeer) bool { return !k.Until.After(now) || k.Documents > 0 }) {
 			return true
 		}
 		if o := b.offer.Load(); o == nil || !o.madeAfter(now) {
 			b.write("mark", "tanda")
-			loop.Ring(b.bell)
+			loop.Wake(b.bell)
 		}
 		return false
 	})
@@ -271,7 +273,7 @@ func (b *balai) attach(owner, content string) string {
 	return blob
 }
 
-// burn stops MGL, has the officers admit it anew, and restores it from its keepers into a folder that it returns.
+// burn stops MGL, has the officers admit it anew, and restores it from its backup peers into a folder that it returns.
 func (w *world) burn() (*datadir.Folder, Restored, error) {
 	mgl := w.of("MGL")
 	mgl.stop()

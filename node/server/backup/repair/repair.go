@@ -75,7 +75,7 @@ func Run(ctx context.Context, cfg datadir.Config, recovery string, file io.Reade
 			return out, err
 		}
 	}
-	return r.out, f.Record(ctx, domain.Line{Via: "machine", Act: "repair the database", Outcome: domain.Done})
+	return r.out, f.Record(ctx, domain.AuditEntry{Via: "machine", Act: "repair the database", Outcome: domain.Done})
 }
 
 type run struct {

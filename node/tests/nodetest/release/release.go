@@ -74,8 +74,8 @@ func Previous(t testing.TB) string {
 
 var releaseRow = regexp.MustCompile("(?m)^[|] [0-9.]+ [|] `([0-9a-f]+)` [|]")
 
-// Source returns a folder with the source of a release. Without the history it skips the test.
-func Source(t testing.TB, release string) string {
+// source returns a folder with the source of a release. Without the history it skips the test.
+func source(t testing.TB, release string) string {
 	t.Helper()
 	dir := t.TempDir()
 	const extract = `git -C "$1" archive "$2" -- . ':!testdata/golden/releases' | tar -x -C "$3"`
@@ -90,7 +90,7 @@ func Source(t testing.TB, release string) string {
 // the release in its cache, so only a long test should ask.
 func Program(t testing.TB, release string) string {
 	t.Helper()
-	dir := Source(t, release)
+	dir := source(t, release)
 	committed, err := exec.CommandContext(t.Context(), "git", "-C", root(t), "show", "--no-patch", "--format=%cI", release).Output()
 	if err != nil {
 		t.Fatalf("the date of %s: %v", release, err)

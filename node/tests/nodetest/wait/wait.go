@@ -58,13 +58,13 @@ type Patience time.Duration
 // left.
 func (p *Patience) Rest(asked, rest time.Duration) bool {
 	<-time.After(rest)
-	*p -= Patience(float64(asked/4+rest) / Busy())
+	*p -= Patience(float64(asked/4+rest) / busy())
 	return *p > 0
 }
 
 // Minute is how long to wait at most for what must come, where only a time can be
 // given and Patience cannot: a minute, and more on a busy machine or in virtual time.
-func Minute() time.Duration { return time.Duration(float64(Limit(time.Minute)) * Busy()) }
+func Minute() time.Duration { return time.Duration(float64(Limit(time.Minute)) * busy()) }
 
 // Stretch is how long the time-out of a protocol must be, given what is enough on a
 // quiet machine. On a busy one a healthy node may not have its turn for long, and
@@ -74,12 +74,12 @@ func Stretch(quiet time.Duration) time.Duration {
 	if Virtual() {
 		return quiet
 	}
-	return time.Duration(float64(quiet) * min(max(slowed, Busy()/4), 5))
+	return time.Duration(float64(quiet) * min(max(slowed, busy()/4), 5))
 }
 
-// Busy is how many programs wanted each processor in the last minute, and at least
+// busy is how many programs wanted each processor in the last minute, and at least
 // 1: everything may take that many times longer. It is 1 where the system does not say.
-func Busy() float64 {
+func busy() float64 {
 	if Virtual() {
 		return 1
 	}

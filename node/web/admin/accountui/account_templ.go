@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func accountBody(v *visit, u domain.User, alerts access.Alerts, logins []access.LoginSession, tokens []access.Token) templ.Component {
+func accountBody(v *pageRequest, u domain.User, alerts access.Alerts, logins []access.LoginSession, tokens []access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -156,7 +156,7 @@ func accountBody(v *visit, u domain.User, alerts access.Alerts, logins []access.
 }
 
 //go:noinline
-func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
+func ownLogins(v *pageRequest, logins []access.LoginSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -239,7 +239,7 @@ func ownLogins(v *visit, logins []access.LoginSession) templ.Component {
 // alertsBody also has the field of a way that is off while it holds an address, so that its owner can remove it.
 //
 //go:noinline
-func alertsBody(v *visit, f *ui.Form, a access.Alerts) templ.Component {
+func alertsBody(v *pageRequest, f *ui.Form, a access.Alerts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -598,7 +598,7 @@ func confirmBody(f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func newTokenBody(v *visit, f *ui.Form) templ.Component {
+func newTokenBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -732,7 +732,7 @@ func tokenBody(bearer string, t access.Token) templ.Component {
 }
 
 //go:noinline
-func failingAlerts(v *visit, a access.Alerts) templ.Component {
+func failingAlerts(v *pageRequest, a access.Alerts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -18,28 +18,28 @@ import (
 const reviewPath = "/pemulihan"
 
 func reviewRoutes(r router) {
-	r.Open("GET /pemulihan/buka", (*visit).reviewLinkPage, web.OnlyForm)
-	r.Open("POST /pemulihan/buka", (*visit).openReviewLink, "listEntrances")
-	r.Open("GET /pemulihan/sandi", web.Unfilled((*visit).showLostPassword), web.OnlyForm)
-	r.Open("POST /pemulihan/sandi", (*visit).recoverPassword, "recoverPassword")
-	r.Page("GET /pemulihan", web.Unfilled((*visit).showReview), "getRestoreReview listEntrances", domain.ReadStatus)
-	r.Page("POST /pemulihan", (*visit).confirmReview, "confirmReview", domain.Confirm)
-	r.Page("POST /pemulihan/catatan/{id}", (*visit).addUnseenNote, "addNote", domain.AddToCase)
+	r.Open("GET /pemulihan/buka", (*pageRequest).reviewLinkPage, web.OnlyForm)
+	r.Open("POST /pemulihan/buka", (*pageRequest).openReviewLink, "listEntrances")
+	r.Open("GET /pemulihan/sandi", web.Unfilled((*pageRequest).showLostPassword), web.OnlyForm)
+	r.Open("POST /pemulihan/sandi", (*pageRequest).recoverPassword, "recoverPassword")
+	r.Page("GET /pemulihan", web.Unfilled((*pageRequest).showReview), "getRestoreReview listEntrances", domain.ReadStatus)
+	r.Page("POST /pemulihan", (*pageRequest).confirmReview, "confirmReview", domain.Confirm)
+	r.Page("POST /pemulihan/catatan/{id}", (*pageRequest).addUnseenNote, "addNote", domain.AddToCase)
 }
 
-func (v *visit) reviewCookie() string { return v.CookieName() + "-pemulihan" }
+func (v *pageRequest) reviewCookie() string { return v.CookieName() + "-pemulihan" }
 
-func (v *visit) reviewLinkPage() error {
+func (v *pageRequest) reviewLinkPage() error {
 	return v.Show(ui.PageProps{Title: v.T("restore.title")}, web.LinkCodeForm(v.T("restore.link"), web.FormTo(access.ReviewPage)))
 }
 
-func (v *visit) openReviewLink() error {
+func (v *pageRequest) openReviewLink() error {
 	code := web.LinkCodeIn(v.Form())
 	v.SendCookie(v.reviewCookie(), code[:min(len(code), 100)])
 	return v.Redirect(reviewPath)
 }
 
-func (v *visit) showReview(f *ui.Form) error {
+func (v *pageRequest) showReview(f *ui.Form) error {
 	state, err := v.Accounts.RestoreReview(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -61,7 +61,7 @@ func (v *visit) showReview(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("restore.title"), Form: f}, reviewBody(v, f, state, list, refusal))
 }
 
-func (v *visit) confirmReview() error {
+func (v *pageRequest) confirmReview() error {
 	f := v.Form()
 	answer := access.ReviewAnswer{Code: v.CookieValue(v.reviewCookie())}
 	for _, kind := range access.EntranceKinds {
@@ -81,13 +81,13 @@ func (v *visit) confirmReview() error {
 	return v.Done(reviewPath, v.T("restore.done"))
 }
 
-func (v *visit) showLostPassword(f *ui.Form) error {
+func (v *pageRequest) showLostPassword(f *ui.Form) error {
 	f.Action = access.PasswordPage
 	props := ui.PageProps{Title: v.T("restore.password.title"), Lead: v.T("restore.password.why"), Form: f}
 	return v.Show(props, lostPasswordBody(v, f))
 }
 
-func (v *visit) recoverPassword() error {
+func (v *pageRequest) recoverPassword() error {
 	f := v.Form()
 	err := v.Accounts.RecoverPassword(v.Ctx, access.PasswordRecovery{
 		Login: f.Value("login"), Password: f.Value("password"), Previous: f.Value("old"),
@@ -106,21 +106,21 @@ func (v *visit) recoverPassword() error {
 }
 
 // addUnseenNote takes the note of a lead for a secret case that they may not read now.
-func (v *visit) addUnseenNote() error {
+func (v *pageRequest) addUnseenNote() error {
 	note := domain.Note{Kind: "progress", Text: v.Form().Trim("text-" + v.Part("id")), Addendum: true} // the ledger may not be back yet
 	_, err := v.Cases.AddNote(v.Ctx, v.By, v.CaseID(), note)
 	return v.Pressed(err, reviewPath, v.T("restore.noted"))
 }
 
 // entranceOptions are the entrances of one kind that the visitor can end.
-func (v *visit) entranceOptions(list []access.Entrance, kind string) (options []ui.Option) {
+func (v *pageRequest) entranceOptions(list []access.Entrance, kind string) (options []ui.Option) {
 	for _, e := range list {
 		if e.Kind != kind || e.Own {
 			continue
 		}
 		var roles, since string
 		if slices.Contains([]string{"account", "team"}, kind) {
-			roles = parts.RoleWords(v.Visit, e.Roles)
+			roles = parts.RoleWords(v.PageRequest, e.Roles)
 		}
 		if !e.Since.IsZero() {
 			since = v.T("restore.since", "time", i18n.Time(v.Ctx, e.Since))

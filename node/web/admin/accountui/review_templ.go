@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.Entrance, refusal string) templ.Component {
+func reviewBody(v *pageRequest, f *ui.Form, state access.RestoreReview, list []access.Entrance, refusal string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -86,7 +86,7 @@ func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if (access.Gate{}).Ever(domain.Actor{User: v.By.User, Roles: v.By.Roles}, domain.Confirm) {
+				if (access.Authorizer{}).Ever(domain.Actor{User: v.By.User, Roles: v.By.Roles}, domain.Confirm) {
 					templ_7745c5c3_Var3 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 						templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 						templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -125,7 +125,7 @@ func reviewBody(v *visit, f *ui.Form, state access.RestoreReview, list []access.
 }
 
 //go:noinline
-func reviewState(v *visit, state access.RestoreReview) templ.Component {
+func reviewState(v *pageRequest, state access.RestoreReview) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -305,7 +305,7 @@ func reviewState(v *visit, state access.RestoreReview) templ.Component {
 }
 
 //go:noinline
-func reviewReminders(v *visit) templ.Component {
+func reviewReminders(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -401,7 +401,7 @@ func reviewReminders(v *visit) templ.Component {
 }
 
 //go:noinline
-func reviewForm(v *visit, f *ui.Form, list []access.Entrance) templ.Component {
+func reviewForm(v *pageRequest, f *ui.Form, list []access.Entrance) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -502,7 +502,7 @@ func reviewForm(v *visit, f *ui.Form, list []access.Entrance) templ.Component {
 }
 
 //go:noinline
-func secretCases(v *visit, cases []access.SecretCase) templ.Component {
+func secretCases(v *pageRequest, cases []access.SecretCase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -612,7 +612,7 @@ func secretCases(v *visit, cases []access.SecretCase) templ.Component {
 }
 
 //go:noinline
-func lostPasswordBody(v *visit, f *ui.Form) templ.Component {
+func lostPasswordBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -8,12 +8,12 @@ import (
 )
 
 // secondsPage lists what an admin IT may not do alone.
-func (v *visit) secondsPage() error {
+func (v *pageRequest) secondsPage() error {
 	all, err := v.Accounts.Seconds(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
-	var open, done []access.Second
+	var open, done []access.TwoPersonRequest
 	for _, s := range all {
 		if s.Open(v.Now()) && s.Confirmed.IsZero() {
 			open = append(open, s)
@@ -21,11 +21,11 @@ func (v *visit) secondsPage() error {
 			done = append(done, s)
 		}
 	}
-	done, rest := parts.PageOf(v.Visit, done, func(s access.Second) string { return s.ID })
+	done, rest := parts.PageOf(v.PageRequest, done, func(s access.TwoPersonRequest) string { return s.ID })
 	return v.Show(ui.PageProps{Title: v.T("second.title"), Lead: v.T("second.what")}, secondsBody(v, open, done, rest))
 }
 
-func (v *visit) answerSecond() error {
+func (v *pageRequest) answerSecond() error {
 	yes := v.Request.PostForm.Get("jawab") == "ya"
 	s, err := v.Accounts.AnswerSecond(v.Ctx, v.By, v.Part("tegas"), yes)
 	if err != nil {
@@ -48,10 +48,10 @@ func (v *visit) answerSecond() error {
 }
 
 // secondNote has all else that a confirmation gives an account.
-func (v *visit) secondNote(s access.Second) string {
+func (v *pageRequest) secondNote(s access.TwoPersonRequest) string {
 	renamed := ""
 	if s.Change.Name != s.Name {
 		renamed = s.Change.Name
 	}
-	return i18n.Dotted(renamed, s.Change.Login, parts.RoleWords(v.Visit, s.Roles), s.Change.Unit)
+	return i18n.Dotted(renamed, s.Change.Login, parts.RoleWords(v.PageRequest, s.Roles), s.Change.Unit)
 }

@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func secondsBody(v *visit, open, done []access.Second, rest parts.Rest) templ.Component {
+func secondsBody(v *pageRequest, open, done []access.TwoPersonRequest, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -60,7 +60,7 @@ func secondsBody(v *visit, open, done []access.Second, rest parts.Rest) templ.Co
 }
 
 //go:noinline
-func secondGroup(v *visit, title string, list []access.Second) templ.Component {
+func secondGroup(v *pageRequest, title string, list []access.TwoPersonRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -221,7 +221,7 @@ func secondGroup(v *visit, title string, list []access.Second) templ.Component {
 }
 
 //go:noinline
-func secondState(v *visit, s access.Second) templ.Component {
+func secondState(v *pageRequest, s access.TwoPersonRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -17,20 +17,20 @@ import (
 )
 
 func userRoutes(r router) {
-	r.Page("GET /pengguna", (*visit).usersPage, "listUsers", domain.ManageUsers)
-	r.Page("GET /pengguna/baru", web.Unfilled((*visit).showNewUser), web.OnlyForm, domain.ManageUsers)
-	r.Page("POST /pengguna/baru", (*visit).newUser, "createUser", domain.ManageUsers)
-	r.Page("GET /pengguna/kode", web.Unfilled((*visit).showPolicy), "getFactorPolicy", domain.ManageUsers)
-	r.Page("POST /pengguna/kode", (*visit).policy, "setFactorPolicy", domain.ManageUsers)
-	r.Page("GET /pengguna/{id}", web.Unfilled((*visit).showUser), "listUsers listLogins listTokens", domain.ManageUsers)
-	r.Page("POST /pengguna/{id}", (*visit).changeUser, "changeUser", domain.ManageUsers)
-	r.Page("POST /pengguna/{id}/kode", (*visit).dropFactor, "dropSecondFactor", domain.ManageUsers)
-	r.Page("POST /pengguna/{id}/tautan", (*visit).giveLink, "linkUser", domain.ManageUsers)
-	r.Page("POST /pengguna/{id}/sesi", (*visit).endUserLogins, "endLogins", domain.ManageUsers)
-	r.Page("POST /pengguna/{id}/token", (*visit).revokeUserToken, "revokeToken", domain.ManageUsers)
-	r.Page("GET /penegasan", (*visit).secondsPage, "listSeconds", domain.Confirm)
-	r.Page("POST /penegasan/{tegas}", (*visit).answerSecond, "confirmSecond refuseSecond", domain.Confirm)
-	r.Setting("/pengguna", (*visit).accountsState)
+	r.Page("GET /pengguna", (*pageRequest).usersPage, "listUsers", domain.ManageUsers)
+	r.Page("GET /pengguna/baru", web.Unfilled((*pageRequest).showNewUser), web.OnlyForm, domain.ManageUsers)
+	r.Page("POST /pengguna/baru", (*pageRequest).newUser, "createUser", domain.ManageUsers)
+	r.Page("GET /pengguna/kode", web.Unfilled((*pageRequest).showPolicy), "getFactorPolicy", domain.ManageUsers)
+	r.Page("POST /pengguna/kode", (*pageRequest).policy, "setFactorPolicy", domain.ManageUsers)
+	r.Page("GET /pengguna/{id}", web.Unfilled((*pageRequest).showUser), "listUsers listLogins listTokens", domain.ManageUsers)
+	r.Page("POST /pengguna/{id}", (*pageRequest).changeUser, "changeUser", domain.ManageUsers)
+	r.Page("POST /pengguna/{id}/kode", (*pageRequest).dropFactor, "dropSecondFactor", domain.ManageUsers)
+	r.Page("POST /pengguna/{id}/tautan", (*pageRequest).giveLink, "linkUser", domain.ManageUsers)
+	r.Page("POST /pengguna/{id}/sesi", (*pageRequest).endUserLogins, "endLogins", domain.ManageUsers)
+	r.Page("POST /pengguna/{id}/token", (*pageRequest).revokeUserToken, "revokeToken", domain.ManageUsers)
+	r.Page("GET /penegasan", (*pageRequest).secondsPage, "listSeconds", domain.Confirm)
+	r.Page("POST /penegasan/{tegas}", (*pageRequest).answerSecond, "confirmSecond refuseSecond", domain.Confirm)
+	r.Setting("/pengguna", (*pageRequest).accountsState)
 }
 
 // allRoles are all there are, in the order of the page.
@@ -40,7 +40,9 @@ var allRoles = []domain.Role{
 	staffing.Secretariat, domain.DPO, domain.Auditor, domain.AdminIT, staffing.Watcher, staffing.Ministry,
 }
 
-func (v *visit) roleOptions() []ui.Option { return v.Options("role", sliceutil.Strings(allRoles)...) }
+func (v *pageRequest) roleOptions() []ui.Option {
+	return v.Options("role", sliceutil.Strings(allRoles)...)
+}
 
 // An accountState is a tag in the list of users, and a filter above it.
 type accountState struct{ query, label, kind string }
@@ -65,7 +67,7 @@ func accountStateOf(u domain.User) accountState {
 }
 
 // usersPage lists the accounts, 25 a page, those in use first.
-func (v *visit) usersPage() error {
+func (v *pageRequest) usersPage() error {
 	all, err := v.Accounts.List(v.By)
 	if err != nil {
 		return err
@@ -93,12 +95,12 @@ func (v *visit) usersPage() error {
 		chip.Count = len(users)
 		chips = append(chips, chip)
 	}
-	page, rest := parts.PageOf(v.Visit, shown, func(u domain.User) string { return string(u.ID) })
+	page, rest := parts.PageOf(v.PageRequest, shown, func(u domain.User) string { return string(u.ID) })
 	return v.Show(ui.PageProps{Title: v.T("user.title"), OwnHead: true}, usersBody(v, chips, page, rest))
 }
 
 // showPolicy says who must have a second factor.
-func (v *visit) showPolicy(f *ui.Form) error {
+func (v *pageRequest) showPolicy(f *ui.Form) error {
 	p, err := v.Accounts.FactorPolicy(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -109,14 +111,14 @@ func (v *visit) showPolicy(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("user.policy"), Form: f}, policyBody(v, f))
 }
 
-func (v *visit) policy() error {
+func (v *pageRequest) policy() error {
 	f := v.Form()
 	err := v.Accounts.SetFactorPolicy(v.Ctx, v.By, access.FactorPolicy{Roles: ui.Chosen[domain.Role](f, "roles")})
 	return v.Finish(f, err, v.showPolicy, "/pengguna", v.T("user.policy.saved"))
 }
 
 // showNewUser keeps no draft, because its form has a password.
-func (v *visit) showNewUser(f *ui.Form) error {
+func (v *pageRequest) showNewUser(f *ui.Form) error {
 	if !v.May(domain.ManageUsers) {
 		_, err := v.Accounts.List(v.By) // says why not, and records it
 		return err
@@ -124,13 +126,13 @@ func (v *visit) showNewUser(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("user.new"), Lead: v.T("user.new.more"), Form: f}, newUserBody(v, f))
 }
 
-func (v *visit) newUser() error {
+func (v *pageRequest) newUser() error {
 	f := v.Form()
 	in := ui.Read[access.NewUser](f, "login", "name", "roles", "unit")
 	in.Password = f.Value("password") // blanks count
 	u, err := v.Accounts.Create(v.Ctx, v.By, in)
 	if errors.Is(err, access.ErrLoginTaken) { // programs get a conflict, but on a page it is the fault of one field
-		err = domain.Faulty(domain.Fault{Field: "login", Words: "this login is taken"})
+		err = domain.Faulty(domain.FieldError{Field: "login", Words: "this login is taken"})
 	}
 	if err != nil {
 		return v.ShowFaults(f, err, v.showNewUser)
@@ -142,12 +144,12 @@ func (v *visit) newUser() error {
 }
 
 // addressedUser returns the account of the address.
-func (v *visit) addressedUser() (domain.User, error) {
+func (v *pageRequest) addressedUser() (domain.User, error) {
 	all, err := v.Accounts.List(v.By)
 	return sliceutil.Find(all, err, domain.NotFound.Because("there is no such account"), func(u domain.User) bool { return string(u.ID) == v.Part("id") })
 }
 
-func (v *visit) showUser(f *ui.Form) error {
+func (v *pageRequest) showUser(f *ui.Form) error {
 	u, err := v.addressedUser()
 	if err != nil {
 		return err
@@ -164,7 +166,7 @@ func (v *visit) showUser(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("user.one"), Head: u.Name, Form: f}, userBody(v, f, u, logins, liveTokens(tokens, v.Now())))
 }
 
-func (v *visit) changeUser() error {
+func (v *pageRequest) changeUser() error {
 	f := v.Form()
 	name, unit, disabled := f.Trim("name"), f.Trim("unit"), f.Has("disabled", "1")
 	list := ui.Chosen[domain.Role](f, "roles")
@@ -179,7 +181,7 @@ func (v *visit) changeUser() error {
 }
 
 // hasHead reports whether a head can sign in. It only chooses a message, so it does not ask for a visitor who would be refused.
-func (v *visit) hasHead() bool {
+func (v *pageRequest) hasHead() bool {
 	if !v.May(domain.ManageUsers) {
 		return false
 	}
@@ -189,23 +191,23 @@ func (v *visit) hasHead() bool {
 	})
 }
 
-func (v *visit) dropFactor() error {
+func (v *pageRequest) dropFactor() error {
 	err := v.Accounts.DropSecondFactor(v.Ctx, v.By, domain.UserID(v.Part("id")))
 	return v.Pressed(err, "/pengguna/"+v.Part("id"), v.T("user.factor.dropped"))
 }
 
-func (v *visit) endUserLogins() error {
+func (v *pageRequest) endUserLogins() error {
 	err := v.Sessions.EndLogins(v.Ctx, v.By, domain.UserID(v.Part("id")))
 	return v.Pressed(err, "/pengguna/"+v.Part("id"), v.T("user.logins.ended"))
 }
 
-func (v *visit) revokeUserToken() error {
+func (v *pageRequest) revokeUserToken() error {
 	err := v.Accounts.RevokeToken(v.Ctx, v.By, v.Form().Value("token"))
 	return v.Pressed(err, "/pengguna/"+v.Part("id"), v.T("token.revoked"))
 }
 
 // giveLink shows a link for somebody else's account, this once.
-func (v *visit) giveLink() error {
+func (v *pageRequest) giveLink() error {
 	u, err := v.addressedUser()
 	if err != nil {
 		return err
@@ -213,7 +215,7 @@ func (v *visit) giveLink() error {
 	return v.showGiven(u)
 }
 
-func (v *visit) showGiven(u domain.User) error {
+func (v *pageRequest) showGiven(u domain.User) error {
 	l, err := v.Accounts.LinkFor(v.Ctx, v.By, u.ID)
 	if err != nil {
 		return err
@@ -224,7 +226,7 @@ func (v *visit) showGiven(u domain.User) error {
 
 // origin is how the visitor's browser reaches this node, which may stand behind
 // a proxy that handles HTTPS.
-func (v *visit) origin() string {
+func (v *pageRequest) origin() string {
 	if u, err := url.Parse(v.Request.Header.Get("Origin")); err == nil && u.Host == v.Request.Host && u.Scheme != "" {
 		return u.Scheme + "://" + u.Host
 	}
@@ -235,7 +237,7 @@ func (v *visit) origin() string {
 	return scheme + "://" + v.Request.Host
 }
 
-func (v *visit) accountsState() (ui.Setting, error) {
+func (v *pageRequest) accountsState() (ui.Setting, error) {
 	all, err := v.Accounts.List(v.By)
 	return v.CountedSetting("settings.accounts.active", sliceutil.Count(all, func(u domain.User) bool { return !u.Disabled }), ""), err
 }

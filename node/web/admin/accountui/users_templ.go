@@ -24,7 +24,7 @@ import (
 )
 
 //go:noinline
-func usersBody(v *visit, chips []ui.NavItem, page []domain.User, rest parts.Rest) templ.Component {
+func usersBody(v *pageRequest, chips []ui.NavItem, page []domain.User, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -125,9 +125,9 @@ func usersBody(v *visit, chips []ui.NavItem, page []domain.User, rest parts.Rest
 							}
 							ctx = templ.InitializeContext(ctx)
 							var templ_7745c5c3_Var7 string
-							templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(parts.RoleWords(v.Visit, u.Roles))
+							templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(parts.RoleWords(v.PageRequest, u.Roles))
 							if templ_7745c5c3_Err != nil {
-								return templ.Error{Err: templ_7745c5c3_Err, FileName: `admin/accountui/users.templ`, Line: 29, Col: 41}
+								return templ.Error{Err: templ_7745c5c3_Err, FileName: `admin/accountui/users.templ`, Line: 29, Col: 47}
 							}
 							_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var7))
 							if templ_7745c5c3_Err != nil {
@@ -215,7 +215,7 @@ func usersBody(v *visit, chips []ui.NavItem, page []domain.User, rest parts.Rest
 }
 
 //go:noinline
-func policyBody(v *visit, f *ui.Form) templ.Component {
+func policyBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -280,7 +280,7 @@ func policyBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func userFields(v *visit, f *ui.Form) templ.Component {
+func userFields(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -333,7 +333,7 @@ func userFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func unitField(v *visit, f *ui.Form) templ.Component {
+func unitField(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -359,7 +359,7 @@ func unitField(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func roleHelp(v *visit) templ.Component {
+func roleHelp(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -408,7 +408,7 @@ func roleHelp(v *visit) templ.Component {
 }
 
 //go:noinline
-func newUserBody(v *visit, f *ui.Form) templ.Component {
+func newUserBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -540,7 +540,7 @@ func newUserBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func userBody(v *visit, f *ui.Form, u domain.User, logins []access.LoginSession, tokens []access.Token) templ.Component {
+func userBody(v *pageRequest, f *ui.Form, u domain.User, logins []access.LoginSession, tokens []access.Token) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -767,7 +767,7 @@ func userBody(v *visit, f *ui.Form, u domain.User, logins []access.LoginSession,
 }
 
 //go:noinline
-func signInHelp(v *visit, u domain.User, logins int) templ.Component {
+func signInHelp(v *pageRequest, u domain.User, logins int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -843,7 +843,7 @@ func signInHelp(v *visit, u domain.User, logins int) templ.Component {
 	})
 }
 
-func factorState(v *visit, u domain.User) string {
+func factorState(v *pageRequest, u domain.User) string {
 	if u.SecondFactor {
 		return v.T("user.factor.on")
 	}
@@ -853,7 +853,7 @@ func factorState(v *visit, u domain.User) string {
 // tokenLines lists tokens that still work; each can be ended.
 //
 //go:noinline
-func tokenLines(v *visit, tokens []access.Token, action string) templ.Component {
+func tokenLines(v *pageRequest, tokens []access.Token, action string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -905,7 +905,7 @@ func tokenLines(v *visit, tokens []access.Token, action string) templ.Component 
 				})
 				templ_7745c5c3_Err = ui.Line(t.Label, ui.LineProps{
 					Note: v.T("token.expires", "day", i18n.Date(ctx, t.Expires.In(v.Zone))),
-					What: v.T("token.scopes") + ": " + strings.Join(parts.Codes(v.Visit, "scope", sliceutil.Strings(t.Scopes)), ", "),
+					What: v.T("token.scopes") + ": " + strings.Join(parts.Codes(v.PageRequest, "scope", sliceutil.Strings(t.Scopes)), ", "),
 					Act:  ui.PostTo(action, v.T("token.revoke"), "token", t.ID),
 				}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var37), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {

@@ -11,12 +11,12 @@ import (
 
 // certificateRoutes need no account: nobody should type a password into a page that their browser does not trust.
 func certificateRoutes(r router) {
-	r.Open("GET "+paths.Certificate, (*visit).certificatePage, "getCertificate")
-	r.WithoutSession("GET "+paths.Certificate+"/balai.crt", (*visit).authorityFile, "getCertificate")
-	r.Setting(paths.Certificate, (*visit).certificateState)
+	r.Open("GET "+paths.Certificate, (*pageRequest).certificatePage, "getCertificate")
+	r.WithoutSession("GET "+paths.Certificate+"/balai.crt", (*pageRequest).authorityFile, "getCertificate")
+	r.Setting(paths.Certificate, (*pageRequest).certificateState)
 }
 
-func (v *visit) certificatePage() error {
+func (v *pageRequest) certificatePage() error {
 	s := v.Certificate()
 	if a := cmp.Or(s.Next, s.Authority); a != nil {
 		return v.Show(ui.PageProps{Title: v.T("trust.title"), Lead: v.T("trust.lead")}, certificateBody(v, *a, s.Next != nil))
@@ -25,7 +25,7 @@ func (v *visit) certificatePage() error {
 }
 
 // authorityFile has the type by which an iPhone takes it for a profile.
-func (v *visit) authorityFile() error {
+func (v *pageRequest) authorityFile() error {
 	s := v.Certificate()
 	a := cmp.Or(s.Next, s.Authority)
 	if a == nil {
@@ -36,7 +36,7 @@ func (v *visit) authorityFile() error {
 	return err
 }
 
-func (v *visit) certificateState() (ui.Setting, error) {
+func (v *pageRequest) certificateState() (ui.Setting, error) {
 	s := v.Certificate()
 	if s.Next != nil {
 		return ui.Setting{State: v.T("trust.waits"), Kind: ui.Bad}, nil

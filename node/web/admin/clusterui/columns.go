@@ -13,12 +13,12 @@ var cellColumns = []string{"line", "role", "ledger", "backup", "disk", "clock", 
 // usualColumns always show. Each other one shows while it marks a cell.
 var usualColumns = []string{"line", "role", "backup", "waiting"}
 
-func (v *visit) columnTitles(cells []string) []string {
-	return parts.Codes(v.Visit, "watch.column", slices.Concat([]string{"balai"}, cells, []string{"days"}))
+func (v *pageRequest) columnTitles(cells []string) []string {
+	return parts.Codes(v.PageRequest, "watch.column", slices.Concat([]string{"balai"}, cells, []string{"days"}))
 }
 
 // withoutQuietColumns returns the arguments of ui.Watch for the table at the top.
-func (v *visit) withoutQuietColumns(rows []ui.WatchRow) (caption string, columns []string, shown []ui.WatchRow, every bool) {
+func (v *pageRequest) withoutQuietColumns(rows []ui.WatchRow) (caption string, columns []string, shown []ui.WatchRow, every bool) {
 	shown = slices.Clone(rows)
 	for i := range shown {
 		shown[i].Cells = nil
@@ -37,7 +37,7 @@ func (v *visit) withoutQuietColumns(rows []ui.WatchRow) (caption string, columns
 }
 
 // allFigures returns the arguments of ui.Watch for every figure of every balai. Faults and phone numbers stand above it.
-func (v *visit) allFigures(o overview) (caption string, columns []string, rows []ui.WatchRow, every bool) {
+func (v *pageRequest) allFigures(o overview) (caption string, columns []string, rows []ui.WatchRow, every bool) {
 	for _, b := range o.Balais {
 		row := v.watchRow(o, b)
 		row.Says = ""

@@ -15,26 +15,26 @@ import (
 
 func consoleRoutes(r router) {
 	watchRoutes(r)
-	r.Page("GET /anggota", (*visit).membersPage, "listMembers", domain.ManageNode)
-	r.Page("POST /anggota", (*visit).invite, "invite", domain.ManageNode)
-	r.Page("GET /anggota/{balai}", web.Unfilled((*visit).showVerdict), "prepareMotion", domain.ManageNode, domain.LeaveGroup)
-	r.Page("GET /anggota/{balai}/berkas", (*visit).motionFile, "prepareMotion", domain.ManageNode, domain.LeaveGroup)
-	r.Page("POST /anggota/{balai}", (*visit).signMotion, "signMotion", domain.ManageNode, domain.LeaveGroup)
-	r.Page("GET /konsensus/waktu", web.Unfilled((*visit).showTime), "ledgerTime", domain.ManageNode)
-	r.Page("POST /konsensus/waktu", (*visit).confirmTime, "confirmTime", domain.ManageNode)
-	r.Page("GET /konsensus/waktu/berkas", (*visit).motionFile, "prepareMotion", domain.ManageNode, domain.LeaveGroup)
-	r.Page("POST /konsensus/waktu/putusan", (*visit).signMotion, "signMotion", domain.ManageNode, domain.LeaveGroup)
-	r.Page("GET /jejak", (*visit).trailPage, "audit health", domain.ManageNode, domain.ReadAudit)
-	r.Page("POST /jejak", (*visit).verifyTrail, "verifyAudit", domain.ManageNode, domain.ReadAudit)
-	r.Page("GET /cadangan", web.Unfilled((*visit).showBackups), "backups watch", domain.ManageNode)
-	r.Page("POST /cadangan", (*visit).backUp, "backUp", domain.ManageNode)
-	r.Setting("/akun/kabar", (*visit).alertsState)
-	r.Setting("/cadangan", (*visit).backupsState)
+	r.Page("GET /anggota", (*pageRequest).membersPage, "listMembers", domain.ManageNode)
+	r.Page("POST /anggota", (*pageRequest).invite, "invite", domain.ManageNode)
+	r.Page("GET /anggota/{balai}", web.Unfilled((*pageRequest).showVerdict), "prepareMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("GET /anggota/{balai}/berkas", (*pageRequest).motionFile, "prepareMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("POST /anggota/{balai}", (*pageRequest).signMotion, "signMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("GET /konsensus/waktu", web.Unfilled((*pageRequest).showTime), "ledgerTime", domain.ManageNode)
+	r.Page("POST /konsensus/waktu", (*pageRequest).confirmTime, "confirmTime", domain.ManageNode)
+	r.Page("GET /konsensus/waktu/berkas", (*pageRequest).motionFile, "prepareMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("POST /konsensus/waktu/putusan", (*pageRequest).signMotion, "signMotion", domain.ManageNode, domain.LeaveGroup)
+	r.Page("GET /jejak", (*pageRequest).trailPage, "audit health", domain.ManageNode, domain.ReadAudit)
+	r.Page("POST /jejak", (*pageRequest).verifyTrail, "verifyAudit", domain.ManageNode, domain.ReadAudit)
+	r.Page("GET /cadangan", web.Unfilled((*pageRequest).showBackups), "backups watch", domain.ManageNode)
+	r.Page("POST /cadangan", (*pageRequest).backUp, "backUp", domain.ManageNode)
+	r.Setting("/akun/kabar", (*pageRequest).alertsState)
+	r.Setting("/cadangan", (*pageRequest).backupsState)
 }
 
-func (v *visit) membersPage() error { return v.showMembers(v.Form(), membership.Invitation{}) }
+func (v *pageRequest) membersPage() error { return v.showMembers(v.Form(), membership.Invitation{}) }
 
-func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error {
+func (v *pageRequest) showMembers(f *ui.Form, invitation membership.Invitation) error {
 	list, err := v.Admin.MembersAsAdmin(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -49,7 +49,7 @@ func (v *visit) showMembers(f *ui.Form, invitation membership.Invitation) error 
 }
 
 // memberRank puts the members first whose servers do not answer.
-func memberRank(w health.Watch, x membership.Member) int {
+func memberRank(w health.ClusterHealth, x membership.Member) int {
 	if b, _ := w.Of(x.Code); b.IsMissing() {
 		return 0
 	}
@@ -57,7 +57,7 @@ func memberRank(w health.Watch, x membership.Member) int {
 }
 
 // memberTag is empty for an ordinary member whose server answers.
-func (v *visit) memberTag(x membership.Member, b health.Watched) (kind, text string) {
+func (v *pageRequest) memberTag(x membership.Member, b health.MemberHealth) (kind, text string) {
 	switch x.Standing {
 	case "active":
 		return v.absenceTag(b)
@@ -69,7 +69,7 @@ func (v *visit) memberTag(x membership.Member, b health.Watched) (kind, text str
 	return ui.Plain, v.Code("fellow", x.Standing)
 }
 
-func (v *visit) lastSigned(x membership.Member) string {
+func (v *pageRequest) lastSigned(x membership.Member) string {
 	if x.Heard.IsZero() {
 		return ""
 	}
@@ -78,7 +78,7 @@ func (v *visit) lastSigned(x membership.Member) string {
 
 // invite shows the invitation on the page itself: it is shown once and kept
 // nowhere.
-func (v *visit) invite() error {
+func (v *pageRequest) invite() error {
 	f := v.Form()
 	const validHours = 24
 	invitation, err := v.Admin.Invite(v.Ctx, v.By, domain.BalaiCode(strings.ToUpper(f.Trim("code"))), validHours)
@@ -89,14 +89,14 @@ func (v *visit) invite() error {
 	return v.showMembers(f, invitation)
 }
 
-func (v *visit) majorityWords(g *health.Following) string {
+func (v *pageRequest) majorityWords(g *health.Following) string {
 	if g == nil {
 		return ""
 	}
 	return v.T("console.majority", "need", g.Voters/2+1, "all", g.Voters)
 }
 
-func (v *visit) trailPage() error {
+func (v *pageRequest) trailPage() error {
 	if !v.May(domain.ManageNode) && v.May(domain.ReadAudit) { // their button is on that page
 		return v.Redirect("/privasi")
 	}
@@ -106,7 +106,7 @@ func (v *visit) trailPage() error {
 	return v.Show(ui.PageProps{Title: v.T("console.trail"), Head: v.T("network.trail")}, trailBody(v))
 }
 
-func (v *visit) verifyTrail() error {
+func (v *pageRequest) verifyTrail() error {
 	lines, head, err := v.Admin.VerifyTrail(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -118,7 +118,7 @@ func (v *visit) verifyTrail() error {
 	return v.Done(back, v.N("console.trail.good", int(lines), "head", head[:min(16, len(head))]))
 }
 
-func (v *visit) showBackups(f *ui.Form) error {
+func (v *pageRequest) showBackups(f *ui.Form) error {
 	b, err := v.Admin.Backups(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -137,7 +137,7 @@ func (v *visit) showBackups(f *ui.Form) error {
 	return v.Show(p, backupsBody(v, b, peers))
 }
 
-func (v *visit) ownBackupPeers() ([]ui.Fact, error) {
+func (v *pageRequest) ownBackupPeers() ([]ui.Fact, error) {
 	if !v.May(access.Watch) {
 		return nil, nil
 	}
@@ -146,13 +146,13 @@ func (v *visit) ownBackupPeers() ([]ui.Fact, error) {
 	return v.backupPeerFacts(w, own), err
 }
 
-func (v *visit) backUp() error {
+func (v *pageRequest) backUp() error {
 	f := v.Form()
 	err := v.Admin.BackUp(v.Ctx, v.By)
 	return v.Finish(f, err, v.showBackups, "/cadangan", v.T("console.backup.made"))
 }
 
-func (v *visit) backupsState() (ui.Setting, error) {
+func (v *pageRequest) backupsState() (ui.Setting, error) {
 	b, err := v.Admin.Backups(v.Ctx, v.By)
 	if b.Made.IsZero() {
 		return ui.Setting{State: v.T("settings.none"), Kind: ui.Bad}, err
@@ -160,7 +160,7 @@ func (v *visit) backupsState() (ui.Setting, error) {
 	return ui.Setting{State: v.T("settings.backups.made", "when", i18n.Time(v.Ctx, b.Made))}, err
 }
 
-func (v *visit) alertsState() (ui.Setting, error) {
+func (v *pageRequest) alertsState() (ui.Setting, error) {
 	c, err := v.Admin.CheckupAsAdmin(v.Ctx, v.By)
 	if len(c.Alerts) == 0 {
 		return ui.Setting{State: v.T("settings.none")}, err

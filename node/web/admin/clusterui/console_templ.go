@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func membersBody(v *visit, f *ui.Form, list []membership.Member, w health.Watch, invitation membership.Invitation) templ.Component {
+func membersBody(v *pageRequest, f *ui.Form, list []membership.Member, w health.ClusterHealth, invitation membership.Invitation) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -196,7 +196,7 @@ func membersBody(v *visit, f *ui.Form, list []membership.Member, w health.Watch,
 }
 
 //go:noinline
-func federationMember(v *visit, x membership.Member, w health.Watch) templ.Component {
+func federationMember(v *pageRequest, x membership.Member, w health.ClusterHealth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -282,7 +282,7 @@ func federationMember(v *visit, x membership.Member, w health.Watch) templ.Compo
 }
 
 //go:noinline
-func trailBody(v *visit) templ.Component {
+func trailBody(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -339,7 +339,7 @@ func trailBody(v *visit) templ.Component {
 }
 
 //go:noinline
-func backupsBody(v *visit, b health.Backups, peers []ui.Fact) templ.Component {
+func backupsBody(v *pageRequest, b health.Backups, peers []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

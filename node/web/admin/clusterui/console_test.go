@@ -14,7 +14,7 @@ import (
 // What is due is told to whoever runs the node, with the way there.
 func TestRemindersOfANode(t *testing.T) {
 	c := webtest.NewConsole()
-	c.Found.Reminders = []health.Ailment{{
+	c.Found.Reminders = []health.Finding{{
 		Code: "calendar.missing", Severity: health.Mild, By: "SRK", At: webtest.Noon, Since: webtest.Noon, Page: "/kalender", Title: "The holidays of 2027 are not entered yet",
 		Step: "Ask the federation officers to publish the decree as one circular for all balai: serasi circular publish holidays.",
 	}}

@@ -28,7 +28,7 @@ const (
 var historyDays = []int{1, 7, 30, 397}
 
 // lastDays asks for the events of so many days.
-func lastDays(w health.Watch, days int) health.EventQuery {
+func lastDays(w health.ClusterHealth, days int) health.EventQuery {
 	return health.EventQuery{TimeSpan: health.TimeSpan{From: w.At.AddDate(0, 0, -days), Until: w.At}, WithUnrecorded: true}
 }
 
@@ -40,7 +40,7 @@ func historyURL(balai domain.BalaiCode, days int) string {
 	return paths.WithQuery(historyPath, query)
 }
 
-func (v *visit) historyPage() error {
+func (v *pageRequest) historyPage() error {
 	w, err := v.watch()
 	if err != nil {
 		return err
@@ -69,7 +69,7 @@ func (v *visit) historyPage() error {
 }
 
 // timeline has a row for the federation, and one for each balai or only for the given one.
-func (v *visit) timeline(w health.Watch, only domain.BalaiCode, days int) (templ.Component, error) {
+func (v *pageRequest) timeline(w health.ClusterHealth, only domain.BalaiCode, days int) (templ.Component, error) {
 	q := lastDays(w, days)
 	q.Balai = only
 	events, err := v.Admin.HealthEvents(v.Ctx, v.By, q)
@@ -77,8 +77,8 @@ func (v *visit) timeline(w health.Watch, only domain.BalaiCode, days int) (templ
 		return nil, err
 	}
 	var rows []ui.TimelineRow
-	federation := health.Watched{Nameplate: health.Nameplate{Name: v.T("uptime.federation")}}
-	for _, b := range append([]health.Watched{federation}, w.Balais...) {
+	federation := health.MemberHealth{Nameplate: health.Nameplate{Name: v.T("uptime.federation")}}
+	for _, b := range append([]health.MemberHealth{federation}, w.Balais...) {
 		if only == "" || b.Balai == "" || b.Balai == only {
 			own := eventsOfRow(events.Items, b.Balai, w.Balai)
 			if b.IsMissing() && !b.IsDown() { // no fault is recorded, because it may lie with this node
@@ -97,7 +97,7 @@ func (v *visit) timeline(w health.Watch, only domain.BalaiCode, days int) (templ
 			ticks[i] = i18n.Of(v.Ctx).Clock(at)
 		}
 	}
-	meanings := parts.Codes(v.Visit, "watch.key", []string{"well", "off", "ailing", "ill", "moment", "unknown"})
+	meanings := parts.Codes(v.PageRequest, "watch.key", []string{"well", "off", "ailing", "ill", "moment", "unknown"})
 	return ui.Timeline(v.T("uptime.history"), ticks, rows, [6]string(meanings)), nil
 }
 
@@ -125,7 +125,7 @@ func sliceLetter(e health.HealthEvent) byte {
 	return '|'
 }
 
-func (v *visit) timelineRow(events []health.HealthEvent, span health.TimeSpan) (row ui.TimelineRow) {
+func (v *pageRequest) timelineRow(events []health.HealthEvent, span health.TimeSpan) (row ui.TimelineRow) {
 	letters := bytes.Repeat([]byte{'.'}, timelineSlices)
 	sliceOf := func(t time.Time) int {
 		return min(timelineSlices-1, int(domain.Since(t, span.From)/(domain.Since(span.Until, span.From)/timelineSlices)))
@@ -160,7 +160,7 @@ func (v *visit) timelineRow(events []health.HealthEvent, span health.TimeSpan) (
 }
 
 // exactSpan is howLong with the minutes of a few hours.
-func (v *visit) exactSpan(d time.Duration) string {
+func (v *pageRequest) exactSpan(d time.Duration) string {
 	minutes := int(d.Round(time.Minute).Minutes())
 	if d < 2*time.Hour || d >= 48*time.Hour || minutes%60 == 0 {
 		return v.howLong(d.Round(time.Minute))
@@ -168,7 +168,7 @@ func (v *visit) exactSpan(d time.Duration) string {
 	return v.T("uptime.span", "hours", minutes/60, "minutes", minutes%60)
 }
 
-func (v *visit) lasted(e health.HealthEvent, now time.Time) string {
+func (v *pageRequest) lasted(e health.HealthEvent, now time.Time) string {
 	span := v.exactSpan(e.Duration(now))
 	switch {
 	case e.End.IsZero():

@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func historyBody(v *visit, w health.Watch, ranges []ui.NavItem, timeline templ.Component, page domain.Page[health.HealthEvent]) templ.Component {
+func historyBody(v *pageRequest, w health.ClusterHealth, ranges []ui.NavItem, timeline templ.Component, page domain.Page[health.HealthEvent]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -39,7 +39,7 @@ func historyBody(v *visit, w health.Watch, ranges []ui.NavItem, timeline templ.C
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		columns := parts.Codes(v.Visit, "uptime.column", []string{"event", "balai", "start", "lasted", "cause"})
+		columns := parts.Codes(v.PageRequest, "uptime.column", []string{"event", "balai", "start", "lasted", "cause"})
 		templ_7745c5c3_Err = ui.Filters(v.T("uptime.ranges"), ranges).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err

@@ -25,14 +25,14 @@ const (
 )
 
 // ownPlan is for the forms, which only whoever runs the node may open.
-func (v *visit) ownPlan() (health.ServerPlan, error) {
+func (v *pageRequest) ownPlan() (health.ServerPlan, error) {
 	if _, err := v.Admin.CheckupAsAdmin(v.Ctx, v.By); err != nil {
 		return health.ServerPlan{}, err
 	}
 	return v.Admin.ServerPlan(v.Ctx, v.By)
 }
 
-func (v *visit) showHours(f *ui.Form) error {
+func (v *pageRequest) showHours(f *ui.Form) error {
 	plan, err := v.ownPlan()
 	if err != nil {
 		return err
@@ -61,13 +61,13 @@ func otherField(day, end string) string { return end + "-" + day }
 
 // atOtherFields moves the faults of single days to their fields on the page.
 func atOtherFields(err error, other []health.DayHours) error {
-	faults := slices.Clone(domain.Faults(err))
+	faults := slices.Clone(domain.FieldErrors(err))
 	if len(faults) == 0 {
 		return err
 	}
 	for i, fault := range faults {
 		for n, day := range other {
-			if end, ofDay := strings.CutPrefix(fault.Field, domain.Indexed("other", n)+"."); ofDay {
+			if end, ofDay := strings.CutPrefix(fault.Field, domain.IndexedFieldName("other", n)+"."); ofDay {
 				faults[i].Field = otherField(strconv.Itoa(day.Day), end)
 			}
 		}
@@ -75,7 +75,7 @@ func atOtherFields(err error, other []health.DayHours) error {
 	return domain.Faulty(faults...)
 }
 
-func (v *visit) saveHours() error {
+func (v *pageRequest) saveHours() error {
 	f := v.Form()
 	var hours health.ServerHours
 	if !f.Has("always", "true") {
@@ -94,7 +94,7 @@ func (v *visit) saveHours() error {
 	return v.Finish(f, err, v.showHours, paths.ClusterHealth, v.T("uptime.saved"))
 }
 
-func (v *visit) showMaintenance(f *ui.Form) error {
+func (v *pageRequest) showMaintenance(f *ui.Form) error {
 	plan, err := v.ownPlan()
 	if err != nil {
 		return err
@@ -113,7 +113,7 @@ func (v *visit) showMaintenance(f *ui.Form) error {
 	return v.Show(p, maintenanceBody(v, f, announced))
 }
 
-func (v *visit) saveMaintenance() error {
+func (v *pageRequest) saveMaintenance() error {
 	f := v.Form()
 	var span health.TimeSpan
 	var faults domain.Checker
@@ -135,10 +135,10 @@ func (v *visit) saveMaintenance() error {
 	return v.Finish(f, err, v.showMaintenance, paths.ClusterHealth, v.T("uptime.saved"))
 }
 
-func (v *visit) weekday(day int) string { return v.T("uptime.day." + strconv.Itoa(day)) }
+func (v *pageRequest) weekday(day int) string { return v.T("uptime.day." + strconv.Itoa(day)) }
 
 // planWords says when a server is off, or is empty if it stays on.
-func (v *visit) planWords(plan health.ServerPlan, now time.Time) string {
+func (v *pageRequest) planWords(plan health.ServerPlan, now time.Time) string {
 	var all []string
 	if h := plan.Hours; plan.IsPartTime() {
 		days := strings.Join(sliceutil.Map(h.Days, v.weekday), ", ")

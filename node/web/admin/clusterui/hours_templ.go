@@ -19,7 +19,7 @@ import (
 // waitingHours says when handoffs will wait: those of all balai, and those with each one.
 //
 //go:noinline
-func waitingHours(v *visit, w health.Watch) templ.Component {
+func waitingHours(v *pageRequest, w health.ClusterHealth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -165,7 +165,7 @@ func waitingHours(v *visit, w health.Watch) templ.Component {
 }
 
 //go:noinline
-func pausesTable(v *visit, w health.Watch) templ.Component {
+func pausesTable(v *pageRequest, w health.ClusterHealth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -260,7 +260,7 @@ func pausesTable(v *visit, w health.Watch) templ.Component {
 }
 
 //go:noinline
-func hoursBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {
+func hoursBody(v *pageRequest, f *ui.Form, days []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -390,7 +390,7 @@ func hoursBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {
 }
 
 //go:noinline
-func maintenanceBody(v *visit, f *ui.Form, announced bool) templ.Component {
+func maintenanceBody(v *pageRequest, f *ui.Form, announced bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -448,7 +448,7 @@ func maintenanceBody(v *visit, f *ui.Form, announced bool) templ.Component {
 }
 
 //go:noinline
-func momentFields(v *visit, f *ui.Form, name, legend string) templ.Component {
+func momentFields(v *pageRequest, f *ui.Form, name, legend string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -495,7 +495,7 @@ func momentFields(v *visit, f *ui.Form, name, legend string) templ.Component {
 	})
 }
 
-func (v *visit) anyPlan(w health.Watch) bool {
+func (v *pageRequest) anyPlan(w health.ClusterHealth) bool {
 	for _, b := range w.Balais {
 		if v.planWords(b.Plan, w.At) != "" {
 			return true

@@ -11,7 +11,7 @@ import (
 const timePath = "/konsensus/waktu"
 
 // showTime shows the ledger's time beside the clocks, and what somebody must do about it.
-func (v *visit) showTime(f *ui.Form) error {
+func (v *pageRequest) showTime(f *ui.Form) error {
 	t, err := v.Admin.LedgerTime(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -35,11 +35,11 @@ func (v *visit) showTime(f *ui.Form) error {
 }
 
 // confirmTime confirms the time that the page showed, which the clock must still agree with.
-func (v *visit) confirmTime() error {
+func (v *pageRequest) confirmTime() error {
 	f := v.Form()
 	shown, _ := time.Parse(time.RFC3339, f.Value("now")) // what is no time agrees with no clock
 	if _, err := v.Admin.ConfirmTime(v.Ctx, v.By, shown); v.MarkFaults(f, err) {
-		f.Faults, f.Words = nil, v.T("time.again")
+		f.FieldErrors, f.Words = nil, v.T("time.again")
 		return v.showTime(f)
 	} else if err != nil {
 		return err

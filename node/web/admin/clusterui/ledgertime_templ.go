@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func timeBody(v *visit, f *ui.Form, t membership.LedgerTime, x membership.Motion) templ.Component {
+func timeBody(v *pageRequest, f *ui.Form, t membership.LedgerTime, x membership.Motion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

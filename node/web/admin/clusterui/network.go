@@ -19,26 +19,26 @@ import (
 const watchingPath = paths.ClusterHealth + "/kabar"
 
 func watchRoutes(r router) {
-	r.Page("GET "+paths.ClusterHealth, (*visit).watchPage, "watch listHealthEvents listOpenHandoffs", access.Watch)
-	r.Page("GET "+paths.ClusterHealth+"/{balai}", (*visit).watchedPage, "watch listOpenHandoffs", access.Watch)
-	r.Page("GET "+watchingPath, web.Unfilled((*visit).showWatching), "getWatching", access.Watch)
-	r.Page("POST "+watchingPath, (*visit).saveWatching, "setWatching", access.Watch)
-	r.Page("GET "+historyPath, (*visit).historyPage, "listHealthEvents", access.Watch)
-	r.Page("GET "+hoursPath, web.Unfilled((*visit).showHours), web.OnlyForm, domain.ManageNode)
-	r.Page("POST "+hoursPath, (*visit).saveHours, "setServerHours", domain.ManageNode)
-	r.Page("GET "+maintenancePath, web.Unfilled((*visit).showMaintenance), web.OnlyForm, domain.ManageNode)
-	r.Page("POST "+maintenancePath, (*visit).saveMaintenance, "setMaintenance", domain.ManageNode)
+	r.Page("GET "+paths.ClusterHealth, (*pageRequest).watchPage, "watch listHealthEvents listOpenHandoffs", access.Watch)
+	r.Page("GET "+paths.ClusterHealth+"/{balai}", (*pageRequest).watchedPage, "watch listOpenHandoffs", access.Watch)
+	r.Page("GET "+watchingPath, web.Unfilled((*pageRequest).showWatching), "getWatching", access.Watch)
+	r.Page("POST "+watchingPath, (*pageRequest).saveWatching, "setWatching", access.Watch)
+	r.Page("GET "+historyPath, (*pageRequest).historyPage, "listHealthEvents", access.Watch)
+	r.Page("GET "+hoursPath, web.Unfilled((*pageRequest).showHours), web.OnlyForm, domain.ManageNode)
+	r.Page("POST "+hoursPath, (*pageRequest).saveHours, "setServerHours", domain.ManageNode)
+	r.Page("GET "+maintenancePath, web.Unfilled((*pageRequest).showMaintenance), web.OnlyForm, domain.ManageNode)
+	r.Page("POST "+maintenancePath, (*pageRequest).saveMaintenance, "setMaintenance", domain.ManageNode)
 }
 
 // watch is how all balai are, in the visitor's language.
-func (v *visit) watch() (health.Watch, error) {
+func (v *pageRequest) watch() (health.ClusterHealth, error) {
 	w, err := v.Admin.Watch(v.Ctx, v.By)
-	return healthparts.WatchFor(v.Visit, w), err
+	return healthparts.WatchFor(v.PageRequest, w), err
 }
 
 // watchProps are those of a page that follows the federation. With ?tiap=30 it also loads itself anew, which keeps
 // the session of a screen on the wall alive.
-func (v *visit) watchProps(w health.Watch) ui.PageProps {
+func (v *pageRequest) watchProps(w health.ClusterHealth) ui.PageProps {
 	p := ui.PageProps{Title: v.T("watch.title"), State: stateOf(w), OwnHead: true}
 	if v.Query("tiap") == "30" {
 		p.Again = 30
@@ -46,8 +46,8 @@ func (v *visit) watchProps(w health.Watch) ui.PageProps {
 	return p
 }
 
-func (v *visit) watchPage() error {
-	stamper := web.NewStamper(v.Visit)
+func (v *pageRequest) watchPage() error {
+	stamper := web.NewStamper(v.PageRequest)
 	w, err := v.watch()
 	if err != nil {
 		return err
@@ -60,8 +60,8 @@ func (v *visit) watchPage() error {
 }
 
 // watchedPage is one balai. Of this one, whoever runs its node also sees what only the node itself knows.
-func (v *visit) watchedPage() error {
-	stamper := web.NewStamper(v.Visit)
+func (v *pageRequest) watchedPage() error {
+	stamper := web.NewStamper(v.PageRequest)
 	w, err := v.watch()
 	b, found := w.Of(domain.BalaiCode(v.Part("balai")))
 	if err == nil && !found {
@@ -71,7 +71,7 @@ func (v *visit) watchedPage() error {
 	if err == nil && b.Balai == w.Balai && v.May(domain.ManageNode) {
 		own = &ownNode{}
 		if own.Checkup, err = v.Admin.CheckupAsAdmin(v.Ctx, v.By); err == nil {
-			own.report, own.Checkup = own.Report(v.Lang, v.Zone), healthparts.CheckupFor(v.Visit, own.Checkup)
+			own.report, own.Checkup = own.Report(v.Lang, v.Zone), healthparts.CheckupFor(v.PageRequest, own.Checkup)
 		}
 	}
 	if err != nil {
@@ -87,14 +87,14 @@ type ownNode struct {
 	report string // to send to whoever helps
 }
 
-func (v *visit) showWatching(f *ui.Form) error {
+func (v *pageRequest) showWatching(f *ui.Form) error {
 	w, err := v.watch()
 	chosen, also := v.Admin.Watching(v.Ctx, v.By)
 	alerts, too := v.Accounts.Alerts(v.Ctx, v.By)
 	if err = cmp.Or(err, also, too); err != nil {
 		return err
 	}
-	all := sliceutil.Map(w.Balais, func(b health.Watched) ui.Option {
+	all := sliceutil.Map(w.Balais, func(b health.MemberHealth) ui.Option {
 		return ui.Option{Value: string(b.Balai), Label: i18n.Dotted(b.Name, b.Town)}
 	})
 	if !f.Bad() {
@@ -105,7 +105,7 @@ func (v *visit) showWatching(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("watch.tell"), Lead: v.T("watch.tell.lead"), Form: f}, watchingBody(v, f, all, alerts))
 }
 
-func (v *visit) saveWatching() error {
+func (v *pageRequest) saveWatching() error {
 	f := v.Form()
 	chosen := access.Watching{All: f.Has("all", "true"), Balai: ui.Chosen[domain.BalaiCode](f, "balai")}
 	_, err := v.Admin.SetWatching(v.Ctx, v.By, chosen)
@@ -113,7 +113,7 @@ func (v *visit) saveWatching() error {
 }
 
 // conditionHeading calls a balai well only if its readiness list holds.
-func (v *visit) conditionHeading(b health.Watched) string {
+func (v *pageRequest) conditionHeading(b health.MemberHealth) string {
 	if b.Condition == health.Well && !b.IsReady() {
 		return v.T("readiness.unproven", "balai", b.Name)
 	}

@@ -25,7 +25,7 @@ import (
 )
 
 //go:noinline
-func watchBody(v *visit, o overview, timeline templ.Component) templ.Component {
+func watchBody(v *pageRequest, o overview, timeline templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -42,7 +42,7 @@ func watchBody(v *visit, o overview, timeline templ.Component) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		w := o.Watch
+		w := o.ClusterHealth
 		rows, tiles := v.watchRows(o)
 		heading, lead := v.heading(o)
 		templ_7745c5c3_Err = ui.Head(heading, lead, ui.GoTo(paths.ClusterHealth+"/"+string(w.Balai), v.T("console.this")), ui.GoTo(watchingPath, v.T("watch.tell"))).Render(ctx, templ_7745c5c3_Buffer)
@@ -66,7 +66,7 @@ func watchBody(v *visit, o overview, timeline templ.Component) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			for _, a := range o.otherFaults() {
-				templ_7745c5c3_Err = healthparts.Ailment(v.Visit, a).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = healthparts.Finding(v.PageRequest, a).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -125,7 +125,7 @@ func watchBody(v *visit, o overview, timeline templ.Component) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = healthparts.ReadinessList(v.Visit, w.Readiness, false).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = healthparts.ReadinessList(v.PageRequest, w.Readiness, false).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -154,7 +154,7 @@ func watchBody(v *visit, o overview, timeline templ.Component) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = balaiGroups(v, w, v.T("watch.carried"), carrierGroups(w)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = balaiGroups(v, w, v.T("watch.carried"), relayGroups(w)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -278,7 +278,7 @@ func livePage(address, stamp string, body templ.Component) templ.Component {
 // firstStep is the one thing to do now. The rows below it have the phone numbers.
 //
 //go:noinline
-func firstStep(v *visit, o overview) templ.Component {
+func firstStep(v *pageRequest, o overview) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -383,7 +383,7 @@ func firstStep(v *visit, o overview) templ.Component {
 			title, step, more := v.firstStepWords(o)
 			names := ""
 			if len(x.Balais) > 1 {
-				names = namesIn(o.Watch, x.Balais...)
+				names = namesIn(o.ClusterHealth, x.Balais...)
 			}
 			templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 7, " ")
 			if templ_7745c5c3_Err != nil {
@@ -440,7 +440,7 @@ func firstStep(v *visit, o overview) templ.Component {
 }
 
 //go:noinline
-func sharedIncident(v *visit, o overview, x health.HealthIncident) templ.Component {
+func sharedIncident(v *pageRequest, o overview, x health.HealthIncident) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -492,7 +492,7 @@ func sharedIncident(v *visit, o overview, x health.HealthIncident) templ.Compone
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.ShortNotice(healthparts.SeverityKind(x.Severity), x.Heading(), namesIn(o.Watch, x.Balais...)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var18), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.ShortNotice(healthparts.SeverityKind(x.Severity), x.Heading(), namesIn(o.ClusterHealth, x.Balais...)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var18), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -501,7 +501,7 @@ func sharedIncident(v *visit, o overview, x health.HealthIncident) templ.Compone
 }
 
 //go:noinline
-func stripKey(v *visit) templ.Component {
+func stripKey(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -518,7 +518,7 @@ func stripKey(v *visit) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.StripKey(v.T("watch.key"), [4]string(parts.Codes(v.Visit, "watch.key", []string{"well", "ailing", "ill", "unknown"}))).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.StripKey(v.T("watch.key"), [4]string(parts.Codes(v.PageRequest, "watch.key", []string{"well", "ailing", "ill", "unknown"}))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -527,7 +527,7 @@ func stripKey(v *visit) templ.Component {
 }
 
 //go:noinline
-func reportFold(v *visit, text string) templ.Component {
+func reportFold(v *pageRequest, text string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -575,7 +575,7 @@ func reportFold(v *visit, text string) templ.Component {
 }
 
 //go:noinline
-func lateHandoffs(v *visit, w health.Watch) templ.Component {
+func lateHandoffs(v *pageRequest, w health.ClusterHealth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -657,7 +657,7 @@ func lateHandoffs(v *visit, w health.Watch) templ.Component {
 // balaiGroups counts and names balai. Only those of the first and largest group, if they are many, are "all others".
 //
 //go:noinline
-func balaiGroups(v *visit, w health.Watch, title string, groups []balaiGroup) templ.Component {
+func balaiGroups(v *pageRequest, w health.ClusterHealth, title string, groups []balaiGroup) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -711,7 +711,7 @@ func balaiGroups(v *visit, w health.Watch, title string, groups []balaiGroup) te
 }
 
 //go:noinline
-func watchedBody(v *visit, o overview, b health.Watched, own *ownNode) templ.Component {
+func watchedBody(v *pageRequest, o overview, b health.MemberHealth, own *ownNode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -728,7 +728,7 @@ func watchedBody(v *visit, o overview, b health.Watched, own *ownNode) templ.Com
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		w := o.Watch
+		w := o.ClusterHealth
 		templ_7745c5c3_Err = ui.Head(v.conditionHeading(b), i18n.Dotted(b.Town, string(b.Balai))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -745,8 +745,8 @@ func watchedBody(v *visit, o overview, b health.Watched, own *ownNode) templ.Com
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			for _, a := range b.Ailments {
-				templ_7745c5c3_Err = healthparts.Ailment(v.Visit, a).Render(ctx, templ_7745c5c3_Buffer)
+			for _, a := range b.Findings {
+				templ_7745c5c3_Err = healthparts.Finding(v.PageRequest, a).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -776,7 +776,7 @@ func watchedBody(v *visit, o overview, b health.Watched, own *ownNode) templ.Com
 				return templ_7745c5c3_Err
 			}
 			if b.Balai == w.Balai {
-				templ_7745c5c3_Err = healthparts.ReadinessList(v.Visit, w.Readiness, true).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = healthparts.ReadinessList(v.PageRequest, w.Readiness, true).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -872,7 +872,7 @@ func watchedBody(v *visit, o overview, b health.Watched, own *ownNode) templ.Com
 }
 
 //go:noinline
-func thisNode(v *visit, w health.Watch, n *ownNode) templ.Component {
+func thisNode(v *pageRequest, w health.ClusterHealth, n *ownNode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -890,7 +890,7 @@ func thisNode(v *visit, w health.Watch, n *ownNode) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		for _, a := range n.Reminders {
-			templ_7745c5c3_Err = healthparts.Ailment(v.Visit, a).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = healthparts.Finding(v.PageRequest, a).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1015,7 +1015,7 @@ func thisNode(v *visit, w health.Watch, n *ownNode) templ.Component {
 }
 
 //go:noinline
-func watchingBody(v *visit, f *ui.Form, all []ui.Option, a access.Alerts) templ.Component {
+func watchingBody(v *pageRequest, f *ui.Form, all []ui.Option, a access.Alerts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

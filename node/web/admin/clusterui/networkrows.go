@@ -23,13 +23,13 @@ import (
 const fewBalai = 6
 
 // watchRows returns a row for each balai that needs a look. Many that need none get one row together, and a tile each.
-func (v *visit) watchRows(o overview) (rows, tiles []ui.WatchRow) {
-	var alike []health.Watched
-	w := o.Watch
-	needsLook := func(b health.Watched) bool {
+func (v *pageRequest) watchRows(o overview) (rows, tiles []ui.WatchRow) {
+	var alike []health.MemberHealth
+	w := o.ClusterHealth
+	needsLook := func(b health.MemberHealth) bool {
 		silentPeers, _ := missingPeers(w, b)
 		isAffected := o.waiting[b.Balai].held > 0 || b.IsUnready() && b.Answers() && len(silentPeers) > 0
-		return b.Condition == health.Ill || isAffected || slices.ContainsFunc(b.Ailments, func(a health.Ailment) bool {
+		return b.Condition == health.Ill || isAffected || slices.ContainsFunc(b.Findings, func(a health.Finding) bool {
 			_, isShared := w.SharedIncident(b.Balai, a.Code)
 			return !isShared
 		})
@@ -56,15 +56,15 @@ func (v *visit) watchRows(o overview) (rows, tiles []ui.WatchRow) {
 }
 
 // sumRow has the worst figures of many balai.
-func (v *visit) sumRow(o overview, all []health.Watched) ui.WatchRow {
+func (v *pageRequest) sumRow(o overview, all []health.MemberHealth) ui.WatchRow {
 	row := ui.WatchRow{Name: v.N("watch.count."+string(all[0].Condition), len(all)), Cells: make([]ui.WatchCell, len(cellColumns))}
 	row.IsMissing = all[0].IsMissing()
 	if all[0].Condition != health.Well {
 		return row
 	}
-	row.Note = parts.CountUnlessZero(v.Visit, "readiness.unready.count", sliceutil.Count(all, health.Watched.IsUnready))
-	carried := sliceutil.Count(all, func(b health.Watched) bool { return b.Closed })
-	voters := sliceutil.Count(all, func(b health.Watched) bool { return b.Voter })
+	row.Note = parts.CountUnlessZero(v.PageRequest, "readiness.unready.count", sliceutil.Count(all, health.MemberHealth.IsUnready))
+	carried := sliceutil.Count(all, func(b health.MemberHealth) bool { return b.Closed })
+	voters := sliceutil.Count(all, func(b health.MemberHealth) bool { return b.Voter })
 	disk, late, waiting, oldest := 0, 0, waitingReferrals{}, time.Time{}
 	for _, b := range all {
 		waiting.all += o.waiting[b.Balai].all
@@ -73,15 +73,15 @@ func (v *visit) sumRow(o overview, all []health.Watched) ui.WatchRow {
 			oldest = k.Proven
 		}
 	}
-	version := groupsOf(all, func(b health.Watched) string { return b.Version })[0]
+	version := groupsOf(all, func(b health.MemberHealth) string { return b.Version })[0]
 	row.Kind, row.Cells = ui.Good, []ui.WatchCell{
-		{Text: v.N("watch.sum.direct", len(all)-carried), Note: parts.CountUnlessZero(v.Visit, "watch.sum.carried", carried)},
-		{Text: cmp.Or(parts.CountUnlessZero(v.Visit, "watch.sum.voters", voters), "–")},
+		{Text: v.N("watch.sum.direct", len(all)-carried), Note: parts.CountUnlessZero(v.PageRequest, "watch.sum.carried", carried)},
+		{Text: cmp.Or(parts.CountUnlessZero(v.PageRequest, "watch.sum.voters", voters), "–")},
 		{Text: v.T("watch.follows")},
 		{Text: cmp.Or(i18n.ShortDate(v.Ctx, oldest), "–"), Note: v.T("watch.sum.oldest")},
 		{Text: fmt.Sprint(disk, " %"), Note: v.T("watch.sum.fullest")},
 		{Text: v.T("watch.clock.right")},
-		{Text: version.what, Note: parts.CountUnlessZero(v.Visit, "watch.sum.others", len(all)-len(version.who))},
+		{Text: version.what, Note: parts.CountUnlessZero(v.PageRequest, "watch.sum.others", len(all)-len(version.who))},
 		v.waitingCell(waiting),
 		lateCell(late),
 	}
@@ -90,8 +90,8 @@ func (v *visit) sumRow(o overview, all []health.Watched) ui.WatchRow {
 
 var watchKinds = map[health.Severity]string{health.Grave: ui.Urgent, health.Mild: ui.Bad}
 
-func (v *visit) watchRow(o overview, b health.Watched) ui.WatchRow {
-	w := o.Watch
+func (v *pageRequest) watchRow(o overview, b health.MemberHealth) ui.WatchRow {
+	w := o.ClusterHealth
 	row := ui.WatchRow{Name: b.Name, Note: b.Town, Href: paths.ClusterHealth + "/" + string(b.Balai), Days: v.strip(b.Days[max(0, len(b.Days)-30):])}
 	line, ledger := v.reachCells(w, b)
 	role := ui.WatchCell{Text: cmp.Or(v.WordsIf(b.Voter, "watch.voter"), "–")}
@@ -101,8 +101,8 @@ func (v *visit) watchRow(o overview, b health.Watched) ui.WatchRow {
 	row.IsMissing = b.IsMissing()
 	needsCall := false
 	switch {
-	case len(b.Ailments) > 0:
-		row.Kind, row.Says, needsCall = watchKinds[b.Ailments[0].Severity], v.faultWords(o, b), true
+	case len(b.Findings) > 0:
+		row.Kind, row.Says, needsCall = watchKinds[b.Findings[0].Severity], v.faultWords(o, b), true
 	case b.Planned != nil:
 		row.Says = v.T("uptime.back", "when", i18n.Time(v.Ctx, b.Planned.Until))
 	case b.IsMissing() && !w.CutOff:
@@ -121,8 +121,8 @@ func (v *visit) watchRow(o overview, b health.Watched) ui.WatchRow {
 }
 
 // faultWords says what is wrong with a balai, and the first step unless that stands above the table.
-func (v *visit) faultWords(o overview, b health.Watched) string {
-	first := b.Ailments[0]
+func (v *pageRequest) faultWords(o overview, b health.MemberHealth) string {
+	first := b.Findings[0]
 	if first.By != o.Balai { // its words speak of "this machine"
 		first.Title = v.T("watch.reports", "what", first.Title)
 	}
@@ -132,15 +132,15 @@ func (v *visit) faultWords(o overview, b health.Watched) string {
 	if o.hasStepAbove(b.Balai, first.Code) {
 		first.Step = ""
 	}
-	more := parts.CountUnlessZero(v.Visit, "watch.more", len(b.Ailments)-1)
-	if len(b.Ailments) == 2 { // naming it takes no more room than counting it
-		more = b.Ailments[1].Title
+	more := parts.CountUnlessZero(v.PageRequest, "watch.more", len(b.Findings)-1)
+	if len(b.Findings) == 2 { // naming it takes no more room than counting it
+		more = b.Findings[1].Title
 	}
 	return i18n.Sentences(first.Title, first.Step, more)
 }
 
-func (v *visit) waitingCell(n waitingReferrals) ui.WatchCell {
-	cell := ui.WatchCell{Text: cmp.Or(parts.CountUnlessZero(v.Visit, "watch.referrals", n.all), "–")}
+func (v *pageRequest) waitingCell(n waitingReferrals) ui.WatchCell {
+	cell := ui.WatchCell{Text: cmp.Or(parts.CountUnlessZero(v.PageRequest, "watch.referrals", n.all), "–")}
 	if n.held > 0 {
 		cell.Kind = ui.Bad
 	}
@@ -155,7 +155,7 @@ func lateCell(n int) ui.WatchCell {
 }
 
 // reachCells say how a balai is reached, and whether it follows the ledger.
-func (v *visit) reachCells(w health.Watch, b health.Watched) (line, ledger ui.WatchCell) {
+func (v *pageRequest) reachCells(w health.ClusterHealth, b health.MemberHealth) (line, ledger ui.WatchCell) {
 	ledger = ui.WatchCell{Text: v.T("watch.follows"), Kind: watchKinds[b.Finds("ledger.", "peer.torn", "peer.odd", "version.old", "node.")]}
 	lineFault := b.Finds("peer.silent", "peer.unreached", "wan.", "network.", "address.lost", "member.")
 	line = ui.WatchCell{Text: v.T("watch.direct"), Kind: watchKinds[lineFault]}
@@ -174,14 +174,14 @@ func (v *visit) reachCells(w health.Watch, b health.Watched) (line, ledger ui.Wa
 		if w.CutOff && ledger.Kind == "" { // it cannot know what it lacks
 			ledger.Text = "–"
 		}
-	case len(b.Carriers) > 0:
-		line.Text = v.T("watch.through", "balai", namesIn(w, b.Carriers...))
+	case len(b.Relays) > 0:
+		line.Text = v.T("watch.through", "balai", namesIn(w, b.Relays...))
 	}
 	return line, ledger
 }
 
 // absenceTag marks a server that does not answer. It is empty for one that does.
-func (v *visit) absenceTag(b health.Watched) (kind, text string) {
+func (v *pageRequest) absenceTag(b health.MemberHealth) (kind, text string) {
 	switch {
 	case b.IsDown():
 		return ui.Urgent, v.T("watch.silent")
@@ -194,7 +194,7 @@ func (v *visit) absenceTag(b health.Watched) (kind, text string) {
 }
 
 // vitalCells are backup, disk and clock. Of a silent balai only the backup is still true.
-func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
+func (v *pageRequest) vitalCells(w health.ClusterHealth, b health.MemberHealth) []ui.WatchCell {
 	backup, disk, clock := ui.WatchCell{Text: "–"}, ui.WatchCell{Text: "–"}, ui.WatchCell{Text: "–"}
 	x := b.Vitals
 	if x == nil {
@@ -205,8 +205,8 @@ func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
 		if k.Made.IsZero() {
 			backup.Text = v.T("watch.never")
 		}
-		if keepers := k.Whole(); len(keepers) > 0 {
-			backup.Note = v.T("watch.kept", "balai", namesIn(w, keepers...))
+		if backupPeers := k.Whole(); len(backupPeers) > 0 {
+			backup.Note = v.T("watch.kept", "balai", namesIn(w, backupPeers...))
 		}
 	}
 	if b.Answers() {
@@ -220,7 +220,7 @@ func (v *visit) vitalCells(w health.Watch, b health.Watched) []ui.WatchCell {
 
 // clockCell never calls a clock right that has a finding. A small measured difference does not rule one out:
 // the clock may be moved by a setting, or be refused by the ledger.
-func (v *visit) clockCell(b health.Watched) ui.WatchCell {
+func (v *pageRequest) clockCell(b health.MemberHealth) ui.WatchCell {
 	cell := ui.WatchCell{Text: "–", Kind: watchKinds[b.Finds("clock.")]}
 	var ahead time.Duration
 	isMeasured := b.Vitals.Clock != nil && b.Answers()
@@ -240,7 +240,7 @@ func (v *visit) clockCell(b health.Watched) ui.WatchCell {
 	return cell
 }
 
-func (v *visit) howLong(d time.Duration) string {
+func (v *pageRequest) howLong(d time.Duration) string {
 	switch {
 	case d < time.Minute:
 		return v.T("watch.seconds")
@@ -252,14 +252,14 @@ func (v *visit) howLong(d time.Duration) string {
 	return v.N("watch.days", int(d.Hours()/24))
 }
 
-func (v *visit) strip(days string) templ.Component {
+func (v *pageRequest) strip(days string) templ.Component {
 	count := func(letter rune) int { return strings.Count(days, string(letter)) }
 	well, ailing, ill := count(health.DayWell), count(health.DayAiling), count(health.DayIll)
 	unknown := len(days) - well - ailing - ill
 	return ui.Strip(days, v.T("watch.strip", "all", len(days), "well", well, "ailing", ailing, "ill", ill, "unknown", unknown))
 }
 
-func namesIn(w health.Watch, codes ...domain.BalaiCode) string {
+func namesIn(w health.ClusterHealth, codes ...domain.BalaiCode) string {
 	return strings.Join(sliceutil.Map(codes, func(code domain.BalaiCode) string {
 		b, _ := w.Of(code)
 		return b.Name
@@ -273,7 +273,7 @@ type balaiGroup struct {
 }
 
 // groupsOf sorts balai by what is true of them, the largest group first.
-func groupsOf(all []health.Watched, what func(health.Watched) string) (groups []balaiGroup) {
+func groupsOf(all []health.MemberHealth, what func(health.MemberHealth) string) (groups []balaiGroup) {
 	for _, b := range all {
 		i := slices.IndexFunc(groups, func(g balaiGroup) bool { return g.what == what(b) })
 		if i < 0 {
@@ -286,8 +286,8 @@ func groupsOf(all []health.Watched, what func(health.Watched) string) (groups []
 }
 
 // versionGroups says who runs what. While this node holds a signed release that not all run, it says how far each is with that.
-func (v *visit) versionGroups(w health.Watch) (title string, groups []balaiGroup) {
-	release := func(b health.Watched) health.Release {
+func (v *pageRequest) versionGroups(w health.ClusterHealth) (title string, groups []balaiGroup) {
+	release := func(b health.MemberHealth) health.Release {
 		if b.Vitals == nil || b.Vitals.Release == nil {
 			return health.Release{}
 		}
@@ -295,10 +295,10 @@ func (v *visit) versionGroups(w health.Watch) (title string, groups []balaiGroup
 	}
 	here, _ := w.Of(w.Balai)
 	next := cmp.Or(release(here).Fetched, release(here).Running)
-	if next == "" || !slices.ContainsFunc(w.Balais, func(b health.Watched) bool { return b.Version != next }) {
-		return v.T("watch.column.version"), groupsOf(w.Balais, func(b health.Watched) string { return cmp.Or(b.Version, v.T("console.unknown")) })
+	if next == "" || !slices.ContainsFunc(w.Balais, func(b health.MemberHealth) bool { return b.Version != next }) {
+		return v.T("watch.column.version"), groupsOf(w.Balais, func(b health.MemberHealth) string { return cmp.Or(b.Version, v.T("console.unknown")) })
 	}
-	return v.T("watch.release", "version", next), groupsOf(w.Balais, func(b health.Watched) string {
+	return v.T("watch.release", "version", next), groupsOf(w.Balais, func(b health.MemberHealth) string {
 		switch next {
 		case b.Version, release(b).Running:
 			return v.T("watch.release.running")
@@ -309,21 +309,21 @@ func (v *visit) versionGroups(w health.Watch) (title string, groups []balaiGroup
 	})
 }
 
-func carrierGroups(w health.Watch) []balaiGroup {
-	carried := slices.DeleteFunc(slices.Clone(w.Balais), func(b health.Watched) bool { return len(b.Carriers) == 0 })
-	return groupsOf(carried, func(b health.Watched) string { return namesIn(w, b.Carriers[0]) })
+func relayGroups(w health.ClusterHealth) []balaiGroup {
+	carried := slices.DeleteFunc(slices.Clone(w.Balais), func(b health.MemberHealth) bool { return len(b.Relays) == 0 })
+	return groupsOf(carried, func(b health.MemberHealth) string { return namesIn(w, b.Relays[0]) })
 }
 
 // watchedFacts are all figures of one balai.
-func (v *visit) watchedFacts(o overview, b health.Watched) []ui.Fact {
+func (v *pageRequest) watchedFacts(o overview, b health.MemberHealth) []ui.Fact {
 	var all parts.Facts
-	w := o.Watch
+	w := o.ClusterHealth
 	when := func(id string, t time.Time) { all.Add(v.T(id), i18n.Time(v.Ctx, t)) }
 	for i, c := range v.watchRow(o, b).Cells {
 		all.Add(v.columnTitles(cellColumns)[i+1], i18n.Dotted(c.Text, c.Note))
 	}
 	all.Add(v.T("uptime.hours"), v.planWords(b.Plan, w.At))
-	all.Add(v.T("watch.carriers"), namesIn(w, b.Carriers...))
+	all.Add(v.T("watch.carriers"), namesIn(w, b.Relays...))
 	all.Add(v.T("console.address"), b.Address)
 	event := fmt.Sprint(b.Event)
 	if !b.EventAt.IsZero() {

@@ -17,8 +17,8 @@ import (
 
 // An overview is the state of all balai, with what waits at this one and what to do first.
 type overview struct {
-	health.Watch
-	own     health.Watched
+	health.ClusterHealth
+	own     health.MemberHealth
 	waiting map[domain.BalaiCode]waitingReferrals // nil if they could not be read
 	first   health.HealthIncident                 // its step stands at the top; zero if none does
 }
@@ -29,8 +29,8 @@ type waitingReferrals struct {
 	held int // by an outage
 }
 
-func (v *visit) overviewOf(w health.Watch) overview {
-	o := overview{Watch: w}
+func (v *pageRequest) overviewOf(w health.ClusterHealth) overview {
+	o := overview{ClusterHealth: w}
 	o.own, _ = w.Of(w.Balai)
 	var err error
 	if o.waiting, err = v.countWaiting(); err != nil { // the page is needed most when the database fails
@@ -45,7 +45,7 @@ func (v *visit) overviewOf(w health.Watch) overview {
 	return o
 }
 
-func (v *visit) countWaiting() (map[domain.BalaiCode]waitingReferrals, error) {
+func (v *pageRequest) countWaiting() (map[domain.BalaiCode]waitingReferrals, error) {
 	if v.OpenHandoffs == nil {
 		return nil, nil
 	}
@@ -81,14 +81,14 @@ const (
 )
 
 func (o overview) lacksMajority() bool {
-	return slices.ContainsFunc(o.Federation, func(a health.Ailment) bool { return a.Code == codeNoMajority })
+	return slices.ContainsFunc(o.Federation, func(a health.Finding) bool { return a.Code == codeNoMajority })
 }
 
 func (o overview) votersNeeded() int { return o.Group.Voters/2 + 1 }
 
 // isStopped reports whether no step of a referral can be decided, as far as this node knows.
 func (o overview) isStopped() bool {
-	stopsAll := func(a health.Ailment) bool { return a.Severity == health.Grave && a.Code != codeFewVoters }
+	stopsAll := func(a health.Finding) bool { return a.Severity == health.Grave && a.Code != codeFewVoters }
 	return o.CutOff || o.leader() == "" || slices.ContainsFunc(o.Federation, stopsAll)
 }
 
@@ -105,7 +105,7 @@ func (o overview) leader() domain.BalaiCode {
 
 // answeringVoters counts by the rows of the table, so that the two never differ.
 func (o overview) answeringVoters() int {
-	return sliceutil.Count(o.Balais, func(b health.Watched) bool { return b.Voter && b.Answers() })
+	return sliceutil.Count(o.Balais, func(b health.MemberHealth) bool { return b.Voter && b.Answers() })
 }
 
 func (o overview) isPausedAsPlanned() bool {
@@ -114,9 +114,9 @@ func (o overview) isPausedAsPlanned() bool {
 }
 
 // heading says whether referrals go on. A critical fault of this server comes first, because it may stop casework too.
-func (v *visit) heading(o overview) (heading, lead string) {
+func (v *pageRequest) heading(o overview) (heading, lead string) {
 	asOf := v.T("watch.asof", "when", i18n.Time(v.Ctx, o.At))
-	isUnfit := func(b health.Watched) bool { return !b.Answers() || b.Condition == health.Ill }
+	isUnfit := func(b health.MemberHealth) bool { return !b.Answers() || b.Condition == health.Ill }
 	switch unfit := sliceutil.Count(o.Balais, isUnfit); {
 	case !o.Left.IsZero() && o.own.Condition != health.Ill:
 		return o.Title, v.T("watch.left", "when", i18n.Time(v.Ctx, o.Left))
@@ -135,7 +135,7 @@ func (v *visit) heading(o overview) (heading, lead string) {
 }
 
 // keyFacts are the voters, the leader, and the referrals that an outage holds up.
-func (v *visit) keyFacts(o overview) (facts []ui.Fact) {
+func (v *pageRequest) keyFacts(o overview) (facts []ui.Fact) {
 	if g := o.Group; g != nil {
 		answering := o.answeringVoters()
 		voters := v.T("watch.voters", "have", answering, "all", g.Voters, "need", o.votersNeeded())
@@ -144,11 +144,11 @@ func (v *visit) keyFacts(o overview) (facts []ui.Fact) {
 		}
 		leader := v.T("watch.leader.none")
 		if o.leader() != "" {
-			leader = namesIn(o.Watch, o.leader())
+			leader = namesIn(o.ClusterHealth, o.leader())
 		}
 		facts = append(facts, ui.Fact{Label: v.T("watch.voters.who"), Value: voters}, ui.Fact{Label: v.T("console.leader"), Value: leader})
 		for _, p := range membership.Promotions(g.NextVoters) {
-			next := v.T("watch.voters.next.when", "balai", namesIn(o.Watch, p.Balais...), "when", i18n.Time(v.Ctx, p.At))
+			next := v.T("watch.voters.next.when", "balai", namesIn(o.ClusterHealth, p.Balais...), "when", i18n.Time(v.Ctx, p.At))
 			facts = append(facts, ui.Fact{Label: v.T("watch.voters.next"), Value: next})
 		}
 	}
@@ -167,7 +167,7 @@ func (v *visit) keyFacts(o overview) (facts []ui.Fact) {
 }
 
 // otherFaults are those of the whole federation that the top of the page does not state. The rows have the phone numbers.
-func (o overview) otherFaults() (faults []health.Ailment) {
+func (o overview) otherFaults() (faults []health.Finding) {
 	for _, a := range o.Federation {
 		isStated := a.Code == codeNoMajority || a.Code == codeFewVoters && len(o.Incidents) > 0
 		if !isStated {
@@ -197,7 +197,7 @@ func (o overview) hasStepAbove(balai domain.BalaiCode, code string) bool {
 }
 
 // firstStepWords say whose server the first step is about, and who must take it. Only step is set large.
-func (v *visit) firstStepWords(o overview) (title, step, more string) {
+func (v *pageRequest) firstStepWords(o overview) (title, step, more string) {
 	x := o.first
 	step, more = firstSentence(v.stepFor(o, x))
 	switch {
@@ -206,13 +206,13 @@ func (v *visit) firstStepWords(o overview) (title, step, more string) {
 	case x.Balais[0] == o.Balai:
 		title = v.T("watch.todo.own")
 	default:
-		title = v.T("watch.todo.server", "balai", namesIn(o.Watch, x.Balais...))
+		title = v.T("watch.todo.server", "balai", namesIn(o.ClusterHealth, x.Balais...))
 	}
 	return title, step, more
 }
 
 // stepFor keeps the reader from taking a step here that another balai's server needs.
-func (v *visit) stepFor(o overview, x health.HealthIncident) string {
+func (v *pageRequest) stepFor(o overview, x health.HealthIncident) string {
 	if o.isForOtherAdmins(x) {
 		return v.T("watch.todo.there", "step", x.Step)
 	}
@@ -222,7 +222,7 @@ func (v *visit) stepFor(o overview, x health.HealthIncident) string {
 // isForOtherAdmins reports whether the step for an incident must be taken on servers of other balai.
 func (o overview) isForOtherAdmins(x health.HealthIncident) bool {
 	b, _ := o.Of(x.Balais[0])
-	a, _ := domain.First(b.Ailments, func(a health.Ailment) bool { return a.Code == x.Code })
+	a, _ := domain.First(b.Findings, func(a health.Finding) bool { return a.Code == x.Code })
 	isItsOwnFault := a.By == b.Balai || a.Code == codeOldBackup // this node sees a missing backup before that balai reports it
 	return isItsOwnFault && !slices.Contains(x.Balais, o.Balai)
 }
@@ -243,8 +243,8 @@ func (o overview) outagePattern() []string {
 }
 
 // missingPeers are the backup peers of a balai that do not answer, and those that have no whole copy.
-func missingPeers(w health.Watch, b health.Watched) (silent, empty []domain.BalaiCode) {
-	for _, k := range backupOf(b).Keepers {
+func missingPeers(w health.ClusterHealth, b health.MemberHealth) (silent, empty []domain.BalaiCode) {
+	for _, k := range backupOf(b).BackupPeers {
 		if peer, _ := w.Of(k.Balai); peer.IsMissing() {
 			silent = append(silent, k.Balai)
 		} else if !k.Whole {
@@ -255,7 +255,7 @@ func missingPeers(w health.Watch, b health.Watched) (silent, empty []domain.Bala
 }
 
 // unreadyWords names a backup peer that is missing, because the balai itself may have nothing to fix.
-func (v *visit) unreadyWords(w health.Watch, b health.Watched) string {
+func (v *pageRequest) unreadyWords(w health.ClusterHealth, b health.MemberHealth) string {
 	silent, empty := missingPeers(w, b)
 	if len(silent)+len(empty) == 0 {
 		return v.T("readiness.unready.more")
@@ -270,7 +270,7 @@ func (v *visit) unreadyWords(w health.Watch, b health.Watched) string {
 	return i18n.Sentences(sentences...)
 }
 
-func backupOf(b health.Watched) *health.StatedBackup {
+func backupOf(b health.MemberHealth) *health.StatedBackup {
 	if b.Vitals == nil {
 		return &health.StatedBackup{}
 	}
@@ -278,8 +278,8 @@ func backupOf(b health.Watched) *health.StatedBackup {
 }
 
 // backupPeerFacts say how far the copy of a balai is at each of its backup peers.
-func (v *visit) backupPeerFacts(w health.Watch, b health.Watched) []ui.Fact {
-	return sliceutil.Map(backupOf(b).Keepers, func(k health.StatedKeeper) ui.Fact {
+func (v *pageRequest) backupPeerFacts(w health.ClusterHealth, b health.MemberHealth) []ui.Fact {
+	return sliceutil.Map(backupOf(b).BackupPeers, func(k health.StatedBackupPeer) ui.Fact {
 		state := v.T("watch.keeper.level")
 		switch peer, _ := w.Of(k.Balai); {
 		case !k.Whole:

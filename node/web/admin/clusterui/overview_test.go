@@ -16,10 +16,10 @@ import (
 // fiveVoters is a healthy federation in which BKS and MGL back up all others.
 func fiveVoters(f *health.Facts) {
 	f.Peers = f.Peers[:4]
-	peers := []health.StatedKeeper{{Balai: "BKS", Whole: true}, {Balai: "MGL", Whole: true}}
-	f.Backup.Keepers = []health.Keeping{{Balai: "BKS"}, {Balai: "MGL"}}
+	peers := []health.StatedBackupPeer{{Balai: "BKS", Whole: true}, {Balai: "MGL", Whole: true}}
+	f.Backup.BackupPeers = []health.Keeping{{Balai: "BKS"}, {Balai: "MGL"}}
 	for i, p := range f.Peers {
-		backup := &health.StatedBackup{Made: webtest.Noon, Proven: webtest.Noon, Keepers: peers}
+		backup := &health.StatedBackup{Made: webtest.Noon, Proven: webtest.Noon, BackupPeers: peers}
 		vitals := &health.Vitals{Version: "1.5", Disk: 31, Clock: new(int64(0)), Backup: backup}
 		f.Peers[i] = health.Peer{Code: p.Code, Alive: true, Event: 50, Voter: true, Said: &health.Statement{At: webtest.Noon, Vitals: vitals}}
 	}

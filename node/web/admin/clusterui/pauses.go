@@ -18,7 +18,7 @@ type pausedDay struct {
 }
 
 // pausedWeek cuts the planned pauses into today and the next six days.
-func (v *visit) pausedWeek(w health.Watch) (week []pausedDay) {
+func (v *pageRequest) pausedWeek(w health.ClusterHealth) (week []pausedDay) {
 	today := domain.DayOf(w.At.In(v.Zone))
 	for i := range 7 {
 		start, end := today.Plus(i).In(v.Zone), today.Plus(i+1).In(v.Zone)
@@ -37,7 +37,7 @@ func (v *visit) pausedWeek(w health.Watch) (week []pausedDay) {
 	return week
 }
 
-func hourLetter(w health.Watch, start time.Time) string {
+func hourLetter(w health.ClusterHealth, start time.Time) string {
 	end := start.Add(time.Hour)
 	switch {
 	case !end.After(w.At):
@@ -53,7 +53,7 @@ func overlaps(p health.TimeSpan, start, end time.Time) bool {
 }
 
 // spansWithin writes the parts of the pauses that lie in one day.
-func (v *visit) spansWithin(pauses []health.TimeSpan, start, end time.Time) (spans []string) {
+func (v *pageRequest) spansWithin(pauses []health.TimeSpan, start, end time.Time) (spans []string) {
 	for _, p := range pauses {
 		if !overlaps(p, start, end) {
 			continue
@@ -71,7 +71,7 @@ func (v *visit) spansWithin(pauses []health.TimeSpan, start, end time.Time) (spa
 }
 
 // pauseAfterWeek names the first pause that the week does not show to its end, or is "".
-func (v *visit) pauseAfterWeek(w health.Watch) string {
+func (v *pageRequest) pauseAfterWeek(w health.ClusterHealth) string {
 	end := domain.DayOf(w.At.In(v.Zone)).Plus(7).In(v.Zone)
 	p, found := domain.First(w.Pauses, func(p health.TimeSpan) bool { return p.Until.After(end) })
 	if !found {

@@ -12,7 +12,7 @@ import (
 )
 
 // serverMap draws the members that have a known place, and names the others below.
-func (v *visit) serverMap(o overview) templ.Component {
+func (v *pageRequest) serverMap(o overview) templ.Component {
 	var servers []ui.Server
 	var unplaced []string
 	for _, b := range o.Balais {
@@ -27,7 +27,7 @@ func (v *visit) serverMap(o overview) templ.Component {
 	return ui.ServerMap(v.T("watch.map"), i18n.Sentences(caption), web.MapOutline, servers)
 }
 
-func serverState(o overview, b health.Watched) ui.ServerState {
+func serverState(o overview, b health.MemberHealth) ui.ServerState {
 	switch {
 	case b.IsMissing():
 		return ui.ServerMissing

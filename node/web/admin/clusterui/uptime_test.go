@@ -44,7 +44,7 @@ func TestAClockWithAFindingIsNotCalledRight(t *testing.T) {
 	w.SignIn()
 	c.Cluster.Balais = c.Cluster.Balais[1:2]
 	b := &c.Cluster.Balais[0]
-	b.Ailments[0].Code, b.Ailments[0].Severity = "clock.moved", health.Mild
+	b.Findings[0].Code, b.Findings[0].Severity = "clock.moved", health.Mild
 	for ahead, want := range map[int64]string{0: "Periksa jam", 300: "+5 menit", -300: "−5 menit"} {
 		b.Vitals.Clock = &ahead
 		page := w.Get("/pantau")
@@ -59,7 +59,7 @@ func TestASlowDiskIsNotShownAsAFullOne(t *testing.T) {
 	w.SignIn()
 	c.Cluster.Balais = c.Cluster.Balais[1:2]
 	w.SeeNone(w.Get("/pantau"), ">Lambat<")
-	c.Cluster.Balais[0].Ailments[0].Code = "disk.slow"
+	c.Cluster.Balais[0].Findings[0].Code = "disk.slow"
 	w.See(w.Get("/pantau"), ">Lambat<")
 }
 

@@ -12,7 +12,7 @@ import (
 
 // matter is what the address puts to the officers: a sanction against a balai, or else setting the ledger's time
 // back. The key of an officer never comes to a node: the page gives out what is to be signed and takes the signature.
-func (v *visit) matter() membership.Matter {
+func (v *pageRequest) matter() membership.Matter {
 	if v.Part("balai") == "" {
 		return membership.Matter{Act: membership.SetBack}
 	}
@@ -20,7 +20,7 @@ func (v *visit) matter() membership.Matter {
 	return membership.Matter{Act: act, Code: domain.BalaiCode(v.Part("balai"))}
 }
 
-func (v *visit) showVerdict(f *ui.Form) error {
+func (v *pageRequest) showVerdict(f *ui.Form) error {
 	x, err := v.Admin.VerdictMotion(v.Ctx, v.By, v.matter())
 	if err != nil {
 		return err
@@ -33,7 +33,7 @@ func (v *visit) showVerdict(f *ui.Form) error {
 	}, verdictBody(v, f, x))
 }
 
-func (v *visit) motionFile() error {
+func (v *pageRequest) motionFile() error {
 	x, err := v.Admin.VerdictMotion(v.Ctx, v.By, v.matter())
 	if err != nil {
 		return err
@@ -51,7 +51,7 @@ func motionFileName(x membership.Motion) string {
 }
 
 // signMotion hands in a signature. Its page stays while more are needed.
-func (v *visit) signMotion() error {
+func (v *pageRequest) signMotion() error {
 	f, m := v.Form(), v.matter()
 	show, page, after := v.showVerdict, "/anggota/"+string(m.Code)+"?putusan="+m.Act, "/anggota"
 	if m.Code == "" {

@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func verdictBody(v *visit, f *ui.Form, x membership.Motion) templ.Component {
+func verdictBody(v *pageRequest, f *ui.Form, x membership.Motion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -117,7 +117,7 @@ func verdictBody(v *visit, f *ui.Form, x membership.Motion) templ.Component {
 // signingSteps tells how an officer's signature on a motion comes to a page.
 //
 //go:noinline
-func signingSteps(v *visit, x membership.Motion, file string) templ.Component {
+func signingSteps(v *pageRequest, x membership.Motion, file string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

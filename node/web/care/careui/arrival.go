@@ -23,7 +23,7 @@ func sameField(line care.ID) string { return "sama-" + string(line) }
 func (m medicineDay) isBrought(line care.ID) bool { return slices.Contains(m.Brought, line) }
 
 // sheetZones are the zones in which the escort may have written a time. There are none unless they differ.
-func (v *visit) sheetZones(m medicineDay) []ui.Option {
+func (v *pageRequest) sheetZones(m medicineDay) []ui.Option {
 	there := v.otherZone(v.Nameplate(m.CameFrom))
 	if there == nil {
 		return nil
@@ -32,13 +32,13 @@ func (v *visit) sheetZones(m medicineDay) []ui.Option {
 }
 
 // inChosenZone gives a typed time the zone that the form names. It guesses none, because that could shift a dose by two hours.
-func (v *visit) inChosenZone(f *ui.Form, m medicineDay, typed time.Time) (time.Time, error) {
+func (v *pageRequest) inChosenZone(f *ui.Form, m medicineDay, typed time.Time) (time.Time, error) {
 	there := v.otherZone(v.Nameplate(m.CameFrom))
 	switch zone := f.Value(fieldZone); {
 	case typed.IsZero() || there == nil || zone == v.Zone.String():
 		return typed, nil
 	case zone != there.String():
-		return typed, domain.Faulty(domain.Fault{Field: fieldZone, Words: "is missing"})
+		return typed, domain.Faulty(domain.FieldError{Field: fieldZone, Words: "is missing"})
 	}
 	return time.Date(typed.Year(), typed.Month(), typed.Day(), typed.Hour(), typed.Minute(), 0, 0, there), nil
 }
@@ -57,7 +57,7 @@ func readMatching(f *ui.Form, m medicineDay) (matching []care.ID, faults domain.
 }
 
 // compareAgain keeps the doses that were typed, and asks anew about the medicines.
-func (v *visit) compareAgain(f *ui.Form, m medicineDay) error {
+func (v *pageRequest) compareAgain(f *ui.Form, m medicineDay) error {
 	for _, line := range m.Brought {
 		f.Values.Del(sameField(line))
 	}

@@ -20,16 +20,16 @@ import (
 )
 
 func assistRoutes(r router) {
-	r.Page("GET /dampingan", (*visit).assistedPage, "listAssisted listAssistedCSV", access.Assist)
-	r.Page("GET /dampingan/{id}", (*visit).briefPage, "getBrief", access.Assist)
-	r.Page("POST /dampingan/{id}", (*visit).addOwnNote, "addOwnNote", access.Assist)
-	r.Page("POST /dampingan/{id}/tugas/{row}", (*visit).finishOwnTask, "finishOwnTask", access.Assist)
+	r.Page("GET /dampingan", (*pageRequest).assistedPage, "listAssisted listAssistedCSV", access.Assist)
+	r.Page("GET /dampingan/{id}", (*pageRequest).briefPage, "getBrief", access.Assist)
+	r.Page("POST /dampingan/{id}", (*pageRequest).addOwnNote, "addOwnNote", access.Assist)
+	r.Page("POST /dampingan/{id}/tugas/{row}", (*pageRequest).finishOwnTask, "finishOwnTask", access.Assist)
 	ownPartRoutes(r)
-	r.Page("GET /ekspedisi", (*visit).dispatchPage, "listDispatches listDispatchesCSV", domain.KeepLetters)
-	r.Page("POST /ekspedisi", (*visit).noteDispatch, "noteDispatch", domain.KeepLetters)
+	r.Page("GET /ekspedisi", (*pageRequest).dispatchPage, "listDispatches listDispatchesCSV", domain.KeepLetters)
+	r.Page("POST /ekspedisi", (*pageRequest).noteDispatch, "noteDispatch", domain.KeepLetters)
 }
 
-func (v *visit) assistedPage() error {
+func (v *pageRequest) assistedPage() error {
 	people, err := v.Cases.Assistance().People(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -53,7 +53,7 @@ func (v *visit) assistedPage() error {
 	if !onlyBusy {
 		people = slices.DeleteFunc(people, func(p caseload.Assisted) bool { return careparts.LivesAt(places, p) })
 	}
-	page, rest := parts.PageOf(v.Visit, people, func(p caseload.Assisted) string { return string(p.Case) })
+	page, rest := parts.PageOf(v.PageRequest, people, func(p caseload.Assisted) string { return string(p.Case) })
 	return v.Show(ui.PageProps{Title: v.T("assist.nav")}, assistedBody(v, chips, places, page, rest))
 }
 
@@ -71,12 +71,12 @@ func ownNoteDraft(corrects string) string {
 	return "own note " + corrects
 }
 
-func (v *visit) briefPage() error {
+func (v *pageRequest) briefPage() error {
 	return v.showBrief(v.DraftForm(ownNoteDraft(v.Query("perbaiki")), v.CaseID()))
 }
 
-func (v *visit) showBrief(f *ui.Form) error {
-	b, err := careparts.ReadBrief(v.Visit, v.Cases)
+func (v *pageRequest) showBrief(f *ui.Form) error {
+	b, err := careparts.ReadBrief(v.PageRequest, v.Cases)
 	if err != nil {
 		return err
 	}
@@ -98,11 +98,11 @@ func (v *visit) showBrief(f *ui.Form) error {
 	}
 	f.Set("kind", cmp.Or(f.Value("kind"), caseload.OwnNoteKinds[0]))
 	props := ui.PageProps{Title: i18n.Dotted(v.T("assist.nav"), b.Number), OwnHead: true, Form: sent}
-	props = careparts.InBrief(v.Visit, props, b)
+	props = careparts.InBrief(v.PageRequest, props, b)
 	return v.Show(props, briefBody(v, f, b, part))
 }
 
-func (v *visit) correctionLink(n caseload.BriefNote) []ui.NavItem {
+func (v *pageRequest) correctionLink(n caseload.BriefNote) []ui.NavItem {
 	if !n.Own {
 		return nil
 	}
@@ -111,7 +111,7 @@ func (v *visit) correctionLink(n caseload.BriefNote) []ui.NavItem {
 	return []ui.NavItem{{Href: paths.WithQuery(v.Request.URL.Path, q), Label: v.T("assist.correct")}}
 }
 
-func (v *visit) addOwnNote() error {
+func (v *pageRequest) addOwnNote() error {
 	f := v.DraftForm(ownNoteDraft(v.Form().Value("corrects")), v.CaseID())
 	note := ui.Read[caseload.OwnNote](f, "kind", "tellWorker", "corrects")
 	note.Text, note.Danger = parts.LongText(f, "text"), danger.Urgent(f.Value("urgent") != "")
@@ -119,23 +119,23 @@ func (v *visit) addOwnNote() error {
 	return v.Finish(f, err, v.showBrief, paths.Brief(v.CaseID()), v.T("casefile.noted", "person", ui.SavedName))
 }
 
-func (v *visit) finishOwnTask() error {
+func (v *pageRequest) finishOwnTask() error {
 	err := v.Cases.Assistance().FinishTask(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")))
 	back := paths.Local(cmp.Or(v.Form().Value("kembali"), paths.Brief(v.CaseID())))
 	return v.Pressed(err, back, v.T("assist.task.finished"))
 }
 
-func (v *visit) dispatchPage() error { return v.showDispatches(v.FilterForm("surat")) }
+func (v *pageRequest) dispatchPage() error { return v.showDispatches(v.FilterForm("surat")) }
 
 // showDispatches shows the book, or the form for the letter that f names.
-func (v *visit) showDispatches(f *ui.Form) error {
+func (v *pageRequest) showDispatches(f *ui.Form) error {
 	all, err := v.Letters.Dispatches(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
 	waiting, sent := careparts.DispatchesThat(all, false), v.Query("saring") == "terkirim"
 	if i := slices.IndexFunc(waiting, func(d letter.Dispatch) bool { return string(d.ID) == f.Value("surat") }); i >= 0 {
-		number, line := careparts.DispatchLine(v.Visit, waiting[i])
+		number, line := careparts.DispatchLine(v.PageRequest, waiting[i])
 		props := ui.PageProps{Title: v.T("dispatch.do"), Lead: i18n.Dotted(number, line.What), Form: f}
 		return v.Show(props, dispatchForm(v, f))
 	}
@@ -146,11 +146,11 @@ func (v *visit) showDispatches(f *ui.Form) error {
 		{Href: paths.Dispatch, Label: v.T("dispatch.waiting"), Count: len(waiting), Current: !sent},
 		{Href: paths.Dispatch + "?saring=terkirim", Label: v.T("dispatch.sent"), Count: len(all) - len(waiting), Current: sent},
 	}
-	page, rest := parts.PageOf(v.Visit, careparts.DispatchesThat(all, sent), func(d letter.Dispatch) string { return string(d.ID) })
+	page, rest := parts.PageOf(v.PageRequest, careparts.DispatchesThat(all, sent), func(d letter.Dispatch) string { return string(d.ID) })
 	return v.Show(ui.PageProps{Title: v.T("dispatch.title")}, dispatchBody(v, chips, page, rest))
 }
 
-func (v *visit) noteDispatch() error {
+func (v *pageRequest) noteDispatch() error {
 	f := v.Form()
 	_, err := v.Letters.NoteDispatch(v.Ctx, v.By, letter.ID(f.Value("surat")), f.Value("note"))
 	return v.Finish(f, err, v.showDispatches, paths.Dispatch, v.T("dispatch.done"))

@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func assistedBody(v *visit, chips []ui.NavItem, places []access.Workplace, people []caseload.Assisted, rest parts.Rest) templ.Component {
+func assistedBody(v *pageRequest, chips []ui.NavItem, places []access.Workplace, people []caseload.Assisted, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -43,12 +43,12 @@ func assistedBody(v *visit, chips []ui.NavItem, places []access.Workplace, peopl
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = careparts.Workplaces(v.Visit, places).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = careparts.Workplaces(v.PageRequest, places).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
 		if len(people) > 0 || len(places) == 0 {
-			templ_7745c5c3_Err = careparts.AssistedLines(v.Visit, people).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = careparts.AssistedLines(v.PageRequest, people).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -66,7 +66,7 @@ func assistedBody(v *visit, chips []ui.NavItem, places []access.Workplace, peopl
 }
 
 //go:noinline
-func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Component {
+func briefBody(v *pageRequest, f *ui.Form, b caseload.Brief, part ownPart) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -91,7 +91,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = careparts.OwnTasks(v.Visit, careparts.TasksOf(b.Assisted)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = careparts.OwnTasks(v.PageRequest, careparts.TasksOf(b.Assisted)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -213,7 +213,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.FactList(careparts.BriefFacts(v.Visit, b)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.FactList(careparts.BriefFacts(v.PageRequest, b)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -238,7 +238,7 @@ func briefBody(v *visit, f *ui.Form, b caseload.Brief, part ownPart) templ.Compo
 }
 
 //go:noinline
-func ownNoteForm(v *visit, f *ui.Form) templ.Component {
+func ownNoteForm(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -297,7 +297,7 @@ func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Radios(f, "kind", v.T("assist.which"), v.Options("assist.kind", caseparts.PlainNoteKinds(v.Visit, caseload.OwnNoteKinds)...), ui.FieldProps{Inline: true}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Radios(f, "kind", v.T("assist.which"), v.Options("assist.kind", caseparts.PlainNoteKinds(v.PageRequest, caseload.OwnNoteKinds)...), ui.FieldProps{Inline: true}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -326,7 +326,7 @@ func ownNoteForm(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest parts.Rest) templ.Component {
+func dispatchBody(v *pageRequest, chips []ui.NavItem, letters []letter.Dispatch, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -347,7 +347,7 @@ func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest 
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = careparts.DispatchLines(v.Visit, v.T("letter.nav"), letters).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = careparts.DispatchLines(v.PageRequest, v.T("letter.nav"), letters).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -360,7 +360,7 @@ func dispatchBody(v *visit, chips []ui.NavItem, letters []letter.Dispatch, rest 
 }
 
 //go:noinline
-func dispatchForm(v *visit, f *ui.Form) templ.Component {
+func dispatchForm(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -16,7 +16,7 @@ func (m medicineDay) isAway() bool {
 	return m.Gives && m.Journey != nil && m.Journey.Place != journey.Disputed
 }
 
-func (v *visit) showBack(f *ui.Form) error {
+func (v *pageRequest) showBack(f *ui.Form) error {
 	m, err := v.readMedicines("")
 	if err != nil {
 		return err
@@ -25,7 +25,7 @@ func (v *visit) showBack(f *ui.Form) error {
 }
 
 // sayBack leads on to the question what was given meanwhile, because no dose is scheduled before its answer.
-func (v *visit) sayBack() error {
+func (v *pageRequest) sayBack() error {
 	m, err := v.readMedicines("")
 	if err != nil {
 		return err

@@ -15,7 +15,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) boardPage() error {
+func (v *pageRequest) boardPage() error {
 	board, err := v.Care.BoardAndUnhoused(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -30,7 +30,7 @@ func (v *visit) boardPage() error {
 
 // expectedResidents are the transfers for which a bed is kept, as far as the reader may see them and the
 // page does not list them as unhoused. The beds are shown even if these cannot be read.
-func (v *visit) expectedResidents(awaited []domain.HandoffID, unhoused []care.Unhoused) (list []referral.Handoff) {
+func (v *pageRequest) expectedResidents(awaited []domain.HandoffID, unhoused []care.Unhoused) (list []referral.Handoff) {
 	if !v.May(domain.ReadCase) || len(awaited) == 0 {
 		return nil
 	}
@@ -52,7 +52,7 @@ func (v *visit) expectedResidents(awaited []domain.HandoffID, unhoused []care.Un
 }
 
 // expectedWords say how far an expected resident has come, and how many beds a family needs.
-func (v *visit) expectedWords(h referral.Handoff) string {
+func (v *pageRequest) expectedWords(h referral.Handoff) string {
 	stage := v.T("handoff.stage." + journey.Stage(h))
 	if h.BedsNeeded() > 1 {
 		return format.JoinNonEmpty(stage, v.N("group.beds.needed", h.BedsNeeded()))
@@ -60,7 +60,7 @@ func (v *visit) expectedWords(h referral.Handoff) string {
 	return stage
 }
 
-func (v *visit) houseCount(h care.HouseView, free int) string {
+func (v *pageRequest) dormitoryCount(h care.DormitoryView, free int) string {
 	if promised := h.Free - free; promised > 0 {
 		return v.T("care.board.count.promised", "taken", h.Taken, "promised", promised, "free", free)
 	}
@@ -68,9 +68,9 @@ func (v *visit) houseCount(h care.HouseView, free int) string {
 }
 
 // boardHead says how many beds are free, and what became of the others.
-func (v *visit) boardHead(houses []care.HouseView, vacancies directory.Vacancies) (heading, lead string) {
+func (v *pageRequest) boardHead(dormitories []care.DormitoryView, vacancies directory.Vacancies) (heading, lead string) {
 	var all, taken, free int
-	for _, h := range houses {
+	for _, h := range dormitories {
 		all, taken, free = all+len(h.Beds), taken+h.Taken, free+h.Free
 	}
 	if all == 0 {
@@ -93,9 +93,9 @@ func (v *visit) boardHead(houses []care.HouseView, vacancies directory.Vacancies
 }
 
 // freeBedsByLimits adds up the free beds of houses that are for the same people.
-func (v *visit) freeBedsByLimits(houses []care.HouseView, vacancies directory.Vacancies) map[string]int {
+func (v *pageRequest) freeBedsByLimits(dormitories []care.DormitoryView, vacancies directory.Vacancies) map[string]int {
 	free := map[string]int{}
-	for _, h := range houses {
+	for _, h := range dormitories {
 		if n := vacancies.ByHouse[h.House.ID]; n > 0 {
 			free[v.limits(h.House)] += n
 		}
@@ -104,7 +104,7 @@ func (v *visit) freeBedsByLimits(houses []care.HouseView, vacancies directory.Va
 }
 
 // bedsByRoom keeps the order in which the rooms were entered.
-func bedsByRoom(h care.HouseView) (rooms [][]care.BedView) {
+func bedsByRoom(h care.DormitoryView) (rooms [][]care.BedView) {
 	for _, b := range h.Beds {
 		at := slices.IndexFunc(rooms, func(room []care.BedView) bool { return room[0].Bed.Room == b.Bed.Room })
 		if at < 0 {
@@ -116,7 +116,7 @@ func bedsByRoom(h care.HouseView) (rooms [][]care.BedView) {
 }
 
 // bedNumber names the room too if another bed of the house has the same name.
-func bedNumber(h care.House, b care.Bed) string {
+func bedNumber(h care.Dormitory, b care.Bed) string {
 	if b.Room != "" && slices.ContainsFunc(h.Beds, func(x care.Bed) bool { return x.Name == b.Name && x.ID != b.ID }) {
 		return b.Room + " / " + b.Name
 	}
@@ -124,7 +124,7 @@ func bedNumber(h care.House, b care.Bed) string {
 }
 
 // bedTile returns the arguments of ui.Bed.
-func (v *visit) bedTile(b care.BedView) (state ui.BedState, number, text, href string) {
+func (v *pageRequest) bedTile(b care.BedView) (state ui.BedState, number, text, href string) {
 	state, text = ui.BedTaken, v.occupant(b)
 	switch {
 	case b.Free():
@@ -139,7 +139,7 @@ func (v *visit) bedTile(b care.BedView) (state ui.BedState, number, text, href s
 	return state, b.Bed.Name, text, occupantPath(b)
 }
 
-func (v *visit) occupant(b care.BedView) string {
+func (v *pageRequest) occupant(b care.BedView) string {
 	if b.Family {
 		return v.T("care.bed.family", "name", cmp.Or(b.Name, b.Initials))
 	}
@@ -153,24 +153,24 @@ func occupantPath(b care.BedView) string {
 	return paths.Case(b.Case, stayPlace)
 }
 
-// A bedInHouse is a bed outside the plan, where its house must be named.
-type bedInHouse struct {
+// A bedInDormitory is a bed outside the plan, where its house must be named.
+type bedInDormitory struct {
 	care.BedView
 	place string
 }
 
-func bedsWhere(houses []care.HouseView, wanted func(care.BedView) bool) (beds []bedInHouse) {
-	for _, h := range houses {
+func bedsWhere(dormitories []care.DormitoryView, wanted func(care.BedView) bool) (beds []bedInDormitory) {
+	for _, h := range dormitories {
 		for _, b := range h.Beds {
 			if wanted(b) {
-				beds = append(beds, bedInHouse{b, h.House.Name + " " + bedNumber(h.House, b.Bed)})
+				beds = append(beds, bedInDormitory{b, h.House.Name + " " + bedNumber(h.House, b.Bed)})
 			}
 		}
 	}
 	return beds
 }
 
-func (v *visit) whyUnhoused(p care.Unhoused) string {
+func (v *pageRequest) whyUnhoused(p care.Unhoused) string {
 	if p.OldBed != "" {
 		return v.T("merger.oldbed", "place", p.OldBed)
 	}
@@ -178,12 +178,12 @@ func (v *visit) whyUnhoused(p care.Unhoused) string {
 }
 
 // admitActs give a person the suggested bed with one click, or lead to the choice of a bed.
-func (v *visit) admitActs(houses []care.HouseView, p care.Unhoused) []ui.Act {
-	if !p.Admit || len(bedsWhere(houses, care.BedView.Free)) == 0 {
+func (v *pageRequest) admitActs(dormitories []care.DormitoryView, p care.Unhoused) []ui.Act {
+	if !p.Admit || len(bedsWhere(dormitories, care.BedView.Free)) == 0 {
 		return []ui.Act{ui.GoTo(paths.Case(p.Case, ""), v.T("care.board.case"))}
 	}
 	form := paths.Case(p.Case, "hunian/masuk")
-	suggested := bedsWhere(houses, func(b care.BedView) bool { return b.Bed.ID == p.Bed })
+	suggested := bedsWhere(dormitories, func(b care.BedView) bool { return b.Bed.ID == p.Bed })
 	if len(suggested) == 0 || p.Family > 0 {
 		return []ui.Act{ui.GoTo(form, v.T("care.stay.admit")).Filled()}
 	}
@@ -194,7 +194,7 @@ func (v *visit) admitActs(houses []care.HouseView, p care.Unhoused) []ui.Act {
 }
 
 // suggestedBed is the one that the board offers to the person of the page, or "".
-func (v *visit) suggestedBed() care.ID {
+func (v *pageRequest) suggestedBed() care.ID {
 	board, err := v.Care.BoardAndUnhoused(v.Ctx, v.By)
 	v.WarnIf(err, "the beds could not be read")
 	person, _ := domain.First(board.Unhoused, func(p care.Unhoused) bool { return p.Case == v.CaseID() && p.Family == 0 })

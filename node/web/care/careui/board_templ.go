@@ -24,7 +24,7 @@ import (
 )
 
 //go:noinline
-func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
+func boardBody(v *pageRequest, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -122,7 +122,7 @@ func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expect
 					}
 				}
 				for _, h := range board.Items {
-					templ_7745c5c3_Err = housePlan(v, h, vacancies.ByHouse[h.House.ID]).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = dormitoryPlan(v, h, vacancies.ByHouse[h.House.ID]).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -185,7 +185,7 @@ func boardBody(v *visit, board care.Board, vacancies directory.Vacancies, expect
 }
 
 //go:noinline
-func housePlan(v *visit, h care.HouseView, free int) templ.Component {
+func dormitoryPlan(v *pageRequest, h care.DormitoryView, free int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -252,13 +252,13 @@ func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.House(houseName(h.House), v.limits(h.House), v.houseCount(h, free)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.House(dormitoryName(h.House), v.limits(h.House), v.dormitoryCount(h, free)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
 		if v.May(domain.ReadCase) {
-			shift, staff := ui.GoTo(paths.House(h.House.ID), v.T("house.open.house")), ui.GoTo(paths.Staff(h.House.ID), v.T("house.staff"))
-			templ_7745c5c3_Err = ui.Buttons(shift.About(houseName(h.House)), staff.About(houseName(h.House))).Render(ctx, templ_7745c5c3_Buffer)
+			shift, staff := ui.GoTo(paths.Dormitory(h.House.ID), v.T("house.open.house")), ui.GoTo(paths.Staff(h.House.ID), v.T("house.staff"))
+			templ_7745c5c3_Err = ui.Buttons(shift.About(dormitoryName(h.House)), staff.About(dormitoryName(h.House))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -268,7 +268,7 @@ func housePlan(v *visit, h care.HouseView, free int) templ.Component {
 }
 
 //go:noinline
-func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
+func boardSide(v *pageRequest, board care.Board, vacancies directory.Vacancies, expected []referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -417,7 +417,7 @@ func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expect
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, h := range board.Items {
-					templ_7745c5c3_Err = ui.NewsItem(houseName(h.House), ui.NewsProps{Href: "/hunian/asrama/" + string(h.House.ID)}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.NewsItem(dormitoryName(h.House), ui.NewsProps{Href: "/hunian/asrama/" + string(h.House.ID)}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -434,7 +434,7 @@ func boardSide(v *visit, board care.Board, vacancies directory.Vacancies, expect
 }
 
 //go:noinline
-func occupantNews(v *visit, title string, beds []bedInHouse) templ.Component {
+func occupantNews(v *pageRequest, title string, beds []bedInDormitory) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -15,10 +15,10 @@ import (
 func boardWorld(t *testing.T) (*webtest.World, []care.Bed) {
 	t.Helper()
 	w := webtest.NewStrict(t, webtest.Ani)
-	house := care.House{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "M1"}, {Name: "M2"}, {Name: "M3"}}}
-	house, err := w.Cases.Care().PutHouse(t.Context(), webtest.Head, 0, house)
+	dormitory := care.Dormitory{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "M1"}, {Name: "M2"}, {Name: "M3"}}}
+	dormitory, err := w.Cases.Care().PutDormitory(t.Context(), webtest.Head, 0, dormitory)
 	w.OK(err)
-	return w, house.Beds
+	return w, dormitory.Beds
 }
 
 // outsideColleague is a social worker who may find the cases of Ani but not read them.
@@ -53,7 +53,7 @@ func TestBedsNamePeopleOnlyToReadersOfTheirCase(t *testing.T) {
 func TestAnEmergencyIsOfferedABed(t *testing.T) {
 	w, beds := boardWorld(t)
 	w.Serve("Siti Rahma", "1990")
-	c := w.OpenCase(domain.Within24h, webtest.Named("Wati"), webtest.Stated(domain.ClaimSex, "P"), webtest.Stated(domain.ClaimBorn, "1970"))
+	c := w.OpenCase(domain.Within24h, webtest.Named("Wati"), webtest.Stated(domain.DetailSex, "P"), webtest.Stated(domain.DetailBorn, "1970"))
 	admit := "/kasus/" + string(c.ID) + "/hunian/masuk"
 	fields := []string{"bed", string(beds[0].ID), "from.d", "22", "from.m", "11", "from.y", "2026"}
 	a := w.Get("/hunian")
@@ -88,7 +88,7 @@ func TestAResidentialPlanAsksForABed(t *testing.T) {
 func TestOnlyBedsThatSuitAreOffered(t *testing.T) {
 	w, beds := boardWorld(t)
 	form := func(name, sex string) string {
-		return "/kasus/" + string(w.OpenCase(domain.NotUrgent, webtest.Named(name), webtest.Stated(domain.ClaimSex, sex)).ID) + "/hunian/masuk"
+		return "/kasus/" + string(w.OpenCase(domain.NotUrgent, webtest.Named(name), webtest.Stated(domain.DetailSex, sex)).ID) + "/hunian/masuk"
 	}
 	w.See(w.Get(form("Wati", "P")), string(beds[0].ID))
 	man := w.Get(form("Budi", "L"))

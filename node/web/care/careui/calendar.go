@@ -7,7 +7,7 @@ import (
 )
 
 // askBeforeClosingDays shows who is booked on the days that a calendar closes, unless the reader has seen just these.
-func (v *visit) askBeforeClosingDays(f *ui.Form, next care.Calendar) (asked bool, err error) {
+func (v *pageRequest) askBeforeClosingDays(f *ui.Form, next care.Calendar) (asked bool, err error) {
 	was, err := v.Care.Calendar(v.Ctx, v.By)
 	if err != nil || was.Version != v.Version() {
 		return false, err
@@ -16,10 +16,10 @@ func (v *visit) askBeforeClosingDays(f *ui.Form, next care.Calendar) (asked bool
 	if err != nil {
 		return false, err
 	}
-	return careparts.AskAboutBooked(v.Visit, f, booked, "/kalender")
+	return careparts.AskAboutBooked(v.PageRequest, f, booked, "/kalender")
 }
 
-func (v *visit) calendarState() (ui.Setting, error) {
+func (v *pageRequest) calendarState() (ui.Setting, error) {
 	c, err := v.Care.Calendar(v.Ctx, v.By)
 	if year := c.Missing(v.Today()); year != 0 {
 		return ui.Setting{State: v.T("settings.calendar.missing", "year", year), Kind: ui.Bad}, err

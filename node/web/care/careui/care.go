@@ -18,13 +18,13 @@ func careRoutes(r router) {
 	stayRoutes(r)
 	endRoutes(r)
 	closureRoutes(r)
-	r.Page("GET /kalender", (*visit).calendarPage, "getCalendar", domain.ReadStatus)
-	r.Page("POST /kalender", (*visit).saveCalendar, "setCalendar listBooked", domain.SetUp)
-	r.Setting("/kalender", (*visit).calendarState)
+	r.Page("GET /kalender", (*pageRequest).calendarPage, "getCalendar", domain.ReadStatus)
+	r.Page("POST /kalender", (*pageRequest).saveCalendar, "setCalendar listBooked", domain.SetUp)
+	r.Setting("/kalender", (*pageRequest).calendarState)
 }
 
 // readOnly says why a part cannot be changed now, or "".
-func (v *visit) readOnly(f care.File) string {
+func (v *pageRequest) readOnly(f care.File) string {
 	if f.Write == nil {
 		return ""
 	}

@@ -23,7 +23,7 @@ import (
 // whyReadOnly says why a page about care has no form, unless the frame says so.
 //
 //go:noinline
-func whyReadOnly(v *visit, file care.File) templ.Component {
+func whyReadOnly(v *pageRequest, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -53,7 +53,7 @@ func whyReadOnly(v *visit, file care.File) templ.Component {
 // careFormBody is a form about care.
 //
 //go:noinline
-func careFormBody(v *visit, p careFormProps) templ.Component {
+func careFormBody(v *pageRequest, p careFormProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -122,7 +122,7 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = careparts.PlanMadeWith(v.Visit, p.f).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = careparts.PlanMadeWith(v.PageRequest, p.f).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -136,7 +136,7 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if len(p.earlier) > 0 {
-				templ_7745c5c3_Err = ui.Warning(careparts.EarlierAidWords(v.Visit, p.earlier)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Warning(careparts.EarlierAidWords(v.PageRequest, p.earlier)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -216,7 +216,7 @@ func careFormBody(v *visit, p careFormProps) templ.Component {
 // careConflict shows what a colleague wrote meanwhile, unless both is nil.
 //
 //go:noinline
-func careConflict(v *visit, inputs []careparts.Input, both []web.Difference) templ.Component {
+func careConflict(v *pageRequest, inputs []careparts.Input, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -252,7 +252,7 @@ func careConflict(v *visit, inputs []careparts.Input, both []web.Difference) tem
 // careFields are the fields of a form: what most people need, then the rest folded.
 //
 //go:noinline
-func careFields(v *visit, f *ui.Form, inputs []careparts.Input, file care.File) templ.Component {
+func careFields(v *pageRequest, f *ui.Form, inputs []careparts.Input, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -301,7 +301,7 @@ func careFields(v *visit, f *ui.Form, inputs []careparts.Input, file care.File) 
 }
 
 //go:noinline
-func careFieldRows(v *visit, f *ui.Form, rows [][]careparts.Input, file care.File) templ.Component {
+func careFieldRows(v *pageRequest, f *ui.Form, rows [][]careparts.Input, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -358,7 +358,7 @@ func careFieldRows(v *visit, f *ui.Form, rows [][]careparts.Input, file care.Fil
 // careField is one field of a form about care.
 //
 //go:noinline
-func careField(v *visit, f *ui.Form, in careparts.Input, file care.File) templ.Component {
+func careField(v *pageRequest, f *ui.Form, in careparts.Input, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -377,39 +377,39 @@ func careField(v *visit, f *ui.Form, in careparts.Input, file care.File) templ.C
 		ctx = templ.ClearChildren(ctx)
 		switch in.Kind {
 		case careparts.InText, careparts.InLines:
-			templ_7745c5c3_Err = ui.TextArea(f, in.Name, careparts.InputLabel(v.Visit, in), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.TextArea(f, in.Name, careparts.InputLabel(v.PageRequest, in), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		case careparts.InDay:
-			templ_7745c5c3_Err = ui.DateField(f, in.Name, careparts.InputLabel(v.Visit, in), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.DateField(f, in.Name, careparts.InputLabel(v.PageRequest, in), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		case careparts.InPick, careparts.InLevel, careparts.InGoal, careparts.InUser, careparts.InBed:
-			templ_7745c5c3_Err = ui.Select(f, in.Name, careparts.InputLabel(v.Visit, in), v.inputOptions(in, file), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(f, in.Name, careparts.InputLabel(v.PageRequest, in), v.inputOptions(in, file), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		case careparts.InFamilyBeds:
 			if beds, members := v.familyBedOptions(file); members > 0 {
-				templ_7745c5c3_Err = ui.Checks(f, in.Name, careparts.InputLabel(v.Visit, in), beds, ui.FieldProps{Hint: v.T("care.bed.family.hint", "count", members)}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Checks(f, in.Name, careparts.InputLabel(v.PageRequest, in), beds, ui.FieldProps{Hint: v.T("care.bed.family.hint", "count", members)}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 			}
 		case careparts.InCheck:
-			templ_7745c5c3_Err = ui.Check(f, in.Name, careparts.InputLabel(v.Visit, in), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Check(f, in.Name, careparts.InputLabel(v.PageRequest, in), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		case careparts.InPeople:
-			templ_7745c5c3_Err = careparts.PeopleField(v.Visit, f, in).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = careparts.PeopleField(v.PageRequest, f, in).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		default:
-			templ_7745c5c3_Err = ui.Field(f, in.Name, careparts.InputLabel(v.Visit, in), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Field(f, in.Name, careparts.InputLabel(v.PageRequest, in), v.inputProps(in)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

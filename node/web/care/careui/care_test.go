@@ -148,7 +148,7 @@ func TestEverySheetOnPages(t *testing.T) {
 			if a := w.Ask(w.At + "/" + tab); a.Has("care.") {
 				t.Error("a word is missing in English")
 			}
-			w.Gate.AllowOnly(func(act domain.Action) bool { return act == domain.ReadCase || act == domain.Find })
+			w.Authorizer.AllowOnly(func(act domain.Action) bool { return act == domain.ReadCase || act == domain.Find })
 			if a := w.Ask(w.At + "/" + tab); a.Has("/baru\"") || a.Has(edit[1]) {
 				t.Error("a page offers what its reader may not do")
 			}

@@ -39,9 +39,9 @@ type givenService struct {
 // lastServices is how many services the tab shows before somebody asks for all.
 const lastServices = 5
 
-func (v *visit) showServices(sent *ui.Form) (err error) {
+func (v *pageRequest) showServices(sent *ui.Form) (err error) {
 	var tab servicesTab
-	if tab.File, err = careparts.ReadPart(v.Visit, v.Care, care.PartServices); err != nil {
+	if tab.File, err = careparts.ReadPart(v.PageRequest, v.Care, care.PartServices); err != nil {
 		return err
 	}
 	if tab.medicines, err = v.medicinesIfAllowed(); err != nil {
@@ -64,7 +64,7 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 	all := care.NewestServices(tab.Care.Services)
 	page := sliceutil.Take(all, lastServices)
 	if tab.earlier = len(all) - len(page); v.Query("semua") != "" {
-		page, tab.rest = parts.PageOf(v.Visit, all, func(r care.Record[care.Service]) string { return string(r.ID) })
+		page, tab.rest = parts.PageOf(v.PageRequest, all, func(r care.Record[care.Service]) string { return string(r.ID) })
 		tab.earlier = 0
 	}
 	for _, r := range page {
@@ -73,7 +73,7 @@ func (v *visit) showServices(sent *ui.Form) (err error) {
 	return v.Show(ui.PageProps{Title: v.T("care.services"), OwnHead: true, Form: tab.work.Form}, servicesTabBody(v, tab))
 }
 
-func (v *visit) givenService(file care.File, r care.Record[care.Service]) givenService {
+func (v *pageRequest) givenService(file care.File, r care.Record[care.Service]) givenService {
 	s, d := givenService{BriefSession: v.Cases.Assistance().SessionOf(v.By, r)}, r.Data
 	s.Fresh = s.Fresh && file.Write == nil && file.Case.State == domain.Open
 	var amount, value, elsewhere string
@@ -101,16 +101,16 @@ func (t servicesTab) sessions() []caseload.BriefSession {
 const mostRoommates = 8
 
 // roomOf returns the beds of the room in which the person sleeps, unless it is a hall.
-func (v *visit) roomOf(file care.File) ([]care.BedView, error) {
+func (v *pageRequest) roomOf(file care.File) ([]care.BedView, error) {
 	stay, lives := care.CurrentStay(file.Care.Stays, file.Here)
 	if !lives {
 		return nil, nil
 	}
-	houses, err := v.Care.Board(v.Ctx, v.By)
+	dormitories, err := v.Care.Board(v.Ctx, v.By)
 	if errors.Is(err, domain.Forbidden) {
 		return nil, nil
 	}
-	for _, h := range houses {
+	for _, h := range dormitories {
 		if own, found := h.House.Bed(stay.Data.Bed); found {
 			room := slices.DeleteFunc(h.Beds, func(b care.BedView) bool { return b.Bed.Room != own.Room })
 			if len(room) <= mostRoommates {
@@ -122,7 +122,7 @@ func (v *visit) roomOf(file care.File) ([]care.BedView, error) {
 }
 
 // roommateTile names others by their initials: this page is about one person, and is printed.
-func (v *visit) roommateTile(b care.BedView, id domain.CaseID) (ui.BedState, string, string, string) {
+func (v *pageRequest) roommateTile(b care.BedView, id domain.CaseID) (ui.BedState, string, string, string) {
 	if b.Case == id {
 		return ui.BedReserved, b.Bed.Name, v.T("services.hisbed"), "/hunian"
 	}

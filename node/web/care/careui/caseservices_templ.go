@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func servicesTabBody(v *visit, t servicesTab) templ.Component {
+func servicesTabBody(v *pageRequest, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -213,7 +213,7 @@ func servicesTabBody(v *visit, t servicesTab) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = caseparts.ProposalLinks(v.Visit, v.Programmes, t.Case.ID).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = caseparts.ProposalLinks(v.PageRequest, v.Programmes, t.Case.ID).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -240,7 +240,7 @@ func servicesTabBody(v *visit, t servicesTab) templ.Component {
 }
 
 //go:noinline
-func servicesGiven(v *visit, t servicesTab) templ.Component {
+func servicesGiven(v *pageRequest, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -326,7 +326,7 @@ func servicesGiven(v *visit, t servicesTab) templ.Component {
 }
 
 //go:noinline
-func bedAtSide(v *visit, t servicesTab) templ.Component {
+func bedAtSide(v *pageRequest, t servicesTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -483,7 +483,7 @@ func bedAtSide(v *visit, t servicesTab) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					for _, a := range absencesOf(r, t.File) {
-						templ_7745c5c3_Err = ui.Hint(careparts.Absence(v.Visit, a)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Hint(careparts.Absence(v.PageRequest, a)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -506,7 +506,7 @@ func bedAtSide(v *visit, t servicesTab) templ.Component {
 }
 
 //go:noinline
-func awayWarning(v *visit, away *care.Absence) templ.Component {
+func awayWarning(v *pageRequest, away *care.Absence) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -524,7 +524,7 @@ func awayWarning(v *visit, away *care.Absence) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if away != nil {
-			templ_7745c5c3_Err = ui.Warning(careparts.Absence(v.Visit, *away)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Warning(careparts.Absence(v.PageRequest, *away)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -536,7 +536,7 @@ func awayWarning(v *visit, away *care.Absence) templ.Component {
 // recordsAtSide lists devices or programmes. Its children stand below them.
 //
 //go:noinline
-func recordsAtSide(v *visit, k careparts.Sheet, file care.File) templ.Component {
+func recordsAtSide(v *pageRequest, k careparts.Sheet, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -580,7 +580,7 @@ func recordsAtSide(v *visit, k careparts.Sheet, file care.File) templ.Component 
 					}
 					ctx = templ.InitializeContext(ctx)
 					for _, r := range rows {
-						title, line := careparts.ProvisionLine(v.Visit, k, file, r)
+						title, line := careparts.ProvisionLine(v.PageRequest, k, file, r)
 						templ_7745c5c3_Err = ui.SideLine(title, line.Href, i18n.Dotted(line.What, line.Note), line.Act).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err

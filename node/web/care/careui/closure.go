@@ -23,19 +23,19 @@ var contactInputs = []careparts.Input{
 }
 
 func closureRoutes(r router) {
-	r.Page("POST /kasus/{id}/terminasi/setujui", (*visit).approveClosure, "approveClosure", domain.Assign)
-	r.Page("POST /kasus/{id}/terminasi/batal", (*visit).withdrawClosure, "withdrawClosure", domain.WriteCase)
-	r.Page("GET /kasus/{id}/kembalikan", (*visit).sendBackPage, web.OnlyForm, domain.Assign)
-	r.Page("POST /kasus/{id}/kembalikan", (*visit).sendBack, "sendBack", domain.Assign)
-	r.Page("GET /kasus/{id}/buka-lagi", web.Unfilled((*visit).showReopen), "getCase", domain.ReadCase, domain.FollowUp)
-	r.Page("POST /kasus/{id}/buka-lagi", (*visit).reopen, "takeBackClosure", domain.WriteCase)
+	r.Page("POST /kasus/{id}/terminasi/setujui", (*pageRequest).approveClosure, "approveClosure", domain.Assign)
+	r.Page("POST /kasus/{id}/terminasi/batal", (*pageRequest).withdrawClosure, "withdrawClosure", domain.WriteCase)
+	r.Page("GET /kasus/{id}/kembalikan", (*pageRequest).sendBackPage, web.OnlyForm, domain.Assign)
+	r.Page("POST /kasus/{id}/kembalikan", (*pageRequest).sendBack, "sendBack", domain.Assign)
+	r.Page("GET /kasus/{id}/buka-lagi", web.Unfilled((*pageRequest).showReopen), "getCase", domain.ReadCase, domain.FollowUp)
+	r.Page("POST /kasus/{id}/buka-lagi", (*pageRequest).reopen, "takeBackClosure", domain.WriteCase)
 	mistakeRoutes(r)
 }
 
 func needsApproval(f web.CaseFile) bool { return f.NeedsClosureApproval() }
 
 // requestClosure also approves the request, if it is the supervisor's own.
-func (v *visit) requestClosure(f *ui.Form, frame web.CaseFile) error {
+func (v *pageRequest) requestClosure(f *ui.Form, frame web.CaseFile) error {
 	var request caseload.ClosureRequest
 	in, err := careparts.Read[caseload.NewClosure](f, slices.Concat(endInputs, contactInputs))
 	if err == nil {
@@ -48,12 +48,12 @@ func (v *visit) requestClosure(f *ui.Form, frame web.CaseFile) error {
 		_, err = v.Care.ApproveClosure(v.Ctx, v.By, v.CaseID(), request.ID)
 	default:
 		next = v.CasePath("terminasi")
-		told = taskparts.SavedFor(v.Visit, v.Tasks, v.T("closure.requested"), tasklist.ToApproveClosure, next)
+		told = taskparts.SavedFor(v.PageRequest, v.Tasks, v.T("closure.requested"), tasklist.ToApproveClosure, next)
 	}
 	return v.FinishEdit(f, web.FaultsAt(err, "papers", "papers"), v.endPage, next, told)
 }
 
-func (v *visit) showClosureRequest(f *ui.Form, frame web.CaseFile) error {
+func (v *pageRequest) showClosureRequest(f *ui.Form, frame web.CaseFile) error {
 	request := frame.Review.Closure
 	facts := v.endFacts(&care.Record[care.Discharge]{By: request.By, Written: request.At, Data: request.Discharge})
 	if request.Day != "" {
@@ -64,7 +64,7 @@ func (v *visit) showClosureRequest(f *ui.Form, frame web.CaseFile) error {
 	return v.Show(ui.PageProps{Title: v.T("care.ending"), Form: f}, closureRequestBody(v, frame, facts))
 }
 
-func (v *visit) approveClosure() error {
+func (v *pageRequest) approveClosure() error {
 	f := v.Form()
 	_, err := v.Care.ApproveClosure(v.Ctx, v.By, v.CaseID(), care.ID(f.Value("request")))
 	if errors.Is(err, domain.Invalid) { // the case has changed since the request, which must be sent back
@@ -77,18 +77,18 @@ func (v *visit) approveClosure() error {
 	return v.Pressed(err, v.CasePath(endingPlace), v.T("care.ending.done"))
 }
 
-func (v *visit) withdrawClosure() error {
+func (v *pageRequest) withdrawClosure() error {
 	return v.Pressed(v.Care.WithdrawClosure(v.Ctx, v.By, v.CaseID()), v.CasePath(), v.T("closure.withdrawn"))
 }
 
-func (v *visit) sendBackPage() error {
+func (v *pageRequest) sendBackPage() error {
 	f := v.Form()
 	f.Set("subject", v.Query("hal"))
 	f.Set("sheet", v.Query("lembar"))
 	return v.showSendBack(f)
 }
 
-func (v *visit) showSendBack(f *ui.Form) error {
+func (v *pageRequest) showSendBack(f *ui.Form) error {
 	subject := caseload.ReviewSubject(f.Value("subject"))
 	if subject != caseload.ReviewAssessment && subject != caseload.ReviewClosure {
 		subject = caseload.ReviewPlan
@@ -97,15 +97,15 @@ func (v *visit) showSendBack(f *ui.Form) error {
 	return v.Present(err, ui.PageProps{Title: v.T("sendback." + string(subject)), Form: f}, sendBackBody(v, f, string(subject)))
 }
 
-func (v *visit) sendBack() error {
+func (v *pageRequest) sendBack() error {
 	f := v.Form()
 	_, err := v.Cases.SendBack(v.Ctx, v.By, v.CaseID(), caseload.Objection{
-		Subject: caseload.ReviewSubject(f.Value("subject")), Sheet: forms.SheetID(f.Value("sheet")), Reason: parts.LongText(f, "reason"),
+		Subject: caseload.ReviewSubject(f.Value("subject")), Sheet: forms.InstanceID(f.Value("sheet")), Reason: parts.LongText(f, "reason"),
 	})
 	return v.Finish(f, err, v.showSendBack, v.CasePath(), v.T("sendback.done"))
 }
 
-func (v *visit) showReopen(f *ui.Form) error {
+func (v *pageRequest) showReopen(f *ui.Form) error {
 	frame, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -118,14 +118,14 @@ func (v *visit) showReopen(f *ui.Form) error {
 	return v.Present(err, ui.PageProps{Title: v.T("reopen.title"), Form: f}, reopenBody(v, f, frame.Case, others))
 }
 
-func (v *visit) reopenOptions(c domain.Case, others []caseload.CaseLink) (options []ui.Option) {
+func (v *pageRequest) reopenOptions(c domain.Case, others []caseload.CaseLink) (options []ui.Option) {
 	for _, other := range others {
 		options = append(options, ui.Option{Value: string(other.ID), Label: other.Number, Hint: v.T("reopen.other")})
 	}
 	return append(options, ui.Option{Value: string(c.ID), Label: c.Number, Hint: v.T("reopen.this")})
 }
 
-func (v *visit) reopen() error {
+func (v *pageRequest) reopen() error {
 	f := v.Form()
 	others, err := v.Cases.OtherOpenCases(v.Ctx, v.By, v.CaseID())
 	chosen := domain.CaseID(f.Value("which"))
@@ -133,7 +133,7 @@ func (v *visit) reopen() error {
 	case err != nil:
 		return err
 	case chosen == "" && len(others) > 0:
-		f.Faults = []domain.Fault{{Field: "which", Words: v.T("ui.chooseone")}}
+		f.FieldErrors = []domain.FieldError{{Field: "which", Words: v.T("ui.chooseone")}}
 		return v.showReopen(f)
 	case chosen != "" && chosen != v.CaseID():
 		return v.Done(v.CasePath(), v.T("reopen.other"))

@@ -22,7 +22,7 @@ import (
 // contactFields are offered for every case, so that a request does not tell of a risk that is confidential.
 //
 //go:noinline
-func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
+func contactFields(v *pageRequest, f *ui.Form, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -77,7 +77,7 @@ func contactFields(v *visit, f *ui.Form, frame web.CaseFile) templ.Component {
 }
 
 //go:noinline
-func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
+func withdrawButton(v *pageRequest, frame web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -105,7 +105,7 @@ func withdrawButton(v *visit, frame web.CaseFile) templ.Component {
 }
 
 //go:noinline
-func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Component {
+func closureRequestBody(v *pageRequest, frame web.CaseFile, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -133,7 +133,7 @@ func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Com
 				return templ_7745c5c3_Err
 			}
 		} else {
-			who, _ := taskparts.Awaited(v.Visit, v.Tasks, tasklist.ToApproveClosure, v.CasePath("terminasi"))
+			who, _ := taskparts.Awaited(v.PageRequest, v.Tasks, tasklist.ToApproveClosure, v.CasePath("terminasi"))
 			templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, v.T("errand.closure approve"), who).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -150,7 +150,7 @@ func closureRequestBody(v *visit, frame web.CaseFile, facts []ui.Fact) templ.Com
 // reopenLinks stand under the record of termination. A death is taken back on its own page.
 //
 //go:noinline
-func reopenLinks(v *visit, f web.CaseFile) templ.Component {
+func reopenLinks(v *pageRequest, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -194,7 +194,7 @@ func reopenLinks(v *visit, f web.CaseFile) templ.Component {
 }
 
 //go:noinline
-func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
+func sendBackBody(v *pageRequest, f *ui.Form, subject string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -263,7 +263,7 @@ func sendBackBody(v *visit, f *ui.Form, subject string) templ.Component {
 }
 
 //go:noinline
-func reopenBody(v *visit, f *ui.Form, c domain.Case, others []caseload.CaseLink) templ.Component {
+func reopenBody(v *pageRequest, f *ui.Form, c domain.Case, others []caseload.CaseLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -62,7 +62,7 @@ func TestWhoeverSignsALetterSeesTheRisk(t *testing.T) {
 func TestThePagesOfAPersonWhoReturns(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
 	first := w.OpenCase(domain.NotUrgent, webtest.Named("Siti"))
-	_, err := w.Cases.AddSomeone(t.Context(), webtest.Ani, first.ID, care.SomeoneDetails{Name: "Warso Menantu", Barred: true})
+	_, err := w.Cases.AddSomeone(t.Context(), webtest.Ani, first.ID, care.RelatedPersonDetails{Name: "Warso Menantu", Barred: true})
 	w.OK(err)
 	old := "/kasus/" + string(first.ID)
 	w.Post(old+"/obat/alergi", "_versi", "0", "to", "amoksisilin")

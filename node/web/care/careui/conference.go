@@ -30,31 +30,31 @@ var conferenceSheet = careparts.SheetOf("konferensi", "conferences", care.PartCo
 
 func conferenceRoutes(r router) {
 	const at = "/kasus/{id}/konferensi"
-	r.Page("GET "+at+"/baru", func(v *visit) error { return v.showConference(careparts.ConferenceDraft(v.Visit)) },
+	r.Page("GET "+at+"/baru", func(v *pageRequest) error { return v.showConference(careparts.ConferenceDraft(v.PageRequest)) },
 		web.OnlyForm, domain.WriteCase, domain.AddToCase)
-	r.Page("POST "+at+"/baru", (*visit).saveConference, "addConference addTask", domain.WriteCase)
-	r.Page("GET "+at+"/{row}", func(v *visit) error { return v.recordPage(conferenceSheet, nil, nil) }, web.OnlyForm, domain.WriteCase)
-	r.Page("POST "+at+"/{row}", func(v *visit) error { return v.saveRecord(conferenceSheet) }, "editConference", domain.WriteCase)
+	r.Page("POST "+at+"/baru", (*pageRequest).saveConference, "addConference addTask", domain.WriteCase)
+	r.Page("GET "+at+"/{row}", func(v *pageRequest) error { return v.recordPage(conferenceSheet, nil, nil) }, web.OnlyForm, domain.WriteCase)
+	r.Page("POST "+at+"/{row}", func(v *pageRequest) error { return v.saveRecord(conferenceSheet) }, "editConference", domain.WriteCase)
 }
 
-func (v *visit) showConference(form *ui.Form) error {
-	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartConference)
+func (v *pageRequest) showConference(form *ui.Form) error {
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, care.PartConference)
 	if errors.Is(file.Write, domain.Forbidden) { // a task leads here, and whoever only reads the case follows it, too
 		return v.Redirect(v.CasePath(sheetPlaces[conferenceSheet.Path]))
 	}
 	if err := cmp.Or(err, file.Write); err != nil {
 		return err
 	}
-	f, err := caseparts.FileWithSituation(v.Visit, v.Cases)
+	f, err := caseparts.FileWithSituation(v.PageRequest, v.Cases)
 	if err != nil {
 		return err
 	}
-	body, err := careparts.ConferenceFormOf(v.Visit, v.Accounts, f, form)
+	body, err := careparts.ConferenceFormOf(v.PageRequest, v.Accounts, f, form)
 	return v.Present(err, ui.PageProps{Title: v.T("care.conferences.new"), Form: form}, body)
 }
 
-func (v *visit) saveConference() error {
-	form := careparts.ConferenceDraft(v.Visit)
+func (v *pageRequest) saveConference() error {
+	form := careparts.ConferenceDraft(v.PageRequest)
 	c := care.Conference{Day: domain.Day(form.Date("day")), Place: form.Trim("place"), Topic: form.Trim("topic"), People: careparts.ReadPeople(form)}
 	for _, ticked := range form.Values["hadir"] {
 		role, name, _ := strings.Cut(ticked, "|")
@@ -64,7 +64,7 @@ func (v *visit) saveConference() error {
 	c.Decisions = strings.TrimSpace(strings.Join(append(decided, parts.LongText(form, "decisions")), "\n"))
 	err := v.Care.Confer(v.Ctx, v.By, v.CaseID(), c, tasks)
 	if v.MarkFaults(form, err) {
-		form.Faults = conferenceFaults(form.Faults, lines, c.Decisions == "")
+		form.FieldErrors = conferenceFieldErrors(form.FieldErrors, lines, c.Decisions == "")
 		return v.showConference(form)
 	}
 	if err != nil {
@@ -96,11 +96,11 @@ func readDecisions(form *ui.Form, day domain.Day) (decided []string, tasks []car
 	return decided, tasks, lines
 }
 
-// conferenceFaults moves the faults of a conference and its tasks to the fields that the form has.
-func conferenceFaults(faults []domain.Fault, lines []int, nothingDecided bool) []domain.Fault {
+// conferenceFieldErrors moves the faults of a conference and its tasks to the fields that the form has.
+func conferenceFieldErrors(faults []domain.FieldError, lines []int, nothingDecided bool) []domain.FieldError {
 	for i, fault := range faults {
 		for task, line := range lines {
-			if name, found := strings.CutPrefix(fault.Field, domain.Indexed("tasks", task)+"."); found {
+			if name, found := strings.CutPrefix(fault.Field, domain.IndexedFieldName("tasks", task)+"."); found {
 				faults[i].Field = careparts.DecisionField(line, name)
 			}
 		}
@@ -114,7 +114,7 @@ func conferenceFaults(faults []domain.Fault, lines []int, nothingDecided bool) [
 	return faults
 }
 
-func (v *visit) conferenceLine(file care.File, r care.Record[care.Conference]) (string, ui.LineProps) {
+func (v *pageRequest) conferenceLine(file care.File, r care.Record[care.Conference]) (string, ui.LineProps) {
 	names := sliceutil.Map(r.Data.People, func(p care.Participant) string { return p.Name })
 	title := cmp.Or(r.Data.Topic, v.Day(r.Data.Day))
 	line := ui.LineProps{Note: i18n.Dotted(r.Data.Place, format.JoinNonEmpty(names...)), WhenNote: v.Author(r.By, r.Balai, r.Written)}

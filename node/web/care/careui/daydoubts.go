@@ -5,11 +5,11 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) askIfSureOfDay(f *ui.Form) error {
-	return caseparts.AskIfSureOfDay(v.Visit, f, v.Cases.DayDoubts)
+func (v *pageRequest) askIfSureOfDay(f *ui.Form) error {
+	return caseparts.AskIfSureOfDay(v.PageRequest, f, v.Cases.DayDoubts)
 }
 
 // askIfSureOfEnd is for the last day of a stay or a case.
-func (v *visit) askIfSureOfEnd(f *ui.Form) error {
-	return caseparts.AskIfSureOfDay(v.Visit, f, v.Cases.Care().EndDoubts)
+func (v *pageRequest) askIfSureOfEnd(f *ui.Form) error {
+	return caseparts.AskIfSureOfDay(v.PageRequest, f, v.Cases.Care().EndDoubts)
 }

@@ -14,8 +14,8 @@ import (
 	"serasi/node/web/ui"
 )
 
-// roundHouse is the house whose round has led here, or "".
-func (v *visit) roundHouse() care.ID {
+// roundDormitory is the house whose round has led here, or "".
+func (v *pageRequest) roundDormitory() care.ID {
 	house := cmp.Or(v.Form().Value(doseparts.FieldHouse), v.Query(doseparts.FieldHouse))
 	if !domain.IsID(house) {
 		return ""
@@ -24,14 +24,14 @@ func (v *visit) roundHouse() care.ID {
 }
 
 // backToRound returns otherwise unless a round has led here.
-func (v *visit) backToRound(otherwise string) string {
-	if v.roundHouse() == "" {
+func (v *pageRequest) backToRound(otherwise string) string {
+	if v.roundDormitory() == "" {
 		return otherwise
 	}
-	return paths.House(v.roundHouse()) + "/obat#pm-" + string(v.CaseID())
+	return paths.Dormitory(v.roundDormitory()) + "/obat#pm-" + string(v.CaseID())
 }
 
-func (v *visit) dosePage() error {
+func (v *pageRequest) dosePage() error {
 	f := v.Form()
 	f.Set("day", v.Query("hari"))
 	f.Set("time", v.Query("jam"))
@@ -55,7 +55,7 @@ func (d doseView) isGivenByColleague(reader domain.UserID) bool {
 }
 
 // showDose is all that was written about one dose, and the form that adds to it. conflict may be nil.
-func (v *visit) showDose(f *ui.Form, conflict error) error {
+func (v *pageRequest) showDose(f *ui.Form, conflict error) error {
 	m, err := v.readMedicines(domain.Day(f.Value("day")))
 	if err != nil {
 		return err
@@ -94,7 +94,7 @@ func (v *visit) showDose(f *ui.Form, conflict error) error {
 	return v.showOwn(status, ui.PageProps{Title: v.T("dose.title"), Form: f}, doseBody(v, f, d))
 }
 
-func (v *visit) doseOutcomes(d doseView) []ui.Option {
+func (v *pageRequest) doseOutcomes(d doseView) []ui.Option {
 	options := v.Options("dose.state", care.DoseTaken, care.DoseRefused, care.DoseWithheld, care.DoseUnknown)
 	if d.slot.Rare && d.Keeps {
 		options = append(options, ui.Option{Value: care.DoseCancelled, Label: v.T("dose.cancel")})
@@ -106,7 +106,7 @@ func (v *visit) doseOutcomes(d doseView) []ui.Option {
 }
 
 // readDose reads the form of a dose, or the few fields of a tap.
-func (v *visit) readDose(f *ui.Form) (in medicines.NewDose, err error) {
+func (v *pageRequest) readDose(f *ui.Form) (in medicines.NewDose, err error) {
 	in = medicines.NewDose{
 		Medicine: care.ID(v.Part("row")), Day: domain.Day(f.Value("day")), Time: f.Value("time"), Extra: f.Value("extra") != "",
 		Outcome: f.Value("outcome"), Remark: f.Trim("remark"), Amount: f.Trim("amount"), Giver: f.Trim("giver"), IfOffered: true,
@@ -120,19 +120,19 @@ func (v *visit) readDose(f *ui.Form) (in medicines.NewDose, err error) {
 	return in, v.readGivenAt(f, &in)
 }
 
-func (v *visit) writeDose() error {
+func (v *pageRequest) writeDose() error {
 	f := v.Form()
 	in, err := v.readDose(f)
 	if err == nil {
 		_, err = v.medicines().WriteDose(v.Ctx, v.By, v.CaseID(), in)
 	}
-	isRoundTap := v.roundHouse() != "" && !f.Values.Has("corrects")
+	isRoundTap := v.roundDormitory() != "" && !f.Values.Has("corrects")
 	if isRoundTap && err == nil {
-		return v.Done(doseparts.RoundAfter(v.Visit, v.roundHouse(), "", doseparts.Recorded), "")
+		return v.Done(doseparts.RoundAfter(v.PageRequest, v.roundDormitory(), "", doseparts.Recorded), "")
 	}
 	if errors.Is(err, domain.Conflict) {
-		if isRoundTap && doseparts.WantsOneRow(v.Visit) { // the row says why, and the nurse keeps her place
-			return v.Redirect(doseparts.RoundAfter(v.Visit, v.roundHouse(), "", doseparts.Refused))
+		if isRoundTap && doseparts.WantsOneRow(v.PageRequest) { // the row says why, and the nurse keeps her place
+			return v.Redirect(doseparts.RoundAfter(v.PageRequest, v.roundDormitory(), "", doseparts.Refused))
 		}
 		return v.showDose(f, err)
 	}

@@ -26,7 +26,7 @@ func partOfDay(clock string) (part int) {
 }
 
 // doseTable returns the arguments of ui.Doses. It has a column for each part of the day with a dose.
-func (v *visit) doseTable(m medicineDay) (caption, corner string, columns []ui.DoseColumn, rows []ui.DoseRow) {
+func (v *pageRequest) doseTable(m medicineDay) (caption, corner string, columns []ui.DoseColumn, rows []ui.DoseRow) {
 	m.Rows = sliceutil.Filter(m.Rows, func(r care.ChartRow) bool { return len(r.Slots) > 0 })
 	for _, r := range m.Rows {
 		rows = append(rows, ui.DoseRow{Name: r.Medicine.Name, Note: v.doseRowNote(m, r.Medicine)})
@@ -68,7 +68,7 @@ func timesIn(rows []care.ChartRow, part int) (times []string, open bool) {
 	return times, open
 }
 
-func (v *visit) doseRowNote(m medicineDay, order care.Medicine) string {
+func (v *pageRequest) doseRowNote(m medicineDay, order care.Medicine) string {
 	note, status := order.Dose, m.status(order.Line)
 	if order.Stopped != "" {
 		note = v.T("dose.stopped")
@@ -81,7 +81,7 @@ func (v *visit) doseRowNote(m medicineDay, order care.Medicine) string {
 	return i18n.Dotted(note, m.show.LastAndNext(status))
 }
 
-func (v *visit) dose(m medicineDay, r care.ChartRow, s care.Slot, withTime bool) ui.Dose {
+func (v *pageRequest) dose(m medicineDay, r care.ChartRow, s care.Slot, withTime bool) ui.Dose {
 	d := ui.Dose{Kind: ui.Plain, Word: v.Code("dose.state", s.State), About: s.Name + ", " + spokenTime(s.Time)}
 	if withTime || s.At.In(v.Zone).Format(medchart.ClockLayout) != s.Time { // it was due in another zone
 		d.Note = v.HourAndMinute(s.At)
@@ -117,15 +117,15 @@ func (v *visit) dose(m medicineDay, r care.ChartRow, s care.Slot, withTime bool)
 }
 
 // acrossMidnight returns the recent open doses that today's table lacks.
-func (v *visit) acrossMidnight(m medicineDay) []care.Slot {
+func (v *pageRequest) acrossMidnight(m medicineDay) []care.Slot {
 	recent := v.Now().Add(-medchart.RecentSpan)
 	return sliceutil.Filter(m.OpenDoses, func(s care.Slot) bool { return s.Day != m.Day && !s.At.Before(recent) })
 }
 
 // chartPath names no day for today, so that an open page goes on past midnight.
-func (v *visit) chartPath(day domain.Day) string {
+func (v *pageRequest) chartPath(day domain.Day) string {
 	if day == v.Today() {
-		return careparts.OwnPath(v.Visit, "obat") + "#pemberian"
+		return careparts.OwnPath(v.PageRequest, "obat") + "#pemberian"
 	}
-	return careparts.OwnPath(v.Visit, "obat") + "?hari=" + string(day) + "#pemberian"
+	return careparts.OwnPath(v.PageRequest, "obat") + "?hari=" + string(day) + "#pemberian"
 }

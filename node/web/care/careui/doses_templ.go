@@ -23,7 +23,7 @@ import (
 )
 
 //go:noinline
-func doseBody(v *visit, f *ui.Form, d doseView) templ.Component {
+func doseBody(v *pageRequest, f *ui.Form, d doseView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -222,7 +222,7 @@ func doseBody(v *visit, f *ui.Form, d doseView) templ.Component {
 }
 
 //go:noinline
-func doseForm(v *visit, f *ui.Form, d doseView) templ.Component {
+func doseForm(v *pageRequest, f *ui.Form, d doseView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -334,7 +334,7 @@ func doseForm(v *visit, f *ui.Form, d doseView) templ.Component {
 }
 
 //go:noinline
-func givenAtFields(v *visit, f *ui.Form) templ.Component {
+func givenAtFields(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -386,7 +386,7 @@ func givenAtFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func singleDoseBody(v *visit, f *ui.Form, m medicineDay, slot care.Slot) templ.Component {
+func singleDoseBody(v *pageRequest, f *ui.Form, m medicineDay, slot care.Slot) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -499,7 +499,7 @@ func singleDoseBody(v *visit, f *ui.Form, m medicineDay, slot care.Slot) templ.C
 }
 
 //go:noinline
-func backlogBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
+func backlogBody(v *pageRequest, f *ui.Form, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -604,7 +604,7 @@ func backlogBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
 }
 
 //go:noinline
-func returnBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
+func returnBody(v *pageRequest, f *ui.Form, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -700,7 +700,7 @@ func returnBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
 }
 
 //go:noinline
-func returnFields(v *visit, f *ui.Form, m medicineDay, q returnQuestion) templ.Component {
+func returnFields(v *pageRequest, f *ui.Form, m medicineDay, q returnQuestion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -41,7 +41,7 @@ func proposeGivenAt(s care.Slot, now time.Time) (kind string, at time.Time) {
 	return "", s.At
 }
 
-func (v *visit) prefillGivenAt(f *ui.Form, s care.Slot) {
+func (v *pageRequest) prefillGivenAt(f *ui.Form, s care.Slot) {
 	if f.Values.Has("givenAt") {
 		return
 	}
@@ -63,7 +63,7 @@ func untouchedProposal(f *ui.Form, typed time.Time) string {
 	return kind
 }
 
-func (v *visit) readGivenAt(f *ui.Form, in *medicines.NewDose) error {
+func (v *pageRequest) readGivenAt(f *ui.Form, in *medicines.NewDose) error {
 	if in.Outcome != care.DoseTaken && v.isPastDue(f) {
 		return nil
 	}
@@ -73,7 +73,7 @@ func (v *visit) readGivenAt(f *ui.Form, in *medicines.NewDose) error {
 	}
 	switch kind := untouchedProposal(f, typed); {
 	case typed.IsZero():
-		return domain.Faulty(domain.Fault{Field: "givenAt", Words: "is missing"})
+		return domain.Faulty(domain.FieldError{Field: "givenAt", Words: "is missing"})
 	case kind == proposedSaved:
 	case kind == proposedDue:
 		in.AtDueTime = true
@@ -86,7 +86,7 @@ func (v *visit) readGivenAt(f *ui.Form, in *medicines.NewDose) error {
 }
 
 // isPastDue reports whether the form is about a dose whose time has come. Only such a dose needs no time of its own.
-func (v *visit) isPastDue(f *ui.Form) bool {
+func (v *pageRequest) isPastDue(f *ui.Form) bool {
 	due, err := v.readInstant(f, f.Value("day"), "time")
 	return err == nil && !due.IsZero() && !due.After(v.Now())
 }

@@ -14,7 +14,7 @@ import (
 const fieldRepeat = "repeat"
 
 // earlierAid returns when the person got the item that a form names. An edit that keeps the item asks nothing again.
-func (v *visit) earlierAid(k careparts.Sheet, f *ui.Form) ([]care.ReceivedAid, error) {
+func (v *pageRequest) earlierAid(k careparts.Sheet, f *ui.Form) ([]care.ReceivedAid, error) {
 	if k.Name != "services" {
 		return nil, nil
 	}
@@ -31,7 +31,7 @@ func (v *visit) earlierAid(k careparts.Sheet, f *ui.Form) ([]care.ReceivedAid, e
 }
 
 // askIfSureOfAid returns a fault at fieldRepeat if the person already got the item, until that is ticked.
-func (v *visit) askIfSureOfAid(k careparts.Sheet, f *ui.Form) error {
+func (v *pageRequest) askIfSureOfAid(k careparts.Sheet, f *ui.Form) error {
 	if f.Value(fieldRepeat) != "" {
 		return nil
 	}
@@ -39,7 +39,7 @@ func (v *visit) askIfSureOfAid(k careparts.Sheet, f *ui.Form) error {
 	if len(earlier) == 0 {
 		return err
 	}
-	return domain.Faulty(domain.Fault{Field: fieldRepeat, Words: "this person already got this item"})
+	return domain.Faulty(domain.FieldError{Field: fieldRepeat, Words: "this person already got this item"})
 }
 
 // withoutAidReason leaves out the field for a reason, unless the form changes aid or was refused for the lack of one.

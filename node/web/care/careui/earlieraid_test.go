@@ -48,7 +48,7 @@ func TestTheSenderRecordsAidAfterTheHandover(t *testing.T) {
 	c := w.OpenCase(domain.NotUrgent, webtest.Named("Darmo"))
 	left := time.Date(2026, 11, 20, 3, 0, 0, 0, time.UTC)
 	w.Rewrite(c, func(c *domain.Case) { c.State, c.To, c.Ended = domain.HandedOver, "MGL", left })
-	w.Put(table.Steps, string(c.ID), "1", domain.Step{What: domain.WentAway, Balai: "SRK", At: left})
+	w.Put(table.Steps, string(c.ID), "1", domain.HistoryEntry{What: domain.WentAway, Balai: "SRK", At: left})
 	form := "/kasus/" + string(c.ID) + "/layanan/baru?susulan=1"
 	w.See(w.Get("/kasus/"+string(c.ID)), form)
 	w.See(w.Get(form), "Berkasnya tetap tertutup", form)

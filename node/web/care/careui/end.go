@@ -39,22 +39,22 @@ var (
 )
 
 func endRoutes(r router) {
-	r.Page("GET /kasus/{id}/terminasi", func(v *visit) error { return v.endPage(nil, nil) }, "getEnding", domain.ReadCase)
-	r.Page("POST /kasus/{id}/terminasi", (*visit).endCase, "dischargeCase requestClosure", domain.WriteCase)
-	r.Page("GET /kasus/{id}/selesai", (*visit).settlePage, web.OnlyForm, domain.WriteCase)
-	r.Page("POST /kasus/{id}/selesai", (*visit).settle, "settleCase listEarlierAid", domain.WriteCase)
+	r.Page("GET /kasus/{id}/terminasi", func(v *pageRequest) error { return v.endPage(nil, nil) }, "getEnding", domain.ReadCase)
+	r.Page("POST /kasus/{id}/terminasi", (*pageRequest).endCase, "dischargeCase requestClosure", domain.WriteCase)
+	r.Page("GET /kasus/{id}/selesai", (*pageRequest).settlePage, web.OnlyForm, domain.WriteCase)
+	r.Page("POST /kasus/{id}/selesai", (*pageRequest).settle, "settleCase listEarlierAid", domain.WriteCase)
 }
 
 // endingPlace is where a case shows how it ended, and the visits after that.
 const endingPlace = "rencana#terminasi"
 
 // endPage takes the record of termination.
-func (v *visit) endPage(f *ui.Form, both []web.Difference) error {
-	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartEnding)
+func (v *pageRequest) endPage(f *ui.Form, both []web.Difference) error {
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, care.PartEnding)
 	if err != nil {
 		return err
 	}
-	frame, err := v.CaseFileWithWaits()
+	frame, err := v.CaseFileWithTasks()
 	if err != nil {
 		return err
 	}
@@ -80,14 +80,14 @@ func (v *visit) endPage(f *ui.Form, both []web.Difference) error {
 	return v.ShowEdit(v.T("care.ending"), f, both, endBody(v, file, frame, f, both))
 }
 
-func (v *visit) endButton(frame web.CaseFile) string {
+func (v *pageRequest) endButton(frame web.CaseFile) string {
 	if needsApproval(frame) && !frame.Can(domain.Assign) {
 		return v.T("closure.request")
 	}
 	return v.T("care.ending.go")
 }
 
-func (v *visit) endCase() error {
+func (v *pageRequest) endCase() error {
 	f := v.DraftForm("care ending", v.CaseID())
 	frame, err := v.CaseFile()
 	if err != nil {
@@ -108,7 +108,7 @@ func (v *visit) endCase() error {
 }
 
 // settlePage ends a case on the spot, the other main verb beside a handoff.
-func (v *visit) settlePage() error {
+func (v *pageRequest) settlePage() error {
 	o, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -121,7 +121,7 @@ func (v *visit) settlePage() error {
 	return v.showSettle(f)
 }
 
-func (v *visit) showSettle(f *ui.Form) error {
+func (v *pageRequest) showSettle(f *ui.Form) error {
 	earlier, err := v.aidBeforeSettling(f)
 	return v.Present(err, ui.PageProps{Title: v.T("care.settle"), Form: f}, settleBody(v, f, earlier))
 }
@@ -131,7 +131,7 @@ func readSettlement(f *ui.Form) (care.Settlement, error) {
 }
 
 // aidBeforeSettling returns when the person already got the item that the form names.
-func (v *visit) aidBeforeSettling(f *ui.Form) ([]care.ReceivedAid, error) {
+func (v *pageRequest) aidBeforeSettling(f *ui.Form) ([]care.ReceivedAid, error) {
 	typed, _ := readSettlement(f) // saving reports its faults
 	item := typed.Service(typed.Day).AidItem()
 	if item == "" || len(typed.Check()) > 0 {
@@ -140,7 +140,7 @@ func (v *visit) aidBeforeSettling(f *ui.Form) ([]care.ReceivedAid, error) {
 	return v.Care.EarlierAid(v.Ctx, v.By, v.CaseID(), item)
 }
 
-func (v *visit) saveSettlement(f *ui.Form) error {
+func (v *pageRequest) saveSettlement(f *ui.Form) error {
 	in, err := readSettlement(f)
 	if err != nil {
 		return err
@@ -150,13 +150,13 @@ func (v *visit) saveSettlement(f *ui.Form) error {
 		return err
 	}
 	if len(earlier) > 0 && f.Value(fieldRepeat) == "" {
-		return domain.Faulty(domain.Fault{Field: fieldRepeat, Words: "this person already got this item"})
+		return domain.Faulty(domain.FieldError{Field: fieldRepeat, Words: "this person already got this item"})
 	}
 	_, err = v.Care.Settle(v.Ctx, v.By, v.CaseID(), v.Version(), in)
 	return err
 }
 
-func (v *visit) settle() error {
+func (v *pageRequest) settle() error {
 	f := v.DraftForm("selesai", v.CaseID())
 	frame, err := v.CaseFile()
 	if err != nil {
@@ -177,7 +177,7 @@ func dischargeOf(file care.File) *care.Record[care.Discharge] {
 	return nil
 }
 
-func (v *visit) endFacts(r *care.Record[care.Discharge]) (f parts.Facts) {
+func (v *pageRequest) endFacts(r *care.Record[care.Discharge]) (f parts.Facts) {
 	d := r.Data
 	for _, x := range [][2]string{
 		{"reason", v.Code("care.reason", d.Reason)}, {"outcome.all", v.Code("care.outcome", care.StatedOutcome(*r))},
@@ -232,9 +232,9 @@ func readHolidays(text string) []care.Holiday {
 	return out
 }
 
-func (v *visit) calendarPage() error { return v.calendarAgain(nil, nil) }
+func (v *pageRequest) calendarPage() error { return v.calendarAgain(nil, nil) }
 
-func (v *visit) calendarAgain(f *ui.Form, both []web.Difference) error {
+func (v *pageRequest) calendarAgain(f *ui.Form, both []web.Difference) error {
 	c, err := v.Care.Calendar(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -252,15 +252,15 @@ func (v *visit) calendarAgain(f *ui.Form, both []web.Difference) error {
 	return v.ShowEdit(v.T("care.calendar"), f, both, calendarBody(v, c, f, both))
 }
 
-func (v *visit) saveCalendar() error {
+func (v *pageRequest) saveCalendar() error {
 	f := v.DraftForm("care calendar", "")
 	c := care.Calendar{Holidays: readHolidays(f.Trim("holidays"))}
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	for i, days := range deadlinesOf(&c) {
 		name := calendarInputs[i+1].Name
 		n, err := strconv.Atoi(f.Trim(name))
 		if *days = n; err != nil {
-			faults = append(faults, domain.Fault{Field: name, Words: "is not a number"})
+			faults = append(faults, domain.FieldError{Field: name, Words: "is not a number"})
 		}
 	}
 	err := domain.Faulty(faults...)
@@ -272,15 +272,15 @@ func (v *visit) saveCalendar() error {
 	if err == nil {
 		_, err = v.Care.SetCalendar(v.Ctx, v.By, v.Version(), c)
 	}
-	if faults := domain.Faults(err); len(faults) > 0 {
-		err = domain.Faulty(v.lineFaults(faults)...)
+	if faults := domain.FieldErrors(err); len(faults) > 0 {
+		err = domain.Faulty(v.lineFieldErrors(faults)...)
 	}
 	return v.FinishEdit(f, err, v.calendarAgain, "/kalender", v.T("care.saved"))
 }
 
-// lineFaults says of the faults in a list of holidays in which line they are.
-func (v *visit) lineFaults(list []domain.Fault) []domain.Fault {
-	out := make([]domain.Fault, len(list))
+// lineFieldErrors says of the faults in a list of holidays in which line they are.
+func (v *pageRequest) lineFieldErrors(list []domain.FieldError) []domain.FieldError {
+	out := make([]domain.FieldError, len(list))
 	for i, x := range list {
 		if rest, ok := strings.CutPrefix(x.Field, "holidays."); ok {
 			at, _, _ := strings.Cut(rest, ".")
@@ -295,9 +295,9 @@ func (v *visit) lineFaults(list []domain.Fault) []domain.Fault {
 }
 
 // deadlineFacts say how fast this balai means to work.
-func (v *visit) deadlineFacts(c care.Calendar) (facts []ui.Fact) {
+func (v *pageRequest) deadlineFacts(c care.Calendar) (facts []ui.Fact) {
 	for i, days := range deadlinesOf(&c) {
-		facts = append(facts, ui.Fact{Label: careparts.InputLabel(v.Visit, calendarInputs[i+1]), Value: v.N("care.days", *days)})
+		facts = append(facts, ui.Fact{Label: careparts.InputLabel(v.PageRequest, calendarInputs[i+1]), Value: v.N("care.days", *days)})
 	}
 	return facts
 }

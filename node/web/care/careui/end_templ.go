@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func endBody(v *visit, file care.File, frame web.CaseFile, f *ui.Form, both []web.Difference) templ.Component {
+func endBody(v *pageRequest, file care.File, frame web.CaseFile, f *ui.Form, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -205,7 +205,7 @@ func endBody(v *visit, file care.File, frame web.CaseFile, f *ui.Form, both []we
 }
 
 //go:noinline
-func calendarBody(v *visit, c care.Calendar, f *ui.Form, both []web.Difference) templ.Component {
+func calendarBody(v *pageRequest, c care.Calendar, f *ui.Form, both []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -366,7 +366,7 @@ func calendarBody(v *visit, c care.Calendar, f *ui.Form, both []web.Difference) 
 }
 
 //go:noinline
-func settleBody(v *visit, f *ui.Form, earlier []care.ReceivedAid) templ.Component {
+func settleBody(v *pageRequest, f *ui.Form, earlier []care.ReceivedAid) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -451,7 +451,7 @@ func settleBody(v *visit, f *ui.Form, earlier []care.ReceivedAid) templ.Componen
 				return templ_7745c5c3_Err
 			}
 			if len(earlier) > 0 {
-				templ_7745c5c3_Err = ui.Warning(careparts.EarlierAidWords(v.Visit, earlier)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Warning(careparts.EarlierAidWords(v.PageRequest, earlier)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

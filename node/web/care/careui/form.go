@@ -11,7 +11,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) inputProps(in careparts.Input) ui.FieldProps {
+func (v *pageRequest) inputProps(in careparts.Input) ui.FieldProps {
 	p := ui.FieldProps{Optional: in.Optional}
 	if id := "care.h." + in.Word(); i18n.Has(v.Ctx, id) {
 		p.Hint = v.T("care.h." + in.Word())
@@ -28,7 +28,7 @@ func (v *visit) inputProps(in careparts.Input) ui.FieldProps {
 }
 
 // inputOptions are the choices of a pick.
-func (v *visit) inputOptions(in careparts.Input, f care.File) []ui.Option {
+func (v *pageRequest) inputOptions(in careparts.Input, f care.File) []ui.Option {
 	var out []ui.Option
 	switch in.Kind {
 	case careparts.InUser:
@@ -48,7 +48,7 @@ func (v *visit) inputOptions(in careparts.Input, f care.File) []ui.Option {
 		out = v.WithEmpty(nil)
 	}
 	if in.List == "programme" {
-		out = append(out, careparts.OwnProgrammeOptions(v.Visit, v.Programmes)...)
+		out = append(out, careparts.OwnProgrammeOptions(v.PageRequest, v.Programmes)...)
 	}
 	return append(out, v.Options("care."+in.List, in.Codes...)...)
 }
@@ -69,10 +69,10 @@ func fillCare(f *ui.Form, inputs []careparts.Input, data any) {
 }
 
 // pairLabel is the name of a field that differs in a stale edit.
-func (v *visit) pairLabel(inputs []careparts.Input, name string) string {
+func (v *pageRequest) pairLabel(inputs []careparts.Input, name string) string {
 	for _, in := range inputs {
 		if in.Name == name {
-			return careparts.InputLabel(v.Visit, in)
+			return careparts.InputLabel(v.PageRequest, in)
 		}
 	}
 	return i18n.Code(v.Ctx, "field", name)

@@ -9,7 +9,7 @@ import (
 
 // askIfSureOfMember returns a fault at the field "sure" for a second head, or somebody who is there
 // already, until that is ticked. All other faults are left to the use case.
-func (v *visit) askIfSureOfMember(k careparts.Sheet, row care.ID, f *ui.Form) error {
+func (v *pageRequest) askIfSureOfMember(k careparts.Sheet, row care.ID, f *ui.Form) error {
 	if k.Part != care.PartMembers || f.Value("sure") != "" {
 		return nil
 	}
@@ -26,9 +26,9 @@ func (v *visit) askIfSureOfMember(k careparts.Sheet, row care.ID, f *ui.Form) er
 	}
 	switch m.DoubtAmong(others) {
 	case care.DoubtTwice:
-		return domain.Faulty(domain.Fault{Field: "sure", Words: "must be ticked, because the household has somebody of this name and year already"})
+		return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because the household has somebody of this name and year already"})
 	case care.DoubtSecondHead:
-		return domain.Faulty(domain.Fault{Field: "sure", Words: "must be ticked, because the household has a head already"})
+		return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because the household has a head already"})
 	}
 	return nil
 }

@@ -23,14 +23,14 @@ import (
 )
 
 func incidentRoutes(r router) {
-	r.Page("GET /kasus/{id}/kejadian/baru", (*visit).incidentFormPage, web.OnlyForm, domain.AddToCase)
-	r.Page("POST /kasus/{id}/kejadian/baru", (*visit).reportIncident, "reportIncident addCaseIncident", domain.AddToCase)
-	r.Page("GET /kasus/{id}/kejadian/{row}", (*visit).reportedIncidentPage, "listIncidentReports", domain.ReadCase)
-	r.Page("POST /kasus/{id}/kejadian/{row}", func(v *visit) error { return v.saveRecord(incidentRegister) },
+	r.Page("GET /kasus/{id}/kejadian/baru", (*pageRequest).incidentFormPage, web.OnlyForm, domain.AddToCase)
+	r.Page("POST /kasus/{id}/kejadian/baru", (*pageRequest).reportIncident, "reportIncident addCaseIncident", domain.AddToCase)
+	r.Page("GET /kasus/{id}/kejadian/{row}", (*pageRequest).reportedIncidentPage, "listIncidentReports", domain.ReadCase)
+	r.Page("POST /kasus/{id}/kejadian/{row}", func(v *pageRequest) error { return v.saveRecord(incidentRegister) },
 		"editCaseIncident", domain.AddToCase)
-	r.Page("POST /kasus/{id}/kejadian/{row}/tindakan", (*visit).handleIncident, "handleIncident", domain.AddToCase)
-	r.Page("GET /dampingan/{id}/kejadian", (*visit).incidentFormPage, "getBrief", access.Assist)
-	r.Page("POST /dampingan/{id}/kejadian", (*visit).reportIncident, "reportIncident", access.Assist)
+	r.Page("POST /kasus/{id}/kejadian/{row}/tindakan", (*pageRequest).handleIncident, "handleIncident", domain.AddToCase)
+	r.Page("GET /dampingan/{id}/kejadian", (*pageRequest).incidentFormPage, "getBrief", access.Assist)
+	r.Page("POST /dampingan/{id}/kejadian", (*pageRequest).reportIncident, "reportIncident", access.Assist)
 }
 
 // incidentRegister corrects what earlier releases and programs have written into the register.
@@ -43,13 +43,15 @@ var incidentRegister = careparts.SheetOf("kejadian", "incidents", care.PartWelfa
 	{Name: "told", Optional: true},
 }, func(s care.Sheets) care.Sheet[care.Incident] { return s.Incidents }, func(c care.Care) []care.Record[care.Incident] { return c.Incidents })
 
-func (v *visit) reportsAsColleague() bool { return v.Request.URL.Path == paths.OwnIncident(v.CaseID()) }
+func (v *pageRequest) reportsAsColleague() bool {
+	return v.Request.URL.Path == paths.OwnIncident(v.CaseID())
+}
 
-func (v *visit) incidentForm() *ui.Form { return v.DraftForm("care incidents ", v.CaseID()) }
+func (v *pageRequest) incidentForm() *ui.Form { return v.DraftForm("care incidents ", v.CaseID()) }
 
-func (v *visit) incidentFormPage() error { return v.showIncidentForm(v.incidentForm()) }
+func (v *pageRequest) incidentFormPage() error { return v.showIncidentForm(v.incidentForm()) }
 
-func (v *visit) showIncidentForm(form *ui.Form) error {
+func (v *pageRequest) showIncidentForm(form *ui.Form) error {
 	props := ui.PageProps{Title: v.T("front.incident"), Form: form}
 	if v.reportsAsColleague() {
 		return v.showOwn(http.StatusOK, props, incidentFormBody(v, form, paths.Brief(v.CaseID())))
@@ -64,7 +66,7 @@ func (v *visit) showIncidentForm(form *ui.Form) error {
 	return v.Show(props, incidentFormBody(v, form, v.CasePath()))
 }
 
-func (v *visit) reportIncident() error {
+func (v *pageRequest) reportIncident() error {
 	form := v.incidentForm()
 	in := ui.Read[caseload.IncidentReport](form, "place", "told", "serious")
 	in.Event, in.Account, in.Done = form.Value("kind"), parts.LongText(form, "account"), parts.LongText(form, "done")
@@ -82,20 +84,20 @@ func (v *visit) reportIncident() error {
 	return v.FormDone(form, v.CasePath("kejadian", i.ID), v.T("incident.report.saved"))
 }
 
-func (v *visit) reportedIncidentPage() error {
+func (v *pageRequest) reportedIncidentPage() error {
 	if v.Query("ubah") != "" {
 		return v.recordPage(incidentRegister, nil, nil)
 	}
 	return v.showReportedIncident(v.handlingForm())
 }
 
-func (v *visit) handlingForm() *ui.Form {
+func (v *pageRequest) handlingForm() *ui.Form {
 	form := v.DraftForm("kejadian "+v.Part("row"), v.CaseID())
 	form.Action = v.CasePath("kejadian", v.Part("row"), "tindakan")
 	return form
 }
 
-func (v *visit) showReportedIncident(form *ui.Form) error {
+func (v *pageRequest) showReportedIncident(form *ui.Form) error {
 	f, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -112,7 +114,7 @@ func (v *visit) showReportedIncident(form *ui.Form) error {
 	return v.Show(props, reportedIncidentBody(v, form, f, i))
 }
 
-func (v *visit) handleIncident() error {
+func (v *pageRequest) handleIncident() error {
 	form := v.handlingForm()
 	in := ui.Read[caseload.IncidentHandling](form, "next", "due")
 	in.Done = parts.LongText(form, "done")
@@ -123,30 +125,30 @@ func (v *visit) handleIncident() error {
 	return v.Finish(form, err, v.showReportedIncident, v.CasePath(), v.T("incident.handled"))
 }
 
-func (v *visit) incidentName(i caseload.ReportedIncident) string {
+func (v *pageRequest) incidentName(i caseload.ReportedIncident) string {
 	if i.Event == "" || i.Event == "lainnya" {
 		return v.T("incident.group")
 	}
 	return v.Code("event", i.Event)
 }
 
-func (v *visit) incidentWhen(i caseload.ReportedIncident) string {
+func (v *pageRequest) incidentWhen(i caseload.ReportedIncident) string {
 	if i.At.IsZero() {
 		return v.Day(i.Day)
 	}
 	return v.DayAndTime(i.At)
 }
 
-func (v *visit) incidentReporter(i caseload.ReportedIncident) string {
+func (v *pageRequest) incidentReporter(i caseload.ReportedIncident) string {
 	return format.JoinNonEmpty(v.Author(i.By, i.Balai, i.Written), v.Code("staff.profession", i.Profession))
 }
 
-func (v *visit) incidentByline(i caseload.ReportedIncident) string {
+func (v *pageRequest) incidentByline(i caseload.ReportedIncident) string {
 	return i18n.Dotted(format.Capitalize(v.incidentWhen(i)), i.Place, v.incidentReporter(i))
 }
 
 // incidentCorrection leads to where the reader can correct an incident, or is "".
-func (v *visit) incidentCorrection(f web.CaseFile, i caseload.ReportedIncident) string {
+func (v *pageRequest) incidentCorrection(f web.CaseFile, i caseload.ReportedIncident) string {
 	switch {
 	case !f.MayAdd() || i.Balai != v.Balai:
 	case i.Note == "" && f.Case.State != domain.Open: // it stays as it was offered
@@ -159,7 +161,7 @@ func (v *visit) incidentCorrection(f web.CaseFile, i caseload.ReportedIncident) 
 }
 
 // incidentLine is an incident in the tab of services, with what is left to do.
-func (v *visit) incidentLine(i caseload.ReportedIncident, mayAdd bool) (string, ui.LineProps) {
+func (v *pageRequest) incidentLine(i caseload.ReportedIncident, mayAdd bool) (string, ui.LineProps) {
 	p := ui.LineProps{Href: v.CasePath("kejadian", i.ID), Note: v.incidentWhen(i), What: "“" + format.Excerpt(i.Account, 2*web.FrontNeedLetters) + "”"}
 	if i.Hidden {
 		p.What = v.T("casefile.hidden")
@@ -177,7 +179,7 @@ func (v *visit) incidentLine(i caseload.ReportedIncident, mayAdd bool) (string, 
 }
 
 // incidentsOfCase is the group Kejadian of the tab of services.
-func (v *visit) incidentsOfCase(mayAdd bool) templ.Component {
+func (v *pageRequest) incidentsOfCase(mayAdd bool) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) error {
 		all, err := v.Cases.Incidents(v.Ctx, v.By, v.CaseID())
 		if err != nil {

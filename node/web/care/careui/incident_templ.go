@@ -22,7 +22,7 @@ import (
 // incidentGroup shows what is open, or else the last one, and folds the rest.
 //
 //go:noinline
-func incidentGroup(v *visit, open, past []caseload.ReportedIncident, mayAdd bool) templ.Component {
+func incidentGroup(v *pageRequest, open, past []caseload.ReportedIncident, mayAdd bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -94,7 +94,7 @@ func incidentGroup(v *visit, open, past []caseload.ReportedIncident, mayAdd bool
 }
 
 //go:noinline
-func incidentLines(v *visit, list []caseload.ReportedIncident, mayAdd bool) templ.Component {
+func incidentLines(v *pageRequest, list []caseload.ReportedIncident, mayAdd bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -160,7 +160,7 @@ func incidentLines(v *visit, list []caseload.ReportedIncident, mayAdd bool) temp
 // incidentFormBody is the one form for an incident, whoever writes it.
 //
 //go:noinline
-func incidentFormBody(v *visit, form *ui.Form, back string) templ.Component {
+func incidentFormBody(v *pageRequest, form *ui.Form, back string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -263,7 +263,7 @@ func incidentFormBody(v *visit, form *ui.Form, back string) templ.Component {
 }
 
 //go:noinline
-func reportedIncidentBody(v *visit, form *ui.Form, f web.CaseFile, i caseload.ReportedIncident) templ.Component {
+func reportedIncidentBody(v *pageRequest, form *ui.Form, f web.CaseFile, i caseload.ReportedIncident) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -13,7 +13,7 @@ import (
 type unfinished struct{ what, href string }
 
 // unfinishedOf lists what would stay open if the case ended now, beside its goals.
-func (v *visit) unfinishedOf(file care.File) (list []unfinished) {
+func (v *pageRequest) unfinishedOf(file care.File) (list []unfinished) {
 	add := func(what, state, page string) {
 		list = append(list, unfinished{what + ": " + state, paths.Case(file.Case.ID, page)})
 	}
@@ -43,10 +43,10 @@ func (v *visit) unfinishedOf(file care.File) (list []unfinished) {
 // fromEnding is added to a link of the page Terminasi, so that saving leads back there.
 const fromEnding = "?lalu=terminasi"
 
-func (v *visit) comesFromEnding() bool { return v.Query("lalu") == "terminasi" }
+func (v *pageRequest) comesFromEnding() bool { return v.Query("lalu") == "terminasi" }
 
 // afterSaving is where a form of care leads: to a page of the case, or back to Terminasi.
-func (v *visit) afterSaving(page string) string {
+func (v *pageRequest) afterSaving(page string) string {
 	if v.comesFromEnding() {
 		page = "terminasi"
 	}
@@ -54,7 +54,7 @@ func (v *visit) afterSaving(page string) string {
 }
 
 // mayEndCase reports whether the visitor could send the record of termination now.
-func (v *visit) mayEndCase() bool {
-	f, err := v.CaseFileWithWaits()
+func (v *pageRequest) mayEndCase() bool {
+	f, err := v.CaseFileWithTasks()
 	return err == nil && f.MayEdit()
 }

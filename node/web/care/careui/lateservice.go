@@ -11,11 +11,11 @@ import (
 )
 
 // isLateService is for a case that was handed over. Its file is closed, so the form can show nothing of it.
-func (v *visit) isLateService(k careparts.Sheet) bool {
+func (v *pageRequest) isLateService(k careparts.Sheet) bool {
 	return k.Name == "services" && v.Query("susulan") != ""
 }
 
-func (v *visit) lateServicePage(k careparts.Sheet, f *ui.Form) error {
+func (v *pageRequest) lateServicePage(k careparts.Sheet, f *ui.Form) error {
 	o, err := v.Cases.Get(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
@@ -30,9 +30,9 @@ func (v *visit) lateServicePage(k careparts.Sheet, f *ui.Form) error {
 	})
 }
 
-func (v *visit) saveLateService(k careparts.Sheet) error {
+func (v *pageRequest) saveLateService(k careparts.Sheet) error {
 	f := v.Form()
-	err := k.Save(v.Visit, v.Care.Kept(), "", 0, f)
+	err := k.Save(v.PageRequest, v.Care.Kept(), "", 0, f)
 	if errors.Is(err, domain.Conflict) {
 		f.Words = v.ErrorText(err)
 		return v.lateServicePage(k, f)

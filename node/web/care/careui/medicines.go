@@ -25,26 +25,26 @@ import (
 
 func medicineRoutes(r router, under string) {
 	at := under + "/obat"
-	r.Page("GET "+at, (*visit).medicinesPage, "getMedicines", access.Assist, domain.ReadCase)
-	r.Page("POST "+at, (*visit).addMedicine, "previewMedicine addMedicine", access.Assist)
-	r.Page("POST "+at+"/alergi", (*visit).setAllergies, "setAllergies", access.Assist)
-	r.Page("GET "+at+"/kembali", web.Unfilled((*visit).showReturn), "getMedicines", access.Assist, domain.ReadCase)
-	r.Page("POST "+at+"/kembali", (*visit).checkReturn, "checkReturn", access.Assist)
-	r.Page("GET "+at+doseparts.BackPage, web.Unfilled((*visit).showBack), "getMedicines", access.Assist, domain.ReadCase)
-	r.Page("POST "+at+doseparts.BackPage, (*visit).sayBack, "addHandoffNote", access.Assist)
-	r.Page("GET "+at+"/lembar-jalan", (*visit).travelSheetPage, "getTravelSheet", access.Assist, domain.ReadCase)
-	r.Page("GET "+at+"/tertunda", web.Unfilled((*visit).showBacklog), "getMedicines", access.Assist, domain.ReadCase)
-	r.Page("POST "+at+"/tertunda", (*visit).answerBacklog, "answerBacklog", access.Assist)
-	r.Page("GET "+at+"/sekali", (*visit).singleDosePage, "getMedicines", access.Assist)
-	r.Page("POST "+at+"/sekali", (*visit).writeSingleDose, "writeDose", access.Assist)
-	r.Page("GET "+at+"/{row}", (*visit).medicinePage, "getMedicines", access.Assist)
-	r.Page("POST "+at+"/{row}", (*visit).changeMedicine,
+	r.Page("GET "+at, (*pageRequest).medicinesPage, "getMedicines", access.Assist, domain.ReadCase)
+	r.Page("POST "+at, (*pageRequest).addMedicine, "previewMedicine addMedicine", access.Assist)
+	r.Page("POST "+at+"/alergi", (*pageRequest).setAllergies, "setAllergies", access.Assist)
+	r.Page("GET "+at+"/kembali", web.Unfilled((*pageRequest).showReturn), "getMedicines", access.Assist, domain.ReadCase)
+	r.Page("POST "+at+"/kembali", (*pageRequest).checkReturn, "checkReturn", access.Assist)
+	r.Page("GET "+at+doseparts.BackPage, web.Unfilled((*pageRequest).showBack), "getMedicines", access.Assist, domain.ReadCase)
+	r.Page("POST "+at+doseparts.BackPage, (*pageRequest).sayBack, "addHandoffNote", access.Assist)
+	r.Page("GET "+at+"/lembar-jalan", (*pageRequest).travelSheetPage, "getTravelSheet", access.Assist, domain.ReadCase)
+	r.Page("GET "+at+"/tertunda", web.Unfilled((*pageRequest).showBacklog), "getMedicines", access.Assist, domain.ReadCase)
+	r.Page("POST "+at+"/tertunda", (*pageRequest).answerBacklog, "answerBacklog", access.Assist)
+	r.Page("GET "+at+"/sekali", (*pageRequest).singleDosePage, "getMedicines", access.Assist)
+	r.Page("POST "+at+"/sekali", (*pageRequest).writeSingleDose, "writeDose", access.Assist)
+	r.Page("GET "+at+"/{row}", (*pageRequest).medicinePage, "getMedicines", access.Assist)
+	r.Page("POST "+at+"/{row}", (*pageRequest).changeMedicine,
 		"previewMedicine changeMedicine continueMedicine confirmMedicine stopMedicine", access.Assist)
-	r.Page("GET "+at+"/{row}/dosis", (*visit).dosePage, "getMedicines", access.Assist)
-	r.Page("POST "+at+"/{row}/dosis", (*visit).writeDose, "writeDose", access.Assist)
+	r.Page("GET "+at+"/{row}/dosis", (*pageRequest).dosePage, "getMedicines", access.Assist)
+	r.Page("POST "+at+"/{row}/dosis", (*pageRequest).writeDose, "writeDose", access.Assist)
 }
 
-func (v *visit) medicines() medicines.Service { return medicines.Over(v.Cases) }
+func (v *pageRequest) medicines() medicines.Service { return medicines.Over(v.Cases) }
 
 // medicineDay is a chart as the pages show it.
 type medicineDay struct {
@@ -53,13 +53,15 @@ type medicineDay struct {
 	stamp string // "": the page does not follow the chart
 }
 
-func (v *visit) readMedicines(day domain.Day) (m medicineDay, err error) {
-	stamper := web.NewStamper(v.Visit)
+func (v *pageRequest) readMedicines(day domain.Day) (m medicineDay, err error) {
+	stamper := web.NewStamper(v.PageRequest)
 	m.MedicineChart, err = v.medicines().Chart(v.Ctx, v.By, v.CaseID(), day)
-	m.show = doseparts.Chart{V: v.Visit, Path: careparts.OwnPath(v.Visit, "obat"), House: v.roundHouse(), Gives: m.Gives, Keeps: m.Keeps}
+	m.show = doseparts.Chart{
+		V: v.PageRequest, Path: careparts.OwnPath(v.PageRequest, "obat"), House: v.roundDormitory(), Gives: m.Gives, Keeps: m.Keeps,
+	}
 	m.show.SetAside = m.SetAside
 	if len(m.List) > 0 {
-		v.ListsMedicines(doseparts.RecordedAllergies(v.Visit, m.Allergies))
+		v.ListsMedicines(doseparts.RecordedAllergies(v.PageRequest, m.Allergies))
 	}
 	if len(m.List) > 0 && m.Gives {
 		m.stamp = stamper.Stamp(m.Cases, m.Status.ValidUntil)
@@ -68,7 +70,7 @@ func (v *visit) readMedicines(day domain.Day) (m medicineDay, err error) {
 }
 
 // medicinesIfAllowed is nil for a reader of the case who does not work with health.
-func (v *visit) medicinesIfAllowed() (*medicineDay, error) {
+func (v *pageRequest) medicinesIfAllowed() (*medicineDay, error) {
 	m, err := v.readMedicines("")
 	if errors.Is(err, domain.Forbidden) {
 		return nil, nil
@@ -110,13 +112,13 @@ func spokenTimes(times []string) string {
 	return strings.ReplaceAll(strings.Join(times, ", "), ":", ".")
 }
 
-func (v *visit) orderWords(p care.Prescription) string {
-	return format.JoinNonEmpty(p.Dose, v.MedicineTimes(p), doseparts.Limits(v.Visit, p))
+func (v *pageRequest) orderWords(p care.Prescription) string {
+	return format.JoinNonEmpty(p.Dose, v.MedicineTimes(p), doseparts.Limits(v.PageRequest, p))
 }
 
 // medicineLine shows the order that holds now, and not a planned one.
-func (v *visit) medicineLine(m medicineDay, r care.Record[care.Medicine]) (string, ui.LineProps) {
-	d, status, at := r.Data, m.status(r.Data.Line), careparts.OwnPath(v.Visit, "obat", string(r.Data.Line))
+func (v *pageRequest) medicineLine(m medicineDay, r care.Record[care.Medicine]) (string, ui.LineProps) {
+	d, status, at := r.Data, m.status(r.Data.Line), careparts.OwnPath(v.PageRequest, "obat", string(r.Data.Line))
 	if len(status.Orders) > 0 {
 		d = status.Orders[0]
 	}
@@ -125,7 +127,7 @@ func (v *visit) medicineLine(m medicineDay, r care.Record[care.Medicine]) (strin
 		period = v.T("medicine.until", "who", d.Prescriber, "from", v.Day(d.From), "until", v.Day(d.Until))
 	}
 	p := ui.LineProps{What: i18n.Sentences(v.orderWords(d.Prescription), period)}
-	if d.Secrecy != "" {
+	if d.Confidentiality != "" {
 		p.Note = v.T("medicine.secret")
 	}
 	if d.Stopped != "" {
@@ -149,10 +151,10 @@ func (v *visit) medicineLine(m medicineDay, r care.Record[care.Medicine]) (strin
 	return d.Name, p
 }
 
-func (v *visit) medicinesPage() error { return v.showMedicines(nil) }
+func (v *pageRequest) medicinesPage() error { return v.showMedicines(nil) }
 
 // showMedicines is the list with its two forms, and the doses of the day that the address names.
-func (v *visit) showMedicines(sent *ui.Form) error {
+func (v *pageRequest) showMedicines(sent *ui.Form) error {
 	day := domain.Day(v.Query("hari"))
 	if !day.Valid() || day > v.Today() {
 		day = ""
@@ -162,7 +164,7 @@ func (v *visit) showMedicines(sent *ui.Form) error {
 		return err
 	}
 	add, allergies := ui.NewForm(nil), ui.NewForm(nil)
-	add.Action, allergies.Action = careparts.OwnPath(v.Visit, "obat"), careparts.OwnPath(v.Visit, "obat", "alergi")
+	add.Action, allergies.Action = careparts.OwnPath(v.PageRequest, "obat"), careparts.OwnPath(v.PageRequest, "obat", "alergi")
 	fillInterval(add, care.Prescription{})
 	add.SetDate("from", string(v.Today()))
 	if len(m.Named) > 0 {
@@ -180,10 +182,12 @@ func (v *visit) showMedicines(sent *ui.Form) error {
 	return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("medicine.list"), Form: sent}, medicinesBody(v, m, add, allergies))
 }
 
-func (v *visit) addMedicine() error { return v.finishOrder(v.showMedicines, v.T("medicine.added")) }
+func (v *pageRequest) addMedicine() error {
+	return v.finishOrder(v.showMedicines, v.T("medicine.added"))
+}
 
 // finishOrder leads from the form of an order to its preview, and from there to the list.
-func (v *visit) finishOrder(showForm func(*ui.Form) error, told string) error {
+func (v *pageRequest) finishOrder(showForm func(*ui.Form) error, told string) error {
 	f := v.Form()
 	preview, err := v.saveOrder(f, care.ID(v.Part("row")))
 	if preview == nil || errors.Is(err, domain.Conflict) {
@@ -196,7 +200,7 @@ func (v *visit) finishOrder(showForm func(*ui.Form) error, told string) error {
 }
 
 // finishStep shows the form again if the list has changed meanwhile.
-func (v *visit) finishStep(f *ui.Form, err error, showForm func(*ui.Form) error, told string) error {
+func (v *pageRequest) finishStep(f *ui.Form, err error, showForm func(*ui.Form) error, told string) error {
 	if _, stale := domain.BothVersions(err); stale || errors.Is(err, medicines.ErrChanged) {
 		m, err := v.readMedicines("")
 		if err != nil {
@@ -208,11 +212,11 @@ func (v *visit) finishStep(f *ui.Form, err error, showForm func(*ui.Form) error,
 		web.Rebase(f, now.Data.Step, v.T("medicine.stale"))
 		return showForm(f)
 	}
-	return v.Finish(f, err, showForm, v.backToRound(careparts.OwnPath(v.Visit, "obat")), told)
+	return v.Finish(f, err, showForm, v.backToRound(careparts.OwnPath(v.PageRequest, "obat")), told)
 }
 
 // mentionActs offers to strike a mention out only once somebody has asked, because that saves the list as it is.
-func (v *visit) mentionActs(m medicineDay, mention caseload.AllergyMention) []ui.Act {
+func (v *pageRequest) mentionActs(m medicineDay, mention caseload.AllergyMention) []ui.Act {
 	listed, path := cmp.Or(m.Listed, &care.Allergies{}), m.show.Path+"/alergi"
 	version := strconv.FormatUint(listed.Step, 10)
 	add := ui.PostTo(path, v.T("medicine.unlisted.add"), "to", care.MergeAllergies(listed.To, mention.To), "_versi", version)
@@ -224,7 +228,7 @@ func (v *visit) mentionActs(m medicineDay, mention caseload.AllergyMention) []ui
 }
 
 // noAllergiesAct avoids the words "no allergies" on the page of somebody who has one.
-func (v *visit) noAllergiesAct(m medicineDay) ui.Act {
+func (v *pageRequest) noAllergiesAct(m medicineDay) ui.Act {
 	label := v.T("medicine.allergy.saynone")
 	if m.hasAllergy() || len(m.Unlisted) > 0 {
 		label = v.T("medicine.allergy.clear")
@@ -232,7 +236,7 @@ func (v *visit) noAllergiesAct(m medicineDay) ui.Act {
 	return ui.Press(ui.NoneField("to"), "1", label)
 }
 
-func (v *visit) setAllergies() error {
+func (v *pageRequest) setAllergies() error {
 	f := v.Form()
 	to, struckOut := f.Trim("to"), care.ID(f.Value("coret"))
 	if struckOut == "" { // striking a mention out sends the list as it is, which may be empty
@@ -251,10 +255,10 @@ func (v *visit) setAllergies() error {
 	if to != "" {
 		told = i18n.Sentences(v.T("house.allergy.saved"), v.T("house.allergy.limits"))
 	}
-	return v.Finish(f, err, v.showMedicines, careparts.OwnPath(v.Visit, "obat"), told)
+	return v.Finish(f, err, v.showMedicines, careparts.OwnPath(v.PageRequest, "obat"), told)
 }
 
-func (v *visit) medicinePage() error { return v.showMedicine(nil) }
+func (v *pageRequest) medicinePage() error { return v.showMedicine(nil) }
 
 // The forms on the page of one medicine.
 const (
@@ -265,14 +269,14 @@ const (
 )
 
 // showMedicine has the forms that change, confirm and stop one medicine.
-func (v *visit) showMedicine(sent *ui.Form) error {
+func (v *pageRequest) showMedicine(sent *ui.Form) error {
 	m, err := v.readMedicines("")
 	if err != nil {
 		return err
 	}
 	r, found := m.line(v.Part("row"))
 	if !found || !m.Keeps {
-		return v.Redirect(careparts.OwnPath(v.Visit, "obat"))
+		return v.Redirect(careparts.OwnPath(v.PageRequest, "obat"))
 	}
 	forms := map[string]*ui.Form{}
 	for _, way := range []string{wayChange, wayConfirm, wayStop} {
@@ -286,7 +290,7 @@ func (v *visit) showMedicine(sent *ui.Form) error {
 	return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("medicine.change"), Form: sent}, medicineBody(v, m, r, forms))
 }
 
-func (v *visit) changeMedicine() error {
+func (v *pageRequest) changeMedicine() error {
 	switch f := v.Form(); f.Value(fieldWay) {
 	case wayConfirm:
 		return v.finishStep(f, v.confirmMedicine(f), v.showMedicine, v.T("medicine.continued"))
@@ -296,7 +300,7 @@ func (v *visit) changeMedicine() error {
 	return v.finishOrder(v.showMedicine, v.T("care.saved"))
 }
 
-func (v *visit) confirmMedicine(f *ui.Form) error {
+func (v *pageRequest) confirmMedicine(f *ui.Form) error {
 	in := medicines.MedicineConfirmation{
 		DespiteAllergy: f.Value("despiteAllergy") != "", Alongside: ui.Chosen[care.ID](f, "others"), Basis: f.Value("basis"),
 	}
@@ -307,13 +311,13 @@ func (v *visit) confirmMedicine(f *ui.Form) error {
 	return err
 }
 
-func (v *visit) stopMedicine(f *ui.Form) error {
+func (v *pageRequest) stopMedicine(f *ui.Form) error {
 	at, err := v.readInstant(f, cmp.Or(f.Date("on"), string(v.Today())), "at")
 	if err != nil {
 		return err
 	}
 	if at.IsZero() && f.Date("on") != "" {
-		return domain.Faulty(domain.Fault{Field: "at", Words: "is missing"})
+		return domain.Faulty(domain.FieldError{Field: "at", Words: "is missing"})
 	}
 	in := medicines.MedicineStop{Why: f.Trim("why"), At: at, OthersGoOn: f.Value("othersGoOn") != ""}
 	_, err = v.medicines().Stop(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")), v.Version(), in)

@@ -26,7 +26,7 @@ import (
 // It says whose they are, because a link from Hari ini jumps past the name.
 //
 //go:noinline
-func medicinesGroup(v *visit, m *medicineDay, whose string) templ.Component {
+func medicinesGroup(v *pageRequest, m *medicineDay, whose string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -94,7 +94,7 @@ func medicinesGroup(v *visit, m *medicineDay, whose string) templ.Component {
 // namedMedicines are those that an assessment names. Nothing is due until somebody puts them on the list.
 //
 //go:noinline
-func namedMedicines(v *visit, m medicineDay) templ.Component {
+func namedMedicines(v *pageRequest, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -177,7 +177,7 @@ func allergyLine(m medicineDay) templ.Component {
 // dosesOfDay follows the chart for whoever gives doses. page shows the same again.
 //
 //go:noinline
-func dosesOfDay(v *visit, m medicineDay, page string) templ.Component {
+func dosesOfDay(v *pageRequest, m medicineDay, page string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -278,7 +278,7 @@ func dosesOfDay(v *visit, m medicineDay, page string) templ.Component {
 }
 
 //go:noinline
-func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Component {
+func medicinesBody(v *pageRequest, m medicineDay, add, allergies *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -555,7 +555,7 @@ func medicinesBody(v *visit, m medicineDay, add, allergies *ui.Form) templ.Compo
 }
 
 //go:noinline
-func unlistedAllergies(v *visit, m medicineDay) templ.Component {
+func unlistedAllergies(v *pageRequest, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -603,9 +603,9 @@ func unlistedAllergies(v *visit, m medicineDay) templ.Component {
 							return templ_7745c5c3_Err
 						}
 						var templ_7745c5c3_Var22 string
-						templ_7745c5c3_Var22, templ_7745c5c3_Err = templ.JoinStringErrs(i18n.Sentences(v.T("medicine.unlisted.why"), v.WordsIf(mention.Secrecy != "", "medicine.unlisted.secret")))
+						templ_7745c5c3_Var22, templ_7745c5c3_Err = templ.JoinStringErrs(i18n.Sentences(v.T("medicine.unlisted.why"), v.WordsIf(mention.Confidentiality != "", "medicine.unlisted.secret")))
 						if templ_7745c5c3_Err != nil {
-							return templ.Error{Err: templ_7745c5c3_Err, FileName: `care/careui/medicines.templ`, Line: 140, Col: 116}
+							return templ.Error{Err: templ_7745c5c3_Err, FileName: `care/careui/medicines.templ`, Line: 140, Col: 124}
 						}
 						_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var22))
 						if templ_7745c5c3_Err != nil {
@@ -638,7 +638,7 @@ func unlistedAllergies(v *visit, m medicineDay) templ.Component {
 }
 
 //go:noinline
-func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) templ.Component {
+func medicineLines(v *pageRequest, m medicineDay, list []care.Record[care.Medicine]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -710,7 +710,7 @@ func medicineLines(v *visit, m medicineDay, list []care.Record[care.Medicine]) t
 // lineDetails are the planned orders, the last dose and the next.
 //
 //go:noinline
-func lineDetails(v *visit, m medicineDay, line care.ID) templ.Component {
+func lineDetails(v *pageRequest, m medicineDay, line care.ID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -761,7 +761,7 @@ func lineDetails(v *visit, m medicineDay, line care.ID) templ.Component {
 }
 
 //go:noinline
-func prescriptionFields(v *visit, f *ui.Form) templ.Component {
+func prescriptionFields(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1000,7 +1000,7 @@ func prescriptionFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func previewBody(v *visit, f *ui.Form, m medicineDay, p medchart.Preview, save string) templ.Component {
+func previewBody(v *pageRequest, f *ui.Form, m medicineDay, p medchart.Preview, save string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1172,7 +1172,7 @@ func previewBody(v *visit, f *ui.Form, m medicineDay, p medchart.Preview, save s
 // relatedFields show what an order or a confirmation names as seen.
 //
 //go:noinline
-func relatedFields(v *visit, f *ui.Form, m medicineDay, related medchart.Related, allergic bool) templ.Component {
+func relatedFields(v *pageRequest, f *ui.Form, m medicineDay, related medchart.Related, allergic bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1235,7 +1235,7 @@ func relatedFields(v *visit, f *ui.Form, m medicineDay, related medchart.Related
 }
 
 //go:noinline
-func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], forms map[string]*ui.Form) templ.Component {
+func medicineBody(v *pageRequest, m medicineDay, r care.Record[care.Medicine], forms map[string]*ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1428,7 +1428,7 @@ func medicineBody(v *visit, m medicineDay, r care.Record[care.Medicine], forms m
 }
 
 //go:noinline
-func stopForm(v *visit, f *ui.Form, hasOthers bool) templ.Component {
+func stopForm(v *pageRequest, f *ui.Form, hasOthers bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

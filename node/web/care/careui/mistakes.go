@@ -7,13 +7,13 @@ import (
 )
 
 func mistakeRoutes(r router) {
-	r.Page("GET /kasus/{id}/terminasi/ralat", web.Unfilled((*visit).showClosureReason), web.OnlyForm, domain.WriteCase)
-	r.Page("POST /kasus/{id}/terminasi/ralat", (*visit).correctClosure, "correctClosure", domain.WriteCase)
-	r.Page("GET /kasus/{id}/salah-daftar", web.Unfilled((*visit).showMistakenRegistration), web.OnlyForm, domain.Assign)
-	r.Page("POST /kasus/{id}/salah-daftar", (*visit).takeBackRegistration, "takeBackRegistration", domain.Assign)
+	r.Page("GET /kasus/{id}/terminasi/ralat", web.Unfilled((*pageRequest).showClosureReason), web.OnlyForm, domain.WriteCase)
+	r.Page("POST /kasus/{id}/terminasi/ralat", (*pageRequest).correctClosure, "correctClosure", domain.WriteCase)
+	r.Page("GET /kasus/{id}/salah-daftar", web.Unfilled((*pageRequest).showMistakenRegistration), web.OnlyForm, domain.Assign)
+	r.Page("POST /kasus/{id}/salah-daftar", (*pageRequest).takeBackRegistration, "takeBackRegistration", domain.Assign)
 }
 
-func (v *visit) showClosureReason(f *ui.Form) error {
+func (v *pageRequest) showClosureReason(f *ui.Form) error {
 	frame, err := v.CaseFile()
 	f.SetVersion(frame.Case.Version)
 	if f.Value("reason") == "" {
@@ -22,7 +22,7 @@ func (v *visit) showClosureReason(f *ui.Form) error {
 	return v.Present(err, ui.PageProps{Title: v.T("mistake.reason"), Form: f}, closureReasonBody(v, f, frame.Case))
 }
 
-func (v *visit) correctClosure() error {
+func (v *pageRequest) correctClosure() error {
 	f := v.Form()
 	_, err := v.Cases.CorrectClosure(v.Ctx, v.By, v.CaseID(), v.Version(), f.Value("reason"))
 	return v.Finish(f, err, v.showClosureReason, v.CasePath(endingPlace), v.T("mistake.reason.done"))
@@ -33,13 +33,13 @@ func mayTakeBackRegistration(f web.CaseFile) bool {
 	return f.Can(domain.Assign) && isHere && f.Case.From == "" && !f.Case.RegisteredInError()
 }
 
-func (v *visit) showMistakenRegistration(f *ui.Form) error {
+func (v *pageRequest) showMistakenRegistration(f *ui.Form) error {
 	frame, err := v.CaseFile()
 	f.SetVersion(frame.Case.Version)
 	return v.Present(err, ui.PageProps{Title: v.T("mistake.registration"), Form: f}, mistakenRegistrationBody(v, f))
 }
 
-func (v *visit) takeBackRegistration() error {
+func (v *pageRequest) takeBackRegistration() error {
 	f := v.Form()
 	_, err := v.Cases.TakeBackRegistration(v.Ctx, v.By, v.CaseID(), v.Version(), f.Trim("why"))
 	return v.Finish(f, err, v.showMistakenRegistration, v.CasePath(), v.T("mistake.registration.done"))

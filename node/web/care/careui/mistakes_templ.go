@@ -16,7 +16,7 @@ import (
 )
 
 //go:noinline
-func mistakeLinks(v *visit, f web.CaseFile) templ.Component {
+func mistakeLinks(v *pageRequest, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -50,7 +50,7 @@ func mistakeLinks(v *visit, f web.CaseFile) templ.Component {
 }
 
 //go:noinline
-func closureReasonBody(v *visit, f *ui.Form, c domain.Case) templ.Component {
+func closureReasonBody(v *pageRequest, f *ui.Form, c domain.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -118,7 +118,7 @@ func closureReasonBody(v *visit, f *ui.Form, c domain.Case) templ.Component {
 }
 
 //go:noinline
-func mistakenRegistrationBody(v *visit, f *ui.Form) templ.Component {
+func mistakenRegistrationBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -16,7 +16,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) showBacklog(f *ui.Form) error {
+func (v *pageRequest) showBacklog(f *ui.Form) error {
 	m, err := v.readMedicines("")
 	if err != nil {
 		return err
@@ -24,7 +24,7 @@ func (v *visit) showBacklog(f *ui.Form) error {
 	return v.showOwn(http.StatusOK, ui.PageProps{Title: v.T("backlog.title"), Form: f}, backlogBody(v, f, m))
 }
 
-func (v *visit) openDoseLine(m medicineDay, s care.Slot) ui.LineProps {
+func (v *pageRequest) openDoseLine(m medicineDay, s care.Slot) ui.LineProps {
 	line := ui.LineProps{What: s.Dose, When: v.DayAndTime(s.At), WhenNote: v.Code("dose.state", s.State)}
 	if m.Gives {
 		line.Act = ui.GoTo(m.show.DoseLink(s), v.T("dose.decide"))
@@ -32,7 +32,7 @@ func (v *visit) openDoseLine(m medicineDay, s care.Slot) ui.LineProps {
 	return line
 }
 
-func (v *visit) answerBacklog() error {
+func (v *pageRequest) answerBacklog() error {
 	f := v.Form()
 	in := medicines.BacklogAnswer{Outcome: f.Value("outcome"), Remark: f.Trim("remark")}
 	in.Before, _ = time.Parse(time.RFC3339, f.Value("before")) // anything else answers nothing
@@ -66,11 +66,11 @@ func returnQuestions(m medicineDay) (questions []returnQuestion) {
 	return questions
 }
 
-func (v *visit) returnOutcomes() []ui.Option {
+func (v *pageRequest) returnOutcomes() []ui.Option {
 	return v.Options("return.outcome", care.DoseTaken, care.DoseWithheld, care.DoseUnknown)
 }
 
-func (v *visit) showReturn(f *ui.Form) error {
+func (v *pageRequest) showReturn(f *ui.Form) error {
 	m, err := v.readMedicines("")
 	if err != nil {
 		return err
@@ -87,10 +87,10 @@ func (v *visit) showReturn(f *ui.Form) error {
 }
 
 // backAt is now after a transfer whose departure nobody has recorded.
-func (v *visit) backAt(m medicineDay) time.Time { return cmp.Or(m.Status.BackAt, v.Now()) }
+func (v *pageRequest) backAt(m medicineDay) time.Time { return cmp.Or(m.Status.BackAt, v.Now()) }
 
 // readAnswer returns no dose for a medicine that was neither due nor given.
-func (v *visit) readAnswer(f *ui.Form, q returnQuestion, m medicineDay) ([]medicines.NewDose, error) {
+func (v *pageRequest) readAnswer(f *ui.Form, q returnQuestion, m medicineDay) ([]medicines.NewDose, error) {
 	in := medicines.NewDose{Medicine: q.Medicine, Day: q.Day, Time: q.Time, Extra: q.Time == "", AtDueTime: true}
 	in.Outcome, in.Giver = f.Value(q.field), cmp.Or(f.Trim("giver"), medicines.Elsewhere)
 	at, err := v.readInstant(f, f.Date(q.field+"-hari"), q.field+"-jam")
@@ -119,7 +119,7 @@ func (v *visit) readAnswer(f *ui.Form, q returnQuestion, m medicineDay) ([]medic
 	return []medicines.NewDose{in}, domain.Faulty(faults...)
 }
 
-func (v *visit) checkReturn() error {
+func (v *pageRequest) checkReturn() error {
 	m, err := v.readMedicines("")
 	if err != nil {
 		return err
@@ -147,7 +147,7 @@ func (v *visit) checkReturn() error {
 	return v.Finish(f, err, v.showReturn, v.backToRound(v.ownHome("obat")), told)
 }
 
-func (v *visit) readReturn(f *ui.Form, m medicineDay) (in medicines.ReturnReport, faults []domain.Fault) {
+func (v *pageRequest) readReturn(f *ui.Form, m medicineDay) (in medicines.ReturnReport, faults []domain.FieldError) {
 	in = medicines.ReturnReport{Others: f.Value("others"), Changed: f.Value("changed"), Giver: f.Trim("giver"), Basis: f.Value("basis")}
 	if m.Status.Sheet != "" {
 		in.Matching, faults = readMatching(f, m)
@@ -155,7 +155,7 @@ func (v *visit) readReturn(f *ui.Form, m medicineDay) (in medicines.ReturnReport
 	for _, q := range returnQuestions(m) {
 		doses, err := v.readAnswer(f, q, m)
 		in.Doses = append(in.Doses, doses...)
-		for _, fault := range domain.Faults(err) {
+		for _, fault := range domain.FieldErrors(err) {
 			if !slices.Contains(faults, fault) {
 				faults = append(faults, fault)
 			}

@@ -27,29 +27,29 @@ import (
 
 func ownPartRoutes(r router) {
 	for _, at := range []string{"/kasus/{id}", paths.Assisted + "/{id}"} {
-		r.Page("POST "+at+"/sesi", (*visit).recordSession, "recordSession", access.Assist)
-		r.Page("POST "+at+"/sesi/{row}/batal", (*visit).takeBackSession, "takeBackSession", access.Assist)
+		r.Page("POST "+at+"/sesi", (*pageRequest).recordSession, "recordSession", access.Assist)
+		r.Page("POST "+at+"/sesi/{row}/batal", (*pageRequest).takeBackSession, "takeBackSession", access.Assist)
 		medicineRoutes(r, at)
 	}
 }
 
 // ownHome is a group on the page that has goals, sessions and today's medicines.
-func (v *visit) ownHome(group string) string {
-	if careparts.UnderBrief(v.Visit) {
+func (v *pageRequest) ownHome(group string) string {
+	if careparts.UnderBrief(v.PageRequest) {
 		return paths.Brief(v.CaseID()) + "#" + group
 	}
 	return v.CasePath("layanan") + "#" + group
 }
 
 // showOwn writes such a page in its frame.
-func (v *visit) showOwn(status int, p ui.PageProps, body templ.Component) error {
-	if careparts.UnderBrief(v.Visit) {
-		b, err := careparts.ReadBrief(v.Visit, v.Cases)
+func (v *pageRequest) showOwn(status int, p ui.PageProps, body templ.Component) error {
+	if careparts.UnderBrief(v.PageRequest) {
+		b, err := careparts.ReadBrief(v.PageRequest, v.Cases)
 		if err != nil {
 			return err
 		}
 		p.Title, p.Head = i18n.Dotted(p.Title, b.Number), p.Title
-		p = careparts.InBrief(v.Visit, p, b)
+		p = careparts.InBrief(v.PageRequest, p, b)
 	}
 	if status == http.StatusOK {
 		return v.Show(p, body)
@@ -59,11 +59,11 @@ func (v *visit) showOwn(status int, p ui.PageProps, body templ.Component) error 
 
 // sessionFormOf returns sent if it is the form of a session. Else it is a new one, for today or for the
 // session that the address asks to correct.
-func (v *visit) sessionFormOf(sent *ui.Form, own []caseload.BriefSession) *ui.Form {
+func (v *pageRequest) sessionFormOf(sent *ui.Form, own []caseload.BriefSession) *ui.Form {
 	if strings.HasSuffix(v.Request.URL.Path, "/sesi") {
 		return sent
 	}
-	f := web.FormTo(careparts.OwnPath(v.Visit, "sesi"))
+	f := web.FormTo(careparts.OwnPath(v.PageRequest, "sesi"))
 	if i := slices.IndexFunc(own, func(s caseload.BriefSession) bool { return s.Own && string(s.ID) == v.Query("sesi") }); i >= 0 {
 		s := own[i]
 		ui.Fill(f, caseload.Session{Goal: s.Goal, Activity: s.Activity, Remark: s.Remark, Corrects: s.ID}, "goal", "activity", "remark", "corrects")
@@ -76,7 +76,7 @@ func (v *visit) sessionFormOf(sent *ui.Form, own []caseload.BriefSession) *ui.Fo
 	return f
 }
 
-func (v *visit) sessionGoals(w careparts.SessionWork) (options []ui.Option) {
+func (v *pageRequest) sessionGoals(w careparts.SessionWork) (options []ui.Option) {
 	for _, g := range w.Goals {
 		options = append(options, ui.Option{Value: string(g.ID), Label: format.Capitalize(g.Activity) + ": " + format.Excerpt(g.Aim, 60)})
 	}
@@ -90,21 +90,21 @@ func (v *visit) sessionGoals(w careparts.SessionWork) (options []ui.Option) {
 }
 
 // sessionDetails is the line below a session.
-func (v *visit) sessionDetails(s caseload.BriefSession, more ...string) string {
+func (v *pageRequest) sessionDetails(s caseload.BriefSession, more ...string) string {
 	if s.Minutes > 0 {
 		more = append(more, v.T("session.minutes", "n", s.Minutes))
 	}
 	return i18n.Dotted(append([]string{s.Author}, more...)...)
 }
 
-func (v *visit) recordSession() error {
+func (v *pageRequest) recordSession() error {
 	f := v.Form()
 	in := ui.Read[caseload.Session](f, "goal", "activity", "again", "corrects")
 	in.Day, in.Remark = domain.Day(f.Date("day")), parts.LongText(f, "remark")
 	var err error
 	if typed := f.Trim("minutes"); typed != "" {
 		if in.Minutes, err = strconv.Atoi(typed); err != nil {
-			err = domain.Faulty(domain.Fault{Field: "minutes", Words: "is not a number"})
+			err = domain.Faulty(domain.FieldError{Field: "minutes", Words: "is not a number"})
 		}
 	}
 	if err == nil {
@@ -115,7 +115,7 @@ func (v *visit) recordSession() error {
 		s, err = v.Cases.Assistance().RecordSession(v.Ctx, v.By, v.CaseID(), in)
 	}
 	switch {
-	case err != nil && careparts.UnderBrief(v.Visit):
+	case err != nil && careparts.UnderBrief(v.PageRequest):
 		return v.ShowFaults(f, err, v.showBrief)
 	case err != nil:
 		return v.ShowFaults(f, err, v.showServices)
@@ -127,7 +127,7 @@ func (v *visit) recordSession() error {
 	return v.Done(v.ownHome("tujuan"), v.T("session.saved", "day", v.Day(s.Day)))
 }
 
-func (v *visit) takeBackSession() error {
+func (v *pageRequest) takeBackSession() error {
 	err := v.Cases.Assistance().TakeBackSession(v.Ctx, v.By, v.CaseID(), care.ID(v.Part("row")))
 	return v.Pressed(err, v.ownHome("tujuan"), v.T("session.undone"))
 }

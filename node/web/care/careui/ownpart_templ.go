@@ -23,7 +23,7 @@ import (
 // goalsGroup has a button for each goal, and one form for a session of which there is more to say.
 //
 //go:noinline
-func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
+func goalsGroup(v *pageRequest, w careparts.SessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -67,7 +67,7 @@ func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 					}
 					ctx = templ.InitializeContext(ctx)
 					for _, g := range w.Goals {
-						templ_7745c5c3_Err = ui.Goal(careparts.GoalWithBeads(v.Visit, w, g)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Goal(careparts.GoalWithBeads(v.PageRequest, w, g)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -132,7 +132,7 @@ func goalsGroup(v *visit, w careparts.SessionWork) templ.Component {
 }
 
 //go:noinline
-func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Component {
+func sessionFields(v *pageRequest, w careparts.SessionWork, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -253,7 +253,7 @@ func sessionFields(v *visit, w careparts.SessionWork, f *ui.Form) templ.Componen
 // sessionLine is a service that was given. change is where it is corrected, if it may be.
 //
 //go:noinline
-func sessionLine(v *visit, s caseload.BriefSession, details, change string) templ.Component {
+func sessionLine(v *pageRequest, s caseload.BriefSession, details, change string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -316,7 +316,7 @@ func sessionLine(v *visit, s caseload.BriefSession, details, change string) temp
 // ownWork is the goals and the sessions of a profession.
 //
 //go:noinline
-func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
+func ownWork(v *pageRequest, b caseload.Brief, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -392,7 +392,7 @@ func ownWork(v *visit, b caseload.Brief, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component {
+func takeBackButtons(v *pageRequest, sessions []caseload.BriefSession) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -448,7 +448,7 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 						}
 						ctx = templ.InitializeContext(ctx)
 						for _, s := range fresh {
-							undo := ui.PostTo(careparts.OwnPath(v.Visit, "sesi", string(s.ID), "batal"), v.T("retract.save"))
+							undo := ui.PostTo(careparts.OwnPath(v.PageRequest, "sesi", string(s.ID), "batal"), v.T("retract.save"))
 							templ_7745c5c3_Err = ui.Line(format.Capitalize(s.Activity), ui.LineProps{Note: v.Day(s.Day), Act: undo.About(s.Activity + ", " + v.Day(s.Day))}).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
@@ -480,7 +480,7 @@ func takeBackButtons(v *visit, sessions []caseload.BriefSession) templ.Component
 // ownRequests are the sections that the reader is asked for.
 //
 //go:noinline
-func ownRequests(v *visit, b caseload.Brief) templ.Component {
+func ownRequests(v *pageRequest, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

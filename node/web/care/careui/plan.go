@@ -40,21 +40,21 @@ var resultInputs = []careparts.Input{
 
 func planRoutes(r router) {
 	at := "/kasus/{id}/rencana"
-	r.Page("GET "+at, func(v *visit) error { return v.showPlanTab(v.Form()) },
+	r.Page("GET "+at, func(v *pageRequest) error { return v.showPlanTab(v.Form()) },
 		"getPlan listSheets listConferences getTasks getEnding", domain.ReadCase)
-	r.Page("POST "+at, (*visit).savePlan, "editPlan addGoal", domain.WriteCase)
-	r.Page("POST "+at+"/setujui", (*visit).approvePlan, "approvePlan", domain.Assign)
-	r.Page("GET "+at+"/tujuan", func(v *visit) error { return v.goalPage(nil, nil) }, "getPlan", domain.WriteCase)
-	r.Page("POST "+at+"/tujuan", (*visit).saveGoal, "addGoal editGoal", domain.WriteCase)
-	r.Page("GET "+at+"/tujuan/{row}", func(v *visit) error { return v.goalPage(nil, nil) }, "getPlan", domain.WriteCase)
-	r.Page("POST "+at+"/tujuan/{row}", (*visit).saveGoal, "addGoal editGoal", domain.WriteCase)
-	r.Page("POST "+at+"/tujuan/{row}/hapus", (*visit).dropGoal, "dropGoal", domain.WriteCase)
-	r.Page("GET "+at+"/tujuan/{row}/hasil", func(v *visit) error { return v.resultPage(nil, nil) }, "getPlan", domain.WriteCase)
-	r.Page("POST "+at+"/tujuan/{row}/hasil", (*visit).saveResult, "endGoal", domain.WriteCase)
-	r.Page("POST /kasus/{id}/formulir", (*visit).beginSheet, "beginSheet", domain.AddToCase)
+	r.Page("POST "+at, (*pageRequest).savePlan, "editPlan addGoal", domain.WriteCase)
+	r.Page("POST "+at+"/setujui", (*pageRequest).approvePlan, "approvePlan", domain.Assign)
+	r.Page("GET "+at+"/tujuan", func(v *pageRequest) error { return v.goalPage(nil, nil) }, "getPlan", domain.WriteCase)
+	r.Page("POST "+at+"/tujuan", (*pageRequest).saveGoal, "addGoal editGoal", domain.WriteCase)
+	r.Page("GET "+at+"/tujuan/{row}", func(v *pageRequest) error { return v.goalPage(nil, nil) }, "getPlan", domain.WriteCase)
+	r.Page("POST "+at+"/tujuan/{row}", (*pageRequest).saveGoal, "addGoal editGoal", domain.WriteCase)
+	r.Page("POST "+at+"/tujuan/{row}/hapus", (*pageRequest).dropGoal, "dropGoal", domain.WriteCase)
+	r.Page("GET "+at+"/tujuan/{row}/hasil", func(v *pageRequest) error { return v.resultPage(nil, nil) }, "getPlan", domain.WriteCase)
+	r.Page("POST "+at+"/tujuan/{row}/hasil", (*pageRequest).saveResult, "endGoal", domain.WriteCase)
+	r.Page("POST /kasus/{id}/formulir", (*pageRequest).beginSheet, "beginSheet", domain.AddToCase)
 }
 
-func (v *visit) savePlan() error {
+func (v *pageRequest) savePlan() error {
 	f := v.Form()
 	if f.Value("kirim") != "" {
 		return v.sendPlan(f)
@@ -64,8 +64,8 @@ func (v *visit) savePlan() error {
 }
 
 // sendPlan lets the plan rest on the last conference unless it names one, and takes the proposed goals that were ticked.
-func (v *visit) sendPlan(f *ui.Form) error {
-	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
+func (v *pageRequest) sendPlan(f *ui.Form) error {
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -80,7 +80,7 @@ func (v *visit) sendPlan(f *ui.Form) error {
 	for i := range goals {
 		goals[i].Base = cmp.Or(f.Value("base"), goals[i].Base)
 		if !slices.Contains(care.Bases, goals[i].Base) {
-			f.Faults = []domain.Fault{{Field: "base", Words: v.T("ui.chooseone")}}
+			f.FieldErrors = []domain.FieldError{{Field: "base", Words: v.T("ui.chooseone")}}
 			return v.showPlanTab(f)
 		}
 	}
@@ -88,14 +88,14 @@ func (v *visit) sendPlan(f *ui.Form) error {
 	return v.Finish(f, err, v.showPlanTab, v.CasePath(), v.T("plan.sent"))
 }
 
-func (v *visit) approvePlan() error {
+func (v *pageRequest) approvePlan() error {
 	f := v.Form()
 	_, err := v.Care.ApprovePlan(v.Ctx, v.By, v.CaseID(), v.Version())
 	return v.Finish(f, err, v.showPlanTab, v.CasePath(), v.T("care.plan.approved.told"))
 }
 
-func (v *visit) goalPage(f *ui.Form, both []web.Difference) error {
-	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
+func (v *pageRequest) goalPage(f *ui.Form, both []web.Difference) error {
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -131,7 +131,7 @@ func (v *visit) goalPage(f *ui.Form, both []web.Difference) error {
 	return v.careForm(p)
 }
 
-func (v *visit) saveGoal() error {
+func (v *pageRequest) saveGoal() error {
 	row := care.ID(v.Part("row"))
 	f := v.DraftForm("care goal "+string(row), v.CaseID())
 	g, err := careparts.Read[care.Goal](f, goalInputs)
@@ -148,7 +148,7 @@ func (v *visit) saveGoal() error {
 // fieldRevises marks the form of a goal that also asks with whom the revision was made.
 const fieldRevises = "_revisi"
 
-func (v *visit) putGoal(f *ui.Form, g care.Goal) (err error) {
+func (v *pageRequest) putGoal(f *ui.Form, g care.Goal) (err error) {
 	if f.Value(fieldRevises) == "" {
 		_, err = v.Care.PutGoal(v.Ctx, v.By, v.CaseID(), v.Version(), g)
 		return err
@@ -160,7 +160,7 @@ func (v *visit) putGoal(f *ui.Form, g care.Goal) (err error) {
 
 // goalPairs is what differs between a goal as it was typed and as it stands in
 // the plan of whoever was quicker. Another goal of theirs is no difference.
-func (v *visit) goalPairs(err error, typed care.Goal) []web.Difference {
+func (v *pageRequest) goalPairs(err error, typed care.Goal) []web.Difference {
 	both, _ := domain.BothVersions(err)
 	theirs, ok := both.Current.(care.Plan)
 	if !ok {
@@ -175,8 +175,8 @@ func (v *visit) goalPairs(err error, typed care.Goal) []web.Difference {
 }
 
 // dropGoal begins no revision, because its button cannot ask with whom that was made.
-func (v *visit) dropGoal() error {
-	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
+func (v *pageRequest) dropGoal() error {
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -187,8 +187,8 @@ func (v *visit) dropGoal() error {
 	return v.Pressed(err, paths.Case(v.CaseID(), "rencana"), v.T("care.goal.dropped"))
 }
 
-func (v *visit) resultPage(f *ui.Form, both []web.Difference) error {
-	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
+func (v *pageRequest) resultPage(f *ui.Form, both []web.Difference) error {
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -216,7 +216,7 @@ func (v *visit) resultPage(f *ui.Form, both []web.Difference) error {
 	})
 }
 
-func (v *visit) saveResult() error {
+func (v *pageRequest) saveResult() error {
 	row := care.ID(v.Part("row"))
 	f := v.DraftForm("care result "+string(row), v.CaseID())
 	said, err := careparts.Read[care.GoalResult](f, resultInputs)
@@ -227,7 +227,7 @@ func (v *visit) saveResult() error {
 }
 
 // money writes whole rupiah, or nothing for none.
-func (v *visit) money(n int64) string {
+func (v *pageRequest) money(n int64) string {
 	if n == 0 {
 		return ""
 	}
@@ -235,7 +235,7 @@ func (v *visit) money(n int64) string {
 }
 
 // planDetails say what a plan is beside its goals.
-func (v *visit) planDetails(r *care.Record[care.Plan], file care.File) string {
+func (v *pageRequest) planDetails(r *care.Record[care.Plan], file care.File) string {
 	p := r.Data
 	agreed := v.T("care.plan.with.nobody")
 	switch {
@@ -271,17 +271,18 @@ func outcomeKind(outcome string) string {
 }
 
 // goalDetails say when, by whom and at what cost a goal is worked on.
-func (v *visit) goalDetails(g care.Goal) string {
+func (v *pageRequest) goalDetails(g care.Goal) string {
 	lead := v.T("care.lead")
 	if g.Lead != "" {
 		lead = v.NameOf(g.Lead)
 	}
 	base := i18n.Code(v.Ctx, "care.base", g.Base)
-	return format.JoinNonEmpty(parts.DaySpan(v.Visit, g.From, g.Until), i18n.Code(v.Ctx, "care.goal.kind", g.Kind), base, lead, g.Partner, v.money(g.Cost), g.Funds)
+	return format.JoinNonEmpty(parts.DaySpan(v.PageRequest, g.From, g.Until), i18n.Code(v.Ctx, "care.goal.kind", g.Kind), base, lead,
+		g.Partner, v.money(g.Cost), g.Funds)
 }
 
 // goalLine offers to note a result only for the plan in force.
-func (v *visit) goalLine(file care.File, r *care.Record[care.Plan], g care.Goal) ui.LineProps {
+func (v *pageRequest) goalLine(file care.File, r *care.Record[care.Plan], g care.Goal) ui.LineProps {
 	line := ui.LineProps{Note: g.Problem, What: i18n.Code(v.Ctx, "care.component", g.Component) + ": " + g.Activity}
 	if file.Write == nil && file.Plan.Current == r && care.MayJudge(*r, g, file.Here) {
 		line.Act = ui.GoTo(paths.Goal(file, g)+"/hasil", v.T("care.goal.result"))

@@ -25,7 +25,7 @@ import (
 // planStep says what the plan lacks or whom it waits for, and has the one button that takes it on.
 //
 //go:noinline
-func planStep(v *visit, t planTab) templ.Component {
+func planStep(v *pageRequest, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -42,7 +42,7 @@ func planStep(v *visit, t planTab) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if errand, sent := taskparts.PlanErrand(t.file); sent && t.plan.Plan.Draft != nil && !t.form.Bad() {
+		if task, sent := taskparts.PlanTask(t.file); sent && t.plan.Plan.Draft != nil && !t.form.Bad() {
 			if t.plan.Decide == nil {
 				approve := ui.PostTo(v.CasePath("rencana", "setujui"), v.T("care.plan.approve"), "_versi", strconv.FormatUint(t.plan.Plan.Draft.Version, 10))
 				templ_7745c5c3_Err = ui.NextStep(v.T("front.next"), v.T("care.plan.yours"), approve.Filled(), ui.GoTo(v.SendBackPath(caseload.ReviewPlan, ""), v.T("sendback.plan"))).Render(ctx, templ_7745c5c3_Buffer)
@@ -67,9 +67,9 @@ func planStep(v *visit, t planTab) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var3 string
-					templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(nextstep.ErrandTodo(v.Visit, v.Forms, v.Directory, t.file, errand).Detail)
+					templ_7745c5c3_Var3, templ_7745c5c3_Err = templ.JoinStringErrs(nextstep.TaskTodo(v.PageRequest, v.Forms, v.Directory, t.file, task).Detail)
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `care/careui/plan.templ`, Line: 24, Col: 82}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `care/careui/plan.templ`, Line: 24, Col: 84}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var3))
 					if templ_7745c5c3_Err != nil {
@@ -99,7 +99,7 @@ func planStep(v *visit, t planTab) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = careparts.SendPlanForm(v.Visit, t.plan, t.form, false).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = careparts.SendPlanForm(v.PageRequest, t.plan, t.form, false).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -122,7 +122,7 @@ func planStep(v *visit, t planTab) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = careparts.SendPlanForm(v.Visit, t.plan, t.form, false).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = careparts.SendPlanForm(v.PageRequest, t.plan, t.form, false).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -138,7 +138,7 @@ func planStep(v *visit, t planTab) templ.Component {
 }
 
 //go:noinline
-func planGroups(v *visit, file care.File) templ.Component {
+func planGroups(v *pageRequest, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -254,7 +254,7 @@ func planGroups(v *visit, file care.File) templ.Component {
 }
 
 //go:noinline
-func addGoalLink(v *visit, file care.File) templ.Component {
+func addGoalLink(v *pageRequest, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -284,7 +284,7 @@ func addGoalLink(v *visit, file care.File) templ.Component {
 // goalLines shows the goals of one version. Those of the draft can be changed.
 //
 //go:noinline
-func goalLines(v *visit, file care.File, r *care.Record[care.Plan]) templ.Component {
+func goalLines(v *pageRequest, file care.File, r *care.Record[care.Plan]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

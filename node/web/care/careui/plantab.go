@@ -23,41 +23,41 @@ type planTab struct {
 	task                             *ui.Form // adds a task
 }
 
-func (v *visit) showPlanTab(form *ui.Form) (err error) {
+func (v *pageRequest) showPlanTab(form *ui.Form) (err error) {
 	var t planTab
-	if t.plan, err = careparts.ReadPart(v.Visit, v.Care, care.PartPlan); err != nil {
+	if t.plan, err = careparts.ReadPart(v.PageRequest, v.Care, care.PartPlan); err != nil {
 		return err
 	}
-	if t.conferences, err = careparts.ReadPart(v.Visit, v.Care, care.PartConference); err != nil {
+	if t.conferences, err = careparts.ReadPart(v.PageRequest, v.Care, care.PartConference); err != nil {
 		return err
 	}
-	if t.tasks, err = careparts.ReadPart(v.Visit, v.Care, care.PartTasks); err != nil {
+	if t.tasks, err = careparts.ReadPart(v.PageRequest, v.Care, care.PartTasks); err != nil {
 		return err
 	}
-	if t.ending, err = careparts.ReadPart(v.Visit, v.Care, care.PartEnding); err != nil {
+	if t.ending, err = careparts.ReadPart(v.PageRequest, v.Care, care.PartEnding); err != nil {
 		return err
 	}
 	if t.forms, err = v.Forms.Sheets(v.Ctx, v.By, v.CaseID()); err != nil {
 		return err
 	}
-	if t.file, err = v.CaseFileWithWaits(); err != nil {
+	if t.file, err = v.CaseFileWithTasks(); err != nil {
 		return err
 	}
 	if t.form, t.task = form, v.taskForm(form); t.task == form {
 		t.form = ui.NewForm(nil)
 	}
-	t.form = careparts.PlanForm(v.Visit, t.plan, t.form)
+	t.form = careparts.PlanForm(v.PageRequest, t.plan, t.form)
 	return v.Show(ui.PageProps{Title: v.T("tab.plan"), Form: form}, planTabBody(v, t))
 }
 
-func codeOf(s forms.SheetCard) string {
+func codeOf(s forms.InstanceCard) string {
 	code, _, _, _ := s.Sheet.Form.Split()
 	return code
 }
 
 // newestOf is the newest sheet of a form.
-func (t planTab) newestOf(code string) (forms.SheetCard, bool) {
-	return domain.First(t.forms.Sheets, func(s forms.SheetCard) bool { return codeOf(s) == code })
+func (t planTab) newestOf(code string) (forms.InstanceCard, bool) {
+	return domain.First(t.forms.Sheets, func(s forms.InstanceCard) bool { return codeOf(s) == code })
 }
 
 // unbegun are the forms that the case has no sheet of, for whoever may begin one: the two
@@ -72,7 +72,7 @@ func (t planTab) unbegun(assessments bool) []forms.Card {
 func (t planTab) mayBegin() bool { return t.file.MayCare() }
 
 // sheetLine offers to go on with a sheet that is open, and to fill in again one that is not.
-func (v *visit) sheetLine(t planTab, s forms.SheetCard) ui.LineProps {
+func (v *pageRequest) sheetLine(t planTab, s forms.InstanceCard) ui.LineProps {
 	line := ui.LineProps{
 		Href: v.CasePath("formulir", string(s.Sheet.ID)),
 		Note: format.JoinNonEmpty(v.Author(s.Sheet.By, s.Sheet.Balai, s.Sheet.At), i18n.ShortDate(v.Ctx, s.Sheet.At)),
@@ -95,7 +95,7 @@ func (t planTab) expectsVisits() bool {
 	return c.Died == "" && (c.State != domain.Closed || care.NeedsAftercare(c.Reason))
 }
 
-func (v *visit) beginSheet() error {
+func (v *pageRequest) beginSheet() error {
 	form := v.Form()
 	s, err := v.Forms.Begin(v.Ctx, v.By, v.CaseID(), form.Value("form"))
 	return v.Finish(form, err, v.showPlanTab, v.CasePath("formulir", string(s.ID)), "")

@@ -24,7 +24,7 @@ import (
 // planTabBody is in the order of the work, but a plan stands first once there is one.
 //
 //go:noinline
-func planTabBody(v *visit, t planTab) templ.Component {
+func planTabBody(v *pageRequest, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -177,7 +177,7 @@ func planTabBody(v *visit, t planTab) templ.Component {
 }
 
 //go:noinline
-func sheetsGroup(v *visit, t planTab) templ.Component {
+func sheetsGroup(v *pageRequest, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -282,7 +282,7 @@ func sheetsGroup(v *visit, t planTab) templ.Component {
 }
 
 //go:noinline
-func conferencesGroup(v *visit, file care.File) templ.Component {
+func conferencesGroup(v *pageRequest, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -376,7 +376,7 @@ func conferencesGroup(v *visit, file care.File) templ.Component {
 }
 
 //go:noinline
-func endingGroup(v *visit, t planTab) templ.Component {
+func endingGroup(v *pageRequest, t planTab) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -453,7 +453,7 @@ func endingGroup(v *visit, t planTab) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if c.State == domain.Closed && t.expectsVisits() || len(t.ending.Care.Visits) > 0 {
-			templ_7745c5c3_Err = careparts.RecordsGroup(v.Visit, careparts.SheetAt("pascalayanan"), t.ending).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = careparts.RecordsGroup(v.PageRequest, careparts.SheetAt("pascalayanan"), t.ending).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -465,7 +465,7 @@ func endingGroup(v *visit, t planTab) templ.Component {
 // deathLink leads from the end of a case, also a closed one, to where a death is recorded.
 //
 //go:noinline
-func deathLink(v *visit, c domain.Case) templ.Component {
+func deathLink(v *pageRequest, c domain.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

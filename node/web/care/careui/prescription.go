@@ -29,7 +29,7 @@ var usualTimes = []string{"07:00", "12:00", "19:00"}
 // asNeeded stands among the times for none.
 const asNeeded = "perlu"
 
-func (v *visit) timeOptions() (options []ui.Option) {
+func (v *pageRequest) timeOptions() (options []ui.Option) {
 	for _, t := range usualTimes {
 		label := format.JoinNonEmpty(v.T("dose.part."+dayParts[partOfDay(t)].name), spokenTime(t))
 		options = append(options, ui.Option{Value: t, Label: label})
@@ -38,22 +38,23 @@ func (v *visit) timeOptions() (options []ui.Option) {
 }
 
 // readInstant joins a day with the time of day in a field. It is zero if that field is empty.
-func (v *visit) readInstant(f *ui.Form, day, field string) (time.Time, error) {
+func (v *pageRequest) readInstant(f *ui.Form, day, field string) (time.Time, error) {
 	if f.Trim(field) == "" {
 		return time.Time{}, nil
 	}
 	at, err := time.ParseInLocation("2006-01-02 15:04", day+" "+parts.TypedTimeOfDay(f.Trim(field)), v.Zone)
 	if err != nil {
-		return at, domain.Faulty(domain.Fault{Field: field, Words: "needs a day, and a time of day such as 09:30"})
+		return at, domain.Faulty(domain.FieldError{Field: field, Words: "needs a day, and a time of day such as 09:30"})
 	}
 	return at, nil
 }
 
 // readPrescription refuses a form without a word about times: a medicine for which nothing is ever due must be meant.
-func (v *visit) readPrescription(f *ui.Form) (in medicines.NewPrescription, err error) {
+func (v *pageRequest) readPrescription(f *ui.Form) (in medicines.NewPrescription, err error) {
 	in.Prescription = care.Prescription{
-		Name: f.Trim("name"), Dose: f.Trim("dose"), Prescriber: f.Trim("prescriber"), Secrecy: domain.Secrecy(f.Value("secrecy")),
-		From: domain.Day(f.Date("from")), Until: domain.Day(f.Date("until")), Weekdays: ui.Chosen[string](f, "weekdays"),
+		Name: f.Trim("name"), Dose: f.Trim("dose"), Prescriber: f.Trim("prescriber"),
+		Confidentiality: domain.ConfidentialityGroup(f.Value("secrecy")),
+		From:            domain.Day(f.Date("from")), Until: domain.Day(f.Date("until")), Weekdays: ui.Chosen[string](f, "weekdays"),
 	}
 	in.Complete, in.DespiteAllergy = f.Values.Has("minGap"), f.Value("despiteAllergy") != ""
 	in.AllergiesCompared = new(f.Value("allergiesCompared") != "")
@@ -70,7 +71,9 @@ func (v *visit) readPrescription(f *ui.Form) (in medicines.NewPrescription, err 
 	if f.Has("times", asNeeded) == (len(in.Times) > 0) {
 		checked := in.Prescription
 		checked.From = cmp.Or(checked.From, checked.Until, "2000-01-01") // the use case takes today
-		return in, domain.Faulty(append(checked.Check(), domain.Fault{Field: "times", Words: "choose times, or else when needed"})...)
+		return in, domain.Faulty(
+			append(checked.Check(), domain.FieldError{Field: "times", Words: "choose times, or else when needed"})...,
+		)
 	}
 	in.EndsAt, err = v.readInstant(f, string(in.Until), "endsAt")
 	return in, err
@@ -93,7 +96,7 @@ func readLimits(f *ui.Form, p *care.Prescription) error {
 }
 
 // fillPrescription keeps a first day in the past only if an interval counts from it.
-func (v *visit) fillPrescription(f *ui.Form, m care.Medicine) {
+func (v *pageRequest) fillPrescription(f *ui.Form, m care.Medicine) {
 	ui.Fill(f, m.Prescription, "name", "dose", "prescriber", "secrecy", "asNeededFor", "giver", "timeCritical", "variableAmount")
 	fillInterval(f, m.Prescription)
 	if !m.HasInterval() {
@@ -130,7 +133,7 @@ func linesOf(orders []care.Medicine) []care.ID {
 }
 
 // previewOrder starts the order with the first dose that the form has chosen, or else with the one that the chart proposes.
-func (v *visit) previewOrder(f *ui.Form, line care.ID, in *medicines.NewPrescription) (medchart.Preview, error) {
+func (v *pageRequest) previewOrder(f *ui.Form, line care.ID, in *medicines.NewPrescription) (medchart.Preview, error) {
 	p, err := v.medicines().Preview(v.Ctx, v.By, v.CaseID(), line, *in)
 	if err != nil || len(p.Choices) == 0 {
 		return p, err
@@ -155,7 +158,7 @@ func previewed(order care.Prescription, first string, p medchart.Preview) string
 }
 
 // saveOrder saves only what its author has seen the doses of. Otherwise it returns the preview to show.
-func (v *visit) saveOrder(f *ui.Form, line care.ID) (*medchart.Preview, error) {
+func (v *pageRequest) saveOrder(f *ui.Form, line care.ID) (*medchart.Preview, error) {
 	in, err := v.readPrescription(f)
 	if err != nil {
 		return nil, err
@@ -178,9 +181,11 @@ func (v *visit) saveOrder(f *ui.Form, line care.ID) (*medchart.Preview, error) {
 	return nil, nil
 }
 
-var errOtherLine = domain.Faulty(domain.Fault{Field: "alongside", Words: "confirm that both are meant, or stop one of them first"})
+var errOtherLine = domain.Faulty(
+	domain.FieldError{Field: "alongside", Words: "confirm that both are meant, or stop one of them first"},
+)
 
-func (v *visit) showPreview(f *ui.Form, p medchart.Preview) error {
+func (v *pageRequest) showPreview(f *ui.Form, p medchart.Preview) error {
 	m, err := v.readMedicines("")
 	if err != nil {
 		return err
@@ -202,7 +207,7 @@ func previewedDoses(p medchart.Preview) []care.Slot {
 }
 
 // previewStop returns the arguments of ui.Stop.
-func (v *visit) previewStop(m medicineDay, p medchart.Preview, s care.Slot) (_ ui.Progress, title, note string) {
+func (v *pageRequest) previewStop(m medicineDay, p medchart.Preview, s care.Slot) (_ ui.Progress, title, note string) {
 	progress, note := ui.Later, v.T("medicine.preview.new")
 	if p.First == nil || s.At.Before(p.First.At) {
 		note = v.T("medicine.preview.old")
@@ -217,7 +222,7 @@ func (v *visit) previewStop(m medicineDay, p medchart.Preview, s care.Slot) (_ u
 	return progress, i18n.Dotted(format.Capitalize(v.DayAndTime(s.At)), s.Dose), note
 }
 
-func (v *visit) firstDoseOptions(p medchart.Preview) []ui.Option {
+func (v *pageRequest) firstDoseOptions(p medchart.Preview) []ui.Option {
 	return sliceutil.Map(p.Choices, func(c medchart.FirstDose) ui.Option {
 		return ui.Option{Value: firstDoseValue(c), Label: format.Capitalize(v.DayAndTime(c.At))}
 	})

@@ -37,24 +37,26 @@ var sheetPlaces = map[string]string{
 func sheetRoutes(r router, k careparts.Sheet) {
 	at := "/kasus/{id}/" + k.Path
 	if k.Path == "layanan" {
-		r.Page("GET "+at, web.Unfilled((*visit).showServices),
+		r.Page("GET "+at, web.Unfilled((*pageRequest).showServices),
 			recordLists+" getMedicines getStays listIncidentReports listCaseIncidents", domain.ReadCase)
 	} else if k.Part == care.PartMembers { // its address also gives the table
-		r.Page("GET "+at, (*visit).householdPage, "listHouseholdMembers listHouseholdMembersCSV", domain.ReadCase)
+		r.Page("GET "+at, (*pageRequest).householdPage, "listHouseholdMembers listHouseholdMembersCSV", domain.ReadCase)
 	}
-	r.Page("GET "+at+"/baru", func(v *visit) error { return v.recordPage(k, nil, nil) }, web.OnlyForm, domain.WriteCase, domain.AddToCase)
-	r.Page("POST "+at+"/baru", func(v *visit) error { return v.saveRecord(k) }, recordWrites, domain.WriteCase, domain.AddToCase)
-	r.Page("GET "+at+"/{row}", func(v *visit) error { return v.recordPage(k, nil, nil) }, web.OnlyForm, domain.WriteCase, domain.AddToCase)
-	r.Page("POST "+at+"/{row}", func(v *visit) error { return v.saveRecord(k) }, recordWrites, domain.WriteCase, domain.AddToCase)
+	r.Page("GET "+at+"/baru", func(v *pageRequest) error { return v.recordPage(k, nil, nil) }, web.OnlyForm,
+		domain.WriteCase, domain.AddToCase)
+	r.Page("POST "+at+"/baru", func(v *pageRequest) error { return v.saveRecord(k) }, recordWrites, domain.WriteCase, domain.AddToCase)
+	r.Page("GET "+at+"/{row}", func(v *pageRequest) error { return v.recordPage(k, nil, nil) }, web.OnlyForm,
+		domain.WriteCase, domain.AddToCase)
+	r.Page("POST "+at+"/{row}", func(v *pageRequest) error { return v.saveRecord(k) }, recordWrites, domain.WriteCase, domain.AddToCase)
 }
 
 // recordPage is the form of one record, empty or as it is kept. f is what was
 // sent and must be mended, and both what somebody else wrote meanwhile.
-func (v *visit) recordPage(k careparts.Sheet, f *ui.Form, both []web.Difference) error {
+func (v *pageRequest) recordPage(k careparts.Sheet, f *ui.Form, both []web.Difference) error {
 	if v.isLateService(k) {
 		return v.lateServicePage(k, v.Form())
 	}
-	file, err := careparts.ReadPart(v.Visit, v.Care, k.Part)
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, k.Part)
 	if err != nil {
 		return err
 	}
@@ -98,7 +100,7 @@ func (v *visit) recordPage(k careparts.Sheet, f *ui.Form, both []web.Difference)
 
 // fillToday puts this day into the first field for a day: most is written the day
 // it happens.
-func (v *visit) fillToday(f *ui.Form, inputs []careparts.Input) {
+func (v *pageRequest) fillToday(f *ui.Form, inputs []careparts.Input) {
 	for _, in := range inputs {
 		if in.Kind == careparts.InDay && !in.Optional {
 			f.SetDate(in.Name, string(v.Today()))
@@ -107,7 +109,7 @@ func (v *visit) fillToday(f *ui.Form, inputs []careparts.Input) {
 	}
 }
 
-func (v *visit) saveRecord(k careparts.Sheet) error {
+func (v *pageRequest) saveRecord(k careparts.Sheet) error {
 	if v.isLateService(k) {
 		return v.saveLateService(k)
 	}
@@ -121,7 +123,7 @@ func (v *visit) saveRecord(k careparts.Sheet) error {
 		err = v.askIfSureOfAid(k, f)
 	}
 	if err == nil {
-		err = k.Save(v.Visit, v.Care.Kept(), row, v.Version(), f)
+		err = k.Save(v.PageRequest, v.Care.Kept(), row, v.Version(), f)
 	}
 	again := func(f *ui.Form, both []web.Difference) error { return v.recordPage(k, f, both) }
 	return v.FinishEdit(f, err, again, v.afterSaving(cmp.Or(sheetPlaces[k.Path], k.Path)), v.T("care.saved"))
@@ -144,7 +146,7 @@ type careFormProps struct {
 }
 
 // careForm shows a form that can be saved.
-func (v *visit) careForm(p careFormProps) (err error) {
+func (v *pageRequest) careForm(p careFormProps) (err error) {
 	if p.file.Write != nil {
 		return p.file.Write
 	}
@@ -160,7 +162,7 @@ func (v *visit) careForm(p careFormProps) (err error) {
 }
 
 // editedVersion is the version that such a form carries. One with faults keeps the version that its writer saw.
-func (v *visit) editedVersion(f *ui.Form, both []web.Difference, stored uint64) string {
+func (v *pageRequest) editedVersion(f *ui.Form, both []web.Difference, stored uint64) string {
 	if v.Request.Method == http.MethodPost && both == nil {
 		stored = v.Version()
 	}
@@ -168,7 +170,7 @@ func (v *visit) editedVersion(f *ui.Form, both []web.Difference, stored uint64) 
 }
 
 // householdPage leads to the tab, unless the list is to be taken away.
-func (v *visit) householdPage() error {
+func (v *pageRequest) householdPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(v.Cases.MembersTable(v.Ctx, v.By, v.CaseID(), v.Query("lihat"), v.Lang))
 	}

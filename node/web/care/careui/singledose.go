@@ -11,10 +11,10 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) singleDosePage() error { return v.showSingleDose(v.Form(), nil) }
+func (v *pageRequest) singleDosePage() error { return v.showSingleDose(v.Form(), nil) }
 
 // showSingleDose is the form for one dose of a medicine that is not on the list. holds have refused what was sent.
-func (v *visit) showSingleDose(f *ui.Form, holds []care.DoseHold) error {
+func (v *pageRequest) showSingleDose(f *ui.Form, holds []care.DoseHold) error {
 	m, err := v.readMedicines("")
 	if err != nil {
 		return err
@@ -31,7 +31,7 @@ func (v *visit) showSingleDose(f *ui.Form, holds []care.DoseHold) error {
 	return v.showOwn(status, ui.PageProps{Title: v.T("dose.single"), Form: f}, singleDoseBody(v, f, m, slot))
 }
 
-func (v *visit) writeSingleDose() error {
+func (v *pageRequest) writeSingleDose() error {
 	f := v.Form()
 	err := v.saveSingleDose(f)
 	if held, isHeld := errors.AsType[medicines.HeldError](err); isHeld {
@@ -41,13 +41,13 @@ func (v *visit) writeSingleDose() error {
 	return v.Finish(f, err, again, v.backToRound(v.ownHome("obat")), v.T("dose.saved.taken"))
 }
 
-func (v *visit) saveSingleDose(f *ui.Form) error {
+func (v *pageRequest) saveSingleDose(f *ui.Form) error {
 	in := medicines.NewDose{
 		Unlisted: f.Trim("unlisted"), Amount: f.Trim("amount"), Giver: f.Trim("giver"), Remark: f.Trim("remark"),
 		Outcome: care.DoseTaken, IfOffered: true, Despite: doseparts.Despite(f, "despite"),
 	}
 	if in.Unlisted == "" {
-		return domain.Faulty(domain.Fault{Field: "unlisted", Words: "is missing"})
+		return domain.Faulty(domain.FieldError{Field: "unlisted", Words: "is missing"})
 	}
 	if err := v.readGivenAt(f, &in); err != nil {
 		return err

@@ -50,7 +50,7 @@ func TestAPlanWaitsOnlyOnceItIsSent(t *testing.T) {
 		t.Fatalf("sent without anybody's agreement: %d", a.StatusCode)
 	}
 	w.Send(at, w.At, "_versi", "1", "kirim", "1", "withPerson", "1")
-	w.Gate.AllowOnly(func(act domain.Action) bool { return act != domain.Assign })
+	w.Authorizer.AllowOnly(func(act domain.Action) bool { return act != domain.Assign })
 	a = w.Ask(at)
 	w.See(a, "Rencana sudah dikirim", "Menunggu")
 	w.SeeNone(a, "Kirim ke supervisor")
@@ -101,7 +101,7 @@ func TestAConferenceOnItsPage(t *testing.T) {
 	if a := w.Post(edit, again...); a.StatusCode != http.StatusConflict {
 		t.Errorf("a stale correction: %d", a.StatusCode)
 	}
-	w.Gate.AllowOnly(func(act domain.Action) bool { return act == domain.ReadCase || act == domain.Find })
+	w.Authorizer.AllowOnly(func(act domain.Action) bool { return act == domain.ReadCase || act == domain.Find })
 	w.SeeNone(w.Ask(at), "/konferensi/")
 	if a := w.Post(at, again...); a.StatusCode != http.StatusForbidden {
 		t.Errorf("a forbidden conference: %d", a.StatusCode)

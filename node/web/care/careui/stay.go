@@ -24,7 +24,7 @@ type stayStep struct {
 	inputs []careparts.Input
 	living bool // for a person who has a bed here; otherwise for one who has none
 	away   bool // for a person who is away, with or without a bed
-	do     func(v *visit, f *ui.Form, inputs []careparts.Input) error
+	do     func(v *pageRequest, f *ui.Form, inputs []careparts.Input) error
 }
 
 var (
@@ -55,18 +55,18 @@ type onDay struct {
 
 // staySteps are all of them; which are offered follows from where the person is.
 var staySteps = []stayStep{
-	{path: "masuk", words: "admit", inputs: bedInputs, do: stayChange(func(v *visit, a care.Admission) (any, error) {
+	{path: "masuk", words: "admit", inputs: bedInputs, do: stayChange(func(v *pageRequest, a care.Admission) (any, error) {
 		return v.Care.Admit(v.Ctx, v.By, v.CaseID(), a)
 	})},
-	{path: "pindah", words: "move", inputs: bedInputs, living: true, do: stayChange(func(v *visit, a care.Admission) (any, error) {
+	{path: "pindah", words: "move", inputs: bedInputs, living: true, do: stayChange(func(v *pageRequest, a care.Admission) (any, error) {
 		stay, err := v.Care.MoveBed(v.Ctx, v.By, v.CaseID(), v.Version(), a)
 		if errors.Is(err, caseload.ErrSameBeds) { // a family is offered its own beds, so that it can change only some
 			_, text := domain.Explain(err)
-			err = domain.Faulty(domain.Fault{Field: "bed", Words: text})
+			err = domain.Faulty(domain.FieldError{Field: "bed", Words: text})
 		}
 		return stay, err
 	})},
-	{path: "pergi", words: "away", inputs: awayInputs, living: true, do: stayChange(func(v *visit, a care.Absence) (any, error) {
+	{path: "pergi", words: "away", inputs: awayInputs, living: true, do: stayChange(func(v *pageRequest, a care.Absence) (any, error) {
 		var err error
 		if a.LeftAt, err = v.readInstant(v.Form(), string(a.From), "at"); err != nil {
 			return nil, err
@@ -74,14 +74,14 @@ var staySteps = []stayStep{
 		stay, err := v.Care.GoAway(v.Ctx, v.By, v.CaseID(), v.Version(), a, v.Form().Value("sure") != "")
 		return stay, web.FaultsAt(err, "sure", "sureOfTime")
 	})},
-	{path: "kembali", words: "back", inputs: backInputs, away: true, do: stayChange(func(v *visit, d onDay) (any, error) {
+	{path: "kembali", words: "back", inputs: backInputs, away: true, do: stayChange(func(v *pageRequest, d onDay) (any, error) {
 		at, err := v.readInstant(v.Form(), string(d.Day), "at")
 		if err != nil {
 			return nil, err
 		}
 		return v.Care.ComeBackAt(v.Ctx, v.By, v.CaseID(), v.Version(), d.Day, at)
 	})},
-	{path: "keluar", words: "leave", inputs: leaveInputs, living: true, do: stayChange(func(v *visit, d onDay) (any, error) {
+	{path: "keluar", words: "leave", inputs: leaveInputs, living: true, do: stayChange(func(v *pageRequest, d onDay) (any, error) {
 		if err := v.askIfSureOfEnd(v.Form()); err != nil {
 			return nil, err
 		}
@@ -90,8 +90,8 @@ var staySteps = []stayStep{
 }
 
 // stayChange reads the form of a step, and calls its use case.
-func stayChange[T any](call func(*visit, T) (any, error)) func(*visit, *ui.Form, []careparts.Input) error {
-	return func(v *visit, f *ui.Form, inputs []careparts.Input) error {
+func stayChange[T any](call func(*pageRequest, T) (any, error)) func(*pageRequest, *ui.Form, []careparts.Input) error {
+	return func(v *pageRequest, f *ui.Form, inputs []careparts.Input) error {
 		typed, err := careparts.Read[T](f, inputs)
 		if err == nil {
 			_, err = call(v, typed)
@@ -106,18 +106,19 @@ const stayPlace = "layanan#hunian"
 func stayRoutes(r router) {
 	for _, step := range staySteps {
 		at := "/kasus/{id}/hunian/" + step.path
-		r.Page("GET "+at, func(v *visit) error { return v.stayForm(step, nil, nil) }, "getStays", domain.AddToCase)
-		r.Page("POST "+at, func(v *visit) error { return v.saveStay(step) }, "admit moveBed goAway comeBack leave", domain.AddToCase)
+		r.Page("GET "+at, func(v *pageRequest) error { return v.stayForm(step, nil, nil) }, "getStays", domain.AddToCase)
+		r.Page("POST "+at, func(v *pageRequest) error { return v.saveStay(step) }, "admit moveBed goAway comeBack leave", domain.AddToCase)
 	}
-	r.Page("GET /hunian", (*visit).boardPage, "listHouses", domain.Find)
-	r.Page("GET /hunian/asrama", func(v *visit) error { return v.housePage(nil, nil) }, "listHouses", domain.Find, domain.SetUp)
-	r.Page("POST /hunian/asrama", (*visit).saveHouse, "addHouse editHouse", domain.SetUp)
-	r.Page("GET /hunian/asrama/{row}", func(v *visit) error { return v.housePage(nil, nil) }, "listHouses", domain.Find, domain.SetUp)
-	r.Page("POST /hunian/asrama/{row}", (*visit).saveHouse, "addHouse editHouse", domain.SetUp)
+	r.Page("GET /hunian", (*pageRequest).boardPage, "listHouses", domain.Find)
+	r.Page("GET /hunian/asrama", func(v *pageRequest) error { return v.dormitoryPage(nil, nil) }, "listHouses", domain.Find, domain.SetUp)
+	r.Page("POST /hunian/asrama", (*pageRequest).saveDormitory, "addHouse editHouse", domain.SetUp)
+	r.Page("GET /hunian/asrama/{row}", func(v *pageRequest) error { return v.dormitoryPage(nil, nil) }, "listHouses",
+		domain.Find, domain.SetUp)
+	r.Page("POST /hunian/asrama/{row}", (*pageRequest).saveDormitory, "addHouse editHouse", domain.SetUp)
 }
 
-func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error {
-	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartStay)
+func (v *pageRequest) stayForm(step stayStep, f *ui.Form, both []web.Difference) error {
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, care.PartStay)
 	if err != nil {
 		return err
 	}
@@ -126,7 +127,7 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error
 	if step.away {
 		now = care.LatestStay(file.Care.Stays, file.Here)
 	} else if file.Away != nil {
-		warning = v.T("care.stay.isaway", "where", careparts.Absence(v.Visit, *file.Away))
+		warning = v.T("care.stay.isaway", "where", careparts.Absence(v.PageRequest, *file.Away))
 	}
 	if f == nil {
 		f = v.DraftForm("care stay "+step.path, v.CaseID())
@@ -149,7 +150,7 @@ func (v *visit) stayForm(step stayStep, f *ui.Form, both []web.Difference) error
 	})
 }
 
-func (v *visit) saveStay(step stayStep) error {
+func (v *pageRequest) saveStay(step stayStep) error {
 	f := v.DraftForm("care stay "+step.path, v.CaseID())
 	err := step.do(v, f, step.inputs)
 	if both, stale := domain.BothVersions(err); stale {
@@ -160,7 +161,7 @@ func (v *visit) saveStay(step stayStep) error {
 
 // bothStays is where somebody lives by what a colleague wrote meanwhile, beside
 // what the step would have made of it.
-func (v *visit) bothStays(both domain.Versions) []web.Difference {
+func (v *pageRequest) bothStays(both domain.Versions) []web.Difference {
 	theirs, known := both.Current.(care.Stay)
 	yours, same := both.Yours.(care.Stay)
 	out := []web.Difference{}
@@ -177,14 +178,14 @@ func (v *visit) bothStays(both domain.Versions) []web.Difference {
 }
 
 // stayWords are the parts of a stay that steps change, as they are read.
-func (v *visit) stayWords(s care.Stay) [5]string {
-	away := sliceutil.Map(s.Away, func(a care.Absence) string { return careparts.Absence(v.Visit, a) })
+func (v *pageRequest) stayWords(s care.Stay) [5]string {
+	away := sliceutil.Map(s.Away, func(a care.Absence) string { return careparts.Absence(v.PageRequest, a) })
 	return [5]string{s.Place, v.Day(s.From), strings.Join(away, "; "), v.Day(s.Until), i18n.Code(v.Ctx, "care.left", s.Left)}
 }
 
 // bedOptions are the free beds of the houses in which a person may live. The bed that they have
 // stays a choice if only their family is to move.
-func (v *visit) bedOptions(file care.File) []ui.Option {
+func (v *pageRequest) bedOptions(file care.File) []ui.Option {
 	hasFamily := v.familySize(file) > 0
 	out := []ui.Option{{Label: v.T("care.choose")}}
 	board, err := v.Care.Board(v.Ctx, v.By)
@@ -206,12 +207,12 @@ func (v *visit) bedOptions(file care.File) []ui.Option {
 }
 
 // familySize is how many other people are registered in a case.
-func (v *visit) familySize(file care.File) int {
+func (v *pageRequest) familySize(file care.File) int {
 	return len(care.OthersInFamily(v.Today(), file.Person, file.Care.Members, referral.MaxHousehold))
 }
 
 // familyBedOptions are the free beds and those that the family has.
-func (v *visit) familyBedOptions(file care.File) (options []ui.Option, members int) {
+func (v *pageRequest) familyBedOptions(file care.File) (options []ui.Option, members int) {
 	members = v.familySize(file)
 	if members == 0 {
 		return nil, 0
@@ -225,12 +226,12 @@ func (v *visit) familyBedOptions(file care.File) (options []ui.Option, members i
 }
 
 // bedName is house, room and bed.
-func bedName(h care.House, b care.Bed) string {
+func bedName(h care.Dormitory, b care.Bed) string {
 	return format.JoinNonEmpty(h.Site, h.Name, b.Room, b.Name)
 }
 
 // limits say for whom a house is.
-func (v *visit) limits(h care.House) string {
+func (v *pageRequest) limits(h care.Dormitory) string {
 	var parts []string
 	if h.Sex != "" {
 		parts = append(parts, v.T("sex."+h.Sex))
@@ -298,22 +299,24 @@ func readBeds(text string, was []care.Bed) []care.Bed {
 	return out
 }
 
-// house returns the house of the address, or an empty one.
-func (v *visit) house() (care.House, error) {
+// dormitory returns the house of the address, or an empty one.
+func (v *pageRequest) dormitory() (care.Dormitory, error) {
 	row := care.ID(v.Part("row"))
 	if row == "" {
-		return care.House{}, nil
+		return care.Dormitory{}, nil
 	}
 	board, err := v.Care.Board(v.Ctx, v.By)
-	h, err := sliceutil.Find(board, err, domain.NotFound.Because("there is no such house"), func(h care.HouseView) bool { return h.House.ID == row })
+	h, err := sliceutil.Find(board, err, domain.NotFound.Because("there is no such house"), func(h care.DormitoryView) bool {
+		return h.House.ID == row
+	})
 	return h.House, err
 }
 
-func (v *visit) housePage(f *ui.Form, both []web.Difference) error {
+func (v *pageRequest) dormitoryPage(f *ui.Form, both []web.Difference) error {
 	if !v.May(domain.Find) && !v.May(domain.SetUp) {
 		return domain.Forbidden.Because("your role may not do this")
 	}
-	h, err := v.house()
+	h, err := v.dormitory()
 	if err != nil {
 		return err
 	}
@@ -329,22 +332,22 @@ func (v *visit) housePage(f *ui.Form, both []web.Difference) error {
 	return v.careForm(careFormProps{title: title, f: f, inputs: houseInputs, version: h.Version, both: both})
 }
 
-func (v *visit) saveHouse() error {
-	was, err := v.house()
+func (v *pageRequest) saveDormitory() error {
+	was, err := v.dormitory()
 	if err != nil {
 		return err
 	}
 	f := v.DraftForm("care house "+string(was.ID), "")
-	h, err := careparts.Read[care.House](f, houseInputs[:5])
+	h, err := careparts.Read[care.Dormitory](f, houseInputs[:5])
 	if err == nil {
 		h.ID, h.Beds = was.ID, readBeds(f.Trim("beds"), was.Beds)
-		_, err = v.Care.PutHouse(v.Ctx, v.By, v.Version(), h)
+		_, err = v.Care.PutDormitory(v.Ctx, v.By, v.Version(), h)
 	}
-	return v.FinishEdit(f, web.FaultsAt(err, "beds", "beds"), v.housePage, "/hunian", v.T("care.saved"))
+	return v.FinishEdit(f, web.FaultsAt(err, "beds", "beds"), v.dormitoryPage, "/hunian", v.T("care.saved"))
 }
 
 // stayLinks are the steps that somebody may take from where they are.
-func (v *visit) stayLinks(file care.File) (links []ui.NavItem) {
+func (v *pageRequest) stayLinks(file care.File) (links []ui.NavItem) {
 	_, living := care.CurrentStay(file.Care.Stays, file.Here)
 	away := care.LatestStay(file.Care.Stays, file.Here).Data.NowAway() != nil
 	for _, s := range staySteps {
@@ -365,13 +368,13 @@ func absencesOf(stay care.Record[care.Stay], file care.File) []care.Absence {
 }
 
 // stayPeriod says from when until when a stay lasted, and why it ended.
-func (v *visit) stayPeriod(s care.Stay) string {
+func (v *pageRequest) stayPeriod(s care.Stay) string {
 	if s.Until == "" {
 		return format.Capitalize(v.T("front.since", "day", v.Day(s.From)))
 	}
-	return format.JoinNonEmpty(parts.DaySpan(v.Visit, s.From, s.Until), i18n.Code(v.Ctx, "care.left", s.Left))
+	return format.JoinNonEmpty(parts.DaySpan(v.PageRequest, s.From, s.Until), i18n.Code(v.Ctx, "care.left", s.Left))
 }
 
-func houseName(h care.House) string {
+func dormitoryName(h care.Dormitory) string {
 	return format.JoinNonEmpty(h.Site, h.Name)
 }

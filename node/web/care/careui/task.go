@@ -26,25 +26,25 @@ const taskDraft = "care task"
 
 func taskRoutes(r router) {
 	// Stored notices of a closed day link to the next two addresses.
-	r.Page("GET /tugas", (*visit).toAllTasks, "listTasks", domain.Find)
+	r.Page("GET /tugas", (*pageRequest).toAllTasks, "listTasks", domain.Find)
 	r.LeadsTo("GET /kasus/{id}/tugas", paths.TasksPlace, "getTasks", domain.ReadCase)
-	r.Page("POST /kasus/{id}/tugas", (*visit).addTask, "addTask", domain.AddToCase)
-	r.Page("GET /kasus/{id}/tugas/{row}", (*visit).taskPage, "getTasks", domain.ReadCase)
-	r.Page("POST /kasus/{id}/tugas/{row}/selesai", (*visit).finishTask, "finishTask", domain.AddToCase)
+	r.Page("POST /kasus/{id}/tugas", (*pageRequest).addTask, "addTask", domain.AddToCase)
+	r.Page("GET /kasus/{id}/tugas/{row}", (*pageRequest).taskPage, "getTasks", domain.ReadCase)
+	r.Page("POST /kasus/{id}/tugas/{row}/selesai", (*pageRequest).finishTask, "finishTask", domain.AddToCase)
 }
 
-func (v *visit) toAllTasks() error {
+func (v *pageRequest) toAllTasks() error {
 	query := v.Request.URL.Query()
 	query.Set("bagian", paths.LaterPart)
 	return v.Redirect(paths.WithQuery("/", query))
 }
 
 // caseTaskLine is a task on the page of its case, where it can be marked as done.
-func (v *visit) caseTaskLine(file care.File, d care.Due) ui.LineProps {
-	_, when := taskparts.Lateness(v.Visit, d)
-	line := ui.LineProps{What: format.JoinNonEmpty(v.Day(d.Due), taskparts.TaskDetails(v.Visit, d)), When: when, Late: d.Late > 0}
+func (v *pageRequest) caseTaskLine(file care.File, d care.Due) ui.LineProps {
+	_, when := taskparts.Lateness(v.PageRequest, d)
+	line := ui.LineProps{What: format.JoinNonEmpty(v.Day(d.Due), taskparts.TaskDetails(v.PageRequest, d)), When: when, Late: d.Late > 0}
 	if file.Write == nil {
-		line.Href = taskparts.DueLink(v.Visit, d)
+		line.Href = taskparts.DueLink(v.PageRequest, d)
 	}
 	if file.Write == nil && !care.EndsByRecord(d.Kind) {
 		line.Act = ui.PostTo(paths.Case(file.Case.ID, "tugas/"+string(d.ID)+"/selesai"), v.T("care.task.finish"))
@@ -53,7 +53,7 @@ func (v *visit) caseTaskLine(file care.File, d care.Due) ui.LineProps {
 }
 
 // taskForm is sent if that is the form of a task, and else a new one or the draft.
-func (v *visit) taskForm(sent *ui.Form) *ui.Form {
+func (v *pageRequest) taskForm(sent *ui.Form) *ui.Form {
 	if sent.Draft == taskDraft {
 		return sent
 	}
@@ -65,11 +65,11 @@ func (v *visit) taskForm(sent *ui.Form) *ui.Form {
 	return f
 }
 
-func (v *visit) addTask() error {
+func (v *pageRequest) addTask() error {
 	f := v.DraftForm(taskDraft, v.CaseID())
 	t, err := careparts.Read[care.Task](f, taskInputs)
 	if err == nil && t.At != "" { // only then is it an appointment
-		err = careparts.DoubtsDay(v.Visit, v.Care, f, "due", t.Due, t.At)
+		err = careparts.DoubtsDay(v.PageRequest, v.Care, f, "due", t.Due, t.At)
 	}
 	if err == nil {
 		_, err = v.Care.AddTask(v.Ctx, v.By, v.CaseID(), t)
@@ -83,7 +83,7 @@ func doneTasks(file care.File) []care.Record[care.Task] {
 }
 
 // doneWords say what was done.
-func (v *visit) doneWords(t care.Task) string {
+func (v *pageRequest) doneWords(t care.Task) string {
 	if t.Kind == "" || t.Kind == care.DueTask {
 		return t.What
 	}

@@ -22,7 +22,7 @@ import (
 // tasksGroup has all tasks of a case, and the form for one more.
 //
 //go:noinline
-func tasksGroup(v *visit, file care.File, f *ui.Form) templ.Component {
+func tasksGroup(v *pageRequest, file care.File, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -64,7 +64,7 @@ func tasksGroup(v *visit, file care.File, f *ui.Form) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, d := range file.Dues {
-					templ_7745c5c3_Err = ui.Line(taskparts.DueWords(v.Visit, d), v.caseTaskLine(file, d)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Line(taskparts.DueWords(v.PageRequest, d), v.caseTaskLine(file, d)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -104,7 +104,7 @@ func tasksGroup(v *visit, file care.File, f *ui.Form) templ.Component {
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = careparts.AnywayCheck(v.Visit, f).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = careparts.AnywayCheck(v.PageRequest, f).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -168,7 +168,7 @@ func tasksGroup(v *visit, file care.File, f *ui.Form) templ.Component {
 // shortReviewForm ends a review that changes nothing. Its links lead to the longer ways.
 //
 //go:noinline
-func shortReviewForm(v *visit, f *ui.Form) templ.Component {
+func shortReviewForm(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -220,7 +220,7 @@ func shortReviewForm(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func taskResultForm(v *visit, f *ui.Form, takesVisit bool) templ.Component {
+func taskResultForm(v *pageRequest, f *ui.Form, takesVisit bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -19,17 +19,17 @@ import (
 // namesAVisit only proposes the tick on the form.
 var namesAVisit = regexp.MustCompile(`(?i)kunjung|ngunjung|visit`)
 
-func (v *visit) resultForm() *ui.Form {
+func (v *pageRequest) resultForm() *ui.Form {
 	f := v.DraftForm("task result "+v.Part("row"), v.CaseID())
 	f.Action = v.CasePath("tugas", v.Part("row"), "selesai")
 	return f
 }
 
-func (v *visit) taskPage() error { return v.showTask(v.resultForm()) }
+func (v *pageRequest) taskPage() error { return v.showTask(v.resultForm()) }
 
 // showTask asks for the result of one task.
-func (v *visit) showTask(f *ui.Form) error {
-	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartTasks)
+func (v *pageRequest) showTask(f *ui.Form) error {
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, care.PartTasks)
 	if err != nil {
 		return err
 	}
@@ -44,19 +44,19 @@ func (v *visit) showTask(f *ui.Form) error {
 	if v.Request.Method == http.MethodGet && !f.Found && namesAVisit.MatchString(d.What) {
 		f.Set("visit", "1")
 	}
-	lead := i18n.Dotted(v.Day(d.Due), taskparts.TaskDetails(v.Visit, d))
+	lead := i18n.Dotted(v.Day(d.Due), taskparts.TaskDetails(v.PageRequest, d))
 	if d.Kind == care.DueFeedback {
 		lead = i18n.Dotted(lead, v.TOf("agent.dial", "phone", v.Directory.Phone(domain.BalaiCode(d.What))))
 	}
-	page := ui.PageProps{Title: v.T("today.act.due"), Head: i18n.Stored(v.Ctx, taskparts.DueWords(v.Visit, d)), Lead: lead, Form: f}
+	page := ui.PageProps{Title: v.T("today.act.due"), Head: i18n.Stored(v.Ctx, taskparts.DueWords(v.PageRequest, d)), Lead: lead, Form: f}
 	if d.Kind == care.DueReview {
 		return v.Show(page, shortReviewForm(v, f))
 	}
 	return v.Show(page, taskResultForm(v, f, takesVisit))
 }
 
-func (v *visit) toGoalResult(d care.Due) error {
-	file, err := careparts.ReadPart(v.Visit, v.Care, care.PartPlan)
+func (v *pageRequest) toGoalResult(d care.Due) error {
+	file, err := careparts.ReadPart(v.PageRequest, v.Care, care.PartPlan)
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func (v *visit) toGoalResult(d care.Due) error {
 	return v.Redirect(v.CasePath("rencana"))
 }
 
-func (v *visit) finishTask() error {
+func (v *pageRequest) finishTask() error {
 	f := v.resultForm()
 	task, result, fears := care.ID(v.Part("row")), parts.LongText(f, "result"), danger.Urgent(f.Value("urgent") != "")
 	var err error

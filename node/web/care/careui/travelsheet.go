@@ -28,22 +28,22 @@ const (
 // A sheetView words a travel sheet. Paper is read later and elsewhere, so every time has its date and zone.
 type sheetView struct {
 	medicines.TravelSheet
-	v     *web.Visit
+	v     *web.PageRequest
 	there *time.Location // nil if the destination's zone is ours, or is not known
 }
 
-func (v *visit) travelSheetPage() error {
+func (v *pageRequest) travelSheetPage() error {
 	sheet, err := v.medicines().TravelSheet(v.Ctx, v.By, v.CaseID(), v.Directory.Names())
 	if err != nil {
 		return err
 	}
-	view := sheetView{sheet, v.Visit, v.otherZone(v.Nameplate(sheet.To.Code))}
-	v.ListsMedicines(doseparts.AllergyWords(v.Visit, sheet.Allergies))
+	view := sheetView{sheet, v.PageRequest, v.otherZone(v.Nameplate(sheet.To.Code))}
+	v.ListsMedicines(doseparts.AllergyWords(v.PageRequest, sheet.Allergies))
 	return v.Show(ui.PageProps{Title: v.T("travel.title"), OwnHead: true, Print: true, About: view.whose()}, travelSheetBody(v, view))
 }
 
 // otherZone is nil if a balai's zone is ours, or is not known.
-func (v *visit) otherZone(balai directory.Nameplate) *time.Location {
+func (v *pageRequest) otherZone(balai directory.Nameplate) *time.Location {
 	if balai.Zone == v.Zone.String() {
 		return nil
 	}
@@ -185,7 +185,7 @@ func (s sheetView) logRows() int {
 }
 
 // phoneWords says whom to phone. The second text is for a balai whose number is not known.
-func (v *visit) phoneWords(id, withoutNumber string, balai domain.BalaiCode) string {
+func (v *pageRequest) phoneWords(id, withoutNumber string, balai domain.BalaiCode) string {
 	plate := v.Nameplate(balai)
 	if plate.Phone == "" {
 		return v.T(withoutNumber, "balai", plate.Spoken())

@@ -23,7 +23,7 @@ import (
 )
 
 //go:noinline
-func travelSheetBody(v *visit, s sheetView) templ.Component {
+func travelSheetBody(v *pageRequest, s sheetView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -72,7 +72,7 @@ func travelSheetBody(v *visit, s sheetView) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Link(careparts.OwnPath(v.Visit, "obat"), v.T("medicine.list")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Link(careparts.OwnPath(v.PageRequest, "obat"), v.T("medicine.list")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -188,7 +188,7 @@ func travelSheetBody(v *visit, s sheetView) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.SheetBox(doseparts.AllergyWords(v.Visit, s.Allergies)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.SheetBox(doseparts.AllergyWords(v.PageRequest, s.Allergies)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -233,7 +233,7 @@ func travelSheetBody(v *visit, s sheetView) templ.Component {
 }
 
 //go:noinline
-func sheetMedicines(v *visit, s sheetView) templ.Component {
+func sheetMedicines(v *pageRequest, s sheetView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -304,7 +304,7 @@ func sheetMedicines(v *visit, s sheetView) templ.Component {
 }
 
 //go:noinline
-func sheetMedicine(v *visit, s sheetView, m medicines.SheetMedicine) templ.Component {
+func sheetMedicine(v *pageRequest, s sheetView, m medicines.SheetMedicine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -407,7 +407,7 @@ func sheetMedicine(v *visit, s sheetView, m medicines.SheetMedicine) templ.Compo
 				}
 				ctx = templ.InitializeContext(ctx)
 				if len(m.Holds) > 0 {
-					templ_7745c5c3_Err = ui.SheetLine(v.T("travel.held"), doseparts.Chart{V: v.Visit}.Holds(m.Holds)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.SheetLine(v.T("travel.held"), doseparts.Chart{V: v.PageRequest}.Holds(m.Holds)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -438,7 +438,7 @@ func sheetMedicine(v *visit, s sheetView, m medicines.SheetMedicine) templ.Compo
 }
 
 //go:noinline
-func nextDoses(v *visit, s sheetView, m medicines.SheetMedicine) templ.Component {
+func nextDoses(v *pageRequest, s sheetView, m medicines.SheetMedicine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -492,7 +492,7 @@ func nextDoses(v *visit, s sheetView, m medicines.SheetMedicine) templ.Component
 // travelNotice leads to the sheet before the journey, and says whom to phone after it.
 //
 //go:noinline
-func travelNotice(v *visit, m medicineDay) templ.Component {
+func travelNotice(v *pageRequest, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -530,7 +530,7 @@ func travelNotice(v *visit, m medicineDay) templ.Component {
 }
 
 //go:noinline
-func arrivalBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
+func arrivalBody(v *pageRequest, f *ui.Form, m medicineDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -652,7 +652,7 @@ func arrivalBody(v *visit, f *ui.Form, m medicineDay) templ.Component {
 }
 
 //go:noinline
-func arrivalLine(v *visit, f *ui.Form, m medicineDay, line medchart.LineStatus) templ.Component {
+func arrivalLine(v *pageRequest, f *ui.Form, m medicineDay, line medchart.LineStatus) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -21,13 +21,13 @@ import (
 
 // appSetup is the type Setup of the script.
 type appSetup struct {
-	Words          map[string]string          `json:"words"`
-	Entries        forms.Form                 `json:"entries"`
-	Dangers        []dangerWords              `json:"dangers"`
-	Incidents      map[string]incidentDangers `json:"incidents"`
-	Secrecy        map[string]domain.Secrecy  `json:"secrecy"`
-	ConsentText    string                     `json:"consentText"`
-	TrainingCookie string                     `json:"trainingCookie"`
+	Words           map[string]string                      `json:"words"`
+	Entries         forms.Form                             `json:"entries"`
+	Dangers         []dangerWords                          `json:"dangers"`
+	Incidents       map[string]incidentDangers             `json:"incidents"`
+	Confidentiality map[string]domain.ConfidentialityGroup `json:"secrecy"`
+	ConsentText     string                                 `json:"consentText"`
+	TrainingCookie  string                                 `json:"trainingCookie"`
 }
 
 type dangerWords struct {
@@ -55,20 +55,20 @@ func dangersOfIncidents() map[string]incidentDangers {
 }
 
 // appPage is stored unencrypted, so it is the same for everybody.
-func (v *visit) appPage() error {
+func (v *pageRequest) appPage() error {
 	if v.Practice { // the script would touch what this browser keeps for the real balai
 		return v.showRefusal(v.T("fieldapp.training"))
 	}
 	setup := appSetup{
-		Words: i18n.ForScript(v.Ctx, "fieldapp."), Entries: v.entryForms(), Secrecy: map[string]domain.Secrecy{},
+		Words: i18n.ForScript(v.Ctx, "fieldapp."), Entries: v.entryForms(), Confidentiality: map[string]domain.ConfidentialityGroup{},
 		ConsentText: consentparts.Text, TrainingCookie: v.TrainingCookie(), Incidents: dangersOfIncidents(),
 	}
 	for _, kind := range danger.Kinds {
 		setup.Dangers = append(setup.Dangers, dangerWords{kind, kind.Name().In(v.Lang), danger.Advice([]danger.Kind{kind}, v.Lang)})
 	}
 	for _, category := range domain.Categories() {
-		if category.Secrecy != "" {
-			setup.Secrecy[category.Code] = category.Secrecy
+		if category.Confidentiality != "" {
+			setup.Confidentiality[category.Code] = category.Confidentiality
 		}
 	}
 	text, err := json.Marshal(setup)
@@ -78,12 +78,12 @@ func (v *visit) appPage() error {
 	return v.Present(err, ui.PageProps{Title: v.T("fieldwork.title")}, ui.FieldApp(string(text), v.T("fieldwork.noscript")))
 }
 
-func (v *visit) showRefusal(why string) error {
+func (v *pageRequest) showRefusal(why string) error {
 	return v.Show(ui.PageProps{Title: v.T("fieldwork.title")}, refusalBody(v, why))
 }
 
 // choosePeople hands a selection of the case list to the script, which asks before it takes anybody.
-func (v *visit) choosePeople() error {
+func (v *pageRequest) choosePeople() error {
 	if !v.May(domain.AddToCase) {
 		return errRole
 	}
@@ -105,7 +105,7 @@ func (v *visit) choosePeople() error {
 	return v.Redirect(appPath + "#ambil=" + strings.Join(domain.StringsOf(ids...), ","))
 }
 
-func (v *visit) manifest() error {
+func (v *pageRequest) manifest() error {
 	return v.sendJSON(http.StatusOK, map[string]any{
 		"name": i18n.Dotted("SERASI", v.T("fieldwork.title")), "short_name": "SERASI",
 		"start_url": appPath, "scope": "/", "display": "standalone", // the scope includes signing in and the case list
@@ -119,9 +119,9 @@ func (v *visit) manifest() error {
 //go:embed icon.svg
 var iconFile []byte
 
-func (v *visit) icon() error { return v.SendBytes("image/svg+xml", iconFile) }
+func (v *pageRequest) icon() error { return v.SendBytes("image/svg+xml", iconFile) }
 
-func (v *visit) takePack() error {
+func (v *pageRequest) takePack() error {
 	f := v.Form()
 	in := fieldwork.NewFieldPack{Device: f.Value("device"), Label: f.Trim("label")}
 	for id := range strings.FieldsFuncSeq(f.Value("cases"), func(r rune) bool { return r == ',' }) {
@@ -130,11 +130,11 @@ func (v *visit) takePack() error {
 	return v.answerScript(v.Fieldwork.Take(v.Ctx, v.By, in, v.Lang))
 }
 
-func (v *visit) packStatus() error {
+func (v *pageRequest) packStatus() error {
 	return v.answerScript(v.Fieldwork.Status(v.Ctx, v.By, v.Query("paket")))
 }
 
-func (v *visit) receiveEntry() error {
+func (v *pageRequest) receiveEntry() error {
 	f := v.Form()
 	clock, _ := time.Parse(time.RFC3339, f.Value("clock")) // an unreadable clock is a wrong clock
 	in := fieldwork.SealedEntry{Writer: domain.UserID(f.Value("writer")), Sealed: f.Value("sealed"), Clock: clock}
@@ -142,7 +142,7 @@ func (v *visit) receiveEntry() error {
 }
 
 // answerScript puts into JSON the refusals that a worker can act on. Any other error gets its usual page and log line.
-func (v *visit) answerScript(result any, err error) error {
+func (v *pageRequest) answerScript(result any, err error) error {
 	if errors.Is(err, domain.Invalid) || errors.Is(err, domain.Conflict) {
 		return v.sendJSON(http.StatusUnprocessableEntity, map[string]string{"error": v.explain(err)})
 	}
@@ -152,14 +152,14 @@ func (v *visit) answerScript(result any, err error) error {
 	return v.sendJSON(http.StatusOK, result)
 }
 
-func (v *visit) explain(err error) string {
-	if faults := domain.Faults(err); len(faults) > 0 {
+func (v *pageRequest) explain(err error) string {
+	if faults := domain.FieldErrors(err); len(faults) > 0 {
 		return v.Say(faults[0].Words)
 	}
 	return v.ErrorText(err)
 }
 
-func (v *visit) sendJSON(status int, content any) error {
+func (v *pageRequest) sendJSON(status int, content any) error {
 	text, err := json.Marshal(content)
 	if err != nil {
 		return fmt.Errorf("answer the field page: %w", err)

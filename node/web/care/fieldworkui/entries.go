@@ -21,13 +21,13 @@ const somebodyNew = "baru"
 
 func entryPath(id string) string { return entriesPath + "/" + id }
 
-func (v *visit) entriesPage() error {
+func (v *pageRequest) entriesPage() error {
 	cursor, limit := v.Paging()
 	page, err := v.Fieldwork.Waiting(v.Ctx, v.By, cursor, limit)
 	return v.Present(err, ui.PageProps{Title: v.T("fieldwork.entries")}, entriesBody(v, page))
 }
 
-func (v *visit) entryTitle(e fieldwork.WaitingEntry) string {
+func (v *pageRequest) entryTitle(e fieldwork.WaitingEntry) string {
 	return i18n.Dotted(v.kindName(e.Kind), e.Name, e.Number)
 }
 
@@ -41,7 +41,7 @@ func confirmable(entries []fieldwork.WaitingEntry) (pairs []string) {
 	return pairs
 }
 
-func (v *visit) fileSeveral() error {
+func (v *pageRequest) fileSeveral() error {
 	if !v.May(domain.AddToCase) {
 		return errRole
 	}
@@ -59,7 +59,7 @@ func (v *visit) fileSeveral() error {
 	return v.Done(entriesPath, v.T("fieldwork.filed.count", "count", filed))
 }
 
-func (v *visit) showEntry(f *ui.Form) error {
+func (v *pageRequest) showEntry(f *ui.Form) error {
 	content, err := v.Fieldwork.Content(v.Ctx, v.By, v.Part("entry"))
 	if err != nil {
 		return err
@@ -68,7 +68,7 @@ func (v *visit) showEntry(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("fieldwork.entry"), Lead: v.entryTitle(content.WaitingEntry), Form: f}, entryBody(v, f, content))
 }
 
-func (v *visit) fileEntry() error {
+func (v *pageRequest) fileEntry() error {
 	f := v.Form()
 	var receipt fieldwork.FieldReceipt
 	decision, err := v.readDecision(f)
@@ -82,27 +82,27 @@ func (v *visit) fileEntry() error {
 	return v.Finish(f, err, v.showEntry, entriesPath, told)
 }
 
-func (v *visit) readDecision(f *ui.Form) (fieldwork.FieldDecision, error) {
+func (v *pageRequest) readDecision(f *ui.Form) (fieldwork.FieldDecision, error) {
 	d := fieldwork.FieldDecision{Accept: fieldwork.Reason(f.Value("accept")), Day: domain.Day(f.Date("day"))}
 	switch chosen := f.Value("case"); {
 	case f.Trim("number") != "":
 		d.Case = v.Cases.Assistance().CaseNumbered(v.By, f.Trim("number"))
 		if d.Case == "" {
-			return d, domain.Faulty(domain.Fault{Field: "number", Words: "is not in the list"})
+			return d, domain.Faulty(domain.FieldError{Field: "number", Words: "is not in the list"})
 		}
 	case chosen == "" && d.Accept == fieldwork.Duplicate:
-		return d, domain.Faulty(domain.Fault{Field: "case", Words: "is missing"})
+		return d, domain.Faulty(domain.FieldError{Field: "case", Words: "is missing"})
 	case chosen != somebodyNew:
 		d.Case = domain.CaseID(chosen)
 	}
 	return d, nil
 }
 
-func (v *visit) discardEntry() error {
+func (v *pageRequest) discardEntry() error {
 	return v.Pressed(v.Fieldwork.Discard(v.Ctx, v.By, v.Part("entry")), entriesPath, v.T("fieldwork.discarded"))
 }
 
-func (v *visit) entryPicture() error {
+func (v *pageRequest) entryPicture() error {
 	content, err := v.Fieldwork.Content(v.Ctx, v.By, v.Part("entry"))
 	if err != nil || len(content.Entry.Picture) == 0 {
 		return cmp.Or(err, web.ErrNoPage)
@@ -110,7 +110,7 @@ func (v *visit) entryPicture() error {
 	return v.SendBytes("image/jpeg", content.Entry.Picture)
 }
 
-func (v *visit) duplicateOptions(content fieldwork.WaitingContent) (options []ui.Option) {
+func (v *pageRequest) duplicateOptions(content fieldwork.WaitingContent) (options []ui.Option) {
 	for _, d := range content.Duplicates {
 		name := i18n.Dotted(caseparts.CardName(d.Card), d.Card.Number)
 		options = append(options, ui.Option{Value: string(d.Card.ID), Label: name, Hint: v.AgeAndSex(d.Card)})
@@ -118,7 +118,7 @@ func (v *visit) duplicateOptions(content fieldwork.WaitingContent) (options []ui
 	return append(options, ui.Option{Value: somebodyNew, Label: v.T("fieldwork.same.no")})
 }
 
-func (v *visit) entryFacts(content fieldwork.WaitingContent) []ui.Fact {
+func (v *pageRequest) entryFacts(content fieldwork.WaitingContent) []ui.Fact {
 	e := content.Entry
 	facts := []ui.Fact{
 		{Label: v.T("fieldwork.writer"), Value: content.Writer},

@@ -18,7 +18,7 @@ import (
 )
 
 //go:noinline
-func entriesBody(v *visit, page domain.Page[fieldwork.WaitingEntry]) templ.Component {
+func entriesBody(v *pageRequest, page domain.Page[fieldwork.WaitingEntry]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -102,7 +102,7 @@ func entriesBody(v *visit, page domain.Page[fieldwork.WaitingEntry]) templ.Compo
 }
 
 //go:noinline
-func entryBody(v *visit, f *ui.Form, e fieldwork.WaitingContent) templ.Component {
+func entryBody(v *pageRequest, f *ui.Form, e fieldwork.WaitingContent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -143,9 +143,9 @@ func entryBody(v *visit, f *ui.Form, e fieldwork.WaitingContent) templ.Component
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var6 string
-				templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(careparts.EarlierAidWords(v.Visit, e.Earlier))
+				templ_7745c5c3_Var6, templ_7745c5c3_Err = templ.JoinStringErrs(careparts.EarlierAidWords(v.PageRequest, e.Earlier))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `care/fieldworkui/entries.templ`, Line: 35, Col: 53}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `care/fieldworkui/entries.templ`, Line: 35, Col: 59}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var6))
 				if templ_7745c5c3_Err != nil {
@@ -156,7 +156,7 @@ func entryBody(v *visit, f *ui.Form, e fieldwork.WaitingContent) templ.Component
 					return templ_7745c5c3_Err
 				}
 			}
-			for _, fault := range e.Faults {
+			for _, fault := range e.FieldErrors {
 				templ_7745c5c3_Err = templruntime.WriteString(templ_7745c5c3_Buffer, 5, "<p>")
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -268,7 +268,7 @@ func entryBody(v *visit, f *ui.Form, e fieldwork.WaitingContent) templ.Component
 }
 
 //go:noinline
-func decisionForm(v *visit, f *ui.Form, e fieldwork.WaitingContent) templ.Component {
+func decisionForm(v *pageRequest, f *ui.Form, e fieldwork.WaitingContent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

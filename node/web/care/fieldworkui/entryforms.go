@@ -15,7 +15,7 @@ import (
 
 // entryForms has the questions of each kind of entry as a section, so that the phone draws and checks them like any form.
 // Their keys are those that package fieldwork reads.
-func (v *visit) entryForms() forms.Form {
+func (v *pageRequest) entryForms() forms.Form {
 	section := func(kind fieldwork.EntryKind, hint string, fields ...forms.Field) forms.Section {
 		day := required(question("day", forms.FieldDate, v.T("fieldwork.day")))
 		return forms.Section{Key: string(kind), Title: label(v.kindName(kind)), Hint: label(hint), Fields: append([]forms.Field{day}, fields...)}
@@ -33,12 +33,12 @@ func (v *visit) entryForms() forms.Form {
 	}}
 }
 
-func (v *visit) kindName(kind fieldwork.EntryKind) string {
+func (v *pageRequest) kindName(kind fieldwork.EntryKind) string {
 	return v.T("fieldwork.kind." + string(kind))
 }
 
 // dangerOptions are what a worker can see or hear on a visit. The first has no value, so the phone chooses it at the start.
-func (v *visit) dangerOptions() []ui.Option {
+func (v *pageRequest) dangerOptions() []ui.Option {
 	options := []ui.Option{{Label: v.T("fieldwork.danger.none")}}
 	kinds := []danger.Kind{danger.SuicidePlan, danger.SuicideThoughts, danger.Medical, danger.Violence, danger.Harm, danger.Other}
 	for _, kind := range kinds {
@@ -47,7 +47,7 @@ func (v *visit) dangerOptions() []ui.Option {
 	return options
 }
 
-func (v *visit) incidentQuestions() []forms.Field {
+func (v *pageRequest) incidentQuestions() []forms.Field {
 	return []forms.Field{
 		required(choice("incident", v.T("incident.event"), v.Options("event", caseload.IncidentEvents()...))),
 		required(question("text", forms.FieldLong, v.T("incident.account"))),
@@ -57,7 +57,7 @@ func (v *visit) incidentQuestions() []forms.Field {
 	}
 }
 
-func (v *visit) serviceQuestions() []forms.Field {
+func (v *pageRequest) serviceQuestions() []forms.Field {
 	return []forms.Field{
 		required(text("activity", v.T("care.f.activity"))),
 		required(choice("component", v.T("care.f.component"), v.Options("care.component", care.Components...))),
@@ -70,9 +70,9 @@ func (v *visit) serviceQuestions() []forms.Field {
 	}
 }
 
-func (v *visit) consentQuestions() []forms.Field {
-	giver, way := consentparts.Choices(v.Visit)
-	answer := consentparts.YesOrNo(v.Visit)
+func (v *pageRequest) consentQuestions() []forms.Field {
+	giver, way := consentparts.Choices(v.PageRequest)
+	answer := consentparts.YesOrNo(v.PageRequest)
 	scope := choice("scope", v.T("consent.scope"), v.Options("consent.scope", domain.ConsentScopes...))
 	return []forms.Field{
 		required(choice("answer", answer.Label, answer.Options)),
@@ -86,7 +86,7 @@ func (v *visit) consentQuestions() []forms.Field {
 	}
 }
 
-func (v *visit) personQuestions() []forms.Field {
+func (v *pageRequest) personQuestions() []forms.Field {
 	urgencies := domain.StringsOf(domain.NotUrgent, domain.Within3d, domain.Within24h)
 	return []forms.Field{
 		text("name", v.T("claim.name")),
@@ -100,7 +100,7 @@ func (v *visit) personQuestions() []forms.Field {
 		text("phone", v.T("claim.phone")),
 		required(question("need", forms.FieldLong, v.T("field.need"))),
 		required(choice("urgency", v.T("field.urgency"), v.Options("urgency.within", urgencies...))),
-		choice("cluster", v.T("field.cluster"), parts.Clusters(v.Visit)),
+		choice("cluster", v.T("field.cluster"), parts.Clusters(v.PageRequest)),
 		several(choice("ragam", v.T("field.ragam"), v.Options("ragam", domain.Ragams...))),
 		several(choice("ppks", v.T("field.ppks"), v.PPKSOptions())),
 	}

@@ -19,9 +19,9 @@ const (
 	phonesPath  = "/privasi/telepon"
 )
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
@@ -34,41 +34,41 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET /lapangan/aturan", (*visit).rulePage, "getFieldRule", access.AllowOffline)
-	r.Page("POST /lapangan/aturan", (*visit).setRule, "setFieldRule", access.AllowOffline)
-	r.Setting(rulePath, (*visit).ruleState)
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET /lapangan/aturan", (*pageRequest).rulePage, "getFieldRule", access.AllowOffline)
+	r.Page("POST /lapangan/aturan", (*pageRequest).setRule, "setFieldRule", access.AllowOffline)
+	r.Setting(rulePath, (*pageRequest).ruleState)
 
-	r.Page("POST /lapangan/pilih", (*visit).choosePeople, web.OnlyForm, domain.AddToCase)
-	r.Open("GET /lapangan/bawa", (*visit).appPage, web.OnlyForm)
-	r.Open("GET /lapangan/bawa/manifest", (*visit).manifest, web.OnlyAsset)
-	r.Open("GET /lapangan/bawa/ikon.svg", (*visit).icon, web.OnlyAsset)
-	r.Open("GET /lapangan/bawa/ikon-192.png", (*visit).smallIcon, web.OnlyAsset)
-	r.Open("GET /lapangan/bawa/ikon-512.png", (*visit).largeIcon, web.OnlyAsset)
-	r.Page("POST /lapangan/bawa/lapor", (*visit).reportPhone, "reportFieldPhone", domain.AddToCase)
-	r.Page("POST /lapangan/bawa/ambil", (*visit).takePack, "takeFieldPack", domain.AddToCase)
-	r.Page("GET /lapangan/bawa/keadaan", (*visit).packStatus, "getFieldStatus", domain.AddToCase)
-	r.Page("GET /lapangan/bawa/berubah", (*visit).packChanges, "getFieldChanges", domain.AddToCase)
-	r.Page("POST /lapangan/bawa/kirim", (*visit).receiveEntry, "sendFieldEntry", domain.AddToCase)
+	r.Page("POST /lapangan/pilih", (*pageRequest).choosePeople, web.OnlyForm, domain.AddToCase)
+	r.Open("GET /lapangan/bawa", (*pageRequest).appPage, web.OnlyForm)
+	r.Open("GET /lapangan/bawa/manifest", (*pageRequest).manifest, web.OnlyAsset)
+	r.Open("GET /lapangan/bawa/ikon.svg", (*pageRequest).icon, web.OnlyAsset)
+	r.Open("GET /lapangan/bawa/ikon-192.png", (*pageRequest).smallIcon, web.OnlyAsset)
+	r.Open("GET /lapangan/bawa/ikon-512.png", (*pageRequest).largeIcon, web.OnlyAsset)
+	r.Page("POST /lapangan/bawa/lapor", (*pageRequest).reportPhone, "reportFieldPhone", domain.AddToCase)
+	r.Page("POST /lapangan/bawa/ambil", (*pageRequest).takePack, "takeFieldPack", domain.AddToCase)
+	r.Page("GET /lapangan/bawa/keadaan", (*pageRequest).packStatus, "getFieldStatus", domain.AddToCase)
+	r.Page("GET /lapangan/bawa/berubah", (*pageRequest).packChanges, "getFieldChanges", domain.AddToCase)
+	r.Page("POST /lapangan/bawa/kirim", (*pageRequest).receiveEntry, "sendFieldEntry", domain.AddToCase)
 
-	r.Page("GET /lapangan/isian", (*visit).entriesPage, "listFieldEntries", domain.AddToCase)
-	r.Page("POST /lapangan/isian", (*visit).fileSeveral, "fileFieldEntry", domain.AddToCase)
-	r.Page("GET /lapangan/isian/unggah", web.Unfilled((*visit).showUpload), web.OnlyForm, domain.AddToCase)
-	r.Upload("POST /lapangan/isian/unggah", (*visit).uploadEntries, "sendFieldEntry", domain.AddToCase)
-	r.Page("GET /lapangan/isian/{entry}", web.Unfilled((*visit).showEntry), "getFieldEntry", domain.AddToCase)
-	r.Page("POST /lapangan/isian/{entry}", (*visit).fileEntry, "fileFieldEntry", domain.AddToCase)
-	r.Page("GET /lapangan/isian/{entry}/gambar", (*visit).entryPicture, "getFieldEntry", domain.AddToCase)
-	r.Page("POST /lapangan/isian/{entry}/buang", (*visit).discardEntry, "discardFieldEntry", domain.AddToCase)
+	r.Page("GET /lapangan/isian", (*pageRequest).entriesPage, "listFieldEntries", domain.AddToCase)
+	r.Page("POST /lapangan/isian", (*pageRequest).fileSeveral, "fileFieldEntry", domain.AddToCase)
+	r.Page("GET /lapangan/isian/unggah", web.Unfilled((*pageRequest).showUpload), web.OnlyForm, domain.AddToCase)
+	r.Upload("POST /lapangan/isian/unggah", (*pageRequest).uploadEntries, "sendFieldEntry", domain.AddToCase)
+	r.Page("GET /lapangan/isian/{entry}", web.Unfilled((*pageRequest).showEntry), "getFieldEntry", domain.AddToCase)
+	r.Page("POST /lapangan/isian/{entry}", (*pageRequest).fileEntry, "fileFieldEntry", domain.AddToCase)
+	r.Page("GET /lapangan/isian/{entry}/gambar", (*pageRequest).entryPicture, "getFieldEntry", domain.AddToCase)
+	r.Page("POST /lapangan/isian/{entry}/buang", (*pageRequest).discardEntry, "discardFieldEntry", domain.AddToCase)
 
-	r.Page("GET /privasi/telepon", (*visit).phonesPage, "listFieldPhones", domain.KeepPrivacy)
-	r.Page("GET /privasi/telepon/{phone}", (*visit).phonePage, "getFieldPhone", domain.KeepPrivacy)
-	r.Page("POST /privasi/telepon/{phone}", (*visit).reportLost, "reportPhoneLost", domain.KeepPrivacy)
+	r.Page("GET /privasi/telepon", (*pageRequest).phonesPage, "listFieldPhones", domain.KeepPrivacy)
+	r.Page("GET /privasi/telepon/{phone}", (*pageRequest).phonePage, "getFieldPhone", domain.KeepPrivacy)
+	r.Page("POST /privasi/telepon/{phone}", (*pageRequest).reportLost, "reportPhoneLost", domain.KeepPrivacy)
 	return r.Section()
 }
 
 var errRole = domain.Forbidden.Because("your role may not do this")
 
-func (v *visit) rulePage() error {
+func (v *pageRequest) rulePage() error {
 	if !v.May(access.AllowOffline) {
 		return errRole
 	}
@@ -81,34 +81,34 @@ func (v *visit) rulePage() error {
 	return v.showRule(f)
 }
 
-func (v *visit) showRule(f *ui.Form) error {
+func (v *pageRequest) showRule(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("fieldwork.rule"), Lead: v.T("fieldwork.rule.what"), Form: f}, ruleBody(v, f))
 }
 
-func (v *visit) setRule() error {
+func (v *pageRequest) setRule() error {
 	f := v.Form()
 	_, err := v.Fieldwork.SetRule(v.Ctx, v.By, ui.Read[fieldwork.FieldRule](f))
 	return v.Finish(f, err, v.showRule, rulePath, v.T("fieldwork.rule.saved"))
 }
 
-func (v *visit) ruleState() (ui.Setting, error) {
+func (v *pageRequest) ruleState() (ui.Setting, error) {
 	rule, err := v.Fieldwork.Rule(v.Ctx, v.By)
 	return v.SwitchedSetting(rule.Allowed, "settings.allowed", "settings.forbidden"), err
 }
 
-func (v *visit) phonesPage() error {
+func (v *pageRequest) phonesPage() error {
 	cursor, limit := v.Paging()
 	page, err := v.Fieldwork.Phones(v.Ctx, v.By, cursor, limit)
 	return v.Present(err, ui.PageProps{Title: v.T("fieldwork.phones")}, phonesBody(v, page))
 }
 
-func (v *visit) phonePage() error {
+func (v *pageRequest) phonePage() error {
 	cursor, limit := v.Paging()
 	exposure, err := v.Fieldwork.Exposure(v.Ctx, v.By, v.Part("phone"), cursor, limit)
 	return v.Present(err, ui.PageProps{Title: v.T("fieldwork.phone")}, phoneBody(v, exposure))
 }
 
-func (v *visit) reportLost() error {
+func (v *pageRequest) reportLost() error {
 	err := v.Fieldwork.ReportLost(v.Ctx, v.By, v.Part("phone"))
 	return v.Pressed(err, phonesPath+"/"+v.Part("phone"), "")
 }

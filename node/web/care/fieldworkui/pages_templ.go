@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func ruleBody(v *visit, f *ui.Form) templ.Component {
+func ruleBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -92,7 +92,7 @@ func ruleBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func refusalBody(v *visit, why string) templ.Component {
+func refusalBody(v *pageRequest, why string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -122,7 +122,7 @@ func refusalBody(v *visit, why string) templ.Component {
 }
 
 //go:noinline
-func phonesBody(v *visit, page domain.Page[fieldwork.FieldPhone]) templ.Component {
+func phonesBody(v *pageRequest, page domain.Page[fieldwork.FieldPhone]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -179,7 +179,7 @@ func phonesBody(v *visit, page domain.Page[fieldwork.FieldPhone]) templ.Componen
 }
 
 //go:noinline
-func phoneBody(v *visit, e fieldwork.FieldExposure) templ.Component {
+func phoneBody(v *pageRequest, e fieldwork.FieldExposure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -296,7 +296,7 @@ func phoneBody(v *visit, e fieldwork.FieldExposure) templ.Component {
 }
 
 //go:noinline
-func uploadBody(v *visit, f *ui.Form) templ.Component {
+func uploadBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -19,10 +19,10 @@ var (
 	largeIconFile []byte
 )
 
-func (v *visit) smallIcon() error { return v.SendBytes("image/png", smallIconFile) }
-func (v *visit) largeIcon() error { return v.SendBytes("image/png", largeIconFile) }
+func (v *pageRequest) smallIcon() error { return v.SendBytes("image/png", smallIconFile) }
+func (v *pageRequest) largeIcon() error { return v.SendBytes("image/png", largeIconFile) }
 
-func (v *visit) reportPhone() error {
+func (v *pageRequest) reportPhone() error {
 	f := v.Form()
 	unsent, err := strconv.Atoi(f.Value("unsent"))
 	if err != nil {
@@ -31,22 +31,22 @@ func (v *visit) reportPhone() error {
 	return v.answerScript(v.Fieldwork.Report(v.Ctx, v.By, fieldwork.PhoneReport{Device: f.Value("device"), Unsent: unsent}))
 }
 
-func (v *visit) showUpload(f *ui.Form) error {
+func (v *pageRequest) showUpload(f *ui.Form) error {
 	if !v.May(domain.AddToCase) {
 		return errRole
 	}
 	return v.Show(ui.PageProps{Title: v.T("fieldapp.file.upload"), Lead: v.T("fieldwork.upload.what"), Form: f}, uploadBody(v, f))
 }
 
-func (v *visit) uploadEntries() error {
+func (v *pageRequest) uploadEntries() error {
 	f := v.Form()
 	if v.Upload == nil {
-		return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "file", Words: "is missing"}), v.showUpload)
+		return v.ShowFaults(f, domain.Faulty(domain.FieldError{Field: "file", Words: "is missing"}), v.showUpload)
 	}
 	result, err := v.Fieldwork.Upload(v.Ctx, v.By, v.Upload)
 	if result.Refused > 0 {
 		words := v.T("fieldwork.upload.refused", "refused", result.Refused, "arrived", result.Filed+result.Waiting)
-		f.Faults = []domain.Fault{{Field: "file", Words: words}}
+		f.FieldErrors = []domain.FieldError{{Field: "file", Words: words}}
 		return v.showUpload(f)
 	}
 	return v.Finish(f, err, v.showUpload, entriesPath, v.T("fieldwork.upload.done", "filed", result.Filed, "waiting", result.Waiting))

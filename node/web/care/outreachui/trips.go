@@ -1,5 +1,5 @@
 // Package outreachui serves the pages of outreach: trips, and the people met on them. It reaches package outreach
-// and, through web.Visit, the frame of the site. The pages of a new feature are made like these.
+// and, through web.PageRequest, the frame of the site. The pages of a new feature are made like these.
 package outreachui
 
 import (
@@ -21,35 +21,35 @@ type Deps struct {
 
 // Pages returns the pages of outreach trips.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET /penjangkauan", (*visit).tripsPage, "listTrips listTripsCSV", access.Outreach)
-	r.Page("GET /penjangkauan/baru", (*visit).tripPlanPage, "getTrip", access.Outreach)
-	r.Page("POST /penjangkauan/baru", (*visit).saveTripPlan, "planTrip replanTrip", access.Outreach)
-	r.Page("GET /penjangkauan/{trip}", (*visit).tripPage, "getTrip listPeopleMet listPeopleMetCSV", access.Outreach)
-	r.Page("POST /penjangkauan/{trip}", (*visit).meetPerson, "meetPerson", access.Outreach)
-	r.Page("GET /penjangkauan/{trip}/ubah", (*visit).tripPlanPage, "getTrip", access.Outreach)
-	r.Page("POST /penjangkauan/{trip}/ubah", (*visit).saveTripPlan, "planTrip replanTrip", access.Outreach)
-	r.Page("GET /penjangkauan/{trip}/tutup", (*visit).tripReportPage, web.OnlyForm, access.Outreach)
-	r.Page("POST /penjangkauan/{trip}/tutup", (*visit).closeTrip, "closeTrip", access.Outreach)
-	r.Page("GET /penjangkauan/{trip}/orang/{number}", (*visit).personMetPage, "listPeopleMet", access.Outreach)
-	r.Page("POST /penjangkauan/{trip}/orang/{number}", (*visit).takePersonOn, "helpPersonMet registerPersonMet", access.Outreach)
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET /penjangkauan", (*pageRequest).tripsPage, "listTrips listTripsCSV", access.Outreach)
+	r.Page("GET /penjangkauan/baru", (*pageRequest).tripPlanPage, "getTrip", access.Outreach)
+	r.Page("POST /penjangkauan/baru", (*pageRequest).saveTripPlan, "planTrip replanTrip", access.Outreach)
+	r.Page("GET /penjangkauan/{trip}", (*pageRequest).tripPage, "getTrip listPeopleMet listPeopleMetCSV", access.Outreach)
+	r.Page("POST /penjangkauan/{trip}", (*pageRequest).meetPerson, "meetPerson", access.Outreach)
+	r.Page("GET /penjangkauan/{trip}/ubah", (*pageRequest).tripPlanPage, "getTrip", access.Outreach)
+	r.Page("POST /penjangkauan/{trip}/ubah", (*pageRequest).saveTripPlan, "planTrip replanTrip", access.Outreach)
+	r.Page("GET /penjangkauan/{trip}/tutup", (*pageRequest).tripReportPage, web.OnlyForm, access.Outreach)
+	r.Page("POST /penjangkauan/{trip}/tutup", (*pageRequest).closeTrip, "closeTrip", access.Outreach)
+	r.Page("GET /penjangkauan/{trip}/orang/{number}", (*pageRequest).personMetPage, "listPeopleMet", access.Outreach)
+	r.Page("POST /penjangkauan/{trip}/orang/{number}", (*pageRequest).takePersonOn, "helpPersonMet registerPersonMet", access.Outreach)
 	return r.Section()
 }
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
 func tripPath(id string) string { return "/penjangkauan/" + id }
 
-func (v *visit) tripQuery() outreach.Query {
+func (v *pageRequest) tripQuery() outreach.Query {
 	cursor, limit := v.Paging()
 	return outreach.Query{View: v.Query("lihat"), Cursor: cursor, Limit: limit}
 }
 
-func (v *visit) tripsPage() error {
+func (v *pageRequest) tripsPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(v.Outreach.TripsTable(v.Ctx, v.By, v.Query("lihat"), v.Lang))
 	}
@@ -61,7 +61,7 @@ func (v *visit) tripsPage() error {
 }
 
 // trip is the trip of this address, or a new one.
-func (v *visit) trip() (outreach.Trip, error) {
+func (v *pageRequest) trip() (outreach.Trip, error) {
 	if id := v.Part("trip"); id != "" {
 		return v.Outreach.Trip(v.Ctx, v.By, id)
 	}
@@ -70,9 +70,9 @@ func (v *visit) trip() (outreach.Trip, error) {
 	return outreach.Trip{Host: v.Balai, TripPlan: plan}, err
 }
 
-func (v *visit) tripPlanPage() error { return v.showTripPlan(v.Form()) }
+func (v *pageRequest) tripPlanPage() error { return v.showTripPlan(v.Form()) }
 
-func (v *visit) showTripPlan(f *ui.Form) error {
+func (v *pageRequest) showTripPlan(f *ui.Form) error {
 	t, err := v.trip()
 	if err != nil {
 		return err
@@ -88,7 +88,7 @@ func (v *visit) showTripPlan(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.tripPlanTitle(t), Lead: t.Place, Form: f}, tripPlanBody(v, f, t, colleagues))
 }
 
-func (v *visit) tripPlanTitle(t outreach.Trip) string {
+func (v *pageRequest) tripPlanTitle(t outreach.Trip) string {
 	switch {
 	case t.ID == "":
 		return v.T("trip.new")
@@ -98,7 +98,7 @@ func (v *visit) tripPlanTitle(t outreach.Trip) string {
 	return v.T("trip.change")
 }
 
-func (v *visit) saveTripPlan() (err error) {
+func (v *pageRequest) saveTripPlan() (err error) {
 	f := v.Form()
 	var t outreach.Trip
 	if id, plan := v.Part("trip"), ui.Read[outreach.TripPlan](f); id == "" {
@@ -113,14 +113,14 @@ func (v *visit) saveTripPlan() (err error) {
 	return v.Finish(f, err, v.showTripPlan, tripPath(t.ID), v.T("care.saved"))
 }
 
-func (v *visit) tripPage() error {
+func (v *pageRequest) tripPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(v.Outreach.PeopleTable(v.Ctx, v.By, v.Part("trip"), v.Query("lihat"), v.Lang))
 	}
 	return v.showTrip(v.Form())
 }
 
-func (v *visit) showTrip(f *ui.Form) error {
+func (v *pageRequest) showTrip(f *ui.Form) error {
 	t, err := v.trip()
 	var people outreach.PeopleList
 	if err == nil && t.OpenTo(v.By) {
@@ -132,15 +132,15 @@ func (v *visit) showTrip(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("trip.one"), OwnHead: true, Form: f}, tripBody(v, f, t, people))
 }
 
-func (v *visit) meetPerson() error {
+func (v *pageRequest) meetPerson() error {
 	f := v.Form()
 	met, err := v.Outreach.Meet(v.Ctx, v.By, v.Part("trip"), ui.Read[outreach.Meeting](f))
 	return v.Finish(f, err, v.showTrip, tripPath(v.Part("trip"))+"?catat=1", v.T("trip.written", "number", met.Number))
 }
 
-func (v *visit) tripReportPage() error { return v.showTripReport(v.Form()) }
+func (v *pageRequest) tripReportPage() error { return v.showTripReport(v.Form()) }
 
-func (v *visit) showTripReport(f *ui.Form) error {
+func (v *pageRequest) showTripReport(f *ui.Form) error {
 	t, err := v.trip()
 	if err != nil {
 		return err
@@ -149,15 +149,15 @@ func (v *visit) showTripReport(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("trip.close"), Lead: lead, Form: f}, tripReportBody(v, f, t))
 }
 
-func (v *visit) closeTrip() error {
+func (v *pageRequest) closeTrip() error {
 	f := v.Form()
 	t, err := v.Outreach.Close(v.Ctx, v.By, v.Part("trip"), ui.Read[outreach.TripReport](f))
 	return v.Finish(f, err, v.showTripReport, tripPath(t.ID), v.T("care.saved"))
 }
 
-func (v *visit) personMetPage() error { return v.showPersonMet(v.Form()) }
+func (v *pageRequest) personMetPage() error { return v.showPersonMet(v.Form()) }
 
-func (v *visit) showPersonMet(f *ui.Form) error {
+func (v *pageRequest) showPersonMet(f *ui.Form) error {
 	t, p, err := v.Outreach.Person(v.Ctx, v.By, v.Part("trip"), v.Part("number"))
 	if err != nil {
 		return err
@@ -173,7 +173,7 @@ func (v *visit) showPersonMet(f *ui.Form) error {
 	return v.Show(page, personMetBody(v, f, t, p))
 }
 
-func (v *visit) takePersonOn() error {
+func (v *pageRequest) takePersonOn() error {
 	f, id, number := v.Form(), v.Part("trip"), v.Part("number")
 	if f.Values.Has("dibantu") {
 		if err := v.Outreach.SetHelped(v.Ctx, v.By, id, number, f.Value("dibantu") == "1"); err != nil {

@@ -11,16 +11,16 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) tripLabel(code string) string { return outreach.Label(code).In(v.Lang) }
+func (v *pageRequest) tripLabel(code string) string { return outreach.Label(code).In(v.Lang) }
 
-func (v *visit) tripOptions(codes []string) (options []ui.Option) {
+func (v *pageRequest) tripOptions(codes []string) (options []ui.Option) {
 	for _, code := range codes {
 		options = append(options, ui.Option{Value: code, Label: v.tripLabel(code)})
 	}
 	return options
 }
 
-func (v *visit) invitationOptions(t outreach.Trip) (options []ui.Option) {
+func (v *pageRequest) invitationOptions(t outreach.Trip) (options []ui.Option) {
 	seen := map[domain.BalaiCode]bool{}
 	for _, code := range append(v.Outreach.OtherBalai(), t.Invited...) {
 		if !seen[code] {
@@ -30,7 +30,7 @@ func (v *visit) invitationOptions(t outreach.Trip) (options []ui.Option) {
 	return options
 }
 
-func (v *visit) tripChips(views []string, counts map[string]int) (chips []ui.NavItem) {
+func (v *pageRequest) tripChips(views []string, counts map[string]int) (chips []ui.NavItem) {
 	for _, view := range append([]string{""}, views...) {
 		name := cmp.Or(view, "all")
 		chip := v.FilterChip("lihat", view, v.T("trip.view."+name))
@@ -40,14 +40,14 @@ func (v *visit) tripChips(views []string, counts map[string]int) (chips []ui.Nav
 	return chips
 }
 
-func (v *visit) tripDays(t outreach.Trip) string {
+func (v *pageRequest) tripDays(t outreach.Trip) string {
 	if t.LastDay() == t.Day {
 		return v.Day(t.Day)
 	}
 	return v.T("care.span", "from", v.Day(t.Day), "until", v.Day(t.Until))
 }
 
-func (v *visit) tripLine(t outreach.Trip) ui.LineProps {
+func (v *pageRequest) tripLine(t outreach.Trip) ui.LineProps {
 	line := ui.LineProps{Href: tripPath(t.ID), Note: v.tripLabel(t.Kind), What: v.tripDays(t), Danger: t.Urgent}
 	if len(t.Invited) > 0 {
 		line.What = i18n.Dotted(line.What, v.T("trip.shared", "n", len(t.Invited)+1))
@@ -70,7 +70,7 @@ func (v *visit) tripLine(t outreach.Trip) ui.LineProps {
 	return line
 }
 
-func (v *visit) tripFacts(t outreach.Trip) []ui.Fact {
+func (v *pageRequest) tripFacts(t outreach.Trip) []ui.Fact {
 	names := v.ColleagueNames()
 	var team []string
 	for _, id := range t.Team {
@@ -88,7 +88,7 @@ func (v *visit) tripFacts(t outreach.Trip) []ui.Fact {
 }
 
 // shareTag returns the arguments of ui.Tag, which are empty if nothing is left to send.
-func (v *visit) shareTag(s outreach.TripShare) (kind, text string) {
+func (v *pageRequest) shareTag(s outreach.TripShare) (kind, text string) {
 	switch s.State {
 	case "":
 		return ui.Plain, ""
@@ -98,7 +98,7 @@ func (v *visit) shareTag(s outreach.TripShare) (kind, text string) {
 	return ui.Bad, v.T("trip.share." + s.State)
 }
 
-func (v *visit) takersOf(p outreach.PersonMet) string {
+func (v *pageRequest) takersOf(p outreach.PersonMet) string {
 	var names []string
 	for _, code := range p.TakenBy {
 		names = append(names, v.SpokenBalai(code))
@@ -106,7 +106,7 @@ func (v *visit) takersOf(p outreach.PersonMet) string {
 	return strings.Join(names, ", ")
 }
 
-func (v *visit) personMetLine(t outreach.Trip, p outreach.PersonMet) ui.LineProps {
+func (v *pageRequest) personMetLine(t outreach.Trip, p outreach.PersonMet) ui.LineProps {
 	line := ui.LineProps{
 		Href: tripPath(t.ID) + "/orang/" + p.Number,
 		Note: v.AgeAndSex(domain.Card{Age: p.Age, Sex: p.Sex}),

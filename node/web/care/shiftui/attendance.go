@@ -21,16 +21,16 @@ const (
 	fieldNobody  = "nobody" // confirms a new list without a tick
 )
 
-func (v *visit) attendeeOption(p caseload.Assisted) ui.Option {
+func (v *pageRequest) attendeeOption(p caseload.Assisted) ui.Option {
 	option := ui.Option{Value: string(p.Case), Label: i18n.Dotted(p.Name, p.Number)}
 	if p.Away != nil {
-		option.Hint = careparts.Absence(v.Visit, *p.Away)
+		option.Hint = careparts.Absence(v.PageRequest, *p.Away)
 	}
 	return option
 }
 
 // showAttendance shows the recorded ticks. On a new list, one button ticks everybody who was at the balai.
-func (v *visit) showAttendance(f *ui.Form) error {
+func (v *pageRequest) showAttendance(f *ui.Form) error {
 	list, err := v.Shifts.Attendance(v.Ctx, v.By, v.placeID(), v.paperDay())
 	if err != nil {
 		return err
@@ -58,7 +58,7 @@ func (v *visit) showAttendance(f *ui.Form) error {
 	return v.Show(props, attendanceForm(v, f, list.Day, options, recorded))
 }
 
-func (v *visit) recordAttendance() error {
+func (v *pageRequest) recordAttendance() error {
 	f := v.Form()
 	in := shift.Attendance{Day: v.paperDay(), Present: ui.Chosen[domain.CaseID](f, fieldPresent)}
 	isNewAndEmpty := len(in.Present) == 0 && !f.Values.Has(fieldShown)
@@ -73,18 +73,18 @@ func (v *visit) recordAttendance() error {
 	return v.Finish(f, err, v.showAttendance, back, v.T("house.attendance.saved", "n", len(in.Present)))
 }
 
-func (v *visit) groupSessionPage() error { return v.showGroupSession(v.FilterForm("wisma")) }
+func (v *pageRequest) groupSessionPage() error { return v.showGroupSession(v.FilterForm("wisma")) }
 
 // sessionPeople are the residents of a house, or without one all whom the visitor helps or leads.
-func (v *visit) sessionPeople(house string) ([]caseload.Assisted, error) {
+func (v *pageRequest) sessionPeople(house string) ([]caseload.Assisted, error) {
 	if house == "" {
 		return v.Cases.Assistance().People(v.Ctx, v.By)
 	}
-	h, err := v.Shifts.House(v.Ctx, v.By, care.ID(house), shift.Query{})
+	h, err := v.Shifts.Dormitory(v.Ctx, v.By, care.ID(house), shift.Query{})
 	return sliceutil.Map(h.Residents, func(r shift.Resident) caseload.Assisted { return r.Person }), err
 }
 
-func (v *visit) showGroupSession(f *ui.Form) error {
+func (v *pageRequest) showGroupSession(f *ui.Form) error {
 	people, err := v.sessionPeople(f.Value("wisma"))
 	if err != nil {
 		return err
@@ -98,7 +98,7 @@ func (v *visit) showGroupSession(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("house.session"), Form: f}, groupSessionForm(v, f, options))
 }
 
-func (v *visit) dayOptions() (options []ui.Option) {
+func (v *pageRequest) dayOptions() (options []ui.Option) {
 	for back := range shift.PaperDays + 1 {
 		day := v.Today().Plus(-back)
 		options = append(options, ui.Option{Value: string(day), Label: v.Day(day)})
@@ -106,7 +106,7 @@ func (v *visit) dayOptions() (options []ui.Option) {
 	return options
 }
 
-func (v *visit) recordGroupSession() error {
+func (v *pageRequest) recordGroupSession() error {
 	f := v.Form()
 	in := shift.GroupSession{
 		Day: domain.Day(f.Value("day")), Activity: f.Trim("activity"), Component: f.Value("component"),

@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func attendees(v *visit, f *ui.Form, people []ui.Option) templ.Component {
+func attendees(v *pageRequest, f *ui.Form, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -52,7 +52,7 @@ func attendees(v *visit, f *ui.Form, people []ui.Option) templ.Component {
 }
 
 //go:noinline
-func attendanceForm(v *visit, f *ui.Form, day domain.Day, people []ui.Option, recorded []shift.Attendee) templ.Component {
+func attendanceForm(v *pageRequest, f *ui.Form, day domain.Day, people []ui.Option, recorded []shift.Attendee) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -133,7 +133,7 @@ func attendanceForm(v *visit, f *ui.Form, day domain.Day, people []ui.Option, re
 }
 
 //go:noinline
-func groupSessionForm(v *visit, f *ui.Form, people []ui.Option) templ.Component {
+func groupSessionForm(v *pageRequest, f *ui.Form, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

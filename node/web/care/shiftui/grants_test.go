@@ -37,7 +37,7 @@ const toRenew = string(expiry.Grant)
 type dormitory struct {
 	*webtest.World
 	shifts *shift.Service
-	house  care.House
+	house  care.Dormitory
 	taken  int // beds
 }
 
@@ -52,7 +52,7 @@ func newDormitory(t *testing.T) *dormitory {
 	}
 	d.Put(table.Settings, domain.NodeOwner, caseload.ProfileRow, directory.Profile{Phone: "0271 714458"})
 	var err error
-	d.house, err = d.Cases.Care().PutHouse(t.Context(), head, 0, care.House{
+	d.house, err = d.Cases.Care().PutDormitory(t.Context(), head, 0, care.Dormitory{
 		Name: "Cempaka", Beds: []care.Bed{{Name: "1"}, {Name: "2"}, {Name: "3"}},
 	})
 	d.OK(err)
@@ -74,9 +74,9 @@ func (d *dormitory) grant(who domain.Actor, until time.Time) string {
 	return g.ID
 }
 
-func (d *dormitory) admit(name, medicine string, groups ...domain.Secrecy) domain.Case {
+func (d *dormitory) admit(name, medicine string, groups ...domain.ConfidentialityGroup) domain.Case {
 	ctx, c := d.T.Context(), d.OpenCase(domain.NotUrgent, webtest.Named(name))
-	_, err := d.Cases.Edit(ctx, lead, c.ID, c.Version, domain.Patch{Secrecy: &groups})
+	_, err := d.Cases.Edit(ctx, lead, c.ID, c.Version, domain.Patch{Confidentiality: &groups})
 	d.OK(err)
 	_, err = d.Cases.Care().Admit(ctx, lead, c.ID, care.Admission{Bed: d.house.Beds[d.taken].ID, From: d.Base.Today()})
 	d.OK(err)
@@ -98,15 +98,15 @@ func (d *dormitory) withGrants(who domain.Actor) domain.Actor {
 	return who
 }
 
-func (d *dormitory) shiftOf(who domain.Actor) shift.HouseShift {
-	h, err := d.shifts.House(d.T.Context(), d.withGrants(who), d.house.ID, shift.Query{})
+func (d *dormitory) shiftOf(who domain.Actor) shift.DormitoryShift {
+	h, err := d.shifts.Dormitory(d.T.Context(), d.withGrants(who), d.house.ID, shift.Query{})
 	d.OK(err)
 	return h
 }
 
-func (d *dormitory) wantTasks(who domain.Actor, kind string, want int) []tasklist.Errand {
+func (d *dormitory) wantTasks(who domain.Actor, kind string, want int) []tasklist.TaskItem {
 	d.T.Helper()
-	page, err := d.Waits.Errands(d.T.Context(), d.withGrants(who), tasklist.ErrandQuery{Kind: kind})
+	page, err := d.TaskIndex.TaskItems(d.T.Context(), d.withGrants(who), tasklist.TaskQuery{Kind: kind})
 	d.OK(err)
 	if len(page.Items) != want || page.Partial {
 		d.T.Fatalf("on %s, %s has %+v, want %d of the kind %q", d.Now, who.Name, page, want, kind)
@@ -115,7 +115,7 @@ func (d *dormitory) wantTasks(who domain.Actor, kind string, want int) []tasklis
 }
 
 func (d *dormitory) allTasks(who domain.Actor) string {
-	day, err := d.Waits.Day(d.T.Context(), d.withGrants(who))
+	day, err := d.TaskIndex.Day(d.T.Context(), d.withGrants(who))
 	d.OK(err)
 	text, err := json.Marshal(day)
 	d.OK(err)
@@ -195,7 +195,7 @@ func TestTheLeadHearsOfAResidentWhoLeavesOnlyTheRollCall(t *testing.T) {
 	d.Now = newYear
 	task := d.wantTasks(lead, tasklist.HiddenFromStaff, 1)[0]
 	d.wantTasks(head, tasklist.NoDoseGiver, 0)
-	d.OK(d.Waits.Acknowledge(t.Context(), lead, task.Key))
+	d.OK(d.TaskIndex.Acknowledge(t.Context(), lead, task.Key))
 	d.wantTasks(lead, tasklist.HiddenFromStaff, 0)
 }
 

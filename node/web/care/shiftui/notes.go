@@ -18,7 +18,7 @@ func noteField(id domain.CaseID) string { return "catatan-" + string(id) }
 
 func urgentField(id domain.CaseID) string { return "mendesak-" + string(id) }
 
-func (v *visit) notesForm() *ui.Form {
+func (v *pageRequest) notesForm() *ui.Form {
 	return v.DraftForm("wisma/"+string(v.placeID())+string(v.paperDay()), "")
 }
 
@@ -33,24 +33,24 @@ func notesIn(f *ui.Form) (notes []shift.DailyNote) {
 }
 
 // unlistedNotes were typed for people who have left the list since. The words must not vanish with their row.
-func unlistedNotes(f *ui.Form, h shift.HouseShift) []shift.DailyNote {
+func unlistedNotes(f *ui.Form, h shift.DormitoryShift) []shift.DailyNote {
 	return slices.DeleteFunc(notesIn(f), func(n shift.DailyNote) bool {
 		return slices.ContainsFunc(h.Residents, func(r shift.Resident) bool { return r.Person.Case == n.Case })
 	})
 }
 
-func (v *visit) notesPage() error { return v.showNotes(v.notesForm()) }
+func (v *pageRequest) notesPage() error { return v.showNotes(v.notesForm()) }
 
-func (v *visit) showNotes(f *ui.Form) error {
-	h, err := v.readHouse(shift.Query{Notes: true})
+func (v *pageRequest) showNotes(f *ui.Form) error {
+	h, err := v.readDormitory(shift.Query{Notes: true})
 	if err != nil {
 		return err
 	}
 	f.Called("notes", v.T("house.notes"))
-	return v.showHouse(http.StatusOK, h, partNotes, f, notesList(v, f, h))
+	return v.showDormitory(http.StatusOK, h, partNotes, f, notesList(v, f, h))
 }
 
-func (v *visit) addNotes() error {
+func (v *pageRequest) addNotes() error {
 	f := v.notesForm()
 	in := shift.DailyNotes{Day: v.paperDay(), Notes: notesIn(f)}
 	var fields []string
@@ -58,5 +58,5 @@ func (v *visit) addNotes() error {
 		fields = append(fields, noteField(n.Case))
 	}
 	err := v.Shifts.AddNotes(v.Ctx, v.By, v.placeID(), in)
-	return v.Finish(f, atRows(err, "notes", fields), v.showNotes, v.housePath(partNotes), v.T("house.notes.saved", "n", len(in.Notes)))
+	return v.Finish(f, atRows(err, "notes", fields), v.showNotes, v.dormitoryPath(partNotes), v.T("house.notes.saved", "n", len(in.Notes)))
 }

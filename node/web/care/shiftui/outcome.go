@@ -11,7 +11,7 @@ import (
 )
 
 // outcome is the answer to the tap that led to this page, as the arguments of ui.RosterOutcome. Other rows have none.
-func (v *visit) outcome(r shift.Resident, refused refusal) (kind, sentence string, details []string) {
+func (v *pageRequest) outcome(r shift.Resident, refused refusal) (kind, sentence string, details []string) {
 	was := func(result doseparts.TapResult) bool { return v.Query(string(result)) == string(r.Person.Case) }
 	switch {
 	case refused.title != "":
@@ -28,12 +28,12 @@ func (v *visit) outcome(r shift.Resident, refused refusal) (kind, sentence strin
 	return "", "", nil
 }
 
-func (v *visit) unsavedTitle() string {
+func (v *pageRequest) unsavedTitle() string {
 	return i18n.Sentences(v.T("house.give.unsaved"), v.WordsIf(v.paperDay() == "", "house.give.hold"))
 }
 
 // recordedOutcome repeats the user's latest entry from the chart: she presses first, and then needs to see what to give.
-func (v *visit) recordedOutcome(m *shift.ResidentMedicines) (kind, sentence string, details []string) {
+func (v *pageRequest) recordedOutcome(m *shift.ResidentMedicines) (kind, sentence string, details []string) {
 	own := slices.DeleteFunc(v.recentEntries(m), func(d care.WrittenDose) bool { return d.By != v.By.User })
 	if len(own) == 0 {
 		return "", "", nil
@@ -55,7 +55,7 @@ func (v *visit) recordedOutcome(m *shift.ResidentMedicines) (kind, sentence stri
 }
 
 // recentEntries are those of the last hour, also of doses that belong to no round.
-func (v *visit) recentEntries(m *shift.ResidentMedicines) (entries []care.WrittenDose) {
+func (v *pageRequest) recentEntries(m *shift.ResidentMedicines) (entries []care.WrittenDose) {
 	for _, round := range m.Rounds {
 		for _, d := range round.Doses {
 			if d.Written != nil {

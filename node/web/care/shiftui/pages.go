@@ -9,9 +9,9 @@ import (
 	"serasi/node/web"
 )
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 
 	names   map[domain.UserID]string // see colleagues
@@ -27,30 +27,30 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET /wisma/{row}", web.Unfilled((*visit).showRollCall), "getShift", access.Assist)
-	r.Page("POST /wisma/{row}", (*visit).takeRollCall, "takeRollCall", access.Assist)
-	r.Page("GET /wisma/{row}/obat", (*visit).roundPage, "getShift", access.Assist)
-	r.Page("GET /wisma/{row}/obat/{id}", (*visit).dosesPage, "getShift", access.Assist)
-	r.Page("POST /wisma/{row}/obat/{id}", (*visit).recordRound, "recordRound", access.Assist)
-	r.Page("POST /wisma/{row}/obat/{id}/batal", (*visit).takeBackRound, "takeBackRound", access.Assist)
-	r.Page("POST /wisma/{row}/masih/{id}", (*visit).disputeArrival, "disputeArrival", access.Assist)
-	r.Page("GET /wisma/{row}/catatan", (*visit).notesPage, "getShift", access.Assist)
-	r.Page("POST /wisma/{row}/catatan", (*visit).addNotes, "addDailyNotes", access.Assist)
-	r.Page("GET /wisma/{row}/cetak", (*visit).paperListPage, "getShift", access.Assist)
-	r.Page("GET /wisma/{row}/kartu-obat", (*visit).chartsPage, "getDoseCharts", access.Assist)
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET /wisma/{row}", web.Unfilled((*pageRequest).showRollCall), "getShift", access.Assist)
+	r.Page("POST /wisma/{row}", (*pageRequest).takeRollCall, "takeRollCall", access.Assist)
+	r.Page("GET /wisma/{row}/obat", (*pageRequest).roundPage, "getShift", access.Assist)
+	r.Page("GET /wisma/{row}/obat/{id}", (*pageRequest).dosesPage, "getShift", access.Assist)
+	r.Page("POST /wisma/{row}/obat/{id}", (*pageRequest).recordRound, "recordRound", access.Assist)
+	r.Page("POST /wisma/{row}/obat/{id}/batal", (*pageRequest).takeBackRound, "takeBackRound", access.Assist)
+	r.Page("POST /wisma/{row}/masih/{id}", (*pageRequest).disputeArrival, "disputeArrival", access.Assist)
+	r.Page("GET /wisma/{row}/catatan", (*pageRequest).notesPage, "getShift", access.Assist)
+	r.Page("POST /wisma/{row}/catatan", (*pageRequest).addNotes, "addDailyNotes", access.Assist)
+	r.Page("GET /wisma/{row}/cetak", (*pageRequest).paperListPage, "getShift", access.Assist)
+	r.Page("GET /wisma/{row}/kartu-obat", (*pageRequest).chartsPage, "getDoseCharts", access.Assist)
 
-	r.Page("GET /kursus/{row}/hadir", web.Unfilled((*visit).showAttendance), "getAttendance", access.Assist)
-	r.Page("POST /kursus/{row}/hadir", (*visit).recordAttendance, "recordAttendance", access.Assist)
-	r.Page("GET /sesi-kelompok", (*visit).groupSessionPage, "listAssisted listWorkplaces", access.Assist)
-	r.Page("POST /sesi-kelompok", (*visit).recordGroupSession, "recordGroupSession", access.Assist)
+	r.Page("GET /kursus/{row}/hadir", web.Unfilled((*pageRequest).showAttendance), "getAttendance", access.Assist)
+	r.Page("POST /kursus/{row}/hadir", (*pageRequest).recordAttendance, "recordAttendance", access.Assist)
+	r.Page("GET /sesi-kelompok", (*pageRequest).groupSessionPage, "listAssisted listWorkplaces", access.Assist)
+	r.Page("POST /sesi-kelompok", (*pageRequest).recordGroupSession, "recordGroupSession", access.Assist)
 
-	r.Page("GET /penugasan/{row}", web.Unfilled((*visit).showStaff), "listWorkplaceStaff", domain.ReadStatus)
-	r.Page("POST /penugasan/{row}", (*visit).assignStaff, "assignStaff", domain.SetDuty)
-	r.Page("POST /penugasan/{row}/obat", (*visit).allowDoses, "assignStaff", domain.SetDuty)
-	r.Page("POST /penugasan/{row}/akhiri", (*visit).endAssignment, "endAssignment", domain.SetDuty)
+	r.Page("GET /penugasan/{row}", web.Unfilled((*pageRequest).showStaff), "listWorkplaceStaff", domain.ReadStatus)
+	r.Page("POST /penugasan/{row}", (*pageRequest).assignStaff, "assignStaff", domain.SetDuty)
+	r.Page("POST /penugasan/{row}/obat", (*pageRequest).allowDoses, "assignStaff", domain.SetDuty)
+	r.Page("POST /penugasan/{row}/akhiri", (*pageRequest).endAssignment, "endAssignment", domain.SetDuty)
 
-	r.Page("GET /dampingan/{id}/foto", (*visit).portrait, "getPortrait", access.Assist)
-	r.Page("POST /kasus/{id}/foto", (*visit).setPortrait, "setPortrait", domain.AddToCase)
+	r.Page("GET /dampingan/{id}/foto", (*pageRequest).portrait, "getPortrait", access.Assist)
+	r.Page("POST /kasus/{id}/foto", (*pageRequest).setPortrait, "setPortrait", domain.AddToCase)
 	return r.Section()
 }

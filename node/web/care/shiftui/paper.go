@@ -35,7 +35,7 @@ func lines(texts ...string) string {
 }
 
 // onOneSheet leaves out the residents who need their own sheet, unless the page was asked for one resident.
-func onOneSheet[T any](v *visit, all []T, resident func(T) shift.Resident) (shared []T, separate []shift.Resident) {
+func onOneSheet[T any](v *pageRequest, all []T, resident func(T) shift.Resident) (shared []T, separate []shift.Resident) {
 	for _, one := range all {
 		if r := resident(one); r.OwnSheet && v.Query("pm") == "" {
 			separate = append(separate, r)
@@ -46,8 +46,8 @@ func onOneSheet[T any](v *visit, all []T, resident func(T) shift.Resident) (shar
 	return shared, separate
 }
 
-func (v *visit) paperListPage() error {
-	h, err := v.readHouse(shift.Query{Day: v.Today(), Case: domain.CaseID(v.Query("pm")), Paper: true})
+func (v *pageRequest) paperListPage() error {
+	h, err := v.readDormitory(shift.Query{Day: v.Today(), Case: domain.CaseID(v.Query("pm")), Paper: true})
 	var separate []shift.Resident
 	h.Residents, separate = onOneSheet(v, h.Residents, func(r shift.Resident) shift.Resident { return r })
 	props := ui.PageProps{Title: i18n.Dotted(h.Name, v.T("house.print")), Head: h.Name}
@@ -55,7 +55,7 @@ func (v *visit) paperListPage() error {
 }
 
 // listGrid returns the arguments of ui.PaperGrid.
-func (v *visit) listGrid(h shift.HouseShift) (head ui.GridHead, columns []string, rows [][]ui.GridCell) {
+func (v *pageRequest) listGrid(h shift.DormitoryShift) (head ui.GridHead, columns []string, rows [][]ui.GridCell) {
 	columns = []string{v.T("house.residents"), v.T("house.rollcall")}
 	withMedicines := keepsMedicines(h)
 	if withMedicines {
@@ -81,19 +81,19 @@ func cells(texts ...string) []ui.GridCell {
 }
 
 // aboveDoses is what each sheet with one of a person's doses says above them.
-func (v *visit) aboveDoses(r shift.Resident, who string) string {
+func (v *pageRequest) aboveDoses(r shift.Resident, who string) string {
 	if r.Medicines == nil {
 		return ""
 	}
-	return lines(who, web.RepeatedAllergies(doseparts.AllergyWords(v.Visit, r.Medicines.Allergies)))
+	return lines(who, web.RepeatedAllergies(doseparts.AllergyWords(v.PageRequest, r.Medicines.Allergies)))
 }
 
 // paperWarnings stand between aboveDoses and the first dose.
-func (v *visit) paperWarnings(r shift.Resident) string {
+func (v *pageRequest) paperWarnings(r shift.Resident) string {
 	m := r.Medicines
-	texts := []string{v.chartOf(r).SetAsideWarning(), referralparts.CopyWarning(v.Visit, m.Copy)}
+	texts := []string{v.chartOf(r).SetAsideWarning(), referralparts.CopyWarning(v.PageRequest, m.Copy)}
 	texts = append(texts, v.chartOf(r).DisputeWarning(r.Journey))
-	if all := doseparts.AllergyWords(v.Visit, m.Allergies); all != web.RepeatedAllergies(all) {
+	if all := doseparts.AllergyWords(v.PageRequest, m.Allergies); all != web.RepeatedAllergies(all) {
 		texts = append(texts, all)
 	}
 	texts = append(texts, v.WordsIf(!m.Status.BackAt.IsZero(), "dose.hold.return"), v.WordsIf(!m.Keeps, "house.round.part"))
@@ -105,7 +105,7 @@ func (v *visit) paperWarnings(r shift.Resident) string {
 	return lines(texts...)
 }
 
-func (v *visit) paperDoses(r shift.Resident) string {
+func (v *pageRequest) paperDoses(r shift.Resident) string {
 	m := r.Medicines
 	if m == nil {
 		return v.T("house.round.others")
@@ -128,7 +128,7 @@ func (v *visit) paperDoses(r shift.Resident) string {
 }
 
 // paperDose has a box to tick only if nothing but the clock stands in the way.
-func (v *visit) paperDose(show doseparts.Chart, d shift.RoundDose) string {
+func (v *pageRequest) paperDose(show doseparts.Chart, d shift.RoundDose) string {
 	slot, at := *d.Slot, v.HourAndMinute(d.Slot.At)+" "
 	if isAnswered(d) {
 		return at + v.doseLine(d)
@@ -144,15 +144,15 @@ func (v *visit) paperDose(show doseparts.Chart, d shift.RoundDose) string {
 }
 
 // asNeededWords is "" for a medicine with times, and for one that waits for a confirmation.
-func (v *visit) asNeededWords(line medchart.LineStatus) string {
+func (v *pageRequest) asNeededWords(line medchart.LineStatus) string {
 	if line.AsNeeded == nil || len(line.Holds) > 0 {
 		return ""
 	}
 	order := line.Orders[0].Prescription
-	return v.T("house.asneeded", "what", format.JoinNonEmpty(order.Name, order.Dose, doseparts.Limits(v.Visit, order)))
+	return v.T("house.asneeded", "what", format.JoinNonEmpty(order.Name, order.Dose, doseparts.Limits(v.PageRequest, order)))
 }
 
-func (v *visit) chartsPage() error {
+func (v *pageRequest) chartsPage() error {
 	charts, err := v.Shifts.Charts(v.Ctx, v.By, v.placeID(), v.Query("bulan"), domain.CaseID(v.Query("pm")))
 	if err != nil {
 		return err
@@ -163,21 +163,21 @@ func (v *visit) chartsPage() error {
 	return v.Present(err, ui.PageProps{Title: i18n.Dotted(charts.Name, v.T("house.chart"))}, chartList(v, charts, separate, first))
 }
 
-func (v *visit) monthName(first time.Time) string {
+func (v *pageRequest) monthName(first time.Time) string {
 	return reportparts.MonthName(v.Ctx, report.Month(first.Format(shift.MonthLayout)))
 }
 
-func (v *visit) monthsAround(first time.Time) (chips []ui.NavItem) {
+func (v *pageRequest) monthsAround(first time.Time) (chips []ui.NavItem) {
 	for step := -1; step <= 1; step++ {
 		month := first.AddDate(0, step, 0)
-		href := v.housePath("/kartu-obat", "bulan", month.Format(shift.MonthLayout), "pm", v.Query("pm"))
+		href := v.dormitoryPath("/kartu-obat", "bulan", month.Format(shift.MonthLayout), "pm", v.Query("pm"))
 		chips = append(chips, ui.NavItem{Href: href, Label: v.monthName(month), Current: step == 0})
 	}
 	return chips
 }
 
 // chartGrid returns the arguments of ui.PaperGrid.
-func (v *visit) chartGrid(chart shift.DoseChart, first time.Time) (head ui.GridHead, columns []string, rows [][]ui.GridCell) {
+func (v *pageRequest) chartGrid(chart shift.DoseChart, first time.Time) (head ui.GridHead, columns []string, rows [][]ui.GridCell) {
 	columns = []string{v.monthName(first)}
 	days := first.AddDate(0, 1, -1).Day()
 	for day := range days {

@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func paperHead(v *visit, house string) templ.Component {
+func paperHead(v *pageRequest, house string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -54,7 +54,7 @@ func paperHead(v *visit, house string) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Buttons(ui.GoTo(paths.House(v.placeID()), house)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Buttons(ui.GoTo(paths.Dormitory(v.placeID()), house)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -71,7 +71,7 @@ func paperHead(v *visit, house string) templ.Component {
 }
 
 //go:noinline
-func ownSheets(v *visit, page string, separate []shift.Resident) templ.Component {
+func ownSheets(v *pageRequest, page string, separate []shift.Resident) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -114,7 +114,7 @@ func ownSheets(v *visit, page string, separate []shift.Resident) templ.Component
 					}
 					ctx = templ.InitializeContext(ctx)
 					for _, r := range separate {
-						templ_7745c5c3_Err = ui.More(v.housePath(page, "bulan", v.Query("bulan"), "pm", string(r.Person.Case)), i18n.Dotted(r.Room, r.Bed, r.Person.Number)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.More(v.dormitoryPath(page, "bulan", v.Query("bulan"), "pm", string(r.Person.Case)), i18n.Dotted(r.Room, r.Bed, r.Person.Number)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -137,7 +137,7 @@ func ownSheets(v *visit, page string, separate []shift.Resident) templ.Component
 }
 
 //go:noinline
-func paperList(v *visit, h shift.HouseShift, separate []shift.Resident) templ.Component {
+func paperList(v *pageRequest, h shift.DormitoryShift, separate []shift.Resident) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -182,7 +182,7 @@ func paperList(v *visit, h shift.HouseShift, separate []shift.Resident) templ.Co
 }
 
 //go:noinline
-func chartList(v *visit, charts shift.DoseCharts, separate []shift.Resident, first time.Time) templ.Component {
+func chartList(v *pageRequest, charts shift.DoseCharts, separate []shift.Resident, first time.Time) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -25,19 +25,19 @@ func stateField(id domain.CaseID) string { return "hadir-" + string(id) }
 func nameField(id domain.CaseID) string { return "nama-" + string(id) }
 
 // nameRefusedRows puts the name before each fault whose row has no choice any more, and so no label.
-func nameRefusedRows(f *ui.Form, h shift.HouseShift, changes []shift.RollCallChange) {
+func nameRefusedRows(f *ui.Form, h shift.DormitoryShift, changes []shift.RollCallChange) {
 	for _, change := range changes {
 		r, isListed := domain.First(h.Residents, func(r shift.Resident) bool { return r.Person.Case == change.Case })
-		i := slices.IndexFunc(f.Faults, func(x domain.Fault) bool { return x.Field == stateField(change.Case) })
+		i := slices.IndexFunc(f.FieldErrors, func(x domain.FieldError) bool { return x.Field == stateField(change.Case) })
 		hasChoice := isListed && !journey.Explains(r.Person.Away)
 		name := cmp.Or(r.Person.Name, f.Trim(nameField(change.Case)))
 		if i >= 0 && !hasChoice && name != "" {
-			f.Faults[i].Words = name + ": " + f.Faults[i].Words
+			f.FieldErrors[i].Words = name + ": " + f.FieldErrors[i].Words
 		}
 	}
 }
 
-func (v *visit) stateOptions() []ui.Option {
+func (v *pageRequest) stateOptions() []ui.Option {
 	return v.Options("house.state", append([]string{shift.Present}, care.AbsenceKinds...)...)
 }
 
@@ -53,8 +53,8 @@ func changesIn(f *ui.Form) (changes []shift.RollCallChange) {
 	return changes
 }
 
-func (v *visit) showRollCall(f *ui.Form) error {
-	h, err := v.readHouse(shift.Query{})
+func (v *pageRequest) showRollCall(f *ui.Form) error {
+	h, err := v.readDormitory(shift.Query{})
 	if err != nil {
 		return err
 	}
@@ -66,10 +66,10 @@ func (v *visit) showRollCall(f *ui.Form) error {
 	for _, change := range changes {
 		f.Values.Set(stateField(change.Case), change.State)
 	}
-	return v.showHouse(http.StatusOK, h, partRollCall, f, rollCallForm(v, f, h))
+	return v.showDormitory(http.StatusOK, h, partRollCall, f, rollCallForm(v, f, h))
 }
 
-func (v *visit) rollCallLead(h shift.HouseShift) string {
+func (v *pageRequest) rollCallLead(h shift.DormitoryShift) string {
 	present := sliceutil.Filter(h.Residents, func(r shift.Resident) bool { return r.Person.Away == nil })
 	last := v.T("house.rollcall.never")
 	if !h.RollCall.At.IsZero() {
@@ -79,7 +79,7 @@ func (v *visit) rollCallLead(h shift.HouseShift) string {
 	return i18n.Sentences(v.T("house.present", "n", len(present), "all", len(h.Residents)), last)
 }
 
-func (v *visit) takeRollCall() error {
+func (v *pageRequest) takeRollCall() error {
 	f, told := v.Form(), v.T("house.rollcall.saved")
 	in := shift.RollCall{Day: v.paperDay(), Changes: changesIn(f)}
 	var fields []string
@@ -90,5 +90,5 @@ func (v *visit) takeRollCall() error {
 		}
 	}
 	err := v.Shifts.TakeRollCall(v.Ctx, v.By, v.placeID(), in)
-	return v.Finish(f, atRows(err, "changes", fields), v.showRollCall, v.housePath(partRollCall), told)
+	return v.Finish(f, atRows(err, "changes", fields), v.showRollCall, v.dormitoryPath(partRollCall), told)
 }

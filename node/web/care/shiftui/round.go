@@ -76,7 +76,7 @@ func needsDecision(s medchart.Status) bool {
 }
 
 // isInRound is also true of those who have just had their dose, so that a reload keeps the nurse's place.
-func (v *visit) isInRound(r shift.Resident) bool {
+func (v *pageRequest) isInRound(r shift.Resident) bool {
 	if r.Arrival != nil || hasOpenRound(r) {
 		return true
 	}
@@ -88,7 +88,7 @@ func (v *visit) isInRound(r shift.Resident) bool {
 }
 
 // dueFirst keeps the order of the rooms within both parts. A list on paper is entered in its own order.
-func (v *visit) dueFirst(all []shift.Resident) (first, others []shift.Resident) {
+func (v *pageRequest) dueFirst(all []shift.Resident) (first, others []shift.Resident) {
 	first = sliceutil.Filter(all, v.isInRound)
 	if len(first) == 0 || v.paperDay() != "" {
 		return all, nil
@@ -97,7 +97,7 @@ func (v *visit) dueFirst(all []shift.Resident) (first, others []shift.Resident) 
 }
 
 // givenSummary is the one line of the given doses. It names each medicine once, with the time of its latest dose.
-func (v *visit) givenSummary(m *shift.ResidentMedicines) string {
+func (v *pageRequest) givenSummary(m *shift.ResidentMedicines) string {
 	var times []string
 	names, isNamed := map[string][]string{}, map[care.ID]bool{}
 	for _, round := range slices.Backward(m.Rounds) {
@@ -123,13 +123,13 @@ func (v *visit) givenSummary(m *shift.ResidentMedicines) string {
 func hasAllergy(m *shift.ResidentMedicines) bool { return m.Allergies != nil && m.Allergies.To != "" }
 
 // seesPart reports whether the user is a carer, who sees no medicine that needs a grant.
-func seesPart(h shift.HouseShift) bool {
+func seesPart(h shift.DormitoryShift) bool {
 	return slices.ContainsFunc(h.Residents, func(r shift.Resident) bool { return r.Medicines != nil && !r.Medicines.Keeps })
 }
 
-func (v *visit) chartOf(r shift.Resident) doseparts.Chart {
+func (v *pageRequest) chartOf(r shift.Resident) doseparts.Chart {
 	return doseparts.Chart{
-		V: v.Visit, Path: personPath(r) + "/obat", Person: r.Person.Name, House: v.placeID(),
+		V: v.PageRequest, Path: personPath(r) + "/obat", Person: r.Person.Name, House: v.placeID(),
 		Gives: true, Keeps: r.Medicines.Keeps, SetAside: r.Medicines.SetAside,
 	}
 }
@@ -160,7 +160,7 @@ func lastDoses(show doseparts.Chart, lines []medchart.LineStatus) (texts []strin
 	return sliceutil.Map(texts, func(text string) string { return i18n.Dotted(strings.Join(names[text], ", "), text) })
 }
 
-func (v *visit) roundTitle(round shift.MedicineRound) string {
+func (v *pageRequest) roundTitle(round shift.MedicineRound) string {
 	title := v.T("house.round.at", "time", v.HourAndMinute(round.At))
 	if round.Day != v.Today() {
 		title = i18n.Dotted(title, v.BriefDay(round.Day))
@@ -169,17 +169,17 @@ func (v *visit) roundTitle(round shift.MedicineRound) string {
 }
 
 // doseLine says what became of a dose that has an entry.
-func (v *visit) doseLine(d shift.RoundDose) string {
+func (v *pageRequest) doseLine(d shift.RoundDose) string {
 	return i18n.Dotted(d.Name, v.Code("dose.state", d.State), d.Written.Remark)
 }
 
 // isCopied reports whether a dose is entered from a list on paper, and not given now.
-func (v *visit) isCopied(d shift.RoundDose) bool {
+func (v *pageRequest) isCopied(d shift.RoundDose) bool {
 	return v.paperDay() != "" && d.Slot.At.Before(v.Now())
 }
 
 // sortOpen divides the unanswered doses into those for the one tap, the late ones, and those that must wait.
-func (v *visit) sortOpen(round shift.MedicineRound) (ready, late, waiting []shift.RoundDose) {
+func (v *pageRequest) sortOpen(round shift.MedicineRound) (ready, late, waiting []shift.RoundDose) {
 	for _, d := range sliceutil.Filter(round.Doses, isUnanswered) {
 		switch {
 		case d.Slot.Offered || v.isCopied(d) && !d.Allergic && !d.Slot.Rare && d.State != care.DoseAway:
@@ -193,22 +193,22 @@ func (v *visit) sortOpen(round shift.MedicineRound) (ready, late, waiting []shif
 	return ready, late, waiting
 }
 
-func (v *visit) about(r shift.Resident, round shift.MedicineRound) string {
+func (v *pageRequest) about(r shift.Resident, round shift.MedicineRound) string {
 	return r.Person.Name + ", " + v.HourAndMinute(round.At)
 }
 
-func (v *visit) formAct(r shift.Resident, round shift.MedicineRound, label string) ui.Act {
-	page := v.housePath(partRound+"/"+string(r.Person.Case), "day", string(round.Day), "time", round.Time)
+func (v *pageRequest) formAct(r shift.Resident, round shift.MedicineRound, label string) ui.Act {
+	page := v.dormitoryPath(partRound+"/"+string(r.Person.Case), "day", string(round.Day), "time", round.Time)
 	return ui.GoTo(page, v.T(label)).About(v.about(r, round))
 }
 
-func (v *visit) postRound(r shift.Resident, round shift.MedicineRound, page, label string, fields ...string) ui.Act {
+func (v *pageRequest) postRound(r shift.Resident, round shift.MedicineRound, page, label string, fields ...string) ui.Act {
 	fields = append(fields, "day", string(round.Day), "time", round.Time, queryDay, string(v.paperDay()))
-	return ui.PostTo(paths.House(v.placeID())+partRound+"/"+string(r.Person.Case)+page, label, fields...).About(v.about(r, round))
+	return ui.PostTo(paths.Dormitory(v.placeID())+partRound+"/"+string(r.Person.Case)+page, label, fields...).About(v.about(r, round))
 }
 
 // roundActs are the one tap, and the way to the form.
-func (v *visit) roundActs(r shift.Resident, round shift.MedicineRound, ready []shift.RoundDose) []ui.Act {
+func (v *pageRequest) roundActs(r shift.Resident, round shift.MedicineRound, ready []shift.RoundDose) []ui.Act {
 	if slices.ContainsFunc(ready, func(d shift.RoundDose) bool { return d.Slot.VariableAmount }) {
 		return []ui.Act{v.formAct(r, round, "dose.amount.enter").Filled()}
 	}
@@ -231,7 +231,7 @@ func (v *visit) roundActs(r shift.Resident, round shift.MedicineRound, ready []s
 }
 
 // takeBackAct undoes the user's latest entry in a round.
-func (v *visit) takeBackAct(r shift.Resident, round shift.MedicineRound) ui.Act {
+func (v *pageRequest) takeBackAct(r shift.Resident, round shift.MedicineRound) ui.Act {
 	var written time.Time
 	for _, d := range round.Doses {
 		if d.Written != nil && d.Written.By == v.By.User && d.Written.At.After(written) {
@@ -264,28 +264,28 @@ func (r refusal) givenByOthers(m *shift.ResidentMedicines, user domain.UserID) (
 	return doses
 }
 
-func (v *visit) roundPage() error {
+func (v *pageRequest) roundPage() error {
 	return v.showRound(http.StatusOK, domain.CaseID(v.Query("pm")), refusal{})
 }
 
-func (v *visit) showRound(status int, only domain.CaseID, refused refusal) error {
-	v.stamper = web.NewStamper(v.Visit)
-	h, err := v.readHouse(shift.Query{Case: only})
+func (v *pageRequest) showRound(status int, only domain.CaseID, refused refusal) error {
+	v.stamper = web.NewStamper(v.PageRequest)
+	h, err := v.readDormitory(shift.Query{Case: only})
 	if err != nil {
 		return err
 	}
-	return v.showHouse(status, h, partRound, nil, roundList(v, h, only, refused))
+	return v.showDormitory(status, h, partRound, nil, roundList(v, h, only, refused))
 }
 
-func (v *visit) dosesPage() error { return v.showDoses(v.FilterForm("day", "time")) }
+func (v *pageRequest) dosesPage() error { return v.showDoses(v.FilterForm("day", "time")) }
 
 // showDoses is the form for a person who did not take everything.
-func (v *visit) showDoses(f *ui.Form) error {
+func (v *pageRequest) showDoses(f *ui.Form) error {
 	day := domain.Day(f.Value("day"))
 	if day == v.Today().Plus(1) { // a dose just after midnight is among those around now
 		day = ""
 	}
-	h, err := v.readHouse(shift.Query{Case: v.CaseID(), Day: day})
+	h, err := v.readDormitory(shift.Query{Case: v.CaseID(), Day: day})
 	if err != nil {
 		return err
 	}
@@ -300,7 +300,7 @@ func (v *visit) showDoses(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("dose.title"), Lead: v.roundTitle(round), Form: f}, dosesForm(v, f, r, round))
 }
 
-func (v *visit) outcomeOptions(d shift.RoundDose) (options []ui.Option) {
+func (v *pageRequest) outcomeOptions(d shift.RoundDose) (options []ui.Option) {
 	if d.Slot.Offered && d.State != care.DoseLate {
 		return v.Options("dose.state", care.DoseTaken, care.DoseRefused, care.DoseWithheld)
 	}
@@ -356,17 +356,17 @@ func givenDose(f *ui.Form, ref string) (dose medicines.GivenDose, holds []string
 
 // atDoseFields moves faults to the form, which has one reason for all doses.
 func atDoseFields(err error, in medicines.GivenRound) error {
-	var faults []domain.Fault
-	for _, fault := range domain.Faults(err) {
+	var faults []domain.FieldError
+	for _, fault := range domain.FieldErrors(err) {
 		if strings.HasSuffix(fault.Field, ".reason") {
 			fault.Field = "reason"
 		}
 		for i, d := range in.Doses {
-			if fault.Field == domain.Indexed("doses", i)+".amount" {
+			if fault.Field == domain.IndexedFieldName("doses", i)+".amount" {
 				fault.Field = amountField(d.Medicine)
 			}
 		}
-		if !slices.ContainsFunc(faults, func(f domain.Fault) bool { return f.Field == fault.Field }) {
+		if !slices.ContainsFunc(faults, func(f domain.FieldError) bool { return f.Field == fault.Field }) {
 			faults = append(faults, fault)
 		}
 	}
@@ -374,7 +374,7 @@ func atDoseFields(err error, in medicines.GivenRound) error {
 	return atRows(cmp.Or(domain.Faulty(faults...), err), "doses", fields)
 }
 
-func (v *visit) recordRound() error {
+func (v *pageRequest) recordRound() error {
 	f := v.Form()
 	in, err := givenRound(f)
 	if err != nil {
@@ -384,7 +384,7 @@ func (v *visit) recordRound() error {
 	if both, stale := domain.BothVersions(err); stale {
 		slot, _ := both.Current.(care.Slot)
 		first, _ := slot.Settled()
-		who := doseparts.Chart{V: v.Visit}.Entry(first)
+		who := doseparts.Chart{V: v.PageRequest}.Entry(first)
 		text := i18n.Sentences(first.What, v.T("dose.beaten."+first.Outcome, "who", who), v.T("house.give.unsaved"))
 		return v.showRound(http.StatusConflict, v.CaseID(), refusal{title: v.T("dose.beaten"), text: text, beaten: in})
 	}
@@ -394,11 +394,11 @@ func (v *visit) recordRound() error {
 	return v.Finish(f, atDoseFields(err, in), v.showDoses, v.backToRow(doseparts.Recorded), "")
 }
 
-func (v *visit) backToRow(result doseparts.TapResult) string {
-	return doseparts.RoundAfter(v.Visit, v.placeID(), v.paperDay(), result)
+func (v *pageRequest) backToRow(result doseparts.TapResult) string {
+	return doseparts.RoundAfter(v.PageRequest, v.placeID(), v.paperDay(), result)
 }
 
-func (v *visit) takeBackRound() error {
+func (v *pageRequest) takeBackRound() error {
 	f := v.Form()
 	in := medicines.WrongRound{Day: domain.Day(f.Value("day")), Time: f.Value("time")}
 	in.Written, _ = time.Parse(time.RFC3339Nano, f.Value("written")) // anything else takes nothing back
@@ -406,8 +406,8 @@ func (v *visit) takeBackRound() error {
 }
 
 // arrivalActs answer whether somebody is still here, whose arrival another balai has recorded.
-func (v *visit) arrivalActs(r shift.Resident) []ui.Act {
-	yes := ui.PostTo(paths.House(v.placeID())+"/masih/"+string(r.Person.Case), v.T("handoff.step.masih-di-sini"))
+func (v *pageRequest) arrivalActs(r shift.Resident) []ui.Act {
+	yes := ui.PostTo(paths.Dormitory(v.placeID())+"/masih/"+string(r.Person.Case), v.T("handoff.step.masih-di-sini"))
 	acts := []ui.Act{yes.About(r.Person.Name).Filled()}
 	mayRecord := r.ReadsFile && v.May(domain.PrepareOffer)
 	if mayRecord && !r.Arrival.Lapsed {
@@ -417,7 +417,7 @@ func (v *visit) arrivalActs(r shift.Resident) []ui.Act {
 }
 
 // backPath is where the reader records the move of somebody who is away on a transfer. It is "" if they may record none.
-func (v *visit) backPath(r shift.Resident) string {
+func (v *pageRequest) backPath(r shift.Resident) string {
 	switch {
 	case r.Journey == nil:
 		return ""
@@ -429,7 +429,7 @@ func (v *visit) backPath(r shift.Resident) string {
 	return ""
 }
 
-func (v *visit) disputeArrival() error {
+func (v *pageRequest) disputeArrival() error {
 	err := v.Shifts.DisputeArrival(v.Ctx, v.By, v.placeID(), shift.StillHere{Case: v.CaseID()})
 	return v.Pressed(err, v.backToRow(doseparts.Disputed), "")
 }

@@ -21,7 +21,7 @@ import (
 )
 
 //go:noinline
-func roundList(v *visit, h shift.HouseShift, only domain.CaseID, refused refusal) templ.Component {
+func roundList(v *pageRequest, h shift.DormitoryShift, only domain.CaseID, refused refusal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -39,12 +39,12 @@ func roundList(v *visit, h shift.HouseShift, only domain.CaseID, refused refusal
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		due, open := len(sliceutil.Filter(h.Residents, hasRound)), len(sliceutil.Filter(h.Residents, hasOpenRound))
-		templ_7745c5c3_Err = ui.LiveWarning(v.housePath(partRound)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.LiveWarning(v.dormitoryPath(partRound)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
 		if only != "" {
-			templ_7745c5c3_Err = ui.Back(v.housePath(partRound)+"#"+rowID(only), v.T("house.round.all")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Back(v.dormitoryPath(partRound)+"#"+rowID(only), v.T("house.round.all")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -85,7 +85,7 @@ func roundList(v *visit, h shift.HouseShift, only domain.CaseID, refused refusal
 }
 
 //go:noinline
-func allergies(v *visit, r shift.Resident) templ.Component {
+func allergies(v *pageRequest, r shift.Resident) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -111,7 +111,7 @@ func allergies(v *visit, r shift.Resident) templ.Component {
 }
 
 //go:noinline
-func roundRow(v *visit, r shift.Resident, refused refusal) templ.Component {
+func roundRow(v *pageRequest, r shift.Resident, refused refusal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -249,7 +249,7 @@ func roundRow(v *visit, r shift.Resident, refused refusal) templ.Component {
 }
 
 //go:noinline
-func reportedArrival(v *visit, r shift.Resident, arrival shift.ReportedArrival) templ.Component {
+func reportedArrival(v *pageRequest, r shift.Resident, arrival shift.ReportedArrival) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -319,7 +319,7 @@ func reportedArrival(v *visit, r shift.Resident, arrival shift.ReportedArrival) 
 // unusualDoses are never folded: those that were not taken, or were given against a warning.
 //
 //go:noinline
-func unusualDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.Component {
+func unusualDoses(v *pageRequest, r shift.Resident, round shift.MedicineRound) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -367,7 +367,7 @@ func unusualDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.C
 }
 
 //go:noinline
-func answeredDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.Component {
+func answeredDoses(v *pageRequest, r shift.Resident, round shift.MedicineRound) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -455,7 +455,7 @@ func answeredDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.
 }
 
 //go:noinline
-func openDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.Component {
+func openDoses(v *pageRequest, r shift.Resident, round shift.MedicineRound) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -551,7 +551,7 @@ func openDoses(v *visit, r shift.Resident, round shift.MedicineRound) templ.Comp
 }
 
 //go:noinline
-func dosesForm(v *visit, f *ui.Form, r shift.Resident, round shift.MedicineRound) templ.Component {
+func dosesForm(v *pageRequest, f *ui.Form, r shift.Resident, round shift.MedicineRound) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -649,7 +649,7 @@ func dosesForm(v *visit, f *ui.Form, r shift.Resident, round shift.MedicineRound
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.SendForm(f, v.T("dose.save"), ui.Leave(v.housePath(partRound)+"#"+rowID(r.Person.Case), v.T("house.round.all"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.SendForm(f, v.T("dose.save"), ui.Leave(v.dormitoryPath(partRound)+"#"+rowID(r.Person.Case), v.T("house.round.all"))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -14,7 +14,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) showStaff(f *ui.Form) error {
+func (v *pageRequest) showStaff(f *ui.Form) error {
 	place, err := v.Accounts.StaffAt(v.Ctx, v.By, v.placeID())
 	slices.SortFunc(place.Staff, func(a, b access.StaffAssignment) int {
 		return cmp.Or(cmp.Compare(b.As, a.As), cmp.Compare(v.colleague(a.User), v.colleague(b.User)))
@@ -24,7 +24,7 @@ func (v *visit) showStaff(f *ui.Form) error {
 	return v.Present(err, props, staffBody(v, f, place))
 }
 
-func (v *visit) staffLine(s access.StaffAssignment) ui.LineProps {
+func (v *pageRequest) staffLine(s access.StaffAssignment) ui.LineProps {
 	line := ui.LineProps{Note: v.Code("teampart", string(s.As))}
 	if !s.Until.IsZero() {
 		line.What = v.T("house.staff.standin", "day", v.Day(v.DayOf(s.Until.Add(-time.Second))))
@@ -39,7 +39,7 @@ func (v *visit) staffLine(s access.StaffAssignment) ui.LineProps {
 }
 
 // dosesAct assigns a carer anew, with or without the doses. Only the head can allow them.
-func (v *visit) dosesAct(place access.WorkplaceStaff, s access.StaffAssignment) ui.Act {
+func (v *pageRequest) dosesAct(place access.WorkplaceStaff, s access.StaffAssignment) ui.Act {
 	mayChange := slices.Contains(v.By.Roles, domain.Head) || s.GivesDoses && v.May(domain.SetDuty)
 	if place.Kind != access.AtHouse || s.As != staffing.Carer || !mayChange {
 		return ui.Act{}
@@ -51,7 +51,7 @@ func (v *visit) dosesAct(place access.WorkplaceStaff, s access.StaffAssignment) 
 	return ui.PostTo(paths.Staff(s.Place)+"/obat", label, "user", string(s.User), "gives", gives).About(v.colleague(s.User))
 }
 
-func (v *visit) allowDoses() error {
+func (v *pageRequest) allowDoses() error {
 	place, err := v.Accounts.StaffAt(v.Ctx, v.By, v.placeID())
 	if err != nil {
 		return err
@@ -63,7 +63,7 @@ func (v *visit) allowDoses() error {
 }
 
 // staffOptions still offers stand-ins, so that their time can be changed.
-func (v *visit) staffOptions(place access.WorkplaceStaff) (options []ui.Option) {
+func (v *pageRequest) staffOptions(place access.WorkplaceStaff) (options []ui.Option) {
 	colleagues := v.Colleagues()
 	for _, role := range place.Professions() {
 		for _, c := range colleagues {
@@ -77,7 +77,7 @@ func (v *visit) staffOptions(place access.WorkplaceStaff) (options []ui.Option) 
 	return options
 }
 
-func (v *visit) assignStaff() error {
+func (v *pageRequest) assignStaff() error {
 	f := v.Form()
 	var in access.NewAssignments
 	for _, value := range f.Values["staff"] {
@@ -97,7 +97,7 @@ func (v *visit) assignStaff() error {
 	return v.Finish(f, err, v.showStaff, paths.Staff(v.placeID()), v.T("house.staff.saved"))
 }
 
-func (v *visit) endAssignment() error {
+func (v *pageRequest) endAssignment() error {
 	err := v.Accounts.EndAssignment(v.Ctx, v.By, v.placeID(), domain.UserID(v.Form().Value("user")))
 	return v.Pressed(err, paths.Staff(v.placeID()), v.T("house.staff.ended"))
 }

@@ -17,19 +17,19 @@ import (
 )
 
 func courseRoutes(r router) {
-	r.Page("GET /kursus", (*visit).coursesPage, "listCourses listCoursesCSV", access.RunCourses)
-	r.Page("GET /kursus/baru", (*visit).courseFormPage, web.OnlyForm, access.RunCourses)
-	r.Page("POST /kursus/baru", (*visit).saveCourse, "addCourse changeCourse", access.RunCourses)
-	r.Page("GET /kursus/{row}", (*visit).coursePage, "getCourse listParticipantsCSV", access.RunCourses)
-	r.Page("POST /kursus/{row}", (*visit).setParticipant, "setParticipant", access.RunCourses)
-	r.Page("GET /kursus/{row}/ubah", (*visit).courseFormPage, web.OnlyForm, access.RunCourses)
-	r.Page("POST /kursus/{row}/ubah", (*visit).saveCourse, "addCourse changeCourse", access.RunCourses)
-	r.Setting("/kursus", (*visit).coursesState)
+	r.Page("GET /kursus", (*pageRequest).coursesPage, "listCourses listCoursesCSV", access.RunCourses)
+	r.Page("GET /kursus/baru", (*pageRequest).courseFormPage, web.OnlyForm, access.RunCourses)
+	r.Page("POST /kursus/baru", (*pageRequest).saveCourse, "addCourse changeCourse", access.RunCourses)
+	r.Page("GET /kursus/{row}", (*pageRequest).coursePage, "getCourse listParticipantsCSV", access.RunCourses)
+	r.Page("POST /kursus/{row}", (*pageRequest).setParticipant, "setParticipant", access.RunCourses)
+	r.Page("GET /kursus/{row}/ubah", (*pageRequest).courseFormPage, web.OnlyForm, access.RunCourses)
+	r.Page("POST /kursus/{row}/ubah", (*pageRequest).saveCourse, "addCourse changeCourse", access.RunCourses)
+	r.Setting("/kursus", (*pageRequest).coursesState)
 }
 
-func (v *visit) courseID() care.ID { return care.ID(v.Part("row")) }
+func (v *pageRequest) courseID() care.ID { return care.ID(v.Part("row")) }
 
-func (v *visit) coursesPage() error {
+func (v *pageRequest) coursesPage() error {
 	q := v.workshopQuery()
 	if v.WantsTable() {
 		return v.TakeAway(v.Workshop.CourseTable(v.Ctx, v.By, q.Show, v.Lang))
@@ -38,12 +38,14 @@ func (v *visit) coursesPage() error {
 	if err != nil {
 		return err
 	}
-	chips := parts.ChipsOf(v.Visit, "lihat", v.T("course.open"), workshop.Phases, list.Counts, func(p string) string { return v.Code("course.phase", p) })
+	chips := parts.ChipsOf(v.PageRequest, "lihat", v.T("course.open"), workshop.Phases, list.Counts, func(p string) string {
+		return v.Code("course.phase", p)
+	})
 	chips[0].Count = list.Counts[workshop.Running] + list.Counts[workshop.Planned]
 	return v.Show(ui.PageProps{Title: v.T("course.title"), OwnHead: true}, coursesBody(v, list, chips))
 }
 
-func (v *visit) coursePlaces(c workshop.CourseView) string {
+func (v *pageRequest) coursePlaces(c workshop.CourseView) string {
 	switch {
 	case c.Cancelled:
 		return v.T("course.cancelled")
@@ -54,9 +56,9 @@ func (v *visit) coursePlaces(c workshop.CourseView) string {
 }
 
 // courseLine passes on the case that somebody came from, to be enrolled.
-func (v *visit) courseLine(c workshop.CourseView) ui.LineProps {
+func (v *pageRequest) courseLine(c workshop.CourseView) ui.LineProps {
 	line := ui.LineProps{Href: "/kursus/" + string(c.ID), Note: c.Instructor}
-	line.What = i18n.Dotted(referralparts.CoursePeriod(v.Visit, c.From, c.Until), v.coursePlaces(c))
+	line.What = i18n.Dotted(referralparts.CoursePeriod(v.PageRequest, c.From, c.Until), v.coursePlaces(c))
 	line.When, line.Act = v.Code("course.phase", c.Phase), ui.GoTo(line.Href, v.T("course.participants"))
 	if number := v.Query("kasus"); number != "" && c.Free > 0 {
 		line.Href = paths.WithQuery(line.Href, url.Values{"kasus": {number}})
@@ -65,14 +67,14 @@ func (v *visit) courseLine(c workshop.CourseView) ui.LineProps {
 	return line
 }
 
-func (v *visit) coursePage() error {
+func (v *pageRequest) coursePage() error {
 	if v.WantsTable() {
 		return v.TakeAway(v.Workshop.ClassTable(v.Ctx, v.By, v.courseID(), v.Lang))
 	}
 	return v.showCourse(v.FilterForm("kasus"))
 }
 
-func (v *visit) showCourse(f *ui.Form) error {
+func (v *pageRequest) showCourse(f *ui.Form) error {
 	c, err := v.Workshop.Course(v.Ctx, v.By, v.courseID())
 	if err != nil {
 		return err
@@ -98,7 +100,7 @@ func participantOptions(c workshop.CourseView) (options []ui.Option) {
 	return options
 }
 
-func (v *visit) setParticipant() (err error) {
+func (v *pageRequest) setParticipant() (err error) {
 	f := v.Form()
 	if f.Values.Has("peserta") && f.Values.Has("state") { // the form of a result; without a state the use case enrols
 		f.RequireChoice(v.Ctx, "peserta", "state")
@@ -116,7 +118,7 @@ func (v *visit) setParticipant() (err error) {
 	return v.Finish(f, err, v.showCourse, v.Request.URL.Path, v.T("care.saved"))
 }
 
-func (v *visit) courseFormPage() error {
+func (v *pageRequest) courseFormPage() error {
 	f := v.Form()
 	if v.courseID() != "" {
 		c, err := v.Workshop.Course(v.Ctx, v.By, v.courseID())
@@ -130,7 +132,7 @@ func (v *visit) courseFormPage() error {
 	return v.showCourseForm(f)
 }
 
-func (v *visit) showCourseForm(f *ui.Form) error {
+func (v *pageRequest) showCourseForm(f *ui.Form) error {
 	title := v.T("course.new")
 	if v.courseID() != "" {
 		title = v.T("course.change")
@@ -138,7 +140,7 @@ func (v *visit) showCourseForm(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: title, Lead: v.T("course.public"), Form: f}, courseFormBody(v, f))
 }
 
-func (v *visit) saveCourse() (err error) {
+func (v *pageRequest) saveCourse() (err error) {
 	f := v.Form()
 	in := ui.Read[workshop.CourseDetails](f)
 	in.Places, _ = strconv.Atoi(f.Trim("places")) // the use case refuses 0
@@ -151,7 +153,7 @@ func (v *visit) saveCourse() (err error) {
 	return v.Finish(f, err, v.showCourseForm, "/kursus/"+string(c.ID), v.T("care.saved"))
 }
 
-func (v *visit) coursesState() (ui.Setting, error) {
+func (v *pageRequest) coursesState() (ui.Setting, error) {
 	has, err := v.Cases.Facilities()
 	return v.SwitchedSetting(has.Courses, "settings.kept", "settings.none"), err
 }

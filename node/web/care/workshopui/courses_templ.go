@@ -23,7 +23,7 @@ import (
 )
 
 //go:noinline
-func coursesBody(v *visit, list workshop.CourseList, chips []ui.NavItem) templ.Component {
+func coursesBody(v *pageRequest, list workshop.CourseList, chips []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -81,7 +81,7 @@ func coursesBody(v *visit, list workshop.CourseList, chips []ui.NavItem) templ.C
 }
 
 //go:noinline
-func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option) templ.Component {
+func courseBody(v *pageRequest, f *ui.Form, c workshop.CourseView, people []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -98,7 +98,7 @@ func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option)
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Head(c.Name, i18n.Dotted(referralparts.CoursePeriod(v.Visit, c.From, c.Until), c.Instructor), ui.GoTo("/kursus/"+string(c.ID)+"/ubah", v.T("course.change"))).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Head(c.Name, i18n.Dotted(referralparts.CoursePeriod(v.PageRequest, c.From, c.Until), c.Instructor), ui.GoTo("/kursus/"+string(c.ID)+"/ubah", v.T("course.change"))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -312,7 +312,7 @@ func courseBody(v *visit, f *ui.Form, c workshop.CourseView, people []ui.Option)
 }
 
 //go:noinline
-func classList(v *visit, c workshop.CourseView) templ.Component {
+func classList(v *pageRequest, c workshop.CourseView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -435,7 +435,7 @@ func classList(v *visit, c workshop.CourseView) templ.Component {
 }
 
 //go:noinline
-func courseFormBody(v *visit, f *ui.Form) templ.Component {
+func courseFormBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -22,17 +22,17 @@ import (
 )
 
 func workshopRoutes(r router) {
-	r.Page("GET /bengkel", (*visit).workshopPage, "listDevices listDevicesCSV", access.RunWorkshop)
-	r.Page("GET /bengkel/janji", (*visit).promisesPage, "getPromises", domain.ReadStatus)
-	r.Page("POST /bengkel/janji", (*visit).savePromises, "setPromises", domain.SetUp)
-	r.Page("GET /bengkel/baru", (*visit).askDevicePage, web.OnlyForm, domain.AddToCase, access.Assist)
-	r.Page("POST /bengkel/baru", (*visit).askDevice, "askDevice", access.RunWorkshop)
-	r.Page("GET /bengkel/{row}", web.Unfilled((*visit).showDevice), "getDevice", access.RunWorkshop)
-	r.Page("POST /bengkel/{row}", (*visit).changeDevice, "changeDevice orderDevice", access.RunWorkshop)
-	r.Setting("/bengkel/janji", (*visit).workshopState)
+	r.Page("GET /bengkel", (*pageRequest).workshopPage, "listDevices listDevicesCSV", access.RunWorkshop)
+	r.Page("GET /bengkel/janji", (*pageRequest).promisesPage, "getPromises", domain.ReadStatus)
+	r.Page("POST /bengkel/janji", (*pageRequest).savePromises, "setPromises", domain.SetUp)
+	r.Page("GET /bengkel/baru", (*pageRequest).askDevicePage, web.OnlyForm, domain.AddToCase, access.Assist)
+	r.Page("POST /bengkel/baru", (*pageRequest).askDevice, "askDevice", access.RunWorkshop)
+	r.Page("GET /bengkel/{row}", web.Unfilled((*pageRequest).showDevice), "getDevice", access.RunWorkshop)
+	r.Page("POST /bengkel/{row}", (*pageRequest).changeDevice, "changeDevice orderDevice", access.RunWorkshop)
+	r.Setting("/bengkel/janji", (*pageRequest).workshopState)
 }
 
-func (v *visit) workshopQuery() workshop.Query {
+func (v *pageRequest) workshopQuery() workshop.Query {
 	return workshop.Query{Show: v.Query("lihat"), Cursor: v.Query("dari"), Limit: web.PerPage}
 }
 
@@ -45,7 +45,7 @@ type workshopView struct {
 	others        []directory.Profile
 }
 
-func (v *visit) workshopPage() error {
+func (v *pageRequest) workshopPage() error {
 	q := v.workshopQuery()
 	if v.WantsTable() {
 		return v.TakeAway(v.Workshop.Table(v.Ctx, v.By, q.Show, v.Lang))
@@ -68,7 +68,7 @@ func (v *visit) workshopPage() error {
 	}
 	var terms []string
 	for _, p := range promises.Items {
-		terms = append(terms, strings.ToLower(referralparts.DeviceName(v.Visit, p.Device))+" ("+v.N("workshop.days", p.Days)+")")
+		terms = append(terms, strings.ToLower(referralparts.DeviceName(v.PageRequest, p.Device))+" ("+v.N("workshop.days", p.Days)+")")
 	}
 	if len(terms) > 0 {
 		w.lead = v.T("workshop.promises") + ": " + strings.Join(terms, ", ") + "."
@@ -77,7 +77,7 @@ func (v *visit) workshopPage() error {
 }
 
 // workshops returns the lists of this balai, and the other balai that take orders.
-func (v *visit) workshops() (own []directory.WorkshopQueue, others []directory.Profile, err error) {
+func (v *pageRequest) workshops() (own []directory.WorkshopQueue, others []directory.Profile, err error) {
 	all, err := v.Directory.All(v.Ctx, v.By)
 	for _, c := range all {
 		if queues := c.Profile.Registers.Workshop; c.Profile.Code == v.Balai {
@@ -93,14 +93,14 @@ func (w workshopView) devices(late bool) []workshop.Device {
 	return sliceutil.Filter(w.Items, func(d workshop.Device) bool { return d.Late == late })
 }
 
-func (v *visit) workshopChips(w workshopView) (chips []ui.NavItem) {
+func (v *pageRequest) workshopChips(w workshopView) (chips []ui.NavItem) {
 	filters := []string{workshop.Awaited, workshop.Late, workshop.ForOthers, workshop.Elsewhere, care.Cancelled}
 	if !slices.Contains(filters, w.show) {
 		filters = append(filters, w.show)
 	}
 	for _, filter := range filters {
 		chip := ui.NavItem{Href: "/bengkel?lihat=" + filter, Count: w.Counts[filter], Current: filter == w.show}
-		chip.Label = referralparts.DeviceName(v.Visit, v.Code("workshop.step", v.Code("workshop.filter", filter)))
+		chip.Label = referralparts.DeviceName(v.PageRequest, v.Code("workshop.step", v.Code("workshop.filter", filter)))
 		if chip.Count > 0 || chip.Current || filter == workshop.Awaited {
 			chips = append(chips, chip)
 		}
@@ -111,13 +111,13 @@ func (v *visit) workshopChips(w workshopView) (chips []ui.NavItem) {
 func deviceTitle(d workshop.Device) string { return cmp.Or(d.Name, d.Reference) }
 func devicePath(d workshop.Device) string  { return "/bengkel/" + string(d.ID) }
 
-func (v *visit) daysWaited(d workshop.Device) string {
+func (v *pageRequest) daysWaited(d workshop.Device) string {
 	return v.N("workshop.days", max(0, d.Asked.Until(cmp.Or(d.Ended, v.Today()))))
 }
 
 // deviceAbout says for whom and what: "49 tahun, kaki palsu".
-func (v *visit) deviceAbout(d workshop.Device) string {
-	item, sex := strings.ToLower(referralparts.DeviceName(v.Visit, d.Device)), ""
+func (v *pageRequest) deviceAbout(d workshop.Device) string {
+	item, sex := strings.ToLower(referralparts.DeviceName(v.PageRequest, d.Device)), ""
 	if d.Item != "" && d.Item != strings.ReplaceAll(d.Device, "_", " ") {
 		item = d.Item
 	}
@@ -139,7 +139,7 @@ func nextDeviceStep(d workshop.Device) string {
 	return care.DeviceSteps[slices.Index(care.DeviceSteps, d.Step)+1]
 }
 
-func (v *visit) deviceLine(d workshop.Device) ui.LineProps {
+func (v *pageRequest) deviceLine(d workshop.Device) ui.LineProps {
 	line := ui.LineProps{Href: devicePath(d), Note: v.deviceAbout(d), When: v.daysWaited(d), Late: d.Late}
 	line.WhenNote = v.T("today.from", "when", v.BriefDay(d.Asked))
 	switch next := nextDeviceStep(d); {
@@ -158,14 +158,14 @@ func (v *visit) deviceLine(d workshop.Device) ui.LineProps {
 	return line
 }
 
-func (v *visit) queuesWords(queues []directory.WorkshopQueue) string {
+func (v *pageRequest) queuesWords(queues []directory.WorkshopQueue) string {
 	named := func(q directory.WorkshopQueue) string {
-		return referralparts.DeviceName(v.Visit, q.Device) + ": " + referralparts.QueueWords(v.Visit, q)
+		return referralparts.DeviceName(v.PageRequest, q.Device) + ": " + referralparts.QueueWords(v.PageRequest, q)
 	}
 	return i18n.Dotted(sliceutil.Map(queues, named)...)
 }
 
-func (v *visit) promisesPage() error {
+func (v *pageRequest) promisesPage() error {
 	p, err := v.Workshop.Promises(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -178,18 +178,18 @@ func (v *visit) promisesPage() error {
 	return v.showPromises(f)
 }
 
-func (v *visit) showPromises(f *ui.Form) error {
+func (v *pageRequest) showPromises(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("workshop.promises"), Lead: v.T("workshop.promises.about"), Form: f}, promisesBody(v, f))
 }
 
-func (v *visit) savePromises() error {
+func (v *pageRequest) savePromises() error {
 	f := v.Form()
 	var p workshop.Promises
 	fields := map[string]string{}
 	for _, device := range care.Devices {
 		if text := f.Trim(device); text != "" {
 			days, _ := strconv.Atoi(text) // the use case refuses 0
-			fields[domain.Indexed("items", len(p.Items))+".days"] = device
+			fields[domain.IndexedFieldName("items", len(p.Items))+".days"] = device
 			p.Items = append(p.Items, workshop.Promise{Device: device, Days: days})
 		}
 	}
@@ -203,15 +203,15 @@ func (v *visit) savePromises() error {
 }
 
 // doubtsFitting asks nothing about an appointment that stays as it was.
-func (v *visit) doubtsFitting(f *ui.Form, id care.ID, day domain.Day, clock string) error {
+func (v *pageRequest) doubtsFitting(f *ui.Form, id care.ID, day domain.Day, clock string) error {
 	d, err := v.Workshop.Device(v.Ctx, v.By, id)
 	if err != nil || d.Appointment == day && d.Hour == parts.TypedTimeOfDay(clock) {
 		return err
 	}
-	return careparts.DoubtsDay(v.Visit, v.Care, f, "appointment", day, clock)
+	return careparts.DoubtsDay(v.PageRequest, v.Care, f, "appointment", day, clock)
 }
 
-func (v *visit) workshopState() (ui.Setting, error) {
+func (v *pageRequest) workshopState() (ui.Setting, error) {
 	p, err := v.Workshop.Promises(v.Ctx, v.By)
 	return v.CountedSetting("settings.devices", len(p.Items), ""), err
 }

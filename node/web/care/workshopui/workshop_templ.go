@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func workshopBody(v *visit, w workshopView) templ.Component {
+func workshopBody(v *pageRequest, w workshopView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -181,7 +181,7 @@ func workshopBody(v *visit, w workshopView) templ.Component {
 							}
 							ctx = templ.InitializeContext(ctx)
 							for _, q := range w.own {
-								templ_7745c5c3_Err = ui.NewsItem(referralparts.DeviceName(v.Visit, q.Device), ui.NewsProps{Href: "/bengkel?lihat=" + q.Device, End: referralparts.QueueWords(v.Visit, q)}).Render(ctx, templ_7745c5c3_Buffer)
+								templ_7745c5c3_Err = ui.NewsItem(referralparts.DeviceName(v.PageRequest, q.Device), ui.NewsProps{Href: "/bengkel?lihat=" + q.Device, End: referralparts.QueueWords(v.PageRequest, q)}).Render(ctx, templ_7745c5c3_Buffer)
 								if templ_7745c5c3_Err != nil {
 									return templ_7745c5c3_Err
 								}
@@ -210,7 +210,7 @@ func workshopBody(v *visit, w workshopView) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				for _, p := range w.others {
-					templ_7745c5c3_Err = referralparts.WorkshopQueues(v.Visit, v.T("workshop.of", "balai", v.BalaiTown(p.Code)), p.Registers.Workshop).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = referralparts.WorkshopQueues(v.PageRequest, v.T("workshop.of", "balai", v.BalaiTown(p.Code)), p.Registers.Workshop).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -232,7 +232,7 @@ func workshopBody(v *visit, w workshopView) templ.Component {
 }
 
 //go:noinline
-func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.Component {
+func deviceGroup(v *pageRequest, title, kind string, devices []workshop.Device) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -278,7 +278,7 @@ func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.MiniStages(slices.Index(care.DeviceSteps, d.Step)+1, len(care.DeviceSteps), careparts.DeviceNews(v.Visit, d)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.MiniStages(slices.Index(care.DeviceSteps, d.Step)+1, len(care.DeviceSteps), careparts.DeviceNews(v.PageRequest, d)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -304,7 +304,7 @@ func deviceGroup(v *visit, title, kind string, devices []workshop.Device) templ.
 }
 
 //go:noinline
-func promisesBody(v *visit, f *ui.Form) templ.Component {
+func promisesBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -347,7 +347,7 @@ func promisesBody(v *visit, f *ui.Form) templ.Component {
 					}
 					ctx = templ.InitializeContext(ctx)
 					for _, device := range pair {
-						templ_7745c5c3_Err = ui.Field(f, device, referralparts.DeviceName(v.Visit, device), ui.FieldProps{Width: "short", InputMode: "numeric", Max: 3}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Field(f, device, referralparts.DeviceName(v.PageRequest, device), ui.FieldProps{Width: "short", InputMode: "numeric", Max: 3}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -372,7 +372,7 @@ func promisesBody(v *visit, f *ui.Form) templ.Component {
 // formForCase begins with the question whom it is for.
 //
 //go:noinline
-func formForCase(v *visit, f *ui.Form, people []ui.Option, button string) templ.Component {
+func formForCase(v *pageRequest, f *ui.Form, people []ui.Option, button string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -440,7 +440,7 @@ func formForCase(v *visit, f *ui.Form, people []ui.Option, button string) templ.
 }
 
 //go:noinline
-func measuresField(v *visit, f *ui.Form) templ.Component {
+func measuresField(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -466,7 +466,7 @@ func measuresField(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Component {
+func askDeviceBody(v *pageRequest, f *ui.Form, people, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -524,7 +524,7 @@ func askDeviceBody(v *visit, f *ui.Form, people, places []ui.Option) templ.Compo
 }
 
 //go:noinline
-func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
+func deviceBody(v *pageRequest, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -565,8 +565,8 @@ func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) tem
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			if careparts.OrderWords(v.Visit, d) != "" {
-				templ_7745c5c3_Err = ui.Notice(ui.Plain, careparts.OrderWords(v.Visit, d)).Render(ctx, templ_7745c5c3_Buffer)
+			if careparts.OrderWords(v.PageRequest, d) != "" {
+				templ_7745c5c3_Err = ui.Notice(ui.Plain, careparts.OrderWords(v.PageRequest, d)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -670,7 +670,7 @@ func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) tem
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = careparts.AnywayCheck(v.Visit, f).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = careparts.AnywayCheck(v.PageRequest, f).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -742,7 +742,7 @@ func deviceBody(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) tem
 }
 
 //go:noinline
-func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
+func deviceOrderForm(v *pageRequest, f *ui.Form, d workshop.Device, places []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -794,7 +794,7 @@ func deviceOrderForm(v *visit, f *ui.Form, d workshop.Device, places []ui.Option
 // deviceForm is one of the forms of a device. The one that came back with faults is open.
 //
 //go:noinline
-func deviceForm(v *visit, f *ui.Form, name string, open bool) templ.Component {
+func deviceForm(v *pageRequest, f *ui.Form, name string, open bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

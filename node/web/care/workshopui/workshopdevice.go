@@ -17,13 +17,13 @@ import (
 )
 
 // caseInField finds the case whose number or ID stands in the field "kasus".
-func (v *visit) caseInField(f *ui.Form) (domain.CaseID, error) {
+func (v *pageRequest) caseInField(f *ui.Form) (domain.CaseID, error) {
 	text := f.Trim("kasus")
 	if domain.IsID(text) {
 		return domain.CaseID(text), nil
 	}
 	if text == "" {
-		return "", domain.Faulty(domain.Fault{Field: "kasus", Words: "is missing"})
+		return "", domain.Faulty(domain.FieldError{Field: "kasus", Words: "is missing"})
 	}
 	found, err := v.Cases.List(v.Ctx, v.By, domain.Query{Text: text})
 	for _, card := range found.Items {
@@ -31,14 +31,14 @@ func (v *visit) caseInField(f *ui.Form) (domain.CaseID, error) {
 			return card.ID, nil
 		}
 	}
-	return "", cmp.Or(err, domain.Faulty(domain.Fault{Field: "kasus", Words: "is not the number of a case here"}))
+	return "", cmp.Or(err, domain.Faulty(domain.FieldError{Field: "kasus", Words: "is not the number of a case here"}))
 }
 
 // choosesFromTeam reports whether the visitor cannot look up cases, and picks one of their own people.
-func (v *visit) choosesFromTeam() bool { return v.May(access.Assist) && !v.May(domain.AddToCase) }
+func (v *pageRequest) choosesFromTeam() bool { return v.May(access.Assist) && !v.May(domain.AddToCase) }
 
 // ownPeopleOptions is empty for whoever types a case number.
-func (v *visit) ownPeopleOptions() (options []ui.Option, err error) {
+func (v *pageRequest) ownPeopleOptions() (options []ui.Option, err error) {
 	if !v.choosesFromTeam() {
 		return nil, nil
 	}
@@ -50,7 +50,7 @@ func (v *visit) ownPeopleOptions() (options []ui.Option, err error) {
 }
 
 // workshopOptions are this balai and those that make a device, or any if device is empty.
-func (v *visit) workshopOptions(device string) ([]ui.Option, error) {
+func (v *pageRequest) workshopOptions(device string) ([]ui.Option, error) {
 	own, others, err := v.workshops()
 	hint := func(queues []directory.WorkshopQueue) string {
 		isOther := func(q directory.WorkshopQueue) bool { return device != "" && q.Device != device }
@@ -65,9 +65,9 @@ func (v *visit) workshopOptions(device string) ([]ui.Option, error) {
 	return options, err
 }
 
-func (v *visit) askDevicePage() error { return v.showAskDevice(v.FilterForm("kasus")) }
+func (v *pageRequest) askDevicePage() error { return v.showAskDevice(v.FilterForm("kasus")) }
 
-func (v *visit) showAskDevice(f *ui.Form) error {
+func (v *pageRequest) showAskDevice(f *ui.Form) error {
 	places, err := v.workshopOptions("")
 	if err != nil {
 		return err
@@ -80,7 +80,7 @@ func (v *visit) showAskDevice(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("workshop.new"), Form: f}, askDeviceBody(v, f, people, places))
 }
 
-func (v *visit) askDevice() error {
+func (v *pageRequest) askDevice() error {
 	f := v.Form()
 	in := ui.Read[workshop.DeviceRequest](f)
 	if in.To == v.Balai {
@@ -94,7 +94,7 @@ func (v *visit) askDevice() error {
 	return v.Finish(f, err, v.showAskDevice, devicePath(d), v.T("care.saved"))
 }
 
-func (v *visit) showDevice(f *ui.Form) error {
+func (v *pageRequest) showDevice(f *ui.Form) error {
 	d, err := v.Workshop.Device(v.Ctx, v.By, care.ID(v.Part("row")))
 	if err != nil {
 		return err
@@ -118,7 +118,7 @@ func (v *visit) showDevice(f *ui.Form) error {
 }
 
 // changeDevice takes the forms of a device's page, and the button of its line in the list.
-func (v *visit) changeDevice() (err error) {
+func (v *pageRequest) changeDevice() (err error) {
 	f, id := v.Form(), care.ID(v.Part("row"))
 	if f.Value("cara") == "langkah" && !f.Values.Has("step") { // the answer "no new step" is sent as ""
 		f.RequireChoice(v.Ctx, "step")
@@ -153,7 +153,7 @@ func (v *visit) changeDevice() (err error) {
 	return v.FormDone(f, devicePath(d), v.T("care.saved"))
 }
 
-func (v *visit) deviceStages(d workshop.Device) (label string, now int, stages []ui.Stage) {
+func (v *pageRequest) deviceStages(d workshop.Device) (label string, now int, stages []ui.Stage) {
 	now = slices.Index(care.DeviceSteps, d.Step) + 1
 	for i, day := range []domain.Day{d.Asked, d.Measured, d.Made, d.Fitted, d.Ended} {
 		name := v.Code("workshop.step", care.DeviceSteps[i])
@@ -165,7 +165,7 @@ func (v *visit) deviceStages(d workshop.Device) (label string, now int, stages [
 	return v.T("workshop.steps"), now, stages
 }
 
-func (v *visit) deviceStepOptions(d workshop.Device) []ui.Option {
+func (v *pageRequest) deviceStepOptions(d workshop.Device) []ui.Option {
 	if workshop.IsOpen(d.Order) {
 		return v.Options("workshop.step", care.HandedOver, care.Cancelled)
 	}
@@ -176,7 +176,7 @@ func (v *visit) deviceStepOptions(d workshop.Device) []ui.Option {
 	return append(append(options, v.Options("workshop.step", care.Cancelled)...), ui.Option{Label: v.T("workshop.nostep")})
 }
 
-func (v *visit) deviceFacts(d workshop.Device) []ui.Fact {
+func (v *pageRequest) deviceFacts(d workshop.Device) []ui.Fact {
 	var f parts.Facts
 	f.Add(v.T("workshop.reference"), d.Reference)
 	f.Add(v.T("workshop.promised"), v.Day(d.Due))

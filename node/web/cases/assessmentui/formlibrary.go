@@ -10,15 +10,15 @@ import (
 )
 
 // showLibrary shows the forms this balai works with, and takes new versions.
-func (v *visit) showLibrary(form *ui.Form) error { return v.showLibraryWith(form, nil) }
+func (v *pageRequest) showLibrary(form *ui.Form) error { return v.showLibraryWith(form, nil) }
 
-func (v *visit) showLibraryWith(form *ui.Form, preview *forms.Preview) error {
+func (v *pageRequest) showLibraryWith(form *ui.Form, preview *forms.Preview) error {
 	list, err := v.Forms.Library(v.Ctx, v.By)
 	return v.Present(err, ui.PageProps{Title: v.T("form.library"), Form: form}, libraryBody(v, form, list, preview))
 }
 
 // previewForm shows what a version would change. Nothing is kept by it.
-func (v *visit) previewForm(form *ui.Form, def forms.Form) error {
+func (v *pageRequest) previewForm(form *ui.Form, def forms.Form) error {
 	p, err := v.Forms.Preview(v.Ctx, v.By, def)
 	if err != nil {
 		return v.ShowFaults(form, err, v.showLibrary)
@@ -26,7 +26,7 @@ func (v *visit) previewForm(form *ui.Form, def forms.Form) error {
 	return v.showLibraryWith(form, &p)
 }
 
-func (v *visit) putForm() error {
+func (v *pageRequest) putForm() error {
 	form := v.Form()
 	def, err := forms.Read([]byte(form.Value("json")))
 	def.Version = 0 // the node numbers it
@@ -40,7 +40,7 @@ func (v *visit) putForm() error {
 }
 
 // downloadForm sends the JSON of a form, to be changed and put back.
-func (v *visit) downloadForm() error {
+func (v *pageRequest) downloadForm() error {
 	list, err := v.Forms.Library(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -57,7 +57,7 @@ func (v *visit) downloadForm() error {
 	return web.ErrNoPage
 }
 
-func (v *visit) formsState() (ui.Setting, error) {
+func (v *pageRequest) formsState() (ui.Setting, error) {
 	all, err := v.Forms.Library(v.Ctx, v.By)
 	own := sliceutil.Count(all, forms.Form.IsOwn)
 	return ui.Setting{State: v.T("settings.forms", "national", len(all)-own, "own", own)}, err

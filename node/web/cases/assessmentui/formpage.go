@@ -18,20 +18,20 @@ import (
 
 func formRoutes(r router) {
 	r.LeadsTo("GET /kasus/{id}/formulir", "rencana#formulir", "listSheets", domain.ReadCase)
-	r.Page("GET /kasus/{id}/formulir/{sheet}", (*visit).sheetPage, "getSheet", domain.ReadCase)
-	r.Page("GET /kasus/{id}/formulir/{sheet}/{section}", (*visit).sectionPage, "getSheet", domain.ReadCase)
-	r.Page("POST /kasus/{id}/formulir/{sheet}/{section}", (*visit).saveSection, "saveSection", domain.AddToCase)
-	r.Page("POST /kasus/{id}/formulir/{sheet}/tanda-tangan", (*visit).signSheet, "signSheet", domain.AddToCase)
-	r.Page("GET /kasus/{id}/asesmen", (*visit).assessmentPage, "listSheets", domain.ReadCase)
-	r.Page("GET /formulir", web.Unfilled((*visit).showLibrary), "listForms", domain.ReadStatus)
-	r.Page("POST /formulir", (*visit).putForm, "putForm previewForm", domain.SetUp)
-	r.Page("GET /formulir/{code}/{version}", (*visit).downloadForm, "listForms", domain.ReadStatus)
-	r.Setting("/formulir", (*visit).formsState)
+	r.Page("GET /kasus/{id}/formulir/{sheet}", (*pageRequest).sheetPage, "getSheet", domain.ReadCase)
+	r.Page("GET /kasus/{id}/formulir/{sheet}/{section}", (*pageRequest).sectionPage, "getSheet", domain.ReadCase)
+	r.Page("POST /kasus/{id}/formulir/{sheet}/{section}", (*pageRequest).saveSection, "saveSection", domain.AddToCase)
+	r.Page("POST /kasus/{id}/formulir/{sheet}/tanda-tangan", (*pageRequest).signSheet, "signSheet", domain.AddToCase)
+	r.Page("GET /kasus/{id}/asesmen", (*pageRequest).assessmentPage, "listSheets", domain.ReadCase)
+	r.Page("GET /formulir", web.Unfilled((*pageRequest).showLibrary), "listForms", domain.ReadStatus)
+	r.Page("POST /formulir", (*pageRequest).putForm, "putForm previewForm", domain.SetUp)
+	r.Page("GET /formulir/{code}/{version}", (*pageRequest).downloadForm, "listForms", domain.ReadStatus)
+	r.Setting("/formulir", (*pageRequest).formsState)
 }
 
 // formOf leads to the newest sheet of a form. If there is none, it shows the first questions.
-func (v *visit) formOf(code string) error {
-	view, err := formparts.SheetView(v.Visit, v.Forms, code)
+func (v *pageRequest) formOf(code string) error {
+	view, err := formparts.SheetView(v.PageRequest, v.Forms, code)
 	switch {
 	case err != nil:
 		return err
@@ -46,15 +46,15 @@ func (v *visit) formOf(code string) error {
 }
 
 // isBegun reports whether a sheet is stored. Until then its address has the code of its form.
-func isBegun(view forms.SheetView) bool { return domain.IsID(string(view.Sheet.ID)) }
+func isBegun(view forms.InstanceView) bool { return domain.IsID(string(view.Sheet.ID)) }
 
 // beginByAddress begins the form whose code the address has in place of a sheet, and goes on as if
 // the address named that sheet.
-func (v *visit) beginByAddress() error {
+func (v *pageRequest) beginByAddress() error {
 	if domain.IsID(v.Part("sheet")) {
 		return nil
 	}
-	view, err := formparts.SheetView(v.Visit, v.Forms, v.Part("sheet"))
+	view, err := formparts.SheetView(v.PageRequest, v.Forms, v.Part("sheet"))
 	if err == nil && !isBegun(view) {
 		view.Sheet, err = v.Forms.Begin(v.Ctx, v.By, v.CaseID(), v.Part("sheet"))
 	}
@@ -63,9 +63,9 @@ func (v *visit) beginByAddress() error {
 }
 
 // sheetID is the sheet that the address names.
-func (v *visit) sheetID() forms.SheetID { return forms.SheetID(v.Part("sheet")) }
+func (v *pageRequest) sheetID() forms.InstanceID { return forms.InstanceID(v.Part("sheet")) }
 
-func (v *visit) sheetPage() error {
+func (v *pageRequest) sheetPage() error {
 	if !domain.IsID(v.Part("sheet")) { // "F2": the form of that code
 		return v.formOf(v.Part("sheet"))
 	}
@@ -79,7 +79,7 @@ func (v *visit) sheetPage() error {
 	return v.openSection(view, formparts.NextSection(view))
 }
 
-func (v *visit) signSheet() error {
+func (v *pageRequest) signSheet() error {
 	form := v.Form()
 	if err := v.beginByAddress(); err != nil {
 		return err
@@ -87,7 +87,7 @@ func (v *visit) signSheet() error {
 	return v.signAs(form, forms.Signature{Profession: form.Value("profession"), Name: form.Trim("name")})
 }
 
-func (v *visit) signAs(form *ui.Form, g forms.Signature) error {
+func (v *pageRequest) signAs(form *ui.Form, g forms.Signature) error {
 	s, err := v.Forms.Sign(v.Ctx, v.By, v.CaseID(), v.sheetID(), g)
 	if errors.Is(err, domain.Invalid) {
 		view, failed := v.Forms.Sheet(v.Ctx, v.By, v.CaseID(), v.sheetID())
@@ -108,15 +108,15 @@ func (v *visit) signAs(form *ui.Form, g forms.Signature) error {
 
 // refusedSheet opens the first section that keeps a sheet from being signed, with the faults at its fields.
 // The faults of other sections are named in the summary.
-func (v *visit) refusedSheet(view forms.SheetView, signature *ui.Form) formparts.FoldedSheet {
-	s := formparts.FoldedSheet{SheetView: view}
+func (v *pageRequest) refusedSheet(view forms.InstanceView, signature *ui.Form) formparts.FoldedSheet {
+	s := formparts.FoldedSheet{InstanceView: view}
 	s.Current = slices.IndexFunc(view.Form.Sections, func(section forms.Section) bool {
 		prefix := formparts.Prefix(section)
-		return slices.ContainsFunc(signature.Faults, func(f domain.Fault) bool { return strings.HasPrefix(f.Field, prefix) })
+		return slices.ContainsFunc(signature.FieldErrors, func(f domain.FieldError) bool { return strings.HasPrefix(f.Field, prefix) })
 	})
 	if s.Current == formparts.NoSection {
-		for i, fault := range signature.Faults {
-			signature.Faults[i].Field = v.fieldName(view.Form, fault.Field)
+		for i, fault := range signature.FieldErrors {
+			signature.FieldErrors[i].Field = v.fieldName(view.Form, fault.Field)
 		}
 		s.Signature = signature
 		return s
@@ -125,17 +125,17 @@ func (v *visit) refusedSheet(view forms.SheetView, signature *ui.Form) formparts
 	s.Answers = web.FormTo(v.sectionPath(view, s.Current)) // what was sent is saved, and may be of another section
 	s.Answers.Draft, s.Answers.Case = caseload.SectionDraft(string(view.Sheet.ID), section.Key), v.CaseID()
 	formparts.FillAnswer(s.Answers, section, view.Sections[s.Current].Answer)
-	for _, fault := range signature.Faults {
+	for _, fault := range signature.FieldErrors {
 		field, isOpen := strings.CutPrefix(fault.Field, formparts.Prefix(section))
 		if !isOpen {
 			field = v.fieldName(view.Form, field)
 		}
-		s.Answers.Faults = append(s.Answers.Faults, domain.Fault{Field: field, Words: fault.Words})
+		s.Answers.FieldErrors = append(s.Answers.FieldErrors, domain.FieldError{Field: field, Words: fault.Words})
 	}
 	return s
 }
 
-func (v *visit) fieldName(form forms.Form, field string) string {
+func (v *pageRequest) fieldName(form forms.Form, field string) string {
 	section, key, _ := strings.Cut(field, ".")
 	s, ok := form.Section(section)
 	if !ok {
@@ -146,8 +146,8 @@ func (v *visit) fieldName(form forms.Form, field string) string {
 }
 
 // sectionOf finds the section that the address names.
-func (v *visit) sectionOf() (forms.SheetView, int, error) {
-	view, err := formparts.SheetView(v.Visit, v.Forms, v.Part("sheet"))
+func (v *pageRequest) sectionOf() (forms.InstanceView, int, error) {
+	view, err := formparts.SheetView(v.PageRequest, v.Forms, v.Part("sheet"))
 	if err != nil {
 		return view, 0, err
 	}
@@ -163,7 +163,7 @@ func (v *visit) sectionOf() (forms.SheetView, int, error) {
 	return view, 0, domain.NotFound.Because("there is no such section in this form")
 }
 
-func (v *visit) sectionPage() error {
+func (v *pageRequest) sectionPage() error {
 	view, i, err := v.sectionOf()
 	if err != nil {
 		return err
@@ -172,14 +172,14 @@ func (v *visit) sectionPage() error {
 }
 
 // saveSection stores the sections of one page and leads on to the next.
-func (v *visit) saveSection() error {
+func (v *pageRequest) saveSection() error {
 	view, i, err := v.sectionOf()
 	if err != nil {
 		return err
 	}
-	form := formparts.SectionForm(v.Visit, view, i)
-	again := formparts.FoldedSheet{SheetView: view, Current: i, Answers: form, Joined: formparts.SentSections(view, i, form)}
-	if reshaped, err := formparts.Reshape(v.Visit, form); reshaped {
+	form := formparts.SectionForm(v.PageRequest, view, i)
+	again := formparts.FoldedSheet{InstanceView: view, Current: i, Answers: form, Joined: formparts.SentSections(view, i, form)}
+	if reshaped, err := formparts.Reshape(v.PageRequest, form); reshaped {
 		return err
 	}
 	if err := v.beginByAddress(); err != nil {
@@ -196,7 +196,7 @@ func (v *visit) saveSection() error {
 	if err != nil {
 		return err
 	}
-	if err := caseparts.SaveSex(v.Visit, v.Cases, form); err != nil {
+	if err := caseparts.SaveSex(v.PageRequest, v.Cases, form); err != nil {
 		return err
 	}
 	view.Sheet.ID = v.sheetID()
@@ -204,7 +204,7 @@ func (v *visit) saveSection() error {
 }
 
 // afterSection leads from the saved sections i to last to the next one, and from the last one to the case.
-func (v *visit) afterSection(view forms.SheetView, i, last int, form *ui.Form) error {
+func (v *pageRequest) afterSection(view forms.InstanceView, i, last int, form *ui.Form) error {
 	next, following := v.CasePath("formulir", string(view.Sheet.ID)), formparts.SectionAfter(view, last)
 	switch {
 	case form.Value("lanjut") == "":
@@ -225,7 +225,7 @@ func (v *visit) afterSection(view forms.SheetView, i, last int, form *ui.Form) e
 }
 
 // differing are the answers, and the cells of rows, that two people gave differently.
-func (v *visit) differing(form forms.Form, s forms.Section, theirs, yours forms.Values) (out []web.Difference) {
+func (v *pageRequest) differing(form forms.Form, s forms.Section, theirs, yours forms.Values) (out []web.Difference) {
 	answered := slices.Compact(slices.Sorted(slices.Values(slices.AppendSeq(slices.Collect(maps.Keys(theirs)), maps.Keys(yours)))))
 	for _, f := range s.Fields {
 		for _, key := range answered {
@@ -233,7 +233,8 @@ func (v *visit) differing(form forms.Form, s forms.Section, theirs, yours forms.
 				continue
 			}
 			asked, _ := s.At(key)
-			if a, b := formparts.AnswerWords(v.Visit, form, asked, theirs[key]), formparts.AnswerWords(v.Visit, form, asked, yours[key]); a != b {
+			if a, b := formparts.AnswerWords(v.PageRequest, form, asked, theirs[key]),
+				formparts.AnswerWords(v.PageRequest, form, asked, yours[key]); a != b {
 				out = append(out, web.Difference{Label: asked.Label.In(v.Lang), Theirs: a, Yours: b})
 			}
 		}

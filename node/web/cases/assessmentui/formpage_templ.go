@@ -18,7 +18,7 @@ import (
 )
 
 //go:noinline
-func libraryBody(v *visit, form *ui.Form, list []forms.Form, preview *forms.Preview) templ.Component {
+func libraryBody(v *pageRequest, form *ui.Form, list []forms.Form, preview *forms.Preview) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -79,7 +79,7 @@ func libraryBody(v *visit, form *ui.Form, list []forms.Form, preview *forms.Prev
 			for _, f := range list {
 				templ_7745c5c3_Err = ui.Line(f.Title.In(v.Lang), ui.LineProps{
 					Note: string(f.Ref()),
-					What: i18n.Dotted(v.N("form.sections", len(f.Sections)), v.T("form.from", "day", parts.LawDay(v.Visit, f.From))),
+					What: i18n.Dotted(v.N("form.sections", len(f.Sections)), v.T("form.from", "day", parts.LawDay(v.PageRequest, f.From))),
 					Act:  ui.GoTo("/formulir/"+string(f.Ref()), v.T("form.download")).About(string(f.Ref())),
 				}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
@@ -141,7 +141,7 @@ func libraryBody(v *visit, form *ui.Form, list []forms.Form, preview *forms.Prev
 // formChanges shows what a version would change, before it is put into use.
 //
 //go:noinline
-func formChanges(v *visit, p forms.Preview) templ.Component {
+func formChanges(v *pageRequest, p forms.Preview) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -299,7 +299,7 @@ func formChanges(v *visit, p forms.Preview) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Notice(ui.Wait, v.T("form.preview", "form", string(p.Form)+" "+p.Title.In(v.Lang), "from", parts.LawDay(v.Visit, p.From))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Notice(ui.Wait, v.T("form.preview", "form", string(p.Form)+" "+p.Title.In(v.Lang), "from", parts.LawDay(v.PageRequest, p.From))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

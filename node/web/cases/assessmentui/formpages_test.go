@@ -14,7 +14,7 @@ import (
 )
 
 func TestAnAssessmentOnItsPages(t *testing.T) {
-	w := webtest.NewCaseWorld(t, domain.Claim{Kind: domain.ClaimBorn, Value: "2015", Standing: domain.Estimated})
+	w := webtest.NewCaseWorld(t, domain.IdentityDetail{Kind: domain.DetailBorn, Value: "2015", Standing: domain.Estimated})
 	a := w.Ask(w.At + "/asesmen")
 	if !a.Has("Asesmen komprehensif") || !a.Has(`action="`+w.At+`/formulir/F3/biologis"`) {
 		t.Error("before there is one, the page does not ask the first questions")
@@ -76,7 +76,7 @@ func TestASecretSectionOnItsPage(t *testing.T) {
 	}
 	o, err := w.Cases.Get(t.Context(), webtest.Ani, w.C.ID)
 	w.OK(err)
-	w.Rewrite(o.Case, func(c *domain.Case) { c.Cleared, c.Secrecy = c.Secrecy, nil }) // only the section is confidential
+	w.Rewrite(o.Case, func(c *domain.Case) { c.Cleared, c.Confidentiality = c.Confidentiality, nil }) // only the section is confidential
 	w.Become(webtest.Supervisor)
 	if a := w.Ask(sheet); a.Has(sheet+"/hiv") || !a.Has("Perlu izin khusus") {
 		t.Error("who has no grant is led to the section")

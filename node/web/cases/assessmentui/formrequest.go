@@ -22,15 +22,16 @@ import (
 )
 
 func sectionRequestRoutes(r router) {
-	r.Page("POST /kasus/{id}/formulir/{sheet}/minta-rekan", (*visit).askForSection, "askForSection withdrawSectionRequest", domain.WriteCase)
+	r.Page("POST /kasus/{id}/formulir/{sheet}/minta-rekan", (*pageRequest).askForSection,
+		"askForSection withdrawSectionRequest", domain.WriteCase)
 	at := paths.Assisted + "/{id}/bagian/{row}"
-	r.Page("GET "+at, (*visit).askedSectionPage, "getAskedSection", access.Assist)
-	r.Page("POST "+at, (*visit).saveAskedSection, "saveAskedSection signAskedSection", access.Assist)
-	r.Page("POST "+at+"/kembalikan", (*visit).declineAskedSection, "declineAskedSection", access.Assist)
+	r.Page("GET "+at, (*pageRequest).askedSectionPage, "getAskedSection", access.Assist)
+	r.Page("POST "+at, (*pageRequest).saveAskedSection, "saveAskedSection signAskedSection", access.Assist)
+	r.Page("POST "+at+"/kembalikan", (*pageRequest).declineAskedSection, "declineAskedSection", access.Assist)
 }
 
 // askable are the colleagues of other professions, psychologists first.
-func (v *visit) askable() (options []ui.Option) {
+func (v *pageRequest) askable() (options []ui.Option) {
 	list := slices.DeleteFunc(v.Colleagues(), func(c domain.Colleague) bool { return access.ProfessionOf(c.Roles) == "" || c.ID == v.By.User })
 	rank := func(c domain.Colleague) int { return slices.Index(staffing.Roles, access.ProfessionOf(c.Roles)) }
 	slices.SortStableFunc(list, func(a, b domain.Colleague) int { return rank(a) - rank(b) })
@@ -41,7 +42,7 @@ func (v *visit) askable() (options []ui.Option) {
 }
 
 // askableSections are those that the reader sees and nobody is asked for. The psychological one is first.
-func (v *visit) askableSections(s formparts.FoldedSheet) (options []ui.Option) {
+func (v *pageRequest) askableSections(s formparts.FoldedSheet) (options []ui.Option) {
 	for i, section := range s.Form.Sections {
 		if r, asked := s.LastRequest(section.Key); s.Sections[i].Hidden || asked && r.IsOpen() {
 			continue
@@ -55,7 +56,7 @@ func (v *visit) askableSections(s formparts.FoldedSheet) (options []ui.Option) {
 }
 
 // colleagueNote says of a section who was asked for it, or who has signed it as it stands.
-func (v *visit) colleagueNote(s formparts.FoldedSheet, section forms.SectionView) string {
+func (v *pageRequest) colleagueNote(s formparts.FoldedSheet, section forms.SectionView) string {
 	if r, asked := s.LastRequest(section.Key); asked && r.IsOpen() && s.Open {
 		return v.T("ask.note", "name", cmp.Or(s.File.Names[r.To], v.T("care.somebody")))
 	}
@@ -67,7 +68,7 @@ func (v *visit) colleagueNote(s formparts.FoldedSheet, section forms.SectionView
 	return ""
 }
 
-func (v *visit) requestLine(s formparts.FoldedSheet, r forms.Request) (string, ui.LineProps) {
+func (v *pageRequest) requestLine(s formparts.FoldedSheet, r forms.Request) (string, ui.LineProps) {
 	name := cmp.Or(s.File.Names[r.To], v.T("care.somebody"))
 	if !r.IsOpen() {
 		return r.Title.In(v.Lang), ui.LineProps{What: v.T("ask.declined", "name", name, "why", r.Why)}
@@ -79,19 +80,19 @@ func (v *visit) requestLine(s formparts.FoldedSheet, r forms.Request) (string, u
 	return r.Title.In(v.Lang), p
 }
 
-func (v *visit) askPath(s formparts.FoldedSheet) string {
+func (v *pageRequest) askPath(s formparts.FoldedSheet) string {
 	return v.CasePath("formulir", string(s.Sheet.ID), "minta-rekan")
 }
 
 // askForm is what was sent, if it is that form.
-func (v *visit) askForm(s formparts.FoldedSheet) *ui.Form {
+func (v *pageRequest) askForm(s formparts.FoldedSheet) *ui.Form {
 	if s.Request != nil {
 		return s.Request
 	}
 	return web.FormTo(v.askPath(s))
 }
 
-func (v *visit) askForSection() error {
+func (v *pageRequest) askForSection() error {
 	f, back := v.Form(), v.CasePath("formulir", string(v.sheetID()))
 	if id := f.Value("tarik"); id != "" {
 		err := v.Forms.WithdrawRequest(v.Ctx, v.By, v.CaseID(), forms.RequestID(id))
@@ -111,13 +112,13 @@ func (v *visit) askForSection() error {
 		if err != nil {
 			return err
 		}
-		return v.showSheet(http.StatusUnprocessableEntity, formparts.FoldedSheet{SheetView: view, Current: formparts.NoSection, Request: f})
+		return v.showSheet(http.StatusUnprocessableEntity, formparts.FoldedSheet{InstanceView: view, Current: formparts.NoSection, Request: f})
 	})
 }
 
 // signatureWords says who stands for a sheet or a section. A name that somebody else typed never reads
 // like a signature.
-func (v *visit) signatureWords(s formparts.FoldedSheet, g forms.Signature) string {
+func (v *pageRequest) signatureWords(s formparts.FoldedSheet, g forms.Signature) string {
 	as, when := v.Code("staff.profession", cmp.Or(string(g.Role), g.Profession)), i18n.Time(v.Ctx, g.At)
 	if g.TypedBy != "" {
 		return v.T("ask.typed", "name", g.Name, "profession", as, "who", v.WithBalaiNames(g.TypedBy), "when", when)
@@ -134,13 +135,13 @@ func (v *visit) signatureWords(s formparts.FoldedSheet, g forms.Signature) strin
 	return i18n.Dotted(said, v.T("ask.part", "section", title))
 }
 
-func (v *visit) requestID() forms.RequestID { return forms.RequestID(v.Part("row")) }
+func (v *pageRequest) requestID() forms.RequestID { return forms.RequestID(v.Part("row")) }
 
-func (v *visit) askedForm(a caseforms.AskedSection) *ui.Form {
+func (v *pageRequest) askedForm(a caseforms.AskedSection) *ui.Form {
 	return v.DraftForm(caseload.SectionDraft(string(a.Request.Sheet), a.Request.Section), v.CaseID())
 }
 
-func (v *visit) askedSectionPage() error {
+func (v *pageRequest) askedSectionPage() error {
 	a, err := v.Forms.AskedSection(v.Ctx, v.By, v.CaseID(), v.requestID())
 	if err != nil {
 		return err
@@ -149,12 +150,12 @@ func (v *visit) askedSectionPage() error {
 }
 
 // filledAskedForm holds her draft, or else what is answered.
-func (v *visit) filledAskedForm(a caseforms.AskedSection) *ui.Form {
+func (v *pageRequest) filledAskedForm(a caseforms.AskedSection) *ui.Form {
 	f := v.askedForm(a)
 	if v.Request.Method == http.MethodPost { // another form of the page was sent
 		f.Values = ui.NewForm(nil).Values
 	}
-	f.Action = careparts.OwnPath(v.Visit, "bagian", v.Part("row"))
+	f.Action = careparts.OwnPath(v.PageRequest, "bagian", v.Part("row"))
 	formparts.FillAnswer(f, a.Form.Sections[0], a.Section.Answer)
 	if a.Section.Answer == nil {
 		formparts.FillKnown(f, "", a.Form.Sections[0], a.Known)
@@ -162,34 +163,34 @@ func (v *visit) filledAskedForm(a caseforms.AskedSection) *ui.Form {
 	return f
 }
 
-func (v *visit) showAsked(status int, a caseforms.AskedSection, answers, refusal *ui.Form, conflicts []web.Difference) error {
+func (v *pageRequest) showAsked(status int, a caseforms.AskedSection, answers, refusal *ui.Form, conflicts []web.Difference) error {
 	p := ui.PageProps{Title: v.T("ask.title"), Form: cmp.Or(refusal, answers)}
 	if refusal == nil {
 		refusal = web.FormTo(answers.Action + "/kembalikan")
 	}
-	b, err := careparts.ReadBrief(v.Visit, v.Cases)
+	b, err := careparts.ReadBrief(v.PageRequest, v.Cases)
 	if err != nil {
 		return err
 	}
 	p.Title, p.Head = i18n.Dotted(p.Title, b.Number), p.Title
-	p = careparts.InBrief(v.Visit, p, b)
+	p = careparts.InBrief(v.PageRequest, p, b)
 	return v.ShowStatus(status, p, askedSectionBody(v, a, b, answers, refusal, conflicts))
 }
 
 // saveAskedSection saves first, so that a signature that is refused loses nothing.
-func (v *visit) saveAskedSection() error {
+func (v *pageRequest) saveAskedSection() error {
 	a, err := v.Forms.AskedSection(v.Ctx, v.By, v.CaseID(), v.requestID())
 	if err != nil {
 		return err
 	}
 	f, section := v.askedForm(a), a.Form.Sections[0]
-	if reshaped, err := formparts.Reshape(v.Visit, f); reshaped {
+	if reshaped, err := formparts.Reshape(v.PageRequest, f); reshaped {
 		return err
 	}
 	saved, err := v.Forms.SaveAsked(v.Ctx, v.By, v.CaseID(), v.requestID(), v.Version(), formparts.AnswersOf(f, "", section))
 	if both, stale := domain.BothVersions(err); stale {
-		current, _ := both.Current.(forms.Answer)
-		yours, _ := both.Yours.(forms.Answer)
+		current, _ := both.Current.(forms.SavedSection)
+		yours, _ := both.Yours.(forms.SavedSection)
 		web.Rebase(f, current.Version, v.ErrorText(err))
 		return v.showAsked(http.StatusConflict, a, f, nil, v.differing(a.Form, section, current.Values, yours.Values))
 	}
@@ -209,7 +210,7 @@ func (v *visit) saveAskedSection() error {
 	return v.FormDone(f, f.Action, v.T("ask.saved"))
 }
 
-func (v *visit) declineAskedSection() error {
+func (v *pageRequest) declineAskedSection() error {
 	a, err := v.Forms.AskedSection(v.Ctx, v.By, v.CaseID(), v.requestID())
 	if err != nil {
 		return err
@@ -225,9 +226,9 @@ func (v *visit) declineAskedSection() error {
 }
 
 // assessmentPage leads to the newest assessment, and with ?minta to where a colleague is asked on it.
-func (v *visit) assessmentPage() error {
+func (v *pageRequest) assessmentPage() error {
 	if v.Query("minta") != "" {
-		view, err := formparts.SheetView(v.Visit, v.Forms, forms.Assessment)
+		view, err := formparts.SheetView(v.PageRequest, v.Forms, forms.Assessment)
 		if err != nil {
 			return err
 		}

@@ -23,7 +23,7 @@ import (
 // sheetColleagues says who is asked for which section, and asks for another. Links reach it as ?minta=1#rekan.
 //
 //go:noinline
-func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
+func sheetColleagues(v *pageRequest, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -40,7 +40,7 @@ func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		asks := v.sheetTakesTeam(s.SheetView) && s.File.Can(domain.WriteCase) && (s.Open || s.File.MayAdd())
+		asks := v.sheetTakesTeam(s.InstanceView) && s.File.Can(domain.WriteCase) && (s.Open || s.File.MayAdd())
 		if requests := s.ShownRequests(); asks || len(requests) > 0 {
 			templ_7745c5c3_Var2 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -114,7 +114,7 @@ func sheetColleagues(v *visit, s formparts.FoldedSheet) templ.Component {
 }
 
 //go:noinline
-func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Option) templ.Component {
+func askFields(v *pageRequest, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -223,7 +223,7 @@ func askFields(v *visit, s formparts.FoldedSheet, f *ui.Form, colleagues []ui.Op
 }
 
 //go:noinline
-func askedSectionBody(v *visit, a caseforms.AskedSection, b caseload.Brief, f, refusal *ui.Form, conflicts []web.Difference) templ.Component {
+func askedSectionBody(v *pageRequest, a caseforms.AskedSection, b caseload.Brief, f, refusal *ui.Form, conflicts []web.Difference) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -269,7 +269,7 @@ func askedSectionBody(v *visit, a caseforms.AskedSection, b caseload.Brief, f, r
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = formparts.SectionClass(v.Visit, section).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = formparts.SectionClass(v.PageRequest, section).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -298,7 +298,7 @@ func askedSectionBody(v *visit, a caseforms.AskedSection, b caseload.Brief, f, r
 				return templ_7745c5c3_Err
 			}
 			for _, field := range section.Fields {
-				templ_7745c5c3_Err = formparts.Field(v.Visit, f, "", a.Form, section, field, false, true).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = formparts.Field(v.PageRequest, f, "", a.Form, section, field, false, true).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -381,9 +381,9 @@ func askedSectionBody(v *visit, a caseforms.AskedSection, b caseload.Brief, f, r
 						return templ_7745c5c3_Err
 					}
 					var templ_7745c5c3_Var16 string
-					templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(formparts.ResultWords(v.Visit, score))
+					templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(formparts.ResultWords(v.PageRequest, score))
 					if templ_7745c5c3_Err != nil {
-						return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/assessmentui/formrequest.templ`, Line: 79, Col: 81}
+						return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/assessmentui/formrequest.templ`, Line: 79, Col: 87}
 					}
 					_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var16))
 					if templ_7745c5c3_Err != nil {
@@ -411,7 +411,7 @@ func askedSectionBody(v *visit, a caseforms.AskedSection, b caseload.Brief, f, r
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.FactList(careparts.BriefFacts(v.Visit, b)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.FactList(careparts.BriefFacts(v.PageRequest, b)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -10,11 +10,11 @@ import (
 )
 
 // rowFacts are the rows of an answer, to be read.
-func (v *visit) rowFacts(form forms.Form, f forms.Field, values forms.Values) (out []ui.Fact) {
+func (v *pageRequest) rowFacts(form forms.Form, f forms.Field, values forms.Values) (out []ui.Fact) {
 	for i, r := range values.Rows(f.Key) {
 		var parts []string
 		for _, column := range f.Fields {
-			if said := formparts.AnswerWords(v.Visit, form, column, r.Values[column.Key]); said != "" {
+			if said := formparts.AnswerWords(v.PageRequest, form, column, r.Values[column.Key]); said != "" {
 				parts = append(parts, column.Label.In(v.Lang)+": "+said)
 			}
 		}

@@ -16,12 +16,12 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) showSheet(status int, s formparts.FoldedSheet) (err error) {
-	if s.File, err = caseparts.FileWithSituation(v.Visit, v.Cases); err != nil {
+func (v *pageRequest) showSheet(status int, s formparts.FoldedSheet) (err error) {
+	if s.File, err = caseparts.FileWithSituation(v.PageRequest, v.Cases); err != nil {
 		return err
 	}
 	if status == http.StatusOK && s.Current != formparts.NoSection && s.Writable() {
-		s.Joined = formparts.JoinedSections(s.SheetView, s.Current)
+		s.Joined = formparts.JoinedSections(s.InstanceView, s.Current)
 		s.Prefill()
 	}
 	page := ui.PageProps{Title: s.Form.Title.In(v.Lang), Form: s.Signature}
@@ -36,20 +36,20 @@ func (v *visit) showSheet(status int, s formparts.FoldedSheet) (err error) {
 }
 
 // openSection shows a sheet with one section open.
-func (v *visit) openSection(view forms.SheetView, i int) error {
-	s := formparts.FoldedSheet{SheetView: view, Current: i}
+func (v *pageRequest) openSection(view forms.InstanceView, i int) error {
+	s := formparts.FoldedSheet{InstanceView: view, Current: i}
 	if i != formparts.NoSection {
-		s.Answers = formparts.FilledSectionForm(v.Visit, view, i)
+		s.Answers = formparts.FilledSectionForm(v.PageRequest, view, i)
 	}
 	return v.showSheet(http.StatusOK, s)
 }
 
-func (v *visit) sectionPath(view forms.SheetView, i int) string {
+func (v *pageRequest) sectionPath(view forms.InstanceView, i int) string {
 	return v.CasePath("formulir", string(view.Sheet.ID), view.Sections[i].Key)
 }
 
 // sectionFold says how far a section is, and who wrote it.
-func (v *visit) sectionFold(s formparts.FoldedSheet, i int) ui.FoldProps {
+func (v *pageRequest) sectionFold(s formparts.FoldedSheet, i int) ui.FoldProps {
 	section := s.Sections[i]
 	fold := ui.FoldProps{Done: section.State == forms.Filled, Now: i == s.Current, Open: v.Query("semua") != ""}
 	if fold.Now {
@@ -70,19 +70,20 @@ func (v *visit) sectionFold(s formparts.FoldedSheet, i int) ui.FoldProps {
 
 // sheetTakesTeam reports whether members of the team may sign a sheet: while it
 // is open, and after the social worker has ended it.
-func (v *visit) sheetTakesTeam(view forms.SheetView) bool {
+func (v *pageRequest) sheetTakesTeam(view forms.InstanceView) bool {
 	return view.Form.Signed && (view.Open || !view.Sheet.Ended().IsZero())
 }
 
-func (v *visit) teamOptions() []ui.Option {
-	return parts.Professions(v.Visit, slices.DeleteFunc(slices.Clone(forms.Signers), func(p string) bool { return p == forms.SocialWorker }))
+func (v *pageRequest) teamOptions() []ui.Option {
+	return parts.Professions(v.PageRequest,
+		slices.DeleteFunc(slices.Clone(forms.Signers), func(p string) bool { return p == forms.SocialWorker }))
 }
 
-func (v *visit) scoreFacts(view forms.SheetView) (facts []ui.Fact) {
+func (v *pageRequest) scoreFacts(view forms.InstanceView) (facts []ui.Fact) {
 	for _, s := range view.Sections {
 		for _, r := range s.Scores {
 			if r.Answered > 0 {
-				facts = append(facts, ui.Fact{Label: r.Title.In(v.Lang), Value: formparts.ResultWords(v.Visit, r)})
+				facts = append(facts, ui.Fact{Label: r.Title.In(v.Lang), Value: formparts.ResultWords(v.PageRequest, r)})
 			}
 		}
 	}
@@ -90,7 +91,7 @@ func (v *visit) scoreFacts(view forms.SheetView) (facts []ui.Fact) {
 }
 
 // answerFacts are the answered questions of a section.
-func (v *visit) answerFacts(view forms.SheetView, i int) (facts []ui.Fact) {
+func (v *pageRequest) answerFacts(view forms.InstanceView, i int) (facts []ui.Fact) {
 	a := view.Sections[i].Answer
 	if a == nil {
 		return nil
@@ -98,7 +99,7 @@ func (v *visit) answerFacts(view forms.SheetView, i int) (facts []ui.Fact) {
 	for _, f := range view.Form.Sections[i].Fields {
 		if f.Kind == forms.FieldRows {
 			facts = append(facts, v.rowFacts(view.Form, f, a.Values)...)
-		} else if said := formparts.AnswerWords(v.Visit, view.Form, f, a.Values[f.Key]); said != "" {
+		} else if said := formparts.AnswerWords(v.PageRequest, view.Form, f, a.Values[f.Key]); said != "" {
 			facts = append(facts, ui.Fact{Label: f.Label.In(v.Lang), Value: said})
 		}
 	}
@@ -106,7 +107,7 @@ func (v *visit) answerFacts(view forms.SheetView, i int) (facts []ui.Fact) {
 }
 
 // sendJSON sends a record as a file.
-func (v *visit) sendJSON(record any, name string) error {
+func (v *pageRequest) sendJSON(record any, name string) error {
 	raw, err := json.MarshalIndent(record, "", "  ")
 	if err != nil {
 		return fmt.Errorf("write JSON: %w", err)

@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
+func sheetBody(v *pageRequest, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -69,7 +69,7 @@ func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
 						return templ_7745c5c3_Err
 					}
 				} else if i == s.Current && s.Writable() {
-					templ_7745c5c3_Err = formparts.SectionQuestions(v.Visit, s, section).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = formparts.SectionQuestions(v.PageRequest, s, section).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -122,7 +122,7 @@ func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.FactList(v.scoreFacts(s.SheetView)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.FactList(v.scoreFacts(s.InstanceView)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -151,7 +151,7 @@ func sheetBody(v *visit, s formparts.FoldedSheet) templ.Component {
 }
 
 //go:noinline
-func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
+func sheetState(v *pageRequest, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -199,7 +199,7 @@ func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if s.Open && s.Form.Stage == s.File.Case.Stage {
-			stage := nextstep.StageTodo(v.Visit, v.Care, v.Accounts, s.File)
+			stage := nextstep.StageTodo(v.PageRequest, v.Care, v.Accounts, s.File)
 			templ_7745c5c3_Err = ui.Tag(stage.TagKind, stage.Tag).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -216,7 +216,7 @@ func sheetState(v *visit, s formparts.FoldedSheet) templ.Component {
 // sectionAnswers is a section to read. Secret answers come only when the reader asks for that section.
 //
 //go:noinline
-func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
+func sectionAnswers(v *pageRequest, s formparts.FoldedSheet, i int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -233,9 +233,9 @@ func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		section, href := s.Form.Sections[i], v.sectionPath(s.SheetView, i)+"#bagian"
-		title, facts := section.Title.In(v.Lang), v.answerFacts(s.SheetView, i)
-		templ_7745c5c3_Err = formparts.SectionClass(v.Visit, section).Render(ctx, templ_7745c5c3_Buffer)
+		section, href := s.Form.Sections[i], v.sectionPath(s.InstanceView, i)+"#bagian"
+		title, facts := section.Title.In(v.Lang), v.answerFacts(s.InstanceView, i)
+		templ_7745c5c3_Err = formparts.SectionClass(v.PageRequest, section).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -260,7 +260,7 @@ func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = formparts.AskAuthor(v.Visit, s.File, s.Sections[i].Answer).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = formparts.AskAuthor(v.PageRequest, s.File, s.Sections[i].Answer).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -276,7 +276,7 @@ func sectionAnswers(v *visit, s formparts.FoldedSheet, i int) templ.Component {
 }
 
 //go:noinline
-func sheetSignatures(v *visit, s formparts.FoldedSheet) templ.Component {
+func sheetSignatures(v *pageRequest, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -352,7 +352,7 @@ func sheetSignatures(v *visit, s formparts.FoldedSheet) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if v.sheetTakesTeam(s.SheetView) && s.File.MayAdd() {
+			if v.sheetTakesTeam(s.InstanceView) && s.File.MayAdd() {
 				templ_7745c5c3_Var9 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -429,7 +429,7 @@ func sheetSignatures(v *visit, s formparts.FoldedSheet) templ.Component {
 // afterSheet is what remains of the stage that a sheet belongs to.
 //
 //go:noinline
-func afterSheet(v *visit, s formparts.FoldedSheet) templ.Component {
+func afterSheet(v *pageRequest, s formparts.FoldedSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -473,7 +473,7 @@ func afterSheet(v *visit, s formparts.FoldedSheet) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				for _, need := range nextstep.StageTodo(v.Visit, v.Care, v.Accounts, s.File).Needs {
+				for _, need := range nextstep.StageTodo(v.PageRequest, v.Care, v.Accounts, s.File).Needs {
 					if !s.File.Reached[need.Of] && (need.Of == domain.TeamHeard || need.Of == domain.Conferred) {
 						templ_7745c5c3_Err = ui.Stop(ui.Later, v.T("front.do."+string(need.Of)), "").Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
@@ -485,7 +485,7 @@ func afterSheet(v *visit, s formparts.FoldedSheet) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Stop(ui.Later, v.T("line.then", "stage", parts.ShortStageName(v.Visit, s.Form.Stage+1)), "").Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Stop(ui.Later, v.T("line.then", "stage", parts.ShortStageName(v.PageRequest, s.Form.Stage+1)), "").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

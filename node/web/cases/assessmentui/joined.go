@@ -11,7 +11,7 @@ import (
 
 // saveOne stores section i from the fields with a prefix, and notes its new version in the form: the page
 // comes back if a later section is refused. If a colleague was quicker, it adds what differs to s.Conflicts.
-func (v *visit) saveOne(s *formparts.FoldedSheet, i int, prefix string) error {
+func (v *pageRequest) saveOne(s *formparts.FoldedSheet, i int, prefix string) error {
 	section, form := s.Form.Sections[i], s.Answers
 	values := formparts.AnswersOf(form, prefix, section)
 	version, _ := strconv.ParseUint(form.Value(prefix+"_versi"), 10, 64) // none: the section had no answer
@@ -22,11 +22,11 @@ func (v *visit) saveOne(s *formparts.FoldedSheet, i int, prefix string) error {
 	both, stale := domain.BothVersions(err)
 	switch {
 	case stale:
-		saved, _ = both.Current.(forms.Answer)
+		saved, _ = both.Current.(forms.SavedSection)
 		s.Conflicts = v.differing(s.Form, section, saved.Values, section.Clean(values))
-	case errors.Is(err, domain.Invalid) && i != s.Current && len(domain.Faults(err)) > 0:
+	case errors.Is(err, domain.Invalid) && i != s.Current && len(domain.FieldErrors(err)) > 0:
 		var faults domain.Checker
-		faults.Within(section.Key, domain.Faults(err))
+		faults.Within(section.Key, domain.FieldErrors(err))
 		return domain.Faulty(faults...)
 	case err != nil:
 		return err
@@ -36,7 +36,7 @@ func (v *visit) saveOne(s *formparts.FoldedSheet, i int, prefix string) error {
 }
 
 // savePage stores the sections of one page in order, and stops at the first that is refused.
-func (v *visit) savePage(s *formparts.FoldedSheet) error {
+func (v *pageRequest) savePage(s *formparts.FoldedSheet) error {
 	if err := v.saveOne(s, s.Current, ""); err != nil {
 		return err
 	}

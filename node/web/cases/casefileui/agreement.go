@@ -10,7 +10,7 @@ import (
 // agreedPurpose is what the consent to be served is for. The file is Indonesian.
 const agreedPurpose = "Layanan rehabilitasi sosial"
 
-func (v *visit) saveAgreement() error {
+func (v *pageRequest) saveAgreement() error {
 	form := v.Form()
 	c := ui.Read[domain.Consent](form, "how", "givenBy", "name", "witness")
 	c.Scope, c.Purpose, c.Text = domain.ForProcessing, agreedPurpose, consentparts.Text
@@ -19,7 +19,7 @@ func (v *visit) saveAgreement() error {
 		c, err = v.Cases.AddConsent(v.Ctx, v.By, v.CaseID(), c)
 	}
 	if v.MarkFaults(form, err) {
-		return v.Show(ui.PageProps{Title: v.T("front.do.agreement"), Form: form}, nextstep.AgreementForm(v.Visit, form))
+		return v.Show(ui.PageProps{Title: v.T("front.do.agreement"), Form: form}, nextstep.AgreementForm(v.PageRequest, form))
 	}
-	return v.Pressed(err, v.CasePath(), consentparts.Added(v.Visit, c))
+	return v.Pressed(err, v.CasePath(), consentparts.Added(v.PageRequest, c))
 }

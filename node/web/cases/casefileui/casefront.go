@@ -22,7 +22,7 @@ const (
 	frontTasks  = 4
 )
 
-func (v *visit) casePage() error {
+func (v *pageRequest) casePage() error {
 	f, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -37,7 +37,7 @@ func (v *visit) casePage() error {
 	if v.AsksForHistory() {
 		return v.historyPage(f)
 	}
-	if f, err = v.CaseFileWithWaits(); err != nil {
+	if f, err = v.CaseFileWithTasks(); err != nil {
 		return err
 	}
 	if f.Situation, err = v.Cases.Situation(v.Ctx, v.By, v.CaseID(), v.Lang); err != nil {
@@ -59,7 +59,7 @@ func stopAt(progress ui.Progress, place, note string) referralparts.RouteStop {
 }
 
 // journey is how the person came, which balai were responsible, and where the person is to go.
-func (v *visit) journey(f web.CaseFile) []referralparts.RouteStop {
+func (v *pageRequest) journey(f web.CaseFile) []referralparts.RouteStop {
 	c := f.Case
 	var stops []referralparts.RouteStop
 	var offeredTo domain.BalaiCode
@@ -102,7 +102,7 @@ func (v *visit) journey(f web.CaseFile) []referralparts.RouteStop {
 }
 
 // readerOptions are the colleagues whom a note may be for.
-func (v *visit) readerOptions(f web.CaseFile) []ui.Option {
+func (v *pageRequest) readerOptions(f web.CaseFile) []ui.Option {
 	options := []ui.Option{{Label: v.T("front.for.nobody")}}
 	for _, c := range f.Colleagues {
 		if slices.Contains(f.Readers, c.ID) {
@@ -120,7 +120,7 @@ func carriedNoteFields(note *ui.Form) []string {
 	})
 }
 
-func (v *visit) beneficiaryStatus(f web.CaseFile) string {
+func (v *pageRequest) beneficiaryStatus(f web.CaseFile) string {
 	if f.Beneficiary {
 		return v.T("casefile.beneficiary")
 	}
@@ -128,11 +128,11 @@ func (v *visit) beneficiaryStatus(f web.CaseFile) string {
 }
 
 // caseChanges are the links that change how a case stands.
-func (v *visit) caseChanges(f web.CaseFile) (links parts.NavLinks) {
+func (v *pageRequest) caseChanges(f web.CaseFile) (links parts.NavLinks) {
 	c := f.Case
 	ended := c.State == domain.Closed || c.State == domain.HandedOver
 	registers := f.Can(domain.AddToCase) && v.May(domain.Register) && c.State != domain.Arriving
-	mother := !ended && f.Person.Value(domain.ClaimSex) == "P" && forms.Childbearing.To(forms.TraitsOf(c, f.Person, v.Now()))
+	mother := !ended && f.Person.Value(domain.DetailSex) == "P" && forms.Childbearing.To(forms.TraitsOf(c, f.Person, v.Now()))
 	links.Add(f.MayEdit(), v.CasePath("tahap"), v.T("casefile.stage"))
 	links.Add(f.MayAddLate(), v.CasePath("catatan"), v.T("mistake.note"))
 	links.Add(f.MayCorrect(), v.CasePath("ubah"), v.T("front.edit"))

@@ -24,7 +24,7 @@ import (
 // caseBody says how the case stands, what comes next, what is known of the person and what was written last.
 //
 //go:noinline
-func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
+func caseBody(v *pageRequest, f web.CaseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -204,7 +204,7 @@ func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = caseparts.TracingOffer(v.Visit, caseparts.MayBeTraced(f.Case, f.Person) && f.Case.Stage <= domain.Assessment).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = caseparts.TracingOffer(v.PageRequest, caseparts.MayBeTraced(f.Case, f.Person) && f.Case.Stage <= domain.Assessment).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -251,7 +251,7 @@ func caseBody(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 }
 
 //go:noinline
-func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
+func otherEpisodes(v *pageRequest, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -305,13 +305,13 @@ func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = caseparts.AskColleague(v.Visit, c, v.ColleagueNames()[c.Lead]).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = caseparts.AskColleague(v.PageRequest, c, v.ColleagueNames()[c.Lead]).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
 						return nil
 					})
-					templ_7745c5c3_Err = caseparts.CaseCard(v.Visit, c).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = caseparts.CaseCard(v.PageRequest, c).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -333,7 +333,7 @@ func otherEpisodes(v *visit, f web.CaseFile) templ.Component {
 }
 
 //go:noinline
-func caseNoteBox(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
+func caseNoteBox(v *pageRequest, f web.CaseFile, note *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -415,7 +415,7 @@ func caseNoteBox(v *visit, f web.CaseFile, note *ui.Form) templ.Component {
 }
 
 //go:noinline
-func latestHistory(v *visit, f web.CaseFile) templ.Component {
+func latestHistory(v *pageRequest, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -22,7 +22,7 @@ import (
 )
 
 // caseNextStep draws the next step, with its form if that is short.
-func caseNextStep(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component {
+func caseNextStep(v *pageRequest, f web.CaseFile, next nextstep.Todo) templ.Component {
 	return templ.ComponentFunc(func(ctx context.Context, w io.Writer) (err error) {
 		var form templ.Component
 		if next.Form != nil && next.Href != "" {
@@ -40,17 +40,17 @@ var questionsToPerson = []string{tasklist.AskForFamily, tasklist.AskForPartner, 
 // caseTodos picks the next step, and returns what else waits. First comes what is urgent or waits
 // for the reader, then a task that is due, then the work of the stage, then what waits for others
 // and later tasks. A case that cannot be edited has no next step: its notice says why.
-func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep.Todo) {
+func (v *pageRequest) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep.Todo) {
 	var pressing, ofOthers, later, messages []nextstep.Todo
 	for _, e := range taskparts.InCase(f) {
 		switch {
 		case strings.HasPrefix(e.Kind, tasklist.IsDue), e.Kind == tasklist.Resting, e.Kind == tasklist.HalfTyped:
 		case slices.Contains(questionsToPerson, e.Kind):
-			ofOthers = append(ofOthers, nextstep.ErrandTodo(v.Visit, v.Forms, v.Directory, f, e))
-		case e.Urgency != "" || nextstep.IsWaitedFor(v.Visit, e) || e.Kind == tasklist.ToApprove && f.Next == domain.PlanApproved:
-			pressing = append(pressing, nextstep.ErrandTodo(v.Visit, v.Forms, v.Directory, f, e))
+			ofOthers = append(ofOthers, nextstep.TaskTodo(v.PageRequest, v.Forms, v.Directory, f, e))
+		case e.Urgency != "" || nextstep.IsWaitedFor(v.PageRequest, e) || e.Kind == tasklist.ToApprove && f.Next == domain.PlanApproved:
+			pressing = append(pressing, nextstep.TaskTodo(v.PageRequest, v.Forms, v.Directory, f, e))
 		default:
-			ofOthers = append(ofOthers, nextstep.ErrandTodo(v.Visit, v.Forms, v.Directory, f, e))
+			ofOthers = append(ofOthers, nextstep.TaskTodo(v.PageRequest, v.Forms, v.Directory, f, e))
 		}
 	}
 	notes := f.MomentsOf("note")
@@ -76,45 +76,45 @@ func (v *visit) caseTodos(f web.CaseFile) (next nextstep.Todo, others []nextstep
 	if !f.Editable() || f.Case.Died != "" && len(pressing) == 0 {
 		return next, slices.Concat(messages, pressing, later)
 	}
-	if _, sent := taskparts.PlanErrand(f); f.Case.Died == "" && (!sent || f.Next != domain.PlanApproved) {
-		pressing = append(pressing, nextstep.StageTodo(v.Visit, v.Care, v.Accounts, f))
+	if _, sent := taskparts.PlanTask(f); f.Case.Died == "" && (!sent || f.Next != domain.PlanApproved) {
+		pressing = append(pressing, nextstep.StageTodo(v.PageRequest, v.Care, v.Accounts, f))
 	}
 	all := append(pressing, later...)
 	return all[0], append(messages, all[1:]...)
 }
 
 // toStageWork leads from the task to finish a stage to the form that the stage still needs.
-func (v *visit) toStageWork(f web.CaseFile) error {
-	todo := nextstep.StageTodo(v.Visit, v.Care, v.Accounts, f)
+func (v *pageRequest) toStageWork(f web.CaseFile) error {
+	todo := nextstep.StageTodo(v.PageRequest, v.Care, v.Accounts, f)
 	if todo.Href == "" || !todo.Press.IsZero() { // the case says why, or has the button
 		return v.Redirect(v.CasePath())
 	}
 	return v.Redirect(todo.Href)
 }
 
-func asksToRead(d care.Due, notes []caseload.Moment) bool {
-	return slices.ContainsFunc(notes, func(m caseload.Moment) bool { return care.ID(m.Note.ID) == d.ID })
+func asksToRead(d care.Due, notes []caseload.TimelineEntry) bool {
+	return slices.ContainsFunc(notes, func(m caseload.TimelineEntry) bool { return care.ID(m.Note.ID) == d.ID })
 }
 
-func (v *visit) dueTodo(f web.CaseFile, d care.Due) nextstep.Todo {
-	todo := nextstep.Todo{What: taskparts.DueWords(v.Visit, d), Day: i18n.Day(v.Ctx, d.Due.In(v.Zone)),
-		Button: taskparts.DueLabel(v.Visit, d)}
+func (v *pageRequest) dueTodo(f web.CaseFile, d care.Due) nextstep.Todo {
+	todo := nextstep.Todo{What: taskparts.DueWords(v.PageRequest, d), Day: i18n.Day(v.Ctx, d.Due.In(v.Zone)),
+		Button: taskparts.DueLabel(v.PageRequest, d)}
 	todo.Detail = format.JoinNonEmpty(strings.Replace(d.At, ":", ".", 1), d.Place)
 	if d.For != v.By.User {
 		todo.Detail, todo.Button = i18n.Dotted(todo.Detail, f.Names[d.For]), v.T("front.open")
 	}
 	if f.Can(domain.AddToCase) {
-		todo.Href = taskparts.DueLink(v.Visit, d)
+		todo.Href = taskparts.DueLink(v.PageRequest, d)
 	}
 	if f.MayEdit() && d.Kind == care.DueConsent {
-		todo.Button, todo.Form = v.T("next.open.agreement"), func() (templ.Component, error) { return nextstep.AgreementInPlace(v.Visit) }
+		todo.Button, todo.Form = v.T("next.open.agreement"), func() (templ.Component, error) { return nextstep.AgreementInPlace(v.PageRequest) }
 	}
-	todo.TagKind, todo.Tag = taskparts.Lateness(v.Visit, d)
+	todo.TagKind, todo.Tag = taskparts.Lateness(v.PageRequest, d)
 	return todo
 }
 
 // firstTasks ends a long list with a line that leads to the rest.
-func (v *visit) firstTasks(all []nextstep.Todo) []nextstep.Todo {
+func (v *pageRequest) firstTasks(all []nextstep.Todo) []nextstep.Todo {
 	if len(all) <= frontTasks+1 {
 		return all
 	}

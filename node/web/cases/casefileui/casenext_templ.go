@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func nextStep(v *visit, f web.CaseFile, next nextstep.Todo, form templ.Component) templ.Component {
+func nextStep(v *pageRequest, f web.CaseFile, next nextstep.Todo, form templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -102,7 +102,7 @@ func nextStep(v *visit, f web.CaseFile, next nextstep.Todo, form templ.Component
 }
 
 //go:noinline
-func nextStepState(v *visit, f web.CaseFile, next nextstep.Todo) templ.Component {
+func nextStepState(v *pageRequest, f web.CaseFile, next nextstep.Todo) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -13,11 +13,11 @@ import (
 )
 
 func paperRoutes(r router) {
-	r.Page("GET /kasus/{id}/berkas", web.Unfilled((*visit).showPapers),
+	r.Page("GET /kasus/{id}/berkas", web.Unfilled((*pageRequest).showPapers),
 		"getCase listDocuments listLetters listCivilPapers listDoubles", domain.ReadCase)
 	r.LeadsTo("GET /kasus/{id}/dokumen", "berkas#dokumen", "listDocuments", domain.ReadCase)
-	r.Upload("POST /kasus/{id}/dokumen", (*visit).addDocument, "addDocument", domain.AddToCase)
-	r.Upload("GET /kasus/{id}/dokumen/{doc}", (*visit).openDocument, "getDocument", domain.ReadCase)
+	r.Upload("POST /kasus/{id}/dokumen", (*pageRequest).addDocument, "addDocument", domain.AddToCase)
+	r.Upload("GET /kasus/{id}/dokumen/{doc}", (*pageRequest).openDocument, "getDocument", domain.ReadCase)
 }
 
 // documentsPerPage is small, because the node decodes a picture for each thumbnail.
@@ -31,7 +31,7 @@ type casePapers struct {
 	doubles   []caseload.Double
 }
 
-func (v *visit) showPapers(form *ui.Form) error {
+func (v *pageRequest) showPapers(form *ui.Form) error {
 	f, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -45,7 +45,7 @@ func (v *visit) showPapers(form *ui.Form) error {
 			return err
 		}
 	}
-	if p.welfare, err = careparts.ReadPart(v.Visit, v.Care, care.PartWelfare); err != nil {
+	if p.welfare, err = careparts.ReadPart(v.PageRequest, v.Care, care.PartWelfare); err != nil {
 		return err
 	}
 	if p.doubles, err = v.Cases.Doubles(v.Ctx, v.By, v.CaseID()); err != nil {
@@ -59,17 +59,17 @@ func (v *visit) showPapers(form *ui.Form) error {
 }
 
 // archiveLink is for the kepala balai, who alone may take a case out.
-func (v *visit) archiveLink(f web.CaseFile) []ui.NavItem {
+func (v *pageRequest) archiveLink(f web.CaseFile) []ui.NavItem {
 	if path := v.CasePath("arsip"); v.May(domain.SignReport) && v.OpensUnder(f, path) {
 		return []ui.NavItem{{Href: path, Label: v.T("casefile.part.arsip")}}
 	}
 	return nil
 }
 
-func (v *visit) addDocument() error {
+func (v *pageRequest) addDocument() error {
 	form := v.Form()
 	d := domain.Document{Kind: form.Value("kind"), Title: form.Trim("title"), Addendum: form.Value("addendum") != ""}
-	err := domain.Faulty(domain.Fault{Field: "file", Words: "is missing"})
+	err := domain.Faulty(domain.FieldError{Field: "file", Words: "is missing"})
 	if v.Upload != nil {
 		_, err = v.Cases.AddDocument(v.Ctx, v.By, v.CaseID(), d, v.Upload)
 	}
@@ -78,14 +78,14 @@ func (v *visit) addDocument() error {
 
 // openDocument sends a document to be shown or kept, as its kind allows. Parts of it
 // may be asked for: without that some players play nothing.
-func (v *visit) openDocument() error {
+func (v *pageRequest) openDocument() error {
 	if v.Query("kecil") != "" {
 		return v.sendThumbnail()
 	}
 	return v.SendDocument(v.Cases.OpenDocument(v.Ctx, v.By, v.CaseID(), domain.DocumentID(v.Part("doc"))))
 }
 
-func (v *visit) sendThumbnail() error {
+func (v *pageRequest) sendThumbnail() error {
 	picture, err := v.Cases.Thumbnail(v.Ctx, v.By, v.CaseID(), domain.DocumentID(v.Part("doc")))
 	if err != nil {
 		return err
@@ -99,7 +99,7 @@ func (v *visit) sendThumbnail() error {
 
 // thumbnailPath is "" for what has no thumbnail. Medical and police pictures may show injuries,
 // so they appear only when somebody opens them.
-func (v *visit) thumbnailPath(d domain.Document) string {
+func (v *pageRequest) thumbnailPath(d domain.Document) string {
 	if !caseload.HasThumbnail(d) || d.Kind == "medical" || d.Kind == "police" {
 		return ""
 	}
@@ -130,7 +130,7 @@ func documentDigests(list []domain.Document) (facts []ui.Fact) {
 }
 
 // documentSources switch the one file field between stored files and the camera.
-func (v *visit) documentSources() []ui.NavItem {
+func (v *pageRequest) documentSources() []ui.NavItem {
 	camera := v.Query("kamera") != ""
 	return []ui.NavItem{
 		{Href: v.CasePath("berkas") + "?kamera=#tambah", Label: v.T("doc.choose"), Current: !camera},

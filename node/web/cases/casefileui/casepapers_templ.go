@@ -24,7 +24,7 @@ import (
 // papersBody has what is known of the person and the case, and what is on paper.
 //
 //go:noinline
-func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Component {
+func papersBody(v *pageRequest, form *ui.Form, f web.CaseFile, p casePapers) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -74,7 +74,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, k := range p.letters.Items {
-					templ_7745c5c3_Err = caseparts.LetterLine(v.Visit, k).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = caseparts.LetterLine(v.PageRequest, k).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -124,13 +124,13 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = caseparts.ProposalLinks(v.Visit, v.Programmes, f.Case.ID).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = caseparts.ProposalLinks(v.PageRequest, v.Programmes, f.Case.ID).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = careparts.RecordsGroup(v.Visit, careparts.SheetAt("adminduk"), p.welfare).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = careparts.RecordsGroup(v.PageRequest, careparts.SheetAt("adminduk"), p.welfare).Render(templ.WithChildren(ctx, templ_7745c5c3_Var4), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -206,7 +206,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if f.Person.Value(domain.ClaimNIK) == "" {
+				if f.Person.Value(domain.DetailNIK) == "" {
 					templ_7745c5c3_Err = ui.Hint(v.T("front.nonik")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
@@ -268,7 +268,7 @@ func papersBody(v *visit, form *ui.Form, f web.CaseFile, p casePapers) templ.Com
 }
 
 //go:noinline
-func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page domain.Page[domain.Document]) templ.Component {
+func documentsGroup(v *pageRequest, form *ui.Form, f web.CaseFile, page domain.Page[domain.Document]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -474,7 +474,7 @@ func documentsGroup(v *visit, form *ui.Form, f web.CaseFile, page domain.Page[do
 }
 
 //go:noinline
-func documentForm(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
+func documentForm(v *pageRequest, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

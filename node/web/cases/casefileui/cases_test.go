@@ -62,7 +62,7 @@ func TestACaseOnItsPage(t *testing.T) {
 	if a = w.Ask(w.At); !a.Has("Assessment and plan") || !a.Has("Do the rapid assessment") || a.Has("Ringkasan") {
 		t.Error("the English page speaks Indonesian")
 	}
-	w.Gate.AllowOnly(func(act domain.Action) bool { return act != domain.ReadCase })
+	w.Authorizer.AllowOnly(func(act domain.Action) bool { return act != domain.ReadCase })
 	if a := w.Get(w.At); a.StatusCode != http.StatusForbidden || a.Has("Siti") {
 		t.Errorf("a case that is not shared: %d", a.StatusCode)
 	}

@@ -16,9 +16,9 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) stagePage() error { return v.showStage(v.DraftForm("tahap", v.CaseID())) }
+func (v *pageRequest) stagePage() error { return v.showStage(v.DraftForm("tahap", v.CaseID())) }
 
-func (v *visit) showStage(form *ui.Form) error {
+func (v *pageRequest) showStage(form *ui.Form) error {
 	ready, err := v.Forms.Readiness(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
@@ -27,10 +27,10 @@ func (v *visit) showStage(form *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("casefile.stage"), Form: form}, stageBody(v, form, ready))
 }
 
-func (v *visit) moveStage() error {
+func (v *pageRequest) moveStage() error {
 	form := v.DraftForm("tahap", v.CaseID())
 	if form.Value("stage") == "" {
-		form.Faults = []domain.Fault{{Field: "stage", Words: v.T("ui.chooseone")}}
+		form.FieldErrors = []domain.FieldError{{Field: "stage", Words: v.T("ui.chooseone")}}
 		return v.showStage(form)
 	}
 	to, err := strconv.ParseUint(form.Value("stage"), 10, 8)
@@ -50,7 +50,7 @@ func (v *visit) moveStage() error {
 }
 
 // stageWays are the stages that may follow, to choose from.
-func (v *visit) stageWays(ready forms.Readiness) (out []ui.Option) {
+func (v *pageRequest) stageWays(ready forms.Readiness) (out []ui.Option) {
 	for _, way := range ready.Ways {
 		hint := v.T("casefile.ready")
 		switch n := len(way.Missing); {
@@ -61,13 +61,13 @@ func (v *visit) stageWays(ready forms.Readiness) (out []ui.Option) {
 		case n > 0:
 			hint = v.N("casefile.lacks", n)
 		}
-		out = append(out, ui.Option{Value: strconv.Itoa(int(way.Stage)), Label: parts.StageName(v.Visit, way.Stage), Hint: hint})
+		out = append(out, ui.Option{Value: strconv.Itoa(int(way.Stage)), Label: parts.StageName(v.PageRequest, way.Stage), Hint: hint})
 	}
 	return out
 }
 
 // needHref is where a need of a case is met.
-func (v *visit) needHref(n domain.Need) string {
+func (v *pageRequest) needHref(n domain.Need) string {
 	if n.Of == domain.Conferred {
 		return v.CasePath(n.Page, "baru")
 	}
@@ -75,13 +75,13 @@ func (v *visit) needHref(n domain.Need) string {
 }
 
 // claimsPage takes more of what is said of the person.
-func (v *visit) claimsPage() error {
+func (v *pageRequest) claimsPage() error {
 	form := v.DraftForm("klaim", v.CaseID())
 	form.Set("kind", v.Query("hal"))
 	return v.showClaims(form)
 }
 
-func (v *visit) showClaims(form *ui.Form) error {
+func (v *pageRequest) showClaims(form *ui.Form) error {
 	f, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -92,16 +92,16 @@ func (v *visit) showClaims(form *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("casefile.claims.add"), Lead: v.T("casefile.claims.intro"), Form: form}, claimForm(v, form))
 }
 
-func (v *visit) addClaim() error {
+func (v *pageRequest) addClaim() error {
 	if v.Form().Value("sebelumnya") != "" {
 		return v.takeEarlierIdentity()
 	}
 	form := v.DraftForm("klaim", v.CaseID())
-	c := ui.Read[domain.Claim](form, "kind", "value", "standing", "source", "village")
-	_, warnings, err := v.Cases.AddClaims(v.Ctx, v.By, v.CaseID(), []domain.Claim{c})
+	c := ui.Read[domain.IdentityDetail](form, "kind", "value", "standing", "source", "village")
+	_, warnings, err := v.Cases.AddClaims(v.Ctx, v.By, v.CaseID(), []domain.IdentityDetail{c})
 	if v.MarkFaults(form, err) {
-		for i, x := range form.Faults {
-			form.Faults[i].Field = strings.TrimPrefix(x.Field, "claims.0.")
+		for i, x := range form.FieldErrors {
+			form.FieldErrors[i].Field = strings.TrimPrefix(x.Field, "claims.0.")
 		}
 		return v.showClaims(form)
 	}
@@ -116,7 +116,7 @@ func (v *visit) addClaim() error {
 }
 
 // notePage takes a progress note (form F6).
-func (v *visit) notePage() error {
+func (v *pageRequest) notePage() error {
 	old, err := v.toCorrect(v.Query("perbaiki"))
 	if err != nil {
 		return err
@@ -142,7 +142,7 @@ func noteDraft(corrects domain.NoteID) string {
 }
 
 // toCorrect finds a note of this case; without an id it is an empty one.
-func (v *visit) toCorrect(id string) (domain.Note, error) {
+func (v *pageRequest) toCorrect(id string) (domain.Note, error) {
 	for next := ""; id != ""; {
 		page, err := v.Cases.Notes(v.Ctx, v.By, v.CaseID(), next, web.PerPage)
 		if err != nil {
@@ -158,8 +158,8 @@ func (v *visit) toCorrect(id string) (domain.Note, error) {
 	return domain.Note{}, nil
 }
 
-func (v *visit) showNote(form *ui.Form) error {
-	f, err := caseparts.FileWithSituation(v.Visit, v.Cases)
+func (v *pageRequest) showNote(form *ui.Form) error {
+	f, err := caseparts.FileWithSituation(v.PageRequest, v.Cases)
 	if err != nil {
 		return err
 	}
@@ -170,7 +170,7 @@ func (v *visit) showNote(form *ui.Form) error {
 	return v.Show(ui.PageProps{Title: title, Form: form}, noteBody(v, form, f))
 }
 
-func (v *visit) addNote() error {
+func (v *pageRequest) addNote() error {
 	corrects := domain.NoteID(v.Query("perbaiki"))
 	form := v.DraftForm(noteDraft(corrects), v.CaseID())
 	form.Action = v.Request.URL.RequestURI()
@@ -197,6 +197,6 @@ func (v *visit) addNote() error {
 	return v.FormDone(form, v.CasePath(), v.T("casefile.noted", "person", ui.SavedName))
 }
 
-func (v *visit) noteKinds() []ui.Option {
-	return v.Options("note", caseparts.PlainNoteKinds(v.Visit, domain.NoteKinds)...)
+func (v *pageRequest) noteKinds() []ui.Option {
+	return v.Options("note", caseparts.PlainNoteKinds(v.PageRequest, domain.NoteKinds)...)
 }

@@ -22,18 +22,18 @@ import (
 )
 
 // historyPage shows what happened in a case: a page of it, or all of it for printing.
-func (v *visit) historyPage(f web.CaseFile) error {
+func (v *pageRequest) historyPage(f web.CaseFile) error {
 	kind := v.Query("jenis")
 	page, err := v.Cases.History(v.Ctx, v.By, v.CaseID(), kind, v.Query("dari"), web.PerPage)
 	for err == nil && page.Next != "" && v.Query("semua") != "" {
-		var more domain.Page[caseload.Moment]
+		var more domain.Page[caseload.TimelineEntry]
 		more, err = v.Cases.History(v.Ctx, v.By, v.CaseID(), kind, page.Next, 100)
 		page.Items, page.Next = append(page.Items, more.Items...), more.Next
 	}
 	if err != nil {
 		return err
 	}
-	if slices.ContainsFunc(page.Items, func(m caseload.Moment) bool { return m.Step != nil && m.Step.What == domain.FormSigned }) {
+	if slices.ContainsFunc(page.Items, func(m caseload.TimelineEntry) bool { return m.Step != nil && m.Step.What == domain.FormSigned }) {
 		sheets, err := v.Cases.History(v.Ctx, v.By, v.CaseID(), "form", "", 100) // they have the titles
 		if f.Moments = sheets.Items; err != nil {
 			return err
@@ -42,15 +42,16 @@ func (v *visit) historyPage(f web.CaseFile) error {
 	return v.Show(ui.PageProps{Title: v.T("casefile.history")}, historyBody(v, f, page))
 }
 
-func (v *visit) historyPath(kind string) string { return v.CasePath() + "?jenis=" + kind }
+func (v *pageRequest) historyPath(kind string) string { return v.CasePath() + "?jenis=" + kind }
 
-func (v *visit) historyFilters() []ui.NavItem {
-	return sliceutil.Map(web.WithBlank(v.T("front.everything"), v.Options("casefile.kind", caseload.MomentKinds...)), func(o ui.Option) ui.NavItem {
-		return ui.NavItem{Href: v.historyPath(o.Value), Label: o.Label, Current: o.Value == v.Query("jenis")}
-	})
+func (v *pageRequest) historyFilters() []ui.NavItem {
+	return sliceutil.Map(web.WithBlank(v.T("front.everything"), v.Options("casefile.kind", caseload.TimelineKinds...)),
+		func(o ui.Option) ui.NavItem {
+			return ui.NavItem{Href: v.historyPath(o.Value), Label: o.Label, Current: o.Value == v.Query("jenis")}
+		})
 }
 
-func (v *visit) notesSummary(notes []*noteindex.Outline) string {
+func (v *pageRequest) notesSummary(notes []*noteindex.Outline) string {
 	balai := map[domain.BalaiCode]bool{}
 	for _, n := range notes {
 		balai[n.Balai] = true
@@ -67,11 +68,11 @@ func (v *visit) notesSummary(notes []*noteindex.Outline) string {
 // A storyEvent is a moment other than a note, in words.
 type storyEvent struct{ title, href, text, who string }
 
-func (v *visit) storyEventOf(f web.CaseFile, m caseload.Moment) (e storyEvent) {
+func (v *pageRequest) storyEventOf(f web.CaseFile, m caseload.TimelineEntry) (e storyEvent) {
 	switch {
 	case m.Step != nil:
 		e.title, e.who = v.stepTitle(f, *m.Step), v.Author(m.Step.By, m.Step.Balai, cmp.Or(m.Step.Written, m.Step.At))
-		e.title = cmp.Or(i18n.Sentences(parts.Codes(v.Visit, "story.changed", m.Changed())...), e.title)
+		e.title = cmp.Or(i18n.Sentences(parts.Codes(v.PageRequest, "story.changed", m.Changed())...), e.title)
 		if m.Step.What != domain.FormSigned {
 			e.text = i18n.Stored(v.Ctx, v.Say(m.Step.Words))
 		}
@@ -80,7 +81,7 @@ func (v *visit) storyEventOf(f web.CaseFile, m caseload.Moment) (e storyEvent) {
 		e.href = v.CasePath("dokumen", string(m.Document.ID))
 	case m.Consent != nil:
 		e.title, e.who = v.T("story.consent"), v.Author(m.Consent.By, m.Consent.Balai, m.At)
-		e.text = consentparts.Words(v.Visit, v.Partners, *m.Consent)
+		e.text = consentparts.Words(v.PageRequest, v.Partners, *m.Consent)
 	case m.Handoff != nil:
 		h := m.Handoff
 		e.title = v.T("story.handoff."+string(h.Kind), "from", v.SpokenBalai(h.From), "to", v.SpokenBalai(h.To))
@@ -114,10 +115,10 @@ var careLists = map[string]string{
 }
 
 // stepTitle tells a step so that it reads the same at every balai.
-func (v *visit) stepTitle(f web.CaseFile, s domain.Step) string {
+func (v *pageRequest) stepTitle(f web.CaseFile, s domain.HistoryEntry) string {
 	switch s.What {
 	case domain.WasMoved:
-		return v.T("story.stage", "stage", parts.ShortStageName(v.Visit, s.Stage))
+		return v.T("story.stage", "stage", parts.ShortStageName(v.PageRequest, s.Stage))
 	case domain.FormSigned:
 		for _, m := range f.Moments {
 			if m.Sheet != nil && strings.HasPrefix(string(m.Sheet.Sheet.Form), s.Words+"/") {
@@ -134,26 +135,26 @@ func (v *visit) stepTitle(f web.CaseFile, s domain.Step) string {
 	return i18n.Code(v.Ctx, "step", s.What)
 }
 
-func (v *visit) noteByline(n domain.Note) string {
+func (v *pageRequest) noteByline(n domain.Note) string {
 	author := format.JoinNonEmpty(v.Author(n.By, n.Balai, n.Written), v.Code("staff.profession", n.Profession))
 	return i18n.Dotted(author, v.Code("note", n.Kind), n.Place, i18n.Of(v.Ctx).Clock(n.At))
 }
 
 // noteLinks are what the reader can do with a note: correct their own, or answer one for them.
-func (v *visit) noteLinks(f web.CaseFile, n domain.Note) []ui.NavItem {
+func (v *pageRequest) noteLinks(f web.CaseFile, n domain.Note) []ui.NavItem {
 	switch {
 	case !f.MayAdd() && !f.MayAddLate() || n.Balai != v.Balai || n.Corrected != "":
 	case n.By == v.By.User:
 		return []ui.NavItem{{Href: v.CasePath("catatan") + "?perbaiki=" + string(n.ID), Label: v.T("note.correct")}}
 	case n.For == v.By.User:
-		return []ui.NavItem{{Href: caseparts.MessagePath(v.Visit, n.By), Label: v.T("front.reply")}}
+		return []ui.NavItem{{Href: caseparts.MessagePath(v.PageRequest, n.By), Label: v.T("front.reply")}}
 	}
 	return nil
 }
 
 // outsideTitle is what the timeline of a case calls a letter to a partner, or its
 // answer.
-func (v *visit) outsideTitle(m referral.OutsideMoment) string {
+func (v *pageRequest) outsideTitle(m referral.PartnerReferralMoment) string {
 	if m.Answer != "" {
 		return v.T("casefile.partner.answered", "name", m.Name)
 	}

@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func historyBody(v *visit, f web.CaseFile, page domain.Page[caseload.Moment]) templ.Component {
+func historyBody(v *pageRequest, f web.CaseFile, page domain.Page[caseload.TimelineEntry]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -85,7 +85,7 @@ func historyBody(v *visit, f web.CaseFile, page domain.Page[caseload.Moment]) te
 }
 
 //go:noinline
-func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Component {
+func caseStory(v *pageRequest, f web.CaseFile, moments []caseload.TimelineEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -138,7 +138,7 @@ func caseStory(v *visit, f web.CaseFile, moments []caseload.Moment) templ.Compon
 }
 
 //go:noinline
-func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ.Component {
+func eventEntry(v *pageRequest, f web.CaseFile, m caseload.TimelineEntry, e storyEvent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -237,7 +237,7 @@ func eventEntry(v *visit, f web.CaseFile, m caseload.Moment, e storyEvent) templ
 }
 
 //go:noinline
-func noteEntry(v *visit, f web.CaseFile, n domain.Note) templ.Component {
+func noteEntry(v *pageRequest, f web.CaseFile, n domain.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -316,7 +316,7 @@ func noteEntry(v *visit, f web.CaseFile, n domain.Note) templ.Component {
 }
 
 //go:noinline
-func noteText(v *visit, f web.CaseFile, n domain.Note) templ.Component {
+func noteText(v *pageRequest, f web.CaseFile, n domain.Note) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

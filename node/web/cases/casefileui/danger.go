@@ -16,13 +16,13 @@ import (
 )
 
 func dangerRoutes(r router) {
-	r.Page("GET /kasus/{id}/bahaya", web.Unfilled((*visit).showDanger), "getDanger", domain.ReadCase)
-	r.Page("POST /kasus/{id}/bahaya", (*visit).lowerDanger, "lowerDanger followUpDanger", domain.Assign)
-	r.Page("GET /bahaya/{id}", (*visit).dangerNotice, "getDanger", domain.ReadCase, access.Assist, domain.Entrust)
-	r.Page("POST /bahaya/{id}", (*visit).knowDanger, "knowDanger", access.Assist, domain.Assign, domain.Entrust)
+	r.Page("GET /kasus/{id}/bahaya", web.Unfilled((*pageRequest).showDanger), "getDanger", domain.ReadCase)
+	r.Page("POST /kasus/{id}/bahaya", (*pageRequest).lowerDanger, "lowerDanger followUpDanger", domain.Assign)
+	r.Page("GET /bahaya/{id}", (*pageRequest).dangerNotice, "getDanger", domain.ReadCase, access.Assist, domain.Entrust)
+	r.Page("POST /bahaya/{id}", (*pageRequest).knowDanger, "knowDanger", access.Assist, domain.Assign, domain.Entrust)
 }
 
-func (v *visit) showDanger(form *ui.Form) error {
+func (v *pageRequest) showDanger(form *ui.Form) error {
 	d, err := v.Cases.Danger(v.Ctx, v.By, v.CaseID(), v.Lang)
 	if err != nil {
 		return err
@@ -35,7 +35,7 @@ func (v *visit) showDanger(form *ui.Form) error {
 }
 
 // dangerNotice says who is in danger, where, and what to do, to somebody who may know no more.
-func (v *visit) dangerNotice() error {
+func (v *pageRequest) dangerNotice() error {
 	d, err := v.Cases.Danger(v.Ctx, v.By, v.CaseID(), v.Lang)
 	if err != nil {
 		return err
@@ -46,13 +46,13 @@ func (v *visit) dangerNotice() error {
 	return v.Show(ui.PageProps{Title: i18n.Dotted(v.T("danger.title"), d.Number), OwnHead: true}, dangerNoticeBody(v, d))
 }
 
-func (v *visit) knowDanger() error {
+func (v *pageRequest) knowDanger() error {
 	form := v.Form()
 	err := v.Cases.KnowDanger(v.Ctx, v.By, v.CaseID(), strings.Fields(form.Value("signs")))
 	return v.Pressed(err, paths.Local(form.Value("kembali")), v.T("danger.known"))
 }
 
-func (v *visit) lowerDanger() error {
+func (v *pageRequest) lowerDanger() error {
 	form := v.Form()
 	if form.Values.Has(followUpField) {
 		return v.followUpDanger(form)
@@ -72,7 +72,7 @@ func (v *visit) lowerDanger() error {
 	return v.Done(v.CasePath(), v.T("danger.lowered"))
 }
 
-func (v *visit) signOptions(m danger.Mark) (options []ui.Option) {
+func (v *pageRequest) signOptions(m danger.Mark) (options []ui.Option) {
 	for _, s := range m.Signs {
 		options = append(options, ui.Option{Value: s.ID, Label: format.Capitalize(s.Kind.Name().In(v.Lang)), Hint: v.SignOrigin(s)})
 	}

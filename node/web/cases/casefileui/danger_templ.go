@@ -21,7 +21,7 @@ import (
 )
 
 //go:noinline
-func dangerBody(v *visit, form *ui.Form, f web.CaseFile, d caseload.DangerView) templ.Component {
+func dangerBody(v *pageRequest, form *ui.Form, f web.CaseFile, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -178,7 +178,7 @@ func dangerBody(v *visit, form *ui.Form, f web.CaseFile, d caseload.DangerView) 
 }
 
 //go:noinline
-func standingSigns(v *visit, d caseload.DangerView) templ.Component {
+func standingSigns(v *pageRequest, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -224,7 +224,7 @@ func standingSigns(v *visit, d caseload.DangerView) templ.Component {
 }
 
 //go:noinline
-func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
+func loweringForm(v *pageRequest, form *ui.Form, m danger.Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -312,7 +312,7 @@ func loweringForm(v *visit, form *ui.Form, m danger.Mark) templ.Component {
 }
 
 //go:noinline
-func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
+func safetyPlan(v *pageRequest, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -368,7 +368,7 @@ func safetyPlan(v *visit, d caseload.DangerView) templ.Component {
 }
 
 //go:noinline
-func dangerNoticeBody(v *visit, d caseload.DangerView) templ.Component {
+func dangerNoticeBody(v *pageRequest, d caseload.DangerView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -390,7 +390,7 @@ func dangerNoticeBody(v *visit, d caseload.DangerView) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if d.Mark.Stands() {
-			templ_7745c5c3_Err = web.DangerBand(v.Visit, d.Case, d.Mark, nil).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = web.DangerBand(v.PageRequest, d.Case, d.Mark, nil).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -14,7 +14,7 @@ import (
 // them down late, and clocks go wrong.
 
 // stepLinks lead to where the day of a step is corrected, if the reader can do that. s may be nil.
-func (v *visit) stepLinks(f web.CaseFile, s *domain.Step) []ui.NavItem {
+func (v *pageRequest) stepLinks(f web.CaseFile, s *domain.HistoryEntry) []ui.NavItem {
 	if s == nil || !s.Dated() || s.Balai != v.Balai || v.datePath(f, s.ID) == "" {
 		return nil
 	}
@@ -22,13 +22,13 @@ func (v *visit) stepLinks(f web.CaseFile, s *domain.Step) []ui.NavItem {
 }
 
 // fromWrongClock reports whether a time is of a clock that was wrong.
-func (v *visit) fromWrongClock(at time.Time, marked bool) bool {
+func (v *pageRequest) fromWrongClock(at time.Time, marked bool) bool {
 	return marked || domain.Left(v.Now(), at) > time.Hour
 }
 
 // datePath is where the day of a step is corrected, or, without one, that on which the
 // person came; "" if the reader cannot.
-func (v *visit) datePath(f web.CaseFile, step string) string {
+func (v *pageRequest) datePath(f web.CaseFile, step string) string {
 	if !f.Can(domain.WriteCase) || !f.Editable() && f.Case.State != domain.Closed {
 		return ""
 	}
@@ -39,13 +39,13 @@ func (v *visit) datePath(f web.CaseFile, step string) string {
 	return path
 }
 
-func (v *visit) datePage() error {
+func (v *pageRequest) datePage() error {
 	form := v.Form()
 	form.Set("langkah", v.Query("langkah"))
 	return v.showDate(form)
 }
 
-func (v *visit) showDate(form *ui.Form) error {
+func (v *pageRequest) showDate(form *ui.Form) error {
 	f, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -65,13 +65,13 @@ func (v *visit) showDate(form *ui.Form) error {
 }
 
 // findDatedStep finds a step of the case of this visit; nil if id is "".
-func (v *visit) findDatedStep(id string) (*domain.Step, error) {
+func (v *pageRequest) findDatedStep(id string) (*domain.HistoryEntry, error) {
 	for next := ""; id != ""; {
 		page, err := v.Cases.History(v.Ctx, v.By, v.CaseID(), "step", next, 100)
 		if err != nil {
 			return nil, err
 		}
-		if i := slices.IndexFunc(page.Items, func(m caseload.Moment) bool { return m.Step.ID == id }); i >= 0 {
+		if i := slices.IndexFunc(page.Items, func(m caseload.TimelineEntry) bool { return m.Step.ID == id }); i >= 0 {
 			return page.Items[i].Step, nil
 		}
 		if next = page.Next; next == "" {
@@ -81,7 +81,7 @@ func (v *visit) findDatedStep(id string) (*domain.Step, error) {
 	return nil, nil
 }
 
-func (v *visit) redate() error {
+func (v *pageRequest) redate() error {
 	form := v.Form()
 	_, err := v.Cases.Redate(v.Ctx, v.By, v.CaseID(), v.Version(), form.Value("langkah"), domain.Day(form.Date("day")))
 	return v.Finish(form, err, v.showDate, v.CasePath(), v.T("dates.done"))

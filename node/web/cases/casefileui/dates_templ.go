@@ -21,7 +21,7 @@ import (
 // dayOfLife is a day, marked if it is of a clock that was wrong.
 //
 //go:noinline
-func dayOfLife(v *visit, at time.Time, marked bool) templ.Component {
+func dayOfLife(v *pageRequest, at time.Time, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -55,7 +55,7 @@ func dayOfLife(v *visit, at time.Time, marked bool) templ.Component {
 // stepDay says on which day a step happened, if it was written down later or by a wrong clock.
 //
 //go:noinline
-func stepDay(v *visit, s domain.Step) templ.Component {
+func stepDay(v *pageRequest, s domain.HistoryEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -97,7 +97,7 @@ func stepDay(v *visit, s domain.Step) templ.Component {
 }
 
 //go:noinline
-func dateBody(v *visit, form *ui.Form, f web.CaseFile, s *domain.Step) templ.Component {
+func dateBody(v *pageRequest, form *ui.Form, f web.CaseFile, s *domain.HistoryEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -16,7 +16,7 @@ import (
 )
 
 //go:noinline
-func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
+func deathBody(v *pageRequest, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -173,7 +173,7 @@ func deathBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 }
 
 //go:noinline
-func deathForm(v *visit, form *ui.Form, button string) templ.Component {
+func deathForm(v *pageRequest, form *ui.Form, button string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

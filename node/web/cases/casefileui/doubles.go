@@ -9,10 +9,10 @@ const doublesPlace = "berkas#ganda"
 
 func doubleRoutes(r router) {
 	r.LeadsTo("GET /kasus/{id}/ganda", doublesPlace, "listDoubles", domain.ReadCase)
-	r.Page("POST /kasus/{id}/ganda", (*visit).judgeDouble, "judgeDouble", domain.WriteCase)
+	r.Page("POST /kasus/{id}/ganda", (*pageRequest).judgeDouble, "judgeDouble", domain.WriteCase)
 }
 
-func (v *visit) judgeDouble() error {
+func (v *pageRequest) judgeDouble() error {
 	f := v.Form()
 	j := domain.Judgement{Verdict: domain.Verdict(f.Value("verdict")), Why: f.Trim("why_" + f.Value("other"))}
 	_, err := v.Cases.Judge(v.Ctx, v.By, v.CaseID(), domain.CaseID(f.Value("other")), j)

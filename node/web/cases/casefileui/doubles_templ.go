@@ -22,7 +22,7 @@ import (
 // doublesGroup is drawn twice in its tab: it stands first if it is pressing, and else last.
 //
 //go:noinline
-func doublesGroup(v *visit, list []caseload.Double, first bool) templ.Component {
+func doublesGroup(v *pageRequest, list []caseload.Double, first bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -74,7 +74,7 @@ func doublesGroup(v *visit, list []caseload.Double, first bool) templ.Component 
 }
 
 //go:noinline
-func doubleToJudge(v *visit, d caseload.Double) templ.Component {
+func doubleToJudge(v *pageRequest, d caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -105,7 +105,7 @@ func doubleToJudge(v *visit, d caseload.Double) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = caseparts.CaseCard(v.Visit, d.Card).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = caseparts.CaseCard(v.PageRequest, d.Card).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -127,13 +127,13 @@ func doubleToJudge(v *visit, d caseload.Double) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Soft(caseparts.DuplicateReasons(v.Visit, d)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Soft(caseparts.DuplicateReasons(v.PageRequest, d)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.TagLine(caseparts.VerdictTag(v.Visit, d)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.TagLine(caseparts.VerdictTag(v.PageRequest, d)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var5), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

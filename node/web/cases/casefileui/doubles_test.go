@@ -11,7 +11,7 @@ import (
 func TestPeopleJudgeDoubles(t *testing.T) {
 	w := webtest.New(t)
 	w.SignIn()
-	claims := []domain.Claim{webtest.Named("<b>Paimin</b> Kartodikromo"), webtest.Stated(domain.ClaimBorn, "1944-03-04")}
+	claims := []domain.IdentityDetail{webtest.Named("<b>Paimin</b> Kartodikromo"), webtest.Stated(domain.DetailBorn, "1944-03-04")}
 	c := w.OpenCase(domain.NotUrgent, claims...)
 	at := "/kasus/" + string(c.ID) + "/ganda"
 	if a := w.Get(at); a.StatusCode != http.StatusOK || a.Has(`id="ganda"`) {

@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func dutyBody(v *visit, f *ui.Form, who []ui.Option, names map[domain.UserID]string, unreached []string) templ.Component {
+func dutyBody(v *pageRequest, f *ui.Form, who []ui.Option, names map[domain.UserID]string, unreached []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -139,7 +139,7 @@ func dutyBody(v *visit, f *ui.Form, who []ui.Option, names map[domain.UserID]str
 // workerBody tells no more of a case than that it waits.
 //
 //go:noinline
-func workerBody(v *visit, f *ui.Form, e tasklist.Errand, leads []ui.Option) templ.Component {
+func workerBody(v *pageRequest, f *ui.Form, e tasklist.TaskItem, leads []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -164,7 +164,7 @@ func workerBody(v *visit, f *ui.Form, e tasklist.Errand, leads []ui.Option) temp
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.Soft(i18n.Dotted(taskparts.ErrandWhat(v.Visit, e), v.T("today.from", "when", i18n.Time(ctx, e.Since)))).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Soft(i18n.Dotted(taskparts.TaskWhat(v.PageRequest, e), v.T("today.from", "when", i18n.Time(ctx, e.Since)))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -205,7 +205,7 @@ func workerBody(v *visit, f *ui.Form, e tasklist.Errand, leads []ui.Option) temp
 }
 
 //go:noinline
-func classesBody(v *visit, page tasklist.Errands) templ.Component {
+func classesBody(v *pageRequest, page tasklist.TaskItems) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -36,8 +36,9 @@ func TestTheHeadDecidesOnThePages(t *testing.T) {
 	}
 	at := "/kasus/" + string(other.ID) + "/rahasia"
 	w.Send(at, "/kasus/"+string(other.ID), "_versi", "1", "why", "salah kategori, sudah diperiksa")
-	for id, want := range map[domain.CaseID][]domain.Secrecy{w.C.ID: {domain.SecretNAPZA}, other.ID: nil} {
-		if o, err := w.Cases.Get(t.Context(), webtest.Ani, id); err != nil || !slices.Equal(o.Case.Secrecy, want) || len(o.Case.Undecided()) > 0 {
+	for id, want := range map[domain.CaseID][]domain.ConfidentialityGroup{w.C.ID: {domain.SecretNAPZA}, other.ID: nil} {
+		if o, err := w.Cases.Get(t.Context(), webtest.Ani, id); err != nil ||
+			!slices.Equal(o.Case.Confidentiality, want) || len(o.Case.Undecided()) > 0 {
 			t.Errorf("%+v, %v", o.Case, err)
 		}
 	}

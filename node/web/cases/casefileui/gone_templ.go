@@ -20,7 +20,7 @@ import (
 // to call, and what is left to do here.
 //
 //go:noinline
-func goneBody(v *visit, f web.CaseFile, late domain.Page[domain.Note]) templ.Component {
+func goneBody(v *pageRequest, f web.CaseFile, late domain.Page[domain.Note]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -11,14 +11,14 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) historySearchForm() *ui.Form {
+func (v *pageRequest) historySearchForm() *ui.Form {
 	f := web.FormTo(v.CasePath("cari"))
 	f.Set("kind", v.Query("jenis"))
 	return f
 }
 
 // searchHistory answers a POST, because the words may be a name or a diagnosis and must stay out of addresses.
-func (v *visit) searchHistory() error {
+func (v *pageRequest) searchHistory() error {
 	file, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -35,7 +35,7 @@ func (v *visit) searchHistory() error {
 }
 
 // olderResults sends the same search again, from a cursor on.
-func (v *visit) olderResults(f *ui.Form, cursor string) ui.Act {
+func (v *pageRequest) olderResults(f *ui.Form, cursor string) ui.Act {
 	fields := []string{"dari", cursor}
 	for _, name := range slices.Sorted(maps.Keys(f.Values)) {
 		if name != "dari" && !strings.HasPrefix(name, "_") {

@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func historySearch(v *visit, f *ui.Form) templ.Component {
+func historySearch(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -74,7 +74,7 @@ func historySearch(v *visit, f *ui.Form) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					kinds := web.WithBlank(v.T("front.everything"), v.Options("casefile.kind", caseload.MomentKinds...))
+					kinds := web.WithBlank(v.T("front.everything"), v.Options("casefile.kind", caseload.TimelineKinds...))
 					templ_7745c5c3_Err = ui.Select(f, "kind", v.T("casefile.kind"), kinds, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
@@ -128,7 +128,7 @@ func historySearch(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func historyResults(v *visit, f *ui.Form, file web.CaseFile, page domain.Page[caseload.Moment]) templ.Component {
+func historyResults(v *pageRequest, f *ui.Form, file web.CaseFile, page domain.Page[caseload.TimelineEntry]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func portraitButton(v *visit, f web.CaseFile, d domain.Document) templ.Component {
+func portraitButton(v *pageRequest, f web.CaseFile, d domain.Document) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -47,7 +47,7 @@ func portraitButton(v *visit, f web.CaseFile, d domain.Document) templ.Component
 }
 
 //go:noinline
-func portraitRemoval(v *visit, f web.CaseFile, documents []domain.Document) templ.Component {
+func portraitRemoval(v *pageRequest, f web.CaseFile, documents []domain.Document) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

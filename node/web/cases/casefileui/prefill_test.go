@@ -11,7 +11,7 @@ import (
 // The list of relatives is sensitive, and every reader of a case sees the contacts in its rapid assessment.
 func TestARelativeIsNotPrefilledIntoACommonSection(t *testing.T) {
 	w, first, second := comeBack(t, webtest.Ani)
-	relative := care.Record[care.Someone]{ID: webtest.GroupID, Case: first}
+	relative := care.Record[care.RelatedPerson]{ID: webtest.GroupID, Case: first}
 	relative.Data.Name, relative.Data.Phone = "Sri", "081200009999"
 	w.Put(table.Circle, string(first), webtest.GroupID, relative)
 	w.See(w.Get("/kasus/"+string(second)), "081200009999")

@@ -11,11 +11,11 @@ import (
 )
 
 func protectionRoutes(r router) {
-	r.Page("GET /kasus/{id}/peringatan", web.Unfilled((*visit).showWarnings), "getCase", domain.ReadCase, domain.FollowUp)
-	r.Page("POST /kasus/{id}/peringatan", (*visit).endWarning, "endWarning", domain.WriteCase)
+	r.Page("GET /kasus/{id}/peringatan", web.Unfilled((*pageRequest).showWarnings), "getCase", domain.ReadCase, domain.FollowUp)
+	r.Page("POST /kasus/{id}/peringatan", (*pageRequest).endWarning, "endWarning", domain.WriteCase)
 }
 
-func (v *visit) showWarnings(form *ui.Form) error {
+func (v *pageRequest) showWarnings(form *ui.Form) error {
 	f, err := v.CaseFile()
 	if err == nil && !f.Can(domain.WriteCase) && !form.Bad() {
 		return v.Redirect(v.CasePath())
@@ -27,10 +27,10 @@ func (v *visit) showWarnings(form *ui.Form) error {
 	return v.Present(err, ui.PageProps{Title: v.T("protection.warnings"), Form: form}, warningsBody(v, form, options))
 }
 
-func (v *visit) endWarning() error {
+func (v *pageRequest) endWarning() error {
 	form := v.Form()
 	if form.Value("warning") == "" {
-		form.Faults = []domain.Fault{{Field: "warning", Words: v.T("ui.chooseone")}}
+		form.FieldErrors = []domain.FieldError{{Field: "warning", Words: v.T("ui.chooseone")}}
 		return v.showWarnings(form)
 	}
 	err := v.Cases.EndWarning(v.Ctx, v.By, v.CaseID(), form.Value("warning"), form.Trim("why"))
@@ -40,7 +40,7 @@ func (v *visit) endWarning() error {
 // followUpField holds the signs in the form about a closed case, and tells it from the form that lowers them.
 const followUpField = "tindaklanjut"
 
-func (v *visit) followUpDanger(form *ui.Form) error {
+func (v *pageRequest) followUpDanger(form *ui.Form) error {
 	in := caseload.RiskFollowUp{Signs: strings.Fields(form.Value(followUpField)), Words: parts.LongText(form, "words")}
 	err := v.Cases.FollowUpDanger(v.Ctx, v.By, v.CaseID(), in)
 	return v.Finish(form, err, v.showDanger, v.CasePath("bahaya"), v.T("care.saved"))

@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func warningsBody(v *visit, form *ui.Form, warnings []ui.Option) templ.Component {
+func warningsBody(v *pageRequest, form *ui.Form, warnings []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -75,7 +75,7 @@ func warningsBody(v *visit, form *ui.Form, warnings []ui.Option) templ.Component
 }
 
 //go:noinline
-func followUpForm(v *visit, form *ui.Form, f web.CaseFile, m danger.Mark) templ.Component {
+func followUpForm(v *pageRequest, form *ui.Form, f web.CaseFile, m danger.Mark) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -160,7 +160,7 @@ func followUpForm(v *visit, form *ui.Form, f web.CaseFile, m danger.Mark) templ.
 }
 
 //go:noinline
-func followUps(v *visit, list []caseload.RiskFollowedUp) templ.Component {
+func followUps(v *pageRequest, list []caseload.RiskFollowedUp) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -19,26 +19,26 @@ import (
 )
 
 func retractionRoutes(r router) {
-	r.Page("GET /kasus/{id}/salah-input", web.Unfilled((*visit).showRetractions), "listEntries listRetractions",
+	r.Page("GET /kasus/{id}/salah-input", web.Unfilled((*pageRequest).showRetractions), "listEntries listRetractions",
 		domain.ReadCase, domain.FollowUp, access.Assist)
-	r.Page("POST /kasus/{id}/salah-input", (*visit).retract, "previewMove retractEntry", domain.AddToCase, domain.Assign, access.Assist)
-	r.Page("POST /kasus/{id}/salah-input/{row}", (*visit).reviewRetraction, "reviewRetraction",
+	r.Page("POST /kasus/{id}/salah-input", (*pageRequest).retract, "previewMove retractEntry", domain.AddToCase, domain.Assign, access.Assist)
+	r.Page("POST /kasus/{id}/salah-input/{row}", (*pageRequest).reviewRetraction, "reviewRetraction",
 		domain.Assign, domain.AddToCase, access.Assist)
 }
 
-func (v *visit) retractPath(entry string) string {
+func (v *pageRequest) retractPath(entry string) string {
 	return v.CasePath("salah-input") + "?entri=" + entry
 }
 
 // retractLinks lead from an entry to the one form that retracts it, for its author and for supervisors.
-func (v *visit) retractLinks(f web.CaseFile, entry string, author domain.UserID) []ui.NavItem {
+func (v *pageRequest) retractLinks(f web.CaseFile, entry string, author domain.UserID) []ui.NavItem {
 	if author != v.By.User && !f.Can(domain.Assign) {
 		return nil
 	}
 	return []ui.NavItem{{Href: v.retractPath(entry), Label: v.T("undo.do")}}
 }
 
-func (v *visit) retractClaim(f web.CaseFile, c domain.Claim) ui.Act {
+func (v *pageRequest) retractClaim(f web.CaseFile, c domain.IdentityDetail) ui.Act {
 	links := v.retractLinks(f, revocation.RefOfClaim(c).Key, c.By)
 	if links == nil {
 		return ui.Act{}
@@ -59,7 +59,7 @@ var entriesOfTabs = map[string][]table.Name{
 	"asrama":  {table.Stays},
 }
 
-func (v *visit) entryQuery() caseload.EntryQuery {
+func (v *pageRequest) entryQuery() caseload.EntryQuery {
 	query := caseload.EntryQuery{ID: v.Query("entri"), Cursor: v.Query("dari"), Limit: web.PerPage, About: entriesOfTabs[v.Query("bagian")]}
 	if since, err := strconv.ParseInt(v.Query("sejak"), 10, 64); err == nil {
 		query.Since = time.Unix(0, since)
@@ -69,7 +69,7 @@ func (v *visit) entryQuery() caseload.EntryQuery {
 
 // justWritten picks what a form has written from the entries since then. A change takes what it made along, and
 // signs of danger, tasks and remarks go with the entry that caused them.
-func (v *visit) justWritten(since []caseload.FileEntry) (caseload.FileEntry, bool) {
+func (v *pageRequest) justWritten(since []caseload.FileEntry) (caseload.FileEntry, bool) {
 	isChange := func(e caseload.FileEntry) bool { return e.Change != "" }
 	isCause := func(e caseload.FileEntry) bool {
 		return e.Kind != table.Dangers && e.Kind != table.Tasks && e.Kind != table.Steps
@@ -84,7 +84,7 @@ func (v *visit) justWritten(since []caseload.FileEntry) (caseload.FileEntry, boo
 }
 
 // showRetractions shows the form for one entry, one retraction to review, or else both lists.
-func (v *visit) showRetractions(form *ui.Form) error {
+func (v *pageRequest) showRetractions(form *ui.Form) error {
 	query := v.entryQuery()
 	entries, err := v.Cases.Entries(v.Ctx, v.By, v.CaseID(), query)
 	if err != nil {
@@ -93,7 +93,7 @@ func (v *visit) showRetractions(form *ui.Form) error {
 	if e, isOne := v.justWritten(entries.Items); isOne && !query.Since.IsZero() {
 		return v.Redirect(v.retractPath(e.ID))
 	}
-	v.Visit.NamePerson(v.CaseID())
+	v.PageRequest.NamePerson(v.CaseID())
 	page := ui.PageProps{Title: v.T("undo.entry"), Form: form}
 	if query.ID != "" && len(entries.Items) > 0 {
 		form.Action = v.retractPath(query.ID)
@@ -113,7 +113,7 @@ func (v *visit) showRetractions(form *ui.Form) error {
 	return v.Show(page, retractionsBody(v, marked, entries))
 }
 
-func (v *visit) retract() error {
+func (v *pageRequest) retract() error {
 	form := v.Form()
 	form.RequireChoice(v.Ctx, "reason")
 	if form.Bad() {
@@ -143,18 +143,18 @@ func (v *visit) retract() error {
 	return v.Finish(form, err, v.showRetractions, v.CasePath("salah-input"), said)
 }
 
-func (v *visit) reviewRetraction() error {
+func (v *pageRequest) reviewRetraction() error {
 	in := caseload.RetractionReview{Undo: v.Form().Value("undo") != "", Checked: v.Form().Value("checked") != ""}
 	r, err := v.Cases.ReviewRetraction(v.Ctx, v.By, v.CaseID(), v.Part("row"), in)
 	return v.Pressed(err, v.CasePath("salah-input"), v.retractionState(r))
 }
 
-func (v *visit) retractionState(r caseload.Retraction) string {
+func (v *pageRequest) retractionState(r caseload.Retraction) string {
 	return i18n.Sentences(v.WordsIf(r.Moved, "move.state"), v.Code("retract.state", r.State))
 }
 
 // quotingLinks lead to the signed letters that quote a retracted entry.
-func (v *visit) quotingLinks(r caseload.Retraction) []ui.NavItem {
+func (v *pageRequest) quotingLinks(r caseload.Retraction) []ui.NavItem {
 	return sliceutil.Map(r.Letters, func(l caseload.QuotingLetter) ui.NavItem {
 		label := v.T("quote.replaced", "number", l.Number)
 		if l.Valid {
@@ -164,15 +164,15 @@ func (v *visit) quotingLinks(r caseload.Retraction) []ui.NavItem {
 	})
 }
 
-func (v *visit) entryTitle(kind table.Name, claim domain.ClaimKind, change caseload.ChangeKind) string {
+func (v *pageRequest) entryTitle(kind table.Name, claim domain.DetailKind, change caseload.ChangeKind) string {
 	if change != "" {
 		return v.Code("retract.change", string(change))
 	}
-	return parts.EntryKind(v.Visit, kind, claim)
+	return parts.EntryKind(v.PageRequest, kind, claim)
 }
 
 // retractLead says what marking an entry does.
-func (v *visit) retractLead(e caseload.FileEntry) string {
+func (v *pageRequest) retractLead(e caseload.FileEntry) string {
 	switch {
 	case e.NeedsSecond:
 		return v.T("retract.lead.second")
@@ -185,7 +185,7 @@ func (v *visit) retractLead(e caseload.FileEntry) string {
 }
 
 // retractCaution warns of what goes or stays beyond the slip, or is "".
-func (v *visit) retractCaution(e caseload.FileEntry) string {
+func (v *pageRequest) retractCaution(e caseload.FileEntry) string {
 	switch {
 	case e.Changed && e.EarlierUnknown:
 		return v.T("retract.whole.unknown")
@@ -195,18 +195,18 @@ func (v *visit) retractCaution(e caseload.FileEntry) string {
 	return v.WordsIf(e.EarlierUnknown, "retract.unknown")
 }
 
-func (v *visit) declineForm(e caseload.FileEntry) *ui.Form {
+func (v *pageRequest) declineForm(e caseload.FileEntry) *ui.Form {
 	return v.reviewForm(caseload.Retraction{ID: e.ID})
 }
 
-func (v *visit) entryLine(e caseload.FileEntry, act ui.Act) ui.LineProps {
+func (v *pageRequest) entryLine(e caseload.FileEntry, act ui.Act) ui.LineProps {
 	if i := strings.LastIndex(e.Text, ", "); cmp.Or(e.Of, e.Kind) == table.Consents && i >= 0 { // it ends with the recipient
 		e.Text = e.Text[:i] + v.WithBalaiNames(e.Text[i:])
 	}
 	return ui.LineProps{What: e.Text, When: i18n.Time(v.Ctx, e.Written), WhenNote: v.Author(e.By, e.Balai, e.Written), Act: act}
 }
 
-func (v *visit) retractionLine(r caseload.Retraction) ui.LineProps {
+func (v *pageRequest) retractionLine(r caseload.Retraction) ui.LineProps {
 	return ui.LineProps{
 		Note:     v.T("retract.written", "day", i18n.ShortDate(v.Ctx, r.Written)),
 		What:     i18n.Sentences(v.Code("retract.reason", r.Reason), r.Why),
@@ -216,7 +216,7 @@ func (v *visit) retractionLine(r caseload.Retraction) ui.LineProps {
 }
 
 // reviewActs are the buttons of a retraction, the expected one first.
-func (v *visit) reviewActs(r caseload.Retraction) (acts []ui.Act) {
+func (v *pageRequest) reviewActs(r caseload.Retraction) (acts []ui.Act) {
 	if r.MayUndo && r.UndoAsked != "" {
 		acts = append(acts, ui.Press("undo", "1", v.T("retract.undo.confirm")))
 	}
@@ -232,7 +232,7 @@ func (v *visit) reviewActs(r caseload.Retraction) (acts []ui.Act) {
 	return acts
 }
 
-func (v *visit) reviewForm(r caseload.Retraction) *ui.Form {
+func (v *pageRequest) reviewForm(r caseload.Retraction) *ui.Form {
 	form := ui.NewForm(nil)
 	form.Action = v.CasePath("salah-input", r.ID)
 	return form

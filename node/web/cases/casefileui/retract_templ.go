@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func retractBody(v *visit, form *ui.Form, e caseload.FileEntry) templ.Component {
+func retractBody(v *pageRequest, form *ui.Form, e caseload.FileEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -118,7 +118,7 @@ func retractBody(v *visit, form *ui.Form, e caseload.FileEntry) templ.Component 
 }
 
 //go:noinline
-func retractForm(v *visit, form *ui.Form, e caseload.FileEntry) templ.Component {
+func retractForm(v *pageRequest, form *ui.Form, e caseload.FileEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -205,7 +205,7 @@ func retractForm(v *visit, form *ui.Form, e caseload.FileEntry) templ.Component 
 }
 
 //go:noinline
-func retractionsBody(v *visit, marked []caseload.Retraction, entries domain.Page[caseload.FileEntry]) templ.Component {
+func retractionsBody(v *pageRequest, marked []caseload.Retraction, entries domain.Page[caseload.FileEntry]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -351,7 +351,7 @@ func retractionsBody(v *visit, marked []caseload.Retraction, entries domain.Page
 }
 
 //go:noinline
-func confirmMoveBody(v *visit, form *ui.Form, target caseload.MoveTarget) templ.Component {
+func confirmMoveBody(v *pageRequest, form *ui.Form, target caseload.MoveTarget) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -410,7 +410,7 @@ func confirmMoveBody(v *visit, form *ui.Form, target caseload.MoveTarget) templ.
 }
 
 //go:noinline
-func exposure(v *visit, r caseload.Retraction) templ.Component {
+func exposure(v *pageRequest, r caseload.Retraction) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -25,7 +25,7 @@ var namedWork = map[domain.Stage]domain.Milestone{
 
 // stageLine names for each stage the work that moved the case. A case that ended early has skipped
 // the stages between.
-func (v *visit) stageLine(f web.CaseFile) (line []ui.Stage) {
+func (v *pageRequest) stageLine(f web.CaseFile) (line []ui.Stage) {
 	entered, furthest := map[domain.Stage]time.Time{}, domain.Access
 	if f.Case.From == "" {
 		entered[domain.Access] = f.Case.Opened
@@ -40,7 +40,7 @@ func (v *visit) stageLine(f web.CaseFile) (line []ui.Stage) {
 		}
 	}
 	for s := domain.Access; s <= domain.Termination; s++ {
-		stage := ui.Stage{Name: parts.ShortStageName(v.Visit, s), Skipped: f.Case.Stage == domain.Termination && s > furthest}
+		stage := ui.Stage{Name: parts.ShortStageName(v.PageRequest, s), Skipped: f.Case.Stage == domain.Termination && s > furthest}
 		if !stage.Skipped || s == f.Case.Stage {
 			stage.Note = v.stageNote(f, s, entered[s])
 		}
@@ -56,7 +56,7 @@ func (v *visit) stageLine(f web.CaseFile) (line []ui.Stage) {
 	return line
 }
 
-func (v *visit) stageNote(f web.CaseFile, s domain.Stage, entered time.Time) string {
+func (v *pageRequest) stageNote(f web.CaseFile, s domain.Stage, entered time.Time) string {
 	worked, number := f.Days[namedWork[s]], strconv.Itoa(int(s))
 	switch now := f.Case.Stage; {
 	case s > now:
@@ -74,7 +74,7 @@ func (v *visit) stageNote(f web.CaseFile, s domain.Stage, entered time.Time) str
 }
 
 // caseSteps numbers only the stages, so that a case on a short path has the same number here as in the list.
-func (v *visit) caseSteps(f web.CaseFile) templ.Component {
+func (v *pageRequest) caseSteps(f web.CaseFile) templ.Component {
 	if f.ShortPath == nil {
 		return ui.Stages(v.T("front.stages"), int(f.Case.Stage), v.stageLine(f))
 	}
@@ -90,5 +90,5 @@ func (v *visit) caseSteps(f web.CaseFile) templ.Component {
 	default:
 		done -= 3
 	}
-	return ui.StageSteps(v.T("path.title"), v.T("find.stage")+": "+parts.NumberedStage(v.Visit, f.Case.Stage), done, steps)
+	return ui.StageSteps(v.T("path.title"), v.T("find.stage")+": "+parts.NumberedStage(v.PageRequest, f.Case.Stage), done, steps)
 }

@@ -50,7 +50,7 @@ func TestTheSummaryShowsWhatTheFormsWereTold(t *testing.T) {
 
 func TestAnAssessmentMakesNoContactOfSomebodyBarred(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	_, err := w.Cases.AddSomeone(t.Context(), webtest.Ani, w.C.ID, care.SomeoneDetails{Name: "Darto Contoh", Barred: true})
+	_, err := w.Cases.AddSomeone(t.Context(), webtest.Ani, w.C.ID, care.RelatedPersonDetails{Name: "Darto Contoh", Barred: true})
 	w.OK(err)
 	w.Post(w.Begun("F2")+"/kebutuhan", "kontak", "Pak Darto 081200002222\nSri 081200003333")
 	for _, a := range []webtest.Answer{w.Get(w.At), w.Get(w.At + "/orang")} {
@@ -64,8 +64,8 @@ const returningNIK = "3372041708900042"
 // comeBack closes a case of Ani's, and has somebody register its person again under a misspelt name.
 func comeBack(t *testing.T, by domain.Actor) (w *webtest.World, first, second domain.CaseID) {
 	w = webtest.NewStrict(t, webtest.Ani)
-	c := w.OpenCase(domain.NotUrgent, webtest.Named("Joko Santoso"), webtest.Stated(domain.ClaimSex, "L"),
-		webtest.Stated(domain.ClaimBorn, "1990-08-17"), webtest.Stated(domain.ClaimNIK, returningNIK))
+	c := w.OpenCase(domain.NotUrgent, webtest.Named("Joko Santoso"), webtest.Stated(domain.DetailSex, "L"),
+		webtest.Stated(domain.DetailBorn, "1990-08-17"), webtest.Stated(domain.DetailNIK, returningNIK))
 	w.Post("/kasus/"+string(c.ID)+"/formulir/F2/kebutuhan", "kontak", "Budi, kakak, 081200001111")
 	_, err := w.Cases.Close(t.Context(), webtest.Ani, c.ID, c.Version, "mengundurkan diri", "")
 	w.OK(err)
@@ -81,7 +81,7 @@ func wantIdentity(w *webtest.World, by domain.Actor, id domain.CaseID, want stri
 	o, err := w.Cases.Get(w.T.Context(), by, id)
 	w.OK(err)
 	p := o.Person
-	got := strings.Join([]string{p.Name(), p.Value(domain.ClaimBorn), p.Value(domain.ClaimSex), p.Value(domain.ClaimNIK)}, " ")
+	got := strings.Join([]string{p.Name(), p.Value(domain.DetailBorn), p.Value(domain.DetailSex), p.Value(domain.DetailNIK)}, " ")
 	if strings.TrimSpace(got) != want {
 		w.T.Errorf("%s reads %q, want %q", by.Name, got, want)
 	}

@@ -19,25 +19,25 @@ type Deps struct {
 
 // Pages returns the pages of forwarded data subject requests.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET /kasus/{id}/privasi/pemegang", (*visit).holdersPage, "listHolders", domain.KeepPrivacy)
-	r.Page("GET /privasi/terusan/{wish}", (*visit).wishPage, "getWish", domain.Oversee)
-	r.Page("POST /privasi/terusan/{wish}", (*visit).decide, "decideWish", domain.KeepPrivacy)
-	r.Page("GET /privasi/terusan/{wish}/lembar", (*visit).sheetPage, "getWishSheet", domain.Oversee)
-	r.Page("GET /privasi/terusan/{wish}/surat/{holder}", (*visit).letterPage, "getWishLetter", domain.KeepPrivacy)
-	r.Page("POST /privasi/terusan/{wish}/surat/{holder}", (*visit).noteReply, "noteWishReply", domain.KeepPrivacy)
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET /kasus/{id}/privasi/pemegang", (*pageRequest).holdersPage, "listHolders", domain.KeepPrivacy)
+	r.Page("GET /privasi/terusan/{wish}", (*pageRequest).noticePage, "getWish", domain.Oversee)
+	r.Page("POST /privasi/terusan/{wish}", (*pageRequest).decide, "decideWish", domain.KeepPrivacy)
+	r.Page("GET /privasi/terusan/{wish}/lembar", (*pageRequest).sheetPage, "getWishSheet", domain.Oversee)
+	r.Page("GET /privasi/terusan/{wish}/surat/{holder}", (*pageRequest).letterPage, "getWishLetter", domain.KeepPrivacy)
+	r.Page("POST /privasi/terusan/{wish}/surat/{holder}", (*pageRequest).noteReply, "noteWishReply", domain.KeepPrivacy)
 	return r.Section()
 }
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
-func wishPath(id string) string { return "/privasi/terusan/" + id }
+func noticePath(id string) string { return "/privasi/terusan/" + id }
 
-func (v *visit) holdersPage() error {
+func (v *pageRequest) holdersPage() error {
 	all, err := v.DataRights.Holders(v.Ctx, v.By, domain.CaseID(v.Part("id")))
 	if err != nil {
 		return err
@@ -45,50 +45,52 @@ func (v *visit) holdersPage() error {
 	return v.Show(ui.PageProps{Title: v.T("wish.holders"), Lead: v.T("wish.holders.about", "number", all.Number)}, holdersBody(v, all))
 }
 
-func (v *visit) wishPage() error { return v.showWish(v.Form()) }
+func (v *pageRequest) noticePage() error { return v.showNotice(v.Form()) }
 
-func (v *visit) showWish(f *ui.Form) error {
+func (v *pageRequest) showNotice(f *ui.Form) error {
 	w, err := v.DataRights.Get(v.Ctx, v.By, v.Part("wish"))
 	if err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("wish.one"), Head: v.kind(w.Kind), Lead: v.origin(w.Wish), Form: f}, wishBody(v, f, w))
+	return v.Show(ui.PageProps{Title: v.T("wish.one"), Head: v.kind(w.Kind), Lead: v.origin(w.SubjectNotice), Form: f}, noticeBody(v, f, w))
 }
 
-func (v *visit) decide() error {
+func (v *pageRequest) decide() error {
 	f := v.Form()
-	var in datarights.WishDecision
+	var in datarights.NoticeDecision
 	if f.Values.Has("tolak") {
 		if in.Refuse = f.Value("refuse"); in.Refuse == "" { // without a ground the use case would carry it out
-			return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "refuse", Words: "is missing"}), v.showWish)
+			return v.ShowFaults(f, domain.Faulty(domain.FieldError{Field: "refuse", Words: "is missing"}), v.showNotice)
 		}
 	}
 	w, err := v.DataRights.Decide(v.Ctx, v.By, v.Part("wish"), in)
 	if err != nil {
-		return v.ShowFaults(f, err, v.showWish)
+		return v.ShowFaults(f, err, v.showNotice)
 	}
-	return v.Done(wishPath(w.ID), v.T("care.saved"))
+	return v.Done(noticePath(w.ID), v.T("care.saved"))
 }
 
-func (v *visit) sheetPage() error {
+func (v *pageRequest) sheetPage() error {
 	sheet, err := v.DataRights.Sheet(v.Ctx, v.By, v.Part("wish"))
 	if err != nil {
 		return err
 	}
 	page := ui.PageProps{Title: v.T("wish.sheet"), OwnHead: true, Print: true}
-	if len(sheet.Wishes) > 0 { // the name may be erased already
-		page.About = sheet.Wishes[0].Number
+	if len(sheet.Notices) > 0 { // the name may be erased already
+		page.About = sheet.Notices[0].Number
 	}
 	return v.Show(page, sheetBody(v, sheet))
 }
 
-func (v *visit) holder() domain.BalaiCode { return domain.BalaiCode(v.Part("holder")) }
+func (v *pageRequest) holder() domain.BalaiCode { return domain.BalaiCode(v.Part("holder")) }
 
-func (v *visit) letterPath() string { return wishPath(v.Part("wish")) + "/surat/" + v.Part("holder") }
+func (v *pageRequest) letterPath() string {
+	return noticePath(v.Part("wish")) + "/surat/" + v.Part("holder")
+}
 
-func (v *visit) letterPage() error { return v.showLetter(v.Form()) }
+func (v *pageRequest) letterPage() error { return v.showLetter(v.Form()) }
 
-func (v *visit) showLetter(f *ui.Form) error {
+func (v *pageRequest) showLetter(f *ui.Form) error {
 	paper, err := v.DataRights.Letter(v.Ctx, v.By, v.Part("wish"), v.holder())
 	if err != nil {
 		return err
@@ -96,9 +98,9 @@ func (v *visit) showLetter(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("wish.letter"), OwnHead: true, Form: f, Print: true}, letterBody(v, f, paper))
 }
 
-func (v *visit) noteReply() error {
+func (v *pageRequest) noteReply() error {
 	f := v.Form()
-	in := ui.Read[datarights.WishReply](f)
+	in := ui.Read[datarights.NoticeReply](f)
 	w, err := v.DataRights.NoteReply(v.Ctx, v.By, v.Part("wish"), v.holder(), in)
 	switch {
 	case err != nil:
@@ -106,5 +108,5 @@ func (v *visit) noteReply() error {
 	case in.State == datarights.Numbered:
 		return v.Done(v.letterPath(), v.T("wish.numbered"))
 	}
-	return v.Done(wishPath(w.ID), v.T("care.saved"))
+	return v.Done(noticePath(w.ID), v.T("care.saved"))
 }

@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func holdersBody(v *visit, all datarights.CaseHolders) templ.Component {
+func holdersBody(v *pageRequest, all datarights.CaseHolders) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -61,7 +61,7 @@ func holdersBody(v *visit, all datarights.CaseHolders) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = wishLines(v, v.T("wish.holders.told"), all.Wishes).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = noticeLines(v, v.T("wish.holders.told"), all.Notices).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -82,7 +82,7 @@ func holdersBody(v *visit, all datarights.CaseHolders) templ.Component {
 }
 
 //go:noinline
-func wishLines(v *visit, title string, list []datarights.Wish) templ.Component {
+func noticeLines(v *pageRequest, title string, list []datarights.SubjectNotice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -112,7 +112,7 @@ func wishLines(v *visit, title string, list []datarights.Wish) templ.Component {
 			}
 			ctx = templ.InitializeContext(ctx)
 			for _, w := range list {
-				templ_7745c5c3_Err = ui.Line(v.kind(w.Kind), v.wishLine(w)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Line(v.kind(w.Kind), v.noticeLine(w)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -128,7 +128,7 @@ func wishLines(v *visit, title string, list []datarights.Wish) templ.Component {
 }
 
 //go:noinline
-func wishBody(v *visit, f *ui.Form, w datarights.WishView) templ.Component {
+func noticeBody(v *pageRequest, f *ui.Form, w datarights.NoticeView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -241,14 +241,14 @@ func wishBody(v *visit, f *ui.Form, w datarights.WishView) templ.Component {
 						return templ_7745c5c3_Err
 					}
 					if l.State == datarights.Posted && v.isOurLetter(l) {
-						templ_7745c5c3_Err = ui.Buttons(ui.GoTo(letterPath(w.Wish, l), v.T("wish.reply")).About(v.nameOf(l))).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Buttons(ui.GoTo(letterPath(w.SubjectNotice, l), v.T("wish.reply")).About(v.nameOf(l))).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Line(v.nameOf(l), v.holderLine(w.Wish, l)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Line(v.nameOf(l), v.holderLine(w.SubjectNotice, l)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var9), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -301,7 +301,7 @@ func wishBody(v *visit, f *ui.Form, w datarights.WishView) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.More(wishPath(w.ID)+"/lembar", v.T("wish.sheet.open.it")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.More(noticePath(w.ID)+"/lembar", v.T("wish.sheet.open.it")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -331,7 +331,7 @@ func wishBody(v *visit, f *ui.Form, w datarights.WishView) templ.Component {
 }
 
 //go:noinline
-func ownLine(v *visit, w datarights.WishView) templ.Component {
+func ownLine(v *pageRequest, w datarights.NoticeView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -381,7 +381,7 @@ func ownLine(v *visit, w datarights.WishView) templ.Component {
 }
 
 //go:noinline
-func nextStep(v *visit, w datarights.WishView) templ.Component {
+func nextStep(v *pageRequest, w datarights.NoticeView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -398,7 +398,7 @@ func nextStep(v *visit, w datarights.WishView) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		unwritten, toWrite := domain.First(w.Lines, func(l datarights.WishLine) bool { return l.State == datarights.ToWrite && v.isOurLetter(l) })
+		unwritten, toWrite := domain.First(w.Lines, func(l datarights.RecipientStatus) bool { return l.State == datarights.ToWrite && v.isOurLetter(l) })
 		switch {
 		case w.State == datarights.Waiting:
 			question, more := v.asked(w)
@@ -412,12 +412,12 @@ func nextStep(v *visit, w datarights.WishView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		case w.Unseen && v.May(domain.KeepPrivacy):
-			templ_7745c5c3_Err = step(v.T("wish.effective"), v.state(w.Kind, w.Outcome), v.effect(w), ui.PostTo(wishPath(w.ID), v.T("wish.seen")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = step(v.T("wish.effective"), v.state(w.Kind, w.Outcome), v.effect(w), ui.PostTo(noticePath(w.ID), v.T("wish.seen")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		case toWrite:
-			templ_7745c5c3_Err = step(v.T("front.next"), v.T("wish.write.head", "name", v.nameOf(unwritten)), v.T("wish.write.why"), ui.GoTo(letterPath(w.Wish, unwritten), v.T("today.act.wish letter")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = step(v.T("front.next"), v.T("wish.write.head", "name", v.nameOf(unwritten)), v.T("wish.write.why"), ui.GoTo(letterPath(w.SubjectNotice, unwritten), v.T("today.act.wish letter")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -426,13 +426,13 @@ func nextStep(v *visit, w datarights.WishView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-		case openLines(w.Wish) > 0:
-			templ_7745c5c3_Err = step(v.T("wish.now"), i18n.N(ctx, "wish.open", openLines(w.Wish)), v.T("wish.open.more")).Render(ctx, templ_7745c5c3_Buffer)
+		case openLines(w.SubjectNotice) > 0:
+			templ_7745c5c3_Err = step(v.T("wish.now"), i18n.N(ctx, "wish.open", openLines(w.SubjectNotice)), v.T("wish.open.more")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		case !w.IsOpen() && !w.Heard && w.State != datarights.Dropped:
-			templ_7745c5c3_Err = step(v.T("wish.now"), v.T("wish.answered"), v.T("wish.answered.more"), ui.GoTo(wishPath(w.ID)+"/lembar", v.T("wish.sheet.open.it")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = step(v.T("wish.now"), v.T("wish.answered"), v.T("wish.answered.more"), ui.GoTo(noticePath(w.ID)+"/lembar", v.T("wish.sheet.open.it")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -499,7 +499,7 @@ func step(title, what, more string, acts ...ui.Act) templ.Component {
 }
 
 //go:noinline
-func sheetBody(v *visit, s datarights.WishSheet) templ.Component {
+func sheetBody(v *pageRequest, s datarights.NoticeSheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -594,7 +594,7 @@ func sheetBody(v *visit, s datarights.WishSheet) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		for _, w := range s.Wishes {
+		for _, w := range s.Notices {
 			templ_7745c5c3_Var24 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -672,7 +672,7 @@ func sheetBody(v *visit, s datarights.WishSheet) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Back(wishPath(v.Part("wish")), v.T("wish.back")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Back(noticePath(v.Part("wish")), v.T("wish.back")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -687,7 +687,7 @@ func sheetBody(v *visit, s datarights.WishSheet) templ.Component {
 }
 
 //go:noinline
-func sheetLine(v *visit, name, holds, state string, o datarights.Outcome) templ.Component {
+func sheetLine(v *pageRequest, name, holds, state string, o datarights.Outcome) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -733,7 +733,7 @@ func sheetLine(v *visit, name, holds, state string, o datarights.Outcome) templ.
 }
 
 //go:noinline
-func letterBody(v *visit, f *ui.Form, p datarights.WishLetter) templ.Component {
+func letterBody(v *pageRequest, f *ui.Form, p datarights.NoticeLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -877,7 +877,7 @@ func letterBody(v *visit, f *ui.Form, p datarights.WishLetter) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = ui.Back(wishPath(v.Part("wish")), v.T("wish.back")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Back(noticePath(v.Part("wish")), v.T("wish.back")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -898,7 +898,7 @@ func letterBody(v *visit, f *ui.Form, p datarights.WishLetter) templ.Component {
 }
 
 //go:noinline
-func letterPaper(v *visit, p datarights.WishLetter) templ.Component {
+func letterPaper(v *pageRequest, p datarights.NoticeLetter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -24,7 +24,7 @@ const (
 )
 
 // paperAsks are the subject and the body of each letter. The articles are those of UU 27/2022.
-var paperAsks = map[feature.WishKind][2]string{
+var paperAsks = map[feature.SubjectNoticeKind][2]string{
 	feature.Withdrawal: {
 		"Penarikan persetujuan",
 		"Yang bersangkutan telah menarik persetujuannya. Sesuai Pasal 9 dan Pasal 40 Undang-Undang Nomor 27 Tahun 2022, " +
@@ -70,7 +70,7 @@ func paperDay(day domain.Day) string {
 	return (&i18n.Book{Lang: domain.Indonesian, Zone: time.UTC}).Date(day.In(time.UTC))
 }
 
-func paperNumber(p datarights.WishLetter) ([]ui.Fact, string) {
+func paperNumber(p datarights.NoticeLetter) ([]ui.Fact, string) {
 	facts := []ui.Fact{{Label: "Nomor", Value: cmp.Or(p.Issued.Number, paperBlank)}, {Label: "Sifat", Value: "Rahasia"}, {Label: "Hal", Value: paperAsks[p.Kind][0]}}
 	day := paperBlank[:24]
 	if p.Issued.Day != "" {
@@ -79,7 +79,7 @@ func paperNumber(p datarights.WishLetter) ([]ui.Fact, string) {
 	return facts, strings.TrimPrefix(p.Head.Place+", "+day, ", ")
 }
 
-func (v *visit) paperAbout(p datarights.WishLetter) []ui.Fact {
+func (v *pageRequest) paperAbout(p datarights.NoticeLetter) []ui.Fact {
 	facts := []ui.Fact{{Label: "Nama", Value: cmp.Or(p.Name, paperBlank)}}
 	if p.Number != "" {
 		facts = append(facts, ui.Fact{Label: "Nomor kasus", Value: p.Number})

@@ -14,9 +14,11 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) kind(k feature.WishKind) string { return i18n.Code(v.Ctx, "wish.kind", string(k)) }
+func (v *pageRequest) kind(k feature.SubjectNoticeKind) string {
+	return i18n.Code(v.Ctx, "wish.kind", string(k))
+}
 
-func (v *visit) day(t time.Time) string {
+func (v *pageRequest) day(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
@@ -24,7 +26,7 @@ func (v *visit) day(t time.Time) string {
 }
 
 // origin says where and when the person spoke.
-func (v *visit) origin(w datarights.Wish) string {
+func (v *pageRequest) origin(w datarights.SubjectNotice) string {
 	switch {
 	case !w.Heard:
 		return i18n.Dotted(w.Number, v.T("wish.here", "day", v.day(w.At)))
@@ -34,7 +36,7 @@ func (v *visit) origin(w datarights.Wish) string {
 	return i18n.Dotted(w.Number, v.T("wish.from", "balai", v.SpokenBalai(w.From), "day", v.day(w.At)))
 }
 
-func (v *visit) holderName(code domain.BalaiCode, isPartner bool, name string) string {
+func (v *pageRequest) holderName(code domain.BalaiCode, isPartner bool, name string) string {
 	switch {
 	case isPartner:
 		return cmp.Or(name, v.T("wish.somepartner"))
@@ -44,14 +46,14 @@ func (v *visit) holderName(code domain.BalaiCode, isPartner bool, name string) s
 	return v.BalaiName(code)
 }
 
-func (v *visit) nameOf(l datarights.WishLine) string {
+func (v *pageRequest) nameOf(l datarights.RecipientStatus) string {
 	return v.holderName(l.Holder, l.IsPartner, l.Name)
 }
 
-func (v *visit) ways(ways []string) string {
+func (v *pageRequest) ways(ways []string) string {
 	var all []string
 	for _, way := range ways {
-		if !i18n.Has(v.Ctx, "wish.way."+way) { // of a later room, or a later release
+		if !i18n.Has(v.Ctx, "wish.way."+way) { // of a later feature, or a later release
 			way = "other"
 		}
 		all = append(all, i18n.Code(v.Ctx, "wish.way", way))
@@ -60,7 +62,7 @@ func (v *visit) ways(ways []string) string {
 }
 
 // holds says what a holder has, and from whom.
-func (v *visit) holds(l datarights.WishLine) string {
+func (v *pageRequest) holds(l datarights.RecipientStatus) string {
 	if l.Via == "" {
 		return v.ways(l.Ways)
 	}
@@ -68,14 +70,14 @@ func (v *visit) holds(l datarights.WishLine) string {
 }
 
 // state is in the words of the kind, once it is done.
-func (v *visit) state(k feature.WishKind, o datarights.Outcome) string {
+func (v *pageRequest) state(k feature.SubjectNoticeKind, o datarights.Outcome) string {
 	if o.State == datarights.Done {
 		return i18n.Code(v.Ctx, "wish.done", string(k))
 	}
 	return i18n.Code(v.Ctx, "wish.state", o.State)
 }
 
-func (v *visit) lineState(k feature.WishKind, l datarights.WishLine) string {
+func (v *pageRequest) lineState(k feature.SubjectNoticeKind, l datarights.RecipientStatus) string {
 	if l.OnlyHide {
 		k = feature.Hide
 	}
@@ -83,7 +85,7 @@ func (v *visit) lineState(k feature.WishKind, l datarights.WishLine) string {
 }
 
 // why is what stands below a state: the ground of a refusal and who gave it, or the end of the backups.
-func (v *visit) why(o datarights.Outcome) string {
+func (v *pageRequest) why(o datarights.Outcome) string {
 	switch {
 	case o.State == datarights.Refused && o.By != "":
 		return i18n.Sentences(i18n.Code(v.Ctx, "wish.ground", o.Ground), v.T("wish.decider")+": "+i18n.Code(v.Ctx, "role", string(o.By))+".")
@@ -99,27 +101,27 @@ func (v *visit) why(o datarights.Outcome) string {
 	return ""
 }
 
-func (v *visit) due(line *ui.LineProps, due time.Time) {
+func (v *pageRequest) due(line *ui.LineProps, due time.Time) {
 	if line.WhenNote = v.T("wish.due", "day", i18n.ShortDate(v.Ctx, due)); due.Before(v.Now()) {
 		line.Late, line.Tag, line.TagKind = true, v.T("privacy.late"), ui.Bad
 	}
 }
 
-func openLines(w datarights.Wish) int {
-	return len(slices.DeleteFunc(slices.Clone(w.Lines), func(l datarights.WishLine) bool { return !l.IsOpen() }))
+func openLines(w datarights.SubjectNotice) int {
+	return len(slices.DeleteFunc(slices.Clone(w.Lines), func(l datarights.RecipientStatus) bool { return !l.IsOpen() }))
 }
 
-func (v *visit) since(t time.Time) string {
+func (v *pageRequest) since(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
 	return v.T("wish.since", "day", i18n.ShortDate(v.Ctx, t))
 }
 
-func (v *visit) wishLine(w datarights.Wish) ui.LineProps {
-	line := ui.LineProps{Href: wishPath(w.ID), What: v.origin(w), When: v.T("wish.view.ended")}
-	toWrite := slices.ContainsFunc(w.Lines, func(l datarights.WishLine) bool { return l.State == datarights.ToWrite && l.Via == "" })
-	refused := slices.ContainsFunc(w.Lines, func(l datarights.WishLine) bool { return l.State == datarights.Refused })
+func (v *pageRequest) noticeLine(w datarights.SubjectNotice) ui.LineProps {
+	line := ui.LineProps{Href: noticePath(w.ID), What: v.origin(w), When: v.T("wish.view.ended")}
+	toWrite := slices.ContainsFunc(w.Lines, func(l datarights.RecipientStatus) bool { return l.State == datarights.ToWrite && l.Via == "" })
+	refused := slices.ContainsFunc(w.Lines, func(l datarights.RecipientStatus) bool { return l.State == datarights.Refused })
 	switch {
 	case w.State == datarights.Waiting && v.May(domain.KeepPrivacy):
 		line.When, line.Act = v.state(w.Kind, w.Outcome), ui.GoTo(line.Href, v.T("today.act.wish decide"))
@@ -140,16 +142,16 @@ func (v *visit) wishLine(w datarights.Wish) ui.LineProps {
 	return line
 }
 
-func letterPath(w datarights.Wish, l datarights.WishLine) string {
-	return wishPath(w.ID) + "/surat/" + string(l.Holder)
+func letterPath(w datarights.SubjectNotice, l datarights.RecipientStatus) string {
+	return noticePath(w.ID) + "/surat/" + string(l.Holder)
 }
 
 // isOurLetter reports whether the visitor can write to the holder of a line, or note its answer.
-func (v *visit) isOurLetter(l datarights.WishLine) bool {
+func (v *pageRequest) isOurLetter(l datarights.RecipientStatus) bool {
 	return l.ByLetter && l.Via == "" && l.Holder != "" && l.State != datarights.Withheld && l.State != datarights.Dropped && v.May(domain.KeepPrivacy)
 }
 
-func (v *visit) holderLine(w datarights.Wish, l datarights.WishLine) ui.LineProps {
+func (v *pageRequest) holderLine(w datarights.SubjectNotice, l datarights.RecipientStatus) ui.LineProps {
 	line := ui.LineProps{What: v.holds(l), When: v.lineState(w.Kind, l), WhenNote: i18n.ShortDate(v.Ctx, l.Decided)}
 	if l.IsOpen() {
 		v.due(&line, l.Due)
@@ -160,12 +162,13 @@ func (v *visit) holderLine(w datarights.Wish, l datarights.WishLine) ui.LineProp
 	return line
 }
 
-func (v *visit) newsFacts(n datarights.News) (facts []ui.Fact) {
+func (v *pageRequest) newsFacts(n datarights.News) (facts []ui.Fact) {
 	for _, c := range n.Claims {
 		value := i18n.Dotted(letter.ClaimRow(c.Kind, c.Value).Value, i18n.Code(v.Ctx, "standing", string(c.Standing)), c.Source)
 		facts = append(facts, ui.Fact{Label: i18n.Code(v.Ctx, "claim", string(c.Kind)), Value: value})
 	}
-	if !slices.ContainsFunc(n.Claims, func(c domain.Claim) bool { return c.Kind == domain.ClaimName || c.Kind == domain.ClaimBorn }) {
+	if !slices.ContainsFunc(n.Claims,
+		func(c domain.IdentityDetail) bool { return c.Kind == domain.DetailName || c.Kind == domain.DetailBorn }) {
 		facts = append(facts, ui.Fact{Label: v.T("wish.right.initials"), Value: n.Initials}, ui.Fact{Label: v.T("wish.right.age"), Value: n.AgeBand})
 	}
 	if n.Died != "" {
@@ -175,7 +178,7 @@ func (v *visit) newsFacts(n datarights.News) (facts []ui.Fact) {
 }
 
 // asked says what is to be decided, and what a yes does here.
-func (v *visit) asked(w datarights.WishView) (question, more string) {
+func (v *pageRequest) asked(w datarights.NoticeView) (question, more string) {
 	switch question = i18n.Code(v.Ctx, "wish.question", string(w.Kind)); {
 	case w.Kind != feature.Erasure:
 		return question, i18n.Code(v.Ctx, "wish.asks", string(w.Kind))
@@ -188,11 +191,11 @@ func (v *visit) asked(w datarights.WishView) (question, more string) {
 }
 
 // carryOut is the button of a yes, for those who may press it.
-func (v *visit) carryOut(w datarights.WishView, filled bool) []ui.Act {
+func (v *pageRequest) carryOut(w datarights.NoticeView, filled bool) []ui.Act {
 	if !v.mayCarryOut(w) {
 		return nil
 	}
-	yes := ui.PostTo(wishPath(w.ID), i18n.Code(v.Ctx, "wish.do", string(w.Kind)))
+	yes := ui.PostTo(noticePath(w.ID), i18n.Code(v.Ctx, "wish.do", string(w.Kind)))
 	if filled {
 		yes = yes.Filled()
 	}
@@ -200,7 +203,7 @@ func (v *visit) carryOut(w datarights.WishView, filled bool) []ui.Act {
 }
 
 // effect says what has happened here by itself.
-func (v *visit) effect(w datarights.WishView) string {
+func (v *pageRequest) effect(w datarights.NoticeView) string {
 	switch {
 	case w.Kind == feature.InError || w.Kind == feature.Reinstated:
 	case !w.HasCase && w.Kind != feature.Hide:
@@ -215,11 +218,11 @@ func (v *visit) effect(w datarights.WishView) string {
 	return i18n.Code(v.Ctx, "wish.effect", string(w.Kind))
 }
 
-func (v *visit) mayCarryOut(w datarights.WishView) bool {
+func (v *pageRequest) mayCarryOut(w datarights.NoticeView) bool {
 	return v.May(domain.KeepPrivacy) && !w.NeedsGrant && (w.Kind != feature.Erasure || v.May(domain.Erase) && !w.InCare)
 }
 
-func (v *visit) links(w datarights.WishView) (links []ui.NavItem) {
+func (v *pageRequest) links(w datarights.NoticeView) (links []ui.NavItem) {
 	if w.HasCase && v.May(domain.KeepPrivacy) {
 		links = append(links, ui.NavItem{Href: "/kasus/" + string(w.Case) + "/privasi", Label: v.T("privacy.case")})
 	}
@@ -235,7 +238,7 @@ func (v *visit) links(w datarights.WishView) (links []ui.NavItem) {
 }
 
 // summary is what the person reads first on their sheet, beginning with the answer.
-func (v *visit) summary(s datarights.WishSheet) []string {
+func (v *pageRequest) summary(s datarights.NoticeSheet) []string {
 	said := []string{v.T("wish.answered")}
 	if s.Open > 0 {
 		said = []string{i18n.N(v.Ctx, "wish.sheet.open", s.Open), v.T("wish.sheet.again")}

@@ -19,34 +19,34 @@ type Deps struct {
 
 // Pages returns the pages of family tracing.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET /telusur", (*visit).boardPage, "listTracingNotices", domain.Find)
-	r.Page("GET /telusur/jatah", (*visit).budgetsPage, "listTracingBudgets", domain.ReadStatus)
-	r.Page("GET /kasus/{id}/telusur", (*visit).casePage, "getTracing", domain.ReadCase)
-	r.Page("POST /kasus/{id}/telusur", (*visit).ask, "askForPerson", familytracing.Right)
-	r.Page("POST /kasus/{id}/telusur/kehendak", (*visit).setWish, "setTracingWish", familytracing.Right)
-	r.Page("GET /kasus/{id}/telusur/pengumuman", (*visit).postingPage, "getTracing", familytracing.Right)
-	r.Page("POST /kasus/{id}/telusur/pengumuman", (*visit).post, "postTracingNotice", familytracing.Right)
-	r.Page("GET /kasus/{id}/telusur/{matter}", (*visit).contactPage, "getTracing", domain.ReadCase)
-	r.Page("POST /kasus/{id}/telusur/{matter}", (*visit).agree, "agreeToContact", familytracing.Right)
-	r.Page("POST /kasus/{id}/telusur/{matter}/nilai", (*visit).judge, "judgeTracingNotice", familytracing.Right)
-	r.Page("POST /kasus/{id}/telusur/{matter}/bertemu", (*visit).reunite, "recordReunion", familytracing.Right)
-	r.Page("POST /kasus/{id}/telusur/{matter}/akhiri", (*visit).end, "endTracing", familytracing.Right)
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET /telusur", (*pageRequest).boardPage, "listTracingNotices", domain.Find)
+	r.Page("GET /telusur/jatah", (*pageRequest).budgetsPage, "listTracingBudgets", domain.ReadStatus)
+	r.Page("GET /kasus/{id}/telusur", (*pageRequest).casePage, "getTracing", domain.ReadCase)
+	r.Page("POST /kasus/{id}/telusur", (*pageRequest).ask, "askForPerson", familytracing.Right)
+	r.Page("POST /kasus/{id}/telusur/kehendak", (*pageRequest).setWish, "setTracingWish", familytracing.Right)
+	r.Page("GET /kasus/{id}/telusur/pengumuman", (*pageRequest).postingPage, "getTracing", familytracing.Right)
+	r.Page("POST /kasus/{id}/telusur/pengumuman", (*pageRequest).post, "postTracingNotice", familytracing.Right)
+	r.Page("GET /kasus/{id}/telusur/{matter}", (*pageRequest).contactPage, "getTracing", domain.ReadCase)
+	r.Page("POST /kasus/{id}/telusur/{matter}", (*pageRequest).agree, "agreeToContact", familytracing.Right)
+	r.Page("POST /kasus/{id}/telusur/{matter}/nilai", (*pageRequest).judge, "judgeTracingNotice", familytracing.Right)
+	r.Page("POST /kasus/{id}/telusur/{matter}/bertemu", (*pageRequest).reunite, "recordReunion", familytracing.Right)
+	r.Page("POST /kasus/{id}/telusur/{matter}/akhiri", (*pageRequest).end, "endTracing", familytracing.Right)
 	return r.Section()
 }
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
-func (v *visit) caseID() domain.CaseID { return domain.CaseID(v.Part("id")) }
+func (v *pageRequest) caseID() domain.CaseID { return domain.CaseID(v.Part("id")) }
 
 func tracingPath(id domain.CaseID) string { return "/kasus/" + string(id) + "/telusur" }
 
 // path is the page of this case, or one below it.
-func (v *visit) path(below ...string) string {
+func (v *pageRequest) path(below ...string) string {
 	path := tracingPath(v.caseID())
 	for _, part := range below {
 		path += "/" + part
@@ -54,17 +54,19 @@ func (v *visit) path(below ...string) string {
 	return path
 }
 
-func (v *visit) file() (familytracing.File, error) { return v.Tracing.File(v.Ctx, v.By, v.caseID()) }
+func (v *pageRequest) file() (familytracing.File, error) {
+	return v.Tracing.File(v.Ctx, v.By, v.caseID())
+}
 
 // pressed ends the handler of a button, which has no fields to mend.
-func (v *visit) pressed(err error, told string) error {
+func (v *pageRequest) pressed(err error, told string) error {
 	if err != nil {
 		return err
 	}
 	return v.Done(v.path(), told)
 }
 
-func (v *visit) boardPage() error {
+func (v *pageRequest) boardPage() error {
 	q := familytracing.Query{Kind: v.Query("jenis"), Sex: v.Query("kelamin")}
 	q.Cursor, q.Limit = v.Paging()
 	page, err := v.Tracing.Board(v.Ctx, v.By, q)
@@ -74,7 +76,7 @@ func (v *visit) boardPage() error {
 	return v.ShowAmongOthers(ui.PageProps{Title: v.T("tracing.board"), Lead: v.T("tracing.board.about")}, boardBody(v, page))
 }
 
-func (v *visit) budgetsPage() error {
+func (v *pageRequest) budgetsPage() error {
 	list, err := v.Tracing.Budgets(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -82,9 +84,9 @@ func (v *visit) budgetsPage() error {
 	return v.Show(ui.PageProps{Title: v.T("tracing.budgets"), Lead: v.T("tracing.budgets.about", "n", familytracing.DailyBudget)}, budgetsBody(v, list))
 }
 
-func (v *visit) casePage() error { return v.showCase(v.Form()) }
+func (v *pageRequest) casePage() error { return v.showCase(v.Form()) }
 
-func (v *visit) showCase(f *ui.Form) error {
+func (v *pageRequest) showCase(f *ui.Form) error {
 	file, err := v.file()
 	if err != nil {
 		return err
@@ -93,7 +95,7 @@ func (v *visit) showCase(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("tracing.title"), Form: f}, caseBody(v, f, file))
 }
 
-func (v *visit) ask() error {
+func (v *pageRequest) ask() error {
 	f := v.Form()
 	if _, err := v.Tracing.Ask(v.Ctx, v.By, v.caseID(), ui.Read[familytracing.Asking](f)); err != nil {
 		return v.ShowFaults(f, err, v.showCase)
@@ -101,13 +103,13 @@ func (v *visit) ask() error {
 	return v.Done(v.path(), v.T("tracing.ask.done"))
 }
 
-func (v *visit) setWish() error {
+func (v *pageRequest) setWish() error {
 	return v.pressed(v.Tracing.SetWish(v.Ctx, v.By, v.caseID(), ui.Read[care.TracingWish](v.Form())), v.T("tracing.wish.done"))
 }
 
-func (v *visit) postingPage() error { return v.showPosting(v.Form()) }
+func (v *pageRequest) postingPage() error { return v.showPosting(v.Form()) }
 
-func (v *visit) showPosting(f *ui.Form) error {
+func (v *pageRequest) showPosting(f *ui.Form) error {
 	file, err := v.file()
 	if err != nil {
 		return err
@@ -126,7 +128,7 @@ func (v *visit) showPosting(f *ui.Form) error {
 	return v.Show(page, postingBody(v, f, file, notice))
 }
 
-func (v *visit) post() error {
+func (v *pageRequest) post() error {
 	f := v.Form()
 	if _, err := v.Tracing.Post(v.Ctx, v.By, v.caseID(), ui.Read[familytracing.Posting](f)); err != nil {
 		return v.ShowFaults(f, err, v.showPosting)
@@ -134,7 +136,7 @@ func (v *visit) post() error {
 	return v.Done(v.path(), v.T("tracing.post.done"))
 }
 
-func (v *visit) judge() error {
+func (v *pageRequest) judge() error {
 	j, told := ui.Read[familytracing.Judgement](v.Form()), v.T("tracing.pair.passed")
 	if j.Maybe {
 		told = v.T("tracing.pair.told", "balai", v.SpokenBalai(j.Balai))
@@ -142,9 +144,9 @@ func (v *visit) judge() error {
 	return v.pressed(v.Tracing.Judge(v.Ctx, v.By, v.caseID(), v.Part("matter"), j), told)
 }
 
-func (v *visit) contactPage() error { return v.showContact(v.Form()) }
+func (v *pageRequest) contactPage() error { return v.showContact(v.Form()) }
 
-func (v *visit) showContact(f *ui.Form) error {
+func (v *pageRequest) showContact(f *ui.Form) error {
 	file, err := v.file()
 	if err != nil {
 		return err
@@ -165,7 +167,7 @@ func (v *visit) showContact(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("tracing.contact"), Head: v.contactTitle(c), Lead: v.contactWhat(c), Form: f}, contactBody(v, f, file, c))
 }
 
-func (v *visit) agree() error {
+func (v *pageRequest) agree() error {
 	f := v.Form()
 	c, err := v.Tracing.Agree(v.Ctx, v.By, v.caseID(), v.Part("matter"), ui.Read[familytracing.Agreement](f))
 	if err != nil {
@@ -174,7 +176,7 @@ func (v *visit) agree() error {
 	return v.Done(v.path(c.ID), v.T("tracing.agree.done"))
 }
 
-func (v *visit) reunite() error {
+func (v *pageRequest) reunite() error {
 	f := v.Form()
 	if err := v.Tracing.Reunite(v.Ctx, v.By, v.caseID(), v.Part("matter"), ui.Read[familytracing.Reunion](f)); err != nil {
 		return v.ShowFaults(f, err, v.showContact)
@@ -182,6 +184,6 @@ func (v *visit) reunite() error {
 	return v.Done(v.path(), v.T("tracing.reunion.done"))
 }
 
-func (v *visit) end() error {
+func (v *pageRequest) end() error {
 	return v.pressed(v.Tracing.End(v.Ctx, v.By, v.caseID(), v.Part("matter")), v.T("tracing.end.done"))
 }

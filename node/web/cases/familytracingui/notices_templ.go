@@ -18,7 +18,7 @@ import (
 )
 
 //go:noinline
-func caseBody(v *visit, f *ui.Form, file familytracing.File) templ.Component {
+func caseBody(v *pageRequest, f *ui.Form, file familytracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -199,7 +199,7 @@ func caseBody(v *visit, f *ui.Form, file familytracing.File) templ.Component {
 }
 
 //go:noinline
-func questionStep(v *visit, f *ui.Form, file familytracing.File) templ.Component {
+func questionStep(v *pageRequest, f *ui.Form, file familytracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -386,7 +386,7 @@ func questionStep(v *visit, f *ui.Form, file familytracing.File) templ.Component
 }
 
 //go:noinline
-func obstacle(v *visit, file familytracing.File) templ.Component {
+func obstacle(v *pageRequest, file familytracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -431,7 +431,7 @@ func obstacle(v *visit, file familytracing.File) templ.Component {
 }
 
 //go:noinline
-func askingForm(v *visit, f *ui.Form, file familytracing.File) templ.Component {
+func askingForm(v *pageRequest, f *ui.Form, file familytracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -553,7 +553,7 @@ func askingForm(v *visit, f *ui.Form, file familytracing.File) templ.Component {
 }
 
 //go:noinline
-func caseNotices(v *visit, file familytracing.File) templ.Component {
+func caseNotices(v *pageRequest, file familytracing.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -729,7 +729,7 @@ func caseNotices(v *visit, file familytracing.File) templ.Component {
 }
 
 //go:noinline
-func postingBody(v *visit, f *ui.Form, file familytracing.File, n familytracing.Notice) templ.Component {
+func postingBody(v *pageRequest, f *ui.Form, file familytracing.File, n familytracing.Notice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -876,7 +876,7 @@ func postingBody(v *visit, f *ui.Form, file familytracing.File, n familytracing.
 }
 
 //go:noinline
-func detailFields(v *visit, f *ui.Form) templ.Component {
+func detailFields(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -928,7 +928,7 @@ func detailFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func contactBody(v *visit, f *ui.Form, file familytracing.File, c familytracing.Contact) templ.Component {
+func contactBody(v *pageRequest, f *ui.Form, file familytracing.File, c familytracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1047,7 +1047,7 @@ func contactBody(v *visit, f *ui.Form, file familytracing.File, c familytracing.
 }
 
 //go:noinline
-func contactActs(v *visit, f *ui.Form, c familytracing.Contact) templ.Component {
+func contactActs(v *pageRequest, f *ui.Form, c familytracing.Contact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1247,7 +1247,7 @@ func contactActs(v *visit, f *ui.Form, c familytracing.Contact) templ.Component 
 }
 
 //go:noinline
-func boardBody(v *visit, page domain.Page[familytracing.Posted]) templ.Component {
+func boardBody(v *pageRequest, page domain.Page[familytracing.Posted]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1358,7 +1358,7 @@ func boardBody(v *visit, page domain.Page[familytracing.Posted]) templ.Component
 }
 
 //go:noinline
-func budgetsBody(v *visit, list []familytracing.Budget) templ.Component {
+func budgetsBody(v *pageRequest, list []familytracing.Budget) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -9,7 +9,9 @@ import (
 
 func TestTracingOnItsPages(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
-	in := domain.Intake{Claims: []domain.Claim{webtest.Named("Sutinah")}, PPKS: []string{"08"}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
+	in := domain.Intake{
+		Claims: []domain.IdentityDetail{webtest.Named("Sutinah")}, PPKS: []string{"08"}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask,
+	}
 	c, _, _, err := w.Cases.Open(t.Context(), webtest.Ani, in)
 	w.OK(err)
 	at := "/kasus/" + string(c.ID) + "/telusur"
@@ -27,7 +29,7 @@ func TestAQuestionIsOfferedForSomebodyWithoutPapers(t *testing.T) {
 	w.Post("/kasus/baru", "name", "Sutinah", "urgency", "normal", "basis", "vital interest", "standing", "stated")
 	w.See(w.Get("/kasus/terdaftar"), "Tanyakan apakah PM dikenal di balai lain", "/telusur")
 
-	nik := domain.Claim{Kind: domain.ClaimNIK, Value: "3372014107550001", Standing: domain.Documented}
+	nik := domain.IdentityDetail{Kind: domain.DetailNIK, Value: "3372014107550001", Standing: domain.Documented}
 	for offered, c := range map[bool]domain.Case{true: w.OpenCase(domain.NotUrgent, webtest.Named("Karto")), false: w.OpenCase(domain.NotUrgent, webtest.Named("Wagirah"), nik)} {
 		if w.Get("/kasus/"+string(c.ID)).Has("Dikenal di balai lain?") != offered {
 			t.Errorf("the first page offers a question: want %v", offered)

@@ -29,7 +29,7 @@ func mayBegin(file familytracing.File) bool { return file.MayAct && file.Obstacl
 func mayAsk(file familytracing.File) bool { return mayBegin(file) && file.Left > 0 && file.Others > 0 }
 
 // questionState is the large sentence of the page of a case.
-func (v *visit) questionState(file familytracing.File) string {
+func (v *pageRequest) questionState(file familytracing.File) string {
 	q, open := openQuestion(file)
 	switch {
 	case open && len(q.Where(familytracing.Asked)) == 0 && len(q.Where(familytracing.Sending)) > 0:
@@ -44,13 +44,13 @@ func (v *visit) questionState(file familytracing.File) string {
 	return v.T("tracing.state.none")
 }
 
-func (v *visit) askedBy(q familytracing.Question) string {
+func (v *pageRequest) askedBy(q familytracing.Question) string {
 	asker := v.OrSomebody(v.AuthorName(q.By, q.At))
 	return v.T("tracing.asked.by", "who", asker, "day", v.Day(q.Until.Plus(-familytracing.QuestionDays)))
 }
 
 // notAsked says which balai the question has not reached, and why.
-func (v *visit) notAsked(q familytracing.Question) (sentences []string) {
+func (v *pageRequest) notAsked(q familytracing.Question) (sentences []string) {
 	for _, reach := range []string{familytracing.Sending, familytracing.Older, familytracing.Refused, familytracing.Unproven, familytracing.Unreached} {
 		var names []string
 		for _, code := range q.Where(reach) {
@@ -76,7 +76,7 @@ func keyValue(k familytracing.Keys, kind string) string {
 	return i18n.Dotted(k.Name, k.Mother)
 }
 
-func (v *visit) keyFacts(file familytracing.File) (facts []ui.Fact) {
+func (v *pageRequest) keyFacts(file familytracing.File) (facts []ui.Fact) {
 	keys := file.Keys
 	if q, open := openQuestion(file); open {
 		keys = q.Keys
@@ -87,36 +87,36 @@ func (v *visit) keyFacts(file familytracing.File) (facts []ui.Fact) {
 	return facts
 }
 
-func (v *visit) neverFacts() (facts []ui.Fact) {
+func (v *pageRequest) neverFacts() (facts []ui.Fact) {
 	for _, whom := range []string{"others", "you", "seekers"} {
 		facts = append(facts, ui.Fact{Label: v.T("tracing.never.to." + whom), Value: v.T("tracing.never.what." + whom)})
 	}
 	return facts
 }
 
-func (v *visit) basisOptions() []ui.Option {
+func (v *pageRequest) basisOptions() []ui.Option {
 	return v.Options("tracing.basis", domain.StringsOf(familytracing.Bases...)...)
 }
 
-func (v *visit) withChoose(options []ui.Option) []ui.Option {
+func (v *pageRequest) withChoose(options []ui.Option) []ui.Option {
 	return append([]ui.Option{{Label: v.T("care.choose")}}, options...)
 }
 
-func (v *visit) ageWords(band string) string {
+func (v *pageRequest) ageWords(band string) string {
 	if from, open := strings.CutSuffix(band, "+"); open {
 		return v.T("tracing.age.from", "age", from)
 	}
 	return v.T("find.age", "band", strings.Replace(band, "-", "–", 1))
 }
 
-func (v *visit) ageOptions() (options []ui.Option) {
+func (v *pageRequest) ageOptions() (options []ui.Option) {
 	for _, band := range familytracing.Bands {
 		options = append(options, ui.Option{Value: band, Label: v.ageWords(band)})
 	}
 	return v.withChoose(options)
 }
 
-func (v *visit) provinceOptions() (options []ui.Option) {
+func (v *pageRequest) provinceOptions() (options []ui.Option) {
 	for _, code := range familytracing.Provinces() {
 		options = append(options, ui.Option{Value: code, Label: domain.Place(code)})
 	}
@@ -124,13 +124,13 @@ func (v *visit) provinceOptions() (options []ui.Option) {
 	return v.withChoose(options)
 }
 
-func (v *visit) monthWords(month string) string {
+func (v *pageRequest) monthWords(month string) string {
 	first := domain.Day(month + "-01").In(time.UTC)
 	return i18n.Of(v.Ctx).Month(first.Month()) + " " + strconv.Itoa(first.Year())
 }
 
 // monthOptions are the last two years by month, and before them each year by its January.
-func (v *visit) monthOptions(chosen string) (options []ui.Option) {
+func (v *pageRequest) monthOptions(chosen string) (options []ui.Option) {
 	const months, years = 24, 40
 	var all []string
 	for back := range months {
@@ -148,18 +148,18 @@ func (v *visit) monthOptions(chosen string) (options []ui.Option) {
 	return v.withChoose(options)
 }
 
-func (v *visit) slipTitle(t familytracing.Traits) string {
+func (v *pageRequest) slipTitle(t familytracing.Traits) string {
 	if from, open := strings.CutSuffix(t.Age, "+"); open {
 		return v.T("tracing.slip.from."+t.Sex, "age", from)
 	}
 	return v.T("tracing.slip.aged."+t.Sex, "age", strings.Replace(t.Age, "-", "–", 1))
 }
 
-func (v *visit) slipWhere(t familytracing.Traits) string {
+func (v *pageRequest) slipWhere(t familytracing.Traits) string {
 	return v.T("tracing.where."+t.Kind, "province", domain.Place(t.Province), "month", v.monthWords(t.Month))
 }
 
-func (v *visit) pinned(t familytracing.Traits, balai domain.BalaiCode) ui.PinnedProps {
+func (v *pageRequest) pinned(t familytracing.Traits, balai domain.BalaiCode) ui.PinnedProps {
 	p := ui.PinnedProps{Tag: v.T("tracing.kind." + t.Kind), TagKind: ui.Good, Note: v.slipWhere(t), Ours: balai == v.Balai}
 	if t.Kind == familytracing.Sought {
 		p.TagKind = ui.Wait
@@ -172,15 +172,15 @@ func (v *visit) pinned(t familytracing.Traits, balai domain.BalaiCode) ui.Pinned
 	return p
 }
 
-func (v *visit) judgeAct(n familytracing.Notice, pair familytracing.Posted, label string, more ...string) ui.Act {
+func (v *pageRequest) judgeAct(n familytracing.Notice, pair familytracing.Posted, label string, more ...string) ui.Act {
 	fields := append([]string{"balai", string(pair.Balai), "notice", pair.ID}, more...)
 	return ui.PostTo(v.path(n.ID, "nilai"), label, fields...).About(i18n.Dotted(v.slipWhere(pair.Traits), v.SpokenBalai(pair.Balai)))
 }
 
-func (v *visit) postingPath(kind string) string { return v.path("pengumuman") + "?jenis=" + kind }
+func (v *pageRequest) postingPath(kind string) string { return v.path("pengumuman") + "?jenis=" + kind }
 
 // postingActs lead to the kinds of notice that are not up yet.
-func (v *visit) postingActs(file familytracing.File) (acts []ui.Act) {
+func (v *pageRequest) postingActs(file familytracing.File) (acts []ui.Act) {
 	for _, kind := range []string{familytracing.Found, familytracing.Sought} {
 		if mayBegin(file) && !slices.ContainsFunc(noticesUp(file), func(n familytracing.Notice) bool { return n.Kind == kind }) {
 			acts = append(acts, ui.GoTo(v.postingPath(kind), v.T("tracing.post."+kind)))
@@ -189,7 +189,7 @@ func (v *visit) postingActs(file familytracing.File) (acts []ui.Act) {
 	return acts
 }
 
-func (v *visit) boardChips() []ui.NavItem {
+func (v *pageRequest) boardChips() []ui.NavItem {
 	return []ui.NavItem{
 		v.FilterChip("jenis", "", v.T("tracing.board.all")),
 		v.FilterChip("jenis", familytracing.Found, v.T("tracing.kind.found")),
@@ -197,7 +197,7 @@ func (v *visit) boardChips() []ui.NavItem {
 	}
 }
 
-func (v *visit) sexChips() []ui.NavItem {
+func (v *pageRequest) sexChips() []ui.NavItem {
 	return []ui.NavItem{
 		v.FilterChip("kelamin", "", v.T("tracing.board.anysex")),
 		v.FilterChip("kelamin", "L", v.T("care.member.L")),
@@ -205,7 +205,7 @@ func (v *visit) sexChips() []ui.NavItem {
 	}
 }
 
-func (v *visit) contactTitle(c familytracing.Contact) string {
+func (v *pageRequest) contactTitle(c familytracing.Contact) string {
 	state := c.State
 	if state == familytracing.Deciding && c.Matched != nil {
 		state = "asked"
@@ -213,14 +213,14 @@ func (v *visit) contactTitle(c familytracing.Contact) string {
 	return v.T("tracing.contact.title."+state, "balai", v.SpokenBalai(c.Balai))
 }
 
-func (v *visit) contactWhat(c familytracing.Contact) string {
+func (v *pageRequest) contactWhat(c familytracing.Contact) string {
 	if c.Reunion != "" {
 		return v.T("tracing.reunion.on", "day", v.Day(c.Reunion))
 	}
 	return v.T("tracing.contact.what."+c.State, "day", v.Day(c.Until))
 }
 
-func (v *visit) contactLine(c familytracing.Contact) ui.LineProps {
+func (v *pageRequest) contactLine(c familytracing.Contact) ui.LineProps {
 	line := ui.LineProps{Href: v.path(c.ID), What: v.contactWhat(c)}
 	switch c.State {
 	case familytracing.Deciding:
@@ -232,7 +232,7 @@ func (v *visit) contactLine(c familytracing.Contact) ui.LineProps {
 }
 
 // comparison has a row for each thing that both ends can compare: what it is, theirs, ours.
-func (v *visit) comparison(file familytracing.File, c familytracing.Contact) (rows [][3]string) {
+func (v *pageRequest) comparison(file familytracing.File, c familytracing.Contact) (rows [][3]string) {
 	for _, kind := range c.Matched {
 		rows = append(rows, [3]string{v.T("tracing.key." + kind), v.T("tracing.fits"), keyValue(file.Keys, kind)})
 	}
@@ -252,7 +252,7 @@ func (v *visit) comparison(file familytracing.File, c familytracing.Contact) (ro
 	return rows
 }
 
-func (v *visit) themFacts(c familytracing.Contact) []ui.Fact {
+func (v *pageRequest) themFacts(c familytracing.Contact) []ui.Fact {
 	facts := []ui.Fact{{Label: v.T("tracing.balai"), Value: v.BalaiName(c.Balai)}}
 	if c.Them.Phone != "" {
 		dial := "tel:" + strings.NewReplacer(" ", "", "(", "", ")", "").Replace(c.Them.Phone)
@@ -261,7 +261,7 @@ func (v *visit) themFacts(c familytracing.Contact) []ui.Fact {
 	return facts
 }
 
-func (v *visit) mostWords(b familytracing.Budget) string {
+func (v *pageRequest) mostWords(b familytracing.Budget) string {
 	if b.MostAt == "" {
 		return strconv.Itoa(b.Most)
 	}

@@ -17,14 +17,14 @@ import (
 )
 
 func circleRoutes(r router) {
-	r.Page("GET /kasus/{id}/orang", (*visit).circlePage,
+	r.Page("GET /kasus/{id}/orang", (*pageRequest).circlePage,
 		"getCircle listRelatives listHouseholdMembers listTeam listConsents", domain.ReadCase)
-	r.Page("POST /kasus/{id}/orang", (*visit).changeCircle, "addSomeone changeSomeone recordNewsAnswer", domain.WriteCase)
+	r.Page("POST /kasus/{id}/orang", (*pageRequest).changeCircle, "addSomeone changeSomeone recordNewsAnswer", domain.WriteCase)
 	r.LeadsTo("GET /kasus/{id}/kode", "orang#keluarga", "getCircle", domain.ReadCase)
-	r.Page("POST /kasus/{id}/kode", (*visit).giveCode, "giveCaseCode giveCodeToSomeone", access.AnswerRequests)
+	r.Page("POST /kasus/{id}/kode", (*pageRequest).giveCode, "giveCaseCode giveCodeToSomeone", access.AnswerRequests)
 	r.LeadsTo("GET /kasus/{id}/tim", "orang#tim", "listTeam", domain.ReadCase)
-	r.Page("POST /kasus/{id}/tim", (*visit).addMember, "addMember", domain.Assign)
-	r.Page("POST /kasus/{id}/tim/keluar", (*visit).dropMember, "dropMember", domain.Assign)
+	r.Page("POST /kasus/{id}/tim", (*pageRequest).addMember, "addMember", domain.Assign)
+	r.Page("POST /kasus/{id}/tim/keluar", (*pageRequest).dropMember, "dropMember", domain.Assign)
 }
 
 // The forms of the tab. One is open at a time, because they have fields of the same names.
@@ -60,7 +60,7 @@ func (c circleView) form(name, action string) *ui.Form {
 	return f
 }
 
-func (c circleView) isOpen(name string, a caseload.Around) bool {
+func (c circleView) isOpen(name string, a caseload.RelatedPersonView) bool {
 	return c.open == name && c.about == a.ID
 }
 
@@ -72,7 +72,7 @@ func (c circleView) mayEdit() bool {
 	return c.mayChange() || c.Can(domain.WriteCase) && c.Case.AwaitsHandover() && !c.Hidden
 }
 
-func (v *visit) circlePage() error {
+func (v *pageRequest) circlePage() error {
 	for _, name := range []string{askingForm, changingForm, addingForm} {
 		if id := v.Query(name); id != "" {
 			return v.showCircle(name, care.ID(id), v.Form())
@@ -82,13 +82,13 @@ func (v *visit) circlePage() error {
 }
 
 // circleWith shows the tab again with a form that must be mended.
-func (v *visit) circleWith(open string, about care.ID) func(*ui.Form) error {
+func (v *pageRequest) circleWith(open string, about care.ID) func(*ui.Form) error {
 	return func(f *ui.Form) error { return v.showCircle(open, about, f) }
 }
 
-func (v *visit) showCircle(open string, about care.ID, sent *ui.Form) (err error) {
+func (v *pageRequest) showCircle(open string, about care.ID, sent *ui.Form) (err error) {
 	c := circleView{open: open, about: about, sent: sent}
-	if c.CaseFile, err = v.CaseFileWithWaits(); err != nil {
+	if c.CaseFile, err = v.CaseFileWithTasks(); err != nil {
 		return err
 	}
 	if c.Initials != "" { // handed over: its first page says whom to call
@@ -97,17 +97,18 @@ func (v *visit) showCircle(open string, about care.ID, sent *ui.Form) (err error
 	if err := v.readCircle(&c); err != nil {
 		return err
 	}
-	if first, waits := domain.First(c.People, func(a caseload.Around) bool { return a.Waits }); waits && open == "" {
+	if first, waits := domain.First(c.People, func(a caseload.RelatedPersonView) bool { return a.Waits }); waits && open == "" {
 		c.open, c.about = askingForm, first.ID
 	}
-	if a, ok := domain.First(c.People, func(a caseload.Around) bool { return c.isOpen(changingForm, a) }); ok && len(sent.Values) == 0 {
-		ui.Fill(sent, a.SomeoneDetails)
+	if a, ok := domain.First(c.People, func(a caseload.RelatedPersonView) bool { return c.isOpen(changingForm, a) }); ok &&
+		len(sent.Values) == 0 {
+		ui.Fill(sent, a.RelatedPersonDetails)
 		sent.SetVersion(a.Version)
 	}
 	return v.Show(ui.PageProps{Title: v.T("tab.people"), Form: sent}, circleBody(v, c))
 }
 
-func (v *visit) readCircle(c *circleView) (err error) {
+func (v *pageRequest) readCircle(c *circleView) (err error) {
 	id := v.CaseID()
 	if c.Circle, err = v.Cases.Circle(v.Ctx, v.By, id, v.Lang); err != nil {
 		return err
@@ -123,7 +124,7 @@ func (v *visit) readCircle(c *circleView) (err error) {
 	}
 	c.consents = slices.DeleteFunc(c.consents, func(x domain.Consent) bool { return !x.Valid(v.Now()) })
 	if len(c.Members) > 0 {
-		if c.care, err = careparts.ReadPart(v.Visit, v.Care, care.PartMembers); err != nil {
+		if c.care, err = careparts.ReadPart(v.PageRequest, v.Care, care.PartMembers); err != nil {
 			return err
 		}
 	}
@@ -133,19 +134,19 @@ func (v *visit) readCircle(c *circleView) (err error) {
 	return err
 }
 
-func (v *visit) changeCircle() (err error) {
+func (v *pageRequest) changeCircle() (err error) {
 	f, id := v.Form(), v.CaseID()
 	open, about, told := f.Value("buat"), care.ID(f.Value("orang")), "care.saved"
-	var a caseload.Around
+	var a caseload.RelatedPersonView
 	switch open {
 	case askingForm:
 		a, err = v.Cases.RecordAnswer(v.Ctx, v.By, id, about, ui.Read[caseload.NewsAnswer](f))
 		told = answerTold(a)
 	case changingForm:
-		a, err = v.Cases.ChangeSomeone(v.Ctx, v.By, id, about, v.Version(), ui.Read[care.SomeoneDetails](f))
+		a, err = v.Cases.ChangeSomeone(v.Ctx, v.By, id, about, v.Version(), ui.Read[care.RelatedPersonDetails](f))
 	default:
 		open = addingForm
-		a, err = v.Cases.AddSomeone(v.Ctx, v.By, id, ui.Read[care.SomeoneDetails](f))
+		a, err = v.Cases.AddSomeone(v.Ctx, v.By, id, ui.Read[care.RelatedPersonDetails](f))
 	}
 	if _, stale := domain.BothVersions(err); stale {
 		return v.showChangedSomeone(f, about, err)
@@ -154,7 +155,7 @@ func (v *visit) changeCircle() (err error) {
 }
 
 // answerTold says what follows from an answer.
-func answerTold(a caseload.Around) string {
+func answerTold(a caseload.RelatedPersonView) string {
 	switch {
 	case a.Hears == caseload.HearsNothing:
 		return "circle.told.no"
@@ -165,9 +166,9 @@ func answerTold(a caseload.Around) string {
 }
 
 // showChangedSomeone keeps what was typed under the line as a colleague has left it. Saving again replaces that.
-func (v *visit) showChangedSomeone(f *ui.Form, about care.ID, stale error) error {
+func (v *pageRequest) showChangedSomeone(f *ui.Form, about care.ID, stale error) error {
 	circle, err := v.Cases.Circle(v.Ctx, v.By, v.CaseID(), v.Lang)
-	a, found := domain.First(circle.People, func(a caseload.Around) bool { return a.ID == about })
+	a, found := domain.First(circle.People, func(a caseload.RelatedPersonView) bool { return a.ID == about })
 	if err != nil || !found {
 		return cmp.Or(err, stale)
 	}
@@ -180,7 +181,7 @@ func (v *visit) showChangedSomeone(f *ui.Form, about care.ID, stale error) error
 	return v.showCircle(changingForm, about, f)
 }
 
-func (v *visit) giveCode() error {
+func (v *pageRequest) giveCode() error {
 	f := v.Form()
 	issued, err := v.Requests.GiveCodeTo(v.Ctx, v.By, v.CaseID(), care.ID(f.Value("orang")))
 	if errors.Is(err, domain.Invalid) {
@@ -189,18 +190,18 @@ func (v *visit) giveCode() error {
 	} else if err != nil {
 		return err
 	}
-	return requestparts.ShowIssuedCode(v.Visit, v.Requests, issued, ui.NavItem{Href: v.CasePath("orang"), Label: v.T("circle.back")})
+	return requestparts.ShowIssuedCode(v.PageRequest, v.Requests, issued, ui.NavItem{Href: v.CasePath("orang"), Label: v.T("circle.back")})
 }
 
-func (v *visit) addMember() error {
+func (v *pageRequest) addMember() error {
 	f := v.Form()
 	_, err := v.Accounts.AddMember(v.Ctx, v.By, v.CaseID(), access.NewTeamMember{
-		User: domain.UserID(f.Value("user")), As: f.Value("as"), Until: parts.DayIn(v.Visit, f, "until"),
+		User: domain.UserID(f.Value("user")), As: f.Value("as"), Until: parts.DayIn(v.PageRequest, f, "until"),
 	})
 	return v.Finish(f, err, v.circleWith(teamForm, ""), v.CasePath("orang"), v.T("team.added"))
 }
 
-func (v *visit) dropMember() error {
+func (v *pageRequest) dropMember() error {
 	err := v.Accounts.DropMember(v.Ctx, v.By, v.CaseID(), domain.UserID(v.Form().Value("user")))
 	return v.Pressed(err, v.CasePath("orang"), v.T("team.dropped"))
 }

@@ -27,7 +27,7 @@ import (
 // circleBody says who is around the person, and what each may hear.
 //
 //go:noinline
-func circleBody(v *visit, c circleView) templ.Component {
+func circleBody(v *pageRequest, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -136,7 +136,7 @@ func circleBody(v *visit, c circleView) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = caseparts.TracingOffer(v.Visit, true).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = caseparts.TracingOffer(v.PageRequest, true).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -157,7 +157,7 @@ func circleBody(v *visit, c circleView) templ.Component {
 }
 
 //go:noinline
-func familyAndReferrers(v *visit, c circleView) templ.Component {
+func familyAndReferrers(v *pageRequest, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -231,7 +231,7 @@ func familyAndReferrers(v *visit, c circleView) templ.Component {
 					}
 				}
 				for _, carer := range c.Carers {
-					templ_7745c5c3_Err = ui.Someone(caseparts.CarerKinds(v.Visit, carer), v.carerLine(carer)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Someone(caseparts.CarerKinds(v.PageRequest, carer), v.carerLine(carer)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -353,7 +353,7 @@ func familyAndReferrers(v *visit, c circleView) templ.Component {
 }
 
 //go:noinline
-func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
+func askAboutSomeone(v *pageRequest, c circleView, a caseload.RelatedPersonView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -423,7 +423,7 @@ func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component 
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, v.questionAbout(c, a)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, f, v.questionAbout(c, a)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -438,7 +438,7 @@ func askAboutSomeone(v *visit, c circleView, a caseload.Around) templ.Component 
 }
 
 //go:noinline
-func addSomeone(v *visit, f *ui.Form) templ.Component {
+func addSomeone(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -467,7 +467,7 @@ func addSomeone(v *visit, f *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = someoneFields(v, f, caseload.Around{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = someoneFields(v, f, caseload.RelatedPersonView{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -482,7 +482,7 @@ func addSomeone(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
+func changeSomeone(v *pageRequest, c circleView, a caseload.RelatedPersonView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -577,7 +577,7 @@ func changeSomeone(v *visit, c circleView, a caseload.Around) templ.Component {
 // someoneFields leave out what is not shown of a.
 //
 //go:noinline
-func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
+func someoneFields(v *pageRequest, f *ui.Form, a caseload.RelatedPersonView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -656,7 +656,7 @@ func someoneFields(v *visit, f *ui.Form, a caseload.Around) templ.Component {
 }
 
 //go:noinline
-func teamGroup(v *visit, c circleView) templ.Component {
+func teamGroup(v *pageRequest, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -755,7 +755,7 @@ func teamGroup(v *visit, c circleView) templ.Component {
 								}()
 							}
 							ctx = templ.InitializeContext(ctx)
-							templ_7745c5c3_Err = ui.Select(f, "user", v.T("team.user"), parts.ColleagueOptions(v.Visit, c.Colleagues), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = ui.Select(f, "user", v.T("team.user"), parts.ColleagueOptions(v.PageRequest, c.Colleagues), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}

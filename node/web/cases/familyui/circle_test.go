@@ -54,7 +54,8 @@ func TestSomebodyIsAddedAskedAboutAndBarred(t *testing.T) {
 func TestAGuardianWhoDiedKeepsALine(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
 	born := func(name, year string) domain.CaseID {
-		return w.OpenCase(domain.NotUrgent, webtest.Named(name), domain.Claim{Kind: domain.ClaimBorn, Value: year, Standing: domain.Stated}).ID
+		return w.OpenCase(domain.NotUrgent, webtest.Named(name),
+			domain.IdentityDetail{Kind: domain.DetailBorn, Value: year, Standing: domain.Stated}).ID
 	}
 	child, aunt, baby := born("Rizal", "2015"), born("Sumarni", "1970"), born("Arif", "2025")
 	at := "/kasus/" + string(child)

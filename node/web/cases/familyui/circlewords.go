@@ -16,7 +16,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) someoneName(a caseload.Around) string {
+func (v *pageRequest) someoneName(a caseload.RelatedPersonView) string {
 	if a.Unnamed {
 		return v.T("circle.unnamed")
 	}
@@ -27,11 +27,11 @@ func (v *visit) someoneName(a caseload.Around) string {
 }
 
 // heardBy is who gets the news: of a volunteer, their whole office.
-func (v *visit) heardBy(a caseload.Around) string {
+func (v *pageRequest) heardBy(a caseload.RelatedPersonView) string {
 	return cmp.Or(a.Office, a.Name, v.T("circle.whoasked"))
 }
 
-func (v *visit) someoneLine(c circleView, a caseload.Around) ui.SomeoneProps {
+func (v *pageRequest) someoneLine(c circleView, a caseload.RelatedPersonView) ui.SomeoneProps {
 	line := ui.SomeoneProps{ID: "o-" + string(a.ID), Is: a.Relation, Phone: a.Phone, Dial: format.DialAddress(a.Phone)}
 	if a.Guardian {
 		line.Is = format.JoinNonEmpty(line.Is, v.T("front.guardian"))
@@ -76,14 +76,14 @@ func (v *visit) someoneLine(c circleView, a caseload.Around) ui.SomeoneProps {
 	return line
 }
 
-func (v *visit) codeAct(a caseload.Around, label string) ui.Act {
+func (v *pageRequest) codeAct(a caseload.RelatedPersonView, label string) ui.Act {
 	if !v.May(access.AnswerRequests) {
 		return ui.Act{}
 	}
 	return ui.PostTo(v.CasePath("kode"), v.T(label), "orang", string(a.ID))
 }
 
-func (v *visit) howTheyCame(a caseload.Around) (about string, link ui.NavItem) {
+func (v *pageRequest) howTheyCame(a caseload.RelatedPersonView) (about string, link ui.NavItem) {
 	if a.Unnamed {
 		return v.T("circle.unnamed.more"), link
 	}
@@ -104,7 +104,7 @@ func (v *visit) howTheyCame(a caseload.Around) (about string, link ui.NavItem) {
 	return i18n.Sentences(a.Note, came), ui.NavItem{Href: path + a.Ref, Label: v.T("circle.number", "number", a.Number)}
 }
 
-func (v *visit) whatTheyHear(c circleView, a caseload.Around) (hears, note, kind string) {
+func (v *pageRequest) whatTheyHear(c circleView, a caseload.RelatedPersonView) (hears, note, kind string) {
 	switch {
 	case a.Barred:
 		return v.T("front.barred"), v.T("circle.barred.more"), ui.Bad
@@ -135,8 +135,8 @@ func (v *visit) whatTheyHear(c circleView, a caseload.Around) (hears, note, kind
 }
 
 // questionAbout asks the person of a case about somebody, and takes a no as well as a yes.
-func (v *visit) questionAbout(c circleView, a caseload.Around) consentparts.Question {
-	q := consentparts.ToTell(v.Visit, v.heardBy(a))
+func (v *pageRequest) questionAbout(c circleView, a caseload.RelatedPersonView) consentparts.Question {
+	q := consentparts.ToTell(v.PageRequest, v.heardBy(a))
 	q.Person, q.Answers, q.Hint = c.Person.Name(), caseload.NewsAnswers, ""
 	if a.Came == care.ByRequest {
 		q.Hint = v.T("circle.ask.verify")
@@ -144,7 +144,7 @@ func (v *visit) questionAbout(c circleView, a caseload.Around) consentparts.Ques
 	return q
 }
 
-func (v *visit) whatAYesDoes(a caseload.Around) string {
+func (v *pageRequest) whatAYesDoes(a caseload.RelatedPersonView) string {
 	switch {
 	case !a.Follows:
 		return v.T("circle.yes.call")
@@ -154,19 +154,19 @@ func (v *visit) whatAYesDoes(a caseload.Around) string {
 	return v.T("circle.yes.code")
 }
 
-func (v *visit) givenConsents(c circleView) (list []ui.Fact) {
+func (v *pageRequest) givenConsents(c circleView) (list []ui.Fact) {
 	for _, x := range c.consents {
 		how := i18n.Sentences(format.JoinNonEmpty(i18n.ShortDate(v.Ctx, x.At), v.Code("consent.way", copyrules.ConsentWay(x))))
 		if x.GivenBy != "person" {
-			how = i18n.Sentences(how, v.T("circle.given.by", "who", cmp.Or(x.Name, consentparts.GivenWords(v.Visit, x.GivenBy, ""))))
+			how = i18n.Sentences(how, v.T("circle.given.by", "who", cmp.Or(x.Name, consentparts.GivenWords(v.PageRequest, x.GivenBy, ""))))
 		}
 		how = i18n.Sentences(how, v.TOf("circle.given.noted", "who", v.Author(x.By, x.Balai, x.At)))
-		list = append(list, ui.Fact{Label: consentparts.Title(v.Visit, v.Partners, x), Value: how})
+		list = append(list, ui.Fact{Label: consentparts.Title(v.PageRequest, v.Partners, x), Value: how})
 	}
 	return list
 }
 
-func (v *visit) leadLine(c circleView) (name string, line ui.SomeoneProps) {
+func (v *pageRequest) leadLine(c circleView) (name string, line ui.SomeoneProps) {
 	line = ui.SomeoneProps{Is: v.T("circle.lead"), Hears: v.T("team.reads.all")}
 	label := "circle.lead.change"
 	if name = cmp.Or(c.Names[c.Case.Lead], v.T("care.somebody")); c.Case.Lead == "" {
@@ -178,7 +178,7 @@ func (v *visit) leadLine(c circleView) (name string, line ui.SomeoneProps) {
 	return name, line
 }
 
-func (v *visit) teamLine(c circleView, m access.TeamMember) ui.SomeoneProps {
+func (v *pageRequest) teamLine(c circleView, m access.TeamMember) ui.SomeoneProps {
 	line := ui.SomeoneProps{Is: v.Code("teampart", m.As), Hears: v.T("team.reads.common")}
 	switch {
 	case !m.Holds(v.Now()):

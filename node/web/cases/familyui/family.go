@@ -21,17 +21,17 @@ import (
 
 func familyRoutes(r router) {
 	circleRoutes(r)
-	r.Page("GET /kasus/{id}/kerabat", (*visit).relativesPage, "listRelatives listRelativesCSV", domain.ReadCase)
-	r.Page("POST /kasus/{id}/kerabat", (*visit).relate, "relate unrelate searchCases", domain.WriteCase, domain.ReadCase)
+	r.Page("GET /kasus/{id}/kerabat", (*pageRequest).relativesPage, "listRelatives listRelativesCSV", domain.ReadCase)
+	r.Page("POST /kasus/{id}/kerabat", (*pageRequest).relate, "relate unrelate searchCases", domain.WriteCase, domain.ReadCase)
 }
 
-func (v *visit) membersTablePath() string {
+func (v *pageRequest) membersTablePath() string {
 	return paths.WithQuery(v.CasePath("anggota"), url.Values{"bentuk": {"csv"}, "lihat": v.Request.URL.Query()["lihat"]})
 }
 
 // householdRows returns the members of the chosen view in the order in which they were added, and
 // the chips of all views once somebody has left.
-func (v *visit) householdRows(file care.File) (shown []careparts.Row, chips []ui.NavItem) {
+func (v *pageRequest) householdRows(file care.File) (shown []careparts.Row, chips []ui.NavItem) {
 	all := careparts.MemberSheet.Rows(file.Care)
 	slices.Reverse(all)
 	for _, view := range append([]string{""}, caseload.FamilyViews...) {
@@ -50,12 +50,12 @@ func (v *visit) householdRows(file care.File) (shown []careparts.Row, chips []ui
 	return shown, chips
 }
 
-func (v *visit) relationWords(r caseload.Relation) string {
+func (v *pageRequest) relationWords(r caseload.Relation) string {
 	kind := strings.ToLower(v.T("family.kind." + r.Kind))
 	return format.JoinNonEmpty(kind, v.TOf("front.since", "day", v.Day(r.From)), v.TOf("front.until", "day", v.Day(r.Until)))
 }
 
-func (v *visit) relativeLine(c circleView, r caseload.Relative) ui.SomeoneProps {
+func (v *pageRequest) relativeLine(c circleView, r caseload.Relative) ui.SomeoneProps {
 	kinds := sliceutil.Map(r.Relations(), v.relationWords)
 	line := ui.SomeoneProps{
 		Href:  "/kasus/" + string(r.Other),
@@ -80,15 +80,15 @@ func (v *visit) relativeLine(c circleView, r caseload.Relative) ui.SomeoneProps 
 	return line
 }
 
-func (v *visit) carerLine(c referral.DistantCarer) ui.SomeoneProps {
+func (v *pageRequest) carerLine(c referral.DistantCarer) ui.SomeoneProps {
 	return ui.SomeoneProps{
-		About:     caseparts.CarerPlace(v.Visit, c),
+		About:     caseparts.CarerPlace(v.PageRequest, c),
 		Hears:     v.T("carer.ask.first"),
 		HearsNote: v.TOf("group.separated", "reason", c.Separation.Reason),
 	}
 }
 
-func (v *visit) howRelativeStands(r caseload.Relative) string {
+func (v *pageRequest) howRelativeStands(r caseload.Relative) string {
 	if r.Stands == caseload.RelativeHandedOver && r.Card.To != "" {
 		return v.T("circle.relative.at", "day", v.Day(r.Since), "balai", v.SpokenBalai(r.Card.To))
 	}
@@ -96,7 +96,7 @@ func (v *visit) howRelativeStands(r caseload.Relative) string {
 }
 
 // isLostGuardian reports whether r was the guardian until they died or left, and nobody else is.
-func (v *visit) isLostGuardian(c circleView, r caseload.Relative) bool {
+func (v *pageRequest) isLostGuardian(c circleView, r caseload.Relative) bool {
 	guardsOn := func(r caseload.Relative, day domain.Day) bool {
 		return slices.ContainsFunc(r.Relations(), func(x caseload.Relation) bool { return x.Kind == "guardian" && (x.Until == "" || x.Until >= day) })
 	}
@@ -105,13 +105,13 @@ func (v *visit) isLostGuardian(c circleView, r caseload.Relative) bool {
 	}
 	return gone(r) && guardsOn(r, r.Since) && c.Case.State != domain.Closed &&
 		!slices.ContainsFunc(c.Relatives, func(other caseload.Relative) bool { return !gone(other) && guardsOn(other, v.Today().Plus(1)) }) &&
-		!slices.ContainsFunc(c.People, func(a caseload.Around) bool {
+		!slices.ContainsFunc(c.People, func(a caseload.RelatedPersonView) bool {
 			return a.Guardian && !a.Barred && !feature.SameName(a.Name, r.Card.Name)
 		})
 }
 
 // relativesPage leads to the tab, unless the list is to be taken away.
-func (v *visit) relativesPage() error {
+func (v *pageRequest) relativesPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(v.Cases.RelativesTable(v.Ctx, v.By, v.CaseID(), v.Query("lihat"), v.Lang))
 	}
@@ -119,7 +119,7 @@ func (v *visit) relativesPage() error {
 }
 
 // possibleRelatives are the cases that the search in a form finds.
-func (v *visit) possibleRelatives(form *ui.Form) (found []ui.Option, _ error) {
+func (v *pageRequest) possibleRelatives(form *ui.Form) (found []ui.Option, _ error) {
 	if form.Trim("q") == "" {
 		return nil, nil
 	}
@@ -129,12 +129,12 @@ func (v *visit) possibleRelatives(form *ui.Form) (found []ui.Option, _ error) {
 	}
 	readable := slices.DeleteFunc(page.Items, func(c domain.Card) bool { return c.Initials || c.ID == v.CaseID() })
 	for _, c := range readable {
-		found = append(found, ui.Option{Value: string(c.ID), Label: c.Name, Hint: caseparts.CardSummary(v.Visit, c)})
+		found = append(found, ui.Option{Value: string(c.ID), Label: c.Name, Hint: caseparts.CardSummary(v.PageRequest, c)})
 	}
 	return found, nil
 }
 
-func (v *visit) relate() (err error) {
+func (v *pageRequest) relate() (err error) {
 	form := v.Form()
 	switch {
 	case form.Values.Has("hapus"):
@@ -148,11 +148,11 @@ func (v *visit) relate() (err error) {
 }
 
 // relateIfSure asks once more about a relation that the ages speak against.
-func (v *visit) relateIfSure(form *ui.Form) error {
+func (v *pageRequest) relateIfSure(form *ui.Form) error {
 	r := ui.Read[caseload.Relation](form)
 	doubt, err := v.Cases.DoubtOfRelation(v.Ctx, v.By, v.CaseID(), r)
 	if err == nil && doubt != "" && form.Value("sure") == "" {
-		return domain.Faulty(domain.Fault{Field: "sure", Words: "must be ticked, because their ages do not fit this relation"})
+		return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because their ages do not fit this relation"})
 	}
 	return v.Cases.Relate(v.Ctx, v.By, v.CaseID(), r) // it refuses whatever the question did
 }

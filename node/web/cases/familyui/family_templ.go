@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func relateForm(v *visit, c circleView, form *ui.Form) templ.Component {
+func relateForm(v *pageRequest, c circleView, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -49,8 +49,8 @@ func relateForm(v *visit, c circleView, form *ui.Form) templ.Component {
 			if !form.Values.Has("semua") && !form.Values.Has("other") {
 				shown = sliceutil.Take(shown, caseparts.FirstMatches)
 			}
-			showAll := ui.PostTo(form.Action, parts.WithCount(v.Visit, v.T("list.all"), len(c.found)), "q", form.Value("q"), "semua", "1")
-			templ_7745c5c3_Err = caseparts.MoreMatches(v.Visit, len(shown), len(c.found), showAll).Render(ctx, templ_7745c5c3_Buffer)
+			showAll := ui.PostTo(form.Action, parts.WithCount(v.PageRequest, v.T("list.all"), len(c.found)), "q", form.Value("q"), "semua", "1")
+			templ_7745c5c3_Err = caseparts.MoreMatches(v.PageRequest, len(shown), len(c.found), showAll).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -156,7 +156,7 @@ func relateForm(v *visit, c circleView, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-func householdGroup(v *visit, c circleView) templ.Component {
+func householdGroup(v *pageRequest, c circleView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -174,7 +174,7 @@ func householdGroup(v *visit, c circleView) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		rows, chips := v.householdRows(c.care)
-		page, rest := parts.PageOf(v.Visit, rows, func(r careparts.Row) string { return string(r.Id) })
+		page, rest := parts.PageOf(v.PageRequest, rows, func(r careparts.Row) string { return string(r.Id) })
 		templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -204,7 +204,7 @@ func householdGroup(v *visit, c circleView) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, r := range page {
-					templ_7745c5c3_Err = ui.Line(careparts.RecordLine(v.Visit, careparts.MemberSheet, c.care, r)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Line(careparts.RecordLine(v.PageRequest, careparts.MemberSheet, c.care, r)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}

@@ -30,7 +30,7 @@ func TestAHouseholdShowsItsMembers(t *testing.T) {
 func TestARelationShowsOnlyToWhoeverReadsBothCases(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
 	open := func(name string, in domain.Intake) domain.CaseID {
-		in.Claims, in.Urgency, in.Basis = []domain.Claim{webtest.Named(name)}, domain.NotUrgent, domain.ByPublicTask
+		in.Claims, in.Urgency, in.Basis = []domain.IdentityDetail{webtest.Named(name)}, domain.NotUrgent, domain.ByPublicTask
 		c, _, _, err := w.Cases.Open(t.Context(), webtest.Ani, in)
 		w.OK(err)
 		return c.ID
@@ -69,10 +69,11 @@ func TestARelationShowsOnlyToWhoeverReadsBothCases(t *testing.T) {
 
 func TestChildrenInCourtAndAddictionAreSecretAtOnce(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
-	for code, group := range map[string]domain.Secrecy{"03": domain.SecretABH, "17": domain.SecretNAPZA} {
+	for code, group := range map[string]domain.ConfidentialityGroup{"03": domain.SecretABH, "17": domain.SecretNAPZA} {
 		in := domain.Intake{PPKS: []string{code}, Urgency: domain.NotUrgent, Basis: domain.ByPublicTask}
-		if c, _, _, err := w.Cases.Open(t.Context(), webtest.Ani, in); err != nil || !reflect.DeepEqual(c.Secrecy, []domain.Secrecy{group}) {
-			t.Errorf("category %s gives %v, %v", code, c.Secrecy, err)
+		if c, _, _, err := w.Cases.Open(t.Context(), webtest.Ani, in); err != nil ||
+			!reflect.DeepEqual(c.Confidentiality, []domain.ConfidentialityGroup{group}) {
+			t.Errorf("category %s gives %v, %v", code, c.Confidentiality, err)
 		}
 	}
 }
@@ -93,7 +94,7 @@ func TestErasureFindsLinesByEarlierCaseAndByName(t *testing.T) {
 		t.Error("the words of the line have not moved into its case")
 	}
 	w.See(w.Post(at+"/orang/SRK-001"), "SRK-2026-00002")
-	_, err = feature.KeepersOf(trips).Erase(ctx, w.Store, []domain.CaseID{first.Case.ID}, nil)
+	_, err = feature.TableHooksOf(trips).Erase(ctx, w.Store, []domain.CaseID{first.Case.ID}, nil)
 	w.OK(err)
 	for _, text := range []string{"arto", "Tenda 2", string(first.Case.ID)} {
 		if w.Store.Holds(table.TripPeople, text) {

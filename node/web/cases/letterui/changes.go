@@ -15,7 +15,7 @@ import (
 )
 
 // changeFacts say what the case now has otherwise than the signed paper. whom is empty in a letter about one person.
-func (v *visit) changeFacts(whom string, changes []letter.LaterChange) (facts []ui.Fact) {
+func (v *pageRequest) changeFacts(whom string, changes []letter.LaterChange) (facts []ui.Fact) {
 	const unknown = "–"
 	for _, c := range changes {
 		value := v.T("letter.changed.from", "signed", cmp.Or(c.Signed, unknown), "now", cmp.Or(c.Now, unknown))
@@ -25,7 +25,7 @@ func (v *visit) changeFacts(whom string, changes []letter.LaterChange) (facts []
 }
 
 // chartChanges say what the medicine chart now has otherwise than the health text of a signed letter.
-func (v *visit) chartChanges(got letter.View) ([]letter.LaterChange, error) {
+func (v *pageRequest) chartChanges(got letter.View) ([]letter.LaterChange, error) {
 	l := got.Letter
 	isSigned := l.State.Final() && l.Case != "" && !got.Withheld
 	if !isSigned || l.HealthText() == "" || !v.May(domain.ReadCase) {
@@ -47,7 +47,7 @@ func (v *visit) chartChanges(got letter.View) ([]letter.LaterChange, error) {
 	return slices.DeleteFunc(changes, func(c letter.LaterChange) bool { return c.Signed == c.Now }), nil
 }
 
-func (v *visit) annexChanges(annex programme.ProposalAnnex) (facts []ui.Fact) {
+func (v *pageRequest) annexChanges(annex programme.ProposalAnnex) (facts []ui.Fact) {
 	for _, p := range annex.People {
 		facts = append(facts, v.changeFacts(p.Name, p.Changes)...)
 	}
@@ -55,7 +55,7 @@ func (v *visit) annexChanges(annex programme.ProposalAnnex) (facts []ui.Fact) {
 }
 
 // proposeLetterhead fills the form with today's letterhead under a new name.
-func (v *visit) proposeLetterhead(f *ui.Form, s letter.Settings, name string) {
+func (v *pageRequest) proposeLetterhead(f *ui.Form, s letter.Settings, name string) {
 	head, _ := s.HeadOn(string(v.Today()))
 	above := head.Lines[:max(len(head.Lines)-1, 0)]
 	f.Set("bagian", partHead)

@@ -26,7 +26,7 @@ func encodeShown(l letter.Letter) string {
 
 // followLetter keeps what the user typed into a form whose draft has changed with its case meanwhile. It reports whether
 // that was so. The form then has the current version, and asks the user to read it again.
-func (v *visit) followLetter(f *ui.Form, l letter.Letter) bool {
+func (v *pageRequest) followLetter(f *ui.Form, l letter.Letter) bool {
 	version := strconv.FormatUint(l.Version, 10)
 	var shown shownDraft
 	if f.Value("_versi") == version || json.Unmarshal([]byte(f.Value(shownField)), &shown) != nil || shown.Steps != len(l.Steps) {
@@ -41,7 +41,7 @@ func (v *visit) followLetter(f *ui.Form, l letter.Letter) bool {
 			f.Values.Set(rowField(i, j), row.Value)
 		}
 		if conflict {
-			f.Faults = append(f.Faults, parts.PrefillConflict(v.Visit, partField(i), current.Text))
+			f.FieldErrors = append(f.FieldErrors, parts.PrefillConflict(v.PageRequest, partField(i), current.Text))
 		}
 	}
 	if l.Secret() {

@@ -22,11 +22,11 @@ func rowField(i, j int) string {
 	return "parts." + strconv.Itoa(i) + ".rows." + strconv.Itoa(j) + ".value"
 }
 
-func (v *visit) letterForm(id domain.CaseID) *ui.Form {
+func (v *pageRequest) letterForm(id domain.CaseID) *ui.Form {
 	return v.DraftForm("surat-"+v.Part("surat"), id)
 }
 
-func (v *visit) editLetterPage() error {
+func (v *pageRequest) editLetterPage() error {
 	got, err := v.Letters.Get(v.Ctx, v.By, v.letterID())
 	if err != nil {
 		return err
@@ -40,7 +40,7 @@ func (v *visit) editLetterPage() error {
 	return v.showLetterForm(f, got)
 }
 
-func (v *visit) showLetterForm(f *ui.Form, got letter.View) error {
+func (v *pageRequest) showLetterForm(f *ui.Form, got letter.View) error {
 	l := got.Letter
 	fresh := !f.Values.Has("subject")
 	f.Action = paths.Letter(l.ID) + "/ubah"
@@ -85,7 +85,7 @@ func letterPatch(f *ui.Form, l letter.Letter) letter.Patch {
 	return p
 }
 
-func (v *visit) editLetter() error {
+func (v *pageRequest) editLetter() error {
 	got, err := v.Letters.Get(v.Ctx, v.By, v.letterID())
 	if err != nil {
 		return err
@@ -107,7 +107,7 @@ func (v *visit) editLetter() error {
 }
 
 // classOptions are the classification codes that hold, and the one chosen.
-func (v *visit) classOptions(s letter.Settings, chosen string) []ui.Option {
+func (v *pageRequest) classOptions(s letter.Settings, chosen string) []ui.Option {
 	out := []ui.Option{{Label: v.T("letter.class.usual")}}
 	found := chosen == ""
 	for _, c := range s.Classes {
@@ -120,12 +120,12 @@ func (v *visit) classOptions(s letter.Settings, chosen string) []ui.Option {
 	return out
 }
 
-func (v *visit) natureOptions() []ui.Option {
+func (v *pageRequest) natureOptions() []ui.Option {
 	secret := ui.Option{Value: string(letter.SecretLetter), Label: v.T("letter.nature.secret"), Hint: v.T("letter.nature.secret.hint")}
 	return append(v.Options("letter.nature", string(letter.OrdinaryLetter), string(letter.UrgentLetter)), secret)
 }
 
 // partTitle names a part in the form; the first and the last sentence have no title on the paper.
-func (v *visit) partTitle(p letter.Part) string {
+func (v *pageRequest) partTitle(p letter.Part) string {
 	return cmp.Or(p.Title, i18n.Code(v.Ctx, "letter.part", p.Key))
 }

@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func letterFormBody(v *visit, f *ui.Form, got letter.View, s letter.Settings) templ.Component {
+func letterFormBody(v *pageRequest, f *ui.Form, got letter.View, s letter.Settings) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

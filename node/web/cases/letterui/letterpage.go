@@ -19,7 +19,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) showLetter(f *ui.Form) error {
+func (v *pageRequest) showLetter(f *ui.Form) error {
 	got, err := v.Letters.Get(v.Ctx, v.By, v.letterID())
 	if err != nil {
 		return err
@@ -31,12 +31,12 @@ func (v *visit) showLetter(f *ui.Form) error {
 	got.Changes = append(got.Changes, ofChart...)
 	f.Action = paths.Letter(got.Letter.ID)
 	page := ui.PageProps{Title: v.letterName(got.Letter), Form: f, Print: true, OwnHead: true}
-	return v.Show(page, letterBody(v, f, got, v.carrierOf(got.Letter)))
+	return v.Show(page, letterBody(v, f, got, v.handoffOf(got.Letter)))
 }
 
-// carrierOf returns the handoff with which a signed referral letter goes to another balai, or the
+// handoffOf returns the handoff with which a signed referral letter goes to another balai, or the
 // zero Handoff. A correction is signed later, so the ticks of the handoff say nothing about it.
-func (v *visit) carrierOf(l letter.Letter) referral.Handoff {
+func (v *pageRequest) handoffOf(l letter.Letter) referral.Handoff {
 	sent := l.Kind == letter.ReferralLetter && l.State.Final() && l.Balai == v.Balai && l.To.Balai != ""
 	if !sent || l.Handoff == "" || l.Replaces != "" || !l.Revoked.IsZero() {
 		return referral.Handoff{}
@@ -50,7 +50,7 @@ func (v *visit) carrierOf(l letter.Letter) referral.Handoff {
 }
 
 // letterHead says where a letter is on its way.
-func (v *visit) letterHead(l letter.Letter, h referral.Handoff) (heading, lead string) {
+func (v *pageRequest) letterHead(l letter.Letter, h referral.Handoff) (heading, lead string) {
 	state := v.T("letter.state." + string(l.State))
 	switch {
 	case !l.Revoked.IsZero():
@@ -59,7 +59,7 @@ func (v *visit) letterHead(l letter.Letter, h referral.Handoff) (heading, lead s
 		state = v.T("letter.replaced")
 	}
 	lead = l.Number
-	for _, stop := range v.carrierStops(h) {
+	for _, stop := range v.handoffStops(h) {
 		if stop.Progress == ui.Done {
 			lead = stop.Title + ": " + v.BalaiName(h.To) + ", " + stop.Note
 		}
@@ -68,7 +68,7 @@ func (v *visit) letterHead(l letter.Letter, h referral.Handoff) (heading, lead s
 }
 
 // letterRoute lists what was done to a letter, then what must still happen.
-func (v *visit) letterRoute(l letter.Letter, h referral.Handoff) (stops []referralparts.RouteStop) {
+func (v *pageRequest) letterRoute(l letter.Letter, h referral.Handoff) (stops []referralparts.RouteStop) {
 	for _, s := range l.Steps {
 		if s.By == "" { // the node wrote these words
 			s.Words = v.Say(s.Words)
@@ -86,7 +86,7 @@ func (v *visit) letterRoute(l letter.Letter, h referral.Handoff) (stops []referr
 		}
 		return stops
 	}
-	stops = append(stops, v.carrierStops(h)...)
+	stops = append(stops, v.handoffStops(h)...)
 	for i, stop := range slices.Backward(stops) {
 		if stop.Progress == ui.Done {
 			slices.SortStableFunc(stops[:i+1], func(a, b referralparts.RouteStop) int { return a.At.Compare(b.At) })
@@ -97,7 +97,7 @@ func (v *visit) letterRoute(l letter.Letter, h referral.Handoff) (stops []referr
 	return stops
 }
 
-func (v *visit) carrierStops(h referral.Handoff) (stops []referralparts.RouteStop) {
+func (v *pageRequest) handoffStops(h referral.Handoff) (stops []referralparts.RouteStop) {
 	add := func(at time.Time, title string) {
 		if !at.IsZero() {
 			stops = append(stops, referralparts.RouteStop{Progress: ui.Done, At: at, Title: title, Note: i18n.Time(v.Ctx, at)})
@@ -118,7 +118,7 @@ func (v *visit) carrierStops(h referral.Handoff) (stops []referralparts.RouteSto
 
 // letterActs are the steps that the reader may take now without giving words. Several approvals are one
 // click, and the first of them stays possible alone: somebody else may be meant to sign.
-func (v *visit) letterActs(got letter.View) (acts []ui.Act) {
+func (v *pageRequest) letterActs(got letter.View) (acts []ui.Act) {
 	l, version := got.Letter, strconv.FormatUint(got.Letter.Version, 10)
 	if got.Edit {
 		acts = append(acts, ui.GoTo(paths.Letter(l.ID)+"/ubah", v.T("letter.edit")))
@@ -140,7 +140,7 @@ func (v *visit) letterActs(got letter.View) (acts []ui.Act) {
 	return acts
 }
 
-func (v *visit) letterLinks(l letter.Letter) (links []ui.NavItem) {
+func (v *pageRequest) letterLinks(l letter.Letter) (links []ui.NavItem) {
 	add := func(shown bool, href, label string) {
 		if shown {
 			links = append(links, ui.NavItem{Href: href, Label: label})

@@ -24,7 +24,7 @@ import (
 )
 
 //go:noinline
-func letterBody(v *visit, f *ui.Form, got letter.View, carrier referral.Handoff) templ.Component {
+func letterBody(v *pageRequest, f *ui.Form, got letter.View, handoff referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -81,7 +81,7 @@ func letterBody(v *visit, f *ui.Form, got letter.View, carrier referral.Handoff)
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Head(v.letterHead(got.Letter, carrier)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Head(v.letterHead(got.Letter, handoff)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -155,7 +155,7 @@ func letterBody(v *visit, f *ui.Form, got letter.View, carrier referral.Handoff)
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = referralparts.RouteSection(v.T("letter.steps"), v.letterRoute(got.Letter, carrier)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = referralparts.RouteSection(v.T("letter.steps"), v.letterRoute(got.Letter, handoff)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -186,7 +186,7 @@ func letterBody(v *visit, f *ui.Form, got letter.View, carrier referral.Handoff)
 // letterForms are the steps that ask for something first.
 //
 //go:noinline
-func letterForms(v *visit, f *ui.Form, got letter.View) templ.Component {
+func letterForms(v *pageRequest, f *ui.Form, got letter.View) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -367,7 +367,7 @@ func letterForms(v *visit, f *ui.Form, got letter.View) templ.Component {
 }
 
 //go:noinline
-func letterPaper(v *visit, l letter.Letter, qr string) templ.Component {
+func letterPaper(v *pageRequest, l letter.Letter, qr string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -566,7 +566,7 @@ func letterParts(parts []letter.Part) templ.Component {
 }
 
 //go:noinline
-func letterSignatures(v *visit, l letter.Letter, qr string) templ.Component {
+func letterSignatures(v *pageRequest, l letter.Letter, qr string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -648,7 +648,7 @@ func letterSignatures(v *visit, l letter.Letter, qr string) templ.Component {
 }
 
 //go:noinline
-func letterNotices(v *visit, got letter.View) templ.Component {
+func letterNotices(v *pageRequest, got letter.View) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -796,7 +796,7 @@ func letterNotices(v *visit, got letter.View) templ.Component {
 // laterChanges stand beside a signed paper, and are not printed with it.
 //
 //go:noinline
-func laterChanges(v *visit, changes []ui.Fact) templ.Component {
+func laterChanges(v *pageRequest, changes []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -860,7 +860,7 @@ func laterChanges(v *visit, changes []ui.Fact) templ.Component {
 }
 
 //go:noinline
-func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
+func obstacleNotice(v *pageRequest, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

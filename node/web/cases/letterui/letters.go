@@ -19,45 +19,45 @@ import (
 )
 
 func letterRoutes(r router) {
-	r.Page("GET /surat", (*visit).lettersPage, "listLetters", domain.Find)
-	r.Page("POST /surat", (*visit).beginLetter, "beginLetter", domain.PrepareOffer, domain.PrepareAnswer)
-	r.Page("GET /surat/baru", (*visit).lettersPage, "listLetters", domain.Find)
-	r.Page("GET /surat/agenda", (*visit).letterRegisterPage, "letterRegister", domain.Find)
-	r.Page("GET /surat/agenda.csv", (*visit).letterRegisterCSV, "letterRegisterCSV", domain.Find)
-	r.Page("GET /surat/pengaturan", web.Unfilled((*visit).showLetterSettings), "letterSettings", domain.Find)
-	r.Page("POST /surat/pengaturan", (*visit).changeLetterSettings, "setUpLetters", domain.Offer, domain.SetUp)
-	r.Page("GET /surat/{surat}", web.Unfilled((*visit).showLetter), "getLetter", domain.ReadCase, domain.PrepareAnswer)
-	r.Page("POST /surat/{surat}", (*visit).actOnLetter,
+	r.Page("GET /surat", (*pageRequest).lettersPage, "listLetters", domain.Find)
+	r.Page("POST /surat", (*pageRequest).beginLetter, "beginLetter", domain.PrepareOffer, domain.PrepareAnswer)
+	r.Page("GET /surat/baru", (*pageRequest).lettersPage, "listLetters", domain.Find)
+	r.Page("GET /surat/agenda", (*pageRequest).letterRegisterPage, "letterRegister", domain.Find)
+	r.Page("GET /surat/agenda.csv", (*pageRequest).letterRegisterCSV, "letterRegisterCSV", domain.Find)
+	r.Page("GET /surat/pengaturan", web.Unfilled((*pageRequest).showLetterSettings), "letterSettings", domain.Find)
+	r.Page("POST /surat/pengaturan", (*pageRequest).changeLetterSettings, "setUpLetters", domain.Offer, domain.SetUp)
+	r.Page("GET /surat/{surat}", web.Unfilled((*pageRequest).showLetter), "getLetter", domain.ReadCase, domain.PrepareAnswer)
+	r.Page("POST /surat/{surat}", (*pageRequest).actOnLetter,
 		"actOnLetter", domain.Assign, domain.PrepareOffer, domain.Offer, domain.PrepareAnswer, domain.Answer, domain.SetUp)
-	r.Page("GET /surat/{surat}/ubah", (*visit).editLetterPage, "getLetter", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
-	r.Page("POST /surat/{surat}/ubah", (*visit).editLetter,
+	r.Page("GET /surat/{surat}/ubah", (*pageRequest).editLetterPage, "getLetter", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
+	r.Page("POST /surat/{surat}/ubah", (*pageRequest).editLetter,
 		"editLetter actOnLetter", domain.PrepareOffer, domain.PrepareAnswer, domain.Assign, domain.Offer, domain.Answer, domain.SetUp)
-	r.Page("POST /surat/{surat}/perbaiki", (*visit).correctLetter, "correctLetter", domain.PrepareOffer)
-	r.Upload("POST /surat/{surat}/pindai", (*visit).scanLetter, "attachScan", domain.PrepareOffer)
-	r.Page("GET /surat/{surat}/teks", letterAs((*visit).letterText),
+	r.Page("POST /surat/{surat}/perbaiki", (*pageRequest).correctLetter, "correctLetter", domain.PrepareOffer)
+	r.Upload("POST /surat/{surat}/pindai", (*pageRequest).scanLetter, "attachScan", domain.PrepareOffer)
+	r.Page("GET /surat/{surat}/teks", letterAs((*pageRequest).letterText),
 		"letterText", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
-	r.Page("GET /surat/{surat}/braille", letterAs((*visit).letterBraille),
+	r.Page("GET /surat/{surat}/braille", letterAs((*pageRequest).letterBraille),
 		"letterBraille", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
-	r.Page("GET /surat/{surat}/berkas", letterAs((*visit).letterFile),
+	r.Page("GET /surat/{surat}/berkas", letterAs((*pageRequest).letterFile),
 		"letterFile", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
-	r.Open("GET /v", web.Unfilled((*visit).showVerify), web.OnlyForm)
-	r.Open("POST /v", (*visit).verify, "verifyLetter")
-	r.Open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")
-	r.Public().Open("GET /v", web.Unfilled((*visit).showVerify), web.OnlyForm)
-	r.Public().Open("POST /v", (*visit).verify, "verifyLetter")
-	r.Public().Open("GET /v/{kode}", (*visit).verifyCode, "verifyLetter")
-	r.Setting("/surat/pengaturan", (*visit).lettersState)
+	r.Open("GET /v", web.Unfilled((*pageRequest).showVerify), web.OnlyForm)
+	r.Open("POST /v", (*pageRequest).verify, "verifyLetter")
+	r.Open("GET /v/{kode}", (*pageRequest).verifyCode, "verifyLetter")
+	r.Public().Open("GET /v", web.Unfilled((*pageRequest).showVerify), web.OnlyForm)
+	r.Public().Open("POST /v", (*pageRequest).verify, "verifyLetter")
+	r.Public().Open("GET /v/{kode}", (*pageRequest).verifyCode, "verifyLetter")
+	r.Setting("/surat/pengaturan", (*pageRequest).lettersState)
 }
 
 // letterID is the {surat} of the address.
-func (v *visit) letterID() letter.ID { return letter.ID(v.Part("surat")) }
+func (v *pageRequest) letterID() letter.ID { return letter.ID(v.Part("surat")) }
 
-func (v *visit) lettersPage() error {
+func (v *pageRequest) lettersPage() error {
 	return v.showLetters(v.FilterForm("jenis", "keadaan", "tahun", "nomor", "kasus", "rujukan"))
 }
 
 // showLetters also begins a letter, if the list is that of one case or one handoff.
-func (v *visit) showLetters(f *ui.Form) error {
+func (v *pageRequest) showLetters(f *ui.Form) error {
 	f.Action = "/surat"
 	q := letter.Query{
 		Kind:    letter.Kind(f.Value("jenis")),
@@ -86,7 +86,7 @@ func (v *visit) showLetters(f *ui.Form) error {
 }
 
 // letterChips narrow the list to the letters that still wait for somebody.
-func (v *visit) letterChips(q letter.Query, counts map[letter.State]int) []ui.NavItem {
+func (v *pageRequest) letterChips(q letter.Query, counts map[letter.State]int) []ui.NavItem {
 	chips := []ui.NavItem{v.FilterChip("keadaan", "", v.T("letter.all"))}
 	for _, state := range letter.States() {
 		if state == q.State || state == letter.Draft || caseparts.LetterTag(state) == ui.Wait {
@@ -98,15 +98,15 @@ func (v *visit) letterChips(q letter.Query, counts map[letter.State]int) []ui.Na
 	return chips
 }
 
-func (v *visit) letterStates() []ui.Option {
+func (v *pageRequest) letterStates() []ui.Option {
 	return web.WithBlank(v.T("letter.all"), v.Options("letter.state", sliceutil.Strings(letter.States())...))
 }
 
-func (v *visit) letterKinds(kinds ...letter.Kind) []ui.Option {
+func (v *pageRequest) letterKinds(kinds ...letter.Kind) []ui.Option {
 	return v.Options("letter.kind", sliceutil.Strings(kinds)...)
 }
 
-func (v *visit) beginLetter() error {
+func (v *pageRequest) beginLetter() error {
 	f := v.Form()
 	got, err := v.Letters.Begin(v.Ctx, v.By, letter.NewLetter{
 		Kind:    letter.Kind(f.Value("kind")),
@@ -123,12 +123,12 @@ func (v *visit) beginLetter() error {
 }
 
 // letterName is what a letter is called: its kind, and its number if it has one.
-func (v *visit) letterName(l letter.Letter) string {
+func (v *pageRequest) letterName(l letter.Letter) string {
 	return i18n.Dotted(v.T("letter.kind."+string(l.Kind)), l.Number)
 }
 
 // actOnLetter takes a letter a step on, or through all approvals up to one. Faults come back on its page.
-func (v *visit) actOnLetter() (err error) {
+func (v *pageRequest) actOnLetter() (err error) {
 	f := v.Form()
 	act := letter.Act(f.Value("act"))
 	if f.Value("sekaligus") != "" {
@@ -143,21 +143,21 @@ func (v *visit) actOnLetter() (err error) {
 	return v.Finish(f, err, parts.WithFaultsAt(map[string]string{"words": "words-" + string(act)}, v.showLetter), paths.Letter(v.letterID()), v.T("letter.done."+string(act)))
 }
 
-func (v *visit) correctLetter() error {
+func (v *pageRequest) correctLetter() error {
 	got, err := v.Letters.Correct(v.Ctx, v.By, v.letterID())
 	return v.Pressed(err, paths.Letter(got.Letter.ID)+"/ubah", v.T("letter.correct.begun"))
 }
 
 // scanLetter keeps the signed paper with the documents of the case, and notes on
 // the letter which one it is.
-func (v *visit) scanLetter() error {
+func (v *pageRequest) scanLetter() error {
 	f := v.Form()
 	got, err := v.Letters.Get(v.Ctx, v.By, v.letterID())
 	if err != nil {
 		return err
 	}
 	if v.Upload == nil {
-		f.Faults = []domain.Fault{{Field: "file", Words: v.T("letter.scan.none")}}
+		f.FieldErrors = []domain.FieldError{{Field: "file", Words: v.T("letter.scan.none")}}
 		return v.showLetter(f)
 	}
 	if got.Letter.Case == "" {
@@ -176,8 +176,8 @@ func (v *visit) scanLetter() error {
 }
 
 // letterAs sends the letter as a file, which one of the next three functions makes.
-func letterAs(send func(*visit, letter.Letter) error) func(*visit) error {
-	return func(v *visit) error {
+func letterAs(send func(*pageRequest, letter.Letter) error) func(*pageRequest) error {
+	return func(v *pageRequest) error {
 		got, err := v.Letters.Print(v.Ctx, v.By, v.letterID())
 		if err != nil {
 			return err
@@ -187,7 +187,7 @@ func letterAs(send func(*visit, letter.Letter) error) func(*visit) error {
 }
 
 // letterText has 40 columns for a Braille display, unless another width is asked for.
-func (v *visit) letterText(l letter.Letter) error {
+func (v *pageRequest) letterText(l letter.Letter) error {
 	columns := 40
 	if n, err := strconv.Atoi(v.Query("kolom")); err == nil && n >= 20 && n <= 200 {
 		columns = n
@@ -195,12 +195,12 @@ func (v *visit) letterText(l letter.Letter) error {
 	return v.SendSandboxed("text/plain; charset=utf-8", "surat.txt", []byte(l.Plain(columns)))
 }
 
-func (v *visit) letterBraille(l letter.Letter) error {
+func (v *pageRequest) letterBraille(l letter.Letter) error {
 	return v.SendSandboxed("application/octet-stream", "surat.brf", []byte(l.Braille()))
 }
 
 // letterFile is the letter with its seal, which anybody can check.
-func (v *visit) letterFile(l letter.Letter) error {
+func (v *pageRequest) letterFile(l letter.Letter) error {
 	if l.Seal == nil {
 		return domain.Conflict.Because("this letter is not signed yet")
 	}
@@ -208,27 +208,27 @@ func (v *visit) letterFile(l letter.Letter) error {
 }
 
 // letterYear is the year a register is asked for; without one, this year.
-func (v *visit) letterYear() string {
+func (v *pageRequest) letterYear() string {
 	return cmp.Or(v.Query("tahun"), v.Now().In(v.Zone).Format("2006"))
 }
 
-func (v *visit) letterRegisterPage() error {
+func (v *pageRequest) letterRegisterPage() error {
 	f := v.Form()
 	f.Set("tahun", v.letterYear())
 	list, err := v.Letters.Register(v.Ctx, v.By, v.letterYear())
 	if v.MarkFaults(f, err) {
-		f.Faults[0].Field = "tahun"
+		f.FieldErrors[0].Field = "tahun"
 		list, err = nil, nil
 	}
 	if err != nil {
 		return err
 	}
 	slices.Reverse(list)
-	page, rest := parts.PageOf(v.Visit, list, func(e letter.RegisterEntry) string { return e.Row })
+	page, rest := parts.PageOf(v.PageRequest, list, func(e letter.RegisterEntry) string { return e.Row })
 	return v.Show(ui.PageProps{Title: v.T("letter.register"), Form: f}, letterRegisterBody(v, f, page, rest))
 }
 
-func (v *visit) letterRegisterCSV() error {
+func (v *pageRequest) letterRegisterCSV() error {
 	var b strings.Builder
 	if err := v.Letters.RegisterCSV(v.Ctx, v.By, v.letterYear(), &b); err != nil {
 		return err

@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func lettersBody(v *visit, f *ui.Form, q letter.Query, page domain.Page[letter.Card], counts map[letter.State]int) templ.Component {
+func lettersBody(v *pageRequest, f *ui.Form, q letter.Query, page domain.Page[letter.Card], counts map[letter.State]int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -90,7 +90,7 @@ func lettersBody(v *visit, f *ui.Form, q letter.Query, page domain.Page[letter.C
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, k := range page.Items {
-					templ_7745c5c3_Err = caseparts.LetterLine(v.Visit, k).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = caseparts.LetterLine(v.PageRequest, k).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -170,7 +170,7 @@ func lettersBody(v *visit, f *ui.Form, q letter.Query, page domain.Page[letter.C
 }
 
 //go:noinline
-func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
+func letterSearch(v *pageRequest, f *ui.Form, q letter.Query) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -250,7 +250,7 @@ func letterSearch(v *visit, f *ui.Form, q letter.Query) templ.Component {
 }
 
 //go:noinline
-func newLetterForm(v *visit, f *ui.Form) templ.Component {
+func newLetterForm(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -309,7 +309,7 @@ func newLetterForm(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, rest parts.Rest) templ.Component {
+func letterRegisterBody(v *pageRequest, f *ui.Form, list []letter.RegisterEntry, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -396,7 +396,7 @@ func letterRegisterBody(v *visit, f *ui.Form, list []letter.RegisterEntry, rest 
 }
 
 //go:noinline
-func registerRow(v *visit, e letter.RegisterEntry) templ.Component {
+func registerRow(v *pageRequest, e letter.RegisterEntry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -494,7 +494,7 @@ func registerRow(v *visit, e letter.RegisterEntry) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Cell(v.T("letter.to"), caseparts.LetterAddressee(v.Visit, e.To)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Cell(v.T("letter.to"), caseparts.LetterAddressee(v.PageRequest, e.To)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -27,7 +27,7 @@ const (
 	partSite       = "alamat"
 )
 
-func (v *visit) showLetterSettings(f *ui.Form) error {
+func (v *pageRequest) showLetterSettings(f *ui.Form) error {
 	s, err := v.Letters.Settings(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -46,7 +46,7 @@ func (v *visit) showLetterSettings(f *ui.Form) error {
 }
 
 // changeLetterSettings adds one row to a list, or takes one out of it.
-func (v *visit) changeLetterSettings() error {
+func (v *pageRequest) changeLetterSettings() error {
 	f := v.Form()
 	s, err := v.Letters.Settings(v.Ctx, v.By)
 	if err != nil {
@@ -64,10 +64,10 @@ func (v *visit) changeLetterSettings() error {
 	}
 	_, err = v.Letters.SetUp(v.Ctx, v.By, version, s)
 	if v.MarkFaults(f, err) {
-		for i, x := range f.Faults {
+		for i, x := range f.FieldErrors {
 			// The new row is the last of its list: its faults belong to the form.
 			if path := strings.Split(x.Field, "."); len(path) > 2 { // heads.2.lines.0
-				f.Faults[i].Field = part + "." + path[2]
+				f.FieldErrors[i].Field = part + "." + path[2]
 			}
 		}
 		return v.showLetterSettings(f)
@@ -132,7 +132,7 @@ func delegationForms() []ui.Option {
 }
 
 // spanWords says from when to when a row holds.
-func (v *visit) spanWords(s letter.Span) string {
+func (v *pageRequest) spanWords(s letter.Span) string {
 	switch {
 	case s.From == "" && s.Until == "":
 		return v.T("letter.span.always")
@@ -144,15 +144,15 @@ func (v *visit) spanWords(s letter.Span) string {
 	return v.T("letter.span.both", "from", v.Day(domain.Day(s.From)), "until", v.Day(domain.Day(s.Until)))
 }
 
-func (v *visit) kindList(kinds []letter.Kind) string {
+func (v *pageRequest) kindList(kinds []letter.Kind) string {
 	if len(kinds) == 0 || len(kinds) == len(letter.Kinds()) {
 		return v.T("letter.kinds.all")
 	}
-	return strings.Join(parts.Codes(v.Visit, "letter.kind", sliceutil.Strings(kinds)), ", ")
+	return strings.Join(parts.Codes(v.PageRequest, "letter.kind", sliceutil.Strings(kinds)), ", ")
 }
 
 // settingRows are the rows of each part: what it is, when it holds, and what more there is to say.
-func (v *visit) settingRows(s letter.Settings, people []domain.Colleague) map[string][][2]string {
+func (v *pageRequest) settingRows(s letter.Settings, people []domain.Colleague) map[string][][2]string {
 	rows := map[string][][2]string{}
 	add := func(part, title string, span letter.Span, more ...string) {
 		rows[part] = append(rows[part], [2]string{title, i18n.Dotted(v.spanWords(span), format.JoinNonEmpty(more...))})
@@ -178,7 +178,7 @@ func (v *visit) settingRows(s letter.Settings, people []domain.Colleague) map[st
 	return rows
 }
 
-func (v *visit) lettersState() (ui.Setting, error) {
+func (v *pageRequest) lettersState() (ui.Setting, error) {
 	s, err := v.Letters.Settings(v.Ctx, v.By)
 	if head, _ := s.HeadOn(string(v.Today())); len(head.Lines) > 0 {
 		return ui.Setting{State: v.T("settings.letters.known", "place", head.Place)}, err

@@ -12,7 +12,7 @@ import (
 )
 
 // obstacleFacts say which part of a letter each obstacle is about, and what to do.
-func (v *visit) obstacleFacts(got letter.View) (facts []ui.Fact) {
+func (v *pageRequest) obstacleFacts(got letter.View) (facts []ui.Fact) {
 	labels := map[string]string{
 		"subject": v.T("letter.subject"), "to": v.T("letter.to"), "enclosures": v.T("letter.enclosures"), "copies": v.T("letter.copies"),
 	}
@@ -29,7 +29,7 @@ func (v *visit) obstacleFacts(got letter.View) (facts []ui.Fact) {
 }
 
 // formObstacles leave out the addressee, which every new draft lacks and the form asks for anyway.
-func (v *visit) formObstacles(got letter.View) []ui.Fact {
-	got.Obstacles = slices.DeleteFunc(slices.Clone(got.Obstacles), func(o domain.Fault) bool { return o.Field == "to.name" })
+func (v *pageRequest) formObstacles(got letter.View) []ui.Fact {
+	got.Obstacles = slices.DeleteFunc(slices.Clone(got.Obstacles), func(o domain.FieldError) bool { return o.Field == "to.name" })
 	return v.obstacleFacts(got)
 }

@@ -10,7 +10,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) ownListsPage() error {
+func (v *pageRequest) ownListsPage() error {
 	own, err := v.Programmes.Lists(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -26,11 +26,11 @@ type ownLaws struct {
 	Laws []letter.OwnLaw `json:"laws"`
 }
 
-func (v *visit) ownListsForm(f *ui.Form) error {
+func (v *pageRequest) ownListsForm(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("ownlists.title"), Lead: v.T("ownlists.lead"), Form: f}, ownListsBody(v, f))
 }
 
-func (v *visit) changeOwnLists() error {
+func (v *pageRequest) changeOwnLists() error {
 	f := v.Form()
 	own := letter.OwnLists{Programmes: format.Lines(f.Value("programmes")), Laws: ui.Read[ownLaws](f).Laws}
 	own.Laws = slices.DeleteFunc(own.Laws, func(l letter.OwnLaw) bool { return l.Code+l.Title == "" })
@@ -39,16 +39,16 @@ func (v *visit) changeOwnLists() error {
 		return v.Pressed(err, "/daftar-balai", v.T("care.saved"))
 	}
 	for i, name := range own.Programmes { // they share one field, so a fault names its line
-		for j, fault := range f.Faults {
-			if fault.Field == domain.Indexed("programmes", i) {
-				f.Faults[j] = domain.Fault{Field: "programmes", Words: v.T("ownlists.line", "n", i+1, "name", name, "fault", fault.Words)}
+		for j, fault := range f.FieldErrors {
+			if fault.Field == domain.IndexedFieldName("programmes", i) {
+				f.FieldErrors[j] = domain.FieldError{Field: "programmes", Words: v.T("ownlists.line", "n", i+1, "name", name, "fault", fault.Words)}
 			}
 		}
 	}
 	return v.ownListsForm(f)
 }
 
-func (v *visit) ownListsState() (ui.Setting, error) {
+func (v *pageRequest) ownListsState() (ui.Setting, error) {
 	own, err := v.Programmes.Lists(v.Ctx, v.By)
 	return v.CountedSetting("settings.ownlists", len(own.Programmes)+len(own.Laws), ""), err
 }

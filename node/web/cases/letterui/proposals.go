@@ -22,19 +22,19 @@ import (
 )
 
 func proposalRoutes(r router) {
-	r.Page("GET /usulan", (*visit).proposalsPage, "listProposals listProposalsCSV", domain.Find)
-	r.Page("GET /usulan/baru", web.Unfilled((*visit).proposalForm), web.OnlyForm, domain.PrepareOffer)
-	r.Page("POST /usulan/baru", (*visit).proposePeople, "proposePeople", domain.PrepareOffer)
-	r.Page("GET /usulan/{usulan}", web.Unfilled((*visit).showProposal), "getProposal", domain.Find)
-	r.Page("POST /usulan/{usulan}", (*visit).actOnProposal,
+	r.Page("GET /usulan", (*pageRequest).proposalsPage, "listProposals listProposalsCSV", domain.Find)
+	r.Page("GET /usulan/baru", web.Unfilled((*pageRequest).proposalForm), web.OnlyForm, domain.PrepareOffer)
+	r.Page("POST /usulan/baru", (*pageRequest).proposePeople, "proposePeople", domain.PrepareOffer)
+	r.Page("GET /usulan/{usulan}", web.Unfilled((*pageRequest).showProposal), "getProposal", domain.Find)
+	r.Page("POST /usulan/{usulan}", (*pageRequest).actOnProposal,
 		"signProposal answerProposal", domain.Offer, domain.AddToCase, domain.PrepareOffer)
-	r.Page("GET /usulan/{usulan}/lampiran", (*visit).proposalAnnexPage, "getProposalAnnex getProposalAnnexCSV", domain.PrepareOffer)
-	r.Page("GET /daftar-balai", (*visit).ownListsPage, "getOwnLists", domain.ReadStatus)
-	r.Page("POST /daftar-balai", (*visit).changeOwnLists, "setOwnLists", domain.SetUp)
-	r.Setting("/daftar-balai", (*visit).ownListsState)
+	r.Page("GET /usulan/{usulan}/lampiran", (*pageRequest).proposalAnnexPage, "getProposalAnnex getProposalAnnexCSV", domain.PrepareOffer)
+	r.Page("GET /daftar-balai", (*pageRequest).ownListsPage, "getOwnLists", domain.ReadStatus)
+	r.Page("POST /daftar-balai", (*pageRequest).changeOwnLists, "setOwnLists", domain.SetUp)
+	r.Setting("/daftar-balai", (*pageRequest).ownListsState)
 }
 
-func (v *visit) proposalsPage() error {
+func (v *pageRequest) proposalsPage() error {
 	q := programme.Query{
 		State:     v.Query("keadaan"),
 		Programme: v.Query("program"),
@@ -49,12 +49,12 @@ func (v *visit) proposalsPage() error {
 	return v.Present(err, ui.PageProps{Title: v.T("proposal.title"), OwnHead: true}, proposalsBody(v, list))
 }
 
-func (v *visit) proposalChips(counts map[string]int) []ui.NavItem {
-	return parts.ChipsOf(v.Visit, "keadaan", v.T("proposal.all"), programme.States, counts, v.proposalState)
+func (v *pageRequest) proposalChips(counts map[string]int) []ui.NavItem {
+	return parts.ChipsOf(v.PageRequest, "keadaan", v.T("proposal.all"), programme.States, counts, v.proposalState)
 }
 
 // proposalTag returns the arguments of ui.Tag for the state of a proposal or a person.
-func (v *visit) proposalTag(state string) (kind, text string) {
+func (v *pageRequest) proposalTag(state string) (kind, text string) {
 	switch state {
 	case programme.Granted, programme.Done:
 		kind = ui.Good
@@ -66,7 +66,7 @@ func (v *visit) proposalTag(state string) (kind, text string) {
 	return kind, v.proposalState(state)
 }
 
-func (v *visit) proposalLine(p programme.Proposal) (string, ui.LineProps) {
+func (v *pageRequest) proposalLine(p programme.Proposal) (string, ui.LineProps) {
 	line := ui.LineProps{Href: "/usulan/" + p.ID, Note: v.N("proposal.people", len(p.People)), What: p.Office}
 	if len(p.People) == 1 && !p.Secret {
 		line.Note = p.People[0].Name
@@ -80,10 +80,10 @@ func (v *visit) proposalLine(p programme.Proposal) (string, ui.LineProps) {
 	return programme.Title(p.Programme), line
 }
 
-func (v *visit) nomineeLine(n programme.Nominee) (string, ui.LineProps) {
+func (v *pageRequest) nomineeLine(n programme.Nominee) (string, ui.LineProps) {
 	line := ui.LineProps{Href: "/kasus/" + string(n.Case), Note: n.Number, What: i18n.Dotted(v.Day(n.Answered), n.Source)}
 	if n.State == programme.Draft {
-		line.What = i18n.Dotted(parts.BasisName(v.Visit, n.Basis), n.BasisWhy)
+		line.What = i18n.Dotted(parts.BasisName(v.PageRequest, n.Basis), n.BasisWhy)
 	}
 	if n.NoNIK {
 		line.What = i18n.Dotted(line.What, v.T("proposal.nonik"))
@@ -100,9 +100,9 @@ func nomineeOptions(p programme.Proposal, states ...string) (out []ui.Option) {
 	return out
 }
 
-func (v *visit) allProgrammeOptions(blank string) []ui.Option {
+func (v *pageRequest) allProgrammeOptions(blank string) []ui.Option {
 	builtIn := web.NamedOptions(caseload.BuiltInProgrammes(), programme.Title)
-	return web.WithBlank(blank, append(builtIn, careparts.OwnProgrammeOptions(v.Visit, v.Programmes)...))
+	return web.WithBlank(blank, append(builtIn, careparts.OwnProgrammeOptions(v.PageRequest, v.Programmes)...))
 }
 
 // proposalChoices are what the form for a new proposal offers.
@@ -111,7 +111,7 @@ type proposalChoices struct {
 	one     care.File
 }
 
-func (v *visit) proposalForm(f *ui.Form) error {
+func (v *pageRequest) proposalForm(f *ui.Form) error {
 	if v.Query("kasus") == "" {
 		return v.Redirect(paths.SelectFor("propose", ""))
 	}
@@ -138,7 +138,7 @@ func (v *visit) proposalForm(f *ui.Form) error {
 }
 
 // knownProgrammes is the newest record of each programme, beginning with what intake heard.
-func (v *visit) knownProgrammes(file care.File) (known parts.Facts) {
+func (v *pageRequest) knownProgrammes(file care.File) (known parts.Facts) {
 	for _, r := range slices.Backward(file.Care.Programmes) {
 		title, state := programme.Title(cmp.Or(r.Data.Name, r.Data.Code)), v.Code("care.programme.state", r.Data.State)
 		if r.Data.Decile > 0 {
@@ -151,7 +151,7 @@ func (v *visit) knownProgrammes(file care.File) (known parts.Facts) {
 	return known
 }
 
-func (v *visit) proposePeople() error {
+func (v *pageRequest) proposePeople() error {
 	f := v.Form()
 	in := programme.NewProposal{
 		Programme: f.Value("programme"),
@@ -168,19 +168,20 @@ func (v *visit) proposePeople() error {
 		return v.ShowFaults(f, err, v.proposalForm)
 	}
 	at := "/usulan/" + made[0].ID
-	notice := taskparts.SavedFor(v.Visit, v.Tasks, v.T("proposal.made"), tasklist.ProposalToSign, at)
+	notice := taskparts.SavedFor(v.PageRequest, v.Tasks, v.T("proposal.made"), tasklist.ProposalToSign, at)
 	return v.Done(at, notice)
 }
 
 // recordProposalConsent is for one person only: nobody consents for a list.
-func (v *visit) recordProposalConsent(f *ui.Form, in programme.NewProposal) error {
+func (v *pageRequest) recordProposalConsent(f *ui.Form, in programme.NewProposal) error {
 	if len(in.Cases) != 1 || in.Programme == "" || in.Partner == "" {
 		return nil // Propose says what is missing
 	}
-	return consentparts.Record(v.Visit, v.Cases, f, in.Cases[0], in.Partner, v.T("proposal.head", "programme", programme.Title(in.Programme)))
+	return consentparts.Record(v.PageRequest, v.Cases, f, in.Cases[0], in.Partner,
+		v.T("proposal.head", "programme", programme.Title(in.Programme)))
 }
 
-func (v *visit) showProposal(f *ui.Form) error {
+func (v *pageRequest) showProposal(f *ui.Form) error {
 	p, err := v.Programmes.Get(v.Ctx, v.By, v.Part("usulan"))
 	if err != nil {
 		return err
@@ -194,7 +195,7 @@ func (v *visit) showProposal(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("proposal.title"), Head: head, Lead: p.Office, Form: f}, proposalBody(v, f, p))
 }
 
-func (v *visit) actOnProposal() (err error) {
+func (v *pageRequest) actOnProposal() (err error) {
 	f, id := v.Form(), v.Part("usulan")
 	if f.Value("buat") == "tandatangan" {
 		_, err = v.Programmes.Sign(v.Ctx, v.By, id, v.Version(), programme.ProposalSigning{Due: domain.Day(f.Date("due"))})
@@ -215,13 +216,13 @@ func (v *visit) actOnProposal() (err error) {
 	return v.Done("/usulan/"+id, v.T("care.saved"))
 }
 
-func (v *visit) proposalAnswerOptions() []ui.Option {
+func (v *pageRequest) proposalAnswerOptions() []ui.Option {
 	return web.NamedOptions([]string{programme.Granted, programme.Refused, programme.Withdrawn}, v.proposalState)
 }
 
-func (v *visit) proposalState(state string) string { return programme.StateName(state, v.Lang) }
+func (v *pageRequest) proposalState(state string) string { return programme.StateName(state, v.Lang) }
 
-func (v *visit) proposalAnnexPage() error {
+func (v *pageRequest) proposalAnnexPage() error {
 	id := v.Part("usulan")
 	if v.WantsTable() {
 		return v.TakeAway(v.Programmes.AnnexTable(v.Ctx, v.By, id))

@@ -25,7 +25,7 @@ import (
 )
 
 //go:noinline
-func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
+func proposalsBody(v *pageRequest, list programme.ProposalList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -197,7 +197,7 @@ func proposalsBody(v *visit, list programme.ProposalList) templ.Component {
 }
 
 //go:noinline
-func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
+func proposalFormBody(v *pageRequest, f *ui.Form, c proposalChoices) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -297,7 +297,7 @@ func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = consentparts.Fields(v.Visit, f, "", v.T("proposal.consent.hint")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = consentparts.Fields(v.PageRequest, f, "", v.T("proposal.consent.hint")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -404,7 +404,7 @@ func proposalFormBody(v *visit, f *ui.Form, c proposalChoices) templ.Component {
 }
 
 //go:noinline
-func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
+func proposalBody(v *pageRequest, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -587,7 +587,7 @@ func proposalBody(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 }
 
 //go:noinline
-func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
+func proposalNext(v *pageRequest, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -696,7 +696,7 @@ func proposalNext(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
 }
 
 //go:noinline
-func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Component {
+func proposalAnswerForm(v *pageRequest, f *ui.Form, p programme.Proposal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -814,7 +814,7 @@ func proposalAnswerForm(v *visit, f *ui.Form, p programme.Proposal) templ.Compon
 }
 
 //go:noinline
-func proposalAnnexBody(v *visit, cover letter.View, annex programme.ProposalAnnex) templ.Component {
+func proposalAnnexBody(v *pageRequest, cover letter.View, annex programme.ProposalAnnex) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -916,7 +916,7 @@ func proposalAnnexBody(v *visit, cover letter.View, annex programme.ProposalAnne
 }
 
 //go:noinline
-func ownListsBody(v *visit, f *ui.Form) templ.Component {
+func ownListsBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

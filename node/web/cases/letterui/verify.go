@@ -12,12 +12,12 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) showVerify(f *ui.Form) error {
+func (v *pageRequest) showVerify(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("letter.verify"), Form: f}, verifyBody(v, f, nil))
 }
 
 // verifyCode is where a QR code leads: the code in the path, the seal behind it.
-func (v *visit) verifyCode() error {
+func (v *pageRequest) verifyCode() error {
 	p := letter.Proof{Code: v.Part("kode"), Source: v.RemoteHost()}
 	if token := v.Query("t"); token != "" {
 		p.QR, p.Code = token, ""
@@ -26,7 +26,7 @@ func (v *visit) verifyCode() error {
 }
 
 // verify takes a code, the text of a QR code, or a file.
-func (v *visit) verify() error {
+func (v *pageRequest) verify() error {
 	f := v.Form()
 	p := letter.Proof{Number: f.Trim("number"), Code: f.Trim("code"), QR: f.Trim("qr"), Source: v.RemoteHost()}
 	if v.Upload != nil {
@@ -42,7 +42,7 @@ func (v *visit) verify() error {
 	return v.answerProof(f, p)
 }
 
-func (v *visit) answerProof(f *ui.Form, p letter.Proof) error {
+func (v *pageRequest) answerProof(f *ui.Form, p letter.Proof) error {
 	f.Action = "/v"
 	verdict, err := v.Letters.Verify(p)
 	if err != nil {
@@ -57,13 +57,13 @@ func proofKind(result string) string {
 }
 
 // verdictFacts are what is told of a letter: nothing of a person.
-func (v *visit) verdictFacts(x letter.Verdict) []ui.Fact {
+func (v *pageRequest) verdictFacts(x letter.Verdict) []ui.Fact {
 	var f parts.Facts
 	f.Add(v.T("letter.what"), v.Code("letter.kind", string(x.Kind)))
 	f.Add(v.T("letter.number"), x.Number)
 	f.Add(v.T("letter.date"), v.Day(domain.Day(x.Date)))
 	f.Add(v.T("letter.from"), v.BalaiName(x.From))
-	f.Add(v.T("letter.to"), caseparts.LetterAddressee(v.Visit, x.To))
+	f.Add(v.T("letter.to"), caseparts.LetterAddressee(v.PageRequest, x.To))
 	f.Add(v.T("letter.code"), x.Code)
 	f.Add(v.T("letter.replacedby"), x.Replaced)
 	f.Add(v.T("letter.verify.file"), v.WordsIf(x.File, "letter.verify.compared"))

@@ -10,8 +10,8 @@ import (
 )
 
 func basisRoutes(r router) {
-	r.Page("GET /kasus/{id}/dasar", web.Unfilled((*visit).showBasis), "getCase listWithdrawals", domain.ReadCase, domain.Oversee)
-	r.Page("POST /kasus/{id}/dasar", (*visit).decideBasis, "decideBasis", domain.WriteCase, domain.KeepPrivacy)
+	r.Page("GET /kasus/{id}/dasar", web.Unfilled((*pageRequest).showBasis), "getCase listWithdrawals", domain.ReadCase, domain.Oversee)
+	r.Page("POST /kasus/{id}/dasar", (*pageRequest).decideBasis, "decideBasis", domain.WriteCase, domain.KeepPrivacy)
 }
 
 // A basisChoice is a withdrawal as its page shows it.
@@ -21,7 +21,7 @@ type basisChoice struct {
 }
 
 // basisChoice reads the case, or else the list of the privacy desk.
-func (v *visit) basisChoice() (basisChoice, error) {
+func (v *pageRequest) basisChoice() (basisChoice, error) {
 	if v.May(domain.ReadCase) {
 		file, err := v.CaseFile()
 		closed := errors.Is(err, domain.Forbidden) || errors.Is(err, domain.NotFound)
@@ -36,14 +36,14 @@ func (v *visit) basisChoice() (basisChoice, error) {
 	return basisChoice{}, err
 }
 
-func (v *visit) afterDecision(c basisChoice) string {
+func (v *pageRequest) afterDecision(c basisChoice) string {
 	if c.reads {
 		return v.CasePath()
 	}
 	return "/privasi"
 }
 
-func (v *visit) showBasis(f *ui.Form) error {
+func (v *pageRequest) showBasis(f *ui.Form) error {
 	c, err := v.basisChoice()
 	if err != nil {
 		return err
@@ -61,7 +61,7 @@ func (v *visit) showBasis(f *ui.Form) error {
 	return v.Present(err, page, basisBody(v, f, c))
 }
 
-func (v *visit) decideBasis() error {
+func (v *pageRequest) decideBasis() error {
 	f := v.Form()
 	if err := v.Cases.DecideBasis(v.Ctx, v.By, v.CaseID(), ui.Read[caseload.BasisDecision](f)); err != nil {
 		return v.ShowFaults(f, err, v.showBasis)

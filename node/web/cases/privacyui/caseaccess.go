@@ -18,22 +18,22 @@ import (
 )
 
 func caseAccessRoutes(r router) {
-	r.Page("GET /kasus/{id}/akses", (*visit).looksPage, "listLooks audit", domain.ReadAudit)
-	r.Page("GET /kasus/{id}/akses/cetak", (*visit).looksPaper, "listLooks", domain.ReadAudit)
-	r.Page("GET /kasus/{id}/darurat", web.Unfilled((*visit).showGlass), web.OnlyForm, domain.BreakGlass)
-	r.Page("POST /kasus/{id}/darurat", (*visit).breakGlass, "breakGlass", domain.BreakGlass)
-	r.Page("GET /kasus/{id}/rahasia", (*visit).loosenPage, "getCase", domain.GrantSecrecy)
-	r.Page("POST /kasus/{id}/rahasia", (*visit).loosen, "editCase", domain.WriteCase, domain.Assign, domain.GrantSecrecy)
-	r.Page("GET /izin", web.Unfilled((*visit).showGrants), "listGrants", domain.Oversee)
-	r.Page("POST /izin", (*visit).grant, "createGrant", domain.GrantSecrecy)
-	r.Page("POST /izin/cabut", (*visit).endGrant, "endGrant", domain.GrantSecrecy)
-	r.Page("GET /izin/perpanjang", web.Unfilled((*visit).showGrantRenewal), "listGrants", domain.GrantSecrecy)
-	r.Page("POST /izin/perpanjang", (*visit).renewGrants, "renewGrants", domain.GrantSecrecy)
-	r.Setting("/izin", (*visit).grantsState)
+	r.Page("GET /kasus/{id}/akses", (*pageRequest).looksPage, "listLooks audit", domain.ReadAudit)
+	r.Page("GET /kasus/{id}/akses/cetak", (*pageRequest).looksPaper, "listLooks", domain.ReadAudit)
+	r.Page("GET /kasus/{id}/darurat", web.Unfilled((*pageRequest).showGlass), web.OnlyForm, domain.BreakGlass)
+	r.Page("POST /kasus/{id}/darurat", (*pageRequest).breakGlass, "breakGlass", domain.BreakGlass)
+	r.Page("GET /kasus/{id}/rahasia", (*pageRequest).loosenPage, "getCase", domain.GrantSecrecy)
+	r.Page("POST /kasus/{id}/rahasia", (*pageRequest).loosen, "editCase", domain.WriteCase, domain.Assign, domain.GrantSecrecy)
+	r.Page("GET /izin", web.Unfilled((*pageRequest).showGrants), "listGrants", domain.Oversee)
+	r.Page("POST /izin", (*pageRequest).grant, "createGrant", domain.GrantSecrecy)
+	r.Page("POST /izin/cabut", (*pageRequest).endGrant, "endGrant", domain.GrantSecrecy)
+	r.Page("GET /izin/perpanjang", web.Unfilled((*pageRequest).showGrantRenewal), "listGrants", domain.GrantSecrecy)
+	r.Page("POST /izin/perpanjang", (*pageRequest).renewGrants, "renewGrants", domain.GrantSecrecy)
+	r.Setting("/izin", (*pageRequest).grantsState)
 }
 
 // looksPage shows who looked at a case, newest first.
-func (v *visit) looksPage() error {
+func (v *pageRequest) looksPage() error {
 	page, err := v.Cases.WhoLooked(v.Ctx, v.By, v.CaseID(), v.Query("dari"), web.PerPage)
 	return v.Present(err, ui.PageProps{Title: v.T("looks.title")}, looksBody(v, page))
 }
@@ -43,7 +43,7 @@ const oneLook = 10 * time.Minute
 
 // mergeAccessLines merges consecutive lines of one user and one act, and translates the
 // names of the parts that the user accessed.
-func (v *visit) mergeAccessLines(lines []domain.Line) (out []domain.Line) {
+func (v *pageRequest) mergeAccessLines(lines []domain.AuditEntry) (out []domain.AuditEntry) {
 	var whats []string // of the last line
 	for _, l := range lines {
 		what := v.accessedPart(l.What)
@@ -65,7 +65,7 @@ func (v *visit) mergeAccessLines(lines []domain.Line) (out []domain.Line) {
 
 // accessedPart is a part of a case as the trail calls it. What has no word of its own
 // has that of its kind, or none.
-func (v *visit) accessedPart(what string) string {
+func (v *pageRequest) accessedPart(what string) string {
 	kind, _, _ := strings.Cut(what, " ")
 	for _, code := range []string{what, kind} {
 		if code != "" && i18n.Has(v.Ctx, "actwhat."+code) {
@@ -76,20 +76,20 @@ func (v *visit) accessedPart(what string) string {
 }
 
 // looksPaper is what the person of a case is given.
-func (v *visit) looksPaper() error {
+func (v *pageRequest) looksPaper() error {
 	looks, err := v.Privacy.Looks(v.Ctx, v.By, v.CaseID())
 	return v.Present(err, ui.PageProps{Title: v.T("looks.paper"), Print: true}, looksPaperBody(v, looks))
 }
 
 // showGlass asks why somebody must see a case that is not theirs.
-func (v *visit) showGlass(f *ui.Form) error {
+func (v *pageRequest) showGlass(f *ui.Form) error {
 	if !v.May(domain.BreakGlass) {
 		return domain.Forbidden.Because("your role may not do this")
 	}
 	return v.Show(ui.PageProps{Title: v.T("glass.title"), Form: f}, glassBody(v, f))
 }
 
-func (v *visit) breakGlass() error {
+func (v *pageRequest) breakGlass() error {
 	f := v.Form()
 	_, err := v.Accounts.BreakGlass(v.Ctx, v.By, v.CaseID(), ui.Read[access.NewGlass](f))
 	if v.MarkFaults(f, err) {
@@ -102,7 +102,7 @@ func (v *visit) breakGlass() error {
 }
 
 // loosenPage takes a case out of a secrecy group, so that more people can find it.
-func (v *visit) loosenPage() error {
+func (v *pageRequest) loosenPage() error {
 	if !v.May(domain.GrantSecrecy) {
 		return domain.Forbidden.Because("only the kepala balai may do this, and says why")
 	}
@@ -114,7 +114,7 @@ func isInTransfer(c domain.Case) bool {
 	return c.State == domain.OnOffer || c.State == domain.Arriving
 }
 
-func (v *visit) showLoosen(form *ui.Form) error {
+func (v *pageRequest) showLoosen(form *ui.Form) error {
 	f, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -129,23 +129,23 @@ func (v *visit) showLoosen(form *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("loosen.title"), Form: form}, loosenBody(v, form, f.Case))
 }
 
-func (v *visit) loosen() error {
+func (v *pageRequest) loosen() error {
 	form := v.Form()
-	stays := ui.Chosen[domain.Secrecy](form, "secrecy")
+	stays := ui.Chosen[domain.ConfidentialityGroup](form, "secrecy")
 	c, err := v.Cases.Edit(v.Ctx, v.By, v.CaseID(), v.Version(), domain.Patch{
-		Secrecy: &stays,
-		Why:     form.Trim("why"),
+		Confidentiality: &stays,
+		Why:             form.Trim("why"),
 	})
 	if err != nil {
 		return v.ShowFaults(form, err, v.showLoosen)
 	}
-	if caseparts.IsSecretToVisitor(v.Visit, c) {
+	if caseparts.IsSecretToVisitor(v.PageRequest, c) {
 		return v.Done("/rahasia", v.T("loosen.done"))
 	}
 	return v.Done(v.CasePath(), v.T("loosen.done"))
 }
 
-func (v *visit) showGrants(f *ui.Form) error {
+func (v *pageRequest) showGrants(f *ui.Form) error {
 	grants, err := v.Accounts.Grants(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -154,11 +154,12 @@ func (v *visit) showGrants(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	page, rest := parts.PageOf(v.Visit, grants, func(g access.Grant) string { return g.ID })
-	return v.Show(ui.PageProps{Title: v.T("grant.title"), Form: f}, grantsBody(v, f, page, rest, names, parts.ColleagueOptions(v.Visit, list)))
+	page, rest := parts.PageOf(v.PageRequest, grants, func(g access.Grant) string { return g.ID })
+	return v.Show(ui.PageProps{Title: v.T("grant.title"), Form: f},
+		grantsBody(v, f, page, rest, names, parts.ColleagueOptions(v.PageRequest, list)))
 }
 
-func (v *visit) grant() error {
+func (v *pageRequest) grant() error {
 	f := v.Form()
 	in := ui.Read[access.NewGrant](f)
 	in.Until = v.grantEnd(f)
@@ -166,12 +167,12 @@ func (v *visit) grant() error {
 	return v.Finish(f, err, v.showGrants, "/izin", v.T("grant.made"))
 }
 
-func (v *visit) endGrant() error {
+func (v *pageRequest) endGrant() error {
 	err := v.Accounts.EndGrant(v.Ctx, v.By, v.Form().Value("izin"))
 	return v.Pressed(err, "/izin", v.T("grant.ended"))
 }
 
-func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {
+func (v *pageRequest) grantLine(g access.Grant, grantor string) ui.LineProps {
 	line := ui.LineProps{
 		Note:     v.Code("secrecy", string(g.Group)),
 		What:     i18n.Dotted(g.Why, v.T("grant.by", "name", grantor)),
@@ -186,7 +187,7 @@ func (v *visit) grantLine(g access.Grant, grantor string) ui.LineProps {
 	return line
 }
 
-func (v *visit) grantsState() (ui.Setting, error) {
+func (v *pageRequest) grantsState() (ui.Setting, error) {
 	all, err := v.Accounts.Grants(v.Ctx, v.By)
 	return v.CountedSetting("settings.grants.held", sliceutil.Count(all, func(g access.Grant) bool { return g.Holds(v.Now()) }), ""), err
 }

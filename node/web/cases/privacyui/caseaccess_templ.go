@@ -24,7 +24,7 @@ import (
 )
 
 //go:noinline
-func looksBody(v *visit, page domain.Page[domain.Line]) templ.Component {
+func looksBody(v *pageRequest, page domain.Page[domain.AuditEntry]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -149,7 +149,7 @@ func looksBody(v *visit, page domain.Page[domain.Line]) templ.Component {
 }
 
 //go:noinline
-func looksPaperBody(v *visit, looks []privacy.Look) templ.Component {
+func looksPaperBody(v *pageRequest, looks []privacy.Look) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -305,7 +305,7 @@ func looksPaperBody(v *visit, looks []privacy.Look) templ.Component {
 }
 
 //go:noinline
-func glassBody(v *visit, f *ui.Form) templ.Component {
+func glassBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -365,7 +365,7 @@ func glassBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func grantsBody(v *visit, f *ui.Form, page []access.Grant, rest parts.Rest, names map[domain.UserID]string, who []ui.Option) templ.Component {
+func grantsBody(v *pageRequest, f *ui.Form, page []access.Grant, rest parts.Rest, names map[domain.UserID]string, who []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -462,7 +462,7 @@ func grantsBody(v *visit, f *ui.Form, page []access.Grant, rest parts.Rest, name
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Picks(f, "group", v.T("grant.group"), v.Options("secrecy", sliceutil.Strings(domain.Secrecies)...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Picks(f, "group", v.T("grant.group"), v.Options("secrecy", sliceutil.Strings(domain.ConfidentialityGroups)...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -495,7 +495,7 @@ func grantsBody(v *visit, f *ui.Form, page []access.Grant, rest parts.Rest, name
 // categories.
 //
 //go:noinline
-func loosenBody(v *visit, form *ui.Form, c domain.Case) templ.Component {
+func loosenBody(v *pageRequest, form *ui.Form, c domain.Case) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -541,7 +541,7 @@ func loosenBody(v *visit, form *ui.Form, c domain.Case) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Checks(form, "secrecy", v.T("loosen.stays"), v.Options("secrecy", sliceutil.Strings(slices.Concat(c.Secrecy, c.Undecided()))...), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Checks(form, "secrecy", v.T("loosen.stays"), v.Options("secrecy", sliceutil.Strings(slices.Concat(c.Confidentiality, c.Undecided()))...), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -562,7 +562,7 @@ func loosenBody(v *visit, form *ui.Form, c domain.Case) templ.Component {
 // tightenBody makes a case confidential during its transfer.
 //
 //go:noinline
-func tightenBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
+func tightenBody(v *pageRequest, form *ui.Form, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -596,7 +596,7 @@ func tightenBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if f.TakesSecrecyInTransfer(v.Visit) {
+		if f.TakesConfidentialityInTransfer(v.PageRequest) {
 			templ_7745c5c3_Var26 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -609,7 +609,7 @@ func tightenBody(v *visit, form *ui.Form, f web.CaseFile) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Checks(form, "secrecy", v.T("privacy.secrecy"), v.Options("secrecy", sliceutil.Strings(domain.Secrecies)...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Checks(form, "secrecy", v.T("privacy.secrecy"), v.Options("secrecy", sliceutil.Strings(domain.ConfidentialityGroups)...), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -26,7 +26,7 @@ import (
 // casePrivacyBody is the tab Privasi: what the person agreed to, their rights, and who may see the case.
 //
 //go:noinline
-func casePrivacyBody(v *visit, f *ui.Form, p casePrivacy) templ.Component {
+func casePrivacyBody(v *pageRequest, f *ui.Form, p casePrivacy) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -228,7 +228,7 @@ func casePrivacyBody(v *visit, f *ui.Form, p casePrivacy) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				if p.reads && p.file.Initials == "" {
-					templ_7745c5c3_Err = secrecyAside(v, p.file).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = confidentialityAside(v, p.file).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -333,7 +333,7 @@ func casePrivacyBody(v *visit, f *ui.Form, p casePrivacy) templ.Component {
 }
 
 //go:noinline
-func consentsGroup(v *visit, f web.CaseFile, list []domain.Consent) templ.Component {
+func consentsGroup(v *pageRequest, f web.CaseFile, list []domain.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -407,7 +407,7 @@ func consentsGroup(v *visit, f web.CaseFile, list []domain.Consent) templ.Compon
 }
 
 //go:noinline
-func secrecyAside(v *visit, f web.CaseFile) templ.Component {
+func confidentialityAside(v *pageRequest, f web.CaseFile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -508,7 +508,7 @@ func secrecyAside(v *visit, f web.CaseFile) templ.Component {
 // subjectRequestForm is open for somebody who has nothing else to do on the page.
 //
 //go:noinline
-func subjectRequestForm(v *visit, f *ui.Form, open bool) templ.Component {
+func subjectRequestForm(v *pageRequest, f *ui.Form, open bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -619,7 +619,7 @@ func subjectRequestForm(v *visit, f *ui.Form, open bool) templ.Component {
 // rarePrivacyActs are folded. The one that was sent with a fault is open.
 //
 //go:noinline
-func rarePrivacyActs(v *visit, f *ui.Form, restricted, held, inCare bool) templ.Component {
+func rarePrivacyActs(v *pageRequest, f *ui.Form, restricted, held, inCare bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -852,8 +852,8 @@ func rarePrivacyActs(v *visit, f *ui.Form, restricted, held, inCare bool) templ.
 }
 
 // mayRestrict also holds during the access review after a restore, when lost restrictions must be repeated.
-func (v *visit) mayRestrict() bool {
-	return access.Gate{}.Rule(v.By, domain.KeepPrivacy, access.NoRelation) == nil
+func (v *pageRequest) mayRestrict() bool {
+	return access.Authorizer{}.Rule(v.By, domain.KeepPrivacy, access.NoRelation) == nil
 }
 
 var _ = templruntime.GeneratedTemplate

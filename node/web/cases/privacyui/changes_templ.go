@@ -22,7 +22,7 @@ import (
 // correctionForm puts what has changed above the answer, because the answer confirms it. changes is nil without the grant.
 //
 //go:noinline
-func correctionForm(v *visit, f *ui.Form, r privacy.SubjectRequest, changes *caseload.CaseChanges) templ.Component {
+func correctionForm(v *pageRequest, f *ui.Form, r privacy.SubjectRequest, changes *caseload.CaseChanges) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -118,10 +118,10 @@ func correctionForm(v *visit, f *ui.Form, r privacy.SubjectRequest, changes *cas
 	})
 }
 
-func (v *visit) changeFacts(changes []caseload.CaseChange) (facts []ui.Fact) {
+func (v *pageRequest) changeFacts(changes []caseload.CaseChange) (facts []ui.Fact) {
 	for _, c := range changes {
 		what := i18n.Dotted(c.Text, v.WordsIf(c.Retracted, "request.changes.retracted"), i18n.Time(v.Ctx, c.At))
-		facts = append(facts, ui.Fact{Label: parts.EntryKind(v.Visit, c.Kind, c.Claim), Value: what})
+		facts = append(facts, ui.Fact{Label: parts.EntryKind(v.PageRequest, c.Kind, c.Claim), Value: what})
 	}
 	return facts
 }

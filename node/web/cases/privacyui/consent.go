@@ -16,15 +16,15 @@ import (
 )
 
 func consentRoutes(r router) {
-	r.Page("GET /kasus/{id}/persetujuan", (*visit).consentPage, "listConsents", domain.ReadCase, domain.FollowUp)
-	r.Page("POST /kasus/{id}/persetujuan", (*visit).addConsent, "addConsent", domain.WriteCase, domain.Offer)
-	r.Page("GET /kasus/{id}/persetujuan/ulang", (*visit).renewalPage, web.OnlyForm, domain.WriteCase)
-	r.Page("POST /kasus/{id}/persetujuan/ulang", (*visit).renew, "addConsent", domain.WriteCase)
-	r.Page("GET /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdrawPage, web.OnlyForm, domain.WriteCase)
-	r.Page("POST /kasus/{id}/persetujuan/{consent}/tarik", (*visit).withdraw, "withdrawConsent", domain.WriteCase)
+	r.Page("GET /kasus/{id}/persetujuan", (*pageRequest).consentPage, "listConsents", domain.ReadCase, domain.FollowUp)
+	r.Page("POST /kasus/{id}/persetujuan", (*pageRequest).addConsent, "addConsent", domain.WriteCase, domain.Offer)
+	r.Page("GET /kasus/{id}/persetujuan/ulang", (*pageRequest).renewalPage, web.OnlyForm, domain.WriteCase)
+	r.Page("POST /kasus/{id}/persetujuan/ulang", (*pageRequest).renew, "addConsent", domain.WriteCase)
+	r.Page("GET /kasus/{id}/persetujuan/{consent}/tarik", (*pageRequest).withdrawPage, web.OnlyForm, domain.WriteCase)
+	r.Page("POST /kasus/{id}/persetujuan/{consent}/tarik", (*pageRequest).withdraw, "withdrawConsent", domain.WriteCase)
 }
 
-func (v *visit) consentPage() error {
+func (v *pageRequest) consentPage() error {
 	form := v.DraftForm("persetujuan", v.CaseID())
 	if scope := v.Query("hal"); scope != "" {
 		form.Set("scope", scope)
@@ -41,7 +41,7 @@ func (v *visit) consentPage() error {
 	return v.showConsent(form)
 }
 
-func (v *visit) showConsent(form *ui.Form) error {
+func (v *pageRequest) showConsent(form *ui.Form) error {
 	f, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -52,7 +52,7 @@ func (v *visit) showConsent(form *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("consent.add"), Lead: v.T("consent.intro"), Form: form}, consentForm(v, form))
 }
 
-func (v *visit) addConsent() error {
+func (v *pageRequest) addConsent() error {
 	form := v.DraftForm("persetujuan", v.CaseID())
 	form.RequireChoice(v.Ctx, "answer")
 	if form.Bad() {
@@ -75,11 +75,11 @@ func (v *visit) addConsent() error {
 	if c.Scope == domain.ForProcessing && !c.Refused { // the work on the case goes on from it
 		next = v.CasePath()
 	}
-	return v.Finish(form, err, v.showConsent, next, consentparts.Added(v.Visit, c))
+	return v.Finish(form, err, v.showConsent, next, consentparts.Added(v.PageRequest, c))
 }
 
 // answeredAt reads the day of an answer, which has no hour. If a yes and a no share a day, the no counts as the later.
-func (v *visit) answeredAt(form *ui.Form, refused bool) (time.Time, error) {
+func (v *pageRequest) answeredAt(form *ui.Form, refused bool) (time.Time, error) {
 	at, err := v.Moment(form, "at")
 	if err != nil || at.IsZero() || at.After(v.Now()) {
 		return at, err
@@ -99,19 +99,19 @@ func (v *visit) answeredAt(form *ui.Form, refused bool) (time.Time, error) {
 }
 
 // dayAfter is the end of the day that stands in a field, or zero.
-func (v *visit) dayAfter(form *ui.Form, name string) (time.Time, error) {
+func (v *pageRequest) dayAfter(form *ui.Form, name string) (time.Time, error) {
 	day := form.Date(name)
 	if day == "" {
 		return time.Time{}, nil
 	}
 	t, err := time.ParseInLocation(time.DateOnly, day, v.Zone)
 	if err != nil {
-		return t, domain.Faulty(domain.Fault{Field: name, Words: "is not a date such as 2026-08-17"})
+		return t, domain.Faulty(domain.FieldError{Field: name, Words: "is not a date such as 2026-08-17"})
 	}
 	return t.AddDate(0, 0, 1).UTC(), nil
 }
 
-func (v *visit) withdrawPage() error {
+func (v *pageRequest) withdrawPage() error {
 	list, err := v.Cases.Consents(v.Ctx, v.By, v.CaseID())
 	c, err := sliceutil.Find(list, err, domain.NotFound.Because("there is no such consent"), func(c domain.Consent) bool {
 		return string(c.ID) == v.Part("consent")
@@ -119,18 +119,18 @@ func (v *visit) withdrawPage() error {
 	return v.Present(err, ui.PageProps{Title: v.T("consent.withdraw")}, withdrawBody(v, v.Form(), c))
 }
 
-func (v *visit) withdraw() error {
+func (v *pageRequest) withdraw() error {
 	_, err := v.Cases.WithdrawConsent(v.Ctx, v.By, v.CaseID(), domain.ConsentID(v.Part("consent")))
 	return v.Pressed(err, v.CasePath(paths.ConsentPlace), v.T("consent.withdrawn.done"))
 }
 
 // balaiOptions are the units that a file may be shared with.
-func (v *visit) balaiOptions() []ui.Option {
+func (v *pageRequest) balaiOptions() []ui.Option {
 	return append([]ui.Option{{Label: v.T("casefile.notsaid")}}, v.MemberOptions()...)
 }
 
 // consentState is how a consent stands, and how that is shown.
-func (v *visit) consentState(c domain.Consent) (kind, text string) {
+func (v *pageRequest) consentState(c domain.Consent) (kind, text string) {
 	switch {
 	case c.Refused:
 		return ui.Bad, v.T("consent.is.refused")
@@ -146,16 +146,16 @@ func (v *visit) consentState(c domain.Consent) (kind, text string) {
 	return ui.Good, v.T("consent.is.valid")
 }
 
-func (v *visit) consentLine(f web.CaseFile, c domain.Consent) ui.LineProps {
+func (v *pageRequest) consentLine(f web.CaseFile, c domain.Consent) ui.LineProps {
 	line := ui.LineProps{
-		What:     i18n.Dotted(c.Purpose, consentparts.GivenWords(v.Visit, c.GivenBy, copyrules.ConsentWay(c))),
+		What:     i18n.Dotted(c.Purpose, consentparts.GivenWords(v.PageRequest, c.GivenBy, copyrules.ConsentWay(c))),
 		When:     i18n.ShortDate(v.Ctx, c.At),
 		WhenNote: v.Author(c.By, c.Balai, c.At),
 	}
 	line.What = i18n.Dotted(line.What, v.TOf("consent.seen", "who", c.Witness))
 	if c.Withdrawn.IsZero() && f.Can(domain.WriteCase) {
 		withdraw := ui.GoTo(v.CasePath("persetujuan", string(c.ID), "tarik"), v.T("consent.withdraw"))
-		line.Act = withdraw.About(consentparts.Words(v.Visit, v.Partners, c))
+		line.Act = withdraw.About(consentparts.Words(v.PageRequest, v.Partners, c))
 	}
 	return line
 }

@@ -18,7 +18,7 @@ import (
 )
 
 //go:noinline
-func consentForm(v *visit, form *ui.Form) templ.Component {
+func consentForm(v *pageRequest, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -47,7 +47,7 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			answer := consentparts.YesOrNo(v.Visit)
+			answer := consentparts.YesOrNo(v.PageRequest)
 			templ_7745c5c3_Err = ui.Picks(form, "answer", answer.Label, answer.Options, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -86,7 +86,7 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = consentparts.Ask(v.Visit, form, consentparts.ToAgree(v.Visit).WithHint(v.T("consent.refusal.hint"))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, form, consentparts.ToAgree(v.PageRequest).WithHint(v.T("consent.refusal.hint"))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -169,7 +169,7 @@ func consentForm(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-func consentLines(v *visit, f web.CaseFile, list []domain.Consent) templ.Component {
+func consentLines(v *pageRequest, f web.CaseFile, list []domain.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -225,7 +225,7 @@ func consentLines(v *visit, f web.CaseFile, list []domain.Consent) templ.Compone
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.Line(consentparts.Title(v.Visit, v.Partners, c), v.consentLine(f, c)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Line(consentparts.Title(v.PageRequest, v.Partners, c), v.consentLine(f, c)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var8), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -241,7 +241,7 @@ func consentLines(v *visit, f web.CaseFile, list []domain.Consent) templ.Compone
 }
 
 //go:noinline
-func consentTag(v *visit, c domain.Consent) templ.Component {
+func consentTag(v *pageRequest, c domain.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -329,7 +329,7 @@ func consentTag(v *visit, c domain.Consent) templ.Component {
 }
 
 //go:noinline
-func withdrawBody(v *visit, form *ui.Form, c domain.Consent) templ.Component {
+func withdrawBody(v *pageRequest, form *ui.Form, c domain.Consent) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -351,9 +351,9 @@ func withdrawBody(v *visit, form *ui.Form, c domain.Consent) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var16 string
-		templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(consentparts.Words(v.Visit, v.Partners, c))
+		templ_7745c5c3_Var16, templ_7745c5c3_Err = templ.JoinStringErrs(consentparts.Words(v.PageRequest, v.Partners, c))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/privacyui/consent.templ`, Line: 65, Col: 48}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/privacyui/consent.templ`, Line: 65, Col: 54}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var16))
 		if templ_7745c5c3_Err != nil {

@@ -12,9 +12,9 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) renewalPage() error { return v.showRenewal(v.Form()) }
+func (v *pageRequest) renewalPage() error { return v.showRenewal(v.Form()) }
 
-func (v *visit) showRenewal(form *ui.Form) error {
+func (v *pageRequest) showRenewal(form *ui.Form) error {
 	f, err := v.CaseFile()
 	if err != nil {
 		return err
@@ -36,7 +36,7 @@ func (v *visit) showRenewal(form *ui.Form) error {
 }
 
 // renew records a new consent for each matter that was ticked.
-func (v *visit) renew() error {
+func (v *pageRequest) renew() error {
 	form := v.Form()
 	due, err := v.Cases.Renewal(v.Ctx, v.By, v.CaseID())
 	if err != nil {
@@ -46,7 +46,7 @@ func (v *visit) renew() error {
 		return !slices.Contains(form.Values["consents"], string(c.ID))
 	})
 	if len(ticked) == 0 {
-		err = domain.Faulty(domain.Fault{Field: "consents", Words: "is missing"})
+		err = domain.Faulty(domain.FieldError{Field: "consents", Words: "is missing"})
 	}
 	var added domain.Consent
 	for _, old := range ticked {
@@ -58,11 +58,11 @@ func (v *visit) renew() error {
 			break
 		}
 	}
-	return v.Finish(form, err, v.showRenewal, v.CasePath(), consentparts.Added(v.Visit, added))
+	return v.Finish(form, err, v.showRenewal, v.CasePath(), consentparts.Added(v.PageRequest, added))
 }
 
-func (v *visit) renewalOptions(due caseload.Renewal) []ui.Option {
+func (v *pageRequest) renewalOptions(due caseload.Renewal) []ui.Option {
 	return sliceutil.Map(due.Consents, func(c domain.Consent) ui.Option {
-		return ui.Option{Value: string(c.ID), Label: i18n.Dotted(consentparts.Title(v.Visit, v.Partners, c), c.Purpose)}
+		return ui.Option{Value: string(c.ID), Label: i18n.Dotted(consentparts.Title(v.PageRequest, v.Partners, c), c.Purpose)}
 	})
 }

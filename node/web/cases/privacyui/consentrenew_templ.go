@@ -16,7 +16,7 @@ import (
 )
 
 //go:noinline
-func renewalBody(v *visit, form *ui.Form, due caseload.Renewal) templ.Component {
+func renewalBody(v *pageRequest, form *ui.Form, due caseload.Renewal) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -49,7 +49,7 @@ func renewalBody(v *visit, form *ui.Form, due caseload.Renewal) templ.Component 
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = consentparts.Ask(v.Visit, form, consentparts.ToRenew(v.Visit, due.IsChild)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, form, consentparts.ToRenew(v.PageRequest, due.IsChild)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -51,7 +51,7 @@ func (i deskItem) deadline() time.Time {
 	return i.due
 }
 
-func (v *visit) deskItems() ([]deskItem, error) {
+func (v *pageRequest) deskItems() ([]deskItem, error) {
 	emergencies, err := v.Accounts.Emergencies(v.Ctx, v.By)
 	if err != nil {
 		return nil, err
@@ -60,7 +60,7 @@ func (v *visit) deskItems() ([]deskItem, error) {
 	incidents, errIncidents := v.Privacy.Incidents(v.Ctx, v.By)
 	erasures, errErasures := v.Privacy.Erasures(v.Ctx, v.By)
 	withdrawals, errWithdrawals := v.Cases.Withdrawals(v.Ctx, v.By)
-	var notices []datarights.Wish
+	var notices []datarights.SubjectNotice
 	if v.DataRights != nil {
 		notices, err = v.DataRights.All(v.Ctx, v.By)
 	}
@@ -71,7 +71,7 @@ func (v *visit) deskItems() ([]deskItem, error) {
 	), cmp.Or(err, errRequests, errIncidents, errErasures, errWithdrawals)
 }
 
-func (v *visit) emergencyItem(g access.Glass) deskItem {
+func (v *pageRequest) emergencyItem(g access.Glass) deskItem {
 	return deskItem{
 		kind:    kindEmergency,
 		titles:  []string{g.Number},
@@ -85,12 +85,12 @@ func (v *visit) emergencyItem(g access.Glass) deskItem {
 	}
 }
 
-func (v *visit) incidentItem(i privacy.Breach) deskItem {
+func (v *pageRequest) incidentItem(i privacy.Breach) deskItem {
 	return deskItem{
 		kind:    kindIncident,
 		titles:  []string{i18n.Time(v.Ctx, i.Known)},
 		href:    "/privasi/insiden/" + i.ID,
-		label:   v.T("incident.title") + ": " + strings.Join(parts.Codes(v.Visit, "breachkind", i.Kinds), ", "),
+		label:   v.T("incident.title") + ": " + strings.Join(parts.Codes(v.PageRequest, "breachkind", i.Kinds), ", "),
 		act:     v.WordsIf(v.May(domain.KeepPrivacy), "privacy.act.tell"),
 		began:   i.Known,
 		due:     i.Due,
@@ -98,7 +98,7 @@ func (v *visit) incidentItem(i privacy.Breach) deskItem {
 	}
 }
 
-func (v *visit) requestItem(r privacy.SubjectRequest) deskItem {
+func (v *pageRequest) requestItem(r privacy.SubjectRequest) deskItem {
 	waitsForOthers := slices.Contains([]privacy.RequestStep{privacy.StepForwarded, privacy.StepClose, privacy.StepConfirm}, r.Next)
 	return deskItem{
 		kind:    kindRequest,
@@ -114,7 +114,7 @@ func (v *visit) requestItem(r privacy.SubjectRequest) deskItem {
 	}
 }
 
-func (v *visit) erasureItem(e privacy.Erasure) deskItem {
+func (v *pageRequest) erasureItem(e privacy.Erasure) deskItem {
 	item := deskItem{
 		kind:    kindErasure,
 		cases:   e.Cases,
@@ -133,7 +133,7 @@ func (v *visit) erasureItem(e privacy.Erasure) deskItem {
 	return item
 }
 
-func (v *visit) withdrawalItem(w caseload.Withdrawal) deskItem {
+func (v *pageRequest) withdrawalItem(w caseload.Withdrawal) deskItem {
 	return deskItem{
 		kind:   kindWithdrawal,
 		cases:  []domain.CaseID{w.Case},
@@ -147,7 +147,7 @@ func (v *visit) withdrawalItem(w caseload.Withdrawal) deskItem {
 	}
 }
 
-func (v *visit) noticeItem(w datarights.Wish) deskItem {
+func (v *pageRequest) noticeItem(w datarights.SubjectNotice) deskItem {
 	kind := v.Code("wish.kind", string(w.Kind))
 	item := deskItem{
 		kind:   kindNotice,
@@ -166,7 +166,7 @@ func (v *visit) noticeItem(w datarights.Wish) deskItem {
 		item.step, item.act = v.T("privacy.step.decide"), v.WordsIf(may, "privacy.act.decide")
 	case w.Unseen:
 		item.step, item.act = v.T("privacy.step.read"), v.WordsIf(may, "privacy.act.continue")
-	case slices.ContainsFunc(w.Lines, func(l datarights.WishLine) bool { return l.State == datarights.ToWrite && l.Via == "" }):
+	case slices.ContainsFunc(w.Lines, func(l datarights.RecipientStatus) bool { return l.State == datarights.ToWrite && l.Via == "" }):
 		item.step, item.act = v.T("privacy.step.write"), v.WordsIf(may, "privacy.act.tell")
 	case w.State == datarights.Agreed:
 		item.step = v.Code("wish.state", w.State)
@@ -174,7 +174,7 @@ func (v *visit) noticeItem(w datarights.Wish) deskItem {
 		item.step = v.T("privacy.step.await")
 	case w.State == datarights.Refused:
 		item.outcome = v.T("privacy.refused")
-	case slices.ContainsFunc(w.Lines, func(l datarights.WishLine) bool { return l.State == datarights.Refused }):
+	case slices.ContainsFunc(w.Lines, func(l datarights.RecipientStatus) bool { return l.State == datarights.Refused }):
 		item.outcome = v.T("wish.somerefused")
 	default:
 		item.outcome = v.T("privacy.done")

@@ -13,7 +13,7 @@ import (
 )
 
 // renewable returns the grants that the head can renew, the earliest end first.
-func (v *visit) renewable(grants []access.Grant, colleagues []domain.Colleague) []expiry.Expiry {
+func (v *pageRequest) renewable(grants []access.Grant, colleagues []domain.Colleague) []expiry.Expiry {
 	active := map[domain.UserID]domain.User{}
 	for _, c := range colleagues {
 		active[c.ID] = domain.User{Name: c.Name, Roles: c.Roles}
@@ -21,7 +21,7 @@ func (v *visit) renewable(grants []access.Grant, colleagues []domain.Colleague) 
 	return slices.DeleteFunc(expiry.OfGrants(grants, active, v.Zone), func(e expiry.Expiry) bool { return !e.IsListed(v.Now()) })
 }
 
-func (v *visit) showGrantRenewal(f *ui.Form) error {
+func (v *pageRequest) showGrantRenewal(f *ui.Form) error {
 	if !v.May(domain.GrantSecrecy) {
 		return domain.Forbidden.Because("your role may not do this")
 	}
@@ -52,7 +52,7 @@ func (v *visit) showGrantRenewal(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("grant.renew.title"), Lead: v.T("grant.renew.lead"), Form: f}, grantRenewalBody(v, f, options))
 }
 
-func (v *visit) renewGrants() error {
+func (v *pageRequest) renewGrants() error {
 	f := v.Form()
 	in := access.GrantRenewal{Grants: ui.Chosen[string](f, "grants"), LetEnd: f.Value("buat") == "biarkan"}
 	told := v.T("grant.letend.done")
@@ -65,8 +65,8 @@ func (v *visit) renewGrants() error {
 }
 
 // grantEnd is the end of the day in the field until, or zero.
-func (v *visit) grantEnd(f *ui.Form) time.Time {
-	day := parts.DayIn(v.Visit, f, "until")
+func (v *pageRequest) grantEnd(f *ui.Form) time.Time {
+	day := parts.DayIn(v.PageRequest, f, "until")
 	if day.IsZero() {
 		return day
 	}

@@ -18,28 +18,28 @@ import (
 )
 
 func privacyRoutes(r router) {
-	r.Page("GET /privasi", (*visit).privacyPage,
+	r.Page("GET /privasi", (*pageRequest).privacyPage,
 		"listRequests listErasures listWithdrawals listWishes listIncidents listEmergencies", domain.Oversee)
-	r.Page("GET /privasi/darurat/{case}/{glass}", web.Unfilled((*visit).showGlassReview), "listEmergencies", domain.Oversee)
-	r.Page("POST /privasi/darurat/{case}/{glass}", (*visit).glassReview, "reviewEmergency", domain.Review)
-	r.Page("GET /privasi/hapus/{erasure}", (*visit).erasurePage, "listErasures", domain.Oversee)
-	r.Page("POST /privasi/hapus/{erasure}", (*visit).decideErasure, "confirmErasure spareTraces dropErasure", domain.Erase)
-	r.Page("GET /privasi/insiden/baru", (*visit).newIncidentPage, web.OnlyForm, domain.KeepPrivacy)
-	r.Page("POST /privasi/insiden/baru", (*visit).newIncident, "noteIncident", domain.KeepPrivacy)
-	r.Page("GET /privasi/insiden/{incident}", web.Unfilled((*visit).showIncident), "listIncidents listAffected", domain.KeepPrivacy)
-	r.Page("POST /privasi/insiden/{incident}", (*visit).changeIncident, "changeIncident", domain.KeepPrivacy)
-	r.Page("GET /privasi/insiden/{incident}/daftar", (*visit).affectedList, "listAffected", domain.KeepPrivacy)
-	r.Page("GET /kasus/{id}/privasi", web.Unfilled((*visit).showCasePrivacy),
+	r.Page("GET /privasi/darurat/{case}/{glass}", web.Unfilled((*pageRequest).showGlassReview), "listEmergencies", domain.Oversee)
+	r.Page("POST /privasi/darurat/{case}/{glass}", (*pageRequest).glassReview, "reviewEmergency", domain.Review)
+	r.Page("GET /privasi/hapus/{erasure}", (*pageRequest).erasurePage, "listErasures", domain.Oversee)
+	r.Page("POST /privasi/hapus/{erasure}", (*pageRequest).decideErasure, "confirmErasure spareTraces dropErasure", domain.Erase)
+	r.Page("GET /privasi/insiden/baru", (*pageRequest).newIncidentPage, web.OnlyForm, domain.KeepPrivacy)
+	r.Page("POST /privasi/insiden/baru", (*pageRequest).newIncident, "noteIncident", domain.KeepPrivacy)
+	r.Page("GET /privasi/insiden/{incident}", web.Unfilled((*pageRequest).showIncident), "listIncidents listAffected", domain.KeepPrivacy)
+	r.Page("POST /privasi/insiden/{incident}", (*pageRequest).changeIncident, "changeIncident", domain.KeepPrivacy)
+	r.Page("GET /privasi/insiden/{incident}/daftar", (*pageRequest).affectedList, "listAffected", domain.KeepPrivacy)
+	r.Page("GET /kasus/{id}/privasi", web.Unfilled((*pageRequest).showCasePrivacy),
 		"getRestriction listRequests listConsents", domain.ReadCase, domain.KeepPrivacy)
-	r.Page("POST /kasus/{id}/privasi/batasi", (*visit).restrict, "restrictCase", domain.KeepPrivacy)
-	r.Page("POST /kasus/{id}/privasi/cabut", (*visit).lift, "liftRestriction", domain.KeepPrivacy)
-	r.Page("POST /kasus/{id}/privasi/hapus", (*visit).askErasure, "askErasure", domain.Erase)
-	r.Page("POST /kasus/{id}/privasi/simpan", (*visit).hold, "holdCase endHold getHold", domain.KeepPrivacy)
-	r.Setting("/privasi", (*visit).privacyState)
+	r.Page("POST /kasus/{id}/privasi/batasi", (*pageRequest).restrict, "restrictCase", domain.KeepPrivacy)
+	r.Page("POST /kasus/{id}/privasi/cabut", (*pageRequest).lift, "liftRestriction", domain.KeepPrivacy)
+	r.Page("POST /kasus/{id}/privasi/hapus", (*pageRequest).askErasure, "askErasure", domain.Erase)
+	r.Page("POST /kasus/{id}/privasi/simpan", (*pageRequest).hold, "holdCase endHold getHold", domain.KeepPrivacy)
+	r.Setting("/privasi", (*pageRequest).privacyState)
 }
 
 // dueTag says how long is left until due, if it is still to be done.
-func (v *visit) dueTag(done bool, due time.Time) (kind, text string) {
+func (v *pageRequest) dueTag(done bool, due time.Time) (kind, text string) {
 	if done {
 		return ui.Good, v.T("privacy.done")
 	}
@@ -50,7 +50,7 @@ func (v *visit) dueTag(done bool, due time.Time) (kind, text string) {
 	return ui.Wait, v.N("privacy.hours", int(left.Hours()))
 }
 
-func (v *visit) showGlassReview(f *ui.Form) error {
+func (v *pageRequest) showGlassReview(f *ui.Form) error {
 	all, err := v.Accounts.Emergencies(v.Ctx, v.By)
 	g, err := sliceutil.Find(all, err, domain.NotFound.Because("there is no such emergency"), func(g access.Glass) bool {
 		return string(g.Case) == v.Part("case") && g.ID == v.Part("glass")
@@ -58,7 +58,7 @@ func (v *visit) showGlassReview(f *ui.Form) error {
 	return v.Present(err, ui.PageProps{Title: v.T("review.title"), Lead: g.Number, Form: f}, glassReviewBody(v, f, g))
 }
 
-func (v *visit) glassReview() error {
+func (v *pageRequest) glassReview() error {
 	f := v.Form()
 	_, err := v.Accounts.JudgeEmergency(v.Ctx, v.By, domain.CaseID(v.Part("case")), v.Part("glass"), ui.Read[access.GlassReview](f))
 	return v.Finish(f, err, v.showGlassReview, "/privasi", v.T("review.done"))
@@ -77,7 +77,7 @@ type casePrivacy struct {
 	consents []domain.Consent
 }
 
-func (v *visit) showCasePrivacy(f *ui.Form) (err error) {
+func (v *pageRequest) showCasePrivacy(f *ui.Form) (err error) {
 	var p casePrivacy
 	if p.restriction, p.restricted, err = v.Privacy.Restriction(v.Ctx, v.By, v.CaseID()); err != nil {
 		return err
@@ -112,22 +112,22 @@ func (v *visit) showCasePrivacy(f *ui.Form) (err error) {
 
 // toPrivacy leads back to the page of a case, or shows it again if the form must be
 // mended.
-func (v *visit) toPrivacy(f *ui.Form, err error, told string) error {
+func (v *pageRequest) toPrivacy(f *ui.Form, err error, told string) error {
 	return v.Finish(f, err, v.showCasePrivacy, v.CasePath("privasi"), told)
 }
 
-func (v *visit) restrict() error {
+func (v *pageRequest) restrict() error {
 	f := v.Form()
 	_, err := v.Privacy.Restrict(v.Ctx, v.By, v.CaseID(), privacy.NewRestriction{Why: f.Trim("why")})
 	return v.toPrivacy(f, err, v.T("restrict.made"))
 }
 
-func (v *visit) lift() error {
+func (v *pageRequest) lift() error {
 	return v.toPrivacy(v.Form(), v.Privacy.Lift(v.Ctx, v.By, v.CaseID()), v.T("restrict.lifted"))
 }
 
 // hold keeps a case from being erased, or lets it be erased again.
-func (v *visit) hold() error {
+func (v *pageRequest) hold() error {
 	f := v.Form()
 	if f.Value("simpan") == "lepas" {
 		return v.toPrivacy(f, v.Privacy.EndHold(v.Ctx, v.By, v.CaseID()), v.T("hold.ended"))
@@ -136,13 +136,13 @@ func (v *visit) hold() error {
 	return v.toPrivacy(f, err, v.T("hold.made"))
 }
 
-func (v *visit) askErasure() error {
+func (v *pageRequest) askErasure() error {
 	f := v.Form()
 	_, err := v.Privacy.AskErasure(v.Ctx, v.By, v.CaseID(), ui.Read[privacy.NewErasure](f))
 	return v.toPrivacy(f, err, v.T("erase.asked"))
 }
 
-func (v *visit) erasurePage() error {
+func (v *pageRequest) erasurePage() error {
 	all, err := v.Privacy.Erasures(v.Ctx, v.By)
 	isAsked := func(e privacy.Erasure) bool { return e.ID == v.Part("erasure") }
 	e, err := sliceutil.Find(all, err, domain.NotFound.Because("nobody asked for this erasure"), isAsked)
@@ -159,7 +159,7 @@ func (v *visit) erasurePage() error {
 }
 
 // traceOptions are the traces that wait for an answer, or those that do not.
-func (v *visit) traceOptions(e privacy.Erasure, waiting bool) (list []ui.Option) {
+func (v *pageRequest) traceOptions(e privacy.Erasure, waiting bool) (list []ui.Option) {
 	for _, t := range e.Traces {
 		if t.Waits == waiting {
 			list = append(list, ui.Option{Value: t.ID, Label: strings.TrimSpace(t.What.In(v.Lang) + " " + t.Number), Hint: v.Day(t.Day)})
@@ -168,7 +168,7 @@ func (v *visit) traceOptions(e privacy.Erasure, waiting bool) (list []ui.Option)
 	return list
 }
 
-func (v *visit) decideErasure() error {
+func (v *pageRequest) decideErasure() error {
 	if v.Form().Value("putusan") == "batal" {
 		return v.Pressed(v.Privacy.DropErasure(v.Ctx, v.By, v.Part("erasure")), "/privasi", v.T("erase.dropped"))
 	}
@@ -184,9 +184,9 @@ func (v *visit) decideErasure() error {
 	return v.Pressed(err, v.Request.URL.Path, v.T("erase.done"))
 }
 
-func (v *visit) newIncidentPage() error { return v.showNewIncident(v.DraftForm("insiden", "")) }
+func (v *pageRequest) newIncidentPage() error { return v.showNewIncident(v.DraftForm("insiden", "")) }
 
-func (v *visit) showNewIncident(f *ui.Form) error {
+func (v *pageRequest) showNewIncident(f *ui.Form) error {
 	if !v.May(domain.KeepPrivacy) {
 		return domain.Forbidden.Because("your role may not do this")
 	}
@@ -194,12 +194,13 @@ func (v *visit) showNewIncident(f *ui.Form) error {
 	if err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("incident.new"), Lead: v.T("incident.what"), Form: f}, newIncidentBody(v, f, parts.ColleagueOptions(v.Visit, list)))
+	return v.Show(ui.PageProps{Title: v.T("incident.new"), Lead: v.T("incident.what"), Form: f},
+		newIncidentBody(v, f, parts.ColleagueOptions(v.PageRequest, list)))
 }
 
 // momentIn reads a day and a time of that day.
-func (v *visit) momentIn(f *ui.Form, name string) time.Time {
-	day := parts.DayIn(v.Visit, f, name)
+func (v *pageRequest) momentIn(f *ui.Form, name string) time.Time {
+	day := parts.DayIn(v.PageRequest, f, name)
 	clock, err := time.Parse("15:04", parts.TypedTimeOfDay(f.Trim(name+".t")))
 	if day.IsZero() || err != nil {
 		return day
@@ -209,7 +210,7 @@ func (v *visit) momentIn(f *ui.Form, name string) time.Time {
 
 // endIn is momentIn for the end of a span: all of the minute that is named, all
 // of the day if no time is, and of what goes on still, until now.
-func (v *visit) endIn(f *ui.Form, name string) time.Time {
+func (v *pageRequest) endIn(f *ui.Form, name string) time.Time {
 	begun := v.momentIn(f, name)
 	if begun.IsZero() {
 		return begun
@@ -224,7 +225,7 @@ func (v *visit) endIn(f *ui.Form, name string) time.Time {
 	return end
 }
 
-func (v *visit) newIncident() error {
+func (v *pageRequest) newIncident() error {
 	f := v.DraftForm("insiden", "")
 	in := ui.Read[privacy.NewBreach](f, "kinds", "how", "measures", "user", "token", "case", "digest")
 	in.Known, in.From, in.To = v.momentIn(f, "known"), v.momentIn(f, "from"), v.endIn(f, "to")
@@ -232,19 +233,19 @@ func (v *visit) newIncident() error {
 	return v.Finish(f, err, v.showNewIncident, "/privasi/insiden/"+i.ID, v.T("incident.made"))
 }
 
-func (v *visit) showIncident(f *ui.Form) error {
+func (v *pageRequest) showIncident(f *ui.Form) error {
 	i, affected, err := v.Privacy.Affected(v.Ctx, v.By, v.Part("incident"))
 	if err != nil {
 		return err
 	}
-	page, rest := parts.PageOf(v.Visit, affected, func(a privacy.Affected) string { return string(a.Case) })
+	page, rest := parts.PageOf(v.PageRequest, affected, func(a privacy.Affected) string { return string(a.Case) })
 	if !f.Bad() {
 		f.Set("measures", i.Measures)
 	}
 	return v.Show(ui.PageProps{Title: v.T("incident.title"), Form: f}, incidentBody(v, f, i, page, len(affected), rest))
 }
 
-func (v *visit) changeIncident() error {
+func (v *pageRequest) changeIncident() error {
 	f := v.Form()
 	measures, now, yes := f.Trim("measures"), v.Now(), true
 	p := privacy.BreachPatch{Measures: &measures}
@@ -261,7 +262,7 @@ func (v *visit) changeIncident() error {
 }
 
 // affectedList is the list of those affected as a table for a spreadsheet.
-func (v *visit) affectedList() error {
+func (v *pageRequest) affectedList() error {
 	_, affected, err := v.Privacy.Affected(v.Ctx, v.By, v.Part("incident"))
 	if err != nil {
 		return err
@@ -275,10 +276,10 @@ func (v *visit) affectedList() error {
 	return v.SendSandboxed("text/csv; charset=utf-8", "terdampak.csv", file.Bytes())
 }
 
-func (v *visit) csvTime(t time.Time) string { return t.In(v.Zone).Format("2006-01-02 15:04") }
+func (v *pageRequest) csvTime(t time.Time) string { return t.In(v.Zone).Format("2006-01-02 15:04") }
 
 // privacyForm is f sent to an address below that of the case's page.
-func (v *visit) privacyForm(f *ui.Form, name string) *ui.Form {
+func (v *pageRequest) privacyForm(f *ui.Form, name string) *ui.Form {
 	f.Action = "/kasus/" + v.Part("id") + "/privasi/" + name
 	return f
 }

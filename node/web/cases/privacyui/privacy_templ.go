@@ -61,7 +61,7 @@ func erasureTag(e privacy.Erasure) templ.Component {
 }
 
 //go:noinline
-func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
+func glassReviewBody(v *pageRequest, f *ui.Form, g access.Glass) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -233,7 +233,7 @@ func glassReviewBody(v *visit, f *ui.Form, g access.Glass) templ.Component {
 }
 
 //go:noinline
-func erasureBody(v *visit, f *ui.Form, e privacy.Erasure) templ.Component {
+func erasureBody(v *pageRequest, f *ui.Form, e privacy.Erasure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -563,7 +563,7 @@ func erasureBody(v *visit, f *ui.Form, e privacy.Erasure) templ.Component {
 }
 
 //go:noinline
-func owedNotice(v *visit, owed privacy.OwedData) templ.Component {
+func owedNotice(v *pageRequest, owed privacy.OwedData) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -711,7 +711,7 @@ func whenField(f *ui.Form, name, legend string) templ.Component {
 }
 
 //go:noinline
-func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
+func newIncidentBody(v *pageRequest, f *ui.Form, who []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -809,7 +809,7 @@ func newIncidentBody(v *visit, f *ui.Form, who []ui.Option) templ.Component {
 }
 
 //go:noinline
-func incidentBody(v *visit, f *ui.Form, i privacy.Breach, page []privacy.Affected, all int, rest parts.Rest) templ.Component {
+func incidentBody(v *pageRequest, f *ui.Form, i privacy.Breach, page []privacy.Affected, all int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1043,9 +1043,9 @@ func incidentBody(v *visit, f *ui.Form, i privacy.Breach, page []privacy.Affecte
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var42 string
-				templ_7745c5c3_Var42, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("incident.letter.what", "kinds", strings.Join(parts.Codes(v.Visit, "breachkind", i.Kinds), ", ")))
+				templ_7745c5c3_Var42, templ_7745c5c3_Err = templ.JoinStringErrs(v.T("incident.letter.what", "kinds", strings.Join(parts.Codes(v.PageRequest, "breachkind", i.Kinds), ", ")))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/privacyui/privacy.templ`, Line: 188, Col: 109}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `cases/privacyui/privacy.templ`, Line: 188, Col: 115}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var42))
 				if templ_7745c5c3_Err != nil {
@@ -1139,8 +1139,8 @@ func incidentBody(v *visit, f *ui.Form, i privacy.Breach, page []privacy.Affecte
 	})
 }
 
-func incidentFacts(v *visit, i privacy.Breach) (f parts.Facts) {
-	f.Add(v.T("incident.kinds"), strings.Join(parts.Codes(v.Visit, "breachkind", i.Kinds), ", "))
+func incidentFacts(v *pageRequest, i privacy.Breach) (f parts.Facts) {
+	f.Add(v.T("incident.kinds"), strings.Join(parts.Codes(v.PageRequest, "breachkind", i.Kinds), ", "))
 	f.At(v.T("incident.known"), i.Known)
 	f.At(v.T("incident.from"), i.From)
 	f.At(v.T("incident.to"), i.To)
@@ -1153,7 +1153,7 @@ func incidentFacts(v *visit, i privacy.Breach) (f parts.Facts) {
 }
 
 //go:noinline
-func affectedCases(v *visit, i privacy.Breach, page []privacy.Affected, all int, rest parts.Rest) templ.Component {
+func affectedCases(v *pageRequest, i privacy.Breach, page []privacy.Affected, all int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

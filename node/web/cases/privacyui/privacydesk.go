@@ -95,7 +95,7 @@ func groupByPerson(items []deskItem, subjects map[domain.CaseID]privacy.DataSubj
 	return all
 }
 
-func (v *visit) matters() ([]matter, error) {
+func (v *pageRequest) matters() ([]matter, error) {
 	items, err := v.deskItems()
 	if err != nil {
 		return nil, err
@@ -109,7 +109,7 @@ func (v *visit) matters() ([]matter, error) {
 	return groupByPerson(items, subjects), err
 }
 
-func (v *visit) itemLine(item deskItem) ui.LineProps {
+func (v *pageRequest) itemLine(item deskItem) ui.LineProps {
 	line := ui.LineProps{Href: item.href, When: item.outcome, WhenNote: i18n.Date(v.Ctx, item.began.In(v.Zone)), Late: item.misused}
 	if !item.isOpen() {
 		return line
@@ -126,7 +126,7 @@ func (v *visit) itemLine(item deskItem) ui.LineProps {
 }
 
 // matterLine has the reader's next step, and the earliest deadline of the whole matter.
-func (v *visit) matterLine(m matter) ui.LineProps {
+func (v *pageRequest) matterLine(m matter) ui.LineProps {
 	next := m.next()
 	next.due = cmp.Or(m.items[0].due, next.due)
 	line := v.itemLine(next)
@@ -142,7 +142,7 @@ type privacyDesk struct {
 	rest       parts.Rest
 }
 
-func (v *visit) privacyPage() error {
+func (v *pageRequest) privacyPage() error {
 	all, err := v.matters()
 	if err != nil {
 		return err
@@ -158,11 +158,11 @@ func (v *visit) privacyPage() error {
 			d.done = append(d.done, m)
 		}
 	}
-	d.done, d.rest = parts.PageOf(v.Visit, d.done, func(m matter) string { return path.Base(m.items[0].href) })
+	d.done, d.rest = parts.PageOf(v.PageRequest, d.done, func(m matter) string { return path.Base(m.items[0].href) })
 	return v.Show(ui.PageProps{Title: v.T("privacy.title"), OwnHead: true}, privacyBody(v, d))
 }
 
-func (v *visit) deskChips(all []matter) []ui.NavItem {
+func (v *pageRequest) deskChips(all []matter) []ui.NavItem {
 	labels := map[itemKind]string{
 		kindRequest: "privacy.requests", kindWithdrawal: "privacy.withdrawals", kindErasure: "privacy.erasures",
 		kindNotice: "wish.title", kindEmergency: "privacy.glass", kindIncident: "privacy.incidents",
@@ -174,19 +174,19 @@ func (v *visit) deskChips(all []matter) []ui.NavItem {
 			return slices.ContainsFunc(m.items, func(i deskItem) bool { return i.kind == kind && i.isOpen() })
 		})
 	}
-	chips := parts.ChipsOf(v.Visit, "jenis", v.T("privacy.all"), kinds, counts, func(kind itemKind) string { return v.T(labels[kind]) })
+	chips := parts.ChipsOf(v.PageRequest, "jenis", v.T("privacy.all"), kinds, counts, func(kind itemKind) string { return v.T(labels[kind]) })
 	chips[0].Count = sliceutil.Count(all, matter.isOpen) // one matter may be of several kinds
 	return chips
 }
 
-func (v *visit) deskState(all []matter) string {
+func (v *pageRequest) deskState(all []matter) string {
 	if open := sliceutil.Count(all, matter.isOpen); open > 0 {
 		return v.N("privacy.waiting", open)
 	}
 	return v.T("privacy.clear")
 }
 
-func (v *visit) privacyState() (ui.Setting, error) {
+func (v *pageRequest) privacyState() (ui.Setting, error) {
 	all, err := v.matters()
 	return ui.Setting{State: v.deskState(all)}, err
 }

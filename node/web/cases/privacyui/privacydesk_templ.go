@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func privacyBody(v *visit, d privacyDesk) templ.Component {
+func privacyBody(v *pageRequest, d privacyDesk) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -88,12 +88,12 @@ func privacyBody(v *visit, d privacyDesk) templ.Component {
 	})
 }
 
-func (v *visit) readsWholeTrail() bool {
-	return access.Gate{}.Rule(v.By, domain.ReadAudit, access.NoRelation) == nil
+func (v *pageRequest) readsWholeTrail() bool {
+	return access.Authorizer{}.Rule(v.By, domain.ReadAudit, access.NoRelation) == nil
 }
 
 //go:noinline
-func matterGroup(v *visit, title string, list []matter) templ.Component {
+func matterGroup(v *pageRequest, title string, list []matter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -24,28 +24,28 @@ const newRequestPath = "/privasi/permohonan"
 const restrictedOnRequest = "Atas permohonan subjek data."
 
 func requestRoutes(r router) {
-	r.Page("GET /privasi/permohonan", web.Unfilled((*visit).showFind), web.OnlyForm, domain.KeepPrivacy)
-	r.Page("POST /privasi/permohonan", (*visit).findSubject, "findDataSubject", domain.KeepPrivacy)
-	r.Page("POST /kasus/{id}/privasi/permintaan", (*visit).askRequest, "askRequest", domain.KeepPrivacy)
-	r.Page("GET /privasi/permintaan/{case}/{request}", web.Unfilled((*visit).showRequest),
+	r.Page("GET /privasi/permohonan", web.Unfilled((*pageRequest).showFind), web.OnlyForm, domain.KeepPrivacy)
+	r.Page("POST /privasi/permohonan", (*pageRequest).findSubject, "findDataSubject", domain.KeepPrivacy)
+	r.Page("POST /kasus/{id}/privasi/permintaan", (*pageRequest).askRequest, "askRequest", domain.KeepPrivacy)
+	r.Page("GET /privasi/permintaan/{case}/{request}", web.Unfilled((*pageRequest).showRequest),
 		"listRequests listRequestChanges", domain.Oversee)
-	r.Page("POST /privasi/permintaan/{case}/{request}", (*visit).answerRequest, "answerRequest", domain.KeepPrivacy)
-	r.Page("POST /privasi/permintaan/{case}/{request}/batasi", (*visit).restrictOnRequest, "restrictCase", domain.KeepPrivacy)
-	r.Page("POST /privasi/permintaan/{case}/{request}/hapus", (*visit).eraseOnRequest, "askErasure", domain.Erase)
+	r.Page("POST /privasi/permintaan/{case}/{request}", (*pageRequest).answerRequest, "answerRequest", domain.KeepPrivacy)
+	r.Page("POST /privasi/permintaan/{case}/{request}/batasi", (*pageRequest).restrictOnRequest, "restrictCase", domain.KeepPrivacy)
+	r.Page("POST /privasi/permintaan/{case}/{request}/hapus", (*pageRequest).eraseOnRequest, "askErasure", domain.Erase)
 }
 
 func requestPath(r privacy.SubjectRequest) string {
 	return "/privasi/permintaan/" + string(r.Case) + "/" + r.ID
 }
 
-func (v *visit) showFind(f *ui.Form) error {
+func (v *pageRequest) showFind(f *ui.Form) error {
 	if !v.May(domain.KeepPrivacy) {
 		return domain.Forbidden.Because("your role may not do this")
 	}
 	return v.Show(ui.PageProps{Title: v.T("request.start"), Lead: v.T("request.start.what"), Form: f}, findBody(v, f))
 }
 
-func (v *visit) findSubject() error {
+func (v *pageRequest) findSubject() error {
 	f := v.Form()
 	s, err := v.Privacy.FindSubject(v.Ctx, v.By, privacy.SubjectQuery{Number: f.Trim("number")})
 	if errors.Is(err, domain.NotFound) {
@@ -59,33 +59,33 @@ func (v *visit) findSubject() error {
 }
 
 // whose names a case by its number and the initials, which let the reader notice a mistyped number.
-func (v *visit) whose(id domain.CaseID, number string) (string, error) {
+func (v *pageRequest) whose(id domain.CaseID, number string) (string, error) {
 	subjects, err := v.Privacy.Subjects(v.Ctx, v.By, id)
 	return i18n.Dotted(cmp.Or(number, subjects[id].Number), subjects[id].Initials), err
 }
 
-func (v *visit) openRequests() ([]deskItem, error) {
+func (v *pageRequest) openRequests() ([]deskItem, error) {
 	all, err := v.Privacy.Requests(v.Ctx, v.By)
 	open := sliceutil.Filter(all, func(r privacy.SubjectRequest) bool { return r.Case == v.CaseID() && r.Done.IsZero() })
 	return sliceutil.Map(open, v.requestItem), err
 }
 
-func (v *visit) askRequest() error {
+func (v *pageRequest) askRequest() error {
 	f := v.Form()
 	r, err := v.Privacy.AskRequest(v.Ctx, v.By, v.CaseID(), privacy.NewSubjectRequest{
-		Kind: f.Value("kind"), From: f.Value("from"), Words: f.Trim("words"), At: parts.DayIn(v.Visit, f, "at"),
+		Kind: f.Value("kind"), From: f.Value("from"), Words: f.Trim("words"), At: parts.DayIn(v.PageRequest, f, "at"),
 	})
 	return v.Finish(f, err, v.showCasePrivacy, requestPath(r), v.T("request.made"))
 }
 
-func (v *visit) request() (privacy.SubjectRequest, error) {
+func (v *pageRequest) request() (privacy.SubjectRequest, error) {
 	all, err := v.Privacy.Requests(v.Ctx, v.By)
 	return sliceutil.Find(all, err, domain.NotFound.Because("there is no such request"), func(r privacy.SubjectRequest) bool {
 		return string(r.Case) == v.Part("case") && r.ID == v.Part("request")
 	})
 }
 
-func (v *visit) showRequest(f *ui.Form) error {
+func (v *pageRequest) showRequest(f *ui.Form) error {
 	r, err := v.request()
 	if err != nil {
 		return err
@@ -98,7 +98,7 @@ func (v *visit) showRequest(f *ui.Form) error {
 }
 
 // changesSince returns nil unless r waits for a correction here, and the user may see what has changed.
-func (v *visit) changesSince(r privacy.SubjectRequest) (*caseload.CaseChanges, error) {
+func (v *pageRequest) changesSince(r privacy.SubjectRequest) (*caseload.CaseChanges, error) {
 	if r.Next != privacy.StepCorrect || !v.May(domain.KeepPrivacy) {
 		return nil, nil
 	}
@@ -110,7 +110,7 @@ func (v *visit) changesSince(r privacy.SubjectRequest) (*caseload.CaseChanges, e
 }
 
 // requestAct is the button of the next step, unless that needs a form or somebody else.
-func (v *visit) requestAct(r privacy.SubjectRequest) (ui.Act, error) {
+func (v *pageRequest) requestAct(r privacy.SubjectRequest) (ui.Act, error) {
 	switch {
 	case !r.Done.IsZero() || !v.May(domain.KeepPrivacy):
 	case r.Kind == privacy.AskLooks:
@@ -133,7 +133,7 @@ func sentTo(f *ui.Form, action string) *ui.Form {
 	return f
 }
 
-func (v *visit) answerRequest() error {
+func (v *pageRequest) answerRequest() error {
 	f := v.Form()
 	in := privacy.SubjectAnswer{Refused: f.Value("outcome") == "tolak", Answer: cmp.Or(f.Trim("refusal"), f.Trim("answer"))}
 	_, err := v.Privacy.AnswerRequest(v.Ctx, v.By, domain.CaseID(v.Part("case")), v.Part("request"), in)
@@ -147,12 +147,12 @@ func (v *visit) answerRequest() error {
 	return v.Finish(f, err, v.showRequest, "/privasi", v.T("request.answered"))
 }
 
-func (v *visit) restrictOnRequest() error {
+func (v *pageRequest) restrictOnRequest() error {
 	_, err := v.Privacy.Restrict(v.Ctx, v.By, domain.CaseID(v.Part("case")), privacy.NewRestriction{Why: restrictedOnRequest})
 	return v.Pressed(err, "/privasi", v.T("restrict.made"))
 }
 
-func (v *visit) eraseOnRequest() error {
+func (v *pageRequest) eraseOnRequest() error {
 	f := v.Form()
 	in := privacy.NewErasure{Reason: revocation.ErasedOnRequest, Letter: f.Trim("letter")}
 	e, err := v.Privacy.AskErasure(v.Ctx, v.By, domain.CaseID(v.Part("case")), in)

@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func findBody(v *visit, f *ui.Form) templ.Component {
+func findBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -67,7 +67,7 @@ func findBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func requestBody(v *visit, f *ui.Form, r privacy.SubjectRequest, act ui.Act, changes *caseload.CaseChanges) templ.Component {
+func requestBody(v *pageRequest, f *ui.Form, r privacy.SubjectRequest, act ui.Act, changes *caseload.CaseChanges) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -342,7 +342,7 @@ func requestAnswer(kind, title string, r privacy.SubjectRequest) templ.Component
 // requestForms offers the answer before a copy is made too, because a download does not reload the page.
 //
 //go:noinline
-func requestForms(v *visit, f *ui.Form, r privacy.SubjectRequest) templ.Component {
+func requestForms(v *pageRequest, f *ui.Form, r privacy.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -459,7 +459,7 @@ func requestForms(v *visit, f *ui.Form, r privacy.SubjectRequest) templ.Componen
 }
 
 //go:noinline
-func answerForm(v *visit, f *ui.Form, r privacy.SubjectRequest) templ.Component {
+func answerForm(v *pageRequest, f *ui.Form, r privacy.SubjectRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

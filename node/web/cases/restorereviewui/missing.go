@@ -31,22 +31,22 @@ type Deps struct {
 
 // Pages returns the page, and its forms.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET "+path, (*visit).showMissing, "getMissingWork getLeftBehind", domain.ReadStatus)
-	r.Page("POST "+path+"/lanjut", func(v *visit) error {
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET "+path, (*pageRequest).showMissing, "getMissingWork getLeftBehind", domain.ReadStatus)
+	r.Page("POST "+path+"/lanjut", func(v *pageRequest) error {
 		return v.Pressed(d.ContinueWhileBehind(v.Ctx, v.By), path, v.T("missing.wenton"))
 	}, "goOnWhileBehind", access.ChooseKeepers)
-	r.Page("POST "+path+"/selesai", func(v *visit) error {
+	r.Page("POST "+path+"/selesai", func(v *pageRequest) error {
 		return v.Pressed(d.MissingWork.Finish(v.Ctx, v.By, v.Form().Value("butir")), path, v.T("missing.finished"))
 	}, "finishSetAside", domain.WriteCase, domain.Assign)
-	r.Page("POST "+path+"/periksa", (*visit).confirmCheck, "confirmRepairCheck", domain.WriteCase, domain.Assign)
-	r.Page("POST "+path+"/musnahkan", func(v *visit) error {
+	r.Page("POST "+path+"/periksa", (*pageRequest).confirmCheck, "confirmRepairCheck", domain.WriteCase, domain.Assign)
+	r.Page("POST "+path+"/musnahkan", func(v *pageRequest) error {
 		return v.Pressed(d.MissingWork.DestroyFolder(v.Ctx, v.By, v.Form().Value("folder")), path, v.T("missing.destroyed"))
 	}, "destroyFormerFolder", access.ChooseKeepers)
 	return r.Section()
 }
 
-func (v *visit) confirmCheck() error {
+func (v *pageRequest) confirmCheck() error {
 	id := v.Form().Value("kasus")
 	switch {
 	case domain.IsID(id):
@@ -57,7 +57,7 @@ func (v *visit) confirmCheck() error {
 	return domain.Forbidden.Because("your role may not do this")
 }
 
-func (v *visit) showMissing() error {
+func (v *pageRequest) showMissing() error {
 	if v.By.Replaced {
 		return v.show()
 	}
@@ -78,14 +78,14 @@ func (v *visit) showMissing() error {
 	return v.Present(err, p, missingBody(v, m))
 }
 
-func (v *visit) span(gap restorestate.Gap) string {
+func (v *pageRequest) span(gap restorestate.Gap) string {
 	if gap.From.IsZero() {
 		return v.T("missing.span.open", "to", i18n.Time(v.Ctx, gap.To))
 	}
 	return v.T("missing.span", "from", i18n.Time(v.Ctx, gap.From), "to", i18n.Time(v.Ctx, gap.To))
 }
 
-func (v *visit) entryTitle(item restorereview.SetAsideItem, e restorestate.SetAsideEntry) string {
+func (v *pageRequest) entryTitle(item restorereview.SetAsideItem, e restorestate.SetAsideEntry) string {
 	switch {
 	case item.Case == "":
 		return v.Code("act", e.Kind)
@@ -97,7 +97,7 @@ func (v *visit) entryTitle(item restorereview.SetAsideItem, e restorestate.SetAs
 	return v.T("missing.kind.other")
 }
 
-func (v *visit) entryLine(e restorestate.SetAsideEntry) ui.LineProps {
+func (v *pageRequest) entryLine(e restorestate.SetAsideEntry) ui.LineProps {
 	p := ui.LineProps{What: e.Text, When: i18n.Time(v.Ctx, e.At), WhenNote: v.AuthorName(e.By, e.At), TagKind: ui.Wait}
 	switch {
 	case e.Code == "":
@@ -112,7 +112,7 @@ func (v *visit) entryLine(e restorestate.SetAsideEntry) ui.LineProps {
 }
 
 // folderContents says what would be lost with a former folder.
-func (v *visit) folderContents(f restorereview.FormerFolder) string {
+func (v *pageRequest) folderContents(f restorereview.FormerFolder) string {
 	waiting, read := v.T("missing.folder.done"), v.T("missing.folder.read")
 	if f.Open > 0 {
 		waiting = v.T("missing.folder.keep", "count", f.Open)
@@ -123,7 +123,7 @@ func (v *visit) folderContents(f restorereview.FormerFolder) string {
 	return i18n.Sentences(waiting, read)
 }
 
-func (v *visit) folderState(f restorereview.FormerFolder) string {
+func (v *pageRequest) folderState(f restorereview.FormerFolder) string {
 	switch {
 	case f.Outside:
 		return v.T("missing.folder.outside")

@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func missingBody(v *visit, m restorereview.MissingWork) templ.Component {
+func missingBody(v *pageRequest, m restorereview.MissingWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -165,7 +165,7 @@ func missingBody(v *visit, m restorereview.MissingWork) templ.Component {
 }
 
 //go:noinline
-func formerFolder(v *visit, f restorereview.FormerFolder) templ.Component {
+func formerFolder(v *pageRequest, f restorereview.FormerFolder) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -276,7 +276,7 @@ func formerFolder(v *visit, f restorereview.FormerFolder) templ.Component {
 }
 
 //go:noinline
-func behind(v *visit, m restorereview.MissingWork) templ.Component {
+func behind(v *pageRequest, m restorereview.MissingWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -403,7 +403,7 @@ func behind(v *visit, m restorereview.MissingWork) templ.Component {
 }
 
 //go:noinline
-func setAside(v *visit, item restorereview.SetAsideItem) templ.Component {
+func setAside(v *pageRequest, item restorereview.SetAsideItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -19,13 +19,13 @@ type Lister interface {
 	LeftBehind(ctx context.Context, by domain.Actor, since domain.Day) (access.LeftBehind, error)
 }
 
-// visit is a request, with the service that the page uses.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the service that the page uses.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
-func (v *visit) show() error {
+func (v *pageRequest) show() error {
 	left, err := v.Work.LeftBehind(v.Ctx, v.By, domain.Day(v.Query("sejak")))
 	p := ui.PageProps{Title: v.T("replaced.title"), Lead: v.T("replaced.not")}
 	if left.Replaced {
@@ -34,14 +34,14 @@ func (v *visit) show() error {
 	return v.Present(err, p, body(v, left))
 }
 
-func (v *visit) period(since domain.Day) string {
+func (v *pageRequest) period(since domain.Day) string {
 	if since == "" {
 		return v.T("replaced.all")
 	}
 	return v.T("replaced.since", "day", v.Day(since))
 }
 
-func (v *visit) line(work access.LeftWork) ui.LineProps {
+func (v *pageRequest) line(work access.LeftWork) ui.LineProps {
 	var acts []string
 	for _, act := range work.Acts {
 		acts = append(acts, i18n.Code(v.Ctx, "act", act))

@@ -15,14 +15,14 @@ import (
 
 // handbookRoutes answer at both ports. The public one has only the part for partners.
 func handbookRoutes(r router) {
-	r.Open("GET /bantuan", (*visit).handbookIndex, web.OnlyHelp)
-	r.Open("GET /bantuan/cara/{tugas}", (*visit).handbookTask, web.OnlyHelp)
-	r.Open("GET /bantuan/untuk/{pembaca}", (*visit).handbookPart, web.OnlyHelp)
+	r.Open("GET /bantuan", (*pageRequest).handbookIndex, web.OnlyHelp)
+	r.Open("GET /bantuan/cara/{tugas}", (*pageRequest).handbookTask, web.OnlyHelp)
+	r.Open("GET /bantuan/untuk/{pembaca}", (*pageRequest).handbookPart, web.OnlyHelp)
 }
 
 // openHandbook returns the parts that this port serves, the visitor's first. It also takes the
 // language from the address, so that a look at the other one changes no setting.
-func (v *visit) openHandbook() []handbook.Reader {
+func (v *pageRequest) openHandbook() []handbook.Reader {
 	v.UseLanguage(domain.Language(v.Query("bahasa")))
 	own := v.OwnReader()
 	others := slices.DeleteFunc(slices.Clone(handbook.Readers), func(r handbook.Reader) bool { return v.PublicPort || r.Name == own.Name })
@@ -33,16 +33,16 @@ func (v *visit) openHandbook() []handbook.Reader {
 }
 
 // inHandbook is the address of a page of the handbook, in the language that was asked for.
-func (v *visit) inHandbook(below string) string {
+func (v *pageRequest) inHandbook(below string) string {
 	if v.Query("bahasa") == "" {
 		return "/bantuan" + below
 	}
 	return "/bantuan" + below + "?bahasa=" + string(v.Lang.Base())
 }
 
-func (v *visit) taskAddress(task string) string { return v.inHandbook("/cara/" + task) }
+func (v *pageRequest) taskAddress(task string) string { return v.inHandbook("/cara/" + task) }
 
-func (v *visit) taskLinks(tasks []string) (links []ui.NavItem) {
+func (v *pageRequest) taskLinks(tasks []string) (links []ui.NavItem) {
 	for _, task := range tasks {
 		links = append(links, ui.NavItem{Href: v.taskAddress(task), Label: handbook.Title(v.Ctx, task)})
 	}
@@ -50,7 +50,7 @@ func (v *visit) taskLinks(tasks []string) (links []ui.NavItem) {
 }
 
 // otherLanguage is the one in which the page is not.
-func (v *visit) otherLanguage() string {
+func (v *pageRequest) otherLanguage() string {
 	if i18n.Lang(v.Ctx) == domain.English {
 		return string(domain.Indonesian)
 	}
@@ -58,25 +58,25 @@ func (v *visit) otherLanguage() string {
 }
 
 // showHandbook keeps the menu of a partner who is signed in.
-func (v *visit) showHandbook(title string, body templ.Component) error {
+func (v *pageRequest) showHandbook(title string, body templ.Component) error {
 	p := ui.PageProps{Title: title, OwnHead: true}
 	if !v.PublicPort {
 		return v.Show(p, body)
 	}
-	if c, err := v.Request.Cookie(referralparts.AgentCookie(v.Visit)); err == nil {
+	if c, err := v.Request.Cookie(referralparts.AgentCookie(v.PageRequest)); err == nil {
 		if agent, err := v.Intake.Desk().Agent(v.Ctx, c.Value); err == nil {
-			p = referralparts.WithAgentMenu(v.Visit, v.Intake, p, agent, c.Value, 0)
+			p = referralparts.WithAgentMenu(v.PageRequest, v.Intake, p, agent, c.Value, 0)
 		}
 	}
 	return v.Show(p, body)
 }
 
-func (v *visit) handbookIndex() error {
+func (v *pageRequest) handbookIndex() error {
 	parts := v.openHandbook()
 	return v.showHandbook(v.T("help.title"), handbookIndexBody(v, parts))
 }
 
-func (v *visit) handbookTask() error {
+func (v *pageRequest) handbookTask() error {
 	task, parts := v.Part("tugas"), v.openHandbook()
 	i := slices.IndexFunc(parts, func(r handbook.Reader) bool { return r.Has(task) })
 	if i < 0 {
@@ -90,7 +90,7 @@ func (v *visit) handbookTask() error {
 }
 
 // handbookPart is all tasks of one reader on one page, for printing.
-func (v *visit) handbookPart() (err error) {
+func (v *pageRequest) handbookPart() (err error) {
 	parts := v.openHandbook()
 	i := slices.IndexFunc(parts, func(r handbook.Reader) bool { return r.Name == v.Part("pembaca") })
 	if i < 0 {

@@ -15,7 +15,7 @@ import (
 )
 
 //go:noinline
-func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
+func handbookHead(v *pageRequest, title, lead string, prints bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -126,7 +126,7 @@ func handbookHead(v *visit, title, lead string, prints bool) templ.Component {
 }
 
 //go:noinline
-func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
+func handbookIndexBody(v *pageRequest, parts []handbook.Reader) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -289,7 +289,7 @@ func handbookIndexBody(v *visit, parts []handbook.Reader) templ.Component {
 }
 
 //go:noinline
-func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
+func tasksOfPart(v *pageRequest, part handbook.Reader) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -325,7 +325,7 @@ func tasksOfPart(v *visit, part handbook.Reader) templ.Component {
 }
 
 //go:noinline
-func handbookTaskBody(v *visit, task, html, next string) templ.Component {
+func handbookTaskBody(v *pageRequest, task, html, next string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -361,7 +361,7 @@ func handbookTaskBody(v *visit, task, html, next string) templ.Component {
 }
 
 //go:noinline
-func handbookPartBody(v *visit, part handbook.Reader, contents []ui.NavItem, html map[string]string) templ.Component {
+func handbookPartBody(v *pageRequest, part handbook.Reader, contents []ui.NavItem, html map[string]string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

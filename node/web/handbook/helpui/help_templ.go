@@ -150,7 +150,7 @@ func keysHelp() templ.Component {
 }
 
 //go:noinline
-func wordsBody(v *visit, terms []domain.Term, rest parts.Rest) templ.Component {
+func wordsBody(v *pageRequest, terms []domain.Term, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -288,7 +288,7 @@ func wordsBody(v *visit, terms []domain.Term, rest parts.Rest) templ.Component {
 }
 
 //go:noinline
-func lawsBody(v *visit, laws []letter.Law) templ.Component {
+func lawsBody(v *pageRequest, laws []letter.Law) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -406,7 +406,7 @@ func lawsBody(v *visit, laws []letter.Law) templ.Component {
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = ui.Cell(v.T("help.law.from"), parts.LawDay(v.Visit, l.From)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Cell(v.T("help.law.from"), parts.LawDay(v.PageRequest, l.From)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -434,9 +434,9 @@ func lawsBody(v *visit, laws []letter.Law) templ.Component {
 							}
 						} else {
 							var templ_7745c5c3_Var24 string
-							templ_7745c5c3_Var24, templ_7745c5c3_Err = templ.JoinStringErrs(parts.LawDay(v.Visit, l.Until))
+							templ_7745c5c3_Var24, templ_7745c5c3_Err = templ.JoinStringErrs(parts.LawDay(v.PageRequest, l.Until))
 							if templ_7745c5c3_Err != nil {
-								return templ.Error{Err: templ_7745c5c3_Err, FileName: `handbook/helpui/help.templ`, Line: 65, Col: 38}
+								return templ.Error{Err: templ_7745c5c3_Err, FileName: `handbook/helpui/help.templ`, Line: 65, Col: 44}
 							}
 							_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var24))
 							if templ_7745c5c3_Err != nil {

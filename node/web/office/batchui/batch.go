@@ -26,12 +26,12 @@ const (
 // outcomes are in the order of batch.Batch.Items.
 var outcomes = []batch.Outcome{batch.Kept, batch.LeftOut, batch.Ready, batch.Done, batch.TakenBack}
 
-func (v *visit) listPage() error {
+func (v *pageRequest) listPage() error {
 	page, err := v.Batches.List(v.Ctx, v.By, v.Query("dari"), web.PerPage)
 	return v.Present(err, ui.PageProps{Title: v.T("batch.list"), Lead: v.T("batch.list.lead")}, listBody(v, page))
 }
 
-func (v *visit) batchPage() error {
+func (v *pageRequest) batchPage() error {
 	b, err := v.Batches.Get(v.Ctx, v.By, v.Part("batch"), v.Query("dari"), peoplePerPage)
 	if err != nil {
 		return err
@@ -44,28 +44,28 @@ func (v *visit) batchPage() error {
 	return v.Present(err, page, batchBody(v, b, facts))
 }
 
-func (v *visit) start() error {
+func (v *pageRequest) start() error {
 	return v.showResult(v.Batches.Start(v.Ctx, v.By, v.Part("batch")))
 }
 
-func (v *visit) undo() error {
+func (v *pageRequest) undo() error {
 	return v.showResult(v.Batches.Undo(v.Ctx, v.By, v.Part("batch")))
 }
 
-func (v *visit) showResult(b batch.Batch, err error) error {
+func (v *pageRequest) showResult(b batch.Batch, err error) error {
 	if err != nil {
 		return err
 	}
 	return v.Redirect(batchPath(b.ID))
 }
 
-func (v *visit) receiptPage() error {
+func (v *pageRequest) receiptPage() error {
 	list, err := v.Batches.Receipts(v.Ctx, v.By, v.Part("batch"), domain.CaseID(v.Query("kasus")))
 	return v.Present(err, ui.PageProps{Title: v.T("batch.receipt"), OwnHead: true, Print: true}, receiptBody(v, list))
 }
 
 // headline says how many of the selected cases have reached the goal of the batch's state.
-func (v *visit) headline(b batch.Batch) string {
+func (v *pageRequest) headline(b batch.Batch) string {
 	n := b.Counts
 	switch b.State {
 	case batch.Previewed:
@@ -77,7 +77,7 @@ func (v *visit) headline(b batch.Batch) string {
 	}
 }
 
-func (v *visit) nextActs(b batch.Batch) []ui.Act {
+func (v *pageRequest) nextActs(b batch.Batch) []ui.Act {
 	at := batchPath(b.ID)
 	change := ui.PostTo(formPath, v.T("ui.change"), "aksi", b.Action, "ubah", b.ID)
 	isDone := b.State == batch.Finished && b.Counts[batch.Done] > 0
@@ -102,7 +102,7 @@ func (v *visit) nextActs(b batch.Batch) []ui.Act {
 	return nil
 }
 
-func (v *visit) letterActs(b batch.Batch) (acts []ui.Act) {
+func (v *pageRequest) letterActs(b batch.Batch) (acts []ui.Act) {
 	for i, group := range b.Groups {
 		query := url.Values{"kasus": domain.StringsOf(group...), "untuk": v.Request.URL.Query()["untuk"]}
 		href := paths.WithQuery("/rujukan/kolektif", query)
@@ -114,9 +114,9 @@ func (v *visit) letterActs(b batch.Batch) (acts []ui.Act) {
 	return acts
 }
 
-func (v *visit) personLine(it batch.SelectedCase) (string, ui.LineProps) {
+func (v *pageRequest) personLine(it batch.SelectedCase) (string, ui.LineProps) {
 	line := ui.LineProps{Note: it.Card.Number, What: i18n.Dotted(sliceutil.Map(it.Reasons, v.Say)...)}
-	line.What = i18n.Dotted(line.What, careparts.EarlierAidWords(v.Visit, it.Earlier))
+	line.What = i18n.Dotted(line.What, careparts.EarlierAidWords(v.PageRequest, it.Earlier))
 	if !it.Card.Shut {
 		line.Href = "/kasus/" + string(it.Card.ID)
 	}
@@ -134,7 +134,7 @@ func itemsWith(b batch.Batch, outcome batch.Outcome) []batch.SelectedCase {
 }
 
 // factsOf repeats what was typed, for a last check.
-func (v *visit) factsOf(b batch.Batch) (facts parts.Facts, _ error) {
+func (v *pageRequest) factsOf(b batch.Batch) (facts parts.Facts, _ error) {
 	for worker, n := range b.Shares {
 		facts.Add(v.NameOf(worker), v.N("batch.cases", n))
 	}
@@ -145,7 +145,7 @@ func (v *visit) factsOf(b batch.Batch) (facts parts.Facts, _ error) {
 	form, typed := recordForms[b.Action], fieldsOf(*b.Input)
 	for _, in := range form.inputs() {
 		if value := typed[form.prefix+in.Name]; value != "" && in.Name != "value" {
-			facts.Add(careparts.InputLabel(v.Visit, in), careparts.Cell(v.Visit, in, map[string]string{in.Name: value}))
+			facts.Add(careparts.InputLabel(v.PageRequest, in), careparts.Cell(v.PageRequest, in, map[string]string{in.Name: value}))
 		}
 	}
 	options, err := v.optionsFor(b.Action)
@@ -156,7 +156,7 @@ func (v *visit) factsOf(b batch.Batch) (facts parts.Facts, _ error) {
 	case batch.Propose:
 		facts.Add(v.T("proposal.programme"), programme.Title(in.Proposal.Programme))
 		facts.Add(v.T("proposal.office"), labelOf(options, string(in.Proposal.Partner)))
-		facts.Add(v.T("refer.basis"), parts.BasisName(v.Visit, cmp.Or(in.Proposal.Basis, domain.ByConsent)))
+		facts.Add(v.T("refer.basis"), parts.BasisName(v.PageRequest, cmp.Or(in.Proposal.Basis, domain.ByConsent)))
 	case batch.Review:
 		facts.Add(v.T("care.f.day"), v.Day(in.Meeting.Day))
 		facts.Add(v.T("care.f.people"), i18n.Dotted(sliceutil.Map(in.Meeting.Staff, v.NameOf)...))
@@ -172,14 +172,14 @@ func labelOf(options []ui.Option, value string) string {
 }
 
 // rupiah is empty for 0, which means that no value was recorded.
-func (v *visit) rupiah(value int64) string {
+func (v *pageRequest) rupiah(value int64) string {
 	if value == 0 {
 		return ""
 	}
 	return i18n.Of(v.Ctx).Rupiah(value)
 }
 
-func (v *visit) signer(l batch.ReceiptLine) ui.Signer {
+func (v *pageRequest) signer(l batch.ReceiptLine) ui.Signer {
 	quantity := ""
 	if l.Amount > 0 {
 		quantity = i18n.Of(v.Ctx).Int(l.Amount) + " " + l.Unit

@@ -18,7 +18,7 @@ import (
 )
 
 //go:noinline
-func listBody(v *visit, page domain.Page[batch.ListedBatch]) templ.Component {
+func listBody(v *pageRequest, page domain.Page[batch.ListedBatch]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -77,7 +77,7 @@ func listBody(v *visit, page domain.Page[batch.ListedBatch]) templ.Component {
 }
 
 //go:noinline
-func batchBody(v *visit, b batch.Batch, facts []ui.Fact) templ.Component {
+func batchBody(v *pageRequest, b batch.Batch, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -286,7 +286,7 @@ func batchBody(v *visit, b batch.Batch, facts []ui.Fact) templ.Component {
 }
 
 //go:noinline
-func receiptBody(v *visit, list batch.ReceiptList) templ.Component {
+func receiptBody(v *pageRequest, list batch.ReceiptList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -48,14 +48,14 @@ func endingsButDeath() []string {
 func readRecord[T any](f *ui.Form, action string) (*T, error) {
 	form := recordForms[action]
 	record, err := careparts.Read[T](f.Under(form.prefix), form.inputs())
-	faults := domain.Faults(err)
+	faults := domain.FieldErrors(err)
 	for i := range faults {
 		faults[i].Field = form.prefix + faults[i].Field
 	}
 	return &record, err
 }
 
-func (v *visit) readInput(f *ui.Form, action string) (in batch.BatchInput, err error) {
+func (v *pageRequest) readInput(f *ui.Form, action string) (in batch.BatchInput, err error) {
 	switch action {
 	case batch.Assign:
 		in.Workers = ui.Chosen[domain.UserID](f, "workers")
@@ -64,7 +64,7 @@ func (v *visit) readInput(f *ui.Form, action string) (in batch.BatchInput, err e
 	case batch.ScheduleVisit:
 		in.Visit, err = readRecord[batch.PlannedVisit](f, action)
 		if err == nil {
-			err = careparts.DoubtsDay(v.Visit, v.Care, f, "visit.due", in.Visit.Due, in.Visit.At)
+			err = careparts.DoubtsDay(v.PageRequest, v.Care, f, "visit.due", in.Visit.Due, in.Visit.At)
 		}
 	case batch.Propose:
 		in.Proposal = new(ui.Read[batch.ProposalTerms](f.Under("proposal.")))
@@ -104,7 +104,7 @@ func fillInput(f *ui.Form, in batch.BatchInput) {
 	}
 }
 
-func (v *visit) fillDefaults(f *ui.Form) {
+func (v *pageRequest) fillDefaults(f *ui.Form) {
 	f.SetDate("service.day", string(v.Today()))
 	f.SetDate("closure.day", string(v.Today()))
 	f.SetDate("meeting.day", string(v.Today()))

@@ -29,7 +29,7 @@ func selectionOf(f *ui.Form) batch.Selection {
 	return batch.Selection{Cases: ui.Chosen[domain.CaseID](f, "kasus")}
 }
 
-func (v *visit) submitForm() error {
+func (v *pageRequest) submitForm() error {
 	f := v.Form()
 	action := f.Value("aksi")
 	if !v.May(batch.PermissionOf(action)) {
@@ -53,7 +53,7 @@ func (v *visit) submitForm() error {
 	return v.Redirect(paths.WithQuery(batchPath(preview.ID), query))
 }
 
-func (v *visit) beginForm(f *ui.Form) error {
+func (v *pageRequest) beginForm(f *ui.Form) error {
 	if id := f.Value("ubah"); id != "" {
 		earlier, err := v.Batches.Get(v.Ctx, v.By, id, "", 1)
 		if err != nil {
@@ -67,12 +67,12 @@ func (v *visit) beginForm(f *ui.Form) error {
 	return v.showForm(f)
 }
 
-func (v *visit) showForm(f *ui.Form) error {
+func (v *pageRequest) showForm(f *ui.Form) error {
 	action := f.Value("aksi")
 	page := ui.PageProps{Title: v.T("batch.action." + action), Form: f}
 	ids, err := v.Batches.Select(v.Ctx, v.By, selectionOf(f))
-	if faults := domain.Faults(err); len(faults) > 0 {
-		f.Faults, f.Words = nil, v.Say(faults[0].Words)
+	if faults := domain.FieldErrors(err); len(faults) > 0 {
+		f.FieldErrors, f.Words = nil, v.Say(faults[0].Words)
 		return v.Show(page, noSelectionBody(v))
 	}
 	if err != nil {
@@ -84,10 +84,10 @@ func (v *visit) showForm(f *ui.Form) error {
 }
 
 // optionsFor returns the workers, offices or courses from which the form of an action chooses.
-func (v *visit) optionsFor(action string) ([]ui.Option, error) {
+func (v *pageRequest) optionsFor(action string) ([]ui.Option, error) {
 	switch action {
 	case batch.Assign:
-		workers, err := reportparts.LeadOptions(v.Visit, v.Registers, web.CaseFile{Colleagues: v.Colleagues()})
+		workers, err := reportparts.LeadOptions(v.PageRequest, v.Registers, web.CaseFile{Colleagues: v.Colleagues()})
 		if err != nil {
 			return nil, err
 		}
@@ -102,7 +102,7 @@ func (v *visit) optionsFor(action string) ([]ui.Option, error) {
 	return nil, nil
 }
 
-func (v *visit) officeOptions() (options []ui.Option, _ error) {
+func (v *pageRequest) officeOptions() (options []ui.Option, _ error) {
 	partners, err := v.Partners.Partners(v.Ctx, v.By, "")
 	for _, p := range partners {
 		if !p.Ended {
@@ -112,7 +112,7 @@ func (v *visit) officeOptions() (options []ui.Option, _ error) {
 	return options, err
 }
 
-func (v *visit) courseOptions() (options []ui.Option, _ error) {
+func (v *pageRequest) courseOptions() (options []ui.Option, _ error) {
 	courses, err := v.Workshop.Courses(v.Ctx, v.By, workshop.Query{})
 	for _, c := range courses.Items {
 		places := v.T("refer.places", "free", c.Free, "total", c.Places)
@@ -121,7 +121,7 @@ func (v *visit) courseOptions() (options []ui.Option, _ error) {
 	return options, err
 }
 
-func (v *visit) programmeOptions() []ui.Option {
+func (v *pageRequest) programmeOptions() []ui.Option {
 	builtIn := web.NamedOptions(caseload.BuiltInProgrammes(), programme.Title)
-	return web.WithBlank(v.T("care.choose"), append(builtIn, careparts.OwnProgrammeOptions(v.Visit, v.Programmes)...))
+	return web.WithBlank(v.T("care.choose"), append(builtIn, careparts.OwnProgrammeOptions(v.PageRequest, v.Programmes)...))
 }

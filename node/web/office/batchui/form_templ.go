@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func noSelectionBody(v *visit) templ.Component {
+func noSelectionBody(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -62,7 +62,7 @@ func noSelectionBody(v *visit) templ.Component {
 }
 
 //go:noinline
-func formBody(v *visit, f *ui.Form, action string, options []ui.Option) templ.Component {
+func formBody(v *pageRequest, f *ui.Form, action string, options []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -171,7 +171,7 @@ func formBody(v *visit, f *ui.Form, action string, options []ui.Option) templ.Co
 }
 
 //go:noinline
-func actionFields(v *visit, f *ui.Form, action string, options []ui.Option) templ.Component {
+func actionFields(v *pageRequest, f *ui.Form, action string, options []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -273,7 +273,7 @@ func actionFields(v *visit, f *ui.Form, action string, options []ui.Option) temp
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = careparts.AnywayCheck(v.Visit, f).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = careparts.AnywayCheck(v.PageRequest, f).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -283,7 +283,7 @@ func actionFields(v *visit, f *ui.Form, action string, options []ui.Option) temp
 }
 
 //go:noinline
-func proposalFields(v *visit, f *ui.Form, offices []ui.Option) templ.Component {
+func proposalFields(v *pageRequest, f *ui.Form, offices []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -361,7 +361,7 @@ func proposalFields(v *visit, f *ui.Form, offices []ui.Option) templ.Component {
 }
 
 //go:noinline
-func recordField(v *visit, f *ui.Form, prefix string, in careparts.Input) templ.Component {
+func recordField(v *pageRequest, f *ui.Form, prefix string, in careparts.Input) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -378,7 +378,7 @@ func recordField(v *visit, f *ui.Form, prefix string, in careparts.Input) templ.
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		name, label := prefix+in.Name, careparts.InputLabel(v.Visit, in)
+		name, label := prefix+in.Name, careparts.InputLabel(v.PageRequest, in)
 		switch in.Kind {
 		case careparts.InDay:
 			templ_7745c5c3_Err = ui.DateField(f, name, label, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)

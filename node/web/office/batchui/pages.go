@@ -17,9 +17,9 @@ const (
 	listPath = "/bersama" // not below /kasus, where a batch's id would clash with the pages of a case
 )
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
@@ -35,18 +35,18 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest {
 		v.MenuPath = "/kasus"
-		return &visit{Visit: v, Deps: d}
+		return &pageRequest{PageRequest: v, Deps: d}
 	})
 	orOthers := []domain.Action{domain.Assign, domain.PrepareOffer, domain.WriteCase}
-	r.Page("POST /kasus/bersama", (*visit).submitForm, "previewBatch", domain.AddToCase, orOthers...)
-	r.Page("GET /kasus/bersama", func(v *visit) error { return v.Redirect(listPath) }, "listBatches", domain.Find)
-	r.Page("GET /bersama", (*visit).listPage, "listBatches", domain.Find)
-	r.Page("GET /bersama/{batch}", (*visit).batchPage, "getBatch", domain.Find)
-	r.Page("POST /bersama/{batch}", (*visit).start, "startBatch", domain.AddToCase, orOthers...)
-	r.Page("POST /bersama/{batch}/batal", (*visit).undo, "undoBatch", domain.AddToCase, orOthers...)
-	r.Page("GET /bersama/{batch}/tanda-terima", (*visit).receiptPage, "getBatchReceipts", domain.ReadCase)
+	r.Page("POST /kasus/bersama", (*pageRequest).submitForm, "previewBatch", domain.AddToCase, orOthers...)
+	r.Page("GET /kasus/bersama", func(v *pageRequest) error { return v.Redirect(listPath) }, "listBatches", domain.Find)
+	r.Page("GET /bersama", (*pageRequest).listPage, "listBatches", domain.Find)
+	r.Page("GET /bersama/{batch}", (*pageRequest).batchPage, "getBatch", domain.Find)
+	r.Page("POST /bersama/{batch}", (*pageRequest).start, "startBatch", domain.AddToCase, orOthers...)
+	r.Page("POST /bersama/{batch}/batal", (*pageRequest).undo, "undoBatch", domain.AddToCase, orOthers...)
+	r.Page("GET /bersama/{batch}/tanda-terima", (*pageRequest).receiptPage, "getBatchReceipts", domain.ReadCase)
 	return r.Section()
 }
 

@@ -24,15 +24,15 @@ type Deps struct {
 
 // Pages returns the pages of circulars.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET "+path, func(v *visit) error {
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET "+path, func(v *pageRequest) error {
 		all, err := v.Circulars.List(v.Ctx, v.By)
 		if err != nil {
 			return err
 		}
-		return v.Show(ui.PageProps{Title: v.T("circular.title"), Lead: v.T("circular.about")}, listBody(v.Visit, all))
+		return v.Show(ui.PageProps{Title: v.T("circular.title"), Lead: v.T("circular.about")}, listBody(v.PageRequest, all))
 	}, "listCirculars", domain.ReadStatus)
-	r.Page("GET "+path+"/{edaran}", func(v *visit) error {
+	r.Page("GET "+path+"/{edaran}", func(v *pageRequest) error {
 		c, err := v.Circulars.Get(v.Ctx, v.By, v.Part("edaran"))
 		switch {
 		case err != nil:
@@ -44,18 +44,19 @@ func Pages(d Deps) web.Section {
 			if err != nil {
 				return err
 			}
-			return sendPaper(v.Visit, paper)
+			return sendPaper(v.PageRequest, paper)
 		case v.Query("petugas") != "":
 			all, err := v.Circulars.ToSign(v.Ctx, v.By)
 			if err != nil {
 				return err
 			}
-			return sendPaper(v.Visit, circular.Paper{Federation: all.Council.Federation, Text: c.Signed, File: c.File})
+			return sendPaper(v.PageRequest, circular.Paper{Federation: all.Council.Federation, Text: c.Signed, File: c.File})
 		}
-		return v.Show(ui.PageProps{Title: v.T("circular.one"), Head: c.Title, Lead: subject(v.Visit, c.Circular)}, oneBody(v.Visit, c))
+		return v.Show(ui.PageProps{Title: v.T("circular.one"), Head: c.Title, Lead: subject(v.PageRequest, c.Circular)},
+			oneBody(v.PageRequest, c))
 	}, "getCircular", domain.ReadStatus)
 	signingPages(r)
-	r.Setting(path, func(v *visit) (ui.Setting, error) {
+	r.Setting(path, func(v *pageRequest) (ui.Setting, error) {
 		all, err := v.Circulars.List(v.Ctx, v.By)
 		switch n := len(inState(all, circular.Published)); {
 		case len(inState(all, circular.Unreadable)) > 0:
@@ -68,9 +69,9 @@ func Pages(d Deps) web.Section {
 	return r.Section()
 }
 
-// visit is a request, with the service that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the service that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
@@ -90,7 +91,7 @@ func fileName(c circular.Circular) string {
 }
 
 // subject says what a circular is about.
-func subject(v *web.Visit, c circular.Circular) string {
+func subject(v *web.PageRequest, c circular.Circular) string {
 	if c.Kind == circular.Withdrawal {
 		return v.T("circular.kind.withdrawal")
 	}
@@ -100,7 +101,7 @@ func subject(v *web.Visit, c circular.Circular) string {
 	return v.T("circular.kind."+c.Kind, "name", c.Name, "version", c.Version)
 }
 
-func line(v *web.Visit, c circular.Circular) ui.LineProps {
+func line(v *web.PageRequest, c circular.Circular) ui.LineProps {
 	p := ui.LineProps{Href: path + "/" + c.ID, What: subject(v, c), When: v.T("circular.state." + c.State), Late: c.State == circular.Unreadable}
 	if c.State == circular.Gathering {
 		p.WhenNote = signatures(v, c)
@@ -110,11 +111,11 @@ func line(v *web.Visit, c circular.Circular) ui.LineProps {
 	return p
 }
 
-func signatures(v *web.Visit, c circular.Circular) string {
+func signatures(v *web.PageRequest, c circular.Circular) string {
 	return v.T("circular.signed", "n", c.Signatures, "needed", c.Needed)
 }
 
-func spoken(v *web.Visit, codes []domain.BalaiCode) string {
+func spoken(v *web.PageRequest, codes []domain.BalaiCode) string {
 	var names []string
 	for _, code := range codes {
 		names = append(names, v.SpokenBalai(code))
@@ -122,7 +123,7 @@ func spoken(v *web.Visit, codes []domain.BalaiCode) string {
 	return strings.Join(names, ", ")
 }
 
-func facts(v *web.Visit, c circular.CircularView) []ui.Fact {
+func facts(v *web.PageRequest, c circular.CircularView) []ui.Fact {
 	all := []ui.Fact{{Label: v.T("circular.signatures"), Value: signatures(v, c.Circular)}}
 	if !c.Arrived.IsZero() {
 		all = append(all, ui.Fact{Label: v.T("circular.arrived"), Value: i18n.Time(v.Ctx, c.Arrived)})
@@ -136,7 +137,7 @@ func facts(v *web.Visit, c circular.CircularView) []ui.Fact {
 	return all
 }
 
-func whoseVersion(v *web.Visit, ref forms.Ref) string {
+func whoseVersion(v *web.PageRequest, ref forms.Ref) string {
 	switch _, version, balai, _ := ref.Split(); balai {
 	case "":
 		return v.T("circular.form.builtin")
@@ -153,7 +154,7 @@ func lacksSignatures(c circular.Circular) bool {
 }
 
 // lawDay writes a day. If only its year is known, that stands alone.
-func lawDay(v *web.Visit, day string) string {
+func lawDay(v *web.PageRequest, day string) string {
 	if d := domain.Day(day); d.Valid() {
 		return v.Day(d)
 	}

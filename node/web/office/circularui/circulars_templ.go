@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func listBody(v *web.Visit, all circular.Circulars) templ.Component {
+func listBody(v *web.PageRequest, all circular.Circulars) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -102,7 +102,7 @@ func listBody(v *web.Visit, all circular.Circulars) templ.Component {
 }
 
 //go:noinline
-func group(v *web.Visit, title string, list []circular.Circular) templ.Component {
+func group(v *web.PageRequest, title string, list []circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -148,7 +148,7 @@ func group(v *web.Visit, title string, list []circular.Circular) templ.Component
 }
 
 //go:noinline
-func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
+func oneBody(v *web.PageRequest, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -392,7 +392,7 @@ func oneBody(v *web.Visit, c circular.CircularView) templ.Component {
 // standing says what the circular means for this balai.
 //
 //go:noinline
-func standing(v *web.Visit, c circular.CircularView) templ.Component {
+func standing(v *web.PageRequest, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -452,7 +452,7 @@ func standing(v *web.Visit, c circular.CircularView) templ.Component {
 }
 
 //go:noinline
-func changes(v *web.Visit, c circular.CircularView) templ.Component {
+func changes(v *web.PageRequest, c circular.CircularView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -23,24 +23,25 @@ const (
 )
 
 // signingPages are for the IT admin, who carries papers between node and officer. A program makes the paper itself.
-func signingPages(r web.Router[*visit]) {
-	r.Page("GET "+newPath, func(v *visit) error { return v.showNew(v.Form()) }, "signCircular", domain.ManageNode)
-	r.Page("POST "+newPath, (*visit).propose, "signCircular", domain.ManageNode)
-	r.Page("GET "+signPath, func(v *visit) error { return v.showHandIn(v.Form()) }, "signCircular", domain.ManageNode)
-	r.Page("POST "+signPath, (*visit).handIn, "signCircular", domain.ManageNode)
+func signingPages(r web.Router[*pageRequest]) {
+	r.Page("GET "+newPath, func(v *pageRequest) error { return v.showNew(v.Form()) }, "signCircular", domain.ManageNode)
+	r.Page("POST "+newPath, (*pageRequest).propose, "signCircular", domain.ManageNode)
+	r.Page("GET "+signPath, func(v *pageRequest) error { return v.showHandIn(v.Form()) }, "signCircular", domain.ManageNode)
+	r.Page("POST "+signPath, (*pageRequest).handIn, "signCircular", domain.ManageNode)
 }
 
-func (v *visit) showNew(f *ui.Form) error {
+func (v *pageRequest) showNew(f *ui.Form) error {
 	all, err := v.Circulars.ToSign(v.Ctx, v.By)
 	if err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("circular.new"), Lead: v.T("circular.new.about", "n", all.Council.K), Form: f}, newBody(v.Visit, f))
+	return v.Show(ui.PageProps{Title: v.T("circular.new"), Lead: v.T("circular.new.about", "n", all.Council.K), Form: f},
+		newBody(v.PageRequest, f))
 }
 
 // placeFaults puts what is wrong inside the file at its field, each with its place and the values that would do.
-func (v *visit) placeFaults(f *ui.Form, err error) {
-	for i, fault := range domain.SayFaults(v.Lang, err) {
+func (v *pageRequest) placeFaults(f *ui.Form, err error) {
+	for i, fault := range domain.SayFieldErrors(v.Lang, err) {
 		where := fault.Field
 		if where == "kind" || where == "title" || where == "file" {
 			continue
@@ -49,11 +50,11 @@ func (v *visit) placeFaults(f *ui.Form, err error) {
 			row, column, _ := strings.Cut(rest, " ")
 			where = i18n.Dotted(v.T("import.row.no", "row", row), column)
 		}
-		f.Faults[i].Field, f.Faults[i].Words = "file", where+": "+fault.Words
+		f.FieldErrors[i].Field, f.FieldErrors[i].Words = "file", where+": "+fault.Words
 	}
 }
 
-func (v *visit) propose() error {
+func (v *pageRequest) propose() error {
 	f := v.Form()
 	file, err := v.sent(circular.MaxFile + 1)
 	if err != nil {
@@ -66,10 +67,10 @@ func (v *visit) propose() error {
 			return v.showNew(f)
 		})
 	}
-	return sendPaper(v.Visit, p)
+	return sendPaper(v.PageRequest, p)
 }
 
-func sendPaper(v *web.Visit, p circular.Paper) error {
+func sendPaper(v *web.PageRequest, p circular.Paper) error {
 	text, err := json.MarshalIndent(p, "", "  ")
 	if err != nil {
 		return err
@@ -77,16 +78,16 @@ func sendPaper(v *web.Visit, p circular.Paper) error {
 	return v.SendFile(paperName, "application/json", text)
 }
 
-func (v *visit) showHandIn(f *ui.Form) error {
+func (v *pageRequest) showHandIn(f *ui.Form) error {
 	if _, err := v.Circulars.ToSign(v.Ctx, v.By); err != nil {
 		return err
 	}
-	return v.Show(ui.PageProps{Title: v.T("circular.hand"), Lead: v.T("circular.hand.about"), Form: f}, handInBody(v.Visit, f))
+	return v.Show(ui.PageProps{Title: v.T("circular.hand"), Lead: v.T("circular.hand.about"), Form: f}, handInBody(v.PageRequest, f))
 }
 
-var errUnsigned = domain.Faulty(domain.Fault{Field: "file", Words: "is not a circular that an officer has signed"})
+var errUnsigned = domain.Faulty(domain.FieldError{Field: "file", Words: "is not a circular that an officer has signed"})
 
-func (v *visit) handIn() error {
+func (v *pageRequest) handIn() error {
 	f := v.Form()
 	text, err := v.sent(circular.MaxPaper)
 	if err != nil {
@@ -94,7 +95,7 @@ func (v *visit) handIn() error {
 	}
 	text, err = textfile.Decode(text)
 	if err != nil {
-		return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "file", Words: err.Error()}), v.showHandIn)
+		return v.ShowFaults(f, domain.Faulty(domain.FieldError{Field: "file", Words: err.Error()}), v.showHandIn)
 	}
 	var p circular.Paper
 	if json.Unmarshal(text, &p) != nil || p.Approval == nil {
@@ -112,14 +113,14 @@ func (v *visit) handIn() error {
 }
 
 // sent returns the beginning of the form's file, or nothing.
-func (v *visit) sent(most int64) ([]byte, error) {
+func (v *pageRequest) sent(most int64) ([]byte, error) {
 	if file := v.SentFile(); file != nil {
 		return io.ReadAll(io.LimitReader(file, most))
 	}
 	return nil, nil
 }
 
-func kindOptions(v *web.Visit) (options []ui.Option) {
+func kindOptions(v *web.PageRequest) (options []ui.Option) {
 	for _, kind := range circular.Kinds {
 		options = append(options, ui.Option{Value: kind, Label: v.T("circular.new.kind." + kind), Hint: v.T("circular.new.file." + kind)})
 	}

@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func newBody(v *web.Visit, f *ui.Form) templ.Component {
+func newBody(v *web.PageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -161,7 +161,7 @@ func newBody(v *web.Visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func signStep(v *web.Visit) templ.Component {
+func signStep(v *web.PageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -215,7 +215,7 @@ func signStep(v *web.Visit) templ.Component {
 // signingSteps tell how one more signature comes to a circular.
 //
 //go:noinline
-func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
+func signingSteps(v *web.PageRequest, c circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -363,7 +363,7 @@ func signingSteps(v *web.Visit, c circular.Circular) templ.Component {
 }
 
 //go:noinline
-func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
+func withdrawalSteps(v *web.PageRequest, c circular.Circular) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -502,7 +502,7 @@ func withdrawalSteps(v *web.Visit, c circular.Circular) templ.Component {
 }
 
 //go:noinline
-func handInBody(v *web.Visit, f *ui.Form) templ.Component {
+func handInBody(v *web.PageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -23,9 +23,9 @@ import (
 
 const root = "/susun-formulir"
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 
 	// What the address names.
@@ -44,25 +44,25 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET "+root, (*visit).showList, "listFormDrafts", domain.SetUp)
-	r.Page("GET "+root+"/baru", web.Unfilled((*visit).showNew), "createFormDraft", domain.SetUp)
-	r.Page("POST "+root+"/baru", (*visit).create, "createFormDraft", domain.SetUp)
-	edits := func(below string, show, save func(*visit, *ui.Form) error) {
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET "+root, (*pageRequest).showList, "listFormDrafts", domain.SetUp)
+	r.Page("GET "+root+"/baru", web.Unfilled((*pageRequest).showNew), "createFormDraft", domain.SetUp)
+	r.Page("POST "+root+"/baru", (*pageRequest).create, "createFormDraft", domain.SetUp)
+	edits := func(below string, show, save func(*pageRequest, *ui.Form) error) {
 		r.Page("GET "+root+"/{form}"+below, withDraft(show), "getFormDraft", domain.SetUp)
 		r.Page("POST "+root+"/{form}"+below, withDraft(save), "saveFormDraft", domain.SetUp)
 	}
-	edits("", (*visit).showDraft, (*visit).rename)
-	edits("/bagian", (*visit).showNewSection, (*visit).addSection)
-	edits("/bagian/{section}", (*visit).showSection, (*visit).saveSection)
-	edits("/bagian/{section}/pertanyaan", (*visit).showNewQuestions, (*visit).addQuestions)
-	edits("/bagian/{section}/pertanyaan/{question}", (*visit).showQuestion, (*visit).saveQuestion)
-	edits("/bagian/{section}/coba", (*visit).showPreview, (*visit).showPreview)
-	edits("/skor/{score}", (*visit).showScore, (*visit).saveScore)
-	r.Page("POST "+root+"/{form}/terbitkan", (*visit).publish, "publishFormDraft", domain.SetUp)
-	r.Page("POST "+root+"/{form}/buang", (*visit).discard, "discardFormDraft", domain.SetUp)
-	r.Page("GET /formulir-kosong/{form}", (*visit).showBlank, "listForms", domain.ReadStatus)
-	r.Setting(root, func(v *visit) (ui.Setting, error) {
+	edits("", (*pageRequest).showDraft, (*pageRequest).rename)
+	edits("/bagian", (*pageRequest).showNewSection, (*pageRequest).addSection)
+	edits("/bagian/{section}", (*pageRequest).showSection, (*pageRequest).saveSection)
+	edits("/bagian/{section}/pertanyaan", (*pageRequest).showNewQuestions, (*pageRequest).addQuestions)
+	edits("/bagian/{section}/pertanyaan/{question}", (*pageRequest).showQuestion, (*pageRequest).saveQuestion)
+	edits("/bagian/{section}/coba", (*pageRequest).showPreview, (*pageRequest).showPreview)
+	edits("/skor/{score}", (*pageRequest).showScore, (*pageRequest).saveScore)
+	r.Page("POST "+root+"/{form}/terbitkan", (*pageRequest).publish, "publishFormDraft", domain.SetUp)
+	r.Page("POST "+root+"/{form}/buang", (*pageRequest).discard, "discardFormDraft", domain.SetUp)
+	r.Page("GET /formulir-kosong/{form}", (*pageRequest).showBlank, "listForms", domain.ReadStatus)
+	r.Setting(root, func(v *pageRequest) (ui.Setting, error) {
 		drafts, err := v.Editor.List(v.Ctx, v.By)
 		return ui.Setting{State: v.T("editor.drafts", "n", len(drafts))}, err
 	})
@@ -70,8 +70,8 @@ func Pages(d Deps) web.Section {
 }
 
 // withDraft reads what the address names before it calls a handler.
-func withDraft(handler func(*visit, *ui.Form) error) func(*visit) error {
-	return func(v *visit) (err error) {
+func withDraft(handler func(*pageRequest, *ui.Form) error) func(*pageRequest) error {
+	return func(v *pageRequest) (err error) {
 		if v.draft, err = v.Editor.Get(v.Ctx, v.By, v.Part("form")); err != nil {
 			return err
 		}
@@ -84,22 +84,22 @@ func withDraft(handler func(*visit, *ui.Form) error) func(*visit) error {
 	}
 }
 
-func (v *visit) formPath(below ...string) string {
+func (v *pageRequest) formPath(below ...string) string {
 	return path.Join(root, v.Part("form"), path.Join(below...))
 }
 
-func (v *visit) sectionPath(below ...string) string {
+func (v *pageRequest) sectionPath(below ...string) string {
 	return v.formPath("bagian", v.section.Key, path.Join(below...))
 }
 
-func (v *visit) place() formedit.Place {
+func (v *pageRequest) place() formedit.Place {
 	return formedit.Place{Section: v.section.Key, Field: v.field.Key}
 }
 
 func isUnsent(form *ui.Form) bool { return len(form.Values) == 0 }
 
 // page shows a form that edits the draft as it is now.
-func (v *visit) page(title string, form *ui.Form, body templ.Component) error {
+func (v *pageRequest) page(title string, form *ui.Form, body templ.Component) error {
 	form.Values.Del("_versi")
 	form.SetVersion(v.draft.Version)
 	lead := i18n.Dotted(v.draft.Form.Title.In(v.Lang), v.section.Title.In(v.Lang))
@@ -107,7 +107,7 @@ func (v *visit) page(title string, form *ui.Form, body templ.Component) error {
 }
 
 // save edits the draft. If a colleague was quicker, the page keeps what was typed, and it can be sent again.
-func (v *visit) save(form *ui.Form, show func(*ui.Form) error, next string, edit func(*forms.Form) error) error {
+func (v *pageRequest) save(form *ui.Form, show func(*ui.Form) error, next string, edit func(*forms.Form) error) error {
 	_, err := v.Editor.Edit(v.Ctx, v.By, v.Part("form"), v.Version(), edit)
 	if errors.Is(err, domain.Conflict) {
 		form.Words = v.T("editor.stale")
@@ -122,7 +122,7 @@ type listedForm struct {
 	isDraft bool
 }
 
-func (v *visit) showList() error {
+func (v *pageRequest) showList() error {
 	drafts, draftsErr := v.Editor.List(v.Ctx, v.By)
 	all, err := v.Forms.Library(v.Ctx, v.By)
 	list := sliceutil.Map(drafts, func(d formedit.FormDraft) listedForm { return listedForm{d.Form, true} })
@@ -135,19 +135,19 @@ func (v *visit) showList() error {
 	return v.Present(cmp.Or(draftsErr, err), ui.PageProps{Title: v.T("editor.title"), Lead: v.T("form.library.intro")}, listBody(v, list))
 }
 
-func (v *visit) draftTag(f listedForm) string {
+func (v *pageRequest) draftTag(f listedForm) string {
 	if f.isDraft {
 		return v.T("editor.draft")
 	}
 	return ""
 }
 
-func (v *visit) showNew(form *ui.Form) error {
+func (v *pageRequest) showNew(form *ui.Form) error {
 	_, err := v.Editor.List(v.Ctx, v.By) // refuses those who could not save the form
 	return v.Present(err, ui.PageProps{Title: v.T("editor.new"), Form: form}, v.pasteStep(form, v.T("editor.form.title")))
 }
 
-func (v *visit) create() error {
+func (v *pageRequest) create() error {
 	form := v.Form()
 	paste := formedit.Read(pasted(form))
 	if !v.isConfirmed(form, paste, func() error { return paste.AddSection(&forms.Form{}) }) {
@@ -157,11 +157,11 @@ func (v *visit) create() error {
 	return v.Finish(form, err, v.showNew, root+"/"+d.Form.Code, v.T("editor.saved"))
 }
 
-func (v *visit) kindOptions() []ui.Option {
+func (v *pageRequest) kindOptions() []ui.Option {
 	return append([]ui.Option{{Label: v.T("editor.kind.auto")}}, v.WordOptions("editor.kind.", domain.StringsOf(formedit.Kinds...))...)
 }
 
-func (v *visit) showDraft(form *ui.Form) error {
+func (v *pageRequest) showDraft(form *ui.Form) error {
 	if isUnsent(form) {
 		fillWording(form, v.draft.Form.Title, v.draft.Form.Hint)
 	}
@@ -177,19 +177,19 @@ func wording(form *ui.Form) formedit.Wording {
 	return formedit.Wording{Text: form.Trim("text"), Hint: form.Trim("hint")}
 }
 
-func (v *visit) rename(form *ui.Form) error {
+func (v *pageRequest) rename(form *ui.Form) error {
 	return v.save(form, v.showDraft, v.formPath(), func(f *forms.Form) error { return formedit.Rename(f, wording(form)) })
 }
 
-func (v *visit) effectsOn(topic string) []formedit.FormEffect {
+func (v *pageRequest) effectsOn(topic string) []formedit.FormEffect {
 	return sliceutil.Filter(v.draft.Effects, func(e formedit.FormEffect) bool { return strings.HasPrefix(string(e.Kind), topic+".") })
 }
 
-func (v *visit) button(action, label string) ui.Act {
+func (v *pageRequest) button(action, label string) ui.Act {
 	return ui.PostTo(v.formPath(action), label, "_versi", strconv.FormatUint(v.draft.Version, 10))
 }
 
-func (v *visit) publish() error {
+func (v *pageRequest) publish() error {
 	d, err := v.Editor.Publish(v.Ctx, v.By, v.Part("form"), v.Version())
 	if d.NeedsHead {
 		return v.Pressed(err, v.formPath(), v.T("editor.asked"))
@@ -197,6 +197,6 @@ func (v *visit) publish() error {
 	return v.Pressed(err, v.formPath(), v.T("editor.published"))
 }
 
-func (v *visit) discard() error {
+func (v *pageRequest) discard() error {
 	return v.Pressed(v.Editor.Discard(v.Ctx, v.By, v.Part("form"), v.Version()), root, v.T("editor.discarded"))
 }

@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func listBody(v *visit, list []listedForm) templ.Component {
+func listBody(v *pageRequest, list []listedForm) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -78,7 +78,7 @@ func listBody(v *visit, list []listedForm) templ.Component {
 }
 
 //go:noinline
-func pasteBody(v *visit, form *ui.Form, title string) templ.Component {
+func pasteBody(v *pageRequest, form *ui.Form, title string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -146,7 +146,7 @@ func pasteBody(v *visit, form *ui.Form, title string) templ.Component {
 // pasteReview shows how a text was read, and carries the text along in hidden fields.
 //
 //go:noinline
-func pasteReview(v *visit, form *ui.Form, read formedit.Questionnaire) templ.Component {
+func pasteReview(v *pageRequest, form *ui.Form, read formedit.Questionnaire) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -329,7 +329,7 @@ func pasteReview(v *visit, form *ui.Form, read formedit.Questionnaire) templ.Com
 }
 
 //go:noinline
-func draftBody(v *visit, form *ui.Form) templ.Component {
+func draftBody(v *pageRequest, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -489,7 +489,7 @@ func draftBody(v *visit, form *ui.Form) templ.Component {
 // review says what publishing would do.
 //
 //go:noinline
-func review(v *visit) templ.Component {
+func review(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -667,7 +667,7 @@ func review(v *visit) templ.Component {
 }
 
 //go:noinline
-func wordingFields(v *visit, form *ui.Form, label string) templ.Component {
+func wordingFields(v *pageRequest, form *ui.Form, label string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -697,7 +697,7 @@ func wordingFields(v *visit, form *ui.Form, label string) templ.Component {
 }
 
 //go:noinline
-func sectionBody(v *visit, form *ui.Form) templ.Component {
+func sectionBody(v *pageRequest, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -781,7 +781,7 @@ func sectionBody(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-func questionBody(v *visit, form *ui.Form) templ.Component {
+func questionBody(v *pageRequest, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -946,7 +946,7 @@ func numberField(form *ui.Form, name, label string) templ.Component {
 }
 
 //go:noinline
-func answerFields(v *visit, form *ui.Form) templ.Component {
+func answerFields(v *pageRequest, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1039,7 +1039,7 @@ func answerFields(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-func thresholdFields(v *visit, form *ui.Form, rules []forms.DangerRule) templ.Component {
+func thresholdFields(v *pageRequest, form *ui.Form, rules []forms.DangerRule) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1111,7 +1111,7 @@ func thresholdFields(v *visit, form *ui.Form, rules []forms.DangerRule) templ.Co
 }
 
 //go:noinline
-func scoreBody(v *visit, form *ui.Form, score forms.Score) templ.Component {
+func scoreBody(v *pageRequest, form *ui.Form, score forms.Score) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1167,7 +1167,7 @@ func scoreBody(v *visit, form *ui.Form, score forms.Score) templ.Component {
 }
 
 //go:noinline
-func previewBody(v *visit, form *ui.Form, results []ui.Fact) templ.Component {
+func previewBody(v *pageRequest, form *ui.Form, results []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1194,7 +1194,7 @@ func previewBody(v *visit, form *ui.Form, results []ui.Fact) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = formparts.SectionClass(v.Visit, v.section).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = formparts.SectionClass(v.PageRequest, v.section).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1214,7 +1214,7 @@ func previewBody(v *visit, form *ui.Form, results []ui.Fact) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = formparts.FieldsWithoutCase(v.Visit, form, v.draft.Form, v.section).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = formparts.FieldsWithoutCase(v.PageRequest, form, v.draft.Form, v.section).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1229,7 +1229,7 @@ func previewBody(v *visit, form *ui.Form, results []ui.Fact) templ.Component {
 }
 
 //go:noinline
-func blankBody(v *visit, def forms.Form) templ.Component {
+func blankBody(v *pageRequest, def forms.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1307,7 +1307,7 @@ func blankBody(v *visit, def forms.Form) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = formparts.SectionClass(v.Visit, s).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = formparts.SectionClass(v.PageRequest, s).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -47,7 +47,7 @@ func digestOf(read formedit.Questionnaire) string {
 
 // isConfirmed reports whether the user has seen exactly what would be saved. Otherwise it chooses the next step: the result,
 // or the text if the user asked for it or if it has a fault. try adds the text to a form that is thrown away.
-func (v *visit) isConfirmed(form *ui.Form, paste formedit.Paste, try func() error) bool {
+func (v *pageRequest) isConfirmed(form *ui.Form, paste formedit.Paste, try func() error) bool {
 	if form.Value(fieldBack) != "" {
 		return false
 	}
@@ -65,25 +65,25 @@ func (v *visit) isConfirmed(form *ui.Form, paste formedit.Paste, try func() erro
 }
 
 // pasteStep shows the text again if saving has found a fault in it.
-func (v *visit) pasteStep(form *ui.Form, title string) templ.Component {
-	if v.pasted == nil || len(form.Faults) > 0 && v.pasted.OpenDoubts() == nil {
+func (v *pageRequest) pasteStep(form *ui.Form, title string) templ.Component {
+	if v.pasted == nil || len(form.FieldErrors) > 0 && v.pasted.OpenDoubts() == nil {
 		return pasteBody(v, form, title)
 	}
 	return pasteReview(v, form, *v.pasted)
 }
 
-func (v *visit) reviewButton(read formedit.Questionnaire) string {
+func (v *pageRequest) reviewButton(read formedit.Questionnaire) string {
 	if read.OpenDoubts() != nil {
 		return v.T("editor.paste.again")
 	}
 	return v.T("editor.save")
 }
 
-func (v *visit) doubtText(d formedit.Doubt) string {
+func (v *pageRequest) doubtText(d formedit.Doubt) string {
 	return v.T("editor.doubt."+string(d.Kind), "name", d.Text)
 }
 
-func (v *visit) readingOptions(d formedit.Doubt) []ui.Option {
+func (v *pageRequest) readingOptions(d formedit.Doubt) []ui.Option {
 	var pair [2]formedit.Choice
 	copy(pair[:], d.Choices)
 	return sliceutil.Map(d.Readings, func(r formedit.Reading) ui.Option {
@@ -100,7 +100,7 @@ func choicesText(choices []formedit.Choice) string {
 	})...)
 }
 
-func (v *visit) rangeText(part formedit.Part) string {
+func (v *pageRequest) rangeText(part formedit.Part) string {
 	least, most, scored := part.Range()
 	if !scored {
 		return v.T("editor.paste.noscore")

@@ -13,13 +13,13 @@ import (
 )
 
 // showPreview draws a section with the components of a case's form, and checks and scores what was entered. It stores nothing.
-func (v *visit) showPreview(form *ui.Form) error {
+func (v *pageRequest) showPreview(form *ui.Form) error {
 	var results []ui.Fact
 	if _, changed := formparts.ChangeRows(form); !changed && !isUnsent(form) {
 		def, values := v.draft.Form, v.section.Clean(formparts.AnswersOf(form, "", v.section))
 		v.MarkFaults(form, domain.Faulty(def.CheckAnswer(v.section, values, nil, v.Now().In(v.Zone))...))
 		for _, score := range def.ScoresOf(v.section.Key, values) {
-			results = append(results, ui.Fact{Label: score.Title.In(v.Lang), Value: formparts.ResultWords(v.Visit, score)})
+			results = append(results, ui.Fact{Label: score.Title.In(v.Lang), Value: formparts.ResultWords(v.PageRequest, score)})
 		}
 		var kinds []danger.Kind
 		for _, d := range def.Dangers(v.section.Key, def.DangerRules()[v.section.Key], values) {
@@ -30,7 +30,7 @@ func (v *visit) showPreview(form *ui.Form) error {
 	return v.page(v.T("editor.preview"), form, previewBody(v, form, results))
 }
 
-func (v *visit) nextPreview() ui.Act {
+func (v *pageRequest) nextPreview() ui.Act {
 	next := v.sectionIndex() + 1
 	if next == len(v.draft.Form.Sections) {
 		return ui.Act{}
@@ -39,7 +39,7 @@ func (v *visit) nextPreview() ui.Act {
 }
 
 // showBlank prints the version in use.
-func (v *visit) showBlank() error {
+func (v *pageRequest) showBlank() error {
 	all, err := v.Forms.Library(v.Ctx, v.By)
 	def, inUse := forms.Current(all, v.Part("form"), v.Now().In(v.Zone))
 	if err != nil || !inUse {
@@ -48,8 +48,8 @@ func (v *visit) showBlank() error {
 	return v.Show(ui.PageProps{Title: def.Title.In(v.Lang), Lead: def.Hint.In(v.Lang), Print: true}, blankBody(v, def))
 }
 
-func (v *visit) blankOf(def forms.Form, section forms.Section, field forms.Field) ui.BlankProps {
-	p := ui.BlankProps{Hint: formparts.PaperHint(v.Visit, def, section, field), Several: field.Kind == forms.FieldMulti}
+func (v *pageRequest) blankOf(def forms.Form, section forms.Section, field forms.Field) ui.BlankProps {
+	p := ui.BlankProps{Hint: formparts.PaperHint(v.PageRequest, def, section, field), Several: field.Kind == forms.FieldMulti}
 	answers := def.Choices(field, v.Now().In(v.Zone))
 	if len(answers) == 0 {
 		answers = formedit.Answers(def, field)

@@ -15,11 +15,11 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) showNewQuestions(form *ui.Form) error {
+func (v *pageRequest) showNewQuestions(form *ui.Form) error {
 	return v.page(v.T("editor.question.add"), form, v.pasteStep(form, ""))
 }
 
-func (v *visit) addQuestions(form *ui.Form) error {
+func (v *pageRequest) addQuestions(form *ui.Form) error {
 	paste := formedit.Read(pasted(form))
 	add := func(f *forms.Form) error { return paste.AddQuestions(f, v.section.Key) }
 	section := v.section
@@ -30,7 +30,7 @@ func (v *visit) addQuestions(form *ui.Form) error {
 	return v.save(form, v.showNewQuestions, v.formPath(), add)
 }
 
-func (v *visit) showQuestion(form *ui.Form) error {
+func (v *pageRequest) showQuestion(form *ui.Form) error {
 	if isUnsent(form) {
 		v.fillQuestion(form)
 	}
@@ -44,9 +44,9 @@ func (v *visit) showQuestion(form *ui.Form) error {
 	return v.page(v.T("editor.question"), form, questionBody(v, form))
 }
 
-func (v *visit) answers() []forms.Option { return formedit.Answers(v.draft.Form, v.field) }
+func (v *pageRequest) answers() []forms.Option { return formedit.Answers(v.draft.Form, v.field) }
 
-func (v *visit) fillQuestion(form *ui.Form) {
+func (v *pageRequest) fillQuestion(form *ui.Form) {
 	field := v.field
 	fillWording(form, field.Label, field.Hint)
 	form.Set("unit", field.Unit)
@@ -66,7 +66,7 @@ func (v *visit) fillQuestion(form *ui.Form) {
 	}
 }
 
-func (v *visit) saveQuestion(form *ui.Form) error {
+func (v *pageRequest) saveQuestion(form *ui.Form) error {
 	var faults domain.Checker
 	in := formedit.QuestionEdit{
 		Wording:    wording(form),
@@ -119,7 +119,7 @@ func readCondition(faults *domain.Checker, form *ui.Form) (when *forms.When) {
 }
 
 // conditionOptions are the answers to earlier questions, and whatever else the present condition names.
-func (v *visit) conditionOptions() (list []ui.Option) {
+func (v *pageRequest) conditionOptions() (list []ui.Option) {
 	when := cmp.Or(v.field.When, &forms.When{})
 	for _, earlier := range v.section.Fields {
 		if earlier.Key == v.field.Key {
@@ -138,7 +138,7 @@ func (v *visit) conditionOptions() (list []ui.Option) {
 	return list
 }
 
-func (v *visit) questionPositions() []ui.Option {
+func (v *pageRequest) questionPositions() []ui.Option {
 	list := []ui.Option{{Label: v.T("editor.stays")}, {Value: v.section.Key + "/", Label: v.T("editor.first")}}
 	for _, other := range v.section.Fields {
 		if other.Key != v.field.Key {
@@ -153,7 +153,7 @@ func (v *visit) questionPositions() []ui.Option {
 	return list
 }
 
-func (v *visit) dangerOptions() []ui.Option {
+func (v *pageRequest) dangerOptions() []ui.Option {
 	list := []ui.Option{{Label: v.T("editor.danger.no")}}
 	for _, kind := range danger.Kinds {
 		list = append(list, ui.Option{Value: string(kind), Label: format.Capitalize(kind.Name().In(v.Lang))})
@@ -200,7 +200,7 @@ func readThresholds(faults *domain.Checker, form *ui.Form, present []forms.Dange
 }
 
 // describe says in one line what a question takes and does.
-func (v *visit) describe(field forms.Field) string {
+func (v *pageRequest) describe(field forms.Field) string {
 	parts := []string{v.T("editor.kind." + string(field.Kind))}
 	if field.Required {
 		parts = append(parts, v.T("editor.required"))

@@ -14,11 +14,11 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) showNewSection(form *ui.Form) error {
+func (v *pageRequest) showNewSection(form *ui.Form) error {
 	return v.page(v.T("editor.section.add"), form, v.pasteStep(form, v.T("editor.section.title")))
 }
 
-func (v *visit) addSection(form *ui.Form) error {
+func (v *pageRequest) addSection(form *ui.Form) error {
 	paste := formedit.Read(pasted(form))
 	if !v.isConfirmed(form, paste, func() error { return paste.AddSection(&forms.Form{}) }) {
 		return v.showNewSection(form)
@@ -26,10 +26,10 @@ func (v *visit) addSection(form *ui.Form) error {
 	return v.save(form, v.showNewSection, v.formPath(), paste.AddSection)
 }
 
-func (v *visit) showSection(form *ui.Form) error {
+func (v *pageRequest) showSection(form *ui.Form) error {
 	if isUnsent(form) {
 		fillWording(form, v.section.Title, v.section.Hint)
-		form.Set("class", string(cmp.Or(v.section.Class, domain.Common))+"/"+string(v.section.Secrecy))
+		form.Set("class", string(cmp.Or(v.section.Class, domain.Common))+"/"+string(v.section.Confidentiality))
 		if i := v.sectionIndex(); i > 0 {
 			form.Set("after", v.draft.Form.Sections[i-1].Key)
 		}
@@ -37,23 +37,23 @@ func (v *visit) showSection(form *ui.Form) error {
 	return v.page(v.T("editor.section"), form, sectionBody(v, form))
 }
 
-func (v *visit) sectionIndex() int {
+func (v *pageRequest) sectionIndex() int {
 	return slices.IndexFunc(v.draft.Form.Sections, func(s forms.Section) bool { return s.Key == v.section.Key })
 }
 
-func (v *visit) classOptions() []ui.Option {
+func (v *pageRequest) classOptions() []ui.Option {
 	list := []ui.Option{
 		{Value: string(domain.Common) + "/", Label: v.T("editor.class.common")},
 		{Value: string(domain.Specific) + "/", Label: v.T("form.specific")},
 	}
-	for _, group := range domain.Secrecies {
+	for _, group := range domain.ConfidentialityGroups {
 		label := i18n.Dotted(v.T("form.secret"), v.Code("secrecy", string(group)))
 		list = append(list, ui.Option{Value: string(domain.Secret) + "/" + string(group), Label: label})
 	}
 	return list
 }
 
-func (v *visit) sectionPositions() []ui.Option {
+func (v *pageRequest) sectionPositions() []ui.Option {
 	list := []ui.Option{{Label: v.T("editor.first")}}
 	for _, s := range v.draft.Form.Sections {
 		if s.Key != v.section.Key {
@@ -63,24 +63,25 @@ func (v *visit) sectionPositions() []ui.Option {
 	return list
 }
 
-func (v *visit) saveSection(form *ui.Form) error {
-	class, secrecy, _ := strings.Cut(form.Value("class"), "/")
+func (v *pageRequest) saveSection(form *ui.Form) error {
+	class, confidentiality, _ := strings.Cut(form.Value("class"), "/")
 	return v.save(form, v.showSection, v.formPath(), func(f *forms.Form) error {
 		if form.Value("retire") != "" {
 			formedit.RetireSection(f, v.section.Key)
 			return nil
 		}
 		return formedit.EditSection(f, v.section.Key, formedit.SectionEdit{
-			Wording: wording(form), Class: domain.Class(class), Secrecy: domain.Secrecy(secrecy), After: form.Value("after"),
+			Wording: wording(form), Class: domain.Class(class), Confidentiality: domain.ConfidentialityGroup(confidentiality),
+			After: form.Value("after"),
 		})
 	})
 }
 
-func (v *visit) score() (forms.Score, bool) {
+func (v *pageRequest) score() (forms.Score, bool) {
 	return domain.First(v.draft.Form.Scores, func(s forms.Score) bool { return s.Key == v.Part("score") })
 }
 
-func (v *visit) showScore(form *ui.Form) error {
+func (v *pageRequest) showScore(form *ui.Form) error {
 	score, found := v.score()
 	if !found {
 		return web.ErrNoPage
@@ -94,7 +95,7 @@ func (v *visit) showScore(form *ui.Form) error {
 	return v.page(v.T("editor.score"), form, scoreBody(v, form, score))
 }
 
-func (v *visit) saveScore(form *ui.Form) error {
+func (v *pageRequest) saveScore(form *ui.Form) error {
 	score, _ := v.score()
 	var faults domain.Checker
 	in := formedit.ScoreEdit{

@@ -18,22 +18,22 @@ import (
 )
 
 func counterRoutes(r router) {
-	r.Page("GET /loket", (*visit).counterPage, "listQueues", access.ServeCounter)
-	r.Page("POST /loket", (*visit).admitVisitor, "giveTicket searchCases register", access.ServeCounter)
-	r.Page("POST /loket/panggil", (*visit).callNextVisitor, "callNext", access.ServeCounter)
-	r.Page("POST /loket/janji", (*visit).admitExpectedVisitor, "listExpectedVisitors giveAppointmentTicket", access.ServeCounter)
-	r.Page("GET /loket/nomor", (*visit).ticketsPage, "listTickets ticketTable", access.ServeCounter)
-	r.Page("GET /loket/nomor/{tiket}", web.Unfilled((*visit).showTicket), "getTicket", access.ServeCounter)
-	r.Page("POST /loket/nomor/{tiket}", (*visit).ticketAct, "callTicket moveTicket endTicket", access.ServeCounter)
-	r.Page("GET /loket/bulan", (*visit).counterMonthPage, "getCounterMonth counterMonthTable", domain.ReadReport, access.ServeCounter)
-	r.Page("GET /loket/meja", (*visit).counterDesksPage, "listDesks", domain.SetUp, access.ServeCounter)
-	r.Page("GET /loket/meja/{huruf}", (*visit).counterDeskPage, "listDesks", domain.SetUp)
-	r.Page("POST /loket/meja/{huruf}", (*visit).saveCounterDesk, "setDesk", domain.SetUp)
-	r.Open("POST /layar", (*visit).becomeScreen, "endLogin listAnnouncements")
-	r.WithoutSession("GET /layar", (*visit).screenPage, "listAnnouncements")
-	r.WithoutSession("GET /layar/berikut", (*visit).nextScreen, "listAnnouncements")
-	r.WithoutSession("GET /layar/suara/{kata}", (*visit).screenSound, web.OnlyAsset)
-	r.Setting("/loket/meja", (*visit).desksState)
+	r.Page("GET /loket", (*pageRequest).counterPage, "listQueues", access.ServeCounter)
+	r.Page("POST /loket", (*pageRequest).admitVisitor, "giveTicket searchCases register", access.ServeCounter)
+	r.Page("POST /loket/panggil", (*pageRequest).callNextVisitor, "callNext", access.ServeCounter)
+	r.Page("POST /loket/janji", (*pageRequest).admitExpectedVisitor, "listExpectedVisitors giveAppointmentTicket", access.ServeCounter)
+	r.Page("GET /loket/nomor", (*pageRequest).ticketsPage, "listTickets ticketTable", access.ServeCounter)
+	r.Page("GET /loket/nomor/{tiket}", web.Unfilled((*pageRequest).showTicket), "getTicket", access.ServeCounter)
+	r.Page("POST /loket/nomor/{tiket}", (*pageRequest).ticketAct, "callTicket moveTicket endTicket", access.ServeCounter)
+	r.Page("GET /loket/bulan", (*pageRequest).counterMonthPage, "getCounterMonth counterMonthTable", domain.ReadReport, access.ServeCounter)
+	r.Page("GET /loket/meja", (*pageRequest).counterDesksPage, "listDesks", domain.SetUp, access.ServeCounter)
+	r.Page("GET /loket/meja/{huruf}", (*pageRequest).counterDeskPage, "listDesks", domain.SetUp)
+	r.Page("POST /loket/meja/{huruf}", (*pageRequest).saveCounterDesk, "setDesk", domain.SetUp)
+	r.Open("POST /layar", (*pageRequest).becomeScreen, "endLogin listAnnouncements")
+	r.WithoutSession("GET /layar", (*pageRequest).screenPage, "listAnnouncements")
+	r.WithoutSession("GET /layar/berikut", (*pageRequest).nextScreen, "listAnnouncements")
+	r.WithoutSession("GET /layar/suara/{kata}", (*pageRequest).screenSound, web.OnlyAsset)
+	r.Setting("/loket/meja", (*pageRequest).desksState)
 }
 
 // A counterView is what the page of the counter shows around its form.
@@ -48,21 +48,21 @@ type counterView struct {
 	drafts   []ui.NavItem
 }
 
-func (v *visit) counterPage() error {
+func (v *pageRequest) counterPage() error {
 	f := v.counterForm()
 	f.Values.Del("case") // a draft does not say for which name the person was chosen
 	return v.showCounter(f)
 }
 
 // counterForm has no draft of a name that was only looked up.
-func (v *visit) counterForm() *ui.Form {
+func (v *pageRequest) counterForm() *ui.Form {
 	f := v.DraftForm(v.intakeDraftName(), "")
 	f.DraftNeedsProse = true
 	f.Values.Set(web.FieldDraftPage, paths.WithQuery("/loket", draftQuery(f)))
 	return f
 }
 
-func (v *visit) showCounter(f *ui.Form) (err error) {
+func (v *pageRequest) showCounter(f *ui.Form) (err error) {
 	var c counterView
 	if c.drafts, err = v.unfinishedIntakes(f.Draft); err != nil {
 		return err
@@ -95,7 +95,7 @@ func (v *visit) showCounter(f *ui.Form) (err error) {
 const fieldLookedUp = "_dicari"
 
 // namesakes are the known people who may be the visitor.
-func (v *visit) namesakes(f *ui.Form) ([]domain.Card, error) {
+func (v *pageRequest) namesakes(f *ui.Form) ([]domain.Card, error) {
 	if f.Trim("name") == "" {
 		return nil, nil
 	}
@@ -107,7 +107,7 @@ func (v *visit) namesakes(f *ui.Form) ([]domain.Card, error) {
 }
 
 // hasUnseenNamesakes reports whether the visitor may be somebody known, and the form has not asked about that.
-func (v *visit) hasUnseenNamesakes(f *ui.Form) (bool, error) {
+func (v *pageRequest) hasUnseenNamesakes(f *ui.Form) (bool, error) {
 	if f.Value("case") != "" || f.Value(fieldLookedUp) == f.Trim("name") {
 		return false, nil
 	}
@@ -126,15 +126,15 @@ func dropChoiceOfOtherName(f *ui.Form) bool {
 	return true
 }
 
-func (v *visit) counterLead() string {
-	if parts.AtCounter(v.Visit) {
+func (v *pageRequest) counterLead() string {
+	if parts.AtCounter(v.PageRequest) {
 		return v.T("counter.intro")
 	}
 	return v.T("intake.intro")
 }
 
 // ownDesk is the letter of the desk that was last chosen in this browser.
-func (v *visit) ownDesk() string {
+func (v *pageRequest) ownDesk() string {
 	name := v.CookieName() + "-loket"
 	if letter := v.Query("meja"); len(letter) == 1 && letter >= "A" && letter <= "Z" {
 		v.SendCookie(name, letter)
@@ -146,7 +146,7 @@ func (v *visit) ownDesk() string {
 	return ""
 }
 
-func (v *visit) admitVisitor() error {
+func (v *pageRequest) admitVisitor() error {
 	f := v.counterForm()
 	if dropChoiceOfOtherName(f) && f.Value("cari") == "" {
 		f.Words = v.T("counter.known.dropped")
@@ -194,12 +194,12 @@ func (v *visit) admitVisitor() error {
 	return v.FormDone(f, ticketPath(t), told)
 }
 
-func (v *visit) admitExpectedVisitor() error {
+func (v *pageRequest) admitExpectedVisitor() error {
 	t, err := v.FrontDesk.ArriveByAppointment(v.Ctx, v.By, publicrequest.ID(v.Form().Value("request")))
 	return v.Pressed(err, ticketPath(t), "")
 }
 
-func (v *visit) callNextVisitor() error {
+func (v *pageRequest) callNextVisitor() error {
 	t, err := v.FrontDesk.CallNext(v.Ctx, v.By, v.Form().Value("desk"))
 	if errors.Is(err, domain.Conflict) { // a colleague was quicker
 		return v.Done("/loket", v.T("counter.nobody"))
@@ -208,7 +208,7 @@ func (v *visit) callNextVisitor() error {
 }
 
 // callNextAct is offered for an empty queue too: somebody may have come since the page was drawn.
-func (v *visit) callNextAct(q frontdesk.DeskQueue) ui.Act {
+func (v *pageRequest) callNextAct(q frontdesk.DeskQueue) ui.Act {
 	if len(q.Waiting) == 0 {
 		return ui.PostTo("/loket/panggil", v.T("counter.call.next"), "desk", q.Desk.Letter)
 	}
@@ -231,7 +231,7 @@ func allWaiting(queues []frontdesk.DeskQueue) (all []frontdesk.Ticket) {
 	return all
 }
 
-func (v *visit) minutesWaited(t frontdesk.Ticket) string {
+func (v *pageRequest) minutesWaited(t frontdesk.Ticket) string {
 	return v.N("counter.minutes", int(domain.Since(v.Now(), t.Queued).Minutes()))
 }
 
@@ -250,16 +250,16 @@ func openDeskOptions(queues []frontdesk.DeskQueue) (options []ui.Option) {
 	return options
 }
 
-func (v *visit) knownVisitorOptions(cards []domain.Card) (options []ui.Option) {
+func (v *pageRequest) knownVisitorOptions(cards []domain.Card) (options []ui.Option) {
 	for _, c := range cards {
-		hint := i18n.Dotted(v.AgeAndSex(c), caseparts.ComesFrom(v.Visit, c), c.Number)
+		hint := i18n.Dotted(v.AgeAndSex(c), caseparts.ComesFrom(v.PageRequest, c), c.Number)
 		options = append(options, ui.Option{Value: string(c.ID), Label: caseparts.CardName(c), Hint: hint})
 	}
 	return append(options, ui.Option{Label: v.T("counter.known.none")})
 }
 
 // counterLinks lead to the other pages of the counter.
-func (v *visit) counterLinks() []ui.NavItem {
+func (v *pageRequest) counterLinks() []ui.NavItem {
 	return []ui.NavItem{
 		{Href: "/loket/bulan", Label: v.T("counter.month")},
 		{Href: "/loket/meja", Label: v.T("counter.desks")},

@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
+func counterBody(v *pageRequest, f *ui.Form, c counterView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -105,7 +105,7 @@ func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					if parts.AtCounter(v.Visit) {
+					if parts.AtCounter(v.PageRequest) {
 						templ_7745c5c3_Err = ui.Submit(v.T("counter.give")).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
@@ -302,7 +302,7 @@ func counterBody(v *visit, f *ui.Form, c counterView) templ.Component {
 // to everybody else those that a case begins with.
 //
 //go:noinline
-func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
+func visitorQuestions(v *pageRequest, f *ui.Form, c counterView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -344,7 +344,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = caseparts.MoreMatches(v.Visit, len(c.known), c.matches, ui.Press("cari", "semua", parts.WithCount(v.Visit, v.T("list.all"), c.matches))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = caseparts.MoreMatches(v.PageRequest, len(c.known), c.matches, ui.Press("cari", "semua", parts.WithCount(v.PageRequest, v.T("list.all"), c.matches))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -360,7 +360,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		clerk := parts.AtCounter(v.Visit)
+		clerk := parts.AtCounter(v.PageRequest)
 		templ_7745c5c3_Var14 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -374,7 +374,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 			}
 			ctx = templ.InitializeContext(ctx)
 			if !clerk {
-				templ_7745c5c3_Err = ui.Picks(f, "sex", v.T("claim.sex"), parts.SexOptions(v.Visit), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Picks(f, "sex", v.T("claim.sex"), parts.SexOptions(v.PageRequest), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -430,7 +430,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if clerk {
-				templ_7745c5c3_Err = ui.Picks(f, "sex", v.T("claim.sex"), parts.SexOptions(v.Visit), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Picks(f, "sex", v.T("claim.sex"), parts.SexOptions(v.PageRequest), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -448,7 +448,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = secrecyAndAlertFields(v, f, v.T("counter.secrecy.hint")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = confidentialityAndAlertFields(v, f, v.T("counter.secrecy.hint")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -465,7 +465,7 @@ func visitorQuestions(v *visit, f *ui.Form, c counterView) templ.Component {
 // settleButtons leave out the service where a balai only informs and refers.
 //
 //go:noinline
-func settleButtons(v *visit, mode domain.Mode) templ.Component {
+func settleButtons(v *pageRequest, mode domain.Mode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -497,7 +497,7 @@ func settleButtons(v *visit, mode domain.Mode) templ.Component {
 }
 
 //go:noinline
-func queueLengths(v *visit, queues []frontdesk.DeskQueue) templ.Component {
+func queueLengths(v *pageRequest, queues []frontdesk.DeskQueue) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -603,7 +603,7 @@ func queueLengths(v *visit, queues []frontdesk.DeskQueue) templ.Component {
 }
 
 //go:noinline
-func expectedVisitors(v *visit, list []frontdesk.ExpectedVisitor) templ.Component {
+func expectedVisitors(v *pageRequest, list []frontdesk.ExpectedVisitor) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

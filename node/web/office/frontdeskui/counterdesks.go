@@ -18,12 +18,12 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) counterDesksPage() error {
+func (v *pageRequest) counterDesksPage() error {
 	desks, err := v.FrontDesk.Desks(v.Ctx, v.By)
 	return v.Present(err, ui.PageProps{Title: v.T("counter.desks"), Lead: v.T("counter.desks.lead")}, counterDesksBody(v, desks))
 }
 
-func (v *visit) counterDeskLine(d frontdesk.Desk) ui.LineProps {
+func (v *pageRequest) counterDeskLine(d frontdesk.Desk) ui.LineProps {
 	line := ui.LineProps{
 		Note: d.Place,
 		What: i18n.Dotted(parts.BidangName(v.Ctx, d.Bidang), v.T("counter.standard", "wait", d.WaitMinutes, "serve", d.ServeMinutes)),
@@ -45,7 +45,7 @@ func freeDeskLetter(desks frontdesk.DeskList) string {
 	return ""
 }
 
-func (v *visit) counterDeskPage() error {
+func (v *pageRequest) counterDeskPage() error {
 	desks, err := v.FrontDesk.Desks(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -63,11 +63,11 @@ func (v *visit) counterDeskPage() error {
 	return v.showCounterDesk(f)
 }
 
-func (v *visit) showCounterDesk(f *ui.Form) error {
+func (v *pageRequest) showCounterDesk(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("counter.desk.title", "letter", v.Part("huruf")), Form: f}, counterDeskBody(v, f))
 }
 
-func (v *visit) saveCounterDesk() error {
+func (v *pageRequest) saveCounterDesk() error {
 	f := v.Form()
 	d := ui.Read[frontdesk.Desk](f, "name", "place", "bidang", "closed")
 	kind, mark, _ := strings.Cut(d.Place, " ")
@@ -82,7 +82,7 @@ func (v *visit) saveCounterDesk() error {
 	return v.Finish(f, err, v.showCounterDesk, "/loket/meja", v.T("counter.desk.saved"))
 }
 
-func (v *visit) counterMonthPage() error {
+func (v *pageRequest) counterMonthPage() error {
 	now := report.MonthOf(v.Now().In(v.Zone))
 	month := cmp.Or(report.Month(v.Query("bulan")), now)
 	if err := domain.Faulty(month.Check()...); err != nil {
@@ -103,14 +103,14 @@ func (v *visit) counterMonthPage() error {
 	return v.Show(page, counterMonthBody(v, desks, months))
 }
 
-func (v *visit) againstStandard(d frontdesk.DeskTimes) string {
+func (v *pageRequest) againstStandard(d frontdesk.DeskTimes) string {
 	if d.Count == 0 {
 		return "–"
 	}
 	return v.N("counter.month.within", d.MeanMinutes(), "within", d.Within, "all", d.Count)
 }
 
-func (v *visit) desksState() (ui.Setting, error) {
+func (v *pageRequest) desksState() (ui.Setting, error) {
 	list, err := v.FrontDesk.Desks(v.Ctx, v.By)
 	return v.CountedSetting("settings.desks", sliceutil.Count(list.Desks, func(d frontdesk.Desk) bool { return !d.Closed }), ui.Bad), err
 }

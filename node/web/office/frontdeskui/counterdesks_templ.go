@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func counterDesksBody(v *visit, desks frontdesk.DeskList) templ.Component {
+func counterDesksBody(v *pageRequest, desks frontdesk.DeskList) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -150,7 +150,7 @@ func counterDesksBody(v *visit, desks frontdesk.DeskList) templ.Component {
 }
 
 //go:noinline
-func counterDeskBody(v *visit, f *ui.Form) templ.Component {
+func counterDeskBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -241,7 +241,7 @@ func counterDeskBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func counterMonthBody(v *visit, desks []frontdesk.DeskMonth, months []ui.NavItem) templ.Component {
+func counterMonthBody(v *pageRequest, desks []frontdesk.DeskMonth, months []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -367,7 +367,7 @@ func counterMonthBody(v *visit, desks []frontdesk.DeskMonth, months []ui.NavItem
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Table(v.T("counter.month.ends"), append([]string{desk}, parts.Codes(v.Visit, "ticket.state", sliceutil.Strings(frontdesk.Ends))...)...).Render(templ.WithChildren(ctx, templ_7745c5c3_Var13), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Table(v.T("counter.month.ends"), append([]string{desk}, parts.Codes(v.PageRequest, "ticket.state", sliceutil.Strings(frontdesk.Ends))...)...).Render(templ.WithChildren(ctx, templ_7745c5c3_Var13), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -14,7 +14,7 @@ import (
 // screenWait is how long the screen's request waits for a call. It also moves the screen's clock on.
 const screenWait = 20 * time.Second
 
-func (v *visit) screenPage() error {
+func (v *pageRequest) screenPage() error {
 	list, _, err := v.FrontDesk.Announcements()
 	if err != nil {
 		return err
@@ -29,7 +29,7 @@ func (v *visit) screenPage() error {
 func serialOf(a frontdesk.Announcement) string { return strconv.FormatUint(a.Serial, 10) }
 
 // nextScreen answers as soon as the latest call is another one than the screen shows.
-func (v *visit) nextScreen() error {
+func (v *pageRequest) nextScreen() error {
 	list, next, err := v.FrontDesk.Announcements()
 	if err != nil {
 		return err
@@ -49,7 +49,7 @@ func (v *visit) nextScreen() error {
 	return v.SendBytes("text/event-stream", []byte("data: renew\n\n")) // the metrics do not take a stream for a slow page
 }
 
-func (v *visit) screenSound() error {
+func (v *pageRequest) screenSound() error {
 	sound, err := voice.Sounds.ReadFile(v.Part("kata") + ".mp3")
 	if err != nil {
 		return web.ErrNoPage
@@ -59,14 +59,14 @@ func (v *visit) screenSound() error {
 }
 
 // becomeScreen signs out first: whoever walks up to the display must find no session on it.
-func (v *visit) becomeScreen() error {
+func (v *pageRequest) becomeScreen() error {
 	if err := v.SignOut(); err != nil {
 		return err
 	}
 	return v.Redirect("/layar")
 }
 
-func (v *visit) screenAddress() string {
+func (v *pageRequest) screenAddress() string {
 	if v.Secure {
 		return "https://" + v.Request.Host + "/layar"
 	}

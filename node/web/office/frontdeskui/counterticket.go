@@ -20,7 +20,7 @@ import (
 
 func ticketPath(t frontdesk.Ticket) string { return "/loket/nomor/" + string(t.ID) }
 
-func (v *visit) ticketID() frontdesk.TicketID { return frontdesk.TicketID(v.Part("tiket")) }
+func (v *pageRequest) ticketID() frontdesk.TicketID { return frontdesk.TicketID(v.Part("tiket")) }
 
 // A ticketView is one visit, and what can be done with it.
 type ticketView struct {
@@ -39,7 +39,7 @@ func (t ticketView) openDesk() string {
 	return t.Desk
 }
 
-func (v *visit) showTicket(f *ui.Form) (err error) {
+func (v *pageRequest) showTicket(f *ui.Form) (err error) {
 	var t ticketView
 	if t.TicketFile, err = v.FrontDesk.Ticket(v.Ctx, v.By, v.ticketID()); err != nil {
 		return err
@@ -63,7 +63,7 @@ func (v *visit) showTicket(f *ui.Form) (err error) {
 }
 
 // deskTargets are the offices that a desk refers to, and the partners in its field of the ministry or in none.
-func (v *visit) deskTargets(d frontdesk.Desk) ([]ui.Option, error) {
+func (v *pageRequest) deskTargets(d frontdesk.Desk) ([]ui.Option, error) {
 	partners, err := v.Partners.Partners(v.Ctx, v.By, "")
 	names := slices.Clone(d.Targets)
 	for _, p := range partners {
@@ -74,7 +74,7 @@ func (v *visit) deskTargets(d frontdesk.Desk) ([]ui.Option, error) {
 	return web.WithBlank(v.T("outside.choose"), web.NamedOptions(names, strings.TrimSpace)), err
 }
 
-func (v *visit) ratingOptions() []ui.Option {
+func (v *pageRequest) ratingOptions() []ui.Option {
 	return web.WithBlank(v.T("ticket.rating.none"), []ui.Option{
 		{Value: "4", Label: v.T("ticket.rating.best")},
 		{Value: "3", Label: v.T("ticket.rating.good")},
@@ -83,7 +83,7 @@ func (v *visit) ratingOptions() []ui.Option {
 	})
 }
 
-func (v *visit) ticketAct() (err error) {
+func (v *pageRequest) ticketAct() (err error) {
 	f := v.Form()
 	var t frontdesk.Ticket
 	switch state := frontdesk.State(f.Value("state")); state {
@@ -107,14 +107,14 @@ func (v *visit) ticketAct() (err error) {
 	return v.Done("/loket", v.endedWords(t))
 }
 
-func (v *visit) ticketState(s frontdesk.State) string { return v.Code("ticket.state", string(s)) }
+func (v *pageRequest) ticketState(s frontdesk.State) string { return v.Code("ticket.state", string(s)) }
 
-func (v *visit) endedWords(t frontdesk.Ticket) string {
+func (v *pageRequest) endedWords(t frontdesk.Ticket) string {
 	return v.T("ticket.ended", "number", t.Number, "how", v.ticketState(t.State))
 }
 
 // placeInQueue says how many will be called before a waiting visitor.
-func (v *visit) placeInQueue(t ticketView) string {
+func (v *pageRequest) placeInQueue(t ticketView) string {
 	for _, q := range t.queues {
 		if ahead := slices.IndexFunc(q.Waiting, func(w frontdesk.Ticket) bool { return w.ID == t.ID }); ahead > 0 {
 			return v.N("ticket.ahead", ahead)
@@ -124,7 +124,7 @@ func (v *visit) placeInQueue(t ticketView) string {
 }
 
 // slipLines hold no name and no need: slips are left lying about.
-func (v *visit) slipLines(t ticketView) []string {
+func (v *pageRequest) slipLines(t ticketView) []string {
 	where := t.desk.Place
 	if t.To != "" {
 		where = v.T("ticket.to") + ": " + t.To
@@ -132,11 +132,11 @@ func (v *visit) slipLines(t ticketView) []string {
 	return []string{where, i18n.Time(v.Ctx, t.Came)}
 }
 
-func (v *visit) visitorAgeAndSex(who frontdesk.Visitor) string {
+func (v *pageRequest) visitorAgeAndSex(who frontdesk.Visitor) string {
 	return v.AgeAndSex(domain.Card{Age: who.Years(), Sex: who.Sex})
 }
 
-func (v *visit) ticketFacts(t ticketView) (f parts.Facts) {
+func (v *pageRequest) ticketFacts(t ticketView) (f parts.Facts) {
 	if who := t.Visitor; who != nil {
 		f.Add(v.T("ticket.who"), format.JoinNonEmpty(who.Name, v.visitorAgeAndSex(*who)))
 		f.Prose(v.T("field.need"), who.Need)
@@ -153,7 +153,7 @@ func (v *visit) ticketFacts(t ticketView) (f parts.Facts) {
 	return f
 }
 
-func (v *visit) ticketTimes(t frontdesk.Ticket) string {
+func (v *pageRequest) ticketTimes(t frontdesk.Ticket) string {
 	times := []string{v.T("ticket.came", "at", v.HourAndMinute(t.Came))}
 	if !t.Called.IsZero() {
 		times = append(times, v.T("ticket.called", "at", v.HourAndMinute(t.Called)))
@@ -164,7 +164,7 @@ func (v *visit) ticketTimes(t frontdesk.Ticket) string {
 	return format.JoinNonEmpty(times...)
 }
 
-func (v *visit) ticketsPage() error {
+func (v *pageRequest) ticketsPage() error {
 	f := v.FilterForm("meja", "day.d", "day.m", "day.y")
 	if f.Date("day") == "" {
 		f = v.FilterForm("meja")
@@ -193,7 +193,7 @@ func (v *visit) ticketsPage() error {
 	return v.Present(err, ui.PageProps{Title: v.T("counter.list"), Form: f}, ticketsBody(v, f, q, page, v.ticketChips(q, counts), options))
 }
 
-func (v *visit) ticketsHeading(q frontdesk.Query) string {
+func (v *pageRequest) ticketsHeading(q frontdesk.Query) string {
 	if q.Month != "" {
 		return reportparts.MonthName(v.Ctx, report.Month(q.Month))
 	}
@@ -201,19 +201,19 @@ func (v *visit) ticketsHeading(q frontdesk.Query) string {
 }
 
 // ticketTitle names the day in the list of a month, because the numbers begin anew each day.
-func (v *visit) ticketTitle(q frontdesk.Query, t frontdesk.Ticket) string {
+func (v *pageRequest) ticketTitle(q frontdesk.Query, t frontdesk.Ticket) string {
 	if q.Month != "" {
 		return i18n.Dotted(t.Number, i18n.Day(v.Ctx, t.Day.In(v.Zone)))
 	}
 	return t.Number
 }
 
-func (v *visit) ticketChips(q frontdesk.Query, counts map[frontdesk.State]int) []ui.NavItem {
+func (v *pageRequest) ticketChips(q frontdesk.Query, counts map[frontdesk.State]int) []ui.NavItem {
 	states := slices.DeleteFunc(slices.Clone(frontdesk.States), func(s frontdesk.State) bool { return counts[s] == 0 && s != q.State })
-	return parts.ChipsOf(v.Visit, "keadaan", v.T("counter.all"), states, counts, v.ticketState)
+	return parts.ChipsOf(v.PageRequest, "keadaan", v.T("counter.all"), states, counts, v.ticketState)
 }
 
-func (v *visit) ticketLine(t frontdesk.TicketFile) ui.LineProps {
+func (v *pageRequest) ticketLine(t frontdesk.TicketFile) ui.LineProps {
 	line := ui.LineProps{Href: ticketPath(t.Ticket), When: v.ticketState(t.State), WhenNote: v.HourAndMinute(cmp.Or(t.Ended, t.Called))}
 	if who := t.Visitor; who != nil {
 		line.Note, line.What = format.JoinNonEmpty(who.Name, v.visitorAgeAndSex(*who)), format.Excerpt(who.Need, web.FrontNeedLetters)

@@ -22,7 +22,7 @@ import (
 // ticketBody prints the slip alone.
 //
 //go:noinline
-func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
+func ticketBody(v *pageRequest, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -337,7 +337,7 @@ func ticketBody(v *visit, f *ui.Form, t ticketView) templ.Component {
 // missedCall offers the way back into the queue, and asks after somebody urgent.
 //
 //go:noinline
-func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
+func missedCall(v *pageRequest, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -425,7 +425,7 @@ func missedCall(v *visit, f *ui.Form, t ticketView) templ.Component {
 }
 
 //go:noinline
-func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
+func ticketEndForm(v *pageRequest, f *ui.Form, t ticketView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -533,7 +533,7 @@ func ticketEndForm(v *visit, f *ui.Form, t ticketView) templ.Component {
 }
 
 //go:noinline
-func ticketTags(v *visit, t frontdesk.Ticket) templ.Component {
+func ticketTags(v *pageRequest, t frontdesk.Ticket) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -581,7 +581,7 @@ func ticketTags(v *visit, t frontdesk.Ticket) templ.Component {
 }
 
 //go:noinline
-func ticketsBody(v *visit, f *ui.Form, q frontdesk.Query, page domain.Page[frontdesk.TicketFile], chips []ui.NavItem, desks []ui.Option) templ.Component {
+func ticketsBody(v *pageRequest, f *ui.Form, q frontdesk.Query, page domain.Page[frontdesk.TicketFile], chips []ui.NavItem, desks []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -17,7 +17,7 @@ func TestFind(t *testing.T) {
 		t.Errorf("an empty list: %s", a.HTML)
 	}
 	add := func(name string, stage domain.Stage, state domain.State, lead domain.UserID) {
-		c := w.OpenCase(domain.Within24h, webtest.Named(name), webtest.Stated(domain.ClaimSex, "P"))
+		c := w.OpenCase(domain.Within24h, webtest.Named(name), webtest.Stated(domain.DetailSex, "P"))
 		c.Stage, c.State, c.Lead = stage, state, lead
 		w.Put(table.Cases, string(c.ID), string(c.ID), c)
 	}

@@ -16,11 +16,11 @@ import (
 )
 
 func assignRoutes(r router) {
-	r.Page("POST "+paths.AssignCases, (*visit).giveCases, "assignCase", domain.Assign)
+	r.Page("POST "+paths.AssignCases, (*pageRequest).giveCases, "assignCase", domain.Assign)
 }
 
 // leadToList returns to the list, to choose the cases again.
-func (v *visit) leadToList() error {
+func (v *pageRequest) leadToList() error {
 	query := v.Request.URL.Query()
 	query.Set("aksi", batch.Assign)
 	return v.Redirect(paths.WithQuery(listPath, query))
@@ -28,7 +28,7 @@ func (v *visit) leadToList() error {
 
 // giveCases assigns each case by itself: one that is refused does not hold up the others, and the
 // page says how many were.
-func (v *visit) giveCases() error {
+func (v *pageRequest) giveCases() error {
 	f, staff := v.Form(), v.Colleagues()
 	cases := ui.Chosen[string](f, "kasus")
 	i := slices.IndexFunc(staff, func(c domain.Colleague) bool { return string(c.ID) == f.Value("lead") })
@@ -55,7 +55,7 @@ func (v *visit) giveCases() error {
 	return v.Redirect(paths.Local(cmp.Or(f.Value("kembali"), paths.WithQuery("/kasus", v.Request.URL.Query()))))
 }
 
-func (v *visit) giveCase(ticked string, to domain.Colleague) error {
+func (v *pageRequest) giveCase(ticked string, to domain.Colleague) error {
 	id, number, _ := strings.Cut(ticked, ".")
 	version, _ := strconv.ParseUint(number, 10, 64) // no case has the version 0
 	patch := domain.Patch{Lead: &to.ID}

@@ -26,16 +26,17 @@ import (
 )
 
 func intakeRoutes(r router) {
-	r.Page("GET /kasus/baru", (*visit).intakePage, web.OnlyForm, domain.Register)
-	r.Page("POST /kasus/baru", (*visit).intake, "register findDoubles announce giveTicket registerVisitor attachVisitor", domain.Register)
-	r.Page("GET /kasus/terdaftar", (*visit).registeredPage, "getCase", domain.Register)
+	r.Page("GET /kasus/baru", (*pageRequest).intakePage, web.OnlyForm, domain.Register)
+	r.Page("POST /kasus/baru", (*pageRequest).intake,
+		"register findDoubles announce giveTicket registerVisitor attachVisitor", domain.Register)
+	r.Page("GET /kasus/terdaftar", (*pageRequest).registeredPage, "getCase", domain.Register)
 }
 
 func setIntakeDefaults(form *ui.Form) {
 	form.Set("standing", string(domain.Stated))
 }
 
-func (v *visit) intakePage() error {
+func (v *pageRequest) intakePage() error {
 	name := v.intakeDraftName()
 	if v.Request.URL.RawQuery == "" {
 		name = intakeDraft
@@ -60,7 +61,7 @@ func (v *visit) intakePage() error {
 	return v.showIntake(form, nil)
 }
 
-func (v *visit) showIntake(form *ui.Form, suspects []caseload.Double) error {
+func (v *pageRequest) showIntake(form *ui.Form, suspects []caseload.Double) error {
 	joinOldAgeFields(form)
 	def, err := v.intakeForm()
 	if err != nil {
@@ -87,7 +88,7 @@ func (v *visit) showIntake(form *ui.Form, suspects []caseload.Double) error {
 }
 
 // intakeForm is the form F1 of today.
-func (v *visit) intakeForm() (forms.Form, error) {
+func (v *pageRequest) intakeForm() (forms.Form, error) {
 	all, err := v.Forms.Library(v.Ctx, v.By)
 	if err != nil {
 		return forms.Form{}, err
@@ -98,14 +99,14 @@ func (v *visit) intakeForm() (forms.Form, error) {
 
 // intake looks for doubles before it opens anything: it shows the people who may be
 // registered already, and the reader decides.
-func (v *visit) intake() error { return v.intakeOf(v.DraftForm(v.intakeDraftName(), "")) }
+func (v *pageRequest) intake() error { return v.intakeOf(v.DraftForm(v.intakeDraftName(), "")) }
 
-func (v *visit) intakeOf(form *ui.Form) error {
+func (v *pageRequest) intakeOf(form *ui.Form) error {
 	joinOldAgeFields(form)
 	query := v.Request.URL.Query()
 	maps.Copy(query, draftQuery(form))
 	form.Set(web.FieldDraftPage, paths.WithQuery("/kasus/baru", query))
-	if reshaped, err := formparts.Reshape(v.Visit, form); reshaped {
+	if reshaped, err := formparts.Reshape(v.PageRequest, form); reshaped {
 		return err
 	}
 	if form.Value("lengkap") != "" {
@@ -138,7 +139,7 @@ func (v *visit) intakeOf(form *ui.Form) error {
 		return v.lookUpNewcomer(form, r)
 	}
 	if describesNobody(r) && form.Value("nobody") == "" {
-		form.Faults = []domain.Fault{
+		form.FieldErrors = []domain.FieldError{
 			{Field: "name", Words: v.T("typed.nobody")},
 			{Field: "nobody", Words: v.T("typed.nobody.tick")},
 		}
@@ -146,7 +147,7 @@ func (v *visit) intakeOf(form *ui.Form) error {
 	}
 	today := v.Now().In(v.Zone)
 	if form.Value("tua") == "" && slices.ContainsFunc(r.People, func(p caseload.Newcomer) bool { return domain.Person{Claims: p.Claims}.TooOld(today) }) {
-		form.Faults = append(form.Faults, domain.Fault{Field: "tua", Words: v.T("dates.old.ask")})
+		form.FieldErrors = append(form.FieldErrors, domain.FieldError{Field: "tua", Words: v.T("dates.old.ask")})
 		return v.showIntake(form, nil)
 	}
 	if form.Value("ganda") == "" && r.Again == "" {
@@ -177,7 +178,7 @@ func describesNobody(r caseload.Registration) bool {
 }
 
 // suspects are the cases that may be of those who come.
-func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err error) {
+func (v *pageRequest) suspects(r caseload.Registration) (out []caseload.Double, err error) {
 	for _, p := range r.People {
 		list, err := v.Cases.Suspects(v.Ctx, v.By, p.Claims)
 		if err != nil {
@@ -189,7 +190,7 @@ func (v *visit) suspects(r caseload.Registration) (out []caseload.Double, err er
 }
 
 // registration reads the form.
-func (v *visit) registration(form *ui.Form, def forms.Form) (caseload.Registration, error) {
+func (v *pageRequest) registration(form *ui.Form, def forms.Form) (caseload.Registration, error) {
 	r := caseload.Registration{Intake: caseparts.CaseFieldsOf(form)}
 	r.Alert = form.Trim("alert")
 	r.Basis = frontdesk.IntakeBasis(r.Basis, r.Urgency)
@@ -218,33 +219,33 @@ func (v *visit) registration(form *ui.Form, def forms.Form) (caseload.Registrati
 }
 
 // firstPerson reads the person whom the form is mainly about.
-func (v *visit) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
+func (v *pageRequest) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
 	p := caseload.Newcomer{Unborn: form.Value("unborn") != ""}
 	standing, source := domain.Standing(form.Value("standing")), form.Trim("standing_source")
-	add := func(kind domain.ClaimKind, value string) {
+	add := func(kind domain.DetailKind, value string) {
 		if value == "" {
 			return
 		}
-		c := domain.Claim{Kind: kind, Value: value, Standing: standing, Source: source}
+		c := domain.IdentityDetail{Kind: kind, Value: value, Standing: standing, Source: source}
 		if own := form.Value("standing_" + string(kind)); own != "" {
 			c.Standing = domain.Standing(own)
 		}
 		p.Claims = append(p.Claims, c)
 	}
 	for _, kind := range caseparts.ClaimKinds {
-		if kind != domain.ClaimBorn {
+		if kind != domain.DetailBorn {
 			add(kind, form.Trim(string(kind)))
 		}
 	}
 	if form.Trim("found") == "" {
-		add(domain.ClaimFound, format.Excerpt(format.JoinNonEmpty(form.Trim(foundPlaceField), form.Trim(foundTimeField)), domain.MaxValue-1))
+		add(domain.DetailFound, format.Excerpt(format.JoinNonEmpty(form.Trim(foundPlaceField), form.Trim(foundTimeField)), domain.MaxValue-1))
 	}
 	born, estimated, err := v.born(form)
 	if err != nil {
 		return p, err
 	}
 	if born != "" {
-		c := domain.Claim{Kind: domain.ClaimBorn, Value: born, Standing: standing, Source: source}
+		c := domain.IdentityDetail{Kind: domain.DetailBorn, Value: born, Standing: standing, Source: source}
 		if estimated {
 			c.Standing = domain.Estimated
 		}
@@ -256,10 +257,10 @@ func (v *visit) firstPerson(form *ui.Form) (caseload.Newcomer, error) {
 // roughAge is an age in years as people guess it: "70an", "sekitar 70", "70 th".
 var roughAge = regexp.MustCompile(`(?i)^(?:±|~|sekitar|kira-kira|about)? *(\d{1,3}) *(?:-? ?an|s)? *(?:th|thn|tahun|years?)?$`)
 
-var errAge = domain.Faulty(domain.Fault{Field: "age", Words: "write the years as a number, such as 70, or 0 for a baby"})
+var errAge = domain.Faulty(domain.FieldError{Field: "age", Words: "write the years as a number, such as 70, or 0 for a baby"})
 
 // bornOfAge is the range of years of birth of somebody who is between two ages.
-func (v *visit) bornOfAge(from, to string) (string, error) {
+func (v *pageRequest) bornOfAge(from, to string) (string, error) {
 	if from == "" {
 		return "", nil
 	}
@@ -270,7 +271,7 @@ func (v *visit) bornOfAge(from, to string) (string, error) {
 	case err1 != nil || young < 0 || young > 130:
 		return "", errAge
 	case err2 != nil || old < young || old > 130:
-		return "", domain.Faulty(domain.Fault{Field: "age", Words: "must be a number of years, and not below the first age"})
+		return "", domain.Faulty(domain.FieldError{Field: "age", Words: "must be a number of years, and not below the first age"})
 	}
 	year := v.Now().In(v.Zone).Year()
 	return fmt.Sprintf("%d..%d", year-old-1, year-young), nil
@@ -278,7 +279,7 @@ func (v *visit) bornOfAge(from, to string) (string, error) {
 
 // otherPeople reads those who came along: a line each, "name; L or P; age". A
 // line may be a name only.
-func (v *visit) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) {
+func (v *pageRequest) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) {
 	for n, line := range strings.Split(parts.LongText(form, "others"), "\n") {
 		if strings.TrimSpace(line) == "" {
 			continue
@@ -287,10 +288,10 @@ func (v *visit) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) 
 		if !isClear {
 			return nil, badLine(n)
 		}
-		claims := []domain.Claim{}
+		claims := []domain.IdentityDetail{}
 		for i, part := range parts {
 			part = strings.TrimSpace(part)
-			c := domain.Claim{
+			c := domain.IdentityDetail{
 				Value:    part,
 				Standing: domain.Standing(form.Value("standing")),
 				Source:   form.Trim("standing_source"),
@@ -299,11 +300,11 @@ func (v *visit) otherPeople(form *ui.Form) (out []caseload.Newcomer, err error) 
 			case part == "":
 				continue
 			case i == 0:
-				c.Kind = domain.ClaimName
+				c.Kind = domain.DetailName
 			case i == 1:
-				c.Kind, c.Value = domain.ClaimSex, strings.ToUpper(part)
+				c.Kind, c.Value = domain.DetailSex, strings.ToUpper(part)
 			case i == 2:
-				c.Kind, c.Standing = domain.ClaimBorn, domain.Estimated
+				c.Kind, c.Standing = domain.DetailBorn, domain.Estimated
 				if c.Value, err = v.bornOfAge(part, ""); err != nil {
 					return nil, badLine(n)
 				}
@@ -335,36 +336,36 @@ func partsOfLine(line string) (parts []string, isClear bool) {
 }
 
 func badLine(n int) error {
-	return domain.Faulty(domain.Fault{
+	return domain.Faulty(domain.FieldError{
 		Field: "others",
 		Words: fmt.Sprintf("line %d must be a name; L or P; an age", n+1),
 	})
 }
 
 // renameFaults gives the faults of a registration the names of the form.
-func (v *visit) renameFaults(form *ui.Form) {
-	for i, x := range form.Faults {
+func (v *pageRequest) renameFaults(form *ui.Form) {
+	for i, x := range form.FieldErrors {
 		switch field := x.Field; {
 		case strings.HasPrefix(field, "answers."):
-			form.Faults[i].Field = "f1." + strings.TrimPrefix(field, "answers.")
+			form.FieldErrors[i].Field = "f1." + strings.TrimPrefix(field, "answers.")
 		case strings.HasPrefix(field, "people.0.claims."):
-			form.Faults[i].Field = v.claimField(form, field)
+			form.FieldErrors[i].Field = v.claimField(form, field)
 		case strings.HasPrefix(field, "people."):
-			form.Faults[i].Field = "others"
+			form.FieldErrors[i].Field = "others"
 		case field == "claims":
-			form.Faults[i].Field = string(domain.ClaimName)
+			form.FieldErrors[i].Field = string(domain.DetailName)
 		}
 	}
 }
 
 // claimField is the field that the nth claim of the first person came from.
-func (v *visit) claimField(form *ui.Form, fault string) string {
+func (v *pageRequest) claimField(form *ui.Form, fault string) string {
 	n, err := strconv.Atoi(strings.Split(strings.TrimPrefix(fault, "people.0.claims."), ".")[0])
 	p, bad := v.firstPerson(form)
 	if err != nil || bad != nil || n >= len(p.Claims) {
 		return fault
 	}
-	if p.Claims[n].Kind == domain.ClaimBorn {
+	if p.Claims[n].Kind == domain.DetailBorn {
 		return "age"
 	}
 	return string(p.Claims[n].Kind)
@@ -391,7 +392,7 @@ type openedCase struct {
 
 // registered leads to the page that tells what was opened. What it shows is
 // kept with the session: a reload shows it again, an address would give it away.
-func (v *visit) registered(form *ui.Form, list []caseload.Registered, ticket frontdesk.Ticket) error {
+func (v *pageRequest) registered(form *ui.Form, list []caseload.Registered, ticket frontdesk.Ticket) error {
 	var told []openedCase
 	for _, one := range list {
 		e := openedCase{
@@ -410,7 +411,7 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered, ticket fro
 		if len(told) == 0 {
 			e.Secret, e.Ticket = one.Case.NeedsGrant(), ticket
 			for _, c := range one.Told {
-				e.Told = append(e.Told, c.Name+" ("+parts.RoleWords(v.Visit, c.Roles)+")")
+				e.Told = append(e.Told, c.Name+" ("+parts.RoleWords(v.PageRequest, c.Roles)+")")
 			}
 		}
 		told = append(told, e)
@@ -423,8 +424,8 @@ func (v *visit) registered(form *ui.Form, list []caseload.Registered, ticket fro
 	return v.FormDone(form, "/kasus/terdaftar", v.N("intake.done", len(list)))
 }
 
-func (v *visit) registeredPage() error {
-	raw, err := web.SessionGet(v.Visit, "terdaftar")
+func (v *pageRequest) registeredPage() error {
+	raw, err := web.SessionGet(v.PageRequest, "terdaftar")
 	if err != nil {
 		return err
 	}
@@ -438,7 +439,7 @@ func (v *visit) registeredPage() error {
 	return v.Show(ui.PageProps{Title: v.T("intake.registered")}, registeredBody(v, list))
 }
 
-func (v *visit) openedLine(e openedCase) ui.LineProps {
+func (v *pageRequest) openedLine(e openedCase) ui.LineProps {
 	p := ui.LineProps{Note: e.About, What: v.T("casefile.register") + ": " + e.Register}
 	if e.Mine {
 		p.Href = "/kasus/" + string(e.Case)

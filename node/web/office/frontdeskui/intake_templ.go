@@ -26,7 +26,7 @@ import (
 )
 
 //go:noinline
-func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Double) templ.Component {
+func intakeBody(v *pageRequest, form *ui.Form, def forms.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -145,7 +145,7 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = secrecyAndAlert(v, form).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = confidentialityAndAlert(v, form).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -172,7 +172,7 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = secrecyAndAlert(v, form).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = confidentialityAndAlert(v, form).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -265,7 +265,7 @@ func intakeBody(v *visit, form *ui.Form, def forms.Form, suspects []caseload.Dou
 // firstQuestions are those that the short and the full form share.
 //
 //go:noinline
-func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bool) templ.Component {
+func firstQuestions(v *pageRequest, form *ui.Form, suspects []caseload.Double, full bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -314,7 +314,7 @@ func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bo
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Picks(form, "sex", v.T("claim.sex"), parts.SexOptions(v.Visit), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(form, "sex", v.T("claim.sex"), parts.SexOptions(v.PageRequest), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -344,10 +344,10 @@ func firstQuestions(v *visit, form *ui.Form, suspects []caseload.Double, full bo
 	})
 }
 
-// secrecyAndAlert are folded, because others can see the screen of a counter.
+// confidentialityAndAlert are folded, because others can see the screen of a counter.
 //
 //go:noinline
-func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
+func confidentialityAndAlert(v *pageRequest, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -376,7 +376,7 @@ func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = secrecyAndAlertFields(v, form, v.T("casefile.secrecy.hint")).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = confidentialityAndAlertFields(v, form, v.T("casefile.secrecy.hint")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -391,7 +391,7 @@ func secrecyAndAlert(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Component {
+func confidentialityAndAlertFields(v *pageRequest, form *ui.Form, confidentialityHint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -408,7 +408,7 @@ func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Co
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Checks(form, "secrecy", v.T("field.secrecy"), v.Options("secrecy", sliceutil.Strings(domain.Secrecies)...), ui.FieldProps{Hint: secrecyHint}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Checks(form, "secrecy", v.T("field.secrecy"), v.Options("secrecy", sliceutil.Strings(domain.ConfidentialityGroups)...), ui.FieldProps{Hint: confidentialityHint}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -421,7 +421,7 @@ func secrecyAndAlertFields(v *visit, form *ui.Form, secrecyHint string) templ.Co
 }
 
 //go:noinline
-func identityQuestions(v *visit, form *ui.Form) templ.Component {
+func identityQuestions(v *pageRequest, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -544,7 +544,7 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Select(form, "standing", v.T("intake.standing"), caseparts.StandingOptions(v.Visit), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Select(form, "standing", v.T("intake.standing"), caseparts.StandingOptions(v.PageRequest), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -565,7 +565,7 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, kind := range []string{"name", "nik", "address", "mother"} {
-					templ_7745c5c3_Err = ui.Select(form, "standing_"+kind, v.Code("claim", kind), web.WithBlank(v.T("intake.asabove"), caseparts.StandingOptions(v.Visit)), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.Select(form, "standing_"+kind, v.Code("claim", kind), web.WithBlank(v.T("intake.asabove"), caseparts.StandingOptions(v.PageRequest)), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -587,7 +587,7 @@ func identityQuestions(v *visit, form *ui.Form) templ.Component {
 }
 
 //go:noinline
-func arrivalQuestions(v *visit, form *ui.Form, def forms.Form) templ.Component {
+func arrivalQuestions(v *pageRequest, form *ui.Form, def forms.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -604,7 +604,7 @@ func arrivalQuestions(v *visit, form *ui.Form, def forms.Form) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Select(form, "source", v.T("field.source"), parts.SourceOptions(v.Visit, form.Value("source")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Select(form, "source", v.T("field.source"), parts.SourceOptions(v.PageRequest, form.Value("source")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -651,7 +651,7 @@ func arrivalQuestions(v *visit, form *ui.Form, def forms.Form) templ.Component {
 }
 
 //go:noinline
-func caseQuestions(v *visit, form *ui.Form) templ.Component {
+func caseQuestions(v *pageRequest, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -668,7 +668,7 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Select(form, "cluster", v.T("field.cluster"), parts.ClusterOptions(v.Visit, form.Value("cluster")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Select(form, "cluster", v.T("field.cluster"), parts.ClusterOptions(v.PageRequest, form.Value("cluster")), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -680,7 +680,7 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = ui.Select(form, "basis", v.T("field.basis"), v.WithEmpty(parts.BasisOptions(v.Visit)), ui.FieldProps{Hint: v.T("casefile.basis.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Select(form, "basis", v.T("field.basis"), v.WithEmpty(parts.BasisOptions(v.PageRequest)), ui.FieldProps{Hint: v.T("casefile.basis.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -695,7 +695,7 @@ func caseQuestions(v *visit, form *ui.Form) templ.Component {
 // topicList has the open topics, and a button for each other one.
 //
 //go:noinline
-func topicList(v *visit, form *ui.Form, def forms.Form, topics []intakeTopic) templ.Component {
+func topicList(v *pageRequest, form *ui.Form, def forms.Form, topics []intakeTopic) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -762,7 +762,7 @@ func topicList(v *visit, form *ui.Form, def forms.Form, topics []intakeTopic) te
 }
 
 //go:noinline
-func openTopic(v *visit, form *ui.Form, def forms.Form, t intakeTopic) templ.Component {
+func openTopic(v *pageRequest, form *ui.Form, def forms.Form, t intakeTopic) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -823,7 +823,7 @@ func openTopic(v *visit, form *ui.Form, def forms.Form, t intakeTopic) templ.Com
 						return templ_7745c5c3_Err
 					}
 					for _, f := range s.Fields {
-						templ_7745c5c3_Err = formparts.Field(v.Visit, form, sectionPrefix(s), def, s, f, true, false).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = formparts.Field(v.PageRequest, form, sectionPrefix(s), def, s, f, true, false).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -849,7 +849,7 @@ func openTopic(v *visit, form *ui.Form, def forms.Form, t intakeTopic) templ.Com
 // says which of them it is, and goes on with what was typed.
 //
 //go:noinline
-func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Component {
+func suspectList(v *pageRequest, form *ui.Form, suspects []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -950,7 +950,7 @@ func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Comp
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = caseparts.MoreMatches(v.Visit, len(suspects), len(suspects), ui.Act{}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = caseparts.MoreMatches(v.PageRequest, len(suspects), len(suspects), ui.Act{}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -988,7 +988,7 @@ func suspectList(v *visit, form *ui.Form, suspects []caseload.Double) templ.Comp
 }
 
 //go:noinline
-func suspectLine(v *visit, d caseload.Double) templ.Component {
+func suspectLine(v *pageRequest, d caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1022,15 +1022,15 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = caseparts.StateTag(v.Visit, c).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = caseparts.StateTag(v.PageRequest, c).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Tag(caseparts.VerdictTag(v.Visit, d)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Tag(caseparts.VerdictTag(v.PageRequest, d)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Soft(caseparts.DuplicateReasons(v.Visit, d)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Soft(caseparts.DuplicateReasons(v.PageRequest, d)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1077,7 +1077,7 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Line(caseparts.CardName(c), ui.LineProps{Note: i18n.Dotted(v.AgeAndSex(c), caseparts.ComesFrom(v.Visit, c), c.Number)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var32), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Line(caseparts.CardName(c), ui.LineProps{Note: i18n.Dotted(v.AgeAndSex(c), caseparts.ComesFrom(v.PageRequest, c), c.Number)}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var32), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1086,7 +1086,7 @@ func suspectLine(v *visit, d caseload.Double) templ.Component {
 }
 
 //go:noinline
-func registeredBody(v *visit, list []openedCase) templ.Component {
+func registeredBody(v *pageRequest, list []openedCase) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1231,7 +1231,7 @@ func toldOf(told []string) templ.Component {
 }
 
 //go:noinline
-func knownLines(v *visit, found []caseload.Double) templ.Component {
+func knownLines(v *pageRequest, found []caseload.Double) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

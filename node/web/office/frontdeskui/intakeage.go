@@ -18,7 +18,7 @@ var (
 )
 
 // born reads the one field for an age: a number of years, a range of years, or a date, month or year of birth.
-func (v *visit) born(form *ui.Form) (value string, estimated bool, err error) {
+func (v *pageRequest) born(form *ui.Form) (value string, estimated bool, err error) {
 	typed := form.Trim("age")
 	if typed == "" {
 		return "", false, nil
@@ -31,7 +31,7 @@ func (v *visit) born(form *ui.Form) (value string, estimated bool, err error) {
 		months, _ := strconv.Atoi(found[1]) // it is two digits
 		return today.AddDate(0, -months, 1-today.Day()).Format("2006-01"), true, nil
 	}
-	err = domain.Faulty(domain.Fault{Field: "age", Words: v.T("intake.age.wrong")})
+	err = domain.Faulty(domain.FieldError{Field: "age", Words: v.T("intake.age.wrong")})
 	if years := roughAge.FindStringSubmatch(typed); years != nil {
 		value, err = v.bornOfAge(years[1], "")
 	} else if years := ageRange.FindStringSubmatch(typed); years != nil {
@@ -42,7 +42,7 @@ func (v *visit) born(form *ui.Form) (value string, estimated bool, err error) {
 
 // yearsOfAge reads the field for an age as one number, which is all that a ticket holds. Of a range it is the middle.
 // After an error it is -1, which no ticket takes.
-func (v *visit) yearsOfAge(form *ui.Form) (int, error) {
+func (v *pageRequest) yearsOfAge(form *ui.Form) (int, error) {
 	born, _, err := v.born(form)
 	if err != nil {
 		return -1, err

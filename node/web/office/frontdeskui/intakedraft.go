@@ -28,7 +28,7 @@ func isIntakeDraft(name string) bool {
 }
 
 // intakeDraftName names the draft that this request goes on with, or a new one.
-func (v *visit) intakeDraftName() string {
+func (v *pageRequest) intakeDraftName() string {
 	if id := v.intakeTicket(); id != "" {
 		return intakeDraft + " " + strings.ToLower(string(id)) // the name of a draft has no capitals
 	}
@@ -59,7 +59,7 @@ func draftQuery(form *ui.Form) url.Values {
 }
 
 // unfinishedIntakes lead to the reader's drafts of registrations. They show only initials, because visitors see the screen.
-func (v *visit) unfinishedIntakes(but string) (links []ui.NavItem, err error) {
+func (v *pageRequest) unfinishedIntakes(but string) (links []ui.NavItem, err error) {
 	mine, err := v.Cases.Drafts().OutsideCases(v.By)
 	if err != nil {
 		return nil, err
@@ -68,18 +68,18 @@ func (v *visit) unfinishedIntakes(but string) (links []ui.NavItem, err error) {
 		if !isIntakeDraft(d.Form) || d.Form == but {
 			continue
 		}
-		name := domain.Claim{Kind: domain.ClaimName, Value: url.Values(d.Fields).Get("name")}
+		name := domain.IdentityDetail{Kind: domain.DetailName, Value: url.Values(d.Fields).Get("name")}
 		who := v.T("counter.drafts.unnamed")
 		if strings.TrimSpace(name.Value) != "" {
-			who = cmp.Or(domain.Person{Claims: []domain.Claim{name}}.Initials(), who)
+			who = cmp.Or(domain.Person{Claims: []domain.IdentityDetail{name}}.Initials(), who)
 		}
 		links = append(links, ui.NavItem{Href: web.DraftPath(d.Form, ""), Label: i18n.Dotted(who, i18n.Time(v.Ctx, d.At))})
 	}
 	return links, nil
 }
 
-// restoreSeat puts back where the visitor of a draft is to wait. Visit.DraftForm leaves such hidden fields out.
-func (v *visit) restoreSeat(form *ui.Form) error {
+// restoreSeat puts back where the visitor of a draft is to wait. PageRequest.DraftForm leaves such hidden fields out.
+func (v *pageRequest) restoreSeat(form *ui.Form) error {
 	d, err := v.Cases.Drafts().Begun(v.By, form.Draft, "")
 	if err != nil {
 		return err

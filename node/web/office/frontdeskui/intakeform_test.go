@@ -58,7 +58,7 @@ func TestAnIntakeOnItsPage(t *testing.T) {
 }
 
 func TestPossibleDoublesAreShownFirst(t *testing.T) {
-	w := webtest.NewCaseWorld(t, domain.Claim{Kind: domain.ClaimName, Value: "Rahmat", Standing: domain.Stated})
+	w := webtest.NewCaseWorld(t, domain.IdentityDetail{Kind: domain.DetailName, Value: "Rahmat", Standing: domain.Stated})
 	fields := []string{"name", "Rahmat", "urgency", "24h", "basis", "public task", "standing", "stated"}
 	withoutTrail := func() int {
 		rows := w.Store.Rows()
@@ -117,7 +117,7 @@ func TestAGroupOnThePage(t *testing.T) {
 
 func TestADesklessIntake(t *testing.T) {
 	w := webtest.NewCaseWorld(t)
-	w.Gate.AllowOnly(func(act domain.Action) bool { return act != domain.Register })
+	w.Authorizer.AllowOnly(func(act domain.Action) bool { return act != domain.Register })
 	if a := w.Post("/kasus/baru", "name", "Ani", "urgency", "24h", "basis", "consent", "standing", "stated"); a.StatusCode != http.StatusForbidden {
 		t.Errorf("who may not register: %d", a.StatusCode)
 	}

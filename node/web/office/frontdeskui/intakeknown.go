@@ -32,7 +32,7 @@ func idsOf(list []caseload.Double) string {
 
 // announce tells the worker of a case that its person is here. What was typed into the
 // intake goes along as a confidential note: it may hold a NIK.
-func (v *visit) announce(form *ui.Form, id domain.CaseID) error {
+func (v *pageRequest) announce(form *ui.Form, id domain.CaseID) error {
 	def, err := v.intakeForm()
 	if err != nil {
 		return err
@@ -68,7 +68,7 @@ func (v *visit) announce(form *ui.Form, id domain.CaseID) error {
 
 // intakeText is what stands in an intake, a line for each answer and unchecked; "" if
 // nothing does.
-func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
+func (v *pageRequest) intakeText(form *ui.Form, def forms.Form) string {
 	var f parts.Facts
 	f.Add(v.T("field.need"), parts.LongText(form, "need"))
 	f.Add(v.T("field.alert"), form.Trim("alert"))
@@ -78,11 +78,11 @@ func (v *visit) intakeText(form *ui.Form, def forms.Form) string {
 	}
 	f.Add(v.T("intake.age.or.born"), form.Trim("age"))
 	f.Add(v.T("claim.source"), form.Trim("standing_source"))
-	f.Add(v.T("intake.at"), i18n.Dotted(parts.AsWritten(v.Visit, form.Date("at")), form.Trim("at.t")))
-	f.Add(v.T("field.cluster"), reportparts.GroupNames(v.Visit, report.ByCluster, ui.Chosen[string](form, "cluster")...))
-	f.Add(v.T("field.ppks"), reportparts.GroupNames(v.Visit, report.ByPPKS, ui.Chosen[string](form, "ppks")...))
+	f.Add(v.T("intake.at"), i18n.Dotted(parts.AsWritten(v.PageRequest, form.Date("at")), form.Trim("at.t")))
+	f.Add(v.T("field.cluster"), reportparts.GroupNames(v.PageRequest, report.ByCluster, ui.Chosen[string](form, "cluster")...))
+	f.Add(v.T("field.ppks"), reportparts.GroupNames(v.PageRequest, report.ByPPKS, ui.Chosen[string](form, "ppks")...))
 	for _, list := range []string{"ragam", "source", "mode"} {
-		f.Add(v.T("field."+list), strings.Join(parts.Codes(v.Visit, list, ui.Chosen[string](form, list)), ", "))
+		f.Add(v.T("field."+list), strings.Join(parts.Codes(v.PageRequest, list, ui.Chosen[string](form, list)), ", "))
 	}
 	for _, s := range def.Sections {
 		answers := s.Clean(formparts.AnswersOf(form, "f1."+s.Key+".", s))

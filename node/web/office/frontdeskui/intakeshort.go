@@ -34,7 +34,7 @@ var shortIntakeFields = []string{
 // an answer or hide a fault. A child of a known mother may be unborn, which only the full form asks.
 func needsFullIntake(form *ui.Form) bool {
 	names := slices.Collect(maps.Keys(form.Values))
-	for _, f := range form.Faults {
+	for _, f := range form.FieldErrors {
 		names = append(names, f.Field)
 	}
 	return form.Value("_ibu") != "" || slices.ContainsFunc(names, func(name string) bool {
@@ -43,7 +43,7 @@ func needsFullIntake(form *ui.Form) bool {
 }
 
 // lookUpNewcomer shows who may be known already, and registers nobody.
-func (v *visit) lookUpNewcomer(form *ui.Form, r caseload.Registration) error {
+func (v *pageRequest) lookUpNewcomer(form *ui.Form, r caseload.Registration) error {
 	suspects, err := v.suspects(r)
 	if err != nil && !v.MarkFaults(form, err) {
 		return err
@@ -66,21 +66,21 @@ func (v *visit) lookUpNewcomer(form *ui.Form, r caseload.Registration) error {
 }
 
 // knownLine is somebody whom looking up has found, with the one way to go on.
-func (v *visit) knownLine(c domain.Card) ui.LineProps {
+func (v *pageRequest) knownLine(c domain.Card) ui.LineProps {
 	act := ui.GoTo(paths.Card(c), v.T("intake.open"))
 	if !caseparts.IsActive(c) {
 		act = ui.Press("lanjut", string(c.ID), v.T("counter.again"))
 	} else if c.Shut {
 		act = ui.Press("sini", string(c.ID), v.T("counter.here"))
 	}
-	return ui.LineProps{Note: v.AgeAndSex(c), What: i18n.Dotted(c.Number, caseparts.ComesFrom(v.Visit, c)), Act: act.About(c.Number)}
+	return ui.LineProps{Note: v.AgeAndSex(c), What: i18n.Dotted(c.Number, caseparts.ComesFrom(v.PageRequest, c)), Act: act.About(c.Number)}
 }
 
 // continueWithKnown asks the other questions about somebody whom looking up has found. It drops
 // what was typed to find them: half a name must not become their name.
-func (v *visit) continueWithKnown(form *ui.Form, id string) error {
+func (v *pageRequest) continueWithKnown(form *ui.Form, id string) error {
 	form.Values.Set("_lagi", id)
-	if !parts.AtCounter(v.Visit) { // a new episode of the counter holds only what it typed
+	if !parts.AtCounter(v.PageRequest) { // a new episode of the counter holds only what it typed
 		form.Values.Del("name")
 	}
 	return v.showIntake(form, nil)

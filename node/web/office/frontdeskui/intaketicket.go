@@ -17,12 +17,12 @@ import (
 var ticketShape = regexp.MustCompile(frontdesk.TicketPattern)
 
 // intakeTicket is the visit to the counter that this intake goes on from, or "".
-func (v *visit) intakeTicket() frontdesk.TicketID {
+func (v *pageRequest) intakeTicket() frontdesk.TicketID {
 	return frontdesk.TicketID(ticketShape.FindString(v.Query("tiket")))
 }
 
 // showIntakeOfTicket opens the full form with all that the visitor said at the counter.
-func (v *visit) showIntakeOfTicket(form *ui.Form) error {
+func (v *pageRequest) showIntakeOfTicket(form *ui.Form) error {
 	t, err := v.FrontDesk.Ticket(v.Ctx, v.By, v.intakeTicket())
 	if err != nil {
 		return err
@@ -45,8 +45,8 @@ const (
 
 // intakeOfArrival goes on from the form of the counter: it opens the case, or shows the full form.
 // The full form looks for the person again, and offers all ways on with somebody who is known.
-func (v *visit) intakeOfArrival(typed *ui.Form, a frontdesk.Arrival) error {
-	form := ui.NewForm(url.Values{"age": {typed.Value("age")}, "secrecy": sliceutil.Strings(a.Secrecy)})
+func (v *pageRequest) intakeOfArrival(typed *ui.Form, a frontdesk.Arrival) error {
+	form := ui.NewForm(url.Values{"age": {typed.Value("age")}, "secrecy": sliceutil.Strings(a.Confidentiality)})
 	form.Action, form.Draft = "/kasus/baru", typed.Draft
 	form.Set(fieldDesk, a.Desk)
 	form.Set(fieldDisabled, typed.Value("disabled"))
@@ -72,7 +72,7 @@ func (v *visit) intakeOfArrival(typed *ui.Form, a frontdesk.Arrival) error {
 }
 
 // fillIntake puts what a visitor said into an intake. The desk is an answer of the full form only.
-func (v *visit) fillIntake(form *ui.Form, a frontdesk.Arrival, full bool) error {
+func (v *pageRequest) fillIntake(form *ui.Form, a frontdesk.Arrival, full bool) error {
 	ui.Fill(form, a, "name", "sex", "need", "alert", "urgency")
 	form.Set("urgency", string(domain.NotUrgent)) // as the counter takes a blank
 	form.Set("age", a.Years())
@@ -90,13 +90,13 @@ func (v *visit) fillIntake(form *ui.Form, a frontdesk.Arrival, full bool) error 
 }
 
 // seatOf says where the person of an intake waits, if they stand at the counter and have no number yet.
-func (v *visit) seatOf(form *ui.Form) (seat frontdesk.Seat, waits bool) {
+func (v *pageRequest) seatOf(form *ui.Form) (seat frontdesk.Seat, waits bool) {
 	seat = frontdesk.Seat{Desk: form.Value(fieldDesk), Disabled: form.Value(fieldDisabled) != ""}
-	return seat, v.intakeTicket() == "" && (parts.AtCounter(v.Visit) || seat.Desk != "")
+	return seat, v.intakeTicket() == "" && (parts.AtCounter(v.PageRequest) || seat.Desk != "")
 }
 
 // registerIntake also gives the visit at the counter its case, or the new case its place in the queue.
-func (v *visit) registerIntake(form *ui.Form, r caseload.Registration) (list []caseload.Registered, t frontdesk.Ticket, err error) {
+func (v *pageRequest) registerIntake(form *ui.Form, r caseload.Registration) (list []caseload.Registered, t frontdesk.Ticket, err error) {
 	if seat, waits := v.seatOf(form); waits {
 		return v.FrontDesk.RegisterSeated(v.Ctx, v.By, seat, r)
 	}
@@ -109,8 +109,8 @@ func (v *visit) registerIntake(form *ui.Form, r caseload.Registration) (list []c
 }
 
 // tellWorker leaves the visit alone without a text: the known person is then one of a group.
-func (v *visit) tellWorker(form *ui.Form, c domain.CaseID, m caseload.Message) (card domain.Card, t frontdesk.Ticket, err error) {
-	if seat, waits := v.seatOf(form); waits && parts.AtCounter(v.Visit) {
+func (v *pageRequest) tellWorker(form *ui.Form, c domain.CaseID, m caseload.Message) (card domain.Card, t frontdesk.Ticket, err error) {
+	if seat, waits := v.seatOf(form); waits && parts.AtCounter(v.PageRequest) {
 		return v.FrontDesk.AnnounceSeated(v.Ctx, v.By, seat, c, m)
 	}
 	if id := v.intakeTicket(); id != "" && m.Text != "" {

@@ -21,7 +21,7 @@ type intakeTopic struct {
 }
 
 // intakeTopics gives any section that a balai has added to F1 a topic of its own.
-func (v *visit) intakeTopics(form *ui.Form, def forms.Form) (topics []intakeTopic) {
+func (v *pageRequest) intakeTopics(form *ui.Form, def forms.Form) (topics []intakeTopic) {
 	add := func(key, title string, questions templ.Component, prefixes string) {
 		topics = append(topics, intakeTopic{key: key, title: title, questions: questions, prefixes: strings.Fields(prefixes)})
 	}
@@ -62,7 +62,7 @@ func (t intakeTopic) isOpen(form *ui.Form) bool {
 			return true
 		}
 	}
-	faulty := slices.ContainsFunc(form.Faults, func(x domain.Fault) bool { return t.has(x.Field) })
+	faulty := slices.ContainsFunc(form.FieldErrors, func(x domain.FieldError) bool { return t.has(x.Field) })
 	return faulty || t.isAskedFor(form) || form.Values.Has("bagian."+t.key)
 }
 

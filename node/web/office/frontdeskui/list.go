@@ -19,13 +19,13 @@ import (
 
 // listVisit is a request to the case list.
 type listVisit struct {
-	*web.Visit
+	*web.PageRequest
 	Deps
 }
 
 // ListPages returns the case list with its search, filters, counts, saved lists and export.
 func ListPages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *listVisit { return &listVisit{Visit: v, Deps: d} })
+	r := web.NewRouter(func(v *web.PageRequest) *listVisit { return &listVisit{PageRequest: v, Deps: d} })
 	r.Page("GET "+listPath, withAddress((*listVisit).listPage), "filterCases getWorklist listCases", domain.Find)
 	r.Page("POST "+listPath, (*listVisit).search, "searchCases", domain.Find)
 	r.Page("GET "+filterPath, withAddress((*listVisit).filterPage), "listCaseAttributes countCases", domain.Find)

@@ -391,13 +391,13 @@ func colleaguesCards(v *listVisit, cards []domain.Card, names map[domain.UserID]
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = caseparts.AskColleague(v.Visit, c, names[c.Lead]).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = caseparts.AskColleague(v.PageRequest, c, names[c.Lead]).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = caseparts.CaseCard(v.Visit, c).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = caseparts.CaseCard(v.PageRequest, c).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -738,7 +738,7 @@ func caseRow(v *listVisit, view listView, row caselist.CaseListRow, worker strin
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.ListCell(ui.DetailCell, parts.NumberedStage(v.Visit, c.Stage)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.ListCell(ui.DetailCell, parts.NumberedStage(v.PageRequest, c.Stage)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -852,16 +852,16 @@ func nextInCase(v *listVisit, line tasklist.CaseLine) templ.Component {
 		ctx = templ.ClearChildren(ctx)
 		tellsOfJourney := line.Next != nil && !line.Next.Departed.IsZero()
 		if line.Card.State != domain.Open && !tellsOfJourney {
-			templ_7745c5c3_Err = caseparts.StateTag(v.Visit, line.Card).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = caseparts.StateTag(v.PageRequest, line.Card).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
 		if line.Next != nil {
 			var templ_7745c5c3_Var28 string
-			templ_7745c5c3_Var28, templ_7745c5c3_Err = templ.JoinStringErrs(taskparts.ErrandWhat(v.Visit, *line.Next))
+			templ_7745c5c3_Var28, templ_7745c5c3_Err = templ.JoinStringErrs(taskparts.TaskWhat(v.PageRequest, *line.Next))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `office/frontdeskui/list.templ`, Line: 206, Col: 45}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `office/frontdeskui/list.templ`, Line: 206, Col: 49}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var28))
 			if templ_7745c5c3_Err != nil {
@@ -898,7 +898,7 @@ func nextInCase(v *listVisit, line tasklist.CaseLine) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = caseparts.CardActions(v.Visit, line.Card).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = caseparts.CardActions(v.PageRequest, line.Card).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -924,7 +924,7 @@ func dueInCase(v *listVisit, line tasklist.CaseLine) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		if when, _ := taskparts.ErrandWhen(v.Visit, *line.Next); !taskparts.IsLate(v.Visit, *line.Next) {
+		if when, _ := taskparts.TaskWhen(v.PageRequest, *line.Next); !taskparts.IsLate(v.PageRequest, *line.Next) {
 			var templ_7745c5c3_Var32 string
 			templ_7745c5c3_Var32, templ_7745c5c3_Err = templ.JoinStringErrs(when)
 			if templ_7745c5c3_Err != nil {
@@ -982,7 +982,7 @@ func foundRequests(v *listVisit, page publicrequest.PublicRequests) templ.Compon
 			}
 			ctx = templ.InitializeContext(ctx)
 			for _, r := range page.Items {
-				templ_7745c5c3_Err = ui.Line(requestparts.ItemLine(v.Visit, inbox.OfRequest(r, v.Zone))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Line(requestparts.ItemLine(v.PageRequest, inbox.OfRequest(r, v.Zone))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -993,7 +993,7 @@ func foundRequests(v *listVisit, page publicrequest.PublicRequests) templ.Compon
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = requestparts.WhereRequestWent(v.Visit, v.Directory, page.WentTo, nil).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = requestparts.WhereRequestWent(v.PageRequest, v.Directory, page.WentTo, nil).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

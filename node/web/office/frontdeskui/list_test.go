@@ -37,7 +37,7 @@ func newVillagers(t *testing.T) villagers {
 		{"=Lasmi", "P", "1990-05-05", "Jl. Melati 4"},
 	} {
 		c := w.OpenCase(domain.NotUrgent, webtest.Named(p[0]),
-			webtest.Stated(domain.ClaimSex, p[1]), webtest.Stated(domain.ClaimBorn, p[2]), webtest.Stated(domain.ClaimAddress, p[3]))
+			webtest.Stated(domain.DetailSex, p[1]), webtest.Stated(domain.DetailBorn, p[2]), webtest.Stated(domain.DetailAddress, p[3]))
 		w.cases = append(w.cases, w.Advance(c, domain.Assessment))
 	}
 	w.give(0, "2026-11-22", "Kursi roda", 1_500_000)
@@ -161,11 +161,11 @@ func TestASavedListStaysRelativeAndShowsEachUserTheirOwn(t *testing.T) {
 func (w villagers) answerAll(chosen func(forms.Section) bool) {
 	c := w.cases[0].ID
 	for _, form := range forms.BuiltIn() {
-		sheet := forms.Sheet{ID: forms.SheetID(w.NewID()), Case: c, Form: form.Ref(), At: w.Now, Balai: "SRK"}
+		sheet := forms.FormInstance{ID: forms.InstanceID(w.NewID()), Case: c, Form: form.Ref(), At: w.Now, Balai: "SRK"}
 		w.Put(table.FormSheets, string(c), string(sheet.ID), sheet)
 		for _, section := range form.Sections {
 			if chosen(section) {
-				answer := forms.Answer{Sheet: sheet.ID, Case: c, Section: section.Key, Version: 1, Values: firstChoices(form, section)}
+				answer := forms.SavedSection{Sheet: sheet.ID, Case: c, Section: section.Key, Version: 1, Values: firstChoices(form, section)}
 				w.Put(table.FormAnswers, string(c), w.NewID(), answer)
 			}
 		}
@@ -215,7 +215,7 @@ func TestNoQuestionDependsOnWhatIsClosedToItsAsker(t *testing.T) {
 	} {
 		closed, open := w.everyAnswer(step.closedTo), w.everyAnswer(step.openTo)
 		w.answerAll(func(s forms.Section) bool {
-			return s.Class == step.class && (s.Class != domain.Secret || s.Secrecy != "")
+			return s.Class == step.class && (s.Class != domain.Secret || s.Confidentiality != "")
 		})
 		if step.class == "" {
 			w.give(2, "2026-11-22", "Tongkat", 90_000)

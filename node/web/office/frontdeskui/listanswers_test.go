@@ -21,8 +21,8 @@ func (w villagers) count(filter string) caselist.CaseCount {
 
 // withApplicant adds a fifth person, who has a NIK and got a wheelchair before any agreement.
 func (w villagers) withApplicant() villagers {
-	w.cases = append(w.cases, w.OpenCase(domain.NotUrgent, webtest.Named("Yanti"), webtest.Stated(domain.ClaimNIK, "3372045704800001"),
-		webtest.Stated(domain.ClaimRegion, "33.01")))
+	w.cases = append(w.cases, w.OpenCase(domain.NotUrgent, webtest.Named("Yanti"), webtest.Stated(domain.DetailNIK, "3372045704800001"),
+		webtest.Stated(domain.DetailRegion, "33.01")))
 	w.give(4, "2026-11-22", "kursi roda", 1_850_000)
 	return w
 }

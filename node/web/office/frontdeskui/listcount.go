@@ -206,7 +206,7 @@ func (v *listVisit) number(n float64) string {
 }
 
 func (v *listVisit) sendWorkbook(sheet report.Worksheet) error {
-	if v.Visit.ShowsInventedData() {
+	if v.PageRequest.ShowsInventedData() {
 		sheet.Footer = report.InventedFooter
 	}
 	return v.SendMade(v.Imports.TakeAwaySheet(v.Ctx, v.By, "rekap", "xlsx", sheet))

@@ -16,10 +16,10 @@ import (
 )
 
 // publishTest publishes form X, whose only question stands in a section of a group, or of none.
-func (w villagers) publishTest(sectionKey string, group domain.Secrecy) {
+func (w villagers) publishTest(sectionKey string, group domain.ConfidentialityGroup) {
 	name := domain.Label{ID: "Tes", EN: "Test"}
 	options := []forms.Option{{Code: "a", ID: "ZQfirst", EN: "ZQfirst"}, {Code: "b", ID: "ZQsecond", EN: "ZQsecond"}}
-	section := forms.Section{Key: sectionKey, Title: name, Secrecy: group}
+	section := forms.Section{Key: sectionKey, Title: name, Confidentiality: group}
 	section.Fields = []forms.Field{{Key: "test", Label: name, Kind: forms.FieldChoice, Options: options}}
 	if group != "" {
 		section.Class = domain.Secret
@@ -33,9 +33,9 @@ func (w villagers) publishTest(sectionKey string, group domain.Secrecy) {
 func (w villagers) answerTest(version forms.Ref, section, answer string) {
 	w.Now = w.Now.Add(time.Minute)
 	c := w.cases[0].ID
-	sheet := forms.Sheet{ID: forms.SheetID(w.NewID()), Case: c, Form: version, At: w.Now, Balai: "SRK"}
+	sheet := forms.FormInstance{ID: forms.InstanceID(w.NewID()), Case: c, Form: version, At: w.Now, Balai: "SRK"}
 	w.Put(table.FormSheets, string(c), string(sheet.ID), sheet)
-	a := forms.Answer{Sheet: sheet.ID, Case: c, Section: section, Version: 1, Values: forms.Values{"test": {answer}}}
+	a := forms.SavedSection{Sheet: sheet.ID, Case: c, Section: section, Version: 1, Values: forms.Values{"test": {answer}}}
 	w.Put(table.FormAnswers, string(c), a.RowID(), a)
 }
 
@@ -82,7 +82,7 @@ func TestAStricterSectionLeavesTheListAndTheExport(t *testing.T) {
 
 	form, err := w.Cases.Forms().Newest(t.Context(), webtest.Ani, w.cases[0].ID, "X")
 	w.OK(err)
-	form.Form.Version, form.Form.Sections[0].Class, form.Form.Sections[0].Secrecy = 0, "", ""
+	form.Form.Version, form.Form.Sections[0].Class, form.Form.Sections[0].Confidentiality = 0, "", ""
 	_, err = w.Cases.Forms().PutForm(t.Context(), webtest.Head, form.Form)
 	w.OK(err)
 	w.wantMatches(webtest.Head, "answer.X.s.test=a", 1)

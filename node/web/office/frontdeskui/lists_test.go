@@ -10,7 +10,7 @@ import (
 
 func TestTheListOfCasesHidesTheTasksOfSecretOnes(t *testing.T) {
 	for name, hide := range map[string]func(*domain.Case){
-		"secret":    func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} },
+		"secret":    func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} },
 		"unclassed": func(c *domain.Case) { c.PPKS = []string{"16"} },
 	} {
 		w := webtest.NewStrict(t, webtest.Ani)
@@ -27,11 +27,11 @@ func TestTheListOfCasesHidesTheTasksOfSecretOnes(t *testing.T) {
 
 func TestChipsCountOnlyWhatTheirListsShow(t *testing.T) {
 	w := webtest.NewStrict(t, webtest.Ani)
-	for _, groups := range [][]domain.Secrecy{nil, {domain.SecretHIV}} {
+	for _, groups := range [][]domain.ConfidentialityGroup{nil, {domain.SecretHIV}} {
 		c := w.OpenCase(domain.NotUrgent)
 		w.AddTask(c, care.Task{What: "Telepon", Due: "2026-11-23"})
 		w.Post("/surat", "kasus", string(c.ID), "kind", "referral")
-		w.Rewrite(c, func(c *domain.Case) { c.Secrecy = groups })
+		w.Rewrite(c, func(c *domain.Case) { c.Confidentiality = groups })
 	}
 	for count, who := range map[string]domain.Actor{"<b>2</b>": webtest.Ani, "<b>1</b>": webtest.Supervisor} {
 		w.Become(who)

@@ -35,7 +35,7 @@ func searchCipher(secret string) (cipher.AEAD, error) {
 
 // sealSearch returns a text as it may stand in an address.
 func (v *listVisit) sealSearch(text string) (string, error) {
-	secret, err := web.SessionGet(v.Visit, searchSecret)
+	secret, err := web.SessionGet(v.PageRequest, searchSecret)
 	if err != nil {
 		return "", err
 	}
@@ -56,7 +56,7 @@ func (v *listVisit) sealSearch(text string) (string, error) {
 
 // openSearch returns the text of an address. It is "" for an address that this session has not made, such as a bookmark.
 func (v *listVisit) openSearch(sealed string) (string, error) {
-	secret, err := web.SessionGet(v.Visit, searchSecret)
+	secret, err := web.SessionGet(v.PageRequest, searchSecret)
 	if err != nil {
 		return "", err
 	}

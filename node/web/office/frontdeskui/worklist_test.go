@@ -38,7 +38,7 @@ func TestTheListBetraysNothingToWhoeverMayNotRead(t *testing.T) {
 	}
 	w.Rewrite(w.OpenCase(domain.Within24h), func(c *domain.Case) {
 		late(c)
-		c.Secrecy = []domain.Secrecy{domain.SecretHIV}
+		c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV}
 	})
 	if !slices.Equal(before, others()) {
 		t.Error("a secret case changes the list of somebody without its grant")

@@ -14,7 +14,7 @@ import (
 
 const earlierPath = "/impor/lama"
 
-func (v *visit) earlierImportsForm(f *ui.Form) error {
+func (v *pageRequest) earlierImportsForm(f *ui.Form) error {
 	list, err := v.Cases.RegisterImport().EarlierImports(v.Ctx, v.By)
 	options := sliceutil.Map(list, func(e registerimport.EarlierImport) ui.Option {
 		return ui.Option{Value: string(e.Day), Label: v.Day(e.Day), Hint: v.T("earlier.people", "n", e.People, "uncounted", e.Uncounted)}
@@ -22,11 +22,11 @@ func (v *visit) earlierImportsForm(f *ui.Form) error {
 	return v.Present(err, ui.PageProps{Title: v.T("earlier.title"), Lead: v.T("earlier.lead"), Form: f}, earlierImportsBody(v, f, options))
 }
 
-func (v *visit) repairEarlierImports() error {
+func (v *pageRequest) repairEarlierImports() error {
 	f := v.Form()
 	days := sliceutil.Map(f.Values["days"], func(day string) domain.Day { return domain.Day(day) })
 	if len(days) == 0 { // the use case would take all
-		return v.ShowFaults(f, domain.Faulty(domain.Fault{Field: "days", Words: "is missing"}), v.earlierImportsForm)
+		return v.ShowFaults(f, domain.Faulty(domain.FieldError{Field: "days", Words: "is missing"}), v.earlierImportsForm)
 	}
 	done, err := v.Cases.RegisterImport().RepairEarlierImports(v.Ctx, v.By, days)
 	told := v.T("earlier.done", "n", done.People, "assigned", done.Assigned, "origins", done.Origins)

@@ -151,7 +151,7 @@ func importForecast(u importexport.Upload) templ.Component {
 }
 
 //go:noinline
-func earlierImportsBody(v *visit, f *ui.Form, days []ui.Option) templ.Component {
+func earlierImportsBody(v *pageRequest, f *ui.Form, days []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -14,7 +14,7 @@ func TestOneButtonCorrectsAnEarlierImport(t *testing.T) {
 	head.Roles, head.StepUp = []domain.Role{domain.Head}, true
 	w := webtest.NewStrict(t, webtest.Ani)
 	c := w.OpenCase(domain.NotUrgent, webtest.Named("Sastro"))
-	step := domain.Step{
+	step := domain.HistoryEntry{
 		ID: w.NewID(), Case: c.ID, At: c.Opened, Balai: "SRK", What: domain.WasOpened, Stage: domain.Access,
 		Words: "imported from the records kept before",
 	}

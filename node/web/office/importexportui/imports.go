@@ -19,33 +19,33 @@ import (
 )
 
 func importRoutes(r router) {
-	r.Page("GET /impor", web.Unfilled((*visit).importsForm), "listImports", domain.PrepareImport)
-	r.Upload("POST /impor", (*visit).uploadTable, "uploadTable", domain.PrepareImport)
-	r.Page("GET "+earlierPath, web.Unfilled((*visit).earlierImportsForm), "listEarlierImports", domain.PrepareImport)
-	r.Page("POST "+earlierPath, (*visit).repairEarlierImports, "repairEarlierImports", domain.Import)
-	r.Page("GET /impor/templat", (*visit).importTemplate, "getImportTemplate", domain.PrepareImport)
-	r.Page("GET /impor/{impor}/perbaikan", (*visit).importCorrections, "getImportCorrections", domain.PrepareImport)
-	r.Page("GET /impor/{impor}", (*visit).importPage, "getImport", domain.PrepareImport)
-	r.Page("GET /impor/{impor}/kolom", (*visit).mappingPage, "getImport", domain.PrepareImport)
-	r.Page("POST /impor/{impor}/kolom", (*visit).mapImport, "mapImport", domain.PrepareImport)
-	r.Page("GET /impor/{impor}/baris", (*visit).importRowsPage, "listImportRows", domain.PrepareImport)
-	r.Page("POST /impor/{impor}/jalankan", (*visit).runImport, "runImport", domain.Import)
-	r.Page("POST /impor/{impor}/batalkan", (*visit).undoImport, "undoImport", domain.Import)
-	r.Page("POST /impor/{impor}/buang", (*visit).discardImport, "discardImport", domain.PrepareImport)
-	r.Page("GET /kasus/{id}/arsip", (*visit).archivePage, web.OnlyForm, domain.Export, domain.KeepPrivacy)
-	r.Upload("POST /kasus/{id}/arsip", (*visit).archive, "archiveCase", domain.Export, domain.KeepPrivacy)
-	r.Page("GET /laporan/{bulan}/register", (*visit).registerPage, web.OnlyForm, domain.ReadReport)
-	r.Page("POST /laporan/{bulan}/register", (*visit).feedRegister, "feedRegister", domain.ReadReport, domain.FeedRegister)
-	r.Setting("/impor", (*visit).importsState)
+	r.Page("GET /impor", web.Unfilled((*pageRequest).importsForm), "listImports", domain.PrepareImport)
+	r.Upload("POST /impor", (*pageRequest).uploadTable, "uploadTable", domain.PrepareImport)
+	r.Page("GET "+earlierPath, web.Unfilled((*pageRequest).earlierImportsForm), "listEarlierImports", domain.PrepareImport)
+	r.Page("POST "+earlierPath, (*pageRequest).repairEarlierImports, "repairEarlierImports", domain.Import)
+	r.Page("GET /impor/templat", (*pageRequest).importTemplate, "getImportTemplate", domain.PrepareImport)
+	r.Page("GET /impor/{impor}/perbaikan", (*pageRequest).importCorrections, "getImportCorrections", domain.PrepareImport)
+	r.Page("GET /impor/{impor}", (*pageRequest).importPage, "getImport", domain.PrepareImport)
+	r.Page("GET /impor/{impor}/kolom", (*pageRequest).mappingPage, "getImport", domain.PrepareImport)
+	r.Page("POST /impor/{impor}/kolom", (*pageRequest).mapImport, "mapImport", domain.PrepareImport)
+	r.Page("GET /impor/{impor}/baris", (*pageRequest).importRowsPage, "listImportRows", domain.PrepareImport)
+	r.Page("POST /impor/{impor}/jalankan", (*pageRequest).runImport, "runImport", domain.Import)
+	r.Page("POST /impor/{impor}/batalkan", (*pageRequest).undoImport, "undoImport", domain.Import)
+	r.Page("POST /impor/{impor}/buang", (*pageRequest).discardImport, "discardImport", domain.PrepareImport)
+	r.Page("GET /kasus/{id}/arsip", (*pageRequest).archivePage, web.OnlyForm, domain.Export, domain.KeepPrivacy)
+	r.Upload("POST /kasus/{id}/arsip", (*pageRequest).archive, "archiveCase", domain.Export, domain.KeepPrivacy)
+	r.Page("GET /laporan/{bulan}/register", (*pageRequest).registerPage, web.OnlyForm, domain.ReadReport)
+	r.Page("POST /laporan/{bulan}/register", (*pageRequest).feedRegister, "feedRegister", domain.ReadReport, domain.FeedRegister)
+	r.Setting("/impor", (*pageRequest).importsState)
 }
 
-func (v *visit) importID() importexport.ImportID { return importexport.ImportID(v.Part("impor")) }
+func (v *pageRequest) importID() importexport.ImportID { return importexport.ImportID(v.Part("impor")) }
 
 func importPath(id importexport.ImportID, parts ...string) string {
 	return strings.Join(append([]string{"/impor", string(id)}, parts...), "/")
 }
 
-func (v *visit) importsForm(f *ui.Form) error {
+func (v *pageRequest) importsForm(f *ui.Form) error {
 	list, err := v.Imports.Uploads(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -56,10 +56,10 @@ func (v *visit) importsForm(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("import.title"), Lead: v.T("import.what"), Form: f}, importsBody(v, f, list))
 }
 
-func (v *visit) uploadTable() error {
+func (v *pageRequest) uploadTable() error {
 	f := v.Form()
 	if v.Upload == nil {
-		f.Faults = []domain.Fault{{Field: "file", Words: v.T("import.file.missing")}}
+		f.FieldErrors = []domain.FieldError{{Field: "file", Words: v.T("import.file.missing")}}
 		return v.importsForm(f)
 	}
 	u, err := v.Imports.Upload(v.Ctx, v.By, v.importKind(), v.Upload.Name, v.Upload)
@@ -69,7 +69,7 @@ func (v *visit) uploadTable() error {
 // importPatience is how long a page waits for the node to be done.
 const importPatience = 1500 * time.Millisecond
 
-func (v *visit) importPage() error {
+func (v *pageRequest) importPage() error {
 	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{Wait: importPatience})
 	if err != nil {
 		return err
@@ -97,7 +97,7 @@ func importReloadAct(ctx context.Context, u importexport.Upload, reloads bool) u
 	return ui.GoTo(importPath(u.ID)+"?diam=1", i18n.T(ctx, "import.refresh")).Filled()
 }
 
-func (v *visit) mappingPage() error {
+func (v *pageRequest) mappingPage() error {
 	f := v.Form()
 	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{People: true})
 	if err != nil {
@@ -132,7 +132,7 @@ func (v *visit) mappingPage() error {
 	return v.mappingForm(f, u)
 }
 
-func (v *visit) mappingForm(f *ui.Form, u importexport.Upload) error {
+func (v *pageRequest) mappingForm(f *ui.Form, u importexport.Upload) error {
 	if u.State != importexport.ImportMapping && u.State != importexport.ImportChecked {
 		return v.Redirect(importPath(u.ID))
 	}
@@ -144,7 +144,7 @@ func (v *visit) mappingForm(f *ui.Form, u importexport.Upload) error {
 	return v.Show(ui.PageProps{Title: v.T("import.columns"), Lead: lead, Form: f}, mappingBody(v, f, u, page.Items))
 }
 
-func (v *visit) mapImport() error {
+func (v *pageRequest) mapImport() error {
 	f := v.Form()
 	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{})
 	if err != nil {
@@ -180,7 +180,7 @@ func (v *visit) mapImport() error {
 }
 
 // refusedMappingForm reads the import again, so that the audit trail has only the cases that a page has shown.
-func (v *visit) refusedMappingForm(f *ui.Form) error {
+func (v *pageRequest) refusedMappingForm(f *ui.Form) error {
 	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{People: true})
 	if err != nil {
 		return err
@@ -188,7 +188,7 @@ func (v *visit) refusedMappingForm(f *ui.Form) error {
 	return v.mappingForm(f, u)
 }
 
-func (v *visit) runImport() error {
+func (v *pageRequest) runImport() error {
 	f := v.Form()
 	u, err := v.Imports.Start(v.Ctx, v.By, v.importID(), v.Version(), importexport.RunChoice{
 		Doubles:   f.Value("doubles") == "1",
@@ -197,17 +197,17 @@ func (v *visit) runImport() error {
 	return v.Pressed(err, importPath(u.ID), "")
 }
 
-func (v *visit) undoImport() error {
+func (v *pageRequest) undoImport() error {
 	u, err := v.Imports.Undo(v.Ctx, v.By, v.importID(), v.Version())
 	return v.Pressed(err, importPath(u.ID), "")
 }
 
-func (v *visit) discardImport() error {
+func (v *pageRequest) discardImport() error {
 	err := v.Imports.Discard(v.Ctx, v.By, v.importID(), v.Version())
 	return v.Pressed(err, "/impor", v.T("import.discarded"))
 }
 
-func (v *visit) importRowsPage() error {
+func (v *pageRequest) importRowsPage() error {
 	u, err := v.Imports.Get(v.Ctx, v.By, v.importID(), importexport.GetOptions{})
 	if err != nil {
 		return err
@@ -216,15 +216,15 @@ func (v *visit) importRowsPage() error {
 	return v.Present(err, ui.PageProps{Title: v.T("import.rows"), Lead: u.Name}, importRowsBody(v, u, page))
 }
 
-func (v *visit) importTemplate() error {
+func (v *pageRequest) importTemplate() error {
 	return v.SendMade(v.Imports.Template(v.Ctx, v.By, v.importKind(), i18n.Lang(v.Ctx)))
 }
 
-func (v *visit) importCorrections() error {
+func (v *pageRequest) importCorrections() error {
 	return v.SendMade(v.Imports.Corrections(v.Ctx, v.By, v.importID(), i18n.Lang(v.Ctx)))
 }
 
-func (v *visit) archivePage() error {
+func (v *pageRequest) archivePage() error {
 	if !v.May(domain.ReadCase) && v.May(domain.KeepPrivacy) { // a privacy officer who returns after giving the person a copy
 		return v.Redirect(v.CasePath("privasi"))
 	}
@@ -236,7 +236,7 @@ func (v *visit) archivePage() error {
 	return v.Present(err, ui.PageProps{Title: v.T("archive.title")}, archiveBody(v, o, restricted))
 }
 
-func (v *visit) archive() error {
+func (v *pageRequest) archive() error {
 	a, err := v.Imports.Archive(v.Ctx, v.By, v.CaseID(), v.Form().Value("kind"))
 	if err != nil {
 		return err
@@ -252,21 +252,21 @@ func (v *visit) archive() error {
 }
 
 // registerPage offers what a central register is fed with.
-func (v *visit) registerPage() error {
+func (v *pageRequest) registerPage() error {
 	f := v.Form()
 	f.Set("people", "no")
 	return v.registerForm(f)
 }
 
-func (v *visit) registerForm(f *ui.Form) error {
-	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.Visit))
+func (v *pageRequest) registerForm(f *ui.Form) error {
+	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.PageRequest))
 	return v.Show(ui.PageProps{Title: v.T("register.title", "month", month), Form: f}, registerBody(v, f))
 }
 
-func (v *visit) feedRegister() error {
+func (v *pageRequest) feedRegister() error {
 	f := v.Form()
 	file, err := v.Imports.Feed(v.Ctx, v.By, importexport.FeedOrder{
-		Month:  reportparts.MonthInPath(v.Visit),
+		Month:  reportparts.MonthInPath(v.PageRequest),
 		People: f.Value("people") == "yes",
 		Format: f.Value("format"),
 		Basis:  f.Trim("basis"),
@@ -289,7 +289,7 @@ func columnNames(u importexport.Upload, columns []int) string {
 	return strings.Join(sliceutil.Map(columns, func(n int) string { return columnLabel(u, n) }), ", ")
 }
 
-func (v *visit) importsState() (ui.Setting, error) {
+func (v *pageRequest) importsState() (ui.Setting, error) {
 	all, err := v.Imports.Uploads(v.Ctx, v.By)
 	return v.CountedSetting("settings.imports", len(all), ""), err
 }

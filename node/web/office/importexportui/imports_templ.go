@@ -24,7 +24,7 @@ import (
 )
 
 //go:noinline
-func importsBody(v *visit, f *ui.Form, list []importexport.Upload) templ.Component {
+func importsBody(v *pageRequest, f *ui.Form, list []importexport.Upload) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -808,7 +808,7 @@ func importSource(u importexport.Upload) templ.Component {
 }
 
 //go:noinline
-func mappingBody(v *visit, f *ui.Form, u importexport.Upload, rows []importexport.ImportRow) templ.Component {
+func mappingBody(v *pageRequest, f *ui.Form, u importexport.Upload, rows []importexport.ImportRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -926,7 +926,7 @@ func mappingBody(v *visit, f *ui.Form, u importexport.Upload, rows []importexpor
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
-						templ_7745c5c3_Err = ui.Select(f, "defaults.cluster", v.T("field.cluster"), parts.ClusterOptions(v.Visit, ""), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = ui.Select(f, "defaults.cluster", v.T("field.cluster"), parts.ClusterOptions(v.PageRequest, ""), ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -1010,7 +1010,7 @@ func mappingBody(v *visit, f *ui.Form, u importexport.Upload, rows []importexpor
 }
 
 //go:noinline
-func mappingQuestions(v *visit, f *ui.Form, u importexport.Upload, remembered bool) templ.Component {
+func mappingQuestions(v *pageRequest, f *ui.Form, u importexport.Upload, remembered bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1163,7 +1163,7 @@ func mappingColumns(f *ui.Form, u importexport.Upload, rows []importexport.Impor
 }
 
 //go:noinline
-func importRowsBody(v *visit, u importexport.Upload, page domain.Page[importexport.ImportRow]) templ.Component {
+func importRowsBody(v *pageRequest, u importexport.Upload, page domain.Page[importexport.ImportRow]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1277,7 +1277,7 @@ func importLines(u importexport.Upload, rows []importexport.ImportRow) templ.Com
 }
 
 //go:noinline
-func registerBody(v *visit, f *ui.Form) templ.Component {
+func registerBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1294,7 +1294,7 @@ func registerBody(v *visit, f *ui.Form) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Back("/laporan/"+string(reportparts.MonthInPath(v.Visit)), v.T("report.of", "month", reportparts.MonthName(ctx, reportparts.MonthInPath(v.Visit)))).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Back("/laporan/"+string(reportparts.MonthInPath(v.PageRequest)), v.T("report.of", "month", reportparts.MonthName(ctx, reportparts.MonthInPath(v.PageRequest)))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -1383,7 +1383,7 @@ func registerBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func archiveBody(v *visit, o caseload.Overview, restricted bool) templ.Component {
+func archiveBody(v *pageRequest, o caseload.Overview, restricted bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -18,14 +18,14 @@ import (
 )
 
 // importKind is what the reader is about to upload.
-func (v *visit) importKind() string {
+func (v *pageRequest) importKind() string {
 	if kind := v.Query("jenis"); slices.Contains(importexport.ImportKinds, kind) {
 		return kind
 	}
 	return importexport.OfPeople
 }
 
-func (v *visit) importKindChips() []ui.NavItem {
+func (v *pageRequest) importKindChips() []ui.NavItem {
 	return sliceutil.Map(importexport.ImportKinds, func(kind string) ui.NavItem {
 		return ui.NavItem{Href: "/impor?jenis=" + kind, Label: v.T("import.kind." + kind), Current: kind == v.importKind()}
 	})
@@ -83,7 +83,7 @@ func importRowChips(ctx context.Context, u importexport.Upload) []ui.NavItem {
 	return chips
 }
 
-func (v *visit) chosenRowChips(u importexport.Upload) []ui.NavItem {
+func (v *pageRequest) chosenRowChips(u importexport.Upload) []ui.NavItem {
 	chips := importRowChips(v.Ctx, u)
 	for i := range chips {
 		chips[i].Current = chips[i].Href == rowsPath(u, v.Query("keadaan"))

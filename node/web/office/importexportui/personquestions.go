@@ -21,18 +21,18 @@ func isFirstAboutPerson(u importexport.Upload, i int) bool {
 }
 
 // rowHint says who the row is. Its cells follow, because they have the age as it was written, and a danger or an allergy.
-func (v *visit) rowHint(q importexport.ImportQuestion) string {
+func (v *pageRequest) rowHint(q importexport.ImportQuestion) string {
 	return i18n.Sentences(v.personSummary(q.Person), examplesHint(v.Ctx, q.Examples))
 }
 
-func (v *visit) personOptions(q importexport.ImportQuestion) []ui.Option {
+func (v *pageRequest) personOptions(q importexport.ImportQuestion) []ui.Option {
 	return sliceutil.Map(q.Choices, func(c importexport.AnswerChoice) ui.Option {
 		option := ui.Option{Value: c.Code, Label: c.In(v.Lang), Hint: v.personSummary(c.Person)}
 		if c.Card == nil {
 			return option
 		}
 		if c.Person == nil {
-			option.Hint = i18n.Dotted(caseparts.CardName(*c.Card), caseparts.CardSummary(v.Visit, *c.Card))
+			option.Hint = i18n.Dotted(caseparts.CardName(*c.Card), caseparts.CardSummary(v.PageRequest, *c.Card))
 		}
 		option.Hint = i18n.Dotted(option.Hint, v.caseState(*c.Card))
 		option.Link = ui.NavItem{Href: paths.Card(*c.Card), Label: v.T("import.person.case", "number", c.Card.Number)}
@@ -41,7 +41,7 @@ func (v *visit) personOptions(q importexport.ImportQuestion) []ui.Option {
 }
 
 // personSummary leaves out what is not known.
-func (v *visit) personSummary(p *importexport.ImportPerson) string {
+func (v *pageRequest) personSummary(p *importexport.ImportPerson) string {
 	if p == nil {
 		return ""
 	}
@@ -60,12 +60,12 @@ func (v *visit) personSummary(p *importexport.ImportPerson) string {
 }
 
 // caseState is caseparts.StateTag as plain text.
-func (v *visit) caseState(c domain.Card) string {
+func (v *pageRequest) caseState(c domain.Card) string {
 	switch {
 	case c.Checking:
 		return v.T("find.checking")
 	case c.State == domain.Open:
 		return ""
 	}
-	return i18n.Dotted(caseparts.StateWord(v.Visit, c), v.TOf("find.to", "balai", v.SpokenBalai(c.To)))
+	return i18n.Dotted(caseparts.StateWord(v.PageRequest, c), v.TOf("find.to", "balai", v.SpokenBalai(c.To)))
 }

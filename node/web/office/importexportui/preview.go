@@ -26,7 +26,7 @@ type preview struct {
 	others      []importexport.ImportRow
 }
 
-func (v *visit) readPreview(u importexport.Upload) (preview, error) {
+func (v *pageRequest) readPreview(u importexport.Upload) (preview, error) {
 	if u.State != importexport.ImportChecked {
 		page, err := v.Imports.Rows(v.Ctx, v.By, u.ID, "", "", previewRows)
 		return preview{others: page.Items}, err

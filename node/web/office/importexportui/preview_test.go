@@ -69,9 +69,9 @@ func (o office) audited(request func() webtest.Answer) (webtest.Answer, map[doma
 }
 
 // register opens a case in the supervisor's unit.
-func (o office) register(born domain.Claim, address string) domain.Case {
+func (o office) register(born domain.IdentityDetail, address string) domain.Case {
 	c := o.OpenCase(domain.NotUrgent,
-		webtest.Named("Warsini"), webtest.Stated(domain.ClaimSex, "P"), born, webtest.Stated(domain.ClaimAddress, address))
+		webtest.Named("Warsini"), webtest.Stated(domain.DetailSex, "P"), born, webtest.Stated(domain.DetailAddress, address))
 	c.Unit = webtest.Supervisor.Unit
 	o.Rewrite(c, func(*domain.Case) {})
 	return c
@@ -84,11 +84,11 @@ func linkTo(c domain.Case) string { return `href="/kasus/` + string(c.ID) + `"` 
 func TestTheQuestionsShowWhomTheyMean(t *testing.T) {
 	t.Parallel()
 	o := newOffice(t)
-	born := webtest.Stated(domain.ClaimBorn, "1959-03-14")
+	born := webtest.Stated(domain.DetailBorn, "1959-03-14")
 	exact := o.register(born, "Jl. Kemuning 4")
-	estimated := o.register(domain.Claim{Kind: domain.ClaimBorn, Value: "1955..1956", Standing: domain.Estimated}, "Gang Soka 9")
+	estimated := o.register(domain.IdentityDetail{Kind: domain.DetailBorn, Value: "1955..1956", Standing: domain.Estimated}, "Gang Soka 9")
 	shut, hidden := o.register(born, "Jl. Waru 2"), o.register(born, "Jl. Randu 7")
-	makeConfidential := func(c *domain.Case) { c.Secrecy = []domain.Secrecy{domain.SecretHIV} }
+	makeConfidential := func(c *domain.Case) { c.Confidentiality = []domain.ConfidentialityGroup{domain.SecretHIV} }
 	o.Rewrite(hidden, makeConfidential)
 	u := o.check("Nama;L/P;Umur;Alamat;Tgl Masuk;Alergi\nWarsini;P;68;Dukuh Tegal;2026-10-21;sulfa\nWarsini;P;;;;\n")
 	o.Rewrite(shut, func(c *domain.Case) { c.Unit = "lansia" })

@@ -22,25 +22,25 @@ type Deps struct {
 
 // Pages returns the pages of the national report.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET /nasional", (*visit).countryPage, "getLatestCountry", access.ReadNational)
-	r.Page("GET /nasional/{bulan}", (*visit).countryPage, "getCountry listCountryColumns", access.ReadNational)
-	r.Page("GET /nasional/{bulan}/unduh", (*visit).download,
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET /nasional", (*pageRequest).countryPage, "getLatestCountry", access.ReadNational)
+	r.Page("GET /nasional/{bulan}", (*pageRequest).countryPage, "getCountry listCountryColumns", access.ReadNational)
+	r.Page("GET /nasional/{bulan}/unduh", (*pageRequest).download,
 		"downloadCountry downloadCountryStatements getBlankBalaiTable", access.ReadNational)
-	r.Page("GET /nasional/{bulan}/ralat", (*visit).ownPage, "getOwnMonth", domain.ReadReport)
-	r.Page("POST /nasional/{bulan}/ralat", (*visit).correct, "correctOwnMonth", domain.SignReport)
-	r.Page("GET /nasional/{bulan}/tabel", (*visit).tablesPage, "getCountry", access.ReadNational)
-	r.Page("POST /nasional/{bulan}/tabel", (*visit).enter, "enterBalaiTables uploadBalaiTables withdrawBalaiTable", domain.SignReport)
+	r.Page("GET /nasional/{bulan}/ralat", (*pageRequest).ownPage, "getOwnMonth", domain.ReadReport)
+	r.Page("POST /nasional/{bulan}/ralat", (*pageRequest).correct, "correctOwnMonth", domain.SignReport)
+	r.Page("GET /nasional/{bulan}/tabel", (*pageRequest).tablesPage, "getCountry", access.ReadNational)
+	r.Page("POST /nasional/{bulan}/tabel", (*pageRequest).enter, "enterBalaiTables uploadBalaiTables withdrawBalaiTable", domain.SignReport)
 	return r.Section()
 }
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
-func (v *visit) month() report.Month { return report.Month(v.Part("bulan")) }
+func (v *pageRequest) month() report.Month { return report.Month(v.Part("bulan")) }
 
 func monthPath(m report.Month, rest string) string {
 	return web.NationalPath + "/" + string(m) + rest
@@ -53,7 +53,7 @@ type sheet struct {
 	paper   bool // all is unfolded, and the columns are explained
 }
 
-func (v *visit) countryPage() error {
+func (v *pageRequest) countryPage() error {
 	c, err := v.National.Country(v.Ctx, v.By, v.month())
 	if err != nil {
 		return err
@@ -62,7 +62,7 @@ func (v *visit) countryPage() error {
 	return v.Show(ui.PageProps{Title: v.T("national.of", "month", v.monthName(c.Month)), OwnHead: true}, countryBody(v, p))
 }
 
-func (v *visit) download() error {
+func (v *pageRequest) download() error {
 	switch format := v.Query("bentuk"); format {
 	case "json":
 		return v.SendMade(v.National.Proof(v.Ctx, v.By, v.month()))
@@ -73,7 +73,7 @@ func (v *visit) download() error {
 	}
 }
 
-func (v *visit) ownPage() error {
+func (v *pageRequest) ownPage() error {
 	own, err := v.National.Own(v.Ctx, v.By, v.month())
 	if err != nil {
 		return err
@@ -82,20 +82,20 @@ func (v *visit) ownPage() error {
 	return v.Show(page, ownBody(v, v.Form(), own))
 }
 
-func (v *visit) correct() error {
+func (v *pageRequest) correct() error {
 	if _, err := v.National.Correct(v.Ctx, v.By, v.month(), v.Form().Value("hash")); err != nil {
 		return err
 	}
 	return v.Done(monthPath(v.month(), "/ralat"), v.T("national.own.corrected"))
 }
 
-func (v *visit) tablesPage() error {
+func (v *pageRequest) tablesPage() error {
 	f := v.Form()
 	f.Set("balai", v.Query("balai"))
 	return v.showTables(f)
 }
 
-func (v *visit) showTables(f *ui.Form) error {
+func (v *pageRequest) showTables(f *ui.Form) error {
 	c, err := v.National.Country(v.Ctx, v.By, v.month())
 	if err != nil {
 		return err
@@ -107,19 +107,19 @@ func (v *visit) showTables(f *ui.Form) error {
 }
 
 // placeFaults puts those of a typed table at their fields, and those of a file at the file, each with its row.
-func (v *visit) placeFaults(f *ui.Form, p sheet) {
-	for i, fault := range f.Faults {
-		f.Faults[i].Field = strings.TrimPrefix(fault.Field, "tables.0.")
+func (v *pageRequest) placeFaults(f *ui.Form, p sheet) {
+	for i, fault := range f.FieldErrors {
+		f.FieldErrors[i].Field = strings.TrimPrefix(fault.Field, "tables.0.")
 		if rest, inFile := strings.CutPrefix(fault.Field, "rows."); inFile {
 			row, field, _ := strings.Cut(rest, ".")
 			where := i18n.Dotted(v.T("national.tables.row", "n", row), p.name(strings.TrimPrefix(field, "figures.")))
-			f.Faults[i].Field, f.Faults[i].Words = "file", where+": "+fault.Words
+			f.FieldErrors[i].Field, f.FieldErrors[i].Words = "file", where+": "+fault.Words
 		}
 	}
 }
 
 // enter takes each of the page's three forms.
-func (v *visit) enter() (err error) {
+func (v *pageRequest) enter() (err error) {
 	f, m := v.Form(), v.month()
 	var lines []national.CountryBalai
 	switch file := v.SentFile(); {
@@ -144,7 +144,7 @@ func (v *visit) enter() (err error) {
 	return v.Done(monthPath(m, ""), i18n.N(v.Ctx, "national.tables.entered", len(lines)))
 }
 
-func (v *visit) typedTable(f *ui.Form) national.BalaiTable {
+func (v *pageRequest) typedTable(f *ui.Form) national.BalaiTable {
 	t := national.BalaiTable{Balai: f.Trim("balai"), Figures: map[string]int{}}
 	for _, c := range national.Columns(v.month(), v.Lang) {
 		if text := f.Trim("figures." + c.Code); text != "" {

@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func countryBody(v *visit, p sheet) templ.Component {
+func countryBody(v *pageRequest, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -350,7 +350,7 @@ func meanings(p sheet) (facts []ui.Fact) {
 }
 
 //go:noinline
-func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
+func gaps(v *pageRequest, p sheet, list []national.CountryBalai) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -447,7 +447,7 @@ func gaps(v *visit, p sheet, list []national.CountryBalai) templ.Component {
 }
 
 //go:noinline
-func charts(v *visit, p sheet) templ.Component {
+func charts(v *pageRequest, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -543,7 +543,7 @@ func shares(caption, note string, rows []ui.Share) templ.Component {
 }
 
 //go:noinline
-func amounts(v *visit, f national.Figures) templ.Component {
+func amounts(v *pageRequest, f national.Figures) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -573,7 +573,7 @@ func amounts(v *visit, f national.Figures) templ.Component {
 // balaiTable gives a province a row of its own where it has several balai.
 //
 //go:noinline
-func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
+func balaiTable(v *pageRequest, p sheet, island national.CountrySum) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -759,7 +759,7 @@ func balaiTable(v *visit, p sheet, island national.CountrySum) templ.Component {
 }
 
 //go:noinline
-func about(v *visit, p sheet) templ.Component {
+func about(v *pageRequest, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -868,7 +868,7 @@ func about(v *visit, p sheet) templ.Component {
 }
 
 //go:noinline
-func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
+func ownBody(v *pageRequest, f *ui.Form, own national.OwnMonth) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1004,7 +1004,7 @@ func ownBody(v *visit, f *ui.Form, own national.OwnMonth) templ.Component {
 }
 
 //go:noinline
-func tablesBody(v *visit, f *ui.Form, p sheet) templ.Component {
+func tablesBody(v *pageRequest, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1258,7 +1258,7 @@ func figureFields(f *ui.Form, p sheet, wanted func(national.Column) bool, option
 }
 
 //go:noinline
-func typedForm(v *visit, f *ui.Form, p sheet) templ.Component {
+func typedForm(v *pageRequest, f *ui.Form, p sheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

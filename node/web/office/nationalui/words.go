@@ -19,14 +19,14 @@ import (
 // How much of a long list the page shows. The files and the paper have all.
 const mostGaps, mostRoutes = 5, 6
 
-func (v *visit) monthOnly(m report.Month) string {
+func (v *pageRequest) monthOnly(m report.Month) string {
 	first, _ := m.Bounds(time.UTC)
 	return i18n.Of(v.Ctx).Month(first.Month())
 }
 
-func (v *visit) monthName(m report.Month) string { return v.monthOnly(m) + " " + string(m[:4]) }
+func (v *pageRequest) monthName(m report.Month) string { return v.monthOnly(m) + " " + string(m[:4]) }
 
-func (v *visit) number(n int) string { return i18n.Of(v.Ctx).Int(n) }
+func (v *pageRequest) number(n int) string { return i18n.Of(v.Ctx).Int(n) }
 
 func shortName(name string) string {
 	return strings.TrimPrefix(strings.TrimPrefix(name, "Sentra "), "Terpadu ")
@@ -49,7 +49,7 @@ func (p sheet) name(code string) string {
 	return c.Name
 }
 
-func (v *visit) amount(f national.Figures, code string) ui.Amount {
+func (v *pageRequest) amount(f national.Figures, code string) ui.Amount {
 	switch c, counted := f[code]; {
 	case !counted:
 		return ui.Amount{Word: "–"}
@@ -67,7 +67,7 @@ func isWhole(s national.CountrySum) bool {
 	return s.Counted == s.Expected && !s.Figures[national.Closing].Least
 }
 
-func (v *visit) heading(p sheet) string {
+func (v *pageRequest) heading(p sheet) string {
 	month, n := v.monthName(p.Month), p.Total.Figures[national.Closing].N
 	switch {
 	case p.Total.Counted == 0:
@@ -81,7 +81,7 @@ func (v *visit) heading(p sheet) string {
 }
 
 // monthChips lead to the months around this one.
-func (v *visit) monthChips(p sheet) (chips []ui.NavItem) {
+func (v *pageRequest) monthChips(p sheet) (chips []ui.NavItem) {
 	months := slices.Compact(slices.Sorted(slices.Values(append(slices.Clone(p.Months), p.Month))))
 	at := slices.Index(months, p.Month)
 	for _, m := range months[max(0, at-2):min(len(months), at+3)] {
@@ -98,7 +98,7 @@ func flowIsExact(f national.Figures) bool {
 	return !slices.ContainsFunc(flowCodes, func(code string) bool { return f[code].Least })
 }
 
-func (v *visit) terms(p sheet) (terms []ui.Term) {
+func (v *pageRequest) terms(p sheet) (terms []ui.Term) {
 	labels := []string{v.T("national.sum.opening"), v.T("report.sum.in"), v.T("report.sum.out"), v.T("national.sum.closing", "n", p.Total.Counted)}
 	signs := []string{"", "+ ", "− ", "= "}
 	if !flowIsExact(p.Total.Figures) {
@@ -118,7 +118,7 @@ func (v *visit) terms(p sheet) (terms []ui.Term) {
 	return terms
 }
 
-func (v *visit) trend(p sheet) (spoken string, columns []ui.Bar) {
+func (v *pageRequest) trend(p sheet) (spoken string, columns []ui.Bar) {
 	var said []string
 	for _, m := range p.Trend {
 		n := m.Figures[national.Closing].N
@@ -129,7 +129,7 @@ func (v *visit) trend(p sheet) (spoken string, columns []ui.Bar) {
 }
 
 // sumNote says why the headline's figures do not add up, and why the last bar differs from them.
-func (v *visit) sumNote(p sheet) string {
+func (v *pageRequest) sumNote(p sheet) string {
 	inexact := v.WordsIf(!flowIsExact(p.Total.Figures), "national.sum.inexact")
 	if len(p.Trend) < 2 {
 		return inexact
@@ -154,9 +154,9 @@ var blobPlaces = map[string][2]image.Point{
 	"maluku-papua":  {{760, 190}, {800, 126}},
 }
 
-func (v *visit) islandName(id string) string { return i18n.Code(v.Ctx, "national.island", id) }
+func (v *pageRequest) islandName(id string) string { return i18n.Code(v.Ctx, "national.island", id) }
 
-func (v *visit) countryMap(p sheet) (description, caption, land string, blobs []ui.Blob, gaps []ui.Mark) {
+func (v *pageRequest) countryMap(p sheet) (description, caption, land string, blobs []ui.Blob, gaps []ui.Mark) {
 	var said []string
 	for _, island := range p.Islands {
 		if at, drawn := blobPlaces[island.ID]; drawn && island.Figures[national.Closing].N > 0 {
@@ -185,7 +185,7 @@ func gapsOf(p sheet) []national.CountryBalai {
 	return gaps
 }
 
-func (v *visit) whyLacking(b national.CountryBalai) string {
+func (v *pageRequest) whyLacking(b national.CountryBalai) string {
 	switch {
 	case b.State == national.Flawed:
 		return v.T("national.gaps.flawed")
@@ -197,14 +197,14 @@ func (v *visit) whyLacking(b national.CountryBalai) string {
 	return v.T("national.nonode")
 }
 
-func (v *visit) whyMissing(b national.CountryBalai) string {
+func (v *pageRequest) whyMissing(b national.CountryBalai) string {
 	if b.Before {
 		return v.T("report.state.before")
 	}
 	return v.T("national.missing")
 }
 
-func (v *visit) flaw(code string) string {
+func (v *pageRequest) flaw(code string) string {
 	if !i18n.Has(v.Ctx, "national.flaw."+code) { // of a later release
 		return v.T("national.flawed")
 	}
@@ -230,7 +230,7 @@ func (p sheet) lastMonth() national.Figures {
 }
 
 // shares leaves out what no balai counts, and the row of those in no cluster while none is known to be.
-func (v *visit) shares(p sheet, wanted func(national.Column) bool) (rows []ui.Share) {
+func (v *pageRequest) shares(p sheet, wanted func(national.Column) bool) (rows []ui.Share) {
 	for _, c := range p.columns {
 		if sum, counted := p.Total.Figures[c.Code]; counted && wanted(c) && (sum.N > 0 || c.Code != national.NoCluster) {
 			rows = append(rows, ui.Share{Label: c.Name, Amount: v.amount(p.Total.Figures, c.Code), Last: p.lastMonth()[c.Code].N})
@@ -248,14 +248,14 @@ func largestFirst(rows []ui.Share) []ui.Share {
 	return rows
 }
 
-func (v *visit) sharesNote(p sheet) string {
+func (v *pageRequest) sharesNote(p sheet) string {
 	if p.lastMonth() == nil {
 		return ""
 	}
 	return v.T("national.bars", "now", v.monthOnly(p.Month), "last", v.monthOnly(p.Month.Add(-1)))
 }
 
-func (v *visit) routes(p sheet) (caption, note string, rows []ui.Share) {
+func (v *pageRequest) routes(p sheet) (caption, note string, rows []ui.Share) {
 	moved := p.Total.Figures[national.Moved]
 	rest := moved.N
 	for i, r := range p.Routes {
@@ -277,7 +277,7 @@ func (v *visit) routes(p sheet) (caption, note string, rows []ui.Share) {
 	return v.T("national.routes", "people", v.number(moved.N)), v.T("national.routes.about"), rows
 }
 
-func (v *visit) deviceShares(p sheet) (rows []ui.Share) {
+func (v *pageRequest) deviceShares(p sheet) (rows []ui.Share) {
 	for _, d := range p.Devices {
 		amount := v.amount(national.Figures{d.Device: {N: d.Waiting.N, Least: true}}, d.Device)
 		rows = append(rows, ui.Share{Label: i18n.Code(v.Ctx, "workshop.device", d.Device), Amount: amount})
@@ -285,7 +285,7 @@ func (v *visit) deviceShares(p sheet) (rows []ui.Share) {
 	return rows
 }
 
-func (v *visit) islandNote(s national.CountrySum) string {
+func (v *pageRequest) islandNote(s national.CountrySum) string {
 	people := v.number(s.Figures[national.Closing].N)
 	switch {
 	case s.Figures[national.Closing].N == 0 && !isWhole(s):
@@ -299,7 +299,7 @@ func (v *visit) islandNote(s national.CountrySum) string {
 // rowCodes are the figures in the table of the balai.
 var rowCodes = []string{national.Opening, national.In, national.Out, national.Closing, national.Free}
 
-func (v *visit) rowColumns(p sheet) []string {
+func (v *pageRequest) rowColumns(p sheet) []string {
 	columns := []string{v.T("national.balai")}
 	for _, code := range rowCodes[:len(rowCodes)-1] {
 		columns = append(columns, p.name(code))
@@ -315,12 +315,12 @@ func provincesOf(p sheet, island string) []national.CountrySum {
 	})
 }
 
-func (v *visit) provinceName(s national.CountrySum) string {
+func (v *pageRequest) provinceName(s national.CountrySum) string {
 	return cmp.Or(s.Name, v.islandName(national.Islands[len(national.Islands)-1]))
 }
 
 // remarks say what a reader must know of one balai's figures.
-func (v *visit) remarks(b national.CountryBalai) string {
+func (v *pageRequest) remarks(b national.CountryBalai) string {
 	var said []string
 	if b.WasEntered() {
 		said = append(said, v.T("national.entered"))
@@ -340,7 +340,7 @@ type check struct {
 	well bool
 }
 
-func (v *visit) checks(p sheet) (list []check) {
+func (v *pageRequest) checks(p sheet) (list []check) {
 	add := func(id string, well bool, wanted func(national.CountryBalai) bool) {
 		if n := len(p.Where(wanted)); n > 0 {
 			list = append(list, check{i18n.N(v.Ctx, "national.check."+id, n), well})
@@ -355,7 +355,7 @@ func (v *visit) checks(p sheet) (list []check) {
 	return list
 }
 
-func (v *visit) moreLinks(p sheet) []ui.NavItem {
+func (v *pageRequest) moreLinks(p sheet) []ui.NavItem {
 	links := []ui.NavItem{
 		{Href: monthPath(p.Month, "?semua=1"), Label: v.T("report.unfold")},
 		{Href: monthPath(p.Month, "/unduh?bentuk=csv"), Label: v.T("report.csv")},
@@ -371,7 +371,7 @@ func (v *visit) moreLinks(p sheet) []ui.NavItem {
 	return links
 }
 
-func (v *visit) gapActs(p sheet) []ui.Act {
+func (v *pageRequest) gapActs(p sheet) []ui.Act {
 	if !v.May(domain.SignReport) {
 		return nil
 	}
@@ -381,7 +381,7 @@ func (v *visit) gapActs(p sheet) []ui.Act {
 	return []ui.Act{ui.GoTo(monthPath(p.Month, "/tabel"), v.T("national.tables.go")).Filled()}
 }
 
-func (v *visit) ownLead(own national.OwnMonth) string {
+func (v *pageRequest) ownLead(own national.OwnMonth) string {
 	switch {
 	case own.Revision == 1:
 		return v.T("national.own.sent", "day", i18n.Date(v.Ctx, own.At))
@@ -393,7 +393,7 @@ func (v *visit) ownLead(own national.OwnMonth) string {
 	return v.T("national.own.unsigned")
 }
 
-func (v *visit) ownColumns(own national.OwnMonth) []string {
+func (v *pageRequest) ownColumns(own national.OwnMonth) []string {
 	columns := []string{v.T("report.figure"), v.T("national.own.told")}
 	if own.Correction != nil {
 		columns = append(columns, v.T("national.own.next"))
@@ -402,7 +402,7 @@ func (v *visit) ownColumns(own national.OwnMonth) []string {
 }
 
 // enterable are the balai whose table may be entered here.
-func (v *visit) enterable(p sheet) []ui.Option {
+func (v *pageRequest) enterable(p sheet) []ui.Option {
 	options := []ui.Option{{Label: v.T("care.choose")}}
 	for _, b := range p.Where(func(b national.CountryBalai) bool { return b.State == national.Missing || b.WasEntered() }) {
 		if b.ID != string(v.Balai) {
@@ -413,7 +413,7 @@ func (v *visit) enterable(p sheet) []ui.Option {
 	return options
 }
 
-func (v *visit) enteredLine(p sheet, b national.CountryBalai) ui.LineProps {
+func (v *pageRequest) enteredLine(p sheet, b national.CountryBalai) ui.LineProps {
 	line := ui.LineProps{Note: v.T("national.entered.by", "balai", v.SpokenBalai(b.Signer)), When: i18n.ShortDate(v.Ctx, b.At)}
 	if b.State == national.Flawed {
 		line.What = v.flaw(b.Flaw)

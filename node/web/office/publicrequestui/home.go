@@ -18,25 +18,25 @@ import (
 )
 
 func homeRoutes(r router) {
-	r.Open("GET /{$}", (*visit).askFromHomePage, web.OnlyForm)
-	r.Open("GET /minta", (*visit).askFromHomePage, web.OnlyForm)
-	r.Open("POST /minta", (*visit).askFromHome, "takeDownPublicRequest")
-	r.Open("GET /adu", (*visit).askFromHomePage, web.OnlyForm)
-	r.Open("POST /adu", (*visit).askFromHome, "takeDownPublicRequest")
-	r.Open("GET /status", (*visit).followPage, "getPublicRequest")
-	r.Open("POST /status", (*visit).follow, web.OnlyPublic)
-	r.Open("POST /keluar", (*visit).leavePublic, web.QuickExit)
+	r.Open("GET /{$}", (*pageRequest).askFromHomePage, web.OnlyForm)
+	r.Open("GET /minta", (*pageRequest).askFromHomePage, web.OnlyForm)
+	r.Open("POST /minta", (*pageRequest).askFromHome, "takeDownPublicRequest")
+	r.Open("GET /adu", (*pageRequest).askFromHomePage, web.OnlyForm)
+	r.Open("POST /adu", (*pageRequest).askFromHome, "takeDownPublicRequest")
+	r.Open("GET /status", (*pageRequest).followPage, "getPublicRequest")
+	r.Open("POST /status", (*pageRequest).follow, web.OnlyPublic)
+	r.Open("POST /keluar", (*pageRequest).leavePublic, web.QuickExit)
 }
 
 // A code stays in a cookie for a short time, and never in an address: the history of a shared
 // telephone must not open a request.
 const codeCookieAge = 20 * time.Minute
 
-func (v *visit) codeCookie() string { return v.CookieName() + "-kode" }
+func (v *pageRequest) codeCookie() string { return v.CookieName() + "-kode" }
 
 // probeCookies reports whether the browser has shown that it keeps cookies. The probe is a cookie
 // of its own, because a page can stay open for longer than the code's cookie lasts.
-func (v *visit) probeCookies() bool {
+func (v *pageRequest) probeCookies() bool {
 	name := v.CookieName() + "-ada"
 	_, err := v.Request.Cookie(name)
 	if err != nil {
@@ -46,7 +46,7 @@ func (v *visit) probeCookies() bool {
 }
 
 // leavePublic is the quick exit. It also lets a volunteer go on to the next code.
-func (v *visit) leavePublic() error {
+func (v *pageRequest) leavePublic() error {
 	v.SendCookie(v.codeCookie(), "")
 	if v.Form().Value("buat") == "lain" {
 		return v.Redirect(paths.Status)
@@ -54,12 +54,12 @@ func (v *visit) leavePublic() error {
 	return v.Redirect("/tutup")
 }
 
-func (v *visit) askFromHomePage() error {
+func (v *pageRequest) askFromHomePage() error {
 	v.probeCookies()
 	return v.showAskFromHome(v.Form(), http.StatusOK)
 }
 
-func (v *visit) showAskFromHome(f *ui.Form, status int) error {
+func (v *pageRequest) showAskFromHome(f *ui.Form, status int) error {
 	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -81,11 +81,11 @@ func mustAskForContact(f *ui.Form) bool {
 
 func promisesCall(f *ui.Form) bool { return f.Value(fieldContact) != contactAsked }
 
-func (v *visit) askFromHome() error {
+func (v *pageRequest) askFromHome() error {
 	f := v.Form()
 	if mustAskForContact(f) {
 		f.Values.Set(fieldContact, contactAsked)
-		f.Faults = []domain.Fault{{Field: "reach", Words: v.T("home.reach.missing")}}
+		f.FieldErrors = []domain.FieldError{{Field: "reach", Words: v.T("home.reach.missing")}}
 		return v.showAskFromHome(f, http.StatusUnprocessableEntity)
 	}
 	in := ui.Read[publicrequest.Submission](f)
@@ -101,7 +101,7 @@ func (v *visit) askFromHome() error {
 
 // refuseInForm puts a refusal into the form, so that what was typed and the balai's telephone number
 // stay in sight. It returns the status, or 0 if err is no refusal.
-func (v *visit) refuseInForm(f *ui.Form, err error) int {
+func (v *pageRequest) refuseInForm(f *ui.Form, err error) int {
 	switch {
 	case v.MarkFaults(f, err):
 		return http.StatusUnprocessableEntity
@@ -113,7 +113,7 @@ func (v *visit) refuseInForm(f *ui.Form, err error) int {
 }
 
 // leadToStatus answers in place if the browser keeps no cookies, because a redirect would lose the code.
-func (v *visit) leadToStatus(code string) error {
+func (v *pageRequest) leadToStatus(code string) error {
 	if !v.probeCookies() {
 		return v.showStatus(ui.NewForm(nil), code, http.StatusOK)
 	}
@@ -121,12 +121,12 @@ func (v *visit) leadToStatus(code string) error {
 	return v.Redirect(paths.Status)
 }
 
-func (v *visit) followPage() error {
+func (v *pageRequest) followPage() error {
 	v.probeCookies()
 	return v.showStatus(v.Form(), v.CookieValue(v.codeCookie()), http.StatusOK)
 }
 
-func (v *visit) follow() (err error) {
+func (v *pageRequest) follow() (err error) {
 	f := v.Form()
 	code := f.Trim("code")
 	switch f.Value("buat") {
@@ -148,7 +148,7 @@ func (v *visit) follow() (err error) {
 }
 
 // showStatus asks for the code if the given one opens nothing.
-func (v *visit) showStatus(f *ui.Form, code string, status int) error {
+func (v *pageRequest) showStatus(f *ui.Form, code string, status int) error {
 	f.Action = paths.Status
 	page := ui.PageProps{Title: v.T("home.follow"), OwnHead: true, Form: f}
 	p, err := v.Directory.Profile(v.Ctx, v.By)
@@ -167,7 +167,7 @@ func (v *visit) showStatus(f *ui.Form, code string, status int) error {
 	return v.ShowStatus(status, page, followBody(v, f, st, p))
 }
 
-func (v *visit) appointmentWords(a publicrequest.Appointment) string {
+func (v *pageRequest) appointmentWords(a publicrequest.Appointment) string {
 	if a.Day == "" {
 		return ""
 	}
@@ -175,12 +175,12 @@ func (v *visit) appointmentWords(a publicrequest.Appointment) string {
 	return v.T("home.at", "day", day, "time", strings.Replace(a.Time, ":", ".", 1))
 }
 
-func (v *visit) appointmentAhead(st publicrequest.Status) bool {
+func (v *pageRequest) appointmentAhead(st publicrequest.Status) bool {
 	return !st.Withdrawn && st.Appointment.Day >= v.Today() && st.Progress.Served+st.Progress.Referred == ""
 }
 
 // statusAnswer is the heading of the status page and the sentence below it.
-func (v *visit) statusAnswer(st publicrequest.Status) (head, lead string) {
+func (v *pageRequest) statusAnswer(st publicrequest.Status) (head, lead string) {
 	p, balai := st.Progress, cmp.Or(v.BalaiName(st.Balai), v.SiteName)
 	since := func(day domain.Day) string { return v.T("home.since", "day", v.Day(day), "balai", balai) }
 	switch {
@@ -211,7 +211,7 @@ func (v *visit) statusAnswer(st publicrequest.Status) (head, lead string) {
 }
 
 // contactPromise is the text id, unless staff may be unable to keep it.
-func (v *visit) contactPromise(st publicrequest.Status, id string) string {
+func (v *pageRequest) contactPromise(st publicrequest.Status, id string) string {
 	switch {
 	case !st.NoContact:
 		return v.T(id)
@@ -222,9 +222,9 @@ func (v *visit) contactPromise(st publicrequest.Status, id string) string {
 }
 
 // statusStages returns the four stages, and the last that was reached.
-func (v *visit) statusStages(st publicrequest.Status) (now int, stages []ui.Stage) {
+func (v *pageRequest) statusStages(st publicrequest.Status) (now int, stages []ui.Stage) {
 	days := []domain.Day{st.Received, st.Appointment.Day, cmp.Or(st.Progress.Served, st.Progress.Accepted), st.Progress.Referred}
-	for i, name := range parts.Codes(v.Visit, "home.stage", []string{"received", "appointment", "served", "referred"}) {
+	for i, name := range parts.Codes(v.PageRequest, "home.stage", []string{"received", "appointment", "served", "referred"}) {
 		stages = append(stages, ui.Stage{Name: name, Skipped: days[i] == ""})
 		if days[i] != "" {
 			now, stages[i].Note = i+1, i18n.ShortDate(v.Ctx, days[i].In(v.Zone))
@@ -233,13 +233,13 @@ func (v *visit) statusStages(st publicrequest.Status) (now int, stages []ui.Stag
 	return now, stages
 }
 
-func (v *visit) appointmentOptions(free []publicrequest.Appointment) []ui.Option {
+func (v *pageRequest) appointmentOptions(free []publicrequest.Appointment) []ui.Option {
 	return sliceutil.Map(free, func(a publicrequest.Appointment) ui.Option {
 		return ui.Option{Value: a.Key(), Label: v.appointmentWords(a)}
 	})
 }
 
-func (v *visit) confirmAppointmentAct(st publicrequest.Status) ui.Act {
+func (v *pageRequest) confirmAppointmentAct(st publicrequest.Status) ui.Act {
 	if st.Confirmed {
 		return ui.Act{}
 	}

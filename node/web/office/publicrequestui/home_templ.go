@@ -23,7 +23,7 @@ import (
 )
 
 //go:noinline
-func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
+func askFromHomeBody(v *pageRequest, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -186,7 +186,7 @@ func askFromHomeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component 
 }
 
 //go:noinline
-func submissionFields(v *visit, f *ui.Form) templ.Component {
+func submissionFields(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -236,7 +236,7 @@ func submissionFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
+func complaintFromHomeForm(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -300,7 +300,7 @@ func complaintFromHomeForm(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func ratherTalk(v *visit, p directory.Profile) templ.Component {
+func ratherTalk(v *pageRequest, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -394,7 +394,7 @@ func ratherTalk(v *visit, p directory.Profile) templ.Component {
 }
 
 //go:noinline
-func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
+func enterCodeBody(v *pageRequest, f *ui.Form, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -486,7 +486,7 @@ func enterCodeBody(v *visit, f *ui.Form, p directory.Profile) templ.Component {
 }
 
 //go:noinline
-func followBody(v *visit, f *ui.Form, st publicrequest.Status, p directory.Profile) templ.Component {
+func followBody(v *pageRequest, f *ui.Form, st publicrequest.Status, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -562,7 +562,7 @@ func followBody(v *visit, f *ui.Form, st publicrequest.Status, p directory.Profi
 			}
 		}
 		if now == 1 {
-			templ_7745c5c3_Err = requestparts.CodeSlip(v.Visit, v.Requests, st.Code, st.Number).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = requestparts.CodeSlip(v.PageRequest, v.Requests, st.Code, st.Number).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -626,7 +626,7 @@ func followBody(v *visit, f *ui.Form, st publicrequest.Status, p directory.Profi
 			}
 			ctx = templ.InitializeContext(ctx)
 			if now > 1 {
-				templ_7745c5c3_Err = requestparts.CodeSlip(v.Visit, v.Requests, st.Code, st.Number).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = requestparts.CodeSlip(v.PageRequest, v.Requests, st.Code, st.Number).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -708,7 +708,7 @@ func followBody(v *visit, f *ui.Form, st publicrequest.Status, p directory.Profi
 }
 
 //go:noinline
-func askerForms(v *visit, f *ui.Form, st publicrequest.Status) templ.Component {
+func askerForms(v *pageRequest, f *ui.Form, st publicrequest.Status) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

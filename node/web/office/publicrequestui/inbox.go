@@ -21,19 +21,19 @@ import (
 
 func inboxRoutes(r router) {
 	calls := "listInbox searchInbox listPublicRequests listPublicRequestsCSV listInbound listInboundCSV listComplaints listHandoffs"
-	r.Page("GET /kotak", (*visit).inboxPage, calls, access.AnswerRequests, domain.PrepareAnswer, domain.ReadReport)
-	r.Page("POST /kotak", (*visit).inboxPage, "searchInbox", access.AnswerRequests, domain.PrepareAnswer, domain.ReadReport)
-	r.Page("GET /direktori/keluar", (*visit).inboxPage, "listSent listOutside", domain.PrepareAnswer, domain.Find, domain.SetUp)
-	r.Page("GET /pertanyaan", (*visit).inboxPage, "listHeard", domain.PrepareAnswer)
+	r.Page("GET /kotak", (*pageRequest).inboxPage, calls, access.AnswerRequests, domain.PrepareAnswer, domain.ReadReport)
+	r.Page("POST /kotak", (*pageRequest).inboxPage, "searchInbox", access.AnswerRequests, domain.PrepareAnswer, domain.ReadReport)
+	r.Page("GET /direktori/keluar", (*pageRequest).inboxPage, "listSent listOutside", domain.PrepareAnswer, domain.Find, domain.SetUp)
+	r.Page("GET /pertanyaan", (*pageRequest).inboxPage, "listHeard", domain.PrepareAnswer)
 }
 
 // pastDue is the word in the address for what is past its deadline.
 const pastDue = "lewat"
 
-func (v *visit) inboxQuery() inbox.Query {
+func (v *pageRequest) inboxQuery() inbox.Query {
 	q := inbox.Query{
-		Box:  map[string]string{paths.SentList: inbox.Out, paths.Questions: inbox.Questions}[v.Request.URL.Path],
-		Door: v.Query("pintu"), View: v.Query("lihat"), Status: v.Query("keadaan"), Network: v.Query("jaringan"),
+		Box:     map[string]string{paths.SentList: inbox.Out, paths.Questions: inbox.Questions}[v.Request.URL.Path],
+		Channel: v.Query("pintu"), View: v.Query("lihat"), Status: v.Query("keadaan"), Network: v.Query("jaringan"),
 		Partner: domain.BalaiCode(v.Query("mitra")), Other: domain.BalaiCode(v.Query("balai")), Staff: domain.UserID(v.Query("oleh")),
 		Text: cmp.Or(v.Form().Trim("nomor"), v.Query("nomor")), Group: v.Query("kelompok"), Cursor: v.Query("dari"), Limit: web.PerPage,
 	}
@@ -48,7 +48,7 @@ func (v *visit) inboxQuery() inbox.Query {
 		q.Within = -1 // refused with the words for a wrong number
 	}
 	if q.Text != "" {
-		q.Door = ""
+		q.Channel = ""
 	}
 	return q.Filled()
 }
@@ -61,23 +61,23 @@ type boxView struct {
 	staff []domain.Colleague
 }
 
-func (v *visit) inboxPage() (err error) {
+func (v *pageRequest) inboxPage() (err error) {
 	b := boxView{Query: v.inboxQuery()}
 	switch {
 	case b.Box == inbox.Out && !v.WantsTable() && v.May(access.Watch) && !v.May(domain.PrepareAnswer):
 		return v.Redirect(paths.OpenHandoffs) // this list would be empty for an IT admin, whatever is open
-	case v.WantsTable() && b.Door == inbox.Home:
+	case v.WantsTable() && b.Channel == inbox.Home:
 		state := cmp.Or(b.Status, map[string]string{inbox.Waiting: publicrequest.Waiting, inbox.Ended: publicrequest.Answered}[b.View])
 		return v.TakeAway(v.Requests.Table(v.Ctx, v.By, publicrequest.Query{State: state, Network: b.Network}, v.Lang))
 	case v.WantsTable() && v.Query("pintu") == inbox.Partner:
 		filter := cmp.Or(b.Status, map[string]string{inbox.Waiting: "owed"}[b.View])
 		return v.TakeAway(v.Intake.Table(v.Ctx, v.By, partnerintake.Query{Filter: filter, Partner: b.Partner, Number: b.Text}, v.Lang))
 	}
-	rooms := inbox.Rooms{
+	services := inbox.Services{
 		Requests: v.Requests, District: v.Intake, Registers: v.Registers, Directory: v.Directory,
-		Partners: v.Partners, Handoffs: v.Handoffs, Waits: v.Tasks,
+		Partners: v.Partners, Handoffs: v.Handoffs, TaskIndex: v.Tasks,
 	}
-	if b.Items, err = rooms.List(v.Ctx, v.By, b.Query); err != nil {
+	if b.Items, err = services.List(v.Ctx, v.By, b.Query); err != nil {
 		return err
 	}
 	if b.cases, err = v.casesWithRequestNumber(b.Text); err != nil {
@@ -93,11 +93,11 @@ func (v *visit) inboxPage() (err error) {
 	return v.Show(page, inboxBody(v, b))
 }
 
-// boxURL is another door or view of this box, without the filters.
-func (v *visit) boxURL(door, view string) string {
+// boxURL is another channel or view of this box, without the filters.
+func (v *pageRequest) boxURL(channel, view string) string {
 	q := url.Values{}
-	if door != "" {
-		q.Set("pintu", door)
+	if channel != "" {
+		q.Set("pintu", channel)
 	}
 	if view != inbox.Waiting {
 		q.Set("lihat", view)
@@ -106,8 +106,8 @@ func (v *visit) boxURL(door, view string) string {
 }
 
 func (b boxView) count() (n int) {
-	for door, count := range b.Counts {
-		if b.Door == "" || door == b.Door {
+	for channel, count := range b.Counts {
+		if b.Channel == "" || channel == b.Channel {
 			n += count
 		}
 	}
@@ -118,7 +118,7 @@ func (b boxView) isFiltered() bool {
 	return b.Status+b.Network+b.Group+string(b.Partner)+string(b.Other)+string(b.Staff) != "" || b.Late || b.Within != 0
 }
 
-func (v *visit) boxHeading(b boxView) string {
+func (v *pageRequest) boxHeading(b boxView) string {
 	switch n := b.count(); {
 	case b.Text != "":
 		return v.N("inbox.found", n)
@@ -133,39 +133,41 @@ func (v *visit) boxHeading(b boxView) string {
 	}
 }
 
-func (v *visit) doorChips(b boxView) []ui.NavItem {
+func (v *pageRequest) channelChips(b boxView) []ui.NavItem {
 	if len(b.Counts) < 2 || b.Text+b.Group != "" {
 		return nil
 	}
-	chips := []ui.NavItem{{Href: v.boxURL("", b.View), Label: v.T("handoff.all"), Current: b.Door == ""}}
-	for _, door := range inbox.Doors[b.Box] {
-		if n, open := b.Counts[door]; open {
+	chips := []ui.NavItem{{Href: v.boxURL("", b.View), Label: v.T("handoff.all"), Current: b.Channel == ""}}
+	for _, channel := range inbox.Channels[b.Box] {
+		if n, open := b.Counts[channel]; open {
 			chips[0].Count += n
-			chips = append(chips, ui.NavItem{Href: v.boxURL(door, b.View), Label: v.Code("inbox.door", door), Count: n, Current: door == b.Door})
+			chips = append(
+				chips, ui.NavItem{Href: v.boxURL(channel, b.View), Label: v.Code("inbox.door", channel), Count: n, Current: channel == b.Channel},
+			)
 		}
 	}
 	return chips
 }
 
 // otherViews lead from what waits to what does not, and back.
-func (v *visit) otherViews(b boxView) (links []ui.Act) {
+func (v *pageRequest) otherViews(b boxView) (links []ui.Act) {
 	for _, view := range map[string][]string{inbox.In: {inbox.Waiting, inbox.Ongoing, inbox.Ended}, inbox.Out: {inbox.Waiting, inbox.Ended}}[b.Box] {
 		if view != b.View || b.isFiltered() {
-			links = append(links, ui.Leave(v.boxURL(b.Door, view), v.T("inbox.view."+b.Box+"."+view)))
+			links = append(links, ui.Leave(v.boxURL(b.Channel, view), v.T("inbox.view."+b.Box+"."+view)))
 		}
 	}
 	return links
 }
 
 // waysToEnter are the forms for what comes by telephone or on paper, or for several people at once.
-func (v *visit) waysToEnter(b boxView) (acts []ui.Act) {
-	for _, way := range []struct{ box, door, href, label string }{
+func (v *pageRequest) waysToEnter(b boxView) (acts []ui.Act) {
+	for _, way := range []struct{ box, channel, href, label string }{
 		{inbox.In, inbox.Home, "/permintaan/baru", "requests.new"},
 		{inbox.In, inbox.Partner, "/kiriman/baru", "inbound.paper"},
 		{inbox.In, inbox.Complaints, "/pengaduan/baru", "complaint.new"},
 		{inbox.Out, inbox.Balai, "/rujukan/kolektif", "collective.title"},
 	} {
-		if way.box == b.Box && (b.Door == "" || b.Door == way.door) && v.Opens(way.href) {
+		if way.box == b.Box && (b.Channel == "" || b.Channel == way.channel) && v.Opens(way.href) {
 			acts = append(acts, ui.GoTo(way.href, v.T(way.label)))
 		}
 	}
@@ -178,7 +180,7 @@ type itemGroup struct {
 	items       []inbox.Item
 }
 
-func (v *visit) itemGroups(b boxView) (groups []itemGroup) {
+func (v *pageRequest) itemGroups(b boxView) (groups []itemGroup) {
 	for _, it := range b.Items.Items {
 		g := itemGroup{title: v.T("inbox.group." + it.State)}
 		if it.State == inbox.Waiting && it.Urgency == domain.Within24h {
@@ -195,7 +197,7 @@ func (v *visit) itemGroups(b boxView) (groups []itemGroup) {
 }
 
 // itemStatus says how far something is, unless it just waits for its first answer.
-func (v *visit) itemStatus(it inbox.Item) string {
+func (v *pageRequest) itemStatus(it inbox.Item) string {
 	switch it.Kind {
 	case tasklist.RequestWaits, tasklist.RequestComplains, tasklist.OwedToPartner + partnerintake.OwesAnswer:
 		return ""
@@ -222,7 +224,7 @@ func (v *visit) itemStatus(it inbox.Item) string {
 }
 
 // stageOfOptions are the stages that a list may be narrowed to.
-func (v *visit) stageOfOptions() []ui.Option {
+func (v *pageRequest) stageOfOptions() []ui.Option {
 	all := []string{
 		"queued", "offered", "asked", "waitlisted", "accepted", "planned", "departed", "arrived", "cancelling",
 		"in-service", "on-hold", "reported", "unreconciled",
@@ -231,10 +233,10 @@ func (v *visit) stageOfOptions() []ui.Option {
 	return web.WithBlank(v.T("handoff.all"), v.Options("handoff.stage", all...))
 }
 
-func (v *visit) handoffOptions(list []inbox.Item) (options []ui.Option) {
+func (v *pageRequest) handoffOptions(list []inbox.Item) (options []ui.Option) {
 	for _, it := range list {
 		if it.Type == "handoff" {
-			label := i18n.Dotted(requestparts.ItemTitle(v.Visit, it), it.Number, v.SpokenBalai(it.Balai))
+			label := i18n.Dotted(requestparts.ItemTitle(v.PageRequest, it), it.Number, v.SpokenBalai(it.Balai))
 			options = append(options, ui.Option{Value: it.ID, Label: label})
 		}
 	}
@@ -242,7 +244,7 @@ func (v *visit) handoffOptions(list []inbox.Item) (options []ui.Option) {
 }
 
 // dueWithinOptions are the deadlines that the list may be narrowed to.
-func (v *visit) dueWithinOptions() []ui.Option {
+func (v *pageRequest) dueWithinOptions() []ui.Option {
 	out := []ui.Option{{Label: v.T("handoff.all")}, {Value: pastDue, Label: v.T("handoff.deadline.over")}}
 	for _, days := range []int{1, 3, 7} {
 		out = append(out, ui.Option{Value: strconv.Itoa(days), Label: v.N("handoff.deadline.within", days)})
@@ -251,7 +253,7 @@ func (v *visit) dueWithinOptions() []ui.Option {
 }
 
 // casesWithRequestNumber finds the case that a request has become, also after the request was deleted.
-func (v *visit) casesWithRequestNumber(text string) ([]domain.Card, error) {
+func (v *pageRequest) casesWithRequestNumber(text string) ([]domain.Card, error) {
 	number, whole := publicrequest.WholeNumber(text)
 	if !whole || !v.May(domain.Find) {
 		return nil, nil

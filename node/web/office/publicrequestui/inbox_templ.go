@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func inboxBody(v *visit, b boxView) templ.Component {
+func inboxBody(v *pageRequest, b boxView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -78,7 +78,7 @@ func inboxBody(v *visit, b boxView) templ.Component {
 				}
 			}
 		}
-		templ_7745c5c3_Err = ui.Filters(v.T("inbox.doors"), v.doorChips(b)).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Filters(v.T("inbox.doors"), v.channelChips(b)).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -128,7 +128,7 @@ func inboxBody(v *visit, b boxView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		case len(b.cases) > 0 || b.WentTo != "":
-			templ_7745c5c3_Err = requestparts.WhereRequestWent(v.Visit, v.Directory, b.WentTo, b.cases).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = requestparts.WhereRequestWent(v.PageRequest, v.Directory, b.WentTo, b.cases).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -148,7 +148,7 @@ func inboxBody(v *visit, b boxView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		if b.Network != "" && b.Door == inbox.Home && b.count() > 0 {
+		if b.Network != "" && b.Channel == inbox.Home && b.count() > 0 {
 			templ_7745c5c3_Var4 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 				templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 				templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -186,19 +186,19 @@ func inboxBody(v *visit, b boxView) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		if b.Box == inbox.In && b.View != inbox.Ongoing && (b.Door == inbox.Home || b.Door == inbox.Partner) {
+		if b.Box == inbox.In && b.View != inbox.Ongoing && (b.Channel == inbox.Home || b.Channel == inbox.Partner) {
 			templ_7745c5c3_Err = v.TakeAwayLink().Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
-		if b.Door == inbox.Home {
+		if b.Channel == inbox.Home {
 			templ_7745c5c3_Err = ui.More("/permintaan/pengaturan", v.T("inbox.port")).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
-		if b.Door == inbox.Balai {
+		if b.Channel == inbox.Balai {
 			templ_7745c5c3_Err = handoffTools(v, b).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
@@ -231,7 +231,7 @@ func inboxBody(v *visit, b boxView) templ.Component {
 }
 
 //go:noinline
-func itemRow(v *visit, b boxView, it inbox.Item) templ.Component {
+func itemRow(v *pageRequest, b boxView, it inbox.Item) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -315,7 +315,7 @@ func itemRow(v *visit, b boxView, it inbox.Item) templ.Component {
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.Line(requestparts.ItemLine(v.Visit, it)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Line(requestparts.ItemLine(v.PageRequest, it)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var7), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -326,7 +326,7 @@ func itemRow(v *visit, b boxView, it inbox.Item) templ.Component {
 // handoffTools narrow a list of handoffs, and do one thing to several.
 //
 //go:noinline
-func handoffTools(v *visit, b boxView) templ.Component {
+func handoffTools(v *pageRequest, b boxView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -368,7 +368,7 @@ func handoffTools(v *visit, b boxView) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.Hidden("pintu", b.Door).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.Hidden("pintu", b.Channel).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

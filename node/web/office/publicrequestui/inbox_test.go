@@ -18,7 +18,7 @@ import (
 )
 
 // newFullInbox has a request, three referrals of which one is secret, and a complaint.
-func newFullInbox(t *testing.T) (w *webtest.World, register *partnerintake.Register) {
+func newFullInbox(t *testing.T) (w *webtest.World, register *partnerintake.StaffService) {
 	var asks *publicrequest.Service
 	w = webtest.NewStrict(t, webtest.Head, func(c *webtest.Config) { asks, register = c.Requests, c.District })
 	_, err := w.Partners.Add(t.Context(), webtest.Head, partner.Details{Name: "Puskesos Contoh", Kind: "puskesos"})
@@ -26,7 +26,10 @@ func newFullInbox(t *testing.T) (w *webtest.World, register *partnerintake.Regis
 	for _, text := range []partnerintake.ReferralText{
 		{Number: "7/PKS", Name: "Kasmuri", Need: "kursi roda"},
 		{Number: "8/PKS", Name: "Ngatiyem", Need: "dua hari tidak makan", Urgency: domain.Within24h},
-		{Number: "9/PKS", Name: "Yuni", Need: "obat ARV", Urgency: domain.Within3d, Secrecy: []domain.Secrecy{domain.SecretHIV}},
+		{
+			Number: "9/PKS", Name: "Yuni", Need: "obat ARV", Urgency: domain.Within3d,
+			Confidentiality: []domain.ConfidentialityGroup{domain.SecretHIV},
+		},
 	} {
 		_, err := register.Enter(t.Context(), webtest.Head, partnerintake.PaperReferral{Partner: "M00001", ReferralText: text})
 		w.OK(err)
@@ -57,7 +60,7 @@ func TestEachRoleSeesAndCountsItsOwnInbox(t *testing.T) {
 		if got := a.Rows(); !slices.Equal(got, want) || (want == nil) != (a.StatusCode == http.StatusForbidden) {
 			t.Errorf("%s sees %q (%d), want %q", role, got, a.StatusCode, want)
 		}
-		if n, err := w.Waits.Inbox(t.Context(), who); n != len(want) {
+		if n, err := w.TaskIndex.Inbox(t.Context(), who); n != len(want) {
 			t.Errorf("the menu of %s counts %d, the list %d: %v", role, n, len(want), err)
 		}
 		for _, page := range []webtest.Answer{a, w.Post("/kotak", "nomor", "9/PKS"), w.Get("/kotak?lihat=all")} {

@@ -15,7 +15,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) showPublicPort(f *ui.Form) error {
+func (v *pageRequest) showPublicPort(f *ui.Form) error {
 	port, err1 := v.Requests.PublicPort(v.Ctx, v.By)
 	hours, err2 := v.Requests.Hours(v.Ctx, v.By)
 	if err := cmp.Or(err1, err2); err != nil {
@@ -27,7 +27,7 @@ func (v *visit) showPublicPort(f *ui.Form) error {
 	return v.Show(page, publicPortBody(v, f, port))
 }
 
-func (v *visit) portSwitchAct(port publicrequest.PublicPort) ui.Act {
+func (v *pageRequest) portSwitchAct(port publicrequest.PublicPort) ui.Act {
 	switch {
 	case !v.May(access.OpenPublicPort), !port.On && !port.Configured:
 		return ui.Act{}
@@ -37,7 +37,7 @@ func (v *visit) portSwitchAct(port publicrequest.PublicPort) ui.Act {
 	return ui.PostTo(v.Request.URL.Path, v.T("requests.port.open"), "port", "on").Filled()
 }
 
-func (v *visit) savePublicPort() (err error) {
+func (v *pageRequest) savePublicPort() (err error) {
 	f := v.Form()
 	if f.Values.Has("port") {
 		_, err = v.Requests.SwitchPort(v.Ctx, v.By, f.Value("port") == "on")
@@ -61,7 +61,7 @@ func (v *visit) savePublicPort() (err error) {
 }
 
 // askBeforeRemovingHours is the same for the hours that askers can book.
-func (v *visit) askBeforeRemovingHours(f *ui.Form, next publicrequest.BookingHours) (asked bool, err error) {
+func (v *pageRequest) askBeforeRemovingHours(f *ui.Form, next publicrequest.BookingHours) (asked bool, err error) {
 	was, err := v.Requests.Hours(v.Ctx, v.By)
 	if err != nil || !v.May(domain.SetUp) {
 		return false, err
@@ -77,10 +77,10 @@ func (v *visit) askBeforeRemovingHours(f *ui.Form, next publicrequest.BookingHou
 			booked = append(booked, care.Booking{Kind: "request", Day: a.Day, Time: a.Time, Name: r.Said.PersonName(), Number: r.Number, Path: path})
 		}
 	}
-	return careparts.AskAboutBooked(v.Visit, f, booked, f.Action)
+	return careparts.AskAboutBooked(v.PageRequest, f, booked, f.Action)
 }
 
-func (v *visit) publicState() (ui.Setting, error) {
+func (v *pageRequest) publicState() (ui.Setting, error) {
 	port, err := v.Requests.PublicPort(v.Ctx, v.By)
 	return v.SwitchedSetting(port.On, "settings.open", "settings.closed"), err
 }

@@ -15,10 +15,10 @@ import (
 	"serasi/node/web/ui"
 )
 
-// publicWay says what keeps visitors from the public port, and lets the head accept the risk of a carrier.
+// publicWay says what keeps visitors from the public port, and lets the head accept the risk of a relay.
 //
 //go:noinline
-func publicWay(v *visit, f *ui.Form, port publicrequest.PublicPort) templ.Component {
+func publicWay(v *pageRequest, f *ui.Form, port publicrequest.PublicPort) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -165,7 +165,7 @@ func publicWay(v *visit, f *ui.Form, port publicrequest.PublicPort) templ.Compon
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Section(v.T("passage.title", "balai", v.SpokenBalai(p.Carrier))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Section(v.T("passage.title", "balai", v.SpokenBalai(p.Relay))).Render(templ.WithChildren(ctx, templ_7745c5c3_Var2), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

@@ -23,21 +23,21 @@ import (
 )
 
 func publicRequestRoutes(r router) {
-	r.Page("POST /permintaan/sampah", (*visit).closeAsSpam, "closePublicRequest", access.AnswerRequests)
-	r.Page("GET /permintaan/baru", web.Unfilled((*visit).showTakeDown), web.OnlyForm, access.AnswerRequests)
-	r.Page("POST /permintaan/baru", (*visit).takeDown, "takeDownPublicRequest", access.AnswerRequests)
-	r.Page("GET /permintaan/pengaturan", web.Unfilled((*visit).showPublicPort), "getPublicPort getBookingHours", domain.ReadStatus)
-	r.Page("POST /permintaan/pengaturan", (*visit).savePublicPort,
+	r.Page("POST /permintaan/sampah", (*pageRequest).closeAsSpam, "closePublicRequest", access.AnswerRequests)
+	r.Page("GET /permintaan/baru", web.Unfilled((*pageRequest).showTakeDown), web.OnlyForm, access.AnswerRequests)
+	r.Page("POST /permintaan/baru", (*pageRequest).takeDown, "takeDownPublicRequest", access.AnswerRequests)
+	r.Page("GET /permintaan/pengaturan", web.Unfilled((*pageRequest).showPublicPort), "getPublicPort getBookingHours", domain.ReadStatus)
+	r.Page("POST /permintaan/pengaturan", (*pageRequest).savePublicPort,
 		"switchPublicPort acceptPublicRisk setBookingHours", access.OpenPublicPort, domain.SetUp)
-	r.Page("GET /permintaan/{request}", web.Unfilled((*visit).showPublicRequest), "getPublicRequest", access.AnswerRequests)
-	r.Page("POST /permintaan/{request}", (*visit).actOnPublicRequest,
+	r.Page("GET /permintaan/{request}", web.Unfilled((*pageRequest).showPublicRequest), "getPublicRequest", access.AnswerRequests)
+	r.Page("POST /permintaan/{request}", (*pageRequest).actOnPublicRequest,
 		"replyToPublicRequest passPublicRequest closePublicRequest openCaseFromRequest agreeToNews", access.AnswerRequests)
 	homeRoutes(r.Public())
-	r.Setting(paths.Requests+"/pengaturan", (*visit).publicState)
+	r.Setting(paths.Requests+"/pengaturan", (*pageRequest).publicState)
 }
 
 // closeAsSpam closes only what the page showed, as it was then: an honest family may share the network.
-func (v *visit) closeAsSpam() error {
+func (v *pageRequest) closeAsSpam() error {
 	for _, shown := range v.Request.PostForm["shown"] {
 		id, seen, _ := strings.Cut(shown, " ")
 		version, _ := strconv.ParseUint(seen, 10, 64)
@@ -49,7 +49,7 @@ func (v *visit) closeAsSpam() error {
 	return v.Done(paths.Inbox, v.T("requests.done.tutup"))
 }
 
-func (v *visit) showPublicRequest(f *ui.Form) error {
+func (v *pageRequest) showPublicRequest(f *ui.Form) error {
 	r, err := v.Requests.Get(v.Ctx, v.By, publicrequest.ID(v.Part("request")))
 	if err != nil {
 		return err
@@ -69,13 +69,13 @@ func (v *visit) showPublicRequest(f *ui.Form) error {
 		ui.Fill(f, r.Card, "agreedBy", "agreedHow")
 	}
 	item := inbox.OfRequest(r, v.Zone)
-	title, line := requestparts.ItemLine(v.Visit, item)
+	title, line := requestparts.ItemLine(v.PageRequest, item)
 	lead := i18n.Dotted(r.Said.Place, line.Note, v.itemStatus(item), line.When)
 	page := ui.PageProps{Title: v.T("requests.one", "number", r.Number), Head: title, Lead: lead, Form: f}
 	return v.Show(page, publicRequestBody(v, f, r, others))
 }
 
-func (v *visit) publicRequestFacts(r publicrequest.PublicRequest) []ui.Fact {
+func (v *pageRequest) publicRequestFacts(r publicrequest.PublicRequest) []ui.Fact {
 	var f parts.Facts
 	f.Add(v.T("requests.asker"), i18n.Dotted(r.Said.Asker, v.Code("requests.relation", r.Said.Relation)))
 	f.Add(v.T("requests.for"), v.Code("home.age", r.Said.Age))
@@ -83,13 +83,13 @@ func (v *visit) publicRequestFacts(r publicrequest.PublicRequest) []ui.Fact {
 	f.At(v.T("home.stage.received"), r.At)
 	f.Add(v.T("requests.from"), v.BalaiName(r.From))
 	f.Add(cmp.Or(v.WordsIf(r.Confirmed, "requests.confirmed"), v.T("home.stage.appointment")), v.appointmentWords(r.Appointment))
-	f.Bidang(v.Visit, r.Bidang)
-	f.Add(v.T("requests.agreed"), consentparts.GivenWords(v.Visit, r.AgreedBy, r.AgreedHow))
+	f.Bidang(v.PageRequest, r.Bidang)
+	f.Add(v.T("requests.agreed"), consentparts.GivenWords(v.PageRequest, r.AgreedBy, r.AgreedHow))
 	f.At(v.T("requests.state.answered"), r.Answered)
 	return f
 }
 
-func (v *visit) requestDestinationOptions(others []publicrequest.Destination) (options []ui.Option) {
+func (v *pageRequest) requestDestinationOptions(others []publicrequest.Destination) (options []ui.Option) {
 	for _, d := range others {
 		if d.Serves {
 			d.Name = v.T("requests.pass.serves", "balai", d.Name)
@@ -109,7 +109,7 @@ func newsConsentIn(f *ui.Form, prefix string) publicrequest.NewsConsent {
 	return publicrequest.NewsConsent{GivenBy: f.Value(prefix + "givenBy"), How: f.Value(prefix + "how")}
 }
 
-func (v *visit) actOnPublicRequest() (err error) {
+func (v *pageRequest) actOnPublicRequest() (err error) {
 	f, id, requests := v.Form(), publicrequest.ID(v.Part("request")), v.Requests
 	step, next := f.Value("buat"), paths.Inbox
 	for _, fields := range [][2]string{{"givenBy", "how"}, {"consent.givenBy", "consent.how"}, {"agreedBy", "agreedHow"}} {
@@ -144,7 +144,7 @@ func (v *visit) actOnPublicRequest() (err error) {
 }
 
 // knownCaseOfRequest finds a case by its whole number.
-func (v *visit) knownCaseOfRequest(number string) (domain.CaseID, error) {
+func (v *pageRequest) knownCaseOfRequest(number string) (domain.CaseID, error) {
 	if number == "" {
 		return "", nil
 	}
@@ -158,7 +158,7 @@ func (v *visit) knownCaseOfRequest(number string) (domain.CaseID, error) {
 }
 
 // showRefusedStep shows a request that has changed together with what staff had typed.
-func (v *visit) showRefusedStep(f *ui.Form, err error) error {
+func (v *pageRequest) showRefusedStep(f *ui.Form, err error) error {
 	if errors.Is(err, domain.Conflict) {
 		f.Words = v.ErrorText(err)
 		return v.showPublicRequest(f)
@@ -166,7 +166,7 @@ func (v *visit) showRefusedStep(f *ui.Form, err error) error {
 	return v.ShowFaults(f, err, v.showPublicRequest)
 }
 
-func (v *visit) openCaseFromRequest(f *ui.Form, id publicrequest.ID) error {
+func (v *pageRequest) openCaseFromRequest(f *ui.Form, id publicrequest.ID) error {
 	f.RequireChoice(v.Ctx, "urgency")
 	if f.Bad() {
 		return v.showPublicRequest(f)
@@ -188,7 +188,7 @@ func (v *visit) openCaseFromRequest(f *ui.Form, id publicrequest.ID) error {
 }
 
 // replyToAsker books a time that is closed or full only when staff have confirmed just that time.
-func (v *visit) replyToAsker(f *ui.Form, id publicrequest.ID) error {
+func (v *pageRequest) replyToAsker(f *ui.Form, id publicrequest.ID) error {
 	at := publicrequest.Appointment{Day: domain.Day(f.Date("appointment.day")), Time: parts.TypedTimeOfDay(f.Trim("appointment.time"))}
 	if at == (publicrequest.Appointment{}) {
 		at = publicrequest.ParseAppointment(f.Value("free"))
@@ -207,18 +207,18 @@ func (v *visit) replyToAsker(f *ui.Form, id publicrequest.ID) error {
 	return v.Done(f.Action, v.T("requests.done.balas"))
 }
 
-func (v *visit) isAhead(a publicrequest.Appointment) bool { return a.Day >= v.Today() }
+func (v *pageRequest) isAhead(a publicrequest.Appointment) bool { return a.Day >= v.Today() }
 
-func (v *visit) showTakeDown(f *ui.Form) error {
+func (v *pageRequest) showTakeDown(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("requests.new"), Lead: v.T("requests.new.lead"), Form: f}, takeDownBody(v, f))
 }
 
-func (v *visit) takeDown() error {
+func (v *pageRequest) takeDown() error {
 	f := v.Form()
 	issued, err := v.Requests.TakeDown(v.Ctx, v.By, ui.Read[publicrequest.Submission](f))
 	if err != nil {
 		return v.ShowFaults(f, err, v.showTakeDown)
 	}
 	request := ui.NavItem{Href: paths.Requests + "/" + string(issued.ID), Label: v.T("requests.one", "number", issued.Number)}
-	return requestparts.ShowIssuedCode(v.Visit, v.Requests, issued, request)
+	return requestparts.ShowIssuedCode(v.PageRequest, v.Requests, issued, request)
 }

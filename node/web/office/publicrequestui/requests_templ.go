@@ -26,7 +26,7 @@ import (
 )
 
 //go:noinline
-func publicRequestBody(v *visit, f *ui.Form, r publicrequest.PublicRequest, others []publicrequest.Destination) templ.Component {
+func publicRequestBody(v *pageRequest, f *ui.Form, r publicrequest.PublicRequest, others []publicrequest.Destination) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -189,7 +189,7 @@ func publicRequestBody(v *visit, f *ui.Form, r publicrequest.PublicRequest, othe
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = careparts.AnywayCheck(v.Visit, f).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = careparts.AnywayCheck(v.PageRequest, f).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -305,7 +305,7 @@ func publicRequestBody(v *visit, f *ui.Form, r publicrequest.PublicRequest, othe
 // requestStep is one thing that staff can do with a request. Its fields are the children.
 //
 //go:noinline
-func requestStep(v *visit, f *ui.Form, step string) templ.Component {
+func requestStep(v *pageRequest, f *ui.Form, step string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -368,7 +368,7 @@ func requestStep(v *visit, f *ui.Form, step string) templ.Component {
 }
 
 //go:noinline
-func requestToCaseOrBalai(v *visit, f *ui.Form, r publicrequest.PublicRequest, others []publicrequest.Destination) templ.Component {
+func requestToCaseOrBalai(v *pageRequest, f *ui.Form, r publicrequest.PublicRequest, others []publicrequest.Destination) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -409,7 +409,7 @@ func requestToCaseOrBalai(v *visit, f *ui.Form, r publicrequest.PublicRequest, o
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Checks(f, "secrecy", v.T("field.secrecy"), v.Options("secrecy", sliceutil.Strings(domain.Secrecies)...), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Checks(f, "secrecy", v.T("field.secrecy"), v.Options("secrecy", sliceutil.Strings(domain.ConfidentialityGroups)...), ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -426,7 +426,7 @@ func requestToCaseOrBalai(v *visit, f *ui.Form, r publicrequest.PublicRequest, o
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, consentparts.ToTell(v.Visit, r.Said.Asker).In("consent.givenBy", "consent.how").OrLater()).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, f, consentparts.ToTell(v.PageRequest, r.Said.Asker).In("consent.givenBy", "consent.how").OrLater()).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -472,7 +472,7 @@ func requestToCaseOrBalai(v *visit, f *ui.Form, r publicrequest.PublicRequest, o
 }
 
 //go:noinline
-func requestEndingStep(v *visit, f *ui.Form, r publicrequest.PublicRequest) templ.Component {
+func requestEndingStep(v *pageRequest, f *ui.Form, r publicrequest.PublicRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -535,7 +535,7 @@ func requestEndingStep(v *visit, f *ui.Form, r publicrequest.PublicRequest) temp
 					return templ_7745c5c3_Err
 				}
 				if r.MayReply {
-					templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, consentparts.ToTell(v.Visit, r.Said.Asker).In("agreedBy", "agreedHow").OrLater()).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, f, consentparts.ToTell(v.PageRequest, r.Said.Asker).In("agreedBy", "agreedHow").OrLater()).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -552,7 +552,7 @@ func requestEndingStep(v *visit, f *ui.Form, r publicrequest.PublicRequest) temp
 }
 
 //go:noinline
-func takeDownBody(v *visit, f *ui.Form) templ.Component {
+func takeDownBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -596,7 +596,7 @@ func takeDownBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func publicPortBody(v *visit, f *ui.Form, port publicrequest.PublicPort) templ.Component {
+func publicPortBody(v *pageRequest, f *ui.Form, port publicrequest.PublicPort) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

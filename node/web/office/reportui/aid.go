@@ -16,21 +16,21 @@ import (
 // queryAfterSigning narrows the list to what changed after the signature.
 const queryAfterSigning = "setelah"
 
-func (v *visit) aidPage() error {
-	period := reportparts.MonthInPath(v.Visit)
+func (v *pageRequest) aidPage() error {
+	period := reportparts.MonthInPath(v.PageRequest)
 	q := report.AidQuery{AfterSigning: v.Query(queryAfterSigning) != "", Cursor: v.Query("dari")}
 	audit, err := v.Reports.AidChanges(v.Ctx, v.By, period, q)
 	return v.Present(err, ui.PageProps{Title: v.T("aid.title", "month", reportparts.MonthName(v.Ctx, period))}, aidBody(v, period, audit))
 }
 
-func (v *visit) signedRupiah(n int64) string {
+func (v *pageRequest) signedRupiah(n int64) string {
 	if n < 0 {
 		return "−" + i18n.Of(v.Ctx).Rupiah(-n)
 	}
 	return "+" + i18n.Of(v.Ctx).Rupiah(n)
 }
 
-func (v *visit) aidTotals(audit report.AidAudit) (facts parts.Facts) {
+func (v *pageRequest) aidTotals(audit report.AidAudit) (facts parts.Facts) {
 	rupiah := i18n.Of(v.Ctx).Rupiah
 	if audit.Signed != nil {
 		facts.Add(v.T("aid.signed"), rupiah(*audit.Signed))
@@ -42,14 +42,14 @@ func (v *visit) aidTotals(audit report.AidAudit) (facts parts.Facts) {
 	return facts
 }
 
-func (v *visit) aidFilters() []ui.NavItem {
+func (v *pageRequest) aidFilters() []ui.NavItem {
 	return []ui.NavItem{
 		v.FilterChip(queryAfterSigning, "", v.T("aid.filter.all")),
 		v.FilterChip(queryAfterSigning, "1", v.T("aid.filter.signed")),
 	}
 }
 
-func (v *visit) aidVersion(version *care.AidVersion) string {
+func (v *pageRequest) aidVersion(version *care.AidVersion) string {
 	if version == nil {
 		return v.T("aid.absent")
 	}
@@ -63,11 +63,11 @@ func (v *visit) aidVersion(version *care.AidVersion) string {
 	return i18n.Dotted(i18n.Of(v.Ctx).Rupiah(version.Value), item, amount, v.Day(version.Day), written)
 }
 
-func (v *visit) aidChangeTitle(c report.ChangedAid) string {
+func (v *pageRequest) aidChangeTitle(c report.ChangedAid) string {
 	return i18n.Dotted(v.T("aid.kind."+string(c.Kind)), v.signedRupiah(c.Difference), v.WordsIf(c.AfterSigning, "aid.filter.signed"))
 }
 
-func (v *visit) aidChangeFacts(c report.ChangedAid) (facts parts.Facts) {
+func (v *pageRequest) aidChangeFacts(c report.ChangedAid) (facts parts.Facts) {
 	if c.Card != nil {
 		name := i18n.Dotted(caseparts.CardName(*c.Card), c.Card.Number)
 		facts = append(facts, ui.Fact{Label: v.T("aid.case"), Body: ui.More(paths.Card(*c.Card), name)})

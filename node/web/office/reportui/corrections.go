@@ -15,13 +15,13 @@ import (
 )
 
 func correctionRoutes(r router) {
-	r.Page("GET /laporan/{bulan}/bantuan", (*visit).aidPage, "listAidChanges", domain.ReadReport)
-	r.Page("GET /laporan/{bulan}/ralat", web.Unfilled((*visit).showCorrection), "listReportChanges", domain.ReadReport)
-	r.Page("POST /laporan/{bulan}/ralat", (*visit).signCorrection, "signReportCorrection", domain.SignReport)
+	r.Page("GET /laporan/{bulan}/bantuan", (*pageRequest).aidPage, "listAidChanges", domain.ReadReport)
+	r.Page("GET /laporan/{bulan}/ralat", web.Unfilled((*pageRequest).showCorrection), "listReportChanges", domain.ReadReport)
+	r.Page("POST /laporan/{bulan}/ralat", (*pageRequest).signCorrection, "signReportCorrection", domain.SignReport)
 }
 
-func (v *visit) showCorrection(f *ui.Form) error {
-	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
+func (v *pageRequest) showCorrection(f *ui.Form) error {
+	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), false)
 	if err != nil {
 		return err
 	}
@@ -30,8 +30,8 @@ func (v *visit) showCorrection(f *ui.Form) error {
 	return v.Present(err, ui.PageProps{Title: title, Form: f}, correctionBody(v, f, r, changes))
 }
 
-func (v *visit) signCorrection() error {
-	f, period := v.Form(), reportparts.MonthInPath(v.Visit)
+func (v *pageRequest) signCorrection() error {
+	f, period := v.Form(), reportparts.MonthInPath(v.PageRequest)
 	_, err := v.Reports.SignCorrection(v.Ctx, v.By, period, f.Value("hash"), f.Trim("reason"))
 	if period.Length() == report.OneMonth {
 		return v.Finish(f, err, v.showCorrection, web.NationalPath+"/"+string(period)+"/ralat", v.T("report.correct.national"))
@@ -40,7 +40,7 @@ func (v *visit) signCorrection() error {
 }
 
 // changeNote says in which figures a case counts differently.
-func (v *visit) changeNote(p report.Period, c report.ChangedCase) string {
+func (v *pageRequest) changeNote(p report.Period, c report.ChangedCase) string {
 	var lines []string
 	add := func(text string, codes []string) {
 		names := sliceutil.Map(codes, func(code string) string { return figureName(v.Ctx, p, code) })
@@ -57,12 +57,12 @@ func (v *visit) changeNote(p report.Period, c report.ChangedCase) string {
 	return i18n.Dotted(lines...)
 }
 
-func (v *visit) revisionPage() error {
+func (v *pageRequest) revisionPage() error {
 	revision, err := strconv.Atoi(v.Query("versi"))
 	if err != nil {
 		return web.ErrNoPage
 	}
-	r, err := v.Reports.AsSigned(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), revision)
+	r, err := v.Reports.AsSigned(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), revision)
 	if err != nil {
 		return err
 	}
@@ -73,14 +73,14 @@ func (v *visit) revisionPage() error {
 	return v.Show(ui.PageProps{Title: title}, revisionBody(v, monthPage{Comparison: report.Comparison{Report: r}, unfolded: true}))
 }
 
-func (v *visit) signatureFacts(s report.Signature) (facts parts.Facts) {
+func (v *pageRequest) signatureFacts(s report.Signature) (facts parts.Facts) {
 	facts.Add(v.T("report.signed.by"), s.Name)
 	facts.Add(v.T("report.signed.at"), i18n.Time(v.Ctx, s.At))
 	facts.Add(v.T("report.correct.reason"), s.Reason)
 	return facts
 }
 
-func (v *visit) checkProps(p report.Period, c report.FigureCheck) ui.NewsProps {
+func (v *pageRequest) checkProps(p report.Period, c report.FigureCheck) ui.NewsProps {
 	if c.List {
 		return ui.NewsProps{Href: behindPath(p, c.Code), End: i18n.Of(v.Ctx).Int(c.Count)}
 	}

@@ -21,7 +21,7 @@ import (
 )
 
 //go:noinline
-func checkList(v *visit, r report.Report) templ.Component {
+func checkList(v *pageRequest, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -104,7 +104,7 @@ func checkList(v *visit, r report.Report) templ.Component {
 }
 
 //go:noinline
-func correctionBody(v *visit, f *ui.Form, r report.Report, changes report.ChangedCases) templ.Component {
+func correctionBody(v *pageRequest, f *ui.Form, r report.Report, changes report.ChangedCases) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -281,7 +281,7 @@ func correctionBody(v *visit, f *ui.Form, r report.Report, changes report.Change
 }
 
 //go:noinline
-func changedCases(v *visit, p report.Period, changes report.ChangedCases) templ.Component {
+func changedCases(v *pageRequest, p report.Period, changes report.ChangedCases) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -364,7 +364,7 @@ func changedCases(v *visit, p report.Period, changes report.ChangedCases) templ.
 }
 
 //go:noinline
-func earlierRevisions(v *visit, r report.Report) templ.Component {
+func earlierRevisions(v *pageRequest, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -413,7 +413,7 @@ func earlierRevisions(v *visit, r report.Report) templ.Component {
 }
 
 //go:noinline
-func revisionBody(v *visit, p monthPage) templ.Component {
+func revisionBody(v *pageRequest, p monthPage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -19,25 +19,25 @@ import (
 )
 
 func officeRoutes(r router) {
-	r.Page("GET /pegawai", (*visit).staffPage, "listStaff", domain.ReadReport)
-	r.Page("GET /pegawai/baru", (*visit).newStaffPage, web.OnlyForm, domain.WriteReport)
-	r.Page("POST /pegawai/baru", (*visit).addStaff, "addStaff", domain.WriteReport)
-	r.Page("GET /pegawai/{pegawai}", (*visit).oneOfStaffPage, "getStaff", domain.ReadReport)
-	r.Page("POST /pegawai/{pegawai}", (*visit).changeStaff, "changeStaff", domain.WriteReport)
-	r.Page("GET /pengaduan/baru", (*visit).newComplaintPage, web.OnlyForm, domain.Register)
-	r.Page("POST /pengaduan/baru", (*visit).complain, "complain", domain.Register)
-	r.Page("GET /pengaduan/{aduan}", web.Unfilled((*visit).showComplaint), "getComplaint", domain.ReadReport)
-	r.Page("POST /pengaduan/{aduan}", (*visit).answerComplaint, "answerComplaint", domain.WriteReport)
-	r.Setting("/pegawai", (*visit).staffState)
+	r.Page("GET /pegawai", (*pageRequest).staffPage, "listStaff", domain.ReadReport)
+	r.Page("GET /pegawai/baru", (*pageRequest).newStaffPage, web.OnlyForm, domain.WriteReport)
+	r.Page("POST /pegawai/baru", (*pageRequest).addStaff, "addStaff", domain.WriteReport)
+	r.Page("GET /pegawai/{pegawai}", (*pageRequest).oneOfStaffPage, "getStaff", domain.ReadReport)
+	r.Page("POST /pegawai/{pegawai}", (*pageRequest).changeStaff, "changeStaff", domain.WriteReport)
+	r.Page("GET /pengaduan/baru", (*pageRequest).newComplaintPage, web.OnlyForm, domain.Register)
+	r.Page("POST /pengaduan/baru", (*pageRequest).complain, "complain", domain.Register)
+	r.Page("GET /pengaduan/{aduan}", web.Unfilled((*pageRequest).showComplaint), "getComplaint", domain.ReadReport)
+	r.Page("POST /pengaduan/{aduan}", (*pageRequest).answerComplaint, "answerComplaint", domain.WriteReport)
+	r.Setting("/pegawai", (*pageRequest).staffState)
 }
 
-func (v *visit) staffPage() error {
+func (v *pageRequest) staffPage() error {
 	gone := v.Query("keluar") != ""
 	all, err := v.Registers.Staff(v.Ctx, v.By, gone)
 	if err != nil {
 		return err
 	}
-	page, rest := parts.PageOf(v.Visit, all, func(s registers.Staff) string { return s.ID })
+	page, rest := parts.PageOf(v.PageRequest, all, func(s registers.Staff) string { return s.ID })
 	return v.Show(ui.PageProps{Title: v.T("staff.title"), OwnHead: true}, staffBody(v, page, rest))
 }
 
@@ -50,20 +50,20 @@ func staffOf(f *ui.Form) registers.NewStaff {
 	return s
 }
 
-func (v *visit) staffForm(f *ui.Form) error {
+func (v *pageRequest) staffForm(f *ui.Form) error {
 	colleagues, err := v.Accounts.Colleagues(v.Ctx, v.By)
 	return v.Present(err, ui.PageProps{Title: v.T("staff.one"), Form: f}, oneOfStaffBody(v, f, colleagues))
 }
 
-func (v *visit) newStaffPage() error { return v.staffForm(v.DraftForm("pegawai", "")) }
+func (v *pageRequest) newStaffPage() error { return v.staffForm(v.DraftForm("pegawai", "")) }
 
-func (v *visit) addStaff() error {
+func (v *pageRequest) addStaff() error {
 	f := v.DraftForm("pegawai", "")
 	s, err := v.Registers.AddStaff(v.Ctx, v.By, staffOf(f))
 	return v.Finish(f, err, v.staffForm, "/pegawai", v.T("staff.saved", "name", s.Name))
 }
 
-func (v *visit) oneOfStaffPage() error {
+func (v *pageRequest) oneOfStaffPage() error {
 	s, err := v.Registers.OneOfStaff(v.Ctx, v.By, v.Part("pegawai"))
 	if err != nil {
 		return err
@@ -74,31 +74,31 @@ func (v *visit) oneOfStaffPage() error {
 	return v.staffForm(f)
 }
 
-func (v *visit) changeStaff() error {
+func (v *pageRequest) changeStaff() error {
 	f := v.Form()
 	s, err := v.Registers.ChangeStaff(v.Ctx, v.By, v.Part("pegawai"), v.Version(), staffOf(f))
 	return v.Finish(f, err, v.staffForm, "/pegawai", v.T("staff.saved", "name", s.Name))
 }
 
-func (v *visit) newComplaintPage() error {
+func (v *pageRequest) newComplaintPage() error {
 	f := v.DraftForm("pengaduan", "")
 	f.SetDate("day", string(v.Today()))
 	return v.complaintForm(f)
 }
 
-func (v *visit) complaintForm(f *ui.Form) error {
+func (v *pageRequest) complaintForm(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("complaint.new"), Form: f}, newComplaintBody(v, f))
 }
 
 // momentOf is a day as somebody gave it: this moment, if it is today.
-func (v *visit) momentOf(day domain.Day) time.Time {
+func (v *pageRequest) momentOf(day domain.Day) time.Time {
 	if day == v.Today() {
 		return v.Now()
 	}
 	return day.In(v.Zone)
 }
 
-func (v *visit) complain() error {
+func (v *pageRequest) complain() error {
 	f := v.DraftForm("pengaduan", "")
 	in := ui.Read[registers.NewComplaint](f)
 	in.At = v.momentOf(domain.Day(f.Date("day")))
@@ -114,7 +114,7 @@ func (v *visit) complain() error {
 	return v.FormDone(f, next, v.T("complaint.saved", "number", c.ID))
 }
 
-func (v *visit) showComplaint(f *ui.Form) error {
+func (v *pageRequest) showComplaint(f *ui.Form) error {
 	c, err := v.Registers.Complaint(v.Ctx, v.By, v.Part("aduan"))
 	if err != nil {
 		return err
@@ -125,13 +125,13 @@ func (v *visit) showComplaint(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: title, Form: f, Print: true, About: title}, complaintBody(v, f, c))
 }
 
-func (v *visit) answerComplaint() error {
+func (v *pageRequest) answerComplaint() error {
 	f := v.Form()
 	_, err := v.Registers.AnswerComplaint(v.Ctx, v.By, v.Part("aduan"), v.Version(), f.Trim("answer"))
 	return v.Finish(f, err, v.showComplaint, paths.Inbox, v.T("complaint.answered"))
 }
 
-func (v *visit) complaintFacts(c registers.Complaint) []ui.Fact {
+func (v *pageRequest) complaintFacts(c registers.Complaint) []ui.Fact {
 	var f parts.Facts
 	f.At(v.T("complaint.at"), c.At)
 	f.Add(v.T("complaint.way"), i18n.Code(v.Ctx, "complaint.way", c.Way))
@@ -196,7 +196,7 @@ func thingName(ctx context.Context, t report.Thing) string {
 	return cmp.Or(t.Name, i18n.T(ctx, "report.thing.gone"))
 }
 
-func (v *visit) staffState() (ui.Setting, error) {
+func (v *pageRequest) staffState() (ui.Setting, error) {
 	all, err := v.Registers.Staff(v.Ctx, v.By, false)
 	return v.CountedSetting("settings.staff", len(all), ""), err
 }

@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func staffBody(v *visit, page []registers.Staff, rest parts.Rest) templ.Component {
+func staffBody(v *pageRequest, page []registers.Staff, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -100,7 +100,7 @@ func staffBody(v *visit, page []registers.Staff, rest parts.Rest) templ.Componen
 }
 
 //go:noinline
-func staffLine(v *visit, s registers.Staff) templ.Component {
+func staffLine(v *pageRequest, s registers.Staff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -171,7 +171,7 @@ func staffLine(v *visit, s registers.Staff) templ.Component {
 }
 
 //go:noinline
-func oneOfStaffBody(v *visit, f *ui.Form, colleagues []domain.Colleague) templ.Component {
+func oneOfStaffBody(v *pageRequest, f *ui.Form, colleagues []domain.Colleague) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -398,7 +398,7 @@ func oneOfStaffBody(v *visit, f *ui.Form, colleagues []domain.Colleague) templ.C
 }
 
 //go:noinline
-func newComplaintBody(v *visit, f *ui.Form) templ.Component {
+func newComplaintBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -515,7 +515,7 @@ func newComplaintBody(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func complaintBody(v *visit, f *ui.Form, c registers.Complaint) templ.Component {
+func complaintBody(v *pageRequest, f *ui.Form, c registers.Complaint) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

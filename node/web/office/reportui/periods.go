@@ -18,7 +18,7 @@ func byLength(p report.Period, ofMonth, ofLonger string) string {
 }
 
 // periodLinks lead to the years and quarters in which the listed months lie.
-func (v *visit) periodLinks(months []report.MonthLine) (links []ui.NavItem) {
+func (v *pageRequest) periodLinks(months []report.MonthLine) (links []ui.NavItem) {
 	var periods []report.Period
 	for _, length := range []int{report.OneYear, report.OneQuarter} {
 		for _, m := range months {

@@ -27,16 +27,16 @@ type monthPage struct {
 	isCurrent bool // it is neither an earlier revision nor the version for outsiders
 }
 
-func (v *visit) reportPage() (err error) {
+func (v *pageRequest) reportPage() (err error) {
 	if v.Query("versi") != "" {
 		return v.revisionPage()
 	}
 	p := monthPage{unfolded: v.Query("semua") != ""}
 	if v.Query("untuk") == "luar" {
-		p.Report, err = v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), true)
+		p.Report, err = v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), true)
 	} else {
 		p.isCurrent = true
-		p.Comparison, err = v.Reports.Compare(v.Ctx, v.By, reportparts.MonthInPath(v.Visit))
+		p.Comparison, err = v.Reports.Compare(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest))
 	}
 	if err != nil {
 		return err
@@ -45,7 +45,7 @@ func (v *visit) reportPage() (err error) {
 }
 
 // listBehind returns the address of a list of what a figure counts, or "".
-func (v *visit) listBehind(p monthPage, f report.Figure) string {
+func (v *pageRequest) listBehind(p monthPage, f report.Figure) string {
 	if f.List && (f.Value > 0 || !whole(v.Ctx, f.Code)) {
 		return behindPath(p.Report.Month, f.Code)
 	}
@@ -65,16 +65,16 @@ func (v *visit) listBehind(p monthPage, f report.Figure) string {
 func (p monthPage) compares() bool { return p.Before.Month != "" && !p.Before.Before }
 
 // began names the day on which the balai began with SERASI.
-func (v *visit) began(r report.Report) string { return i18n.Date(v.Ctx, r.Began.In(v.Zone)) }
+func (v *pageRequest) began(r report.Report) string { return i18n.Date(v.Ctx, r.Began.In(v.Zone)) }
 
 func reportPath(m report.Month, rest string) string { return "/laporan/" + string(m) + rest }
 
-func (v *visit) reportTitle(m report.Month) string {
+func (v *pageRequest) reportTitle(m report.Month) string {
 	return v.T("report.of", "month", reportparts.MonthName(v.Ctx, m))
 }
 
 // monthOnly is the name of a month without its year.
-func (v *visit) monthOnly(m report.Month) string {
+func (v *pageRequest) monthOnly(m report.Month) string {
 	if m.Length() > report.OneMonth {
 		return v.monthShort(m)
 	}
@@ -83,7 +83,7 @@ func (v *visit) monthOnly(m report.Month) string {
 }
 
 // monthShort names a period above a column.
-func (v *visit) monthShort(m report.Month) string {
+func (v *pageRequest) monthShort(m report.Month) string {
 	switch m.Length() {
 	case report.OneYear:
 		return string(m)
@@ -93,7 +93,7 @@ func (v *visit) monthShort(m report.Month) string {
 	return v.monthOnly(m)[:3]
 }
 
-func (v *visit) reportLead(r report.Report) string {
+func (v *pageRequest) reportLead(r report.Report) string {
 	_, state := reportState(v.Ctx, r.Line())
 	if r.Signed != nil || r.Before {
 		return state + "."
@@ -105,7 +105,7 @@ func (v *visit) reportLead(r report.Report) string {
 }
 
 // reportActs are the buttons beside the heading. The last one is what the report needs next.
-func (v *visit) reportActs(r report.Report) []ui.Act {
+func (v *pageRequest) reportActs(r report.Report) []ui.Act {
 	acts := []ui.Act{ui.GoTo(reportPath(r.Month, "/unduh?bentuk=xlsx"+outsideOf(r)), v.T("report.xlsx"))}
 	if n := missingEntries(r); n > 0 && awaitsEntries(r) && v.May(domain.WriteReport) {
 		acts = append(acts, ui.GoTo(reportPath(r.Month, "/isian"), v.N("report.complete", n)))
@@ -130,7 +130,7 @@ func awaitsEntries(r report.Report) bool {
 	return r.Signed == nil && !r.Outside && !r.Before && missingEntries(r) > 0
 }
 
-func (v *visit) reportLinks(r report.Report) (links parts.NavLinks) {
+func (v *pageRequest) reportLinks(r report.Report) (links parts.NavLinks) {
 	links.Add(v.May(domain.WriteReport), reportPath(r.Month, "/isian"), v.T("report.entries.go"))
 	links.Add(!r.Outside, reportPath(r.Month, "/bantuan"), v.T("aid.changes"))
 	links.Add(true, reportPath(r.Month, "?semua=1"+outsideOf(r)), v.T("report.unfold"))
@@ -143,7 +143,7 @@ func (v *visit) reportLinks(r report.Report) (links parts.NavLinks) {
 	return links
 }
 
-func (v *visit) breakdownLinks(r report.Report, current string) (links []ui.NavItem) {
+func (v *pageRequest) breakdownLinks(r report.Report, current string) (links []ui.NavItem) {
 	for _, by := range report.Breakdowns {
 		links = append(links, ui.NavItem{
 			Href:    reportPath(r.Month, "/rincian?menurut="+by+outsideOf(r)),
@@ -155,7 +155,7 @@ func (v *visit) breakdownLinks(r report.Report, current string) (links []ui.NavI
 }
 
 // monthSum is opening + in - out = closing.
-func (v *visit) monthSum(m report.MonthLine) []ui.Term {
+func (v *pageRequest) monthSum(m report.MonthLine) []ui.Term {
 	n, closing := i18n.Of(v.Ctx).Int, v.T("report.sum.now")
 	if m.Over {
 		closing = v.T(byLength(m.Month, "report.sum.closing", "report.period.closing"))
@@ -169,7 +169,7 @@ func (v *visit) monthSum(m report.MonthLine) []ui.Term {
 }
 
 // monthTrend returns a column for each month, and the same in words.
-func (v *visit) monthTrend(months []report.MonthLine) (spoken string, columns []ui.Bar) {
+func (v *pageRequest) monthTrend(months []report.MonthLine) (spoken string, columns []ui.Bar) {
 	var said []string
 	for _, m := range months {
 		columns = append(columns, ui.Bar{Label: v.monthShort(m.Month), Value: m.Closing})
@@ -180,7 +180,7 @@ func (v *visit) monthTrend(months []report.MonthLine) (spoken string, columns []
 
 // monthBars compares the services with those of the month before. A balai that recorded none gets
 // a picture of its casework instead.
-func (v *visit) monthBars(p monthPage) (caption, legend string, bars []ui.Bar) {
+func (v *pageRequest) monthBars(p monthPage) (caption, legend string, bars []ui.Bar) {
 	caption, codes := v.T("report.bars.services"), []string{"k1", "k2", "k3", "k4", "k5", "k6", "k7"}
 	if !p.countsAny(codes) {
 		caption, codes = v.T("report.chapter.casework"), []string{"response", "assessed", "conferences", "planned", "sent", "got"}
@@ -246,7 +246,7 @@ func chaptersOf(figures []report.Figure) []reportChapter {
 	return slices.DeleteFunc(chapters, func(c reportChapter) bool { return len(c.figures) == 0 })
 }
 
-func (v *visit) chapterNote(r report.Report, c reportChapter) string {
+func (v *pageRequest) chapterNote(r report.Report, c reportChapter) string {
 	note := v.N("report.count", len(c.figures))
 	if c.missing > 0 && !r.Outside && !r.Before {
 		note += ", " + v.T("report.missing", "n", c.missing)
@@ -255,7 +255,7 @@ func (v *visit) chapterNote(r report.Report, c reportChapter) string {
 }
 
 // chapterEntriesPath leads to the fields of a chapter, or is "" for a reader who may not fill them.
-func (v *visit) chapterEntriesPath(m report.Month, c reportChapter) string {
+func (v *pageRequest) chapterEntriesPath(m report.Month, c reportChapter) string {
 	if !v.May(domain.WriteReport) {
 		return ""
 	}
@@ -264,12 +264,12 @@ func (v *visit) chapterEntriesPath(m report.Month, c reportChapter) string {
 
 // entriesOpen reports whether the fields of a chapter are unfolded. Unless the address names
 // one, those are the chapters that lack a figure, and the last: it has the figures that are never counted.
-func (v *visit) entriesOpen(f *ui.Form, c reportChapter) bool {
+func (v *pageRequest) entriesOpen(f *ui.Form, c reportChapter) bool {
 	return c.name == cmp.Or(v.Query("bab"), lastChapter) || v.Query("bab") == "" && c.missing > 0 ||
 		slices.ContainsFunc(c.figures, func(x report.Figure) bool { return f.Fault("values."+x.Code) != "" })
 }
 
-func (v *visit) figureColumns(p monthPage) []string {
+func (v *pageRequest) figureColumns(p monthPage) []string {
 	columns := []string{v.T("report.figure"), v.monthShort(p.Report.Month)}
 	if p.compares() {
 		columns = append(columns, v.monthShort(p.Before.Month))

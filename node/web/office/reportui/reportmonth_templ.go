@@ -18,7 +18,7 @@ import (
 )
 
 //go:noinline
-func reportBody(v *visit, p monthPage) templ.Component {
+func reportBody(v *pageRequest, p monthPage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -281,7 +281,7 @@ func reportBody(v *visit, p monthPage) templ.Component {
 // beginning says which part of a period lies before the balai began with SERASI.
 //
 //go:noinline
-func beginning(v *visit, r report.Report) templ.Component {
+func beginning(v *pageRequest, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -325,7 +325,7 @@ func beginning(v *visit, r report.Report) templ.Component {
 }
 
 //go:noinline
-func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ.Component {
+func monthBand(v *pageRequest, month report.MonthLine, trend []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -371,7 +371,7 @@ func monthBand(v *visit, month report.MonthLine, trend []report.MonthLine) templ
 }
 
 //go:noinline
-func reportSide(v *visit, r report.Report) templ.Component {
+func reportSide(v *pageRequest, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -548,7 +548,7 @@ func reportSide(v *visit, r report.Report) templ.Component {
 // chapterFigures puts text below the table, because it does not fit a column of numbers.
 //
 //go:noinline
-func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
+func chapterFigures(v *pageRequest, p monthPage, c reportChapter) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -621,7 +621,7 @@ func chapterFigures(v *visit, p monthPage, c reportChapter) templ.Component {
 }
 
 //go:noinline
-func figureRow(v *visit, p monthPage, f report.Figure) templ.Component {
+func figureRow(v *pageRequest, p monthPage, f report.Figure) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

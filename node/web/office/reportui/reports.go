@@ -18,23 +18,23 @@ import (
 )
 
 func reportRoutes(r router) {
-	r.Page("GET /laporan", (*visit).reportsPage, "listReports", domain.ReadReport)
-	r.Page("GET /laporan/saya", (*visit).companionPage, "getCompanionReport", access.ReportOwnWork)
-	r.Page("POST /laporan/saya", (*visit).tellObstacles, "tellCompanionReport", access.ReportOwnWork)
-	r.Page("GET /laporan/{bulan}", (*visit).reportPage, "getReport getReportRevision", domain.ReadReport)
-	r.Page("GET /laporan/{bulan}/rincian", (*visit).breakdownPage, "getReport", domain.ReadReport)
-	r.Page("GET /laporan/{bulan}/daftar", (*visit).behindPage, "listBehindFigure", domain.ReadReport)
-	r.Page("POST /laporan/{bulan}/daftar", (*visit).takePeople, "exportBehindFigure", domain.Export, domain.ReadReport)
-	r.Page("GET /laporan/{bulan}/isian", (*visit).entriesPage, "getReportEntries", domain.ReadReport)
-	r.Page("POST /laporan/{bulan}/isian", (*visit).saveEntries, "editReportEntries", domain.WriteReport)
-	r.Page("GET /laporan/{bulan}/tandatangan", (*visit).signPage, "getReport", domain.ReadReport)
-	r.Page("POST /laporan/{bulan}/tandatangan", (*visit).sign, "signReport", domain.SignReport)
-	r.Page("GET /laporan/{bulan}/unduh", (*visit).downloadReport, "downloadReport", domain.ReadReport)
+	r.Page("GET /laporan", (*pageRequest).reportsPage, "listReports", domain.ReadReport)
+	r.Page("GET /laporan/saya", (*pageRequest).companionPage, "getCompanionReport", access.ReportOwnWork)
+	r.Page("POST /laporan/saya", (*pageRequest).tellObstacles, "tellCompanionReport", access.ReportOwnWork)
+	r.Page("GET /laporan/{bulan}", (*pageRequest).reportPage, "getReport getReportRevision", domain.ReadReport)
+	r.Page("GET /laporan/{bulan}/rincian", (*pageRequest).breakdownPage, "getReport", domain.ReadReport)
+	r.Page("GET /laporan/{bulan}/daftar", (*pageRequest).behindPage, "listBehindFigure", domain.ReadReport)
+	r.Page("POST /laporan/{bulan}/daftar", (*pageRequest).takePeople, "exportBehindFigure", domain.Export, domain.ReadReport)
+	r.Page("GET /laporan/{bulan}/isian", (*pageRequest).entriesPage, "getReportEntries", domain.ReadReport)
+	r.Page("POST /laporan/{bulan}/isian", (*pageRequest).saveEntries, "editReportEntries", domain.WriteReport)
+	r.Page("GET /laporan/{bulan}/tandatangan", (*pageRequest).signPage, "getReport", domain.ReadReport)
+	r.Page("POST /laporan/{bulan}/tandatangan", (*pageRequest).sign, "signReport", domain.SignReport)
+	r.Page("GET /laporan/{bulan}/unduh", (*pageRequest).downloadReport, "downloadReport", domain.ReadReport)
 	correctionRoutes(r)
 	officeRoutes(r)
 }
 
-func (v *visit) reportsPage() error {
+func (v *pageRequest) reportsPage() error {
 	last := report.Month(v.Query("sampai"))
 	months, err := v.Reports.Months(v.Ctx, v.By, last)
 	return v.Present(err, ui.PageProps{Title: v.T("report.title"), OwnHead: true}, reportsBody(v, months))
@@ -122,9 +122,9 @@ func groupName(ctx context.Context, by, group string) string {
 	return report.GroupName(i18n.Lang(ctx), by, group)
 }
 
-func (v *visit) breakdownPage() error {
+func (v *pageRequest) breakdownPage() error {
 	by := cmp.Or(v.Query("menurut"), report.BySex)
-	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("untuk") == "luar")
+	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), v.Query("untuk") == "luar")
 	if err != nil {
 		return err
 	}
@@ -134,19 +134,21 @@ func (v *visit) breakdownPage() error {
 	return v.Show(ui.PageProps{Title: v.T("report.by."+by) + ", " + reportparts.MonthName(v.Ctx, r.Month)}, breakdownBody(v, r, by))
 }
 
-func (v *visit) behindPage() error {
-	b, err := v.Reports.Behind(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("angka"), v.Query("dari"))
-	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.Visit))
+func (v *pageRequest) behindPage() error {
+	b, err := v.Reports.Behind(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), v.Query("angka"), v.Query("dari"))
+	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.PageRequest))
 	return v.Present(err, ui.PageProps{Title: v.T("report.behind", "month", month)}, behindBody(v, b))
 }
 
-func (v *visit) takePeople() error {
+func (v *pageRequest) takePeople() error {
 	f := v.Form()
-	return v.SendMade(v.Reports.People(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), f.Value("angka"), f.Value("bentuk"), v.Lang))
+	return v.SendMade(v.Reports.People(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), f.Value("angka"), f.Value("bentuk"), v.Lang))
 }
 
-func (v *visit) downloadReport() error {
-	return v.SendMade(v.Reports.Download(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Query("bentuk"), v.Query("untuk") == "luar", v.Lang))
+func (v *pageRequest) downloadReport() error {
+	return v.SendMade(
+		v.Reports.Download(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), v.Query("bentuk"), v.Query("untuk") == "luar", v.Lang),
+	)
 }
 
 // byHand are the figures that people enter.
@@ -154,9 +156,9 @@ func byHand(r report.Report) []report.Figure {
 	return sliceutil.Filter(r.Figures, func(f report.Figure) bool { return f.ByHand })
 }
 
-func (v *visit) entriesPage() error {
-	f := v.DraftForm("laporan-"+string(reportparts.MonthInPath(v.Visit)), "")
-	e, err := v.Reports.Entries(v.Ctx, v.By, reportparts.MonthInPath(v.Visit))
+func (v *pageRequest) entriesPage() error {
+	f := v.DraftForm("laporan-"+string(reportparts.MonthInPath(v.PageRequest)), "")
+	e, err := v.Reports.Entries(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest))
 	if err != nil {
 		return err
 	}
@@ -167,26 +169,26 @@ func (v *visit) entriesPage() error {
 	return v.entriesForm(f)
 }
 
-func (v *visit) entriesForm(f *ui.Form) error {
-	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
-	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.Visit))
+func (v *pageRequest) entriesForm(f *ui.Form) error {
+	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), false)
+	month := reportparts.MonthName(v.Ctx, reportparts.MonthInPath(v.PageRequest))
 	return v.Present(err, ui.PageProps{Title: v.T("report.entries", "month", month), Form: f}, entriesBody(v, f, r))
 }
 
-func (v *visit) saveEntries() error {
-	f := v.DraftForm("laporan-"+string(reportparts.MonthInPath(v.Visit)), "")
-	in := report.Entries{Month: reportparts.MonthInPath(v.Visit), Values: map[string]string{}}
+func (v *pageRequest) saveEntries() error {
+	f := v.DraftForm("laporan-"+string(reportparts.MonthInPath(v.PageRequest)), "")
+	in := report.Entries{Month: reportparts.MonthInPath(v.PageRequest), Values: map[string]string{}}
 	for name := range f.Values {
 		if code, ok := strings.CutPrefix(name, "values."); ok {
 			in.Values[code] = f.Trim(name)
 		}
 	}
 	_, err := v.Reports.Enter(v.Ctx, v.By, v.Version(), in)
-	return v.Finish(f, err, v.entriesForm, "/laporan/"+string(reportparts.MonthInPath(v.Visit)), v.T("report.entries.saved"))
+	return v.Finish(f, err, v.entriesForm, "/laporan/"+string(reportparts.MonthInPath(v.PageRequest)), v.T("report.entries.saved"))
 }
 
-func (v *visit) signPage() error {
-	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), false)
+func (v *pageRequest) signPage() error {
+	r, err := v.Reports.Get(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), false)
 	if err != nil {
 		return err
 	}
@@ -195,9 +197,9 @@ func (v *visit) signPage() error {
 	return v.Show(ui.PageProps{Title: v.T("report.sign", "month", reportparts.MonthName(v.Ctx, r.Month))}, signBody(v, f, r))
 }
 
-func (v *visit) sign() error {
-	_, err := v.Reports.Sign(v.Ctx, v.By, reportparts.MonthInPath(v.Visit), v.Form().Value("hash"))
-	return v.Pressed(err, "/laporan/"+string(reportparts.MonthInPath(v.Visit)), v.T("report.signed"))
+func (v *pageRequest) sign() error {
+	_, err := v.Reports.Sign(v.Ctx, v.By, reportparts.MonthInPath(v.PageRequest), v.Form().Value("hash"))
+	return v.Pressed(err, "/laporan/"+string(reportparts.MonthInPath(v.PageRequest)), v.T("report.signed"))
 }
 
 // missingEntries counts the figures that nobody has entered yet.
@@ -206,7 +208,7 @@ func missingEntries(r report.Report) int {
 }
 
 // companionPage is one's own monthly report as a pendamping, or that of another.
-func (v *visit) companionPage() error {
+func (v *pageRequest) companionPage() error {
 	m := cmp.Or(report.Month(v.Query("bulan")), report.MonthOf(v.Now().In(v.Zone)))
 	user := cmp.Or(domain.UserID(v.Query("petugas")), v.By.User)
 	c, err := v.Reports.Companion(v.Ctx, v.By, m, user)
@@ -222,7 +224,7 @@ func (v *visit) companionPage() error {
 	return v.Show(ui.PageProps{Title: v.T("report.mine", "month", reportparts.MonthName(v.Ctx, m)), Form: f}, companionBody(v, f, c))
 }
 
-func (v *visit) tellObstacles() error {
+func (v *pageRequest) tellObstacles() error {
 	m := report.Month(v.Form().Value("bulan"))
 	f := v.DraftForm("laporan-saya-"+string(m), "")
 	if err := v.Reports.Tell(v.Ctx, v.By, m, f.Trim("words")); err != nil {

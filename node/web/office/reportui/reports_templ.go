@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func reportsBody(v *visit, months []report.MonthLine) templ.Component {
+func reportsBody(v *pageRequest, months []report.MonthLine) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -270,7 +270,7 @@ func correctionTable(r report.Report) templ.Component {
 }
 
 //go:noinline
-func breakdownBody(v *visit, r report.Report, by string) templ.Component {
+func breakdownBody(v *pageRequest, r report.Report, by string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -563,7 +563,7 @@ func flowCell(r report.Report, by string, f report.Flow, column string, n int) t
 }
 
 //go:noinline
-func behindBody(v *visit, b report.Behind) templ.Component {
+func behindBody(v *pageRequest, b report.Behind) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -580,7 +580,7 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = ui.Back("/laporan/"+string(reportparts.MonthInPath(v.Visit)), v.T("report.of", "month", reportparts.MonthName(ctx, reportparts.MonthInPath(v.Visit)))).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Back("/laporan/"+string(reportparts.MonthInPath(v.PageRequest)), v.T("report.of", "month", reportparts.MonthName(ctx, reportparts.MonthInPath(v.PageRequest)))).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -589,9 +589,9 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		var templ_7745c5c3_Var24 string
-		templ_7745c5c3_Var24, templ_7745c5c3_Err = templ.JoinStringErrs(figureName(ctx, reportparts.MonthInPath(v.Visit), b.Code))
+		templ_7745c5c3_Var24, templ_7745c5c3_Err = templ.JoinStringErrs(figureName(ctx, reportparts.MonthInPath(v.PageRequest), b.Code))
 		if templ_7745c5c3_Err != nil {
-			return templ.Error{Err: templ_7745c5c3_Err, FileName: `office/reportui/reports.templ`, Line: 121, Col: 64}
+			return templ.Error{Err: templ_7745c5c3_Err, FileName: `office/reportui/reports.templ`, Line: 121, Col: 70}
 		}
 		_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var24))
 		if templ_7745c5c3_Err != nil {
@@ -652,17 +652,17 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 			ctx = templ.InitializeContext(ctx)
 			for _, c := range b.Items {
 				if c.Late {
-					templ_7745c5c3_Err = caseparts.CaseCard(v.Visit, c.Card, v.T("report.adds.late")).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = caseparts.CaseCard(v.PageRequest, c.Card, v.T("report.adds.late")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 				} else if c.Value == nil {
-					templ_7745c5c3_Err = caseparts.CaseCard(v.Visit, c.Card).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = caseparts.CaseCard(v.PageRequest, c.Card).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
 				} else {
-					templ_7745c5c3_Err = caseparts.CaseCard(v.Visit, c.Card, addedWords(ctx, b.Code, *c.Value)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = caseparts.CaseCard(v.PageRequest, c.Card, addedWords(ctx, b.Code, *c.Value)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -700,7 +700,7 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = ui.More(behindPath(reportparts.MonthInPath(v.Visit).Add(-1), b.Code), v.T("report.behind", "month", reportparts.MonthName(ctx, reportparts.MonthInPath(v.Visit).Add(-1)))).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.More(behindPath(reportparts.MonthInPath(v.PageRequest).Add(-1), b.Code), v.T("report.behind", "month", reportparts.MonthName(ctx, reportparts.MonthInPath(v.PageRequest).Add(-1)))).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -760,7 +760,7 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 					}
 					return nil
 				})
-				templ_7745c5c3_Err = ui.PostForm(&ui.Form{Action: reportPath(reportparts.MonthInPath(v.Visit), "/daftar")}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var30), templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.PostForm(&ui.Form{Action: reportPath(reportparts.MonthInPath(v.PageRequest), "/daftar")}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var30), templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -776,7 +776,7 @@ func behindBody(v *visit, b report.Behind) templ.Component {
 }
 
 //go:noinline
-func entriesBody(v *visit, f *ui.Form, r report.Report) templ.Component {
+func entriesBody(v *pageRequest, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -922,7 +922,7 @@ func entryField(f *ui.Form, p report.Period, i report.Indicator) templ.Component
 }
 
 //go:noinline
-func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
+func signBody(v *pageRequest, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -958,7 +958,7 @@ func signBody(v *visit, f *ui.Form, r report.Report) templ.Component {
 }
 
 //go:noinline
-func signForm(v *visit, f *ui.Form, r report.Report) templ.Component {
+func signForm(v *pageRequest, f *ui.Form, r report.Report) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1061,7 +1061,7 @@ func signForm(v *visit, f *ui.Form, r report.Report) templ.Component {
 }
 
 //go:noinline
-func companionBody(v *visit, f *ui.Form, c report.Companion) templ.Component {
+func companionBody(v *pageRequest, f *ui.Form, c report.Companion) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -69,7 +69,7 @@ func entryLabel(ctx context.Context, p report.Period, i report.Indicator) string
 	return i.NameIn(p, i18n.Lang(ctx)) + " (" + u + ")"
 }
 
-func (v *visit) monthForm(m report.Month) *ui.Form {
+func (v *pageRequest) monthForm(m report.Month) *ui.Form {
 	f := ui.NewForm(nil)
 	f.Set("bulan", string(m))
 	return f
@@ -103,6 +103,6 @@ func addsUp(r report.Report) bool {
 }
 
 // flowColumns are the headings of a table of opening, in, out and closing.
-func (v *visit) flowColumns(first string) []string {
+func (v *pageRequest) flowColumns(first string) []string {
 	return []string{first, v.T("report.column.opening"), v.T("report.column.in"), v.T("report.column.out"), v.T("report.column.closing")}
 }

@@ -10,21 +10,21 @@ import (
 )
 
 func expiryRoutes(r router) {
-	r.Page("GET /masa-berlaku", (*visit).expiriesPage, "listExpiries", domain.ReadStatus)
-	r.Setting("/masa-berlaku", (*visit).expiriesState)
+	r.Page("GET /masa-berlaku", (*pageRequest).expiriesPage, "listExpiries", domain.ReadStatus)
+	r.Setting("/masa-berlaku", (*pageRequest).expiriesState)
 }
 
-func (v *visit) expiriesPage() error {
+func (v *pageRequest) expiriesPage() error {
 	all, err := v.Tasks.Expiries(v.Ctx, v.By)
-	page, rest := parts.PageOf(v.Visit, all, func(e expiry.Expiry) string { return string(e.Kind) + e.ID })
+	page, rest := parts.PageOf(v.PageRequest, all, func(e expiry.Expiry) string { return string(e.Kind) + e.ID })
 	return v.Present(err, ui.PageProps{Title: v.T("expiry.title"), Lead: v.T("expiry.lead")}, expiriesBody(v, page, rest))
 }
 
-func (v *visit) needsRenewal(e expiry.Expiry) bool {
+func (v *pageRequest) needsRenewal(e expiry.Expiry) bool {
 	return !e.Planned && v.Today().Until(e.LastDay) <= expiry.NoticeDays
 }
 
-func (v *visit) expiryLine(e expiry.Expiry) ui.LineProps {
+func (v *pageRequest) expiryLine(e expiry.Expiry) ui.LineProps {
 	if e.Kind == expiry.Grant {
 		e.Detail = v.Code("secrecy", e.Detail)
 	}
@@ -41,7 +41,7 @@ func (v *visit) expiryLine(e expiry.Expiry) ui.LineProps {
 	return line
 }
 
-func (v *visit) expiriesState() (ui.Setting, error) {
+func (v *pageRequest) expiriesState() (ui.Setting, error) {
 	all, err := v.Tasks.Expiries(v.Ctx, v.By)
 	if due := sliceutil.Count(all, v.needsRenewal); due > 0 {
 		return ui.Setting{State: v.T("expiry.due", "n", due), Kind: ui.Wait}, err

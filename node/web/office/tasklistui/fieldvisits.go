@@ -23,21 +23,21 @@ import (
 )
 
 func fieldVisitRoutes(r router) {
-	r.Page("GET /lapangan", (*visit).fieldVisitPage, "listAssisted getOfflineRule listOverdueVisits", access.Assist, access.AllowOffline)
-	r.Page("POST /lapangan", (*visit).addFieldVisit, "addOwnNote", access.Assist, access.AllowOffline)
-	r.Page("GET /lapangan/luring", (*visit).offlinePage, web.OnlyForm, web.NoRight)
-	r.Open("GET /lapangan/pekerja.js", (*visit).offlineWorker, web.OnlyAsset)
-	r.Page("GET /lapangan/peramban", (*visit).visitsOfBrowser, web.OnlyAsset, web.NoRight)
-	r.Page("POST /lapangan/kirim", (*visit).receiveSealedVisit, "sendSealedVisit", access.Assist)
-	r.Page("POST /lapangan/izin", (*visit).allowOffline, "setOfflineRule", access.AllowOffline)
-	r.Page("POST /lapangan/alihkan", (*visit).passVisit, "passVisit", access.AllowOffline)
-	r.Setting(paths.FieldVisit, (*visit).offlineState)
+	r.Page("GET /lapangan", (*pageRequest).fieldVisitPage, "listAssisted getOfflineRule listOverdueVisits", access.Assist, access.AllowOffline)
+	r.Page("POST /lapangan", (*pageRequest).addFieldVisit, "addOwnNote", access.Assist, access.AllowOffline)
+	r.Page("GET /lapangan/luring", (*pageRequest).offlinePage, web.OnlyForm, web.NoRight)
+	r.Open("GET /lapangan/pekerja.js", (*pageRequest).offlineWorker, web.OnlyAsset)
+	r.Page("GET /lapangan/peramban", (*pageRequest).visitsOfBrowser, web.OnlyAsset, web.NoRight)
+	r.Page("POST /lapangan/kirim", (*pageRequest).receiveSealedVisit, "sendSealedVisit", access.Assist)
+	r.Page("POST /lapangan/izin", (*pageRequest).allowOffline, "setOfflineRule", access.AllowOffline)
+	r.Page("POST /lapangan/alihkan", (*pageRequest).passVisit, "passVisit", access.AllowOffline)
+	r.Setting(paths.FieldVisit, (*pageRequest).offlineState)
 }
 
 const fieldPagePath = "/lapangan/bawa"
 
 // usesFieldPage reports whether the field page takes the place of the offline note for this reader.
-func (v *visit) usesFieldPage() bool {
+func (v *pageRequest) usesFieldPage() bool {
 	if v.Fieldwork == nil || v.Practice || !v.May(domain.AddToCase) {
 		return false
 	}
@@ -54,7 +54,7 @@ type fieldState struct {
 	workers []ui.Option // and who can take one over
 }
 
-func (v *visit) fieldState() (state fieldState, err error) {
+func (v *pageRequest) fieldState() (state fieldState, err error) {
 	rule, err := v.Cases.Assistance().Offline(v.Ctx, v.By)
 	if err != nil {
 		return state, err
@@ -66,7 +66,7 @@ func (v *visit) fieldState() (state fieldState, err error) {
 }
 
 // fieldStateOfDay is for the first page, which must open whatever else fails.
-func (v *visit) fieldStateOfDay() fieldState {
+func (v *pageRequest) fieldStateOfDay() fieldState {
 	if !v.May(access.Assist) || v.Practice {
 		return fieldState{}
 	}
@@ -75,7 +75,7 @@ func (v *visit) fieldStateOfDay() fieldState {
 	return state
 }
 
-func (v *visit) ownPeoplePath() string {
+func (v *pageRequest) ownPeoplePath() string {
 	if v.onlyAssists() {
 		return paths.Assisted
 	}
@@ -87,7 +87,7 @@ func unfiledVisitPath(d caseload.Draft) string {
 }
 
 // unfiledDraft is the name of the draft that the address names, or "".
-func (v *visit) unfiledDraft() string {
+func (v *pageRequest) unfiledDraft() string {
 	if !domain.IsID(v.Query("draf")) {
 		return ""
 	}
@@ -95,7 +95,7 @@ func (v *visit) unfiledDraft() string {
 }
 
 // fieldVisitForm is a new visit, or the unfiled one that the address names.
-func (v *visit) fieldVisitForm() *ui.Form {
+func (v *pageRequest) fieldVisitForm() *ui.Form {
 	if v.unfiledDraft() == "" {
 		return v.Form()
 	}
@@ -115,7 +115,7 @@ func withoutDraft(form templ.Component) templ.Component {
 
 // fieldVisitPage leads to the field page, unless the reader has something to do here. The field page links back with
 // a query, for a note about somebody who cannot be taken along.
-func (v *visit) fieldVisitPage() error {
+func (v *pageRequest) fieldVisitPage() error {
 	if v.Request.URL.RawQuery != "" || v.May(access.AllowOffline) || !v.usesFieldPage() {
 		return v.showFieldVisit(v.fieldVisitForm())
 	}
@@ -129,7 +129,7 @@ func (v *visit) fieldVisitPage() error {
 	return v.Redirect(fieldPagePath)
 }
 
-func (v *visit) showFieldVisit(f *ui.Form) error {
+func (v *pageRequest) showFieldVisit(f *ui.Form) error {
 	state, err := v.fieldState()
 	if err != nil {
 		return err
@@ -152,12 +152,12 @@ func (v *visit) showFieldVisit(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("offline.title"), Form: f}, fieldVisitBody(v, f, state, options))
 }
 
-func (v *visit) addFieldVisit() (err error) {
+func (v *pageRequest) addFieldVisit() (err error) {
 	f, assistance := v.fieldVisitForm(), v.Cases.Assistance()
 	id := assistance.CaseNumbered(v.By, cmp.Or(f.Trim("number"), f.Value("who")))
 	note := caseload.OwnNote{Kind: "visit", Text: parts.LongText(f, "text")}
 	if note.At, err = v.Moment(f, "at"); id == "" {
-		err = domain.Faulty(domain.Fault{Field: "who", Words: "is not in the list"})
+		err = domain.Faulty(domain.FieldError{Field: "who", Words: "is not in the list"})
 	}
 	if err == nil {
 		_, err = assistance.AddNote(v.Ctx, v.By, id, note)
@@ -169,7 +169,7 @@ func (v *visit) addFieldVisit() (err error) {
 	return v.FormDone(f, paths.FieldVisit, v.T("assist.saved"))
 }
 
-func (v *visit) addOverdueVisits(state *fieldState) error {
+func (v *pageRequest) addOverdueVisits(state *fieldState) error {
 	if !v.May(access.AllowOffline) {
 		return nil
 	}
@@ -180,18 +180,18 @@ func (v *visit) addOverdueVisits(state *fieldState) error {
 	for _, x := range visits {
 		state.overdue = append(state.overdue, ui.Option{Value: x.ID, Label: i18n.Dotted(x.Holder, i18n.Time(v.Ctx, x.Since))})
 	}
-	state.workers, err = reportparts.WorkerOptions(v.Visit, v.Registers)
+	state.workers, err = reportparts.WorkerOptions(v.PageRequest, v.Registers)
 	return err
 }
 
-func (v *visit) passVisit() error {
+func (v *pageRequest) passVisit() error {
 	f := v.Form()
 	err := v.Cases.Assistance().PassVisit(v.Ctx, v.By, f.Value("visit"), domain.UserID(f.Value("to")))
 	return v.Pressed(err, paths.FieldVisit, v.T("offline.passed"))
 }
 
 // offlinePage is the form that a telephone stores. It names nobody, and its writer by initials only.
-func (v *visit) offlinePage() error {
+func (v *pageRequest) offlinePage() error {
 	state, err := v.fieldState()
 	if err != nil {
 		return err
@@ -200,14 +200,14 @@ func (v *visit) offlinePage() error {
 		return domain.Forbidden.Because("this balai does not let your phone keep visits")
 	}
 	f := v.Form()
-	writer := domain.Person{Claims: []domain.Claim{{Kind: domain.ClaimName, Value: v.By.Name}}}.Initials()
+	writer := domain.Person{Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: v.By.Name}}}.Initials()
 	f.Action, v.By = paths.FieldVisit, domain.Actor{}
 	props := ui.PageProps{Title: v.T("offline.title"), Lead: v.T("offline.lead") + " " + v.T("offline.writer", "initials", writer)}
 	return v.Show(props, offlineBody(v, f, state.OfflineProps))
 }
 
 // visitsOfBrowser lets any page load the script that sends visits, if its browser keeps some.
-func (v *visit) visitsOfBrowser() error {
+func (v *pageRequest) visitsOfBrowser() error {
 	p := ui.OfflineProps{User: string(v.By.User), TrainingCookie: v.TrainingCookie()}
 	if v.May(access.Assist) {
 		rule, err := v.Cases.Assistance().Offline(v.Ctx, v.By)
@@ -227,12 +227,12 @@ func (v *visit) visitsOfBrowser() error {
 var offlineWorkerScript []byte
 
 // offlineWorker has an address that never changes, because browsers look there for a newer one.
-func (v *visit) offlineWorker() error {
+func (v *pageRequest) offlineWorker() error {
 	v.Response.Header().Set("Service-Worker-Allowed", paths.FieldVisit)
 	return v.SendBytes(web.MediaTypeOf(".js"), offlineWorkerScript)
 }
 
-func (v *visit) receiveSealedVisit() error {
+func (v *pageRequest) receiveSealedVisit() error {
 	receipt, err := v.Cases.Assistance().ReceiveVisit(v.Ctx, v.By, v.Form().Value("sealed"))
 	if err != nil {
 		return err
@@ -245,12 +245,12 @@ func (v *visit) receiveSealedVisit() error {
 	return nil
 }
 
-func (v *visit) allowOffline() error {
+func (v *pageRequest) allowOffline() error {
 	_, err := v.Cases.Assistance().AllowOffline(v.Ctx, v.By, v.Form().Value("allowed") == "yes")
 	return v.Pressed(err, paths.FieldVisit, "")
 }
 
-func (v *visit) offlineState() (ui.Setting, error) {
+func (v *pageRequest) offlineState() (ui.Setting, error) {
 	rule, err := v.Cases.Assistance().Offline(v.Ctx, v.By)
 	return v.SwitchedSetting(rule.Allowed, "settings.allowed", "settings.forbidden"), err
 }

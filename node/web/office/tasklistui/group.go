@@ -28,13 +28,13 @@ func groupPath(group, key string) string {
 }
 
 // leadsToNext reports whether a task ends with a form after which the user is free for the next.
-func leadsToNext(e tasklist.Errand) bool {
+func leadsToNext(e tasklist.TaskItem) bool {
 	return !e.Acknowledge && !e.Secret && !tasklist.KindOf(e.Kind).LeadsOn
 }
 
 // linkInGroup opens the form of the first task. Saving leads to the second, so a task that was skipped stays skipped.
 // Without a second it leads to what is left of the group.
-func linkInGroup(group string, tasks []tasklist.Errand) string {
+func linkInGroup(group string, tasks []tasklist.TaskItem) string {
 	then := groupPath(group, "")
 	if len(tasks) > 1 {
 		then = groupPath(group, tasks[1].Key)
@@ -43,30 +43,30 @@ func linkInGroup(group string, tasks []tasklist.Errand) string {
 }
 
 // openNextTask looks the task up again, because a colleague may have done it meanwhile.
-func (v *visit) openNextTask() error {
+func (v *pageRequest) openNextTask() error {
 	group := v.Query(queryGroup)
-	page, err := v.Tasks.Errands(v.Ctx, v.By, tasklist.ErrandQuery{Group: group, From: v.Query(queryNext), Limit: 2})
+	page, err := v.Tasks.TaskItems(v.Ctx, v.By, tasklist.TaskQuery{Group: group, From: v.Query(queryNext), Limit: 2})
 	if err != nil {
 		return err
 	}
 	if len(page.Items) == 0 || !leadsToNext(page.Items[0]) {
 		return v.Redirect(groupPath(group, ""))
 	}
-	web.AddToFlash(v.Visit, v.T("today.fold.next", "n", page.Total))
+	web.AddToFlash(v.PageRequest, v.T("today.fold.next", "n", page.Total))
 	return v.Redirect(linkInGroup(group, page.Items))
 }
 
-// showMoreErrands lists the tasks of a folded row.
-func (v *visit) showMoreErrands() error {
-	q := tasklist.ErrandQuery{Group: v.Query(queryGroup), Cursor: v.Query("dari"), Limit: parts.MostErrands}
-	page, err := v.Tasks.Errands(v.Ctx, v.By, q)
+// showMoreTasks lists the tasks of a folded row.
+func (v *pageRequest) showMoreTasks() error {
+	q := tasklist.TaskQuery{Group: v.Query(queryGroup), Cursor: v.Query("dari"), Limit: parts.MostTasks}
+	page, err := v.Tasks.TaskItems(v.Ctx, v.By, q)
 	if errors.Is(err, domain.Invalid) || err == nil && len(page.Items) == 0 { // all is done, or the address is truncated
 		return v.Redirect("/")
 	}
-	return v.Present(err, ui.PageProps{Title: v.T("today.title")}, moreErrandsBody(v, q, page))
+	return v.Present(err, ui.PageProps{Title: v.T("today.title")}, moreTasksBody(v, q, page))
 }
 
-func (v *visit) listTitle(q tasklist.ErrandQuery, first tasklist.Errand) string {
+func (v *pageRequest) listTitle(q tasklist.TaskQuery, first tasklist.TaskItem) string {
 	switch {
 	case q.Group == tasklist.GroupNews:
 		return v.T("today.section.information")
@@ -77,13 +77,13 @@ func (v *visit) listTitle(q tasklist.ErrandQuery, first tasklist.Errand) string 
 }
 
 // listLine is the line of the first task.
-func (v *visit) listLine(group string, tasks []tasklist.Errand) (string, ui.LineProps) {
+func (v *pageRequest) listLine(group string, tasks []tasklist.TaskItem) (string, ui.LineProps) {
 	if group == tasklist.GroupNews {
 		return v.newsLine(tasks[0])
 	}
-	title, p := v.errandLine(tasks[0], nil)
+	title, p := v.taskItemLine(tasks[0], nil)
 	if group != "" && leadsToNext(tasks[0]) {
-		p.Act = ui.GoTo(linkInGroup(group, tasks), taskparts.ErrandAct(v.Visit, tasks[0]))
+		p.Act = ui.GoTo(linkInGroup(group, tasks), taskparts.TaskAct(v.PageRequest, tasks[0]))
 	}
 	return title, p
 }

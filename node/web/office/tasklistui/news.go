@@ -14,8 +14,8 @@ func News(tasks *tasklist.Index, writes func() uint64) web.News { return inboxNe
 
 // inboxNews tells open pages when the number of things in the inbox changes.
 type inboxNews struct {
-	writes func() uint64
-	waits  *tasklist.Index
+	writes    func() uint64
+	taskIndex *tasklist.Index
 }
 
 // newsEvery is how often Watch counts.
@@ -24,7 +24,7 @@ const newsEvery = 3 * time.Second
 // Now returns the number of things in the inbox. Its mark is that number plus one, so
 // that an empty inbox differs from no mark.
 func (n inboxNews) Now(ctx context.Context, by domain.Actor) (web.Update, error) {
-	inbox, err := n.waits.Inbox(ctx, by)
+	inbox, err := n.taskIndex.Inbox(ctx, by)
 	return web.Update{Mark: uint64(inbox) + 1, Inbox: inbox}, err
 }
 

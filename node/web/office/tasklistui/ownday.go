@@ -30,7 +30,7 @@ type ownDay struct {
 // leastOwnRows are shown however many other tasks wait.
 const leastOwnRows = 5
 
-func (v *visit) ownDay(listed tasklist.Day) (day ownDay, err error) {
+func (v *pageRequest) ownDay(listed tasklist.Day) (day ownDay, err error) {
 	room := max(spareRows(listed), leastOwnRows)
 	if access.ProfessionOf(v.By.Roles) != "" {
 		day.places, err = v.Cases.Assistance().Workplaces(v.Ctx, v.By)

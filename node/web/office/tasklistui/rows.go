@@ -28,7 +28,7 @@ func headingKind(rows []tasklist.DayRow, own ownDay) string {
 
 func hasSuggestion(rows []tasklist.DayRow, workers []tasklist.Carer) bool {
 	return slices.ContainsFunc(rows, func(row tasklist.DayRow) bool {
-		return row.Group == "" && slices.ContainsFunc(row.Tasks, func(e tasklist.Errand) bool {
+		return row.Group == "" && slices.ContainsFunc(row.Tasks, func(e tasklist.TaskItem) bool {
 			_, found := suggestedWorker(e, workers)
 			return found
 		})
@@ -36,20 +36,20 @@ func hasSuggestion(rows []tasklist.DayRow, workers []tasklist.Carer) bool {
 }
 
 // staysInSight reports whether a person's further task is shown without a click.
-func (v *visit) staysInSight(e tasklist.Errand) bool {
+func (v *pageRequest) staysInSight(e tasklist.TaskItem) bool {
 	routine := strings.HasPrefix(e.Kind, tasklist.IsDue) || e.Kind == tasklist.Resting
 	return !routine || e.IsDanger() || e.Urgency != "" || !e.At.IsZero() && v.DaysUntil(e.At) == 0
 }
 
 // kindTitle says what all tasks of e's group have in common.
-func (v *visit) kindTitle(e tasklist.Errand) string { return v.Code("errand", e.Kind) }
+func (v *pageRequest) kindTitle(e tasklist.TaskItem) string { return v.Code("errand", e.Kind) }
 
 // foldedLine stands for many tasks of one kind. Its title lists them, and its button starts with the first.
-func (v *visit) foldedLine(row tasklist.DayRow) (string, ui.LineProps) {
+func (v *pageRequest) foldedLine(row tasklist.DayRow) (string, ui.LineProps) {
 	first := row.Tasks[0]
 	p := ui.LineProps{Href: groupPath(row.Group, ""), What: v.namesIn(row), Late: row.Late > 0}
-	p.TagKind, p.Tag = v.errandTag(first)
-	p.When, _ = taskparts.ErrandWhen(v.Visit, first)
+	p.TagKind, p.Tag = v.taskTag(first)
+	p.When, _ = taskparts.TaskWhen(v.PageRequest, first)
 	if p.Late {
 		p.When = v.T("today.fold.late", "n", row.Late)
 	}
@@ -60,11 +60,11 @@ func (v *visit) foldedLine(row tasklist.DayRow) (string, ui.LineProps) {
 	if leadsToNext(first) {
 		p.Act = ui.GoTo(linkInGroup(row.Group, row.Tasks), v.T("today.fold.start"))
 	}
-	return parts.WithCount(v.Visit, v.kindTitle(first), row.Count), p
+	return parts.WithCount(v.PageRequest, v.kindTitle(first), row.Count), p
 }
 
-func (v *visit) namesIn(row tasklist.DayRow) string {
-	all := sliceutil.Map(row.Tasks, func(e tasklist.Errand) string { return cmp.Or(e.Name, e.Number) })
+func (v *pageRequest) namesIn(row tasklist.DayRow) string {
+	all := sliceutil.Map(row.Tasks, func(e tasklist.TaskItem) string { return cmp.Or(e.Name, e.Number) })
 	names := format.JoinNonEmpty(slices.Compact(all)...)
 	switch rest := row.Count - len(row.Tasks); {
 	case names == "" && row.Tasks[0].Secret:

@@ -25,7 +25,7 @@ import (
 // dayPart is absent without rows. Children are further lines.
 //
 //go:noinline
-func dayPart(v *visit, day tasklist.Day, own ownDay, part tasklist.Part, title string, p ui.GroupProps) templ.Component {
+func dayPart(v *pageRequest, day tasklist.Day, own ownDay, part tasklist.Part, title string, p ui.GroupProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -106,7 +106,7 @@ func dayPart(v *visit, day tasklist.Day, own ownDay, part tasklist.Part, title s
 }
 
 //go:noinline
-func foldedRow(v *visit, row tasklist.DayRow) templ.Component {
+func foldedRow(v *pageRequest, row tasklist.DayRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -154,7 +154,7 @@ func foldedRow(v *visit, row tasklist.DayRow) templ.Component {
 // personRow takes assisted from a profession's own list. For other users it is empty.
 //
 //go:noinline
-func personRow(v *visit, tasks []tasklist.Errand, assisted caseload.Assisted, workers []tasklist.Carer) templ.Component {
+func personRow(v *pageRequest, tasks []tasklist.TaskItem, assisted caseload.Assisted, workers []tasklist.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -171,7 +171,7 @@ func personRow(v *visit, tasks []tasklist.Errand, assisted caseload.Assisted, wo
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		title, line := v.errandLine(tasks[0], workers)
+		title, line := v.taskItemLine(tasks[0], workers)
 		if len(tasks)+len(assisted.Tasks) > 1 {
 			line.Below = furtherTasks(v, tasks[1:], assisted, workers)
 		}
@@ -206,7 +206,7 @@ func personRow(v *visit, tasks []tasklist.Errand, assisted caseload.Assisted, wo
 }
 
 //go:noinline
-func furtherTasks(v *visit, tasks []tasklist.Errand, assisted caseload.Assisted, workers []tasklist.Carer) templ.Component {
+func furtherTasks(v *pageRequest, tasks []tasklist.TaskItem, assisted caseload.Assisted, workers []tasklist.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -223,12 +223,12 @@ func furtherTasks(v *visit, tasks []tasklist.Errand, assisted caseload.Assisted,
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		folded := sliceutil.Filter(tasks, func(e tasklist.Errand) bool { return !v.staysInSight(e) })
+		folded := sliceutil.Filter(tasks, func(e tasklist.TaskItem) bool { return !v.staysInSight(e) })
 		templ_7745c5c3_Err = otherTasks(v, sliceutil.Filter(tasks, v.staysInSight), workers).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = careparts.TaskItems(v.Visit, assisted).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = careparts.TaskItems(v.PageRequest, assisted).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -259,7 +259,7 @@ func furtherTasks(v *visit, tasks []tasklist.Errand, assisted caseload.Assisted,
 }
 
 //go:noinline
-func dangersOf(v *visit, e tasklist.Errand) templ.Component {
+func dangersOf(v *pageRequest, e tasklist.TaskItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -287,7 +287,7 @@ func dangersOf(v *visit, e tasklist.Errand) templ.Component {
 }
 
 //go:noinline
-func otherTasks(v *visit, tasks []tasklist.Errand, workers []tasklist.Carer) templ.Component {
+func otherTasks(v *pageRequest, tasks []tasklist.TaskItem, workers []tasklist.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -317,9 +317,9 @@ func otherTasks(v *visit, tasks []tasklist.Errand, workers []tasklist.Carer) tem
 			}
 			ctx = templ.InitializeContext(ctx)
 			for _, e := range tasks {
-				title, line := v.errandLine(e, workers)
-				what := taskparts.ErrandWhat(v.Visit, e)
-				item := ui.NewsProps{Note: i18n.Dotted(taskparts.ErrandDetail(v.Visit, v.Directory, e), line.When, e.Where)}
+				title, line := v.taskItemLine(e, workers)
+				what := taskparts.TaskWhat(v.PageRequest, e)
+				item := ui.NewsProps{Note: i18n.Dotted(taskparts.TaskDetail(v.PageRequest, v.Directory, e), line.When, e.Where)}
 				if e.Acknowledge {
 					item.Href = e.Form
 				}
@@ -357,7 +357,7 @@ func otherTasks(v *visit, tasks []tasklist.Errand, workers []tasklist.Carer) tem
 }
 
 //go:noinline
-func moreErrandsBody(v *visit, q tasklist.ErrandQuery, page tasklist.Errands) templ.Component {
+func moreTasksBody(v *pageRequest, q tasklist.TaskQuery, page tasklist.TaskItems) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -420,7 +420,7 @@ func moreErrandsBody(v *visit, q tasklist.ErrandQuery, page tasklist.Errands) te
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.LineGroup(parts.WithCount(v.Visit, v.listTitle(q, page.Items[0]), page.Total), ui.GroupProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.LineGroup(parts.WithCount(v.PageRequest, v.listTitle(q, page.Items[0]), page.Total), ui.GroupProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -433,7 +433,7 @@ func moreErrandsBody(v *visit, q tasklist.ErrandQuery, page tasklist.Errands) te
 }
 
 //go:noinline
-func backlogs(v *visit, workers []tasklist.Carer) templ.Component {
+func backlogs(v *pageRequest, workers []tasklist.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -476,7 +476,7 @@ func backlogs(v *visit, workers []tasklist.Carer) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = ui.Fold(parts.WithCount(v.Visit, v.T("today.workers.rest"), len(rest)), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Fold(parts.WithCount(v.PageRequest, v.T("today.workers.rest"), len(rest)), ui.FoldProps{}).Render(templ.WithChildren(ctx, templ_7745c5c3_Var17), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -486,7 +486,7 @@ func backlogs(v *visit, workers []tasklist.Carer) templ.Component {
 }
 
 //go:noinline
-func backlogTable(v *visit, caption string, workers []tasklist.Carer) templ.Component {
+func backlogTable(v *pageRequest, caption string, workers []tasklist.Carer) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

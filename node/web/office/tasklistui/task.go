@@ -15,7 +15,7 @@ import (
 )
 
 // tasksPage is the last part of Hari ini in full: all that is due, risk and lateness first.
-func (v *visit) tasksPage() error {
+func (v *pageRequest) tasksPage() error {
 	f := v.FilterForm("milik", "terlambat", "jenis")
 	q := care.TaskQuery{
 		Whose:  f.Value("milik"),
@@ -30,7 +30,7 @@ func (v *visit) tasksPage() error {
 }
 
 // taskChips choose whose tasks are listed. The last one switches "only late" on and off.
-func (v *visit) taskChips(q care.TaskQuery, counts caseload.TaskCounts) []ui.NavItem {
+func (v *pageRequest) taskChips(q care.TaskQuery, counts caseload.TaskCounts) []ui.NavItem {
 	late := v.FilterChip("terlambat", "1", v.T("care.tasks.late"))
 	if late.Count = counts.Late; q.Late {
 		late.Href, late.Current = v.UrlWithout("terlambat"), true
@@ -52,7 +52,7 @@ func (v *visit) taskChips(q care.TaskQuery, counts caseload.TaskCounts) []ui.Nav
 	return append(chips, late)
 }
 
-func (v *visit) taskKindChips(counts caseload.TaskCounts) (chips []ui.NavItem) {
+func (v *pageRequest) taskKindChips(counts caseload.TaskCounts) (chips []ui.NavItem) {
 	for _, kind := range append([]string{""}, care.DueKinds...) {
 		chip := v.FilterChip("jenis", kind, cmp.Or(v.Code("care.due", kind), v.T("care.tasks.all")))
 		if chip.Count = counts.Kinds[kind]; chip.Count > 0 || chip.Current || kind == "" {
@@ -68,7 +68,7 @@ type taskGroup struct {
 	dues        []care.Due
 }
 
-func (v *visit) taskGroups(dues []care.Due) []taskGroup {
+func (v *pageRequest) taskGroups(dues []care.Due) []taskGroup {
 	groups := []taskGroup{
 		{title: v.T("today.section.risk"), kind: ui.Urgent},
 		{title: v.T("care.tasks.late"), kind: ui.Bad},
@@ -86,10 +86,12 @@ func (v *visit) taskGroups(dues []care.Due) []taskGroup {
 }
 
 // taskLine is a task among those of many cases: who, what and when.
-func (v *visit) taskLine(d care.Due) ui.LineProps {
-	_, when := taskparts.Lateness(v.Visit, d)
-	line := ui.LineProps{What: taskparts.DueWords(v.Visit, d), When: when, WhenNote: taskparts.TaskDetails(v.Visit, d), Late: d.Late > 0}
-	line.Href, line.Act = paths.Case(d.Case, ""), ui.GoTo(taskparts.DueLink(v.Visit, d), taskparts.DueLabel(v.Visit, d))
+func (v *pageRequest) taskLine(d care.Due) ui.LineProps {
+	_, when := taskparts.Lateness(v.PageRequest, d)
+	line := ui.LineProps{
+		What: taskparts.DueWords(v.PageRequest, d), When: when, WhenNote: taskparts.TaskDetails(v.PageRequest, d), Late: d.Late > 0,
+	}
+	line.Href, line.Act = paths.Case(d.Case, ""), ui.GoTo(taskparts.DueLink(v.PageRequest, d), taskparts.DueLabel(v.PageRequest, d))
 	if line.Note = d.Number; d.Urgency != domain.NotUrgent && d.Urgency != "" {
 		line.Note = i18n.Code(v.Ctx, "urgency", string(d.Urgency))
 	}

@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func tasksBody(v *visit, q care.TaskQuery, page domain.Page[care.Due], counts caseload.TaskCounts) templ.Component {
+func tasksBody(v *pageRequest, q care.TaskQuery, page domain.Page[care.Due], counts caseload.TaskCounts) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -13,7 +13,7 @@ import (
 func Tasks(index *tasklist.Index) web.Tasks { return taskparts.Source{Index: index} }
 
 // TaskWords says who waits and for what, and then what it is about, for the command line.
-func TaskWords(ctx context.Context, e tasklist.Errand) (what, about string) {
+func TaskWords(ctx context.Context, e tasklist.TaskItem) (what, about string) {
 	what = i18n.Code(ctx, "errand", e.Kind)
 	balai, more := i18n.Balai(ctx, e.Balai), e.Words
 	switch {

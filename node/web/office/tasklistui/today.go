@@ -22,11 +22,11 @@ import (
 )
 
 func todayRoutes(r router) {
-	r.Page("GET /{$}", (*visit).todayPage, "getDay listErrands listTasks listNotices", web.NoRight)
-	r.Page("POST /pemberitahuan", (*visit).acknowledge, "acknowledgeErrand dropNotice", web.NoRight)
+	r.Page("GET /{$}", (*pageRequest).todayPage, "getDay listErrands listTasks listNotices", web.NoRight)
+	r.Page("POST /pemberitahuan", (*pageRequest).acknowledge, "acknowledgeErrand dropNotice", web.NoRight)
 }
 
-func (v *visit) acknowledge() error {
+func (v *pageRequest) acknowledge() error {
 	f := v.Form()
 	return v.Pressed(v.Tasks.Acknowledge(v.Ctx, v.By, f.Value("key")), paths.Local(f.Value("kembali")), "")
 }
@@ -36,7 +36,7 @@ const mostLater = 4
 
 // todayPage shows what waits, what happens today and what is new. If that cannot be read, the
 // page says so, because an empty page must mean that nothing waits.
-func (v *visit) todayPage() error {
+func (v *pageRequest) todayPage() error {
 	if v.onlyWatches() {
 		return v.Redirect(paths.ClusterHealth)
 	}
@@ -50,7 +50,7 @@ func (v *visit) todayPage() error {
 		return v.openNextTask()
 	}
 	if v.Query("dari") != "" || v.Query(queryGroup) != "" {
-		return v.showMoreErrands()
+		return v.showMoreTasks()
 	}
 	day, err := v.Tasks.Day(v.Ctx, v.By)
 	if err != nil {
@@ -83,7 +83,7 @@ func casesWithRow(day tasklist.Day) map[domain.CaseID]bool {
 }
 
 // laterTasks fill a day without routine work with the next tasks of people who have no row yet.
-func (v *visit) laterTasks(day tasklist.Day) ([]care.Due, error) {
+func (v *pageRequest) laterTasks(day tasklist.Day) ([]care.Due, error) {
 	room := min(spareRows(day)-len(day.News), mostLater)
 	if room <= 0 || len(rowsOf(day, tasklist.PartRoutine)) > 0 || !v.May(domain.ReadCase) || !v.May(domain.Find) {
 		return nil, nil
@@ -101,12 +101,12 @@ func (v *visit) laterTasks(day tasklist.Day) ([]care.Due, error) {
 }
 
 // dailyWork are the pages that the visitor needs now and then, and does not reach by the menu.
-func (v *visit) dailyWork(day tasklist.Day) (links parts.NavLinks) {
+func (v *pageRequest) dailyWork(day tasklist.Day) (links parts.NavLinks) {
 	has, _ := v.Cases.Facilities() // drawMenu logs the error
 	add := func(needed bool, href, label string) { links.Add(needed && !v.InMenu(href, has), href, label) }
 	beds := day.Beds.Taken + day.Beds.Free
 	links.Add(beds > 0, "/hunian", v.T("today.beds.taken", "taken", day.Beds.Taken, "all", beds))
-	add(beds == 0 && (parts.AtCounter(v.Visit) || v.May(domain.SetUp)), "/hunian", v.T("care.board"))
+	add(beds == 0 && (parts.AtCounter(v.PageRequest) || v.May(domain.SetUp)), "/hunian", v.T("care.board"))
 	add(!v.May(domain.Register), "/loket", v.T("counter.open")) // the list of cases leads there
 	add(true, "/surat", v.T("letter.nav"))
 	add(v.May(domain.PrepareOffer), "/usulan", v.T("proposal.title"))
@@ -114,13 +114,13 @@ func (v *visit) dailyWork(day tasklist.Day) (links parts.NavLinks) {
 	add(v.May(domain.Find), "/piket", v.T("today.work.duty"))
 	add(!v.May(domain.SetUp), "/impor", v.T("import.nav"))
 	if activities := v.Activities(has); len(activities) > 0 {
-		add(v.May(domain.Assign) || parts.AtCounter(v.Visit), activities[0].Href, v.T("menu.activities"))
+		add(v.May(domain.Assign) || parts.AtCounter(v.PageRequest), activities[0].Href, v.T("menu.activities"))
 	}
 	return links
 }
 
 // dayLead is the sentence below the heading. Its count is the only one of the page, and covers all its tasks.
-func (v *visit) dayLead(day tasklist.Day, chores int) string {
+func (v *pageRequest) dayLead(day tasklist.Day, chores int) string {
 	waiting := chores
 	for _, s := range day.Sections {
 		waiting += s.Count
@@ -131,17 +131,17 @@ func (v *visit) dayLead(day tasklist.Day, chores int) string {
 	return i18n.Day(v.Ctx, v.Now()) + ". " + v.N("today.waiting", waiting)
 }
 
-// errandLine names who waits first: that is what a caseworker looks for.
-func (v *visit) errandLine(e tasklist.Errand, workers []tasklist.Carer) (title string, p ui.LineProps) {
+// taskItemLine names who waits first: that is what a caseworker looks for.
+func (v *pageRequest) taskItemLine(e tasklist.TaskItem, workers []tasklist.Carer) (title string, p ui.LineProps) {
 	p = ui.LineProps{
 		Href: e.Page(),
 		Note: cmp.Or(v.YearsOld(e.Age), e.Number),
-		What: taskparts.ErrandDetail(v.Visit, v.Directory, e),
-		Late: taskparts.IsLate(v.Visit, e),
-		Act:  taskparts.Button(v.Visit, e),
+		What: taskparts.TaskDetail(v.PageRequest, v.Directory, e),
+		Late: taskparts.IsLate(v.PageRequest, e),
+		Act:  taskparts.Button(v.PageRequest, e),
 	}
-	p.When, p.WhenNote = taskparts.ErrandWhen(v.Visit, e)
-	if title = taskparts.ErrandWhat(v.Visit, e); e.Name != "" {
+	p.When, p.WhenNote = taskparts.TaskWhen(v.PageRequest, e)
+	if title = taskparts.TaskWhat(v.PageRequest, e); e.Name != "" {
 		title, p.What = e.Name, i18n.Dotted(title, p.What)
 	}
 	if e.Case != "" && e.Name != "" && !strings.HasSuffix(e.Path, "/piket") && e.Kind != tasklist.InDanger && e.Kind != tasklist.IncidentOpen { // whoever is on duty may not open the case
@@ -161,12 +161,12 @@ func (v *visit) errandLine(e tasklist.Errand, workers []tasklist.Carer) (title s
 		p.Act = p.Act.Filled()
 	}
 	p.Danger = p.Late && e.IsDanger()
-	p.TagKind, p.Tag = v.errandTag(e)
+	p.TagKind, p.Tag = v.taskTag(e)
 	return title, p
 }
 
-// errandTag is short, because the row has its own deadline. A task with Dangers names them in a sentence instead.
-func (v *visit) errandTag(e tasklist.Errand) (kind, text string) {
+// taskTag is short, because the row has its own deadline. A task with Dangers names them in a sentence instead.
+func (v *pageRequest) taskTag(e tasklist.TaskItem) (kind, text string) {
 	switch {
 	case e.AtRisk && len(e.Dangers) == 0:
 		return ui.Urgent, v.T("danger.tag")
@@ -182,7 +182,7 @@ func (v *visit) errandTag(e tasklist.Errand) (kind, text string) {
 
 // suggestedWorker is whoever has the least to do in the unit of a case without a worker. A secret
 // case gets no suggestion: its worker will read it, so somebody must choose.
-func suggestedWorker(e tasklist.Errand, workers []tasklist.Carer) (tasklist.Carer, bool) {
+func suggestedWorker(e tasklist.TaskItem, workers []tasklist.Carer) (tasklist.Carer, bool) {
 	inUnit := slices.DeleteFunc(slices.Clone(workers), func(w tasklist.Carer) bool { return e.Unit != "" && w.Unit != e.Unit })
 	if e.Version == 0 || len(inUnit) == 0 {
 		return tasklist.Carer{}, false
@@ -191,21 +191,21 @@ func suggestedWorker(e tasklist.Errand, workers []tasklist.Carer) (tasklist.Care
 }
 
 // mildCheckup is how the node is, for whoever runs it. It is empty while something is grave:
-// graveAilments then says it, and nothing else should distract.
-func (v *visit) mildCheckup() health.Checkup {
+// graveFindings then says it, and nothing else should distract.
+func (v *pageRequest) mildCheckup() health.Checkup {
 	if !v.May(domain.ManageNode) {
 		return health.Checkup{}
 	}
-	c, err := v.checkup() // graveAilments logs the error
-	if err != nil || slices.ContainsFunc(c.Ailments, func(a health.Ailment) bool { return a.Severity == health.Grave }) {
+	c, err := v.checkup() // graveFindings logs the error
+	if err != nil || slices.ContainsFunc(c.Findings, func(a health.Finding) bool { return a.Severity == health.Grave }) {
 		return health.Checkup{}
 	}
 	return c
 }
 
-// needsBanner is false for mild ailments, because the list of chores names each of them.
+// needsBanner is false for mild findings, because the list of chores names each of them.
 func needsBanner(c health.Checkup) bool {
-	return c.Title != "" && (len(c.Ailments) == 0 || checkupKind(c) == ui.Bad)
+	return c.Title != "" && (len(c.Findings) == 0 || checkupKind(c) == ui.Bad)
 }
 
 // checkupKind is ui.Bad while a balai does not answer, and green only if nothing ails and the balai is ready.
@@ -213,22 +213,22 @@ func checkupKind(c health.Checkup) string {
 	switch {
 	case slices.ContainsFunc(c.Balais, func(b health.Contact) bool { return b.Lamp == health.CutOff }):
 		return ui.Bad
-	case len(c.Ailments)+len(c.Unready()) > 0:
+	case len(c.Findings)+len(c.Unready()) > 0:
 		return ui.Wait
 	}
 	return ui.Good
 }
 
-func (v *visit) onlyAssists() bool { return v.May(access.Assist) && !v.May(domain.ReadCase) }
+func (v *pageRequest) onlyAssists() bool { return v.May(access.Assist) && !v.May(domain.ReadCase) }
 
 // checkup is the state of the node, in the visitor's language.
-func (v *visit) checkup() (health.Checkup, error) {
+func (v *pageRequest) checkup() (health.Checkup, error) {
 	c, err := v.Admin.CheckupAsAdmin(v.Ctx, v.By)
-	return healthparts.CheckupFor(v.Visit, c), err
+	return healthparts.CheckupFor(v.PageRequest, c), err
 }
 
-// graveAilments are those of the node that stop work, for whoever runs it.
-func (v *visit) graveAilments() []health.Ailment {
+// graveFindings are those of the node that stop work, for whoever runs it.
+func (v *pageRequest) graveFindings() []health.Finding {
 	if !v.May(domain.ManageNode) {
 		return nil
 	}
@@ -237,14 +237,14 @@ func (v *visit) graveAilments() []health.Ailment {
 		v.Log.Error("the first page does not say how the node is", "request", v.RequestID, "err", err)
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(c.Ailments), func(a health.Ailment) bool { return a.Severity != health.Grave })
+	return slices.DeleteFunc(slices.Clone(c.Findings), func(a health.Finding) bool { return a.Severity != health.Grave })
 }
 
-func (v *visit) newsLine(e tasklist.Errand) (title string, p ui.LineProps) {
-	return v.newsWords(e), ui.LineProps{Href: e.Form, Note: e.Number, WhenNote: v.NearMoment(e.Since), Act: taskparts.Button(v.Visit, e)}
+func (v *pageRequest) newsLine(e tasklist.TaskItem) (title string, p ui.LineProps) {
+	return v.newsWords(e), ui.LineProps{Href: e.Form, Note: e.Number, WhenNote: v.NearMoment(e.Since), Act: taskparts.Button(v.PageRequest, e)}
 }
 
-func (v *visit) newsWords(e tasklist.Errand) string {
+func (v *pageRequest) newsWords(e tasklist.TaskItem) string {
 	if e.Kind == tasklist.NewsRegistered && e.Words == "" {
 		return v.T("news.unassigned", "name", i18n.Stored(v.Ctx, e.Name))
 	}
@@ -253,9 +253,11 @@ func (v *visit) newsWords(e tasklist.Errand) string {
 }
 
 // onlyWatches reports whether the visitor has no other work here.
-func (v *visit) onlyWatches() bool { return slices.Equal(v.By.Roles, []domain.Role{staffing.Watcher}) }
+func (v *pageRequest) onlyWatches() bool {
+	return slices.Equal(v.By.Roles, []domain.Role{staffing.Watcher})
+}
 
 // onlyReadsTheCountry reports whether the visitor has no other work here.
-func (v *visit) onlyReadsTheCountry() bool {
+func (v *pageRequest) onlyReadsTheCountry() bool {
 	return slices.Equal(v.By.Roles, []domain.Role{staffing.Ministry})
 }

@@ -10,11 +10,11 @@ import (
 )
 
 func TestTheDayTellsASilentBalaiByItsColour(t *testing.T) {
-	ails := []health.Ailment{{Title: "something"}}
+	ails := []health.Finding{{Title: "something"}}
 	for want, c := range map[string]health.Checkup{
 		ui.Good: {Balais: []health.Contact{{Lamp: health.Healthy}}},
-		ui.Wait: {Balais: []health.Contact{{Lamp: health.Healthy}}, Ailments: ails},
-		ui.Bad:  {Balais: []health.Contact{{Lamp: health.Healthy}, {Lamp: health.CutOff}}, Ailments: ails},
+		ui.Wait: {Balais: []health.Contact{{Lamp: health.Healthy}}, Findings: ails},
+		ui.Bad:  {Balais: []health.Contact{{Lamp: health.Healthy}, {Lamp: health.CutOff}}, Findings: ails},
 	} {
 		if got := checkupKind(c); got != want {
 			t.Errorf("%+v is drawn as %s, want %s", c, got, want)
@@ -22,8 +22,8 @@ func TestTheDayTellsASilentBalaiByItsColour(t *testing.T) {
 	}
 }
 
-func TestAMildAilmentHasNoBannerBesideItsChore(t *testing.T) {
-	c := health.Checkup{Title: "The disk is slow", Ailments: []health.Ailment{{Title: "The disk is slow"}}}
+func TestAMildFindingHasNoBannerBesideItsChore(t *testing.T) {
+	c := health.Checkup{Title: "The disk is slow", Findings: []health.Finding{{Title: "The disk is slow"}}}
 	if needsBanner(c) {
 		t.Error("the ailment is named twice")
 	}

@@ -26,7 +26,7 @@ import (
 )
 
 //go:noinline
-func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.Component {
+func todayBody(v *pageRequest, day tasklist.Day, own ownDay, tasks []care.Due) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -44,7 +44,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		node, field := v.mildCheckup(), v.fieldStateOfDay()
-		chores := slices.Concat(node.Ailments, node.Reminders)
+		chores := slices.Concat(node.Findings, node.Reminders)
 		templ_7745c5c3_Var2 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -67,7 +67,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			if parts.AtCounter(v.Visit) {
+			if parts.AtCounter(v.PageRequest) {
 				templ_7745c5c3_Err = ui.LinkButton("/loket", v.T("counter.open")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -94,7 +94,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = graveAilments(v).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = graveFindings(v).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -151,7 +151,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = careparts.BusyLines(v.Visit, own.atRisk).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = careparts.BusyLines(v.PageRequest, own.atRisk).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -165,7 +165,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = careparts.Workplaces(v.Visit, own.places).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = careparts.Workplaces(v.PageRequest, own.places).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -205,7 +205,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = healthparts.ReadinessList(v.Visit, node.Readiness, true).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = healthparts.ReadinessList(v.PageRequest, node.Readiness, true).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -214,7 +214,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-			} else if len(day.Sections)+len(chores)+len(node.Unready()) == 0 && !day.Partial && len(v.graveAilments()) == 0 {
+			} else if len(day.Sections)+len(chores)+len(node.Unready()) == 0 && !day.Partial && len(v.graveFindings()) == 0 {
 				templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -275,7 +275,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 				}
 			} else if v.onlyAssists() {
 				if len(own.idle) > 0 || own.allPeople+len(own.places) == 0 {
-					templ_7745c5c3_Err = careparts.AssistedLines(v.Visit, own.idle).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = careparts.AssistedLines(v.PageRequest, own.idle).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -285,7 +285,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 					return templ_7745c5c3_Err
 				}
 				if own.allPeople > len(own.idle) {
-					templ_7745c5c3_Err = ui.More(paths.Assisted, parts.WithCount(v.Visit, v.T("assist.people"), own.allPeople)).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.More(paths.Assisted, parts.WithCount(v.PageRequest, v.T("assist.people"), own.allPeople)).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -320,7 +320,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 				return templ_7745c5c3_Err
 			}
 			if day.NewsTotal > len(day.News) {
-				templ_7745c5c3_Err = ui.More(groupPath(tasklist.GroupNews, ""), parts.WithCount(v.Visit, v.T("today.news.all"), day.NewsTotal)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.More(groupPath(tasklist.GroupNews, ""), parts.WithCount(v.PageRequest, v.T("today.news.all"), day.NewsTotal)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -366,7 +366,7 @@ func todayBody(v *visit, day tasklist.Day, own ownDay, tasks []care.Due) templ.C
 }
 
 //go:noinline
-func ownWorkOfDay(v *visit, day ownDay) templ.Component {
+func ownWorkOfDay(v *pageRequest, day ownDay) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -395,7 +395,7 @@ func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = careparts.BusyLines(v.Visit, day.busy).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = careparts.BusyLines(v.PageRequest, day.busy).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -406,17 +406,17 @@ func ownWorkOfDay(v *visit, day ownDay) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if day.busyCut {
-			templ_7745c5c3_Err = ui.More(paths.Assisted+"?saring=tugas", parts.WithCount(v.Visit, v.T("assist.busy"), day.allBusy)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.More(paths.Assisted+"?saring=tugas", parts.WithCount(v.PageRequest, v.T("assist.busy"), day.allBusy)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
 		}
 		if v.OnlyDispatches() {
-			templ_7745c5c3_Err = careparts.DispatchLines(v.Visit, v.T("dispatch.today"), day.letters).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = careparts.DispatchLines(v.PageRequest, v.T("dispatch.today"), day.letters).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.More(paths.Dispatch, parts.WithCount(v.Visit, v.T("dispatch.title"), day.allLetters)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.More(paths.Dispatch, parts.WithCount(v.PageRequest, v.T("dispatch.title"), day.allLetters)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -453,10 +453,10 @@ func partialDay(partial bool) templ.Component {
 	})
 }
 
-// graveAilments are what whoever runs the node must see on the first page.
+// graveFindings are what whoever runs the node must see on the first page.
 //
 //go:noinline
-func graveAilments(v *visit) templ.Component {
+func graveFindings(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -473,8 +473,8 @@ func graveAilments(v *visit) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		for _, a := range v.graveAilments() {
-			templ_7745c5c3_Err = healthparts.Ailment(v.Visit, a).Render(ctx, templ_7745c5c3_Buffer)
+		for _, a := range v.graveFindings() {
+			templ_7745c5c3_Err = healthparts.Finding(v.PageRequest, a).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

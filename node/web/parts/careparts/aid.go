@@ -13,7 +13,7 @@ import (
 const latestAid = 3
 
 // EarlierAidWords says when a person got an item. It is empty if they never did.
-func EarlierAidWords(v *web.Visit, earlier []care.ReceivedAid) string {
+func EarlierAidWords(v *web.PageRequest, earlier []care.ReceivedAid) string {
 	if len(earlier) == 0 {
 		return ""
 	}

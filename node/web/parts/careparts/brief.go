@@ -34,7 +34,7 @@ func TasksOf(people ...caseload.Assisted) (list []OwnTask) {
 	return list
 }
 
-func ownTaskLine(v *web.Visit, t OwnTask, withName bool) (string, ui.LineProps) {
+func ownTaskLine(v *web.PageRequest, t OwnTask, withName bool) (string, ui.LineProps) {
 	p := ui.LineProps{
 		When:     i18n.ShortDate(v.Ctx, t.Due.In(v.Zone)),
 		WhenNote: t.At,
@@ -55,14 +55,14 @@ func ownTaskLine(v *web.Visit, t OwnTask, withName bool) (string, ui.LineProps) 
 }
 
 // whereabouts is the bed or the address, or where somebody is who is not in their bed.
-func whereabouts(v *web.Visit, p caseload.Assisted) string {
+func whereabouts(v *web.PageRequest, p caseload.Assisted) string {
 	if p.Away != nil {
 		return v.T("assist.away", "where", Absence(v, *p.Away), "bed", p.Where)
 	}
 	return p.Where
 }
 
-func briefHead(v *web.Visit, b caseload.Brief) ui.PersonProps {
+func briefHead(v *web.PageRequest, b caseload.Brief) ui.PersonProps {
 	initials := []rune(strings.NewReplacer(".", "", " ", "").Replace(b.Initials))
 	return ui.PersonProps{
 		Initials: string(sliceutil.Take(initials, 2)),
@@ -73,7 +73,7 @@ func briefHead(v *web.Visit, b caseload.Brief) ui.PersonProps {
 	}
 }
 
-func BriefFacts(v *web.Visit, b caseload.Brief) []ui.Fact {
+func BriefFacts(v *web.PageRequest, b caseload.Brief) []ui.Fact {
 	facts := []ui.Fact{
 		{Label: v.T("assist.language"), Value: b.Language},
 		{Label: v.T("assist.phone"), Value: b.Phone},
@@ -91,7 +91,7 @@ func DispatchesThat(all []letter.Dispatch, wereSent bool) []letter.Dispatch {
 	return sliceutil.Filter(all, func(d letter.Dispatch) bool { return d.Sent == wereSent })
 }
 
-func DispatchLine(v *web.Visit, d letter.Dispatch) (string, ui.LineProps) {
+func DispatchLine(v *web.PageRequest, d letter.Dispatch) (string, ui.LineProps) {
 	p := ui.LineProps{
 		What: i18n.Dotted(v.Code("letter.kind", string(d.Kind)), strings.TrimPrefix(d.To, letter.NotTold), d.Note),
 		When: i18n.ShortDate(v.Ctx, domain.Day(d.Date).In(v.Zone)),
@@ -103,7 +103,7 @@ func DispatchLine(v *web.Visit, d letter.Dispatch) (string, ui.LineProps) {
 }
 
 // Absence says where somebody was, and when.
-func Absence(v *web.Visit, a care.Absence) string {
+func Absence(v *web.PageRequest, a care.Absence) string {
 	said := i18n.Code(v.Ctx, "care.absence", a.Kind)
 	if a.Where != "" {
 		said += " (" + a.Where + ")"
@@ -114,17 +114,19 @@ func Absence(v *web.Visit, a care.Absence) string {
 	return format.JoinNonEmpty(said, parts.DaySpan(v, a.From, a.Until))
 }
 
-func UnderBrief(v *web.Visit) bool { return strings.HasPrefix(v.Request.URL.Path, paths.Assisted+"/") }
+func UnderBrief(v *web.PageRequest) bool {
+	return strings.HasPrefix(v.Request.URL.Path, paths.Assisted+"/")
+}
 
 // OwnPath is a page about the person of this visit, on the side that the visitor came by.
-func OwnPath(v *web.Visit, rest ...string) string {
+func OwnPath(v *web.PageRequest, rest ...string) string {
 	if UnderBrief(v) {
 		return paths.Brief(v.CaseID()) + "/" + strings.Join(rest, "/")
 	}
 	return v.CasePath(rest...)
 }
 
-func ReadBrief(v *web.Visit, cases *caseload.Cases) (caseload.Brief, error) {
+func ReadBrief(v *web.PageRequest, cases *caseload.Cases) (caseload.Brief, error) {
 	return cases.Assistance().Brief(v.Ctx, v.By, v.CaseID(), v.Lang, v.Query("dari"))
 }
 
@@ -142,7 +144,7 @@ type SessionWork struct {
 // shortActivity is how many letters of an activity fit on a button.
 const shortActivity = 20
 
-func GoalWithBeads(v *web.Visit, w SessionWork, g caseload.BriefGoal) (string, ui.GoalProps) {
+func GoalWithBeads(v *web.PageRequest, w SessionWork, g caseload.BriefGoal) (string, ui.GoalProps) {
 	p := ui.GoalProps{
 		What:  v.T("session.until", "activity", format.Capitalize(g.Activity), "day", i18n.ShortDate(v.Ctx, g.Until.In(v.Zone))),
 		Count: v.T("session.given", "n", g.Given), Given: g.Given, Planned: g.Sessions, Today: g.GivenToday,
@@ -170,7 +172,7 @@ func GoalWithBeads(v *web.Visit, w SessionWork, g caseload.BriefGoal) (string, u
 }
 
 // briefTabs are the pages that a profession has about a person.
-func briefTabs(v *web.Visit, b caseload.Brief) []ui.Tab {
+func briefTabs(v *web.PageRequest, b caseload.Brief) []ui.Tab {
 	at := paths.Brief(b.Case)
 	tabs := []ui.Tab{{Href: at, Label: v.T("assist.own")}}
 	if b.As == staffing.Nurse {

@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func OwnTasks(v *web.Visit, tasks []OwnTask) templ.Component {
+func OwnTasks(v *web.PageRequest, tasks []OwnTask) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -70,7 +70,7 @@ func OwnTasks(v *web.Visit, tasks []OwnTask) templ.Component {
 // BusyLines has one line for each person, with their soonest task. All must have one.
 //
 //go:noinline
-func BusyLines(v *web.Visit, people []caseload.Assisted) templ.Component {
+func BusyLines(v *web.PageRequest, people []caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -124,7 +124,7 @@ func BusyLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 // TaskItems adds a person's tasks to a line that names them.
 //
 //go:noinline
-func TaskItems(v *web.Visit, p caseload.Assisted) templ.Component {
+func TaskItems(v *web.PageRequest, p caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -189,7 +189,7 @@ func TaskItems(v *web.Visit, p caseload.Assisted) templ.Component {
 }
 
 //go:noinline
-func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
+func AssistedLines(v *web.PageRequest, people []caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -264,7 +264,7 @@ func AssistedLines(v *web.Visit, people []caseload.Assisted) templ.Component {
 // briefFrame stands above every page of a profession about a person, as caseFrame does for those who read the file.
 //
 //go:noinline
-func briefFrame(v *web.Visit, b caseload.Brief) templ.Component {
+func briefFrame(v *web.PageRequest, b caseload.Brief) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -298,7 +298,7 @@ func briefFrame(v *web.Visit, b caseload.Brief) templ.Component {
 }
 
 //go:noinline
-func DispatchLines(v *web.Visit, title string, letters []letter.Dispatch) templ.Component {
+func DispatchLines(v *web.PageRequest, title string, letters []letter.Dispatch) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -344,7 +344,7 @@ func DispatchLines(v *web.Visit, title string, letters []letter.Dispatch) templ.
 }
 
 // InBrief puts a page into the frame of a person's brief, and has each of its printed sheets name the person.
-func InBrief(v *web.Visit, p ui.PageProps, b caseload.Brief) ui.PageProps {
+func InBrief(v *web.PageRequest, p ui.PageProps, b caseload.Brief) ui.PageProps {
 	p.Frame, p.About = briefFrame(v, b), i18n.Dotted(b.Name, b.Number)
 	return p
 }

@@ -18,7 +18,7 @@ import (
 // FieldAnyway holds what the reader was asked about and has confirmed. Anything else is asked again.
 const FieldAnyway = "tetap"
 
-func AskAboutBooked(v *web.Visit, f *ui.Form, booked []care.Booking, back string) (asked bool, err error) {
+func AskAboutBooked(v *web.PageRequest, f *ui.Form, booked []care.Booking, back string) (asked bool, err error) {
 	seen := fmt.Sprintf("%.8x", sha256.Sum256(fmt.Append(nil, booked)))
 	if len(booked) == 0 || f.Value(FieldAnyway) == seen {
 		return false, nil
@@ -34,7 +34,7 @@ func AskAboutBooked(v *web.Visit, f *ui.Form, booked []care.Booking, back string
 	return true, v.Show(page, bookedBody(v, again, booked, back))
 }
 
-func bookedLine(v *web.Visit, b care.Booking) (string, ui.LineProps) {
+func bookedLine(v *web.PageRequest, b care.Booking) (string, ui.LineProps) {
 	line := ui.LineProps{
 		Href:     b.Path,
 		What:     v.Code("booked.kind", b.Kind),
@@ -49,19 +49,19 @@ func bookedLine(v *web.Visit, b care.Booking) (string, ui.LineProps) {
 
 // DoubtsDay returns the fault of an appointment that staff have typed: its time is over, or the balai is
 // closed then and the reader has not said that they mean it.
-func DoubtsDay(v *web.Visit, careService *caseload.Care, f *ui.Form, field string, day domain.Day, clock string) error {
+func DoubtsDay(v *web.PageRequest, careService *caseload.Care, f *ui.Form, field string, day domain.Day, clock string) error {
 	if !day.Valid() {
 		return nil // the use case names that fault
 	}
 	if day < v.Today() || day == v.Today() && clock != "" && parts.TypedTimeOfDay(clock) < v.Now().In(v.Zone).Format("15:04") {
-		return domain.Faulty(domain.Fault{Field: field, Words: "is over already"})
+		return domain.Faulty(domain.FieldError{Field: field, Words: "is over already"})
 	}
 	c, err := careService.Calendar(v.Ctx, v.By)
 	if err != nil || c.Works(day) || f.Value(FieldAnyway) == string(day) {
 		return err
 	}
 	f.Values.Set(FieldAsked, string(day))
-	return domain.Faulty(domain.Fault{Field: field, Words: "the balai is closed on that day"})
+	return domain.Faulty(domain.FieldError{Field: field, Words: "the balai is closed on that day"})
 }
 
 // FieldAsked holds what AnywayCheck offers to confirm.

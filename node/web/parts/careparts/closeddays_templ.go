@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func bookedBody(v *web.Visit, again *ui.Form, booked []care.Booking, back string) templ.Component {
+func bookedBody(v *web.PageRequest, again *ui.Form, booked []care.Booking, back string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -91,7 +91,7 @@ func bookedBody(v *web.Visit, again *ui.Form, booked []care.Booking, back string
 // AnywayCheck stands in a form whose appointment was doubted.
 //
 //go:noinline
-func AnywayCheck(v *web.Visit, f *ui.Form) templ.Component {
+func AnywayCheck(v *web.PageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

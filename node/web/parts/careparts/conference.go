@@ -34,7 +34,7 @@ type conferenceCircle struct {
 	doers  []ui.Option // who can be given a task
 }
 
-func (c *conferenceCircle) add(v *web.Visit, role, name string) {
+func (c *conferenceCircle) add(v *web.PageRequest, role, name string) {
 	if !slices.Contains(care.ConferenceRoles, role) {
 		role = "lainnya"
 	}
@@ -43,7 +43,7 @@ func (c *conferenceCircle) add(v *web.Visit, role, name string) {
 	}
 }
 
-func conferenceCircleOf(v *web.Visit, accounts *access.Accounts, f web.CaseFile) (circle conferenceCircle, err error) {
+func conferenceCircleOf(v *web.PageRequest, accounts *access.Accounts, f web.CaseFile) (circle conferenceCircle, err error) {
 	team, err := accounts.Team(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return circle, err
@@ -83,17 +83,17 @@ func conferenceCircleOf(v *web.Visit, accounts *access.Accounts, f web.CaseFile)
 	return circle, nil
 }
 
-func ConferenceDraft(v *web.Visit) *ui.Form {
+func ConferenceDraft(v *web.PageRequest) *ui.Form {
 	form := v.DraftForm("care conferences ", v.CaseID())
 	form.Action = v.CasePath("konferensi", "baru")
 	return form
 }
 
-func ConferenceInPlace(v *web.Visit, accounts *access.Accounts, f web.CaseFile) (templ.Component, error) {
+func ConferenceInPlace(v *web.PageRequest, accounts *access.Accounts, f web.CaseFile) (templ.Component, error) {
 	return ConferenceFormOf(v, accounts, f, ConferenceDraft(v))
 }
 
-func ConferenceFormOf(v *web.Visit, accounts *access.Accounts, f web.CaseFile, form *ui.Form) (templ.Component, error) {
+func ConferenceFormOf(v *web.PageRequest, accounts *access.Accounts, f web.CaseFile, form *ui.Form) (templ.Component, error) {
 	circle, err := conferenceCircleOf(v, accounts, f)
 	if !form.Found && !form.Bad() {
 		form.SetDate("day", string(v.Today()))
@@ -105,11 +105,11 @@ func ConferenceFormOf(v *web.Visit, accounts *access.Accounts, f web.CaseFile, f
 }
 
 func DecisionField(line int, name string) string {
-	return domain.Indexed("decision", line) + "." + name
+	return domain.IndexedFieldName("decision", line) + "." + name
 }
 
 // decisionTerms gives the usual term no value, so that a line that is left empty holds no answer.
-func decisionTerms(v *web.Visit) []ui.Option {
+func decisionTerms(v *web.PageRequest) []ui.Option {
 	options := []ui.Option{{Label: v.N("care.days", DecisionDays[0])}}
 	for _, days := range DecisionDays[1:] {
 		options = append(options, ui.Option{Value: strconv.Itoa(days), Label: v.N("care.days", days)})

@@ -16,7 +16,7 @@ import (
 )
 
 //go:noinline
-func conferenceForm(v *web.Visit, form *ui.Form, circle conferenceCircle) templ.Component {
+func conferenceForm(v *web.PageRequest, form *ui.Form, circle conferenceCircle) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -172,7 +172,7 @@ func conferenceForm(v *web.Visit, form *ui.Form, circle conferenceCircle) templ.
 }
 
 //go:noinline
-func decisionLine(v *web.Visit, form *ui.Form, circle conferenceCircle, line int) templ.Component {
+func decisionLine(v *web.PageRequest, form *ui.Form, circle conferenceCircle, line int) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

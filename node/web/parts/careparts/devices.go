@@ -14,7 +14,7 @@ import (
 )
 
 // OrderWords says how an order stands, at either end. It is empty without one.
-func OrderWords(v *web.Visit, d workshop.Device) string {
+func OrderWords(v *web.PageRequest, d workshop.Device) string {
 	switch {
 	case d.Stopped != "":
 		return v.T("workshop.stopped."+d.Stopped, "balai", v.BalaiTown(d.For))
@@ -28,7 +28,7 @@ func OrderWords(v *web.Visit, d workshop.Device) string {
 	return ""
 }
 
-func DeviceNews(v *web.Visit, d workshop.Device) string {
+func DeviceNews(v *web.PageRequest, d workshop.Device) string {
 	news := cmp.Or(d.Note, d.Measures)
 	if d.Appointment != "" {
 		news = v.T("workshop.appointment") + ": " + format.JoinNonEmpty(v.BriefDay(d.Appointment), d.Hour)
@@ -37,7 +37,7 @@ func DeviceNews(v *web.Visit, d workshop.Device) string {
 }
 
 // ProvisionLine is RecordLine, and leads from a device or a course to its page.
-func ProvisionLine(v *web.Visit, k Sheet, file care.File, r Row) (string, ui.LineProps) {
+func ProvisionLine(v *web.PageRequest, k Sheet, file care.File, r Row) (string, ui.LineProps) {
 	title, line := RecordLine(v, k, file, r)
 	p, _ := r.Data.(care.Provision)
 	isContinued := func(x care.Record[care.Provision]) bool { return x.Data.Continues == r.Id }

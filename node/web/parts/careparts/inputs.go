@@ -57,7 +57,7 @@ func (in Input) Word() string {
 }
 
 // InputLabel is the label of a field.
-func InputLabel(v *web.Visit, in Input) string { return v.T("care.f." + in.Word()) }
+func InputLabel(v *web.PageRequest, in Input) string { return v.T("care.f." + in.Word()) }
 
 // mostPeople is how many lines for people a conference shows; more are given
 // once these are full.
@@ -79,7 +79,7 @@ func peopleLines(f *ui.Form) int {
 func Read[T any](f *ui.Form, inputs []Input) (T, error) {
 	var out T
 	fields := map[string]any{}
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	for _, in := range inputs {
 		switch typed := f.Trim(in.Name); in.Kind {
 		case InDay:
@@ -97,7 +97,7 @@ func Read[T any](f *ui.Form, inputs []Input) (T, error) {
 		case InNumber, InLevel:
 			n, err := strconv.ParseInt(format.PlainAmount(typed), 10, 64)
 			if err != nil && typed != "" {
-				faults = append(faults, domain.Fault{Field: in.Name, Words: "is not a number"})
+				faults = append(faults, domain.FieldError{Field: in.Name, Words: "is not a number"})
 			}
 			fields[in.Name] = n
 		default:
@@ -119,7 +119,7 @@ func ReadPeople(f *ui.Form) []care.Participant {
 }
 
 // Cell is how a field of a record is written in a list.
-func Cell(v *web.Visit, in Input, fields map[string]string) string {
+func Cell(v *web.PageRequest, in Input, fields map[string]string) string {
 	s := fields[in.Name]
 	switch in.Kind {
 	case InDay:
@@ -137,12 +137,12 @@ func Cell(v *web.Visit, in Input, fields map[string]string) string {
 }
 
 // conferenceRoles are what somebody may be at a conference.
-func conferenceRoles(v *web.Visit) []ui.Option {
+func conferenceRoles(v *web.PageRequest) []ui.Option {
 	return web.WithBlank(v.T("care.choose"), v.Options("care.role", care.ConferenceRoles...))
 }
 
 // RecordLine returns the arguments of ui.Line for a record.
-func RecordLine(v *web.Visit, k Sheet, file care.File, r Row) (title string, line ui.LineProps) {
+func RecordLine(v *web.PageRequest, k Sheet, file care.File, r Row) (title string, line ui.LineProps) {
 	title = v.T("care." + k.Name)
 	fields := web.FlatFields(r.Data)
 	var details []string

@@ -24,7 +24,7 @@ func BaseVersion(p care.PlanView) uint64 {
 }
 
 // PlanForm is the form that sends a plan to be approved.
-func PlanForm(v *web.Visit, file care.File, f *ui.Form) *ui.Form {
+func PlanForm(v *web.PageRequest, file care.File, f *ui.Form) *ui.Form {
 	f.Action = v.CasePath("rencana")
 	if len(file.Proposed) > 0 {
 		f.Set("base", file.Proposed[0].Base)
@@ -42,7 +42,7 @@ func HasPlanToSend(file care.File) bool {
 }
 
 // PlanInPlace is nil while there is nothing to send: then the first goal must be written.
-func PlanInPlace(v *web.Visit, careService *caseload.Care) (templ.Component, error) {
+func PlanInPlace(v *web.PageRequest, careService *caseload.Care) (templ.Component, error) {
 	file, err := ReadPart(v, careService, care.PartPlan)
 	if err != nil || !HasPlanToSend(file) {
 		return nil, err
@@ -50,7 +50,7 @@ func PlanInPlace(v *web.Visit, careService *caseload.Care) (templ.Component, err
 	return SendPlanForm(v, file, PlanForm(v, file, v.Form()), true), nil
 }
 
-func proposalOptions(v *web.Visit, file care.File) (options []ui.Option) {
+func proposalOptions(v *web.PageRequest, file care.File) (options []ui.Option) {
 	for _, g := range file.Proposed {
 		options = append(options, ui.Option{Value: g.Aim, Label: g.Aim, Hint: i18n.Dotted(g.Problem, format.Capitalize(g.Activity))})
 	}

@@ -21,7 +21,7 @@ import (
 // SendPlanForm asks for what a plan lacks, and sends it. Away from the tab it shows the goals so far.
 //
 //go:noinline
-func SendPlanForm(v *web.Visit, file care.File, f *ui.Form, withGoals bool) templ.Component {
+func SendPlanForm(v *web.PageRequest, file care.File, f *ui.Form, withGoals bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -119,7 +119,7 @@ func SendPlanForm(v *web.Visit, file care.File, f *ui.Form, withGoals bool) temp
 // PlanMadeWith asks with whom a plan or its revision was made.
 //
 //go:noinline
-func PlanMadeWith(v *web.Visit, f *ui.Form) templ.Component {
+func PlanMadeWith(v *web.PageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -12,7 +12,7 @@ import (
 )
 
 // ReadPart reads the part of the care that a page shows.
-func ReadPart(v *web.Visit, careService *caseload.Care, name string) (care.File, error) {
+func ReadPart(v *web.PageRequest, careService *caseload.Care, name string) (care.File, error) {
 	file, err := careService.File(v.Ctx, v.By, v.CaseID(), name)
 	if err == nil {
 		v.NameCase(file.Case, file.Person, "")
@@ -52,7 +52,7 @@ func hasRecord[T any](list []care.Record[T], id care.ID) bool {
 }
 
 // withStoredWords completes what was typed into the short form of an inherited record.
-func withStoredWords[T care.Checked](v *web.Visit, sheet care.Sheet[T], name string, row care.ID, typed T) (T, error) {
+func withStoredWords[T care.Checked](v *web.PageRequest, sheet care.Sheet[T], name string, row care.ID, typed T) (T, error) {
 	if endFields[name] == nil {
 		return typed, nil
 	}
@@ -65,7 +65,7 @@ func withStoredWords[T care.Checked](v *web.Visit, sheet care.Sheet[T], name str
 }
 
 // OwnProgrammeOptions is empty if the list cannot be read: the built-in programmes still work.
-func OwnProgrammeOptions(v *web.Visit, proposals *programme.Service) []ui.Option {
+func OwnProgrammeOptions(v *web.PageRequest, proposals *programme.Service) []ui.Option {
 	own, err := proposals.Lists(v.Ctx, v.By)
 	v.WarnIf(err, "the balai's own programmes cannot be read")
 	return web.NamedOptions(own.Programmes, programme.Title)

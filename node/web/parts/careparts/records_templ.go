@@ -22,7 +22,7 @@ import (
 // RecordsGroup lists the records of one kind in a tab, newest first. Its children stand below them.
 //
 //go:noinline
-func RecordsGroup(v *web.Visit, k Sheet, file care.File) templ.Component {
+func RecordsGroup(v *web.PageRequest, k Sheet, file care.File) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -109,7 +109,7 @@ func RecordsGroup(v *web.Visit, k Sheet, file care.File) templ.Component {
 // PeopleField are the lines for those who took part.
 //
 //go:noinline
-func PeopleField(v *web.Visit, f *ui.Form, in Input) templ.Component {
+func PeopleField(v *web.PageRequest, f *ui.Form, in Input) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

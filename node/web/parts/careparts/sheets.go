@@ -16,7 +16,7 @@ type Sheet struct {
 	Path, Name, Part string
 	Inputs           []Input
 	Rows             func(care.Care) []Row
-	Save             func(v *web.Visit, kept care.Sheets, row care.ID, version uint64, f *ui.Form) error
+	Save             func(v *web.PageRequest, kept care.Sheets, row care.ID, version uint64, f *ui.Form) error
 }
 
 // A Row is one record of any kind.
@@ -41,7 +41,7 @@ func SheetOf[T care.Checked](
 			}
 			return out
 		},
-		Save: func(v *web.Visit, kept care.Sheets, row care.ID, version uint64, f *ui.Form) error {
+		Save: func(v *web.PageRequest, kept care.Sheets, row care.ID, version uint64, f *ui.Form) error {
 			data, err := Read[T](f, inputs)
 			if err != nil {
 				return err

@@ -27,7 +27,7 @@ func LivesAt(places []access.Workplace, p caseload.Assisted) bool {
 // Workplaces leads to the houses and courses of the visitor.
 //
 //go:noinline
-func Workplaces(v *web.Visit, places []access.Workplace) templ.Component {
+func Workplaces(v *web.PageRequest, places []access.Workplace) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

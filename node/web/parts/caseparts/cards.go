@@ -13,12 +13,12 @@ import (
 )
 
 // DuplicateReasons says what speaks for two being one person.
-func DuplicateReasons(v *web.Visit, d caseload.Double) string {
+func DuplicateReasons(v *web.PageRequest, d caseload.Double) string {
 	return strings.Join(parts.Codes(v, "double.by", d.Reasons), ", ")
 }
 
 // VerdictTag shows a verdict, or how likely it is while nobody has decided.
-func VerdictTag(v *web.Visit, d caseload.Double) (kind, text string) {
+func VerdictTag(v *web.PageRequest, d caseload.Double) (kind, text string) {
 	switch {
 	case d.Verdict == domain.SameOne:
 		return ui.Good, v.T("double.is." + string(d.Verdict))
@@ -58,16 +58,16 @@ func IsActive(c domain.Card) bool {
 }
 
 // CardSummary tells a case and its person from others.
-func CardSummary(v *web.Visit, c domain.Card) string {
+func CardSummary(v *web.PageRequest, c domain.Card) string {
 	return i18n.Dotted(c.Number, v.AgeAndSex(c), ComesFrom(v, c), parts.StageName(v, c.Stage))
 }
 
-func ComesFrom(v *web.Visit, c domain.Card) string {
+func ComesFrom(v *web.PageRequest, c domain.Card) string {
 	return v.TOf("counter.from", "place", c.From)
 }
 
 // StateWord is the state of a case in words.
-func StateWord(v *web.Visit, c domain.Card) string {
+func StateWord(v *web.PageRequest, c domain.Card) string {
 	if c.NoHandover {
 		return v.T("state.released")
 	}

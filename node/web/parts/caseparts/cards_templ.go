@@ -26,7 +26,7 @@ import (
 // TeamDanger is the band for a profession that helps with a case.
 //
 //go:noinline
-func TeamDanger(v *web.Visit, p caseload.Assisted) templ.Component {
+func TeamDanger(v *web.PageRequest, p caseload.Assisted) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -91,7 +91,7 @@ func DangerTag(kinds []danger.Kind) templ.Component {
 // StateTag says where a case is, unless it is simply open.
 //
 //go:noinline
-func StateTag(v *web.Visit, c domain.Card) templ.Component {
+func StateTag(v *web.PageRequest, c domain.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -156,7 +156,7 @@ func StateTag(v *web.Visit, c domain.Card) templ.Component {
 // CaseCard is the least that tells cases apart. It stands in ui.Lines.
 //
 //go:noinline
-func CaseCard(v *web.Visit, c domain.Card, more ...string) templ.Component {
+func CaseCard(v *web.PageRequest, c domain.Card, more ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -207,7 +207,7 @@ func CaseCard(v *web.Visit, c domain.Card, more ...string) templ.Component {
 // CardActions is what the counter can do with a case that it may not open.
 //
 //go:noinline
-func CardActions(v *web.Visit, c domain.Card) templ.Component {
+func CardActions(v *web.PageRequest, c domain.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -244,7 +244,7 @@ func CardActions(v *web.Visit, c domain.Card) templ.Component {
 // AskColleague says whom to ask about a case that the visitor may not open, and keeps emergency access behind that.
 //
 //go:noinline
-func AskColleague(v *web.Visit, c domain.Card, lead string) templ.Component {
+func AskColleague(v *web.PageRequest, c domain.Card, lead string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

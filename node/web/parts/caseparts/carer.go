@@ -10,12 +10,12 @@ import (
 )
 
 // CarerKinds says what a carer at another balai is to the child.
-func CarerKinds(v *web.Visit, c referral.DistantCarer) string {
+func CarerKinds(v *web.PageRequest, c referral.DistantCarer) string {
 	return strings.Join(sliceutil.Map(c.Kinds, func(kind string) string { return v.T("family.kind." + kind) }), ", ")
 }
 
 // CarerPlace says where a carer is served, and since when that is known.
-func CarerPlace(v *web.Visit, c referral.DistantCarer) string {
+func CarerPlace(v *web.PageRequest, c referral.DistantCarer) string {
 	if c.Balai == "" {
 		return v.T("carer.moved")
 	}

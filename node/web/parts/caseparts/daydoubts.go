@@ -13,7 +13,7 @@ type DayDoubts func(context.Context, domain.Actor, domain.CaseID, domain.Day) ([
 
 // AskIfSureOfDay returns a fault at the field "sure" for an unlikely day, until that is ticked.
 // All other faults are left to the use case.
-func AskIfSureOfDay(v *web.Visit, f *ui.Form, doubtsOf DayDoubts) error {
+func AskIfSureOfDay(v *web.PageRequest, f *ui.Form, doubtsOf DayDoubts) error {
 	day := domain.Day(f.Date("day"))
 	if !day.Valid() || day == v.Today() || f.Value("sure") != "" {
 		return nil
@@ -22,5 +22,5 @@ func AskIfSureOfDay(v *web.Visit, f *ui.Form, doubtsOf DayDoubts) error {
 	if len(doubts) == 0 {
 		return err
 	}
-	return domain.Faulty(domain.Fault{Field: "sure", Words: doubts[0].Words})
+	return domain.Faulty(domain.FieldError{Field: "sure", Words: doubts[0].Words})
 }

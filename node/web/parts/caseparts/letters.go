@@ -9,7 +9,7 @@ import (
 )
 
 // LetterAddressee is whom a list may name as the addressee.
-func LetterAddressee(v *web.Visit, to string) string {
+func LetterAddressee(v *web.PageRequest, to string) string {
 	if to == letter.NotTold {
 		return v.T("letter.to.nottold")
 	}
@@ -28,14 +28,14 @@ func LetterTag(s letter.State) string {
 }
 
 // mayPropose reports whether the person of the case of this page can be proposed now.
-func mayPropose(v *web.Visit) bool {
-	f, err := v.CaseFileWithWaits()
+func mayPropose(v *web.PageRequest) bool {
+	f, err := v.CaseFileWithTasks()
 	served := f.Case.State == domain.Open || f.Case.State == domain.OnOffer
 	return err == nil && served && f.Can(domain.PrepareOffer) && f.Case.Died == ""
 }
 
 // wasProposed keeps a link from leading to an empty list. If that cannot be read, the list will say why.
-func wasProposed(v *web.Visit, proposals *programme.Service, id domain.CaseID) bool {
+func wasProposed(v *web.PageRequest, proposals *programme.Service, id domain.CaseID) bool {
 	list, err := proposals.List(v.Ctx, v.By, programme.Query{Case: id, Limit: 1})
 	return err != nil || len(list.Items) > 0
 }

@@ -21,7 +21,7 @@ import (
 )
 
 //go:noinline
-func LetterLine(v *web.Visit, k letter.Card) templ.Component {
+func LetterLine(v *web.PageRequest, k letter.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -102,7 +102,7 @@ func LetterLine(v *web.Visit, k letter.Card) templ.Component {
 // ProposalLinks stand below the programmes and the identity papers of a case.
 //
 //go:noinline
-func ProposalLinks(v *web.Visit, proposals *programme.Service, id domain.CaseID) templ.Component {
+func ProposalLinks(v *web.PageRequest, proposals *programme.Service, id domain.CaseID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

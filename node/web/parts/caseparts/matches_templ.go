@@ -24,7 +24,7 @@ const (
 // MoreMatches ends the list of a picker that does not show everybody who matches.
 //
 //go:noinline
-func MoreMatches(v *web.Visit, shown, found int, showAll ui.Act) templ.Component {
+func MoreMatches(v *web.PageRequest, shown, found int, showAll ui.Act) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

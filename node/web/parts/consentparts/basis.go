@@ -17,7 +17,7 @@ import (
 )
 
 // Words is a consent in one line.
-func Words(v *web.Visit, partners *partner.Register, c domain.Consent) string {
+func Words(v *web.PageRequest, partners *partner.Register, c domain.Consent) string {
 	parts := []string{Title(v, partners, c)}
 	if _, news := caseload.ProgressRecipient(c); !news { // its title says the purpose
 		parts = append(parts, c.Purpose)
@@ -46,7 +46,7 @@ func GroundOptions(ctx context.Context, none string) []ui.Option {
 // Text is the version of the text that people are read out or sign.
 const Text = "UU 27/2022, naskah 1"
 
-func Title(v *web.Visit, partners *partner.Register, c domain.Consent) string {
+func Title(v *web.PageRequest, partners *partner.Register, c domain.Consent) string {
 	if name, ok := caseload.ProgressRecipient(c); ok {
 		return v.T("consent.hears."+caseload.HeardUnder(c), "name", name)
 	}
@@ -63,7 +63,7 @@ func GivesConsent(f *ui.Form) bool {
 }
 
 // Record stores the consent that was ticked on a form, in place.
-func Record(v *web.Visit, cases *caseload.Cases, f *ui.Form, id domain.CaseID, to domain.BalaiCode, purpose string) error {
+func Record(v *web.PageRequest, cases *caseload.Cases, f *ui.Form, id domain.CaseID, to domain.BalaiCode, purpose string) error {
 	return cases.ConsentOnce(v.Ctx, v.By, id, domain.Consent{
 		Scope: domain.ForSharing, Recipient: to, Purpose: purpose,
 		How: f.Value("how"), GivenBy: f.Value("givenBy"), Witness: f.Trim("witness"), At: v.Now(),

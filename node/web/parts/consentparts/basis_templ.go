@@ -70,7 +70,7 @@ func BasisFields(f *ui.Form) templ.Component {
 // Fields ask for what the sending rests on, where it is missing.
 //
 //go:noinline
-func Fields(v *web.Visit, f *ui.Form, to, hint string) templ.Component {
+func Fields(v *web.PageRequest, f *ui.Form, to, hint string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

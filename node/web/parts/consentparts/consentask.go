@@ -26,19 +26,19 @@ type Question struct {
 }
 
 // ToBeServed asks for the consent to processing.
-func ToBeServed(v *web.Visit) Question {
+func ToBeServed(v *web.PageRequest) Question {
 	return Question{words: v.T("consent.question.service"), Hint: v.T("consent.onlyyes"), givers: domain.ConsentGivers}
 }
 
 // ToShareFile asks whether the file may go to a balai, a partner or an office. Without a name it is the one that the form chooses.
-func ToShareFile(v *web.Visit, to string) Question {
+func ToShareFile(v *web.PageRequest, to string) Question {
 	q := ToBeServed(v)
 	q.words = cmp.Or(v.TOf("consent.question.share", "to", to), v.T("consent.question.share.chosen"))
 	return q
 }
 
 // ToTell asks whether somebody may hear how the person is. Without a name it is whoever holds the code.
-func ToTell(v *web.Visit, name string) Question {
+func ToTell(v *web.PageRequest, name string) Question {
 	question := cmp.Or(v.TOf("consent.question.tell", "name", name), v.T("consent.question.tell.holder"))
 	return Question{words: question, Hint: v.T("consent.onlyyes"), givers: caseload.NewsGivers}
 }
@@ -60,17 +60,17 @@ func (q Question) OrLater() Question {
 }
 
 // OrRefusal adds a link to the form on which the case of the page gets a refusal of a scope.
-func (q Question) OrRefusal(v *web.Visit, scope string) Question {
+func (q Question) OrRefusal(v *web.PageRequest, scope string) Question {
 	q.refusal.Href = v.CasePath("persetujuan") + "?hal=" + scope + "&jawab=" + caseload.Refuses
 	q.refusal.Label = v.T("consent.refusal.record")
 	return q
 }
 
-func whomToAsk(v *web.Visit, person string) string {
+func whomToAsk(v *web.PageRequest, person string) string {
 	return cmp.Or(v.TOf("consent.askname", "name", person), v.T("consent.askthem"))
 }
 
-func giverOptions(v *web.Visit, q Question) []ui.Option {
+func giverOptions(v *web.PageRequest, q Question) []ui.Option {
 	options := v.Options("consent.givenby", q.givers...)
 	if q.optional {
 		options = append(options, ui.Option{Label: v.T("consent.notyet")})
@@ -91,7 +91,7 @@ func WholeConsent(f *ui.Form, giverField, wayField string) error {
 }
 
 // GivenWords say who answered, and how.
-func GivenWords(v *web.Visit, givenBy, way string) string {
+func GivenWords(v *web.PageRequest, givenBy, way string) string {
 	if givenBy == "" {
 		return ""
 	}
@@ -99,14 +99,14 @@ func GivenWords(v *web.Visit, givenBy, way string) string {
 }
 
 // ToAgree asks about the matter that the form names.
-func ToAgree(v *web.Visit) Question {
+func ToAgree(v *web.PageRequest) Question {
 	q := ToBeServed(v)
 	q.words = v.T("consent.question.named")
 	return q
 }
 
 // ToRenew asks again about the matters that the form names. For a child, the child is not among the answers.
-func ToRenew(v *web.Visit, isChild bool) Question {
+func ToRenew(v *web.PageRequest, isChild bool) Question {
 	q := ToAgree(v)
 	if isChild {
 		q.Person = v.T("consent.renew.guardian")
@@ -116,7 +116,7 @@ func ToRenew(v *web.Visit, isChild bool) Question {
 }
 
 // Added says that a consent was recorded, and whether it counts.
-func Added(v *web.Visit, c domain.Consent) string {
+func Added(v *web.PageRequest, c domain.Consent) string {
 	switch {
 	case c.Refused:
 		return v.T("consent.added.refusal")
@@ -135,12 +135,12 @@ type Choice struct {
 }
 
 // YesOrNo asks whether the person agrees, on the forms that also record a refusal.
-func YesOrNo(v *web.Visit) Choice {
+func YesOrNo(v *web.PageRequest) Choice {
 	return Choice{Label: v.T("consent.answer"), Options: v.Options("consent.answer", caseload.ConsentAnswers...)}
 }
 
 // Choices asks who answered, and how.
-func Choices(v *web.Visit) (giver, way Choice) {
+func Choices(v *web.PageRequest) (giver, way Choice) {
 	giver = Choice{v.T("consent.givenby"), v.Options("consent.givenby", "person", "guardian", "family")}
 	way = Choice{v.T("consent.how"), v.Options("consent.how", caseload.AnswerWays...)}
 	return giver, way

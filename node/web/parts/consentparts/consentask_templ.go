@@ -21,7 +21,7 @@ import (
 // nothing. Children stand below its fields.
 //
 //go:noinline
-func Ask(v *web.Visit, f *ui.Form, q Question) templ.Component {
+func Ask(v *web.PageRequest, f *ui.Form, q Question) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

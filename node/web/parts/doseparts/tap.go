@@ -21,11 +21,11 @@ const (
 )
 
 // WantsOneRow reports whether the script of the round has sent the form.
-func WantsOneRow(v *web.Visit) bool { return v.Query("baris") != "" }
+func WantsOneRow(v *web.PageRequest) bool { return v.Query("baris") != "" }
 
 // RoundAfter leads to the row of the visit's case, which then shows the result. day is "" unless a list on paper is entered.
-func RoundAfter(v *web.Visit, house care.ID, day domain.Day, result TapResult) string {
-	id, round := string(v.CaseID()), paths.House(house)+"/obat"
+func RoundAfter(v *web.PageRequest, house care.ID, day domain.Day, result TapResult) string {
+	id, round := string(v.CaseID()), paths.Dormitory(house)+"/obat"
 	query := url.Values{string(result): {id}}
 	if day != "" {
 		query.Set("hari", string(day))

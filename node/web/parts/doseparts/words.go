@@ -24,7 +24,7 @@ const FieldHouse = "wisma"
 
 // A Chart shows the medicines of one person to one reader.
 type Chart struct {
-	V            *web.Visit
+	V            *web.PageRequest
 	Path         string // of the person's list of medicines
 	Person       string // for screen readers, on a page with many people
 	House        care.ID
@@ -181,7 +181,7 @@ func (c Chart) Heading(doses ...care.Slot) (kind, title string) {
 }
 
 // Limits says what an order has beside its times.
-func Limits(v *web.Visit, p care.Prescription) string {
+func Limits(v *web.PageRequest, p care.Prescription) string {
 	gap, most := "", ""
 	if p.MinGap%60 != 0 {
 		gap = v.T("medicine.gap.minutes", "n", p.MinGap)
@@ -196,7 +196,7 @@ func Limits(v *web.Visit, p care.Prescription) string {
 }
 
 // AllergyWords never says that there are none unless that is known.
-func AllergyWords(v *web.Visit, a *care.Allergies) string {
+func AllergyWords(v *web.PageRequest, a *care.Allergies) string {
 	switch {
 	case a == nil:
 		return v.T("medicine.allergy.unknown")
@@ -207,7 +207,7 @@ func AllergyWords(v *web.Visit, a *care.Allergies) string {
 }
 
 // RecordedAllergies is AllergyWords for a record, which may be nil.
-func RecordedAllergies(v *web.Visit, r *care.Record[care.Allergies]) string {
+func RecordedAllergies(v *web.PageRequest, r *care.Record[care.Allergies]) string {
 	if r == nil {
 		return AllergyWords(v, nil)
 	}

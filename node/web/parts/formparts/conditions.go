@@ -37,7 +37,7 @@ func conditionsOf(s forms.Section, f forms.Field) (numbers []int) {
 }
 
 // callingChoices are the choices of a question, each with the questions that it calls for.
-func callingChoices(v *web.Visit, form forms.Form, s forms.Section, f forms.Field, chosen []string) []ui.Option {
+func callingChoices(v *web.PageRequest, form forms.Form, s forms.Section, f forms.Field, chosen []string) []ui.Option {
 	options := choicesOf(v, form, f, chosen)
 	for _, follower := range s.Fields {
 		n := conditionNumber(s, follower)
@@ -54,7 +54,7 @@ func callingChoices(v *web.Visit, form forms.Form, s forms.Section, f forms.Fiel
 }
 
 // conditionWords say when a question is asked.
-func conditionWords(v *web.Visit, form forms.Form, s forms.Section, f forms.Field) string {
+func conditionWords(v *web.PageRequest, form forms.Form, s forms.Section, f forms.Field) string {
 	on, _ := s.Field(f.When.Field)
 	plain := forms.Field{Kind: on.Kind, Options: on.Options, List: on.List}
 	answers := sliceutil.Map(f.When.Is, func(is string) string { return AnswerWords(v, form, plain, []string{is}) })

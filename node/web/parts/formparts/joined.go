@@ -18,7 +18,7 @@ const joinedField = "_juga"
 func Prefix(s forms.Section) string { return s.Key + "." }
 
 // JoinedSections returns the short, unanswered sections that follow section i on its page.
-func JoinedSections(view forms.SheetView, i int) (joined []int) {
+func JoinedSections(view forms.InstanceView, i int) (joined []int) {
 	first, _ := splitQuestions(view.Form, view.Form.Sections[i])
 	questions := len(first)
 	for next := SectionAfter(view, i); next != NoSection; next = SectionAfter(view, next) {
@@ -41,7 +41,7 @@ func canJoin(form forms.Form, i int) bool {
 }
 
 // SentSections returns the sections that were sent along with section i.
-func SentSections(view forms.SheetView, i int, form *ui.Form) (joined []int) {
+func SentSections(view forms.InstanceView, i int, form *ui.Form) (joined []int) {
 	for next := i + 1; next < len(view.Sections); next++ {
 		if !view.Sections[next].Hidden && form.Has(joinedField, view.Sections[next].Key) {
 			joined = append(joined, next)
@@ -64,7 +64,7 @@ func (s FoldedSheet) lacksOffPage() bool {
 }
 
 // leftToColleague reports whether a colleague has been asked for a section, or has signed it.
-func leftToColleague(view forms.SheetView, i int) bool {
+func leftToColleague(view forms.InstanceView, i int) bool {
 	key := view.Sections[i].Key
 	return slices.ContainsFunc(view.Requests, func(r forms.Request) bool { return r.Section == key && r.IsOpen() }) ||
 		slices.ContainsFunc(view.Sheet.Signatures, func(g forms.Signature) bool { return g.Section == key })

@@ -36,7 +36,7 @@ func (s *FoldedSheet) Prefill() {
 }
 
 // withKnownContacts names the listed contacts under the question for contacts, so that only new ones are typed.
-func withKnownContacts(v *web.Visit, s FoldedSheet, f forms.Field) forms.Field {
+func withKnownContacts(v *web.PageRequest, s FoldedSheet, f forms.Field) forms.Field {
 	if s.Form.Code == forms.Rapid && f.Key == "kontak" && f.Hint.ID == "" {
 		known := v.TOf("summary.contacts.known", "names", strings.Join(sliceutil.Map(s.File.Contacts, caseload.Contact.String), "; "))
 		f.Hint.ID = strings.TrimSpace(v.T("summary.contacts.how") + " " + known)

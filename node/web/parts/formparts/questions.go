@@ -17,9 +17,9 @@ import (
 )
 
 // SheetView reads a sheet by its id, or the newest one of a form by its code.
-func SheetView(v *web.Visit, formService *caseload.Forms, name string) (forms.SheetView, error) {
+func SheetView(v *web.PageRequest, formService *caseload.Forms, name string) (forms.InstanceView, error) {
 	if domain.IsID(name) {
-		return formService.Sheet(v.Ctx, v.By, v.CaseID(), forms.SheetID(name))
+		return formService.Sheet(v.Ctx, v.By, v.CaseID(), forms.InstanceID(name))
 	}
 	if name == forms.SafetyPlan { // every link to it by its code asks for a plan for today
 		return formService.Writable(v.Ctx, v.By, v.CaseID(), name)
@@ -28,7 +28,7 @@ func SheetView(v *web.Visit, formService *caseload.Forms, name string) (forms.Sh
 }
 
 // AnswerWords is an answer as it is read.
-func AnswerWords(v *web.Visit, form forms.Form, f forms.Field, values []string) string {
+func AnswerWords(v *web.PageRequest, form forms.Form, f forms.Field, values []string) string {
 	var out []string
 	for _, value := range values {
 		switch {
@@ -134,7 +134,7 @@ func answeredFromList(f forms.Field) bool {
 
 // choicesOf are the options of a field on the day of the visit. What was
 // answered stays among them.
-func choicesOf(v *web.Visit, form forms.Form, f forms.Field, now []string) (out []ui.Option) {
+func choicesOf(v *web.PageRequest, form forms.Form, f forms.Field, now []string) (out []ui.Option) {
 	if f.Kind == forms.FieldYesNo {
 		out = []ui.Option{
 			{Value: forms.Yes, Label: v.T("form.answer.yes")},
@@ -158,7 +158,7 @@ func choicesOf(v *web.Visit, form forms.Form, f forms.Field, now []string) (out 
 
 // hintOf is what stands under a label: the hint of the form, and when the question is asked, unless
 // it shows only then.
-func hintOf(v *web.Visit, form forms.Form, s forms.Section, f forms.Field) string {
+func hintOf(v *web.PageRequest, form forms.Form, s forms.Section, f forms.Field) string {
 	parts := []string{f.Hint.In(v.Lang), v.TOf("form.unit", "unit", f.Unit)}
 	if f.When != nil && conditionNumber(s, f) == 0 {
 		parts = slices.Insert(parts, 0, conditionWords(v, form, s, f))

@@ -24,7 +24,7 @@ import (
 // that it may.
 //
 //go:noinline
-func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
+func Field(v *web.PageRequest, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -54,7 +54,7 @@ func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.S
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = Question(v, form, prefix, def, s, f, compact, marked).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = question(v, form, prefix, def, s, f, compact, marked).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -65,7 +65,7 @@ func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.S
 				return templ_7745c5c3_Err
 			}
 		} else {
-			templ_7745c5c3_Err = Question(v, form, prefix, def, s, f, compact, marked).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = question(v, form, prefix, def, s, f, compact, marked).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -75,7 +75,7 @@ func Field(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.S
 }
 
 //go:noinline
-func Question(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
+func question(v *web.PageRequest, form *ui.Form, prefix string, def forms.Form, s forms.Section, f forms.Field, compact, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -155,7 +155,7 @@ func Question(v *web.Visit, form *ui.Form, prefix string, def forms.Form, s form
 // one that the Enter key presses.
 //
 //go:noinline
-func rowsField(v *web.Visit, form *ui.Form, name string, def forms.Form, f forms.Field, p ui.FieldProps, marked bool) templ.Component {
+func rowsField(v *web.PageRequest, form *ui.Form, name string, def forms.Form, f forms.Field, p ui.FieldProps, marked bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -81,7 +81,7 @@ func ChangeRows(form *ui.Form) (at string, changed bool) {
 
 // Reshape calls ChangeRows and shows the page again. What was typed is kept as the draft of the form, so that
 // a reload neither asks nor doubles anything.
-func Reshape(v *web.Visit, form *ui.Form) (reshaped bool, err error) {
+func Reshape(v *web.PageRequest, form *ui.Form) (reshaped bool, err error) {
 	at, changed := ChangeRows(form)
 	if !changed {
 		return false, nil

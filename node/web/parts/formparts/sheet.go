@@ -31,7 +31,7 @@ const NoSection = -1
 
 // A FoldedSheet is a form of a case on one page: every section is a fold, and one may be open.
 type FoldedSheet struct {
-	forms.SheetView
+	forms.InstanceView
 	File      web.CaseFile
 	Current   int
 	Answers   *ui.Form // of the current section
@@ -44,25 +44,25 @@ type FoldedSheet struct {
 
 // ShortSheet are the questions of a sheet, named by its id or code, if it is open and has only one
 // section. Else it is nil.
-func ShortSheet(v *web.Visit, formService *caseload.Forms, f web.CaseFile, name string) (templ.Component, error) {
+func ShortSheet(v *web.PageRequest, formService *caseload.Forms, f web.CaseFile, name string) (templ.Component, error) {
 	view, err := SheetView(v, formService, name)
 	if err != nil || !view.Open || len(view.Sections) != 1 || view.Sections[0].Hidden {
 		return nil, err
 	}
-	s := FoldedSheet{SheetView: view, File: f, Answers: FilledSectionForm(v, view, 0)}
+	s := FoldedSheet{InstanceView: view, File: f, Answers: FilledSectionForm(v, view, 0)}
 	return SectionQuestions(v, s, view.Form.Sections[0]), nil
 }
 
 // FilledSectionForm holds the draft of a section, or else its answers.
-func FilledSectionForm(v *web.Visit, view forms.SheetView, i int) *ui.Form {
+func FilledSectionForm(v *web.PageRequest, view forms.InstanceView, i int) *ui.Form {
 	form := SectionForm(v, view, i)
 	FillAnswer(form, view.Form.Sections[i], view.Sections[i].Answer)
 	return form
 }
 
 // FillAnswer puts what is answered, if anything is, into a form that has no draft.
-func FillAnswer(form *ui.Form, s forms.Section, a *forms.Answer) {
-	if a = cmp.Or(a, new(forms.Answer)); !form.Found && a.Values != nil {
+func FillAnswer(form *ui.Form, s forms.Section, a *forms.SavedSection) {
+	if a = cmp.Or(a, new(forms.SavedSection)); !form.Found && a.Values != nil {
 		fillSection(form, "", s, a.Values)
 	}
 	form.SetVersion(a.Version)
@@ -70,7 +70,7 @@ func FillAnswer(form *ui.Form, s forms.Section, a *forms.Answer) {
 
 // SectionForm keeps a draft for each section. What was typed before the sheet was begun stays under
 // the code of its form.
-func SectionForm(v *web.Visit, view forms.SheetView, i int) *ui.Form {
+func SectionForm(v *web.PageRequest, view forms.InstanceView, i int) *ui.Form {
 	sheet, key := cmp.Or(v.Part("sheet"), string(view.Sheet.ID)), view.Sections[i].Key
 	form := v.DraftForm(caseload.SectionDraft(sheet, key), v.CaseID())
 	form.Action = v.CasePath("formulir", sheet, key)
@@ -78,7 +78,7 @@ func SectionForm(v *web.Visit, view forms.SheetView, i int) *ui.Form {
 }
 
 // SectionAfter is the next section that the reader may see, and that is not left to a colleague.
-func SectionAfter(view forms.SheetView, i int) int {
+func SectionAfter(view forms.InstanceView, i int) int {
 	for i++; i < len(view.Sections); i++ {
 		if !view.Sections[i].Hidden && !leftToColleague(view, i) {
 			return i
@@ -91,9 +91,9 @@ func SectionAfter(view forms.SheetView, i int) int {
 const AndSign = "tanda-tangan"
 
 // onwardButton saves the open section and goes on: to the next one, to the signature, or to the case.
-func onwardButton(v *web.Visit, s FoldedSheet) ui.Act {
+func onwardButton(v *web.PageRequest, s FoldedSheet) ui.Act {
 	switch {
-	case SectionAfter(s.SheetView, s.LastOnPage()) != NoSection:
+	case SectionAfter(s.InstanceView, s.LastOnPage()) != NoSection:
 	case !s.Form.Signed:
 		return ui.Press("lanjut", "1", v.T("plan.form.finish"))
 	case slices.ContainsFunc(s.Requests, forms.Request.IsOpen): // the signature would end what a colleague was asked
@@ -104,7 +104,7 @@ func onwardButton(v *web.Visit, s FoldedSheet) ui.Act {
 }
 
 // NextSection is the first section that still lacks a required answer.
-func NextSection(view forms.SheetView) int {
+func NextSection(view forms.InstanceView) int {
 	if !view.Open {
 		return NoSection
 	}

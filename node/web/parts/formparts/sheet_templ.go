@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func SectionClass(v *web.Visit, section forms.Section) templ.Component {
+func SectionClass(v *web.PageRequest, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -56,7 +56,7 @@ func SectionClass(v *web.Visit, section forms.Section) templ.Component {
 }
 
 //go:noinline
-func SectionQuestions(v *web.Visit, s FoldedSheet, section forms.Section) templ.Component {
+func SectionQuestions(v *web.PageRequest, s FoldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -164,7 +164,7 @@ func SectionQuestions(v *web.Visit, s FoldedSheet, section forms.Section) templ.
 }
 
 //go:noinline
-func joinedSection(v *web.Visit, s FoldedSheet, section forms.Section) templ.Component {
+func joinedSection(v *web.PageRequest, s FoldedSheet, section forms.Section) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -224,7 +224,7 @@ func joinedSection(v *web.Visit, s FoldedSheet, section forms.Section) templ.Com
 }
 
 //go:noinline
-func sectionFields(v *web.Visit, s FoldedSheet, section forms.Section, prefix string) templ.Component {
+func sectionFields(v *web.PageRequest, s FoldedSheet, section forms.Section, prefix string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -284,7 +284,7 @@ func sectionFields(v *web.Visit, s FoldedSheet, section forms.Section, prefix st
 }
 
 //go:noinline
-func AskAuthor(v *web.Visit, f web.CaseFile, a *forms.Answer) templ.Component {
+func AskAuthor(v *web.PageRequest, f web.CaseFile, a *forms.SavedSection) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

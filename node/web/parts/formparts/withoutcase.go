@@ -12,12 +12,12 @@ import (
 )
 
 // FieldsWithoutCase are the questions of a section as a case would show them.
-func FieldsWithoutCase(v *web.Visit, form *ui.Form, def forms.Form, section forms.Section) templ.Component {
-	return sectionFields(v, FoldedSheet{SheetView: forms.SheetView{Form: def}, Answers: form}, section, "")
+func FieldsWithoutCase(v *web.PageRequest, form *ui.Form, def forms.Form, section forms.Section) templ.Component {
+	return sectionFields(v, FoldedSheet{InstanceView: forms.InstanceView{Form: def}, Answers: form}, section, "")
 }
 
 // PaperHint is the hint of a question with its condition, which paper cannot follow by itself.
-func PaperHint(v *web.Visit, def forms.Form, s forms.Section, f forms.Field) string {
+func PaperHint(v *web.PageRequest, def forms.Form, s forms.Section, f forms.Field) string {
 	if conditionNumber(s, f) == 0 {
 		return hintOf(v, def, s, f)
 	}
@@ -25,7 +25,7 @@ func PaperHint(v *web.Visit, def forms.Form, s forms.Section, f forms.Field) str
 }
 
 // ResultWords is a score in words.
-func ResultWords(v *web.Visit, r forms.Result) string {
+func ResultWords(v *web.PageRequest, r forms.Result) string {
 	if !r.Known {
 		return v.T("form.score.open", "answered", r.Answered, "of", r.Of)
 	}

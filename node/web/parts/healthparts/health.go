@@ -30,7 +30,7 @@ func AlertAddresses(a access.Alerts) string {
 // about permissions itself.
 type Console interface {
 	CheckupAsAdmin(ctx context.Context, by domain.Actor) (health.Checkup, error)
-	Watch(ctx context.Context, by domain.Actor) (health.Watch, error)
+	Watch(ctx context.Context, by domain.Actor) (health.ClusterHealth, error)
 	Watching(ctx context.Context, by domain.Actor) (access.Watching, error)
 	SetWatching(ctx context.Context, by domain.Actor, w access.Watching) (access.Watching, error)
 	ServerPlan(ctx context.Context, by domain.Actor) (health.ServerPlan, error)
@@ -69,7 +69,7 @@ func SeverityKind(s health.Severity) string {
 }
 
 // remedy does the first step itself where one press can, and else leads there.
-func remedy(v *web.Visit, a health.Ailment) ui.Act {
+func remedy(v *web.PageRequest, a health.Finding) ui.Act {
 	switch page := paths.ClusterHealth + "/" + string(a.Balai); {
 	case !v.May(domain.ManageNode) || a.By != v.Balai:
 	case a.Code == "outbox.old", a.Code == "packet.waiting":
@@ -89,7 +89,7 @@ var readinessKinds = map[health.ItemState]string{
 	health.ItemUnknown: ui.Wait,
 }
 
-func readinessLine(v *web.Visit, item health.ReadinessItem) ui.LineProps {
+func readinessLine(v *web.PageRequest, item health.ReadinessItem) ui.LineProps {
 	line := ui.LineProps{
 		Tag:     v.T("readiness.state." + string(item.State)),
 		TagKind: readinessKinds[item.State],

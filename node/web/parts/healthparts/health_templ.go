@@ -18,10 +18,10 @@ import (
 	"serasi/node/web/ui"
 )
 
-// ailmentSteps says what to do first, whom to telephone, and how the fault is known.
+// findingSteps says what to do first, whom to telephone, and how the fault is known.
 //
 //go:noinline
-func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
+func findingSteps(v *web.PageRequest, a health.Finding) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -160,10 +160,10 @@ func ailmentSteps(v *web.Visit, a health.Ailment) templ.Component {
 	})
 }
 
-// Ailment is one thing that is wrong, on a page about something else.
+// Finding is one thing that is wrong, on a page about something else.
 //
 //go:noinline
-func Ailment(v *web.Visit, a health.Ailment) templ.Component {
+func Finding(v *web.PageRequest, a health.Finding) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -192,7 +192,7 @@ func Ailment(v *web.Visit, a health.Ailment) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ailmentSteps(v, a).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = findingSteps(v, a).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -213,7 +213,7 @@ func Ailment(v *web.Visit, a health.Ailment) templ.Component {
 // ReadinessList is the whole readiness list, the open items first. It starts unfolded if unfold is set and one is open.
 //
 //go:noinline
-func ReadinessList(v *web.Visit, items []health.ReadinessItem, unfold bool) templ.Component {
+func ReadinessList(v *web.PageRequest, items []health.ReadinessItem, unfold bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -309,7 +309,7 @@ func ReadinessList(v *web.Visit, items []health.ReadinessItem, unfold bool) temp
 }
 
 //go:noinline
-func readinessItem(v *web.Visit, item health.ReadinessItem) templ.Component {
+func readinessItem(v *web.PageRequest, item health.ReadinessItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -6,20 +6,20 @@ import (
 )
 
 // CheckupFor returns c in the visitor's language, with names for the codes of balai.
-func CheckupFor(v *web.Visit, c health.Checkup) health.Checkup {
+func CheckupFor(v *web.PageRequest, c health.Checkup) health.Checkup {
 	c = c.In(v.Lang) // it copies the lists
 	c.Title = v.WithBalaiNames(c.Title)
-	nameInAilments(v, c.Ailments)
-	nameInAilments(v, c.Reminders)
+	nameInFindings(v, c.Findings)
+	nameInFindings(v, c.Reminders)
 	nameInReadiness(v, c.Readiness)
 	return c
 }
 
 // WatchFor is CheckupFor for the health of all balai.
-func WatchFor(v *web.Visit, w health.Watch) health.Watch {
+func WatchFor(v *web.PageRequest, w health.ClusterHealth) health.ClusterHealth {
 	w = w.In(v.Lang)
 	w.Title = v.WithBalaiNames(w.Title)
-	nameInAilments(v, w.Federation)
+	nameInFindings(v, w.Federation)
 	nameInReadiness(v, w.Readiness)
 	for i, x := range w.Incidents {
 		w.Incidents[i].Title, w.Incidents[i].Step = v.WithBalaiNames(x.Title), v.WithBalaiNames(x.Step)
@@ -28,12 +28,12 @@ func WatchFor(v *web.Visit, w health.Watch) health.Watch {
 		}
 	}
 	for _, b := range w.Balais {
-		nameInAilments(v, b.Ailments)
+		nameInFindings(v, b.Findings)
 	}
 	return w
 }
 
-func nameInAilments(v *web.Visit, all []health.Ailment) {
+func nameInFindings(v *web.PageRequest, all []health.Finding) {
 	for i := range all {
 		for _, text := range []*string{&all[i].Title, &all[i].Impact, &all[i].Evidence, &all[i].Step} {
 			*text = v.WithBalaiNames(*text)
@@ -41,7 +41,7 @@ func nameInAilments(v *web.Visit, all []health.Ailment) {
 	}
 }
 
-func nameInReadiness(v *web.Visit, items []health.ReadinessItem) {
+func nameInReadiness(v *web.PageRequest, items []health.ReadinessItem) {
 	for i, item := range items {
 		items[i].Evidence = v.WithBalaiNames(item.Evidence)
 	}

@@ -26,7 +26,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func AgreementInPlace(v *web.Visit) (templ.Component, error) {
+func AgreementInPlace(v *web.PageRequest) (templ.Component, error) {
 	form := v.Form()
 	form.Action = v.CasePath("kesepakatan")
 	return AgreementForm(v, form), nil
@@ -58,20 +58,20 @@ func (t Todo) Act(unfolds bool) ui.Act {
 	return ui.GoTo(t.Href, t.Button).Filled()
 }
 
-func IsWaitedFor(v *web.Visit, e tasklist.Errand) bool {
+func IsWaitedFor(v *web.PageRequest, e tasklist.TaskItem) bool {
 	hasRole := func(r domain.Role) bool { return slices.Contains(v.By.Roles, r) }
 	return slices.Contains(e.Users, v.By.User) || slices.ContainsFunc(e.Roles, hasRole)
 }
 
-func ErrandTodo(v *web.Visit, formService *caseload.Forms, dir *directory.Directory, f web.CaseFile, e tasklist.Errand) Todo {
+func TaskTodo(v *web.PageRequest, formService *caseload.Forms, dir *directory.Directory, f web.CaseFile, e tasklist.TaskItem) Todo {
 	names := sliceutil.Map(e.Users, func(u domain.UserID) string { return f.Names[u] })
 	names = append(names, parts.Codes(v, "role", sliceutil.Strings(e.Roles))...)
-	todo := Todo{What: taskparts.ErrandWhat(v, e), Detail: taskparts.ErrandDetail(v, dir, e), Button: v.T("front.open"), TagKind: ui.Wait}
+	todo := Todo{What: taskparts.TaskWhat(v, e), Detail: taskparts.TaskDetail(v, dir, e), Button: v.T("front.open"), TagKind: ui.Wait}
 	todo.Detail = i18n.Dotted(todo.Detail, v.TOf("front.waitsfor", "who", format.JoinNonEmpty(names...)))
 	if IsWaitedFor(v, e) {
-		todo.Button = taskparts.ErrandAct(v, e)
+		todo.Button = taskparts.TaskAct(v, e)
 	}
-	if todo.Tag, _ = taskparts.ErrandWhen(v, e); taskparts.IsLate(v, e) {
+	if todo.Tag, _ = taskparts.TaskWhen(v, e); taskparts.IsLate(v, e) {
 		todo.TagKind = ui.Bad
 		if e.IsDanger() {
 			todo.TagKind = ui.Urgent
@@ -97,7 +97,7 @@ func ErrandTodo(v *web.Visit, formService *caseload.Forms, dir *directory.Direct
 }
 
 // StageTodo is the work that takes the case on.
-func StageTodo(v *web.Visit, careService *caseload.Care, accounts *access.Accounts, f web.CaseFile) Todo {
+func StageTodo(v *web.PageRequest, careService *caseload.Care, accounts *access.Accounts, f web.CaseFile) Todo {
 	if f.RefersNext() {
 		return referTodo(v, f)
 	}
@@ -118,7 +118,7 @@ func StageTodo(v *web.Visit, careService *caseload.Care, accounts *access.Accoun
 	return todo
 }
 
-func workTodo(v *web.Visit, careService *caseload.Care, accounts *access.Accounts, f web.CaseFile) Todo {
+func workTodo(v *web.PageRequest, careService *caseload.Care, accounts *access.Accounts, f web.CaseFile) Todo {
 	switch {
 	case f.Case.Stage == domain.Termination:
 		return Todo{Href: v.CasePath("tahap"), Button: v.T("casefile.stage")}
@@ -158,7 +158,7 @@ func workTodo(v *web.Visit, careService *caseload.Care, accounts *access.Account
 }
 
 // leadToForm has todo open the questions of a form. One that is signed already is begun again.
-func leadToForm(v *web.Visit, f web.CaseFile, todo *Todo, code string) {
+func leadToForm(v *web.PageRequest, f web.CaseFile, todo *Todo, code string) {
 	todo.Href = v.CasePath("formulir", code)
 	if f.Reached[f.Next] || f.Next == domain.FourDomains {
 		todo.Press = ui.PostTo(v.CasePath("formulir"), todo.Button, "form", code)
@@ -167,11 +167,11 @@ func leadToForm(v *web.Visit, f web.CaseFile, todo *Todo, code string) {
 
 // askBeforeSigning puts the request to a psychologist before the assessment. Her section cannot be added to
 // a signed sheet, which would have to be begun and signed again.
-func askBeforeSigning(v *web.Visit, f web.CaseFile, todo *Todo) {
+func askBeforeSigning(v *web.PageRequest, f web.CaseFile, todo *Todo) {
 	isPsychologist := func(c domain.Colleague) bool {
 		return c.ID != v.By.User && slices.Contains(c.Roles, staffing.Psychologist)
 	}
-	asked := slices.ContainsFunc(taskparts.InCase(f), func(e tasklist.Errand) bool { return strings.HasPrefix(e.Kind, "section ") })
+	asked := slices.ContainsFunc(taskparts.InCase(f), func(e tasklist.TaskItem) bool { return strings.HasPrefix(e.Kind, "section ") })
 	if asked || f.Reached[domain.Assessed] || f.Reached[domain.TeamHeard] || !slices.ContainsFunc(f.Colleagues, isPsychologist) {
 		return
 	}
@@ -183,7 +183,7 @@ func askBeforeSigning(v *web.Visit, f web.CaseFile, todo *Todo) {
 }
 
 // serviceTodo is the next service, as long as a goal of the plan is open, and then the end.
-func serviceTodo(v *web.Visit, careService *caseload.Care, f web.CaseFile) Todo {
+func serviceTodo(v *web.PageRequest, careService *caseload.Care, f web.CaseFile) Todo {
 	if f.Reached[domain.PlanApproved] && len(f.OpenGoals) == 0 {
 		return Todo{Href: v.CasePath("terminasi"), Button: v.T("next.open.end")}
 	}
@@ -201,7 +201,7 @@ func serviceTodo(v *web.Visit, careService *caseload.Care, f web.CaseFile) Todo 
 }
 
 // servicesInPlace are the open goals, each with the one click that records its service.
-func servicesInPlace(v *web.Visit, careService *caseload.Care) (templ.Component, error) {
+func servicesInPlace(v *web.PageRequest, careService *caseload.Care) (templ.Component, error) {
 	file, err := careparts.ReadPart(v, careService, care.PartServices)
 	if err != nil || file.Write != nil || file.Plan.Current == nil || !v.May(access.Assist) {
 		return nil, err
@@ -214,16 +214,16 @@ func servicesInPlace(v *web.Visit, careService *caseload.Care) (templ.Component,
 }
 
 // colleagueTodo is the step of hearing another profession: to ask, or to wait for whoever was asked.
-func colleagueTodo(v *web.Visit, f web.CaseFile, todo *Todo) {
+func colleagueTodo(v *web.PageRequest, f web.CaseFile, todo *Todo) {
 	todo.Href = v.CasePath("asesmen") + "?minta=1"
-	isSection := func(e tasklist.Errand) bool { return e.Kind == tasklist.ToFillSection }
+	isSection := func(e tasklist.TaskItem) bool { return e.Kind == tasklist.ToFillSection }
 	if e, asked := domain.First(taskparts.InCase(f), isSection); asked && len(e.Users) > 0 {
 		todo.Detail = v.T("ask.waiting", "name", f.Names[e.Users[0]])
 		todo.Href, todo.Button = v.CasePath("asesmen"), v.T("today.act.section")
 	}
 }
 
-func referTodo(v *web.Visit, f web.CaseFile) Todo {
+func referTodo(v *web.PageRequest, f web.CaseFile) Todo {
 	todo := Todo{What: taskparts.StageWork(v, f), Detail: v.T("path.next.more"), Button: v.T("care.settle")}
 	if f.MayEdit() {
 		todo.Href = v.CasePath("selesai")

@@ -18,7 +18,7 @@ import (
 )
 
 //go:noinline
-func nextServices(v *web.Visit, work careparts.SessionWork) templ.Component {
+func nextServices(v *web.PageRequest, work careparts.SessionWork) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -70,7 +70,7 @@ func nextServices(v *web.Visit, work careparts.SessionWork) templ.Component {
 // AgreementForm takes the consent to be served, and asks nothing that is known.
 //
 //go:noinline
-func AgreementForm(v *web.Visit, form *ui.Form) templ.Component {
+func AgreementForm(v *web.PageRequest, form *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

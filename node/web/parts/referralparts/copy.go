@@ -10,7 +10,7 @@ import (
 )
 
 // ZonedTime names the zone, because the other balai may be in another.
-func ZonedTime(v *web.Visit, t time.Time) string {
+func ZonedTime(v *web.PageRequest, t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
@@ -19,12 +19,12 @@ func ZonedTime(v *web.Visit, t time.Time) string {
 }
 
 // OutageWords say why nothing reaches a balai, and since when.
-func OutageWords(v *web.Visit, code domain.BalaiCode, o referral.Outage) string {
+func OutageWords(v *web.PageRequest, code domain.BalaiCode, o referral.Outage) string {
 	return i18n.Cause(v.Ctx, o.Cause, v.SpokenBalai(code), ZonedTime(v, o.Since))
 }
 
 // PhoneWords give the duty phone number of a balai, or say that it has none.
-func PhoneWords(v *web.Visit, phone string) string {
+func PhoneWords(v *web.PageRequest, phone string) string {
 	if phone == "" {
 		return v.T("delay.nophone")
 	}
@@ -32,13 +32,13 @@ func PhoneWords(v *web.Visit, phone string) string {
 }
 
 // CopyDoubt says why a copy may be incomplete, and how old it is.
-func CopyDoubt(v *web.Visit, c referral.Copy) string {
+func CopyDoubt(v *web.PageRequest, c referral.Copy) string {
 	why := OutageWords(v, c.From, referral.Outage{Cause: c.Cause, Since: c.Since})
 	return i18n.Sentences(why, v.TOf("filecopy.asof", "when", ZonedTime(v, c.AsOf)), v.T("filecopy.ask"))
 }
 
 // CopyWarning is what stands above the medicines and allergies of a copy, or "" if it is complete.
-func CopyWarning(v *web.Visit, c referral.Copy) string {
+func CopyWarning(v *web.PageRequest, c referral.Copy) string {
 	switch c.State {
 	case referral.CopyCurrent:
 		return v.T("filecopy.current", "when", ZonedTime(v, c.AsOf), "balai", v.SpokenBalai(c.From))

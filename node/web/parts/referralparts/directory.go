@@ -14,7 +14,7 @@ import (
 )
 
 // CapabilityWords are what a balai can do, from the codes that matching goes by.
-func CapabilityWords(v *web.Visit, codes []string) string {
+func CapabilityWords(v *web.PageRequest, codes []string) string {
 	var names []string
 	for _, code := range codes {
 		name := v.Code("capability.name", code)
@@ -41,11 +41,11 @@ func WithMark(marks []ui.Mark, c directory.Candidate, m ui.Mark) []ui.Mark {
 	return append(marks, m)
 }
 
-func CoursePeriod(v *web.Visit, from, until domain.Day) string {
+func CoursePeriod(v *web.PageRequest, from, until domain.Day) string {
 	return v.Day(from) + " – " + v.Day(until)
 }
 
-func StaleWords(v *web.Visit, p directory.Profile) string {
+func StaleWords(v *web.PageRequest, p directory.Profile) string {
 	if len(p.Places) == 0 || !p.Stale(v.Now()) {
 		return ""
 	}
@@ -53,7 +53,7 @@ func StaleWords(v *web.Visit, p directory.Profile) string {
 }
 
 // houseWords says whom a house takes.
-func houseWords(v *web.Visit, b directory.Places) string {
+func houseWords(v *web.PageRequest, b directory.Places) string {
 	ages := ""
 	if b.AgeMax > 0 {
 		ages = v.T("handoff.years", "band", strconv.Itoa(b.AgeMin)+"-"+strconv.Itoa(b.AgeMax))
@@ -63,11 +63,11 @@ func houseWords(v *web.Visit, b directory.Places) string {
 	return format.JoinNonEmpty(v.Code("sex", b.Sex), ages)
 }
 
-func DeviceName(v *web.Visit, code string) string { return v.Code("workshop.device", code) }
+func DeviceName(v *web.PageRequest, code string) string { return v.Code("workshop.device", code) }
 
 func WeeksOfQueue(q directory.WorkshopQueue) int { return (q.Days + 6) / 7 }
 
 // QueueWords says how long a list is: "4 antre, 5 minggu".
-func QueueWords(v *web.Visit, q directory.WorkshopQueue) string {
+func QueueWords(v *web.PageRequest, q directory.WorkshopQueue) string {
 	return v.N("workshop.queue", WeeksOfQueue(q), "waiting", q.Waiting)
 }

@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func FreePlacesPanel(v *web.Visit, p directory.Profile, note string) templ.Component {
+func FreePlacesPanel(v *web.PageRequest, p directory.Profile, note string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -153,7 +153,7 @@ func PublicText(title, text string) templ.Component {
 }
 
 //go:noinline
-func WorkshopQueues(v *web.Visit, title string, queues []directory.WorkshopQueue) templ.Component {
+func WorkshopQueues(v *web.PageRequest, title string, queues []directory.WorkshopQueue) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

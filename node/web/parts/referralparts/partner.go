@@ -10,11 +10,11 @@ import (
 )
 
 // AgentCookie is the name of the cookie that holds the session of a partner's agent.
-func AgentCookie(v *web.Visit) string { return v.CookieName() + "-mitra" }
+func AgentCookie(v *web.PageRequest) string { return v.CookieName() + "-mitra" }
 
 // WithAgentMenu gives a page the menu and the flash of the partner's agent whose session is token.
 func WithAgentMenu(
-	v *web.Visit, register *partnerintake.Register, p ui.PageProps, agent partnerintake.Agent, token string, waiting int,
+	v *web.PageRequest, register *partnerintake.StaffService, p ui.PageProps, agent partnerintake.Agent, token string, waiting int,
 ) ui.PageProps {
 	p.User, p.SignOut = agent.Name, "/meja/keluar"
 	p.Nav = []ui.NavItem{{Href: "/meja", Label: v.T("agent.list"), Count: waiting}}
@@ -29,12 +29,12 @@ func WithAgentMenu(
 	return p
 }
 
-func ReplyOf(v *web.Visit, f *ui.Form) referral.Reply {
+func ReplyOf(v *web.PageRequest, f *ui.Form) referral.Reply {
 	return referral.Reply{Answer: f.Value("answer"), Text: f.Trim("text"), Signed: f.Trim("signed")}
 }
 
 // PartnerName is what a partner is called, or "" for a balai.
-func PartnerName(v *web.Visit, partners *partner.Register, code domain.BalaiCode) string {
+func PartnerName(v *web.PageRequest, partners *partner.Register, code domain.BalaiCode) string {
 	if !partner.IsPartner(code) {
 		return ""
 	}

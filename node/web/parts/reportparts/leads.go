@@ -14,13 +14,13 @@ import (
 )
 
 // certified names the valid certificates of somebody.
-func certified(v *web.Visit, s registers.Staff) string {
+func certified(v *web.PageRequest, s registers.Staff) string {
 	names := sliceutil.Map(s.Valid(v.Today()), func(c registers.Certificate) string { return c.Name })
 	return cmp.Or(strings.Join(names, ", "), v.T("staff.uncertified"))
 }
 
 // WorkerOptions are those whom a case may be given to, of whom one must be chosen.
-func WorkerOptions(v *web.Visit, register *registers.Service) ([]ui.Option, error) {
+func WorkerOptions(v *web.PageRequest, register *registers.Service) ([]ui.Option, error) {
 	leads, err := LeadOptions(v, register, web.CaseFile{Colleagues: v.Colleagues()})
 	if err == nil {
 		leads[0].Label = v.T("team.choose")
@@ -30,7 +30,7 @@ func WorkerOptions(v *web.Visit, register *registers.Service) ([]ui.Option, erro
 
 // LeadOptions are those whom a case may be given to. Whoever may read the register of
 // staff sees their certificates.
-func LeadOptions(v *web.Visit, register *registers.Service, f web.CaseFile) ([]ui.Option, error) {
+func LeadOptions(v *web.PageRequest, register *registers.Service, f web.CaseFile) ([]ui.Option, error) {
 	var staff []registers.Staff
 	if v.May(domain.ReadReport) {
 		var err error

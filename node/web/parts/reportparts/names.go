@@ -28,10 +28,10 @@ func MonthName(ctx context.Context, m report.Month) string {
 	return i18n.Of(ctx).Month(from.Month()) + " " + year
 }
 
-func MonthInPath(v *web.Visit) report.Month { return report.Month(v.Part("bulan")) }
+func MonthInPath(v *web.PageRequest) report.Month { return report.Month(v.Part("bulan")) }
 
 // GroupNames names what a case belongs to: clusters or categories.
-func GroupNames(v *web.Visit, by string, codes ...string) string {
+func GroupNames(v *web.PageRequest, by string, codes ...string) string {
 	name := func(code string) string { return cmp.Or(report.GroupName(v.Lang, by, code), code) }
 	return strings.Join(sliceutil.Map(codes, name), ", ")
 }

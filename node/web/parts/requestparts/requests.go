@@ -15,18 +15,18 @@ import (
 )
 
 // PublicAddress is the whole address of a public page, or "" while the port is closed.
-func PublicAddress(v *web.Visit, requests *publicrequest.Service, path string) string {
+func PublicAddress(v *web.PageRequest, requests *publicrequest.Service, path string) string {
 	if base := requests.PublicURL(); base != "" {
 		return base + path
 	}
 	return ""
 }
 
-func ItemTitle(v *web.Visit, it inbox.Item) string {
+func ItemTitle(v *web.PageRequest, it inbox.Item) string {
 	switch {
 	case it.Secret:
 		return v.T("handoff.secret")
-	case it.Door == inbox.Complaints:
+	case it.Channel == inbox.Complaints:
 		return v.T("inbox.complaint." + cmp.Or(it.Topic, "lainnya"))
 	case it.Type == "prepared" && it.Handoff != "":
 		return v.T("inbox.answer", "balai", v.BalaiName(it.Balai))
@@ -36,15 +36,15 @@ func ItemTitle(v *web.Visit, it inbox.Item) string {
 	return cmp.Or(it.Name, v.T("inbox.unnamed."+it.Type))
 }
 
-// ItemLine says who it is, by which door it came, by when it is due, and what to do.
-func ItemLine(v *web.Visit, it inbox.Item) (title string, p ui.LineProps) {
+// ItemLine says who it is, by which channel it came, by when it is due, and what to do.
+func ItemLine(v *web.PageRequest, it inbox.Item) (title string, p ui.LineProps) {
 	if it.Sex == domain.NotYet {
 		it.Sex = ""
 	}
-	p = ui.LineProps{Href: it.Path, Door: v.Code("inbox.door", it.Door), Late: taskparts.IsLate(v, it.Errand)}
+	p = ui.LineProps{Href: it.Path, Channel: v.Code("inbox.door", it.Channel), Late: taskparts.IsLate(v, it.TaskItem)}
 	p.What = i18n.Dotted(strings.Split(it.Words, "\n")...)
 	p.Note = i18n.Dotted(format.JoinNonEmpty(v.Code("sex", it.Sex), v.YearsOld(it.Age)), requestNumbers(v, it.Number, it.Askers))
-	p.DoorNote = cmp.Or(it.Party, v.SpokenBalai(it.Balai), v.Code("complaint.way", it.Way))
+	p.ChannelNote = cmp.Or(it.Party, v.SpokenBalai(it.Balai), v.Code("complaint.way", it.Way))
 	switch {
 	case it.Secret:
 		p.Href = ""
@@ -58,21 +58,21 @@ func ItemLine(v *web.Visit, it inbox.Item) (title string, p ui.LineProps) {
 	} else if it.Reason != "" {
 		p.What = i18n.Reason(v.Ctx, it.Reason)
 	}
-	if p.When, p.WhenNote = taskparts.ErrandWhen(v, it.Errand); it.State == inbox.Ended {
+	if p.When, p.WhenNote = taskparts.TaskWhen(v, it.TaskItem); it.State == inbox.Ended {
 		p.WhenNote = i18n.ShortDate(v.Ctx, cmp.Or(it.Closed, it.Since))
-	} else if p.Act = ui.GoTo(it.Path, taskparts.ErrandAct(v, it.Errand)); it.Urgency == domain.Within24h && it.Kind != "" {
+	} else if p.Act = ui.GoTo(it.Path, taskparts.TaskAct(v, it.TaskItem)); it.Urgency == domain.Within24h && it.Kind != "" {
 		p.Act = p.Act.Filled()
 	}
 	return ItemTitle(v, it), p
 }
 
-func ShowIssuedCode(v *web.Visit, requests *publicrequest.Service, issued publicrequest.IssuedCode, back ui.NavItem) error {
+func ShowIssuedCode(v *web.PageRequest, requests *publicrequest.Service, issued publicrequest.IssuedCode, back ui.NavItem) error {
 	v.ShownOnce = true
 	return v.Show(ui.PageProps{Title: v.T("requests.code"), Lead: v.T("requests.code.once")}, issuedCodeBody(v, requests, issued, back))
 }
 
 // requestNumbers has the number that the family reads out too, if another balai gave it.
-func requestNumbers(v *web.Visit, here, askers string) string {
+func requestNumbers(v *web.PageRequest, here, askers string) string {
 	if askers == "" || askers == here {
 		return here
 	}

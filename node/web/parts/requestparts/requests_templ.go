@@ -23,7 +23,7 @@ import (
 )
 
 //go:noinline
-func issuedCodeBody(v *web.Visit, requests *publicrequest.Service, issued publicrequest.IssuedCode, back ui.NavItem) templ.Component {
+func issuedCodeBody(v *web.PageRequest, requests *publicrequest.Service, issued publicrequest.IssuedCode, back ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -61,7 +61,7 @@ func issuedCodeBody(v *web.Visit, requests *publicrequest.Service, issued public
 // CodeSlip is what somebody keeps or prints.
 //
 //go:noinline
-func CodeSlip(v *web.Visit, requests *publicrequest.Service, code, number string) templ.Component {
+func CodeSlip(v *web.PageRequest, requests *publicrequest.Service, code, number string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -146,7 +146,7 @@ func CodeSlip(v *web.Visit, requests *publicrequest.Service, code, number string
 // WhereRequestWent answers a number whose request is not on the list any more.
 //
 //go:noinline
-func WhereRequestWent(v *web.Visit, dir *directory.Directory, to domain.BalaiCode, cases []domain.Card) templ.Component {
+func WhereRequestWent(v *web.PageRequest, dir *directory.Directory, to domain.BalaiCode, cases []domain.Card) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -28,7 +28,7 @@ func Strings[T ~string](list []T) []string {
 	return Map(list, func(s T) string { return string(s) })
 }
 
-// Find picks from a list that a room gave, with err, the one that an address names.
+// Find picks from a list that a feature gave, with err, the one that an address names.
 func Find[T any](all []T, err, missing error, named func(T) bool) (T, error) {
 	one, found := domain.First(all, named)
 	if !found {

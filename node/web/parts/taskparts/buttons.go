@@ -8,7 +8,7 @@ import (
 )
 
 // Link leads to the form that ends a task, and from there back to this page.
-func Link(v *web.Visit, e tasklist.Errand) string {
+func Link(v *web.PageRequest, e tasklist.TaskItem) string {
 	if e.Acknowledge || tasklist.KindOf(e.Kind).LeadsOn {
 		return e.Form
 	}
@@ -16,9 +16,9 @@ func Link(v *web.Visit, e tasklist.Errand) string {
 }
 
 // Button ends a task, or opens the form that does.
-func Button(v *web.Visit, e tasklist.Errand) ui.Act {
+func Button(v *web.PageRequest, e tasklist.TaskItem) ui.Act {
 	if !e.Acknowledge {
-		return ui.GoTo(Link(v, e), ErrandAct(v, e))
+		return ui.GoTo(Link(v, e), TaskAct(v, e))
 	}
 	label := v.T("notice.drop")
 	if v.HasText("task.done." + e.Kind) {
@@ -28,11 +28,11 @@ func Button(v *web.Visit, e tasklist.Errand) ui.Act {
 }
 
 // DueLink is Link for a task of a case.
-func DueLink(v *web.Visit, d care.Due) string {
+func DueLink(v *web.PageRequest, d care.Due) string {
 	return v.TaskLink(tasklist.FormOfDue(d), tasklist.KeyOfDue(d))
 }
 
 // DueLabel is the label of the button that leads to DueLink.
-func DueLabel(v *web.Visit, d care.Due) string {
-	return ErrandAct(v, tasklist.Errand{Kind: tasklist.IsDue + " " + d.Kind})
+func DueLabel(v *web.PageRequest, d care.Due) string {
+	return TaskAct(v, tasklist.TaskItem{Kind: tasklist.IsDue + " " + d.Kind})
 }

@@ -15,11 +15,11 @@ var _ web.TaskCourses = Source{}
 
 // InCase returns what waits in a case, whoever is waited for.
 func (s Source) InCase(ctx context.Context, by domain.Actor, id domain.CaseID) (web.CaseTasks, error) {
-	page, err := s.Errands(ctx, by, tasklist.ErrandQuery{Case: id})
+	page, err := s.TaskItems(ctx, by, tasklist.TaskQuery{Case: id})
 	return caseTasks(page.Items), err
 }
 
-type caseTasks []tasklist.Errand
+type caseTasks []tasklist.TaskItem
 
 func (tasks caseTasks) Pages() (addresses []string) {
 	for _, e := range tasks {
@@ -30,13 +30,13 @@ func (tasks caseTasks) Pages() (addresses []string) {
 	return addresses
 }
 
-// InCase returns the tasks that CaseFileWithWaits has read.
-func InCase(f web.CaseFile) []tasklist.Errand {
-	tasks, _ := f.Waits.(caseTasks)
+// InCase returns the tasks that CaseFileWithTasks has read.
+func InCase(f web.CaseFile) []tasklist.TaskItem {
+	tasks, _ := f.Tasks.(caseTasks)
 	return tasks
 }
 
-// PlanErrand is the task to approve the plan, if that waits for somebody.
-func PlanErrand(f web.CaseFile) (tasklist.Errand, bool) {
-	return domain.First(InCase(f), func(e tasklist.Errand) bool { return e.Kind == tasklist.ToApprove })
+// PlanTask is the task to approve the plan, if that waits for somebody.
+func PlanTask(f web.CaseFile) (tasklist.TaskItem, bool) {
+	return domain.First(InCase(f), func(e tasklist.TaskItem) bool { return e.Kind == tasklist.ToApprove })
 }

@@ -7,7 +7,7 @@ import (
 )
 
 // StageWork names the work that takes a case on. Every page takes these words from here.
-func StageWork(v *web.Visit, f web.CaseFile) string {
+func StageWork(v *web.PageRequest, f web.CaseFile) string {
 	switch {
 	case f.RefersNext():
 		return v.T("path.next")
@@ -26,7 +26,7 @@ func StageWork(v *web.Visit, f web.CaseFile) string {
 }
 
 // listedStageWork is StageWork for a row of a list. Whoever cannot read the case learns only the stage.
-func listedStageWork(v *web.Visit, id domain.CaseID, stage domain.Stage) string {
+func listedStageWork(v *web.PageRequest, id domain.CaseID, stage domain.Stage) string {
 	f, err := v.ListedCaseFile(id)
 	v.WarnIf(err, "the next work of a listed case is not known")
 	if err != nil || f.Case.ID == "" {

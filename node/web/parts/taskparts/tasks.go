@@ -13,7 +13,7 @@ import (
 )
 
 // TaskDetails are time and place of a task, and who does it if that is not the reader.
-func TaskDetails(v *web.Visit, d care.Due) string {
+func TaskDetails(v *web.PageRequest, d care.Due) string {
 	var clock, who string
 	if at, err := time.ParseInLocation("2006-01-02 15:04", string(d.Due)+" "+d.At, v.Zone); err == nil {
 		clock = i18n.Of(v.Ctx).Clock(at)
@@ -25,7 +25,7 @@ func TaskDetails(v *web.Visit, d care.Due) string {
 }
 
 // DueWords say what is due.
-func DueWords(v *web.Visit, d care.Due) string {
+func DueWords(v *web.PageRequest, d care.Due) string {
 	switch d.Kind {
 	case care.DueTask:
 		return d.What
@@ -42,7 +42,7 @@ func DueWords(v *web.Visit, d care.Due) string {
 }
 
 // Lateness says how a deadline stands, and how that is shown.
-func Lateness(v *web.Visit, d care.Due) (kind, said string) {
+func Lateness(v *web.PageRequest, d care.Due) (kind, said string) {
 	left := v.Today().Until(d.Due)
 	switch {
 	case d.Late > 0:

@@ -19,16 +19,16 @@ type Deps struct {
 // Pages returns the sheet and the file of each case. They do not lie under the case's address, where
 // every page says whose it is.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET /tanggung-jawab/{id}", func(v *visit) error {
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET /tanggung-jawab/{id}", func(v *pageRequest) error {
 		sheet, err := v.Custody.Sheet(v.Ctx, v.By, domain.CaseID(v.Part("id")))
 		if err != nil {
 			return err
 		}
-		page := ui.PageProps{Title: v.T("custody.title"), Lead: answer(v.Visit, sheet), Print: true, About: sheet.Number}
-		return v.Show(page, sheetBody(v.Visit, sheet))
+		page := ui.PageProps{Title: v.T("custody.title"), Lead: answer(v.PageRequest, sheet), Print: true, About: sheet.Number}
+		return v.Show(page, sheetBody(v.PageRequest, sheet))
 	}, "getCustodySheet", domain.ReadCase, domain.FollowUp)
-	r.Page("GET /tanggung-jawab/{id}/berkas", func(v *visit) error {
+	r.Page("GET /tanggung-jawab/{id}/berkas", func(v *pageRequest) error {
 		name, content, err := v.Custody.File(v.Ctx, v.By, domain.CaseID(v.Part("id")))
 		if err != nil {
 			return err
@@ -38,13 +38,13 @@ func Pages(d Deps) web.Section {
 	return r.Section()
 }
 
-// visit is a request, with the service that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the service that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
-func periodEnd(v *web.Visit, s membership.CustodySheet, p membership.CustodyPeriod) string {
+func periodEnd(v *web.PageRequest, s membership.CustodySheet, p membership.CustodyPeriod) string {
 	switch {
 	case !p.Until.IsZero():
 		return i18n.Time(v.Ctx, p.Until)
@@ -54,7 +54,7 @@ func periodEnd(v *web.Visit, s membership.CustodySheet, p membership.CustodyPeri
 	return v.T("custody.still")
 }
 
-func signer(v *web.Visit, sig membership.CustodySignature) string {
+func signer(v *web.PageRequest, sig membership.CustodySignature) string {
 	if sig.Balai == "" {
 		return v.T("custody.officer")
 	}
@@ -62,7 +62,7 @@ func signer(v *web.Visit, sig membership.CustodySignature) string {
 }
 
 // proofFacts leave out the fingerprint of the federation, so that nobody takes it from the issuer.
-func proofFacts(v *web.Visit, s membership.CustodySheet) []ui.Fact {
+func proofFacts(v *web.PageRequest, s membership.CustodySheet) []ui.Fact {
 	return []ui.Fact{
 		{Label: v.T("custody.issuer"), Value: v.BalaiName(s.Issuer)},
 		{Label: v.T("custody.holds"), Value: i18n.Time(v.Ctx, s.Until)},
@@ -72,7 +72,7 @@ func proofFacts(v *web.Visit, s membership.CustodySheet) []ui.Fact {
 }
 
 // answer says who has the case at the end.
-func answer(v *web.Visit, s membership.CustodySheet) string {
+func answer(v *web.PageRequest, s membership.CustodySheet) string {
 	last, id := s.Periods[len(s.Periods)-1], "custody.lead"
 	if !s.Closed.IsZero() {
 		id = "custody.lead.closed"

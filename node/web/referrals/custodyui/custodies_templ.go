@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func sheetBody(v *web.Visit, s membership.CustodySheet) templ.Component {
+func sheetBody(v *web.PageRequest, s membership.CustodySheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -250,7 +250,7 @@ func sheetBody(v *web.Visit, s membership.CustodySheet) templ.Component {
 }
 
 //go:noinline
-func signatures(v *web.Visit, s membership.CustodySheet) templ.Component {
+func signatures(v *web.PageRequest, s membership.CustodySheet) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -21,23 +21,23 @@ import (
 )
 
 func directoryRoutes(r router) {
-	r.Page("GET /direktori", (*visit).directoryPage, "directory", domain.ReadStatus)
-	r.Page("GET /direktori/balai", (*visit).profilePage, "ownProfile", domain.ReadStatus)
-	r.Page("POST /direktori/balai", (*visit).saveProfile, "setOwnProfile", domain.SetUp)
-	r.Page("GET /direktori/nama", (*visit).identityPage, web.OnlyForm, domain.SetUp)
-	r.Page("POST /direktori/nama", (*visit).saveIdentity, "identifyBalai", domain.SetUp)
-	r.Page("GET /direktori/lks", (*visit).institutionsPage, "directory", domain.ReadStatus)
-	r.Page("GET /direktori/lokasi", (*visit).sitesPage, "ownProfile listSitesCSV", domain.ReadStatus)
-	r.Page("GET /direktori/lokasi/periksa", (*visit).siteCheckPage, web.OnlyForm, domain.SetUp)
-	r.Page("POST /direktori/lokasi/periksa", (*visit).saveSiteCheck, "checkSite", domain.SetUp)
-	r.Page("POST /direktori/lokasi/{row}/hapus", (*visit).dropSiteCheck, "dropSiteCheck", domain.SetUp)
-	r.Open("GET /layanan", (*visit).servicesPage, "ownProfile")
-	r.Public().Open("GET /layanan", (*visit).servicesPage, "ownProfile")
-	r.Setting("/direktori/balai", (*visit).profileState)
-	r.Setting("/hunian/asrama", (*visit).housesState)
+	r.Page("GET /direktori", (*pageRequest).directoryPage, "directory", domain.ReadStatus)
+	r.Page("GET /direktori/balai", (*pageRequest).profilePage, "ownProfile", domain.ReadStatus)
+	r.Page("POST /direktori/balai", (*pageRequest).saveProfile, "setOwnProfile", domain.SetUp)
+	r.Page("GET /direktori/nama", (*pageRequest).identityPage, web.OnlyForm, domain.SetUp)
+	r.Page("POST /direktori/nama", (*pageRequest).saveIdentity, "identifyBalai", domain.SetUp)
+	r.Page("GET /direktori/lks", (*pageRequest).institutionsPage, "directory", domain.ReadStatus)
+	r.Page("GET /direktori/lokasi", (*pageRequest).sitesPage, "ownProfile listSitesCSV", domain.ReadStatus)
+	r.Page("GET /direktori/lokasi/periksa", (*pageRequest).siteCheckPage, web.OnlyForm, domain.SetUp)
+	r.Page("POST /direktori/lokasi/periksa", (*pageRequest).saveSiteCheck, "checkSite", domain.SetUp)
+	r.Page("POST /direktori/lokasi/{row}/hapus", (*pageRequest).dropSiteCheck, "dropSiteCheck", domain.SetUp)
+	r.Open("GET /layanan", (*pageRequest).servicesPage, "ownProfile")
+	r.Public().Open("GET /layanan", (*pageRequest).servicesPage, "ownProfile")
+	r.Setting("/direktori/balai", (*pageRequest).profileState)
+	r.Setting("/hunian/asrama", (*pageRequest).housesState)
 }
 
-func (v *visit) profilePage() error {
+func (v *pageRequest) profilePage() error {
 	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -72,7 +72,7 @@ func fillProfile(f *ui.Form, p directory.Profile) {
 	}
 }
 
-func (v *visit) showProfile(f *ui.Form, rows int) error {
+func (v *pageRequest) showProfile(f *ui.Form, rows int) error {
 	counted, err := v.Directory.CountsBeds()
 	if err != nil {
 		return err
@@ -81,7 +81,7 @@ func (v *visit) showProfile(f *ui.Form, rows int) error {
 		profileBody(v, f, rows, counted))
 }
 
-func (v *visit) saveProfile() error {
+func (v *pageRequest) saveProfile() error {
 	f := v.DraftForm("direktori", "")
 	p := ui.Read[directory.Profile](f, "name", "mode", "region", "clusters", "components", "address", "postcode", "opening", "phone", "asks")
 	p.Latitude, p.Longitude = readPosition(f.Trim("latitude"))
@@ -94,7 +94,7 @@ func (v *visit) saveProfile() error {
 	count := func(field string) int {
 		n, err := strconv.Atoi(cmp.Or(f.Trim(field), "0"))
 		if err != nil {
-			f.Faults = append(f.Faults, domain.Fault{Field: field, Words: v.T("directory.number")})
+			f.FieldErrors = append(f.FieldErrors, domain.FieldError{Field: field, Words: v.T("directory.number")})
 		}
 		return n
 	}
@@ -161,7 +161,7 @@ func areaNames(codes []string) (names []string) {
 }
 
 // profileFacts are what a balai says of itself.
-func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
+func (v *pageRequest) profileFacts(c directory.Candidate) []ui.Fact {
 	var f parts.Facts
 	p := c.Profile
 	f.Add(v.T("directory.location"), format.JoinNonEmpty(p.Address, c.Location, p.Postcode))
@@ -172,9 +172,9 @@ func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	f.Add(v.T("directory.opening"), p.Opening)
 	f.Prose(v.T("refer.asks"), p.Asks)
 	f.Prose(v.T("directory.sites"), strings.Join(p.Sites, "\n"))
-	f.Add(v.T("directory.clusters"), reportparts.GroupNames(v.Visit, report.ByCluster, p.Clusters...))
-	f.Add(v.T("directory.components"), strings.Join(parts.Codes(v.Visit, "care.component", p.Components), "; "))
-	f.Add(v.T("directory.capabilities"), referralparts.CapabilityWords(v.Visit, p.AllCapabilities()))
+	f.Add(v.T("directory.clusters"), reportparts.GroupNames(v.PageRequest, report.ByCluster, p.Clusters...))
+	f.Add(v.T("directory.components"), strings.Join(parts.Codes(v.PageRequest, "care.component", p.Components), "; "))
+	f.Add(v.T("directory.capabilities"), referralparts.CapabilityWords(v.PageRequest, p.AllCapabilities()))
 	f.Add(v.T("directory.areas"), strings.Join(areaNames(p.Areas), ", "))
 	var before, merged []string
 	for _, u := range c.Former {
@@ -192,13 +192,13 @@ func (v *visit) profileFacts(c directory.Candidate) []ui.Fact {
 	return f
 }
 
-func (v *visit) capabilityOptions() []ui.Option {
+func (v *pageRequest) capabilityOptions() []ui.Option {
 	return sliceutil.Map(directory.StandardCapabilities(), func(code string) ui.Option {
-		return ui.Option{Value: code, Label: referralparts.CapabilityWords(v.Visit, []string{code})}
+		return ui.Option{Value: code, Label: referralparts.CapabilityWords(v.PageRequest, []string{code})}
 	})
 }
 
-func (v *visit) profileState() (ui.Setting, error) {
+func (v *pageRequest) profileState() (ui.Setting, error) {
 	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if p.Phone == "" {
 		return ui.Setting{State: v.T("settings.profile.phone"), Kind: ui.Bad}, err
@@ -206,7 +206,7 @@ func (v *visit) profileState() (ui.Setting, error) {
 	return ui.Setting{State: i18n.Dotted(v.Code("mode", string(p.Mode)), v.T("settings.profile.number", "phone", p.Phone))}, err
 }
 
-func (v *visit) housesState() (ui.Setting, error) {
+func (v *pageRequest) housesState() (ui.Setting, error) {
 	p, err := v.Directory.Profile(v.Ctx, v.By)
 	_, beds := p.FreeFor("", -1)
 	return v.CountedSetting("settings.beds", beds, ""), err

@@ -33,12 +33,13 @@ func TestFreePlacesAreAsFreshAsTheyLook(t *testing.T) {
 		t.Error("places that were counted again look old")
 	}
 	beds := []care.Bed{{Name: "1"}, {Name: "2"}, {Name: "3", Closed: true}}
-	house, err := w.Cases.Care().PutHouse(t.Context(), webtest.Head, 0, care.House{Name: "Melati", Beds: beds})
+	dormitory, err := w.Cases.Care().PutDormitory(t.Context(), webtest.Head, 0, care.Dormitory{Name: "Melati", Beds: beds})
 	w.OK(err)
 	w.See(save("3"), "2 dari 2 tempat kosong")
 	w.Now = webtest.Noon.AddDate(0, 0, 5)
-	w.Put(table.Beds, domain.NodeOwner, string(house.Beds[1].ID), map[string]string{"case": webtest.HandoffID}) // erased since
-	_, err = w.Cases.Care().Admit(t.Context(), webtest.Ani, w.Serve("Wati", "1990").ID, care.Admission{Bed: house.Beds[0].ID, From: "2026-11-27"})
+	w.Put(table.Beds, domain.NodeOwner, string(dormitory.Beds[1].ID), map[string]string{"case": webtest.HandoffID}) // erased since
+	_, err = w.Cases.Care().Admit(t.Context(), webtest.Ani, w.Serve("Wati", "1990").ID,
+		care.Admission{Bed: dormitory.Beds[0].ID, From: "2026-11-27"})
 	w.OK(err)
 	a := w.Get("/direktori?cari=sentra+uji")
 	if w.See(a, "1 dari 2 tempat kosong"); a.Has(stale) || w.Get("/direktori/balai").Has("places.0.free") {

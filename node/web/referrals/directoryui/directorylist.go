@@ -41,7 +41,7 @@ var (
 	}
 )
 
-func (v *visit) directoryPage() error {
+func (v *pageRequest) directoryPage() error {
 	all, err := v.Directory.All(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -64,7 +64,7 @@ func filterBalai(all []directory.Candidate, query func(string) string) []directo
 	})
 }
 
-func (v *visit) directoryChips(all []directory.Candidate) []ui.NavItem {
+func (v *pageRequest) directoryChips(all []directory.Candidate) []ui.NavItem {
 	chips := []ui.NavItem{{Href: "/direktori", Label: v.T("handoff.all"), Count: len(all), Current: v.Request.URL.RawQuery == ""}}
 	add := func(name, value, label string) {
 		q := url.Values{name: {value}}
@@ -84,7 +84,7 @@ func (v *visit) directoryChips(all []directory.Candidate) []ui.NavItem {
 }
 
 // arrangeDirectory gives each balai that was found its line and its mark.
-func (v *visit) arrangeDirectory(d *directoryView) {
+func (v *pageRequest) arrangeDirectory(d *directoryView) {
 	slices.SortStableFunc(d.found, func(a, b directory.Candidate) int {
 		return cmp.Or(freePlaces(b)-freePlaces(a), cmp.Compare(shortName(a), shortName(b)))
 	})
@@ -173,14 +173,14 @@ func serves(c directory.Candidate, service string) bool {
 }
 
 // servedWords says in short words whom a balai serves.
-func (v *visit) servedWords(c directory.Candidate) string {
+func (v *pageRequest) servedWords(c directory.Candidate) string {
 	groups := formerGroups(c)
 	if c.Described {
 		groups = c.Profile.Clusters
 	}
 	var names []string
 	for _, group := range groups {
-		name := reportparts.GroupNames(v.Visit, report.ByCluster, group)
+		name := reportparts.GroupNames(v.PageRequest, report.ByCluster, group)
 		if short := "directory.group." + group; v.HasText(short) {
 			name = v.T(short)
 		}
@@ -190,7 +190,7 @@ func (v *visit) servedWords(c directory.Candidate) string {
 }
 
 // islandLine is the line of a balai below the map.
-func (v *visit) islandLine(c directory.Candidate) ui.NewsProps {
+func (v *pageRequest) islandLine(c directory.Candidate) ui.NewsProps {
 	line := ui.NewsProps{Href: balaiPath(c), Note: format.ShortTown(c.Location), End: v.servedWords(c)}
 	if c.Connected {
 		line.End = i18n.Dotted(v.silenceWords(c), string(c.Profile.Mode), cmp.Or(v.placesWords(c), v.T("directory.connected")))
@@ -199,17 +199,17 @@ func (v *visit) islandLine(c directory.Candidate) ui.NewsProps {
 }
 
 // silenceWords is empty unless the server of a member does not answer.
-func (v *visit) silenceWords(c directory.Candidate) string {
+func (v *pageRequest) silenceWords(c directory.Candidate) string {
 	return v.WordsIf(c.IsSilent(), "directory.silent")
 }
 
 // placesWords is empty for a balai that announces no places.
-func (v *visit) placesWords(c directory.Candidate) string {
+func (v *pageRequest) placesWords(c directory.Candidate) string {
 	free, total := c.Profile.FreeFor("", -1)
 	if total == 0 || !c.Connected {
 		return ""
 	}
-	return i18n.Dotted(v.T("refer.places", "free", free, "total", total), referralparts.StaleWords(v.Visit, c.Profile))
+	return i18n.Dotted(v.T("refer.places", "free", free, "total", total), referralparts.StaleWords(v.PageRequest, c.Profile))
 }
 
 // wholeCountry keeps all islands in view, also those without a balai.

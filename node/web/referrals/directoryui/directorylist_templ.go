@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
+func directoryBody(v *pageRequest, f *ui.Form, d directoryView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -130,7 +130,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 						}
 						ctx = templ.InitializeContext(ctx)
 						for _, c := range d.top {
-							note := i18n.Dotted(v.silenceWords(c), format.ShortTown(c.Location), string(c.Profile.Mode), v.servedWords(c), referralparts.StaleWords(v.Visit, c.Profile))
+							note := i18n.Dotted(v.silenceWords(c), format.ShortTown(c.Location), string(c.Profile.Mode), v.servedWords(c), referralparts.StaleWords(v.PageRequest, c.Profile))
 							templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 								templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 								templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -293,7 +293,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				services := web.WithBlank(v.T("handoff.all"), append(parts.Clusters(v.Visit), v.Options("care.component", care.Components...)...))
+				services := web.WithBlank(v.T("handoff.all"), append(parts.Clusters(v.PageRequest), v.Options("care.component", care.Components...)...))
 				templ_7745c5c3_Err = ui.Select(f, "layanan", v.T("directory.service"), services, ui.FieldProps{}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
@@ -331,7 +331,7 @@ func directoryBody(v *visit, f *ui.Form, d directoryView) templ.Component {
 // balaiBody is all that is known of one balai.
 //
 //go:noinline
-func balaiBody(v *visit, c directory.Candidate) templ.Component {
+func balaiBody(v *pageRequest, c directory.Candidate) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -418,7 +418,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = referralparts.FreePlacesPanel(v.Visit, c.Profile, "").Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = referralparts.FreePlacesPanel(v.PageRequest, c.Profile, "").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -444,7 +444,7 @@ func balaiBody(v *visit, c directory.Candidate) templ.Component {
 }
 
 //go:noinline
-func institutionsBody(v *visit, chips []ui.NavItem, page []sharedInstitution, rest parts.Rest) templ.Component {
+func institutionsBody(v *pageRequest, chips []ui.NavItem, page []sharedInstitution, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

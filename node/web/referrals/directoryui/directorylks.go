@@ -24,7 +24,7 @@ func (i sharedInstitution) passes(filter string) bool {
 	return (filter != "kosong" || i.Free > 0) && (filter != "akreditasi" || i.accredited)
 }
 
-func (v *visit) institutionsPage() error {
+func (v *pageRequest) institutionsPage() error {
 	balais, err := v.Directory.All(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -50,7 +50,7 @@ func (v *visit) institutionsPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(institutionTable(shown, v.Lang), nil)
 	}
-	page, rest := parts.PageOf(v.Visit, shown, func(i sharedInstitution) string { return string(i.balai.Profile.Code) + i.Name })
+	page, rest := parts.PageOf(v.PageRequest, shown, func(i sharedInstitution) string { return string(i.balai.Profile.Code) + i.Name })
 	props := ui.PageProps{Title: v.T("institutions.title"), Head: v.T("institutions.heading"), Lead: v.T("institutions.about")}
 	return v.ShowAmongOthers(props, institutionsBody(v, chips, page, rest))
 }
@@ -67,7 +67,7 @@ func institutionTable(all []sharedInstitution, lang domain.Language) paging.Tabl
 	return t
 }
 
-func (v *visit) institutionLine(i sharedInstitution) ui.LineProps {
+func (v *pageRequest) institutionLine(i sharedInstitution) ui.LineProps {
 	grade := v.T("institutions.ungraded")
 	if i.accredited {
 		grade = v.T("institutions.grade", "grade", i.Grade)

@@ -23,7 +23,7 @@ var siteItems = []struct {
 	{"site.rooms", directory.RoomItems},
 }
 
-func (v *visit) sitesPage() error {
+func (v *pageRequest) sitesPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(v.Directory.SiteTable(v.Ctx, v.By, v.Query("lihat"), v.Lang))
 	}
@@ -37,7 +37,7 @@ func (v *visit) sitesPage() error {
 	return v.ShowAmongOthers(ui.PageProps{Title: v.T("site.title"), Lead: v.T("site.about")}, sitesBody(v, list.Items, chips))
 }
 
-func (v *visit) siteLine(c directory.SiteCheck) ui.LineProps {
+func (v *pageRequest) siteLine(c directory.SiteCheck) ui.LineProps {
 	path := paths.WithQuery("/direktori/lokasi/periksa", url.Values{"site": {c.Site}})
 	line := ui.LineProps{What: v.siteChecked(c), Act: ui.GoTo(path, v.T("site.check"))}
 	if c.Day != "" {
@@ -46,7 +46,7 @@ func (v *visit) siteLine(c directory.SiteCheck) ui.LineProps {
 	return line
 }
 
-func (v *visit) siteChecked(c directory.SiteCheck) string {
+func (v *pageRequest) siteChecked(c directory.SiteCheck) string {
 	switch {
 	case c.Day == "":
 		return v.T("site.never")
@@ -56,7 +56,7 @@ func (v *visit) siteChecked(c directory.SiteCheck) string {
 	return v.T("site.checked", "day", v.Day(c.Day))
 }
 
-func (v *visit) openCoursePlaces(c directory.OpenCourse) string {
+func (v *pageRequest) openCoursePlaces(c directory.OpenCourse) string {
 	switch {
 	case c.Free == 0:
 		return v.T("refer.full")
@@ -67,7 +67,7 @@ func (v *visit) openCoursePlaces(c directory.OpenCourse) string {
 }
 
 // siteFacts lists the items by their condition.
-func (v *visit) siteFacts(c directory.SiteCheck) []ui.Fact {
+func (v *pageRequest) siteFacts(c directory.SiteCheck) []ui.Fact {
 	var f parts.Facts
 	for _, condition := range directory.Conditions {
 		var names []string
@@ -87,7 +87,7 @@ const fieldLastDay = "lalu.day"
 
 // siteCheckPage keeps the rooms of the last check. It leaves access and environment empty,
 // so that nobody renews the day without looking.
-func (v *visit) siteCheckPage() error {
+func (v *pageRequest) siteCheckPage() error {
 	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -105,12 +105,12 @@ func (v *visit) siteCheckPage() error {
 	return v.showSiteCheck(f)
 }
 
-func (v *visit) showSiteCheck(f *ui.Form) error {
+func (v *pageRequest) showSiteCheck(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("site.form"), Lead: v.T("site.about"), Form: f}, siteCheckBody(v, f))
 }
 
 // conditionOptions records nothing for a room that a site does not have.
-func (v *visit) conditionOptions(item string) []ui.Option {
+func (v *pageRequest) conditionOptions(item string) []ui.Option {
 	options := v.Options("site.condition", directory.Conditions...)
 	if slices.Contains(directory.RoomItems, item) {
 		options[len(options)-1].Value = ""
@@ -118,13 +118,13 @@ func (v *visit) conditionOptions(item string) []ui.Option {
 	return options
 }
 
-func (v *visit) saveSiteCheck() error {
+func (v *pageRequest) saveSiteCheck() error {
 	f := v.Form()
 	report := ui.Read[directory.SiteReport](f, "site", "day", "remark")
 	fields := map[string]string{}
 	for _, item := range slices.Concat(directory.AccessItems, directory.EnvironmentItems, directory.RoomItems) {
 		if condition := f.Value(item); condition != "" || !slices.Contains(directory.RoomItems, item) {
-			fields[domain.Indexed("findings", len(report.Findings))+".condition"] = item
+			fields[domain.IndexedFieldName("findings", len(report.Findings))+".condition"] = item
 			report.Findings = append(report.Findings, directory.SiteFinding{Item: item, Condition: condition})
 		}
 	}
@@ -132,6 +132,6 @@ func (v *visit) saveSiteCheck() error {
 	return v.Finish(f, err, parts.WithFaultsAt(fields, v.showSiteCheck), "/direktori/lokasi", v.T("care.saved"))
 }
 
-func (v *visit) dropSiteCheck() error {
+func (v *pageRequest) dropSiteCheck() error {
 	return v.Pressed(v.Directory.DropSiteCheck(v.Ctx, v.By, v.Part("row")), "/direktori/lokasi", v.T("care.saved"))
 }

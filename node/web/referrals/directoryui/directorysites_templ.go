@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func sitesBody(v *visit, sites []directory.SiteCheck, chips []ui.NavItem) templ.Component {
+func sitesBody(v *pageRequest, sites []directory.SiteCheck, chips []ui.NavItem) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -99,7 +99,7 @@ func sitesBody(v *visit, sites []directory.SiteCheck, chips []ui.NavItem) templ.
 }
 
 //go:noinline
-func siteCheckBody(v *visit, f *ui.Form) templ.Component {
+func siteCheckBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -237,7 +237,7 @@ func siteCheckBody(v *visit, f *ui.Form) templ.Component {
 // The public gets no exact counts: a small number that changes could point to one person.
 //
 //go:noinline
-func balaiRegisters(v *visit, p directory.Profile) templ.Component {
+func balaiRegisters(v *pageRequest, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -255,7 +255,7 @@ func balaiRegisters(v *visit, p directory.Profile) templ.Component {
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
 		if v.SignedIn() {
-			templ_7745c5c3_Err = referralparts.WorkshopQueues(v.Visit, v.T("workshop.lists"), p.Registers.Workshop).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = referralparts.WorkshopQueues(v.PageRequest, v.T("workshop.lists"), p.Registers.Workshop).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -273,7 +273,7 @@ func balaiRegisters(v *visit, p directory.Profile) templ.Component {
 				}
 				ctx = templ.InitializeContext(ctx)
 				for _, q := range p.Registers.Workshop {
-					templ_7745c5c3_Err = ui.NewsItem(referralparts.DeviceName(v.Visit, q.Device), ui.NewsProps{End: v.N("workshop.weeks", referralparts.WeeksOfQueue(q))}).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = ui.NewsItem(referralparts.DeviceName(v.PageRequest, q.Device), ui.NewsProps{End: v.N("workshop.weeks", referralparts.WeeksOfQueue(q))}).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -298,7 +298,7 @@ func balaiRegisters(v *visit, p directory.Profile) templ.Component {
 			}
 			ctx = templ.InitializeContext(ctx)
 			for _, c := range p.Registers.Courses {
-				templ_7745c5c3_Err = ui.NewsItem(c.Name, ui.NewsProps{Note: referralparts.CoursePeriod(v.Visit, c.From, c.Until), End: v.openCoursePlaces(c)}).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = ui.NewsItem(c.Name, ui.NewsProps{Note: referralparts.CoursePeriod(v.PageRequest, c.From, c.Until), End: v.openCoursePlaces(c)}).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

@@ -10,7 +10,7 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) identityPage() error {
+func (v *pageRequest) identityPage() error {
 	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -27,7 +27,7 @@ func (v *visit) identityPage() error {
 	return v.showIdentity(f)
 }
 
-func (v *visit) showIdentity(f *ui.Form) error {
+func (v *pageRequest) showIdentity(f *ui.Form) error {
 	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -42,7 +42,7 @@ func (v *visit) showIdentity(f *ui.Form) error {
 const sameZone = "tetap"
 
 // zoneOptions begin with sameZone, because a zone that is sent counts as checked against the region.
-func (v *visit) zoneOptions(p directory.Profile) []ui.Option {
+func (v *pageRequest) zoneOptions(p directory.Profile) []ui.Option {
 	options := []ui.Option{{Value: sameZone, Label: v.T("identity.zone.same", "zone", p.Zone)}}
 	for _, zone := range timezone.Names {
 		options = append(options, ui.Option{Value: zone, Label: zone})
@@ -50,11 +50,11 @@ func (v *visit) zoneOptions(p directory.Profile) []ui.Option {
 	return options
 }
 
-func (v *visit) zoneWarning(p directory.Profile) string {
+func (v *pageRequest) zoneWarning(p directory.Profile) string {
 	return v.T("identity.zone.differs", "name", p.Name, "expected", p.ExpectedZone(), "zone", p.Zone)
 }
 
-func (v *visit) saveIdentity() error {
+func (v *pageRequest) saveIdentity() error {
 	f := v.Form()
 	id := directory.BalaiIdentity{Name: f.Trim("name"), Region: f.Trim("region")}
 	if zone := f.Value("zone"); zone != sameZone {

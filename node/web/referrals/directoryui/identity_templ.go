@@ -16,7 +16,7 @@ import (
 )
 
 //go:noinline
-func identityBody(v *visit, f *ui.Form, units []ui.Option, p directory.Profile) templ.Component {
+func identityBody(v *pageRequest, f *ui.Form, units []ui.Option, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -7,13 +7,13 @@ import (
 	"serasi/node/web"
 )
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
-type router = web.Router[*visit]
+type router = web.Router[*pageRequest]
 
 // Deps are what these pages need.
 type Deps struct {
@@ -23,7 +23,7 @@ type Deps struct {
 
 // Pages returns the pages of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
 	directoryRoutes(r)
 	return r.Section()
 }

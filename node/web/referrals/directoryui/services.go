@@ -3,7 +3,7 @@ package directoryui
 import "serasi/node/web/ui"
 
 // servicesPage is for whoever thinks of coming, and to be put up on the wall.
-func (v *visit) servicesPage() error {
+func (v *pageRequest) servicesPage() error {
 	p, err := v.Directory.Profile(v.Ctx, v.By)
 	if err != nil {
 		return err

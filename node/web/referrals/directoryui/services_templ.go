@@ -24,7 +24,7 @@ import (
 )
 
 //go:noinline
-func servicesBody(v *visit, p directory.Profile) templ.Component {
+func servicesBody(v *pageRequest, p directory.Profile) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -102,7 +102,7 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						for _, name := range parts.Codes(v.Visit, "care.component", p.Components) {
+						for _, name := range parts.Codes(v.PageRequest, "care.component", p.Components) {
 							templ_7745c5c3_Err = ui.NewsItem(name, ui.NewsProps{}).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
@@ -127,7 +127,7 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = referralparts.PublicText(v.T("public.special"), referralparts.CapabilityWords(v.Visit, p.AllCapabilities())).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = referralparts.PublicText(v.T("public.special"), referralparts.CapabilityWords(v.PageRequest, p.AllCapabilities())).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -155,7 +155,7 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			if address := requestparts.PublicAddress(v.Visit, v.Requests, paths.Ask); address != "" {
+			if address := requestparts.PublicAddress(v.PageRequest, v.Requests, paths.Ask); address != "" {
 				templ_7745c5c3_Var7 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 					templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 					templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -187,7 +187,7 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = referralparts.PublicText(v.T("public.whom"), reportparts.GroupNames(v.Visit, report.ByCluster, p.Clusters...)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = referralparts.PublicText(v.T("public.whom"), reportparts.GroupNames(v.PageRequest, report.ByCluster, p.Clusters...)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -224,7 +224,7 @@ func servicesBody(v *visit, p directory.Profile) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if address := requestparts.PublicAddress(v.Visit, v.Requests, paths.Complain); address != "" {
+				if address := requestparts.PublicAddress(v.PageRequest, v.Requests, paths.Complain); address != "" {
 					templ_7745c5c3_Err = ui.More(address, v.T("home.complain")).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err

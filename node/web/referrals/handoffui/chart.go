@@ -19,7 +19,7 @@ func letterHealth(h referral.Handoff) string {
 }
 
 // currentChart is nil if the case is not here, after a death, or if the reader may not see its medicines.
-func (v *visit) currentChart(h referral.Handoff) (*medicines.MedicineChart, error) {
+func (v *pageRequest) currentChart(h referral.Handoff) (*medicines.MedicineChart, error) {
 	hasLeft := h.Box == referral.Out && h.Stage == "received"
 	if h.Case == "" || hasLeft || h.Died || !v.May(domain.ReadCase) {
 		return nil, nil

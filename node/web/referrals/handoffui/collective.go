@@ -20,7 +20,7 @@ import (
 )
 
 // collectivePage offers the people who were selected in the case list: one letter, an answer for each.
-func (v *visit) collectivePage() error {
+func (v *pageRequest) collectivePage() error {
 	f := v.DraftForm("kolektif", "")
 	if selected := v.Request.URL.Query()["kasus"]; len(selected) > 0 {
 		isOther := func(id string) bool { return !slices.Contains(selected, id) }
@@ -37,7 +37,7 @@ func (v *visit) collectivePage() error {
 	return v.showCollective(f)
 }
 
-func (v *visit) showCollective(f *ui.Form) error {
+func (v *pageRequest) showCollective(f *ui.Form) error {
 	ids := sliceutil.Filter(ui.Chosen[domain.CaseID](f, "cases"), func(id domain.CaseID) bool { return domain.IsID(string(id)) })
 	if len(ids) > referral.MaxGroup {
 		return domain.Invalid.Because("select at most %d cases; narrow the list with a filter", referral.MaxGroup)
@@ -70,7 +70,7 @@ type parting struct {
 }
 
 // partingsOf returns whom the handover of a group would part from whom.
-func (v *visit) partingsOf(kind referral.HandoffKind, group []domain.CaseID) (parted []parting) {
+func (v *pageRequest) partingsOf(kind referral.HandoffKind, group []domain.CaseID) (parted []parting) {
 	if kind == referral.Referral {
 		return nil
 	}
@@ -134,21 +134,21 @@ func setGrounds(f *ui.Form, o *referral.NewOffer) {
 }
 
 // markGroundFaults turns faults of one person into faults of their field.
-func (v *visit) markGroundFaults(f *ui.Form, err error) bool {
+func (v *pageRequest) markGroundFaults(f *ui.Form, err error) bool {
 	if !v.MarkFaults(f, err) {
 		return false
 	}
 	if cases := f.Values["cases"]; disclosure.ObstacleIn(err).LacksConsent() && len(cases) == 1 {
-		f.Faults = []domain.Fault{{Field: groundField + cases[0], Words: v.T("consent.ask.many")}}
+		f.FieldErrors = []domain.FieldError{{Field: groundField + cases[0], Words: v.T("consent.ask.many")}}
 	}
-	for i, x := range f.Faults {
+	for i, x := range f.FieldErrors {
 		rest, of := strings.CutPrefix(x.Field, "grounds.")
 		id, part, _ := strings.Cut(rest, ".")
 		switch {
 		case of && part == "why":
-			f.Faults[i].Field = whyField + id
+			f.FieldErrors[i].Field = whyField + id
 		case of:
-			f.Faults[i].Field = groundField + id
+			f.FieldErrors[i].Field = groundField + id
 		}
 	}
 	return true
@@ -156,8 +156,8 @@ func (v *visit) markGroundFaults(f *ui.Form, err error) bool {
 
 // withNamesOfRefused turns the refusal of a collective offer into faults for its form, each with the name
 // of the person. The result is only for the page.
-func (v *visit) withNamesOfRefused(err error) error {
-	faults, named := slices.Clone(domain.Faults(err)), false
+func (v *pageRequest) withNamesOfRefused(err error) error {
+	faults, named := slices.Clone(domain.FieldErrors(err)), false
 	for i, x := range faults {
 		part, rest, _ := strings.Cut(x.Field, ".")
 		id, _, _ := strings.Cut(rest, ".")
@@ -167,7 +167,7 @@ func (v *visit) withNamesOfRefused(err error) error {
 		named = true
 		faults[i].Words = v.nameAndNumber(domain.CaseID(id)) + ": " + v.Say(x.Words)
 		if part == "cases" {
-			faults[i] = domain.Fault{Field: part, Words: i18n.Sentences(faults[i].Words, v.T("group.refused.remedy"))}
+			faults[i] = domain.FieldError{Field: part, Words: i18n.Sentences(faults[i].Words, v.T("group.refused.remedy"))}
 		}
 	}
 	if !named {
@@ -177,7 +177,7 @@ func (v *visit) withNamesOfRefused(err error) error {
 }
 
 // collective sends the letter for all who were ticked, or asks the head to.
-func (v *visit) collective() error {
+func (v *pageRequest) collective() error {
 	f := v.DraftForm("kolektif", "")
 	o := v.offerOf(f)
 	o.Cases = ui.Chosen[domain.CaseID](f, "cases")
@@ -188,16 +188,16 @@ func (v *visit) collective() error {
 	if f.Bad() {
 		return v.showCollective(f)
 	}
-	if faults := append(v.offerFaults(f, o), halfConsents(f, o)...); v.markGroundFaults(f, domain.Faulty(faults...)) {
+	if faults := append(v.offerFieldErrors(f, o), halfConsents(f, o)...); v.markGroundFaults(f, domain.Faulty(faults...)) {
 		return v.showCollective(f)
 	}
 	if parted := v.partingsOf(o.Kind, o.Cases); len(parted) > 0 && f.Value(careparts.FieldAnyway) != markOfPartings(parted) {
-		f.Faults = []domain.Fault{{Field: careparts.FieldAnyway, Words: v.T("collective.behind.ask")}}
+		f.FieldErrors = []domain.FieldError{{Field: careparts.FieldAnyway, Words: v.T("collective.behind.ask")}}
 		return v.showCollective(f)
 	}
 	err := v.recordConsents(f, o)
 	if err == nil {
-		err = v.withNamesOfRefused(v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true}))
+		err = v.withNamesOfRefused(v.sendReferral(f, referral.NewDraft{Offer: &o, Complete: true}))
 	}
 	if errors.Is(err, domain.Conflict) {
 		f.Words = v.ErrorText(err)

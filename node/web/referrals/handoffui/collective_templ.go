@@ -21,7 +21,7 @@ import (
 )
 
 //go:noinline
-func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []parting) templ.Component {
+func collectiveBody(v *pageRequest, f *ui.Form, people, alone []ui.Option, parted []parting) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -288,7 +288,7 @@ func collectiveBody(v *visit, f *ui.Form, people, alone []ui.Option, parted []pa
 }
 
 //go:noinline
-func partings(v *visit, parted []parting) templ.Component {
+func partings(v *pageRequest, parted []parting) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -318,7 +318,7 @@ func partings(v *visit, parted []parting) templ.Component {
 // personConsent has the questions of the single form for one person of a group.
 //
 //go:noinline
-func personConsent(v *visit, f *ui.Form, person ui.Option) templ.Component {
+func personConsent(v *pageRequest, f *ui.Form, person ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -383,7 +383,7 @@ func personConsent(v *visit, f *ui.Form, person ui.Option) templ.Component {
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, v.consentQuestion(person)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var13), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, f, v.consentQuestion(person)).Render(templ.WithChildren(ctx, templ_7745c5c3_Var13), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}

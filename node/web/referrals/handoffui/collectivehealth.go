@@ -15,7 +15,7 @@ import (
 
 // currentHealth is what a single offer of the case would begin with. known is false if the reader may not refer
 // that case; the offer itself then says so.
-func (v *visit) currentHealth(id domain.CaseID) (text string, known bool, err error) {
+func (v *pageRequest) currentHealth(id domain.CaseID) (text string, known bool, err error) {
 	advice, err := v.Directory.Suggest(v.Ctx, v.By, id)
 	if errors.Is(err, domain.Forbidden) || errors.Is(err, domain.NotFound) {
 		return "", false, nil
@@ -24,7 +24,7 @@ func (v *visit) currentHealth(id domain.CaseID) (text string, known bool, err er
 }
 
 // fillHealths prefills the health text of each person for whom f has none yet.
-func (v *visit) fillHealths(f *ui.Form, people []ui.Option) error {
+func (v *pageRequest) fillHealths(f *ui.Form, people []ui.Option) error {
 	for _, person := range people {
 		id := domain.CaseID(person.Value)
 		name := referral.HealthField(id)
@@ -36,14 +36,14 @@ func (v *visit) fillHealths(f *ui.Form, people []ui.Option) error {
 			return err
 		}
 		if known {
-			parts.FollowPrefill(v.Visit, f, name, current)
+			parts.FollowPrefill(v.PageRequest, f, name, current)
 		}
 	}
 	return nil
 }
 
 // readHealths puts into o the health texts that the form has shown. A text whose case has changed since gets a fault.
-func (v *visit) readHealths(f *ui.Form, o *referral.NewOffer) error {
+func (v *pageRequest) readHealths(f *ui.Form, o *referral.NewOffer) error {
 	for _, id := range sliceutil.Take(o.Cases, referral.MaxGroup) {
 		name := referral.HealthField(id)
 		if !f.Values.Has(parts.PrefillField(name)) {
@@ -54,7 +54,7 @@ func (v *visit) readHealths(f *ui.Form, o *referral.NewOffer) error {
 			return err
 		}
 		if known {
-			parts.FollowPrefill(v.Visit, f, name, current)
+			parts.FollowPrefill(v.PageRequest, f, name, current)
 		}
 		if o.Healths == nil {
 			o.Healths = map[domain.CaseID]string{}
@@ -65,7 +65,7 @@ func (v *visit) readHealths(f *ui.Form, o *referral.NewOffer) error {
 }
 
 // restoreHealths puts the health texts of a prepared collective offer into its form, unless they were sent with it.
-func (v *visit) restoreHealths(f *ui.Form, p referral.Prepared) error {
+func (v *pageRequest) restoreHealths(f *ui.Form, p referral.Draft) error {
 	for id, text := range p.What.Offer.Healths {
 		name := referral.HealthField(id)
 		if f.Values.Has(parts.PrefillField(name)) {
@@ -86,7 +86,7 @@ func (v *visit) restoreHealths(f *ui.Form, p referral.Prepared) error {
 
 // preparedGroup returns the people who have a health text of their own in the prepared offer that f changes.
 // It also puts those texts into f, because a draft keeps only those that were edited.
-func (v *visit) preparedGroup(f *ui.Form) ([]ui.Option, error) {
+func (v *pageRequest) preparedGroup(f *ui.Form) ([]ui.Option, error) {
 	if f.Value("siapan") == "" {
 		return nil, nil
 	}
@@ -106,7 +106,7 @@ func personOption(c domain.Card) ui.Option {
 }
 
 // healthFacts show the head what a prepared collective offer says about the health of each person.
-func (v *visit) healthFacts(p referral.Prepared, people []domain.Card) (f parts.Facts) {
+func (v *pageRequest) healthFacts(p referral.Draft, people []domain.Card) (f parts.Facts) {
 	if p.What.Offer == nil {
 		return nil
 	}

@@ -14,7 +14,7 @@ func dangersOf(h referral.Handoff) []danger.Kind {
 }
 
 // driverAdvice is what to do on the way, and not why: paper gets lost.
-func (v *visit) driverAdvice(kinds []danger.Kind) string {
+func (v *pageRequest) driverAdvice(kinds []danger.Kind) string {
 	if len(kinds) == 0 {
 		return ""
 	}

@@ -17,7 +17,7 @@ import (
 // offerDanger is the band on the pages of a handoff: what is feared, and nothing that was written.
 //
 //go:noinline
-func offerDanger(v *visit, h referral.Handoff) templ.Component {
+func offerDanger(v *pageRequest, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

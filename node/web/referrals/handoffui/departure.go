@@ -50,7 +50,7 @@ func plannedRecord(h referral.Handoff) (record map[string]string, rest string) {
 }
 
 // travellerSummary is empty for somebody who may act on the handoff, but not read the case.
-func (v *visit) travellerSummary(h referral.Handoff) (caseload.Summary, error) {
+func (v *pageRequest) travellerSummary(h referral.Handoff) (caseload.Summary, error) {
 	if h.Case == "" || !v.May(domain.ReadCase) {
 		return caseload.Summary{}, nil
 	}
@@ -73,7 +73,7 @@ func knownRecord(s caseload.Summary) map[string]string {
 }
 
 // showDeparture fills the fields that f lacks from the plan of the journey, and else from the case.
-func (v *visit) showDeparture(f *ui.Form, h referral.Handoff) error {
+func (v *pageRequest) showDeparture(f *ui.Form, h referral.Handoff) error {
 	summary, err := v.travellerSummary(h)
 	if err != nil {
 		return err
@@ -90,7 +90,7 @@ func (v *visit) showDeparture(f *ui.Form, h referral.Handoff) error {
 }
 
 // luggageHint names the source of a list that the departure proposes.
-func (v *visit) luggageHint(f *ui.Form, name string) string {
+func (v *pageRequest) luggageHint(f *ui.Form, name string) string {
 	return v.WordsIf(f.Trim(name) != "" && !f.Bad() && !f.Found, "departure.proposed")
 }
 
@@ -109,7 +109,7 @@ func travelSheetPath(h referral.Handoff) string {
 }
 
 // departureActs are the buttons of the form. The one that the address names comes first.
-func (v *visit) departureActs(h handoffView) (acts []ui.Act) {
+func (v *pageRequest) departureActs(h handoffView) (acts []ui.Act) {
 	if s, can := h.step(departSlug); can {
 		acts = append(acts, ui.Press("jadwal", "0", v.stepLabel(s)))
 	}
@@ -126,14 +126,14 @@ func (v *visit) departureActs(h handoffView) (acts []ui.Act) {
 }
 
 // followDepartureButton has the button that was pressed decide between plan and departure, whatever the address.
-func (v *visit) followDepartureButton() {
+func (v *pageRequest) followDepartureButton() {
 	pressed := map[string]string{"0": departSlug, "1": planSlug}[v.Form().Value("jadwal")]
 	if slug := v.Part("langkah"); pressed != "" && (slug == planSlug || slug == departSlug) {
 		v.Request.SetPathValue("langkah", pressed)
 	}
 }
 
-func (v *visit) fillDepartureTime(f *ui.Form, planned time.Time) {
+func (v *pageRequest) fillDepartureTime(f *ui.Form, planned time.Time) {
 	if !planned.IsZero() {
 		f.Set("clock", planned.In(v.Zone).Format("15.04"))
 		f.SetDate("day", string(max(v.DayOf(planned), v.Today()))) // changing the escort must not move the day
@@ -142,7 +142,7 @@ func (v *visit) fillDepartureTime(f *ui.Form, planned time.Time) {
 }
 
 // planText keeps only what differs from the case, so that the departure shows the belongings of its own day.
-func (v *visit) planText(f *ui.Form, h referral.Handoff, vehicle string) (string, error) {
+func (v *pageRequest) planText(f *ui.Form, h referral.Handoff, vehicle string) (string, error) {
 	summary, err := v.travellerSummary(h)
 	lines, known := []string{vehicle}, knownRecord(summary)
 	for _, key := range luggageFields {
@@ -153,7 +153,7 @@ func (v *visit) planText(f *ui.Form, h referral.Handoff, vehicle string) (string
 	return strings.TrimSpace(strings.Join(lines, "\n")), err
 }
 
-func (v *visit) planJourney(h referral.Handoff) error {
+func (v *pageRequest) planJourney(h referral.Handoff) error {
 	f, path := v.stepForm(h, departSlug), "/rujukan/"+string(h.ID)
 	f.SetDate("day", f.Date("when"))
 	v.resolveNone(f, "form.belongings", nothingBrought)

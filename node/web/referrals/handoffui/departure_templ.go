@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func departureForm(v *visit, f *ui.Form, h handoffView) templ.Component {
+func departureForm(v *pageRequest, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -159,7 +159,7 @@ func departureForm(v *visit, f *ui.Form, h handoffView) templ.Component {
 }
 
 //go:noinline
-func luggageToSend(v *visit, f *ui.Form, prefix string) templ.Component {
+func luggageToSend(v *pageRequest, f *ui.Form, prefix string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

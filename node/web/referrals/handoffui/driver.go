@@ -26,7 +26,7 @@ func needsDriver(h referral.Handoff) bool {
 		slices.Contains([]string{"accepted", "departed", "in-service"}, h.Stage)
 }
 
-func (v *visit) driverPage() error {
+func (v *pageRequest) driverPage() error {
 	h, err := v.Handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
 	if err != nil {
 		return err

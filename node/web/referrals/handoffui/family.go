@@ -27,13 +27,13 @@ func separationName(slug string) string {
 	return "separation"
 }
 
-func (v *visit) relativeWords(m referral.FamilyMember) string {
+func (v *pageRequest) relativeWords(m referral.FamilyMember) string {
 	kinds := sliceutil.Map(m.Kinds, func(kind string) string { return v.T("family.kind." + kind) })
 	return strings.Join(kinds, ", ") + ": " + format.JoinNonEmpty(m.Initials, v.OfferedAge(m.AgeBand, m.AgeEstimate), m.Number)
 }
 
 // householdWords is empty unless h is about a family that is one case.
-func (v *visit) householdWords(h referral.Handoff) string {
+func (v *pageRequest) householdWords(h referral.Handoff) string {
 	if h.Summary == nil || len(h.Summary.Household) == 0 {
 		return ""
 	}
@@ -42,7 +42,7 @@ func (v *visit) householdWords(h referral.Handoff) string {
 }
 
 // togetherLink leads to the page that takes the next step of h for the whole group, or else for the family.
-func (v *visit) togetherLink(h referral.Handoff) (href, label string) {
+func (v *pageRequest) togetherLink(h referral.Handoff) (href, label string) {
 	id := h.Group
 	movesToo := func(m referral.FamilyMember) bool { return m.Handoff != "" && m.Prospect != referral.Staying }
 	if id == "" && slices.ContainsFunc(h.Family, movesToo) {

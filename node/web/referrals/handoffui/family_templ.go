@@ -20,7 +20,7 @@ import (
 // familyGroup says who belongs to the person of a handoff, and how many beds they need.
 //
 //go:noinline
-func familyGroup(v *visit, h handoffView) templ.Component {
+func familyGroup(v *pageRequest, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -77,7 +77,7 @@ func familyGroup(v *visit, h handoffView) templ.Component {
 // familyNotice says on a form who belongs to the person of a handoff, and leads to the step for all of them.
 //
 //go:noinline
-func familyNotice(v *visit, h handoffView) templ.Component {
+func familyNotice(v *pageRequest, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -129,7 +129,7 @@ func familyNotice(v *visit, h handoffView) templ.Component {
 }
 
 //go:noinline
-func familyList(v *visit, h referral.Handoff) templ.Component {
+func familyList(v *pageRequest, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -171,9 +171,9 @@ func familyList(v *visit, h referral.Handoff) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var7 string
-			templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(caseparts.CarerKinds(v.Visit, c))
+			templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(caseparts.CarerKinds(v.PageRequest, c))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/family.templ`, Line: 40, Col: 39}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/family.templ`, Line: 40, Col: 45}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var7))
 			if templ_7745c5c3_Err != nil {
@@ -184,9 +184,9 @@ func familyList(v *visit, h referral.Handoff) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var8 string
-			templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(caseparts.CarerPlace(v.Visit, c))
+			templ_7745c5c3_Var8, templ_7745c5c3_Err = templ.JoinStringErrs(caseparts.CarerPlace(v.PageRequest, c))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/family.templ`, Line: 40, Col: 77}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/family.templ`, Line: 40, Col: 89}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var8))
 			if templ_7745c5c3_Err != nil {
@@ -245,7 +245,7 @@ func familyList(v *visit, h referral.Handoff) templ.Component {
 }
 
 //go:noinline
-func bedsNotice(v *visit, own directory.Profile, offers ...referral.Handoff) templ.Component {
+func bedsNotice(v *pageRequest, own directory.Profile, offers ...referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -293,7 +293,7 @@ func bedsNotice(v *visit, own directory.Profile, offers ...referral.Handoff) tem
 // separationField asks for the reason if one of the acts behind a step would part a child from their carer.
 //
 //go:noinline
-func separationField(v *visit, f *ui.Form, h referral.Handoff, slug string, acts ...string) templ.Component {
+func separationField(v *pageRequest, f *ui.Form, h referral.Handoff, slug string, acts ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -321,7 +321,7 @@ func separationField(v *visit, f *ui.Form, h referral.Handoff, slug string, acts
 }
 
 //go:noinline
-func separationText(v *visit, f *ui.Form, name string) templ.Component {
+func separationText(v *pageRequest, f *ui.Form, name string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

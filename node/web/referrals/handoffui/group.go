@@ -26,9 +26,9 @@ func groupPath(id string, phase referral.Phase) string {
 func groupRoutes(r router) {
 	add := func(phase referral.Phase, calls string, right domain.Action) {
 		at := groupPath("{group}", phase)
-		show := func(v *visit) error { return v.showGroup(v.Form(), phase) }
+		show := func(v *pageRequest) error { return v.showGroup(v.Form(), phase) }
 		r.Page("GET "+at, show, "getGroup", domain.PrepareAnswer)
-		r.Page("POST "+at, func(v *visit) error { return v.saveGroup(phase) }, calls, right)
+		r.Page("POST "+at, func(v *pageRequest) error { return v.saveGroup(phase) }, calls, right)
 	}
 	add(referral.PhaseAnswer, "answerGroup", domain.Answer)
 	add(referral.PhaseDeparture, "departGroup planGroup", domain.PrepareOffer)
@@ -69,7 +69,7 @@ func overviewPath(g referral.HandoffGroup) string {
 }
 
 // nameInGroup is the person's name and case number, or their initials while the case is not here.
-func (v *visit) nameInGroup(h referral.Handoff) string {
+func (v *pageRequest) nameInGroup(h referral.Handoff) string {
 	if h.Case == "" || !h.Ended.IsZero() {
 		return v.HandoffSubject(h)
 	}
@@ -77,7 +77,7 @@ func (v *visit) nameInGroup(h referral.Handoff) string {
 }
 
 // nameAndNumber is empty if the reader may not read the case.
-func (v *visit) nameAndNumber(id domain.CaseID) string {
+func (v *pageRequest) nameAndNumber(id domain.CaseID) string {
 	o, err := v.Cases.Get(v.Ctx, v.By, id)
 	if err != nil {
 		return ""
@@ -86,7 +86,7 @@ func (v *visit) nameAndNumber(id domain.CaseID) string {
 }
 
 // showGroup keeps no draft of its form: that would hold several people's data outside their cases.
-func (v *visit) showGroup(f *ui.Form, phase referral.Phase) error {
+func (v *pageRequest) showGroup(f *ui.Form, phase referral.Phase) error {
 	read, err := v.Handoffs.Group(v.Ctx, v.By, v.Part("group"))
 	if err != nil {
 		return err
@@ -110,7 +110,7 @@ func (v *visit) showGroup(f *ui.Form, phase referral.Phase) error {
 }
 
 // bedsForGroup compares the beds that the unanswered offers ask for with the free ones.
-func (v *visit) bedsForGroup(own directory.Profile, offers ...referral.Handoff) (sentence string, lacking int) {
+func (v *pageRequest) bedsForGroup(own directory.Profile, offers ...referral.Handoff) (sentence string, lacking int) {
 	var people []referral.Summary
 	for _, h := range offers {
 		if h.Awaits(referral.PhaseAnswer) && h.BedsNeeded() > 0 {
@@ -133,7 +133,7 @@ func (v *visit) bedsForGroup(own directory.Profile, offers ...referral.Handoff) 
 }
 
 // groupActs are the buttons of the form.
-func (v *visit) groupActs(g groupView) []ui.Act {
+func (v *pageRequest) groupActs(g groupView) []ui.Act {
 	switch g.phase {
 	case referral.PhaseAnswer:
 		return []ui.Act{ui.Press("", "", v.T("group.answer.send")).Filled()}
@@ -153,7 +153,7 @@ func isProposed(row groupRow) bool { return row.proposed }
 func lacksBelongings(row groupRow) bool { return listed(row.Handoff, "belongings") == "" }
 
 // groupChoices are what can be said of one person. The last leaves them as they are.
-func (v *visit) groupChoices(phase referral.Phase, row groupRow) (options []ui.Option) {
+func (v *pageRequest) groupChoices(phase referral.Phase, row groupRow) (options []ui.Option) {
 	for _, act := range phase.Acts() {
 		if act != "redirect" && (act == "depart" || slices.Contains(row.Actions, act)) {
 			isUsual := act == phase.Acts()[0]
@@ -164,7 +164,7 @@ func (v *visit) groupChoices(phase referral.Phase, row groupRow) (options []ui.O
 }
 
 // whyNoRow says why the form has no row for somebody, and what to do about it.
-func (v *visit) whyNoRow(phase referral.Phase, row groupRow) string {
+func (v *pageRequest) whyNoRow(phase referral.Phase, row groupRow) string {
 	switch {
 	case row.Secret:
 		return v.T("errand.secret")
@@ -183,7 +183,7 @@ func (v *visit) whyNoRow(phase referral.Phase, row groupRow) string {
 }
 
 // sharedFacts are the lines of the letter that all rows have in common. The page shows them once.
-func (v *visit) sharedFacts(g groupView) (shared []ui.Fact) {
+func (v *pageRequest) sharedFacts(g groupView) (shared []ui.Fact) {
 	for i, row := range g.rows {
 		own := v.factsBeside(row, nil)
 		if i == 0 {
@@ -194,7 +194,7 @@ func (v *visit) sharedFacts(g groupView) (shared []ui.Fact) {
 	return shared
 }
 
-func (v *visit) factsBeside(row groupRow, shared []ui.Fact) []ui.Fact {
+func (v *pageRequest) factsBeside(row groupRow, shared []ui.Fact) []ui.Fact {
 	if row.Summary == nil {
 		return nil
 	}

@@ -20,7 +20,7 @@ import (
 )
 
 //go:noinline
-func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
+func groupBody(v *pageRequest, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -146,7 +146,7 @@ func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = referralparts.FreePlacesPanel(v.Visit, g.own, "").Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = referralparts.FreePlacesPanel(v.PageRequest, g.own, "").Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -162,7 +162,7 @@ func groupBody(v *visit, f *ui.Form, g groupView) templ.Component {
 }
 
 //go:noinline
-func tickProposed(v *visit, g groupView) templ.Component {
+func tickProposed(v *pageRequest, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -192,7 +192,7 @@ func tickProposed(v *visit, g groupView) templ.Component {
 // personRow has the choice for one person, the questions that stand in the open, and their other fields as children.
 //
 //go:noinline
-func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact) templ.Component {
+func personRow(v *pageRequest, f *ui.Form, g groupView, row groupRow, facts []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -257,7 +257,7 @@ func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact)
 				return templ_7745c5c3_Err
 			}
 			if c := row.Copy; c.State == referral.CopyIncomplete {
-				templ_7745c5c3_Err = rowWarning(v, v.T("filecopy.incomplete"), referralparts.CopyDoubt(v.Visit, c), c.Phone).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = rowWarning(v, v.T("filecopy.incomplete"), referralparts.CopyDoubt(v.PageRequest, c), c.Phone).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -361,7 +361,7 @@ func personRow(v *visit, f *ui.Form, g groupView, row groupRow, facts []ui.Fact)
 }
 
 //go:noinline
-func groupSeparation(v *visit, f *ui.Form, row groupRow) templ.Component {
+func groupSeparation(v *pageRequest, f *ui.Form, row groupRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -389,7 +389,7 @@ func groupSeparation(v *visit, f *ui.Form, row groupRow) templ.Component {
 }
 
 //go:noinline
-func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
+func groupAnswer(v *pageRequest, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -497,7 +497,7 @@ func groupAnswer(v *visit, f *ui.Form, g groupView) templ.Component {
 }
 
 //go:noinline
-func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
+func groupDeparture(v *pageRequest, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -613,7 +613,7 @@ func groupDeparture(v *visit, f *ui.Form, g groupView) templ.Component {
 }
 
 //go:noinline
-func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
+func groupArrival(v *pageRequest, f *ui.Form, g groupView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -756,7 +756,7 @@ func groupArrival(v *visit, f *ui.Form, g groupView) templ.Component {
 // rowWarning is no ui.Notice, because every row can have it and a page's landmarks need different names.
 //
 //go:noinline
-func rowWarning(v *visit, title, text, phone string) templ.Component {
+func rowWarning(v *pageRequest, title, text, phone string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -24,7 +24,7 @@ var luggageFields = []string{"belongings", "documents"}
 var senderFields = append([]string{"handedBy"}, luggageFields...)
 
 // fillGroup puts what is known into the fields that f lacks.
-func (v *visit) fillGroup(f *ui.Form, g *groupView) (err error) {
+func (v *pageRequest) fillGroup(f *ui.Form, g *groupView) (err error) {
 	if g.phase == referral.PhaseAnswer {
 		g.own, err = v.Directory.Profile(v.Ctx, v.By)
 	}
@@ -40,7 +40,7 @@ func (v *visit) fillGroup(f *ui.Form, g *groupView) (err error) {
 	return nil
 }
 
-func (v *visit) fillGroupAnswer(f *ui.Form, g *groupView) error {
+func (v *pageRequest) fillGroupAnswer(f *ui.Form, g *groupView) error {
 	g.workers = v.carers(f, g.rows[0].ID)
 	for i, row := range g.rows {
 		g.rows[i].proposed = row.Stage == "offered" && slices.Contains(row.Actions, "accept")
@@ -63,7 +63,7 @@ func (v *visit) fillGroupAnswer(f *ui.Form, g *groupView) error {
 }
 
 // fillGroupDeparture proposes the people of the earliest planned journey, or everybody if none is planned.
-func (v *visit) fillGroupDeparture(f *ui.Form, g *groupView) error {
+func (v *pageRequest) fillGroupDeparture(f *ui.Form, g *groupView) error {
 	var next referral.Handoff
 	for _, row := range g.rows {
 		if !row.Planned.IsZero() && (next.Planned.IsZero() || row.Planned.Before(next.Planned)) {
@@ -94,7 +94,7 @@ func (v *visit) fillGroupDeparture(f *ui.Form, g *groupView) error {
 }
 
 // fillGroupArrival proposes those who have departed, or everybody if no departure was recorded.
-func (v *visit) fillGroupArrival(f *ui.Form, g *groupView) {
+func (v *pageRequest) fillGroupArrival(f *ui.Form, g *groupView) {
 	hasSetOut := func(h referral.Handoff) bool { return journey.Of(h).Place.HasLeftSender() }
 	anySetOut := slices.ContainsFunc(g.Handoffs, hasSetOut)
 	for i, row := range g.rows {
@@ -119,7 +119,7 @@ func sharedValue(rows []groupRow, of func(referral.Handoff) string) (shared stri
 	return shared
 }
 
-func (v *visit) saveGroup(page referral.Phase) error {
+func (v *pageRequest) saveGroup(page referral.Phase) error {
 	g, err := v.Handoffs.Group(v.Ctx, v.By, v.Part("group"))
 	if err != nil {
 		return err
@@ -136,7 +136,7 @@ func (v *visit) saveGroup(page referral.Phase) error {
 	if err == nil {
 		_, err = v.Handoffs.ActOnGroup(v.Ctx, v.By, g.ID, phase, step)
 	}
-	if faults := domain.Faults(err); len(faults) > 0 { // whatever its kind, it says whom it concerns
+	if faults := domain.FieldErrors(err); len(faults) > 0 { // whatever its kind, it says whom it concerns
 		err = domain.Faulty(faults...)
 	}
 	again := func(f *ui.Form) error { return v.showGroup(f, page) }
@@ -144,7 +144,7 @@ func (v *visit) saveGroup(page referral.Phase) error {
 }
 
 // resolveGroupAnswers turns the ticks of those who were chosen into the texts of their records. It puts faults into f.
-func (v *visit) resolveGroupAnswers(f *ui.Form, g referral.HandoffGroup, page referral.Phase) {
+func (v *pageRequest) resolveGroupAnswers(f *ui.Form, g referral.HandoffGroup, page referral.Phase) {
 	v.resolveNone(f, "form.belongings", nothingBrought)
 	anybodyChosen := false
 	for _, h := range g.Handoffs {
@@ -171,7 +171,7 @@ func (v *visit) resolveGroupAnswers(f *ui.Form, g referral.HandoffGroup, page re
 	}
 }
 
-func (v *visit) readGroupStep(f *ui.Form, g referral.HandoffGroup, phase referral.Phase) (step referral.GroupStep, err error) {
+func (v *pageRequest) readGroupStep(f *ui.Form, g referral.HandoffGroup, phase referral.Phase) (step referral.GroupStep, err error) {
 	step.All = v.readStep(f, stepLink{Act: phase.Acts()[0]})
 	step.All.Expected, _ = time.ParseInLocation(time.DateOnly, f.Date("expected"), v.Zone) // no day is refused as missing
 	if phase == referral.PhasePlan {
@@ -179,7 +179,7 @@ func (v *visit) readGroupStep(f *ui.Form, g referral.HandoffGroup, phase referra
 	}
 	for _, h := range g.Handoffs {
 		own := f.Under(referral.PersonField(h.ID) + ".")
-		p := referral.GroupPerson{Handoff: h.ID, Act: own.Value("act"), Said: ui.Read[referral.Said](own, "text", "worker", "separation")}
+		p := referral.GroupPerson{Handoff: h.ID, Act: own.Value("act"), Said: ui.Read[referral.StepInput](own, "text", "worker", "separation")}
 		p.Said.Form = recordOf(own)
 		switch {
 		case p.Act == "" || p.Act == notNow:
@@ -214,8 +214,8 @@ var sharedFields = map[string]string{
 
 // placeGroupFaults shows a fault of a shared field once, and every other with the name of its person.
 func placeGroupFaults(f *ui.Form, g groupView) {
-	var placed []domain.Fault
-	for _, x := range f.Faults {
+	var placed []domain.FieldError
+	for _, x := range f.FieldErrors {
 		for _, row := range slices.Concat(g.rows, g.others) {
 			rest, own := strings.CutPrefix(x.Field, referral.PersonField(row.ID))
 			if !own {
@@ -236,5 +236,5 @@ func placeGroupFaults(f *ui.Form, g groupView) {
 			placed = append(placed, x)
 		}
 	}
-	f.Faults = placed
+	f.FieldErrors = placed
 }

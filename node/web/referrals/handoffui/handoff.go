@@ -78,7 +78,7 @@ func stepsOf(h referral.Handoff) (list []stepLink) {
 
 // carers are those who can look after somebody who comes. The first is proposed in f, if
 // nobody was chosen there.
-func (v *visit) carers(f *ui.Form, id domain.HandoffID) []ui.Option {
+func (v *pageRequest) carers(f *ui.Form, id domain.HandoffID) []ui.Option {
 	out := []ui.Option{{Label: v.T("handoff.worker.later")}}
 	list, err := v.Tasks.Carers(v.Ctx, v.By, id)
 	v.WarnIf(err, "nobody can be proposed to look after somebody")
@@ -92,7 +92,7 @@ func (v *visit) carers(f *ui.Form, id domain.HandoffID) []ui.Option {
 }
 
 // findStep reads which step the address means, and for an answer to an offer what was filled in with it.
-func (v *visit) findStep(h referral.Handoff) (stepLink, error) {
+func (v *pageRequest) findStep(h referral.Handoff) (stepLink, error) {
 	f := v.Form()
 	slug := cmp.Or(v.Part("langkah"), f.Value("langkah"))
 	switch {
@@ -112,7 +112,7 @@ func (v *visit) findStep(h referral.Handoff) (stepLink, error) {
 }
 
 // stepForm is the form of a step. The steps under one answer share their form, and so their draft.
-func (v *visit) stepForm(h referral.Handoff, slug string) *ui.Form {
+func (v *pageRequest) stepForm(h referral.Handoff, slug string) *ui.Form {
 	return v.DraftForm(stepDraft(h, slug), h.Case)
 }
 
@@ -120,7 +120,7 @@ func stepDraft(h referral.Handoff, slug string) string {
 	return "langkah-" + cmp.Or(answerOf[slug], slug) + "-" + string(h.ID)
 }
 
-func (v *visit) stepPage() error {
+func (v *pageRequest) stepPage() error {
 	h, err := v.Handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
 	if err != nil {
 		return err
@@ -145,7 +145,7 @@ func (v *visit) stepPage() error {
 	return v.showStep(f, h, s)
 }
 
-func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
+func (v *pageRequest) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	if s.Slug == departSlug {
 		return v.showDeparture(f, h)
 	}
@@ -157,21 +157,21 @@ func (v *visit) showStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	if answer := answerOf[s.Slug]; answer != "" {
 		fields["text"] = answerTexts[answer]
 		f.Set(fields["text"], f.Value("text"))
-		show = func(f *ui.Form) error { return v.showHandoff(f, h, s.Slug, web.NewStamper(v.Visit)) }
+		show = func(f *ui.Form) error { return v.showHandoff(f, h, s.Slug, web.NewStamper(v.PageRequest)) }
 	}
 	return parts.WithFaultsAt(fields, show)(f)
 }
 
 // showAboutHandoff shows the form of a step or of a note.
-func (v *visit) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
+func (v *pageRequest) showAboutHandoff(f *ui.Form, h referral.Handoff, slug string, body templ.Component) error {
 	v.Subject, v.MenuPath = v.NamedHandoffSubject(h), listOf(h)
 	lead := i18n.Dotted(v.direction(h), v.bedWords(h))
 	return v.Show(ui.PageProps{Title: v.stepTitle(h, slug), Lead: lead, Form: f}, body)
 }
 
 // readStep reads the words of a step.
-func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
-	in := ui.Read[referral.Said](f, "text", "reason", "redirect", "worker")
+func (v *pageRequest) readStep(f *ui.Form, s stepLink) referral.StepInput {
+	in := ui.Read[referral.StepInput](f, "text", "reason", "redirect", "worker")
 	in.Text, in.Conditional = cmp.Or(f.Trim(answerTexts[answerOf[s.Slug]]), in.Text), s.Slug == "terima-bersyarat"
 	in.Separation = f.Trim(separationName(s.Slug))
 	if s.Act == "wait" { // who looks after the person is decided when a place is free
@@ -189,7 +189,7 @@ func (v *visit) readStep(f *ui.Form, s stepLink) referral.Said {
 }
 
 // step takes a step with its words, or prepares it for the head.
-func (v *visit) step() error {
+func (v *pageRequest) step() error {
 	h, err := v.Handoffs.Get(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
 	if err != nil {
 		return err
@@ -215,21 +215,21 @@ func (v *visit) step() error {
 }
 
 // checkStep returns the faults that only the page can find, because the use case would take a blank for an answer.
-func (v *visit) checkStep(f *ui.Form, h referral.Handoff, s stepLink) error {
+func (v *pageRequest) checkStep(f *ui.Form, h referral.Handoff, s stepLink) error {
 	switch s.Act {
 	case "receive":
 		return v.checkHandover(f, h, s)
 	case "depart":
 		v.resolveNone(f, "form.belongings", nothingBrought)
 		v.questionDepartureDay(f, h)
-		return domain.Faulty(f.Faults...)
+		return domain.Faulty(f.FieldErrors...)
 	case "onward":
-		return domain.Faulty(bedFaults(f)...)
+		return domain.Faulty(bedFieldErrors(f)...)
 	}
 	return nil
 }
 
-func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error) {
+func (v *pageRequest) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error) {
 	if err := v.checkStep(f, h, s); err != nil {
 		return err
 	}
@@ -240,7 +240,7 @@ func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error)
 		_, err = v.Handoffs.LayAside(v.Ctx, v.By, h.ID)
 	case s.Prepare:
 		f.Set("catatan", f.Value("catatan-"+answerOf[s.Slug]))
-		p, err := v.prepare(f, referral.NewPrepared{Handoff: h.ID, Act: s.Act, Said: v.readStep(f, s)})
+		p, err := v.prepare(f, referral.NewDraft{Handoff: h.ID, Act: s.Act, Said: v.readStep(f, s)})
 		if err != nil {
 			return err
 		}
@@ -258,7 +258,7 @@ func (v *visit) takeStep(f *ui.Form, h referral.Handoff, s stepLink) (err error)
 }
 
 // pageAfter is the person's case after a handover, if it has come and the reader may open it. Otherwise it is the handoff.
-func (v *visit) pageAfter(h referral.Handoff, s stepLink) string {
+func (v *pageRequest) pageAfter(h referral.Handoff, s stepLink) string {
 	if s.Act == "receive" && h.Case != "" && v.nameAndNumber(h.Case) != "" {
 		return paths.Case(h.Case, "")
 	}
@@ -266,7 +266,7 @@ func (v *visit) pageAfter(h referral.Handoff, s stepLink) string {
 }
 
 // dropOtherAnswers ends the drafts that no page would show again.
-func (v *visit) dropOtherAnswers(h referral.Handoff, given string) {
+func (v *pageRequest) dropOtherAnswers(h referral.Handoff, given string) {
 	for answer := range answerTexts {
 		if answer == given {
 			continue
@@ -279,7 +279,7 @@ func (v *visit) dropOtherAnswers(h referral.Handoff, given string) {
 
 // onward sends on somebody who was received here, in one step: the letter is
 // made of what the handoff before it said.
-func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
+func (v *pageRequest) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
 	in := ui.Read[referral.NewOnward](f, "reason", "text", "basis", "basisWhy")
 	if s.Slug == "teruskan" {
 		in.Reason, in.To, in.Wanted = cmp.Or(in.Reason, "diteruskan"), domain.BalaiCode(f.Value("to")), f.Trim("wanted")
@@ -290,11 +290,11 @@ func (v *visit) onward(f *ui.Form, h referral.Handoff, s stepLink) error {
 		return err
 	}
 	o.Residential = f.Value(bedField) == bedAnswer(true)
-	return v.sendReferral(f, referral.NewPrepared{Offer: &o})
+	return v.sendReferral(f, referral.NewDraft{Offer: &o})
 }
 
 // reasonOptions are the coded reasons of an act.
-func (v *visit) reasonOptions(act string) []ui.Option {
+func (v *pageRequest) reasonOptions(act string) []ui.Option {
 	list := referral.ActReasons(act)
 	if act == "onward" {
 		list = referral.Onwards
@@ -303,7 +303,7 @@ func (v *visit) reasonOptions(act string) []ui.Option {
 }
 
 // connectedOptions are the balai that have a node, but for some.
-func (v *visit) connectedOptions(but ...domain.BalaiCode) []ui.Option {
+func (v *pageRequest) connectedOptions(but ...domain.BalaiCode) []ui.Option {
 	out := []ui.Option{{Label: v.T("handoff.balai.choose")}}
 	all, err := v.Directory.All(v.Ctx, v.By)
 	v.WarnIf(err, "the directory cannot be read")
@@ -316,7 +316,7 @@ func (v *visit) connectedOptions(but ...domain.BalaiCode) []ui.Option {
 }
 
 // direction says where the person comes from, or goes to.
-func (v *visit) direction(h referral.Handoff) string {
+func (v *pageRequest) direction(h referral.Handoff) string {
 	if h.Box == referral.In {
 		return v.T("handoff.lead.from", "balai", v.BalaiName(h.From))
 	}

@@ -28,12 +28,12 @@ var noteSlugs = map[referral.NoteKind]string{
 
 func (h handoffView) mayNote(kind referral.NoteKind) bool { return slices.Contains(h.MayNote, kind) }
 
-func (v *visit) noteAct(h handoffView, kind referral.NoteKind) ui.Act {
+func (v *pageRequest) noteAct(h handoffView, kind referral.NoteKind) ui.Act {
 	return ui.GoTo(h.path()+"/"+noteSlugs[kind], v.stepTitle(h.Handoff, noteSlugs[kind]))
 }
 
 // stepTitle names a step or a note. A return has other words at each end: the person is back, or has left again.
-func (v *visit) stepTitle(h referral.Handoff, slug string) string {
+func (v *pageRequest) stepTitle(h referral.Handoff, slug string) string {
 	if slug == noteSlugs[referral.NoteReturned] && h.Box == referral.In {
 		return v.T("handoff.step.pergi-lagi")
 	}
@@ -41,7 +41,7 @@ func (v *visit) stepTitle(h referral.Handoff, slug string) string {
 }
 
 // noteTitle says what a note has told.
-func (v *visit) noteTitle(h referral.Handoff, n referral.HandoffNote) string {
+func (v *pageRequest) noteTitle(h referral.Handoff, n referral.HandoffNote) string {
 	if n.Kind == referral.NoteReturned && n.By == h.From {
 		return v.T("handoff.note.kind.back")
 	}
@@ -49,12 +49,12 @@ func (v *visit) noteTitle(h referral.Handoff, n referral.HandoffNote) string {
 }
 
 // askedNote returns the kind of note that the address names, if the visitor may write it now.
-func (v *visit) askedNote(h referral.Handoff) (referral.NoteKind, bool) {
+func (v *pageRequest) askedNote(h referral.Handoff) (referral.NoteKind, bool) {
 	return domain.First(h.MayNote, func(k referral.NoteKind) bool { return noteSlugs[k] == v.Part("langkah") })
 }
 
 // beginHandoffNote shows the form of a note. A journey's form begins with the note that it replaces.
-func (v *visit) beginHandoffNote(h referral.Handoff, kind referral.NoteKind) error {
+func (v *pageRequest) beginHandoffNote(h referral.Handoff, kind referral.NoteKind) error {
 	if kind == referral.NotePlanned {
 		return v.showDeparture(v.stepForm(h, departSlug), h)
 	}
@@ -68,11 +68,11 @@ func (v *visit) beginHandoffNote(h referral.Handoff, kind referral.NoteKind) err
 	return v.showHandoffNote(f, h, kind)
 }
 
-func (v *visit) showHandoffNote(f *ui.Form, h referral.Handoff, kind referral.NoteKind) error {
+func (v *pageRequest) showHandoffNote(f *ui.Form, h referral.Handoff, kind referral.NoteKind) error {
 	return v.showAboutHandoff(f, h, noteSlugs[kind], handoffNoteForm(v, f, h, kind))
 }
 
-func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err error) {
+func (v *pageRequest) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err error) {
 	if kind == referral.NotePlanned {
 		return v.planJourney(h)
 	}
@@ -103,7 +103,7 @@ func (v *visit) addHandoffNote(h referral.Handoff, kind referral.NoteKind) (err 
 	return v.Finish(f, err, func(f *ui.Form) error { return v.showHandoffNote(f, h, kind) }, path, v.T("handoff.note.done"))
 }
 
-func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
+func (v *pageRequest) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
 	if n.Kind.OfJourney() {
 		f.At(v.T("handoff.note.when."+string(n.Kind)), n.When)
 	}
@@ -112,7 +112,7 @@ func (v *visit) handoffNoteFacts(n referral.HandoffNote) (f parts.Facts) {
 	return f
 }
 
-func (v *visit) aboutNote(h referral.Handoff, kind referral.NoteKind) string {
+func (v *pageRequest) aboutNote(h referral.Handoff, kind referral.NoteKind) string {
 	switch {
 	case kind != referral.NoteReturned:
 		return v.T("handoff.note.about." + string(kind))
@@ -136,7 +136,7 @@ func hasOptionalText(kind referral.NoteKind) bool {
 	return kind.TakesBack() || kind == referral.NoteReturned
 }
 
-func (v *visit) noteTextLabel(kind referral.NoteKind) string {
+func (v *pageRequest) noteTextLabel(kind referral.NoteKind) string {
 	if hasOptionalText(kind) || kind == referral.NoteDeparted {
 		return v.T("handoff.note.remark")
 	}
@@ -161,13 +161,13 @@ func askIfSureOfArrival(f *ui.Form, h referral.Handoff) error {
 	case doubtOfArrival(h) == "" || f.Value("sure") != "":
 		return nil
 	case journey.FollowsReturn(h):
-		return domain.Faulty(domain.Fault{Field: "sure", Words: "must be ticked, because a return of the person is recorded"})
+		return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because a return of the person is recorded"})
 	}
-	return domain.Faulty(domain.Fault{Field: "sure", Words: "must be ticked, because the sender has recorded no departure"})
+	return domain.Faulty(domain.FieldError{Field: "sure", Words: "must be ticked, because the sender has recorded no departure"})
 }
 
 // aboutCancelling says where the person is recorded, and what a cancellation leaves as it is. It is "" for any other step.
-func (v *visit) aboutCancelling(h referral.Handoff, s stepLink) string {
+func (v *pageRequest) aboutCancelling(h referral.Handoff, s stepLink) string {
 	isCancelling := s.Act == "cancel" || s.Act == "confirm-cancel"
 	if !isCancelling || h.Merger {
 		return ""

@@ -52,8 +52,8 @@ func (h handoffView) can(slug string) bool {
 
 func (h handoffView) awaitsAnswer() bool { return h.can("terima") || h.can("tolak") }
 
-func (v *visit) handoffPage() error {
-	watch, open := web.NewStamper(v.Visit), v.openHandoff
+func (v *pageRequest) handoffPage() error {
+	watch, open := web.NewStamper(v.PageRequest), v.openHandoff
 	if v.IsRefresh() { // nobody may be looking, so the other balai gets no read receipt
 		open = v.Handoffs.Get
 	}
@@ -66,7 +66,7 @@ func (v *visit) handoffPage() error {
 
 // openHandoff reads a handoff for its page, and tells the other balai so. If the disk has no room for that receipt,
 // the page opens without it, and a later visit sends it.
-func (v *visit) openHandoff(ctx context.Context, by domain.Actor, id domain.HandoffID) (referral.Handoff, error) {
+func (v *pageRequest) openHandoff(ctx context.Context, by domain.Actor, id domain.HandoffID) (referral.Handoff, error) {
 	h, err := v.Handoffs.Read(ctx, by, id)
 	if errors.Is(err, domain.Unavailable) {
 		return v.Handoffs.Get(ctx, by, id)
@@ -75,7 +75,7 @@ func (v *visit) openHandoff(ctx context.Context, by domain.Actor, id domain.Hand
 }
 
 // showHandoff shows a handoff, and of an offer the answer open that the step begun belongs to.
-func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string, watch web.Stamper) (err error) {
+func (v *pageRequest) showHandoff(f *ui.Form, read referral.Handoff, begun string, watch web.Stamper) (err error) {
 	h := handoffView{Handoff: read, steps: stepsOf(read), begun: begun}
 	h.status = handoffstatus.Of(read, handoffstatus.Reader{MayRefer: v.May(domain.PrepareOffer)})
 	v.MenuPath = listOf(read)
@@ -98,7 +98,7 @@ func (v *visit) showHandoff(f *ui.Form, read referral.Handoff, begun string, wat
 		page.About = v.HandoffSubject(read)
 	}
 	if h.chart != nil {
-		v.ListsMedicines(doseparts.RecordedAllergies(v.Visit, h.chart.Allergies))
+		v.ListsMedicines(doseparts.RecordedAllergies(v.PageRequest, h.chart.Allergies))
 	} else {
 		v.ListsMedicines(offeredAllergies(read))
 	}
@@ -114,7 +114,7 @@ func offeredAllergies(h referral.Handoff) string {
 }
 
 // printedOffer heads an offer in a print of several.
-func (v *visit) printedOffer(h referral.Handoff) string {
+func (v *pageRequest) printedOffer(h referral.Handoff) string {
 	return i18n.Dotted(v.HandoffSubject(h), web.RepeatedAllergies(offeredAllergies(h)))
 }
 
@@ -122,7 +122,7 @@ func (v *visit) printedOffer(h referral.Handoff) string {
 const recheckAfter = time.Minute
 
 // stampOf ends when the handoff, the chart that the page shows, or the connection to the other balai changes.
-func (v *visit) stampOf(h handoffView, watch web.Stamper) string {
+func (v *pageRequest) stampOf(h handoffView, watch web.Stamper) string {
 	var cases []domain.CaseID
 	if h.chart != nil {
 		cases = append(cases, h.Case)
@@ -137,19 +137,19 @@ func (v *visit) stampOf(h handoffView, watch web.Stamper) string {
 }
 
 // handoffHead names a handoff by its kind and the other balai, and nobody by name or initials.
-func (v *visit) handoffHead(h referral.Handoff) string {
+func (v *pageRequest) handoffHead(h referral.Handoff) string {
 	return v.T("status.head."+string(h.Kind)+"."+string(h.Box), "balai", v.BalaiName(otherBalai(h)))
 }
 
 // answerForm is the form of one answer to an offer. Its draft goes into f, from which the page draws all fields.
-func (v *visit) answerForm(f *ui.Form, h handoffView, slug string) (form *ui.Form, begun bool) {
+func (v *pageRequest) answerForm(f *ui.Form, h handoffView, slug string) (form *ui.Form, begun bool) {
 	form = v.stepForm(h.Handoff, slug)
 	form.Action = h.path() + "/" + slug
 	maps.Copy(f.Values, form.Values)
 	return form, form.Found || answerOf[h.begun] == slug
 }
 
-func (v *visit) sexAndBand(s referral.Summary) string {
+func (v *pageRequest) sexAndBand(s referral.Summary) string {
 	if s.Sex == domain.NotYet {
 		s.Sex = ""
 	}
@@ -157,7 +157,7 @@ func (v *visit) sexAndBand(s referral.Summary) string {
 }
 
 // handoffLead is the line below the heading of a handoff.
-func (v *visit) handoffLead(h referral.Handoff) string {
+func (v *pageRequest) handoffLead(h referral.Handoff) string {
 	if v.Subject != "" { // the line above says who it is
 		return v.bedWords(h)
 	}
@@ -165,7 +165,7 @@ func (v *visit) handoffLead(h referral.Handoff) string {
 }
 
 // placeFor says whether this balai has a bed for the person of an offer, and how sure that is.
-func (v *visit) placeFor(h handoffView) (sentence, doubt string) {
+func (v *pageRequest) placeFor(h handoffView) (sentence, doubt string) {
 	if h.Kind == referral.Transfer && len(h.own.Places) > 0 {
 		sentence, doubt = v.freeBedsFor(h)
 	}
@@ -175,10 +175,10 @@ func (v *visit) placeFor(h handoffView) (sentence, doubt string) {
 	return cmp.Or(sentence, v.T("answer.question")), doubt
 }
 
-func (v *visit) freeBedsFor(h handoffView) (sentence, doubt string) {
+func (v *pageRequest) freeBedsFor(h handoffView) (sentence, doubt string) {
 	free, sure := h.own.FreeForBand(h.Summary.Sex, h.Summary.AgeBand)
 	who := cmp.Or(v.sexAndBand(*h.Summary), v.T("answer.somebody"))
-	switch doubt = referralparts.StaleWords(v.Visit, h.own); {
+	switch doubt = referralparts.StaleWords(v.PageRequest, h.own); {
 	case free == 0:
 		return v.T("answer.full", "who", who), doubt
 	case !sure:
@@ -187,7 +187,7 @@ func (v *visit) freeBedsFor(h handoffView) (sentence, doubt string) {
 	return v.N("answer.free", free, "who", who), doubt
 }
 
-func (v *visit) stepLabel(s stepLink) string {
+func (v *pageRequest) stepLabel(s stepLink) string {
 	if s.Prepare {
 		return v.T("handoff.propose." + s.Slug)
 	}
@@ -195,7 +195,7 @@ func (v *visit) stepLabel(s stepLink) string {
 }
 
 // nextAct is the filled button of the state box. It is zero unless it is the reader's turn.
-func (v *visit) nextAct(h handoffView) ui.Act {
+func (v *pageRequest) nextAct(h handoffView) ui.Act {
 	switch action := h.status.Action; {
 	case action == "":
 		return ui.Act{}
@@ -216,7 +216,7 @@ func (v *visit) nextAct(h handoffView) ui.Act {
 // answersID names the forms that answer an offer.
 const answersID = "jawaban"
 
-func (v *visit) referAgainLabel(h handoffView) string {
+func (v *pageRequest) referAgainLabel(h handoffView) string {
 	switch {
 	case h.CareContinues(), !h.ArrivedBefore.IsZero(): // the person lives at the destination, so no third balai can be chosen
 		return v.T("today.act.offer again")
@@ -227,7 +227,7 @@ func (v *visit) referAgainLabel(h handoffView) string {
 }
 
 // otherActs are all that the reader can do beside the next step and the answers to an offer. What gives up comes last.
-func (v *visit) otherActs(h handoffView) []ui.NavItem {
+func (v *pageRequest) otherActs(h handoffView) []ui.NavItem {
 	var links, last []ui.NavItem
 	for _, s := range h.steps {
 		link := ui.NavItem{Href: h.path() + "/" + s.Slug, Label: v.stepLabel(s)}
@@ -243,7 +243,7 @@ func (v *visit) otherActs(h handoffView) []ui.NavItem {
 }
 
 // pageLinks lead to the case and to the papers of a handoff.
-func (v *visit) pageLinks(h handoffView) (links []ui.NavItem) {
+func (v *pageRequest) pageLinks(h handoffView) (links []ui.NavItem) {
 	add := func(href, label string) { links = append(links, ui.NavItem{Href: href, Label: label}) }
 	if h.Case != "" && h.status.File != handoffstatus.FileNotTaken {
 		add("/kasus/"+string(h.Case), v.T("handoff.case.open"))
@@ -258,7 +258,7 @@ func (v *visit) pageLinks(h handoffView) (links []ui.NavItem) {
 	return links
 }
 
-func (v *visit) noteLinks(h handoffView) (links []ui.NavItem) {
+func (v *pageRequest) noteLinks(h handoffView) (links []ui.NavItem) {
 	for _, kind := range h.MayNote {
 		hasOtherWay := kind == referral.NotePlanned && h.can(departSlug) || string(kind) == string(h.status.Action)
 		isInBox := kind == referral.NoteStillHere && h.status.State == journey.AskStillHere
@@ -271,7 +271,7 @@ func (v *visit) noteLinks(h handoffView) (links []ui.NavItem) {
 	return links
 }
 
-func (v *visit) onwardLinks(h handoffView) []ui.NavItem {
+func (v *pageRequest) onwardLinks(h handoffView) []ui.NavItem {
 	isReceivedHere := h.Box == referral.In && h.Stage == "received" && h.Case != ""
 	if !isReceivedHere || !v.May(domain.PrepareAnswer) {
 		return nil

@@ -29,7 +29,7 @@ import (
 // handoffBody keeps every form outside the parts that renew themselves.
 //
 //go:noinline
-func handoffBody(v *visit, f *ui.Form, h handoffView) templ.Component {
+func handoffBody(v *pageRequest, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -270,7 +270,7 @@ func handoffBody(v *visit, f *ui.Form, h handoffView) templ.Component {
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				templ_7745c5c3_Err = referralparts.FreePlacesPanel(v.Visit, h.own, v.WordsIf(h.counted, "answer.free.promised")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = referralparts.FreePlacesPanel(v.PageRequest, h.own, v.WordsIf(h.counted, "answer.free.promised")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -293,7 +293,7 @@ func handoffBody(v *visit, f *ui.Form, h handoffView) templ.Component {
 // handoffWarnings stand above the state, because they change how all of it must be read.
 //
 //go:noinline
-func handoffWarnings(v *visit, h referral.Handoff) templ.Component {
+func handoffWarnings(v *pageRequest, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -350,7 +350,7 @@ func handoffWarnings(v *visit, h referral.Handoff) templ.Component {
 // stateBox is the one box that says whose turn it is.
 //
 //go:noinline
-func stateBox(v *visit, h handoffView) templ.Component {
+func stateBox(v *pageRequest, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -398,9 +398,9 @@ func stateBox(v *visit, h handoffView) templ.Component {
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var14 string
-				templ_7745c5c3_Var14, templ_7745c5c3_Err = templ.JoinStringErrs(i18n.Sentences(referralparts.OutageWords(v.Visit, otherBalai(h.Handoff), h.Outage), v.T("delay.more")))
+				templ_7745c5c3_Var14, templ_7745c5c3_Err = templ.JoinStringErrs(i18n.Sentences(referralparts.OutageWords(v.PageRequest, otherBalai(h.Handoff), h.Outage), v.T("delay.more")))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 91, Col: 110}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/handoffpage.templ`, Line: 91, Col: 116}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var14))
 				if templ_7745c5c3_Err != nil {
@@ -515,7 +515,7 @@ func handoffTags(h referral.Handoff) templ.Component {
 }
 
 //go:noinline
-func chartSummary(v *visit, id domain.CaseID, chart medicines.MedicineChart) templ.Component {
+func chartSummary(v *pageRequest, id domain.CaseID, chart medicines.MedicineChart) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -532,7 +532,7 @@ func chartSummary(v *visit, id domain.CaseID, chart medicines.MedicineChart) tem
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		show := doseparts.Chart{V: v.Visit, Path: paths.Case(id, "obat")}
+		show := doseparts.Chart{V: v.PageRequest, Path: paths.Case(id, "obat")}
 		templ_7745c5c3_Var17 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 			templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 			templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -614,7 +614,7 @@ func chartSummary(v *visit, id domain.CaseID, chart medicines.MedicineChart) tem
 // handoffSummary is all that the two balai have written to each other.
 //
 //go:noinline
-func handoffSummary(v *visit, h handoffView) templ.Component {
+func handoffSummary(v *pageRequest, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -757,7 +757,7 @@ func handoffSummary(v *visit, h handoffView) templ.Component {
 // answersToOffer are accept, ask and decline. What is filled in with one decides which step it is: see findStep.
 //
 //go:noinline
-func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
+func answersToOffer(v *pageRequest, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -925,7 +925,7 @@ func answersToOffer(v *visit, f *ui.Form, h handoffView) templ.Component {
 }
 
 //go:noinline
-func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Component {
+func otherAnswer(v *pageRequest, f *ui.Form, h handoffView, slug string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1003,7 +1003,7 @@ func otherAnswer(v *visit, f *ui.Form, h handoffView, slug string) templ.Compone
 }
 
 //go:noinline
-func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
+func answerNote(v *pageRequest, f *ui.Form, s stepLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -1031,7 +1031,7 @@ func answerNote(v *visit, f *ui.Form, s stepLink) templ.Component {
 }
 
 //go:noinline
-func carerField(v *visit, f *ui.Form, id domain.HandoffID) templ.Component {
+func carerField(v *pageRequest, f *ui.Form, id domain.HandoffID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -23,36 +23,37 @@ type Handoffs interface {
 
 func handoffRoutes(r router) {
 	groupRoutes(r)
-	r.Page("POST /rujukan", (*visit).handoffsBulk, "assignHandoffs readHandoff", domain.PrepareAnswer)
-	r.Page("GET /rujukan/kolektif", (*visit).collectivePage, "listCases directory advice", domain.Find)
-	r.Page("POST /rujukan/kolektif", (*visit).collective, "offerGroup prepare", domain.PrepareOffer, domain.Offer)
-	r.Page("GET /rujukan/cetak", (*visit).handoffsPrint, "getHandoff", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
-	r.Page("GET /rujukan/kelompok/{group}", (*visit).groupPage, "listHandoffs", domain.PrepareAnswer)
-	r.Page("GET /rujukan/pengantar/{id}", (*visit).driverPage,
+	r.Page("POST /rujukan", (*pageRequest).handoffsBulk, "assignHandoffs readHandoff", domain.PrepareAnswer)
+	r.Page("GET /rujukan/kolektif", (*pageRequest).collectivePage, "listCases directory advice", domain.Find)
+	r.Page("POST /rujukan/kolektif", (*pageRequest).collective, "offerGroup prepare", domain.PrepareOffer, domain.Offer)
+	r.Page("GET /rujukan/cetak", (*pageRequest).handoffsPrint, "getHandoff", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
+	r.Page("GET /rujukan/kelompok/{group}", (*pageRequest).groupPage, "listHandoffs", domain.PrepareAnswer)
+	r.Page("GET /rujukan/pengantar/{id}", (*pageRequest).driverPage,
 		"getHandoff getCase directory", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
-	r.Page("GET /rujukan/{id}", (*visit).handoffPage, "getHandoff custody listCarers getMedicines", domain.ReadCase, domain.PrepareAnswer)
-	r.Page("POST /rujukan/{id}", (*visit).step,
+	r.Page("GET /rujukan/{id}", (*pageRequest).handoffPage, "getHandoff custody listCarers getMedicines", domain.ReadCase,
+		domain.PrepareAnswer)
+	r.Page("POST /rujukan/{id}", (*pageRequest).step,
 		"actOnHandoff layAside", domain.Offer, domain.Answer, domain.Arrive, domain.PrepareOffer)
-	r.Page("GET /rujukan/{id}/{langkah}", (*visit).stepPage,
+	r.Page("GET /rujukan/{id}/{langkah}", (*pageRequest).stepPage,
 		"getHandoff listCarers", domain.ReadCase, domain.FollowUp, domain.PrepareAnswer)
-	r.Page("POST /rujukan/{id}/{langkah}", (*visit).step,
+	r.Page("POST /rujukan/{id}/{langkah}", (*pageRequest).step,
 		"actOnHandoff addHandoffNote sendOn prepare", domain.Offer, domain.Answer, domain.Arrive, domain.PrepareOffer, domain.PrepareAnswer)
-	r.Page("GET /rujukan/disiapkan/{siapan}", (*visit).preparedPage, "getPrepared", domain.PrepareOffer, domain.PrepareAnswer)
-	r.Page("POST /rujukan/disiapkan/{siapan}", (*visit).preparedAct,
+	r.Page("GET /rujukan/disiapkan/{siapan}", (*pageRequest).preparedPage, "getPrepared", domain.PrepareOffer, domain.PrepareAnswer)
+	r.Page("POST /rujukan/disiapkan/{siapan}", (*pageRequest).preparedAct,
 		"changePrepared signPrepared returnPrepared dropPrepared", domain.PrepareOffer, domain.PrepareAnswer, domain.Offer, domain.Answer, domain.Arrive)
-	r.Page("GET /kasus/{id}/rujuk", (*visit).referPage, "advice directory", domain.PrepareOffer)
-	r.Page("POST /kasus/{id}/rujuk", (*visit).refer, "offerTransfer offerReferral prepare", domain.PrepareOffer, domain.Offer)
-	r.Page("GET /antrean", (*visit).queuePage, "outbox", domain.ReadStatus)
-	r.Page("POST /antrean", (*visit).queueDecide, "decide", domain.Offer, domain.Answer, domain.Arrive, domain.PrepareOffer)
-	r.Page("POST /antrean/sekarang", (*visit).queueNow, "tryOutbox", domain.ReadStatus)
-	r.Page("GET /rujukan/luar/{id}", web.Unfilled((*visit).showOutside), "getOutside", domain.ReadCase, domain.FollowUp)
-	r.Page("POST /rujukan/luar/{id}", (*visit).outsideAct, "answerOutside closeOutside recallOutside", domain.PrepareOffer)
-	r.Page("GET /kasus/{id}/rujuk/mitra", (*visit).newOutsidePage, web.OnlyForm, domain.PrepareOffer)
-	r.Page("POST /kasus/{id}/rujuk/mitra", (*visit).referOutside, "referOutside prepare", domain.PrepareOffer, domain.Offer)
+	r.Page("GET /kasus/{id}/rujuk", (*pageRequest).referPage, "advice directory", domain.PrepareOffer)
+	r.Page("POST /kasus/{id}/rujuk", (*pageRequest).refer, "offerTransfer offerReferral prepare", domain.PrepareOffer, domain.Offer)
+	r.Page("GET /antrean", (*pageRequest).queuePage, "outbox", domain.ReadStatus)
+	r.Page("POST /antrean", (*pageRequest).queueDecide, "decide", domain.Offer, domain.Answer, domain.Arrive, domain.PrepareOffer)
+	r.Page("POST /antrean/sekarang", (*pageRequest).queueNow, "tryOutbox", domain.ReadStatus)
+	r.Page("GET /rujukan/luar/{id}", web.Unfilled((*pageRequest).showOutside), "getOutside", domain.ReadCase, domain.FollowUp)
+	r.Page("POST /rujukan/luar/{id}", (*pageRequest).outsideAct, "answerOutside closeOutside recallOutside", domain.PrepareOffer)
+	r.Page("GET /kasus/{id}/rujuk/mitra", (*pageRequest).newOutsidePage, web.OnlyForm, domain.PrepareOffer)
+	r.Page("POST /kasus/{id}/rujuk/mitra", (*pageRequest).referOutside, "referOutside prepare", domain.PrepareOffer, domain.Offer)
 }
 
 // handoffsBulk does one thing to all handoffs that were ticked. Only a group is answered at once.
-func (v *visit) handoffsBulk() error {
+func (v *pageRequest) handoffsBulk() error {
 	f := v.Form()
 	ids := ui.Chosen[domain.HandoffID](f, "h")
 	back := paths.Local(cmp.Or(f.Value("kembali"), paths.BalaiInbox))
@@ -76,7 +77,7 @@ func (v *visit) handoffsBulk() error {
 
 // handoffsPrint shows what was ticked, to be printed. Each is read with its
 // line in the trail.
-func (v *visit) handoffsPrint() error {
+func (v *pageRequest) handoffsPrint() error {
 	if !v.May(domain.PrepareAnswer) {
 		return domain.Forbidden.Because("your role may not do this")
 	}
@@ -97,7 +98,7 @@ func (v *visit) handoffsPrint() error {
 }
 
 // groupPage leads to the handoffs of one collective letter, on whichever side this balai is.
-func (v *visit) groupPage() error {
+func (v *pageRequest) groupPage() error {
 	page, err := v.Handoffs.List(v.Ctx, v.By, referral.HandoffQuery{Group: v.Part("group"), Limit: 1})
 	if err != nil || len(page.Items) == 0 {
 		return cmp.Or(err, domain.NotFound.Because("there is no such handoff"))

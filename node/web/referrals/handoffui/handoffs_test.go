@@ -164,7 +164,8 @@ func TestAnOfferIsAnsweredOnItsPage(t *testing.T) {
 	if w.Get(at).Has("empat kosong") {
 		t.Error("a balai that counts no places is told of some")
 	}
-	_, err := w.Cases.Care().PutHouse(t.Context(), webtest.Head, 0, care.House{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "1"}}})
+	_, err := w.Cases.Care().PutDormitory(t.Context(), webtest.Head, 0,
+		care.Dormitory{Name: "Melati", Sex: "P", Beds: []care.Bed{{Name: "1"}}})
 	w.OK(err)
 	a := w.Get(at)
 	w.See(a, "Pindah dari Sentra Antasena", "1 tempat kosong untuk perempuan", `name="syarat"`)
@@ -193,16 +194,19 @@ func TestThreeAnswersAreAllSeven(t *testing.T) {
 	for _, tt := range []struct {
 		form, act string
 		fields    []string
-		want      referral.Said
+		want      referral.StepInput
 	}{
-		{"terima", "accept", []string{"syarat", " "}, referral.Said{}},
-		{"terima", "accept", []string{"syarat", "surat sehat"}, referral.Said{Conditional: true, Text: "surat sehat"}},
-		{"terima", "wait", []string{"worker", webtest.HandoffID, "expected.d", "9", "expected.m", "12", "expected.y", "2026"}, referral.Said{Expected: day}},
-		{"tanya", "ask", []string{"pertanyaan", "bisa berjalan?"}, referral.Said{Text: "bisa berjalan?"}},
-		{"tolak", "decline", []string{"reason", "penuh"}, referral.Said{Reason: "penuh"}},
-		{"tolak", "decline", []string{"reason", "berkas", "saran", "lengkapi"}, referral.Said{Reason: "berkas", Text: "lengkapi"}},
-		{"tolak", "redirect", []string{"reason", "penuh", "redirect", "GWA"}, referral.Said{Reason: "penuh", Redirect: "GWA"}},
-		{"terima", "accept", []string{"text", "dari formulir lama"}, referral.Said{Text: "dari formulir lama"}},
+		{"terima", "accept", []string{"syarat", " "}, referral.StepInput{}},
+		{"terima", "accept", []string{"syarat", "surat sehat"}, referral.StepInput{Conditional: true, Text: "surat sehat"}},
+		{
+			"terima", "wait", []string{"worker", webtest.HandoffID, "expected.d", "9", "expected.m", "12", "expected.y", "2026"},
+			referral.StepInput{Expected: day},
+		},
+		{"tanya", "ask", []string{"pertanyaan", "bisa berjalan?"}, referral.StepInput{Text: "bisa berjalan?"}},
+		{"tolak", "decline", []string{"reason", "penuh"}, referral.StepInput{Reason: "penuh"}},
+		{"tolak", "decline", []string{"reason", "berkas", "saran", "lengkapi"}, referral.StepInput{Reason: "berkas", Text: "lengkapi"}},
+		{"tolak", "redirect", []string{"reason", "penuh", "redirect", "GWA"}, referral.StepInput{Reason: "penuh", Redirect: "GWA"}},
+		{"terima", "accept", []string{"text", "dari formulir lama"}, referral.StepInput{Text: "dari formulir lama"}},
 	} {
 		d.Acts = nil
 		if w.Post(at+"/"+tt.form, tt.fields...); !slices.Equal(d.Acts, []string{tt.act}) || !reflect.DeepEqual(d.Said, tt.want) {
@@ -292,8 +296,8 @@ func TestTheDriverLearnsOnlyWhatTheJourneyNeeds(t *testing.T) {
 		t.Errorf("the sheet of somebody who said stop:\n%s", a.HTML)
 	}
 	d.H.Case, c.PPKS = c.ID, []string{"16"}
-	for _, groups := range [][]domain.Secrecy{nil, {domain.SecretHIV}} { // not yet classed, then secret
-		c.Secrecy = groups
+	for _, groups := range [][]domain.ConfidentialityGroup{nil, {domain.SecretHIV}} { // not yet classed, then secret
+		c.Confidentiality = groups
 		w.Put(table.Cases, string(c.ID), string(c.ID), c)
 		a = w.Get(at)
 		if w.See(a, c.Number, "tanyakan kepada petugas"); a.Has("Paimin") || a.Has("kejang") || a.Has("tiap jam") {

@@ -18,14 +18,14 @@ import (
 // This file says handoffs in words: facts of a page, a line each.
 
 // textLabel is what the text of a step is for.
-func (v *visit) textLabel(s stepLink) string {
+func (v *pageRequest) textLabel(s stepLink) string {
 	if id := "handoff.text." + s.Slug; v.HasText(id) {
 		return v.T(id)
 	}
 	return v.T("handoff.text")
 }
 
-func preparedName(v *visit, p referral.Prepared) string {
+func preparedName(v *pageRequest, p referral.Draft) string {
 	if p.What.Act != "" {
 		return v.T("prepared.act."+p.What.Act, "balai", v.BalaiName(p.To))
 	}
@@ -33,11 +33,11 @@ func preparedName(v *visit, p referral.Prepared) string {
 }
 
 // bedWords are empty where nobody was asked about a bed, the answer is hidden, or the person has died.
-func (v *visit) bedWords(h referral.Handoff) string {
+func (v *pageRequest) bedWords(h referral.Handoff) string {
 	if h.Merger || h.Secret || h.Died {
 		return ""
 	}
-	return parts.BedWords(v.Visit, h.Kind, h.Residential)
+	return parts.BedWords(v.PageRequest, h.Kind, h.Residential)
 }
 
 // groundsOf returns each legal ground on which somebody of an offer is sent, once.
@@ -51,7 +51,7 @@ func groundsOf(o referral.NewOffer) (grounds []referral.Ground) {
 }
 
 // handoffFacts are what few need beside the state.
-func (v *visit) handoffFacts(h referral.Handoff, staff []domain.Colleague) []ui.Fact {
+func (v *pageRequest) handoffFacts(h referral.Handoff, staff []domain.Colleague) []ui.Fact {
 	var f parts.Facts
 	f.Add(v.T("handoff.fact.from"), v.BalaiName(h.From))
 	f.Add(v.T("handoff.fact.to"), v.BalaiName(h.To))
@@ -84,21 +84,21 @@ func (v *visit) handoffFacts(h referral.Handoff, staff []domain.Colleague) []ui.
 }
 
 // summaryFacts are what the destination decides on. They hold no name.
-func (v *visit) summaryFacts(h referral.Handoff) []ui.Fact {
+func (v *pageRequest) summaryFacts(h referral.Handoff) []ui.Fact {
 	var f parts.Facts
 	s := *h.Summary
-	cluster := reportparts.GroupNames(v.Visit, report.ByCluster, s.Cluster)
-	categories := reportparts.GroupNames(v.Visit, report.ByPPKS, s.PPKS...)
+	cluster := reportparts.GroupNames(v.PageRequest, report.ByCluster, s.Cluster)
+	categories := reportparts.GroupNames(v.PageRequest, report.ByPPKS, s.PPKS...)
 	if strings.Contains(categories, cluster) {
 		cluster = ""
 	}
-	f.Add(v.T("f7.groups"), i18n.Dotted(cluster, categories, strings.Join(parts.Codes(v.Visit, "ragam", s.Ragam), ", ")))
+	f.Add(v.T("f7.groups"), i18n.Dotted(cluster, categories, strings.Join(parts.Codes(v.PageRequest, "ragam", s.Ragam), ", ")))
 	f.Add(v.T("f7.region"), domain.Place(s.Region))
-	f.Letter(v.Visit, s.Reason, s.Wanted, s.Given, "", "", "")
+	f.Letter(v.PageRequest, s.Reason, s.Wanted, s.Given, "", "", "")
 	f.Prose(v.T("f7.health.dated", "day", v.Day(v.DayOf(h.Created))), letterHealth(h))
-	f.Letter(v.Visit, "", "", "", "", s.Journey, s.Contact)
-	f.Bidang(v.Visit, s.Bidang)
-	f.Add(v.T("field.basis"), parts.BasisName(v.Visit, s.Basis))
+	f.Letter(v.PageRequest, "", "", "", "", s.Journey, s.Contact)
+	f.Bidang(v.PageRequest, s.Bidang)
+	f.Add(v.T("field.basis"), parts.BasisName(v.PageRequest, s.Basis))
 	if s.Pages > 0 {
 		f.Add(v.T("f7.pages"), v.N("f7.pages.n", s.Pages))
 	}
@@ -106,12 +106,12 @@ func (v *visit) summaryFacts(h referral.Handoff) []ui.Fact {
 }
 
 // recordFacts is a handover record in the order of its form.
-func (v *visit) recordFacts(form map[string]string) []ui.Fact {
+func (v *pageRequest) recordFacts(form map[string]string) []ui.Fact {
 	var f parts.Facts
 	for _, k := range referral.RecordFields {
 		text := form[k]
 		if k == "time" {
-			text = parts.AsWritten(v.Visit, text)
+			text = parts.AsWritten(v.PageRequest, text)
 		}
 		f.Add(v.T("f8."+k), text)
 	}
@@ -119,10 +119,10 @@ func (v *visit) recordFacts(form map[string]string) []ui.Fact {
 }
 
 // preparedFacts are what waits for the head.
-func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
+func (v *pageRequest) preparedFacts(p referral.Draft, lacks bool) []ui.Fact {
 	var f parts.Facts
 	basis := func(b domain.Basis, why string) {
-		f.Add(v.T("field.basis"), cmp.Or(v.WordsIf(lacks, "consent.lacks"), parts.BasisName(v.Visit, b)))
+		f.Add(v.T("field.basis"), cmp.Or(v.WordsIf(lacks, "consent.lacks"), parts.BasisName(v.PageRequest, b)))
 		f.Prose(v.T("refer.basis.why"), why)
 	}
 	switch w := p.What; {
@@ -136,17 +136,17 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 		if o.Reason == "" { // every letter has one, so its terms are hidden from this reader
 			break
 		}
-		f.Bed(v.Visit, o.Kind, o.Residential)
-		f.Letter(v.Visit, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
-		f.Bidang(v.Visit, o.Bidang)
+		f.Bed(v.PageRequest, o.Kind, o.Residential)
+		f.Letter(v.PageRequest, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
+		f.Bidang(v.PageRequest, o.Bidang)
 		for _, g := range groundsOf(*o) {
 			basis(g.Basis, g.Why)
 		}
 	case w.Outside != nil:
 		o := w.Outside
 		f.Link(v.T("handoff.fact.case"), v.T("handoff.case.open"), "/kasus/"+string(p.Case))
-		f.Letter(v.Visit, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
-		f.Bidang(v.Visit, o.Bidang)
+		f.Letter(v.PageRequest, o.Reason, o.Wanted, o.Given, o.Health, o.Journey, o.Contact)
+		f.Bidang(v.PageRequest, o.Bidang)
 		f.Add(v.T("outside.due"), v.Day(o.AnswerBy))
 		if o.Reason != "" { // likewise
 			basis(cmp.Or(o.Basis, domain.ByConsent), o.BasisWhy)
@@ -160,7 +160,7 @@ func (v *visit) preparedFacts(p referral.Prepared, lacks bool) []ui.Fact {
 }
 
 // saidFacts are the words of a prepared step.
-func (v *visit) saidFacts(said referral.Said) []ui.Fact {
+func (v *pageRequest) saidFacts(said referral.StepInput) []ui.Fact {
 	var f parts.Facts
 	f.Add(v.T("handoff.why"), i18n.Reason(v.Ctx, said.Reason))
 	f.Prose(cmp.Or(v.WordsIf(said.Conditional, "handoff.fact.conditional"), v.T("handoff.text")), said.Text)

@@ -38,13 +38,13 @@ const (
 )
 
 // fillRecord proposes the time, the place and the names, and what somebody has written already.
-func (v *visit) fillRecord(f *ui.Form, h referral.Handoff) {
+func (v *pageRequest) fillRecord(f *ui.Form, h referral.Handoff) {
 	v.fillTimeAndPlace(f, journey.StandingArrival(h))
 	f.Set("form.handedBy", departureRecord(h)["handedBy"])
 	fillStatements(f, "", h)
 }
 
-func (v *visit) fillTimeAndPlace(f *ui.Form, arrived time.Time) {
+func (v *pageRequest) fillTimeAndPlace(f *ui.Form, arrived time.Time) {
 	came := cmp.Or(arrived, v.Now()).In(v.Zone)
 	f.SetDate("day", came.Format(time.DateOnly))
 	f.Set("clock", came.Format("15.04"))
@@ -81,7 +81,7 @@ func listed(h referral.Handoff, key string) string {
 func listDigest(list string) string { return fmt.Sprintf("%.4x", sha256.Sum256([]byte(list))) }
 
 // conditionHint says what was written about the person's health before, by whom and when.
-func (v *visit) conditionHint(h referral.Handoff) string {
+func (v *pageRequest) conditionHint(h referral.Handoff) string {
 	var wrote, noted string
 	if h.Summary != nil && letterHealth(h) != "" {
 		wrote = v.T("handover.wrote", "balai", v.BalaiName(h.From), "day", v.Day(v.DayOf(h.Created)), "text", letterHealth(h))
@@ -92,7 +92,7 @@ func (v *visit) conditionHint(h referral.Handoff) string {
 	return strings.TrimSpace(wrote + " " + noted)
 }
 
-func (v *visit) checkOptions(key string) []ui.Option {
+func (v *pageRequest) checkOptions(key string) []ui.Option {
 	return []ui.Option{
 		{Value: asListed, Label: v.T("handover.same." + key)},
 		ui.Option{Value: differs, Label: v.T("handover.differs")}.Showing(checkNumber(key)),
@@ -104,7 +104,7 @@ func (v *visit) checkOptions(key string) []ui.Option {
 func checkNumber(key string) int { return 1 + slices.Index(luggageFields, key) }
 
 // timeAndPlaceFold shows the proposed answers while it is closed.
-func (v *visit) timeAndPlaceFold(f *ui.Form) ui.FoldProps {
+func (v *pageRequest) timeAndPlaceFold(f *ui.Form) ui.FoldProps {
 	return ui.FoldProps{
 		Note: format.JoinNonEmpty(v.Day(domain.Day(f.Date("day"))), f.Trim("clock"), f.Trim("form.place"), f.Trim("form.receivedBy")),
 		Open: f.Fault("day")+f.Fault("clock")+f.Fault(fieldSureOfTime)+f.Fault("form.place")+f.Fault("form.receivedBy") != "",
@@ -112,7 +112,7 @@ func (v *visit) timeAndPlaceFold(f *ui.Form) ui.FoldProps {
 }
 
 // resolveNone writes the answer "none" into its text field, if that was ticked.
-func (v *visit) resolveNone(f *ui.Form, name, none string) {
+func (v *pageRequest) resolveNone(f *ui.Form, name, none string) {
 	if f.Value(ui.NoneField(name)) == "" {
 		return
 	}
@@ -124,7 +124,7 @@ func (v *visit) resolveNone(f *ui.Form, name, none string) {
 }
 
 // resolveReceipt turns the receiver's answers about one person into the texts of the record. It puts faults into f.
-func (v *visit) resolveReceipt(f *ui.Form, prefix string, h referral.Handoff) {
+func (v *pageRequest) resolveReceipt(f *ui.Form, prefix string, h referral.Handoff) {
 	condition := prefix + "form.condition"
 	v.resolveNone(f, condition, noComplaints)
 	if h.Residential && f.Trim(condition) == "" {
@@ -140,7 +140,7 @@ func (v *visit) resolveReceipt(f *ui.Form, prefix string, h referral.Handoff) {
 	}
 }
 
-func (v *visit) resolveCheck(f *ui.Form, prefix, key, list string) {
+func (v *pageRequest) resolveCheck(f *ui.Form, prefix, key, list string) {
 	check, text := prefix+checkField+key, prefix+"form."+key
 	if shown := f.Value(listedField + prefix + key); shown != "" && shown != listDigest(list) {
 		f.Values.Del(check)
@@ -165,12 +165,12 @@ func (v *visit) resolveCheck(f *ui.Form, prefix, key, list string) {
 }
 
 // checkHandover returns all that is wrong with the form of a handover, so that the worker is told only once.
-func (v *visit) checkHandover(f *ui.Form, h referral.Handoff, s stepLink) error {
+func (v *pageRequest) checkHandover(f *ui.Form, h referral.Handoff, s stepLink) error {
 	v.resolveReceipt(f, "", h)
 	v.questionHandoverTime(f, h)
-	others := slices.Concat(v.readStep(f, s).Check(s.Act, h), domain.Faults(askIfSureOfArrival(f, h)))
-	others = slices.DeleteFunc(others, func(x domain.Fault) bool { return f.Fault(x.Field) != "" })
-	return domain.Faulty(slices.Concat(f.Faults, others)...)
+	others := slices.Concat(v.readStep(f, s).Check(s.Act, h), domain.FieldErrors(askIfSureOfArrival(f, h)))
+	others = slices.DeleteFunc(others, func(x domain.FieldError) bool { return f.Fault(x.Field) != "" })
+	return domain.Faulty(slices.Concat(f.FieldErrors, others)...)
 }
 
 // departureRecord is the sender's part of the handover record, from the departure or else from its plan. It may be nil.
@@ -188,7 +188,7 @@ func departureRecord(h referral.Handoff) map[string]string {
 
 // setRecordTime writes the day and the hour of an arrival into its record. If either cannot be read
 // the record lacks its time, and is refused at these fields.
-func (v *visit) setRecordTime(f *ui.Form) {
+func (v *pageRequest) setRecordTime(f *ui.Form) {
 	day := cmp.Or(f.Date("day"), string(v.Today()))
 	if at, err := time.ParseInLocation("2006-01-02 15:04", day+" "+parts.TypedTimeOfDay(f.Trim("clock")), v.Zone); err == nil {
 		f.Values.Set("form.time", i18n.Time(v.Ctx, at))
@@ -207,7 +207,7 @@ func recordOf(f *ui.Form) map[string]string {
 }
 
 // hasWorker reports whether somebody was chosen at the acceptance to look after the person.
-func (v *visit) hasWorker(h referral.Handoff) bool {
+func (v *pageRequest) hasWorker(h referral.Handoff) bool {
 	if h.Case == "" {
 		return false
 	}

@@ -18,7 +18,7 @@ import (
 // handoverFields are the handover record, form F8. They ask what the receiver sees, beside what the sender wrote.
 //
 //go:noinline
-func handoverFields(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
+func handoverFields(v *pageRequest, f *ui.Form, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -131,7 +131,7 @@ func handoverFields(v *visit, f *ui.Form, h referral.Handoff) templ.Component {
 }
 
 //go:noinline
-func timeAndPlaceFields(v *visit, f *ui.Form) templ.Component {
+func timeAndPlaceFields(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -209,7 +209,7 @@ func timeAndPlaceFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func conditionField(v *visit, f *ui.Form, prefix string, h referral.Handoff) templ.Component {
+func conditionField(v *pageRequest, f *ui.Form, prefix string, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -242,7 +242,7 @@ func conditionField(v *visit, f *ui.Form, prefix string, h referral.Handoff) tem
 // luggageChecks have the receiver confirm or correct each list of the sender.
 //
 //go:noinline
-func luggageChecks(v *visit, f *ui.Form, prefix string, h referral.Handoff) templ.Component {
+func luggageChecks(v *pageRequest, f *ui.Form, prefix string, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -299,7 +299,7 @@ func luggageChecks(v *visit, f *ui.Form, prefix string, h referral.Handoff) temp
 }
 
 //go:noinline
-func belongingsField(v *visit, f *ui.Form, prefix, label string, props ui.FieldProps) templ.Component {
+func belongingsField(v *pageRequest, f *ui.Form, prefix, label string, props ui.FieldProps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -330,7 +330,7 @@ func belongingsField(v *visit, f *ui.Form, prefix, label string, props ui.FieldP
 }
 
 //go:noinline
-func recordTexts(v *visit, f *ui.Form, prefix string, keys ...string) templ.Component {
+func recordTexts(v *pageRequest, f *ui.Form, prefix string, keys ...string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

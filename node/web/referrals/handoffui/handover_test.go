@@ -55,7 +55,7 @@ func TestTheHandoverRecordSaysOnlyWhatTheReceiverAnswered(t *testing.T) {
 			"satu tas", []string{well, "1", "check.belongings", "same", "_listed.belongings", "old"}, []string{"check.belongings"}, [2]string{},
 		},
 	} {
-		d.H, d.Said = onTheWay(tt.listed), referral.Said{}
+		d.H, d.Said = onTheWay(tt.listed), referral.StepInput{}
 		a := w.Post(handoffPath+"/serah-terima", slices.Concat(proposedRecord, tt.answers)...)
 		for _, field := range tt.faults {
 			if !a.Has(`href="#f-` + field + `"`) {

@@ -21,14 +21,14 @@ import (
 )
 
 func inquiryRoutes(r router) {
-	r.Page("GET /kasus/{id}/tanya", web.Unfilled((*visit).showAround), "listInquiries advice", domain.ReadCase)
-	r.Page("POST /kasus/{id}/tanya", (*visit).askAround, "askAround", domain.PrepareOffer)
-	r.Page("POST /kasus/{id}/tanya/rujuk", (*visit).offerToYes, "advice offerTransfer prepare", domain.PrepareOffer)
-	r.Page("GET /pertanyaan/{tanya}", web.Unfilled((*visit).showHeard), "listHeard", domain.PrepareAnswer)
-	r.Page("POST /pertanyaan/{tanya}", (*visit).answerHeard, "answerInquiry", domain.PrepareAnswer)
+	r.Page("GET /kasus/{id}/tanya", web.Unfilled((*pageRequest).showAround), "listInquiries advice", domain.ReadCase)
+	r.Page("POST /kasus/{id}/tanya", (*pageRequest).askAround, "askAround", domain.PrepareOffer)
+	r.Page("POST /kasus/{id}/tanya/rujuk", (*pageRequest).offerToYes, "advice offerTransfer prepare", domain.PrepareOffer)
+	r.Page("GET /pertanyaan/{tanya}", web.Unfilled((*pageRequest).showHeard), "listHeard", domain.PrepareAnswer)
+	r.Page("POST /pertanyaan/{tanya}", (*pageRequest).answerHeard, "answerInquiry", domain.PrepareAnswer)
 }
 
-func (v *visit) showAround(f *ui.Form) error {
+func (v *pageRequest) showAround(f *ui.Form) error {
 	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
@@ -51,13 +51,13 @@ func (v *visit) showAround(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("around.title"), Form: f}, body)
 }
 
-func (v *visit) askAround() error {
+func (v *pageRequest) askAround() error {
 	f := v.Form()
 	_, err := v.Directory.AskAround(v.Ctx, v.By, v.CaseID(), ui.Chosen[domain.BalaiCode](f, "to"))
 	return v.Finish(f, err, v.showAround, v.CasePath("tanya"), v.T("around.asked"))
 }
 
-func (v *visit) showHeard(f *ui.Form) error {
+func (v *pageRequest) showHeard(f *ui.Form) error {
 	list, err := v.Directory.Heard(v.Ctx, v.By)
 	q, err := sliceutil.Find(list, err, web.ErrNoPage, func(q directory.HeardInquiry) bool { return q.ID == v.Part("tanya") })
 	if err != nil {
@@ -72,20 +72,20 @@ func (v *visit) showHeard(f *ui.Form) error {
 	return v.Show(page, templ.Join(holdState(v, q), heardOneBody(v, f, q)))
 }
 
-func (v *visit) answerHeard() error {
+func (v *pageRequest) answerHeard() error {
 	f := v.Form()
 	_, err := v.Directory.AnswerInquiry(v.Ctx, v.By, v.Part("tanya"), v.placeAnswerOf(f))
 	return v.Finish(f, err, v.showHeard, paths.Inbox, v.T("around.answered"))
 }
 
 // questionFacts are all that a question says.
-func (v *visit) questionFacts(q directory.Question) []ui.Fact {
+func (v *pageRequest) questionFacts(q directory.Question) []ui.Fact {
 	var f parts.Facts
 	f.Add(v.T("f7.age"), q.AgeBand)
 	f.Add(v.T("f7.sex"), i18n.Code(v.Ctx, "sex", q.Sex))
-	needs := parts.Codes(v.Visit, "care.component", q.Components)
-	f.Add(v.T("field.cluster"), reportparts.GroupNames(v.Visit, report.ByCluster, q.Clusters...))
-	f.Add(v.T("around.needs"), format.JoinNonEmpty(strings.Join(needs, ", "), referralparts.CapabilityWords(v.Visit, q.Capabilities)))
+	needs := parts.Codes(v.PageRequest, "care.component", q.Components)
+	f.Add(v.T("field.cluster"), reportparts.GroupNames(v.PageRequest, report.ByCluster, q.Clusters...))
+	f.Add(v.T("around.needs"), format.JoinNonEmpty(strings.Join(needs, ", "), referralparts.CapabilityWords(v.PageRequest, q.Capabilities)))
 	if q.Residential {
 		f.Add(v.T("around.residential"), v.T("around.yes"))
 	}
@@ -95,7 +95,7 @@ func (v *visit) questionFacts(q directory.Question) []ui.Fact {
 }
 
 // askedLine says what a balai answered, and leads to the offer unless it has no room.
-func (v *visit) askedLine(a directory.Asked) ui.LineProps {
+func (v *pageRequest) askedLine(a directory.Asked) ui.LineProps {
 	if a.Answer == nil && a.End != "" {
 		return ui.LineProps{What: cmp.Or(v.holdWords(a), v.T("around.answer.over"))}
 	}

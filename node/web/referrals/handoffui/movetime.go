@@ -17,18 +17,18 @@ import (
 const fieldSureOfTime = journey.FieldSureOfTime
 
 // typedTime joins the day in a field with the field "clock". It is zero if either cannot be read.
-func (v *visit) typedTime(f *ui.Form, dayField string) time.Time {
+func (v *pageRequest) typedTime(f *ui.Form, dayField string) time.Time {
 	when, _ := time.ParseInLocation("2006-01-02 15:04", f.Date(dayField)+" "+parts.TypedTimeOfDay(f.Trim("clock")), v.Zone)
 	return when
 }
 
 // questionArrivalTime puts a fault into f for an arrival before the previous step, until that is confirmed.
-func (v *visit) questionArrivalTime(f *ui.Form, dayField string, h referral.Handoff) {
+func (v *pageRequest) questionArrivalTime(f *ui.Form, dayField string, h referral.Handoff) {
 	v.questionMove(f, h, journey.MoveTime{IsArrival: true, At: v.typedTime(f, dayField)})
 }
 
 // questionHandoverTime also refuses a later hour of today. The use case cannot, because the record has its time as free text.
-func (v *visit) questionHandoverTime(f *ui.Form, h referral.Handoff) {
+func (v *pageRequest) questionHandoverTime(f *ui.Form, h referral.Handoff) {
 	if at := v.typedTime(f, "day"); v.DayOf(at) == v.Today() && journey.IsInFuture(at, v.Now()) {
 		addFaultOnce(f, "clock", v.T("move.future"))
 	}
@@ -36,13 +36,13 @@ func (v *visit) questionHandoverTime(f *ui.Form, h referral.Handoff) {
 }
 
 // questionDepartureDay is questionArrivalTime for a departure, which has only a day.
-func (v *visit) questionDepartureDay(f *ui.Form, h referral.Handoff) {
+func (v *pageRequest) questionDepartureDay(f *ui.Form, h referral.Handoff) {
 	v.questionMove(f, h, journey.MoveTime{Day: domain.Day(f.Date("day"))})
 }
 
 func isSureOfTime(f *ui.Form) bool { return f.Value(fieldSureOfTime) != "" }
 
-func (v *visit) questionMove(f *ui.Form, h referral.Handoff, move journey.MoveTime) {
+func (v *pageRequest) questionMove(f *ui.Form, h referral.Handoff, move journey.MoveTime) {
 	previous := move.StepAfter(h, v.Now().In(v.Zone))
 	if !previous.IsZero() && !isSureOfTime(f) {
 		addFaultOnce(f, fieldSureOfTime, v.T("move.early", "when", i18n.Time(v.Ctx, previous)))
@@ -51,7 +51,7 @@ func (v *visit) questionMove(f *ui.Form, h referral.Handoff, move journey.MoveTi
 
 // addFaultOnce is for a field that all people of a group share.
 func addFaultOnce(f *ui.Form, field, words string) {
-	if !slices.ContainsFunc(f.Faults, func(x domain.Fault) bool { return x.Field == field }) {
+	if !slices.ContainsFunc(f.FieldErrors, func(x domain.FieldError) bool { return x.Field == field }) {
 		f.AddFault(field, words)
 	}
 }

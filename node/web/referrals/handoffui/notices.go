@@ -11,7 +11,7 @@ import (
 var stepsOfThePerson = []string{"berangkat", "serah-terima"}
 
 // stepNotice says which step was taken, and with which balai.
-func (v *visit) stepNotice(h referral.Handoff, s stepLink) string {
+func (v *pageRequest) stepNotice(h referral.Handoff, s stepLink) string {
 	if slices.Contains(stepsOfThePerson, s.Slug) {
 		v.namePersonOf(h)
 	}
@@ -23,7 +23,7 @@ func (v *visit) stepNotice(h referral.Handoff, s stepLink) string {
 }
 
 // signedNotice says where something that the head has signed goes.
-func (v *visit) signedNotice(p referral.Prepared) string {
+func (v *pageRequest) signedNotice(p referral.Draft) string {
 	if p.What.Offer == nil {
 		return v.T("prepared.done.sent.step", "balai", v.SpokenBalai(p.To))
 	}
@@ -36,7 +36,7 @@ func (v *visit) signedNotice(p referral.Prepared) string {
 }
 
 // namePersonOf leaves out the person of a confidential case, whom the visitor may have no grant to read.
-func (v *visit) namePersonOf(h referral.Handoff) {
+func (v *pageRequest) namePersonOf(h referral.Handoff) {
 	if h.Case != "" && !h.Secret && v.May(domain.ReadCase) {
 		v.NameInNotice(h.Case)
 	}

@@ -14,13 +14,13 @@ import (
 
 // adminVisit is a request of somebody who runs the node, and may read no case.
 type adminVisit struct {
-	*web.Visit
+	*web.PageRequest
 	Deps
 }
 
 // AdminPages returns the IT admin's list of open handoffs.
 func AdminPages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *adminVisit { return &adminVisit{Visit: v, Deps: d} })
+	r := web.NewRouter(func(v *web.PageRequest) *adminVisit { return &adminVisit{PageRequest: v, Deps: d} })
 	r.Page("GET /antrean/rujukan", (*adminVisit).openHandoffsPage, "listOpenHandoffs", access.Watch)
 	return r.Section()
 }
@@ -45,7 +45,8 @@ func (v *adminVisit) openLine(h referral.OpenHandoff) ui.LineProps {
 	}
 	if h.Outage.Cause != "" {
 		line.TagKind = ui.Wait
-		line.What = i18n.Sentences(referralparts.OutageWords(v.Visit, h.Balai, h.Outage), referralparts.PhoneWords(v.Visit, h.Outage.Phone))
+		line.What = i18n.Sentences(referralparts.OutageWords(v.PageRequest, h.Balai, h.Outage),
+			referralparts.PhoneWords(v.PageRequest, h.Outage.Phone))
 		line.Href = paths.ClusterHealth + "/" + string(h.Balai)
 	}
 	return line

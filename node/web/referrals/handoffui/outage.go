@@ -10,16 +10,17 @@ import (
 )
 
 // sendWarning is what staff must know before they refer somebody to a balai, or "" if it can be reached.
-func (v *visit) sendWarning(code domain.BalaiCode) string {
+func (v *pageRequest) sendWarning(code domain.BalaiCode) string {
 	o := v.Directory.Outage(code)
 	if o.Cause == "" {
 		return ""
 	}
-	return i18n.Sentences(referralparts.OutageWords(v.Visit, code, o), v.T("delay.before.more"), referralparts.PhoneWords(v.Visit, o.Phone))
+	return i18n.Sentences(referralparts.OutageWords(v.PageRequest, code, o), v.T("delay.before.more"),
+		referralparts.PhoneWords(v.PageRequest, o.Phone))
 }
 
 // unreachable returns the members to which a referral would not be delivered now.
-func (v *visit) unreachable() (codes []domain.BalaiCode) {
+func (v *pageRequest) unreachable() (codes []domain.BalaiCode) {
 	for _, member := range v.Directory.OtherMembers() {
 		if v.Directory.Outage(member.Code).Cause != "" {
 			codes = append(codes, member.Code)
@@ -29,15 +30,15 @@ func (v *visit) unreachable() (codes []domain.BalaiCode) {
 }
 
 // copyAge says how current the file is that has come, if that is known. Only the sender's word makes it complete.
-func (v *visit) copyAge(c referral.Copy) string {
-	when := referralparts.ZonedTime(v.Visit, c.AsOf)
+func (v *pageRequest) copyAge(c referral.Copy) string {
+	when := referralparts.ZonedTime(v.PageRequest, c.AsOf)
 	if c.State == referral.CopyComplete {
 		return v.TOf("filecopy.complete", "when", when)
 	}
 	return v.TOf("filecopy.asof", "when", when)
 }
 
-func (v *visit) missingTitle(d referral.Delivery) string {
+func (v *pageRequest) missingTitle(d referral.Delivery) string {
 	var kinds []string
 	for _, kind := range d.Missing {
 		kinds = append(kinds, v.T("delivery.kind."+string(kind)))
@@ -46,13 +47,13 @@ func (v *visit) missingTitle(d referral.Delivery) string {
 }
 
 // missingWords say why entries have not arrived. What is withheld may not be told by phone either.
-func (v *visit) missingWords(d referral.Delivery) string {
+func (v *pageRequest) missingWords(d referral.Delivery) string {
 	switch d.Cause {
 	case referral.CauseWithheld:
 		return v.T("delivery.withheld")
 	case referral.CauseEntriesPending:
 		return i18n.Sentences(v.T("delivery.entries-pending"), v.T("delivery.phone"))
 	}
-	why := referralparts.OutageWords(v.Visit, d.To, referral.Outage{Cause: d.Cause, Since: d.Since})
+	why := referralparts.OutageWords(v.PageRequest, d.To, referral.Outage{Cause: d.Cause, Since: d.Since})
 	return i18n.Sentences(why, v.T("delivery.phone"))
 }

@@ -20,7 +20,7 @@ import (
 // deliveryNotice tells the sender whether all has arrived. It belongs on each form that records a departure.
 //
 //go:noinline
-func deliveryNotice(v *visit, d referral.Delivery) templ.Component {
+func deliveryNotice(v *pageRequest, d referral.Delivery) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -71,7 +71,7 @@ func deliveryNotice(v *visit, d referral.Delivery) templ.Component {
 }
 
 //go:noinline
-func dutyPhone(v *visit, phone string) templ.Component {
+func dutyPhone(v *pageRequest, phone string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -138,9 +138,9 @@ func dutyPhone(v *visit, phone string) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			var templ_7745c5c3_Var7 string
-			templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(referralparts.PhoneWords(v.Visit, phone))
+			templ_7745c5c3_Var7, templ_7745c5c3_Err = templ.JoinStringErrs(referralparts.PhoneWords(v.PageRequest, phone))
 			if templ_7745c5c3_Err != nil {
-				return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/outage.templ`, Line: 26, Col: 47}
+				return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/handoffui/outage.templ`, Line: 26, Col: 53}
 			}
 			_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var7))
 			if templ_7745c5c3_Err != nil {
@@ -158,7 +158,7 @@ func dutyPhone(v *visit, phone string) templ.Component {
 // warnBeforeSending belongs on each form that sends a referral to a balai which is already chosen.
 //
 //go:noinline
-func warnBeforeSending(v *visit, to domain.BalaiCode) templ.Component {
+func warnBeforeSending(v *pageRequest, to domain.BalaiCode) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -188,7 +188,7 @@ func warnBeforeSending(v *visit, to domain.BalaiCode) templ.Component {
 // warnOfUnreachable belongs below a list from which the destination is chosen.
 //
 //go:noinline
-func warnOfUnreachable(v *visit) templ.Component {
+func warnOfUnreachable(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -262,7 +262,7 @@ func warnOfUnreachable(v *visit) templ.Component {
 }
 
 //go:noinline
-func outageNotice(v *visit, title, advice string, other domain.BalaiCode, o referral.Outage) templ.Component {
+func outageNotice(v *pageRequest, title, advice string, other domain.BalaiCode, o referral.Outage) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -297,7 +297,7 @@ func outageNotice(v *visit, title, advice string, other domain.BalaiCode, o refe
 			}
 			return nil
 		})
-		templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, title, referralparts.OutageWords(v.Visit, other, o)+" "+advice).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.ShortNotice(ui.Wait, title, referralparts.OutageWords(v.PageRequest, other, o)+" "+advice).Render(templ.WithChildren(ctx, templ_7745c5c3_Var14), templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}

@@ -10,7 +10,7 @@ import (
 )
 
 // queuePage shows what is on its way to the ledger, and why it waits.
-func (v *visit) queuePage() error {
+func (v *pageRequest) queuePage() error {
 	state := v.Query("keadaan")
 	page, err := v.Handoffs.Outbox(v.Ctx, v.By, state, v.Query("dari"), web.PerPage)
 	if err != nil {
@@ -20,12 +20,12 @@ func (v *visit) queuePage() error {
 }
 
 // queueNow tries at once what waits.
-func (v *visit) queueNow() error {
+func (v *pageRequest) queueNow() error {
 	return v.Pressed(v.Handoffs.TryNow(v.Ctx, v.By), "/antrean", v.T("queue.tried"))
 }
 
 // queueDecide says what becomes of a command that waited in a backup.
-func (v *visit) queueDecide() error {
+func (v *pageRequest) queueDecide() error {
 	f := v.Form()
 	if f.Value("baris") == "" {
 		return web.ErrNoPage
@@ -38,7 +38,7 @@ func (v *visit) queueDecide() error {
 // queueStates are the states of the outbox, in the order of the filter.
 var queueStates = []string{"pending", "undecided", "rejected", "committed"}
 
-func (v *visit) outboxLineProps(q referral.Queued) ui.LineProps {
+func (v *pageRequest) outboxLineProps(q referral.Queued) ui.LineProps {
 	line := ui.LineProps{When: i18n.ShortDate(v.Ctx, q.Created), WhenNote: i18n.Of(v.Ctx).Clock(q.Created)}
 	line.Tag, line.What = v.Code("queue.state", q.State), i18n.Dotted(v.Say(q.Waits), v.Say(q.Reason))
 	line.TagKind = cmp.Or(map[string]string{"committed": ui.Good, "rejected": ui.Bad}[q.State], ui.Wait)

@@ -19,7 +19,7 @@ import (
 )
 
 //go:noinline
-func queueBody(v *visit, page domain.Page[referral.Queued]) templ.Component {
+func queueBody(v *pageRequest, page domain.Page[referral.Queued]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -43,7 +43,7 @@ func queueBody(v *visit, page domain.Page[referral.Queued]) templ.Component {
 				return templ_7745c5c3_Err
 			}
 		}
-		templ_7745c5c3_Err = ui.Filters(v.T("queue.state"), parts.ChipsOf(v.Visit, "keadaan", v.T("handoff.all"), queueStates, nil, func(state string) string { return v.Code("queue.state", state) })).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = ui.Filters(v.T("queue.state"), parts.ChipsOf(v.PageRequest, "keadaan", v.T("handoff.all"), queueStates, nil, func(state string) string { return v.Code("queue.state", state) })).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -80,7 +80,7 @@ func queueBody(v *visit, page domain.Page[referral.Queued]) templ.Component {
 }
 
 //go:noinline
-func outboxLine(v *visit, q referral.Queued) templ.Component {
+func outboxLine(v *pageRequest, q referral.Queued) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

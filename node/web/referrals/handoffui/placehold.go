@@ -16,12 +16,12 @@ import (
 )
 
 // saidYes reports whether one click may offer to a balai: it has a place, and the time that it stated has not run out.
-func (v *visit) saidYes(a directory.Asked) bool {
+func (v *pageRequest) saidYes(a directory.Asked) bool {
 	return a.End == "" && a.Answer != nil && a.Answer.Answer == directory.HasPlace && (a.Answer.HeldUntil.IsZero() || a.Answer.Holds(v.Now()))
 }
 
 // withOneClick gives the line of a balai that said yes the button that offers at once.
-func (v *visit) withOneClick(line ui.LineProps, a directory.Asked, letter *ui.Form) ui.LineProps {
+func (v *pageRequest) withOneClick(line ui.LineProps, a directory.Asked, letter *ui.Form) ui.LineProps {
 	switch {
 	case a.End == directory.Chosen:
 		line.Act = ui.Act{}
@@ -34,7 +34,7 @@ func (v *visit) withOneClick(line ui.LineProps, a directory.Asked, letter *ui.Fo
 }
 
 // holdWords say what has become of the place of a balai that was asked.
-func (v *visit) holdWords(a directory.Asked) string {
+func (v *pageRequest) holdWords(a directory.Asked) string {
 	switch {
 	case a.End == directory.Chosen:
 		return v.T("hold.end.chosen")
@@ -46,7 +46,7 @@ func (v *visit) holdWords(a directory.Asked) string {
 	return v.heldWords(a.Answer)
 }
 
-func (v *visit) heldWords(a *directory.PlaceAnswer) string {
+func (v *pageRequest) heldWords(a *directory.PlaceAnswer) string {
 	switch {
 	case a == nil || a.HeldUntil.IsZero():
 		return ""
@@ -56,7 +56,7 @@ func (v *visit) heldWords(a *directory.PlaceAnswer) string {
 	return v.T("hold.over", "when", i18n.Time(v.Ctx, a.HeldUntil))
 }
 
-func (v *visit) holdOptions() (options []ui.Option) {
+func (v *pageRequest) holdOptions() (options []ui.Option) {
 	for _, days := range []int{1, 2, 3, 7} {
 		options = append(options, ui.Option{Value: strconv.Itoa(24 * days), Label: v.N("hold.days", days)})
 	}
@@ -72,7 +72,7 @@ func fillHours(f *ui.Form, before *directory.PlaceAnswer) {
 }
 
 // placeAnswerOf reads an answer. A yes that names no day is for today.
-func (v *visit) placeAnswerOf(f *ui.Form) directory.PlaceAnswer {
+func (v *pageRequest) placeAnswerOf(f *ui.Form) directory.PlaceAnswer {
 	a := ui.Read[directory.PlaceAnswer](f)
 	a.Hours, _ = strconv.Atoi(f.Value("hours")) // none is the usual time
 	if a.Answer == directory.HasPlace && a.From == "" {
@@ -82,7 +82,7 @@ func (v *visit) placeAnswerOf(f *ui.Form) directory.PlaceAnswer {
 }
 
 // fillQuickLetter writes the letter that one click sends: what was typed on the form before, and else what the file says.
-func (v *visit) fillQuickLetter(f *ui.Form, advice directory.Advice) error {
+func (v *pageRequest) fillQuickLetter(f *ui.Form, advice directory.Advice) error {
 	f.Set("kind", string(referral.Transfer))
 	f.Set(bedField, bedAnswer(true))
 	draft, err := v.Cases.Drafts().Get(v.Ctx, v.By, referDraft, v.CaseID())
@@ -106,7 +106,7 @@ func (v *visit) fillQuickLetter(f *ui.Form, advice directory.Advice) error {
 }
 
 // quickLetter is the letter for the page to show, or nil if no balai can be offered to with one click.
-func (v *visit) quickLetter(asked []directory.Inquiry, advice directory.Advice) (*ui.Form, error) {
+func (v *pageRequest) quickLetter(asked []directory.Inquiry, advice directory.Advice) (*ui.Form, error) {
 	if !slices.ContainsFunc(asked, func(q directory.Inquiry) bool { return slices.ContainsFunc(q.Asked, v.saidYes) }) || !v.May(domain.PrepareOffer) {
 		return nil, nil
 	}
@@ -117,7 +117,7 @@ func (v *visit) quickLetter(asked []directory.Inquiry, advice directory.Advice) 
 // offerToYes sends the referral for a bed, or asks the head to. If the consent is missing, or the letter is not
 // whole or too long to have been read beside the button, it shows the usual form with all else filled in. The yes
 // may have run out, or been taken back, since the button was drawn.
-func (v *visit) offerToYes() error {
+func (v *pageRequest) offerToYes() error {
 	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err

@@ -17,7 +17,7 @@ import (
 // oneClickNote says what the button beside a yes will send. It is absent without a letter.
 //
 //go:noinline
-func oneClickNote(v *visit, letter *ui.Form) templ.Component {
+func oneClickNote(v *pageRequest, letter *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -114,7 +114,7 @@ func oneClickNote(v *visit, letter *ui.Form) templ.Component {
 // holdState says what has become of the question of another balai.
 //
 //go:noinline
-func holdState(v *visit, q directory.HeardInquiry) templ.Component {
+func holdState(v *pageRequest, q directory.HeardInquiry) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -153,7 +153,7 @@ func holdState(v *visit, q directory.HeardInquiry) templ.Component {
 }
 
 //go:noinline
-func holdField(v *visit, f *ui.Form) templ.Component {
+func holdField(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

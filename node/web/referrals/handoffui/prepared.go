@@ -17,10 +17,10 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) preparedPage() error { return v.showPrepared(nil) }
+func (v *pageRequest) preparedPage() error { return v.showPrepared(nil) }
 
 // showPrepared shows what waits for the head, with the form that was sent, or else its draft.
-func (v *visit) showPrepared(f *ui.Form) error {
+func (v *pageRequest) showPrepared(f *ui.Form) error {
 	p, err := v.Handoffs.Prepared(v.Ctx, v.By, v.Part("siapan"))
 	if err != nil {
 		return err
@@ -50,7 +50,7 @@ func (v *visit) showPrepared(f *ui.Form) error {
 }
 
 // handoffOf returns the handoff of a prepared step. found is false for an offer, and if the handoff cannot be read.
-func (v *visit) handoffOf(p referral.Prepared) (h referral.Handoff, found bool) {
+func (v *pageRequest) handoffOf(p referral.Draft) (h referral.Handoff, found bool) {
 	if p.What.Handoff == "" {
 		return h, false
 	}
@@ -59,12 +59,12 @@ func (v *visit) handoffOf(p referral.Prepared) (h referral.Handoff, found bool) 
 }
 
 // isBlocked reports whether p cannot be signed on its page, which can record one missing consent.
-func isBlocked(p referral.Prepared, asksConsent bool) bool {
+func isBlocked(p referral.Draft, asksConsent bool) bool {
 	return len(p.Obstacles) > 0 && !asksConsent
 }
 
 // peopleFacts show the signer whom the letter will name.
-func (v *visit) peopleFacts(people []domain.Card) []ui.Fact {
+func (v *pageRequest) peopleFacts(people []domain.Card) []ui.Fact {
 	var f parts.Facts
 	for _, c := range people {
 		f.Link(c.Number, cmp.Or(c.Name, c.Number), paths.Case(c.ID, ""))
@@ -73,7 +73,7 @@ func (v *visit) peopleFacts(people []domain.Card) []ui.Fact {
 }
 
 // leaveOutActs let the rest of a group go without a person who cannot.
-func (v *visit) leaveOutActs(p referral.Prepared) []ui.Act {
+func (v *pageRequest) leaveOutActs(p referral.Draft) []ui.Act {
 	rest := len(sendableCases(p))
 	if rest == 0 || rest == len(p.What.About()) || len(p.Outdated) > 0 {
 		return nil
@@ -82,7 +82,7 @@ func (v *visit) leaveOutActs(p referral.Prepared) []ui.Act {
 }
 
 // leaveOutBlocked takes the people with an obstacle out of a prepared group.
-func (v *visit) leaveOutBlocked(id string, version uint64) (referral.Prepared, error) {
+func (v *pageRequest) leaveOutBlocked(id string, version uint64) (referral.Draft, error) {
 	p, err := v.Handoffs.Prepared(v.Ctx, v.By, id)
 	if err != nil || p.What.Offer == nil {
 		return p, err
@@ -94,7 +94,7 @@ func (v *visit) leaveOutBlocked(id string, version uint64) (referral.Prepared, e
 	return v.Handoffs.ChangePrepared(v.Ctx, v.By, id, version, p.What)
 }
 
-func sendableCases(p referral.Prepared) []domain.CaseID {
+func sendableCases(p referral.Draft) []domain.CaseID {
 	return slices.DeleteFunc(slices.Clone(p.What.About()), func(id domain.CaseID) bool {
 		return slices.ContainsFunc(p.Obstacles, func(o referral.Obstacle) bool { return o.Case == id })
 	})
@@ -102,7 +102,7 @@ func sendableCases(p referral.Prepared) []domain.CaseID {
 
 // signPrepared sends what was prepared, once what it rests on is recorded: the
 // consent that was given just now, or another basis.
-func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (p referral.Prepared, err error) {
+func (v *pageRequest) signPrepared(f *ui.Form, id string, version uint64) (p referral.Draft, err error) {
 	if consentparts.GivesConsent(f) || f.Value("basis") != "" {
 		if p, err = v.Handoffs.Prepared(v.Ctx, v.By, id); err != nil || len(p.What.About()) == 0 {
 			return p, err
@@ -111,7 +111,7 @@ func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (p referral.
 			p, err = v.Handoffs.ChangePrepared(v.Ctx, v.By, id, version, withBasis(p.What, domain.Basis(f.Value("basis")), f.Trim("basisWhy")))
 			version = p.Version
 		} else if p.Version == version { // another version may name somebody else than the page did
-			err = consentparts.Record(v.Visit, v.Cases, f, p.What.About()[0], p.To, v.T("refer.purpose"))
+			err = consentparts.Record(v.PageRequest, v.Cases, f, p.What.About()[0], p.To, v.T("refer.purpose"))
 		}
 	}
 	if err != nil {
@@ -120,7 +120,7 @@ func (v *visit) signPrepared(f *ui.Form, id string, version uint64) (p referral.
 	return v.Handoffs.SignPrepared(v.Ctx, v.By, id, version)
 }
 
-func withBasis(what referral.NewPrepared, basis domain.Basis, why string) referral.NewPrepared {
+func withBasis(what referral.NewDraft, basis domain.Basis, why string) referral.NewDraft {
 	if what.Offer != nil {
 		o := *what.Offer
 		o.Basis, o.BasisWhy, what.Offer = basis, why, &o
@@ -132,10 +132,10 @@ func withBasis(what referral.NewPrepared, basis domain.Basis, why string) referr
 }
 
 // preparedAct signs, sends back or drops it.
-func (v *visit) preparedAct() (err error) {
+func (v *pageRequest) preparedAct() (err error) {
 	id, version := v.Part("siapan"), v.Version()
 	f := v.DraftForm("siapan-"+id, "")
-	var p referral.Prepared
+	var p referral.Draft
 	switch f.Value("buat") {
 	case "kirim":
 		p, err = v.signPrepared(f, id, version)
@@ -160,7 +160,7 @@ func (v *visit) preparedAct() (err error) {
 }
 
 // donePrepared leads on to what has become of a preparation.
-func (v *visit) donePrepared(f *ui.Form, p referral.Prepared) error {
+func (v *pageRequest) donePrepared(f *ui.Form, p referral.Draft) error {
 	switch {
 	case len(p.Sent) > 0 && p.What.Outside != nil:
 		return v.FormDone(f, sentPath(p, p.Sent[0]), v.referralNotice(p.Sent[0]))
@@ -175,7 +175,7 @@ func (v *visit) donePrepared(f *ui.Form, p referral.Prepared) error {
 }
 
 // sentPath is the page of what became of a preparation.
-func sentPath(p referral.Prepared, id domain.HandoffID) string {
+func sentPath(p referral.Draft, id domain.HandoffID) string {
 	if p.What.Outside != nil {
 		return "/rujukan/luar/" + string(id)
 	}
@@ -184,13 +184,13 @@ func sentPath(p referral.Prepared, id domain.HandoffID) string {
 
 // No page says by itself who is waited for. It asks package tasklist, which also makes the page of the day.
 
-func (v *visit) awaitedWords(kind, page string) string {
-	sentence, _ := taskparts.Awaited(v.Visit, v.Tasks, kind, page)
+func (v *pageRequest) awaitedWords(kind, page string) string {
+	sentence, _ := taskparts.Awaited(v.PageRequest, v.Tasks, kind, page)
 	return sentence
 }
 
-func preparedPath(p referral.Prepared) string { return "/rujukan/disiapkan/" + p.ID }
+func preparedPath(p referral.Draft) string { return "/rujukan/disiapkan/" + p.ID }
 
-func (v *visit) preparedNotice(p referral.Prepared) string {
-	return taskparts.SavedFor(v.Visit, v.Tasks, v.T("prepared.asked"), tasklist.ToSign, taskPath(p))
+func (v *pageRequest) preparedNotice(p referral.Draft) string {
+	return taskparts.SavedFor(v.PageRequest, v.Tasks, v.T("prepared.asked"), tasklist.ToSign, taskPath(p))
 }

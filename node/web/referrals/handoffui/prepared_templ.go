@@ -22,7 +22,7 @@ import (
 )
 
 //go:noinline
-func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []domain.Card, lacks bool) templ.Component {
+func preparedBody(v *pageRequest, f *ui.Form, p referral.Draft, people []domain.Card, lacks bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -223,7 +223,7 @@ func preparedBody(v *visit, f *ui.Form, p referral.Prepared, people []domain.Car
 }
 
 //go:noinline
-func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.Component {
+func preparedForm(v *pageRequest, f *ui.Form, p referral.Draft, lacks bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -257,7 +257,7 @@ func preparedForm(v *visit, f *ui.Form, p referral.Prepared, lacks bool) templ.C
 				return templ_7745c5c3_Err
 			}
 			if lacks {
-				templ_7745c5c3_Err = consentparts.Fields(v.Visit, f, cmp.Or(p.Partner, v.BalaiName(p.To)), v.T("consent.ask.hint")).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = consentparts.Fields(v.PageRequest, f, cmp.Or(p.Partner, v.BalaiName(p.To)), v.T("consent.ask.hint")).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}

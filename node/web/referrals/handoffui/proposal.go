@@ -17,7 +17,7 @@ import (
 // the handoff's page. The head may decide otherwise, but only on a form that has shown the proposal.
 
 // waitingProposal is nil unless a proposal waits for the head.
-func waitingProposal(h referral.Handoff) *referral.Prepared {
+func waitingProposal(h referral.Handoff) *referral.Draft {
 	if h.Proposal == nil || h.Proposal.State != referral.PreparedWaiting {
 		return nil
 	}
@@ -58,7 +58,7 @@ func hasLostProposal(h referral.Handoff, seenMark string) bool {
 }
 
 // withProposed completes the head's answer with the proposal for the same answer. What the head typed for the person stays.
-func withProposed(typed, proposed referral.Said) referral.Said {
+func withProposed(typed, proposed referral.StepInput) referral.StepInput {
 	if typed.Text == "" {
 		typed.Text, typed.Conditional = proposed.Text, proposed.Conditional
 	}
@@ -74,7 +74,7 @@ func proposesLead(h referral.Handoff) bool {
 }
 
 // defaultLeadLabel says who leads a person of a group for whom the head chooses nobody.
-func (v *visit) defaultLeadLabel(h referral.Handoff) string {
+func (v *pageRequest) defaultLeadLabel(h referral.Handoff) string {
 	if proposesLead(h) {
 		return v.T("group.proposed.lead", "name", v.NameOf(h.Proposal.What.Said.Worker))
 	}
@@ -89,7 +89,7 @@ type stateBoxHead struct {
 }
 
 // withProposal returns the box as an open proposal changes it.
-func (v *visit) withProposal(h handoffView, box stateBoxHead) stateBoxHead {
+func (v *pageRequest) withProposal(h handoffView, box stateBoxHead) stateBoxHead {
 	p := h.Proposal
 	if p == nil {
 		return box
@@ -133,7 +133,7 @@ func unfilled(acts []ui.Act) []ui.Act {
 	return plain
 }
 
-func (v *visit) signerActs(h handoffView, p referral.Prepared) (acts []ui.Act) {
+func (v *pageRequest) signerActs(h handoffView, p referral.Draft) (acts []ui.Act) {
 	if len(p.Obstacles) == 0 {
 		acts = append(acts, v.proposalAct(p, "kirim", v.T("prepared.sign")).Filled())
 	}
@@ -146,12 +146,12 @@ func (v *visit) signerActs(h handoffView, p referral.Prepared) (acts []ui.Act) {
 // sendBackSlug opens the form that sends a proposal back, and sendBackID names that form.
 const sendBackSlug, sendBackID = "usulan", "usulan"
 
-func (v *visit) proposalAct(p referral.Prepared, button, label string) ui.Act {
+func (v *pageRequest) proposalAct(p referral.Draft, button, label string) ui.Act {
 	return ui.PostTo(preparedPath(p), label, "buat", button, "_versi", strconv.FormatUint(p.Version, 10))
 }
 
 // proposalFacts say what was proposed, by whom and why.
-func (v *visit) proposalFacts(p referral.Prepared) (f parts.Facts) {
+func (v *pageRequest) proposalFacts(p referral.Draft) (f parts.Facts) {
 	f.Add(v.T("proposed.what"), preparedName(v, p))
 	f.Add(v.T("proposed.by"), i18n.Dotted(p.Name, v.DayAndTime(p.Changed)))
 	f = append(f, v.saidFacts(p.What.Said)...)
@@ -164,7 +164,7 @@ func (v *visit) proposalFacts(p referral.Prepared) (f parts.Facts) {
 }
 
 // proposalHint tells whoever waits for the head who that is.
-func (v *visit) proposalHint(h referral.Handoff) string {
+func (v *pageRequest) proposalHint(h referral.Handoff) string {
 	if waitingProposal(h) == nil || decidesProposal(h) {
 		return ""
 	}
@@ -172,7 +172,7 @@ func (v *visit) proposalHint(h referral.Handoff) string {
 }
 
 // sendBackForm is the form that sends the waiting proposal back. Its draft goes into f, from which the page draws all fields.
-func (v *visit) sendBackForm(f *ui.Form, h handoffView) (form *ui.Form, begun bool) {
+func (v *pageRequest) sendBackForm(f *ui.Form, h handoffView) (form *ui.Form, begun bool) {
 	form = v.DraftForm("siapan-"+h.Proposal.ID, h.Case)
 	form.Action = preparedPath(*h.Proposal)
 	f.Set("text", form.Value("text"))
@@ -180,7 +180,7 @@ func (v *visit) sendBackForm(f *ui.Form, h handoffView) (form *ui.Form, begun bo
 }
 
 // taskPath is the page on which p is decided: that of its handoff for a step, and its own for an offer.
-func taskPath(p referral.Prepared) string {
+func taskPath(p referral.Draft) string {
 	if p.What.Handoff != "" {
 		return "/rujukan/" + string(p.What.Handoff)
 	}
@@ -188,7 +188,7 @@ func taskPath(p referral.Prepared) string {
 }
 
 // showProposal shows an open proposal on the page of its handoff. sent is the form that was refused, or nil.
-func (v *visit) showProposal(sent *ui.Form, h referral.Handoff) error {
+func (v *pageRequest) showProposal(sent *ui.Form, h referral.Handoff) error {
 	if sent == nil {
 		return v.Redirect("/rujukan/" + string(h.ID))
 	}
@@ -196,11 +196,11 @@ func (v *visit) showProposal(sent *ui.Form, h referral.Handoff) error {
 	if sent.Value("buat") == "kembalikan" {
 		begun = sendBackSlug
 	}
-	return v.showHandoff(sent, h, begun, web.NewStamper(v.Visit))
+	return v.showHandoff(sent, h, begun, web.NewStamper(v.PageRequest))
 }
 
 // whyNotNow says why a step was refused with a conflict. A second try to propose one leads to the first.
-func (v *visit) whyNotNow(h referral.Handoff, conflict error) string {
+func (v *pageRequest) whyNotNow(h referral.Handoff, conflict error) string {
 	if waitingProposal(h) != nil && !decidesProposal(h) {
 		return v.T("proposed.already")
 	}

@@ -19,7 +19,7 @@ import (
 // proposalInBox is what the state box says of an open proposal.
 //
 //go:noinline
-func proposalInBox(v *visit, h handoffView, box stateBoxHead) templ.Component {
+func proposalInBox(v *pageRequest, h handoffView, box stateBoxHead) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -71,7 +71,7 @@ func proposalInBox(v *visit, h handoffView, box stateBoxHead) templ.Component {
 // sendBack is the head's form that returns a proposal to its writer.
 //
 //go:noinline
-func sendBack(v *visit, f *ui.Form, h handoffView) templ.Component {
+func sendBack(v *pageRequest, f *ui.Form, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -172,7 +172,7 @@ func seenProposal(name string, h referral.Handoff) templ.Component {
 // proposalInForm shows a waiting proposal on a page that has no state box.
 //
 //go:noinline
-func proposalInForm(v *visit, name string, h referral.Handoff) templ.Component {
+func proposalInForm(v *pageRequest, name string, h referral.Handoff) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -210,7 +210,7 @@ func proposalInForm(v *visit, name string, h referral.Handoff) templ.Component {
 // proposalInRow shows a waiting proposal on the page of a group, where the same answer signs it.
 //
 //go:noinline
-func proposalInRow(v *visit, row groupRow) templ.Component {
+func proposalInRow(v *pageRequest, row groupRow) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -248,7 +248,7 @@ func proposalInRow(v *visit, row groupRow) templ.Component {
 // answersGroup holds the answers to an offer. Beside a waiting proposal they are folded, so that signing is the one filled button.
 //
 //go:noinline
-func answersGroup(v *visit, h handoffView) templ.Component {
+func answersGroup(v *pageRequest, h handoffView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -22,7 +22,7 @@ import (
 const referDraft = "rujuk"
 
 // referPage chooses the balai and begins the letter with what the file says.
-func (v *visit) referPage() error {
+func (v *pageRequest) referPage() error {
 	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
@@ -60,7 +60,7 @@ func (v *visit) referPage() error {
 
 // fillRefused begins the letter with what the refused one asked for, and why. Its journey and its contact were
 // written for the other balai, and its health text and its services may be out of date.
-func (v *visit) fillRefused(f *ui.Form, a directory.Advice) error {
+func (v *pageRequest) fillRefused(f *ui.Form, a directory.Advice) error {
 	h, err := v.Handoffs.Get(v.Ctx, v.By, a.After)
 	if err != nil {
 		return err
@@ -79,7 +79,7 @@ func (v *visit) fillRefused(f *ui.Form, a directory.Advice) error {
 }
 
 // fillLetter puts what the file says into the fields that are still empty.
-func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
+func (v *pageRequest) fillLetter(f *ui.Form, a directory.Advice) error {
 	v.followCase(f, a)
 	if a.Proposed != "" {
 		f.Set("to", string(a.Proposed))
@@ -90,7 +90,7 @@ func (v *visit) fillLetter(f *ui.Form, a directory.Advice) error {
 }
 
 // fillPrepared puts a letter that waits for the head back into the form.
-func (v *visit) fillPrepared(f *ui.Form, id string, a directory.Advice) error {
+func (v *pageRequest) fillPrepared(f *ui.Form, id string, a directory.Advice) error {
 	p, err := v.Handoffs.Prepared(v.Ctx, v.By, id)
 	if err != nil {
 		return err
@@ -104,7 +104,7 @@ func (v *visit) fillPrepared(f *ui.Form, id string, a directory.Advice) error {
 }
 
 // restorePrepared puts the letter of a preparation into a form, over any draft.
-func (v *visit) restorePrepared(f *ui.Form, p referral.Prepared, a directory.Advice, letter any, names ...string) {
+func (v *pageRequest) restorePrepared(f *ui.Form, p referral.Draft, a directory.Advice, letter any, names ...string) {
 	stored := ui.NewForm(url.Values{"siapan": {p.ID}, "siapanVersi": {strconv.FormatUint(p.Version, 10)}})
 	ui.Fill(stored, letter, names...)
 	maps.Copy(f.Values, stored.Values)
@@ -126,7 +126,7 @@ func (v *visit) restorePrepared(f *ui.Form, p referral.Prepared, a directory.Adv
 }
 
 // refer sends the letter, or takes it on to the form for a partner.
-func (v *visit) refer() error {
+func (v *pageRequest) refer() error {
 	f := v.DraftForm(referDraft, v.CaseID())
 	switch f.Value("buat") {
 	case "mitra":
@@ -137,7 +137,7 @@ func (v *visit) refer() error {
 	return v.showReferAgain(f)
 }
 
-func (v *visit) showReferAgain(f *ui.Form) error {
+func (v *pageRequest) showReferAgain(f *ui.Form) error {
 	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
@@ -153,7 +153,7 @@ var letterFields = []string{"reason", "wanted", "given", "health", "journey", "c
 var offerFields = append([]string{"to", "kind", "residential", "basis", "basisWhy"}, letterFields...)
 
 // offerOf reads the offer that stands in a form.
-func (v *visit) offerOf(f *ui.Form) referral.NewOffer {
+func (v *pageRequest) offerOf(f *ui.Form) referral.NewOffer {
 	days, _ := strconv.Atoi(f.Value("answerIn"))
 	o := ui.Read[referral.NewOffer](f, offerFields...)
 	o.Cases, o.AnswerIn = []domain.CaseID{v.CaseID()}, time.Duration(days)*24*time.Hour
@@ -162,7 +162,7 @@ func (v *visit) offerOf(f *ui.Form) referral.NewOffer {
 }
 
 // sendOffer records a consent if one was given here, and sends the letter.
-func (v *visit) sendOffer(f *ui.Form) error {
+func (v *pageRequest) sendOffer(f *ui.Form) error {
 	if consentparts.GivesConsent(f) {
 		f.Values.Set("basis", "")
 	}
@@ -183,22 +183,22 @@ func (v *visit) sendOffer(f *ui.Form) error {
 	if f.Bad() {
 		return v.showReferAgain(f)
 	}
-	err = domain.Faulty(v.offerFaults(f, o)...) // before a consent is kept for nothing
+	err = domain.Faulty(v.offerFieldErrors(f, o)...) // before a consent is kept for nothing
 	if err == nil {
-		err = caseparts.SaveSex(v.Visit, v.Cases, f)
+		err = caseparts.SaveSex(v.PageRequest, v.Cases, f)
 	}
 	if err == nil {
 		err = v.consentHere(f, v.CaseID(), o.To)
 	}
 	if err == nil {
-		err = v.sendReferral(f, referral.NewPrepared{Offer: &o, Complete: true, Prefill: prefill})
+		err = v.sendReferral(f, referral.NewDraft{Offer: &o, Complete: true, Prefill: prefill})
 	}
 	return v.showConsentFaults(f, err, "consent.ask", v.showReferAgain)
 }
 
 // sendReferral signs and sends an offer or a letter to a partner, and leads on to it. Whoever may not sign
 // asks the head to. A head who mends what a colleague prepared signs it with the same click.
-func (v *visit) sendReferral(f *ui.Form, what referral.NewPrepared) error {
+func (v *pageRequest) sendReferral(f *ui.Form, what referral.NewDraft) error {
 	signs, mends := v.May(domain.Offer), f.Value("siapan") != ""
 	switch {
 	case signs && mends && !v.By.StepUp: // before the change, which could not be repeated
@@ -231,12 +231,12 @@ func (v *visit) sendReferral(f *ui.Form, what referral.NewPrepared) error {
 }
 
 // prepare asks the head for what stands in a form: once more, if it came back from there.
-func (v *visit) prepare(f *ui.Form, in referral.NewPrepared) (referral.Prepared, error) {
+func (v *pageRequest) prepare(f *ui.Form, in referral.NewDraft) (referral.Draft, error) {
 	in.Note, in.Ask, in.ChangesFirstTry = f.Trim("catatan"), true, true
 	if id := f.Value("siapan"); id != "" {
 		version, err := strconv.ParseUint(f.Value("siapanVersi"), 10, 64)
 		if err != nil {
-			return referral.Prepared{}, domain.Invalid.Because("what was sent is no form")
+			return referral.Draft{}, domain.Invalid.Because("what was sent is no form")
 		}
 		return v.Handoffs.ChangePrepared(v.Ctx, v.By, id, version, in)
 	}
@@ -245,14 +245,14 @@ func (v *visit) prepare(f *ui.Form, in referral.NewPrepared) (referral.Prepared,
 
 // consentHere stores the consent that a form says was given now, if it says so. What is
 // sent rests on it then.
-func (v *visit) consentHere(f *ui.Form, id domain.CaseID, to domain.BalaiCode) error {
+func (v *pageRequest) consentHere(f *ui.Form, id domain.CaseID, to domain.BalaiCode) error {
 	if !consentparts.GivesConsent(f) {
 		return nil
 	}
 	f.Values.Set("basis", "")
-	err := consentparts.Record(v.Visit, v.Cases, f, id, to, v.T("refer.purpose"))
+	err := consentparts.Record(v.PageRequest, v.Cases, f, id, to, v.T("refer.purpose"))
 	if errors.Is(err, domain.Forbidden) && !v.May(domain.Offer) {
-		err = domain.Faulty(domain.Fault{
+		err = domain.Faulty(domain.FieldError{
 			Field: "givenBy",
 			Words: "you cannot record a consent; ask the lead of the case to, or name another basis",
 		})
@@ -261,10 +261,10 @@ func (v *visit) consentHere(f *ui.Form, id domain.CaseID, to domain.BalaiCode) e
 }
 
 // showConsentFaults is ShowFaults, but asks for a missing consent at the fields that record one.
-func (v *visit) showConsentFaults(f *ui.Form, err error, key string, again func(*ui.Form) error) error {
+func (v *pageRequest) showConsentFaults(f *ui.Form, err error, key string, again func(*ui.Form) error) error {
 	if !disclosure.ObstacleIn(err).LacksConsent() {
 		return v.ShowFaults(f, err, again)
 	}
-	f.Faults = []domain.Fault{{Field: "givenBy", Words: v.T(key)}}
+	f.FieldErrors = []domain.FieldError{{Field: "givenBy", Words: v.T(key)}}
 	return again(f)
 }

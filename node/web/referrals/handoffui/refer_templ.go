@@ -25,7 +25,7 @@ import (
 )
 
 //go:noinline
-func referBody(v *visit, f *ui.Form, r referView) templ.Component {
+func referBody(v *pageRequest, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -178,7 +178,7 @@ func stopsAfterSending() templ.Component {
 }
 
 //go:noinline
-func referForm(v *visit, f *ui.Form, r referView) templ.Component {
+func referForm(v *pageRequest, f *ui.Form, r referView) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -332,7 +332,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 						}()
 					}
 					ctx = templ.InitializeContext(ctx)
-					templ_7745c5c3_Err = caseparts.SexQuestion(v.Visit, f).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = caseparts.SexQuestion(v.PageRequest, f).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -354,7 +354,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 				return templ_7745c5c3_Err
 			}
 			if !r.consented(f) {
-				templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, consentparts.ToShareFile(v.Visit, "").OrRefusal(v.Visit, domain.ForSharing)).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, f, consentparts.ToShareFile(v.PageRequest, "").OrRefusal(v.PageRequest, domain.ForSharing)).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -389,7 +389,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = consentparts.Fields(v.Visit, f, "", "").Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = consentparts.Fields(v.PageRequest, f, "", "").Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -508,7 +508,7 @@ func referForm(v *visit, f *ui.Form, r referView) templ.Component {
 }
 
 //go:noinline
-func balaiCard(v *visit, f *ui.Form, rank int, c directory.Choice) templ.Component {
+func balaiCard(v *pageRequest, f *ui.Form, rank int, c directory.Choice) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -886,7 +886,7 @@ func moreLetterFields(f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func noteForHead(v *visit, f *ui.Form) templ.Component {
+func noteForHead(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -914,7 +914,7 @@ func noteForHead(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
+func obstacleNotice(v *pageRequest, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -965,7 +965,7 @@ func obstacleNotice(v *visit, obstacles []ui.Fact) templ.Component {
 }
 
 //go:noinline
-func unreferableBody(v *visit, obstacles []ui.Fact) templ.Component {
+func unreferableBody(v *pageRequest, obstacles []ui.Fact) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

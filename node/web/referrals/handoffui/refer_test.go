@@ -35,7 +35,7 @@ func TestALetterGoesOnFromARedirectedOne(t *testing.T) {
 	w := webtest.New(t, webtest.WithHandoffs(d))
 	w.SignIn()
 	w.HearOf("BKS", "Sentra Pangudi Luhur")
-	c := w.OpenCase(domain.NotUrgent, webtest.Named("Paimin"), webtest.Stated(domain.ClaimBorn, "1944"))
+	c := w.OpenCase(domain.NotUrgent, webtest.Named("Paimin"), webtest.Stated(domain.DetailBorn, "1944"))
 	w.Put(table.Plans, string(c.ID), webtest.HandoffID, care.Record[care.Plan]{ID: webtest.HandoffID, Case: c.ID, Data: care.Plan{
 		Number: 1,
 		Goals: []care.Goal{

@@ -25,11 +25,11 @@ type suggestion struct {
 }
 
 // adviceOpening is Indonesian, like the letter.
-func (v *visit) adviceOpening(r directory.Redirect) string {
+func (v *pageRequest) adviceOpening(r directory.Redirect) string {
 	return fmt.Sprintf("%s sudah ditanya dan menyarankan %s.", v.BalaiName(r.By), v.BalaiName(r.To))
 }
 
-func (v *visit) suggestionOf(a directory.Advice) (suggestion, error) {
+func (v *pageRequest) suggestionOf(a directory.Advice) (suggestion, error) {
 	if a.After == "" {
 		return suggestion{}, nil
 	}
@@ -45,7 +45,7 @@ func (v *visit) suggestionOf(a directory.Advice) (suggestion, error) {
 }
 
 // cutAdvice takes all advice out of a reason that comes from an earlier letter, and reports whether it had any.
-func (v *visit) cutAdvice(f *ui.Form, a directory.Advice) (hadAdvice bool) {
+func (v *pageRequest) cutAdvice(f *ui.Form, a directory.Advice) (hadAdvice bool) {
 	for _, redirect := range a.Redirects {
 		if reason, _, found := strings.Cut(f.Value("reason"), v.adviceOpening(redirect)); found {
 			f.Values.Set("reason", strings.TrimSpace(reason))
@@ -56,7 +56,7 @@ func (v *visit) cutAdvice(f *ui.Form, a directory.Advice) (hadAdvice bool) {
 }
 
 // proposeAdvice ticks the box for a new letter that has room for the advice, and for a prepared one that has it already.
-func (v *visit) proposeAdvice(f *ui.Form, a directory.Advice) error {
+func (v *pageRequest) proposeAdvice(f *ui.Form, a directory.Advice) error {
 	hadAdvice := v.cutAdvice(f, a)
 	s, err := v.suggestionOf(a)
 	if err != nil {
@@ -73,7 +73,7 @@ func (v *visit) proposeAdvice(f *ui.Form, a directory.Advice) error {
 func (s suggestion) after(reason string) string { return reason + "\n" + s.text }
 
 // addAdvice puts the advice into an offer to the suggested balai, if its box is ticked.
-func (v *visit) addAdvice(f *ui.Form, o *referral.NewOffer) error {
+func (v *pageRequest) addAdvice(f *ui.Form, o *referral.NewOffer) error {
 	if f.Value(adviceField) == "" || o.Reason == "" {
 		return nil
 	}

@@ -28,26 +28,26 @@ func bedAnswer(needed bool) string {
 }
 
 // bedHint names what has been said about a bed before.
-func (v *visit) bedHint(a directory.Advice) string {
+func (v *pageRequest) bedHint(a directory.Advice) string {
 	if a.After != "" {
 		return v.T("refer.residential.before")
 	}
 	return v.WordsIf(a.Wish.Residential, "refer.residential.plan")
 }
 
-func bedFaults(f *ui.Form) []domain.Fault {
+func bedFieldErrors(f *ui.Form) []domain.FieldError {
 	var faults domain.Checker
 	switch answer := f.Value(bedField); {
 	case answer != bedAnswer(true) && answer != bedAnswer(false):
 		faults.Addf(bedField, "say whether the person needs a bed there")
 	case answer == bedAnswer(true):
-		return caseparts.SexFaults(f)
+		return caseparts.SexFieldErrors(f)
 	}
 	return faults
 }
 
-// offerFaults returns what is wrong with the offer that stands in f.
-func (v *visit) offerFaults(f *ui.Form, o referral.NewOffer) []domain.Fault {
+// offerFieldErrors returns what is wrong with the offer that stands in f.
+func (v *pageRequest) offerFieldErrors(f *ui.Form, o referral.NewOffer) []domain.FieldError {
 	faults := o.WithDefaults().Check(v.Balai)
 	for i, x := range faults {
 		if (x.Field == "to" || x.Field == "kind") && f.Value(x.Field) == "" {
@@ -57,5 +57,5 @@ func (v *visit) offerFaults(f *ui.Form, o referral.NewOffer) []domain.Fault {
 	if o.Kind != referral.Transfer { // the page hides the question, and so an answer that was chosen before
 		return faults
 	}
-	return slices.Concat(bedFaults(f), faults)
+	return slices.Concat(bedFieldErrors(f), faults)
 }

@@ -30,7 +30,7 @@ type referView struct {
 	group     []ui.Option // the people of a prepared collective offer that the form changes
 }
 
-func (v *visit) showRefer(f *ui.Form, a directory.Advice) error {
+func (v *pageRequest) showRefer(f *ui.Form, a directory.Advice) error {
 	all, err := v.Directory.All(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -64,7 +64,7 @@ func (r referView) consented(f *ui.Form) bool {
 
 // choiceReasons say why a balai stands where it stands. They leave out what the number of
 // free places beside them says already.
-func (v *visit) choiceReasons(c directory.Choice) (reasons []ui.Reason) {
+func (v *pageRequest) choiceReasons(c directory.Choice) (reasons []ui.Reason) {
 	for i, text := range slices.Concat(c.Why, c.But) {
 		if strings.Contains(text, "does not answer") {
 			reasons = append(reasons, ui.Reason{Text: v.silenceWords(c), Against: true})
@@ -82,7 +82,7 @@ func (v *visit) choiceReasons(c directory.Choice) (reasons []ui.Reason) {
 }
 
 // proposalWords say why a balai is chosen before anybody has chosen, as long as it is.
-func (v *visit) proposalWords(r referView) string {
+func (v *pageRequest) proposalWords(r referView) string {
 	if r.chosen < 0 || r.connected[r.chosen].Code != r.Proposed {
 		return ""
 	}
@@ -94,14 +94,14 @@ func (v *visit) proposalWords(r referView) string {
 }
 
 // whereWords say in which town a balai is, and how far that is from here.
-func (v *visit) whereWords(c directory.Choice) string {
+func (v *pageRequest) whereWords(c directory.Choice) string {
 	if c.Distance == 0 {
 		return format.ShortTown(c.Location)
 	}
 	return format.JoinNonEmpty(format.ShortTown(c.Location), v.T("refer.distance", "km", i18n.Of(v.Ctx).Int(c.Distance)))
 }
 
-func (v *visit) silenceWords(c directory.Choice) string {
+func (v *pageRequest) silenceWords(c directory.Choice) string {
 	if c.Heard.IsZero() {
 		return v.T("refer.silent")
 	}
@@ -110,10 +110,10 @@ func (v *visit) silenceWords(c directory.Choice) string {
 
 // shortReason says a reason of directory.Choice in two or three words, so that a balai takes
 // one line. A reason without short words is said in full.
-func (v *visit) shortReason(reason string) string {
+func (v *pageRequest) shortReason(reason string) string {
 	kind, what, _ := strings.Cut(reason, ": ")
 	if kind == "can do" {
-		return referralparts.CapabilityWords(v.Visit, strings.Split(what, ", "))
+		return referralparts.CapabilityWords(v.PageRequest, strings.Split(what, ", "))
 	}
 	if short := "refer.why." + kind; v.HasText(short) {
 		return strings.TrimSpace(v.T(short) + " " + v.reasonSubjects(what))
@@ -122,7 +122,7 @@ func (v *visit) shortReason(reason string) string {
 }
 
 // reasonSubjects names the components or clusters that a reason lists by their codes.
-func (v *visit) reasonSubjects(codes string) string {
+func (v *pageRequest) reasonSubjects(codes string) string {
 	names := strings.Split(codes, ", ")
 	for i, code := range names {
 		if cluster, known := domain.ClusterOf(code); known && v.Lang == domain.English {
@@ -144,7 +144,7 @@ func letterGist(f *ui.Form) string {
 }
 
 // letterFold hides the fields of the letter only if it is complete and short enough to be read without them.
-func (v *visit) letterFold(f *ui.Form) ui.FoldProps {
+func (v *pageRequest) letterFold(f *ui.Form) ui.FoldProps {
 	unread := letterGist(f) == ""
 	if f.Trim("reason") == "" || f.Trim("wanted") == "" || faultsInLetter(f) || f.Value("siapan") != "" || unread {
 		return ui.FoldProps{Open: true}
@@ -154,12 +154,12 @@ func (v *visit) letterFold(f *ui.Form) ui.FoldProps {
 
 // faultsInLetter reports whether something is wrong beside the choices that stand above the letter.
 func faultsInLetter(f *ui.Form) bool {
-	isOfChoice := func(x domain.Fault) bool { return slices.Contains([]string{"to", "kind", bedField}, x.Field) }
-	return f.Words != "" || len(slices.DeleteFunc(slices.Clone(f.Faults), isOfChoice)) > 0
+	isOfChoice := func(x domain.FieldError) bool { return slices.Contains([]string{"to", "kind", bedField}, x.Field) }
+	return f.Words != "" || len(slices.DeleteFunc(slices.Clone(f.FieldErrors), isOfChoice)) > 0
 }
 
 // sendLabel is the label with an id for whoever signs.
-func (v *visit) sendLabel(id string) string {
+func (v *pageRequest) sendLabel(id string) string {
 	if v.May(domain.Offer) {
 		return v.T(id)
 	}
@@ -175,13 +175,14 @@ func balaiIn(all []directory.Candidate, code domain.BalaiCode) directory.Candida
 
 // registerReasons say on the page Rujuk how long the list of a workshop is, and whether
 // the courses have room.
-func (v *visit) registerReasons(c directory.Choice) (reasons []ui.Reason) {
+func (v *pageRequest) registerReasons(c directory.Choice) (reasons []ui.Reason) {
 	var waiting, free int
 	for _, q := range c.Workshop {
 		waiting += q.Waiting
 	}
 	if len(c.Workshop) == 1 {
-		reasons = append(reasons, ui.Reason{Text: strings.ToLower(v.T("workshop.title")) + ": " + referralparts.QueueWords(v.Visit, c.Workshop[0])})
+		reasons = append(reasons,
+			ui.Reason{Text: strings.ToLower(v.T("workshop.title")) + ": " + referralparts.QueueWords(v.PageRequest, c.Workshop[0])})
 	} else if len(c.Workshop) > 1 {
 		reasons = append(reasons, ui.Reason{Text: v.T("workshop.waiting", "n", waiting)})
 	}

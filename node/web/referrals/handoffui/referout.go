@@ -23,7 +23,7 @@ const outsideDraft = "rujuk-mitra"
 
 // toOutside leads from the form for a balai to that for a partner, with what was typed
 // there: what only the file said stands there by itself.
-func (v *visit) toOutside(f *ui.Form) error {
+func (v *pageRequest) toOutside(f *ui.Form) error {
 	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
@@ -52,7 +52,7 @@ func (v *visit) toOutside(f *ui.Form) error {
 
 // newOutsidePage begins a letter to a partner with what the file says, or with what
 // waits for the head.
-func (v *visit) newOutsidePage() error {
+func (v *pageRequest) newOutsidePage() error {
 	advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 	if err != nil {
 		return err
@@ -75,7 +75,7 @@ func (v *visit) newOutsidePage() error {
 	return v.showOutsideForm(f)
 }
 
-func (v *visit) showOutsideForm(f *ui.Form) error {
+func (v *pageRequest) showOutsideForm(f *ui.Form) error {
 	all, err := v.Partners.Partners(v.Ctx, v.By, "")
 	if err != nil {
 		return err
@@ -91,7 +91,7 @@ func (v *visit) showOutsideForm(f *ui.Form) error {
 const mostPartners = 12
 
 // partnerOptions are the partners to choose from, with what speaks against each.
-func (v *visit) partnerOptions(all []partner.Partner) (out []ui.Option) {
+func (v *pageRequest) partnerOptions(all []partner.Partner) (out []ui.Option) {
 	if len(all) > mostPartners {
 		out = append(out, ui.Option{Label: v.T("outside.choose")})
 	}
@@ -109,7 +109,7 @@ func (v *visit) partnerOptions(all []partner.Partner) (out []ui.Option) {
 
 // referOutside records a consent if one was given here, and signs the letter; if the
 // visitor may not, it asks the head to.
-func (v *visit) referOutside() error {
+func (v *pageRequest) referOutside() error {
 	f := v.DraftForm(outsideDraft, v.CaseID())
 	prefill, err := v.recheckForm(f)
 	if err != nil {
@@ -118,17 +118,17 @@ func (v *visit) referOutside() error {
 	if f.Bad() {
 		return v.showOutsideForm(f)
 	}
-	err = domain.Faulty(ui.Read[referral.NewOutside](f).Check()...) // before a consent is kept for nobody
+	err = domain.Faulty(ui.Read[referral.NewPartnerReferral](f).Check()...) // before a consent is kept for nobody
 	if err == nil {
 		err = v.consentHere(f, v.CaseID(), domain.BalaiCode(f.Value("partner")))
 	}
-	if o := ui.Read[referral.NewOutside](f); err == nil {
-		err = v.sendReferral(f, referral.NewPrepared{Outside: &o, Case: v.CaseID(), Complete: true, Prefill: prefill})
+	if o := ui.Read[referral.NewPartnerReferral](f); err == nil {
+		err = v.sendReferral(f, referral.NewDraft{Outside: &o, Case: v.CaseID(), Complete: true, Prefill: prefill})
 	}
 	return v.showConsentFaults(f, err, "outside.consent.ask", v.showOutsideForm)
 }
 
-func (v *visit) showOutside(f *ui.Form) error {
+func (v *pageRequest) showOutside(f *ui.Form) error {
 	o, err := v.Partners.Outside(v.Ctx, v.By, domain.HandoffID(v.Part("id")))
 	if err != nil {
 		return err
@@ -138,7 +138,7 @@ func (v *visit) showOutside(f *ui.Form) error {
 }
 
 // referralNotice says what to do with the letter of a referral that was made just now.
-func (v *visit) referralNotice(id domain.HandoffID) string {
+func (v *pageRequest) referralNotice(id domain.HandoffID) string {
 	if v.paperOf(id).State.Final() {
 		return v.T("outside.sent")
 	}
@@ -146,7 +146,7 @@ func (v *visit) referralNotice(id domain.HandoffID) string {
 }
 
 // paperOf is the letter that goes to a partner; it is zero if there is none.
-func (v *visit) paperOf(id domain.HandoffID) letter.Card {
+func (v *pageRequest) paperOf(id domain.HandoffID) letter.Card {
 	page, err := v.Letters.List(v.Ctx, v.By, letter.Query{Handoff: id, Limit: 1})
 	v.WarnIf(err, "the letter to a partner cannot be found")
 	if len(page.Items) == 0 {
@@ -155,12 +155,12 @@ func (v *visit) paperOf(id domain.HandoffID) letter.Card {
 	return page.Items[0]
 }
 
-func (v *visit) outsideAct() (err error) {
+func (v *pageRequest) outsideAct() (err error) {
 	f, id := v.Form(), domain.HandoffID(v.Part("id"))
 	do := f.Value("buat")
 	switch do {
 	case "jawaban":
-		_, err = v.Partners.Answer(v.Ctx, v.By, id, referralparts.ReplyOf(v.Visit, f))
+		_, err = v.Partners.Answer(v.Ctx, v.By, id, referralparts.ReplyOf(v.PageRequest, f))
 	case "tutup":
 		_, err = v.Partners.Close(v.Ctx, v.By, id)
 	case "tarik":
@@ -172,7 +172,7 @@ func (v *visit) outsideAct() (err error) {
 }
 
 // outsideFacts are a letter to a partner as its page shows it.
-func (v *visit) outsideFacts(o referral.Outside) []ui.Fact {
+func (v *pageRequest) outsideFacts(o referral.PartnerReferral) []ui.Fact {
 	var f parts.Facts
 	f.Link(v.T("outside.to"), o.Name, "/mitra/"+string(o.Partner))
 	f.Link(v.T("f7.number"), o.Number, "/kasus/"+string(o.Case))
@@ -180,9 +180,9 @@ func (v *visit) outsideFacts(o referral.Outside) []ui.Fact {
 	f.Add(v.T("outside.code"), o.Code)
 	f.Add(v.T("outside.due"), v.Day(o.Due))
 	f.At(v.T("outside.at"), o.At)
-	f.Letter(v.Visit, o.Letter.Reason, o.Letter.Wanted, o.Letter.Given, o.Letter.Health, o.Letter.Journey, o.Letter.Contact)
-	f.Bidang(v.Visit, o.Letter.Bidang)
-	f.Add(v.T("field.basis"), parts.BasisName(v.Visit, o.Letter.Basis))
+	f.Letter(v.PageRequest, o.Letter.Reason, o.Letter.Wanted, o.Letter.Given, o.Letter.Health, o.Letter.Journey, o.Letter.Contact)
+	f.Bidang(v.PageRequest, o.Letter.Bidang)
+	f.Add(v.T("field.basis"), parts.BasisName(v.PageRequest, o.Letter.Basis))
 	if r := o.Reply; r != nil {
 		f.Add(v.T("outside.answer"), v.Code("reply.answer", r.Answer))
 		f.Prose(v.T("reply.text"), r.Text)

@@ -25,7 +25,7 @@ func adviceText(a directory.Advice) referral.CaseText {
 }
 
 // followCase fills the empty fields of a referral form from the case, and brings those that were prefilled up to date.
-func (v *visit) followCase(f *ui.Form, a directory.Advice) {
+func (v *pageRequest) followCase(f *ui.Form, a directory.Advice) {
 	if f.Value(groupField) != "" { // one person's case says nothing about the others
 		return
 	}
@@ -38,20 +38,20 @@ func (v *visit) followCase(f *ui.Form, a directory.Advice) {
 		if !f.Values.Has(parts.PrefillField(name)) && f.Value("siapan") == "" && caseload.HasPrefilledHealth(text) {
 			v.askToCompare(f, name, *current.Field(name))
 		}
-		parts.FollowPrefill(v.Visit, f, name, *current.Field(name))
+		parts.FollowPrefill(v.PageRequest, f, name, *current.Field(name))
 	}
 }
 
 // askToCompare is for a field of which it is not known what the program put there.
-func (v *visit) askToCompare(f *ui.Form, name, current string) {
+func (v *pageRequest) askToCompare(f *ui.Form, name, current string) {
 	if parts.LongText(f, name) != current {
-		f.Faults = append(f.Faults, parts.PrefillConflict(v.Visit, name, current))
+		f.FieldErrors = append(f.FieldErrors, parts.PrefillConflict(v.PageRequest, name, current))
 	}
 }
 
 // recheckForm is followCase for a form that was sent. It returns what the case says now, or nil if the
 // form was not prefilled. A form that has faults afterwards must be shown again.
-func (v *visit) recheckForm(f *ui.Form) (prefill *referral.CaseText, _ error) {
+func (v *pageRequest) recheckForm(f *ui.Form) (prefill *referral.CaseText, _ error) {
 	if f.Values.Has(parts.PrefillField("reason")) {
 		advice, err := v.Directory.Suggest(v.Ctx, v.By, v.CaseID())
 		if err != nil {
@@ -64,7 +64,7 @@ func (v *visit) recheckForm(f *ui.Form) (prefill *referral.CaseText, _ error) {
 }
 
 // reviewRefused has the writer compare the text of a refused referral with the case, if that may have changed since.
-func (v *visit) reviewRefused(f *ui.Form, h referral.Handoff, a directory.Advice) error {
+func (v *pageRequest) reviewRefused(f *ui.Form, h referral.Handoff, a directory.Advice) error {
 	marked, err := v.Cases.Retractions(v.Ctx, v.By, v.CaseID())
 	hasRetraction := slices.ContainsFunc(marked, func(r caseload.Retraction) bool { return r.At.After(h.Created) })
 	current := adviceText(a)
@@ -80,7 +80,7 @@ func (v *visit) reviewRefused(f *ui.Form, h referral.Handoff, a directory.Advice
 }
 
 // keepPreparedTerms keeps what the form does not show of the prepared referral that it changes.
-func (v *visit) keepPreparedTerms(f *ui.Form, o *referral.NewOffer) error {
+func (v *pageRequest) keepPreparedTerms(f *ui.Form, o *referral.NewOffer) error {
 	if f.Value("siapan") == "" {
 		return nil
 	}
@@ -93,7 +93,7 @@ func (v *visit) keepPreparedTerms(f *ui.Form, o *referral.NewOffer) error {
 }
 
 // obstacleFacts say whom or which field each obstacle is about, and what to do.
-func (v *visit) obstacleFacts(list []referral.Obstacle, people []domain.Card) (facts []ui.Fact) {
+func (v *pageRequest) obstacleFacts(list []referral.Obstacle, people []domain.Card) (facts []ui.Fact) {
 	for _, o := range list {
 		person, _ := domain.First(people, func(c domain.Card) bool { return c.ID == o.Case })
 		fact := ui.Fact{Label: cmp.Or(person.Name, person.Number, v.T("handoff.one")), Value: v.Say(o.Words)}
@@ -112,7 +112,7 @@ func (v *visit) obstacleFacts(list []referral.Obstacle, people []domain.Card) (f
 }
 
 // showUnreferable stands in place of the referral form if the case cannot be referred at all.
-func (v *visit) showUnreferable(a directory.Advice) error {
+func (v *pageRequest) showUnreferable(a directory.Advice) error {
 	people, err := v.Cases.Cards(v.Ctx, v.By, []domain.CaseID{v.CaseID()})
 	if err != nil {
 		return err
@@ -136,8 +136,8 @@ func digestOfLetter(f *ui.Form) string {
 }
 
 // prefilledFacts are the texts of such a letter beyond its reason and request.
-func (v *visit) prefilledFacts(f *ui.Form) []ui.Fact {
+func (v *pageRequest) prefilledFacts(f *ui.Form) []ui.Fact {
 	var facts parts.Facts
-	facts.Letter(v.Visit, "", "", f.Trim("given"), f.Trim("health"), f.Trim("journey"), f.Trim("contact"))
+	facts.Letter(v.PageRequest, "", "", f.Trim("given"), f.Trim("health"), f.Trim("journey"), f.Trim("contact"))
 	return facts
 }

@@ -13,7 +13,7 @@ import (
 
 // whoStays returns the relatives who stay at this balai if the person of a case is handed over. The page
 // works without them.
-func (v *visit) whoStays(id domain.CaseID) []caseload.Relative {
+func (v *pageRequest) whoStays(id domain.CaseID) []caseload.Relative {
 	list, err := v.Cases.StayBehind(v.Ctx, v.By, id)
 	v.WarnIf(err, "a page cannot say who stays behind")
 	return list
@@ -29,7 +29,7 @@ func familyReferralPath(id domain.CaseID, relatives []caseload.Relative) string 
 }
 
 // kinWords say all that a relative is to the person, and how old they are.
-func (v *visit) kinWords(r caseload.Relative) string {
+func (v *pageRequest) kinWords(r caseload.Relative) string {
 	var parts []string
 	for _, one := range r.Relations() {
 		if caseload.InFamilyView("present", one.Until, v.Today()) {

@@ -18,7 +18,7 @@ import (
 // stayBehind names, before a handover, the relatives who remain in the care of this balai.
 //
 //go:noinline
-func stayBehind(v *visit, id domain.CaseID) templ.Component {
+func stayBehind(v *pageRequest, id domain.CaseID) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -70,7 +70,7 @@ func stayBehind(v *visit, id domain.CaseID) templ.Component {
 }
 
 //go:noinline
-func thoseWhoStay(v *visit, title string, list []caseload.Relative) templ.Component {
+func thoseWhoStay(v *pageRequest, title string, list []caseload.Relative) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -16,12 +16,12 @@ import (
 
 // This file puts a handoffstatus.Status into words.
 
-func (v *visit) stageWords(h referral.Handoff) string {
+func (v *pageRequest) stageWords(h referral.Handoff) string {
 	return v.Code("handoff.stage", journey.Stage(h))
 }
 
 // progressLine calls a step by a noun until it has happened, and then by the fact.
-func (v *visit) progressLine(h handoffView) (line []ui.Stage) {
+func (v *pageRequest) progressLine(h handoffView) (line []ui.Stage) {
 	for i, step := range h.status.Steps {
 		stage := ui.Stage{Name: v.T("status.step." + string(step.Name))}
 		switch {
@@ -45,7 +45,7 @@ func (v *visit) progressLine(h handoffView) (line []ui.Stage) {
 	return line
 }
 
-func (v *visit) timeOrBlank(t time.Time) string {
+func (v *pageRequest) timeOrBlank(t time.Time) string {
 	if t.IsZero() {
 		return ""
 	}
@@ -53,7 +53,7 @@ func (v *visit) timeOrBlank(t time.Time) string {
 }
 
 // keyFacts answer where the person is, who is responsible, and where the file is, as far as each applies.
-func (v *visit) keyFacts(h handoffView) (facts []ui.KeyFact) {
+func (v *pageRequest) keyFacts(h handoffView) (facts []ui.KeyFact) {
 	tense := "now"
 	if journey.IsOver(h.Handoff) {
 		tense = "end"
@@ -88,7 +88,7 @@ func placeWord(h handoffView) string {
 	return string(h.status.Place)
 }
 
-func (v *visit) placeNote(h handoffView) string {
+func (v *pageRequest) placeNote(h handoffView) string {
 	since, from, to := v.timeOrBlank(h.status.Since), v.BalaiName(h.From), v.BalaiName(h.To)
 	switch h.status.Place {
 	case journey.NotDeparted:
@@ -109,7 +109,7 @@ func (v *visit) placeNote(h handoffView) string {
 	}
 }
 
-func (v *visit) responsibleNote(h handoffView) string {
+func (v *pageRequest) responsibleNote(h handoffView) string {
 	switch {
 	case h.Kind != referral.Transfer:
 		return v.T("status.responsible.service")
@@ -121,7 +121,7 @@ func (v *visit) responsibleNote(h handoffView) string {
 	return v.T("status.responsible.until", "balai", v.BalaiName(h.To))
 }
 
-func (v *visit) fileFact(h handoffView) ui.KeyFact {
+func (v *pageRequest) fileFact(h handoffView) ui.KeyFact {
 	file := h.status.File
 	answer := v.T("status.file."+string(file), "balai", v.BalaiName(otherBalai(h.Handoff)))
 	fact := ui.KeyFact{Question: v.T("handoff.fact.packet"), Answer: answer}
@@ -132,7 +132,7 @@ func (v *visit) fileFact(h handoffView) ui.KeyFact {
 		fact.Note, fact.Doubt = i18n.Sentences(v.missingTitle(h.Delivery), v.missingWords(h.Delivery)), true
 		fact.More = dutyPhone(v, h.Delivery.Phone)
 	case handoffstatus.FileIncomplete:
-		fact.Note, fact.Doubt = referralparts.CopyDoubt(v.Visit, h.Copy), true
+		fact.Note, fact.Doubt = referralparts.CopyDoubt(v.PageRequest, h.Copy), true
 		fact.More = dutyPhone(v, h.Copy.Phone)
 	case handoffstatus.FileHere:
 		fact.Note = v.copyAge(h.Copy)
@@ -144,7 +144,7 @@ func (v *visit) fileFact(h handoffView) ui.KeyFact {
 }
 
 // documentWords tell both balai how many documents have followed the record.
-func (v *visit) documentWords(p *referral.DocumentProgress) string {
+func (v *pageRequest) documentWords(p *referral.DocumentProgress) string {
 	if p == nil {
 		return ""
 	}
@@ -159,7 +159,7 @@ func (v *visit) documentWords(p *referral.DocumentProgress) string {
 }
 
 // turnWords are the small heading of the state box: whose turn it is, and by when.
-func (v *visit) turnWords(h handoffView) string {
+func (v *pageRequest) turnWords(h handoffView) string {
 	turn := v.T("status.turn."+string(h.status.Turn), "balai", v.BalaiName(otherBalai(h.Handoff)))
 	if h.status.Due.IsZero() {
 		return turn
@@ -173,7 +173,7 @@ func (v *visit) turnWords(h handoffView) string {
 }
 
 // headline is the large sentence of the state box.
-func (v *visit) headline(h referral.Handoff, s handoffstatus.Status) string {
+func (v *pageRequest) headline(h referral.Handoff, s handoffstatus.Status) string {
 	switch {
 	case s.State == journey.Ended && h.Died:
 		return v.T("status.ended.died")
@@ -200,7 +200,7 @@ func (v *visit) headline(h referral.Handoff, s handoffstatus.Status) string {
 }
 
 // standing says in the words of a list how a handoff stands.
-func (v *visit) standing(h referral.Handoff) string {
+func (v *pageRequest) standing(h referral.Handoff) string {
 	if h.Conditional && h.Stage == "accepted" {
 		return v.T("handoff.fact.conditional")
 	}
@@ -208,7 +208,7 @@ func (v *visit) standing(h referral.Handoff) string {
 }
 
 // advice explains the headline. It may be empty.
-func (v *visit) advice(h handoffView) string {
+func (v *pageRequest) advice(h handoffView) string {
 	other := v.BalaiName(otherBalai(h.Handoff))
 	switch h.status.State {
 	case journey.Trouble:
@@ -242,7 +242,7 @@ func (v *visit) advice(h handoffView) string {
 }
 
 // endedAdvice is for the destination of somebody who may still be on the road, and whose file it no longer has.
-func (v *visit) endedAdvice(h handoffView) string {
+func (v *pageRequest) endedAdvice(h handoffView) string {
 	if h.Box != referral.In || !isUnaccounted(h) || h.Died {
 		return ""
 	}
@@ -260,7 +260,7 @@ func needsCall(h handoffView) bool {
 }
 
 // answerAdvice tells the destination whether it has a bed, and the sender whether anybody has opened the offer.
-func (v *visit) answerAdvice(h handoffView) string {
+func (v *pageRequest) answerAdvice(h handoffView) string {
 	if h.Box == referral.Out {
 		isUnread := h.Stage == "offered" && h.Ticks.Read.IsZero() && h.Ticks.Answered.IsZero()
 		return v.WordsIf(isUnread, "status.unread")
@@ -275,7 +275,7 @@ func (v *visit) answerAdvice(h handoffView) string {
 }
 
 // stateFacts are the details that belong to the state.
-func (v *visit) stateFacts(h referral.Handoff) (f parts.Facts) {
+func (v *pageRequest) stateFacts(h referral.Handoff) (f parts.Facts) {
 	if h.Reason != "" {
 		f.Add(v.T("handoff.why"), i18n.Reason(v.Ctx, h.Reason))
 	}
@@ -308,7 +308,7 @@ func lastRemark(h referral.Handoff, act string) string {
 }
 
 // boxActs are the buttons of the state box. The question whether somebody is still here has two answers, and proposes neither.
-func (v *visit) boxActs(h handoffView) []ui.Act {
+func (v *pageRequest) boxActs(h handoffView) []ui.Act {
 	if h.status.State == journey.AskStillHere && h.mayNote(referral.NoteStillHere) {
 		acts := []ui.Act{v.noteAct(h, referral.NoteStillHere)}
 		if h.can(departSlug) {

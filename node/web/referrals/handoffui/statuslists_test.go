@@ -35,7 +35,7 @@ func describeLists(t *testing.T, h referral.Handoff) string {
 	if h.Pending != "" {
 		w.Put(table.Outbox, domain.NodeOwner, "step", referral.Queued{Handoff: h.ID, Act: h.Pending, Created: webtest.Noon})
 	}
-	w.Waits.Stale()
+	w.TaskIndex.Stale()
 	return "    tasks: " + tasksOfExample(t, w, h) + "\n    roll call: " + rollCallOfExample(w, c, h) + "\n"
 }
 
@@ -83,7 +83,7 @@ func caseOfExample(c domain.Case, h referral.Handoff) domain.Case {
 func tasksOfExample(t *testing.T, w *webtest.World, h referral.Handoff) string {
 	head := webtest.Ani
 	head.Roles = []domain.Role{domain.Head}
-	list, err := w.Waits.Errands(t.Context(), head, tasklist.ErrandQuery{})
+	list, err := w.TaskIndex.TaskItems(t.Context(), head, tasklist.TaskQuery{})
 	w.OK(err)
 	var kinds []string
 	for _, e := range list.Items {

@@ -11,9 +11,9 @@ import (
 
 const path = "/penggabungan"
 
-// visit is a request, with the service that this page uses.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the service that this page uses.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
@@ -24,24 +24,24 @@ type Deps struct {
 
 // Pages returns the page of this package.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET "+path, (*visit).show, "listMergers", domain.SetUp)
-	r.Page("POST "+path, (*visit).approve, "approveMerger", domain.Offer)
-	r.Setting(path, (*visit).setting)
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET "+path, (*pageRequest).show, "listMergers", domain.SetUp)
+	r.Page("POST "+path, (*pageRequest).approve, "approveMerger", domain.Offer)
+	r.Setting(path, (*pageRequest).setting)
 	return r.Section()
 }
 
-func (v *visit) show() error {
+func (v *pageRequest) show() error {
 	list, err := v.Mergers.List(v.Ctx, v.By)
 	return v.Present(err, ui.PageProps{Title: v.T("merger.title")}, body(v, list))
 }
 
-func (v *visit) approve() error {
+func (v *pageRequest) approve() error {
 	_, err := v.Mergers.Approve(v.Ctx, v.By, domain.BalaiCode(v.Form().Value("from")))
 	return v.Pressed(err, path, v.T("merger.approved"))
 }
 
-func (v *visit) setting() (ui.Setting, error) {
+func (v *pageRequest) setting() (ui.Setting, error) {
 	list, err := v.Mergers.List(v.Ctx, v.By)
 	for _, m := range list {
 		if m.Stage != merger.Done {
@@ -51,14 +51,14 @@ func (v *visit) setting() (ui.Setting, error) {
 	return ui.Setting{State: v.T("merger.none")}, err
 }
 
-func (v *visit) advice(m merger.Merger) string {
+func (v *pageRequest) advice(m merger.Merger) string {
 	if m.From == v.Balai {
 		return v.T("merger.here." + string(m.Stage))
 	}
 	return v.T("merger.there." + string(m.Stage))
 }
 
-func (v *visit) acts(m merger.Merger) []ui.Act {
+func (v *pageRequest) acts(m merger.Merger) []ui.Act {
 	switch {
 	case m.Stage == merger.Done:
 		return nil
@@ -70,7 +70,7 @@ func (v *visit) acts(m merger.Merger) []ui.Act {
 	return []ui.Act{ui.GoTo(path, v.T("merger.reload"))}
 }
 
-func (v *visit) counts(m merger.Merger) []ui.Fact {
+func (v *pageRequest) counts(m merger.Merger) []ui.Fact {
 	count := func(label string, n int) ui.Fact {
 		return ui.Fact{Label: label, Value: i18n.Of(v.Ctx).Number(float64(n), 0)}
 	}

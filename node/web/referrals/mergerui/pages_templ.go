@@ -17,7 +17,7 @@ import (
 )
 
 //go:noinline
-func body(v *visit, list []merger.Merger) templ.Component {
+func body(v *pageRequest, list []merger.Merger) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -24,29 +24,29 @@ type Deps struct {
 
 // Pages returns the pages of the partners' API clients.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit {
-		return &visit{Visit: v, Deps: d, public: d.PublicURL()}
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest {
+		return &pageRequest{PageRequest: v, Deps: d, public: d.PublicURL()}
 	})
-	r.Page("GET /aplikasi", (*visit).listPage, "listApps", partnerapp.Right)
-	r.Page("POST /aplikasi", (*visit).switchOpenData, "setOpenData", partnerapp.Right)
-	r.Page("GET /mitra/{mitra}/aplikasi", func(v *visit) error { return v.showApp(v.Form()) }, "getApp", partnerapp.Right)
-	r.Page("POST /mitra/{mitra}/aplikasi", (*visit).act, "setAppTerms addAppToken switchAppOff revokeAppToken", partnerapp.Right)
-	r.Setting(listPath, (*visit).setting)
+	r.Page("GET /aplikasi", (*pageRequest).listPage, "listApps", partnerapp.Right)
+	r.Page("POST /aplikasi", (*pageRequest).switchOpenData, "setOpenData", partnerapp.Right)
+	r.Page("GET /mitra/{mitra}/aplikasi", func(v *pageRequest) error { return v.showApp(v.Form()) }, "getApp", partnerapp.Right)
+	r.Page("POST /mitra/{mitra}/aplikasi", (*pageRequest).act, "setAppTerms addAppToken switchAppOff revokeAppToken", partnerapp.Right)
+	r.Setting(listPath, (*pageRequest).setting)
 	return r.Section()
 }
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 	public string
 }
 
 func appPath(code domain.BalaiCode) string { return "/mitra/" + string(code) + "/aplikasi" }
 
-func (v *visit) code() domain.BalaiCode { return domain.BalaiCode(v.Part("mitra")) }
+func (v *pageRequest) code() domain.BalaiCode { return domain.BalaiCode(v.Part("mitra")) }
 
-func (v *visit) setting() (ui.Setting, error) {
+func (v *pageRequest) setting() (ui.Setting, error) {
 	all, err := v.Apps.List(v.Ctx, v.By)
 	if ending, found := domain.First(all.Items, v.endsSoon); found {
 		return ui.Setting{State: v.T("app.setting.ends", "name", ending.Name, "day", v.lastDay(ending)), Kind: ui.Bad}, err
@@ -57,7 +57,7 @@ func (v *visit) setting() (ui.Setting, error) {
 	return ui.Setting{State: v.counts(all.Items)}, err
 }
 
-func (v *visit) listPage() error {
+func (v *pageRequest) listPage() error {
 	all, err := v.Apps.List(v.Ctx, v.By)
 	if err != nil {
 		return err
@@ -69,14 +69,14 @@ func (v *visit) listPage() error {
 	return v.Show(ui.PageProps{Title: v.T("app.title"), Lead: v.T("app.about")}, listBody(v, v.Form(), all))
 }
 
-func (v *visit) switchOpenData() error {
+func (v *pageRequest) switchOpenData() error {
 	if err := v.Apps.SetOpenData(v.Ctx, v.By, v.Form().Value("data") == "on"); err != nil {
 		return err
 	}
 	return v.Done(listPath, v.T("care.saved"))
 }
 
-func (v *visit) showApp(f *ui.Form) error {
+func (v *pageRequest) showApp(f *ui.Form) error {
 	app, err := v.Apps.Get(v.Ctx, v.By, v.code())
 	if err != nil {
 		return err
@@ -93,7 +93,7 @@ func (v *visit) showApp(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("app.link"), Head: v.T("app.of", "name", app.Name), Lead: v.state(app), Form: f}, appBody(v, f, app, more))
 }
 
-func (v *visit) act() (err error) {
+func (v *pageRequest) act() (err error) {
 	f, told := v.Form(), v.T("care.saved")
 	switch what := f.Value("buat"); what {
 	case "matikan", "cabut":
@@ -116,7 +116,7 @@ func (v *visit) act() (err error) {
 }
 
 // giveKey shows the secret in its answer, since it is kept nowhere.
-func (v *visit) giveKey(f *ui.Form) error {
+func (v *pageRequest) giveKey(f *ui.Form) error {
 	days, _ := strconv.Atoi(f.Value("days")) // 0 is the usual time
 	app, err := v.Apps.AddToken(v.Ctx, v.By, v.code(), partnerapp.NewAppToken{Days: days})
 	if err != nil {

@@ -16,14 +16,14 @@ import (
 	"serasi/node/web/ui"
 )
 
-// A Part is what another room shows on the page of a program, such as the address and the log of its webhook. It
-// may return nil. Its forms go to pages of that room.
-type Part func(*web.Visit, partnerapp.App) (templ.Component, error)
+// A Part is what another feature shows on the page of a program, such as the address and the log of its webhook. It
+// may return nil. Its forms go to pages of that feature.
+type Part func(*web.PageRequest, partnerapp.App) (templ.Component, error)
 
-func (v *visit) drawParts(app partnerapp.App) (templ.Component, error) {
+func (v *pageRequest) drawParts(app partnerapp.App) (templ.Component, error) {
 	var drawn []templ.Component
 	for _, part := range v.Parts {
-		if c, err := part(v.Visit, app); err != nil {
+		if c, err := part(v.PageRequest, app); err != nil {
 			return nil, err
 		} else if c != nil {
 			drawn = append(drawn, c)
@@ -33,7 +33,7 @@ func (v *visit) drawParts(app partnerapp.App) (templ.Component, error) {
 }
 
 //go:noinline
-func portNotice(v *visit) templ.Component {
+func portNotice(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -79,7 +79,7 @@ func portNotice(v *visit) templ.Component {
 }
 
 //go:noinline
-func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
+func listBody(v *pageRequest, f *ui.Form, all partnerapp.Apps) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -359,7 +359,7 @@ func listBody(v *visit, f *ui.Form, all partnerapp.Apps) templ.Component {
 }
 
 //go:noinline
-func termsFields(v *visit, f *ui.Form) templ.Component {
+func termsFields(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -389,7 +389,7 @@ func termsFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
+func appBody(v *pageRequest, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -568,7 +568,7 @@ func appBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) tem
 }
 
 //go:noinline
-func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
+func keptBody(v *pageRequest, f *ui.Form, app partnerapp.App, more templ.Component) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -884,7 +884,7 @@ func keptBody(v *visit, f *ui.Form, app partnerapp.App, more templ.Component) te
 }
 
 //go:noinline
-func keyBody(v *visit, app partnerapp.App, key partnerapp.AppToken, replaces bool) templ.Component {
+func keyBody(v *pageRequest, app partnerapp.App, key partnerapp.AppToken, replaces bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -21,13 +21,13 @@ func lastEnd(app partnerapp.App) (end time.Time) {
 	return end
 }
 
-func (v *visit) lastDay(app partnerapp.App) string { return v.Day(v.DayOf(lastEnd(app))) }
+func (v *pageRequest) lastDay(app partnerapp.App) string { return v.Day(v.DayOf(lastEnd(app))) }
 
-func (v *visit) endsSoon(app partnerapp.App) bool {
+func (v *pageRequest) endsSoon(app partnerapp.App) bool {
 	return app.On && v.Today().Until(v.DayOf(lastEnd(app))) <= expiry.NoticeDays
 }
 
-func (v *visit) counts(all []partnerapp.App) string {
+func (v *pageRequest) counts(all []partnerapp.App) string {
 	on := len(slices.DeleteFunc(slices.Clone(all), func(app partnerapp.App) bool { return !app.On }))
 	if on == len(all) {
 		return v.T("app.count.on", "on", on)
@@ -35,7 +35,7 @@ func (v *visit) counts(all []partnerapp.App) string {
 	return v.T("app.count", "on", on, "off", len(all)-on)
 }
 
-func (v *visit) state(app partnerapp.App) string {
+func (v *pageRequest) state(app partnerapp.App) string {
 	switch {
 	case app.Ended:
 		return v.T("app.state.ended")
@@ -53,7 +53,7 @@ func (v *visit) state(app partnerapp.App) string {
 	return v.T("app.state.used", "when", v.NearMoment(app.Use.Last))
 }
 
-func (v *visit) scopeOptions() (list []ui.Option) {
+func (v *pageRequest) scopeOptions() (list []ui.Option) {
 	for _, scope := range partnerapp.Scopes {
 		list = append(list, ui.Option{
 			Value: string(scope), Label: i18n.Code(v.Ctx, "app.scope", string(scope)), Hint: i18n.Code(v.Ctx, "app.hint", string(scope)),
@@ -62,7 +62,7 @@ func (v *visit) scopeOptions() (list []ui.Option) {
 	return list
 }
 
-func (v *visit) line(app partnerapp.App) ui.LineProps {
+func (v *pageRequest) line(app partnerapp.App) ui.LineProps {
 	var may []string
 	for _, scope := range app.Scopes {
 		may = append(may, i18n.Code(v.Ctx, "app.scope", string(scope)))
@@ -78,14 +78,14 @@ func (v *visit) line(app partnerapp.App) ui.LineProps {
 	return line
 }
 
-func (v *visit) given(use partnerapp.AppUse) string {
+func (v *pageRequest) given(use partnerapp.AppUse) string {
 	if use.Calls == 0 {
 		return ""
 	}
 	return v.T("app.given", "receipts", use.Receipts, "news", use.News, "errors", use.Errors)
 }
 
-func (v *visit) useFacts(use partnerapp.AppUse) []ui.Fact {
+func (v *pageRequest) useFacts(use partnerapp.AppUse) []ui.Fact {
 	if use.Calls == 0 {
 		return nil
 	}
@@ -98,7 +98,7 @@ func (v *visit) useFacts(use partnerapp.AppUse) []ui.Fact {
 	}
 }
 
-func (v *visit) callLine(call partnerapp.AppCall) ui.LineProps {
+func (v *pageRequest) callLine(call partnerapp.AppCall) ui.LineProps {
 	line := ui.LineProps{
 		Note: v.SpokenBalai(call.Balai), Tag: strconv.Itoa(call.Status), TagKind: ui.Plain, When: v.NearMoment(call.At),
 		What: i18n.Dotted(v.Say(call.Words), strings.Join(call.Fields, ", ")),
@@ -109,7 +109,7 @@ func (v *visit) callLine(call partnerapp.AppCall) ui.LineProps {
 	return line
 }
 
-func (v *visit) keyLine(app partnerapp.App, t partnerapp.AppToken) (string, ui.LineProps) {
+func (v *pageRequest) keyLine(app partnerapp.App, t partnerapp.AppToken) (string, ui.LineProps) {
 	title := v.T("app.key.made", "day", v.Day(v.DayOf(t.Made)))
 	if t.Through != "" {
 		title = v.T("app.counter.as", "code", t.Through)
@@ -121,7 +121,7 @@ func (v *visit) keyLine(app partnerapp.App, t partnerapp.AppToken) (string, ui.L
 	return title, line
 }
 
-func (v *visit) dayOptions() []ui.Option { return v.Options("app.days", "90", "365", "730") }
+func (v *pageRequest) dayOptions() []ui.Option { return v.Options("app.days", "90", "365", "730") }
 
 func candidateOptions(all partnerapp.Apps) (list []ui.Option) {
 	for _, p := range all.Candidates {
@@ -131,7 +131,7 @@ func candidateOptions(all partnerapp.Apps) (list []ui.Option) {
 }
 
 // addresses are what the programmer of a partner needs beside the key.
-func (v *visit) addresses(app partnerapp.App) (facts []ui.Fact) {
+func (v *pageRequest) addresses(app partnerapp.App) (facts []ui.Fact) {
 	add := func(label, value string, scopes ...partnerapp.Scope) {
 		if v.public != "" && slices.ContainsFunc(app.Scopes, func(s partnerapp.Scope) bool { return slices.Contains(scopes, s) }) {
 			facts = append(facts, ui.Fact{Label: label, Value: value})

@@ -167,9 +167,9 @@ func (v *agentVisit) showStaleDraft(f *ui.Form) error {
 		said := func(f *ui.Form) string {
 			values := ui.Chosen[string](f, field.name)
 			if field.name == "agrees" {
-				values = parts.Codes(v.Visit, "agent.agreed", values)
+				values = parts.Codes(v.PageRequest, "agent.agreed", values)
 			} else if field.codes != "" {
-				values = parts.Codes(v.Visit, field.codes, values)
+				values = parts.Codes(v.PageRequest, field.codes, values)
 			}
 			return cmp.Or(f.Date(field.name), strings.Join(values, ", "))
 		}
@@ -300,7 +300,7 @@ func (v *agentVisit) showAftercareForm(f *ui.Form) error {
 	f.SetDate("day", string(v.Today()))
 	page := ui.PageProps{Title: v.T("agent.visit"), Head: v.T("agent.visit.head", "name", v.inboundName(r)), Form: f}
 	page.Lead = v.T("agent.visit.lead")
-	return v.showInFrame(page, agentAftercareBody(v.visit, f))
+	return v.showInFrame(page, agentAftercareBody(v.pageRequest, f))
 }
 
 func (v *agentVisit) saveAftercare() error {
@@ -317,21 +317,21 @@ func (v *agentVisit) showReplyForm(f *ui.Form) error {
 	}
 	f.Set("answer", l.Answer)
 	var about parts.Facts
-	about.Letter(v.Visit, l.Reason, l.Wanted, "", "", "", "")
+	about.Letter(v.PageRequest, l.Reason, l.Wanted, "", "", "", "")
 	about.Add(v.T("outside.due"), v.Day(l.Due))
 	page := ui.PageProps{Title: v.T("agent.letters"), Lead: i18n.Dotted(l.Initials, l.Number), Form: f}
-	return v.showInFrame(page, replyForm(v.visit, f, about, true))
+	return v.showInFrame(page, replyForm(v.pageRequest, f, about, true))
 }
 
 func (v *agentVisit) saveReply() error {
 	f := v.Form()
-	err := v.desk.Reply(v.Ctx, v.agent, domain.HandoffID(v.Part("surat")), referralparts.ReplyOf(v.Visit, f))
+	err := v.desk.Reply(v.Ctx, v.agent, domain.HandoffID(v.Part("surat")), referralparts.ReplyOf(v.PageRequest, f))
 	return v.finish(f, err, v.showReplyForm, "/meja", v.T("reply.done"))
 }
 
 func (v *agentVisit) showPlacesForm(f *ui.Form) error {
 	page := ui.PageProps{Title: v.T("partner.places"), Lead: v.agent.Partner.Name, Form: f}
-	return v.showInFrame(page, freePlacesForm(v.visit, f, f.Action, v.agent.Partner.Places, true))
+	return v.showInFrame(page, freePlacesForm(v.pageRequest, f, f.Action, v.agent.Partner.Places, true))
 }
 
 func (v *agentVisit) savePlaces() error {

@@ -44,7 +44,7 @@ func agentDayBody(v *agentVisit, day partnerintake.Day) templ.Component {
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		head := cmp.Or(parts.CountUnlessZero(v.Visit, "agent.head", v.waits), v.T("agent.head.none"))
+		head := cmp.Or(parts.CountUnlessZero(v.PageRequest, "agent.head", v.waits), v.T("agent.head.none"))
 		templ_7745c5c3_Err = ui.Head(head, i18n.Dotted(v.agent.Partner.Name, v.Code("agent.role", string(v.agent.Role))), ui.GoTo("/meja/kirim", v.T("agent.new")).Filled()).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
@@ -78,7 +78,7 @@ func agentDayBody(v *agentVisit, day partnerintake.Day) templ.Component {
 			return templ_7745c5c3_Err
 		}
 		if len(todo) < len(day.Todo) {
-			templ_7745c5c3_Err = ui.More("/meja?semua=1", parts.WithCount(v.Visit, v.T("list.all"), len(day.Todo))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.More("/meja?semua=1", parts.WithCount(v.PageRequest, v.T("list.all"), len(day.Todo))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -129,7 +129,7 @@ func agentDayBody(v *agentVisit, day partnerintake.Day) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Filters(v.T("inbound.state"), v.inboundChips(partnerintake.DeskFilters, day.Counts)).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Filters(v.T("inbound.state"), v.inboundChips(partnerintake.PartnerFilters, day.Counts)).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -327,7 +327,7 @@ func agentReferralFormBody(v *agentVisit, f *ui.Form, both []web.Difference) tem
 					}()
 				}
 				ctx = templ.InitializeContext(ctx)
-				templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, v.toTellPartner(v.T("agent.agrees")).WithHint(v.T("agent.agrees.hint")).OrLater()).Render(ctx, templ_7745c5c3_Buffer)
+				templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, f, v.toTellPartner(v.T("agent.agrees")).WithHint(v.T("agent.agrees.hint")).OrLater()).Render(ctx, templ_7745c5c3_Buffer)
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
@@ -337,7 +337,7 @@ func agentReferralFormBody(v *agentVisit, f *ui.Form, both []web.Difference) tem
 				}
 				return nil
 			})
-			templ_7745c5c3_Err = inboundFields(v.visit, f).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = inboundFields(v.pageRequest, f).Render(templ.WithChildren(ctx, templ_7745c5c3_Var12), templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -391,7 +391,7 @@ func agentReferralBody(v *agentVisit, f *ui.Form, r partnerintake.InboundReferra
 		}
 		ctx = templ.InitializeContext(ctx)
 		ctx = templ.ClearChildren(ctx)
-		templ_7745c5c3_Err = inboundStationLine(v.visit, r).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = inboundStationLine(v.pageRequest, r).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -411,7 +411,7 @@ func agentReferralBody(v *agentVisit, f *ui.Form, r partnerintake.InboundReferra
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = inboundContent(v.visit, r).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = inboundContent(v.pageRequest, r).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -748,7 +748,7 @@ func agentStepButtons(v *agentVisit, from partnerintake.State, single string) te
 		ctx = templ.ClearChildren(ctx)
 		steps := sliceutil.Strings(v.agent.StepsFrom(from))
 		if len(steps) > 1 {
-			templ_7745c5c3_Err = ui.Hint(v.T("agent.steps", "steps", strings.Join(parts.Codes(v.Visit, "inbound.chain", steps), ", "))).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Hint(v.T("agent.steps", "steps", strings.Join(parts.Codes(v.PageRequest, "inbound.chain", steps), ", "))).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -1053,7 +1053,7 @@ func agentPaperBody(v *agentVisit, r partnerintake.InboundReferral) templ.Compon
 }
 
 //go:noinline
-func agentAftercareBody(v *visit, f *ui.Form) templ.Component {
+func agentAftercareBody(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -24,7 +24,8 @@ func TestEverybodyTriesEveryPageOfPartners(t *testing.T) {
 		Scope: domain.ForSharing, Recipient: "M00001", Purpose: "rujukan", How: "spoken", GivenBy: "person",
 	})
 	staff.OK(err)
-	letter, err := staff.Partners.Refer(t.Context(), webtest.Head, c.ID, referral.NewOutside{Partner: "M00001", Reason: "jauh", Wanted: "asrama"})
+	letter, err := staff.Partners.Refer(t.Context(), webtest.Head, c.ID,
+		referral.NewPartnerReferral{Partner: "M00001", Reason: "jauh", Wanted: "asrama"})
 	staff.OK(err)
 
 	// For each of partnerintake.Roles and for the manager of another partner: y is let in, - is refused, ? finds nothing.

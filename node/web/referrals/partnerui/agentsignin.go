@@ -21,8 +21,8 @@ import (
 // agentVisit is a visit of somebody who works for a partner. The actor of the embedded visit
 // stays empty, so every use case of the staff refuses it.
 type agentVisit struct {
-	*visit
-	desk  *partnerintake.Desk
+	*pageRequest
+	desk  *partnerintake.PartnerService
 	agent partnerintake.Agent
 	token string // the value of the session's cookie
 	waits int    // how many things wait for the agent, on the page that counts them
@@ -30,10 +30,10 @@ type agentVisit struct {
 
 // agentRoute adds a page for agents with a right or, if right is empty, for anybody.
 func agentRoute(r router, pattern string, right partnerintake.Right, p func(*agentVisit) error) {
-	r.Open(pattern, func(plain *visit) (err error) {
-		v := &agentVisit{visit: plain, desk: plain.Intake.Desk()}
-		v.token = v.CookieValue(referralparts.AgentCookie(v.Visit))
-		page := func(*web.Visit) error { return p(v) }
+	r.Open(pattern, func(plain *pageRequest) (err error) {
+		v := &agentVisit{pageRequest: plain, desk: plain.Intake.Desk()}
+		v.token = v.CookieValue(referralparts.AgentCookie(v.PageRequest))
+		page := func(*web.PageRequest) error { return p(v) }
 		if right == "" {
 			return v.OnceFor("", page)
 		}
@@ -51,7 +51,7 @@ func agentRoute(r router, pattern string, right partnerintake.Right, p func(*age
 
 // showInFrame shows a page with the agent's menu.
 func (v *agentVisit) showInFrame(p ui.PageProps, body templ.Component) error {
-	return v.Show(referralparts.WithAgentMenu(v.Visit, v.Intake, p, v.agent, v.token, v.waits), body)
+	return v.Show(referralparts.WithAgentMenu(v.PageRequest, v.Intake, p, v.agent, v.token, v.waits), body)
 }
 
 // finish shows a form again with its faults, or leads on to a page that says what was done.
@@ -76,7 +76,7 @@ func (v *agentVisit) signInForm() error { return v.showSignInForm(v.Form(), http
 
 func (v *agentVisit) showSignInForm(f *ui.Form, status int) error {
 	f.Action = "/meja/masuk"
-	return v.ShowStatus(status, ui.PageProps{Title: v.T("agent.signin"), Lead: v.SiteName, Form: f}, agentSignInBody(v.visit, f))
+	return v.ShowStatus(status, ui.PageProps{Title: v.T("agent.signin"), Lead: v.SiteName, Form: f}, agentSignInBody(v.pageRequest, f))
 }
 
 func (v *agentVisit) beginSession() (err error) {
@@ -92,7 +92,7 @@ func (v *agentVisit) beginSession() (err error) {
 	} else if err != nil {
 		return err
 	}
-	v.SendCookie(referralparts.AgentCookie(v.Visit), v.token)
+	v.SendCookie(referralparts.AgentCookie(v.PageRequest), v.token)
 	v.KeepCookie(v.CookieName()+web.BrowserCookie, in.Browser, web.CookieYear)
 	kept, _ := url.ParseQuery(f.Value(web.FieldKept)) // what can be read of it
 	if err := web.CheckFormIsOf(v.agent.ID(), kept); err != nil {
@@ -106,7 +106,7 @@ func (v *agentVisit) beginSession() (err error) {
 	if resend.Action = paths.Local(f.Value(web.FieldBack)); len(kept) == 0 || !strings.HasPrefix(resend.Action, "/meja/") {
 		return v.Redirect("/meja")
 	}
-	return v.showInFrame(ui.PageProps{Title: v.T("door.kept")}, agentResendBody(v.visit, resend))
+	return v.showInFrame(ui.PageProps{Title: v.T("door.kept")}, agentResendBody(v.pageRequest, resend))
 }
 
 func (v *agentVisit) endSession() error {
@@ -115,7 +115,7 @@ func (v *agentVisit) endSession() error {
 			return err
 		}
 	}
-	v.SendCookie(referralparts.AgentCookie(v.Visit), "")
+	v.SendCookie(referralparts.AgentCookie(v.PageRequest), "")
 	v.Response.Header().Set("Clear-Site-Data", `"cache"`)
 	return v.Redirect("/meja/masuk")
 }
@@ -138,21 +138,21 @@ func (v *agentVisit) setUpAccount() error {
 	show := func(f *ui.Form) error {
 		page := ui.PageProps{Title: v.T("link.title"), Head: v.T("link.welcome", "name", l.Name), Form: f}
 		page.Lead = v.T("link.until", "time", i18n.Time(v.Ctx, l.Expires))
-		return v.Show(page, agentLinkBody(v.visit, f, l))
+		return v.Show(page, agentLinkBody(v.pageRequest, f, l))
 	}
 	if !f.Values.Has("password") || !v.TypedTwiceAlike(f) {
 		return show(f)
 	}
 	claim := access.LinkClaim{Code: code, Password: f.Value("password"), First: f.Trim("first"), Source: v.RemoteHost()}
 	if v.token, _, err = v.desk.Sessions().ClaimLink(v.Ctx, claim); err == nil {
-		v.SendCookie(referralparts.AgentCookie(v.Visit), v.token)
+		v.SendCookie(referralparts.AgentCookie(v.PageRequest), v.token)
 	}
 	return v.finish(f, err, show, "/meja", v.T("link.done"))
 }
 
 func (v *agentVisit) showPasswordForm(f *ui.Form) error {
 	page := ui.PageProps{Title: v.T("account.password.do"), Lead: v.T("account.password.more"), Form: f}
-	return v.showInFrame(page, agentPasswordBody(v.visit, f))
+	return v.showInFrame(page, agentPasswordBody(v.pageRequest, f))
 }
 
 func (v *agentVisit) changePassword() error {

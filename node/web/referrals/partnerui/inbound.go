@@ -21,20 +21,21 @@ import (
 
 // inboundRoutes are the staff's pages about the people whom partners send.
 func inboundRoutes(r router) {
-	r.Page("GET /kiriman/baru", web.Unfilled((*visit).showPaperInbound), web.OnlyForm, access.AnswerRequests)
-	r.Page("POST /kiriman/baru", (*visit).enterInbound, "enterInbound", access.AnswerRequests)
-	r.Page("GET /kiriman/{kiriman}", web.Unfilled((*visit).showInbound), "getInbound", access.AnswerRequests)
-	r.Page("GET /kiriman/{kiriman}/dokumen/{doc}", (*visit).openInboundDocument, "getInboundDocument", access.AnswerRequests)
-	r.Page("POST /kiriman/{kiriman}", (*visit).actOnInbound, "decideInbound consentInbound writeInbound settleInbound", access.AnswerRequests)
+	r.Page("GET /kiriman/baru", web.Unfilled((*pageRequest).showPaperInbound), web.OnlyForm, access.AnswerRequests)
+	r.Page("POST /kiriman/baru", (*pageRequest).enterInbound, "enterInbound", access.AnswerRequests)
+	r.Page("GET /kiriman/{kiriman}", web.Unfilled((*pageRequest).showInbound), "getInbound", access.AnswerRequests)
+	r.Page("GET /kiriman/{kiriman}/dokumen/{doc}", (*pageRequest).openInboundDocument, "getInboundDocument", access.AnswerRequests)
+	r.Page("POST /kiriman/{kiriman}", (*pageRequest).actOnInbound, "decideInbound consentInbound writeInbound settleInbound",
+		access.AnswerRequests)
 }
 
-func (v *visit) inboundID() partnerintake.ID { return partnerintake.ID(v.Part("kiriman")) }
+func (v *pageRequest) inboundID() partnerintake.ID { return partnerintake.ID(v.Part("kiriman")) }
 
-func (v *visit) openInboundDocument() error {
+func (v *pageRequest) openInboundDocument() error {
 	return v.SendDocument(v.Intake.Document(v.Ctx, v.By, v.inboundID(), v.Part("doc")))
 }
 
-func (v *visit) inboundDocuments(r partnerintake.InboundReferral) (links []ui.NavItem) {
+func (v *pageRequest) inboundDocuments(r partnerintake.InboundReferral) (links []ui.NavItem) {
 	for _, d := range r.Documents {
 		if v.May(domain.ReadCase) {
 			links = append(links, ui.NavItem{Href: "/kiriman/" + string(r.ID) + "/dokumen/" + d.Blob, Label: v.fileLabel(d.Title, d.Lost)})
@@ -43,14 +44,14 @@ func (v *visit) inboundDocuments(r partnerintake.InboundReferral) (links []ui.Na
 	return links
 }
 
-func (v *visit) fileLabel(title string, isLost bool) string {
+func (v *pageRequest) fileLabel(title string, isLost bool) string {
 	if isLost {
 		return i18n.Dotted(title, v.T("doc.lost"))
 	}
 	return title
 }
 
-func (v *visit) inboundQuery() partnerintake.Query {
+func (v *pageRequest) inboundQuery() partnerintake.Query {
 	return partnerintake.Query{
 		Filter:  v.Query("saring"),
 		Partner: domain.BalaiCode(v.Query("mitra")),
@@ -60,7 +61,7 @@ func (v *visit) inboundQuery() partnerintake.Query {
 	}
 }
 
-func (v *visit) inboundChips(filters []string, counts map[string]int) (chips []ui.NavItem) {
+func (v *pageRequest) inboundChips(filters []string, counts map[string]int) (chips []ui.NavItem) {
 	q := v.Request.URL.Query()
 	q.Del("dari")
 	for _, name := range filters {
@@ -73,7 +74,7 @@ func (v *visit) inboundChips(filters []string, counts map[string]int) (chips []u
 	return chips
 }
 
-func (v *visit) showPaperInbound(f *ui.Form) error {
+func (v *pageRequest) showPaperInbound(f *ui.Form) error {
 	all, err := v.Partners.Partners(v.Ctx, v.By, "")
 	if err != nil {
 		return err
@@ -86,7 +87,7 @@ func (v *visit) showPaperInbound(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("inbound.paper"), Form: f}, paperInboundBody(v, f, senders))
 }
 
-func (v *visit) enterInbound() error {
+func (v *pageRequest) enterInbound() error {
 	f := v.Form()
 	f.RequireChoice(v.Ctx, "urgency")
 	if f.Bad() {
@@ -98,13 +99,13 @@ func (v *visit) enterInbound() error {
 	if err != nil {
 		return v.ShowFaults(f, err, v.showPaperInbound)
 	}
-	if len(r.Secrecy) > 0 { // whoever typed it may lack the grant to open it
+	if len(r.Confidentiality) > 0 { // whoever typed it may lack the grant to open it
 		return v.Done(paths.Inbox, v.T("inbound.done.secret"))
 	}
 	return v.Done("/kiriman/"+string(r.ID), v.T("inbound.done"))
 }
 
-func (v *visit) showInbound(f *ui.Form) error {
+func (v *pageRequest) showInbound(f *ui.Form) error {
 	r, err := v.Intake.Get(v.Ctx, v.By, v.inboundID())
 	if err != nil {
 		return err
@@ -128,7 +129,7 @@ func (v *visit) showInbound(f *ui.Form) error {
 // fieldAsksKnown marks a form that asks whether the person already has a case. Its answer "no" is sent as "".
 const fieldAsksKnown = "_dikenal"
 
-func (v *visit) actOnInbound() (err error) {
+func (v *pageRequest) actOnInbound() (err error) {
 	f, register := v.Form(), v.Intake
 	seen, _ := strconv.Atoi(f.Value("seen")) // a wrong count marks nothing as read
 	if err := consentparts.WholeConsent(f, "agrees", "agreesHow"); err != nil {
@@ -166,7 +167,7 @@ func (v *visit) actOnInbound() (err error) {
 }
 
 // withheldFacts are what the front desk sees of a program's referral, beside sender and number.
-func (v *visit) withheldFacts(r partnerintake.InboundReferral) (f parts.Facts) {
+func (v *pageRequest) withheldFacts(r partnerintake.InboundReferral) (f parts.Facts) {
 	f.Add(v.T("field.urgency"), v.Code("urgency", string(r.Urgency)))
 	if !r.Due.IsZero() {
 		f.Add(v.T("inbound.withheld.due"), i18n.Time(v.Ctx, r.Due))
@@ -176,20 +177,20 @@ func (v *visit) withheldFacts(r partnerintake.InboundReferral) (f parts.Facts) {
 
 // What follows is shared with the pages of partners.
 
-func (v *visit) inboundName(r partnerintake.InboundReferral) string {
+func (v *pageRequest) inboundName(r partnerintake.InboundReferral) string {
 	if r.Veiled {
 		return v.T("inbound.veiled", "number", r.Number)
 	}
 	return cmp.Or(r.Name, v.T("inbound.nameless"))
 }
 
-func (v *visit) inboundAbout(r partnerintake.InboundReferral) string {
+func (v *pageRequest) inboundAbout(r partnerintake.InboundReferral) string {
 	card := domain.Card{}.Known(domain.Person{Claims: r.Claims()}, v.Now().In(v.Zone))
 	return i18n.Dotted(v.YearsOld(card.Age), strings.TrimPrefix(r.Sex, domain.NotYet))
 }
 
 // inboundStage is how many of the four stations a referral has reached, and that in words.
-func (v *visit) inboundStage(r partnerintake.InboundReferral) (station int, label string) {
+func (v *pageRequest) inboundStage(r partnerintake.InboundReferral) (station int, label string) {
 	stage, _ := r.Stage()
 	stations := map[string]int{"sent": 1, "received": 1, "accepted": 2, "served": 3, "referred": 5, "left": 5}
 	if stage == "served" && r.Progress.Housed != "" {
@@ -198,14 +199,14 @@ func (v *visit) inboundStage(r partnerintake.InboundReferral) (station int, labe
 	return stations[stage], v.Code("inbound.stage", stage)
 }
 
-func (v *visit) inboundDay(d domain.Day) string {
+func (v *pageRequest) inboundDay(d domain.Day) string {
 	if !d.Valid() {
 		return ""
 	}
 	return i18n.ShortDate(v.Ctx, d.In(v.Zone))
 }
 
-func (v *visit) inboundStations(r partnerintake.InboundReferral) []ui.Stage {
+func (v *pageRequest) inboundStations(r partnerintake.InboundReferral) []ui.Stage {
 	p := r.Progress
 	last := ui.Stage{Name: v.T("inbound.stage.left"), Note: v.inboundDay(p.Left)}
 	if p.Referred != "" {
@@ -219,23 +220,23 @@ func (v *visit) inboundStations(r partnerintake.InboundReferral) []ui.Stage {
 	}
 }
 
-func (v *visit) inboundFacts(r partnerintake.InboundReferral) (f parts.Facts) {
+func (v *pageRequest) inboundFacts(r partnerintake.InboundReferral) (f parts.Facts) {
 	f = parts.Facts{{Label: v.T("field.need"), Value: r.Need, Body: ui.Text(r.Need)}} // the page keeps its lines apart; the letter reads Value
 	f.Add(v.T("field.urgency"), v.Code("urgency", string(r.Urgency)))
-	f.Bidang(v.Visit, r.Bidang)
+	f.Bidang(v.PageRequest, r.Bidang)
 	if r.Born != "" {
-		f.Add(v.T("claim.born"), parts.BornWords(v.Visit, r.Born))
+		f.Add(v.T("claim.born"), parts.BornWords(v.PageRequest, r.Born))
 	}
 	if r.NIK != "" {
 		f.Add(v.T("claim.nik"), i18n.Masked(r.NIK))
 	}
 	f.Add(v.T("partner.address"), r.Address)
 	f.Add(v.T("claim.phone"), r.Phone)
-	f.Add(v.T("field.secrecy"), strings.Join(parts.Codes(v.Visit, "secrecy", sliceutil.Strings(r.Secrecy)), ", "))
+	f.Add(v.T("field.secrecy"), strings.Join(parts.Codes(v.PageRequest, "secrecy", sliceutil.Strings(r.Confidentiality)), ", "))
 	return f
 }
 
-func (v *visit) inboundKind(r partnerintake.InboundReferral) string {
+func (v *pageRequest) inboundKind(r partnerintake.InboundReferral) string {
 	if r.Recommends {
 		return v.T("inbound.recommendation")
 	}
@@ -253,7 +254,7 @@ func lastRound(r partnerintake.InboundReferral) (steps []partnerintake.ChainStep
 }
 
 // inboundChain is the way of a referral through the partner's office.
-func (v *visit) inboundChain(r partnerintake.InboundReferral) (stops []referralparts.RouteStop) {
+func (v *pageRequest) inboundChain(r partnerintake.InboundReferral) (stops []referralparts.RouteStop) {
 	if r.Paper || r.Veiled {
 		return nil
 	}
@@ -273,15 +274,15 @@ func (v *visit) inboundChain(r partnerintake.InboundReferral) (stops []referralp
 	return stops
 }
 
-func (v *visit) toTellPartner(name string) consentparts.Question {
-	return consentparts.ToTell(v.Visit, name).In("agrees", "agreesHow")
+func (v *pageRequest) toTellPartner(name string) consentparts.Question {
+	return consentparts.ToTell(v.PageRequest, name).In("agrees", "agreesHow")
 }
 
 // partnersWord is shown beside the question, and is no consent by itself.
-func (v *visit) partnersWord(r partnerintake.InboundReferral) string {
+func (v *pageRequest) partnersWord(r partnerintake.InboundReferral) string {
 	said := v.T("inbound.agrees.none")
 	if r.Agrees != "" {
-		said = v.T("inbound.agrees.by", "who", consentparts.GivenWords(v.Visit, r.Agrees, r.AgreesHow))
+		said = v.T("inbound.agrees.by", "who", consentparts.GivenWords(v.PageRequest, r.Agrees, r.AgreesHow))
 	}
 	return i18n.Sentences(said, v.T("inbound.agrees.hint"))
 }

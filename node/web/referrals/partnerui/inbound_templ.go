@@ -26,7 +26,7 @@ import (
 )
 
 //go:noinline
-func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component {
+func paperInboundBody(v *pageRequest, f *ui.Form, senders []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -102,7 +102,7 @@ func paperInboundBody(v *visit, f *ui.Form, senders []ui.Option) templ.Component
 // inboundFields ask about the person. Children stand before the folds.
 //
 //go:noinline
-func inboundFields(v *visit, f *ui.Form) templ.Component {
+func inboundFields(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -148,7 +148,7 @@ func inboundFields(v *visit, f *ui.Form) templ.Component {
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
-			templ_7745c5c3_Err = ui.Picks(f, "sex", v.T("claim.sex"), parts.SexOptions(v.Visit)[:2], ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Picks(f, "sex", v.T("claim.sex"), parts.SexOptions(v.PageRequest)[:2], ui.FieldProps{Optional: true}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -218,7 +218,7 @@ func inboundFields(v *visit, f *ui.Form) templ.Component {
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
-		templ_7745c5c3_Err = inboundSecrecyFold(v, f).Render(ctx, templ_7745c5c3_Buffer)
+		templ_7745c5c3_Err = inboundConfidentialityFold(v, f).Render(ctx, templ_7745c5c3_Buffer)
 		if templ_7745c5c3_Err != nil {
 			return templ_7745c5c3_Err
 		}
@@ -227,7 +227,7 @@ func inboundFields(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
+func inboundConfidentialityFold(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -256,7 +256,7 @@ func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 				}()
 			}
 			ctx = templ.InitializeContext(ctx)
-			templ_7745c5c3_Err = ui.Checks(f, "secrecy", v.T("field.secrecy"), v.Options("secrecy", sliceutil.Strings(domain.Secrecies)...), ui.FieldProps{Optional: true, Hint: v.T("inbound.secret.hint")}).Render(ctx, templ_7745c5c3_Buffer)
+			templ_7745c5c3_Err = ui.Checks(f, "secrecy", v.T("field.secrecy"), v.Options("secrecy", sliceutil.Strings(domain.ConfidentialityGroups)...), ui.FieldProps{Optional: true, Hint: v.T("inbound.secret.hint")}).Render(ctx, templ_7745c5c3_Buffer)
 			if templ_7745c5c3_Err != nil {
 				return templ_7745c5c3_Err
 			}
@@ -271,7 +271,7 @@ func inboundSecrecyFold(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func inboundBody(v *visit, f *ui.Form, r partnerintake.InboundReferral, known []ui.Option) templ.Component {
+func inboundBody(v *pageRequest, f *ui.Form, r partnerintake.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -525,7 +525,7 @@ func inboundBody(v *visit, f *ui.Form, r partnerintake.InboundReferral, known []
 }
 
 //go:noinline
-func inboundDecisionForm(v *visit, f *ui.Form, r partnerintake.InboundReferral, known []ui.Option) templ.Component {
+func inboundDecisionForm(v *pageRequest, f *ui.Form, r partnerintake.InboundReferral, known []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -588,7 +588,7 @@ func inboundDecisionForm(v *visit, f *ui.Form, r partnerintake.InboundReferral, 
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if len(r.Secrecy) == 0 {
+				if len(r.Confidentiality) == 0 {
 					if v.May(domain.WriteCase) {
 						templ_7745c5c3_Var20 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 							templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
@@ -602,7 +602,7 @@ func inboundDecisionForm(v *visit, f *ui.Form, r partnerintake.InboundReferral, 
 								}()
 							}
 							ctx = templ.InitializeContext(ctx)
-							templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, v.toTellPartner(r.PartnerName).WithHint(v.partnersWord(r)).OrLater()).Render(ctx, templ_7745c5c3_Buffer)
+							templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, f, v.toTellPartner(r.PartnerName).WithHint(v.partnersWord(r)).OrLater()).Render(ctx, templ_7745c5c3_Buffer)
 							if templ_7745c5c3_Err != nil {
 								return templ_7745c5c3_Err
 							}
@@ -617,7 +617,7 @@ func inboundDecisionForm(v *visit, f *ui.Form, r partnerintake.InboundReferral, 
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
-					templ_7745c5c3_Err = inboundSecrecyFold(v, f).Render(ctx, templ_7745c5c3_Buffer)
+					templ_7745c5c3_Err = inboundConfidentialityFold(v, f).Render(ctx, templ_7745c5c3_Buffer)
 					if templ_7745c5c3_Err != nil {
 						return templ_7745c5c3_Err
 					}
@@ -639,7 +639,7 @@ func inboundDecisionForm(v *visit, f *ui.Form, r partnerintake.InboundReferral, 
 }
 
 //go:noinline
-func inboundConsentPanel(v *visit, f *ui.Form, r partnerintake.InboundReferral) templ.Component {
+func inboundConsentPanel(v *pageRequest, f *ui.Form, r partnerintake.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -674,9 +674,9 @@ func inboundConsentPanel(v *visit, f *ui.Form, r partnerintake.InboundReferral) 
 					return templ_7745c5c3_Err
 				}
 				var templ_7745c5c3_Var23 string
-				templ_7745c5c3_Var23, templ_7745c5c3_Err = templ.JoinStringErrs(i18n.Dotted(v.T("inbound.hears.more"), consentparts.GivenWords(v.Visit, r.Refusal.Agrees, r.Refusal.AgreesHow)))
+				templ_7745c5c3_Var23, templ_7745c5c3_Err = templ.JoinStringErrs(i18n.Dotted(v.T("inbound.hears.more"), consentparts.GivenWords(v.PageRequest, r.Refusal.Agrees, r.Refusal.AgreesHow)))
 				if templ_7745c5c3_Err != nil {
-					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/partnerui/inbound.templ`, Line: 136, Col: 119}
+					return templ.Error{Err: templ_7745c5c3_Err, FileName: `referrals/partnerui/inbound.templ`, Line: 136, Col: 125}
 				}
 				_, templ_7745c5c3_Err = templ_7745c5c3_Buffer.WriteString(templ.EscapeString(templ_7745c5c3_Var23))
 				if templ_7745c5c3_Err != nil {
@@ -733,7 +733,7 @@ func inboundConsentPanel(v *visit, f *ui.Form, r partnerintake.InboundReferral) 
 				if templ_7745c5c3_Err != nil {
 					return templ_7745c5c3_Err
 				}
-				if len(r.Secrecy) == 0 && v.May(domain.WriteCase) {
+				if len(r.Confidentiality) == 0 && v.May(domain.WriteCase) {
 					templ_7745c5c3_Var26 := templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 						templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 						templ_7745c5c3_Buffer, templ_7745c5c3_IsBuffer := templruntime.GetBuffer(templ_7745c5c3_W)
@@ -746,7 +746,7 @@ func inboundConsentPanel(v *visit, f *ui.Form, r partnerintake.InboundReferral) 
 							}()
 						}
 						ctx = templ.InitializeContext(ctx)
-						templ_7745c5c3_Err = consentparts.Ask(v.Visit, f, v.toTellPartner(r.PartnerName)).Render(ctx, templ_7745c5c3_Buffer)
+						templ_7745c5c3_Err = consentparts.Ask(v.PageRequest, f, v.toTellPartner(r.PartnerName)).Render(ctx, templ_7745c5c3_Buffer)
 						if templ_7745c5c3_Err != nil {
 							return templ_7745c5c3_Err
 						}
@@ -769,7 +769,7 @@ func inboundConsentPanel(v *visit, f *ui.Form, r partnerintake.InboundReferral) 
 }
 
 //go:noinline
-func inboundStationLine(v *visit, r partnerintake.InboundReferral) templ.Component {
+func inboundStationLine(v *pageRequest, r partnerintake.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -799,7 +799,7 @@ func inboundStationLine(v *visit, r partnerintake.InboundReferral) templ.Compone
 // inboundContent is what both sides have written, the latest first.
 //
 //go:noinline
-func inboundContent(v *visit, r partnerintake.InboundReferral) templ.Component {
+func inboundContent(v *pageRequest, r partnerintake.InboundReferral) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

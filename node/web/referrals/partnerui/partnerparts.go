@@ -12,17 +12,17 @@ import (
 	"serasi/node/web/ui"
 )
 
-func (v *visit) partnerCode() domain.BalaiCode { return domain.BalaiCode(v.Part("mitra")) }
+func (v *pageRequest) partnerCode() domain.BalaiCode { return domain.BalaiCode(v.Part("mitra")) }
 
-func (v *visit) addPartnerScan() error {
-	f, err := v.Form(), domain.Faulty(domain.Fault{Field: "file", Words: "is missing"})
+func (v *pageRequest) addPartnerScan() error {
+	f, err := v.Form(), domain.Faulty(domain.FieldError{Field: "file", Words: "is missing"})
 	if v.Upload != nil {
 		_, err = v.Partners.AddScan(v.Ctx, v.By, v.partnerCode(), f.Trim("title"), v.Upload)
 	}
 	return v.Finish(f, err, v.showPartner, "/mitra/"+v.Part("mitra"), v.T("partner.saved"))
 }
 
-func (v *visit) openPartnerScan() error {
+func (v *pageRequest) openPartnerScan() error {
 	scan, content, err := v.Partners.OpenScan(v.Ctx, v.By, v.partnerCode(), v.Part("scan"))
 	if err != nil {
 		return err
@@ -36,7 +36,7 @@ func (v *visit) openPartnerScan() error {
 	return nil
 }
 
-func (v *visit) dropPartnerScan() error {
+func (v *pageRequest) dropPartnerScan() error {
 	err := v.Partners.DropScan(v.Ctx, v.By, v.partnerCode(), v.Part("scan"))
 	return v.Pressed(err, "/mitra/"+v.Part("mitra"), v.T("partner.saved"))
 }
@@ -46,20 +46,20 @@ func readFreePlaces(f *ui.Form) partner.FreePlaces {
 	return partner.FreePlaces{Total: parts.NumberOrInvalid(f, "total"), Free: parts.NumberOrInvalid(f, "free")}
 }
 
-func (v *visit) setPartnerPlaces() error {
+func (v *pageRequest) setPartnerPlaces() error {
 	f := v.Form()
 	err := v.Partners.SetPlaces(v.Ctx, v.By, v.partnerCode(), readFreePlaces(f))
 	return v.Finish(f, err, v.showPartner, "/mitra/"+v.Part("mitra"), v.T("partner.places.saved"))
 }
 
-func (v *visit) partnerAccountsPage() error {
+func (v *pageRequest) partnerAccountsPage() error {
 	if v.WantsTable() {
 		return v.TakeAway(v.Intake.AccountsTable(v.Ctx, v.By, v.partnerCode(), v.Lang))
 	}
 	return v.showPartnerAccounts(v.Form())
 }
 
-func (v *visit) showPartnerAccounts(f *ui.Form) error {
+func (v *pageRequest) showPartnerAccounts(f *ui.Form) error {
 	list, err := v.Intake.Accounts(v.Ctx, v.By, v.partnerCode())
 	if err != nil {
 		return err
@@ -68,7 +68,7 @@ func (v *visit) showPartnerAccounts(f *ui.Form) error {
 	return v.Present(err, ui.PageProps{Title: v.T("partner.accounts"), Head: p.Name, Form: f}, partnerAccountsBody(v, f, p, list))
 }
 
-func (v *visit) keepPartnerAccount() (err error) {
+func (v *pageRequest) keepPartnerAccount() (err error) {
 	f := v.Form()
 	var account partnerintake.PartnerAccount
 	switch id, do := domain.UserID(f.Value("akun")), f.Value("buat"); do {
@@ -94,7 +94,7 @@ func (v *visit) keepPartnerAccount() (err error) {
 	return v.Show(page, partnerLinkBody(v, *account.Link))
 }
 
-func (v *visit) agentRoleOptions() []ui.Option {
+func (v *pageRequest) agentRoleOptions() []ui.Option {
 	options := v.Options("agent.role", sliceutil.Strings(partnerintake.Roles)...)
 	for i, o := range options {
 		options[i].Hint = v.Code("agent.may", o.Value)

@@ -23,7 +23,7 @@ import (
 )
 
 //go:noinline
-func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, warnings []string) templ.Component {
+func partnerBody(v *pageRequest, f *ui.Form, p partner.Partner, others []ui.Option, warnings []string) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -132,7 +132,7 @@ func partnerBody(v *visit, f *ui.Form, p partner.Partner, others []ui.Option, wa
 }
 
 //go:noinline
-func partnerScans(v *visit, f *ui.Form, path string, p partner.Partner) templ.Component {
+func partnerScans(v *pageRequest, f *ui.Form, path string, p partner.Partner) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -243,7 +243,7 @@ func partnerScans(v *visit, f *ui.Form, path string, p partner.Partner) templ.Co
 }
 
 //go:noinline
-func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, editable bool) templ.Component {
+func freePlacesForm(v *pageRequest, f *ui.Form, action string, p partner.FreePlaces, editable bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -331,7 +331,7 @@ func freePlacesForm(v *visit, f *ui.Form, action string, p partner.FreePlaces, e
 }
 
 //go:noinline
-func partnerAccountsBody(v *visit, f *ui.Form, p partner.Partner, list []partnerintake.PartnerAccount) templ.Component {
+func partnerAccountsBody(v *pageRequest, f *ui.Form, p partner.Partner, list []partnerintake.PartnerAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -421,7 +421,7 @@ func partnerAccountsBody(v *visit, f *ui.Form, p partner.Partner, list []partner
 }
 
 //go:noinline
-func partnerAccountFold(v *visit, f *ui.Form, a partnerintake.PartnerAccount) templ.Component {
+func partnerAccountFold(v *pageRequest, f *ui.Form, a partnerintake.PartnerAccount) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -540,7 +540,7 @@ func partnerAccountFold(v *visit, f *ui.Form, a partnerintake.PartnerAccount) te
 }
 
 //go:noinline
-func publicPortOffNotice(v *visit) templ.Component {
+func publicPortOffNotice(v *pageRequest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -568,7 +568,7 @@ func publicPortOffNotice(v *visit) templ.Component {
 }
 
 //go:noinline
-func partnerLinkBody(v *visit, link access.AccountLink) templ.Component {
+func partnerLinkBody(v *pageRequest, link access.AccountLink) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -16,30 +16,31 @@ import (
 )
 
 func partnerRoutes(r router) {
-	r.Page("GET /mitra", (*visit).partnersPage, "listPartners listPartnersCSV", domain.Find, domain.SetUp)
-	r.Page("GET /mitra/baru", (*visit).newPartnerPage, web.OnlyForm, domain.SetUp)
-	r.Page("POST /mitra/baru", (*visit).addPartner, "addPartner", domain.SetUp)
-	r.Page("GET /mitra/{mitra}", web.Unfilled((*visit).showPartner), "getPartner", domain.Find, domain.SetUp)
-	r.Page("POST /mitra/{mitra}", (*visit).changePartner, "changePartner", domain.SetUp)
-	r.Page("GET /mitra/{mitra}/berkas", (*visit).toPartner, "getPartner", domain.Find, domain.SetUp)
-	r.Upload("POST /mitra/{mitra}/berkas", (*visit).addPartnerScan, "addPartnerScan", domain.SetUp)
-	r.Page("GET /mitra/{mitra}/berkas/{scan}", (*visit).openPartnerScan, "getPartnerScan", domain.Find, domain.SetUp)
-	r.Page("POST /mitra/{mitra}/berkas/{scan}", (*visit).dropPartnerScan, "dropPartnerScan", domain.SetUp)
-	r.Page("GET /mitra/{mitra}/tempat", (*visit).toPartner, "getPartner", domain.Find, domain.SetUp)
-	r.Page("POST /mitra/{mitra}/tempat", (*visit).setPartnerPlaces, "setPartnerPlaces", domain.SetUp)
-	r.Page("GET /mitra/{mitra}/akun", (*visit).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV", access.KeepPartnerAccounts)
-	r.Page("POST /mitra/{mitra}/akun", (*visit).keepPartnerAccount,
+	r.Page("GET /mitra", (*pageRequest).partnersPage, "listPartners listPartnersCSV", domain.Find, domain.SetUp)
+	r.Page("GET /mitra/baru", (*pageRequest).newPartnerPage, web.OnlyForm, domain.SetUp)
+	r.Page("POST /mitra/baru", (*pageRequest).addPartner, "addPartner", domain.SetUp)
+	r.Page("GET /mitra/{mitra}", web.Unfilled((*pageRequest).showPartner), "getPartner", domain.Find, domain.SetUp)
+	r.Page("POST /mitra/{mitra}", (*pageRequest).changePartner, "changePartner", domain.SetUp)
+	r.Page("GET /mitra/{mitra}/berkas", (*pageRequest).toPartner, "getPartner", domain.Find, domain.SetUp)
+	r.Upload("POST /mitra/{mitra}/berkas", (*pageRequest).addPartnerScan, "addPartnerScan", domain.SetUp)
+	r.Page("GET /mitra/{mitra}/berkas/{scan}", (*pageRequest).openPartnerScan, "getPartnerScan", domain.Find, domain.SetUp)
+	r.Page("POST /mitra/{mitra}/berkas/{scan}", (*pageRequest).dropPartnerScan, "dropPartnerScan", domain.SetUp)
+	r.Page("GET /mitra/{mitra}/tempat", (*pageRequest).toPartner, "getPartner", domain.Find, domain.SetUp)
+	r.Page("POST /mitra/{mitra}/tempat", (*pageRequest).setPartnerPlaces, "setPartnerPlaces", domain.SetUp)
+	r.Page("GET /mitra/{mitra}/akun", (*pageRequest).partnerAccountsPage, "listPartnerAccounts listPartnerAccountsCSV",
+		access.KeepPartnerAccounts)
+	r.Page("POST /mitra/{mitra}/akun", (*pageRequest).keepPartnerAccount,
 		"addPartnerAccount changePartnerAccount linkPartnerAccount", access.KeepPartnerAccounts)
 	inboundRoutes(r)
-	r.Open("GET /balas", (*visit).replyPage, "lookUpReply")
-	r.Open("POST /balas", (*visit).reply, "lookUpReply reply")
-	r.Public().Open("GET /balas", (*visit).replyPage, "lookUpReply")
-	r.Public().Open("POST /balas", (*visit).reply, "lookUpReply reply")
+	r.Open("GET /balas", (*pageRequest).replyPage, "lookUpReply")
+	r.Open("POST /balas", (*pageRequest).reply, "lookUpReply reply")
+	r.Public().Open("GET /balas", (*pageRequest).replyPage, "lookUpReply")
+	r.Public().Open("POST /balas", (*pageRequest).reply, "lookUpReply reply")
 	agentRoutes(r.Public())
-	r.Setting("/mitra", (*visit).partnersState)
+	r.Setting("/mitra", (*pageRequest).partnersState)
 }
 
-func (v *visit) partnersPage() error {
+func (v *pageRequest) partnersPage() error {
 	f := v.FilterForm("q")
 	if v.WantsTable() {
 		return v.TakeAway(v.Partners.Table(v.Ctx, v.By, f.Value("q"), v.Lang))
@@ -48,17 +49,17 @@ func (v *visit) partnersPage() error {
 	if err != nil {
 		return err
 	}
-	page, rest := parts.PageOf(v.Visit, all, func(p partner.Partner) string { return string(p.Code) })
+	page, rest := parts.PageOf(v.PageRequest, all, func(p partner.Partner) string { return string(p.Code) })
 	return v.ShowAmongOthers(ui.PageProps{Title: v.T("partner.title"), OwnHead: true}, partnersBody(v, f, page, len(all), rest))
 }
 
 // toPartner serves the addresses at which a refused scan or number of places is shown. Signing in returns the user there.
-func (v *visit) toPartner() error { return v.Redirect("/mitra/" + v.Part("mitra")) }
+func (v *pageRequest) toPartner() error { return v.Redirect("/mitra/" + v.Part("mitra")) }
 
-func (v *visit) newPartnerPage() error { return v.showPartner(v.DraftForm("mitra", "")) }
+func (v *pageRequest) newPartnerPage() error { return v.showPartner(v.DraftForm("mitra", "")) }
 
 // showPartner shows a partner, or the form for a new one. What was typed into one of its forms stays.
-func (v *visit) showPartner(f *ui.Form) error {
+func (v *pageRequest) showPartner(f *ui.Form) error {
 	all, err := v.Partners.Partners(v.Ctx, v.By, "")
 	if err != nil {
 		return err
@@ -82,13 +83,13 @@ func (v *visit) showPartner(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("partner.one"), Head: p.Name, Form: f}, partnerBody(v, f, p, others, warnings))
 }
 
-func (v *visit) addPartner() error {
+func (v *pageRequest) addPartner() error {
 	f := v.DraftForm("mitra", "")
 	p, err := v.Partners.Add(v.Ctx, v.By, ui.Read[partner.Details](f))
 	return v.Finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.T("partner.saved"))
 }
 
-func (v *visit) changePartner() error {
+func (v *pageRequest) changePartner() error {
 	f := v.Form()
 	p, err := v.Partners.Change(v.Ctx, v.By, v.partnerCode(), v.Version(), ui.Read[partner.Details](f))
 	return v.Finish(f, err, v.showPartner, "/mitra/"+string(p.Code), v.T("partner.saved"))
@@ -96,15 +97,15 @@ func (v *visit) changePartner() error {
 
 // replyPage is for whoever has a letter with a reply code. It shows nothing of
 // the person the letter is about.
-func (v *visit) replyPage() error {
-	return v.Show(ui.PageProps{Title: v.T("reply.title")}, replyBody(v, v.Form(), referral.OutsideNote{}, false))
+func (v *pageRequest) replyPage() error {
+	return v.Show(ui.PageProps{Title: v.T("reply.title")}, replyBody(v, v.Form(), referral.PartnerReferralNote{}, false))
 }
 
-func (v *visit) reply() error {
+func (v *pageRequest) reply() error {
 	f := v.Form()
 	note, err := v.Partners.Note(v.Ctx, v.RemoteHost(), f.Value("code"))
 	if err == nil && f.Value("buat") == "jawab" {
-		err = v.Partners.ReplyTo(v.Ctx, v.RemoteHost(), f.Value("code"), referralparts.ReplyOf(v.Visit, f))
+		err = v.Partners.ReplyTo(v.Ctx, v.RemoteHost(), f.Value("code"), referralparts.ReplyOf(v.PageRequest, f))
 		v.ShownOnce = err == nil
 	}
 	if err != nil && !v.MarkFaults(f, err) {
@@ -117,7 +118,7 @@ func partnerOption(p partner.Partner) ui.Option {
 	return ui.Option{Value: string(p.Code), Label: p.Name}
 }
 
-func (v *visit) partnersState() (ui.Setting, error) {
+func (v *pageRequest) partnersState() (ui.Setting, error) {
 	all, err := v.Partners.Partners(v.Ctx, v.By, "")
 	return v.CountedSetting("settings.partners.known", len(all), ""), err
 }

@@ -21,7 +21,7 @@ import (
 )
 
 //go:noinline
-func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, rest parts.Rest) templ.Component {
+func partnersBody(v *pageRequest, f *ui.Form, page []partner.Partner, found int, rest parts.Rest) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -125,7 +125,7 @@ func partnersBody(v *visit, f *ui.Form, page []partner.Partner, found int, rest 
 }
 
 //go:noinline
-func partnerForm(v *visit, f *ui.Form, p partner.Partner, others []ui.Option) templ.Component {
+func partnerForm(v *pageRequest, f *ui.Form, p partner.Partner, others []ui.Option) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -523,7 +523,7 @@ func partnerForm(v *visit, f *ui.Form, p partner.Partner, others []ui.Option) te
 // replyBody is the public page: a code, then an answer. It shows nothing of the person.
 //
 //go:noinline
-func replyBody(v *visit, f *ui.Form, note referral.OutsideNote, done bool) templ.Component {
+func replyBody(v *pageRequest, f *ui.Form, note referral.PartnerReferralNote, done bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -630,7 +630,7 @@ func replyBody(v *visit, f *ui.Form, note referral.OutsideNote, done bool) templ
 // replyForm takes the answer of a partner. At the desk it is known who answers, and to which letter.
 //
 //go:noinline
-func replyForm(v *visit, f *ui.Form, about parts.Facts, atDesk bool) templ.Component {
+func replyForm(v *pageRequest, f *ui.Form, about parts.Facts, atDesk bool) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

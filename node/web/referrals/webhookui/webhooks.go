@@ -27,34 +27,34 @@ type Deps struct {
 
 // Pages returns the pages of webhooks.
 func Pages(d Deps) web.Section {
-	r := web.NewRouter(func(v *web.Visit) *visit { return &visit{Visit: v, Deps: d} })
-	r.Page("GET /mitra/{mitra}/webhook", func(v *visit) error { return v.show(v.Form()) },
+	r := web.NewRouter(func(v *web.PageRequest) *pageRequest { return &pageRequest{PageRequest: v, Deps: d} })
+	r.Page("GET /mitra/{mitra}/webhook", func(v *pageRequest) error { return v.show(v.Form()) },
 		"getWebhook listWebhookDeliveries", partnerapp.Right)
-	r.Page("POST /mitra/{mitra}/webhook", (*visit).act,
+	r.Page("POST /mitra/{mitra}/webhook", (*pageRequest).act,
 		"setWebhook removeWebhook renewWebhookSecret sendWebhookAgain", partnerapp.Right)
 	return r.Section()
 }
 
 // Part returns what the page of a program says of its webhook.
-func Part(webhooks *webhook.Service) func(*web.Visit, partnerapp.App) (templ.Component, error) {
-	return func(v *web.Visit, app partnerapp.App) (templ.Component, error) {
+func Part(webhooks *webhook.Service) func(*web.PageRequest, partnerapp.App) (templ.Component, error) {
+	return func(v *web.PageRequest, app partnerapp.App) (templ.Component, error) {
 		w, err := webhooks.Get(v.Ctx, v.By, app.Partner)
 		if err != nil || w.URL == "" && !slices.Contains(app.Scopes, partnerapp.Changes) {
 			return nil, err
 		}
-		return part(&visit{Visit: v, Deps: Deps{Webhooks: webhooks}}, w), nil
+		return part(&pageRequest{PageRequest: v, Deps: Deps{Webhooks: webhooks}}, w), nil
 	}
 }
 
-// visit is a request, with the services that these pages use.
-type visit struct {
-	*web.Visit
+// pageRequest is a request, with the services that these pages use.
+type pageRequest struct {
+	*web.PageRequest
 	Deps
 }
 
-func (v *visit) code() domain.BalaiCode { return domain.BalaiCode(v.Part("mitra")) }
+func (v *pageRequest) code() domain.BalaiCode { return domain.BalaiCode(v.Part("mitra")) }
 
-func (v *visit) show(f *ui.Form) error {
+func (v *pageRequest) show(f *ui.Form) error {
 	cursor, limit := v.Paging()
 	w, err := v.Webhooks.Get(v.Ctx, v.By, v.code())
 	if err != nil {
@@ -68,7 +68,7 @@ func (v *visit) show(f *ui.Form) error {
 	return v.Show(ui.PageProps{Title: v.T("webhook.title"), Head: v.T("webhook.of", "name", w.Name), Lead: v.state(w), Form: f}, body(v, f, w, log))
 }
 
-func (v *visit) act() (err error) {
+func (v *pageRequest) act() (err error) {
 	var w webhook.Webhook
 	f, told := v.Form(), v.T("care.saved")
 	switch f.Value("buat") {
@@ -89,7 +89,7 @@ func (v *visit) act() (err error) {
 	return v.Finish(f, err, v.show, pathOf(v.code()), told)
 }
 
-func (v *visit) state(w webhook.Webhook) string {
+func (v *pageRequest) state(w webhook.Webhook) string {
 	switch {
 	case w.URL == "":
 		return v.T("webhook.state.none")
@@ -105,7 +105,7 @@ func (v *visit) state(w webhook.Webhook) string {
 	return v.T("webhook.state.well", "when", i18n.Time(v.Ctx, w.Delivered))
 }
 
-func (v *visit) chips(w webhook.Webhook) (chips []ui.NavItem) {
+func (v *pageRequest) chips(w webhook.Webhook) (chips []ui.NavItem) {
 	for _, state := range []string{"", webhook.Waiting, webhook.Failed} {
 		chip := v.FilterChip("lihat", state, v.T("webhook.log."+cmp.Or(state, "all")))
 		chip.Count = map[string]int{webhook.Waiting: w.Waiting, webhook.Failed: w.Failed}[state]
@@ -114,7 +114,7 @@ func (v *visit) chips(w webhook.Webhook) (chips []ui.NavItem) {
 	return chips
 }
 
-func (v *visit) line(w webhook.Webhook, d webhook.WebhookDelivery) ui.LineProps {
+func (v *pageRequest) line(w webhook.Webhook, d webhook.WebhookDelivery) ui.LineProps {
 	p := ui.LineProps{
 		Note: d.ID[:8], When: v.T("webhook.log." + d.State), WhenNote: v.NearMoment(d.At), Late: d.State == webhook.Failed,
 		What: v.T("webhook.try.none"),
@@ -128,7 +128,7 @@ func (v *visit) line(w webhook.Webhook, d webhook.WebhookDelivery) ui.LineProps 
 	return p
 }
 
-func (v *visit) outcome(t webhook.WebhookTry) string {
+func (v *pageRequest) outcome(t webhook.WebhookTry) string {
 	switch {
 	case t.Fault != "":
 		return v.T("webhook.fault." + t.Fault)
@@ -141,7 +141,7 @@ func (v *visit) outcome(t webhook.WebhookTry) string {
 }
 
 // tries says nothing of an event that went through at once.
-func (v *visit) tries(w webhook.Webhook, d webhook.WebhookDelivery) string {
+func (v *pageRequest) tries(w webhook.Webhook, d webhook.WebhookDelivery) string {
 	var said []string
 	if len(d.Tries) > 1 {
 		said = append(said, v.T("webhook.tries", "n", len(d.Tries), "when", i18n.Time(v.Ctx, d.Tries[0].At)))

@@ -16,7 +16,7 @@ import (
 )
 
 //go:noinline
-func part(v *visit, w webhook.Webhook) templ.Component {
+func part(v *pageRequest, w webhook.Webhook) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -109,7 +109,7 @@ func part(v *visit, w webhook.Webhook) templ.Component {
 }
 
 //go:noinline
-func addressField(v *visit, f *ui.Form) templ.Component {
+func addressField(v *pageRequest, f *ui.Form) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -135,7 +135,7 @@ func addressField(v *visit, f *ui.Form) templ.Component {
 }
 
 //go:noinline
-func body(v *visit, f *ui.Form, w webhook.Webhook, log domain.Page[webhook.WebhookDelivery]) templ.Component {
+func body(v *pageRequest, f *ui.Form, w webhook.Webhook, log domain.Page[webhook.WebhookDelivery]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -334,7 +334,7 @@ func body(v *visit, f *ui.Form, w webhook.Webhook, log domain.Page[webhook.Webho
 }
 
 //go:noinline
-func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log domain.Page[webhook.WebhookDelivery]) templ.Component {
+func keptBody(v *pageRequest, f *ui.Form, w webhook.Webhook, log domain.Page[webhook.WebhookDelivery]) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {
@@ -494,7 +494,7 @@ func keptBody(v *visit, f *ui.Form, w webhook.Webhook, log domain.Page[webhook.W
 }
 
 //go:noinline
-func secretBody(v *visit, w webhook.Webhook) templ.Component {
+func secretBody(v *pageRequest, w webhook.Webhook) templ.Component {
 	return templruntime.GeneratedTemplate(func(templ_7745c5c3_Input templruntime.GeneratedComponentInput) (templ_7745c5c3_Err error) {
 		templ_7745c5c3_W, ctx := templ_7745c5c3_Input.Writer, templ_7745c5c3_Input.Context
 		if templ_7745c5c3_CtxErr := ctx.Err(); templ_7745c5c3_CtxErr != nil {

@@ -117,7 +117,7 @@ func (a Commands) needNewLogin(login *string, question string) error {
 		if err := a.Need(login, "login", question); err != nil {
 			return err
 		}
-		faults := staffing.LoginFaults(*login)
+		faults := staffing.LoginFieldErrors(*login)
 		if len(faults) == 0 {
 			return nil
 		}

@@ -39,7 +39,7 @@ func (a Commands) userAdd() *cobra.Command {
 				return err
 			}
 			if len(in.Roles) == 0 {
-				return exit.Usagef("--role", "%s", domain.Joined(staffing.Roles))
+				return exit.Usagef("--role", "%s", domain.JoinCodes(staffing.Roles))
 			}
 			c, err := a.UserClient()
 			if err != nil {

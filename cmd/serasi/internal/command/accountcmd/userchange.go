@@ -49,7 +49,7 @@ func (a Commands) userChange() *cobra.Command {
 }
 
 func (a Commands) roleUsage() string {
-	return a.T("peran; boleh diulang: ", "role, or its name on the English pages; may be repeated: ") + domain.Joined(staffing.Roles)
+	return a.T("peran; boleh diulang: ", "role, or its name on the English pages; may be repeated: ") + domain.JoinCodes(staffing.Roles)
 }
 
 // storedRoles translates roles that were typed as the English pages show them, such as "social worker".

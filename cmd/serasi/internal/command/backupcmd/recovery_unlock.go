@@ -95,7 +95,7 @@ func (a Commands) replaceRootKey(cmd *cobra.Command, s nodeconfig.Settings, reco
 		"The data folder has a new root key. The old one no longer opens it."))
 	if s.ConfigFile != "" { // that file may have stayed on the old machine
 		saved, _ := datadir.SavedSettings(cfg) // the new root key must be kept even without them
-		a.RestoreSettings(cmd, saved, &member.Made{})
+		a.RestoreSettings(cmd, saved, &member.SetupResult{})
 	}
 	a.SuggestNext("run")
 	return nil

@@ -29,7 +29,7 @@ const RestoredPrefix = "restored-"
 
 // RestoreSettings gives a restored node the settings of the lost one, and points the review links at them.
 // The data is back already, so a failure is only a warning.
-func (a Commands) RestoreSettings(cmd *cobra.Command, saved map[string]string, made *member.Made) {
+func (a Commands) RestoreSettings(cmd *cobra.Command, saved map[string]string, made *member.SetupResult) {
 	if len(saved) == 0 {
 		a.Tell("%s", a.T("Salinan ini tidak memuat setelan. serasi setup menanyakan yang kurang.",
 			"This copy holds no settings. serasi setup asks for what is missing."))

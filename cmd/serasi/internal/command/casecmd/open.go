@@ -57,7 +57,7 @@ func (a Commands) intakeFlags(f *pflag.FlagSet, in *intake) {
 	f.StringVar(&in.body.Source, "source", "", a.T("cara masuk", "how the person came"))
 	f.StringVar(&in.body.Alert, "alert", "", a.T("yang harus segera diketahui, misalnya kejang", "what must be known at once, such as seizures"))
 	f.StringVar(&in.body.Mode, "mode", "", "SRP, SEP, OSS")
-	f.StringVar(&in.body.Cluster, "cluster", "", a.T("klaster: ", "cluster: ")+domain.Joined(importexport.ClusterNames(time.Now())))
+	f.StringVar(&in.body.Cluster, "cluster", "", a.T("klaster: ", "cluster: ")+domain.JoinCodes(importexport.ClusterNames(time.Now())))
 	f.StringSliceVar(&in.body.PPKS, "ppks", nil, "01-26")
 	f.StringSliceVar(&in.body.Ragam, "ragam", nil, "fisik, intelektual, mental, sensorik")
 	f.StringSliceVar(&in.body.Secrecy, "secrecy", nil, "ABH, NAPZA, HIV, TPPO")

@@ -21,7 +21,7 @@ func (a Commands) TodayCommand() *cobra.Command {
 		Short: a.T("Yang menunggu Anda, yang mendesak dulu", "List your tasks, the most urgent first"),
 		Args:  cobra.NoArgs,
 		RunE: a.AsUser(func(ctx context.Context, c *client.Client, _ []string) error {
-			return a.showErrands(cli.Convert[tasklist.Errands](c.ListErrands(ctx, q)))
+			return a.showTasks(cli.Convert[tasklist.TaskItems](c.ListErrands(ctx, q)))
 		}),
 	}
 	q.Limit = cmd.Flags().Int("limit", 50, a.T("paling banyak, 1 sampai 200", "at most, 1 to 200"))
@@ -29,7 +29,7 @@ func (a Commands) TodayCommand() *cobra.Command {
 	return cmd
 }
 
-func (a Commands) showErrands(page tasklist.Errands, err error) error {
+func (a Commands) showTasks(page tasklist.TaskItems, err error) error {
 	if err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (a Commands) showErrands(page tasklist.Errands, err error) error {
 }
 
 // taskWords says what waits and what it is about, as the pages do.
-func taskWords(l domain.Language, e tasklist.Errand) (what, about string) {
+func taskWords(l domain.Language, e tasklist.TaskItem) (what, about string) {
 	books, err := i18n.OpenWithUnit(time.Local, l.Unit())
 	if err != nil {
 		return e.Kind, e.Words

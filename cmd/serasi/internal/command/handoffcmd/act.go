@@ -58,7 +58,7 @@ func (a Commands) handoffAct(x act) *cobra.Command {
 	f := cmd.Flags()
 	f.StringVar(&in.Text, "text", "", a.T("pesan untuk balai lain (terenkripsi)", "message to the other balai (sealed)"))
 	if x.reason {
-		f.StringVar(&in.Reason, "reason", "", a.T("alasan: ", "reason: ")+domain.Joined(referral.ActReasons(x.name)))
+		f.StringVar(&in.Reason, "reason", "", a.T("alasan: ", "reason: ")+domain.JoinCodes(referral.ActReasons(x.name)))
 	}
 	if x.redirect {
 		f.StringVar(&in.Redirect, "redirect", "", a.T("kode balai yang disarankan", "code of the balai that may help"))

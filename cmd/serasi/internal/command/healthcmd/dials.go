@@ -9,7 +9,7 @@ import (
 )
 
 // dialsText says what the last dial of each balai met. Neighbours with the same next step share it.
-func (a Commands) dialsText(x health.Ailment) string {
+func (a Commands) dialsText(x health.Finding) string {
 	var b strings.Builder
 	for i, d := range x.Dials {
 		met := strings.TrimSpace(string(d.Balai)+" "+d.Address) + ": " + d.Words

@@ -80,7 +80,7 @@ func (a Commands) checkRunningNode(cmd *cobra.Command, strict bool) error {
 	switch {
 	case found.Lamp == health.CutOff:
 		return &exit.Error{Code: exit.NoQuorum, Message: found.Title}
-	case len(found.Ailments) > 0, strict && (len(found.Unready()) > 0 || len(found.Readiness) == 0):
+	case len(found.Findings) > 0, strict && (len(found.Unready()) > 0 || len(found.Readiness) == 0):
 		return &exit.Error{Code: exit.Unhealthy, Message: found.Title}
 	}
 	return nil
@@ -113,7 +113,7 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 		words = strings.Join(strings.Fields(a.Explain(wrong).Error()), " ")
 	}
 	found := monitor.Diagnose(cfg, words)
-	if len(found.Ailments) == 0 {
+	if len(found.Findings) == 0 {
 		found.Title = "The node does not run. No fault was found, so it may only need a start."
 	}
 	found = found.In(a.Language())
@@ -122,7 +122,7 @@ func (a Commands) checkStoppedNode(cmd *cobra.Command) error {
 	if err := a.ShowCheckup(shown); err != nil {
 		return err
 	}
-	if len(found.Ailments) > 0 {
+	if len(found.Findings) > 0 {
 		a.tellWayBack(nil)
 		return &exit.Error{Code: exit.Unhealthy, Message: found.Title}
 	}
@@ -141,10 +141,10 @@ func (a Commands) tellWayBack(running *health.Checkup) {
 	}
 }
 
-// foldAlike makes one entry of the ailments that differ only in their balai.
-func foldAlike(all []health.Ailment) (folded []health.Ailment) {
+// foldAlike makes one entry of the findings that differ only in their balai.
+func foldAlike(all []health.Finding) (folded []health.Finding) {
 	for _, x := range all {
-		i := slices.IndexFunc(folded, func(y health.Ailment) bool {
+		i := slices.IndexFunc(folded, func(y health.Finding) bool {
 			return x.Balai != "" && y.Code == x.Code && y.Severity == x.Severity
 		})
 		if i < 0 {
@@ -171,12 +171,12 @@ func (a Commands) ShowCheckup(c health.Checkup) error {
 	var b strings.Builder
 	line := func(format string, args ...any) { _, _ = fmt.Fprintf(&b, format+"\n", args...) }
 	colour := terminal.Green
-	if len(c.Ailments)+len(c.Unready()) > 0 {
+	if len(c.Findings)+len(c.Unready()) > 0 {
 		colour = terminal.Amber
 	}
 	line("%s", a.Paint(colour, format.Plain(c.Title)))
 	b.WriteString(a.membershipText(c))
-	for _, x := range foldAlike(c.Ailments) {
+	for _, x := range foldAlike(c.Findings) {
 		mark, tone := "!", terminal.Amber
 		if x.Severity == health.Grave {
 			mark, tone = "X", terminal.Red

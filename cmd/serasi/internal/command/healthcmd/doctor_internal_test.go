@@ -8,10 +8,10 @@ import (
 )
 
 func TestABalaiWithTwoFaultsHasOnePhoneLine(t *testing.T) {
-	reportOf := func(balai domain.BalaiCode) health.Ailment {
-		return health.Ailment{Code: "peer.ill", Balai: balai, Silent: []health.Silent{{Balai: balai}}}
+	reportOf := func(balai domain.BalaiCode) health.Finding {
+		return health.Finding{Code: "peer.ill", Balai: balai, Silent: []health.Silent{{Balai: balai}}}
 	}
-	folded := foldAlike([]health.Ailment{reportOf("MGL"), reportOf("MGL"), reportOf("BKS")})
+	folded := foldAlike([]health.Finding{reportOf("MGL"), reportOf("MGL"), reportOf("BKS")})
 	if len(folded) != 1 || len(folded[0].Silent) != 2 {
 		t.Errorf("%+v", folded)
 	}

@@ -90,17 +90,17 @@ func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 		return a.setFirstKey(cmd, in)
 	}
 	founding := member.Founding{K: in.k, Seats: in.seats, InPlace: in.inPlace}
-	found := func(cfg datadir.Config) (member.Made, error) {
+	found := func(cfg datadir.Config) (member.SetupResult, error) {
 		if err := a.foundingOfficers(&founding, in); err != nil {
-			return member.Made{}, err
+			return member.SetupResult{}, err
 		}
 		founding.K = cmp.Or(founding.K, len(founding.Officers)/2+1)
-		create := func() (member.Made, error) { return member.Init(cmd.Context(), cfg, founding) }
+		create := func() (member.SetupResult, error) { return member.Init(cmd.Context(), cfg, founding) }
 		if founding.InPlace {
 			return create()
 		}
 		if err := errors.Join(cfg.Check(), founding.Check()); err != nil { // before anybody copies a sheet
-			return member.Made{}, err
+			return member.SetupResult{}, err
 		}
 		return a.withBackups(cmd.Context(), cfg, in.origin, founding.Code, create)
 	}
@@ -129,7 +129,7 @@ func (a Commands) init(cmd *cobra.Command, in initFlags) error {
 }
 
 // changeNode is makeNode for the node that the folder holds.
-func (a Commands) changeNode(cmd *cobra.Command, do func(datadir.Config) (member.Made, error)) error {
+func (a Commands) changeNode(cmd *cobra.Command, do func(datadir.Config) (member.SetupResult, error)) error {
 	cfg, err := nodeconfig.Stored(a.App, cmd)
 	if err != nil {
 		return err
@@ -145,7 +145,7 @@ func (a Commands) changeNode(cmd *cobra.Command, do func(datadir.Config) (member
 }
 
 // madeAndRun shows what was made, and runs it if that was asked for.
-func (a Commands) madeAndRun(cmd *cobra.Command, made member.Made) error {
+func (a Commands) madeAndRun(cmd *cobra.Command, made member.SetupResult) error {
 	if !a.RunAfterwards || a.DryRun || buildinfo.IsPackageDir(a.Dir) {
 		return a.showMade(made)
 	}
@@ -167,7 +167,7 @@ func (a Commands) askCodeAndZone(in *initFlags) error {
 // makeNew is makeNode for a new node: default ports on which something else
 // listens are replaced by free ones, which go into its settings. Ports that the operator
 // chose stay, and run reports if they are taken.
-func (a Commands) makeNew(cmd *cobra.Command, do func(datadir.Config) (member.Made, error)) (member.Made, error) {
+func (a Commands) makeNew(cmd *cobra.Command, do func(datadir.Config) (member.SetupResult, error)) (member.SetupResult, error) {
 	a.AnyPorts = true
 	return a.makeNode(cmd, do)
 }
@@ -211,7 +211,7 @@ func freeFrom(addr string) string {
 
 // makeNode prepares the folder, which is empty or not there, lets do fill it, and
 // keeps the settings. It removes what it made if do fails.
-func (a Commands) makeNode(cmd *cobra.Command, do func(datadir.Config) (member.Made, error)) (made member.Made, err error) {
+func (a Commands) makeNode(cmd *cobra.Command, do func(datadir.Config) (member.SetupResult, error)) (made member.SetupResult, err error) {
 	if a.DryRun {
 		return a.rehearse(cmd, do)
 	}
@@ -265,7 +265,7 @@ func (a Commands) dryFlag(cmd *cobra.Command) {
 
 // rehearse makes the node in a scratch folder and throws it away: what would go
 // wrong goes wrong there.
-func (a Commands) rehearse(cmd *cobra.Command, do func(datadir.Config) (member.Made, error)) (made member.Made, err error) {
+func (a Commands) rehearse(cmd *cobra.Command, do func(datadir.Config) (member.SetupResult, error)) (made member.SetupResult, err error) {
 	c, err := nodeconfig.Load(a.App, cmd)
 	if err != nil {
 		return made, err
@@ -299,7 +299,7 @@ func (a Commands) removeCreated() {
 	}
 }
 
-func (a Commands) showMade(made member.Made) error {
+func (a Commands) showMade(made member.SetupResult) error {
 	if a.DryRun {
 		made.Review = [2]string{} // they would open nothing
 	}

@@ -28,11 +28,11 @@ func (a Commands) JoinCommand() *cobra.Command {
 				return err
 			}
 			if o.inPlace {
-				return a.changeNode(cmd, func(cfg datadir.Config) (member.Made, error) {
+				return a.changeNode(cmd, func(cfg datadir.Config) (member.SetupResult, error) {
 					return member.Move(cmd.Context(), cfg, nil, "", invitation)
 				})
 			}
-			do := func(cfg datadir.Config) (member.Made, error) {
+			do := func(cfg datadir.Config) (member.SetupResult, error) {
 				return a.join(cmd.Context(), cfg, o, zone, invitation)
 			}
 			if o.from != "" {
@@ -41,7 +41,7 @@ func (a Commands) JoinCommand() *cobra.Command {
 					return err
 				}
 				defer func() { _ = backup.Close() }()
-				do = func(cfg datadir.Config) (member.Made, error) {
+				do = func(cfg datadir.Config) (member.SetupResult, error) {
 					return member.Move(cmd.Context(), cfg, backup, recovery, invitation)
 				}
 			} else if err := a.Need(&zone, "zone", a.T("Zona waktu (WIB, WITA, WIT)", "Time zone (WIB, WITA, WIT)")); err != nil {
@@ -70,18 +70,18 @@ func (a Commands) JoinCommand() *cobra.Command {
 }
 
 // join checks what was typed before anybody copies a recovery sheet, and then makes the node.
-func (a Commands) join(ctx context.Context, cfg datadir.Config, o origin, zone, invitation string) (member.Made, error) {
+func (a Commands) join(ctx context.Context, cfg datadir.Config, o origin, zone, invitation string) (member.SetupResult, error) {
 	invited, err := member.ParseInvitation(invitation)
 	if err != nil {
-		return member.Made{}, err
+		return member.SetupResult{}, err
 	}
 	if _, err := datadir.Zone(zone); err != nil {
-		return member.Made{}, err
+		return member.SetupResult{}, err
 	}
 	if err := cfg.Check(); err != nil {
-		return member.Made{}, err
+		return member.SetupResult{}, err
 	}
-	return a.withBackups(ctx, cfg, o, invited.Code, func() (member.Made, error) { return member.Join(ctx, cfg, zone, invitation) })
+	return a.withBackups(ctx, cfg, o, invited.Code, func() (member.SetupResult, error) { return member.Join(ctx, cfg, zone, invitation) })
 }
 
 func (a Commands) tellFiled() {

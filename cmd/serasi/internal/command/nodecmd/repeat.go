@@ -78,7 +78,7 @@ func (a Commands) madeBySame(cmd *cobra.Command) (madeNode, bool) {
 }
 
 // noteMadeBy only warns of a failure, because the node is made all the same.
-func (a Commands) noteMadeBy(cmd *cobra.Command, made member.Made) {
+func (a Commands) noteMadeBy(cmd *cobra.Command, made member.SetupResult) {
 	digest := a.commandDigest(cmd)
 	if digest == "" {
 		return

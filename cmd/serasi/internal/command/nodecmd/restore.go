@@ -59,14 +59,14 @@ func (a Commands) RestoreCommand() *cobra.Command {
 				return err
 			}
 			uninvited := r.Invitation == "" && !datadir.RestoreUnfinished(a.Dir)
-			if r.File == nil && (uninvited || a.DryRun || r.FileOnly || r.UndoNoes) {
+			if r.File == nil && (uninvited || a.DryRun || r.FileOnly || r.UndoRevocations) {
 				return exit.Usagef("FILE", "%s", a.T("sebutkan cadangan, atau ambil dari server cadangan dengan --invitation (tanpa --dry-run)",
 					"name a backup, or fetch from the backup peers with --invitation (and no --dry-run)"))
 			}
 			if r.Recovery, err = backupcmd.New(a.App).RecoveryKey(recovery); err != nil {
 				return err
 			}
-			r.From, r.AskKeepers = strings.ToUpper(r.From), a.IsStep
+			r.From, r.AskBackupPeers = strings.ToUpper(r.From), a.IsStep
 			return a.restore(cmd, r)
 		},
 	}
@@ -74,7 +74,7 @@ func (a Commands) RestoreCommand() *cobra.Command {
 	cmd.Flags().StringVar(&recovery, "recovery", "", a.T("berkas kunci pemulihan", "file of the recovery key"))
 	cmd.Flags().BoolVar(&r.FileOnly, "file-only", false, a.T("dengan --invitation: pakai FILE walau server cadangan punya yang lebih baru",
 		"with --invitation: take FILE although the backup peers have newer work"))
-	cmd.Flags().BoolVar(&r.UndoNoes, "undo-erasures", false, a.T("sesudah pencurian: pakai FILE apa adanya, tanpa penghapusan, penarikan, dan pencabutan akses sesudahnya",
+	cmd.Flags().BoolVar(&r.UndoRevocations, "undo-erasures", false, a.T("sesudah pencurian: pakai FILE apa adanya, tanpa penghapusan, penarikan, dan pencabutan akses sesudahnya",
 		"after a theft: take FILE as it is, without the erasures, withdrawals and ends of access since"))
 	cmd.Flags().StringVar(&r.From, "from", "", a.T("server cadangan yang salinannya berlaku, bila yang lain tidak menjawab atau isinya berbeda",
 		"the backup peer whose copy counts, if the other is silent or differs"))
@@ -97,7 +97,7 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 		return err
 	}
 	if a.DryRun {
-		r.Invitation, r.UndoNoes = "", true // it asks nobody, for admission or else
+		r.Invitation, r.UndoRevocations = "", true // it asks nobody, for admission or else
 	}
 	ctx, giveUp := context.WithCancelCause(cmd.Context())
 	defer giveUp(nil)
@@ -117,12 +117,12 @@ func (a Commands) restore(cmd *cobra.Command, r peerbackup.Restoring) error {
 	r.Hindered = func(err error) { a.Tell("%s", a.Paint(terminal.Amber, a.Explain(err).Message)) }
 	r.LeaveUnfinished = !a.DryRun // until the settings are written
 	var got peerbackup.Restored
-	made, err := a.makeNode(cmd, func(cfg datadir.Config) (_ member.Made, err error) {
+	made, err := a.makeNode(cmd, func(cfg datadir.Config) (_ member.SetupResult, err error) {
 		got, err = peerbackup.Restore(ctx, cfg, r)
 		if datadir.RestoreUnfinished(cfg.Dir) {
 			a.CreatedFiles = nil // the next try needs the same root key
 		}
-		return got.Made, err
+		return got.SetupResult, err
 	})
 	if err != nil && errors.Is(context.Cause(ctx), errNotApproved) {
 		return &exit.Error{

@@ -14,15 +14,15 @@ import (
 
 // withBackups lets create make a node, and gives that node its recovery key.
 func (a Commands) withBackups(
-	ctx context.Context, cfg datadir.Config, o origin, balai string, create func() (member.Made, error),
-) (member.Made, error) {
+	ctx context.Context, cfg datadir.Config, o origin, balai string, create func() (member.SetupResult, error),
+) (member.SetupResult, error) {
 	if !a.makesRecoveryKey(cfg, o) {
 		return create()
 	}
 	backups := backupcmd.New(a.App)
 	sheet, err := backups.HandOverFirstSheet(balai, o.sheet)
 	if err != nil {
-		return member.Made{}, err
+		return member.SetupResult{}, err
 	}
 	made, err := create()
 	if err != nil {

@@ -213,7 +213,7 @@ func (g *guide) finish(isPartOfSetup bool) {
 	if g.checkup.AwaitsBackupPeers && !g.facts.Done[restoreplan.Fetch] {
 		g.Tell("%s", g.Paint(terminal.Amber, g.silentPeerWords()))
 	}
-	if len(g.checkup.Ailments)+len(g.checkup.Unready()) > 0 {
+	if len(g.checkup.Findings)+len(g.checkup.Unready()) > 0 {
 		g.Tell("%s %s", g.T("Yang masih perlu dilihat:", "For what still needs a look:"), g.CommandLine("doctor"))
 	}
 }

@@ -238,7 +238,7 @@ const settleTime = time.Minute
 func maySettle(checkup health.Checkup) bool {
 	open := checkup.Unready()
 	hasPeers := !slices.ContainsFunc(open, func(item health.ReadinessItem) bool { return item.ID == health.ItemBackupPeers })
-	mayPass := slices.ContainsFunc(checkup.Ailments, func(a health.Ailment) bool { return a.Code != "key.sheet-file" })
+	mayPass := slices.ContainsFunc(checkup.Findings, func(a health.Finding) bool { return a.Code != "key.sheet-file" })
 	return mayPass || slices.ContainsFunc(open, func(item health.ReadinessItem) bool {
 		return item.State == health.ItemUnknown || item.ID == health.ItemWatched && hasPeers
 	})
@@ -294,7 +294,7 @@ func (s *setup) conclude(ctx context.Context) error {
 	if err := healthcmd.New(s.App).ShowCheckup(checkup); err != nil {
 		return err
 	}
-	if len(checkup.Unready()) > 0 || len(checkup.Ailments) > 0 {
+	if len(checkup.Unready()) > 0 || len(checkup.Findings) > 0 {
 		return &exit.Error{Code: exit.Unhealthy, Message: checkup.Title, Hint: s.resumeHint()}
 	}
 	return nil

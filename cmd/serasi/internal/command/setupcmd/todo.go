@@ -33,9 +33,9 @@ func (s *setup) stopFor(t task) error {
 
 // listOpenItems adds what the node itself knows to wait for a person.
 func (s *setup) listOpenItems(checkup health.Checkup) {
-	for _, ailment := range checkup.Ailments {
-		if ailment.Code == awaitsOfficers {
-			s.todo = append(s.todo, task{ID: taskApproval, Step: ailment.Step, Command: ailment.Command})
+	for _, finding := range checkup.Findings {
+		if finding.Code == awaitsOfficers {
+			s.todo = append(s.todo, task{ID: taskApproval, Step: finding.Step, Command: finding.Command})
 		}
 	}
 	for _, item := range checkup.Readiness {

@@ -52,7 +52,7 @@ func (s *setup) profileOf(answer string) (directory.Profile, error) {
 	typed := s.identityOf(answer)
 	id := directory.BalaiIdentity{Sentra: typed.Sentra, Name: typed.Name, Region: typed.Region}
 	p, err := directory.NewProfile(anyCode, "").WithIdentity(id)
-	lacksRegion := slices.ContainsFunc(domain.Faults(err), func(f domain.Fault) bool { return f.Field == "region" })
+	lacksRegion := slices.ContainsFunc(domain.FieldErrors(err), func(f domain.FieldError) bool { return f.Field == "region" })
 	if lacksRegion && s.atTerminal() {
 		if id.Region, err = s.Ask("region", s.regionQuestion()); err != nil {
 			return p, err

@@ -223,7 +223,7 @@ func (c Settings) NodeConfig(a *cli.App) (datadir.Config, error) {
 			ACME:        c.PublicACME,
 			ACMETerms:   c.PublicACMETerms,
 			ACMEMail:    c.PublicACMEMail,
-			Carrier:     c.PublicCarrier,
+			Relay:       c.PublicRelay,
 			Resolver:    c.PublicResolver,
 			Passes:      c.CarryPublic,
 		},

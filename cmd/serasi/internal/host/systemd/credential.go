@@ -86,7 +86,7 @@ func ReplaceKey(a *cli.App, store rootkey.Store) error {
 	if err != nil {
 		return err
 	}
-	err = store.Replace(choice, func(credential string) error { return RunAsUnit(a, store.Name+":"+credential) })
+	err = store.Replace(choice, func(credential string) error { return runAsUnit(a, store.Name+":"+credential) })
 	if _, isReported := errors.AsType[*exit.Error](err); isReported {
 		return err
 	}

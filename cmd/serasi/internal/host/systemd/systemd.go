@@ -66,10 +66,10 @@ func Offline(a *cli.App, cmd *cobra.Command, fresh bool) *cobra.Command {
 
 func runWithKey(a *cli.App, cmd *cobra.Command, name string, fresh bool) error {
 	if !buildinfo.IsPackageDir(a.Dir) {
-		return RunAsUnit(a, name)
+		return runAsUnit(a, name)
 	}
 	looks := slices.ContainsFunc([]string{"dry-run", "motion-out", "request", "ask-peers"}, cmd.Flags().Changed)
-	if err := WithNodeStopped(cmd.Context(), a, fresh, looks, func() error { return RunAsUnit(a, name) }); err != nil {
+	if err := WithNodeStopped(cmd.Context(), a, fresh, looks, func() error { return runAsUnit(a, name) }); err != nil {
 		return err
 	}
 	switch {
@@ -157,10 +157,10 @@ func control(a *cli.App, unit string, words ...string) error {
 	return nil
 }
 
-// RunAsUnit runs this command again, in place of this process, as the node's
+// runAsUnit runs this command again, in place of this process, as the node's
 // account, which then owns all files that the command writes. It may read and write what root
 // may: officers keep their keys where they like.
-func RunAsUnit(a *cli.App, name string) error {
+func runAsUnit(a *cli.App, name string) error {
 	run, err := exec.LookPath("systemd-run")
 	if err != nil {
 		return &exit.Error{

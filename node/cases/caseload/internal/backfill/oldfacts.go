@@ -111,7 +111,7 @@ func eachRow[T any](ctx context.Context, tx domain.Tx, t table.Name, see func(ow
 
 // noteOldClosingByDeath dates the knowledge by the step that closed the case.
 func (u Upgrade) noteOldClosingByDeath(f casewrite.File) error {
-	steps, err := stored.Rows[domain.Step](f.Tx(), table.Steps, f.Case().ID)
+	steps, err := stored.Rows[domain.HistoryEntry](f.Tx(), table.Steps, f.Case().ID)
 	if err != nil || !u.IsClosedByDeath(*f.Case()) {
 		return err
 	}
@@ -136,7 +136,7 @@ func (u Upgrade) noteOldDeathInBed(f casewrite.File, s care.Stay) error {
 // noteOldDeath asks instead if the person was seen alive afterwards: somebody reopened a case, opened
 // a new one, or gave them a bed.
 func (u Upgrade) noteOldDeath(f casewrite.File, day domain.Day, noted time.Time) error {
-	all, err := domain.CasesWithSecret(f.Tx(), *f.Case())
+	all, err := domain.CasesIncludingConfidential(f.Tx(), *f.Case())
 	if err != nil || f.Case().Died != "" && !u.IsClosedByDeath(*f.Case()) {
 		return err
 	}
@@ -159,14 +159,14 @@ func goesOnAfter(f casewrite.File, c domain.Case, day domain.Day) (bool, error) 
 		return false, nil
 	}
 	stays, err1 := care.RecordsOf[care.Stay](f.Tx(), table.Stays, c.ID)
-	steps, err2 := stored.Rows[domain.Step](f.Tx(), table.Steps, c.ID)
+	steps, err2 := stored.Rows[domain.HistoryEntry](f.Tx(), table.Steps, c.ID)
 	stay, hasBed := care.CurrentStay(stays, f.Balai())
-	_, reopened := domain.First(steps, func(s domain.Step) bool { return s.What == domain.WasReopened && f.Day(s.At) >= day })
+	_, reopened := domain.First(steps, func(s domain.HistoryEntry) bool { return s.What == domain.WasReopened && f.Day(s.At) >= day })
 	return reopened || f.Day(c.Opened) > day || hasBed && stay.Data.From > day, cmp.Or(err1, err2)
 }
 
 func (u Upgrade) leaveOneOldBed(f casewrite.File) error {
-	all, err := domain.CasesWithSecret(f.Tx(), *f.Case())
+	all, err := domain.CasesIncludingConfidential(f.Tx(), *f.Case())
 	if err != nil {
 		return err
 	}

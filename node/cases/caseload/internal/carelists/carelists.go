@@ -23,7 +23,7 @@ type Lists struct {
 const calendarRow = "calendar"
 
 // CalendarOf returns the calendar of this balai, or the one each begins with.
-// It says nothing of any case, so rooms may ask freely.
+// It says nothing of any case, so features may ask freely.
 func CalendarOf(tx domain.Tx) (care.Calendar, error) {
 	var c care.Calendar
 	found, err := tx.Get(table.Settings, domain.NodeOwner, calendarRow, &c)

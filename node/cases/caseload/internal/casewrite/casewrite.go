@@ -37,7 +37,7 @@ type File interface {
 	// Put stores a row under the case, and does not save the case.
 	Put(t table.Name, id string, row any) error
 	// Step adds a line to the history of the case.
-	Step(s domain.Step) error
+	Step(s domain.HistoryEntry) error
 	// Save stores the case if it has changed. touched says that one of its rows has.
 	Save(touched bool) error
 
@@ -106,10 +106,10 @@ func AccountOf(tx domain.Tx, id domain.UserID) (u domain.User, err error) {
 // clockSlack is how far ahead the clock of the PC at the desk may be.
 const clockSlack = 5 * time.Minute
 
-// FutureTimeFaults returns a fault of the field "at" if that time has not come yet.
-func FutureTimeFaults(at, now time.Time) []domain.Fault {
+// FutureTimeFieldErrors returns a fault of the field "at" if that time has not come yet.
+func FutureTimeFieldErrors(at, now time.Time) []domain.FieldError {
 	if at.After(now.Add(clockSlack)) {
-		return []domain.Fault{{Field: "at", Words: "is in the future"}}
+		return []domain.FieldError{{Field: "at", Words: "is in the future"}}
 	}
 	return nil
 }

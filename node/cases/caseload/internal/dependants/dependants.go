@@ -64,7 +64,7 @@ func (n Notifier) notedIn(own domain.Case) (list []dependant, err error) {
 		if errors.Is(err, domain.NotFound) {
 			continue // erased since
 		}
-		all, also := domain.CasesWithSecret(n.Tx(), noted)
+		all, also := domain.CasesIncludingConfidential(n.Tx(), noted)
 		if err = cmp.Or(err, also); err != nil {
 			return nil, err
 		}
@@ -135,7 +135,7 @@ func (n Notifier) UndoDeath() error {
 // AskAfterHandover tells the worker of each dependant that the person has left, and not for where.
 // Of a secret case only its own worker knows, whom caseload.Cases.StayBehind has told before.
 func (n Notifier) AskAfterHandover() error {
-	all, err := domain.CasesWithSecret(n.Tx(), *n.Case())
+	all, err := domain.CasesIncludingConfidential(n.Tx(), *n.Case())
 	if err != nil || n.Case().Died != "" {
 		return err
 	}
@@ -162,7 +162,7 @@ func (n Notifier) AskAfterHandover() error {
 // person here, without a name. It counts only those whom the sender may read, and whose case is neither
 // secret nor restricted.
 func (n Notifier) NoteWhoStays() error {
-	sender, asked := n.Tx().(*domain.Reader)
+	sender, asked := n.Tx().(*domain.GuardedTx)
 	if !asked { // the node follows an offer that was made before a restore
 		return nil
 	}

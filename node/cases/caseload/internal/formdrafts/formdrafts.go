@@ -173,7 +173,7 @@ func (s Service) Get(ctx context.Context, by domain.Actor, form string, id domai
 	d, begun, err := s.ownDraft(by, form, id)
 	switch {
 	case err == nil && !begun && id != "":
-		return Draft{}, s.Guard.Peek(ctx, by, domain.ReadCase, "case", func(r *domain.Reader) error {
+		return Draft{}, s.Guard.Peek(ctx, by, domain.ReadCase, "case", func(r *domain.GuardedTx) error {
 			_, err := r.Case(domain.ReadCase, id)
 			if errors.Is(err, domain.Forbidden) { // a nurse or a carer writes notes, incidents and sections without reading the case
 				_, err = r.Case(access.Assist, id)

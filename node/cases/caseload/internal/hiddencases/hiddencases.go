@@ -35,7 +35,7 @@ type Finder struct {
 // Among returns the cases of ids that by may not find.
 func (f Finder) Among(tx domain.Tx, by domain.Actor, ids []domain.CaseID) (list []domain.Case, err error) {
 	for _, id := range ids {
-		hidden, err := Lookup(tx, f.Guard.Gate, by, id)
+		hidden, err := Lookup(tx, f.Guard.Authorizer, by, id)
 		if err != nil {
 			return nil, err
 		}
@@ -50,10 +50,10 @@ func (f Finder) Among(tx domain.Tx, by domain.Actor, ids []domain.CaseID) (list 
 // in the commit of the line, so that it takes no longer if there are any. The trail of by must not
 // name those cases: people read their own lines. Of text it keeps a digest.
 func (f Finder) Search(
-	ctx context.Context, by domain.Actor, what, text string, find func(*domain.Reader) ([]domain.Case, error),
+	ctx context.Context, by domain.Actor, what, text string, find func(*domain.GuardedTx) ([]domain.Case, error),
 ) error {
 	var unseen []domain.Case
-	if err := f.Guard.Peek(ctx, by, domain.Find, what, func(r *domain.Reader) (err error) {
+	if err := f.Guard.Peek(ctx, by, domain.Find, what, func(r *domain.GuardedTx) (err error) {
 		if err = r.May(domain.Find, nil); err == nil {
 			unseen, err = find(r)
 		}
@@ -61,7 +61,7 @@ func (f Finder) Search(
 	}); err != nil {
 		return err
 	}
-	return f.Guard.Write(ctx, by, domain.Find, what, func(r *domain.Reader) (err error) {
+	return f.Guard.Write(ctx, by, domain.Find, what, func(r *domain.GuardedTx) (err error) {
 		if text != "" {
 			if r.Line.What, err = f.searchDigest(r, text); err != nil {
 				return err
@@ -79,7 +79,7 @@ func (f Finder) NotifyLeads(tx domain.Tx, by domain.Actor, unseen []domain.Case,
 	}
 	for _, c := range unseen {
 		n := access.Notice{Kind: access.NoticeAsked, Case: c.ID, Number: c.Number, About: string(opened), By: by.Name}
-		if err := f.Tell(domain.AsNode(tx), c, n, by.User); err != nil {
+		if err := f.Tell(domain.UnguardedTx(tx), c, n, by.User); err != nil {
 			return err
 		}
 	}
@@ -93,7 +93,7 @@ func (f Finder) MeantBy(tx domain.Tx, by domain.Actor, text string) (meant []dom
 		return nil, nil
 	}
 	number := digits(text)
-	matches := f.Doubles(domain.Person{Claims: []domain.Claim{{Kind: domain.ClaimName, Value: text}}})
+	matches := f.Doubles(domain.Person{Claims: []domain.IdentityDetail{{Kind: domain.DetailName, Value: text}}})
 	if len(number) >= shortestNumber {
 		matches = f.Find(text)
 	}
@@ -102,7 +102,7 @@ func (f Finder) MeantBy(tx domain.Tx, by domain.Actor, text string) (meant []dom
 		return unseen, err
 	}
 	for _, c := range unseen {
-		p, err := domain.PersonOf(domain.AsNode(tx), c)
+		p, err := domain.PersonOf(domain.UnguardedTx(tx), c)
 		if err != nil {
 			return nil, err
 		}

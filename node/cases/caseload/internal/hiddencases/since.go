@@ -27,8 +27,8 @@ type Hidden struct {
 }
 
 // Lookup returns nil if by may find the case, or if it is erased.
-func Lookup(tx domain.Tx, gate domain.Gate, by domain.Actor, id domain.CaseID) (*Hidden, error) {
-	asNode := domain.AsNode(tx)
+func Lookup(tx domain.Tx, authorizer domain.Authorizer, by domain.Actor, id domain.CaseID) (*Hidden, error) {
+	asNode := domain.UnguardedTx(tx)
 	c, err := domain.CaseOf(asNode, id)
 	if errors.Is(err, domain.NotFound) {
 		return nil, nil
@@ -36,7 +36,7 @@ func Lookup(tx domain.Tx, gate domain.Gate, by domain.Actor, id domain.CaseID) (
 	if err != nil {
 		return nil, fmt.Errorf("read a possible double: %w", err)
 	}
-	isHidden := c.NeedsGrant() && errors.Is(gate.Check(tx, by, domain.Find, &c), domain.Forbidden)
+	isHidden := c.NeedsGrant() && errors.Is(authorizer.Check(tx, by, domain.Find, &c), domain.Forbidden)
 	if !isHidden {
 		return nil, nil
 	}

@@ -100,7 +100,7 @@ type Reader struct {
 	// OtherBasis returns when staff decided to go on without the consent that was withdrawn.
 	OtherBasis func() (decided time.Time, found bool, err error)
 	// FilledDomains counts the domains that an assessment covers, as a reader without any grant may know them.
-	FilledDomains func(s forms.Sheet, latest map[string]forms.Answer) (int, error)
+	FilledDomains func(s forms.FormInstance, latest map[string]forms.SavedSection) (int, error)
 }
 
 // All reads what was done in the case.
@@ -125,8 +125,8 @@ func (rd Reader) Ahead() (Work, error) {
 		return nil, err
 	}
 	if rd.Case().Stage == domain.Assessment {
-		sheets, err := stored.Rows[forms.Sheet](rd.Tx(), table.FormSheets, rd.Case().ID)
-		isSigned := func(s forms.Sheet) bool { return len(s.Signatures) > 0 }
+		sheets, err := stored.Rows[forms.FormInstance](rd.Tx(), table.FormSheets, rd.Case().ID)
+		isSigned := func(s forms.FormInstance) bool { return len(s.Signatures) > 0 }
 		if err != nil || !slices.ContainsFunc(sheets, isSigned) {
 			return nil, err
 		}
@@ -144,7 +144,7 @@ func (rd Reader) Ahead() (Work, error) {
 // goes, and what is lacking there. Where the case has been before, only new work counts: else a
 // case that somebody took back would run forward again with the next note.
 func (rd Reader) StagesAhead(w Work) (ends []Deed, lacks domain.Milestone, err error) {
-	steps, err := stored.Rows[domain.Step](rd.Tx(), table.Steps, rd.Case().ID)
+	steps, err := stored.Rows[domain.HistoryEntry](rd.Tx(), table.Steps, rd.Case().ID)
 	var furthest domain.Stage
 	var entered time.Time
 	for _, s := range steps {
@@ -223,15 +223,15 @@ func (rd Reader) readNoteWork(w Work) error {
 }
 
 func (rd Reader) readFormWork(w Work) error {
-	sheets, err := stored.Rows[forms.Sheet](rd.Tx(), table.FormSheets, rd.Case().ID)
+	sheets, err := stored.Rows[forms.FormInstance](rd.Tx(), table.FormSheets, rd.Case().ID)
 	if err != nil || len(sheets) == 0 {
 		return err
 	}
-	answers, err := stored.Rows[forms.Answer](rd.Tx(), table.FormAnswers, rd.Case().ID)
+	answers, err := stored.Rows[forms.SavedSection](rd.Tx(), table.FormAnswers, rd.Case().ID)
 	if err != nil {
 		return err
 	}
-	slices.SortFunc(sheets, func(a, b forms.Sheet) int { return forms.CompareSheets(b, a) })
+	slices.SortFunc(sheets, func(a, b forms.FormInstance) int { return forms.CompareInstances(b, a) })
 	for _, s := range sheets { // oldest first: what comes later decides
 		code, _, _, _ := s.Form.Split()
 		latest := forms.Latest(answers, s.ID)
@@ -252,7 +252,7 @@ func (rd Reader) readFormWork(w Work) error {
 	return nil
 }
 
-func (rd Reader) readAssessmentWork(w Work, s forms.Sheet, latest map[string]forms.Answer) error {
+func (rd Reader) readAssessmentWork(w Work, s forms.FormInstance, latest map[string]forms.SavedSection) error {
 	domains, err := rd.FilledDomains(s, latest)
 	if err != nil {
 		return err

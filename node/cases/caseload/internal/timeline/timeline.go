@@ -15,9 +15,9 @@ import (
 	"serasi/node/platform/feature"
 )
 
-// Row is a row of Steps. Only the Step travels with the file.
+// Row is a row of Steps. Only the HistoryEntry travels with the file.
 type Row struct {
-	domain.Step
+	domain.HistoryEntry
 	feature.StepChanges
 	ByWork  bool `json:"byWork,omitempty"`  // a move that followed the work, and that nobody has asked for since
 	NewLead bool `json:"newLead,omitempty"` // an edit that gave the case to somebody
@@ -71,7 +71,7 @@ func (t Timeline) GiveWay(before []Row, at time.Time, after []Row) error {
 		if !r.ByWork || !r.At.After(limit) {
 			break
 		}
-		if err := t.moveStep(r.Step, limit); err != nil {
+		if err := t.moveStep(r.HistoryEntry, limit); err != nil {
 			return err
 		}
 	}
@@ -80,7 +80,7 @@ func (t Timeline) GiveWay(before []Row, at time.Time, after []Row) error {
 		if !r.ByWork || !r.At.Before(limit) {
 			break
 		}
-		if err := t.moveStep(r.Step, limit); err != nil {
+		if err := t.moveStep(r.HistoryEntry, limit); err != nil {
 			return err
 		}
 	}
@@ -131,11 +131,11 @@ func (t Timeline) Redate(step string, day domain.Day) error {
 	if err := t.giveWayToDay(step, day); err != nil {
 		return err
 	}
-	all, err := stored.Rows[domain.Step](t.Tx(), table.Steps, t.Case().ID)
+	all, err := stored.Rows[domain.HistoryEntry](t.Tx(), table.Steps, t.Case().ID)
 	if err != nil {
 		return err
 	}
-	mine := slices.DeleteFunc(all, func(s domain.Step) bool { return !s.Dated() || s.Balai != t.Balai() })
+	mine := slices.DeleteFunc(all, func(s domain.HistoryEntry) bool { return !s.Dated() || s.Balai != t.Balai() })
 	if step == "" {
 		return t.redateOpening(day, mine)
 	}
@@ -143,7 +143,7 @@ func (t Timeline) Redate(step string, day domain.Day) error {
 }
 
 // redateOpening corrects when the person came.
-func (t Timeline) redateOpening(day domain.Day, steps []domain.Step) error {
+func (t Timeline) redateOpening(day domain.Day, steps []domain.HistoryEntry) error {
 	at := t.OnDay(day, time.Time{})
 	if at.After(t.Now()) {
 		at = t.Now()
@@ -166,15 +166,15 @@ func (t Timeline) redateOpening(day domain.Day, steps []domain.Step) error {
 	return nil
 }
 
-var outOfOrder = domain.Faulty(domain.Fault{
+var outOfOrder = domain.Faulty(domain.FieldError{
 	Field: "day",
 	Words: "does not fit between what happened before it and after it",
 })
 
 // redateStep moves one of steps to a day: to noon, else to where it fits among the others
 // of that day.
-func (t Timeline) redateStep(steps []domain.Step, step string, day domain.Day) error {
-	i := slices.IndexFunc(steps, func(s domain.Step) bool { return s.ID == step })
+func (t Timeline) redateStep(steps []domain.HistoryEntry, step string, day domain.Day) error {
+	i := slices.IndexFunc(steps, func(s domain.HistoryEntry) bool { return s.ID == step })
 	if i < 0 {
 		return domain.NotFound.Because("there is no such step whose day can be corrected here")
 	}
@@ -199,7 +199,7 @@ func (t Timeline) redateStep(steps []domain.Step, step string, day domain.Day) e
 }
 
 // moveStep writes when a step happened, and what follows from it.
-func (t Timeline) moveStep(s domain.Step, at time.Time) error {
+func (t Timeline) moveStep(s domain.HistoryEntry, at time.Time) error {
 	was := s.At
 	if s.Written.IsZero() {
 		s.Written = was
@@ -212,7 +212,7 @@ func (t Timeline) moveStep(s domain.Step, at time.Time) error {
 	if _, err := t.Tx().Get(table.Steps, string(t.Case().ID), s.ID, &row); err != nil {
 		return err
 	}
-	row.Step = s
+	row.HistoryEntry = s
 	if err := t.Put(table.Steps, s.ID, row); err != nil {
 		return err
 	}
@@ -247,7 +247,7 @@ func (t Timeline) ConfirmMoves(byWork []Row, to domain.Stage, why string, at tim
 		if err := t.GiveWay(byWork[:i], at, byWork[i+1:]); err != nil {
 			return err
 		}
-		if err := t.moveStep(byWork[i].Step, at); err != nil {
+		if err := t.moveStep(byWork[i].HistoryEntry, at); err != nil {
 			return err
 		}
 	}

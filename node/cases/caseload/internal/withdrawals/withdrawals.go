@@ -97,7 +97,8 @@ func (r Recorder) tellHolders(ended []disclosure.CaseConsent) error {
 				return err
 			}
 		}
-		if err := feature.Raise(r.Facts, r.Tx(), feature.Wish{Kind: feature.Withdrawal, Cases: []domain.Case{one.Case}, Consent: c}); err != nil {
+		if err := feature.Raise(r.Facts, r.Tx(),
+			feature.SubjectNotice{Kind: feature.Withdrawal, Cases: []domain.Case{one.Case}, Consent: c}); err != nil {
 			return err
 		}
 	}
@@ -114,7 +115,7 @@ func (r Recorder) NoteInHistory(c domain.Consent) error {
 	if err != nil || told || !holds && c.Partner == "" {
 		return err
 	}
-	if err := r.Step(domain.Step{What: domain.ConsentEnded, Other: c.Recipient, Words: c.Partner}); err != nil || c.Recipient != "" {
+	if err := r.Step(domain.HistoryEntry{What: domain.ConsentEnded, Other: c.Recipient, Words: c.Partner}); err != nil || c.Recipient != "" {
 		return err
 	}
 	return r.AddTask("Beri tahu " + c.Partner + ": persetujuan berbagi data ditarik")

@@ -24,10 +24,10 @@ const wayOffer = "referral"
 func (svc *Service) Shares() []feature.Share {
 	return []feature.Share{
 		{
-			Way: feature.TheFile, Posts: []string{"notes", "marks"}, Hears: feature.WishKinds,
+			Way: feature.TheFile, Posts: []string{"notes", "marks"}, Hears: feature.SubjectNoticeKinds,
 			Given: svc.fileHolders, Held: svc.heldCase, ErasedAt: svc.cfg.Documents.ErasedAt,
 		},
-		{Way: wayOffer, Hears: feature.WishKinds, Given: offerHolders, Held: svc.heldOffer, Hide: hideOffer, Correct: correctOffer},
+		{Way: wayOffer, Hears: feature.SubjectNoticeKinds, Given: offerHolders, Held: svc.heldOffer, Hide: hideOffer, Correct: correctOffer},
 	}
 }
 
@@ -245,8 +245,8 @@ func (svc *Service) heldOffer(tx domain.Tx, from domain.BalaiCode, t feature.Thi
 // hideOffer leaves a service alone that is under way: those who give it have no grant.
 func hideOffer(tx domain.Tx, ref string) error {
 	return changeSummary(tx, ref, func(rec record.Record, s *referral.Summary) {
-		if all := slices.Clone(domain.Secrecies); rec.HasEnded() {
-			s.Secrecy = &all
+		if all := slices.Clone(domain.ConfidentialityGroups); rec.HasEnded() {
+			s.Confidentiality = &all
 		}
 	})
 }

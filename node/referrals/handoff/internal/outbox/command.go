@@ -22,7 +22,7 @@ func (svc *Queue) newCommand(row *Row, content stepContent) (ledger.Command, err
 		Staff:  row.Staff,
 		Minute: svc.cfg.Records.Now().Unix() / 60,
 	}
-	self := ledger.MemberOf(ledger.NodeID(svc.cfg.Balai))
+	self := ledger.MemberSubject(ledger.NodeID(svc.cfg.Balai))
 	if row.Anchor != nil {
 		return svc.automaticCommand(command, self, row.Anchor)
 	}

@@ -23,14 +23,14 @@ func (svc *Queue) Outbox(
 ) (page domain.Page[referral.Queued], err error) {
 	limit, err = paging.Limit(limit)
 	if err == nil && !slices.Contains([]string{"", Pending, Committed, Rejected, Undecided}, state) {
-		err = domain.Faulty(domain.Fault{Field: "state", Words: "must be pending, committed, rejected or undecided"})
+		err = domain.Faulty(domain.FieldError{Field: "state", Words: "must be pending, committed, rejected or undecided"})
 	}
 	before, bad := paging.NumberIn(cursor, math.MaxUint64)
 	if err = cmp.Or(err, bad); err != nil {
 		return page, err
 	}
-	err = svc.cfg.Plain(func(tx domain.Tx) error {
-		if err := svc.cfg.Gate.Check(tx, by, domain.ReadStatus, nil); err != nil {
+	err = svc.cfg.ViewImpersonal(func(tx domain.Tx) error {
+		if err := svc.cfg.Authorizer.Check(tx, by, domain.ReadStatus, nil); err != nil {
 			return err
 		}
 		page, err = svc.outRows(tx, state, before, limit)

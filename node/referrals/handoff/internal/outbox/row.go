@@ -201,7 +201,7 @@ func (svc *Queue) Close(tx domain.Tx, row Row, state, reason string, event uint6
 type Letters interface {
 	// Along writes the letter that a step calls for, and counts the step as its signature.
 	// If it refuses because the letter is incomplete, the step is taken nevertheless.
-	Along(tx domain.Tx, by domain.Actor, h referral.Handoff, act string, said referral.Said) error
+	Along(tx domain.Tx, by domain.Actor, h referral.Handoff, act string, said referral.StepInput) error
 	// Void revokes the letter of a step that will never take effect.
 	Void(tx domain.Tx, id domain.HandoffID, act, why string) error
 	// Redact removes an erased person from the letters of a handoff.
@@ -244,7 +244,7 @@ func (svc *Queue) undoOffer(tx domain.Tx, id domain.HandoffID, reason string) er
 			return fmt.Errorf("thaw case %s: %w", rec.Case, err)
 		}
 		// The ledger may have refused the offer because another balai has the case. The case must then not stay editable.
-		if err := svc.cfg.Realign(domain.AsNode(tx), rec.Case); err != nil {
+		if err := svc.cfg.Realign(domain.UnguardedTx(tx), rec.Case); err != nil {
 			return err
 		}
 	}

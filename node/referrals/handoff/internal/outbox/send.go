@@ -19,7 +19,7 @@ import (
 const maxParallelDestinations = 8
 
 // Wake makes Run look for rows that are due. It does not block.
-func (svc *Queue) Wake() { loop.Ring(svc.wake) }
+func (svc *Queue) Wake() { loop.Wake(svc.wake) }
 
 // Run sends the pending rows until ctx ends. It reads them from the store in every round, so after a restart it continues
 // with whatever was pending before. A value on ledgerNews retries the rows that a new event may have unblocked.
@@ -218,7 +218,7 @@ func (svc *Queue) sealAndSign(ctx context.Context, row Row) (Row, error) {
 // stepContent is the message that goes with a step, and the proof that the step may be sent to the other balai now.
 type stepContent struct {
 	message record.Message
-	permit  disclosure.Release
+	permit  disclosure.DisclosurePermit
 }
 
 // checkAndLoadContent checks that the step in a row may be sent now, and returns its content.

@@ -11,9 +11,9 @@ import (
 
 // Cases is what this package does to local cases. Package handoff describes the methods.
 type Cases interface {
-	MarkOf(tx domain.Tx, id domain.CaseID) (caseload.Mark, error)
+	MarkOf(tx domain.Tx, id domain.CaseID) (caseload.VersionStamp, error)
 	Freeze(
-		tx domain.Tx, by domain.UserID, id domain.CaseID, mark caseload.Mark, h domain.HandoffID, to domain.BalaiCode,
+		tx domain.Tx, by domain.UserID, id domain.CaseID, mark caseload.VersionStamp, h domain.HandoffID, to domain.BalaiCode,
 	) (domain.Case, error)
 	Thaw(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error)
 	Revive(tx domain.Tx, id domain.CaseID, h domain.HandoffID) error

@@ -19,9 +19,9 @@ type ChangeState struct {
 	Confirmed string                `json:"confirmed,omitempty"` // digest that it has stored; empty until it first asks
 	Phoned    string                `json:"phoned,omitempty"`    // digest of the entries for which the lead was asked to phone
 
-	Have   string           `json:"have,omitempty"`   // digest of the other end's changes that are stored here
-	Groups []domain.Secrecy `json:"groups,omitempty"` // that were taken from it: each counts once, so that a head can lift it
-	Death  DeathClaim       `json:"death,omitzero"`
+	Have   string                        `json:"have,omitempty"`   // digest of the other end's changes that are stored here
+	Groups []domain.ConfidentialityGroup `json:"groups,omitempty"` // that were taken from it: each counts once, so that a head can lift it
+	Death  DeathClaim                    `json:"death,omitzero"`
 
 	Told bool `json:"told,omitempty"` // set only by 0.7 to 1.0: the other balai was sent a warning that entries are held back
 
@@ -30,8 +30,8 @@ type ChangeState struct {
 
 // A Protection is what must be known wherever the entries of a case are.
 type Protection struct {
-	Groups []domain.Secrecy `json:"groups,omitempty"`
-	Death  DeathClaim       `json:"death,omitzero"`
+	Groups []domain.ConfidentialityGroup `json:"groups,omitempty"`
+	Death  DeathClaim                    `json:"death,omitzero"`
 }
 
 // A DeathClaim says whether the person has died. Either end may record a death or take it back, and the claim

@@ -17,7 +17,9 @@ func (p *Correspondence) AddSeparation(s Separation) {
 
 // HasUntoldSecret reports whether c needs a grant that the offer did not name.
 func (p Correspondence) HasUntoldSecret(c domain.Case) bool {
-	untold := func(g domain.Secrecy) bool { return p.Summary == nil || !slices.Contains(p.Summary.Groups(), g) }
+	untold := func(g domain.ConfidentialityGroup) bool {
+		return p.Summary == nil || !slices.Contains(p.Summary.Groups(), g)
+	}
 	return c.Hidden || slices.ContainsFunc(c.Groups(), untold)
 }
 

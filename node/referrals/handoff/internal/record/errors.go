@@ -25,7 +25,7 @@ func InWords(err error) string {
 // IsRefusal reports whether err is a refusal of a use case and not a fault of the
 // store: to try again would change nothing.
 func IsRefusal(err error) bool {
-	for _, kind := range []domain.Kind{domain.Conflict, domain.Frozen, domain.NotFound, domain.Invalid, domain.Unsupported} {
+	for _, kind := range []domain.ErrorKind{domain.Conflict, domain.Frozen, domain.NotFound, domain.Invalid, domain.Unsupported} {
 		if errors.Is(err, kind) {
 			return true
 		}

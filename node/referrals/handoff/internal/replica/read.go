@@ -13,7 +13,7 @@ import (
 	"serasi/replication/ledger"
 )
 
-// Log is the replicated log. replication.Log is one.
+// Log is the replicated log. replication.Replica is one.
 type Log interface {
 	// Propose returns the ledger's answer: an event or a refusal. An error is
 	// no answer: nobody knows, and the same bytes must be sent again.

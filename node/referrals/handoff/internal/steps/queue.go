@@ -61,7 +61,7 @@ type request struct {
 	by    domain.Actor
 	rec   record.Record
 	act   ledger.Act
-	input referral.Said
+	input referral.StepInput
 	// together holds the steps that the user takes for relatives at the same time. It is nil for a single step.
 	together families.PlannedActs
 }
@@ -84,14 +84,14 @@ func (req request) newRow() outbox.Row {
 }
 
 // QueueAct checks that a step of a handoff is possible now, and writes it to the outbox. The caller has checked the user's right.
-func (svc *Service) QueueAct(tx domain.Tx, by domain.Actor, rec record.Record, act ledger.Act, input referral.Said) error {
+func (svc *Service) QueueAct(tx domain.Tx, by domain.Actor, rec record.Record, act ledger.Act, input referral.StepInput) error {
 	return svc.QueueActWith(tx, by, rec, act, input, nil)
 }
 
 // QueueActWith is QueueAct for a step that is taken together with steps for relatives.
 // Those count in the check whether the step parts a child from their carer.
 func (svc *Service) QueueActWith(
-	tx domain.Tx, by domain.Actor, rec record.Record, act ledger.Act, input referral.Said, together families.PlannedActs,
+	tx domain.Tx, by domain.Actor, rec record.Record, act ledger.Act, input referral.StepInput, together families.PlannedActs,
 ) error {
 	req := request{by: by, rec: rec, act: act, input: input, together: together}
 	queued, hasQueued, err := outbox.PendingAct(tx, rec.ID)
@@ -223,7 +223,7 @@ func (svc *Service) assignWorker(tx domain.Tx, by domain.Actor, rec record.Recor
 	if localCase.Lead == worker || localCase.State == domain.HandedOver {
 		return nil
 	}
-	if err := svc.cfg.Gate.Check(tx, by, domain.Assign, &localCase); err != nil {
+	if err := svc.cfg.Authorizer.Check(tx, by, domain.Assign, &localCase); err != nil {
 		return err
 	}
 	return svc.cfg.Cases.Entrust(tx, by.User, rec.Case, worker)
@@ -268,10 +268,10 @@ func (svc *Service) dayOfMove(req request, message record.Message) (domain.Day, 
 		return "", nil
 	}
 	if day > today {
-		return "", domain.Faulty(domain.Fault{Field: "day", Words: "is in the future"})
+		return "", domain.Faulty(domain.FieldError{Field: "day", Words: "is in the future"})
 	}
 	if day < domain.DayOf(req.rec.EarliestEvent().In(svc.cfg.Zone)) {
-		return "", domain.Faulty(domain.Fault{Field: "day", Words: "is before the offer was made"})
+		return "", domain.Faulty(domain.FieldError{Field: "day", Words: "is before the offer was made"})
 	}
 	return day, nil
 }
@@ -346,7 +346,7 @@ func ReasonCode(act ledger.Act, number uint8) string {
 }
 
 // WriteLetter writes the official letter of a step. An incomplete letter does not block the step, and staff finish it later.
-func (svc *Service) WriteLetter(tx domain.Tx, by domain.Actor, handoff referral.Handoff, act string, input referral.Said) error {
+func (svc *Service) WriteLetter(tx domain.Tx, by domain.Actor, handoff referral.Handoff, act string, input referral.StepInput) error {
 	if svc.cfg.Letters == nil {
 		return nil
 	}

@@ -67,7 +67,7 @@ func readableCase(tx domain.Tx, rec record.Record) (c domain.Case, found bool, e
 		c, err = domain.CaseOf(tx, rec.Case)
 		return c, err == nil, err
 	}
-	reader, isReader := tx.(*domain.Reader)
+	reader, isReader := tx.(*domain.GuardedTx)
 	if !isReader || rec.Handle == "" {
 		return c, false, nil
 	}

@@ -57,7 +57,7 @@ func (svc *Service) OpenHandoffs(
 	if limit, err = paging.Limit(limit); err != nil {
 		return page, err
 	}
-	err = svc.cfg.ReadVia(ctx, by, access.Watch, "handoffs", func(tx *domain.Reader) error {
+	err = svc.cfg.ReadVia(ctx, by, access.Watch, "handoffs", func(tx *domain.GuardedTx) error {
 		if err := tx.May(access.Watch, nil); err != nil {
 			return err
 		}
@@ -77,7 +77,7 @@ func (svc *Service) OpenHandoffs(
 		page, err = paging.Map(entries, func(e *listEntry) (referral.OpenHandoff, error) { return svc.openHandoff(tx, records[e]) })
 		return err
 	})
-	return stored.UnlessFailed(page, err)
+	return stored.ZeroOnError(page, err)
 }
 
 func (svc *Service) openHandoff(tx domain.Tx, rec record.Record) (referral.OpenHandoff, error) {

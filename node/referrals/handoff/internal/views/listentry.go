@@ -70,7 +70,7 @@ func entryOf(r record.Record) *listEntry {
 // listEntries returns the entries that a query asks for. All readers share them, so the caller asks
 // the access check about each.
 func (svc *Service) listEntries(tx domain.Tx, f referral.HandoffQuery, now time.Time) ([]*listEntry, error) {
-	tx = domain.AsNode(tx)
+	tx = domain.UnguardedTx(tx)
 	list, err := svc.listed.Select(tx, table.Handoffs, entryOf, func(e *listEntry) bool { return e.fits(f, now) })
 	if err != nil || f.Order != referral.ByUrgency {
 		return list, err

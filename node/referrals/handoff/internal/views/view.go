@@ -88,15 +88,15 @@ func states() []string {
 }
 
 func checkQuery(f referral.HandoffQuery) error {
-	var faults []domain.Fault
+	var faults []domain.FieldError
 	if f.Box != "" && f.Box != referral.In && f.Box != referral.Out {
-		faults = append(faults, domain.Fault{Field: "box", Words: "must be in or out"})
+		faults = append(faults, domain.FieldError{Field: "box", Words: "must be in or out"})
 	}
 	if f.State != "" && !slices.Contains(states(), f.State) {
-		faults = append(faults, domain.Fault{Field: "state", Words: "must be one of: " + strings.Join(states(), ", ")})
+		faults = append(faults, domain.FieldError{Field: "state", Words: "must be one of: " + strings.Join(states(), ", ")})
 	}
 	if f.Within < 0 || f.Within > 365 {
-		faults = append(faults, domain.Fault{Field: "within", Words: "must be 1 to 365 days"})
+		faults = append(faults, domain.FieldError{Field: "within", Words: "must be 1 to 365 days"})
 	}
 	return domain.Faulty(faults...)
 }
@@ -110,7 +110,7 @@ func (svc *Service) List(
 	if err = errors.Join(checkQuery(f), err); err != nil {
 		return page, err
 	}
-	err = svc.cfg.ReadVia(ctx, by, domain.ReadCase, "handoffs", func(r *domain.Reader) error {
+	err = svc.cfg.ReadVia(ctx, by, domain.ReadCase, "handoffs", func(r *domain.GuardedTx) error {
 		if err := r.May(permission.RightToList, nil); err != nil {
 			return err
 		}
@@ -121,12 +121,12 @@ func (svc *Service) List(
 		page, err = svc.page(r, by, wanted, f.Cursor, limit)
 		return err
 	})
-	return stored.UnlessFailed(page, err)
+	return stored.ZeroOnError(page, err)
 }
 
 // page takes the first handoffs behind a cursor that by may see.
 func (svc *Service) page(
-	r *domain.Reader, by domain.Actor, from []*listEntry, cursor string, limit int,
+	r *domain.GuardedTx, by domain.Actor, from []*listEntry, cursor string, limit int,
 ) (domain.Page[referral.Handoff], error) {
 	records, seen := map[*listEntry]record.Record{}, map[*listEntry]permission.Visibility{}
 	page, err := paging.CutShown(from, func(e *listEntry) paging.Key { return e.sortKey }, cursor, limit, func(e *listEntry) (bool, error) {
@@ -145,7 +145,7 @@ func (svc *Service) page(
 }
 
 // ListItem is one handoff in a list, with whom it is about.
-func (svc *Service) ListItem(r *domain.Reader, by domain.Actor, rec record.Record, s permission.Visibility) (referral.Handoff, error) {
+func (svc *Service) ListItem(r *domain.GuardedTx, by domain.Actor, rec record.Record, s permission.Visibility) (referral.Handoff, error) {
 	if s == permission.Veiled {
 		h := rec.Handoff
 		h.Handle, h.Secret = "", true
@@ -263,12 +263,12 @@ func (svc *Service) withActions(tx domain.Tx, by domain.Actor, rec record.Record
 	if err != nil {
 		return h, err
 	}
-	if mayLayAside && c.May(tx, svc.cfg.Gate, by, domain.PrepareOffer) == nil {
+	if mayLayAside && c.May(tx, svc.cfg.Authorizer, by, domain.PrepareOffer) == nil {
 		h.Actions = append(h.Actions, layAside)
 	}
 	by.StepUp = true // one more proof is asked for when the act is done
 	for _, a := range acts {
-		if c.May(tx, svc.cfg.Gate, by, permission.RightFor[a]) == nil {
+		if c.May(tx, svc.cfg.Authorizer, by, permission.RightFor[a]) == nil {
 			h.Actions = append(h.Actions, a.String())
 		} else if svc.cfg.Permissions.MayPrepareAct(tx, by, rec) {
 			h.Prepares = append(h.Prepares, a.String())

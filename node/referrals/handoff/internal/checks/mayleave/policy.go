@@ -17,15 +17,15 @@ import (
 // at what was written. Until it has, nothing leaves either: each way out asks at its own moment.
 
 // MayLeave asks whether what an offer of this balai holds may go to its destination now.
-func (svc *Policy) MayLeave(tx domain.Tx, rec record.Record) (disclosure.Release, error) {
+func (svc *Policy) MayLeave(tx domain.Tx, rec record.Record) (disclosure.DisclosurePermit, error) {
 	if rec.Merger { // the successor inherits the duty to keep the case, and its restrictions
 		return svc.ToCustodian(tx, rec.Case, rec.To)
 	}
-	return disclosure.MayLeave(tx, rec.Case, disclosure.Balai(rec.To, rec.Basis), svc.cfg.Records.Now())
+	return disclosure.AuthorizeDisclosure(tx, rec.Case, disclosure.Balai(rec.To, rec.Basis), svc.cfg.Records.Now())
 }
 
 // MayGoOn is MayLeave for the summary and the words of an offer. A restored node may have no case for it.
-func (svc *Policy) MayGoOn(tx domain.Tx, rec record.Record) (disclosure.Release, error) {
+func (svc *Policy) MayGoOn(tx domain.Tx, rec record.Record) (disclosure.DisclosurePermit, error) {
 	if rec.Case == "" {
 		return disclosure.WithoutCase(), nil
 	}
@@ -33,8 +33,8 @@ func (svc *Policy) MayGoOn(tx domain.Tx, rec record.Record) (disclosure.Release,
 }
 
 // ToCustodian releases a case for the balai that MayFetch has found to answer for it.
-func (svc *Policy) ToCustodian(tx domain.Tx, id domain.CaseID, to domain.BalaiCode) (disclosure.Release, error) {
-	return disclosure.MayLeave(tx, id, disclosure.Custodian(to), svc.cfg.Records.Now())
+func (svc *Policy) ToCustodian(tx domain.Tx, id domain.CaseID, to domain.BalaiCode) (disclosure.DisclosurePermit, error) {
+	return disclosure.AuthorizeDisclosure(tx, id, disclosure.Custodian(to), svc.cfg.Records.Now())
 }
 
 // MayTake refuses a step that may not leave, because the person has said "stop". It also refuses to answer
@@ -60,7 +60,7 @@ func AnswersOffer(a ledger.Act) bool {
 }
 
 // ReleaseStep asks whether a step may leave now. Each that is not named here asks.
-func (svc *Policy) ReleaseStep(tx domain.Tx, rec record.Record, a ledger.Act, worded bool) (disclosure.Release, error) {
+func (svc *Policy) ReleaseStep(tx domain.Tx, rec record.Record, a ledger.Act, worded bool) (disclosure.DisclosurePermit, error) {
 	switch a {
 	case ledger.Offer, ledger.Answer:
 		return svc.MayGoOn(tx, rec)
@@ -70,28 +70,28 @@ func (svc *Policy) ReleaseStep(tx domain.Tx, rec record.Record, a ledger.Act, wo
 		if !worded {
 			return endsOrProtects(), nil
 		}
-		release, err := svc.mayReply(tx, rec)
+		permit, err := svc.mayReply(tx, rec)
 		if errors.Is(err, domain.Forbidden) {
-			err = domain.Faulty(domain.Fault{
+			err = domain.Faulty(domain.FieldError{
 				Field: "text", Words: "must stay empty, because the person asked to restrict the use of their data",
 			})
 		}
-		return release, err
+		return permit, err
 	}
 	return svc.mayReply(tx, rec)
 }
 
 // endsOrProtects releases a step that a stop must not hold back. A departure was asked for when it
 // was taken: its list of medicines follows somebody who is on the road.
-func endsOrProtects() disclosure.Release { return disclosure.WithoutCase() }
+func endsOrProtects() disclosure.DisclosurePermit { return disclosure.WithoutCase() }
 
 // mayReply asks for what needs no consent. Without a case, this balai knows only what the source has told it.
-func (svc *Policy) mayReply(tx domain.Tx, rec record.Record) (disclosure.Release, error) {
+func (svc *Policy) mayReply(tx domain.Tx, rec record.Record) (disclosure.DisclosurePermit, error) {
 	switch {
 	case rec.Case != "" && !rec.Erased:
-		return disclosure.MayLeave(tx, rec.Case, disclosure.Balai(rec.Other(), ""), svc.cfg.Records.Now())
+		return disclosure.AuthorizeDisclosure(tx, rec.Case, disclosure.Balai(rec.Other(), ""), svc.cfg.Records.Now())
 	case rec.Stop == disclosure.Restricted:
-		return disclosure.Release{}, domain.Forbidden.Because("the person asked to restrict the use of their data; ask the head")
+		return disclosure.DisclosurePermit{}, domain.Forbidden.Because("the person asked to restrict the use of their data; ask the head")
 	}
 	return disclosure.WithoutCase(), nil
 }

@@ -69,9 +69,9 @@ func (list obstacles) Describe() (described []referral.Obstacle, _ error) {
 		if kind == domain.Internal {
 			return nil, o.err
 		}
-		faults := domain.Faults(o.err)
+		faults := domain.FieldErrors(o.err)
 		if len(faults) == 0 {
-			faults = []domain.Fault{{Words: words}}
+			faults = []domain.FieldError{{Words: words}}
 		}
 		for _, f := range faults {
 			described = append(described, referral.Obstacle{Case: o.of, Field: f.Field, Words: f.Words})
@@ -95,7 +95,7 @@ func (svc *Checker) CheckOffer(ctx context.Context, by domain.Actor, o referral.
 	if err := cmp.Or(svc.cfg.Replica.Writable(), err); err != nil {
 		return o, err
 	}
-	return o, svc.cfg.Peek(ctx, by, domain.Offer, string(o.Kind), func(r *domain.Reader) error {
+	return o, svc.cfg.Peek(ctx, by, domain.Offer, string(o.Kind), func(r *domain.GuardedTx) error {
 		r.Line.Case = o.Cases[0]
 		if err := permission.OpenCases(r, domain.Offer, o.Cases...); err != nil {
 			return err
@@ -108,7 +108,7 @@ func (svc *Checker) CheckOffer(ctx context.Context, by domain.Actor, o referral.
 }
 
 // PreparedObstacles returns what would refuse p if it were signed now. tx has opened its cases.
-func (svc *Checker) PreparedObstacles(tx domain.Tx, p referral.Prepared) (list obstacles) {
+func (svc *Checker) PreparedObstacles(tx domain.Tx, p referral.Draft) (list obstacles) {
 	list.add("", CheckReviewed(p))
 	switch w := p.What; {
 	case w.Offer != nil:
@@ -159,7 +159,7 @@ func (svc *Checker) checkOffered(tx domain.Tx, o referral.NewOffer, id domain.Ca
 	if err := restorestate.MaySend(tx, id); err != nil {
 		return err
 	}
-	_, refused := disclosure.MayLeave(tx, id, disclosure.Balai(o.To, o.Ground(id).Basis), svc.cfg.Records.Now())
+	_, refused := disclosure.AuthorizeDisclosure(tx, id, disclosure.Balai(o.To, o.Ground(id).Basis), svc.cfg.Records.Now())
 	if refused != nil && c.State != domain.Closed && !disclosure.ObstacleIn(refused).LacksConsent() {
 		return refused
 	}
@@ -217,7 +217,7 @@ func (svc *Checker) CheckCustody(c domain.Case) error {
 }
 
 // OpenPrevious checks access to the handoff that an onward transfer names. A confidential one counts as missing.
-func (svc *Checker) OpenPrevious(r *domain.Reader, by domain.Actor, o *referral.NewOffer) error {
+func (svc *Checker) OpenPrevious(r *domain.GuardedTx, by domain.Actor, o *referral.NewOffer) error {
 	if o == nil || o.Follows == "" {
 		return nil
 	}
@@ -254,18 +254,18 @@ func (svc *Checker) checkSummarySize(tx domain.Tx, o referral.NewOffer, c domain
 	s.Reason, s.Wanted, s.Given, s.Health = o.Reason, o.Wanted, o.Given, o.HealthOf(c.ID)
 	s.Journey, s.Contact, s.Basis, s.Bidang = o.Journey, o.Contact, o.Ground(c.ID).Basis, o.Bidang
 	s.Dangers = danger.KindsOf(risks.Travelling())
-	s.Pages, s.Bytes, s.Secrecy = math.MaxInt32, math.MaxInt64, &domain.Secrecies
+	s.Pages, s.Bytes, s.Confidentiality = math.MaxInt32, math.MaxInt64, &domain.ConfidentialityGroups
 	return envelope.CheckPayloadSize(s.InWords())
 }
 
-func (svc *Checker) checkOutside(tx domain.Tx, id domain.CaseID, o referral.NewOutside) error {
+func (svc *Checker) checkOutside(tx domain.Tx, id domain.CaseID, o referral.NewPartnerReferral) error {
 	c, err1 := domain.CaseOf(tx, id)
 	to, err2 := partner.ForReferral(tx, o.Partner)
 	if err := cmp.Or(err1, err2, domain.Faulty(o.Check()...)); err != nil {
 		return err
 	}
 	recipient := disclosure.Partner(svc.cfg.Balai, to.Code, to.Name, cmp.Or(o.Basis, domain.ByConsent))
-	_, err := disclosure.MayLeave(tx, id, recipient, svc.cfg.Records.Now())
+	_, err := disclosure.AuthorizeDisclosure(tx, id, recipient, svc.cfg.Records.Now())
 	if err != nil && !disclosure.ObstacleIn(err).LacksConsent() {
 		return err
 	}
@@ -273,7 +273,7 @@ func (svc *Checker) checkOutside(tx domain.Tx, id domain.CaseID, o referral.NewO
 }
 
 // checkAnswer checks a prepared step of a handoff.
-func (svc *Checker) checkAnswer(tx domain.Tx, in referral.NewPrepared) error {
+func (svc *Checker) checkAnswer(tx domain.Tx, in referral.NewDraft) error {
 	rec, err := record.Need(tx, in.Handoff)
 	if err != nil {
 		return err
@@ -294,7 +294,7 @@ func (svc *Checker) checkAnswer(tx domain.Tx, in referral.NewPrepared) error {
 
 // RefusalToPrepare ignores what ends without the worker: a node that is catching up and, unless
 // the caller wants a complete referral, a consent that the head can still record.
-func (list obstacles) RefusalToPrepare(in referral.NewPrepared) error {
+func (list obstacles) RefusalToPrepare(in referral.NewDraft) error {
 	list = slices.DeleteFunc(slices.Clone(list), func(o Obstacle) bool { return errors.Is(o.err, domain.Unavailable) })
 	if !in.Complete && !slices.ContainsFunc(list, func(o Obstacle) bool { return !o.LacksConsent() }) {
 		return nil
@@ -316,16 +316,16 @@ func (svc *Checker) checkDestination(to domain.BalaiCode) error {
 		return membership.ErrCatchingUp
 	}
 	if isStranger {
-		return domain.Faulty(domain.Fault{
+		return domain.Faulty(domain.FieldError{
 			Field: "to",
 			Words: "is not a balai of this federation; the members stand on the page /pantau and in serasi member list",
 		})
 	}
 	if svc.cfg.HoldsNoCases != nil && svc.cfg.HoldsNoCases(to) {
-		return domain.Faulty(domain.Fault{Field: "to", Words: "is a server that only relays and votes; it takes no cases"})
+		return domain.Faulty(domain.FieldError{Field: "to", Words: "is a server that only relays and votes; it takes no cases"})
 	}
 	if m.Standing.Out() || m.Standing == ledger.Merged {
-		return domain.Faulty(domain.Fault{Field: "to", Words: "takes part no more; it was " + m.Standing.String()})
+		return domain.Faulty(domain.FieldError{Field: "to", Words: "takes part no more; it was " + m.Standing.String()})
 	}
 	if svc.cfg.Releases.Of(to) == peer.NeedsUpgrade {
 		return svc.cfg.Releases.Check(to)
@@ -333,7 +333,7 @@ func (svc *Checker) checkDestination(to domain.BalaiCode) error {
 	return nil
 }
 
-func CheckReviewed(p referral.Prepared) error {
+func CheckReviewed(p referral.Draft) error {
 	var faults domain.Checker
 	for _, field := range p.Outdated {
 		faults.Addf(field, "may quote what the case no longer says; compare it with the case, and save it again")

@@ -11,8 +11,8 @@ import (
 
 // Refusals collects why the people of a group are refused, so that the user can fix all at once.
 type Refusals struct {
-	faults []domain.Fault
-	first  error // the first refusal that is not about a field; it gives the kind and the words
+	fieldErrors []domain.FieldError
+	first       error // the first refusal that is not about a field; it gives the kind and the words
 }
 
 // Add notes a refusal under the field that stands for one person. It returns every other error.
@@ -20,12 +20,12 @@ func (rs *Refusals) Add(field string, err error) error {
 	if !record.IsRefusal(err) && disclosure.ObstacleIn(err) == 0 {
 		return err
 	}
-	faults := domain.Faults(err)
+	faults := domain.FieldErrors(err)
 	for _, f := range faults {
-		rs.faults = append(rs.faults, domain.Fault{Field: field + "." + f.Field, Words: f.Words})
+		rs.fieldErrors = append(rs.fieldErrors, domain.FieldError{Field: field + "." + f.Field, Words: f.Words})
 	}
 	if len(faults) == 0 {
-		rs.faults = append(rs.faults, domain.Fault{Field: field, Words: record.InWords(err)})
+		rs.fieldErrors = append(rs.fieldErrors, domain.FieldError{Field: field, Words: record.InWords(err)})
 		if rs.first == nil {
 			rs.first = err
 		}
@@ -35,10 +35,10 @@ func (rs *Refusals) Add(field string, err error) error {
 
 func (rs *Refusals) Err() error {
 	if rs.first == nil {
-		return domain.Faulty(rs.faults...)
+		return domain.Faulty(rs.fieldErrors...)
 	}
 	kind, words := domain.Explain(rs.first)
-	return kind.Detailed(words, rs.faults, nil)
+	return kind.Detailed(words, rs.fieldErrors, nil)
 }
 
 // RefusalOfCase says which case of a collective offer was refused while it was packed or frozen.

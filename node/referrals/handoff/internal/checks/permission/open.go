@@ -26,30 +26,30 @@ func (svc *Checker) May(tx domain.Tx, by domain.Actor, act domain.Action, rec re
 	if err != nil {
 		return err
 	}
-	return c.May(tx, svc.cfg.Gate, by, act)
+	return c.May(tx, svc.cfg.Authorizer, by, act)
 }
 
 // Open opens the correspondence and the case of a handoff for act. One that is secret to by is like one
 // that never was, unless their list shows it veiled.
-func (svc *Checker) Open(r *domain.Reader, by domain.Actor, act domain.Action, rec record.Record) error {
+func (svc *Checker) Open(r *domain.GuardedTx, by domain.Actor, act domain.Action, rec record.Record) error {
 	c, err := Judged(r, rec)
 	if err != nil {
 		return err
 	}
 	if _, err = r.Open(act, c, record.ErrNoHandoff, rec.Held); errors.Is(err, domain.NotFound) && svc.showsVeiled(r, by, rec) {
-		return c.May(r, svc.cfg.Gate, by, act)
+		return c.May(r, svc.cfg.Authorizer, by, act)
 	}
 	return err
 }
 
 // OpenToRead is open for whoever may see anything of a handoff.
-func (svc *Checker) OpenToRead(r *domain.Reader, by domain.Actor, rec record.Record) error {
+func (svc *Checker) OpenToRead(r *domain.GuardedTx, by domain.Actor, rec record.Record) error {
 	seen, _ := svc.VisibilityOf(r, by, rec) // open meets the same error
 	return svc.Open(r, by, seen.Right(rec), rec)
 }
 
 // OpenToPrepare is OpenToRead for whoever may also prepare answers.
-func (svc *Checker) OpenToPrepare(r *domain.Reader, by domain.Actor, rec record.Record) error {
+func (svc *Checker) OpenToPrepare(r *domain.GuardedTx, by domain.Actor, rec record.Record) error {
 	if err := svc.OpenToRead(r, by, rec); err != nil {
 		return err
 	}
@@ -57,7 +57,7 @@ func (svc *Checker) OpenToPrepare(r *domain.Reader, by domain.Actor, rec record.
 }
 
 // OpenCases opens cases for act, and leaves it to the caller to name them in the trail.
-func OpenCases(r *domain.Reader, act domain.Action, ids ...domain.CaseID) error {
+func OpenCases(r *domain.GuardedTx, act domain.Action, ids ...domain.CaseID) error {
 	line := r.Line
 	defer func() { r.Line = line }()
 	for _, id := range ids {
@@ -70,14 +70,14 @@ func OpenCases(r *domain.Reader, act domain.Action, ids ...domain.CaseID) error 
 }
 
 // NamedRecord reads the row of a handoff, and names it and its case in the trail.
-func NamedRecord(r *domain.Reader, id domain.HandoffID) (record.Record, error) {
+func NamedRecord(r *domain.GuardedTx, id domain.HandoffID) (record.Record, error) {
 	rec, err := record.Need(r, id)
 	r.Line.Handoff, r.Line.Case = id, rec.Case
 	return rec, err
 }
 
 // EndLine records the line of a handoff before a use case goes on to the next: each has its own.
-func (svc *Checker) EndLine(r *domain.Reader) error {
+func (svc *Checker) EndLine(r *domain.GuardedTx) error {
 	if r.Line.Handoff == "" {
 		return nil
 	}

@@ -30,7 +30,7 @@ var RightFor = map[ledger.Act]domain.Action{
 
 func (svc *Checker) ViewerOf(tx domain.Tx, by domain.Actor, id domain.CaseID) (copyrules.Viewer, error) {
 	c, err := domain.CaseOf(tx, id)
-	return copyrules.Viewer{Tx: tx, Gate: svc.cfg.Gate, By: by, Case: c}, err
+	return copyrules.Viewer{Tx: tx, Authorizer: svc.cfg.Authorizer, By: by, Case: c}, err
 }
 
 // RightToList lets in whoever may prepare an answer: the others read no handoff.
@@ -71,7 +71,7 @@ func (svc *Checker) VisibilityOf(tx domain.Tx, by domain.Actor, r record.Record)
 	if err != nil {
 		return Hidden, err
 	}
-	switch all, err := c.Sees(tx, svc.cfg.Gate, by); {
+	switch all, err := c.Sees(tx, svc.cfg.Authorizer, by); {
 	case err != nil:
 		return Hidden, err
 	case all:
@@ -102,10 +102,11 @@ func (svc *Checker) VisibilityInList(tx domain.Tx, by domain.Actor, r record.Rec
 // showsVeiled lets whoever gives grants see that an offer needs one: otherwise nobody might answer it.
 func (svc *Checker) showsVeiled(tx domain.Tx, by domain.Actor, r record.Record) bool {
 	by.StepUp = true // one more proof is asked for when the grant is given
-	return r.Case == "" && svc.cfg.Gate.Check(tx, by, RightToList, nil) == nil && svc.cfg.Gate.Check(tx, by, domain.GrantSecrecy, nil) == nil
+	return r.Case == "" && svc.cfg.Authorizer.Check(tx, by, RightToList, nil) == nil &&
+		svc.cfg.Authorizer.Check(tx, by, domain.GrantSecrecy, nil) == nil
 }
 
 // MayPrepareAct reports whether by may prepare a step of a handoff for the head.
 func (svc *Checker) MayPrepareAct(tx domain.Tx, by domain.Actor, rec record.Record) bool {
-	return svc.cfg.Gate.Check(tx, by, domain.PrepareAnswer, nil) == nil && svc.MayRead(tx, by, rec) == nil
+	return svc.cfg.Authorizer.Check(tx, by, domain.PrepareAnswer, nil) == nil && svc.MayRead(tx, by, rec) == nil
 }

@@ -12,7 +12,7 @@ import (
 // Once its summary is erased, nothing says whether an offer was confidential.
 func TestAnErasedOfferIsListedForNobody(t *testing.T) {
 	var svc Checker
-	svc.cfg.Gate = access.Gate{}
+	svc.cfg.Authorizer = access.Authorizer{}
 	by := domain.Actor{User: "a", Roles: []domain.Role{domain.Head}}
 	for erased, want := range map[bool]Visibility{false: Whole, true: Hidden} {
 		offer := record.Record{Erased: erased}

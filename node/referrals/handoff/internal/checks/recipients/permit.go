@@ -24,33 +24,33 @@ func (svc *Rules) awaitsConfirmation(id ledger.ID, from domain.BalaiCode) bool {
 }
 
 // ReleasePart asks whether a part may leave now, for a balai that MayFetch has let in.
-func (svc *Rules) ReleasePart(tx domain.Tx, rec record.Record, part string, to domain.BalaiCode) (disclosure.Release, error) {
+func (svc *Rules) ReleasePart(tx domain.Tx, rec record.Record, part string, to domain.BalaiCode) (disclosure.DisclosurePermit, error) {
 	if part == packet.PartPacket && rec.Stage != ledger.Received.String() {
 		waiting, _, also := outbox.PendingAct(tx, rec.ID)
-		release, err := svc.cfg.Disclosure.MayGoOn(tx, rec)
+		permit, err := svc.cfg.Disclosure.MayGoOn(tx, rec)
 		if disclosure.ObstacleIn(err) != 0 || waiting.State == outbox.Pending && waiting.LedgerAct() == ledger.Withdraw {
-			return disclosure.Release{}, domain.Unavailable.Because("this file may not be sent any more")
+			return disclosure.DisclosurePermit{}, domain.Unavailable.Because("this file may not be sent any more")
 		}
-		return release, errors.Join(err, also)
+		return permit, errors.Join(err, also)
 	}
 	if rec.Case == "" { // it never came or was lost, which plainPart tells
 		return disclosure.WithoutCase(), nil
 	}
 	if part == packet.PartPacket {
 		if needs, err := svc.StillNeedsFile(tx, rec, to); err != nil || !needs {
-			return disclosure.Release{}, cmp.Or(err, packet.ErrLost)
+			return disclosure.DisclosurePermit{}, cmp.Or(err, packet.ErrLost)
 		}
 	}
-	release, err := svc.cfg.Disclosure.ToCustodian(tx, rec.Case, to)
+	permit, err := svc.cfg.Disclosure.ToCustodian(tx, rec.Case, to)
 	switch {
 	case errors.Is(err, domain.NotFound): // lost or erased, which plainPart tells
 		return disclosure.WithoutCase(), nil
 	case part == packet.PartPacket && rec.Outdated:
-		return disclosure.Release{}, packet.ErrLost
-	case part == packet.PartPacket && release.Case().Hidden: // it is from before the secrecy; that balai then asks for the copy, which has it
-		return disclosure.Release{}, packet.ErrLost
+		return disclosure.DisclosurePermit{}, packet.ErrLost
+	case part == packet.PartPacket && permit.Case().Hidden: // it is from before the secrecy; that balai then asks for the copy, which has it
+		return disclosure.DisclosurePermit{}, packet.ErrLost
 	}
-	return release, err
+	return permit, err
 }
 
 // StillNeedsFile reports whether a balai that got the file under a transfer that has ended is responsible for the

@@ -35,7 +35,7 @@ import (
 
 // Cases is what this package does to local cases. Package handoff describes the methods.
 type Cases interface {
-	Export(tx domain.Tx, r disclosure.Release) (caseload.Bundle, error)
+	Export(tx domain.Tx, r disclosure.DisclosurePermit) (caseload.Bundle, error)
 	Attach(tx domain.Tx, id domain.CaseID, from domain.BalaiCode, a caseload.Addenda, blobs map[domain.DocumentID]string) error
 	Release(tx domain.Tx, id domain.CaseID, h domain.HandoffID) (domain.Case, error)
 }

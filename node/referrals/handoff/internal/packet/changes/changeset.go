@@ -23,14 +23,14 @@ const changesLine = "SERASI changes 1\n"
 // Each set replaces the one before, so a lost or repeated one does no harm.
 type changeSet struct {
 	caseload.Addenda
-	Digest  string            `json:"digest"`
-	Groups  []domain.Secrecy  `json:"secrecy,omitempty"`
-	Death   record.DeathClaim `json:"death,omitzero"`
-	Journey journey           `json:"journey,omitzero"`
-	Partial bool              `json:"partial,omitempty"` // entries are held back, or awaited from the balai before
+	Digest  string                        `json:"digest"`
+	Groups  []domain.ConfidentialityGroup `json:"secrecy,omitempty"`
+	Death   record.DeathClaim             `json:"death,omitzero"`
+	Journey journey                       `json:"journey,omitzero"`
+	Partial bool                          `json:"partial,omitempty"` // entries are held back, or awaited from the balai before
 
-	Heard      []domain.Secrecy `json:"heard,omitempty"`      // the groups that its author has from the recipient
-	LostGroups int              `json:"lostGroups,omitempty"` // Groups is a guess: see domain.Case.GroupsBeforeRestore
+	Heard      []domain.ConfidentialityGroup `json:"heard,omitempty"`      // the groups that its author has from the recipient
+	LostGroups int                           `json:"lostGroups,omitempty"` // Groups is a guess: see domain.Case.GroupsBeforeRestore
 
 	Unrestricted bool `json:"unrestricted,omitempty"` // see restriction.go
 
@@ -136,11 +136,11 @@ func (svc *Service) owedTo(tx domain.Tx, rec record.Record, to domain.BalaiCode)
 func (svc *Service) collect(
 	tx domain.Tx, rec record.Record, to domain.BalaiCode, id domain.CaseID, owed caseload.Owed,
 ) (out outgoing, _ error) {
-	release, err := svc.cfg.Disclosure.ToCustodian(tx, id, to) // what may not leave is taken out below
+	permit, err := svc.cfg.Disclosure.ToCustodian(tx, id, to) // what may not leave is taken out below
 	if err != nil {
 		return out, err
 	}
-	b, err := svc.cfg.Cases.Export(tx, release)
+	b, err := svc.cfg.Cases.Export(tx, permit)
 	if err != nil {
 		return out, err
 	}
@@ -152,7 +152,7 @@ func (svc *Service) collect(
 		return out, err
 	}
 	out.set.Death, out.revision = p.Changes.Death.Of(b.Case), b.Case.Revision
-	out.set.Heard, out.set.LostGroups = p.Changes.Groups, release.Case().GroupsBeforeRestore()
+	out.set.Heard, out.set.LostGroups = p.Changes.Groups, permit.Case().GroupsBeforeRestore()
 	if out.set.Unrestricted, err = isUnrestricted(tx, rec, b.Case); err != nil {
 		return out, err
 	}
@@ -167,7 +167,7 @@ func (svc *Service) collect(
 			return out, err
 		}
 	}
-	if err := out.set.addDeathWritten(tx, release.Case()); err != nil {
+	if err := out.set.addDeathWritten(tx, permit.Case()); err != nil {
 		return out, err
 	}
 	out.sent = entriesOf(out.set, to)
@@ -203,7 +203,7 @@ func setOf(tx domain.Tx, rec record.Record, b caseload.Bundle, to domain.BalaiCo
 	}
 	a.Documents = slices.DeleteFunc(a.Documents, func(d domain.Document) bool { return d.Sender == to && d.Awaited })
 	// Not Groups: a case that is hidden here at the custodian's word would come back to it as being in every group.
-	return changeSet{Addenda: a, Groups: b.Case.Secrecy}, nil
+	return changeSet{Addenda: a, Groups: b.Case.Confidentiality}, nil
 }
 
 // within returns what of s may leave. Confidentiality always does, because it only protects.

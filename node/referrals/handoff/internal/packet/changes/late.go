@@ -276,7 +276,7 @@ func (svc *Service) ReaddressLate(ctx context.Context) error {
 		})
 	})
 	for _, handle := range handles {
-		repeat := func(tx domain.Tx) error { return openAddenda{svc}.Repeat(tx, peerqueue.Thing{ID: handle}) }
+		repeat := func(tx domain.Tx) error { return openAddenda{svc}.Repeat(tx, peerqueue.OpenItem{ID: handle}) }
 		// Each notice has its own transaction, so that one that fails does not hold back those of other cases.
 		repeatErr := svc.cfg.Store.Update(ctx, repeat)
 		err = errors.Join(err, repeatErr)
@@ -288,7 +288,7 @@ func (svc *Service) ReaddressLate(ctx context.Context) error {
 // told of them, which may not have passed them on, and with the one that has the case now.
 type openAddenda struct{ *Service }
 
-func (svc openAddenda) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
+func (svc openAddenda) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
 	err = tx.Each(table.LateAddenda, domain.NodeOwner, "", func(handle string, decode func(any) error) (bool, error) {
 		var row record.LateAddenda
 		known, err := svc.cfg.Replica.Custodies(handle)
@@ -300,9 +300,9 @@ func (svc openAddenda) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
 			return true, nil
 		}
 		owner := domain.BalaiCode(known[handle].Owner)
-		open = append(open, peerqueue.Thing{With: owner, ID: handle, Awaited: row.To == "", Case: row.Case})
+		open = append(open, peerqueue.OpenItem{With: owner, ID: handle, Awaited: row.To == "", Case: row.Case})
 		if row.To != "" && row.To != owner {
-			open = append(open, peerqueue.Thing{With: row.To, ID: handle})
+			open = append(open, peerqueue.OpenItem{With: row.To, ID: handle})
 		}
 		return true, nil
 	})
@@ -311,12 +311,12 @@ func (svc openAddenda) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
 	}
 	transfers, err := record.Where(tx, record.Record.SharesChanges)
 	for _, rec := range transfers {
-		open = append(open, peerqueue.Thing{With: rec.Other(), ID: ofTransfer + string(rec.ID)})
+		open = append(open, peerqueue.OpenItem{With: rec.Other(), ID: ofTransfer + string(rec.ID)})
 	}
 	return open, err
 }
 
-// ofTransfer begins the id of a peerqueue.Thing that is an open transfer. The others are handles.
+// ofTransfer begins the id of a peerqueue.OpenItem that is an open transfer. The others are handles.
 const ofTransfer = "transfer "
 
 // repeatChanges exchanges all changes of an open transfer again, because either end may have lost some.
@@ -336,7 +336,7 @@ func (svc *Service) repeatChanges(tx domain.Tx, id domain.HandoffID) error {
 	return svc.cfg.Fetches.Request(tx, requestOf(rec))
 }
 
-func (svc openAddenda) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (svc openAddenda) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	if id, is := strings.CutPrefix(t.ID, ofTransfer); is {
 		return svc.repeatChanges(tx, domain.HandoffID(id))
 	}
@@ -349,7 +349,7 @@ func (svc openAddenda) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 }
 
 // End gives nothing up: the words belong to the case, and go to the balai that the officers give it to.
-func (svc openAddenda) End(tx domain.Tx, t peerqueue.Thing) error { return svc.Repeat(tx, t) }
+func (svc openAddenda) End(tx domain.Tx, t peerqueue.OpenItem) error { return svc.Repeat(tx, t) }
 
 // handleOfLate returns the handle of the case that a notice is about, if its sender had that file.
 func (svc *Service) handleOfLate(from domain.BalaiCode, n lateNotice) (string, error) {

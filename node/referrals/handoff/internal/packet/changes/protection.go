@@ -46,8 +46,10 @@ func takeProtection(tx domain.Tx, id domain.CaseID, rec record.Record, state *re
 	return nil
 }
 
-func knownGroups(said []domain.Secrecy) []domain.Secrecy {
-	return slices.DeleteFunc(slices.Clone(domain.Secrecies), func(g domain.Secrecy) bool { return !slices.Contains(said, g) })
+func knownGroups(said []domain.ConfidentialityGroup) []domain.ConfidentialityGroup {
+	return slices.DeleteFunc(slices.Clone(domain.ConfidentialityGroups), func(g domain.ConfidentialityGroup) bool {
+		return !slices.Contains(said, g)
+	})
 }
 
 // takeEarlierProtection is takeProtection for a balai that had the case before the one that sent it here.
@@ -98,7 +100,7 @@ func (s *changeSet) dropDisprovedDeath(tx domain.Tx, c domain.Case) error {
 	if s.Death.Day == "" {
 		return nil
 	}
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
 	if err != nil {
 		return err
 	}

@@ -39,11 +39,11 @@ func (svc *Service) Begin(tx domain.Tx, id domain.HandoffID) error {
 	if err != nil || !rec.SharesChanges() {
 		return err
 	}
-	release, err := svc.cfg.Disclosure.ToCustodian(tx, rec.Case, rec.From)
+	permit, err := svc.cfg.Disclosure.ToCustodian(tx, rec.Case, rec.From)
 	if err != nil {
 		return err
 	}
-	b, err := svc.cfg.Cases.Export(tx, release)
+	b, err := svc.cfg.Cases.Export(tx, permit)
 	if err != nil {
 		return err
 	}

@@ -156,7 +156,7 @@ func (svc *Service) stampOf(tx domain.Tx, rec record.Record) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	cases, err := domain.CasesWithSecret(tx, c)
+	cases, err := domain.CasesIncludingConfidential(tx, c)
 	if err != nil {
 		return "", err
 	}

@@ -219,7 +219,7 @@ func (svc *Service) ErasedAt(tx domain.Tx, balai domain.BalaiCode, handle string
 // openDocuments tells the courier that this balai can neither leave nor erase the case yet. It sends no messages.
 type openDocuments struct{ *Service }
 
-func (svc openDocuments) Open(tx domain.Tx) (things []peerqueue.Thing, err error) {
+func (svc openDocuments) Open(tx domain.Tx) (things []peerqueue.OpenItem, err error) {
 	open, err := svc.unconfirmed(tx)
 	if err != nil {
 		return nil, err
@@ -237,17 +237,17 @@ func (svc openDocuments) Open(tx domain.Tx) (things []peerqueue.Thing, err error
 		if err != nil {
 			return nil, err
 		}
-		things = append(things, peerqueue.Thing{With: a.From, ID: a.ID(), Awaited: owed, Case: id})
+		things = append(things, peerqueue.OpenItem{With: a.From, ID: a.ID(), Awaited: owed, Case: id})
 	}
 	return things, nil
 }
 
-func (svc openDocuments) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (svc openDocuments) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	svc.cfg.Fetches.Schedule(tx, domain.HandoffID(fetch.RequestJob+t.ID))
 	return nil
 }
 
 // End asks once more, and FetchConfirmation then finds that the other balai is gone.
-func (svc openDocuments) End(tx domain.Tx, t peerqueue.Thing) error { return svc.Repeat(tx, t) }
+func (svc openDocuments) End(tx domain.Tx, t peerqueue.OpenItem) error { return svc.Repeat(tx, t) }
 
 func (svc *Service) join() { svc.cfg.Courier.Join("documents", openDocuments{svc}) }

@@ -23,7 +23,7 @@ func (svc *Queue) Schedule(tx domain.Tx, id domain.HandoffID) {
 		svc.fetchMu.Lock()
 		svc.wanted[id] = fetchState{running: svc.wanted[id].running, again: svc.wanted[id].running}
 		svc.fetchMu.Unlock()
-		loop.Ring(svc.arrivals)
+		loop.Wake(svc.arrivals)
 	})
 }
 
@@ -122,7 +122,7 @@ func (svc *Queue) fetch(ctx context.Context, id domain.HandoffID) {
 	from, err := svc.cfg.Fetch(ctx, id)
 	svc.fetchMu.Lock()
 	defer svc.fetchMu.Unlock()
-	defer loop.Ring(svc.arrivals)
+	defer loop.Wake(svc.arrivals)
 	c := svc.wanted[id]
 	if err == nil && !c.again {
 		delete(svc.wanted, id)
@@ -163,7 +163,7 @@ func (svc *Queue) retryFetches(which func(fetchState) bool) {
 			svc.wanted[id] = c
 		}
 	}
-	loop.Ring(svc.arrivals)
+	loop.Wake(svc.arrivals)
 }
 
 func (svc *Queue) FetchedOf(id domain.HandoffID) Progress {

@@ -27,8 +27,8 @@ var errCaseChanged = domain.Conflict.Because("the case has changed since you rea
 
 // currentSource returns the source of p as its cases are now. The text of a group is shared by all its
 // people, so nothing of one person's case is copied into it. Only their own health text follows their case.
-func (svc *Service) currentSource(tx domain.Tx, p referral.Prepared) (referral.PreparedSource, error) {
-	source := *cmp.Or(p.Source, &referral.PreparedSource{Saved: p.Version})
+func (svc *Service) currentSource(tx domain.Tx, p referral.Draft) (referral.DraftSource, error) {
+	source := *cmp.Or(p.Source, &referral.DraftSource{Saved: p.Version})
 	source.Text, source.Groups, source.Emptied = referral.CaseText{}, nil, nil
 	people := []byte(p.ID)
 	for _, id := range p.What.About() {
@@ -40,13 +40,13 @@ func (svc *Service) currentSource(tx domain.Tx, p referral.Prepared) (referral.P
 		risks, err2 := caseload.DangersOf(tx, c, svc.cfg.Balai)
 		if len(p.What.About()) == 1 {
 			source.Text, err = caseload.ReferralText(tx, c, svc.cfg.Now())
-			source.Groups = c.Secrecy
+			source.Groups = c.Confidentiality
 		}
 		if err := cmp.Or(err, err1, err2); err != nil {
 			return source, err
 		}
-		people = fmt.Appendln(people, person.Name(), person.Value(domain.ClaimSex), person.Value(domain.ClaimBorn),
-			person.Value(domain.ClaimRegion), danger.KindsOf(risks.Travelling()))
+		people = fmt.Appendln(people, person.Name(), person.Value(domain.DetailSex), person.Value(domain.DetailBorn),
+			person.Value(domain.DetailRegion), danger.KindsOf(risks.Travelling()))
 	}
 	source.People = fmt.Sprintf("%.4x", sha256.Sum256(people)) // too short to identify anybody
 	var err error
@@ -56,7 +56,7 @@ func (svc *Service) currentSource(tx domain.Tx, p referral.Prepared) (referral.P
 
 // followed returns p as it reads now, with a new version if that differs. retracted are the phrases of an
 // entry that has just been marked as entered in error.
-func (svc *Service) followed(tx domain.Tx, p referral.Prepared, retracted ...string) (referral.Prepared, error) {
+func (svc *Service) followed(tx domain.Tx, p referral.Draft, retracted ...string) (referral.Draft, error) {
 	if !p.Open() || len(p.What.About()) == 0 {
 		return p, nil
 	}
@@ -100,14 +100,14 @@ func (svc *Service) followed(tx domain.Tx, p referral.Prepared, retracted ...str
 }
 
 // fillsEmpty reports whether an empty field takes what the case says later. A partner gets health data only if the writer adds it.
-func fillsEmpty(what referral.NewPrepared, source referral.PreparedSource, field string) bool {
+func fillsEmpty(what referral.NewDraft, source referral.DraftSource, field string) bool {
 	isOptIn := field == "health" && what.Outside != nil
 	return source.FillsEmpty && !isOptIn || slices.Contains(source.Emptied, field)
 }
 
 // doubtfulFields returns the fields that a person still has to compare with the case. An earlier release did
 // not record what it prefilled, so its text is in doubt if it differs from a case that is known to have changed.
-func doubtfulFields(tx domain.Tx, p referral.Prepared, current referral.CaseText) ([]string, error) {
+func doubtfulFields(tx domain.Tx, p referral.Draft, current referral.CaseText) ([]string, error) {
 	if p.Source != nil {
 		return p.Outdated, nil
 	}
@@ -120,7 +120,7 @@ func doubtfulFields(tx domain.Tx, p referral.Prepared, current referral.CaseText
 }
 
 // followAndStore is followed for a transaction that writes.
-func (svc *Service) followAndStore(tx domain.Tx, p referral.Prepared, retracted ...string) (referral.Prepared, error) {
+func (svc *Service) followAndStore(tx domain.Tx, p referral.Draft, retracted ...string) (referral.Draft, error) {
 	now, err := svc.followed(tx, p, retracted...)
 	if err != nil || now.Version == p.Version && reflect.DeepEqual(now.Source, p.Source) {
 		return now, err
@@ -130,7 +130,7 @@ func (svc *Service) followAndStore(tx domain.Tx, p referral.Prepared, retracted 
 
 // followUnstored is followed for a disk that has no room for the new version. It keeps the number of the stored one, which
 // cannot be signed any more, because the next number may later be given to another text.
-func (svc *Service) followUnstored(tx domain.Tx, p referral.Prepared, retracted ...string) (referral.Prepared, error) {
+func (svc *Service) followUnstored(tx domain.Tx, p referral.Draft, retracted ...string) (referral.Draft, error) {
 	now, err := svc.followed(tx, p, retracted...)
 	now.Version = p.Version
 	return now, err
@@ -138,9 +138,9 @@ func (svc *Service) followUnstored(tx domain.Tx, p referral.Prepared, retracted 
 
 // readFollowed returns a preparation after follow has brought it up to date.
 func (svc *Service) readFollowed(
-	ctx context.Context, by domain.Actor, id string, follow func(domain.Tx, referral.Prepared, ...string) (referral.Prepared, error),
-) (p referral.Prepared, err error) {
-	err = svc.cfg.WriteVia(ctx, by, domain.ReadCase, "prepared handoff", func(r *domain.Reader) error {
+	ctx context.Context, by domain.Actor, id string, follow func(domain.Tx, referral.Draft, ...string) (referral.Draft, error),
+) (p referral.Draft, err error) {
+	err = svc.cfg.WriteVia(ctx, by, domain.ReadCase, "prepared handoff", func(r *domain.GuardedTx) error {
 		if p, err = svc.OpenPrepared(r, by, id); err != nil {
 			return err
 		}
@@ -154,7 +154,7 @@ func (svc *Service) readFollowed(
 }
 
 // withContent returns the next version of p, in which a person has written in.
-func (svc *Service) withContent(tx domain.Tx, p referral.Prepared, in referral.NewPrepared) (referral.Prepared, error) {
+func (svc *Service) withContent(tx domain.Tx, p referral.Draft, in referral.NewDraft) (referral.Draft, error) {
 	earlier, prefill := p.Source, in.Prefill
 	isSamePeople := slices.Equal(p.What.About(), in.About())
 	in.Prefill = nil
@@ -180,7 +180,7 @@ func (svc *Service) withContent(tx domain.Tx, p referral.Prepared, in referral.N
 }
 
 // CheckCurrent refuses to sign p unless it says what its cases say now.
-func (svc *Service) CheckCurrent(tx domain.Tx, p referral.Prepared) error {
+func (svc *Service) CheckCurrent(tx domain.Tx, p referral.Draft) error {
 	now, err := svc.followed(tx, p)
 	if err == nil && now.Version != p.Version {
 		return errCaseChanged
@@ -205,13 +205,13 @@ func (svc *Service) FollowRetraction(tx domain.Tx, fact feature.Retracted) error
 }
 
 // openReferrals returns the prepared offers and letters to partners that are not decided yet.
-func openReferrals(tx domain.Tx) ([]referral.Prepared, error) {
+func openReferrals(tx domain.Tx) ([]referral.Draft, error) {
 	list, err := allOpen(tx)
-	return slices.DeleteFunc(list, func(p referral.Prepared) bool { return len(p.What.About()) == 0 }), err
+	return slices.DeleteFunc(list, func(p referral.Draft) bool { return len(p.What.About()) == 0 }), err
 }
 
 // allOpen returns all that is prepared and not decided yet.
-func allOpen(tx domain.Tx) (list []referral.Prepared, _ error) {
+func allOpen(tx domain.Tx) (list []referral.Draft, _ error) {
 	ids, err := openPreparedIDs(tx)
 	for _, id := range ids {
 		switch p, err := loadPrepared(tx, id); {

@@ -14,14 +14,14 @@ import (
 // A prepared collective offer has a health text for each person. Each text follows that person's case and is
 // shown by that case's rules. The offer is stored under its first case, so the texts go once it is decided.
 
-func healthsOf(what referral.NewPrepared) map[domain.CaseID]string {
+func healthsOf(what referral.NewDraft) map[domain.CaseID]string {
 	if what.Offer == nil {
 		return nil
 	}
 	return what.Offer.Healths
 }
 
-func withHealths(what referral.NewPrepared, healths map[domain.CaseID]string) referral.NewPrepared {
+func withHealths(what referral.NewDraft, healths map[domain.CaseID]string) referral.NewDraft {
 	if what.Offer != nil {
 		o := *what.Offer
 		o.Healths = healths
@@ -31,7 +31,7 @@ func withHealths(what referral.NewPrepared, healths map[domain.CaseID]string) re
 }
 
 // currentHealths returns what the cases say now about each person who has a health text of their own in what.
-func (svc *Service) currentHealths(tx domain.Tx, what referral.NewPrepared) (map[domain.CaseID]string, error) {
+func (svc *Service) currentHealths(tx domain.Tx, what referral.NewDraft) (map[domain.CaseID]string, error) {
 	current := maps.Clone(healthsOf(what))
 	for id := range current {
 		c, err := domain.CaseOf(tx, id)
@@ -49,7 +49,7 @@ func (svc *Service) currentHealths(tx domain.Tx, what referral.NewPrepared) (map
 
 // followedHealths merges what the cases say now into the health texts of p. It also returns the fields that the writer must compare.
 func followedHealths(
-	p referral.Prepared, before, now referral.PreparedSource, retracted []string,
+	p referral.Draft, before, now referral.DraftSource, retracted []string,
 ) (healths map[domain.CaseID]string, outdated []string) {
 	healths = maps.Clone(healthsOf(p.What))
 	for _, id := range slices.Sorted(maps.Keys(healths)) {
@@ -65,7 +65,7 @@ func followedHealths(
 }
 
 // visibleHealths withholds the health text of each person whose sensitive data by may not see.
-func (svc *Service) visibleHealths(tx domain.Tx, by domain.Actor, what referral.NewPrepared) (referral.NewPrepared, error) {
+func (svc *Service) visibleHealths(tx domain.Tx, by domain.Actor, what referral.NewDraft) (referral.NewDraft, error) {
 	healths := maps.Clone(healthsOf(what))
 	for id, text := range healths {
 		viewer, err := svc.cfg.Permissions.ViewerOf(tx, by, id)

@@ -23,7 +23,7 @@ import (
 // Partners refers cases to organisations that run no node. partner.Register is one.
 type Partners interface {
 	// Send refers a case to a partner by letter, inside our transactions.
-	Send(tx domain.Tx, by domain.Actor, id domain.CaseID, in referral.NewOutside) (referral.Outside, error)
+	Send(tx domain.Tx, by domain.Actor, id domain.CaseID, in referral.NewPartnerReferral) (referral.PartnerReferral, error)
 }
 
 // RemoveFromPrepared takes cases out of prepared collective offers that are stored under
@@ -32,12 +32,12 @@ type Partners interface {
 func (svc *Service) RemoveFromPrepared(ctx context.Context, cases []domain.CaseID) error {
 	gone := func(id domain.CaseID) bool { return slices.Contains(cases, id) }
 	return svc.cfg.Store.Update(ctx, func(tx domain.Tx) error {
-		due := map[string]referral.Prepared{}
+		due := map[string]referral.Draft{}
 		err := tx.All(table.Prepared, func(owner, _ string, decode func(any) error) (bool, error) {
 			if gone(domain.CaseID(owner)) {
 				return true, nil // gone with its key
 			}
-			var p referral.Prepared
+			var p referral.Draft
 			err := decode(&p)
 			if o := p.What.Offer; o != nil && slices.ContainsFunc(o.Cases, gone) {
 				due[owner+p.ID] = p
@@ -49,7 +49,7 @@ func (svc *Service) RemoveFromPrepared(ctx context.Context, cases []domain.CaseI
 		}
 		for _, p := range due {
 			o := p.What.Offer
-			p.What = referral.NewPrepared{Offer: &referral.NewOffer{
+			p.What = referral.NewDraft{Offer: &referral.NewOffer{
 				Kind:  o.Kind,
 				To:    o.To,
 				Cases: slices.DeleteFunc(o.Cases, gone),
@@ -77,8 +77,8 @@ const preparedRow = "prepared counter"
 
 var errNoPrepared = domain.NotFound.Because("there is nothing prepared under this number")
 
-// preparedPlace says where a row of Prepared lies. It holds nothing of the case.
-type preparedPlace struct {
+// draftPlace says where a row of Prepared lies. It holds nothing of the case.
+type draftPlace struct {
 	Owner string `json:"owner"`
 	Open  bool   `json:"open"`
 }
@@ -89,20 +89,20 @@ type preparedPlace struct {
 //
 // The error is Invalid with the fields, Forbidden, NotFound, or Conflict if the
 // step is not possible now, or a colleague's proposal for it waits for the head.
-func (svc *Service) Prepare(ctx context.Context, by domain.Actor, in referral.NewPrepared) (referral.Prepared, error) {
+func (svc *Service) Prepare(ctx context.Context, by domain.Actor, in referral.NewDraft) (referral.Draft, error) {
 	var waiting []string
 	var before int
-	err := svc.cfg.Plain(func(tx domain.Tx) (err error) {
+	err := svc.cfg.ViewImpersonal(func(tx domain.Tx) (err error) {
 		if waiting, err = openPreparedIDs(tx); err == nil {
 			_, err = tx.Get(table.Settings, domain.NodeOwner, preparedRow, &before)
 		}
 		return err
 	})
 	if err != nil {
-		return referral.Prepared{}, err
+		return referral.Draft{}, err
 	}
-	return svc.keepPrepared(ctx, by, in, func(r *domain.Reader) (referral.Prepared, error) {
-		p := referral.Prepared{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.cfg.Records.Now()}
+	return svc.keepPrepared(ctx, by, in, func(r *domain.GuardedTx) (referral.Draft, error) {
+		p := referral.Draft{ID: svc.cfg.NewID(), By: by.User, Name: by.Name, Created: svc.cfg.Records.Now()}
 		var made int
 		if _, err := r.Get(table.Settings, domain.NodeOwner, preparedRow, &made); err != nil {
 			return p, err
@@ -117,9 +117,9 @@ func (svc *Service) Prepare(ctx context.Context, by domain.Actor, in referral.Ne
 // ChangePrepared replaces what was prepared and was seen at version. The error
 // is that of Prepare, or Conflict with both versions if the edit was stale.
 func (svc *Service) ChangePrepared(
-	ctx context.Context, by domain.Actor, id string, version uint64, in referral.NewPrepared,
-) (referral.Prepared, error) {
-	return svc.keepPrepared(ctx, by, in, func(r *domain.Reader) (referral.Prepared, error) {
+	ctx context.Context, by domain.Actor, id string, version uint64, in referral.NewDraft,
+) (referral.Draft, error) {
+	return svc.keepPrepared(ctx, by, in, func(r *domain.GuardedTx) (referral.Draft, error) {
 		now, err := svc.OpenPrepared(r, by, id)
 		switch {
 		case err != nil:
@@ -134,21 +134,21 @@ func (svc *Service) ChangePrepared(
 
 // onlyFollowedSince reports whether an edit of an earlier version is safe: no colleague has changed p since,
 // and the edit says what it took from the case.
-func onlyFollowedSince(p referral.Prepared, version uint64, in referral.NewPrepared) bool {
+func onlyFollowedSince(p referral.Draft, version uint64, in referral.NewDraft) bool {
 	return in.Prefill != nil && p.Source != nil && p.Source.Saved <= version && version < p.Version
 }
 
 // keepPrepared checks in, and writes it into the preparation that target returns.
 func (svc *Service) keepPrepared(
-	ctx context.Context, by domain.Actor, in referral.NewPrepared, target func(*domain.Reader) (referral.Prepared, error),
-) (referral.Prepared, error) {
+	ctx context.Context, by domain.Actor, in referral.NewDraft, target func(*domain.GuardedTx) (referral.Draft, error),
+) (referral.Draft, error) {
 	if err := domain.Faulty(in.Check(svc.cfg.Balai)...); err != nil {
-		return referral.Prepared{}, err
+		return referral.Draft{}, err
 	}
 	if in.Offer != nil {
 		whole, err := svc.cfg.Obstacles.CheckTerms(*in.Offer)
 		if err != nil {
-			return referral.Prepared{}, err
+			return referral.Draft{}, err
 		}
 		in.Offer = &whole
 	}
@@ -156,8 +156,8 @@ func (svc *Service) keepPrepared(
 	if in.Handoff != "" {
 		act = domain.PrepareAnswer
 	}
-	var p referral.Prepared
-	err := svc.cfg.WriteVia(ctx, by, act, "prepare", func(r *domain.Reader) (err error) {
+	var p referral.Draft
+	err := svc.cfg.WriteVia(ctx, by, act, "prepare", func(r *domain.GuardedTx) (err error) {
 		if p, err = target(r); err != nil {
 			return err
 		}
@@ -185,13 +185,13 @@ func (svc *Service) keepPrepared(
 		p, err = svc.showPrepared(r, by, p)
 		return err
 	})
-	return stored.UnlessFailed(p, err)
+	return stored.ZeroOnError(p, err)
 }
 
 // orFirstTry returns target, unless that is new and in repeats an open preparation.
 func (svc *Service) orFirstTry(
-	r *domain.Reader, by domain.Actor, target referral.Prepared, in referral.NewPrepared,
-) (referral.Prepared, error) {
+	r *domain.GuardedTx, by domain.Actor, target referral.Draft, in referral.NewDraft,
+) (referral.Draft, error) {
 	if isNew := target.Version == 0; !isNew {
 		return target, nil
 	}
@@ -204,7 +204,7 @@ func (svc *Service) orFirstTry(
 }
 
 // storeContent writes in as the next version of p, unless the head could not sign that.
-func (svc *Service) storeContent(tx domain.Tx, owner string, p referral.Prepared, in referral.NewPrepared) (referral.Prepared, error) {
+func (svc *Service) storeContent(tx domain.Tx, owner string, p referral.Draft, in referral.NewDraft) (referral.Draft, error) {
 	p, err := svc.withContent(tx, p, in)
 	if err != nil {
 		return p, err
@@ -229,7 +229,7 @@ func actNames() (all []string) {
 }
 
 // locatePrepared returns the owner to store a preparation under, and notes its case and recipient in p.
-func (svc *Service) locatePrepared(tx domain.Tx, p *referral.Prepared, in referral.NewPrepared) (owner string, err error) {
+func (svc *Service) locatePrepared(tx domain.Tx, p *referral.Draft, in referral.NewDraft) (owner string, err error) {
 	if in.Offer != nil {
 		p.Case, p.To = in.Offer.Cases[0], in.Offer.To
 		return string(p.Case), nil
@@ -245,14 +245,14 @@ func (svc *Service) locatePrepared(tx domain.Tx, p *referral.Prepared, in referr
 	}
 	a, ok := ledger.ParseAct(in.Act)
 	if _, mine := permission.RightFor[a]; !ok || !mine {
-		return "", domain.Faulty(domain.Fault{Field: "act", Words: "must be one of: " + strings.Join(actNames(), ", ")})
+		return "", domain.Faulty(domain.FieldError{Field: "act", Words: "must be one of: " + strings.Join(actNames(), ", ")})
 	}
 	p.Case, p.To = rec.Case, rec.Other()
 	return rec.Held, nil
 }
 
 // openAbout opens each case of an offer, or the handoff that is answered.
-func (svc *Service) openAbout(r *domain.Reader, by domain.Actor, h domain.HandoffID, cases []domain.CaseID) error {
+func (svc *Service) openAbout(r *domain.GuardedTx, by domain.Actor, h domain.HandoffID, cases []domain.CaseID) error {
 	if h == "" {
 		return permission.OpenCases(r, domain.PrepareOffer, cases...)
 	}
@@ -265,7 +265,7 @@ func (svc *Service) openAbout(r *domain.Reader, by domain.Actor, h domain.Handof
 
 // OpenPrepared returns a preparation to somebody who could have made it, and names it in the trail.
 // One that is secret to them is like one that never was.
-func (svc *Service) OpenPrepared(r *domain.Reader, by domain.Actor, id string) (referral.Prepared, error) {
+func (svc *Service) OpenPrepared(r *domain.GuardedTx, by domain.Actor, id string) (referral.Draft, error) {
 	c, h, all, _, err := preparedAbout(r, id)
 	if err == nil {
 		r.Line.Case, r.Line.Handoff = c, h
@@ -275,22 +275,22 @@ func (svc *Service) OpenPrepared(r *domain.Reader, by domain.Actor, id string) (
 		err = errNoPrepared
 	}
 	if err != nil {
-		return referral.Prepared{}, err
+		return referral.Draft{}, err
 	}
 	return loadPrepared(r, id)
 }
 
 // Prepared returns one preparation, brought up to date with its cases. It audits the read before it returns.
-func (svc *Service) Prepared(ctx context.Context, by domain.Actor, id string) (p referral.Prepared, err error) {
+func (svc *Service) Prepared(ctx context.Context, by domain.Actor, id string) (p referral.Draft, err error) {
 	p, err = svc.readFollowed(ctx, by, id, svc.followAndStore)
 	if errors.Is(err, domain.Unavailable) { // the disk may be full
 		p, err = svc.readFollowed(ctx, by, id, svc.followUnstored)
 	}
-	return stored.UnlessFailed(p, err)
+	return stored.ZeroOnError(p, err)
 }
 
 // hideHandedOver leaves out of p what was written about people whom another balai has now.
-func (svc *Service) hideHandedOver(tx domain.Tx, by domain.Actor, p referral.Prepared) (referral.Prepared, error) {
+func (svc *Service) hideHandedOver(tx domain.Tx, by domain.Actor, p referral.Draft) (referral.Draft, error) {
 	p.What.Said.Separation = svc.cfg.Families.VisibleSeparation(tx, by, p.What)
 	about := p.What.About()
 	if len(about) == 0 && p.Case != "" {
@@ -304,19 +304,19 @@ func (svc *Service) hideHandedOver(tx domain.Tx, by domain.Actor, p referral.Pre
 		if err != nil {
 			return p, err
 		}
-		whole, err := c.Sees(tx, svc.cfg.Gate, by)
+		whole, err := c.Sees(tx, svc.cfg.Authorizer, by)
 		if err != nil {
 			return p, err
 		}
 		if whole {
 			continue
 		}
-		p.Talk, p.What.Note, p.What.Said = nil, "", referral.Said{}
+		p.Talk, p.What.Note, p.What.Said = nil, "", referral.StepInput{}
 		if o := p.What.Offer; o != nil {
 			p.What.Offer = &referral.NewOffer{Kind: o.Kind, Cases: o.Cases, To: o.To}
 		}
 		if o := p.What.Outside; o != nil {
-			p.What.Outside = &referral.NewOutside{Partner: o.Partner}
+			p.What.Outside = &referral.NewPartnerReferral{Partner: o.Partner}
 		}
 	}
 	return p, nil
@@ -324,8 +324,8 @@ func (svc *Service) hideHandedOver(tx domain.Tx, by domain.Actor, p referral.Pre
 
 // Preparations returns what waits for somebody and by may see, oldest first,
 // without what was written in it.
-func (svc *Service) Preparations(ctx context.Context, by domain.Actor) (list []referral.Prepared, err error) {
-	err = svc.cfg.Peek(ctx, by, permission.RightToList, "prepared handoff", func(r *domain.Reader) error {
+func (svc *Service) Preparations(ctx context.Context, by domain.Actor) (list []referral.Draft, err error) {
+	err = svc.cfg.Peek(ctx, by, permission.RightToList, "prepared handoff", func(r *domain.GuardedTx) error {
 		if err := r.May(permission.RightToList, nil); err != nil {
 			return err
 		}
@@ -333,7 +333,7 @@ func (svc *Service) Preparations(ctx context.Context, by domain.Actor) (list []r
 		for _, id := range ids {
 			switch p, err := svc.OpenPrepared(r, by, id); {
 			case err == nil:
-				p.What, p.Talk = referral.NewPrepared{Handoff: p.What.Handoff, Act: p.What.Act}, nil
+				p.What, p.Talk = referral.NewDraft{Handoff: p.What.Handoff, Act: p.What.Act}, nil
 				p.Source = nil
 				list = append(list, p)
 			case !errors.Is(err, domain.NotFound) && !errors.Is(err, domain.Forbidden):
@@ -342,7 +342,7 @@ func (svc *Service) Preparations(ctx context.Context, by domain.Actor) (list []r
 		}
 		return err
 	})
-	slices.SortFunc(list, func(a, b referral.Prepared) int {
+	slices.SortFunc(list, func(a, b referral.Draft) int {
 		return cmp.Or(a.Created.Compare(b.Created), strings.Compare(a.ID, b.ID))
 	})
 	return list, err
@@ -351,9 +351,9 @@ func (svc *Service) Preparations(ctx context.Context, by domain.Actor) (list []r
 // SendOutside sends a letter to a partner, and tells its author: the letter is on paper, and
 // somebody has to bring it there.
 func (svc *Service) SendOutside(
-	ctx context.Context, by domain.Actor, p referral.Prepared, done func(*domain.Reader, ...domain.HandoffID) error,
+	ctx context.Context, by domain.Actor, p referral.Draft, done func(*domain.GuardedTx, ...domain.HandoffID) error,
 ) error {
-	return svc.cfg.WriteVia(ctx, by, domain.Offer, "sign", func(r *domain.Reader) error {
+	return svc.cfg.WriteVia(ctx, by, domain.Offer, "sign", func(r *domain.GuardedTx) error {
 		r.Line.Case = p.Case
 		if err := permission.OpenCases(r, domain.Offer, p.Case); err != nil {
 			return err
@@ -380,7 +380,7 @@ func (svc *Service) SendOutside(
 
 // DecidePrepared notes what became of a preparation that was seen at version.
 func (svc *Service) DecidePrepared(
-	r *domain.Reader, by domain.Actor, p *referral.Prepared, version uint64, state string, sent []domain.HandoffID,
+	r *domain.GuardedTx, by domain.Actor, p *referral.Draft, version uint64, state string, sent []domain.HandoffID,
 ) error {
 	_, _, _, newest, err := preparedAbout(r, p.ID)
 	if err == nil && newest != p.Version { // it may be about somebody else by now
@@ -410,7 +410,7 @@ func (svc *Service) DecidePrepared(
 		now.Source.Saved = now.Version
 	}
 	if now.Source != nil && !now.Open() {
-		now.Source = &referral.PreparedSource{Groups: now.Source.Groups}
+		now.Source = &referral.DraftSource{Groups: now.Source.Groups}
 	}
 	if !now.Open() {
 		now.What = withHealths(now.What, nil)
@@ -430,19 +430,19 @@ func (svc *Service) DecidePrepared(
 // their own work.
 func (svc *Service) ReturnPrepared(
 	ctx context.Context, by domain.Actor, id string, version uint64, text string,
-) (referral.Prepared, error) {
+) (referral.Draft, error) {
 	return svc.returnOrDropPrepared(ctx, by, id, version, referral.PreparedReturned, text)
 }
 
 // DropPrepared ends what was prepared: it will not be sent.
-func (svc *Service) DropPrepared(ctx context.Context, by domain.Actor, id string, version uint64) (referral.Prepared, error) {
+func (svc *Service) DropPrepared(ctx context.Context, by domain.Actor, id string, version uint64) (referral.Draft, error) {
 	return svc.returnOrDropPrepared(ctx, by, id, version, referral.PreparedDropped, "")
 }
 
 func (svc *Service) returnOrDropPrepared(
 	ctx context.Context, by domain.Actor, id string, version uint64, state, text string,
-) (p referral.Prepared, err error) {
-	err = svc.cfg.WriteVia(ctx, by, domain.PrepareOffer, "prepared "+state, func(r *domain.Reader) error {
+) (p referral.Draft, err error) {
+	err = svc.cfg.WriteVia(ctx, by, domain.PrepareOffer, "prepared "+state, func(r *domain.GuardedTx) error {
 		if p, err = svc.OpenPrepared(r, by, id); err != nil {
 			return err
 		}
@@ -458,28 +458,28 @@ func (svc *Service) returnOrDropPrepared(
 		}
 		return svc.DecidePrepared(r, by, &p, version, state, nil)
 	})
-	return stored.UnlessFailed(p, err)
+	return stored.ZeroOnError(p, err)
 }
 
-func preparedPlaceOf(tx domain.Tx, id string) (preparedPlace, error) {
-	return stored.Need[preparedPlace](tx, table.PreparedIndex, domain.NodeOwner, id, errNoPrepared)
+func preparedPlaceOf(tx domain.Tx, id string) (draftPlace, error) {
+	return stored.Need[draftPlace](tx, table.PreparedIndex, domain.NodeOwner, id, errNoPrepared)
 }
 
-func loadPrepared(tx domain.Tx, id string) (p referral.Prepared, err error) {
+func loadPrepared(tx domain.Tx, id string) (p referral.Draft, err error) {
 	mark, err := preparedPlaceOf(tx, id)
 	if err != nil {
 		return p, err
 	}
-	return stored.Need[referral.Prepared](tx, table.Prepared, mark.Owner, id, errNoPrepared)
+	return stored.Need[referral.Draft](tx, table.Prepared, mark.Owner, id, errNoPrepared)
 }
 
 // preparedAbout returns the ids that the access check has to judge for a preparation, and its version.
 func preparedAbout(tx domain.Tx, id string) (c domain.CaseID, h domain.HandoffID, all []domain.CaseID, version uint64, err error) {
-	p, err := loadPrepared(domain.AsNode(tx), id)
+	p, err := loadPrepared(domain.UnguardedTx(tx), id)
 	return p.Case, p.What.Handoff, p.What.About(), p.Version, err
 }
 
-func PutPrepared(tx domain.Tx, owner string, p referral.Prepared) error {
+func PutPrepared(tx domain.Tx, owner string, p referral.Draft) error {
 	old, err := preparedPlaceOf(tx, p.ID)
 	if err == nil && old.Owner != owner { // another case comes first now
 		if err := tx.Delete(table.Prepared, old.Owner, p.ID); err != nil {
@@ -489,10 +489,10 @@ func PutPrepared(tx domain.Tx, owner string, p referral.Prepared) error {
 	if err := tx.Put(table.Prepared, owner, p.ID, p); err != nil {
 		return fmt.Errorf("write prepared %s: %w", p.ID, err)
 	}
-	return tx.Put(table.PreparedIndex, domain.NodeOwner, p.ID, preparedPlace{Owner: owner, Open: p.Open()})
+	return tx.Put(table.PreparedIndex, domain.NodeOwner, p.ID, draftPlace{Owner: owner, Open: p.Open()})
 }
 
 // openPreparedIDs returns the ids of what waits.
 func openPreparedIDs(tx domain.Tx) ([]string, error) {
-	return stored.IDsWhere(tx, table.PreparedIndex, func(m preparedPlace) bool { return m.Open })
+	return stored.IDsWhere(tx, table.PreparedIndex, func(m draftPlace) bool { return m.Open })
 }

@@ -20,35 +20,35 @@ import (
 // proposal, which ends by itself once its step has passed. It never leaves this balai.
 
 // openProposals returns the open proposals for rec, oldest first. Only an earlier release made more than one.
-func openProposals(tx domain.Tx, rec record.Record) ([]referral.Prepared, error) {
+func openProposals(tx domain.Tx, rec record.Record) ([]referral.Draft, error) {
 	if rec.Held == "" || rec.Erased {
 		return nil, nil
 	}
-	list, err := stored.Rows[referral.Prepared](tx, table.Prepared, domain.CaseID(rec.Held))
-	list = slices.DeleteFunc(list, func(p referral.Prepared) bool { return p.What.Handoff != rec.ID || !p.Open() })
-	slices.SortStableFunc(list, func(a, b referral.Prepared) int { return a.Created.Compare(b.Created) })
+	list, err := stored.Rows[referral.Draft](tx, table.Prepared, domain.CaseID(rec.Held))
+	list = slices.DeleteFunc(list, func(p referral.Draft) bool { return p.What.Handoff != rec.ID || !p.Open() })
+	slices.SortStableFunc(list, func(a, b referral.Draft) int { return a.Created.Compare(b.Created) })
 	return list, err
 }
 
 // hasPassed reports whether the ledger no longer allows the step that p proposes.
-func (svc *Service) hasPassed(p referral.Prepared, rec record.Record) bool {
+func (svc *Service) hasPassed(p referral.Draft, rec record.Record) bool {
 	act, _ := ledger.ParseAct(p.What.Act) // Prepare has refused an unknown one
 	return !slices.Contains(rec.AsLedger().Actions(ledger.NodeID(svc.cfg.Balai)), act)
 }
 
 // currentProposal returns the proposal that the page of rec is about. One that waits for the head comes first.
-func (svc *Service) currentProposal(tx domain.Tx, rec record.Record) (p referral.Prepared, found bool, err error) {
+func (svc *Service) currentProposal(tx domain.Tx, rec record.Record) (p referral.Draft, found bool, err error) {
 	list, err := openProposals(tx, rec)
-	list = slices.DeleteFunc(list, func(p referral.Prepared) bool { return svc.hasPassed(p, rec) })
+	list = slices.DeleteFunc(list, func(p referral.Draft) bool { return svc.hasPassed(p, rec) })
 	if err != nil || len(list) == 0 {
 		return p, false, err
 	}
-	waiting := slices.IndexFunc(list, func(p referral.Prepared) bool { return p.State == referral.PreparedWaiting })
+	waiting := slices.IndexFunc(list, func(p referral.Draft) bool { return p.State == referral.PreparedWaiting })
 	return list[max(waiting, 0)], true, nil
 }
 
 // ProposalFor returns the open proposal for a handoff that by has opened. It is nil if there is none, or if by may not read it.
-func (svc *Service) ProposalFor(tx domain.Tx, by domain.Actor, rec record.Record) (*referral.Prepared, error) {
+func (svc *Service) ProposalFor(tx domain.Tx, by domain.Actor, rec record.Record) (*referral.Draft, error) {
 	if !svc.cfg.Permissions.MayPrepareAct(tx, by, rec) {
 		return nil, nil
 	}
@@ -65,7 +65,7 @@ var errAlreadyProposed = domain.Conflict.Because(
 
 // firstTry returns the open preparation that in repeats, so that a second try changes it and makes no other.
 // It refuses to overwrite what a colleague has put before the head. r has opened what in is about.
-func (svc *Service) firstTry(r *domain.Reader, by domain.Actor, in referral.NewPrepared) (p referral.Prepared, found bool, err error) {
+func (svc *Service) firstTry(r *domain.GuardedTx, by domain.Actor, in referral.NewDraft) (p referral.Draft, found bool, err error) {
 	switch {
 	case in.Handoff != "":
 		var rec record.Record
@@ -83,9 +83,9 @@ func (svc *Service) firstTry(r *domain.Reader, by domain.Actor, in referral.NewP
 }
 
 // sameOffer finds an open offer of the same kind, for the same people and to the same balai.
-func sameOffer(tx domain.Tx, o referral.NewOffer) (referral.Prepared, bool, error) {
-	list, err := stored.Rows[referral.Prepared](tx, table.Prepared, o.Cases[0])
-	p, found := domain.First(list, func(p referral.Prepared) bool {
+func sameOffer(tx domain.Tx, o referral.NewOffer) (referral.Draft, bool, error) {
+	list, err := stored.Rows[referral.Draft](tx, table.Prepared, o.Cases[0])
+	p, found := domain.First(list, func(p referral.Draft) bool {
 		other := p.What.Offer
 		if other == nil || !p.Open() {
 			return false
@@ -98,7 +98,7 @@ func sameOffer(tx domain.Tx, o referral.NewOffer) (referral.Prepared, bool, erro
 }
 
 // NoteSigned marks the waiting proposal for rec as sent, if a step that was taken for a group says what it proposed.
-func (svc *Service) NoteSigned(tx domain.Tx, rec record.Record, a ledger.Act, said referral.Said) error {
+func (svc *Service) NoteSigned(tx domain.Tx, rec record.Record, a ledger.Act, said referral.StepInput) error {
 	p, found, err := svc.currentProposal(tx, rec)
 	if err != nil {
 		return err
@@ -112,7 +112,7 @@ func (svc *Service) NoteSigned(tx domain.Tx, rec record.Record, a ledger.Act, sa
 	return PutPrepared(tx, rec.Held, p)
 }
 
-func keepsProposed(said, proposed referral.Said) bool {
+func keepsProposed(said, proposed referral.StepInput) bool {
 	keepsWords := said.Text == proposed.Text && said.Conditional == proposed.Conditional && said.Reason == proposed.Reason
 	keepsLead := proposed.Worker == "" || said.Worker == proposed.Worker
 	keepsTerms := said.Expected.Equal(proposed.Expected) && said.Redirect == proposed.Redirect && len(proposed.Form) == 0
@@ -122,7 +122,7 @@ func keepsProposed(said, proposed referral.Said) bool {
 // EndOverruled ends the proposals for rec that the step a has decided: all that need the same right. A departure or
 // a handover needs no head, and so leaves a proposal to cancel waiting. Whoever waited for the signature is told.
 func (svc *Service) EndOverruled(tx domain.Tx, by domain.Actor, rec record.Record, a ledger.Act, lead domain.UserID) error {
-	isDecided := func(p referral.Prepared) bool {
+	isDecided := func(p referral.Draft) bool {
 		proposed, _ := ledger.ParseAct(p.What.Act)
 		return permission.RightFor[proposed] == permission.RightFor[a]
 	}
@@ -143,7 +143,7 @@ func (svc *Service) EndOverruled(tx domain.Tx, by domain.Actor, rec record.Recor
 }
 
 // tellOverruled tells the author of p that by has ended it unsigned, if it waited for the head.
-func (svc *Service) tellOverruled(tx domain.Tx, by domain.Actor, p referral.Prepared, withPage bool) error {
+func (svc *Service) tellOverruled(tx domain.Tx, by domain.Actor, p referral.Draft, withPage bool) error {
 	waitedForAnother := p.State == referral.PreparedWaiting && p.By != by.User
 	if svc.cfg.Notify == nil || !waitedForAnother {
 		return nil
@@ -155,7 +155,7 @@ func (svc *Service) tellOverruled(tx domain.Tx, by domain.Actor, p referral.Prep
 	return svc.cfg.Notify(tx, n, p.By)
 }
 
-func (svc *Service) endProposals(tx domain.Tx, rec record.Record, isOver func(referral.Prepared) bool) error {
+func (svc *Service) endProposals(tx domain.Tx, rec record.Record, isOver func(referral.Draft) bool) error {
 	list, err := openProposals(tx, rec)
 	if err != nil {
 		return err
@@ -186,7 +186,7 @@ func (svc *Service) endPassed(ctx context.Context, since rowcache.Moment) error 
 	var failures []error // one handoff that cannot be written does not hold up the others
 	for _, id := range due {
 		err := svc.cfg.Records.Update(ctx, id, func(tx domain.Tx, rec record.Record) error {
-			return svc.endProposals(tx, rec, func(p referral.Prepared) bool { return svc.hasPassed(p, rec) })
+			return svc.endProposals(tx, rec, func(p referral.Draft) bool { return svc.hasPassed(p, rec) })
 		})
 		failures = append(failures, err)
 	}

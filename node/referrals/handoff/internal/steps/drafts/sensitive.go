@@ -11,7 +11,7 @@ import (
 )
 
 // showPrepared returns p as by may see it, with what stands against signing it.
-func (svc *Service) showPrepared(tx domain.Tx, by domain.Actor, p referral.Prepared) (_ referral.Prepared, err error) {
+func (svc *Service) showPrepared(tx domain.Tx, by domain.Actor, p referral.Draft) (_ referral.Draft, err error) {
 	if p.Open() {
 		list := svc.cfg.Obstacles.PreparedObstacles(tx, p)
 		p.LacksConsent = slices.ContainsFunc(list, obstacles.Obstacle.LacksConsent)
@@ -22,7 +22,7 @@ func (svc *Service) showPrepared(tx domain.Tx, by domain.Actor, p referral.Prepa
 	return svc.visiblePrepared(tx, by, p)
 }
 
-func (svc *Service) visiblePrepared(tx domain.Tx, by domain.Actor, p referral.Prepared) (referral.Prepared, error) {
+func (svc *Service) visiblePrepared(tx domain.Tx, by domain.Actor, p referral.Draft) (referral.Draft, error) {
 	if p.Case != "" {
 		viewer, err := svc.cfg.Permissions.ViewerOf(tx, by, p.Case)
 		if err != nil && !errors.Is(err, domain.NotFound) {
@@ -39,7 +39,7 @@ func (svc *Service) visiblePrepared(tx domain.Tx, by domain.Actor, p referral.Pr
 }
 
 // stalePrepared is the error for a stale version. It carries both versions, as far as by may see them.
-func (svc *Service) stalePrepared(tx domain.Tx, by domain.Actor, current referral.Prepared, edit *referral.NewPrepared) error {
+func (svc *Service) stalePrepared(tx domain.Tx, by domain.Actor, current referral.Draft, edit *referral.NewDraft) error {
 	current, err := svc.visiblePrepared(tx, by, current)
 	yours := current
 	if edit != nil {

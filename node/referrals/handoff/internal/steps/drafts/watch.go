@@ -69,7 +69,7 @@ func (svc *Service) markBlocked(ctx context.Context, since rowcache.Moment) (see
 	return seen, err
 }
 
-func referralsTouched(tx domain.Tx, since rowcache.Moment) ([]referral.Prepared, error) {
+func referralsTouched(tx domain.Tx, since rowcache.Moment) ([]referral.Draft, error) {
 	written := map[domain.CaseID]bool{}
 	for _, t := range []table.Name{table.Cases, table.Consents, table.Limits} {
 		if !since.Written(tx, t, func(owner, _ string) { written[domain.CaseID(owner)] = true }) {
@@ -80,13 +80,13 @@ func referralsTouched(tx domain.Tx, since rowcache.Moment) ([]referral.Prepared,
 		return nil, nil
 	}
 	open, err := openReferrals(tx)
-	return slices.DeleteFunc(open, func(p referral.Prepared) bool {
+	return slices.DeleteFunc(open, func(p referral.Draft) bool {
 		return !slices.ContainsFunc(p.What.About(), func(id domain.CaseID) bool { return written[id] })
 	}), err
 }
 
 // isBlocked reports whether p waits for the head with an obstacle that its writer was not told of.
-func (svc *Service) isBlocked(tx domain.Tx, p referral.Prepared) (bool, error) {
+func (svc *Service) isBlocked(tx domain.Tx, p referral.Draft) (bool, error) {
 	if p.State != referral.PreparedWaiting {
 		return false, nil
 	}

@@ -116,7 +116,7 @@ func (svc *Service) describeRelative(tx domain.Tx, by domain.Actor, r relative) 
 	about := r.transfer
 	about.Case = r.caseID
 	seen, err := svc.cfg.Permissions.VisibilityOf(tx, by, about)
-	if reader, forUser := tx.(*domain.Reader); forUser && err == nil {
+	if reader, forUser := tx.(*domain.GuardedTx); forUser && err == nil {
 		err = svc.cfg.Permissions.Open(reader, by, seen.Right(about), about)
 	}
 	if err != nil {
@@ -166,7 +166,7 @@ func (svc *Service) FamilyOf(
 // CheckSeparation returns whom a step parts the person from, and refuses it if it states no reason.
 // If both are in the same step, one reason counts for both.
 func (svc *Service) CheckSeparation(
-	tx domain.Tx, by domain.Actor, rec record.Record, a ledger.Act, in referral.Said, together PlannedActs,
+	tx domain.Tx, by domain.Actor, rec record.Record, a ledger.Act, in referral.StepInput, together PlannedActs,
 ) (parted []relative, err error) {
 	if rec.Kind != referral.Transfer || rec.Merger || outbox.TakesBack(a) {
 		return nil, nil
@@ -198,7 +198,7 @@ func (svc *Service) CheckSeparation(
 }
 
 // CheckPreparedSeparation asks the worker who proposes a step for the reason, and not the head who signs it.
-func (svc *Service) CheckPreparedSeparation(tx domain.Tx, by domain.Actor, in referral.NewPrepared) error {
+func (svc *Service) CheckPreparedSeparation(tx domain.Tx, by domain.Actor, in referral.NewDraft) error {
 	if in.Handoff == "" {
 		return nil
 	}
@@ -213,7 +213,7 @@ func (svc *Service) CheckPreparedSeparation(tx domain.Tx, by domain.Actor, in re
 
 // VisibleSeparation returns the reason in a proposed step only if by would be asked for one too.
 // To anybody else it would reveal the relative.
-func (svc *Service) VisibleSeparation(tx domain.Tx, by domain.Actor, in referral.NewPrepared) string {
+func (svc *Service) VisibleSeparation(tx domain.Tx, by domain.Actor, in referral.NewDraft) string {
 	reason := in.Said.Separation
 	in.Said.Separation = ""
 	if reason == "" || !errors.Is(svc.CheckPreparedSeparation(tx, by, in), domain.Invalid) {

@@ -282,8 +282,8 @@ func (svc *Service) linkedCase(tx domain.Tx, rec record.Record, l record.FamilyL
 	if c.ID == "" {
 		return c, err
 	}
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, id)
-	wasThere := func(s domain.Step) bool {
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, id)
+	wasThere := func(s domain.HistoryEntry) bool {
 		return s.Balai == rec.From || s.What == domain.Came && s.Other == rec.From
 	}
 	if !slices.ContainsFunc(steps, wasThere) {

@@ -21,7 +21,7 @@ import (
 // Group returns the handoffs of a group that by may see. See [referral.Groups] for the id.
 // The error is NotFound if there are none.
 func (svc *Service) Group(ctx context.Context, by domain.Actor, id string) (g referral.HandoffGroup, err error) {
-	err = svc.cfg.ReadVia(ctx, by, domain.ReadCase, "handoff", func(r *domain.Reader) error {
+	err = svc.cfg.ReadVia(ctx, by, domain.ReadCase, "handoff", func(r *domain.GuardedTx) error {
 		members, err := svc.groupMembers(r, by, id)
 		if err != nil {
 			return err
@@ -29,11 +29,11 @@ func (svc *Service) Group(ctx context.Context, by domain.Actor, id string) (g re
 		g, err = svc.viewGroup(r, by, id, members)
 		return err
 	})
-	return stored.UnlessFailed(g, err)
+	return stored.ZeroOnError(g, err)
 }
 
 // groupMembers returns the handoffs of a group that by may see, each followed by those of their relatives.
-func (svc *Service) groupMembers(r *domain.Reader, by domain.Actor, id string) ([]domain.HandoffID, error) {
+func (svc *Service) groupMembers(r *domain.GuardedTx, by domain.Actor, id string) ([]domain.HandoffID, error) {
 	if err := r.May(permission.RightToList, nil); err != nil {
 		return nil, err
 	}
@@ -71,7 +71,7 @@ func (svc *Service) groupMembers(r *domain.Reader, by domain.Actor, id string) (
 }
 
 func (svc *Service) relativesTransfers(
-	r *domain.Reader, by domain.Actor, id domain.HandoffID,
+	r *domain.GuardedTx, by domain.Actor, id domain.HandoffID,
 ) (ids []domain.HandoffID, seen bool, err error) {
 	rec, found, err := record.Load(r, id)
 	if !found {
@@ -96,7 +96,7 @@ func (svc *Service) relativesTransfers(
 }
 
 func (svc *Service) viewGroup(
-	r *domain.Reader, by domain.Actor, id string, members []domain.HandoffID,
+	r *domain.GuardedTx, by domain.Actor, id string, members []domain.HandoffID,
 ) (referral.HandoffGroup, error) {
 	g := referral.HandoffGroup{ID: id}
 	for _, member := range members {
@@ -173,7 +173,7 @@ type groupStep struct {
 // begin checks that the people belong to the group, and notes the act for each.
 func (s groupStep) begin(ctx context.Context, id string) error {
 	var members []domain.HandoffID
-	err := s.cfg.ReadVia(ctx, s.by, domain.ReadCase, "handoffs", func(r *domain.Reader) (err error) {
+	err := s.cfg.ReadVia(ctx, s.by, domain.ReadCase, "handoffs", func(r *domain.GuardedTx) (err error) {
 		members, err = s.groupMembers(r, s.by, id)
 		return err
 	})
@@ -182,7 +182,7 @@ func (s groupStep) begin(ctx context.Context, id string) error {
 	}
 	for _, p := range s.in.People {
 		if !slices.Contains(members, p.Handoff) {
-			return domain.Faulty(domain.Fault{Field: referral.PersonField(p.Handoff), Words: "is not in this group"})
+			return domain.Faulty(domain.FieldError{Field: referral.PersonField(p.Handoff), Words: "is not in this group"})
 		}
 		if err := s.cfg.Steps.WaitUntilPulled(ctx, p.Handoff); err != nil {
 			return err
@@ -193,7 +193,7 @@ func (s groupStep) begin(ctx context.Context, id string) error {
 	return nil
 }
 
-func (s groupStep) write(r *domain.Reader) error {
+func (s groupStep) write(r *domain.GuardedTx) error {
 	var refused obstacles.Refusals
 	for _, p := range s.in.People {
 		if err := s.cfg.Permissions.EndLine(r); err != nil {
@@ -220,7 +220,7 @@ func (s groupStep) write(r *domain.Reader) error {
 	return refused.Err()
 }
 
-func (s groupStep) take(r *domain.Reader, rec record.Record, a ledger.Act, said referral.Said) error {
+func (s groupStep) take(r *domain.GuardedTx, rec record.Record, a ledger.Act, said referral.StepInput) error {
 	r.Line.What = a.String()
 	waiting, busy, err := outbox.PendingAct(r, rec.ID)
 	if err != nil {
@@ -252,7 +252,7 @@ func (s groupStep) take(r *domain.Reader, rec record.Record, a ledger.Act, said 
 	return s.cfg.Steps.WriteLetter(r, s.by, h, a.String(), said)
 }
 
-func (s groupStep) plan(r *domain.Reader, rec record.Record, said referral.Said) error {
+func (s groupStep) plan(r *domain.GuardedTx, rec record.Record, said referral.StepInput) error {
 	r.Line.What = "handoff note"
 	plan := referral.NewHandoffNote{Kind: referral.NotePlanned, When: s.in.When, Escort: said.Form["handedBy"], Text: said.Text}
 	note := referral.HandoffNote{NewHandoffNote: plan, By: s.cfg.Balai, At: s.cfg.Records.Now()}

@@ -45,7 +45,7 @@ func (svc *Service) join() {
 // openNotes are the notes of this balai on handoffs that are under way, ended lately or differ from the paper.
 type openNotes struct{ *Service }
 
-func (svc openNotes) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
+func (svc openNotes) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
 	now, err := svc.cfg.Replica.Now()
 	if err != nil {
 		return nil, err
@@ -56,7 +56,7 @@ func (svc openNotes) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
 		}
 		p, err := record.LoadCorrespondence(tx, r)
 		if slices.ContainsFunc(p.Notes, func(n referral.HandoffNote) bool { return n.By == svc.cfg.Balai || isReturnable(r, n) }) {
-			open = append(open, peerqueue.Thing{With: r.Other(), ID: string(r.ID)})
+			open = append(open, peerqueue.OpenItem{With: r.Other(), ID: string(r.ID)})
 		}
 		return true, err
 	})
@@ -103,7 +103,7 @@ func onlyTakingBack(notes []referral.HandoffNote) []referral.HandoffNote {
 	return kept
 }
 
-func (svc openNotes) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (svc openNotes) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	rec, p, err := notesToRepeat(tx, domain.HandoffID(t.ID))
 	if err != nil || len(p.Notes) == 0 {
 		return err
@@ -112,7 +112,7 @@ func (svc openNotes) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 		return err
 	}
 	for i, n := range p.Notes {
-		release, refused := svc.releaseNote(tx, rec, n.Kind)
+		permit, refused := svc.releaseNote(tx, rec, n.Kind)
 		if refused != nil && disclosure.ObstacleIn(refused) == 0 {
 			return refused
 		}
@@ -128,9 +128,9 @@ func (svc openNotes) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 		m := noteLetter(rec, i, again.NoteMessage)
 		m.Kind, m.ID, m.Body = kindNoteAgain, "", again
 		if isEarlyReturn(rec, n) {
-			err = svc.sendEarlyReturn(tx, release, m, again)
+			err = svc.sendEarlyReturn(tx, permit, m, again)
 		} else {
-			err = svc.post.Send(tx, release, m)
+			err = svc.post.Send(tx, permit, m)
 		}
 		if err != nil {
 			return err
@@ -140,7 +140,7 @@ func (svc openNotes) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 }
 
 // End has nothing to do: the courier ends the notes that are on their way, and nobody waits for the others.
-func (openNotes) End(domain.Tx, peerqueue.Thing) error { return nil }
+func (openNotes) End(domain.Tx, peerqueue.OpenItem) error { return nil }
 
 func (svc *Service) noteAgainDone(tx domain.Tx, m peerqueue.Message, outcome peerqueue.Outcome) error {
 	if m.Ref == "" { // a returned note

@@ -24,14 +24,14 @@ var ErrNoteNotNow = domain.Conflict.Because("this note is not possible now: look
 
 // releaseNote asks whether a note may leave. Where the person is, like the handover, is told to the other
 // balai whatever they have said since.
-func (svc *Service) releaseNote(tx domain.Tx, rec record.Record, kind referral.NoteKind) (disclosure.Release, error) {
+func (svc *Service) releaseNote(tx domain.Tx, rec record.Record, kind referral.NoteKind) (disclosure.DisclosurePermit, error) {
 	switch {
 	case rec.Case == "":
 		return disclosure.WithoutCase(), nil
 	case kind.TellsWhereabouts():
 		return svc.cfg.Disclosure.ToCustodian(tx, rec.Case, rec.Other())
 	}
-	return disclosure.MayLeave(tx, rec.Case, disclosure.Balai(rec.Other(), ""), svc.cfg.Records.Now())
+	return disclosure.AuthorizeDisclosure(tx, rec.Case, disclosure.Balai(rec.Other(), ""), svc.cfg.Records.Now())
 }
 
 // PossibleNotes returns the kinds of notes that by may write now.
@@ -87,7 +87,7 @@ func (svc *Service) SendNote(tx domain.Tx, rec record.Record, n referral.Handoff
 
 // send stores and queues a note. departure is nil unless the note is one.
 func (svc *Service) send(tx domain.Tx, rec record.Record, n referral.HandoffNote, departure *record.Message) error {
-	release, err := svc.releaseNote(tx, rec, n.Kind)
+	permit, err := svc.releaseNote(tx, rec, n.Kind)
 	if err != nil {
 		return err
 	}
@@ -109,13 +109,13 @@ func (svc *Service) send(tx domain.Tx, rec record.Record, n referral.HandoffNote
 	body.Departure, body.EarlierStays = departure, own.earlierStays
 	m := noteLetter(rec, index, body)
 	if isEarlyReturn(rec, n) {
-		return svc.sendEarlyReturn(tx, release, m, noteAgain{NoteMessage: body})
+		return svc.sendEarlyReturn(tx, permit, m, noteAgain{NoteMessage: body})
 	}
-	return svc.queue(tx, release, m)
+	return svc.queue(tx, permit, m)
 }
 
-func (svc *Service) queue(tx domain.Tx, release disclosure.Release, m peerqueue.Message) error {
-	err := svc.post.Send(tx, release, m)
+func (svc *Service) queue(tx domain.Tx, permit disclosure.DisclosurePermit, m peerqueue.Message) error {
+	err := svc.post.Send(tx, permit, m)
 	if errors.Is(err, domain.Invalid) {
 		return svc.recordDelivery(tx, m, peerqueue.Gone)
 	}

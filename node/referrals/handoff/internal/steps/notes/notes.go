@@ -21,7 +21,7 @@ type Config struct {
 	KeepSealed time.Duration
 
 	EndStay        func(domain.Tx, domain.CaseID) error
-	MedicineAccess func(*domain.Reader, domain.Actor, domain.Case, bool) (caseload.MedicineAccess, error)
+	MedicineAccess func(*domain.GuardedTx, domain.Actor, domain.Case, bool) (caseload.MedicineAccess, error)
 
 	// ReleaseCopy gives up the destination's copy of a case, whose person has left after the end of their transfer.
 	ReleaseCopy func(domain.Tx, *record.Record) error

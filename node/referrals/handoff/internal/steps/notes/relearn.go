@@ -29,7 +29,7 @@ func (svc *Service) returnNotes(tx domain.Tx, rec record.Record) error {
 		if !isReturnable(rec, n) || p.NoteID(i) == "" {
 			continue
 		}
-		release, err := svc.releaseNote(tx, rec, n.Kind)
+		permit, err := svc.releaseNote(tx, rec, n.Kind)
 		if err != nil {
 			return err
 		}
@@ -37,7 +37,7 @@ func (svc *Service) returnNotes(tx domain.Tx, rec record.Record) error {
 		again.Outdated = slices.ContainsFunc(p.Notes[i+1:], func(later referral.HandoffNote) bool { return isReturnable(rec, later) })
 		m := noteLetter(rec, i, again.NoteMessage)
 		m.Kind, m.ID, m.Ref, m.Body = kindNoteAgain, "", "", again
-		if err := svc.post.Send(tx, release, m); err != nil {
+		if err := svc.post.Send(tx, permit, m); err != nil {
 			return err
 		}
 	}

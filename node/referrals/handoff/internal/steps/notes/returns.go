@@ -17,21 +17,21 @@ func isEarlyReturn(rec record.Record, n referral.HandoffNote) bool {
 	return n.Kind == referral.NoteReturned && wasOpen
 }
 
-func (svc *Service) sendEarlyReturn(tx domain.Tx, release disclosure.Release, m peerqueue.Message, body noteAgain) error {
+func (svc *Service) sendEarlyReturn(tx domain.Tx, permit disclosure.DisclosurePermit, m peerqueue.Message, body noteAgain) error {
 	m.Kind, m.Body = kindEarlyReturn, body
-	return svc.queue(tx, release, m)
+	return svc.queue(tx, permit, m)
 }
 
 // MaySayBack reports whether the note is "is back", and by may check the person's medicines after an absence. Nurses
 // are the first to see who has returned, and they have no right to the transfer itself. The caller has opened the case.
 func (svc *Service) MaySayBack(tx domain.Tx, by domain.Actor, rec record.Record, kind referral.NoteKind) bool {
-	reader, isReader := tx.(*domain.Reader)
+	reader, isReader := tx.(*domain.GuardedTx)
 	isBack := kind == referral.NoteReturned && rec.Box == referral.Out
 	if !isReader || !isBack || rec.Case == "" {
 		return false
 	}
 	c, err := domain.CaseOf(tx, rec.Case)
-	if err != nil || svc.cfg.Gate.Check(tx, by, access.Assist, &c) != nil {
+	if err != nil || svc.cfg.Authorizer.Check(tx, by, access.Assist, &c) != nil {
 		return false
 	}
 	may, err := svc.cfg.MedicineAccess(reader, by, c, false)

@@ -115,13 +115,13 @@ func (svc *Service) followDanger(tx domain.Tx, rec record.Record) error {
 }
 
 func (svc *Service) sendDanger(tx domain.Tx, rec record.Record, news referral.DangerNews) error {
-	release, err := svc.cfg.Disclosure.MayLeave(tx, rec)
+	permit, err := svc.cfg.Disclosure.MayLeave(tx, rec)
 	if disclosure.ObstacleIn(err) != 0 {
 		return nil
 	} else if err != nil {
 		return err
 	}
-	err = svc.dangers.Send(tx, release, peerqueue.Message{
+	err = svc.dangers.Send(tx, permit, peerqueue.Message{
 		To: rec.To, Kind: kindDanger, About: "danger of " + string(rec.ID), Owner: rec.Held, Ref: dangerRef(rec, news), Body: dangerMessage{
 			news, rec.ID,
 		},
@@ -207,21 +207,21 @@ func (svc *Service) joinDangers() {
 	})
 }
 
-func (svc openDangers) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
+func (svc openDangers) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
 	err = record.Each(tx, func(r record.Record) (bool, error) {
 		if !r.WatchesPerson() {
 			return true, nil
 		}
 		p, err := record.LoadCorrespondence(tx, r)
 		if p.Danger != nil && !p.Danger.At.IsZero() {
-			open = append(open, peerqueue.Thing{With: r.To, ID: string(r.ID)})
+			open = append(open, peerqueue.OpenItem{With: r.To, ID: string(r.ID)})
 		}
 		return true, err
 	})
 	return open, err
 }
 
-func (svc openDangers) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (svc openDangers) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	rec, err := record.Need(tx, domain.HandoffID(t.ID))
 	if err != nil || !rec.WatchesPerson() {
 		return err
@@ -238,4 +238,4 @@ func (svc openDangers) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 }
 
 // End has nothing to do: a balai that has left expects nobody.
-func (openDangers) End(domain.Tx, peerqueue.Thing) error { return nil }
+func (openDangers) End(domain.Tx, peerqueue.OpenItem) error { return nil }

@@ -42,7 +42,7 @@ func isDeathOutdated(tx domain.Tx, rec record.Record) (bool, error) {
 // isTakenBackHere is for the destination, whose copy may simply never have had the death. Its staff take a death back after
 // the handover, or by agreeing to the notice of a sender that runs release 1.0.
 func isTakenBackHere(tx domain.Tx, rec record.Record, c domain.Case) (bool, error) {
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, c.ID)
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, c.ID)
 	takenBack := caseload.Bundle{Case: c, Steps: steps}.DeathTakenBack()
 	return !takenBack.IsZero() && !takenBack.Before(rec.Stopped), err
 }

@@ -52,7 +52,7 @@ func (svc *Service) tellHiding(tx domain.Tx, rec record.Record) error {
 		return err
 	}
 	first := rec.HiddenAt == nil
-	steps, err := stored.Rows[domain.Step](tx, table.Steps, rec.Case)
+	steps, err := stored.Rows[domain.HistoryEntry](tx, table.Steps, rec.Case)
 	if err != nil {
 		return err
 	}

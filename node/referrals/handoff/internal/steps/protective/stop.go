@@ -93,12 +93,12 @@ func (svc *Service) followStop(tx domain.Tx, rec record.Record) error {
 }
 
 // reasonOfStop has a code, which every member reads, and a text for the other end.
-func reasonOfStop(tx domain.Tx, rec record.Record) (referral.Said, error) {
+func reasonOfStop(tx domain.Tx, rec record.Record) (referral.StepInput, error) {
 	switch rec.Stop {
 	case disclosure.Restricted:
-		return referral.Said{Reason: "lainnya", Text: privacy.RestrictedThere}, nil
+		return referral.StepInput{Reason: "lainnya", Text: privacy.RestrictedThere}, nil
 	case disclosure.Died:
-		return referral.Said{Reason: "lainnya", Text: "Yang bersangkutan meninggal dunia."}, nil
+		return referral.StepInput{Reason: "lainnya", Text: "Yang bersangkutan meninggal dunia."}, nil
 	}
 	person, err := disclosure.Of(tx, rec.Case)
 	var last domain.Consent
@@ -108,9 +108,9 @@ func reasonOfStop(tx domain.Tx, rec record.Record) (referral.Said, error) {
 		}
 	}
 	if last.InError {
-		return referral.Said{Reason: "lainnya", Text: "Persetujuan untuk rujukan ini ternyata salah input."}, err
+		return referral.StepInput{Reason: "lainnya", Text: "Persetujuan untuk rujukan ini ternyata salah input."}, err
 	}
-	return referral.Said{Reason: "persetujuan ditarik"}, err
+	return referral.StepInput{Reason: "persetujuan ditarik"}, err
 }
 
 // sendStop tells the destination, unless the withdrawal of the offer will.

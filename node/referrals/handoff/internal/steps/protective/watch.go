@@ -88,7 +88,7 @@ func (svc *Service) touched(tx domain.Tx) (list []record.Record, err error) {
 		if errors.Is(err, domain.NotFound) {
 			continue
 		}
-		all, also := domain.CasesWithSecret(tx, c)
+		all, also := domain.CasesIncludingConfidential(tx, c)
 		if err = errors.Join(err, also); err != nil {
 			return nil, err
 		}
@@ -124,20 +124,20 @@ func (svc *Service) joinStandings() {
 	})
 }
 
-func (svc openStandings) Open(tx domain.Tx) (open []peerqueue.Thing, err error) {
+func (svc openStandings) Open(tx domain.Tx) (open []peerqueue.OpenItem, err error) {
 	err = record.Each(tx, func(r record.Record) (bool, error) {
 		for _, to := range r.HiddenAt {
-			open = append(open, peerqueue.Thing{With: to, ID: string(r.ID)})
+			open = append(open, peerqueue.OpenItem{With: to, ID: string(r.ID)})
 		}
 		if r.IsLeaving() && r.Stop != 0 || hiddenSince(tx, r) || hasToldOfUndoneDeath(r) {
-			open = append(open, peerqueue.Thing{With: r.To, ID: string(r.ID)})
+			open = append(open, peerqueue.OpenItem{With: r.To, ID: string(r.ID)})
 		}
 		return true, nil
 	})
 	return open, err
 }
 
-func (svc openStandings) Repeat(tx domain.Tx, t peerqueue.Thing) error {
+func (svc openStandings) Repeat(tx domain.Tx, t peerqueue.OpenItem) error {
 	rec, err := record.Need(tx, domain.HandoffID(t.ID))
 	if err != nil {
 		return err
@@ -159,7 +159,7 @@ func (svc openStandings) Repeat(tx domain.Tx, t peerqueue.Thing) error {
 }
 
 // End has nothing to do: a balai that has left cannot be told.
-func (openStandings) End(domain.Tx, peerqueue.Thing) error { return nil }
+func (openStandings) End(domain.Tx, peerqueue.OpenItem) error { return nil }
 
 // tell queues a message that holds ids only. A balai that is no member any more gets none.
 func (svc *Service) tell(tx domain.Tx, m peerqueue.Message) error {
