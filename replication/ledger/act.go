@@ -57,9 +57,9 @@ const (
 // introducedIn maps an act to the ledger version that added it. An act that is missing here exists in every version.
 var introducedIn = map[Act]uint16{Leave: 2, SetBack: 3, Void: 4}
 
-// Least returns the lowest ledger version that allows an act on a kind of subject. A node signs its commands with that
+// MinVersion returns the lowest ledger version that allows an act on a kind of subject. A node signs its commands with that
 // version, so that members that were not upgraded yet can still read them.
-func Least(a Act, on SubjectKind) uint16 {
+func MinVersion(a Act, on SubjectKind) uint16 {
 	if a == Reassign && on == OfHandoff {
 		return 2
 	}

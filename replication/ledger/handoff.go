@@ -389,7 +389,7 @@ func (s *State) dropPayloads(id ID) {
 func (x *execution) reassign() (Outcome, Reason) {
 	b := x.cmd.Body.(*ReassignBody)
 	switch {
-	case x.cmd.Subject.Kind == OfHandoff && x.cmd.Version >= Least(Reassign, OfHandoff):
+	case x.cmd.Subject.Kind == OfHandoff && x.cmd.Version >= MinVersion(Reassign, OfHandoff):
 		return x.release(b)
 	case x.cmd.Subject.Kind != OfCase:
 		return Outcome{}, BadTerms

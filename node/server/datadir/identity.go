@@ -104,7 +104,7 @@ func (id Identity) RevocationSigner() revocation.Signer {
 func (id Identity) SignCommand(c ledger.Command) (ledger.Signed, error) {
 	c.Federation, c.Actor = id.Federation, id.Code
 	if c.Act != ledger.Genesis {
-		c.Version = ledger.Least(c.Act, c.Subject.Kind)
+		c.Version = ledger.MinVersion(c.Act, c.Subject.Kind)
 	} else if c.Version == 0 {
 		c.Version = min(ledger.Initial, ledger.Version)
 	}

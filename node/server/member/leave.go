@@ -73,7 +73,7 @@ func (rt *FederationRuntime) membership() (out membership.Membership, err error)
 			{out.Handoffs > 0, "handoffs"},
 			{out.Waiting > 0, "outbox"},
 			{soleVoter(v, m), "voter"},
-			{state.Version < ledger.Least(ledger.Leave, ledger.OfMember), "version"},
+			{state.Version < ledger.MinVersion(ledger.Leave, ledger.OfMember), "version"},
 		} {
 			if why.is {
 				out.Stays = append(out.Stays, why.word)

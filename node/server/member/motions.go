@@ -334,7 +334,7 @@ func reassignable(v ledger.View, state ledger.FederationState, s ledger.Subject,
 		switch {
 		case !known:
 			return domain.NotFound.Because("the ledger does not know this handoff")
-		case state.Version < ledger.Least(ledger.Reassign, ledger.OfHandoff):
+		case state.Version < ledger.MinVersion(ledger.Reassign, ledger.OfHandoff):
 			return refusal(ledger.NotInForce)
 		case h.Kind != ledger.Referral || h.Stage != ledger.Accepted && h.Stage != ledger.InService && h.Stage != ledger.OnHold:
 			return domain.Conflict.Because("only a service referral that was accepted and has no outcome ends this way")

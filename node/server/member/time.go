@@ -79,7 +79,7 @@ func (rt *FederationRuntime) timeFacts(st replication.Status) *health.LedgerTime
 	return t
 }
 
-var setBackVersion = ledger.Least(ledger.SetBack, ledger.OfFederation)
+var setBackVersion = ledger.MinVersion(ledger.SetBack, ledger.OfFederation)
 
 // ConfirmTime takes a person's word for the time. It must be what this node's clock shows:
 // a word that was given earlier says nothing about a later leap.

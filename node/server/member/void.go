@@ -13,7 +13,7 @@ func fillVoid(t *membership.MotionTerms, v ledger.View, code domain.BalaiCode) e
 	if _, known := v.Member(ledger.NodeID(code)); !known {
 		return domain.NotFound.Because("there is no balai %s in the federation", code)
 	}
-	if state, _ := v.Realm(); state.Version < ledger.Least(ledger.Void, ledger.OfMember) {
+	if state, _ := v.Realm(); state.Version < ledger.MinVersion(ledger.Void, ledger.OfMember) {
 		return refusal(ledger.NotInForce)
 	}
 	named, found := v.Event(t.Event)
